@@ -123,6 +123,7 @@ type call struct {
 type request struct {
 	nodes.Alarm
 	machine nodes.ID
+	sent    sim.Time // in true time
 }
 
 // Do asks for an operation, which is of use until a deadline by the machine's
@@ -212,7 +213,7 @@ func (k *call) proceed(now sim.Time, heard Heard, m nodes.Message) {
 		k.Machine = step.To
 		k.Turns++
 		c.Journal.send(k.record, &k.Attempt, k.until(k.deadline))
-		k.current = request{c.env.CallPatiently(step.To, step.Message, wait, k.Until.Sub(now), k.answered), step.To}
+		k.current = request{c.env.CallPatiently(step.To, step.Message, wait, k.Until.Sub(now), k.answered), step.To, k.until(now)}
 	}
 }
 
@@ -220,10 +221,10 @@ func (k *call) proceed(now sim.Time, heard Heard, m nodes.Message) {
 // machine still takes the answer of the first.
 func (k *call) hear(answer nodes.Message, ok bool) {
 	if i := slices.IndexFunc(k.silent, func(r request) bool { return !r.IsSet() }); i >= 0 {
-		machine := k.silent[i].machine
+		answered := k.silent[i]
 		k.silent = slices.Delete(k.silent, i, i+1)
 		if _, turnedAway := answer.(Unavailable); ok && !turnedAway {
-			k.late(machine, answer)
+			k.late(answered, answer)
 		}
 		return
 	}
@@ -246,15 +247,15 @@ func (k *call) hear(answer nodes.Message, ok bool) {
 }
 
 // late takes the answer of a machine that was silent for too long, if it is a good one.
-func (k *call) late(machine nodes.ID, answer nodes.Message) {
+func (k *call) late(r request, answer nodes.Message) {
 	c, now, before := k.caller, k.caller.env.Monotonic(), k.Attempt
-	k.Machine = machine
+	k.Machine = r.machine
 	c.Client.Next(now, &k.Attempt, Late, answer)
 	if k.Outcome != OK {
 		k.Attempt = before
 		return
 	}
-	c.Journal.late(k.record, &k.Attempt)
+	c.Journal.late(k.record, &k.Attempt, r.sent)
 	k.ended(now)
 }
 

@@ -132,18 +132,12 @@ func (j *Journal) hear(number int, answer *Answer) {
 	}
 }
 
-// late notes that a machine has answered that was given up for another one.
-func (j *Journal) late(number int, a *Attempt) {
+// late notes that a request is answered that was given up for another one. Its machine may
+// have been asked again since it was sent.
+func (j *Journal) late(number int, a *Attempt, sent sim.Time) {
 	r := j.record(number)
 	if r == nil {
 		return
-	}
-	sent := r.Sent
-	for t := r.Earlier; t != nil; t = t.Earlier {
-		if t.Node == int64(a.Machine) {
-			sent = t.Sent
-			break
-		}
 	}
 	r.Answer, r.Return = Answer{Reason: "another machine was faster"}, j.engine.Now()
 	r.giveUp()

@@ -41,6 +41,18 @@ func TestALateAnswerCounts(t *testing.T) {
 	}
 }
 
+// A late answer belongs to the request that it answers, even if its machine was asked again.
+// Otherwise a checker would see an old value in a later read, and blame the store.
+func TestALateAnswerBelongsToItsOwnRequest(t *testing.T) {
+	w := newWorld(t, setting{machines: 2, Habits: ask.Habits{Patience: 20 * ms}, Policies: ask.Policies{Timeout: 300 * ms}})
+	w.takes["1"] = 250 * ms
+	w.ask(0, ask.Read, 1)
+	w.Run(time.Second)
+	if r := w.journal.Records[0]; r.Outcome != ask.OK || r.Sent != 0 {
+		t.Errorf("the journal has %+v", r)
+	}
+}
+
 // A write whose answer does not come may have taken effect: within its attempt
 // nobody else is asked for it.
 func TestAWriteWithoutAnAnswerIsNotSentAgain(t *testing.T) {
