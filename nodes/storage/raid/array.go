@@ -62,6 +62,7 @@ type Array struct {
 	code    *erasure.Code
 	members []*member
 	spares  []*disk.Disk
+	retired []*disk.Disk // replaced, but with requests that a crash must end
 	sector  int64
 	counts  Counts
 

@@ -50,13 +50,18 @@ func (a *Array) AddSpare(d *disk.Disk) {
 // rebuilds it when its turn comes.
 func (a *Array) Replace(place int64, d *disk.Disk) {
 	a.Fail(place)
-	m := a.members[place]
-	m.disk, m.failed, m.frontier = d, false, 0
+	a.swap(a.members[place], d)
 	if w := a.rebuilds; w != nil && w.place == place {
 		a.rebuilds = nil
 	}
 	a.check()
 	a.rebuild()
+}
+
+// swap puts an empty disk in the place of one that has failed.
+func (a *Array) swap(m *member, d *disk.Disk) {
+	a.retired = slices.DeleteFunc(append(a.retired, m.disk), func(old *disk.Disk) bool { return old.Queue() == 0 })
+	m.disk, m.failed, m.frontier = d, false, 0
 }
 
 // rebuild begins or goes on with one rebuild; there is one at a time.
@@ -66,8 +71,8 @@ func (a *Array) rebuild() {
 	}
 	for i, m := range a.members {
 		if m.failed && len(a.spares) > 0 {
-			m.disk, a.spares = a.spares[0], a.spares[1:]
-			m.failed, m.frontier = false, 0
+			a.swap(m, a.spares[0])
+			a.spares = a.spares[1:]
 		}
 		if !m.failed && m.frontier < a.layout.Rows {
 			a.rebuilds = &work{place: int64(i), disk: m.disk}

@@ -1,6 +1,8 @@
 package raid
 
 import (
+	"slices"
+
 	"nines/nodes/disk"
 	"nines/nodes/storage/erasure"
 )
@@ -17,7 +19,7 @@ func (a *Array) halt(end func(*disk.Disk)) {
 	for _, m := range a.members {
 		end(m.disk)
 	}
-	for _, d := range a.spares {
+	for _, d := range slices.Concat(a.spares, a.retired) {
 		end(d)
 	}
 	if a.journal != nil {
