@@ -108,6 +108,10 @@ func (q *Queue) Receive(env *nodes.Env, from nodes.ID, m nodes.Message) {
 			confirm()
 		}
 	case Acknowledge:
+		if m := q.messages[r.Old]; r.Old != ask.Nil && (m == nil || m.state == dead) {
+			q.keep(cmp.Or(m, &message{content: r.Old, state: gone}), confirm) // that may not be on the disk yet
+			return
+		}
 		q.acknowledge(r.Old, confirm)
 	default:
 		env.Reply(ask.Answer{Outcome: ask.Fail, Reason: "a queue cannot " + r.Verb.Name})
