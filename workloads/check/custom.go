@@ -25,6 +25,9 @@ type Model struct {
 	// answered in this state as it was. An operation whose Outcome is Unknown has no
 	// answer that must fit.
 	Step func(state any, op *history.Op) (after any, possible bool)
+
+	// Violation says in a clause what has happened if no order is possible; it may be empty.
+	Violation string
 }
 
 // Linearizable checks that there is an order of the operations, each at an instant
@@ -61,7 +64,7 @@ func (m Model) judge(h history.History, budget int64) Verdict {
 		v.Reason = because("gave up after %d steps", steps)
 	case Violated:
 		v.Witness, steps = m.shorten(h, budget)
-		v.Reason = because("in no order can these operations have had these answers")
+		v.Reason = because("%s", cmp.Or(m.Violation, "in no order can these operations have had these answers"))
 		v.Steps += steps
 	}
 	return v

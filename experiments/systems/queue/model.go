@@ -11,8 +11,9 @@ import (
 // itself: nobody receives it before it is published, or after it was acknowledged. It may
 // be received twice, and messages may be received in any order, because of redeliveries.
 var model = check.Model{
-	Part:  func(op *history.Op) uint64 { return uint64(subject(op)) },
-	Begin: unknown,
+	Part:      func(op *history.Op) uint64 { return uint64(subject(op)) },
+	Begin:     unknown,
+	Violation: "a message was received before it was published, or after it was acknowledged",
 	Step: func(state any, op *history.Op) (any, bool) {
 		switch op.Verb {
 		case protocol.Publish:
