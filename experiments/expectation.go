@@ -37,6 +37,9 @@ func (x Expectation) MetBy(q Quantity) bool {
 	if q.Unit.Ratio() {
 		value /= float64(q.Den)
 	}
+	if (x.Relation == "<" || x.Relation == ">") && value == x.Value {
+		return false
+	}
 	from, to := x.Range()
 	return from <= value && value <= to
 }
