@@ -131,7 +131,8 @@ func (m *Machine) wander() {
 }
 
 // Ail injects a lasting fault into the machine's disk, until end. sort tells
-// apart the faults that replace each other.
+// apart the faults that replace each other. A process that has halted is started
+// again at the end, as whoever mends a disk would do.
 func (m *Machine) Ail(sort string, c disk.Condition) (end func()) {
 	inForce := m.disk[sort]
 	if inForce == nil {
@@ -148,6 +149,9 @@ func (m *Machine) Ail(sort string, c disk.Condition) (end func()) {
 			m.Node.Disk().Inject(*inForce.list[last])
 		default:
 			m.Node.Disk().Clear(c)
+		}
+		if m.Up() && m.Node.Restart() && m.pauses > 0 {
+			m.Node.Pause()
 		}
 	}
 }

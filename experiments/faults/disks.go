@@ -19,7 +19,7 @@ func diskFaults() []*experiments.FaultKind {
 			func(sectors int64) disk.Fault { return disk.Latent{Sectors: sectors} }),
 		ails("slow-disk", "Every access to the disk takes longer.", func(a *ailment) disk.Condition { return disk.Slow{Factor: a.factor} }, "factor"),
 		ails("stuck-disk", "The disk does not answer until the fault ends.", func(*ailment) disk.Condition { return disk.Stuck{} }),
-		ails("dead-disk", "Every access to the disk ends with an error. When the fault ends, the data is still there.",
+		ails("dead-disk", "Every access to the disk ends with an error. When the fault ends, the data is still there. A process that stopped because of the errors starts again.",
 			func(*ailment) disk.Condition { return disk.Dead{} }),
 		ails("full-disk", "The disk is full. Writes to new places fail. Existing data can be overwritten.",
 			func(a *ailment) disk.Condition { return disk.Full{Bytes: a.after} }, "after"),
