@@ -134,7 +134,7 @@ func (c *Cut) keep(i uint32) {
 	n := c.network
 	n.kinds[n.flights.at(i).kind].counts.Held++
 	c.effect.Held++
-	if n.observer != nil {
+	if n.observers != nil {
 		n.tell(Kept, i, n.flights.at(i), &c.effect)
 	}
 	c.held = append(c.held, held{n.engine.Cause(), i})

@@ -28,11 +28,11 @@ type Network struct {
 	packet    Packet // that is being delivered
 	looping   uint64 // flights on no link
 	retry     sim.Kind
-	cuts      []*Cut    // active ones, in the order in which they were made
-	changes   []*Change // likewise
-	outages   []*Outage // likewise
-	epoch     uint32    // counts, from 1, how often the faults in force changed
-	observer  Observer  // nil: nobody looks
+	cuts      []*Cut     // active ones, in the order in which they were made
+	changes   []*Change  // likewise
+	outages   []*Outage  // likewise
+	epoch     uint32     // counts, from 1, how often the faults in force changed
+	observers []Observer // nil: nobody looks
 }
 
 // endpoint is small, for there may be very many that never say a word.
@@ -117,7 +117,7 @@ func (n *Network) Send(p Packet) {
 	if p.Reply {
 		f.flags = reply
 	}
-	if n.observer != nil {
+	if n.observers != nil {
 		n.tell(SetOut, i, f, nil)
 	}
 	if p.From == p.To {
@@ -165,7 +165,7 @@ func (n *Network) duplicate(c *conditions, original *flight) {
 	if effect := c.blame(original, purposeDuplicate, ofDuplicate); effect != nil {
 		effect.Duplicated++
 	}
-	if n.observer != nil {
+	if n.observers != nil {
 		n.tell(Doubled, i, f, nil)
 	}
 	n.transmit(c, i, f)

@@ -28,8 +28,8 @@ type Passage struct {
 	Blame *Effect
 }
 
-// Observer sees what becomes of every packet, step by step. It must not act on
-// the world; it costs nothing where there is none.
+// Observer sees what becomes of every packet, step by step. It must not call the
+// network or a machine: to act, it schedules an event. It costs nothing where there is none.
 type Observer interface {
 	// Packet tells a step, in the cause of the packet.
 	Packet(p Passage)
@@ -38,17 +38,19 @@ type Observer interface {
 	Fault(effect *Effect)
 }
 
-// Observe has all that follows told to an Observer; nil ends it.
-func (n *Network) Observe(o Observer) { n.observer = o }
+// Observe has all that follows told to one more Observer.
+func (n *Network) Observe(o Observer) { n.observers = append(n.observers, o) }
 
 // tell is called only where there is an observer.
 func (n *Network) tell(s Step, i uint32, f *flight, blame *Effect) {
-	n.observer.Packet(Passage{s, i, f.packet(), blame})
+	for _, o := range n.observers {
+		o.Packet(Passage{s, i, f.packet(), blame})
+	}
 }
 
-// announce tells the observer, if there is one, of a fault.
+// announce tells the observers of a fault.
 func (n *Network) announce(effect *Effect) {
-	if n.observer != nil {
-		n.observer.Fault(effect)
+	for _, o := range n.observers {
+		o.Fault(effect)
 	}
 }

@@ -135,7 +135,7 @@ func (n *Network) deliver(to ID, i uint32, f *flight) {
 	if f.link != noLink {
 		counts.Delivered++
 	}
-	if n.observer != nil {
+	if n.observers != nil {
 		n.tell(Arrived, i, f, nil)
 	}
 	n.packet = f.packet()
@@ -153,7 +153,7 @@ func (n *Network) deliver(to ID, i uint32, f *flight) {
 // the link did it by itself.
 func (n *Network) fail(c *conditions, i uint32, f *flight, why Step, blame *Effect) {
 	again := c.base.Session && int64(f.attempt) < c.base.Retries
-	if n.observer != nil {
+	if n.observers != nil {
 		step := why
 		if again {
 			step = Failed
