@@ -14,6 +14,9 @@ type Event struct {
 	// Frequent events may come in masses. Those less than a second apart are one bout,
 	// whose amount is that of all together; the log leaves them out.
 	Frequent bool
+	// Fatal events say that more has failed than the system is built to survive. Nobody
+	// expects it to recover from one.
+	Fatal bool
 }
 
 // Notice is what a protocol told of an event.
