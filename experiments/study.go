@@ -43,6 +43,7 @@ func (f *File) BaseName() string {
 
 // Study says how the points are run and judged.
 type Study struct {
+	Seed         uint64 // for commands that name none
 	Replications int64  // of each point; the first round where there is a Precision
 	Primary      string // canonical text of the one measure that decides; empty: none was named
 	Axes         []Axis

@@ -24,6 +24,7 @@ import (
 type running struct {
 	*app
 	seed         uint64
+	seeded       *bool // whether --seed was given
 	replications int64
 	settings     []string
 	into         string // the folder of -o
@@ -44,6 +45,7 @@ func (r *running) flags(command *cobra.Command, each string) {
 	flags := command.Flags()
 	flags.SortFlags = false
 	flags.Var(seedFlag(&r.seed), "seed", "world to run in; another seed, another weather")
+	r.seeded = &flags.Lookup("seed").Changed
 	flags.Var(countFlag(&r.replications), "replications", "runs of each "+each+" (default: as the scenario says)")
 	flags.Var(settingsFlag(&r.settings), "set", "change the scenario: a dotted path and a value; may be repeated")
 	flags.VarP(folderFlag(&r.into), "out", "o", "keep the results in this folder, which must be empty or new")
@@ -108,6 +110,9 @@ func (r *running) prepare() error {
 	}
 	for _, remark := range file.Remarks {
 		r.say("%s", remark)
+	}
+	if !*r.seeded {
+		r.seed = file.Study.Seed
 	}
 	r.options = run.Options{
 		Seed: r.seed, Study: r.study, Replications: r.replications, Workers: r.workers,

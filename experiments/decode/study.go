@@ -3,6 +3,7 @@ package decode
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"nines/experiments"
@@ -18,7 +19,7 @@ type draft struct {
 	loads    []string
 
 	expect, reference                           *document.Node
-	chosen, axes, lockstep, skip, only          *document.Node
+	chosen, axes, lockstep, skip, only, seed    *document.Node
 	replications, primary, precision, intervals *document.Node
 }
 
@@ -28,6 +29,7 @@ func (s *draft) Params() []param.Param {
 		{Name: "variants", Value: param.Node(&s.chosen, "map"), Doc: "changes to the scenario, with names that you choose: {b: {faults.cut.for: 0s}}"},
 		{Name: "axes", Value: param.Node(&s.axes, "map"), Doc: "paths, each with the values that it takes: {faults.cut.for: [0s, 20s]}"},
 		{Name: "replications", Value: param.Node(&s.replications, "whole number"), Doc: "how many runs each point has, each with other random draws; default: " + fmt.Sprint(replicationsDefault)},
+		{Name: "seed", Value: param.Node(&s.seed, "whole number"), Doc: "the seed of run and sweep, if --seed names no other; default: 1"},
 		{Name: "primary", Value: param.Node(&s.primary, "measure"), Doc: "the measure that you compare first; choose it before you look at the results"},
 		{Name: "precision", Value: param.Node(&s.precision, "map"), Doc: "add runs until the interval is narrow enough: {half-width: 1%, at-most: 200}"},
 		{Name: "intervals", Value: param.Node(&s.intervals, "usual or bootstrap"), Doc: "how intervals are made; usual: by a formula for each unit; bootstrap: by resampling up to 1,000 runs; default: usual. Chances and judgements always use a formula"},
@@ -95,6 +97,9 @@ func (d *decoder) study(f *experiments.File, n *document.Node, steady bool) *dra
 	if s.replications != nil {
 		f.Study.Replications = d.Int(s.replications, 1, experiments.RunsMax)
 	}
+	if f.Study.Seed = 1; s.seed != nil {
+		f.Study.Seed = document.Read(d.Reader.Reader, s.seed, "a seed", parseSeed)
+	}
 	f.Study.Bootstrap = d.OneOf(s.intervals, "usual", "bootstrap") == "bootstrap"
 	s.variants = d.Named(s.chosen)
 	if len(s.variants) > variantsMax {
@@ -105,6 +110,14 @@ func (d *decoder) study(f *experiments.File, n *document.Node, steady bool) *dra
 	s.grid = d.grid(s)
 	f.Study.Axes = s.grid.axes
 	return s
+}
+
+func parseSeed(text string) (uint64, error) {
+	seed, err := strconv.ParseUint(text, 10, 64)
+	if err != nil {
+		return 0, fmt.Errorf("%.64q is no seed: want a whole number from 0", text)
+	}
+	return seed, nil
 }
 
 // changed reads a variant with its changes laid over the tree.
