@@ -114,7 +114,7 @@ func company(all []Node) string {
 	var machines, clients, who []string
 	for _, n := range all {
 		if n.Client {
-			clients = append(clients, strings.TrimSuffix(n.Name, " at "+n.Site))
+			clients = words.Once(clients, strings.TrimSuffix(n.Name, " at "+n.Site))
 		} else {
 			machines = append(machines, n.Name)
 		}
