@@ -52,7 +52,7 @@ type desk struct {
 func (d *desk) Start(env *nodes.Env) {
 	l := &d.group.load
 	port, stays := l.Port, l.Pinned
-	if there := port.At(d.site); len(l.Script) > 0 && len(there.Machines) > 0 {
+	if there := port.At(d.site); l.chained() && len(there.Machines) > 0 {
 		port, stays = there, true
 	}
 	if d.asks != "" {
@@ -222,7 +222,7 @@ type known struct{ client, key uint64 }
 // knowing returns what an operation's client knows. The steps of a script have clients of
 // their own, who tell each other.
 func (g *Group) knowing(o *ask.Operation) known {
-	if len(g.load.Script) > 0 {
+	if g.load.chained() {
 		return known{key: o.Key}
 	}
 	return known{o.Client, o.Key}

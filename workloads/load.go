@@ -69,7 +69,7 @@ type Closed struct {
 }
 
 // Step is one operation of a script. It begins at At, or when the step before
-// has ended if that is later.
+// has ended if that is later. If the steps name their users, each begins at its At.
 type Step struct {
 	At     sim.Time
 	Site   string    // where its client is, and the machine that it asks; empty: any machine
@@ -78,7 +78,19 @@ type Step struct {
 	Key    uint64
 	More   []uint64 // further keys, of a verb on several
 	Repeat int64    // attempts until one is answered OK; 0 means 1
+
+	// User is who sends it, from 1, as the users of an open load do; 0: a client of its own.
+	User int64
+	// Number addresses the random draws of a step with a User: they are those of this
+	// arrival of an open load of the same name, from 1. 0 is its place in the script.
+	Number int64
 }
+
+// ByUsers tells whether the load is a script whose steps name their users.
+func (l *Load) ByUsers() bool { return len(l.Script) > 0 && l.Script[0].User > 0 }
+
+// chained tells whether the load is a script whose steps wait for each other.
+func (l *Load) chained() bool { return len(l.Script) > 0 && !l.ByUsers() }
 
 // Limits of a load.
 const (
@@ -124,6 +136,9 @@ func (l Load) defaults() Load {
 	l.Users = cmp.Or(l.Users, UsersDefault)
 	l.Deadline = cmp.Or(l.Deadline, time.Second)
 	l.Touches = cmp.Or(l.Touches, 2)
+	for i := range l.Script {
+		l.Users = max(l.Users, l.Script[i].User)
+	}
 	if l.Closed != nil {
 		l.Users = l.Closed.Clients
 	}

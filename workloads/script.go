@@ -7,7 +7,7 @@ import (
 	"nines/sim"
 )
 
-// script runs a load's steps one after another.
+// script runs a load's steps.
 type script struct {
 	group   *Group
 	step    int
@@ -23,7 +23,14 @@ func (g *Group) runScript() {
 		g.openDesk(cmp.Or(step.Site, g.load.Site), step.Asks)
 	}
 	s := &script{group: g}
-	s.schedule()
+	if g.load.chained() {
+		s.schedule()
+		return
+	}
+	for i, step := range g.load.Script {
+		cause := sim.NewCause(g.source, uint64(cmp.Or(step.Number, int64(i+1))-1))
+		g.engine.ScheduleAs(cause, step.At, s, sim.Event{Kind: g.arrival, Arg: uint64(i)})
+	}
 }
 
 // schedule arranges for the current step to begin, if there is one: strictly
@@ -38,10 +45,14 @@ func (s *script) schedule() {
 	g.engine.ScheduleAs(cause, at, s, sim.Event{Kind: g.arrival, Arg: uint64(s.step)})
 }
 
-// Handle begins the current step.
-func (s *script) Handle(*sim.Engine, sim.Event) {
-	step := s.group.load.Script[s.step]
-	s.group.invoke(s.group.openDesk(cmp.Or(step.Site, s.group.load.Site), step.Asks), ask.Operation{Client: uint64(s.step), Verb: cmp.Or(step.Verb, ask.Read), Key: step.Key, More: step.More}, s)
+// Handle begins a step.
+func (s *script) Handle(_ *sim.Engine, ev sim.Event) {
+	g, step := s.group, &s.group.load.Script[ev.Arg]
+	o, asker := ask.Operation{Client: ev.Arg, Verb: cmp.Or(step.Verb, ask.Read), Key: step.Key, More: step.More}, ask.Asker(s)
+	if step.User > 0 {
+		o.Client, asker = uint64(step.User-1), g
+	}
+	g.invoke(g.openDesk(cmp.Or(step.Site, g.load.Site), step.Asks), o, asker)
 }
 
 // Answered goes on to the next step, or tries the same one again.
