@@ -72,7 +72,7 @@
 //     machines
 //   - system: machines that run one protocol, under a name
 //   - load: a group of clients; at a site it lives there and is cut off with it,
-//     otherwise on the internet, which no fault cuts off
+//     otherwise on the internet, which no fault cuts off unless it names the load
 //   - pinned: of a load that asks only machines at its own site
 //   - component: a part of a system that can fail by itself: a disk of an array
 //   - fault, episode: what goes wrong, and one occurrence of it

@@ -21,8 +21,8 @@ import (
 // drawFault draws a fault of any kind, right in itself.
 func drawFault(t *rapid.T, kinds []*experiments.FaultKind) *experiments.Fault {
 	kinds = slices.DeleteFunc(slices.Clone(kinds), func(k *experiments.FaultKind) bool {
-		_, unfolds := k.New().(experiments.Unfolds) // whose schedule has defaults
-		return unfolds
+		_, monkey := k.New().(experiments.Monkey) // whose schedule has defaults
+		return monkey
 	})
 	kind := rapid.SampledFrom(kinds).Draw(t, "kind")
 	f := &experiments.Fault{Name: "f", Kind: kind, Harm: kind.New()}

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"nines/nodes"
+	"nines/nodes/disk"
 	"nines/sim"
 	"nines/sim/dist"
 )
@@ -21,16 +22,21 @@ type injector struct {
 	count  uint64      // episodes begun
 	begin  sim.Kind
 	end    sim.Kind
+	stop   Calling    // ends the latest episode
+	ending sim.Handle // of the event that will do that
 }
 
 // inject schedules every fault of the scenario.
-func (w *World) inject(seed, replication uint64) {
-	faults := w.Scenario.Unfolded(seed, replication)
-	for i := range faults {
-		f := &faults[i]
+func (w *World) inject() {
+	for i := range w.Scenario.Faults {
+		f := &w.Scenario.Faults[i]
+		if monkey, ok := f.Harm.(Monkey); ok {
+			monkey.Release(w, f)
+			continue
+		}
 		all := w.injector(f, nil)
 		if f.Target.Components && f.Target.Each {
-			w.wear(&f.Fault)
+			w.wear(f)
 			continue
 		}
 		if !f.Target.Each {
@@ -43,13 +49,13 @@ func (w *World) inject(seed, replication uint64) {
 	}
 }
 
-func (w *World) injector(f *Struck, only []nodes.ID) *injector {
+func (w *World) injector(f *Fault, only []nodes.ID) *injector {
 	e, entity := w.Engine, sim.NoEntity
 	if only != nil {
 		entity = sim.HashString(w.Cluster.Node(only[0]).Name())
 	}
 	j := &injector{
-		world: w, fault: &f.Fault, of: f.Of, only: only, source: e.Source("fault "+f.Name, entity),
+		world: w, fault: f, of: f.Name, only: only, source: e.Source("fault "+f.Name, entity),
 		begin: e.Kind("fault begins"), end: e.Kind("fault ends"),
 	}
 	address := sim.HashString(f.Name) ^ entity
@@ -108,6 +114,7 @@ func (j *injector) Handle(e *sim.Engine, ev sim.Event) {
 	episode := &Episode{Fault: j.of, As: f, Targets: targets, From: e.Now(), To: sim.Never}
 	w.Episodes = append(w.Episodes, episode)
 	fold(e, targets)
+	j.meet(episode)
 	strike := Missed()
 	switch {
 	case len(j.struck) > 0:
@@ -120,6 +127,23 @@ func (j *injector) Handle(e *sim.Engine, ev sim.Event) {
 	j.until(n, episode, strike.End)
 	if f.Every != nil {
 		j.schedule(e.Now().Add(max(1, Draw(f.Every, j.draws.gap, 0, n))))
+	}
+}
+
+// meet notes in which state an episode finds those whom it hits. Of several groups, that
+// is the first.
+func (j *injector) meet(p *Episode) {
+	busy := func(d *disk.Disk) bool { return d != nil && d.Queue() > 0 }
+	for _, c := range j.struck {
+		p.BusyDisk = p.BusyDisk || busy(j.world.Assembly(c.System).Disk(c.Number))
+	}
+	if len(p.Targets) == 0 {
+		return
+	}
+	for _, id := range p.Targets[0] {
+		n := j.world.Cluster.Node(id)
+		leader, ok := n.Protocol().(Leader)
+		p.Leader, p.BusyDisk = p.Leader || ok && leader.Leader(), p.BusyDisk || busy(n.Disk())
 	}
 }
 
@@ -143,7 +167,7 @@ func fold(e *sim.Engine, targets [][]nodes.ID) {
 // until schedules the end of episode n.
 func (j *injector) until(n uint64, episode *Episode, end func()) {
 	e, f := j.world.Engine, j.fault
-	stop := Calling(func() {
+	j.stop = Calling(func() {
 		if end != nil {
 			end()
 		}
@@ -154,9 +178,9 @@ func (j *injector) until(n uint64, episode *Episode, end func()) {
 	})
 	switch length, ends := j.length(n); {
 	case f.Kind.Instant:
-		stop()
+		j.stop()
 	case ends:
-		e.Schedule(e.Now().Add(length), stop, sim.Event{Kind: j.end, Arg: n})
+		j.ending = e.Schedule(e.Now().Add(length), j.stop, sim.Event{Kind: j.end, Arg: n})
 	}
 }
 

@@ -49,8 +49,11 @@ type Episode struct {
 	From    sim.Time
 	To      sim.Time // sim.Never if it lasted to the end of the run
 	Missed  bool     // it found nobody to hit
-	effect  func() string
-	told    string // what effect said when the run was over
+
+	Leader, BusyDisk bool // it hit a leader; it hit a disk at work, or the machine of one
+
+	effect func() string
+	told   string // what effect said when the run was over
 }
 
 // Effect tells what the episode has done so far: "stopped 812 messages".

@@ -123,11 +123,11 @@ func (s *Scenario) Knows(name string) bool {
 // could choose.
 func (s *Scenario) Contains(all, some Selector) bool {
 	whole, known := s.place(all.Name)
-	part, _ := s.place(some.Name)
+	part, placed := s.place(some.Name)
 	if len(s.Systems) == 1 && part.machine > 0 {
 		part.system = s.Systems[0].Name
 	}
-	return known && all.plain() && some.Any == nil && whole.contains(part)
+	return known && placed && all.plain() && some.Any == nil && whole.contains(part)
 }
 
 // Reserved are names that selectors give a meaning to, so that no site may bear

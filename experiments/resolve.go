@@ -93,11 +93,14 @@ func answersTo(name, system string, n *nodes.Node) bool {
 	return name == "" || name == system || name == n.Site() || system+"."+name == n.Name()
 }
 
-// residents returns the client machines at a site.
-func (w *World) residents(site string) []nodes.ID {
+// residents returns the client machines at a site, or those of a load.
+func (w *World) residents(name string) []nodes.ID {
 	var clients []nodes.ID
 	for _, group := range w.Groups {
-		clients = append(clients, w.at(site, group.Machines())...)
+		if group.Name() == name && !w.Scenario.Knows(name) {
+			return group.Machines()
+		}
+		clients = append(clients, w.at(name, group.Machines())...)
 	}
 	return clients
 }

@@ -2,6 +2,7 @@ package experiments
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -120,6 +121,12 @@ func among(text string) string {
 
 // plain tells whether the selector stands for everybody of its name.
 func (s Selector) plain() bool { return s.Random == 0 && s.Part == "" && s.Any == nil }
+
+// Fixed tells whether the selector means the same machines at any time.
+func (s Selector) Fixed() bool {
+	return s.Random == 0 && s.Part == "" && !strings.HasSuffix(s.Name, "."+roleLeader) &&
+		!slices.ContainsFunc(s.Any, func(one Selector) bool { return !one.Fixed() })
+}
 
 func join(selectors []Selector, separator string) string {
 	texts := make([]string, len(selectors))

@@ -66,7 +66,7 @@ func (s *Scenario) Build(o sim.Options) *World {
 	for i := range s.Loads {
 		w.Groups = append(w.Groups, w.startLoad(uint64(i), &s.Loads[i]))
 	}
-	w.inject(o.Seed, o.Replication)
+	w.inject()
 	return w
 }
 

@@ -1,11 +1,11 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
-	"strconv"
+	"runtime/debug"
 	"strings"
 	"time"
 
@@ -13,9 +13,7 @@ import (
 	"nines/experiments/hunt"
 	"nines/experiments/report"
 	"nines/sim"
-	"nines/sim/words"
 
-	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 )
 
@@ -39,23 +37,26 @@ func (a *app) huntCommand() *cobra.Command {
 rule is broken. Then find the smallest scenario that still breaks it, and write it to a
 file. You can run, explain and change that file, and keep it as a test.
 
-Rules are what the scenario expects to hold, such as linearizable(store). Clients must also
-be served again after the last fault. If the scenario has a monkey among its faults, that
-one strikes, and everything that the scenario expects is a rule.`,
+Rules are what the scenario expects whatever goes wrong, such as linearizable(store) or
+lost(store) = 0. Clients must also be served again after the last fault. The exit code is 1
+if a rule was broken, and 0 if none was. nines explain hunting tells you more.`,
 		Example: `  nines hunt ./mine.yaml
   nines hunt ./mine.yaml --budget 10m -o found
   nines run found/found.yaml`,
 		Args:              exactly("a scenario"),
 		ValidArgsFunction: a.completeScenario,
-		RunE: func(_ *cobra.Command, args []string) error {
+		RunE: func(command *cobra.Command, args []string) error {
+			if h.worlds > 0 && !command.Flags().Changed("budget") {
+				h.budget = 365 * 24 * time.Hour
+			}
 			h.name = args[0]
 			return h.do()
 		},
 	}
 	flags := command.Flags()
 	flags.SortFlags = false
-	flags.Var(budgetFlag(&h.budget), "budget", "how long to look")
-	flags.Var(countFlag(&h.worlds), "worlds", "how many worlds to run at most (default: as many as the budget allows)")
+	flags.Var(budgetFlag(&h.budget), "budget", "how long to look; making a scenario small takes extra time")
+	flags.Var(countFlag(&h.worlds), "worlds", "how many worlds to run; without --budget, however long that takes")
 	flags.Var(seedFlag(&h.seed), "seed", "seed of the first world; each world has the next one")
 	flags.Var(settingsFlag(&h.settings), "set", "change the scenario: a dotted path and a value; may be repeated")
 	flags.VarP(folderFlag(&h.into), "out", "o", "write found.yaml to this folder (default: a new one in results/)")
@@ -71,7 +72,7 @@ func budgetFlag(to *time.Duration) flagValue {
 	return flagValue{"TIME", sim.FormatDuration(*to), func(text string) error {
 		d, err := sim.ParseDuration(text)
 		if err == nil && d <= 0 {
-			err = errors.New("want more than no time")
+			err = errors.New("must be longer than 0s")
 		}
 		*to = d
 		return err
@@ -80,20 +81,21 @@ func budgetFlag(to *time.Duration) flagValue {
 
 // hunted is what hunt --json prints.
 type hunted struct {
-	Scenario string        `json:"scenario"`
-	Seed     report.Seed   `json:"seed"`
-	Worlds   int64         `json:"worlds"`
-	Found    *foundWorld   `json:"found"` // null: no rule was broken
-	Faults   []hunt.Struck `json:"faults"`
+	Scenario string      `json:"scenario"`
+	Seed     report.Seed `json:"seed"`
+	Found    *foundWorld `json:"found"` // null: no rule was broken
+	hunt.Coverage
 }
 
 type foundWorld struct {
-	World   report.Seed `json:"world"` // the seed of the world that broke the rule
-	Variant string      `json:"variant"`
-	Rule    string      `json:"rule"`
-	Why     string      `json:"why"`
-	Seed    report.Seed `json:"seed"` // with which the file fails
-	File    string      `json:"file"`
+	World      report.Seed `json:"world"` // the seed of the world that broke the rule
+	Variant    string      `json:"variant"`
+	Rule       string      `json:"rule"`
+	Why        string      `json:"why"`
+	Faults     int         `json:"faults"`
+	Operations int         `json:"operations"`
+	Seed       report.Seed `json:"seed"` // with which the file fails
+	File       string      `json:"file"`
 }
 
 func (h *hunting) do() error {
@@ -101,79 +103,81 @@ func (h *hunting) do() error {
 	if err != nil {
 		return err
 	}
-	stop := h.catchInterrupts()
-	defer stop.release()
-	p := h.newProgress("seconds", int64(h.budget/time.Second))
-	defer p.end()
-	start := time.Now()
-	result, err := hunt.Hunt(file, hunt.Options{
-		Registry: h.registry, Seed: h.seed, Worlds: h.worlds, Workers: int(h.workers),
-		Stop:     func() bool { return stop.wanted() || time.Since(start) > h.budget },
-		Progress: func(int64) { p.update(int64(time.Since(start)/time.Second), int64(h.budget/time.Second)) },
-	})
+	path := filepath.Join(cmp.Or(h.into, filepath.Join("results", strings.TrimSuffix(file.BaseName(), ".yaml"), time.Now().UTC().Format("20060102T150405.000Z")+"-hunt")), "found.yaml")
+	if _, err := os.Lstat(path); err == nil {
+		return misused("%s exists: remove it, or name another folder with -o", path)
+	}
+	result, err := h.search(file)
 	if err != nil {
 		return err
 	}
-	p.end()
-	out := hunted{Scenario: file.Name, Seed: report.Seed(h.seed), Worlds: result.Worlds, Faults: result.Struck}
-	switch found := result.Found; {
-	case found != nil:
-		h.code = Failed
-		out.Found = &foundWorld{report.Seed(found.World), found.Variant, found.Rule, found.Why, report.Seed(found.Seed), ""}
-		if out.Found.File, err = h.write(file, found); err != nil {
-			return notKept(err)
+	out := hunted{Scenario: file.Name, Seed: report.Seed(h.seed), Coverage: result.Coverage}
+	var lost error
+	if f := result.Found; f != nil {
+		if lost = writeNew(path, f.YAML()); lost != nil {
+			path, lost = "", misused("the scenario was not kept: %w", lost)
 		}
+		out.Found = &foundWorld{report.Seed(f.World), f.Variant, f.Rule, f.Why, f.Faults, f.Operations, report.Seed(f.Seed), path}
+	}
+	page := newPage(h.out)
+	switch {
+	case h.json && lost != nil:
+		return lost
+	case h.json:
+		return h.document(out)
+	case result.Found != nil:
+		page.found(result, path)
+	default:
+		page.covered(&result.Coverage)
+	}
+	return cmp.Or(page.print(), lost)
+}
+
+// search hunts with progress, and chooses the exit code.
+func (h *hunting) search(file *experiments.File) (*hunt.Result, error) {
+	stop := h.catchInterrupts()
+	defer stop.release()
+	if file.Variants[0].Memory() < 50<<20 { // so small a heap would be collected all the time
+		defer debug.SetGCPercent(debug.SetGCPercent(400))
+	}
+	p, start := h.newProgress("worlds", max(1, h.worlds)), time.Now()
+	defer p.end()
+	result, err := hunt.Hunt(file, hunt.Options{
+		Registry: h.registry, Seed: h.seed, Worlds: h.worlds, Workers: int(h.workers), Probe: true,
+		Spent: func() bool { return time.Since(start) > h.budget }, Interrupted: stop.wanted,
+		Progress: func(done int64) {
+			expected := max(done+1, int64(float64(done)*h.budget.Seconds()/time.Since(start).Seconds()))
+			p.update(done, min(expected, cmp.Or(h.worlds, expected)))
+		},
+		Shrinking: func(seed uint64) {
+			p.end()
+			h.say("world %d breaks a rule; looking for the smallest scenario that still does", seed)
+		},
+	})
+	switch {
+	case errors.Is(err, hunt.ErrNoRule):
+		return nil, misused("%w", err)
+	case err != nil:
+		return nil, err
 	case stop.wanted():
 		h.code = Interrupted
+	case result.Found != nil:
+		h.code = Failed
+	case result.Worlds == 0:
+		h.code = Undecided
 	}
-	if h.json {
-		return h.document(out)
-	}
-	return h.tell(&out, result)
+	return result, nil
 }
 
-// write keeps the smallest scenario in a file.
-func (h *hunting) write(file *experiments.File, found *hunt.Found) (path string, err error) {
-	dir := h.into
-	if dir == "" {
-		dir = filepath.Join("results", strings.TrimSuffix(file.BaseName(), ".yaml"), time.Now().UTC().Format("20060102T150405Z")+"-hunt")
+// writeNew writes a file that does not exist yet, and never through a link.
+func writeNew(path string, text []byte) error {
+	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
+		return err
 	}
-	if err := os.MkdirAll(dir, 0o777); err != nil {
-		return "", err
+	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
+	if err != nil {
+		return err
 	}
-	path = filepath.Join(dir, "found.yaml")
-	return path, os.WriteFile(path, found.YAML(), 0o666)
-}
-
-// tell says what was found, or what was not.
-func (h *hunting) tell(out *hunted, result *hunt.Result) error {
-	page := newPage(h.out)
-	if out.Found == nil {
-		page.heading(fmt.Sprintf("No rule was broken in %s.", words.Count(out.Worlds, "world")))
-		page.line("")
-		var rows []table.Row
-		for _, s := range out.Faults {
-			rows = append(rows, table.Row{s.Kind, words.Grouped(s.Times)})
-		}
-		page.table(table.Row{"fault", "times"}, rows)
-		return page.print()
-	}
-	faults, operations := result.Size()
-	enough := words.Count(faults, "fault") + " " + words.Agree(faults, "is", "are")
-	if operations > 0 {
-		enough = words.Count(faults, "fault") + " and " + words.Count(operations, "operation") + " are"
-	}
-	said := fmt.Sprintf("%s was broken. %s enough:", out.Found.Rule, enough)
-	if faults == 0 {
-		said = out.Found.Rule + " was broken, and it takes no fault:"
-	}
-	page.heading(page.wrap(said, page.style.Width))
-	page.line("")
-	page.verbatim(string(result.YAML()))
-	page.line("")
-	page.paragraphs(out.Found.Why + ".")
-	page.line("")
-	page.verbatim("file   " + out.Found.File)
-	page.verbatim("again  " + commandLine("run", out.Found.File, "--seed", strconv.FormatUint(uint64(out.Found.Seed), 10)))
-	return page.print()
+	_, err = file.Write(text)
+	return cmp.Or(err, file.Close())
 }

@@ -12,12 +12,12 @@ import (
 // fromShipped returns what a scenario does differently from the shipped one of its name and
 // title; nil if there is none, or if its expectations differ, because they are then those
 // of whoever changed it.
-func (d *decoder) fromShipped(file *experiments.File, raw []byte, settings []string) []document.Change {
-	shipped, ok := d.registry.Open(experiments.Lessons, strings.TrimSuffix(file.BaseName(), ".yaml"))
+func fromShipped(file *experiments.File, raw []byte, settings []string, reg *experiments.Registry) []document.Change {
+	shipped, ok := reg.Open(experiments.Lessons, strings.TrimSuffix(file.BaseName(), ".yaml"))
 	if !ok || len(settings) == 0 && bytes.Equal(raw, shipped) {
 		return nil
 	}
-	original, err := File(file.Name, shipped, nil, d.registry)
+	original, err := File(file.Name, shipped, nil, reg)
 	if err != nil || original.Title != file.Title {
 		return nil
 	}

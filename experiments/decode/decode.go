@@ -28,8 +28,20 @@ func FileIn(folder fs.FS, name string, raw []byte, settings []string, reg *exper
 	if err != nil {
 		return nil, err
 	}
+	file, err := read(folder, name, doc.Root, settings, reg)
+	if err == nil {
+		file.Changed = fromShipped(file, raw, settings, reg)
+	}
+	return file, err
+}
+
+// Tree is File for a scenario that a program has made.
+func Tree(name string, tree *document.Node, reg *experiments.Registry) (*experiments.File, error) {
+	return read(nil, name, tree, nil, reg)
+}
+
+func read(folder fs.FS, name string, tree *document.Node, settings []string, reg *experiments.Registry) (*experiments.File, error) {
 	d := newDecoder(reg)
-	tree := doc.Root
 	if tree.Kind != document.Map { // where a part may be empty, a scenario may not
 		d.Errorf(tree, "expected a map such as {key: value}, found %s", tree.Kind)
 		return nil, d.Err()
@@ -54,7 +66,6 @@ func FileIn(folder fs.FS, name string, raw []byte, settings []string, reg *exper
 	if err := d.Err(); err != nil {
 		return nil, err
 	}
-	file.Changed = d.fromShipped(file, raw, settings)
 	return file, nil
 }
 

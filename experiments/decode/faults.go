@@ -86,14 +86,15 @@ func (d *decoder) schedule(s *experiments.Scenario, fault *experiments.Fault, f 
 		table = param.Without(table, "repair")
 		fault.Mend = repaired.Repair().Time
 	}
-	if unfolds, ok := fault.Harm.(experiments.Unfolds); ok {
-		usually(table, f, unfolds.Usual(s.Window))
+	monkey, wild := fault.Harm.(experiments.Monkey)
+	if wild {
+		usually(table, monkey.Usual(s.Window))
 	}
 	d.Read(f, table, "faults."+fault.Name)
 	when, last := f.Get("at"), f.Get("for")
 	every, life, repair, until := f.Get("every"), f.Get("life"), f.Get("repair"), f.Get("until")
 	fault.Lasts = last != nil
-	if life == nil && table[0].Default == "" {
+	if life == nil && !wild {
 		f.Need("at")
 	}
 	if end := s.Window.End(); when != nil && fault.At >= end && s.Window.To > 0 {
@@ -105,23 +106,36 @@ func (d *decoder) schedule(s *experiments.Scenario, fault *experiments.Fault, f 
 	if life != nil && every != nil {
 		d.Errorf(every, "%q and %q exclude each other: both say when the fault comes back", "life", "every")
 	}
-	if until != nil && fault.Every == nil && life == nil {
+	if until != nil && fault.Every == nil && life == nil && !wild {
 		d.Errorf(until, "the fault comes only once: %q ends a series that %q or %q makes", "until", "every", "life")
 	}
 	if until != nil && fault.Until <= fault.At {
 		d.Errorf(until, "the series ends before it begins")
 	}
+	if wild {
+		d.monkey(fault, f)
+		return
+	}
 	d.recurring(fault, f)
 	d.wearing(s, fault, f)
 }
 
-// usually gives those keys of a schedule a default that are not written; how long a fault
-// lasts has two.
-func usually(table []param.Param, f *document.Fields, usual experiments.Schedule) {
+// monkey reports what a monkey cannot do.
+func (d *decoder) monkey(fault *experiments.Fault, f *document.Fields) {
+	if t := fault.Target; t.Each || t.Rolling || len(t.Groups) > 0 && !t.Groups[0].Fixed() {
+		d.Report(f.Get(fault.Kind.Name), "a monkey chooses its victims itself", "name those among whom it chooses: all, or sites, systems and machines joined by +")
+	}
+	if life := f.Get("life"); life != nil {
+		d.Errorf(life, "%q does not apply to a monkey: say how often it strikes with %q", "life", "every")
+	}
+	if at := f.Get("at"); at != nil && f.Get("until") == nil && fault.At >= fault.Until {
+		d.Report(at, "by default the monkey stops at "+seconds(fault.Until)+", before it begins", "say when it stops with until")
+	}
+}
+
+// usually gives keys of a schedule a default.
+func usually(table []param.Param, usual experiments.Schedule) {
 	for _, entry := range usual.Entries() {
-		if f.Get(entry.Key.Text) != nil || entry.Key.Text == "repair" && f.Get("for") != nil {
-			continue
-		}
 		i := slices.IndexFunc(table, func(p param.Param) bool { return p.Name == entry.Key.Text })
 		table[i].Default = entry.Value.Text
 	}
@@ -174,16 +188,17 @@ func (d *decoder) target(s *experiments.Scenario, n *document.Node, fault *exper
 
 const aSelector = "a selector such as A1, store.leader or random(2)"
 
-// selector reads one selector, or a list of them that are meant together.
-func (d *decoder) selector(s *experiments.Scenario, n *document.Node) experiments.Selector {
+// selector reads one selector, or a list of them that are meant together. Besides machines,
+// it may name these loads.
+func (d *decoder) selector(s *experiments.Scenario, n *document.Node, loads ...string) experiments.Selector {
 	if n.Kind != document.List {
 		selector := document.Read(d.Reader.Reader, n, aSelector, experiments.ParseSelector)
-		d.chooses(s, n, selector)
+		d.chooses(s, n, selector, loads...)
 		return selector
 	}
 	var together experiments.Selector
 	for _, item := range n.Items {
-		one := d.selector(s, item)
+		one := d.selector(s, item, loads...)
 		together.Any = append(together.Any, one)
 		if item.Kind == document.List {
 			d.Errorf(item, "a list within a group: write the machines side by side")
@@ -203,7 +218,7 @@ func (d *decoder) groups(s *experiments.Scenario, n *document.Node, kind *experi
 	items := d.oneOrMore(n)
 	var t experiments.Target
 	for _, item := range items {
-		t.Groups = append(t.Groups, d.selector(s, item))
+		t.Groups = append(t.Groups, d.selector(s, item, d.named.loads...))
 	}
 	t.Text = t.String()
 	least := kind.Least
@@ -236,14 +251,14 @@ func (d *decoder) disjoint(s *experiments.Scenario, items []*document.Node, grou
 }
 
 // chooses reports a name in a selector that nothing bears.
-func (d *decoder) chooses(s *experiments.Scenario, n *document.Node, selector experiments.Selector) {
+func (d *decoder) chooses(s *experiments.Scenario, n *document.Node, selector experiments.Selector, loads ...string) {
 	for _, one := range selector.Any {
-		d.chooses(s, n, one)
+		d.chooses(s, n, one, loads...)
 	}
 	if !d.sited || len(s.Systems) < len(d.named.systems) || selector.Name == "" {
 		return // what a system that is wrong would have had is not known
 	}
-	if !s.Knows(selector.Name) {
+	if !s.Knows(selector.Name) && !(selector.Fixed() && slices.Contains(loads, selector.Name)) {
 		d.Missing(n, "site, system or machine", selector.Name, s.PlaceNames())
 	}
 }

@@ -53,7 +53,8 @@ type loading struct {
 // Which keys have no meaning for a closed load, and which for a script.
 var (
 	ofOpen       = []string{"surge", "arrivals", "users"}
-	ofOperations = []string{"reads", "asks", "keys", "touches", "at", "pinned", "patience", "from", "to"}
+	ofOperations = []string{"reads", "asks", "keys", "touches", "from", "to"}
+	ofUsers      = []string{"at", "pinned", "patience"} // unless its steps name their users
 )
 
 // Params returns the keys of a load, but those of open loads only.
@@ -61,7 +62,7 @@ func (g *loading) Params() []param.Param {
 	l := g.load
 	return append([]param.Param{
 		{Name: "calls", Value: param.Custom("system", g.callee), Needed: true, Doc: "the system that the clients ask"},
-		{Name: "at", Value: param.Custom("site", func(n *document.Node) { l.Site = g.Site(n) }), Doc: "the site of the clients; default: no site, so that no partition cuts them off"},
+		{Name: "at", Value: param.Custom("site", func(n *document.Node) { l.Site = g.Site(n) }), Doc: "the site of the clients; default: no site, so that a partition cuts them off only if it names the load"},
 		{Name: "pinned", Value: param.Bool(&l.Pinned), Doc: "true: the clients ask only machines at their own site; false: they turn to any other machine when one fails"},
 		{Name: "open", Value: param.Custom("rate", g.rate), Doc: "operations arrive at this rate, whether or not they are served: 80/s; see open"},
 		{Name: "closed", Value: param.Custom("map", g.closed), Doc: "clients wait for an answer before they ask again; see closed"},
@@ -106,8 +107,12 @@ func (d *decoder) load(s *experiments.Scenario, entry document.Entry, path strin
 	case "closed":
 		d.senseless(f, kind, ofOpen...)
 	case "script":
-		d.senseless(f, kind, append(ofOpen, ofOperations...)...)
-		table = param.Without(table, ofOperations...)
+		unused := ofOperations
+		if steps := f.Get(kind).Items; len(steps) == 0 || steps[0].Get("user") == nil {
+			unused = slices.Concat(unused, ofUsers)
+		}
+		d.senseless(f, kind, append(ofOpen, unused...)...)
+		table = param.Without(table, unused...)
 	}
 	if f.Get("asks") != nil {
 		d.senseless(f, "asks", "reads")
@@ -285,6 +290,14 @@ func (g *loading) script(n *document.Node) {
 		if when := item.Get("at"); when != nil && len(*steps) > 0 && step.At < (*steps)[len(*steps)-1].At {
 			g.Errorf(when, "this step is to begin before the one above it")
 		}
+		switch user := item.Get("user"); {
+		case (user == nil) != (items[0].Get("user") == nil):
+			g.Errorf(item, "either all steps name their user, or none does")
+		case user == nil && step.Number > 0:
+			g.Errorf(item.Get("number"), "%q applies only to a step with %q", "number", "user")
+		case user != nil && (step.Site != "" || step.Repeat > 1):
+			g.Errorf(user, "a step with a user has no site and is not repeated: use the keys at and retry of the load")
+		}
 		*steps = append(*steps, step)
 	}
 }
@@ -296,6 +309,8 @@ func (d *decoder) stepTable(step *workloads.Step, verbs ...*ask.Verb) []param.Pa
 		{Name: "at", Value: instant(&step.At), Needed: true, Doc: "the earliest time at which it is sent"},
 		{Name: "site", Value: param.Custom("site", func(n *document.Node) { step.Site = d.Site(n) }), Doc: "the site of its client, who asks a machine there; default: any machine"},
 		{Name: "machine", Value: param.Text(&step.Asks), Doc: "the machine that it asks, such as store.A1; default: any at its site"},
+		{Name: "user", Value: param.Int(&step.User, 1, workloads.UsersMax), Doc: "who sends it: 1, 2 and so on. Steps with users do not wait for each other, and choose machines as the users of an open load do"},
+		{Name: "number", Value: param.Int(&step.Number, 1, workloads.OperationsMax), Doc: "with user: its messages get the delays and losses of this operation of an open load; nines hunt writes it where they matter; default: its place in the script"},
 		{Name: "repeat", Value: param.Int(&step.Repeat, 1, 1_000_000), Doc: "how many attempts are made until one is answered; default: 1"},
 	}
 	for _, verb := range verbs {
@@ -332,8 +347,8 @@ func (g *loading) step(n *document.Node) workloads.Step {
 	f.Choose(names...)
 	g.Read(f, g.stepTable(&step, verbs...), "")
 	f.Done()
-	if machine := f.Get("machine"); machine != nil && !slices.Contains(g.scenario.Machines(experiments.Selector{Name: g.load.Calls}), step.Asks) {
-		g.Missing(machine, "machine", step.Asks, g.scenario.Machines(experiments.Selector{Name: g.load.Calls}))
+	if machine := f.Get("machine"); machine != nil && !slices.Contains(g.scenario.Askable(g.load), step.Asks) {
+		g.Missing(machine, "machine that these clients may ask", step.Asks, g.scenario.Askable(g.load))
 	}
 	if when := f.Get("at"); when != nil && step.At >= window.To && window.To > 0 {
 		g.Errorf(when, "the run is measured until %v: the step comes too late", seconds(window.To))

@@ -1,13 +1,14 @@
 package faults
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"nines/experiments"
 	"nines/experiments/param"
+	"nines/network"
 	"nines/sim"
 	"nines/sim/dist"
 )
@@ -16,98 +17,35 @@ import (
 func monkeyFault() *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: "monkey", New: func() param.Grouped { return new(monkey) },
-		Target:  "a selector of machines without a choice, such as all, A or store",
+		Target:  "the machines among which it chooses, such as all, A, store or web+db",
 		Example: "{monkey: store, kinds: [crash, pause, partition], at-once: 2, until: 40s}",
-		Doc: "Something goes wrong, again and again: other faults strike at random times. Each run has its own. The trace shows each fault as you would write it in a scenario. " +
-			"After until, everything is healed.",
+		Doc: "Other faults strike at random times, and each run gets different ones. The trace shows each fault as you would write it in a scenario. " +
+			"The keys \"every\" and \"for\" say how often they strike and how long they last. Without these keys, each run has a pace of its own. " +
+			"At the time \"until\", everything is healed. By default, that is after two thirds of the run.",
 	}
-}
-
-// prank is a way in which a monkey makes trouble.
-type prank struct {
-	kind, params string
-	disk         bool // it needs one
-	// A disk may lose what it said was safe, or a machine its disk. Few systems promise to
-	// survive that, so that a monkey does it only if it is told to.
-	forgets bool
-}
-
-var pranks = []prank{
-	{kind: "crash"}, {kind: "kill"}, {kind: "pause"}, {kind: "slow", params: "{factor: 100}"},
-	{kind: "partition"}, {kind: "partition", params: "{hold: true}"}, {kind: "partition", params: "{loss: 50%}"},
-	{kind: "one-way"}, {kind: "bridge"}, {kind: "ring"},
-	{kind: "degrade", params: "{latency: 100}"}, {kind: "degrade", params: "{loss: 20%, duplicate: 20%, reorder: 50%}"},
-	{kind: "clock-jump", params: "{by: 10s}"}, {kind: "clock-jump", params: "{by: -10s}"}, {kind: "clock-drift", params: "{ppm: 100000}"},
-	{kind: "slow-disk", params: "{factor: 100}", disk: true}, {kind: "stuck-disk", disk: true}, {kind: "full-disk", disk: true}, {kind: "dead-disk", disk: true},
-	{kind: "fail"},
-	{kind: "amnesia", forgets: true}, {kind: "rot", disk: true, forgets: true}, {kind: "latent-error", disk: true, forgets: true},
-	{kind: "lying-sync", disk: true, forgets: true}, {kind: "lost-writes", params: "{share: 10%}", disk: true, forgets: true},
-	{kind: "misdirected-writes", params: "{share: 10%}", disk: true, forgets: true},
-}
-
-// prankNames are the faults that a monkey knows.
-func prankNames(forgetful bool) (names []string) {
-	for _, p := range pranks {
-		if !slices.Contains(names, p.kind) && (forgetful || !p.forgets) {
-			names = append(names, p.kind)
-		}
-	}
-	return names
 }
 
 type monkey struct {
 	kinds  []string
 	atOnce int64
+	ambush bool
 }
 
 func (m *monkey) Params() []param.Param {
 	return []param.Param{
-		{Name: "kinds", Value: param.Words(&m.kinds, prankNames(true)...),
+		{Name: "kinds", Value: param.Words(&m.kinds, prankNames()...),
 			Doc: "the faults that may strike; default: all that do not make a disk forget what it had stored"},
-		{Name: "at-once", Value: param.Int(&m.atOnce, 1, 1000), Default: "2", Doc: "how many faults may last at the same time, at most"},
+		{Name: "at-once", Value: param.Int(&m.atOnce, 1, 1000), Default: "3", Doc: "how many faults may last at the same time, at most"},
+		{Name: "ambush", Value: param.Bool(&m.ambush),
+			Doc: "true: the monkey also waits for messages, and strikes their sender and receiver at that moment. That finds more bugs, but two designs no longer meet the same faults. " +
+				"Default: false; in a hunt it is true, unless you set \"every\""},
 	}
 }
 
-// Usual is trouble in the first two thirds of a run, twenty times.
+// Usual is trouble in the first two thirds of a run.
 func (m *monkey) Usual(w experiments.Window) experiments.Schedule {
 	length := w.To.Sub(sim.Start)
-	often := dist.Exponential(length / 30)
-	return experiments.Schedule{At: sim.Start.Add(length / 50), Until: sim.Start.Add(length / 3 * 2), Every: often, Mend: often}
-}
-
-// Unfold draws the faults of one run. Each run has only some of the kinds, and a tempo of its
-// own: many different runs find more than many alike ("swarm testing", Groce et al. 2012).
-func (m *monkey) Unfold(s *experiments.Scenario, f *experiments.Fault, draw *sim.Stream) (all []experiments.Fault) {
-	swarm := m.swarm(draw)
-	tempo := []time.Duration{1, 3, 10}
-	oftener, shorter := tempo[draw.Below(3)], tempo[draw.Below(3)]
-	until := f.Until
-	if until == 0 {
-		until = s.Window.To
-	}
-	grid := grain(until.Sub(f.At))
-	var ends []sim.Time // of those that still last
-	for at := f.At; at < until; at = at.Add(max(grid, dist.Delay(f.Every, draw)/oftener)) {
-		length := f.For
-		if f.Mend != nil {
-			length = dist.Delay(f.Mend, draw) / shorter
-		}
-		begin := at.Add(-at.Sub(sim.Start) % grid)
-		length = min(max(grid, length-length%grid), until.Sub(begin))
-		ends = slices.DeleteFunc(ends, func(end sim.Time) bool { return end <= begin })
-		one, ok := pick(s, f, swarm, draw)
-		if !ok || int64(len(ends)) >= m.atOnce {
-			continue
-		}
-		one.Name = fmt.Sprintf("%s-%d", f.Name, len(all)+1)
-		one.At = begin
-		if !one.Kind.Instant {
-			one.For, one.Lasts = length, true
-			ends = append(ends, begin.Add(length))
-		}
-		all = append(all, one)
-	}
-	return all
+	return experiments.Schedule{At: sim.Start.Add(length / 50), Until: sim.Start.Add((length / 3 * 2).Truncate(grain(length)))}
 }
 
 // grain rounds times, so that people can read them: to a thousandth of a span or less.
@@ -119,80 +57,154 @@ func grain(span time.Duration) time.Duration {
 	return unit
 }
 
-// swarm draws about half of what the monkey may do.
-func (m *monkey) swarm(draw *sim.Stream) []prank {
-	var known, some []prank
-	for _, p := range pranks {
-		if m.kinds == nil && p.forgets || m.kinds != nil && !slices.Contains(m.kinds, p.kind) {
-			continue
-		}
-		if known = append(known, p); draw.Below(2) == 0 {
-			some = append(some, p)
-		}
-	}
-	if some == nil {
-		return known
-	}
-	return some
+// spree is what a monkey does in one run. Each run has only some of the pranks, and a pace of
+// its own: many different runs find more than many alike ("swarm testing", Groce et al. 2012).
+type spree struct {
+	*monkey
+	victims
+	world   *experiments.World
+	fault   *experiments.Fault
+	draw    sim.Stream
+	pranks  []prank
+	pace    time.Duration // mean time between faults, where the scenario does not say it
+	grid    time.Duration
+	lasting []lasting
+	count   int64 // of faults
+
+	seen    map[string]uint64 // messages that have arrived, by kind
+	picky   bool              // it waits for rare kinds only
+	resting sim.Time          // until then it lets the last ambush take effect
+	prey    sim.Key           // draws the kinds that it waits for
 }
 
-// pick draws what happens to whom; ok is false if that cannot happen to them.
-func pick(s *experiments.Scenario, f *experiments.Fault, among []prank, draw *sim.Stream) (one experiments.Fault, ok bool) {
-	p := among[draw.Below(uint64(len(among)))]
-	one.Kind = kindOf(p.kind)
-	one.Harm = one.Kind.New()
-	param.Set(one.Harm, p.params)
-	whom := f.Target.Groups[0]
-	victims := s.Machines(whom)
-	if components := s.Components(whom); p.kind == "fail" || p.disk && len(components) > 0 {
-		one.Target.Components, victims = true, components
-	} else if whom.Name == "" && one.Kind.Rest && len(s.Sites) > 1 && draw.Below(2) == 0 {
-		victims = s.SiteNames() // the clients there are cut off with them
+// lasting is a fault that has not ended.
+type lasting struct {
+	*experiments.Fault
+	heal func()
+}
+
+// Release begins the trouble.
+func (m *monkey) Release(w *experiments.World, f *experiments.Fault) {
+	span, entity := f.Until.Sub(f.At), sim.HashString(f.Name)
+	s := &spree{monkey: m, world: w, fault: f, grid: grain(span), draw: w.Engine.Key("monkey", entity).At(0, 0)}
+	s.victims = victimsOf(w.Scenario, f.Target.Groups[0])
+	s.pranks = s.swarm(m.kinds, &s.draw)
+	if len(s.pranks) == 0 || f.Lasts && f.For == 0 {
+		return
 	}
-	for _, group := range divide(victims, one.Kind, draw) {
-		selector, err := experiments.ParseSelector(strings.Join(group, "+"))
-		if err != nil {
-			panic("faults: " + err.Error())
+	s.pace = max(1, span/oneOf[time.Duration](&s.draw, 10, 15, 20, 60))
+	if m.ambush && s.draw.Below(4) > 0 {
+		s.seen, s.prey = make(map[string]uint64), w.Engine.Key("monkey.prey", entity)
+		s.picky = s.draw.Below(3) > 0
+		w.Network.Observe(s)
+	}
+	s.wait(f.At)
+}
+
+// wait strikes after a while, and waits again.
+func (s *spree) wait(from sim.Time) {
+	gap := dist.Delay(cmp.Or(s.fault.Every, dist.Exponential(s.pace)), &s.draw)
+	at := from.Add(max(s.grid, gap.Truncate(s.grid)))
+	s.at(at, func() {
+		if at >= s.resting {
+			s.strike(at, s.leader())
 		}
-		one.Target.Groups = append(one.Target.Groups, selector)
-	}
-	one.Target.Text = one.Target.String()
-	return one, len(one.Target.Groups) > 0
+		s.wait(at)
+	})
 }
 
-// divide draws the victims of a fault: the groups between which it is, or one group; none if
-// there are too few.
-func divide(victims []string, kind *experiments.FaultKind, draw *sim.Stream) [][]string {
-	count := uint64(len(victims))
-	shuffle(victims, draw)
-	switch {
-	case count == 0 || kind.Groups && count < uint64(max(2, kind.Least)):
-		return nil
-	case kind.Rest && count > 2 && draw.Below(2) == 0: // two groups, which others can reach
-		half := 1 + draw.Below(count-1)
-		return [][]string{victims[:half], victims[half:]}
-	case kind.Rest: // some are cut off from everybody else
-		return [][]string{victims[:1+draw.Below(count-1)]}
-	case kind.Groups:
-		groups := make([][]string, kind.Least)
-		for i, name := range victims {
-			groups[i%len(groups)] = append(groups[i%len(groups)], name)
+// leader returns a machine that leads, for most faults of a monkey that lays ambushes.
+func (s *spree) leader() string {
+	if s.seen == nil || s.draw.Below(3) == 0 {
+		return ""
+	}
+	for _, n := range s.world.Cluster.All() {
+		if l, ok := n.Protocol().(experiments.Leader); ok && l.Leader() && slices.Contains(s.machines, n.Name()) {
+			return n.Name()
 		}
-		return groups
-	case draw.Below(4) == 0:
-		return [][]string{victims[:1+draw.Below(count)]}
 	}
-	return [][]string{victims[:1]}
+	return ""
 }
 
-func shuffle(names []string, draw *sim.Stream) {
-	for i := len(names) - 1; i > 0; i-- {
-		j := draw.Below(uint64(i) + 1)
-		names[i], names[j] = names[j], names[i]
+// at does something later, unless the trouble is over by then.
+func (s *spree) at(when sim.Time, do experiments.Calling) {
+	if e := s.world.Engine; when < s.fault.Until {
+		e.ScheduleAs(sim.NewCause(e.Source("fault "+s.fault.Name, sim.NoEntity), 0), when, do, sim.Event{Kind: e.Kind("monkey")})
 	}
 }
 
-func kindOf(name string) *experiments.FaultKind {
-	all := All()
-	return all[slices.IndexFunc(all, func(k *experiments.FaultKind) bool { return k.Name == name })]
+// strike injects a fault, unless there are too many. It aims at one machine, or at any if
+// that is empty.
+func (s *spree) strike(at sim.Time, machine string) {
+	s.lasting = slices.DeleteFunc(s.lasting, func(l lasting) bool { return l.At.Add(l.For) < at })
+	if int64(len(s.lasting)) >= s.atOnce || at >= s.fault.Until {
+		return
+	}
+	s.count++
+	f := s.play(oneOf(&s.draw, s.pranks...), machine, &s.draw)
+	f.Name, f.At = fmt.Sprintf("%s-%d", s.fault.Name, s.count), at
+	if !f.Kind.Instant {
+		f.For, f.Lasts = min(s.length(f.Kind), s.fault.Until.Sub(at)), true
+	}
+	s.lasting = append(s.lasting, lasting{f, s.world.Inject(f, s.fault.Name)})
 }
+
+// length draws how long a fault lasts. Some are over before anybody has noticed them.
+func (s *spree) length(kind *experiments.FaultKind) time.Duration {
+	if s.fault.Lasts {
+		return s.fault.For
+	}
+	means := []time.Duration{s.pace / 20, s.pace, 2 * s.pace, 4 * s.pace}
+	if kind.Downs { // a restart matters, however quick it is
+		means[3] = means[0]
+	}
+	usual := dist.Exponential(max(1, oneOf(&s.draw, means...)))
+	return max(s.grid, dist.Delay(cmp.Or(s.fault.Mend, usual), &s.draw).Truncate(s.grid))
+}
+
+// Packet lays an ambush. Many bugs need a fault between two steps of a protocol, and a random
+// time hardly ever falls there. Rare kinds of messages, such as votes, are ambushed about as often
+// as frequent ones. It implements network.Observer.
+func (s *spree) Packet(p network.Passage) {
+	w, now := s.world, s.world.Engine.Now()
+	if p.Step != network.Arrived || now >= s.fault.Until {
+		return
+	}
+	kind := w.Network.Kind(p.Packet.Message)
+	if wanted := s.prey.At(0, sim.HashString(kind)); wanted.Below(2) > 0 {
+		return
+	}
+	ends := []string{w.Cluster.Node(p.Packet.From).Name(), w.Cluster.Node(p.Packet.To).Name()}
+	if ends = slices.DeleteFunc(ends, func(name string) bool { return !slices.Contains(s.machines, name) }); len(ends) == 0 {
+		return
+	}
+	s.seen[kind]++
+	often := s.seen[kind] / uint64(1+now.Sub(sim.Start)/s.pace) // between two faults
+	if now <= max(s.fault.At, s.resting) || s.picky && often > 3 || s.draw.Below(2+often*min(often, 4)) > 0 {
+		return
+	}
+	s.resting = now.Add(oneOf(&s.draw, 0, s.pace, 2*s.pace))
+	delay := time.Duration(s.draw.Below(1+uint64(now.Sub(p.Packet.Sent)))) / oneOf[time.Duration](&s.draw, 1, 4)
+	at := sim.Start.Add(now.Add(delay).Sub(sim.Start).Truncate(time.Microsecond) + time.Microsecond)
+	s.at(at, func() { s.pounce(ends) })
+}
+
+// Fault implements network.Observer.
+func (*spree) Fault(*network.Effect) {}
+
+// pounce strikes some of the machines now. The end of a fault can come at the worst moment,
+// too, so it may heal all others first.
+func (s *spree) pounce(machines []string) {
+	if s.draw.Below(2) == 0 {
+		for _, l := range s.lasting {
+			l.heal()
+		}
+	}
+	for _, name := range machines {
+		if s.draw.Below(6) > 0 {
+			s.strike(s.world.Engine.Now().Add(time.Microsecond), name)
+		}
+	}
+}
+
+func oneOf[T any](draw *sim.Stream, all ...T) T { return all[draw.Below(uint64(len(all)))] }

@@ -25,7 +25,7 @@ func partitions() []*experiments.FaultKind {
 		return &experiments.FaultKind{
 			Name: name, Doc: doc, Example: example,
 			Groups: true, Least: least, Most: most, Rest: least == 2,
-			Target: "a list of groups, each a selector; if a group is a site, the clients there belong to it",
+			Target: "a list of groups, each a selector or a load; if a group is a site, the clients there belong to it",
 			New:    func() param.Grouped { return &cut{shape: s} },
 		}
 	}
@@ -118,7 +118,7 @@ func describe(e network.Effect) string {
 func degrade() *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: "degrade", Groups: true, Least: 2, Most: 2, Rest: true,
-		Target:  "a list of two groups, each a selector: the links between them get worse; if you name only one group, its links to everybody else do",
+		Target:  "a list of two groups, each a selector or a load: the links between them get worse; if you name only one group, its links to everybody else do",
 		Example: "{degrade: [A, B], latency: 10, loss: 1%, at: 10s, for: 20s}",
 		Doc:     "The links between the groups get worse, in both directions. The parameters say how. A network that works, but badly, is called a grey failure.",
 		New:     func() param.Grouped { return new(degradation) },

@@ -1,45 +1,130 @@
 package hunt
 
 import (
-	"cmp"
-	"maps"
 	"slices"
 
 	"nines/experiments"
+	"nines/nodes/ask"
+	"nines/sim"
+	"nines/sim/words"
+	"nines/workloads/history"
+	"nines/workloads/measure"
 )
 
-// Struck says how often a kind of fault struck in all worlds of a hunt.
-type Struck struct {
-	Kind   string // crash, partition, …
-	Times  int64
-	Missed int64 // it found nobody to hit
+// Coverage says what a hunt has tried.
+type Coverage struct {
+	Worlds int64    `json:"worlds"`
+	Rules  []Rule   `json:"rules"`
+	Struck []Struck `json:"faults"`
+	// States are those in which a fault has found a system: "leader" (it hit one), "disk" (it hit
+	// one at work), "request" (one was under way), "overlap" (another fault was in force), and the
+	// names of events that were going on, such as "suspicion".
+	States []string `json:"states"`
+	// LastNew is the last world, from 1, in which a kind of fault met a state for the first time.
+	LastNew int64 `json:"lastNew"`
 }
 
-// cover counts the faults of one world.
-func cover(all map[string]*Struck, seen *experiments.Observation) {
-	if seen == nil {
-		return
+// Rule says how often a rule was put to the test.
+type Rule struct {
+	Text   string `json:"text"`
+	Worlds int64  `json:"worlds"` // to which it applied
+	Judged int64  `json:"judged"` // of these: had a verdict
+}
+
+// Struck says what a kind of fault has met and done.
+type Struck struct {
+	Kind     string           `json:"kind"` // crash, partition, …
+	Times    int64            `json:"times"`
+	Met      map[string]int64 `json:"met"`      // times, by state
+	Probed   int64            `json:"probed"`   // worlds that were run again without this kind
+	Mattered int64            `json:"mattered"` // of these: operations, messages or events were different
+}
+
+// of returns the counts of a kind of fault.
+func (c *Coverage) of(kind string) *Struck {
+	i := slices.IndexFunc(c.Struck, func(s Struck) bool { return s.Kind == kind })
+	if i < 0 {
+		i, c.Struck = len(c.Struck), append(c.Struck, Struck{Kind: kind, Met: make(map[string]int64)})
 	}
-	for _, p := range seen.Episodes {
-		if p.As == nil {
+	return &c.Struck[i]
+}
+
+// add counts one more world.
+func (c *Coverage) add(w *world) {
+	c.Worlds++
+	for i, judged := range w.judged {
+		text := w.rules[i].Text
+		k := slices.IndexFunc(c.Rules, func(r Rule) bool { return r.Text == text })
+		if k < 0 {
+			k, c.Rules = len(c.Rules), append(c.Rules, Rule{Text: text})
+		}
+		if c.Rules[k].Worlds++; judged {
+			c.Rules[k].Judged++
+		}
+	}
+	for i, p := range w.seen.Episodes {
+		if p.As == nil || p.Missed {
 			continue
 		}
-		kind := p.As.Kind.Name
-		if all[kind] == nil {
-			all[kind] = &Struck{Kind: kind}
+		struck := c.of(p.As.Kind.Name)
+		struck.Times++
+		for _, state := range w.states(i) {
+			if struck.Met[state]++; struck.Met[state] == 1 {
+				c.States, c.LastNew = words.Once(c.States, state), c.Worlds
+			}
 		}
-		all[kind].Times++
-		if p.Missed {
-			all[kind].Missed++
+	}
+	if w.probed != "" {
+		if c.of(w.probed).Probed++; w.mattered {
+			c.of(w.probed).Mattered++
 		}
 	}
 }
 
-func inOrder(all map[string]*Struck) (list []Struck) {
-	for _, s := range slices.SortedFunc(maps.Values(all), func(x, y *Struck) int {
-		return cmp.Or(cmp.Compare(y.Times, x.Times), cmp.Compare(x.Kind, y.Kind))
-	}) {
-		list = append(list, *s)
+// states returns those that an episode has met.
+func (w *world) states(episode int) (all []string) {
+	o, p := w.seen, w.seen.Episodes[episode]
+	note := func(state string, met bool) {
+		if met {
+			all = words.Once(all, state)
+		}
 	}
-	return list
+	note("leader", p.Leader)
+	note("disk", p.BusyDisk)
+	note("overlap", slices.ContainsFunc(o.Episodes[:episode], func(other *experiments.Episode) bool { return other.To > p.From }))
+	for _, l := range o.Loads {
+		recent := measure.Within(l.Operations, measure.Window{From: p.From - sim.Time(l.Load.Deadline), To: p.From}, 0)
+		note("request", slices.ContainsFunc(recent, func(e ask.Entry) bool { return e.Return > p.From }))
+	}
+	for _, c := range o.Occurrences {
+		note(c.Event, c.From < p.From && c.To > p.From)
+	}
+	return all
+}
+
+// probe runs the world again without one kind of fault. All else meets the same weather, so
+// whatever differs is the effect of these faults.
+func (w *world) probe(stop func() bool) {
+	spared, kinds := *w.scenario, []string(nil)
+	spared.Faults, spared.Expectations = w.faults(), nil
+	for _, f := range spared.Faults {
+		kinds = words.Once(kinds, f.Kind.Name)
+	}
+	if kinds == nil {
+		return
+	}
+	draw := sim.NewKey(w.seed, 0, "hunt.probe", sim.NoEntity).At(0, 0)
+	kind := oneOf(&draw, kinds)
+	spared.Faults = slices.DeleteFunc(spared.Faults, func(f experiments.Fault) bool { return f.Kind.Name == kind })
+	if other := run(&spared, w.seed, stop); !other.unfinished {
+		w.probed, w.mattered = kind, !alike(w.seen, other.seen)
+	}
+}
+
+// alike tells whether two runs had the same operations, messages and events.
+func alike(a, b *experiments.Observation) bool {
+	return slices.Equal(a.Messages, b.Messages) && slices.Equal(a.Occurrences, b.Occurrences) &&
+		slices.EqualFunc(a.Loads, b.Loads, func(x, y experiments.LoadHistory) bool {
+			return slices.Equal(x.Operations, y.Operations) && slices.EqualFunc(x.Ops, y.Ops, func(p, q history.Op) bool { return p.Result == q.Result })
+		})
 }

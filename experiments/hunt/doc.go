@@ -6,9 +6,9 @@
 // What is left is an ordinary scenario: one or two faults, a few operations, and the expectation
 // that fails. It can be read, run, explained, drawn and kept as a test.
 //
-//	found, err := hunt.Hunt(file, hunt.Options{Registry: systems.Builtin(), Worlds: 1000})
-//	if found != nil {
-//		fmt.Printf("%s", found.YAML())
+//	result, err := hunt.Hunt(file, hunt.Options{Registry: systems.Builtin(), Worlds: 1000})
+//	if err == nil && result.Found != nil {
+//		fmt.Printf("%s", result.YAML())
 //	}
 //
 // There are two judgements. While there is trouble nothing wrong may happen: every rule that the
@@ -16,8 +16,16 @@
 // system must make progress: each load must be served again. TigerBeetle's simulator (VOPR) calls
 // these the safety and the liveness mode.
 //
-// Shrinking follows Zeller and Hildebrandt (2002), "Simplifying and Isolating Failure-Inducing
-// Input": leave parts out, in ever smaller portions, as long as the rest still fails. It works
-// because random draws are addressed by what they are for. A world in which a fault is left out is
-// otherwise the same world.
+// Shrinking has three steps. The first follows Zeller and Hildebrandt (2002), "Simplifying and
+// Isolating Failure-Inducing Input": leave out faults and operations, in ever smaller portions, as
+// long as the rest still fails. That works because random draws are addressed by what they are
+// for, so the rest of the world stays as it is. The second step moves what is left at random, until
+// one more thing can go. The third makes it easy to read: plain faults, steady links, round times.
+//
+// # Glossary
+//
+//   - world: one run with faults of its own, known by its seed
+//   - rule: an expectation that every world must meet
+//   - monkey: the fault that draws the faults of a world; see package faults
+//   - plan: a world with its faults and operations written out
 package hunt

@@ -29,11 +29,15 @@ measure: {to: 20s}
 	fmt.Printf("%s", result.YAML())
 	// Output:
 	// linearizable(store)
-	// sites: {A: 2}
-	// systems: {store: {kind: register, protocol: lww}}
+	// sites: {A: 2, B: 3}
+	// links: {default: 1ms}
+	// systems: {store: {kind: register, protocol: lww, replicas: 3}}
 	// load:
-	//   client-1: {calls: store, script: [{at: 2s, write: 2}, {at: 2s, read: 2}]}
-	// measure: {to: 3s}
-	// faults: {partition: {partition: store.A2, at: 1s}}
+	//   users:
+	//     calls: store
+	//     script: [{at: 700ms, user: 1, write: 0}, {at: 800ms, user: 2, read: 0}]
+	// faults: {one-way: {one-way: A, at: 400ms}}
+	// measure: {to: 900ms}
+	// study: {replications: 1}
 	// expect: [linearizable(store)]
 }

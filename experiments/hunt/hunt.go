@@ -2,159 +2,211 @@ package hunt
 
 import (
 	"cmp"
+	"errors"
 	"runtime"
 	"sync"
-	"time"
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/sim"
-	"nines/sim/words"
 )
 
-// Options of a hunt. Registry is needed.
+// Options of a hunt. Registry is needed. The functions may be nil, and may be called from
+// several goroutines at a time.
 type Options struct {
 	Registry *experiments.Registry
-	Seed     uint64      // of the first world; the next world of a variant has the next seed
-	Worlds   int64       // at most; 0: until Stop
-	Workers  int         // runs at a time; 0: one a core; changes no result
-	Stop     func() bool // tells when to give up; nil: never
-	Progress func(worlds int64)
+	Seed     uint64 // of the first world; the next world of a variant has the next seed
+	Worlds   int64  // at most; 0: until Spent
+	Workers  int    // runs at a time; 0: one for each core; changes no result
+	Probe    bool   // run some worlds again without one kind of fault, for Struck.Mattered
+
+	Spent       func() bool // ends the search; a world that was found is still made small
+	Interrupted func() bool // ends the search and the shrinking
+	Progress    func(worlds int64)
+	Shrinking   func(seed uint64) // a world has been found
 }
 
-// Found is a world that breaks a rule.
+// Result is what came of a hunt.
+type Result struct {
+	*Found // nil: no rule was broken
+	Coverage
+}
+
+// Found is a world that breaks a rule, made small.
 type Found struct {
-	World   uint64         // its seed
+	World   uint64         // the seed of the first world that broke the rule
 	Variant string         // of the scenario
-	Rule    string         // the expectation that is not met
-	Seed    uint64         // with which the smallest scenario fails; 1 if at all possible
+	Rule    string         // the expectation that is not met; empty: the run ends with an error
+	Why     string         // what a run of the smallest scenario says: the checker's reason, or the error
 	Tree    *document.Node // the smallest scenario
-	Why     string         // what a run of it says: the reason of the checker, or how the run stopped
-	Tried   int64          // scenarios that were run to make it smaller
+	Seed    uint64         // with which that fails; it says so itself
+
+	Faults, Operations int // of the smallest scenario
 }
 
 // YAML returns the smallest scenario as a file.
 func (f *Found) YAML() []byte { return document.Print(f.Tree) }
 
-// Size returns how many faults and operations of a script the smallest scenario has.
-func (f *Found) Size() (faults, operations int) {
-	loads := f.Tree.Get("load")
-	for i := range size(loads) {
-		operations += size(loads.Entries[i].Value.Get("script"))
-	}
-	return size(f.Tree.Get("faults")), operations
-}
-
-// Result is what came of a hunt.
-type Result struct {
-	*Found       // nil: nothing was found
-	Worlds int64 // that were run
-	Struck []Struck
-}
+// ErrNoRule says that nothing could be found in a scenario, however long the hunt.
+var ErrNoRule = errors.New("the scenario has no rule that a fault could break: add a load, or an expectation such as lost(store) = 0")
 
 // Hunt runs the variants of a scenario in turn until a world breaks a rule, and makes that world
-// small. The world found is the first in order, whatever the number of workers.
+// small. The result is the same with any number of workers.
 func Hunt(file *experiments.File, o Options) (*Result, error) {
-	h := &hunter{Options: o}
+	h, result := &hunter{Options: o}, new(Result)
 	for _, s := range file.Variants {
-		prepared, err := prepare(s, o.Registry)
+		q, err := prepare(file, s, o.Registry)
 		if err != nil {
 			return nil, err
 		}
-		h.variants = append(h.variants, prepared)
+		if len(q.wild.Expectations) > 0 {
+			h.variants = append(h.variants, q)
+		}
 	}
-	result := &Result{}
-	found := h.search(result)
-	if found < 0 {
-		return result, nil
+	if h.variants == nil {
+		return nil, ErrNoRule
 	}
-	var err error
-	result.Found, err = h.shrink(found)
-	return result, err
+	h.search(func(w *world) bool {
+		result.add(w)
+		if o.Progress != nil {
+			o.Progress(result.Worlds)
+		}
+		if w.broken() {
+			h.first = w
+		}
+		return w.broken()
+	})
+	if h.first != nil {
+		if o.Shrinking != nil {
+			o.Shrinking(h.first.seed)
+		}
+		result.Found = h.smallest()
+	}
+	return result, nil
 }
 
 // hunter looks for a world that breaks a rule.
 type hunter struct {
 	Options
-	variants []*experiments.Scenario
+	variants []quarry
+	first    *world // that broke one
 }
 
-// world returns the scenario and the seed of a world.
-func (h *hunter) world(number int64) (*experiments.Scenario, uint64) {
+func (h *hunter) interrupted() bool { return h.Interrupted != nil && h.Interrupted() }
+
+func (h *hunter) over() bool { return h.interrupted() || h.Spent != nil && h.Spent() }
+
+// Of so many worlds, one has the faults that the scenario was written with, and one is probed.
+// The first few are all probed.
+const (
+	rarely      = 16
+	probedFirst = 128
+)
+
+// world runs the world of a number.
+func (h *hunter) world(number int64) *world {
 	variants := int64(len(h.variants))
-	return h.variants[number%variants], h.Seed + uint64(number/variants)
+	q, seed := &h.variants[number%variants], h.Seed+uint64(number/variants)
+	s := q.wild
+	if q.tame != nil && seed%rarely == 0 {
+		s = q.tame
+	}
+	w := run(s, seed, h.over)
+	if w.stuck() && s == q.wild && q.patient != nil {
+		w = run(q.patient, seed, h.over)
+	}
+	w.rules = cmp.Or(q.patient, q.wild).Expectations
+	if h.Probe && !w.broken() && (number < probedFirst || seed%rarely == 1) {
+		w.probe(h.over)
+	}
+	return w
 }
 
-// search returns the first world that breaks a rule, or -1.
-func (h *hunter) search(result *Result) (first int64) {
-	var (
-		lock    sync.Mutex
-		group   sync.WaitGroup
-		next    int64
-		covered = make(map[string]*Struck)
-	)
-	first = -1
-	take := func() (world int64, ok bool) {
-		lock.Lock()
-		defer lock.Unlock()
-		if first >= 0 || h.Worlds > 0 && next >= h.Worlds || h.Stop != nil && h.Stop() {
-			return 0, false
+// search runs worlds on all workers, and shows them to enough in order until it says so.
+func (h *hunter) search(enough func(*world) bool) {
+	workers := cmp.Or(h.Workers, runtime.GOMAXPROCS(0))
+	var group sync.WaitGroup
+	defer group.Wait()
+	var ahead []chan *world // twice as many as workers, because worlds differ in length
+	busy := make(chan struct{}, workers)
+	for next := int64(0); ; ahead = ahead[1:] {
+		for ; len(ahead) < 2*workers && (h.Worlds == 0 || next < h.Worlds) && !h.over(); next++ {
+			number, result := next, make(chan *world, 1)
+			ahead = append(ahead, result)
+			busy <- struct{}{}
+			group.Go(func() {
+				result <- h.world(number)
+				<-busy
+			})
 		}
-		next++
-		return next - 1, true
-	}
-	for range cmp.Or(h.Workers, runtime.GOMAXPROCS(0)) {
-		group.Go(func() {
-			for world, ok := take(); ok; world, ok = take() {
-				trouble := run(h.world(world))
-				lock.Lock()
-				if result.Worlds++; trouble.rule != "" && (first < 0 || world < first) {
-					first = world
-				}
-				cover(covered, trouble.seen)
-				if h.Progress != nil {
-					h.Progress(result.Worlds)
-				}
-				lock.Unlock()
-			}
-		})
-	}
-	group.Wait()
-	result.Struck = inOrder(covered)
-	return first
-}
-
-// trouble is what a run broke.
-type trouble struct {
-	rule, why string // empty: nothing
-	seen      *experiments.Observation
-	quantity  experiments.Quantity
-}
-
-// stops is the rule that a run comes to its end.
-const stops = "the run ends"
-
-// run runs one world and returns the first rule that it breaks.
-func run(s *experiments.Scenario, seed uint64) trouble {
-	seen, err := s.Run(sim.Options{Seed: seed})
-	if err != nil {
-		return trouble{rule: stops, why: err.Error()}
-	}
-	for _, x := range s.Expectations {
-		if q := x.Expression.Evaluate(seen); !x.MetBy(q) {
-			return trouble{x.Text, cmp.Or(q.Reason, x.Expression.Text+" was "+value(q)), seen, q}
+		if len(ahead) == 0 {
+			return
+		}
+		if w := <-ahead[0]; w.unfinished || enough(w) {
+			return
 		}
 	}
-	return trouble{seen: seen}
 }
 
-// value prints a number of a run.
-func value(q experiments.Quantity) string {
-	switch {
-	case q.Unit.Time():
-		return sim.FormatDuration(time.Duration(q.Num))
-	case q.Unit.Ratio():
-		return words.Grouped(q.Num) + " of " + words.Grouped(q.Den)
+// A scenario is small enough with so many faults, and as many operations.
+const few = 3
+
+// smallest shrinks the first world. Shrinking can get stuck in a story that is longer than it
+// needs to be, so it then tries further worlds that break the same rule, as long as there is
+// work left.
+func (h *hunter) smallest() *Found {
+	work := int64(workMax)
+	from := h.fewerMachines()
+	harms := harmsOf(from, h.Interrupted)
+	best := h.shrink(from, harms, &work)
+	for tries := 0; best.excess() > 0 && from.safety() && tries < 16; tries++ {
+		if from = h.another(from.scenario, from.seed+1, &work); from == nil {
+			break
+		}
+		if other := h.shrink(from, harms, &work); other.excess() < best.excess() {
+			best = other
+		}
 	}
-	return words.Grouped(q.Num)
+	return best.finish()
+}
+
+// another returns a world that breaks the same rule as the first; nil if the work is used up.
+func (h *hunter) another(s *experiments.Scenario, seed uint64, work *int64) (found *world) {
+	again := hunter{Options: Options{Seed: seed, Workers: h.Workers, Interrupted: h.Interrupted}, variants: []quarry{{wild: s}}}
+	again.search(func(w *world) bool {
+		if *work -= w.work() / 2; *work > 0 && w.breaksAs(h.first) {
+			found = w
+		}
+		return found != nil || *work <= 0
+	})
+	return found
+}
+
+// fewerMachines returns a world in which no system has more than a few machines, if that soon
+// breaks the rule too, or else the first world. Machines cannot just be taken out of a
+// world, because that changes all quorums.
+func (h *hunter) fewerMachines() *world {
+	s := h.first.scenario
+	whole := written(s.Resolved)
+	tree := whole
+	for _, p := range s.Systems {
+		if key := placementKey(p); key != "" && p.Options.Places().Machines() > few {
+			tree = within(tree, []string{"systems", p.Name, key}, text(few))
+		}
+	}
+	smaller, err := scenario(tree, h.Registry)
+	if err != nil || tree == whole || !h.first.safety() {
+		return h.first
+	}
+	work := int64(workMax / 8)
+	return cmp.Or(h.another(smaller, h.Seed, &work), h.first)
+}
+
+// placementKey returns the parameter that says how many machines a system has, if there is one.
+func placementKey(p experiments.Placed) string {
+	for _, param := range p.Options.Params() {
+		if param.Name == "replicas" || param.Name == "machines" {
+			return param.Name
+		}
+	}
+	return ""
 }

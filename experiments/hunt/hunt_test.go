@@ -1,91 +1,184 @@
 package hunt_test
 
 import (
+	"os"
+	"path/filepath"
+	"reflect"
 	"strings"
 	"testing"
 
 	"nines/experiments/hunt"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
+	"nines/nodes"
 	"nines/sim"
 )
 
-// What is hunted: stores with something wrong, and what is the smallest trouble that shows it.
-var broken = map[string]struct {
-	text               string
-	faults, operations int
-}{
-	"no quorum": {`
-sites: {A: 2, B: 3}
-systems: {store: {kind: register, protocol: lww}}
-load: {users: {calls: store, open: 20/s, keys: uniform(3)}}
-measure: {to: 20s}`, 1, 2},
-	"no fault needed": {`
-sites: {A: 2, B: 3}
-links: {default: 50ms}
-systems: {store: {kind: register, protocol: lww}}
-load: {a: {at: A, calls: store, open: 50/s, keys: uniform(2), reads: 50%}, b: {at: B, calls: store, open: 50/s, keys: uniform(2)}}
-measure: {to: 5s}`, 0, 3},
-	"no lease": {`
-systems: {store: {kind: primary, replicas: 3}}
-load: {users: {calls: store, open: 20/s, keys: uniform(3)}}
-measure: {to: 20s}`, 1, 3},
-	"any backup may lead": {`
-systems: {store: {kind: primary, replicas: 3, defect: any-backup}}
-load: {users: {calls: store, open: 100/s, keys: uniform(3), reads: 10%}}
-measure: {to: 10s}
-faults: {trouble: {monkey: store, at-once: 3, kinds: [crash, kill, pause, partition, one-way]}}
-expect: [lost(store) = 0]`, 3, 3},
-	"no journal": {`
-systems: {array: {kind: raid, level: 5, disks: 4, capacity: 8MiB}}
-load: {users: {calls: array, open: 100/s, keys: uniform(3)}}
-measure: {to: 5s}
-faults: {trouble: {monkey: array, kinds: [crash, kill]}}
-expect: [linearizable(array)]`, 3, 3},
+// each runs a test for each scenario in a folder of testdata.
+func each(t *testing.T, folder string, test func(t *testing.T, text string)) {
+	paths, _ := filepath.Glob(filepath.Join("testdata", folder, "*.yaml"))
+	if paths == nil {
+		t.Fatal("no scenario in", folder)
+	}
+	for _, path := range paths {
+		text, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Run(strings.TrimSuffix(filepath.Base(path), ".yaml"), func(t *testing.T) { test(t, string(text)) })
+	}
 }
 
-// TestBroken: a hunt finds what is wrong, and leaves little of the world in which it was found. That
-// still breaks the rule when it is read from a file.
+func hunted(t *testing.T, text string, o hunt.Options, settings ...string) *hunt.Result {
+	t.Helper()
+	if o.Seed = 1; o.Registry == nil {
+		o.Registry = systems.Builtin()
+	}
+	result, err := hunt.Hunt(scenariotest.Decode(t, o.Registry, text, settings...), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return result
+}
+
+// fails tells whether a run of a file, with its own seed, does not meet its expectation.
+func fails(t *testing.T, text string, settings ...string) bool {
+	t.Helper()
+	file := scenariotest.Decode(t, systems.Builtin(), text, settings...)
+	o, err := file.Variants[0].Run(sim.Options{Seed: file.Study.Seed})
+	if err != nil {
+		t.Fatal(err)
+	}
+	x := o.Scenario.Expectations[0]
+	return !x.MetBy(x.Expression.Evaluate(o))
+}
+
+// found hunts, and demands a file that fails. It must also fail beside another system and load.
+func found(t *testing.T, text string, settings ...string) *hunt.Found {
+	t.Helper()
+	f := hunted(t, text, hunt.Options{Worlds: 3000}, settings...).Found
+	if f == nil {
+		t.Fatal("nothing was found")
+	}
+	t.Logf("world %d: %s\n%s", f.World, f.Why, f.YAML())
+	if !fails(t, string(f.YAML())) {
+		t.Error("the file does not fail")
+	}
+	if !fails(t, string(f.YAML()), "systems.other={kind: register, replicas: 2}", "load.others={calls: other, open: 10/s}") {
+		t.Error("the file does not fail with more machines in the world")
+	}
+	return f
+}
+
+// A hunt finds each deliberate bug, and leaves at most three faults and three operations.
 func TestBroken(t *testing.T) {
-	for name, c := range broken {
+	each(t, "broken", func(t *testing.T, text string) {
+		if strings.Contains(t.Name(), "rare") && !scenariotest.Long() {
+			t.Skip("takes hundreds of worlds: NINES_LONG=1")
+		}
+		operations := 3
+		if strings.HasSuffix(t.Name(), "-ties") {
+			operations = 4 // two writes at once, and a read of each
+		}
+		if f := found(t, text); f.Faults > 3 || f.Operations > operations {
+			t.Errorf("%d faults and %d operations", f.Faults, f.Operations)
+		}
+	})
+}
+
+// With safe settings no world breaks a rule, and clients are served after healing.
+func TestSafe(t *testing.T) {
+	worlds := int64(100)
+	if scenariotest.Long() {
+		worlds = 10_000
+	}
+	each(t, "safe", func(t *testing.T, text string) {
+		r := hunted(t, text, hunt.Options{Worlds: worlds})
+		if r.Found != nil {
+			t.Fatalf("world %d: %s\n%s", r.World, r.Why, r.YAML())
+		}
+		t.Log(r.Rules)
+		for _, rule := range r.Rules {
+			if rule.Judged < worlds*9/10 {
+				t.Errorf("%s was judged in only %d worlds", rule.Text, rule.Judged)
+			}
+		}
+	})
+}
+
+// What hunts have found in the systems of nines stays mended.
+func TestMended(t *testing.T) {
+	each(t, "mended", func(t *testing.T, text string) {
+		if fails(t, text) {
+			t.Error("it fails again")
+		}
+	})
+}
+
+const store = `
+systems: {store: {kind: primary, replicas: 3}}
+load: {users: {calls: store, open: 20/s, keys: uniform(3)}}
+measure: {to: 10s}
+`
+
+// Each sort of rule and of load is hunted, and leaves a file with what it needs.
+func TestWhatIsLeft(t *testing.T) {
+	for name, c := range map[string]struct {
+		has      string
+		settings []string
+	}{
+		"no progress":    {"recovers(users, 2m)", []string{"systems.store.failover=false", "load.users.open=5/s"}},
+		"fewer machines": {"replicas: 3", []string{"systems.store.replicas=7"}},
+		"lost writes":    {"lost(store) = 0", []string{"systems.store.ack=none", "expect=[lost(store) = 0, yield(users) = 100%]"}},
+		"closed load":    {"script:", []string{"load.users={open: ~, closed: {clients: 5, think: 100ms}}"}},
+		"sessions":       {"script:", []string{"systems.store.reads=any", "load.users.users=3", "expect=[read-your-writes(store)]"}},
+		"a share":        {"open: 20/s", []string{"faults.m={monkey: store, kinds: [crash]}", "expect=[lost(store) = 0, yield(users) >= 90%]"}},
+		"named monkey":   {"{m: {crash: store.", []string{"faults.m={monkey: store, kinds: [crash]}", "expect=[lost(store) = 0, 'yield(users, during m) = 100%']"}},
+		"own faults":     {"amnesia: store", []string{"systems.store={kind: register}", "faults.f={amnesia: store, at: 3s, for: 1s}"}},
+	} {
 		t.Run(name, func(t *testing.T) {
-			registry := systems.Builtin()
-			result, err := hunt.Hunt(scenariotest.Decode(t, registry, c.text), hunt.Options{Registry: registry, Seed: 1, Worlds: 500})
-			if err != nil {
-				t.Fatal(err)
-			}
-			if result.Found == nil {
-				t.Fatalf("nothing in %d worlds", result.Worlds)
-			}
-			faults, operations := result.Size()
-			if t.Logf("%s\n%s", result.Why, result.YAML()); faults > c.faults || operations > c.operations {
-				t.Errorf("%d faults and %d operations, want at most %d and %d", faults, operations, c.faults, c.operations)
-			}
-			small := scenariotest.Decode(t, registry, string(result.YAML())).Variants[0]
-			o, err := small.Run(sim.Options{Seed: result.Seed})
-			if err != nil {
-				t.Fatal(err)
-			}
-			if x := small.Expectations[0]; x.MetBy(x.Expression.Evaluate(o)) {
-				t.Errorf("a run of it breaks no rule")
+			if f := found(t, store, c.settings...); !strings.Contains(string(f.YAML()), c.has) {
+				t.Errorf("the file lacks %q", c.has)
 			}
 		})
 	}
 }
 
-// TestWorkers: the world that is found does not depend on how many run at a time.
-func TestWorkers(t *testing.T) {
-	var found []string
-	for _, workers := range []int{1, 4} {
-		registry := systems.Builtin()
-		file := scenariotest.Decode(t, registry, broken["no lease"].text)
-		result, err := hunt.Hunt(file, hunt.Options{Registry: registry, Seed: 1, Worlds: 500, Workers: workers})
-		if err != nil || result.Found == nil {
-			t.Fatalf("%v, %v", result, err)
-		}
-		found = append(found, string(result.YAML()))
+// restless panics when it is started again.
+type restless struct{}
+
+func (restless) Start(env *nodes.Env) {
+	if env.Monotonic() > 0 {
+		panic("not again")
 	}
-	if found[0] != found[1] {
-		t.Errorf("found with one worker:\n%s\nwith four:\n%s", found[0], strings.TrimSpace(found[1]))
+}
+
+func (restless) Receive(*nodes.Env, nodes.ID, nodes.Message) {}
+
+func TestAPanicIsFound(t *testing.T) {
+	registry := scenariotest.Registry(systems.Store("primary", "It panics.", func() nodes.Protocol { return restless{} }))
+	f := hunted(t, store, hunt.Options{Registry: registry, Worlds: 10}, "faults.m={monkey: store, kinds: [crash]}").Found
+	if f == nil || f.Rule != "" || f.Faults != 1 || !strings.Contains(f.Why, "not again") {
+		t.Errorf("found %+v", f)
+	}
+}
+
+func TestWorkersChangeNothing(t *testing.T) {
+	one, four := hunted(t, store, hunt.Options{Workers: 1, Probe: true}), hunted(t, store, hunt.Options{Workers: 4, Probe: true})
+	if string(one.YAML()) != string(four.YAML()) || !reflect.DeepEqual(one.Coverage, four.Coverage) {
+		t.Errorf("with one worker:\n%s%+v\nwith four:\n%s%+v", one.YAML(), one.Coverage, four.YAML(), four.Coverage)
+	}
+}
+
+// A register that orders writes by counters reads no clock, and has no leader.
+func TestCoverage(t *testing.T) {
+	r := hunted(t, store, hunt.Options{Worlds: 20, Probe: true}, "systems.store={kind: register}", "faults.m={monkey: store, kinds: [crash, clock-jump]}")
+	for _, s := range r.Struck {
+		if s.Probed == 0 || (s.Mattered > 0) != (s.Kind == "crash") || s.Met["leader"] > 0 || s.Met["request"] == 0 {
+			t.Errorf("%+v", s)
+		}
+	}
+	if len(r.Struck) != 2 {
+		t.Errorf("%+v", r.Struck)
 	}
 }

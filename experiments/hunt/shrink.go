@@ -1,184 +1,244 @@
 package hunt
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
-	"nines/experiments"
 	"nines/experiments/document"
 	"nines/sim"
+	"nines/workloads/history"
 )
 
-// triesMax is how many scenarios are run to make one smaller.
-const triesMax = 3000
-
-// seedsTried are those with which a smaller scenario may fail: with another seed, the weather is
-// another one. The first is what people get who name none.
-var seedsTried = []uint64{1, 2, 3}
+// workMax bounds the shrinking. It counts events and not seconds, so that every machine ends with
+// the same scenario. It takes about half a minute.
+const workMax = 24_000_000
 
 // shrinker makes a scenario smaller.
 type shrinker struct {
 	*hunter
-	scenario *experiments.Scenario // with all of its faults and loads
-	tree     *document.Node
-	seed     uint64
-	trouble  trouble
-	alive    string // the load that is not served any more, if that is the rule; empty: it is another one
-	tried    int64
+	bounds
+	harms []*document.Node // that may take the place of another
+	plan  plan             // the smallest so far
+	world *world           // its run
+	work  *int64           // that is left
+	draw  sim.Stream
 }
 
-// shrink makes the scenario of a world as small as it can.
-func (h *hunter) shrink(world int64) (*Found, error) {
-	s := &shrinker{hunter: h}
-	s.scenario, s.seed = h.world(world)
-	began := s.seed
-	s.tree = s.scenario.Resolved
-	s.trouble = run(s.scenario, s.seed)
-	rule := s.trouble.rule
-	for _, l := range s.scenario.Loads {
-		if rule == alive(l.Name, monkeys) {
-			s.alive = l.Name
-		}
+// shrink leaves out as many faults and operations of a world as it can.
+func (h *hunter) shrink(w *world, harms []*document.Node, work *int64) *shrinker {
+	s := &shrinker{hunter: h, bounds: boundsOf(w), harms: harms, world: w, work: work, draw: sim.NewKey(w.seed, 0, "hunt.shrink", sim.NoEntity).At(0, 0)}
+	rest := with(written(w.scenario.Resolved), "expect", nil)
+	if w.err == nil {
+		rest = with(rest, "expect", texts([]string{w.rule.Text}))
 	}
-	if !s.try(s.unfolded()) {
-		return nil, fmt.Errorf("hunt: world %d breaks %s, but not when its faults are written out", world, rule)
+	if loads := rest.Get("load"); loads != nil {
+		rest = with(rest, "load", new(document.Reader).Inherit(loads, "like"))
 	}
-	s.each("faults")
-	s.scripted()
-	s.earlier()
-	s.plainer()
-	s.rename()
-	for before := ""; before != s.tree.String() && s.tried < triesMax; {
-		before = s.tree.String()
-		s.each("faults")
-		s.each("load")
-		s.prune(nil)
-		s.simplify(nil)
-		s.earlier()
-		for s.merge() {
-		}
+	s.plan = plan{rest: rest, end: w.scenario.Window.To, seed: w.seed}
+	switch {
+	case !s.tame(): // the monkey stays
+	case w.safety():
+		s.fewer()
+	default: // a share of the operations, or progress, means something else with another load
+		leaveOut(s, faultsOf)
 	}
-	s.usual()
-	return &Found{World: began, Variant: s.scenario.Name, Rule: rule, Seed: s.seed, Tree: s.tree, Why: s.trouble.why, Tried: s.tried}, nil
+	return s
 }
 
-// alive is the rule that a load is served after a fault.
-func alive(load, fault string) string { return fmt.Sprintf("yield(%s, after %s) > 0%%", load, fault) }
+// finish makes the scenario easy to read, however much work is left.
+func (s *shrinker) finish() *Found {
+	s.work = new(int64(workMax / 4))
+	if s.world.safety() {
+		s.simpler()
+	} else {
+		s.round()
+		s.try(rename)
+	}
+	w := s.world
+	return &Found{
+		World: s.first.seed, Variant: s.first.scenario.Name, Rule: w.rule.Text, Why: w.why(),
+		Tree: s.plan.tree(stepsWritten), Seed: s.plan.seed, Faults: len(w.faults()), Operations: w.operations(),
+	}
+}
 
-// try takes a scenario in place of the one so far if it breaks the same rule.
-func (s *shrinker) try(tree *document.Node) bool {
-	if tree == nil || s.tried >= triesMax {
-		return false
-	}
-	s.tried++
-	if tree = s.expecting(tree); tree == nil {
-		return false
-	}
-	smaller, err := scenario(tree, s.Registry)
-	if err != nil {
-		return false
-	}
-	for _, seed := range append([]uint64{s.seed}, seedsTried...) {
-		if t := run(smaller, seed); t.rule != "" && (t.rule == stops) == (s.trouble.rule == stops) {
-			s.tree, s.seed, s.trouble = tree, seed, t
+// excess is by how much the scenario is not yet small enough.
+func (s *shrinker) excess() int {
+	return max(0, len(s.plan.faults)-few) + max(0, s.world.operations()-few)
+}
+
+// tame does without the monkeys. A rule about the time during their faults is then about the last
+// fault only, so later ones may have to go.
+func (s *shrinker) tame() bool {
+	for count := len(s.world.faults()); count >= 0; count-- {
+		if s.try(func(p *plan) { s.writeOut(p); p.faults = p.faults[:count] }) {
 			return true
 		}
 	}
 	return false
 }
 
-// expecting leaves nothing in a scenario to be expected but the rule that is broken. A load must
-// be served after the last fault, whichever that is by now.
-func (s *shrinker) expecting(tree *document.Node) *document.Node {
-	rule := s.trouble.rule
-	if s.alive != "" {
-		rule = fmt.Sprintf("yield(%s) > 0%%", s.alive)
-		last := sim.Start
-		faults := tree.Get("faults")
-		for i := range size(faults) {
-			at, length, ends := span(faults.Entries[i].Value)
-			if !ends {
-				return nil // who is hit for ever need not be served
-			}
-			if end := sim.Start.Add(at + length); end >= last {
-				last, rule = end, alive(s.alive, faults.Entries[i].Key.Text)
+// writeOut puts what monkeys did in their place.
+func (s *shrinker) writeOut(p *plan) {
+	p.rest = with(p.rest, "faults", nil)
+	if f := s.world.scenario.Fault(faultIn(s.world.rule.Expression)); f != nil && isMonkey(*f) {
+		p.monkey = f.Name
+	}
+	for _, f := range s.world.faults() {
+		p.faults = append(p.faults, faultOf(&f))
+	}
+}
+
+// test runs a plan, and returns the world if it breaks the rule.
+func (s *shrinker) test(p *plan) *world {
+	if *s.work <= 0 || s.interrupted() || !s.allows(p) {
+		return nil
+	}
+	scenario, err := p.scenario(s.Registry)
+	if err != nil {
+		return nil
+	}
+	scenario.Traced = true
+	w := run(scenario, p.seed, s.interrupted)
+	if *s.work -= w.work(); !w.breaksAs(s.world) {
+		return nil
+	}
+	return w
+}
+
+// try keeps a change if the rule is still broken.
+func (s *shrinker) try(change func(*plan)) bool {
+	p := s.plan.changed(change)
+	w := s.test(&p)
+	if w != nil {
+		s.plan, s.world = p, w
+	}
+	return w != nil
+}
+
+// insist makes a change that works only together with others: an operation that is left out may
+// have delayed the next one, for example. It moves things at random, and keeps each move after
+// which the rule is still broken, until the change works. If it never does, all stays as it was.
+func (s *shrinker) insist(tries int, change func(*plan)) bool {
+	before, world := s.plan, s.world
+	for range tries {
+		if s.try(change) || s.try(func(p *plan) { s.move(p); change(p) }) {
+			return true
+		}
+		for range 3 {
+			if s.try(s.move) {
+				break
 			}
 		}
 	}
-	if rule == stops {
-		return with(tree, "expect", nil)
-	}
-	return with(tree, "expect", document.NewList(document.NewText(rule)))
+	s.plan, s.world = before, world
+	return false
 }
 
-// span returns when a fault strikes and for how long; ends is false if it lasts for ever, or comes
-// back.
-func span(fault *document.Node) (at, length time.Duration, ends bool) {
-	begin, last := fault.Get("at"), fault.Get("for")
-	if begin == nil || fault.Get("every") != nil {
-		return 0, 0, false
-	}
-	at, err := sim.ParseDuration(begin.Text)
-	if err != nil || last == nil {
-		return at, 0, false
-	}
-	length, err = sim.ParseDuration(last.Text)
-	return at, length, err == nil
-}
-
-// unfolded writes out the faults of the world.
-func (s *shrinker) unfolded() *document.Node {
-	var faults []document.Entry
-	for _, f := range s.scenario.Unfolded(s.seed, 0) {
-		faults = append(faults, document.NewEntry(f.Name, f.Node()))
-	}
-	return with(s.tree, "faults", document.NewMap(faults...))
-}
-
-// usual leaves out what systems have by default: the run is the same without it.
-func (s *shrinker) usual() {
-	systems := s.tree.Get("systems")
-	for i := range size(systems) {
-		for k := 0; k < size(at(s.tree, []int{s.index("systems"), i})); {
-			without := replaced(s.tree, []int{s.index("systems"), i, k}, nil)
-			same, err := scenario(without, s.Registry)
-			if err == nil && s.trouble.seen != nil {
-				if t := run(same, s.seed); t.seen != nil && t.rule != "" && t.seen.Digest == s.trouble.seen.Digest {
-					s.tree = without
-					continue
-				}
-			}
-			k++
-		}
+// fewer leaves out faults and operations.
+func (s *shrinker) fewer() {
+	s.truncate()
+	leaveOut(s, faultsOf)
+	s.script()
+	leaveOut(s, faultsOf)
+	s.earlier(1)
+	for s.insist(s.patience(), s.dropOne) {
 	}
 }
 
-// index returns where a part of the scenario stands.
-func (s *shrinker) index(part string) int {
-	return slices.IndexFunc(s.tree.Entries, func(e document.Entry) bool { return e.Key.Text == part })
+// patience returns how often it is worth trying to leave out one more thing.
+func (s *shrinker) patience() int {
+	switch faults, steps := len(s.plan.faults), len(s.plan.steps); {
+	case faults+steps < few:
+		return 0
+	case s.excess() == 1 || s.excess() == 2: // with more, another world is the better bet
+		return 200
+	}
+	return 60
 }
 
-// each leaves out entries of a part of the scenario: all of them, half, a quarter, and so on, down
-// to single ones.
-func (s *shrinker) each(part string) {
-	if s.tree.Get(part) == nil {
+// dropOne leaves out any fault or operation. Another fault may take over its time.
+func (s *shrinker) dropOne(p *plan) {
+	i := int(s.draw.Below(uint64(len(p.faults) + len(p.steps))))
+	if i >= len(p.faults) {
+		p.steps = slices.Delete(p.steps, i-len(p.faults), i-len(p.faults)+1)
 		return
 	}
-	entries := s.tree.Get(part).Entries
-	for size := len(entries); size > 0 && len(entries) > 0; {
-		left := false
-		for from := 0; from < len(entries); {
-			rest := slices.Delete(slices.Clone(entries), from, min(from+size, len(entries)))
-			if s.try(with(s.tree, part, document.NewMap(rest...))) {
-				entries, left = rest, true
-			} else {
-				from += size
-			}
-		}
-		if size == 1 && !left {
+	gone, heir := p.faults[i], &p.faults[s.draw.Below(uint64(len(p.faults)))]
+	switch s.draw.Below(4) {
+	case 0:
+		heir.at, heir.length = min(heir.at, gone.at), max(heir.end(), gone.end()).Sub(min(heir.at, gone.at))
+	case 1:
+		heir.at, heir.length = gone.at, gone.length
+	}
+	p.faults = slices.Delete(p.faults, i, i+1)
+}
+
+// truncate ends the run soon after the rule is broken, which makes all further runs cheap.
+func (s *shrinker) truncate() {
+	for by := s.plan.end / 2; by > s.plan.end/16; by /= 2 {
+		s.try(func(p *plan) {
+			p.end -= by
+			p.faults = slices.DeleteFunc(p.faults, func(f fault) bool { return f.at >= p.end })
+		})
+	}
+}
+
+// script writes out the operations, and leaves out as many as it can: first those on other keys
+// than the checker's witness has. If many are needed, the loads stay as they are.
+func (s *shrinker) script() {
+	before, world := s.plan, s.world
+	for tries := 0; !s.try(func(p *plan) { p.script(world.seen); p.redraw(int64(tries)) }); tries++ {
+		if tries == 50 {
 			return
 		}
-		size = max(1, size/2)
+	}
+	s.try(func(p *plan) {
+		p.steps = slices.DeleteFunc(p.steps, func(one step) bool {
+			return !slices.ContainsFunc(s.world.quantity.Witness, func(op history.Op) bool { return op.Key == one.Key })
+		})
+	})
+	if leaveOut(s, stepsOf); len(s.plan.steps) > stepsWritten {
+		s.plan, s.world = before, world
+	}
+}
+
+// redraw gives each operation the draws of a later one. Those of closed loads cannot keep theirs,
+// so that it takes some luck to break the rule again.
+func (p *plan) redraw(later int64) {
+	for i := range p.steps {
+		p.steps[i].Number += later
+	}
+}
+
+func faultsOf(p *plan) *[]fault { return &p.faults }
+
+func stepsOf(p *plan) *[]step { return &p.steps }
+
+// leaveOut leaves out parts of a list: all of it, halves, quarters, and so on down to single ones.
+func leaveOut[T any](s *shrinker, list func(*plan) *[]T) {
+	for size := len(*list(&s.plan)); size > 0; {
+		before := len(*list(&s.plan))
+		for to := before; to > 0 && *s.work > 0; to -= size {
+			s.try(func(p *plan) { *list(p) = slices.Delete(*list(p), max(0, to-size), to) })
+		}
+		if size > 1 || len(*list(&s.plan)) == before {
+			size /= 2
+		}
+	}
+}
+
+// earlier takes whole seconds out where nothing happens: before the story, within it and after it.
+func (s *shrinker) earlier(tries int) {
+	for i := 0; i <= len(s.plan.moments()); i++ {
+		for _, keep := range []time.Duration{time.Second / 10, time.Second, 10 * time.Second} {
+			idle := func(p *plan) (to sim.Time, length time.Duration) {
+				moments := slices.Concat([]sim.Time{sim.Start}, p.moments(), []sim.Time{p.end})
+				k := min(i, len(moments)-2)
+				return moments[k+1], max(0, moments[k+1].Sub(moments[k])-keep).Truncate(time.Second)
+			}
+			if _, length := idle(&s.plan); length == 0 || s.insist(tries, func(p *plan) { to, length := idle(p); p.shift(to, -length) }) {
+				break
+			}
+		}
 	}
 }

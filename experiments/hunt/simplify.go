@@ -1,141 +1,178 @@
 package hunt
 
 import (
+	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"nines/experiments/document"
 	"nines/sim"
 	"nines/sim/dist"
+	"nines/sim/words"
 )
 
-// at returns the node at a path of keys and indices.
-func at(n *document.Node, path []int) *document.Node {
-	for _, i := range path {
-		if n.Kind == document.Map {
-			n = n.Entries[i].Value
-		} else {
-			n = n.Items[i]
-		}
-	}
-	return n
-}
+// insistence is how often a change is tried that only makes a scenario easier to read.
+const insistence = 25
 
-// replaced returns a tree with another node at a path; nil takes it out.
-func replaced(n *document.Node, path []int, by *document.Node) *document.Node {
-	if len(path) == 0 {
-		return by
-	}
-	i, changed := path[0], *n
-	switch {
-	case n.Kind == document.Map:
-		changed.Entries = slices.Clone(n.Entries)
-		if value := replaced(n.Entries[i].Value, path[1:], by); value != nil {
-			changed.Entries[i].Value = value
-		} else {
-			changed.Entries = slices.Delete(changed.Entries, i, i+1)
+// simpler makes a small scenario easy to read, and less dependent on luck.
+func (s *shrinker) simpler() {
+	s.plainFaults()
+	s.harms = nil
+	s.prune()
+	s.insist(insistence, steadyLinks)
+	s.insist(insistence, rename)
+	s.insist(insistence, renumber)
+	s.insist(insistence, func(p *plan) {
+		for i := range p.steps {
+			p.steps[i].Number = 0
 		}
-	default:
-		changed.Items = slices.Clone(n.Items)
-		if value := replaced(n.Items[i], path[1:], by); value != nil {
-			changed.Items[i] = value
-		} else {
-			changed.Items = slices.Delete(changed.Items, i, i+1)
+	})
+	s.earlier(insistence / 5)
+	s.insist(insistence, func(p *plan) { p.seed = 1 })
+	leaveOut(s, faultsOf)
+	leaveOut(s, stepsOf)
+	s.spareMachines()
+	for i := range s.plan.faults {
+		if s.longest == 0 {
+			s.try(func(p *plan) { p.faults[i].length = 0 })
 		}
 	}
-	return &changed
-}
-
-// size is how many parts a node has.
-func size(n *document.Node) int {
-	if n == nil {
-		return 0
-	}
-	return len(n.Entries) + len(n.Items)
-}
-
-// prune leaves out every single part that is not needed, the largest first: a key that is not
-// written has its default.
-func (s *shrinker) prune(path []int) {
-	for i := 0; i < size(at(s.tree, path)); {
-		here := append(slices.Clone(path), i)
-		switch {
-		case len(path) == 0 && kept(s.tree.Entries[i].Key.Text):
-			i++
-		case s.try(replaced(s.tree, here, nil)): // what followed stands at i now
-		default:
-			s.prune(here)
-			i++
-		}
+	s.earlier(1)
+	s.round()
+	s.rounder(func(p *plan) *sim.Time { return &p.end })
+	s.try(rename)
+	s.try(renumber)
+	for i := range s.plan.steps {
+		s.try(func(p *plan) { p.steps[i].Number = 0 })
 	}
 }
 
-// kept tells what stays as it is: the rule that is broken, and the systems that break it. With
-// other parameters they would break it in another way.
-func kept(part string) bool { return part == "expect" || part == "systems" }
-
-// simplify tries simpler values, such as rounder times.
-func (s *shrinker) simplify(path []int) {
-	n := at(s.tree, path)
-	for i := range size(n) {
-		if len(path) > 0 || !kept(n.Entries[i].Key.Text) {
-			s.simplify(append(slices.Clone(path), i))
-		}
+// plainFaults puts the plainest fault that will do in the place of each one. The plainest has the
+// shortest text: a pause of one machine, and not a link that loses a fifth of its messages.
+func (s *shrinker) plainFaults() {
+	order := func(a, b *document.Node) int {
+		x, y := a.String(), b.String()
+		return 2*(len(x)-len(y)) + strings.Compare(x, y)
 	}
-	if n.Kind != document.Text {
-		return
-	}
-	for _, text := range simpler(n.Text) {
-		if s.try(replaced(s.tree, path, document.NewText(text))) {
-			if strings.Contains(text, "+") {
-				s.simplify(path) // there may be more names to leave out
+	harms := slices.CompactFunc(slices.SortedFunc(slices.Values(s.harms), order), func(a, b *document.Node) bool { return order(a, b) == 0 })
+	for i := range s.plan.faults {
+		for _, harm := range harms[:min(len(harms), 100)] {
+			if order(harm, s.plan.faults[i].harm) >= 0 || s.try(func(p *plan) { p.faults[i].harm = harm }) {
+				break
 			}
+		}
+	}
+}
+
+// spareMachines takes machines away that the story does not need. A system that has several keeps
+// a few, because with fewer it may not promise the same.
+func (s *shrinker) spareMachines() {
+	for _, system := range s.world.scenario.Systems {
+		path := []string{"systems", system.Name, placementKey(system)}
+		for n := int64(few); n < min(system.Options.Places().Machines(), 10); n++ {
+			if s.try(func(p *plan) { p.rest = within(p.rest, path, text(n)) }) {
+				break
+			}
+		}
+	}
+}
+
+// prune leaves out each part of the scenario that is not needed. The parameters of a system stay,
+// because they are what is tested.
+func (s *shrinker) prune() {
+	for path := range paths(without(s.plan.rest, "expect")) {
+		if at(s.plan.rest, path) != nil && (path[0] != "systems" || len(path) <= 2) {
+			s.try(func(p *plan) { p.rest = within(p.rest, path, nil) })
+		}
+	}
+}
+
+// steadyLinks lets every message take the same time.
+func steadyLinks(p *plan) {
+	if p.rest.Get("links") == nil {
+		p.rest = within(p.rest, []string{"links", "default"}, duration(time.Millisecond))
+	}
+	for path := range paths(only(p.rest, "links")) {
+		if drawn, err := dist.ParseDuration(at(p.rest, path).Text); err == nil {
+			mean := time.Duration(dist.Saturate(drawn.Mean()))
+			p.rest = within(p.rest, path, duration(mean.Round(magnitude(mean))))
+		}
+	}
+}
+
+// rename calls each fault what it is.
+func rename(p *plan) {
+	counts := make(map[string]int)
+	for i := range p.faults {
+		f := &p.faults[i]
+		f.name = f.kind()
+		if counts[f.name]++; counts[f.name] > 1 {
+			f.name = fmt.Sprintf("%s-%d", f.name, counts[f.name])
+		}
+	}
+}
+
+// renumber counts users from 1 and keys from 0, as they appear.
+func renumber(p *plan) {
+	var users, keys []uint64
+	number := func(seen *[]uint64, one uint64) uint64 {
+		*seen = words.Once(*seen, one)
+		return uint64(slices.Index(*seen, one))
+	}
+	for i := range p.steps {
+		one := &p.steps[i]
+		one.User, one.Key, one.More = 1+int64(number(&users, uint64(one.User))), number(&keys, one.Key), slices.Clone(one.More)
+		for k := range one.More {
+			one.More[k] = number(&keys, one.More[k])
+		}
+	}
+}
+
+// round makes times round and faults short. Things that must happen close together are moved together.
+func (s *shrinker) round() {
+	for i := range s.plan.moments() {
+		from := s.plan.moments()[i]
+		for _, to := range roundings(from) {
+			if (i == 0 || to > s.plan.moments()[i-1]) && s.world.safety() && s.try(func(p *plan) { p.shift(from, to.Sub(from)) }) {
+				break
+			}
+		}
+	}
+	for range 2 {
+		for i := range s.plan.times() {
+			s.rounder(func(p *plan) *sim.Time { return p.times()[i] })
+		}
+		for i := range s.plan.faults {
+			for s.plan.faults[i].length > 10*time.Millisecond && s.try(func(p *plan) { p.faults[i].length /= 2 }) {
+			}
+			s.rounder(func(p *plan) *sim.Time { return (*sim.Time)(&p.faults[i].length) })
+		}
+	}
+}
+
+// rounder gives a time as few digits as it can have.
+func (s *shrinker) rounder(which func(*plan) *sim.Time) {
+	for _, t := range roundings(*which(&s.plan)) {
+		if s.try(func(p *plan) { *which(p) = t }) {
 			return
 		}
 	}
 }
 
-// simpler returns what could stand in the place of a value, the simplest first.
-func simpler(text string) (all []string) {
-	if names := strings.Split(text, "+"); len(names) > 1 { // whom a fault hits
-		for i := range names {
-			all = append(all, strings.Join(slices.Delete(slices.Clone(names), i, i+1), "+"))
-		}
-		return all
+// roundings returns the times with fewer digits that are next to one, the roundest first.
+func roundings(t sim.Time) (all []sim.Time) {
+	for unit := sim.Time(magnitude(time.Duration(t))); t%unit != 0; unit /= 10 {
+		all = append(all, t-t%unit, t-t%unit+unit)
 	}
-	if n, err := strconv.ParseInt(text, 10, 64); err == nil {
-		for _, less := range []int64{0, 1, 2, 3, n / 2, n - 1} {
-			if less < n && less >= 0 {
-				all = append(all, strconv.FormatInt(less, 10))
-			}
-		}
-		return all
-	}
-	d, err := sim.ParseDuration(text)
-	if err != nil {
-		if drawn, err := dist.ParseDuration(text); err == nil {
-			return []string{sim.FormatDuration(rounded(time.Duration(drawn.Mean()), time.Duration(drawn.Mean())))}
-		}
-		return nil
-	}
-	for unit := time.Duration(1); unit <= d; unit *= 10 {
-		for _, t := range []time.Duration{rounded(d, unit), rounded(d, unit) + unit} {
-			if shorter := sim.FormatDuration(t); len(shorter) < len(text) {
-				all = append(all, shorter)
-			}
-		}
-	}
-	slices.Reverse(all)
 	return all
 }
 
-// rounded cuts a time down to one digit, or to a multiple of a unit.
-func rounded(d, unit time.Duration) time.Duration {
-	power := time.Duration(1)
-	for power*10 <= unit {
-		power *= 10
+// magnitude returns the highest power of ten that is not above a time; at least 1.
+func magnitude(d time.Duration) time.Duration {
+	unit := time.Duration(1)
+	for unit <= d/10 {
+		unit *= 10
 	}
-	return d - d%power
+	return unit
 }

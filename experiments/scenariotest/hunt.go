@@ -1,8 +1,10 @@
 package scenariotest
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
+	"strings"
 	"testing"
 
 	"nines/experiments"
@@ -17,15 +19,15 @@ import (
 func Hunt(t *testing.T, registry *experiments.Registry, text string, worlds uint64) {
 	t.Helper()
 	file := Decode(t, registry, text)
-	for world := range worlds {
+	for world := uint64(1); world <= worlds; world++ {
 		passed := t.Run(fmt.Sprintf("world=%d", world), func(t *testing.T) {
 			result, err := hunt.Hunt(file, hunt.Options{Registry: registry, Seed: world, Worlds: int64(len(file.Variants))})
 			if err != nil {
 				t.Fatal(err)
 			}
 			if found := result.Found; found != nil {
-				t.Errorf("%s is broken: %s\nto repeat it:  go test -run '^%s$'\nthe smallest scenario that breaks it, with seed %d:\n%s",
-					found.Rule, found.Why, regexp.QuoteMeta(t.Name()), found.Seed, found.YAML())
+				t.Errorf("%s: %s\nto repeat it:  go test -run '^%s$'\nthe smallest scenario that fails:\n%s",
+					cmp.Or(found.Rule, "the run ends with an error"), found.Why, strings.ReplaceAll(regexp.QuoteMeta(t.Name()), "/", "$/^"), found.YAML())
 			}
 		})
 		if !passed {

@@ -6,36 +6,27 @@ import (
 	"nines/sim"
 )
 
-// Unfolds is a fault that stands for others, which are drawn anew for each run.
-type Unfolds interface {
+// Monkey is a fault that injects others, which it draws anew in each run.
+type Monkey interface {
 	// Usual is what a schedule has that does not say something.
 	Usual(w Window) Schedule
-	// Unfold returns the faults of one run. It draws from nothing but the stream. Each has
-	// a name of its own: a scenario in which they are written out has the same run.
-	Unfold(s *Scenario, f *Fault, draw *sim.Stream) []Fault
+	// Release lets it loose in a world that has not begun to run.
+	Release(w *World, f *Fault)
 }
 
-// Struck is a fault that strikes in one run.
-type Struck struct {
-	Fault
-	Of string // the name of the fault of the scenario that it belongs to
-}
-
-// Unfolded returns the faults that strike in one run.
-func (s *Scenario) Unfolded(seed, replication uint64) (all []Struck) {
-	for i := range s.Faults {
-		f := &s.Faults[i]
-		unfolds, ok := f.Harm.(Unfolds)
-		if !ok {
-			all = append(all, Struck{*f, f.Name})
-			continue
-		}
-		stream := sim.NewKey(seed, replication, "fault.unfold", sim.HashString(f.Name)).At(0, 0)
-		for _, one := range unfolds.Unfold(s, f, &stream) {
-			all = append(all, Struck{one, f.Name})
+// Inject schedules a fault that strikes once, as an episode of the scenario's fault of
+// another name. It has the draws that it would have if the scenario listed it. heal ends
+// it now, if it is in force, and corrects its length.
+func (w *World) Inject(f *Fault, of string) (heal func()) {
+	j := w.injector(f, nil)
+	j.of = of
+	j.first()
+	return func() {
+		if e := w.Engine; e.Now() > f.At && e.Cancel(j.ending) {
+			f.For = e.Now().Sub(f.At)
+			e.ScheduleAs(sim.NewCause(j.source, 0), e.Now(), j.stop, sim.Event{Kind: j.end})
 		}
 	}
-	return all
 }
 
 // Machines returns the names of the machines whom a selector means that makes no choice,
@@ -56,6 +47,24 @@ func (s *Scenario) Machines(of Selector) (names []string) {
 					names = append(names, fmt.Sprintf("%s.%s%d", p.Name, site.Name, number+1))
 				}
 			}
+		}
+	}
+	return names
+}
+
+// Askable returns the names of the machines among which the clients of a load can choose.
+func (s *Scenario) Askable(l *Load) (names []string) {
+	p := s.System(l.Calls)
+	if p == nil {
+		return nil
+	}
+	if b, ok := p.Options.(Balanced); ok && b.Balanced() {
+		return nil
+	}
+	for _, site := range p.Asked() {
+		last := p.Options.Places().At(site.Name) // coordinators are numbered after replicas
+		for number := last - site.Machines + 1; number <= last && (!l.Pinned || l.Site == site.Name); number++ {
+			names = append(names, fmt.Sprintf("%s.%s%d", p.Name, site.Name, number))
 		}
 	}
 	return names

@@ -1,0 +1,106 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+
+	"nines/experiments/hunt"
+	"nines/experiments/report"
+	"nines/sim/words"
+
+	"github.com/jedib0t/go-pretty/v6/table"
+)
+
+// found shows the smallest scenario that breaks a rule, and the file that has it, if one does.
+func (p *page) found(r *hunt.Result, path string) {
+	world := fmt.Sprint("World ", r.World)
+	if r.Variant != "" {
+		world += " of the variant " + r.Variant
+	}
+	broke, why := "broke the rule "+r.Rule, p.wrap("What went wrong: "+r.Why+".", p.style.Width)
+	if r.Rule == "" {
+		broke, why = "ended with an error", r.Why
+	}
+	faults := words.Count(r.Faults, "fault")
+	if r.Faults == 0 {
+		faults = "no fault"
+	}
+	p.heading(p.wrap(fmt.Sprintf("%s %s. It takes %s and %s:", world, broke, faults, words.Count(words.Grouped(r.Operations), "operation")), p.style.Width))
+	p.line("\n%s\n%s", r.YAML(), why)
+	if path != "" {
+		p.line("\nrun it     %s", commandLine("run", path))
+	}
+	if path != "" && r.Rule != "" {
+		p.line("its story  %s", commandLine("explain", "results/latest"))
+	}
+}
+
+// covered says what a hunt has tried in which no rule was broken.
+func (p *page) covered(c *hunt.Coverage) {
+	if c.Worlds == 0 {
+		p.paragraphs("No world was run to its end. Give the hunt a larger --budget, or make the scenario shorter.")
+		return
+	}
+	p.heading(fmt.Sprintf("No rule was broken in %s.", words.Count(words.Grouped(c.Worlds), "world")))
+	// That is the upper end of a one-sided 95% interval.
+	p.paragraphs(fmt.Sprintf("That is no proof: up to %.2g%% of such worlds may break one.", 100*(1-math.Pow(0.05, 1/float64(c.Worlds)))))
+	var rules []table.Row
+	for _, r := range c.Rules {
+		held := "held in " + words.Count(words.Grouped(r.Judged), "world")
+		if r.Judged < r.Worlds {
+			held += "; could not be judged in " + words.Grouped(r.Worlds-r.Judged)
+		}
+		rules = append(rules, table.Row{r.Text, held})
+	}
+	if rules != nil {
+		p.line("")
+		p.table(nil, rules)
+	}
+	if len(c.Struck) == 0 {
+		p.paragraphs("No fault struck. The monkey's kinds of faults need other machines or disks than the scenario has.")
+		return
+	}
+	p.line("\nHow often each fault struck, and in which state it found the system:")
+	p.verbatim(meetings(c, p.style.Width))
+	var idle []string
+	for _, s := range c.Struck {
+		if s.Probed > 0 && s.Mattered == 0 {
+			idle = append(idle, s.Kind)
+		}
+	}
+	p.line("")
+	if idle != nil {
+		p.paragraphs("Leaving out these faults never changed anything: " + words.List(idle, "and") + ".")
+	}
+	if 2*c.LastNew > c.Worlds {
+		p.paragraphs("Faults were still meeting new states near the end, so a longer hunt may find more.")
+	}
+	p.paragraphs("nines explain hunting says what the columns mean.")
+}
+
+// meetings is a table of faults and states, with as many states as fit.
+func meetings(c *hunt.Coverage, width int) string {
+	struck := slices.SortedStableFunc(slices.Values(c.Struck), func(a, b hunt.Struck) int { return cmp.Compare(b.Times, a.Times) })
+	header, rows := table.Row{}, make([]table.Row, len(struck))
+	column := func(name string, cell func(hunt.Struck) string) {
+		header = append(header, name)
+		for i, s := range struck {
+			rows[i] = append(rows[i], cell(s))
+		}
+		width -= max(len(name), widest(rows, len(header)-1)) + 2
+	}
+	column("fault", func(s hunt.Struck) string { return s.Kind })
+	column("times", func(s hunt.Struck) string { return words.Grouped(s.Times) })
+	column("mattered", func(s hunt.Struck) string { return fmt.Sprintf("%d of %d", s.Mattered, s.Probed) })
+	for _, state := range c.States {
+		if max(len(state), widest(rows, 1)) <= width {
+			column(state, func(s hunt.Struck) string { return words.Grouped(s.Met[state]) })
+		}
+	}
+	t := report.NewTable()
+	t.AppendHeader(header)
+	t.AppendRows(rows)
+	return t.Render()
+}

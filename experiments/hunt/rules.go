@@ -1,0 +1,134 @@
+package hunt
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/decode"
+	"nines/experiments/document"
+	"nines/sim"
+	"nines/sim/words"
+)
+
+// liveness is the measure of progress after healing.
+const liveness = "recovers"
+
+// graceLeast is longer than the usual waits of circuit breakers and name services.
+const graceLeast = 2 * time.Minute
+
+// quarry is a variant of a scenario as it is hunted. What its scenarios expect are the rules.
+type quarry struct {
+	wild *experiments.Scenario // with a monkey
+	tame *experiments.Scenario // with the faults that it was written with; nil: wild has them
+	// patient is wild with much more time to recover. It is run only if wild does not
+	// recover, to tell a slow system from one that is stuck. nil: wild decides.
+	patient *experiments.Scenario
+}
+
+// prepare makes the scenarios that are run for a variant.
+func prepare(file *experiments.File, s *experiments.Scenario, registry *experiments.Registry) (q quarry, err error) {
+	tree := only(written(s.Resolved), "sites", "links", "clocks", "systems", "load", "faults", "measure")
+	tree = with(with(tree, "files", file.Tree.Get("files")), "measure", with(tree.Get("measure"), "report", nil))
+	named := func(tree *document.Node, rules []string) (prepared *experiments.Scenario, err error) {
+		if prepared, err = scenario(with(tree, "expect", texts(rules)), registry); err == nil {
+			prepared.Name = s.Name
+		}
+		return prepared, err
+	}
+	rules := rulesOf(s)
+	if len(s.Faults) > 0 && !slices.ContainsFunc(s.Faults, isMonkey) {
+		if q.tame, err = named(tree, rules); err != nil {
+			return q, err
+		}
+	}
+	length := s.Window.To.Sub(sim.Start)
+	q.wild, err = named(with(tree, "faults", monkeys(s)), slices.Concat(rules, progress(s, length/10)))
+	grace := max(length, graceLeast)
+	if slow := progress(s, grace); err == nil && slow != nil {
+		longer := within(with(tree, "faults", q.wild.Resolved.Get("faults")), []string{"measure", "to"}, duration(length+grace))
+		if q.patient, _ = named(longer, slices.Concat(rules, slow)); q.patient == nil { // a run cannot be that long
+			q.wild, err = named(written(q.wild.Resolved), rules)
+		}
+	}
+	return q, err
+}
+
+// rulesOf returns what must hold in each world. That is what the scenario expects whatever goes
+// wrong; if there is no such thing, all that it judges. A number such as a yield is a rule only if
+// the scenario has a monkey, because otherwise it was meant for other faults.
+func rulesOf(s *experiments.Scenario) (rules []string) {
+	wild := slices.ContainsFunc(s.Faults, isMonkey)
+	for _, x := range s.Expectations {
+		if invariant(x) || wild && !x.Not && x.Tolerance == 0 && x.Expression.Unit().Repeats() {
+			rules = append(rules, x.Text)
+		}
+	}
+	if slices.ContainsFunc(s.Expectations, invariant) {
+		return rules
+	}
+	for _, m := range s.Measures {
+		if invariant(experiments.Expectation{Expression: m}) {
+			rules = words.Once(rules, m.Text)
+		}
+	}
+	return rules
+}
+
+// invariant tells whether an expectation says that something never happens in a whole run, as
+// linearizable(store) and lost(store) = 0 do.
+func invariant(x experiments.Expectation) bool {
+	e := x.Expression
+	_, most := x.Range()
+	never := e.Unit() == experiments.Judgement && !x.Not || x.Relation != "" && most == 0 && !e.Measure.Offered && e.Unit() != experiments.PerOperation
+	return never && faultIn(e) == ""
+}
+
+// faultIn returns the fault that a measure is about, if there is one.
+func faultIn(e experiments.Expression) string {
+	_, fault, _ := strings.Cut(e.Args["when"], " ")
+	return cmp.Or(fault, e.Args["fault"])
+}
+
+// progress returns the rules that loads are served again, unless the scenario has its own.
+func progress(s *experiments.Scenario, grace time.Duration) (rules []string) {
+	if slices.ContainsFunc(s.Measures, func(e experiments.Expression) bool { return e.Measure.Name == liveness }) {
+		return nil
+	}
+	for _, l := range s.Loads {
+		if l.Script == nil {
+			rules = append(rules, fmt.Sprintf("%s(%s, %s)", liveness, l.Name, sim.FormatDuration(grace)))
+		}
+	}
+	return rules
+}
+
+// monkeys returns the faults of a scenario that has a monkey, or else a monkey. It lays ambushes,
+// unless the scenario says how often it strikes.
+func monkeys(s *experiments.Scenario) *document.Node {
+	faults := s.Resolved.Get("faults")
+	if !slices.ContainsFunc(s.Faults, isMonkey) {
+		faults = with(nil, "trouble", with(nil, "monkey", document.NewText("all")))
+	}
+	for _, f := range faults.Entries {
+		if f.Value.Get("monkey") != nil && f.Value.Get("ambush") == nil && f.Value.Get("every") == nil {
+			faults = with(faults, f.Key.Text, with(f.Value, "ambush", document.NewText("true")))
+		}
+	}
+	return faults
+}
+
+func isMonkey(f experiments.Fault) bool { _, ok := f.Harm.(experiments.Monkey); return ok }
+
+// scenario decodes a tree without variants. It goes through the text, because written tells
+// defaults by their having no position.
+func scenario(tree *document.Node, registry *experiments.Registry) (*experiments.Scenario, error) {
+	file, err := decode.File("found.yaml", document.Print(tree), nil, registry)
+	if err != nil {
+		return nil, err
+	}
+	return file.Variants[0], nil
+}

@@ -1,0 +1,4 @@
+title: Voters who forget their votes in a crash
+systems: {store: {kind: primary, replicas: 3, lease: 300ms, defect: volatile-votes}}
+load: {users: {calls: store, open: 50/s, keys: uniform(3), reads: 50%}}
+measure: {to: 10s}

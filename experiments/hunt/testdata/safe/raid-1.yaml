@@ -1,0 +1,4 @@
+expect: [linearizable(store), intact(store)]
+systems: {store: {kind: raid, level: 1, disks: 2, capacity: 16KiB, chunk: 4KiB, journal: true}}
+load: {users: {calls: store, open: 30/s, keys: uniform(3)}}
+measure: {to: 10s}

@@ -1,0 +1,4 @@
+expect: [linearizable(store), intact(store)]
+systems: {store: {kind: raid, level: 5, disks: 4, capacity: 16KiB, chunk: 4KiB, journal: true}}
+load: {users: {calls: store, open: 30/s, keys: uniform(3)}}
+measure: {to: 10s}

@@ -1,0 +1,105 @@
+package hunt
+
+import (
+	"fmt"
+	"iter"
+	"slices"
+	"time"
+
+	"nines/experiments/document"
+	"nines/sim"
+)
+
+// entries returns those of a map, which may be missing.
+func entries(n *document.Node) []document.Entry {
+	if n == nil {
+		return nil
+	}
+	return n.Entries
+}
+
+// with returns a map with another value at a key; nil takes the key out.
+func with(n *document.Node, key string, value *document.Node) *document.Node {
+	all := slices.Clone(entries(n))
+	switch i := slices.IndexFunc(all, func(e document.Entry) bool { return e.Key.Text == key }); {
+	case i >= 0 && value == nil:
+		all = slices.Delete(all, i, i+1)
+	case i >= 0:
+		all[i].Value = value
+	case value != nil:
+		all = append(all, document.NewEntry(key, value))
+	}
+	return document.NewMap(all...)
+}
+
+// within is with for a path of keys.
+func within(n *document.Node, path []string, value *document.Node) *document.Node {
+	if len(path) == 0 {
+		return value
+	}
+	return with(n, path[0], within(n.Get(path[0]), path[1:], value))
+}
+
+// at returns the value at a path of keys, or nil.
+func at(n *document.Node, path []string) *document.Node {
+	for _, key := range path {
+		n = n.Get(key)
+	}
+	return n
+}
+
+// only returns a map with no other keys than these, in their order.
+func only(n *document.Node, keys ...string) (kept *document.Node) {
+	for _, key := range keys {
+		kept = with(kept, key, n.Get(key))
+	}
+	return kept
+}
+
+// without returns a map without these keys.
+func without(n *document.Node, keys ...string) *document.Node {
+	for _, key := range keys {
+		n = with(n, key, nil)
+	}
+	return n
+}
+
+// paths returns the path to each value in a map, a whole before its parts.
+func paths(n *document.Node) iter.Seq[[]string] {
+	var all [][]string
+	for _, e := range entries(n) {
+		all = append(all, []string{e.Key.Text})
+		for rest := range paths(e.Value) {
+			all = append(all, append([]string{e.Key.Text}, rest...))
+		}
+	}
+	return slices.Values(all)
+}
+
+func text(value any) *document.Node { return document.NewText(fmt.Sprint(value)) }
+
+func duration(d time.Duration) *document.Node { return text(sim.FormatDuration(d)) }
+
+// texts returns a list; nil if it would be empty.
+func texts[T any](values []T) *document.Node {
+	if len(values) == 0 {
+		return nil
+	}
+	list := document.NewList()
+	for _, v := range values {
+		list.Items = append(list.Items, text(v))
+	}
+	return list
+}
+
+// written returns a decoded tree without the defaults that were put into it.
+func written(n *document.Node) *document.Node {
+	for _, e := range entries(n) {
+		value := written(e.Value)
+		if value.Kind == document.Text && value.Pos == (document.Position{}) || len(value.Entries) == 0 && e.Key.Pos == (document.Position{}) && value.Kind == document.Map {
+			value = nil
+		}
+		n = with(n, e.Key.Text, value)
+	}
+	return n
+}

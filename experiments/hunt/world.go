@@ -1,0 +1,104 @@
+package hunt
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/sim"
+	"nines/sim/words"
+)
+
+// world is one run, and what it broke.
+type world struct {
+	scenario   *experiments.Scenario
+	seed       uint64
+	seen       *experiments.Observation
+	unfinished bool
+
+	err      error                   // that ended the run
+	rule     experiments.Expectation // the first that it broke; without a Text: none
+	quantity experiments.Quantity    // that broke it
+	judged   []bool                  // for each rule before that: the run had a verdict
+
+	rules    []experiments.Expectation // as the result names them
+	probed   string                    // the kind of fault without which it was run again; empty: none
+	mattered bool                      // that made a difference
+}
+
+// run runs a world, unless stop says so, and judges it.
+func run(s *experiments.Scenario, seed uint64, stop func() bool) *world {
+	built := s.Build(sim.Options{Seed: seed, Interrupted: stop})
+	defer built.Engine.Close()
+	w := &world{scenario: s, seed: seed, err: built.Engine.Run(s.Window.End())}
+	w.seen, w.unfinished = built.Observe(), errors.Is(w.err, sim.ErrInterrupted)
+	if w.err != nil {
+		return w
+	}
+	for _, x := range s.Expectations {
+		q := x.Expression.Evaluate(w.seen)
+		w.judged = append(w.judged, q.Defined() && (q.Unit != experiments.Judgement || q.Verdict != experiments.Undecided))
+		if !x.MetBy(q) {
+			w.rule, w.quantity = x, q
+			break
+		}
+	}
+	return w
+}
+
+func (w *world) broken() bool { return w.err != nil || w.rule.Text != "" }
+
+// breaksAs tells whether a world breaks the same rule as another, or ends with the same sort of error.
+func (w *world) breaksAs(other *world) bool {
+	return !w.unfinished && w.rule.Text == other.rule.Text && reflect.TypeOf(w.err) == reflect.TypeOf(other.err)
+}
+
+// stuck tells whether the world made no progress after healing.
+func (w *world) stuck() bool {
+	return w.rule.Text != "" && w.rule.Expression.Measure.Name == liveness
+}
+
+// safety tells whether something happened that must never happen, whatever the load is.
+func (w *world) safety() bool { return w.err != nil || invariant(w.rule) && !w.stuck() }
+
+// work is what the world cost, counted in events. Reading a scenario and building its world costs
+// as much as a thousand of them.
+func (w *world) work() int64 { return int64(w.seen.Events) + 1000 }
+
+// faults returns those of the scenario, with what monkeys did in their place.
+func (w *world) faults() []experiments.Fault {
+	all := slices.DeleteFunc(slices.Clone(w.scenario.Faults), func(f experiments.Fault) bool { return isMonkey(f) || f.Lasts && f.For == 0 })
+	for _, p := range w.seen.Episodes {
+		if p.As != nil && p.As.Name != p.Fault {
+			all = append(all, *p.As)
+		}
+	}
+	return all
+}
+
+// operations counts those of all loads.
+func (w *world) operations() (count int) {
+	for _, l := range w.seen.Loads {
+		count += len(l.Operations)
+	}
+	return count
+}
+
+// why says how the rule was broken.
+func (w *world) why() string {
+	q, value := w.quantity, words.Grouped(w.quantity.Num)
+	switch {
+	case w.err != nil:
+		own, _, _ := strings.Cut(w.err.Error(), "\nnines/sim.(*Engine)") // of a stack
+		return own
+	case q.Unit.Time():
+		value = sim.FormatDuration(q.Duration())
+	case q.Unit.Ratio():
+		value = fmt.Sprintf("%s of %s", value, words.Grouped(q.Den))
+	}
+	return cmp.Or(q.Reason, w.rule.Expression.Text+" was "+value)
+}
