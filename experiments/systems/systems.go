@@ -10,6 +10,7 @@ import (
 	"nines/experiments/systems/raid"
 	"nines/experiments/systems/register"
 	"nines/experiments/systems/service"
+	"nines/experiments/systems/tickets"
 )
 
 // Builtin returns the vocabulary that nines ships: its systems, faults and
@@ -23,6 +24,7 @@ func Builtin() *experiments.Registry {
 			service.Kind(),
 			cache.Kind(),
 			queue.Kind(),
+			tickets.Kind(),
 		},
 		Faults:   faults.All(),
 		Measures: measures.All(),

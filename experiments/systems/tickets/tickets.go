@@ -1,0 +1,93 @@
+package tickets
+
+import (
+	"embed"
+	"errors"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/measures"
+	"nines/experiments/param"
+	"nines/nodes"
+	"nines/nodes/ask"
+	protocol "nines/nodes/coordination/tickets"
+	"nines/nodes/disk"
+	"nines/workloads/check"
+	"nines/workloads/history"
+)
+
+//go:embed lessons
+var files embed.FS
+
+// Kind hands out numbered tickets under a lock.
+func Kind() *experiments.System {
+	return &experiments.System{
+		Kind: "tickets",
+		Doc: "Numbered tickets, handed out under a lock that has a deliberate bug. The first machine, the keeper, has the lock and the last number. " +
+			"The others are clerks, which serve the clients. No two clients may get the same ticket.",
+		Verbs:  []*ask.Verb{protocol.Take},
+		Model:  &model,
+		Events: []*nodes.Event{protocol.Expired},
+		Measures: []*experiments.Measure{{
+			Name: "duplicates", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "tickets", Whole: true, Histories: true, Evaluate: duplicates,
+			Clause:  "the system SYSTEM handed out VALUE tickets a second time",
+			Label:   "tickets that SYSTEM handed out a second time",
+			Example: "duplicates(office)",
+			Doc:     "How many clients got a ticket that another client already had.",
+		}},
+		Files: files,
+		New:   func() experiments.Options { return new(options) },
+	}
+}
+
+// model hands out each ticket once. Its state is whether a ticket is taken.
+var model = check.Model{
+	Part:      func(op *history.Op) uint64 { return uint64(op.Result) },
+	Begin:     false,
+	Violation: "two clients got the same ticket",
+	Step:      func(taken any, op *history.Op) (any, bool) { return true, taken == false || op.Result == ask.Nil },
+}
+
+func duplicates(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	q, taken := experiments.Quantity{Unit: experiments.Count}, make(map[ask.Value]bool)
+	for _, op := range o.Asked(args["system"]) {
+		if op.Outcome == ask.OK && taken[op.Result] {
+			q.Num++
+		}
+		taken[op.Result] = true
+	}
+	return q
+}
+
+type options struct {
+	experiments.Placement
+	protocol.Member
+}
+
+func (o *options) Params() []param.Param {
+	return []param.Param{
+		{Name: "keeper", Value: param.Place(&o.Replicas), Default: "1", Doc: "the keeper is always 1 machine"},
+		{Name: "clerks", Value: param.Places(&o.Coordinators), Default: "2", Doc: "machines that serve clients, by site"},
+		{Name: "lease", Value: param.Duration(&o.Lease, time.Millisecond, param.Day), Default: "200ms", Doc: "how long a clerk may hold the lock"},
+		{Name: "fencing", Value: param.Bool(&o.Fencing), Default: "false", Doc: "the keeper refuses a clerk whose lock has been given to another one; this mends the bug"},
+	}
+}
+
+// Check refuses a second keeper.
+func (o *options) Check(*experiments.Scenario) (string, error) {
+	if o.Machines() != 1 {
+		return "keeper", errors.New("there must be exactly 1 keeper")
+	}
+	return "", nil
+}
+
+// Key tells that an operation is just a request.
+func (*options) Key() string { return "" }
+
+// Build adds the keeper, then the clerks.
+func (o *options) Build(w *experiments.World, name string) experiments.Instance {
+	spec := nodes.Spec{Boot: func() nodes.Protocol { return new(o.Member) }, Disk: new(disk.Options)}
+	all := append(w.AddMachines(name, o.Replicas, spec), w.AddMachines(name, o.Coordinators, spec)...)
+	w.Cluster.SetMembers(all)
+	return experiments.Servers{World: w, All: all, Asked: all[1:], Codec: ask.Plain{}}
+}
