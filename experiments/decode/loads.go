@@ -105,17 +105,18 @@ func (d *decoder) load(s *experiments.Scenario, entry document.Entry, path strin
 		l.Open = new(workloads.Open)
 		table = append(table, g.openTable()...)
 	case "closed":
-		d.senseless(f, kind, ofOpen...)
+		g.senseless(f, kind, ofOpen...)
 	case "script":
 		unused := ofOperations
 		if steps := f.Get(kind).Items; len(steps) == 0 || steps[0].Get("user") == nil {
 			unused = slices.Concat(unused, ofUsers)
 		}
-		d.senseless(f, kind, append(ofOpen, unused...)...)
+		g.senseless(f, kind, append(ofOpen, unused...)...)
 		table = param.Without(table, unused...)
 	}
 	if f.Get("asks") != nil {
-		d.senseless(f, "asks", "reads")
+		g.senseless(f, "asks", "reads")
+		table = param.Without(table, "reads")
 	}
 	if d.Read(f, table, path) {
 		g.guard(f)
@@ -169,11 +170,13 @@ func (g *loading) asks(n *document.Node) {
 	}
 }
 
-// senseless reports keys that have no meaning for a kind of load.
-func (d *decoder) senseless(f *document.Fields, kind string, keys ...string) {
+// senseless reports keys that have no meaning for a kind of load. It may inherit those
+// that have a default, because a kept scenario has them written out.
+func (g *loading) senseless(f *document.Fields, kind string, keys ...string) {
+	own, table := g.scenario.Resolved.Get("load").Get(g.load.Name), append(g.Params(), g.openTable()...)
 	for _, key := range keys {
-		if n := f.Get(key); n != nil {
-			d.Errorf(n, "%q does not apply to a load with %q", key, kind)
+		if n := f.Get(key); n != nil && (own.Get(key) != nil || param.Find(table, key).Default == "") {
+			g.Errorf(n, "%q does not apply to a load with %q", key, kind)
 		}
 	}
 }

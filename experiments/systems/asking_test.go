@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
+	"nines/experiments/document"
 	"nines/experiments/run"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
@@ -385,6 +386,24 @@ measure: {to: 5s}
 `), nil, systems.Builtin())
 		if err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "errors in") {
 			t.Errorf("%s: %v, want only %q", asks, err, want)
+		}
+	}
+}
+
+// A kept scenario has its defaults written out. They must not contradict what a load
+// says itself, or nobody can read the results again.
+func TestKeptLoadsCanBeReadAgain(t *testing.T) {
+	for _, load := range []string{
+		"calls: db, open: 10/s, asks: {read: 80%, compare-and-set: 20%}",
+		"like: users, asks: {read: 100%}",
+		"like: users, open: ~, closed: {clients: 2}",
+		"like: users, open: ~, script: [{at: 100ms, read: 1}]",
+	} {
+		text := "systems: {db: {kind: primary, replicas: 3}}\nload: {users: {calls: db, open: 10/s}, others: {" + load + "}}\nmeasure: {to: 1s}\n"
+		kept := document.Print(scenariotest.Decode(t, systems.Builtin(), text).Tree)
+		_, first := judgements(t, systems.Builtin(), text)
+		if _, again := judgements(t, systems.Builtin(), string(kept)); again.Digest != first.Digest {
+			t.Errorf("%s: the kept scenario is another one:\n%s", load, kept)
 		}
 	}
 }
