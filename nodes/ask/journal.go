@@ -28,10 +28,15 @@ func (j *Journal) Closed() *Journal {
 	return &Journal{Entries: j.Entries, Records: j.Records, Brief: j.Brief}
 }
 
-// Expect makes room for so many operations, or a few more, because a journal that
-// grows copies itself again and again.
+// Room returns a capacity that is almost always enough if so many operations are
+// expected: four standard deviations more. A list that outgrows it copies itself.
+func Room(operations float64) int {
+	return int(dist.Saturate(min(operations+float64(4*math.Sqrt(operations))+8, 1e7)))
+}
+
+// Expect makes Room for so many operations.
 func (j *Journal) Expect(operations float64) {
-	most := int(dist.Saturate(min(operations+float64(4*math.Sqrt(operations))+8, 1e7)))
+	most := Room(operations)
 	j.Entries = slices.Grow(j.Entries, most)
 	if !j.Brief {
 		j.Records = slices.Grow(j.Records, most)

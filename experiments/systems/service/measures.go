@@ -74,7 +74,12 @@ func waits(v *service.Visit) (time.Duration, bool) {
 
 // times returns what all visits contribute, in ascending order.
 func times(of func(*service.Visit) (time.Duration, bool)) func(*experiments.Observation, experiments.Arguments) []time.Duration {
-	return func(o *experiments.Observation, args experiments.Arguments) (all []time.Duration) {
+	return func(o *experiments.Observation, args experiments.Arguments) []time.Duration {
+		visits := 0
+		for range arrived(o, args) {
+			visits++
+		}
+		all := make([]time.Duration, 0, visits) // growing would take five times the memory
 		for v := range arrived(o, args) {
 			if span, ok := of(v); ok {
 				all = append(all, span)

@@ -47,7 +47,7 @@ type farm struct {
 func (o *options) Build(w *experiments.World, name string) experiments.Instance {
 	f := &farm{world: w, name: name, removed: make(map[nodes.ID]*experiments.Occurrence)}
 	f.ledger = service.NewLedger(w.Engine)
-	f.ledger.Visits = make([]service.Visit, 0, int64(w.Scenario.Expected(name)))
+	f.ledger.Visits = make([]service.Visit, 0, ask.Room(w.Scenario.Expected(name)))
 	if slots, bounded := o.Slots(); bounded {
 		f.slots = slots
 	}
