@@ -101,6 +101,20 @@ func (w *World) hear(n nodes.Notice) {
 	}
 }
 
+// watch cuts short what was going on on a machine that crashes, because the machine
+// cannot say that it is over.
+func (w *World) watch(i nodes.Incident) {
+	if i.What != nodes.Crashed {
+		return
+	}
+	for at, o := range w.occurrences.ongoing {
+		if at.machine == i.Node.ID() {
+			w.Cut(o)
+			delete(w.occurrences.ongoing, at)
+		}
+	}
+}
+
 // occurrences are noted on pages that never move: an array of counters notes
 // two for each disk that fails, and has hold of those that last.
 type occurrences struct {

@@ -59,6 +59,7 @@ func (s *Scenario) Build(o sim.Options) *World {
 	w.Network = network.New(w.Engine, s.Topology, nil)
 	w.Cluster = nodes.NewCluster(w.Engine, w.Network)
 	w.Cluster.Listen(w.hear)
+	w.Cluster.Watch(w.watch)
 	for i := range s.Systems {
 		p := &s.Systems[i]
 		w.Systems = append(w.Systems, Built{p.Name, p.Options.Build(w, p.Name)})

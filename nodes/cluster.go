@@ -16,7 +16,7 @@ type Cluster struct {
 	kinds   kinds
 	alarms  alarms
 	log     func(Line)
-	watch   func(Incident)
+	watch   []func(Incident)
 	listen  []func(Notice)
 }
 

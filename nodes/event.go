@@ -57,8 +57,8 @@ func (c *Cluster) Listen(f func(Notice)) { c.listen = append(c.listen, f) }
 // in the log. Like Begin and Over it changes nothing in the run.
 func (env *Env) Tell(e *Event, amount int64) { env.notify(Notice{Event: e, Amount: amount}) }
 
-// Begin notes that an event begins on this node, which lasts until Over. One
-// that was going on is over then.
+// Begin notes that an event begins on this node, which lasts until Over or a crash.
+// One that was going on is over then.
 func (env *Env) Begin(e *Event) { env.notify(Notice{Event: e, Phase: Began}) }
 
 // Over notes that what began is over. It is no mistake if nothing had begun.

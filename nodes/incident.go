@@ -36,14 +36,14 @@ type Incident struct {
 	Packet *network.Packet // the message, if it is about one; valid only during the call
 }
 
-// Watch has all incidents given to f, which must not act on the world. With
-// nil, the default, nothing is made of them.
-func (c *Cluster) Watch(f func(Incident)) { c.watch = f }
+// Watch has all incidents given to f too, which must not act on the world.
+func (c *Cluster) Watch(f func(Incident)) { c.watch = append(c.watch, f) }
 
 // tell reports an incident to whoever watches.
 func (n *Node) tell(what What, p *network.Packet) {
-	if c := n.cluster; c.watch != nil {
-		c.watch(Incident{c.engine.Now(), n, c.engine.Cause(), what, p})
+	c := n.cluster
+	for _, watch := range c.watch {
+		watch(Incident{c.engine.Now(), n, c.engine.Cause(), what, p})
 	}
 }
 
