@@ -40,7 +40,7 @@ func measuresOfFailover() []*experiments.Measure {
 			Clause:   "VALUE of the time was free of false suspicions in SYSTEM WHEN",
 			Label:    "time without a wrong suspicion in SYSTEM WHEN",
 			Example:  "accuracy(store)",
-			Doc:      "Share of the time without a false suspicion of the primary, over all backups. This is Chen's query accuracy probability."},
+			Doc:      "Share of the time without a false suspicion of the primary, over all backups. Only time with a running primary counts. This is Chen's query accuracy probability."},
 		{Name: "mistaken", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "s", Whole: true,
 			Evaluate: mistakeLength,
 			Clause:   "a false suspicion in SYSTEM lasted VALUE s on average WHEN",
@@ -122,10 +122,12 @@ func failoverTimes(o *experiments.Observation, args experiments.Arguments) []tim
 }
 
 // mistakes returns how often backups were mistaken in the parts of the run that
-// the arguments speak of, for how long in all, and out of how much time.
+// the arguments speak of, for how long in all, and out of how much time with a primary.
 func mistakes(o *experiments.Observation, args experiments.Arguments) (count int64, wrong, alive time.Duration) {
 	for _, w := range o.Measured(args) {
-		alive += w.To.Sub(w.From)
+		for _, reign := range accountOf(o, args["system"]).reigns {
+			alive += max(0, min(reign.To, w.To).Sub(max(reign.From, w.From)))
+		}
 		for _, c := range o.Occurrences {
 			if c.System == args["system"] && c.Event == "mistake" {
 				wrong += max(0, min(c.To, w.To).Sub(max(c.From, w.From)))

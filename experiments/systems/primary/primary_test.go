@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"nines/experiments"
 	"nines/experiments/run"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
@@ -160,5 +161,43 @@ func TestWritesDoNotTakeReadsAlong(t *testing.T) {
 	reads, writes := time.Duration(r.Runs[0].Quantities[0].Num), time.Duration(r.Runs[0].Quantities[1].Num)
 	if reads > 5*time.Millisecond || writes < 80*time.Millisecond {
 		t.Errorf("reads take %v, writes %v", reads, writes)
+	}
+}
+
+// The backup is cut off at 10s and suspects the primary from about 10.35s on. Time without
+// a primary is neither right nor wrong, and a machine that crashes suspects nobody.
+func TestAccuracyIsAboutTheTimeWithAPrimary(t *testing.T) {
+	for fault, want := range map[string]struct{ wrong, all float64 }{
+		"crash: store.1, at: 0s":           {0, 0},
+		"crash: store.1, at: 5s":           {0, 4},
+		"pause: store.1, at: 5s, for: 2s":  {9.65, 97},
+		"crash: store.1, at: 15s":          {4.65, 14},
+		"crash: store.2, at: 15s, for: 6s": {4.65, 99},
+	} {
+		q := once(t, fault, "accuracy(store)")
+		if wrong, all := float64(q.Den-q.Num)/1e9, float64(q.Den)/1e9; math.Abs(wrong-want.wrong) > 0.15 || all != want.all {
+			t.Errorf("%s: wrong for %v of %v s, want %v", fault, wrong, all, want)
+		}
+	}
+}
+
+// once returns a measure of one run in which the backup is cut off, and another fault strikes.
+func once(t *testing.T, fault, measure string) experiments.Quantity {
+	r, err := run.Execute(scenariotest.Decode(t, systems.Builtin(), `
+systems: {store: {kind: primary, replicas: 2, failover: false}}
+faults: {cut: {partition: store.2, at: 10s, for: 10s}, other: {`+fault+`}}
+measure: {from: 1s, to: 100s, report: [`+measure+`]}
+`), run.Options{Seed: 1, Replications: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r.Runs[0].Quantities[0]
+}
+
+// A machine that has crashed cannot say that its suspicion is over.
+func TestACrashEndsASuspicion(t *testing.T) {
+	spells := once(t, "crash: store.2, at: 15s, for: 6s", "recovery(suspicion)").Spells
+	if len(spells) != 1 || spells[0].Ended || spells[0].Length > 5*time.Second {
+		t.Errorf("%v, want one that is cut short at 15s", spells)
 	}
 }

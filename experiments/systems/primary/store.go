@@ -7,6 +7,8 @@ import (
 	"nines/nodes/disk"
 	protocol "nines/nodes/replication/primary"
 	"nines/nodes/routing/dns"
+	"nines/sim"
+	"nines/workloads/measure"
 )
 
 // store is a store with a primary that has been built. It listens to what its
@@ -17,6 +19,7 @@ type store struct {
 	options protocol.Options
 
 	mistakes map[nodes.ID]*experiments.Occurrence // that go on, by the machine that is mistaken
+	reigns   []measure.Window                     // in which there was a running primary
 	split    *experiments.Occurrence              // nil while there is none
 	promoted nodes.ID                             // last
 	latest   protocol.Epoch                       // of those that have begun to serve
@@ -28,13 +31,14 @@ type store struct {
 func (o *options) Build(w *experiments.World, name string) experiments.Instance {
 	s := &store{Servers: experiments.Servers{World: w, Codec: protocol.Codec{Retryable: o.Deduplicates()}}, name: name, options: o.settings(), mistakes: make(map[nodes.ID]*experiments.Occurrence)}
 	settings := s.options
-	settings.Acts = s.lookForTwo
+	settings.Acts = s.look
 	s.All = w.AddMachines(name, o.Replicas, nodes.Spec{
 		Boot: func() nodes.Protocol { return protocol.New(settings) },
 		Disk: &disk.Options{Model: disk.Plain{Sync: o.disk}},
 	})
 	s.promoted = s.All[0]
 	w.Cluster.SetMembers(s.All)
+	w.Cluster.Watch(s.watch)
 	return s.lead(&o.route)
 }
 
@@ -55,13 +59,52 @@ func (s *store) Hear(n nodes.Notice) {
 			s.World.Over(o)
 			delete(s.mistakes, id)
 		}
-		if m := s.member(s.promoted); n.Phase == nodes.Began && m != nil && m.Reigns() && s.runs(s.promoted) {
+		if n.Phase == nodes.Began && s.led() {
 			s.mistakes[id] = s.World.Begin(s.name, mistake)
 		}
 	case n.Event == protocol.Promotion:
 		s.promote(id, s.member(id).Epoch())
 	}
+	s.look()
+}
+
+// look notes how many primaries there are now.
+func (s *store) look() {
+	s.noteReign(s.led())
 	s.lookForTwo()
+}
+
+// watch notes what machines cannot tell: that they crash, stand still or go on.
+func (s *store) watch(i nodes.Incident) {
+	id, crashed := i.Node.ID(), i.What == nodes.Crashed
+	if o := s.mistakes[id]; o != nil && crashed {
+		s.World.Cut(o)
+		delete(s.mistakes, id)
+	}
+	if id == s.promoted {
+		s.noteReign(!crashed && s.led())
+	}
+}
+
+// led tells whether the machine that was promoted last runs, and still is the primary.
+func (s *store) led() bool {
+	m := s.member(s.promoted)
+	return m != nil && m.Reigns() && s.runs(s.promoted)
+}
+
+// noteReign begins or ends a time with a primary. Without one, no suspicion is a mistake.
+func (s *store) noteReign(led bool) {
+	now, last := s.World.Engine.Now(), len(s.reigns)-1
+	switch was := last >= 0 && s.reigns[last].To == sim.Never; {
+	case led && !was:
+		s.reigns = append(s.reigns, measure.Window{From: now, To: sim.Never})
+	case was && !led:
+		s.reigns[last].To = now
+		for _, o := range s.mistakes {
+			s.World.Over(o)
+		}
+		clear(s.mistakes)
+	}
 }
 
 // promote notes who serves, and lets the name stand for it, if that is left to
@@ -108,8 +151,9 @@ func (s *store) lookForTwo() {
 
 // account is what a store with a primary leaves behind.
 type account struct {
-	kept  map[uint64]bool // ids of the writes in the log that survives
-	known bool            // which log that is
+	kept   map[uint64]bool  // ids of the writes in the log that survives
+	known  bool             // which log that is
+	reigns []measure.Window // in which there was a running primary
 }
 
 // Account returns which writes have survived: those in the log of the latest
@@ -130,7 +174,7 @@ func (s *store) Account() any {
 			best, reigns = m, reigns || isLatest
 		}
 	}
-	left := account{kept: make(map[uint64]bool)}
+	left := account{kept: make(map[uint64]bool), reigns: s.reigns}
 	if best != nil {
 		left.known = reigns || up >= s.options.Quorum(int64(len(s.All)))
 		for _, id := range best.Writes() {
