@@ -85,7 +85,7 @@ func (a *app) tellSystem(name, protocol, kind string) error {
 	p.paragraphs(strings.NewReplacer("NAME", name, "PROTOCOL", protocol, "KIND", kind, "LIST", systemsList).Replace(`
 # a kind of system called NAME
   PROTOCOL  the protocol: messages in, messages out, an event; and a test that reads as a story
-  KIND      what scenarios see of it: parameters and a lesson; and a test that runs the lesson
+  KIND      what scenarios see of it: parameters, a measure and a lesson; and a test that runs the lesson
   LIST      has one more line
 
 # next
