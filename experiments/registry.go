@@ -56,6 +56,12 @@ type System struct {
 	Files fs.FS
 }
 
+// Judgeable tells whether checkers know what its verbs mean.
+func (s *System) Judgeable() bool {
+	known := []*ask.Verb{ask.Read, ask.Write, ask.CompareAndSet, ask.Append, ask.ReadMany, ask.WriteMany}
+	return s.Model != nil || s.Verbs != nil && !slices.ContainsFunc(s.Verbs, func(v *ask.Verb) bool { return !slices.Contains(known, v) })
+}
+
 // Instance is a system that has been built.
 type Instance interface {
 	Members() []nodes.ID // its machines, in order

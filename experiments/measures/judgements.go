@@ -94,6 +94,9 @@ func told(h history.History, load string) history.History {
 
 // checkJudged refuses to judge what is no history of values, or not all of it.
 func checkJudged(s *experiments.Scenario, rule check.Rule, of string) error {
+	if p := judged(s, of); p != nil && p.Kind.Verbs != nil && !p.Kind.Judgeable() {
+		return fmt.Errorf("a %s has operations of its own, and no model that says which answers are right", p.Kind.Kind)
+	}
 	if p := judged(s, of); p != nil && p.Kind.Model != nil && rule.Name != "linearizable" {
 		return fmt.Errorf("a %s keeps no values that clients read: only linearizable(%s) can be judged", p.Kind.Kind, of)
 	}

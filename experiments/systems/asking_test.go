@@ -175,6 +175,20 @@ measure: {to: 20s, report: [linearizable(jobs), linearizable(users)]}
 	}
 }
 
+// Without a model nobody knows what a verb means, so "no violation" would say nothing.
+func TestOwnVerbsAreNotJudgedWithoutAModel(t *testing.T) {
+	const text = "systems: {jobs: {kind: queue}}\nload: {users: {calls: jobs, open: 10/s}}\nmeasure: {to: 1s}\n"
+	registry := systems.Builtin()
+	registry.System("queue").Model = nil
+	scenariotest.Decode(t, registry, text) // the usual report does not ask for it
+	for _, of := range []string{"jobs", "users"} {
+		_, err := decode.File("jobs.yaml", []byte(text+"expect: [linearizable("+of+")]"), nil, registry)
+		if err == nil || !strings.Contains(err.Error(), "no model") {
+			t.Errorf("%s: %v", of, err)
+		}
+	}
+}
+
 // The first attempt of a write is late: it arrives after the second one, and after
 // somebody else's write, which it undoes. The store did what it was asked for, in some
 // order. People see a value come back that had been replaced.
