@@ -51,7 +51,7 @@ func (e Expression) warmup(o *Observation) (from sim.Time, ok bool) {
 		}
 		series = append(series, value)
 	}
-	cut, ok := stats.MSER5(series)
+	cut, ok := stats.Warmup(series)
 	return window.part(window.From, int64(cut), slots), ok
 }
 

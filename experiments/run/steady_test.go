@@ -176,3 +176,22 @@ measure: {run: steady, warmup: 2s, to: 5s, report: ["sojourn(pool, p99)"]}
 		t.Errorf("p99 is %v, want about %.0f, which the mean of the runs (%.0f) is not", i, truth, own)
 	}
 }
+
+// A queue that is busy for half of the time. A request takes 200 ms on average.
+const halfBusy = `
+links:   {default: 0s}
+systems: {pool: {kind: service, service: exponential(100ms)}}
+load:    {users: {calls: pool, open: 5/s, deadline: 100s}}
+measure: {run: steady, to: 200s, report: [sojourn(pool), "sojourn(pool, p90)"]}
+`
+
+// Bursts belong to the steady state. If the early ones are dropped as warm-up, many runs
+// give a narrow interval around a value that is too low.
+func TestABurstIsNoWarmup(t *testing.T) {
+	all := metrics(t, halfBusy, run.Options{Replications: 200})
+	for k, truth := range []float64{200e6, 200e6 * math.Ln10} {
+		if i := all[k].Interval; i.Low > truth || i.High < truth {
+			t.Errorf("%s is %v, want %.0f", all[k].Expression.Text, i, truth)
+		}
+	}
+}

@@ -19,7 +19,7 @@
 //	the share of runs that have a property              Proportion, AtMost
 //	events over an exposure, time between failures      Rate, MTBF
 //	recovery times, some of them not seen to their end  KaplanMeier
-//	one long run in place of many                       MSER5, BatchMeans, BatchRatio
+//	one long run in place of many                       Warmup, BatchMeans, BatchRatio
 //	a percentile of the latencies of all runs           Percentile
 //	latencies of all runs in one distribution           Histogram
 //	anything that has no formula                        Bootstrap

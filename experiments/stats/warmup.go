@@ -1,5 +1,7 @@
 package stats
 
+import "slices"
+
 // mserBatch is the five of MSER-5.
 const mserBatch = 5
 
@@ -31,4 +33,19 @@ func MSER5(series []float64) (truncate int, ok bool) {
 		}
 	}
 	return best * mserBatch, best < limit
+}
+
+// Warmup is MSER5, but it cuts nothing from a series whose first batch lies within the
+// range of those that would remain. MSER-5 alone takes any early burst for a warm-up.
+// Then each run of a queue looks a little too fast, and more runs do not make up for it.
+func Warmup(series []float64) (truncate int, ok bool) {
+	truncate, ok = MSER5(series)
+	if truncate == 0 {
+		return 0, ok
+	}
+	first, rest := Sum(series[:mserBatch])/mserBatch, batchMeans(series[truncate:], (len(series)-truncate)/mserBatch)
+	if slices.Min(rest) <= first && first <= slices.Max(rest) {
+		return 0, ok
+	}
+	return truncate, ok
 }
