@@ -23,15 +23,19 @@ const warmupsMin = 10
 // batches; of several each is a sample, and it remains to be said in how many
 // no steady state was found.
 func (m *Metric) steady(s *experiments.Scenario, runs []Run) {
-	series := s.Batches(m.Expression)
+	series, ranks := s.Batches(m.Expression), s.Ranks(m.Expression)
 	if series < 0 || m.Runs == 0 {
 		return
 	}
 	if len(runs) == 1 && runs[0].Series != nil {
 		m.batched(s.Window, runs[0].Series[series])
+		if ranks >= 0 && m.beyond(runs[0].Series[ranks]) {
+			m.Interval.High = math.Inf(1)
+			m.Interval.Method += ", too few long ones for an upper end"
+		}
 		return
 	}
-	if ranks := s.Ranks(m.Expression); ranks >= 0 && m.Runs > 1 && !m.Exact {
+	if ranks >= 0 && m.Runs > 1 && !m.Exact {
 		m.percentile(runs, ranks)
 	} else if m.Expression.Unit() == experiments.Average {
 		m.Interval = m.Interval.Positive()
@@ -65,6 +69,13 @@ func (m *Metric) percentile(runs []Run, ranks int) {
 	}
 	share := float64(m.Expression.Args.Percentile("percentile")) / measure.ShareWhole
 	m.Interval = stats.Percentile(all, share, Confidence)
+}
+
+// beyond tells whether a percentile may lie beyond the longest value of a run, by the
+// 3/n rule.
+func (m *Metric) beyond(ranks []experiments.Sample) bool {
+	longer := measure.ShareWhole - int64(m.Expression.Args.Percentile("percentile"))
+	return len(ranks) > 0 && ranks[0].Den*longer < 3*measure.ShareWhole
 }
 
 // batched puts an interval around the value of a single run, by its batches.
@@ -104,7 +115,6 @@ func (m *Metric) ratio(samples []experiments.Sample) {
 	}
 	i := stats.BatchRatio(nums, dens, len(samples), Confidence)
 	m.spread(len(samples), i.Value-i.Low, i.High-i.Value, inOneRun(i.Method, len(samples)))
-	m.Interval = possible(m.Interval, m.Expression.Unit())
 }
 
 // sectioned estimates how far a percentile of the run may be off by those of
@@ -131,6 +141,7 @@ func (m *Metric) spread(batches int, below, above float64, method string) {
 	value := m.Interval.Value
 	m.Exact = false
 	m.Interval = stats.Interval{Value: value, Low: value - below, High: value + above, N: int64(batches), Method: method}
+	m.Interval = possible(m.Interval, m.Expression.Unit())
 }
 
 // inOneRun says what the samples of a method are: each is a batch.

@@ -195,3 +195,11 @@ func TestABurstIsNoWarmup(t *testing.T) {
 		}
 	}
 }
+
+// No wait is shorter than 0, and a thousand requests do not bound the longest in 10,000.
+func TestEndsOfPercentilesOfOneRun(t *testing.T) {
+	all := metrics(t, strings.Replace(halfBusy, "sojourn(pool),", `"wait(pool, p30)", "wait(pool, p99.99)",`, 1), run.Options{})
+	if low, high, usual := all[0].Interval, all[1].Interval, all[2].Interval; low.Low != 0 || !math.IsInf(high.High, 1) || math.IsInf(usual.High, 1) {
+		t.Errorf("p30 is %v, p99.99 is %v, p90 is %v", low, high, usual)
+	}
+}
