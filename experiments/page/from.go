@@ -95,7 +95,7 @@ func commands(r *run.Result) []Command {
 func expectations(r *run.Result) (all []Expectation) {
 	for _, x := range report.NewDocument(r, "").Expectations {
 		status := Status(x.Status)
-		if len(r.File.Changed) > 0 && status != Met {
+		if len(r.File.Changed) > 0 && status == Failed {
 			status = Different
 		}
 		all = append(all, Expectation{Variant: x.Variant, Text: x.Text, Status: status, Found: x.Found})

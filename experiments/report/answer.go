@@ -118,7 +118,7 @@ func (a *answer) heading() {
 // changed says how a shipped scenario was changed: what its author expects of it may
 // then differ from what comes out, and nothing is wrong with that.
 func (a *answer) changed() {
-	if t := Count(a.result); len(a.result.File.Changed) == 0 || t.Met == t.All() {
+	if len(a.result.File.Changed) == 0 || Count(a.result).Failed == 0 {
 		return
 	}
 	var changes []string

@@ -43,7 +43,7 @@ func (s Style) mark(status run.Status) string {
 // mark is the sign for what became of an expectation. Where a lesson was changed, what
 // its author expected does not judge the result.
 func (a *answer) mark(status run.Status) string {
-	if len(a.result.File.Changed) > 0 && status != run.Met {
+	if len(a.result.File.Changed) > 0 && status == run.Failed {
 		return a.style.glyphs().differs
 	}
 	return a.style.mark(status)
