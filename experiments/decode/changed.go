@@ -24,6 +24,9 @@ func fromShipped(file *experiments.File, raw []byte, settings []string, reg *exp
 	all := document.Differences(original.Tree, file.Tree)
 	part := func(c document.Change) string { key, _, _ := strings.Cut(c.Path, "."); return key }
 	if slices.ContainsFunc(all, func(c document.Change) bool { return part(c) == "expect" }) {
+		if !slices.ContainsFunc(all, func(c document.Change) bool { return part(c) == "conclusion" }) {
+			file.Conclusion = nil // nothing checks the author's sentence any more
+		}
 		return nil
 	}
 	return slices.DeleteFunc(all, func(c document.Change) bool {
