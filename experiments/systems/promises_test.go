@@ -2,12 +2,16 @@ package systems_test
 
 import (
 	"os"
+	"strings"
 	"testing"
 
 	"nines/experiments"
 	"nines/experiments/decode"
+	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/systems"
+
+	"github.com/jedib0t/go-pretty/v6/text"
 )
 
 // promised is how often a scenario is run to see whether what its lesson says
@@ -51,6 +55,9 @@ func TestLessonsComeOut(t *testing.T) {
 				r, err := run.Execute(f, run.Options{Seed: seed, Replications: replications})
 				if err != nil {
 					t.Fatal(err)
+				}
+				if said := report.Conclusion(r); report.Count(r).Undecided == 0 && strings.Count(text.WrapSoft(said, 80), "\n") > 1 {
+					t.Errorf("seed %d: the conclusion takes more than two lines: %s", seed, said)
 				}
 				for _, claim := range r.Claims() {
 					// One with a tolerance is about the mean of many runs.

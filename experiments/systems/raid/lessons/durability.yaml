@@ -1,5 +1,5 @@
 title: The same overhead, ever more nines
-conclusion: "At the same price, {raid-5: P(loss)} of the runs lost data with one parity disk for every two data disks, {raid-6: P(loss)} with two for every four, and {rs-6-3: P(loss)} with three for every six."
+conclusion: "With 2 data disks + 1 parity disk in each group, {raid-5: P(loss)} of the runs lost data. At the same cost, only {raid-6: P(loss)} did with 4 + 2, and {rs-6-3: P(loss)} with 6 + 3."
 lesson: |
   Twenty-four disks are full of data, and the data must survive a year in which
   disks fail. These disks live only 3,000 hours, a hundred times less than real

@@ -1,5 +1,5 @@
 title: One cut, three ways to keep a value
-conclusion: "Cut off from most machines, a store that needs most of them (abd) answered {abd: yield(left, during cut)}. A store that needs one (one) answered {one: yield(left, during cut)}, but {one: stale(left, during cut)} of its reads were outdated."
+conclusion: "On a cut's small side, a store that needs a majority (abd) answered {abd: yield(left, during cut)}. A store that needs one machine answered {one: yield(left, during cut)}, but {one: stale(left, during cut)} of its reads were outdated."
 lesson: |
   Five machines keep the same keys: two at site A, three at site B. A run lasts a
   minute. For twenty seconds of it, the sites cannot reach each other. This is

@@ -1,5 +1,5 @@
 title: Web servers, a database, and a zone that fails
-conclusion: "When a zone failed, a shop that was entirely in that zone answered {one-zone: yield(users, during power-cut)} of its requests. A shop with web servers and a database in all three zones answered {both-spread: yield(users, during power-cut)}."
+conclusion: "When a zone failed, a shop that was entirely in that zone answered {one-zone: yield(users, during power-cut)} of its requests. A shop that was spread over three zones answered {both-spread: yield(users, during power-cut)}."
 lesson: |
   A shop in the cloud has three tiers: a load balancer, three web servers, and a
   database with a primary and two backups. The cloud has three zones, which are
