@@ -6,7 +6,6 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/run"
-	"nines/sim/words"
 
 	"github.com/jedib0t/go-pretty/v6/text"
 )
@@ -180,14 +179,4 @@ func faultsOf(columns []column) []string {
 		}
 	}
 	return faults
-}
-
-// partsOf returns the parts of a run that are measured: before a fault, during and after it.
-func partsOf(columns []column) (parts []string) {
-	for _, c := range columns {
-		if part, _, ok := strings.Cut(c.expression.Args["when"], " "); ok {
-			parts = words.Once(parts, part)
-		}
-	}
-	return parts
 }

@@ -180,7 +180,7 @@ func (a *answer) footnote(shown []column, left int) {
 	}
 	notes := a.biased(shown)
 	if faults := faultsOf(shown); len(faults) == 1 {
-		notes = append(notes, strings.Join(partsOf(shown), ", ")+": "+faults[0])
+		notes = append(notes, "fault: "+faults[0])
 	}
 	repeats := func(c column) bool { return c.expression.Unit().Repeats() }
 	if intervals {
@@ -196,7 +196,7 @@ func (a *answer) footnote(shown []column, left int) {
 		notes = append(notes, "seen in fewer than five runs: "+strings.Join(few, ", "))
 	}
 	if left > 0 {
-		notes = append(notes, fmt.Sprintf("%d more: -v", left))
+		notes = append(notes, "-v adds "+words.Count(left, "measure"))
 	}
 	a.wrapped(strings.Join(notes, "; "))
 	a.thin(func(e experiments.Expression) bool {
@@ -219,15 +219,17 @@ func (a *answer) thin(shown func(experiments.Expression) bool) {
 
 // signs are those of the intervals that are shown.
 func (a *answer) signs(shown []column) string {
-	repeats := func(c column) bool { return c.expression.Unit().Repeats() }
-	uneven := func(c column) bool { return !repeats(c) }
-	switch {
-	case !slices.ContainsFunc(shown, uneven):
-		return a.style.glyphs().plusMinus
-	case !slices.ContainsFunc(shown, repeats):
-		return "[ ]"
+	cells, plusMinus := "", a.style.glyphs().plusMinus
+	for _, c := range shown {
+		cells += strings.Join(c.cells, "")
 	}
-	return a.style.glyphs().plusMinus + " and [ ]"
+	switch {
+	case !strings.Contains(cells, plusMinus):
+		return "[ ]"
+	case !strings.Contains(cells, "["):
+		return plusMinus
+	}
+	return plusMinus + " and [ ]"
 }
 
 // explained tells whether a metric is shown with something that needs to be

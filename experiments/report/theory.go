@@ -93,7 +93,7 @@ func (a *answer) theory() {
 		notes = append(notes, short)
 	}
 	if left := len(all) - shown; left > 0 {
-		notes = append(notes, fmt.Sprintf("%d more: -v", left))
+		notes = append(notes, fmt.Sprintf("-v shows %d more", left))
 	}
 	a.wrapped(strings.Join(notes, "; "))
 }

@@ -118,7 +118,7 @@ func (a *answer) promises(all []promise) {
 		a.line("%s", line)
 	}
 	if left := len(lines) - shown; left > 0 {
-		a.line("%d more: -v", left)
+		a.line("-v shows %d more", left)
 	}
 	a.asides(all)
 }
