@@ -205,6 +205,9 @@ func (a *answer) compared(primary experiments.Expression) string {
 		}
 		parts = append(parts, said)
 	}
+	if n := len(parts); n > 1 && slices.ContainsFunc(groups, func(g level) bool { return len(g.names) > 1 }) {
+		parts[n-2] += "," // "with a and b, and 5% with c"
+	}
 	text := words.List(parts, "and") + rest + a.meanwhile(primary) + "."
 	if strings.HasPrefix(text, primary.Text) {
 		return text // a name stays as it is

@@ -67,6 +67,14 @@ func TestConclusionIsOfWhatWasAsked(t *testing.T) {
 	}
 }
 
+// A comma tells where the variants of one value end.
+func TestConclusionOfVariantsThatAgree(t *testing.T) {
+	text := strings.Replace(concluded, "up: {faults.down.for: 0s}", "same: {}, one: {faults.down.crash: store.1}", 1)
+	if got := conclude(t, text, false); !strings.Contains(got, "with down and same, and ") {
+		t.Error(got)
+	}
+}
+
 // What a conclusion quotes is checked like everything else, and the error is where it is.
 func TestWrongConclusions(t *testing.T) {
 	for text, want := range map[string]string{
