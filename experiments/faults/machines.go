@@ -86,7 +86,7 @@ func (c crash) Strike(w *experiments.World, _ *experiments.Fault, targets [][]no
 		if !over {
 			total = lost(w, targets) - before
 		}
-		return "lost " + words.Count(total, "message")
+		return "stopped " + words.Count(total, "message")
 	}
 	return strike
 }
