@@ -162,8 +162,8 @@ func (d *curveDraw) bounds() string {
 	case d.Y.Scale != Nines:
 		return bounding
 	case counts[0] == 0 || slices.Min(counts) != slices.Max(counts):
-		return "Open triangles: no failure in any replication; they bound how likely it is that one has any."
+		return "Open triangles: no failure in any replication. They mark a limit for the chance that a run has one."
 	default:
-		return "Open triangles: no failure in " + plural(counts[0], "replication") + "; they bound how likely it is that one has any."
+		return "Open triangles: no failure in " + plural(counts[0], "replication") + ". They mark a limit for the chance that a run has one."
 	}
 }

@@ -36,7 +36,7 @@ func (p *picture) survival(f facet) {
 		return
 	}
 	s.methods = []string{"Kaplan-Meier, log-log"}
-	s.caption = []string{fmt.Sprintf("%s spells of all runs together, of which %s outlasted their run.", words.Grouped(spells), words.Grouped(censored))}
+	s.caption = []string{fmt.Sprintf("Of %s cases in all runs, %s had not ended when the run did.", words.Grouped(spells), words.Grouped(censored))}
 	title, caption, origin := p.heading(s)
 	p.add(s, plots.Timeline{Title: title, Caption: caption, Provenance: origin, Axis: label(measures), Panels: []plots.Panel{panel}})
 }
