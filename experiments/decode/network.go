@@ -101,7 +101,7 @@ func (d *decoder) linksTable(s *experiments.Scenario, r *regions) []param.Param 
 	return []param.Param{
 		{Name: "default", Value: param.Custom("link", func(n *document.Node) { t.Default = d.link("links.default", n) }), Default: usualLatency, Doc: "all links that are not set otherwise"},
 		{Name: "local", Value: param.Custom("link", func(n *document.Node) { t.Local = d.link("links.local", n) }), Doc: "links within a site; default: the same as default"},
-		{Name: "matrix", Value: param.Node(&r.matrix, "cloud-regions"), Doc: "round trips between the sites from a table of regions"},
+		{Name: "matrix", Value: param.Node(&r.matrix, "cloud-regions", "cloud-regions"), Doc: "round trips between the sites from a table of regions"},
 		{Name: "regions", Value: param.Node(&r.regions, "map"), Doc: "the region of each site in the matrix; default: the region with the same name"},
 		{Name: "reroute", Value: param.Duration(&t.Reroute), Doc: "time until messages take the next path after one has died; default: 0s"},
 	}

@@ -32,7 +32,7 @@ func (s *draft) Params() []param.Param {
 		{Name: "seed", Value: param.Node(&s.seed, "whole number"), Doc: "the seed of run and sweep, if --seed names no other; default: 1"},
 		{Name: "primary", Value: param.Node(&s.primary, "measure"), Doc: "the measure that you compare first; choose it before you look at the results"},
 		{Name: "precision", Value: param.Node(&s.precision, "map"), Doc: "add runs until the interval is narrow enough: {half-width: 1%, at-most: 200}"},
-		{Name: "intervals", Value: param.Node(&s.intervals, "usual or bootstrap"), Doc: "how intervals are made; usual: by a formula for each unit; bootstrap: by resampling up to 1,000 runs; default: usual. Chances and judgements always use a formula"},
+		{Name: "intervals", Value: param.Node(&s.intervals, "usual or bootstrap", "usual", "bootstrap"), Doc: "how intervals are made; usual: by a formula for each unit; bootstrap: by resampling up to 1,000 runs; default: usual. Chances and judgements always use a formula"},
 		{Name: "lockstep", Value: param.Node(&s.lockstep, "list of lists"), Doc: "axes that advance together"},
 		{Name: "skip", Value: param.Node(&s.skip, "list of maps"), Doc: "points to leave out"},
 		{Name: "only", Value: param.Node(&s.only, "list of maps"), Doc: "points to keep"},

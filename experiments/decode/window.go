@@ -41,7 +41,7 @@ func (w *window) Params() []param.Param {
 	return []param.Param{
 		{Name: "run", Value: param.Choice(&w.Steady, "terminating steady", false, true), Default: "terminating", Doc: "terminating: an episode with an end; steady: a part of something that goes on for ever"},
 		{Name: "from", Value: param.Node(&w.from, "time"), Doc: "start of the measurement; earlier operations are not measured; default: 0s"},
-		{Name: "warmup", Value: param.Node(&w.warmup, "time, or "+mser5), Default: mser5, Doc: "steady runs only: the time until the steady state; MSER-5 finds it for each measure separately, or you give it"},
+		{Name: "warmup", Value: param.Node(&w.warmup, "time, or "+mser5, mser5), Default: mser5, Doc: "steady runs only: the time until the steady state; MSER-5 finds it for each measure separately, or you give it"},
 		to,
 		{Name: "batches", Value: param.Int(&w.Batches, 2, batchesMax), Default: "30", Doc: "steady runs only: how many parts a run is cut into; if there is only one run, they replace replications"},
 		{Name: "drain", Value: param.Node(&w.drain, "time"), Doc: "how much longer the run goes on, for the last answers; default: the longest deadline, and at least " + sim.FormatDuration(drainDefault)},

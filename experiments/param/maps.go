@@ -164,8 +164,11 @@ func spread(machines int64, sites []Site) []Site {
 
 // Node is what stands there, unread: for what can only be read when more is
 // known.
-func Node(into **document.Node, says string) Value {
-	return Custom(says, func(n *document.Node) { *into = n })
+// The choices are words that it may be.
+func Node(into **document.Node, says string, choices ...string) Value {
+	v := Custom(says, func(n *document.Node) { *into = n })
+	v.Choices = choices
+	return v
 }
 
 // Custom is a value that its owner reads, such as a part of a scenario. It is
