@@ -63,7 +63,7 @@ func availability() []*experiments.Measure {
 			Clause:  "the clients of LOAD were served VALUE of the time WHEN",
 			Label:   "time in which LOAD was served WHEN",
 			Example: "uptime(probe)",
-			Doc: "Share of the users' time in which the service worked for them. After an operation succeeds, it counts as working until the user's next operation. After a failure, it counts as down until then. " +
+			Doc: "Share of the users' time in which the service worked for them. After an operation succeeds, it counts as working until the user's next operation. After a failure, it counts as down until then. The time before a user's first operation does not count, so set measure.from if users ask rarely. " +
 				"This is user-uptime (Hauer et al., NSDI 2020). With one user who asks at regular times (users: 1, arrivals: constant), it is what a monitoring probe would report."},
 		{Name: "worst-uptime", Args: []experiments.Arg{loadsArg, {Name: "window", Type: experiments.ArgSpan, Doc: "how long these parts are, such as 10s"}}, Unit: experiments.Share, Evaluate: worstUptime,
 			Clause:  "in the worst WINDOW, the clients of LOAD were served VALUE of the time",
