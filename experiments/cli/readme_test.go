@@ -5,8 +5,11 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+
+	"nines/sim/golden"
 )
 
 // blocks returns the fenced code blocks of README.md in one language.
@@ -31,8 +34,8 @@ func write(t *testing.T, path, text string) {
 	}
 }
 
-// TestReadme compiles the program that has the protocol of README.md, and runs the
-// scenario there with it: what it expects must come out.
+// TestReadme compiles the program that has the protocol of README.md, and sweeps the
+// scenario there with it: the answer and the curve that it shows must come out.
 func TestReadme(t *testing.T) {
 	if _, err := exec.LookPath("go"); err != nil {
 		t.Skip("no go command to compile README's program with")
@@ -55,10 +58,16 @@ func TestReadme(t *testing.T) {
 	if out, err := exec.Command("go", "build", "-o", binary, main).CombinedOutput(); err != nil {
 		t.Fatalf("README's program does not compile: %v\n%s", err, out)
 	}
-	path := filepath.Join(dir, "scenario.yaml")
-	write(t, path, scenarios[0])
-	out, err := exec.Command(binary, "run", path, "--replications", "3", "-o", filepath.Join(dir, "out")).CombinedOutput()
-	if err != nil {
-		t.Errorf("README's scenario: %v\n%s", err, out)
+	write(t, filepath.Join(dir, "shop.yaml"), scenarios[0])
+	sweep := exec.Command(binary, "sweep", "shop.yaml", "-o", "out")
+	sweep.Dir = dir
+	out, _ := sweep.Output() // two points miss the goal
+	if said, _, _ := strings.Cut(string(out), "\n"); !slices.Contains(blocks(t, "text"), said+"\n") || !strings.Contains(string(out), "1 of 2 expectations met") {
+		t.Errorf("README's scenario:\n%s", out)
 	}
+	curve, err := os.ReadFile(filepath.Join(dir, "out", "plots", "1-curve-yield.svg"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	golden.Equal(t, "../../plots/testdata/shop.svg", curve)
 }
