@@ -1,6 +1,7 @@
 package measures
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -163,7 +164,7 @@ func reaches(l *experiments.LoadHistory, machine nodes.ID, p *experiments.Episod
 // up tells whether a machine was sound from one instant to another.
 func up(o *experiments.Observation, machine nodes.ID, from, to sim.Time) bool {
 	for _, p := range o.Episodes {
-		if p.To >= from && p.From <= to && p.As != nil && p.As.Kind.Downs && p.Group(machine) > 0 {
+		if p.To >= from && p.From <= to && cmp.Or(p.As, o.Scenario.Fault(p.Fault)).Kind.Downs && p.Group(machine) > 0 {
 			return false
 		}
 	}
