@@ -441,6 +441,9 @@ func TestTidyCatches(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, r := range houseRules {
+			if broken.rule != "" && broken.rule != r.name {
+				continue
+			}
 			complaints := strings.Join(r.rule(h), "\n")
 			switch {
 			case broken.rule == "" && complaints != "":
