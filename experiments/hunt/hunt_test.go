@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"runtime/debug"
 	"strings"
 	"testing"
 
@@ -13,6 +14,12 @@ import (
 	"nines/nodes"
 	"nines/sim"
 )
+
+// Thousands of small worlds would be collected all the time. The command line does the same.
+func TestMain(m *testing.M) {
+	debug.SetGCPercent(400)
+	m.Run()
+}
 
 // each runs a test for each scenario in a folder of testdata.
 func each(t *testing.T, folder string, test func(t *testing.T, text string)) {
