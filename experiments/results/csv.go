@@ -10,6 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/report"
 	"nines/experiments/run"
+	"nines/nodes/ask"
 	"nines/workloads/history"
 )
 
@@ -230,7 +231,11 @@ func (c *columns) testify(r *run.Run, row []string) error {
 			q.Reason, q.Witness = cells[1], nil
 			return nil
 		}
-		ops, err := history.Parse(cells[2])
+		var verbs []*ask.Verb
+		for _, system := range c.plan.Points[r.Point].Scenario.Systems {
+			verbs = append(verbs, system.Kind.Verbs...)
+		}
+		ops, err := history.Parse(cells[2], verbs...)
 		q.Witness = append(q.Witness, ops...)
 		return err
 	}

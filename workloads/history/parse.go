@@ -18,7 +18,9 @@ const wrongLinesMax = 10
 //
 // What a kind or an outcome has no use for (the Result of a write, say) is
 // not part of the text and comes back as zero.
-func Parse(text string) (History, error) {
+//
+// own are the verbs that a system has besides those of package ask.
+func Parse(text string, own ...*ask.Verb) (History, error) {
 	var h History
 	var errs []error
 	number := 0
@@ -27,7 +29,7 @@ func Parse(text string) (History, error) {
 		words, err := split(line)
 		if err == nil && len(words) > 0 {
 			var op Op
-			op, err = parseOp(words)
+			op, err = parseOp(words, own)
 			h = append(h, op)
 		}
 		if err != nil {
@@ -78,12 +80,13 @@ func split(line string) ([]word, error) {
 // opParser reads the words of one operation; the first error sticks.
 type opParser struct {
 	words []word
+	own   []*ask.Verb
 	last  word // the word under examination, for errors
 	err   error
 }
 
-func parseOp(words []word) (Op, error) {
-	p := &opParser{words: words}
+func parseOp(words []word, own []*ask.Verb) (Op, error) {
+	p := &opParser{words: words, own: own}
 	op := Op{Node: -1}
 	op.ID = p.identity(p.next("an ID"))
 	op.Group, op.Client = p.session()
@@ -183,6 +186,11 @@ var verbs = map[string]*ask.Verb{
 func (p *opParser) call(op *Op) {
 	name := p.next("a kind of operation such as read")
 	op.Verb = verbs[name]
+	for _, verb := range p.own {
+		if verb.String() == name {
+			op.Verb = verb
+		}
+	}
 	if op.Verb == nil {
 		p.fail("%q is not a kind of operation: use read, write, cas, append, read-many or write-many", name)
 		return
@@ -245,18 +253,18 @@ func (p *opParser) answer(op *Op) {
 }
 
 func (p *opParser) outcome(op *Op, text string) {
-	isRead, isReadMany := op.Verb == ask.Read, op.Verb == ask.ReadMany
+	returns, isReadMany := op.Verb != nil && op.Verb.Returns, op.Verb == ask.ReadMany
 	switch {
 	case text == ask.Fail.String():
 		op.Outcome = ask.Fail
 	case text == ask.Unknown.String():
 		op.Outcome = ask.Unknown
-	case (isRead || isReadMany) && strings.HasPrefix(text, "[") && strings.HasSuffix(text, "]"):
+	case returns && strings.HasPrefix(text, "[") && strings.HasSuffix(text, "]"):
 		op.Outcome, op.List = ask.OK, p.list(text[1:len(text)-1])
 		if isReadMany && len(op.List) != 1+len(op.More) {
 			p.fail("%s does not have one value for each key", text)
 		}
-	case isRead:
+	case returns && !isReadMany:
 		op.Outcome, op.Result = ask.OK, p.value(text)
 	case text == ask.OK.String():
 		op.Outcome = ask.OK
