@@ -189,3 +189,15 @@ func TestCoverage(t *testing.T) {
 		t.Errorf("%+v", r.Struck)
 	}
 }
+
+// A scenario that mentions progress is still judged for both safety and progress.
+func TestBothJudgementsStay(t *testing.T) {
+	for _, settings := range [][]string{
+		{"expect=['recovers(users,2s)']"},
+		{"expect=[linearizable(store)]", "measure.report=['recovers(users, 2s)']"},
+	} {
+		if r := hunted(t, store, hunt.Options{Worlds: 1}, settings...); len(r.Rules) != 2 {
+			t.Errorf("%s: the rules are %v", settings, r.Rules)
+		}
+	}
+}

@@ -58,8 +58,8 @@ func prepare(file *experiments.File, s *experiments.Scenario, registry *experime
 }
 
 // rulesOf returns what must hold in each world. That is what the scenario expects whatever goes
-// wrong; if there is no such thing, all that it judges. A number such as a yield is a rule only if
-// the scenario has a monkey, because otherwise it was meant for other faults.
+// wrong; if that is nothing, or only progress, all that it judges. A number such as a yield is a rule
+// only if the scenario has a monkey, because otherwise it was meant for other faults.
 func rulesOf(s *experiments.Scenario) (rules []string) {
 	wild := slices.ContainsFunc(s.Faults, isMonkey)
 	for _, x := range s.Expectations {
@@ -67,11 +67,12 @@ func rulesOf(s *experiments.Scenario) (rules []string) {
 			rules = append(rules, x.Text)
 		}
 	}
-	if slices.ContainsFunc(s.Expectations, invariant) {
+	if slices.ContainsFunc(s.Expectations, func(x experiments.Expectation) bool { return invariant(x) && x.Expression.Measure.Name != liveness }) {
 		return rules
 	}
 	for _, m := range s.Measures {
-		if invariant(experiments.Expectation{Expression: m}) {
+		expected := slices.ContainsFunc(s.Expectations, func(x experiments.Expectation) bool { return invariant(x) && x.Expression.Text == m.Text })
+		if invariant(experiments.Expectation{Expression: m}) && !expected {
 			rules = words.Once(rules, m.Text)
 		}
 	}
@@ -95,7 +96,7 @@ func faultIn(e experiments.Expression) string {
 
 // progress returns the rules that loads are served again, unless the scenario has its own.
 func progress(s *experiments.Scenario, grace time.Duration) (rules []string) {
-	if slices.ContainsFunc(s.Measures, func(e experiments.Expression) bool { return e.Measure.Name == liveness }) {
+	if slices.ContainsFunc(rulesOf(s), func(rule string) bool { return strings.HasPrefix(rule, liveness+"(") }) {
 		return nil
 	}
 	for _, l := range s.Loads {
