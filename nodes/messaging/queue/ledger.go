@@ -52,7 +52,7 @@ func (l *Ledger) delivered(m *message) {
 	e := l.Entry(m.content)
 	e.Deliveries++
 	if m.state == gone {
-		e.Left = l.engine.Now()
+		e.Left = min(e.Left, l.engine.Now())
 	}
 }
 

@@ -174,8 +174,8 @@ func (q *Queue) deliver(to func(*message)) bool {
 	if q.options.AtMostOnce {
 		q.remove(m)
 	}
-	q.options.Ledger.delivered(m)
 	q.keep(m, func() {
+		q.options.Ledger.delivered(m)
 		m.hidden = q.env.Monotonic().Add(q.options.Visibility)
 		to(m)
 	})
