@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"nines/sim"
+	"nines/sim/words"
 )
 
 // Monkey is a fault that injects others, which it draws anew in each run.
@@ -34,7 +35,9 @@ func (w *World) Inject(f *Fault, of string) (heal func()) {
 func (s *Scenario) Machines(of Selector) (names []string) {
 	if of.Any != nil {
 		for _, one := range of.Any {
-			names = append(names, s.Machines(one)...)
+			for _, name := range s.Machines(one) {
+				names = words.Once(names, name)
+			}
 		}
 		return names
 	}
@@ -74,7 +77,9 @@ func (s *Scenario) Askable(l *Load) (names []string) {
 // choice, such as array.disk3.
 func (s *Scenario) Components(of Selector) (names []string) {
 	for _, one := range of.Any {
-		names = append(names, s.Components(one)...)
+		for _, name := range s.Components(one) {
+			names = words.Once(names, name)
+		}
 	}
 	if of.Any == nil {
 		for _, c := range s.componentsOf(of.Name) {

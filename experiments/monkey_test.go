@@ -78,6 +78,12 @@ func TestTwoDesignsMeetTheSameMonkey(t *testing.T) {
 	}
 }
 
+func TestAVictimThatIsNamedTwiceCountsOnce(t *testing.T) {
+	if once, twice := writtenOut(underFaults(t, "{m: {monkey: store}}", 1)), writtenOut(underFaults(t, "{m: {monkey: store+A}}", 1)); once != twice {
+		t.Errorf("named once:%s\ntwice:%s", once, twice)
+	}
+}
+
 // recovers tells a system that serves again from one that does not, and judges nothing while a
 // fault is in force.
 func TestRecovers(t *testing.T) {
