@@ -33,7 +33,7 @@ func (p *page) found(r *hunt.Result, path string) {
 		p.line("\nrun it     %s", commandLine("run", path))
 	}
 	if path != "" && r.Rule != "" {
-		p.line("its story  %s", commandLine("explain", "results/latest"))
+		p.line("and then   %s", commandLine("explain", "results/latest"))
 	}
 }
 
