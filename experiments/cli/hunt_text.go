@@ -58,8 +58,11 @@ func (p *page) covered(c *hunt.Coverage) {
 		p.line("")
 		p.table(nil, rules)
 	}
+	if slices.ContainsFunc(c.Rules, func(r hunt.Rule) bool { return 2*r.Judged < r.Worlds }) {
+		p.paragraphs("This hunt says little about a rule that could not be judged in most worlds. Try a longer run, or a load that sends more operations.")
+	}
 	if len(c.Struck) == 0 {
-		p.paragraphs("No fault struck. The monkey's kinds of faults need other machines or disks than the scenario has.")
+		p.paragraphs("No fault struck. Check the monkey's times, and whether the scenario has enough machines or disks for its kinds of faults.")
 		return
 	}
 	p.line("\nHow often each fault struck, and in which state it found the system:")
