@@ -8,6 +8,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/measures"
 	"nines/sim"
+	"nines/sim/words"
 )
 
 // measuresOfArrays are what only an array has.
@@ -128,7 +129,7 @@ func intact(o *experiments.Observation, args experiments.Arguments) experiments.
 	q := experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Holds}
 	if wrong := accountOf(o, args).Wrong; wrong > 0 {
 		q.Verdict = experiments.Violated
-		q.Reason = fmt.Sprintf("%d reads returned other bytes than were written", wrong)
+		q.Reason = words.Count(wrong, "read") + " returned other bytes than were written"
 	}
 	return q
 }
