@@ -37,7 +37,7 @@ func (a *app) huntCommand() *cobra.Command {
 rule is broken. Then find the smallest scenario that still breaks it, and write it to a
 file. You can run, explain and change that file, and keep it as a test.
 
-Rules are what the scenario expects whatever goes wrong, such as linearizable(store) or
+Rules are expectations that must hold under all faults, such as linearizable(store) or
 lost(store) = 0. Clients must also be served again after the last fault. The exit code is 1
 if a rule was broken, and 0 if none was. nines explain hunting tells you more.`,
 		Example: `  nines hunt ./mine.yaml

@@ -351,7 +351,7 @@ func (g *loading) step(n *document.Node) workloads.Step {
 	g.Read(f, g.stepTable(&step, verbs...), "")
 	f.Done()
 	if machine := f.Get("machine"); machine != nil && !slices.Contains(g.scenario.Askable(g.load), step.Asks) {
-		g.Missing(machine, "machine that these clients may ask", step.Asks, g.scenario.Askable(g.load))
+		g.Missing(machine, "machine for these clients called", step.Asks, g.scenario.Askable(g.load))
 	}
 	if when := f.Get("at"); when != nil && step.At >= window.To && window.To > 0 {
 		g.Errorf(when, "the run is measured until %v: the step comes too late", seconds(window.To))

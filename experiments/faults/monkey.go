@@ -19,8 +19,8 @@ func monkeyFault() *experiments.FaultKind {
 		Name: "monkey", New: func() param.Grouped { return new(monkey) },
 		Target:  "the machines among which it chooses, such as all, A, store or web+db",
 		Example: "{monkey: store, kinds: [crash, pause, partition], at-once: 2, until: 40s}",
-		Doc: "Other faults strike at random times, and each run gets different ones. The trace shows each fault as you would write it in a scenario. " +
-			"The keys \"every\" and \"for\" say how often they strike and how long they last. Without these keys, each run has a pace of its own. " +
+		Doc: "A monkey causes other faults at random times. Each run gets different ones. The trace shows each fault as you would write it in a scenario. " +
+			"The keys \"every\" and \"for\" say how often they strike and how long they last. Without these keys, these times are chosen at random for each run. " +
 			"At the time \"until\", everything is healed. By default, that is after two thirds of the run.",
 	}
 }
@@ -34,10 +34,10 @@ type monkey struct {
 func (m *monkey) Params() []param.Param {
 	return []param.Param{
 		{Name: "kinds", Value: param.Words(&m.kinds, prankNames()...),
-			Doc: "the faults that may strike; default: all that do not make a disk forget what it had stored"},
+			Doc: "the faults that may strike; default: all except those that destroy stored data"},
 		{Name: "at-once", Value: param.Int(&m.atOnce, 1, 1000), Default: "3", Doc: "how many faults may last at the same time, at most"},
 		{Name: "ambush", Value: param.Bool(&m.ambush),
-			Doc: "true: the monkey also waits for messages, and strikes their sender and receiver at that moment. That finds more bugs, but two designs no longer meet the same faults. " +
+			Doc: "true: the monkey also strikes the sender and the receiver of a message just when it arrives. That finds more bugs, but two designs no longer meet the same faults. " +
 				"Default: false; in a hunt it is true, unless you set \"every\""},
 	}
 }

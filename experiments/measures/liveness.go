@@ -21,7 +21,7 @@ func recovers() *experiments.Measure {
 		Name: "recovers", Unit: experiments.Judgement, Whole: true, Evaluate: recovered, Example: "recovers(left, 5s)",
 		Args: []experiments.Arg{loadsArg, {Name: "grace", Type: experiments.ArgSpan, Doc: "how long the system may take after the last fault has ended"}},
 		Doc: "Progress after healing, also called liveness: clients are served again when all faults are over and the grace period has passed. " +
-			"It is violated if all operations of one kind, such as all writes, fail from then on. There must be at least five of them. " +
+			"It is violated if all operations of one kind, such as all writes, fail from then on. At least five operations must fail. " +
 			"A run is not judged if a fault never ends, or if an array has lost more disks than it can survive.",
 	}
 }

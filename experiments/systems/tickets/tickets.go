@@ -69,7 +69,7 @@ func (o *options) Params() []param.Param {
 		{Name: "keeper", Value: param.Place(&o.Replicas), Default: "1", Doc: "the keeper is always 1 machine"},
 		{Name: "clerks", Value: param.Places(&o.Coordinators), Default: "2", Doc: "machines that serve clients, by site"},
 		{Name: "lease", Value: param.Duration(&o.Lease, time.Millisecond, param.Day), Default: "200ms", Doc: "how long a clerk may hold the lock"},
-		{Name: "fencing", Value: param.Bool(&o.Fencing), Default: "false", Doc: "the keeper refuses a clerk whose lock has been given to another one; this mends the bug"},
+		{Name: "fencing", Value: param.Bool(&o.Fencing), Default: "false", Doc: "the keeper refuses a clerk whose lock has been given to another clerk; this fixes the bug"},
 	}
 }
 

@@ -11,7 +11,7 @@ lesson: |
   paused  Three events break the lock. A clerk gets it and pauses. The lease
           runs out, and the other clerk hands out the next ticket. The first
           clerk wakes up and hands out the same ticket.
-  fenced  One more line mends it. Each lock comes with a growing number, the
+  fenced  One more line fixes it. Each lock comes with a growing number, the
           fencing token. A clerk with an old token cannot store its number.
 
   A clerk holds the lock for a few milliseconds only, so a test with one fixed
@@ -20,7 +20,7 @@ lesson: |
     nines hunt hunt
 
   It may find a slow link or a stuck disk instead of a pause. Any delay that is
-  longer than the lease will do. Now mend the lock, and look again:
+  longer than the lease is enough. Now fix the lock, and look again:
 
     nines hunt hunt --set systems.office.fencing=true --worlds 1000
 links: {default: 2ms}
