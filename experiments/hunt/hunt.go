@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"runtime"
+	"slices"
 	"sync"
 
 	"nines/experiments"
@@ -111,7 +112,8 @@ func (h *hunter) world(number int64) *world {
 		s = q.tame
 	}
 	w := run(s, seed, h.over)
-	if w.stuck() && s == q.wild && q.patient != nil {
+	final := func(x experiments.Expectation) bool { return x.Text == w.rule.Text } // the scenario's own limit
+	if s == q.wild && q.patient != nil && (w.tooShort() || w.stuck() && !slices.ContainsFunc(q.patient.Expectations, final)) {
 		w = run(q.patient, seed, h.over)
 	}
 	w.rules = cmp.Or(q.patient, q.wild).Expectations

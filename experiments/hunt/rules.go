@@ -24,7 +24,7 @@ const graceLeast = 2 * time.Minute
 type quarry struct {
 	wild *experiments.Scenario // with a monkey
 	tame *experiments.Scenario // with the faults that it was written with; nil: wild has them
-	// patient is wild with much more time to recover. It is run only if wild does not
+	// patient is wild with much more time to recover. It is run only if wild is not seen to
 	// recover, to tell a slow system from one that is stuck. nil: wild decides.
 	patient *experiments.Scenario
 }
@@ -46,16 +46,22 @@ func prepare(file *experiments.File, s *experiments.Scenario, registry *experime
 		}
 	}
 	length := s.Window.To.Sub(sim.Start)
-	q.wild, err = named(with(tree, "faults", monkeys(s)), slices.Concat(rules, progress(s, length/10)))
+	if q.wild, err = named(with(tree, "faults", monkeys(s)), slices.Concat(rules, progress(s, max(1, length/10)))); err != nil {
+		return q, err
+	}
 	grace := max(length, graceLeast)
-	if slow := progress(s, grace); err == nil && slow != nil {
-		longer := within(with(tree, "faults", q.wild.Resolved.Get("faults")), []string{"measure", "to"}, duration(length+grace))
-		if q.patient, _ = named(longer, slices.Concat(rules, slow)); q.patient == nil { // a run cannot be that long
-			q.wild, err = named(written(q.wild.Resolved), rules)
-		}
+	slow := progress(s, grace)
+	if i := slices.IndexFunc(q.wild.Expectations, isProgress); slow == nil && i >= 0 {
+		grace = q.wild.Expectations[i].Expression.Args.Span("grace")
+	}
+	longer := within(with(tree, "faults", q.wild.Resolved.Get("faults")), []string{"measure", "to"}, duration(length+grace+grace/4))
+	if q.patient, _ = named(longer, slices.Concat(rules, slow)); q.patient == nil { // a run cannot be that long
+		q.wild, err = named(written(q.wild.Resolved), rules)
 	}
 	return q, err
 }
+
+func isProgress(x experiments.Expectation) bool { return x.Expression.Measure.Name == liveness }
 
 // rulesOf returns what must hold in each world. That is what the scenario expects whatever goes
 // wrong; if that is nothing, or only progress, all that it judges. A number such as a yield is a rule
@@ -67,7 +73,7 @@ func rulesOf(s *experiments.Scenario) (rules []string) {
 			rules = append(rules, x.Text)
 		}
 	}
-	if slices.ContainsFunc(s.Expectations, func(x experiments.Expectation) bool { return invariant(x) && x.Expression.Measure.Name != liveness }) {
+	if slices.ContainsFunc(s.Expectations, func(x experiments.Expectation) bool { return invariant(x) && !isProgress(x) }) {
 		return rules
 	}
 	for _, m := range s.Measures {
@@ -94,13 +100,14 @@ func faultIn(e experiments.Expression) string {
 	return cmp.Or(fault, e.Args["fault"])
 }
 
-// progress returns the rules that loads are served again, unless the scenario has its own.
+// progress returns the rules that loads are served again, unless the scenario has its own. A
+// pinned load is owed nothing, because the leader may have left its site for good.
 func progress(s *experiments.Scenario, grace time.Duration) (rules []string) {
 	if slices.ContainsFunc(rulesOf(s), func(rule string) bool { return strings.HasPrefix(rule, liveness+"(") }) {
 		return nil
 	}
 	for _, l := range s.Loads {
-		if l.Script == nil {
+		if l.Script == nil && !l.Pinned && l.To >= s.Window.To {
 			rules = append(rules, fmt.Sprintf("%s(%s, %s)", liveness, l.Name, sim.FormatDuration(grace)))
 		}
 	}

@@ -59,7 +59,20 @@ func (w *world) breaksAs(other *world) bool {
 
 // stuck tells whether the world made no progress after healing.
 func (w *world) stuck() bool {
-	return w.rule.Text != "" && w.rule.Expression.Measure.Name == liveness
+	return w.rule.Text != "" && isProgress(w.rule)
+}
+
+// tooShort tells whether the run ended before its progress could be judged.
+func (w *world) tooShort() bool {
+	if w.broken() || slices.ContainsFunc(w.seen.Episodes, func(p *experiments.Episode) bool { return p.To == sim.Never }) {
+		return false
+	}
+	for i, judged := range w.judged {
+		if !judged && isProgress(w.scenario.Expectations[i]) {
+			return true
+		}
+	}
+	return false
 }
 
 // safety tells whether something happened that must never happen, whatever the load is.
