@@ -163,7 +163,7 @@ func (h *hunting) search(file *experiments.File) (*hunt.Result, error) {
 		h.code = Interrupted
 	case result.Found != nil:
 		h.code = Failed
-	case result.Worlds == 0:
+	case !tested(&result.Coverage):
 		h.code = Undecided
 	}
 	return result, nil

@@ -44,8 +44,13 @@ func (p *page) covered(c *hunt.Coverage) {
 		return
 	}
 	p.heading(fmt.Sprintf("No rule was broken in %s.", words.Count(words.Grouped(c.Worlds), "world")))
-	// That is the upper end of a one-sided 95% interval.
-	p.paragraphs(fmt.Sprintf("That is no proof: up to %.2g%% of such worlds may break one.", 100*(1-math.Pow(0.05, 1/float64(c.Worlds)))))
+	least := c.Worlds
+	for _, r := range c.Rules {
+		least = min(least, cmp.Or(r.Judged, least))
+	}
+	if tested(c) { // the upper end of a one-sided 95% interval
+		p.paragraphs(fmt.Sprintf("That is no proof: up to %.2g%% of such worlds may break one.", 100*(1-math.Pow(0.05, 1/float64(least)))))
+	}
 	var rules []table.Row
 	for _, r := range c.Rules {
 		held := "held in " + words.Count(words.Grouped(r.Judged), "world")
@@ -81,6 +86,11 @@ func (p *page) covered(c *hunt.Coverage) {
 		p.paragraphs("Faults were still meeting new states near the end, so a longer hunt may find more.")
 	}
 	p.paragraphs("nines explain hunting says what the columns mean.")
+}
+
+// tested tells whether a hunt has put any rule to the test.
+func tested(c *hunt.Coverage) bool {
+	return len(c.Struck) > 0 && slices.ContainsFunc(c.Rules, func(r hunt.Rule) bool { return r.Judged > 0 })
 }
 
 // meetings is a table of faults and states, with as many states as fit.

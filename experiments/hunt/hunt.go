@@ -15,7 +15,7 @@ import (
 // several goroutines at a time.
 type Options struct {
 	Registry *experiments.Registry
-	Seed     uint64 // of the first world; the next world of a variant has the next seed
+	Seed     uint64 // of the first world; the next world has the next seed, and the next variant
 	Worlds   int64  // at most; 0: until Spent
 	Workers  int    // runs at a time; 0: one for each core; changes no result
 	Probe    bool   // run some worlds again without one kind of fault, for Struck.Mattered
@@ -105,10 +105,10 @@ const (
 
 // world runs the world of a number.
 func (h *hunter) world(number int64) *world {
-	variants := int64(len(h.variants))
-	q, seed := &h.variants[number%variants], h.Seed+uint64(number/variants)
+	seed, variants := h.Seed+uint64(number), uint64(len(h.variants))
+	q := &h.variants[(seed-1)%variants]
 	s := q.wild
-	if q.tame != nil && seed%rarely == 0 {
+	if q.tame != nil && (seed-1)/variants%rarely == rarely-1 {
 		s = q.tame
 	}
 	w := run(s, seed, h.over)

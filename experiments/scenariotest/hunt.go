@@ -21,7 +21,7 @@ func Hunt(t *testing.T, registry *experiments.Registry, text string, worlds uint
 	file := Decode(t, registry, text)
 	for world := uint64(1); world <= worlds; world++ {
 		passed := t.Run(fmt.Sprintf("world=%d", world), func(t *testing.T) {
-			result, err := hunt.Hunt(file, hunt.Options{Registry: registry, Seed: world, Worlds: int64(len(file.Variants))})
+			result, err := hunt.Hunt(file, hunt.Options{Registry: registry, Seed: world, Worlds: 1})
 			if err != nil {
 				t.Fatal(err)
 			}

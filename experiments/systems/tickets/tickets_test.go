@@ -11,7 +11,7 @@ import (
 	"nines/experiments/systems/tickets"
 )
 
-// The first command of the lesson. The variant that passed its test is the one that is caught.
+// The first command of the lesson.
 func ExampleKind() {
 	registry := scenariotest.Registry(tickets.Kind())
 	lesson, _ := registry.Open(experiments.Lessons, "hunt")
@@ -23,8 +23,8 @@ func ExampleKind() {
 	if err != nil {
 		panic(err)
 	}
-	fmt.Printf("%s: %s, with %d fault and %d operations\n", r.Variant, r.Why, r.Faults, r.Operations)
-	// Output: tested: two clients got the same ticket, with 1 fault and 2 operations
+	fmt.Printf("%s, with %d fault and %d operations\n", r.Why, r.Faults, r.Operations)
+	// Output: two clients got the same ticket, with 1 fault and 2 operations
 }
 
 // No crash shows the bug, whenever it comes.
