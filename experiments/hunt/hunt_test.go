@@ -137,6 +137,7 @@ func TestWhatIsLeft(t *testing.T) {
 		"no progress":    {"recovers(users, 2m)", []string{"systems.store.failover=false", "load.users.open=5/s"}},
 		"thin load":      {"recovers(users, 2m)", []string{"systems.store.failover=false", "load.users={open: ~, closed: {clients: 1, think: 500ms}}"}},
 		"own limit":      {"recovers(users, 5s)", []string{"systems.store.failover=false", "expect=['recovers(users, 5s)']"}},
+		"ordered links":  {"session: ", []string{"links.default.session=true"}},
 		"fewer machines": {"replicas: 3", []string{"systems.store.replicas=7"}},
 		"lost writes":    {"lost(store) = 0", []string{"systems.store.ack=none", "expect=[lost(store) = 0, yield(users) = 100%]"}},
 		"closed load":    {"script:", []string{"load.users={open: ~, closed: {clients: 5, think: 100ms}}"}},
