@@ -161,6 +161,9 @@ func (h *hunting) search(file *experiments.File) (*hunt.Result, error) {
 		return nil, err
 	case stop.wanted():
 		h.code = Interrupted
+		if result.Found != nil {
+			h.say("interrupted: the scenario may be larger than it needs to be")
+		}
 	case result.Found != nil:
 		h.code = Failed
 	case !tested(&result.Coverage):

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"nines/experiments/hunt"
 	"nines/experiments/report"
@@ -29,6 +30,9 @@ func (p *page) found(r *hunt.Result, path string) {
 	}
 	p.heading(p.wrap(fmt.Sprintf("%s %s. It takes %s and %s:", world, broke, faults, words.Count(words.Grouped(r.Operations), "operation")), p.style.Width))
 	p.line("\n%s\n%s", r.YAML(), why)
+	if strings.Contains(string(r.YAML()), " write: ") {
+		p.line("In a script, the number after write or read is the key.")
+	}
 	if path != "" {
 		p.line("\nrun it     %s", commandLine("run", path))
 	}

@@ -53,7 +53,7 @@ var ErrNoRule = errors.New("the scenario has no rule that a fault could break: a
 // Hunt runs the variants of a scenario in turn until a world breaks a rule, and makes that world
 // small. The result is the same with any number of workers.
 func Hunt(file *experiments.File, o Options) (*Result, error) {
-	h, result := &hunter{Options: o}, new(Result)
+	h, result := &hunter{Options: o}, &Result{Coverage: Coverage{Rules: []Rule{}, Struck: []Struck{}, States: []string{}}}
 	for _, s := range file.Variants {
 		q, err := prepare(file, s, o.Registry)
 		if err != nil {
