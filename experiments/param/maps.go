@@ -1,6 +1,7 @@
 package param
 
 import (
+	"cmp"
 	"strconv"
 
 	"nines/experiments/document"
@@ -81,6 +82,37 @@ func Systems[T any, P pointer[T]](into *[]Named[T]) Value {
 			return names
 		},
 	}
+}
+
+// OrCounts is a choice of words, or else a number of machines, or such numbers by name:
+// {A: 1, B: 2}. A plain number has the empty name. The owner checks the names.
+func OrCounts(words Value, into *[]Named[int64]) Value {
+	v := words
+	v.Says += ", a number, or a map such as {B: 1}"
+	v.read = func(r *Reader, n *document.Node, path string) {
+		*into = nil
+		for _, entry := range n.Entries {
+			*into = append(*into, Named[int64]{entry.Key.Text, r.Int(entry.Value, 1, MachinesMax)})
+		}
+		if _, err := strconv.Atoi(n.Text); err == nil {
+			*into = []Named[int64]{{Options: r.Int(n, 1, MachinesMax)}}
+		}
+		if *into == nil {
+			words.read(r, n, path)
+		}
+	}
+	v.node = func() *document.Node {
+		var entries []document.Entry
+		for _, one := range *into {
+			entries = append(entries, document.NewEntry(one.Name, document.NewText(strconv.FormatInt(one.Options, 10))))
+		}
+		if entries == nil {
+			return words.node()
+		}
+		return cmp.Or(document.NewMap(entries...).Get(""), document.NewMap(entries...))
+	}
+	v.zero = func() bool { return *into == nil && words.zero() }
+	return v
 }
 
 // Site is a place with machines.

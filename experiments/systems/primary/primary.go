@@ -45,6 +45,8 @@ var (
 type options struct {
 	experiments.Placement
 	protocol.Options
+	acks              []param.Named[int64]
+	prefer            string
 	detector          detector
 	route             route
 	failover, fencing bool
@@ -55,8 +57,13 @@ func (o *options) Params() []param.Param {
 	d := &o.Defects
 	return []param.Param{
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines, by site; default: all machines of all sites"},
-		{Name: "ack", Value: param.Choice(&o.Ack, "none one all", protocol.AckNone, protocol.AckOne, protocol.AckAll), Default: "one",
-			Doc: "how many backups must have a write on disk before the client gets its answer: none (asynchronous), one (semi-synchronous) or all (synchronous)"},
+		{Name: "ack", Value: param.OrCounts(param.Choice(&o.Ack, "none one all", protocol.AckNone, protocol.AckOne, protocol.AckAll), &o.acks), Default: "one",
+			Doc: "how many backups must have a write on disk before the client gets its answer: none (asynchronous), one (semi-synchronous) or all (synchronous). " +
+				"{B: 1} waits for one backup at site B, and {A2+B1: 1} for one of these two machines. The primary does not count: if that leaves too few, a write waits for those that are left"},
+		{Name: "in-sync", Value: param.Duration(&o.InSync, time.Millisecond, param.Day),
+			Doc: "a write also waits for every backup that was up to date within this time, as in Kafka. A slow or dead backup drops out of this in-sync set, and returns when it has caught up. ack is then the minimum. Default: no such set"},
+		{Name: "refuse", Value: param.Bool(&o.Refuse), Doc: "with in-sync; true: refuse writes while too few backups are in sync, so that clients know that nothing was written; default: writes wait"},
+		{Name: "prefer", Value: param.Text(&o.prefer), Doc: "a site or machines, such as B or A2+A3, that get a head start in a fail-over. Another backup is promoted if they are down, or if its log is ahead. Default: all have the same chance"},
 		{Name: "fallback", Value: param.Duration(&o.Fallback, 0, param.Day), Default: "0s",
 			Doc: "how long the primary waits for its backups. Then it goes on without them, until they have caught up. 0s: it never goes on without them; 10s: as in MySQL. Writes that are acknowledged without backups can be lost"},
 		{Name: "lag", Value: param.Times(&o.lag), Default: "0s", Doc: "how long the primary keeps a write before it sends it to the backups; the order stays the same"},
@@ -101,14 +108,14 @@ func (o *options) settings() protocol.Options {
 }
 
 // Check returns what is wrong with the parameters together.
-func (o *options) Check(*experiments.Scenario) (string, error) {
+func (o *options) Check(s *experiments.Scenario) (string, error) {
 	if o.Machines() < 1 {
 		return "replicas", fmt.Errorf("a primary needs a machine")
 	}
 	if o.Lease > 0 && o.Hear != protocol.HearQuorum {
 		return "lease", o.settings().Validate()
 	}
-	return "", nil
+	return o.checkAcks(s)
 }
 
 // detector is how a backup decides that a silent primary is dead.

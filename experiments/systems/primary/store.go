@@ -30,14 +30,14 @@ type store struct {
 // Build adds the machines, and what leads clients to the primary.
 func (o *options) Build(w *experiments.World, name string) experiments.Instance {
 	s := &store{Servers: experiments.Servers{World: w, Codec: protocol.Codec{Retryable: o.Deduplicates()}}, name: name, options: o.settings(), mistakes: make(map[nodes.ID]*experiments.Occurrence)}
-	settings := s.options
-	settings.Acts = s.look
+	s.options.Acts = s.look
 	s.All = w.AddMachines(name, o.Replicas, nodes.Spec{
-		Boot: func() nodes.Protocol { return protocol.New(settings) },
+		Boot: func() nodes.Protocol { return protocol.New(s.options) },
 		Disk: &disk.Options{Model: disk.Plain{Sync: o.disk}},
 	})
 	s.promoted = s.All[0]
 	w.Cluster.SetMembers(s.All)
+	o.name(w, s.All, &s.options)
 	w.Cluster.Watch(s.watch)
 	return s.lead(&o.route)
 }
@@ -162,13 +162,13 @@ type account struct {
 // the disks of the others may come back.
 func (s *store) Account() any {
 	var best *protocol.Member
-	up, reigns := int64(0), false
+	up, reigns := []nodes.ID(nil), false
 	for _, id := range s.All {
 		m := s.member(id)
 		if m == nil {
 			continue
 		}
-		up++
+		up = append(up, id)
 		isLatest := m.Reigns() && m.Epoch() == s.latest // others only believe that they reign
 		if best == nil || isLatest || !reigns && m.Last().Compare(best.Last()) > 0 {
 			best, reigns = m, reigns || isLatest
@@ -176,7 +176,7 @@ func (s *store) Account() any {
 	}
 	left := account{kept: make(map[uint64]bool), reigns: s.reigns}
 	if best != nil {
-		left.known = reigns || up >= s.options.Quorum(int64(len(s.All)))
+		left.known = reigns || s.options.Elects(up, s.All)
 		for _, id := range best.Writes() {
 			left.kept[id] = true
 		}

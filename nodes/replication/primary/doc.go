@@ -58,6 +58,11 @@
 // unless Options.Fallback is given, for it breaks the promise in just the case
 // that the promise is for.
 //
+// Options.Groups name who must acknowledge, such as one backup in another region. An
+// election then needs enough of those, too: see Options.Elects. With Options.InSync a
+// write also waits for every backup that keeps up, as in Kafka. Unlike Kafka's, this set
+// is known to the primary alone, so it adds copies but makes no election easier.
+//
 // # Comparing, appending, and asking twice
 //
 // Whether a compare-and-set finds the value that it expects is decided where its

@@ -36,8 +36,16 @@ func (m *Member) suspect() {
 		m.env.Begin(Suspicion)
 	}
 	if !m.options.Manual && !m.standing.Armed() {
-		m.standing.Reset(m.hesitation())
+		m.standing.Reset(m.deference() + m.hesitation())
 	}
+}
+
+// deference is how long a member leaves the election to those who are preferred.
+func (m *Member) deference() time.Duration {
+	if m.options.Preferred == nil || slices.Contains(m.options.Preferred, m.env.ID()) {
+		return 0
+	}
+	return 4 * m.patience() // time for them to ask twice
 }
 
 // hesitation is drawn anew each time, up to the patience of a candidate.
@@ -60,7 +68,7 @@ const patienceTrips = 4
 // links they come long after it has asked again.
 func (m *Member) stand() {
 	if wait := m.bound.Sub(m.env.Monotonic()); wait > 0 {
-		m.standing.Reset(wait + m.hesitation())
+		m.standing.Reset(wait + m.deference() + m.hesitation())
 		return
 	}
 	if m.role == isCandidate && m.options.Hear == HearReachable && !m.refused {
@@ -149,9 +157,8 @@ func (m *Member) count(from nodes.ID, v vote) {
 	if !slices.Contains(m.votes, from) {
 		m.votes = append(m.votes, from)
 	}
-	heard := int64(len(m.votes)) + 1
-	members := int64(len(m.members))
-	if enough := m.options.Quorum(members); m.options.Hear == HearQuorum && heard >= enough || heard == members {
+	heard := append(m.votes, m.env.ID())
+	if m.options.Hear == HearQuorum && m.options.Elects(heard, m.members) || len(heard) == len(m.members) {
 		m.win()
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"nines/nodes"
 	"nines/nodes/detection"
 	"nines/sim"
 	"nines/sim/dist"
@@ -59,6 +60,16 @@ type Options struct {
 	Manual   bool          // nobody stands for election but the first member, in the beginning
 	Defects  Defects
 
+	// Groups say who must have a write, in the place of Ack. It waits for each of them.
+	Groups []Group
+	// InSync makes a write wait also for each backup that was up to date within this time: the
+	// in-sync set. 0 is none. Elections rely only on Ack or Groups.
+	InSync time.Duration
+	// Refuse fails a write at once while the in-sync set is too small to acknowledge it.
+	Refuse bool
+	// Preferred members stand for election before the others; nil is all.
+	Preferred []nodes.ID
+
 	// Deduplicate is how many operations the store remembers, the latest to be done. A
 	// further attempt of one of them has no effect, and the first one's answer; clients
 	// must speak with Codec.Retryable. 0 is none: what a retry repeats is done twice. It
@@ -109,7 +120,7 @@ func (o Options) Validate() error {
 	for _, span := range []struct {
 		name  string
 		value time.Duration
-	}{{"fallback", o.Fallback}, {"lease", o.Lease}, {"interval", o.Interval}, {"patience", o.Patience}} {
+	}{{"fallback", o.Fallback}, {"lease", o.Lease}, {"in-sync", o.InSync}, {"interval", o.Interval}, {"patience", o.Patience}} {
 		if span.value < 0 {
 			return fmt.Errorf("%s = %v is negative", span.name, span.value)
 		}
@@ -123,13 +134,13 @@ func (o Options) Validate() error {
 	return nil
 }
 
-// Acks returns how many backups of so many members a write waits for.
+// Acks returns how many backups of so many members a write waits for, apart from Groups.
 func (o Options) Acks(members int64) int64 {
-	switch o.Ack {
-	case AckAll:
-		return members - 1
-	case AckNone:
+	switch {
+	case o.Ack == AckNone || o.Groups != nil:
 		return 0
+	case o.Ack == AckAll:
+		return members - 1
 	}
 	return min(1, members-1)
 }

@@ -24,7 +24,7 @@ type reign struct {
 
 	writes  []pendingWrite // to be acknowledged, in the order of the log
 	reads   []pendingRead  // that wait for the opening entry
-	matches []uint64       // of the peers, where safe sorts them
+	matches []uint64       // of the peers, where reached sorts them
 }
 
 // peer is a backup as the primary sees it.
@@ -34,6 +34,9 @@ type peer struct {
 	match uint64   // index up to which it has the log, on disk
 	heard sim.Time // when a heartbeat was sent that it has answered
 	beats bool     // it has answered one
+
+	goal                 uint64 // index that the primary had at goalSet
+	goalSet, inSyncUntil sim.Time
 }
 
 type pendingWrite struct {
@@ -61,7 +64,7 @@ func (m *Member) promote(e Epoch) {
 	m.env.Tell(Decision, 0)
 	m.trust()
 	for id := range m.env.Peers() {
-		m.peers = append(m.peers, peer{id: id, next: m.opening})
+		m.peers = append(m.peers, peer{id: id, next: m.opening, goal: m.opening, goalSet: m.env.Monotonic()})
 	}
 	m.enter(entry{epoch: e})
 	m.sendBeat()
@@ -114,6 +117,9 @@ func (m *Member) beat() {
 	passed := m.env.Now().Sub(m.first)
 	m.sequence = max(m.sequence+1, uint64(max(0, passed/m.options.Interval)))
 	m.sendBeat()
+	if m.options.InSync > 0 {
+		m.settle() // a backup may have dropped out
+	}
 }
 
 func (m *Member) sendBeat() {
@@ -218,6 +224,7 @@ func (m *Member) reach(p *peer, match uint64) {
 		p.match = match
 		m.settle()
 	}
+	m.follow(p)
 }
 
 // settle acknowledges what enough backups have. A primary that has fallen back
@@ -240,22 +247,6 @@ func (m *Member) settle() {
 	m.commit = target
 	m.apply()
 	m.acknowledge()
-}
-
-// safe returns the index up to which as many backups have the log on disk as a
-// write waits for.
-func (m *Member) safe() uint64 {
-	acks := m.options.Acks(int64(len(m.members)))
-	if acks == 0 {
-		return m.durable
-	}
-	matches := m.matches[:0]
-	for i := range m.peers {
-		matches = append(matches, m.peers[i].match)
-	}
-	m.matches = matches
-	slices.Sort(matches)
-	return min(m.durable, matches[int64(len(matches))-acks])
 }
 
 // acknowledge answers the clients whose operations are settled.

@@ -3,6 +3,7 @@ package primary
 import (
 	"nines/nodes"
 	"nines/nodes/ask"
+	"nines/nodes/replication/register"
 )
 
 // change takes what a client wants to have done into the log, if this is the primary.
@@ -11,6 +12,10 @@ import (
 func (m *Member) change(r nodes.Request, e entry) {
 	if m.role != isPrimary || !m.mayServe() {
 		m.refuse(r)
+		return
+	}
+	if m.options.Refuse && !m.enoughInSync() {
+		r.Reply(m.env, register.Result{Outcome: register.Failed, Reason: "too few backups are in sync"})
 		return
 	}
 	m.writes = append(m.writes, pendingWrite{m.last().Index + 1, r})

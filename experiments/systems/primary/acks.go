@@ -1,0 +1,61 @@
+package primary
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/nodes"
+	protocol "nines/nodes/replication/primary"
+)
+
+// own returns the names of the store's machines that a selector means.
+func (o *options) own(s *experiments.Scenario, text string) (names []string, err error) {
+	system := s.Systems[slices.IndexFunc(s.Systems, func(p experiments.Placed) bool { return p.Options.Places() == &o.Placement })].Name
+	for part := range strings.SplitSeq(text, "+") {
+		some := slices.DeleteFunc(s.Machines(experiments.Selector{Name: part}), func(name string) bool { return !strings.HasPrefix(name, system+".") })
+		if !s.Knows(part) || !(experiments.Selector{Name: part}).Fixed() || len(some) == 0 {
+			return nil, fmt.Errorf("%q is no machine of %s, and no site that has one", part, system)
+		}
+		names = append(names, some...)
+	}
+	slices.Sort(names)
+	return slices.Compact(names), nil
+}
+
+// checkAcks returns what is wrong with who must acknowledge, and who is preferred.
+func (o *options) checkAcks(s *experiments.Scenario) (string, error) {
+	for _, g := range o.acks {
+		names, err := o.own(s, g.Name)
+		if most := min(int64(len(names)), o.Machines()-1); err == nil && g.Options > most {
+			err = fmt.Errorf("a write cannot wait for %d backups: at most %d can acknowledge it", g.Options, most)
+		}
+		if err != nil {
+			return "ack", err
+		}
+	}
+	switch _, err := o.own(s, o.prefer); {
+	case err != nil:
+		return "prefer", err
+	case o.InSync > 0 && o.InSync < 2*o.Interval:
+		return "in-sync", fmt.Errorf("healthy backups would drop out: allow at least two heartbeats, %v", 2*o.Interval)
+	case o.Refuse && (o.InSync == 0 || o.Fallback > 0):
+		return "refuse", fmt.Errorf("refuse needs in-sync, and cannot be combined with fallback")
+	}
+	return "", nil
+}
+
+// name puts the machines into the protocol's options, once they are built.
+func (o *options) name(w *experiments.World, members []nodes.ID, into *protocol.Options) {
+	chosen := func(text string) []nodes.ID {
+		names, _ := o.own(w.Scenario, text) // it was checked
+		return slices.DeleteFunc(slices.Clone(members), func(id nodes.ID) bool { return !slices.Contains(names, w.Cluster.Node(id).Name()) })
+	}
+	for _, g := range o.acks {
+		into.Groups = append(into.Groups, protocol.Group{Members: chosen(g.Name), Backups: int(g.Options)})
+	}
+	if o.prefer != "" {
+		into.Preferred = chosen(o.prefer)
+	}
+}

@@ -1,0 +1,90 @@
+package primary_test
+
+import (
+	"strings"
+	"testing"
+
+	"nines/experiments/decode"
+	"nines/experiments/scenariotest"
+	"nines/experiments/systems"
+	"nines/nodes/ask"
+	"nines/sim"
+)
+
+// One backup is far away, and it dies. That happened in issue 1137 of openark/orchestrator.
+const farBackup = `
+sites: {A: 3, B: 1}
+links: {default: 20ms, local: 1ms}
+systems: {db: {kind: primary}}
+load: {app: {at: A, calls: db, open: 20/s, reads: 0%, users: 1, from: 1s}}
+faults: {away: {crash: db.B, at: 4s, for: 5s}}
+measure: {to: 12s}
+`
+
+func TestWhoMustAcknowledge(t *testing.T) {
+	const (
+		near, far     = "latency(app, p50, before away) < 5ms", "latency(app, p50, before away) > 42ms"
+		goesOn, stops = "yield(app, during away) = 100%", "yield(app, during away) = 0%"
+	)
+	for settings, expected := range map[string][]string{
+		"ack: 2":                       {near, goesOn},
+		"ack: 3":                       {far, stops},
+		"ack: {B: 1}":                  {far, stops, "yield(app, after away) = 100%"},
+		"ack: {A: 3}":                  {near, goesOn},
+		"ack: {A2+B1: 1}":              {near, goesOn},
+		"ack: {A2: 1, B1: 1}":          {far, stops},
+		"ack: {B: 1}, fallback: 500ms": {far, goesOn, "count(fell-back, db) = 1"},
+		"in-sync: 500ms":               {far, goesOn, "latency(app, p50, during away) < 5ms", "latency(app, p50, after away) > 42ms"},
+	} {
+		s := scenariotest.Decode(t, systems.Builtin(), farBackup, "systems.db={"+settings+"}", "expect=['"+strings.Join(expected, "', '")+"']").Variants[0]
+		o, err := s.Run(sim.Options{Seed: 1})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, x := range s.Expectations {
+			if q := x.Expression.Evaluate(o); !q.Defined() || !x.MetBy(q) {
+				t.Errorf("%s: want %s, got %d/%d", settings, x.Text, q.Num, q.Den)
+			}
+		}
+	}
+}
+
+// A write that waits in vain may still take effect. One that is refused does not.
+func TestRefusingInsteadOfWaiting(t *testing.T) {
+	for refuse, want := range map[string]ask.Outcome{"true": ask.Fail, "false": ask.Unknown} {
+		o, err := scenariotest.Decode(t, systems.Builtin(), farBackup, "systems.db={ack: {B: 1}, in-sync: 500ms, refuse: "+refuse+"}",
+			"load.app=~", "load.one={calls: db, script: [{at: 6s, write: 0, machine: db.A1}, {at: 10s, write: 0, machine: db.A1}]}").Variants[0].Run(sim.Options{Seed: 1})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if ops := o.Loads[0].Ops; ops[0].Outcome != want || ops[1].Outcome != ask.OK {
+			t.Errorf("refuse: %s:\n%v", refuse, ops)
+		}
+	}
+}
+
+func TestAPreferredBackupIsPromoted(t *testing.T) {
+	for prefer, want := range map[string]string{"B": "B1", "A3": "A3", "A1": ""} { // the last one is down
+		s := scenariotest.Decode(t, systems.Builtin(), farBackup, "systems.db.prefer="+prefer, "faults.away.crash=db.A1", "measure.to=7s").Variants[0]
+		for seed := range uint64(10) {
+			o, err := s.Run(sim.Options{Seed: seed})
+			if err != nil {
+				t.Fatal(err)
+			}
+			if last := o.Loads[0].Ops[len(o.Loads[0].Ops)-1]; last.Outcome != ask.OK || !strings.HasPrefix(o.Machines[last.Node], want) {
+				t.Errorf("prefer: %s, seed %d: %v at %s", prefer, seed, last.Outcome, o.Machines[last.Node])
+			}
+		}
+	}
+}
+
+func TestWrongAcknowledgers(t *testing.T) {
+	for settings, want := range map[string]string{
+		"ack: 4": "at most 3", "ack: {B: 2}": "at most 1", "ack: {C: 1}": `"C" is no machine`, "ack: {}": "expected", "ack: too": "one",
+		"prefer: db.leader": "is no machine", "refuse: true": "needs in-sync", "in-sync: 100ms": "two heartbeats",
+	} {
+		if _, err := decode.File("a.yaml", []byte(farBackup), []string{"systems.db={" + settings + "}"}, systems.Builtin()); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v", settings, err)
+		}
+	}
+}
