@@ -199,3 +199,10 @@ func (s *Scenario) Tellers(event, name string) []string {
 		return !tells || name != "" && who != name
 	})
 }
+
+// Ruined tells whether a system has told of a fatal event.
+func (o *Observation) Ruined() bool {
+	return slices.ContainsFunc(o.Occurrences, func(c Occurrence) bool {
+		return slices.ContainsFunc(o.Scenario.Events(c.System), func(e *nodes.Event) bool { return e.Fatal && e.Name == c.Event })
+	})
+}

@@ -95,7 +95,7 @@ func (m *monkey) Release(w *experiments.World, f *experiments.Fault) {
 	s.pace = max(1, span/oneOf[time.Duration](&s.draw, 10, 15, 20, 60))
 	if m.ambush && s.draw.Below(4) > 0 {
 		s.seen, s.prey = make(map[string]uint64), w.Engine.Key("monkey.prey", entity)
-		s.picky = s.draw.Below(3) > 0
+		s.picky = s.draw.Below(3) > 0 && !s.alone // a single machine only gets requests
 		w.Network.Observe(s)
 	}
 	s.wait(f.At)
@@ -140,8 +140,11 @@ func (s *spree) strike(at sim.Time, machine string) {
 	if int64(len(s.lasting)) >= s.atOnce || at >= s.fault.Until {
 		return
 	}
-	s.count++
 	f := s.play(oneOf(&s.draw, s.pranks...), machine, &s.draw)
+	if f.Kind.Name == "fail" && slices.ContainsFunc(s.lasting, func(l lasting) bool { return l.Kind == f.Kind }) && s.draw.Below(16) > 0 {
+		return // a second failed disk ends most arrays, and then the rest of the run tests nothing
+	}
+	s.count++
 	f.Name, f.At = fmt.Sprintf("%s-%d", s.fault.Name, s.count), at
 	if !f.Kind.Instant {
 		f.For, f.Lasts = min(s.length(f.Kind), s.fault.Until.Sub(at)), true
@@ -180,10 +183,14 @@ func (s *spree) Packet(p network.Passage) {
 	}
 	s.seen[kind]++
 	often := s.seen[kind] / uint64(1+now.Sub(sim.Start)/s.pace) // between two faults
+	rest := s.pace
+	if s.alone { // its steps are those of its disks, which take many more tries to hit
+		often, rest = often/16, rest/16
+	}
 	if now <= max(s.fault.At, s.resting) || s.picky && often > 3 || s.draw.Below(2+often*min(often, 4)) > 0 {
 		return
 	}
-	s.resting = now.Add(oneOf(&s.draw, 0, s.pace, 2*s.pace))
+	s.resting = now.Add(oneOf(&s.draw, 0, rest, 2*rest))
 	delay := time.Duration(s.draw.Below(1+uint64(now.Sub(p.Packet.Sent)))) / oneOf[time.Duration](&s.draw, 1, 4)
 	at := sim.Start.Add(now.Add(delay).Sub(sim.Start).Truncate(time.Microsecond) + time.Microsecond)
 	s.at(at, func() { s.pounce(ends) })
@@ -197,7 +204,9 @@ func (*spree) Fault(*network.Effect) {}
 func (s *spree) pounce(machines []string) {
 	if s.draw.Below(2) == 0 {
 		for _, l := range s.lasting {
-			l.heal()
+			if !l.Target.Components { // a message means nothing to a disk
+				l.heal()
+			}
 		}
 	}
 	for _, name := range machines {

@@ -78,7 +78,7 @@ func (v *victims) swarm(kinds []string, draw *sim.Stream) []prank {
 		if all = append(all, p); draw.Below(2) == 0 {
 			continue
 		}
-		if some = append(some, p); p.often {
+		if some = append(some, p); p.often && !(v.alone && v.vocabulary.Fault(p.kind).Groups) {
 			some = append(some, p, p, p)
 		}
 	}

@@ -69,7 +69,7 @@ func (w *world) tooShort() bool {
 	}
 	for i, judged := range w.judged {
 		if !judged && isProgress(w.scenario.Expectations[i]) {
-			return true
+			return !w.seen.Ruined()
 		}
 	}
 	return false

@@ -2,10 +2,8 @@ package measures
 
 import (
 	"fmt"
-	"slices"
 
 	"nines/experiments"
-	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/sim"
 	"nines/sim/words"
@@ -32,7 +30,7 @@ func recovered(o *experiments.Observation, args experiments.Arguments) experimen
 	for _, p := range o.Episodes {
 		healed = max(healed, p.To)
 	}
-	if healed == sim.Never || ruined(o) {
+	if healed == sim.Never || o.Ruined() {
 		return q
 	}
 	due := measure.Window{From: healed.Add(args.Span("grace")), To: sim.Never}
@@ -54,11 +52,4 @@ func recovered(o *experiments.Observation, args experiments.Arguments) experimen
 		}
 	}
 	return q
-}
-
-// ruined tells whether a system has told of a fatal event.
-func ruined(o *experiments.Observation) bool {
-	return slices.ContainsFunc(o.Occurrences, func(c experiments.Occurrence) bool {
-		return slices.ContainsFunc(o.Scenario.Events(c.System), func(e *nodes.Event) bool { return e.Fatal && e.Name == c.Event })
-	})
 }
