@@ -1,0 +1,218 @@
+package quorum
+
+import (
+	"fmt"
+	"slices"
+
+	"nines/nodes"
+	"nines/nodes/ask"
+)
+
+// operation is a read or a write at its coordinator. It goes on after the client has its
+// answer, until all calls have ended.
+type operation struct {
+	*Member
+	request nodes.Request
+	write   bool
+	level   Level
+	entry   Entry // to write, or the newest that was reported
+
+	owners   []nodes.ID
+	standIns []nodes.ID // that have not been asked
+	counted  []nodes.ID // owners that have answered, themselves or through a stand-in
+	seen     []sighting // by a read
+	pending  int64      // calls
+	decided  bool       // the level was met
+}
+
+// route says which machine is asked for an owner: the owner itself, or another.
+type route struct{ owner, machine nodes.ID }
+
+// sighting is what one machine reported.
+type sighting struct {
+	route
+	entry Entry
+}
+
+// coordinate starts a client's operation, or refuses it if too few machines seem to be up.
+func (m *Member) coordinate(o ask.Operation) {
+	t := m.ring.find(o.Key)
+	op := &operation{Member: m, request: m.env.Request(), owners: t.owners}
+	switch o.Verb {
+	case ask.Read:
+		op.level, op.entry = m.options.Read, Entry{Key: o.Key}
+	case ask.Write:
+		op.level, op.entry, op.write = m.options.Write, Entry{o.Key, o.Arg, m.env.Now()}, true
+	default:
+		panic(fmt.Sprintf("quorum: the store cannot %v", o.Verb))
+	}
+	if m.options.Hints == HintsSloppy {
+		op.standIns = slices.Clone(t.standIns)
+	}
+	routes, reachable := op.plan()
+	if !m.enough(op.level, reachable, op.owners) && !(op.level == Any && op.leavesHints()) {
+		op.answer(ask.Answer{Outcome: ask.Fail, Reason: "too few replicas are up"})
+		return
+	}
+	for _, r := range routes {
+		op.ask(r)
+	}
+	if op.write {
+		m.options.Observer.Stamped(op.entry)
+		op.tellSuspects(reachable)
+	}
+}
+
+// plan returns whom to ask, and for which owners they answer.
+func (op *operation) plan() (routes []route, reachable []nodes.ID) {
+	for _, owner := range op.owners {
+		if !op.write && op.level == LocalQuorum && op.ring.sites[owner] != op.options.Site {
+			continue
+		}
+		r, found := route{owner, owner}, true
+		if op.peer(owner).suspected {
+			r, found = op.standIn(owner)
+		}
+		if found {
+			routes, reachable = append(routes, r), append(reachable, owner)
+		}
+	}
+	return routes, reachable
+}
+
+// standIn takes the next stand-in. Each is taken once, so that no machine counts twice.
+// If the level is about sites, it must be at the owner's site.
+func (op *operation) standIn(owner nodes.ID) (r route, found bool) {
+	anywhere := op.level != LocalQuorum && op.level != EachQuorum
+	for i, id := range op.standIns {
+		if !op.peer(id).suspected && (anywhere || op.ring.sites[id] == op.ring.sites[owner]) {
+			op.standIns = slices.Delete(op.standIns, i, i+1)
+			return route{owner, id}, true
+		}
+	}
+	return route{}, false
+}
+
+// tellSuspects sends a write to suspected owners too, because they may be back. It does
+// not wait for them. Those without a stand-in get a hint.
+func (op *operation) tellSuspects(reachable []nodes.ID) {
+	for _, owner := range op.owners {
+		if op.peer(owner).suspected {
+			op.call(owner, op.message(owner), ignore)
+		}
+		if !slices.Contains(reachable, owner) {
+			op.leaveHint(owner)
+		}
+	}
+}
+
+func (op *operation) message(owner nodes.ID) nodes.Message {
+	if op.write {
+		return store{owner, []Entry{op.entry}}
+	}
+	return query{owner, op.entry.Key}
+}
+
+// ask calls a machine. If that fails, it turns to a stand-in or leaves a hint.
+func (op *operation) ask(r route) {
+	op.await(r, func(reply nodes.Message, ok bool) {
+		if ok {
+			op.count(r, reply)
+		} else if next, found := op.standIn(r.owner); found {
+			op.ask(next)
+		} else {
+			op.leaveHint(r.owner)
+		}
+	})
+}
+
+func (op *operation) leavesHints() bool { return op.write && op.options.Hints != HintsOff }
+
+// leaveHint keeps a write on the coordinator's own disk.
+func (op *operation) leaveHint(owner nodes.ID) {
+	r := route{owner, op.env.ID()}
+	if !op.leavesHints() || r.machine == owner {
+		return
+	}
+	op.await(r, func(reply nodes.Message, ok bool) {
+		if ok && op.level == Any {
+			op.count(r, reply)
+		}
+	})
+}
+
+// await makes a call, and ends the operation after the last one.
+func (op *operation) await(r route, done func(nodes.Message, bool)) {
+	op.pending++
+	op.call(r.machine, op.message(r.owner), func(reply nodes.Message, ok bool) {
+		done(reply, ok)
+		if op.pending--; op.pending == 0 {
+			op.end()
+		}
+	})
+}
+
+// count notes an answer, and answers the client when the level is met.
+func (op *operation) count(r route, reply nodes.Message) {
+	if v, ok := reply.(report); ok {
+		op.seen = append(op.seen, sighting{r, v.entry})
+		if v.entry.Beats(op.entry) {
+			op.entry = v.entry
+		}
+	}
+	op.counted = append(op.counted, r.owner)
+	if op.decided || !op.enough(op.level, op.counted, op.owners) {
+		return
+	}
+	op.decided = true
+	switch {
+	case op.write:
+		op.answer(ask.Answer{Outcome: ask.OK})
+	case op.options.Repair == RepairBlocking:
+		op.repair(op.answer)
+	default:
+		op.answer(ask.Answer{Outcome: ask.OK, Result: op.entry.Value})
+	}
+}
+
+// end tells the client if the level was missed. A write may have reached some machines.
+func (op *operation) end() {
+	if !op.decided {
+		a := ask.Answer{Outcome: ask.Fail, Reason: "too few replicas answered"}
+		if op.write {
+			a.Outcome = ask.Unknown
+		}
+		op.answer(a)
+	}
+	if !op.write && op.options.Repair != RepairOff {
+		op.repair(func(ask.Answer) {})
+	}
+}
+
+// repair sends the newest entry so far to those that reported an older one. Then it
+// calls done with the answer of a read that waits for them.
+func (op *operation) repair(done func(ask.Answer)) {
+	var pending int64
+	a := ask.Answer{Outcome: ask.OK, Result: op.entry.Value}
+	for i, s := range op.seen {
+		if !op.entry.Beats(s.entry) {
+			continue
+		}
+		pending++
+		op.seen[i].entry = op.entry
+		op.env.Tell(repaired, 1)
+		op.call(s.machine, store{s.owner, []Entry{op.entry}}, func(_ nodes.Message, ok bool) {
+			if !ok {
+				a = ask.Answer{Outcome: ask.Fail, Reason: "read repair got no answer"}
+			}
+			if pending--; pending == 0 {
+				done(a)
+			}
+		})
+	}
+	if pending == 0 {
+		done(a)
+	}
+}
+
+func (op *operation) answer(a ask.Answer) { op.request.Reply(op.env, a) }

@@ -1,0 +1,51 @@
+// Package quorum is a key–value store without a leader, in the style of Dynamo and
+// Cassandra.
+//
+// A Ring gives each key N owners. A client asks any machine, which coordinates the
+// operation: it asks the owners, and answers when as many have answered as the Level
+// demands. Each write gets the time of its coordinator's clock. The latest time wins.
+//
+//	client --write--> coordinator --store--> owner 1
+//	                       |------store--> owner 2
+//	                       |------store--x owner 3 <--later--+
+//	                       +------hint for 3--> stand-in ----+
+//
+// The smallest store is
+//
+//	ring := quorum.NewRing(machines, quorum.Layout{})
+//	boot := func() nodes.Protocol { return quorum.New(ring, quorum.Options{}) }
+//
+// # Outcomes
+//
+// A coordinator suspects a machine that leaves a call unanswered and sends nothing else
+// in that time. If too few machines are left for the level, it refuses the operation and
+// sends nothing: the operation has failed. A write that was sent but got too few answers
+// is unknown. Nothing undoes it, and a later read may return it.
+//
+// No level alone makes the store linearizable. A write can lose to an earlier one if a clock
+// is wrong. Without blocking repair, one read can see an unfinished write that the next
+// read misses. With stand-ins, two quorums may have no machine in common.
+//
+// # Glossary
+//
+//   - virtual node, token: one of a machine's many places on the ring.
+//   - hint: a write that a machine keeps for an owner that did not answer.
+//   - hand-off: the delivery of hints to their owner.
+//   - sloppy quorum: a quorum in which stand-ins count in the place of owners.
+//   - read repair: a read sends the newest value to those that answered with an older one.
+//   - anti-entropy: two machines compare all keys that they share, and exchange what differs.
+//   - Merkle tree: a tree of hashes, which finds these keys without listing all of them.
+//
+// # Limits
+//
+// Only anti-entropy guarantees that copies converge. A coordinator that crashes during a
+// write leaves no hint, and read repair never reaches a key that nobody reads.
+//
+// The ring never changes. Keys cannot be deleted. Hints do not expire. A read asks all
+// owners that can count, as in Dynamo; Cassandra asks only as many as it needs.
+//
+// # Sources
+//
+// DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store (SOSP 2007), section 4.
+// The levels, the coordinator's hints and blocking repair follow Apache Cassandra.
+package quorum

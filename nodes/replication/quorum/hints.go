@@ -1,0 +1,51 @@
+package quorum
+
+import (
+	"cmp"
+
+	"nines/nodes"
+)
+
+// hint is a write that waits for its owner. Only the newest of each key is kept.
+type hint struct {
+	owner nodes.ID
+	Entry
+}
+
+func (h hint) less(other hint) bool {
+	return cmp.Or(cmp.Compare(h.owner, other.owner), cmp.Compare(h.Key, other.Key)) < 0
+}
+
+// batchMax is how many hints one message carries.
+const batchMax = 128
+
+// handOff delivers an owner's hints, one batch after another. A hint is dropped only
+// when the owner has it on its disk.
+func (m *Member) handOff(owner nodes.ID) {
+	p := m.peer(owner)
+	if p.suspected || p.handingOff {
+		return
+	}
+	var batch []Entry
+	m.hints.AscendRange(hint{owner: owner}, hint{owner: owner + 1}, func(h hint) bool {
+		batch = append(batch, h.Entry)
+		return len(batch) < batchMax
+	})
+	if batch == nil {
+		return
+	}
+	p.handingOff = true
+	m.call(owner, store{owner, batch}, func(_ nodes.Message, ok bool) {
+		p.handingOff = false
+		if !ok {
+			return
+		}
+		for _, e := range batch {
+			r := record{drop, owner, e}
+			m.apply(r)
+			m.env.Keep(r.encode(), func() {}) // if a crash loses this, the hint is delivered again
+		}
+		m.env.Tell(handedOff, int64(len(batch)))
+		m.handOff(owner)
+	})
+}

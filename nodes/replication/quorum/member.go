@@ -1,0 +1,142 @@
+package quorum
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/google/btree"
+
+	"nines/nodes"
+	"nines/nodes/ask"
+)
+
+// What members tell of themselves.
+var (
+	hinted    = &nodes.Event{Name: "hinted", Frequent: true, Doc: "writes were kept as hints for machines that did not answer"}
+	handedOff = &nodes.Event{Name: "handed-off", Frequent: true, Doc: "hints were delivered"}
+	repaired  = &nodes.Event{Name: "read-repair", Frequent: true, Doc: "reads sent newer values to machines that had old ones"}
+	exchanged = &nodes.Event{Name: "exchanged", Frequent: true, Doc: "anti-entropy sent values to other machines"}
+
+	// Events lists them.
+	Events = []*nodes.Event{hinted, handedOff, repaired, exchanged}
+)
+
+// The calls between members. If owner is not the receiver, they are about its hints.
+type (
+	query struct { // answered by a report
+		owner nodes.ID
+		key   uint64
+	}
+	report struct{ entry Entry }
+	store  struct { // answered by stored, when these entries or newer ones are on the disk
+		owner   nodes.ID
+		entries []Entry
+	}
+	stored struct{}
+	ping   struct{} // answered by pong
+	pong   struct{}
+)
+
+// Member is one machine of the store. It answers an ask.Request for a read or a write.
+type Member struct {
+	env     *nodes.Env
+	ring    *Ring
+	options Options
+
+	entries map[uint64]Entry    // of the keys that it owns
+	hints   *btree.BTreeG[hint] // by owner and key
+	keys    [leaves][]uint64    // of the entries, by their leaf in the Merkle trees
+	peers   map[nodes.ID]*peer
+}
+
+// peer is what a member knows of another.
+type peer struct {
+	heard      uint64 // messages from it so far
+	suspected  bool
+	handingOff bool // hints are on their way to it
+	tree       tree // of the keys that both own
+}
+
+// New returns a member for one incarnation of a machine. A machine that is not on the
+// ring only coordinates.
+func New(ring *Ring, o Options) *Member {
+	o.Timeout, o.Probe = cmp.Or(o.Timeout, 400*time.Millisecond), cmp.Or(o.Probe, time.Second)
+	if o.Observer == nil {
+		o.Observer = unobserved{}
+	}
+	return &Member{ring: ring, options: o, entries: make(map[uint64]Entry), hints: btree.NewG(8, hint.less), peers: make(map[nodes.ID]*peer)}
+}
+
+// Start reads the disk and starts the background work.
+func (m *Member) Start(env *nodes.Env) {
+	m.env = env
+	env.Recover(func(b []byte) { m.apply(decode(b)) }, func() { m.options.Observer.Recovered(env.ID(), m) })
+	env.Every("probe", m.options.Probe, func() {
+		for id := range env.Peers() {
+			m.probe(id)
+			m.handOff(id)
+		}
+	})
+	m.startAntiEntropy()
+}
+
+// Receive handles one message.
+func (m *Member) Receive(env *nodes.Env, from nodes.ID, message nodes.Message) {
+	m.hear(from)
+	switch v := message.(type) {
+	case ask.Request:
+		m.coordinate(v.Operation)
+	case query:
+		env.Reply(report{m.lookUp(v)})
+	case store:
+		request := env.Request()
+		m.keep(v.owner, v.entries, func() { request.Reply(env, stored{}) })
+	case ping:
+		env.Reply(pong{})
+	case compare:
+		m.compare(from, v)
+	case exchange:
+		m.exchange(from, v)
+	default:
+		panic(fmt.Sprintf("quorum: unknown message %T from %d", message, from))
+	}
+}
+
+func (m *Member) peer(id nodes.ID) *peer {
+	if m.peers[id] == nil {
+		m.peers[id] = new(peer)
+	}
+	return m.peers[id]
+}
+
+// call asks a machine, and suspects it if nothing at all comes from it in time.
+func (m *Member) call(to nodes.ID, message nodes.Message, done func(reply nodes.Message, ok bool)) {
+	p := m.peer(to)
+	before := p.heard
+	m.env.Call(to, message, m.options.Timeout, func(reply nodes.Message, ok bool) {
+		if ok {
+			m.hear(to)
+		} else if p.heard == before && !p.suspected && to != m.env.ID() {
+			p.suspected = true
+			m.probe(to) // at once, because only one message may have been lost
+		}
+		done(reply, ok)
+	})
+}
+
+func (m *Member) hear(from nodes.ID) {
+	if p := m.peers[from]; p != nil {
+		p.heard++
+		p.suspected = false
+	}
+}
+
+// probe finds out whether a suspect is back.
+func (m *Member) probe(id nodes.ID) {
+	if m.peer(id).suspected {
+		m.call(id, ping{}, ignore)
+	}
+}
+
+func ignore(nodes.Message, bool) {}

@@ -1,0 +1,91 @@
+package quorum
+
+import (
+	"slices"
+	"time"
+
+	"nines/nodes"
+)
+
+// Level says which owners of a key must answer. A positive Level is a number of them.
+type Level int64
+
+const (
+	Quorum      Level = -iota // a majority
+	LocalQuorum               // a majority of those at the coordinator's site
+	EachQuorum                // a majority at each site that has owners
+	All                       // all of them
+	Any                       // one, or only a hint; for writes
+
+	One Level = 1
+)
+
+// enough tells whether answers for some of a key's owners meet a level.
+func (m *Member) enough(l Level, some, owners []nodes.ID) bool {
+	majorityAt := func(site string) bool { return m.ring.countAt(site, some) > m.ring.countAt(site, owners)/2 }
+	switch l {
+	case Quorum:
+		return len(some) > len(owners)/2
+	case LocalQuorum:
+		return majorityAt(m.options.Site)
+	case EachQuorum:
+		return !slices.ContainsFunc(owners, func(id nodes.ID) bool { return !majorityAt(m.ring.sites[id]) })
+	case All:
+		return len(some) == len(owners)
+	}
+	return Level(len(some)) >= max(l, One)
+}
+
+// Hints says who keeps a write for an owner that does not answer.
+type Hints uint8
+
+const (
+	// HintsOff means that nobody does.
+	HintsOff Hints = iota
+	// HintsCoordinator is Cassandra's way: the coordinator does. The hint counts only
+	// towards Any, and reads do not see it.
+	HintsCoordinator
+	// HintsSloppy is Dynamo's way: a stand-in does. It counts in the place of the owner,
+	// for reads too. If no stand-in is left, the coordinator keeps the hint as above.
+	HintsSloppy
+)
+
+// Repair says what a read does for machines that answered with an old value.
+type Repair uint8
+
+const (
+	// RepairOff does nothing.
+	RepairOff Repair = iota
+	// RepairAsync repairs them in the background, when all have answered or timed out.
+	RepairAsync
+	// RepairBlocking also repairs those whose answers counted, before the read returns.
+	RepairBlocking
+)
+
+// Options configure a member. The zero value waits for majorities and repairs nothing.
+type Options struct {
+	Site        string // of this machine, for LocalQuorum
+	Read, Write Level
+	Hints       Hints
+	Repair      Repair
+	AntiEntropy time.Duration // time between comparisons, each with the next peer; 0: never
+	Timeout     time.Duration // how long to wait for another machine; default: 400 ms
+	Probe       time.Duration // time between attempts to reach suspects and to hand off hints; default: 1 s
+	// TiesByArrival keeps the first of two writes with the same time. This is a deliberate
+	// bug: owners that get them in different orders never agree.
+	TiesByArrival bool
+	Observer      Observer // may be nil
+}
+
+// Observer is told what members do, for measurements. It must not act on the world.
+type Observer interface {
+	Stamped(e Entry)                       // a coordinator sends a new write
+	Stored(owner nodes.ID, e Entry)        // an owner has a new value on its disk
+	Recovered(machine nodes.ID, m *Member) // a machine has read its disk after a start
+}
+
+type unobserved struct{}
+
+func (unobserved) Stamped(Entry)               {}
+func (unobserved) Stored(nodes.ID, Entry)      {}
+func (unobserved) Recovered(nodes.ID, *Member) {}

@@ -1,0 +1,135 @@
+package quorum
+
+import (
+	"cmp"
+	"encoding/binary"
+
+	"nines/nodes"
+	"nines/nodes/ask"
+	"nines/sim"
+)
+
+// Entry is one write. The zero Entry stands for a key that nobody has written.
+type Entry struct {
+	Key   uint64
+	Value ask.Value
+	Time  sim.Time // by the coordinator's clock; it may be negative
+}
+
+// Beats tells whether e wins over another entry of its key. Of two with the same time
+// the greater value wins, so that all machines decide alike.
+func (e Entry) Beats(other Entry) bool {
+	if e.Value == ask.Nil || other.Value == ask.Nil {
+		return e.Value != ask.Nil
+	}
+	return cmp.Or(cmp.Compare(e.Time, other.Time), cmp.Compare(e.Value, other.Value)) > 0
+}
+
+// Owned returns what the member holds of a key as its owner.
+func (m *Member) Owned(key uint64) Entry { return m.entries[key] }
+
+// Newest returns the newest entry of a key that the member holds, hints included.
+func (m *Member) Newest(key uint64) (newest Entry) {
+	for _, owner := range m.ring.Owners(key) {
+		if e := m.held(owner, key); e.Beats(newest) {
+			newest = e
+		}
+	}
+	return newest
+}
+
+// lookUp answers a query. A stand-in uses all its hints, whomever they are for.
+func (m *Member) lookUp(q query) Entry {
+	if q.owner == m.env.ID() {
+		return m.Owned(q.key)
+	}
+	return m.Newest(q.key)
+}
+
+// held returns what the member holds of a key for an owner, which may be itself.
+func (m *Member) held(owner nodes.ID, key uint64) Entry {
+	if owner == m.env.ID() {
+		return m.Owned(key)
+	}
+	h, _ := m.hints.Get(hint{owner, Entry{Key: key}})
+	return h.Entry
+}
+
+// wants tells whether an entry replaces what the member holds for an owner.
+func (m *Member) wants(owner nodes.ID, e Entry) bool {
+	old := m.held(owner, e.Key)
+	if m.options.TiesByArrival && old.Value != ask.Nil && old.Time == e.Time {
+		return false
+	}
+	return e.Beats(old)
+}
+
+// keep writes the entries that are new to the disk, and then calls done. They become
+// visible only then, so that a crash cannot take what a reader has seen.
+func (m *Member) keep(owner nodes.ID, entries []Entry, done func()) {
+	var pending int64
+	for _, e := range entries {
+		if !m.wants(owner, e) {
+			continue
+		}
+		pending++
+		r := record{put, owner, e}
+		m.env.Keep(r.encode(), func() {
+			if changed := m.apply(r); changed && owner == m.env.ID() {
+				m.options.Observer.Stored(owner, e)
+			} else if changed {
+				m.env.Tell(hinted, 1)
+			}
+			if pending--; pending == 0 {
+				done()
+			}
+		})
+	}
+	if pending == 0 {
+		done()
+	}
+}
+
+// record is one change in the log on the disk.
+type record struct {
+	action action
+	owner  nodes.ID
+	Entry
+}
+
+type action uint64
+
+const (
+	put  action = iota // an entry, or a hint if the owner is another machine
+	drop               // a hint that was delivered
+)
+
+// apply makes a change in memory, unless a newer entry has overtaken it.
+func (m *Member) apply(r record) (changed bool) {
+	switch {
+	case r.action == drop && m.held(r.owner, r.Key) == r.Entry:
+		m.hints.Delete(hint{r.owner, r.Entry})
+	case r.action == drop || !m.wants(r.owner, r.Entry):
+		return false
+	case r.owner == m.env.ID():
+		m.rehash(m.entries[r.Key], r.Entry)
+		m.entries[r.Key] = r.Entry
+	default:
+		m.hints.ReplaceOrInsert(hint{r.owner, r.Entry})
+	}
+	return true
+}
+
+func (r record) encode() []byte {
+	words := [...]uint64{uint64(r.action), uint64(r.owner), r.Key, uint64(r.Value), uint64(r.Time)}
+	b := make([]byte, 0, 8*len(words))
+	for _, w := range words {
+		b = binary.LittleEndian.AppendUint64(b, w)
+	}
+	return b
+}
+
+func decode(b []byte) record {
+	word := func(i int) uint64 { return binary.LittleEndian.Uint64(b[8*i:]) }
+	return record{action(word(0)), nodes.ID(word(1)), Entry{word(2), ask.Value(word(3)), sim.Time(word(4))}}
+}
