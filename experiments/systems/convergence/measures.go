@@ -1,0 +1,148 @@
+package convergence
+
+import (
+	"fmt"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/measures"
+	"nines/nodes/ask"
+	"nines/sim"
+	"nines/workloads/history"
+)
+
+// Account is what a store leaves for the measures, as an experiments.Accountant.
+type Account struct {
+	Spells []Spell
+	// Lost and Discarded judge an acknowledged write by the store's rule for conflicts.
+	Lost, Discarded func(write *history.Op) bool
+	Partial         bool // a machine is down, and may hold what seems lost
+}
+
+// Measures returns the measures of a kind of system that leaves an Account.
+func Measures() []*experiments.Measure {
+	fault := experiments.Arg{Name: "fault", Type: experiments.ArgFault}
+	grace := experiments.Arg{Name: "grace", Type: experiments.ArgSpan, Doc: "how long the copies may take to agree"}
+	return []*experiments.Measure{
+		{Name: "divergent", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "keys", Evaluate: divergent,
+			Clause:  "on average, VALUE keys of SYSTEM had copies that differed WHEN",
+			Label:   "keys of SYSTEM whose copies differ WHEN",
+			Example: "divergent(store, after cut)",
+			Doc:     "The mean number of keys whose copies differ, over time. A write that is still on its way counts, too. A machine that is down counts with what it held before."},
+		{Name: "unrepaired", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "keys", Whole: true, Evaluate: unrepaired,
+			Clause:  "at the end, VALUE keys of SYSTEM had copies that differed",
+			Label:   "keys of SYSTEM whose copies differ at the end",
+			Example: "unrepaired(store)",
+			Doc:     "How many keys have copies that differ at the end of the run."},
+		{Name: "convergence", Args: []experiments.Arg{measures.System, fault}, Unit: experiments.Recovery, Whole: true, Evaluate: convergence, Values: convergenceTimes,
+			Clause:  "the copies of SYSTEM agreed VALUE after the end of FAULT",
+			Label:   "time from the end of FAULT until the copies of SYSTEM agree",
+			Example: "convergence(store, cut)",
+			Doc: "The median time from the end of a fault until each key that was divergent then has had equal copies. A key that is written without a pause may never have them. " +
+				"If the run ends or the fault strikes again before that, the time counts as longer than was observed (Kaplan and Meier, 1958)."},
+		{Name: "converges", Args: []experiments.Arg{measures.System, grace}, Unit: experiments.Judgement, Whole: true, Evaluate: converges,
+			Example: "converges(store, 5s)",
+			Doc: "Eventual consistency with a time limit. It is violated if the copies of a key still differ when the grace period has passed since both the last fault and the key's last write. " +
+				"A new write hides an old difference, so use many keys. A run is not judged if it ends less than the grace period after its last fault, or with a machine down."},
+		{Name: "lost", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "writes", Whole: true, Histories: true, Evaluate: lost,
+			Clause:  "the system SYSTEM lost VALUE writes that it had acknowledged",
+			Label:   "acknowledged writes that SYSTEM lost",
+			Example: "lost(store)",
+			Doc: "How many acknowledged writes were lost. A write is lost if, at the end of the run, no machine holds it or a write that wins over it. " +
+				"If a write is missing and a machine is down, the number is unknown."},
+		{Name: "discarded", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "writes", Whole: true, Histories: true, Evaluate: discarded,
+			Clause:  "the system SYSTEM discarded VALUE acknowledged writes and kept older ones",
+			Label:   "acknowledged writes that SYSTEM discarded",
+			Example: "discarded(store)",
+			Doc: "How many acknowledged writes lost a conflict to an older write, which was already stored when they were sent. Wrong clocks cause this if the last writer wins. " +
+				"A write that a later one replaces does not count, even if the later writer never saw it."},
+	}
+}
+
+func accountOf(o *experiments.Observation, args experiments.Arguments) Account {
+	return o.Account(args["system"]).(Account)
+}
+
+// divergent adds up in microseconds, so that a long run does not overflow.
+func divergent(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	q := experiments.Quantity{Unit: experiments.PerOperation}
+	for _, w := range o.Measured(args) {
+		q.Den += w.To.Sub(w.From).Microseconds()
+		for _, s := range accountOf(o, args).Spells {
+			q.Num += max(0, min(s.To, w.To).Sub(max(s.From, w.From))).Microseconds()
+		}
+	}
+	return q
+}
+
+func unrepaired(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	q := experiments.Quantity{Unit: experiments.Count}
+	for _, s := range accountOf(o, args).Spells {
+		if s.To == sim.Never {
+			q.Num++
+		}
+	}
+	return q
+}
+
+func convergence(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	q, strikes := experiments.Quantity{Unit: experiments.Recovery}, o.Windows("during "+args["fault"])
+	for i, strike := range strikes {
+		healed, agreed, limit := strike.To, strike.To, o.End
+		if i+1 < len(strikes) {
+			limit = strikes[i+1].From
+		}
+		for _, s := range accountOf(o, args).Spells {
+			if s.From <= healed {
+				agreed = max(agreed, s.To)
+			}
+		}
+		if healed < limit {
+			q.Spells = append(q.Spells, experiments.Spell{Length: min(agreed, limit).Sub(healed), Ended: agreed <= limit})
+		}
+	}
+	return q
+}
+
+func convergenceTimes(o *experiments.Observation, args experiments.Arguments) []time.Duration {
+	return measures.Ended(convergence(o, args))
+}
+
+func converges(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	healed, grace := sim.Start, args.Span("grace")
+	for _, p := range o.Episodes {
+		healed = max(healed, p.To)
+	}
+	if o.End.Sub(healed) <= grace || accountOf(o, args).Partial {
+		return experiments.Quantity{Unit: experiments.Judgement, Missing: true}
+	}
+	for _, s := range accountOf(o, args).Spells {
+		if quiet := max(healed, s.Written); min(s.To, o.End).Sub(quiet) > grace {
+			return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Violated,
+				Reason: fmt.Sprintf("the copies of key %d still differed at %v, with no fault and no new value since %v", s.Key, quiet.Add(grace), quiet)}
+		}
+	}
+	return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Holds}
+}
+
+func lost(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	a := accountOf(o, args)
+	q := acknowledged(o.Asked(args["system"]), a.Lost)
+	q.Missing = a.Partial && q.Num > 0
+	return q
+}
+
+func discarded(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	return acknowledged(o.Asked(args["system"]), accountOf(o, args).Discarded)
+}
+
+// acknowledged counts the acknowledged writes that match.
+func acknowledged(h history.History, match func(*history.Op) bool) experiments.Quantity {
+	q := experiments.Quantity{Unit: experiments.Count}
+	for i := range h {
+		if op := &h[i]; op.Verb.Mutates && op.Outcome == ask.OK && match(op) {
+			q.Num++
+		}
+	}
+	return q
+}
