@@ -22,6 +22,7 @@ var promised = map[string]struct {
 	settings           []string
 }{
 	"balancers":   {replications: 1, long: 10},
+	"base":        {replications: 2, long: 10},
 	"breaker":     {replications: 1, long: 1},
 	"cap":         {replications: 1, long: 30},
 	"disk-seek":   {replications: 1, long: 6},

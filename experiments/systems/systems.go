@@ -7,6 +7,7 @@ import (
 	"nines/experiments/systems/cache"
 	"nines/experiments/systems/primary"
 	"nines/experiments/systems/queue"
+	"nines/experiments/systems/quorum"
 	"nines/experiments/systems/raid"
 	"nines/experiments/systems/register"
 	"nines/experiments/systems/service"
@@ -20,6 +21,7 @@ func Builtin() *experiments.Registry {
 		Systems: []*experiments.System{
 			register.Kind(),
 			primary.Kind(),
+			quorum.Kind(),
 			raid.Kind(),
 			service.Kind(),
 			cache.Kind(),

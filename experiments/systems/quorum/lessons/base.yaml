@@ -1,0 +1,56 @@
+title: After a cut, when do the copies agree again?
+conclusion: "A cut left {nothing: unrepaired(store)} keys with copies that differed. Hints repaired all in {hints: convergence(store, cut)}. Read repair missed {read-repair: unrepaired(store)}, because nobody read them."
+lesson: |
+  BASE stands for basically available, soft state, eventually consistent. The
+  store keeps answering, its copies may differ, and they should agree in the end.
+  But they agree only if something repairs them.
+
+  Six machines at two sites keep 400 keys, with three copies of each. One copy
+  is enough for a read or a write. For ten seconds, the sites cannot reach each
+  other. Both go on writing, so the copies diverge. The writers stop when the cut
+  ends, because new writes would hide the damage. The readers go on, but they
+  only ever read half of the keys.
+
+  nothing       Nothing repairs the copies. They differ until the key is written
+                again.
+  hints         A machine that cannot deliver a write keeps it as a hint, and
+                delivers it when the cut is over (hinted hand-off). This is fast,
+                but it cannot refill a replica that has lost its disk.
+  read-repair   Each read compares the copies and updates the old ones. Soon the
+                readers see no old values, and the store looks healthy. But the
+                curve stops halfway: the keys that nobody reads stay divergent.
+  anti-entropy  Every three seconds, each machine compares its keys with one other
+                machine. They use a tree of hashes (a Merkle tree) to find the
+                differences. This takes longer, but it reaches every key.
+
+  Dynamo uses all three together (DeCandia et al. 2007).
+
+sites: {A: 3, B: 3}
+links: {default: "lognormal(10ms, 0.4)", local: "lognormal(500us, 0.3)"}
+systems:
+  store: {kind: quorum, copies: 3, read: one, write: one, hints: off, repair: off}
+load:
+  readers: {calls: store, open: 60/s, reads: 100%, keys: uniform(200)}
+  left: {at: A, calls: store, pinned: true, open: 30/s, reads: 0%, keys: uniform(400), to: 15s}
+  right: {like: left, at: B}
+faults:
+  cut: {partition: [A, B], at: 5s, for: 10s}
+measure:
+  to: 45s
+  report: [unrepaired(store), "convergence(store, cut)", "stale(readers, after cut)"]
+study:
+  variants:
+    nothing: {}
+    hints: {systems.store.hints: coordinator}
+    read-repair: {systems.store.repair: async}
+    anti-entropy: {systems.store.anti-entropy: 3s}
+  replications: 10
+  primary: unrepaired(store)
+expect:
+  nothing: ["yield(left+right, during cut) = 100%", "not converges(store, 20s)"]
+  hints: ["converges(store, 3s)", unrepaired(store) = 0]
+  read-repair: ["not converges(store, 20s)", unrepaired(store) >= 100]
+  anti-entropy: ["converges(store, 20s)", unrepaired(store) = 0]
+figures:
+  - {kind: timeline, y: divergent(store), by: variant, title: Read repair never reaches the keys that nobody reads}
+  - {kind: timeline, y: stale(readers), by: variant, title: What the readers see}

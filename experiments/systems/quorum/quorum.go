@@ -1,0 +1,195 @@
+package quorum
+
+import (
+	"cmp"
+	"embed"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/param"
+	"nines/experiments/systems/convergence"
+	"nines/nodes"
+	"nines/nodes/ask"
+	"nines/nodes/disk"
+	protocol "nines/nodes/replication/quorum"
+	"nines/sim/dist"
+)
+
+//go:embed lessons
+var files embed.FS
+
+// Kind is a key–value store in the style of Dynamo and Cassandra.
+func Kind() *experiments.System {
+	return &experiments.System{
+		Kind: "quorum",
+		Doc: "A key–value store without a leader, like Dynamo or Cassandra. Each key has several copies, and you choose how many must answer. " +
+			"The machine that serves a client is the coordinator. A write gets the time of its clock, and the latest time wins. Hints, read repair and anti-entropy bring old copies up to date.",
+		Verbs:    []*ask.Verb{ask.Read, ask.Write},
+		Usual:    []string{"divergent(%s)", "lost(%s)", "discarded(%s)"},
+		Events:   protocol.Events,
+		Measures: convergence.Measures(),
+		Files:    files,
+		New:      func() experiments.Options { return new(options) },
+	}
+}
+
+type options struct {
+	experiments.Placement
+	protocol.Options
+	copies, tokens int64
+	bySite         []param.Site
+	read, write    string
+	disk           dist.Distribution
+}
+
+func (o *options) Params() []param.Param {
+	return []param.Param{
+		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines that hold data, by site; default: all machines of all sites"},
+		{Name: "coordinators", Value: param.Places(&o.Coordinators), Doc: "machines that serve clients but own no keys, by site; if there are any, only these serve clients"},
+		{Name: "copies", Value: param.Int(&o.copies, 1), Doc: "replicas that hold each key (N), spread evenly over the sites; default: 3, or all if there are fewer"},
+		{Name: "copies-at", Value: param.Places(&o.bySite), Doc: "replicas that hold each key at each site, instead of \"copies\""},
+		{Name: "tokens", Value: param.Int(&o.tokens, 1, 256), Default: "16", Doc: "virtual nodes: the places of each replica on the ring; more spread the keys more evenly"},
+		{Name: "read", Value: levelParam(&o.read, levelNames), Default: "quorum",
+			Doc: "copies that a read waits for (R); quorum: a majority; local-quorum: a majority at the coordinator's site; each-quorum: a majority at each site"},
+		{Name: "write", Value: levelParam(&o.write, "any, "+levelNames), Default: "quorum", Doc: "copies that a write waits for (W); any: even a hint is enough"},
+		{Name: "hints", Value: param.Choice(&o.Hints, "off coordinator sloppy", protocol.HintsOff, protocol.HintsCoordinator, protocol.HintsSloppy), Default: "coordinator",
+			Doc: "who keeps a write for a replica that does not answer, and delivers it later; coordinator: as in Cassandra, the hint counts only for \"write: any\"; " +
+				"sloppy: as in Dynamo, another replica stands in and counts, so a read can miss an acknowledged write"},
+		{Name: "repair", Value: param.Choice(&o.Repair, "off async blocking", protocol.RepairOff, protocol.RepairAsync, protocol.RepairBlocking), Default: "async",
+			Doc: "read repair; async: a read compares all copies in the background and updates the old ones; blocking: it also updates those that it counted before it answers"},
+		{Name: "anti-entropy", Value: param.Duration(&o.AntiEntropy, 0, 365*param.Day), Default: "0s", Doc: "how often each replica compares its Merkle tree with one other replica, each in turn; 0s: never"},
+		{Name: "replica-timeout", Value: param.Duration(&o.Timeout, time.Millisecond, param.Day), Default: "400ms", Doc: "how long a coordinator waits for a replica before it believes the replica is down; keep it above the round trip"},
+		{Name: "probe", Value: param.Duration(&o.Probe, time.Millisecond, param.Day), Default: "1s", Doc: "how often a machine checks whether such replicas are back, and delivers its hints"},
+		{Name: "ties", Value: param.Choice(&o.TiesByArrival, "value arrival", false, true), Default: "value",
+			Doc: "which of two writes with the same time wins; value: the greater one; arrival: the first to arrive, which is a deliberate bug"},
+		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of a machine's disk takes"},
+	}
+}
+
+const levelNames = "one, quorum, local-quorum, each-quorum, all, or a number"
+
+var levels = map[string]protocol.Level{
+	"any": protocol.Any, "one": protocol.One, "quorum": protocol.Quorum,
+	"local-quorum": protocol.LocalQuorum, "each-quorum": protocol.EachQuorum, "all": protocol.All,
+}
+
+func levelParam(into *string, says string) param.Value {
+	v := param.Text(into)
+	v.Says = says
+	return v
+}
+
+// level reads a level, and refuses one that cannot be met.
+func (o *options) level(text string) (protocol.Level, error) {
+	l, named := levels[text]
+	if !named {
+		n, err := strconv.ParseInt(text, 10, 64)
+		if err != nil || n < 1 || n > o.Fanout() {
+			return 0, fmt.Errorf("expected %s from 1 to %d, found %q", levelNames, o.Fanout(), text)
+		}
+		return protocol.Level(n), nil
+	}
+	for _, site := range o.Asked() {
+		if l == protocol.LocalQuorum && site.Machines > 0 && !o.hasAllKeys(site.Name) {
+			return 0, fmt.Errorf("local-quorum needs a copy of each key at the site %s: set copies-at", site.Name)
+		}
+	}
+	return l, nil
+}
+
+func (o *options) hasAllKeys(site string) bool {
+	if o.bySite != nil {
+		return counts(o.bySite)[site] > 0
+	}
+	replicas := counts(o.Replicas)
+	return replicas[site] > 0 && o.Fanout() >= int64(len(replicas))
+}
+
+// counts returns the machines of the sites that have any.
+func counts(sites []param.Site) map[string]int64 {
+	all := make(map[string]int64)
+	for _, site := range sites {
+		if site.Machines > 0 {
+			all[site.Name] = site.Machines
+		}
+	}
+	return all
+}
+
+// machinesMax bounds the memory, because each machine has a Merkle tree for each other.
+const machinesMax = 200
+
+// Check returns what is wrong with the copies and the levels.
+func (o *options) Check(*experiments.Scenario) (string, error) {
+	for _, site := range o.bySite {
+		if have := counts(o.Replicas)[site.Name]; site.Machines > have {
+			return "copies-at", fmt.Errorf("the site %s has more copies (%d) than replicas (%d)", site.Name, site.Machines, have)
+		}
+	}
+	switch {
+	case o.Machines()+total(o.Coordinators) > machinesMax:
+		return "replicas", fmt.Errorf("a quorum store has at most %d machines", machinesMax)
+	case o.bySite != nil && o.copies != 0:
+		return "copies-at", errors.New("set either copies or copies-at")
+	case o.bySite != nil && total(o.bySite) == 0:
+		return "copies-at", errors.New("a key needs at least 1 copy")
+	case o.copies > o.Machines():
+		return "copies", fmt.Errorf("there are more copies (%d) than replicas (%d)", o.copies, o.Machines())
+	case o.read == "any":
+		return "read", errors.New("the level any is only for writes: use one")
+	}
+	if _, err := o.level(o.read); err != nil {
+		return "read", err
+	}
+	_, err := o.level(o.write)
+	return "write", err
+}
+
+func total(sites []param.Site) int64 { return (&experiments.Placement{Replicas: sites}).Machines() }
+
+// Fanout returns how many copies a key has.
+func (o *options) Fanout() int64 { return cmp.Or(total(o.bySite), o.copies, min(3, o.Machines())) }
+
+// Deduplicates tells that a retry of a write is a write of its own.
+func (*options) Deduplicates() bool { return false }
+
+// Build adds the replicas, and then the coordinators.
+func (o *options) Build(w *experiments.World, name string) experiments.Instance {
+	b := &built{writes: newWrites()}
+	replicas := o.add(w, name, b, o.Replicas, nil)
+	w.Cluster.SetMembers(replicas)
+	coordinators := o.add(w, name, b, o.Coordinators, replicas)
+	b.Servers = experiments.Servers{World: w, All: slices.Concat(replicas, coordinators), Asked: coordinators, Codec: ask.Plain{}}
+
+	var machines []protocol.Machine
+	for _, id := range replicas {
+		n := w.Cluster.Node(id)
+		machines = append(machines, protocol.Machine{ID: id, Name: n.Name(), Site: n.Site()})
+	}
+	layout := protocol.Layout{Tokens: o.tokens, Copies: o.Fanout()}
+	if o.bySite != nil {
+		layout.BySite = counts(o.bySite)
+	}
+	b.ring = protocol.NewRing(machines, layout)
+	b.ledger = convergence.NewLedger(w.Cluster, b.ring.Owners)
+	return b
+}
+
+// add adds machines. They boot when the run starts, and the ring is there by then.
+func (o *options) add(w *experiments.World, name string, b *built, sites []param.Site, members []nodes.ID) (added []nodes.ID) {
+	for _, site := range sites {
+		settings := o.Options
+		settings.Site, settings.Observer = site.Name, b
+		settings.Read, _ = o.level(o.read) // Check has seen the errors
+		settings.Write, _ = o.level(o.write)
+		added = append(added, w.AddMachines(name, []param.Site{site}, nodes.Spec{
+			Boot: func() nodes.Protocol { return protocol.New(b.ring, settings) },
+			Disk: &disk.Options{Model: disk.Plain{Sync: o.disk}}, Members: members,
+		})...)
+	}
+	return added
+}
