@@ -31,6 +31,7 @@ var promised = map[string]struct {
 	"failover":    {replications: 4, long: 10},
 	"heartbeat":   {replications: 3, long: 10, settings: []string{"faults.crash.at=2000s", "measure.to=2010s"}},
 	"metastable":  {replications: 1, long: 1},
+	"pacelc":      {replications: 1, long: 10},
 	"raid":        {replications: 1, long: 3},
 	"split-brain": {replications: 2, long: 6},
 	"three-tier":  {replications: 1, long: 10},

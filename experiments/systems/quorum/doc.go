@@ -1,5 +1,5 @@
 // Package quorum makes the store of nodes/replication/quorum a kind of system. It brings
-// the lesson "base". Its measures are those of package convergence.
+// the lessons "base" and "pacelc". Its measures are those of package convergence.
 //
 //	systems: {store: {kind: quorum, read: one, write: local-quorum, anti-entropy: 10s}}
 package quorum
