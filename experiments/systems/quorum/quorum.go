@@ -19,7 +19,7 @@ import (
 	"nines/sim/dist"
 )
 
-//go:embed lessons
+//go:embed lessons references
 var files embed.FS
 
 // Kind is a key–value store in the style of Dynamo and Cassandra.
