@@ -150,6 +150,7 @@ func (m *Machine) Ail(sort string, c disk.Condition) (end func()) {
 		default:
 			m.Node.Disk().Clear(c)
 		}
+		m.Node.Supervise(true) // an error may still be on its way
 		if m.Up() && m.Node.Restart() && m.pauses > 0 {
 			m.Node.Pause()
 		}

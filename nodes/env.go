@@ -12,16 +12,17 @@ import (
 // Env is all that a protocol sees of the world. There is one for each
 // incarnation of a node; after a crash the old one does nothing any more.
 type Env struct {
-	node      *Node // this and the next four are what every delivery touches
-	protocol  Protocol
-	packet    *network.Packet // the message that is being received
-	live      bool
-	started   bool
-	alarms    *alarm    // all that are set
-	log       *disk.Log // nil until Recover
-	processes []*Process
-	inbox     fifo[Request]
-	receivers []*Process // that wait for the inbox, oldest first
+	node       *Node // this and the next four are what every delivery touches
+	protocol   Protocol
+	packet     *network.Packet // the message that is being received
+	live       bool
+	started    bool
+	supervised bool      // see Node.Supervise
+	alarms     *alarm    // all that are set
+	log        *disk.Log // nil until Recover
+	processes  []*Process
+	inbox      fifo[Request]
+	receivers  []*Process // that wait for the inbox, oldest first
 }
 
 // ID returns the node's address.
@@ -129,5 +130,8 @@ func (env *Env) Halt(reason string) {
 	if env.live {
 		env.Log("halts: %s", reason)
 		env.node.Kill()
+		if env.supervised {
+			env.node.Restart()
+		}
 	}
 }

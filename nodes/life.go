@@ -82,3 +82,11 @@ func (n *Node) Restart() bool {
 	n.cluster.engine.Schedule(n.cluster.engine.Now(), n, n.startEvent())
 	return true
 }
+
+// Supervise says whether the running process is started again at once if it halts. That does not
+// pass on to the next incarnation, so a process that cannot start stays down.
+func (n *Node) Supervise(restarts bool) {
+	if n.env != nil {
+		n.env.supervised = restarts
+	}
+}
