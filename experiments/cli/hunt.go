@@ -5,7 +5,6 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"strings"
 	"time"
 
@@ -137,9 +136,7 @@ func (h *hunting) do() error {
 func (h *hunting) search(file *experiments.File) (*hunt.Result, error) {
 	stop := h.catchInterrupts()
 	defer stop.release()
-	if file.Variants[0].Memory() < 50<<20 { // so small a heap would be collected all the time
-		defer debug.SetGCPercent(debug.SetGCPercent(400))
-	}
+	defer collectFor(file.Variants[0].Memory())()
 	p, start := h.newProgress("worlds", max(1, h.worlds)), time.Now()
 	defer p.end()
 	result, err := hunt.Hunt(file, hunt.Options{

@@ -107,6 +107,24 @@ func (r *running) needed() (bytes, together int64) {
 	return bytes * together, together
 }
 
+const heapSmall, heapLarge = 10 << 20, 400 << 20
+
+// collectFor sets how much garbage may pile up beside runs that need so many bytes, and returns
+// what undoes that. By default a small heap is collected all the time, and a large one doubles.
+func collectFor(bytes int64) (undo func()) {
+	percent := 100
+	switch {
+	case os.Getenv("GOGC") != "":
+		return func() {}
+	case bytes < heapSmall:
+		percent = 400
+	case bytes > heapLarge:
+		percent = 20
+	}
+	before := debug.SetGCPercent(percent)
+	return func() { debug.SetGCPercent(before) }
+}
+
 // weigh warns of runs that may need more memory than there is. They are begun, for
 // that is not certain.
 func (r *running) weigh() {

@@ -89,6 +89,8 @@ func (r *running) do() error {
 		return err
 	}
 	r.weigh()
+	needed, _ := r.needed()
+	defer collectFor(max(needed, heapSmall))() // closed loads need more than is known
 	switch err := r.openFolder(); {
 	case errors.Is(err, results.ErrComplete):
 		return r.again(err)
