@@ -30,7 +30,8 @@ A file is a history as nines prints it, an operation a line; what Jepsen keeps o
 a test (jepsen.log, history.txt, history.edn); what nines trace --json prints; or
 witnesses.csv of a results folder. nines finds out which. Reads, writes, appends
 and compare-and-set are judged, each key by itself, unless operations on several
-keys connect them.
+keys connect them. The rules causal, monotonic-writes and writes-follow-reads also
+follow clients from key to key.
 
 The exit code is 0 if the rule holds, 1 if it is violated, 2 if a file cannot be
 read, and 3 if it is undecided, because the search took too many steps.`,

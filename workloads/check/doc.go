@@ -60,10 +60,38 @@
 //   - An operation that was answered late was still answered.
 //   - The key holds nil before the beginning.
 //
+// # Sessions and causes
+//
+// An operation depends on those that its client had an answer to when it began. A
+// read also depends on the write whose value it returned. Dependencies form chains:
+//
+//	Ann   write question
+//	Bob      └─ read question ── write answer
+//	Eve                             └─ read answer ── read question: nil
+//
+// [Causal] forbids every chain from a value, through a newer write of its key, to
+// a read of that value. This is CC, the weakest of the three models of Bouajjani
+// et al. Clients need not agree on the order of independent writes, as they must
+// in CCv. A client may even change its mind about that order, which CM forbids.
+// [MonotonicWrites] and [WritesFollowReads] forbid only some of these chains. One
+// search serves all three, and finds the shortest chain if the budget allows.
+//
+//   - Operations of one client that overlap are not ordered. Nor are the parts of
+//     an operation on several keys. An operation that begins at the instant of its
+//     client's last answer comes after it.
+//   - An unknown write has no answer, so only its readers depend on it.
+//   - Terry et al. define the two guarantees for writes by what each server holds.
+//     A history shows only what a client sees in two reads. So a client that moves
+//     to a replica that is behind can see them violated.
+//
+// [ReadYourWrites] and [MonotonicReads] need no search. They order writes by real
+// time, even if neither depends on the other. So they notice an update that a
+// wrong clock has lost, which CC allows. Causal implies these two only where
+// dependencies order the writes of each key, as with a single writer.
+//
 // # The rest
 //
-// [Shrink] makes any violation small. [ReadYourWrites] and [MonotonicReads] ask
-// less: that no client sees time run backwards. [Rules] lists them all.
+// [Shrink] makes any violation small. [Rules] lists all rules.
 // [MeasureStaleness] says how old the values were that reads returned.
 //
 // # Glossary
@@ -88,4 +116,6 @@
 // A. Athalye's porcupine. D. Terry et al.: Session guarantees for weakly
 // consistent replicated data, PDIS 1994. P. Bailis et al.: Probabilistically
 // bounded staleness, VLDB 2012, for staleness in versions and in time.
+// A. Bouajjani, C. Enea, R. Guerraoui, J. Hamza: On verifying causal
+// consistency, POPL 2017.
 package check

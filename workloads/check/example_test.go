@@ -113,3 +113,50 @@ func ExampleMeasureStaleness() {
 	// read 3 is 2 versions and 3s behind
 	// read 4 is 0 versions and 0s behind
 }
+
+// Eve sees the link to a photo, but not the photo.
+func ExampleMonotonicWrites() {
+	h := parse(`
+		0 ann/0  0s..1s  write k1 7 -> ok
+		1 ann/0  2s..3s  write k2 8 -> ok
+		2 eve/0  4s..5s  read  k2   -> 8
+		3 eve/0  6s..7s  read  k1   -> nil
+	`)
+	fmt.Println(check.MonotonicWrites(h, 0).Reason)
+	// Output: read 3 returned nil although it depends on the newer write 0 of value 7: a client sent write 0 and then sent write 1; a client saw that in read 2 and then sent read 3
+}
+
+// Eve sees Bob's answer, but not Ann's question.
+func ExampleWritesFollowReads() {
+	h := parse(`
+		0 ann/0  0s..1s  write k1 7 -> ok
+		1 bob/0  2s..3s  read  k1   -> 7
+		2 bob/0  4s..5s  write k2 8 -> ok
+		3 eve/0  6s..7s  read  k2   -> 8
+		4 eve/0  8s..9s  read  k1   -> nil
+	`)
+	fmt.Println(check.WritesFollowReads(h, 0).Status)
+	// Output: violated
+}
+
+// This chain is too long for each of the four session guarantees.
+func ExampleCausal() {
+	h := parse(`
+		0 ann/0  0s..1s  write k1 7 -> ok
+		1 ann/0  1s..2s  write k2 8 -> ok
+		2 bob/0  2s..3s  read  k2   -> 8
+		3 bob/0  3s..4s  write k2 9 -> ok
+		4 eve/0  4s..5s  read  k2   -> 9
+		5 eve/0  5s..6s  read  k1   -> nil
+	`)
+	for _, rule := range check.Rules() {
+		fmt.Printf("%s: %v\n", rule.Name, rule.Judge(h, 0).Status)
+	}
+	// Output:
+	// linearizable: violated
+	// causal: violated
+	// read-your-writes: no violation found
+	// monotonic-reads: no violation found
+	// monotonic-writes: no violation found
+	// writes-follow-reads: no violation found
+}

@@ -16,7 +16,10 @@ type Rule struct {
 func Rules() []Rule {
 	return []Rule{
 		{linearizable, "Every operation seems to take effect at one instant between its invocation and its answer (Herlihy and Wing, 1990).", Linearizable},
+		{causal, "No read returns a value that was replaced by a write on which the read depends, through any chain of clients and keys. This is causal consistency, the model CC of Bouajjani et al. (2017). Writes that do not depend on each other may be seen in any order.", Causal},
 		{readYourWrites, "After a client's write was acknowledged, that client never reads an older value (Terry et al., 1994).", ReadYourWrites},
 		{monotonicReads, "After a client has read a value, it never reads an older one (Terry et al., 1994).", MonotonicReads},
+		{monotonicWrites, "After a client has read a write, it also sees the earlier writes of the same writer, in their order (Terry et al., 1994).", MonotonicWrites},
+		{writesFollowReads, "After a client has read a write, it also sees what the writer had read before, or something newer (Terry et al., 1994).", WritesFollowReads},
 	}
 }

@@ -40,8 +40,7 @@ func checkSessions(h history.History, check string, kind *ask.Verb) Verdict {
 		whole.Steps += int64(len(ops))
 		r, ok := newRegister(ops)
 		if !ok {
-			reason := because("this rule is judged only where all operations are reads, and writes of unique values")
-			whole = worse(whole, Verdict{Status: Undecided, Check: check, Key: ops[0].Key, Reason: reason})
+			whole = worse(whole, noRegister(check, ops[0].Key))
 			continue
 		}
 		for _, session := range sessions(ops) {
@@ -51,17 +50,24 @@ func checkSessions(h history.History, check string, kind *ask.Verb) Verdict {
 	return whole
 }
 
+// noRegister is the verdict on a key whose reads do not name their writes.
+func noRegister(check string, key uint64) Verdict {
+	reason := because("this rule is judged only where all operations are reads, and writes of unique values")
+	return Verdict{Status: Undecided, Check: check, Key: key, Reason: reason}
+}
+
+func compareClients(a, b *history.Op) int {
+	return cmp.Or(cmp.Compare(a.Group, b.Group), cmp.Compare(a.Client, b.Client))
+}
+
 // sessions groups answered operations by client, each in the order of time.
 func sessions(ops []*history.Op) [][]*history.Op {
 	ops = slices.DeleteFunc(slices.Clone(ops), func(op *history.Op) bool { return op.Outcome != ask.OK })
-	client := func(a, b *history.Op) int {
-		return cmp.Or(cmp.Compare(a.Group, b.Group), cmp.Compare(a.Client, b.Client))
-	}
-	slices.SortStableFunc(ops, client)
+	slices.SortStableFunc(ops, compareClients)
 	var list [][]*history.Op
 	for len(ops) > 0 {
 		end := 1
-		for end < len(ops) && client(ops[0], ops[end]) == 0 {
+		for end < len(ops) && compareClients(ops[0], ops[end]) == 0 {
 			end++
 		}
 		list, ops = append(list, ops[:end]), ops[end:]
