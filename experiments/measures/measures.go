@@ -22,13 +22,7 @@ var (
 
 // All returns the measures that do not belong to one kind of system.
 func All() []*experiments.Measure {
-	return append(slices.Concat(availability(), calls(), occurrenceMeasures(), rules()), []*experiments.Measure{
-		{Name: "stale", Args: []experiments.Arg{loadsArg, When}, Unit: experiments.Share, Histories: true, Check: checkStale, Evaluate: stale,
-			Clause:  "VALUE of the reads of LOAD returned an old value WHEN",
-			Label:   "reads of LOAD that returned an old value WHEN",
-			Example: "stale(left, during cut)",
-			Doc: "Share of answered reads that returned an old value. A value is old if a later write had been acknowledged before the read was sent. " +
-				"This is judged by real time, never by the store's own timestamps."},
+	return append(slices.Concat(availability(), calls(), occurrenceMeasures(), rules(), staleness()), []*experiments.Measure{
 		{Name: "messages", Args: []experiments.Arg{loadsArg, {Name: "kinds", Type: experiments.ArgText, Doc: "one or more kinds of message, joined by +"}}, Unit: experiments.PerOperation, Whole: true, Check: checkMessages, Evaluate: messages,
 			Clause:  "the operations of LOAD took VALUE KINDS messages each",
 			Label:   "KINDS messages per operation of LOAD",

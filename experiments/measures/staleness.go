@@ -2,7 +2,9 @@ package measures
 
 import (
 	"fmt"
+	"iter"
 	"slices"
+	"time"
 
 	"nines/experiments"
 	"nines/workloads/check"
@@ -10,27 +12,69 @@ import (
 	"nines/workloads/measure"
 )
 
-// stale counts among all reads of the system, for a read may miss a write of
-// any load; those of the chosen loads are reported.
+// staleness returns the measures of how often reads were out of date, and by how much.
+func staleness() []*experiments.Measure {
+	return []*experiments.Measure{
+		{Name: "stale", Args: []experiments.Arg{loadsArg, When}, Unit: experiments.Share, Histories: true, Check: checkStale, Evaluate: stale,
+			Clause:  "VALUE of the reads of LOAD returned an old value WHEN",
+			Label:   "reads of LOAD that returned an old value WHEN",
+			Example: "stale(left, during cut)",
+			Doc: "Share of answered reads that returned an old value. A value is old if a later write had been acknowledged before the read was sent. " +
+				"This is judged by real time, never by the store's own timestamps."},
+		{Name: "versions-behind", Args: []experiments.Arg{loadsArg, When}, Unit: experiments.PerOperation, Counts: "versions", Histories: true, Check: checkStale, Evaluate: versionsBehind,
+			Clause:  "the reads of LOAD WHEN were VALUE versions behind on average",
+			Label:   "versions that a read of LOAD was behind WHEN",
+			Example: "versions-behind(left, during cut)",
+			Doc: "Staleness in versions: how many newer writes of its key had been acknowledged before a read was sent. " +
+				"It is the mean over all answered reads. A fresh read counts as 0."},
+		{Name: "staleness", Args: []experiments.Arg{loadsArg, Percentile, When}, Unit: experiments.Span, Histories: true, Check: checkStale, Evaluate: Times(timesBehind), Values: timesBehind,
+			Clause:  "the PERCENTILE staleness of the reads of LOAD WHEN was VALUE",
+			Label:   "PERCENTILE staleness of the reads of LOAD WHEN",
+			Example: "staleness(left, p99, during cut)",
+			Doc: "Staleness in time: how long a value had been out of date when a read of it was sent. The time begins when the first newer write is acknowledged. " +
+				"It is the mean or a percentile over all answered reads. A fresh read counts as 0."},
+	}
+}
+
 func stale(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	q := experiments.Quantity{Unit: experiments.Share}
-	var counted []string
-	for _, name := range args.Loads() {
-		system := o.Scenario.Store(o.Scenario.Load(name).Calls)
-		if slices.Contains(counted, system) {
-			continue
-		}
-		counted = append(counted, system)
-		for _, read := range ages(o, system).Reads {
-			if speaksOf(o, args, read.Read) {
-				q.Den++
-				if read.Versions > 0 {
-					q.Num++
+	return ShareOf(readAges(o, args), func(read check.ReadAge) bool { return read.Versions > 0 })
+}
+
+func versionsBehind(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	q := experiments.Quantity{Unit: experiments.PerOperation}
+	for read := range readAges(o, args) {
+		q.Num += read.Versions
+		q.Den++
+	}
+	return q
+}
+
+func timesBehind(o *experiments.Observation, args experiments.Arguments) (ascending []time.Duration) {
+	for read := range readAges(o, args) {
+		ascending = append(ascending, read.Age)
+	}
+	slices.Sort(ascending)
+	return ascending
+}
+
+// readAges returns the reads of the chosen loads. Their ages come from the history of
+// the whole store, because a read may miss a write of any load.
+func readAges(o *experiments.Observation, args experiments.Arguments) iter.Seq[check.ReadAge] {
+	return func(yield func(check.ReadAge) bool) {
+		var counted []string
+		for _, name := range args.Loads() {
+			system := o.Scenario.Store(o.Scenario.Load(name).Calls)
+			if slices.Contains(counted, system) {
+				continue
+			}
+			counted = append(counted, system)
+			for _, read := range ages(o, system).Reads {
+				if speaksOf(o, args, read.Read) && !yield(read) {
+					return
 				}
 			}
 		}
 	}
-	return q
 }
 
 // speaksOf tells whether an operation is among those that operations returns.
