@@ -33,6 +33,7 @@ var promised = map[string]struct {
 	"metastable":  {replications: 1, long: 1},
 	"pacelc":      {replications: 1, long: 10},
 	"raid":        {replications: 1, long: 3},
+	"sessions":    {replications: 1, long: 10},
 	"split-brain": {replications: 2, long: 6},
 	"three-tier":  {replications: 1, long: 10},
 }

@@ -1,0 +1,66 @@
+title: Do users see their own writes?
+conclusion: "A read from a nearby backup took {backups: latency(b, reads)} instead of {primary: latency(b, reads)}. But users missed their own writes: that guarantee was {backups: read-your-writes(store)}."
+lesson: |
+  Three sites have one replica each. A read from the nearest replica is fast, but
+  it may be out of date. Such a store can still give each user some guarantees.
+  The first four are the session guarantees (Terry et al. 1994):
+
+  read-your-writes     I see the comment that I have just posted.
+  monotonic-reads      A comment that I have seen does not disappear.
+  monotonic-writes     If I see your second comment, I also see your first.
+  writes-follow-reads  If I see your answer, I also see the question.
+  causal               If I see something, I also see all that led to it.
+
+  Which of them survive depends on where users read and write:
+
+  majority  Every operation asks two of the three replicas (abd). All five hold.
+  primary   Every operation goes to the primary at site A. All five hold.
+  backups   Writes go to the primary. Reads go to the nearest replica, and the
+            backups are 200 ms behind. Users miss their own writes. But a backup
+            applies all writes in one order, so the other three session
+            guarantees hold.
+  readers   The same, but users at B and C only read. Most of their reads are
+            stale, and yet all five hold. Causal does not mean fresh.
+  nearest   Users read and write at the nearest replica, and the last writer wins.
+            They see their own writes. But writes overtake each other on the way
+            to other sites, so an answer can arrive before its question.
+  moving    The same, but the replica at B is cut off from the others and then
+            crashes. Its users move to another replica after 20 ms, and later
+            come back. None of the five holds.
+
+  Only moving has faults. The guarantees of backups and readers also last only
+  while each user stays with one replica, and those of primary only until a
+  fail-over loses writes. A run without a violation is no proof.
+
+sites: {A: 1, B: 1, C: 1}
+links: {default: "lognormal(20ms, 0.8)", local: 500us}
+systems:
+  store: {kind: register}
+load: # begins when all replicas are ready, so that nobody has to move
+  a: {at: A, calls: store, from: 1s, closed: {clients: 3, think: exponential(10ms)}, patience: 900ms, reads: 70%, keys: uniform(10)}
+  b: {like: a, at: B}
+  c: {like: a, at: C}
+measure:
+  from: 1s
+  to: 5s
+  report: ["staleness(b, p99)", versions-behind(b)]
+study:
+  variants:
+    majority: {}
+    primary: {systems.store: {kind: primary, ack: none, lag: 200ms, failover: false}}
+    backups: {systems.store: {kind: primary, ack: none, lag: 200ms, failover: false, reads: any}}
+    readers: {systems.store: {kind: primary, ack: none, lag: 200ms, failover: false, reads: any}, load.b.reads: 100%, load.c.reads: 100%}
+    nearest: {systems.store: {protocol: lww}}
+    moving: {systems.store: {protocol: lww}, faults.cut: {partition: [B1, [A1, C1]], at: 2s, for: 2s}, faults.crash: {crash: B1, at: 3s, for: 200ms}, load.b.patience: 20ms}
+  replications: 10
+  primary: latency(b, reads)
+expect:
+  majority: [read-your-writes(store), monotonic-reads(store), monotonic-writes(store), writes-follow-reads(store), causal(store)]
+  primary: [read-your-writes(store), monotonic-reads(store), monotonic-writes(store), writes-follow-reads(store), causal(store)]
+  backups: [not read-your-writes(store), monotonic-reads(store), monotonic-writes(store), writes-follow-reads(store), not causal(store)]
+  readers: [read-your-writes(store), monotonic-reads(store), monotonic-writes(store), writes-follow-reads(store), causal(store), stale(b) >= 50%]
+  nearest: [read-your-writes(store), monotonic-reads(store), not monotonic-writes(store), not writes-follow-reads(store), not causal(store)]
+  moving: [not read-your-writes(store), not monotonic-reads(store), not monotonic-writes(store), not writes-follow-reads(store), not causal(store)]
+figures:
+  - {kind: bars, y: [read-your-writes(store), monotonic-reads(store), monotonic-writes(store), writes-follow-reads(store), causal(store)], by: variant, variants: [backups, nearest, moving], title: Which guarantees break when users read nearby}
+  - {kind: bars, y: ["latency(b, reads)", "staleness(b, p99)"], by: variant, title: "How long a read takes (mean), and how stale it is (p99)"}
