@@ -53,7 +53,7 @@ func (o *options) name(w *experiments.World, members []nodes.ID, into *protocol.
 		return slices.DeleteFunc(slices.Clone(members), func(id nodes.ID) bool { return !slices.Contains(names, w.Cluster.Node(id).Name()) })
 	}
 	for _, g := range o.acks {
-		into.Groups = append(into.Groups, protocol.Group{Members: chosen(g.Name), Backups: int(g.Options)})
+		into.Groups = append(into.Groups, protocol.Group{Members: chosen(g.Name), Backups: g.Options})
 	}
 	if o.prefer != "" {
 		into.Preferred = chosen(o.prefer)

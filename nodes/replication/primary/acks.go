@@ -12,7 +12,7 @@ type Group struct {
 	Members []nodes.ID // sorted
 	// Backups is how many of them must have a write. The primary does not count: if that leaves
 	// fewer, all that are left must have it.
-	Backups int
+	Backups int64
 }
 
 func (g *Group) has(id nodes.ID) bool { _, found := slices.BinarySearch(g.Members, id); return found }
@@ -38,7 +38,7 @@ func (o Options) Elects(voters, members []nodes.ID) bool {
 			if g.has(primary) {
 				backups--
 			}
-			if backups-voted[i] < min(g.Backups, backups) {
+			if backups-voted[i] < min(int(g.Backups), backups) {
 				return false
 			}
 		}
@@ -72,7 +72,7 @@ func (m *Member) reached(own uint64, value func(*peer) uint64) uint64 {
 	}
 	among(nil, int(m.options.Acks(int64(len(m.members)))))
 	for i := range m.options.Groups {
-		among(&m.options.Groups[i], m.options.Groups[i].Backups)
+		among(&m.options.Groups[i], int(m.options.Groups[i].Backups))
 	}
 	return own
 }
