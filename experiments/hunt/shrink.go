@@ -48,7 +48,7 @@ func (h *hunter) shrink(w *world, harms []*document.Node, work *int64) *shrinker
 // finish makes the scenario easy to read, however much work is left.
 func (s *shrinker) finish() *Found {
 	s.work = new(int64(workMax / 4))
-	if s.world.safety() {
+	if s.world.safety() && s.plan.rest.Get("faults") == nil { // a monkey that had to stay keeps its bounds
 		s.simpler()
 	} else {
 		s.round()
