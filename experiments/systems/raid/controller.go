@@ -24,12 +24,6 @@ type controller struct {
 func (c *controller) Start(env *nodes.Env) {
 	c.blocks.env = env
 	c.env, c.size = env, c.blocks.options.requestSize()
-	env.Go("power", func(p *nodes.Process) {
-		defer c.blocks.crash() // the disks go off with the machine
-		for {
-			p.Sleep(century)
-		}
-	})
 	if !c.blocks.crashed {
 		c.begin()
 		return
@@ -37,7 +31,8 @@ func (c *controller) Start(env *nodes.Env) {
 	c.blocks.restart(c.begin)
 }
 
-const century = 100 * 365 * 24 * time.Hour
+// Crashed switches the disks off with the machine.
+func (c *controller) Crashed() { c.blocks.crash() }
 
 // begin serves, and reads everything from time to time, at first in a phase of the
 // machine's own.
