@@ -101,7 +101,7 @@ sites: {A: 2, B: 3, C: 1}
 links: {default: {latency: 1ms, loss: 1%, jitter: 1ms}, local: 100us, A/B: {paths: {north: 1ms, south: 3ms}}, reroute: 1s, B/C: {session: true, bandwidth: 1MB/s, queue: 64KiB}}
 clocks: {offset: "normal(0s, 1ms)", drift: "normal(0, 50)"}
 systems:
-  store: {kind: register, protocol: quorum, replicas: {A: 2, B: 3}, read: 2, write: 2}
+  store: {kind: register, protocol: lww, replicas: {A: 2, B: 3}, read: 2, write: 2}
   other: {kind: memory}
 load:
   left: {at: A, calls: store, pinned: true, open: 20/s, reads: 70%, keys: uniform(10), surge: {at: 2s, for: 1s, times: 3}}

@@ -79,6 +79,19 @@ func Bandwidth(into *int64) Value {
 // Word is one of several words.
 func Word(into *string, words ...string) Value { return choice(into, words, words) }
 
+// Retired is like Word, but also reads a word that only old files have. No list, error or
+// completion offers that word.
+func Retired(into *string, retired string, words ...string) Value {
+	v := scalar(into, strings.Join(words, ", "), func(r *Reader, n *document.Node) string {
+		if n.Text == retired {
+			return retired
+		}
+		return r.OneOf(n, words...)
+	}, func(word string) string { return word })
+	v.Choices = words
+	return v
+}
+
 // Choice is one of several words, separated by blanks, each of which stands for
 // the value at its place.
 func Choice[T comparable](into *T, words string, values ...T) Value {

@@ -98,7 +98,7 @@ func ExampleBuiltin() {
 	register := systems.Builtin().System("register")
 	protocol := register.New().Params()[0]
 	fmt.Println(register.Kind, protocol.Name, protocol.Value.Choices)
-	// Output: register protocol [abd quorum lww]
+	// Output: register protocol [abd lww]
 }
 
 // stranger answers with what nobody understands.

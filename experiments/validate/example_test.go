@@ -13,7 +13,7 @@ import (
 // how many messages a write costs, and what would go unnoticed otherwise.
 func ExampleCheck() {
 	const scenario = `
-systems: {store: {kind: register, protocol: quorum, replicas: 3}}
+systems: {store: {kind: register, protocol: lww, replicas: 3}}
 load:    {users: {calls: store, open: 20/s}}
 measure: {to: 5s}
 reference: [{measure: "messages(users, store+stored+query+report)", expected: 4, tolerance: 0, source: 2(n − 1)}]

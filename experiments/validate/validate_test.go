@@ -155,7 +155,7 @@ func tables(t *testing.T, names ...string) (all []*validate.Table) {
 func cost(t *testing.T, reference, mutant string) []*validate.Table {
 	t.Helper()
 	text := `
-systems: {store: {kind: register, protocol: quorum, replicas: 3}}
+systems: {store: {kind: register, protocol: lww, replicas: 3}}
 load:    {users: {calls: store, open: 20/s}}
 measure: {to: 5s, report: ["messages(users, query+report)"]}
 reference: [{measure: "messages(users, store+stored+query+report)", ` + reference + `}]

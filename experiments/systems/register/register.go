@@ -21,8 +21,8 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "register",
-		Doc: "A key–value store that is replicated on several machines. It has three protocols. abd (Attiya, Bar-Noy and Dolev) asks a majority, orders writes by logical counters, and writes back what it reads: " +
-			"it is linearizable. With quorum, you choose how many replicas have a key (N), and how many a read (R) and a write (W) wait for. Each write gets the time of the machine that serves the client, and the latest write wins. lww waits for one replica only.",
+		Doc: "A key–value store that is replicated on several machines. It has two protocols. abd (Attiya, Bar-Noy and Dolev) asks a majority, orders writes by logical counters, and writes back what it reads: " +
+			"it is linearizable. With lww (last writer wins), each write gets the time of the machine that serves the client, and the latest write wins. For a store like Dynamo or Cassandra, use the kind quorum.",
 		Verbs: protocol.Verbs,
 		Files: files,
 		New:   func() experiments.Options { return new(options) },
@@ -45,19 +45,19 @@ type options struct {
 
 func (o *options) Params() []param.Param {
 	return []param.Param{
-		{Name: "protocol", Value: param.Word(&o.protocol, "abd", "quorum", "lww"), Default: "abd",
-			Doc: "abd: linearizable, needs a majority; quorum: reads wait for R replicas, writes for W; lww: quorum with R = W = 1"},
+		{Name: "protocol", Value: param.Retired(&o.protocol, "quorum", "abd", "lww"), Default: "abd",
+			Doc: "abd: linearizable, needs a majority; lww: the latest write wins, and one replica is enough"},
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines that hold data, by site; default: all machines of all sites"},
 		{Name: "coordinators", Value: param.Places(&o.Coordinators), Doc: "machines that serve clients but hold no data, by site; if there are any, only these serve clients"},
 		{Name: "copies", Value: param.Int(&o.copies, 1), Doc: "replicas that hold each key (N); default: all"},
-		{Name: "read", Value: param.Int(&o.read, 1), Doc: "replicas a read waits for (R); default: a majority for abd and quorum, 1 for lww"},
-		{Name: "write", Value: param.Int(&o.write, 1), Doc: "replicas a write waits for (W); default: a majority for abd and quorum, 1 for lww"},
+		{Name: "read", Value: param.Int(&o.read, 1), Doc: "replicas a read waits for (R); default: a majority for abd, 1 for lww"},
+		{Name: "write", Value: param.Int(&o.write, 1), Doc: "replicas a write waits for (W); default: a majority for abd, 1 for lww"},
 		{Name: "repair", Value: param.Maybe(&o.repair, func(into *protocol.Repair) param.Value {
 			return param.Choice(into, "off async blocking", protocol.RepairOff, protocol.RepairAsync, protocol.RepairBlocking)
-		}), Doc: "what a read does about stale replicas; off: nothing; async: it sends them the newest version; blocking: it also waits until they have it; default: blocking for abd, which writes back to a majority, and off for the others"},
+		}), Doc: "what a read does about stale replicas; off: nothing; async: it sends them the newest version; blocking: it also waits until they have it; default: blocking for abd, which writes back to a majority, and off for lww"},
 		{Name: "versions", Value: param.Maybe(&o.versions, func(into *protocol.Versions) param.Value {
 			return param.Choice(into, "counters clocks", protocol.Counters, protocol.Clocks)
-		}), Doc: "how writes are ordered; counters: by a counter; before each write, the store asks a quorum for the highest one; clocks: by the clock of the coordinator, which is the machine that serves the client; default: counters for abd, clocks for the others"},
+		}), Doc: "how writes are ordered; counters: by a counter; before each write, the store asks a quorum for the highest one; clocks: by the clock of the coordinator, which is the machine that serves the client; default: counters for abd, clocks for lww"},
 		{Name: "ties", Value: param.Choice(&o.ties, "operation node", protocol.TiesByOperation, protocol.TiesByNode), Default: "operation",
 			Doc: "how versions with the same counter are told apart; operation: by the id of the write; node: by the coordinator, which is a deliberate bug"},
 		{Name: "sync", Value: param.Bool(&o.sync), Default: "true", Doc: "acknowledge a write when the disk has synced it; false: acknowledge it earlier, and a crash can lose it"},
@@ -73,7 +73,7 @@ func (o *options) settings() protocol.Options {
 	switch o.protocol {
 	case "abd":
 		p = protocol.ABD(n)
-	case "quorum":
+	case "quorum": // retired; stored results must still replay
 		p = protocol.Quorum(n, n/2+1, n/2+1)
 	case "lww":
 		p = protocol.LastWriterWins(n)

@@ -53,10 +53,10 @@ study:
   variants:
     abd: {}
     one: {systems.store: {protocol: lww}}
-    majority-lww: {systems.store: {protocol: quorum, read: 3, write: 3}, faults.skew: {clock-jump: store.B1, by: 10ms, at: 0s}}
+    majority-lww: {systems.store: {protocol: lww, read: 3, write: 3}, faults.skew: {clock-jump: store.B1, by: 10ms, at: 0s}}
     abd-uncut: {faults.cut.for: 0s}
     one-uncut: {systems.store: {protocol: lww}, faults.cut.for: 0s}
-    majority-lww-uncut: {systems.store: {protocol: quorum, read: 3, write: 3}, faults.skew: {clock-jump: store.B1, by: 10ms, at: 0s}, faults.cut.for: 0s}
+    majority-lww-uncut: {systems.store: {protocol: lww, read: 3, write: 3}, faults.skew: {clock-jump: store.B1, by: 10ms, at: 0s}, faults.cut.for: 0s}
   replications: 5
   primary: yield(left, during cut)
 expect:

@@ -7,7 +7,7 @@ lesson: |
 sites: {C: 1, A: 3}
 links: {default: 1ms}
 systems:
-  store: {kind: register, protocol: quorum, replicas: {A: 3}}
+  store: {kind: register, protocol: lww, replicas: {A: 3}}
 load:
   clients: {calls: store, open: 20/s}
 measure: {to: 10s, report: ["messages(clients, query+report+store+stored)"]}

@@ -27,4 +27,4 @@ reference:
   - {measure: yield(left+right), expected: 100%, tolerance: 0%, source: a system that answers without asking anybody, variants: available}
 mutant:
   half-the-cut: {faults.cut.for: 20s}
-  asks-too-many: {systems.store.protocol: quorum, systems.store.read: 4, systems.store.write: 4}
+  asks-too-many: {systems.store.protocol: lww, systems.store.read: 4, systems.store.write: 4}

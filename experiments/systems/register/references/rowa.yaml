@@ -5,7 +5,7 @@ lesson: |
 sites: {C: 1, A: 5}
 links: {default: 1ms}
 systems:
-  store: {kind: register, protocol: quorum, read: 1, write: 3, replicas: {A: 3}, coordinators: {C: 1}}
+  store: {kind: register, protocol: lww, read: 1, write: 3, replicas: {A: 3}, coordinators: {C: 1}}
 load:
   probe: {at: C, pinned: true, calls: store, open: 2/h, arrivals: constant(1s), reads: 50%}
 faults:

@@ -7,7 +7,7 @@ lesson: |
 sites: {C: 1, A: 3}
 links: {default: 1ms}
 systems:
-  store: {kind: register, protocol: quorum, replicas: {A: 3}, coordinators: {C: 1}}
+  store: {kind: register, repair: off, replicas: {A: 3}, coordinators: {C: 1}}
 load:
   probe: {at: C, pinned: true, calls: store, open: 2/h, arrivals: constant(1s), reads: 100%}
 faults:
