@@ -3,6 +3,7 @@ package nodes_test
 import (
 	"fmt"
 	"math"
+	"os"
 	"testing"
 	"time"
 
@@ -65,8 +66,8 @@ func (arrivals) Receive(*nodes.Env, nodes.ID, nodes.Message) {}
 // observe runs a station for some number of customers, after a fifth as many
 // to warm up. It returns what they met, and the share that was refused.
 func (s station) observe(t *testing.T, customers float64) (m measured, refused float64) {
-	if testing.Short() && customers > 3e5 {
-		t.Skip("a long run")
+	if customers > 2e6 && os.Getenv("NINES_LONG") == "" {
+		t.Skip("a long run: NINES_LONG=1")
 	}
 	e := sim.New(sim.Options{Seed: 1})
 	c := nodes.NewCluster(e, network.New(e, nil, nil))

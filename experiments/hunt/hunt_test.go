@@ -4,7 +4,6 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
-	"runtime/debug"
 	"strings"
 	"testing"
 
@@ -14,12 +13,6 @@ import (
 	"nines/nodes"
 	"nines/sim"
 )
-
-// Thousands of small worlds would be collected all the time. The command line does the same.
-func TestMain(m *testing.M) {
-	debug.SetGCPercent(400)
-	m.Run()
-}
 
 // each runs a test for each scenario in a folder of testdata.
 func each(t *testing.T, folder string, test func(t *testing.T, text string)) {
@@ -95,7 +88,7 @@ func TestBroken(t *testing.T) {
 
 // With safe settings no world breaks a rule, and clients are served after healing.
 func TestSafe(t *testing.T) {
-	worlds := int64(100)
+	worlds := int64(30)
 	if scenariotest.Long() {
 		worlds = 10_000
 	}

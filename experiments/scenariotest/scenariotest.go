@@ -2,6 +2,7 @@ package scenariotest
 
 import (
 	"os"
+	"runtime/debug"
 	"testing"
 
 	"nines/experiments"
@@ -14,6 +15,10 @@ import (
 	"nines/sim"
 	"nines/workloads/history"
 )
+
+// Tests build thousands of small worlds, and would spend much of their time collecting
+// them. The command line does the same.
+func init() { debug.SetGCPercent(400) }
 
 // Long tells whether tests may take minutes: NINES_LONG=1 go test ./...
 func Long() bool { return os.Getenv("NINES_LONG") != "" }

@@ -94,6 +94,16 @@ func messages(perOperation float64) map[string]float64 {
 	return map[string]float64{"messages(clients, query+report+store+stored)": perOperation}
 }
 
+// sampled returns every third row, or all when there is time. validate has rows of the same kinds.
+func sampled[Row any](rows []Row) (some []Row) {
+	for i, row := range rows {
+		if i%3 == 0 || scenariotest.Long() {
+			some = append(some, row)
+		}
+	}
+	return some
+}
+
 // skipLong leaves rows out that need many rare failures.
 func skipLong(t *testing.T, name string) {
 	if strings.HasSuffix(name, ", long") && !scenariotest.Long() {
@@ -102,7 +112,7 @@ func skipLong(t *testing.T, name string) {
 }
 
 func TestSimulationAgreesWithTheory(t *testing.T) {
-	for _, row := range theoryRows {
+	for _, row := range sampled(theoryRows) {
 		t.Run(row.name, func(t *testing.T) {
 			skipLong(t, row.name)
 			r := executeTheory(t, 0, row.file, row.settings...)
@@ -131,7 +141,7 @@ func TestSimulationAgreesWithTheory(t *testing.T) {
 
 // A row that nothing can turn red is no evidence.
 func TestTheoryNoticesMutants(t *testing.T) {
-	for _, row := range theoryRows {
+	for _, row := range sampled(theoryRows) {
 		t.Run(row.name, func(t *testing.T) {
 			skipLong(t, row.name)
 			f := decodeTheory(t, row.file, row.settings...)

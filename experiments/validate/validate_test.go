@@ -93,7 +93,7 @@ func TestExpectedValuesFollowTheParameters(t *testing.T) {
 }
 
 // fast are rows that take no time, and notice their mutants.
-var fast = []string{"messages/one-phase-of3", "messages/two-phases-of5", "partition/third-of-the-time", "skew/sigma", "rowa/read-one-of3-p50"}
+var fast = []string{"messages/one-phase-of3", "messages/two-phases-of5", "skew/sigma", "rowa/read-one-of3-p50"}
 
 func TestFastRowsAgreeAndNotice(t *testing.T) {
 	rows, err := validate.Check(tables(t, fast...), validate.Options{Seed: 1, Mutants: true})

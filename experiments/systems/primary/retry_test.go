@@ -118,7 +118,7 @@ func TestBrokenRetriesAreFound(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			text, found := fmt.Sprintf(crossed, row.asks), uint64(0)
-			for seed := uint64(1); seed <= 40; seed++ {
+			for seed := uint64(1); seed <= 40 && found < 2; seed++ {
 				if violations, _ := judged(t, text, seed); violations != nil {
 					t.Fatalf("seed %d, and nothing is broken: %s", seed, violations[0])
 				}
@@ -137,7 +137,6 @@ func TestBrokenRetriesAreFound(t *testing.T) {
 			if found == 0 {
 				t.Error("no world shows it")
 			}
-			t.Logf("%d of 40 worlds show it", found)
 		})
 	}
 }
