@@ -58,7 +58,7 @@ type System struct {
 
 // Judgeable tells whether checkers know what its verbs mean.
 func (s *System) Judgeable() bool {
-	known := []*ask.Verb{ask.Read, ask.Write, ask.CompareAndSet, ask.Append, ask.ReadMany, ask.WriteMany}
+	known := []*ask.Verb{ask.Read, ask.Write, ask.Delete, ask.CompareAndSet, ask.Append, ask.ReadMany, ask.WriteMany}
 	return s.Model != nil || s.Verbs != nil && !slices.ContainsFunc(s.Verbs, func(v *ask.Verb) bool { return !slices.Contains(known, v) })
 }
 

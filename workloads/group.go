@@ -243,7 +243,7 @@ func (g *Group) learn(o *ask.Operation, a *ask.Answer) {
 		}
 	case o.Verb.Returns:
 		g.known[g.knowing(o)] = a.Result
-	case o.Verb.Takes("NEW") && o.Verb.Takes("KEY"):
+	case o.Verb.Takes("NEW") && o.Verb.Takes("KEY"), o.Verb == ask.Delete:
 		g.known[g.knowing(o)] = o.Arg
 	}
 }

@@ -166,28 +166,32 @@ func (n *narrator) answer(op *history.Op) string {
 		return "done"
 	}
 	text = "→ " + text
-	if newer := n.missed(op); newer != ask.Nil && op.List == nil {
+	if newer := n.missed(op); newer != op.Result && op.List == nil {
 		text += ", not " + n.Value(newer)
 	}
 	return text
 }
 
 // missed returns the newest value that was acknowledged before a read began,
-// if the read returned one that was written and over before that.
+// if the read returned one that was written and over before that. Otherwise it
+// returns what the read did.
 func (n *narrator) missed(read *history.Op) ask.Value {
+	replaces := func(op *history.Op) bool {
+		return (op.Verb == ask.Write || op.Verb == ask.Delete) && op.Key == read.Key
+	}
 	seen, newer := sim.Time(math.MinInt64), (*history.Op)(nil)
 	for _, op := range n.story {
-		if op.Verb == ask.Write && op.Key == read.Key && op.Arg == read.Result {
+		if replaces(op) && op.Arg == read.Result {
 			seen = op.Effective()
 		}
 	}
 	for _, op := range n.story {
-		if op.Verb == ask.Write && op.Key == read.Key && op.Precedes(read) && op.Invoke > seen && (newer == nil || op.Invoke > newer.Invoke) {
+		if replaces(op) && op.Precedes(read) && op.Invoke > seen && (newer == nil || op.Invoke > newer.Invoke) {
 			newer = op
 		}
 	}
 	if newer == nil {
-		return ask.Nil
+		return read.Result
 	}
 	return newer.Arg
 }

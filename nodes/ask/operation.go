@@ -37,6 +37,8 @@ var (
 	Read = &Verb{Name: "read", Returns: true, Noun: "read of KEY", Does: "reads KEY"}
 	// Write replaces the key's value by Arg.
 	Write = &Verb{Name: "write", Mutates: true, Noun: "write of NEW to KEY", Does: "writes NEW to KEY"}
+	// Delete replaces the key's value by Nil.
+	Delete = &Verb{Name: "delete", Mutates: true, Noun: "delete of KEY", Does: "deletes KEY"}
 	// CompareAndSet replaces the value by Arg if it is Old. Answered OK with
 	// Mismatch, it found another value and changed nothing.
 	CompareAndSet = &Verb{Name: "compare-and-set", Short: "cas", Mutates: true, Noun: "change of OLD to NEW at KEY", Does: "sets KEY from OLD to NEW"}

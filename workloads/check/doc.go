@@ -59,6 +59,9 @@
 //   - A failed operation took no effect. A read of its value is a violation.
 //   - An operation that was answered late was still answered.
 //   - The key holds nil before the beginning.
+//   - A delete writes nil, so a read of nil no longer names its write. [Linearizable]
+//     searches such a key. [ReadYourWrites] and [MeasureStaleness] call the read old
+//     only if no delete explains it. The other rules leave the key undecided.
 //
 // # Sessions and causes
 //

@@ -17,10 +17,11 @@ type config struct {
 	at    *state
 	left  int64 // finders still to come
 	found int64 // finders since the epoch began, if there is but one
+	spent int64 // unknown deletes that were made
 	owed  bool  // the last change was uncertain: something must find it now
 }
 
-// step makes a move, and returns false if it is impossible or of no use. Three
+// step makes a move, and returns false if it is impossible or of no use. Four
 // rules keep the search from trying what cannot help:
 //
 // When every answer is explained, nothing is left to go wrong.
@@ -31,6 +32,8 @@ type config struct {
 // An uncertain move need not be made before the end, unless right before a
 // move that finds what it left: if it is overwritten unseen, it could as well
 // come last. (An append is not overwritten; a list goes without this rule.)
+//
+// Unknown deletes differ only in when they began, so they are made in that order.
 func (m *model) step(c config, v *move) (config, bool) {
 	if c.left == 0 {
 		return c, true
@@ -39,7 +42,12 @@ func (m *model) step(c config, v *move) (config, bool) {
 	if !ok || c.owed && !v.looks() {
 		return c, false
 	}
-	next := config{at: after, left: c.left, found: c.found}
+	next := config{at: after, left: c.left, found: c.found, spent: c.spent}
+	if v.turn > 0 {
+		if next.spent++; next.spent != v.turn {
+			return c, false
+		}
+	}
 	if v.finds() {
 		next.left--
 	}
@@ -75,7 +83,7 @@ func (v *move) apply(s *states, at *state) (*state, bool) {
 	switch v.op.Verb {
 	case ask.Read:
 		return at, at == v.before
-	case ask.Write:
+	case ask.Write, ask.Delete:
 		return v.after, true
 	case ask.Append:
 		return s.append(at, v.op.Arg), true

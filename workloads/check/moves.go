@@ -15,6 +15,7 @@ type move struct {
 	certain bool     // it took effect
 	before  *state   // what it found, or a compare-and-set expects
 	after   *state   // what a write or a compare-and-set leaves
+	turn    int64    // of an unknown delete: its place among them, from 1
 }
 
 // newModel narrows the operations of a key as far as can be done without
@@ -33,6 +34,7 @@ func newModel(ops []*history.Op) (*model, bool) {
 		}
 	}
 	narrow(m.moves)
+	numberDeletes(m.moves)
 	for _, v := range m.moves {
 		if v.end < v.op.Invoke {
 			return nil, false
@@ -50,6 +52,15 @@ func newModel(ops []*history.Op) (*model, bool) {
 	}
 	m.states.sum()
 	return m, true
+}
+
+// numberDeletes gives the unknown deletes their turns.
+func numberDeletes(moves []*move) {
+	moves = slices.DeleteFunc(slices.Clone(moves), func(v *move) bool { return v.certain || v.op.Verb != ask.Delete })
+	slices.SortStableFunc(moves, func(a, b *move) int { return compareOps(a.op, b.op) })
+	for i, v := range moves {
+		v.turn = int64(i + 1)
+	}
 }
 
 // matter drops what failed, what changes nothing and was not answered, and

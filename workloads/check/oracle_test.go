@@ -88,6 +88,8 @@ func sequential(op *history.Op, list []ask.Value) ([]ask.Value, bool) {
 		return list, same || op.Outcome == ask.Unknown
 	case ask.Write:
 		return set(op.Arg), true
+	case ask.Delete:
+		return nil, true
 	case ask.Append:
 		return append(slices.Clip(list), op.Arg), true
 	}

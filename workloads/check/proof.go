@@ -149,5 +149,8 @@ func name(op *history.Op) Reason {
 	if op.Verb == ask.Read {
 		return because("read %v of value %v", op.ID, op.Result)
 	}
+	if op.Verb == ask.Delete {
+		return because("delete %v", op.ID)
+	}
 	return because("%v %v of value %v", op.Verb, op.ID, op.Arg)
 }

@@ -2,6 +2,8 @@ package check
 
 import (
 	"math"
+	"slices"
+	"sort"
 
 	"nines/nodes/ask"
 	"nines/sim"
@@ -15,7 +17,8 @@ import (
 type register struct {
 	clusters []cluster // clusters[0] is that of the initial value
 	byValue  map[ask.Value]int
-	orphans  []orphan // reads that returned a value of no live write
+	orphans  []orphan                 // reads that returned a value of no live write
+	deleted  map[*history.Op]*cluster // of deletes, and of the reads that they explain
 }
 
 // cluster is one write and the reads that returned its value. Failed
@@ -62,6 +65,36 @@ func newRegister(ops []*history.Op) (*register, bool) {
 	return r, true
 }
 
+// newDeletable is newRegister for a key that may be deleted, too. The operations are in
+// the order of their invocations.
+//
+// A read of Nil does not name its delete. It is given the one that makes it freshest: the
+// last to end of those that began in time. That bounds how old the read is. It does not
+// show that this delete took effect, so the read does not join the cluster.
+func newDeletable(ops []*history.Op) (*register, bool) {
+	r, ok := newRegister(slices.DeleteFunc(slices.Clone(ops), func(op *history.Op) bool { return op.Verb == ask.Delete }))
+	if !ok {
+		return nil, false
+	}
+	r.deleted = make(map[*history.Op]*cluster)
+	var freshest []*cluster // each began and ended later than the one before
+	for _, op := range ops {
+		if op.Verb == ask.Delete && op.Outcome != ask.Fail {
+			c := &cluster{write: op, certain: op.Effective(), latest: op.Invoke}
+			r.clusters, r.deleted[op] = append(r.clusters, *c), c
+			if freshest == nil || c.certain > freshest[len(freshest)-1].certain {
+				freshest = append(freshest, c)
+			}
+		}
+	}
+	for _, read := range r.clusters[0].reads {
+		if n := sort.Search(len(freshest), func(i int) bool { return read.Precedes(freshest[i].write) }); n > 0 {
+			r.deleted[read] = freshest[n-1]
+		}
+	}
+	return r, true
+}
+
 // isBeginning reports whether op stands for the initial value. No other write
 // of a register is of Nil.
 func isBeginning(op *history.Op) bool {
@@ -90,6 +123,9 @@ func (r *register) join(read *history.Op) {
 // of returns the cluster that a live write or an answered read belongs to, nil
 // if there is none.
 func (r *register) of(op *history.Op) *cluster {
+	if c := r.deleted[op]; c != nil {
+		return c
+	}
 	value := op.Arg
 	if op.Verb == ask.Read {
 		value = op.Result

@@ -21,13 +21,13 @@ const (
 // [MeasureStaleness], if it was certainly there before the write of the other
 // began, in real time. A client is a (Group, Client) that asks one thing at a
 // time; of an operation that had not ended when another began it knew nothing.
-// A key with more than reads and writes of unique values is left undecided.
+// A key with more than reads, deletes and writes of unique values is left undecided.
 func ReadYourWrites(h history.History, _ int64) Verdict {
 	return checkSessions(h, readYourWrites, ask.Write)
 }
 
 // MonotonicReads checks that no client reads a value that was older than one
-// it had itself read before.
+// it had itself read before. A key with deletes is left undecided.
 func MonotonicReads(h history.History, _ int64) Verdict {
 	return checkSessions(h, monotonicReads, ask.Read)
 }
@@ -38,8 +38,8 @@ func checkSessions(h history.History, check string, kind *ask.Verb) Verdict {
 	whole := Verdict{Check: check}
 	for _, ops := range split(h) {
 		whole.Steps += int64(len(ops))
-		r, ok := newRegister(ops)
-		if !ok {
+		r, ok := newDeletable(ops)
+		if !ok || kind == ask.Read && len(r.deleted) > 0 { // a read of Nil does not show what its client has learned
 			whole = worse(whole, noRegister(check, ops[0].Key))
 			continue
 		}
@@ -79,7 +79,7 @@ func sessions(ops []*history.Op) [][]*history.Op {
 // what it learned by return, of which the newest counts.
 func (r *register) checkSession(session []*history.Op, check string, kind *ask.Verb) Verdict {
 	learned := slices.DeleteFunc(slices.Clone(session), func(op *history.Op) bool {
-		return op.Verb != kind || r.of(op) == nil
+		return op.Verb.Mutates != kind.Mutates || r.of(op) == nil
 	})
 	slices.SortStableFunc(learned, func(a, b *history.Op) int { return cmp.Compare(a.Return, b.Return) })
 	var newest *history.Op

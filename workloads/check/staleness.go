@@ -46,7 +46,7 @@ func MeasureStaleness(h history.History) Staleness {
 				reads = append(reads, op)
 			}
 		}
-		if r, ok := newRegister(ops); ok {
+		if r, ok := newDeletable(ops); ok {
 			s.Unjudged += int64(len(r.orphans))
 			s.Reads = append(s.Reads, r.ages(reads)...)
 		} else {

@@ -178,7 +178,7 @@ func (p *opParser) time(text string) sim.Time {
 
 // verbs are those that the text form knows.
 var verbs = map[string]*ask.Verb{
-	"read": ask.Read, "write": ask.Write, "cas": ask.CompareAndSet, "append": ask.Append,
+	"read": ask.Read, "write": ask.Write, "delete": ask.Delete, "cas": ask.CompareAndSet, "append": ask.Append,
 	"read-many": ask.ReadMany, "write-many": ask.WriteMany,
 }
 
@@ -192,7 +192,7 @@ func (p *opParser) call(op *Op) {
 		}
 	}
 	if op.Verb == nil {
-		p.fail("%q is not a kind of operation: use read, write, cas, append, read-many or write-many", name)
+		p.fail("%q is not a kind of operation: use read, write, delete, cas, append, read-many or write-many", name)
 		return
 	}
 	op.Key = p.key()
