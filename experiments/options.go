@@ -7,7 +7,7 @@ import (
 // Options are the parameters of one system, in the fields of a struct, and how
 // the system is made of them. They embed a Placement. What else a kind of system
 // has to say they tell by the methods of Checked, Fanned, Keyed, Passing,
-// Deduplicating, Unserved, Composed and Solved.
+// Deduplicating, Tunable, Unserved, Composed and Solved.
 type Options interface {
 	param.Grouped
 	Places() *Placement
@@ -52,6 +52,13 @@ type Deduplicating interface {
 	// Deduplicates tells whether all attempts of an operation are one to the system,
 	// which does it once at most. Then it is judged by operations, not by attempts.
 	Deduplicates() bool
+}
+
+// Tunable are those of a store whose operations can each have a consistency level.
+type Tunable interface {
+	// Level returns the ask.Level.Code of a level for reads or for writes, or why the
+	// store has no such level.
+	Level(name string, write bool) (int64, error)
 }
 
 // Unserved are those of a system that loads may not be able to call.

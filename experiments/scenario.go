@@ -151,6 +151,24 @@ func (s *Scenario) CannotDo(system, name string) error {
 	return fmt.Errorf("%s cannot be asked to %s, only to %s", system, name, words.List(known, "or"))
 }
 
+// Level returns a consistency level of the store that does what a system is asked for.
+// It returns nil if the name is empty or the system is unknown.
+func (s *Scenario) Level(system, name string, write bool) (*ask.Level, error) {
+	if name == "" || s.System(system) == nil {
+		return nil, nil
+	}
+	store := s.System(s.Store(system))
+	if store == nil {
+		return nil, fmt.Errorf("%s passes operations on to no store, so they have no consistency level", system)
+	}
+	tunable, ok := store.Options.(Tunable)
+	if !ok {
+		return nil, fmt.Errorf("%s is a %s, which has no consistency levels for single operations", store.Name, store.Kind.Kind)
+	}
+	code, err := tunable.Level(name, write)
+	return &ask.Level{Name: name, Code: code}, err
+}
+
 // UsualVerb returns what a system is asked for by those who do not say: to write, or the
 // first thing that it can do.
 func (s *Scenario) UsualVerb(system string) *ask.Verb {

@@ -76,8 +76,9 @@ type Step struct {
 	Asks   string    // the name of that machine, such as store.A1; empty: any at Site
 	Verb   *ask.Verb // nil is ask.Read
 	Key    uint64
-	More   []uint64 // further keys, of a verb on several
-	Repeat int64    // attempts until one is answered OK; 0 means 1
+	More   []uint64   // further keys, of a verb on several
+	Level  *ask.Level // nil: that of the load
+	Repeat int64      // attempts until one is answered OK; 0 means 1
 
 	// User is who sends it, from 1, as the users of an open load do; 0: a client of its own.
 	User int64

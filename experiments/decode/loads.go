@@ -132,13 +132,13 @@ func (d *decoder) load(s *experiments.Scenario, entry document.Entry, path strin
 
 // guard puts policies around the operations.
 func (g *loading) guard(f *document.Fields) {
-	if param, err := g.policies.Check(1); err != nil {
+	if param, err := g.policies.Check(g.scenario, g.load.Calls, 1); err != nil {
 		name, _, _ := strings.Cut(param, ".")
 		g.Errorf(f.Get(name), "%v", err)
 		return
 	}
 	g.load.Policies = g.policies.Settings()
-	g.load.Guarded = len(param.Print(g.policies.Params())) > 0
+	g.load.Guarded = len(param.Print(param.Without(g.policies.Params(), "read-level", "write-level"))) > 0
 }
 
 // usual has clients who do not say what they ask for ask for what is usual, where they
@@ -314,6 +314,7 @@ func (d *decoder) stepTable(step *workloads.Step, verbs ...*ask.Verb) []param.Pa
 		{Name: "machine", Value: param.Text(&step.Asks), Doc: "the machine that it asks, such as store.A1; default: any at its site"},
 		{Name: "user", Value: param.Int(&step.User, 1, workloads.UsersMax), Doc: "who sends it: 1, 2 and so on. Steps with users do not wait for each other, and choose machines as the users of an open load do"},
 		{Name: "number", Value: param.Int(&step.Number, 1, workloads.OperationsMax), Doc: "with user: its messages get the delays and losses of this operation of an open load; nines hunt writes it where they matter; default: its place in the script"},
+		{Name: "level", Value: param.Custom("text", func(n *document.Node) { step.Level = &ask.Level{Name: d.String(n)} }), Doc: "its consistency level, if the store has levels; default: read-level or write-level of the load"},
 		{Name: "repeat", Value: param.Int(&step.Repeat, 1, 1_000_000), Doc: "how many attempts are made until one is answered; default: 1"},
 	}
 	for _, verb := range verbs {
@@ -350,6 +351,12 @@ func (g *loading) step(n *document.Node) workloads.Step {
 	f.Choose(names...)
 	g.Read(f, g.stepTable(&step, verbs...), "")
 	f.Done()
+	if step.Level != nil && step.Verb != nil {
+		var err error
+		if step.Level, err = g.scenario.Level(g.load.Calls, step.Level.Name, step.Verb.Mutates); err != nil {
+			g.Errorf(f.Get("level"), "%v", err)
+		}
+	}
 	if machine := f.Get("machine"); machine != nil && !slices.Contains(g.scenario.Askable(g.load), step.Asks) {
 		g.Missing(machine, "machine for these clients called", step.Asks, g.scenario.Askable(g.load))
 	}

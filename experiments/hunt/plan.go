@@ -116,6 +116,7 @@ func (p *plan) script(seen *experiments.Observation) {
 			one := workloads.Step{At: op.Invoke, Verb: op.Verb, Key: op.Key, More: op.More, User: int64(op.Client) + 1, Number: int64(i) + 1}
 			if l.Load.ByUsers() {
 				one.Asks, one.Number = l.Load.Script[i].Asks, int64(op.Cause.Count())+1
+				one.Level = l.Load.Script[i].Level
 			}
 			p.steps = append(p.steps, step{l.Load.Name, one})
 		}
@@ -172,6 +173,9 @@ func stepNode(s workloads.Step) *document.Node {
 	n := with(with(with(nil, "at", duration(s.At.Sub(sim.Start))), "user", text(s.User)), s.Verb.Name, key)
 	if s.Asks != "" {
 		n = with(n, "machine", text(s.Asks))
+	}
+	if s.Level != nil {
+		n = with(n, "level", text(s.Level.Name))
 	}
 	if s.Number != 0 {
 		n = with(n, "number", text(s.Number))

@@ -24,6 +24,8 @@
 //   - breaker: after too many failures it refuses all attempts for a while
 //   - bulkhead: bounds how many operations are under way
 //   - fallback: an answer without the system, when it gives none
+//   - read-level, write-level: consistency levels, which the store defines. The first
+//     level on an operation's way counts: that of its step, its load, a service, the store
 //
 // # Sources
 //

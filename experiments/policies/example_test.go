@@ -3,6 +3,7 @@ package policies_test
 import (
 	"fmt"
 
+	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/param"
 	"nines/experiments/policies"
@@ -26,7 +27,7 @@ func read(text string) {
 	var p policies.Policies
 	r := param.Reader{Reader: new(document.Reader)}
 	r.ReadMap(doc.Root, p.Params(), "load.users")
-	if key, err := p.Check(1); err != nil {
+	if key, err := p.Check(new(experiments.Scenario), "db", 1); err != nil {
 		fmt.Printf("%s: %v\n", key, err)
 		return
 	}

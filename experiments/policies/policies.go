@@ -6,6 +6,7 @@ import (
 	"math"
 	"time"
 
+	"nines/experiments"
 	"nines/experiments/param"
 	"nines/nodes/ask"
 	"nines/nodes/resilience/breaker"
@@ -23,6 +24,13 @@ type Policies struct {
 	breaker                *breakers
 	bulkhead               *slots
 	retryRefused, fallback bool
+	read, write            level
+}
+
+// level is a consistency level as it was written, and as Check has found it.
+type level struct {
+	name  string
+	found *ask.Level
 }
 
 // Params returns the keys.
@@ -36,11 +44,20 @@ func (c *Policies) Params() []param.Param {
 		{Name: "retry-refused", Value: param.Bool(&c.retryRefused), Doc: "true: an attempt that the breaker refused may be retried; default: it ends the call"},
 		{Name: "bulkhead", Value: param.MaybeGroup(&c.bulkhead, "permits"), Doc: "limits how many calls of a machine are in progress at the same time; default: no limit"},
 		{Name: "fallback", Value: param.Bool(&c.fallback), Doc: "true: if the call fails, answer without it; this degraded answer counts as a success"},
+		{Name: "read-level", Value: param.Text(&c.read.name), Doc: "consistency level of reads, if the store has levels; a read that already has one keeps it, and a cache hit ignores it; default: that of the store"},
+		{Name: "write-level", Value: param.Text(&c.write.name), Doc: "consistency level of operations that change something; one that already has a level keeps it; default: that of the store"},
 	}
 }
 
-// Check returns what is wrong with the policies of so many machines, and where.
-func (c *Policies) Check(machines int64) (string, error) {
+// Check returns what is wrong with the policies of so many machines that call a system,
+// and where. It also looks up the levels, so call it before Settings.
+func (c *Policies) Check(s *experiments.Scenario, callee string, machines int64) (key string, err error) {
+	if c.read.found, err = s.Level(callee, c.read.name, false); err != nil {
+		return "read-level", err
+	}
+	if c.write.found, err = s.Level(callee, c.write.name, true); err != nil {
+		return "write-level", err
+	}
 	switch {
 	case c.budget != nil && c.retry == nil:
 		return "budget", fmt.Errorf("a budget of retries, but there are none: say retry, too")
@@ -62,7 +79,7 @@ func (c *Policies) Check(machines int64) (string, error) {
 
 // Settings returns what a caller takes.
 func (c *Policies) Settings() ask.Policies {
-	p := ask.Policies{Timeout: c.timeout, RetryRefused: c.retryRefused, Fallback: c.fallback}
+	p := ask.Policies{Timeout: c.timeout, RetryRefused: c.retryRefused, Fallback: c.fallback, ReadLevel: c.read.found, WriteLevel: c.write.found}
 	if c.retry != nil {
 		p.Retry = &retry.Policy{Attempts: 1 + c.retry.times, Backoff: c.retry.Backoff}
 	}

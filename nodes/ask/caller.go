@@ -129,6 +129,9 @@ type request struct {
 // Do asks for an operation, which is of use until a deadline by the machine's
 // monotonic clock; sim.Never is none.
 func (c *Caller) Do(o Operation, deadline sim.Time, asker Asker) {
+	if o.Level == nil {
+		o.Level = c.Policies.level(o.Verb)
+	}
 	k := c.free
 	if k == nil {
 		k = &call{caller: c}

@@ -51,6 +51,9 @@ func (o Operation) Fold(d *sim.Digest) {
 	for _, key := range o.More {
 		d.Word(key)
 	}
+	if o.Level != nil {
+		d.Word(uint64(o.Level.Code))
+	}
 }
 
 // Fold folds the request into the digest of a run.

@@ -115,6 +115,13 @@ type Operation struct {
 	More   []uint64 // further keys, of a verb on several; they do not change
 	Arg    Value    // to be written; unique in the run
 	Old    Value    // that a CompareAndSet expects
+	Level  *Level   // nil: the default of the store
+}
+
+// Level is a consistency level. The store that does the operation defines it.
+type Level struct {
+	Name string // as in scenarios
+	Code int64  // only the store knows what it means
 }
 
 // String names the operation: "write of 17 to key 3".

@@ -23,6 +23,17 @@ type Policies struct {
 	RetryRefused bool                           // an attempt that the breaker refused may be retried
 	Bulkhead     *bulkhead.Options              // nil: no bound to the operations under way
 	Fallback     bool                           // answer degraded rather than not
+
+	// ReadLevel and WriteLevel are given to operations that have no level yet. Every
+	// operation that mutates counts as a write.
+	ReadLevel, WriteLevel *Level
+}
+
+func (p *Policies) level(v *Verb) *Level {
+	if v.Mutates {
+		return p.WriteLevel
+	}
+	return p.ReadLevel
 }
 
 // watched is a breaker whose changes are told.

@@ -194,7 +194,7 @@ func (v *visit) call(dependency int) {
 	d := &m.options.Calls[dependency]
 	o := v.asked.Beside(d.Beside)
 	if d.Verb != nil {
-		o.Verb, o.Arg, o.More = d.Verb, ask.Nil, nil
+		o.Verb, o.Arg, o.More, o.Level = d.Verb, ask.Nil, nil, nil
 		if o.Verb.Takes("NEW") {
 			o.Arg = ask.Value(o.ID)
 		}

@@ -64,11 +64,11 @@ func (o *options) Params() []param.Param {
 }
 
 // Check returns what is wrong with the parameters together.
-func (o *options) Check(*experiments.Scenario) (string, error) {
+func (o *options) Check(s *experiments.Scenario) (string, error) {
 	if len(o.calls) != 1 {
 		return "calls", fmt.Errorf("a cache has one system behind it, and not %d: name it, as in calls: {db: {}}", len(o.calls))
 	}
-	if param, err := o.calls[0].Options.Check(o.Machines()); err != nil {
+	if param, err := o.calls[0].Options.Check(s, o.calls[0].Name, o.Machines()); err != nil {
 		return "calls." + o.calls[0].Name + "." + param, err
 	}
 	switch {

@@ -54,8 +54,8 @@ func (o *options) Params() []param.Param {
 		{Name: "copies-at", Value: param.Places(&o.bySite), Doc: "replicas that hold each key at each site, instead of \"copies\""},
 		{Name: "tokens", Value: param.Int(&o.tokens, 1, 256), Default: "16", Doc: "virtual nodes: the places of each replica on the ring; more spread the keys more evenly"},
 		{Name: "read", Value: levelParam(&o.read, levelNames), Default: "quorum",
-			Doc: "copies that a read waits for (R); quorum: a majority; local-quorum: a majority at the coordinator's site; each-quorum: a majority at each site"},
-		{Name: "write", Value: levelParam(&o.write, "any, "+levelNames), Default: "quorum", Doc: "copies that a write waits for (W); any: even a hint is enough"},
+			Doc: "copies that a read waits for (R), unless its sender sets read-level; quorum: a majority; local-quorum: a majority at the coordinator's site; each-quorum: a majority at each site"},
+		{Name: "write", Value: levelParam(&o.write, "any, "+levelNames), Default: "quorum", Doc: "copies that a write waits for (W), unless its sender sets write-level; any: even a hint is enough"},
 		{Name: "hints", Value: param.Choice(&o.Hints, "off coordinator sloppy", protocol.HintsOff, protocol.HintsCoordinator, protocol.HintsSloppy), Default: "coordinator",
 			Doc: "who keeps a write for a replica that does not answer, and delivers it later; coordinator: as in Cassandra, the hint counts only for \"write: any\"; " +
 				"sloppy: as in Dynamo, another replica stands in and counts, so a read can miss an acknowledged write"},
@@ -83,22 +83,28 @@ func levelParam(into *string, says string) param.Value {
 	return v
 }
 
-// level reads a level, and refuses one that cannot be met.
-func (o *options) level(text string) (protocol.Level, error) {
+// Level reads a level, and refuses one that cannot be met.
+func (o *options) Level(text string, write bool) (int64, error) {
 	l, named := levels[text]
+	names := levelNames
+	if write {
+		names = "any, " + names
+	} else if l == protocol.Any {
+		return 0, errors.New("the level any is only for writes: use one")
+	}
 	if !named {
 		n, err := strconv.ParseInt(text, 10, 64)
 		if err != nil || n < 1 || n > o.Fanout() {
-			return 0, fmt.Errorf("expected %s from 1 to %d, found %q", levelNames, o.Fanout(), text)
+			return 0, fmt.Errorf("expected %s from 1 to %d, found %q", names, o.Fanout(), text)
 		}
-		return protocol.Level(n), nil
+		return n, nil
 	}
 	for _, site := range o.Asked() {
 		if l == protocol.LocalQuorum && site.Machines > 0 && !o.hasAllKeys(site.Name) {
 			return 0, fmt.Errorf("local-quorum needs a copy of each key at the site %s: set copies-at", site.Name)
 		}
 	}
-	return l, nil
+	return int64(l), nil
 }
 
 func (o *options) hasAllKeys(site string) bool {
@@ -139,13 +145,11 @@ func (o *options) Check(*experiments.Scenario) (string, error) {
 		return "copies-at", errors.New("a key needs at least 1 copy")
 	case o.copies > o.Machines():
 		return "copies", fmt.Errorf("there are more copies (%d) than replicas (%d)", o.copies, o.Machines())
-	case o.read == "any":
-		return "read", errors.New("the level any is only for writes: use one")
 	}
-	if _, err := o.level(o.read); err != nil {
+	if _, err := o.Level(o.read, false); err != nil {
 		return "read", err
 	}
-	_, err := o.level(o.write)
+	_, err := o.Level(o.write, true)
 	return "write", err
 }
 
@@ -181,11 +185,12 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 
 // add adds machines. They boot when the run starts, and the ring is there by then.
 func (o *options) add(w *experiments.World, name string, b *built, sites []param.Site, members []nodes.ID) (added []nodes.ID) {
+	read, _ := o.Level(o.read, false) // Check has seen the errors
+	write, _ := o.Level(o.write, true)
 	for _, site := range sites {
 		settings := o.Options
 		settings.Site, settings.Observer = site.Name, b
-		settings.Read, _ = o.level(o.read) // Check has seen the errors
-		settings.Write, _ = o.level(o.write)
+		settings.Read, settings.Write = protocol.Level(read), protocol.Level(write)
 		added = append(added, w.AddMachines(name, []param.Site{site}, nodes.Spec{
 			Boot: func() nodes.Protocol { return protocol.New(b.ring, settings) },
 			Disk: &disk.Options{Model: disk.Plain{Sync: o.disk}}, Members: members,

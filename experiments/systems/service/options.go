@@ -107,7 +107,7 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 	answers := ""
 	for i := range o.calls {
 		c := &o.calls[i]
-		if param, err := c.Options.Check(machines); err != nil {
+		if param, err := c.Options.Check(s, c.Name, machines); err != nil {
 			return "calls." + c.Name + "." + param, err
 		}
 		store := s.Store(c.Name)

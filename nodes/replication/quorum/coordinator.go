@@ -46,6 +46,9 @@ func (m *Member) coordinate(o ask.Operation) {
 	default:
 		panic(fmt.Sprintf("quorum: the store cannot %v", o.Verb))
 	}
+	if o.Level != nil {
+		op.level = Level(o.Level.Code)
+	}
 	if m.options.Hints == HintsSloppy {
 		op.standIns = slices.Clone(t.standIns)
 	}

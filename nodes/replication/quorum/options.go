@@ -65,7 +65,7 @@ const (
 // Options configure a member. The zero value waits for majorities and repairs nothing.
 type Options struct {
 	Site        string // of this machine, for LocalQuorum
-	Read, Write Level
+	Read, Write Level  // of operations without an ask.Level, whose Code is a Level
 	Hints       Hints
 	Repair      Repair
 	AntiEntropy time.Duration // time between comparisons, each with the next peer; 0: never
