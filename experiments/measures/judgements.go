@@ -7,7 +7,9 @@ import (
 
 	"nines/experiments"
 	"nines/nodes"
+	"nines/nodes/ask"
 	"nines/sim"
+	"nines/workloads"
 	"nines/workloads/check"
 	"nines/workloads/history"
 	"nines/workloads/measure"
@@ -99,6 +101,11 @@ func checkJudged(s *experiments.Scenario, rule check.Rule, of string) error {
 	if p := judged(s, of); p != nil && p.Kind.Model != nil && rule.Name != "linearizable" {
 		return fmt.Errorf("a %s keeps no values that clients read: only linearizable(%s) can be judged", p.Kind.Kind, of)
 	}
+	for _, l := range s.Loads {
+		if p := judged(s, of); p != nil && !rule.JudgesDeletes() && s.Store(l.Calls) == p.Name && deletes(l) {
+			return fmt.Errorf("the load %s deletes keys, and a read that finds nothing does not show which delete it saw: judge linearizable or read-your-writes", l.Name)
+		}
+	}
 	if p := s.System(of); p != nil {
 		switch {
 		case !s.Called(of):
@@ -116,6 +123,11 @@ func checkJudged(s *experiments.Scenario, rule check.Rule, of string) error {
 		return fmt.Errorf("%s asks %s for operations of its own, of which %s knows nothing: judge %s", other, store, of, store)
 	}
 	return nil
+}
+
+func deletes(l experiments.Load) bool {
+	return slices.ContainsFunc(l.Asks, func(s workloads.Share) bool { return s.Verb == ask.Delete && s.Of > 0 }) ||
+		slices.ContainsFunc(l.Script, func(s workloads.Step) bool { return s.Verb == ask.Delete })
 }
 
 func checkCAP(s *experiments.Scenario, args experiments.Arguments) error {

@@ -57,7 +57,7 @@ func TestWhatDeletesExplain(t *testing.T) {
 		}
 		for _, rule := range Rules() {
 			want := Undecided
-			if rule.Name == linearizable || rule.Name == readYourWrites {
+			if rule.JudgesDeletes() {
 				want = map[bool]Status{false: NoViolation, true: Violated}[old]
 			}
 			if got := rule.Judge(h, 0); got.Status != want {

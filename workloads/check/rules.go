@@ -12,6 +12,9 @@ type Rule struct {
 	Judge func(h history.History, budget int64) Verdict
 }
 
+// JudgesDeletes tells whether the rule can be decided for a key with deletes.
+func (r Rule) JudgesDeletes() bool { return r.Name == linearizable || r.Name == readYourWrites }
+
 // Rules returns all of them, the strictest first.
 func Rules() []Rule {
 	return []Rule{
