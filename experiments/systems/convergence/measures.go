@@ -59,8 +59,11 @@ func Measures() []*experiments.Measure {
 	}
 }
 
+// account lets a store embed an Account in one with more in it.
+func (a Account) account() Account { return a }
+
 func accountOf(o *experiments.Observation, args experiments.Arguments) Account {
-	return o.Account(args["system"]).(Account)
+	return o.Account(args["system"]).(interface{ account() Account }).account()
 }
 
 // divergent adds up in microseconds, so that a long run does not overflow.

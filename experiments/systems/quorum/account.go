@@ -1,9 +1,11 @@
 package quorum
 
 import (
+	"cmp"
 	"sort"
 
 	"nines/experiments"
+	"nines/experiments/measures"
 	"nines/experiments/systems/convergence"
 	"nines/nodes"
 	"nines/nodes/ask"
@@ -25,6 +27,14 @@ type writes struct {
 	stamped   map[ask.Value]protocol.Entry
 	winners   map[uint64][]winner       // by key, in order of time
 	survivors map[uint64]protocol.Entry // has every written key; Account fills in the entries
+	purged    map[uint64]protocol.Entry // by key: the newest tombstone that a machine has purged
+	zombies   map[ask.Value]bool
+}
+
+// account is what a run leaves for the measures.
+type account struct {
+	convergence.Account
+	zombies int64
 }
 
 // winner is an entry that beat all that had been stored before.
@@ -34,7 +44,10 @@ type winner struct {
 }
 
 func newWrites() writes {
-	return writes{make(map[ask.Value]protocol.Entry), make(map[uint64][]winner), make(map[uint64]protocol.Entry)}
+	return writes{
+		stamped: make(map[ask.Value]protocol.Entry), winners: make(map[uint64][]winner), survivors: make(map[uint64]protocol.Entry),
+		purged: make(map[uint64]protocol.Entry), zombies: make(map[ask.Value]bool),
+	}
 }
 
 // Stamped notes the time that a write was given.
@@ -44,7 +57,8 @@ func (b *built) Stamped(e protocol.Entry) {
 
 // Stored notes the new value of a copy.
 func (b *built) Stored(owner nodes.ID, e protocol.Entry) {
-	b.ledger.Holds(owner, e.Key, uint64(e.Value))
+	b.ledger.Holds(owner, e.Key, uint64(e.Visible()))
+	b.findZombie(e.Key)
 	if all := b.writes.winners[e.Key]; all == nil || e.Beats(all[len(all)-1].Entry) {
 		b.writes.winners[e.Key] = append(all, winner{e, b.World.Engine.Now()})
 	}
@@ -54,17 +68,66 @@ func (b *built) Stored(owner nodes.ID, e protocol.Entry) {
 func (b *built) Recovered(machine nodes.ID, m *protocol.Member) {
 	states := make(map[uint64]uint64)
 	for key := range b.writes.survivors {
-		states[key] = uint64(m.Owned(key).Value)
+		states[key] = uint64(m.Owned(key).Visible())
 	}
 	b.ledger.Recovered(machine, states)
+	for key := range b.writes.purged {
+		b.findZombie(key)
+	}
+}
+
+// Purged notes that a machine has forgotten a delete.
+func (b *built) Purged(e protocol.Entry) {
+	if e.Beats(b.writes.purged[e.Key]) {
+		b.writes.purged[e.Key] = e
+	}
+	b.findZombie(e.Key)
+}
+
+// findZombie notes the newest value of a key's running owners, if a purged tombstone had
+// deleted it.
+func (b *built) findZombie(key uint64) {
+	tombstone, ok := b.writes.purged[key]
+	if !ok {
+		return
+	}
+	var newest protocol.Entry
+	for _, id := range b.ring.Owners(key) {
+		if m, up := b.member(id); up && m.Owned(key).Beats(newest) {
+			newest = m.Owned(key)
+		}
+	}
+	if newest.Visible() != ask.Nil && tombstone.Beats(newest) {
+		b.writes.zombies[newest.Value] = true
+	}
+}
+
+func zombies() *experiments.Measure {
+	return &experiments.Measure{
+		Name: "zombies", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "values", Whole: true,
+		Evaluate: func(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+			return experiments.Quantity{Unit: experiments.Count, Num: o.Account(args["system"]).(account).zombies}
+		},
+		Clause:  "VALUE deleted values came back in SYSTEM",
+		Label:   "deleted values that came back in SYSTEM",
+		Example: "zombies(store)",
+		Doc: "How many deleted values came back because their tombstones were purged too early. A value is back if a running replica holds it and no running replica holds anything newer. " +
+			"It counts even if nobody reads it, or if its delete was not acknowledged.",
+	}
+}
+
+// member returns a machine's member, if it runs and has read its disk.
+func (b *built) member(id nodes.ID) (m *protocol.Member, up bool) {
+	m, up = b.World.Cluster.Node(id).Protocol().(*protocol.Member)
+	return m, up && !b.ledger.Down(id)
 }
 
 // Account returns what the measures need.
 func (b *built) Account() any {
 	a := convergence.Account{Spells: b.ledger.Spells, Lost: b.writes.lost, Discarded: b.writes.discarded}
 	for _, id := range b.All {
-		m, up := b.World.Cluster.Node(id).Protocol().(*protocol.Member)
-		if !up || b.ledger.Down(id) {
+		m, up := b.member(id)
+		if !up {
 			a.Partial = true
 			continue
 		}
@@ -74,15 +137,23 @@ func (b *built) Account() any {
 			}
 		}
 	}
-	return a
+	return account{a, int64(len(b.writes.zombies))}
 }
 
-func (w writes) lost(op *history.Op) bool { return w.stamped[op.Arg].Beats(w.survivors[op.Key]) }
+// entry returns what a write or a delete sent to the owners.
+func (w writes) entry(op *history.Op) protocol.Entry {
+	return w.stamped[cmp.Or(op.Arg, ask.Value(op.ID))]
+}
+
+func (w writes) lost(op *history.Op) bool {
+	e := w.entry(op)
+	return e.Beats(w.survivors[op.Key]) && e.Beats(w.purged[op.Key])
+}
 
 // discarded tells whether a write lost to one that was stored before it was sent. It can
 // still survive, if all copies of the other were destroyed.
 func (w writes) discarded(op *history.Op) bool {
-	all, e := w.winners[op.Key], w.stamped[op.Arg]
+	all, e := w.winners[op.Key], w.entry(op)
 	before := sort.Search(len(all), func(i int) bool { return all[i].stored >= op.Invoke })
 	return before > 0 && all[before-1].Beats(e) && w.survivors[op.Key] != e
 }

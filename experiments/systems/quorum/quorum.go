@@ -27,11 +27,12 @@ func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "quorum",
 		Doc: "A key–value store without a leader, like Dynamo or Cassandra. Each key has several copies, and you choose how many must answer. " +
-			"The machine that serves a client is the coordinator. A write gets the time of its clock, and the latest time wins. Hints, read repair and anti-entropy bring old copies up to date.",
-		Verbs:    []*ask.Verb{ask.Read, ask.Write},
+			"The machine that serves a client is the coordinator. A write gets the time of its clock, and the latest time wins. Hints, read repair and anti-entropy bring old copies up to date. " +
+			"A delete writes a tombstone, which is a marker that wins over older values.",
+		Verbs:    []*ask.Verb{ask.Read, ask.Write, ask.Delete},
 		Usual:    []string{"divergent(%s)", "lost(%s)", "discarded(%s)"},
 		Events:   protocol.Events,
-		Measures: convergence.Measures(),
+		Measures: append(convergence.Measures(), zombies()),
 		Files:    files,
 		New:      func() experiments.Options { return new(options) },
 	}
@@ -59,13 +60,17 @@ func (o *options) Params() []param.Param {
 		{Name: "hints", Value: param.Choice(&o.Hints, "off coordinator sloppy", protocol.HintsOff, protocol.HintsCoordinator, protocol.HintsSloppy), Default: "coordinator",
 			Doc: "who keeps a write for a replica that does not answer, and delivers it later; coordinator: as in Cassandra, the hint counts only for \"write: any\"; " +
 				"sloppy: as in Dynamo, another replica stands in and counts, so a read can miss an acknowledged write"},
+		{Name: "hint-window", Value: param.Duration(&o.HintWindow, time.Millisecond, 365*param.Day), Default: "3h",
+			Doc: "a coordinator keeps no further hints for a replica that it has believed to be down for this long (Cassandra's max_hint_window); stand-ins have no such limit"},
+		{Name: "tombstone-grace", Value: param.Duration(&o.Grace, time.Millisecond, 365*param.Day), Default: "10d",
+			Doc: "how long tombstones and hints are kept (Cassandra's gc_grace_seconds); a replica that misses a delete for longer brings the value back: see zombies"},
 		{Name: "repair", Value: param.Choice(&o.Repair, "off async blocking", protocol.RepairOff, protocol.RepairAsync, protocol.RepairBlocking), Default: "async",
 			Doc: "read repair; async: a read compares all copies in the background and updates the old ones; blocking: it also updates those that it counted before it answers"},
 		{Name: "anti-entropy", Value: param.Duration(&o.AntiEntropy, 0, 365*param.Day), Default: "0s", Doc: "how often each replica compares its Merkle tree with one other replica, each in turn; 0s: never"},
 		{Name: "replica-timeout", Value: param.Duration(&o.Timeout, time.Millisecond, param.Day), Default: "400ms", Doc: "how long a coordinator waits for a replica before it believes the replica is down; keep it above the round trip"},
-		{Name: "probe", Value: param.Duration(&o.Probe, time.Millisecond, param.Day), Default: "1s", Doc: "how often a machine checks whether such replicas are back, and delivers its hints"},
+		{Name: "probe", Value: param.Duration(&o.Probe, time.Millisecond, param.Day), Default: "1s", Doc: "how often a machine checks whether such replicas are back, delivers its hints and purges old tombstones"},
 		{Name: "ties", Value: param.Choice(&o.TiesByArrival, "value arrival", false, true), Default: "value",
-			Doc: "which of two writes with the same time wins; value: the greater one; arrival: the first to arrive, which is a deliberate bug"},
+			Doc: "which of two writes with the same time wins; value: a delete, or else the greater value; arrival: the first to arrive, which is a deliberate bug"},
 		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of a machine's disk takes"},
 	}
 }

@@ -10,10 +10,14 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems/quorum"
+	"nines/experiments/systems/register"
+	"nines/experiments/systems/service"
 	"nines/sim"
 )
 
-func registry() *experiments.Registry { return scenariotest.Registry(quorum.Kind()) }
+func registry() *experiments.Registry {
+	return scenariotest.Registry(quorum.Kind(), service.Kind(), register.Kind())
+}
 
 func observe(t *testing.T, text string, settings ...string) (*experiments.Scenario, *experiments.Observation) {
 	t.Helper()
@@ -58,6 +62,7 @@ func ExampleKind() {
 	// converges(store, 5s)
 	// lost(store)
 	// discarded(store)
+	// zombies(store)
 }
 
 // scylladb/scylladb#19813: a machine is back, and reads at level one get old data from it.
@@ -77,73 +82,6 @@ measure: {to: 120s}`
 	expect(t, text, "stale(first) >= 1%; stale(newcomer) = 0%; stale(last) = 0%; converges(ring, 3s)")
 	expect(t, text, "stale(newcomer) >= 5%; stale(last) >= 5%; not converges(ring, 50s)", "systems.ring.hints=off")
 	expect(t, text, "stale(first+newcomer+last) = 0%", "systems.ring={hints: off, read: 2, write: 2}")
-}
-
-// With R + W ≤ N a read misses an acknowledged write, without any fault.
-func TestSmallQuorumsReadOldValues(t *testing.T) {
-	const text = `
-sites: {A: 1, B: 1, C: 1}
-links: {default: 1ms, A/C: 100ms}
-systems: {store: {kind: quorum, read: 1, write: 2}}
-load: {users: {calls: store, script: [{at: 1s, site: A, write: 0}, {at: 1s, site: C, read: 0}]}}
-measure: {to: 2s}`
-	expect(t, text, "stale(users) = 100%; not linearizable(store)")
-	expect(t, text, "stale(users) = 0%; linearizable(store)", "systems.store.read=2")
-}
-
-// With R + W > N one read sees an unfinished write and the next does not, unless the first
-// waits for its repair.
-func TestNewThenOld(t *testing.T) {
-	const text = `
-sites: {A: 1, B: 1, C: 1, W: 1, X: 1, Y: 1}
-links: {default: 300ms, local: 1ms, W/A: 1ms, X/A: 1ms, X/B: 1ms, Y/B: 1ms, Y/C: 1ms}
-systems: {store: {kind: quorum, replicas: {A: 1, B: 1, C: 1}, coordinators: {W: 1, X: 1, Y: 1}, replica-timeout: 1s}}
-load:
-  writer: {calls: store, script: [{at: 1s, site: W, write: 0}]}
-  readers: {calls: store, script: [{at: 1.1s, site: X, read: 0}, {at: 1.1s, site: Y, read: 0}]}
-measure: {to: 3s}`
-	for repair, verdict := range map[string]string{"off": "not ", "async": "not ", "blocking": ""} {
-		expect(t, text, verdict+"linearizable(store); stale(readers) = 0%; yield(writer+readers) = 100%", "systems.store.repair="+repair)
-	}
-}
-
-// A sloppy quorum acknowledges a write on the small side of a cut, and a quorum on the
-// other side misses it. A strict one does not acknowledge it.
-func TestSloppyQuorumsDoNotOverlap(t *testing.T) {
-	const text = `
-sites: {A: 2, B: 2}
-systems: {store: {kind: quorum, copies-at: {A: 1, B: 2}, repair: blocking}}
-load: {users: {calls: store, script: [{at: 2s, site: A, write: 0}, {at: 4s, site: B, read: 0}]}}
-faults: {cut: {partition: [A, B], at: 1s, for: 5s}}
-measure: {to: 10s}`
-	expect(t, text, "yield(users) = 100%; stale(users) = 100%; not linearizable(store); lost(store) = 0; converges(store, 3s)", "systems.store.hints=sloppy")
-	expect(t, text, "yield(users, writes) = 0%; linearizable(store)")
-}
-
-// A clock that is ahead discards a later write, even at the level all.
-func TestWrongClockDiscardsAWrite(t *testing.T) {
-	const text = `
-sites: {A: 1, B: 1}
-systems: {store: {kind: quorum, read: all, write: all}}
-load: {users: {calls: store, script: [{at: 1s, site: A, write: 0}, {at: 1.1s, site: B, write: 0}, {at: 2s, site: B, read: 0}]}}
-faults: {skew: {clock-jump: A, by: 110ms, at: 0s}}
-measure: {to: 3s}`
-	expect(t, text, "discarded(store) = 1; lost(store) = 0; not linearizable(store)")
-	expect(t, text, "discarded(store) = 0; linearizable(store)", "faults.skew.by=90ms")
-}
-
-// Two writes get the same time. If the first to arrive wins, no repair helps.
-func TestTies(t *testing.T) {
-	const text = `
-sites: {A: 1, B: 1}
-links: {default: 1ms}
-systems: {store: {kind: quorum, anti-entropy: 1s}}
-load:
-  left: {calls: store, script: [{at: 1s, site: A, write: 0}]}
-  right: {calls: store, script: [{at: 1s, site: B, write: 0}]}
-measure: {to: 10s}`
-	expect(t, text, "converges(store, 10ms); discarded(store) = 0")
-	expect(t, text, "not converges(store, 5s); unrepaired(store) = 1", "systems.store.ties=arrival")
 }
 
 const wiped = `
@@ -205,5 +143,91 @@ func TestImpossibleSettings(t *testing.T) {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", setting, err, want)
 		}
+	}
+}
+
+// A coordinator whose clock is set back keeps the order of its own writes.
+func TestClockSetBack(t *testing.T) {
+	expect(t, `
+systems: {store: {kind: quorum, replicas: 1}}
+load: {users: {calls: store, script: [{at: 1s, write: 0}, {at: 3s, write: 0}, {at: 4s, read: 0}]}}
+faults: {back: {clock-jump: store, by: -5s, at: 2s}}
+measure: {to: 5s}`, "discarded(store) = 0; linearizable(store)")
+}
+
+// Hints from within the window are delivered. After it, even the level any is refused.
+func TestHintWindow(t *testing.T) {
+	const text = `
+sites: {A: 1, B: 1}
+systems: {store: {kind: quorum, write: any, probe: 1m}}
+load: {users: {calls: store, script: [{at: 1m, site: A, write: 0}, {at: 180m, site: A, write: 1}, {at: 182m, site: A, write: 2}]}}
+faults: {away: {crash: store.B1, at: 1s, for: 4h}}
+measure: {to: 5h}`
+	expect(t, text, "unrepaired(store) = 1; yield(users) = 100%")
+	expect(t, text, "unrepaired(store) = 0", "systems.store.hint-window=4h")
+	expect(t, text, "unrepaired(store) = 0", "systems.store.anti-entropy=10m")
+	expect(t, text, "yield(users) >= 66%; yield(users) <= 67%; lost(store) = 0", "systems.store.copies-at={B: 1}")
+}
+
+// A keeps a hint of a value that B deletes. It must not deliver it when the tombstone is gone.
+func TestOldHintsExpire(t *testing.T) {
+	expect(t, `
+sites: {A: 1, B: 1}
+systems: {store: {kind: quorum, copies-at: {B: 1}, write: any, tombstone-grace: 3s}}
+load: {users: {calls: store, script: [{at: 2s, site: A, write: 0}, {at: 3s, site: B, delete: 0}, {at: 14s, site: B, read: 0}]}}
+faults: {cut: {partition: [A, B], at: 1s, for: 9s}}
+measure: {to: 15s}`, "yield(users) = 100%; zombies(store) = 0; linearizable(store); lost(store) = 0")
+}
+
+// One of two replicas is down, so only the level one succeeds.
+const tiers = `
+sites: {A: 2}
+systems:
+  store: {kind: quorum}
+  web: {kind: service, calls: {store: {}}}
+load: {users: {calls: web, deadline: 5s, script: [{at: 1s, write: 0}, {at: 1s, delete: 0}, {at: 1s, read: 0}]}}
+faults: {down: {kill: store.A2, at: 0.5s}}
+measure: {to: 20s}`
+
+func TestTheFirstLevelOnTheWayCounts(t *testing.T) {
+	const load, call = "load.users.", "systems.web.calls.store."
+	for _, c := range []struct {
+		reads, writes int
+		settings      []string
+	}{
+		{0, 0, nil},
+		{100, 0, []string{load + "read-level=one"}},
+		{0, 100, []string{load + "write-level=any"}},
+		{0, 100, []string{call + "write-level=1"}},
+		{100, 0, []string{call + "write-level=all", "systems.store={read: one, write: one}"}},
+		{100, 0, []string{call + "read-level=all", load + "read-level=one"}},
+		{100, 0, []string{load + "read-level=all", load + "script=[{at: 1s, write: 0}, {at: 1s, read: 0, level: one}]"}},
+	} {
+		expect(t, tiers, fmt.Sprintf("yield(users, reads) = %d%%; yield(users, writes) = %d%%", c.reads, c.writes), c.settings...)
+	}
+	// An operation of the service's own does not take the level of the user's.
+	own := []string{"load.users={read-level: one, write-level: one}", "systems.log={kind: quorum}", "systems.web.calls.log={do: write}", "faults.too={kill: log.A2, at: 0.5s}"}
+	expect(t, tiers, "yield(users) = 0%", own...)
+	expect(t, tiers, "yield(users) = 100%", append(own, "systems.web.calls.log.write-level=one")...)
+}
+
+func TestWrongLevels(t *testing.T) {
+	for _, c := range [][]string{ // the error, and replacements
+		{"x:6:40: the level any is only for writes", "deadline: 5s", "read-level: any"},
+		{"x:5:53: expected any, one, quorum", "store: {}", "store: {write-level: most}"},
+		{"x:6:77: expected any, one", "write: 0", "write: 0, level: 3"},
+		{"x:6:40: store is a register", "deadline: 5s", "read-level: one", "quorum", "register"},
+		{"x:6:40: web passes operations on to no store", "deadline: 5s", "read-level: one", "store: {}", ""},
+	} {
+		text := strings.NewReplacer(append(c[1:], "delete", "read")...).Replace(tiers)
+		if _, err := decode.File("x", []byte(text), nil, registry()); err == nil || !strings.Contains(err.Error(), c[0]) {
+			t.Errorf("got %v, want %q", err, c[0])
+		}
+	}
+}
+
+func TestCausalIsRefusedWithDeletes(t *testing.T) {
+	if _, err := decode.File("x", []byte(tiers), []string{"expect=[causal(store)]"}, registry()); err == nil || !strings.Contains(err.Error(), "users deletes keys") {
+		t.Error(err)
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"nines/nodes"
 	"nines/nodes/ask"
+	"nines/sim"
 )
 
 // operation is a read or a write at its coordinator. It goes on after the client has its
@@ -42,7 +43,9 @@ func (m *Member) coordinate(o ask.Operation) {
 	case ask.Read:
 		op.level, op.entry = m.options.Read, Entry{Key: o.Key}
 	case ask.Write:
-		op.level, op.entry, op.write = m.options.Write, Entry{o.Key, o.Arg, m.env.Now()}, true
+		op.level, op.entry, op.write = m.options.Write, Entry{Key: o.Key, Value: o.Arg, Time: m.stamp()}, true
+	case ask.Delete:
+		op.level, op.entry, op.write = m.options.Write, Entry{Key: o.Key, Value: ask.Value(o.ID), Time: m.stamp(), Tombstone: true}, true
 	default:
 		panic(fmt.Sprintf("quorum: the store cannot %v", o.Verb))
 	}
@@ -53,7 +56,7 @@ func (m *Member) coordinate(o ask.Operation) {
 		op.standIns = slices.Clone(t.standIns)
 	}
 	routes, reachable := op.plan()
-	if !m.enough(op.level, reachable, op.owners) && !(op.level == Any && op.leavesHints()) {
+	if !m.enough(op.level, reachable, op.owners) && !(op.level == Any && slices.ContainsFunc(op.owners, op.getsHint)) {
 		op.answer(ask.Answer{Outcome: ask.Fail, Reason: "too few replicas are up"})
 		return
 	}
@@ -64,6 +67,13 @@ func (m *Member) coordinate(o ask.Operation) {
 		m.options.Observer.Stamped(op.entry)
 		op.tellSuspects(reachable)
 	}
+}
+
+// stamp returns the time for a write. As in Cassandra it always grows, even if the clock
+// is set back, until the machine restarts.
+func (m *Member) stamp() sim.Time {
+	m.stamped = max(m.stamped+1, m.env.Now())
+	return m.stamped
 }
 
 // plan returns whom to ask, and for which owners they answer.
@@ -131,10 +141,20 @@ func (op *operation) ask(r route) {
 
 func (op *operation) leavesHints() bool { return op.write && op.options.Hints != HintsOff }
 
+// getsHint tells whether there are hints, and an owner is within the hint window.
+func (op *operation) getsHint(owner nodes.ID) bool {
+	p := op.peer(owner)
+	return op.leavesHints() && (!p.suspected || op.env.Monotonic().Sub(p.since) <= op.options.HintWindow)
+}
+
 // leaveHint keeps a write on the coordinator's own disk.
 func (op *operation) leaveHint(owner nodes.ID) {
 	r := route{owner, op.env.ID()}
 	if !op.leavesHints() || r.machine == owner {
+		return
+	}
+	if !op.getsHint(owner) {
+		op.env.Tell(unhinted, 1)
 		return
 	}
 	op.await(r, func(reply nodes.Message, ok bool) {
@@ -174,7 +194,7 @@ func (op *operation) count(r route, reply nodes.Message) {
 	case op.options.Repair == RepairBlocking:
 		op.repair(op.answer)
 	default:
-		op.answer(ask.Answer{Outcome: ask.OK, Result: op.entry.Value})
+		op.answer(ask.Answer{Outcome: ask.OK, Result: op.entry.Visible()})
 	}
 }
 
@@ -196,7 +216,7 @@ func (op *operation) end() {
 // calls done with the answer of a read that waits for them.
 func (op *operation) repair(done func(ask.Answer)) {
 	var pending int64
-	a := ask.Answer{Outcome: ask.OK, Result: op.entry.Value}
+	a := ask.Answer{Outcome: ask.OK, Result: op.entry.Visible()}
 	for i, s := range op.seen {
 		if !op.entry.Beats(s.entry) {
 			continue

@@ -26,6 +26,13 @@
 // is wrong. Without blocking repair, one read can see an unfinished write that the next
 // read misses. With stand-ins, two quorums may have no machine in common.
 //
+// # Deletes
+//
+// A delete writes a tombstone, which wins over older values as any write does. Each owner
+// purges it after the grace period. An owner that has not heard of it by then still has
+// the old value, and repair copies that to the others: a zombie. So every owner must be
+// repaired within the grace period, or return with an empty disk.
+//
 // # Glossary
 //
 //   - virtual node, token: one of a machine's many places on the ring.
@@ -41,11 +48,16 @@
 // Only anti-entropy guarantees that copies converge. A coordinator that crashes during a
 // write leaves no hint, and read repair never reaches a key that nobody reads.
 //
-// The ring never changes. Keys cannot be deleted. Hints do not expire. A read asks all
+// The ring never changes. A read asks all
 // owners that can count, as in Dynamo; Cassandra asks only as many as it needs.
+//
+// There is no gossip. A coordinator finds out by itself that a machine is down, and its
+// hint window begins then, and again after a restart. Tombstones are purged promptly;
+// Cassandra waits for a compaction. There are no version vectors, which Dynamo has.
 //
 // # Sources
 //
 // DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store (SOSP 2007), section 4.
-// The levels, the coordinator's hints and blocking repair follow Apache Cassandra.
+// The levels, the coordinator's hints, tombstones and blocking repair follow Apache
+// Cassandra, as do the defaults of max_hint_window and gc_grace_seconds.
 package quorum

@@ -20,17 +20,25 @@ func (h hint) less(other hint) bool {
 const batchMax = 128
 
 // handOff delivers an owner's hints, one batch after another. A hint is dropped only
-// when the owner has it on its disk.
+// when the owner has it on its disk, or when it has expired: it could bring back a value
+// whose tombstone is gone.
 func (m *Member) handOff(owner nodes.ID) {
 	p := m.peer(owner)
 	if p.suspected || p.handingOff {
 		return
 	}
-	var batch []Entry
+	var batch, expired []Entry
 	m.hints.AscendRange(hint{owner: owner}, hint{owner: owner + 1}, func(h hint) bool {
-		batch = append(batch, h.Entry)
+		if m.expired(h.Entry) {
+			expired = append(expired, h.Entry)
+		} else {
+			batch = append(batch, h.Entry)
+		}
 		return len(batch) < batchMax
 	})
+	if expired != nil {
+		m.dropHints(owner, expired, unhinted)
+	}
 	if batch == nil {
 		return
 	}
@@ -40,12 +48,16 @@ func (m *Member) handOff(owner nodes.ID) {
 		if !ok {
 			return
 		}
-		for _, e := range batch {
-			r := record{drop, owner, e}
-			m.apply(r)
-			m.env.Keep(r.encode(), func() {}) // if a crash loses this, the hint is delivered again
-		}
-		m.env.Tell(handedOff, int64(len(batch)))
+		m.dropHints(owner, batch, handedOff)
 		m.handOff(owner)
 	})
+}
+
+func (m *Member) dropHints(owner nodes.ID, entries []Entry, why *nodes.Event) {
+	for _, e := range entries {
+		r := record{drop, owner, e}
+		m.apply(r)
+		m.env.Keep(r.encode(), func() {}) // if a crash loses this, the hint is handled again
+	}
+	m.env.Tell(why, int64(len(entries)))
 }

@@ -3,12 +3,14 @@ package quorum
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"time"
 
 	"github.com/google/btree"
 
 	"nines/nodes"
 	"nines/nodes/ask"
+	"nines/sim"
 )
 
 // What members tell of themselves.
@@ -17,9 +19,11 @@ var (
 	handedOff = &nodes.Event{Name: "handed-off", Frequent: true, Doc: "hints were delivered"}
 	repaired  = &nodes.Event{Name: "read-repair", Frequent: true, Doc: "reads sent newer values to machines that had old ones"}
 	exchanged = &nodes.Event{Name: "exchanged", Frequent: true, Doc: "anti-entropy sent values to other machines"}
+	unhinted  = &nodes.Event{Name: "unhinted", Frequent: true, Doc: "hints were not kept, because the hint window or the grace period had passed"}
+	purged    = &nodes.Event{Name: "tombstone-purged", Frequent: true, Doc: "tombstones were dropped after their grace period"}
 
 	// Events lists them.
-	Events = []*nodes.Event{hinted, handedOff, repaired, exchanged}
+	Events = []*nodes.Event{hinted, handedOff, unhinted, repaired, exchanged, purged}
 )
 
 // The calls between members. If owner is not the receiver, they are about its hints.
@@ -38,7 +42,8 @@ type (
 	pong   struct{}
 )
 
-// Member is one machine of the store. It answers an ask.Request for a read or a write.
+// Member is one machine of the store. It answers an ask.Request for a read, a write or
+// a delete.
 type Member struct {
 	env     *nodes.Env
 	ring    *Ring
@@ -48,24 +53,32 @@ type Member struct {
 	hints   *btree.BTreeG[hint] // by owner and key
 	keys    [leaves][]uint64    // of the entries, by their leaf in the Merkle trees
 	peers   map[nodes.ID]*peer
+
+	tombstones *btree.BTreeG[Entry] // among the entries, the oldest first
+	stamped    sim.Time             // of the last write that it coordinated
 }
 
 // peer is what a member knows of another.
 type peer struct {
 	heard      uint64 // messages from it so far
 	suspected  bool
-	handingOff bool // hints are on their way to it
-	tree       tree // of the keys that both own
+	since      sim.Time // when the suspicion began, by the monotonic clock
+	handingOff bool     // hints are on their way to it
+	tree       tree     // of the keys that both own
 }
 
 // New returns a member for one incarnation of a machine. A machine that is not on the
 // ring only coordinates.
 func New(ring *Ring, o Options) *Member {
 	o.Timeout, o.Probe = cmp.Or(o.Timeout, 400*time.Millisecond), cmp.Or(o.Probe, time.Second)
+	o.HintWindow, o.Grace = cmp.Or(o.HintWindow, 3*time.Hour), cmp.Or(o.Grace, 10*24*time.Hour)
 	if o.Observer == nil {
 		o.Observer = unobserved{}
 	}
-	return &Member{ring: ring, options: o, entries: make(map[uint64]Entry), hints: btree.NewG(8, hint.less), peers: make(map[nodes.ID]*peer)}
+	return &Member{
+		ring: ring, options: o, entries: make(map[uint64]Entry), hints: btree.NewG(8, hint.less), peers: make(map[nodes.ID]*peer),
+		tombstones: btree.NewG(8, Entry.older), stamped: math.MinInt64,
+	}
 }
 
 // Start reads the disk and starts the background work.
@@ -77,6 +90,7 @@ func (m *Member) Start(env *nodes.Env) {
 			m.probe(id)
 			m.handOff(id)
 		}
+		m.purge()
 	})
 	m.startAntiEntropy()
 }
@@ -118,7 +132,7 @@ func (m *Member) call(to nodes.ID, message nodes.Message, done func(reply nodes.
 		if ok {
 			m.hear(to)
 		} else if p.heard == before && !p.suspected && to != m.env.ID() {
-			p.suspected = true
+			p.suspected, p.since = true, m.env.Monotonic()
 			m.probe(to) // at once, because only one message may have been lost
 		}
 		done(reply, ok)

@@ -31,14 +31,14 @@ type (
 )
 
 // rehash replaces an entry in the trees of the key's other owners.
-func (m *Member) rehash(old, e Entry) {
-	leaf, change := hash(e.Key)%leaves, e.hash()
+func (m *Member) rehash(key uint64, old, e Entry) {
+	leaf, change := hash(key)%leaves, old.hash()^e.hash()
 	if old.Value == ask.Nil {
-		m.keys[leaf] = append(m.keys[leaf], e.Key)
-	} else {
-		change ^= old.hash()
+		m.keys[leaf] = append(m.keys[leaf], key)
+	} else if e.Value == ask.Nil {
+		m.keys[leaf] = slices.DeleteFunc(m.keys[leaf], func(k uint64) bool { return k == key })
 	}
-	for _, owner := range m.ring.Owners(e.Key) {
+	for _, owner := range m.ring.Owners(key) {
 		if owner != m.env.ID() {
 			t := &m.peer(owner).tree
 			t[0] ^= change
@@ -48,7 +48,12 @@ func (m *Member) rehash(old, e Entry) {
 	}
 }
 
-func (e Entry) hash() uint64 { return hash(e.Key, uint64(e.Value), uint64(e.Time)) }
+func (e Entry) hash() uint64 {
+	if e.Value == ask.Nil {
+		return 0
+	}
+	return hash(e.Key, uint64(e.Value), uint64(e.Time))
+}
 
 // startAntiEntropy sends the root to one peer in each period, to each in turn.
 func (m *Member) startAntiEntropy() {

@@ -70,7 +70,12 @@ type Options struct {
 	Repair      Repair
 	AntiEntropy time.Duration // time between comparisons, each with the next peer; 0: never
 	Timeout     time.Duration // how long to wait for another machine; default: 400 ms
-	Probe       time.Duration // time between attempts to reach suspects and to hand off hints; default: 1 s
+	Probe       time.Duration // time between attempts to reach suspects, hand off hints and purge; default: 1 s
+	// HintWindow is how long a coordinator leaves new hints for a suspect. The hints that it
+	// has by then stay. Stand-ins have no such limit. Default: 3 hours.
+	HintWindow time.Duration
+	// Grace is the age at which tombstones are purged and hints expire. Default: 10 days.
+	Grace time.Duration
 	// TiesByArrival keeps the first of two writes with the same time. This is a deliberate
 	// bug: owners that get them in different orders never agree.
 	TiesByArrival bool
@@ -81,6 +86,7 @@ type Options struct {
 type Observer interface {
 	Stamped(e Entry)                       // a coordinator sends a new write
 	Stored(owner nodes.ID, e Entry)        // an owner has a new value on its disk
+	Purged(tombstone Entry)                // a machine has dropped a tombstone after its grace period
 	Recovered(machine nodes.ID, m *Member) // a machine has read its disk after a start
 }
 
@@ -88,4 +94,5 @@ type unobserved struct{}
 
 func (unobserved) Stamped(Entry)               {}
 func (unobserved) Stored(nodes.ID, Entry)      {}
+func (unobserved) Purged(Entry)                {}
 func (unobserved) Recovered(nodes.ID, *Member) {}

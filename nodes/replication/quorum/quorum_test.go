@@ -175,7 +175,7 @@ func TestWhatHintsCountFor(t *testing.T) {
 
 // The acknowledgement of an old hint must not drop a newer one.
 func TestNewerHintStays(t *testing.T) {
-	m, old, newer := newWorld(t, ringOf("AAA", Layout{}), Options{}).member(0), Entry{7, 1, 10}, Entry{7, 2, 20}
+	m, old, newer := newWorld(t, ringOf("AAA", Layout{}), Options{}).member(0), Entry{7, 1, 10, false}, Entry{7, 2, 20, false}
 	for _, r := range []record{{put, 1, old}, {put, 1, newer}, {drop, 1, old}} {
 		m.apply(r)
 	}
@@ -190,15 +190,41 @@ func TestAntiEntropySendsLittle(t *testing.T) {
 	w := newWorld(t, r, Options{AntiEntropy: s})
 	for key := range uint64(1000) {
 		for _, id := range r.Owners(key) {
-			w.member(id).apply(record{put, id, Entry{key, 1, 10}})
+			w.member(id).apply(record{put, id, Entry{key, 1, 10, false}})
 		}
 	}
 	first := w.member(r.Owners(7)[0])
-	first.apply(record{put, first.env.ID(), Entry{7, 2, 20}})
+	first.apply(record{put, first.env.ID(), Entry{7, 2, 20, false}})
 	w.wait(time.Minute)
 	for _, id := range r.Owners(7) {
 		if e := w.member(id).Owned(7); e.Value != 2 || w.told[exchanged] > 20 {
 			t.Errorf("n%d holds %v after %d entries were sent", id, e, w.told[exchanged])
 		}
+	}
+}
+
+func TestTombstoneWinsATie(t *testing.T) {
+	if value, tombstone := (Entry{7, 2, 10, false}), (Entry{7, 1, 10, true}); value.Beats(tombstone) || !tombstone.Beats(value) {
+		t.Error("the value wins")
+	}
+}
+
+// A tombstone survives a restart. Once it is purged, neither anti-entropy nor a restart
+// brings anything back.
+func TestPurgeLeavesNothing(t *testing.T) {
+	w := newWorld(t, ringOf("AAA", Layout{}), Options{Grace: 5 * s, AntiEntropy: 50 * ms})
+	w.do(0, write(7, 1))
+	w.do(0, ask.Request{Operation: ask.Operation{ID: 2, Verb: ask.Delete, Key: 7}})
+	for _, want := range []int{1, 0} {
+		w.each(crash, w.Members...)
+		w.each(restart, w.Members...)
+		a, m := w.do(0, read(7)), w.member(0)
+		if a.String() != "ok" || len(m.entries) != want || len(slices.Concat(m.keys[:]...)) != want || (m.peer(1).tree == tree{}) != (want == 0) {
+			t.Errorf("read %v; entries %v, want %d", a, m.entries, want)
+		}
+		w.wait(5 * s)
+	}
+	if w.told[purged] != 3 {
+		t.Errorf("%d tombstones were purged, want 3", w.told[purged])
 	}
 }
