@@ -7,7 +7,7 @@ import (
 // Options are the parameters of one system, in the fields of a struct, and how
 // the system is made of them. They embed a Placement. What else a kind of system
 // has to say they tell by the methods of Checked, Fanned, Keyed, Passing,
-// Deduplicating, Tunable, Unserved, Composed and Solved.
+// Deduplicating, Specialized, Tunable, Unserved, Composed and Solved.
 type Options interface {
 	param.Grouped
 	Places() *Placement
@@ -20,6 +20,12 @@ type Checked interface {
 	// Check returns what is wrong. param names the parameter, or is the path to
 	// it: calls.pay.timeout.
 	Check(s *Scenario) (param string, err error)
+}
+
+// Specialized are options that decide what the system can be asked for.
+type Specialized interface {
+	// Specialize returns the kind with the Verbs, Model and Usual of this system.
+	Specialize(kind System) *System
 }
 
 // Weighed are options that can be too much for a run together with its loads and

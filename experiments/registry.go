@@ -40,6 +40,8 @@ type System struct {
 	// Model is what it would do if it did one operation after another; nil: it keeps
 	// a value for each key.
 	Model *check.Model
+	// Weak tells that it never promises linearizability, so that is checked only on request.
+	Weak bool
 	// Usual are the measures that a scenario without a report list has of such a
 	// system: "P(loss, %s)", with its name in the place of %s.
 	Usual  []string

@@ -146,6 +146,12 @@ func (g *loading) guard(f *document.Fields) {
 func (g *loading) usual() {
 	if l := g.load; l.Asks == nil && g.scenario.Verb(l.Calls, ask.Read.Name) == nil {
 		l.Asks = []workloads.Share{{Verb: g.scenario.UsualVerb(l.Calls), Of: 1}}
+		for _, v := range g.scenario.Verbs(l.Calls)[1:] {
+			if !v.Mutates { // the system's own way to read
+				l.Asks = []workloads.Share{{Verb: v, Of: l.Reads}, {Verb: l.Asks[0].Verb, Of: 1 - l.Reads}}
+				break
+			}
+		}
 	}
 }
 

@@ -28,6 +28,9 @@ func (d *decoder) systems(s *experiments.Scenario, n *document.Node) {
 		p := experiments.Placed{Name: entry.Key.Text, Kind: kind, Options: kind.New()}
 		sound := d.Read(f, p.Options.Params(), "systems."+p.Name)
 		f.Done()
+		if special, ok := p.Options.(experiments.Specialized); ok && sound {
+			p.Kind = special.Specialize(*kind)
+		}
 		places := p.Options.Places()
 		if places.Replicas == nil {
 			places.Replicas = s.Sites

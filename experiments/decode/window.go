@@ -159,7 +159,7 @@ func usualMeasures(s *experiments.Scenario) []string {
 		texts = append(texts, "latency("+l.Name+", p50)", "latency("+l.Name+", p99)")
 	}
 	for _, p := range s.Systems {
-		if p.Kind.Judgeable() && s.Called(p.Name) {
+		if p.Kind.Judgeable() && !p.Kind.Weak && s.Called(p.Name) {
 			texts = append(texts, "linearizable("+p.Name+")")
 		}
 		for _, text := range p.Kind.Usual {
