@@ -26,6 +26,11 @@ type Model struct {
 	// answer that must fit.
 	Step func(state any, op *history.Op) (after any, possible bool)
 
+	// Depends tells whether an answer may depend on changes that it does not name, as a
+	// count does. A witness with such an answer has all changes that began before it.
+	// Such an operation must change nothing itself. nil: answers name their writes.
+	Depends func(op *history.Op) bool
+
 	// Violation says in a clause what has happened if no order is possible; it may be empty.
 	Violation string
 }
@@ -93,19 +98,34 @@ func (m Model) search(h history.History, budget int64) (Status, int64) {
 // With one that brought a value go all that speak of this value: without it, true
 // answers would look like false ones.
 func (m Model) shorten(h history.History, budget int64) (witness history.History, steps int64) {
-	for i := len(h) - 1; i >= 0 && steps < budget; i = min(i, len(h)) - 1 {
-		gone := h[i]
-		part := slices.DeleteFunc(slices.Clone(h), func(op history.Op) bool {
-			return op.ID == gone.ID || gone.Arg != ask.Nil && (op.Old == gone.Arg || op.Result == gone.Arg)
-		})
-		if len(part) == 0 {
-			continue
+	try := func(part history.History) bool {
+		if len(part) == 0 || steps >= budget {
+			return false
 		}
 		status, more := m.search(part, budget-steps)
-		steps += more
-		if status == Violated {
+		if steps += more; status == Violated {
 			h = part
 		}
+		return status == Violated
+	}
+	// One counter may have thousands of operations, so cut off the end in large steps first.
+	for n := len(h) / 2; m.Depends != nil && n > 1; n = min(n, len(h)) / 2 {
+		part := slices.Clone(h[:len(h)-n])
+		try(slices.DeleteFunc(part, func(op history.Op) bool {
+			return m.Depends(&op) && op.Effective() >= h[len(h)-n].Invoke
+		}))
+	}
+	for i := len(h) - 1; i >= 0 && steps < budget; i = min(i, len(h)) - 1 {
+		gone := h[i]
+		try(slices.DeleteFunc(slices.Clone(h), func(op history.Op) bool { return op.ID == gone.ID || m.needs(&op, &gone) }))
 	}
 	return h, steps
+}
+
+// needs tells whether the answer of an operation may be due to another operation.
+func (m Model) needs(op, other *history.Op) bool {
+	if m.Depends != nil {
+		return m.Depends(op) && other.Verb.Mutates && !m.Depends(other) && !op.Precedes(other)
+	}
+	return other.Arg != ask.Nil && (op.Old == other.Arg || op.Result == other.Arg)
 }
