@@ -17,6 +17,7 @@ type Verb struct {
 	Short   string // name in histories; empty: Name
 	Mutates bool   // done twice, it may have another effect than done once
 	Returns bool   // it is answered with a value
+	Number  bool   // that value is an int64, and does not name a write
 	Each    *Verb  // what it does on each of several keys, on all of them at one instant; nil: it has one key
 
 	// Noun names an operation and Does says what its client does, with KEY, NEW

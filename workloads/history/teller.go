@@ -78,6 +78,8 @@ func (t Teller) Answer(op *Op) string {
 		return "another value was there"
 	case !op.Verb.Returns:
 		return op.Outcome.String()
+	case op.Verb.Number:
+		return fmt.Sprint(int64(op.Result))
 	case op.List == nil:
 		return t.Value(op.Result)
 	}
