@@ -1,0 +1,185 @@
+package multi
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"nines/nodes"
+	"nines/nodes/ask"
+	"nines/nodes/disk"
+)
+
+// siblingsMax bounds the size of a key, as Riak's max_siblings does.
+const siblingsMax = 100
+
+// Primary is one machine of the store.
+type Primary struct {
+	env     *nodes.Env
+	options Options
+	actor   uint64
+	peers   []*peer
+
+	// All by key. Clients and peers see only what is stored, so a crash takes nothing back.
+	stored   map[uint64]State
+	latest   map[uint64]State // with what is still on its way to the disk
+	accepted map[uint64]int64 // updates by this actor
+	sold     map[uint64]int64 // items of the share
+	share    int64
+
+	pieces []byte // of the record that is being recovered
+}
+
+// New returns a primary for one incarnation of a machine. The machine needs a disk.
+func New(o Options) *Primary {
+	o.Interval, o.Timeout = cmp.Or(o.Interval, time.Second), cmp.Or(o.Timeout, time.Second)
+	if o.Observer == nil {
+		o.Observer = unobserved{}
+	}
+	return &Primary{options: o, stored: make(map[uint64]State), latest: make(map[uint64]State), accepted: make(map[uint64]int64), sold: make(map[uint64]int64)}
+}
+
+// Start reads the disk and starts to talk to the peers.
+func (p *Primary) Start(env *nodes.Env) {
+	p.env = env
+	p.actor = uint64(env.Phase("actor", math.MaxInt64)) // 63 random bits for each incarnation
+	for id := range env.Peers() {
+		p.peers = append(p.peers, &peer{id: id, needsAll: true, owed: make(map[uint64]State)})
+	}
+	recovered := func() { p.options.Observer.Recovered(env.ID(), p.stored) }
+	env.Recover(p.replay, func() {
+		if p.options.Escrow && p.options.Stock > 0 {
+			p.share = p.options.Stock
+			p.write(record{share: p.share}, recovered)
+		} else {
+			recovered()
+		}
+	})
+	if p.options.Bug != BareOperations {
+		env.Every("anti-entropy", p.options.Interval, p.antiEntropy)
+	}
+}
+
+// Receive handles one message.
+func (p *Primary) Receive(_ *nodes.Env, from nodes.ID, message nodes.Message) {
+	switch m := message.(type) {
+	case ask.Request:
+		p.serve(m.Operation, State{})
+	case request:
+		p.serve(m.Operation, m.context)
+	case changes:
+		p.absorb(from, m)
+	default:
+		panic(fmt.Sprintf("multi: unknown message %T from %d", message, from))
+	}
+}
+
+func (p *Primary) serve(op ask.Operation, context State) {
+	switch {
+	case !slices.Contains(p.options.Data.Verbs(), op.Verb):
+		p.env.Reply(ask.Answer{Outcome: ask.Fail, Reason: "wrong type of data"})
+	case !op.Verb.Mutates:
+		p.env.Reply(p.answer(op))
+	case op.Verb == Buy && p.soldOut(op.Key):
+		p.env.Reply(ask.Answer{Outcome: ask.OK})
+	default:
+		p.accept(op, context)
+	}
+}
+
+func (p *Primary) soldOut(key uint64) bool {
+	if p.options.Escrow {
+		return p.sold[key] >= p.share
+	}
+	return p.latest[key].Total() >= p.options.Stock
+}
+
+func (p *Primary) answer(op ask.Operation) nodes.Message {
+	s := p.stored[op.Key]
+	if p.options.Data == Siblings {
+		return response{s.answer(op.Verb), s.context()}
+	}
+	return s.answer(op.Verb)
+}
+
+// accept stores an update. Then it answers the client and tells the peers.
+func (p *Primary) accept(op ask.Operation, context State) {
+	o, s, id := &p.options, p.latest[op.Key], Dot{p.actor, p.accepted[op.Key] + 1}
+	u, saw := update{Version{Dot: id, Value: op.Arg}, id, op.Verb, context}, s.Updates
+	switch {
+	case o.Data.Timed():
+		u.Time = p.env.Now()
+	case o.Data == Siblings:
+		saw = context.Updates
+	case o.Deduplicate:
+		u.Actor = uint64(op.ID.Operation())
+	}
+	u = o.Bug.accept(s, u, uint64(p.env.ID()), op.Client)
+	r, client := record{change: change{op.Key, o.delta(s, u)}}, p.env.Request()
+	if len(r.delta.Versions) > siblingsMax {
+		p.env.Reply(ask.Answer{Outcome: ask.Fail, Reason: "too many siblings"})
+		return
+	}
+	if o.Escrow {
+		r.share = -1
+		p.sold[op.Key]++
+	}
+	p.accepted[op.Key]++
+	o.Observer.Accepted(id, op, u.Version, saw)
+	p.keep(r, func() {
+		client.Reply(p.env, p.answer(op))
+		p.push(change{op.Key, o.Bug.send(r.delta, u)})
+	})
+}
+
+func (p *Primary) merge(s, delta State) State {
+	return p.options.Bug.merged(p.options.Data.Merge(s, delta))
+}
+
+// keep merges a change, and calls done when it is on the disk.
+func (p *Primary) keep(r record, done func()) {
+	p.latest[r.key] = p.merge(p.latest[r.key], r.delta)
+	p.write(r, func() {
+		p.show(r.key, p.merge(p.stored[r.key], r.delta))
+		done()
+	})
+}
+
+func (p *Primary) show(key uint64, s State) {
+	p.stored[key] = s
+	p.options.Observer.Stored(p.env.ID(), key, s)
+}
+
+// A record may be too long for the log, so it is written in pieces. Each starts with these flags.
+const (
+	firstPiece byte = 1 << iota
+	lastPiece
+)
+
+func (p *Primary) write(r record, done func()) {
+	const room = disk.RecordMax - 1
+	b, flags := r.encode(), firstPiece
+	for ; len(b) > room; b, flags = b[room:], 0 {
+		p.env.Keep(append([]byte{flags}, b[:room]...), func() {})
+	}
+	p.env.Keep(append([]byte{flags | lastPiece}, b...), done)
+}
+
+func (p *Primary) replay(piece []byte) {
+	if piece[0]&firstPiece != 0 {
+		p.pieces = p.pieces[:0]
+	}
+	if p.pieces = append(p.pieces, piece[1:]...); piece[0]&lastPiece == 0 {
+		return
+	}
+	r := decode(p.pieces)
+	if r.share > 0 {
+		p.share = r.share
+		return
+	}
+	s := p.merge(p.stored[r.key], r.delta)
+	p.stored[r.key], p.latest[r.key] = s, s
+	p.sold[r.key] -= r.share
+}
