@@ -29,6 +29,7 @@ var promised = map[string]struct {
 	"drowning":    {replications: 1, long: 6},
 	"durability":  {replications: 800, long: 4000},
 	"failover":    {replications: 4, long: 10},
+	"flash-sale":  {replications: 1, long: 10},
 	"heartbeat":   {replications: 3, long: 10, settings: []string{"faults.crash.at=2000s", "measure.to=2010s"}},
 	"metastable":  {replications: 1, long: 1},
 	"pacelc":      {replications: 1, long: 10},

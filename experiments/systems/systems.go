@@ -5,6 +5,7 @@ import (
 	"nines/experiments/faults"
 	"nines/experiments/measures"
 	"nines/experiments/systems/cache"
+	"nines/experiments/systems/multi"
 	"nines/experiments/systems/primary"
 	"nines/experiments/systems/queue"
 	"nines/experiments/systems/quorum"
@@ -22,6 +23,7 @@ func Builtin() *experiments.Registry {
 			register.Kind(),
 			primary.Kind(),
 			quorum.Kind(),
+			multi.Kind(),
 			raid.Kind(),
 			service.Kind(),
 			cache.Kind(),

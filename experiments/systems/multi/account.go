@@ -1,0 +1,113 @@
+package multi
+
+import (
+	"maps"
+	"slices"
+	"sort"
+
+	"nines/experiments"
+	"nines/experiments/systems/convergence"
+	"nines/nodes"
+	"nines/nodes/ask"
+	protocol "nines/nodes/replication/multi"
+	"nines/workloads/history"
+)
+
+// built is a store that has been built. It observes its primaries.
+type built struct {
+	experiments.Servers
+	ledger  *convergence.Ledger
+	audit   *audit
+	audited bool // a measure may need the audit
+	started map[nodes.ID]bool
+}
+
+// Port gives each group of clients a codec of its own, because it holds their contexts.
+func (b *built) Port() ask.Port {
+	port := b.Servers.Port()
+	port.Codec = b.audit.data.Codec()
+	return port
+}
+
+// Accepted notes an update.
+func (b *built) Accepted(id protocol.Dot, op ask.Operation, v protocol.Version, saw protocol.Updates) {
+	if b.audited {
+		u := &update{id: id, op: op.ID, verb: op.Verb, version: v, saw: saw}
+		b.audit.key(op.Key).updates[id], b.audit.attempts[op.ID] = u, u
+	}
+}
+
+// Stored notes the new state of a copy.
+func (b *built) Stored(primary nodes.ID, key uint64, s protocol.State) {
+	b.ledger.Holds(primary, key, s.Hash())
+	b.check(primary, key, s)
+}
+
+func (b *built) check(primary nodes.ID, key uint64, s protocol.State) {
+	if b.audited {
+		b.audit.check(sighting{b.World.Cluster.Node(primary).Name(), b.World.Engine.Now()}, key, s)
+	}
+}
+
+// Recovered notes what a primary has found on its disk.
+func (b *built) Recovered(primary nodes.ID, states map[uint64]protocol.State) {
+	b.started[primary] = true
+	b.audit.forget(b.World.Cluster.Node(primary).Name())
+	hashes := make(map[uint64]uint64)
+	for _, key := range slices.Sorted(maps.Keys(states)) {
+		hashes[key] = states[key].Hash()
+		b.check(primary, key, states[key])
+	}
+	b.ledger.Recovered(primary, hashes)
+}
+
+// account is what the measures need.
+type account struct {
+	convergence.Account
+	*audit
+	up []string // primaries at the end of the run
+}
+
+// Account returns the account.
+func (b *built) Account() any {
+	a := &account{audit: b.audit}
+	for _, id := range b.All {
+		if !b.ledger.Down(id) {
+			a.up = append(a.up, b.World.Cluster.Node(id).Name())
+		}
+	}
+	a.Account = convergence.Account{Spells: b.ledger.Spells, Lost: a.lost, Discarded: a.discarded, Partial: len(a.up) < len(b.All)}
+	return a
+}
+
+// anywhere tells whether some copy of a key matches at the end of the run.
+func (a *account) anywhere(key uint64, match func(*replica) bool) bool {
+	return slices.ContainsFunc(a.up, func(name string) bool {
+		r := a.keys[key].replicas[name]
+		return r != nil && match(r)
+	})
+}
+
+func (a *account) lost(op *history.Op) bool {
+	u := a.attempts[op.ID]
+	return !soldOut(op) && !a.anywhere(op.Key, func(r *replica) bool {
+		switch {
+		case a.data.Counts():
+			return r.counted[op.ID.Operation()]
+		case a.data.Timed():
+			return r.Versions[0].Compare(u.version) >= 0
+		}
+		return r.Updates.Has(u.id)
+	})
+}
+
+// discarded tells whether a write lost to one that was stored before it was sent. It can
+// still survive, if all copies of the other were destroyed.
+func (a *account) discarded(op *history.Op) bool {
+	if !a.data.Timed() {
+		return false
+	}
+	all, v := a.keys[op.Key].winners, a.attempts[op.ID].version
+	before := sort.Search(len(all), func(i int) bool { return all[i].stored >= op.Invoke })
+	return before > 0 && all[before-1].Compare(v) > 0 && a.anywhere(op.Key, func(r *replica) bool { return r.Versions[0].Compare(v) > 0 })
+}

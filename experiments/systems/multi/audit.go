@@ -1,0 +1,141 @@
+package multi
+
+import (
+	"fmt"
+	"slices"
+
+	"nines/nodes/ask"
+	protocol "nines/nodes/replication/multi"
+	"nines/sim"
+)
+
+// audit compares each state of each copy with the updates that went into it.
+type audit struct {
+	data     protocol.Data
+	keys     map[uint64]*ledger
+	attempts map[ask.ID]*update
+
+	// The first violations, in words.
+	diverged string // the same updates gave different states
+	wrong    string // a state is not what the type of data promises
+}
+
+// ledger is what is known of one key.
+type ledger struct {
+	updates  map[protocol.Dot]*update
+	replicas map[string]*replica
+	outcomes map[uint64]outcome // by the hash of the updates
+	winners  []winner           // in order of time, if the last writer wins
+}
+
+type update struct {
+	id          protocol.Dot
+	op          ask.ID
+	verb        *ask.Verb
+	version     protocol.Version
+	saw         protocol.Updates
+	overwritten bool
+}
+
+type sighting struct {
+	primary string
+	at      sim.Time
+}
+
+// outcome is the first state that a set of updates gave.
+type outcome struct {
+	sighting
+	hash uint64
+}
+
+// winner is a version that beat all that had been stored before.
+type winner struct {
+	protocol.Version
+	stored sim.Time
+}
+
+// replica is one copy of a key, and what it should hold.
+type replica struct {
+	protocol.State
+	counted map[ask.ID]bool // operations on a counter
+	total   int64
+	seen    protocol.Updates // by later updates
+	live    []*update        // that no later update has seen
+}
+
+func newAudit(d protocol.Data) *audit {
+	return &audit{data: d, keys: make(map[uint64]*ledger), attempts: make(map[ask.ID]*update)}
+}
+
+func (a *audit) key(key uint64) *ledger {
+	if a.keys[key] == nil {
+		a.keys[key] = &ledger{updates: make(map[protocol.Dot]*update), replicas: make(map[string]*replica), outcomes: make(map[uint64]outcome)}
+	}
+	return a.keys[key]
+}
+
+func (a *audit) forget(primary string) {
+	for _, l := range a.keys {
+		delete(l.replicas, primary)
+	}
+}
+
+func (a *audit) check(here sighting, key uint64, s protocol.State) {
+	l, updates := a.key(key), s.Updates.Hash()
+	if first, known := l.outcomes[updates]; !known {
+		l.outcomes[updates] = outcome{here, s.Hash()}
+	} else if a.diverged == "" && first.hash != s.Hash() {
+		a.diverged = fmt.Sprintf("%s at %v and %s at %v had the same updates of key %d, but different states", first.primary, first.at, here.primary, here.at, key)
+	}
+	if n := len(l.winners); a.data.Timed() && (n == 0 || s.Versions[0].Compare(l.winners[n-1].Version) > 0) {
+		l.winners = append(l.winners, winner{s.Versions[0], here.at})
+	}
+	r := l.replicas[here.primary]
+	if r == nil {
+		r = &replica{counted: make(map[ask.ID]bool)}
+		l.replicas[here.primary] = r
+	}
+	for id := range s.Updates.Without(r.Updates) {
+		r.apply(a.data, l.updates[id])
+	}
+	r.State, r.live = s, slices.DeleteFunc(r.live, func(u *update) bool { return r.seen.Has(u.id) })
+	if fault := r.judge(a.data); fault != "" && a.wrong == "" {
+		a.wrong = fmt.Sprintf("at %v, key %d on %s %s", here.at, key, here.primary, fault)
+	}
+}
+
+func (r *replica) apply(d protocol.Data, u *update) {
+	switch op := u.op.Operation(); {
+	case !d.Counts():
+		r.live, r.seen = append(r.live, u), r.seen.Union(u.saw)
+	case r.counted[op]: // a retry
+	case u.verb == protocol.Decrement:
+		r.counted[op], r.total = true, r.total-1
+	default:
+		r.counted[op], r.total = true, r.total+1
+	}
+}
+
+// judge says what is wrong with the copy, and marks the writes that it has overwritten.
+func (r *replica) judge(d protocol.Data) (fault string) {
+	added := slices.ContainsFunc(r.live, func(u *update) bool { return u.verb == protocol.Add })
+	switch {
+	case d.Counts() && r.Total() != r.total:
+		return fmt.Sprintf("had the total %d, but the operations that had reached it add up to %d", r.Total(), r.total)
+	case isSet(d) && added && len(r.Versions) == 0:
+		return "was not in the set, although no remove had seen its last add"
+	case isSet(d) && !added && len(r.Versions) > 0:
+		return "was in the set, although all its adds had been removed"
+	case !isValues(d):
+		return ""
+	}
+	for _, u := range r.live {
+		if !slices.Contains(r.Versions, u.version) {
+			u.overwritten, fault = true, fmt.Sprintf("had dropped the value %v, which no later writer had seen", u.version.Value)
+		}
+	}
+	if fault == "" && len(r.Versions) > len(r.live) {
+		return fmt.Sprintf("had %d siblings instead of %d, because it kept what a put had replaced", len(r.Versions), len(r.live))
+	}
+	return fault
+}

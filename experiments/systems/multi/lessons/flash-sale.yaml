@@ -1,0 +1,55 @@
+title: Can three regions sell from one stock?
+conclusion: "Three primaries sold {shared: oversold(shop)} items too many. Divided stock oversold {escrow: oversold(shop)}, but turned away {escrow: turned-away(shop)} buyers while items were left."
+lesson: |
+  A shop has 300 items, and 600 buyers a second want one. Half of them are in
+  Europe, a third in America and a sixth in Asia. A message between two regions
+  takes about 100 ms.
+
+  one-primary  Europe decides on every sale. Nothing is oversold, but the other
+               buyers wait for a round trip.
+  shared       Each region has a primary, which sells until its copy of the counter
+               says 300. Everybody gets a fast answer. But each primary hears of the
+               others' sales 100 ms late, and sells those items again.
+  shared-cut   The same, while the regions cannot reach each other. Each tries to
+               sell the whole stock.
+  escrow       Each primary gets 100 items beforehand and sells only these. This
+               is fast and never oversells, even in a cut. But Europe says "sold
+               out" while Asia still has items.
+
+  Fans also like and unlike 50 reviews. Likes use the same kind of counter, a
+  conflict-free replicated data type (CRDT). Each primary counts its own updates,
+  and a merge takes the greater number for each primary. No like is lost or counted
+  twice, even in the cut. The sales are counted exactly, too. The difference is
+  that likes have no limit. A CRDT makes copies agree, but it cannot keep a rule
+  such as "at most 300". That needs coordination, for each sale or beforehand.
+
+sites: {eu: 1, us: 1, ap: 1}
+links: {default: "lognormal(100ms, 0.05)", local: "lognormal(1ms, 0.3)"}
+systems:
+  shop: {kind: multi, data: stock, stock: 300}
+  likes: {kind: multi, data: pn-counter}
+load:
+  europe: {at: eu, calls: shop, open: 300/s, from: 1s, to: 2.2s}
+  america: {like: europe, at: us, open: 200/s}
+  asia: {like: europe, at: ap, open: 100/s}
+  fans: {calls: likes, open: 50/s, asks: {increment: 90%, decrement: 10%}, keys: uniform(50), to: 3s}
+measure:
+  to: 7s
+  report: [oversold(shop), turned-away(shop), latency(asia), exact-counts(likes)]
+study:
+  variants:
+    one-primary: {systems.shop.replicas: {eu: 1, us: 0, ap: 0}}
+    shared: {}
+    shared-cut: {faults.cut: {partition: [eu, us, ap], at: 1s, for: 2s}}
+    escrow: {systems.shop.escrow: true}
+  replications: 10
+  primary: oversold(shop)
+expect:
+  one-primary: [oversold(shop) = 0, turned-away(shop) = 0, latency(asia) >= 190ms]
+  shared: [oversold(shop) >= 15, exact-counts(shop), latency(asia) <= 5ms]
+  shared-cut: [oversold(shop) >= 250, exact-counts(likes), lost(likes) = 0, "converges(likes, 3s)"]
+  escrow: [oversold(shop) = 0, turned-away(shop) >= 100, latency(asia) <= 5ms]
+figures:
+  - {kind: bars, y: [oversold(shop), turned-away(shop)], by: variant, title: Several primaries sell too much or turn buyers away}
+  - {kind: bars, y: latency(asia), by: variant, title: One primary lets distant buyers wait}
+  - {kind: timeline, y: divergent(likes), by: variant, variants: [shared, shared-cut], title: The copies of the likes agree again after the cut}
