@@ -19,6 +19,7 @@ import (
 type Link struct {
 	Latency dist.Distribution // one way, for a packet of no size; nil is LatencyDefault
 	Jitter  dist.Distribution // added to Latency; nil is none
+	ByKind  []KindLatency     // replaces Latency for these kinds of message
 
 	Loss         float64           // the packet never arrives
 	Duplicate    float64           // a copy travels too, with a latency of its own
@@ -40,6 +41,13 @@ type Link struct {
 	Session    bool
 	Retransmit time.Duration // 0 is RetransmitDefault
 	Retries    int64         // 0 is RetriesDefault; negative is none; at most 255
+}
+
+// KindLatency is the latency of one kind of message. Latencies that were measured in a
+// real system often differ by kind, because they include the receiver's work.
+type KindLatency struct {
+	Kind    string
+	Latency dist.Distribution
 }
 
 // What the zero fields of a Link stand for. The time-out and the number of
@@ -71,6 +79,11 @@ func (l Link) Check() error {
 			return fmt.Errorf("%s is a span of time, but %v has no unit", d.name, d.of)
 		}
 	}
+	for _, k := range l.ByKind {
+		if k.Latency == nil || dist.DimensionOf(k.Latency) == dist.Number {
+			return fmt.Errorf("the latency of %s is a span of time, not %v", k.Kind, k.Latency)
+		}
+	}
 	if l.BytesPerSecond < 0 || l.QueueBytes < 0 || l.Retransmit < 0 {
 		return fmt.Errorf("bandwidth, queue and time-out cannot be negative: %d, %d, %v", l.BytesPerSecond, l.QueueBytes, l.Retransmit)
 	}
@@ -100,7 +113,7 @@ func (l Link) orDefault() Link {
 
 // isZero tells whether nothing was set.
 func (l Link) isZero() bool {
-	return l.Latency == nil && l.Jitter == nil && l.ReorderDelay == nil &&
+	return l.Latency == nil && l.Jitter == nil && l.ByKind == nil && l.ReorderDelay == nil &&
 		l.Loss == 0 && l.Duplicate == 0 && l.Reorder == 0 && l.Corrupt == 0 &&
 		l.BytesPerSecond == 0 && l.QueueBytes == 0 &&
 		!l.Session && l.Retransmit == 0 && l.Retries == 0
@@ -129,9 +142,15 @@ type link struct {
 }
 
 // travel is how long a packet travels once it has left.
-func (t *terms) travel(f *flight) time.Duration {
+func (t *terms) travel(f *flight, kind string) time.Duration {
+	latency := t.Latency
+	for _, k := range t.ByKind {
+		if k.Kind == kind {
+			latency = k.Latency
+		}
+	}
 	s := f.stream(purposeLatency)
-	d := dist.Draw(t.Latency, &s)
+	d := dist.Draw(latency, &s)
 	if t.factor != 1 {
 		d = float64(d * t.factor)
 	}

@@ -42,7 +42,7 @@ func (n *Network) transmit(c *conditions, i uint32, f *flight) {
 	if c.uneventful {
 		f.calm = n.epoch
 	}
-	n.arriveAs(n.engine.Cause(), leaves.Add(c.now.travel(f)), i)
+	n.arriveAs(n.engine.Cause(), leaves.Add(c.now.travel(f, n.kinds[f.kind].name)), i)
 }
 
 // arriveAs has a packet arrive.

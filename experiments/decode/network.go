@@ -108,9 +108,11 @@ func (d *decoder) linksTable(s *experiments.Scenario, r *regions) []param.Param 
 }
 
 // linkTable are the keys of one link.
-func linkTable(l *network.Link) []param.Param {
+func (d *decoder) linkTable(l *network.Link) []param.Param {
 	return []param.Param{
 		{Name: "latency", Value: param.Times(&l.Latency), Default: usualLatency, Doc: "of a link: time that a message takes, one way"},
+		{Name: "latency-of", Value: param.Custom("map", func(n *document.Node) { l.ByKind = d.latencies(n) }),
+			Doc: "of a link: replaces the latency for some kinds of message, as in {store: 5ms}. nines trace shows the kinds; a kind that nobody sends has no effect"},
 		{Name: "jitter", Value: param.Times(&l.Jitter), Doc: "of a link: extra time, added to its latency"},
 		{Name: "loss", Value: param.Share(&l.Loss), Doc: "of a link: share of messages that never arrive"},
 		{Name: "duplicate", Value: param.Share(&l.Duplicate), Doc: "of a link: share of messages that arrive twice"},
@@ -122,6 +124,16 @@ func linkTable(l *network.Link) []param.Param {
 		{Name: "session", Value: param.Bool(&l.Session), Doc: "of a link: messages are never lost and stay in order, as with TCP"},
 		{Name: "retransmit", Value: param.Duration(&l.Retransmit), Doc: "of a session: time until a lost message is sent again for the first time"},
 	}
+}
+
+// latencies reads latencies by kind of message.
+func (d *decoder) latencies(n *document.Node) (all []network.KindLatency) {
+	for _, entry := range d.Named(n) {
+		if latency := d.Delays(entry.Value); latency != nil {
+			all = append(all, network.KindLatency{Kind: entry.Key.Text, Latency: latency})
+		}
+	}
+	return all
 }
 
 // pathsKey is a key of a link between two sites.
@@ -242,6 +254,6 @@ func (d *decoder) link(path string, n *document.Node) (l network.Link) {
 		l.Latency = d.Delays(n)
 		return l
 	}
-	d.ReadMap(n, linkTable(&l), path)
+	d.ReadMap(n, d.linkTable(&l), path)
 	return l
 }

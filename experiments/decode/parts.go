@@ -38,7 +38,7 @@ func Parts() []Part {
 		{"links", "the scenario", "How messages travel between machines. A distribution alone is the latency of a link, one way. A/B is the link between two sites, in both directions. " +
 			"By default, latencies vary. If all were the same, no message would overtake another, and many broken stores would look right.",
 			`links: {default: "lognormal(5ms, 0.4)", local: 1ms, A/B: {latency: 40ms, loss: 1%}}`,
-			append(d.linksTable(s, new(regions)), linkTable(new(network.Link))...)},
+			append(d.linksTable(s, new(regions)), d.linkTable(new(network.Link))...)},
 		{"clocks", "the scenario", "How wrong the clocks of the machines are, drawn once for each machine. By default, they are right.",
 			`clocks: {offset: "normal(0, 10ms)", drift: "normal(0, 50)"}`, d.clocksTable(s)},
 		{"load", "the scenario", "A group of clients. It says where they are, which system they ask, for what, and how often. Every load needs exactly one of open, closed and script.",
