@@ -71,7 +71,7 @@ func (o *options) Params() []param.Param {
 		{Name: "probe", Value: param.Duration(&o.Probe, time.Millisecond, param.Day), Default: "1s", Doc: "how often a machine checks whether such replicas are back, delivers its hints and purges old tombstones"},
 		{Name: "ties", Value: param.Choice(&o.TiesByArrival, "value arrival", false, true), Default: "value",
 			Doc: "which of two writes with the same time wins; value: a delete, or else the greater value; arrival: the first to arrive, which is a deliberate bug"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of a machine's disk takes"},
+		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of a machine's disk takes; a write takes 20us more, unless this is 0s"},
 	}
 }
 
@@ -192,13 +192,17 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 func (o *options) add(w *experiments.World, name string, b *built, sites []param.Site, members []nodes.ID) (added []nodes.ID) {
 	read, _ := o.Level(o.read, false) // Check has seen the errors
 	write, _ := o.Level(o.write, true)
+	model := disk.Plain{Sync: o.disk}
+	if o.disk.Mean() == 0 {
+		model.Write = o.disk
+	}
 	for _, site := range sites {
 		settings := o.Options
 		settings.Site, settings.Observer = site.Name, b
 		settings.Read, settings.Write = protocol.Level(read), protocol.Level(write)
 		added = append(added, w.AddMachines(name, []param.Site{site}, nodes.Spec{
 			Boot: func() nodes.Protocol { return protocol.New(b.ring, settings) },
-			Disk: &disk.Options{Model: disk.Plain{Sync: o.disk}}, Members: members,
+			Disk: &disk.Options{Model: model}, Members: members,
 		})...)
 	}
 	return added
