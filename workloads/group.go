@@ -26,6 +26,7 @@ type Group struct {
 	draws   draws
 	arrival sim.Kind
 	source  uint32
+	rereads uint32 // the source of the reads of Open.ReadBack
 }
 
 // draws are the keys of the group's random choices. Each is addressed by the
@@ -94,6 +95,9 @@ func Start(e *sim.Engine, c *nodes.Cluster, number, groups uint64, l Load) *Grou
 	}
 	g.openDesk(l.Site, "")
 	if l.Open != nil {
+		if l.Open.ReadBack != nil {
+			g.rereads = e.Source("load "+l.Name+" read-back", sim.NoEntity)
+		}
 		g.nextArrival(l.From, 0)
 	} else {
 		g.admitClients()
@@ -164,7 +168,11 @@ func (g *Group) Handle(e *sim.Engine, ev sim.Event) {
 	}
 	g.nextArrival(e.Now(), ev.Arg+1)
 	s := g.draws.user.At(e.Cause(), 0)
-	g.invoke(g.desks[0], g.choose(e.Cause(), s.Below(uint64(g.load.Users))), g)
+	o, asker := g.choose(e.Cause(), s.Below(uint64(g.load.Users))), ask.Asker(g)
+	if g.load.Open.ReadBack != nil && o.Verb.Mutates {
+		asker = &readBack{g, sim.NewCause(g.rereads, ev.Arg), o.Client, o.Key}
+	}
+	g.invoke(g.desks[0], o, asker)
 }
 
 // choose draws what the operation with this cause does.

@@ -53,6 +53,10 @@ type Open struct {
 	PerSecond float64           // mean rate outside of surges
 	Gap       dist.Distribution // between arrivals, scaled to PerSecond; nil means exponential: Poisson arrivals
 	Surges    []Surge
+
+	// ReadBack is how long after an acknowledged write its user reads the key; nil means
+	// never. These reads come on top of PerSecond.
+	ReadBack dist.Distribution
 }
 
 // Surge multiplies the arrival rate for a while. Surges that overlap multiply.
@@ -247,6 +251,9 @@ func (l *Load) Expected() (sum float64) {
 			}
 		}
 		sum += float64(rate * edges[i+1].Sub(edges[i]).Seconds())
+	}
+	if l.Open.ReadBack != nil {
+		sum += float64(sum * (1 - l.Reads)) // at most
 	}
 	return sum
 }

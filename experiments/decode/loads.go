@@ -52,7 +52,7 @@ type loading struct {
 
 // Which keys have no meaning for a closed load, and which for a script.
 var (
-	ofOpen       = []string{"surge", "arrivals", "users"}
+	ofOpen       = []string{"surge", "arrivals", "users", "read-back"}
 	ofOperations = []string{"reads", "asks", "keys", "touches", "from", "to"}
 	ofUsers      = []string{"at", "pinned", "patience"} // unless its steps name their users
 )
@@ -87,6 +87,15 @@ func (g *loading) openTable() []param.Param {
 			Doc: "how the times between arrivals are distributed; they are scaled to match the rate"},
 		{Name: "users", Value: param.Int(&l.Users, 1, workloads.UsersMax), Default: strconv.Itoa(workloads.UsersDefault), Doc: "how many users send the operations"},
 		{Name: "surge", Value: param.Custom("map or list of maps", func(n *document.Node) { l.Open.Surges = g.surges(n) }), Doc: "the rate changes for a while; see surge"},
+		{Name: "read-back", Value: param.Custom("distribution of time", g.readBack),
+			Doc: "this long after a write is acknowledged, its user reads the same key, like a page that reloads. These reads come on top of the rate; default: no such reads"},
+	}
+}
+
+func (g *loading) readBack(n *document.Node) {
+	g.load.Open.ReadBack = g.Delays(n)
+	if system := g.load.Calls; g.scenario.System(system) != nil && g.scenario.Verb(system, ask.Read.Name) == nil {
+		g.Errorf(n, "read-back needs a system with reads, and %s has none", system)
 	}
 }
 

@@ -121,7 +121,7 @@ func (p *plan) script(seen *experiments.Observation) {
 			p.steps = append(p.steps, step{l.Load.Name, one})
 		}
 		path := []string{"load", l.Load.Name}
-		p.rest = within(p.rest, path, without(at(p.rest, path), "script", "open", "closed", "arrivals", "surge", "users", "reads", "asks", "keys", "touches", "from", "to"))
+		p.rest = within(p.rest, path, without(at(p.rest, path), "script", "open", "closed", "arrivals", "surge", "read-back", "users", "reads", "asks", "keys", "touches", "from", "to"))
 	}
 }
 
