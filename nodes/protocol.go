@@ -12,6 +12,10 @@ type ID = network.ID
 // may tell of itself.
 type Message = network.Message
 
+// WireSize returns the bytes of a message that holds so many numbers, for its method
+// Size. A number takes 8 bytes. The headers take 64, about those of Ethernet, IP and TCP.
+func WireSize(numbers int64) int64 { return 64 + 8*numbers }
+
 // Protocol is the behaviour of one node, from one start to its end: Boot makes
 // a new value for every incarnation, and what only that value knew is gone
 // after a crash. Its methods run one at a time, each at one instant of virtual
