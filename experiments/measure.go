@@ -40,6 +40,9 @@ type Measure struct {
 	// Histories tells that Evaluate reads histories, with Observation.Asked and Seen. They
 	// take much memory, so that a run keeps them only for such measures.
 	Histories bool
+	// Traffic tells that Evaluate reads Observation.Traffic. Counting takes time, so a
+	// run does it only for such measures.
+	Traffic bool
 	// Whole tells that only a whole run has the measure: it can be followed
 	// neither over time nor by batches.
 	Whole bool

@@ -20,7 +20,8 @@ type Observation struct {
 	Askings  []Asking // by loads, in their order, and then by systems
 	Episodes []*Episode
 	Messages []network.KindCounts
-	Machines []string // names by nodes.ID, as World.MachineName has them
+	Traffic  map[Flow]Volume // nil unless a measure asks for it, by Measure.Traffic
+	Machines []string        // names by nodes.ID, as World.MachineName has them
 
 	Occurrences []Occurrence // what happened in the systems, in order of their beginnings
 
@@ -80,7 +81,7 @@ func (p *Episode) Group(machine nodes.ID) int {
 // Observe collects what the run has left behind. Call it when the run is over.
 func (w *World) Observe() *Observation {
 	o := &Observation{
-		Scenario: w.Scenario, Episodes: w.Episodes, Messages: w.Network.CountsByKind(),
+		Scenario: w.Scenario, Episodes: w.Episodes, Messages: w.Network.CountsByKind(), Traffic: w.traffic,
 		End: w.Engine.Now(), Digest: w.Engine.Digest(), Events: w.Engine.Processed(),
 		accounts: make(map[string]any),
 	}

@@ -35,6 +35,7 @@ type World struct {
 	bouts map[bout]*Occurrence        // the latest of each event that comes in masses
 
 	occurrences occurrences
+	traffic     map[Flow]Volume
 }
 
 // Built is a system of the world.
@@ -60,6 +61,7 @@ func (s *Scenario) Build(o sim.Options) *World {
 	w.Cluster = nodes.NewCluster(w.Engine, w.Network)
 	w.Cluster.Listen(w.hear)
 	w.Cluster.Watch(w.watch)
+	w.countTraffic()
 	for i := range s.Systems {
 		p := &s.Systems[i]
 		w.Systems = append(w.Systems, Built{p.Name, p.Options.Build(w, p.Name)})

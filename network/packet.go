@@ -65,7 +65,8 @@ type Receiver interface {
 	Deliver(p *Packet)
 }
 
-func sizeOf(m Message) int64 {
+// SizeOf returns the size of a message on the wire, in bytes.
+func SizeOf(m Message) int64 {
 	sized, ok := m.(Sized)
 	if !ok {
 		return SizeDefault

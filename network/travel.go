@@ -14,7 +14,7 @@ import (
 
 // transmit puts a packet on its link.
 func (n *Network) transmit(c *conditions, i uint32, f *flight) {
-	size := sizeOf(f.message)
+	size := SizeOf(f.message)
 	leaves := n.engine.Now()
 	if rate := c.now.BytesPerSecond; rate > 0 {
 		var ok bool

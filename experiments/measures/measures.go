@@ -22,13 +22,7 @@ var (
 
 // All returns the measures that do not belong to one kind of system.
 func All() []*experiments.Measure {
-	return append(slices.Concat(availability(), calls(), occurrenceMeasures(), rules(), staleness()), []*experiments.Measure{
-		{Name: "messages", Args: []experiments.Arg{loadsArg, {Name: "kinds", Type: experiments.ArgText, Doc: "one or more kinds of message, joined by +"}}, Unit: experiments.PerOperation, Whole: true, Check: checkMessages, Evaluate: messages,
-			Clause:  "the operations of LOAD took VALUE KINDS messages each",
-			Label:   "KINDS messages per operation of LOAD",
-			Example: "messages(left+right, query+report)",
-			Doc: "How many messages of the given kinds were sent for each operation, in the whole run. " +
-				"Messages that a machine sends to itself do not count. All loads must be named, because a message does not say which load caused it."},
+	return append(slices.Concat(availability(), calls(), occurrenceMeasures(), rules(), staleness(), traffic()), []*experiments.Measure{
 		{Name: "cap-available", Args: []experiments.Arg{{Name: "fault", Type: experiments.ArgFault}}, Unit: experiments.Judgement, Histories: true, Check: checkCAP, Evaluate: capAvailable,
 			Example: "not cap-available(cut)",
 			Doc: "Availability in the sense of the CAP theorem (Gilbert and Lynch, 2002): every request to a machine that is up gets an answer that is not an error. " +

@@ -4,32 +4,71 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"nines/experiments"
-	"nines/sim"
 )
 
-func checkMessages(s *experiments.Scenario, args experiments.Arguments) error {
-	loads := args.Loads()
+// traffic returns the measures of what operations cost on the network.
+func traffic() []*experiments.Measure {
+	args := []experiments.Arg{
+		{Name: "of", Type: experiments.ArgText, Doc: "a system, or all loads joined by +"},
+		{Name: "kinds", Type: experiments.ArgText, Optional: true, Doc: "kinds of message as nines trace shows them, joined by +; default: all"},
+	}
+	return []*experiments.Measure{
+		{Name: "messages", Args: args, Unit: experiments.PerOperation, Whole: true, Traffic: true, Check: checkTraffic,
+			Evaluate: perOperation(func(v experiments.Volume) int64 { return v.Messages }),
+			Clause:   "the operations of OF took VALUE KINDS messages each",
+			Label:    "KINDS messages per operation of OF",
+			Example:  "messages(store)",
+			Doc: "How many messages were sent for each operation, in the whole run with its drain. Background work such as heartbeats counts too. " +
+				"For a system, these are the messages between its machines, without the requests of its clients and their answers. " +
+				"For loads, these are all messages on the network, so all loads must be named. " +
+				"Messages that a machine sends to itself do not count, nor do a link's duplicates and retransmissions."},
+		{Name: "bytes", Args: args, Unit: experiments.PerOperation, Whole: true, Traffic: true, Check: checkTraffic,
+			Evaluate: perOperation(func(v experiments.Volume) int64 { return v.Bytes }),
+			Clause:   "the operations of OF took VALUE bytes of KINDS messages each",
+			Label:    "bytes of KINDS messages per operation of OF",
+			Example:  "bytes(store)",
+			Doc: "How many bytes were sent for each operation. It counts the same messages as the measure messages. " +
+				"Within a register, primary or quorum store, a message has 64 bytes of headers, and 8 bytes for each key, value or other number. Real values are often larger. " +
+				"A message that does not tell its size counts as 128 bytes."},
+	}
+}
+
+func checkTraffic(s *experiments.Scenario, args experiments.Arguments) error {
+	if s.System(args["of"]) != nil {
+		return nil
+	}
+	loads := strings.Split(args["of"], "+")
+	for _, name := range loads {
+		if !slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return l.Name == name }) {
+			return fmt.Errorf("expected one system, or all loads joined by +, found %q", name)
+		}
+	}
 	for _, l := range s.Loads {
 		if !slices.Contains(loads, l.Name) {
 			return fmt.Errorf("a message does not tell whose it is: name all loads, %s too", l.Name)
 		}
 	}
-	if s.Window.From > 0 {
-		return fmt.Errorf("messages are counted from the start, operations from %s on", sim.FormatDuration(time.Duration(s.Window.From)))
-	}
 	return nil
 }
 
-func messages(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	q := experiments.Quantity{Unit: experiments.PerOperation, Den: int64(len(operations(o, args)))}
-	kinds := strings.Split(args["kinds"], "+")
-	for _, count := range o.Messages {
-		if slices.Contains(kinds, count.Kind) {
-			q.Num += int64(count.Sent)
+// perOperation divides a part of the traffic by the operations of a system or of all loads.
+func perOperation(part func(experiments.Volume) int64) func(*experiments.Observation, experiments.Arguments) experiments.Quantity {
+	return func(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+		q := experiments.Quantity{Unit: experiments.PerOperation}
+		of, kinds := args["of"], strings.Split(args["kinds"], "+")
+		ofLoads := o.Scenario.System(of) == nil
+		for _, a := range o.Askings {
+			if a.To == of || ofLoads && o.Scenario.System(a.From) == nil {
+				q.Den += int64(len(a.Journal.Entries))
+			}
 		}
+		for flow, volume := range o.Traffic {
+			if (ofLoads || flow.System == of) && (args["kinds"] == "" || slices.Contains(kinds, flow.Kind)) {
+				q.Num += part(volume)
+			}
+		}
+		return q
 	}
-	return q
 }
