@@ -2,7 +2,9 @@ title: How old a backup's answers are
 lesson: |
   A key is written at rate λ, and each write reaches the backup D later, in
   order. A read at the backup is stale if a write was acknowledged within the
-  last D: with probability 1 − e^(−λD).
+  last D: with probability 1 − e^(−λD). If D varies, a late write holds back
+  those after it. Then only the mean of D matters. The table newest-wins has a
+  store that does not keep the order.
 sites: {A: 1, B: 1}
 links: {default: 100us}
 systems:
@@ -16,6 +18,8 @@ study:
     one: {}
     tenth: {load.writers.open: 2/s}
     two: {load.writers.open: 40/s}
+    exponential: {systems.store.lag: exponential(50ms)}
+    rarely-late: {systems.store.lag: "mixture(0.9: 10ms, 0.1: 410ms)"}
   replications: 20
 reference:
   - {measure: stale(readers), formula: 1 - exp(-load.writers.open * systems.store.lag), tolerance: 1%, source: "1 − e^(−λE[D])"}
