@@ -1,47 +1,58 @@
 title: Nothing is broken. What does a fresh read cost?
-conclusion: "Asking one copy took {one: latency(users, reads)}, but {one: stale(users)} of the reads were outdated. Asking a majority took {quorum: latency(users, reads)}, and {quorum: stale(users)} were outdated."
+conclusion: "Asking one copy took {n3-r1-w1: latency(users, reads)}, but {n3-r1-w1: stale(users)} of the reads were outdated. Asking a majority took {n3-r2-w2: latency(users, reads)}, and {n3-r2-w2: stale(users)} were outdated."
 lesson: |
   The CAP theorem is about partitions. PACELC (Abadi 2012) adds the other days:
   if there is a partition (P), choose availability (A) or consistency (C); else
   (E), choose latency (L) or consistency (C).
 
-  Three distant sites each have a copy of ten keys (N = 3). The users are at A,
-  and other people write at B. Nothing fails, and all clocks are right. A read
-  waits for R copies, and a write for W.
+  N distant sites each have a copy of two busy keys. A read waits for R copies,
+  and a write for W. The users are at A, and other people write at B. Nothing
+  fails, and all clocks are right.
 
-  one        R = 1, W = 1. Nobody waits for another site. A read misses the writes
-             that are still on their way.
-  quorum     R = 2, W = 2. Because R + W > N, each read meets a copy that has the
-             last acknowledged write. Reads and writes wait for another site.
-  write-all  R = 1, W = 3. Reads are fast and fresh. Writes wait for the slowest
-             site. This is a good choice if writes are rare and sites stay up.
-  read-all   R = 3, W = 1. Writes are fast, and reads wait for the slowest site.
+  n3-r1-w1  Nobody waits for another site. A read misses the writes that are
+            still on their way.
+  n3-r1-w2  Writes wait for a second copy. By then most have reached A, too.
+  n3-r1-w3  R + W > N, so each read meets a copy with the last acknowledged write.
+            Writes wait for the slowest site. This is a good choice if writes
+            are rare and sites stay up.
+  n3-r2-w2  Majorities. Reads are fresh, and everybody waits for another site.
+  n3-r3-w1  Writes are fast, and reads wait for the slowest site.
+  n5-r2-w2  The same R and W with five copies. The fastest of four other sites
+            answers sooner than the fastest of two. But R + W > N no longer
+            holds, and a few reads are outdated.
+  n5-r3-w3  Majorities of five. Reads are fresh again, and slower.
 
   Fresh is less than linearizable: one read may see an unfinished write that the
   next read does not see.
 
 sites: {A: 1, B: 1, C: 1}
-links: {default: "lognormal(40ms, 0.3)", local: "lognormal(500us, 0.3)"}
+links: {default: "lognormal(40ms, 0.8)", local: "lognormal(500us, 0.3)"}
 systems:
-  store: {kind: quorum, repair: off}
+  store: {kind: quorum, copies: 3, repair: off, hints: off, replica-timeout: 2s}
 load:
-  users: {at: A, calls: store, pinned: true, open: 50/s, reads: 80%, keys: uniform(10)}
+  users: {at: A, calls: store, pinned: true, open: 50/s, reads: 80%, keys: uniform(2), deadline: 2s}
   others: {like: users, at: B, open: 20/s, reads: 0%}
 measure:
-  to: 20s
-  report: ["latency(users, reads)", "latency(users, writes)", stale(users)]
+  to: 15s
+  report: ["latency(users, reads)", "latency(users, writes)", stale(users), messages(store)]
 study:
   variants:
-    one: {systems.store: {read: one, write: one}}
-    quorum: {}
-    write-all: {systems.store: {read: one, write: all}}
-    read-all: {systems.store: {read: all, write: one}}
+    n3-r1-w1: {systems.store: {read: 1, write: 1}}
+    n3-r1-w2: {systems.store: {read: 1, write: 2}}
+    n3-r1-w3: {systems.store: {read: 1, write: 3}}
+    n3-r2-w2: {systems.store: {read: 2, write: 2}}
+    n3-r3-w1: {systems.store: {read: 3, write: 1}}
+    n5-r2-w2: {systems.store: {copies: 5, read: 2, write: 2}, sites: {D: 1, E: 1}}
+    n5-r3-w3: {systems.store: {copies: 5, read: 3, write: 3}, sites: {D: 1, E: 1}}
   replications: 10
   primary: stale(users)
 expect:
-  one: [stale(users) >= 1%, "latency(users, reads) <= 5ms", "latency(users, writes) <= 5ms"]
-  quorum: [stale(users) = 0%, "latency(users, reads) >= 40ms"]
-  write-all: [stale(users) = 0%, "latency(users, reads) <= 5ms", "latency(users, writes) >= 80ms"]
-  read-all: [stale(users) = 0%, "latency(users, reads) >= 80ms", "latency(users, writes) <= 5ms"]
+  n3-r1-w1: [stale(users) >= 10%, "latency(users, reads) <= 5ms", "latency(users, writes) <= 5ms"]
+  n3-r1-w2: [stale(users) > 0%, stale(users) <= 10%]
+  n3-r1-w3: [stale(users) = 0%, "latency(users, reads) <= 5ms", "latency(users, writes) >= 80ms"]
+  n3-r2-w2: [stale(users) = 0%, "latency(users, reads) >= 65ms"]
+  n3-r3-w1: [stale(users) = 0%, "latency(users, reads) >= 80ms", "latency(users, writes) <= 5ms"]
+  n5-r2-w2: [stale(users) > 0%, "latency(users, reads) <= 65ms"]
+  n5-r3-w3: [stale(users) = 0%, "latency(users, reads) >= 65ms"]
 figures:
   - {kind: frontier, x: latency(users), y: stale(users), by: variant, title: "Fresh reads cost time, even if nothing fails"}
