@@ -1,51 +1,51 @@
 title: How often a read misses the write just before it
 lesson: |
   Probabilistically bounded staleness (PBS; Bailis et al., VLDB 2012). A key has
-  three copies, and reads and writes wait for one. Each read follows its write
-  at once. Each key is new, and nothing is repaired.
+  three copies. Reads and writes wait for one, unless the row's name says r2 or
+  w2. Each key is new, and nothing is repaired. A read follows its write at once,
+  or after the time in the row's name.
 
-  In the row ssd, messages take times from the paper's fit for LinkedIn's
-  machines with SSDs. In the row slow-writes, all times are exponential: a write
-  reaches a copy in 10 ms on average, and other messages take 1 ms. The disk's
-  time is chosen so that link and disk add up to exactly this distribution.
+  Messages take times from the paper's fits for LinkedIn's machines, LNKD-SSD and
+  LNKD-DISK. With disks, only the message that carries the write is slower. In
+  the row slow-writes all times are exponential.
+
+  The expected values come from trials of the paper's model (WARS), made without
+  nines. The share of fresh reads may be off by at most 1 % of itself, and a
+  latency by 2 %. The table pbs-tail has the 99.9th percentiles.
 sites: {client: 1, data: 3}
 links:
-  default: "mixture(0.9122: pareto(235us, 10), 0.0878: exponential(602.41us))"
+  default:
+    latency: "mixture(0.9122: pareto(235us, 10), 0.0878: exponential(602.41us))"
   local: 1ns
 systems:
-  store: {kind: quorum, replicas: {data: 3}, coordinators: {client: 1}, read: 1, write: 1, hints: off, repair: off, disk: 0s}
+  store: {kind: quorum, replicas: {data: 3}, coordinators: {client: 1}, read: 1, write: 1, hints: off, repair: off, disk: 0s, replica-timeout: 10s}
 load:
-  probe:
-    calls: store
-    script:
-      - {at: 1s, site: client, write: 0}
-      - {at: 1s, site: client, read: 0}
-      - {at: 2s, site: client, write: 1}
-      - {at: 2s, site: client, read: 1}
-      - {at: 3s, site: client, write: 2}
-      - {at: 3s, site: client, read: 2}
-      - {at: 4s, site: client, write: 3}
-      - {at: 4s, site: client, read: 3}
-      - {at: 5s, site: client, write: 4}
-      - {at: 5s, site: client, read: 4}
-      - {at: 6s, site: client, write: 5}
-      - {at: 6s, site: client, read: 5}
-      - {at: 7s, site: client, write: 6}
-      - {at: 7s, site: client, read: 6}
-      - {at: 8s, site: client, write: 7}
-      - {at: 8s, site: client, read: 7}
-      - {at: 9s, site: client, write: 8}
-      - {at: 9s, site: client, read: 8}
-      - {at: 10s, site: client, write: 9}
-      - {at: 10s, site: client, read: 9}
-measure: {to: 11s, report: [stale(probe)]}
+  probe: {at: client, calls: store, open: 100/s, reads: 0%, read-back: 0s, keys: uniform(1000000000), deadline: 10s}
+measure: {to: 20s, report: [stale(probe)]}
 study:
   variants:
     ssd: {}
-    slow-writes: {links.default: exponential(1ms), systems.store.disk: "mixture(0.1: 0s, 0.9: exponential(10ms))"}
-  replications: 8000
+    ssd-after1ms: {load.probe.read-back: 1ms}
+    disk: {links.default.latency-of: {store: "mixture(0.38: pareto(1.05ms, 1.51), 0.62: exponential(5.4645ms))"}}
+    disk-after10ms: {load.probe.read-back: 10ms, links.default.latency-of: {store: "mixture(0.38: pareto(1.05ms, 1.51), 0.62: exponential(5.4645ms))"}}
+    disk-r2: {systems.store.read: 2, links.default.latency-of: {store: "mixture(0.38: pareto(1.05ms, 1.51), 0.62: exponential(5.4645ms))"}}
+    disk-w2: {systems.store.write: 2, links.default.latency-of: {store: "mixture(0.38: pareto(1.05ms, 1.51), 0.62: exponential(5.4645ms))"}}
+    disk-r2-w2: {systems.store.read: 2, systems.store.write: 2, links.default.latency-of: {store: "mixture(0.38: pareto(1.05ms, 1.51), 0.62: exponential(5.4645ms))"}}
+    slow-writes: {links.default: {latency: exponential(1ms), latency-of: {store: exponential(10ms)}}}
+  replications: 25
 reference:
-  - {variants: ssd, measure: stale(probe), expected: 2.6%, tolerance: 0.7%, source: "Bailis et al. 2012, LNKD-SSD: 97.4% consistent at t = 0"}
-  - {variants: slow-writes, measure: stale(probe), expected: 58%, tolerance: 0.7%, source: "the model of Bailis et al. 2012, recomputed: 42.0% consistent at t = 0; the paper prints 41%"}
+  - {variants: ssd, measure: "stale(probe)", expected: 2.64%, tolerance: 0.25%, source: "the PBS model (paper: 97.4% fresh)"}
+  - {variants: ssd-after1ms, measure: "stale(probe)", expected: 0.499%, tolerance: 0.1%, source: "the PBS model"}
+  - {variants: disk, measure: "stale(probe)", expected: 56.34%, tolerance: 1% * (1 - expected), source: "the PBS model (paper: 43.9% fresh)"}
+  - {variants: disk-after10ms, measure: "stale(probe)", expected: 7.37%, tolerance: 1% * (1 - expected), source: "the PBS model"}
+  - {variants: disk-r2, measure: "stale(probe)", expected: 23.74%, tolerance: 1% * (1 - expected), source: "the PBS model"}
+  - {variants: disk-w2, measure: "stale(probe)", expected: 28.72%, tolerance: 1% * (1 - expected), source: "the PBS model"}
+  - {variants: disk-r2-w2, measure: "stale(probe)", expected: 0%, tolerance: 0%, source: R + W > N}
+  - {variants: slow-writes, measure: "stale(probe)", expected: 58%, tolerance: 1% * (1 - expected), source: "the PBS model (paper: 41% fresh)"}
+  - {variants: [ssd, disk], measure: "latency(probe, p50, reads)", expected: 489us, relative: 2%, source: "the PBS model"}
+  - {variants: ssd, measure: "latency(probe, p50, writes)", expected: 489us, relative: 2%, source: "the PBS model"}
+  - {variants: disk, measure: "latency(probe, p50, writes)", expected: 1.505ms, relative: 2%, source: "the PBS model (paper: 1.50 ms)"}
+  - {variants: [disk-w2, disk-r2-w2], measure: "latency(probe, p50, writes)", expected: 2.769ms, relative: 2%, source: "the PBS model"}
 mutant:
-  reads-two: {systems.store.read: 2}
+  slow-disks: {systems.store.disk: exponential(20ms)}
+  waits-for-one: {systems.store: {read: 1, write: 1}}
