@@ -36,17 +36,28 @@ func TestWhoMustAcknowledge(t *testing.T) {
 		"ack: {B: 1}, fallback: 500ms": {far, goesOn, "count(fell-back, db) = 1"},
 		"in-sync: 500ms":               {far, goesOn, "latency(app, p50, during away) < 5ms", "latency(app, p50, after away) > 42ms"},
 	} {
-		s := scenariotest.Decode(t, systems.Builtin(), farBackup, "systems.db={"+settings+"}", "expect=['"+strings.Join(expected, "', '")+"']").Variants[0]
-		o, err := s.Run(sim.Options{Seed: 1})
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, x := range s.Expectations {
-			if q := x.Expression.Evaluate(o); !q.Defined() || !x.MetBy(q) {
-				t.Errorf("%s: want %s, got %d/%d", settings, x.Text, q.Num, q.Den)
-			}
+		meets(t, expected, "systems.db={"+settings+"}")
+	}
+}
+
+// meets runs farBackup once with some settings.
+func meets(t *testing.T, expected []string, settings ...string) {
+	t.Helper()
+	s := scenariotest.Decode(t, systems.Builtin(), farBackup, append(settings, "expect=['"+strings.Join(expected, "', '")+"']")...).Variants[0]
+	o, err := s.Run(sim.Options{Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, x := range s.Expectations {
+		if q := x.Expression.Evaluate(o); !q.Defined() || !x.MetBy(q) {
+			t.Errorf("%s: want %s, got %d/%d", settings, x.Text, q.Num, q.Den)
 		}
 	}
+}
+
+// A primary that is the only member of its group still needs a backup, so its disk may be lost.
+func TestTheOnlyAcknowledgerIsThePrimary(t *testing.T) {
+	meets(t, []string{"latency(app, p50, before away) > 4ms", "yield(app, after away) > 50%", "lost(db) = 0"}, "systems.db.ack={A1: 1}", "faults.away={crash: ~, amnesia: db.A1}")
 }
 
 // A write that waits in vain may still take effect. One that is refused does not.

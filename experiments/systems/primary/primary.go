@@ -59,7 +59,7 @@ func (o *options) Params() []param.Param {
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines, by site; default: all machines of all sites"},
 		{Name: "ack", Value: param.OrCounts(param.Choice(&o.Ack, "none one all", protocol.AckNone, protocol.AckOne, protocol.AckAll), &o.acks), Default: "one",
 			Doc: "how many backups must have a write on disk before the client gets its answer: none (asynchronous), one (semi-synchronous) or all (synchronous). " +
-				"{B: 1} waits for one backup at site B, and {A2+B1: 1} for one of these two machines. The primary does not count: if that leaves too few, a write waits for those that are left"},
+				"{B: 1} waits for one backup at site B, and {A2+B1: 1} for one of these two machines. The primary does not count: if that leaves too few, a write waits for those that are left, and always for at least one backup somewhere"},
 		{Name: "in-sync", Value: param.Duration(&o.InSync, time.Millisecond, param.Day),
 			Doc: "a write also waits for every backup that was up to date within this time, as in Kafka. A slow or dead backup drops out of this in-sync set, and returns when it has caught up. ack is then the minimum. Default: no such set"},
 		{Name: "refuse", Value: param.Bool(&o.Refuse), Doc: "with in-sync; true: refuse writes while too few backups are in sync, so that clients know that nothing was written; default: writes wait"},

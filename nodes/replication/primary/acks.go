@@ -11,7 +11,8 @@ import (
 type Group struct {
 	Members []nodes.ID // sorted
 	// Backups is how many of them must have a write. The primary does not count: if that leaves
-	// fewer, all that are left must have it.
+	// fewer, all that are left must have it. A write always waits for at least one backup,
+	// even if the primary is the only member of its group.
 	Backups int64
 }
 
@@ -21,7 +22,7 @@ func (g *Group) has(id nodes.ID) bool { _, found := slices.BinarySearch(g.Member
 // must be unable to acknowledge a write among themselves.
 func (o Options) Elects(voters, members []nodes.ID) bool {
 	enough := int64(len(voters)) >= o.Quorum(int64(len(members)))
-	if !enough || o.Groups == nil {
+	if !enough || o.Groups == nil || len(voters) >= len(members)-1 { // one member alone acknowledges nothing
 		return enough
 	}
 	voted := make([]int, len(o.Groups))
@@ -71,6 +72,9 @@ func (m *Member) reached(own uint64, value func(*peer) uint64) uint64 {
 		}
 	}
 	among(nil, int(m.options.Acks(int64(len(m.members)))))
+	if m.options.Groups != nil {
+		among(nil, 1)
+	}
 	for i := range m.options.Groups {
 		among(&m.options.Groups[i], int(m.options.Groups[i].Backups))
 	}

@@ -26,7 +26,7 @@ func TestVotersMeetEveryWrite(t *testing.T) {
 		for holders := range uint(32) {
 			for p := uint(1); p < 32; p <<= 1 {
 				reaches := func(group uint, backups int) bool { return count(group&holders&^p) >= min(backups, count(group&^p)) }
-				want = want && !(holders&voters == 0 && holders&p != 0 && reaches(a, 1) && reaches(b, 2))
+				want = want && !(holders&voters == 0 && holders&p != 0 && holders != p && reaches(a, 1) && reaches(b, 2))
 			}
 		}
 		o := primary.Options{Groups: []primary.Group{{Members: ids(a), Backups: 1}, {Members: ids(b), Backups: 2}}}
