@@ -60,6 +60,12 @@ func TestTheOnlyAcknowledgerIsThePrimary(t *testing.T) {
 	meets(t, []string{"latency(app, p50, before away) > 4ms", "yield(app, after away) > 50%", "lost(db) = 0"}, "systems.db.ack={A1: 1}", "faults.away={crash: ~, amnesia: db.A1}")
 }
 
+// A backup that is always 240 ms behind is within 300 ms. No write is refused and has to wait longer.
+func TestASlowBackupStaysInSync(t *testing.T) {
+	meets(t, []string{"latency(app, p100) < 250ms", "yield(app) = 100%"},
+		"systems.db={ack: {B: 1}, in-sync: 300ms, refuse: true, lag: 200ms}", "faults=~", "measure={from: 2s, to: 6s}")
+}
+
 // A write that waits in vain may still take effect. One that is refused does not.
 func TestRefusingInsteadOfWaiting(t *testing.T) {
 	for refuse, want := range map[string]ask.Outcome{"true": ask.Fail, "false": ask.Unknown} {

@@ -81,17 +81,17 @@ func (m *Member) reached(own uint64, value func(*peer) uint64) uint64 {
 	return own
 }
 
-// follow notes when a backup has caught up. A busy primary is always ahead, so it is enough that
-// the backup has what the primary had a moment ago. Kafka does the same.
+// follow notes how long a backup stays in sync. It was up to date until the primary took the
+// first entry that it lacks.
 func (m *Member) follow(p *peer) {
-	if m.options.InSync == 0 || p.match < p.goal {
+	if m.options.InSync == 0 || p.match < m.opening {
 		return
 	}
-	now := m.env.Monotonic()
-	if p.match >= m.durable {
-		p.goalSet = now
+	upToDate := m.env.Monotonic()
+	if p.match < m.durable {
+		upToDate = m.entered[p.match+1-m.opening]
 	}
-	p.inSyncUntil, p.goal, p.goalSet = p.goalSet.Add(m.options.InSync), m.durable, now
+	p.inSyncUntil = max(p.inSyncUntil, upToDate.Add(m.options.InSync))
 }
 
 func (m *Member) inSync(p *peer) bool { return m.env.Monotonic() < p.inSyncUntil }

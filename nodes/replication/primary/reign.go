@@ -25,6 +25,7 @@ type reign struct {
 	writes  []pendingWrite // to be acknowledged, in the order of the log
 	reads   []pendingRead  // that wait for the opening entry
 	matches []uint64       // of the peers, where reached sorts them
+	entered []sim.Time     // when it took each entry, from the opening one; only with InSync
 }
 
 // peer is a backup as the primary sees it.
@@ -35,8 +36,7 @@ type peer struct {
 	heard sim.Time // when a heartbeat was sent that it has answered
 	beats bool     // it has answered one
 
-	goal                 uint64 // index that the primary had at goalSet
-	goalSet, inSyncUntil sim.Time
+	inSyncUntil sim.Time
 }
 
 type pendingWrite struct {
@@ -64,7 +64,7 @@ func (m *Member) promote(e Epoch) {
 	m.env.Tell(Decision, 0)
 	m.trust()
 	for id := range m.env.Peers() {
-		m.peers = append(m.peers, peer{id: id, next: m.opening, goal: m.opening, goalSet: m.env.Monotonic()})
+		m.peers = append(m.peers, peer{id: id, next: m.opening})
 	}
 	m.enter(entry{epoch: e})
 	m.sendBeat()
@@ -140,6 +140,9 @@ func (m *Member) acts() {
 // enter appends to the primary's own log, and ships when that is on disk.
 func (m *Member) enter(e entry) {
 	epoch, index := m.reign, m.last().Index+1
+	if m.options.InSync > 0 {
+		m.entered = append(m.entered, m.env.Monotonic())
+	}
 	m.append(m.env, []entry{e}, func() {
 		if m.reign != epoch {
 			return
