@@ -15,7 +15,7 @@ func (o *options) own(s *experiments.Scenario, text string) (names []string, err
 	system := s.Systems[slices.IndexFunc(s.Systems, func(p experiments.Placed) bool { return p.Options.Places() == &o.Placement })].Name
 	for part := range strings.SplitSeq(text, "+") {
 		some := slices.DeleteFunc(s.Machines(experiments.Selector{Name: part}), func(name string) bool { return !strings.HasPrefix(name, system+".") })
-		if !s.Knows(part) || !(experiments.Selector{Name: part}).Fixed() || len(some) == 0 {
+		if !s.Knows(part) || !(experiments.Selector{Name: part}).Fixed() || len(some) == 0 || part == "" && text != "" {
 			return nil, fmt.Errorf("%q is no machine of %s, and no site that has one", part, system)
 		}
 		names = append(names, some...)
@@ -42,6 +42,10 @@ func (o *options) checkAcks(s *experiments.Scenario) (string, error) {
 		return "in-sync", fmt.Errorf("healthy backups would drop out: allow at least two heartbeats, %v", 2*o.Interval)
 	case o.Refuse && (o.InSync == 0 || o.Fallback > 0):
 		return "refuse", fmt.Errorf("refuse needs in-sync, and cannot be combined with fallback")
+	case o.Refuse && o.acks == nil && o.Ack == protocol.AckNone:
+		return "refuse", fmt.Errorf("with ack: none a write needs no backup, so none would be refused")
+	case o.InSync > 0 && o.Fallback > 0 && o.Fallback <= o.InSync+o.Interval:
+		return "fallback", fmt.Errorf("one dead backup would make the primary give up all of them: allow more than in-sync and a heartbeat, %v", o.InSync+o.Interval)
 	}
 	return "", nil
 }
