@@ -202,8 +202,9 @@ func (p *page) columns(f frame, values []notch) {
 func (p *page) row(b bar, name []string, f frame, x scale, top float64) float64 {
 	height := float64(float64(max(1, len(name))) * named.line())
 	middle := top + height/2
+	// Names begin at the margin, because a viewer's wider font makes them grow to the right.
 	for i, line := range name {
-		p.write(named, line, f.left-6, top+float64(float64(i)*named.line())+named.ascent(), 1)
+		p.write(named, line, margin, top+float64(float64(i)*named.line())+named.ascent(), 0)
 	}
 	p.bar(b, rectangle(x.at(0), middle-named.line()/2, x.at(b.at), middle+named.line()/2), func(v float64) point {
 		return point{x.at(v), middle}
