@@ -24,8 +24,9 @@ const (
 	perColumn = 5
 )
 
-// overTime draws the yield over the time of the first runs, with the faults under it:
-// a line a variant or, of one variant, a line a load. One run says little of a study.
+// overTime draws the first runs over time, with the faults under them: a line a variant
+// or, of one variant, a line a load. It shows the measure of the scenario's first timeline
+// figure, or else the yield. One run says little of a study.
 func (a *answer) overTime() {
 	if a.result.Study && !a.style.Verbose {
 		return
@@ -38,6 +39,9 @@ func (a *answer) overTime() {
 		if v.First != nil {
 			variants = append(variants, v)
 		}
+	}
+	if a.followFigure(variants) && !a.style.Verbose {
+		return
 	}
 	if len(variants) > 1 && !a.style.Verbose {
 		a.contrast(variants)
@@ -69,7 +73,7 @@ func (a *answer) contrast(variants []run.Variant) {
 		same := v.Scenario.Window == first.Scenario.Window
 		for _, t := range loadTracks(v.First) {
 			if same && t.name == load {
-				tracks = append(tracks, track{v.Name(), t.operations})
+				tracks = append(tracks, track{v.Name(), t.columns, t.heights})
 			}
 		}
 	}
@@ -113,15 +117,19 @@ func (x axis) column(t sim.Time) int {
 
 // track is what one line shows.
 type track struct {
-	name       string
-	operations []ask.Entry
+	name    string
+	columns int                             // that it can fill
+	heights func(x axis, top int64) []int64 // of each column, from 0 to top, or blank
 }
+
+// blank is the height of a column without a value.
+const blank = -1
 
 // loadTracks are the loads of a run that have enough operations to be drawn: scripts do not.
 func loadTracks(o *experiments.Observation) (tracks []track) {
 	for _, l := range o.Loads {
 		if len(l.Load.Script) == 0 {
-			tracks = append(tracks, track{l.Load.Name, l.Operations})
+			tracks = append(tracks, yieldTrack(l.Load.Name, l.Operations))
 		}
 	}
 	return tracks
@@ -134,13 +142,13 @@ func (a *answer) timeline(o *experiments.Observation, heading string, tracks []t
 	}
 	w, label, fewest := o.Scenario.Window, 0, math.MaxInt
 	for _, t := range tracks {
-		label, fewest = max(label, text.StringWidth(t.name)), min(fewest, len(t.operations))
+		label, fewest = max(label, text.StringWidth(t.name)), min(fewest, t.columns)
 	}
 	for _, p := range o.Episodes {
 		label = max(label, text.StringWidth(p.Fault))
 	}
 	label = min(label+padding, labelMax)
-	x := axis{w.From, w.To, max(10, min(sparkMax, a.style.Columns()-label, fewest/perColumn))}
+	x := axis{w.From, w.To, max(10, min(sparkMax, a.style.Columns()-label, fewest))}
 	lines := a.sparks(x, tracks)
 	for _, l := range lines {
 		label = max(label, min(text.StringWidth(a.several(l))+padding, labelMax))
@@ -156,7 +164,8 @@ func (a *answer) timeline(o *experiments.Observation, heading string, tracks []t
 		return // nothing happened
 	}
 	a.gap()
-	a.line("%s%s, %s to %s", strings.Repeat(" ", label), heading, span(w.From), span(w.To))
+	heading += ", " + span(w.From) + " to " + span(w.To)
+	a.line("%s%s", strings.Repeat(" ", max(0, min(label, a.style.Columns()-text.StringWidth(heading)))), heading)
 	for _, l := range lines {
 		a.line("%s%s", text.Pad(text.Trim(a.several(l), label-1), label, ' '), l.line)
 	}
@@ -179,7 +188,7 @@ func (a *answer) several(l sparkline) string {
 
 func (a *answer) sparks(x axis, tracks []track) (lines []sparkline) {
 	for _, t := range tracks {
-		line := a.style.spark(x, t.operations)
+		line := a.style.spark(x, t)
 		same := func(s sparkline) bool { return s.line == line }
 		if i := slices.IndexFunc(lines, same); i >= 0 {
 			lines[i].names = append(lines[i].names, t.name)
@@ -193,15 +202,28 @@ func (a *answer) sparks(x axis, tracks []track) (lines []sparkline) {
 // span prints an instant without needless digits.
 func span(t sim.Time) string { return sim.FormatDuration(t.Sub(sim.Start)) }
 
-// spark draws the share of the operations that succeeded, by the time at which
+// yieldTrack shows the share of the operations that succeeded, by the time at which
 // they were invoked; a column in which nothing was offered stays blank.
-func (s Style) spark(x axis, ops []ask.Entry) string {
+func yieldTrack(name string, ops []ask.Entry) track {
+	return track{name, len(ops) / perColumn, func(x axis, top int64) []int64 {
+		heights := slices.Repeat([]int64{blank}, x.columns)
+		for i, r := range measure.Series(ops, measure.Window{From: x.from, To: x.to}, int64(x.columns)) {
+			if r.Den > 0 {
+				heights[i] = r.Num * top / r.Den
+			}
+		}
+		return heights
+	}}
+}
+
+// spark draws a track.
+func (s Style) spark(x axis, t track) string {
 	bars := s.glyphs().bars
 	line := make([]rune, x.columns)
-	for i, r := range measure.Series(ops, measure.Window{From: x.from, To: x.to}, int64(x.columns)) {
+	for i, height := range t.heights(x, int64(len(bars)-1)) {
 		line[i] = ' '
-		if r.Den > 0 {
-			line[i] = bars[r.Num*int64(len(bars)-1)/r.Den]
+		if height != blank {
+			line[i] = bars[height]
 		}
 	}
 	return string(line)
