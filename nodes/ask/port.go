@@ -30,6 +30,10 @@ type Port struct {
 	// Another one takes over only while that one is down: what it answers is the
 	// answer of the whole system, even that it cannot.
 	Spread bool
+
+	// Local tells of a Spread system that each site has all keys. A client spreads them
+	// over the machines at its own site, or over all machines if its site has none.
+	Local bool
 }
 
 // Machine is one that may be asked.

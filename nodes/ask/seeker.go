@@ -1,6 +1,7 @@
 package ask
 
 import (
+	"slices"
 	"time"
 
 	"nines/nodes"
@@ -37,9 +38,12 @@ func newSeeker(env *nodes.Env, p Port, h Habits) *seeker {
 
 // spread has a session for the keys of each machine.
 func (s *seeker) spread() {
-	s.sessions = make([]session, len(s.Machines))
-	for i := range s.sessions {
-		s.sessions[i].home, s.sessions[i].at = int32(i), int32(i)
+	near := func(m Machine) bool { return m.Site == s.habits.Site }
+	local := s.Local && slices.ContainsFunc(s.Machines, near)
+	for i, m := range s.Machines {
+		if !local || near(m) {
+			s.sessions = append(s.sessions, session{home: int32(i), at: int32(i)})
+		}
 	}
 }
 
@@ -185,7 +189,7 @@ func (s *seeker) patience(a *Attempt, left time.Duration) time.Duration {
 
 // leave moves a session away from the machine that disappointed it, to one that the
 // attempt has not asked yet, and the session not in vain, at another site if there is
-// one. found tells whether there was any.
+// one. The client of a Local system prefers its own site. found tells whether there was any.
 func (s *seeker) leave(now sim.Time, a *Attempt, u *session) (found bool) {
 	fresh := func(i int32) bool { return a.tried>>(i%64)&1 == 0 }
 	if fresh(u.at) { // another operation of the session has moved it
@@ -194,7 +198,12 @@ func (s *seeker) leave(now sim.Time, a *Attempt, u *session) (found bool) {
 	u.failed |= 1 << (u.at % 64)
 	site, draws := s.Machines[u.at].Site, s.env.Draw("choice of "+s.Name)
 	hopeful := func(i int32) bool { return fresh(i) && u.failed>>(i%64)&1 == 0 }
-	at, found := s.pick(draws, func(i int32) bool { return hopeful(i) && s.Machines[i].Site != site })
+	at, found := s.pick(draws, func(i int32) bool {
+		if s.Local {
+			return hopeful(i) && s.Machines[i].Site == s.habits.Site
+		}
+		return hopeful(i) && s.Machines[i].Site != site
+	})
 	if !found {
 		at, found = s.pick(draws, hopeful)
 	}
