@@ -24,10 +24,11 @@ func Kind() *experiments.System {
 		Kind: "cache",
 		Doc: "A cache in front of another system. It answers reads from memory if it can. Otherwise it asks the store, and keeps the answer. Writes go to the store, and then " +
 			"the key is removed from memory. When the memory is full, the least recently used key is evicted. A crash empties the memory. Each key belongs to one of the machines, as with clients of " +
-			"memcached. While that machine is down, another one has the key, and some reads may be stale, for at most the ttl. The cache refuses operations on several keys.",
+			"memcached. While that machine is down, another one has the key, and some reads may be stale, for at most the ttl. The cache refuses operations on several keys. " +
+			"With edge: true, it is a content delivery network: each site keeps its own copies for the clients there.",
 		Single:   true,
 		Usual:    []string{"hit-rate(%s)"},
-		Events:   []*nodes.Event{cache.Stale},
+		Events:   []*nodes.Event{cache.Stale, cache.Revalidating, cache.Purged},
 		Measures: measuresOfCaches(),
 		Files:    files,
 		New:      func() experiments.Options { return new(options) },
@@ -44,12 +45,15 @@ type options struct {
 	experiments.Placement
 	cache.Options
 	calls []param.Named[policies.Policies]
+	edge  bool
 }
 
 func (o *options) Params() []param.Param {
 	return []param.Param{
 		{Name: "machines", Value: param.Places(&o.Replicas), Default: "1",
 			Doc: "machines, each with a memory and keys of its own"},
+		{Name: "edge", Value: param.Bool(&o.edge),
+			Doc: "true: clients ask the machines at their own site, and others only when these fail, so each site has its own copy of a key. Clients whose site has no machine use all machines, however far away. Default: a key has one machine for all sites"},
 		{Name: "calls", Value: param.Systems(&o.calls), Doc: "the system behind the cache, and the policies around each call"},
 		{Name: "size", Value: param.Int(&o.Size, 1, sizeMax), Default: "10000", Doc: "keys that a machine can hold; a further key evicts the least recently used one"},
 		{Name: "ttl", Value: param.Duration(&o.TTL, 1, param.Day), Doc: "time to live: how long a value is served, counted from the moment when the cache asked for it; default: until the key is written or evicted"},
@@ -57,7 +61,12 @@ func (o *options) Params() []param.Param {
 		{Name: "write", Value: param.Choice(&o.Update, "invalidate update", false, true), Default: "invalidate",
 			Doc: "what happens in memory after a write; invalidate: the key is removed (write-around); update: the new value is kept (write-through)"},
 		{Name: "single-flight", Value: param.Bool(&o.SingleFlight), Default: "false", Doc: "true: reads that miss the same key at the same time wait for one request to the store; false: each sends its own"},
-		{Name: "stale-if-error", Value: param.Duration(&o.StaleIfError, 1, param.Day), Doc: "how long after its time to live a value may be served when the store does not answer; default: not at all"},
+		{Name: "stale-if-error", Value: param.Duration(&o.StaleIfError, 1, param.Day), Doc: "how long after its time to live a value may be served when the store does not answer. If the store is silent, this helps only with a timeout in calls that is shorter than the client's deadline. Default: not at all"},
+		{Name: "stale-while-revalidate", Value: param.Duration(&o.StaleWhileRevalidate, 1, param.Day),
+			Doc: "how long after its time to live a value is still served at once, while the cache fetches it again in the background; this counts as a hit; default: not at all"},
+		{Name: "purge", Value: param.Times(&o.Purge),
+			Doc: "how long after a write through one machine it tells each other machine to forget the key; the network adds its latency. A purge is repeated every second until it is confirmed, but it is lost if its sender crashes. " +
+				"Writes that go straight to the store purge nothing. Default: no purges"},
 		{Name: "leases", Value: param.Choice(&o.Unleased, "true false", false, true), Default: "true",
 			Doc: "true: if a key is written while the cache fetches its value, this old value is not kept; false: it is kept, as in a simple cache, and served until it expires"},
 	}
@@ -78,6 +87,10 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 		return "jitter", fmt.Errorf("a jitter of %v needs a longer ttl, because it shortens that", o.Jitter)
 	case o.StaleIfError > 0 && o.TTL == 0:
 		return "stale-if-error", errors.New("without a ttl no value expires")
+	case o.StaleWhileRevalidate > 0 && o.TTL == 0:
+		return "stale-while-revalidate", errors.New("without a ttl no value expires")
+	case o.Purge != nil && o.Machines() == 1:
+		return "purge", errors.New("there is no other machine to purge: add some, as in machines: {eu: 1, us: 1}")
 	}
 	return "", nil
 }
@@ -91,18 +104,22 @@ func (o *options) Fanout() int64 {
 	for i := range o.calls {
 		requests += o.calls[i].Options.Requests()
 	}
+	if o.Purge != nil {
+		requests += o.Machines() - 1
+	}
 	return requests
 }
 
 // tier is a cache that has been built.
 type tier struct {
 	experiments.Servers
+	edge  bool
 	reads []read // in the order in which they came
 }
 
 // Build adds the machines.
 func (o *options) Build(w *experiments.World, name string) experiments.Instance {
-	t := new(tier)
+	t := &tier{edge: o.edge}
 	settings, store := o.Options, &o.calls[0]
 	settings.Dial = func(env *nodes.Env) *ask.Caller { return w.Caller(env, name, store.Name, store.Options.Settings()) }
 	settings.Told = func(hit bool) { t.reads = append(t.reads, read{w.Engine.Now(), hit}) }
@@ -115,7 +132,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 // Port returns the machines, each of which has keys of its own.
 func (t *tier) Port() ask.Port {
 	port := t.Servers.Port()
-	port.Spread = true
+	port.Spread, port.Local = true, t.edge
 	return port
 }
 

@@ -20,6 +20,8 @@ type Cache struct {
 	leases  leases
 	calls   []*call // all that were ever made
 	free    *call
+
+	unconfirmed map[nodes.ID]map[uint64]sim.Time // purges by peer and key, and when each was first sent
 }
 
 // New returns a cache with nothing in it. It panics on options that Validate
@@ -32,7 +34,13 @@ func New(o Options) *Cache {
 }
 
 // Start connects the machine to the store.
-func (c *Cache) Start(env *nodes.Env) { c.env, c.store = env, c.options.Dial(env) }
+func (c *Cache) Start(env *nodes.Env) {
+	c.env, c.store = env, c.options.Dial(env)
+	if c.options.Purge != nil {
+		c.unconfirmed = make(map[nodes.ID]map[uint64]sim.Time)
+		env.Every("purge", purgeInterval, c.repeatPurges)
+	}
+}
 
 // Crashed notes that the machine has crashed.
 func (c *Cache) Crashed() {
@@ -41,61 +49,81 @@ func (c *Cache) Crashed() {
 	}
 }
 
-// KeptCauses names the causes of the reads that wait for the request of another one.
+// KeptCauses names the causes of the operations that wait for the store.
 func (c *Cache) KeptCauses(keep func(sim.Cause)) {
 	if c.store != nil {
 		c.store.KeptCauses(keep)
 	}
 	for _, k := range c.calls {
-		for _, r := range k.followers {
+		for _, r := range k.waiting {
 			keep(r.Cause())
 		}
 	}
 }
 
-// Receive takes an operation. A read may be answered from memory; all else is the
-// store's.
+// Receive handles one message.
 func (c *Cache) Receive(env *nodes.Env, from nodes.ID, message nodes.Message) {
-	r, ok := message.(ask.Request)
-	if !ok {
+	switch m := message.(type) {
+	case ask.Request:
+		c.serve(env, m)
+	case purge:
+		c.obey(from, m)
+	case purged:
+		c.confirm(from, m)
+	default:
 		panic(fmt.Sprintf("cache: unknown message %T from %d", message, from))
 	}
+}
+
+// serve takes an operation. A read may be answered from memory; all else is the store's.
+func (c *Cache) serve(env *nodes.Env, r ask.Request) {
 	switch {
 	case r.Verb.Each != nil: // some of its keys may be in the memories of other machines
 		env.Reply(ask.Answer{Outcome: ask.Fail, Reason: "a cache passes on no operation on several keys"})
 		return
 	case r.Verb != ask.Read:
-		c.ask(r)
+		c.ask(r, false)
 		return
 	}
 	known := c.memory.use(r.Key)
-	hit := known != nil && env.Monotonic() < known.until
+	hit := known.serves(env.Monotonic(), c.options.StaleWhileRevalidate)
 	if c.options.Told != nil {
 		c.options.Told(hit)
 	}
 	if hit {
 		env.Reply(known.answer)
+		if !known.serves(env.Monotonic(), 0) {
+			c.revalidate(r)
+		}
 		return
 	}
 	if first := c.leases.of[r.Key].fetch; first != nil && (known == nil || known.kept < first.began) {
-		first.followers = append(first.followers, env.Request())
+		first.waiting = append(first.waiting, env.Request())
 		return
 	}
-	c.ask(r)
+	c.ask(r, false)
+}
+
+// revalidate fetches an expired value again, unless the store is being asked for its key.
+func (c *Cache) revalidate(r ask.Request) {
+	c.env.Tell(Revalidating, 1)
+	if c.leases.of[r.Key].holders == 0 {
+		c.ask(r, true)
+	}
 }
 
 // call is an operation that the store is asked for.
 type call struct {
-	cache     *Cache
-	next      *call // of the free ones
-	request   nodes.Request
-	followers []nodes.Request // reads that wait for the same answer
-	began     sim.Time
-	lease     uint64
+	cache   *Cache
+	next    *call           // of the free ones
+	waiting []nodes.Request // for the answer
+	began   sim.Time
+	lease   uint64
 }
 
-// ask asks the store for the operation that is being received.
-func (c *Cache) ask(r ask.Request) {
+// ask asks the store for the operation that is being received, which may have been
+// answered from memory.
+func (c *Cache) ask(r ask.Request, answered bool) {
 	k := c.free
 	if k == nil {
 		k = &call{cache: c}
@@ -103,7 +131,10 @@ func (c *Cache) ask(r ask.Request) {
 	} else {
 		c.free = k.next
 	}
-	k.request, k.began = c.env.Request(), c.env.Monotonic()
+	k.began = c.env.Monotonic()
+	if !answered {
+		k.waiting = append(k.waiting, c.env.Request())
+	}
 	c.leases.take(r.Key, k, c.options.SingleFlight && r.Verb == ask.Read)
 	deadline := sim.Never
 	if r.Remaining > 0 {
@@ -123,15 +154,14 @@ func (k *call) Answered(_ *ask.Caller, o *ask.Operation, a *ask.Answer) {
 	case o.Verb != ask.Read || a.Degraded:
 	case a.Outcome == ask.OK:
 		c.learn(k, o.Key, answer, held)
-	default:
-		answer = c.standIn(o.Key, answer, 1+len(k.followers))
+	case len(k.waiting) > 0:
+		answer = c.standIn(o.Key, answer, len(k.waiting))
 	}
-	k.request.Reply(c.env, answer)
-	for _, r := range k.followers {
+	for _, r := range k.waiting {
 		r.Reply(c.env, answer)
 	}
-	clear(k.followers)
-	k.request, k.followers = nodes.Request{}, k.followers[:0]
+	clear(k.waiting)
+	k.waiting = k.waiting[:0]
 	k.next, c.free = c.free, k
 }
 
@@ -140,6 +170,7 @@ func (c *Cache) written(k *call, o *ask.Operation, a *ask.Answer, held bool) {
 	if a.Outcome == ask.Fail {
 		return
 	}
+	c.purgePeers(o.Key)
 	c.revoke(o.Key) // who reads from now on must not get what was asked for before
 	switch {
 	case a.Outcome != ask.OK || a.Degraded: // it may have taken effect: what is in memory is for emergencies now
@@ -155,7 +186,7 @@ func (c *Cache) written(k *call, o *ask.Operation, a *ask.Answer, held bool) {
 // out of date. It is not served, but only compared with what others are told.
 func (c *Cache) learn(k *call, key uint64, answer nodes.Message, held bool) {
 	now := c.env.Monotonic()
-	until := now
+	until := unservable
 	if held || c.options.Unleased {
 		until = c.expiry(k.began)
 	}
@@ -205,7 +236,7 @@ func (c *Cache) revoke(key uint64) {
 // did not come, if there is one and it may be served.
 func (c *Cache) standIn(key uint64, none nodes.Message, reads int) nodes.Message {
 	e := c.memory.use(key)
-	if e == nil || c.options.StaleIfError == 0 || c.env.Monotonic() >= e.until.Add(c.options.StaleIfError) {
+	if c.options.StaleIfError == 0 || !e.serves(c.env.Monotonic(), c.options.StaleIfError) {
 		return none
 	}
 	c.env.Tell(Stale, int64(reads))

@@ -173,3 +173,24 @@ func TestConformance(t *testing.T) {
 		})
 	}
 }
+
+// One request refreshes an expired value while readers get it at once. After the grace they wait.
+func TestStaleWhileRevalidate(t *testing.T) {
+	w := newWorld(t, cache.Options{TTL: 10 * ms, StaleWhileRevalidate: 10 * ms}, answer{0, 1}, answer{5 * ms, 2})
+	w.read(7, 0, 12*ms, 13*ms, 18*ms, 32*ms)
+	w.Wants(time.Second, "0s store read of 7", "0s read at 0s: 1",
+		"12ms read at 12ms: 1", "12ms store read of 7", "13ms read at 13ms: 1",
+		"18ms read at 18ms: 2", "32ms store read of 7", "32ms read at 32ms: 9")
+}
+
+// A fill that a write has overtaken is not served even as a stale value.
+func TestAnOvertakenFillIsNeverServed(t *testing.T) {
+	for _, o := range []cache.Options{{TTL: ms, StaleIfError: time.Second}, {TTL: ms, StaleWhileRevalidate: time.Second}} {
+		w := newWorld(t, o, answer{10 * ms, 1}, answer{0, 0}, answer{silence, 0})
+		w.read(7, 0, 20*ms)
+		w.ask(ask.Write, 7, 2, 1*ms)
+		w.Run(15 * ms)
+		w.Lines = nil
+		w.Wants(time.Second, "20ms store read of 7", "120ms read at 20ms: no answer")
+	}
+}

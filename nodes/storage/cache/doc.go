@@ -55,6 +55,27 @@
 // that comes late the store answers that the write is done, although its value has been
 // replaced since. The cache then keeps the old value.
 //
+// # At the edge
+//
+// A content delivery network has a copy of a key near the users of each region. The
+// store is called the origin there. With Options.Purge, the machine that passes a write
+// on tells all its peers to forget the key. The writer does not wait for that.
+//
+//	write ──▶ eu ──▶ origin ──▶ eu ──▶ answer
+//	                             └─ purge ─▶ us: forget the key, revoke its lease
+//
+// A purge revokes the lease, so a fill that it overtakes is not kept. It is repeated
+// until the peer confirms it, so a cut only delays it. But it is lost if its sender
+// crashes, and it comes too early for a write that takes effect after its time-out.
+// So only the time to live bounds staleness. Over a linearizable store, a value from
+// memory has been out of date for at most
+//
+//	TTL + max(StaleWhileRevalidate, StaleIfError)
+//
+// by the machine's clock. With single flight, a read may also get a value that is as old
+// as the request that it waits for. A purged value is not served even as a stale one:
+// there is no soft purge.
+//
 // # Glossary
 //
 //   - hit: a read that was answered from memory; miss: one that was not
@@ -63,10 +84,12 @@
 //   - cold: of a cache with nothing in it
 //   - stampede, dogpile, thundering herd: many misses of one key at a time
 //   - lease: the right to keep an answer
+//   - fill: the request to the store after a miss, and its answer
+//   - purge: a message that tells a machine to forget a key
 //
 // # Sources
 //
 // R. Nishtala et al.: Scaling Memcache at Facebook (NSDI 2013), for the stale set and
 // leases. The package golang.org/x/sync/singleflight. RFC 9111, section 4.2.3: age
-// counts from the request; RFC 5861: stale-if-error.
+// counts from the request; RFC 5861: stale-while-revalidate and stale-if-error.
 package cache

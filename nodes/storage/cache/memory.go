@@ -2,6 +2,7 @@ package cache
 
 import (
 	"slices"
+	"time"
 
 	"nines/nodes"
 	"nines/nodes/ask"
@@ -22,6 +23,15 @@ type entry struct {
 	kept         sim.Time      // when it came
 	until        sim.Time      // it may be served before
 	newer, older *entry
+}
+
+// unservable is the expiry of an answer that came without a lease. It may not even be
+// served as a stale one.
+const unservable sim.Time = -1
+
+// serves tells whether there is a value that has not been expired for a grace period.
+func (e *entry) serves(now sim.Time, grace time.Duration) bool {
+	return e != nil && e.until != unservable && now < e.until.Add(grace)
 }
 
 // holds tells whether the entry has the value of an answer. Each write has a value

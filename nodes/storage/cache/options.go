@@ -6,6 +6,7 @@ import (
 
 	"nines/nodes"
 	"nines/nodes/ask"
+	"nines/sim/dist"
 )
 
 // SizeDefault is how many keys a cache holds if its options do not say.
@@ -38,6 +39,15 @@ type Options struct {
 	// when the store does not answer; 0: it may not.
 	StaleIfError time.Duration
 
+	// StaleWhileRevalidate is how long after its time to live a value is still served at
+	// once, while one request in the background fetches it again; 0: it is not. That
+	// request has the deadline of the read that caused it.
+	StaleWhileRevalidate time.Duration
+
+	// Purge is how long after a write the machine tells each of its peers to forget the
+	// key; nil: it does not tell them.
+	Purge dist.Distribution
+
 	// Unleased keeps every answer of the store, however late it comes: a read that
 	// was overtaken by a write puts the old value back.
 	Unleased bool
@@ -47,8 +57,12 @@ type Options struct {
 	Told func(hit bool)
 }
 
-// Stale is what a cache tells its users.
-var Stale = &nodes.Event{Name: "stale-if-error", Frequent: true, Doc: "expired values were served because the store did not answer"}
+// The events that a cache reports.
+var (
+	Revalidating = &nodes.Event{Name: "stale-while-revalidate", Frequent: true, Doc: "expired values were served while the cache fetched them again"}
+	Purged       = &nodes.Event{Name: "purged", Frequent: true, Doc: "machines were told to forget keys that had been written through other machines"}
+	Stale        = &nodes.Event{Name: "stale-if-error", Frequent: true, Doc: "expired values were served because the store did not answer"}
+)
 
 // Validate returns what is wrong with the options, or nil.
 func (o Options) Validate() error {
@@ -57,8 +71,8 @@ func (o Options) Validate() error {
 		return fmt.Errorf("there is no store behind it")
 	case o.Size < 0:
 		return fmt.Errorf("a size of %d: must not be negative", o.Size)
-	case o.TTL < 0 || o.StaleIfError < 0:
-		return fmt.Errorf("a time to live of %v, and %v after it: must not be negative", o.TTL, o.StaleIfError)
+	case o.TTL < 0 || o.StaleIfError < 0 || o.StaleWhileRevalidate < 0:
+		return fmt.Errorf("a time to live of %v, and %v after it: must not be negative", o.TTL, min(o.StaleIfError, o.StaleWhileRevalidate))
 	case o.Jitter < 0 || o.Jitter > 0 && o.Jitter >= o.TTL:
 		return fmt.Errorf("a jitter of %v: must be less than the time to live, %v", o.Jitter, o.TTL)
 	}

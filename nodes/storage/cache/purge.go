@@ -1,0 +1,82 @@
+package cache
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"nines/nodes"
+	"nines/sim"
+	"nines/sim/dist"
+)
+
+// purgeInterval is how often a machine repeats the purges that were not confirmed.
+const purgeInterval = time.Second
+
+// purge tells a peer to forget keys.
+type purge struct {
+	keys []uint64
+	sent sim.Time // by the sender's monotonic clock, which a restart does not set back
+}
+
+// purged confirms a purge.
+type purged struct{ purge }
+
+func (p purge) Fold(d *sim.Digest) {
+	d.Word(uint64(p.sent))
+	for _, key := range p.keys {
+		d.Word(key)
+	}
+}
+
+func (p purge) String() string  { return fmt.Sprint("purge keys ", p.keys) }
+func (p purged) String() string { return fmt.Sprint("purged keys ", p.keys) }
+
+// purgePeers tells all peers to forget a key, each after a delay of its own.
+func (c *Cache) purgePeers(key uint64) {
+	if c.options.Purge == nil {
+		return
+	}
+	for peer := range c.env.Peers() {
+		if c.unconfirmed[peer] == nil {
+			c.unconfirmed[peer] = make(map[uint64]sim.Time)
+		}
+		draws := c.env.Draw("purge delay")
+		c.env.After(dist.Duration(c.options.Purge, &draws), func() {
+			c.unconfirmed[peer][key] = c.env.Monotonic()
+			c.env.Send(peer, purge{[]uint64{key}, c.env.Monotonic()})
+		})
+	}
+}
+
+// repeatPurges sends each peer one message with all keys that are overdue. It leaves
+// recent ones out, because a needless purge costs a miss.
+func (c *Cache) repeatPurges() {
+	now := c.env.Monotonic()
+	for peer := range c.env.Peers() {
+		sent := c.unconfirmed[peer]
+		recent := func(key uint64) bool { return now.Sub(sent[key]) < purgeInterval }
+		if keys := slices.DeleteFunc(slices.Sorted(maps.Keys(sent)), recent); len(keys) > 0 {
+			c.env.Send(peer, purge{keys, now})
+		}
+	}
+}
+
+// obey does what a purge says, and confirms it.
+func (c *Cache) obey(peer nodes.ID, p purge) {
+	for _, key := range p.keys {
+		c.forget(key)
+	}
+	c.env.Tell(Purged, int64(len(p.keys)))
+	c.env.Send(peer, purged{p})
+}
+
+// confirm stops repeating a purge, except for keys that were written again since.
+func (c *Cache) confirm(peer nodes.ID, p purged) {
+	for _, key := range p.keys {
+		if c.unconfirmed[peer][key] <= p.sent {
+			delete(c.unconfirmed[peer], key)
+		}
+	}
+}
