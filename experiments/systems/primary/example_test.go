@@ -14,6 +14,6 @@ func ExampleKind() {
 	fmt.Println(registry.Shipped(experiments.Lessons))
 	fmt.Println(registry.Shipped(experiments.References))
 	// Output:
-	// [failover heartbeat split-brain]
+	// [failover heartbeat regions split-brain]
 	// [behind dns-failover in-flight nfd-s one-primary unnoticed]
 }

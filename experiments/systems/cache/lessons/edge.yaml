@@ -1,0 +1,57 @@
+title: A cache near the users is fast. How old are its answers?
+conclusion: "At the edge a read took {ttl: latency(asia, p50, before cut)}, not {origin: latency(asia, p50, before cut)}, but {ttl: stale(asia, before cut)} were stale. Purges lowered that to {purge: stale(asia, before cut)}. While a cut stopped the purges, {purge: stale(asia, during cut)} were stale."
+lesson: |
+  A store in Europe, the origin, holds 20 pages. Editors change one page a second.
+  Readers in America and Asia ask a cache in their own region, as with a content
+  delivery network (CDN). For 20 seconds, Asia is cut off from the other regions.
+
+  origin      There is no cache. Each read crosses the world, and is fresh. During
+              the cut, nobody in Asia gets an answer.
+  ttl         The cache keeps a page for 5 to 10 seconds, its time to live. Most
+              reads are fast, but a page can be that long out of date. During the
+              cut, the pages expire one by one, and then nobody gets an answer.
+  purge       After a write, all caches are told to forget the page. That takes a
+              moment, so a few reads are still stale. No purge crosses the cut.
+              Then only the time to live limits how old an answer is.
+  if-error    As purge, with stale-if-error: if the origin does not answer in time,
+              the cache serves the expired page. Most readers get an answer during
+              the cut, but they wait for the time-out, and more pages are stale.
+  revalidate  As purge, with stale-while-revalidate: the cache serves the expired
+              page at once, and fetches it in the background. The same readers get
+              an answer, and they do not wait.
+
+  A purge makes stale answers rare, but it promises nothing. The limit is the time
+  to live plus the time for which an expired page may be served (RFC 5861).
+sites: {eu: 1, us: 1, ap: 1}
+links: {matrix: cloud-regions, local: "lognormal(2ms, 0.3)"}
+systems:
+  cdn: {kind: cache, edge: true, machines: {eu: 1, us: 1, ap: 1}, ttl: 10s, jitter: 5s, calls: {store: {timeout: 500ms}}}
+  store: {kind: register, replicas: {eu: 1}}
+load:
+  asia: {at: ap, calls: cdn, open: 40/s, reads: 100%, keys: uniform(20)}
+  america: {like: asia, at: us, open: 10/s}
+  editors: {like: asia, at: eu, open: 1/s, reads: 0%}
+faults:
+  cut: {partition: [ap, eu+us], at: 40s, for: 20s}
+measure:
+  from: 10s
+  to: 70s
+  report: ["stale(asia, before cut)", "stale(asia, during cut)", "yield(asia, during cut)", "latency(asia, p50, before cut)"]
+study:
+  variants:
+    origin: {load.asia.calls: store}
+    ttl: {}
+    purge: {systems.cdn.purge: 150ms}
+    if-error: {systems.cdn: {purge: 150ms, stale-if-error: 1m}}
+    revalidate: {systems.cdn: {purge: 150ms, stale-while-revalidate: 1m}}
+  replications: 10
+  primary: stale(asia, before cut)
+expect:
+  origin: ["stale(asia, before cut) = 0%", "yield(asia, during cut) = 0%"]
+  ttl: ["stale(asia, before cut) >= 8%", "latency(asia, p50, before cut) <= 10ms"]
+  purge: ["stale(asia, before cut) <= 3%", "stale(asia, during cut) >= 3%", "yield(asia, during cut) <= 50%"]
+  if-error: ["yield(asia, during cut) > 50%"]
+  revalidate: ["yield(asia, during cut) > 50%"]
+figures:
+  - {kind: timeline, y: [stale(asia), yield(asia)], by: variant, variants: [ttl, purge, revalidate], bucket: 2s, title: Purges keep the edge fresh until it is cut off}
+  - {kind: bars, y: "latency(asia, p50, before cut)", title: How long a read takes in Asia}
