@@ -94,7 +94,7 @@ func (a *account) lost(op *history.Op) bool {
 		switch {
 		case a.data.Counts():
 			return r.counted[op.ID.Operation()]
-		case a.data.Timed():
+		case a.data == protocol.LWW:
 			return r.Versions[0].Compare(u.version) >= 0
 		}
 		return r.Updates.Has(u.id)
@@ -104,7 +104,7 @@ func (a *account) lost(op *history.Op) bool {
 // discarded tells whether a write lost to one that was stored before it was sent. It can
 // still survive, if all copies of the other were destroyed.
 func (a *account) discarded(op *history.Op) bool {
-	if !a.data.Timed() {
+	if !a.data == protocol.LWW {
 		return false
 	}
 	all, v := a.keys[op.Key].winners, a.attempts[op.ID].version

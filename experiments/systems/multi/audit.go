@@ -87,7 +87,7 @@ func (a *audit) check(here sighting, key uint64, s protocol.State) {
 	} else if a.diverged == "" && first.hash != s.Hash() {
 		a.diverged = fmt.Sprintf("%s at %v and %s at %v had the same updates of key %d, but different states", first.primary, first.at, here.primary, here.at, key)
 	}
-	if n := len(l.winners); a.data.Timed() && (n == 0 || s.Versions[0].Compare(l.winners[n-1].Version) > 0) {
+	if n := len(l.winners); a.data == protocol.LWW && (n == 0 || s.Versions[0].Compare(l.winners[n-1].Version) > 0) {
 		l.winners = append(l.winners, winner{s.Versions[0], here.at})
 	}
 	r := l.replicas[here.primary]

@@ -27,7 +27,7 @@ func Kind() *experiments.System {
 		Kind: "multi",
 		Doc: "A store with several primaries (active-active). Each holds all keys, answers when an update is on its own disk, and tells the others afterwards. " +
 			"The type of data decides what clients can ask for and how conflicts end: the last writer wins, all values stay as siblings, or a conflict-free replicated data type (CRDT) merges them.",
-		Verbs: []*ask.Verb{ask.Read, ask.Write, protocol.Get, protocol.Put, protocol.Increment, protocol.Decrement, protocol.Total,
+		Verbs: []*ask.Verb{ask.Read, ask.Write, ask.Delete, protocol.Get, protocol.Put, protocol.Increment, protocol.Decrement, protocol.Total,
 			protocol.Add, protocol.Remove, protocol.Contains, protocol.Buy},
 		Weak:     true,
 		Usual:    []string{"divergent(%s)", "lost(%s)"},
@@ -45,7 +45,7 @@ type options struct {
 
 // The names of the constants of protocol.Data and protocol.Bug, in their order.
 const (
-	dataNames = "lww lww-map siblings g-counter pn-counter or-set stock"
+	dataNames = "lww siblings g-counter pn-counter or-set stock"
 	bugNames  = "none old-identity ties-by-arrival server-vectors no-dots client-vectors pruned-vectors merge-by-sum one-vector remove-unseen bare-operations"
 )
 
@@ -61,7 +61,7 @@ func (o *options) Params() []param.Param {
 	return []param.Param{
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "the primaries, by site; default: all machines of all sites"},
 		{Name: "data", Value: enumerated(&o.Data, dataNames), Default: "lww",
-			Doc: "what the store holds; lww (write, read): the last writer wins, by the primaries' clocks; lww-map (put, get, remove): the same with tombstones; " +
+			Doc: "what the store holds; lww (write, read, delete): an LWW-map, in which the last writer of a key wins, by the primaries' clocks; " +
 				"siblings (put, get): a put replaces the values in its client's last answer and keeps the others, by dotted version vectors, and is refused if more than 100 would stay; " +
 				"g-counter (increment, total) and pn-counter (also decrement): a counter for each key; or-set (add, remove, contains): a set of keys, in which an add wins over a concurrent remove; " +
 				"stock (buy): a primary sells until it knows that all items of the key are sold"},
@@ -110,7 +110,7 @@ func isStock(d protocol.Data) bool    { return d == protocol.Stock }
 func isCounter(d protocol.Data) bool  { return d.Counts() && !isStock(d) }
 func isSet(d protocol.Data) bool      { return d == protocol.ORSet }
 func isSiblings(d protocol.Data) bool { return d == protocol.Siblings }
-func isValues(d protocol.Data) bool   { return d.Timed() || isSiblings(d) }
+func isValues(d protocol.Data) bool   { return d == protocol.LWW || isSiblings(d) }
 
 // needs returns an error if the type of data does not fit.
 func (o *options) needs(fits func(protocol.Data) bool) error {

@@ -42,7 +42,7 @@ func expect(t *testing.T, text, expectations string, settings ...string) {
 
 func ExampleKind() {
 	fmt.Println(multi.Kind().Verbs)
-	// Output: [read write get put increment decrement total add remove contains buy]
+	// Output: [read write delete get put increment decrement total add remove contains buy]
 }
 
 // busy has two primaries that are cut off from each other for a second.
@@ -124,8 +124,8 @@ func TestMutation14RemoveUnseen(t *testing.T) {
 	mutation(t, busy("or-set", "add: 50%, remove: 50%"), "remove-unseen", "add-wins(s)", "not add-wins(s)")
 }
 
-func TestMutation14TieOfPutAndRemove(t *testing.T) {
-	mutation(t, scripted("lww-map", "{at: 1s, user: 1, machine: s.A1, put: 0}, {at: 1s, user: 2, machine: s.B1, remove: 0}"),
+func TestMutation14TieOfWriteAndDelete(t *testing.T) {
+	mutation(t, scripted("lww", "{at: 1s, user: 1, machine: s.A1, write: 0}, {at: 1s, user: 2, machine: s.B1, delete: 0}"),
 		"ties-by-arrival", "overwritten(s) = 1", "not strong-convergence(s); not converges(s, 3s)")
 }
 
@@ -173,7 +173,7 @@ func TestStock(t *testing.T) {
 
 func TestOnlyOnePrimaryIsLinearizable(t *testing.T) {
 	for data, asks := range map[string]string{
-		"lww": "write: 50%, read: 50%", "lww-map": "put: 30%, remove: 20%, get: 50%", "stock, stock: 30": "buy: 100%",
+		"lww": "write: 30%, delete: 20%, read: 50%", "stock, stock: 30": "buy: 100%",
 		"pn-counter": "increment: 20%, decrement: 30%, total: 50%", "or-set": "add: 20%, remove: 20%, contains: 60%",
 	} {
 		expect(t, busy(data, asks), "not linearizable(s)")

@@ -26,7 +26,7 @@ func (b Bug) Fits(d Data) bool {
 	case OldIdentity, MergeBySum:
 		return d.Counts()
 	case TiesByArrival:
-		return d.Timed()
+		return d == LWW
 	case ServerVectors, NoDots, ClientVectors, PrunedVectors:
 		return d == Siblings
 	case OneVector:

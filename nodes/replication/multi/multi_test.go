@@ -34,7 +34,7 @@ func execute(t *rapid.T, d Data) *execution {
 			if verb.Takes("NEW") {
 				u.Value = ask.Value(step + 1)
 			}
-			if d.Timed() {
+			if d == LWW {
 				u.Time = sim.Time(rapid.IntRange(-2, 2).Draw(t, "time"))
 			} else if d == Siblings {
 				u.context = delta.context()
@@ -52,7 +52,7 @@ func execute(t *rapid.T, d Data) *execution {
 func (x *execution) state(t *rapid.T) State { return rapid.SampledFrom(x.states).Draw(t, "state") }
 
 func TestLaws(t *testing.T) {
-	for _, d := range []Data{LWW, LWWMap, Siblings, GCounter, PNCounter, ORSet} {
+	for _, d := range []Data{LWW, Siblings, GCounter, PNCounter, ORSet} {
 		rapid.Check(t, func(t *rapid.T) {
 			same := func(law string, a, b State) {
 				if !a.equal(b) || !slices.Equal(a.Updates, b.Updates) {

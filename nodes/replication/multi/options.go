@@ -7,7 +7,7 @@ import (
 	"nines/nodes/ask"
 )
 
-// The verbs of the store, besides ask.Read and ask.Write.
+// The verbs of the store, besides ask.Read, ask.Write and ask.Delete.
 var (
 	// Get returns the values of a key as a list.
 	Get = &ask.Verb{Name: "get", Returns: true, Noun: "get of KEY", Does: "gets the values of KEY"}
@@ -21,7 +21,7 @@ var (
 	Total = &ask.Verb{Name: "total", Returns: true, Number: true, Noun: "total of KEY", Does: "reads the total of KEY"}
 	// Add makes a key an element of the set.
 	Add = &ask.Verb{Name: "add", Mutates: true, Noun: "addition of KEY", Does: "adds KEY to the set"}
-	// Remove takes a key out of the set or the map.
+	// Remove takes a key out of the set.
 	Remove = &ask.Verb{Name: "remove", Mutates: true, Noun: "removal of KEY", Does: "removes KEY"}
 	// Contains returns 1 if a key is in the set, and otherwise 0.
 	Contains = &ask.Verb{Name: "contains", Returns: true, Number: true, Noun: "look-up of KEY", Does: "looks for KEY in the set"}
@@ -34,8 +34,7 @@ type Data uint8
 
 // The types of data.
 const (
-	LWW       Data = iota // a value for each key; the last writer wins, by the primaries' clocks
-	LWWMap                // the same, and a removal is a write of a tombstone
+	LWW       Data = iota // an LWW-map: the last write or delete of a key wins, by the primaries' clocks
 	Siblings              // all concurrent values, told apart by dotted version vectors
 	GCounter              // a counter that only grows
 	PNCounter             // one such counter for increments and one for decrements
@@ -46,14 +45,11 @@ const (
 // Verbs returns what clients can ask for. The usual update comes first.
 func (d Data) Verbs() []*ask.Verb {
 	return [...][]*ask.Verb{
-		LWW: {ask.Write, ask.Read}, LWWMap: {Put, Get, Remove}, Siblings: {Put, Get},
+		LWW: {ask.Write, ask.Read, ask.Delete}, Siblings: {Put, Get},
 		GCounter: {Increment, Total}, PNCounter: {Increment, Decrement, Total},
 		ORSet: {Add, Remove, Contains}, Stock: {Buy},
 	}[d]
 }
-
-// Timed tells whether the last writer wins.
-func (d Data) Timed() bool { return d == LWW || d == LWWMap }
 
 // Counts tells whether a key is a counter.
 func (d Data) Counts() bool { return d == GCounter || d == PNCounter || d == Stock }

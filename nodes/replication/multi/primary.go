@@ -109,7 +109,7 @@ func (p *Primary) accept(op ask.Operation, context State) {
 	o, s, id := &p.options, p.latest[op.Key], Dot{p.actor, p.accepted[op.Key] + 1}
 	u, saw := update{Version{Dot: id, Value: op.Arg}, id, op.Verb, context}, s.Updates
 	switch {
-	case o.Data.Timed():
+	case o.Data == LWW:
 		u.Time = p.env.Now()
 	case o.Data == Siblings:
 		saw = context.Updates

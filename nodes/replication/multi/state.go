@@ -55,7 +55,7 @@ func (d Data) Merge(a, b State) State {
 	all := slices.DeleteFunc(slices.Concat(a.Versions, b.Versions), func(v Version) bool { return v.N <= s.replaced.at(v.Actor) })
 	slices.SortStableFunc(all, Version.Compare)
 	s.Versions = slices.CompactFunc(all, func(v, w Version) bool { return v.Compare(w) == 0 })
-	if n := len(s.Versions); d.Timed() && n > 1 {
+	if n := len(s.Versions); d == LWW && n > 1 {
 		s.Versions = s.Versions[n-1:]
 	}
 	return s
@@ -110,9 +110,7 @@ func (s State) answer(verb *ask.Verb) ask.Answer {
 		a.Result = s.Versions[0].Value
 	case verb == Get, verb == Put:
 		for _, v := range s.Versions {
-			if v.Value != ask.Nil {
-				a.List = append(a.List, v.Value)
-			}
+			a.List = append(a.List, v.Value)
 		}
 	}
 	return a
