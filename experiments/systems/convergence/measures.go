@@ -51,11 +51,13 @@ func Measures() []*experiments.Measure {
 			Doc: "How many acknowledged writes were lost. A write is lost if, at the end of the run, no machine holds it or a write that wins over it. " +
 				"If a write is missing and a machine is down, the number is unknown."},
 		{Name: "discarded", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "writes", Whole: true, Histories: true, Evaluate: discarded,
-			Clause:  "the system SYSTEM discarded VALUE acknowledged writes and kept older ones",
+			Clause:  "the system SYSTEM discarded VALUE acknowledged writes in conflicts",
 			Label:   "acknowledged writes that SYSTEM discarded",
 			Example: "discarded(store)",
-			Doc: "How many acknowledged writes lost a conflict to an older write, which was already stored when they were sent. Wrong clocks cause this if the last writer wins. " +
-				"A write that a later one replaces does not count, even if the later writer never saw it."},
+			Doc: "How many acknowledged writes were discarded to resolve a conflict. Such a write loses to one that was accepted without knowing of it. " +
+				"If the last writer wins, this happens when both sides of a partition write a key, or when a wrong clock lets an older write win. " +
+				"A write that its own side had already replaced does not count. In a quorum store, neither does one that a concurrent write overtook before it was acknowledged. " +
+				"Siblings, counters and sets discard nothing."},
 	}
 }
 

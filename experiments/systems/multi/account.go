@@ -3,7 +3,6 @@ package multi
 import (
 	"maps"
 	"slices"
-	"sort"
 
 	"nines/experiments"
 	"nines/experiments/systems/convergence"
@@ -101,13 +100,7 @@ func (a *account) lost(op *history.Op) bool {
 	})
 }
 
-// discarded tells whether a write lost to one that was stored before it was sent. It can
-// still survive, if all copies of the other were destroyed.
 func (a *account) discarded(op *history.Op) bool {
-	if !a.data == protocol.LWW {
-		return false
-	}
-	all, v := a.keys[op.Key].winners, a.attempts[op.ID].version
-	before := sort.Search(len(all), func(i int) bool { return all[i].stored >= op.Invoke })
-	return before > 0 && all[before-1].Compare(v) > 0 && a.anywhere(op.Key, func(r *replica) bool { return r.Versions[0].Compare(v) > 0 })
+	u := a.attempts[op.ID]
+	return u != nil && u.discarded
 }

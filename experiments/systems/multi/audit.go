@@ -25,16 +25,15 @@ type ledger struct {
 	updates  map[protocol.Dot]*update
 	replicas map[string]*replica
 	outcomes map[uint64]outcome // by the hash of the updates
-	winners  []winner           // in order of time, if the last writer wins
 }
 
 type update struct {
-	id          protocol.Dot
-	op          ask.ID
-	verb        *ask.Verb
-	version     protocol.Version
-	saw         protocol.Updates
-	overwritten bool
+	id        protocol.Dot
+	op        ask.ID
+	verb      *ask.Verb
+	version   protocol.Version
+	saw       protocol.Updates
+	discarded bool
 }
 
 type sighting struct {
@@ -46,12 +45,6 @@ type sighting struct {
 type outcome struct {
 	sighting
 	hash uint64
-}
-
-// winner is a version that beat all that had been stored before.
-type winner struct {
-	protocol.Version
-	stored sim.Time
 }
 
 // replica is one copy of a key, and what it should hold.
@@ -87,9 +80,6 @@ func (a *audit) check(here sighting, key uint64, s protocol.State) {
 	} else if a.diverged == "" && first.hash != s.Hash() {
 		a.diverged = fmt.Sprintf("%s at %v and %s at %v had the same updates of key %d, but different states", first.primary, first.at, here.primary, here.at, key)
 	}
-	if n := len(l.winners); a.data == protocol.LWW && (n == 0 || s.Versions[0].Compare(l.winners[n-1].Version) > 0) {
-		l.winners = append(l.winners, winner{s.Versions[0], here.at})
-	}
 	r := l.replicas[here.primary]
 	if r == nil {
 		r = &replica{counted: make(map[ask.ID]bool)}
@@ -116,7 +106,7 @@ func (r *replica) apply(d protocol.Data, u *update) {
 	}
 }
 
-// judge says what is wrong with the copy, and marks the writes that it has overwritten.
+// judge says what is wrong with the copy, and marks the writes that it has discarded.
 func (r *replica) judge(d protocol.Data) (fault string) {
 	added := slices.ContainsFunc(r.live, func(u *update) bool { return u.verb == protocol.Add })
 	switch {
@@ -131,7 +121,7 @@ func (r *replica) judge(d protocol.Data) (fault string) {
 	}
 	for _, u := range r.live {
 		if !slices.Contains(r.Versions, u.version) {
-			u.overwritten, fault = true, fmt.Sprintf("had dropped the value %v, which no later writer had seen", u.version.Value)
+			u.discarded, fault = true, fmt.Sprintf("had dropped the value %v, which no later writer had seen", u.version.Value)
 		}
 	}
 	if fault == "" && len(r.Versions) > len(r.live) {

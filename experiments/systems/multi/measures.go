@@ -16,11 +16,6 @@ func ownMeasures() []*experiments.Measure {
 			Clause: "an answer of SYSTEM had VALUE values on average WHEN",
 			Label:  "values in an answer of SYSTEM WHEN",
 			Doc:    "The mean number of values in the answer to a get or a put. It is 1 without conflicts. The client has to merge the values. Answers without a value do not count."},
-		{Name: "overwritten", Unit: experiments.Count, Counts: "writes", Check: only(isValues), Evaluate: overwritten,
-			Clause: "the system SYSTEM dropped VALUE acknowledged writes in conflicts",
-			Label:  "acknowledged writes that SYSTEM dropped in conflicts",
-			Doc: "How many acknowledged writes a copy dropped for a write that did not know of them. If the last writer wins, each conflict costs one, even with perfect clocks. " +
-				"A write that its own side of a partition had already replaced does not count."},
 		{Name: "oversold", Unit: experiments.Count, Counts: "items", Check: only(isStock), Evaluate: oversold,
 			Clause: "the system SYSTEM sold VALUE items that it did not have",
 			Label:  "items that SYSTEM sold and did not have",
@@ -78,16 +73,6 @@ func siblings(o *experiments.Observation, args experiments.Arguments) experiment
 			if op := &h[i]; len(op.List) > 0 && w.From <= op.Invoke && op.Invoke < w.To {
 				q.Num, q.Den = q.Num+int64(len(op.List)), q.Den+1
 			}
-		}
-	}
-	return q
-}
-
-func overwritten(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	q, a := experiments.Quantity{Unit: experiments.Count}, o.Account(args["system"]).(*account)
-	for _, op := range asked(o, args) {
-		if u := a.attempts[op.ID]; op.Outcome == ask.OK && u != nil && u.overwritten {
-			q.Num++
 		}
 	}
 	return q

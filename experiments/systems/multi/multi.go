@@ -130,7 +130,7 @@ func (o *options) needs(fits func(protocol.Data) bool) error {
 // Specialize returns the kind for the type of data.
 func (o *options) Specialize(kind experiments.System) *experiments.System {
 	kind.Verbs, kind.Model = o.Data.Verbs(), o.model()
-	own := []string{"overwritten(%s)", "discarded(%s)"}
+	own := []string{"discarded(%s)"}
 	switch {
 	case isSiblings(o.Data):
 		own = []string{"siblings(%s)", "exact-siblings(%s)"}

@@ -84,31 +84,31 @@ func TestMutation9RetriedIncrement(t *testing.T) {
 
 func TestMutation13Skew(t *testing.T) {
 	const steps, skew = "{at: 1s, site: A, write: 0}, {at: 2s, site: B, write: 0}", "faults.skew={clock-jump: s.A1, by: 5s, at: 500ms}"
-	expect(t, scripted("lww", steps), "discarded(s) = 0; overwritten(s) = 0")
-	expect(t, scripted("lww", steps), "discarded(s) = 1; overwritten(s) = 1; lost(s) = 0", skew)
-	expect(t, scripted("siblings", strings.ReplaceAll(steps, "write", "put")), "discarded(s) = 0; overwritten(s) = 0", skew)
+	expect(t, scripted("lww", steps), "discarded(s) = 0")
+	expect(t, scripted("lww", steps), "discarded(s) = 1; lost(s) = 0", skew)
+	expect(t, scripted("siblings", strings.ReplaceAll(steps, "write", "put")), "discarded(s) = 0", skew)
 }
 
 func TestMutation13Ties(t *testing.T) {
 	mutation(t, scripted("lww", "{at: 1s, user: 1, machine: s.A1, write: 0}, {at: 1s, user: 2, machine: s.B1, write: 0}"),
-		"ties-by-arrival", "overwritten(s) = 1; discarded(s) = 0", "not strong-convergence(s); not converges(s, 3s)")
+		"ties-by-arrival", "discarded(s) = 1", "not strong-convergence(s); not converges(s, 3s)")
 }
 
 func TestMutation13ServerVectorsOverwrite(t *testing.T) {
 	mutation(t, scripted("siblings", "{at: 1s, user: 1, machine: s.A1, put: 0}, {at: 2s, user: 2, machine: s.A1, put: 0}"),
-		"server-vectors", "exact-siblings(s); siblings(s) = 1.5", "not exact-siblings(s); overwritten(s) = 1")
+		"server-vectors", "exact-siblings(s); siblings(s) = 1.5", "not exact-siblings(s); discarded(s) = 1")
 }
 
 func TestMutation13ClientVectorsOverwrite(t *testing.T) {
 	mutation(t, scripted("siblings", "{at: 1s, user: 1, machine: s.A1, put: 0}, {at: 1.01s, user: 1, machine: s.B1, get: 0}, {at: 1.02s, user: 1, machine: s.B1, put: 0}"),
-		"client-vectors", "exact-siblings(s); overwritten(s) = 0", "not exact-siblings(s); overwritten(s) >= 1")
+		"client-vectors", "exact-siblings(s); discarded(s) = 0", "not exact-siblings(s); discarded(s) >= 1")
 }
 
 // With dots, a key has at most one sibling for each of the 8 users.
 func TestMutation13SiblingExplosion(t *testing.T) {
 	for _, bug := range []string{"no-dots", "pruned-vectors"} {
 		mutation(t, busy("siblings", "put: 100%"), bug, "exact-siblings(s); siblings(s) <= 8",
-			"not exact-siblings(s); overwritten(s) = 0; siblings(s) >= 12", "load.users.keys=uniform(1)")
+			"not exact-siblings(s); discarded(s) = 0; siblings(s) >= 12", "load.users.keys=uniform(1)")
 	}
 }
 
@@ -126,7 +126,7 @@ func TestMutation14RemoveUnseen(t *testing.T) {
 
 func TestMutation14TieOfWriteAndDelete(t *testing.T) {
 	mutation(t, scripted("lww", "{at: 1s, user: 1, machine: s.A1, write: 0}, {at: 1s, user: 2, machine: s.B1, delete: 0}"),
-		"ties-by-arrival", "overwritten(s) = 1", "not strong-convergence(s); not converges(s, 3s)")
+		"ties-by-arrival", "discarded(s) = 1", "not strong-convergence(s); not converges(s, 3s)")
 }
 
 // Bare operations are right as long as each arrives once and in order.

@@ -29,6 +29,9 @@ type writes struct {
 	survivors map[uint64]protocol.Entry // has every written key; Account fills in the entries
 	purged    map[uint64]protocol.Entry // by key: the newest tombstone that a machine has purged
 	zombies   map[ask.Value]bool
+
+	acknowledged map[ask.Value]bool
+	unseen       map[ask.Value]bool // has every replaced write; true if the first to replace it was already acknowledged
 }
 
 // account is what a run leaves for the measures.
@@ -46,7 +49,7 @@ type winner struct {
 func newWrites() writes {
 	return writes{
 		stamped: make(map[ask.Value]protocol.Entry), winners: make(map[uint64][]winner), survivors: make(map[uint64]protocol.Entry),
-		purged: make(map[uint64]protocol.Entry), zombies: make(map[ask.Value]bool),
+		purged: make(map[uint64]protocol.Entry), zombies: make(map[ask.Value]bool), acknowledged: make(map[ask.Value]bool), unseen: make(map[ask.Value]bool),
 	}
 }
 
@@ -55,8 +58,14 @@ func (b *built) Stamped(e protocol.Entry) {
 	b.writes.stamped[e.Value], b.writes.survivors[e.Key] = e, protocol.Entry{}
 }
 
+// Acknowledged notes that a write has met its level.
+func (b *built) Acknowledged(e protocol.Entry) { b.writes.acknowledged[e.Value] = true }
+
 // Stored notes the new value of a copy.
-func (b *built) Stored(owner nodes.ID, e protocol.Entry) {
+func (b *built) Stored(owner nodes.ID, old, e protocol.Entry) {
+	if _, replaced := b.writes.unseen[old.Value]; !replaced {
+		b.writes.unseen[old.Value] = b.writes.acknowledged[e.Value]
+	}
 	b.ledger.Holds(owner, e.Key, uint64(e.Visible()))
 	b.findZombie(e.Key)
 	if all := b.writes.winners[e.Key]; all == nil || e.Beats(all[len(all)-1].Entry) {
@@ -150,10 +159,14 @@ func (w writes) lost(op *history.Op) bool {
 	return e.Beats(w.survivors[op.Key]) && e.Beats(w.purged[op.Key])
 }
 
-// discarded tells whether a write lost to one that was stored before it was sent. It can
-// still survive, if all copies of the other were destroyed.
+// discarded tells whether a write lost to an earlier one, or to a later one that was
+// acknowledged by owners that did not have it. It can still survive, if all copies of the
+// other were destroyed.
 func (w writes) discarded(op *history.Op) bool {
 	all, e := w.winners[op.Key], w.entry(op)
-	before := sort.Search(len(all), func(i int) bool { return all[i].stored >= op.Invoke })
-	return before > 0 && all[before-1].Beats(e) && w.survivors[op.Key] != e
+	i := sort.Search(len(all), func(i int) bool { return all[i].Beats(e) })
+	if i == len(all) || w.survivors[op.Key] == e {
+		return false
+	}
+	return all[i].stored < op.Invoke || all[i].stored > op.Return && w.unseen[e.Value]
 }

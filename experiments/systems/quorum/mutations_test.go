@@ -164,3 +164,15 @@ measure: {to: 10s}`
 	expect(t, text, "converges(store, 10ms); discarded(store) = 0")
 	expect(t, text, "not converges(store, 5s); unrepaired(store) = 1", "systems.store.ties=arrival")
 }
+
+// A writes twice, and then B. Only A's second write is in conflict, and only in a cut.
+func TestBothSidesOfACutWrite(t *testing.T) {
+	const text = `
+sites: {A: 1, B: 1}
+links: {default: 20ms, local: 1ms}
+systems: {store: {kind: quorum, write: one}}
+load: {users: {calls: store, script: [{at: 1s, site: A, write: 0}, {at: 2s, site: A, write: 0}, {at: 3s, site: B, write: 0}]}}
+measure: {to: 8s}`
+	expect(t, text, "discarded(store) = 0")
+	expect(t, text, "discarded(store) = 1; lost(store) = 0", "faults.cut={partition: [A, B], at: 0s, for: 4s}")
+}

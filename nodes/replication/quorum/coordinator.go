@@ -190,6 +190,7 @@ func (op *operation) count(r route, reply nodes.Message) {
 	op.decided = true
 	switch {
 	case op.write:
+		op.options.Observer.Acknowledged(op.entry)
 		op.answer(ask.Answer{Outcome: ask.OK})
 	case op.options.Repair == RepairBlocking:
 		op.repair(op.answer)

@@ -85,14 +85,16 @@ type Options struct {
 // Observer is told what members do, for measurements. It must not act on the world.
 type Observer interface {
 	Stamped(e Entry)                       // a coordinator sends a new write
-	Stored(owner nodes.ID, e Entry)        // an owner has a new value on its disk
+	Acknowledged(e Entry)                  // a write has met its level
+	Stored(owner nodes.ID, old, e Entry)   // an owner has a new value on its disk
 	Purged(tombstone Entry)                // a machine has dropped a tombstone after its grace period
 	Recovered(machine nodes.ID, m *Member) // a machine has read its disk after a start
 }
 
 type unobserved struct{}
 
-func (unobserved) Stamped(Entry)               {}
-func (unobserved) Stored(nodes.ID, Entry)      {}
-func (unobserved) Purged(Entry)                {}
-func (unobserved) Recovered(nodes.ID, *Member) {}
+func (unobserved) Stamped(Entry)                 {}
+func (unobserved) Acknowledged(Entry)            {}
+func (unobserved) Stored(nodes.ID, Entry, Entry) {}
+func (unobserved) Purged(Entry)                  {}
+func (unobserved) Recovered(nodes.ID, *Member)   {}

@@ -93,8 +93,9 @@ func (m *Member) keep(owner nodes.ID, entries []Entry, done func()) {
 		pending++
 		r := record{put, owner, e}
 		m.env.Keep(r.encode(), func() {
+			old := m.Owned(e.Key)
 			if changed := m.apply(r); changed && owner == m.env.ID() {
-				m.options.Observer.Stored(owner, e)
+				m.options.Observer.Stored(owner, old, e)
 			} else if changed {
 				m.env.Tell(hinted, 1)
 			}
