@@ -30,7 +30,7 @@ func traffic() []*experiments.Measure {
 			Label:    "bytes of KINDS messages per operation of OF",
 			Example:  "bytes(store)",
 			Doc: "How many bytes were sent for each operation. It counts the same messages as the measure messages. " +
-				"Within a register, primary or quorum store, a message has 64 bytes of headers, and 8 bytes for each key, value or other number. Real values are often larger. " +
+				"Within a replicated store or a cache, a message has 64 bytes of headers, and 8 bytes for each key, value or other number. Real values are often larger. " +
 				"A message that does not tell its size counts as 128 bytes."},
 	}
 }

@@ -8,9 +8,6 @@ import (
 	"nines/sim"
 )
 
-// plainBytes is what the network assumes for an ask.Request or an ask.Answer.
-const plainBytes = 128
-
 // The messages between a primary and a client of Siblings.
 type (
 	request struct {
@@ -22,14 +19,6 @@ type (
 		context State
 	}
 )
-
-// Size returns the bytes on the network.
-func (r request) Size() int64 { return plainBytes + r.context.size() }
-
-// Size returns the bytes on the network.
-func (r response) Size() int64 { return plainBytes + r.context.size() + 8*int64(len(r.List)) }
-
-func (s State) size() int64 { return int64(len(s.encode(make([]byte, 0, 256)))) }
 
 // Fold folds the request into the digest of a run.
 func (r request) Fold(d *sim.Digest) {

@@ -7,8 +7,7 @@ import (
 	"nines/sim"
 )
 
-// encode appends a state as it travels on the network. Actors and values take 8 bytes,
-// and other numbers as few as they need.
+// encode appends a state without its Updates.
 func (s State) encode(b []byte) []byte {
 	b = binary.AppendVarint(b, int64(len(s.Versions)))
 	for _, v := range s.Versions {

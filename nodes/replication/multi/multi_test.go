@@ -97,11 +97,11 @@ func counter(actors uint64) (s State) {
 	return s
 }
 
-// A key takes 12 bytes and each entry 9. A delta has one entry, however many there are.
+// Each entry takes 16 bytes. A delta has one entry, however many there are.
 func TestSizes(t *testing.T) {
 	s, o := counter(20), Options{Data: GCounter}
 	for entries, s := range map[int64]State{20: s, 1: o.delta(s, update{verb: Increment})} {
-		if got, want := (changes{all: []change{{0, s}}}).Size(), headerBytes+12+9*entries; got != want {
+		if got, want := (changes{all: []change{{0, s}}}).Size(), 88+16*entries; got != want {
 			t.Errorf("%d entries take %d bytes, want %d", entries, got, want)
 		}
 	}

@@ -24,21 +24,6 @@ type (
 	merged struct{ actor uint64 } // the changes are on the disk
 )
 
-// headerBytes is about what Ethernet, IP, TCP, a frame and the actor take.
-const headerBytes = 80
-
-// Size returns the bytes on the network.
-func (merged) Size() int64 { return headerBytes }
-
-// Size returns the bytes on the network.
-func (m changes) Size() int64 {
-	size := int64(headerBytes)
-	for _, c := range m.all {
-		size += 8 + c.delta.size()
-	}
-	return size
-}
-
 // String sums up the message for a trace.
 func (m changes) String() string {
 	if len(m.all) == 1 {

@@ -30,6 +30,7 @@ func (p purge) Fold(d *sim.Digest) {
 	}
 }
 
+func (p purge) Size() int64     { return nodes.WireSize(1 + int64(len(p.keys))) }
 func (p purge) String() string  { return fmt.Sprint("purge keys ", p.keys) }
 func (p purged) String() string { return fmt.Sprint("purged keys ", p.keys) }
 
