@@ -75,7 +75,7 @@ func (o *options) Params() []param.Param {
 		{Name: "stock", Value: param.Int(&o.Stock, 0), Default: "0", Doc: "items of each key that are for sale, with \"data: stock\""},
 		{Name: "escrow", Value: param.Bool(&o.Escrow), Default: "false",
 			Doc: "the stock is divided evenly beforehand, and each primary sells only its share; shares never move, and a primary that loses its disk loses the rest of its share"},
-		{Name: "bug", Value: enumerated(&o.Bug, bugNames), Default: "none",
+		{Name: "defect", Value: enumerated(&o.Bug, bugNames), Default: "none",
 			Doc: "a deliberate bug; old-identity: a primary that lost its disk counts from 0 under its old name; ties-by-arrival: of two writes with the same time, the first to arrive wins; " +
 				"server-vectors: a put replaces all earlier puts at its primary; no-dots: a put replaces all siblings or none; client-vectors: clients number their puts from their last answer; " +
 				"pruned-vectors: a client's vector keeps one entry; merge-by-sum: copies of a counter are added up; one-vector: increments and decrements are sent as one number; " +
@@ -101,9 +101,9 @@ func (o *options) Check(*experiments.Scenario) (string, error) {
 	case o.Deduplicate && !isCounter(o.Data):
 		return "deduplicate", o.needs(isCounter)
 	case o.FullState && (o.Bug == protocol.OneVector || o.Bug == protocol.BareOperations):
-		return "bug", errors.New("this bug needs \"send: delta\"")
+		return "defect", errors.New("this bug needs \"send: delta\"")
 	}
-	return "bug", o.needs(o.Bug.Fits)
+	return "defect", o.needs(o.Bug.Fits)
 }
 
 func isStock(d protocol.Data) bool    { return d == protocol.Stock }

@@ -73,7 +73,7 @@ func mutation(t *testing.T, text, bug, clean, broken string, settings ...string)
 	t.Helper()
 	expect(t, text, sound+"; "+clean, settings...)
 	expect(t, text, sound+"; "+clean, append(settings, "systems.s.send=state")...)
-	expect(t, text, broken, append(settings, "systems.s.bug="+bug)...)
+	expect(t, text, broken, append(settings, "systems.s.defect="+bug)...)
 }
 
 func TestMutation9RetriedIncrement(t *testing.T) {
@@ -137,7 +137,7 @@ func TestMutation14BareOperations(t *testing.T) {
 		{counter, "exact-counts(s)", "loss: 30%", "not converges(s, 2s)"},
 		{set, "add-wins(s)", "delay: exponential(200ms)", "not add-wins(s)"},
 	} {
-		expect(t, c.text, sound+"; "+c.check, "faults.cut.for=0s", "systems.s.bug=bare-operations")
+		expect(t, c.text, sound+"; "+c.check, "faults.cut.for=0s", "systems.s.defect=bare-operations")
 		mutation(t, c.text, "bare-operations", c.check, c.broken, "faults.cut.for=0s", "faults.bad={degrade: [A, B], at: 0s, for: 2s, "+c.harm+"}")
 	}
 }
@@ -199,11 +199,11 @@ func TestReadsUseTheStoresOwnVerb(t *testing.T) {
 
 func TestWrongScenarios(t *testing.T) {
 	for setting, want := range map[string]string{
-		"systems.s.data=stock":  "how many items",
-		"systems.s.data=or-set": "increment",
-		"systems.s.escrow=true": "data is stock, not g-counter",
-		"systems.s.bug=no-dots": "data is siblings, not g-counter",
-		"expect=[add-wins(s)]":  "data is or-set, not g-counter",
+		"systems.s.data=stock":     "how many items",
+		"systems.s.data=or-set":    "increment",
+		"systems.s.escrow=true":    "data is stock, not g-counter",
+		"systems.s.defect=no-dots": "data is siblings, not g-counter",
+		"expect=[add-wins(s)]":     "data is or-set, not g-counter",
 	} {
 		if _, err := decode.File("wrong", []byte(busy("g-counter", "increment: 100%")), []string{setting}, registry()); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", setting, err, want)
