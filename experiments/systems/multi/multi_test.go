@@ -2,6 +2,7 @@ package multi_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -208,5 +209,13 @@ func TestWrongScenarios(t *testing.T) {
 		if _, err := decode.File("wrong", []byte(busy("g-counter", "increment: 100%")), []string{setting}, registry()); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", setting, err, want)
 		}
+	}
+}
+
+// A hunt takes its rules from the usual measures.
+func TestConvergenceIsUsuallyJudged(t *testing.T) {
+	all := scenariotest.Decode(t, registry(), busy("lww", "write: 100%")).Variants[0].Measures
+	if !slices.ContainsFunc(all, func(e experiments.Expression) bool { return e.Text == "strong-convergence(s)" }) {
+		t.Error("strong-convergence(s) is not measured")
 	}
 }
