@@ -57,6 +57,15 @@ type Plain struct {
 	BytesPerSecond int64
 }
 
+// Syncing returns a Plain disk with this latency of a sync. If that is 0, writes have no
+// latency either, so that one setting takes the disk out of an experiment.
+func Syncing(sync dist.Distribution) Plain {
+	if sync != nil && sync.Mean() == 0 {
+		return Plain{Write: sync, Sync: sync}
+	}
+	return Plain{Sync: sync}
+}
+
 // check panics when no disk is like that.
 func (m Plain) check(name string) {
 	if m.BytesPerSecond < 0 {

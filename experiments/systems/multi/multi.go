@@ -80,7 +80,7 @@ func (o *options) Params() []param.Param {
 				"server-vectors: a put replaces all earlier puts at its primary; no-dots: a put replaces all siblings or none; client-vectors: clients number their puts from their last answer; " +
 				"pruned-vectors: a client's vector keeps one entry; merge-by-sum: copies of a counter are added up; one-vector: increments and decrements are sent as one number; " +
 				"remove-unseen: a remove also takes adds that it never saw; bare-operations: operations are sent once and applied as they arrive"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of a machine's disk takes"},
+		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of a machine's disk takes; a write takes 20us more, unless this is 0s"},
 	}
 }
 
@@ -156,7 +156,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 			i := int64(len(b.All))
 			b.All = append(b.All, w.AddMachine(name, site.Name, nodes.Spec{
 				Boot: func() nodes.Protocol { return protocol.New(o.settings(b, i)) },
-				Disk: &disk.Options{Model: disk.Plain{Sync: o.disk}},
+				Disk: &disk.Options{Model: disk.Syncing(o.disk)},
 			}))
 		}
 	}

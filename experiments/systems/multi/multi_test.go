@@ -219,3 +219,7 @@ func TestConvergenceIsUsuallyJudged(t *testing.T) {
 		t.Error("strong-convergence(s) is not measured")
 	}
 }
+
+func TestDiskOfNoTime(t *testing.T) {
+	expect(t, scripted("lww", "{at: 1s, site: A, write: 0}"), "latency(users) <= 2.01ms", "systems.s.disk=0s")
+}

@@ -83,7 +83,7 @@ func (o *options) Params() []param.Param {
 			Doc: "how many of the latest operations the store remembers, as with the retryable writes of MongoDB. A retry of one of these gets its answer and has no second effect. " +
 				"A retry that comes later is treated as a new operation. 0: none, so that every retry may write again"},
 		{Name: "route", Value: param.Group(&o.route, "kind"), Default: "direct", Doc: "how clients find the primary"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of a machine's disk takes"},
+		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of a machine's disk takes; a write takes 20us more, unless this is 0s"},
 		{Name: "defect", Value: param.Choice(d, "none volatile-votes any-backup unchecked-epochs volatile-identities early-comparison",
 			protocol.Defects{}, protocol.Defects{VolatileVotes: true}, protocol.Defects{AnyBackup: true}, protocol.Defects{UncheckedEpochs: true},
 			protocol.Defects{VolatileIdentities: true}, protocol.Defects{EarlyComparison: true}), Default: "none",

@@ -33,7 +33,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	s.options.Acts = s.look
 	s.All = w.AddMachines(name, o.Replicas, nodes.Spec{
 		Boot: func() nodes.Protocol { return protocol.New(s.options) },
-		Disk: &disk.Options{Model: disk.Plain{Sync: o.disk}},
+		Disk: &disk.Options{Model: disk.Syncing(o.disk)},
 	})
 	s.promoted = s.All[0]
 	w.Cluster.SetMembers(s.All)

@@ -58,7 +58,7 @@ func (o *options) Params() []param.Param {
 		{Name: "guarantee", Value: param.Choice(&o.AtMostOnce, "at-least-once at-most-once", false, true), Default: "at-least-once",
 			Doc: "at-least-once: delete a message when it is acknowledged; it can then be handled twice. at-most-once: delete a message before it is delivered; it can then be lost"},
 		{Name: "sync", Value: param.Bool(&o.sync), Default: "true", Doc: "confirm a message when the disk has synced it; false: confirm it at once, and a crash can lose it"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of the disk takes; the queue syncs before it confirms a message, and again before it delivers it"},
+		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of the disk takes; the queue syncs before it confirms a message, and again before it delivers it; a write takes 20us more, unless this is 0s"},
 	}
 }
 
@@ -125,7 +125,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	}
 	machines := w.AddMachines(name, o.Replicas, nodes.Spec{
 		Boot: func() nodes.Protocol { return protocol.New(settings) },
-		Disk: &disk.Options{Model: disk.Plain{Sync: o.disk}},
+		Disk: &disk.Options{Model: disk.Syncing(o.disk)},
 	})
 	w.Cluster.SetMembers(machines)
 	return built{experiments.Servers{World: w, All: machines, Codec: ask.Plain{}}, settings.Ledger}

@@ -192,17 +192,13 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 func (o *options) add(w *experiments.World, name string, b *built, sites []param.Site, members []nodes.ID) (added []nodes.ID) {
 	read, _ := o.Level(o.read, false) // Check has seen the errors
 	write, _ := o.Level(o.write, true)
-	model := disk.Plain{Sync: o.disk}
-	if o.disk.Mean() == 0 {
-		model.Write = o.disk
-	}
 	for _, site := range sites {
 		settings := o.Options
 		settings.Site, settings.Observer = site.Name, b
 		settings.Read, settings.Write = protocol.Level(read), protocol.Level(write)
 		added = append(added, w.AddMachines(name, []param.Site{site}, nodes.Spec{
 			Boot: func() nodes.Protocol { return protocol.New(b.ring, settings) },
-			Disk: &disk.Options{Model: model}, Members: members,
+			Disk: &disk.Options{Model: disk.Syncing(o.disk)}, Members: members,
 		})...)
 	}
 	return added

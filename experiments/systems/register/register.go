@@ -62,7 +62,7 @@ func (o *options) Params() []param.Param {
 			Doc: "how versions with the same counter are told apart; operation: by the id of the write; node: by the coordinator, which is a deliberate bug"},
 		{Name: "sync", Value: param.Bool(&o.sync), Default: "true", Doc: "acknowledge a write when the disk has synced it; false: acknowledge it earlier, and a crash can lose it"},
 		{Name: "quorum-timeout", Value: param.Duration(&o.timeout, time.Microsecond, param.Day), Default: "500ms", Doc: "how long a coordinator waits for replicas; keep it below the clients' deadline"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of a replica's disk takes"},
+		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of a replica's disk takes; a write takes 20us more, unless this is 0s"},
 	}
 }
 
@@ -116,7 +116,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	settings := o.settings()
 	spec := nodes.Spec{
 		Boot: func() nodes.Protocol { return protocol.New(settings) },
-		Disk: &disk.Options{Model: disk.Plain{Sync: o.disk}},
+		Disk: &disk.Options{Model: disk.Syncing(o.disk)},
 	}
 	replicas := w.AddMachines(name, o.Replicas, spec)
 	w.Cluster.SetMembers(replicas)
