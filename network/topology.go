@@ -3,6 +3,8 @@ package network
 import (
 	"slices"
 	"time"
+
+	"nines/sim/dist"
 )
 
 // Topology says which links join which sites. A site is any place that
@@ -66,4 +68,9 @@ func (t *Topology) Link(from, to string) Link {
 		return t.Local
 	}
 	return t.Default
+}
+
+// MeanLatency returns that of the link from one site to another, without jitter.
+func (t *Topology) MeanLatency(from, to string) time.Duration {
+	return time.Duration(dist.Saturate(t.Link(from, to).orDefault().Latency.Mean()))
 }

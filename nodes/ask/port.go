@@ -31,9 +31,9 @@ type Port struct {
 	// answer of the whole system, even that it cannot.
 	Spread bool
 
-	// Local tells of a Spread system that each site has all keys. A client spreads them
-	// over the machines at its own site, or over all machines if its site has none.
-	Local bool
+	// Distance is set for a Spread system in which each site has all keys. A client spreads
+	// them over the nearest machines, and turns to the next nearest if these fail.
+	Distance func(from, to string) time.Duration
 }
 
 // Machine is one that may be asked.

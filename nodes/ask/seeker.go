@@ -1,7 +1,7 @@
 package ask
 
 import (
-	"slices"
+	"math"
 	"time"
 
 	"nines/nodes"
@@ -38,13 +38,32 @@ func newSeeker(env *nodes.Env, p Port, h Habits) *seeker {
 
 // spread has a session for the keys of each machine.
 func (s *seeker) spread() {
-	near := func(m Machine) bool { return m.Site == s.habits.Site }
-	local := s.Local && slices.ContainsFunc(s.Machines, near)
-	for i, m := range s.Machines {
-		if !local || near(m) {
-			s.sessions = append(s.sessions, session{home: int32(i), at: int32(i)})
+	near := s.nearest(func(int32) bool { return true })
+	for i := range int32(len(s.Machines)) {
+		if near(i) {
+			s.sessions = append(s.sessions, session{home: i, at: i})
 		}
 	}
+}
+
+// nearest narrows a choice of machines to the nearest, if the port has distances.
+func (s *seeker) nearest(such func(machine int32) bool) func(int32) bool {
+	if s.Distance == nil {
+		return such
+	}
+	distance := func(i int32) time.Duration {
+		if site := s.Machines[i].Site; site != s.habits.Site {
+			return s.Distance(s.habits.Site, site)
+		}
+		return math.MinInt64 // even if all links are alike
+	}
+	least := time.Duration(math.MaxInt64)
+	for i := range int32(len(s.Machines)) {
+		if such(i) {
+			least = min(least, distance(i))
+		}
+	}
+	return func(i int32) bool { return such(i) && distance(i) == least }
 }
 
 // settle gives every session a home: a machine at its own site, if there is any.
@@ -189,7 +208,7 @@ func (s *seeker) patience(a *Attempt, left time.Duration) time.Duration {
 
 // leave moves a session away from the machine that disappointed it, to one that the
 // attempt has not asked yet, and the session not in vain, at another site if there is
-// one. The client of a Local system prefers its own site. found tells whether there was any.
+// one. With distances it takes the nearest. found tells whether there was any.
 func (s *seeker) leave(now sim.Time, a *Attempt, u *session) (found bool) {
 	fresh := func(i int32) bool { return a.tried>>(i%64)&1 == 0 }
 	if fresh(u.at) { // another operation of the session has moved it
@@ -198,12 +217,7 @@ func (s *seeker) leave(now sim.Time, a *Attempt, u *session) (found bool) {
 	u.failed |= 1 << (u.at % 64)
 	site, draws := s.Machines[u.at].Site, s.env.Draw("choice of "+s.Name)
 	hopeful := func(i int32) bool { return fresh(i) && u.failed>>(i%64)&1 == 0 }
-	at, found := s.pick(draws, func(i int32) bool {
-		if s.Local {
-			return hopeful(i) && s.Machines[i].Site == s.habits.Site
-		}
-		return hopeful(i) && s.Machines[i].Site != site
-	})
+	at, found := s.pick(draws, s.nearest(func(i int32) bool { return hopeful(i) && (s.Distance != nil || s.Machines[i].Site != site) }))
 	if !found {
 		at, found = s.pick(draws, hopeful)
 	}

@@ -53,7 +53,7 @@ func (o *options) Params() []param.Param {
 		{Name: "machines", Value: param.Places(&o.Replicas), Default: "1",
 			Doc: "machines, each with a memory and keys of its own"},
 		{Name: "edge", Value: param.Bool(&o.edge),
-			Doc: "true: clients ask the machines at their own site, and others only when these fail, so each site has its own copy of a key. Clients whose site has no machine use all machines, however far away. Default: a key has one machine for all sites"},
+			Doc: "true: clients ask the machines at their own site, so each site has its own copy of a key. If there are none, or these fail, clients ask the machines with the lowest mean latency. Default: a key has one machine for all sites"},
 		{Name: "calls", Value: param.Systems(&o.calls), Doc: "the system behind the cache, and the policies around each call"},
 		{Name: "size", Value: param.Int(&o.Size, 1, sizeMax), Default: "10000", Doc: "keys that a machine can hold; a further key evicts the least recently used one"},
 		{Name: "ttl", Value: param.Duration(&o.TTL, 1, param.Day), Doc: "time to live: how long a value is served, counted from the moment when the cache asked for it; default: until the key is written or evicted"},
@@ -132,7 +132,10 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 // Port returns the machines, each of which has keys of its own.
 func (t *tier) Port() ask.Port {
 	port := t.Servers.Port()
-	port.Spread, port.Local = true, t.edge
+	port.Spread = true
+	if t.edge {
+		port.Distance = t.World.Scenario.Topology.MeanLatency
+	}
 	return port
 }
 

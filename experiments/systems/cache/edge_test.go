@@ -65,3 +65,16 @@ func TestClientsStayNear(t *testing.T) {
 		}
 	}
 }
+
+// C is the nearest site for both B and origin.
+func TestClientsTakeTheNearestSite(t *testing.T) {
+	for _, setting := range []string{"load.reader.at=origin", "faults.f={kill: cdn.B, at: 500ms, for: 9s}"} {
+		o := observe(t, oneWrite, "sites.C=1", "systems.cdn.machines={A: 1, B: 1, C: 1}", "links={default: 20ms, B/C: 5ms, C/origin: 5ms}",
+			"load.reader.keys=uniform(20)", "measure.to=2s", setting)
+		for _, op := range o.Load("reader").Ops {
+			if got := o.Machines[op.Node]; got != "cdn.C1" {
+				t.Fatalf("with %s, %s was asked", setting, got)
+			}
+		}
+	}
+}
