@@ -99,7 +99,7 @@ func checkJudged(s *experiments.Scenario, rule check.Rule, of string) error {
 		return fmt.Errorf("a %s has operations of its own, and no model that says which answers are right", p.Kind.Kind)
 	}
 	if p := judged(s, of); p != nil && p.Kind.Model != nil && rule.Name != "linearizable" {
-		return fmt.Errorf("a %s keeps no values that clients read: only linearizable(%s) can be judged", p.Kind.Kind, of)
+		return fmt.Errorf("this rule is about read and write, and %s has other operations: judge linearizable(%s)", p.Name, of)
 	}
 	for _, l := range s.Loads {
 		if p := judged(s, of); p != nil && !rule.JudgesDeletes() && s.Store(l.Calls) == p.Name && deletes(l) {

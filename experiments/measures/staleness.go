@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/nodes/ask"
 	"nines/workloads/check"
 	"nines/workloads/history"
 	"nines/workloads/measure"
@@ -98,6 +99,9 @@ func checkStale(s *experiments.Scenario, args experiments.Arguments) error {
 	for _, name := range args.Loads() {
 		if s.Store(s.Load(name).Calls) == "" {
 			return fmt.Errorf("what %s asks for leads to no store: nothing can be stale", name)
+		}
+		if p := judged(s, name); !slices.Contains(p.Kind.Verbs, ask.Read) {
+			return fmt.Errorf("only the operation read can be stale, and %s does not have it", p.Name)
 		}
 	}
 	return nil

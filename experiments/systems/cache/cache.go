@@ -4,6 +4,7 @@ import (
 	"embed"
 	"errors"
 	"fmt"
+	"slices"
 
 	"nines/experiments"
 	"nines/experiments/measures"
@@ -24,7 +25,7 @@ func Kind() *experiments.System {
 		Kind: "cache",
 		Doc: "A cache in front of another system. It answers reads from memory if it can. Otherwise it asks the store, and keeps the answer. Writes go to the store, and then " +
 			"the key is removed from memory. When the memory is full, the least recently used key is evicted. A crash empties the memory. Each key belongs to one of the machines, as with clients of " +
-			"memcached. While that machine is down, another one has the key, and some reads may be stale, for at most the ttl. The cache refuses operations on several keys. " +
+			"memcached. While that machine is down, another one has the key, and some reads may be stale, for at most the ttl. The cache refuses operations on several keys. A read-level applies only to reads that miss. " +
 			"With edge: true, it is a content delivery network: each site keeps its own copies for the clients there.",
 		Single:   true,
 		Usual:    []string{"hit-rate(%s)"},
@@ -81,6 +82,8 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 		return "calls." + o.calls[0].Name + "." + param, err
 	}
 	switch {
+	case !slices.Contains(s.Verbs(o.calls[0].Name), ask.Read):
+		return "calls", fmt.Errorf("a cache keeps only the answers to read, and %s has no such operation", o.calls[0].Name)
 	case o.Size > sizeMax/o.Machines():
 		return "size", fmt.Errorf("%d keys on each of %d machines are too many: at most %d together", o.Size, o.Machines(), sizeMax)
 	case o.Jitter > 0 && o.Jitter >= o.TTL:
