@@ -74,11 +74,18 @@ func (e evidence) compare(other evidence) int { return e.telling() - other.telli
 // seen again after it had been replaced; two show less, and more than three
 // are harder to follow.
 func (e evidence) telling() int {
-	if n := len(e.Witness); n <= 3 {
+	switch n := len(e.Witness); {
+	case n <= 3:
 		return n
+	case n > storyMax:
+		return -n
 	}
 	return 2
 }
+
+// storyMax is how many operations of a counterexample are shown without -v. A wrong
+// total needs all increments before it, and these may be hundreds.
+const storyMax = 8
 
 // story tells a counterexample, a line an operation.
 func (a *answer) story(e evidence) {
@@ -90,7 +97,12 @@ func (a *answer) story(e evidence) {
 	a.line("%s, for example in run %d:", what, e.run.Replication)
 	t := NewTable()
 	n := newNarrator(e)
-	for i := range e.Witness {
+	first := 0
+	if !a.style.Verbose && len(e.Witness) > storyMax {
+		first = len(e.Witness) - storyMax/2
+		a.line("after %d earlier operations, which -v shows:", first)
+	}
+	for i := first; i < len(e.Witness); i++ {
 		t.AppendRow(n.row(&e.Witness[i]))
 	}
 	a.lines(t.Render())

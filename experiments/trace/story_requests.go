@@ -172,6 +172,9 @@ func (s *teller) recovery(f *failure) {
 	s.say(first.Return, "%s is answered, the first success of %s after %s, %s", s.x.asked(first), f.load, s.x.FaultName(f.last), later)
 }
 
+// testimoniesMax keeps a story short if a witness has all increments of a counter.
+const testimoniesMax = 8
+
 // violation tells how a rule was broken, a sentence for each operation of the
 // witness that has none yet: what it was told, and which of its messages did
 // not arrive in time for the last one to know.
@@ -189,7 +192,11 @@ func (s *teller) violation(v *Violation) {
 		}
 	}
 	s.say(known, "here %s is violated: %s", v.Rule, v.Reason)
-	for i := range v.Witness {
+	first := max(0, len(v.Witness)-testimoniesMax)
+	if first > 0 {
+		s.say(v.Witness[0].Invoke, "the counterexample to %s begins; only the last %d of its %d operations are told", v.Rule, testimoniesMax, len(v.Witness))
+	}
+	for i := first; i < len(v.Witness); i++ {
 		op := s.x.Operation(v.Witness[i].Cause)
 		if op == nil {
 			op = &Operation{v.Witness[i], None} // it was not kept
