@@ -74,3 +74,20 @@ func (t *Topology) Link(from, to string) Link {
 func (t *Topology) MeanLatency(from, to string) time.Duration {
 	return time.Duration(dist.Saturate(t.Link(from, to).orDefault().Latency.Mean()))
 }
+
+// Kinds returns the kinds of message that have a latency of their own on some link, sorted.
+func (t *Topology) Kinds() (kinds []string) {
+	paths := []Path{{Link: t.Default}, {Link: t.Local}}
+	for _, from := range t.sites {
+		for _, to := range t.sites {
+			paths = append(paths, t.Paths(from, to)...)
+		}
+	}
+	for _, p := range paths {
+		for _, k := range p.ByKind {
+			kinds = append(kinds, k.Kind)
+		}
+	}
+	slices.Sort(kinds)
+	return slices.Compact(kinds)
+}

@@ -243,7 +243,7 @@ func (r *running) finish(result *run.Result) error {
 			return err
 		}
 	}
-	for _, remark := range figures.Remarks(r.folder.Missing) {
+	for _, remark := range append(figures.Remarks(r.folder.Missing), result.Unsent()...) {
 		r.say("%s", remark)
 	}
 	t := report.Count(result)

@@ -112,7 +112,7 @@ func (d *decoder) linkTable(l *network.Link) []param.Param {
 	return []param.Param{
 		{Name: "latency", Value: param.Times(&l.Latency), Default: usualLatency, Doc: "of a link: time that a message takes, one way"},
 		{Name: "latency-of", Value: param.Custom("map", func(n *document.Node) { l.ByKind = d.latencies(n) }),
-			Doc: "of a link: replaces the latency for some kinds of message, as in {store: 5ms}. nines trace shows the kinds; a kind that nobody sends has no effect"},
+			Doc: "of a link: replaces the latency for some kinds of message, as in {store: 5ms}. nines trace shows the kinds; a run warns of a kind that nobody sent"},
 		{Name: "jitter", Value: param.Times(&l.Jitter), Doc: "of a link: extra time, added to its latency"},
 		{Name: "loss", Value: param.Share(&l.Loss), Doc: "of a link: share of messages that never arrive"},
 		{Name: "duplicate", Value: param.Share(&l.Duplicate), Doc: "of a link: share of messages that arrive twice"},
