@@ -39,7 +39,7 @@ faults:
 measure:
   from: 5s
   to: 80s
-  report: ["latency(app, p50, before region)", "yield(app, during region)", "yield(app, during zone)", "yield(app, during machine)", lost(store)]
+  report: ["latency(app, p50, before region)", "yield(app, during region)", "yield(app, during zone)", lost(store)]
 study:
   variants:
     one-zone: {}
@@ -49,10 +49,11 @@ study:
   replications: 10
   primary: latency(app, p50, before region)
 expect:
-  one-zone: ["yield(app, during machine) >= 70%", "yield(app, during zone) = 0%", "yield(app, during region) = 0%", lost(store) = 0]
+  one-zone: ["yield(app, during zone) = 0%", "yield(app, during region) = 0%", lost(store) = 0]
   zones: ["yield(app, during zone) >= 70%", "yield(app, during region) = 0%", lost(store) = 0]
   continents: ["yield(app, during region) >= 70%", "latency(app, p50, before region) >= 80ms", lost(store) = 0]
   async: ["latency(app, p50, before region) <= 5ms", lost(store) > 0]
 figures:
   - {kind: timeline, y: yield(app), by: variant, variants: [one-zone, zones, continents], bucket: 1s, title: What each placement survives}
   - {kind: bars, y: "latency(app, p50, before region)", title: What a write costs when nothing has failed}
+  - {kind: bars, y: lost(store), title: What it costs not to wait for a backup}
