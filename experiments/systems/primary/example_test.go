@@ -15,5 +15,5 @@ func ExampleKind() {
 	fmt.Println(registry.Shipped(experiments.References))
 	// Output:
 	// [failover heartbeat regions split-brain]
-	// [behind dns-failover in-flight nfd-s one-primary unnoticed]
+	// [any-loss behind dns-failover in-flight nfd-s one-primary unnoticed]
 }
