@@ -27,6 +27,8 @@ type Fault struct {
 //	at: 10s, for: 1s, every: 5s, until: 60s   flapping
 //	at: 10s, repair: exponential(1h)          once, until it is repaired
 //	life: exponential(30d), repair: 1h        over and over: it fails and is repaired
+//	every: 7d, for: 20s, stagger: 1m          a rolling release
+//	after: wear, delay: 30m, if: failing      somebody steps in
 type Schedule struct {
 	At    sim.Time          // the first episode begins; with Life: the first life
 	For   time.Duration     // how long an episode lasts; 0 with Lasts: there is none at all
@@ -35,6 +37,49 @@ type Schedule struct {
 	Until sim.Time          // no episode begins from here on; 0: the end of the run
 	Life  dist.Distribution // from the start, or the end of an episode, to the next one
 	Mend  dist.Distribution // how long an episode lasts, instead of For; written "repair"
+
+	Unphased bool          // Every was given without At: the first episode begins at a drawn time
+	Together float64       // of each(): the share of episodes that take a second target along
+	Stagger  time.Duration // of rolling(): from one target to the next; Every is then from one round to the next
+
+	After  string            // the fault that this one follows, instead of At; empty: none
+	Delay  dist.Distribution // since that one began; nil: none
+	Chance *float64          // that it follows; nil: it always does
+	If     Condition
+}
+
+// Off tells whether the fault is switched off by a length of zero.
+func (s *Schedule) Off() bool { return s.Lasts && s.For == 0 }
+
+// First draws when the first episode begins, in nanoseconds.
+func (s *Schedule) First(draws *sim.Stream) float64 {
+	switch {
+	case s.Life != nil:
+		return float64(s.At) + max(0, dist.Draw(s.Life, draws))
+	case !s.Unphased:
+		return float64(s.At)
+	case s.Periodic():
+		return float64(draws.Float64() * s.Every.Mean())
+	}
+	return max(0, dist.Draw(s.Every, draws))
+}
+
+// Periodic tells whether the fault comes back at constant intervals.
+func (s *Schedule) Periodic() bool {
+	return s.Every != nil && s.Every.String() == dist.Constant(time.Duration(dist.Saturate(s.Every.Mean()))).String()
+}
+
+// Related returns the parameters that tie an episode to others.
+func (s *Schedule) Related() []param.Param {
+	return []param.Param{
+		{Name: "together", Value: param.Share(&s.Together), Doc: "with each(): the share of failures that take a second machine along, because they have a common cause; each of the two has its own repair"},
+		{Name: "stagger", Value: param.Duration(&s.Stagger, 1, 7*param.Day), Doc: "with rolling(): the time from one machine to the next; every is then the time from one round to the next, as in a weekly release"},
+		{Name: "after", Value: param.Text(&s.After), Doc: "the name of another fault; this one strikes each time that one has struck; replaces at"},
+		{Name: "delay", Value: param.Times(&s.Delay), Doc: "with after: the time since the other fault began; default: 0s"},
+		{Name: "chance", Value: param.Maybe(&s.Chance, param.Share), Doc: "with after: how likely it is that this fault follows, such as a mistake during a repair; default: 100%"},
+		{Name: "if", Value: param.Choice(&s.If, "always calm failing", Always, Calm, Failing),
+			Doc: "the fault is skipped unless this holds; calm (without after): no other fault is waiting for its repair, as for planned work; failing (with after): at least 10 of the latest 100 requests of a load have failed, as for a restart by the person on call"},
+	}
 }
 
 // String prints the fault as its entry under faults has it: {partition: [A,
@@ -58,7 +103,7 @@ func (s *Schedule) Entries() []document.Entry {
 	add := func(key, text string) {
 		entries = append(entries, document.NewEntry(key, document.NewText(text)))
 	}
-	if s.At != 0 || s.Life == nil {
+	if s.At != 0 || s.Life == nil && !s.Unphased && s.After == "" {
 		add("at", sim.FormatDuration(s.At.Sub(sim.Start)))
 	}
 	if s.Lasts {
@@ -75,12 +120,12 @@ func (s *Schedule) Entries() []document.Entry {
 	if s.Until != 0 {
 		add("until", sim.FormatDuration(s.Until.Sub(sim.Start)))
 	}
-	return entries
+	return append(entries, param.Print(s.Related())...)
 }
 
-// length returns the mean time from the beginning of an episode to its end,
+// Length returns the mean time from the beginning of an episode to its end,
 // in nanoseconds; ends is false where it has none.
-func (s *Schedule) length() (mean float64, ends bool) {
+func (s *Schedule) Length() (mean float64, ends bool) {
 	switch {
 	case s.Mend != nil:
 		return s.Mend.Mean(), true
@@ -96,14 +141,14 @@ func (f *Fault) IsAlways(w Window) bool {
 	if f.Target.Components && f.Target.Each {
 		return true // each component has a life of its own, as long as the run
 	}
-	_, ends := f.length()
-	return f.At <= w.From && !ends && f.Until == 0
+	_, ends := f.Length()
+	return f.At <= w.From && !ends && f.Until == 0 && f.After == ""
 }
 
 // Outlasts tells whether a fault that strikes once is in force when the measured window
 // ends: nothing of the run is after it.
 func (f *Fault) Outlasts(w Window) bool {
-	_, ends := f.length()
+	_, ends := f.Length()
 	return !ends || f.Mend == nil && f.At.Add(f.For) >= w.To
 }
 
@@ -115,9 +160,9 @@ func (f *Fault) Expected(end sim.Time) float64 {
 		end = min(end, f.Until)
 	}
 	span := float64(max(0, end.Sub(f.At)))
-	length, ends := f.length()
+	length, ends := f.Length()
 	switch {
-	case f.Lasts && f.For == 0:
+	case f.Off():
 		return 0
 	case f.Every != nil:
 		return 1 + span/f.Every.Mean()

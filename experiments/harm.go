@@ -27,6 +27,7 @@ type FaultKind struct {
 	Rest        bool
 
 	Downs   bool // a machine that it hits counts as failed: it owes nobody an answer
+	Gradual bool // its harm grows for as long as it lasts, at first unseen
 	Instant bool // it strikes and is over: what it did cannot be undone by an end
 }
 

@@ -16,8 +16,9 @@ type injector struct {
 	fault  *Fault
 	of     string // the name of the fault of the scenario that it belongs to
 	source uint32
-	draws  struct{ gap, life, mend, target sim.Key }
+	draws  struct{ gap, life, mend, target, follow sim.Key }
 	only   []nodes.ID  // the machine, where each has a schedule of its own
+	turn   int64       // its place among these machines
 	struck []Component // whom the latest episode hits, of a fault of components
 	count  uint64      // episodes begun
 	begin  sim.Kind
@@ -43,8 +44,10 @@ func (w *World) inject() {
 			all.first()
 			continue
 		}
-		for _, id := range w.resolve(f.Target.Groups[0], all.ticket(0), nil, false) {
-			w.injector(f, []nodes.ID{id}).first()
+		for turn, id := range w.resolve(f.Target.Groups[0], all.ticket(0), nil, false) {
+			j := w.injector(f, []nodes.ID{id})
+			j.turn = int64(turn)
+			j.first()
 		}
 	}
 }
@@ -61,6 +64,7 @@ func (w *World) injector(f *Fault, only []nodes.ID) *injector {
 	address := sim.HashString(f.Name) ^ entity
 	j.draws.gap, j.draws.target = e.Key("fault.gap", address), e.Key("fault.target", address)
 	j.draws.life, j.draws.mend = e.Key("fault.life", address), e.Key("fault.mend", address)
+	j.draws.follow = e.Key("fault.follow", address)
 	return j
 }
 
@@ -68,8 +72,10 @@ func (w *World) injector(f *Fault, only []nodes.ID) *injector {
 func (j *injector) first() {
 	f := j.fault
 	switch {
-	case f.Lasts && f.For == 0:
-		// An episode of no length is none: the same scenario without the fault.
+	case f.Off() || f.After != "":
+	case f.Unphased:
+		draws := j.draws.life.At(0, 0)
+		j.schedule(sim.Time(dist.Saturate(f.First(&draws))))
 	case f.Life != nil:
 		j.schedule(f.At.Add(Draw(f.Life, j.draws.life, 0, 0)))
 	default:
@@ -103,13 +109,33 @@ func (j *injector) schedule(at sim.Time) {
 
 // Handle begins an episode: it is how the engine delivers the fault's events.
 func (j *injector) Handle(e *sim.Engine, ev sim.Event) {
-	w, f, n := j.world, j.fault, ev.Arg
+	f, n, turn := j.fault, ev.Arg, ev.Arg
+	if f.Stagger > 0 {
+		turn = 0
+	}
+	end := func() {}
+	if j.world.holds(f.If) {
+		if end = j.strike(n, turn); end == nil {
+			return
+		}
+		j.follow(n)
+	}
+	j.count++
+	j.until(n, end)
+	if f.Every != nil {
+		j.schedule(e.Now().Add(max(1, Draw(f.Every, j.draws.gap, 0, n))))
+	}
+}
+
+// strike does the harm of episode n, until end. end is nil if a rolling fault has no such turn.
+func (j *injector) strike(n, turn uint64) (end func()) {
+	w, e, f := j.world, j.world.Engine, j.fault
 	if len(w.Episodes) >= 2*EpisodesMax {
 		panic(&sim.LimitError{Limit: "episodes of faults", Max: 2 * EpisodesMax, At: e.Now()})
 	}
-	targets, more := j.targets(n)
+	targets, more := j.targets(n, turn)
 	if !more {
-		return
+		return nil
 	}
 	episode := &Episode{Fault: j.of, As: f, Targets: targets, From: e.Now(), To: sim.Never}
 	w.Episodes = append(w.Episodes, episode)
@@ -123,10 +149,17 @@ func (j *injector) Handle(e *sim.Engine, ev sim.Event) {
 		strike = f.Harm.(Strikes).Strike(w, f, targets)
 	}
 	episode.effect, episode.Missed = strike.Effect, strike.Missed
-	j.count++
-	j.until(n, episode, strike.End)
-	if f.Every != nil {
-		j.schedule(e.Now().Add(max(1, Draw(f.Every, j.draws.gap, 0, n))))
+	var awaited int64
+	if _, ends := f.Length(); ends {
+		awaited = 1
+	}
+	w.unrepaired += awaited
+	return func() {
+		if strike.End != nil {
+			strike.End()
+		}
+		episode.To = e.Now()
+		w.unrepaired -= awaited
 	}
 }
 
@@ -165,13 +198,10 @@ func fold(e *sim.Engine, targets [][]nodes.ID) {
 }
 
 // until schedules the end of episode n.
-func (j *injector) until(n uint64, episode *Episode, end func()) {
+func (j *injector) until(n uint64, end func()) {
 	e, f := j.world.Engine, j.fault
 	j.stop = Calling(func() {
-		if end != nil {
-			end()
-		}
-		episode.To = e.Now()
+		end()
 		if f.Life != nil {
 			j.schedule(e.Now().Add(Draw(f.Life, j.draws.life, 0, n+1)))
 		}
@@ -194,7 +224,7 @@ func (j *injector) length(n uint64) (length time.Duration, ends bool) {
 
 // targets resolves whom episode n hits; more is false where a rolling fault
 // has been everywhere.
-func (j *injector) targets(n uint64) (targets [][]nodes.ID, more bool) {
+func (j *injector) targets(n, turn uint64) (targets [][]nodes.ID, more bool) {
 	w, t := j.world, &j.fault.Target
 	switch {
 	case j.only != nil:
@@ -202,35 +232,35 @@ func (j *injector) targets(n uint64) (targets [][]nodes.ID, more bool) {
 	case j.fault.Kind.Path:
 		return nil, true
 	case t.Components:
-		return j.components(n)
+		return j.components(n, turn)
 	case j.fault.Kind.Groups:
 		return w.parted(t.Groups, j.ticket(n), len(t.Groups) == 1), true
-	case t.Rolling:
+	case t.Rolling || t.Each:
 		all := w.resolve(t.Groups[0], j.ticket(0), nil, false)
-		if n >= uint64(len(all)) {
+		if turn >= uint64(len(all)) {
 			return nil, false
 		}
-		return [][]nodes.ID{all[n : n+1]}, true
+		return [][]nodes.ID{all[turn : turn+1]}, true
 	}
 	return [][]nodes.ID{w.resolve(t.Groups[0], j.ticket(n), nil, false)}, true
 }
 
 // components resolves which components episode n hits, and so whose they are.
-func (j *injector) components(n uint64) (targets [][]nodes.ID, more bool) {
+func (j *injector) components(n, turn uint64) (targets [][]nodes.ID, more bool) {
 	w, t := j.world, &j.fault.Target
 	choice := n
-	if t.Rolling {
+	if t.Rolling || t.Each {
 		choice = 0
 	}
 	j.struck = w.chosen(t.Groups[0], func(c Component) uint64 {
 		s := j.draws.target.At(sim.Cause(choice), sim.HashString(c.String()))
 		return s.Uint64()
 	})
-	if t.Rolling {
-		if n >= uint64(len(j.struck)) {
+	if t.Rolling || t.Each {
+		if turn >= uint64(len(j.struck)) {
 			return nil, false
 		}
-		j.struck = j.struck[n : n+1]
+		j.struck = j.struck[turn : turn+1]
 	}
 	var systems []string
 	for _, c := range j.struck {

@@ -26,6 +26,8 @@ type World struct {
 	drifts   map[nodes.ID]int64    // of clocks that are not right by themselves, in ppb
 	numbers  map[string]int64      // of the last machine of a system at a site
 
+	unrepaired int64 // episodes that are in force and will end
+
 	balancers []nodes.ID // that stand in front of systems
 
 	ways map[string]uint64 // by system, as Ways returns them

@@ -41,6 +41,53 @@ func (d *decoder) faults(s *experiments.Scenario, n *document.Node) {
 		}
 		s.Faults = append(s.Faults, fault)
 	}
+	for _, fault := range s.Faults {
+		if fault.After != "" {
+			d.follows(s, fault.After, n.Get(fault.Name).Get("after"))
+		}
+	}
+}
+
+// follows reports a fault that no other can come after.
+func (d *decoder) follows(s *experiments.Scenario, name string, n *document.Node) {
+	first := s.Fault(name)
+	if first == nil {
+		if !slices.Contains(d.named.faults, name) {
+			d.Missing(n, "fault", name, d.named.faults)
+		}
+		return
+	}
+	if _, wild := first.Harm.(experiments.Monkey); wild || first.After != "" || first.Target.Components && first.Target.Each {
+		d.Errorf(n, "a fault cannot follow a monkey, the wear of disks, or a fault that follows another")
+	}
+}
+
+// related checks the keys that tie an episode to others.
+func (d *decoder) related(fault *experiments.Fault, f *document.Fields, wild bool) {
+	t, follows := fault.Target, f.Get("after") != nil
+	for _, rule := range []struct {
+		key   string
+		holds bool
+		needs string
+	}{
+		{"together", t.Each, "a target such as each(db)"},
+		{"stagger", t.Rolling, "a target such as rolling(web)"},
+		{"after", !t.Each && !t.Rolling, "a target without each() or rolling()"},
+		{"after", cmp.Or(f.Get("at"), f.Get("every"), f.Get("life")) == nil, `a fault without "at", "every" and "life": say when it follows with "delay"`},
+		{"delay", follows, `"after"`},
+		{"chance", follows, `"after"`},
+		{"if", follows || fault.If != experiments.Failing, `"after" to wait for failing requests`},
+		{"if", !follows || fault.If != experiments.Calm, `a fault without "after" to wait for calm`},
+	} {
+		switch n := f.Get(rule.key); {
+		case n == nil:
+		case wild || t.Components && t.Each:
+			d.Errorf(n, "%q does not apply to a monkey or to the wear of disks", rule.key)
+			return
+		case !rule.holds:
+			d.Errorf(n, "%q needs %s", rule.key, rule.needs)
+		}
+	}
 }
 
 // atMost reports too much of something, at the part with which it got too much.
@@ -69,14 +116,14 @@ func schedules(s *experiments.Scenario, f *experiments.Fault) int64 {
 // scheduleTable are the keys that say when a fault strikes, for how long and how
 // often.
 func scheduleTable(s *experiments.Schedule) []param.Param {
-	return []param.Param{
-		{Name: "at", Value: instant(&s.At), Doc: "when the fault strikes; with life: when the first lifetime begins"},
+	return append([]param.Param{
+		{Name: "at", Value: instant(&s.At), Doc: "when the fault strikes; with life: when the first lifetime begins; default with every: a random time"},
 		{Name: "for", Value: param.Duration(&s.For), Doc: "how long it lasts; default: to the end of the run; 0s: it never strikes"},
 		{Name: "every", Value: param.Times(&s.Every), Doc: "the fault strikes again and again; this is the time from one beginning to the next; default: it strikes once"},
 		{Name: "life", Value: param.Times(&s.Life), Doc: "lifetime: the target fails after this time, and again after each repair"},
 		{Name: "repair", Value: param.Times(&s.Mend), Doc: "how long the repair takes; the fault lasts until then; replaces for"},
 		{Name: "until", Value: instant(&s.Until), Doc: "the fault does not strike after this time"},
-	}
+	}, s.Related()...)
 }
 
 // schedule reads when a fault strikes, for how long and how often.
@@ -94,10 +141,11 @@ func (d *decoder) schedule(s *experiments.Scenario, fault *experiments.Fault, f 
 	when, last := f.Get("at"), f.Get("for")
 	every, life, repair, until := f.Get("every"), f.Get("life"), f.Get("repair"), f.Get("until")
 	fault.Lasts = last != nil
-	if life == nil && !wild {
+	fault.Unphased = fault.Every != nil && when == nil && !wild
+	if cmp.Or(life, every, f.Get("after")) == nil && !wild {
 		f.Need("at")
 	}
-	if end := s.Window.End(); when != nil && fault.At >= end && s.Window.To > 0 {
+	if end := s.Window.End(); when != nil && (every == nil || wild) && fault.At >= end && s.Window.To > 0 {
 		d.Errorf(when, "the fault strikes when the run, of %s, is over", seconds(end))
 	}
 	if last != nil && repair != nil {
@@ -112,6 +160,7 @@ func (d *decoder) schedule(s *experiments.Scenario, fault *experiments.Fault, f 
 	if until != nil && fault.Until <= fault.At {
 		d.Errorf(until, "the series ends before it begins")
 	}
+	d.related(fault, f, wild)
 	if wild {
 		d.monkey(fault, f)
 		return
@@ -150,7 +199,7 @@ func (d *decoder) recurring(fault *experiments.Fault, f *document.Fields) {
 	case !fault.Kind.Instant && every != nil && last == nil && fault.Mend == nil:
 		d.Report(every, "the fault comes back although it never ends", "say how long it lasts: for: 1s, or repair: exponential(1s)")
 	}
-	if fault.Target.Rolling && every == nil {
+	if fault.Target.Rolling && every == nil && f.Get("stagger") == nil {
 		d.Errorf(f.Get(fault.Kind.Name), "rolling() goes from machine to machine: say how often with %q", "every")
 	}
 }

@@ -31,7 +31,7 @@ func machineFaults() []*experiments.FaultKind {
 		{Name: "slow", New: func() param.Grouped { return new(slow) },
 			Example: "{slow: A1, factor: 10, at: 10s, for: 30s}",
 			Doc:     "The machine still answers, but slowly. A machine that works, but badly, is called a grey failure."},
-		{Name: "leak", Downs: true, New: func() param.Grouped { return new(leak) },
+		{Name: "leak", Gradual: true, Downs: true, New: func() param.Grouped { return new(leak) },
 			Example: "{leak: each(store), fills: lognormal(30s, 0.3), restart: 2s, at: 10s, for: 60s}",
 			Doc: "The process uses more and more memory until it is killed. It restarts, and the leak begins again. " +
 				"Any other restart empties the memory, too. If the parameter \"fills\" is a fixed time, processes that start together also die together. To avoid this, use a distribution. " +
@@ -39,7 +39,7 @@ func machineFaults() []*experiments.FaultKind {
 		{Name: "clock-jump", New: func() param.Grouped { return new(jump) },
 			Example: "{clock-jump: B1, by: -250ms, at: 10s}",
 			Doc:     "The machine's clock is suddenly wrong."},
-		{Name: "clock-drift", New: func() param.Grouped { return new(drift) },
+		{Name: "clock-drift", Gradual: true, New: func() param.Grouped { return new(drift) },
 			Example: "{clock-drift: B1, ppm: 200, at: 10s, for: 1h}",
 			Doc:     "The machine's clock runs too fast or too slow. The error that has built up remains when the fault ends."},
 	}
