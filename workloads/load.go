@@ -229,13 +229,13 @@ func (o *Open) complaint() string {
 	return ""
 }
 
-// Expected returns how many operations a load will invoke on average; those
-// of closed clients, who ask as often as they are answered, are not.
+// Expected returns how many operations a load will invoke on average. It leaves out
+// those of closed clients, who ask as often as they are answered, and of a load without an end.
 func (l *Load) Expected() (sum float64) {
 	for _, step := range l.Script {
 		sum += float64(step.Repeat)
 	}
-	if l.Open == nil {
+	if l.Open == nil || l.To == sim.Never {
 		return sum
 	}
 	edges := []sim.Time{l.From, l.To}

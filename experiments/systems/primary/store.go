@@ -183,3 +183,14 @@ func (s *store) Account() any {
 	}
 	return left
 }
+
+// Backlog returns by how many entries the shortest log of a running member is behind the longest.
+func (s *store) Backlog() int64 {
+	shortest, longest := ^uint64(0), uint64(0)
+	for _, id := range s.All {
+		if m, ok := s.World.Cluster.Node(id).Protocol().(*protocol.Member); ok {
+			shortest, longest = min(shortest, m.Last().Index), max(longest, m.Last().Index)
+		}
+	}
+	return int64(longest - min(shortest, longest))
+}

@@ -1,0 +1,137 @@
+package year
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"nines/experiments/stats"
+
+	"gonum.org/v1/gonum/stat/distuv"
+)
+
+// Estimate is a value with its confidence interval.
+type Estimate struct {
+	Value float64 `json:"value"`
+	Low   float64 `json:"low"`
+	High  float64 `json:"high"`
+}
+
+// Result is what a study knows of a year.
+type Result struct {
+	Goal         float64  `json:"goal"`
+	Budget       float64  `json:"budget"` // bad minutes that the goal allows; 0 without a goal
+	Availability Estimate `json:"availability"`
+	BadMinutes   Estimate `json:"badMinutes"`
+	Risks        []Risk   `json:"risks"` // the most costly first
+	Omitted      struct {
+		BadMinutes float64 `json:"badMinutes"` // that collapses could cost which no episode has shown
+	} `json:"omitted"`
+
+	// Met includes what is Omitted. If the goal is neither met nor missed, it is undecided.
+	Met    bool `json:"met"`
+	Missed bool `json:"missed"`
+
+	Losses   float64  `json:"lossesPerYear"` // incidents that lose acknowledged data
+	Episodes int64    `json:"episodes"`
+	Requests int64    `json:"requestsWithoutFault"` // about how many were simulated
+	Method   string   `json:"method"`
+	Remarks  []string `json:"remarks,omitempty"`
+}
+
+// Risk is one row of a result. A row of faults that meet has only what the meeting adds. That
+// is negative where two outages overlap.
+type Risk struct {
+	Name       string   `json:"name"`
+	Meeting    bool     `json:"meeting"`
+	PerYear    float64  `json:"perYear"` // 0 for the time without any fault
+	BadMinutes Estimate `json:"badMinutes"`
+	Share      float64  `json:"share"` // of the budget, or of all bad minutes if there is no goal
+	Losses     float64  `json:"lossesPerYear"`
+	Episodes   int64    `json:"episodes"`
+}
+
+func (s *Study) budget() float64 {
+	if s.Goal == 0 {
+		return 0
+	}
+	return stats.Round((1 - s.Goal) * Minutes)
+}
+
+func (s *Study) total() (total sum, unseen float64) {
+	for _, r := range s.rows {
+		t, _ := s.estimate(r)
+		total, unseen = total.plus(t), unseen+s.unseen(r)
+	}
+	return total, unseen
+}
+
+// Result returns the estimate so far, with two-sided intervals at a confidence such as 0.95.
+func (s *Study) Result(confidence float64) *Result {
+	total, unseen := s.total()
+	bad := total.interval(confidence).within(0, Minutes)
+	good := func(minutes float64) float64 { return 1 - minutes/Minutes }
+	result := &Result{
+		Goal: s.Goal, Budget: s.budget(), BadMinutes: bad, Availability: Estimate{good(bad.Value), good(bad.High), good(bad.Low)},
+		Method: "stratified jackknife, t corrected for skewness", Remarks: s.remarks,
+	}
+	result.Omitted.BadMinutes = stats.Round(min(unseen, Minutes-bad.High))
+	result.Met, result.Missed = s.Goal > 0 && bad.High+unseen <= result.Budget, s.Goal > 0 && bad.Low > result.Budget
+	for _, r := range s.rows {
+		t, _ := s.estimate(r)
+		row := Risk{
+			Name: r.String(), Meeting: r.many || r.second != nil, PerYear: stats.Round(s.perYear(r)), BadMinutes: t.interval(confidence),
+			Share: stats.Round(t.value / cmp.Or(result.Budget, bad.Value, 1)), Episodes: int64(len(r.episodes)),
+		}
+		if !slices.ContainsFunc(r.episodes, func(e episode) bool { return e.bad < 0 }) {
+			row.BadMinutes = row.BadMinutes.within(0, math.Inf(1))
+		}
+		for _, e := range r.episodes {
+			row.Losses += e.lost * row.PerYear / float64(row.Episodes)
+		}
+		row.Losses = stats.Round(row.Losses)
+		result.Losses, result.Episodes = stats.Round(result.Losses+row.Losses), result.Episodes+row.Episodes
+		if r.sort == (sort{}) {
+			row.PerYear, result.Requests = 0, row.Episodes*int64(s.rate*s.patience.Seconds())
+		}
+		result.Risks = append(result.Risks, row)
+	}
+	slices.SortStableFunc(result.Risks, func(a, b Risk) int { return cmp.Compare(b.BadMinutes.Value, a.BadMinutes.Value) })
+	return result
+}
+
+// interval is Student's, made longer on the side of the skew by the first term of the
+// Cornish–Fisher expansion (Johnson, JASA 1978).
+func (a sum) interval(confidence float64) Estimate {
+	var half, skew float64
+	if a.variance > 0 {
+		t := stats.Round(distuv.StudentsT{Sigma: 1, Nu: max(1, min(a.variance/(a.doubt/a.variance), 1e4))}.Quantile((1 + confidence) / 2))
+		z := stats.Round(distuv.UnitNormal.Quantile((1 + confidence) / 2))
+		half, skew = float64(t*math.Sqrt(a.variance)), a.third/a.variance*(float64(2*z*z)+1)/6
+	}
+	return Estimate{stats.Round(a.value), stats.Round(a.value - half + min(0, skew)), stats.Round(a.value + half + max(0, skew))}
+}
+
+func (e Estimate) within(low, high float64) Estimate {
+	return Estimate{max(low, min(e.Value, high)), max(low, min(e.Low, high)), max(low, min(e.High, high))}
+}
+
+// Difference returns how many more bad minutes a year b has than a. Episodes of the same row and
+// number are paired: with one seed they meet the same weather.
+func Difference(a, b *Study, confidence float64) Estimate {
+	first, _ := a.total()
+	second, _ := b.total()
+	d := second.plus(sum{-first.value, first.variance, -first.third, first.doubt})
+	unpaired := d.variance
+	for _, r := range a.rows {
+		if i := slices.IndexFunc(b.rows, func(other *row) bool { return other.String() == r.String() }); i >= 0 {
+			x, y, scale := r.fit().errors, b.rows[i].fit().errors, a.perYear(r)*b.perYear(b.rows[i])/3600
+			for k := range min(len(x), len(y)) {
+				d.variance -= float64(2 * scale * x[k] * y[k])
+			}
+		}
+	}
+	left := d.variance / cmp.Or(unpaired, 1)
+	d.doubt, d.third = d.doubt*left*left, d.third*left*math.Sqrt(max(0, left))
+	return d.interval(confidence)
+}

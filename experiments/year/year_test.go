@@ -1,0 +1,316 @@
+package year_test
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/decode"
+	"nines/experiments/param"
+	"nines/experiments/scenariotest"
+	"nines/experiments/stats"
+	"nines/experiments/systems"
+	"nines/experiments/year"
+	"nines/nodes"
+	"nines/nodes/ask"
+	"nines/sim"
+	"nines/sim/dist"
+)
+
+func Example() {
+	file, _ := decode.File("one.yaml", []byte(single), nil, systems.Builtin())
+	study, _ := year.New(file.Variants[0], year.Options{Goal: 0.9995})
+	r := study.Result(0.95)
+	fmt.Printf("%.2f%%, missed: %t", 100*r.Availability.Value, r.Missed)
+	// Output: 99.86%, missed: true
+}
+
+const single = `
+systems: {web: {kind: service, service: 1ms}}
+load: {users: {calls: web, open: 5/s}}
+faults: {wear: {crash: each(web), life: exponential(719h), repair: exponential(1h)}}
+measure: {to: 1m}
+`
+
+// ideal is a group that serves if a majority is up and has a leader. The crash of the leader
+// and the return of a majority cost an election. So it is a Markov chain.
+type ideal struct {
+	experiments.Placement
+	election dist.Distribution
+}
+
+func (o *ideal) Params() []param.Param {
+	return []param.Param{
+		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "fail"},
+		{Name: "front", Value: param.Places(&o.Coordinators), Doc: "answers"},
+		{Name: "election", Value: param.Times(&o.election), Doc: "takes so long"},
+	}
+}
+
+type front func() bool
+
+func (front) Start(*nodes.Env) {}
+
+func (serves front) Receive(env *nodes.Env, _ nodes.ID, _ nodes.Message) {
+	if serves() {
+		env.Reply(ask.Answer{Outcome: ask.OK})
+	}
+}
+
+func (o *ideal) Build(w *experiments.World, name string) experiments.Instance {
+	e, elected, elections := w.Engine, sim.Start, uint64(0)
+	spec := nodes.Spec{Boot: func() nodes.Protocol { return front(func() bool { return e.Now() >= elected }) }}
+	replicas := w.AddMachines(name, o.Replicas, spec)
+	up := slices.Clone(replicas) // the first one leads
+	w.Cluster.Watch(func(i nodes.Incident) {
+		place := slices.Index(up, i.Node.ID())
+		if i.What == nodes.Crashed && place >= 0 {
+			up = slices.Delete(up, place, place+1)
+		} else if i.What == nodes.Started && place < 0 && i.At > 0 {
+			up = append(up, i.Node.ID())
+		}
+		if 2*len(up) <= len(replicas) {
+			elected = sim.Never
+		} else if elected == sim.Never || place == 0 && i.What == nodes.Crashed {
+			elections++
+			elected = e.Now().Add(experiments.Draw(o.election, e.Key("election", 0), 0, elections))
+		}
+	})
+	asked := w.AddMachines(name, o.Coordinators, spec)
+	return experiments.Servers{World: w, All: slices.Concat(replicas, asked), Asked: asked, Codec: ask.Plain{}}
+}
+
+const majority = `
+sites: {A: 0, C: 0}
+systems: {group: {kind: ideal, replicas: {A: 3}, front: {C: 1}, election: exponential(15s)}}
+load: {users: {calls: group, open: 2/s}}
+faults: {wear: {crash: each(A), life: exponential(720h), repair: exponential(1h)}}
+measure: {to: 1m}
+`
+
+const metastable = `
+links: {default: 0s}
+systems: {server: {kind: service, service: 10ms}}
+load: {users: {calls: server, open: 38/s, arrivals: constant, timeout: 3s, retry: {times: 4, backoff: none}, deadline: 20s}}
+faults:
+  trigger: {slow: server, factor: 5, every: 7d, repair: exponential(3s)}
+  restart: {crash: server, after: trigger, delay: 30m, for: 5s, if: failing}
+measure: {to: 1m}
+`
+
+func scenario(t *testing.T, text string, settings ...string) *experiments.Scenario {
+	t.Helper()
+	registry := systems.Builtin()
+	registry.Systems = append(registry.Systems, &experiments.System{Kind: "ideal", New: func() experiments.Options { return new(ideal) }})
+	s := scenariotest.Decode(t, registry, text, settings...).Variants[0]
+	s.Traced = false
+	return s
+}
+
+func studied(t *testing.T, s *experiments.Scenario, seed uint64, work int64) *year.Study {
+	t.Helper()
+	study, err := year.New(s, year.Options{Goal: 0.9995, Seed: seed})
+	if err == nil {
+		err = study.Refine(work)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return study
+}
+
+func long(t *testing.T) {
+	if !scenariotest.Long() {
+		t.Skip("takes minutes: NINES_LONG=1")
+	}
+}
+
+func TestExactAnswers(t *testing.T) {
+	for _, c := range []struct {
+		name, text string
+		settings   []string
+		work       int64
+		want       float64 // bad minutes
+		within     float64 // the interval lies within this share of it
+	}{
+		{"one machine", single, nil, 1e6, 730.5, 0.05},
+		{"normal days", single, []string{"systems.web.errors=5%"}, 1e6, 0.05*year.Minutes + 0.95*730.5, 0.05},
+		{"majority", majority, nil, 3e6, 6.0888, 0.3},
+		{"frequent faults", majority, []string{"faults.wear={life: exponential(72h), repair: exponential(24h)}"}, 3e6, 82_220, 0.15},
+		{"a common cause", majority, []string{"faults.wear.together=20%"}, 1e6, 36.47*0.2*30.25 + 7, 0.1},
+		{"harm that begins late", single, []string{"systems.edge={kind: cache, calls: {web: {}}, ttl: 10m}", "systems.web={kind: register, service: ~, replicas: 1}",
+			"load.users={calls: edge, reads: 100%, open: 1/s, keys: uniform(1)}", "faults.wear.repair=1h"}, 1e6, 730.5 * 55 / 60, 0.05},
+		{"majority, long", majority, nil, 1e8, 6.0888, 0.05},
+		{"metastable, long", metastable, nil, 2e8, 68.1, 0.2},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			if strings.HasSuffix(c.name, "long") {
+				long(t)
+			}
+			r := studied(t, scenario(t, c.text, c.settings...), 1, c.work).Result(0.95)
+			t.Logf("%v, want %v: %+v", r.BadMinutes, c.want, r.Risks)
+			if r.BadMinutes.Low < c.want*(1-c.within) || r.BadMinutes.High > c.want*(1+c.within) {
+				t.Fail()
+			}
+		})
+	}
+}
+
+func TestIntervalsCover(t *testing.T) {
+	long(t)
+	s, covered := scenario(t, majority), 0
+	var values []float64
+	for seed := range uint64(200) {
+		bad := studied(t, s, seed, 5e5).Result(0.95).BadMinutes
+		if values = append(values, bad.Value); bad.Low <= 6.0888 && 6.0888 <= bad.High {
+			covered++
+		}
+	}
+	mean := stats.Mean(values, 0.95)
+	if t.Log(covered, "of 200;", mean); covered < 184 || stats.Agree(mean, 6.0888, 0.3) != stats.Agrees {
+		t.Fail()
+	}
+}
+
+// Faults are so frequent here that plain runs can measure the same.
+func TestAgainstBruteForce(t *testing.T) {
+	long(t)
+	for name, text := range map[string]string{
+		"failover": `
+systems: {db: {kind: primary, replicas: 3, heartbeat: 1s}}
+load: {users: {calls: db, open: 4/s, keys: uniform(100)}}
+faults: {wear: {crash: each(db), life: exponential(10m), repair: exponential(1m)}}`,
+		"releases": `
+systems: {web: {kind: service, machines: 2, service: exponential(20ms), check: {interval: 2s}}}
+load: {users: {calls: web, open: 4/s}}
+faults:
+  wear: {crash: each(web), life: "weibull(2, 15m)", repair: "uniform(30s, 3m)", together: 10%}
+  release: {kill: rolling(web), every: 10m, stagger: 40s, for: 20s}`,
+		"cuts": `
+sites: {A: 1, B: 1, C: 1}
+systems: {store: {kind: register}}
+load: {users: {at: A, calls: store, open: 2/s, keys: uniform(100)}}
+faults:
+  cut: {partition: [A, B], every: exponential(8m), for: 2m}
+  wear: {pause: each(store), life: exponential(15m), repair: exponential(90s)}`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := scenario(t, text+"\nmeasure: {to: 24h, report: [yield(users)]}")
+			s.Measures = s.Asked
+			var estimated, counted []float64
+			for seed := range uint64(20) {
+				o, err := s.Run(sim.Options{Seed: seed})
+				if err != nil {
+					t.Fatal(err)
+				}
+				good, offered := s.Asked[0].Evaluate(o).Parts()
+				counted = append(counted, 1-good/offered)
+				estimated = append(estimated, 1-studied(t, s, seed, 3e6).Result(0.95).Availability.Value)
+			}
+			ratio := stats.RatioOfSums(estimated, counted, 0.95)
+			if t.Log(ratio, stats.Mean(estimated, 0.95), stats.Mean(counted, 0.95)); stats.Between(ratio, 0.95, 1.05) != stats.Agrees {
+				t.Fail()
+			}
+		})
+	}
+}
+
+func TestAHarmlessRiskCostsNothing(t *testing.T) {
+	for _, errors := range []string{"0%", "2%"} {
+		s := scenario(t, single, "systems.web.errors="+errors, "faults.idle={slow: web, factor: 1, life: exponential(1d), repair: 1h}")
+		rows := 0
+		for _, r := range studied(t, s, 1, 0).Result(0.95).Risks {
+			if strings.Contains(r.Name, "idle") {
+				if rows++; math.Abs(r.BadMinutes.Low)+math.Abs(r.BadMinutes.High) > 1e-9 {
+					t.Errorf("with %s errors: %+v", errors, r)
+				}
+			}
+		}
+		if rows < 2 {
+			t.Error("it never met the other risk")
+		}
+	}
+}
+
+// The server does 2 of 10 requests a second for an hour. Then it needs 28,800 / (20 − 10) s
+// for its queue.
+func TestARecoveryThatGrowsIsNotSkipped(t *testing.T) {
+	s := scenario(t, single, "systems.web.service=50ms", "load.users={open: 10/s, arrivals: constant}", "faults.wear=~", "faults.limp={slow: web, factor: 10, every: 8766h, for: 1h}")
+	if got := studied(t, s, 1, 0).Result(0.95).BadMinutes.Value; math.Abs(got-108) > 1 {
+		t.Errorf("%v bad minutes, want 60 + 48", got)
+	}
+}
+
+func TestLostDataCountsInEvents(t *testing.T) {
+	for ack, want := range map[string]float64{"none, lag: 1s": 36.5 / 3, "one": 0} {
+		s := scenario(t, single, "systems.web={kind: primary, service: ~, replicas: 3, ack: "+ack+"}", "load.users.reads=0%")
+		if got := studied(t, s, 1, 0).Result(0.95).Losses; math.Abs(got-want) > want/20 {
+			t.Errorf("ack: %s loses data %v times a year, want %v", ack, got, want)
+		}
+	}
+}
+
+// One outage of 30 hours in ten years meets 99.95% on average, and misses it in 1 − exp(−0.1) of the years.
+func TestAMeanHidesRareDisasters(t *testing.T) {
+	study := studied(t, scenario(t, single, "faults.wear={life: exponential(10y), repair: 30h}"), 1, 0)
+	if r, years := study.Result(0.95), study.Years(); !r.Met || math.Abs(years.Meeting-math.Exp(-0.1)) > 0.003 || years.Median != 0 {
+		t.Errorf("%+v, %+v", r, years)
+	}
+	if flips := study.Flips(); len(flips) != 1 || math.Abs(flips[0].At-262.98/1800) > 1e-3 {
+		t.Errorf("%+v", flips)
+	}
+}
+
+func TestPlansHaveAPhase(t *testing.T) {
+	for second, want := range map[string]float64{"at: 30m": 30, "at: 2h": 0, "at: 30m, if: calm": 0} {
+		s := scenario(t, majority, "systems.group.election=0s", "faults.wear=~", "faults.a={crash: group.A1, at: 0s, every: 7d, for: 1h}", "faults.b={crash: group.A2, every: 7d, for: 1h, "+second+"}")
+		if got := studied(t, s, 1, 0).Result(0.95).BadMinutes.Value / 52.18; math.Abs(got-want) > want/100 {
+			t.Errorf("%s: %v bad minutes a week, want %v", second, got, want)
+		}
+	}
+}
+
+func TestWhatWasNeverSeenKeepsTheGoalOpen(t *testing.T) {
+	s := scenario(t, single, "faults.wear={life: exponential(1d), repair: 1s}")
+	for rescue, met := range map[time.Duration]bool{time.Hour: false, time.Minute: true} {
+		study, _ := year.New(s, year.Options{Goal: 0.9995, Rescue: rescue})
+		if r := study.Result(0.95); r.Met != met || r.Missed {
+			t.Errorf("%v: %+v", rescue, r)
+		}
+	}
+}
+
+func TestRefusals(t *testing.T) {
+	for want, s := range map[string]*experiments.Scenario{
+		"never heals":         scenario(t, metastable, "faults.restart=~", "faults.trigger.repair=10s"),
+		"no fault has a rate": scenario(t, single, "faults.wear={life: ~, at: 1s}"),
+		"never ends":          scenario(t, single, "faults.wear.repair=~"),
+		"open loads":          scenario(t, single, "load.users={open: ~, closed: {clients: 1}}"),
+		"stagger":             scenario(t, single, "faults.release={kill: rolling(web), every: 7d, for: 1s}"),
+	} {
+		_, err := year.New(s, year.Options{})
+		if _, ok := errors.AsType[year.Refusal](err); !ok || !strings.Contains(err.Error(), want) {
+			t.Errorf("want %q: %v", want, err)
+		}
+	}
+}
+
+func TestWorkersChangeNothing(t *testing.T) {
+	var results []*year.Result
+	for _, workers := range []int{1, 5} {
+		study, _ := year.New(scenario(t, majority), year.Options{Workers: workers})
+		if err := study.Refine(2e5); err != nil {
+			t.Fatal(err)
+		}
+		results = append(results, study.Result(0.95))
+	}
+	if !reflect.DeepEqual(results[0], results[1]) {
+		t.Errorf("%+v\n%+v", results[0], results[1])
+	}
+}
