@@ -1,0 +1,183 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/report"
+	"nines/experiments/stats"
+	"nines/experiments/year"
+	"nines/sim"
+	"nines/sim/dist"
+
+	"github.com/spf13/cobra"
+)
+
+// yearly is one execution of the year command.
+type yearly struct {
+	*app
+	options  year.Options
+	settings []string
+	variant  string
+	budget   time.Duration
+	spend    bool // the whole budget, even if the answer is clear before
+}
+
+func (a *app) yearCommand() *cobra.Command {
+	y := &yearly{app: a, budget: 30 * time.Second, options: year.Options{Seed: 1, Rescue: 30 * time.Minute}}
+	command := &cobra.Command{
+		Use:   "year SCENARIO",
+		Short: "Estimate the availability of a year, risk by risk",
+		Long: `Estimate which share of a year's requests succeeds, and what each risk costs. A risk is
+a fault with a rate: life and repair, or every and for. Write the real rates and the real load.
+
+The exit code is 0 if the goal is met, 1 if it is missed, and 3 if that is undecided.
+nines explain risks has an example, and tells how to read the answer.`,
+		Example: `  nines year ./mine.yaml --goal 99.95%
+  nines year ./mine.yaml --goal 99.99% --budget 5m`,
+		Args:              exactly("a scenario"),
+		ValidArgsFunction: a.completeScenario,
+		RunE: func(command *cobra.Command, args []string) error {
+			y.spend = command.Flags().Changed("budget")
+			return y.do(args[0])
+		},
+	}
+	flags := command.Flags()
+	flags.SortFlags = false
+	flags.Var(goalFlag(&y.options.Goal), "goal", "share of the requests that must succeed (default: what the scenario expects of yield)")
+	flags.Var(budgetFlag(&y.budget), "budget", "about how long two cores may work; more gives narrower intervals")
+	flags.Var(nameFlag(&y.variant), "variant", "only this variant")
+	flags.Var(budgetFlag(&y.options.Rescue), "rescue", "how long a collapse that was never seen would last")
+	flags.Var(budgetFlag(&y.options.Watch), "watch", "how long at least a state must stay the same before time is skipped")
+	flags.Var(seedFlag(&y.options.Seed), "seed", "seed of all random draws")
+	flags.Var(settingsFlag(&y.settings), "set", "change the scenario: a dotted path and a value; may be repeated")
+	flags.BoolVar(&y.json, "json", false, "print one JSON document and nothing else")
+	flags.BoolVarP(&y.quiet, "quiet", "q", false, "no progress on standard error")
+	flags.VarP(countFlag(&y.workers), "workers", "j", "episodes at a time (default: one a core); changes no result")
+	a.completeFlags(command, &y.settings)
+	return command
+}
+
+// goalFlag takes a percentage.
+func goalFlag(to *float64) flagValue {
+	return flagValue{"PERCENT", "", func(text string) (err error) {
+		number, ok := strings.CutSuffix(text, "%")
+		if *to, err = strconv.ParseFloat(strings.TrimSpace(number)+"e-2", 64); err != nil || !ok || !(*to > 0 && *to < 1) {
+			return errors.New("want a share above 0% and below 100%, such as 99.95%")
+		}
+		return nil
+	}}
+}
+
+// oneYear is the year of one variant.
+type oneYear struct {
+	Variant string `json:"variant"`
+	*year.Result
+	Years year.Years  `json:"years"`
+	Flips []year.Flip `json:"flips"`
+}
+
+// allYears is what year --json prints: the first variant, and a list of all if there are several.
+type allYears struct {
+	Scenario string      `json:"scenario"`
+	Seed     report.Seed `json:"seed"`
+	oneYear
+	Variants []oneYear `json:"variants,omitempty"`
+}
+
+func (y *yearly) do(name string) error {
+	file, err := y.load(name, y.settings)
+	if err != nil {
+		return err
+	}
+	variants := file.Variants
+	if y.variant != "" {
+		i := slices.IndexFunc(variants, func(s *experiments.Scenario) bool { return s.Name == y.variant })
+		if i < 0 {
+			return misused("%s has no variant %q", name, y.variant)
+		}
+		variants = variants[i : i+1]
+	}
+	all, err := y.estimateAll(variants)
+	if err != nil {
+		return err
+	}
+	out := allYears{Scenario: file.Name, Seed: report.Seed(y.options.Seed), oneYear: all[0]}
+	if len(all) > 1 {
+		out.Variants = all
+	}
+	if y.json {
+		return y.document(out)
+	}
+	page := newPage(y.out)
+	page.years(all)
+	return page.print()
+}
+
+// estimateAll divides the budget among the variants, and chooses the exit code.
+func (y *yearly) estimateAll(variants []*experiments.Scenario) (all []oneYear, err error) {
+	stop := y.catchInterrupts()
+	defer stop.release()
+	defer collectFor(0)()
+	p := y.newProgress("steps", 100)
+	defer p.end()
+	count := int64(len(variants))
+	work := max(1, dist.Saturate(y.budget.Seconds()*year.WorkPerSecond)/count)
+	for i, s := range variants {
+		o := expected(y.options, s)
+		o.Workers, o.Interrupted = int(y.workers), stop.wanted
+		o.Progress = func(done int64) { p.update((100*int64(i)+min(99, 100*done/work))/count, 100) }
+		one, err := y.estimate(s, o, work)
+		if err != nil && count > 1 {
+			err = fmt.Errorf("variant %s: %w", s.Name, err)
+		}
+		switch _, refused := errors.AsType[year.Refusal](err); {
+		case refused:
+			return nil, misused("%w", err)
+		case errors.Is(err, sim.ErrInterrupted) && one.Result != nil:
+			y.code = Interrupted
+			return append(all, one), nil
+		case err != nil:
+			return nil, err
+		case one.Missed:
+			y.code = Failed
+		case !one.Met && one.Goal > 0 && y.code != Failed:
+			y.code = Undecided
+		}
+		all = append(all, one)
+	}
+	return all, nil
+}
+
+// expected takes the goal from the scenario if there is none yet.
+func expected(o year.Options, s *experiments.Scenario) year.Options {
+	for _, x := range s.Expectations {
+		if e := x.Expression; o.Goal == 0 && e.Text == "yield("+e.Args["load"]+")" && strings.HasPrefix(x.Relation, ">") && x.Value < 1 {
+			o.Goal, o.Loads = x.Value, e.Args.Loads()
+		}
+	}
+	return o
+}
+
+// estimate works until the answer is clear or the work is done. After an error it returns what it has.
+func (y *yearly) estimate(s *experiments.Scenario, o year.Options, work int64) (oneYear, error) {
+	study, err := year.New(s, o)
+	if err != nil {
+		return oneYear{}, err
+	}
+	one := oneYear{Variant: s.Name}
+	for _, part := range []int64{work / 4, work / 2, work} {
+		err = study.Refine(part)
+		one.Result = study.Result(stats.Confidence)
+		if bad := one.BadMinutes; err != nil || !y.spend && (one.Met || one.Missed) && bad.High-bad.Low <= bad.Value/20 {
+			break
+		}
+	}
+	one.Years, one.Flips = study.Years(), study.Flips()
+	return one, err
+}
