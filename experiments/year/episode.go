@@ -14,6 +14,7 @@ type episode struct {
 	incidents   []incident
 	length      float64 // for which all are in force
 	replication uint64
+	doubted     bool // an outage must last especially long before the rest of it is skipped
 	outcome
 }
 
@@ -72,7 +73,10 @@ func (s *Study) simulate(e *episode) (err error) {
 // a fault of the full length, because a backlog has grown. Then less is skipped, until the
 // recovery stops growing or nothing is skipped.
 func (s *Study) playLongEnough(e *episode, from, to int) (outcome, error) {
-	p := pace{failing: s.patience}
+	p := pace{failing: s.patience, collapse: s.collapse()}
+	if e.doubted {
+		p.failing = max(s.doubt, s.patience)
+	}
 	for _, in := range e.incidents {
 		p.serving = max(p.serving, in.risk.settle)
 	}
@@ -80,7 +84,7 @@ func (s *Study) playLongEnough(e *episode, from, to int) (outcome, error) {
 	o, work, grown := first, first.work, 0
 	for ; err == nil && o.skipped && !o.collapsed && o.tail > 2*s.step; grown++ {
 		before := o.tail
-		p = pace{4 * p.serving, 4 * p.failing}
+		p = pace{4 * p.serving, 4 * p.failing, 4 * p.collapse}
 		o, err = s.play(e, from, to, p)
 		if work += o.work; o.tail < 2*before {
 			break
@@ -93,12 +97,15 @@ func (s *Study) playLongEnough(e *episode, from, to int) (outcome, error) {
 	return o, err
 }
 
+// collapse returns for how long requests must still fail after all faults to count as a collapse.
+func (s *Study) collapse() time.Duration { return max(30*time.Minute, 4*s.doubt) }
+
 // play runs an episode in which only some incidents strike. The others still mark the time, so
 // that all runs of the episode meet the same weather.
 func (s *Study) play(e *episode, from, to int, p pace) (outcome, error) {
 	w, changes := s.newWatch(e.replication), e.changes()
 	phase := w.world.Engine.Key("year.phase", sim.NoEntity).At(0, 0)
-	w.run(s.warmUp + s.lag + time.Duration(phase.Below(uint64(s.step))))
+	w.run(s.warmUp + s.lag + time.Duration(phase.Below(uint64(s.period))))
 	w.bad = 0
 	strikes := func(c change) bool { return c.incident >= from && c.incident < to }
 	matters := func(c change) bool { return !isRescue(c.Fault) && (strikes(c) || s.normal.bad > 0) }

@@ -58,10 +58,12 @@ func (s *Study) budget() float64 {
 	return stats.Round((1 - s.Goal) * Minutes)
 }
 
+// total adds up the rows. No collapse in any row means that at most three were to be expected in
+// all of them together. So the worst row bounds what was never seen.
 func (s *Study) total() (total sum, unseen float64) {
 	for _, r := range s.rows {
 		t, _ := s.estimate(r)
-		total, unseen = total.plus(t), unseen+s.unseen(r)
+		total, unseen = total.plus(t), max(unseen, s.unseen(r))
 	}
 	return total, unseen
 }

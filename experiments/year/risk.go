@@ -154,7 +154,10 @@ func (s *Study) setTimes() {
 		})
 	}
 	// A timer often runs several times before something changes, as a health check does.
-	s.patience = max(s.Watch, 8*s.step, min(max(time.Minute, span(4*slowest.Seconds())), span(requestsWatched/s.rate)))
+	most := span(requestsWatched / s.rate)
+	s.patience = max(s.Watch, 10*s.step, min(span(4*slowest.Seconds()), most))
+	s.doubt = max(s.patience, min(span(10*s.patience.Seconds()), most))
+	s.period = max(s.step, min(slowest, s.patience/4))
 	if slowest > s.patience {
 		s.remark("A state that stayed the same for %s was taken to last, although %s is longer.", sim.FormatDuration(s.patience.Round(time.Second)), path)
 	}

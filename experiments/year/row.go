@@ -78,7 +78,9 @@ func (s *Study) take(r *row, n int) []episode {
 	}
 	n = min(n, len(r.waiting))
 	first := uint64(s.key("year.replication", r.String())) >> 24
+	doubted := r.alone() && !slices.ContainsFunc(r.episodes, func(e episode) bool { return e.lasted })
 	for _, e := range r.waiting[:n] {
+		e.doubted = doubted
 		e.replication = first + uint64(len(r.episodes))
 		if r.alone() && r.first.Target.Each { // machines take turns, so that none is overlooked
 			for i, b := range e.incidents[0].blows {

@@ -28,7 +28,7 @@ type Options struct {
 	// who ends it. 0 means 30 minutes.
 	Rescue time.Duration
 	// Watch is for how long at least a state must stay the same before it is taken to last.
-	// 0 means a minute, or four times the longest time among the parameters.
+	// 0 leaves that to the timers of the scenario, and to what the first episodes show.
 	Watch time.Duration
 
 	Workers     int         // episodes at a time; 0: one a core; changes no result
@@ -50,6 +50,8 @@ type Study struct {
 	step     time.Duration // the shortest window
 	warmUp   time.Duration // before the first fault
 	patience time.Duration // until a state that stays the same is taken to last
+	doubt    time.Duration // the same for the first outages of a risk
+	period   time.Duration // of the slowest timer; a fault strikes at a random phase of it
 
 	risks    []*risk
 	calendar calendar
@@ -115,13 +117,14 @@ func (s *Study) pilot() error {
 		return int(max(3, min(r.first.sources, 12)))
 	})
 	for _, r := range s.risks {
-		r.settle = max(3*s.step, s.Watch)
+		r.settle = max(2*s.step, s.Watch)
 	}
 	for _, r := range s.rows {
 		for _, e := range r.episodes {
 			k := r.first
+			s.patience = max(s.patience, min(3*e.healed, s.doubt))
 			k.settle = max(k.settle, min(2*e.woke, s.patience))
-			k.memory = max(k.memory, (2*e.tail + k.settle).Seconds())
+			k.memory = max(k.memory, (2*e.tail + k.settle + s.step).Seconds())
 		}
 	}
 	return err
@@ -149,15 +152,21 @@ func (s *Study) Refine(work int64) error {
 
 // round lengthens the calendar, and gives episodes to the rows that need them most.
 func (s *Study) round(work int64) error {
-	incidents := max(20_000, min(work/10, 5_000_000))
+	var all, calendar float64 // variances
+	for _, r := range s.rows {
+		t, part := s.estimate(r)
+		all, calendar = all+t.variance, calendar+part
+	}
+	incidents := cmp.Or(work, s.Work())/20 + dist.Saturate(float64(work)*calendar/cmp.Or(all, 1))
+	incidents = max(20_000, min(incidents, 10_000_000))
 	s.layOut(incidents)
 	for _, r := range s.risks {
 		s.drawAlone(r, incidents/4/int64(len(s.risks)))
 	}
 	s.did(incidents / 2)
-	more := s.allocate(float64(work))
+	more := s.allocate(float64(work - incidents/2))
 	return s.simulateAll(func(r *row) int {
-		least := 4
+		least := 2
 		if r.alone() {
 			least = max(12, int(min(r.first.sources, 100)))
 		}
@@ -252,7 +261,7 @@ func (s *Study) simulateAll(more func(*row) int) (err error) {
 func (s *Study) neverHeals(r *row, e *episode) error {
 	return refuse("an episode of %q never heals: requests still failed %s after the fault was over. A year has no number without a repair. "+
 		"Say who steps in, with a fault such as {crash: %s, after: %s, delay: 30m, for: 5s, if: failing}",
-		r, sim.FormatDuration((10 * s.patience).Round(time.Second)), s.stage.Loads[s.counted[0]].Calls, e.incidents[len(e.incidents)-1].risk.Name)
+		r, sim.FormatDuration(s.collapse().Round(time.Second)), s.stage.Loads[s.counted[0]].Calls, e.incidents[len(e.incidents)-1].risk.Name)
 }
 
 // tooLarge explains the error of a run that has reached a limit.

@@ -55,7 +55,9 @@ type outcome struct {
 	collapsed bool    // it never became quiet
 	rescued   bool    // somebody had to step in
 	skipped   bool    // some time was not simulated
+	lasted    bool    // requests were failing when time was skipped
 	work      int64
+	healed    time.Duration // the longest time from a change until fewer requests failed, while a fault was in force
 	woke      time.Duration // the longest time from a change until requests began to fail
 	tail      time.Duration // the longest time from the end of all faults until the system was quiet
 }
@@ -94,7 +96,7 @@ func (w *watch) run(d time.Duration) (seen window) {
 }
 
 // pace says for how long a state must be watched before it is taken to last.
-type pace struct{ serving, failing time.Duration }
+type pace struct{ serving, failing, collapse time.Duration }
 
 // pass lets the time up to the next change go by, and skips what is left of it when the system is
 // steady. If the time is Endless, it ends when the system is quiet. repaired tells that no fault is
@@ -112,7 +114,10 @@ func (w *watch) pass(left time.Duration, p pace, repaired bool) (quiet bool) {
 		if failing && !before.worse(w.normal) {
 			w.woke = max(w.woke, since)
 		}
-		behind := repaired && now.backlog > w.normal.backlog && (now.backlog < before.backlog || since < p.failing)
+		if !repaired && before.worse(now) && before.worse(w.normal) {
+			w.healed = max(w.healed, since)
+		}
+		behind := repaired && now.backlog > w.normal.backlog && (now.backlog < before.backlog || since < w.patience)
 		steady := since > length && now.like(before) && !behind
 		if before = now; repaired && (behind || failing && last) {
 			w.tail = max(w.tail, since)
@@ -121,10 +126,11 @@ func (w *watch) pass(left time.Duration, p pace, repaired bool) (quiet bool) {
 		case !steady || since < p.serving || failing && since < p.failing:
 		case !last:
 			w.skip(left, length)
+			w.lasted = w.lasted || failing
 			return !failing
 		case !failing:
 			return true
-		case since > 10*p.failing:
+		case since > p.collapse:
 			w.collapsed = true
 			return false
 		}

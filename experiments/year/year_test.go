@@ -144,8 +144,9 @@ func TestExactAnswers(t *testing.T) {
 		{"majority", majority, nil, 3e6, 6.0888, 0.3},
 		{"frequent faults", majority, []string{"faults.wear={life: exponential(72h), repair: exponential(24h)}"}, 3e6, 82_220, 0.15},
 		{"a common cause", majority, []string{"faults.wear.together=20%"}, 1e6, 36.47*0.2*30.25 + 7, 0.1},
-		{"harm that begins late", single, []string{"systems.edge={kind: cache, calls: {web: {}}, ttl: 10m}", "systems.web={kind: register, service: ~, replicas: 1}",
-			"load.users={calls: edge, reads: 100%, open: 1/s, keys: uniform(1)}", "faults.wear.repair=1h"}, 1e6, 730.5 * 55 / 60, 0.05},
+		{"harm that begins late", single, []string{"systems.edge={kind: cache, calls: {web: {}}, ttl: 2m}", "systems.web={kind: register, service: ~, replicas: 1}",
+			"load.users={calls: edge, reads: 100%, open: 1/s, keys: uniform(1)}", "faults.wear.repair=10m"}, 5e5, 12.19 * 9, 0.05},
+		{"a failover that takes 60 timers", single, []string{"systems.web={machines: 2, check: {interval: 2s, fall: 60}}", "faults.wear.repair=1h"}, 5e5, 24.35 + 1, 0.05},
 		{"majority, long", majority, nil, 1e8, 6.0888, 0.05},
 		{"metastable, long", metastable, nil, 2e8, 68.1, 0.2},
 	} {
