@@ -1,6 +1,7 @@
 package year
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"nines/sim"
 	"nines/sim/dist"
 	"nines/sim/words"
+	"nines/workloads"
 )
 
 // Minutes is the length of a year of 365.25 days.
@@ -146,6 +148,13 @@ func (s *Study) setTimes() {
 	s.step = max(2*time.Second, span(requestsPerStep/s.rate))
 	s.warmUp = max(s.warmUp, 2*s.step)
 	slowest, path := s.lag, "the deadline"
+	for _, i := range s.counted { // each user may have to fail once before it turns elsewhere
+		l := &s.stage.Loads[i]
+		d := span(3 * float64(cmp.Or(l.Users, workloads.UsersDefault)) / l.Open.PerSecond)
+		if s.warmUp = max(s.warmUp, min(2*d, span(requestsWatched/10/s.rate))); d > slowest {
+			slowest, path = d, "the time until all users of "+l.Name+" have asked"
+		}
+	}
 	for _, part := range []string{"systems", "load"} {
 		eachTime(s.scenario.Resolved.Get(part), part, func(d time.Duration, at string) {
 			if d > slowest {

@@ -120,7 +120,7 @@ func (r *row) fit() (f fit) {
 		x, y, xx, xy = x+d, y+e.bad, xx+float64(d*d), xy+float64(d*e.bad)
 	}
 	line := func(n, x, y, xx, xy float64) (mean, slope float64) {
-		if spread := xx - float64(x*x)/n; n > 2 && spread > 1e-3*n {
+		if spread := xx - float64(x*x)/n; n > 1 && spread > 1e-3*n {
 			slope = max(-2, min((xy-float64(x*y)/n)/spread, 2))
 		}
 		return (y - float64(slope*x)) / max(1, n), slope

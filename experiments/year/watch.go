@@ -111,6 +111,9 @@ func (w *watch) pass(left time.Duration, p pace, repaired bool) (quiet bool) {
 		now := w.run(length)
 		since, left = since+length, left-length
 		failing := now.worse(w.normal)
+		if failing || now.bad > 0 && w.normal.bad == 0 { // failures that die away have gaps
+			p.serving = max(p.serving, min(5*since/2, w.patience))
+		}
 		if failing && !before.worse(w.normal) {
 			w.woke = max(w.woke, since)
 		}

@@ -33,7 +33,7 @@ func Example() {
 
 const single = `
 systems: {web: {kind: service, service: 1ms}}
-load: {users: {calls: web, open: 5/s}}
+load: {users: {calls: web, open: 5/s, users: 5}}
 faults: {wear: {crash: each(web), life: exponential(719h), repair: exponential(1h)}}
 measure: {to: 1m}
 `
@@ -89,7 +89,7 @@ func (o *ideal) Build(w *experiments.World, name string) experiments.Instance {
 const majority = `
 sites: {A: 0, C: 0}
 systems: {group: {kind: ideal, replicas: {A: 3}, front: {C: 1}, election: exponential(15s)}}
-load: {users: {calls: group, open: 2/s}}
+load: {users: {calls: group, open: 2/s, users: 5}}
 faults: {wear: {crash: each(A), life: exponential(720h), repair: exponential(1h)}}
 measure: {to: 1m}
 `
@@ -146,7 +146,7 @@ func TestExactAnswers(t *testing.T) {
 		{"a common cause", majority, []string{"faults.wear.together=20%"}, 1e6, 36.47*0.2*30.25 + 7, 0.1},
 		{"harm that begins late", single, []string{"systems.edge={kind: cache, calls: {web: {}}, ttl: 2m}", "systems.web={kind: register, service: ~, replicas: 1}",
 			"load.users={calls: edge, reads: 100%, open: 1/s, keys: uniform(1)}", "faults.wear.repair=10m"}, 5e5, 12.19 * 9, 0.05},
-		{"a failover that takes 60 timers", single, []string{"systems.web={machines: 2, check: {interval: 2s, fall: 60}}", "faults.wear.repair=1h"}, 5e5, 24.35 + 1, 0.05},
+		{"a failover that takes 60 timers", single, []string{"systems.web={machines: 2, check: {interval: 2s, fall: 60}}", "faults.wear.repair=1h"}, 15e5, 24.35 + 1, 0.05},
 		{"majority, long", majority, nil, 1e8, 6.0888, 0.05},
 		{"metastable, long", metastable, nil, 2e8, 68.1, 0.2},
 	} {
@@ -185,34 +185,38 @@ func TestAgainstBruteForce(t *testing.T) {
 	for name, text := range map[string]string{
 		"failover": `
 systems: {db: {kind: primary, replicas: 3, heartbeat: 1s}}
-load: {users: {calls: db, open: 4/s, keys: uniform(100)}}
-faults: {wear: {crash: each(db), life: exponential(10m), repair: exponential(1m)}}`,
+load: {users: {calls: db, open: 2/s, users: 20, keys: uniform(100)}}
+faults: {wear: {crash: each(db), life: exponential(10m), repair: "uniform(1m, 4m)"}}`,
 		"releases": `
 systems: {web: {kind: service, machines: 2, service: exponential(20ms), check: {interval: 2s}}}
-load: {users: {calls: web, open: 4/s}}
+load: {users: {calls: web, open: 2/s, users: 5}}
 faults:
   wear: {crash: each(web), life: "weibull(2, 15m)", repair: "uniform(30s, 3m)", together: 10%}
   release: {kill: rolling(web), every: 10m, stagger: 40s, for: 20s}`,
 		"cuts": `
 sites: {A: 1, B: 1, C: 1}
 systems: {store: {kind: register}}
-load: {users: {at: A, calls: store, open: 2/s, keys: uniform(100)}}
+load: {users: {at: A, calls: store, open: 2/s, users: 5, keys: uniform(100)}}
 faults:
   cut: {partition: [A, B], every: exponential(8m), for: 2m}
   wear: {pause: each(store), life: exponential(15m), repair: exponential(90s)}`,
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := scenario(t, text+"\nmeasure: {to: 24h, report: [yield(users)]}")
+			s := scenario(t, text+"\nmeasure: {from: 20m, to: 6h, report: [yield(users)]}")
 			s.Measures = s.Asked
 			var estimated, counted []float64
 			for seed := range uint64(20) {
-				o, err := s.Run(sim.Options{Seed: seed})
-				if err != nil {
-					t.Fatal(err)
+				var good, offered float64
+				for replication := range uint64(16) {
+					o, err := s.Run(sim.Options{Seed: seed, Replication: replication})
+					if err != nil {
+						t.Fatal(err)
+					}
+					num, den := s.Asked[0].Evaluate(o).Parts()
+					good, offered = good+num, offered+den
 				}
-				good, offered := s.Asked[0].Evaluate(o).Parts()
 				counted = append(counted, 1-good/offered)
-				estimated = append(estimated, 1-studied(t, s, seed, 3e6).Result(0.95).Availability.Value)
+				estimated = append(estimated, 1-studied(t, s, seed, 1e7).Result(0.95).Availability.Value)
 			}
 			ratio := stats.RatioOfSums(estimated, counted, 0.95)
 			if t.Log(ratio, stats.Mean(estimated, 0.95), stats.Mean(counted, 0.95)); stats.Between(ratio, 0.95, 1.05) != stats.Agrees {
@@ -292,7 +296,7 @@ func TestRefusals(t *testing.T) {
 		"never heals":         scenario(t, metastable, "faults.restart=~", "faults.trigger.repair=10s"),
 		"no fault has a rate": scenario(t, single, "faults.wear={life: ~, at: 1s}"),
 		"never ends":          scenario(t, single, "faults.wear.repair=~"),
-		"open loads":          scenario(t, single, "load.users={open: ~, closed: {clients: 1}}"),
+		"open loads":          scenario(t, single, "load.users={open: ~, users: ~, closed: {clients: 1}}"),
 		"stagger":             scenario(t, single, "faults.release={kill: rolling(web), every: 7d, for: 1s}"),
 	} {
 		_, err := year.New(s, year.Options{})
