@@ -319,3 +319,32 @@ func TestWorkersChangeNothing(t *testing.T) {
 		t.Errorf("%+v\n%+v", results[0], results[1])
 	}
 }
+
+// A fault of ten minutes costs the same whether its middle is skipped or not.
+func TestSkippingChangesNothing(t *testing.T) {
+	long(t)
+	for name, settings := range map[string][]string{
+		"register": {"systems.it={kind: register, replicas: 3}"},
+		"writes":   {"systems.it={kind: quorum, replicas: 3}", "load.users.reads=0%"},
+		"dns":      {"systems.it={kind: primary, replicas: 3, route: dns}"},
+		"breaker":  {"systems.it={kind: service, machines: 2}", "load.users={timeout: 100ms, breaker: resilience4j}"},
+		"cache":    {"systems.it={kind: register, replicas: 1}", "systems.front={kind: cache, calls: {it: {}}, ttl: 20s}", "load.users.calls=front"},
+		"caller":   {"systems.it={kind: register, replicas: 3}", "systems.front={kind: service, calls: {it: {timeout: 200ms}}}", "load.users.calls=front"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := scenario(t, `
+load: {users: {calls: it, open: 20/s, users: 20, keys: uniform(50)}}
+faults: {wear: {crash: each(it), life: exponential(100y), repair: 10m}}
+measure: {to: 1m}`, settings...)
+			whole, err := year.New(s, year.Options{Seed: 1, Watch: 10 * time.Minute})
+			if err != nil {
+				t.Fatal(err)
+			}
+			skipping := studied(t, s, 1, 3e6)
+			want, d := whole.Result(0.95).BadMinutes.Value, year.Difference(whole, skipping, 0.95)
+			if t.Log(want, d); d.Low > want/50 || d.High < -want/50 {
+				t.Fail()
+			}
+		})
+	}
+}
