@@ -102,7 +102,7 @@ func (h *hunting) do() error {
 	if err != nil {
 		return err
 	}
-	path := filepath.Join(cmp.Or(h.into, filepath.Join("results", strings.TrimSuffix(file.BaseName(), ".yaml"), time.Now().UTC().Format("20060102T150405.000Z")+"-hunt")), "found.yaml")
+	path := filepath.Join(cmp.Or(h.into, newFolder(file, "hunt")), "found.yaml")
 	if _, err := os.Lstat(path); err == nil {
 		return misused("%s exists: remove it, or name another folder with -o", path)
 	}
@@ -167,6 +167,11 @@ func (h *hunting) search(file *experiments.File) (*hunt.Result, error) {
 		h.code = Undecided
 	}
 	return result, nil
+}
+
+// newFolder names the folder of a command that was given none.
+func newFolder(file *experiments.File, command string) string {
+	return filepath.Join("results", strings.TrimSuffix(file.BaseName(), ".yaml"), time.Now().UTC().Format("20060102T150405.000Z")+"-"+command)
 }
 
 // writeNew writes a file that does not exist yet, and never through a link.
