@@ -35,6 +35,9 @@ func (o *options) checkAcks(s *experiments.Scenario) (string, error) {
 			return "ack", err
 		}
 	}
+	if _, err := o.own(s, o.promote); err != nil {
+		return "promote", err
+	}
 	switch _, err := o.own(s, o.prefer); {
 	case err != nil:
 		return "prefer", err
@@ -58,6 +61,9 @@ func (o *options) name(w *experiments.World, members []nodes.ID, into *protocol.
 	}
 	for _, g := range o.acks {
 		into.Groups = append(into.Groups, protocol.Group{Members: chosen(g.Name), Backups: g.Options})
+	}
+	if o.promote != "" {
+		into.Candidates = chosen(o.promote)
 	}
 	if o.prefer != "" {
 		into.Preferred = chosen(o.prefer)

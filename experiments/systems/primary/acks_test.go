@@ -95,10 +95,25 @@ func TestAPreferredBackupIsPromoted(t *testing.T) {
 	}
 }
 
+func TestOnlyWhoMayBePromotedIs(t *testing.T) {
+	for promote, served := range map[string]bool{"A3": true, "A1": false} { // A1 is down
+		s := scenariotest.Decode(t, systems.Builtin(), farBackup, "systems.db.promote="+promote, "faults.away.crash=db.A1", "measure.to=7s").Variants[0]
+		for seed := range uint64(5) {
+			o, err := s.Run(sim.Options{Seed: seed})
+			if err != nil {
+				t.Fatal(err)
+			}
+			if last := o.Loads[0].Ops[len(o.Loads[0].Ops)-1]; (last.Outcome == ask.OK) != served || served && o.Machines[last.Node] != promote {
+				t.Errorf("promote: %s, seed %d: %v", promote, seed, last)
+			}
+		}
+	}
+}
+
 func TestWrongAcknowledgers(t *testing.T) {
 	for settings, want := range map[string]string{
 		"ack: 4": "at most 3", "ack: {B: 2}": "at most 1", "ack: {C: 1}": `"C" is no machine`, "ack: {}": "expected", "ack: too": "one",
-		"prefer: db.leader": "is no machine", "refuse: true": "needs in-sync", "in-sync: 100ms": "two heartbeats",
+		"promote: C": "is no machine", "prefer: db.leader": "is no machine", "refuse: true": "needs in-sync", "in-sync: 100ms": "two heartbeats",
 		"ack: {B+: 1}": "is no machine", "ack: none, in-sync: 1s, refuse: true": "needs no backup", "in-sync: 3s, fallback: 1s": "give up all",
 	} {
 		if _, err := decode.File("a.yaml", []byte(farBackup), []string{"systems.db={" + settings + "}"}, systems.Builtin()); err == nil || !strings.Contains(err.Error(), want) {

@@ -46,7 +46,7 @@ type options struct {
 	experiments.Placement
 	protocol.Options
 	acks              []param.Named[int64]
-	prefer            string
+	prefer, promote   string
 	detector          detector
 	route             route
 	failover, fencing bool
@@ -63,6 +63,7 @@ func (o *options) Params() []param.Param {
 		{Name: "in-sync", Value: param.Duration(&o.InSync, time.Millisecond, param.Day),
 			Doc: "a write also waits for every backup that was up to date within this time, as in Kafka. A slow or dead backup drops out of this in-sync set, and returns when it has caught up. ack is then the minimum. Default: no such set"},
 		{Name: "refuse", Value: param.Bool(&o.Refuse), Doc: "with in-sync; true: refuse writes while too few backups are in sync, so that clients know that nothing was written; default: writes wait"},
+		{Name: "promote", Value: param.Text(&o.promote), Doc: "the only sites or machines, such as A or A+B1, that a fail-over may promote. The others still vote, and refuse a candidate whose log is behind theirs, so there may be no new primary. Default: all"},
 		{Name: "prefer", Value: param.Text(&o.prefer), Doc: "a site or machines, such as B or A2+A3, that get a head start in a fail-over. Another backup is promoted if they are down, or if its log is ahead. Default: all have the same chance"},
 		{Name: "fallback", Value: param.Duration(&o.Fallback, 0, param.Day), Default: "0s",
 			Doc: "how long the primary waits for its backups. Then it goes on without them, until they have caught up. 0s: it never goes on without them; 10s: as in MySQL. Writes that are acknowledged without backups can be lost"},

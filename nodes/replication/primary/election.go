@@ -35,9 +35,13 @@ func (m *Member) suspect() {
 		m.suspects = true
 		m.env.Begin(Suspicion)
 	}
-	if !m.options.Manual && !m.standing.Armed() {
+	if m.mayStand() && !m.standing.Armed() {
 		m.standing.Reset(m.deference() + m.hesitation())
 	}
+}
+
+func (m *Member) mayStand() bool {
+	return !m.options.Manual && (m.options.Candidates == nil || slices.Contains(m.options.Candidates, m.env.ID()))
 }
 
 // deference is how long a member leaves the election to those who are preferred.
@@ -93,7 +97,7 @@ func (m *Member) consider(from nodes.ID, c canvass) {
 	m.seen = max(m.seen, c.epoch.Round-1)
 	if !m.supports(c) {
 		m.env.Send(from, vote{c, false, m.promised})
-		if !m.options.Manual && m.role == isBackup && m.suspects && c.last.Compare(m.last()) < 0 {
+		if m.mayStand() && m.role == isBackup && m.suspects && c.last.Compare(m.last()) < 0 {
 			m.stand() // there is a better one
 		}
 		return

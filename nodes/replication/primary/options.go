@@ -70,6 +70,9 @@ type Options struct {
 	// Preferred members stand for election before the others; nil is all.
 	Preferred []nodes.ID
 
+	// Candidates are the members that may stand for election; nil is all. The others only vote.
+	Candidates []nodes.ID
+
 	// Deduplicate is how many operations the store remembers, the latest to be done. A
 	// further attempt of one of them has no effect, and the first one's answer; clients
 	// must speak with Codec.Retryable. 0 is none: what a retry repeats is done twice. It
