@@ -39,6 +39,9 @@ var promised = map[string]struct {
 	"sessions":    {replications: 1, long: 10},
 	"split-brain": {replications: 2, long: 6},
 	"three-tier":  {replications: 1, long: 10},
+
+	"dynamodb-2015": {replications: 1, long: 6},
+	"github-2018":   {replications: 1, long: 6},
 }
 
 // What the lessons say comes out: in one world of each scenario, and in many

@@ -1,0 +1,77 @@
+title: "DynamoDB, 2015: a metadata service drowns in retries"
+conclusion: "After a short cut, even the servers that it had spared answered only {as-it-was: yield(others, after cut)} of their requests. With more capacity for metadata it was {capacity: yield(others, after cut)}."
+lesson: |
+  A storage server of DynamoDB regularly asks a metadata service which partitions
+  it holds: its membership. If the answer is late, the server stops serving and
+  asks again. In 2015 a new kind of index had made memberships much larger, and
+  answers came close to the time-out. On 20 September, at 2:19 PDT, a short
+  network fault made many servers ask at once. Answers came too late, and the
+  retries kept the service overloaded. Then servers that the fault had not
+  touched failed to renew as well. About 55 % of the customers' requests failed.
+  At 5:06 Amazon paused the requests for metadata, and could then add capacity.
+  By 7:10 the service was largely back.
+
+  Here the memberships grow at second 20, and nobody notices. At second 60 half
+  of the servers are cut off from the metadata. The load "users" asks this half,
+  and "others" asks the rest. The last three variants are fixes that Amazon named.
+
+  as-it-was  The cut ends, and the overload stays. It spreads to all servers.
+  capacity   The metadata service has four times the cores.
+  patient    Servers renew a third as often, and wait longer for the answer.
+  segments   Each half has a metadata service of its own, as large as the old one.
+             One half still drowns, but the other is safe.
+
+  See that the same cut did no lasting harm while memberships were small:
+
+    nines run dynamodb-2015 --set faults.growth.factor=1
+
+  Or mend it in a way that is not in the report, with a short queue:
+
+    nines run dynamodb-2015 --set systems.metadata.queue=4
+
+  Only the mechanism and the fixes are from the report. Every number in the
+  scenario is ours. The fleet is scaled down to 80 servers, and hours to minutes.
+  A server is one key of a cache, and its membership is the cached value.
+  Requests start the renewals, and wait while their server has no membership.
+  All our memberships are about equally large, and in the end all requests fail,
+  not 55 %. The rescue by the operators is not modelled.
+
+  Source: Amazon Web Services, "Summary of the Amazon DynamoDB Service Disruption
+  and Related Impacts in the US-East Region", September 2015,
+  https://aws.amazon.com/message/5467D2/
+links: {default: 1ms}
+systems:
+  hit: {kind: cache, ttl: 30s, jitter: 15s, stale-while-revalidate: 2s, single-flight: true, calls: {metadata: {timeout: 1s, retry: {times: 4, backoff: none}}}}
+  spared: {kind: cache, ttl: 30s, jitter: 15s, stale-while-revalidate: 2s, single-flight: true, calls: {metadata: {timeout: 1s, retry: {times: 4, backoff: none}}}}
+  metadata: {kind: service, cores: 8, service: "lognormal(60ms, 0.1)"}
+load:
+  users: {calls: hit, open: 40/s, reads: 100%, keys: uniform(40), deadline: 4s}
+  others: {like: users, calls: spared}
+faults:
+  growth: {slow: metadata, factor: 10, at: 20s}
+  cut: {partition: [hit, metadata], at: 60s, for: 25s}
+measure:
+  run: terminating
+  to: 200s
+  drain: 4s
+  report: ["yield(others, after cut)", "yield(users, after cut)", "yield(users+others, before cut)", "utilisation(metadata, after cut)"]
+study:
+  variants:
+    as-it-was: {}
+    capacity: {systems.metadata.cores: 32}
+    patient:
+      systems.hit: {ttl: 90s, jitter: 45s, calls: {metadata: {timeout: 4s}}}
+      systems.spared: {ttl: 90s, jitter: 45s, calls: {metadata: {timeout: 4s}}}
+    segments:
+      systems.second: {kind: service, cores: 8, service: "lognormal(60ms, 0.1)"}
+      systems.spared.calls: {metadata: ~, second: {timeout: 1s, retry: {times: 4, backoff: none}}}
+      faults.growth.slow: metadata+second
+  replications: 6
+  primary: yield(others, after cut)
+expect:
+  as-it-was: ["yield(users+others, before cut) >= 99%", "yield(others, after cut) <= 25%"]
+  capacity: ["yield(users, after cut) >= 99%", "yield(others, after cut) >= 99%"]
+  patient: ["yield(users, after cut) >= 95%", "yield(others, after cut) >= 99%"]
+  segments: ["yield(users, after cut) <= 25%", "yield(others, after cut) >= 99%"]
+figures:
+  - {kind: timeline, y: [yield(users), yield(others)], by: variant, title: "The cut hits the users' servers, and the others fall too"}
