@@ -26,6 +26,7 @@ type Scenario struct {
 	Systems      []Placed
 	Loads        []Load
 	Faults       []Fault
+	Ranges       []Range // inputs of faults that are guesses; Faults and Resolved have their middles
 	Window       Window
 	Measures     []Expression   // what is reported
 	Asked        []Expression   // those of them that measure.report names

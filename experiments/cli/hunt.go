@@ -106,6 +106,7 @@ func (h *hunting) do() error {
 	if _, err := os.Lstat(path); err == nil {
 		return misused("%s exists: remove it, or name another folder with -o", path)
 	}
+	h.remark(file)
 	result, err := h.search(file)
 	if err != nil {
 		return err

@@ -110,9 +110,7 @@ func (r *running) prepare() error {
 	if err != nil {
 		return err
 	}
-	for _, remark := range file.Remarks {
-		r.say("%s", remark)
-	}
+	r.remark(file)
 	if !*r.seeded {
 		r.seed = file.Study.Seed
 	}

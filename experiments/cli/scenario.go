@@ -37,6 +37,13 @@ func (a *app) load(name string, settings []string) (*experiments.File, error) {
 	return decode.FileIn(folder.FS(), name, raw, settings, a.registry)
 }
 
+// remark says how the inputs of a scenario were understood.
+func (a *app) remark(file *experiments.File) {
+	for _, remark := range file.Remarks {
+		a.say("%s", remark)
+	}
+}
+
 func (a *app) read(name string) ([]byte, error) {
 	if name == stdin {
 		return readScenario(name, a.in)

@@ -31,6 +31,7 @@ func (a *app) stored(dir string) (*results.Stored, error) {
 		return nil, misused("%w\n%s was made by %s", err, dir, maker(manifest))
 	}
 	a.warn(s)
+	a.remark(s.Plan.File)
 	return s, nil
 }
 

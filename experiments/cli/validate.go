@@ -126,6 +126,7 @@ func (v *validating) table(name string) (*validate.Table, error) {
 	if err != nil {
 		return nil, err
 	}
+	v.remark(file)
 	return &validate.Table{Name: name, File: file}, nil
 }
 

@@ -61,7 +61,7 @@ func read(folder fs.FS, name string, tree *document.Node, settings []string, reg
 	if err := d.Err(); err != nil {
 		return nil, d.shorten(err)
 	}
-	file.Remarks = d.recorded.remarks
+	file.Remarks = slices.Concat(d.recorded.remarks, rangeRemarks(file))
 	file.Tree = d.withFiles(d.withDefaults(tree, file))
 	if err := d.Err(); err != nil {
 		return nil, err
@@ -127,7 +127,7 @@ func (d *decoder) variant(name string, tree *document.Node, asked asked) *experi
 	window := d.window(s, parts.measure)
 	d.systems(s, parts.systems)
 	d.loads(s, parts.load)
-	d.faults(s, parts.faults)
+	d.rangedFaults(s, tree, parts.faults)
 	d.drain(s, window)
 	d.report(s, window.report)
 	if asked.primary != nil {
@@ -207,6 +207,9 @@ func (d *decoder) shorten(err error) error {
 	}
 	all.List = d.recorded.once(all.List)
 	for _, one := range all.List {
+		if one.Hint == "" && quotedRange.MatchString(one.Message) {
+			one.Hint = "only the numbers of a fault may be ranges; to try several values of anything else, use study.axes"
+		}
 		switch n := len(one.In); {
 		case n == d.scopes:
 			one.In = nil
