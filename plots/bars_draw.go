@@ -56,7 +56,7 @@ func (b Bars) compose(width float64) *sheet {
 		bars, values = append(bars, b.Axis.bar(r.Name, r.Value, b.Provenance)), append(values, r.Value)
 	}
 	if !p.standing(b.Axis, bars) {
-		p.lying(b.Axis, bars)
+		p.lying(b.Axis, bars, 0)
 	}
 	return p.close(b.Caption, b.Provenance.note(values...), b.Provenance.String())
 }
@@ -80,7 +80,7 @@ func (d Differences) compose(width float64) *sheet {
 		}
 		bars, values = append(bars, b), append(values, r.Value)
 	}
-	p.lying(axis, bars)
+	p.lying(axis, bars, 0)
 	return p.close(d.Caption, note, d.Provenance.note(values...), d.Provenance.String())
 }
 
@@ -141,6 +141,10 @@ func (p *page) bar(b bar, area []point, place func(v float64) point) {
 	if !b.isDrawn() {
 		return
 	}
+	if b.isBound() {
+		p.add(path{points: append(area, area[0]), stroke: style.colour, width: 0.8, dashes: dashes[2]})
+		return
+	}
 	if !b.isDifference {
 		p.add(style.area(area))
 	}
@@ -157,8 +161,8 @@ func (p *page) bar(b bar, area []point, place func(v float64) point) {
 }
 
 // lying draws bars one below the other, with their names to the left and their
-// values to the right.
-func (p *page) lying(axis Axis, bars []bar) {
+// values to the right. A budget above 0 is drawn if the axis reaches it.
+func (p *page) lying(axis Axis, bars []bar, budget float64) {
 	low, high := axis.barSpan(bars)
 	unit, ticks := axis.ticks(low, high, 5)
 	nameMax := float64(rowNameShare * p.width)
@@ -178,6 +182,10 @@ func (p *page) lying(axis Axis, bars []bar) {
 		height += float64(float64(max(1, len(lines)))*named.line()) + rowGap
 	}
 	p.paragraph(headed, axis.name(unit))
+	hasBudget := budget > 0 && budget <= high
+	if hasBudget {
+		p.y += named.line()
+	}
 	f := frame{margin + nameWidth + 6, p.y + 4, p.right() - valueWidth - 8, 0}
 	f.bottom = f.top + height + rowGap
 	x := scale{low, high, f.left + panelPadding, f.right - panelPadding}
@@ -186,6 +194,9 @@ func (p *page) lying(axis Axis, bars []bar) {
 	y := f.top + rowGap
 	for i, b := range bars {
 		y += p.row(b, names[i], f, x, y) + rowGap
+	}
+	if hasBudget {
+		p.budgetLine(f, x, budget)
 	}
 	p.foot(f, notches(ticks, x), "")
 }

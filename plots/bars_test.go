@@ -58,7 +58,10 @@ func hostileBars() map[string]Figure {
 	long := strings.Repeat("x", 300)
 	return map[string]Figure{
 		"paired": paired, "stale": stale, "causes": causes, "twenty bars": bars, "twenty ties": ties, "twenty differences": differences,
-		"no bars": Bars{}, "no differences": Differences{},
+		"no budget":    Budget{},
+		"far budget":   Budget{Limit: 2e6, Totals: []Row{{"all", around(1, 0.1)}}, Parts: []Row{{long, around(-1, 1)}}},
+		"small budget": Budget{Limit: 0.05, Totals: []Row{{"all", around(1, 0.1)}}, Bounds: []Row{{"unseen", around(2, 0)}}},
+		"no bars":      Bars{}, "no differences": Differences{},
 		"long bar":        Bars{Title: long, Axis: Axis{Label: long}, Rows: []Row{{long, around(1, 0)}}},
 		"long difference": Differences{Label: long, Baseline: long, Rows: []Difference{{Name: long}}},
 		"huge bars":       Bars{Rows: []Row{{"up", around(1e300, 1e299)}, {"down", around(-1e300, 0)}, {"off", around(math.Inf(1), 0)}}},

@@ -26,6 +26,7 @@
 //	Plane         what a fault does to yield and to consistency
 //	Differences   who is better than the baseline, and who was not shown to be
 //	Bars          one number for each category
+//	Budget        totals against a limit, and the parts of one
 //	SpaceTime     who said what to whom, and when
 //
 // A line is named where it ends, so that there is no legend that hides data or

@@ -1,0 +1,62 @@
+package plots
+
+import "slices"
+
+// Budget shows totals against a limit, and below them the parts of one total. The parts have
+// a scale of their own, so they can be read even if the limit is far away.
+type Budget struct {
+	Title, Caption string
+	Provenance     Provenance
+	Limit          float64 // a dashed line; 0: there is none
+
+	TotalsLabel, PartsLabel string // with the unit
+	Totals, Parts           []Row
+	Bounds                  []Row // totals of which only High is known
+}
+
+func (b Budget) compose(width float64) *sheet {
+	p := newPage(b.Title, width)
+	bars := func(rows []Row) (all []bar) {
+		for _, r := range rows {
+			all = append(all, Axis{}.bar(r.Name, r.Value, b.Provenance))
+		}
+		return all
+	}
+	totals := bars(b.Totals)
+	for _, r := range b.Bounds {
+		bound := Axis{}.bar(r.Name, exact(r.Value.High), b.Provenance)
+		bound.words, bound.beyond = "≤ "+bound.words, -1
+		totals = append(totals, bound)
+	}
+	p.lying(Axis{Label: b.TotalsLabel, High: b.Limit}, totals, b.Limit)
+	if len(b.Parts) > 0 {
+		p.y += panelGap
+		p.lying(Axis{Label: b.PartsLabel}, bars(b.Parts), b.Limit)
+	}
+	return p.close(b.Caption, b.Provenance.String())
+}
+
+// budgetLine draws a limit across lying bars, with its value above the frame.
+func (p *page) budgetLine(f frame, x scale, limit float64) {
+	at, words := x.at(limit), "budget: "+three(limit)
+	p.add(path{points: []point{{at, f.top}, {at, f.bottom}}, stroke: ink, width: 1.2, dashes: dashes[1]})
+	p.write(named, words, min(at, p.right()-named.room(words)/2), f.top-4, 0.5)
+}
+
+// table returns one row for each bar, and one for the limit.
+func (b Budget) table() [][]string {
+	rows := [][]string{{"kind", "name", "value", "low", "high", "n"}}
+	if b.Limit != 0 {
+		rows = append(rows, []string{"budget", "", cell(b.Limit), "", "", ""})
+	}
+	for _, r := range b.Totals {
+		rows = append(rows, slices.Concat([]string{"total", r.Name}, r.Value.cells(b.Provenance)))
+	}
+	for _, r := range b.Bounds {
+		rows = append(rows, []string{"bound", r.Name, "", "", cell(r.Value.High), ""})
+	}
+	for _, r := range b.Parts {
+		rows = append(rows, slices.Concat([]string{"part", r.Name}, r.Value.cells(b.Provenance)))
+	}
+	return rows
+}
