@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -9,6 +10,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/document"
+	"nines/experiments/figures"
 	"nines/experiments/report"
 	"nines/experiments/stats"
 	"nines/experiments/year"
@@ -24,17 +27,20 @@ type yearly struct {
 	options  year.Options
 	settings []string
 	variant  string
+	folder   answerFolder
 	budget   time.Duration
 	spend    bool // the whole budget, even if the answer is clear before
 }
 
 func (a *app) yearCommand() *cobra.Command {
 	y := &yearly{app: a, budget: 30 * time.Second, options: year.Options{Seed: 1, Rescue: 30 * time.Minute}}
+	y.folder.formats = figures.Kept
 	command := &cobra.Command{
 		Use:   "year SCENARIO",
 		Short: "Estimate the availability of a year, risk by risk",
 		Long: `Estimate which share of a year's requests succeeds, and what each risk costs. A risk is
 a fault with a rate: life and repair, or every and for. Write the real rates and the real load.
+Write a guess as a range, such as repair: 1h..4h, to learn whether it matters.
 
 The exit code is 0 if the goal is met, 1 if it is missed, and 3 if that is undecided.
 nines explain risks has an example, and tells how to read the answer.`,
@@ -56,6 +62,8 @@ nines explain risks has an example, and tells how to read the answer.`,
 	flags.Var(budgetFlag(&y.options.Watch), "watch", "how long at least a state must stay the same before time is skipped")
 	flags.Var(seedFlag(&y.options.Seed), "seed", "seed of all random draws")
 	flags.Var(settingsFlag(&y.settings), "set", "change the scenario: a dotted path and a value; may be repeated")
+	flags.VarP(folderFlag(&y.folder.dir), "out", "o", "write the results to this folder (default: a new one in results/)")
+	flags.Var(formatsFlag(&y.folder.formats), "format", "formats of the figure: svg, csv, pdf, png")
 	flags.BoolVar(&y.json, "json", false, "print one JSON document and nothing else")
 	flags.BoolVarP(&y.quiet, "quiet", "q", false, "no progress on standard error")
 	flags.VarP(countFlag(&y.workers), "workers", "j", "episodes at a time (default: one a core); changes no result")
@@ -78,8 +86,9 @@ func goalFlag(to *float64) flagValue {
 type oneYear struct {
 	Variant string `json:"variant"`
 	*year.Result
-	Years year.Years  `json:"years"`
-	Flips []year.Flip `json:"flips"`
+	Years  year.Years   `json:"years"`
+	Flips  []year.Flip  `json:"flips"`
+	Ranges []year.Range `json:"ranges"`
 }
 
 // allYears is what year --json prints: the first variant, and a list of all if there are several.
@@ -88,6 +97,7 @@ type allYears struct {
 	Seed     report.Seed `json:"seed"`
 	oneYear
 	Variants []oneYear `json:"variants,omitempty"`
+	Results  string    `json:"results,omitempty"` // the folder; not in its own year.json
 }
 
 func (y *yearly) do(name string) error {
@@ -103,6 +113,10 @@ func (y *yearly) do(name string) error {
 		}
 		variants = variants[i : i+1]
 	}
+	if err := y.folder.choose(file, "year"); err != nil {
+		return err
+	}
+	y.remark(file)
 	all, err := y.estimateAll(variants)
 	if err != nil {
 		return err
@@ -111,12 +125,19 @@ func (y *yearly) do(name string) error {
 	if len(all) > 1 {
 		out.Variants = all
 	}
+	figure, lost := y.folder.keep(map[string][]byte{"year.json": report.Encode(out), "scenario.yaml": document.Print(file.Tree)}, y.figure(file, all))
+	if lost == nil {
+		out.Results = y.folder.dir
+	}
 	if y.json {
-		return y.document(out)
+		return cmp.Or(y.document(out), lost)
 	}
 	page := newPage(y.out)
 	page.years(all)
-	return page.print()
+	if lost == nil {
+		page.line("\nfigure  %s", figure)
+	}
+	return cmp.Or(page.print(), lost)
 }
 
 // estimateAll divides the budget among the variants, and chooses the exit code.
@@ -171,7 +192,11 @@ func (y *yearly) estimate(s *experiments.Scenario, o year.Options, work int64) (
 		return oneYear{}, err
 	}
 	one := oneYear{Variant: s.Name}
-	for _, part := range []int64{work / 4, work / 2, work} {
+	own := work
+	if len(s.Ranges) > 0 {
+		own /= 3
+	}
+	for _, part := range []int64{own / 4, own / 2, own} {
 		err = study.Refine(part)
 		one.Result = study.Result(stats.Confidence)
 		if bad := one.BadMinutes; err != nil || !y.spend && (one.Met || one.Missed) && bad.High-bad.Low <= bad.Value/20 {
@@ -179,5 +204,8 @@ func (y *yearly) estimate(s *experiments.Scenario, o year.Options, work int64) (
 		}
 	}
 	one.Years, one.Flips = study.Years(), study.Flips()
+	if err == nil {
+		one.Ranges, err = study.Ranges(work - study.Work())
+	}
 	return one, err
 }

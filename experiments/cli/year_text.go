@@ -3,98 +3,235 @@ package cli
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
+	"strings"
 
 	"nines/experiments/report"
 	"nines/experiments/year"
 	"nines/sim/words"
 
 	"github.com/jedib0t/go-pretty/v6/table"
+	"github.com/jedib0t/go-pretty/v6/text"
 )
 
-// years prints the year of one variant, or a line for each variant and the year of the best.
+// Names of rows that are no single risk.
+const (
+	neverSeen     = "a collapse never seen"
+	otherMeetings = "other faults at once"
+)
+
+// years prints the answer, a line for each variant if there are several, and the year of the best.
 func (p *page) years(all []oneYear) {
-	best := all[0]
+	best := bestYear(all)
+	p.heading(p.wrap(yearAnswer(all), p.style.Width))
+	p.line("")
 	if len(all) > 1 {
-		t := report.NewTable()
-		t.AppendHeader(table.Row{"", "availability", "bad minutes a year", "goal"})
+		rows := []table.Row{{"", "availability", "bad minutes a year", "goal"}}
 		for _, one := range all {
-			t.AppendRow(table.Row{one.Variant, availability(one.Availability), minutes(one.BadMinutes), goalWord(one.Result)})
-			if one.BadMinutes.Value < best.BadMinutes.Value {
-				best = one
-			}
+			rows = append(rows, table.Row{one.Variant, availability(one.Availability), minutes(one.BadMinutes), goalWord(one.Goal, one.Met, one.Missed)})
 		}
-		p.verbatim(t.Render())
-		p.line("\nThe risks of %s (--variant shows those of another):", best.Variant)
+		p.fitted(rows, 2)
+		p.paragraphs(fmt.Sprintf("The risks of %s (--variant shows those of another):", best.Variant))
 	}
-	p.heading(p.wrap(yearAnswer(best.Result), p.style.Width))
-	p.line("")
 	p.risks(best.Result)
-	p.line("")
-	for _, sentence := range append(yearNotes(best), best.Remarks...) {
+	p.ranges(best)
+	for _, sentence := range slices.Concat(rangeNotes(best), yearNotes(best), best.Remarks) {
 		p.verbatim(p.wrap(sentence, p.style.Width))
 	}
 }
 
-func goalWord(r *year.Result) string {
+// fitted prints a header and rows, each a name and numbers. To fit the page it wraps the names,
+// then leaves out the spare columns (counted from 0, the highest first), and at last puts the
+// numbers below the names.
+func (p *page) fitted(rows []table.Row, spare ...int) {
+	room, numbers := p.style.Width, []table.ColumnConfig{}
+	for column := 1; column < len(rows[0]); column++ {
+		room -= widest(rows, column) + 2
+		numbers = append(numbers, table.ColumnConfig{Number: column + 1, Align: text.AlignRight})
+	}
 	switch {
-	case r.Goal == 0:
+	case room >= min(widest(rows, 0), 16):
+		t := report.NewTable()
+		for _, row := range rows {
+			first, rest, _ := strings.Cut(p.wrap(fmt.Sprint(row[0]), room), "\n")
+			if rest != "" {
+				first += "\n  " + strings.ReplaceAll(p.wrap(rest, room-2), "\n", "\n  ")
+			}
+			t.AppendRow(append(table.Row{first}, row[1:]...))
+		}
+		t.SetColumnConfigs(numbers)
+		p.verbatim(t.Render())
+	case len(spare) > 0:
+		for i := range rows {
+			rows[i] = slices.Delete(rows[i], spare[0], spare[0]+1)
+		}
+		p.fitted(rows, spare[1:]...)
+		return
+	default:
+		for i, row := range rows {
+			rows[i] = table.Row{p.wrap(fmt.Sprint(row[0]), p.style.Width), fmt.Sprintln(row[1:]...)}
+		}
+		p.stacked(rows)
+	}
+	p.line("")
+}
+
+// bestYear returns the variant with the fewest bad minutes, of those that meet the goal if any does.
+func bestYear(all []oneYear) oneYear {
+	best := all[0]
+	for _, one := range all {
+		if one.Met && !best.Met || one.Met == best.Met && one.BadMinutes.Value < best.BadMinutes.Value {
+			best = one
+		}
+	}
+	return best
+}
+
+func goalWord(goal float64, met, missed bool) string {
+	switch {
+	case goal == 0:
 		return "none"
-	case r.Met:
+	case met:
 		return "met"
-	case r.Missed:
+	case missed:
 		return "missed"
 	}
 	return "undecided"
 }
 
-func yearAnswer(r *year.Result) string {
-	answer := availability(r.Availability) + " of a year's requests succeed."
-	if r.BadMinutes.High == 0 {
-		answer = fmt.Sprintf("No request failed in %s episodes.", words.Grouped(r.Episodes))
+func yearAnswer(all []oneYear) string {
+	best := bestYear(all)
+	answer := availability(best.Availability) + " of a year's requests succeed"
+	if best.BadMinutes.High == 0 {
+		answer = fmt.Sprintf("No request failed in %s episodes", words.Grouped(best.Episodes))
 	}
-	if r.Goal > 0 {
-		answer += fmt.Sprintf(" The goal of %.10g%% is %s.", 100*r.Goal, goalWord(r))
+	if len(all) > 1 {
+		answer += " with " + best.Variant
 	}
-	if worst := r.Risks[0]; worst.BadMinutes.Value > 0 {
+	answer += "."
+	if best.Goal > 0 {
+		answer += fmt.Sprintf(" The goal of %.10g%% is %s.", 100*best.Goal, goalVerdicts(all, best.Goal))
+	}
+	var deciding []string
+	for _, r := range best.Ranges {
+		if r.Flip != nil {
+			deciding = words.Once(deciding, rangeName(r))
+		}
+	}
+	if deciding != nil {
+		return answer + " That depends on your guess of " + words.List(deciding, "and") + "."
+	}
+	if worst := best.Risks[0]; worst.BadMinutes.Value > 0 && len(all) == 1 {
 		answer += fmt.Sprintf(" The largest risk is %q.", worst.Name)
 	}
 	return answer
 }
 
-// risks prints the table. Meetings that hardly matter share a line.
-func (p *page) risks(r *year.Result) {
-	whole, of := r.Budget, "of the budget"
-	if r.Goal == 0 {
-		whole, of = max(r.BadMinutes.Value, 1e-9), "share"
+// goalVerdicts says which variants meet a goal: "met with a and b, and missed with c".
+func goalVerdicts(all []oneYear, goal float64) string {
+	if len(all) == 1 {
+		return goalWord(goal, all[0].Met, all[0].Missed)
 	}
-	t := report.NewTable()
-	t.AppendHeader(table.Row{"", "times a year", "bad minutes a year", of})
-	report.AlignRight(t, 2, 3)
-	row := func(name, times, bad string, value float64) {
-		t.AppendRow(table.Row{name, times, bad, fmt.Sprintf("%.1f%%", math.Round(1000*value/whole)/10+0)})
+	var parts []string
+	for _, word := range []string{"met", "undecided", "missed"} {
+		var names []string
+		for _, one := range all {
+			if one.Goal == goal && goalWord(goal, one.Met, one.Missed) == word {
+				names = append(names, one.Variant)
+			}
+		}
+		if names != nil {
+			parts = append(parts, word+" with "+words.List(names, "and"))
+		}
 	}
+	return strings.Join(parts, ", and ")
+}
+
+// shownRisks returns the rows of the table and the figure. Meetings that hardly matter share one.
+func shownRisks(r *year.Result) (shown []year.Risk) {
 	var times, small float64
 	for _, risk := range r.Risks {
 		switch bad := risk.BadMinutes; {
 		case risk.Meeting && math.Abs(bad.Value) <= r.BadMinutes.Value/100:
 			times, small = times+risk.PerYear, small+bad.Value
-		case risk.PerYear > 0:
-			row(risk.Name, rough(risk.PerYear), minutes(bad), bad.Value)
-		case bad.Value > 0:
-			row(risk.Name, "", minutes(bad), bad.Value)
+		case risk.PerYear > 0 || bad.Value > 0:
+			shown = append(shown, risk)
 		}
 	}
 	if times > 0 {
-		row("other faults at once", rough(times), rough(small), small)
+		shown = append(shown, year.Risk{Name: otherMeetings, PerYear: times, BadMinutes: year.Estimate{Value: small, Low: small, High: small}})
 	}
-	row("all", "", minutes(r.BadMinutes), r.BadMinutes.Value)
-	if unseen := r.Omitted.BadMinutes; r.Goal > 0 {
-		row("a collapse that was never seen", "", "up to "+rough(unseen), unseen)
-	} else {
-		t.AppendRow(table.Row{"a collapse that was never seen", "", "up to " + rough(unseen), ""})
+	return shown
+}
+
+func (p *page) risks(r *year.Result) {
+	whole, of := r.Budget, "of budget"
+	if r.Goal == 0 {
+		whole, of = max(r.BadMinutes.Value, 1e-9), "share"
 	}
-	p.verbatim(t.Render())
+	share := func(bad float64) string { return fmt.Sprintf("%.1f%%", math.Round(1000*bad/whole)/10+0) }
+	rows := []table.Row{{"", "times a year", "bad minutes a year", of}}
+	for _, risk := range append(shownRisks(r), year.Risk{Name: "all", BadMinutes: r.BadMinutes}) {
+		times := ""
+		if risk.PerYear > 0 {
+			times = rough(risk.PerYear)
+		}
+		rows = append(rows, table.Row{risk.Name, times, minutes(risk.BadMinutes), share(risk.BadMinutes.Value)})
+	}
+	unseen := table.Row{neverSeen, "", "up to " + rough(r.Omitted.BadMinutes), ""}
+	if r.Goal > 0 {
+		unseen[3] = share(r.Omitted.BadMinutes)
+	}
+	p.fitted(append(rows, unseen), 3, 1)
+}
+
+func rangeName(r year.Range) string { return strings.TrimPrefix(r.Path, "faults.") }
+
+// ranges prints what the ends of the ranges give.
+func (p *page) ranges(y oneYear) {
+	rows := []table.Row{{"one guess at a time", "bad minutes a year", "goal"}}
+	for _, r := range y.Ranges {
+		for _, end := range []year.Trial{r.Low, r.High} {
+			if end.BadMinutes != nil {
+				name := fmt.Sprintf("%s %s instead of %s", rangeName(r), end.Value, r.Middle.Value)
+				verdict := goalWord(y.Goal, end.Met, end.Missed)
+				if !end.Met && end.BadMinutes.High < y.Budget {
+					verdict = "met if no collapse"
+				}
+				rows = append(rows, table.Row{name, minutes(*end.BadMinutes), verdict})
+			}
+		}
+	}
+	if len(rows) > 1 {
+		p.fitted(rows, 2)
+	}
+}
+
+func rangeNotes(y oneYear) (notes []string) {
+	var reasons []string
+	lacking := make(map[string][]string)
+	for _, r := range y.Ranges {
+		if f := r.Flip; f != nil {
+			side, at := "below", f.Value
+			if f.MissedAbove {
+				side = "above"
+			}
+			if f.Low != f.High {
+				at += " [" + f.Low + ", " + f.High + "]"
+			}
+			notes = append(notes, fmt.Sprintf("The goal is missed if %s is %s about %s.", rangeName(r), side, at))
+		}
+		for _, end := range []year.Trial{r.Low, r.High} {
+			if end.BadMinutes == nil {
+				reasons, lacking[end.Why] = words.Once(reasons, end.Why), append(lacking[end.Why], rangeName(r)+" "+end.Value)
+			}
+		}
+	}
+	for _, why := range reasons {
+		notes = append(notes, fmt.Sprintf("No estimate for %s: %s.", words.List(lacking[why], "and"), why))
+	}
+	return notes
 }
 
 func yearNotes(y oneYear) (notes []string) {
@@ -109,7 +246,11 @@ func yearNotes(y oneYear) (notes []string) {
 	if y.BadMinutes.Value > y.Budget {
 		other = "met"
 	}
-	for _, f := range y.Flips[:min(2, len(y.Flips))] {
+	flips := y.Flips[:min(2, len(y.Flips))]
+	if slices.ContainsFunc(y.Ranges, func(r year.Range) bool { return r.Flip != nil }) {
+		flips = nil // the author has said which inputs are in doubt
+	}
+	for _, f := range flips {
 		if f.Input == "together" {
 			note("The goal would be %s if %s had together: %s%% instead of %s%%.", other, f.Fault, rough(100*f.At), rough(100*f.Now))
 		} else {

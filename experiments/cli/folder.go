@@ -1,0 +1,46 @@
+package cli
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"nines/experiments"
+	"nines/experiments/figures"
+	"nines/plots"
+)
+
+// answerFolder is where a command without stored runs leaves a figure and a few files.
+type answerFolder struct {
+	dir     string
+	formats []figures.Format // of the figure
+}
+
+// choose names the folder, and refuses one that holds something. It creates nothing.
+func (f *answerFolder) choose(file *experiments.File, command string) error {
+	f.dir = cmp.Or(f.dir, newFolder(file, command))
+	if there, err := os.ReadDir(f.dir); len(there) > 0 || err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return misused("%s is not an empty folder: remove it, or name another with -o", f.dir)
+	}
+	return nil
+}
+
+// keep writes the files, by name, and the figure. It returns the path of the figure.
+func (f *answerFolder) keep(files map[string][]byte, figure figures.Drawn) (path string, err error) {
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		err = cmp.Or(err, writeNew(filepath.Join(f.dir, name), files[name]))
+	}
+	for _, format := range f.formats {
+		var b bytes.Buffer
+		err = cmp.Or(err, figure.Write(&b, format, plots.Style{}), writeNew(filepath.Join(f.dir, figure.FileName(format)), b.Bytes()))
+	}
+	if err != nil {
+		return "", misused("the results were not kept: %w", err)
+	}
+	return filepath.Join(f.dir, figure.FileName(f.formats[0])), nil
+}

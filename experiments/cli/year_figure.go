@@ -1,0 +1,54 @@
+package cli
+
+import (
+	"fmt"
+	"math"
+
+	"nines/experiments"
+	"nines/experiments/document"
+	"nines/experiments/figures"
+	"nines/experiments/year"
+	"nines/plots"
+	"nines/sim/words"
+)
+
+// figure shows each variant against the budget, and the ranges and risks of the best one.
+func (y *yearly) figure(file *experiments.File, all []oneYear) figures.Drawn {
+	best := bestYear(all)
+	f := plots.Budget{
+		Title: yearAnswer(all), Limit: best.Budget, TotalsLabel: "bad minutes a year", PartsLabel: "bad minutes a year, by risk",
+		Caption: "In a bad minute all requests fail. Each panel has its own scale. The dotted bar is an upper bound: it adds what a collapse " +
+			"could cost that no episode has shown. Faults at once count only what their meeting adds.",
+		Provenance: plots.Provenance{
+			Method: fmt.Sprintf("%s episodes; 95 %% intervals: %s", words.Grouped(best.Episodes), best.Method),
+			Seed:   y.options.Seed, Scenario: file.BaseName(), Hash: document.Hash(file.Tree)[:8],
+		},
+	}
+	row := func(name string, e year.Estimate) plots.Row {
+		return plots.Row{Name: name, Value: plots.Estimate{Value: e.Value, Low: e.Low, High: e.High}}
+	}
+	for _, one := range all {
+		f.Totals = append(f.Totals, row(one.Variant, one.BadMinutes))
+	}
+	with := "with "
+	if len(all) == 1 {
+		f.Totals[0].Name = "all risks"
+	} else {
+		with, f.PartsLabel = best.Variant+" with ", best.Variant+": "+f.PartsLabel
+	}
+	for _, r := range best.Ranges {
+		for _, end := range []year.Trial{r.Low, r.High} {
+			if end.BadMinutes != nil {
+				f.Totals = append(f.Totals, row(with+rangeName(r)+" "+end.Value, *end.BadMinutes))
+			}
+		}
+	}
+	f.Bounds = []plots.Row{row(with+neverSeen, year.Estimate{High: best.BadMinutes.High + best.Omitted.BadMinutes})}
+	for _, risk := range shownRisks(best.Result) {
+		if risk.Name == otherMeetings {
+			risk.BadMinutes.Low = math.NaN() // a sum of rows has no interval
+		}
+		f.Parts = append(f.Parts, row(risk.Name, risk.BadMinutes))
+	}
+	return figures.Drawn{Name: "risks", Figure: f}
+}
