@@ -28,7 +28,7 @@ type Fault struct {
 //	at: 10s, repair: exponential(1h)          once, until it is repaired
 //	life: exponential(30d), repair: 1h        over and over: it fails and is repaired
 //	every: 7d, for: 20s, stagger: 1m          a rolling release
-//	after: wear, delay: 30m, if: failing      somebody steps in
+//	follows: wear, wait: 30m, if: failing      somebody steps in
 type Schedule struct {
 	At    sim.Time          // the first episode begins; with Life: the first life
 	For   time.Duration     // how long an episode lasts; 0 with Lasts: there is none at all
@@ -42,10 +42,10 @@ type Schedule struct {
 	Together float64       // of each(): the share of episodes that take a second target along
 	Stagger  time.Duration // of rolling(): from one target to the next; Every is then from one round to the next
 
-	After  string            // the fault that this one follows, instead of At; empty: none
-	Delay  dist.Distribution // since that one began; nil: none
-	Chance *float64          // that it follows; nil: it always does
-	If     Condition
+	Follows string            // the fault that this one follows, instead of At; empty: none
+	Wait    dist.Distribution // since that one began; nil: none
+	Chance  *float64          // that it follows; nil: it always does
+	If      Condition
 }
 
 // Off tells whether the fault is switched off by a length of zero.
@@ -74,11 +74,11 @@ func (s *Schedule) Related() []param.Param {
 	return []param.Param{
 		{Name: "together", Value: param.Share(&s.Together), Doc: "with each(): the share of failures that take a second machine along, because they have a common cause; each of the two has its own repair"},
 		{Name: "stagger", Value: param.Duration(&s.Stagger, 1, 7*param.Day), Doc: "with rolling(): the time from one machine to the next; every is then the time from one round to the next, as in a weekly release"},
-		{Name: "after", Value: param.Text(&s.After), Doc: "the name of another fault; this one strikes each time that one has struck; replaces at"},
-		{Name: "delay", Value: param.Times(&s.Delay), Doc: "with after: the time since the other fault began; default: 0s"},
-		{Name: "chance", Value: param.Maybe(&s.Chance, param.Share), Doc: "with after: how likely it is that this fault follows, such as a mistake during a repair; default: 100%"},
+		{Name: "follows", Value: param.Text(&s.Follows), Doc: "the name of another fault; this one strikes each time that one has struck; replaces at"},
+		{Name: "wait", Value: param.Times(&s.Wait), Doc: "with follows: the time since the other fault began; default: 0s"},
+		{Name: "chance", Value: param.Maybe(&s.Chance, param.Share), Doc: "with follows: how likely it is that this fault follows, such as a mistake during a repair; default: 100%"},
 		{Name: "if", Value: param.Choice(&s.If, "always calm failing", Always, Calm, Failing),
-			Doc: "the fault is skipped unless this holds; calm (without after): no other fault is waiting for its repair, as for planned work; failing (with after): at least 10 of the latest 100 requests of a load have failed, as for a restart by the person on call"},
+			Doc: "the fault is skipped unless this holds; calm (without follows): no other fault is waiting for its repair, as for planned work; failing (with follows): at least 10 of the latest 100 requests of a load have failed, as for a restart by the person on call"},
 	}
 }
 
@@ -103,7 +103,7 @@ func (s *Schedule) Entries() []document.Entry {
 	add := func(key, text string) {
 		entries = append(entries, document.NewEntry(key, document.NewText(text)))
 	}
-	if s.At != 0 || s.Life == nil && !s.Unphased && s.After == "" {
+	if s.At != 0 || s.Life == nil && !s.Unphased && s.Follows == "" {
 		add("at", sim.FormatDuration(s.At.Sub(sim.Start)))
 	}
 	if s.Lasts {
@@ -142,7 +142,7 @@ func (f *Fault) IsAlways(w Window) bool {
 		return true // each component has a life of its own, as long as the run
 	}
 	_, ends := f.Length()
-	return f.At <= w.From && !ends && f.Until == 0 && f.After == ""
+	return f.At <= w.From && !ends && f.Until == 0 && f.Follows == ""
 }
 
 // Outlasts tells whether a fault that strikes once is in force when the measured window

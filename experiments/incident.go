@@ -54,12 +54,12 @@ func (s *Scenario) Follow(blows []Blow, f *Fault, turn, turns int64, draws *sim.
 	}
 	for i := range s.Faults {
 		g := &s.Faults[i]
-		if g.After != f.Name || g.Off() || g.Chance != nil && draws.Float64() >= *g.Chance {
+		if g.Follows != f.Name || g.Off() || g.Chance != nil && draws.Float64() >= *g.Chance {
 			continue
 		}
 		var delay time.Duration
-		if g.Delay != nil {
-			delay = dist.Delay(g.Delay, draws)
+		if g.Wait != nil {
+			delay = dist.Delay(g.Wait, draws)
 		}
 		blows = append(blows, g.Blow(0, delay, draws))
 	}
@@ -81,7 +81,7 @@ func (w *World) Turns(f *Fault) int64 {
 // Strike lets a blow fall now, whatever its times say, until end is called. number addresses
 // the choice of random targets. end is nil if the fault's condition does not hold.
 func (w *World) Strike(b Blow, number uint64) (end func()) {
-	if b.Fault.After != "" && !w.holds(b.Fault.If) {
+	if b.Fault.Follows != "" && !w.holds(b.Fault.If) {
 		return nil
 	}
 	return w.injector(b.Fault, nil).strike(number, uint64(b.Turn))

@@ -72,7 +72,7 @@ func (w *World) injector(f *Fault, only []nodes.ID) *injector {
 func (j *injector) first() {
 	f := j.fault
 	switch {
-	case f.Off() || f.After != "":
+	case f.Off() || f.Follows != "":
 	case f.Unphased:
 		draws := j.draws.life.At(0, 0)
 		j.schedule(sim.Time(dist.Saturate(f.First(&draws))))

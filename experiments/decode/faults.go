@@ -42,8 +42,8 @@ func (d *decoder) faults(s *experiments.Scenario, n *document.Node) {
 		s.Faults = append(s.Faults, fault)
 	}
 	for _, fault := range s.Faults {
-		if fault.After != "" {
-			d.follows(s, fault.After, n.Get(fault.Name).Get("after"))
+		if fault.Follows != "" {
+			d.follows(s, fault.Follows, n.Get(fault.Name).Get("follows"))
 		}
 	}
 }
@@ -57,14 +57,14 @@ func (d *decoder) follows(s *experiments.Scenario, name string, n *document.Node
 		}
 		return
 	}
-	if _, wild := first.Harm.(experiments.Monkey); wild || first.After != "" || first.Target.Components && first.Target.Each {
+	if _, wild := first.Harm.(experiments.Monkey); wild || first.Follows != "" || first.Target.Components && first.Target.Each {
 		d.Errorf(n, "a fault cannot follow a monkey, the wear of disks, or a fault that follows another")
 	}
 }
 
 // related checks the keys that tie an episode to others.
 func (d *decoder) related(fault *experiments.Fault, f *document.Fields, wild bool) {
-	t, follows := fault.Target, f.Get("after") != nil
+	t, follows := fault.Target, f.Get("follows") != nil
 	for _, rule := range []struct {
 		key   string
 		holds bool
@@ -72,12 +72,12 @@ func (d *decoder) related(fault *experiments.Fault, f *document.Fields, wild boo
 	}{
 		{"together", t.Each, "a target such as each(db)"},
 		{"stagger", t.Rolling, "a target such as rolling(web)"},
-		{"after", !t.Each && !t.Rolling, "a target without each() or rolling()"},
-		{"after", cmp.Or(f.Get("at"), f.Get("every"), f.Get("life")) == nil, `a fault without "at", "every" and "life": say when it follows with "delay"`},
-		{"delay", follows, `"after"`},
-		{"chance", follows, `"after"`},
-		{"if", follows || fault.If != experiments.Failing, `"after" to wait for failing requests`},
-		{"if", !follows || fault.If != experiments.Calm, `a fault without "after" to wait for calm`},
+		{"follows", !t.Each && !t.Rolling, "a target without each() or rolling()"},
+		{"follows", cmp.Or(f.Get("at"), f.Get("every"), f.Get("life")) == nil, `a fault without "at", "every" and "life": say when it follows with "wait"`},
+		{"wait", follows, `"follows"`},
+		{"chance", follows, `"follows"`},
+		{"if", follows || fault.If != experiments.Failing, `"follows" to wait for failing requests`},
+		{"if", !follows || fault.If != experiments.Calm, `a fault without "follows" to wait for calm`},
 	} {
 		switch n := f.Get(rule.key); {
 		case n == nil:
@@ -142,7 +142,7 @@ func (d *decoder) schedule(s *experiments.Scenario, fault *experiments.Fault, f 
 	every, life, repair, until := f.Get("every"), f.Get("life"), f.Get("repair"), f.Get("until")
 	fault.Lasts = last != nil
 	fault.Unphased = fault.Every != nil && when == nil && !wild
-	if cmp.Or(life, every, f.Get("after")) == nil && !wild {
+	if cmp.Or(life, every, f.Get("follows")) == nil && !wild {
 		f.Need("at")
 	}
 	if end := s.Window.End(); when != nil && (every == nil || wild) && fault.At >= end && s.Window.To > 0 {

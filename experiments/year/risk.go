@@ -60,7 +60,7 @@ func (s *Study) findRisks() error {
 	for i := range s.scenario.Faults {
 		f := &s.scenario.Faults[i]
 		length, ends := f.Length()
-		counts := isRisk(*f) || f.After != "" && isRisk(*s.scenario.Fault(f.After))
+		counts := isRisk(*f) || f.Follows != "" && isRisk(*s.scenario.Fault(f.Follows))
 		repaired, detailed := f.Harm.(experiments.Repaired)
 		switch {
 		case f.Off():
@@ -76,7 +76,7 @@ func (s *Study) findRisks() error {
 			return refuse("the repairs of %s wait for each other or for spares, and year cannot lay that out; nines run computes P(loss) for it", f.Name)
 		case f.Target.Rolling && f.Stagger == 0:
 			return refuse("the fault %s rolls over its machines only once; for a weekly release write every: 7d, stagger: 1m", f.Name)
-		case f.After == "":
+		case f.Follows == "":
 			s.risks = append(s.risks, newRisk(f, w.Turns(f)))
 		}
 	}

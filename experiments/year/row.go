@@ -179,8 +179,8 @@ func (s *Study) unseen(r *row) float64 {
 	}
 	lasts := s.Rescue.Minutes()
 	for i := range s.scenario.Faults {
-		if f := &s.scenario.Faults[i]; r.alone() && f.After == r.first.Name && isRescue(f) && f.Delay != nil {
-			lasts = f.Delay.Mean() / 60e9
+		if f := &s.scenario.Faults[i]; r.alone() && f.Follows == r.first.Name && isRescue(f) && f.Wait != nil {
+			lasts = f.Wait.Mean() / 60e9
 		}
 	}
 	return float64(s.perYear(r) * math.Min(1, 3/float64(len(r.episodes))) * lasts)

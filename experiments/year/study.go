@@ -261,7 +261,7 @@ func (s *Study) simulateAll(more func(*row) int) (err error) {
 
 func (s *Study) neverHeals(r *row, e *episode) error {
 	return refuse("an episode of %q never heals: requests still failed %s after the fault was over. A year has no number without a repair. "+
-		"Say who steps in, with a fault such as {crash: %s, after: %s, delay: 30m, for: 5s, if: failing}",
+		"Say who steps in, with a fault such as {crash: %s, follows: %s, wait: 30m, for: 5s, if: failing}",
 		r, sim.FormatDuration(s.collapse().Round(time.Second)), s.stage.Loads[s.counted[0]].Calls, e.incidents[len(e.incidents)-1].risk.Name)
 }
 

@@ -100,7 +100,7 @@ systems: {server: {kind: service, service: 10ms}}
 load: {users: {calls: server, open: 38/s, arrivals: constant, timeout: 3s, retry: {times: 4, backoff: none}, deadline: 20s}}
 faults:
   trigger: {slow: server, factor: 5, every: 7d, repair: exponential(3s)}
-  restart: {crash: server, after: trigger, delay: 30m, for: 5s, if: failing}
+  restart: {crash: server, follows: trigger, wait: 30m, for: 5s, if: failing}
 measure: {to: 1m}
 `
 
