@@ -385,4 +385,15 @@ func (p *page) distribution(d dist.Description) {
 		rows = append(rows, table.Row{"  " + parameter.Name, parameter.Kind.String(), meaning})
 	}
 	p.table(nil, rows)
+	if d.Choices == nil {
+		return
+	}
+	rows = make([]table.Row, len(d.Choices))
+	for i, choice := range d.Choices {
+		for _, cell := range choice {
+			rows[i] = append(rows[i], cell)
+		}
+	}
+	p.line("")
+	p.table(rows[0], rows[1:])
 }

@@ -163,7 +163,7 @@ func (p *page) table(header table.Row, rows []table.Row) {
 	for column := range last {
 		room -= widest(append(rows[:len(rows):len(rows)], header), column) + 2
 	}
-	if room < roomLeast {
+	if room < min(roomLeast, widest(rows, last)) {
 		p.stacked(rows)
 		return
 	}

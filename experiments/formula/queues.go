@@ -2,7 +2,8 @@ package formula
 
 import (
 	"math"
-	"strings"
+
+	"nines/sim/dist"
 )
 
 // The parameters of queues.
@@ -54,7 +55,7 @@ func relaxation(rate float64, service Value, cores, arrivals float64) float64 {
 
 // exponential returns the mean of what must be exponential; NaN if it is not.
 func (v Value) exponential() float64 {
-	if v.Law != nil && !strings.HasPrefix(v.Law.String(), "exponential(") {
+	if v.Law != nil && !dist.IsExponential(v.Law) {
 		return math.NaN()
 	}
 	return v.Number

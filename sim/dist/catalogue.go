@@ -76,6 +76,7 @@ type Description struct {
 	Yields     Dimension // Either: that of its quantities
 	Sentence   string
 	Example    string
+	Choices    [][]string // a table of what may be named, with its heading; or nil
 }
 
 // Signature returns how it is written: "lognormal(median, sigma)".
@@ -93,7 +94,7 @@ func Descriptions() []Description {
 	for _, form := range forms {
 		list = append(list, form.Description)
 	}
-	return append(list, mixtureDescription, empiricalDescription, lifetimesDescription)
+	return append(list, mixtureDescription, empiricalDescription, lifetimesDescription, driveDescription())
 }
 
 // form is a description together with the way to build what it describes,

@@ -12,6 +12,8 @@ func Deviation(d Distribution) float64 {
 		return d.width / math.Sqrt(12)
 	case *exponential:
 		return d.mean
+	case *drive:
+		return d.mean
 	case *normal:
 		return d.deviation
 	case *lognormal:

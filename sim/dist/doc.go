@@ -31,6 +31,8 @@ type is that of the samples, time.Duration or float64.
 	zipf         Zipf           zipf(10000, 0.99)        n, s: 0, 1, … n-1
 	mixture      Mixture        mixture(0.9: 1ms, 0.1: exponential(5ms))
 	empirical    ReadCSV        empirical("latency.csv")
+	lifetimes    ReadCSV        lifetimes("drives.csv", "hours", h, "failed")
+	drive        Parse          drive(MG10ACA20TE)       a model of hard disk
 
 # The same bits everywhere
 

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"time"
 
 	"nines/sim"
 	"nines/sim/words"
@@ -96,7 +95,6 @@ func (d *lifetimes) Mean() float64 { return d.mean }
 
 // remark tells how often things fail, which is the number that people know.
 func (d *lifetimes) remark() string {
-	const year = float64(365 * 24 * time.Hour)
 	told := fmt.Sprintf("%d of %s failed, %.2g%% for each year in use", d.over, words.Count(d.all-d.left, "record"), 100*year/d.rest)
 	if left := d.rows.remark(); left != "" {
 		told += "; " + left

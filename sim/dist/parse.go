@@ -83,6 +83,9 @@ func (p Parser) load(n *node) (err error) {
 	if n.kind == callNode && isFromFile(n.text) {
 		n.loaded, err = p.loadFile(n)
 	}
+	if n.kind == callNode && n.text == "drive" {
+		n.loaded, err = p.loadDrive(n)
+	}
 	return err
 }
 
@@ -155,6 +158,8 @@ func resolve(n *node, want Dimension) (Distribution, error) {
 		return build(constantForm, n.offset, []node{*n}, want)
 	case n.text == mixtureDescription.Name:
 		return resolveMixture(n, want)
+	case n.text == "drive" && want == Number:
+		return nil, faultf(n.offset, "drive(model) yields a duration where a plain number is meant")
 	case n.loaded != nil:
 		if d := DimensionOf(n.loaded); want != Either && d != want {
 			return nil, faultf(n.offset, `%s holds %ss where %s is meant: name the unit of its numbers, as in %s`,
@@ -190,7 +195,7 @@ func findForm(n *node) (*form, error) {
 		return nil, faultf(n.offset, "%s has %s here: write %s, for example %s",
 			n.text, words.Count(len(n.arguments), "parameter"), words.List(signatures, "or"), example)
 	}
-	names = append(names, mixtureDescription.Name, empiricalDescription.Name, lifetimesDescription.Name)
+	names = append(names, mixtureDescription.Name, empiricalDescription.Name, lifetimesDescription.Name, "drive")
 	if hint := suggest(n.text, names); hint != "" {
 		return nil, faultf(n.offset, "%q is not a distribution%s", n.text, hint)
 	}

@@ -81,7 +81,7 @@ func TestParseSaysWhatIsWrong(t *testing.T) {
 		"lognorma(1ms, 2)":                        `column 1: "lognorma" is not a distribution: did you mean lognormal?`,
 		"exp(3)":                                  `column 1: "exp" is not a distribution: did you mean exponential?`,
 		"Wiebull(1, 3h)":                          `column 1: "Wiebull" is not a distribution: did you mean weibull?`,
-		"poisson(3)":                              `"poisson" is not a distribution: use constant, uniform, exponential, normal, lognormal, pareto, weibull, gamma, zipf, mixture, empirical or lifetimes`,
+		"poisson(3)":                              `"poisson" is not a distribution: use constant, uniform, exponential, normal, lognormal, pareto, weibull, gamma, zipf, mixture, empirical, lifetimes or drive`,
 		"exponential":                             "column 1: exponential has 0 parameters here: write exponential(mean), for example exponential(20ms)",
 		"uniform(1ms, 2ms, 3ms)":                  "uniform has 3 parameters here: write uniform(low, high) or uniform(n)",
 		"lognormal(10ms)":                         "write lognormal(median, sigma), for example lognormal(10ms, 0.4)",

@@ -104,7 +104,7 @@ func (s *scanner) expression() (node, error) {
 
 func (s *scanner) call() (node, error) {
 	n := node{kind: callNode, offset: s.offset}
-	n.text = s.take(isLetter)
+	n.text = s.take(func(c byte) bool { return isLetter(c) || '0' <= c && c <= '9' })
 	if s.peek() != '(' {
 		return n, nil
 	}

@@ -3,7 +3,6 @@ package raid
 import (
 	"math"
 	"slices"
-	"strings"
 
 	"nines/experiments"
 	"nines/nodes/storage/durability"
@@ -60,7 +59,7 @@ func (o *options) chain(s *experiments.Scenario, p *experiments.Placed) (c chain
 		return c, false
 	}
 	wear := &s.Faults[0]
-	if wear.Kind.Name != "fail" || !wear.Target.Each || wear.Mend == nil || !isExponential(wear.Life) || !isExponential(wear.Mend) {
+	if wear.Kind.Name != "fail" || !wear.Target.Each || wear.Mend == nil || !dist.IsExponential(wear.Life) || !dist.IsExponential(wear.Mend) {
 		return c, false
 	}
 	l, repair := o.layout(), wear.Harm.(experiments.Repaired).Repair()
@@ -75,9 +74,6 @@ func (o *options) chain(s *experiments.Scenario, p *experiments.Placed) (c chain
 	waits := repair.Delivery != nil || c.discipline == durability.Serial && c.groups > 1
 	return c, !waits && c.disks*c.groups == l.Disks && o.latent == nil && o.unreadable == 0
 }
-
-// isExponential tells whether a distribution has no memory.
-func isExponential(d dist.Distribution) bool { return strings.HasPrefix(d.String(), "exponential(") }
 
 // measure returns P(loss) or mtbf(loss) of all arrays in a mission. Where an
 // array of several groups is renewed, a loss of one makes the others new as well:
