@@ -12,6 +12,8 @@ import (
 // that the caller's stream stays on the stack: no allocation a draw.
 func Draw(d Distribution, s *sim.Stream) float64 {
 	switch d := d.(type) {
+	case *drive:
+		return d.Sample(s)
 	case *exponential:
 		return d.Sample(s)
 	case *lognormal:
