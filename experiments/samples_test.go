@@ -27,7 +27,7 @@ func folder() fstest.MapFS {
 		"data/rtt.csv":  {Data: []byte("rtt (ms)\r\n7\r\n7\r\n7\r\n")},
 		"pipe.csv":      {Data: []byte("1ms\n"), Mode: fs.ModeNamedPipe},
 		"large.csv":     {Data: []byte(strings.Repeat("1.5ms\n", 100_000))},
-		"huge.csv":      {Data: []byte(strings.Repeat("1.5ms\n", 1_500_000))},
+		"huge.csv":      {Data: []byte(strings.Repeat("1.5ms\nlost\n7ms\n", 80_000))},
 		"rubbish.csv":   {Data: []byte("\x00\xff, nothing\n")},
 		"numbers.csv":   {Data: []byte("1\n2\n")},
 		"deep/data.csv": {Data: []byte("9ms\n")},
@@ -81,6 +81,25 @@ func TestLargeFilesAreKept(t *testing.T) {
 	}
 }
 
+// Of a huge file a summary is kept, which gives the same run without the file.
+func TestHugeFilesAreSummarized(t *testing.T) {
+	f, err := decode.FileIn(folder(), "a.yaml", []byte(strings.Replace(recorded, "data/rtt.csv", "huge.csv", 1)), nil, toys())
+	if err != nil {
+		t.Fatal(err)
+	}
+	kept := document.Print(f.Tree)
+	again, err := decode.File("b.yaml", kept, nil, toys())
+	if err != nil || len(kept) > 2000 {
+		t.Fatalf("%d bytes are kept: %v", len(kept), err)
+	}
+	if run(t, f.Variants[0]).Digest != run(t, again.Variants[0]).Digest {
+		t.Error("what was kept gives another run")
+	}
+	if told := strings.Join(again.Remarks, ""); !strings.Contains(told, "80000 of 240000 rows have no value") {
+		t.Errorf("the remarks are %q", told)
+	}
+}
+
 // A scenario may name files below its folder, and nothing else.
 func TestWhatNoScenarioMayRead(t *testing.T) {
 	for _, c := range []struct{ file, complaint string }{
@@ -91,7 +110,6 @@ func TestWhatNoScenarioMayRead(t *testing.T) {
 		{"missing.csv", "does not exist in the scenario's folder"},
 		{"data", "is no plain file"},
 		{"pipe.csv", "is no plain file"},
-		{"huge.csv", "has 9000000 bytes: all files of a scenario may have 8388608 together"},
 		{"rubbish.csv", "rubbish.csv:"},
 		{"numbers.csv", "where a duration is meant"},
 	} {

@@ -25,6 +25,12 @@ import (
 //	    rtt (ms)
 //	    1.2
 //	    0.9
+//
+// A large file is read as a stream. Its summary is kept instead, under the text of
+// the distribution.
+
+// wholeMax is the size in bytes up to which a file is kept as it is.
+const wholeMax = 1 << 20
 
 // recorded are the files that a scenario's distributions may name: a file system
 // for dist.Parser.
@@ -33,8 +39,9 @@ type recorded struct {
 	texts   map[string]string // by name: those in the scenario, and those that were read
 	read    []string          // from outside, in order
 	parsed  map[string]dist.Distribution
-	wrong   map[string]bool // what is wrong with files
-	remarks []string        // what else there is to say of them
+	wrong   map[string]bool  // what is wrong with files
+	failed  map[string]error // summaries, which are too slow to try again
+	remarks []string         // what else there is to say of them
 }
 
 func (s *recorded) remark(text string) { s.remarks = words.Once(s.remarks, text) }
@@ -53,25 +60,51 @@ func (s *recorded) Open(name string) (fs.File, error) {
 	return sample{strings.NewReader(s.texts[name])}, nil
 }
 
-// fetch reads a plain file in the folder of the scenario, or below it. What
-// else a name may lead to (a pipe, a device) is not even opened.
-func (s *recorded) fetch(name string) (string, error) {
+// summary returns the summary of a table, or "" if its file is not large.
+func (s *recorded) summary(t dist.Table) (string, error) {
+	key := t.String()
+	if _, whole := s.texts[t.File]; whole || s.texts[key] != "" || s.failed[key] != nil {
+		return s.texts[key], s.failed[key]
+	}
+	if size, err := s.size(t.File); err != nil || size <= wholeMax {
+		return "", nil // Open reports the error
+	}
+	file, err := s.outside.Open(t.File)
+	if err != nil {
+		return "", fmt.Errorf("%.64q %w", t.File, unreadable(err))
+	}
+	defer file.Close()
+	if s.texts[key], s.failed[key] = dist.Summarize(file, t); s.failed[key] == nil {
+		s.read = append(s.read, key)
+	}
+	return s.texts[key], s.failed[key]
+}
+
+// size returns the bytes of a plain file in the folder of the scenario, or below
+// it. What else a name may lead to (a pipe, a device) is not even opened.
+func (s *recorded) size(name string) (int64, error) {
 	switch {
 	case s.outside == nil:
-		return "", errors.New("is not at hand: this scenario has no folder of its own; put the values into it, under files")
+		return 0, errors.New("is not at hand: this scenario has no folder of its own; put the values into it, under files")
 	case !fs.ValidPath(name) || strings.ContainsAny(name, `\:`):
-		return "", errors.New("is not the path of a file in the scenario's folder, or below it, such as data/latency.csv")
+		return 0, errors.New("is not the path of a file in the scenario's folder, or below it, such as data/latency.csv")
 	}
 	info, err := fs.Stat(s.outside, name)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return "", errors.New("does not exist in the scenario's folder")
+		return 0, errors.New("does not exist in the scenario's folder")
 	case err != nil:
-		return "", unreadable(err)
+		return 0, unreadable(err)
 	case !info.Mode().IsRegular():
-		return "", errors.New("is no plain file")
-	case info.Size() > document.FilesMax:
-		return "", fmt.Errorf("has %d bytes: all files of a scenario may have %d together; a sample of some hundred thousand values will do", info.Size(), document.FilesMax)
+		return 0, errors.New("is no plain file")
+	}
+	return info.Size(), nil
+}
+
+// fetch reads a whole file.
+func (s *recorded) fetch(name string) (string, error) {
+	if _, err := s.size(name); err != nil {
+		return "", err
 	}
 	raw, err := fs.ReadFile(s.outside, name)
 	if err != nil {
@@ -103,7 +136,7 @@ func (s *recorded) parse(text string, want dist.Dimension) (dist.Distribution, e
 	if value, known := s.parsed[key]; known {
 		return value, nil // many points of a study have one table
 	}
-	value, err := dist.Parser{Files: s, Remark: s.remark}.Parse(text, want)
+	value, err := dist.Parser{Files: s, Summary: s.summary, Remark: s.remark}.Parse(text, want)
 	var wrong *dist.ParseError
 	switch {
 	case err == nil && len(s.texts) > 0:
@@ -126,7 +159,7 @@ func (s *recorded) once(all []*document.Error) []*document.Error {
 }
 
 func newRecorded(outside fs.FS) *recorded {
-	return &recorded{outside: outside, texts: make(map[string]string), parsed: make(map[string]dist.Distribution), wrong: make(map[string]bool)}
+	return &recorded{outside: outside, texts: make(map[string]string), parsed: make(map[string]dist.Distribution), failed: make(map[string]error), wrong: make(map[string]bool)}
 }
 
 // files reads the values that came with the scenario.

@@ -1,10 +1,10 @@
 package dist
 
 import (
-	"bufio"
-	"encoding/csv"
 	"fmt"
 	"io"
+	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -13,9 +13,12 @@ import (
 )
 
 const (
-	valuesMax = 1 << 20  // rows of one file
-	bytesMax  = 64 << 20 // of one file
+	valuesMax = 1 << 20 // of a file that is not summarized
+	bytesMax  = 1 << 20 // of one row
 )
+
+const aboutFiles = `To use only some rows, add where("column", "value") as a last parameter. A row must have one of the values of each where, as in where("status", 200, 204). ` +
+	"Files may have any size. The stored scenario keeps a file of up to 1 MiB. Of a larger one it keeps a histogram of at most 4,096 values, with the same mean and the rare values."
 
 var empiricalDescription = Description{
 	Name: "empirical",
@@ -24,20 +27,28 @@ var empiricalDescription = Description{
 		{Name: `"column"`, Kind: Text, Meaning: "which column, by its heading; not needed where there is only one"},
 		{Name: "unit", Kind: Unit, Meaning: "of numbers that have none, such as ms; not needed if the heading names it, as in rtt (ms)"},
 	},
-	Sentence: "Recorded values from a file. All rows are equally likely, and there are no values in between. Rows without a value are left out, such as those of lost pings.",
+	Sentence: "Recorded values from a file. All rows are equally likely, and there are no values in between. Rows without a value are left out, such as those of lost pings. " + aboutFiles,
 	Example:  `empirical("latency.csv", "rtt", ms)`,
 }
 
 // Table names the values of a CSV file.
 type Table struct {
-	File   string // what errors call it
-	Column string // by its heading; "" if there is only one
-	Unit   string // of bare numbers, such as "ms"; "" if the heading declares it, or there is none
-	Failed string // of lifetimes: the column that tells which of them are over
+	File   string   // what errors call it
+	Column string   // by its heading; "" if there is only one
+	Unit   string   // of bare numbers, such as "ms"; "" if the heading declares it, or there is none
+	Failed string   // of lifetimes: the column that tells which of them are over
+	Where  []Filter // a row must pass all of them
 }
 
-// arguments prints a table as Parse reads it.
-func (t Table) arguments() string {
+// Filter selects the rows that have one of some values in a column.
+type Filter struct {
+	Column string
+	Values []string
+}
+
+// String prints the distribution of a table as Parse reads it.
+func (t Table) String() string {
+	name := empiricalDescription.Name
 	all := []string{strconv.Quote(t.File)}
 	if t.Column != "" {
 		all = append(all, strconv.Quote(t.Column))
@@ -47,8 +58,16 @@ func (t Table) arguments() string {
 	}
 	if t.Failed != "" {
 		all = append(all, strconv.Quote(t.Failed))
+		name = lifetimesDescription.Name
 	}
-	return "(" + strings.Join(all, ", ") + ")"
+	for _, f := range t.Where {
+		text := "where(" + strconv.Quote(f.Column)
+		for _, value := range f.Values {
+			text += ", " + strconv.Quote(value)
+		}
+		all = append(all, text+")")
+	}
+	return name + "(" + strings.Join(all, ", ") + ")"
 }
 
 type empirical struct {
@@ -56,32 +75,47 @@ type empirical struct {
 	rows
 	dimension Dimension
 	values    []float64
+	upTo      []int64 // by value: the rows up to and with it
 	mean      float64
 }
 
-func (d *empirical) Sample(s *sim.Stream) float64 { return d.values[s.Below(uint64(len(d.values)))] }
+func (d *empirical) Sample(s *sim.Stream) float64 {
+	row := s.Below(uint64(d.all - d.left))
+	if d.all-d.left == int64(len(d.values)) {
+		return d.values[row]
+	}
+	i, _ := slices.BinarySearch(d.upTo, int64(row)+1)
+	return d.values[i]
+}
 
 func (d *empirical) Mean() float64 { return d.mean }
 
 // Dimension tells what the samples measure.
 func (d *empirical) Dimension() Dimension { return d.dimension }
 
-// String names the file, not the values.
-func (d *empirical) String() string { return empiricalDescription.Name + d.arguments() }
-
-// rows counts the rows of a file, and those of them that have no value.
-type rows struct{ all, left int }
-
-// remark tells of what was left out.
-func (r rows) remark() string {
-	if r.left == 0 {
-		return ""
-	}
-	return fmt.Sprintf("%d of %s %s no value and %s left out", r.left, words.Count(r.all, "row"), words.Agree(r.left, "has", "have"), words.Agree(r.left, "is", "are"))
+// rows says what became of the rows of a file.
+type rows struct {
+	all, left int64 // that pass the filters, and of these without a value
+	filtered  int64 // the others
+	dropped   uint  // bits of each value, by a histogram
 }
 
-// ReadCSV reads the values of an empirical distribution, at most 2^20 rows and
-// 64 MiB. Each is as likely as any other, and nothing is interpolated, so that
+// remarks tell what was left out or changed.
+func (r rows) remarks() (told []string) {
+	if r.filtered > 0 {
+		told = append(told, fmt.Sprintf("the filter selects %d of %s", r.all, words.Count(r.all+r.filtered, "row")))
+	}
+	if r.left > 0 {
+		told = append(told, fmt.Sprintf("%d of %s %s no value and %s left out", r.left, words.Count(r.all, "row"), words.Agree(r.left, "has", "have"), words.Agree(r.left, "is", "are")))
+	}
+	if r.dropped > 0 {
+		told = append(told, fmt.Sprintf("%d values are kept as a histogram, each to within %.2g%%", r.all-r.left, math.Ldexp(100, int(r.dropped)-52)))
+	}
+	return told
+}
+
+// ReadCSV reads the values of an empirical distribution, at most 2^20: for more,
+// see Summarize. Each is as likely as any other, and nothing is interpolated, so that
 // two modes stay two modes and the mean is the recorded one. If the table names a
 // column of what has failed, the values are lifetimes.
 //
@@ -91,39 +125,49 @@ func (r rows) remark() string {
 // with # are skipped. A cell without any digit ("lost", "-") is no value. Errors
 // begin with name:line:column.
 func ReadCSV(r io.Reader, from Table) (Distribution, error) {
-	text := bufio.NewReader(&cappedReader{r, bytesMax})
-	if mark, _ := text.Peek(3); string(mark) == "\ufeff" { // spreadsheets leave it
-		text.Discard(3)
-	}
-	cells := csv.NewReader(text)
-	cells.Comment, cells.TrimLeadingSpace, cells.ReuseRecord, cells.FieldsPerRecord = '#', true, true, -1
-	table := &table{Table: from, cells: cells}
-	if err := table.read(); err != nil {
+	t := &table{Table: from}
+	if err := t.read(r); err != nil {
 		return nil, err
 	}
-	if from.Failed != "" {
-		return newLifetimes(table)
+	return t.distribution()
+}
+
+// distribution returns that of the values that were read.
+func (t *table) distribution() (Distribution, error) {
+	if t.Failed != "" {
+		return newLifetimes(t)
 	}
-	d := &empirical{Table: from, rows: table.rows, dimension: table.dimension, values: table.values}
-	for _, v := range d.values {
-		d.mean += v
+	d, rows := &empirical{Table: t.Table, rows: t.rows, dimension: t.dimension}, int64(0)
+	for _, b := range t.bins {
+		rows += b.rows
+		d.values, d.upTo = append(d.values, b.value), append(d.upTo, rows)
+		d.mean += float64(b.value * float64(b.rows))
 	}
-	d.mean /= float64(len(d.values))
+	d.mean /= float64(rows)
 	return d, nil
 }
 
-// cappedReader fails, rather than ends, after left bytes: a truncated sample
-// would look like a good one.
-type cappedReader struct {
-	r    io.Reader
-	left int
+// lineReader stands before the CSV reader, which would hold a row of any length
+// in memory, and skips empty lines without a word.
+type lineReader struct {
+	r      io.Reader
+	left   int   // bytes that the present row may still have
+	breaks int64 // line breaks since the last text
+	empty  int64 // lines, without those at the end
 }
 
-func (c *cappedReader) Read(p []byte) (int, error) {
-	if c.left == 0 {
-		return 0, fmt.Errorf("the file has more than %d bytes", bytesMax)
+func (l *lineReader) Read(p []byte) (int, error) {
+	if l.left == 0 {
+		return 0, fmt.Errorf("a row has more than %d bytes", bytesMax)
 	}
-	n, err := c.r.Read(p[:min(len(p), c.left)])
-	c.left -= n
+	n, err := l.r.Read(p[:min(len(p), l.left)])
+	l.left -= n
+	for _, c := range p[:n] {
+		if c == '\n' {
+			l.breaks++
+		} else if l.breaks > 0 && c != '\r' {
+			l.empty, l.breaks = l.empty+l.breaks-1, 0
+		}
+	}
 	return n, err
 }

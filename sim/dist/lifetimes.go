@@ -1,9 +1,9 @@
 package dist
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"nines/sim"
 	"nines/sim/words"
@@ -19,8 +19,8 @@ var lifetimesDescription = Description{
 	},
 	Yields: Time,
 	Sentence: "How long things live, from records of which most are still alive. What has not failed yet counts for as long as it was in use (Kaplan and Meier, 1958). " +
-		"Until the longest recorded time, things fail at the recorded ages. What is older fails at the average rate of the whole file: its failures, divided by all times in use together. " +
-		"All disks are new when a run begins.",
+		"Things fail at the recorded ages, until the records end or too few are left to stand for the survivors. What is older is assumed to fail at the average rate of the whole file: its failures, divided by all times in use together. " +
+		"All disks are new when a run begins. A file with a row for each disk and day must first be reduced to the last row of each disk. " + aboutFiles,
 	Example: `lifetimes("drives.csv", "hours", h, "failed")`,
 }
 
@@ -31,45 +31,41 @@ type lifetimes struct {
 	ages    []float64 // at which something failed, from young to old
 	failed  []float64 // by age: the share that has failed up to then
 	alive   float64   // the share that gets older than all of them
-	longest float64   // age on record
+	longest float64   // age up to which the records decide
 	rest    float64   // how much longer lives what gets older, on average
 	mean    float64
-	over    int // records
+	over    int64 // records
 }
 
-// life is one record.
-type life struct {
-	age  float64
-	over bool
-}
+// atRiskLeast ends the estimate where fewer records are left, and each of them
+// stands for more than that many. Otherwise, if the oldest disk on record has
+// failed, all that reach its age would fail at the same instant.
+const atRiskLeast = 10
 
 func newLifetimes(t *table) (Distribution, error) {
 	if t.dimension != Time {
 		return nil, fmt.Errorf("%s holds plain numbers, but lifetimes are durations: name their unit, as in %s", t.File, lifetimesDescription.Example)
 	}
-	lives, sum, failures := make([]life, len(t.values)), 0.0, 0
-	for i, age := range t.values {
-		if age < 0 {
-			return nil, fmt.Errorf("%s: a lifetime of %s", t.File, lifetimesDescription.Parameters[1].format(Time, age))
+	lives, records, sum, failures := t.bins, t.all-t.left, 0.0, int64(0)
+	for _, b := range lives {
+		if b.value < 0 {
+			return nil, fmt.Errorf("%s: a lifetime of %s", t.File, sim.FormatDuration(time.Duration(Saturate(b.value))))
 		}
-		lives[i] = life{age, t.over[i]}
-		sum += age
-		if t.over[i] {
-			failures++
-		}
+		sum += float64(b.value * float64(b.rows))
+		failures += b.failed
 	}
 	if failures == 0 || sum == 0 {
-		return nil, fmt.Errorf("%s: none of %s has failed, so that nothing is known of how long they live", t.File, words.Count(len(lives), "record"))
+		return nil, fmt.Errorf("%s: none of %s has failed, so that nothing is known of how long they live", t.File, words.Count(records, "record"))
 	}
-	slices.SortFunc(lives, func(a, b life) int { return cmp.Compare(a.age, b.age) })
-	d := &lifetimes{Table: t.Table, rows: t.rows, longest: lives[len(lives)-1].age, rest: sum / float64(failures), over: failures}
-	d.alive = 1
-	for i := 0; i < len(lives); {
-		age, atRisk, ended := lives[i].age, len(lives)-i, 0
-		for ; i < len(lives) && lives[i].age == age; i++ {
-			if lives[i].over {
-				ended++
-			}
+	slices.SortFunc(lives, byValue)
+	d := &lifetimes{Table: t.Table, rows: t.rows, alive: 1, rest: sum / float64(failures), over: failures}
+	for i, older := 0, records; i < len(lives); {
+		age, atRisk, ended := lives[i].value, older, int64(0)
+		if atRisk < atRiskLeast && d.alive*float64(records) > float64(atRiskLeast*atRisk) {
+			break
+		}
+		for d.longest = age; i < len(lives) && lives[i].value == age; i++ {
+			ended, older = ended+lives[i].failed, older-lives[i].rows
 		}
 		if ended > 0 {
 			left := float64(d.alive * (float64(atRisk-ended) / float64(atRisk)))
@@ -93,17 +89,31 @@ func (d *lifetimes) Sample(s *sim.Stream) float64 {
 
 func (d *lifetimes) Mean() float64 { return d.mean }
 
-// remark tells how often things fail, which is the number that people know.
-func (d *lifetimes) remark() string {
-	told := fmt.Sprintf("%d of %s failed, %.2g%% for each year in use", d.over, words.Count(d.all-d.left, "record"), 100*year/d.rest)
-	if left := d.rows.remark(); left != "" {
-		told += "; " + left
+// remarks tell how often things fail, which is the number that people know, and
+// where the records end.
+func (d *lifetimes) remarks() []string {
+	rate := fmt.Sprintf("%d of %s failed, %s for each year in use", d.over, words.Count(d.all-d.left, "record"), percent(year/d.rest))
+	if d.longest > year {
+		first := 0.0
+		if i, _ := slices.BinarySearch(d.ages, year); i > 0 {
+			first = d.failed[i-1]
+		}
+		rate += fmt.Sprintf("; a run begins with new ones, of which %s fail in the first year", percent(first))
+	}
+	told := append(d.rows.remarks(), rate)
+	if d.alive > 0 {
+		told = append(told, fmt.Sprintf("the records reach an age of %.4g days, with %s alive; after that, the average rate is assumed", d.longest/day, percent(d.alive)))
 	}
 	return told
 }
 
+// percent prints a share with two digits at least.
+func percent(share float64) string {
+	if share >= 0.1 {
+		return fmt.Sprintf("%.0f%%", 100*share)
+	}
+	return fmt.Sprintf("%.2g%%", 100*share)
+}
+
 // Dimension tells that the samples are durations.
 func (d *lifetimes) Dimension() Dimension { return Time }
-
-// String names the file, not the values.
-func (d *lifetimes) String() string { return lifetimesDescription.Name + d.arguments() }

@@ -32,6 +32,10 @@ type Parser struct {
 	// a distribution is an error, and nothing else needs it.
 	Files fs.FS
 
+	// Summary is asked first. It returns what Summarize made of a table, or ""
+	// if the file itself is to be read. It may be nil.
+	Summary func(Table) (string, error)
+
 	// Remark is told what there is to say about a file that was read, such as how
 	// many rows have no value. It may be nil.
 	Remark func(string)
@@ -101,6 +105,12 @@ func named(n *node) (t Table, err error) {
 	}
 	for _, argument := range n.arguments {
 		switch isUnit := argument.kind != textNode && len(argument.arguments) == 0 && !hasDigit(argument.text); {
+		case argument.kind == callNode && argument.text == "where" && argument.weight == nil:
+			f, err := readFilter(&argument)
+			if err != nil {
+				return t, err
+			}
+			t.Where = append(t.Where, f)
 		case argument.weight != nil || isUnit && (t.Unit != "" || t.File == ""):
 			return t, wrong(argument.offset)
 		case isUnit:
@@ -117,6 +127,22 @@ func named(n *node) (t Table, err error) {
 	return t, nil
 }
 
+// readFilter reads where("column", "value", ...).
+func readFilter(n *node) (Filter, error) {
+	var texts []string
+	for _, argument := range n.arguments {
+		if argument.weight == nil && argument.arguments == nil {
+			texts = append(texts, argument.text)
+		}
+	}
+	if len(texts) < max(2, len(n.arguments)) {
+		return Filter{}, faultf(n.offset, "write a column and its values, as in %s", filterExample)
+	}
+	return Filter{texts[0], texts[1:]}, nil
+}
+
+const filterExample = `where("status", "200")`
+
 func (p Parser) loadFile(n *node) (Distribution, error) {
 	table, err := named(n)
 	if err != nil {
@@ -126,19 +152,33 @@ func (p Parser) loadFile(n *node) (Distribution, error) {
 	if p.Files == nil {
 		return nil, faultf(at, "%q cannot be read: no files are at hand here", table.File)
 	}
-	file, err := p.Files.Open(table.File)
+	d, err := p.readTable(table)
 	if err != nil {
 		return nil, &fault{at, err.Error(), table.File}
 	}
-	defer file.Close()
-	d, err := ReadCSV(file, table)
-	if err != nil {
-		return nil, &fault{at, err.Error(), table.File}
-	}
-	if told := d.(interface{ remark() string }).remark(); told != "" && p.Remark != nil {
-		p.Remark(table.File + ": " + told)
+	if p.Remark != nil {
+		for _, told := range d.(interface{ remarks() []string }).remarks() {
+			p.Remark(table.File + ": " + told)
+		}
 	}
 	return d, nil
+}
+
+func (p Parser) readTable(t Table) (Distribution, error) {
+	if p.Summary != nil {
+		switch text, err := p.Summary(t); {
+		case err != nil:
+			return nil, err
+		case text != "":
+			return readSummary(text, t)
+		}
+	}
+	file, err := p.Files.Open(t.File)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	return ReadCSV(file, t)
 }
 
 // isFromFile tells whether a call names a file.

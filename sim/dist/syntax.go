@@ -136,6 +136,9 @@ func (s *scanner) call() (node, error) {
 // notClosed is the error where a comma or a parenthesis is missing. A file
 // name without quotes falls apart there.
 func (s *scanner) notClosed(call *node) error {
+	if s.peek() == '=' && (isFromFile(call.text) || call.text == "where") {
+		return faultf(s.offset, "write a filter as %s", filterExample)
+	}
 	if isFromFile(call.text) {
 		return faultf(s.offset, "%s takes texts in quotes: %s", call.text, empiricalDescription.Example)
 	}

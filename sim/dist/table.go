@@ -1,6 +1,7 @@
 package dist
 
 import (
+	"bufio"
 	"encoding/csv"
 	"errors"
 	"fmt"
@@ -20,17 +21,27 @@ type table struct {
 	Table
 	rows
 	cells *csv.Reader
+	lines lineReader
 
-	columns       int       // of the first row; others may be shorter
-	field, failed int       // the columns that are read
-	unit          float64   // of bare numbers, in nanoseconds, or 0
-	numbers       []bool    // by column: the first row has a number there
-	dimension     Dimension // of the values so far
-	values        []float64
-	over          []bool // of lifetimes: by value
+	columns       int        // of the first row; others may be shorter
+	field, failed int        // the columns that are read
+	unit          float64    // of bare numbers, in nanoseconds, or 0
+	numbers       []bool     // by column: the first row has a number there
+	dimension     Dimension  // of the values so far
+	where         []int      // by filter: its column
+	other         string     // a cell that a filter refused, for errors
+	bins          []bin      // one for each value
+	histogram     *histogram // takes them instead, if there is one
 }
 
-func (t *table) read() error {
+func (t *table) read(r io.Reader) error {
+	t.lines = lineReader{r: r, left: bytesMax}
+	text := bufio.NewReaderSize(&t.lines, 64<<10)
+	if mark, _ := text.Peek(3); string(mark) == "\ufeff" { // spreadsheets leave it
+		text.Discard(3)
+	}
+	t.cells = csv.NewReader(text)
+	t.cells.Comment, t.cells.TrimLeadingSpace, t.cells.ReuseRecord, t.cells.FieldsPerRecord = '#', true, true, -1
 	record, err := t.next()
 	if err == nil {
 		err = t.begin(record)
@@ -43,16 +54,20 @@ func (t *table) read() error {
 	switch {
 	case err != io.EOF:
 		return err
-	case len(t.values) == 0 && t.all > 0:
+	case t.all == 0 && t.filtered > 0:
+		return fmt.Errorf("%s:1:1: the filter selects none of %s; the last one has %.40q", t.File, words.Count(t.filtered, "row"), t.other)
+	case t.all == t.left && t.all > 0:
 		return fmt.Errorf("%s:1:1: none of %s has a value", t.File, words.Count(t.all, "row"))
-	case len(t.values) == 0:
+	case t.all == 0:
 		return fmt.Errorf("%s:1:1: there is no value", t.File)
 	}
+	t.all, t.left = t.all+t.lines.empty, t.left+t.lines.empty
 	return nil
 }
 
 // next reads one row and words what the CSV reader finds wrong our way.
 func (t *table) next() ([]string, error) {
+	t.lines.left = bytesMax
 	record, err := t.cells.Read()
 	var wrong *csv.ParseError
 	if errors.As(err, &wrong) {
@@ -93,6 +108,9 @@ func (t *table) begin(record []string) error {
 	if t.Column != "" {
 		return t.errorf(0, "there is no heading, and so no column %q", t.Column)
 	}
+	if t.Where != nil {
+		return t.errorf(0, "there is no heading, and so no column %q", t.Where[0].Column)
+	}
 	return t.add(record)
 }
 
@@ -107,6 +125,12 @@ func (t *table) heading(record []string) (err error) {
 	}
 	if t.Failed != "" {
 		if t.failed, err = t.find(names, t.Failed); err != nil {
+			return err
+		}
+	}
+	t.where = make([]int, len(t.Where))
+	for i, f := range t.Where {
+		if t.where[i], err = t.find(names, f.Column); err != nil {
 			return err
 		}
 	}
@@ -150,7 +174,16 @@ func splitHeading(cell string) (name, unit string) {
 
 // add takes the value of a row, if it has one.
 func (t *table) add(record []string) error {
-	if t.all == valuesMax {
+	for i, field := range t.where {
+		if t.other = ""; field < len(record) {
+			t.other = strings.TrimSpace(record[field])
+		}
+		if !slices.Contains(t.Where[i].Values, t.other) {
+			t.filtered++
+			return nil
+		}
+	}
+	if len(t.bins) == valuesMax {
 		return t.errorf(0, "more than %d values", valuesMax)
 	}
 	t.all++
@@ -162,28 +195,31 @@ func (t *table) add(record []string) error {
 	if err != nil {
 		return t.errorf(t.field, "%v", err)
 	}
-	if len(t.values) == 0 {
+	if t.dimension == Either {
 		t.dimension = dimension
 	}
 	if dimension != t.dimension {
 		return t.errorf(t.field, "%q is %s, but the values before it are %ss", record[t.field], dimension, strings.TrimPrefix(t.dimension.String(), "a "))
 	}
-	t.values = append(t.values, value)
-	if t.Failed == "" {
-		return nil
+	b, known := bin{value: value, rows: 1}, true
+	if t.Failed != "" {
+		b.failed, known = ends[strings.ToLower(strings.TrimSpace(record[t.failed]))]
 	}
-	over, known := ends[strings.ToLower(strings.TrimSpace(record[t.failed]))]
-	if !known {
+	switch {
+	case !known:
 		return t.errorf(t.failed, "%q does not tell whether it has failed: write 1 or 0, yes or no, true or false", record[t.failed])
+	case t.histogram != nil:
+		t.histogram.add(b)
+	default:
+		t.bins = append(t.bins, b)
 	}
-	t.over = append(t.over, over)
 	return nil
 }
 
 // ends is how people write that something has failed, or has not yet.
-var ends = map[string]bool{
-	"1": true, "true": true, "yes": true, "y": true, "failed": true, "dead": true,
-	"0": false, "false": false, "no": false, "n": false, "alive": false, "ok": false,
+var ends = map[string]int64{
+	"1": 1, "true": 1, "yes": 1, "y": 1, "failed": 1, "dead": 1,
+	"0": 0, "false": 0, "no": 0, "n": 0, "alive": 0, "ok": 0,
 }
 
 // isLost tells whether a row has no value: its cell is missing or has no digit, as
@@ -193,12 +229,17 @@ func (t *table) isLost(record []string) bool {
 	if max(t.field, t.failed) >= len(record) || !hasDigit(record[t.field]) || t.Failed != "" && strings.TrimSpace(record[t.failed]) == "" {
 		return true
 	}
+	zero := strings.Trim(strings.TrimSpace(record[t.field]), "0.") == ""
 	if t.numbers == nil {
+		crossedOut := func(cell string) bool { return len(cell) > 2 && strings.Trim(cell, "X") == "" }
+		if zero { // no row has shown yet where numbers belong
+			return slices.ContainsFunc(record, crossedOut)
+		}
 		for _, cell := range record {
 			t.numbers = append(t.numbers, hasDigit(cell) && isNumber(strings.TrimSpace(cell)))
 		}
 	}
-	if strings.Trim(strings.TrimSpace(record[t.field]), "0.") != "" {
+	if !zero {
 		return false
 	}
 	for i, cell := range record[:min(len(record), len(t.numbers))] {
