@@ -66,7 +66,7 @@ type Repair struct {
 // Params returns the parameters of a repair.
 func (r *Repair) Params() []param.Param {
 	return []param.Param{
-		{Name: "time", Value: param.Times(&r.Time), Doc: "time from the start of a repair until the replacement works, drawn for each repair; default: no repair"},
+		{Name: "time", Value: param.Times(&r.Time), Doc: "time from the start of a repair until the replacement works, drawn for each repair; default: an array rebuilds on its spares and on delivered disks, at its own speed"},
 		{Name: "discipline", Value: param.Choice(&r.Serial, "parallel serial", false, true), Default: "parallel",
 			Doc: "parallel: every repair starts at once; serial: each array repairs one disk at a time, in the order of failure. If an array survives the loss of m disks, its durability has log10(m!) fewer nines with serial repair"},
 		{Name: "delivery", Value: param.Times(&r.Delivery),
@@ -78,6 +78,8 @@ func (r *Repair) Params() []param.Param {
 // so is said in every report.
 func (r *Repair) String() string {
 	switch {
+	case r.Time == nil && r.Delivery != nil:
+		return "serial rebuild"
 	case r.Time == nil:
 		return "no repair"
 	case r.Serial:

@@ -76,6 +76,30 @@ func Bandwidth(into *int64) Value {
 		func(value int64) string { return strconv.FormatInt(value, 10) + "B/s" })
 }
 
+// ShareOrBandwidth is a Share, or a Bandwidth above 0 with a share of 1.
+func ShareOrBandwidth(share *float64, bytesPerSecond *int64) Value {
+	v, part, speed := Share(share), Share(share), Bandwidth(bytesPerSecond)
+	v.Says = "share, or speed such as 150MB/s"
+	v.read = func(r *Reader, n *document.Node, path string) {
+		*share, *bytesPerSecond = 1, 0
+		if !strings.ContainsAny(n.Text, "Bb/") {
+			part.read(r, n, path)
+			return
+		}
+		before := r.Reports()
+		if speed.read(r, n, path); speed.zero() && r.Reports() == before {
+			r.Errorf(n, "%s is too slow: the speed must be above 0", n.Text)
+		}
+	}
+	v.node = func() *document.Node {
+		if speed.zero() {
+			return part.node()
+		}
+		return speed.node()
+	}
+	return v
+}
+
 // Word is one of several words.
 func Word(into *string, words ...string) Value { return choice(into, words, words) }
 

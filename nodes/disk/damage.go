@@ -34,6 +34,16 @@ func (f Latent) inject(d *Disk) []Extent {
 	return d.damage(key, f.Sectors, f.Offset, f.Length, func(p *page, i int64) { p.bad |= 1 << uint64(i) })
 }
 
+// BadSector is Latent for the one sector at Offset, even if it was never written.
+type BadSector struct{ Offset int64 }
+
+func (f BadSector) possible() bool { return f.Offset >= 0 }
+
+func (f BadSector) inject(d *Disk) []Extent {
+	d.drive.medium.findOrMake(f.Offset / d.drive.medium.size)
+	return Latent{Offset: f.Offset, Length: 1}.inject(d)
+}
+
 // Positions under the key of one fault.
 const (
 	damageChoice sim.Cause = iota

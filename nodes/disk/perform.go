@@ -14,6 +14,8 @@ func (d *Disk) duration(r *request) time.Duration {
 	s := d.drive
 	t := stopwatch{disk: d, request: r}
 	switch {
+	case r.pass:
+		t.pass()
 	case r.op == OpRead && s.medium.inCache(r.offset, r.length):
 		t.access(OpCache, r.offset, r.length)
 	case r.op == OpRead:
@@ -24,6 +26,7 @@ func (d *Disk) duration(r *request) time.Duration {
 		t.destage()
 		t.access(OpSync, 0, 0)
 	}
+	s.passing = r.pass
 	return t.total
 }
 
@@ -58,15 +61,20 @@ func (t *stopwatch) access(op Op, offset, length int64) {
 		Op: op, Start: d.engine.Now().Add(t.total), Offset: offset, Length: length,
 		Head: s.head, Idle: s.idle, Capacity: d.options.Capacity,
 	}
-	took := max(0, d.options.Model.Duration(a, t.request.stream(streamLatency, t.accesses)))
-	if s.conditions.slow {
-		took = time.Duration(dist.Saturate(float64(float64(took) * s.conditions.factor)))
-	}
+	took := s.slowed(d.options.Model.Duration(a, t.request.stream(streamLatency, t.accesses)))
 	t.total = time.Duration(sim.Time(t.total).Add(took))
 	t.accesses++
 	if op != OpCache && op != OpSync {
 		s.head, s.idle = offset+length, d.engine.Now().Add(t.total)
 	}
+}
+
+// slowed returns how long an access takes in the present conditions.
+func (s *drive) slowed(took time.Duration) time.Duration {
+	if s.conditions.slow {
+		took = time.Duration(dist.Saturate(float64(float64(took) * s.conditions.factor)))
+	}
+	return max(0, took)
 }
 
 // destage adds one sweep of the arm over all that is in the cache.
@@ -80,11 +88,15 @@ func (t *stopwatch) destage() {
 // perform does what a request asks for.
 func (d *Disk) perform(r *request) error {
 	s := d.drive
-	switch r.op {
-	case OpRead:
+	switch {
+	case r.pass && s.conditions.dead:
+		return ErrDead
+	case r.pass:
+		return nil
+	case r.op == OpRead:
 		s.counts.Reads++
 		return d.load(r)
-	case OpWrite:
+	case r.op == OpWrite:
 		s.counts.Writes++
 		d.engine.Fold(uint64(crc32.Checksum(r.data, castagnoli)))
 		return d.store(r)

@@ -13,6 +13,7 @@ type drive struct {
 	table      []*request // by the number that events carry
 	held       []*request // served, but the disk is halted and does not say so
 	syncing    bool       // a sync is being served, and nothing beside it
+	passing    bool       // the request that began last was a pass
 	target     uint32     // of the disk's events: from its name
 	busySince  sim.Time
 	head       int64    // where the last access of the medium ended
@@ -53,6 +54,7 @@ type request struct {
 	data       []byte // of a write
 	through    bool   // a write that goes past the cache
 	used       bool   // a read of what was ever written
+	pass       bool   // a read that only takes time
 	read       func([]byte, error)
 	done       func(error)
 	completion sim.Handle
@@ -167,7 +169,7 @@ func (d *Disk) admit(op Op, offset, length int64) *request {
 // release lets a request be used again. A buffer that was once large is not
 // kept.
 func (s *drive) release(r *request) {
-	r.read, r.done = nil, nil
+	r.read, r.done, r.pass = nil, nil, false
 	if cap(r.data) > 64<<10 {
 		r.data = nil
 	}

@@ -43,7 +43,9 @@ type blockArray struct {
 func (b *blockArray) open() {
 	o := raid.Options{
 		Layout: b.layout, RebuildPercent: max(1, int64(100*b.options.rebuild)), NoChecksums: !b.options.verify,
-		Observe: b.observe, Remade: b.remade, Rebuilt: b.rebuilt, Out: b.out, Damaged: b.damage,
+		RebuildBytesPerSecond: b.options.rebuildSpeed, Unreadable: b.options.unreadable,
+		SkipBlank: b.timed, // the repair time includes the rebuild
+		Observe:   b.observe, Remade: b.remade, Rebuilt: b.rebuilt, Out: b.out, Damaged: b.damage,
 	}
 	var disks []*disk.Disk
 	for range b.layout.Disks {
@@ -87,9 +89,9 @@ const (
 // model returns how fast a disk is.
 func (o *options) model() disk.Model {
 	if o.spinning {
-		return disk.Spinning{}
+		return disk.Spinning{BytesPerSecond: o.transfer}
 	}
-	return disk.Plain{}
+	return disk.Plain{BytesPerSecond: o.transfer}
 }
 
 // Disk returns the disk that is in a place now.
@@ -101,9 +103,6 @@ func (b *blockArray) Wear(life dist.Distribution, repair *experiments.Repair) (e
 	called := func(l experiments.Load) bool { return l.Calls == b.name }
 	b.wears, b.probes = true, !slices.ContainsFunc(b.world.Scenario.Loads, called)
 	b.timed = repair.Time != nil
-	if !b.timed && b.options.spares > 0 {
-		b.diskHistory.options.Rebuild = 1 // the spare is there at once, and filled by the array
-	}
 	b.diskHistory.options.Renew = b.diskHistory.options.Renew && b.probes // clients would take a new array's zeros for what they wrote
 	b.open()
 	b.fill()
@@ -259,7 +258,7 @@ func (b *blockArray) audit() {
 		b.array.Read(offset, length, func(data []byte, err error) {
 			want := make([]byte, length)
 			imprint(want, uint64(group), 1)
-			if b.epoch == epoch && (err != nil && !lost || err == nil && !bytes.Equal(data, want)) {
+			if b.epoch == epoch && (err != nil && !lost && len(b.damaged) == 0 || err == nil && !bytes.Equal(data, want)) {
 				b.wrong++
 			}
 		})

@@ -33,6 +33,8 @@ type diskHistory struct {
 	mission *durability.Mission // nil until something can fail
 	draws   uint64              // entity of its draws
 
+	fillTime time.Duration // of a new disk, if the fault has no repair time
+
 	source  uint32 // of the causes of failures and repairs
 	count   uint64
 	kinds   map[durability.Kind]sim.Kind
@@ -70,11 +72,15 @@ func newHistory(w *experiments.World, name string, o *options) *diskHistory {
 	if o.latent != nil {
 		h.options.Scrub = o.scrub
 	}
-	if o.unreadable > 0 {
+	if o.counters && o.unreadable > 0 {
 		h.options.Unreadable = o.unreadableDisk()
 	}
-	if o.counters && o.spares > 0 {
-		h.options.Rebuild = o.fillTime(o.capacity)
+	h.fillTime = 1 // an array of bytes gets its disk at once, and fills it itself
+	if o.counters {
+		h.fillTime = o.fillTime()
+		if o.spares > 0 {
+			h.options.Rebuild = h.fillTime
+		}
 	}
 	return h
 }
@@ -99,6 +105,9 @@ func (h *diskHistory) Disk(int64) *disk.Disk { return nil }
 // Wear lets all disks live and die from the start on.
 func (h *diskHistory) Wear(life dist.Distribution, repair *experiments.Repair) (effect func() string) {
 	h.options.Life, h.options.Repair, h.options.Delivery = life, repair.Time, repair.Delivery
+	if h.options.Spares > 0 || repair.Delivery != nil {
+		h.options.Rebuild = h.fillTime
+	}
 	if repair.Serial {
 		h.options.Discipline = durability.Serial
 	}

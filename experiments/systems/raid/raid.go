@@ -24,7 +24,8 @@ func Kind() *experiments.System {
 		Kind: "raid",
 		Doc: "An array of disks behind one controller. It has striping, mirrors, parity, P and Q, and Reed–Solomon codes. With fidelity: bytes, it stores real bytes on virtual disks, " +
 			"with checksums, spares and rebuilds, and serves reads and writes of blocks. With fidelity: counters, it only counts which disks are missing, and simulates years in " +
-			"microseconds. Both have the same failures and the same losses.",
+			"microseconds. With a repair time, both have the same failures and the same losses. Disks may have any size. With bytes and more than 64 MiB, rebuilds and scrubs " +
+			"stream over what was never written: that keeps the disks busy and takes no memory. All else is copied one chunk at a time, which is slower.",
 		Verbs:     register.Verbs,
 		Usual:     []string{"P(loss)", "count(failure, %s)", "mtbf(loss, %s)"},
 		Events:    []*nodes.Event{failure, repair, loss, defect},
@@ -49,6 +50,7 @@ type options struct {
 	raid.Layout // without Rows, which follow from the capacity
 
 	spares, arrays, capacity, block         int64
+	transfer, rebuildSpeed                  int64 // bytes a second; 0: not given
 	counters, spinning, stripes, sequential bool
 	rebuild, unreadable                     float64
 	journal, verify, renew                  bool
@@ -65,23 +67,25 @@ func (o *options) Params() []param.Param {
 		{Name: "spares", Value: param.Int(&o.spares, 0, 255), Default: "0",
 			Doc: "number of spare disks; a spare replaces a failed disk and is rebuilt at once. If the fault has a repair time, that includes the rebuild, and a spare only saves the time until a new disk is delivered"},
 		{Name: "fidelity", Value: param.Choice(&o.counters, "bytes counters", false, true), Default: "bytes",
-			Doc: "bytes: store real bytes, for runs of seconds; counters: only count missing disks, for runs of years. With bytes, a failed disk is missing until its repair is over, and is rebuilt then"},
+			Doc: "bytes: store real bytes, and serve loads; counters: only count missing disks, for many runs of years. With bytes, a failed disk is missing until its repair is over, and is rebuilt then"},
 		{Name: "arrays", Value: param.Int(&o.arrays, 1, 100_000), Default: "1", Doc: "counters only: how many such arrays there are"},
 		{Name: "chunk", Value: param.Size(&o.Chunk), Default: "64KiB", Doc: "bytes on one disk before the next disk is used"},
-		{Name: "capacity", Value: param.Size(&o.capacity), Default: "64MiB", Doc: "capacity of one disk"},
+		{Name: "capacity", Value: param.Size(&o.capacity), Default: "64MiB", Doc: "capacity of one disk, such as 20TB"},
 		{Name: "disk", Value: param.Choice(&o.spinning, "ssd hdd", false, true), Default: "ssd",
 			Doc: "ssd: 100us a read, 20us a write, 500 MB/s; hdd: 7200 rpm with an arm, 5.5 ms mean seek, 150 MB/s"},
+		{Name: "transfer", Value: param.Bandwidth(&o.transfer), Doc: "sequential speed of one disk, such as 270MB/s; default: see disk"},
 		{Name: "block", Value: param.Size(&o.block), Default: "4KiB", Doc: "bytes that an operation reads or writes, rounded up to whole sectors (for level 3, on all disks); key n is the n-th block"},
 		{Name: "request", Value: param.Choice(&o.stripes, "block stripe", false, true), Default: "block", Doc: "block: an operation reads or writes one block; stripe: it reads or writes a whole stripe, and key n is the n-th stripe"},
 		{Name: "order", Value: param.Choice(&o.sequential, "keys sequential", false, true), Default: "keys",
 			Doc: "keys: an operation goes to the block of its key; sequential: it ignores its key and goes on where the last operation ended, as when a file is read"},
-		{Name: "rebuild", Value: param.Share(&o.rebuild), Default: "100%", Doc: "share of the time that a rebuild or a scrub may use, at least 1%; the rest is for the load. With counters it says how fast spares are filled, if the fault has no repair"},
+		{Name: "rebuild", Value: param.ShareOrBandwidth(&o.rebuild, &o.rebuildSpeed), Default: "100%",
+			Doc: "share of the time that a rebuild or a scrub may use, at least 1%, or its highest speed on each disk; the rest is for the load. It decides how long a repair takes if the fault has no repair time, as with repair: {delivery: 2d}"},
 		{Name: "journal", Value: param.Bool(&o.journal), Default: "false", Doc: "write to a journal first, so that a crash leaves no write half done. Without a journal, a crash can tear blocks of several sectors, and parity may no longer match the data (the write hole)"},
 		{Name: "verify", Value: param.Bool(&o.verify), Default: "true", Doc: "keep a checksum of every sector; false: trust whatever a disk returns"},
 		{Name: "latent", Value: param.Times(&o.latent), Doc: "counters only: time until a disk has an unreadable sector that nobody has noticed; default: never"},
-		{Name: "unreadable", Value: param.Number(&o.unreadable, 0, 1e-9), Doc: "counters only: unrecoverable errors per bit that a rebuild reads, such as 1e-14; a rebuild reads whole disks; default: none"},
+		{Name: "unreadable", Value: param.Number(&o.unreadable, 0, 1e-9), Doc: "unrecoverable errors per bit that a rebuild reads, such as 1e-14; a rebuild reads whole disks. With bytes, it meets each error on its way. Counters draw for whole disks as soon as no redundancy is left, even if a rebuild is half done; default: none"},
 		{Name: "scrub", Value: param.Times(&o.scrub), Doc: "counters: how long an unreadable sector goes unnoticed; bytes: time from the end of a scrub to the next one; default: no scrub"},
-		{Name: "renew", Value: param.Bool(&o.renew), Default: "true", Doc: "an array that has lost data starts again with new disks, if disks have lifetimes; the mean time between losses is then the MTTDL; false: it goes on with the disks that are left; an array that a load calls always does this"},
+		{Name: "renew", Value: param.Bool(&o.renew), Default: "true", Doc: "an array that has lost data starts again with new disks, if disks have lifetimes; the mean time between losses is then the MTTDL; false: it goes on with the disks that are left; an array that a load calls always does this, and so does one of bytes after a loss during a rebuild"},
 		{Name: "machines", Value: param.Place(&o.Replicas), Default: "1", Doc: "the controller is always 1 machine"},
 	}
 }
@@ -129,7 +133,6 @@ func (o *options) requestSize() int64 {
 // that is rebuilt.
 const (
 	disksMax   = 200_000
-	rowsMax    = 1 << 24
 	chunkMax   = 64 << 20
 	requestMax = 256 << 20 // and a stripe
 	writtenMax = 1 << 30   // bytes of a larger array
@@ -147,9 +150,8 @@ func (o *options) Check(*experiments.Scenario) (string, error) {
 		return "chunk", fmt.Errorf("a chunk of %d B: it must be from %d B to %d MiB, in whole sectors", l.Chunk, sector, chunkMax>>20)
 	case l.Rows < 1:
 		return "capacity", fmt.Errorf("a disk of %d B has no room for a chunk of %d B", o.capacity, l.Chunk)
-	case !o.counters && l.Rows > rowsMax:
-		return "capacity", fmt.Errorf("a disk of %d B has %d chunks of %d B: of bytes there may be %d. Say chunk: %dKiB, or fidelity: counters",
-			o.capacity, l.Rows, l.Chunk, rowsMax, chunkFor(o.capacity)>>10)
+	case o.rebuildSpeed > o.diskSpeed():
+		return "rebuild", fmt.Errorf("the disks move only %d MB/s: rebuild more slowly, or raise transfer", o.diskSpeed()/1e6)
 	case o.capacity > math.MaxInt64/o.Components():
 		return "capacity", fmt.Errorf("%d disks of %d B have more bytes than 64 bits can count", o.Components(), o.capacity)
 	case o.Copies > 0 && l.Level != raid.Level10:
@@ -166,19 +168,8 @@ func (o *options) Check(*experiments.Scenario) (string, error) {
 	return o.checkBytes()
 }
 
-// chunkFor returns the smallest usual chunk of which a disk does not have too many.
-func chunkFor(capacity int64) int64 {
-	chunk := int64(64 << 10)
-	for capacity/chunk > rowsMax {
-		chunk *= 2
-	}
-	return chunk
-}
-
 func (o *options) checkCounters() (string, error) {
 	switch {
-	case o.rebuild < 1 && o.spares == 0:
-		return "rebuild", errors.New("nothing is rebuilt at this speed: counters fill spares with it, and there are none. A repair time includes the rebuild")
 	case o.Components() > disksMax:
 		return "arrays", fmt.Errorf("%d disks of all arrays are too many: at most %d", o.Components(), disksMax)
 	case o.scrub != nil && o.latent == nil:
@@ -192,12 +183,8 @@ func (o *options) checkBytes() (string, error) {
 	switch {
 	case o.arrays != 1:
 		return "arrays", errors.New("several arrays can only be counted: say fidelity: counters, or make several systems")
-	case o.latent != nil || o.unreadable > 0:
-		param := "latent"
-		if o.unreadable > 0 {
-			param = "unreadable"
-		}
-		return param, errors.New("errors by chance can only be counted: use the fault latent-error, or fidelity: counters")
+	case o.latent != nil:
+		return "latent", errors.New("latent errors by chance can only be counted: use unreadable, the fault latent-error, or fidelity: counters")
 	case l.Pieces()*l.Chunk > requestMax:
 		return "chunk", fmt.Errorf("a stripe of %d chunks of %d B: of bytes it may have %d MiB", l.Pieces(), l.Chunk, requestMax>>20)
 	case o.journal && l.Pieces()*l.Chunk > journaledMost:

@@ -195,7 +195,8 @@ func TestWrongArrays(t *testing.T) {
 		`level: "5", checks: 2`:                      "only of rs they can be chosen",
 		`level: rs, checks: 8`:                       "8 checks on 8 disks",
 		`level: "5", copies: 3`:                      "copies are those of level 10",
-		`capacity: 8TB`:                              "Say chunk: 512KiB, or fidelity: counters",
+		`disk: hdd, rebuild: 200MB/s`:                "the disks move only 150 MB/s",
+		`rebuild: 0MB/s`:                             "must be above 0",
 		`fidelity: counters, rebuild: 50%`:           "nothing is rebuilt at this speed",
 		`capacity: 1KiB`:                             "has no room for a chunk",
 		`chunk: 100B`:                                "in whole sectors",
@@ -214,9 +215,9 @@ func TestWrongArrays(t *testing.T) {
 			t.Errorf("%s: %v, want %q", text, err, want)
 		}
 	}
-	large := "systems: {array: {kind: raid, capacity: 8TB, chunk: 1MiB, spares: 1}}\nfaults: {dead: {fail: array.disk2, at: 1h}}\nmeasure: {to: 2h}\n"
-	if _, err := decode.File("test.yaml", []byte(large), nil, systems.Builtin()); err == nil || !strings.Contains(err.Error(), "dead has a disk of 7450 GiB rebuilt") {
-		t.Errorf("a rebuild that no memory holds: %v", err)
+	large := "systems: {array: {kind: raid, capacity: 8TB, rebuild: 50%, spares: 1}}\nfaults: {wear: {fail: each(disk), life: 1y, repair: 1d}}\nmeasure: {to: 2h}\n"
+	if _, err := decode.File("test.yaml", []byte(large), nil, systems.Builtin()); err == nil || !strings.Contains(err.Error(), "the repair time of wear includes the rebuild") {
+		t.Errorf("a speed without an effect: %v", err)
 	}
 	called := "systems: {array: {kind: raid, fidelity: counters}}\nload: {u: {calls: array, open: 1/s}}\nmeasure: {to: 1s}\n"
 	if _, err := decode.File("test.yaml", []byte(called), nil, systems.Builtin()); err == nil || !strings.Contains(err.Error(), "it only counts its disks") {

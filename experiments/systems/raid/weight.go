@@ -1,27 +1,37 @@
 package raid
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"time"
 
 	"nines/experiments"
 	"nines/nodes/disk"
+	"nines/nodes/storage/raid"
 	"nines/sim"
 	"nines/sim/dist"
 )
 
-// Weigh refuses disks of bytes that will be rebuilt and are larger than the
-// memory for it: the run would end there, after minutes.
+// Weigh refuses a speed of rebuilds that would have no effect.
 func (o *options) Weigh(s *experiments.Scenario, p *experiments.Placed) (param string, err error) {
-	if o.counters || o.capacity <= rebuiltMax {
+	if o.rebuild == 1 && o.rebuildSpeed == 0 || !o.counters && (o.capacity <= raid.SmallDisk || o.scrub != nil) {
 		return "", nil
 	}
+	rebuilds := !o.counters || o.spares > 0
 	for i := range s.Faults {
-		if f := &s.Faults[i]; f.Kind.Name == "fail" && hits(s, f.Target.Groups, p.Name) && o.rebuilds(f, s.Window.End()) {
-			return "capacity", fmt.Errorf("%s has a disk of %d GiB rebuilt: of bytes a run can hold %d GiB that are rebuilt. Say less, or fidelity: counters",
-				f.Name, o.capacity>>30, int64(rebuiltMax)>>30)
+		f := &s.Faults[i]
+		if f.Kind.Name != "fail" || f.Life == nil || !hits(s, f.Target.Groups, p.Name) {
+			continue
 		}
+		repair := f.Harm.(experiments.Repaired).Repair()
+		if repair.Time != nil {
+			return "rebuild", fmt.Errorf("nothing is rebuilt at this speed, because the repair time of %s includes the rebuild: for the wait for a new disk, say repair: {delivery: 2d}", f.Name)
+		}
+		rebuilds = rebuilds || repair.Delivery != nil
+	}
+	if !rebuilds {
+		return "rebuild", errors.New("nothing is rebuilt at this speed: add spares, or give the fault a life and repair: {delivery: 2d}")
 	}
 	return "", nil
 }
@@ -34,23 +44,19 @@ func hits(s *experiments.Scenario, selectors []experiments.Selector, system stri
 	})
 }
 
-// rebuilds tells whether a fault lets a rebuild come as far as the memory goes: at
-// a known time or, of disks that wear out, almost surely.
-func (o *options) rebuilds(f *experiments.Fault, end sim.Time) bool {
-	left := end.Sub(sim.Start) - 2*o.fillTime(rebuiltMax) // each row is read, and then written
-	if f.Life != nil {
-		return (f.Mend != nil || o.spares > 0) && float64(o.Components())*float64(left) > 5*f.Life.Mean()
+// diskSpeed returns the sequential speed of a disk, in bytes a second.
+func (o *options) diskSpeed() int64 {
+	if o.transfer > 0 {
+		return o.transfer
 	}
-	begins := f.At.Sub(sim.Start)
-	if o.spares == 0 {
-		begins += f.For
-	}
-	return (o.spares > 0 || f.For > 0) && begins < left
+	return 1e18 / int64(o.model().Duration(disk.Access{Op: disk.OpDestage, Length: 1e9}, sim.Stream{}))
 }
 
-// fillTime returns how long it takes to fill so many bytes of a disk, as fast as it
-// goes for the share of the time that a rebuild may use.
-func (o *options) fillTime(size int64) time.Duration {
-	whole := o.model().Duration(disk.Access{Op: disk.OpRead, Length: size, Capacity: o.capacity}, sim.Stream{})
+// fillTime returns how long the rebuild of a disk takes in an idle array.
+func (o *options) fillTime() time.Duration {
+	if o.rebuildSpeed > 0 {
+		return time.Duration(dist.Saturate(float64(o.capacity) / float64(o.rebuildSpeed) * float64(time.Second)))
+	}
+	whole := o.model().Duration(disk.Access{Op: disk.OpRead, Length: o.capacity, Capacity: o.capacity}, sim.Stream{})
 	return time.Duration(dist.Saturate(float64(whole) / max(0.01, o.rebuild)))
 }

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/google/btree"
+
 	"nines/nodes/disk"
 	"nines/nodes/storage/erasure"
 	"nines/sim"
@@ -26,6 +28,18 @@ type Options struct {
 	// RebuildPercent is the share of time that a rebuild or a scrub may take,
 	// from 1 to 100; 0 is 100. At 25 it rests three times as long as it works.
 	RebuildPercent int64
+
+	// RebuildBytesPerSecond limits a rebuild or a scrub on each disk, as
+	// speed_limit_max of Linux md does; 0 is no limit.
+	RebuildBytesPerSecond int64
+
+	// SkipBlank lets a rebuild spend no time on rows that were never written,
+	// on disks larger than SmallDisk.
+	SkipBlank bool
+
+	// Unreadable is the chance of an unrecoverable error for each bit that a
+	// rebuild reads, such as 1e-14. The error spoils one sector.
+	Unreadable float64
 
 	// NoChecksums believes whatever a disk returns, as Linux md does. What
 	// has rotted is then returned as right, and rebuilt from.
@@ -73,6 +87,9 @@ type Array struct {
 	crashes  uint64
 	down     bool  // crashed, and not recovered
 	rebuilds *work // the rebuild under way, nil if none
+
+	written   *btree.BTreeG[int64] // rows that are not blank
+	crossings []*crossing          // that wait for their timer
 }
 
 // member is the disk in one place of the array.
@@ -110,7 +127,7 @@ func New(e *sim.Engine, disks []*disk.Disk, o Options) *Array {
 	l.check()
 	a := &Array{
 		engine: e, source: e.Source("rebuild", sim.HashString(disks[0].Name())), layout: l, options: o, code: l.Code(), spares: append([]*disk.Disk(nil), o.Spares...),
-		sector: disks[0].Options().Sector, stripes: map[int64]*holders{},
+		sector: disks[0].Options().Sector, stripes: map[int64]*holders{}, written: btree.NewOrderedG[int64](16),
 	}
 	for _, d := range disks {
 		a.members = append(a.members, &member{disk: d, sums: newSums(a.sector), frontier: l.Rows})
@@ -199,6 +216,9 @@ func (a *Array) request(offset int64, data []byte, write bool, done func(error))
 		done(err)
 	})
 	for _, b := range bands {
+		if write {
+			a.touch(b.stripe)
+		}
 		a.begin(&operation{array: a, band: b, exclusive: write, asked: asked, run: func(op *operation) {
 			if write {
 				op.write(offset, data, ended)

@@ -6,6 +6,7 @@ import (
 	"nines/nodes/disk"
 	"nines/nodes/storage/erasure"
 	"nines/sim"
+	"nines/sim/dist"
 )
 
 // work is the rebuild of one place of the array.
@@ -13,6 +14,7 @@ type work struct {
 	place int64
 	disk  *disk.Disk
 	begun sim.Time // of the present row
+	flaw  int64    // the offset at which it meets its next read error
 }
 
 // Fail takes a disk out of the array, as an operator does; a disk that answers
@@ -76,6 +78,7 @@ func (a *Array) rebuild() {
 		}
 		if !m.failed && m.frontier < a.layout.Rows {
 			a.rebuilds = &work{place: int64(i), disk: m.disk}
+			a.drawFlaw(a.rebuilds, m.frontier*a.layout.Chunk)
 			a.rebuildRow(a.rebuilds)
 			return
 		}
@@ -92,8 +95,61 @@ func (a *Array) rebuildRow(w *work) {
 		a.rebuilt(w, nil)
 		return
 	}
+	if to := a.blankUntil(m.frontier, w.flaw/a.layout.Chunk); to > m.frontier {
+		a.rebuildBlank(w, stripe, to)
+		return
+	}
 	b := band{stripe, 0, a.layout.Chunk, 0, a.layout.Data() - 1}
 	a.begin(&operation{array: a, band: b, exclusive: true, run: func(op *operation) { op.remake(int(piece), w) }})
+}
+
+// rebuildBlank goes on over blank rows, from a stripe up to a row.
+func (a *Array) rebuildBlank(w *work, stripe, to int64) {
+	reached := func(row int64) {
+		if a.advance(w, row) {
+			a.rebuildRow(w)
+		}
+	}
+	if a.options.SkipBlank {
+		reached(to)
+		return
+	}
+	places := make([]int64, a.layout.Pieces())
+	for piece := range places {
+		places[piece], _ = a.layout.Place(stripe, int64(piece))
+	}
+	a.cross(a.members[w.place].frontier, to, places, reached)
+}
+
+// drawFlaw draws where a rebuild meets its first read error from an offset on:
+// at the end of the disk if nowhere. For each byte that it makes, it reads as
+// many as a stripe has data pieces.
+func (a *Array) drawFlaw(w *work, from int64) {
+	w.flaw = a.layout.Rows * a.layout.Chunk
+	if a.options.Unreadable > 0 {
+		s := a.flawStream(w, 0, from)
+		bytes := -dist.Log(1-s.Float64()) / (float64(8*a.layout.Data()) * a.options.Unreadable)
+		w.flaw = from + min(w.flaw-from, dist.Saturate(bytes))
+	}
+}
+
+// flawStream addresses draws by the new disk and an offset on it.
+func (a *Array) flawStream(w *work, purpose sim.Cause, offset int64) sim.Stream {
+	return a.engine.Key("rebuild read error", sim.HashString(w.disk.Name())).At(purpose, uint64(offset))
+}
+
+// spoil puts the read errors of the present row on disks that are about to be read.
+func (op *operation) spoil(piece int, w *work) {
+	a := op.array
+	for w.flaw/a.layout.Chunk == a.members[w.place].frontier {
+		if needed, _, ok := op.plan(erasure.SetOf(piece)); ok {
+			s := a.flawStream(w, 1, w.flaw)
+			m, _, offset := op.place(slices.Collect(needed.All)[s.Below(uint64(needed.Len()))])
+			m.disk.Inject(disk.BadSector{Offset: offset + w.flaw%a.layout.Chunk})
+			a.touch(op.stripe)
+		}
+		a.drawFlaw(w, w.flaw+1)
+	}
 }
 
 // remake computes a piece and writes it to the new disk. Sectors that are lost
@@ -103,6 +159,7 @@ func (op *operation) remake(piece int, w *work) {
 		op.end()
 		return
 	}
+	op.spoil(piece, w)
 	op.fetch(erasure.SetOf(piece), func(error) {
 		m, _, offset := op.place(piece)
 		if op.array.rebuilds != w {
@@ -138,23 +195,30 @@ func (a *Array) rebuilt(w *work, op *operation) {
 	if op != nil {
 		defer op.end()
 	}
-	if a.rebuilds != w {
+	if !a.advance(w, a.members[w.place].frontier+1) {
 		return
 	}
-	m := a.members[w.place]
-	m.frontier++
-	a.counts.RowsRebuilt++
-	if m.frontier == a.layout.Rows {
-		a.rebuilds = nil
-		if a.options.Rebuilt != nil {
-			a.options.Rebuilt(w.place)
-		}
-		a.engine.At(a.engine.Now(), a.rebuild)
-		return
-	}
-	a.rest(w.begun, func() {
+	a.rest(w.begun, a.layout.Chunk, func() {
 		if a.rebuilds == w {
 			a.rebuildRow(w)
 		}
 	})
+}
+
+// advance notes that a rebuild has reached a row, and reports whether it goes on.
+func (a *Array) advance(w *work, row int64) bool {
+	if a.rebuilds != w {
+		return false
+	}
+	m := a.members[w.place]
+	a.counts.RowsRebuilt += uint64(row - m.frontier)
+	if m.frontier = row; row < a.layout.Rows {
+		return true
+	}
+	a.rebuilds = nil
+	if a.options.Rebuilt != nil {
+		a.options.Rebuilt(w.place)
+	}
+	a.engine.At(a.engine.Now(), a.rebuild)
+	return false
 }

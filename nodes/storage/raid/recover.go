@@ -16,6 +16,10 @@ func (a *Array) Crash() { a.halt((*disk.Disk).Crash) }
 func (a *Array) halt(end func(*disk.Disk)) {
 	a.crashes++
 	a.down = true
+	for _, c := range a.crossings {
+		a.engine.Cancel(c.timer)
+	}
+	a.crossings = nil
 	for _, m := range a.members {
 		end(m.disk)
 	}

@@ -17,8 +17,23 @@ import (
 func (a *Array) Scrub(done func()) { a.scrubStripe(0, done) }
 
 func (a *Array) scrubStripe(stripe int64, done func()) {
-	if stripe == a.layout.Stripes() {
+	if stripe >= a.layout.Stripes() {
 		done()
+		return
+	}
+	_, row := a.layout.Place(stripe, 0)
+	if to := a.blankUntil(row, a.layout.Rows); to > row {
+		places := make([]int64, a.layout.Disks)
+		for i := range places {
+			places[i] = int64(i)
+		}
+		a.cross(row, to, places, func(reached int64) {
+			next, piece, _ := a.layout.At(0, reached)
+			if a.layout.Level == Level10 && piece > 0 { // it began in a blank row
+				next++
+			}
+			a.scrubStripe(max(stripe, next), done)
+		})
 		return
 	}
 	begun := a.engine.Now()
@@ -28,7 +43,7 @@ func (a *Array) scrubStripe(stripe int64, done func()) {
 		op.fetch(present, func(err error) {
 			op.compare(err == nil && present == a.all(), func() {
 				op.end()
-				a.rest(begun, func() { a.scrubStripe(stripe+1, done) })
+				a.rest(begun, a.layout.Chunk*a.layout.Pieces()/a.layout.Disks, func() { a.scrubStripe(stripe+1, done) })
 			})
 		})
 	}})
@@ -57,12 +72,24 @@ func (op *operation) compare(complete bool, then func()) {
 
 // rest leaves the disks their share of time for others before it goes on: a
 // rebuild or a scrub at 25 % rests three times as long as the step took.
-func (a *Array) rest(begun sim.Time, then func()) {
-	percent := a.options.RebuildPercent
-	percent = cmp.Or(percent, 100)
-	rest := int64(a.engine.Now().Sub(begun)) / percent * (100 - percent)
+func (a *Array) rest(begun sim.Time, bytes int64, then func()) {
+	a.after(a.pause(a.engine.Now().Sub(begun), bytes), then)
+}
+
+// pause returns the rest after a step over some bytes of each disk.
+func (a *Array) pause(took time.Duration, bytes int64) time.Duration {
+	percent := cmp.Or(a.options.RebuildPercent, 100)
+	rest := int64(took) / percent * (100 - percent)
+	if speed := a.options.RebuildBytesPerSecond; speed > 0 {
+		rest = max(rest, bytes*int64(time.Second)/speed-int64(took))
+	}
+	return time.Duration(rest)
+}
+
+// after goes on later, unless the array crashes first.
+func (a *Array) after(d time.Duration, then func()) {
 	epoch := a.crashes
-	a.engine.At(a.engine.Now().Add(time.Duration(rest)), func() {
+	a.engine.At(a.engine.Now().Add(d), func() {
 		if a.crashes == epoch {
 			then()
 		}

@@ -31,6 +31,7 @@ type holders struct {
 
 // begin runs an operation when its stripe is free for it.
 func (a *Array) begin(op *operation) {
+	a.interrupt()
 	op.cause = a.engine.Cause()
 	if op.asked == nil {
 		op.asked = new(int64) // nobody counts
