@@ -1,0 +1,72 @@
+package raid_test
+
+import (
+	"math"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/decode"
+	"nines/experiments/systems"
+	"nines/sim"
+)
+
+// mean runs a scenario of testdata, and returns the mean of a count or a duration.
+func mean(t *testing.T, name, measure string, runs uint64, settings ...string) (value float64, f *experiments.File) {
+	t.Helper()
+	raw, err := os.ReadFile("testdata/" + name)
+	if err == nil {
+		f, err = decode.FileIn(os.DirFS("testdata"), name, raw, append(settings, `measure.report=["`+measure+`"]`), systems.Builtin())
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i := range runs {
+		o, err := f.Variants[0].Run(sim.Options{Seed: 1, Replication: i})
+		if err != nil {
+			t.Fatal(err)
+		}
+		value += float64(reported(t, o, measure).Num)
+	}
+	return value / float64(runs), f
+}
+
+// Disks that are still alive count. The file has 18 failures in 787 years of use,
+// but only 2 in the first year of a disk, with about 370 at risk.
+func TestCaseOfCensoredLifetimes(t *testing.T) {
+	const runs, want = 1000, 20 * 2.0 / 370
+	got, f := mean(t, "lifetimes.yaml", "count(failure)", runs)
+	if math.Abs(got-want) > 3*math.Sqrt(want/runs) {
+		t.Errorf("%v of 20 new disks fail in a year, want %.3f", got, want)
+	}
+	if told := strings.Join(f.Remarks, "\n"); !strings.Contains(told, "18 of 400 records failed, 2.3% for each year") {
+		t.Errorf("the remarks are %q", told)
+	}
+}
+
+// The output of hey is in seconds, and its one refused request took 5 ms.
+func TestCaseOfMeasuredLatencies(t *testing.T) {
+	const p50 = "latency(users, p50)"
+	all, _ := mean(t, "latencies.yaml", p50, 1)
+	refused, _ := mean(t, "latencies.yaml", p50, 1, `links.default=empirical("data/hey.csv", "response-time", s, where("status-code", 429))`)
+	if want, _ := mean(t, "latencies.yaml", p50, 1, "links.default=5ms"); refused != want || all <= want || all > 4*want {
+		t.Errorf("%v ns with all rows, %v with the refused one, %v with 5ms", all, refused, want)
+	}
+}
+
+// 8 TB at half of 150 MB/s take 29.6 h. Read errors lose data only if a second
+// disk is missing.
+func TestCaseOfARebuildAtHalfSpeed(t *testing.T) {
+	for _, fidelity := range []string{"systems.md0.fidelity=bytes", "systems.md0.fidelity=counters"} {
+		if got, _ := mean(t, "mdadm.yaml", "duration(repair, p50)", 1, fidelity); math.Abs(time.Duration(got).Hours()-29.63) > 0.01 {
+			t.Errorf("%s: %v", fidelity, time.Duration(got))
+		}
+		one, _ := mean(t, "mdadm.yaml", "count(loss)", 1, fidelity, "systems.md0.unreadable=1e-14")
+		two, _ := mean(t, "mdadm.yaml", "count(loss)", 1, fidelity, "systems.md0.unreadable=1e-14", "faults.dead.fail=disk1+disk2")
+		if one > 0 || two == 0 {
+			t.Errorf("%s: %v losses without one disk, %v without two", fidelity, one, two)
+		}
+	}
+}
