@@ -46,7 +46,7 @@ func (s *Study) simulate(e *episode) (err error) {
 		w.run(s.warmUp + s.lag)
 		w.bad = float64(w.run(s.patience).share() * seconds)
 		e.outcome, err = w.close()
-		e.lost *= seconds / s.patience.Seconds()
+		e.lost = e.lost * seconds / s.patience.Seconds()
 		return err
 	}
 	type term struct {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"nines/experiments/stats"
+	"nines/sim/dist"
 
 	"gonum.org/v1/gonum/stat/distuv"
 )
@@ -94,7 +95,7 @@ func (s *Study) Result(confidence float64) *Result {
 		row.Losses = stats.Round(row.Losses)
 		result.Losses, result.Episodes = stats.Round(result.Losses+row.Losses), result.Episodes+row.Episodes
 		if r.sort == (sort{}) {
-			row.PerYear, result.Requests = 0, row.Episodes*int64(s.rate*s.patience.Seconds())
+			row.PerYear, result.Requests = 0, row.Episodes*dist.Saturate(s.rate*s.patience.Seconds())
 		}
 		result.Risks = append(result.Risks, row)
 	}
@@ -134,6 +135,6 @@ func Difference(a, b *Study, confidence float64) Estimate {
 		}
 	}
 	left := d.variance / cmp.Or(unpaired, 1)
-	d.doubt, d.third = d.doubt*left*left, d.third*left*math.Sqrt(max(0, left))
+	d.doubt, d.third = float64(d.doubt*left*left), float64(d.third*left*math.Sqrt(max(0, left)))
 	return d.interval(confidence)
 }

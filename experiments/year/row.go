@@ -28,7 +28,7 @@ func (k sort) String() string {
 	case k.second != nil:
 		return k.first.Name + " and " + k.second.Name + " at once"
 	case k.along == k.first.Fault:
-		return k.first.Name + ", two together"
+		return k.first.Name + ", common cause"
 	case k.along != nil:
 		return k.first.Name + ", then " + k.along.Name
 	}

@@ -193,7 +193,7 @@ func (s *Study) allocate(work float64) map[*row]int {
 			hidden = float64(0.02*Minutes) / (n * s.rate * s.patience.Seconds())
 		}
 		// A few episodes make an interval much wider than their variance does.
-		needs[i] = need{n: n, variance: n * (t.variance - calendar) * (1 + 100/max(1, n*n)), hidden: n * hidden}
+		needs[i] = need{n: n, variance: float64(n * (t.variance - calendar) * (1 + 100/max(1, n*n))), hidden: n * hidden}
 		for _, e := range r.episodes {
 			needs[i].cost += float64(e.work) / n
 		}
