@@ -40,7 +40,7 @@
 //
 // A mission without a loss says little: durability of many nines cannot be seen
 // by counting. Where lifetimes and repairs are exponential MTTDL has the answer
-// in closed form; use it to check the counting, and the counting for the rest.
+// in closed form; a Sampler estimates the rest, at any number of nines.
 //
 // # Glossary
 //

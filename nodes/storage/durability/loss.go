@@ -90,7 +90,9 @@ func (m *Mission) cannotRead(disk int32) bool {
 // them, so that they need no events.
 func (m *Mission) hasDefect(disk int32) bool {
 	s := &m.disks[disk]
+	s.read = m.now
 	for s.to <= m.now {
+		s.mended = s.to
 		// Two draws an error; 2^31 of a life, which has fewer hours.
 		position := uint64(s.life)<<32 | uint64(s.defects)<<1
 		s.defects++

@@ -54,6 +54,9 @@ type state struct {
 	defects  int32 // drawn so far in this life
 	readings int32 // of the whole disk, likewise
 	from, to int64 // the latest latent error
+	mended   int64 // when the error before it was over
+	read     int64 // when it was last searched for one
+	born     int64 // when it was put to work
 }
 
 const never = math.MaxInt64
@@ -226,7 +229,7 @@ func (m *Mission) schedule(disk, life int32, d dist.Distribution, stream sim.Str
 // install puts a new disk to work.
 func (m *Mission) install(disk int32) {
 	s := &m.disks[disk]
-	*s = state{life: s.life + 1, next: -1, owed: s.owed, from: m.now, to: m.now}
+	*s = state{life: s.life + 1, next: -1, owed: s.owed, from: m.now, to: m.now, mended: m.now, read: m.now, born: m.now}
 	m.after(disk, m.options.Life, m.life)
 }
 
