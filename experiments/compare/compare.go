@@ -166,7 +166,9 @@ func (c *Comparison) measure(p *Point) {
 			}
 			one := Measure{Expression: m, IsPrimary: m.Text == c.primary(), A: va.Metrics[i], B: vb.Metrics[k]}
 			first, second := quantities(c.A.Result, p.a, i), quantities(c.B.Result, p.b, k)
-			if c.Paired {
+			if one.A.Computed || one.B.Computed {
+				one.Difference = Computed(one.A, one.B)
+			} else if c.Paired {
 				one.Difference = Paired(first[:c.Worlds], second[:c.Worlds])
 			} else {
 				one.Difference = Unpaired(first, second)

@@ -4,6 +4,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/run"
 	"nines/experiments/stats"
+	"nines/sim/dist"
 )
 
 // Paired compares a measure, second minus first, in runs that met the same
@@ -31,6 +32,21 @@ func Paired(first, second []experiments.Quantity) stats.Comparison {
 		c.P = stats.McNemar(onlyOne(a.Numerators, b.Numerators))
 		c.Adjusted = c.P
 	}
+	return c
+}
+
+// Computed compares two metrics of which at least one is not from the runs: chances by
+// their difference, mean times between failures by their quotient.
+func Computed(first, second run.Metric) stats.Comparison {
+	if first.Expression.Unit() == experiments.Chance {
+		return stats.Apart(first.Interval, second.Interval, run.Confidence)
+	}
+	through := func(f func(float64) float64, i stats.Interval) stats.Interval {
+		i.Value, i.Low, i.High = f(i.Value), f(i.Low), f(i.High)
+		return i
+	}
+	c := stats.Apart(through(dist.Log, first.Interval), through(dist.Log, second.Interval), run.Confidence)
+	c.Difference = through(dist.Exp, c.Difference)
 	return c
 }
 

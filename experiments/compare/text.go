@@ -300,7 +300,7 @@ func (c *Comparison) tests() (notes []string) {
 	if c.any(hasUnit(experiments.Chance)) {
 		notes = append(notes, "Chances are compared by "+verdicts+".")
 	}
-	if c.any(Measure.isQuotient) {
+	if c.any(hasUnit(experiments.Between)) {
 		notes = append(notes, "Times between failures are compared by their quotient, B over A, all runs together: the interval and p are exact for rates that do not change (binomial), and make nothing of pairing.")
 	}
 	if c.any(hasUnit(experiments.Recovery)) {
@@ -311,7 +311,7 @@ func (c *Comparison) tests() (notes []string) {
 
 // hasUnit returns what tells whether a measure has a unit.
 func hasUnit(u experiments.Unit) func(Measure) bool {
-	return func(m Measure) bool { return m.Expression.Unit() == u }
+	return func(m Measure) bool { return m.Expression.Unit() == u && !m.A.Computed && !m.B.Computed }
 }
 
 func isVerdict(m Measure) bool { return m.Expression.Unit() == experiments.Judgement }

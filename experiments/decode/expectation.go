@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"time"
 
 	"nines/experiments"
 	"nines/experiments/document"
@@ -83,6 +84,12 @@ func exampleOf(u experiments.Unit) string {
 // parseQuantity reads a quantity of the unit.
 func parseQuantity(u experiments.Unit, text string) (float64, error) {
 	text = strings.TrimSpace(text)
+	if years, ok := strings.CutSuffix(text, "y"); ok && u == experiments.Between {
+		// A duration ends at 292 years, and the time between losses does not.
+		if n, err := parseQuantity(experiments.Count, years); err == nil && n > 292 && n < 1e200 {
+			return n * float64(365*24*time.Hour), nil
+		}
+	}
 	if u.Time() {
 		span, err := sim.ParseDuration(text)
 		if err != nil || span < 0 {

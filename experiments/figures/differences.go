@@ -75,7 +75,12 @@ func (p *picture) compared(f facet, measures []experiments.Expression) differing
 			}
 			for _, m := range measures {
 				first, second := p.quantities(base, m.Text), p.quantities(point, m.Text)
-				if c := compare.Paired(first, second); !math.IsNaN(c.Difference.Value) {
+				c := compare.Paired(first, second)
+				a, _ := p.artist.Variants[base].Metric(m.Text)
+				if b, _ := p.artist.Variants[point].Metric(m.Text); a.Computed || b.Computed {
+					c = compare.Computed(a, b)
+				}
+				if !math.IsNaN(c.Difference.Value) {
 					d.names = append(d.names, name(variant, m, measures))
 					d.comparisons = append(d.comparisons, c)
 				}
@@ -100,7 +105,7 @@ func (p *picture) difference(d differing, of int) {
 	scale := report.ScaleOf(d.measures[0], largest)
 	what := label(d.measures)
 	switch {
-	case unit.Percent():
+	case unit.Percent() && scale.Factor != 1:
 		what += ", percentage points"
 	case unit.Time():
 		what += "," + scale.Unit

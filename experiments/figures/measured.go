@@ -3,6 +3,7 @@ package figures
 import (
 	"math"
 	"strings"
+	"time"
 
 	"nines/experiments"
 	"nines/experiments/report"
@@ -21,7 +22,7 @@ func (p *picture) measured() {
 	for _, f := range p.together(p.facets(p.By, p.X), most) {
 		for _, measures := range p.alike(f.points) {
 			switch {
-			case p.Kind == experiments.FigureBars:
+			case p.Kind == experiments.FigureBars && !p.rare(measures): // bars have no logarithmic axis
 				p.bars(f, measures)
 			case p.X == "":
 				p.columns(f, measures)
@@ -30,6 +31,38 @@ func (p *picture) measured() {
 			}
 		}
 	}
+}
+
+// rare tells whether some measure has a computed value that is too small for per cent, or
+// too long for a duration.
+func (p *picture) rare(measures []experiments.Expression) bool {
+	for _, v := range p.artist.Variants {
+		for _, e := range measures {
+			if m, _ := v.Metric(e.Text); m.Computed && (m.Interval.Value < 1e-4 || m.Interval.Value > 100*year) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+const year = float64(365 * 24 * time.Hour)
+
+// rareAxis returns a logarithmic axis of plain chances, or of years, and the factor from the
+// base unit. It converts the lines.
+func rareAxis(measures []experiments.Expression, lines []plots.Line) (axis plots.Axis, factor float64) {
+	axis, factor = plots.Axis{Label: "share of " + label(measures), Scale: plots.Logarithmic}, 1
+	if measures[0].Unit().Time() {
+		axis.Label, factor = label(measures)+", years", 1/year
+	}
+	by := factor / factorOf(measures[0].Unit())
+	for _, line := range lines {
+		for i := range line.Points {
+			y := &line.Points[i].Y
+			y.Value, y.Low, y.High = y.Value*by, y.Low*by, y.High*by
+		}
+	}
+	return axis, factor
 }
 
 // linesMax and barsMax are how many lines, or bars, a sheet takes that might be
@@ -130,7 +163,10 @@ func (p *picture) goal(measures []experiments.Expression) (value float64, text s
 // lines adds a sheet of lines, as nines or as they are.
 func (p *picture) lines(s sheet, measures []experiments.Expression, x plots.Axis, lines []plots.Line) {
 	var y plots.Axis
+	factor := factorOf(measures[0].Unit())
 	switch {
+	case !s.nines && p.rare(measures):
+		y, factor = rareAxis(measures, lines)
 	case !s.nines:
 		y = axisOf(measures, estimates(lines))
 	case measures[0].Unit() == experiments.Chance:
@@ -139,7 +175,7 @@ func (p *picture) lines(s sheet, measures []experiments.Expression, x plots.Axis
 		y = plots.Axis{Label: label(measures), Scale: plots.Nines}
 	}
 	if goal, text := p.goal(measures); text != "" {
-		y.Goal = goal * factorOf(measures[0].Unit())
+		y.Goal = goal * factor
 		if s.nines {
 			y.Goal = 1 - goal
 		}

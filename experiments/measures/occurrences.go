@@ -28,6 +28,7 @@ var (
 
 const (
 	ofEvents  = " Events of all systems count, unless one system is named."
+	ofRare    = " Rare losses of a raid are computed instead: see the topic \"rare\"."
 	ofOutages = " Name either an event or a load. The events of a load are its outages: times in which its clients were not served."
 )
 
@@ -41,7 +42,7 @@ func occurrenceMeasures() []*experiments.Measure {
 			Label:   "runs with EVENT WHEN",
 			Example: "P(loss)",
 			Doc: "The chance that an event happens in a run at least once. It is the share of runs in which it did, with the interval of Clopper and Pearson (1934). " +
-				"If it happened in none of n runs, the chance is below about 3/n, and nothing else is known." + ofEvents},
+				"If it happened in none of n runs, the chance is below about 3/n, and the runs say nothing else." + ofRare + ofEvents},
 		{Name: "count", Args: ofEvent, Unit: experiments.Count, Counts: "times", Check: checkEvent, Evaluate: countEvents,
 			Clause:  "EVENT happened VALUE times WHEN",
 			Label:   "how often there was EVENT WHEN",
@@ -64,7 +65,7 @@ func occurrenceMeasures() []*experiments.Measure {
 			Label:   "time from one EVENT to the next WHEN",
 			Example: "mtbf(probe)",
 			Doc: "Mean time between failures. It is the length of all runs together, divided by the number of events. The interval (chi-squared) assumes that events are equally likely at all times. " +
-				"If there was no event, only a lower bound is known." + ofOutages + ofEvents},
+				"If there was no event, only a lower bound is known." + ofRare + ofOutages + ofEvents},
 		{Name: "recovery", Args: eventOrOutage, Unit: experiments.Recovery, Whole: true, Check: checkEventOrOutage, Evaluate: recoveries,
 			Clause:  "the median EVENT WHEN lasted VALUE",
 			Label:   "duration of EVENT WHEN",

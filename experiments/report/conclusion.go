@@ -53,6 +53,7 @@ func authors(r *run.Result) string {
 		if m.Runs == 0 {
 			return ""
 		}
+		m.Computed = m.Computed && m.Interval.Value < 1e-3 // in per cent, as the numbers around it
 		b.WriteString(plain(m))
 	}
 	return strings.Join(strings.Fields(b.String()), " ")

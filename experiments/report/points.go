@@ -60,7 +60,7 @@ func (a *answer) points() {
 		return ok && explained(m) && m.Interval.Doubtful()
 	}
 	a.pointsNote(slices.ContainsFunc(a.result.Variants, doubtful))
-	a.thin(func(e experiments.Expression) bool { return e.Text == primary.Text })
+	a.remarks(func(e experiments.Expression) bool { return e.Text == primary.Text })
 }
 
 // pointsTable renders the table of points; a narrow one names an axis by the
@@ -126,6 +126,12 @@ func (a *answer) point(v *run.Variant, m run.Metric, narrow bool) table.Row {
 	}
 	if narrow {
 		return append(row, value)
+	}
+	switch {
+	case m.Computed && m.Exact:
+		return append(row, value, "exact", "")
+	case m.Computed:
+		return append(row, value, interval, strconv.FormatInt(m.Samples(), 10))
 	}
 	return append(row, value, interval, strconv.FormatInt(decided(m), 10))
 }

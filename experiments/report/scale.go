@@ -20,6 +20,7 @@ type Scale struct {
 	Factor float64
 	Unit   string // with a blank before it where one belongs there
 	share  bool   // 0 and 1 are walls, and what is near them is told apart from them
+	powers bool   // chances that lie orders of magnitude apart: those below 1 % have an exponent
 }
 
 // ScaleOf chooses the scale for values of a measure up to some size.
@@ -27,22 +28,22 @@ func ScaleOf(m experiments.Expression, largest float64) Scale {
 	u := m.Unit()
 	for _, unit := range longUnits {
 		if u.Time() && !math.IsInf(largest, 0) && largest >= float64(2*unit.length) {
-			return Scale{1 / float64(unit.length), unit.name, false}
+			return Scale{Factor: 1 / float64(unit.length), Unit: unit.name}
 		}
 	}
 	switch {
 	case u.Percent() && largest > 0 && largest < rare:
-		return Scale{1, "", false}
+		return Scale{Factor: 1, powers: true}
 	case u.Percent(): // of a judgement, the share of violated runs
-		return Scale{100, "%", true}
+		return Scale{Factor: 100, Unit: "%", share: true}
 	case !u.Time():
-		return Scale{1, strings.TrimRight(" "+m.Measure.Counts, " "), false}
+		return Scale{Factor: 1, Unit: strings.TrimRight(" "+m.Measure.Counts, " ")}
 	case largest == 0, largest >= float64(time.Second):
-		return Scale{1e-9, " s", false}
+		return Scale{Factor: 1e-9, Unit: " s"}
 	case largest >= float64(time.Millisecond):
-		return Scale{1e-6, " ms", false}
+		return Scale{Factor: 1e-6, Unit: " ms"}
 	}
-	return Scale{1e-3, " µs", false}
+	return Scale{Factor: 1e-3, Unit: " µs"}
 }
 
 // ScaleFor chooses a scale that suits some metrics of one unit, by what is
@@ -50,6 +51,9 @@ func ScaleOf(m experiments.Expression, largest float64) Scale {
 func ScaleFor(metrics ...run.Metric) Scale {
 	largest := 0.0
 	for _, m := range metrics {
+		if m.Computed && m.Expression.Unit() == experiments.Chance && m.Interval.Value < 0.01 {
+			return Scale{Factor: 1, powers: true}
+		}
 		if m.Runs > 0 {
 			largest = max(largest, known(m))
 		}
@@ -102,7 +106,7 @@ func (c Scale) Number(value, half float64) string {
 	if math.IsNaN(value) || math.IsInf(value, 0) {
 		return ""
 	}
-	if extreme(value, half) {
+	if c.extreme(value, half) {
 		return exponential(value, half)
 	}
 	if half > 0 {
@@ -123,7 +127,7 @@ func (c Scale) Number(value, half float64) string {
 // beside prints a number that stands beside a value known to within half, as the
 // end or the half of its interval, and has an exponent if that has one.
 func (c Scale) beside(value, half, x float64) string {
-	if x*c.Factor != 0 && !math.IsInf(x, 0) && extreme(value*c.Factor, finite(half*c.Factor)) {
+	if x*c.Factor != 0 && !math.IsInf(x, 0) && c.extreme(value*c.Factor, finite(half*c.Factor)) {
 		return exponential(x*c.Factor, half*c.Factor)
 	}
 	return c.Number(x, half)
@@ -132,12 +136,15 @@ func (c Scale) beside(value, half, x float64) string {
 // extreme tells whether a number, known to within half, needs an exponent: it is
 // very small, or very large and not a whole number that is known exactly. What is
 // far smaller than half, or than any chance, is a rounding error.
-func extreme(value, half float64) bool {
+func (c Scale) extreme(value, half float64) bool {
 	size := math.Abs(value)
+	if c.powers {
+		return size > 0 && size+half < 0.01
+	}
 	if half > 0 {
 		return size >= 1e7 || size >= 1e6 && half >= 1e3 || size < 1e-4 && size > 1e-9*half
 	}
-	return size >= 1e7 && value != math.Trunc(value) || size < 1e-4 && size > 1e-15
+	return size >= 1e15 || size >= 1e6 && c.Factor < 1 || size >= 1e7 && value != math.Trunc(value) || size < 1e-4 && size > 1e-15
 }
 
 // exponential prints 5.2e-13 and 8.3e12, with as many digits as Number leaves.
@@ -303,7 +310,7 @@ func (c Scale) long(m run.Metric) string {
 		text = "none in " + words.Count(m.Runs, "run") + ": " + least + bound + c.Unit
 	case bound != "":
 		text = least + bound + c.Unit
-	case m.Exact && m.Runs > 1 && half(m) == 0:
+	case m.Exact && !m.Computed && m.Runs > 1 && half(m) == 0:
 		text += " in all " + strconv.FormatInt(m.Runs, 10) + " runs"
 	}
 	if m.Censored > 0 {

@@ -162,11 +162,16 @@ func (a *answer) lines(block string) {
 // to know everything.
 func (a *answer) footnote(shown []column, left int) {
 	var few []string
+	computed := false
 	samples, intervals, doubtful := a.result.Replications, false, false
 	for i := range a.result.Variants {
 		for _, m := range a.result.Variants[i].Metrics {
 			visible := func(c column) bool { return c.expression.Text == m.Expression.Text }
 			if !slices.ContainsFunc(shown, visible) || !explained(m) {
+				continue
+			}
+			if m.Computed {
+				computed = true
 				continue
 			}
 			intervals, doubtful = true, doubtful || m.Interval.Doubtful()
@@ -189,7 +194,7 @@ func (a *answer) footnote(shown []column, left int) {
 			note += ", may cover less"
 		}
 		notes = append(notes, note)
-	} else if a.result.Replications > 1 && slices.ContainsFunc(shown, repeats) {
+	} else if a.result.Replications > 1 && slices.ContainsFunc(shown, repeats) && !computed {
 		notes = append(notes, fmt.Sprintf("the same in all %d runs", a.result.Replications))
 	}
 	if len(few) > 0 {
@@ -199,16 +204,20 @@ func (a *answer) footnote(shown []column, left int) {
 		notes = append(notes, "-v adds "+words.Count(left, "measure"))
 	}
 	a.wrapped(strings.Join(notes, "; "))
-	a.thin(func(e experiments.Expression) bool {
+	a.remarks(func(e experiments.Expression) bool {
 		return slices.ContainsFunc(shown, func(c column) bool { return c.expression.Text == e.Text })
 	})
 }
 
-// thin says which of the shares that are shown depend on how often clients ask.
-func (a *answer) thin(shown func(experiments.Expression) bool) {
-	var notes []string
+// remarks say which of the numbers that are shown are computed, and which shares depend on
+// how often clients ask.
+func (a *answer) remarks(shown func(experiments.Expression) bool) {
+	notes := a.computed(shown)
 	for i := range a.result.Variants {
 		for _, m := range a.result.Variants[i].Metrics {
+			if m.Caveat != "" && shown(m.Expression) {
+				notes = words.Once(notes, m.Caveat)
+			}
 			if m.Thin != "" && shown(m.Expression) {
 				notes = words.Once(notes, m.Thin)
 			}

@@ -169,6 +169,9 @@ func (t beside) rank() int {
 func (t beside) row(s Style, judged bool) table.Row {
 	m := t.variant.Metrics[t.Metric]
 	simulated := ScaleOf(m.Expression, max(known(m), t.Expected))
+	if m.Computed {
+		simulated = ScaleFor(m)
+	}
 	c := simulated
 	if _, _, bound := c.bounded(m); bound != "" { // it says nothing about how large the expected is
 		simulated, c = ScaleFor(m), ScaleOf(m.Expression, t.rarest)

@@ -55,6 +55,9 @@ func Execute(f *experiments.File, o Options) (*Result, error) {
 		if err := x.round(n); err != nil {
 			return nil, err
 		}
+		if err := x.prepare(); err != nil {
+			return nil, err
+		}
 		result := p.SumUp(slices.Concat(x.rows...))
 		next := p.next(n, result.Variants)
 		if next == n {

@@ -2,6 +2,7 @@ package run
 
 import (
 	"fmt"
+	"sync"
 
 	"nines/experiments"
 	"nines/experiments/stats"
@@ -18,6 +19,8 @@ type Plan struct {
 	Replications int64                 // of each point; of the first round where there is a Precision
 	Precision    experiments.Precision // when there are enough; zero: after Replications
 	Followed     int64                 // replications of each point whose series are kept
+
+	sampled *sync.Map // what importance sampling has found so far; nil: nothing is kept
 }
 
 // NewPlan returns what Execute would run.
@@ -33,6 +36,7 @@ func NewPlan(f *experiments.File, o Options) Plan {
 		}
 	}
 	p.Followed = p.followed()
+	p.sampled = new(sync.Map)
 	return p
 }
 
@@ -112,8 +116,8 @@ func (p Plan) next(n int64, variants []Variant) int64 {
 	next := n
 	for i := range variants {
 		m := variants[i].metric(p.File.Study.Primary)
-		if m < 0 || variants[i].Metrics[m].Runs == 0 {
-			continue // more runs will not have a value either
+		if m < 0 || variants[i].Metrics[m].Runs == 0 || variants[i].Metrics[m].Computed {
+			continue // more runs will not tell more
 		}
 		interval := variants[i].Metrics[m].ByRuns()
 		next = max(next, n+p.precision().Next(interval, p.Precision.AtMost)-interval.N)
@@ -125,7 +129,7 @@ func (p Plan) next(n int64, variants []Variant) int64 {
 // are what happened in them: runs are what there can be more of.
 func (m Metric) ByRuns() stats.Interval {
 	if u := m.Expression.Unit(); u == experiments.Between || u == experiments.Recovery {
-		m.Interval.N = m.Runs
+		m.Interval.N = m.Samples()
 	}
 	return m.Interval
 }
@@ -152,9 +156,9 @@ func (p Plan) SumUp(runs []Run) *Result {
 	r.Digest = digest.Sum()
 	for i, point := range p.Points {
 		r.Variants[i] = Variant{Scenario: point.Scenario, Coordinates: point.Coordinates}
-		r.Variants[i].sumUp(r.Of(i), intervals{p.File.Study.Bootstrap, p.Seed})
+		r.Variants[i].sumUp(r.Of(i), intervals{p.File.Study.Bootstrap, p.Seed}, rarities{point.Scenario, p.Seed, p.sampled})
 		m := r.Variants[i].metric(p.File.Study.Primary)
-		if p.Precision.Wanted() && m >= 0 && p.precision().Enough(r.Variants[i].Metrics[m].ByRuns()) {
+		if p.Precision.Wanted() && m >= 0 && !r.Variants[i].Metrics[m].Computed && p.precision().Enough(r.Variants[i].Metrics[m].ByRuns()) {
 			metric := &r.Variants[i].Metrics[m]
 			metric.Interval.Method = p.precision().Stopped(metric.ByRuns()).Method
 		}

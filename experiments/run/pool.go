@@ -43,8 +43,14 @@ func (how intervals) sumUp(m experiments.Expression, runs []Run, i int) Metric {
 	return metric
 }
 
-// count adds the verdict of a run, and its spells.
+// count adds the verdict of a run, its events and its spells.
 func (m *Metric) count(q experiments.Quantity) {
+	switch m.Expression.Unit() {
+	case experiments.Chance:
+		m.Affected += q.Num
+	case experiments.Between:
+		m.Affected += q.Den
+	}
 	for _, spell := range q.Spells {
 		m.Spells++
 		if !spell.Ended {
@@ -78,7 +84,6 @@ func (m *Metric) pooled(having []experiments.Quantity) stats.Interval {
 	case unit == experiments.Judgement:
 		return stats.Proportion(m.Violated, m.Holds+m.Violated, Confidence)
 	case unit == experiments.Chance:
-		m.Affected = int64(stats.Sum(nums))
 		return chance(m.Affected, m.Runs)
 	case unit == experiments.Between:
 		return stats.MTBF(int64(stats.Sum(dens)), stats.Sum(nums), Confidence)
@@ -136,7 +141,7 @@ const affectedMin = 5
 // Few tells whether something happened in so few runs that its share of them says
 // little more than that it happens.
 func (m Metric) Few() bool {
-	return m.Expression.Unit() == experiments.Chance && m.Affected > 0 && m.Affected < affectedMin
+	return m.Expression.Unit() == experiments.Chance && !m.Computed && m.Affected > 0 && m.Affected < affectedMin
 }
 
 // chance estimates how likely a run is to be affected.

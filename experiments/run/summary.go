@@ -23,9 +23,12 @@ type Metric struct {
 	Runs       int64          // runs that have a value of the measure
 	Exact      bool           // every run has the same value, and that is all there is to say
 
+	Computed bool   // the interval is not from the runs: it is Exact, or from importance sampling
+	Caveat   string // of a computed value, or why it is not computed although the runs have seen too little
+
 	Thin string // that the value depends on how often clients ask, if it does
 
-	Affected         int64 // of a chance: runs in which it happened
+	Affected         int64 // of a chance: runs in which it happened; of a time between events: the events
 	Spells, Censored int64 // of a recovery: how many there are in all runs, and how many of them were not over
 
 	Holds, Violated, Undecided int64 // runs by verdict, of a judgement
@@ -140,13 +143,14 @@ func (t Theory) Says() string {
 	return t.Verdict.String()
 }
 
-func (v *Variant) sumUp(runs []Run, how intervals) {
+func (v *Variant) sumUp(runs []Run, how intervals, rare rarities) {
 	for i, m := range v.Scenario.Measures {
 		metric := how.sumUp(m, runs, i)
 		metric.steady(v.Scenario, runs)
 		if m.DemandBiased(v.Scenario) {
 			metric.Interval.Method += ", " + DemandBiased
 		}
+		rare.compute(&metric)
 		metric.remark(v.Scenario, runs, i)
 		v.Metrics = append(v.Metrics, metric)
 	}
@@ -154,7 +158,10 @@ func (v *Variant) sumUp(runs []Run, how intervals) {
 		i := v.metric(x.Expression.Text)
 		v.Expectations = append(v.Expectations, Expectation{x, judge(x, v.Metrics[i]), i})
 	}
-	v.Theory = v.Beside(v.Scenario.Closed())
+	// What a system computes exactly is not held against itself.
+	forms, own := v.Scenario.Closed(), len(v.Scenario.References)
+	itself := func(t Theory) bool { return v.Metrics[t.Metric].Computed && v.Metrics[t.Metric].Exact }
+	v.Theory = append(v.Beside(forms[:own]), slices.DeleteFunc(v.Beside(forms[own:]), itself)...)
 }
 
 // Beside holds closed forms, be they this scenario's or another's, against what
@@ -188,6 +195,9 @@ func possible(i stats.Interval, u experiments.Unit) stats.Interval {
 // nothing the interval is a point, but no certainty: failures that fewer than
 // one run in n/3 meets may well have stayed away.
 func agree(m Metric, closed experiments.Closed) stats.Agreement {
+	if m.Computed {
+		return stats.Between(m.Interval, closed.Expected-closed.Tolerance, closed.Expected+closed.Tolerance)
+	}
 	agreement := stats.Agree(m.Interval, closed.Expected, closed.Tolerance)
 	wall := m.Exact && (m.Interval.Value == 0 || m.Interval.Value == 1)
 	if m.Expression.Unit() == experiments.Share && wall && math.Abs(closed.Expected-m.Interval.Value) <= 3/float64(m.Runs) {
@@ -220,7 +230,7 @@ func judge(x experiments.Expectation, m Metric) Status {
 	if m.Exact {
 		low, high = m.Interval.Value, m.Interval.Value
 	}
-	if oneSided := strings.HasPrefix(x.Relation, "<"); oneSided && m.Expression.Unit() == experiments.Chance && m.Affected == 0 {
+	if oneSided := strings.HasPrefix(x.Relation, "<"); oneSided && m.Expression.Unit() == experiments.Chance && m.Affected == 0 && !m.Computed {
 		high = stats.AtMost(0, m.Runs, Confidence) // 3/n, which is what is told of none in n
 	}
 	from, to := x.Range()

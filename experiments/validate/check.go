@@ -54,7 +54,7 @@ func (c *Claim) Texts() (expected, simulated string) {
 	scale := report.ScaleFor(c.Metric, form)
 	number := func(x, step float64) string {
 		text := scale.Number(x, step)
-		if strings.Contains(text, ".") {
+		if strings.Contains(text, ".") && !strings.Contains(text, "e") {
 			text = strings.TrimRight(strings.TrimRight(text, "0"), ".")
 		}
 		return text
@@ -68,7 +68,7 @@ func (c *Claim) Texts() (expected, simulated string) {
 	}
 	v := &run.Variant{Scenario: new(experiments.Scenario), Metrics: []run.Metric{c.Metric}}
 	simulated, _ = report.Beside(v, run.Theory{Closed: c.Closed})
-	if i := c.Metric.Interval; c.Tolerance > 0 && c.Metric.Exact { // which says nothing of how many digits count
+	if i := c.Metric.Interval; c.Tolerance > 0 && c.Metric.Exact && !c.Metric.Computed { // which says nothing of how many digits count
 		simulated = fmt.Sprintf("%s%s in all %d runs", number(i.Value, c.Tolerance/10), scale.Unit, c.Metric.Runs)
 	}
 	return expected + scale.Unit, simulated

@@ -20,7 +20,7 @@ func (o *options) Exact(s *experiments.Scenario, p *experiments.Placed) (forms [
 		return nil
 	}
 	for _, m := range s.Measures {
-		if m.Args["event"] != loss.Name || m.Args["when"] != "" || m.Args["system"] != p.Name && m.Args["system"] != "" {
+		if m.Args["event"] != loss.Name || m.Args["when"] != "" || !slices.Equal(s.Tellers(loss.Name, m.Args["system"]), []string{p.Name}) {
 			continue
 		}
 		if expected, ok := c.measure(m.Measure.Name, float64(s.Window.Length())); ok {
@@ -41,6 +41,7 @@ const agreement = 0.1
 type chain struct {
 	disks, tolerates int64
 	mttf, mttr       float64 // ns
+	unreadable       float64 // the chance of a read error when no redundancy is left
 	discipline       durability.Discipline
 	groups           int64 // of an array
 	arrays           int64
@@ -54,12 +55,8 @@ type chain struct {
 //   - a repair waits for no spare, no rebuild and no other group
 //   - no group shares a disk with another one, and no error is latent
 func (o *options) chain(s *experiments.Scenario, p *experiments.Placed) (c chain, exact bool) {
-	another := func(other experiments.Placed) bool { return other.Kind == p.Kind && other.Name != p.Name }
-	if slices.ContainsFunc(s.Systems, another) || len(s.Faults) != 1 || s.Window.From != 0 || !o.counters {
-		return c, false
-	}
-	wear := &s.Faults[0]
-	if wear.Kind.Name != "fail" || !wear.Target.Each || wear.Mend == nil || !dist.IsExponential(wear.Life) || !dist.IsExponential(wear.Mend) {
+	wear, err := o.wear(s, p)
+	if err != nil || wear.Mend == nil || !dist.IsExponential(wear.Life) || !dist.IsExponential(wear.Mend) {
 		return c, false
 	}
 	l, repair := o.layout(), wear.Harm.(experiments.Repaired).Repair()
@@ -68,11 +65,12 @@ func (o *options) chain(s *experiments.Scenario, p *experiments.Placed) (c chain
 		disks: int64(len(groups[0])), tolerates: l.Tolerates(), mttf: wear.Life.Mean(), mttr: wear.Mend.Mean(),
 		groups: int64(len(groups)), arrays: o.arrays, renewed: o.renew,
 	}
+	c.unreadable = dist.ChanceOf(float64(float64(c.disks-c.tolerates) * dist.HazardOf(o.unreadableDisk())))
 	if repair.Serial {
 		c.discipline = durability.Serial
 	}
 	waits := repair.Delivery != nil || c.discipline == durability.Serial && c.groups > 1
-	return c, !waits && c.disks*c.groups == l.Disks && o.latent == nil && o.unreadable == 0
+	return c, !waits && c.disks*c.groups == l.Disks && o.latent == nil
 }
 
 // measure returns P(loss) or mtbf(loss) of all arrays in a mission. Where an
@@ -166,9 +164,17 @@ func (c chain) generator(mission float64, renewed bool) *mat.Dense {
 		if i > 0 {
 			add(i, i-1, c.repairing(int64(i)))
 		}
-		add(i, i+1, failing)
-		if i == n-2 && renewed {
-			q.Set(i, 0, q.At(i, 0)+float64(failing*mission))
+		losing := 0.0
+		switch i {
+		case n - 2:
+			losing = failing
+		case n - 3:
+			losing = float64(failing * c.unreadable)
+		}
+		add(i, i+1, failing-losing)
+		add(i, n-1, losing)
+		if renewed {
+			q.Set(i, 0, q.At(i, 0)+float64(losing*mission))
 		}
 	}
 	return q

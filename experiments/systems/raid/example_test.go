@@ -15,5 +15,5 @@ func ExampleKind() {
 	fmt.Println(registry.Shipped(experiments.References))
 	// Output:
 	// [disk-seek durability raid]
-	// [disk mttdl raid-io]
+	// [disk mttdl raid-io rare-loss]
 }

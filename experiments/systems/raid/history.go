@@ -64,25 +64,43 @@ func newHistory(w *experiments.World, name string, o *options) *diskHistory {
 	} {
 		h.kinds[named.kind] = w.Engine.Kind(named.text)
 	}
-	h.options = durability.Options{
-		Shape: durability.Of(h.layout), Arrays: o.arrays, Spares: o.spares, Latent: o.latent, Renew: o.renew,
-		Length: w.Scenario.Window.End().Sub(sim.Start), Observe: h.tell,
-	}
-	h.losses = make([]*experiments.Occurrence, o.arrays*int64(len(h.options.Shape.Groups)))
-	if o.latent != nil {
-		h.options.Scrub = o.scrub
-	}
-	if o.counters && o.unreadable > 0 {
-		h.options.Unreadable = o.unreadableDisk()
-	}
+	h.options = o.mission(w.Scenario)
+	h.options.Observe = h.tell
 	h.fillTime = 1 // an array of bytes gets its disk at once, and fills it itself
 	if o.counters {
 		h.fillTime = o.fillTime()
-		if o.spares > 0 {
-			h.options.Rebuild = h.fillTime
-		}
 	}
+	h.losses = make([]*experiments.Occurrence, o.arrays*int64(len(h.options.Shape.Groups)))
 	return h
+}
+
+// mission describes the arrays, with disks that do not wear out.
+func (o *options) mission(s *experiments.Scenario) durability.Options {
+	m := durability.Options{
+		Shape: durability.Of(o.layout()), Arrays: o.arrays, Spares: o.spares, Latent: o.latent, Renew: o.renew,
+		Length: s.Window.End().Sub(sim.Start),
+	}
+	if o.latent != nil {
+		m.Scrub = o.scrub
+	}
+	if o.counters && o.unreadable > 0 {
+		m.Unreadable = o.unreadableDisk()
+	}
+	if o.counters && o.spares > 0 {
+		m.Rebuild = o.fillTime()
+	}
+	return m
+}
+
+// wearOut gives the disks of a mission lifetimes and repairs.
+func wearOut(m *durability.Options, life dist.Distribution, repair *experiments.Repair, fillTime time.Duration) {
+	m.Life, m.Repair, m.Delivery = life, repair.Time, repair.Delivery
+	if m.Spares > 0 || repair.Delivery != nil {
+		m.Rebuild = fillTime
+	}
+	if repair.Serial {
+		m.Discipline = durability.Serial
+	}
 }
 
 // unreadableDisk returns the chance that a whole disk cannot be read.
@@ -104,13 +122,7 @@ func (h *diskHistory) Disk(int64) *disk.Disk { return nil }
 
 // Wear lets all disks live and die from the start on.
 func (h *diskHistory) Wear(life dist.Distribution, repair *experiments.Repair) (effect func() string) {
-	h.options.Life, h.options.Repair, h.options.Delivery = life, repair.Time, repair.Delivery
-	if h.options.Spares > 0 || repair.Delivery != nil {
-		h.options.Rebuild = h.fillTime
-	}
-	if repair.Serial {
-		h.options.Discipline = durability.Serial
-	}
+	wearOut(&h.options, life, repair, h.fillTime)
 	h.play()
 	h.arm()
 	return func() string {

@@ -55,6 +55,7 @@ type options struct {
 	rebuild, unreadable                     float64
 	journal, verify, renew                  bool
 	latent, scrub                           dist.Distribution
+	estimate                                estimate
 }
 
 func (o *options) Params() []param.Param {
@@ -86,6 +87,8 @@ func (o *options) Params() []param.Param {
 		{Name: "unreadable", Value: param.Number(&o.unreadable, 0, 1e-9), Doc: "unrecoverable errors per bit that a rebuild reads, such as 1e-14; a rebuild reads whole disks. With bytes, it meets each error on its way. Counters draw for whole disks as soon as no redundancy is left, even if a rebuild is half done; default: none"},
 		{Name: "scrub", Value: param.Times(&o.scrub), Doc: "counters: how long an unreadable sector goes unnoticed; bytes: time from the end of a scrub to the next one; default: no scrub"},
 		{Name: "renew", Value: param.Bool(&o.renew), Default: "true", Doc: "an array that has lost data starts again with new disks, if disks have lifetimes; the mean time between losses is then the MTTDL; false: it goes on with the disks that are left; an array that a load calls always does this, and so does one of bytes after a loss during a rebuild"},
+		{Name: "estimate", Value: param.Choice(&o.estimate, "auto runs exact sampling", automatically, byRuns, exactly, bySampling), Default: "auto",
+			Doc: "how P(loss) and mtbf(loss) are found, with counters; runs: count the losses; exact: solve the Markov chain; sampling: importance sampling; auto: count, but if the runs show too few losses, solve the chain or else sample. See nines explain rare"},
 		{Name: "machines", Value: param.Place(&o.Replicas), Default: "1", Doc: "the controller is always 1 machine"},
 	}
 }

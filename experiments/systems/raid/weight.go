@@ -13,8 +13,14 @@ import (
 	"nines/sim/dist"
 )
 
-// Weigh refuses a speed of rebuilds that would have no effect.
+// Weigh refuses a speed of rebuilds that would have no effect, and an estimate that
+// cannot be made.
 func (o *options) Weigh(s *experiments.Scenario, p *experiments.Placed) (param string, err error) {
+	if o.estimate != automatically {
+		if _, err := o.Rarity(s, p, loss.Name); err != nil {
+			return "estimate", fmt.Errorf("losses cannot be computed: %w", err)
+		}
+	}
 	if o.rebuild == 1 && o.rebuildSpeed == 0 || !o.counters && (o.capacity <= raid.SmallDisk || o.scrub != nil) {
 		return "", nil
 	}

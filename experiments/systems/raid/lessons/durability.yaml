@@ -1,5 +1,5 @@
 title: The same overhead, ever more nines
-conclusion: "With 2 data disks + 1 parity disk in each group, {raid-5: P(loss)} of the runs lost data. At the same cost, only {raid-6: P(loss)} did with 4 + 2, and {rs-6-3: P(loss)} with 6 + 3."
+conclusion: "With 2 data disks + 1 parity disk in each group, the chance of a loss was {raid-5: P(loss)}. At the same cost, it was {raid-6: P(loss)} with 4 + 2, and {rs-6-3: P(loss)} with 6 + 3."
 lesson: |
   Twenty-four disks are full of data, and the data must survive a year in which
   disks fail. These disks live only 3,000 hours, a hundred times less than real
@@ -22,10 +22,10 @@ lesson: |
           that survives four loses log10(4!) = 1.4. Most papers do not say which
           of the two they mean, so always ask.
 
-  With rs-12-6, no run here loses anything. That does not mean that there is never
-  a loss. The number that is printed is only an upper limit: after n runs without
-  a loss, the chance of one is below about 3/n. The true value is lower by orders
-  of magnitude.
+  With rs-12-6, no run here loses anything. After n runs without a loss, counting
+  only says that the chance is below about 3/n. So where the runs show too few
+  losses, nines computes the chance instead: see nines explain rare. That works
+  for real disks too. Try --set 'faults.wear.life=weibull(1.12, 461386h)'.
 
 systems:
   array: {kind: raid, fidelity: counters, capacity: 1TB, chunk: 1MiB, level: 6, disks: 6, arrays: 6}

@@ -9,7 +9,7 @@ lesson: |
   and is repaired in one: to know that to 1 %, as the closed forms do, takes some
   hundred million failures. The same chains with short lives do reach it.
 systems:
-  array: {kind: raid, fidelity: counters, capacity: 1TB, chunk: 1MiB, level: 5, disks: 11, arrays: 100}
+  array: {kind: raid, fidelity: counters, estimate: runs, capacity: 1TB, chunk: 1MiB, level: 5, disks: 11, arrays: 100}
 faults:
   wear: {fail: each(disk), life: exponential(30000h), repair: {time: exponential(1h), discipline: parallel}}
 measure: {to: 2400000h, report: [mtbf(loss)]}

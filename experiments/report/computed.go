@@ -1,0 +1,49 @@
+package report
+
+import (
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/run"
+	"nines/sim/words"
+)
+
+// computed says which of the numbers that are shown are not from the runs, and how they
+// were found. Of several that were sampled it describes the least certain one.
+func (a *answer) computed(shown func(experiments.Expression) bool) (notes []string) {
+	for _, exact := range []bool{true, false} {
+		var measures, variants []string
+		var worst run.Metric
+		spread := func(m run.Metric) float64 { return m.Interval.High / m.Interval.Low }
+		for _, v := range a.result.Variants {
+			for _, m := range v.Metrics {
+				if !m.Computed || m.Exact != exact || !shown(m.Expression) {
+					continue
+				}
+				if measures == nil || spread(m) > spread(worst) {
+					worst = m
+				}
+				measures, variants = words.Once(measures, m.Expression.Text), append(variants, short(&v))
+			}
+		}
+		if measures == nil {
+			continue
+		}
+		what := words.List(measures, "and")
+		switch variants = slices.Compact(variants); {
+		case len(variants) == len(a.result.Variants):
+		case a.result.Study:
+			what += " at " + words.Count(len(variants), "point")
+		default:
+			what += " of " + words.Some(variants, namedMax)
+		}
+		method, _, _ := strings.Cut(worst.Interval.Method, "; ")
+		between := ", 95% interval, "
+		if len(variants) > 1 {
+			between += "at worst "
+		}
+		notes = append(notes, what+": "+strings.Replace(method, ", ", between, 1))
+	}
+	return notes
+}
