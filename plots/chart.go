@@ -75,6 +75,8 @@ func (c *chart) place(i int, s spot) point {
 // endings returns the rightmost point of each trail, from which its name is not
 // far; one without data ends at the foot.
 func (c *chart) endings() (all []ending) {
+	// Among loose points, a line to a name would look like data.
+	loose := slices.ContainsFunc(c.trails, func(t Trail) bool { return t.Loose })
 	for i, spots := range c.spots {
 		e := ending{name: c.trails[i].Name, at: point{c.frame.right, c.y.low}, isBare: true}
 		for _, s := range spots {
@@ -82,6 +84,7 @@ func (c *chart) endings() (all []ending) {
 				e.at, e.isBare = p, false
 			}
 		}
+		e.isApart = loose
 		all = append(all, e)
 	}
 	return all
@@ -114,3 +117,11 @@ func placeless(n int) string {
 
 // exact is a value on an axis that is none of a measure.
 func exact(v float64) Estimate { return Estimate{Value: v, Low: math.NaN(), High: math.NaN()} }
+
+// goal draws the goal of the upright axis, if it has one.
+func (c *chart) goal(y Axis) {
+	if y.Goal != 0 {
+		at := c.y.within(y.coordinate(y.Goal))
+		c.add(path{points: []point{{c.frame.left, at}, {c.frame.right, at}}, stroke: ink, width: 0.9, dashes: dashes[1]})
+	}
+}

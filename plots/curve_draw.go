@@ -35,10 +35,7 @@ func (c Curve) compose(width float64) *sheet {
 	c.check()
 	d := curveDraw{c, newChart(c.Title, width, c.Provenance, c.X, c.Y, c.trails())}
 	ticks, name := d.axes(c.X, c.Y, Axis.span, curveHeight)
-	if c.Y.Goal != 0 {
-		at := d.y.within(c.Y.coordinate(c.Y.Goal))
-		d.add(path{points: []point{{d.frame.left, at}, {d.frame.right, at}}, stroke: ink, width: 0.9, dashes: dashes[1]})
-	}
+	d.goal(c.Y)
 	d.dodge()
 	for i := range d.spots {
 		d.intervals(i)

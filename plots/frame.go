@@ -84,9 +84,10 @@ func (p *page) axisName(f frame, name string) {
 
 // ending is the end of a line, which bears its name.
 type ending struct {
-	name   string
-	at     point
-	isBare bool // there is no line
+	name    string
+	at      point
+	isBare  bool // there is no line
+	isApart bool // no line leads to its name
 }
 
 // label is what stands at the end of the line.
@@ -124,7 +125,7 @@ func (p *page) names(f frame, endings []ending, n int) {
 	left := f.right + labelGap
 	for i, e := range endings {
 		style, at := styleOf(i, n), places[i]
-		if !e.isBare {
+		if !e.isBare && !e.isApart {
 			// Dotted up to the edge: it is no data.
 			p.add(path{points: []point{e.at, {f.right, e.at.y}}, stroke: style.colour, width: 0.6, dashes: dashes[2]})
 			p.add(path{points: []point{{f.right, e.at.y}, {left, at}}, stroke: style.colour, width: 0.6})

@@ -19,6 +19,7 @@ type Frontier struct {
 type Trail struct {
 	Name  string
 	Stops []Stop // in the order of what was varied
+	Loose bool   // no line joins the stops
 }
 
 // Stop is one point of a trail. It is missing, a gap in the line, where one of

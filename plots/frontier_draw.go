@@ -20,14 +20,19 @@ func (f Frontier) compose(width float64) *sheet {
 	d := frontierDraw{f, newChart(f.Title, width, f.Provenance, f.X, f.Y, f.Trails)}
 	xTicks, xName := d.axes(f.X, f.Y, Axis.valueSpan, frontierHeight)
 	d.columns(d.frame, xTicks)
+	d.goal(f.Y)
 	for i := range d.spots {
 		d.bars(i)
 	}
 	words := d.labels()
 	d.halos(words)
 	d.names(d.frame, d.endings(), len(d.spots))
-	for i := range d.spots {
-		d.trail(i)
+	for _, loose := range []bool{true, false} { // loose points must not hide those of a line
+		for i, t := range d.Trails {
+			if t.Loose == loose {
+				d.trail(i)
+			}
+		}
 	}
 	for _, t := range words {
 		d.add(t)
@@ -74,7 +79,7 @@ func (d *frontierDraw) trail(i int) {
 		if a.isBound() || b.isBound() {
 			line.width, line.dashes = 0.6, dashes[2]
 		}
-		if a.isDrawn() && b.isDrawn() {
+		if a.isDrawn() && b.isDrawn() && !d.Trails[i].Loose {
 			d.add(line)
 		}
 	}

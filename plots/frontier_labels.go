@@ -123,7 +123,7 @@ func (d *frontierDraw) obstacles() *labelling {
 	// In a wider font the values beside the frame grow into it.
 	l.frame.left += max(0, float64((d.frame.left-margin-6)*0.2)-5)
 	for i, e := range d.endings() {
-		if !e.isBare {
+		if !e.isBare && !e.isApart {
 			l.bars = append(l.bars, [2]point{e.at, {d.frame.right, e.at.y}})
 		}
 		for k, s := range d.spots[i] {
@@ -135,7 +135,7 @@ func (d *frontierDraw) obstacles() *labelling {
 			for _, bar := range d.intervals(i, s) {
 				l.bars = append(l.bars, [2]point{bar[0], bar[1]})
 			}
-			if k > 0 && d.spots[i][k-1].isDrawn() {
+			if k > 0 && d.spots[i][k-1].isDrawn() && !d.Trails[i].Loose {
 				l.trails = append(l.trails, [2]point{d.place(i, d.spots[i][k-1]), at})
 			}
 		}

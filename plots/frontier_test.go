@@ -37,11 +37,11 @@ var patience = Frontier{
 	Y:          Axis{Label: "mtbf(mistake)", Scale: Logarithmic, Durations: true},
 	Along:      "timeout",
 	Trails: []Trail{
-		{"fixed", []Stop{
+		{Name: "fixed", Stops: []Stop{
 			{"1020ms", detected(0.5), hours(0.0015)}, {"1250ms", detected(0.75), hours(0.028)}, {"1500ms", detected(1), hours(0.028)},
 			{"2s", detected(1.5), hours(0.05)}, {"2050ms", detected(1.55), hours(0.6)}, {"2500ms", detected(2), hours(2.7)},
 		}},
-		{"phi", []Stop{
+		{Name: "phi", Stops: []Stop{
 			{"1020ms", detected(0.8), hours(0.028)}, {"1500ms", detected(1.3), hours(0.03)},
 			{"1750ms", detected(1.6), hours(1.5)}, {"2500ms", detected(2.3), atLeast(27)},
 		}},
@@ -52,17 +52,17 @@ func hostileFrontiers() map[string]Figure {
 	long := strings.Repeat("x", 300)
 	crowded := Frontier{X: Axis{Scale: Logarithmic}}
 	for range 20 {
-		crowded.Trails = append(crowded.Trails, Trail{"same", []Stop{{"1", around(5, 1), around(5, 1)}, {"2", around(5, 1), around(5, 1)}}})
+		crowded.Trails = append(crowded.Trails, Trail{Name: "same", Stops: []Stop{{"1", around(5, 1), around(5, 1)}, {"2", around(5, 1), around(5, 1)}}})
 	}
 	endless := Estimate{Value: 5, Low: math.Inf(-1), High: math.Inf(1)}
-	one := func(s Stop) Frontier { return Frontier{Trails: []Trail{{"one", []Stop{s}}}} }
+	one := func(s Stop) Frontier { return Frontier{Trails: []Trail{{Name: "one", Stops: []Stop{s}}}} }
 	return map[string]Figure{
 		"patience": patience, "no frontier": Frontier{}, "no stops": Frontier{Trails: []Trail{{Name: "empty"}}}, "crowded": crowded,
-		"long names":       Frontier{Title: long, X: Axis{Label: long}, Y: Axis{Label: long}, Trails: []Trail{{long, []Stop{{long, around(1, 0), around(1, 0)}}}}},
-		"nanoseconds":      Frontier{X: Axis{Durations: true}, Trails: []Trail{{"one", []Stop{{"a", around(19.995, 0), around(1, 0)}}}}},
+		"long names":       Frontier{Title: long, X: Axis{Label: long}, Y: Axis{Label: long}, Trails: []Trail{{Name: long, Stops: []Stop{{long, around(1, 0), around(1, 0)}}}}},
+		"nanoseconds":      Frontier{X: Axis{Durations: true}, Trails: []Trail{{Name: "one", Stops: []Stop{{"a", around(19.995, 0), around(1, 0)}}}}},
 		"no number":        one(Stop{"nothing", around(math.NaN(), 0), around(1, 0)}),
 		"endless":          one(Stop{"unknown", endless, endless}),
-		"bound everywhere": Frontier{X: Axis{Scale: Logarithmic}, Trails: []Trail{{"b", []Stop{{"x", Estimate{High: 3}, atLeast(1)}, {"y", around(1, 0), around(3, 1)}}}}},
+		"bound everywhere": Frontier{X: Axis{Scale: Logarithmic}, Trails: []Trail{{Name: "b", Stops: []Stop{{"x", Estimate{High: 3}, atLeast(1)}, {"y", around(1, 0), around(3, 1)}}}}},
 		"huge":             one(Stop{"far", around(1e300, 1e299), around(-1e300, 0)}),
 	}
 }
@@ -129,7 +129,7 @@ func TestBoundsPointToTheValue(t *testing.T) {
 	never := Estimate{High: 0.01} // a share
 	factors := Axis{Scale: Logarithmic}
 	one := func(x, y Estimate) Frontier {
-		return Frontier{X: factors, Y: factors, Trails: []Trail{{"a", []Stop{{"1", x, y}, {"2", around(1, 0), around(1, 0)}}}}}
+		return Frontier{X: factors, Y: factors, Trails: []Trail{{Name: "a", Stops: []Stop{{"1", x, y}, {"2", around(1, 0), around(1, 0)}}}}}
 	}
 	for _, c := range []struct {
 		figure Figure

@@ -130,7 +130,7 @@ func (d *planeDraw) at(p Position) point { return d.place(p.Yield.Value, p.Consi
 // endings returns where the arrows end; one without data ends at the foot.
 func (d *planeDraw) endings() (all []ending) {
 	for _, a := range d.Arrows {
-		e := ending{a.Name, point{d.frame.right, d.y.low}, !a.During.isDrawn()}
+		e := ending{name: a.Name, at: point{d.frame.right, d.y.low}, isBare: !a.During.isDrawn()}
 		if !e.isBare {
 			e.at = d.at(a.During)
 		}
