@@ -19,6 +19,7 @@ type Plan struct {
 	Replications int64                 // of each point; of the first round where there is a Precision
 	Precision    experiments.Precision // when there are enough; zero: after Replications
 	Followed     int64                 // replications of each point whose series are kept
+	Confidence   float64               // of the intervals of SumUp; 0: the usual one
 
 	sampled *sync.Map // what importance sampling has found so far; nil: nothing is kept
 }
@@ -156,7 +157,7 @@ func (p Plan) SumUp(runs []Run) *Result {
 	r.Digest = digest.Sum()
 	for i, point := range p.Points {
 		r.Variants[i] = Variant{Scenario: point.Scenario, Coordinates: point.Coordinates}
-		r.Variants[i].sumUp(r.Of(i), intervals{p.File.Study.Bootstrap, p.Seed}, rarities{point.Scenario, p.Seed, p.sampled})
+		r.Variants[i].sumUp(r.Of(i), intervals{p.File.Study.Bootstrap, p.Seed, p.Confidence}, rarities{point.Scenario, p.Seed, p.sampled})
 		m := r.Variants[i].metric(p.File.Study.Primary)
 		if p.Precision.Wanted() && m >= 0 && !r.Variants[i].Metrics[m].Computed && p.precision().Enough(r.Variants[i].Metrics[m].ByRuns()) {
 			metric := &r.Variants[i].Metrics[m]

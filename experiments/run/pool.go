@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 
@@ -11,8 +12,9 @@ import (
 
 // intervals say how a study wants those of its numbers.
 type intervals struct {
-	bootstrap bool // where there are not too many runs for it
-	seed      uint64
+	bootstrap  bool // where there are not too many runs for it
+	seed       uint64
+	confidence float64
 }
 
 // bootstrapMax is how many runs are resampled: of more, the usual intervals are
@@ -21,7 +23,8 @@ const bootstrapMax = 1000
 
 // sumUp pools the i-th measure of the runs.
 func (how intervals) sumUp(m experiments.Expression, runs []Run, i int) Metric {
-	metric := Metric{Expression: m}
+	how.confidence = cmp.Or(how.confidence, Confidence)
+	metric := Metric{Expression: m, confidence: how.confidence}
 	var having []experiments.Quantity
 	for _, run := range runs {
 		if q := run.Quantities[i]; q.Defined() {
@@ -82,17 +85,17 @@ func (m *Metric) pooled(having []experiments.Quantity) stats.Interval {
 	nums, dens := columns(having)
 	switch unit := m.Expression.Unit(); {
 	case unit == experiments.Judgement:
-		return stats.Proportion(m.Violated, m.Holds+m.Violated, Confidence)
+		return stats.Proportion(m.Violated, m.Holds+m.Violated, m.confidence)
 	case unit == experiments.Chance:
-		return chance(m.Affected, m.Runs)
+		return chance(m.Affected, m.Runs, m.confidence)
 	case unit == experiments.Between:
-		return stats.MTBF(int64(stats.Sum(dens)), stats.Sum(nums), Confidence)
+		return stats.MTBF(int64(stats.Sum(dens)), stats.Sum(nums), m.confidence)
 	case unit == experiments.Recovery:
-		return stats.KaplanMeier(Lifetimes(having)).Quantile(0.5, Confidence)
+		return stats.KaplanMeier(Lifetimes(having)).Quantile(0.5, m.confidence)
 	case unit.Weighted():
-		return stats.RatioOfSums(nums, dens, Confidence)
+		return stats.RatioOfSums(nums, dens, m.confidence)
 	}
-	return stats.Mean(nums, Confidence)
+	return stats.Mean(nums, m.confidence)
 }
 
 // resampled estimates a measure by what it becomes when runs are drawn with
@@ -112,7 +115,7 @@ func (how intervals) resampled(unit experiments.Unit, having []experiments.Quant
 		}
 		return stats.Sum(nums) / float64(len(nums))
 	}
-	return stats.Bootstrap{Seed: how.seed}.Estimate(int64(len(having)), statistic, Confidence)
+	return stats.Bootstrap{Seed: how.seed}.Estimate(int64(len(having)), statistic, how.confidence)
 }
 
 // columns are the numerators and denominators of some runs.
@@ -145,8 +148,8 @@ func (m Metric) Few() bool {
 }
 
 // chance estimates how likely a run is to be affected.
-func chance(affected, of int64) stats.Interval {
-	i := stats.Proportion(affected, of, Confidence)
+func chance(affected, of int64, confidence float64) stats.Interval {
+	i := stats.Proportion(affected, of, confidence)
 	if affected > 0 && affected < affectedMin {
 		i.Method += fmt.Sprintf(", only %d of %s affected", affected, words.Count(of, "run"))
 	}

@@ -88,7 +88,7 @@ func (r *rarities) replace(m *Metric, how *experiments.Rarity, system string) (e
 	exact = stats.Round(exact)
 	i := stats.Interval{Value: exact, Low: exact, High: exact, Method: exactChain}
 	if how.Exact == nil {
-		if i, err = weights.Mean(Confidence); err != nil {
+		if i, err = weights.Mean(m.confidence); err != nil {
 			return err
 		}
 	}

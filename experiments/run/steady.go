@@ -68,7 +68,7 @@ func (m *Metric) percentile(runs []Run, ranks int) {
 		all = append(all, values)
 	}
 	share := float64(m.Expression.Args.Percentile("percentile")) / measure.ShareWhole
-	m.Interval = stats.Percentile(all, share, Confidence)
+	m.Interval = stats.Percentile(all, share, m.confidence)
 }
 
 // beyond tells whether a percentile may lie beyond the longest value of a run, by the
@@ -113,7 +113,7 @@ func (m *Metric) ratio(samples []experiments.Sample) {
 	for i, sample := range samples {
 		nums[i], dens[i] = float64(sample.Num), float64(sample.Den)
 	}
-	i := stats.BatchRatio(nums, dens, len(samples), Confidence)
+	i := stats.BatchRatio(nums, dens, len(samples), m.confidence)
 	m.spread(len(samples), i.Value-i.Low, i.High-i.Value, inOneRun(i.Method, len(samples)))
 }
 
@@ -126,7 +126,7 @@ func (m *Metric) sectioned(samples []experiments.Sample) {
 	for i, sample := range samples {
 		values[i] = float64(sample.Num)
 	}
-	i := stats.BatchMeans(values, len(values), Confidence)
+	i := stats.BatchMeans(values, len(values), m.confidence)
 	half := max(i.High-i.Value, i.Value-i.Low)
 	method := strings.Replace(inOneRun(i.Method, len(samples)), "batch means of ", "sectioning, ", 1)
 	if !strings.Contains(method, doubt) {

@@ -9,7 +9,7 @@ import (
 	"nines/experiments/stats"
 )
 
-// Confidence is the level of every interval.
+// Confidence is the level of every interval, unless a Plan has another.
 const Confidence = 0.95
 
 // DemandBiased marks the method of a share of what closed clients offered: who
@@ -32,6 +32,8 @@ type Metric struct {
 	Spells, Censored int64 // of a recovery: how many there are in all runs, and how many of them were not over
 
 	Holds, Violated, Undecided int64 // runs by verdict, of a judgement
+
+	confidence float64 // of the interval
 }
 
 // Status is what the runs say of an expectation.
