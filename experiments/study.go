@@ -11,6 +11,7 @@ import (
 type File struct {
 	Name       string         // of the shipped scenario, or the path
 	Tree       *document.Node // settings applied, defaults written out, variants not applied
+	Written    *document.Node // Tree without the defaults, and without the files that were read
 	Title      string
 	Lesson     string
 	Conclusion []Passage // what the author says came out; see Passage

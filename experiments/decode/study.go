@@ -52,7 +52,7 @@ func (s *draft) of(variant string) asked {
 func (d *decoder) file(name string, tree *document.Node) *experiments.File {
 	top := new(parts)
 	d.Read(d.Map(tree), top.Params(), "")
-	f := &experiments.File{Name: name, Title: d.String(top.title), Lesson: d.String(top.lesson)}
+	f := &experiments.File{Name: name, Written: tree, Title: d.String(top.title), Lesson: d.String(top.lesson)}
 	run := at(tree, "measure.run")
 	s := d.study(f, top.study, run != nil && run.Text == "steady")
 	d.conclusion(top.conclusion)

@@ -14,8 +14,11 @@ const settingFile = "--set"
 // YAML value on one line: faults.cut.for=20s, systems.store={protocol: lww}.
 // The entry's positions count from the start of the setting. The error is an
 // *Errors.
-func ParseSetting(text string) (Entry, error) {
-	src, _, err := decode(settingFile, []byte(text))
+func ParseSetting(text string) (Entry, error) { return ParseFlag(settingFile, text) }
+
+// ParseFlag is ParseSetting for another flag than --set. Errors name that flag.
+func ParseFlag(flag, text string) (Entry, error) {
+	src, _, err := decode(flag, []byte(text))
 	if err != nil {
 		return Entry{}, asError([]*Error{err})
 	}

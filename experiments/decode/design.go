@@ -1,0 +1,45 @@
+package decode
+
+import (
+	"math"
+	"slices"
+
+	"nines/experiments"
+	"nines/experiments/document"
+)
+
+// Design returns one variant of a file, with changes, as a file of its own that expects the
+// goals. What the author said of the study is left out, because it may no longer be true.
+// The error is a *document.Errors.
+func Design(f *experiments.File, variant string, changes []document.Entry, goals []*document.Node, reg *experiments.Registry) (*experiments.File, error) {
+	d := newDecoder(reg)
+	tree := document.NewMap(slices.DeleteFunc(slices.Clone(f.Written.Entries), func(e document.Entry) bool {
+		return !slices.Contains(variantKeys, e.Key.Text)
+	})...)
+	if own := at(f.Written, "study.variants").Get(variant); own != nil {
+		tree = d.overlay(tree, own.Entries...)
+	}
+	for _, change := range changes {
+		d.changeable(change.Key, "a design")
+	}
+	tree = d.Apply(d.overlay(tree, changes...), document.NewEntry("expect", document.NewList(goals...)))
+	if files := f.Tree.Get("files"); files != nil {
+		tree = d.Apply(tree, document.NewEntry("files", files))
+	}
+	if err := d.Err(); err != nil {
+		return nil, err
+	}
+	return Tree(f.Name, tree, reg)
+}
+
+// Number computes a formula over the parameters of a design, defaults included. The error is
+// a *document.Errors.
+func Number(design *experiments.File, formula *document.Node, reg *experiments.Registry) (float64, error) {
+	d := newDecoder(reg)
+	d.files(nil, design.Tree.Get("files"))
+	value := d.formula(d.variant("", design.Written, asked{}), formula, experiments.Count, nil).Value
+	if d.Err() == nil && (math.IsNaN(value) || math.IsInf(value, 0)) {
+		d.Errorf(formula, "the formula gives no number")
+	}
+	return value, d.Err()
+}
