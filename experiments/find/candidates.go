@@ -1,0 +1,245 @@
+package find
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/decode"
+	"nines/experiments/document"
+	"nines/experiments/formula"
+	"nines/experiments/run"
+	"nines/experiments/stats"
+	"nines/experiments/year"
+)
+
+// Options say what to look for, and how long.
+type Options struct {
+	Registry *experiments.Registry
+	Goals    []string // expectations, or a percentage for the yield of all open loads; nil: those of the file
+	Vary     []string // each PATH=a,b,…; nil: the axes of the file's study
+	Variant  string   // the only one to try; empty: all
+	Cost     string   // a formula over paths; empty: the number of machines
+	Zone     float64  // of indifference, as a share of what a goal allows; 0: there is none
+	Seed     uint64
+	Rescue   time.Duration // as in year.Options
+
+	// Work is about how many events may be simulated. First looks at candidates that may be
+	// the answer go beyond it. 0 means 8 seconds of two cores a candidate, and at least 48.
+	Work int64
+
+	Workers     int64                  // runs at a time; 0: one a core; changes no result
+	Progress    func(done, most int64) // hears of the work, from any goroutine; may be nil
+	Interrupted func() bool            // ends the search with sim.ErrInterrupted; may be nil
+}
+
+const candidatesMax = 1000
+
+// design is a candidate before it is decoded.
+type design struct {
+	variant string
+	changes []document.Entry
+}
+
+// New lays out the candidates. All its errors are the user's. A wrong candidate is an error
+// only if all are wrong.
+func New(file *experiments.File, o Options) (*Search, error) {
+	s := &Search{options: o}
+	goals, wrongGoal := o.goals(file)
+	designs, wrongDesign := o.designs(file)
+	if err := cmp.Or(wrongGoal, wrongDesign); err != nil {
+		return nil, err
+	}
+	for _, d := range designs {
+		if c := o.candidate(file, d, goals); c.Err == nil {
+			s.valid = append(s.valid, c)
+		} else {
+			c.Status, s.invalid = Invalid, append(s.invalid, c)
+		}
+	}
+	if s.valid == nil {
+		return nil, s.invalid[0].Err
+	}
+	s.options.Work = cmp.Or(o.Work, int64(max(6, len(s.valid)))*8*year.WorkPerSecond)
+	risks := slices.ContainsFunc(s.valid, func(c *Candidate) bool { return year.HasRisks(c.File.Variants[0]) })
+	for _, x := range s.valid[0].File.Variants[0].Expectations {
+		g := Goal{Expectation: x, zone: o.Zone}
+		g.Yearly = risks && g.AtLeast() && x.Expression.Text == "yield("+x.Expression.Args["load"]+")"
+		switch {
+		case x.Not:
+			return nil, fmt.Errorf("%q is no goal for a design: nines hunt looks for broken rules", x.Text)
+		case g.Yearly && (g.Value <= 0 || g.Value >= 1):
+			return nil, fmt.Errorf("%q cannot be shown for a year: want a share above 0%% and below 100%%", x.Text)
+		}
+		s.goals = append(s.goals, g)
+	}
+	for _, c := range s.valid {
+		if scenario := c.File.Variants[0]; !scenario.Window.Steady {
+			scenario.Series = nil // no figure shows them, and only steady runs need them for intervals
+		}
+		kept := new([]run.Run)
+		for _, g := range s.goals {
+			if g.Yearly {
+				c.trials = append(c.trials, &byYear{search: s, scenario: c.File.Variants[0]})
+			} else {
+				c.trials = append(c.trials, &byRuns{search: s, file: c.File, kept: kept})
+			}
+		}
+	}
+	return s, nil
+}
+
+func (o Options) goals(file *experiments.File) (goals []*document.Node, err error) {
+	var open []string
+	for _, l := range file.Variants[0].Loads {
+		if l.Open != nil {
+			open = append(open, l.Name)
+		}
+	}
+	for _, text := range o.Goals {
+		if _, bare := formula.Quantity(text); bare {
+			if open == nil {
+				return nil, fmt.Errorf("the scenario has no open load whose yield could be %s: name a measure in --goal", text)
+			}
+			text = "yield(" + strings.Join(open, "+") + ") >= " + text
+		}
+		goal, err := document.Parse("--goal", []byte(text))
+		if err != nil {
+			return nil, err
+		}
+		goals = append(goals, goal.Root)
+	}
+	if own := file.Written.Get("expect"); goals == nil && own != nil {
+		goals = own.Items
+	}
+	if len(goals) == 0 {
+		return nil, errors.New("there is no goal: add --goal 99.95%, or --goal 'latency(users, p99) < 200ms'")
+	}
+	return goals, nil
+}
+
+// designs combines each variant with each value of each path.
+func (o Options) designs(file *experiments.File) (all []design, err error) {
+	if all, err = o.points(file); err != nil {
+		return nil, err
+	}
+	for _, text := range o.Vary {
+		path, values, _ := strings.Cut(text, "=")
+		if path == "" || strings.TrimSpace(values) == "" {
+			return nil, fmt.Errorf("--vary %s: want a path and its values, such as systems.db.replicas=3,5", text)
+		}
+		list, err := document.ParseFlag("--vary", path+"=["+values+"]")
+		switch {
+		case err != nil:
+			return nil, err
+		case len(list.Value.Items) == 0:
+			return nil, fmt.Errorf("--vary %s has no values", path)
+		case slices.ContainsFunc(all[0].changes, func(e document.Entry) bool { return e.Key.Text == path }):
+			return nil, fmt.Errorf("%s is varied twice: give all its values at once, with commas between them", path)
+		case len(all)*len(list.Value.Items) > candidatesMax:
+			return nil, fmt.Errorf("there are more than %d candidates: vary fewer values", candidatesMax)
+		}
+		var combined []design
+		for _, d := range all {
+			for _, value := range list.Value.Items {
+				combined = append(combined, design{d.variant, append(slices.Clip(d.changes), document.Entry{Key: list.Key, Value: value})})
+			}
+		}
+		all = combined
+	}
+	if len(all) == 1 && all[0].changes == nil {
+		return nil, errors.New("there is nothing to choose from: add --vary with a path and its values, such as --vary systems.db.replicas=3,5")
+	}
+	return all, nil
+}
+
+// points returns the designs that the file itself has.
+func (o Options) points(file *experiments.File) (all []design, err error) {
+	points := file.Points
+	if o.Vary != nil {
+		points = file.Bases()
+	}
+	for _, p := range points {
+		d := design{variant: p.Variant}
+		for _, c := range p.Coordinates {
+			change, err := document.ParseFlag("study.axes", c.String())
+			if err != nil {
+				return nil, err
+			}
+			d.changes = append(d.changes, change)
+		}
+		if o.Variant == "" || o.Variant == p.Variant {
+			all = append(all, d)
+		}
+	}
+	if all == nil {
+		return nil, fmt.Errorf("%s has no variant %q", file.Name, o.Variant)
+	}
+	return all, nil
+}
+
+func (o Options) candidate(file *experiments.File, d design, goals []*document.Node) *Candidate {
+	c := new(Candidate)
+	if d.variant != "" {
+		c.Settings = []experiments.Setting{{Path: "variant", Text: d.variant}}
+	}
+	for _, change := range d.changes {
+		c.Settings = append(c.Settings, experiments.Setting{Path: change.Key.Text, Text: cmp.Or(change.Value.Text, change.Value.String())})
+	}
+	if c.File, c.Err = decode.Design(file, d.variant, d.changes, goals, o.Registry); c.Err == nil {
+		c.Cost, c.Err = o.cost(c.File)
+	}
+	return c
+}
+
+func (o Options) cost(design *experiments.File) (float64, error) {
+	if o.Cost == "" {
+		return float64(machines(design.Variants[0])), nil
+	}
+	text, err := document.Parse("--cost", []byte(o.Cost))
+	if err != nil {
+		return 0, err
+	}
+	cost, err := decode.Number(design, text.Root, o.Registry)
+	return stats.Round(cost), err // 0.1 + 0.2 ties with 0.3
+}
+
+// machines counts replicas and coordinators.
+func machines(s *experiments.Scenario) (n int64) {
+	for _, system := range s.Systems {
+		for _, site := range s.Sites {
+			n += system.Options.Places().At(site.Name)
+		}
+	}
+	return n
+}
+
+// Labels returns short names for the paths of the settings: as many of their last steps as
+// tell them apart.
+func (c *Candidate) Labels() (labels []string) {
+	for _, s := range c.Settings {
+		label := s.Path
+		for {
+			_, rest, ok := strings.Cut(label, ".")
+			if !ok || slices.ContainsFunc(c.Settings, func(o experiments.Setting) bool { return o != s && strings.HasSuffix(o.Path, "."+rest) }) {
+				break
+			}
+			label = rest
+		}
+		labels = append(labels, label)
+	}
+	return labels
+}
+
+// String names the candidate: "replicas=3, timeout=1s".
+func (c *Candidate) String() string {
+	parts := c.Labels()
+	for i, s := range c.Settings {
+		parts[i] = strings.TrimPrefix(parts[i]+"="+s.Text, "variant=")
+	}
+	return strings.Join(parts, ", ")
+}

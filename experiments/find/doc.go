@@ -1,0 +1,33 @@
+// Package find looks for the cheapest design that meets some goals.
+//
+// The cost of a design is known without simulating it. So candidates are tested from the
+// cheapest upwards. Each gets twice the work at each look, until its interval decides:
+//
+//	                    zone  goal
+//	cost 3   |----o----|  :    |               missed at the first look
+//	cost 4              |-:-o-||               missed at the fourth look
+//	cost 5                :  |-|---o-----|     met: the best
+//
+// The smallest program is
+//
+//	search, err := find.New(file, find.Options{Registry: registry, Goals: goals, Vary: vary})
+//	result, err := search.Run()
+//
+// A goal for the yield of a scenario with risks is judged by package year. Any other goal is
+// judged by ordinary runs.
+//
+// # Errors of judgement
+//
+// A chance of 5% for a wrong verdict is divided equally among all candidates, goals and
+// looks (Bonferroni). So it does not matter in which order the search looks, or when it
+// stops. The bound is as good as the intervals are. No candidate is judged by its
+// neighbours, because more replicas are not always better. The problem is known as
+// feasibility determination (Andradóttir and Kim, Naval Research Logistics 57, 2010).
+//
+// # Glossary
+//
+//   - candidate: a variant with one value for each path that is varied.
+//   - look: a batch of work for a candidate, and the verdict after it.
+//   - zone of indifference: by how much a candidate may miss a goal and still pass.
+//     Without it, a candidate exactly at the goal could never be decided.
+package find

@@ -1,0 +1,75 @@
+package find
+
+import (
+	"cmp"
+	"math"
+	"strings"
+
+	"nines/experiments/stats"
+	"nines/plots"
+)
+
+// Figure draws the first goal against the cost, for the candidates that were simulated.
+// A line joins those that are better than all cheaper ones.
+func (s *Search) Figure(r *Result, title string) plots.Frontier {
+	g, c := r.Goals[0], r.Candidates[0]
+	f := plots.Frontier{
+		Title: title, Along: strings.Join(c.Labels(), ", "), Y: g.axis(),
+		X:          plots.Axis{Label: "cost: " + cmp.Or(s.options.Cost, "machines"), Names: make(map[float64]string)},
+		Provenance: plots.Provenance{Method: "95% intervals", Seed: s.options.Seed, Scenario: c.File.BaseName()},
+	}
+	f.Caption = "Each point is a design that was simulated: " + f.Along + ". No design that costs the same or less did better than one on the frontier. The dashed line is the goal."
+	trails := []plots.Trail{{Name: "frontier"}, {Name: "others", Loose: true}}
+	record := math.Inf(1)
+	for _, c := range r.Candidates {
+		if c.Estimates == nil {
+			continue
+		}
+		f.X.Names[c.Cost] = stats.Nine(c.Cost)
+		var values []string
+		for _, setting := range c.Settings {
+			values = append(values, setting.Text)
+		}
+		e := c.Estimates[0]
+		stop := plots.Stop{At: strings.Join(values, ", "), X: plots.Estimate{Value: c.Cost, Low: math.NaN()}, Y: g.drawn(e)}
+		if c == r.Best {
+			stop.At += " (best)"
+		}
+		on := &trails[1]
+		if g.excess(e.Value) < record {
+			on, record = &trails[0], g.excess(e.Value)
+		}
+		on.Stops = append(on.Stops, stop)
+	}
+	for _, t := range trails {
+		if t.Stops != nil {
+			f.Trails = append(f.Trails, t)
+		}
+	}
+	return f
+}
+
+func (g Goal) axis() plots.Axis {
+	a := plots.Axis{Label: g.Expression.Text, Goal: g.Value, Durations: g.Expression.Unit().Time()}
+	switch _, nines := g.withNine(); {
+	case nines && g.AtLeast():
+		a.Scale, a.Goal = plots.Nines, 1-g.Value
+	case nines:
+		a.Scale = plots.Logarithmic
+	}
+	if g.Yearly {
+		a.Label += " of a year"
+	}
+	return a
+}
+
+// drawn returns an estimate as the axis wants it. An axis of nines takes the share that fails.
+func (g Goal) drawn(e Estimate) plots.Estimate {
+	if g.axis().Scale == plots.Nines {
+		e.Interval = e.Complement()
+	}
+	if e.Value == 0 {
+		e.High += e.Unseen
+	}
+	return plots.Estimate{Value: stats.Round(e.Value), Low: stats.Round(e.Low), High: stats.Round(e.High), N: int(e.N)}
+}
