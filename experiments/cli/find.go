@@ -1,0 +1,171 @@
+package cli
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/document"
+	"nines/experiments/figures"
+	"nines/experiments/find"
+	"nines/experiments/formula"
+	"nines/experiments/report"
+	"nines/experiments/stats"
+	"nines/experiments/year"
+	"nines/plots"
+	"nines/sim"
+	"nines/sim/dist"
+
+	"github.com/spf13/cobra"
+)
+
+// searching is one execution of the find command.
+type searching struct {
+	*app
+	options  find.Options
+	settings []string
+	budget   time.Duration
+	formats  []figures.Format
+	into     string
+}
+
+func (a *app) findCommand() *cobra.Command {
+	f := &searching{app: a, formats: figures.Kept, options: find.Options{Seed: 1, Zone: 0.1, Rescue: 30 * time.Minute}}
+	command := &cobra.Command{
+		Use:   "find SCENARIO",
+		Short: "Find the cheapest design that meets a goal",
+		Long: `Try designs from the cheapest upwards, until one meets every goal. If faults have rates, a
+goal for the yield is about a whole year. You get the best design as a scenario file, the
+runner-up, what one nine more would cost, and a figure.
+
+The exit code is 0 if a design was found, 1 if none meets the goal, and 3 if that is
+undecided. nines explain finding has a whole example.`,
+		Example: `  nines find ./mine.yaml --goal 99.95% --vary systems.db.replicas=3,5
+  nines find ./mine.yaml --goal 'latency(users, p99) < 200ms' \
+    --vary systems.web.machines=2,3,4 --vary systems.web.cores=2,4 \
+    --cost 'systems.web.machines * (20 + 15 * systems.web.cores)'`,
+		Args:              exactly("a scenario"),
+		ValidArgsFunction: a.completeScenario,
+		RunE:              func(_ *cobra.Command, args []string) error { return f.do(args[0]) },
+	}
+	flags, o := command.Flags(), &f.options
+	flags.SortFlags = false
+	flags.Var(flagValue{"GOAL", "", settingsFlag(&o.Goals).take}, "goal", "an expectation, or a yield such as 99.95%; may be repeated (default: what the scenario expects)")
+	flags.Var(flagValue{"PATH=a,b", "", settingsFlag(&o.Vary).take}, "vary", "a dotted path and its values; may be repeated (default: the axes of the study)")
+	flags.Var(textFlag(&o.Cost, "FORMULA", "", "a formula"), "cost", "what a design costs, from dotted paths (default: the number of machines)")
+	flags.Var(flagValue{"TIME", "", budgetFlag(&f.budget).take}, "budget", "about how long two cores may work (default: 8s a design, at least 48s)")
+	flags.Var(zoneFlag(&o.Zone), "zone", "zone of indifference, as a share of what a goal allows")
+	flags.Var(nameFlag(&o.Variant), "variant", "only this variant")
+	flags.Var(budgetFlag(&o.Rescue), "rescue", "how long a collapse that was never seen would last")
+	flags.Var(seedFlag(&o.Seed), "seed", "seed of all random draws")
+	flags.Var(settingsFlag(&f.settings), "set", "change the scenario: a dotted path and a value; may be repeated")
+	flags.VarP(folderFlag(&f.into), "out", "o", "write the results to this folder (default: a new one in results/)")
+	flags.Var(formatsFlag(&f.formats), "format", "formats of the figure: svg, pdf, png, csv")
+	flags.BoolVar(&f.json, "json", false, "print one JSON document and nothing else")
+	flags.BoolVarP(&f.quiet, "quiet", "q", false, "no progress on standard error")
+	flags.VarP(countFlag(&f.workers), "workers", "j", "runs at a time (default: one a core); changes no result")
+	a.completeFlags(command, &f.settings)
+	return command
+}
+
+func zoneFlag(to *float64) flagValue {
+	return flagValue{"PERCENT", stats.Nine(100**to) + "%", func(text string) error {
+		share, ok := formula.Quantity(text)
+		if *to = share; !ok || !strings.HasSuffix(text, "%") || share < 0 || share > 0.5 {
+			return errors.New("want a share from 0% to 50%")
+		}
+		return nil
+	}}
+}
+
+func (f *searching) do(name string) error {
+	file, err := f.load(name, f.settings)
+	if err != nil {
+		return err
+	}
+	f.into = cmp.Or(f.into, newFolder(file, "find"))
+	if there, err := os.ReadDir(f.into); len(there) > 0 || err != nil && !errors.Is(err, os.ErrNotExist) {
+		return misused("%s is not an empty folder: remove it, or name another with -o", f.into)
+	}
+	search, r, err := f.search(file)
+	if err != nil {
+		return err
+	}
+	out := f.searched(file, r)
+	lost := f.keep(r, out, search.Figure(r, findAnswer(r)))
+	if lost != nil {
+		lost = misused("the results were not kept: %w", lost)
+	}
+	switch out.Results = f.into; {
+	case f.json && lost != nil:
+		return lost
+	case f.json:
+		return f.document(out)
+	}
+	page := newPage(f.out)
+	page.designs(r, f.options.Cost)
+	if lost == nil {
+		page.line("\nfigure    %s", filepath.Join(f.into, "frontier."+string(f.formats[0])))
+		_, name := chosen(r)
+		page.line("scenario  %s", filepath.Join(f.into, name))
+	}
+	return cmp.Or(page.print(), lost)
+}
+
+// search runs with progress, and chooses the exit code.
+func (f *searching) search(file *experiments.File) (*find.Search, *find.Result, error) {
+	stop := f.catchInterrupts()
+	defer stop.release()
+	defer collectFor(file.Variants[0].Memory())()
+	p := f.newProgress("steps", 100)
+	defer p.end()
+	o := f.options
+	o.Registry, o.Workers, o.Interrupted = f.registry, f.workers, stop.wanted
+	o.Progress = func(done, most int64) { p.update(min(99, 100*done/most), 100) }
+	if f.budget > 0 {
+		o.Work = max(1, dist.Saturate(f.budget.Seconds()*year.WorkPerSecond))
+	}
+	search, err := find.New(file, o)
+	if _, placed := errors.AsType[*document.Errors](err); placed {
+		return nil, nil, err
+	} else if err != nil {
+		return nil, nil, misused("%w", err)
+	}
+	r, err := search.Run()
+	known := slices.ContainsFunc(r.Candidates, func(c *find.Candidate) bool { return c.Estimates != nil })
+	switch {
+	case errors.Is(err, sim.ErrInterrupted) && known:
+		p.end()
+		f.say("interrupted: this is what was known so far")
+		f.code = Interrupted
+	case err != nil:
+		return nil, nil, err
+	case !known:
+		return nil, nil, misused("no design can be judged. With %s, %w", r.Candidates[0], r.Candidates[0].Err)
+	case r.Status == find.Missed:
+		f.code = Failed
+	case r.Status == find.Undecided:
+		f.code = Undecided
+	}
+	return search, r, nil
+}
+
+// keep writes the folder.
+func (f *searching) keep(r *find.Result, out searched, figure plots.Figure) error {
+	err := writeNew(filepath.Join(f.into, "find.json"), report.Encode(out))
+	c, name := chosen(r)
+	head := "# " + document.Printable(findAnswer(r)) + "\n# " + document.Printable(f.command()) + "\n"
+	err = cmp.Or(err, writeNew(filepath.Join(f.into, name), append([]byte(head), document.Print(c.File.Written)...)))
+	drawn := figures.Drawn{Name: "frontier", Figure: figure}
+	for _, format := range f.formats {
+		var b bytes.Buffer
+		err = cmp.Or(err, drawn.Write(&b, format, plots.Style{}), writeNew(filepath.Join(f.into, drawn.FileName(format)), b.Bytes()))
+	}
+	return err
+}

@@ -1,0 +1,257 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/document"
+	"nines/experiments/find"
+	"nines/experiments/report"
+	"nines/experiments/run"
+	"nines/experiments/stats"
+	"nines/experiments/year"
+	"nines/sim/words"
+
+	"github.com/jedib0t/go-pretty/v6/table"
+)
+
+// designs prints the answer of a search, its candidates, and what else there is to know.
+func (p *page) designs(r *find.Result, cost string) {
+	p.heading(p.wrap(findAnswer(r), p.style.Width))
+	p.line("")
+	p.candidates(r)
+	p.line("")
+	notes := []string{runnerUp(r), oneNineMore(r)}
+	if r.Open != nil {
+		notes = append(notes, whyOpen(r.Answer))
+	}
+	c, _ := chosen(r)
+	for _, e := range c.Estimates {
+		if e.Risk != "" {
+			notes = append(notes, fmt.Sprintf("The largest risk of %s is %q.", c, e.Risk))
+		}
+		notes = append(notes, e.Remarks...)
+	}
+	last := "95% intervals. More: nines explain finding"
+	if cost == "" {
+		last = "The cost is the number of machines. " + last
+	}
+	notes = slices.Concat(notes, leftOut(r), []string{zones(r), last})
+	for i, note := range notes {
+		if note != "" && !slices.Contains(notes[:i], note) {
+			p.verbatim(p.wrap(note, p.style.Width))
+		}
+	}
+}
+
+// chosen returns the design that is kept as a scenario, and the name of its file.
+func chosen(r *find.Result) (*find.Candidate, string) {
+	if r.Best == nil {
+		return r.Next, "nearest.yaml"
+	}
+	return r.Best, "best.yaml"
+}
+
+func goalsText(goals []find.Goal) string {
+	var texts []string
+	for _, g := range goals {
+		texts = append(texts, g.Text)
+	}
+	return strings.Join(texts, " and ")
+}
+
+func priced(c *find.Candidate) string { return fmt.Sprintf("%s (cost %s)", c, stats.Nine(c.Cost)) }
+
+func findAnswer(r *find.Result) string {
+	goal := goalsText(r.Goals)
+	if r.Narrow {
+		goal += ", within the zone of indifference,"
+	}
+	switch {
+	case r.Status == find.Met:
+		return fmt.Sprintf("The cheapest design that meets %s is %s.", goal, priced(r.Best))
+	case r.Status == find.Missed:
+		return fmt.Sprintf("No design meets %s. The nearest is %s.", goal, priced(r.Next))
+	case r.Best == nil:
+		return fmt.Sprintf("Undecided: no design is known to meet %s. The cheapest that may is %s.", goal, priced(r.Open))
+	}
+	return fmt.Sprintf("Undecided: %s meets %s but the cheaper %s may meet it too.", priced(r.Best), goal, priced(r.Open))
+}
+
+// candidatesShown is how many rows stand around the answer.
+const candidatesShown = 12
+
+func (p *page) candidates(r *find.Result) {
+	t, header := report.NewTable(), table.Row{"cost"}
+	for _, label := range r.Candidates[0].Labels() {
+		header = append(header, label)
+	}
+	for _, g := range r.Goals {
+		if header = append(header, g.Expression.Text); g.Yearly {
+			header[len(header)-1] = g.Expression.Text + " of a year"
+		}
+	}
+	t.AppendHeader(append(header, "goal"))
+	middle := slices.Index(r.Candidates, cmp.Or(r.Best, r.Next))
+	from := max(0, min(middle-candidatesShown/2, len(r.Candidates)-candidatesShown))
+	for i, c := range r.Candidates {
+		if i >= from && i < from+candidatesShown || c == r.Next || c == r.Open {
+			t.AppendRow(candidateRow(r, c))
+		}
+	}
+	p.verbatim(t.Render())
+	if more := len(r.Candidates) - t.Length(); more > 0 {
+		p.line("and %d more in find.json", more)
+	}
+}
+
+func candidateRow(r *find.Result, c *find.Candidate) table.Row {
+	row := table.Row{stats.Nine(c.Cost)}
+	if c.Status == find.Invalid {
+		row[0] = ""
+	}
+	for _, s := range c.Settings {
+		row = append(row, s.Text)
+	}
+	for i, g := range r.Goals {
+		if row = append(row, ""); c.Estimates != nil {
+			row[len(row)-1] = reached(g, c.Estimates[i].Interval)
+		}
+	}
+	if c == r.Best {
+		return append(row, "met, best")
+	}
+	return append(row, c.Status)
+}
+
+// reached prints the value of a goal's measure.
+func reached(g find.Goal, i stats.Interval) string {
+	switch rule := g.Expression.Unit() == experiments.Judgement; {
+	case g.Yearly:
+		return availability(year.Estimate{Value: i.Value, Low: i.Low, High: i.High})
+	case rule && i.Value > 0:
+		return "violated"
+	case rule:
+		return "no violation found"
+	}
+	m := run.Metric{Expression: g.Expression, Interval: i, Runs: i.N, Exact: i.Low == i.High}
+	return report.ScaleFor(m).Metric(m)
+}
+
+// hasDifference is false for mean times between failures, which are compared by a quotient.
+func hasDifference(r *find.Result) bool {
+	d := r.Difference
+	return r.Best != nil && r.Next != nil && d.High-d.Low < math.Inf(1) && r.Goals[0].Expression.Unit() != experiments.Between
+}
+
+func runnerUp(r *find.Result) string {
+	if r.Best == nil || r.Next == nil {
+		return ""
+	}
+	text := "The runner-up is " + priced(r.Next) + "."
+	if r.Next.Status == find.Missed {
+		text = "All other designs that were tried miss the goal. The nearest is " + priced(r.Next) + "."
+	}
+	g, d, way := r.Goals[0], r.Difference, 0
+	if d.Value < 0 {
+		d.Value, d.Low, d.High, way = -d.Value, 0-d.High, 0-d.Low, 1
+	}
+	switch {
+	case !hasDifference(r):
+		return text
+	case d.Low == 0 && d.High == 0:
+		return text + " Paired runs showed no difference."
+	case g.Yearly:
+		bad := year.Estimate{Value: d.Value * year.Minutes, Low: d.Low * year.Minutes, High: d.High * year.Minutes}
+		text += fmt.Sprintf(" In paired episodes it has %s %s bad minutes a year", minutes(bad), [...]string{"fewer", "more"}[way])
+	default:
+		c, half := report.ScaleOf(g.Expression, d.High).Differences(), report.Half(d)
+		text += fmt.Sprintf(" In paired runs its %s is %s [%s, %s]%s %s", g.Expression.Text,
+			c.Number(d.Value, half), c.Number(d.Low, half), c.Number(d.High, half), c.Unit, [...]string{"higher", "lower"}[way])
+	}
+	if d.Low <= 0 {
+		return text + ", which may be chance."
+	}
+	return text + "."
+}
+
+func oneNineMore(r *find.Result) string {
+	a := r.Nine
+	if a == nil {
+		return ""
+	}
+	text := "One nine more (" + stats.Nine(100*a.Goals[0].Value) + "%) "
+	switch {
+	case a.Status == find.Missed:
+		return text + "is beyond all of these designs."
+	case a.Best == r.Best:
+		return text + "costs nothing: the best design meets that too."
+	case a.Best == nil:
+		return text + "is undecided. The cheapest design that may meet it is " + priced(a.Open) + "."
+	}
+	text += fmt.Sprintf("costs %s more, with %s.", stats.Nine(a.Best.Cost-r.Best.Cost), a.Best)
+	if a.Open != nil {
+		text += " The cheaper " + priced(a.Open) + " may meet it too."
+	}
+	return text
+}
+
+// whyOpen explains a verdict that the table alone may not bear out.
+func whyOpen(a find.Answer) string {
+	for i, e := range a.Open.Estimates {
+		if g := a.Goals[i]; g.Yearly && e.Low > g.Value && e.Low-e.Unseen < g.Value {
+			return fmt.Sprintf("A collapse that was never seen could cost %s up to %s bad minutes a year. A larger --budget lowers that.", a.Open, rough(e.Unseen*year.Minutes))
+		}
+	}
+	return "A larger --budget may decide it. A verdict needs more confidence than the 95% of the table."
+}
+
+func zones(r *find.Result) string {
+	var ends []string
+	for _, g := range r.Goals {
+		end, way := g.Value+g.Tolerance+g.Slack(), "up"
+		if g.AtLeast() {
+			end, way = g.Value-g.Slack(), "down"
+		}
+		if c := report.ScaleOf(g.Expression, end); g.Slack() > 0 {
+			ends = append(ends, fmt.Sprintf("%s %s to %s%s", g.Expression.Text, way, stats.Nine(end*c.Factor), c.Unit))
+		}
+	}
+	if ends == nil {
+		return ""
+	}
+	return "Zone of indifference: " + words.List(ends, "and") + " may pass."
+}
+
+// reason says in one line why a candidate is invalid or refused.
+func reason(c *find.Candidate) string {
+	if all, ok := errors.AsType[*document.Errors](c.Err); ok {
+		return all.List[0].Message
+	} else if c.Err != nil {
+		return c.Err.Error()
+	}
+	return ""
+}
+
+// leftOut gives each reason once.
+func leftOut(r *find.Result) (notes []string) {
+	count := make(map[string]int64)
+	for _, c := range r.Candidates {
+		count[reason(c)]++
+	}
+	for _, c := range r.Candidates {
+		why, who := reason(c), c.String()+" is"
+		if count[why] > 1 {
+			who = fmt.Sprintf("%s and %d more are", c, count[why]-1)
+		}
+		if why != "" && count[why] > 0 {
+			notes, count[why] = append(notes, fmt.Sprintf("%s %s: %s", who, c.Status, why)), 0
+		}
+	}
+	return notes
+}
