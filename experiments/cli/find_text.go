@@ -120,7 +120,7 @@ func candidateRow(r *find.Result, c *find.Candidate) table.Row {
 	}
 	for i, g := range r.Goals {
 		if row = append(row, ""); c.Estimates != nil {
-			row[len(row)-1] = reached(g, c.Estimates[i].Interval)
+			row[len(row)-1] = reached(g, c.Estimates[i])
 		}
 	}
 	if c == r.Best {
@@ -130,7 +130,8 @@ func candidateRow(r *find.Result, c *find.Candidate) table.Row {
 }
 
 // reached prints the value of a goal's measure.
-func reached(g find.Goal, i stats.Interval) string {
+func reached(g find.Goal, e find.Estimate) string {
+	i := e.Interval
 	switch rule := g.Expression.Unit() == experiments.Judgement; {
 	case g.Yearly:
 		return availability(year.Estimate{Value: i.Value, Low: i.Low, High: i.High})
@@ -139,7 +140,7 @@ func reached(g find.Goal, i stats.Interval) string {
 	case rule:
 		return "no violation found"
 	}
-	m := run.Metric{Expression: g.Expression, Interval: i, Runs: i.N, Exact: i.Low == i.High}
+	m := run.Metric{Expression: g.Expression, Interval: i, Runs: max(1, i.N), Computed: e.Computed, Exact: i.Low == i.High}
 	return report.ScaleFor(m).Metric(m)
 }
 
@@ -171,7 +172,11 @@ func runnerUp(r *find.Result) string {
 		text += fmt.Sprintf(" In paired episodes it has %s %s bad minutes a year", minutes(bad), [...]string{"fewer", "more"}[way])
 	default:
 		c, half := report.ScaleOf(g.Expression, d.High).Differences(), report.Half(d)
-		text += fmt.Sprintf(" In paired runs its %s is %s [%s, %s]%s %s", g.Expression.Text,
+		its := "In paired runs its"
+		if r.Best.Estimates[0].Computed || r.Next.Estimates[0].Computed {
+			its = "Its"
+		}
+		text += fmt.Sprintf(" %s %s is %s [%s, %s]%s %s", its, g.Expression.Text,
 			c.Number(d.Value, half), c.Number(d.Low, half), c.Number(d.High, half), c.Unit, [...]string{"higher", "lower"}[way])
 	}
 	if d.Low <= 0 {

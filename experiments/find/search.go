@@ -28,6 +28,7 @@ type Estimate struct {
 	stats.Interval          // at 95%; N counts runs or episodes
 	Unseen         float64  // the share of the requests that failures could cost which were never seen
 	Risk           string   // the row of a year that costs most; may be empty
+	Computed       bool     // as in run.Metric: more runs tell no more
 	Remarks        []string // what the number leaves out
 
 	bounds      stats.Interval // by which it is judged
@@ -69,7 +70,7 @@ func (c *Candidate) judge(goals []Goal) Status {
 func (c *Candidate) open(goals []Goal) int {
 	least := -1
 	for i, e := range c.Estimates {
-		if goals[i].judge(e.bounds) == Undecided && e.looks < looksMax && (least < 0 || e.work < c.Estimates[least].work) {
+		if goals[i].judge(e.bounds) == Undecided && !e.Computed && e.looks < looksMax && (least < 0 || e.work < c.Estimates[least].work) {
 			least = i
 		}
 	}
@@ -177,7 +178,7 @@ func first(ranked []*Candidate, goals []Goal, work int64) *Candidate {
 // the figure.
 func vague(ranked []*Candidate, best *Candidate, goals []Goal, work int64) (least *Candidate) {
 	consider := func(c *Candidate) {
-		if e := c.Estimates[max(0, c.open(goals))]; e.work < work && e.looks < looksMax/2 {
+		if e := c.Estimates[max(0, c.open(goals))]; e.work < work && !e.Computed && e.looks < looksMax/2 {
 			least, work = c, e.work
 		}
 	}

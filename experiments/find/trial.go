@@ -85,6 +85,7 @@ type byRuns struct {
 	file   *experiments.File
 	kept   *[]run.Run // shared by the goals of a candidate
 	values []experiments.Quantity
+	metric run.Metric
 }
 
 func (t *byRuns) look(g Goal, confidence float64) (e Estimate, err error) {
@@ -116,6 +117,9 @@ func (t *byRuns) look(g Goal, confidence float64) (e Estimate, err error) {
 		return e, refusal{fmt.Errorf("none of %d runs has a value of %s", n, g.Expression.Text)}
 	}
 	e = Estimate{Interval: m.Interval, bounds: plan.SumUp(r.Runs).Variants[0].Metrics[i].Interval, work: int64(r.Events) + n*runWork}
+	if t.metric, e.Computed = m, m.Computed; m.Computed {
+		return e, nil
+	}
 	e.N = n
 	t.doubt(&e, g, m, n < 4*least, confidence)
 	if m.Expression.DemandBiased(s) {
@@ -156,6 +160,9 @@ func (t *byRuns) doubt(e *Estimate, g Goal, m run.Metric, early bool, confidence
 }
 
 func (t *byRuns) minus(other trial) stats.Interval {
+	if m := other.(*byRuns).metric; m.Computed || t.metric.Computed {
+		return compare.Computed(m, t.metric).Difference
+	}
 	theirs := other.(*byRuns).values
 	n := min(len(t.values), len(theirs))
 	return compare.Paired(theirs[:n], t.values[:n]).Difference
