@@ -72,7 +72,10 @@ func (s *Study) total() (total sum, unseen float64) {
 // Result returns the estimate so far, with two-sided intervals at a confidence such as 0.95.
 func (s *Study) Result(confidence float64) *Result {
 	total, unseen := s.total()
-	bad := total.interval(confidence).within(0, Minutes)
+	bad := total.interval(confidence)
+	above := bad.High - bad.Value
+	bad.High = stats.Round(bad.Value + math.Sqrt(float64(above*above)+s.untried()))
+	bad = bad.within(0, Minutes)
 	good := func(minutes float64) float64 { return 1 - minutes/Minutes }
 	result := &Result{
 		Goal: s.Goal, Budget: s.budget(), BadMinutes: bad, Availability: Estimate{good(bad.Value), good(bad.High), good(bad.Low)},
@@ -101,6 +104,20 @@ func (s *Study) Result(confidence float64) *Result {
 	}
 	slices.SortStableFunc(result.Risks, func(a, b Risk) int { return cmp.Compare(b.BadMinutes.Value, a.BadMinutes.Value) })
 	return result
+}
+
+// untried returns the square of the bad minutes that meetings with few episodes may hide. Often
+// a meeting does harm only if it hits the leader, and the first episodes may all miss it.
+func (s *Study) untried() (square float64) {
+	const few = 16
+	for _, r := range s.rows {
+		if n := float64(len(r.episodes)); n < few && (r.many || r.second != nil) {
+			t, _ := s.estimate(r)
+			hidden := max(0, s.stake(r)-t.value) * 3 / (n + 3)
+			square += float64(hidden * hidden)
+		}
+	}
+	return square
 }
 
 // interval is Student's, made longer on the side of the skew by the first term of the

@@ -187,7 +187,7 @@ func (s *Study) allocate(work float64) map[*row]int {
 		t, calendar := s.estimate(r)
 		n, hidden := float64(len(r.episodes)), float64(weight*s.unseen(r))
 		if !r.alone() && n > 0 { // the next episode may be the first in which the faults meet badly
-			hidden += s.stake(r) / n
+			hidden += 2 * s.stake(r) / n
 		}
 		if r.sort == (sort{}) {
 			hidden = float64(0.02*Minutes) / (n * s.rate * s.patience.Seconds())

@@ -184,9 +184,9 @@ func TestAgainstBruteForce(t *testing.T) {
 	long(t)
 	for name, text := range map[string]string{
 		"failover": `
-systems: {db: {kind: primary, replicas: 3, heartbeat: 1s}}
-load: {users: {calls: db, open: 2/s, users: 20, keys: uniform(100)}}
-faults: {wear: {crash: each(db), life: exponential(10m), repair: "uniform(1m, 4m)"}}`,
+systems: {db: {kind: primary, replicas: 3, heartbeat: 2s}}
+load: {users: {calls: db, open: 1/s, users: 5, reads: 10%, keys: uniform(100)}}
+faults: {wear: {crash: each(db), life: exponential(15m), repair: "uniform(4m, 8m)"}}`,
 		"releases": `
 systems: {web: {kind: service, machines: 2, service: exponential(20ms), check: {interval: 2s}}}
 load: {users: {calls: web, open: 2/s, users: 5}}
@@ -207,7 +207,7 @@ faults:
 			var estimated, counted []float64
 			for seed := range uint64(20) {
 				var good, offered float64
-				for replication := range uint64(16) {
+				for replication := range uint64(32) {
 					o, err := s.Run(sim.Options{Seed: seed, Replication: replication})
 					if err != nil {
 						t.Fatal(err)
