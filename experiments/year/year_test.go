@@ -196,10 +196,10 @@ faults:
 		"cuts": `
 sites: {A: 1, B: 1, C: 1}
 systems: {store: {kind: register}}
-load: {users: {at: A, calls: store, open: 2/s, users: 5, keys: uniform(100)}}
+load: {users: {at: A, calls: store, open: 1/s, users: 3, keys: uniform(100)}}
 faults:
   cut: {partition: [A, B], every: exponential(8m), for: 2m}
-  wear: {pause: each(store), life: exponential(15m), repair: exponential(90s)}`,
+  wear: {pause: each(store), life: exponential(15m), repair: "uniform(3m, 6m)"}`,
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := scenario(t, text+"\nmeasure: {from: 20m, to: 6h, report: [yield(users)]}")
@@ -216,7 +216,7 @@ faults:
 					good, offered = good+num, offered+den
 				}
 				counted = append(counted, 1-good/offered)
-				estimated = append(estimated, 1-studied(t, s, seed, 1e7).Result(0.95).Availability.Value)
+				estimated = append(estimated, 1-studied(t, scenario(t, text+"\nmeasure: {to: 1m}"), seed, 7e6).Result(0.95).Availability.Value)
 			}
 			ratio := stats.RatioOfSums(estimated, counted, 0.95)
 			if t.Log(ratio, stats.Mean(estimated, 0.95), stats.Mean(counted, 0.95)); stats.Between(ratio, 0.95, 1.05) != stats.Agrees {
