@@ -1,0 +1,106 @@
+package host
+
+import (
+	"nines/nodes/consensus/raft"
+	"nines/nodes/disk"
+)
+
+// storage writes updates to the machine's log. A large update takes several records. Each
+// begins with two flags, first and last, so that recovery can drop an incomplete update.
+type storage struct {
+	saving         [][]func() // for each update under way, who waits for it
+	update, record []byte     // buffers
+}
+
+// Save writes an update, which may be empty. When it and all earlier updates will survive
+// a crash, Save calls done and then Flush. If they already will, it calls only done, at once.
+func (m *Member) Save(u raft.Update, done func()) {
+	if !u.Empty() {
+		m.Options.Observer.Wrote(m.ID, u)
+		m.write(u)
+	}
+	if last := len(m.saving) - 1; last >= 0 && m.Options.Defect != EarlyAck {
+		m.saving[last] = append(m.saving[last], done)
+	} else {
+		done()
+	}
+}
+
+func (m *Member) write(u raft.Update) {
+	m.saving, m.update = append(m.saving, nil), encodeUpdate(m.update[:0], u)
+	for rest := m.update; len(rest) > 0; {
+		size, done := min(len(rest), disk.RecordMax-2), func() {}
+		first, last := len(rest) == len(m.update), size == len(rest)
+		if last {
+			done = m.saved
+		}
+		m.record = append(Encode(m.record[:0], bit(first), bit(last)), rest[:size]...)
+		m.Env.Keep(m.record, done)
+		rest = rest[size:]
+	}
+}
+
+func (m *Member) saved() {
+	waiting := m.saving[0]
+	m.saving, m.flushing = m.saving[1:], true // one Flush for all
+	for _, done := range waiting {
+		done()
+	}
+	m.flushing = false
+	m.Flush()
+}
+
+func (m *Member) recover(ready func(raft.Stable)) {
+	stable := raft.Bootstrap(m.Options.Voters)
+	var update []byte
+	m.Env.Recover(func(record []byte) {
+		first, last := record[0] == 1, record[1] == 1
+		if first {
+			update = nil
+		}
+		update = append(update, record[2:]...)
+		if last {
+			stable.Apply(decodeUpdate(update))
+		}
+	}, func() {
+		if m.Options.Defect == VolatileVotes {
+			stable.Vote = raft.None
+		}
+		ready(stable)
+	})
+}
+
+func encodeUpdate(b []byte, u raft.Update) []byte {
+	b = Encode(b, u.Term, uint64(u.Vote), u.Commit, bit(u.Snapshot != nil))
+	if s := u.Snapshot; s != nil {
+		b = encodeEntry(b, raft.Entry{Position: s.Position, Config: s.Config, Data: s.Data})
+	}
+	for _, e := range u.Entries {
+		b = encodeEntry(b, e)
+	}
+	return b
+}
+
+func decodeUpdate(d Decoder) (u raft.Update) {
+	u.HardState = raft.HardState{Term: d.Number(), Vote: raft.ID(d.Number()), Commit: d.Number()}
+	if d.Number() == 1 {
+		e := decodeEntry(&d)
+		u.Snapshot = &raft.Snapshot{Position: e.Position, Config: e.Config, Data: e.Data}
+	}
+	for len(d) > 0 {
+		u.Entries = append(u.Entries, decodeEntry(&d))
+	}
+	return u
+}
+
+func encodeEntry(b []byte, e raft.Entry) []byte {
+	return EncodeBytes(Encode(b, e.Index, e.Term, uint64(e.Config.Voters), uint64(e.Config.Learners)), e.Data)
+}
+
+func decodeEntry(d *Decoder) raft.Entry {
+	return raft.Entry{
+		Position: raft.Position{Index: d.Number(), Term: d.Number()},
+		Config:   raft.Config{Voters: raft.Set(d.Number()), Learners: raft.Set(d.Number())},
+		Data:     d.Bytes(),
+	}
+}
