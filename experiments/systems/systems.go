@@ -9,6 +9,7 @@ import (
 	"nines/experiments/systems/primary"
 	"nines/experiments/systems/queue"
 	"nines/experiments/systems/quorum"
+	"nines/experiments/systems/raft"
 	"nines/experiments/systems/raid"
 	"nines/experiments/systems/register"
 	"nines/experiments/systems/service"
@@ -24,13 +25,14 @@ func Builtin() *experiments.Registry {
 			primary.Kind(),
 			quorum.Kind(),
 			multi.Kind(),
+			raft.Kind(),
 			raid.Kind(),
 			service.Kind(),
 			cache.Kind(),
 			queue.Kind(),
 			tickets.Kind(),
 		},
-		Faults:   faults.All(),
+		Faults:   append(faults.All(), raft.Faults()...),
 		Measures: measures.All(),
 	}
 }

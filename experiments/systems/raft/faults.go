@@ -1,0 +1,82 @@
+package raft
+
+import (
+	"slices"
+
+	"nines/experiments"
+	"nines/experiments/param"
+	"nines/nodes"
+	"nines/nodes/consensus/host"
+	"nines/nodes/consensus/raft"
+)
+
+// Faults are what an operator does to a group. They are faults so that they have
+// schedules and selectors, and so that measures can speak of the time during them.
+func Faults() []*experiments.FaultKind {
+	kind := func(name, example, doc string, a action) *experiments.FaultKind {
+		return &experiments.FaultKind{Name: name, Doc: doc, Example: example, Target: "machines of a consensus group", New: func() param.Grouped { return &a }}
+	}
+	return []*experiments.FaultKind{
+		kind("join", "{join: B1, at: 10s}",
+			"Machines join their consensus group, one at a time. Each gets its vote when it has caught up. They leave when the fault ends.",
+			func(p *host.Plan, s raft.Set) { p.Voters |= s }),
+		kind("leave", "{leave: A1, at: 10s, for: 20s}",
+			"Machines leave their consensus group, one at a time, if a working majority remains. They keep running, and join again when the fault ends.",
+			func(p *host.Plan, s raft.Set) { p.Voters &^= s }),
+		kind("transfer", "{transfer: B, at: 10s, for: 1s}",
+			"The leader of a consensus group hands its leadership to one of these machines. So does every other leader while the fault lasts.",
+			func(p *host.Plan, s raft.Set) { p.Leaders = s }),
+	}
+}
+
+// action changes a plan for some servers.
+type action func(*host.Plan, raft.Set)
+
+// order is an action in force.
+type order struct {
+	do      action
+	servers raft.Set
+	ended   *bool
+}
+
+func (action) Params() []param.Param { return nil }
+
+func (a action) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nodes.ID) experiments.Strike {
+	var groups []*Group
+	ended := false
+	for _, built := range w.Systems {
+		if instance, ok := built.Instance.(interface{ group() *Group }); ok {
+			g := instance.group()
+			if servers := g.servers(targets[0]); servers != 0 {
+				groups, g.orders = append(groups, g), append(g.orders, &order{a, servers, &ended})
+				g.replan()
+			}
+		}
+	}
+	return experiments.Strike{Missed: groups == nil, End: func() {
+		ended = true
+		for _, g := range groups {
+			g.replan()
+		}
+	}}
+}
+
+func (g *Group) group() *Group { return g }
+
+func (g *Group) servers(machines []nodes.ID) (s raft.Set) {
+	for i, id := range g.All {
+		if slices.Contains(machines, id) {
+			s = s.With(raft.ID(i + 1))
+		}
+	}
+	return s
+}
+
+// replan starts from the scenario's plan, so that faults may overlap and end in any order.
+func (g *Group) replan() {
+	g.orders = slices.DeleteFunc(g.orders, func(o *order) bool { return *o.ended })
+	*g.options.Plan = g.plan
+	for _, o := range g.orders {
+		o.do(g.options.Plan, o.servers)
+	}
+}

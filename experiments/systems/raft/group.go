@@ -1,0 +1,161 @@
+package raft
+
+import (
+	"nines/experiments"
+	"nines/nodes"
+	"nines/nodes/ask"
+	"nines/nodes/consensus/host"
+	"nines/nodes/consensus/raft"
+	"nines/nodes/disk"
+)
+
+// What only somebody who sees all members can tell.
+var (
+	election  = &nodes.Event{Name: "election", Doc: "the first candidate of a new term asked for votes"}
+	elected   = &nodes.Event{Name: "elected", Doc: "a candidate won its election and became the leader"}
+	splitVote = &nodes.Event{Name: "split-vote", Doc: "a term had several candidates, and none had won when the next term began"}
+	noLeader  = &nodes.Event{Name: "no-leader", Doc: "nobody leads; the latest leader is down, is paused or has stepped down. A leader that is cut off counts as leading until it steps down"}
+)
+
+// Events are what a Group tells of itself.
+func Events() []*nodes.Event {
+	return []*nodes.Event{election, elected, splitVote, noLeader, host.Compacted, host.Installed, host.Reconfigured, host.Transferred}
+}
+
+// Group is a consensus group that has been built.
+type Group struct {
+	experiments.Servers
+	name    string
+	options host.Options
+
+	term       uint64  // the latest with a candidate
+	candidates int64   // of that term
+	leader     raft.ID // of the latest term that had one
+	leaderTerm uint64
+	vacancy    *experiments.Occurrence // nil while somebody leads
+
+	plan   host.Plan // without faults
+	orders []*order  // of the faults in force, oldest first
+}
+
+// Group adds machines that run a core and a state machine.
+func (o *Options) Group(w *experiments.World, name string, core func(*host.Member, raft.Stable) host.Core, machine func(*host.Member) host.Machine) *Group {
+	g := &Group{Servers: experiments.Servers{World: w, Codec: ask.Plain{}}, name: name}
+	if o.Deduplicates() {
+		g.Codec = host.Retryable{}
+	}
+	g.options, _, _ = o.settings(w.Scenario) // they were checked
+	g.options.Core, g.options.Machine, g.options.Observer = core, machine, &host.Observer{Changed: g.changed}
+	g.plan = *g.options.Plan
+	g.All = w.AddMachines(name, o.Replicas, nodes.Spec{
+		Boot: func() nodes.Protocol { return host.New(&g.options) },
+		Disk: &disk.Options{Model: disk.Plain{Sync: o.disk}}, CPU: o.CPU,
+	})
+	w.Cluster.SetMembers(g.All)
+	w.Cluster.Watch(func(i nodes.Incident) {
+		if g.leader != raft.None && i.Node.ID() == g.All[g.leader-1] {
+			g.noteVacancy(i.What == nodes.Crashed || !g.led())
+		}
+	})
+	g.noteVacancy(true)
+	return g
+}
+
+// Port returns the members, of which only the leader serves, unless reads are local.
+func (g *Group) Port() ask.Port {
+	port := g.Servers.Port()
+	port.Led, port.ReadAny = true, g.options.Reads == host.ReadLocal
+	return port
+}
+
+// Leader returns the leader of the latest term that had one, if it still leads.
+func (g *Group) Leader() (nodes.ID, bool) {
+	if g.leader == raft.None {
+		return 0, false
+	}
+	return g.All[g.leader-1], g.status(g.leader).Role == raft.Leader
+}
+
+// status is zero for a server that is down.
+func (g *Group) status(id raft.ID) raft.Status {
+	if m, ok := g.World.Cluster.Node(g.All[id-1]).Protocol().(*host.Member); ok {
+		return m.Status()
+	}
+	return raft.Status{}
+}
+
+func (g *Group) led() bool {
+	id, ok := g.Leader()
+	return ok && !g.World.Cluster.Node(id).Paused()
+}
+
+// changed makes events of a server's new role.
+func (g *Group) changed(id raft.ID, s raft.Status) {
+	if s.Role >= raft.Candidate && s.Term > g.term {
+		if g.candidates > 1 && g.leaderTerm < g.term {
+			g.World.Occur(g.name, splitVote, 0)
+		}
+		g.term, g.candidates = s.Term, 0
+		g.World.Occur(g.name, election, 0)
+	}
+	switch {
+	case s.Role == raft.Candidate && s.Term == g.term:
+		g.candidates++
+	case s.Role == raft.Leader && s.Term >= g.leaderTerm:
+		g.leader, g.leaderTerm = id, s.Term
+		g.World.Occur(g.name, elected, 0)
+	}
+	g.noteVacancy(!g.led())
+}
+
+func (g *Group) noteVacancy(vacant bool) {
+	switch {
+	case vacant && g.vacancy == nil:
+		g.vacancy = g.World.Begin(g.name, noLeader)
+	case !vacant && g.vacancy != nil:
+		g.World.Over(g.vacancy)
+		g.vacancy = nil
+	}
+}
+
+// running returns the servers that are up, and the status of the one that has committed most.
+func (g *Group) running() (up raft.Set, ahead raft.Status) {
+	for id := raft.ID(1); id <= raft.ID(len(g.All)); id++ {
+		if s := g.status(id); s.Config.Voters != 0 {
+			up = up.With(id)
+			if s.Commit >= ahead.Commit {
+				ahead = s
+			}
+		}
+	}
+	return up, ahead
+}
+
+// Backlog returns how many committed entries the slowest running member lacks.
+func (g *Group) Backlog() (entries int64) {
+	up, ahead := g.running()
+	for id := range (up & ahead.Config.Members()).All() {
+		entries = max(entries, int64(ahead.Commit)-int64(g.status(id).Last))
+	}
+	return entries
+}
+
+// Account is what a group leaves for Measures. A kind with an account of its own embeds it.
+type Account struct {
+	violations [4]string
+	terms      int64
+	kept       []ask.ID
+	quorate    bool // a majority is up at the end
+}
+
+func (a Account) consensus() Account { return a }
+
+// Account returns an Account.
+func (g *Group) Account() any {
+	up, ahead := g.running()
+	a := Account{violations: g.options.Observer.Violations, terms: int64(g.term), quorate: ahead.Config.Quorum(up)}
+	if g.World.Scenario.KeepsHistories() {
+		a.kept = g.options.Observer.Kept()
+	}
+	return a
+}

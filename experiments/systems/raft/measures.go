@@ -1,0 +1,79 @@
+package raft
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/measures"
+	"nines/nodes/ask"
+)
+
+// Measures are those of a Group.
+func Measures() []*experiments.Measure {
+	system := []experiments.Arg{measures.System}
+	return []*experiments.Measure{
+		{Name: "invariants", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: invariants,
+			Clause: "the system SYSTEM kept the invariants of Raft", Label: "invariants of Raft in SYSTEM", Example: "invariants(store)",
+			Doc: "The guarantees of Raft, checked at every change of every member. A term has at most one leader. Logs that share an entry are equal up to it. " +
+				"A leader has all entries that were committed in earlier terms. The committed part of the log only grows."},
+		{Name: "lost", Args: system, Unit: experiments.Count, Counts: "writes", Whole: true, Histories: true, Evaluate: lost,
+			Clause: "the system SYSTEM lost VALUE writes that it had acknowledged", Label: "acknowledged writes that SYSTEM lost", Example: "lost(store)",
+			Doc: "How many acknowledged writes were lost. A write is lost if it is not in the most up-to-date log, or its snapshot, at the end of the run. " +
+				"If no majority is up at the end, the number is unknown."},
+		{Name: "leaderless", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.Span, Whole: true, Evaluate: leaderless, Values: vacancies,
+			Clause: "the system SYSTEM had no leader for VALUE WHEN", Label: "time without a leader in SYSTEM WHEN", Example: "leaderless(store)",
+			Doc: "The total time in which nobody led, including the time before the first election. A leader that is cut off counts as leading until it steps down."},
+		{Name: "terms", Args: system, Unit: experiments.Count, Counts: "terms", Whole: true, Evaluate: terms,
+			Clause: "the system SYSTEM went through VALUE terms", Label: "terms of SYSTEM", Example: "terms(store)",
+			Doc: "The highest term that any member has reached. Each election begins a term, so an undisturbed group stays in term 1."},
+	}
+}
+
+func accountOf(o *experiments.Observation, args experiments.Arguments) Account {
+	return o.Account(args["system"]).(interface{ consensus() Account }).consensus()
+}
+
+func invariants(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	a := accountOf(o, args)
+	if reason := cmp.Or(a.violations[:]...); reason != "" {
+		return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Violated, Reason: reason}
+	}
+	return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Holds}
+}
+
+func lost(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	a := accountOf(o, args)
+	q, kept := experiments.Quantity{Unit: experiments.Count, Missing: !a.quorate}, slices.Sorted(slices.Values(a.kept))
+	for _, op := range o.Asked(args["system"]) {
+		if _, found := slices.BinarySearch(kept, op.ID); op.Mutates() && op.Outcome == ask.OK && !found {
+			q.Num++
+		}
+	}
+	return q
+}
+
+// vacancies returns the length of each time without a leader.
+func vacancies(o *experiments.Observation, args experiments.Arguments) (lengths []time.Duration) {
+	for _, w := range o.Measured(args) {
+		for _, c := range o.Occurrences {
+			if length := min(c.To, w.To).Sub(max(c.From, w.From)); c.System == args["system"] && c.Event == noLeader.Name && length > 0 {
+				lengths = append(lengths, length)
+			}
+		}
+	}
+	return lengths
+}
+
+func leaderless(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	q := experiments.Quantity{Unit: experiments.Span}
+	for _, length := range vacancies(o, args) {
+		q.Num += int64(length)
+	}
+	return q
+}
+
+func terms(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	return experiments.Quantity{Unit: experiments.Count, Num: accountOf(o, args).terms}
+}
