@@ -155,6 +155,9 @@ func (n *Node) handleAppendReply(m Message) {
 	if n.role != Leader || m.Round == 0 { // without a round it answers an earlier term
 		return
 	}
+	if m.Log.Index > n.log.last().Index {
+		return // only if disks have lost committed entries, which Raft cannot repair
+	}
 	p := &n.peers[m.From]
 	if m.Reject {
 		p.rejected(m, n.log.floor(m.Hint).Index)
