@@ -26,7 +26,8 @@ func (Retryable) Request(o *ask.Operation, wait time.Duration) nodes.Message {
 type replicatedMap struct {
 	member  *Member
 	cells   map[uint64]cell
-	command []byte // buffer
+	command []byte        // buffer
+	written nodes.Message // the usual answer, allocated once
 }
 
 // cell holds a value or, after an append, a list.
@@ -36,7 +37,9 @@ type cell struct {
 }
 
 // NewMap returns a key–value store that answers an ask.Request for any of Verbs.
-func NewMap(m *Member) Machine { return &replicatedMap{member: m, cells: make(map[uint64]cell)} }
+func NewMap(m *Member) Machine {
+	return &replicatedMap{member: m, cells: make(map[uint64]cell), written: ask.Answer{Outcome: ask.OK}}
+}
 
 func (s *replicatedMap) Receive(r nodes.Request) {
 	o, ok := r.Message.(ask.Request)
@@ -44,7 +47,13 @@ func (s *replicatedMap) Receive(r nodes.Request) {
 	case !ok:
 	case o.Verb.Mutates:
 		s.command = encodeList(Encode(s.command[:0], uint64(slices.Index(Verbs, o.Verb)), o.Key, uint64(o.Arg), uint64(o.Old)), o.More)
-		s.member.Propose(o.ID, s.command, func(a ask.Answer) { r.Reply(env, a) })
+		s.member.Propose(o.ID, s.command, func(a ask.Answer) {
+			if a.Outcome == ask.OK && !a.Mismatch {
+				r.Reply(env, s.written)
+			} else {
+				r.Reply(env, a)
+			}
+		})
 	default:
 		s.member.Read(func(ok bool) {
 			if ok {

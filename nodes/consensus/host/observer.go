@@ -33,6 +33,7 @@ type Observer struct {
 	levels    []*link // by index; the others of an index are siblings
 	committed *link   // tip of the committed prefix
 	reigns    []reign
+	spare     []link // allocated many at a time
 }
 
 type link struct {
@@ -74,6 +75,16 @@ func (o *Observer) find(p raft.Position) *link {
 	return l
 }
 
+func (o *Observer) add(e raft.Entry, parent *link) *link {
+	if len(o.spare) == 0 {
+		o.spare = make([]link, 128)
+	}
+	l := &o.spare[0]
+	*l = link{Entry: e, parent: parent, sibling: o.levels[e.Index]}
+	o.levels[e.Index], o.spare = l, o.spare[1:]
+	return l
+}
+
 func (o *Observer) violate(p Property, format string, args ...any) {
 	if o.Violations[p] == "" {
 		o.Violations[p] = fmt.Sprintf(format, args...)
@@ -103,8 +114,7 @@ func (o *Observer) Wrote(id raft.ID, u raft.Update) {
 			l = nil
 		}
 		if l == nil {
-			l = &link{Entry: e, parent: parent, sibling: o.levels[e.Index]}
-			o.levels[e.Index] = l
+			l = o.add(e, parent)
 		}
 		o.tips[id] = l
 	}

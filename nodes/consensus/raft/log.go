@@ -77,6 +77,9 @@ func (l *log) floor(p Position) Position {
 }
 
 func (l *log) append(e Entry) {
+	if len(l.entries) == cap(l.entries) {
+		l.entries = slices.Grow(l.entries, len(l.entries)) // append alone copies long logs too often
+	}
 	l.entries = append(l.entries, e)
 	if e.Config.Voters != 0 {
 		l.config, l.configIndex = e.Config, e.Index
