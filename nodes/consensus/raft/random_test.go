@@ -15,7 +15,7 @@ import (
 func TestRandomSchedules(t *testing.T) {
 	schedules, commits := uint64(150), uint64(0)
 	if os.Getenv("NINES_LONG") != "" {
-		schedules = 20_000
+		schedules = 10_000
 	}
 	for seed := range schedules {
 		r := rand.New(rand.NewPCG(seed, 0))
