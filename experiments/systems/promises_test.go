@@ -32,6 +32,7 @@ var promised = map[string]struct {
 	"failover":    {replications: 4, long: 10},
 	"flash-sale":  {replications: 1, long: 10},
 	"heartbeat":   {replications: 3, long: 10, settings: []string{"faults.crash.at=2000s", "measure.to=2010s"}},
+	"lock":        {replications: 2, long: 10},
 	"metastable":  {replications: 1, long: 1},
 	"pacelc":      {replications: 1, long: 10},
 	"raid":        {replications: 1, long: 3},

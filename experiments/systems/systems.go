@@ -5,6 +5,7 @@ import (
 	"nines/experiments/faults"
 	"nines/experiments/measures"
 	"nines/experiments/systems/cache"
+	"nines/experiments/systems/coordinator"
 	"nines/experiments/systems/multi"
 	"nines/experiments/systems/primary"
 	"nines/experiments/systems/queue"
@@ -26,6 +27,8 @@ func Builtin() *experiments.Registry {
 			quorum.Kind(),
 			multi.Kind(),
 			raft.Kind(),
+			coordinator.Kind(),
+			coordinator.Workers(),
 			raid.Kind(),
 			service.Kind(),
 			cache.Kind(),

@@ -1,0 +1,129 @@
+package coordinator
+
+import (
+	"embed"
+	"fmt"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/measures"
+	"nines/experiments/param"
+	"nines/experiments/systems/raft"
+	"nines/nodes"
+	"nines/nodes/ask"
+	"nines/nodes/consensus/host"
+	protocol "nines/nodes/coordination/coordinator"
+)
+
+//go:embed lessons references
+var files embed.FS
+
+// Kind is the coordination service.
+func Kind() *experiments.System {
+	return &experiments.System{
+		Kind: "coordinator",
+		Doc: "A coordination service after ZooKeeper (Hunt et al., 2010), on Raft. It has sessions that expire, ephemeral and sequential nodes, and watches. " +
+			"The kind workers uses it for locks, elections and membership, and the kind primary with elect. Loads read and write its nodes at any server.",
+		Verbs:  protocol.Verbs,
+		Weak:   true,
+		Usual:  []string{"invariants(%s)", "count(session-expired, %s)"},
+		Events: append(raft.Events(), protocol.Expired, protocol.Notified),
+		Measures: append(raft.Measures(), &experiments.Measure{
+			Name: "expiry", Args: []experiments.Arg{measures.System, {Name: "fault", Type: experiments.ArgFault}}, Unit: experiments.Span, Whole: true, Evaluate: expiry,
+			Clause: "a session of SYSTEM expired VALUE after FAULT", Label: "time from FAULT to the expiry of a session in SYSTEM", Example: "expiry(zk, crash)",
+			Doc: "The time from the first strike of a fault to the next expiry of any session. It is unknown if none expires.",
+		}),
+		Files: files,
+		New: func() experiments.Options {
+			o := new(options)
+			o.Host.EagerCommit = true // clients and watches wait at followers
+			return o
+		},
+	}
+}
+
+type options struct {
+	raft.Options
+	server  protocol.Options
+	session time.Duration
+	read    protocol.Op
+}
+
+func (o *options) Params() []param.Param {
+	s := &o.server
+	return append(param.Without(o.Options.Params(), "voters", "reads", "lease", "deduplicate", "defect"), []param.Param{
+		{Name: "session", Value: param.Duration(&o.session, time.Millisecond, param.Day), Default: "10s",
+			Doc: "the session time-out, from 2 to 20 ticks. A client pings after a third of it, and is disconnected after two thirds without a reply. A new leader starts it again for all sessions"},
+		{Name: "tick", Value: param.Duration(&s.Tick, time.Millisecond, param.Day), Default: "2s", Doc: "how often the leader expires silent sessions. Followers report live sessions twice as often"},
+		{Name: "reads", Value: param.Choice(&o.read, "local sync", protocol.Get, protocol.SyncGet), Default: "local",
+			Doc: "how loads read; local: from their server's copy, which may be out of date but is never older than what the user has seen; sync: after a round through the log, which is linearizable"},
+		{Name: "read-cost", Value: param.Duration(&s.ReadCost, 0, time.Minute), Default: "0s", Doc: "CPU time of a local read on its server"},
+		{Name: "write-cost", Value: param.Duration(&s.WriteCost, 0, time.Minute), Default: "0s", Doc: "CPU time of a write on the leader"},
+		{Name: "copy-cost", Value: param.Duration(&s.CopyCost, 0, time.Minute), Default: "0s", Doc: "what each follower adds to write-cost"},
+		{Name: "defect", Value: param.Choice(&s.Defect, "none kept-clocks any-server late-notices", protocol.NoDefect, protocol.KeptClocks, protocol.AnyServer, protocol.LateNotices), Default: "none",
+			Doc: "a deliberate bug, which checks should find; kept-clocks: a new leader does not restart the time-outs of sessions; " +
+				"any-server: a server answers a client that has seen newer data; late-notices: a client may read a change before its watch fires"},
+	}...)
+}
+
+// Check returns what is wrong with the parameters together.
+func (o *options) Check(s *experiments.Scenario) (string, error) {
+	if tick := o.server.Tick; o.session < 2*tick || o.session > 20*tick {
+		return "session", fmt.Errorf("a session lasts from 2 to 20 ticks, which is %v to %v; change session or tick", 2*tick, 20*tick)
+	}
+	return o.Options.Check(s)
+}
+
+type service struct {
+	*raft.Group
+	options *options
+}
+
+// Build adds the servers.
+func (o *options) Build(w *experiments.World, name string) experiments.Instance {
+	return service{o.Group(w, name, host.Raft, o.server.Server), o}
+}
+
+// Port returns all servers, because followers forward writes.
+func (s service) Port() ask.Port {
+	port := s.Servers.Port()
+	port.Codec = protocol.NewCodec(s.options.read)
+	return port
+}
+
+// Check returns an error unless the scenario has a coordinator of that name.
+func Check(s *experiments.Scenario, name string) error {
+	if p := s.System(name); p != nil {
+		if _, ok := p.Options.(*options); ok {
+			return nil
+		}
+	}
+	return fmt.Errorf("expected the name of a system of kind coordinator, found %q", name)
+}
+
+// Dial opens a machine's session with a coordinator. The machine tries the servers at its
+// own site first, and starts at a random one.
+func Dial(w *experiments.World, name string, env *nodes.Env) *protocol.Client {
+	s, draws := w.System(name).(service), env.Draw("coordinator")
+	start := draws.Below(uint64(len(s.All)))
+	var near, far []nodes.ID
+	for _, id := range slices.Concat(s.All[start:], s.All[:start]) {
+		if w.Cluster.Node(id).Site() == w.Cluster.Node(env.ID()).Site() {
+			near = append(near, id)
+		} else {
+			far = append(far, id)
+		}
+	}
+	return protocol.Dial(env, append(near, far...), s.options.session)
+}
+
+func expiry(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	first := slices.IndexFunc(o.Episodes, func(e *experiments.Episode) bool { return e.Fault == args["fault"] && !e.Missed })
+	for _, c := range o.Occurrences {
+		if first >= 0 && c.System == args["system"] && c.Event == protocol.Expired.Name && c.From >= o.Episodes[first].From {
+			return experiments.Quantity{Unit: experiments.Span, Num: int64(c.From.Sub(o.Episodes[first].From))}
+		}
+	}
+	return experiments.Quantity{Unit: experiments.Span, Missing: true}
+}

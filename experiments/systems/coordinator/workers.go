@@ -1,0 +1,116 @@
+package coordinator
+
+import (
+	"errors"
+	"slices"
+
+	"nines/experiments"
+	"nines/experiments/param"
+	"nines/nodes"
+	"nines/nodes/ask"
+	protocol "nines/nodes/coordination/coordinator"
+)
+
+var twoHolders = &nodes.Event{Name: "two-holders", Doc: "two workers believe that they hold the lock, or lead; a paused worker keeps its belief"}
+
+// Workers is the kind of system that runs the recipes.
+func Workers() *experiments.System {
+	return &experiments.System{
+		Kind: "workers",
+		Doc: "Machines that share a lock, elect a leader or follow their group through a coordinator. The holder of the lock serves loads and does jobs; faults find it as the leader. " +
+			"A job reads a counter and later writes it plus one. The counter is on a storage machine at the workers' first site.",
+		Verbs:  []*ask.Verb{protocol.Serve},
+		Weak:   true,
+		Usual:  []string{"count(two-holders, %s)", "count(lost-update, %s)"},
+		Events: []*nodes.Event{protocol.Holding, twoHolders, protocol.Updated, protocol.Overwritten, protocol.Fenced, protocol.Viewed, protocol.Missed},
+		New:    func() experiments.Options { return new(workerOptions) },
+	}
+}
+
+type workerOptions struct {
+	experiments.Placement
+	worker      protocol.Worker
+	storage     protocol.Storage
+	coordinator string
+}
+
+func (o *workerOptions) Params() []param.Param {
+	w := &o.worker
+	return []param.Param{
+		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines, by site; default: all machines of all sites"},
+		{Name: "coordinator", Value: param.Text(&o.coordinator), Doc: "the name of a system of kind coordinator; required"},
+		{Name: "recipe", Value: param.Choice(&w.Recipe, "lock election membership", protocol.Locking, protocol.Electing, protocol.Joining), Default: "lock",
+			Doc: "lock: workers take turns, one job each; election: the holder keeps the lock; membership: each worker registers, watches the list of members, and serves while it is connected"},
+		{Name: "job", Value: param.Times(&w.Job), Default: "1s", Doc: "time between the read and the write of a job, at least 1ms; with membership, between two checks for missed changes"},
+		{Name: "fencing", Value: param.Bool(&o.storage.Fencing), Default: "true", Doc: "the storage refuses a fencing token below the highest that it has seen; false: it trusts the lock"},
+		{Name: "defect", Value: param.Choice(&w.Defect, "none until-expired trusted-watch unmarked-node herd blind-release late-watch",
+			protocol.NoDefect, protocol.UntilExpired, protocol.TrustedWatch, protocol.UnmarkedNode, protocol.Herd, protocol.BlindRelease, protocol.LateWatch), Default: "none",
+			Doc: "a deliberate bug, which checks should find; until-expired: a holder goes on while it is disconnected; trusted-watch: a candidate takes the lock when the one before it is gone; " +
+				"unmarked-node: a candidate cannot find its node after a lost reply; herd: all candidates watch the holder; blind-release: a release frees the lock, whoever holds it; late-watch: a member reads first and watches later"},
+	}
+}
+
+// Check returns what is wrong with the parameters together.
+func (o *workerOptions) Check(s *experiments.Scenario) (string, error) {
+	if o.Machines() < 1 {
+		return "replicas", errors.New("workers need a machine")
+	}
+	return "coordinator", Check(s, o.coordinator)
+}
+
+type workers struct {
+	experiments.Servers
+	name    string
+	led     bool
+	holders []nodes.ID              // in their own belief, oldest first
+	overlap *experiments.Occurrence // nil with fewer than two holders
+}
+
+// Build adds the workers and their storage.
+func (o *workerOptions) Build(w *experiments.World, name string) experiments.Instance {
+	s := &workers{Servers: experiments.Servers{World: w, Codec: ask.Plain{}}, name: name, led: o.worker.Recipe != protocol.Joining}
+	template, storage := o.worker, o.storage
+	template.Path = "/" + name
+	template.Dial = func(env *nodes.Env) *protocol.Client { return Dial(w, o.coordinator, env) }
+	if s.led {
+		template.Storage = w.AddMachine(name+".storage", o.Replicas[0].Name, nodes.Spec{Boot: func() nodes.Protocol { return &storage }})
+	}
+	s.All = w.AddMachines(name, o.Replicas, nodes.Spec{Boot: func() nodes.Protocol {
+		worker := template
+		return &worker
+	}})
+	w.Cluster.Watch(func(i nodes.Incident) {
+		if i.What == nodes.Crashed {
+			s.note(i.Node.ID(), false)
+		}
+	})
+	return s
+}
+
+// Port returns the workers.
+func (s *workers) Port() ask.Port {
+	port := s.Servers.Port()
+	port.Led = s.led
+	return port
+}
+
+// Hear follows who holds the lock.
+func (s *workers) Hear(n nodes.Notice) {
+	if n.Event == protocol.Holding {
+		s.note(n.Node.ID(), n.Phase == nodes.Began)
+	}
+}
+
+func (s *workers) note(id nodes.ID, holds bool) {
+	s.holders = slices.DeleteFunc(s.holders, func(other nodes.ID) bool { return other == id })
+	if holds {
+		s.holders = append(s.holders, id)
+	}
+	switch two := len(s.holders) > 1; {
+	case two && s.overlap == nil:
+		s.overlap = s.World.Begin(s.name, twoHolders)
+	case !two && s.overlap != nil:
+		s.World.Over(s.overlap)
+		s.overlap = nil
+	}
+}
