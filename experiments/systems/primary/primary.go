@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/param"
+	"nines/experiments/systems/coordinator"
 	"nines/nodes"
 	"nines/nodes/detection"
 	protocol "nines/nodes/replication/primary"
@@ -47,6 +48,7 @@ type options struct {
 	protocol.Options
 	acks              []param.Named[int64]
 	prefer, promote   string
+	elect             string
 	detector          detector
 	route             route
 	failover, fencing bool
@@ -73,6 +75,9 @@ func (o *options) Params() []param.Param {
 		{Name: "heartbeat", Value: param.Duration(&o.Interval, time.Millisecond, param.Day), Default: "100ms", Doc: "time between two heartbeats of the primary"},
 		{Name: "detector", Value: param.Group(&o.detector, "kind"), Default: "fixed", Doc: "how a backup decides that a silent primary is dead"},
 		{Name: "failover", Value: param.Bool(&o.failover), Default: "true", Doc: "promote a backup when the primary is suspected; false: suspect the primary, but promote nobody"},
+		{Name: "elect", Value: param.Text(&o.elect),
+			Doc: "the name of a system of kind coordinator. Only the holder of a lock there may be the primary, also at the start, so a fail-over waits for a session to expire and not for the detector. " +
+				"The holder still needs the votes that hear asks for, and passes the lock on without them. It steps down when it is disconnected from the coordinator. Default: no coordinator"},
 		{Name: "patience", Value: param.Duration(&o.Patience, time.Millisecond, param.Day), Default: "100ms",
 			Doc: "how long a candidate waits for votes before it asks again; it waits longer if answers take longer. A backup also waits for up to this time before it becomes a candidate"},
 		{Name: "hear", Value: param.Choice(&o.Hear, "quorum all-reachable none", protocol.HearQuorum, protocol.HearReachable, protocol.HearNone), Default: "quorum",
@@ -115,6 +120,14 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 	}
 	if o.Lease > 0 && o.Hear != protocol.HearQuorum {
 		return "lease", o.settings().Validate()
+	}
+	if o.elect != "" {
+		if !o.failover || o.prefer != "" {
+			return "elect", fmt.Errorf("the coordinator chooses the primary, so elect cannot be combined with prefer or failover: false")
+		}
+		if err := coordinator.Check(s, o.elect); err != nil {
+			return "elect", err
+		}
 	}
 	return o.checkAcks(s)
 }

@@ -2,8 +2,10 @@ package primary
 
 import (
 	"nines/experiments"
+	"nines/experiments/systems/coordinator"
 	"nines/nodes"
 	"nines/nodes/ask"
+	recipes "nines/nodes/coordination/coordinator"
 	"nines/nodes/disk"
 	protocol "nines/nodes/replication/primary"
 	"nines/nodes/routing/dns"
@@ -31,6 +33,11 @@ type store struct {
 func (o *options) Build(w *experiments.World, name string) experiments.Instance {
 	s := &store{Servers: experiments.Servers{World: w, Codec: protocol.Codec{Retryable: o.Deduplicates()}}, name: name, options: o.settings(), mistakes: make(map[nodes.ID]*experiments.Occurrence)}
 	s.options.Acts = s.look
+	if o.elect != "" {
+		s.options.Elect = func(env *nodes.Env, changed func(uint64)) protocol.Lock {
+			return recipes.NewLock(coordinator.Dial(w, o.elect, env), "/"+name, changed)
+		}
+	}
 	s.All = w.AddMachines(name, o.Replicas, nodes.Spec{
 		Boot: func() nodes.Protocol { return protocol.New(s.options) },
 		Disk: &disk.Options{Model: disk.Syncing(o.disk)},

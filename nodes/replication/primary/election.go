@@ -40,7 +40,9 @@ func (m *Member) suspect() {
 	}
 }
 
-func (m *Member) mayStand() bool {
+func (m *Member) mayStand() bool { return m.eligible() && (m.lock == nil || m.holds) }
+
+func (m *Member) eligible() bool {
 	return !m.options.Manual && (m.options.Candidates == nil || slices.Contains(m.options.Candidates, m.env.ID()))
 }
 
@@ -132,7 +134,7 @@ func (m *Member) isContent() bool {
 	case m.env.Monotonic() < m.bound:
 		return true
 	}
-	return m.heard == m.promised && m.heard != Epoch{} && !m.suspects
+	return m.lock == nil && m.heard == m.promised && m.heard != Epoch{} && !m.suspects
 }
 
 // obeyCandidate promises the epoch of a candidate, whose victory is expected.

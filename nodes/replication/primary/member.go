@@ -24,6 +24,7 @@ type Member struct {
 
 	backup
 	candidate
+	office
 	*reign // of the primary that this member is; nil unless it is one
 }
 
@@ -61,11 +62,12 @@ func (m *Member) Start(env *nodes.Env) {
 
 // awake begins the life of a member that knows what it knew.
 func (m *Member) awake() {
+	m.enrol()
 	m.watch(m.env.Now())
 	switch {
 	case m.promised != Epoch{}:
 		m.bind(m.options.Lease) // it may have answered a heartbeat just before it crashed
-	case m.env.ID() == m.members[0]:
+	case m.env.ID() == m.members[0] && m.lock == nil:
 		m.stand()
 	}
 }
@@ -82,7 +84,9 @@ func (m *Member) Receive(env *nodes.Env, from nodes.ID, message nodes.Message) {
 	case balancer.Probe:
 		env.Reply(balancer.Condition{Serving: m.Leader()})
 	default:
-		m.hear(from, message)
+		if m.lock == nil || !m.lock.Receive(message) {
+			m.hear(from, message)
+		}
 	}
 }
 

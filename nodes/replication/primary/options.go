@@ -73,6 +73,11 @@ type Options struct {
 	// Candidates are the members that may stand for election; nil is all. The others only vote.
 	Candidates []nodes.ID
 
+	// Elect returns a member's part in a lock that all members share, and calls changed with
+	// a token other than 0 while the member holds it. Only the holder stands for election or
+	// serves. nil: the failure detectors decide.
+	Elect func(env *nodes.Env, changed func(token uint64)) Lock
+
 	// Deduplicate is how many operations the store remembers, the latest to be done. A
 	// further attempt of one of them has no effect, and the first one's answer; clients
 	// must speak with Codec.Retryable. 0 is none: what a retry repeats is done twice. It
