@@ -12,8 +12,6 @@ import (
 func ExampleKind() {
 	registry := scenariotest.Registry(primary.Kind())
 	fmt.Println(registry.Shipped(experiments.Lessons))
-	fmt.Println(registry.Shipped(experiments.References))
 	// Output:
-	// [failover heartbeat regions split-brain]
-	// [any-loss behind dns-failover in-flight nfd-s one-primary unnoticed]
+	// [failover github-2018 heartbeat regions split-brain]
 }
