@@ -49,7 +49,7 @@ func (o *Options) Group(w *experiments.World, name string, core func(*host.Membe
 	g.plan = *g.options.Plan
 	g.All = w.AddMachines(name, o.Replicas, nodes.Spec{
 		Boot: func() nodes.Protocol { return host.New(&g.options) },
-		Disk: &disk.Options{Model: disk.Plain{Sync: o.disk}}, CPU: o.CPU,
+		Disk: &disk.Options{Model: disk.Syncing(o.disk)}, CPU: o.CPU,
 	})
 	w.Cluster.SetMembers(g.All)
 	w.Cluster.Watch(func(i nodes.Incident) {
