@@ -14,12 +14,13 @@ var (
 	election  = &nodes.Event{Name: "election", Doc: "the first candidate of a new term asked for votes"}
 	elected   = &nodes.Event{Name: "elected", Doc: "a candidate won its election and became the leader"}
 	splitVote = &nodes.Event{Name: "split-vote", Doc: "a term had several candidates, and none had won when the next term began"}
+	overwrite = &nodes.Event{Name: "overwrite", Doc: "a member replaced entries of its log by those of a later leader; the amount counts each entry once"}
 	noLeader  = &nodes.Event{Name: "no-leader", Doc: "nobody leads; the latest leader is down, is paused or has stepped down. A leader that is cut off counts as leading until it steps down"}
 )
 
 // Events are what a Group tells of itself.
 func Events() []*nodes.Event {
-	return []*nodes.Event{election, elected, splitVote, noLeader, host.Compacted, host.Installed, host.Reconfigured, host.Transferred}
+	return []*nodes.Event{election, elected, splitVote, overwrite, noLeader, host.Compacted, host.Installed, host.Reconfigured, host.Transferred}
 }
 
 // Group is a consensus group that has been built.
@@ -46,6 +47,7 @@ func (o *Options) Group(w *experiments.World, name string, core func(*host.Membe
 	}
 	g.options, _, _ = o.settings(w.Scenario) // they were checked
 	g.options.Core, g.options.Machine, g.options.Observer = core, machine, &host.Observer{Changed: g.changed}
+	g.options.Observer.Overwritten = func(entries int64) { w.Occur(name, overwrite, entries) }
 	g.plan = *g.options.Plan
 	g.All = w.AddMachines(name, o.Replicas, nodes.Spec{
 		Boot: func() nodes.Protocol { return host.New(&g.options) },

@@ -26,6 +26,9 @@ type Observer struct {
 	Violations [4]string
 	// Changed is called when a server has changed its role or term. It may be nil.
 	Changed func(raft.ID, raft.Status)
+	// Overwritten is called when a server replaces entries by those of a later leader.
+	// An entry counts once, however many servers had it. It may be nil.
+	Overwritten func(entries int64)
 
 	// All logs together form a tree, and each log is the path from its tip to the root.
 	// So the observer knows whole logs, even after compaction.
@@ -40,6 +43,7 @@ type link struct {
 	raft.Entry
 	parent, sibling *link
 	committedIn     uint64 // term; 0 if it is not committed
+	overwritten     bool
 }
 
 // reign is a leader with the log that it was elected with.
@@ -104,6 +108,7 @@ func (o *Observer) Wrote(id raft.ID, u raft.Update) {
 	if o == nil {
 		return
 	}
+	old := o.tips[id]
 	if s := u.Snapshot; s != nil && o.tips[id].upTo(s.Index).position() != s.Position {
 		o.tips[id] = o.find(s.Position)
 	}
@@ -117,6 +122,24 @@ func (o *Observer) Wrote(id raft.ID, u raft.Update) {
 			l = o.add(e, parent)
 		}
 		o.tips[id] = l
+	}
+	o.noteOverwritten(old, o.tips[id])
+}
+
+// noteOverwritten reports the entries of an old log that its successor lacks.
+func (o *Observer) noteOverwritten(old, next *link) {
+	var entries int64
+	for ; old != nil; old = old.parent {
+		if next = next.upTo(old.Index); next == old {
+			break
+		}
+		if !old.overwritten {
+			old.overwritten = true
+			entries++
+		}
+	}
+	if entries > 0 && o.Overwritten != nil {
+		o.Overwritten(entries)
 	}
 }
 
