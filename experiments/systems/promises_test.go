@@ -43,6 +43,12 @@ var promised = map[string]struct {
 
 	"dynamodb-2015": {replications: 1, long: 6},
 	"github-2018":   {replications: 1, long: 6},
+
+	"election":            {replications: 2, long: 40},
+	"leases":              {replications: 2, long: 30},
+	"pre-vote":            {replications: 1, long: 15},
+	"quorum-in-the-world": {replications: 2, long: 10},
+	"raft":                {replications: 2, long: 20},
 }
 
 // What the lessons say comes out: in one world of each scenario, and in many

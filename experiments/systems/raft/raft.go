@@ -2,6 +2,7 @@ package raft
 
 import (
 	"cmp"
+	"embed"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,6 +17,9 @@ import (
 	"nines/sim/dist"
 )
 
+//go:embed lessons references
+var files embed.FS
+
 // Kind is the key–value store on Raft.
 func Kind() *experiments.System {
 	return &experiments.System{
@@ -26,6 +30,7 @@ func Kind() *experiments.System {
 		Usual:    []string{"invariants(%s)", "lost(%s)", "leaderless(%s)", "terms(%s)"},
 		Events:   Events(),
 		Measures: Measures(),
+		Files:    files,
 		New:      func() experiments.Options { return new(Options) },
 	}
 }

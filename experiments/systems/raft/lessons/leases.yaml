@@ -1,0 +1,51 @@
+title: May a leader answer reads without asking anybody?
+conclusion: "A lease cut reads from {index: latency(readers, p50, before cut)} to {lease: latency(readers, p50, before cut)}. But with a slow clock, a deposed leader kept answering: {slow-clock: stale(readers, during cut)} of its answers in the cut were stale."
+lesson: |
+  A leader may have been replaced without knowing it. If it then answers a read from
+  its own data, it misses the writes of its successor.
+
+  The leader and the readers are at A. The writers are at B. For three seconds, A is
+  cut off, and B and C elect a new leader. Time-outs are 1 to 1.3 s.
+
+  index       Before each answer, the leader checks with a majority that it still
+              leads (read index). This is always safe, and costs a round trip.
+  lease       Followers promise not to vote for 1 s after a heartbeat. So the leader
+              answers alone for 900 ms. It stops before there can be a successor.
+  slow-clock  The same lease, but the leader's clock runs at half speed. Its 900 ms
+              last 1.8 s. No quartz is that bad, but the clock of a virtual machine
+              can stand still while the machine is suspended.
+  long-lease  All clocks are right, but the lease of 2.5 s outlasts the promise.
+
+  Writes are safe in all four, because they need a majority. A lease makes reads
+  depend on the speed of clocks (Ongaro 2014, §6.4.1). Check-quorum is off here. It
+  would end the long lease early, but it trusts the same slow clock.
+
+sites: {A: 1, B: 1, C: 1}
+links: {default: "lognormal(10ms, 0.2)", local: "lognormal(500us, 0.2)"}
+systems:
+  store: {kind: raft, first: A, reads: lease, election: "uniform(1s, 1.3s)", heartbeat: 100ms, check-quorum: false}
+load:
+  readers: {at: A, calls: store, pinned: true, open: 50/s, reads: 100%, deadline: 200ms, to: 5s}
+  writers: {at: B, calls: store, open: 30/s, users: 1, reads: 0%, deadline: 300ms}
+faults:
+  cut: {partition: [A, B+C], at: 2s, for: 3s}
+measure:
+  from: 500ms
+  to: 5s
+  report: ["latency(readers, p50, before cut)", "stale(readers, during cut)", linearizable(store)]
+study:
+  variants:
+    index: {systems.store.reads: index}
+    lease: {}
+    slow-clock: {faults.clock: {clock-drift: A, ppm: -500000, at: 2s}}
+    long-lease: {systems.store.lease: 2.5s}
+  replications: 30
+  primary: stale(readers)
+expect:
+  index: [linearizable(store), "latency(readers, p50, before cut) >= 15ms"]
+  lease: [linearizable(store), "latency(readers, p50, before cut) <= 2ms"]
+  slow-clock: [not linearizable(store), lost(store) = 0]
+  long-lease: [not linearizable(store), lost(store) = 0]
+figures:
+  - {kind: timeline, y: stale(readers), by: variant, bucket: 200ms, title: Reads are stale if the lease outlasts the election}
+  - {kind: bars, y: "latency(readers, p50, before cut)", title: What a lease saves}

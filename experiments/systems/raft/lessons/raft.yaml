@@ -1,0 +1,50 @@
+title: A leader is cut off. What becomes of its writes?
+conclusion: "The old leader took {basic: amount(overwrite)} writes that it could not commit. The new leader overwrote them all. Acknowledged writes that were lost: {basic: lost(store)}."
+lesson: |
+  A Raft leader appends each write to its log and sends it to the followers. When
+  a majority has the entry, it is committed. Only then does the client get an answer.
+
+  The leader and one follower are at site A, and three followers are at B. For three
+  seconds, the sites cannot reach each other. This is the story of the logs. Each
+  digit is an entry, and shows the term in which it was written.
+
+                    at A           at B
+    before the cut  1 1 1          1 1 1        all entries are committed
+    A goes on       1 1 1 1 1      1 1 1        two of five are no majority
+    B elects        1 1 1 1 1 1    1 1 1 2 2    three of five commit in term 2
+    the cut ends    1 1 1 2 2 2    1 1 1 2 2 2  A takes the log of term 2
+
+  For a while, two members believe that they lead. This is safe, because only one
+  can commit. The overwritten entries were never acknowledged. Their clients timed
+  out, and cannot know whether the writes happened.
+
+  basic         The old leader takes writes until it hears of the new term.
+  check-quorum  It steps down when it has heard no majority for a time-out. It
+                refuses later writes, so few entries are overwritten.
+
+  The lesson split-brain shows a store that does not wait for a majority.
+
+sites: {A: 2, B: 3}
+links: {default: "lognormal(5ms, 0.2)", local: "lognormal(500us, 0.2)"}
+systems:
+  store: {kind: raft, first: A1, check-quorum: false}
+load:
+  left: {at: A, calls: store, open: 40/s, reads: 0%, keys: uniform(10), deadline: 300ms}
+  right: {like: left, at: B, reads: 50%, users: 1}
+faults:
+  cut: {partition: [A, B], at: 2s, for: 3s}
+measure:
+  to: 7s
+  report: [amount(overwrite), lost(store), "yield(left, during cut)", "yield(right, during cut)"]
+study:
+  variants:
+    basic: {}
+    check-quorum: {systems.store.check-quorum: true}
+  replications: 20
+  primary: amount(overwrite)
+expect:
+  basic: [amount(overwrite) >= 30, lost(store) = 0, linearizable(store), invariants(store), "yield(right, during cut) >= 60%"]
+  check-quorum: [amount(overwrite) <= 20, lost(store) = 0, linearizable(store), invariants(store)]
+figures:
+  - {kind: timeline, y: yield, by: load, variants: basic, bucket: 250ms, title: Only the majority commits}
+  - {kind: bars, y: amount(overwrite), title: Entries that the new leader overwrote}
