@@ -75,10 +75,10 @@ func (d *empirical) hazard() func(float64) float64 {
 }
 
 func (d *lifetimes) hazard(x float64) float64 {
-	if i := upTo(d.ages, x); i > 0 {
-		return HazardOf(d.failed[i-1]) + max(0, x-d.longest)/d.rest
+	if x < d.longest {
+		return HazardOf(interpolate(d.ages, d.failed, x))
 	}
-	return max(0, x-d.longest) / d.rest
+	return HazardOf(1-d.alive) + (x-d.longest)/d.rest
 }
 
 func (m *mixture) hazard() func(float64) float64 {

@@ -2,6 +2,7 @@ package dist
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
@@ -19,16 +20,18 @@ var lifetimesDescription = Description{
 	},
 	Yields: Time,
 	Sentence: "How long things live, from records of which most are still alive. What has not failed yet counts for as long as it was in use (Kaplan and Meier, 1958). " +
-		"Things fail at the recorded ages, until the records end or too few are left to stand for the survivors. What is older is assumed to fail at the average rate of the whole file: its failures, divided by all times in use together. " +
+		"Failures are spread evenly between recorded ages, a few at a time, so that disks do not fail at the same instant. This goes on until the records end or too few are left to stand for the survivors. What is older is assumed to fail at the average rate of the whole file: its failures, divided by all times in use together. " +
 		"All disks are new when a run begins. A file with a row for each disk and day must first be reduced to the last row of each disk. " + aboutFiles,
 	Example: `lifetimes("drives.csv", "hours", h, "failed")`,
 }
 
-// lifetimes has the steps of the estimate by Kaplan and Meier.
+// lifetimes joins points of the estimate by Kaplan and Meier with straight lines. Its
+// steps would let the disks of an array fail together. So would a steep line between two
+// failures that are close by chance. Therefore a line spans about √n of the n failures.
 type lifetimes struct {
 	Table
 	rows
-	ages    []float64 // at which something failed, from young to old
+	ages    []float64 // of the points, from 0 to longest
 	failed  []float64 // by age: the share that has failed up to then
 	alive   float64   // the share that gets older than all of them
 	longest float64   // age up to which the records decide
@@ -59,6 +62,8 @@ func newLifetimes(t *table) (Distribution, error) {
 	}
 	slices.SortFunc(lives, byValue)
 	d := &lifetimes{Table: t.Table, rows: t.rows, alive: 1, rest: sum / float64(failures), over: failures}
+	d.ages, d.failed = []float64{0}, []float64{0}
+	span, spanned := Saturate(math.Sqrt(float64(failures))), int64(0)
 	for i, older := 0, records; i < len(lives); {
 		age, atRisk, ended := lives[i].value, older, int64(0)
 		if atRisk < atRiskLeast && d.alive*float64(records) > float64(atRiskLeast*atRisk) {
@@ -67,22 +72,36 @@ func newLifetimes(t *table) (Distribution, error) {
 		for d.longest = age; i < len(lives) && lives[i].value == age; i++ {
 			ended, older = ended+lives[i].failed, older-lives[i].rows
 		}
-		if ended > 0 {
-			left := float64(d.alive * (float64(atRisk-ended) / float64(atRisk)))
-			d.mean += float64((d.alive - left) * age)
-			d.alive = left
-			d.ages, d.failed = append(d.ages, age), append(d.failed, 1-left)
+		d.alive = float64(d.alive * (float64(atRisk-ended) / float64(atRisk)))
+		if spanned += ended; ended > 0 && spanned >= min(span, older/2) { // the oldest are far apart
+			d.addPoint()
+			spanned = 0
 		}
 	}
+	d.addPoint()
 	d.mean += float64(d.alive * (d.longest + d.rest))
 	return d, nil
+}
+
+// addPoint extends the lines to the longest age so far.
+func (d *lifetimes) addPoint() {
+	last := len(d.ages) - 1
+	d.mean += float64((1 - d.alive - d.failed[last]) * (d.ages[last] + d.longest) / 2)
+	d.ages, d.failed = append(d.ages, d.longest), append(d.failed, 1-d.alive)
+}
+
+// interpolate returns the height at x of the lines through some points. xs is sorted, and x is
+// at least its first value and below its last.
+func interpolate(xs, ys []float64, x float64) float64 {
+	i := upTo(xs, x)
+	return ys[i-1] + (ys[i]-ys[i-1])*(x-xs[i-1])/(xs[i]-xs[i-1])
 }
 
 // Sample inverts the estimate: one draw a sample.
 func (d *lifetimes) Sample(s *sim.Stream) float64 {
 	share := s.Float64()
-	if i, _ := slices.BinarySearch(d.failed, share); i < len(d.failed) {
-		return d.ages[i]
+	if share < 1-d.alive {
+		return interpolate(d.failed, d.ages, share)
 	}
 	return d.longest - float64(d.rest*Log((1-share)/d.alive))
 }
@@ -94,10 +113,7 @@ func (d *lifetimes) Mean() float64 { return d.mean }
 func (d *lifetimes) remarks() []string {
 	rate := fmt.Sprintf("%d of %s failed, %s for each year in use", d.over, words.Count(d.all-d.left, "record"), percent(year/d.rest))
 	if d.longest > year {
-		first := 0.0
-		if i, _ := slices.BinarySearch(d.ages, year); i > 0 {
-			first = d.failed[i-1]
-		}
+		first := interpolate(d.ages, d.failed, year)
 		rate += fmt.Sprintf("; a run begins with new ones, of which %s fail in the first year", percent(first))
 	}
 	told := append(d.rows.remarks(), rate)

@@ -84,21 +84,21 @@ func TestLifetimes(t *testing.T) {
 		}
 		return float64(n) / sampleSize
 	}
-	// A quarter fails at 100 h; of the rest, of which one was last seen at 300 h,
-	// half fail at 400 h. What lives longer than 600 h dies once in 1400 h / 2.
+	// A quarter fails by 100 h; of the rest, of which one was last seen at 300 h,
+	// half fail by 400 h. What lives longer than 600 h dies once in 1400 h / 2.
 	d := read("100,1\n300,0\n400,1\n600,0\n")
-	for until, want := range map[time.Duration]float64{99: 0, 100: 0.25, 399: 0.25, 400: 0.625, 600: 0.625, 1300: 1 - 0.375/math.E} {
+	for until, want := range map[time.Duration]float64{40: 0.1, 100: 0.25, 300: 0.5, 400: 0.625, 600: 0.625, 1300: 1 - 0.375/math.E} {
 		if got := share(d, until*time.Hour); math.Abs(got-want) > 0.01 {
 			t.Errorf("%.3f fail within %d h, want %.3f", got, until, want)
 		}
 	}
-	if want := 0.25*100 + 0.375*400 + 0.375*(600+700); math.Abs(d.Mean()/float64(time.Hour)-want) > 1e-6 {
+	if want := 0.25*50 + 0.375*250 + 0.375*(600+700); math.Abs(d.Mean()/float64(time.Hour)-want) > 1e-6 {
 		t.Errorf("the mean is %v, want %v h", time.Duration(d.Mean()), want)
 	}
 	if got := share(read(strings.Repeat("100,0\n", 99)+"200,1\n"), 200*time.Hour); got > 0.02 {
 		t.Errorf("%.3f fail within 200 h, because the oldest of 100 did", got)
 	}
-	if all := read("1,1\n2,yes\n3,TRUE\n4,failed\n"); all.Mean() != 2.5*float64(time.Hour) {
+	if all := read("1,1\n2,yes\n3,TRUE\n4,failed\n"); all.Mean() != 2*float64(time.Hour) {
 		t.Errorf("if all have failed, the mean is %v", time.Duration(all.Mean()))
 	}
 	if _, err := ReadCSV(strings.NewReader("h,f\n1,0\n2,0\n"), Table{File: "f.csv", Column: "h", Unit: "h", Failed: "f"}); err == nil || !strings.Contains(err.Error(), "none of 2 records has failed") {

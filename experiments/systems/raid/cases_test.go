@@ -34,12 +34,17 @@ func mean(t *testing.T, name, measure string, runs uint64, settings ...string) (
 }
 
 // Disks that are still alive count. The file has 18 failures in 787 years of use,
-// but only 2 in the first year of a disk, with about 370 at risk.
+// but few of them are early: the fourth is at 16,293 h, when 1.478 % have failed.
 func TestCaseOfCensoredLifetimes(t *testing.T) {
-	const runs, want = 1000, 20 * 2.0 / 370
+	const runs, want = 1000, 20 * 0.01478 * 8760 / 16293
 	got, f := mean(t, "lifetimes.yaml", "count(failure)", runs)
 	if math.Abs(got-want) > 3*math.Sqrt(want/runs) {
 		t.Errorf("%v of 20 new disks fail in a year, want %.3f", got, want)
+	}
+	// Four of 20 must be missing at once: 4 C(20, 4) λ⁴ repair³ in a year.
+	loss := 4 * 4845 * math.Pow(want/20, 4) * math.Pow(3.0/365, 3)
+	if _, f := mean(t, "lifetimes.yaml", "P(loss)", 0); math.Abs(estimated(t, f, 1)[0].Interval.Value/loss-1) > 0.05 {
+		t.Errorf("P(loss) is %v, want %.3g", estimated(t, f, 1)[0].Interval, loss)
 	}
 	if told := strings.Join(f.Remarks, "\n"); !strings.Contains(told, "18 of 400 records failed, 2.3% for each year") {
 		t.Errorf("the remarks are %q", told)

@@ -49,8 +49,8 @@ func (o *options) Rarity(s *experiments.Scenario, p *experiments.Placed, event s
 	if sampler == nil {
 		return nil, errors.New("importance sampling does not know this distribution")
 	}
-	if life := wear.Life.String(); strings.Contains(life, "lifetimes(") || strings.Contains(life, "empirical(") {
-		r.Caveat = "disks fail only at the recorded ages, and so may fail at one instant: with few recorded failures this overstates losses, so try an exponential life too"
+	if strings.Contains(wear.Life.String(), "empirical(") {
+		r.Caveat = "disks fail only at the recorded ages, and so may fail at one instant: with few recorded failures this overstates losses, so use lifetimes() instead"
 	}
 	// Where groups share a disk, one failure may be two losses.
 	r.Counts = o.renew && int64(len(slices.Concat(m.Shape.Groups...))) == o.Disks
