@@ -42,6 +42,7 @@ func (s *Study) drawAlone(r *risk, count int64) {
 		draws := key.At(0, uint64(r.drawn))
 		r.drawn++
 		in := s.draw(r, 0, 0, &draws)
+		r.repairs += in.blows[0].For.Seconds()
 		which, length := sort{first: r}, in.to
 		for _, b := range in.blows[1:] {
 			if b.Fault == r.Fault && r.Together > 0 || b.Fault.Chance != nil && !isRescue(b.Fault) {

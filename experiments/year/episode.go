@@ -2,6 +2,7 @@ package year
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"time"
 
@@ -14,7 +15,8 @@ type episode struct {
 	incidents   []incident
 	length      float64 // for which all are in force
 	replication uint64
-	doubted     bool // an outage must last especially long before the rest of it is skipped
+	doubted     bool          // an outage must last especially long before the rest of it is skipped
+	settle      time.Duration // how long after its faults have come together they can still begin to do harm
 	outcome
 }
 
@@ -63,8 +65,11 @@ func (s *Study) simulate(e *episode) (err error) {
 			var o outcome
 			o, err = s.playLongEnough(e, t.from, t.to)
 			e.bad, e.lost, e.work = e.bad+float64(t.sign*o.bad), e.lost+float64(t.sign*o.lost), e.work+o.work
-			e.collapsed = e.collapsed || o.collapsed
+			e.collapsed, e.woke = e.collapsed || o.collapsed, max(e.woke, o.woke)
 		}
+	}
+	if math.Abs(e.bad) < 1e-9 { // left by rounding
+		e.bad = 0
 	}
 	return err
 }
@@ -110,6 +115,7 @@ func (s *Study) play(e *episode, from, to int, p pace) (outcome, error) {
 	strikes := func(c change) bool { return c.incident >= from && c.incident < to }
 	matters := func(c change) bool { return !isRescue(c.Fault) && (strikes(c) || s.normal.bad > 0) }
 	var inForce []change
+	marked := 0 // blows that would be in force if all incidents struck
 	ends := make([]func(), len(changes)/2)
 	for i, c := range changes {
 		w.as(c, func() {
@@ -122,9 +128,17 @@ func (s *Study) play(e *episode, from, to int, p pace) (outcome, error) {
 				}
 			}
 		})
-		left := experiments.Endless
+		if c.ends {
+			marked--
+		} else {
+			marked++
+		}
+		p, left := p, experiments.Endless
+		if marked >= min(2, len(e.incidents)) {
+			p.serving = max(p.serving, e.settle)
+		}
 		if i+1 < len(changes) {
-			left = changes[i+1].at - c.at
+			left = min(changes[i+1].at-c.at, left-1)
 		}
 		if slices.ContainsFunc(inForce, func(c change) bool { return c.Fault.Kind.Gradual }) {
 			w.run(left)

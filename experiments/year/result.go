@@ -73,8 +73,15 @@ func (s *Study) total() (total sum, unseen float64) {
 func (s *Study) Result(confidence float64) *Result {
 	total, unseen := s.total()
 	bad := total.interval(confidence)
-	above := bad.High - bad.Value
-	bad.High = stats.Round(bad.Value + math.Sqrt(float64(above*above)+s.untried()))
+	above, waiting := bad.High-bad.Value, 0.0
+	for _, r := range s.rows {
+		if hidden := s.untried(r); len(r.episodes) == 0 {
+			waiting += hidden
+		} else {
+			above = math.Sqrt(float64(above*above) + float64(hidden*hidden))
+		}
+	}
+	bad.High = stats.Round(bad.Value + above + waiting)
 	bad = bad.within(0, Minutes)
 	good := func(minutes float64) float64 { return 1 - minutes/Minutes }
 	result := &Result{
@@ -88,6 +95,9 @@ func (s *Study) Result(confidence float64) *Result {
 		row := Risk{
 			Name: r.String(), Meeting: r.many || r.second != nil, PerYear: stats.Round(s.perYear(r)), BadMinutes: t.interval(confidence),
 			Share: stats.Round(t.value / cmp.Or(result.Budget, bad.Value, 1)), Episodes: int64(len(r.episodes)),
+		}
+		if t.value != 0 || row.Episodes == 0 {
+			row.BadMinutes.High = max(row.BadMinutes.High, stats.Round(t.value+s.untried(r)))
 		}
 		if !slices.ContainsFunc(r.episodes, func(e episode) bool { return e.bad < 0 }) {
 			row.BadMinutes = row.BadMinutes.within(0, math.Inf(1))
@@ -104,20 +114,6 @@ func (s *Study) Result(confidence float64) *Result {
 	}
 	slices.SortStableFunc(result.Risks, func(a, b Risk) int { return cmp.Compare(b.BadMinutes.Value, a.BadMinutes.Value) })
 	return result
-}
-
-// untried returns the square of the bad minutes that meetings with few episodes may hide. Often
-// a meeting does harm only if it hits the leader, and the first episodes may all miss it.
-func (s *Study) untried() (square float64) {
-	const few = 16
-	for _, r := range s.rows {
-		if n := float64(len(r.episodes)); n < few && (r.many || r.second != nil) {
-			t, _ := s.estimate(r)
-			hidden := max(0, s.stake(r)-t.value) * 3 / (n + 3)
-			square += float64(hidden * hidden)
-		}
-	}
-	return square
 }
 
 // interval is Student's, made longer on the side of the skew by the first term of the

@@ -34,6 +34,10 @@ type risk struct {
 	turns   int64   // targets that it hits one by one
 	sources int64   // schedules: one, or one for each target
 	perYear float64 // of all sources
+	variety float64 // episodes until each of its targets has most likely been hit
+
+	longTail bool    // rare repairs are so long that draws do not show their mean
+	repairs  float64 // the sum of those that were drawn alone
 
 	settle time.Duration // how long after a change it can still begin to do harm
 	memory float64       // how long after its end the system can still differ
@@ -64,7 +68,13 @@ func (s *Study) findRisks() error {
 		repaired, detailed := f.Harm.(experiments.Repaired)
 		switch {
 		case f.Off():
+		case !counts && f.IsAlways(s.scenario.Window) && f.Kind.Gradual && f.Kind.Downs:
+			return refuse("the fault %s never ends, and its harm comes too late for an episode. Write what it does as a risk, "+
+				"such as {kill: each(web), life: exponential(1d), repair: 5s}", f.Name)
 		case !counts && f.IsAlways(s.scenario.Window):
+			if f.Kind.Gradual {
+				s.remark("The fault %s begins anew in each episode, so its harm does not build up over the year.", f.Name)
+			}
 			s.stage.Faults = append(s.stage.Faults, *f)
 		case !counts && f.Until != 0:
 			s.remark("The fault %s is left out, because it stops coming (until).", f.Name)
@@ -72,15 +82,32 @@ func (s *Study) findRisks() error {
 			s.remark("The fault %s is left out, because it has no rate (life or every).", f.Name)
 		case !ends && !f.Kind.Instant || math.IsInf(length, 1):
 			return refuse("the fault %s never ends, or its mean length is infinite; a year has no number without repair, such as repair: exponential(1h)", f.Name)
+		case length/1e9 > 10*seconds:
+			return refuse("the fault %s lasts for more than 10 years, which is too long for an episode", f.Name)
 		case detailed && (repaired.Repair().Serial || repaired.Repair().Delivery != nil):
 			return refuse("the repairs of %s wait for each other or for spares, and year cannot lay that out; nines run computes P(loss) for it", f.Name)
 		case f.Target.Rolling && f.Stagger == 0:
 			return refuse("the fault %s rolls over its machines only once; for a weekly release write every: 7d, stagger: 1m", f.Name)
 		case f.Follows == "":
-			s.risks = append(s.risks, newRisk(f, w.Turns(f)))
+			s.risks = append(s.risks, newRisk(f, w))
 		}
 	}
+	return s.checkRisks()
+}
+
+// checkRisks refuses rates that a calendar cannot hold, and says what is only roughly known.
+func (s *Study) checkRisks() error {
+	const overlapMax = 100 // strikes of one schedule
 	for _, r := range s.risks {
+		if length, _ := r.Length(); r.Every != nil && length > overlapMax*r.Every.Mean() {
+			return refuse("the fault %s strikes more than %d times before its first strike is over; make it shorter or rarer", r.Name, overlapMax)
+		}
+		if r.longTail {
+			s.remark("A few repairs of %s are extremely long. Faults that meet them may cost more than the interval says.", r.Name)
+		}
+		if _, disks := r.Harm.(experiments.Repaired); disks {
+			s.remark("Episodes do not wait for the rebuilds after %s. For the chance of a loss, use P(loss) with nines run.", r.Name)
+		}
 		if !(r.perYear > 0 && r.perYear < math.Inf(1)) {
 			return refuse("the fault %s has no rate: it hits nobody, or the mean time between its strikes is zero or infinite", r.Name)
 		}
@@ -88,11 +115,18 @@ func (s *Study) findRisks() error {
 	return nil
 }
 
-func newRisk(f *experiments.Fault, turns int64) *risk {
-	r := &risk{Fault: f, turns: turns, sources: 1}
+func newRisk(f *experiments.Fault, w *experiments.World) *risk {
+	r := &risk{Fault: f, turns: w.Turns(f), sources: 1}
 	if f.Target.Each {
-		r.sources = turns
+		r.sources, r.variety = r.turns, float64(r.turns)
 	}
+	for _, g := range f.Target.Groups {
+		if g.Random > 0 {
+			all := experiments.Target{Each: true, Components: f.Target.Components, Groups: []experiments.Selector{{Name: g.Name}}}
+			r.variety = 5 * float64(w.Turns(&experiments.Fault{Target: all})) / float64(g.Random)
+		}
+	}
+	r.longTail = f.Mend != nil && dist.Deviation(f.Mend) > 10*f.Mend.Mean()
 	cycle, _ := f.Length()
 	if f.Life != nil {
 		cycle += f.Life.Mean()
@@ -147,6 +181,9 @@ func (s *Study) setTimes() {
 	const requestsPerStep, requestsWatched = 20, 200_000
 	s.step = max(2*time.Second, span(requestsPerStep/s.rate))
 	s.warmUp = max(s.warmUp, 2*s.step)
+	if s.rate < 1 {
+		s.remark("The load has less than one request a second. If the real load is higher, write that: a thin load gives another number.")
+	}
 	slowest, path := s.lag, "the deadline"
 	for _, i := range s.counted { // each user may have to fail once before it turns elsewhere
 		l := &s.stage.Loads[i]

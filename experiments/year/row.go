@@ -3,6 +3,7 @@ package year
 import (
 	"math"
 	"slices"
+	"time"
 
 	"nines/experiments"
 	"nines/sim"
@@ -79,8 +80,9 @@ func (s *Study) take(r *row, n int) []episode {
 	n = min(n, len(r.waiting))
 	first := uint64(s.key("year.replication", r.String())) >> 24
 	doubted := r.alone() && !slices.ContainsFunc(r.episodes, func(e episode) bool { return e.lasted })
+	settle := s.settle(r)
 	for _, e := range r.waiting[:n] {
-		e.doubted = doubted
+		e.doubted, e.settle = doubted, settle
 		e.replication = first + uint64(len(r.episodes))
 		if r.alone() && r.first.Target.Each { // machines take turns, so that none is overlooked
 			for i, b := range e.incidents[0].blows {
@@ -94,6 +96,24 @@ func (s *Study) take(r *row, n int) []episode {
 	return r.episodes[len(r.episodes)-n:]
 }
 
+// settle returns how late the incidents of a row can begin to do harm. Behind a cache, two faults
+// may do that late although each alone does none. Only episodes that are long enough can show it.
+func (s *Study) settle(r *row) (d time.Duration) {
+	needed := 6
+	if r.alone() {
+		needed = 3
+	}
+	for _, e := range r.episodes {
+		if d = max(d, 2*e.woke); e.length >= s.patience.Seconds() {
+			needed--
+		}
+	}
+	if needed > 0 {
+		return s.patience
+	}
+	return min(d, s.patience)
+}
+
 // perYear returns how many incidents of the row a year has.
 func (s *Study) perYear(r *row) float64 {
 	switch k := r.first; {
@@ -105,6 +125,16 @@ func (s *Study) perYear(r *row) float64 {
 	return r.count / (s.calendar.now / seconds)
 }
 
+// length returns the mean length of the row's incidents. Draws from a long tail fall short of
+// their mean, so what they lack is added.
+func (r *row) length() float64 {
+	mean := r.lengths / max(1, r.count)
+	if k := r.first; r.alone() && r.along == nil && k.longTail {
+		mean += k.Mend.Mean()/1e9 - k.repairs/float64(k.drawn)
+	}
+	return mean
+}
+
 // fit is a line through the bad seconds of a row's episodes, over their lengths.
 type fit struct {
 	mean   float64   // of all incidents of the row
@@ -113,7 +143,7 @@ type fit struct {
 }
 
 func (r *row) fit() (f fit) {
-	n, length := float64(len(r.episodes)), r.lengths/max(1, r.count)
+	n, length := float64(len(r.episodes)), r.length()
 	var x, y, xx, xy float64
 	for _, e := range r.episodes {
 		d := e.length - length
@@ -168,7 +198,26 @@ func (s *Study) estimate(r *row) (t sum, calendar float64) {
 
 // stake returns how many minutes a year the incidents of a row are in force.
 func (s *Study) stake(r *row) float64 {
-	return s.perYear(r) * (r.lengths/max(1, r.count) + s.step.Seconds()) / 60
+	return s.perYear(r) * (r.length() + min(s.step.Seconds(), 60)) / 60
+}
+
+// untried returns the bad minutes that a row with few episodes may hide. Often a fault does harm
+// only if it hits the leader, and the first episodes may all miss it. Or it is so short that
+// hardly any request has met it. Or its rare long repairs have not come up.
+func (s *Study) untried(r *row) float64 {
+	const fewMeetings, fewRequests = 16, 20
+	n := float64(len(r.episodes))
+	if r.alone() && n < r.first.variety || n < fewMeetings && (r.many || r.second != nil) {
+		t, _ := s.estimate(r)
+		return max(0, s.stake(r)-t.value) * 3 / (n + 3)
+	}
+	if met := float64(n * s.rate * r.length()); r.alone() && met < fewRequests {
+		return s.perYear(r) * r.length() / 60 / max(1, met/3)
+	}
+	if slices.ContainsFunc(r.episodes, func(e episode) bool { return e.length >= 0.99*r.length() }) {
+		return 0
+	}
+	return float64(s.stake(r) * max(0, 1-math.Abs(r.fit().slope)))
 }
 
 // unseen returns the bad minutes a year that collapses could cost which no episode has shown.

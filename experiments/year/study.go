@@ -165,17 +165,29 @@ func (s *Study) round(work int64) error {
 	}
 	s.did(incidents / 2)
 	more := s.allocate(float64(work - incidents/2))
-	return s.simulateAll(func(r *row) int {
-		least := 2
-		if r.alone() {
-			least = max(12, int(min(r.first.sources, 100)))
-		}
-		return max(more[r], least-len(r.episodes))
-	})
+	return s.simulateAll(func(r *row) int { return max(more[r], s.least(r)-len(r.episodes)) })
+}
+
+// least returns how many episodes a row gets in any case. Where episodes are costly, a meeting
+// that cannot matter for the goal waits until its doubt is the largest.
+func (s *Study) least(r *row) int {
+	switch share := s.stake(r) / s.budget(); {
+	case r.alone():
+		return max(12, int(min(r.first.sources, 100)))
+	case r.sort == sort{} || s.Goal == 0:
+	case share > 0.01:
+		return 5
+	case share < 0.005 && s.Work() > WorkPerSecond/2:
+		return 0
+	}
+	return 2
 }
 
 // allocate divides work among the rows, piece by piece, to where it takes away the most doubt.
 func (s *Study) allocate(work float64) map[*row]int {
+	if work <= 0 {
+		return nil
+	}
 	type need struct{ n, cost, variance, hidden float64 } // variance and hidden minutes of one episode
 	needs := make([]need, len(s.rows))
 	total, unseen := s.total()
@@ -186,8 +198,14 @@ func (s *Study) allocate(work float64) map[*row]int {
 	for i, r := range s.rows {
 		t, calendar := s.estimate(r)
 		n, hidden := float64(len(r.episodes)), float64(weight*s.unseen(r))
-		if !r.alone() && n > 0 { // the next episode may be the first in which the faults meet badly
+		if n == 0 { // a meeting takes several long runs
+			needs[i] = need{n: 1, cost: 10 * float64(s.rows[0].episodes[0].work), hidden: s.stake(r)}
+			continue
+		}
+		if !r.alone() { // the next episode may be the first in which the faults meet badly
 			hidden += 2 * s.stake(r) / n
+		} else {
+			hidden += s.untried(r)
 		}
 		if r.sort == (sort{}) {
 			hidden = float64(0.02*Minutes) / (n * s.rate * s.patience.Seconds())
@@ -203,14 +221,14 @@ func (s *Study) allocate(work float64) map[*row]int {
 		best, most := -1, 0.0
 		for i, k := range needs {
 			gain := (k.variance + 2*k.hidden*k.hidden/k.n) / (k.n * k.n * k.cost)
-			if r := s.rows[i]; gain > most && more[r] < 3*len(r.episodes) && (more[r] < len(r.waiting) || r.sort == sort{}) {
+			if r := s.rows[i]; gain > most && more[r] < max(1, 3*len(r.episodes)) && (more[r] < len(r.waiting) || r.sort == sort{}) {
 				best, most = i, gain
 			}
 		}
 		if best < 0 {
 			break
 		}
-		piece := math.Ceil(needs[best].n / 50)
+		piece := max(math.Ceil(needs[best].n/50), 3-needs[best].n)
 		more[s.rows[best]] += int(dist.Saturate(piece))
 		needs[best].n += piece
 		work -= float64(piece * needs[best].cost)

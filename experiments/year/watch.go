@@ -106,6 +106,7 @@ func (w *watch) pass(left time.Duration, p pace, repaired bool) (quiet bool) {
 	w.run(min(left, w.lag))
 	left -= w.lag
 	var before window
+	var wandering time.Duration
 	for since := time.Duration(0); left > 0 && w.err == nil; {
 		length := min(left, max(w.step, since/4))
 		now := w.run(length)
@@ -113,6 +114,9 @@ func (w *watch) pass(left time.Duration, p pace, repaired bool) (quiet bool) {
 		failing := now.worse(w.normal)
 		if failing || now.bad > 0 && w.normal.bad == 0 { // failures that die away have gaps
 			p.serving = max(p.serving, min(5*since/2, w.patience))
+		}
+		if !failing && !repaired {
+			wandering = max(wandering, w.relaxation(before, now))
 		}
 		if failing && !before.worse(w.normal) {
 			w.woke = max(w.woke, since)
@@ -126,7 +130,7 @@ func (w *watch) pass(left time.Duration, p pace, repaired bool) (quiet bool) {
 			w.tail = max(w.tail, since)
 		}
 		switch {
-		case !steady || since < p.serving || failing && since < p.failing:
+		case !steady || since < p.serving || failing && since < p.failing || since < wandering && now.share() < 1:
 		case !last:
 			w.skip(left, length)
 			w.lasted = w.lasted || failing
@@ -139,6 +143,24 @@ func (w *watch) pass(left time.Duration, p pace, repaired bool) (quiet bool) {
 		}
 	}
 	return false
+}
+
+// relaxation returns for how long a system must be watched that was slower than normal in two
+// windows. A queue that is barely overloaded looks steady for long, because it wanders more than
+// it grows. With q requests in it (Little's law), it needs many times q² arrivals to show its way.
+func (s *Study) relaxation(before, now window) time.Duration {
+	a, varianceA := before.meanLatency()
+	b, varianceB := now.meanLatency()
+	normal, _ := s.normal.meanLatency()
+	if before.worse(s.normal) || min(a, b) < 2*normal {
+		return 0
+	}
+	queue := s.rate * min(a, b)
+	d := span(min(50*queue*queue, 50_000) / s.rate)
+	if math.Abs(a-b) <= max(4*math.Sqrt(varianceA+varianceB), min(a, b)/20) { // it may only be farther away
+		return min(d, 5*s.step)
+	}
+	return d
 }
 
 // skip counts a span of time at the rate of its beginning. It measures that rate anew, because

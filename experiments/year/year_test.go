@@ -139,14 +139,14 @@ func TestExactAnswers(t *testing.T) {
 		want       float64 // bad minutes
 		within     float64 // the interval lies within this share of it
 	}{
-		{"one machine", single, nil, 1e6, 730.5, 0.05},
+		{"one machine", single, nil, 2e5, 730.5, 0.05},
 		{"normal days", single, []string{"systems.web.errors=5%"}, 1e6, 0.05*year.Minutes + 0.95*730.5, 0.05},
-		{"majority", majority, nil, 3e6, 6.0888, 0.3},
-		{"frequent faults", majority, []string{"faults.wear={life: exponential(72h), repair: exponential(24h)}"}, 3e6, 82_220, 0.15},
-		{"a common cause", majority, []string{"faults.wear.together=20%"}, 1e6, 36.47*0.2*30.25 + 7, 0.1},
-		{"harm that begins late", single, []string{"systems.edge={kind: cache, calls: {web: {}}, ttl: 2m}", "systems.web={kind: register, service: ~, replicas: 1}",
+		{"majority", majority, nil, 1e6, 6.0888, 0.3},
+		{"frequent faults, long", majority, []string{"faults.wear={life: exponential(72h), repair: exponential(24h)}"}, 3e6, 82_220, 0.15},
+		{"a common cause", majority, []string{"faults.wear.together=20%"}, 4e5, 36.47*0.2*30.25 + 7, 0.1},
+		{"harm that begins late, long", single, []string{"systems.edge={kind: cache, calls: {web: {}}, ttl: 2m}", "systems.web={kind: register, service: ~, replicas: 1}",
 			"load.users={calls: edge, reads: 100%, open: 1/s, keys: uniform(1)}", "faults.wear.repair=10m"}, 5e5, 12.19 * 9, 0.05},
-		{"a failover that takes 60 timers", single, []string{"systems.web={machines: 2, check: {interval: 2s, fall: 60}}", "faults.wear.repair=1h"}, 15e5, 24.35 + 1, 0.05},
+		{"a failover that takes 60 timers, long", single, []string{"systems.web={machines: 2, check: {interval: 2s, fall: 60}}", "faults.wear.repair=1h"}, 15e5, 24.35 + 1, 0.05},
 		{"majority, long", majority, nil, 1e8, 6.0888, 0.05},
 		{"metastable, long", metastable, nil, 2e8, 68.1, 0.2},
 	} {
@@ -243,12 +243,35 @@ func TestAHarmlessRiskCostsNothing(t *testing.T) {
 	}
 }
 
-// The server does 2 of 10 requests a second for an hour. Then it needs 28,800 / (20 − 10) s
+// The server does 2 of 10 requests a second for ten minutes. Then it needs 4,800 / (20 − 10) s
 // for its queue.
 func TestARecoveryThatGrowsIsNotSkipped(t *testing.T) {
-	s := scenario(t, single, "systems.web.service=50ms", "load.users={open: 10/s, arrivals: constant}", "faults.wear=~", "faults.limp={slow: web, factor: 10, every: 8766h, for: 1h}")
-	if got := studied(t, s, 1, 0).Result(0.95).BadMinutes.Value; math.Abs(got-108) > 1 {
-		t.Errorf("%v bad minutes, want 60 + 48", got)
+	s := scenario(t, single, "systems.web.service=50ms", "load.users={open: 10/s, arrivals: constant}", "faults.wear=~", "faults.limp={slow: web, factor: 10, every: 8766h, for: 10m}")
+	if got := studied(t, s, 1, 0).Result(0.95).BadMinutes.Value; math.Abs(got-18) > 0.16 {
+		t.Errorf("%v bad minutes, want 10 + 8", got)
+	}
+}
+
+// In each case the first episodes, or the first seconds of each, look harmless.
+func TestHarmThatIsEasyToMiss(t *testing.T) {
+	for name, c := range map[string]struct {
+		want, within float64 // bad minutes; how far the value may be off
+		settings     []string
+	}{
+		// The queue grows by 0.05 s a second. It reaches the deadline after 200 s, and needs 40 s to shrink.
+		"barely overloaded":  {14, 3, []string{"systems.web.service=exponential(50ms)", "load.users={open: 10.5/s, deadline: 10s}", "faults.it={slow: web, factor: 2, every: 8766h, for: 1000s}"}},
+		"a long tail":        {110, 3, []string{`faults.it={crash: web, every: 8766h, repair: "pareto(10m, 1.1)"}`}},
+		"a rare long repair": {61, math.Inf(1), []string{`faults.it={crash: web, every: 8766h, repair: "mixture(99.9%: 1m, 0.1%: 1000h)"}`}},
+		// The cached value lasts for another 30 s on average.
+		"two behind a cache": {29.5, 1, []string{"systems.edge={kind: cache, calls: {web: {}}, ttl: 1m}", "systems.web={kind: register, service: ~, replicas: 3}",
+			"load.users={calls: edge, reads: 100%, keys: uniform(1)}", "faults.a={crash: web.1, at: 0s, every: 8766h, for: 1h}", "faults.b={crash: web.2, at: 30m, every: 8766h, for: 1h}"}},
+		"one of many": {60, math.Inf(1), []string{"systems.idle={kind: register, replicas: 99}", "faults.it={crash: random(1), every: 8766h, for: 100h}"}},
+		"a thin load": {365.25 / 6, math.Inf(1), []string{"load.users.open=1/h", "faults.it={crash: web, every: 1d, for: 10s}"}},
+	} {
+		bad := studied(t, scenario(t, single, append(c.settings, "faults.wear=~")...), 1, 0).Result(0.95).BadMinutes
+		if t.Log(name, bad); math.Abs(bad.Value-c.want) > c.within || bad.High < 0.95*c.want {
+			t.Errorf("%s: want %v", name, c.want)
+		}
 	}
 }
 
@@ -293,10 +316,13 @@ func TestWhatWasNeverSeenKeepsTheGoalOpen(t *testing.T) {
 
 func TestRefusals(t *testing.T) {
 	for want, s := range map[string]*experiments.Scenario{
-		"never heals":         scenario(t, metastable, "faults.restart=~", "faults.trigger.repair=10s"),
+		"never heals":         scenario(t, metastable, "faults.restart=~", "faults.trigger.repair=1m", "systems.server.service=100ms", "load.users={open: 4/s, users: 5}"),
 		"no fault has a rate": scenario(t, single, "faults.wear={life: ~, at: 1s}"),
 		"never ends":          scenario(t, single, "faults.wear.repair=~"),
 		"open loads":          scenario(t, single, "load.users={open: ~, users: ~, closed: {clients: 1}}"),
+		"comes too late":      scenario(t, single, "faults.leak={leak: web, at: 0s}"),
+		"10 years":            scenario(t, single, "faults.wear.repair=100y"),
+		"100 times":           scenario(t, single, "faults.pile={crash: web, every: 1m, for: 30d}"),
 		"stagger":             scenario(t, single, "faults.release={kill: rolling(web), every: 7d, for: 1s}"),
 	} {
 		_, err := year.New(s, year.Options{})

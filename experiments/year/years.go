@@ -65,7 +65,7 @@ func (s *Study) yearOf(r *row) func(*sim.Stream) float64 {
 // incidents that were not simulated count too: there are more of them, and longer ones.
 func (r *row) costs() (costs []float64) {
 	f := r.fit()
-	line := func(e episode) float64 { return f.mean + float64(f.slope*(e.length-r.lengths/max(1, r.count))) }
+	line := func(e episode) float64 { return f.mean + float64(f.slope*(e.length-r.length())) }
 	var off, spread float64
 	for _, e := range r.episodes {
 		costs = append(costs, e.bad)

@@ -21,6 +21,11 @@ func Deviation(d Distribution) float64 {
 	case *weibull:
 		mean := gammaFunction(1 + 1/d.shape)
 		return d.scale * math.Sqrt(gammaFunction(1+2/d.shape)-float64(mean*mean))
+	case *pareto:
+		if d.alpha <= 2 {
+			return math.Inf(1)
+		}
+		return d.Mean() / math.Sqrt(d.alpha*(d.alpha-2))
 	case *gamma:
 		return d.scale * math.Sqrt(d.shape)
 	case *mixture:
