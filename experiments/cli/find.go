@@ -1,10 +1,8 @@
 package cli
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -18,7 +16,6 @@ import (
 	"nines/experiments/report"
 	"nines/experiments/stats"
 	"nines/experiments/year"
-	"nines/plots"
 	"nines/sim"
 	"nines/sim/dist"
 
@@ -31,12 +28,11 @@ type searching struct {
 	options  find.Options
 	settings []string
 	budget   time.Duration
-	formats  []figures.Format
-	into     string
+	folder   answerFolder
 }
 
 func (a *app) findCommand() *cobra.Command {
-	f := &searching{app: a, formats: figures.Kept, options: find.Options{Seed: 1, Zone: 0.1, Rescue: 30 * time.Minute}}
+	f := &searching{app: a, folder: answerFolder{formats: figures.Kept}, options: find.Options{Seed: 1, Zone: 0.1, Rescue: 30 * time.Minute}}
 	command := &cobra.Command{
 		Use:   "find SCENARIO",
 		Short: "Find the cheapest design that meets a goal",
@@ -65,8 +61,8 @@ undecided. nines explain finding has a whole example.`,
 	flags.Var(budgetFlag(&o.Rescue), "rescue", "how long a collapse that was never seen would last")
 	flags.Var(seedFlag(&o.Seed), "seed", "seed of all random draws")
 	flags.Var(settingsFlag(&f.settings), "set", "change the scenario: a dotted path and a value; may be repeated")
-	flags.VarP(folderFlag(&f.into), "out", "o", "write the results to this folder (default: a new one in results/)")
-	flags.Var(formatsFlag(&f.formats), "format", "formats of the figure: svg, pdf, png, csv")
+	flags.VarP(folderFlag(&f.folder.dir), "out", "o", "write the results to this folder (default: a new one in results/)")
+	flags.Var(formatsFlag(&f.folder.formats), "format", "formats of the figure: svg, pdf, png, csv")
 	flags.BoolVar(&f.json, "json", false, "print one JSON document and nothing else")
 	flags.BoolVarP(&f.quiet, "quiet", "q", false, "no progress on standard error")
 	flags.VarP(countFlag(&f.workers), "workers", "j", "runs at a time (default: one a core); changes no result")
@@ -89,20 +85,20 @@ func (f *searching) do(name string) error {
 	if err != nil {
 		return err
 	}
-	f.into = cmp.Or(f.into, newFolder(file, "find"))
-	if there, err := os.ReadDir(f.into); len(there) > 0 || err != nil && !errors.Is(err, os.ErrNotExist) {
-		return misused("%s is not an empty folder: remove it, or name another with -o", f.into)
+	if err := f.folder.choose(file, "find"); err != nil {
+		return err
 	}
+	f.remark(file)
 	search, r, err := f.search(file)
 	if err != nil {
 		return err
 	}
 	out := f.searched(file, r)
-	lost := f.keep(r, out, search.Figure(r, findAnswer(r)))
-	if lost != nil {
-		lost = misused("the results were not kept: %w", lost)
-	}
-	switch out.Results = f.into; {
+	c, kept := chosen(r)
+	head := "# " + document.Printable(findAnswer(r)) + "\n# " + document.Printable(f.command()) + "\n"
+	files := map[string][]byte{"find.json": report.Encode(out), kept: append([]byte(head), document.Print(c.File.Written)...)}
+	figure, lost := f.folder.keep(files, figures.Drawn{Name: "frontier", Figure: search.Figure(r, findAnswer(r))})
+	switch out.Results = f.folder.dir; {
 	case f.json && lost != nil:
 		return lost
 	case f.json:
@@ -111,9 +107,8 @@ func (f *searching) do(name string) error {
 	page := newPage(f.out)
 	page.designs(r, f.options.Cost)
 	if lost == nil {
-		page.line("\nfigure    %s", filepath.Join(f.into, "frontier."+string(f.formats[0])))
-		_, name := chosen(r)
-		page.line("scenario  %s", filepath.Join(f.into, name))
+		page.line("\nfigure    %s", figure)
+		page.line("scenario  %s", filepath.Join(f.folder.dir, kept))
 	}
 	return cmp.Or(page.print(), lost)
 }
@@ -154,18 +149,4 @@ func (f *searching) search(file *experiments.File) (*find.Search, *find.Result, 
 		f.code = Undecided
 	}
 	return search, r, nil
-}
-
-// keep writes the folder.
-func (f *searching) keep(r *find.Result, out searched, figure plots.Figure) error {
-	err := writeNew(filepath.Join(f.into, "find.json"), report.Encode(out))
-	c, name := chosen(r)
-	head := "# " + document.Printable(findAnswer(r)) + "\n# " + document.Printable(f.command()) + "\n"
-	err = cmp.Or(err, writeNew(filepath.Join(f.into, name), append([]byte(head), document.Print(c.File.Written)...)))
-	drawn := figures.Drawn{Name: "frontier", Figure: figure}
-	for _, format := range f.formats {
-		var b bytes.Buffer
-		err = cmp.Or(err, drawn.Write(&b, format, plots.Style{}), writeNew(filepath.Join(f.into, drawn.FileName(format)), b.Bytes()))
-	}
-	return err
 }
