@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -29,9 +30,14 @@ func (p *page) years(all []oneYear) {
 	if len(all) > 1 {
 		rows := []table.Row{{"", "availability", "bad minutes a year", "goal"}}
 		for _, one := range all {
-			rows = append(rows, table.Row{one.Variant, availability(one.Availability), minutes(one.BadMinutes), goalWord(one.Goal, one.Met, one.Missed)})
+			rows = append(rows, table.Row{one.Variant, availability(one.Availability), minutes(one.BadMinutes), one.verdict(one.BadMinutes, one.Met, one.Missed)})
 		}
 		p.fitted(rows, 2)
+		for _, one := range all {
+			if one.Losses > 0 && one.Variant != best.Variant {
+				p.verbatim(p.wrap(fmt.Sprintf("%s loses acknowledged data about %s times a year.", one.Variant, rough(one.Losses)), p.style.Width))
+			}
+		}
 		p.paragraphs(fmt.Sprintf("The risks of %s (--variant shows those of another):", best.Variant))
 	}
 	p.risks(best.Result)
@@ -77,15 +83,29 @@ func (p *page) fitted(rows []table.Row, spare ...int) {
 	p.line("")
 }
 
-// bestYear returns the variant with the fewest bad minutes, of those that meet the goal if any does.
+// bestYear returns the variant with the fewest bad minutes. Those that meet the goal come first,
+// and among them those that lose no data.
 func bestYear(all []oneYear) oneYear {
-	best := all[0]
-	for _, one := range all {
-		if one.Met && !best.Met || one.Met == best.Met && one.BadMinutes.Value < best.BadMinutes.Value {
-			best = one
+	rank := func(y oneYear) int {
+		switch {
+		case !y.Met:
+			return 2
+		case y.Losses > 0:
+			return 1
 		}
+		return 0
 	}
-	return best
+	return slices.MinFunc(all, func(a, b oneYear) int {
+		return cmp.Or(rank(a)-rank(b), cmp.Compare(a.BadMinutes.Value, b.BadMinutes.Value))
+	})
+}
+
+// verdict is goalWord for a table. It tells if only what was never seen keeps the goal undecided.
+func (y oneYear) verdict(bad year.Estimate, met, missed bool) string {
+	if !met && bad.High < y.Budget {
+		return "met if no collapse"
+	}
+	return goalWord(y.Goal, met, missed)
 }
 
 func goalWord(goal float64, met, missed bool) string {
@@ -195,11 +215,7 @@ func (p *page) ranges(y oneYear) {
 		for _, end := range []year.Trial{r.Low, r.High} {
 			if end.BadMinutes != nil {
 				name := fmt.Sprintf("%s %s instead of %s", rangeName(r), end.Value, r.Middle.Value)
-				verdict := goalWord(y.Goal, end.Met, end.Missed)
-				if !end.Met && end.BadMinutes.High < y.Budget {
-					verdict = "met if no collapse"
-				}
-				rows = append(rows, table.Row{name, minutes(*end.BadMinutes), verdict})
+				rows = append(rows, table.Row{name, minutes(*end.BadMinutes), y.verdict(*end.BadMinutes, end.Met, end.Missed)})
 			}
 		}
 	}
@@ -275,7 +291,11 @@ func decimals(x float64) int {
 	return max(0, min(1-int(math.Floor(math.Log10(math.Abs(x)))), 9))
 }
 
+// fixed prints a number with so many decimals, or with an exponent if it is tiny.
 func fixed(x float64, decimals int) string {
+	if math.Abs(x) < 1e-4 && decimals > 5 {
+		return strings.Replace(strconv.FormatFloat(x, 'g', 2, 64), "e-0", "e-", 1)
+	}
 	if decimals == 0 && x >= 0 {
 		return words.Grouped(int64(math.Round(x)))
 	}
