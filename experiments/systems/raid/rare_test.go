@@ -33,7 +33,7 @@ func TestSamplingFindsWhatTheChainSays(t *testing.T) {
 			{`level: "0"`, "parallel"}, {`level: "5", unreadable: 1e-14`, "parallel"}, {`level: "6"`, "serial"}, {`level: "1", disks: 4`, "parallel"},
 			{`level: "10", disks: 60, copies: 3`, "parallel"}, {`level: rs, disks: 20, checks: 3`, "serial"},
 			{`level: rs, disks: 14, checks: 4`, "parallel"}, {`level: rs, disks: 14, checks: 4`, "serial"},
-			{`level: rs, disks: 18, checks: 6`, "parallel"}, {`level: rs, disks: 16, checks: 8`, "serial"}, {`level: rs, disks: 200, checks: 4`, "parallel"},
+			{`level: rs, disks: 18, checks: 6`, "parallel"}, {`level: rs, disks: 200, checks: 4`, "parallel"},
 		}...)
 	}
 	for _, row := range rows {
@@ -44,10 +44,33 @@ func TestSamplingFindsWhatTheChainSays(t *testing.T) {
 		for k, m := range by("sampling") {
 			i, want := m.Interval, exact[k].Interval.Value
 			t.Logf("%s: %.4f of %.4g; n = %d, %s", row, i.Value/want, want, i.N, i.Method)
-			if !m.Computed || m.Exact || !exact[k].Exact || math.Abs(i.Value-want) > min(0.05*want, 4*(i.High-i.Value)/1.96) {
+			if !m.Computed || m.Exact || !exact[k].Exact || math.Abs(i.Value-want) > min(0.05*want, 3*(i.High-i.Value)/1.96) {
 				t.Errorf("%s: %s is %v, want %g", row, m.Expression.Text, i, want)
 			}
 		}
+	}
+}
+
+// Nine failures in a row give the most uneven weights. Over several seeds, the mean is within
+// three standard errors, and the errors are as large as the sampler says.
+func TestSamplingKnowsItsError(t *testing.T) {
+	if os.Getenv("NINES_LONG") == "" {
+		t.Skip("set NINES_LONG=1")
+	}
+	const seeds, squaresMax = 10, 26.9 // χ² is above that as rarely as an error is above three standard errors
+	array, wear := "level: rs, disks: 16, checks: 8, estimate: ", fmt.Sprintf(realDisks, "serial")
+	want := estimated(t, decodeArray(t, array+"exact", wear, tenYears), 1)[0].Interval.Value
+	var sum, squares float64
+	for seed := uint64(1); seed <= seeds; seed++ {
+		i := estimated(t, decodeArray(t, array+"sampling", wear, tenYears), seed)[0].Interval
+		z := 1.96 * math.Log(i.Value/want) / math.Log(i.High/i.Value)
+		sum, squares = sum+z, squares+z*z
+		if t.Logf("seed %d: %.4f of %.4g, %.2f standard errors", seed, i.Value/want, want, z); math.Abs(i.Value/want-1) > 0.05 {
+			t.Fail()
+		}
+	}
+	if math.Abs(sum) > 3*math.Sqrt(seeds) || squares > squaresMax {
+		t.Errorf("the errors add up to %.1f, and their squares to %.1f", sum, squares)
 	}
 }
 
