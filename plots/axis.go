@@ -121,7 +121,7 @@ func (a Axis) span(coordinates []float64) (low, high float64) {
 // against it.
 func (a Axis) valueSpan(coordinates []float64) (low, high float64) {
 	low, high = a.span(coordinates)
-	if a.Scale != Logarithmic && (a.Scale != Nines || a.Goal == 0) { // with a goal, the nines near it matter
+	if a.Scale != Logarithmic && (a.Scale != Nines || a.Goal == 0 || low < 1) { // above 90%, the nines near a goal matter
 		low, high = towardsZero(low, high)
 	}
 	return low, high
