@@ -60,6 +60,8 @@ var mayImport = map[string][]string{
 	"workloads/check":   {"sim/...", "nodes/ask", "workloads/...", "github.com/anishathalye/porcupine"},
 	"workloads/history": {"sim/...", "nodes/ask", "github.com/rivo/uniseg"},
 	"plots/...":         {"plots/...", "gonum.org/v1/plot/...", "golang.org/x/image/..."},
+	// Only its adapter knows the library.
+	"nodes/consensus/etcd": {"sim", "nodes", "nodes/consensus/...", "go.etcd.io/raft/v3/...", "google.golang.org/protobuf/proto"},
 	// The model of a scenario knows no system, fault or measure by name, and only
 	// the list of kinds knows the kinds; these may use each other's messages.
 	"experiments":             without(experimentsImport, "experiments/...", "experiments/document", "experiments/param", "experiments/stats"),
@@ -297,13 +299,13 @@ func documentation(h *house) (complaints []string) {
 		}
 		isDoc := path.Base(f.name) == "doc.go" || f.name == "main.go"
 		explained[f.dir] = explained[f.dir] || isDoc && f.syntax.Doc.Text() != ""
-		shown[f.dir] = shown[f.dir] || f.isTest && hasExample(f.syntax)
+		shown[f.dir] = shown[f.dir] || f.isTest && hasExample(f.syntax) || f.syntax.Name.Name == "main" // nobody imports a command
 	}
 	for _, dir := range dirs {
 		if !explained[dir] {
 			complaints = append(complaints, dir+": no doc.go with a package comment")
 		}
-		if !shown[dir] && dir != "." {
+		if !shown[dir] {
 			complaints = append(complaints, dir+": no Example in its tests")
 		}
 	}

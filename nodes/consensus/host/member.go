@@ -223,12 +223,15 @@ func (m *Member) load(s *raft.Snapshot) {
 	m.machine.Restore(d)
 }
 
+// Snapshot returns the data of a snapshot at Applied.
+func (m *Member) Snapshot() []byte { return append(m.answers.encode(), m.machine.Snapshot()...) }
+
 func (m *Member) compact() {
 	if every := uint64(m.Options.Snapshots); every == 0 || m.applied.Index < m.compacted+every {
 		return
 	}
 	m.compacted, m.dirty = m.applied.Index, true
-	m.core.Compact(m.compacted, append(m.answers.encode(), m.machine.Snapshot()...))
+	m.core.Compact(m.compacted, m.Snapshot())
 	m.Env.Tell(Compacted, 1)
 }
 

@@ -1,0 +1,221 @@
+package etcd
+
+import (
+	"nines/nodes"
+	"nines/nodes/consensus/host"
+	"nines/nodes/consensus/raft"
+	"nines/sim"
+
+	library "go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+	"go.etcd.io/raft/v3/tracker"
+	"google.golang.org/protobuf/proto"
+)
+
+// Panicked is what a member tells before an assertion of the library ends its process.
+var Panicked = &nodes.Event{Name: "library-panic", Doc: "the library stopped a member because one of its assertions failed. This happens when a member has lost entries that it had acknowledged"}
+
+// A core gives a server its clock, its jitter, its disk and its network.
+type core struct {
+	server
+	member *host.Member
+	jitter jitter
+	busy   bool // a batch waits for the disk, or the library has panicked
+
+	applied     raft.Position
+	config      raft.Config              // as of applied
+	change      raft.Position            // of the latest configuration that was proposed here
+	compacted   uint64                   // index of the latest snapshot
+	activeUntil [raft.MaxID + 1]sim.Time // an election time-out after each server's last message
+}
+
+// New returns the library as a core. One tick is Options.Heartbeat, and the library draws
+// time-outs of whole ticks, from Options.MinTimeout to just below twice that. It ignores
+// Election, Lease, Batch and EagerCommit. ReadLease needs CheckQuorum.
+func New(m *host.Member, disk raft.Stable) host.Core {
+	c := &core{member: m, jitter: jitter{m.Env.Draw("election time-out")}}
+	c.startAt(&disk.Snapshot)
+	c.jitter.lend(func() {
+		c.server = open(m.ID, disk, m.Options)
+		if disk.Term == 0 && m.ID == m.Options.First {
+			must(c.node.Campaign())
+		}
+	})
+	m.Env.Every("tick", m.Options.Heartbeat, func() {
+		c.jitter.lend(c.node.Tick)
+		m.Flush()
+	})
+	return c
+}
+
+func (c *core) startAt(s *raft.Snapshot) {
+	c.applied, c.config, c.compacted = s.Position, s.Config, s.Index
+}
+
+func (c *core) Step(m nodes.Message) bool {
+	p, ok := m.(packet)
+	if ok {
+		c.activeUntil[p.GetFrom()] = c.member.Env.Monotonic().Add(c.member.Options.MinTimeout)
+		c.step(p.Message)
+	}
+	return ok
+}
+
+func (c *core) step(m *pb.Message) {
+	defer c.haltOnAssertion()
+	if len(m.Entries) > 0 || m.Snapshot != nil {
+		m = proto.CloneOf(m) // the library keeps these, and machines must not share memory
+	}
+	c.jitter.lend(func() { _ = c.node.Step(m) }) // it refuses replies from removed servers
+}
+
+// haltOnAssertion ends the simulated process where a real one would end. The library's
+// assertions panic with a string. Every other panic is a bug and ends the run.
+func (c *core) haltOnAssertion() {
+	switch reason := recover().(type) {
+	case nil:
+	case string:
+		c.busy = true
+		c.member.Env.Tell(Panicked, 0)
+		c.member.Env.Halt(reason)
+	default:
+		panic(reason)
+	}
+}
+
+// Flush handles one batch at a time, as the etcd server does. So a member whose disk is
+// stuck falls silent.
+func (c *core) Flush() {
+	if c.busy || !c.node.HasReady() {
+		return
+	}
+	c.busy = true
+	r, update := c.ready()
+	c.refreshSnapshots(r.Messages)
+	later := r.Messages
+	if c.leads() { // it promises nothing, so it may send while it writes
+		c.send(r.Messages)
+		later = nil
+	}
+	// Advance needs both the disk and the state machine, and either may be first.
+	pending := 2
+	finish := func() {
+		if pending--; pending == 0 {
+			c.send(later)
+			c.jitter.lend(func() { c.node.Advance(r) })
+			c.busy = false
+			c.member.Flush()
+		}
+	}
+	c.member.Save(update, finish)
+	c.apply(update.Snapshot, convert(r.CommittedEntries, fromEntry))
+	c.confirm(r.ReadStates)
+	finish()
+}
+
+func (c *core) send(messages []*pb.Message) {
+	for _, m := range messages {
+		c.member.Send(raft.ID(m.GetTo()), packet{m})
+	}
+}
+
+// refreshSnapshots puts the current state into snapshots that are about to leave, as the etcd
+// server does. A new member would refuse a snapshot from before it joined.
+func (c *core) refreshSnapshots(messages []*pb.Message) {
+	for _, m := range messages {
+		if m.GetType() == pb.MsgSnap {
+			m.Snapshot = toSnapshot(&raft.Snapshot{Position: c.applied, Config: c.config, Data: c.member.Snapshot()})
+			// If it is lost, the follower rejects the next append and gets another one.
+			c.node.ReportSnapshot(m.GetTo(), library.SnapshotFinish)
+		}
+	}
+}
+
+func (c *core) apply(s *raft.Snapshot, entries []raft.Entry) {
+	if s != nil {
+		c.startAt(s)
+		c.member.Restore(s)
+	}
+	for _, e := range entries {
+		c.applied = e.Position
+		if e.Config.Voters != 0 {
+			c.config = e.Config
+			c.jitter.lend(func() { c.node.ApplyConfChange(decodeChange(e.Data)) })
+		}
+	}
+	c.member.Apply(entries)
+}
+
+func (c *core) confirm(reads []library.ReadState) {
+	for _, r := range reads {
+		// The library lets a sole voter read before it has committed in its term. After a
+		// restart its commit index may be old, so the read waits for the whole log.
+		if c.applied.Term < c.last.Term {
+			r.Index = c.last.Index
+		}
+		d := host.Decoder(r.RequestCtx)
+		c.member.Confirm(d.Number(), r.Index)
+	}
+}
+
+func (c *core) leads() bool { return c.status().Role == raft.Leader }
+
+func (c *core) Propose(data []byte) (index uint64, ok bool) {
+	if c.node.Propose(data) != nil {
+		return 0, false
+	}
+	return c.appended(), true
+}
+
+func (c *core) Read(number uint64) bool {
+	if !c.leads() {
+		return false
+	}
+	c.node.ReadIndex(host.Encode(nil, number))
+	return true
+}
+
+func (c *core) Reconfigure(next raft.Config) bool {
+	// The library would silently turn a second change into an empty entry.
+	if c.applied.Behind(c.change) || c.node.ProposeConfChange(toChange(c.config, next)) != nil {
+		return false
+	}
+	c.appended()
+	c.change = c.last
+	return true
+}
+
+func (c *core) Transfer(to raft.ID) bool {
+	if !c.leads() || c.node.BasicStatus().LeadTransferee != library.None {
+		return false
+	}
+	c.node.TransferLeader(uint64(to))
+	return c.node.BasicStatus().LeadTransferee == uint64(to)
+}
+
+// Compact keeps the entries since the previous snapshot, for followers that are slightly behind.
+func (c *core) Compact(index uint64, data []byte) {
+	s := &raft.Snapshot{Position: c.applied, Config: c.config, Data: data}
+	_, err := c.log.CreateSnapshot(index, toSnapshot(s).Metadata.ConfState, nil) // refreshSnapshots adds data
+	must(err)
+	if err := c.log.Compact(c.compacted); err != library.ErrCompacted {
+		must(err)
+	}
+	c.compacted = index
+	c.member.Save(raft.Update{Snapshot: s}, func() {})
+}
+
+func (c *core) Status() raft.Status {
+	s := c.status()
+	s.Config = c.config
+	return s
+}
+
+func (c *core) Progress(id raft.ID) (match uint64, active bool) {
+	c.node.WithProgress(func(other uint64, _ library.ProgressType, p tracker.Progress) {
+		if other == uint64(id) {
+			match = p.Match
+		}
+	})
+	return match, c.member.Env.Monotonic() < c.activeUntil[id]
+}
