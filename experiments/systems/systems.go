@@ -6,6 +6,7 @@ import (
 	"nines/experiments/measures"
 	"nines/experiments/systems/cache"
 	"nines/experiments/systems/coordinator"
+	"nines/experiments/systems/etcd"
 	"nines/experiments/systems/multi"
 	"nines/experiments/systems/primary"
 	"nines/experiments/systems/queue"
@@ -29,6 +30,7 @@ func Builtin() *experiments.Registry {
 			raft.Kind(),
 			coordinator.Kind(),
 			coordinator.Workers(),
+			etcd.Kind(),
 			raid.Kind(),
 			service.Kind(),
 			cache.Kind(),

@@ -1,0 +1,76 @@
+package etcd
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/measures"
+)
+
+func failoverDistance() *experiments.Measure {
+	return &experiments.Measure{
+		Name: "failover-distance", Args: []experiments.Arg{measures.System, {Name: "cluster", Type: experiments.ArgText, Doc: clusters}},
+		Unit: experiments.PerOperation, Whole: true, Evaluate: compareFailovers, Example: "failover-distance(store, default)",
+		Clause: "the failovers of SYSTEM had a distance of VALUE from those of the real cluster CLUSTER",
+		Label:  "distance of SYSTEM from the real cluster CLUSTER",
+		Doc: "How much the times without a leader differ from those of a real etcd 3.4 with three members, whose leader was killed again and again. " +
+			"It is the largest gap between the two distribution functions, from 0 to 1 (Kolmogorov and Smirnov). Chance adds to it, so a run needs hundreds of failovers. " +
+			"The clusters default and earlier had heartbeat: 100ms, election: 1s and no pre-vote. The cluster fast had 80ms, 400ms and pre-vote, and fine had 40ms, 600ms and none.",
+		Check: func(_ *experiments.Scenario, args experiments.Arguments) error {
+			_, err := measured(args["cluster"])
+			return err
+		},
+	}
+}
+
+const clusters = "default, earlier, fast or fine"
+
+// measured returns the times without a leader of a real cluster.
+func measured(cluster string) (times []time.Duration, err error) {
+	text, err := files.ReadFile("measured/" + cluster + ".csv")
+	if err != nil {
+		return nil, fmt.Errorf("there is no measured cluster %q: choose %s", cluster, clusters)
+	}
+	for _, row := range strings.Fields(string(text))[1:] {
+		t, err := time.ParseDuration(strings.Split(row, ",")[1] + "ms")
+		if err != nil {
+			return nil, err
+		}
+		times = append(times, t)
+	}
+	return times, nil
+}
+
+func compareFailovers(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	times, _ := measured(args["cluster"]) // it was checked
+	return distance(failovers(o, args["system"]), times)
+}
+
+// failovers returns the times without a leader that came to an end, except the one at the start.
+func failovers(o *experiments.Observation, system string) (times []time.Duration) {
+	for _, c := range o.Occurrences {
+		if c.System == system && c.Event == "no-leader" && c.From > 0 && c.Ended() {
+			times = append(times, c.To.Sub(c.From))
+		}
+	}
+	return times
+}
+
+// distance sorts two samples and returns their Kolmogorov–Smirnov distance. It is a ratio of
+// integers, so that it is the same on every machine.
+func distance(a, b []time.Duration) experiments.Quantity {
+	slices.Sort(a)
+	slices.Sort(b)
+	n, m := int64(len(a)), int64(len(b))
+	q := experiments.Quantity{Unit: experiments.PerOperation, Den: n * m}
+	for _, t := range slices.Concat(a, b) {
+		i, _ := slices.BinarySearch(a, t)
+		j, _ := slices.BinarySearch(b, t)
+		gap := int64(i)*m - int64(j)*n
+		q.Num = max(q.Num, gap, -gap)
+	}
+	return q
+}

@@ -1,0 +1,78 @@
+package etcd
+
+import (
+	"embed"
+	"errors"
+	"fmt"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/param"
+	"nines/experiments/systems/raft"
+	"nines/nodes/consensus/etcd"
+	"nines/nodes/consensus/host"
+)
+
+//go:embed references measured/*.csv
+var files embed.FS
+
+// Kind is the key–value store on etcd's Raft library.
+func Kind() *experiments.System {
+	return &experiments.System{
+		Kind: "etcd",
+		Doc: "A key–value store on go.etcd.io/raft/v3, the consensus library of etcd. The library runs unmodified; the server around it is that of the kind raft. " +
+			"The faults join, leave and transfer change the members and the leader. The topic \"libraries\" tells you how to bring a library of your own.",
+		Verbs:    host.Verbs,
+		Usual:    raft.Kind().Usual,
+		Events:   append(raft.Events(), etcd.Panicked),
+		Measures: append(raft.Measures(), failoverDistance()),
+		Files:    files,
+		New:      func() experiments.Options { return new(options) },
+	}
+}
+
+type options struct{ raft.Options }
+
+// Params returns those of the kind raft that the library has, with etcd's defaults.
+func (o *options) Params() (params []param.Param) {
+	for _, p := range o.Options.Params() {
+		switch p.Name {
+		case "replicas", "voters", "first", "prefer", "pre-vote", "linger", "snapshots", "deduplicate", "disk":
+		case "election":
+			p.Value, p.Default = param.Duration(&o.Host.MinTimeout, 2*time.Millisecond, param.Day), "1s"
+			p.Doc = "the shortest election time-out, as etcd's --election-timeout. The library draws a whole number of ticks, from this to just below twice this"
+		case "heartbeat":
+			p.Default, p.Doc = "100ms", "the length of a tick, as etcd's --heartbeat-interval. The leader sends a heartbeat at each tick"
+		case "check-quorum":
+			p.Doc = "a leader checks once per election time-out whether it has heard a majority, and steps down if not. Members that hear a leader ignore candidates"
+		case "reads":
+			p.Doc = "index: the leader answers after a round of heartbeats (ReadOnlySafe); log: after it has committed an entry; " +
+				"lease: at once (ReadOnlyLeaseBased), so a leader that is cut off serves stale reads until it steps down; local: every member answers from its own data, which may be out of date"
+		case "pipeline":
+			p.Default = "512"
+		case "defect":
+			p.Value = param.Choice(&o.Host.Defect, "none volatile-votes early-ack", host.NoDefect, host.VolatileVotes, host.EarlyAck)
+			p.Doc = "a deliberate bug in the server around the library, which checks should find; volatile-votes: a crash erases votes; early-ack: members answer before their disks have synced"
+		default:
+			continue
+		}
+		params = append(params, p)
+	}
+	return params
+}
+
+// Check returns what is wrong with the parameters together.
+func (o *options) Check(s *experiments.Scenario) (string, error) {
+	switch h := o.Host; {
+	case h.MinTimeout%h.Heartbeat != 0:
+		return "election", fmt.Errorf("the library counts time in ticks, so election, %v, must be a multiple of heartbeat, %v", h.MinTimeout, h.Heartbeat)
+	case h.Reads == host.ReadLease && !h.CheckQuorum:
+		return "reads", errors.New("the library allows reads: lease only with check-quorum: true")
+	}
+	return o.Options.Check(s)
+}
+
+// Build adds the machines of a replicated map on the library.
+func (o *options) Build(w *experiments.World, name string) experiments.Instance {
+	return o.Group(w, name, etcd.New, host.NewMap)
+}
