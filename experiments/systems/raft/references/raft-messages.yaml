@@ -2,7 +2,6 @@ title: Messages and delays of one commit in Raft
 lesson: |
   A commit takes one message to each follower and one back: 2(n − 1) messages and two
   delays. The client adds two delays. One client writes, so there are no batches.
-  A write to the disk takes 21 µs without its sync.
   The tolerance allows for the messages of the first election.
 sites: {A: 3}
 links: {default: 1ms}
@@ -19,6 +18,6 @@ study:
   replications: 10
 reference:
   - {measure: messages(store), formula: 2 * (sites.A - 1), relative: 1%, source: 2(n − 1)}
-  - {measure: "latency(users, p50)", formula: 4 * links.default.latency + 21us, relative: 0.1%, source: four delays and a write to the disk}
+  - {measure: "latency(users, p50)", formula: 4 * links.default.latency, relative: 0.1%, source: four delays}
 mutant:
   two-voters: {systems.store.voters: A1+A2}

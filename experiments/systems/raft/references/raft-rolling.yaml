@@ -23,6 +23,6 @@ study:
 reference:
   - {variants: [three, five], measure: count(elected), formula: "(power(1 + 1 / (sites.A - 1), sites.A) - 1) * (sites.A - 1) / sites.A", relative: 4%, source: "((n/(n − 1))^n − 1)(n − 1)/n"}
   - {variants: [leader-last, hand-over], measure: count(elected), expected: 1, tolerance: 0.02, source: one leader restarts}
-  - {variants: hand-over, measure: leaderless(store), formula: links.default.latency + 21us, relative: 1%, source: one delay and a write to the disk}
+  - {variants: hand-over, measure: leaderless(store), formula: links.default.latency + 1us, relative: 1%, source: one delay and the transfer of a sector to the disk}
 mutant:
   always-the-leader: {faults.update.crash: store.leader}
