@@ -21,7 +21,7 @@ func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "etcd",
 		Doc: "A key–value store on go.etcd.io/raft/v3, the consensus library of etcd. The library runs unmodified; the server around it is that of the kind raft. " +
-			"The faults join, leave and transfer change the members and the leader. The topic \"libraries\" tells you how to bring a library of your own.",
+			"The faults join, leave and transfer change the members and the leader. Members change one at a time; joint consensus is not used. The topic \"libraries\" tells you how to bring a library of your own.",
 		Verbs:    host.Verbs,
 		Usual:    raft.Kind().Usual,
 		Events:   append(raft.Events(), etcd.Panicked),
