@@ -27,6 +27,9 @@ func (d *decoder) faults(s *experiments.Scenario, n *document.Node) {
 		}
 		fault := experiments.Fault{Name: entry.Key.Text, Kind: kind, Harm: kind.New()}
 		fault.Target = d.target(s, target, &fault)
+		if harm, ok := fault.Harm.(selective); ok && d.sited && len(s.Systems) == len(d.named.systems) {
+			d.applies(s, target, harm, fault.Target.Groups)
+		}
 		right := d.Read(f, fault.Harm.Params(), "faults."+fault.Name)
 		d.schedule(s, &fault, f)
 		f.Done()
@@ -44,6 +47,23 @@ func (d *decoder) faults(s *experiments.Scenario, n *document.Node) {
 	for _, fault := range s.Faults {
 		if fault.Follows != "" {
 			d.follows(s, fault.Follows, n.Get(fault.Name).Get("follows"))
+		}
+	}
+}
+
+// selective is a fault that applies only to some kinds of systems.
+type selective interface {
+	// CheckTarget returns an error if the fault applies to no machine of a selector's name.
+	CheckTarget(s *experiments.Scenario, name string) error
+}
+
+// applies reports names that exist, but that a fault can do nothing to.
+func (d *decoder) applies(s *experiments.Scenario, n *document.Node, harm selective, selectors []experiments.Selector) {
+	for _, one := range selectors {
+		if one.Any != nil {
+			d.applies(s, n, harm, one.Any)
+		} else if err := harm.CheckTarget(s, one.Name); err != nil && s.Knows(one.Name) {
+			d.Errorf(n, "%v", err)
 		}
 	}
 }

@@ -2,9 +2,11 @@ package coordinator_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"nines/experiments"
+	"nines/experiments/decode"
 	"nines/experiments/run"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
@@ -72,5 +74,18 @@ func TestMutations(t *testing.T) {
 				t.Errorf("the mutation keeps %s", c.rule)
 			}
 		})
+	}
+}
+
+func TestFaultsOfGroupsRefuseOtherKinds(t *testing.T) {
+	for fault, refused := range map[string]bool{
+		"join: app": true, "leave: app.leader": true, "transfer: zk.A1+app.A1": true, "leave: A4": true, "leave: minority(app)": true,
+		"join: zk": false, "leave: zk.leader": false, "transfer: A2": false, "join: A": false, "leave: random(1)": false,
+	} {
+		text := fmt.Sprintf(scenario, "kind: workers, coordinator: zk, replicas: 4", "f: {at: 1s, "+fault+"}", "invariants(zk)")
+		_, err := decode.File("test", []byte(text), nil, systems.Builtin())
+		if refused != (err != nil) || refused && !strings.Contains(err.Error(), "no machine of a consensus group") {
+			t.Errorf("%s: got %v", fault, err)
+		}
 	}
 }

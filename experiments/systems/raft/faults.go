@@ -1,7 +1,10 @@
 package raft
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 
 	"nines/experiments"
 	"nines/experiments/param"
@@ -40,6 +43,21 @@ type order struct {
 }
 
 func (action) Params() []param.Param { return nil }
+
+// CheckTarget refuses a name that stands for no machine of a consensus group.
+func (action) CheckTarget(s *experiments.Scenario, name string) error {
+	for _, system := range s.Systems {
+		_, group := system.Options.(interface{ consensus() })
+		prefix := system.Name + "."
+		if group && (name == "" || name == system.Name || s.Knows(prefix+strings.TrimPrefix(name, prefix))) {
+			return nil
+		}
+	}
+	return fmt.Errorf("%q names no machine of a consensus group: this fault needs the kind raft, etcd or coordinator", cmp.Or(name, "all"))
+}
+
+// consensus marks the options of all kinds that embed Options.
+func (*Options) consensus() {}
 
 func (a action) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nodes.ID) experiments.Strike {
 	var groups []*Group
