@@ -56,6 +56,7 @@ func TestMutations(t *testing.T) {
 		{"app.defect=until-expired", "election", "f: {partition: [app.leader, zk], at: 5s, for: 15s}", "count(two-holders) = 0", nil},
 		{"app.defect=trusted-watch", "election", inOrder + "f: {crash: app.A2, at: 6s}", "count(two-holders) = 0", nil},
 		{"app.defect=unmarked-node", "election, replicas: 1", "f: {one-way: [zk, app], at: 45ms, for: 20ms}", "count(holding) = 1", alone},
+		{"app.defect=owner-by-name", "election", "f: {crash: app.leader, at: 5s, for: 1s}", "count(two-holders) = 0", nil},
 		{"app.defect=herd", "election, replicas: 9", "f: {crash: app.leader, at: 5s}", "amount(watch-fired) = 1", nil},
 		{"app.defect=late-watch", "membership", "f: {crash: app.A2, at: 0s, for: 30ms}", "count(missed-change) = 0", alone},
 		{"app.defect=blind-release", "lock, job: 10s", freeze, "count(two-holders) = 1", nil},

@@ -43,10 +43,11 @@ func (o *workerOptions) Params() []param.Param {
 			Doc: "lock: workers take turns, one job each; election: the holder keeps the lock; membership: each worker registers, watches the list of members, and serves while it is connected"},
 		{Name: "job", Value: param.Times(&w.Job), Default: "1s", Doc: "time between the read and the write of a job, at least 1ms; with membership, between two checks for missed changes"},
 		{Name: "fencing", Value: param.Bool(&o.storage.Fencing), Default: "true", Doc: "the storage refuses a fencing token below the highest that it has seen; false: it trusts the lock"},
-		{Name: "defect", Value: param.Choice(&w.Defect, "none until-expired trusted-watch unmarked-node herd blind-release late-watch",
-			protocol.NoDefect, protocol.UntilExpired, protocol.TrustedWatch, protocol.UnmarkedNode, protocol.Herd, protocol.BlindRelease, protocol.LateWatch), Default: "none",
+		{Name: "defect", Value: param.Choice(&w.Defect, "none until-expired trusted-watch unmarked-node herd blind-release late-watch owner-by-name",
+			protocol.NoDefect, protocol.UntilExpired, protocol.TrustedWatch, protocol.UnmarkedNode, protocol.Herd, protocol.BlindRelease, protocol.LateWatch, protocol.OwnerByName), Default: "none",
 			Doc: "a deliberate bug, which checks should find; until-expired: a holder goes on while it is disconnected; trusted-watch: a candidate takes the lock when the one before it is gone; " +
-				"unmarked-node: a candidate cannot find its node after a lost reply; herd: all candidates watch the holder; blind-release: a release frees the lock, whoever holds it; late-watch: a member reads first and watches later"},
+				"unmarked-node: a candidate cannot find its node after a lost reply; herd: all candidates watch the holder; blind-release: a release frees the lock, whoever holds it; late-watch: a member reads first and watches later; " +
+				"owner-by-name: a restarted worker relies on the node of its old session, which will expire"},
 	}
 }
 

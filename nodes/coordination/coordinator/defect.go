@@ -20,4 +20,5 @@ const (
 	Herd         // all candidates watch the holder
 	BlindRelease // a release deletes the first node, whoever owns it
 	LateWatch    // a member reads the group, and sets its watch in a second call
+	OwnerByName  // a candidate takes a node of its machine for its own, even one of an earlier session
 )

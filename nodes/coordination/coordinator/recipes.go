@@ -73,6 +73,9 @@ func (l *Lock) look() {
 
 func (l *Lock) step(queue []Node) {
 	prefix := fmt.Sprintf("%s/%d-", l.dir, l.session)
+	if l.defect == OwnerByName {
+		prefix = fmt.Sprintf("%s/%s-", l.dir, l.env.Name())
+	}
 	place := slices.IndexFunc(queue, func(n Node) bool {
 		return strings.HasPrefix(n.Path, prefix) && (l.defect != UnmarkedNode || n.Path == l.created)
 	})
