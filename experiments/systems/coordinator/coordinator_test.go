@@ -90,3 +90,16 @@ func TestFaultsOfGroupsRefuseOtherKinds(t *testing.T) {
 		}
 	}
 }
+
+func TestWrongWorkers(t *testing.T) {
+	for options, want := range map[string]string{
+		"recipe: lock":                                      "need the key coordinator",
+		"coordinator: zk, defect: late-watch":               "no effect",
+		"coordinator: zk, defect: herd, recipe: membership": "no effect",
+	} {
+		_, err := decode.File("test", fmt.Appendf(nil, scenario, "kind: workers, "+options, "", "invariants(zk)"), nil, systems.Builtin())
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %q", options, err, want)
+		}
+	}
+}

@@ -56,6 +56,12 @@ func (o *workerOptions) Check(s *experiments.Scenario) (string, error) {
 	if o.Machines() < 1 {
 		return "replicas", errors.New("workers need a machine")
 	}
+	if o.coordinator == "" {
+		return "coordinator", errors.New("workers need the key coordinator, with the name of a system of that kind")
+	}
+	if w := &o.worker; w.Defect != protocol.NoDefect && (w.Defect == protocol.LateWatch) != (w.Recipe == protocol.Joining) {
+		return "defect", errors.New("this defect has no effect on this recipe: late-watch needs membership, and the others need lock or election")
+	}
 	return "coordinator", Check(s, o.coordinator)
 }
 
