@@ -10,7 +10,7 @@ lesson: |
   Five members run basic Raft, without pre-vote. A message takes about 5 ms. The
   leader crashes after one second. The times in the conclusion are medians.
 
-  nearly-equal  150 to 155 ms. The range is no longer than the way of a message, so
+  nearly-equal  150 to 155 ms. The range is no longer than a message's delay, so
                 the votes split again and again.
   usual         150 to 300 ms, as Ongaro and Ousterhout (2014) recommend. The first
                 candidate nearly always wins.

@@ -5,7 +5,7 @@ lesson: |
   a majority, so nothing needs to happen. But C hears no heartbeats. A fault of this
   kind disturbed an etcd cluster at Cloudflare in November 2020.
 
-  basic         C starts an election in a higher term. B takes over the term and
+  basic         C starts an election in a higher term. B adopts the term and
                 passes it to A, which steps down. This repeats until B happens to
                 win, because B reaches everybody.
   prefer-a      The operator wants the leader at A, so B hands the leadership back.
@@ -19,6 +19,9 @@ lesson: |
 
   Use pre-vote together with check-quorum, as the kind raft does by default.
   Otherwise a leader that can send but not receive blocks all elections.
+
+  etcd's own library also keeps electing. Try
+  --set 'systems.store={kind: etcd, election: 150ms, heartbeat: 15ms}'
 
 sites: {A: 1, B: 1, C: 1}
 links: {default: "lognormal(2ms, 0.3)"}

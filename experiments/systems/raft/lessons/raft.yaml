@@ -10,7 +10,7 @@ lesson: |
 
                     at A           at B
     before the cut  1 1 1          1 1 1        all entries are committed
-    A goes on       1 1 1 1 1      1 1 1        two of five are no majority
+    A goes on       1 1 1 1 1      1 1 1        two of five are not a majority
     B elects        1 1 1 1 1 1    1 1 1 2 2    three of five commit in term 2
     the cut ends    1 1 1 2 2 2    1 1 1 2 2 2  A takes the log of term 2
 
