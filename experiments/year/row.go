@@ -183,6 +183,12 @@ func (s *Study) estimate(r *row) (t sum, calendar float64) {
 		e *= scale
 		t.variance, t.third = t.variance+float64(e*e), t.third+float64(e*e*e)
 	}
+	// The cost may depend on which machines fail together, and a few episodes may agree by chance.
+	// So the variance allows for one more episode that costs nothing.
+	if r.along != nil || r.many || r.second != nil {
+		one := t.value / float64(len(r.episodes)+1)
+		t.variance += float64(one * one)
+	}
 	t.doubt = t.variance * t.variance / max(1, float64(len(r.episodes)-2))
 	if r.count > 0 {
 		length, random := r.lengths/r.count, 1.0

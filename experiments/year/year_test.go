@@ -374,3 +374,20 @@ measure: {to: 1m}`, settings...)
 		})
 	}
 }
+
+// Without its two backups a primary still serves reads, so one double crash in three costs half.
+// The first episodes may hardly show that.
+func TestEpisodesThatAgreeByChance(t *testing.T) {
+	long(t)
+	s := scenario(t, single, "systems.web={kind: primary, service: ~, replicas: 3, heartbeat: 1s}", "load.users.keys=uniform(1000)", "faults.wear.together=100%")
+	const want = 36.52 * 30 * 5 / 6
+	covered := 0
+	for seed := range uint64(60) {
+		if bad := studied(t, s, seed, 0).Result(0.95).BadMinutes; bad.Low <= want && want <= bad.High {
+			covered++
+		}
+	}
+	if t.Log(covered, "of 60"); covered < 54 {
+		t.Fail()
+	}
+}
