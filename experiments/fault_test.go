@@ -22,7 +22,7 @@ import (
 func drawFault(t *rapid.T, kinds []*experiments.FaultKind) *experiments.Fault {
 	kinds = slices.DeleteFunc(slices.Clone(kinds), func(k *experiments.FaultKind) bool {
 		_, monkey := k.New().(experiments.Monkey) // whose schedule has defaults
-		return monkey
+		return monkey || ofConsensus(k)
 	})
 	kind := rapid.SampledFrom(kinds).Draw(t, "kind")
 	f := &experiments.Fault{Name: "f", Kind: kind, Harm: kind.New()}
@@ -141,6 +141,9 @@ func drawSchedule(t *rapid.T, kind *experiments.FaultKind) (s experiments.Schedu
 	return s
 }
 
+// ofConsensus tells whether a fault is refused unless it is aimed at a consensus group.
+func ofConsensus(k *experiments.FaultKind) bool { return strings.Contains(k.Target, "consensus group") }
+
 // A fault prints as the text that is read as the same fault.
 func TestFaultsPrintAsTheyAreRead(t *testing.T) {
 	reg := toys()
@@ -166,6 +169,9 @@ func TestExamplesOfFaultsRun(t *testing.T) {
 		text := "links: {default: 1ms, A/B: {paths: {north: 1ms, south: 2ms}}}\nfaults: {f: " + kind.Example + "}\n"
 		if kind.Doc == "" || kind.Target == "" || !strings.HasPrefix(kind.Example, "{"+kind.Name+": ") {
 			t.Errorf("%s: the registry must tell what it does, whom it hits, and an example of it", kind.Name)
+		}
+		if ofConsensus(kind) {
+			text += "systems: {store: {kind: raft}}\n"
 		}
 		w := build(t, text).at("62s")
 		if len(w.Episodes) == 0 {
