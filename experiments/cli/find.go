@@ -59,14 +59,7 @@ undecided. nines explain finding has a whole example.`,
 	flags.Var(zoneFlag(&o.Zone), "zone", "zone of indifference, as a share of what a goal allows")
 	flags.Var(nameFlag(&o.Variant), "variant", "only this variant")
 	flags.Var(budgetFlag(&o.Rescue), "rescue", "how long a collapse that was never seen would last")
-	flags.Var(seedFlag(&o.Seed), "seed", "seed of all random draws")
-	flags.Var(settingsFlag(&f.settings), "set", "change the scenario: a dotted path and a value; may be repeated")
-	flags.VarP(folderFlag(&f.folder.dir), "out", "o", "write the results to this folder (default: a new one in results/)")
-	flags.Var(formatsFlag(&f.folder.formats), "format", "formats of the figure: svg, pdf, png, csv")
-	flags.BoolVar(&f.json, "json", false, "print one JSON document and nothing else")
-	flags.BoolVarP(&f.quiet, "quiet", "q", false, "no progress on standard error")
-	flags.VarP(countFlag(&f.workers), "workers", "j", "runs at a time (default: one a core); changes no result")
-	a.completeFlags(command, &f.settings)
+	a.answerFlags(command, &o.Seed, &f.settings, &f.folder)
 	return command
 }
 

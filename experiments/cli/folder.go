@@ -13,6 +13,8 @@ import (
 	"nines/experiments"
 	"nines/experiments/figures"
 	"nines/plots"
+
+	"github.com/spf13/cobra"
 )
 
 // answerFolder is where a command without stored runs leaves a figure and a few files.
@@ -43,4 +45,17 @@ func (f *answerFolder) keep(files map[string][]byte, figure figures.Drawn) (path
 		return "", misused("the results were not kept: %w", err)
 	}
 	return filepath.Join(f.dir, figure.FileName(f.formats[0])), nil
+}
+
+// answerFlags adds the flags of a command that leaves an answerFolder.
+func (a *app) answerFlags(command *cobra.Command, seed *uint64, settings *[]string, folder *answerFolder) {
+	flags := command.Flags()
+	flags.Var(seedFlag(seed), "seed", "seed of all random draws")
+	flags.Var(settingsFlag(settings), "set", "change the scenario: a dotted path and a value; may be repeated")
+	flags.VarP(folderFlag(&folder.dir), "out", "o", "write the results to this folder (default: a new one in results/)")
+	flags.Var(formatsFlag(&folder.formats), "format", "formats of the figure: svg, pdf, png, csv")
+	flags.BoolVar(&a.json, "json", false, "print one JSON document and nothing else")
+	flags.BoolVarP(&a.quiet, "quiet", "q", false, "no progress on standard error")
+	flags.VarP(countFlag(&a.workers), "workers", "j", "runs at a time (default: one a core); changes no result")
+	a.completeFlags(command, settings)
 }

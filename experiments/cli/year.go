@@ -60,14 +60,7 @@ nines explain risks has an example, and tells how to read the answer.`,
 	flags.Var(nameFlag(&y.variant), "variant", "only this variant")
 	flags.Var(budgetFlag(&y.options.Rescue), "rescue", "how long a collapse that was never seen would last")
 	flags.Var(budgetFlag(&y.options.Watch), "watch", "how long at least a state must stay the same before time is skipped")
-	flags.Var(seedFlag(&y.options.Seed), "seed", "seed of all random draws")
-	flags.Var(settingsFlag(&y.settings), "set", "change the scenario: a dotted path and a value; may be repeated")
-	flags.VarP(folderFlag(&y.folder.dir), "out", "o", "write the results to this folder (default: a new one in results/)")
-	flags.Var(formatsFlag(&y.folder.formats), "format", "formats of the figure: svg, csv, pdf, png")
-	flags.BoolVar(&y.json, "json", false, "print one JSON document and nothing else")
-	flags.BoolVarP(&y.quiet, "quiet", "q", false, "no progress on standard error")
-	flags.VarP(countFlag(&y.workers), "workers", "j", "episodes at a time (default: one a core); changes no result")
-	a.completeFlags(command, &y.settings)
+	a.answerFlags(command, &y.options.Seed, &y.settings, &y.folder)
 	return command
 }
 
