@@ -5,6 +5,7 @@ import (
 
 	"nines/nodes"
 	"nines/nodes/ask"
+	"nines/nodes/operations/metrics"
 	"nines/nodes/resilience/bulkhead"
 	"nines/nodes/routing/balancer"
 	"nines/sim"
@@ -22,6 +23,8 @@ type Machine struct {
 	handlers []handler
 	draw     func(purpose string) sim.Stream
 	free     *visit
+	sample   metrics.Sample
+	present  int64 // requests
 }
 
 // New returns a machine. It panics on options that Validate refuses.
@@ -50,13 +53,18 @@ func (m *Machine) Crashed() {
 	}
 }
 
-// Receive takes a request, or a health check.
+// Idle tells whether the machine has answered every request that it got.
+func (m *Machine) Idle() bool { return m.present == 0 }
+
+// Receive takes a request, a health check or a scrape.
 func (m *Machine) Receive(env *nodes.Env, from nodes.ID, message nodes.Message) {
 	switch r := message.(type) {
 	case ask.Request:
 		m.station.Enter(m.visit(env.Request(), r))
 	case balancer.Probe:
 		m.station.Enter(&probe{m, env.Request()})
+	case metrics.Scrape:
+		env.Reply(m.sample)
 	default:
 		panic(fmt.Sprintf("service: unknown message %T from %d", message, from))
 	}
@@ -102,7 +110,8 @@ type visit struct {
 	handler  *handler
 	made     []int64    // how often each dependency before at was called
 	answer   ask.Answer // of the dependency that answers
-	deadline sim.Time   // of the sender, by the monotonic clock
+	came     sim.Time   // by the monotonic clock
+	deadline sim.Time   // of the sender, by the same
 	record   int        // in the ledger
 	holds    bool       // a thread or a core
 	declined bool       // by a dependency
@@ -123,8 +132,9 @@ func (m *Machine) visit(request nodes.Request, r ask.Request) *visit {
 	}
 	v.request, v.asked, v.answer, v.deadline = request, r.Operation, ask.Answer{}, sim.Never
 	v.holds, v.declined, v.at, v.open, v.outcome = false, false, 0, 0, Answered
-	if r.Remaining > 0 {
-		v.deadline = m.env.Monotonic().Add(r.Remaining)
+	m.present++
+	if v.came = m.env.Monotonic(); r.Remaining > 0 {
+		v.deadline = v.came.Add(r.Remaining)
 	}
 	route := m.route(r.Endpoint)
 	v.handler, v.made = &m.handlers[route], v.made[:0]
@@ -180,6 +190,8 @@ func (v *visit) worked() {
 func (v *visit) end(outcome Outcome) {
 	m := v.machine
 	m.ledger.left(v.record, outcome)
+	m.present--
+	m.sample.Observe(m.env.Monotonic().Sub(v.came), !outcome.OK())
 	if outcome >= Rejected {
 		m.env.Tell(Events[outcome-Rejected], 1)
 	}

@@ -120,3 +120,11 @@ type sidecar struct {
 	env *nodes.Env
 	*balancer.Balancer
 }
+
+// Exporters returns the machines and their balancers.
+func (f *farm) Exporters() (machines, balancers []nodes.ID) {
+	if f.options.Balanced() {
+		balancers = f.entrances
+	}
+	return f.machines, balancers
+}

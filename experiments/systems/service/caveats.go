@@ -28,7 +28,9 @@ func (o *options) conditional(table []param.Param) []param.Param {
 		"calls":         o.overridden(func(e *endpoint) bool { return e.calls != nil }),
 	}
 	for i := range table {
-		table[i].Idle = idle[table[i].Name]
+		if why := idle[table[i].Name]; why != nil {
+			table[i].Idle = why
+		}
 	}
 	return table
 }

@@ -2,6 +2,7 @@ package service
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"nines/experiments"
@@ -36,10 +37,17 @@ type options struct {
 	choices int64
 	check   *check
 	eject   *eject
+
+	operations
 }
 
 func (o *options) Params() []param.Param {
-	return o.conditional([]param.Param{
+	return o.conditional(slices.Concat(o.working(), o.operating()))
+}
+
+// working returns the parameters of the machines and their balancers.
+func (o *options) working() []param.Param {
+	return []param.Param{
 		{Name: "machines", Value: param.Places(&o.Replicas), Default: "1",
 			Doc: "number of machines, which are all alike; several machines have load balancers in front of them: see balancer"},
 		{Name: "threads", Value: param.Int(&o.Threads, 1, slotsMax), Doc: "requests that a machine handles at the same time, including those that wait for calls; default: limited by cores only"},
@@ -70,7 +78,7 @@ func (o *options) Params() []param.Param {
 		{Name: "choices", Value: param.Int(&o.choices, 2, 16), Default: "2", Doc: "two-choices only: how many machines are drawn"},
 		{Name: "check", Value: param.MaybeGroup(&o.check, "interval"), Doc: "health checks of the balancer, which remove machines and readmit them; default: none"},
 		{Name: "eject", Value: param.MaybeGroup(&o.eject, "errors"), Doc: "the balancer removes machines that answer with errors, refuse requests or do not answer; default: it does not"},
-	})
+	}
 }
 
 // check are health checks.
@@ -140,6 +148,9 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 	}
 	if o.ownSite && o.balancerSite != "" && o.At(o.balancerSite) == 0 {
 		return "cross-site", fmt.Errorf("the balancer may use only the machines at %s, and there are none", o.balancerSite)
+	}
+	if key, err := o.checkOperations(s); err != nil {
+		return key, err
 	}
 	if o.Threads > 0 && o.Cores > o.Threads {
 		return "cores", fmt.Errorf("%d cores for %d threads: a request needs both, so that some cores are never used", o.Cores, o.Threads)

@@ -8,6 +8,7 @@ import (
 
 	"nines/nodes"
 	"nines/nodes/ask"
+	"nines/nodes/operations/metrics"
 	"nines/nodes/resilience/balance"
 )
 
@@ -78,6 +79,7 @@ type Balancer struct {
 	targets  []target // in the order of Options.Targets
 	panicked bool     // it has told so
 	free     *relay
+	sample   metrics.Sample // of the requests that it has relayed
 }
 
 // target is what the balancer knows of one, besides what the pool does.
@@ -131,8 +133,12 @@ func (b *Balancer) Start(env *nodes.Env) {
 // Receive hands a request on. A balancer in front of balancers answers their
 // probes: it serves as long as one of its targets does.
 func (b *Balancer) Receive(env *nodes.Env, from nodes.ID, m nodes.Message) {
-	if _, ok := m.(Probe); ok {
+	switch m.(type) {
+	case Probe:
 		env.Reply(Condition{Serving: b.pool.Healthy() > 0})
+		return
+	case metrics.Scrape:
+		env.Reply(b.sample)
 		return
 	}
 	if request := env.Request(); request.Called() {

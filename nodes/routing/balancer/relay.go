@@ -29,7 +29,7 @@ func (b *Balancer) relay(request nodes.Request) {
 	}
 	r.request, r.came, r.tried = request, b.env.Monotonic(), r.tried[:0]
 	if !r.send(request.Message) {
-		r.answer(noTarget)
+		r.answer(noTarget, true)
 	}
 }
 
@@ -58,9 +58,10 @@ func (r *relay) hear(answer nodes.Message, ok bool) {
 	b := r.balancer
 	b.pool.End(r.target)
 	f, told := answer.(Faulty)
-	b.judge(r.target, ok && !(told && f.Faulty()))
+	faulty := told && f.Faulty()
+	b.judge(r.target, ok && !faulty)
 	if ok {
-		r.answer(answer)
+		r.answer(answer, faulty)
 		return
 	}
 	_, refused := answer.(nodes.Refusal)
@@ -72,7 +73,7 @@ func (r *relay) hear(answer nodes.Message, ok bool) {
 	if refused {
 		failure = ask.Unavailable{Reason: "connection refused"}
 	}
-	r.answer(failure)
+	r.answer(failure, true)
 }
 
 // again returns the request as another target gets it, and whether one may: if
@@ -93,8 +94,9 @@ func (r *relay) again(refused bool) (m nodes.Message, may bool) {
 }
 
 // answer replies to whoever asked, and forgets the request.
-func (r *relay) answer(m nodes.Message) {
+func (r *relay) answer(m nodes.Message, failed bool) {
 	b := r.balancer
+	b.sample.Observe(b.env.Monotonic().Sub(r.came), failed)
 	r.request.Reply(b.env, m)
 	r.request = nodes.Request{}
 	r.next, b.free = b.free, r
