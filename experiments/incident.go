@@ -74,7 +74,7 @@ func (w *World) Turns(f *Fault) int64 {
 	case t.Components:
 		return int64(len(w.chosen(t.Groups[0], func(Component) uint64 { return 0 })))
 	default:
-		return int64(len(w.resolve(t.Groups[0], func(nodes.ID) uint64 { return 0 }, nil, f.Kind)))
+		return int64(len(w.inTurn(f, func(nodes.ID) uint64 { return 0 })))
 	}
 }
 

@@ -45,7 +45,7 @@ func (w *World) inject() {
 			all.first()
 			continue
 		}
-		for turn, id := range w.resolve(f.Target.Groups[0], all.ticket(0), nil, f.Kind) {
+		for turn, id := range w.inTurn(f, all.ticket(0)) {
 			j := w.injector(f, []nodes.ID{id})
 			j.turn = int64(turn)
 			j.first()
@@ -237,7 +237,7 @@ func (j *injector) aims(n, turn uint64) (targets [][]nodes.ID, more bool) {
 	w, t := j.world, &j.fault.Target
 	switch {
 	case j.only != nil:
-		return [][]nodes.ID{j.only}, true
+		return [][]nodes.ID{w.holders(j.only)}, true
 	case j.fault.Kind.Path:
 		return nil, true
 	case t.Components:
@@ -245,11 +245,11 @@ func (j *injector) aims(n, turn uint64) (targets [][]nodes.ID, more bool) {
 	case j.fault.Kind.Groups:
 		return w.parted(t.Groups, j.ticket(n), j.fault.Kind, len(t.Groups) == 1), true
 	case t.Rolling || t.Each:
-		all := w.resolve(t.Groups[0], j.ticket(0), nil, j.fault.Kind)
+		all := w.inTurn(j.fault, j.ticket(0))
 		if turn >= uint64(len(all)) {
 			return nil, false
 		}
-		return [][]nodes.ID{all[turn : turn+1]}, true
+		return [][]nodes.ID{w.holders(all[turn : turn+1])}, true
 	}
 	return [][]nodes.ID{w.resolve(t.Groups[0], j.ticket(n), nil, j.fault.Kind)}, true
 }

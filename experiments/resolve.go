@@ -18,8 +18,16 @@ type ticket func(nodes.ID) uint64
 // identity, without those that taken holds. Where sites have residents, their
 // clients belong to them: that is so for faults of groups.
 func (w *World) resolve(s Selector, draw ticket, taken map[nodes.ID]bool, kind *FaultKind) []nodes.ID {
+	return w.gather(s, draw, taken, kind, w.reached)
+}
+
+// gather is resolve, where reach turns the members that a part of the selector has chosen into machines.
+func (w *World) gather(s Selector, draw ticket, taken map[nodes.ID]bool, kind *FaultKind, reach func(Selector, []nodes.ID) []nodes.ID) []nodes.ID {
 	residents, whole := kind != nil && kind.Groups, kind != nil && (kind.Groups || kind.Machinewide)
 	chosen := w.choose(s, draw, taken, whole)
+	if s.Any == nil {
+		chosen = reach(s, chosen)
+	}
 	if s.plain() {
 		chosen = append(chosen, w.at(s.Name, w.balancers)...)
 	}
@@ -27,7 +35,7 @@ func (w *World) resolve(s Selector, draw ticket, taken map[nodes.ID]bool, kind *
 		chosen = append(chosen, w.residents(s.Name)...)
 	}
 	for _, one := range s.Any {
-		chosen = append(chosen, w.resolve(one, draw, taken, kind)...)
+		chosen = append(chosen, w.gather(one, draw, taken, kind, reach)...)
 	}
 	slices.Sort(chosen)
 	return without(slices.Compact(chosen), taken)
@@ -154,9 +162,10 @@ func (w *World) parted(selectors []Selector, draw ticket, kind *FaultKind, rest 
 		take(w.tenants(w.resolve(s, draw, taken, kind)))
 	}
 	if rest {
-		everybody := slices.Concat(w.named(""), w.at("", w.balancers), w.residents(""))
+		everybody := slices.Concat(w.named(""), w.at("", w.balancers), w.residents(""), w.spares(place{}))
 		take(without(everybody, taken))
 	}
+	w.side(groups, taken)
 	for _, id := range w.balancers {
 		if at := w.behind(id, side); !taken[id] && at > 0 {
 			groups[at-1] = append(groups[at-1], id)

@@ -35,6 +35,7 @@ type World struct {
 	unrepaired int64 // episodes that are in force and will end
 
 	balancers []nodes.ID // that stand in front of systems
+	arbiters  []nodes.ID
 
 	ways map[string]uint64   // by system, as Ways returns them
 	uses map[string][]string // the same of Placed.Uses, which is slow

@@ -1,0 +1,86 @@
+package experiments
+
+import (
+	"slices"
+
+	"nines/nodes"
+)
+
+// Elastic is a system whose processes move between machines. Its members are the machines on
+// which they began. A fault that chooses among members hits the machines that hold their
+// processes now. A fault of a whole site or system also hits the spares there.
+type Elastic interface {
+	// Holder returns the machine that stands for a member now. No two members have the same.
+	Holder(member nodes.ID) nodes.ID
+	// Spares returns the machines that are no members.
+	Spares() []nodes.ID
+}
+
+// holders replaces members of elastic systems by the machines that stand for them.
+func (w *World) holders(members []nodes.ID) []nodes.ID {
+	all := slices.Clone(members)
+	for i, id := range all {
+		if m, placed := w.places[id]; placed && w.Scenario.hasSystem(m.system) {
+			if e, ok := w.System(m.system).(Elastic); ok {
+				all[i] = e.Holder(id)
+			}
+		}
+	}
+	return all
+}
+
+// reached returns the machines that a fault hits when one part of its selector has chosen some members.
+func (w *World) reached(s Selector, members []nodes.ID) []nodes.ID {
+	meant, known := w.Scenario.place(s.Name)
+	if !s.plain() || !known || meant.machine > 0 || meant.role != "" {
+		return w.holders(members)
+	}
+	return append(members, w.spares(meant)...)
+}
+
+// spares returns those that lie within a place.
+func (w *World) spares(p place) (all []nodes.ID) {
+	for _, system := range w.Systems {
+		if e, ok := system.Instance.(Elastic); ok {
+			for _, id := range e.Spares() {
+				if w.lies(p, system.Name, id) {
+					all = append(all, id)
+				}
+			}
+		}
+	}
+	return all
+}
+
+// inTurn returns whom each() and rolling() hit one by one, before holders replaces them.
+func (w *World) inTurn(f *Fault, draw ticket) []nodes.ID {
+	return w.gather(f.Target.Groups[0], draw, nil, f.Kind, func(_ Selector, members []nodes.ID) []nodes.ID { return members })
+}
+
+// Arbiter notes that a machine stands for a service that is replicated over all sites, such as the
+// control plane of a cluster. In a partition it is on the side with the most machines.
+func (w *World) Arbiter(id nodes.ID) { w.arbiters = append(w.arbiters, id) }
+
+// side puts the arbiters into the largest group, unless more machines are in no group. Of equal
+// groups the last one wins.
+func (w *World) side(groups [][]nodes.ID, taken map[nodes.ID]bool) {
+	if len(w.arbiters) == 0 {
+		return
+	}
+	members := w.holders(w.named(""))
+	largest, most := -1, len(without(slices.Clone(members), taken))
+	for i, group := range groups {
+		size := 0
+		for _, id := range members {
+			if slices.Contains(group, id) {
+				size++
+			}
+		}
+		if size >= most {
+			largest, most = i, size
+		}
+	}
+	if largest >= 0 {
+		groups[largest] = append(groups[largest], w.arbiters...)
+	}
+}
