@@ -35,11 +35,12 @@ type machine struct {
 	streak  int64 // results in a row that speak against its state
 	removed bool  // by its results
 	ejected bool  // by Eject
+	absent  bool  // by SetExists
 	tried   bool  // by the request for which PickOther picks
 	down    bool
 }
 
-func (m *machine) healthy() bool { return !m.removed && !m.ejected }
+func (m *machine) healthy() bool { return !m.removed && !m.ejected && !m.absent }
 
 const machinesMax = 1 << 20
 
@@ -66,7 +67,7 @@ func (p *Pool) Size() int { return len(p.machines) }
 func (p *Pool) Healthy() int64 { return p.healthy }
 
 // IsHealthy tells whether a machine is neither removed nor ejected.
-func (p *Pool) IsHealthy(machine int) bool { return p.machines[machine].healthy() }
+func (p *Pool) IsHealthy(machine int) bool { return p.machines[machine].healthy() || !p.Exists(machine) }
 
 // Panics tells whether so few machines are healthy that all are up.
 func (p *Pool) Panics() bool { return p.healthy < p.health.Least }
@@ -118,6 +119,30 @@ func (p *Pool) Return(machine int) {
 	}
 }
 
+// Exists tells whether a machine is there at all.
+func (p *Pool) Exists(machine int) bool { return !p.machines[machine].absent }
+
+// SetExists says whether a machine is there, and forgets its results. One that is not there is never
+// up, not even in a panic, and does not count as Healthy.
+func (p *Pool) SetExists(machine int, exists bool) {
+	m := &p.machines[machine]
+	if m.absent == exists {
+		p.turn(machine, &m.absent)
+	}
+	if m.streak = 0; m.removed {
+		p.turn(machine, &m.removed)
+	}
+	p.Return(machine)
+}
+
+// SetLeast changes the panic threshold.
+func (p *Pool) SetLeast(least int64) {
+	p.health.Least = least
+	for i := range p.machines {
+		p.list(i)
+	}
+}
+
 // turn changes one thing that speaks against a machine.
 func (p *Pool) turn(machine int, reason *bool) {
 	m, panicked := &p.machines[machine], p.Panics()
@@ -140,7 +165,7 @@ func (p *Pool) turn(machine int, reason *bool) {
 // list keeps the numbers of those that are up in order.
 func (p *Pool) list(machine int) {
 	m := &p.machines[machine]
-	up := !m.tried && (m.healthy() || p.Panics())
+	up := !m.tried && !m.absent && (m.healthy() || p.Panics())
 	if up != m.down {
 		return
 	}

@@ -21,6 +21,12 @@ type Options struct {
 	// each decides.
 	Serving []nodes.ID
 
+	// Discovery is where it hears which targets exist; nil: all do.
+	Discovery *Discovery
+
+	// Once sends a request to one target only, even if that refuses it. Clients need the codec Gateway.
+	Once bool
+
 	// Policy makes what chooses among the targets in rotation, for each
 	// incarnation anew; nil is round robin.
 	Policy func() balance.Policy
@@ -77,6 +83,8 @@ type Balancer struct {
 	policy   balance.Policy
 	pool     *balance.Pool
 	targets  []target // in the order of Options.Targets
+	listed   int64    // those of them that exist
+	listing  int64    // the number of the one that says so
 	panicked bool     // it has told so
 	free     *relay
 	sample   metrics.Sample // of the requests that it has relayed
@@ -115,13 +123,16 @@ func New(o Options) *Balancer {
 			b.remove(i)
 		}
 	}
-	b.panicked = b.pool.Panics()
+	b.panicked, b.listed = b.pool.Panics(), int64(len(o.Targets))
 	return b
 }
 
 // Start sets the timers of the health checks and of the ejections.
 func (b *Balancer) Start(env *nodes.Env) {
 	b.env = env
+	if d := b.options.Discovery; d != nil {
+		b.discover(d)
+	}
 	if b.options.Check.Interval > 0 {
 		b.startChecks()
 	}

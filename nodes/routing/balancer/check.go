@@ -52,6 +52,9 @@ func (b *Balancer) startChecks() {
 // probe checks one target, in rotation or not.
 func (b *Balancer) probe(i int) {
 	c, id := &b.options.Check, b.options.Targets[i]
+	if !b.pool.Exists(i) {
+		return
+	}
 	if c.Connect {
 		b.env.Reach(id, c.Timeout, func(up bool) { b.report(i, up) })
 		return
@@ -65,6 +68,9 @@ func (b *Balancer) probe(i int) {
 // report counts the result of a check. One that has passed also ends an ejection.
 func (b *Balancer) report(i int, passed bool) {
 	t := &b.targets[i]
+	if !b.pool.Exists(i) {
+		return
+	}
 	if !passed && !t.checked {
 		b.remove(i)
 	}

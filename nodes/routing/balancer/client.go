@@ -20,7 +20,7 @@ func (b *Balancer) Client(codec ask.Codec, reserve []nodes.ID) ask.Client {
 			choice.reserve = append(choice.reserve, i)
 		}
 	}
-	return &direct{choice: choice, codec: codec, machines: b.options.Targets}
+	return &direct{choice: choice, codec: codec, machines: b.options.Targets, stays: b.options.Once}
 }
 
 // inCaller chooses for a client as the balancer does for a relay.

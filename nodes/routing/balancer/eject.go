@@ -73,7 +73,7 @@ func (b *Balancer) judge(i int, success bool) {
 	if t.errors++; success {
 		t.errors = 0
 	}
-	if e.Errors == 0 || t.errors < e.Errors || t.ejected || !b.mayEject() {
+	if e.Errors == 0 || t.errors < e.Errors || t.ejected || !b.pool.Exists(i) || !b.mayEject() {
 		return
 	}
 	t.ejected, t.errors = true, 0
@@ -86,7 +86,7 @@ func (b *Balancer) judge(i int, success bool) {
 }
 
 func (b *Balancer) mayEject() bool {
-	most := b.options.Eject.Most * int64(len(b.targets))
+	most := b.options.Eject.Most * b.listed
 	if b.options.Eject.Strict {
 		return 100*(b.ejected()+1) <= most
 	}

@@ -66,12 +66,16 @@ func (r *relay) hear(answer nodes.Message, ok bool) {
 	}
 	_, refused := answer.(nodes.Refusal)
 	r.tried = append(r.tried, r.target)
-	if m, may := r.again(refused); may && r.send(m) {
+	if m, may := r.again(refused); may && !b.options.Once && r.send(m) {
 		return
 	}
 	failure := ask.Unavailable{Reason: "the machine did not answer", Forwarded: true}
 	if refused {
 		failure = ask.Unavailable{Reason: "connection refused"}
+	}
+	if b.options.Once {
+		r.answer(badGateway(failure), true)
+		return
 	}
 	r.answer(failure, true)
 }
