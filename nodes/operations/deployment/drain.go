@@ -1,0 +1,89 @@
+package deployment
+
+import (
+	"slices"
+	"time"
+
+	"nines/nodes"
+	"nines/sim"
+)
+
+// drain is the maintenance of one machine.
+type drain struct {
+	takes time.Duration // from when the machine is empty
+	over  sim.Time      // 0: it is not empty yet
+}
+
+// Drain empties the machines of some pods as fast as the disruption budget allows. Each takes no
+// pod until it has been empty for a time. end calls off what is left. left counts the pods that
+// have not been evicted.
+func (c *Controller) Drain(pods []nodes.ID, takes time.Duration) (end func(), left func() int64) {
+	var ends []func()
+	var leaving []*pod
+	for i := range c.hosts {
+		if h, d := &c.hosts[i], (&drain{takes: takes}); c.Holds(i) && slices.Contains(pods, h.Pod) {
+			h.drains, leaving = append(h.drains, d), append(leaving, h.pod)
+			ends = append(ends, func() { h.uncordon(d) })
+		}
+	}
+	c.evict()
+	c.reconcile()
+	over := false
+	left = func() int64 {
+		leaving = slices.DeleteFunc(leaving, func(p *pod) bool { return p.terminating && !over })
+		return int64(len(leaving))
+	}
+	return func() {
+		left()
+		over = true
+		for _, end := range ends {
+			end()
+		}
+		c.reconcile()
+	}, left
+}
+
+func (h *host) uncordon(d *drain) {
+	h.drains = slices.DeleteFunc(h.drains, func(other *drain) bool { return other == d })
+}
+
+// needed returns how many ready pods the disruption budget asks for.
+func (c *Controller) needed() int64 {
+	switch o := &c.options; {
+	case o.MinAvailable != nil:
+		return o.MinAvailable.Up(c.replicas)
+	case o.MaxUnavailable != nil:
+		return c.replicas - o.MaxUnavailable.Up(c.replicas)
+	}
+	return 0
+}
+
+// evict ends the pods of drained machines that the budget can spare. Even one that is not ready
+// stays while too few others are.
+func (c *Controller) evict() {
+	spare := int64(len(c.readyNodes())) - c.needed()
+	for i := range c.hosts {
+		h := &c.hosts[i]
+		if len(h.drains) == 0 || !c.Holds(i) || spare < 0 || spare == 0 && h.pod.ready {
+			continue
+		}
+		if h.pod.ready {
+			spare--
+		}
+		c.env.Tell(drained, 1)
+		c.terminate(h.pod)
+	}
+}
+
+// reboot begins the work on the machines that have become empty.
+func (c *Controller) reboot() {
+	for i := range c.hosts {
+		h := &c.hosts[i]
+		for _, d := range h.drains {
+			if h.pod == nil && d.over == 0 {
+				d.over = c.env.Monotonic().Add(d.takes)
+				c.env.After(d.takes, func() { h.uncordon(d); c.reconcile() })
+			}
+		}
+	}
+}

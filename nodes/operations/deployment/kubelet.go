@@ -1,0 +1,263 @@
+package deployment
+
+import (
+	"fmt"
+	"time"
+
+	"nines/nodes"
+	"nines/sim"
+	"nines/sim/dist"
+)
+
+// Runtime starts and ends the process of the pod on one machine.
+type Runtime interface {
+	Run(Version)           // a process listens from now on
+	Kill()                 // it ends, if there is one
+	Worked() time.Duration // as nodes.Node.Worked
+}
+
+// Kubelet is one incarnation of the agent on a machine. It implements nodes.Protocol.
+type Kubelet struct {
+	options *Options
+	images  func(revision int64) Version
+	control nodes.ID
+	node    nodes.ID // of the pod
+	runtime Runtime
+	env     *nodes.Env
+
+	assigned  assignment
+	status    status
+	container *container    // nil while none runs
+	backoff   time.Duration // before the next restart
+
+	due     sim.Time      // this and the next two are for the Prospect: its timers have run out
+	lived   time.Duration // the last container
+	slowest bool          // it has waited for BackoffMax
+
+	readiness, liveness, startup                *prober
+	listens, fills, restarts, signals, deadline *nodes.Timer
+}
+
+// container is one process of a pod.
+type container struct {
+	version             Version
+	began               sim.Time
+	worked              time.Duration // by the machine before it
+	listening, stopping bool
+	started             bool // the startup probe has passed
+	adopted             bool // it ran before the simulation began
+}
+
+// The waits between restarts double. They begin anew after a process that has lived for long.
+const (
+	backoffFirst = 10 * time.Second
+	BackoffMax   = 5 * time.Minute
+	backoffReset = 2 * BackoffMax
+)
+
+// heartbeats is how many a kubelet sends within NodeGrace.
+const heartbeats = 5
+
+// Kubelet returns a new incarnation of the kubelet of a host. The first one finds its process
+// running, if the host begins with a pod. The controller must have started.
+func (c *Controller) Kubelet(number int, r Runtime) *Kubelet {
+	h := &c.hosts[number]
+	k := &Kubelet{options: &c.options, images: c.image, control: c.env.ID(), node: h.Pod, runtime: r}
+	if !h.booted {
+		k.assigned = h.assignment()
+	}
+	h.booted = true
+	return k
+}
+
+// Start begins the heartbeats.
+func (k *Kubelet) Start(env *nodes.Env) {
+	o := k.options
+	k.env, k.status = env, status{Pod: k.assigned.Pod, Boot: env.Monotonic()}
+	k.readiness = k.newProber("readiness probe", o.Readiness, k.setReady)
+	k.liveness = k.newProber("liveness probe", o.Liveness, k.lives)
+	k.startup = k.newProber("startup probe", o.Startup, k.hasStarted)
+	k.listens, k.fills, k.restarts = env.NewTimer("start", k.listen), env.NewTimer("full memory", k.exit), env.NewTimer("back-off", k.restart)
+	k.signals, k.deadline = env.NewTimer("SIGTERM", k.signal), env.NewTimer("SIGKILL", k.exit)
+	env.Every("heartbeat", o.NodeGrace/heartbeats, k.report)
+	if k.assigned.Pod != 0 {
+		k.container, k.status.Ready = &container{listening: true, started: true, adopted: true}, true
+		k.readiness.adopt()
+		k.liveness.adopt()
+	}
+	k.report()
+}
+
+// Receive takes an assignment, or the question for the usage.
+func (k *Kubelet) Receive(env *nodes.Env, from nodes.ID, message nodes.Message) {
+	switch m := message.(type) {
+	case assignment:
+		k.assign(m)
+	case meter:
+		var u usage
+		if c := k.container; c != nil {
+			u = usage{true, c.began, env.Monotonic().Sub(c.began), k.runtime.Worked() - c.worked}
+		}
+		env.Reply(u)
+	default:
+		panic(fmt.Sprintf("deployment: unknown message %T from %d", message, from))
+	}
+}
+
+func (k *Kubelet) report() {
+	k.status.Number++
+	k.env.Call(k.control, k.status, k.options.NodeGrace/heartbeats, func(answer nodes.Message, ok bool) {
+		if ok {
+			k.assign(answer.(assignment))
+		}
+	})
+}
+
+func (k *Kubelet) assign(a assignment) {
+	switch {
+	case a.Pod > k.assigned.Pod:
+		k.status.Pod, k.status.Gone, k.backoff = a.Pod, false, 0
+	case a.Pod < k.assigned.Pod || !a.Terminate || k.assigned.Terminate:
+		return
+	}
+	switch k.assigned = a; {
+	case !a.Terminate:
+		k.run()
+	case k.container != nil:
+		k.stop()
+	default:
+		k.exit()
+	}
+}
+
+// run starts a container.
+func (k *Kubelet) run() {
+	v := k.images(k.assigned.Revision)
+	if v.Defect == NoImage {
+		return
+	}
+	k.container = &container{version: v, began: k.env.Monotonic(), worked: k.runtime.Worked()}
+	if v.Start == nil {
+		v.Start = k.options.Start
+	}
+	if v.Fills != nil {
+		k.fills.Reset(k.draw("fills", v.Fills))
+	}
+	if v.Defect != Hangs {
+		k.await(k.listens, k.draw("start", v.Start))
+	}
+	k.liveness.begin()
+	if k.startup.begin(); k.startup == nil {
+		k.hasStarted(true)
+	}
+}
+
+func (k *Kubelet) await(t *nodes.Timer, d time.Duration) {
+	t.Reset(d)
+	k.due = max(k.due, k.env.Monotonic().Add(d))
+}
+
+func (k *Kubelet) draw(purpose string, d dist.Distribution) time.Duration {
+	if d == nil {
+		return 0
+	}
+	draws := k.env.Draw(purpose)
+	return dist.Delay(d, &draws)
+}
+
+func (k *Kubelet) listen() {
+	c := k.container
+	if c.version.Defect == Crashes {
+		k.exit()
+		return
+	}
+	k.runtime.Run(c.version)
+	c.listening = true
+}
+
+// hasStarted takes the verdict of the startup probe. Without a readiness probe, a pod is ready
+// from then on, whether it listens or not.
+func (k *Kubelet) hasStarted(passed bool) {
+	k.startup.end()
+	if k.container.started = passed; !passed {
+		k.stop()
+	} else if k.readiness.now(); k.readiness == nil {
+		k.setReady(true)
+	}
+}
+
+func (k *Kubelet) lives(passed bool) {
+	if !passed {
+		k.stop()
+	}
+}
+
+func (k *Kubelet) setReady(ready bool) {
+	if ready != k.status.Ready {
+		k.status.Ready = ready
+		k.report()
+	}
+}
+
+// stop ends the container gracefully.
+func (k *Kubelet) stop() {
+	if c := k.container; !c.stopping {
+		c.stopping = true
+		k.liveness.end()
+		k.startup.end()
+		k.signals.Reset(k.options.PreStop)
+		k.await(k.deadline, k.options.Grace)
+	}
+}
+
+func (k *Kubelet) signal() {
+	if k.container.listening {
+		k.env.Send(k.node, sigterm{})
+	} else {
+		k.exit()
+	}
+}
+
+// Exited tells the kubelet that the process has ended, or wants to. It acts in an event of its
+// own, because the whole machine may be crashing.
+func (k *Kubelet) Exited() {
+	if c := k.container; c != nil && c.listening {
+		k.env.After(0, func() {
+			if k.container == c {
+				k.exit()
+			}
+		})
+	}
+}
+
+// exit clears away the container, and restarts it unless the pod terminates.
+func (k *Kubelet) exit() {
+	c := k.container
+	k.container, k.due = nil, 0
+	k.runtime.Kill()
+	for _, t := range []*nodes.Timer{k.listens, k.fills, k.restarts, k.signals, k.deadline} {
+		t.Stop()
+	}
+	for _, p := range []*prober{k.readiness, k.liveness, k.startup} {
+		p.end()
+	}
+	k.env.Over(backingOff)
+	k.status.Ready, k.status.Gone = false, k.assigned.Terminate
+	if k.report(); k.status.Gone {
+		return
+	}
+	if k.lived = k.env.Monotonic().Sub(c.began); k.lived > backoffReset {
+		k.backoff = 0
+	}
+	k.slowest = k.backoff == BackoffMax
+	if k.await(k.restarts, k.backoff); k.backoff > 0 {
+		k.env.Begin(backingOff)
+	}
+	k.backoff = min(max(2*k.backoff, backoffFirst), BackoffMax)
+}
+
+func (k *Kubelet) restart() {
+	k.env.Over(backingOff)
+	k.env.Tell(restarted, 1)
+	k.run()
+}

@@ -1,0 +1,69 @@
+package deployment
+
+import (
+	"time"
+
+	"nines/sim"
+)
+
+// Prospect is what a controller or a kubelet is still going to do. It is for those who skip
+// time, and no decision depends on it.
+type Prospect struct {
+	Within   time.Duration // its timers have run out by then
+	Metered  bool          // it acts on the load
+	Counting bool          // the load alone will make it act
+	Looping  time.Duration // a process restarts over and over, at this interval in the end; 0: none does
+	Growing  bool          // the intervals are still shorter
+}
+
+// Prospect returns that of the controller. Whether a machine is silent, it knows only later.
+func (c *Controller) Prospect() (p Prospect) {
+	o, now := &c.options, c.env.Monotonic()
+	await := func(t sim.Time) { p.Within = max(p.Within, t.Sub(now)) }
+	for i := range c.hosts {
+		h := &c.hosts[i]
+		if late := now.Sub(h.heard) > o.NodeGrace/heartbeats+time.Second; late && c.Holds(i) {
+			await(h.heard.Add(o.NodeGrace + o.Toleration + 2*monitorPeriod))
+		}
+		if c.Holds(i) && h.pod.ready && !c.available(h.pod) {
+			await(h.pod.changed.Add(o.MinReady))
+		}
+		for _, d := range h.drains {
+			await(d.over)
+		}
+	}
+	if c.tries.Armed() {
+		await(c.triedAt)
+	}
+	if c.judges {
+		p.Metered = true
+		await(now.Add(o.Rollback.Interval))
+	}
+	if c.scaler != nil {
+		p.Metered, p.Counting = true, !c.decided || c.scaler.Wants(c.replicas) > c.replicas || c.calmAt+sim.Time(o.Autoscale.Sync) < now
+	}
+	return p
+}
+
+// Prospect returns that of the kubelet.
+func (k *Kubelet) Prospect() (p Prospect) {
+	now := k.env.Monotonic()
+	p.Within = max(0, k.due.Sub(now))
+	if c := k.container; k.backoff > backoffFirst && !k.status.Gone && (c == nil || now.Sub(c.began) <= 2*k.lived) {
+		p.Looping, p.Growing = BackoffMax+k.lived, !k.slowest
+	}
+	return p
+}
+
+// Reaction returns how long the probes, the end of a process and the news of it take at most.
+func (o *Options) Reaction() (d time.Duration) {
+	for _, p := range []*Probe{o.Readiness, o.Liveness, o.Startup} {
+		if p != nil {
+			d = max(d, p.InitialDelay+time.Duration(max(p.Failures, p.Successes)+1)*max(p.Period, p.Timeout))
+		}
+	}
+	if a := o.Autoscale; a != nil {
+		d = max(d, 2*a.Resolution+a.Sync)
+	}
+	return max(d, o.NodeGrace/heartbeats+2*time.Second) + o.Propagation + monitorPeriod
+}

@@ -1,0 +1,190 @@
+package deployment
+
+import (
+	"slices"
+
+	"nines/nodes"
+	"nines/sim"
+)
+
+// replicaSet is the pods of one version.
+type replicaSet struct {
+	revision   int64
+	size, pods int64 // that it should have, and has
+	previous   *replicaSet
+	withdrawn  bool
+}
+
+// rollout is how far the pods are on their way to a version.
+type rollout struct {
+	sets   []*replicaSet // oldest first
+	target *replicaSet   // that all pods are to be of
+	newest *replicaSet   // that was released last
+
+	rolls    bool
+	trial    bool  // only the canary has the target's version
+	tried    bool  // for long enough
+	progress int64 // grows with each step
+
+	triedAt sim.Time // tries fires then
+
+	stalls, tries *nodes.Timer
+	analysis
+}
+
+func (c *Controller) startRollouts() {
+	c.stalls = c.env.NewTimer("progress deadline", func() {
+		c.env.Tell(stalled, 1)
+		c.reject()
+	})
+	c.tries = c.env.NewTimer("end of the canary", func() {
+		c.tried = true
+		c.stalls.Reset(c.options.ProgressDeadline)
+		c.reconcile()
+	})
+	c.scrapes = c.env.NewTimer("analysis", c.scrape)
+}
+
+// Release rolls a version out. undo takes it back, unless that has happened.
+func (c *Controller) Release(v Version) (undo func()) {
+	set := &replicaSet{revision: int64(len(c.versions)), previous: c.target}
+	c.versions, c.newest = append(c.versions, v), set
+	c.aim(set, true)
+	return func() { c.withdraw(set) }
+}
+
+func (c *Controller) withdraw(set *replicaSet) {
+	if set.withdrawn = true; set != c.target {
+		return
+	}
+	for set.withdrawn {
+		set = set.previous
+	}
+	c.aim(set, false)
+}
+
+// reject takes the target back, if it is being judged.
+func (c *Controller) reject() {
+	if c.judges {
+		c.env.Tell(rolledBack, 1)
+		c.withdraw(c.target)
+	}
+}
+
+// aim begins a rollout. The way back to an earlier version has neither canary nor analysis.
+func (c *Controller) aim(set *replicaSet, isNew bool) {
+	if c.target = set; !slices.Contains(c.sets, set) {
+		c.sets = append(c.sets, set)
+	}
+	c.rolls, c.trial, c.tried, c.progress = true, isNew && c.options.Canary != nil, false, -1<<62
+	c.tries.Stop()
+	c.analyse(isNew && c.options.Rollback != nil)
+	c.env.Begin(rolling)
+	c.reconcile()
+}
+
+// goal returns how many pods of the target there should be for now.
+func (c *Controller) goal() int64 {
+	if c.trial {
+		return min(c.options.Canary.Pods.Up(c.replicas), c.replicas)
+	}
+	return c.replicas
+}
+
+// bounds returns how many pods there may be at most, and how many must be available.
+func (c *Controller) bounds() (most, least int64) {
+	surge, unavailable := c.options.Surge.Up(c.replicas), c.options.Unavailable.Down(c.replicas)
+	if surge == 0 && unavailable == 0 {
+		unavailable = 1
+	}
+	return c.replicas + surge, max(0, c.replicas-unavailable)
+}
+
+func (c *Controller) available(p *pod) bool {
+	return p.ready && c.env.Monotonic().Sub(p.changed) >= c.options.MinReady
+}
+
+// availableOf counts the available pods of a set, or of all.
+func (c *Controller) availableOf(set *replicaSet) (count int64) {
+	for _, p := range c.pods {
+		if (set == nil || p.set == set) && c.available(p) {
+			count++
+		}
+	}
+	return count
+}
+
+func (c *Controller) total() (pods int64) {
+	for _, set := range c.sets {
+		pods += set.size
+	}
+	return pods
+}
+
+// roll makes one step of a rollout, and tells whether there was any. Growth comes first.
+func (c *Controller) roll() bool {
+	most, least := c.bounds()
+	set, total := c.target, c.total()
+	if size := min(c.replicas, set.size+max(0, min(c.goal()-set.size, most-total))); size != set.size {
+		set.size = size
+		return true
+	}
+	excess := total - set.size - (c.replicas - c.goal())
+	room := min(excess, total-least-(set.size-c.availableOf(set)))
+	if room <= 0 {
+		return false
+	}
+	// Old pods that are not available go first, because that costs nothing.
+	broken := c.shrink(room, func(old *replicaSet) int64 { return old.size - c.availableOf(old) })
+	return broken+c.shrink(min(excess-broken, c.availableOf(nil)-least), func(old *replicaSet) int64 { return old.size }) > 0
+}
+
+// shrink takes up to so many pods from the old sets, and returns how many it took.
+func (c *Controller) shrink(pods int64, spare func(*replicaSet) int64) (taken int64) {
+	for _, old := range c.sets {
+		if part := min(pods-taken, spare(old)); old != c.target && part > 0 {
+			old.size, taken = old.size-part, taken+part
+		}
+	}
+	return taken
+}
+
+// review notes the progress of a rollout, and ends its canary or all of it.
+func (c *Controller) review() {
+	if !c.rolls {
+		return
+	}
+	available, old := c.availableOf(c.target), c.total()-c.target.size
+	progress := available + c.target.size - old
+	if progress > c.progress && !c.tries.Armed() {
+		c.stalls.Reset(c.options.ProgressDeadline)
+	}
+	switch c.progress = progress; {
+	case available < c.goal():
+	case c.trial && c.tried && c.passed:
+		c.trial = false
+		c.reconcile()
+	case c.trial && !c.tried && !c.tries.Armed():
+		c.stalls.Stop()
+		c.tries.Reset(c.options.Canary.For)
+		c.triedAt = c.env.Monotonic().Add(c.options.Canary.For)
+	case !c.trial && old == 0:
+		c.rolls, c.complete = false, c.env.Monotonic()
+		c.stalls.Stop()
+		c.env.Over(rolling)
+	}
+}
+
+// resize changes the replicas. During a rollout all sets change in proportion, and the largest
+// one takes what is left over.
+func (c *Controller) resize(replicas int64) {
+	total := (c.total()*replicas + c.replicas/2) / c.replicas
+	largest := slices.MaxFunc(c.sets, func(a, b *replicaSet) int { return int(a.size - b.size) })
+	for _, set := range c.sets {
+		set.size = set.size * replicas / c.replicas
+	}
+	c.replicas = replicas
+	most, _ := c.bounds()
+	largest.size = max(0, largest.size+min(total, most)-c.total())
+	c.reconcile()
+}

@@ -1,0 +1,91 @@
+package deployment
+
+import (
+	"time"
+
+	"nines/nodes"
+	"nines/nodes/operations/autoscaler"
+	"nines/sim"
+)
+
+// scaling is the autoscaler of a controller.
+type scaling struct {
+	scaler *autoscaler.Autoscaler // nil: there is none
+
+	decided bool     // this and the next are for the Prospect: it has had metrics
+	calmAt  sim.Time // it last wanted no fewer replicas than there were
+}
+
+// metric is the usage of a pod between its last two readings.
+type metric struct {
+	reading  usage
+	measured bool
+	from     sim.Time
+	used     int64 // thousandths of its request
+}
+
+// Kubernetes mistrusts the CPU of a pod that is starting.
+const (
+	initialisation = 5 * time.Minute
+	firstReadiness = 30 * time.Second
+	youngest       = 10 * time.Second // container of which one reading is a metric
+)
+
+func (c *Controller) startScaling() {
+	if o := c.options.Autoscale; o != nil {
+		c.scaler = autoscaler.New(o.Options, c.replicas)
+		c.env.Every("metrics", o.Resolution, c.meter)
+		c.env.Every("autoscaler", o.Sync, c.scale)
+	}
+}
+
+// meter asks the kubelets what their containers have used.
+func (c *Controller) meter() {
+	o, now := c.options.Autoscale, c.env.Monotonic()
+	for _, p := range c.pods {
+		if p.host == nil {
+			continue
+		}
+		c.env.Call(p.host.Kubelet, meter{}, o.Resolution, func(answer nodes.Message, _ bool) {
+			u, _ := answer.(usage)
+			before := p.reading
+			if before.Began != u.Began {
+				before = usage{}
+			}
+			window := u.Age - before.Age
+			p.metric = metric{reading: u, measured: window >= time.Millisecond && (before.Running || window >= youngest), from: now.Add(-window)}
+			if p.measured {
+				p.used = (u.Worked - before.Worked).Microseconds() * 100_000 / (window.Microseconds() * o.Request)
+			}
+		})
+	}
+}
+
+func (c *Controller) scale() {
+	var pods autoscaler.Pods
+	now := c.env.Monotonic()
+	for _, p := range c.pods {
+		switch young := now.Sub(p.placed) < initialisation; {
+		case p.host == nil || c.image(p.set.revision).Defect == NoImage:
+			pods.Unready++
+		case !p.measured:
+			pods.Missing++
+		case young && (!p.ready || p.from < p.changed), !young && !p.ready && p.changed < p.placed.Add(firstReadiness):
+			pods.Unready++
+		default:
+			pods.Usage = append(pods.Usage, p.used)
+		}
+	}
+	replicas := c.scaler.Decide(now, c.replicas, pods)
+	if c.decided = c.decided || len(pods.Usage) > 0; len(pods.Usage) == 0 || c.scaler.Wants(replicas) >= replicas {
+		c.calmAt = now
+	}
+	switch {
+	case replicas > c.replicas:
+		c.env.Tell(scaledUp, replicas-c.replicas)
+		c.resize(replicas)
+	case replicas < c.replicas:
+		c.env.Tell(scaledDown, c.replicas-replicas)
+		c.resize(replicas)
+	}
+}
