@@ -22,6 +22,8 @@ type Machine struct {
 	drifts    layers[int64]   // what is added to it
 	disk      map[string]*layers[disk.Condition]
 	processes []Process
+
+	supervised bool
 }
 
 // Process is something on a machine that its crashes end, such as a leak of
@@ -67,7 +69,7 @@ func (m *Machine) stop() {
 
 // Restart is the end of a crash.
 func (m *Machine) Restart() {
-	if m.downs--; m.downs > 0 {
+	if m.downs--; m.downs > 0 || m.supervised {
 		return
 	}
 	m.Node.Restart()
@@ -77,6 +79,25 @@ func (m *Machine) Restart() {
 	for _, p := range m.processes {
 		p.Restarted()
 	}
+}
+
+// Supervise leaves it to somebody else when the process runs: the end of a fault starts none.
+// A process that is started anew is free of the kills and pauses in force.
+func (m *Machine) Supervise() (start, kill func()) {
+	m.supervised = true
+	kill = func() {
+		for _, p := range m.processes {
+			p.Crashed()
+		}
+		m.Node.Kill()
+	}
+	return func() {
+		kill()
+		m.Node.Restart()
+		for _, p := range m.processes {
+			p.Restarted()
+		}
+	}, kill
 }
 
 // Host runs a process on the machine until end.
@@ -159,7 +180,7 @@ func (m *Machine) Ail(sort string, c disk.Condition) (end func()) {
 			}
 		}
 		m.Node.Supervise(true) // an error may still be on its way
-		if m.Up() && m.Node.Restart() && m.pauses > 0 {
+		if m.Up() && !m.supervised && m.Node.Restart() && m.pauses > 0 {
 			m.Node.Pause()
 		}
 	}

@@ -48,6 +48,10 @@ type Outlook struct {
 	Queued  int64 // requests that hold or await something scarce; if they grow, it can fail at any time
 	Waiting int64 // those of them whose turn has not come; a thinner load would change that
 
+	// Metered tells that it acts on how many requests come, as an autoscaler does. A thinner load
+	// would mislead it.
+	Metered bool
+
 	Cold float64 // the share of the requests that fare worse because it is still warming up
 }
 
@@ -57,7 +61,7 @@ func (o Outlook) Join(other Outlook) Outlook {
 		o.ExpiresFrom = other.ExpiresFrom
 	}
 	o.Until, o.ExpiresTo = max(o.Until, other.Until), max(o.ExpiresTo, other.ExpiresTo)
-	o.Counting = o.Counting || other.Counting
+	o.Counting, o.Metered = o.Counting || other.Counting, o.Metered || other.Metered
 	o.Cycle, o.InStep, o.Cold = max(o.Cycle, other.Cycle), max(o.InStep, other.InStep), max(o.Cold, other.Cold)
 	o.Backlog, o.Queued, o.Waiting = o.Backlog+other.Backlog, o.Queued+other.Queued, o.Waiting+other.Waiting
 	return o

@@ -16,13 +16,18 @@ type account struct {
 	machines, slots int64 // slots of each; 0: no bound
 	visits          []service.Visit
 	endpoints       []*ask.Endpoint
+	counts          []count    // of its pods; nil: it is not deployed
 	latest          []sim.Time // by when all visits up to this one have left: it tells where to begin to look
 }
 
 // Account closes the ledger, which holds Little's law.
 func (f *farm) Account() any {
 	f.ledger.Close()
-	return &account{machines: int64(len(f.machines)), slots: f.slots, visits: f.ledger.Visits, endpoints: f.options.offered}
+	a := &account{machines: int64(len(f.machines)), slots: f.slots, visits: f.ledger.Visits, endpoints: f.options.offered}
+	if f.cluster != nil {
+		a.counts = f.cluster.counts
+	}
+	return a
 }
 
 // of returns the account of the endpoint that the arguments name, or the whole one.
@@ -32,7 +37,7 @@ func (a *account) of(o *experiments.Observation, args experiments.Arguments) *ac
 		return a
 	}
 	return experiments.Once(o, "visits of "+args["system"]+" for "+name, func(*experiments.Observation) *account {
-		part := &account{machines: a.machines, slots: a.slots}
+		part := &account{machines: a.machines, slots: a.slots, counts: a.counts}
 		for _, v := range a.visits {
 			if a.endpoints[v.Endpoint].Is(name) {
 				part.visits = append(part.visits, v)

@@ -22,10 +22,10 @@ func (o *options) Balancers() (sites []experiments.Site) {
 	switch {
 	case o.balancerSite != "":
 		return []experiments.Site{{Name: o.balancerSite, Machines: 1}}
-	case o.balancer == inCaller || o.Machines() < 2:
+	case o.balancer == inCaller || o.Machines() < 2 && !o.deployed():
 		return nil
 	}
-	for _, site := range o.Replicas {
+	for _, site := range o.room() {
 		if site.Machines > 0 {
 			sites = append(sites, experiments.Site{Name: site.Name, Machines: 1})
 		}
@@ -40,7 +40,7 @@ func (o *options) Balanced() bool { return len(o.Balancers()) > 0 }
 func (f *farm) addBalancers() (added []nodes.ID) {
 	w := f.world
 	for _, site := range f.options.Balancers() {
-		targets := f.machines
+		targets := f.targets()
 		if f.options.ownSite {
 			targets = slices.DeleteFunc(slices.Clone(targets), func(id nodes.ID) bool { return w.Cluster.Node(id).Site() != site.Name })
 		}
@@ -60,6 +60,9 @@ func (f *farm) balancing(name string, targets []nodes.ID) balancer.Options {
 		f.changed(name, machine, true)
 	}
 	settings := balancer.Options{Targets: targets, Policy: o.policy, Changed: func(machine nodes.ID, serving bool) { f.changed(name, machine, serving) }}
+	if settings.Once = !o.redispatches(); f.cluster != nil {
+		settings.Discovery = &balancer.Discovery{Directory: f.cluster.control, Listing: f.cluster.Listing()}
+	}
 	if o.check != nil {
 		settings.Check, settings.Panic = o.check.Check, dist.Saturate(100*o.check.panic)
 		settings.Check.Connect = o.check.probe == "connect"
@@ -85,6 +88,9 @@ func (f *farm) needs() (all [][]ask.Machine) {
 // Port returns the entrances: the balancers, or the machines if there is none.
 func (f *farm) Port() ask.Port {
 	port := ask.Port{Machines: ask.Machines(f.world.Cluster, f.entrances), Codec: service.Codec{}}
+	if !f.options.redispatches() {
+		port.Codec = balancer.Gateway(port.Codec)
+	}
 	switch {
 	case f.options.balancer == inCaller:
 		port.Dialer = f.dial
@@ -125,6 +131,9 @@ type sidecar struct {
 func (f *farm) Exporters() (machines, balancers []nodes.ID) {
 	if f.options.Balanced() {
 		balancers = f.entrances
+	}
+	if f.cluster != nil {
+		return f.cluster.running(), balancers
 	}
 	return f.machines, balancers
 }

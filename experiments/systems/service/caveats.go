@@ -11,14 +11,16 @@ import (
 
 // conditional notes in the table of a service when its keys have no effect.
 func (o *options) conditional(table []param.Param) []param.Param {
-	several := param.Unless(func() bool { return o.Machines() > 1 }, "there is one machine, so nothing is balanced")
+	several := param.Unless(func() bool { return o.Machines() > 1 || o.deployed() }, "there is one machine, so nothing is balanced")
 	watched := param.Unless(func() bool { return o.Machines() > 1 || o.Balanced() || o.balancer == inCaller }, "there is one machine, and no balancer")
 	queued := param.Unless(o.queues, "no request waits without a service time, threads or cores")
 	idle := map[string]func() string{
 		"balance": several, "check": watched, "eject": watched,
 		"queue": queued, "order": queued, "cancel": queued, "shed": queued,
-		"balancer":      param.Unless(func() bool { return o.Machines() > 1 || o.balancer != inCaller || o.check != nil || o.eject != nil }, "there is one machine, and neither check nor eject"),
-		"choices":       param.Unless(func() bool { return strings.HasPrefix(o.balance, "two-choices") && o.Machines() > 1 }, "balance is not two-choices, or there is one machine"),
+		"balancer": param.Unless(func() bool {
+			return o.Machines() > 1 || o.deployed() || o.balancer != inCaller || o.check != nil || o.eject != nil
+		}, "there is one machine, and neither check nor eject"),
+		"choices":       param.Unless(func() bool { return strings.HasPrefix(o.balance, "two-choices") && several() == "" }, "balance is not two-choices, or there is one machine"),
 		"cross-site":    param.Unless(func() bool { return !slices.ContainsFunc(o.Replicas, o.hasAll) }, "all machines are at one site"),
 		"cores":         param.Unless(o.works, "there is no service time, so no request needs a core"),
 		"parallel":      param.Unless(func() bool { return slices.ContainsFunc(o.routes(), calls.several) }, "a request leads to one call at most"),

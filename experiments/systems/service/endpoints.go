@@ -206,6 +206,9 @@ func (o *options) Weigh(s *experiments.Scenario, _ *experiments.Placed) (string,
 
 // Advice warns of endpoints that never write, which is rarely meant if a store is behind them.
 func (o *options) Advice(s *experiments.Scenario) string {
+	if advice := o.deployAdvice(); advice != "" {
+		return advice
+	}
 	for i, e := range o.Endpoints(s) {
 		if e.Verb.Mutates || o.endpoints[i].Options.verb != "" {
 			return ""

@@ -126,7 +126,7 @@ func means(part func(*service.Visit) (from, to sim.Time)) func(*experiments.Obse
 func utilisation(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	q := means(holding)(o, args)
 	a := ledgersOf(o, args)
-	return experiments.Quantity{Unit: experiments.Share, Num: q.Num, Den: q.Den * a.slots * a.machines}
+	return experiments.Quantity{Unit: experiments.Share, Num: q.Num, Den: a.slots * a.podTime(o, args, "placed")}
 }
 
 func rejections(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {

@@ -30,6 +30,9 @@ func (f *farm) Outlook(changed sim.Time) experiments.Outlook {
 	if s.eject != nil {
 		o = o.Join(f.ejections(changed))
 	}
+	if f.cluster != nil {
+		o = o.Join(f.cluster.outlook(changed))
+	}
 	return o
 }
 
@@ -64,7 +67,7 @@ func (f *farm) ejections(changed sim.Time) (o experiments.Outlook) {
 			o.Until = o.Until.Add(min((times+1)*e.For, longest) + look)
 		}
 	}
-	for _, id := range f.machines {
+	for _, id := range f.targets() {
 		if r := f.removed[id]; r != nil && r.occurrence != nil {
 			o.Until = max(o.Until, changed.Add(longest+look))
 		}

@@ -8,6 +8,7 @@ import (
 	"nines/experiments"
 	"nines/nodes"
 	"nines/nodes/ask"
+	"nines/nodes/operations/deployment"
 	"nines/nodes/routing/balancer"
 	"nines/nodes/service"
 	"nines/sim"
@@ -26,8 +27,8 @@ func Kind() *experiments.System {
 			"The first one is the outermost. Deadlines are passed on with the requests.",
 		Differences: differences,
 		Usual:       []string{"sojourn(%s)"},
-		Events:      slices.Concat([]*nodes.Event{removed}, service.Events, []*nodes.Event{balancer.Panicking}),
-		Measures:    measuresOfServices(),
+		Events:      slices.Concat([]*nodes.Event{removed}, service.Events, []*nodes.Event{balancer.Panicking}, deployment.Events),
+		Measures:    append(measuresOfServices(), measuresOfPods()...),
 		Files:       files,
 		New:         func() experiments.Options { return new(options) },
 	}
@@ -47,6 +48,8 @@ type farm struct {
 	removed   map[nodes.ID]*opinion // that a machine is out of rotation
 	panic     opinion               // of sidecars
 
+	cluster *cluster // nil: it is not deployed
+
 	lastRemoval sim.Time
 	probed      []string // the systems that a deep probe depends on
 }
@@ -56,16 +59,21 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	f := &farm{world: w, options: o, name: name, sidecars: make(map[nodes.ID]sidecar), removed: make(map[nodes.ID]*opinion)}
 	f.ledger = service.NewLedger(w.Engine)
 	f.ledger.Visits = make([]service.Visit, 0, ask.Room(w.Scenario.Expected(name)))
-	f.machines = w.AddMachines(name, o.Replicas, f.spec())
+	settings := f.settings()
+	if o.deployed() {
+		f.deploy(settings)
+	} else {
+		f.machines = w.AddMachines(name, o.Replicas, nodes.Spec{CPU: settings.CPU(), Boot: func() nodes.Protocol { return service.New(settings) }})
+	}
 	w.Cluster.SetMembers(f.machines)
 	if f.entrances = f.addBalancers(); f.entrances == nil {
-		f.entrances = f.machines
+		f.entrances = f.targets()
 	}
 	return f
 }
 
-// spec returns a machine.
-func (f *farm) spec() nodes.Spec {
+// settings returns those of a machine.
+func (f *farm) settings() service.Options {
 	settings, w := f.options.settings(), f.world
 	settings.Draw = func(purpose string) sim.Stream { return w.Engine.Draw(w.Engine.Key(purpose, sim.HashString(f.name))) }
 	settings.Ledger = f.ledger
@@ -77,7 +85,7 @@ func (f *farm) spec() nodes.Spec {
 	if slots, bounded := settings.Slots(); bounded {
 		f.slots = slots
 	}
-	return nodes.Spec{CPU: settings.CPU(), Boot: func() nodes.Protocol { return service.New(settings) }}
+	return settings
 }
 
 // Present returns how many requests are on the machines now.

@@ -1,0 +1,135 @@
+package faults
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/param"
+	"nines/nodes"
+	"nines/nodes/operations/deployment"
+	"nines/sim"
+	"nines/sim/dist"
+	"nines/sim/words"
+)
+
+// changeFaults returns what people do to deployed services.
+func changeFaults() []*experiments.FaultKind {
+	return []*experiments.FaultKind{
+		{Name: "release", New: func() param.Grouped { return new(release) }, Target: "a service with deploy or autoscale",
+			Example: "{release: web, errors: 20%, at: 10s}",
+			Doc: "A new version of a deployed service is rolled out. It is sound unless a parameter gives it a flaw. " +
+				"When the fault ends, somebody takes a version with a flaw back, and that is another rollout. A sound one stays."},
+		{Name: "maintenance", New: func() param.Grouped { return new(maintenance) }, Target: "a deployed service or some of its machines, such as web, web.A or rolling(web)",
+			Example: "{maintenance: web, at: 10s, for: 10m}",
+			Doc: "Machines are drained, all at once, as by kubectl drain. Their pods are evicted as fast as the disruption budget allows, and replaced on spare machines. " +
+				"What has not been evicted when the fault ends stays where it is."},
+	}
+}
+
+// deployed are the options of a system that may have a controller.
+type deployed interface{ Deployed() bool }
+
+// controlled is such a system when it has been built.
+type controlled interface{ Controller() *deployment.Controller }
+
+// deployedService refuses a name whose first part is not that of a deployed service.
+func deployedService(s *experiments.Scenario, name string) error {
+	system, _, _ := strings.Cut(name, ".")
+	p := s.System(system)
+	if p == nil {
+		return fmt.Errorf("name the service, as in web or web.A: this fault does nothing to other systems")
+	}
+	if d, ok := p.Options.(deployed); !ok || !d.Deployed() {
+		return fmt.Errorf("%s is not deployed: this fault needs a service with deploy or autoscale. To restart other systems, write kill: rolling(%[1]s)", system)
+	}
+	if strings.HasPrefix(name, system+".balancer") || name == system+".leader" {
+		return fmt.Errorf("%s holds no pod", name)
+	}
+	return nil
+}
+
+// controllers returns those of the services to which some machines belong.
+func controllers(w *experiments.World, machines []nodes.ID) (all []*deployment.Controller) {
+	for _, built := range w.Systems {
+		c, ok := built.Instance.(controlled)
+		if ok && c.Controller() != nil && slices.ContainsFunc(machines, func(id nodes.ID) bool { return strings.HasPrefix(w.Cluster.Node(id).Name(), built.Name+".") }) {
+			all = append(all, c.Controller())
+		}
+	}
+	return all
+}
+
+type release struct{ deployment.Version }
+
+func (r *release) Params() []param.Param {
+	return []param.Param{
+		{Name: "errors", Value: param.Share(&r.Errors), Default: "0%", Doc: "share of the requests that the version fails, besides those that the service does"},
+		{Name: "slowdown", Value: param.Number(&r.Slowdown, 1e-3, 1e6), Default: "1", Doc: "how many times longer its work takes"},
+		{Name: "start", Value: param.Times(&r.Start), Doc: "time until its processes listen; default: that of the deployment"},
+		{Name: "fills", Value: param.Times(&r.Fills), Doc: "it leaks: time from the start of a process until its memory is full and it is killed; default: it does not"},
+		{Name: "broken", Value: param.Choice(&r.Defect, "no image crashes hangs", deployment.NoDefect, deployment.NoImage, deployment.Crashes, deployment.Hangs), Default: "no",
+			Doc: "it never listens; image: no process starts, as when the image cannot be pulled; crashes: the process ends when it should listen; hangs: the process runs"},
+	}
+}
+
+func (r *release) CheckTarget(s *experiments.Scenario, name string) error {
+	if system, _, part := strings.Cut(name, "."); part && s.System(system) != nil {
+		return fmt.Errorf("a release is for all of %s; to try it on a few pods, give %[1]s deploy: {canary: {}}", system)
+	}
+	return deployedService(s, name)
+}
+
+func (r *release) flawed() bool {
+	return r.Errors > 0 || r.Slowdown > 1 || r.Start != nil || r.Fills != nil || r.Defect != deployment.NoDefect
+}
+
+func (r *release) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nodes.ID) experiments.Strike {
+	var undo []func()
+	for _, c := range controllers(w, targets[0]) {
+		if back := c.Release(r.Version); r.flawed() {
+			undo = append(undo, back)
+		}
+	}
+	return experiments.Strike{End: func() { callAll(undo) }}
+}
+
+// Outlook waits for the first deaths of a version that leaks, and tells that they repeat.
+func (r *release) Outlook(changed sim.Time) experiments.Outlook {
+	if r.Fills == nil {
+		return experiments.Outlook{}
+	}
+	life := time.Duration(dist.Saturate(min(r.Fills.Mean(), float64(365*param.Day))))
+	return experiments.Outlook{Until: changed.Add(2 * life), Cycle: life}
+}
+
+type maintenance struct{ takes time.Duration }
+
+func (m *maintenance) Params() []param.Param {
+	return []param.Param{{Name: "takes", Value: param.Duration(&m.takes, time.Millisecond, 30*param.Day), Default: "2m", Doc: "time from when a machine is empty until it can have a pod again"}}
+}
+
+func (m *maintenance) CheckTarget(s *experiments.Scenario, name string) error {
+	return deployedService(s, name)
+}
+
+func (m *maintenance) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nodes.ID) experiments.Strike {
+	var ends []func()
+	var counts []func() int64
+	for _, c := range controllers(w, targets[0]) {
+		end, left := c.Drain(targets[0], m.takes)
+		ends, counts = append(ends, end), append(counts, left)
+	}
+	return experiments.Strike{End: func() { callAll(ends) }, Effect: func() string {
+		var left int64
+		for _, count := range counts {
+			left += count()
+		}
+		if left == 0 {
+			return "drained all its machines"
+		}
+		return "the budget kept " + words.Count(left, "pod") + " in place"
+	}}
+}

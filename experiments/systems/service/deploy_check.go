@@ -1,0 +1,138 @@
+package service
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/param"
+	"nines/experiments/systems/internal/shared"
+	"nines/nodes"
+	"nines/nodes/ask"
+	"nines/nodes/operations/deployment"
+	"nines/nodes/operations/metrics"
+	"nines/sim"
+	"nines/sim/words"
+)
+
+// checkOperations returns what is wrong with the deployment and the autoscaler, and where.
+func (o *options) checkOperations(s *experiments.Scenario) (string, error) {
+	if !o.deployed() {
+		return "", nil
+	}
+	switch a, p := o.autoscale, s.System(o.name(s)); {
+	case p != nil && p.On != "":
+		return "on", errors.New("a deployed service has machines of its own, because its pods move: leave out on, or deploy and autoscale")
+	case o.Machines() > podsMax:
+		return "machines", fmt.Errorf("%d pods are too many: at most %d", o.Machines(), podsMax)
+	case o.check != nil && o.check.probe == "deep":
+		return "check.probe", errors.New("a deployed service has its deep probe in the kubelet: write deploy: {readiness: {probe: deep}}")
+	case a == nil:
+	case a.Min > a.Max:
+		return "autoscale.min", fmt.Errorf("at least %d pods, but at most %d", a.Min, a.Max)
+	case o.Machines() < a.Min:
+		return "autoscale.min", fmt.Errorf("at least %d pods, but the service begins with %s: raise machines", a.Min, words.Count(o.Machines(), "machine"))
+	case o.Machines() > a.Max:
+		return "autoscale.max", fmt.Errorf("at most %d pods, but the service begins with %d machines", a.Max, o.Machines())
+	case !o.works():
+		return "autoscale", errors.New("the autoscaler goes by the use of the CPU, and the service has no service time")
+	}
+	key, err := o.deployment().check(o, s)
+	return "deploy." + key, err
+}
+
+func (d *deploy) check(o *options, s *experiments.Scenario) (string, error) {
+	for _, p := range d.probes() {
+		if verb, _ := o.reading(s); p.Options.Depth == deployment.Deep && verb == nil {
+			return p.Name + ".probe", errors.New("a deep probe is a read, and every request of this service changes something: give it an endpoint that only reads")
+		}
+	}
+	switch b, r := d.budget, d.rollback; {
+	case d.Surge.Value == 0 && d.Unavailable.Value == 0:
+		return "max-unavailable", errors.New("with max-surge and max-unavailable both 0, a rollout could neither add a pod nor remove one")
+	case d.PreStop > 0 && d.PreStop >= d.Grace:
+		return "pre-stop", fmt.Errorf("the process is killed after the grace of %s, before it gets SIGTERM: make grace longer than pre-stop", sim.FormatDuration(d.Grace))
+	case d.MinReady >= d.ProgressDeadline:
+		return "min-ready", fmt.Errorf("no pod would be available within the progress-deadline of %s", sim.FormatDuration(d.ProgressDeadline))
+	case d.canary != nil && d.canary.Pods.Value == 0:
+		return "canary.pods", errors.New("a canary needs one pod at least")
+	case d.canary != nil && !d.canary.Pods.Percent && d.canary.Pods.Value > o.most():
+		return "canary.pods", fmt.Errorf("%d pods are more than the service has", d.canary.Pods.Value)
+	case b != nil && (b.least == nil) == (b.most == nil):
+		return "budget", errors.New("a budget has either min-available or max-unavailable")
+	case b != nil && b.least != nil && !b.least.Percent && b.least.Value > o.most():
+		return "budget.min-available", fmt.Errorf("%d pods are more than the service has", b.least.Value)
+	case r != nil && r.Latency > 0 && !slices.Contains(metrics.Bounds[:], r.Latency):
+		var bounds []string
+		for _, bound := range metrics.Bounds {
+			bounds = append(bounds, sim.FormatDuration(bound))
+		}
+		return "rollback.latency", fmt.Errorf("the histogram of a process has no such bucket, only %s", words.List(bounds, "and"))
+	}
+	return "", nil
+}
+
+// probes returns those that there are, by their keys.
+func (d *deploy) probes() (all []param.Named[*probe]) {
+	if d.readiness != nil {
+		all = append(all, param.Named[*probe]{Name: "readiness", Options: &d.readiness.probe})
+	}
+	if d.liveness != nil {
+		all = append(all, param.Named[*probe]{Name: "liveness", Options: d.liveness})
+	}
+	if d.startup != nil {
+		all = append(all, param.Named[*probe]{Name: "startup", Options: d.startup})
+	}
+	return all
+}
+
+// reading returns what a deep probe asks for; a nil verb if every request changes something.
+func (o *options) reading(s *experiments.Scenario) (*ask.Verb, *ask.Endpoint) {
+	for i, e := range o.Endpoints(s) {
+		if !e.Verb.Mutates && !o.callsOf(&o.endpoints[i].Options).mutate(s, e.Name) {
+			return e.Verb, e
+		}
+	}
+	if len(o.endpoints) > 0 || calls(o.calls).mutate(s, "") {
+		return nil, nil
+	}
+	return s.Verb(o.name(s), ask.Read.Name), nil
+}
+
+// deployAdvice warns of settings that Kubernetes accepts, and that do harm.
+func (o *options) deployAdvice() string {
+	if !o.deployed() {
+		return ""
+	}
+	d := o.deployment()
+	first := d.startup
+	if first == nil {
+		first = d.liveness
+	}
+	if first != nil {
+		turns := max(1, int64((first.InitialDelay+first.Period-1)/first.Period)) + first.Failures - 1
+		if patience := time.Duration(turns) * first.Period; shared.Mean(d.Start) > patience {
+			return fmt.Sprintf("a process needs %s to start, and its probes restart it after %s: add a startup probe with a higher failure-threshold", sim.FormatDuration(shared.Mean(d.Start)), sim.FormatDuration(patience))
+		}
+	}
+	if a := o.autoscale; a != nil && float64(float64(a.Target*a.Request)*(1+a.Tolerance)) > 100*100 {
+		return "the autoscaler never adds a pod, because even busy cores stay within the tolerance of its target: lower target or request"
+	}
+	return ""
+}
+
+// Specialize leaves the events of deployments to the services that are deployed.
+func (o *options) Specialize(kind experiments.System) *experiments.System {
+	if !o.deployed() {
+		kind.Events = slices.DeleteFunc(slices.Clone(kind.Events), func(e *nodes.Event) bool { return slices.Contains(deployment.Events, e) })
+	}
+	if o.autoscale != nil {
+		kind.Usual = append(slices.Clip(kind.Usual), "machine-hours(%s)")
+	}
+	return &kind
+}
+
+// Deployed tells the faults release and maintenance whether they apply.
+func (o *options) Deployed() bool { return o.deployed() }

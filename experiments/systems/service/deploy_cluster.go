@@ -1,0 +1,296 @@
+package service
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/param"
+	"nines/nodes"
+	"nines/nodes/ask"
+	"nines/nodes/operations/deployment"
+	"nines/nodes/service"
+	"nines/sim"
+)
+
+// deployment returns the one that is written, or that which an autoscaler implies.
+func (o *options) deployment() *deploy {
+	if o.deploy != nil {
+		return o.deploy
+	}
+	d := new(deploy)
+	param.Set(d, "{}")
+	return d
+}
+
+// most returns how many replicas there can be.
+func (o *options) most() int64 {
+	if o.autoscale != nil {
+		return o.autoscale.Max
+	}
+	return o.Machines()
+}
+
+// spares returns the machines that have no pod at first. By default one site can hold all pods
+// with their surge, and all sites together can also hold as many that terminate.
+func (o *options) spares() []experiments.Site {
+	if !o.deployed() {
+		return nil
+	}
+	d := o.deployment()
+	if d.spares != nil {
+		return d.spares
+	}
+	sites := slices.DeleteFunc(slices.Clone(o.Replicas), func(s experiments.Site) bool { return s.Machines == 0 })
+	each := o.most() + d.Surge.Up(o.most())
+	if len(sites) == 1 {
+		each += o.most()
+	}
+	for i := range sites {
+		sites[i].Machines = each - sites[i].Machines
+	}
+	return sites
+}
+
+// room returns the machines at each site, with the spares.
+func (o *options) room() []experiments.Site {
+	all := slices.Clone(o.Replicas)
+	for _, spare := range o.spares() {
+		if i := slices.IndexFunc(all, func(s experiments.Site) bool { return s.Name == spare.Name }); i >= 0 {
+			all[i].Machines += spare.Machines
+		} else {
+			all = append(all, spare)
+		}
+	}
+	return all
+}
+
+// settings returns those of the controller, but for what a run adds.
+func (d *deploy) settings() deployment.Options {
+	o := d.Options
+	if d.readiness != nil {
+		o.Readiness = &d.readiness.Probe
+	}
+	if d.liveness != nil {
+		o.Liveness = &d.liveness.Probe
+	}
+	if d.startup != nil {
+		o.Startup = &d.startup.Probe
+	}
+	if d.budget != nil {
+		o.MinAvailable, o.MaxUnavailable = d.budget.least, d.budget.most
+	}
+	r := d.rollback
+	if d.canary != nil {
+		if o.Canary = &d.canary.Canary; r == nil {
+			r = new(rollback)
+			param.Set(r, "{}")
+		}
+	}
+	if r != nil {
+		o.Rollback = &r.Rollback
+	}
+	return o
+}
+
+// cluster is the machines of a deployed service, and their controller.
+type cluster struct {
+	*deployment.Controller
+	farm     *farm
+	control  nodes.ID
+	hosts    []*host // the members first
+	seats    []int   // for each member, the host that stands for it
+	counts   []count
+	reaction time.Duration
+	probes   uint64 // deep ones so far
+}
+
+// count is a census from an instant on.
+type count struct {
+	at sim.Time
+	deployment.Census
+}
+
+// deploy adds the machines with their kubelets, and the controller.
+func (f *farm) deploy(settings service.Options) {
+	w, o, d := f.world, f.options, f.options.deployment()
+	c, plan := &cluster{farm: f}, d.settings()
+	// The controller starts first, because kubelets and balancers begin with what it knows.
+	c.control = w.AddMachine(f.name+".control", experiments.Internet, nodes.Spec{Boot: func() nodes.Protocol { return c.Controller }})
+	w.Arbiter(c.control)
+	for _, site := range slices.Concat(o.Replicas, o.spares()) {
+		for range site.Machines {
+			plan.Hosts = append(plan.Hosts, c.addHost(site.Name, settings, d.shutdown))
+		}
+	}
+	for i, h := range c.hosts {
+		if int64(i) < o.Machines() {
+			f.machines, c.seats = append(f.machines, h.node.ID()), append(c.seats, i)
+		} else {
+			h.Kill()
+		}
+	}
+	plan.Replicas, plan.Autoscale, plan.Request, plan.Changed = o.Machines(), o.autoscale.settings(), c.probe, c.changed
+	c.Controller, c.reaction, f.cluster = deployment.New(plan), plan.Reaction(), c
+}
+
+func (c *cluster) addHost(site string, settings service.Options, shutdown deployment.Shutdown) deployment.Host {
+	w, h, number := c.farm.world, new(host), len(c.hosts)
+	id := w.AddMachine(c.farm.name, site, nodes.Spec{CPU: settings.CPU(), Boot: func() nodes.Protocol {
+		return deployment.Contain(service.New(versioned(settings, h.version)), shutdown, h.Crashed)
+	}})
+	h.node = w.Cluster.Node(id)
+	h.agent = w.Cluster.Node(w.AddMachine(c.farm.name+".kubelet", site, nodes.Spec{
+		Host: h.node, CPU: nodes.CPU{Handling: nodes.NoHandling}, Boot: func() nodes.Protocol { return c.Kubelet(number, h) },
+	}))
+	h.machine = w.Machine(id)
+	h.start, h.kill = h.machine.Supervise()
+	h.machine.Host(h)
+	c.hosts = append(c.hosts, h)
+	return deployment.Host{Pod: id, Kubelet: h.agent.ID(), Site: site}
+}
+
+// versioned adds the errors of a version to those of the service.
+func versioned(o service.Options, v deployment.Version) service.Options {
+	if v.Errors == 0 {
+		return o
+	}
+	add := func(share *float64) { *share = min(1, *share+float64(v.Errors*(1-*share))) }
+	add(&o.Errors)
+	o.Endpoints = slices.Clone(o.Endpoints)
+	for i := range o.Endpoints {
+		add(&o.Endpoints[i].Errors)
+	}
+	return o
+}
+
+// probe returns the request of a deep probe. Its identity and its user are far from those of any load.
+func (c *cluster) probe(timeout time.Duration) nodes.Message {
+	w := c.farm.world
+	verb, endpoint := c.farm.options.reading(w.Scenario)
+	place := uint64(slices.IndexFunc(w.Systems, func(b experiments.Built) bool { return b.Name == c.farm.name }))
+	c.probes++
+	number := c.probes*uint64(len(w.Systems)) + place
+	id := ask.ID(1<<39 + number*max(w.Spacing(), w.Ways(c.farm.name)))
+	return ask.Request{Operation: ask.Operation{ID: id, Verb: verb, Endpoint: endpoint, Client: 1<<31 + number}, Remaining: timeout}
+}
+
+// changed notes a census, and lets a pod that no member stands for take the seat of one that is gone.
+func (c *cluster) changed(n deployment.Census) {
+	c.counts = append(c.counts, count{c.farm.world.Engine.Now(), n})
+	for _, sameSite := range []bool{true, false} {
+		for member, seat := range c.seats {
+			for i := 0; i < len(c.hosts) && !c.Holds(seat); i++ {
+				if c.Holds(i) && !slices.Contains(c.seats, i) && (!sameSite || c.hosts[i].node.Site() == c.hosts[member].node.Site()) {
+					seat, c.seats[member] = i, i
+				}
+			}
+		}
+	}
+}
+
+// running returns the machines of the pods that are not terminating.
+func (c *cluster) running() (all []nodes.ID) {
+	for i, h := range c.hosts {
+		if c.Holds(i) {
+			all = append(all, h.node.ID())
+		}
+	}
+	return all
+}
+
+// outlook awaits the timers of controller and kubelets, and then what the probes make of them.
+func (c *cluster) outlook(changed sim.Time) experiments.Outlook {
+	w := c.farm.world
+	now, o := w.Engine.Now(), experiments.Outlook{Until: changed}
+	if len(c.counts) == 0 { // it has not started
+		return experiments.Outlook{Until: changed.Add(c.reaction)}
+	}
+	prospects := []deployment.Prospect{c.Prospect()}
+	for _, h := range c.hosts {
+		if k := h.kubelet(); k != nil {
+			prospects = append(prospects, k.Prospect())
+		}
+	}
+	for _, p := range prospects {
+		o = o.Join(experiments.Outlook{Metered: p.Metered, Counting: p.Counting, Cycle: p.Looping})
+		if p.Within > 0 && (p.Looping == 0 || p.Growing) {
+			o.Until = max(o.Until, now.Add(p.Within))
+		}
+	}
+	if last := c.counts[len(c.counts)-1].at; o.Cycle == 0 {
+		o.Until = max(o.Until, last)
+	}
+	o.Until = max(o.Until, w.Settled(changed, w.Scenario.System(c.farm.name).Uses()...)).Add(c.reaction)
+	return o
+}
+
+// targets returns all machines that can ever get a request.
+func (f *farm) targets() []nodes.ID { return slices.Concat(f.machines, f.Spares()) }
+
+// Spares implements experiments.Elastic.
+func (f *farm) Spares() (all []nodes.ID) {
+	if f.cluster != nil {
+		for _, h := range f.cluster.hosts[len(f.machines):] {
+			all = append(all, h.node.ID())
+		}
+	}
+	return all
+}
+
+// Holder implements experiments.Elastic.
+func (f *farm) Holder(member nodes.ID) nodes.ID {
+	if f.cluster == nil {
+		return member
+	}
+	return f.cluster.hosts[f.cluster.seats[slices.Index(f.machines, member)]].node.ID()
+}
+
+// Controller returns what the faults release and maintenance act on; nil if the service is not deployed.
+func (f *farm) Controller() *deployment.Controller {
+	if f.cluster == nil {
+		return nil
+	}
+	return f.cluster.Controller
+}
+
+// host is a machine of a cluster. It is the runtime of its kubelet, and hears of the faults that
+// end its process.
+type host struct {
+	node, agent *nodes.Node
+	machine     *experiments.Machine
+	start, kill func()
+	version     deployment.Version
+	recover     func() // ends the slowness of the version
+}
+
+func (h *host) kubelet() *deployment.Kubelet {
+	k, _ := h.agent.Protocol().(*deployment.Kubelet)
+	return k
+}
+
+func (h *host) Run(v deployment.Version) {
+	h.Kill()
+	if h.version = v; cmp.Or(v.Slowdown, 1) != 1 {
+		h.recover = h.machine.Slow(v.Slowdown)
+	}
+	h.start()
+}
+
+func (h *host) Kill() {
+	if h.kill(); h.recover != nil {
+		h.recover()
+		h.recover = nil
+	}
+}
+
+func (h *host) Worked() time.Duration { return h.node.Worked() }
+
+func (h *host) Restarted() {}
+
+func (h *host) Crashed() {
+	if k := h.kubelet(); k != nil {
+		k.Exited()
+	}
+}
