@@ -126,7 +126,9 @@ func (s *Suite) least(table []param.Param) string {
 		if !p.Needed {
 			continue
 		}
-		if values := s.values(p); len(values) > 0 {
+		if p.Name == "max" { // it must leave room
+			entries = append(entries, "max: 20")
+		} else if values := s.values(p); len(values) > 0 {
 			entries = append(entries, p.Name+": "+values[0])
 		}
 	}

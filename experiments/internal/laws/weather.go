@@ -77,6 +77,22 @@ var weathers = []weather{
 	},
 }
 
+// operated are for a kind that can be deployed. Controllers take minutes, so the loads are thin.
+var operated = []weather{
+	{
+		name:     "changes",
+		settings: []string{"measure.to=100s", "load.users.open=3/s", "systems.store.service=exponential(100ms)"},
+		faults: []string{
+			"{release: store, start: 3s, at: 1s}", "{pause: store.A, at: 15s, for: 10s}", "{maintenance: store, at: 28s, for: 10s}",
+			"{release: store, errors: 20%, slowdown: 2, at: 40s}", "{release: store, broken: image, at: 85s}", "{crash: store.B, at: 30s}",
+		},
+	},
+	{
+		name:     "tide", // the load comes and goes
+		settings: []string{"measure.to=400s", "load.users={open: 0.1/s, surge: {at: 1s, for: 50s, times: 60}}", "systems.store.service=2s"},
+	},
+}
+
 // fitting returns the weathers with the faults that the kind can have.
 func (s *Suite) fitting() []weather {
 	if s.weathers != nil {
@@ -100,6 +116,9 @@ func (s *Suite) fitting() []weather {
 			w.faults = faults
 			s.weathers = append(s.weathers, w)
 		}
+	}
+	if s.kind != nil && slices.ContainsFunc(s.keys, func(k *key) bool { return k.path == "deploy" }) {
+		s.weathers = append(s.weathers, operated...)
 	}
 	if s.full && s.setups[len(s.setups)-1].helper() != "" {
 		s.weathers = append(s.weathers, outage(helper))

@@ -37,6 +37,9 @@ func (s *Suite) settings(w *witness, more ...string) []string {
 			systems = append(systems, system(name, w.guest))
 		}
 	}
+	if slices.ContainsFunc(operated, func(o weather) bool { return o.name == w.weather.name }) && w.key.path != "deploy" {
+		systems = append(systems, s.root+".deploy={}") // its faults need it
+	}
 	return slices.Concat(s.under(w.weather, systems), own, more)
 }
 

@@ -96,12 +96,16 @@ func (r *readiness) Params() []param.Param {
 	return append(r.probe.Params(), param.Param{Name: "success-threshold", Value: param.Int(&r.Successes, 1, 1000), Default: "1", Doc: "successes in a row that make a pod ready"})
 }
 
-type canary struct{ deployment.Canary }
+type canary struct {
+	deployment.Canary
+	alone bool // the service never has a second pod
+}
 
 func (c *canary) Params() []param.Param {
 	return []param.Param{
 		{Name: "for", Value: param.Duration(&c.For, time.Second, param.Day), Default: "5m", Doc: "how long they are watched when they are available; it takes longer if they have not had the requests for one judgement"},
-		{Name: "pods", Value: quota(&c.Pods), Default: "1", Doc: "pods that get the version first, in the place of old ones; a share is rounded up"},
+		{Name: "pods", Value: quota(&c.Pods), Default: "1", Idle: param.Unless(func() bool { return !c.alone }, "there is one pod"),
+			Doc: "pods that get the version first, in the place of old ones; a share is rounded up"},
 	}
 }
 

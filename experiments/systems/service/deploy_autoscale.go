@@ -31,49 +31,48 @@ func (a *autoscale) Params() []param.Param {
 	}
 }
 
-type behavior struct{ up, down *rules }
+type behavior struct{ up, down rules }
 
 func (b *behavior) Params() []param.Param {
+	b.down.down = true
 	return []param.Param{
-		{Name: "scale-up", Value: param.MaybeGroup(&b.up, "window"), Doc: "default: no window, and 4 pods or 100% in 15s"},
-		{Name: "scale-down", Value: param.MaybeGroup(&b.down, "window"), Doc: "default: a window of 5m, and 100% in 15s"},
+		{Name: "scale-up", Value: param.Group(&b.up, "window"), Default: "0s", Doc: "without a policy, it may add 4 pods or 100% in a period"},
+		{Name: "scale-down", Value: param.Group(&b.down, "window"), Default: "5m", Doc: "without a policy, it may remove all pods in a period"},
 	}
 }
 
 type rules struct {
-	window        *time.Duration
-	pods, percent int64
-	period        time.Duration
-	policy        string
+	autoscaler.Rules
+	policy string
+	down   bool
 }
 
 func (r *rules) Params() []param.Param {
+	window := "0s"
+	if r.down {
+		window = "5m"
+	}
 	acts := param.Unless(func() bool { return r.policy != "disabled" }, "select is disabled")
 	return []param.Param{
-		{Name: "window", Value: param.Maybe(&r.window, func(into *time.Duration) param.Value { return param.Duration(into, 0, time.Hour) }), Idle: acts,
+		{Name: "window", Value: param.Duration(&r.Window, 0, time.Hour), Default: window, Idle: acts,
 			Doc: "it goes only as far as all recommendations of this time agree: stabilizationWindowSeconds"},
-		{Name: "pods", Value: param.Int(&r.pods, 1, podsMax), Idle: acts, Doc: "a policy: it may change by so many pods in a period; one policy replaces all default ones"},
-		{Name: "percent", Value: param.Int(&r.percent, 1, 100*podsMax), Idle: acts, Doc: "a policy: it may change by so many per cent in a period"},
-		{Name: "period", Value: param.Duration(&r.period, time.Second, 30*time.Minute), Default: "15s", Idle: acts, Doc: "of both policies"},
+		{Name: "pods", Value: param.Int(&r.Pods, 1, podsMax), Idle: acts, Doc: "a policy: it may change by so many pods in a period; one policy replaces all default ones"},
+		{Name: "percent", Value: param.Int(&r.Percent, 1, 100*podsMax), Idle: acts, Doc: "a policy: it may change by so many per cent in a period"},
+		{Name: "period", Value: param.Duration(&r.Period, time.Second, 30*time.Minute), Default: "15s", Doc: "of both policies",
+			Idle: param.Unless(func() bool { return r.policy != "disabled" && (!r.down || r.Pods+r.Percent > 0) }, "select is disabled, or no policy limits the way down")},
 		{Name: "select", Value: param.Word(&r.policy, "max", "min", "disabled"), Default: "max", Doc: "max: the policy holds that allows more; min: the other one; disabled: it never changes in this direction"},
 	}
 }
 
-// over returns the rules, with the usual ones for what is not said.
-func (r *rules) over(usual autoscaler.Rules) autoscaler.Rules {
-	switch {
-	case r == nil:
-		return usual
+// settings returns the rules. pods is the second policy where none is written.
+func (r rules) settings(pods int64) autoscaler.Rules {
+	switch r.Min = r.policy == "min"; {
 	case r.policy == "disabled":
 		return autoscaler.Rules{}
-	case r.pods+r.percent > 0:
-		usual.Pods, usual.Percent = r.pods, r.percent
+	case r.Pods+r.Percent == 0:
+		r.Pods, r.Percent = pods, 100
 	}
-	if r.window != nil {
-		usual.Window = *r.window
-	}
-	usual.Period, usual.Min = r.period, r.policy == "min"
-	return usual
+	return r.Rules
 }
 
 func (a *autoscale) settings() *deployment.Autoscale {
@@ -82,11 +81,7 @@ func (a *autoscale) settings() *deployment.Autoscale {
 	}
 	settings := a.Autoscale
 	if b := a.behavior; b != nil {
-		const period = 15 * time.Second
-		settings.Behavior = &autoscaler.Behavior{
-			Up:   b.up.over(autoscaler.Rules{Pods: 4, Percent: 100, Period: period}),
-			Down: b.down.over(autoscaler.Rules{Window: 5 * time.Minute, Percent: 100, Period: period}),
-		}
+		settings.Behavior = &autoscaler.Behavior{Up: b.up.settings(4), Down: b.down.settings(0)}
 	}
 	return &settings
 }

@@ -49,6 +49,9 @@ func (d *deploy) check(o *options, s *experiments.Scenario) (string, error) {
 			return p.Name + ".probe", errors.New("a deep probe is a read, and every request of this service changes something: give it an endpoint that only reads")
 		}
 	}
+	if d.canary != nil {
+		d.canary.alone = o.most() == 1
+	}
 	switch b, r := d.budget, d.rollback; {
 	case d.Surge.Value == 0 && d.Unavailable.Value == 0:
 		return "max-unavailable", errors.New("with max-surge and max-unavailable both 0, a rollout could neither add a pod nor remove one")

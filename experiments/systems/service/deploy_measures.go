@@ -68,7 +68,7 @@ func (a *account) spells(o *experiments.Observation, args experiments.Arguments,
 				if i+1 < len(counts) {
 					to = min(to, counts[i+1].at)
 				}
-				if from < to && !yield(states[state](counts[i].Census), to.Sub(from)) {
+				if from < to && !yield(states[state](counts[i].Census), to.Sub(w.From).Truncate(time.Microsecond)-from.Sub(w.From).Truncate(time.Microsecond)) {
 					return
 				}
 			}

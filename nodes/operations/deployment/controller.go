@@ -66,7 +66,7 @@ const monitorPeriod = 5 * time.Second
 func New(o Options) *Controller {
 	c := &Controller{options: o, replicas: o.Replicas, byNode: make(map[nodes.ID]*host), weights: make(map[string]int64), versions: []Version{{}}}
 	c.target = &replicaSet{size: o.Replicas}
-	c.sets, c.newest = []*replicaSet{c.target}, c.target
+	c.sets, c.newest = []*replicaSet{c.target}, new(replicaSet)
 	c.hosts = make([]host, len(o.Hosts))
 	for i, h := range o.Hosts {
 		c.hosts[i].Host, c.byNode[h.Kubelet] = h, &c.hosts[i]

@@ -70,7 +70,7 @@ func (c *Controller) scale() {
 			pods.Unready++
 		case !p.measured:
 			pods.Missing++
-		case young && (!p.ready || p.from < p.changed), !young && !p.ready && p.changed < p.placed.Add(firstReadiness):
+		case young && (!p.ready || p.from <= p.changed), !young && !p.ready && p.changed < p.placed.Add(firstReadiness):
 			pods.Unready++
 		default:
 			pods.Usage = append(pods.Usage, p.used)
