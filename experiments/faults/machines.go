@@ -15,7 +15,7 @@ func machineFaults() []*experiments.FaultKind {
 		{Name: "kill", Downs: true, New: func() param.Grouped { return crash{(*experiments.Machine).Kill} },
 			Example: "{kill: A1, at: 10s, for: 5s}",
 			Doc: "The process dies, but its machine stays up. Memory is lost; the disk keeps what was synced. Callers know at once, because " +
-				"connections are refused. The process restarts when the fault ends. " +
+				"connections are refused. The process restarts when the fault ends; that of a deployed service is restarted by its kubelet instead. " +
 				"For a rolling restart, as in planned maintenance, use the target rolling(SYSTEM) and the key \"every\"."},
 		{Name: "crash", Machinewide: true, Downs: true, New: func() param.Grouped { return crash{(*experiments.Machine).Crash} },
 			Example: "{crash: A1, at: 10s, for: 5s}",
@@ -27,7 +27,7 @@ func machineFaults() []*experiments.FaultKind {
 		{Name: "pause", Downs: true, New: func() param.Grouped { return pause{} },
 			Example: "{pause: random(1, store), at: 10s, for: 800ms, every: exponential(5s)}",
 			Doc: "The machine freezes, as in a long garbage collection. Its clock keeps running. " +
-				"Messages that arrive meanwhile are handled when the fault ends. If processes share a machine, only those that are named freeze."},
+				"Messages that arrive meanwhile are handled when the fault ends. If processes share a machine, only those that are named freeze. A liveness probe cures it by a restart."},
 		{Name: "slow", Machinewide: true, New: func() param.Grouped { return new(slow) },
 			Example: "{slow: A1, factor: 10, at: 10s, for: 30s}",
 			Doc:     "The machine still answers, but slowly. A machine that works, but badly, is called a grey failure."},

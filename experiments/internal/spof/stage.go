@@ -170,6 +170,10 @@ func groupsOf(w *experiments.World, system experiments.Built) (groups [][]*nodes
 	for _, m := range system.Instance.Port().Machines {
 		asked[m.ID] = true
 	}
+	var spares []nodes.ID
+	if e, ok := system.Instance.(experiments.Elastic); ok {
+		spares = e.Spares()
+	}
 	clients := make(map[nodes.ID]bool)
 	for _, g := range w.Groups {
 		for _, id := range g.Machines() {
@@ -177,7 +181,7 @@ func groupsOf(w *experiments.World, system experiments.Built) (groups [][]*nodes
 		}
 	}
 	for _, n := range w.Cluster.All() {
-		if clients[n.ID()] || !strings.HasPrefix(n.Name(), system.Name+".") {
+		if clients[n.ID()] || slices.Contains(spares, n.ID()) || !strings.HasPrefix(n.Name(), system.Name+".") {
 			continue
 		}
 		if host := n.Host(); host != n && strings.HasPrefix(host.Name(), system.Name+".") { // it crashes with that one

@@ -52,13 +52,13 @@ func appendTimers(all []timer, n *document.Node, of timer) []timer {
 	rounds := 1.0
 	for _, e := range n.Entries {
 		count, err := strconv.ParseFloat(e.Value.Text, 64)
-		if key := e.Key.Text; err == nil && (key == "fall" || key == "threshold" || strings.HasSuffix(key, "-limit")) {
+		if key := e.Key.Text; err == nil && (key == "fall" || key == "threshold" || key == "failure-threshold" || strings.HasSuffix(key, "-limit")) {
 			rounds = max(rounds, count)
 		}
 	}
 	for _, e := range n.Entries {
 		t := timer{path: of.path + "." + e.Key.Text, system: of.system}
-		if slices.Contains([]string{"retry", "arrivals", "open", "deadline"}, e.Key.Text) { // retries end with the deadline
+		if slices.Contains([]string{"retry", "arrivals", "open", "deadline", "progress-deadline", "canary", "rollback"}, e.Key.Text) { // retries end with the deadline, and no loss begins a rollout
 			continue
 		}
 		if d, err := sim.ParseDuration(e.Value.Text); err == nil {

@@ -1,98 +1,16 @@
 package service
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/param"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/operations/deployment"
 	"nines/nodes/service"
 	"nines/sim"
 )
-
-// deployment returns the one that is written, or that which an autoscaler implies.
-func (o *options) deployment() *deploy {
-	if o.deploy != nil {
-		return o.deploy
-	}
-	d := new(deploy)
-	param.Set(d, "{}")
-	return d
-}
-
-// most returns how many replicas there can be.
-func (o *options) most() int64 {
-	if o.autoscale != nil {
-		return o.autoscale.Max
-	}
-	return o.Machines()
-}
-
-// spares returns the machines that have no pod at first. By default one site can hold all pods
-// with their surge, and all sites together can also hold as many that terminate.
-func (o *options) spares() []experiments.Site {
-	if !o.deployed() {
-		return nil
-	}
-	d := o.deployment()
-	if d.spares != nil {
-		return d.spares
-	}
-	sites := slices.DeleteFunc(slices.Clone(o.Replicas), func(s experiments.Site) bool { return s.Machines == 0 })
-	each := o.most() + d.Surge.Up(o.most())
-	if len(sites) == 1 {
-		each += o.most()
-	}
-	for i := range sites {
-		sites[i].Machines = each - sites[i].Machines
-	}
-	return sites
-}
-
-// room returns the machines at each site, with the spares.
-func (o *options) room() []experiments.Site {
-	all := slices.Clone(o.Replicas)
-	for _, spare := range o.spares() {
-		if i := slices.IndexFunc(all, func(s experiments.Site) bool { return s.Name == spare.Name }); i >= 0 {
-			all[i].Machines += spare.Machines
-		} else {
-			all = append(all, spare)
-		}
-	}
-	return all
-}
-
-// settings returns those of the controller, but for what a run adds.
-func (d *deploy) settings() deployment.Options {
-	o := d.Options
-	if d.readiness != nil {
-		o.Readiness = &d.readiness.Probe
-	}
-	if d.liveness != nil {
-		o.Liveness = &d.liveness.Probe
-	}
-	if d.startup != nil {
-		o.Startup = &d.startup.Probe
-	}
-	if d.budget != nil {
-		o.MinAvailable, o.MaxUnavailable = d.budget.least, d.budget.most
-	}
-	r := d.rollback
-	if d.canary != nil {
-		if o.Canary = &d.canary.Canary; r == nil {
-			r = new(rollback)
-			param.Set(r, "{}")
-		}
-	}
-	if r != nil {
-		o.Rollback = &r.Rollback
-	}
-	return o
-}
 
 // cluster is the machines of a deployed service, and their controller.
 type cluster struct {
@@ -117,7 +35,7 @@ func (f *farm) deploy(settings service.Options) {
 	w, o, d := f.world, f.options, f.options.deployment()
 	c, plan := &cluster{farm: f}, d.settings()
 	// The controller starts first, because kubelets and balancers begin with what it knows.
-	c.control = w.AddMachine(f.name+".control", experiments.Internet, nodes.Spec{Boot: func() nodes.Protocol { return c.Controller }})
+	c.control = w.Cluster.Add(nodes.Spec{Name: f.name + ".controller", Site: experiments.Internet, Boot: func() nodes.Protocol { return c.Controller }}).ID()
 	w.Arbiter(c.control)
 	for _, site := range slices.Concat(o.Replicas, o.spares()) {
 		for range site.Machines {
@@ -204,8 +122,8 @@ func (c *cluster) running() (all []nodes.ID) {
 func (c *cluster) outlook(changed sim.Time) experiments.Outlook {
 	w := c.farm.world
 	now, o := w.Engine.Now(), experiments.Outlook{Until: changed}
-	if len(c.counts) == 0 { // it has not started
-		return experiments.Outlook{Until: changed.Add(c.reaction)}
+	if d := c.farm.options.deployment(); len(c.counts) == 0 || now == changed { // the slowest reaction to any fault
+		return experiments.Outlook{Until: changed.Add(c.reaction + d.NodeGrace + d.Toleration), Metered: c.farm.options.autoscale != nil}
 	}
 	prospects := []deployment.Prospect{c.Prospect()}
 	for _, h := range c.hosts {
@@ -215,7 +133,7 @@ func (c *cluster) outlook(changed sim.Time) experiments.Outlook {
 	}
 	for _, p := range prospects {
 		o = o.Join(experiments.Outlook{Metered: p.Metered, Counting: p.Counting, Cycle: p.Looping})
-		if p.Within > 0 && (p.Looping == 0 || p.Growing) {
+		if p.Growing || p.Within > 0 && p.Looping == 0 {
 			o.Until = max(o.Until, now.Add(p.Within))
 		}
 	}
@@ -253,44 +171,4 @@ func (f *farm) Controller() *deployment.Controller {
 		return nil
 	}
 	return f.cluster.Controller
-}
-
-// host is a machine of a cluster. It is the runtime of its kubelet, and hears of the faults that
-// end its process.
-type host struct {
-	node, agent *nodes.Node
-	machine     *experiments.Machine
-	start, kill func()
-	version     deployment.Version
-	recover     func() // ends the slowness of the version
-}
-
-func (h *host) kubelet() *deployment.Kubelet {
-	k, _ := h.agent.Protocol().(*deployment.Kubelet)
-	return k
-}
-
-func (h *host) Run(v deployment.Version) {
-	h.Kill()
-	if h.version = v; cmp.Or(v.Slowdown, 1) != 1 {
-		h.recover = h.machine.Slow(v.Slowdown)
-	}
-	h.start()
-}
-
-func (h *host) Kill() {
-	if h.kill(); h.recover != nil {
-		h.recover()
-		h.recover = nil
-	}
-}
-
-func (h *host) Worked() time.Duration { return h.node.Worked() }
-
-func (h *host) Restarted() {}
-
-func (h *host) Crashed() {
-	if k := h.kubelet(); k != nil {
-		k.Exited()
-	}
 }
