@@ -114,6 +114,12 @@ func (f *farm) dial(env *nodes.Env, p ask.Port, h ask.Habits) ask.Client {
 		settings := f.balancing(env.Name(), targets)
 		settings.Panicked = func(panics bool) { f.panicked(env.Name(), panics) }
 		f.panicked(env.Name(), false)
+		if slices.ContainsFunc(f.world.Systems, func(b experiments.Built) bool {
+			other, ok := b.Instance.(*farm)
+			return ok && other.options.eject != nil && other.sidecars[env.ID()].env == env
+		}) {
+			settings.Suffix = " from " + f.name
+		}
 		s = sidecar{env, balancer.New(settings)}
 		s.Start(env)
 		f.sidecars[env.ID()] = s

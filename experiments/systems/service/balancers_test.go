@@ -76,3 +76,14 @@ func TestAMeshSavesAHopAndPanicsLikeABalancer(t *testing.T) {
 	scenariotest.Expect(t, systems.Builtin(), spread, "count(panic) = 1; yield(users, writes) = 33% ± 15%",
 		"systems.web.balancer=caller", "systems.web.check.panic=50%", "faults.out.crash=a+b", "measure.from=2s")
 }
+
+func TestACallerEjectsFromTwoServices(t *testing.T) {
+	scenariotest.Expect(t, systems.Builtin(), `
+systems:
+  a: {kind: service, machines: 2, balancer: caller, eject: {for: 3s}}
+  b: {like: a}
+  web: {kind: service, calls: {a: {}, b: {}}}
+load: {users: {calls: web, open: 20/s}}
+faults: {out: {kill: a.1+b.1, at: 1s, for: 1s}}
+measure: {to: 10s}`, "count(removed, a) = 1; count(removed, b) = 1; duration(removed) <= 5s")
+}

@@ -45,6 +45,9 @@ type Options struct {
 	// are, health is ignored and all targets are in rotation. 0 is no threshold.
 	Panic int64
 
+	// Suffix ends the name of its timer for ejections. Balancers on one machine need different ones.
+	Suffix string
+
 	// Changed is told when a target is found unhealthy, or healthy again; nil:
 	// nobody is. It must not act on the world.
 	Changed func(target nodes.ID, healthy bool)
@@ -137,7 +140,7 @@ func (b *Balancer) Start(env *nodes.Env) {
 		b.startChecks()
 	}
 	if e := b.options.Eject; e.Errors > 0 {
-		env.Every("end of ejections", e.Interval, b.sweep)
+		env.Every("end of ejections"+b.options.Suffix, e.Interval, b.sweep)
 	}
 }
 
