@@ -89,7 +89,7 @@ var operated = []weather{
 	},
 	{
 		name:     "tide", // the load comes and goes
-		settings: []string{"measure.to=400s", "load.users={open: 0.1/s, surge: {at: 1s, for: 50s, times: 60}}", "systems.store.service=2s"},
+		settings: []string{"measure.to=400s", "load.users={open: 0.05/s, surge: {at: 1s, for: 50s, times: 40}}", "systems.store.service=2s"},
 	},
 }
 

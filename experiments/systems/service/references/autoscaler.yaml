@@ -2,8 +2,9 @@ title: The horizontal pod autoscaler
 lesson: |
   It wants ⌈n · use / target⌉ pods, unless the use is within a tenth of the target. Without a behavior it
   grows 1, 4, 8, 16, 32, 64, and with one 1, 5, 10, 20, 40, 80. If the use cannot exceed the request, four
-  times the load takes six steps, 10, 13, 17, 22, 28, 35, 40, and otherwise two. It shrinks in one step, at
-  the first decision after five minutes.
+  times the load takes six steps, 10, 13, 17, 22, 28, 35, 40, and otherwise two. That is without a queue
+  and without propagation: a backlog adds a pod or two, and a pod that waits for its first request can
+  take one away. It shrinks in one step, at the first decision after five minutes.
 links: {default: 0s}
 systems:
   web: {kind: service, machines: 50, service: 90ms, queue: 2, autoscale: {max: 200, target: 75%}}
@@ -17,7 +18,7 @@ study:
     growth-beyond: {systems.web: {machines: 1, service: 1s, autoscale: {max: 65, request: 1%}}, load.users.open: 10/s, measure.to: 150s}
     behavior: {systems.web: {machines: 1, service: 1s, autoscale: {max: 80, request: 1%, behavior: {}}}, load.users.open: 10/s, measure.to: 150s}
     behavior-beyond: {systems.web: {machines: 1, service: 1s, autoscale: {max: 81, request: 1%, behavior: {}}}, load.users.open: 10/s, measure.to: 150s}
-    capped: {systems.web: {machines: 10, service: 500ms, autoscale: {target: 80%}}, load.users.open: 64/s, measure.to: 400s}
+    capped: {systems.web: {machines: 10, service: 499ms, queue: 0, balance: least-connections, deploy: {propagation: 0s}, autoscale: {target: 80%}}, load.users.open: 64/s, measure.to: 400s}
     uncapped: {systems.web: {machines: 10, cores: 4, service: 500ms, autoscale: {target: 80%, request: 25%}, deploy: {start: 40s, readiness: 1s}}, load.users.open: 64/s, measure.to: 120s}
     halved: {systems.web: {machines: 10, service: 500ms, autoscale: {target: 80%}}, load.users.open: 7.9/s, measure.to: 600s}
   replications: 20

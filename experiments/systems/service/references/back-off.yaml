@@ -22,3 +22,4 @@ reference:
 mutant:
   lives-otherwise: {faults.v2.fills: 3m}
   lives-long: {faults.v2.fills: 15m}
+  with-the-first-waits: {measure.from: 0s}
