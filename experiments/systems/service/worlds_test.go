@@ -38,7 +38,7 @@ systems:
       progress-deadline: 2m
 load: {users: {calls: web, open: 1/s, deadline: 5s}}
 faults:
-  good#: {release: web, every: exponential(60s), until: 120s}
+  good#: {release: web, every: exponential(60s), for: 5s, until: 120s}
   bad#: {release: web, <errors: 50%|broken: image|broken: crashes|broken: hangs|fills: 8s|slowdown: 50>, every: exponential(60s), for: <1s|30s>, until: 120s}
   patch#: {maintenance: <web|web.a|"random(1, web)">, takes: 10s, every: exponential(80s), for: 40s, until: 120s}
   one#: {<crash|kill|pause|amnesia>: each(web), life: exponential(60s), repair: "uniform(1s, 40s)", until: 120s}
