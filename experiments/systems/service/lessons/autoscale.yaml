@@ -2,7 +2,7 @@ title: The autoscaler comes late
 conclusion: "When the load rose fivefold, an autoscaler served {autoscaled: yield(users, during surge)} of it, for {autoscaled: machine-hours(web)} machine-hours.
   Enough pods all the time served {many: yield(users, during surge)}, for {many: machine-hours(web)}."
 lesson: |
-  Three pods serve a shop at 70% of their CPU. Then the load rises fivefold for five minutes.
+  Three pods serve a shop with two thirds of their CPU. Then the load rises fivefold for five minutes.
   A new pod needs 30 s to start.
 
   few         Three pods, always. They turn away what they cannot serve.
@@ -10,6 +10,7 @@ lesson: |
   autoscaled  The horizontal pod autoscaler aims at 70%. A busy pod shows 100%, however many requests
               it turns away. So each step adds only 43%, and then waits for the new pods and their metrics.
   headroom    The same with a target of 35%. It begins with six pods, and a step can double them.
+              It catches up sooner, and costs more than fifteen pods all the time.
 
   An autoscaler follows a tide, but not a wave. It takes pods away only five minutes after they
   were last needed. To find the cheapest target that serves 90%, run

@@ -32,6 +32,7 @@ systems:
     like: catalog
     cores: 16
     service: exponential(10ms)
+    deploy: {start: 10s, readiness: 5s, pre-stop: 5s, budget: 1}
     endpoints:
       home: {calls: {catalog: {}, cart: {}, currency: {times: 10},
         ads: {timeout: 100ms, fallback: true}}}
@@ -41,7 +42,11 @@ systems:
         currency: {}}}
 load: {users: {calls: frontend, open: 30/s, asks: {home: 30%, product: 65%, order: 5%},
   keys: uniform(1000)}}
-faults: {zone: {crash: b, at: 10s, for: 30s}}
+faults:
+  zone: {crash: b, at: 10s, for: 30s}
+  release: {release: frontend, every: 7d, for: 5m}
+  bad-release: {release: frontend, errors: 30%, every: exponential(90d), repair: exponential(1h)}
+  maintenance: {maintenance: frontend, every: 30d, for: 10m}
 measure: {to: 45s, report: ["yield(users, during zone)", "latency(users, p50, home, before zone)",
   "latency(users, p50, order, before zone)"]}
 study: {variants: {single: {}, replicated: {systems.redis.replicas: {b: 1, a: 1, c: 1}}},

@@ -18,7 +18,8 @@ lesson: |
   The figures show who is served, and how many pods have the new version. A canary only finds
   what shows while it is watched. To see a memory leak get past it, run
 
-      nines run release --set faults.v2.errors=0% --set faults.v2.fills=90s --set measure.to=6m
+      nines run release --set measure.to=6m \
+        --set 'faults.v2={errors: 0%, fills: 3m}'
 sites: {a: 0, b: 0, c: 0}
 links: {default: "lognormal(1ms, 0.3)", local: "lognormal(200us, 0.3)"}
 systems:
