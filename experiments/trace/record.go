@@ -17,6 +17,10 @@ import (
 type Options struct {
 	sim.Options
 	From, To sim.Time // only what begins in [From, To); To 0 means to the end
+
+	// Requests has a few failed and slow requests that differ put into Trace.Requests; nil: none. From
+	// and To must be zero then. A run of more than three times Limit messages gets none: see Follow.
+	Requests *Selection
 }
 
 // Limit is how many messages, and how many other events, a trace keeps.
@@ -27,7 +31,11 @@ const Limit = 400_000
 // bit for bit, as without: the digests are equal. If it ends with an error the
 // trace tells what happened up to then, and there is no observation.
 func Record(s *experiments.Scenario, o Options) (*Trace, *experiments.Observation, error) {
-	r := newRecorder(o)
+	return newRecorder(o).record(s)
+}
+
+func (r *recorder) record(s *experiments.Scenario) (*Trace, *experiments.Observation, error) {
+	o := r.options
 	o.Options.Observer = r
 	traced := *s
 	traced.Traced = true
@@ -55,8 +63,13 @@ func (r *recorder) finish(seen *experiments.Observation) {
 		t.Faults = append(t.Faults, episode(p, seen.Scenario.Fault(p.Fault)))
 	}
 	r.occurrences(seen)
-	r.operations(seen)
 	r.blameMachines(seen)
+	if r.calls != nil {
+		t.Requests = r.requests(seen)
+		kept := min(len(t.Messages), r.limit) // the others were only for the requests
+		t.Messages, t.Left.Messages = t.Messages[:kept], t.Left.Messages+uint64(len(t.Messages)-kept)
+	}
+	r.operations(seen)
 	r.sources()
 }
 

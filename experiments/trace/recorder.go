@@ -21,11 +21,17 @@ type recorder struct {
 	trace   Trace
 	open    map[uint32]int            // messages under way, by flight
 	faults  map[*network.Effect]int64 // episodes, by what stands for them
+	limit   int                       // of messages, and of other events
+	calls   *calls                    // nil unless requests are followed
 }
 
 func newRecorder(o Options) *recorder {
 	o.To = cmp.Or(o.To, sim.Never)
-	return &recorder{options: o, next: o.Observer, open: make(map[uint32]int), faults: make(map[*network.Effect]int64)}
+	r := &recorder{options: o, next: o.Observer, open: make(map[uint32]int), faults: make(map[*network.Effect]int64), limit: Limit}
+	if o.Requests != nil {
+		r.calls = &calls{crashes: make(map[int64][]sim.Time)}
+	}
+	return r
 }
 
 // watch begins to observe a world that has just been built.
@@ -80,14 +86,19 @@ func (r *recorder) Packet(p network.Passage) {
 // depart adds a message.
 func (r *recorder) depart(p network.Passage) {
 	now := r.world.Engine.Now()
-	if !r.wanted(now) || len(r.trace.Messages) >= Limit {
+	full := len(r.trace.Messages) >= r.limit
+	if !r.wanted(now) || r.calls == nil && full || r.calls != nil && !r.calls.keep(&p.Packet, r.world.Engine.Cause()) {
 		r.trace.Left.Messages++
 		delete(r.open, p.Flight)
 		return
 	}
+	text := ""
+	if !full {
+		text = describe(p.Packet.Message)
+	}
 	r.open[p.Flight] = len(r.trace.Messages)
 	r.trace.Messages = append(r.trace.Messages, Message{
-		Kind: r.world.Network.Kind(p.Packet.Message), Text: describe(p.Packet.Message),
+		Kind: r.world.Network.Kind(p.Packet.Message), Text: text,
 		From: int64(p.Packet.From), To: int64(p.Packet.To),
 		Sent: p.Packet.Sent, Ended: sim.Never, Fault: None, Copy: p.Step == network.Doubled,
 		Cause: r.world.Engine.Cause(),
@@ -104,6 +115,9 @@ func (r *recorder) incident(i nodes.Incident) {
 		}
 		return
 	}
+	if id := int64(i.Node.ID()); i.What == nodes.Crashed && r.calls != nil {
+		r.calls.crashes[id] = append(r.calls.crashes[id], i.At)
+	}
 	text := ""
 	if i.What == nodes.Slowed {
 		text = fmt.Sprintf("factor %v", i.Node.Slowness())
@@ -118,6 +132,9 @@ func (r *recorder) find(p *network.Packet) *Message {
 	i, _ := slices.BinarySearchFunc(all, p.Sent, func(m Message, at sim.Time) int { return int(min(1, max(-1, m.Sent-at))) })
 	for ; i < len(all) && all[i].Sent == p.Sent; i++ {
 		m := &all[i]
+		if r.calls != nil && r.calls.legs[i].call != p.Call {
+			continue
+		}
 		if m.From == int64(p.From) && m.To == int64(p.To) && m.Fate == Delivered && m.Kind == r.world.Network.Kind(p.Message) {
 			return m
 		}
@@ -130,6 +147,9 @@ func (r *recorder) Observe(rec sim.Record) {
 	if r.next != nil {
 		r.next.Observe(rec)
 	}
+	if r.calls != nil && rec.Kind == "time-out" {
+		r.calls.timedOut(rec)
+	}
 	switch rec.Kind {
 	case "timer", "time-out", "cpu", "backlog", "retransmit":
 		r.event(Event{rec.At, rec.Kind, int64(rec.Target), rec.Cause, ""})
@@ -139,7 +159,7 @@ func (r *recorder) Observe(rec sim.Record) {
 }
 
 func (r *recorder) event(v Event) {
-	if !r.wanted(v.At) || len(r.trace.Events) >= Limit {
+	if !r.wanted(v.At) || len(r.trace.Events) >= r.limit {
 		r.trace.Left.Events++
 		return
 	}

@@ -22,6 +22,7 @@ type Trace struct {
 	Operations  []Operation  // what clients asked, by (Invoke, ID)
 	Messages    []Message    // by Sent, then in the order in which they set out
 	Events      []Event      // all else, in the order in which it happened
+	Requests    []Request    // a few operations hop by hop, if Options ask for them; a file has none
 	Left        Left         // what is not in it
 }
 
