@@ -170,6 +170,7 @@ func (p *Page) tell(s Source) error {
 	}
 	if one.Events > toldMax {
 		p.survey(r, v, one, nil)
+		p.follow(r, v, one, nil)
 		p.Story = []string{fmt.Sprintf("This run has %d events, too many to tell here; the command below tells it.", one.Events)}
 		return nil
 	}
@@ -182,6 +183,7 @@ func (p *Page) tell(s Source) error {
 	if err != nil {
 		return fmt.Errorf("page: %s %w", p.Told, err)
 	}
+	p.follow(r, v, one, t)
 	violations := trace.Violations(seen)
 	for _, sentence := range t.Story(violations...) {
 		p.Story = append(p.Story, sentence.String())
@@ -200,7 +202,7 @@ func again(r *run.Result, v *run.Variant, one run.Run) (*trace.Trace, *experimen
 		return nil, nil, r.File.Unrepeatable
 	}
 	o := sim.Options{Seed: r.Seed, Replication: uint64(one.Replication), Limits: sim.Limits{Events: 2 * toldMax}}
-	t, seen, err := trace.Record(v.Scenario, trace.Options{Options: o})
+	t, seen, err := trace.Record(v.Scenario, trace.Options{Options: o, Requests: new(trace.Selection)})
 	if err == nil && seen.Digest != one.Digest {
 		err = fmt.Errorf("had the digest %v and has %v now", report.Digest(one.Digest), report.Digest(seen.Digest))
 	}

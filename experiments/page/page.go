@@ -27,7 +27,8 @@ type Page struct {
 	Scenario     string // the resolved YAML
 	Commands     []Command
 
-	cycle *cycle
+	cycle    *cycle
+	requests *requests
 }
 
 // Fact is a name and what it is.
@@ -95,16 +96,20 @@ var (
 	style string
 	//go:embed cycle.css
 	cycleStyle string
+	//go:embed waterfall.css
+	waterfallStyle string
 )
 
 // Write writes the page.
 func Write(w io.Writer, p *Page) error {
 	functions := template.FuncMap{
-		"css":      func() template.CSS { return template.CSS(style) },
-		"cycleCSS": func() template.CSS { return template.CSS(cycleStyle) },
-		"cycle":    func() *cycle { return p.cycle },
-		"svg":      func(text string) template.HTML { return template.HTML(afterProlog(text)) },
-		"js":       func(text string) template.JS { return template.JS(text) },
+		"css":          func() template.CSS { return template.CSS(style) },
+		"cycleCSS":     func() template.CSS { return template.CSS(cycleStyle) },
+		"cycle":        func() *cycle { return p.cycle },
+		"waterfallCSS": func() template.CSS { return template.CSS(waterfallStyle) },
+		"requests":     func() *requests { return p.requests },
+		"svg":          func(text string) template.HTML { return template.HTML(afterProlog(text)) },
+		"js":           func(text string) template.JS { return template.JS(text) },
 	}
 	t, err := template.New("page").Funcs(functions).Parse(markup)
 	if err != nil {
