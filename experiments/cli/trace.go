@@ -25,6 +25,7 @@ type tracing struct {
 	operation int64
 	diagram   string // the file that it is drawn to
 	output    string // the system whose result is printed
+	format    string
 }
 
 func (a *app) traceCommand() *cobra.Command {
@@ -42,13 +43,18 @@ behind the arrow. Filters may be combined.
 operation, of a stretch of time, or else of the operations that break a rule.
 
 --output prints what a system has computed instead, such as the word count of a
-mapreduce.`,
+mapreduce.
+
+--format otlp writes a few failed and slow requests instead, hop by hop, as
+OpenTelemetry JSON. The page shows the same ones. --from, --to and --operation
+choose others.`,
 		Example: `  nines trace results/latest | head
   nines trace out --variant one --from 10s --to 10.5s
   nines trace out --node A1 --kind timer
   nines trace out --operation 1041
   nines trace out --operation 1041 --diagram request.svg
   nines trace out --output jobs > counts.txt
+  nines trace out --format otlp > traces.json
   nines trace out --json > run.jsonl`,
 		Args:              exactly("a results folder"),
 		ValidArgsFunction: completeResults,
@@ -70,6 +76,7 @@ func (t *tracing) flags(command *cobra.Command) {
 	flags.Var(nameFlag(&t.filter.Cause), "cause", "only what descends from this, as the log calls it")
 	flags.Var(fileFlag(&t.diagram), "diagram", "draw a space-time diagram to this file: .svg, .pdf, .png, or .csv for its numbers")
 	flags.Var(nameFlag(&t.output), "output", "print what this system has computed, and no events")
+	flags.Var(traceFormatFlag(&t.format), "format", "log, or otlp for failed and slow requests as OpenTelemetry JSON")
 	flags.BoolVar(&t.json, "json", false, "print the whole trace as a file of JSON lines, from --from to --to")
 	flags.BoolVarP(&t.quiet, "quiet", "q", false, "no remarks on standard error, only warnings")
 }
@@ -94,6 +101,9 @@ func (t *tracing) do(dir string) error {
 	if err != nil {
 		return err
 	}
+	if t.format == formatOTLP {
+		return t.export(stored, chosen[0])
+	}
 	if t.output != "" {
 		return t.printOutput(stored, chosen[0])
 	}
@@ -117,14 +127,21 @@ func (t *tracing) do(dir string) error {
 // record makes a run of a folder again and writes down what happens. It is the
 // kept run, or an error.
 func (a *app) record(s *results.Stored, i int, o trace.Options) (*trace.Trace, *experiments.Observation, error) {
+	return a.repeat(s, i, func(scenario *experiments.Scenario, world sim.Options) (*trace.Trace, *experiments.Observation, error) {
+		o.Options = world
+		return trace.Record(scenario, o)
+	})
+}
+
+// repeat has a run of a folder made again, and demands that it is the kept one.
+func (a *app) repeat(s *results.Stored, i int, watch func(*experiments.Scenario, sim.Options) (*trace.Trace, *experiments.Observation, error)) (*trace.Trace, *experiments.Observation, error) {
 	if err := repeatable(s); err != nil {
 		return nil, nil, err
 	}
 	r := s.Runs[i]
 	stop := a.catchInterrupts()
 	defer stop.release()
-	o.Options = sim.Options{Seed: s.Plan.Seed, Replication: uint64(r.Replication), Interrupted: stop.wanted}
-	recorded, seen, err := trace.Record(s.Plan.Points[r.Point].Scenario, o)
+	recorded, seen, err := watch(s.Plan.Points[r.Point].Scenario, sim.Options{Seed: s.Plan.Seed, Replication: uint64(r.Replication), Interrupted: stop.wanted})
 	where := "nines replay tells where they part:  " + commandLine("replay", s.Dir)
 	switch {
 	case errors.Is(err, sim.ErrInterrupted):
