@@ -23,13 +23,13 @@ type requests struct {
 
 // waterfall is one request.
 type waterfall struct {
-	Sort, Title, Took, Status string
-	Class                     string // by which it is coloured
-	Finding, Remark           string
-	Open                      bool
-	Middle, End               string // of the time axis
-	Hops                      []hop
-	More                      string // what is left out
+	Sort, Title, Took string
+	Class             string // by which it is coloured
+	Finding, Remark   string
+	Open              bool
+	Middle, End       string // of the time axis
+	Hops              []hop
+	More              string // what is left out
 }
 
 // hop is a line of a waterfall: a call to a system, or a message to a machine with that machine's part.
@@ -100,9 +100,6 @@ func waterfallOf(r *trace.Request) waterfall {
 	w := waterfall{
 		Sort: string(r.Sort), Title: fmt.Sprintf("%s: %s at %s", root.At.System, root.Name, root.From), Took: took(root.Duration()),
 		Class: class(root), Finding: r.Finding(), Remark: remark(r),
-	}
-	if root.Outcome != ask.OK {
-		w.Status = root.Status()
 	}
 	// Work may go on long after the client has given up. It must not squeeze the rest.
 	d := drawer{from: root.From, to: root.From + 1, origin: r.Origin()}

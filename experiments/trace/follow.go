@@ -97,6 +97,7 @@ func (c *calls) timedOut(rec sim.Record) {
 type hops struct {
 	*Trace
 	*calls
+	scenario *experiments.Scenario
 	places   []Place
 	messages map[sim.Cause][]int // but no replies
 	replies  map[uint64][]int    // by call
@@ -117,7 +118,7 @@ func (r *recorder) requests(seen *experiments.Observation) []Request {
 		return nil
 	}
 	h := &hops{
-		Trace: &r.trace, calls: r.calls, places: r.places(seen), messages: make(map[sim.Cause][]int),
+		Trace: &r.trace, calls: r.calls, scenario: seen.Scenario, places: r.places(seen), messages: make(map[sim.Cause][]int),
 		replies: make(map[uint64][]int), patience: make(map[uint64]sim.Time), asked: make(map[sim.Cause][]asked),
 	}
 	for _, c := range list {

@@ -68,6 +68,9 @@ func (t *tree) call(a asked) *Span {
 		Role: Call, Name: nameOf(&a.Operation), At: Place{System: a.from}, Peer: Place{System: a.to},
 		From: a.Invoke, To: min(a.Return, t.Run.End), Outcome: a.Outcome, Reason: reasonOf(&a.Answer),
 	}
+	if p := t.scenario.System(a.to); p != nil && p.Kind.Verbs != nil && a.Verb.Takes("KEY") {
+		s.Name = a.Verb.Name // to a store the endpoint means nothing
+	}
 	if a.Node < 0 && a.Earlier == nil {
 		s.Reason = cmp.Or(unsent[s.Reason], s.Reason)
 	}
@@ -249,7 +252,7 @@ func (s *Span) tidy() {
 		}
 		if c.Role == Call && len(c.Children) == 1 {
 			if only := c.Children[0]; only.From == c.From && only.To == c.To && only.Outcome == c.Outcome {
-				s.Children[i], c = only, only
+				s.Children[i], c, only.Attempt = only, only, 0
 			}
 		}
 		c.tidy()
