@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -23,7 +24,7 @@ type Options struct {
 	Goals    []string // expectations, or a percentage for the yield of all open loads; nil: those of the file
 	Vary     []string // each PATH=a,b,…; nil: the axes of the file's study
 	Variant  string   // the only one to try; empty: all
-	Cost     string   // a formula over paths; empty: the number of machines
+	Cost     string   // a formula over paths and measures; empty: the number of machines
 	Zone     float64  // of indifference, as a share of what a goal allows; 0: there is none
 	Seed     uint64
 	Rescue   time.Duration // as in year.Options
@@ -78,15 +79,18 @@ func New(file *experiments.File, o Options) (*Search, error) {
 		s.goals = append(s.goals, g)
 	}
 	for _, c := range s.valid {
-		if scenario := c.File.Variants[0]; !scenario.Window.Steady {
+		simulated, kept := c.File, new([]run.Run)
+		if m, ok := c.meter.(*byMeasures); ok {
+			simulated, m.search, m.kept = m.file, s, kept
+		}
+		if scenario := simulated.Variants[0]; !scenario.Window.Steady {
 			scenario.Series = nil // no figure shows them, and only steady runs need them for intervals
 		}
-		kept := new([]run.Run)
 		for _, g := range s.goals {
 			if g.Yearly {
 				c.trials = append(c.trials, &byYear{search: s, scenario: c.File.Variants[0]})
 			} else {
-				c.trials = append(c.trials, &byRuns{search: s, file: c.File, kept: kept})
+				c.trials = append(c.trials, &byRuns{search: s, file: simulated, kept: kept})
 			}
 		}
 	}
@@ -190,7 +194,15 @@ func (o Options) candidate(file *experiments.File, d design, goals []*document.N
 	for _, change := range d.changes {
 		c.Settings = append(c.Settings, experiments.Setting{Path: change.Key.Text, Text: cmp.Or(change.Value.Text, change.Value.String())})
 	}
-	if c.File, c.Err = decode.Design(file, d.variant, d.changes, goals, o.Registry); c.Err == nil {
+	if c.File, c.Err = decode.Design(file, d.variant, d.changes, goals, o.Registry); c.Err != nil {
+		return c
+	}
+	switch m, err := o.metered(file, c.File, d, goals); {
+	case err != nil:
+		c.Err = err
+	case m != nil:
+		c.Cost, c.Price, c.meter = math.Inf(-1), new(Price), m
+	default:
 		c.Cost, c.Err = o.cost(c.File)
 	}
 	return c

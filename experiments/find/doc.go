@@ -1,7 +1,7 @@
 // Package find looks for the cheapest design that meets some goals.
 //
-// The cost of a design is known without simulating it. So candidates are tested from the
-// cheapest upwards. Each gets twice the work at each look, until its interval decides:
+// The cost of a design is usually known without simulating it. So candidates are tested from
+// the cheapest upwards. Each gets twice the work at each look, until its interval decides:
 //
 //	                    zone  goal
 //	cost 3   |----o----|  :    |               missed at the first look
@@ -15,6 +15,12 @@
 //
 // A goal for the yield of a scenario with risks is judged by package year. Any other goal is
 // judged by ordinary runs.
+//
+// # Measured costs
+//
+// A cost may have measures in it, such as "20 * utilisation(web)". Then every candidate gets a first
+// look, because any may be the cheapest. The best and those whose cost cannot be told from its
+// own get more runs, which are compared in pairs. Those that remain are the [Result.Rivals].
 //
 // # The highest load
 //

@@ -28,13 +28,17 @@ func (r *Result) Figure(title string, o Options) plots.Frontier {
 		if c.Estimates == nil {
 			continue
 		}
-		f.X.Names[c.Cost] = stats.Nine(c.Cost)
 		var values []string
 		for _, setting := range c.Settings {
 			values = append(values, setting.Text)
 		}
 		e := c.Estimates[0]
 		stop := plots.Stop{At: strings.Join(values, ", "), X: plots.Estimate{Value: c.Cost, Low: math.NaN()}, Y: g.drawn(e)}
+		if p := c.Price; p == nil {
+			f.X.Names[c.Cost] = stats.Nine(c.Cost)
+		} else {
+			stop.X, f.X.Names = plots.Estimate{Value: c.Cost, Low: p.Low, High: p.High, N: int(p.N)}, nil
+		}
 		if c == r.Best {
 			stop.At += " (best)"
 		}

@@ -40,12 +40,14 @@ type Estimate struct {
 type Candidate struct {
 	Settings  []experiments.Setting // the path of a variant is "variant"
 	File      *experiments.File
-	Cost      float64
+	Cost      float64 // minus infinity while it is Unpriced, because it may be the lowest
+	Price     *Price  // nil unless the cost has measures in it
 	Status    Status
 	Err       error      // why it is invalid or refused
 	Estimates []Estimate // one for each goal; nil if it has no numbers
 
 	trials []trial
+	meter  meter // nil if Price is
 }
 
 func (c *Candidate) judge(goals []Goal) Status {
@@ -103,6 +105,7 @@ type Result struct {
 	Nine       *Answer        // with one nine more in the first goal; nil if it has no nines, or there is no Best
 	Candidates []*Candidate   // by cost, then by the first goal; invalid ones last
 	Work       int64          // that was done
+	Rivals     []*Candidate   // may meet the goals too, at a measured cost that cannot be told from that of Best
 }
 
 // Run searches until the answer is known or the work is done. After an error, such as
@@ -110,11 +113,16 @@ type Result struct {
 // does not buy a look at the first candidate.
 func (s *Search) Run() (*Result, error) {
 	for {
-		c, goals := s.choose()
-		if c == nil || c.Estimates == nil && s.room() <= 0 {
-			return s.result(), nil
+		c, look := s.toPrice(), s.price
+		if c == nil {
+			var goals []Goal
+			c, goals = s.choose()
+			look = func(c *Candidate) error { return s.look(c, goals) }
 		}
-		err := s.look(c, goals)
+		if c == nil || c.Estimates == nil && s.room() <= 0 {
+			return s.result(), s.onlyPriced()
+		}
+		err := look(c)
 		if short, ok := errors.AsType[*year.Shortfall](err); ok {
 			return s.shortOf(short)
 		}
@@ -136,7 +144,7 @@ func (s *Search) room() int64 { return max(s.options.Work, year.WorkMin) - s.don
 // error says what a first look at each candidate needs.
 func (s *Search) shortOf(short *year.Shortfall) (*Result, error) {
 	if s.done > 0 {
-		return s.result(), nil
+		return s.result(), s.onlyPriced()
 	}
 	return s.result(), &year.Shortfall{Needs: short.Needs * int64(min(len(s.valid), few))}
 }
@@ -297,6 +305,7 @@ func (s *Search) result() *Result {
 	if r.Best == nil {
 		return r
 	}
+	r.Rivals = s.rivals(r.Best)
 	for i, e := range r.Best.Estimates {
 		r.Narrow = r.Narrow || max(s.goals[i].excess(e.Low-e.Unseen), s.goals[i].excess(e.High)) > 0
 	}

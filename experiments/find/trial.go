@@ -103,27 +103,41 @@ type byRuns struct {
 }
 
 func (t *byRuns) look(g Goal, confidence float64) (e Estimate, err error) {
-	s, least := t.file.Variants[0], int64(runsFirst)
-	if s.Window.Steady {
-		least = steadyFirst
+	n := max(t.least(), 2*int64(len(t.values)))
+	r, o, err := t.execute(n)
+	if err != nil {
+		return e, err
 	}
-	n, with := max(least, 2*int64(len(t.values))), t.search.options
+	return t.estimate(g, r, o, n < 4*t.least(), confidence)
+}
+
+// least returns how many runs a first look takes.
+func (t *byRuns) least() int64 {
+	if t.file.Variants[0].Window.Steady {
+		return steadyFirst
+	}
+	return runsFirst
+}
+
+// execute sums up the first n runs, and makes those that are not kept.
+func (t *byRuns) execute(n int64) (*run.Result, run.Options, error) {
+	with := t.search.options
 	o := run.Options{Seed: with.Seed, Replications: n, Workers: with.Workers, Kept: *t.kept, Interrupted: with.Interrupted}
 	if len(o.Kept) == 0 {
 		if needs := n * t.probe(); needs > t.search.room()+with.Work/4 {
-			return e, &year.Shortfall{Needs: needs}
+			return nil, o, &year.Shortfall{Needs: needs}
 		}
 	} else {
 		o.Progress = func(done, _ int64) { t.search.progress(done * (int64(o.Kept[0].Events) + runWork)) }
 	}
 	r, err := run.Execute(t.file, o)
 	if err != nil {
-		return e, refusing(err)
+		return nil, o, refusing(err)
 	}
 	if len(r.Runs) > len(*t.kept) {
 		*t.kept = r.Runs
 	}
-	return t.estimate(g, r, o, n < 4*least, confidence)
+	return r, o, nil
 }
 
 // probe returns about how much work a run takes, from its beginning.

@@ -94,6 +94,7 @@ func hasNines(g find.Goal) bool {
 type candidate struct {
 	Settings report.Coordinates `json:"settings"`
 	Cost     *float64           `json:"cost"`
+	Measured *measuredCost      `json:"measuredCost,omitempty"`
 	Status   find.Status        `json:"status"`
 	*Bounded                    // of the first goal
 	Goals    []interval         `json:"goals,omitempty"`
@@ -141,8 +142,11 @@ func candidateOf(c *find.Candidate, goals []find.Goal) *candidate {
 		}
 		one.Bounded, one.Remarks = boundedOf(one.Goals[0].Interval), append(one.Remarks, e.Remarks...)
 	}
-	if c.Status != find.Invalid {
+	if c.Status != find.Invalid && !c.Unpriced() {
 		one.Cost = &c.Cost
+	}
+	if c.Price != nil {
+		one.Measured = measuredCostOf(c.Price)
 	}
 	return one
 }
@@ -161,6 +165,9 @@ func (s *Search) Document() Searched {
 			out.Tried++
 		}
 		of[c], out.Candidates = one, append(out.Candidates, one)
+	}
+	for _, c := range r.Rivals {
+		of[c].Measured.Rival = true
 	}
 	out.cheapest, out.Next = cheapest{goalsText(r.Goals), r.Status, of[r.Best], of[r.Open], demandsOf(r.Goals)}, of[r.Next]
 	if hasDifference(r) {

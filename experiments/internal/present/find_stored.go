@@ -36,7 +36,7 @@ func (s *Search) Interrupt() {
 	}
 	if r.Best != nil {
 		r.Status, r.Open, r.Next = find.Undecided, cmp.Or(r.Open, r.Best), r.Best
-		r.Best, r.Nine, r.Narrow = nil, nil, false
+		r.Best, r.Nine, r.Narrow, r.Rivals = nil, nil, false, nil
 	}
 }
 
@@ -88,6 +88,9 @@ func (d *Searched) result() (r *find.Result, err error) {
 			return nil, errors.New("a candidate does not have one value for each goal and each path")
 		}
 		r.Candidates = append(r.Candidates, d.restore(c))
+		if c.Measured != nil && c.Measured.Rival {
+			r.Rivals = append(r.Rivals, r.Candidates[len(r.Candidates)-1])
+		}
 	}
 	if r.Answer, err = d.answer(d.cheapest, r); err != nil {
 		return nil, err
@@ -145,6 +148,9 @@ func (d *Searched) restore(c *candidate) *find.Candidate {
 	}
 	if c.Cost != nil {
 		one.Cost = *c.Cost
+	}
+	if c.Measured != nil {
+		one.Price = c.Measured.restore(one.Cost)
 	}
 	if c.Why != "" {
 		one.Err = errors.New(c.Why)

@@ -26,7 +26,7 @@ func (p *Page) designs(r *find.Result, cost string) {
 	p.candidates(r)
 	p.Line("")
 	notes := []string{mostInstead(r), runnerUp(r), oneNineMore(r)}
-	if r.Open != nil {
+	if r.Open != nil && !r.Open.Unpriced() {
 		notes = append(notes, whyOpen(r.Answer))
 	}
 	c, _ := Chosen(r)
@@ -40,7 +40,7 @@ func (p *Page) designs(r *find.Result, cost string) {
 	if cost == "" {
 		last = "The cost is the number of machines. " + last
 	}
-	notes = slices.Concat(notes, leftOut(r), []string{zones(r), last})
+	notes = slices.Concat(notes, costNotes(r, c), leftOut(r), []string{zones(r), last})
 	for i, note := range notes {
 		if note != "" && !slices.Contains(notes[:i], note) {
 			p.Verbatim(p.Wrap(note, p.Style.Width))
@@ -66,7 +66,7 @@ func goalsText(goals []find.Goal) string {
 	return strings.Join(texts, " and ")
 }
 
-func priced(c *find.Candidate) string { return fmt.Sprintf("%s (cost %s)", c, stats.Nine(c.Cost)) }
+func priced(c *find.Candidate) string { return fmt.Sprintf("%s (cost %s)", c, costOf(c)) }
 
 func findAnswer(r *find.Result) string {
 	goal := goalsText(r.Goals)
@@ -74,10 +74,14 @@ func findAnswer(r *find.Result) string {
 		goal += ", within the zone of indifference,"
 	}
 	switch {
+	case r.Status == find.Met && r.Rivals != nil:
+		return closeCosts(r, goal)
 	case r.Status == find.Met:
 		return fmt.Sprintf("The cheapest design that meets %s is %s.", goal, priced(r.Best))
 	case r.Status == find.Missed:
 		return fmt.Sprintf("No design meets %s. The nearest is %s.", goal, priced(r.Next))
+	case r.Best != nil && r.Open.Unpriced():
+		return fmt.Sprintf("Undecided: %s meets %s but %s was not tried, and may cost less.", priced(r.Best), goal, r.Open)
 	case r.Best == nil:
 		return fmt.Sprintf("Undecided: no design is known to meet %s. The cheapest that may is %s.", goal, priced(r.Open))
 	}
@@ -112,7 +116,7 @@ func (p *Page) candidates(r *find.Result) {
 }
 
 func candidateRow(r *find.Result, c *find.Candidate) table.Row {
-	row := table.Row{stats.Nine(c.Cost)}
+	row := table.Row{costOf(c)}
 	if c.Status == find.Invalid {
 		row[0] = ""
 	}
@@ -200,7 +204,7 @@ func oneNineMore(r *find.Result) string {
 	case a.Best == nil:
 		return text + "is undecided. The cheapest design that may meet it is " + priced(a.Open) + "."
 	}
-	text += fmt.Sprintf("costs %s more, with %s.", stats.Nine(a.Best.Cost-r.Best.Cost), a.Best)
+	text += fmt.Sprintf("costs %s more, with %s.", extraCost(a.Best, r.Best), a.Best)
 	if a.Open != nil {
 		text += " The cheaper " + priced(a.Open) + " may meet it too."
 	}

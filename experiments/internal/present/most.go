@@ -278,6 +278,9 @@ func (c *Capacity) Figure() figures.Drawn {
 
 // mostInstead tells whoever varies a load that the cheapest design is not the question.
 func mostInstead(r *find.Result) string {
+	if r.Candidates[0].Price != nil { // which may grow with the load
+		return ""
+	}
 	for _, s := range r.Candidates[0].Settings {
 		if strings.HasPrefix(s.Path, "load.") && (strings.HasSuffix(s.Path, ".open") || strings.HasSuffix(s.Path, ".clients")) {
 			return "More load costs nothing here, so the best design is not the one that carries most. For that, use --most " + s.Path + " in the place of --vary."

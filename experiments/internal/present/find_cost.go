@@ -1,0 +1,94 @@
+package present
+
+import (
+	"fmt"
+	"math"
+	"strconv"
+
+	"nines/experiments/find"
+	"nines/experiments/report"
+	"nines/experiments/stats"
+	"nines/sim/words"
+)
+
+// measuredCost is the interval of a cost that has measures in it. Without runs the cost is unknown.
+type measuredCost struct {
+	Low     *float64 `json:"low"` // null: no bound
+	High    *float64 `json:"high"`
+	Runs    int64    `json:"runs"`
+	Rival   bool     `json:"mayCostLessThanBest,omitempty"`
+	Remarks []string `json:"remarks,omitempty"`
+}
+
+func measuredCostOf(p *find.Price) *measuredCost {
+	end := func(x float64) *float64 {
+		if p.N == 0 || math.IsInf(x, 0) {
+			return nil
+		}
+		return &x
+	}
+	return &measuredCost{Low: end(p.Low), High: end(p.High), Runs: p.N, Remarks: p.Remarks}
+}
+
+func (m *measuredCost) restore(cost float64) *find.Price {
+	p := &find.Price{Interval: stats.Interval{Value: cost, Low: math.Inf(-1), High: math.Inf(1), N: m.Runs}, Remarks: m.Remarks}
+	if m.Low != nil {
+		p.Low = *m.Low
+	}
+	if m.High != nil {
+		p.High = *m.High
+	}
+	return p
+}
+
+// costOf prints the cost of a candidate, with its interval if it is measured.
+func costOf(c *find.Candidate) string {
+	p := c.Price
+	switch {
+	case c.Unpriced():
+		return "unknown"
+	case p == nil || p.Low == p.High:
+		return stats.Nine(c.Cost)
+	}
+	half := report.Half(p.Interval)
+	return fmt.Sprintf("%s [%s, %s]", within(p.Value, half), within(p.Low, half), within(p.High, half))
+}
+
+// within prints a number to the second digit of its uncertainty.
+func within(x, half float64) string {
+	if half <= 0 {
+		return stats.Nine(x)
+	}
+	return strconv.FormatFloat(x, 'f', int(min(12, max(0, 1-math.Floor(math.Log10(half))))), 64)
+}
+
+// extraCost prints how much more one candidate costs than another.
+func extraCost(c, than *find.Candidate) string {
+	if c.Price == nil || than.Price == nil || c.Price.Low == c.Price.High && than.Price.Low == than.Price.High {
+		return stats.Nine(c.Cost - than.Cost)
+	}
+	return "about " + within(c.Cost-than.Cost, max(report.Half(c.Price.Interval), report.Half(than.Price.Interval)))
+}
+
+// closeCosts is the answer if it is not known whether the best design is the cheapest.
+func closeCosts(r *find.Result, goal string) string {
+	others := priced(r.Rivals[0])
+	if more := len(r.Rivals) - 1; more > 0 {
+		others += " and " + words.Count(more, "other design")
+	}
+	return fmt.Sprintf("%s meets %s at the lowest measured cost, but that cannot be told apart from the cost of %s.", priced(r.Best), goal, others)
+}
+
+// costNotes says what a measured cost leaves open.
+func costNotes(r *find.Result, chosen *find.Candidate) (notes []string) {
+	if chosen.Price == nil {
+		return nil
+	}
+	if r.Rivals != nil {
+		notes = append(notes, "A larger --budget may tell the costs apart, unless they differ by less than 1%.")
+	}
+	if r.Open != nil && r.Open.Unpriced() {
+		notes = append(notes, "The budget did not suffice to measure the cost of every design. Any that is unknown may be the lowest.")
+	}
+	return append(notes, chosen.Price.Remarks...)
+}
