@@ -26,6 +26,11 @@
 //		fmt.Println(sentence)
 //	}
 //
+// # Requests, hop by hop
+//
+// With Options.Requests a trace also has a few failed and slow requests as trees of spans, which
+// Trace.WriteOTLP writes for OpenTelemetry. Follow returns the same of a run of any length.
+//
 // # What a trace does not say
 //
 // It accounts for a request that failed by where its messages went (see
@@ -52,6 +57,7 @@
 //   - episode: one occurrence of a fault, from its beginning to its end
 //   - desk: the machine that clients sit at
 //   - witness: the operations that show that a rule was broken
+//   - span: a stretch of time that one machine spent on a request
 //   - slice: the part of a trace that is drawn
 //
 // # Sources
