@@ -26,7 +26,7 @@ const resetKind = "reset"
 
 // exchange makes the spans of the call that a message begins.
 func (h *hops) exchange(i int) *exchange {
-	m, l := &h.Messages[i], h.legs[i]
+	m, l := &h.Messages[i], h.leg(i)
 	x := &exchange{request: m, id: l.id}
 	x.client = &Span{Role: Client, Name: cmp.Or(l.name, m.Kind), At: h.places[m.From], Peer: h.places[m.To], From: m.Sent, Fault: h.faultName(m.Fault)}
 	h.lose(x.client, m, theRequest)
@@ -54,7 +54,7 @@ func (h *hops) wait(x *exchange, call uint64) {
 		h.lose(s, m, theAnswer)
 		if m.Fate == Delivered && !x.heard {
 			x.heard, s.To = true, m.Ended
-			s.Outcome, s.Reason = verdict(m, h.legs[i].answer)
+			s.Outcome, s.Reason = verdict(m, h.leg(i).answer)
 		}
 	}
 }
@@ -67,7 +67,7 @@ func (h *hops) serve(x *exchange, call uint64) {
 	if replies := h.replies[call]; replies != nil && h.Messages[replies[0]].Kind != resetKind {
 		x.reply = &h.Messages[replies[0]]
 		s.To = max(x.reply.Sent, s.From)
-		s.Outcome, s.Reason = verdict(x.reply, h.legs[replies[0]].answer)
+		s.Outcome, s.Reason = verdict(x.reply, h.leg(replies[0]).answer)
 	} else if crash <= s.To {
 		s.To, s.Reason = crash, itCrashed
 	}

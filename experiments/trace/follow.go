@@ -34,7 +34,8 @@ const followedMax = 3 * Limit
 
 // calls is what a recorder keeps besides, to follow requests.
 type calls struct {
-	legs     []leg // one for each message
+	legs     [][]leg // one for each message, in pages, because a list that grows copies itself
+	count    int     // of the legs
 	timeouts []timeout
 	crashes  map[int64][]sim.Time // by machine
 	overflow bool                 // there were more than followedMax messages
@@ -68,7 +69,7 @@ func (c *calls) keep(p *network.Packet, cause sim.Cause) bool {
 	if c.only != nil && !c.only[cause] && !c.numbers[p.Call] {
 		return false
 	}
-	if len(c.legs) == followedMax {
+	if c.count == followedMax {
 		c.overflow = true
 		return false
 	}
@@ -83,9 +84,18 @@ func (c *calls) keep(p *network.Packet, cause sim.Cause) bool {
 	if c.only != nil && p.Call != 0 {
 		c.numbers[p.Call] = true
 	}
-	c.legs = append(c.legs, l)
+	if c.count%legsPerPage == 0 {
+		c.legs = append(c.legs, make([]leg, legsPerPage))
+	}
+	*c.leg(c.count) = l
+	c.count++
 	return true
 }
+
+const legsPerPage = 1024
+
+// leg returns that of a message.
+func (c *calls) leg(message int) *leg { return &c.legs[message/legsPerPage][message%legsPerPage] }
 
 func (c *calls) timedOut(rec sim.Record) {
 	if !c.overflow && (c.only == nil || c.numbers[rec.Arg]) {
@@ -130,8 +140,8 @@ func (r *recorder) requests(seen *experiments.Observation) []Request {
 
 // index finds what belongs to the causes in h.messages.
 func (h *hops) index(seen *experiments.Observation) {
-	for i, l := range h.legs {
-		if l.answer != nil {
+	for i := range h.count {
+		if l := h.leg(i); l.answer != nil {
 			if known, wanted := h.replies[l.call]; wanted {
 				h.replies[l.call] = append(known, i)
 			}

@@ -132,7 +132,7 @@ func (r *recorder) find(p *network.Packet) *Message {
 	i, _ := slices.BinarySearchFunc(all, p.Sent, func(m Message, at sim.Time) int { return int(min(1, max(-1, m.Sent-at))) })
 	for ; i < len(all) && all[i].Sent == p.Sent; i++ {
 		m := &all[i]
-		if r.calls != nil && r.calls.legs[i].call != p.Call {
+		if r.calls != nil && r.calls.leg(i).call != p.Call {
 			continue
 		}
 		if m.From == int64(p.From) && m.To == int64(p.To) && m.Fate == Delivered && m.Kind == r.world.Network.Kind(p.Message) {

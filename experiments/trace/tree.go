@@ -33,7 +33,7 @@ func (h *hops) tree(c candidate) (root *Span, omitted int64) {
 	for _, i := range h.messages[cause] {
 		switch m := &h.Messages[i]; {
 		case m.Sent < c.record.Invoke || m.Kind == "connect" || m.Kind == "probe": // a client looks beside its operation whether a machine is back
-		case h.legs[i].call == 0:
+		case h.leg(i).call == 0:
 			t.others = append(t.others, m)
 		case len(t.exchanges) == exchangesMax:
 			omitted++
