@@ -99,7 +99,7 @@ func (c *calls) leg(message int) *leg { return &c.legs[message/legsPerPage][mess
 
 func (c *calls) timedOut(rec sim.Record) {
 	if !c.overflow && (c.only == nil || c.numbers[rec.Arg]) {
-		c.timeouts = append(c.timeouts, timeout{rec.Arg, rec.At})
+		c.timeouts = append(roomy(c.timeouts), timeout{rec.Arg, rec.At})
 	}
 }
 

@@ -139,6 +139,9 @@ func (r *recorder) operations(seen *experiments.Observation) {
 		}
 	}
 	for _, l := range seen.Loads {
+		if r.options.From == 0 && r.options.To == sim.Never {
+			t.Operations = slices.Grow(t.Operations, len(l.Ops))
+		}
 		for _, op := range l.Ops {
 			if op.Invoke < r.options.From || op.Invoke >= r.options.To {
 				t.Left.Operations++

@@ -97,12 +97,20 @@ func (r *recorder) depart(p network.Passage) {
 		text = describe(p.Packet.Message)
 	}
 	r.open[p.Flight] = len(r.trace.Messages)
-	r.trace.Messages = append(r.trace.Messages, Message{
+	r.trace.Messages = append(roomy(r.trace.Messages), Message{
 		Kind: r.world.Network.Kind(p.Packet.Message), Text: text,
 		From: int64(p.Packet.From), To: int64(p.Packet.To),
 		Sent: p.Packet.Sent, Ended: sim.Never, Fault: None, Copy: p.Step == network.Doubled,
 		Cause: r.world.Engine.Cause(),
 	})
+}
+
+// roomy doubles the capacity of a full list: append alone would copy each item of a long one four times.
+func roomy[T any](list []T) []T {
+	if len(list) < cap(list) {
+		return list
+	}
+	return slices.Grow(list, len(list))
 }
 
 func (r *recorder) wanted(at sim.Time) bool { return at >= r.options.From && at < r.options.To }
@@ -163,7 +171,7 @@ func (r *recorder) event(v Event) {
 		r.trace.Left.Events++
 		return
 	}
-	r.trace.Events = append(r.trace.Events, v)
+	r.trace.Events = append(roomy(r.trace.Events), v)
 }
 
 // describe prints the numbers and words in a message, by the names of their
