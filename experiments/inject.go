@@ -138,7 +138,7 @@ func (j *injector) strike(n, turn uint64) (end func()) {
 	if !more {
 		return nil
 	}
-	episode := &Episode{Fault: j.of, As: f, Targets: targets, From: e.Now(), To: sim.Never}
+	episode := &Episode{Fault: j.of, As: f, Targets: targets, From: e.Now(), To: sim.Never, cause: e.Cause()}
 	w.Episodes = append(w.Episodes, episode)
 	fold(e, targets)
 	j.meet(episode)
@@ -155,11 +155,12 @@ func (j *injector) strike(n, turn uint64) (end func()) {
 		awaited = 1
 	}
 	w.unrepaired += awaited
+	if w.undo == nil {
+		w.undo = make(map[*Episode]func())
+	}
+	w.undo[episode] = strike.End
 	return func() {
-		if strike.End != nil {
-			strike.End()
-		}
-		episode.To = e.Now()
+		w.Undo(episode)
 		w.unrepaired -= awaited
 	}
 }

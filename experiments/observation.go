@@ -66,6 +66,7 @@ type Episode struct {
 
 	effect func() string
 	told   string // what effect said when the run was over
+	cause  sim.Cause
 }
 
 // Effect tells what the episode has done so far: "stopped 812 messages".

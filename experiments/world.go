@@ -32,7 +32,8 @@ type World struct {
 	hosts  map[string][]nodes.ID // by the system that runs on them
 	shared bool                  // some machine has a guest
 
-	unrepaired int64 // episodes that are in force and will end
+	unrepaired int64               // episodes that are in force and will end
+	undo       map[*Episode]func() // Strike.End of those in force
 
 	balancers []nodes.ID // that stand in front of systems
 	arbiters  []nodes.ID
