@@ -14,6 +14,7 @@ import (
 	"nines/experiments/systems/lent"
 	"nines/experiments/systems/log"
 	"nines/experiments/systems/mapreduce"
+	"nines/experiments/systems/monitor"
 	"nines/experiments/systems/multi"
 	"nines/experiments/systems/paxos"
 	"nines/experiments/systems/primary"
@@ -54,6 +55,7 @@ func Builtin() *experiments.Registry {
 			queue.Kind(),
 			log.Kind(),
 			tickets.Kind(),
+			monitor.Kind(),
 		},
 		Faults:   slices.Concat(faults.All(), raft.Faults(), hdfs.Faults()),
 		Measures: measures.All(),

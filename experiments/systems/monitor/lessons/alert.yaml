@@ -1,0 +1,52 @@
+title: Who is woken, and how soon?
+conclusion: "An alert on the burn rate paged after {burn-rate: time-to-page(prometheus, config)}, and slept through a blip. One that waits 10 minutes to be sure paged after {patient: time-to-page(prometheus, config)}."
+lesson: |
+  After 5 minutes the database stands still for 4 s. Nobody should be woken for that.
+  After 15 minutes a wrong configuration takes it down. That lasts until an operator
+  is paged, comes and ends it, which takes 8 minutes from the page.
+
+  eager      More than 1% errors in a minute. It pages at once, also for the blip.
+  patient    The same, for 10 minutes. No false alarm, but the outage lasts 10 minutes longer.
+  burn-rate  The budget of 99.9% is spent 14.4 times too fast, over an hour and over the
+             last 5 minutes. The worse the outage is, the sooner it pages.
+  blind      The same alert, but the configuration takes down the web tier with its
+             balancers. Dead processes count no errors, so nobody is ever paged.
+  probe      The monitor also sends a request of its own, as a user would.
+
+  What the alerts and the operator did in a run:
+      nines explain results/latest
+sites: {a: 0, b: 0}
+systems:
+  db: {kind: service}
+  web: {kind: service, machines: 2, calls: {db: {timeout: 500ms}}}
+  prometheus:
+    kind: monitor
+    scrape-interval: 15s
+    evaluation-interval: 15s
+    alerts: {errors: {of: web, slo: 99.9%, burn-rate: 14.4}}
+    operator: {ends: [config], response: 3m, fix: 5m}
+load: {users: {calls: web, open: 1/s, arrivals: constant, users: 5}}
+faults:
+  blip: {pause: db, at: 5m, for: 4s}
+  config: {kill: db, at: 15m, for: 22m}
+measure:
+  to: 38m
+  report: ["time-to-page(prometheus, config)", "downtime(users, 1m)", false-alarms(prometheus), "missed-outages(prometheus, users)"]
+study:
+  variants:
+    eager: {systems.prometheus.alerts.errors: {slo: ~, burn-rate: ~, above: 1%, window: 1m}}
+    patient: {systems.prometheus.alerts.errors: {slo: ~, burn-rate: ~, above: 1%, window: 1m, for: 10m}}
+    burn-rate: {}
+    blind: {faults.config.kill: web+web.balancer}
+    probe: {faults.config.kill: web+web.balancer, systems.prometheus.alerts.probe: {of: web, signal: probe, for: 1m}}
+  replications: 20
+  primary: downtime(users, 1m)
+expect:
+  eager: ["downtime(users, 1m) <= 9.5m", false-alarms(prometheus) >= 0.5]
+  patient: ["downtime(users, 1m) >= 18.5m", false-alarms(prometheus) = 0]
+  burn-rate: ["downtime(users, 1m) <= 10m", false-alarms(prometheus) = 0, "pages-in-time(prometheus, users, 3m)"]
+  blind: ["missed-outages(prometheus, users) = 1", "not pages-in-time(prometheus, users, 3m)"]
+  probe: ["downtime(users, 1m) <= 10.5m", "missed-outages(prometheus, users) = 0"]
+figures:
+  - {kind: timeline, y: yield(users), by: variant, bucket: 30s, title: An outage lasts until somebody is paged and ends it}
+  - {kind: bars, y: "downtime(users, 1m)", title: How long users were not served}

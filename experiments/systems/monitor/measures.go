@@ -1,0 +1,167 @@
+package monitor
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/measures"
+	"nines/experiments/param"
+	"nines/sim"
+	"nines/sim/words"
+)
+
+func measuresOfMonitors() []*experiments.Measure {
+	alert := experiments.Arg{Name: "alert", Type: experiments.ArgText, Optional: true, Doc: "the name of one alert; default: any"}
+	fault := experiments.Arg{Name: "fault", Type: experiments.ArgFault}
+	load := experiments.Arg{Name: "load", Type: experiments.ArgLoads}
+	timed := []experiments.Arg{measures.System, fault, measures.Percentile, alert}
+	const median = " It is the median over all strikes and runs, or another percentile. "
+	all := []*experiments.Measure{
+		{Name: "time-to-fire", Args: timed, Unit: experiments.Recovery, Evaluate: timeTo(func(r *record) []spell { return r.firing }),
+			Clause: "the PERCENTILE time from FAULT until an alert of SYSTEM fired was VALUE", Label: "PERCENTILE time from FAULT until an alert fires", Example: "time-to-fire(prometheus, outage)",
+			Doc: "The time from the beginning of a fault until an alert fires, or 0 if one fires already." + median + "A strike without an alert counts as taking longer than it was watched."},
+		{Name: "time-to-page", Args: timed, Unit: experiments.Recovery, Evaluate: timeTo(func(r *record) []spell { return r.open }),
+			Clause: "the PERCENTILE time from FAULT until a page of SYSTEM was VALUE", Label: "PERCENTILE time from FAULT to the page", Example: "time-to-page(prometheus, outage)",
+			Doc: "The time from the beginning of a fault until an alert pages, or 0 if a page is open already." + median + "A strike without a page counts as taking longer than it was watched."},
+		{Name: "time-to-clear", Args: timed, Unit: experiments.Recovery, Evaluate: timeToClear,
+			Clause: "the PERCENTILE time from the end of FAULT until the alerts of SYSTEM cleared was VALUE", Label: "PERCENTILE time from the end of FAULT until alerts clear", Example: "time-to-clear(prometheus, outage)",
+			Doc: "The time from the end of a fault until its alerts no longer fire." + median + "Strikes that made no alert fire do not count."},
+		{Name: "paged", Args: []experiments.Arg{measures.System, fault, alert}, Unit: experiments.Share, Evaluate: paged,
+			Clause: "a page of SYSTEM came for VALUE of the strikes of FAULT", Label: "strikes of FAULT with a page", Example: "paged(prometheus, outage)",
+			Doc: "The share of the strikes of a fault during which a page was open, or just after which one came. It is the recall of the alerts, also for faults that fail only some requests."},
+		{Name: "missed-outages", Args: []experiments.Arg{measures.System, load, {Name: "tau", Type: experiments.ArgSpan, Optional: true, Default: "1m", Doc: "how long an outage must last to count"}},
+			Unit: experiments.Count, Evaluate: missedOutages,
+			Clause: "no page of SYSTEM came for VALUE outages of LOAD", Label: "outages of LOAD without a page", Example: "missed-outages(prometheus, users)",
+			Doc: "How many outages ended without a page, during them or just after them. In an outage at least 3 operations are sent, and none succeeds. One that the end of the run cuts short counts only if its page is overdue by then."},
+		{Name: "false-alarms", Args: []experiments.Arg{measures.System, {Name: "k", Type: experiments.ArgCount, Optional: true, Default: "10", Doc: "how many operations must have suffered"}, alert},
+			Unit: experiments.Count, Evaluate: falseAlarms,
+			Clause: "the person on call was woken by VALUE false alarms of SYSTEM", Label: "false alarms of SYSTEM", Example: "false-alarms(prometheus)",
+			Doc: "How many pages came although users hardly suffered. In the time that the alert looks back on, fewer than k operations of all loads failed, or less than 1% of them and less than half the threshold. For an alert on slow requests, slow operations count too."},
+		{Name: "pages-in-time", Args: []experiments.Arg{measures.System, load, {Name: "within", Type: experiments.ArgSpan, Optional: true, Default: "5m", Doc: "how soon the page must come"}},
+			Unit: experiments.Judgement, Evaluate: pagesInTime,
+			Label: "every outage of LOAD pages in time", Example: "pages-in-time(prometheus, users, 5m)",
+			Doc: "Whether every outage of a load that lasts longer than some time has paged by then. If not, the command explain tells what the alerts and the operator did."},
+	}
+	for _, m := range all {
+		m.Whole, m.Check = true, checkAlert
+		if m.Unit == experiments.Recovery {
+			m.Values = func(o *experiments.Observation, args experiments.Arguments) []time.Duration {
+				return measures.Ended(m.Evaluate(o, args))
+			}
+		}
+	}
+	return all
+}
+
+func checkAlert(s *experiments.Scenario, args experiments.Arguments) error {
+	o, ok := s.System(args["system"]).Options.(*options)
+	if name := args["alert"]; ok && name != "" && !slices.ContainsFunc(o.alerts, func(a param.Named[alert]) bool { return a.Name == name }) {
+		var known []string
+		for _, a := range o.alerts {
+			known = append(known, a.Name)
+		}
+		return fmt.Errorf("%s has no alert %q: choose %s", args["system"], name, words.List(known, "or"))
+	}
+	return nil
+}
+
+// seen is an alert after the run.
+type seen struct {
+	*record
+	name  string
+	alert *alert
+	delay time.Duration // the most from the last trouble to a page for it
+}
+
+// alertsOf returns the alerts that the arguments speak of.
+func alertsOf(o *experiments.Observation, args experiments.Arguments) (all []seen) {
+	a := o.Account(args["system"]).(account)
+	for i := range a.alerts {
+		s, named := a.options, &a.options.alerts[i]
+		if args["alert"] != "" && args["alert"] != named.Name {
+			continue
+		}
+		r := named.Options.rule()
+		delay := min(r.For, r.Shortest()) + s.Scrape + s.timeout() + 2*s.Evaluation + s.GroupWait
+		all = append(all, seen{&a.alerts[i], named.Name, &named.Options, delay})
+	}
+	return all
+}
+
+// strikes returns the measured episodes of a fault. Those that overlap are one.
+func strikes(o *experiments.Observation, args experiments.Arguments) (all []spell) {
+	for _, w := range o.Windows("during " + args["fault"]) {
+		if window := o.Scenario.Window; w.To > window.From && w.From < window.To {
+			all = append(all, spell{w.From, w.To})
+		}
+	}
+	return all
+}
+
+// answers returns the spells that belong to some trouble: they touch it, or begin just after it.
+func (a seen) answers(spells []spell, trouble spell) (all []spell) {
+	for _, s := range spells {
+		if s.to > trouble.from && s.from <= trouble.to.Add(a.delay) {
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+// first returns when the first spell for some trouble began, or sim.Never.
+func first(alerts []seen, of func(*record) []spell, trouble spell) sim.Time {
+	at := sim.Never
+	for _, a := range alerts {
+		if spells := a.answers(of(a.record), trouble); spells != nil {
+			at = min(at, max(spells[0].from, trouble.from))
+		}
+	}
+	return at
+}
+
+func firstPage(alerts []seen, trouble spell) sim.Time {
+	return first(alerts, func(r *record) []spell { return r.open }, trouble)
+}
+
+func timeTo(of func(*record) []spell) func(*experiments.Observation, experiments.Arguments) experiments.Quantity {
+	return func(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+		q, alerts := experiments.Quantity{Unit: experiments.Recovery}, alertsOf(o, args)
+		for _, s := range strikes(o, args) {
+			at := first(alerts, of, s)
+			// A missed strike must not drop out of the estimate when it ends, because its page never comes.
+			q.Spells = append(q.Spells, experiments.Spell{Length: min(at, o.End).Sub(s.from), Ended: at != sim.Never})
+		}
+		return q
+	}
+}
+
+func timeToClear(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	q, alerts, all := experiments.Quantity{Unit: experiments.Recovery}, alertsOf(o, args), strikes(o, args)
+	for i, s := range all {
+		cleared, watched := sim.Start, o.End
+		if i+1 < len(all) {
+			watched = all[i+1].from
+		}
+		for _, a := range alerts {
+			for _, fired := range a.answers(a.firing, s) {
+				cleared = max(cleared, fired.to)
+			}
+		}
+		if cleared > sim.Start && s.to < watched {
+			q.Spells = append(q.Spells, experiments.Spell{Length: max(0, min(cleared, watched).Sub(s.to)), Ended: cleared <= watched})
+		}
+	}
+	return q
+}
+
+func paged(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	q, alerts := experiments.Quantity{Unit: experiments.Share}, alertsOf(o, args)
+	for _, s := range strikes(o, args) {
+		if q.Den++; firstPage(alerts, s) != sim.Never {
+			q.Num++
+		}
+	}
+	return q
+}

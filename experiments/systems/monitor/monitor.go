@@ -1,0 +1,146 @@
+package monitor
+
+import (
+	"embed"
+	"time"
+
+	"nines/experiments"
+	"nines/nodes"
+	"nines/nodes/ask"
+	protocol "nines/nodes/operations/monitor"
+	"nines/sim"
+)
+
+//go:embed lessons references
+var files embed.FS
+
+var (
+	firing  = &nodes.Event{Name: "firing", Noun: "firing alert", Doc: "an alert fires"}
+	page    = &nodes.Event{Name: "page", Doc: "an alert pages the person on call"}
+	fix     = &nodes.Event{Name: "fix", Noun: "fix by the operator", Doc: "the operator ends a fault"}
+	mistake = &nodes.Event{Name: "mistake", Doc: "the operator has stopped the wrong machine"}
+)
+
+// Kind is a monitor with its alerts.
+func Kind() *experiments.System {
+	return &experiments.System{
+		Kind: "monitor",
+		Doc: "Scrapes the counters of services, probes any system, and pages when an alert fires, with the rules and defaults of Prometheus and Alertmanager. " +
+			"It sees only what it scrapes, and it fails with its machine. An operator can answer the pages, and end faults. A load that calls the monitor stands for dashboards.",
+		Differences: []experiments.Difference{
+			{Product: "Prometheus", Text: "Rules are written in PromQL, and can fire once for each target. Here each alert is about one share, over all targets of a system. rate() is that of version 2.42."},
+			{Product: "Prometheus", Text: "It spreads the scrapes of its targets over the interval, and restores pending alerts after a restart. Here all targets are scraped together, and for begins again. The samples survive in both."},
+			{Product: "Alertmanager", Text: "It is a process of its own, and can group, inhibit and silence alerts. Here it lives and dies with the monitor, each alert is a group, and a page arrives even from a site that is cut off."},
+		},
+		Events:   []*nodes.Event{firing, page, fix, mistake},
+		Measures: measuresOfMonitors(),
+		Files:    files,
+		New:      func() experiments.Options { return new(options) },
+	}
+}
+
+// built is a monitor that has been built.
+type built struct {
+	experiments.Servers
+	account
+	name     string
+	monitors []*protocol.Monitor // one for each machine
+	states   []state             // one for each alert
+	operator *operator           // nil: there is none
+	probes   uint64              // that were sent
+}
+
+// state is an alert on all machines together.
+type state struct {
+	firing, open int64 // on so many machines
+	occurrence   *experiments.Occurrence
+	paged        sim.Time // last
+}
+
+// account is what a run leaves for the measures.
+type account struct {
+	options *options
+	alerts  []record
+	deeds   []experiments.Moment // of the operator
+}
+
+// record is the story of one alert.
+type record struct {
+	firing, open []spell
+	pages        []sim.Time
+}
+
+type spell struct{ from, to sim.Time }
+
+// Build adds the machines.
+func (o *options) Build(w *experiments.World, name string) experiments.Instance {
+	b := &built{Servers: experiments.Servers{World: w, Codec: ask.Plain{}}, name: name, states: make([]state, len(o.alerts))}
+	b.account = account{options: o, alerts: make([]record, len(o.alerts))}
+	settings := o.Options
+	settings.Timeout, settings.Tell = o.timeout(), b.hear
+	settings.Jobs, settings.Rules = b.jobs()
+	for _, site := range o.Replicas {
+		for range site.Machines {
+			m := protocol.New(&settings)
+			b.monitors = append(b.monitors, m)
+			b.All = append(b.All, w.AddMachine(name, site.Name, nodes.Spec{Boot: func() nodes.Protocol { return m }}))
+		}
+	}
+	if o.operator != nil {
+		b.operator = &operator{person: o.operator, built: b}
+	}
+	return b
+}
+
+// hear joins what the machines tell of an alert, as a cluster of Alertmanagers does.
+func (b *built) hear(rule int64, what protocol.Change) {
+	s, r, now := &b.states[rule], &b.alerts[rule], b.World.Engine.Now()
+	switch what {
+	case protocol.Fired:
+		if s.firing++; s.firing == 1 {
+			s.occurrence, r.firing = b.World.Begin(b.name, firing), append(r.firing, spell{now, sim.Never})
+		}
+	case protocol.Cleared:
+		if s.firing--; s.firing == 0 {
+			b.World.Over(s.occurrence)
+			r.firing[len(r.firing)-1].to = now
+		}
+	case protocol.Paged:
+		if s.open++; s.open == 1 {
+			r.open = append(r.open, spell{now, sim.Never})
+			b.page(s, r)
+		}
+	case protocol.Repeated:
+		if now.Sub(s.paged) >= b.options.Repeat-time.Millisecond || len(b.All) == 1 {
+			b.page(s, r)
+		}
+	case protocol.Resolved:
+		if s.open--; s.open == 0 {
+			r.open[len(r.open)-1].to = now
+		}
+	}
+	if b.operator != nil && (what == protocol.Paged || what == protocol.Open) {
+		b.operator.look(true)
+	}
+}
+
+func (b *built) page(s *state, r *record) {
+	s.paged = b.World.Engine.Now()
+	r.pages = append(r.pages, s.paged)
+	b.World.Occur(b.name, page, 0)
+}
+
+// Account returns what has happened to the alerts.
+func (b *built) Account() any { return b.account }
+
+// Outlook says that a monitor changes nothing for users. What its operator will do, a study of a
+// year learns from Operator.
+func (b *built) Outlook(sim.Time) experiments.Outlook { return experiments.Outlook{} }
+
+// Operator returns the person who is paged, or nil.
+func (b *built) Operator() experiments.Operator {
+	if b.operator == nil {
+		return nil
+	}
+	return b.operator
+}

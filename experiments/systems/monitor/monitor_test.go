@@ -1,0 +1,139 @@
+package monitor_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"nines/experiments"
+	"nines/experiments/decode"
+	"nines/experiments/scenariotest"
+	"nines/experiments/systems"
+	"nines/sim"
+)
+
+const shop = `
+sites: {A: 0, B: 0}
+systems:
+  db: {kind: service}
+  web: {kind: service, machines: 2, calls: {db: {timeout: 500ms}}}
+  prom:
+    kind: monitor
+    machines: {B: 1}
+    scrape-interval: 10s
+    evaluation-interval: 10s
+    alerts: {one: {of: web, window: 1m}}
+load: {users: {calls: web, open: 1/s, users: 2}}
+faults: {out: {kill: db, at: 1m, for: 6m}}
+measure: {to: 9m}
+`
+
+func Example() {
+	file, _ := decode.File("shop.yaml", []byte(shop), []string{"systems.prom.operator={ends: out, response: 1m, fix: 1m}"}, systems.Builtin())
+	o, _ := file.Variants[0].Run(sim.Options{Seed: 1})
+	for _, c := range o.Occurrences {
+		if c.System == "prom" {
+			fmt.Println(c.Event)
+		}
+	}
+	// Output:
+	// firing
+	// page
+	// fix
+}
+
+func TestMonitors(t *testing.T) {
+	const (
+		operator = "systems.prom.operator={ends: out, response: 30s, fix: 30s}"
+		one      = "systems.prom.alerts.one="
+		store    = "systems.db={kind: raft, replicas: 1, heartbeat: 2s, election: 6s}"
+	)
+	for name, c := range map[string]struct {
+		want     string
+		settings []string
+	}{
+		"it pages once":             {"count(page, prom) = 1; time-to-page(prom, out) <= 55s; time-to-clear(prom, out) <= 80s; false-alarms(prom) = 0; pages-in-time(prom, users, 1m)", nil},
+		"it fails with its site":    {"count(page, prom) = 0; missed-outages(prom, users) = 1; not pages-in-time(prom, users)", []string{"faults.out.kill=db+B"}},
+		"a second one takes over":   {"count(page, prom) = 1; missed-outages(prom, users) = 0", []string{"faults.out.kill=db+B", "systems.prom.machines=2"}},
+		"two page as one":           {"count(page, prom) = 1; count(firing, prom) = 1", []string{"systems.prom.machines=2"}},
+		"a restart resets for":      {"time-to-fire(prom, out) >= 4m; paged(prom, out) = 100%", []string{one + "{for: 2m}", "faults.blip={kill: prom, at: 3m, for: 1s}"}},
+		"the group wait hides":      {"count(firing, prom) = 1; count(page, prom) = 0", []string{"faults.out.for=10s", "systems.prom.group-wait=2m"}},
+		"cut off, it cries wolf":    {"false-alarms(prom) = 1; yield(users) = 100%", []string{one + "{signal: down}", "faults.out={kill: ~, partition: [prom, web]}"}},
+		"a reset is no error":       {"count(firing, prom) = 0", []string{one + "{targets: machines}", "faults.out={kill: web.A, for: 20s, every: 1m}"}},
+		"a store is probed":         {"paged(prom, out) = 100%; linearizable(db); linearizable(users)", []string{store, one + "{of: db, signal: probe}"}},
+		"a store is down":           {"paged(prom, out) = 100%", []string{store, one + "{of: db, signal: down}"}},
+		"probes write unique":       {"linearizable(db)", []string{store, "systems.web.calls.db.do=write", one + "{signal: probe}", "load.own={calls: db, open: 1/s}"}},
+		"the operator ends it":      {"count(fix, prom) = 1; downtime(users) <= 2m; downtime(users) >= 90s; yield(users, after out) = 100%", []string{operator}},
+		"but not without a page":    {"count(fix, prom) = 0; downtime(users) >= 350s", []string{operator, one + "{of: db}"}},
+		"nor what is not theirs":    {"count(fix, prom) = 0", []string{operator, "systems.prom.operator.ends=pause"}},
+		"nor what is over":          {"count(fix, prom) = 0; count(mistake, prom) = 0", []string{operator, "systems.prom.operator.mistakes=100%", "faults.out.for=1m"}},
+		"one fault after the other": {"count(fix, prom) = 2; count(page, prom) = 1", []string{operator, "systems.prom.operator.ends=kill", "faults.more={kill: db, at: 70s}"}},
+		"a mistake makes it worse":  {"count(mistake, prom) = 1; downtime(users) >= 55s; downtime(users) <= 65s", []string{operator, "systems.prom.operator={mistakes: 100%, undo: 1m}", one + "{signal: down, window: ~}", "faults.out.kill=web.A"}},
+		"approval prevents it":      {"count(mistake, prom) = 0; downtime(users) >= 150s", []string{operator, "systems.prom.operator={mistakes: 100%, approval: {time: 1m, catches: 100%}}"}},
+	} {
+		t.Run(name, func(t *testing.T) { scenariotest.Expect(t, systems.Builtin(), shop, c.want, c.settings...) })
+	}
+}
+
+// Designs that differ in their operators must meet the same faults.
+func TestOperatorKeepsTheSchedule(t *testing.T) {
+	strikes := func(settings ...string) (at []sim.Time, lasted sim.Time) {
+		settings = append(settings, "faults.out={at: ~, for: ~, life: exponential(2m), repair: 5m}", "measure.to=30m")
+		for _, p := range scenariotest.Observe(t, systems.Builtin(), shop, settings...).Episodes {
+			at, lasted = append(at, p.From), max(lasted, min(p.To, sim.Time(30*60e9))-p.From)
+		}
+		return at, lasted
+	}
+	alone, long := strikes()
+	helped, short := strikes("systems.prom.operator={ends: out, response: 30s, fix: 30s}")
+	if fmt.Sprint(alone) != fmt.Sprint(helped) || len(alone) < 3 || short > long/2 {
+		t.Errorf("strikes at %v for %v, and with an operator at %v for %v", alone, long, helped, short)
+	}
+}
+
+func TestStory(t *testing.T) {
+	o := scenariotest.Observe(t, systems.Builtin(), shop, "measure.report=['pages-in-time(prom, users, 20s)']", "systems.prom.operator={ends: out, response: 1m, fix: 1m}")
+	var told []string
+	q := o.Scenario.Measures[0].Evaluate(o)
+	for _, m := range q.Story {
+		told = append(told, m.Text)
+	}
+	if got := strings.Join(told, "; "); q.Verdict != experiments.Violated || got != "the outage of users begins; the alert one fires; the alert one pages; the operator ends the fault out" {
+		t.Error(q.Reason, got)
+	}
+}
+
+func TestWrongSettings(t *testing.T) {
+	const alert = "{of: web, window: 1m}"
+	for _, c := range [][3]string{
+		{alert, "{of: wbe}", `11:24: there is no system "wbe"`},
+		{alert, "{}", "needs the key of"},
+		{alert, "{of: prom}", "only a service counts"},
+		{alert, "{of: db, targets: balancers}", "11:37: db has no balancers"},
+		{alert, "{of: web, above: 1%, slo: 99%}", "11:36: above and slo"},
+		{alert, "{of: web, slo: 90%}", "the burn rate is only 10"},
+		{alert, "{of: web, above: 100%}", "can never fire"},
+		{alert, "{of: web, window: 10s}", "11:37: the alert can never fire: a rate needs two samples"},
+		{alert, "{of: web, slo: 99%, window: 1m}", "a window of 5s"},
+		{alert, "{of: web, short-window: 5m}", "shorter than window"},
+		{alert, "{of: web, signal: slow, slower-than: 300ms}", "no such bound"},
+		{alert, "{of: web, window: 15s}", "often holds only one sample"},
+		{alert, "{of: web, burn-rate: 6}", "no effect, because there is no slo"},
+		{"{one: " + alert + "}", "{}", "needs an alert"},
+		{"machines: {B: 1}", "scrape-timeout: 11s", "8:21: a scrape must end"},
+		{"machines: {B: 1}", "repeat-interval: 1m", "shorter than group-interval"},
+		{"machines: {B: 1}", "operator: {ends: [otu]}", "Did you mean out?"},
+		{"machines: {B: 1}", "operator: {ends: []}", "can end nothing"},
+		{"load:", "    operator: kill\n  more: {like: prom}\nload:", "one operator"},
+		{"{to: 9m}", "{to: 9m, report: ['paged(prom, out, two)']}", `no alert "two"`},
+	} {
+		file, err := decode.File("shop.yaml", []byte(strings.Replace(shop, c[0], c[1], 1)), nil, systems.Builtin())
+		said := fmt.Sprint(err)
+		if err == nil {
+			said = strings.Join(file.Warnings, "\n")
+		}
+		if !strings.Contains(said, c[2]) {
+			t.Errorf("%s: want %q, got %s", c[1], c[2], said)
+		}
+	}
+}

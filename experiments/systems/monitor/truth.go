@@ -1,0 +1,110 @@
+package monitor
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/nodes/ask"
+	protocol "nines/nodes/operations/monitor"
+	"nines/sim"
+	"nines/workloads/measure"
+)
+
+// The measures of this file hold the pages against what users really saw.
+
+// outages returns those of some loads that last at least tau.
+func outages(o *experiments.Observation, args experiments.Arguments, tau time.Duration) []measure.Outage {
+	const least = 3 // operations
+	window := o.Scenario.Window
+	var all []ask.Entry
+	for _, name := range args.Loads() {
+		all = append(all, sent(o.Load(name).Operations, window.From, window.To)...)
+	}
+	slices.SortStableFunc(all, func(a, b ask.Entry) int { return cmp.Compare(a.Invoke, b.Invoke) })
+	return measure.Outages(all, tau, least, window.To)
+}
+
+func sent(all []ask.Entry, from, to sim.Time) []ask.Entry {
+	return measure.Between(all, measure.Window{From: from, To: to}, func(e *ask.Entry) sim.Time { return e.Invoke })
+}
+
+func missedOutages(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	q, alerts := experiments.Quantity{Unit: experiments.Count}, alertsOf(o, args)
+	for _, out := range outages(o, args, args.Span("tau")) {
+		awaited := !out.Over && slices.ContainsFunc(alerts, func(a seen) bool {
+			r := a.alert.rule()
+			return o.End < out.From.Add(time.Duration(float64(r.Above*float64(r.Window)))+r.For+a.delay)
+		})
+		if !awaited && firstPage(alerts, spell{out.From, out.To}) == sim.Never {
+			q.Num++
+		}
+	}
+	return q
+}
+
+func falseAlarms(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	q, window := experiments.Quantity{Unit: experiments.Count}, o.Scenario.Window
+	for _, a := range alertsOf(o, args) {
+		for _, at := range a.pages {
+			if at >= window.From && at < window.To && !a.justified(o, at, args.Count("k")) {
+				q.Num++
+			}
+		}
+	}
+	return q
+}
+
+// justified tells whether users have suffered before a page.
+func (a seen) justified(o *experiments.Observation, at sim.Time, least int64) bool {
+	r := a.alert.rule()
+	var offered, bad int64
+	for _, l := range o.Loads {
+		for _, e := range sent(l.Operations, at.Add(-r.Shortest()-r.For-a.delay), at) {
+			if offered++; !e.Succeeded() || r.Signal == protocol.Slow && e.Return.Sub(e.Invoke) > r.SlowerThan {
+				bad++
+			}
+		}
+	}
+	return bad >= least && float64(bad) >= float64(min(0.01, r.Above/2)*float64(offered))
+}
+
+func pagesInTime(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	alerts, within := alertsOf(o, args), args.Span("within")
+	for _, out := range outages(o, args, within) {
+		at := firstPage(alerts, spell{out.From, out.To})
+		if at <= out.From.Add(within) {
+			continue
+		}
+		reason := fmt.Sprintf("no request of %s succeeded from %v on, and nobody was paged within %s", args["load"], out.From, sim.FormatDuration(within))
+		until := min(max(at, out.To), o.End)
+		return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Violated, Reason: reason, Story: story(o, args, spell{out.From, until})}
+	}
+	return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Holds}
+}
+
+// story tells what the alerts and the operator did about an outage.
+func story(o *experiments.Observation, args experiments.Arguments, outage spell) []experiments.Moment {
+	all := slices.Clone(o.Account(args["system"]).(account).deeds)
+	say := func(at sim.Time, format, name string) {
+		all = append(all, experiments.Moment{At: at, Text: fmt.Sprintf(format, name)})
+	}
+	say(outage.from, "the outage of %s begins", args["load"])
+	for _, a := range alertsOf(o, args) {
+		for _, s := range a.firing {
+			say(s.from, "the alert %s fires", a.name)
+			say(s.to, "the alert %s clears", a.name)
+		}
+		for _, at := range a.pages {
+			say(at, "the alert %s pages", a.name)
+		}
+		if a.answers(a.firing, outage) == nil {
+			say(min(outage.to, outage.from.Add(args.Span("within"))), "the alert %s has not fired", a.name)
+		}
+	}
+	all = slices.DeleteFunc(all, func(m experiments.Moment) bool { return m.At < outage.from || m.At > outage.to })
+	slices.SortStableFunc(all, func(a, b experiments.Moment) int { return cmp.Compare(a.At, b.At) })
+	return all
+}
