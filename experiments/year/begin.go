@@ -104,6 +104,9 @@ func (w *watch) begin(hour float64) {
 	} else {
 		w.young = doubt{why: "the age of the values in a cache", wants: work}
 	}
+	if w.operator != nil {
+		w.during(w.operator.Forget)
+	}
 	if own := w.run(w.part(w.step()) + w.step()); own.worse(w.normal) || w.normal.worse(own) {
 		w.usual = own
 	}

@@ -47,7 +47,7 @@ const (
 // shortEpisode returns about how much work an episode takes that waits only for a first reaction.
 func (s *Study) shortEpisode() int64 {
 	warmUp := time.Duration(s.stage.Window.From) + s.lag + 4*s.shortest
-	return s.opened + s.workOf(warmUp+s.turns+2*(s.lag+4*s.shortest+max(s.Watch, min(s.reacts, 10*time.Second))))
+	return s.opened + s.workOf(warmUp+s.turns+s.scrapes+2*(s.lag+4*s.shortest+max(s.Watch, min(s.reacts, 10*time.Second))))
 }
 
 // needs returns the least budget.
@@ -60,7 +60,7 @@ func (s *Study) setBudget() error {
 	if s.Options.Work = max(s.Options.Work, WorkMin); s.Options.Work < s.needs() {
 		return &Shortfall{s.needs()}
 	}
-	s.shallow = 2 * s.shortEpisode()
+	s.shallow = 2*s.shortEpisode() + s.workOf(s.scrapes)
 	if s.horizon > s.reacts { // enough for a wait at a thin load, unless heartbeats make that costly
 		samples := s.workOf(min(s.horizon, 2*cruiseSlices*(s.lag+3*s.shortest)))
 		s.shallow += samples + min(2*samples, dist.Saturate(float64(s.idle*s.horizon.Seconds())))

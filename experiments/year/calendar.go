@@ -13,6 +13,7 @@ import (
 type incident struct {
 	risk  *risk
 	blows []experiments.Blow
+	errs  []int // the blows at which the operator errs
 	from  float64
 	to    float64 // its last blow ends, apart from rescues
 	gone  float64 // the system has forgotten it
@@ -25,8 +26,12 @@ func isRescue(f *experiments.Fault) bool { return f.If == experiments.Failing }
 func (s *Study) draw(r *risk, turn int64, at float64, draws *sim.Stream) incident {
 	in := incident{risk: r, from: at}
 	in.blows = s.scenario.Follow([]experiments.Blow{r.Blow(turn, 0, draws)}, r.Fault, turn, r.turns, draws)
+	in.errs = s.drawMistakes(in.blows, draws)
 	for _, b := range in.blows {
 		end := at + b.After.Seconds() + b.For.Seconds()
+		if s.canEnd(b.Fault) {
+			in.gone = max(in.gone, end+s.paging.Seconds())
+		}
 		if in.gone = max(in.gone, end+r.memory+float64(r.growth*b.For.Seconds())); !isRescue(b.Fault) {
 			in.to = max(in.to, end)
 		}
@@ -53,7 +58,9 @@ func (s *Study) drawAlone(r *risk, count int64) {
 				which.along, length = b.Fault, max(0, min(in.blows[0].For-b.After, b.For).Seconds())
 			}
 		}
-		if which.along == nil {
+		if which.along == nil && in.errs != nil {
+			which.along = mistaken
+		} else if which.along == nil {
 			which.band = s.band(r, in.blows[0].For.Seconds())
 			r.longest = max(r.longest, which.band)
 		}

@@ -137,7 +137,9 @@ func (s *Study) hourOf(r *row, n int) float64 {
 
 // pace gives the loads their levels, times a factor.
 func (w *watch) pace(factor float64) {
-	w.offering = 0
+	if w.offering = 0; w.operator != nil {
+		w.operator.Pace(factor)
+	}
 	for i := range w.demands {
 		if d := &w.demands[i]; d.lasts {
 			level := d.level(w.hour)

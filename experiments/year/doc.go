@@ -38,6 +38,14 @@
 // strata of their own. Rows get episodes by Neyman allocation (Cochran, Sampling Techniques,
 // chapters 5 and 7).
 //
+// # Alerts and operators
+//
+// An operator ([experiments.Operator]) may end a fault before its repair is over. Once the system is
+// steady, the monitor scrapes twice more. Then its series are continued through the skipped time,
+// which ends when the operator acts. If chance decides whether an alert fires, the episode stays at
+// the full load, and time that it cannot await is unknown. The calendar draws the operator's mistakes,
+// so that they have rows of their own.
+//
 // # What was not seen
 //
 // Each wait has an allowance of work. An episode that uses it up skips the rest anyway, and that
@@ -60,6 +68,6 @@
 //
 // # Limits
 //
-// Of earlier incidents, an episode keeps only the places of the leaders. Stores begin empty and
-// disks undamaged. Rates are those of the long run, not of the first year of new machines.
+// Of earlier incidents, an episode keeps only the places of the leaders. Stores begin empty,
+// disks undamaged, and the windows of alerts clean. Rates are those of the long run, not of the first year of new machines.
 package year

@@ -30,14 +30,16 @@ type change struct {
 	incident int
 	number   uint64 // of the blow in the episode
 	ends     bool
+	errs     bool // the operator does
 	experiments.Blow
 }
 
 func (e *episode) changes() (all []change) {
 	for i, in := range e.incidents {
-		for _, b := range in.blows {
+		for place, b := range in.blows {
 			at, number := sim.Time(span(in.from-e.incidents[0].from)).Add(b.After), uint64(len(all)/2)
-			all = append(all, change{time.Duration(at), i, number, false, b}, change{time.Duration(at.Add(b.For)), i, number, true, b})
+			errs := slices.Contains(in.errs, place)
+			all = append(all, change{time.Duration(at), i, number, false, errs, b}, change{time.Duration(at.Add(b.For)), i, number, true, errs, b})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b change) int { return cmp.Compare(a.at, b.at) })
@@ -108,13 +110,17 @@ func (s *Study) play(e *episode, from, to int, most int64) (outcome, error) {
 		}
 	}
 	strikes := func(c change) bool { return c.incident >= from && c.incident < to }
-	matters := func(c change) bool { return !isRescue(c.Fault) && (strikes(c) || w.flawed) }
+	matters := func(c change) bool { return !isRescue(c.Fault) && (strikes(c) && !w.undone(c) || w.flawed) }
 	over := span(slices.MaxFunc(e.incidents, func(a, b incident) int { return cmp.Compare(a.to, b.to) }).to - e.incidents[0].from)
 	ends := make([]func(), len(changes)/2)
 	for i, c := range changes {
 		w.make(c, strikes(c), &ends[c.number])
 		w.draws = w.world.Engine.Key("year.phase", sim.NoEntity).At(0, uint64(i+1))
 		p, rest := phase{watch: w, left: experiments.Endless}, changes[i+1:]
+		p.pending = func() bool {
+			return slices.ContainsFunc(rest, func(c change) bool { return matters(c) || isRescue(c.Fault) })
+		}
+		p.awaited = slices.ContainsFunc(rest, func(c change) bool { return !c.ends && strikes(c) && s.canEnd(c.Fault) })
 		if len(rest) > 0 {
 			p.left, p.later = min(rest[0].at-c.at, experiments.Endless-1), max(0, over-rest[0].at)
 			p.worse = slices.ContainsFunc(rest, func(c change) bool { return !c.ends && !isRescue(c.Fault) })
@@ -122,7 +128,13 @@ func (s *Study) play(e *episode, from, to int, most int64) (outcome, error) {
 		if w.passHours(p, e.hour+c.at.Seconds()) && !slices.ContainsFunc(rest, matters) {
 			break
 		}
+		if w.relieved { // however long the repairs would have taken
+			w.settled = true
+			w.passHours(phase{watch: w, left: experiments.Endless}, w.hour)
+			break
+		}
 	}
+	w.endShift()
 	if w.cold > 0 { // a colder cache can only do worse
 		w.doubt.add(doubt{less: max(0, min(w.bad, float64(2*w.cold*over.Seconds()))), why: coldWhy, wants: 4 * w.warming})
 	}
@@ -147,7 +159,9 @@ func (w *watch) make(c change, strikes bool, end *func()) {
 		case load:
 			*end = func() {}
 		default:
-			*end = w.world.Strike(c.Blow, c.number)
+			if *end = w.world.Strike(c.Blow, c.number); *end != nil {
+				w.assign(c)
+			}
 		}
 		if *end != nil {
 			w.inForce, w.rescued = append(w.inForce, c), w.rescued || isRescue(c.Fault)
@@ -173,7 +187,9 @@ func (w *watch) passHours(p phase, hour float64) (quiet bool) {
 			w.hour += (part*length + w.part(length)).Seconds()
 		}
 		w.pace(1)
-		quiet = one.pass()
+		if quiet = one.passActs(); w.relieved {
+			break
+		}
 	}
 	return quiet
 }

@@ -15,6 +15,10 @@ type phase struct {
 	later time.Duration // from then until the last fault of the episode is over
 	worse bool          // a further fault begins later
 
+	pending    func() bool // a later change still matters
+	awaited    bool        // a fault begins later that the operator can end
+	steadyFrom sim.Time    // only the alerts have kept the phase going since; 0: something else does
+
 	from  int64         // events before it
 	since time.Duration // at the full load, without a break
 
@@ -47,8 +51,8 @@ func (p *phase) pass() (quiet bool) {
 	p.read()
 	p.look(p.lag)
 	p.all, p.latest = window{}, window{} // these were sent before the change
-	for p.left > 0 && p.err == nil {
-		r := p.reason()
+	for p.left > 0 && p.err == nil && !p.acted() {
+		r := p.attended(p.reason())
 		switch spent := p.events()-p.from > p.allowance(r); {
 		case r.why == "":
 			return p.finish()

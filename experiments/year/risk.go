@@ -67,6 +67,7 @@ func (s *Study) findRisks() error {
 	}
 	w := s.stage.Build(sim.Options{})
 	defer w.Engine.Close()
+	s.findOperator(w)
 	for i := range s.scenario.Faults {
 		f := &s.scenario.Faults[i]
 		length, ends := f.Length()

@@ -60,11 +60,12 @@ func (p *phase) finish() (quiet bool) {
 		return !failing
 	}
 	share := p.sample()
-	if p.left > 0 {
+	var skipped time.Duration
+	if p.left > 0 && !p.acted() {
 		p.settled = p.settled || len(p.inForce) > 0 && p.outlook.ExpiresTo <= p.now()
-		p.assume(share, p.left)
+		skipped = p.skip(share)
 	}
-	p.pile(p.left)
+	p.pile(skipped)
 	return !failing && p.catch.peaks == nil
 }
 
@@ -119,19 +120,27 @@ func (p *phase) giveUp(r reason) {
 	}
 	// Only the first reason is named, and others may hold too.
 	r.heals = r.heals || p.outlook.Until > p.now()
-	if r.harms || p.last() || p.outlook.Until > p.now() || p.expires() || p.queued != "" { // later phases begin in a state that is not the real one
-		d.more = float64((1-share)*p.worth(unknown)) + p.worth(p.later)
-	}
-	if r.heals {
-		d.less = float64(share * p.worth(unknown))
-	}
+	harms := r.harms || p.last() || p.outlook.Until > p.now() || p.expires() || p.queued != ""
 	if d.wants = 4 * (p.events() - p.from); r.until > 0 {
 		d.wants = p.events() - p.from + dist.Saturate(float64(p.idle*min(p.left, r.until.Sub(p.now())).Seconds()))
 	} else if p.blind() && !p.last() {
 		d.wants = p.events() - p.from + p.workOf(p.left)
 	}
-	if p.doubt.add(d); !p.last() {
-		p.assume(share, p.left)
-		p.pile(p.left)
+	counted := unknown
+	if unpaged := p.duty().Waiting > 0; !p.last() {
+		counted = p.skip(share)
+		p.pile(counted)
+		if unpaged { // the operator may have come later, or never
+			d.more = float64(share * p.worth(p.left))
+		} else {
+			unknown = min(unknown, counted)
+		}
 	}
+	if harms { // later phases begin in a state that is not the real one
+		d.more += float64((1-share)*p.worth(unknown)) + p.worth(p.later)
+	}
+	if r.heals {
+		d.less = float64(share * p.worth(min(unknown, counted)))
+	}
+	p.doubt.add(d)
 }

@@ -59,6 +59,7 @@ type Study struct {
 	movers     []mover
 	places     float64 // episodes until a leader has most likely been at each of its sites
 	norm
+	onCall
 
 	shallow  int64 // work that any wait may take
 	deepened int64 // work that has gone into deeper episodes

@@ -28,6 +28,7 @@ type watch struct {
 	warming int64         // the work of the warm-up
 	young   doubt         // that values in caches are younger than in the year
 	catch   catchUp
+	shift
 
 	next             []int         // for each load, its first request that is not counted yet
 	failed           map[user]bool // since the last change
@@ -78,10 +79,12 @@ func (d *doubt) add(other doubt) {
 
 func (s *Study) newWatch(replication uint64, depth, most int64) *watch {
 	world := s.stage.Build(sim.Options{Seed: s.Seed, Replication: replication, Interrupted: s.Interrupted, Limits: sim.Limits{Events: uint64(max(1, most))}})
-	return &watch{
+	w := &watch{
 		Study: s, world: world, depth: depth, most: most, usual: s.normal,
 		next: make([]int, len(s.demands)), failed: make(map[user]bool), draws: world.Engine.Key("year.phase", sim.NoEntity).At(0, 0),
 	}
+	w.beginShift()
+	return w
 }
 
 func (w *watch) now() sim.Time { return w.world.Engine.Now() }
