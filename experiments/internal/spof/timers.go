@@ -25,6 +25,9 @@ type timer struct {
 // timersOf returns the timers of a scenario, the longest first.
 func timersOf(s *experiments.Scenario) (all []timer) {
 	for _, p := range s.Systems {
+		if _, watches := p.Options.(experiments.Watching); watches {
+			continue
+		}
 		// What takes hours by default is housekeeping, such as the grace of a tombstone.
 		params := slices.DeleteFunc(p.Options.Params(), func(one param.Param) bool {
 			if one.Default == "" && one.Value.Shorthand != "" {

@@ -25,7 +25,11 @@ type watch struct {
 func (s *Study) newWatch(replication int, faults ...experiments.Fault) *watch {
 	stage := *s.stage
 	stage.Faults = faults
-	return &watch{world: stage.Build(sim.Options{Seed: s.Seed, Replication: uint64(replication), Interrupted: s.Interrupted}), lag: s.lag}
+	world := stage.Build(sim.Options{Seed: s.Seed, Replication: uint64(replication), Interrupted: s.Interrupted})
+	if operator := world.Operator(); operator != nil { // what is lost must stay lost
+		operator.Direct()
+	}
+	return &watch{world: world, lag: s.lag}
 }
 
 func (w *watch) close() { w.world.Engine.Close() }
