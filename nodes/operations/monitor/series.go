@@ -69,14 +69,16 @@ type past struct {
 	every    time.Duration // between them; 0: there are none
 	first    point
 	usual    float64 // requests a second
+	basis    float64 // from how many requests that is known
 	troubled bool    // usual is final
 }
 
-// learn estimates the usual rate of requests. Retries change it once something fails.
+// learn estimates the usual rate of requests. Retries change it once something fails, so the
+// estimate stays as it is then, unless it is still too rough.
 func (s *series) learn(p point, trouble bool) {
-	const enough = 30 // requests
-	if s.troubled = s.troubled || trouble && s.total.all > enough && s.usual > 0; !s.troubled && p.at > 0 {
-		s.usual = p.total.all / time.Duration(p.at).Seconds()
+	const enough = 200 // requests
+	if s.troubled = s.troubled || trouble && s.basis >= enough; !s.troubled && p.at > 0 {
+		s.usual, s.basis = p.total.all/time.Duration(p.at).Seconds(), p.total.all
 	}
 }
 
