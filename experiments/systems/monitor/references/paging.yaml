@@ -34,6 +34,7 @@ study:
     slow:
       systems.prometheus.alerts.one: {signal: slow, slower-than: 500ms, slo: ~, for: ~, above: 50%, window: 4m, short-window: 1m}
       faults.outage: {kill: ~, pause: db, for: 5m}
+      systems.prometheus.group-interval: 10s
     repeated: {systems.prometheus: {group-interval: 4m, repeat-interval: 10m}, measure.to: 50m}
     fresh: {systems.prometheus.history: none}
     behind: {systems.web.machines: 2, systems.prometheus.alerts.one.targets: machines, faults.outage.kill: web}
@@ -54,5 +55,5 @@ reference:
   - {variants: flapping, measure: "paged(prometheus, outage)", expected: 0%, tolerance: 1%, source: each pause resets for, origin: closed-form}
 mutant:
   at-once: {systems.prometheus: {scrape-timeout: 1s, repeat-interval: 1m}, systems.prometheus.alerts.one.for: 0s}
-  balancer: {systems.web.machines: 2, systems.prometheus.alerts.one.targets: balancers}
+  up: {systems.prometheus.alerts.one.signal: down}
   other-window: {systems.prometheus.alerts.one.window: 12m}
