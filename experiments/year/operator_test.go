@@ -47,7 +47,11 @@ func TestEarlierPagesSaveBadMinutes(t *testing.T) {
 	if bad := fast.Result(0.95).BadMinutes; bad.Value < 12*(15+82.0/60) || bad.Value > 12*(15+105.0/60) || bad.High-bad.Low > 6 {
 		t.Errorf("%+v bad minutes", bad)
 	}
-	for alert, later := range map[string]float64{"slo: 99.9%, for: 10m": 10, "slo: 99%, burn-rate: 50, window: 6h": 180 - 52.0/60} {
+	fresh := strings.Replace(fmt.Sprintf(onCall, "slo: 99.9%", ""), "kind: monitor", "kind: monitor\n    history: none", 1)
+	if d := year.Difference(fast, studyOnCall(t, fresh), 0.95); d.Value != 0 {
+		t.Errorf("only the first hour of a year has no history, but that changes it by %+v", d)
+	}
+	for alert, later := range map[string]float64{"signal: probe, for: 10m": 10 - 52.0/60, "slo: 99.9%, for: 10m": 10, "slo: 99%, burn-rate: 50, window: 6h": 180 - 52.0/60} {
 		d := year.Difference(fast, studyOnCall(t, fmt.Sprintf(onCall, alert, "")), 0.95)
 		if want := 12 * later; d.Low > want+0.5 || d.High < want-0.5 || d.High-d.Low > want/8 {
 			t.Errorf("%s costs %+v bad minutes more, want %v", alert, d, want)

@@ -102,7 +102,7 @@ func latest(turn sim.Time, period time.Duration, now sim.Time) sim.Time {
 // scrapeAll scrapes each target of each job.
 func (m *Monitor) scrapeAll() {
 	var every time.Duration
-	if !m.begun && !m.Fresh {
+	if !m.begun && (!m.Fresh || m.forgot > 0) {
 		every = m.Scrape
 	}
 	m.begun = true

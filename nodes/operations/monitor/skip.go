@@ -36,8 +36,8 @@ func (m *Monitor) Pace(share float64) {
 	m.pace = share
 }
 
-// Forget replaces all that the monitor has seen by a past without errors, and scrapes at once.
-// Its machine must run.
+// Forget replaces all that the monitor has seen by a past without errors, also if it is Fresh,
+// and scrapes at once. Its machine must run.
 func (m *Monitor) Forget() {
 	for i := range m.alerts {
 		m.alerts[i].drop()
@@ -70,25 +70,32 @@ func (a *alert) extrapolate(from sim.Time, scrape time.Duration) (sure bool) {
 	sure = true
 	for _, s := range a.series {
 		in, _ := s.within(from, sim.Never)
-		added := in.last.total.minus(in.first.total)
 		switch s.perSecond = (counts{}); {
 		case s.gone:
 		case s.latest.at < from:
 			sure = false
 			s.guess()
 		case !a.Signal.Counted():
-			sure = sure && added.bad == float64(added.all*in.first.raw.bad)
+			sure = sure && in.unanimous()
 		case !s.latest.up:
 			sure = sure && in.count == 0
 		case in.count < 2:
 			sure = false
 			s.guess()
 		default:
+			added := in.last.total.minus(in.first.total)
 			s.perSecond = added.times(1 / in.last.at.Sub(in.first.at).Seconds())
 			seen, perSecond = seen.plus(added), perSecond.plus(s.perSecond)
 		}
 	}
 	return sure && a.plain(seen, float64(perSecond.all*max(scrape, a.Shortest()-scrape).Seconds()), float64(perSecond.all*a.Window.Seconds()))
+}
+
+// unanimous tells whether enough scrapes have all succeeded, or all failed. A target that fails
+// only now and then must not pass for a dead one, because its alert would fire too soon.
+func (in span) unanimous() bool {
+	failed := in.last.total.bad - in.first.total.bad + in.first.raw.bad
+	return failed == 0 && in.count >= 2 || failed == float64(in.count) && in.count >= 5
 }
 
 // guess lets a series go on as between its last two points.
