@@ -2,6 +2,7 @@ package experiments
 
 import (
 	"slices"
+	"time"
 
 	"nines/nodes"
 )
@@ -82,5 +83,36 @@ func (w *World) side(groups [][]nodes.ID, taken map[nodes.ID]bool) {
 	}
 	if largest >= 0 {
 		groups[largest] = append(groups[largest], w.arbiters...)
+	}
+}
+
+// Drifting is an Elastic system whose processes stay where a fault has driven them.
+type Drifting interface {
+	// Drifts tells whether they can end up at other sites.
+	Drifts() bool
+	// Rehearse moves the processes of some machines at once, before the world has begun to run.
+	// These were silent for a time, or with 0 their processes were placed anew.
+	Rehearse(machines []nodes.ID, silent time.Duration)
+}
+
+// Rehearse leaves the processes of all Drifting systems as a blow would have. The world must not
+// have begun to run.
+func (w *World) Rehearse(b Blow, number uint64) {
+	k, silent := b.Fault.Kind, b.For
+	switch {
+	case k.Moves:
+		silent = 0
+	case b.Fault.Target.Components || silent == 0 || !k.Cuts && !(k.Downs && k.Machinewide):
+		return
+	}
+	all := w.Targets(b, number)
+	groups := slices.DeleteFunc(slices.Clone(all), func(group []nodes.ID) bool { return len(w.arbiters) > 0 && slices.Contains(group, w.arbiters[0]) })
+	if k.Cuts && len(groups) == len(all) { // the controllers are on no side, and hear everybody
+		return
+	}
+	for _, built := range w.Systems {
+		if d, ok := built.Instance.(Drifting); ok && d.Drifts() {
+			d.Rehearse(slices.Concat(groups...), silent)
+		}
 	}
 }

@@ -29,6 +29,10 @@ type FaultKind struct {
 	// Machinewide tells that it hits all processes on a machine, as faults of Groups do.
 	Machinewide bool
 
+	Cuts  bool // of Groups: none of them can talk to another
+	Whole bool // it hits all of a system or nothing, so no selector may choose among its machines
+	Moves bool // it only makes an Elastic system place the processes that it hits anew
+
 	Downs   bool // a machine that it hits counts as failed: it owes nobody an answer
 	Gradual bool // its harm grows for as long as it lasts, at first unseen
 	Instant bool // it strikes and is over: what it did cannot be undone by an end

@@ -52,6 +52,8 @@ type Outlook struct {
 	// would mislead it.
 	Metered bool
 
+	Short bool // some of its processes do not serve, although they may come back by themselves
+
 	Cold float64 // the share of the requests that fare worse because it is still warming up
 }
 
@@ -61,7 +63,7 @@ func (o Outlook) Join(other Outlook) Outlook {
 		o.ExpiresFrom = other.ExpiresFrom
 	}
 	o.Until, o.ExpiresTo = max(o.Until, other.Until), max(o.ExpiresTo, other.ExpiresTo)
-	o.Counting, o.Metered = o.Counting || other.Counting, o.Metered || other.Metered
+	o.Counting, o.Metered, o.Short = o.Counting || other.Counting, o.Metered || other.Metered, o.Short || other.Short
 	o.Cycle, o.InStep, o.Cold = max(o.Cycle, other.Cycle), max(o.InStep, other.InStep), max(o.Cold, other.Cold)
 	o.Backlog, o.Queued, o.Waiting = o.Backlog+other.Backlog, o.Queued+other.Queued, o.Waiting+other.Waiting
 	return o

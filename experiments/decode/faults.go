@@ -30,6 +30,9 @@ func (d *decoder) faults(s *experiments.Scenario, n *document.Node) {
 		if harm, ok := fault.Harm.(selective); ok && d.sited && len(s.Systems) == len(d.named.systems) {
 			d.applies(s, target, harm, fault.Target.Groups)
 		}
+		if t := &fault.Target; kind.Whole && (t.Each || t.Rolling || slices.ContainsFunc(t.Groups, chooses)) {
+			d.Errorf(target, "a %s is for a whole system, and goes over its machines by itself: write only the name", kind.Name)
+		}
 		right := d.Read(f, fault.Harm.Params(), "faults."+fault.Name)
 		d.schedule(s, &fault, f)
 		f.Done()
@@ -49,6 +52,10 @@ func (d *decoder) faults(s *experiments.Scenario, n *document.Node) {
 			d.follows(s, fault.Follows, n.Get(fault.Name).Get("follows"))
 		}
 	}
+}
+
+func chooses(s experiments.Selector) bool {
+	return s.Random > 0 || s.Part != "" || slices.ContainsFunc(s.Any, chooses)
 }
 
 // selective is a fault that applies only to some kinds of systems.

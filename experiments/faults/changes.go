@@ -10,19 +10,17 @@ import (
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/nodes/operations/deployment"
-	"nines/sim"
-	"nines/sim/dist"
 	"nines/sim/words"
 )
 
 // changeFaults returns what people do to deployed services.
 func changeFaults() []*experiments.FaultKind {
 	return []*experiments.FaultKind{
-		{Name: "release", New: func() param.Grouped { return new(release) }, Target: "a service with deploy or autoscale",
+		{Name: "release", Moves: true, Whole: true, New: func() param.Grouped { return new(release) }, Target: "a service with deploy or autoscale",
 			Example: "{release: web, errors: 20%, at: 10s}",
 			Doc: "A new version of a deployed service is rolled out. It is sound unless a parameter gives it a flaw. " +
 				"When the fault ends, somebody takes a version with a flaw back, and that is another rollout. A sound one stays."},
-		{Name: "maintenance", New: func() param.Grouped { return new(maintenance) }, Target: "a deployed service or some of its machines, such as web, web.A or rolling(web)",
+		{Name: "maintenance", Moves: true, New: func() param.Grouped { return new(maintenance) }, Target: "a deployed service or some of its machines, such as web, web.A or rolling(web)",
 			Example: "{maintenance: web, at: 10s, for: 10m}",
 			Doc: "Machines are drained, all at once, as by kubectl drain. Their pods are evicted as fast as the disruption budget allows, and replaced on spare machines. " +
 				"What has not been evicted when the fault ends stays where it is."},
@@ -82,27 +80,12 @@ func (r *release) CheckTarget(s *experiments.Scenario, name string) error {
 	return deployedService(s, name)
 }
 
-func (r *release) flawed() bool {
-	return r.Errors > 0 || r.Slowdown > 1 || r.Start != nil || r.Fills != nil || r.Defect != deployment.NoDefect
-}
-
 func (r *release) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nodes.ID) experiments.Strike {
 	var undo []func()
 	for _, c := range controllers(w, targets[0]) {
-		if back := c.Release(r.Version); r.flawed() {
-			undo = append(undo, back)
-		}
+		undo = append(undo, c.Release(r.Version))
 	}
 	return experiments.Strike{End: func() { callAll(undo) }}
-}
-
-// Outlook waits for the first deaths of a version that leaks, and tells that they repeat.
-func (r *release) Outlook(changed sim.Time) experiments.Outlook {
-	if r.Fills == nil {
-		return experiments.Outlook{}
-	}
-	life := time.Duration(dist.Saturate(min(r.Fills.Mean(), float64(365*param.Day))))
-	return experiments.Outlook{Until: changed.Add(2 * life), Cycle: life}
 }
 
 type maintenance struct{ takes time.Duration }

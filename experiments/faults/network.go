@@ -25,7 +25,7 @@ func partitions() []*experiments.FaultKind {
 	shape := func(name string, s network.Shape, least, most int64, example, doc string) *experiments.FaultKind {
 		return &experiments.FaultKind{
 			Name: name, Doc: doc, Example: example,
-			Groups: true, Least: least, Most: most, Rest: least == 2,
+			Cuts: s == network.Split || s == network.OneWay, Groups: true, Least: least, Most: most, Rest: least == 2,
 			Target: "a list of groups, each a selector or a load; if a group is a site, the clients there belong to it",
 			New:    func() param.Grouped { return &cut{shape: s} },
 		}

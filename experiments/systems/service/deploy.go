@@ -67,7 +67,7 @@ func (d *deploy) Params() []param.Param {
 			Doc: "a rollout that makes no progress for this long is reported as stalled; only with rollback or canary is it taken back"},
 		{Name: "canary", Value: param.MaybeGroup(&d.canary, "for"), Doc: "a few pods try a new version before the others get it; it implies rollback; default: all get it"},
 		{Name: "rollback", Value: param.MaybeGroup(&d.rollback, "errors"),
-			Doc: "the controller scrapes the pods of a new version, and goes back to the former one if they fail, are slow or stall; default: it never goes back, as in Kubernetes"},
+			Doc: "the controller scrapes the pods of a new version, and goes back to the former one if they fail, are slow, restart or stall; default: it never goes back, as in Kubernetes"},
 		{Name: "budget", Value: param.MaybeGroup(&d.budget, "max-unavailable"), Doc: "the pod disruption budget; it holds back maintenance, but neither releases nor crashes; default: none"},
 		{Name: "node-grace", Value: param.Duration(&d.NodeGrace, time.Second, param.Day), Default: "50s", Doc: "time after which the pod of a silent machine is no longer ready; before Kubernetes 1.32 it was 40s"},
 		{Name: "toleration", Value: span(&d.Toleration), Default: "5m", Doc: "time from then until the pod is replaced on another machine"},
@@ -103,7 +103,7 @@ type canary struct {
 
 func (c *canary) Params() []param.Param {
 	return []param.Param{
-		{Name: "for", Value: param.Duration(&c.For, time.Second, param.Day), Default: "5m", Doc: "how long they are watched when they are available; it takes longer if they have not had the requests for one judgement"},
+		{Name: "for", Value: param.Duration(&c.For, time.Second, param.Day), Default: "5m", Doc: "how long they are watched when they are available; without the requests for one judgement it goes on, until the progress-deadline takes the version back"},
 		{Name: "pods", Value: quota(&c.Pods), Default: "1", Idle: param.Unless(func() bool { return !c.alone }, "there is one pod"),
 			Doc: "pods that get the version first, in the place of old ones; a share is rounded up"},
 	}
@@ -116,6 +116,7 @@ func (r *rollback) Params() []param.Param {
 		{Name: "errors", Value: param.Share(&r.Errors), Default: "5%", Doc: "a version of whose requests more fail is taken back, whatever the cause"},
 		{Name: "latency", Value: param.Duration(&r.Latency, time.Millisecond, param.Day), Doc: "a request that takes longer is slow; it must be a bucket of the histogram, such as 100ms or 250ms; default: none is"},
 		{Name: "slow", Value: param.Share(&r.Slow), Default: "1%", Doc: "a version of whose requests more are slow is taken back", Idle: param.Unless(func() bool { return r.Latency > 0 }, "latency is not set")},
+		{Name: "restarts", Value: param.Int(&r.Restarts, 1, 1_000_000), Default: "2", Doc: "a version is taken back when its processes have ended so often, all pods together"},
 		{Name: "interval", Value: param.Duration(&r.Interval, 100*time.Millisecond, param.Day), Default: "15s", Doc: "time between two scrapes"},
 		{Name: "requests", Value: param.Int(&r.Requests, 1, 1_000_000), Default: "100", Doc: "requests that a judgement needs; fewer are kept for the next scrape"},
 		{Name: "watch", Value: param.Duration(&r.Watch, 0, param.Day), Default: "1m", Doc: "for how long after its rollout a version is still judged"},

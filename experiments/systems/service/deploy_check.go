@@ -120,6 +120,9 @@ func (o *options) deployAdvice() string {
 			return fmt.Sprintf("a process needs %s to start, and its probes restart it after %s: add a startup probe with a higher failure-threshold", sim.FormatDuration(shared.Mean(d.Start)), sim.FormatDuration(patience))
 		}
 	}
+	if d.spares != nil && !slices.ContainsFunc(d.spares, func(s param.Site) bool { return s.Machines > 0 }) && d.Surge.Value > 0 && d.Unavailable.Down(o.Machines()) == 0 {
+		return "no release can replace a pod, because there is no spare machine and none may be unavailable: raise spares or max-unavailable"
+	}
 	if a := o.autoscale; a != nil && float64(float64(a.Target*a.Request)*(1+a.Tolerance)) > 100*100 {
 		return "the autoscaler never adds a pod, because even busy cores stay within the tolerance of its target: lower target or request"
 	}

@@ -94,9 +94,13 @@ func (c *cluster) probe(timeout time.Duration) nodes.Message {
 	return ask.Request{Operation: ask.Operation{ID: id, Verb: verb, Endpoint: endpoint, Client: 1<<31 + number}, Remaining: timeout}
 }
 
-// changed notes a census, and lets a pod that no member stands for take the seat of one that is gone.
 func (c *cluster) changed(n deployment.Census) {
 	c.counts = append(c.counts, count{c.farm.world.Engine.Now(), n})
+	c.reseat()
+}
+
+// reseat lets a pod that no member stands for take the seat of one that is gone.
+func (c *cluster) reseat() {
 	for _, sameSite := range []bool{true, false} {
 		for member, seat := range c.seats {
 			for i := 0; i < len(c.hosts) && !c.Holds(seat); i++ {
@@ -132,7 +136,7 @@ func (c *cluster) outlook(changed sim.Time) experiments.Outlook {
 		}
 	}
 	for _, p := range prospects {
-		o = o.Join(experiments.Outlook{Metered: p.Metered, Counting: p.Counting, Cycle: p.Looping})
+		o = o.Join(experiments.Outlook{Short: p.Short, Metered: p.Metered, Counting: p.Counting, Cycle: p.Looping})
 		if p.Growing || p.Within > 0 && p.Looping == 0 {
 			o.Until = max(o.Until, now.Add(p.Within))
 		}
@@ -163,6 +167,28 @@ func (f *farm) Holder(member nodes.ID) nodes.ID {
 		return member
 	}
 	return f.cluster.hosts[f.cluster.seats[slices.Index(f.machines, member)]].node.ID()
+}
+
+// Drifts implements experiments.Drifting.
+func (f *farm) Drifts() bool {
+	return f.cluster != nil && slices.ContainsFunc(f.cluster.hosts, func(h *host) bool { return h.node.Site() != f.cluster.hosts[0].node.Site() })
+}
+
+// Rehearse implements experiments.Drifting.
+func (f *farm) Rehearse(machines []nodes.ID, silent time.Duration) {
+	c, d := f.cluster, f.options.deployment()
+	if silent > 0 && silent < d.NodeGrace+d.Toleration {
+		return
+	}
+	c.Controller.Rehearse(machines, silent > 0)
+	c.reseat()
+	for i, h := range c.hosts {
+		if !c.Holds(i) {
+			h.Kill()
+		} else if !h.node.Up() {
+			h.start()
+		}
+	}
 }
 
 // Controller returns what the faults release and maintenance act on; nil if the service is not deployed.

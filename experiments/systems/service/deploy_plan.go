@@ -37,7 +37,7 @@ func (o *options) spares() []experiments.Site {
 		return d.spares
 	}
 	sites := slices.DeleteFunc(slices.Clone(o.Replicas), func(s experiments.Site) bool { return s.Machines == 0 })
-	each := o.most() + d.Surge.Up(o.most())
+	each := o.most() + min(d.Surge.Up(o.most()), o.most())
 	if len(sites) == 1 {
 		each += o.most()
 	}

@@ -64,6 +64,7 @@ func TestFaultsFindThePods(t *testing.T) {
 	for _, harm := range []string{"crash: a", "crash: b", "partition: [web.a1+web.a2+web.a3+web.a4, web.b+db]"} {
 		expect(t, harm, "fewest-pods(web, ready) = 10; yield(users) = 100%", quick, fault("{"+harm+", at: 10s}"), "measure.from=80s", "systems.web.calls=~")
 	}
+	expect(t, "a drained site stays empty", "yield(users, during g) >= 98%", "faults={f: {release: ~, maintenance: web.a, takes: 1h}, g: {crash: a, at: 60s}}", "systems.web.calls=~")
 	expect(t, "no spare", "most-pods(web, ready) = 5; pods(web, all) = 10", quick, fault("{crash: a, at: 10s}"), "measure.from=80s", "systems.web.deploy.spares=0")
 	expect(t, "spares at another site", "fewest-pods(web, ready) = 2; yield(users) = 100%", quick, fault("{crash: a, at: 10s}"), "measure.from=80s",
 		"systems.web={machines: {a: 2}, calls: ~, deploy: {spares: {b: 2}}}")
@@ -78,6 +79,10 @@ func TestRollbacks(t *testing.T) {
 	expect(t, "a crash loop", back, judged, load, mark, "faults.f.broken=crashes", "systems.web.deploy.progress-deadline=1m")
 	expect(t, "a sound canary is promoted", "count(rollback) = 0; pods(web, new, after g) = 10", judged, load, mark, "systems.web.deploy.canary=30s")
 	expect(t, "but not without requests", "most-pods(web, new) = 1", load, "systems.web.deploy.canary=30s", "load.users.open=0.1/s")
+	expect(t, "a canary that dies", "count(rollback) = 1; most-pods(web, new) = 1", judged, load, "systems.web.deploy.canary=2m", "faults.f.fills=45s")
+	expect(t, "a canary does not grow", "most-pods(web, new) = 1; most-pods(web, ready) = 20; count(rollback) = 0", load,
+		"systems.web={service: 50ms, deploy: {canary: 30m}, autoscale: {max: 20, target: 1%, request: 10%}}")
+	expect(t, "a faster start is no flaw", "count(rollout) = 1", "faults.f={start: 5s, for: 50s}")
 	expect(t, "by hand", "count(rollback) = 0; count(rollout) = 2; pods(web, new, after g) = 0", load, mark, "faults.f={errors: 50%, for: 50s}")
 	expect(t, "a sound version stays", "count(rollout) = 1; pods(web, new, after g) = 10", load, mark, "faults.f.for=50s")
 }
@@ -97,6 +102,8 @@ func TestContradictionsOfDeployments(t *testing.T) {
 		"systems.web.autoscale=5":                                                    "at most 5",
 		"systems.web.autoscale=50":                                                   "no service time",
 		"faults.f.release=db":                                                        "db is not deployed",
+		"faults.f.release=rolling(web)":                                              "only the name",
+		"faults.f.release=random(1, web)":                                            "only the name",
 		"faults.f.release=web.a1":                                                    "for all of web",
 		"faults.f={release: ~, maintenance: a}":                                      "name the service",
 		`expect=["pods(db, ready) = 1"]`:                                             "db has no pods",

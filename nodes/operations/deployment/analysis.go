@@ -12,13 +12,21 @@ type analysis struct {
 	passed   bool     // a judgement
 	complete sim.Time // the rollout ended
 	window   metrics.Sample
+	restarts int64
 	scrapes  *nodes.Timer
 }
 
 func (c *Controller) analyse(judges bool) {
-	c.judges, c.passed, c.window = judges, false, metrics.Sample{}
+	c.judges, c.passed, c.window, c.restarts = judges, false, metrics.Sample{}, 0
 	if c.scrapes.Stop(); judges {
 		c.scrapes.Reset(c.options.Rollback.Interval)
+	}
+}
+
+// countRestarts rejects a version whose processes end too often. Their counters end with them.
+func (c *Controller) countRestarts(more int64) {
+	if c.restarts += more; c.judges && c.restarts >= c.options.Rollback.Restarts {
+		c.reject()
 	}
 }
 

@@ -119,7 +119,14 @@ func (c *Controller) Receive(env *nodes.Env, from nodes.ID, message nodes.Messag
 
 // hear notes a status, and tells whether it is news.
 func (c *Controller) hear(h *host, s status) (news bool) {
+	restarts := s.Restarts
+	if s.Pod == h.status.Pod {
+		restarts -= h.status.Restarts
+	}
 	news, h.status, h.heard, h.lost = h.lost != 0, s, c.env.Monotonic(), 0
+	if p := h.pod; p != nil && p.number == s.Pod && p.set == c.target && restarts > 0 {
+		defer c.countRestarts(restarts)
+	}
 	switch p := h.pod; {
 	case p == nil:
 		return news

@@ -15,15 +15,21 @@ type drain struct {
 }
 
 // Drain empties the machines of some pods as fast as the disruption budget allows. Each takes no
-// pod until it has been empty for a time. end calls off what is left. left counts the pods that
+// pod until it has been empty for a time. If all machines are named, the spares are left out, as if
+// they were new. end calls off what is left. left counts the pods that
 // have not been evicted.
 func (c *Controller) Drain(pods []nodes.ID, takes time.Duration) (end func(), left func() int64) {
 	var ends []func()
 	var leaving []*pod
+	all := !slices.ContainsFunc(c.options.Hosts, func(h Host) bool { return !slices.Contains(pods, h.Pod) })
 	for i := range c.hosts {
-		if h, d := &c.hosts[i], (&drain{takes: takes}); c.Holds(i) && slices.Contains(pods, h.Pod) {
-			h.drains, leaving = append(h.drains, d), append(leaving, h.pod)
-			ends = append(ends, func() { h.uncordon(d) })
+		h, d := &c.hosts[i], &drain{takes: takes}
+		if !slices.Contains(pods, h.Pod) || all && !c.Holds(i) {
+			continue
+		}
+		h.drains, ends = append(h.drains, d), append(ends, func() { h.uncordon(d) })
+		if c.Holds(i) {
+			leaving = append(leaving, h.pod)
 		}
 	}
 	c.evict()

@@ -30,8 +30,9 @@ type Kubelet struct {
 	container *container    // nil while none runs
 	backoff   time.Duration // before the next restart
 
-	due     sim.Time      // this and the next two are for the Prospect: its timers have run out
+	due     sim.Time      // this and the next three are for the Prospect: its timers have run out
 	lived   time.Duration // the last container
+	served  bool          // it was ready at some time
 	slowest bool          // it has waited for BackoffMax
 
 	readiness, liveness, startup                *prober
@@ -45,6 +46,7 @@ type container struct {
 	worked              time.Duration // by the machine before it
 	listening, stopping bool
 	started             bool // the startup probe has passed
+	served              bool // it has been ready
 	adopted             bool // it ran before the simulation began
 }
 
@@ -116,7 +118,7 @@ func (k *Kubelet) report() {
 func (k *Kubelet) assign(a assignment) {
 	switch {
 	case a.Pod > k.assigned.Pod:
-		k.status.Pod, k.status.Gone, k.backoff = a.Pod, false, 0
+		k.status.Pod, k.status.Gone, k.status.Restarts, k.backoff = a.Pod, false, 0, 0
 	case a.Pod < k.assigned.Pod || !a.Terminate || k.assigned.Terminate:
 		return
 	}
@@ -193,7 +195,7 @@ func (k *Kubelet) lives(passed bool) {
 }
 
 func (k *Kubelet) setReady(ready bool) {
-	if ready != k.status.Ready {
+	if k.container.served = k.container.served || ready; ready != k.status.Ready {
 		k.status.Ready = ready
 		k.report()
 	}
@@ -242,14 +244,16 @@ func (k *Kubelet) exit() {
 		p.end()
 	}
 	k.env.Over(backingOff)
-	k.status.Ready, k.status.Gone = false, k.assigned.Terminate
+	if k.status.Ready, k.status.Gone = false, k.assigned.Terminate; !k.status.Gone {
+		k.status.Restarts++
+	}
 	if k.report(); k.status.Gone {
 		return
 	}
 	if k.lived = k.env.Monotonic().Sub(c.began); k.lived > backoffReset {
 		k.backoff = 0
 	}
-	k.slowest = k.backoff == BackoffMax
+	k.slowest, k.served = k.backoff == BackoffMax, c.served
 	if k.await(k.restarts, k.backoff); k.backoff > 0 {
 		k.env.Begin(backingOff)
 	}

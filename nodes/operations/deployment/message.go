@@ -18,6 +18,7 @@ type assignment struct {
 type status struct {
 	Pod         int64
 	Ready, Gone bool
+	Restarts    int64
 	Boot        sim.Time // this and Number put statuses in order
 	Number      int64
 }

@@ -98,6 +98,7 @@ type Rollback struct {
 	Errors   float64       // the share of them that may fail
 	Latency  time.Duration // one of metrics.Bounds; 0: any will do
 	Slow     float64       // the share of them that may take longer
+	Restarts int64         // of its processes together, that end it
 	Watch    time.Duration // for how long after the rollout they are still judged
 }
 

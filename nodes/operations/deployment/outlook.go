@@ -10,8 +10,9 @@ import (
 // time, and no decision depends on it.
 type Prospect struct {
 	Within   time.Duration // its timers have run out by then
+	Short    bool          // fewer pods are ready than there should be
 	Metered  bool          // it acts on the load
-	Counting bool          // the load alone will make it act
+	Counting bool          // it will act at a time that it cannot tell
 	Looping  time.Duration // a process restarts over and over, at this interval in the end; 0: none does
 	Growing  bool          // the intervals are still shorter
 }
@@ -32,7 +33,7 @@ func (c *Controller) Prospect() (p Prospect) {
 			await(d.over)
 		}
 	}
-	if c.tries.Armed() {
+	if p.Short = c.census.Ready < c.replicas; c.tries.Armed() {
 		await(c.triedAt)
 	}
 	if c.judges {
@@ -50,8 +51,10 @@ func (k *Kubelet) Prospect() (p Prospect) {
 	now := k.env.Monotonic()
 	p.Within = max(0, k.due.Sub(now))
 	if c := k.container; k.backoff > backoffFirst && !k.status.Gone && (c == nil || now.Sub(c.began) <= 2*k.lived) {
-		p.Looping, p.Growing = BackoffMax+k.lived, !k.slowest
+		p.Looping, p.Growing, p.Counting = BackoffMax+k.lived, !k.slowest, k.served
 	}
+	// Rare and short outages cannot be sampled, so time with a leak is never skipped.
+	p.Counting = p.Counting || !k.status.Gone && k.images(k.assigned.Revision).Fills != nil
 	return p
 }
 

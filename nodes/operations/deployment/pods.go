@@ -3,6 +3,9 @@ package deployment
 import (
 	"cmp"
 	"slices"
+
+	"nines/nodes"
+	"nines/nodes/routing/balancer"
 )
 
 // keepPods gives each replica set as many pods as it should have.
@@ -76,22 +79,43 @@ func (c *Controller) crowding(site string, pods int64) int64 {
 	return pods * scale / c.weights[site]
 }
 
-// schedule puts a pod on a free machine of the least crowded site. It takes the one that has been
-// free for longest, because balancers may still send to the others.
 func (c *Controller) schedule(p *pod) {
+	if h := c.bestHost(p, func(h *host) bool { return h.lost == 0 && len(h.drains) == 0 }); h != nil {
+		h.pod, p.host, p.placed = p, h, c.env.Monotonic()
+		c.env.Send(h.Kubelet, h.assignment())
+	}
+}
+
+// bestHost returns a free machine of the least crowded site, or nil. It takes the one that has been
+// free for longest, because balancers may still send to the others.
+func (c *Controller) bestHost(p *pod, usable func(*host) bool) (best *host) {
 	spread := c.spread(p.set)
-	var best *host
 	for i := range c.hosts {
 		h := &c.hosts[i]
-		if h.pod != nil || h.lost != 0 || len(h.drains) > 0 {
+		if h.pod != nil || !usable(h) {
 			continue
 		}
 		if best == nil || cmp.Or(cmp.Compare(c.crowding(h.Site, spread[h.Site]+1), c.crowding(best.Site, spread[best.Site]+1)), cmp.Compare(h.freed, best.freed)) < 0 {
 			best = h
 		}
 	}
-	if best != nil {
-		best.pod, p.host, p.placed = p, best, c.env.Monotonic()
-		c.env.Send(best.Kubelet, best.assignment())
+	return best
+}
+
+// Rehearse moves the pods of some machines at once, as some earlier incident has left them. No pod
+// is put on a closed machine, and one that finds no other stays. It is for the time before Start.
+func (c *Controller) Rehearse(machines []nodes.ID, closed bool) {
+	var moving []*pod
+	var homes []*host
+	for _, p := range c.pods {
+		if slices.Contains(machines, p.host.Pod) {
+			moving, homes, p.host.pod, p.host = append(moving, p), append(homes, p.host), nil, nil
+		}
 	}
+	for i, p := range moving {
+		p.host = cmp.Or(c.bestHost(p, func(h *host) bool { return !closed || !slices.Contains(machines, h.Pod) }), homes[i])
+		p.host.pod = p
+	}
+	c.listed = c.readyNodes()
+	c.directory = balancer.NewDirectory(c.listed)
 }

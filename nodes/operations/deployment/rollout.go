@@ -45,22 +45,35 @@ func (c *Controller) startRollouts() {
 	c.scrapes = c.env.NewTimer("analysis", c.scrape)
 }
 
-// Release rolls a version out. undo takes it back, unless that has happened.
+// Release rolls a version out. undo takes it back if it has a flaw, unless that has happened.
 func (c *Controller) Release(v Version) (undo func()) {
 	set := &replicaSet{revision: int64(len(c.versions)), previous: c.target}
 	c.versions, c.newest = append(c.versions, v), set
 	c.aim(set, true)
-	return func() { c.withdraw(set) }
+	return func() {
+		slowStart := v.Start != nil && (c.options.Start == nil || v.Start.Mean() > c.options.Start.Mean())
+		if v.Errors > 0 || v.Slowdown > 1 || slowStart || v.Fills != nil || v.Defect != NoDefect {
+			c.withdraw(set)
+		}
+	}
 }
 
 func (c *Controller) withdraw(set *replicaSet) {
 	if set.withdrawn = true; set != c.target {
 		return
 	}
+	c.aim(c.enlist(set), false)
+}
+
+// enlist returns the latest set from one back that has not been withdrawn, and lets it have pods.
+func (c *Controller) enlist(set *replicaSet) *replicaSet {
 	for set.withdrawn {
 		set = set.previous
 	}
-	c.aim(set, false)
+	if !slices.Contains(c.sets, set) {
+		c.sets = append(c.sets, set)
+	}
+	return set
 }
 
 // reject takes the target back, if it is being judged.
@@ -73,9 +86,7 @@ func (c *Controller) reject() {
 
 // aim begins a rollout. The way back to an earlier version has neither canary nor analysis.
 func (c *Controller) aim(set *replicaSet, isNew bool) {
-	if c.target = set; !slices.Contains(c.sets, set) {
-		c.sets = append(c.sets, set)
-	}
+	c.target = c.enlist(set)
 	c.rolls, c.trial, c.tried, c.progress = true, isNew && c.options.Canary != nil, false, -1<<62
 	c.tries.Stop()
 	c.analyse(isNew && c.options.Rollback != nil)
@@ -125,11 +136,15 @@ func (c *Controller) total() (pods int64) {
 func (c *Controller) roll() bool {
 	most, least := c.bounds()
 	set, total := c.target, c.total()
-	if size := min(c.replicas, set.size+max(0, min(c.goal()-set.size, most-total))); size != set.size {
+	if size := min(c.goal(), set.size+max(0, most-total)); size != set.size {
 		set.size = size
 		return true
 	}
 	excess := total - set.size - (c.replicas - c.goal())
+	if excess < 0 { // the replicas beside a canary
+		c.enlist(set.previous).size -= excess
+		return true
+	}
 	room := min(excess, total-least-(set.size-c.availableOf(set)))
 	if room <= 0 {
 		return false
@@ -176,8 +191,13 @@ func (c *Controller) review() {
 }
 
 // resize changes the replicas. During a rollout all sets change in proportion, and the largest
-// one takes what is left over.
+// one takes what is left over. A canary keeps its size.
 func (c *Controller) resize(replicas int64) {
+	if c.trial {
+		c.replicas = replicas
+		c.reconcile()
+		return
+	}
 	total := (c.total()*replicas + c.replicas/2) / c.replicas
 	largest := slices.MaxFunc(c.sets, func(a, b *replicaSet) int { return int(a.size - b.size) })
 	for _, set := range c.sets {
