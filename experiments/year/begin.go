@@ -30,7 +30,7 @@ func (s *Study) findMovers(w *experiments.World) {
 		}
 	}
 	for _, r := range s.risks {
-		if _, load := r.Harm.(surge); load || r.Kind.Instant || r.Target.Components || s.led == nil {
+		if _, load := r.Harm.(surge); load || r.Kind.Instant || r.Kind.Moves || r.Target.Components || s.led == nil {
 			continue
 		}
 		drawn := slices.ContainsFunc(r.Target.Groups, func(g experiments.Selector) bool { return g.Random > 0 || g.Part != "" })
@@ -46,6 +46,9 @@ func (s *Study) findMovers(w *experiments.World) {
 	}
 	if s.places = 1; s.movers != nil && len(sites) > 1 {
 		s.places = float64(4 * len(sites))
+	}
+	if s.drifts = drifts(w); s.drifts {
+		s.places = max(s.places, float64(4*len(s.stage.Sites)))
 	}
 }
 
@@ -92,8 +95,10 @@ func (w *watch) leadersTurn(r *risk) int64 {
 // begin brings a new world into a state that the year has at some time of the calendar.
 func (w *watch) begin(hour float64) {
 	w.hour = hour
+	w.moveProcesses()
 	w.open()
 	w.moveLeaders()
+	w.awaitProcesses()
 	w.warm()
 	// The first requests have started all timers at once. A fault must not meet them in step.
 	if wait := w.part(w.inStep); wait < 3*w.leadIn+3*w.step() {
@@ -121,6 +126,9 @@ func (w *watch) open() {
 	}
 	w.pace(0)
 	w.advance(1) // the machines start
+	if w.join(w.world.Outlooks(0)).Metered {
+		w.pace(1) // an autoscaler would shrink a service without a load
+	}
 	w.awaitLeaders(experiments.Endless)
 	// A balancer, for example, judges a machine otherwise before its first check.
 	if until := w.join(w.world.Outlooks(0)).Until; w.idle > 0 {
@@ -180,7 +188,7 @@ func (w *watch) moveLeaders() {
 func (w *watch) replay(in incident, number uint64) (played bool) {
 	for i, b := range in.blows {
 		c := change{number: number + uint64(i), Blow: b}
-		if isRescue(b.Fault) || b.Fault.Kind.Instant || b.Fault.Target.Components || !hits(w.world, b, c.number, w.leading()) {
+		if isRescue(b.Fault) || b.Fault.Kind.Instant || b.Fault.Kind.Moves || b.Fault.Target.Components || !hits(w.world, b, c.number, w.leading()) {
 			continue
 		}
 		var end func()

@@ -68,6 +68,6 @@
 //
 // # Limits
 //
-// Of earlier incidents, an episode keeps only the places of the leaders. Stores begin empty,
+// Of earlier incidents, an episode keeps only the places of leaders and pods. Stores begin empty,
 // disks undamaged, and the windows of alerts clean. Rates are those of the long run, not of the first year of new machines.
 package year

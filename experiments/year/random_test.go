@@ -68,6 +68,14 @@ var designs = []design{
 	{"sharded", "store: {kind: sharded, recovery: <5s|30s><|, replicas: 3, election: 6s>}", "<|, asks: {transfer: 50%, read: 50%}>", []string{"<crash|kill|pause>: each(store.shard)", "<crash|kill>: each(store.coordinator)"}, false},
 	{"log", "store: {kind: log, brokers: 3, min-insync: 2, election: 6s<|, request-timeout: 5s|, broker-session: 40s>}", "", []string{"<crash|kill|pause>: each(store.broker)", "crash: store.partition1.leader", cutOff}, false},
 	{"saga", "stock: {kind: ledger, idempotency: 24h}, store: {kind: saga, steps: {stock: {undo: release, timeout: 400ms}}<|, machines: 3, election: 6s>}", "", []string{"<crash|kill>: store.leader", "<crash|kill>: stock"}, false},
+	{"monitor", "db: {kind: service}, store: {kind: service, machines: 2, calls: {db: {timeout: 400ms}}}, prometheus: {kind: monitor, machines: {C: 1}, scrape-interval: 10s, evaluation-interval: 10s, group-wait: 10s, group-interval: 30s, " +
+		"alerts: {store: {<above: 10%, window: 1m|slo: 99%, window: 5m|signal: probe, for: 30s>}}, operator: {ends: out, response: <30s|exponential(1m)>, fix: 30s<|, mistakes: 30%, undo: 1m>}}", "", []string{"<crash|kill|pause>: db", asWhole}, false},
+	{"service", "store: {kind: service, machines: 3, service: 50ms, deploy: {start: <5s|30s>, readiness: {}<|, liveness: {}>, toleration: <30s|2m>}}",
+		"", []string{"<crash|pause>: each(store)", "crash: <A|B>", "crash: store"}, true},
+	{"service", "store: {kind: service, machines: 3, service: 50ms, deploy: {start: <5s|30s><|, readiness: {}|, readiness: {}, rollback: {requests: 10}|, canary: 1m, rollback: {requests: 10}>}}",
+		"", []string{"release: store<|, errors: 50%|, broken: crashes|, fills: 1m>", "maintenance: store"}, false},
+	{"service", "store: {kind: service, machines: 3, service: 500ms, queue: 1, autoscale: {max: 9, min: 2, target: <30%|50%>}, deploy: {start: 20s, readiness: {probe: connect}, toleration: 1m}}",
+		", deadline: 3s", []string{"slow: store, factor: 4", "crash: each(store)"}, false},
 }
 
 // randomScenario returns a small scenario whose faults are so frequent that a plain run can count

@@ -57,6 +57,7 @@ type Study struct {
 	led        []int // systems with a leader
 	candidates []nodes.ID
 	movers     []mover
+	drifts     bool    // faults can move processes to other sites for good
 	places     float64 // episodes until a leader has most likely been at each of its sites
 	norm
 	onCall

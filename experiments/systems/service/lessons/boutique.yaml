@@ -13,6 +13,10 @@ lesson: |
   What else could stop the shop, and how much can it carry?
       nines spof boutique
       nines find boutique --variant single --goal "latency(users) <= 100ms" --most load.users.open
+
+  Over a year, changes are a risk too: weekly releases, a bad one, maintenance, and a wrong
+  configuration. An alert pages an operator, who sometimes makes a mistake.
+      nines year boutique --goal 99.95%
 sites: {a: 0, b: 0, c: 0}
 links: {default: "lognormal(500us, 0.3)", local: "lognormal(100us, 0.3)"}
 systems:
@@ -40,13 +44,17 @@ systems:
         ads: {timeout: 100ms, fallback: true}}}
       order: {calls: {checkout: {do: write}, recommendation: {timeout: 100ms, fallback: true},
         currency: {}}}
+  prometheus: {kind: monitor, machines: 2, scrape-interval: 15s, evaluation-interval: 15s,
+    alerts: {budget: {of: frontend, slo: 99.9%}},
+    operator: {ends: [config, bad-release], response: "lognormal(5m, 0.5)", fix: "lognormal(10m, 0.5)", mistakes: 5%}}
 load: {users: {calls: frontend, open: 30/s, asks: {home: 30%, product: 65%, order: 5%},
   keys: uniform(1000)}}
 faults:
   zone: {crash: b, at: 10s, for: 30s}
   release: {release: frontend, every: 7d, for: 5m}
-  bad-release: {release: frontend, errors: 30%, every: exponential(90d), repair: exponential(1h)}
+  bad-release: {release: frontend, errors: 30%, every: exponential(90d), repair: 4h}
   maintenance: {maintenance: frontend, every: 30d, for: 10m}
+  config: {kill: currency, life: exponential(90d), repair: 4h}
 measure: {to: 45s, report: ["yield(users, during zone)", "latency(users, p50, home, before zone)",
   "latency(users, p50, order, before zone)"]}
 study: {variants: {single: {}, replicated: {systems.redis.replicas: {b: 1, a: 1, c: 1}}},

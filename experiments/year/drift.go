@@ -1,0 +1,56 @@
+package year
+
+import (
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/sim"
+	"nines/sim/dist"
+)
+
+// The pods that a dead zone has driven out stay where they are, until a release spreads them
+// again. So the next dead zone may take them all.
+
+func drifts(w *experiments.World) bool {
+	return slices.ContainsFunc(w.Systems, func(b experiments.Built) bool {
+		d, ok := b.Instance.(experiments.Drifting)
+		return ok && d.Drifts()
+	})
+}
+
+// moveProcesses leaves the processes where drawn earlier incidents would have. That takes no time.
+func (w *watch) moveProcesses() {
+	const drawnMax = 60
+	if !w.drifts {
+		return
+	}
+	risks := slices.DeleteFunc(slices.Clone(w.risks), func(r *risk) bool { return !r.Kind.Moves && !r.Kind.Cuts && !(r.Kind.Downs && r.Kind.Machinewide) })
+	var all, rarest float64
+	for i, r := range risks {
+		if all += r.perYear; i == 0 || r.perYear < rarest {
+			rarest = r.perYear
+		}
+	}
+	if all == 0 {
+		return
+	}
+	draws := w.world.Engine.Key("year.drift", sim.NoEntity).At(0, 0)
+	for range dist.Saturate(float64(4 * min(all/rarest, drawnMax))) {
+		at, i := float64(draws.Float64()*all), 0
+		for ; i < len(risks)-1 && at >= risks[i].perYear; i++ {
+			at -= risks[i].perYear
+		}
+		r, number := risks[i], draws.Uint64()>>32|1<<32
+		for n, b := range w.draw(r, int64(draws.Below(uint64(r.sources))), 0, &draws).blows {
+			w.world.Rehearse(b, number+uint64(n))
+		}
+	}
+}
+
+// awaitProcesses lets those come back that an earlier incident has hit besides a leader.
+func (w *watch) awaitProcesses() {
+	for began := w.now(); w.err == nil && w.now().Sub(began) < 2*w.reacts && w.join(w.world.Outlooks(0)).Short; {
+		w.advance(time.Second)
+	}
+}

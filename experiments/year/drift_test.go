@@ -1,0 +1,33 @@
+package year_test
+
+import (
+	"math"
+	"testing"
+
+	"nines/experiments/year"
+)
+
+// Each zone fails 12 times a year. After the first outage all pods are in one zone, so half of
+// the outages take them all, for 6 minutes. A daily release spreads them again.
+func TestPodsStayWhereAZoneDroveThem(t *testing.T) {
+	t.Parallel()
+	const zones = `
+sites: {a: 0, b: 0}
+systems: {web: {kind: service, machines: 2, deploy: {start: 20s, readiness: 5s, pre-stop: 5s}}}
+load: {users: {calls: web, open: 2/s}}
+faults: {zone: {crash: a, life: exponential(30d), repair: 30m}, other: {crash: b, life: exponential(30d), repair: 30m}}
+`
+	bad := func(settings ...string) year.Estimate {
+		s, err := year.New(scenario(t, zones, settings...), year.Options{Seed: 1, Work: year.WorkMin})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return s.Result(0.95).BadMinutes
+	}
+	if drifted := bad(); drifted.Low > 74 || drifted.High < 74 {
+		t.Errorf("%+v bad minutes, want about 74", drifted)
+	}
+	if spread := bad("faults.daily={release: web, every: 1d, for: 5m}"); math.Abs(spread.Value-12) > 10 {
+		t.Errorf("with releases %+v bad minutes, want about 12", spread)
+	}
+}
