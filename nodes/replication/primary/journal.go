@@ -26,6 +26,14 @@ const (
 	writes change = iota
 	comparesAndSets
 	appends
+
+	// The others are not those of clients, and have no id.
+	deletes      // the keys up to a hash, which is in key; value is the time, and old is 1 if it is silent
+	beginsEmpty  // the log of a store that has lost its former one; value is the time
+	loadsValue   // for a restore that follows; old is the id of the write
+	loadsElement // the same of an append
+	loadsNothing // the same of a comparison that found another value
+	restores     // the data to what so many entries before it load; key is the Scope
 )
 
 func (e *entry) fold(d *sim.Digest) {

@@ -107,6 +107,10 @@ func (m *Member) hear(from nodes.ID, message nodes.Message) {
 		m.hearBackup(from, message)
 	case fenced:
 		m.obey(v.promised)
+	case Fetch:
+		m.copy(m.env.Request())
+	case Restore:
+		m.restore(v)
 	default:
 		panic(fmt.Sprintf("primary: unknown message %T from %d", message, from))
 	}
@@ -163,8 +167,10 @@ func (m *Member) stepDown() {
 func (m *Member) apply() {
 	for m.applied < min(m.commit, m.durable) {
 		m.applied++
-		if m.entries[m.applied-1].id != 0 {
+		if e := &m.entries[m.applied-1]; e.id != 0 {
 			m.state.apply(m.entries[:m.applied])
+		} else if e.change >= deletes {
+			m.state.amend(m.entries[:m.applied])
 		}
 	}
 }
@@ -189,6 +195,9 @@ func (m *Member) drop(index uint64) {
 
 // found tells a client what it may see of a key: a list, if something was appended.
 func (m *Member) found(r pendingRead) nodes.Message {
+	if m.state.damage != 0 && m.state.lacks(r.first(), r.many) {
+		return gone
+	}
 	if r.many != nil {
 		return m.foundMany(r.many)
 	}

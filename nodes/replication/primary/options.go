@@ -100,6 +100,13 @@ type Options struct {
 	// a busy or a batching shipper does; nil is no time.
 	Lag dist.Distribution
 
+	// Operator returns the machine that gets an Alarm while data is missing; nil is nobody.
+	Operator func() nodes.ID
+	// Founded tells whether the store has ever served, as the configuration of a new machine
+	// says whether it founds a store or joins one. If it has, a primary without a log serves
+	// nothing until a Restore. nil: it serves an empty store.
+	Founded func() bool
+
 	// Acts is called when a member has acted as the primary, by a heartbeat or an
 	// answer to a client, and when it is deposed: whoever looks for two primaries
 	// at one time must look then. It must not act on the world; it may be nil.

@@ -26,6 +26,8 @@ type reign struct {
 	reads   []pendingRead  // that wait for the opening entry
 	matches []uint64       // of the peers, where reached sorts them
 	entered []sim.Time     // when it took each entry, from the opening one; only with InSync
+
+	restoring uint64 // index of the last entry of its latest restore
 }
 
 // peer is a backup as the primary sees it.
@@ -50,6 +52,14 @@ type pendingRead struct {
 	request nodes.Request
 }
 
+// first returns the first key that is read.
+func (r pendingRead) first() uint64 {
+	if r.many != nil {
+		return r.many[0]
+	}
+	return r.key
+}
+
 // promote makes the member the primary of an epoch that it has won. It begins
 // with an entry that says nothing: once that is acknowledged, so is all that
 // earlier primaries have left, and clients may see it. Heartbeat 0 announces it at
@@ -66,7 +76,7 @@ func (m *Member) promote(e Epoch) {
 	for id := range m.env.Peers() {
 		m.peers = append(m.peers, peer{id: id, next: m.opening})
 	}
-	m.enter(entry{epoch: e})
+	m.enter(m.openingEntry(e))
 	m.sendBeat()
 }
 
@@ -133,6 +143,9 @@ func (m *Member) sendBeat() {
 	m.beats.Reset(m.options.Interval - max(0, late))
 	m.mark = m.durable
 	m.acts()
+	if m.state.damage != 0 {
+		m.callOperator()
+	}
 }
 
 // acts lets those look who are interested in whether two act as primary.
@@ -154,10 +167,15 @@ func (m *Member) enter(e entry) {
 		}
 		m.settle()
 		m.release(index)
-		if m.options.Fallback > 0 && m.commit < m.durable && !m.degrading.Armed() {
-			m.degrading.Reset(m.options.Fallback)
-		}
+		m.awaitBackups()
 	})
+}
+
+// awaitBackups begins the time after which the primary falls back.
+func (m *Member) awaitBackups() {
+	if m.options.Fallback > 0 && m.commit < m.durable && !m.degrading.Armed() {
+		m.degrading.Reset(m.options.Fallback)
+	}
 }
 
 // release ships an entry, after the shipper's lag if there is one. Entries
@@ -253,7 +271,12 @@ func (m *Member) settle() {
 		m.env.Tell(Promotion, 0)
 	}
 	m.commit = target
+	damage := m.state.damage
 	m.apply()
+	if m.state.damage != damage {
+		m.callOperator()
+		m.acts()
+	}
 	m.acknowledge()
 }
 
@@ -268,6 +291,8 @@ func (m *Member) acknowledge() {
 	for settled < len(m.writes) && m.writes[settled].index <= m.commit {
 		if w := &m.writes[settled]; serves && m.state.mismatches[w.index] {
 			w.request.Reply(m.env, mismatch)
+		} else if serves && m.state.rejected != nil && m.state.rejected[w.index] {
+			w.request.Reply(m.env, gone)
 		} else {
 			w.request.Reply(m.env, done)
 		}

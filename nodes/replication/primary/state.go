@@ -10,6 +10,10 @@ type state struct {
 	lists      map[uint64][]ask.Value // of the keys to which something was appended since
 	mismatches map[uint64]bool        // indexes of comparisons that found another value
 	memory
+
+	damage    uint64          // index of the first deletion since the last restore; 0 is none
+	deletions []deletion      // from there on
+	rejected  map[uint64]bool // indexes of writes that found their keys missing
 }
 
 func newState(remembers int64) state {
@@ -24,32 +28,50 @@ func (s *state) clear() {
 	clear(s.last)
 	clear(s.lists)
 	clear(s.mismatches)
+	s.damage, s.deletions, s.rejected = 0, nil, nil
 	s.forget()
 }
 
 // apply does what the last of the entries says. If the operation is done already, the
-// entry has no effect and the same answer.
-func (s *state) apply(log []entry) {
+// entry has no effect and the same answer. apply tells whether this entry did the operation.
+func (s *state) apply(log []entry) (did bool) {
 	index := uint64(len(log))
 	e := &log[index-1]
+	if s.damage != 0 && s.lacks(e.key, e.more) {
+		s.reject(index)
+		return false
+	}
 	if first := s.remember(e, index); first != index {
 		if s.mismatches[first] {
 			s.mismatches[index] = true
 		}
-		return
+		return false
 	}
 	switch {
 	case e.change == appends:
-		s.lists[e.key] = append(s.list(log, e.key), ask.Value(e.value))
-		return
+		s.extend(log, e)
+		return true
 	case e.change == comparesAndSets && !s.holds(log, e.key, e.old):
 		s.mismatches[index] = true
-		return
+		return true
 	}
 	s.write(e.key, index)
 	for _, key := range e.more {
 		s.write(key, index)
 	}
+	return true
+}
+
+func (s *state) reject(index uint64) {
+	if s.rejected == nil {
+		s.rejected = make(map[uint64]bool)
+	}
+	s.rejected[index] = true
+}
+
+// extend appends the value of an entry to its key.
+func (s *state) extend(log []entry, e *entry) {
+	s.lists[e.key] = append(s.list(log, e.key), ask.Value(e.value))
 }
 
 // write replaces what a key holds by the value of an entry.

@@ -14,6 +14,10 @@ func (m *Member) change(r nodes.Request, e entry) {
 		m.refuse(r)
 		return
 	}
+	if m.state.damage != 0 && m.commit >= m.opening && m.state.lacks(e.key, e.more) {
+		r.Reply(m.env, gone)
+		return
+	}
 	if m.options.Refuse && !m.enoughInSync() {
 		r.Reply(m.env, register.Result{Outcome: register.Failed, Reason: "too few backups are in sync"})
 		return
