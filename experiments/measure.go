@@ -59,6 +59,9 @@ type Measure struct {
 	// after the last fault. A hunt applies it to every system of the kind, and gives a
 	// world more time if the verdict is Undecided.
 	Progress bool
+	// Complete tells that a run without a value may be worse than all others, so that an
+	// expectation is met only if every run has one.
+	Complete bool
 	// Once tells that a run has one length of time, so that a percentile is over the runs.
 	// With a percentile, Evaluate returns a Recovery.
 	Once bool

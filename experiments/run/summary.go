@@ -160,7 +160,11 @@ func (v *Variant) sumUp(runs []Run, how intervals, rare rarities) {
 	}
 	for _, x := range v.Scenario.Expectations {
 		i := v.metric(x.Expression.Text)
-		v.Expectations = append(v.Expectations, Expectation{x, judge(x, v.Metrics[i]), i})
+		status := judge(x, v.Metrics[i])
+		if status == Met && x.Expression.Measure.Complete && v.Metrics[i].Runs < int64(len(runs)) {
+			status = Undecided
+		}
+		v.Expectations = append(v.Expectations, Expectation{x, status, i})
 	}
 	// What a system computes exactly is not held against itself.
 	forms, own := v.Scenario.Closed(), len(v.Scenario.References)
