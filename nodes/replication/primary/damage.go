@@ -4,6 +4,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"time"
 
 	"nines/nodes/ask"
 	"nines/sim"
@@ -50,11 +51,20 @@ func (m *Member) Delete(share float64, silent bool) bool {
 // openingEntry returns the first entry of an epoch. A primary that finds no log in a store
 // that has served before does not pass the empty store off as the real one.
 func (m *Member) openingEntry(e Epoch) entry {
-	if len(m.entries) == 0 && m.options.Founded != nil && m.options.Founded() {
+	if m.isEmptied() {
 		return entry{epoch: e, change: beginsEmpty, value: uint64(m.env.Now())}
 	}
 	return entry{epoch: e}
 }
+
+// isEmptied tells whether this member has no log although the store has served before.
+func (m *Member) isEmptied() bool {
+	return len(m.entries) == 0 && m.options.Founded != nil && m.options.Founded()
+}
+
+// EmptiedWait is how much longer a member that has lost its log waits before it stands for
+// election, if Options.Founded is set. A member that still has data then comes first.
+const EmptiedWait = 2 * time.Second
 
 // amend does what the last entry says, which is not a client's.
 func (s *state) amend(log []entry) {

@@ -49,8 +49,11 @@ func (m *Member) eligible() bool {
 	return m.options.Candidates == nil || slices.Contains(m.options.Candidates, m.env.ID())
 }
 
-// deference is how long a member leaves the election to those who are preferred.
+// deference is how long a member leaves the election to those who are preferred, or have data.
 func (m *Member) deference() time.Duration {
+	if m.isEmptied() {
+		return EmptiedWait + 8*m.patience()
+	}
 	if m.options.Preferred == nil || slices.Contains(m.options.Preferred, m.env.ID()) {
 		return 0
 	}

@@ -2,6 +2,7 @@ package primary
 
 import (
 	"fmt"
+	"time"
 
 	"nines/nodes"
 	"nines/nodes/ask"
@@ -68,6 +69,10 @@ func (m *Member) awake() {
 	restarted := m.promised != Epoch{}
 	if restarted {
 		m.bind(m.options.Lease) // it may have answered a heartbeat just before it crashed
+	}
+	if m.isEmptied() { // it has forgotten which rounds there were, and must not use one again
+		m.seen = uint64(time.Duration(m.env.Monotonic()).Milliseconds())
+		return
 	}
 	if m.env.ID() == m.members[0] && m.lock == nil && (!restarted || m.options.Manual) {
 		m.stand()

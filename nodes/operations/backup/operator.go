@@ -1,0 +1,171 @@
+package backup
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"nines/nodes"
+	"nines/nodes/replication/primary"
+	"nines/sim"
+	"nines/sim/dist"
+)
+
+// Operator restores a store whose primary says that data is missing. It implements nodes.Protocol.
+type Operator struct {
+	options OperatorOptions
+	env     *nodes.Env
+	repairs map[primary.Alarm]*repair
+	due     sim.Time
+}
+
+// repair is the work on one damage.
+type repair struct {
+	*Operator
+	alarm      primary.Alarm
+	primary    nodes.ID // that raised it last
+	stalled    bool     // a source is silent; the next alarm is the time to try again
+	unreadable map[sim.Time]bool
+	data       *primary.Copy // that is ready to be loaded
+}
+
+// choice is an offer, and who made it.
+type choice struct {
+	offer
+	source nodes.ID
+	boot   uint64
+}
+
+// NewOperator returns an operator. It keeps nothing on a disk.
+func NewOperator(o OperatorOptions) *Operator {
+	return &Operator{options: o, repairs: make(map[primary.Alarm]*repair)}
+}
+
+// Start does nothing: the operator waits for an alarm.
+func (o *Operator) Start(env *nodes.Env) { o.env = env }
+
+// Due returns when the latest step that the operator has begun is over, by its clock.
+func (o *Operator) Due() sim.Time { return o.due }
+
+// Receive handles an alarm.
+func (o *Operator) Receive(env *nodes.Env, from nodes.ID, message nodes.Message) {
+	alarm, ok := message.(primary.Alarm)
+	if !ok {
+		return
+	}
+	r := o.repairs[alarm]
+	if r == nil {
+		r = &repair{Operator: o, alarm: alarm, unreadable: make(map[sim.Time]bool)}
+		o.repairs[alarm] = r
+		o.wait(o.detection(), func() { env.Tell(Begun, 0); r.inquire() })
+	}
+	switch r.primary = from; {
+	case r.data != nil:
+		r.load()
+	case r.stalled:
+		r.stalled = false
+		r.inquire()
+	}
+}
+
+// detection returns how long it takes from the first alarm until the restore begins.
+func (o *Operator) detection() time.Duration {
+	if o.options.After == nil {
+		return 0
+	}
+	s := o.env.Key("restore.after").At(0, uint64(len(o.repairs)))
+	return dist.Delay(o.options.After, &s)
+}
+
+func (o *Operator) wait(span time.Duration, then func()) {
+	o.due = max(o.due, o.env.Now().Add(span))
+	o.env.After(span, then)
+}
+
+// inquire asks all sources what they have.
+func (r *repair) inquire() {
+	var choices []choice
+	left, silent := len(r.options.Sources), false
+	for _, source := range r.options.Sources {
+		r.env.Call(source, inquiry{}, Timeout, func(reply nodes.Message, _ bool) {
+			c, answered := reply.(catalogue)
+			for _, o := range c.offers {
+				choices = append(choices, choice{o, source, c.boot})
+			}
+			if left, silent = left-1, silent || !answered; left == 0 {
+				slices.SortStableFunc(choices, better)
+				r.try(choices, silent)
+			}
+		})
+	}
+}
+
+// better puts newer data first, and then what takes less time.
+func better(a, b choice) int {
+	download := func(c choice) int {
+		if c.isSnapshot {
+			return 1
+		}
+		return 0
+	}
+	return cmp.Or(b.data.Compare(a.data), cmp.Compare(download(a), download(b)), cmp.Compare(b.base, a.base))
+}
+
+// try gets the first of some choices that can be read. The operator gives up only if every source
+// has said what it has.
+func (r *repair) try(choices []choice, silent bool) {
+	for len(choices) > 0 && choices[0].isSnapshot && r.unreadable[choices[0].base] {
+		choices = choices[1:]
+	}
+	if len(choices) == 0 {
+		if r.stalled = silent; !silent {
+			r.env.Tell(Failed, 0)
+		}
+		return
+	}
+	c := choices[0]
+	replay := func() {
+		span := time.Duration(dist.Saturate(r.options.Replay * float64(max(0, c.data.At.Sub(c.base)))))
+		r.work(c, span, func() { r.data = &c.data; r.load() })
+	}
+	if !c.isSnapshot {
+		replay()
+		return
+	}
+	r.work(c, r.options.Download, func() {
+		if !c.unreadable {
+			replay()
+			return
+		}
+		r.env.Tell(Unreadable, 0)
+		r.unreadable[c.base] = true
+		r.try(choices[1:], silent)
+	})
+}
+
+// work takes a step for which a source must run. If that has restarted meanwhile, or is
+// silent at the end, the restore begins again.
+func (r *repair) work(c choice, span time.Duration, done func()) {
+	r.wait(span, func() { r.confirm(c, probesMax, done) })
+}
+
+// probesMax is how often a source is asked, so that one lost message does not undo a download.
+const probesMax = 4
+
+func (r *repair) confirm(c choice, tries int64, done func()) {
+	r.due = max(r.due, r.env.Now().Add(Timeout))
+	r.env.Call(c.source, probe{}, Timeout, func(reply nodes.Message, ok bool) {
+		switch {
+		case reply == boot{c.boot}:
+			done()
+		case !ok && tries > 1:
+			r.confirm(c, tries-1, done)
+		default:
+			r.inquire()
+		}
+	})
+}
+
+func (r *repair) load() {
+	r.env.Send(r.primary, primary.Restore{Alarm: r.alarm, From: *r.data, Scope: r.options.Scope})
+}
