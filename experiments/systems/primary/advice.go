@@ -13,7 +13,7 @@ import (
 
 // Advice warns of times that are too short for the distances, and of fail-overs that cannot happen.
 func (o *options) Advice(s *experiments.Scenario) string {
-	return strings.TrimSpace(o.tooShort(s) + " " + cmp.Or(o.electingPair(), o.noSuccessor()))
+	return strings.TrimSpace(o.tooShort(s) + " " + cmp.Or(o.electingPair(), o.noSuccessor(), o.sharedFate(s)))
 }
 
 // electingPair warns of a pair that elects through a coordinator. People who know HDFS expect it

@@ -20,14 +20,15 @@ func measuresOfFailover() []*experiments.Measure {
 			Clause:  "the system SYSTEM lost VALUE writes that it had acknowledged",
 			Label:   "acknowledged writes that SYSTEM lost",
 			Example: "lost(store)",
-			Doc: "How many acknowledged writes were lost. A write is lost if it is not in the log of the primary at the end of the run. " +
+			Doc: "How many acknowledged writes were lost. A write is lost if it is not in the log of the primary at the end of the run, or was deleted and not restored. " +
 				"If too few machines are up at the end to elect a primary, the number is unknown."},
 		{Name: "rpo", Args: []experiments.Arg{measures.System, fault}, Unit: experiments.Span, Whole: true, Histories: true, Evaluate: recoveryPoint, Values: recoveryPoints,
 			Clause:  "the fault FAULT cost SYSTEM the last VALUE of its writes",
 			Label:   "age of the oldest lost write when FAULT struck SYSTEM",
 			Example: "rpo(store, crash)",
 			Doc: "How old the oldest lost write was when a fault struck. Its age is measured from its acknowledgement. An RPO, a recovery point objective, is a limit for it. " +
-				"It is 0s if the fault lost no writes. If the fault struck several times, the worst one counts."},
+				"It is 0s if the fault lost no writes. If the fault struck several times, the worst one counts. " +
+				"If a restore also drops writes from after the fault, the time up to the last of them is added. There is no value if data is still missing at the end: see restored."},
 		{Name: "failover", Args: []experiments.Arg{measures.System, fault, {Name: "step", Type: experiments.ArgText, Doc: "suspicion, decision, promotion or reroute"}}, Unit: experiments.Recovery, Whole: true,
 			Check: checkFailover, Evaluate: failoverSteps, Values: failoverTimes,
 			Clause:  "in SYSTEM, it took VALUE from FAULT to STEP",
@@ -63,9 +64,9 @@ func accountOf(o *experiments.Observation, system string) account { return o.Acc
 
 // lost returns the acknowledged writes that did not survive.
 func lost(o *experiments.Observation, system string) (lost history.History) {
-	kept := accountOf(o, system).kept
+	left := accountOf(o, system)
 	for _, op := range o.Asked(system) {
-		if op.Mutates() && op.Outcome == ask.OK && !kept[uint64(op.ID)] {
+		if op.Mutates() && op.Outcome == ask.OK && !left.has(&op) {
 			lost = append(lost, op)
 		}
 	}
@@ -74,20 +75,28 @@ func lost(o *experiments.Observation, system string) (lost history.History) {
 
 func lostWrites(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	system := args["system"]
-	return experiments.Quantity{Unit: experiments.Count, Num: int64(len(lost(o, system))), Missing: !accountOf(o, system).known}
+	count, left := int64(len(lost(o, system))), accountOf(o, system)
+	return experiments.Quantity{Unit: experiments.Count, Num: count, Missing: !left.known || left.damaged && count == 0}
 }
 
 // recoveryPoints returns one for each time that the fault struck.
 func recoveryPoints(o *experiments.Observation, args experiments.Arguments) (points []time.Duration) {
-	gone, since := lost(o, args["system"]), sim.Start
+	left, since := accountOf(o, args["system"]), sim.Start
+	if left.damaged {
+		return nil
+	}
+	gone, gaps := left.blame(lost(o, args["system"]))
 	for _, at := range measures.Strikes(o, args["fault"]) {
-		first := at.From
+		first, last := at.From, at.From
+		if i := left.repairOf(at); i >= 0 && gaps[i].To > 0 {
+			first, last = min(first, gaps[i].From), max(last, gaps[i].To)
+		}
 		for _, op := range gone {
 			if op.Return >= since {
 				first = min(first, op.Return)
 			}
 		}
-		points, since = append(points, at.From.Sub(first)), at.From
+		points, since = append(points, last.Sub(first)), at.From
 	}
 	return points
 }

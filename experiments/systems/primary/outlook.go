@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	protocol "nines/nodes/replication/primary"
 	"nines/sim"
 	"nines/sim/dist"
 )
@@ -23,13 +24,16 @@ func (s *store) Outlook(changed sim.Time) experiments.Outlook {
 	}
 	reacts := p.detector.longest(p.Interval) + 2*p.Interval + rounds*p.Patience + p.Lease + p.InSync + p.Fallback +
 		time.Duration(dist.Saturate(4*p.lag.Mean()))
+	if s.operator != nil {
+		reacts += protocol.EmptiedWait + 8*p.Patience
+	}
 	if p.MinBackups > 0 {
 		reacts += cmp.Or(p.MaxLag, 10*time.Second)
 	}
 	if r := &p.route; r.kind == "balancer" || r.kind == "dns" && r.by == "checks" {
 		reacts += time.Duration(r.threshold+1)*r.interval + r.timeout
 	}
-	o := experiments.Outlook{Until: changed.Add(reacts)}
+	o := experiments.Outlook{Until: s.repaired(changed).Add(reacts)}
 	if s.record != nil && s.rerouted > 0 {
 		o.Until = max(o.Until, s.rerouted.Add(p.route.ttl))
 	}

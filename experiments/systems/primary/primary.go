@@ -11,6 +11,7 @@ import (
 	"nines/experiments/systems/coordinator"
 	"nines/nodes"
 	"nines/nodes/detection"
+	"nines/nodes/operations/backup"
 	protocol "nines/nodes/replication/primary"
 	"nines/sim"
 	"nines/sim/dist"
@@ -28,10 +29,11 @@ func Kind() *experiments.System {
 		Differences: differences(),
 		Verbs:       protocol.Verbs,
 		Usual:       []string{"lost(%s)", "count(promotion, %s)", "count(split-brain, %s)"},
-		Events:      []*nodes.Event{protocol.Suspicion, mistake, protocol.Decision, protocol.Promotion, reroute, splitBrain, protocol.FellBack, protocol.Diverged},
-		Measures:    measuresOfFailover(),
-		Files:       files,
-		New:         func() experiments.Options { return new(options) },
+		Events: []*nodes.Event{protocol.Suspicion, mistake, protocol.Decision, protocol.Promotion, reroute, splitBrain, protocol.FellBack, protocol.Diverged,
+			damage, backup.Begun, backup.Unreadable, backup.Failed},
+		Measures: append(measuresOfFailover(), measuresOfRestores()...),
+		Files:    files,
+		New:      func() experiments.Options { return new(options) },
 	}
 }
 
@@ -54,11 +56,12 @@ type options struct {
 	route             route
 	failover, fencing bool
 	disk, lag         dist.Distribution
+	copies
 }
 
 func (o *options) Params() []param.Param {
 	d := &o.Defects
-	return []param.Param{
+	return append([]param.Param{
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines, by site; default: all machines of all sites"},
 		{Name: "ack", Value: param.OrCounts(param.Choice(&o.Ack, "none one all", protocol.AckNone, protocol.AckOne, protocol.AckAll), &o.acks), Default: "one", Idle: o.alone,
 			Doc: "how many backups must have a write on disk before the client gets its answer: none (asynchronous), one (semi-synchronous) or all (synchronous). " +
@@ -100,7 +103,7 @@ func (o *options) Params() []param.Param {
 			Doc: "a deliberate bug, which checks should find; volatile-votes: a crash erases votes; any-backup: voters accept a candidate whose log is behind theirs; " +
 				"unchecked-epochs: voters ignore that they have promised a later epoch; volatile-identities: a new primary does not know which operations are done; " +
 				"early-comparison: the primary compares values before earlier writes are done"},
-	}
+	}, o.copies.params()...)
 }
 
 // Deduplicates tells whether attempts of one operation are one to the store.
@@ -133,6 +136,9 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 		if err := coordinator.Check(s, o.elect); err != nil {
 			return "elect", err
 		}
+	}
+	if key, err := o.copies.check(); err != nil {
+		return key, err
 	}
 	return o.checkAcks(s)
 }

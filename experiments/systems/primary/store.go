@@ -7,6 +7,7 @@ import (
 	"nines/nodes/ask"
 	recipes "nines/nodes/coordination/coordinator"
 	"nines/nodes/disk"
+	"nines/nodes/operations/backup"
 	protocol "nines/nodes/replication/primary"
 	"nines/nodes/routing/dns"
 	"nines/sim"
@@ -31,6 +32,7 @@ type store struct {
 	parameters *options
 	rerouted   sim.Time // the route last changed; 0: it never did
 	lengths    []uint64 // of the members' logs, when Outlook last saw them running
+	restores
 }
 
 // Build adds the machines, and what leads clients to the primary.
@@ -50,6 +52,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	w.Cluster.SetMembers(s.All)
 	o.name(w, s.All, &s.options)
 	w.Cluster.Watch(s.watch)
+	s.addCopies()
 	return s.lead(&o.route)
 }
 
@@ -75,6 +78,8 @@ func (s *store) Hear(n nodes.Notice) {
 		}
 	case n.Event == protocol.Promotion:
 		s.promote(id, s.member(id).Epoch())
+	case n.Event == backup.Begun || n.Event == backup.Failed:
+		s.hearOperator(n.Event)
 	}
 	s.look()
 }
@@ -83,6 +88,9 @@ func (s *store) Hear(n nodes.Notice) {
 func (s *store) look() {
 	s.noteReign(s.led())
 	s.lookForTwo()
+	if s.exposed {
+		s.lookForDamage()
+	}
 }
 
 // watch notes what machines cannot tell: that they crash, stand still or go on.
@@ -170,6 +178,10 @@ type account struct {
 	kept   map[uint64]bool  // ids of the writes in the log that survives
 	known  bool             // which log that is
 	reigns []measure.Window // in which there was a running primary
+
+	parts   map[protocol.Part]bool // in the place of kept, if data was ever damaged
+	damaged bool                   // it still is
+	repairs []repair
 }
 
 // Account returns which writes have survived: those in the log of the latest
@@ -191,6 +203,7 @@ func (s *store) Account() any {
 		}
 	}
 	left := account{kept: make(map[uint64]bool), reigns: s.reigns}
+	s.accountForDamage(&left, best)
 	if best != nil {
 		left.known = reigns || s.options.Elects(up, s.All)
 		for _, id := range best.Writes() {

@@ -1,0 +1,203 @@
+package primary
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/param"
+	"nines/nodes/operations/backup"
+	protocol "nines/nodes/replication/primary"
+	"nines/sim"
+	"nines/sim/dist"
+)
+
+// The roles of the machines of a store that has an archive or a delayed replica.
+const (
+	roleReplica = "replica"
+	roleArchive = "archive"
+	roleDelayed = "delayed"
+)
+
+// copies are the parameters of what protects data from mistakes, and of how it is brought back.
+type copies struct {
+	archive *archive
+	delayed *delayed
+	restore *restore // nil: the defaults
+	apart   string   // the site with the fewest replicas
+}
+
+func (c *copies) params() []param.Param {
+	return []param.Param{
+		{Name: "archive", Value: param.MaybeGroup(&c.archive, "every"),
+			Doc: "a machine, SYSTEM.archive, that takes snapshots of the data and can keep the log. Data is restored from it after the fault delete, or after all replicas have lost their disks. SYSTEM.replica then names the other machines. Default: none"},
+		{Name: "delayed", Value: param.MaybeGroup(&c.delayed, "by"),
+			Doc: "a replica, SYSTEM.delayed, that receives the log once in each heartbeat and applies it late. Until it has applied a deletion, the data is restored from it without a download. It does not vote, acknowledge or serve. Default: none"},
+		{Name: "restore", Value: param.MaybeGroup(&c.restore, "after"), Idle: param.Unless(c.any, "there is neither an archive nor a delayed replica"),
+			Doc: "how data is restored from the archive or the delayed replica; default: as the defaults of its keys say"},
+	}
+}
+
+func (c *copies) any() bool { return c.archive != nil || c.delayed != nil }
+
+// siting says where a machine stands.
+type siting struct{ word, site string }
+
+func (s *siting) param() param.Param {
+	return param.Param{Name: "at", Value: param.WordOrSite(&s.word, &s.site, "apart"), Default: "apart", Doc: "its site; apart: the last of the sites with the fewest replicas"}
+}
+
+type archive struct {
+	backup.ArchiveOptions
+	siting
+	size, bandwidth int64
+}
+
+func (a *archive) Params() []param.Param {
+	const year = 365 * param.Day
+	return []param.Param{
+		{Name: "every", Value: param.Duration(&a.Every, 100*time.Millisecond, year), Default: "24h", Doc: "time from the beginning of a snapshot to that of the next; the hour is drawn for each run"},
+		{Name: "takes", Value: param.Duration(&a.Takes, 0, year), Default: "0s", Doc: "time from the beginning of a snapshot until it can be used. It has the data of its beginning. A deletion or the loss of the store during this time spoils it"},
+		{Name: "keep", Value: param.Duration(&a.Keep, 100*time.Millisecond, 10*year), Default: "7d", Doc: "how long a complete snapshot is kept"},
+		{Name: "unreadable", Value: param.Share(&a.Unreadable), Default: "0%", Doc: "share of the snapshots that cannot be read. That shows only after the download; then the one before is tried"},
+		{Name: "log", Value: param.Duration(&a.Log, time.Millisecond, year),
+			Doc: "time between two shipments of the log to the archive. A restore replays the log from a snapshot up to the point just before the deletion. Default: the log is not kept"},
+		{Name: "size", Value: param.Size(&a.size), Default: "100GB", Doc: "size of a snapshot"},
+		{Name: "bandwidth", Value: param.Bandwidth(&a.bandwidth), Default: "100MB/s", Doc: "speed at which a snapshot is downloaded and loaded"},
+		a.param(),
+	}
+}
+
+// download returns how long it takes to get one snapshot.
+func (a *archive) download() time.Duration {
+	return time.Duration(dist.Saturate(float64(a.size) / float64(a.bandwidth) * 1e9))
+}
+
+type delayed struct {
+	by time.Duration
+	siting
+}
+
+func (d *delayed) Params() []param.Param {
+	return []param.Param{
+		{Name: "by", Value: param.Duration(&d.by, time.Millisecond, 365*param.Day), Default: "1h", Doc: "how long it keeps an entry of the log before it applies it"},
+		d.param(),
+	}
+}
+
+type restore struct{ backup.OperatorOptions }
+
+func (r *restore) Params() []param.Param {
+	return []param.Param{
+		{Name: "after", Value: param.Times(&r.After), Default: "15m",
+			Doc: "time until people have noticed the damage and begin the restore. It counts from the deletion, or from the election of a primary that has no data"},
+		{Name: "replay", Value: param.Share(&r.Replay), Default: "5%", Doc: "time to replay the log, as a share of the time in which it was written; with 5%, the log of an hour takes 3 minutes"},
+		{Name: "keys", Value: param.Choice(&r.Scope, "all deleted", protocol.Everything, protocol.Deleted), Default: "all",
+			Doc: "all: the whole store goes back in time, and writes since the deletion are lost; deleted: only the deleted keys are copied back, and later writes stay"},
+	}
+}
+
+// operator returns how a restore is done.
+func (c *copies) operator() backup.OperatorOptions {
+	r := c.restore
+	if r == nil {
+		r = new(restore)
+		param.Set(r, "{}")
+	}
+	o := r.OperatorOptions
+	if c.archive != nil {
+		o.Download = c.archive.download()
+	}
+	return o
+}
+
+// overlapMax is how many snapshots may be under way at one time.
+const overlapMax = 10
+
+// check returns what is wrong with the parameters together.
+func (c *copies) check() (key string, err error) {
+	switch a, text := c.archive, sim.FormatDuration; {
+	case a == nil:
+	case a.Keep < a.Every:
+		return "archive.keep", fmt.Errorf("a snapshot would be erased before the next one is complete: keep it for at least %s, the value of every", text(a.Every))
+	case a.Takes > overlapMax*a.Every:
+		return "archive.takes", fmt.Errorf("more than %d snapshots would be under way at one time: every must be at least %s", overlapMax, text(a.Takes/overlapMax))
+	case a.Log >= a.Every:
+		return "archive.log", fmt.Errorf("the log must be shipped more often than snapshots are taken, which is every %s", text(a.Every))
+	case a.bandwidth <= 0 || a.download() > 365*param.Day:
+		return "archive.bandwidth", fmt.Errorf("the download of a snapshot would take more than a year")
+	}
+	return "", nil
+}
+
+// Place finds the site for copies that are to be apart from the replicas.
+func (o *options) Place(sites []experiments.Site, _ []experiments.Zone) {
+	placed, fewest := o.Placement, int64(-1)
+	if placed.Replicas == nil {
+		placed.Replicas = sites
+	}
+	for _, site := range sites {
+		if n := placed.At(site.Name); fewest < 0 || n <= fewest {
+			o.apart, fewest = site.Name, n
+		}
+	}
+}
+
+func (c *copies) place(s siting) []experiments.Site {
+	if s.site == "" {
+		s.site = c.apart
+	}
+	return []experiments.Site{{Name: s.site, Machines: 1}}
+}
+
+// Roles names the machines that keep copies, and the others. A store without copies has no roles.
+func (c *copies) Roles() (roles []experiments.Role) {
+	if c.any() {
+		roles = append(roles, experiments.Role{Name: roleReplica})
+	}
+	if c.archive != nil {
+		roles = append(roles, experiments.Role{Name: roleArchive, Places: c.place(c.archive.siting)})
+	}
+	if c.delayed != nil {
+		roles = append(roles, experiments.Role{Name: roleDelayed, Places: c.place(c.delayed.siting)})
+	}
+	return roles
+}
+
+// keepsCopies tells whether a machine is the archive or the delayed replica.
+func (c *copies) keepsCopies(system, machine string) bool {
+	return c.archive != nil && machine == system+"."+roleArchive+"1" || c.delayed != nil && machine == system+"."+roleDelayed+"1"
+}
+
+// sharedFate warns of a fault that is aimed at the replicas' disks and takes the copies along.
+func (o *options) sharedFate(s *experiments.Scenario) string {
+	for _, f := range s.Faults {
+		if !o.any() || f.Kind.Name != "amnesia" || f.Target.Each || f.Target.Rolling {
+			continue
+		}
+		for _, g := range f.Target.Groups {
+			if p := s.System(g.Name); p != nil && p.Options.Places() == &o.Placement && g.Fixed() {
+				return fmt.Sprintf("the fault %s also erases the archive and the delayed replica, because they belong to %s. To spare them, aim it at %[2]s.replica.", f.Name, g.Name)
+			}
+		}
+	}
+	return ""
+}
+
+// Specialize adds to the usual measures whether the data came back. A run that ends without
+// its data has no RPO, and must not be left out of a judgement.
+func (o *options) Specialize(kind experiments.System) *experiments.System {
+	if !o.any() {
+		return &kind
+	}
+	kind.Usual = append([]string{"restored(%s)"}, kind.Usual...)
+	kind.Measures = slices.Clone(kind.Measures)
+	for i, m := range kind.Measures {
+		if strict := *m; m.Name == "lost" || m.Name == "rpo" {
+			strict.Complete = true
+			kind.Measures[i] = &strict
+		}
+	}
+	return &kind
+}

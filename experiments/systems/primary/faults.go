@@ -1,0 +1,77 @@
+package primary
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"nines/experiments"
+	"nines/experiments/param"
+	"nines/nodes"
+)
+
+// Faults returns those that only a store with a primary has.
+func Faults() []*experiments.FaultKind {
+	return []*experiments.FaultKind{{
+		Name: "delete", Instant: true, Target: "a system of kind primary", Example: "{delete: store, share: 30%, at: 10s}",
+		New: func() param.Grouped { return new(deletion) },
+		Doc: "Somebody deletes data by mistake. The primary obeys, and replication copies the deletion to all backups. " +
+			"Only an archive or a delayed replica brings the data back. The fault hits nobody if there is no primary at that time.",
+	}}
+}
+
+type deletion struct {
+	share  float64
+	silent bool
+}
+
+func (d *deletion) Params() []param.Param {
+	return []param.Param{
+		{Name: "share", Value: param.Share(&d.share), Default: "100%", Doc: "the chance of each key to be deleted"},
+		{Name: "silent", Value: param.Bool(&d.silent), Default: "false",
+			Doc: "false: operations on deleted keys fail until the restore, as after DROP TABLE; true: they succeed and find the keys empty, as after DELETE without WHERE"},
+	}
+}
+
+// Check refuses a deletion of nothing.
+func (d *deletion) Check(*experiments.Scenario) (string, error) {
+	if d.share == 0 {
+		return "share", fmt.Errorf("a share of 0%% deletes nothing")
+	}
+	return "", nil
+}
+
+// CheckTarget refuses a name that is not that of a store with a primary.
+func (*deletion) CheckTarget(s *experiments.Scenario, name string) error {
+	for _, p := range s.Systems {
+		if _, ok := p.Options.(*options); ok && (name == p.Name || name == p.Name+".leader") {
+			return nil
+		}
+	}
+	return fmt.Errorf("%q is no system of kind primary: a deletion hits the data of a whole store", cmp.Or(name, "all"))
+}
+
+func (d *deletion) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nodes.ID) experiments.Strike {
+	hit := false
+	for _, built := range w.Systems {
+		if s, ok := built.Instance.(interface{ self() *store }); ok &&
+			slices.ContainsFunc(built.Instance.Members(), func(id nodes.ID) bool { return slices.Contains(targets[0], id) }) {
+			hit = s.self().delete(d) || hit
+		}
+	}
+	if !hit {
+		return experiments.Missed()
+	}
+	return experiments.Strike{}
+}
+
+// self returns the store, also from behind a route.
+func (s *store) self() *store { return s }
+
+// delete gives the command to the primary.
+func (s *store) delete(d *deletion) bool {
+	if s.exposed = true; s.damage == nil && s.deleted == 0 {
+		s.deleted = s.World.Engine.Now()
+	}
+	return s.led() && s.member(s.promoted).Delete(d.share, d.silent)
+}

@@ -1,0 +1,100 @@
+package primary
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/measures"
+	protocol "nines/nodes/replication/primary"
+	"nines/sim"
+	"nines/workloads/history"
+	"nines/workloads/measure"
+)
+
+// measuresOfRestores are those of whether and when missing data came back.
+func measuresOfRestores() []*experiments.Measure {
+	return []*experiments.Measure{
+		{Name: "restored", Args: []experiments.Arg{measures.System}, Unit: experiments.Judgement, Whole: true, Evaluate: restored,
+			Example: "restored(store)",
+			Doc: "Whether the store got its data back after each deletion, and after each loss of all disks. It is violated if there was no readable copy. " +
+				"It is undecided if the restore is not over at the end of the run, or if no primary can be elected then. How much the restore left out is told by lost and rpo."},
+		{Name: "restore-time", Args: []experiments.Arg{measures.System, {Name: "fault", Type: experiments.ArgFault}}, Unit: experiments.Recovery, Whole: true,
+			Evaluate: restoreSpells,
+			Values: func(o *experiments.Observation, args experiments.Arguments) []time.Duration {
+				return measures.Ended(restoreSpells(o, args))
+			},
+			Clause:  "SYSTEM had its data back VALUE after FAULT",
+			Label:   "time from FAULT until SYSTEM has its data back",
+			Example: "restore-time(store, oops)",
+			Doc: "The median time from a fault that destroys data until the store serves the restored data: detection, download and replay. " +
+				"Unlike rto, it does not end when clients are served from other keys or from empty ones. Data that is not back at the end counts as taking longer than was observed."},
+	}
+}
+
+func restored(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	system := args["system"]
+	left, q := accountOf(o, system), experiments.Quantity{Unit: experiments.Judgement}
+	switch last := len(left.repairs) - 1; {
+	case !left.damaged && left.known:
+		q.Verdict = experiments.Holds
+	case !left.damaged || last < 0:
+	case left.repairs[last].failed:
+		q.Verdict, q.Reason = experiments.Violated, fmt.Sprintf("%s has lacked data since %v, and no readable copy from before that was left", system, left.repairs[last].from)
+	case !o.Scenario.System(system).Options.(*options).any():
+		q.Verdict, q.Reason = experiments.Violated, fmt.Sprintf("%s has lacked data since %v, and has neither an archive nor a delayed replica", system, left.repairs[last].from)
+	}
+	return q
+}
+
+// restoreSpells has one for each strike after which data was missing, or nobody could tell.
+func restoreSpells(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	left, q := accountOf(o, args["system"]), experiments.Quantity{Unit: experiments.Recovery}
+	for _, at := range measures.Strikes(o, args["fault"]) {
+		switch i := left.repairOf(at); {
+		case i >= 0:
+			to := left.repairs[i].to
+			q.Spells = append(q.Spells, experiments.Spell{Length: min(to, o.End).Sub(at.From), Ended: to != sim.Never})
+		case !left.known && at.Next == sim.Never:
+			q.Spells = append(q.Spells, experiments.Spell{Length: o.End.Sub(at.From)})
+		}
+	}
+	return q
+}
+
+// repairOf returns the index of the first period with missing data that is not over at a
+// strike, and begins before the next one, and not by a later deletion; -1 if there is none.
+func (a *account) repairOf(at measures.Strike) int {
+	return slices.IndexFunc(a.repairs, func(r repair) bool { return r.to > at.From && r.from <= at.Next && r.deleted <= at.From })
+}
+
+// has tells whether a write has survived.
+func (a *account) has(op *history.Op) bool {
+	if a.parts == nil {
+		return a.kept[uint64(op.ID)]
+	}
+	return holds(a.parts, op)
+}
+
+func holds(parts map[protocol.Part]bool, op *history.Op) bool {
+	lacks := func(key uint64) bool { return !parts[protocol.Part{Write: uint64(op.ID), Key: key}] }
+	return !lacks(op.Key) && !slices.ContainsFunc(op.More, lacks)
+}
+
+// blame returns for each restore when the first and the last of the writes that it left out
+// were acknowledged, and the lost writes that are no restore's.
+func (a *account) blame(lost history.History) (others history.History, gaps []measure.Window) {
+	gaps = make([]measure.Window, len(a.repairs))
+	for _, op := range lost {
+		switch i := slices.IndexFunc(a.repairs, func(r repair) bool { return op.Invoke <= r.to && !holds(r.parts, &op) }); {
+		case i < 0:
+			others = append(others, op)
+		case gaps[i].To == 0:
+			gaps[i] = measure.Window{From: op.Return, To: op.Return}
+		default:
+			gaps[i] = measure.Window{From: min(gaps[i].From, op.Return), To: max(gaps[i].To, op.Return)}
+		}
+	}
+	return others, gaps
+}

@@ -1,0 +1,114 @@
+package primary
+
+import (
+	"slices"
+
+	"nines/experiments"
+	"nines/nodes"
+	"nines/nodes/disk"
+	"nines/nodes/operations/backup"
+	protocol "nines/nodes/replication/primary"
+	"nines/sim"
+)
+
+var damage = &nodes.Event{Name: "damage", Noun: "period with missing data", Doc: "the store lacks data, after a deletion or the loss of all disks; it lasts until the data is restored"}
+
+// restores is what a store knows of its copies, and of the damage to its data.
+type restores struct {
+	keepers  []nodes.ID       // the archive and the delayed replica
+	operator *backup.Operator // nil without them
+	exposed  bool             // data can be missing
+
+	damage  *experiments.Occurrence // nil while nothing is missing
+	deleted sim.Time                // when a deletion was last commanded while nothing was missing
+	repairs []repair
+}
+
+// repair is one period with missing data.
+type repair struct {
+	from, to sim.Time // to is sim.Never until the data is back
+	deleted  sim.Time // when the deletion that began it was commanded; 0: it was none
+	failed   bool
+	parts    map[protocol.Part]bool // that the store had afterwards
+}
+
+// addCopies adds the machines that keep copies, and the operator, who is at no site.
+func (s *store) addCopies() {
+	p, w := s.parameters, s.World
+	if !p.any() {
+		return
+	}
+	add := func(role string, boot func() nodes.Protocol) {
+		s.keepers = append(s.keepers, w.AddRole(s.name, role, nodes.Spec{Boot: boot, Disk: &disk.Options{Model: disk.Syncing(p.disk)}})...)
+	}
+	members := backup.Store{Members: s.All, Pause: p.Interval}
+	if p.archive != nil {
+		o := p.archive.ArchiveOptions
+		o.Store = members
+		add(roleArchive, backup.Archive(o))
+	}
+	if p.delayed != nil {
+		add(roleDelayed, backup.Delayed(backup.DelayedOptions{Store: members, By: p.delayed.by}))
+	}
+	o := p.operator()
+	o.Sources = s.keepers
+	s.operator, s.exposed = backup.NewOperator(o), true
+	id := w.Cluster.Add(nodes.Spec{Name: s.name + ".operator", Site: experiments.Internet, Boot: func() nodes.Protocol { return s.operator }}).ID()
+	s.options.Operator = func() nodes.ID { return id }
+	s.options.Founded = func() bool { return s.latest != protocol.Epoch{} }
+}
+
+// Members returns the replicas, and then the machines that keep copies.
+func (s *store) Members() []nodes.ID {
+	if s.keepers == nil {
+		return s.All
+	}
+	return slices.Concat(s.All, s.keepers)
+}
+
+// lookForDamage begins or ends a period with missing data, by what the latest primary has.
+func (s *store) lookForDamage() {
+	m, now := s.member(s.promoted), s.World.Engine.Now()
+	switch {
+	case m == nil || !m.Leader():
+	case m.Damaged() && s.damage == nil:
+		s.damage = s.World.Begin(s.name, damage)
+		s.repairs = append(s.repairs, repair{from: now, to: sim.Never, deleted: s.deleted})
+		s.deleted = 0
+	case !m.Damaged() && s.damage != nil:
+		s.World.Over(s.damage)
+		r := &s.repairs[len(s.repairs)-1]
+		s.damage, r.to = nil, now
+		if s.World.Scenario.KeepsHistories() {
+			r.parts, _ = m.Holds()
+		}
+	}
+}
+
+// hearOperator notes that the restore has begun, or has failed.
+func (s *store) hearOperator(event *nodes.Event) {
+	if s.damage != nil {
+		s.repairs[len(s.repairs)-1].failed = event == backup.Failed
+	}
+}
+
+// accountForDamage says what is left of data that was deleted, or lost with all disks.
+func (s *store) accountForDamage(left *account, best *protocol.Member) {
+	left.repairs, left.damaged = s.repairs, s.damage != nil
+	if s.exposed && best != nil {
+		left.parts, left.damaged = best.Holds()
+	}
+}
+
+// repaired returns when a restore has got as far as it can, if that is after a change.
+func (s *store) repaired(changed sim.Time) sim.Time {
+	if s.operator == nil || len(s.repairs) == 0 {
+		return changed
+	}
+	last := s.repairs[len(s.repairs)-1]
+	if s.damage == nil {
+		return max(changed, last.to)
+	}
+	// An inquiry may be under way, and the next one waits for an alarm.
+	return max(changed, s.operator.Due()).Add(2*backup.Timeout + s.parameters.Interval)
+}
