@@ -1,0 +1,76 @@
+title: Replicas are not backups
+conclusion: "A restore from the daily snapshot lost {snapshots: rpo(db, oops)} of writes and took {snapshots: restore-time(db, oops)}. With the log it lost {log: rpo(db, oops)} and took {log: restore-time(db, oops)}."
+lesson: |
+  A store has a primary and two more replicas. On the third day somebody drops
+  its table. The primary obeys, and a few milliseconds later both replicas have
+  done the same. Replication protects against machines that fail, and not against
+  commands that are wrong. Only an older copy helps:
+
+      snapshot         snapshot           deletion  noticed         serves again
+      ─┬──────┬────────┬──────┬──────────────✗─────────┬────────┬──────┬─►
+       └ 2 h ─┘        └ 2 h ─┘                        download  replay
+                       ├─────── RPO ─────────┤├────────── RTO ─────────┤
+
+  The recovery point (RPO) says how much work is lost, and the recovery time
+  (RTO) how long the store is out of service. Here people need 30 minutes to
+  understand what has happened, and the download of 360 GB takes an hour.
+
+  replicas    has no copy. The data is gone for good.
+  snapshots   takes one each day, which can be used 2 hours after it began. On
+              average the last one is 12 + 2 hours old, and at worst 26.
+  unreadable  has the same snapshots, but nobody has ever tried one, and none can
+              be read. After seven downloads the operator gives up.
+  log         also ships the log to the archive every 5 minutes. The restore
+              replays it up to the point just before the deletion, so nothing is
+              lost. The replay makes the restore take longer.
+  delayed     has a replica that applies the log an hour late. It has not yet
+              applied the deletion, and needs no download. Set restore.after to
+              2h, and it is of no use.
+  fire        is log, but site A burns down with all replicas. New machines are
+              there after an hour. The log of the last minutes had not been
+              shipped. Set archive.at to A, and the copies burn too.
+
+  The load is thin and the heartbeats are slow, so that days take little time to
+  simulate.
+
+sites: {A: 3, B: 1}
+links: {default: 2ms}
+systems:
+  db:
+    kind: primary
+    replicas: {A: 3}
+    heartbeat: 5m
+    archive: {at: B, every: 24h, takes: 2h, size: 360GB, bandwidth: 100MB/s}
+    restore: {after: 30m}
+load:
+  users: {calls: db, open: 30/h, users: 1, reads: 20%, keys: uniform(100), deadline: 2s}
+faults:
+  oops: {delete: db, at: 50h}
+measure:
+  to: 60h
+  report:
+    - rpo(db, oops)
+    - restore-time(db, oops)
+    - lost(db)
+    - restored(db)
+study:
+  variants:
+    replicas: {systems.db.archive: ~, systems.db.restore: ~}
+    snapshots: {}
+    unreadable: {systems.db.archive.unreadable: 100%}
+    log: {systems.db.archive.log: 5m}
+    delayed: {systems.db.delayed: {at: B, by: 1h}}
+    fire: {systems.db.archive.log: 5m, faults.oops: {delete: ~, amnesia: A, for: 1h}}
+  replications: 10
+  primary: rpo(db, oops)
+expect:
+  replicas: [not restored(db)]
+  snapshots: [restored(db), "rpo(db, oops) >= 2h", "rpo(db, oops) <= 26h", "restore-time(db, oops) = 90m ± 1m"]
+  unreadable: [not restored(db)]
+  log: [restored(db), "lost(db) = 0", "restore-time(db, oops) >= 95m"]
+  delayed: [restored(db), "lost(db) = 0", "restore-time(db, oops) <= 35m"]
+  fire: [restored(db), "rpo(db, oops) <= 5m"]
+figures:
+  - {kind: bars, y: "rpo(db, oops)", by: variant, variants: [snapshots, log, delayed, fire], title: How much work is lost}
+  - {kind: bars, y: "restore-time(db, oops)", by: variant, variants: [snapshots, log, delayed, fire], title: How long the data is away}
+  - {kind: timeline, y: yield(users), by: variant, variants: [replicas, snapshots, delayed], bucket: 30m, title: What users get}
