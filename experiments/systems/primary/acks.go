@@ -66,7 +66,7 @@ func (o *options) checkAcks(s *experiments.Scenario) (string, error) {
 func (o *options) name(w *experiments.World, members []nodes.ID, into *protocol.Options) {
 	chosen := func(text string) []nodes.ID {
 		names, _ := o.own(w.Scenario, text) // it was checked
-		return slices.DeleteFunc(slices.Clone(members), func(id nodes.ID) bool { return !slices.Contains(names, w.Cluster.Node(id).Name()) })
+		return slices.DeleteFunc(slices.Sorted(slices.Values(members)), func(id nodes.ID) bool { return !slices.Contains(names, w.Cluster.Node(id).Name()) })
 	}
 	for _, g := range o.acks {
 		into.Groups = append(into.Groups, protocol.Group{Members: chosen(g.Name), Backups: g.Options})

@@ -22,12 +22,12 @@ func measuresOfFailover() []*experiments.Measure {
 			Example: "lost(store)",
 			Doc: "How many acknowledged writes were lost. A write is lost if it is not in the log of the primary at the end of the run, or was deleted and not restored. " +
 				"If too few machines are up at the end to elect a primary, the number is unknown."},
-		{Name: "rpo", Args: []experiments.Arg{measures.System, fault}, Unit: experiments.Span, Whole: true, Histories: true, Evaluate: recoveryPoint, Values: recoveryPoints,
+		{Name: "rpo", Args: []experiments.Arg{measures.System, fault, measures.Percentile}, Unit: experiments.Span, Whole: true, Once: true, Histories: true, Evaluate: recoveryPoint, Values: recoveryPoints,
 			Clause:  "the fault FAULT cost SYSTEM the last VALUE of its writes",
 			Label:   "age of the oldest lost write when FAULT struck SYSTEM",
 			Example: "rpo(store, crash)",
 			Doc: "How old the oldest lost write was when a fault struck. Its age is measured from its acknowledgement. An RPO, a recovery point objective, is a limit for it. " +
-				"It is 0s if the fault lost no writes. If the fault struck several times, the worst one counts. " +
+				"It is 0s if the fault lost no writes. If the fault struck several times, the worst one counts. A percentile is over the runs. " +
 				"If a restore also drops writes from after the fault, the time up to the last of them is added. There is no value if data is still missing at the end: see restored."},
 		{Name: "failover", Args: []experiments.Arg{measures.System, fault, {Name: "step", Type: experiments.ArgText, Doc: "suspicion, decision, promotion or reroute"}}, Unit: experiments.Recovery, Whole: true,
 			Check: checkFailover, Evaluate: failoverSteps, Values: failoverTimes,
@@ -106,7 +106,14 @@ func recoveryPoint(o *experiments.Observation, args experiments.Arguments) exper
 	for _, point := range recoveryPoints(o, args) {
 		q.Num, q.Missing = max(q.Num, int64(point)), !accountOf(o, args["system"]).known
 	}
-	return q
+	if args["percentile"] == "" {
+		return q
+	}
+	spells := experiments.Quantity{Unit: experiments.Recovery}
+	if !q.Missing {
+		spells.Spells = []experiments.Spell{{Length: q.Duration(), Ended: true}}
+	}
+	return spells
 }
 
 // failoverSteps looks for the first time after each strike that the step was

@@ -32,6 +32,19 @@ type repair struct {
 	parts    map[protocol.Part]bool // that the store had afterwards
 }
 
+// addReplicas adds the members, in the order in which their sites are written.
+func (o *options) addReplicas(w *experiments.World, name string, spec nodes.Spec) []nodes.ID {
+	if !o.any() {
+		return w.AddMachines(name, o.Replicas, spec)
+	}
+	place := func(id nodes.ID) int {
+		return slices.IndexFunc(o.Replicas, func(site experiments.Site) bool { return site.Name == w.Cluster.Node(id).Site() })
+	}
+	all := w.AddRole(name, roleReplica, spec)
+	slices.SortStableFunc(all, func(a, b nodes.ID) int { return place(a) - place(b) })
+	return all
+}
+
 // addCopies adds the machines that keep copies, and the operator, who is at no site.
 func (s *store) addCopies() {
 	p, w := s.parameters, s.World

@@ -44,7 +44,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 			return recipes.NewLock(coordinator.Dial(w, o.elect, env), "/"+name, changed)
 		}
 	}
-	s.All = w.AddMachines(name, o.Replicas, nodes.Spec{
+	s.All = o.addReplicas(w, name, nodes.Spec{
 		Boot: func() nodes.Protocol { return protocol.New(s.options) },
 		Disk: &disk.Options{Model: disk.Syncing(o.disk)},
 	})
