@@ -112,6 +112,18 @@ func (c *copies) operator() backup.OperatorOptions {
 	return o
 }
 
+// usualRestore returns how long a restore can take from its beginning, if the first copy can be read.
+func (c *copies) usualRestore() time.Duration {
+	o, log := c.operator(), time.Duration(0)
+	if c.delayed != nil {
+		log = c.delayed.by
+	}
+	if a := c.archive; a != nil && a.Log > 0 {
+		log = max(log, a.Every+a.Takes)
+	}
+	return o.Download + time.Duration(dist.Saturate(o.Replay*float64(log)))
+}
+
 // overlapMax is how many snapshots may be under way at one time.
 const overlapMax = 10
 

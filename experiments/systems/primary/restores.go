@@ -122,6 +122,10 @@ func (s *store) repaired(changed sim.Time) sim.Time {
 	if s.damage == nil {
 		return max(changed, last.to)
 	}
+	due, chosen := s.operator.Due()
+	if !chosen {
+		due = due.Add(s.parameters.usualRestore())
+	}
 	// An inquiry may be under way, and the next one waits for an alarm.
-	return max(changed, s.operator.Due()).Add(2*backup.Timeout + s.parameters.Interval)
+	return max(changed, due).Add(backup.Patience + s.parameters.Interval)
 }

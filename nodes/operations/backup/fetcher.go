@@ -31,7 +31,7 @@ func (f *fetcher) ask(left int) {
 		f.env.After(f.store.pause(), func() { f.ask(len(f.store.Members)) })
 		return
 	}
-	f.env.Call(f.store.Members[f.next], primary.Fetch{}, Timeout, func(reply nodes.Message, _ bool) {
+	f.env.Call(f.store.Members[f.next], primary.Fetch{}, timeout, func(reply nodes.Message, _ bool) {
 		c, ok := reply.(primary.Copy)
 		if !ok {
 			f.next = (f.next + 1) % len(f.store.Members)

@@ -16,7 +16,9 @@ type Operator struct {
 	options OperatorOptions
 	env     *nodes.Env
 	repairs map[primary.Alarm]*repair
-	due     sim.Time
+
+	undetected   int64    // damages whose restore has not begun
+	begins, ends sim.Time // of the latest restore
 }
 
 // repair is the work on one damage.
@@ -44,8 +46,10 @@ func NewOperator(o OperatorOptions) *Operator {
 // Start does nothing: the operator waits for an alarm.
 func (o *Operator) Start(env *nodes.Env) { o.env = env }
 
-// Due returns when the latest step that the operator has begun is over, by its clock.
-func (o *Operator) Due() sim.Time { return o.due }
+// Due returns when the work that the operator has begun will have changed the store at the latest, if no
+// source fails. It is for experiments, and knows which snapshots are unreadable. If chosen is
+// false, a restore only begins at that time.
+func (o *Operator) Due() (at sim.Time, chosen bool) { return max(o.begins, o.ends), o.undetected == 0 }
 
 // Receive handles an alarm.
 func (o *Operator) Receive(env *nodes.Env, from nodes.ID, message nodes.Message) {
@@ -57,7 +61,7 @@ func (o *Operator) Receive(env *nodes.Env, from nodes.ID, message nodes.Message)
 	if r == nil {
 		r = &repair{Operator: o, alarm: alarm, unreadable: make(map[sim.Time]bool)}
 		o.repairs[alarm] = r
-		o.wait(o.detection(), func() { env.Tell(Begun, 0); r.inquire() })
+		r.detect()
 	}
 	switch r.primary = from; {
 	case r.data != nil:
@@ -77,9 +81,15 @@ func (o *Operator) detection() time.Duration {
 	return dist.Delay(o.options.After, &s)
 }
 
-func (o *Operator) wait(span time.Duration, then func()) {
-	o.due = max(o.due, o.env.Now().Add(span))
-	o.env.After(span, then)
+func (r *repair) detect() {
+	span := r.detection()
+	r.undetected++
+	r.begins = max(r.begins, r.env.Now().Add(span))
+	r.env.After(span, func() {
+		r.undetected--
+		r.env.Tell(Begun, 0)
+		r.inquire()
+	})
 }
 
 // inquire asks all sources what they have.
@@ -87,7 +97,7 @@ func (r *repair) inquire() {
 	var choices []choice
 	left, silent := len(r.options.Sources), false
 	for _, source := range r.options.Sources {
-		r.env.Call(source, inquiry{}, Timeout, func(reply nodes.Message, _ bool) {
+		r.env.Call(source, inquiry{}, timeout, func(reply nodes.Message, _ bool) {
 			c, answered := reply.(catalogue)
 			for _, o := range c.offers {
 				choices = append(choices, choice{o, source, c.boot})
@@ -123,11 +133,9 @@ func (r *repair) try(choices []choice, silent bool) {
 		}
 		return
 	}
+	r.ends = max(r.ends, r.env.Now().Add(r.foresee(choices)))
 	c := choices[0]
-	replay := func() {
-		span := time.Duration(dist.Saturate(r.options.Replay * float64(max(0, c.data.At.Sub(c.base)))))
-		r.work(c, span, func() { r.data = &c.data; r.load() })
-	}
+	replay := func() { r.work(c, r.replayTime(c), func() { r.data = &c.data; r.load() }) }
 	if !c.isSnapshot {
 		replay()
 		return
@@ -143,18 +151,37 @@ func (r *repair) try(choices []choice, silent bool) {
 	})
 }
 
+func (r *repair) replayTime(c choice) time.Duration {
+	return time.Duration(dist.Saturate(r.options.Replay * float64(max(0, c.data.At.Sub(c.base)))))
+}
+
+// foresee returns how long it takes until one of some choices is ready; 0 if none ever is. Only Due may depend on it.
+func (r *repair) foresee(choices []choice) (span time.Duration) {
+	for _, c := range choices {
+		if c.isSnapshot {
+			span += r.options.Download
+		}
+		if !c.unreadable {
+			return span + r.replayTime(c)
+		}
+	}
+	return 0
+}
+
 // work takes a step for which a source must run. If that has restarted meanwhile, or is
 // silent at the end, the restore begins again.
 func (r *repair) work(c choice, span time.Duration, done func()) {
-	r.wait(span, func() { r.confirm(c, probesMax, done) })
+	r.env.After(span, func() { r.confirm(c, probesMax, done) })
 }
 
 // probesMax is how often a source is asked, so that one lost message does not undo a download.
 const probesMax = 4
 
+// Patience is how long the operator needs at most to turn from a silent source to another.
+const Patience = (probesMax + 2) * timeout
+
 func (r *repair) confirm(c choice, tries int64, done func()) {
-	r.due = max(r.due, r.env.Now().Add(Timeout))
-	r.env.Call(c.source, probe{}, Timeout, func(reply nodes.Message, ok bool) {
+	r.env.Call(c.source, probe{}, timeout, func(reply nodes.Message, ok bool) {
 		switch {
 		case reply == boot{c.boot}:
 			done()

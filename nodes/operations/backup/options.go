@@ -40,8 +40,8 @@ type OperatorOptions struct {
 	Scope    primary.Scope
 }
 
-// Timeout is how long the machines of this package wait for an answer.
-const Timeout = 5 * time.Second
+// timeout is how long the machines of this package wait for an answer.
+const timeout = 5 * time.Second
 
 // What an operator tells.
 var (
