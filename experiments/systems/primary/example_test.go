@@ -13,5 +13,5 @@ func ExampleKind() {
 	registry := scenariotest.Registry(primary.Kind())
 	fmt.Println(registry.Shipped(experiments.Lessons))
 	// Output:
-	// [failover github-2018 heartbeat regions split-brain]
+	// [failover github-2018 heartbeat regions restore split-brain]
 }

@@ -1,7 +1,7 @@
 title: Replicas are not backups
-conclusion: "A restore from the daily snapshot lost {snapshots: rpo(db, oops)} of writes and took {snapshots: restore-time(db, oops)}. With the log it lost {log: rpo(db, oops)} and took {log: restore-time(db, oops)}."
+conclusion: "The replicas copied the deletion. A restore from daily snapshots lost {snapshots: rpo(db, oops)} of writes. One with the log lost {log: lost(db)} writes, and took {log: restore-time(db, oops)}."
 lesson: |
-  A store has a primary and two more replicas. On the third day somebody drops
+  A store has a primary and two more replicas. On the second day somebody drops
   its table. The primary obeys, and a few milliseconds later both replicas have
   done the same. Replication protects against machines that fail, and not against
   commands that are wrong. Only an older copy helps:
@@ -13,7 +13,7 @@ lesson: |
 
   The recovery point (RPO) says how much work is lost, and the recovery time
   (RTO) how long the store is out of service. Here people need 30 minutes to
-  understand what has happened, and the download of 360 GB takes an hour.
+  understand what has happened, and the download of 720 GB takes an hour.
 
   replicas    has no copy. The data is gone for good.
   snapshots   takes one each day, which can be used 2 hours after it began. On
@@ -23,12 +23,17 @@ lesson: |
   log         also ships the log to the archive every 5 minutes. The restore
               replays it up to the point just before the deletion, so nothing is
               lost. The replay makes the restore take longer.
-  delayed     has a replica that applies the log an hour late. It has not yet
+  delayed     has a replica that applies the log 2 hours late. It has not yet
               applied the deletion, and needs no download. Set restore.after to
-              2h, and it is of no use.
+              3h, and it is of no use.
+  part        is log, but only a third of the keys are deleted. Users go on
+              writing to the others. The restore takes the whole store back in
+              time, and so it destroys these writes.
+  merge       is part, but only the deleted keys are copied back.
   fire        is log, but site A burns down with all replicas. New machines are
-              there after an hour. The log of the last minutes had not been
-              shipped. Set archive.at to A, and the copies burn too.
+              there after an hour, and wait four heartbeats for a primary. The
+              log of the last minutes had not been shipped.
+  same-site   is fire, but the archive and a delayed replica stand at A too.
 
   The load is thin and the heartbeats are slow, so that days take little time to
   simulate.
@@ -39,15 +44,15 @@ systems:
   db:
     kind: primary
     replicas: {A: 3}
-    heartbeat: 5m
-    archive: {at: B, every: 24h, takes: 2h, size: 360GB, bandwidth: 100MB/s}
+    heartbeat: 10m
+    archive: {at: B, every: 24h, takes: 2h, size: 720GB, bandwidth: 200MB/s}
     restore: {after: 30m}
 load:
-  users: {calls: db, open: 30/h, users: 1, reads: 20%, keys: uniform(100), deadline: 2s}
+  users: {calls: db, open: 20/h, users: 1, reads: 20%, keys: uniform(100), deadline: 2s}
 faults:
-  oops: {delete: db, at: 50h}
+  oops: {delete: db, at: 28h}
 measure:
-  to: 60h
+  to: 38h
   report:
     - rpo(db, oops)
     - restore-time(db, oops)
@@ -59,18 +64,24 @@ study:
     snapshots: {}
     unreadable: {systems.db.archive.unreadable: 100%}
     log: {systems.db.archive.log: 5m}
-    delayed: {systems.db.delayed: {at: B, by: 1h}}
+    delayed: {systems.db.delayed: {by: 2h}}
+    part: {systems.db.archive.log: 5m, faults.oops.share: 33%}
+    merge: {systems.db.archive.log: 5m, faults.oops.share: 33%, systems.db.restore.keys: deleted}
     fire: {systems.db.archive.log: 5m, faults.oops: {delete: ~, amnesia: A, for: 1h}}
-  replications: 10
+    same-site: {systems.db: {archive: {at: A, log: 5m}, delayed: {at: A}}, faults.oops: {delete: ~, amnesia: A, for: 1h}}
+  replications: 8
   primary: rpo(db, oops)
 expect:
   replicas: [not restored(db)]
   snapshots: [restored(db), "rpo(db, oops) >= 2h", "rpo(db, oops) <= 26h", "restore-time(db, oops) = 90m ± 1m"]
   unreadable: [not restored(db)]
-  log: [restored(db), "lost(db) = 0", "restore-time(db, oops) >= 95m"]
+  log: [restored(db), "lost(db) = 0", "restore-time(db, oops) >= 91m"]
   delayed: [restored(db), "lost(db) = 0", "restore-time(db, oops) <= 35m"]
+  part: [restored(db), "lost(db) >= 10"]
+  merge: [restored(db), "lost(db) = 0"]
+  same-site: [not restored(db)]
   fire: [restored(db), "rpo(db, oops) <= 5m"]
 figures:
-  - {kind: bars, y: "rpo(db, oops)", by: variant, variants: [snapshots, log, delayed, fire], title: How much work is lost}
+  - {kind: bars, y: "rpo(db, oops)", by: variant, variants: [snapshots, log, delayed, part, merge, fire], title: How much work is lost}
   - {kind: bars, y: "restore-time(db, oops)", by: variant, variants: [snapshots, log, delayed, fire], title: How long the data is away}
   - {kind: timeline, y: yield(users), by: variant, variants: [replicas, snapshots, delayed], bucket: 30m, title: What users get}
