@@ -93,6 +93,7 @@ func differences() []experiments.Difference {
 		{Product: redis, Text: "It replicates asynchronously (ack: none). Sentinels are processes of their own, which vote after down-after-milliseconds, 30s by default. Here the backups vote, so one master and one replica need hear: all-reachable."},
 		{Product: redis, Text: "A master without persistence that restarts quickly comes back empty, and empties its replicas. Here each machine has a log on disk, and a restarted primary needs a new election."},
 		{Product: postgres, Text: "It is asynchronous by default (ack: none), and never fails over by itself (failover: false). Patroni adds a lock that expires, as elect does. Its primary needs no votes and stays when all backups are gone: set hear: all-reachable, or the primary steps down."},
+		{Product: postgres, Text: "Its base backups and archived WAL are archive and archive.log, and recovery_min_apply_delay is delayed.by. A point-in-time recovery fails if the archive ends before the target. Here it stops at the end of the archive, and lost counts the rest."},
 		{Product: "HDFS", Text: "Its two name nodes keep their log on separate journal nodes, so one can take over alone. With elect, the holder of the lock still needs the votes of the other machines."},
 		{Product: "Akka", Text: "Its phi detector approximates the normal distribution by a logistic curve, and has a fixed acceptable pause, 3s in a cluster. Here the pause follows from the time-out: set detector.pause."},
 	}

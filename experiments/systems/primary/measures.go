@@ -23,8 +23,8 @@ func measuresOfFailover() []*experiments.Measure {
 			Doc: "How many acknowledged writes were lost. A write is lost if it is not in the log of the primary at the end of the run, or was deleted and not restored. " +
 				"If too few machines are up at the end to elect a primary, the number is unknown."},
 		{Name: "rpo", Args: []experiments.Arg{measures.System, fault, measures.Percentile}, Unit: experiments.Span, Whole: true, Once: true, Histories: true, Evaluate: recoveryPoint, Values: recoveryPoints,
-			Clause:  "the fault FAULT cost SYSTEM the last VALUE of its writes",
-			Label:   "age of the oldest lost write when FAULT struck SYSTEM",
+			Clause:  "the PERCENTILE span of the writes that FAULT cost SYSTEM was VALUE",
+			Label:   "PERCENTILE age of the oldest lost write when FAULT struck SYSTEM",
 			Example: "rpo(store, crash)",
 			Doc: "How old the oldest lost write was when a fault struck. Its age is measured from its acknowledgement. An RPO, a recovery point objective, is a limit for it. " +
 				"It is 0s if the fault lost no writes. If the fault struck several times, the worst one counts. A percentile is over the runs. " +

@@ -25,7 +25,7 @@ func measuresOfRestores() []*experiments.Measure {
 			Values: func(o *experiments.Observation, args experiments.Arguments) []time.Duration {
 				return measures.Ended(restoreSpells(o, args))
 			},
-			Clause:  "SYSTEM had its data back VALUE after FAULT",
+			Clause:  "the data of SYSTEM was back VALUE after FAULT",
 			Label:   "time from FAULT until SYSTEM has its data back",
 			Example: "restore-time(store, oops)",
 			Doc: "The median time from a fault that destroys data until the store serves the restored data: detection, download and replay. " +
@@ -37,16 +37,25 @@ func restored(o *experiments.Observation, args experiments.Arguments) experiment
 	system := args["system"]
 	left, q := accountOf(o, system), experiments.Quantity{Unit: experiments.Judgement}
 	switch last := len(left.repairs) - 1; {
+	case left.emptied > 0:
+		q.Verdict, q.Reason = experiments.Violated, uncopied(system, left.emptied)
 	case !left.damaged && left.known:
 		q.Verdict = experiments.Holds
 	case !left.damaged || last < 0:
 	case left.repairs[last].failed:
-		q.Verdict, q.Reason = experiments.Violated, fmt.Sprintf("%s has lacked data since %v, and no readable copy from before that was left", system, left.repairs[last].from)
+		q.Verdict, q.Reason = experiments.Violated, fmt.Sprintf("%s has lacked data since %s, and no readable copy from before that was left", system, roughly(left.repairs[last].from))
 	case !o.Scenario.System(system).Options.(*options).any():
-		q.Verdict, q.Reason = experiments.Violated, fmt.Sprintf("%s has lacked data since %v, and has neither an archive nor a delayed replica", system, left.repairs[last].from)
+		q.Verdict, q.Reason = experiments.Violated, uncopied(system, left.repairs[last].from)
 	}
 	return q
 }
+
+func uncopied(system string, since sim.Time) string {
+	return fmt.Sprintf("%s has lacked data since %s, and has neither an archive nor a delayed replica", system, roughly(since))
+}
+
+// roughly prints a time in whole seconds.
+func roughly(t sim.Time) string { return sim.FormatDuration(time.Duration(t).Truncate(time.Second)) }
 
 // restoreSpells has one for each strike after which data was missing, or nobody could tell.
 func restoreSpells(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
@@ -56,7 +65,7 @@ func restoreSpells(o *experiments.Observation, args experiments.Arguments) exper
 		case i >= 0:
 			to := left.repairs[i].to
 			q.Spells = append(q.Spells, experiments.Spell{Length: min(to, o.End).Sub(at.From), Ended: to != sim.Never})
-		case !left.known && at.Next == sim.Never:
+		case !left.known && at.Next == sim.Never, left.emptied > at.From && left.emptied <= at.Next:
 			q.Spells = append(q.Spells, experiments.Spell{Length: o.End.Sub(at.From)})
 		}
 	}

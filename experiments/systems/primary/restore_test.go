@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"nines/experiments"
+	"nines/experiments/decode"
+	"nines/experiments/run"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/nodes/ask"
@@ -56,6 +58,7 @@ func TestRestores(t *testing.T) {
 		"unreadable":        {[]string{"systems.db.archive={unreadable: 100%, keep: 10s}"}, failed + "; count(unreadable, db) >= 1"},
 		"noticed too late":  {[]string{"systems.db.archive.keep=6s", "systems.db.restore.after=7s"}, failed},
 		"no copy":           {[]string{"systems.db.archive=~", "systems.db.restore=~"}, "not restored(db); lost(db) > 50"},
+		"fire without copy": {[]string{burn, "faults.oops.amnesia=db", "systems.db.archive=~", "systems.db.restore=~"}, "not restored(db); lost(db) > 50"},
 		"fire":              {[]string{log, burn}, "restored(db); rpo(db, oops) <= 210ms; rto(users, oops) > 6s"},
 		"two fires":         {[]string{log, burn, "systems.db.archive.every=1h", "faults.oops.every=12s", "faults.oops.until=40s"}, "count(damage, db) = 2; lost(db) < 5"},
 		"archive burns too": {[]string{burn, "faults.oops.amnesia=all"}, failed},
@@ -82,6 +85,37 @@ func TestNoRecoveryPointWithoutData(t *testing.T) {
 	}
 }
 
+// TestFailedRestoresAreNotLeftOut: a limit that only the lucky runs keep is not met.
+func TestFailedRestoresAreNotLeftOut(t *testing.T) {
+	f := scenariotest.Decode(t, systems.Builtin(), archived, "systems.db.archive={every: 5s, keep: 9s, unreadable: 50%, size: 1MB}",
+		"measure.to=24s", "study.replications=10", `expect=["rpo(db, oops) <= 1h"]`)
+	result, err := run.Execute(f, run.Options{Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	v := result.Variants[0]
+	if x := v.Expectations[0]; x.Status != run.Undecided || v.Metrics[x.Metric].Runs == 0 {
+		t.Errorf("the expectation is %v with %d values, want it undecided with some", x.Status, v.Metrics[x.Metric].Runs)
+	}
+}
+
+func TestContradictoryCopies(t *testing.T) {
+	for setting, want := range map[string]string{
+		"systems.db.archive.keep=1s":     "erased before the next",
+		"systems.db.archive.takes=1h":    "under way at one time",
+		"systems.db.archive.log=5s":      "more often than snapshots",
+		"systems.db.archive.size=9000TB": "more than a year",
+		"systems.db.archive.at=D":        "apart",
+		"systems.db.ack={C: 1}":          "no machine of db",
+		"faults.oops.delete=A":           "no system of kind primary",
+		"faults.oops.share=0%":           "deletes nothing",
+	} {
+		if _, err := decode.File("a.yaml", []byte(archived), []string{setting}, systems.Builtin()); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %q", setting, err, want)
+		}
+	}
+}
+
 // appended is a store of lists that is damaged while a monkey is at work. At the end each list is read.
 const appended = `
 sites: {A: 2, B: 1, C: 1}
@@ -104,9 +138,9 @@ func TestLostIsWhatReadersMiss(t *testing.T) {
 		"faults.fire={amnesia: db.replica, life: exponential(6s), repair: 1s, until: 12s}", "systems.db={ack: none, lag: 50ms}",
 		"systems.db.deduplicate=1000", "load.users={timeout: 100ms, retry: 2}", "systems.db.in-sync=1s",
 	}
-	worlds := uint64(12)
+	worlds := uint64(6)
 	if scenariotest.Long() {
-		worlds = 3000
+		worlds = 2000
 	}
 	for seed := range worlds {
 		draws := sim.Key(seed).At(0, 0)

@@ -21,6 +21,7 @@ type restores struct {
 
 	damage  *experiments.Occurrence // nil while nothing is missing
 	deleted sim.Time                // when a deletion was last commanded while nothing was missing
+	emptied sim.Time                // when a store without copies first began again with no data; 0: never
 	repairs []repair
 }
 
@@ -107,7 +108,7 @@ func (s *store) hearOperator(event *nodes.Event) {
 
 // accountForDamage says what is left of data that was deleted, or lost with all disks.
 func (s *store) accountForDamage(left *account, best *protocol.Member) {
-	left.repairs, left.damaged = s.repairs, s.damage != nil
+	left.repairs, left.damaged, left.emptied = s.repairs, s.damage != nil, s.emptied
 	if s.exposed && best != nil {
 		left.parts, left.damaged = best.Holds()
 	}

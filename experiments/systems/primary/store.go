@@ -129,7 +129,9 @@ func (s *store) noteReign(led bool) {
 // promote notes who serves, and lets the name stand for it, if that is left to
 // the primary.
 func (s *store) promote(id nodes.ID, epoch protocol.Epoch) {
-	s.promoted = id
+	if s.promoted = id; s.operator == nil && s.emptied == 0 && s.latest != (protocol.Epoch{}) && s.member(id).BeganLog() {
+		s.emptied = s.World.Engine.Now()
+	}
 	if epoch.Compare(s.latest) > 0 {
 		s.latest = epoch
 	}
@@ -182,6 +184,7 @@ type account struct {
 	parts   map[protocol.Part]bool // in the place of kept, if data was ever damaged
 	damaged bool                   // it still is
 	repairs []repair
+	emptied sim.Time // see restores
 }
 
 // Account returns which writes have survived: those in the log of the latest

@@ -8,6 +8,7 @@ import (
 
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/dist"
 )
 
 // deletion is a mistake that has removed some keys, as its entry has it.
@@ -39,7 +40,7 @@ func (m *Member) Delete(share float64, silent bool) bool {
 	}
 	e := entry{epoch: m.epoch, change: deletes, key: math.MaxUint64, value: uint64(m.env.Now())}
 	if share < 1 {
-		e.key = uint64(share*(1<<63)) << 1
+		e.key = uint64(dist.Saturate(share*(1<<63))) << 1
 	}
 	if silent {
 		e.old = 1

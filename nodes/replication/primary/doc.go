@@ -93,6 +93,12 @@
 // with an empty entry; when that is acknowledged so is all before it, and only
 // then clients may see it.
 //
+// # Deletions and restores
+//
+// Member.Delete removes keys by mistake, and the backups follow. A Fetch gets a Copy of the data,
+// and a Restore loads one. Both the deletion and the restore are entries of the log. Package
+// operations/backup has the machines that keep copies and decide which to load.
+//
 // # The smallest program
 //
 //	boot := func() nodes.Protocol { return primary.New(primary.Options{}) }

@@ -174,3 +174,6 @@ func (m *Member) Damaged() bool { return m.state.damage != 0 }
 func (c Copy) IntactSince(earlier Copy) bool {
 	return !slices.ContainsFunc(c.entries[len(earlier.entries):], func(e entry) bool { return e.change == deletes })
 }
+
+// BeganLog tells whether this member has written the first entry of its log in the present epoch.
+func (m *Member) BeganLog() bool { return len(m.entries) > 0 && m.entries[0].epoch == m.promised }
