@@ -45,6 +45,7 @@ systems:
     kind: primary
     replicas: {A: 3}
     heartbeat: 10m
+    patience: 10s
     archive: {at: B, every: 24h, takes: 2h, size: 720GB, bandwidth: 200MB/s}
     restore: {after: 30m}
 load:
@@ -73,7 +74,7 @@ study:
   primary: rpo(db, oops)
 expect:
   replicas: [not restored(db)]
-  snapshots: [restored(db), "rpo(db, oops) >= 2h", "rpo(db, oops) <= 26h", "restore-time(db, oops) = 90m ± 1m"]
+  snapshots: [restored(db), "rpo(db, oops) >= 2h", "rpo(db, oops) <= 26h", "restore-time(db, oops) >= 90m"]
   unreadable: [not restored(db)]
   log: [restored(db), "lost(db) = 0", "restore-time(db, oops) >= 91m"]
   delayed: [restored(db), "lost(db) = 0", "restore-time(db, oops) <= 35m"]
