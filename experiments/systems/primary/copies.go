@@ -131,6 +131,8 @@ const overlapMax = 10
 func (c *copies) check() (key string, err error) {
 	switch a, text := c.archive, sim.FormatDuration; {
 	case a == nil:
+	case a.Keep < a.Every && a.Keep == 7*param.Day: // the default, which has no place in the file
+		return "archive.every", fmt.Errorf("a snapshot would be erased after 7d, before the next one is complete: set keep to at least %s", text(a.Every))
 	case a.Keep < a.Every:
 		return "archive.keep", fmt.Errorf("a snapshot would be erased before the next one is complete: keep it for at least %s, the value of every", text(a.Every))
 	case a.Takes > overlapMax*a.Every:

@@ -120,8 +120,8 @@ func (s *store) repaired(changed sim.Time) sim.Time {
 		return changed
 	}
 	last := s.repairs[len(s.repairs)-1]
-	if s.damage == nil {
-		return max(changed, last.to)
+	if s.damage == nil { // a long restore is watched in long steps, and one of them must lie after its end
+		return max(changed, last.to.Add(last.to.Sub(last.from)/4))
 	}
 	due, chosen := s.operator.Due()
 	if !chosen {
