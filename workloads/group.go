@@ -32,7 +32,7 @@ type Group struct {
 
 // draws are the keys of the group's random choices. Each is addressed by the
 // cause of the operation that it is for, so that no choice shifts another.
-type draws struct{ gap, user, verb, key, think sim.Key }
+type draws struct{ gap, user, verb, key, think, slow sim.Key }
 
 // closed is a client that waits for its answers.
 type closed struct {
@@ -89,7 +89,7 @@ func Start(e *sim.Engine, c *nodes.Cluster, number, groups uint64, l Load) *Grou
 	g.journal.Expect(l.Expected())
 	g.draws = draws{
 		gap: e.Key("load.gap", entity), user: e.Key("load.user", entity), verb: e.Key("load.kind", entity),
-		key: e.Key("load.key", entity), think: e.Key("load.think", entity),
+		key: e.Key("load.key", entity), think: e.Key("load.think", entity), slow: e.Key("load.slow", entity),
 	}
 	if len(l.Script) > 0 || slices.ContainsFunc(l.Asks, func(s Share) bool { return s.Verb.Takes("OLD") }) {
 		g.known = make(map[known]ask.Value)
@@ -225,6 +225,11 @@ func (g *Group) invoke(d *desk, o ask.Operation, asker ask.Asker) {
 		panic(&sim.LimitError{Limit: "operations of load " + g.load.Name, Max: OperationsMax, At: g.engine.Now()})
 	}
 	o.ID = ask.ID(begun*g.groups + g.number + 1)
+	o.Load, o.Priority = uint32(g.number+1), g.load.Priority
+	if g.load.Slow != nil {
+		s := g.draws.slow.At(g.engine.Cause(), 0)
+		o.Sending = dist.Delay(g.load.Slow, &s)
+	}
 	if o.Verb.Takes("NEW") {
 		o.Arg = ask.Value(o.ID)
 	}

@@ -25,6 +25,10 @@ type Load struct {
 	Patience time.Duration // for one machine, see ask.Habits
 	Policies ask.Policies  // around each operation
 
+	Priority ask.Priority      // of its operations
+	Slow     dist.Distribution // how long a client needs to send a request to a service; nil means no time
+	Flood    bool              // its clients are no users: nobody needs them to be served
+
 	// Backup makes the client of a system that is asked when an operation has failed; nil: none is.
 	Backup func(*nodes.Env, ask.Habits) *ask.Backup
 
@@ -142,6 +146,14 @@ func (l Load) few() bool {
 	s := sim.Key(0).At(0, 0)
 	return slices.ContainsFunc(l.Asks, func(s Share) bool { return s.Verb.Each != nil }) &&
 		(l.Keys == nil || int64(len(l.further(dist.Index(l.Keys, &s), &s))) < l.Touches-1)
+}
+
+// Sending returns the mean of Slow.
+func (l *Load) Sending() time.Duration {
+	if l.Slow == nil {
+		return 0
+	}
+	return time.Duration(dist.Saturate(l.Slow.Mean()))
 }
 
 // DemandBiased tells whether what the load offers depends on how it is served:

@@ -29,6 +29,7 @@ func (k *call) standIn() (*Operation, bool) {
 		return nil, false
 	}
 	o := k.asked.Attempt(max(backupAttempt, c.most), c.most)
+	o.Sending = 0 // the backup may be no service, and pass the operation on to one
 	return &o, c.Backup.Adapt == nil || c.Backup.Adapt(&o)
 }
 

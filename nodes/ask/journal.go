@@ -65,6 +65,7 @@ type Entry struct {
 	Outcome  Outcome
 	Ended    guard.Result // how the policies saw it end
 	Endpoint *Endpoint    // nil if it named none
+	Harvest  Harvest      // of its answer, if it Succeeded
 }
 
 // Succeeded tells whether the operation was answered OK, be it by a fallback.
@@ -179,7 +180,7 @@ func (j *Journal) end(number int, answer *Answer, result guard.Result) {
 	}
 	now := j.engine.Now()
 	e := &j.Entries[number]
-	e.Return, e.Outcome, e.Ended = now, answer.Outcome, result
+	e.Return, e.Outcome, e.Ended, e.Harvest = now, answer.Outcome, result, answer.harvest()
 	r := j.record(number)
 	if r == nil {
 		return

@@ -60,6 +60,10 @@ func (o Operation) Fold(d *sim.Digest) {
 	if o.Body != nil {
 		o.Body.Fold(d)
 	}
+	if o.Priority != 0 || o.Sending != 0 {
+		d.Word(uint64(o.Priority))
+		d.Word(uint64(o.Sending))
+	}
 }
 
 // Fold folds the request into the digest of a run.

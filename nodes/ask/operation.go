@@ -130,6 +130,10 @@ type Operation struct {
 	Endpoint *Endpoint // of a service that has several; nil: its first
 
 	Body *Transaction // of Transact and ListAppend; nil otherwise
+
+	Sending  time.Duration // that a slow client needs to send it to a service
+	Load     uint32        // tells the Clients of two loads apart; 0: it comes from none
+	Priority Priority
 }
 
 // Level is a consistency level. The store that does the operation defines it.
@@ -203,6 +207,8 @@ type Answer struct {
 	Declined bool `trace:"omitzero"`
 	// Strays is set by a Caller if one of its attempts may take effect besides, even later.
 	Strays bool `trace:"omitzero"`
+
+	Harvest Harvest // of an answer that a service has made of several
 
 	Hint   Hint    // of a refusal: whom to ask instead
 	Result Value   // of a verb that returns one

@@ -25,8 +25,7 @@
 // answer offers little during an outage, so that its yield hides the outage:
 // see workloads.Load.DemandBiased. User-uptime suffers less from that.
 //
-// Harvest, the share of the data that an answer reflects, is absent: the
-// operations of a history address one key each.
+// Yield does not ask how complete an answer is. Harvest does.
 //
 // # The smallest program
 //

@@ -42,6 +42,17 @@ func Yield(h []ask.Entry) (r Ratio) {
 	return r
 }
 
+// Harvest returns the mean share of their data that the successful operations got (Fox and
+// Brewer, HotOS 1999). Each counts as ask.HarvestWhole.
+func Harvest(h []ask.Entry) (r Ratio) {
+	for i := range h {
+		if h[i].Succeeded() {
+			r = r.Add(Ratio{h[i].Harvest.Share(), ask.HarvestWhole})
+		}
+	}
+	return r
+}
+
 // Series returns the yield over time: the window in so many buckets of one
 // length, each with the operations that were invoked in it. A bucket in which
 // nothing was offered has no value. The window must have an end.
