@@ -62,7 +62,7 @@ func (v *visit) proceed() {
 	v.open = 1 // a call that ends at once must not end the visit before the others have begun
 	for first := v.at; v.at < len(h.Calls) && (v.at == first || h.Parallel || h.Calls[v.at].WithPrevious); v.at++ {
 		d := &h.Calls[v.at]
-		if v.made = append(v.made, 0); v.skips(d) {
+		if v.made = append(v.made, 0); v.skips(d) || d.Optional && v.leavesOut(d) {
 			continue
 		}
 		v.call(v.at)
@@ -81,6 +81,27 @@ func (v *visit) skips(d *Dependency) bool {
 	draws := v.machine.draw("chance")
 	return draws.Float64() < d.Skipped
 }
+
+// leavesOut tells whether an optional call is switched off, and notes what the answer then lacks.
+func (v *visit) leavesOut(d *Dependency) bool {
+	m, times := v.machine, max(d.Times, 1)
+	if !m.door.degrades() {
+		return false
+	}
+	m.env.Tell(leftOut, times)
+	m.ledger.strained()
+	if d.Answers {
+		v.answer = standIn
+	}
+	if !d.Detached {
+		v.parts.Miss(times)
+		v.outcome = max(v.outcome, Degraded)
+	}
+	return true
+}
+
+// standIn takes the place of the answer to an optional call.
+var standIn = ask.Answer{Outcome: ask.OK, Degraded: true}
 
 // call asks a dependency for what the machine was asked for, or for an operation
 // of its own.
@@ -123,9 +144,13 @@ func (nobody) Answered(*ask.Caller, *ask.Operation, *ask.Answer) {}
 func (v *visit) Answered(by *ask.Caller, _ *ask.Operation, a *ask.Answer) {
 	i := slices.Index(v.handler.callers, by)
 	d := &v.handler.Calls[i]
+	if d.Optional && a.Outcome != ask.OK {
+		a = &standIn
+	}
 	if d.Answers {
 		v.answer = *a
 	}
+	v.parts.Add(a)
 	outcome := Uncalled
 	switch {
 	case a.Degraded:

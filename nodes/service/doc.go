@@ -31,6 +31,10 @@
 // than ShedAfter is Shed. With Cancel, a request whose sender has hung up is
 // dropped when its turn comes. LastFirst serves the newest first.
 //
+// Before the queue stand the limits of [Overload], in this order: a rate, the priority, and an
+// adaptive limit. An overloaded machine may also leave out its Optional calls. The answer then
+// has a lower harvest. A slow client holds a thread until its request has arrived.
+//
 // Health checks wait in the same queue, as HTTP probes of a busy server do. So a
 // machine that is overloaded fails them, and its balancer may take it out.
 //

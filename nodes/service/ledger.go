@@ -11,6 +11,11 @@ import (
 // true time. Make one with NewLedger and give it to all of them.
 type Ledger struct {
 	Visits []Visit // in order of arrival
+	Limits []Limit // one for each request that met an adaptive limit, in that order
+
+	// Strained is when a limit last turned a request away, or a call was left out. Drained is
+	// when a request last left a rate limit with much of its burst used up.
+	Strained, Drained sim.Time
 
 	engine  *sim.Engine
 	at      sim.Time // up to which area is made
@@ -30,6 +35,12 @@ type Visit struct {
 	Outcome Outcome
 
 	Endpoint uint16 // its place among Options.Endpoints
+}
+
+// Limit is the adaptive limit of a machine at an instant.
+type Limit struct {
+	At       sim.Time
+	Requests int64
 }
 
 // NewLedger returns an empty ledger.
@@ -85,6 +96,27 @@ func (l *Ledger) left(visit int, outcome Outcome) {
 	l.present--
 	l.stopWaiting(visit)
 	l.Visits[visit].Left, l.Visits[visit].Outcome = l.at, outcome
+	if outcome.TurnedAway() {
+		l.Strained = l.at
+	}
+}
+
+func (l *Ledger) met(limit int64) {
+	if l != nil {
+		l.Limits = append(l.Limits, Limit{l.engine.Now(), limit})
+	}
+}
+
+func (l *Ledger) strained() {
+	if l != nil {
+		l.Strained = l.engine.Now()
+	}
+}
+
+func (l *Ledger) drained() {
+	if l != nil {
+		l.Drained = l.engine.Now()
+	}
 }
 
 // crashed closes the entries of all who are on the machine.

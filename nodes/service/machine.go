@@ -25,6 +25,8 @@ type Machine struct {
 	free     *visit
 	sample   metrics.Sample
 	present  int64 // requests
+	buffered int64 // requests of slow clients that are not present yet
+	door     *door // nil: it lets all in
 }
 
 // New returns a machine. It panics on options that Validate refuses.
@@ -42,6 +44,7 @@ func (m *Machine) Start(env *nodes.Env) {
 		m.draw = env.Draw
 	}
 	m.station = ask.NewGate(env, m.options.station())
+	m.door = newDoor(m)
 	m.prepare()
 }
 
@@ -54,19 +57,30 @@ func (m *Machine) Crashed() {
 }
 
 // Idle tells whether the machine has answered every request that it got.
-func (m *Machine) Idle() bool { return m.present == 0 }
+func (m *Machine) Idle() bool { return m.present+m.buffered == 0 }
 
 // Receive takes a request, a health check or a scrape.
 func (m *Machine) Receive(env *nodes.Env, from nodes.ID, message nodes.Message) {
 	switch r := message.(type) {
 	case ask.Request:
-		m.station.Enter(m.visit(env.Request(), r))
+		if r.Sending > 0 && (m.options.Overload.Buffer || m.options.Threads == 0) {
+			m.buffer(env.Request(), r)
+		} else {
+			m.enter(m.visit(env.Request(), r))
+		}
 	case balancer.Probe:
 		m.station.Enter(&probe{m, env.Request()})
 	case metrics.Scrape:
 		env.Reply(m.sample)
 	default:
 		panic(fmt.Sprintf("service: unknown message %T from %d", message, from))
+	}
+}
+
+// enter lets a request wait for its turn, unless a limit turns it away.
+func (m *Machine) enter(v *visit) {
+	if m.door == nil || v.asked.Sending > 0 || m.door.admits(v) {
+		m.station.Enter(v)
 	}
 }
 
@@ -119,6 +133,10 @@ type visit struct {
 	open     int        // calls under way
 	outcome  Outcome    // so far
 	work     func()     // the method worked, bound once
+
+	parts  ask.Parts // of the answer
+	met    int64     // requests in progress when it had passed the door; 0: it has not
+	passed sim.Time  // when that was
 }
 
 // visit returns the visit of a request that has just come.
@@ -138,6 +156,10 @@ func (m *Machine) visit(request nodes.Request, r ask.Request) *visit {
 	}
 	route := m.route(r.Endpoint)
 	v.handler, v.made = &m.handlers[route], v.made[:0]
+	v.parts, v.met = ask.Parts{}, 0
+	if v.asked.Priority == 0 {
+		v.asked.Priority = v.handler.Priority
+	}
 	v.record = m.ledger.arrived(m.env.ID(), route)
 	return v
 }
@@ -156,7 +178,14 @@ func (v *visit) Entered(verdict bulkhead.Verdict) {
 	default:
 		v.holds = true
 		m.ledger.began(v.record)
-		v.begin()
+		if m.door != nil {
+			m.door.began(v)
+		}
+		if v.asked.Sending > 0 {
+			v.read()
+		} else {
+			v.begin()
+		}
 	}
 }
 
@@ -191,12 +220,16 @@ func (v *visit) end(outcome Outcome) {
 	m := v.machine
 	m.ledger.left(v.record, outcome)
 	m.present--
-	m.sample.Observe(m.env.Monotonic().Sub(v.came), !outcome.OK())
+	excused := outcome == Unread || outcome == Limited && !m.door.RateLimit.Faulty
+	m.sample.Observe(m.env.Monotonic().Sub(v.came), !outcome.OK() && !excused)
 	if outcome >= Rejected {
-		m.env.Tell(Events[outcome-Rejected], 1)
+		m.env.Tell(outcome.event(), 1)
+	}
+	if m.door != nil {
+		m.door.left(v, outcome)
 	}
 	if v.request.Called() {
-		v.request.Reply(m.env, Response{outcome, v.answer.Degraded || v.unasked(), v.answer.Mismatch, v.answer.Result, v.answer.List, v.declined})
+		v.request.Reply(m.env, Response{outcome, v.answer.Degraded || v.unasked(), v.answer.Mismatch, v.answer.Result, v.answer.List, v.declined, v.parts.Harvest(), excused})
 	}
 	v.release()
 	v.request = nodes.Request{}

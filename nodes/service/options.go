@@ -58,6 +58,8 @@ type Options struct {
 	// draw for the request, whichever of them has it.
 	Draw func(purpose string) sim.Stream
 
+	Overload Overload
+
 	Ledger *Ledger // of all machines of the service; nil keeps none
 }
 
@@ -72,6 +74,7 @@ type Endpoint struct {
 	Errors   float64
 	Calls    []Dependency // nil: those of the Options
 	Parallel bool
+	Priority ask.Priority // of requests that have none yet
 }
 
 // Dependency is a system that is asked for each request.
@@ -89,6 +92,7 @@ type Dependency struct {
 	Skipped      float64 // share of the requests, from 0 to 1, for which it is not asked
 	WithPrevious bool    // it is asked at the same time as the dependency before it
 	Detached     bool    // nobody waits for its answer, so no deadline ends it
+	Optional     bool    // the answer can do without it: it may fail, and Degrade leaves it out
 
 	// Beside is how far the identities of its operations are from those that the
 	// machine is asked for. No two ways to a store may have the same.
@@ -114,7 +118,7 @@ func (o Options) Validate() error {
 	case !(o.Errors >= 0 && o.Errors <= 1):
 		return fmt.Errorf("a share of errors of %v: from 0 to 1", o.Errors)
 	}
-	return nil
+	return o.Overload.validate()
 }
 
 // Slots returns how many requests can have their turn at a time, and whether
