@@ -136,7 +136,7 @@ func completions(s *experiments.Scenario, k *sketch, text string) [][]string {
 	}
 	var loads []string
 	for _, l := range s.Loads {
-		if len(l.Script) == 0 {
+		if len(l.Script) == 0 && !l.Flood {
 			loads = append(loads, l.Name)
 		}
 	}

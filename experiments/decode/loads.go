@@ -82,7 +82,7 @@ func (g *loading) Params() []param.Param {
 		{Name: "from", Value: instant(&l.From), Doc: "when the load begins; default: 0s"},
 		{Name: "to", Value: instant(&l.To), Doc: "when the load ends; default: the end of the measurement"},
 		{Name: "like", Value: param.Custom("load", func(*document.Node) {}), Doc: "another load; all values that are not set here are taken from it"},
-	}, g.policies.Params()...)
+	}, append(g.crowdTable(), g.policies.Params()...)...)
 }
 
 // openTable are the keys of open loads only.
@@ -141,6 +141,7 @@ func (d *decoder) load(s *experiments.Scenario, entry document.Entry, path strin
 	}
 	if d.Read(f, table, path) {
 		g.guard(f)
+		g.checkSlow(f)
 		if kind == "schedule" {
 			g.schedule(f.Get(kind))
 		}

@@ -154,7 +154,7 @@ func usualMeasures(s *experiments.Scenario) []string {
 	}
 	var texts []string
 	for _, l := range s.Loads {
-		if len(l.Script) > 0 {
+		if len(l.Script) > 0 || l.Flood {
 			continue
 		}
 		texts = append(texts, "yield("+l.Name+")")

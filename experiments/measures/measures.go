@@ -43,6 +43,12 @@ func availability() []*experiments.Measure {
 				"For a part of the run, an operation counts only if it was sent in that part, and if its deadline was in that part, too. " +
 				"In a closed load, clients wait for an answer before they ask again. So they ask less during an outage, and the yield looks better than it is. " +
 				"If most failures are a client's first request after a fault, the share depends on how often clients ask, and the report says so."},
+		{Name: "harvest", Args: []experiments.Arg{loadsArg, kindArg, When}, Unit: experiments.Share, Evaluate: harvest,
+			Clause:  "the answers to the KIND of LOAD had VALUE of their data WHEN",
+			Label:   "data in the answers to the KIND of LOAD WHEN",
+			Example: "harvest(left, during cut)",
+			Doc: "How complete the successful answers were, on average (Fox and Brewer, 1999). The answer of a service has one equal part for each call that it waits for, and each part counts with its own harvest. " +
+				"A part is missing if fallback: true stood in for it, or if an optional call failed or was left out. Failed requests lower the yield, not the harvest."},
 		{Name: "latency", Args: []experiments.Arg{loadsArg, Percentile, kindArg, When}, Unit: experiments.Span, Evaluate: Times(latencies), Values: latencies,
 			Clause:  "the PERCENTILE latency of the KIND of LOAD WHEN was VALUE",
 			Label:   "PERCENTILE latency of the KIND of LOAD WHEN",

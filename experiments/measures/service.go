@@ -59,6 +59,11 @@ func yield(o *experiments.Observation, args experiments.Arguments) experiments.Q
 	return experiments.Quantity{Unit: experiments.Share, Num: r.Num, Den: r.Den}
 }
 
+func harvest(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	r := measure.Harvest(operations(o, args))
+	return experiments.Quantity{Unit: experiments.Share, Num: r.Num, Den: r.Den}
+}
+
 // latencies returns what latency sums up.
 func latencies(o *experiments.Observation, args experiments.Arguments) []time.Duration {
 	return measure.Latencies(operations(o, args))

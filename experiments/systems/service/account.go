@@ -15,6 +15,7 @@ import (
 type account struct {
 	machines, slots int64 // slots of each; 0: no bound
 	visits          []service.Visit
+	limits          []service.Limit
 	endpoints       []*ask.Endpoint
 	counts          []count    // of its pods; nil: it is not deployed
 	latest          []sim.Time // by when all visits up to this one have left: it tells where to begin to look
@@ -23,7 +24,7 @@ type account struct {
 // Account closes the ledger, which holds Little's law.
 func (f *farm) Account() any {
 	f.ledger.Close()
-	a := &account{machines: int64(len(f.machines)), slots: f.slots, visits: f.ledger.Visits, endpoints: f.options.offered}
+	a := &account{machines: int64(len(f.machines)), slots: f.slots, visits: f.ledger.Visits, limits: f.ledger.Limits, endpoints: f.options.offered}
 	if f.cluster != nil {
 		a.counts = f.cluster.counts
 	}

@@ -28,6 +28,7 @@ type call struct {
 	atOnce   bool
 	with     string
 	detached bool
+	optional bool
 	together bool // all calls of its list are made at once
 }
 
@@ -44,6 +45,8 @@ func (c *call) Params() []param.Param {
 		{Name: "chance", Value: param.Maybe(&c.chance, param.Share), Doc: "share of the requests for which the call is made; default: 100%"},
 		{Name: "wait", Value: param.Choice(&c.detached, "true false", false, true),
 			Doc: "false: the service goes on without the answer. The call is then not ended by the deadline of the request, and its failure fails nothing; default: true"},
+		{Name: "optional", Value: param.Bool(&c.optional),
+			Doc: "true: the answer can do without this call. If it fails, the request succeeds with a lower harvest. A service with degrade leaves it out under overload; default: false"},
 	}, c.Policies.Params()...)
 }
 
@@ -73,7 +76,7 @@ func (all calls) passes(system string) bool {
 func (all calls) need(system string) bool {
 	return slices.ContainsFunc(all, func(c param.Named[call]) bool {
 		p := c.Options.Settings()
-		return callee(&c) == system && (c.Options.chance == nil || *c.Options.chance == 1) && !c.Options.detached && !p.Fallback && p.Backup == ""
+		return callee(&c) == system && (c.Options.chance == nil || *c.Options.chance == 1) && !c.Options.detached && !c.Options.optional && !p.Fallback && p.Backup == ""
 	})
 }
 
@@ -139,7 +142,7 @@ func (f *farm) dependencies(all calls, incoming []*ask.Verb) []service.Dependenc
 		d := service.Dependency{
 			Dial:     func(env *nodes.Env) *ask.Caller { return w.Caller(env, f.name, system, c.Settings()) },
 			ByClient: c.byClient, Answers: slices.Contains(passes, system) && w.Scenario.Store(system) != "",
-			Times: max(c.times, 1), Apart: w.CallWays(system, c.Settings()), AtOnce: c.atOnce, WithPrevious: c.with != "", Detached: c.detached,
+			Times: max(c.times, 1), Apart: w.CallWays(system, c.Settings()), AtOnce: c.atOnce, WithPrevious: c.with != "", Detached: c.detached, Optional: c.optional,
 		}
 		d.Verb, d.Endpoint = asks(w.Scenario, &all[i], incoming)
 		if c.chance != nil {

@@ -21,6 +21,9 @@ type endpoint struct {
 	errors   *float64
 	calls    []param.Named[call]
 	parallel *bool
+	priority ask.Priority
+
+	scenario *experiments.Scenario // nil until Check
 }
 
 func (e *endpoint) Params() []param.Param {
@@ -31,6 +34,8 @@ func (e *endpoint) Params() []param.Param {
 		{Name: "errors", Value: param.Maybe(&e.errors, param.Share), Doc: "share of its requests that fail; default: that of the service"},
 		{Name: "calls", Value: param.Systems(&e.calls), Doc: "its calls, each with a breaker and a bulkhead of its own; {} is none; default: those of the service"},
 		{Name: "parallel", Value: param.Maybe(&e.parallel, param.Bool), Doc: "true: make all its calls at once; default: as the service says"},
+		{Name: "priority", Value: param.Choice(&e.priority, "low normal high", ask.Low, ask.Normal, ask.High), Idle: param.Unless(func() bool { return prioritised(e.scenario) }, "no service has shed-at"),
+			Doc: "the priority of its requests and of their calls, unless the load or an earlier endpoint has given them one; default: they get none here"},
 	}
 }
 
@@ -102,7 +107,7 @@ func (o *options) Orders(each func(system, verb string)) {
 func (o *options) Relays(asked string) (all []shared.Relay) {
 	route := o.routes()[max(0, slices.IndexFunc(o.endpoints, func(e param.Named[endpoint]) bool { return e.Name == asked }))]
 	for i := range route {
-		if c := &route[i].Options; c.chance == nil || *c.chance == 1 {
+		if c := &route[i].Options; (c.chance == nil || *c.chance == 1) && !c.optional {
 			all = append(all, shared.Relay{System: callee(&route[i]), Asked: cmp.Or(c.verb, asked), Fallback: c.Settings().Backup, Detached: c.detached})
 		}
 	}
@@ -222,7 +227,7 @@ func (o *options) Advice(s *experiments.Scenario) string {
 	return ""
 }
 
-// handle completes the settings of a machine by its calls and endpoints.
+// handle completes the settings of a machine by its calls, endpoints and limits.
 func (f *farm) handle(settings *service.Options) {
 	o, s := f.options, f.world.Scenario
 	for _, system := range o.Passes() {
@@ -233,10 +238,11 @@ func (f *farm) handle(settings *service.Options) {
 			}
 		}
 	}
+	f.protect(&settings.Overload)
 	settings.Calls = f.dependencies(o.calls, s.Verbs(f.name))
 	for i, offered := range o.Endpoints(s) {
 		e := &o.endpoints[i].Options
-		made := service.Endpoint{Name: offered.Name, Service: e.service, Errors: *cmp.Or(e.errors, &o.Errors), Parallel: *cmp.Or(e.parallel, &o.Parallel)}
+		made := service.Endpoint{Name: offered.Name, Service: e.service, Errors: *cmp.Or(e.errors, &o.Errors), Parallel: *cmp.Or(e.parallel, &o.Parallel), Priority: e.priority}
 		if made.Service == nil {
 			made.Service = o.Service
 		}

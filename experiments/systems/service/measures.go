@@ -53,6 +53,16 @@ func measuresOfServices() []*experiments.Measure {
 			Label:   "requests that SYSTEM rejected ENDPOINT WHEN",
 			Example: "rejected(front)",
 			Doc:     "Share of requests that were rejected because the queue of their machine was full."},
+		{Name: "limited", Args: plain, Unit: experiments.Share, Evaluate: limited,
+			Clause:  "the limits of SYSTEM turned away VALUE of the requests ENDPOINT WHEN",
+			Label:   "requests that the limits of SYSTEM turned away ENDPOINT WHEN",
+			Example: "limited(front)",
+			Doc:     "Share of requests that rate-limit, adaptive-limit or shed-at turned away. The requests of floods count, too."},
+		{Name: "adaptive-limit", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "requests", Evaluate: adaptiveLimits,
+			Clause:  "on average, a machine of SYSTEM allowed VALUE requests in progress WHEN",
+			Label:   "adaptive limit of a machine of SYSTEM WHEN",
+			Example: "adaptive-limit(front)",
+			Doc:     "The mean adaptive limit that requests found on their machine. It is undefined if the service has no adaptive-limit."},
 	}
 }
 
@@ -131,6 +141,18 @@ func utilisation(o *experiments.Observation, args experiments.Arguments) experim
 
 func rejections(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	return measures.ShareOf(arrived(o, args), func(v *service.Visit) bool { return v.Outcome == service.Rejected })
+}
+
+func limited(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	return measures.ShareOf(arrived(o, args), func(v *service.Visit) bool { return v.Outcome.TurnedAway() })
+}
+
+func adaptiveLimits(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	q := experiments.Quantity{Unit: experiments.PerOperation}
+	for l := range measures.Began(o, args, ledgersOf(o, args).limits, func(l *service.Limit) sim.Time { return l.At }) {
+		q.Num, q.Den = q.Num+l.Requests, q.Den+1
+	}
+	return q
 }
 
 func waited(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {

@@ -38,11 +38,12 @@ type options struct {
 	check   *check
 	eject   *eject
 
+	overload
 	operations
 }
 
 func (o *options) Params() []param.Param {
-	return o.conditional(slices.Concat(o.working(), o.operating()))
+	return o.conditional(slices.Concat(o.working(), o.protecting(), o.operating()))
 }
 
 // working returns the parameters of the machines and their balancers.
@@ -148,6 +149,9 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 	}
 	if o.ownSite && o.balancerSite != "" && o.At(o.balancerSite) == 0 {
 		return "cross-site", fmt.Errorf("the balancer may use only the machines at %s, and there are none", o.balancerSite)
+	}
+	if key, err := o.checkOverload(s); err != nil {
+		return key, err
 	}
 	if key, err := o.checkOperations(s); err != nil {
 		return key, err

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/nodes/resilience/limit"
 	"nines/nodes/routing/balancer"
 	"nines/sim"
 )
@@ -33,8 +34,51 @@ func (f *farm) Outlook(changed sim.Time) experiments.Outlook {
 	if f.cluster != nil {
 		o = o.Join(f.cluster.outlook(changed))
 	}
+	return o.Join(f.limits(changed))
+}
+
+// limits is the outlook of what the machines do about overload. It all depends on how many requests
+// come, so it is Counting and no timer: time at a thin load would not stand for it.
+func (f *farm) limits(changed sim.Time) (o experiments.Outlook) {
+	s, now := f.options, f.world.Engine.Now()
+	within := func(at sim.Time, times int64, d time.Duration) bool { return now.Sub(at)/time.Duration(times) < d }
+	lately := func(at sim.Time, d time.Duration) bool { return at > 0 && within(at, 1, max(d, time.Second)) }
+	strained := lately(f.ledger.Strained, 0)
+	o.Counting = s.Threads > 0 && within(changed, 3, s.slowest(f.world.Scenario))
+	if r := s.rateLimit; r != nil {
+		strained = lately(f.ledger.Strained, r.Memory())
+		o.Counting = o.Counting || within(changed, 3, r.Memory())
+		if r.Algorithm == limit.TokenBucket { // a small excess empties a bucket slowly
+			o.Counting = o.Counting || !strained && lately(f.ledger.Drained, 1+r.Memory()/time.Duration(r.Size())) && within(changed, 50, r.Memory())
+		} else if strained {
+			o.Cycle = r.Window
+		}
+	}
+	if all := f.ledger.Limits; len(all) > 0 {
+		windows := int64(10)
+		if strained { // the next probe may raise the limit
+			windows = limit.ProbeEvery * (all[len(all)-1].Requests + 1)
+		}
+		since := func(from sim.Time) int64 {
+			return int64(len(all) - sort.Search(len(all), func(i int) bool { return all[i].At >= from }))
+		}
+		o.Counting = o.Counting || within(changed, windows, s.adaptive.Window) || f.world.Counting(changed, 10*windows*s.Machines(), since)
+	}
+	if d := s.degrade; d != nil && f.ledger.Strained > 0 {
+		o.Counting = o.Counting || within(changed, 2, d.For)
+		if strained {
+			o.Cycle = max(o.Cycle, d.For)
+		}
+	}
+	if strained {
+		o.Waiting = strainedAs
+	}
 	return o
 }
+
+// strainedAs is how many waiting requests a limit at work counts as: enough to show that a thinner
+// load would fare better.
+const strainedAs = 5
 
 // wavers tells whether some balancer is about to change its mind about a machine.
 func (f *farm) wavers() bool {
