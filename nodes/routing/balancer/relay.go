@@ -43,7 +43,7 @@ func (r *relay) send(m nodes.Message) (sent bool) {
 	}
 	wait := b.options.Timeout
 	if q, ok := m.(ask.Request); ok && q.Remaining > 0 {
-		wait = min(wait, q.Remaining) // then whoever asked has hung up
+		wait = min(wait+q.Sending, q.Remaining) // then whoever asked has hung up
 	}
 	b.pool.Begin(r.target)
 	call := b.env.CallPatiently(b.options.Targets[r.target], m, wait, wait, r.hears)
