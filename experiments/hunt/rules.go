@@ -134,7 +134,7 @@ func progress(s *experiments.Scenario, grace time.Duration) (rules []string) {
 		return nil
 	}
 	for _, l := range s.Loads {
-		if l.Script == nil && !l.Pinned && l.To >= s.Window.To {
+		if l.Script == nil && !l.Pinned && !l.Flood && l.To >= s.Window.To {
 			rules = append(rules, fmt.Sprintf("%s(%s, %s)", liveness, l.Name, sim.FormatDuration(grace)))
 		}
 	}

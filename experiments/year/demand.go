@@ -53,7 +53,7 @@ func (s *Study) setStage() error {
 			mean = s.takeOver(i)
 		}
 		switch {
-		case s.Loads != nil && !slices.Contains(s.Loads, l.Name):
+		case s.Loads != nil && !slices.Contains(s.Loads, l.Name), s.Loads == nil && l.Flood:
 		case mean > 0:
 			d.counted, s.rate, s.lag = true, s.rate+mean, max(s.lag, l.Deadline)
 		default:

@@ -25,7 +25,7 @@ const FaultName = "loss"
 func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) (err error) {
 	remove := func(path string) document.Entry { return document.NewEntry(path, &document.Node{Kind: document.Null}) }
 	changes := []document.Entry{remove("measure"), document.NewEntry("measure.to", document.NewText("1s"))}
-	var faults, scripts, timed, pinned []string
+	var faults, scripts, floods, timed, pinned []string
 	for _, f := range variant.Faults {
 		faults = append(faults, f.Name)
 	}
@@ -35,6 +35,10 @@ func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) 
 	for _, l := range variant.Loads {
 		if l.Script != nil {
 			scripts, changes = append(scripts, l.Name), append(changes, remove("load."+l.Name))
+			continue
+		}
+		if l.Flood {
+			floods, changes = append(floods, l.Name), append(changes, remove("load."+l.Name))
 			continue
 		}
 		for _, key := range []string{"from", "to", "surge"} {
@@ -53,12 +57,13 @@ func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) 
 			timed = append(timed, l.Name)
 		}
 	}
-	if len(scripts) == len(variant.Loads) {
+	if len(scripts)+len(floods) == len(variant.Loads) {
 		return errors.New("spof asks what a loss does to the loads, and there is no open or closed one: write one with open: 50/s")
 	}
 	s.remark(faults, "The scenario's own faults are left out: %s.")
 	s.remark(pinned, "Pinned clients turn to no other machine: %s.")
 	s.remark(scripts, "Scripts are left out: %s.")
+	s.remark(floods, "Floods are left out: %s.")
 	s.remark(timed, "These loads run all the time, without surges, and at the peak of any curve: %s.")
 	if s.file, err = decode.Design(file, variant.Name, changes, nil, s.Registry); err != nil {
 		return err
