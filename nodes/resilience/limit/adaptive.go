@@ -88,9 +88,7 @@ func NewAdaptive(o Concurrency, draws sim.Stream) *Adaptive {
 		panic("limit: " + err.Error())
 	}
 	o = o.orDefault()
-	a := &Adaptive{options: o, draws: draws, limit: o.Initial}
-	a.planProbe()
-	return a
+	return &Adaptive{options: o, draws: draws, limit: o.Initial}
 }
 
 // Limit returns the limit, without the lowering for a probe.
@@ -131,16 +129,14 @@ func (a *Adaptive) aimd(s Sample) int64 {
 }
 
 func (a *Adaptive) vegas(s Sample) int64 {
-	if a.noLoad == 0 || s.Latency < a.noLoad {
-		a.noLoad = s.Latency
-		if a.probing == 0 {
-			return a.limit
-		}
-	}
-	queue := dist.Saturate(math.Ceil(float64(a.limit) * (float64(s.Latency-a.noLoad) / float64(s.Latency))))
-	if a.probes(s, queue) {
+	if a.probes(s) {
 		return a.limit
 	}
+	if s.Latency < a.noLoad {
+		a.noLoad = s.Latency
+		return a.limit
+	}
+	queue := a.queue(s)
 	switch step := log10(a.limit); {
 	case s.Dropped:
 		return a.limit - step
@@ -155,23 +151,37 @@ func (a *Adaptive) vegas(s Sample) int64 {
 	return a.limit
 }
 
-// probes tells whether a window belongs to a probe. Under load a probe takes two more: one in
-// which the queue drains, and one to measure.
-func (a *Adaptive) probes(s Sample, queue int64) bool {
+// queue returns how many requests wait, if the latency above the lowest is all waiting.
+func (a *Adaptive) queue(s Sample) int64 {
+	return dist.Saturate(math.Ceil(float64(a.limit) * (float64(max(0, s.Latency-a.noLoad)) / float64(s.Latency))))
+}
+
+// probes tells whether a window belongs to a probe, as the first one does. Under load a probe
+// lowers the limit by a quarter, until the latency no longer falls. Each step takes two windows:
+// one in which the queue drains, and one to measure.
+func (a *Adaptive) probes(s Sample) bool {
+	first := a.noLoad == 0
 	switch a.windows++; {
-	case a.probing > 0:
+	case a.probing == 2:
 		a.probing--
-	case float64(a.windows) < a.jitter*float64(ProbeEvery*a.limit):
+		return true
+	case a.probing == 1 && s.Latency < a.noLoad-a.noLoad/10:
+		a.lower(a.lowered)
+	case a.probing == 1:
+		a.probing = 0
+	case !first && float64(a.windows) < a.jitter*float64(ProbeEvery*a.limit):
 		return false
+	case 2*s.InProgress >= a.limit && first:
+		a.lower(a.limit)
 	case 2*s.InProgress >= a.limit:
-		a.probing, a.lowered = 2, max(a.options.Least, (a.limit-queue)*3/4)
+		a.lower(a.limit - a.queue(s))
 	}
-	if a.probing == 0 {
-		a.noLoad = s.Latency
-		a.planProbe()
-	}
+	a.noLoad = s.Latency
+	a.planProbe()
 	return true
 }
+
+func (a *Adaptive) lower(from int64) { a.probing, a.lowered = 2, max(a.options.Least, from*3/4) }
 
 func (a *Adaptive) planProbe() { a.windows, a.jitter = 0, (1+a.draws.Float64())/2 }
 

@@ -65,7 +65,7 @@ func saturate(a *limit.Adaptive, cores int64, service time.Duration) {
 // Vegas keeps from 3 to 6 times log10 of its limit waiting, through many probes, and after the
 // server has become slower for good.
 func TestVegasSettlesJustAboveTheCores(t *testing.T) {
-	for cores, step := range map[int64]int64{20: 1, 37: 1, 80: 1, 100: 2, 250: 2, 700: 2} {
+	for cores, step := range map[int64]int64{2: 1, 8: 1, 20: 1, 37: 1, 80: 1, 100: 2, 250: 2, 700: 2} {
 		a := limit.NewAdaptive(limit.Concurrency{}, sim.Key(1).At(0, 0))
 		for _, service := range []time.Duration{25200 * time.Microsecond, 259 * time.Millisecond} {
 			for i := range 50_000 {
