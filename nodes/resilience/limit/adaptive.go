@@ -75,6 +75,7 @@ type Adaptive struct {
 	closes   sim.Time
 
 	noLoad  time.Duration // the lowest latency since the last probe; 0: none yet
+	young   bool          // it is that of the first window, in which a queue may only have begun
 	windows int64         // since that probe
 	jitter  float64       // share of the longest time to the next one
 	probing int64         // windows for which lowered is in force
@@ -165,7 +166,7 @@ func (a *Adaptive) probes(s Sample) bool {
 	case a.probing == 2:
 		a.probing--
 		return true
-	case a.probing == 1 && s.Latency < a.noLoad-a.noLoad/10:
+	case a.probing == 1 && (s.Latency < a.noLoad-a.noLoad/10 || a.young && s.InProgress >= a.lowered):
 		a.lower(a.lowered)
 	case a.probing == 1:
 		a.probing = 0
@@ -176,7 +177,7 @@ func (a *Adaptive) probes(s Sample) bool {
 	case 2*s.InProgress >= a.limit:
 		a.lower(a.limit - a.queue(s))
 	}
-	a.noLoad = s.Latency
+	a.noLoad, a.young = s.Latency, first
 	a.planProbe()
 	return true
 }
