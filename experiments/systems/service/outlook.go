@@ -44,14 +44,17 @@ func (f *farm) limits(changed sim.Time) (o experiments.Outlook) {
 	within := func(at sim.Time, times int64, d time.Duration) bool { return now.Sub(at)/time.Duration(times) < d }
 	lately := func(at sim.Time, d time.Duration) bool { return at > 0 && within(at, 1, max(d, time.Second)) }
 	strained := lately(f.ledger.Strained, 0)
-	o.Counting = s.Threads > 0 && within(changed, 3, s.slowest(f.world.Scenario))
+	if slow := s.slowest(f.world.Scenario); s.Threads > 0 && !s.Overload.Buffer { // threads that were taken together come free together
+		o.Counting, o.Cycle = within(changed, 3, slow), slow
+		strained = strained || slow > 0 && f.ledger.Present() > s.Threads/2
+	}
 	if r := s.rateLimit; r != nil {
-		strained = lately(f.ledger.Strained, r.Memory())
+		strained = strained || lately(f.ledger.Strained, r.Memory())
 		o.Counting = o.Counting || within(changed, 3, r.Memory())
 		if r.Algorithm == limit.TokenBucket { // a small excess empties a bucket slowly
 			o.Counting = o.Counting || !strained && lately(f.ledger.Drained, 1+r.Memory()/time.Duration(r.Size())) && within(changed, 50, r.Memory())
 		} else if strained {
-			o.Cycle = r.Window
+			o.Cycle = max(o.Cycle, r.Window)
 		}
 	}
 	if all := f.ledger.Limits; len(all) > 0 {
