@@ -1,0 +1,56 @@
+title: Reviews off, so that orders go on
+conclusion: "In a sale, {none: yield(users, order, during sale)} of the orders got through. With the reviews switched off, {degrade: yield(users, order, during sale)} did, and pages had {degrade: harvest(users, page, during sale)} of their data."
+lesson: |
+  A shop shows pages and takes orders, with the same 10 threads. A page asks the
+  catalogue for 20 ms and the reviews for 150 ms. An order asks payment for 50 ms.
+  That needs 4.5 threads on a normal day. In a sale there are three times as many
+  requests, and they need more than 13.
+
+  none      The reviews are optional, but nothing fails, so the shop waits for
+            them. The queue grows, and orders are as late as pages.
+  degrade   When a request has waited 100 ms, the machine leaves out its optional
+            calls for 10 s. The rest needs less than 3 threads. Everybody is
+            answered, but most pages have only half of their data.
+  priority  Pages have a low priority, and are turned away when the queue is half
+            full. All orders get through, and each page that is shown is whole.
+            But some users get no page.
+  adaptive  The machine finds out by itself how many requests it should take, and
+            turns the others away. The answers come in time, but it drops orders
+            as well as pages.
+
+  Yield is the share of requests that are answered. Harvest is how complete these
+  answers are (Fox and Brewer, 1999). An overloaded service must give up one of
+  them, and can choose which.
+links: {default: 1ms}
+systems:
+  shop:
+    kind: service
+    threads: 10
+    pass-deadline: false # as in most HTTP servers
+    endpoints:
+      page: {calls: {catalogue: {}, reviews: {optional: true}}}
+      order: {do: write, calls: {pay: {}}}
+  catalogue: {kind: service, cores: 20, service: 20ms}
+  reviews: {like: catalogue, service: 150ms}
+  pay: {like: catalogue, service: 50ms}
+load:
+  users: {calls: shop, open: 30/s, asks: {page: 80%, order: 20%}, surge: {at: 15s, for: 40s, times: 3, name: sale}}
+measure:
+  to: 80s
+  report: ["yield(users, order, during sale)", "yield(users, page, during sale)", "harvest(users, page, during sale)"]
+study:
+  variants:
+    none: {}
+    degrade: {systems.shop.degrade: {wait: 100ms, for: 10s}}
+    priority: {systems.shop: {queue: 40, shed-at: 50%, endpoints: {page: {priority: low}}}}
+    adaptive: {systems.shop.adaptive-limit: vegas}
+  replications: 4
+  primary: yield(users, order, during sale)
+expect:
+  none: ["yield(users, order, during sale) <= 25%", "harvest(users, page) >= 95%"]
+  degrade: ["yield(users, during sale) >= 99%", "harvest(users, page, during sale) <= 60%", "harvest(users, order) = 100%"]
+  priority: ["yield(users, order, during sale) >= 99%", "yield(users, page, during sale) <= 80%", "harvest(users) = 100%"]
+  adaptive: ["yield(users, order, during sale) >= 60%", "yield(users, order, during sale) <= 85%"]
+figures:
+  - {kind: timeline, y: "yield(users, order)", by: variant, title: Orders that are answered in time}
+  - {kind: timeline, y: "harvest(users, page)", by: variant, title: How complete the pages are}

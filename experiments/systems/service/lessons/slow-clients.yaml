@@ -1,0 +1,46 @@
+title: A few slow clients take all threads
+conclusion: "Ten slow requests a second left {none: yield(users)} of the users' requests answered. With a header time-out of 10 s it was {timeout: yield(users)}."
+lesson: |
+  A server has 200 threads, one for each connection, and no queue. Its users keep
+  50 of them busy. An attacker opens ten connections a second, and takes 30 s to
+  send each request. This is Slowloris. It needs hardly any bandwidth, but it asks
+  for 10 · 30 = 300 threads.
+
+  none        Users and attacker together ask for 350 threads. By Erlang's loss
+              formula, 43 % of all requests find none free.
+  rate-limit  A limit for each client does not help. It counts whole requests, and
+              by then the thread has been held for 30 s.
+  timeout     The server closes a connection whose request is not there after 10 s.
+              The attacker now holds 100 threads, and 150 fit. An attacker who
+              opens three times as many connections wins again.
+  buffer      A proxy such as nginx reads each request first. It needs no thread
+              for a connection, and hands on only whole requests.
+
+  More machines cost much more than further slow connections do. Do not let a
+  client decide for how long it holds something scarce.
+links: {default: 1ms}
+systems:
+  web: {kind: service, threads: 200, queue: 0, service: exponential(500ms)}
+load:
+  users: {calls: web, open: 100/s, deadline: 10s}
+  loris: {calls: web, open: 10/s, users: 1, slow: "uniform(20s, 40s)", deadline: 45s, flood: true}
+measure:
+  from: 40s
+  to: 120s
+  report: [yield(users), utilisation(web)]
+study:
+  variants:
+    none: {}
+    rate-limit: {systems.web.rate-limit: {rate: 5/s, burst: 10, per-user: true}}
+    timeout: {systems.web.header-timeout: 10s}
+    buffer: {systems.web.buffer: true}
+  replications: 4
+  primary: yield(users)
+expect:
+  none: ["yield(users) >= 45%", "yield(users) <= 70%"]
+  rate-limit: ["yield(users) <= 70%"]
+  timeout: ["yield(users) >= 99%"]
+  buffer: ["yield(users) >= 99%", "utilisation(web) <= 30%"]
+figures:
+  - {kind: timeline, y: yield(users), by: variant, title: Users who are answered}
+  - {kind: timeline, y: utilisation(web), by: variant, title: Threads that are taken}
