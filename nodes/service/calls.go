@@ -91,7 +91,7 @@ func (v *visit) leavesOut(d *Dependency) bool {
 	m.env.Tell(leftOut, times)
 	m.ledger.strained()
 	if d.Answers {
-		v.answer = standIn
+		v.answer = standIn()
 	}
 	if !d.Detached {
 		v.parts.Miss(times)
@@ -101,7 +101,7 @@ func (v *visit) leavesOut(d *Dependency) bool {
 }
 
 // standIn takes the place of the answer to an optional call.
-var standIn = ask.Answer{Outcome: ask.OK, Degraded: true}
+func standIn() ask.Answer { return ask.Answer{Outcome: ask.OK, Degraded: true} }
 
 // call asks a dependency for what the machine was asked for, or for an operation
 // of its own.
@@ -145,7 +145,7 @@ func (v *visit) Answered(by *ask.Caller, _ *ask.Operation, a *ask.Answer) {
 	i := slices.Index(v.handler.callers, by)
 	d := &v.handler.Calls[i]
 	if d.Optional && a.Outcome != ask.OK {
-		a = &standIn
+		a = new(standIn())
 	}
 	if d.Answers {
 		v.answer = *a
