@@ -29,6 +29,7 @@ type call struct {
 	with     string
 	detached bool
 	optional bool
+	degrades bool // its service has degrade
 	together bool // all calls of its list are made at once
 }
 
@@ -46,7 +47,8 @@ func (c *call) Params() []param.Param {
 		{Name: "wait", Value: param.Choice(&c.detached, "true false", false, true),
 			Doc: "false: the service goes on without the answer. The call is then not ended by the deadline of the request, and its failure fails nothing; default: true"},
 		{Name: "optional", Value: param.Bool(&c.optional),
-			Doc: "true: the answer can do without this call. If it fails, the request succeeds with a lower harvest. A service with degrade leaves it out under overload; default: false"},
+			Idle: param.Unless(func() bool { return c.degrades || !c.detached && !c.Settings().Fallback }, "a failure of the call fails nothing anyway, and the service has no degrade"),
+			Doc:  "true: the answer can do without this call. If it fails, the request succeeds with a lower harvest. A service with degrade leaves it out under overload; default: false"},
 	}, c.Policies.Params()...)
 }
 
