@@ -30,7 +30,7 @@ type Overload struct {
 type RateLimit struct {
 	limit.Rate
 	PerUser bool      // each user of each load has the whole rate
-	Faulty  bool      // a balancer takes the refusal for an error of the machine, as with status 503
+	Faulty  bool      // the sender is told Rejected, which is an error of the machine, as with status 503
 	Shared  *Counters // of all machines; nil: each incarnation has its own
 }
 

@@ -220,8 +220,11 @@ func (v *visit) end(outcome Outcome) {
 	m := v.machine
 	m.ledger.left(v.record, outcome)
 	m.present--
-	excused := outcome == Unread || outcome == Limited && !m.door.RateLimit.Faulty
-	m.sample.Observe(m.env.Monotonic().Sub(v.came), !outcome.OK() && !excused)
+	told := outcome
+	if outcome == Limited && m.door.RateLimit.Faulty {
+		told = Rejected
+	}
+	m.sample.Observe(m.env.Monotonic().Sub(v.came), told.faulty())
 	if outcome >= Rejected {
 		m.env.Tell(outcome.event(), 1)
 	}
@@ -229,7 +232,7 @@ func (v *visit) end(outcome Outcome) {
 		m.door.left(v, outcome)
 	}
 	if v.request.Called() {
-		v.request.Reply(m.env, Response{outcome, v.answer.Degraded || v.unasked(), v.answer.Mismatch, v.answer.Result, v.answer.List, v.declined, v.parts.Harvest(), excused})
+		v.request.Reply(m.env, Response{told, v.answer.Degraded || v.unasked(), v.answer.Mismatch, v.answer.Result, v.answer.List, v.declined, v.parts.Harvest()})
 	}
 	v.release()
 	v.request = nodes.Request{}

@@ -18,7 +18,6 @@ type Response struct {
 	Declined bool `trace:"omitzero"` // by a system that it called; the calls after that one were not made
 
 	Harvest ask.Harvest
-	Excused bool `trace:"omitzero"` // the failure is the client's own, as with a status 4xx
 }
 
 // Fold folds the content into the digest of the run.
@@ -28,7 +27,10 @@ func (r Response) Fold(d *sim.Digest) {
 }
 
 // Faulty tells a balancer whether the request came to nothing, and the client is not to blame.
-func (r Response) Faulty() bool { return !r.Outcome.OK() && !r.Excused }
+func (r Response) Faulty() bool { return r.Outcome.faulty() }
+
+// faulty is false for what HTTP answers with a status of 4xx.
+func (o Outcome) faulty() bool { return !o.OK() && o != Limited && o != Unread }
 
 // Outcome is what became of a request.
 type Outcome uint8
