@@ -187,11 +187,16 @@ func describe(m network.Message) string {
 	}
 	var parts []string
 	for i := range v.NumField() {
-		if v.Field(i).IsZero() && v.Type().Field(i).Tag.Get("trace") == "omitzero" {
+		value := v.Field(i)
+		if kind := value.Kind(); kind == reflect.Struct || kind == reflect.Slice {
 			continue
 		}
-		if text := scalar(v.Field(i)); text != "" {
-			parts = append(parts, strings.ToLower(v.Type().Field(i).Name)+" "+text)
+		field := v.Type().Field(i)
+		if value.IsZero() && field.Tag.Get("trace") == "omitzero" {
+			continue
+		}
+		if text := scalar(value); text != "" {
+			parts = append(parts, strings.ToLower(field.Name)+" "+text)
 		}
 	}
 	return strings.Join(parts, ", ")
