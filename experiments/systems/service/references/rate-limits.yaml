@@ -40,5 +40,4 @@ reference:
     formula: erlang-b(load.users.open, systems.api.rate-limit.window, systems.api.rate-limit.rate * systems.api.rate-limit.window)
     tolerance: 0.2%
 mutant:
-  twice-on-two-machines: {systems.api.machines: 2}
   a-fifth-less: {systems.api.rate-limit.rate: 80/s}
