@@ -48,7 +48,7 @@ type Outlook struct {
 	Queued  int64 // requests that hold or await something scarce; if they grow, it can fail at any time
 	Waiting int64 // those of them whose turn has not come; a thinner load would change that
 
-	// Metered tells that it acts on how many requests come, as an autoscaler does. A thinner load
+	// Metered tells that it acts on how many requests come, as an autoscaler or a rate limit does. A thinner load
 	// would mislead it.
 	Metered bool
 

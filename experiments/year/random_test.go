@@ -76,6 +76,9 @@ var designs = []design{
 		"", []string{"release: store<|, errors: 50%|, broken: crashes|, fills: 1m>", "maintenance: store"}, false},
 	{"service", "store: {kind: service, machines: 3, service: 500ms, queue: 1, autoscale: {max: 9, min: 2, target: <30%|50%>}, deploy: {start: 20s, readiness: {probe: connect}, toleration: 1m}}",
 		", deadline: 3s", []string{"slow: store, factor: 4", "crash: each(store)"}, false},
+	{"service", "store: {kind: service, machines: 3, threads: 1, service: exponential(300ms), <rate-limit: {rate: 0.85/s, burst: 30}|rate-limit: {rate: 0.9/s, algorithm: sliding-window, window: 30s}|adaptive-limit: {initial: 3}|queue: 4, shed-at: {normal: 60%}>}",
+		", deadline: 5s", []string{"kill: store.A", "slow: store, factor: 6"}, false},
+	{"primary", "store: {kind: primary, heartbeat: 2s, archive: {every: 10m, takes: 5s<|, log: 10s>, size: <2GB|10GB>}, restore: <30s|2m>}", "", []string{"delete: store"}, false},
 }
 
 // randomScenario returns a small scenario whose faults are so frequent that a plain run can count
@@ -102,11 +105,14 @@ func randomScenario(n uint64, designs []design) (kind, text string) {
 	if strings.Contains(fault, "slow") || d.kind == "service" && !d.caches {
 		repair = "<2m|3m>" // so that the backlog is gone before the next one
 	}
+	if repair = ", repair: " + repair; strings.HasPrefix(fault, "delete") {
+		repair = "" // the restore ends it
+	}
 	return d.kind, c.fill(fmt.Sprintf(`
 sites: {A: 1, B: 1, C: 1}
 links: {default: 2ms}
 systems: {%s}
 load: {users: {at: A, calls: %s, open: %s, users: <2|5>, keys: "<uniform(3)|uniform(20)|zipf(20, 1.1)>"%s}}
-faults: {out: {%s, life: "%s", repair: %s}%s}
+faults: {out: {%s, life: "%s"%s}%s}
 `, systems, calls, c.of("2/s", "2/s", "2/s", "{peak: 2.5/s, trough: 1/s, period: 2h}"), load, fault, life, repair, second))
 }

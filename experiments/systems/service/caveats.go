@@ -82,6 +82,8 @@ var differences = []experiments.Difference{
 		"Only errors in a row eject a machine, not its success rate. Since 2023 Envoy never ejects more than its share, so by default none of nine: set eject.strict. Envoy's panic threshold is 50%: set check.panic. " +
 		"It sends a refused request to another machine only if a retry policy says so; here a balancer always does."},
 	{Product: "nginx", Text: "nginx also sends a read to the next machine after proxy_connect_timeout or proxy_read_timeout, and avoids a machine for 10 s after one failure. Here a balancer waits as long as its caller does, and avoids nobody by default: set timeout and retry in the caller, and eject: {errors: 1, for: 10s, most: 100%}."},
+	{Product: "nginx", Text: "Its limit_req answers 503, and can delay a burst. Here nothing is delayed; set rate-limit.status. It reads a whole request before it passes it on: set buffer: true."},
+	{Product: "Netflix concurrency-limits", Text: "Its Vegas measures the latency without load while the load goes on, and so drifts upwards. Here the limit is lowered for that."},
 	{Product: "HAProxy", Text: "HAProxy checks every 2 s, and readmits a machine after two successes. The defaults of check are those of Kubernetes, 10 s and one: set check.interval and check.rise. A check of a page that uses the database is check.probe: deep. Only a release makes some machines answer with errors."},
 	{Product: "Kubernetes", Text: "With deploy, each pod has a machine of its own, so the loss of a machine never takes two. The control plane never fails, and in a partition it is on the side with the most machines. " +
 		"It replaces the pods of silent machines after the toleration, however many they are; Kubernetes slows down or stops when most nodes are silent. Machines are never added, and images need no time to be pulled: put that into start."},
@@ -93,6 +95,6 @@ var differences = []experiments.Difference{
 	{Product: "gRPC", Text: "Only listed status codes are retried, or take a token. Here every failure does, and a hedged attempt takes one token however many of its requests fail."},
 	{Product: "Envoy", Text: "It hedges when the time-out of one try ends, as a retry. Here hedge has its own time, and timeout ends an attempt together with its hedges."},
 	{Product: "resilience4j", Text: "Its bulkhead is innermost, so each attempt takes a permit and the breaker sees refusals. Here a call holds one permit for all its attempts."},
-	{Product: "resilience4j", Text: "It waits 500 ms before each retry: write retry: {backoff: constant, base: 500ms}. It also retries what the breaker refused: write retry-refused: true. There is no rate limiter here, and no error can be ignored."},
+	{Product: "resilience4j", Text: "It waits 500 ms before each retry: write retry: {backoff: constant, base: 500ms}. It also retries what the breaker refused: write retry-refused: true. Rate limits are at the server here: rate-limit with algorithm: fixed-window. No error can be ignored."},
 	{Product: "AWS SDK", Text: "The SDK for Go waits up to 2 s before the first retry: write retry: {base: 2s}. It adds one more token when a retry succeeds. Its adaptive mode and its retry behaviour 2.1 are not modelled."},
 }

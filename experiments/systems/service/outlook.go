@@ -73,15 +73,9 @@ func (f *farm) limits(changed sim.Time) (o experiments.Outlook) {
 			o.Cycle = max(o.Cycle, d.For)
 		}
 	}
-	if strained {
-		o.Waiting = strainedAs
-	}
+	o.Metered = strained
 	return o
 }
-
-// strainedAs is how many waiting requests a limit at work counts as: enough to show that a thinner
-// load would fare better.
-const strainedAs = 5
 
 // wavers tells whether some balancer is about to change its mind about a machine.
 func (f *farm) wavers() bool {
