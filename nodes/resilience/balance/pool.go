@@ -67,7 +67,9 @@ func (p *Pool) Size() int { return len(p.machines) }
 func (p *Pool) Healthy() int64 { return p.healthy }
 
 // IsHealthy tells whether a machine is neither removed nor ejected.
-func (p *Pool) IsHealthy(machine int) bool { return p.machines[machine].healthy() || !p.Exists(machine) }
+func (p *Pool) IsHealthy(machine int) bool {
+	return p.machines[machine].healthy() || !p.Exists(machine)
+}
 
 // Panics tells whether so few machines are healthy that all are up.
 func (p *Pool) Panics() bool { return p.healthy < p.health.Least }
