@@ -119,9 +119,9 @@ func (r *Registry) System(kind string) *System {
 	return nil
 }
 
-// Fault returns a kind of fault, or nil.
+// Fault returns a kind of fault, or nil. Of two with one name it is the later, as with System.
 func (r *Registry) Fault(name string) *FaultKind {
-	for _, kind := range r.Faults {
+	for _, kind := range slices.Backward(r.Faults) {
 		if kind.Name == name {
 			return kind
 		}
@@ -130,7 +130,7 @@ func (r *Registry) Fault(name string) *FaultKind {
 }
 
 // Measure returns the measure of a name, or nil: of the system's kind, if it
-// has one, or else one that all systems share.
+// has one, or else the last one that all systems share.
 func (r *Registry) Measure(name string, of *System) *Measure {
 	named := func(m *Measure) bool { return m.Name == name }
 	if of != nil {
@@ -138,8 +138,10 @@ func (r *Registry) Measure(name string, of *System) *Measure {
 			return of.Measures[i]
 		}
 	}
-	if i := slices.IndexFunc(r.Measures, named); i >= 0 {
-		return r.Measures[i]
+	for _, m := range slices.Backward(r.Measures) {
+		if named(m) {
+			return m
+		}
 	}
 	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/param"
+	"nines/sim/words"
 )
 
 // faults reads the faults and their schedules.
@@ -16,7 +17,7 @@ func (d *decoder) faults(s *experiments.Scenario, n *document.Node) {
 	expected := 0.0
 	var kinds []string
 	for _, kind := range d.registry.Faults {
-		kinds = append(kinds, kind.Name)
+		kinds = words.Once(kinds, kind.Name)
 	}
 	for _, entry := range d.Named(n) {
 		f := d.Map(entry.Value)
