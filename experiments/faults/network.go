@@ -16,7 +16,6 @@ func All() []*experiments.FaultKind {
 	kinds := append(partitions(), degrade(), deadPath())
 	kinds = append(kinds, machineFaults()...)
 	kinds = append(kinds, diskFaults()...)
-	kinds = append(kinds, changeFaults()...)
 	return append(kinds, componentFault(), monkeyFault())
 }
 

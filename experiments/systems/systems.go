@@ -57,7 +57,7 @@ func Builtin() *experiments.Registry {
 			tickets.Kind(),
 			monitor.Kind(),
 		},
-		Faults:   slices.Concat(faults.All(), raft.Faults(), hdfs.Faults(), primary.Faults()),
+		Faults:   slices.Concat(faults.All(), raft.Faults(), hdfs.Faults(), primary.Faults(), service.Faults()),
 		Measures: measures.All(),
 	}
 }

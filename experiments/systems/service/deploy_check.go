@@ -139,6 +139,3 @@ func (o *options) Specialize(kind experiments.System) *experiments.System {
 	}
 	return &kind
 }
-
-// Deployed tells the faults release and maintenance whether they apply.
-func (o *options) Deployed() bool { return o.deployed() }

@@ -136,7 +136,9 @@ func (c *cluster) outlook(changed sim.Time) experiments.Outlook {
 		}
 	}
 	for _, p := range prospects {
-		o = o.Join(experiments.Outlook{Short: p.Short, Metered: p.Metered, Counting: p.Counting, Cycle: p.Looping})
+		o = o.Join(experiments.Outlook{Short: p.Short, Metered: p.Metered, Counting: p.Counting, Cycle: max(p.Looping, p.Wavering)})
+		// A noisy load keeps an autoscaler busy for ever. That is its steady state after one window.
+		o.Counting = o.Counting || p.Wavering > 0 && now < changed.Add(p.Wavering+c.reaction)
 		if p.Growing || p.Within > 0 && p.Looping == 0 {
 			o.Until = max(o.Until, now.Add(p.Within))
 		}
@@ -189,12 +191,4 @@ func (f *farm) Rehearse(machines []nodes.ID, silent time.Duration) {
 			h.start()
 		}
 	}
-}
-
-// Controller returns what the faults release and maintenance act on; nil if the service is not deployed.
-func (f *farm) Controller() *deployment.Controller {
-	if f.cluster == nil {
-		return nil
-	}
-	return f.cluster.Controller
 }

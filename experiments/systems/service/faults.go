@@ -1,4 +1,4 @@
-package faults
+package service
 
 import (
 	"fmt"
@@ -13,11 +13,11 @@ import (
 	"nines/sim/words"
 )
 
-// changeFaults returns what people do to deployed services.
-func changeFaults() []*experiments.FaultKind {
+// Faults returns what people do to deployed services.
+func Faults() []*experiments.FaultKind {
 	return []*experiments.FaultKind{
 		{Name: "release", Moves: true, Whole: true, New: func() param.Grouped { return new(release) }, Target: "a service with deploy or autoscale",
-			Example: "{release: web, errors: 20%, at: 10s}",
+			Example: "{release: web, errors: 20%, at: 10s, for: 10m}",
 			Doc: "A new version of a deployed service is rolled out. It is sound unless a parameter gives it a flaw. " +
 				"When the fault ends, somebody takes a version with a flaw back, and that is another rollout. A sound one stays."},
 		{Name: "maintenance", Moves: true, New: func() param.Grouped { return new(maintenance) }, Target: "a deployed service or some of its machines, such as web, web.A or rolling(web)",
@@ -27,12 +27,6 @@ func changeFaults() []*experiments.FaultKind {
 	}
 }
 
-// deployed are the options of a system that may have a controller.
-type deployed interface{ Deployed() bool }
-
-// controlled is such a system when it has been built.
-type controlled interface{ Controller() *deployment.Controller }
-
 // deployedService refuses a name whose first part is not that of a deployed service.
 func deployedService(s *experiments.Scenario, name string) error {
 	system, _, _ := strings.Cut(name, ".")
@@ -40,7 +34,7 @@ func deployedService(s *experiments.Scenario, name string) error {
 	if p == nil {
 		return fmt.Errorf("name the service, as in web or web.A: this fault does nothing to other systems")
 	}
-	if d, ok := p.Options.(deployed); !ok || !d.Deployed() {
+	if o, ok := p.Options.(*options); !ok || !o.deployed() {
 		return fmt.Errorf("%s is not deployed: this fault needs a service with deploy or autoscale. To restart other systems, write kill: rolling(%[1]s)", system)
 	}
 	if strings.HasPrefix(name, system+".balancer") || name == system+".leader" {
@@ -52,9 +46,9 @@ func deployedService(s *experiments.Scenario, name string) error {
 // controllers returns those of the services to which some machines belong.
 func controllers(w *experiments.World, machines []nodes.ID) (all []*deployment.Controller) {
 	for _, built := range w.Systems {
-		c, ok := built.Instance.(controlled)
-		if ok && c.Controller() != nil && slices.ContainsFunc(machines, func(id nodes.ID) bool { return strings.HasPrefix(w.Cluster.Node(id).Name(), built.Name+".") }) {
-			all = append(all, c.Controller())
+		f, ok := built.Instance.(*farm)
+		if ok && f.cluster != nil && slices.ContainsFunc(f.targets(), func(id nodes.ID) bool { return slices.Contains(machines, id) }) {
+			all = append(all, f.cluster.Controller)
 		}
 	}
 	return all
@@ -115,4 +109,10 @@ func (m *maintenance) Strike(w *experiments.World, _ *experiments.Fault, targets
 		}
 		return "the budget kept " + words.Count(left, "pod") + " in place"
 	}}
+}
+
+func callAll(functions []func()) {
+	for _, f := range functions {
+		f()
+	}
 }

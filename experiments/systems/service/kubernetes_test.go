@@ -7,7 +7,6 @@ import (
 	"slices"
 	"testing"
 
-	"nines/experiments/faults"
 	"nines/experiments/scenariotest"
 )
 
@@ -19,7 +18,7 @@ const measured = "../../../../shared/measured/k8s-rollout.csv"
 // "ready new ones, old, new".
 func settled(t *testing.T, replicas, surge, unavailable string) (states []string) {
 	registry := scenariotest.Registry(Kind())
-	registry.Faults = faults.All()
+	registry.Faults = Faults()
 	o := scenariotest.Observe(t, registry, fmt.Sprintf(`
 systems: {web: {kind: service, machines: %s, deploy: {start: "uniform(1s, 20s)", startup: {period: 100ms, failure-threshold: 300}, max-surge: %s, max-unavailable: %s}}}
 load: {users: {calls: web, open: 0.1/s}}

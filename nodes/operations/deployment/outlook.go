@@ -13,6 +13,7 @@ type Prospect struct {
 	Short    bool          // fewer pods are ready than there should be
 	Metered  bool          // it acts on the load
 	Counting bool          // it will act at a time that it cannot tell
+	Wavering time.Duration // the autoscaler has lately wanted other replicas, and remembers that for so long
 	Looping  time.Duration // a process restarts over and over, at this interval in the end; 0: none does
 	Growing  bool          // the intervals are still shorter
 }
@@ -41,7 +42,12 @@ func (c *Controller) Prospect() (p Prospect) {
 		await(now.Add(o.Rollback.Interval))
 	}
 	if c.scaler != nil {
-		p.Metered, p.Counting = true, !c.decided || c.scaler.Wants(c.replicas) > c.replicas || c.calmAt+sim.Time(o.Autoscale.Sync) < now
+		memory := o.Autoscale.Memory() + 2*o.Autoscale.Sync
+		// If it has wanted fewer pods for longer than its window, a policy lets it shrink only slowly.
+		p.Metered, p.Counting = true, !c.decided || c.scaler.Wants(c.replicas) > c.replicas || now.Sub(c.calmAt) > memory
+		if c.waveredAt > 0 && now.Sub(c.waveredAt) <= memory {
+			p.Wavering = memory
+		}
 	}
 	return p
 }
