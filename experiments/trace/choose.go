@@ -77,7 +77,11 @@ func (s Selection) groups(seen *experiments.Observation) (all []*group) {
 		name string
 	}
 	known := make(map[key]*group)
-	for _, a := range seen.Askings[:len(seen.Loads)] {
+	users := slices.ContainsFunc(seen.Scenario.Loads, func(l experiments.Load) bool { return !l.Flood })
+	for number, a := range seen.Askings[:len(seen.Loads)] {
+		if users && s.Operation == 0 && seen.Scenario.Loads[number].Flood { // it would crowd them out
+			continue
+		}
 		for i := range a.Journal.Records {
 			r := &a.Journal.Records[i]
 			if !s.includes(r, seen) {

@@ -2,8 +2,6 @@ package trace
 
 import (
 	"cmp"
-	"fmt"
-	"reflect"
 	"slices"
 
 	"nines/nodes"
@@ -93,28 +91,18 @@ func verdict(m *Message, answer nodes.Message) (ask.Outcome, string) {
 		return ask.Fail, a.Reason
 	case nodes.Refusal:
 		return ask.Fail, "connection refused"
+	case interface{ Ending() ask.Answer }:
+		ending := a.Ending()
+		return ending.Outcome, ending.Reason
 	case interface{ Faulty() bool }:
 		if a.Faulty() {
-			return ask.Unknown, cmp.Or(outcomeIn(a), "error")
+			return ask.Unknown, "error"
 		}
-		return ask.OK, outcomeIn(a)
 	}
 	if m.Kind == resetKind {
 		return ask.Unknown, "connection reset"
 	}
 	return ask.OK, ""
-}
-
-// outcomeIn returns the text of a message's field Outcome, unless it has none or that is zero.
-func outcomeIn(m nodes.Message) string {
-	v := reflect.Indirect(reflect.ValueOf(m))
-	if v.Kind() != reflect.Struct {
-		return ""
-	}
-	if v = v.FieldByName("Outcome"); !v.IsValid() || v.IsZero() {
-		return ""
-	}
-	return fmt.Sprint(v)
 }
 
 func reasonOf(a *ask.Answer) string {

@@ -178,6 +178,8 @@ func (r *Request) Finding() string {
 	switch {
 	case r.Root.Outcome != ask.OK:
 		return fmt.Sprintf("It failed %s: %s.", s.where(), r.trouble(s))
+	case troubled(r.Root) && s.Outcome == ask.OK && s.Reason == degraded:
+		return fmt.Sprintf("Optional calls were left out %s.", s.where())
 	case troubled(r.Root):
 		return fmt.Sprintf("A fallback stood in for what failed %s: %s.", s.where(), r.trouble(s))
 	}

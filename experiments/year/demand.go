@@ -53,12 +53,17 @@ func (s *Study) setStage() error {
 			mean = s.takeOver(i)
 		}
 		switch {
+		case l.Flood && !d.lasts:
+			s.remark("The flood %s is left out, because it has no rate. Write it as a surge with every.", l.Name)
 		case s.Loads != nil && !slices.Contains(s.Loads, l.Name), s.Loads == nil && l.Flood:
 		case mean > 0:
 			d.counted, s.rate, s.lag = true, s.rate+mean, max(s.lag, l.Deadline)
 		default:
 			s.remark("The requests of %s are not counted, because it is not an open load that lasts.", l.Name)
 		}
+	}
+	if slices.ContainsFunc(s.scenario.Measures, func(e experiments.Expression) bool { return e.Measure.Name == "harvest" }) {
+		s.remark("The harvest is not judged: an answer that lacks optional parts counts as a success.")
 	}
 	if s.rate == 0 {
 		return refuse("a year counts the requests of open loads that last for the whole run, and there is none; write one with open: 50/s")

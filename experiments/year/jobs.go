@@ -126,6 +126,9 @@ func (s *Study) guarded(r *row, e *episode) (err error) {
 }
 
 func (s *Study) neverHeals(r *row, e *episode) error {
+	if s.unsettled {
+		return refuse("requests began to fail long after the warm-up, which was too short to show %s. Say with --watch how long that needs, or see it with nines run", unsettledWhy)
+	}
 	counted := slices.IndexFunc(s.demands, func(d demand) bool { return d.counted })
 	return refuse("an episode of %q never heals: requests still failed %s after the fault was over. A year has no number without a repair. "+
 		"Say who steps in, with a fault such as {crash: %s, follows: %s, wait: 30m, for: 5s, if: failing}",

@@ -13,9 +13,10 @@ import (
 
 // norm is what a study knows of the system without a fault.
 type norm struct {
-	normal   window  // how requests go at the peak of the load
-	levels   []int64 // a backlog up to this is normal; one for each of World.Outlooks
-	fallible bool    // requests fail, or data is lost
+	normal    window  // how requests go at the peak of the load
+	levels    []int64 // a backlog up to this is normal; one for each of World.Outlooks
+	unsettled bool    // the warm-up ended while a limit or an autoscaler could still act
+	fallible  bool    // requests fail, or data is lost
 
 	idle, busy float64       // events a second: at a thin load, and at the peak
 	reacts     time.Duration // the slowest reaction that any fault brings about
@@ -108,6 +109,9 @@ func (s *Study) warmOnce(ramp time.Duration) (norm, error) {
 	p := &phase{watch: w, left: experiments.Endless, from: w.events()}
 	least := max(time.Duration(s.stage.Window.From), s.lag+2*s.shortest, min(3*w.turn(), span(1000/s.rate)))
 	filling := false
+	if w.join(w.world.Outlooks(w.changed)).Metered {
+		least = max(least, s.Watch)
+	}
 	for p.look(s.lag); w.err == nil; {
 		p.look(s.whole(max(s.shortest, p.since/4)))
 		o := &p.outlook
@@ -126,6 +130,7 @@ func (s *Study) warmOnce(ramp time.Duration) (norm, error) {
 	}
 	// The last window has shown that the one before it was normal already.
 	n.warmUp, n.cold = max(least, p.readings[max(0, len(p.readings)-2)].at, n.leadIn), p.outlook.Cold
+	n.unsettled = p.outlook.Counting && p.outlook.Metered && s.Watch == 0
 	const looks = 20
 	n.levels = make([]int64, len(w.world.Systems)+1)
 	for range looks {
@@ -166,6 +171,9 @@ func (s *Study) watchCalm(e *episode) (err error) {
 	if unsettled {
 		e.doubt.add(doubt{more: whole - e.bad, why: "requests that may pile up without any fault", wants: 4 * e.work})
 	}
+	if s.unsettled {
+		e.doubt.add(doubt{more: whole - e.bad, less: e.bad, why: unsettledWhy + " (say with --watch how long it needs)", wants: never})
+	}
 	if i := slices.IndexFunc(s.stage.Faults, func(f experiments.Fault) bool { return harmOutlook(&f, 0).Counting }); i >= 0 && s.Watch == 0 {
 		e.doubt.add(doubt{more: whole - e.bad, why: "the harm that " + s.stage.Faults[i].Name + " builds up over a year", wants: never})
 	}
@@ -195,4 +203,7 @@ func (p *phase) calm() (seen window, unsettled bool) {
 	return seen, false
 }
 
-const coldWhy = "the filling of a cache before the first fault"
+const (
+	coldWhy      = "the filling of a cache before the first fault"
+	unsettledWhy = "what a limit, an autoscaler or a slow client does in the long run without any fault"
+)

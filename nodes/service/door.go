@@ -157,14 +157,14 @@ func (d *door) allows(o *ask.Operation) bool {
 }
 
 func (d *door) displaces(p ask.Priority) bool {
-	percent, room := d.ShedAt.Normal, d.room
+	percent, others := d.ShedAt.Normal, d.machine.present-1
 	if p == ask.Low {
 		percent = &d.ShedAt.Low
 	}
-	if d.adaptive != nil {
-		room = min(room, d.adaptive.Limit())
+	if p == ask.High || percent == nil {
+		return false
 	}
-	return p != ask.High && percent != nil && 100*(d.machine.present-1) >= *percent*room
+	return 100*(others-d.machine.calling) >= *percent*d.room || d.adaptive != nil && 100*others >= *percent*d.adaptive.Limit()
 }
 
 // began notes that a request has its turn.

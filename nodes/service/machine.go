@@ -25,6 +25,7 @@ type Machine struct {
 	free     *visit
 	sample   metrics.Sample
 	present  int64 // requests
+	calling  int64 // those of them that have given their core back, and hold no thread
 	buffered int64 // requests of slow clients that are not present yet
 	door     *door // nil: it lets all in
 }
@@ -128,6 +129,7 @@ type visit struct {
 	deadline sim.Time   // of the sender, by the same
 	record   int        // in the ledger
 	holds    bool       // a thread or a core
+	calling  bool       // see Machine.calling
 	declined bool       // by a dependency
 	at       int        // the dependency whose turn is next
 	open     int        // calls under way
@@ -203,7 +205,8 @@ func (v *visit) begin() {
 // worked goes on to the calls, or fails. Without threads the core is free now.
 func (v *visit) worked() {
 	m := v.machine
-	if m.options.Threads == 0 {
+	if v.calling = m.options.Threads == 0; v.calling {
+		m.calling++
 		v.release()
 	}
 	if v.handler.Errors > 0 {
@@ -219,7 +222,9 @@ func (v *visit) worked() {
 func (v *visit) end(outcome Outcome) {
 	m := v.machine
 	m.ledger.left(v.record, outcome)
-	m.present--
+	if m.present--; v.calling {
+		m.calling, v.calling = m.calling-1, false
+	}
 	told := outcome
 	if outcome == Limited && m.door.RateLimit.Faulty {
 		told = Rejected

@@ -29,6 +29,9 @@ func (r Response) Fold(d *sim.Digest) {
 // Faulty tells a balancer whether the request came to nothing, and the client is not to blame.
 func (r Response) Faulty() bool { return r.Outcome.faulty() }
 
+// Ending tells a trace what the response means.
+func (r Response) Ending() ask.Answer { return Codec{}.Answer(nil, r) }
+
 // faulty is false for what HTTP answers with a status of 4xx.
 func (o Outcome) faulty() bool { return !o.OK() && o != Limited && o != Unread }
 

@@ -73,7 +73,7 @@ func (f *farm) limits(changed sim.Time) (o experiments.Outlook) {
 			o.Cycle = max(o.Cycle, d.For)
 		}
 	}
-	o.Metered = strained
+	o.Metered = strained || o.Counting
 	return o
 }
 

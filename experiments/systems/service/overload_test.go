@@ -155,3 +155,14 @@ func TestContradictionsOfOverloadHaveAPosition(t *testing.T) {
 		}
 	}
 }
+
+func TestRequestsThatWaitForCallsFillNoCores(t *testing.T) {
+	const idle = `
+systems:
+  back: {kind: service, cores: 100, service: 200ms}
+  web: {kind: service, cores: 4, queue: 4, service: 1ms, shed-at: 50%, calls: {back: {}}}
+load: {users: {calls: web, open: 100/s, priority: low}}
+measure: {to: 2s}`
+	scenariotest.Expect(t, systems.Builtin(), idle, "yield(users) = 100%")
+	scenariotest.Expect(t, systems.Builtin(), idle, "yield(users) <= 30%", "systems.web.threads=4")
+}

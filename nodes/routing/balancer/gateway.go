@@ -15,12 +15,16 @@ func Gateway(c ask.Codec) ask.Codec { return gateway{c} }
 type gateway struct{ ask.Codec }
 
 func (g gateway) Answer(o *ask.Operation, m nodes.Message) ask.Answer {
-	switch failure, ok := m.(badGateway); {
-	case !ok:
-		return g.Codec.Answer(o, m)
-	case failure.Forwarded:
-		return ask.Answer{Reason: failure.Reason}
-	default:
-		return ask.Answer{Outcome: ask.Fail, Reason: failure.Reason}
+	if failure, ok := m.(badGateway); ok {
+		return failure.Ending()
 	}
+	return g.Codec.Answer(o, m)
+}
+
+// Ending returns what the failure means to a client, and to a trace.
+func (f badGateway) Ending() ask.Answer {
+	if f.Forwarded {
+		return ask.Answer{Reason: f.Reason}
+	}
+	return ask.Answer{Outcome: ask.Fail, Reason: f.Reason}
 }

@@ -16,6 +16,7 @@ sites: {a: 0, b: 0}
 systems: {web: {kind: service, machines: 2, deploy: {start: 20s, readiness: 5s, pre-stop: 5s}}}
 load: {users: {calls: web, open: 2/s}}
 faults: {zone: {crash: a, life: exponential(30d), repair: 30m}, other: {crash: b, life: exponential(30d), repair: 30m}}
+measure: {to: 1m}
 `
 	bad := func(settings ...string) year.Estimate {
 		s, err := year.New(scenario(t, zones, settings...), year.Options{Seed: 1, Work: year.WorkMin})
@@ -29,5 +30,21 @@ faults: {zone: {crash: a, life: exponential(30d), repair: 30m}, other: {crash: b
 	}
 	if spread := bad("faults.daily={release: web, every: 1d, for: 5m}"); math.Abs(spread.Value-12) > 10 {
 		t.Errorf("with releases %+v bad minutes, want about 12", spread)
+	}
+}
+
+// The bucket is empty after 28 hours, and then a tenth of the requests fails for ever.
+func TestAQuotaThatWasNeverReachedLeavesTheGoalUndecided(t *testing.T) {
+	t.Parallel()
+	s, err := year.New(scenario(t, `
+systems: {api: {kind: service, rate-limit: {rate: 9/s, burst: 100000}}}
+load: {users: {calls: api, open: 10/s}}
+faults: {out: {crash: api, every: 1y, for: 1m}}
+measure: {to: 1m}`), year.Options{Seed: 1, Goal: 0.999, Work: year.WorkMin})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r := s.Result(0.95); r.Met || r.BadMinutes.High < year.Minutes/10 {
+		t.Errorf("met is %t, with %+v bad minutes", r.Met, r.BadMinutes)
 	}
 }
