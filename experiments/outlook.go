@@ -26,6 +26,12 @@ type Restless interface {
 	Restless() string
 }
 
+// Restoring are the options of a system that may get its data back after the loss of all disks.
+// That changes its copies for long, so year plays no such loss before an episode.
+type Restoring interface {
+	Restores() bool
+}
+
 // Outlook is what can still happen to a system while no fault begins or ends. The zero value
 // says that nothing can.
 type Outlook struct {

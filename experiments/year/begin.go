@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/param"
 	"nines/nodes"
 	"nines/sim"
 	"nines/sim/dist"
@@ -191,6 +192,11 @@ func (w *watch) replay(in incident, number uint64) (played bool) {
 		if isRescue(b.Fault) || b.Fault.Kind.Instant || b.Fault.Kind.Moves || b.Fault.Target.Components || !hits(w.world, b, c.number, w.leading()) {
 			continue
 		}
+		if b.Fault.Kind.Name == "amnesia" && slices.ContainsFunc(w.stage.Systems, restores) {
+			crash := *b.Fault
+			crash.Harm, crash.Kind = keepsDisk{}, &experiments.FaultKind{Name: "crash", Machinewide: true, Downs: true}
+			b.Fault = &crash
+		}
 		var end func()
 		if w.as(c, func() { end = w.world.Strike(b, c.number) }); end != nil {
 			w.awaitLeaders(b.For)
@@ -200,6 +206,27 @@ func (w *watch) replay(in incident, number uint64) (played bool) {
 		}
 	}
 	return played
+}
+
+func restores(p experiments.Placed) bool {
+	r, ok := p.Options.(experiments.Restoring)
+	return ok && r.Restores()
+}
+
+// keepsDisk moves a leader as the loss of its disk does, without the loss.
+type keepsDisk struct{}
+
+func (keepsDisk) Params() []param.Param { return nil }
+
+func (keepsDisk) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nodes.ID) experiments.Strike {
+	for _, id := range targets[0] {
+		w.Machine(id).Crash()
+	}
+	return experiments.Strike{End: func() {
+		for _, id := range targets[0] {
+			w.Machine(id).Restart()
+		}
+	}}
 }
 
 // warm runs the load until caches are as full as in the normal run. A deep episode goes on

@@ -274,8 +274,8 @@ func yearNotes(y OneYear) (notes []string) {
 		other = "met"
 	}
 	flips := y.Flips[:min(2, len(y.Flips))]
-	if slices.ContainsFunc(y.Ranges, func(r year.Range) bool { return r.Flip != nil }) {
-		flips = nil // the author has said which inputs are in doubt
+	if y.Goal == 0 || slices.ContainsFunc(y.Ranges, func(r year.Range) bool { return r.Flip != nil }) {
+		flips = nil // there is no goal, or the author has said which inputs are in doubt
 	}
 	for _, f := range flips {
 		if f.Input == "together" {

@@ -55,6 +55,7 @@ type state struct {
 	firing, open int64 // on so many machines
 	occurrence   *experiments.Occurrence
 	paged        sim.Time // last
+	renewed      sim.Time // a machine last said that its page is open
 }
 
 // account is what a run leaves for the measures.
@@ -95,6 +96,13 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 // hear joins what the machines tell of an alert, as a cluster of Alertmanagers does.
 func (b *built) hear(rule int64, what protocol.Change) {
 	s, r, now := &b.states[rule], &b.alerts[rule], b.World.Engine.Now()
+	if b.expire(rule) && what == protocol.Open { // it is a new alert to Alertmanager
+		r.firing, r.open = append(r.firing, spell{now, sim.Never}), append(r.open, spell{now, sim.Never})
+		b.page(s, r)
+	}
+	if what == protocol.Paged || what == protocol.Open {
+		s.renewed = now
+	}
 	switch what {
 	case protocol.Fired:
 		if s.firing++; s.firing == 1 {
@@ -103,7 +111,7 @@ func (b *built) hear(rule int64, what protocol.Change) {
 	case protocol.Cleared:
 		if s.firing--; s.firing == 0 {
 			b.World.Over(s.occurrence)
-			r.firing[len(r.firing)-1].to = now
+			endLast(r.firing, now)
 		}
 	case protocol.Paged:
 		if s.open++; s.open == 1 {
@@ -116,12 +124,30 @@ func (b *built) hear(rule int64, what protocol.Change) {
 		}
 	case protocol.Resolved:
 		if s.open--; s.open == 0 {
-			r.open[len(r.open)-1].to = now
+			endLast(r.open, now)
 		}
 	}
 	if b.operator != nil && (what == protocol.Paged || what == protocol.Open) {
 		b.operator.look(true)
 	}
+}
+
+// expire ends an alert whose page no machine has renewed, because all that have it open hang. It
+// tells whether that is so. Prometheus makes an alert valid for four evaluations, or four minutes.
+func (b *built) expire(rule int64) bool {
+	s, r := &b.states[rule], &b.alerts[rule]
+	until := s.renewed.Add(4 * max(b.options.Evaluation, time.Minute))
+	if s.open == 0 || b.World.Engine.Now() <= until {
+		return false
+	}
+	endLast(r.firing, until)
+	endLast(r.open, until)
+	return true
+}
+
+func endLast(spells []spell, at sim.Time) {
+	last := &spells[len(spells)-1]
+	last.to = max(last.from, min(last.to, at))
 }
 
 func (b *built) page(s *state, r *record) {
@@ -131,7 +157,12 @@ func (b *built) page(s *state, r *record) {
 }
 
 // Account returns what has happened to the alerts.
-func (b *built) Account() any { return b.account }
+func (b *built) Account() any {
+	for rule := range b.states {
+		b.expire(int64(rule))
+	}
+	return b.account
+}
 
 // Outlook says that a monitor changes nothing for users. What its operator will do, a study of a
 // year learns from Operator.

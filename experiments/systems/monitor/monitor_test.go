@@ -137,3 +137,8 @@ func TestWrongSettings(t *testing.T) {
 		}
 	}
 }
+
+func TestThePageOfAHungMonitorExpires(t *testing.T) {
+	faults := "faults={out: {for: 2m}, hang: {pause: prom, at: 170s}, later: {kill: db, at: 10m, for: 4m}}"
+	scenariotest.Expect(t, systems.Builtin(), shop, "paged(prom, out) = 100%; paged(prom, later) = 0%; missed-outages(prom, users) = 1", faults, "measure.to=25m")
+}

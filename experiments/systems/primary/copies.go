@@ -41,6 +41,9 @@ func (c *copies) params() []param.Param {
 
 func (c *copies) any() bool { return c.archive != nil || c.delayed != nil }
 
+// Restores implements experiments.Restoring.
+func (c *copies) Restores() bool { return c.any() }
+
 // siting says where a machine stands.
 type siting struct{ word, site string }
 

@@ -70,8 +70,12 @@ func (s *store) self() *store { return s }
 
 // delete gives the command to the primary.
 func (s *store) delete(d *deletion) bool {
-	if s.exposed = true; s.damage == nil && s.deleted == 0 {
-		s.deleted = s.World.Engine.Now()
+	if s.exposed = true; !s.led() {
+		return false
 	}
-	return s.led() && s.member(s.promoted).Delete(d.share, d.silent)
+	m := s.member(s.promoted)
+	if s.damage == nil && !m.Damaged() {
+		s.deleted, s.before = s.World.Engine.Now(), s.holdings(m)
+	}
+	return m.Delete(d.share, d.silent)
 }

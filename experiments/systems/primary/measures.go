@@ -88,11 +88,12 @@ func recoveryPoints(o *experiments.Observation, args experiments.Arguments) (poi
 	gone, gaps := left.blame(lost(o, args["system"]))
 	for _, at := range measures.Strikes(o, args["fault"]) {
 		first, last := at.From, at.From
-		if i := left.repairOf(at); i >= 0 && gaps[i].To > 0 {
+		i := left.repairOf(at)
+		if i >= 0 && gaps[i].To > 0 {
 			first, last = min(first, gaps[i].From), max(last, gaps[i].To)
 		}
 		for _, op := range gone {
-			if op.Return >= since {
+			if op.Return >= since && i < 0 { // before a restore, these were lost by another fault
 				first = min(first, op.Return)
 			}
 		}

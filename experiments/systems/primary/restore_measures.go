@@ -73,9 +73,9 @@ func restoreSpells(o *experiments.Observation, args experiments.Arguments) exper
 }
 
 // repairOf returns the index of the first period with missing data that is not over at a
-// strike, and begins before the next one, and not by a later deletion; -1 if there is none.
+// strike, and begins before the next one, and not by a later fault; -1 if there is none.
 func (a *account) repairOf(at measures.Strike) int {
-	return slices.IndexFunc(a.repairs, func(r repair) bool { return r.to > at.From && r.from <= at.Next && r.deleted <= at.From })
+	return slices.IndexFunc(a.repairs, func(r repair) bool { return r.to > at.From && r.from <= at.Next && r.struck <= at.From })
 }
 
 // has tells whether a write has survived.
@@ -91,12 +91,17 @@ func holds(parts map[protocol.Part]bool, op *history.Op) bool {
 	return !lacks(op.Key) && !slices.ContainsFunc(op.More, lacks)
 }
 
+// leftOut tells whether a write is missing after the restore, and had not been lost before the damage.
+func (r *repair) leftOut(op *history.Op) bool {
+	return op.Invoke <= r.to && !holds(r.parts, op) && (r.before == nil || op.Return >= r.struck || holds(r.before, op))
+}
+
 // blame returns for each restore when the first and the last of the writes that it left out
 // were acknowledged, and the lost writes that are no restore's.
 func (a *account) blame(lost history.History) (others history.History, gaps []measure.Window) {
 	gaps = make([]measure.Window, len(a.repairs))
 	for _, op := range lost {
-		switch i := slices.IndexFunc(a.repairs, func(r repair) bool { return op.Invoke <= r.to && !holds(r.parts, &op) }); {
+		switch i := slices.IndexFunc(a.repairs, func(r repair) bool { return r.leftOut(&op) }); {
 		case i < 0:
 			others = append(others, op)
 		case gaps[i].To == 0:

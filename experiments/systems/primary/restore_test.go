@@ -177,3 +177,14 @@ func missedByAudit(o *experiments.Observation) (missed int64, known bool) {
 	}
 	return missed, true
 }
+
+func TestEachLossBelongsToItsFault(t *testing.T) {
+	expect := func(expectations string, settings ...string) {
+		t.Helper()
+		scenariotest.Expect(t, systems.Builtin(), archived, expectations, append(settings, "systems.db.archive.log=500ms")...)
+	}
+	expect("rpo(db, oops) = 0s; rpo(db, early) >= 500ms", "systems.db={ack: none, lag: 1s}", "faults.early={crash: db.leader, at: 5s, for: 3s}")
+	expect("rpo(db, early) = 0s; restored(db)", "faults={early: {amnesia: db.leader, at: 5s, for: 1s}, oops: {delete: ~, amnesia: db.replica, for: 1s}}")
+	// What a full archive could not keep is not restored from it.
+	expect("lost(db) >= 5", "faults.full={full-disk: db.archive, at: 16s}")
+}

@@ -21,14 +21,17 @@ type restores struct {
 
 	damage  *experiments.Occurrence // nil while nothing is missing
 	deleted sim.Time                // when a deletion was last commanded while nothing was missing
+	before  map[protocol.Part]bool  // what the store had then
+	sound   *protocol.Member        // the last primary that lacked nothing
 	emptied sim.Time                // when a store without copies first began again with no data; 0: never
 	repairs []repair
 }
 
 // repair is one period with missing data.
 type repair struct {
-	from, to sim.Time // to is sim.Never until the data is back
-	deleted  sim.Time // when the deletion that began it was commanded; 0: it was none
+	from, to sim.Time               // to is sim.Never until the data is back
+	struck   sim.Time               // by the deletion, or by the last loss of a disk
+	before   map[protocol.Part]bool // what the store had then
 	failed   bool
 	parts    map[protocol.Part]bool // that the store had afterwards
 }
@@ -87,16 +90,39 @@ func (s *store) lookForDamage() {
 	case m == nil || !m.Leader():
 	case m.Damaged() && s.damage == nil:
 		s.damage = s.World.Begin(s.name, damage)
-		s.repairs = append(s.repairs, repair{from: now, to: sim.Never, deleted: s.deleted})
-		s.deleted = 0
+		s.repairs = append(s.repairs, s.newRepair(m))
+		s.deleted, s.before = 0, nil
 	case !m.Damaged() && s.damage != nil:
 		s.World.Over(s.damage)
 		r := &s.repairs[len(s.repairs)-1]
-		s.damage, r.to = nil, now
-		if s.World.Scenario.KeepsHistories() {
-			r.parts, _ = m.Holds()
+		s.damage, r.to, r.parts = nil, now, s.holdings(m)
+	}
+	if m != nil && m.Leader() && !m.Damaged() {
+		s.sound = m
+	}
+}
+
+// newRepair begins the period in which a primary lacks data.
+func (s *store) newRepair(m *protocol.Member) repair {
+	r := repair{from: s.World.Engine.Now(), to: sim.Never, struck: s.deleted, before: s.before}
+	if !m.BeganLog() && s.deleted > 0 || m == s.sound {
+		return r
+	}
+	for _, p := range s.World.Episodes {
+		if p.As.Kind.Name == "amnesia" && slices.ContainsFunc(p.Targets[0], func(id nodes.ID) bool { return slices.Contains(s.All, id) }) {
+			r.struck = max(r.struck, p.From)
 		}
 	}
+	r.before = s.holdings(s.sound)
+	return r
+}
+
+// holdings returns the writes that a member has, if a measure may ask for them.
+func (s *store) holdings(m *protocol.Member) (parts map[protocol.Part]bool) {
+	if m != nil && s.World.Scenario.KeepsHistories() {
+		parts, _ = m.Holds()
+	}
+	return parts
 }
 
 // hearOperator notes that the restore has begun, or has failed.

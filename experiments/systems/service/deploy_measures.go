@@ -30,13 +30,13 @@ func measuresOfPods() []*experiments.Measure {
 	args := []experiments.Arg{measures.System, {Name: "state", Type: experiments.ArgText, Doc: "all, ready, new, old, desired, terminating or placed"}, measures.When}
 	return []*experiments.Measure{
 		{Name: "pods", Args: args, Unit: experiments.PerOperation, Counts: "pods", Check: checkPods, Evaluate: meanPods,
-			Clause: "the mean number of pods (STATE) of SYSTEM WHEN was VALUE", Label: "pods (STATE) of SYSTEM WHEN", Example: "pods(web, ready)",
+			Clause: "the mean number of STATE pods of SYSTEM WHEN was VALUE", Label: "STATE pods of SYSTEM WHEN", Example: "pods(web, ready)",
 			Doc: "The mean number of pods of a deployed service. It is an average over time." + ofStates},
 		{Name: "fewest-pods", Args: args, Unit: experiments.Count, Counts: "pods", Check: checkPods, Evaluate: extremePods(slices.Min),
-			Clause: "the lowest number of pods (STATE) of SYSTEM WHEN was VALUE", Label: "fewest pods (STATE) of SYSTEM WHEN", Example: "fewest-pods(web, ready)",
+			Clause: "the lowest number of STATE pods of SYSTEM WHEN was VALUE", Label: "fewest STATE pods of SYSTEM WHEN", Example: "fewest-pods(web, ready)",
 			Doc: "The lowest number of pods that a deployed service had at any time." + ofStates},
 		{Name: "most-pods", Args: args, Unit: experiments.Count, Counts: "pods", Check: checkPods, Evaluate: extremePods(slices.Max),
-			Clause: "the highest number of pods (STATE) of SYSTEM WHEN was VALUE", Label: "most pods (STATE) of SYSTEM WHEN", Example: "most-pods(web, all)",
+			Clause: "the highest number of STATE pods of SYSTEM WHEN was VALUE", Label: "most STATE pods of SYSTEM WHEN", Example: "most-pods(web, all)",
 			Doc: "The highest number of pods that a deployed service had at any time." + ofStates},
 		{Name: "machine-hours", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "machine-hours", Whole: true, Evaluate: machineHours,
 			Clause: "the number of machine-hours of SYSTEM WHEN was VALUE", Label: "machine-hours of SYSTEM WHEN", Example: "machine-hours(web)",

@@ -28,7 +28,9 @@ type medium struct {
 // keep calls done when an item will survive a crash.
 func (m *medium) keep(env *nodes.Env, it item, done func(item)) {
 	m.items = append(m.items, it)
-	env.Keep(binary.LittleEndian.AppendUint64(nil, uint64(len(m.items)-1)), func() { done(it) })
+	record := make([]byte, 512) // a sector, so that a full disk refuses it
+	binary.LittleEndian.PutUint64(record, uint64(len(m.items)-1))
+	env.Keep(record, func() { done(it) })
 }
 
 // recover hands over the items that have survived, in order. Then it calls ready, and
