@@ -12,6 +12,9 @@ import (
 // Fallbacks returns which systems a load or a system asks when its calls to others fail.
 func (s *Scenario) Fallbacks(caller string) []param.Fallback {
 	if p := s.System(caller); p != nil {
+		if n := p.named; n != nil && n.by == p.Options {
+			return slices.Clone(n.fallbacks)
+		}
 		return param.Fallbacks(p.Options.Params())
 	}
 	if l := s.Load(caller); l.Policies.Backup != "" {

@@ -27,7 +27,9 @@ func drawFault(t *rapid.T, kinds []*experiments.FaultKind) *experiments.Fault {
 	kind := rapid.SampledFrom(kinds).Draw(t, "kind")
 	f := &experiments.Fault{Name: "f", Kind: kind, Harm: kind.New()}
 	f.Schedule = drawSchedule(t, kind)
-	if kind.Path {
+	if system := map[string]string{"release": "web", "maintenance": "web", "delete": "store"}[kind.Name]; system != "" {
+		f.Target, _ = experiments.ParseTarget(system)
+	} else if kind.Path {
 		f.Target = experiments.Target{Text: "north", Path: "north"}
 	} else {
 		f.Target = drawTarget(t, f)
@@ -51,9 +53,11 @@ func drawFault(t *rapid.T, kinds []*experiments.FaultKind) *experiments.Fault {
 // drawText draws what may stand for a parameter.
 func drawText(t *rapid.T, p param.Param) string {
 	switch p.Name {
-	case "hold":
+	case "broken":
+		return "hangs"
+	case "hold", "silent":
 		return "false" // a cut that holds messages holds them all
-	case "loss", "duplicate", "reorder", "corrupt", "share":
+	case "loss", "duplicate", "reorder", "corrupt", "share", "errors":
 		return fmt.Sprint(rapid.Float64Range(0.01, 1).Draw(t, p.Name))
 	case "kinds":
 		return "crash"
@@ -65,7 +69,9 @@ func drawText(t *rapid.T, p param.Param) string {
 		return fmt.Sprintf("%dB", rapid.Int64Range(0, 1<<62).Draw(t, p.Name))
 	case "by":
 		return sim.FormatDuration(time.Duration(rapid.Int64Range(-1e18/4, 1e18/4).Draw(t, p.Name)))
-	case "fills", "restart", "delay":
+	case "takes":
+		return "1m"
+	case "fills", "restart", "delay", "start":
 		return dist.Exponential(time.Duration(rapid.Int64Range(1, 1e15).Draw(t, p.Name))).String()
 	}
 	return fmt.Sprint(rapid.Float64Range(1, 1e5).Draw(t, p.Name))
@@ -148,6 +154,10 @@ func systemsFor(k *experiments.FaultKind) string {
 		return "systems: {store: {kind: raft}}\n"
 	case strings.Contains(k.Target, "hdfs"):
 		return "systems: {store: {kind: hdfs, files: 1}}\n"
+	case strings.Contains(k.Target, "kind primary"):
+		return "systems: {store: {kind: primary}}\n"
+	case strings.Contains(k.Target, "deploy"):
+		return "systems: {store: {kind: memory}, web: {kind: service, deploy: {}}}\n"
 	}
 	return ""
 }

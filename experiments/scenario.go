@@ -2,6 +2,7 @@ package experiments
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"time"
 
@@ -58,6 +59,8 @@ type Placed struct {
 	Kind    *System
 	Options Options
 	On      string // the selector of the machines on which it runs as a guest; empty: it has its own
+
+	named *named // nil until Freeze
 }
 
 // Key returns what the key of an operation on a system names, in a word; empty if
@@ -183,7 +186,28 @@ func (s *Scenario) UsualVerb(system string) *ask.Verb {
 }
 
 // Uses returns the names of the systems that this one calls.
-func (p *Placed) Uses() []string { return param.Uses(p.Options.Params()) }
+func (p *Placed) Uses() []string {
+	if n := p.named; n != nil && n.by == p.Options {
+		return slices.Clone(n.uses)
+	}
+	return param.Uses(p.Options.Params())
+}
+
+// named is what the options of a system say of others.
+type named struct {
+	by        Options
+	uses      []string
+	fallbacks []param.Fallback
+}
+
+// Freeze says that the options will name no other systems than they do now. These are asked for
+// very often, and the table of a large kind is slow to build.
+func (p *Placed) Freeze() {
+	if reflect.ValueOf(p.Options).Comparable() {
+		table := p.Options.Params()
+		p.named = &named{p.Options, param.Uses(table), param.Fallbacks(table)}
+	}
+}
 
 // Asked returns the machines that clients may ask: the load balancers alone, if there are
 // any.

@@ -66,6 +66,7 @@ func (d *decoder) systems(s *experiments.Scenario, n *document.Node) {
 	}
 	uses := make(map[string][]string)
 	for i := range s.Systems {
+		s.Systems[i].Freeze()
 		uses[s.Systems[i].Name] = s.Systems[i].Uses()
 	}
 	for _, name := range right {

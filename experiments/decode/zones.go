@@ -127,7 +127,7 @@ const hostKey = "on"
 // hosts reads on whose machines a system runs, and returns how many there are at each site.
 // It returns nil if the system has its own.
 func (d *decoder) hosts(s *experiments.Scenario, p *experiments.Placed, f *document.Fields) []experiments.Site {
-	if len(param.Only(p.Options.Params(), hostKey)) > 0 || f.Get(hostKey) == nil || !d.sited {
+	if f.Get(hostKey) == nil || !d.sited || len(param.Only(p.Options.Params(), hostKey)) > 0 {
 		return nil
 	}
 	n, before := f.Get(hostKey), d.Reports()

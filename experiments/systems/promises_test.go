@@ -41,6 +41,11 @@ var promised = map[string]struct {
 	"split-brain": {replications: 2, long: 6},
 	"three-tier":  {replications: 1, long: 10},
 
+	"alert":     {replications: 3, long: 20},
+	"autoscale": {replications: 1, long: 4},
+	"probes":    {replications: 2, long: 8},
+	"restore":   {replications: 2, long: 8},
+
 	"dynamodb-2015": {replications: 1, long: 6},
 	"github-2018":   {replications: 1, long: 6},
 

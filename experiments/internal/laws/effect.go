@@ -92,6 +92,9 @@ func (s *Suite) effect() {
 		case len(k.values) == 0 && (k.Value.Inner != nil || s.required(k)), s.excused(k):
 		case w == nil && k.ofCall() && !k.passed: // a caller may refuse a policy
 		case w == nil && s.actsInLesson(k):
+			if s.Hints != nil {
+				s.Hints[s.hintName(k)] = inLesson // spares the next search
+			}
 			s.note(k.path, "")
 		case w == nil:
 			s.note(k.path, fmt.Sprintf("none of %q changes a run; if it needs a rare setting, set it in a lesson of the kind", k.values))

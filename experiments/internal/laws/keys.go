@@ -15,6 +15,7 @@ type key struct {
 	path   string // from the table: detector.pause
 	parent *key
 	values []string // other than the default
+	taught *bool    // it acts in a shipped scenario; nil: that is not known yet
 	passed bool     // some scenario with it was not refused
 }
 

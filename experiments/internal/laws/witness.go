@@ -122,12 +122,21 @@ func (s *Suite) needs(w *witness) *witness {
 // actsInLesson tells whether a key changes a run of a shipped scenario. So a kind can bring
 // the setting that a rare key needs.
 func (s *Suite) actsInLesson(k *key) bool {
+	if k.taught == nil {
+		k.taught = new(s.findLesson(k))
+	}
+	return *k.taught
+}
+
+func (s *Suite) findLesson(k *key) bool {
 	for _, folder := range []string{experiments.Lessons, experiments.References} {
 		for _, name := range s.registry.Shipped(folder) {
 			raw, _ := s.registry.Open(folder, name)
 			if text := string(raw); s.kind != nil && strings.Contains(text, "kind: "+s.kind.Kind) && strings.Contains(text, k.Name+":") {
-				t := s.try(text)
-				if t.err == nil && slices.ContainsFunc(t.file.Variants, func(v *experiments.Scenario) bool { return s.actsIn(k, v) }) {
+				if s.trials[text] == nil {
+					s.trials[text] = s.try(text)
+				}
+				if t := s.trials[text]; t.err == nil && slices.ContainsFunc(t.file.Variants, func(v *experiments.Scenario) bool { return s.actsIn(k, v) }) {
 					return true
 				}
 			}

@@ -34,7 +34,9 @@ func (a *autoscale) Params() []param.Param {
 type behavior struct{ up, down rules }
 
 func (b *behavior) Params() []param.Param {
-	b.down.down = true
+	if !b.down.down { // only once, because runs read the table at the same time
+		b.down.down = true
+	}
 	return []param.Param{
 		{Name: "scale-up", Value: param.Group(&b.up, "window"), Default: "0s", Doc: "without a policy, it may add 4 pods or 100% in a period"},
 		{Name: "scale-down", Value: param.Group(&b.down, "window"), Default: "5m", Doc: "without a policy, it may remove all pods in a period"},

@@ -122,7 +122,7 @@ func TestTheBoutiqueFitsOnAPage(t *testing.T) {
 		}
 	}
 	s := scenariotest.Decode(t, systems.Builtin(), string(raw)).Variants[0]
-	if len(lines) > 50 || len(s.Systems) != 11 || len(s.Endpoints("frontend")) != 3 {
+	if len(lines) > 60 || len(s.Systems) != 12 || len(s.Endpoints("frontend")) != 3 {
 		t.Errorf("%d lines, %d systems, %d endpoints", len(lines), len(s.Systems), len(s.Endpoints("frontend")))
 	}
 }

@@ -10,12 +10,9 @@ lesson: |
   single      One Redis, in zone b, as the shop is shipped. Without it nobody is served.
   replicated  Redis has a backup in each other zone. Pages fail until the balancers notice.
 
-  What else could stop the shop, and how much can it carry?
+  What else could stop it, how much can it carry, and what do changes and mistakes cost in a year?
       nines spof boutique
       nines find boutique --variant single --goal "latency(users) <= 100ms" --most load.users.open
-
-  Over a year, changes are a risk too: weekly releases, a bad one, maintenance, and a wrong
-  configuration. An alert pages an operator, who sometimes makes a mistake.
       nines year boutique --goal 99.95%
 sites: {a: 0, b: 0, c: 0}
 links: {default: "lognormal(500us, 0.3)", local: "lognormal(100us, 0.3)"}
@@ -45,8 +42,8 @@ systems:
       order: {calls: {checkout: {do: write}, recommendation: {timeout: 100ms, fallback: true},
         currency: {}}}
   prometheus: {kind: monitor, machines: 2, scrape-interval: 15s, evaluation-interval: 15s,
-    alerts: {budget: {of: frontend, slo: 99.9%}},
-    operator: {ends: [config, bad-release], response: "lognormal(5m, 0.5)", fix: "lognormal(10m, 0.5)", mistakes: 5%}}
+    alerts: {budget: {of: frontend, slo: 99.9%}}, operator: {ends: [config, bad-release],
+      response: "lognormal(5m, 0.5)", fix: "lognormal(10m, 0.5)", mistakes: 5%}}
 load: {users: {calls: frontend, open: 30/s, asks: {home: 30%, product: 65%, order: 5%},
   keys: uniform(1000)}}
 faults:
