@@ -33,7 +33,7 @@ systems:
     like: catalog
     cores: 16
     service: exponential(10ms)
-    deploy: {start: 10s, readiness: 5s, pre-stop: 5s, budget: 1}
+    deploy: {start: 10s, readiness: 5s, pre-stop: 5s, budget: 1, toleration: 30s}
     endpoints:
       home: {calls: {catalog: {}, cart: {}, currency: {times: 10},
         ads: {timeout: 100ms, fallback: true}}}
