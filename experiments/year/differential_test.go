@@ -3,6 +3,7 @@ package year_test
 import (
 	"fmt"
 	"math"
+	"regexp"
 	"sync"
 	"testing"
 	"time"
@@ -62,7 +63,7 @@ func TestDifferential(t *testing.T) {
 		}
 	}
 	var lock sync.Mutex
-	var overlap, skipped, verdicts int
+	var overlap, skipped, skippable, verdicts int
 	var ratios []float64
 	t.Run("each", func(t *testing.T) {
 		for _, n := range numbers {
@@ -86,15 +87,18 @@ func TestDifferential(t *testing.T) {
 				lock.Lock()
 				defer lock.Unlock()
 				overlap, verdicts = overlap+count(overlaps), verdicts+count(generous.Met)+count(strict.Missed)
-				skipped += count(generous.Skipped > float64(generous.Episodes)/6) // ten seconds an episode
+				skips := generous.Skipped > float64(generous.Episodes)/6 // ten seconds an episode
+				if t.Log("skips time:", skips); !unskippable.MatchString(text) {
+					skipped, skippable = skipped+count(skips), skippable+1
+				}
 				ratios = append(ratios, math.Log(bad.Value/truth.Value))
 			})
 		}
 	})
 	all, bias := len(ratios), stats.Mean(ratios, 0.95)
-	t.Logf("of %d: %d overlap, %d skip time; %d of %d goals are decided; year / truth is %.3f [%.3f, %.3f]",
-		all, overlap, skipped, verdicts, 2*all, math.Exp(bias.Value), math.Exp(bias.Low), math.Exp(bias.High))
-	if 100*overlap < 93*all || 100*skipped < 80*all || 100*verdicts < 80*2*all {
+	t.Logf("of %d: %d overlap, %d of %d skip time; %d of %d goals are decided; year / truth is %.3f [%.3f, %.3f]",
+		all, overlap, skipped, skippable, verdicts, 2*all, math.Exp(bias.Value), math.Exp(bias.Low), math.Exp(bias.High))
+	if 100*overlap < 93*all || 100*skipped < 80*skippable || 100*verdicts < 80*2*all {
 		t.Error("too few overlap, skip time or are decided")
 	}
 	// Two wide intervals overlap even if year is biased. All scenarios together show that.
@@ -109,3 +113,7 @@ func count(holds bool) int {
 	}
 	return 0
 }
+
+// unskippable finds the designs whose faults are shorter than the time in which they settle: an
+// autoscaler, a limit, or a restore that itself ends the fault.
+var unskippable = regexp.MustCompile(`autoscale:|-limit:|shed-at:|delete:`)
