@@ -46,6 +46,13 @@ var promised = map[string]struct {
 	"probes":    {replications: 2, long: 8},
 	"restore":   {replications: 2, long: 8},
 
+	"backlog":      {replications: 2, long: 10},
+	"cache":        {replications: 1, long: 4},
+	"hdfs":         {replications: 2, long: 10},
+	"lent-storage": {replications: 2, long: 6},
+	"parity-disk":  {replications: 1, long: 6},
+	"sharding":     {replications: 2, long: 6},
+
 	"dynamodb-2015": {replications: 1, long: 6},
 	"github-2018":   {replications: 1, long: 6},
 

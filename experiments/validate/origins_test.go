@@ -22,7 +22,8 @@ func shippedRows(t *testing.T) []validate.Row {
 	if shipped != nil {
 		return shipped
 	}
-	for _, table := range tables(t, systems.Builtin().Shipped(experiments.References)...) {
+	for _, name := range systems.Builtin().Shipped(experiments.References) {
+		table := shippedTable(t, name)
 		for _, v := range table.File.Variants {
 			row := validate.Row{Table: table.Name, Name: v.Name}
 			for _, c := range v.Closed() {

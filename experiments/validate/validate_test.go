@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"nines/experiments"
@@ -21,10 +22,7 @@ import (
 // held against in each row.
 func TestShippedTables(t *testing.T) {
 	for _, name := range systems.Builtin().Shipped(experiments.References) {
-		table, err := validate.Shipped(name, systems.Builtin())
-		if err != nil {
-			t.Fatal(err)
-		}
+		table := shippedTable(t, name)
 		if table.File.Title == "" || table.File.Lesson == "" || len(table.File.Mutants) == 0 {
 			t.Errorf("%s needs a title, a lesson and a mutant", name)
 		}
@@ -45,10 +43,7 @@ func TestShippedTables(t *testing.T) {
 // unless it is that of a limit, and says with its tolerance how near that is.
 func TestClosedFormsAreThoseOfTheReferences(t *testing.T) {
 	for _, name := range systems.Builtin().Shipped(experiments.References) {
-		table, err := validate.Shipped(name, systems.Builtin())
-		if err != nil {
-			t.Fatal(err)
-		}
+		table := shippedTable(t, name)
 		for _, v := range table.File.Variants {
 			for _, closed := range v.Closed() {
 				for _, printed := range v.References {
@@ -246,4 +241,20 @@ func TestPage(t *testing.T) {
 			t.Errorf("the page lacks %q", want)
 		}
 	}
+}
+
+var decoded sync.Map // of shipped tables by name, because decoding all of them takes seconds
+
+// shippedTable returns a table that the test must not change.
+func shippedTable(t *testing.T, name string) *validate.Table {
+	t.Helper()
+	if table, ok := decoded.Load(name); ok {
+		return table.(*validate.Table)
+	}
+	table, err := validate.Shipped(name, systems.Builtin())
+	if err != nil {
+		t.Fatal(err)
+	}
+	decoded.Store(name, table)
+	return table
 }
