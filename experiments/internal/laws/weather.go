@@ -83,7 +83,7 @@ var operated = []weather{
 		name:     "changes",
 		settings: []string{"measure.to=100s", "load.users.open=3/s", "systems.store.service=exponential(100ms)"},
 		faults: []string{
-			"{release: store, start: 3s, at: 1s}", "{kill: store.C, at: 13s, for: 1s}", "{pause: store.A, at: 15s, for: 10s}", "{maintenance: store, at: 28s, for: 10s}",
+			"{release: store, start: 3s, at: 1s}", "{kill: store.C, at: 13s, for: 1s}", "{pause: store.A, at: 15s, for: 20s}", "{maintenance: store, at: 28s, for: 10s}",
 			"{release: store, errors: 20%, slowdown: 2, at: 40s}", "{release: store, broken: image, at: 85s}", "{crash: store.B, at: 30s}",
 		},
 	},
