@@ -33,7 +33,7 @@ type Kubelet struct {
 	due     sim.Time      // this and the next three are for the Prospect: its timers have run out
 	lived   time.Duration // the last container
 	served  bool          // it was ready at some time
-	slowest bool          // it has waited for BackoffMax
+	slowest bool          // it has waited for backoffMax
 
 	readiness, liveness, startup                *prober
 	listens, fills, restarts, signals, deadline *nodes.Timer
@@ -53,8 +53,8 @@ type container struct {
 // The waits between restarts double. They begin anew after a process that has lived for long.
 const (
 	backoffFirst = 10 * time.Second
-	BackoffMax   = 5 * time.Minute
-	backoffReset = 2 * BackoffMax
+	backoffMax   = 5 * time.Minute
+	backoffReset = 2 * backoffMax
 )
 
 // heartbeats is how many a kubelet sends within NodeGrace.
@@ -253,11 +253,11 @@ func (k *Kubelet) exit() {
 	if k.lived = k.env.Monotonic().Sub(c.began); k.lived > backoffReset {
 		k.backoff = 0
 	}
-	k.slowest, k.served = k.backoff == BackoffMax, c.served
+	k.slowest, k.served = k.backoff == backoffMax, c.served
 	if k.await(k.restarts, k.backoff); k.backoff > 0 {
 		k.env.Begin(backingOff)
 	}
-	k.backoff = min(max(2*k.backoff, backoffFirst), BackoffMax)
+	k.backoff = min(max(2*k.backoff, backoffFirst), backoffMax)
 }
 
 func (k *Kubelet) restart() {

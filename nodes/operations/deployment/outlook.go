@@ -57,7 +57,7 @@ func (k *Kubelet) Prospect() (p Prospect) {
 	now := k.env.Monotonic()
 	p.Within = max(0, k.due.Sub(now))
 	if c := k.container; k.backoff > backoffFirst && !k.status.Gone && (c == nil || now.Sub(c.began) <= 2*k.lived) {
-		p.Looping, p.Growing, p.Counting = BackoffMax+k.lived, !k.slowest, k.served
+		p.Looping, p.Growing, p.Counting = backoffMax+k.lived, !k.slowest, k.served
 	}
 	// Rare and short outages cannot be sampled, so time with a leak is never skipped.
 	p.Counting = p.Counting || !k.status.Gone && k.images(k.assigned.Revision).Fills != nil

@@ -94,7 +94,7 @@ func (c *Controller) aim(set *replicaSet, isNew bool) {
 	c.reconcile()
 }
 
-// goal returns how many pods of the target there should be for now.
+// goal returns how many pods of the target there should be: those of the canary during its trial.
 func (c *Controller) goal() int64 {
 	if c.trial {
 		return min(c.options.Canary.Pods.Up(c.replicas), c.replicas)
