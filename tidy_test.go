@@ -60,9 +60,10 @@ var mayImport = map[string][]string{
 	"workloads/check":   {"sim/...", "nodes/ask", "workloads/...", "github.com/anishathalye/porcupine"},
 	"workloads/history": {"sim/...", "nodes/ask", "workloads/internal/edn", "github.com/rivo/uniseg"},
 	"plots/...":         {"plots/...", "gonum.org/v1/plot/...", "golang.org/x/image/..."},
-	// Only the reader of tables knows encodings.
+	// Only one package knows encodings.
+	"sim/charset":        {"golang.org/x/text/..."},
 	"sim/dist":           {"sim", "sim/words", "sim/internal/table"},
-	"sim/internal/table": {"sim", "sim/words", "golang.org/x/text/..."},
+	"sim/internal/table": {"sim", "sim/words", "sim/charset", "golang.org/x/text/unicode/norm"},
 	// Only its adapter knows the library.
 	"nodes/consensus/etcd": {"sim", "nodes", "nodes/consensus/...", "go.etcd.io/raft/v3/...", "google.golang.org/protobuf/proto"},
 	// The model of a scenario knows no system, fault or measure by name, and only

@@ -6,15 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/simplifiedchinese"
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/encoding/unicode/utf32"
+	"nines/sim/charset"
 )
 
 const rowBytesMax = 1 << 20
@@ -24,16 +19,10 @@ var errLongRow = fmt.Errorf("a row has more than %d bytes: if a column has long 
 // lines reads text in any of the usual encodings and with any line ends.
 type lines struct {
 	scanner *bufio.Scanner
-	clues   []clue
+	stream  *charset.Stream
 	hasLF   bool
 	gap     int64 // empty lines since the last text; the first line of a file does not count
 	empty   int64 // lines, without those at the end
-}
-
-// clue is a word of the query as an encoding writes it.
-type clue struct {
-	word     string
-	encoding encoding.Encoding
 }
 
 // newLines begins to read a file in which some words are expected.
@@ -44,41 +33,19 @@ func newLines(r io.Reader, expected []string) (*lines, error) {
 		return nil, err
 	}
 	start := string(peeked)
-	switch r = buffered; {
+	switch {
 	case strings.HasPrefix(start, "PK\x03\x04"), strings.HasPrefix(start, "\xd0\xcf\x11\xe0"):
 		return nil, errors.New("this is an Excel workbook or a ZIP archive: save the table as CSV")
 	case strings.HasPrefix(start, "\x1f\x8b"):
 		return nil, errors.New("this file is compressed with gzip: unpack it")
 	case strings.HasPrefix(start, `{"`), strings.HasPrefix(start, "<?xml"):
 		return nil, errors.New("this is JSON or XML: export the table as CSV")
-	case wideEncoding(start) != nil:
-		r = wideEncoding(start).NewDecoder().Reader(r)
 	}
-	l := &lines{scanner: bufio.NewScanner(r), hasLF: strings.Contains(start, "\n"), gap: -1}
+	stream := charset.NewStream(buffered, expected)
+	l := &lines{scanner: bufio.NewScanner(stream), stream: stream, hasLF: strings.Contains(start, "\n"), gap: -1}
 	l.scanner.Buffer(nil, rowBytesMax)
 	l.scanner.Split(l.split)
-	for _, e := range []encoding.Encoding{unicode.UTF8, simplifiedchinese.GB18030, charmap.Windows1252, charmap.Windows1250, charmap.Windows1251, charmap.Macintosh, charmap.CodePage850} {
-		for _, word := range expected {
-			if written, err := e.NewEncoder().String(word); err == nil && !isASCII(word) {
-				l.clues = append(l.clues, clue{written, e})
-			}
-		}
-	}
 	return l, nil
-}
-
-// wideEncoding recognizes UTF-16 and UTF-32 by the start of a file; otherwise it returns nil.
-func wideEncoding(start string) encoding.Encoding {
-	switch {
-	case len(start) < 4:
-	case start[:4] == "\xff\xfe\x00\x00", start[:4] == "\x00\x00\xfe\xff":
-		return utf32.UTF32(utf32.LittleEndian, utf32.UseBOM)
-	case start[:2] == "\xff\xfe", start[1] == 0 && start[3] == 0:
-		return unicode.UTF16(unicode.LittleEndian, unicode.UseBOM)
-	case start[:2] == "\xfe\xff", start[0] == 0 && start[2] == 0:
-		return unicode.UTF16(unicode.BigEndian, unicode.UseBOM)
-	}
-	return nil
 }
 
 // split ends a line at LF, CR LF, CR CR LF (from Python on Windows) or CR.
@@ -131,47 +98,7 @@ func (l *lines) next() (string, error) {
 	if isASCII(line) {
 		return line, nil
 	}
-	return l.encodingOf(line).NewDecoder().String(line)
-}
-
-// encodingOf decides for each line, because the first character beyond ASCII may come
-// after gigabytes. Digits and separators are the same in all these encodings.
-func (l *lines) encodingOf(line string) encoding.Encoding {
-	valid := utf8.ValidString(line)
-	i := slices.IndexFunc(l.clues, func(c clue) bool {
-		// Some words of GBK are valid UTF-8 too, but a few bytes prove nothing.
-		return strings.Contains(line, c.word) && (!valid || len(c.word) >= 4 || utf8.ValidString(c.word))
-	})
-	switch {
-	case i >= 0:
-		return l.clues[i].encoding
-	case valid:
-		return unicode.UTF8
-	case looksChinese(line):
-		return simplifiedchinese.GB18030
-	}
-	return charmap.Windows1252
-}
-
-// looksChinese tells GBK from Windows-1252. The common Chinese characters are pairs of
-// high bytes. Accented letters stand alone, or within a word.
-func looksChinese(line string) bool {
-	isLetter := func(i int) bool { return i >= 0 && i < len(line) && 'a' <= line[i]|0x20 && line[i]|0x20 <= 'z' }
-	votes := 0
-	for i := 0; i < len(line); i++ {
-		switch {
-		case line[i] < utf8.RuneSelf:
-			continue
-		case i+1 == len(line) || line[i+1] < 0x40 || line[i+1] == '|': // GBK would swallow the separator
-			return false
-		case min(line[i], line[i+1]) > 0xa0 && !(isLetter(i-1) && isLetter(i+2)):
-			votes++
-		default:
-			votes--
-		}
-		i++
-	}
-	return votes >= 0
+	return l.stream.Line(line), nil
 }
 
 func isASCII(text string) bool {
