@@ -2,12 +2,12 @@ package cli
 
 import (
 	"bytes"
-	"os"
 	"path/filepath"
 	"strings"
 
 	"nines/experiments"
 	"nines/experiments/figures"
+	"nines/experiments/internal/atomicfile"
 	"nines/experiments/results"
 	"nines/experiments/trace"
 	"nines/nodes/ask"
@@ -46,7 +46,7 @@ func (t *tracing) draw(s *results.Stored, i int, recorded *trace.Trace, seen *ex
 	if err := (figures.Drawn{Figure: diagram}).Write(&b, format[0], plots.Style{}); err != nil {
 		return err
 	}
-	if err := os.WriteFile(name, b.Bytes(), 0o666); err != nil {
+	if err := atomicfile.Write(name, b.Bytes()); err != nil {
 		return misused("%w", err)
 	}
 	return nil

@@ -15,6 +15,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"nines/experiments/internal/atomicfile"
 	"nines/experiments/internal/grade"
 )
 
@@ -119,7 +120,7 @@ func writeGrades(name string, seed uint64, all []graded) error {
 	if err := csv.NewWriter(text).WriteAll(rows); err != nil {
 		return err
 	}
-	return os.WriteFile(name, text.Bytes(), 0o666)
+	return atomicfile.Write(name, text.Bytes())
 }
 
 // formulaStart finds where a spreadsheet would begin a formula: at the start of a cell, or

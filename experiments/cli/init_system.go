@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/atomicfile"
 )
 
 // concernDefault is the folder under nodes in which a new protocol begins.
@@ -71,7 +72,7 @@ func (a *app) initializeSystem(name, source string) error {
 		if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
 			return misused("%w", err)
 		}
-		if err := os.WriteFile(file, text, 0o666); err != nil {
+		if err := atomicfile.Write(file, text); err != nil {
 			return misused("%w", err)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"nines/experiments/figures"
+	"nines/experiments/internal/atomicfile"
 	"nines/experiments/internal/language"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/theory"
@@ -314,7 +315,7 @@ func (r *running) judge(result *run.Result, folder string) error {
 	if r.junit == "" {
 		return nil
 	}
-	if err := os.WriteFile(r.junit, report.NewDocument(result, folder).JUnit(), 0o666); err != nil {
+	if err := atomicfile.Write(r.junit, report.NewDocument(result, folder).JUnit()); err != nil {
 		return notKept(err)
 	}
 	return nil

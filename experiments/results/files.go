@@ -1,7 +1,6 @@
 package results
 
 import (
-	"bufio"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,6 +9,7 @@ import (
 	"path"
 	"path/filepath"
 
+	"nines/experiments/internal/atomicfile"
 	"nines/experiments/internal/untrusted"
 )
 
@@ -95,16 +95,5 @@ func replace(folder *os.Root, open Opener, name string, content func(io.Writer) 
 	if err != nil {
 		return err
 	}
-	buffered := bufio.NewWriter(file)
-	err = content(buffered)
-	if err == nil {
-		err = buffered.Flush()
-	}
-	if err == nil {
-		err = file.Sync()
-	}
-	if err = errors.Join(err, file.Close()); err != nil {
-		return err
-	}
-	return folder.Rename(temporary, name)
+	return atomicfile.Commit(folder, file, temporary, name, content)
 }

@@ -139,3 +139,16 @@ func TestWriteAfterAFailure(t *testing.T) {
 	must(t, labOf(t, "three").Write(dir))
 	equal(t, folder(t, dir), labOf(t, "three"))
 }
+
+func TestWriteRemovesWhatAKilledOneLeft(t *testing.T) {
+	dir, ending := t.TempDir(), "."+strings.Repeat("A", 26)+".tmp"
+	for name, text := range map[string]string{recordName: recordLine("old.wasm", nil), "old.wasm" + ending: "", recordName + ending: "", "mine" + ending: ""} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	err := Files{manifestName: nil}.Write(dir)
+	if left, _ := filepath.Glob(filepath.Join(dir, "*.tmp")); err != nil || len(left) != 1 || filepath.Base(left[0]) != "mine"+ending {
+		t.Errorf("%q, %v", left, err)
+	}
+}

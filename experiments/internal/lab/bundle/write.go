@@ -1,8 +1,6 @@
 package bundle
 
 import (
-	"cmp"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -11,6 +9,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"nines/experiments/internal/atomicfile"
 )
 
 // recordName is the file in which Write lists what it has written, in the format of sha256sum.
@@ -28,6 +28,8 @@ func (f Files) Write(dir string) error {
 		return err
 	}
 	record := filepath.Join(dir, recordName)
+	begun := recordOf(dir) // a killed Write may have been that of another version
+	atomicfile.RemoveLeftovers(dir, func(name string) bool { return strings.Contains(begun, "  "+name+"\n") })
 	if err := replace(record, []byte(earlier.record()+f.record())); err != nil {
 		return err
 	}
@@ -60,15 +62,12 @@ func (f Files) replaceable(dir string) (Files, error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	var record []byte
+	record := recordOf(dir)
 	earlier, foreign := Files{}, []string(nil)
-	if slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return e.Name() == recordName && e.Type().IsRegular() }) {
-		record, _ = os.ReadFile(filepath.Join(dir, recordName)) // without it, every file is the user's
-	}
 	for _, entry := range entries {
 		name := entry.Name()
-		if entry.Type().IsRegular() && strings.Contains(string(record), "  "+name+"\n") {
-			if data, err := os.ReadFile(filepath.Join(dir, name)); err == nil && strings.Contains(string(record), recordLine(name, data)) {
+		if entry.Type().IsRegular() && strings.Contains(record, "  "+name+"\n") {
+			if data, err := os.ReadFile(filepath.Join(dir, name)); err == nil && strings.Contains(record, recordLine(name, data)) {
 				earlier[name] = data
 				continue
 			}
@@ -84,6 +83,16 @@ func (f Files) replaceable(dir string) (Files, error) {
 	return earlier, nil
 }
 
+// recordOf returns what Write has listed in a folder. Without it, every file is the user's.
+func recordOf(dir string) string {
+	name := filepath.Join(dir, recordName)
+	if info, err := os.Lstat(name); err != nil || !info.Mode().IsRegular() {
+		return ""
+	}
+	record, _ := os.ReadFile(name)
+	return string(record)
+}
+
 func (f Files) names() []string { return slices.Sorted(maps.Keys(f)) }
 
 func (f Files) record() (text string) {
@@ -95,17 +104,4 @@ func (f Files) record() (text string) {
 
 func recordLine(name string, data []byte) string { return checksum(data) + "  " + name + "\n" }
 
-// replace writes a file whole or not at all, and never through a link. It does without
-// os.CreateTemp, whose files a web server could not read.
-func replace(path string, data []byte) error {
-	file, err := os.OpenFile(path+"."+rand.Text()+".tmp", os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
-	if err != nil {
-		return err
-	}
-	defer os.Remove(file.Name())
-	_, err = file.Write(data)
-	if err := cmp.Or(err, file.Close()); err != nil {
-		return err
-	}
-	return os.Rename(file.Name(), path)
-}
+func replace(path string, data []byte) error { return atomicfile.Replace(path, data, 0o666) }
