@@ -25,6 +25,10 @@ type File struct {
 	Remarks    []string // what there is to say about ranges, files of recorded values and likely mistakes
 	Warnings   []string // those Remarks that are about likely mistakes, which -q does not hide
 
+	// DataWarnings are those Warnings that doubt what a file of recorded values means.
+	// Each begins with the name of its file.
+	DataWarnings []string
+
 	// What differs from the shipped scenario that this one was made of, apart from how
 	// often it is run and what is shown. It is empty if the expectations were changed, too.
 	// A results folder knows only that something differs: one Change without a Path.

@@ -71,6 +71,7 @@ func (a *app) readAnswer(dir string) (answer present.Answer, err error) {
 	if err != nil {
 		return nil, misused("%s: %w", dir, err)
 	}
+	a.printWarnings(answer.Warned()...)
 	return answer, nil
 }
 

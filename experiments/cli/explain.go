@@ -104,6 +104,7 @@ func (a *app) explainElse(name string, c *choice) error {
 		return err
 	}
 	p := a.page()
+	a.printWarnings(f.DataWarnings...)
 	p.Heading(name + ", a scenario")
 	p.Line("")
 	p.Scenario(f)

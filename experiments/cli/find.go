@@ -104,7 +104,7 @@ func (f *searching) do(name string) error {
 	if err != nil {
 		return err
 	}
-	answer := present.Search{Stamp: stamp(), Result: r, Scenario: file.Name, Seed: f.options.Seed, Cost: f.options.Cost, Zone: f.options.Zone}
+	answer := present.Search{Stamp: stamp(file), Result: r, Scenario: file.Name, Seed: f.options.Seed, Cost: f.options.Cost, Zone: f.options.Zone}
 	if f.code == Interrupted {
 		answer.Interrupt()
 	}

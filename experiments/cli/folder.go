@@ -42,8 +42,10 @@ func (f *answerFolder) keep(figure figures.Drawn, files ...keptFile) (path strin
 	return filepath.Join(f.dir, drawn[0].name), nil
 }
 
-// stamp is what this program records of itself in an answer.
-func stamp() present.Stamp { return present.Stamp{Format: present.Format, Tool: "nines " + version()} }
+// stamp is what this program records in an answer, of itself and of the files that it has read.
+func stamp(file *experiments.File) present.Stamp {
+	return present.Stamp{Format: present.Format, Tool: "nines " + version(), Warnings: file.DataWarnings}
+}
 
 // answerFlags adds the flags of a command that leaves an answerFolder.
 func (a *app) answerFlags(command *cobra.Command, seed *uint64, settings *[]string, folder *answerFolder) {

@@ -91,6 +91,7 @@ func (g *grading) open(name string) (err error) {
 	if g.file, err = g.load(name, nil); err != nil {
 		return err
 	}
+	g.printWarnings(g.file.DataWarnings...)
 	if course.ChallengeOf(g.file) == nil {
 		return misused("%s has no challenge\nnines explain challenge tells how to write one", name)
 	}

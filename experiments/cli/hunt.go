@@ -134,7 +134,7 @@ func (h *hunting) do() error {
 // finding is kept without one. It names no folder, so that it is the same everywhere.
 func (h *hunting) witness(file *experiments.File, result *hunt.Result) (w *present.Witness) {
 	f := result.Found
-	w = &present.Witness{Stamp: stamp(), Text: string(f.YAML())}
+	w = &present.Witness{Stamp: stamp(file), Text: string(f.YAML())}
 	w.Hunted = present.Hunted{Scenario: file.BaseName(), Seed: report.Seed(h.seed), Coverage: result.Coverage, Found: &present.FoundWorld{
 		World: report.Seed(f.World), Variant: f.Variant, Rule: f.Rule, Why: f.Why,
 		Faults: f.Faults, Operations: f.Operations, Seed: report.Seed(f.Seed), File: present.FoundFile,

@@ -59,7 +59,7 @@ func (f *searching) doMost(file *experiments.File) error {
 	if err != nil {
 		return err
 	}
-	out := &present.Capacity{Stamp: stamp(), Scenario: file.Name, Seed: report.Seed(f.options.Seed), Zone: f.options.Zone, Interrupted: f.code == Interrupted}
+	out := &present.Capacity{Stamp: stamp(file), Scenario: file.Name, Seed: report.Seed(f.options.Seed), Zone: f.options.Zone, Interrupted: f.code == Interrupted}
 	highest := out.Take(all)
 	if slices.ContainsFunc(all, func(l *find.Limit) bool { return l.Status == find.Undecided }) {
 		f.code = cmp.Or(f.code, Undecided)

@@ -50,8 +50,15 @@ func (a *app) decode(name string, raw []byte, settings []string) (*experiments.F
 func (a *app) remark(file *experiments.File) {
 	for _, remark := range file.Remarks {
 		if !a.quiet || slices.Contains(file.Warnings, remark) {
-			_, _ = fmt.Fprintf(a.err, "nines: %s\n", document.Printable(remark))
+			a.printWarnings(remark)
 		}
+	}
+}
+
+// printWarnings writes to standard error, with -q too.
+func (a *app) printWarnings(warnings ...string) {
+	for _, warning := range warnings {
+		_, _ = fmt.Fprintf(a.err, "nines: %s\n", document.Printable(warning))
 	}
 }
 

@@ -81,7 +81,7 @@ func (w *weakening) do(name string) error {
 	if err != nil {
 		return err
 	}
-	out := &present.Weaknesses{Stamp: stamp(), Scenario: file.Name, Hash: document.Hash(file.Tree), Seed: report.Seed(w.options.Seed), Interrupted: w.code == Interrupted}
+	out := &present.Weaknesses{Stamp: stamp(file), Scenario: file.Name, Hash: document.Hash(file.Tree), Seed: report.Seed(w.options.Seed), Interrupted: w.code == Interrupted}
 	out.Take(all)
 	w.code = cmp.Or(w.code, map[spof.Status]int{spof.Found: Failed, spof.Unknown: Undecided}[out.Status])
 	var worst *experiments.Observation

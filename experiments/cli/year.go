@@ -115,7 +115,7 @@ func (y *yearly) do(name string) error {
 			all[i].Interrupt()
 		}
 	}
-	out := present.AllYears{Stamp: stamp(), Scenario: file.Name, Hash: document.Hash(file.Tree), Seed: report.Seed(y.options.Seed), OneYear: all[0]}
+	out := present.AllYears{Stamp: stamp(file), Scenario: file.Name, Hash: document.Hash(file.Tree), Seed: report.Seed(y.options.Seed), OneYear: all[0]}
 	if len(all) > 1 {
 		out.Variants = all
 	}

@@ -69,6 +69,7 @@ func read(folder fs.FS, name string, tree *document.Node, settings []string, reg
 	}
 	file.Warnings = slices.Concat(advice(file), d.idleKeys(), leftOut(file))
 	file.Remarks = slices.Concat(d.recorded.remarks, rangeRemarks(file), file.Warnings)
+	d.recorded.tell(file)
 	file.Tree = d.withFiles(d.withDefaults(tree, file))
 	if err := d.Err(); err != nil {
 		return nil, err

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments"
 	"nines/experiments/document"
 	"nines/sim/dist"
 	"nines/sim/words"
@@ -35,18 +36,29 @@ const wholeMax = 1 << 20
 // recorded are the files that a scenario's distributions may name: a file system
 // for dist.Parser.
 type recorded struct {
-	outside fs.FS             // the folder of the scenario, or nil
-	texts   map[string]string // by name: those in the scenario, and those that were read
-	read    []string          // from outside, in order
-	parsed  map[string]dist.Distribution
-	series  map[string][]dist.Row // of curves
-	wrong   map[string]bool       // what is wrong with files
-	failed  map[string]error      // summaries, which are too slow to try again
-	lenient bool                  // see isKept
-	remarks []string              // what else there is to say of them
+	outside  fs.FS             // the folder of the scenario, or nil
+	texts    map[string]string // by name: those in the scenario, and those that were read
+	read     []string          // from outside, in order
+	parsed   map[string]dist.Distribution
+	series   map[string][]dist.Row // of curves
+	wrong    map[string]bool       // what is wrong with files
+	failed   map[string]error      // summaries, which are too slow to try again
+	lenient  bool                  // see isKept
+	remarks  []string              // what else there is to say of them
+	warnings []string              // those remarks that doubt what a file means
 }
 
 func (s *recorded) remark(text string) { s.remarks = words.Once(s.remarks, text) }
+
+func (s *recorded) warn(text string) {
+	s.remark(text)
+	s.warnings = words.Once(s.warnings, text)
+}
+
+// tell adds the warnings about files to those of a scenario.
+func (s *recorded) tell(file *experiments.File) {
+	file.DataWarnings, file.Warnings = s.warnings, slices.Concat(s.warnings, file.Warnings)
+}
 
 // Open returns a file of values that came with the scenario, or lies in its
 // folder.
@@ -78,7 +90,9 @@ func (s *recorded) summary(t dist.Table) (string, error) {
 	defer file.Close()
 	text, err := dist.Summarize(file, t)
 	if s.failed[key] = err; err == nil {
-		s.texts[key], _, _ = strings.Cut(text, "# ") // the wording of remarks must not change the hash
+		// The wording of remarks must not change the hash. Warnings stay, because the file does not.
+		kept, _, _ := strings.Cut(strings.TrimSuffix(text, "\n"), "\n# ")
+		s.texts[key] = kept + "\n"
 		s.read = append(s.read, key)
 	}
 	return text, err
@@ -143,7 +157,7 @@ func (s *recorded) parse(text string, want dist.Dimension, delays bool) (dist.Di
 	if value, known := s.parsed[key]; known {
 		return value, nil // many points of a study have one table
 	}
-	value, err := dist.Parser{Files: s, Summary: s.summary, Remark: s.remark, Delays: delays, Lenient: s.lenient}.Parse(text, want)
+	value, err := dist.Parser{Files: s, Summary: s.summary, Remark: s.remark, Warn: s.warn, Delays: delays, Lenient: s.lenient}.Parse(text, want)
 	var wrong *dist.ParseError
 	switch {
 	case err == nil && len(s.texts) > 0:

@@ -48,6 +48,7 @@ func Stored(name string, tree *document.Node, c Contents, reg *experiments.Regis
 		file.Warnings = append(advice(file), d.idleKeys()...)
 		file.Remarks = slices.Concat(file.Remarks, rangeRemarks(file), file.Warnings)
 	}
+	d.recorded.tell(file)
 	return file, nil
 }
 

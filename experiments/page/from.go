@@ -55,7 +55,7 @@ func From(s Source) (*Page, error) {
 	p := &Page{
 		Title: cmp.Or(r.File.Title, r.File.BaseName()), Lesson: strings.TrimRight(r.File.Lesson, "\n"), Facts: facts(s),
 		Expectations: expectations(r), Numbers: numbers(r), Theory: theory(r),
-		Scenario: scenario(r.File.Tree), Commands: commands(r), language: s.Language,
+		Scenario: scenario(r.File.Tree), Commands: commands(r), Warnings: r.File.DataWarnings, language: s.Language,
 	}
 	p.Conclusion = p.speaks().Conclusion(r)
 	for _, d := range s.Figures {

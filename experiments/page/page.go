@@ -16,9 +16,10 @@ import (
 // SVG that package plots has drawn. What is empty is left out.
 type Page struct {
 	Title        string
-	Conclusion   string // what came out, in a sentence or two
-	Lesson       string // as the scenario tells it; see Passages
-	Facts        []Fact // that identify what was run: seed, digest, hash
+	Conclusion   string   // what came out, in a sentence or two
+	Warnings     []string // about the files that the results depend on
+	Lesson       string   // as the scenario tells it; see Passages
+	Facts        []Fact   // that identify what was run: seed, digest, hash
 	Expectations []Expectation
 	Figures      []Figure
 	Architecture *Figure // who calls whom; see Architecture

@@ -170,8 +170,10 @@ func (s *Stored) decode(registry *experiments.Registry) error {
 	}
 	s.restoreLesson(file)
 	if m.Tool != tool.Name { // it may have read a row that this version leaves out
-		for i, remark := range file.Remarks {
-			file.Remarks[i] = "a new run would say: " + remark
+		for _, remarks := range [][]string{file.Remarks, file.Warnings, file.DataWarnings} {
+			for i, remark := range remarks {
+				remarks[i] = "a new run would say: " + remark
+			}
 		}
 	}
 	file.Name = m.Scenario.Name

@@ -108,7 +108,10 @@ type rows struct {
 	negative  int64    // values that are left out
 	firstLeft string   // the line and text of a row without a value, if they are known
 	notes     []string // what else the reader has to say
+	doubts    []string // those notes that are warnings
 }
+
+func (r rows) warnings() []string { return r.doubts }
 
 // used returns how many rows give samples.
 func (r *rows) used() int64 { return r.all - r.left - r.negative }

@@ -40,6 +40,9 @@ type Parser struct {
 	// many rows have no value. It may be nil.
 	Remark func(string)
 
+	// Warn is also told those remarks that doubt what a file means. It may be nil.
+	Warn func(string)
+
 	// Delays leaves the negative times of a file out, with a remark.
 	Delays bool
 
@@ -172,6 +175,11 @@ func (p Parser) loadFile(n *node, want Dimension) (Distribution, error) {
 	if p.Remark != nil {
 		for _, told := range d.(interface{ remarks() []string }).remarks() {
 			p.Remark(table.File + ": " + told)
+		}
+	}
+	if p.Warn != nil {
+		for _, told := range d.(interface{ warnings() []string }).warnings() {
+			p.Warn(table.File + ": " + told)
 		}
 	}
 	return d, nil

@@ -55,7 +55,8 @@ const summaryHeading = "rows %d lost %d filtered %d nanoseconds %t dropped-bits 
 // by less than 1% if they span nine orders of magnitude.
 //
 // After a heading, each line has a value, its rows, and the failures among them.
-// Remarks may follow those lines. They begin with "# " and need not be kept.
+// Warnings may follow those lines, and begin with "! ". Other remarks come last,
+// begin with "# " and need not be kept.
 // Lifetimes with serial numbers take memory for each disk.
 func Summarize(r io.Reader, from Table) (string, error) {
 	h := &histogram{index: make(map[uint64]int)}
@@ -71,8 +72,13 @@ func Summarize(r io.Reader, from Table) (string, error) {
 		}
 		text = fmt.Appendf(text, "%s %d %d\n", formatNumber(b.value), b.rows, b.failed)
 	}
+	for _, warning := range t.doubts {
+		text = fmt.Appendf(text, "! %s\n", warning)
+	}
 	for _, note := range t.notes {
-		text = fmt.Appendf(text, "# %s\n", note)
+		if !slices.Contains(t.doubts, note) {
+			text = fmt.Appendf(text, "# %s\n", note)
+		}
 	}
 	return string(text), nil
 }
@@ -80,8 +86,9 @@ func Summarize(r io.Reader, from Table) (string, error) {
 // readSummary makes the distribution from what Summarize returned.
 func readSummary(text string, from Table) (Distribution, error) {
 	parts := strings.Split(strings.TrimSuffix(text, "\n"), "\n# ")
-	t, r, isTime := &sample{Table: from, dimension: Number}, strings.NewReader(parts[0]+"\n"), false
-	t.notes = parts[1:]
+	kept := strings.Split(parts[0], "\n! ")
+	t, r, isTime := &sample{Table: from, dimension: Number}, strings.NewReader(kept[0]+"\n"), false
+	t.doubts, t.notes = kept[1:], slices.Concat(kept[1:], parts[1:])
 	damaged := fmt.Errorf("%s: its summary is damaged: remove it, so that the file is read again", from.File)
 	if _, err := fmt.Fscanf(r, summaryHeading, &t.all, &t.left, &t.filtered, &isTime, &t.dropped); err != nil || t.left < 0 || t.all <= t.left {
 		return nil, damaged

@@ -36,7 +36,7 @@ func (t *sample) read(r io.Reader, take func(bin) error) error {
 		}
 		return take(b)
 	})
-	t.rows = rows{all: result.Values + result.Lost, left: result.Lost, filtered: result.Filtered, firstLeft: result.FirstLost, notes: result.Remarks}
+	t.rows = rows{all: result.Values + result.Lost, left: result.Lost, filtered: result.Filtered, firstLeft: result.FirstLost, notes: result.Remarks, doubts: result.Warnings}
 	if t.dimension, t.firstNegative = Number, result.FirstNegative; result.Durations {
 		t.dimension = Time
 	}

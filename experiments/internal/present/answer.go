@@ -25,11 +25,15 @@ const (
 	FoundFile    = "found.yaml"
 )
 
-// Stamp says what wrote a document.
+// Stamp says what wrote a document, and what it doubted in the files of the scenario.
 type Stamp struct {
-	Format int64  `json:"format"`
-	Tool   string `json:"tool"`
+	Format   int64    `json:"format"`
+	Tool     string   `json:"tool"`
+	Warnings []string `json:"warnings,omitempty"`
 }
+
+// Warned returns the warnings.
+func (s Stamp) Warned() []string { return s.Warnings }
 
 // Maker names the program that wrote the document.
 func (s Stamp) Maker() string { return tool.Describe(s.Tool) }
@@ -37,6 +41,7 @@ func (s Stamp) Maker() string { return tool.Describe(s.Tool) }
 // Answer is what year, find, spof or hunt has left in a folder.
 type Answer interface {
 	Maker() string
+	Warned() []string
 	Tell(*Page)
 	Figure() figures.Drawn
 }

@@ -34,7 +34,7 @@ type moment struct {
 // ReadHunt reads the folder of a hunt. It returns nil if there is only a scenario. A hunt.json
 // without a stamp is then somebody's own, such as the output of --json.
 func ReadHunt(folder Folder) (*Witness, error) {
-	if stamp, err := parse[Stamp](folder, HuntFile); errors.Is(err, fs.ErrNotExist) || err == nil && *stamp == (Stamp{}) {
+	if stamp, err := parse[Stamp](folder, HuntFile); errors.Is(err, fs.ErrNotExist) || err == nil && stamp.Format == 0 && stamp.Tool == "" {
 		return nil, nil
 	}
 	return parse[Witness](folder, HuntFile, "found", "text")

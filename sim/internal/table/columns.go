@@ -153,7 +153,7 @@ func (t *reader) bind(heading []string, width int) error {
 		t.metric = -1
 	}
 	if i := t.named("count totalcount frequency freq weight requests percentile quantile percentageserved anzahl 次数"); i >= 0 && !t.Series && !slices.Contains(found, i) {
-		t.remark("each row counts once, whatever the column %q says; to weigh a value, repeat its row", heading[i])
+		t.warn("each row counts once, whatever the column %q says; to weigh a value, repeat its row", heading[i])
 	}
 	if t.model = t.named("model"); t.Failed != "" {
 		t.failed = found[1]
@@ -177,7 +177,7 @@ func (t *reader) find(name string) (int, error) {
 	case len(found) > 1 && t.heading[found[0]] != t.heading[found[1]]:
 		return found[0], t.doubt(at, "%q may be %.40q or %.40q: name the column in full", name, t.heading[found[0]], t.heading[found[1]])
 	case len(found) > 1:
-		t.remark("%d columns are called %q, and the first is read; to read the next, name it \"column %d\"", len(found), name, found[1]+1)
+		t.warn("%d columns are called %q, and the first is read; to read the next, name it \"column %d\"", len(found), name, found[1]+1)
 		fallthrough
 	case len(found) == 1:
 		return found[0], nil
@@ -229,7 +229,7 @@ func (t *reader) declare(h heading) error {
 	switch at := t.here(t.value); {
 	case h.unit == 0:
 		if h.note != "" && !hasDigit(h.note) && t.Unit != "" {
-			t.remark("%.40q in the heading is not a known unit of time; the numbers are read as %s", h.note, t.Unit)
+			t.warn("%.40q in the heading is not a known unit of time; the numbers are read as %s", h.note, t.Unit)
 		}
 	case t.Unit == "":
 		if h.bracket == "(" || t.Timed {
@@ -240,7 +240,7 @@ func (t *reader) declare(h heading) error {
 		}
 	case h.unit == t.unit:
 	case h.bracket == "": // rtt_us may be measured in America
-		t.remark("the heading says %s, the scenario says %s; the scenario's unit is used", h.note, t.Unit)
+		t.warn("the heading says %s, the scenario says %s; the scenario's unit is used", h.note, t.Unit)
 	default:
 		return t.doubt(at, "the heading says %s, the scenario says %s: correct one of the two units", h.note, t.Unit)
 	}
@@ -258,7 +258,7 @@ func (t *reader) unitIn(cells []string) float64 {
 	case unit > 0 && t.unit == 0 && t.Timed:
 		return unit
 	case t.unit > 0 && unit != t.unit:
-		t.remark("the column %q has another unit (%s), which is not used: name no unit in the scenario to use it, or choose rows with where(%[1]q, …)", t.heading[t.units], quoteLine(t.here(0).line, name))
+		t.warn("the column %q has another unit (%s), which is not used: name no unit in the scenario to use it, or choose rows with where(%[1]q, …)", t.heading[t.units], quoteLine(t.here(0).line, name))
 		t.units = -1
 	}
 	return t.unit

@@ -39,7 +39,7 @@ func (t *reader) queue(r row) error {
 		return t.settleMark(".", r)
 	case n.point == "":
 		if t.width == 1 { // they could be two columns below a title
-			t.remark("%s is read as one number with a decimal comma", quoteLine(r.at.line, r.cell))
+			t.warn("%s is read as one number with a decimal comma", quoteLine(r.at.line, r.cell))
 		}
 		return t.settleMark(",", r)
 	case len(m.waiting) == waitingMax:
@@ -67,7 +67,7 @@ func (t *reader) assumeMark() error {
 			r.cell, r.number.point, r.number.comma)
 	}
 	m.told = true
-	t.remark("%s is read as %s, but no value shows which mark parts thousands and which decimals; say so with decimal(\".\") or decimal(\",\")", quoteLine(r.at.line, r.cell), r.number.with(mark))
+	t.warn("%s is read as %s, but no value shows which mark parts thousands and which decimals; say so with decimal(\".\") or decimal(\",\")", quoteLine(r.at.line, r.cell), r.number.with(mark))
 	return t.settleMark(mark, r)
 }
 

@@ -32,12 +32,19 @@ func (t *reader) remark(format string, arguments ...any) {
 	}
 }
 
-// doubt is errorf, or a remark if the query is lenient.
+// warn is a remark that the file may mean something else than what was read.
+func (t *reader) warn(format string, arguments ...any) {
+	if text := fmt.Sprintf(format, arguments...); len(t.Warnings) < remarksMax {
+		t.Remarks, t.Warnings = words.Once(t.Remarks, text), words.Once(t.Warnings, text)
+	}
+}
+
+// doubt is errorf, or a warning if the query is lenient.
 func (t *reader) doubt(at place, format string, arguments ...any) error {
 	if !t.Lenient {
 		return t.errorf(at, format, arguments...)
 	}
-	t.remark("line %d: %s", at.line, fmt.Sprintf(format, arguments...))
+	t.warn("line %d: %s", at.line, fmt.Sprintf(format, arguments...))
 	return nil
 }
 

@@ -152,10 +152,10 @@ func (t *reader) row(cells []string) row {
 // noticeShapes tells of rows that were read, but may not belong to the table as they are.
 func (t *reader) noticeShapes() {
 	if short := t.selection.short; short.n > 0 {
-		t.remark("read, but shorter than the heading: %v; check whether it is cut off, or has another separator", short)
+		t.warn("read, but shorter than the heading: %v; check whether it is cut off, or has another separator", short)
 	}
 	if strange := t.selection.strange; strange.n > 0 {
-		t.remark("another table may begin in %v; its rows are read as part of the first, so remove them", strange)
+		t.warn("another table may begin in %v; its rows are read as part of the first, so remove them", strange)
 	}
 }
 
@@ -173,7 +173,7 @@ func (t *reader) checkMetric(cells []string) error {
 	const mixed = "rows with %.40q and %.40q in the column %q are mixed: choose with a last parameter such as where(%[3]q, %.40q)"
 	t.metric = -1
 	if name := t.heading[column]; fold(name) != "metricname" {
-		t.remark(mixed, first, metric, name, first)
+		t.warn(mixed, first, metric, name, first)
 		return nil
 	}
 	example := first

@@ -23,7 +23,7 @@ type Query struct {
 	Where   []Filter // a row must pass all of them
 	Decimal string   // "." or ","; "" if the values are to show it
 	Timed   bool     // durations are wanted, so that a heading such as rtt_ms gives a unit
-	Lenient bool     // doubts are remarks
+	Lenient bool     // doubts are warnings
 }
 
 // Filter selects the rows that have one of some values in a column.
@@ -46,6 +46,7 @@ type Result struct {
 	Values, Lost, Filtered   int64  // a lost row has no value
 	FirstLost, FirstNegative string // as `line 3: "-1"`, or ""
 	Remarks                  []string
+	Warnings                 []string // those Remarks that doubt what the file means
 }
 
 // names returns the columns: that of the values, of failures, and of the filters.
@@ -149,7 +150,7 @@ func (t *reader) open(s *start, l layout, lines *lines) {
 	}
 	isPair := func(cells []string) bool { return len(cells) == 2 && isDigits(cells[0]+cells[1]) }
 	if l.heading == nil && l.separator == ',' && position(t.Column) == 0 && t.Decimal == "" && l.all(isPair) {
-		t.remark(`%s is read as two columns; if it is one number, add decimal(",") as a last parameter`, quoteLine(l.start+1, s.lines[l.start]))
+		t.warn(`%s is read as two columns; if it is one number, add decimal(",") as a last parameter`, quoteLine(l.start+1, s.lines[l.start]))
 	}
 	var titles tally
 	gaps := int64(0)

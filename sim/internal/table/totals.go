@@ -164,10 +164,13 @@ func (t *reader) endTotals() error {
 	})
 	if first >= 0 {
 		var left tally
+		tell := t.remark
 		for _, h := range s.held[first:] {
-			left.add(h.at.line, h.text)
+			if left.add(h.at.line, h.text); h.label == "" && damaged.MatchString(h.cell) && strings.ContainsAny(h.cell, "<>~") {
+				tell = t.warn // >1000 may stand for the slowest requests
+			}
 		}
-		t.remark("left out as a total or footer: %v", left)
+		tell("left out as a total or footer: %v", left)
 		s.held = s.held[:first]
 	}
 	const counted = "%s counts as a measurement; remove it if it is a total, a summary or a footer"
@@ -177,11 +180,11 @@ func (t *reader) endTotals() error {
 	case s.kept.sure:
 		return t.doubt(s.kept.at, "%.40q looks like a total among the measurements: remove such rows, or choose rows with where(%.40q, …)", s.kept.text, s.kept.column)
 	case s.labelled.n > 1:
-		t.remark("%v count as measurements; remove them if they are totals, summaries or footers", s.labelled)
+		t.warn("%v count as measurements; remove them if they are totals, summaries or footers", s.labelled)
 	case s.kept.label != "":
-		t.remark(counted, quoteLine(s.kept.at.line, s.kept.text))
+		t.warn(counted, quoteLine(s.kept.at.line, s.kept.text))
 	case s.stranger != "" && s.lastLine-s.strangerLine < 5:
-		t.remark(counted, quoteLine(s.strangerLine, s.stranger))
+		t.warn(counted, quoteLine(s.strangerLine, s.stranger))
 	}
 	return nil
 }
@@ -201,6 +204,6 @@ func (s *totals) add(r row, x float64) {
 // noticeSum tells of a total without a label.
 func (t *reader) noticeSum() {
 	if s := &t.totals; s.count > 2 && isClose(s.latest, s.sum) {
-		t.remark("%s is the sum of the values above it, and counts as a measurement; remove it if it is a total", quoteLine(s.latestRow.at.line, s.latestRow.cell))
+		t.warn("%s is the sum of the values above it, and counts as a measurement; remove it if it is a total", quoteLine(s.latestRow.at.line, s.latestRow.cell))
 	}
 }
