@@ -12,7 +12,7 @@ import (
 
 // measured has the sizes of the replica sets that Kubernetes 1.34 went through, when one new pod
 // after another became ready.
-const measured = "../../../../shared/measured/k8s-rollout.csv"
+const measured = "testdata/k8s-rollout.csv"
 
 // settled returns the states of a rollout in which the pods get ready one at a time, as
 // "ready new ones, old, new".
@@ -34,10 +34,12 @@ measure: {to: 300s}`, replicas, surge, unavailable))
 func TestRolloutsOfKubernetes(t *testing.T) {
 	file, err := os.Open(measured)
 	if err != nil {
-		t.Skipf("the measurements are not here: %v", err)
+		t.Fatal(err)
 	}
 	defer file.Close()
-	rows, err := csv.NewReader(file).ReadAll()
+	table := csv.NewReader(file)
+	table.Comment = '#'
+	rows, err := table.ReadAll()
 	if err != nil || len(rows) < 40 {
 		t.Fatalf("%d rows: %v", len(rows), err)
 	}

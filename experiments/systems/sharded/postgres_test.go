@@ -14,7 +14,7 @@ import (
 )
 
 // measured has what PostgreSQL did with some schedules, starting from x=10 and y=20.
-const measured = "../../../../shared/measured/postgres-anomalies.csv"
+const measured = "testdata/postgres-anomalies.csv"
 
 var levels = map[string]string{"read uncommitted": "read-committed", "read committed": "read-committed", "repeatable read": "snapshot", "serializable": "serializable"}
 
@@ -23,10 +23,12 @@ var levels = map[string]string{"read uncommitted": "read-committed", "read commi
 func TestSchedulesOfPostgreSQL(t *testing.T) {
 	file, err := os.Open(measured)
 	if err != nil {
-		t.Skipf("the measurements are not here: %v", err)
+		t.Fatal(err)
 	}
 	defer file.Close()
-	rows, err := csv.NewReader(file).ReadAll()
+	table := csv.NewReader(file)
+	table.Comment = '#'
+	rows, err := table.ReadAll()
 	if err != nil || len(rows) < 25 {
 		t.Fatalf("%d rows: %v", len(rows), err)
 	}
