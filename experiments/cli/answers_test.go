@@ -63,7 +63,7 @@ func shownIn(text string) []string {
 	return numbersAndVerdicts.FindAllString(regexp.MustCompile(`\n(figure|kept by) `).Split(text, 2)[0], -1)
 }
 
-// holdsColumns tells whether a table has all cells of a stored one. Releases wrote the
+// holdsColumns tells whether a table has all cells of a stored one. Early releases wrote the
 // unavailability of an axis of nines under y.
 func holdsColumns(table, stored []byte) bool {
 	got, _ := csv.NewReader(bytes.NewReader(table)).ReadAll()
@@ -73,7 +73,7 @@ func holdsColumns(table, stored []byte) bool {
 	}
 	for i, heading := range want[0] {
 		at := slices.Index(got[0], heading)
-		if moved := slices.Index(got[0], strings.Replace(heading, "y", "y_unavailability", 1)); moved >= 0 {
+		if moved := slices.Index(got[0], strings.Replace(heading, "y", "y_unavailability", 1)); moved >= 0 && !slices.Contains(want[0], "y_unavailability") {
 			at = moved
 		}
 		for row := 1; row < len(want); row++ {
@@ -119,7 +119,8 @@ func TestFrozenHunts(t *testing.T) {
 		}
 		out := t.TempDir()
 		opened(t, registry, "plot", dir, "-o", out)
-		if got := filesIn(t, out)["witness.csv"]; !regexp.MustCompile(`operation,.*,700000000,.*\n,operation,.*,800000000,`).Match(got) {
+		at := regexp.MustCompile(`\{at: (\d+)ms`).FindAllStringSubmatch(want, 2)
+		if got := filesIn(t, out)["witness.csv"]; !regexp.MustCompile(`operation,.*,` + at[0][1] + `000000,.*\n,operation,.*,` + at[1][1] + `000000,`).Match(got) {
 			t.Errorf("the figure lacks the operations of the script:\n%s", got)
 		}
 	})

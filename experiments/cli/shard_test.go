@@ -176,7 +176,11 @@ func TestShardIsRefused(t *testing.T) {
 
 // TestFrozenShardsMerge merges shards of the format 1, which are never recorded again.
 func TestFrozenShardsMerge(t *testing.T) {
-	const frozen = "testdata/_frozen/shards-1"
+	mergesAsFrozen(t, "testdata/_frozen/shards-1")
+	mergesAsFrozen(t, "testdata/_frozen/aaf01aa3/shards")
+}
+
+func mergesAsFrozen(t *testing.T, frozen string) {
 	out := filepath.Join(t.TempDir(), "out")
 	endsWith(t, cli.Met, systems.Builtin(), "merge", frozen+"/3", frozen+"/1", frozen+"/2", "-o", out)
 	if got, want := textOf(t, out, "runs.csv"), textOf(t, frozen, "runs.csv"); got != want {

@@ -87,14 +87,14 @@ func namesVersions(t *testing.T, text, recorded string) {
 	}
 }
 
-// correctedRuns are the frozen folders whose clients guessed the leader: see docs/upgrading.md.
+// correctedRuns are the folders from before v0.4.0 whose clients guessed the leader: see docs/upgrading.md.
 var correctedRuns = []string{"etcd", "primary", "raft"}
 
 // Runs since e627590 keep their digests, unless their results were corrected.
 func TestFrozenRunsAreRepeatedOrNamed(t *testing.T) {
 	eachFrozenRun(t, func(t *testing.T, release, dir string) {
 		name, registry := filepath.Base(dir), systems.Builtin()
-		if release != "6678434" && !slices.Contains(correctedRuns, name) {
+		if release == "aaf01aa3" || release != "6678434" && !slices.Contains(correctedRuns, name) {
 			endsWith(t, cli.Met, registry, "replay", dir)
 			endsWith(t, cli.Met, registry, "trace", dir, "--to", "10ms")
 			return

@@ -29,9 +29,10 @@ import (
 // itself made them; only the host's name and directory were blanked. They are never
 // recorded again: if one does not open, the program is wrong.
 var frozenRuns = map[string]string{
-	"6678434": "8201c19a762382eaafbe83fe02a2d54c3686668cbb0b4aac88c004edcb1611a1",
-	"e627590": "ebcafc7fc59cd382d32ed4def8292f3b7414ac96ca5329c4d81d941b512e4308",
-	"v0.3.0":  "1f26fa8b1a2716896c978865362977be809d06e6885d471262df201a7a801120",
+	"6678434":  "8201c19a762382eaafbe83fe02a2d54c3686668cbb0b4aac88c004edcb1611a1",
+	"e627590":  "ebcafc7fc59cd382d32ed4def8292f3b7414ac96ca5329c4d81d941b512e4308",
+	"v0.3.0":   "1f26fa8b1a2716896c978865362977be809d06e6885d471262df201a7a801120",
+	"aaf01aa3": "b20cbfdf79848675b2500a0b43dcd1d9aa1af7d490c8860b7302e7fc03817b87",
 }
 
 // thawRuns unpacks the folders of a release, and returns where they are.
