@@ -52,12 +52,14 @@ func Check(t *testing.T, registry *experiments.Registry, rules []Rule) {
 // Compile builds the tests once more, with a protocol in which a variable breaks one rule, and
 // demands the harm of each. source is the folder of the protocol.
 func Compile(t *testing.T, source string, rules []Rule) {
+	// Every tier applies the changes, because a rename in the protocol is enough to break one.
+	dir := t.TempDir()
+	changed := overlay(t, source, dir, rules)
 	if !scenariotest.Long() {
 		t.Skip("it compiles; set NINES_LONG=1")
 	}
-	dir := t.TempDir()
 	binary := filepath.Join(dir, "mutants.test")
-	if out, err := exec.Command("go", "test", "-c", "-o", binary, "-overlay", overlay(t, source, dir, rules), ".").CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "test", "-c", "-o", binary, "-overlay", changed, ".").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	for _, r := range rules {
