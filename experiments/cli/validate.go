@@ -35,7 +35,8 @@ Each value has an origin: closed form, published, measured on the real thing,
 our own separate model, or fitted. Fitted rows are counted apart.
 
 NAME is a table, a row of one as in majority/of3-p90, or the path of a scenario
-with references of your own; without one, all tables are run, in some minutes.
+with references of your own; without one, all tables are run, which takes about
+43 CPU minutes.
 --mutants breaks each row on purpose: a row that does not notice is no evidence.`,
 		Example: `  nines validate
   nines validate majority skew --seed 7
