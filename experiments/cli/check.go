@@ -7,11 +7,13 @@ import (
 	"strings"
 
 	"nines/experiments/internal/present"
+	"nines/experiments/internal/untrusted"
 	"nines/experiments/recording"
 	"nines/experiments/report"
 	"nines/nodes/ask"
 	"nines/sim/words"
 	"nines/workloads/check"
+	"nines/workloads/history"
 
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
@@ -34,7 +36,7 @@ a test (jepsen.log, history.txt, history.edn); what nines trace --json prints; o
 witnesses.csv of a results folder. nines finds out which. Reads, writes, appends
 and compare-and-set are judged, each key by itself, unless operations on several
 keys connect them. The rules causal, monotonic-writes and writes-follow-reads also
-follow clients from key to key.
+follow clients from key to key. The file - is standard input.
 
 Transactions, such as those of Jepsen's list-append test in EDN or JSON, are judged
 at four levels of isolation. The exit code is that of strict-serializable, or of the
@@ -74,9 +76,12 @@ func (a *app) judge(files []string, ruleName string, steps int64) error {
 		if isShardFolder(name) {
 			return onlyShard(name)
 		}
-		histories, err := recording.Open(name)
+		histories, err := a.histories(name)
 		if err != nil {
 			return misused("%w", err)
+		}
+		if warning := histories[0].Warning; warning != "" { // with -q too
+			_, _ = fmt.Fprintf(a.err, "nines: %s: %s\n", untrusted.Path(name), warning)
 		}
 		before := len(all)
 		for i := range histories {
@@ -90,7 +95,7 @@ func (a *app) judge(files []string, ruleName string, steps int64) error {
 			for _, remark := range histories[i].Remarks {
 				a.say("%s: %s", name, remark)
 			}
-			j := recording.Judge(name, &histories[i], rule, steps)
+			j := recording.Judge(untrusted.Path(name), &histories[i], rule, steps)
 			worst, all = max(worst, j.Status), append(all, j)
 			if a.json {
 				continue
@@ -107,6 +112,13 @@ func (a *app) judge(files []string, ruleName string, steps int64) error {
 	return a.document(struct {
 		Histories []recording.Judgement `json:"histories"`
 	}{all})
+}
+
+func (a *app) histories(name string) ([]history.Import, error) {
+	if name == stdin && !isPath(name) {
+		return recording.Read(a.in)
+	}
+	return recording.Open(name)
 }
 
 // tellJudgement prints a verdict and the operations that show it.

@@ -1,7 +1,6 @@
 package recording
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -11,6 +10,7 @@ import (
 	"strings"
 
 	"nines/experiments/trace"
+	"nines/sim/charset"
 	"nines/workloads/history"
 )
 
@@ -53,35 +53,42 @@ func Open(name string) ([]history.Import, error) {
 // one at least, and none is empty, except that of a Jepsen test in which only the
 // nemesis acted.
 func Read(r io.Reader) (histories []history.Import, err error) {
-	raw, err := io.ReadAll(io.LimitReader(r, traceBytesMax+1))
-	if err != nil {
+	var raw strings.Builder
+	if _, err := io.Copy(&raw, io.LimitReader(r, traceBytesMax+1)); err != nil {
 		return nil, err
 	}
-	if len(raw) <= traceBytesMax {
-		raw = plain(raw)
+	text, warning := raw.String(), ""
+	if len(text) <= traceBytesMax {
+		text, warning = charset.Decode(text)
 	}
-	first, _, _ := bytes.Cut(bytes.TrimSpace(raw), []byte("\n"))
-	isTrace := bytes.HasPrefix(first, []byte(`{"`)) && bytes.Contains(first, []byte(`"trace"`))
+	first, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
+	isTrace := strings.HasPrefix(first, `{"`) && strings.Contains(first, `"trace"`)
 	var one history.Import
 	switch {
-	case len(raw) > traceBytesMax, len(raw) > bytesMax && !isTrace:
+	case len(text) > traceBytesMax, len(text) > bytesMax && !isTrace:
 		return nil, fmt.Errorf("this is too large: a history may have %d MiB, a trace %d MiB", bytesMax>>20, traceBytesMax>>20)
 	case isTrace:
-		histories, err = trace.Histories(bytes.NewReader(raw))
-	case witnessHeading.Match(first):
-		histories, err = counterexamples(bytes.NewReader(raw), rune(first[bytes.IndexAny(first, ",;\t")]))
-	case isJepsen.Match(raw) && !isOwn.Match(raw):
-		if one, err = history.ReadJepsen(bytes.NewReader(raw)); one.History != nil {
+		histories, err = trace.Histories(strings.NewReader(text))
+	case witnessHeading.MatchString(first):
+		histories, err = counterexamples(strings.NewReader(text), rune(first[strings.IndexAny(first, ",;\t")]))
+	case isJepsen.MatchString(text) && !isOwn.MatchString(text):
+		if one, err = history.ReadJepsen(strings.NewReader(raw.String())); one.History != nil {
 			return []history.Import{one}, nil
 		}
 	case len(first) == 0 || strings.IndexByte("#0123456789", first[0]) >= 0:
-		one.History, err = history.Parse(string(raw))
+		one.History, err = history.Parse(text)
 	default:
-		err = errors.New("this is no history in a form that nines knows: its own, Jepsen's log or history.edn, a trace, or witnesses.csv")
+		return nil, errors.New("this is no history in a form that nines knows: its own, Jepsen's log or history.edn, a trace, or witnesses.csv")
 	}
 	histories = slices.DeleteFunc(append(histories, one), func(in history.Import) bool { return len(in.History) == 0 })
 	if err == nil && len(histories) == 0 {
 		err = errors.New("there is no operation in this file")
+	}
+	for i := range histories {
+		histories[i].Warning = warning
+	}
+	if err != nil && warning != "" {
+		err = fmt.Errorf("%w\n%s", err, warning)
 	}
 	return histories, err
 }

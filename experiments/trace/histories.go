@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"nines/nodes/ask"
 	"nines/workloads/history"
@@ -115,6 +116,8 @@ func (h *histories) read(text []byte) error {
 	switch {
 	case line.Trace > version:
 		return fmt.Errorf("format %d; this program reads %d", line.Trace, version)
+	case strings.Contains(line.Load+line.Calls+line.Key, "\ufffd"): // two systems could become one
+		return errors.New("a name is damaged, or not in UTF-8")
 	case line.Load != "":
 		if key, known := h.keys[line.Calls]; known && key != line.Key {
 			return fmt.Errorf("the loads that call %q differ in their key", line.Calls)

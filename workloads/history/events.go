@@ -29,7 +29,6 @@ var preamble = regexp.MustCompile(`^(?:\s*#+(?:[ \t].*)?\n)*`)
 
 // readEvents reads any of the forms.
 func readEvents(text string) (events []event, err error) {
-	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimPrefix(text, "\ufeff"))
 	if above := preamble.FindString(text); above != "" {
 		text = strings.Repeat("\n", strings.Count(above, "\n")) + text[len(above):]
 	}
@@ -114,13 +113,30 @@ var (
 	testBegins = regexp.MustCompile(`\bjepsen\.core\b.*Running test`)
 	testEnds   = regexp.MustCompile(`\bjepsen\.core\b.*Run complete`)
 	digits     = regexp.MustCompile(`\d+`)
-	colours    = regexp.MustCompile("\x1b\\[[0-9;]*m")
+	// A string, or what a terminal or a web page adds to a log: a colour or a no-break space.
+	stringOrDecoration = regexp.MustCompile(`"(?:[^"\\\n]|\\.)*"|\x1b\[[0-9;]*m|\xa0`)
 )
+
+// undecorated leaves strings as they are, because they are values.
+func undecorated(text string) string {
+	if !strings.Contains(text, "\x1b") && !strings.Contains(text, "\u00a0") {
+		return text
+	}
+	return stringOrDecoration.ReplaceAllStringFunc(text, func(match string) string {
+		switch match[0] {
+		case '"':
+			return match
+		case '\x1b':
+			return ""
+		}
+		return " "
+	})
+}
 
 // readLines reads jepsen.log, in which other lines are usual, or history.txt, in
 // which they are only the rest of an error or of what the nemesis says.
 func readLines(text string) (events []event, err error) {
-	text = strings.ReplaceAll(colours.ReplaceAllString(text, ""), "\u00a0", " ")
+	text = undecorated(text)
 	isLog, goesOn, number := logger.MatchString(text), false, 0
 	waiting := map[string]bool{}
 	prefix, other := "", ""       // what stands before the last operation, and the last line after it

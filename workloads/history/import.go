@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"nines/nodes/ask"
 	"nines/sim"
@@ -18,6 +19,7 @@ type Import struct {
 	Values  []string // what the value numbered i was; Values[ask.Nil] is "nil"
 	Lines   bool     // of time, only the order of the lines is known: each is a millisecond
 	Remarks []string // what was assumed, or makes a verdict mean little
+	Warning string   // that the encoding is a guess, or the text is damaged
 }
 
 // lineTime is how long a line lasts in a file that knows no time.
@@ -44,11 +46,21 @@ func (in *Import) Key(key uint64) string {
 
 const excerptBytes = 60
 
-func excerpt(text string) string { return strings.ToValidUTF8(text[:min(len(text), excerptBytes)], "") }
+// excerpt cuts between characters, and keeps bytes that are none.
+func excerpt(text string) string {
+	end := 0
+	for at := range text + " " {
+		if at > excerptBytes {
+			break
+		}
+		end = at
+	}
+	return text[:end]
+}
 
 // shown makes a part of a file fit for a message.
 func shown(text string) string {
-	if text == "" || len(text) > excerptBytes || strings.ContainsFunc(text, func(c rune) bool { return !strconv.IsPrint(c) }) {
+	if text == "" || !utf8.ValidString(text) || len(text) > excerptBytes || strings.ContainsFunc(text, func(c rune) bool { return !strconv.IsPrint(c) }) {
 		return visible(text)
 	}
 	return text
@@ -60,7 +72,7 @@ func visible(name string) string {
 	if len(name) > excerptBytes {
 		name = excerpt(name) + "…"
 	}
-	if name == "" || strings.ContainsFunc(name, needsQuotes) {
+	if name == "" || !utf8.ValidString(name) || strings.ContainsFunc(name, needsQuotes) {
 		return strconv.Quote(name)
 	}
 	return name

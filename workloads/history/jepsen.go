@@ -11,6 +11,7 @@ import (
 
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/charset"
 	"nines/workloads/internal/edn"
 )
 
@@ -45,7 +46,14 @@ func ReadJepsen(r io.Reader) (Import, error) {
 	if text.Len() > jepsenBytesMax {
 		return Import{}, errors.New("a history may have 1 GiB")
 	}
-	events, err := readEvents(text.String())
+	decoded, warning := charset.Decode(text.String())
+	in, err := importJepsen(decoded)
+	in.Warning = warning
+	return in, err
+}
+
+func importJepsen(text string) (Import, error) {
+	events, err := readEvents(text)
 	if err != nil {
 		return Import{}, err
 	}

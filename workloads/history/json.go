@@ -18,10 +18,27 @@ var beginsAsJSON = regexp.MustCompile(`^[\s\[]*\{\s*"[^"]*"\s*:`)
 // jsonDepthMax bounds the values in each other, and with them the stack.
 const jsonDepthMax = 200
 
+// jsonTokens are those of a text.
+type jsonTokens struct {
+	*json.Decoder
+	text string
+}
+
+// Token keeps strings apart in which the decoder has put U+FFFD for what is no character.
+func (d jsonTokens) Token() (json.Token, error) {
+	start := d.InputOffset()
+	token, err := d.Decoder.Token()
+	if content, _ := token.(string); strings.Contains(content, "\ufffd") {
+		_, written, _ := strings.Cut(d.text[start:d.InputOffset()-1], `"`)
+		token, _ = edn.Unescape(written, "/") // the decoder has checked the escapes
+	}
+	return token, err
+}
+
 // eachJSON calls visit with every object and its line, as the EDN that it stands for.
 // The objects are in an array, or follow each other.
 func eachJSON(text string, visit func(v edn.Value, line int) error) error {
-	d := json.NewDecoder(strings.NewReader(text))
+	d := jsonTokens{json.NewDecoder(strings.NewReader(text)), text}
 	d.UseNumber()
 	line, counted, arrays := 1, 0, 0
 	here := func() int {
@@ -58,7 +75,7 @@ func eachJSON(text string, visit func(v edn.Value, line int) error) error {
 }
 
 // fromJSON reads the value that begins with a token.
-func fromJSON(d *json.Decoder, token json.Token, depth int) (edn.Value, error) {
+func fromJSON(d jsonTokens, token json.Token, depth int) (edn.Value, error) {
 	switch token := token.(type) {
 	case nil:
 		return edn.Value{Kind: edn.Atom, Text: "nil"}, nil

@@ -229,25 +229,39 @@ func (r *Reader) quoted() string {
 
 // unescape returns the content of a string that stands at an offset.
 func (r *Reader) unescape(offset int, text string) string {
+	content, wrong := Unescape(text, "")
+	if wrong >= 0 {
+		r.fail(offset+wrong, `unknown escape; a backslash is written \\`)
+	}
+	return content
+}
+
+// Unescape returns the content of a string, and the offset of an unknown escape or -1. The
+// characters in literal may follow a backslash too, as / may in JSON. Half a surrogate pair
+// gets three bytes like its neighbours in Unicode, so that different ones stay different.
+func Unescape(text, literal string) (content string, wrong int) {
 	var b strings.Builder
 	for i := 0; i < len(text); i++ {
 		if text[i] != '\\' {
 			b.WriteByte(text[i])
-		} else if e := strings.IndexByte(`tnrfb\"`, text[i+1]); e >= 0 {
-			b.WriteByte("\t\n\r\f\b\\\""[e])
+		} else if e := strings.IndexByte(`tnrfb\"`+literal, text[i+1]); e >= 0 {
+			b.WriteByte(("\t\n\r\f\b\\\"" + literal)[e])
 			i++
 		} else if c := codeUnit(text[i:]); c >= 0 {
 			if pair := utf16.DecodeRune(c, codeUnit(text[i+6:])); pair != unicode.ReplacementChar {
 				c, i = pair, i+6
 			}
-			b.WriteRune(c)
+			if utf16.IsSurrogate(c) {
+				b.Write([]byte{0xed, 0x80 | byte(c>>6)&0x3f, 0x80 | byte(c)&0x3f})
+			} else {
+				b.WriteRune(c)
+			}
 			i += 5
 		} else {
-			r.fail(offset+i, `unknown escape; a backslash is written \\`)
-			break
+			return b.String(), i
 		}
 	}
-	return b.String()
+	return b.String(), -1
 }
 
 // codeUnit reads \u and four digits, or returns -1.
