@@ -75,7 +75,7 @@ var mayImport = map[string][]string{
 	"experiments/systems/...": without(experimentsImport, "experiments/...", "experiments", "experiments/param", "experiments/policies", "experiments/faults", "experiments/measures", "experiments/systems/...", "experiments/internal/schedule"),
 	"experiments/...":         experimentsImport,
 	"experiments/cli":         append(slices.Clip(experimentsImport), "github.com/spf13/pflag", "github.com/spf13/cobra/..."),
-	"experiments/document":    append(slices.Clip(experimentsImport), "github.com/rivo/uniseg", "go.yaml.in/yaml/v4", "golang.org/x/text/encoding/unicode"),
+	"experiments/document":    append(slices.Clip(experimentsImport), "github.com/rivo/uniseg", "go.yaml.in/yaml/v4"),
 }
 
 // mayNotImport says what a package must do without, although it is in the standard

@@ -2,10 +2,11 @@ package document
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/unicode"
+	"nines/sim/charset"
 )
 
 // What a document may cost; each number is several times what the largest
@@ -22,18 +23,25 @@ func decode(name string, raw []byte) (src *source, files map[int]string, err *Er
 	if len(raw) > BytesMax {
 		raw = raw[:BytesMax+1]
 	}
-	text, files := aside(plainLines(raw))
+	text, guess := charset.Decode(string(raw))
+	text, files = aside(text)
 	if len(text) > bytesMax || len(raw) > BytesMax {
 		message := fmt.Sprintf("more than %d KiB are too many for a scenario, and more than %d MiB for its files", bytesMax>>10, FilesMax>>20)
 		return nil, nil, &Error{File: name, Message: message}
 	}
 	src = newSource(name, text)
+	src.guess = guess
 	for i, line := range src.runes {
+		comment := slices.Index(line, '#')
+		if !utf8.ValidString(src.lines[i]) {
+			src.lines[i] = string(line)
+		}
 		for j, r := range line {
 			at := src.at(i+1, j+1)
 			switch {
+			case r == utf8.RuneError && 0 <= comment && comment < j: // if it is in a value after all, treeBuilder.text refuses it
 			case r == utf8.RuneError:
-				return nil, nil, newError(at, "this is not UTF-8", "save the file as UTF-8")
+				return nil, nil, notUTF8(at)
 			case isForbidden(r):
 				return nil, nil, newError(at, fmt.Sprintf("character %U has no place in a document", r), "")
 			}
@@ -42,24 +50,18 @@ func decode(name string, raw []byte) (src *source, files map[int]string, err *Er
 	return src, files, nil
 }
 
-// plainLines returns a text in UTF-8, without a byte order mark, and with LF as its line end.
-func plainLines(raw []byte) string {
-	text, order := string(raw), unicode.LittleEndian
-	// UTF-16 begins with a byte order mark, or with ASCII (YAML 1.2.2, section 5.2).
-	if len(raw) >= 4 && (text[:2] == "\xff\xfe" || text[:2] == "\xfe\xff" || (raw[0] == 0) != (raw[1] == 0)) {
-		if raw[0] == 0 {
-			order = unicode.BigEndian
-		}
-		text, _ = unicode.UTF16(order, unicode.UseBOM).NewDecoder().String(text) // what is damaged becomes U+FFFD
-	}
-	return lineEnds.Replace(strings.TrimPrefix(text, "\ufeff"))
+func notUTF8(at Position) *Error { return newError(at, "this is not UTF-8", "save the file as UTF-8") }
+
+// PlainText returns a file as people save it in the form that documents have; see [charset.Decode].
+func PlainText(raw []byte) string {
+	text, _ := charset.Decode(string(raw))
+	return text
 }
 
-// PlainText returns a file as people save it in the form that documents have: without a byte order
-// mark, with LF as its line end, and in UTF-8 if it was in UTF-16. Other bytes stay as they are.
-func PlainText(raw []byte) string { return plainLines(raw) }
-
-var lineEnds = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n")
+// isASCII tells whether a tree says the same in every encoding.
+func isASCII(n *Node) bool {
+	return !strings.ContainsFunc(n.String(), func(r rune) bool { return r >= utf8.RuneSelf })
+}
 
 // Printable returns a text with a sign in the place of whatever documents may not
 // hold: a terminal would act upon it, or show the text in another order. All that

@@ -98,6 +98,11 @@ func mistyped(at, begin Position, message string) *Error {
 	if strings.HasPrefix(src.line(at.Line), "```") {
 		return newError(at, "a code fence of Markdown: remove the lines that begin with ```", "")
 	}
+	for line := 1; line <= at.Line; line++ { // a wrong indentation may show much later
+		if strings.HasPrefix(strings.TrimLeft(src.line(line), " "), "\u3000") && strings.Contains(src.line(line)+" ", ": ") {
+			lines = append(lines, line)
+		}
+	}
 	for _, line := range lines {
 		if err := misleading(src, line); err != nil {
 			return err

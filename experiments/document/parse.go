@@ -14,6 +14,8 @@ import (
 type Document struct {
 	Name string // as given to Parse
 	Root *Node
+
+	Warning string // that the encoding is a guess, if a key or a value may depend on it
 }
 
 // Parse reads one YAML document of at most 256 KiB, and the texts of recorded files
@@ -22,7 +24,7 @@ type Document struct {
 // *Errors: one syntax error, or all duplicate keys and whatever else of YAML is
 // not read here.
 //
-// The language is YAML in UTF-8 or UTF-16, without tags, directives, complex keys
+// The language is YAML in an encoding of package charset, without tags, directives, complex keys
 // and a second document. Aliases and merge keys are expanded. One rule is added: a plain text
 // with an open parenthesis runs to the closing one on its line, so that
 // {latency: lognormal(10ms, 0.4)} needs no quotes.
@@ -38,13 +40,31 @@ func Parse(name string, raw []byte) (*Document, error) {
 	if err := putBack(root, files); err != nil {
 		return nil, asError([]*Error{err})
 	}
-	return &Document{Name: name, Root: root}, nil
+	doc := &Document{Name: name, Root: root}
+	if src.guess != "" && !isASCII(root) {
+		doc.Warning = src.guess
+	}
+	return doc, nil
 }
 
 // parse reads a text that decode has checked. The source holds the lines to be
 // shown in errors; they may differ from the text, but not in where things
 // stand.
 func parse(src *source, text string) (*Node, []*Error) {
+	plain := plainBlanks(text)
+	if plain == text {
+		return parseAsItIs(src, text)
+	}
+	root, found := parseAsItIs(newSource(src.name, plainBlanks(strings.Join(src.lines, "\n"))), plain)
+	if len(found) > 0 { // a title may have a no-break space after a colon
+		if root, wrong := parseAsItIs(src, text); len(wrong) == 0 {
+			return root, nil
+		}
+	}
+	return root, found
+}
+
+func parseAsItIs(src *source, text string) (*Node, []*Error) {
 	text = hideCalls(text)
 	root, found := load(src, text, nil)
 	if len(found) == 0 {
@@ -209,7 +229,9 @@ func (b *treeBuilder) key(n *yaml.Node, depth int, flow bool) *Node {
 // text returns a scalar; escapes may have brought in what decode kept out.
 func (b *treeBuilder) text(n *yaml.Node, flow, isFile bool) string {
 	text := reveal(n.Value)
-	if i := strings.IndexFunc(text, isForbidden); i >= 0 && !isFile {
+	if strings.ContainsRune(text, utf8.RuneError) && (!isFile || n.Style != yaml.DoubleQuotedStyle || strings.ContainsRune(b.source.line(n.Line), utf8.RuneError)) {
+		b.found = append(b.found, notUTF8(b.source.at(n.Line, n.Column)))
+	} else if i := strings.IndexFunc(text, isForbidden); i >= 0 && !isFile {
 		r, _ := utf8.DecodeRuneInString(text[i:])
 		b.failf(n, "character %U has no place in a document", r)
 	}

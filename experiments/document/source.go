@@ -21,6 +21,7 @@ type source struct {
 	name  string
 	lines []string
 	runes [][]rune
+	guess string // the warning of the decoder
 }
 
 func newSource(name, text string) *source {

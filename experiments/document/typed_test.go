@@ -47,7 +47,16 @@ var typed = []struct{ text, want string }{
 	{"a: {北京: 2，上海: 3}", `f:1:10: "，" is a full-width`},
 	{"a: 1\nb：2\nc: 3", `f:2:2: "：" is a full-width`},
 	{"a：\n  b: 2", `f:1:2: "：" is a full-width`},
-	{"a: 1\nb:\u00a02\nc: 3", "f:2:3: U+00A0"},
+	{"a: 1\nb:\u00a02\nc: 3", "{a: 1, b: 2, c: 3}"},
+	{"a:\u3000{b:\u20035\u202fms,\u00a0c: 1}\u3000# d\n\u3000\ne:\n\u00a0 -\u00a0f\u00a0", "{a: {b: 5 ms, c: 1}, e: [f]}"},
+	{"a:\u00a0[\"b\u00a0\", '\u00a0', 北\u3000京]", `{a: ["b\u00a0", "\u00a0", "北\u3000京"]}`},
+	{"a: |\n  \u00a0b\n\n  c:\u3000\nd:\u00a0|\n\u00a0\u00a0e\u00a0f", `{a: "\u00a0b\n\nc:\u3000\n", d: "e\u00a0f"}`},
+	{"a: b:\u00a0c", `{a: "b:\u00a0c"}`},
+	{"a:\n\u3000b: {}\n# c\n  d: 1", "f:2:1: U+3000"},
+	{"a: \xd1\xa7\xc9\xfa", "{a: 学生}"},
+	{"a: 学生 # \xd1\xa7\xc9\xfa \ufffd", "{a: 学生}"},
+	{"a: 学生\nb: c#\xc9\xfa", "f:2:4: this is not UTF-8"},
+	{"a: 学生\nfiles:\n  b: |\n    # \xc9\xfa", "f:3:6: this is not UTF-8"},
 	{"a: [1, 2】\nb: 3", `f:1:9: "】"`},
 	{"title: 你好，世界\n  b: 2", "f:2:4: no key: value may stand here"},
 
@@ -118,4 +127,20 @@ func FuzzQuantities(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestBooleansWithCapitals(t *testing.T) {
+	r, n := new(document.Reader), document.NewText
+	got := fmt.Sprintln(r.Bool(n("True")), r.Bool(n("FALSE")), r.OneOf(n("TRUE"), "true", "false"), r.OneOf(n("True"), "true", "True"), r.Err())
+	if got != "true false true True <nil>\n" {
+		t.Error(got)
+	}
+}
+
+func TestAGuessIsAWarningOutsideComments(t *testing.T) {
+	for text, warns := range map[string]bool{"a: \xc9\xfa": true, "a: 1 # \xc9\xfa": false, "a: 生": false} {
+		if doc, err := document.Parse("f", []byte(text)); err != nil || strings.Contains(doc.Warning, "GBK") != warns {
+			t.Errorf("%q: %+v, %v", text, doc, err)
+		}
+	}
 }

@@ -50,6 +50,9 @@ func (r *Reader) OneOf(n *Node, names ...string) string {
 	if !ok || slices.Contains(names, text) {
 		return text
 	}
+	if slices.Contains(names, lowerBool(text)) {
+		return lowerBool(text)
+	}
 	message, hint := unknown("value", text, names)
 	r.Report(n, message, hint)
 	return ""
@@ -58,11 +61,19 @@ func (r *Reader) OneOf(n *Node, names ...string) string {
 // Bool returns true or false.
 func (r *Reader) Bool(n *Node) bool {
 	return Read(r, n, "true or false", func(text string) (bool, error) {
-		if text != "true" && text != "false" {
+		if text = lowerBool(text); text != "true" && text != "false" {
 			return false, fmt.Errorf("%s is neither true nor false", quoted(text))
 		}
 		return text == "true", nil
 	})
+}
+
+// lowerBool returns true or false for their other spellings (YAML 1.2.2, section 10.3.2).
+func lowerBool(text string) string {
+	if slices.Contains([]string{"True", "TRUE", "False", "FALSE"}, text) {
+		return strings.ToLower(text)
+	}
+	return text
 }
 
 // Int returns a whole number between least and most, both included; the

@@ -74,9 +74,13 @@ func Same(a, b *document.Node) bool {
 	case a.Kind != b.Kind:
 		return isEmpty(a) && isEmpty(b)
 	case a.Kind == document.Text:
-		return a.Text == b.Text || slices.EqualFunc(tokensOf(a.Text), tokensOf(b.Text), func(x, y string) bool { return x == y || ordered(x, y) && ordered(y, x) })
+		return a.Text == b.Text || sameBool(a.Text, b.Text) || slices.EqualFunc(tokensOf(a.Text), tokensOf(b.Text), func(x, y string) bool { return x == y || ordered(x, y) && ordered(y, x) })
 	case a.Kind == document.List:
 		return slices.EqualFunc(a.Items, b.Items, Same)
 	}
 	return len(a.Entries) == len(b.Entries) && !slices.ContainsFunc(a.Entries, func(e document.Entry) bool { return !Same(e.Value, b.Get(e.Key.Text)) })
+}
+
+func sameBool(a, b string) bool {
+	return strings.EqualFold(a, b) && (strings.EqualFold(a, "true") || strings.EqualFold(a, "false"))
 }

@@ -41,7 +41,7 @@ func EngineCalls(reg *experiments.Registry) Calls {
 	s := NewSession(reg)
 	return Calls{
 		"lessons": brief(func(struct{}) ([]Lesson, error) { return Lessons(reg) }),
-		"open":    brief(s.Open), "seek": brief(s.Seek), "step": brief(s.Step), "act": brief(s.Act),
+		"open":    brief(s.Open), "seek": brief(s.Seek), "step": brief(s.Step), "act": brief(s.Act), "read": brief(readFile),
 		"survey": NewCall(Survey, reg), "conclude": NewCall(Conclude, reg), "judge": NewCall(Judge, reg),
 	}
 }

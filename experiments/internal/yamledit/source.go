@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"sort"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"nines/experiments/document"
@@ -90,7 +91,7 @@ func (s source) indent(at int) string {
 func (s source) leads(at int) bool { return s.skipBlanks(s.starts[s.line(at)]) == at }
 
 func (s source) skipBlanks(at int) int {
-	return len(s.text) - len(strings.TrimLeft(s.text[at:], " \t"))
+	return len(s.text) - len(strings.TrimLeftFunc(s.text[at:], func(r rune) bool { return r == '\t' || unicode.Is(unicode.Zs, r) }))
 }
 
 // skipComments skips blanks, line ends and comments.

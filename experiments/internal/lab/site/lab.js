@@ -236,7 +236,10 @@ function connect(program) {
   byId("open").onclick = () => byId("file").click();
   byId("file").onchange = ({ target }) => {
     const [file] = target.files; // browsers call a second download "cap (1).yaml"
-    readFile(file).then((text) => leave({ name: plainName(file.name).replace(/(\S) ?\(\d+\)$/, "$1"), text })).catch(fail).finally(() => (target.value = ""));
+    readFile(file, new Engine(program)).then(async ({ text, warning }) => {
+      await leave({ name: plainName(file.name).replace(/(\S) ?\(\d+\)$/, "$1"), text });
+      if (warning) fail(new Complaint(() => pick(warning)));
+    }).catch(fail).finally(() => (target.value = ""));
   };
   byId("language").onclick = () => {
     speak(language === "en" ? "zh" : "en");

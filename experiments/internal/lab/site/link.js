@@ -7,11 +7,14 @@ const textMax = 1 << 20; // bytes, unpacked
 
 const tooLarge = () => new Complaint(() => say("largeLink"));
 
+/** @param {Uint8Array} bytes */
+const base64 = (bytes) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+
 export async function pack(text) {
   const plain = new Blob([text]);
   if (plain.size > textMax) throw tooLarge();
   const packed = new Uint8Array(await new Response(plain.stream().pipeThrough(new CompressionStream("deflate"))).arrayBuffer());
-  const letters = btoa(Array.from(packed, (byte) => String.fromCharCode(byte)).join(""));
+  const letters = base64(packed);
   if (letters.length > linkMax) throw tooLarge();
   return letters.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
@@ -33,16 +36,16 @@ export async function unpack(letters) {
 
 const fileMax = 9 << 20; // a scenario with its recorded files
 
-// readFile returns the text of a file as editors save it.
-export async function readFile(file) {
+/**
+ * readFile has the engine decode a file, so that it means the same as on the command line.
+ * @param {File} file
+ * @param {import("./engine.js").Engine} engine
+ * @returns {Promise<{text: string, warning?: {en: string, zh: string}}>}
+ */
+export async function readFile(file, engine) {
   if (file.size > fileMax) throw new Complaint(() => say("largeFile", plainName(file.name)));
   const bytes = new Uint8Array(await file.arrayBuffer());
-  const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[bytes.slice(0, 2).join()] ?? "utf-8";
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    throw new Complaint(() => say("noText", plainName(file.name)));
-  }
+  return engine.alone("read", base64(bytes));
 }
 
 // plainName makes a name from a link or a file fit to be shown, and to name a download.

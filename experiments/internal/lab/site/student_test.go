@@ -304,6 +304,12 @@ measure: {to: 1s}
 	if b.waitFor("#title", "<b>mine"); ask[bool](b, `Boolean($("img, #title b"))`) {
 		t.Error("a text has become an element")
 	}
+	if err := os.WriteFile(file, []byte(strings.ReplaceAll(scenario, markup, "\xd1\xa7\xc9\xfa")), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	b.do(chromedp.SetUploadFiles("#file", []string{file}))
+	b.waitFor("#title", "学生")
+	b.waitFor("#notice", "read as GBK")
 	for _, c := range []struct{ link, where, want string }{
 		{link[:len(link)-9], "#notice", "damaged"},
 		{linkTo("large", strings.Repeat("#", 50<<20)), "#notice", "too large"},

@@ -14,7 +14,6 @@ const texts = {
   largeLink: ["The scenario is too large for a link. Pass it on as a file.", "场景太大，无法放入链接。请改用文件传递。"],
   unknownLesson: ["There is no lesson “{1}”.", "没有名为“{1}”的课程。"],
   largeFile: ["{1} is too large for a scenario.", "{1} 太大，不是场景文件。"],
-  noText: ["{1} is no text in UTF-8. Save it again with that encoding.", "{1} 不是 UTF-8 文本。请以 UTF-8 编码重新保存。"],
 
   reveal: ["Show the answer", "显示答案"],
   predict: ["Predict first. Then press Play.", "先预测，再点“播放”。"],
