@@ -1,13 +1,16 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"iter"
 	"os"
 	"os/signal"
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -16,6 +19,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/course"
 	"nines/experiments/internal/grade"
+	"nines/experiments/internal/handin"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/sim"
@@ -46,8 +50,9 @@ func (a *app) gradeCommand() *cobra.Command {
 		Use:   "grade CHALLENGE FILE...",
 		Short: "Judge the scenarios that students hand in for a challenge",
 		Long: `Judge the scenarios that students hand in. CHALLENGE is a scenario with a
-challenge: the name of a shipped one, or a path. A FILE may be a folder; then all
-.yaml and .yml files in it and below it are judged.
+challenge: the name of a shipped one, or a path. A FILE may be a folder or a zip
+file; then all in it is judged, whatever it is called. A zip file may unpack to
+4 GiB, and one within another to 64 MiB.
 
 Only the values that the challenge lets students change are taken from a file.
 Everything else that is run is the teacher's. Each file gets a status:
@@ -73,7 +78,7 @@ nines explain challenge tells how to write one.`,
 			if !command.Flags().Changed("seed") {
 				g.seed = g.file.Study.Seed
 			}
-			return g.all(handIns(args[1:]))
+			return g.all(handin.All(args[1:], g.output, course.Keys(g.file.Tree.Get("files"))))
 		},
 	}
 	flags := command.Flags()
@@ -98,34 +103,37 @@ func (g *grading) open(name string) (err error) {
 	if err := grade.Check(g.file, g.registry); err != nil {
 		return err
 	}
+	g.remark(g.file)
 	// A slip such as -o *.yaml must not cost a student's work.
-	if isYAML(g.output) {
+	if handin.IsWork(g.output) {
 		return misused("--output %s: the grades are a table, so name a file such as grades.csv", g.output)
 	}
 	return nil
 }
 
 // all judges one file after the other, so that it is known whose runs fill the memory.
-func (g *grading) all(files []handIn) error {
+func (g *grading) all(files iter.Seq[handin.File]) error {
 	// catchInterrupts would stop all files when one of them fills the memory.
 	stop, release := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer release()
 	context.AfterFunc(stop, release) // a second signal ends the program
 	g.memory = min(memory()/2, 4<<30)
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(g.memory / 2 * 3)) // so that liveHeap is not too old
-	all := make([]graded, len(files))
-	for i, f := range files {
-		all[i] = graded{f.printed(), g.one(stop, f)}
-		if !g.json { // programs get English
-			for k, reason := range all[i].Reasons {
-				all[i].Reasons[k] = g.language.Text(reason)
-			}
+	all := []graded{}
+	for f := range files {
+		one := graded{f.Name, g.one(stop, f)}
+		for _, name := range f.Beside {
+			one.Remarks = append(one.Remarks, name+" lies beside it and is no scenario")
 		}
-		if err := g.tell(all[i]); err != nil {
+		g.translate(one.Reasons)
+		g.translate(one.Remarks)
+		if err := g.tell(one); err != nil {
 			return err
 		}
+		all = append(all, one)
 	}
-	if err := g.close(all); err != nil {
+	lost := g.keep(all, stop.Err() != nil)
+	if err := cmp.Or(g.close(all), lost); err != nil {
 		return err
 	}
 	if stop.Err() != nil {
@@ -134,18 +142,25 @@ func (g *grading) all(files []handIn) error {
 	return nil
 }
 
-func (g *grading) one(stop context.Context, f handIn) grade.Grade {
-	raw, err := f.read()
+func (g *grading) translate(lines []string) {
+	if !g.json { // programs get English
+		for i, line := range lines {
+			lines[i] = g.language.Text(line)
+		}
+	}
+}
+
+func (g *grading) one(stop context.Context, f handin.File) grade.Grade {
 	switch {
-	case err != nil:
-		return grade.Without(grade.Invalid, err.Error())
+	case f.Err != nil:
+		return grade.Without(grade.Invalid, f.Err.Error())
 	case stop.Err() != nil:
 		return grade.Without(grade.Undecided, "it was not judged, because grading was stopped")
 	}
 	patience := min(time.Duration(g.patience), 365*24*time.Hour)
 	late := grade.Without(grade.Undecided, "the runs took more than "+sim.FormatDuration(patience)+"; --patience allows more")
 	done := make(chan grade.Grade, 1)
-	go func() { done <- g.within(stop, time.Now().Add(patience), late, f.name, raw) }()
+	go func() { done <- g.within(stop, time.Now().Add(patience), late, f.Name, f.Raw) }()
 	select {
 	case result := <-done:
 		return result
@@ -196,13 +211,13 @@ func (g *grading) tell(one graded) error {
 		mark = report.Bad
 	}
 	p.Line("%s %s: %s", p.Style.Mark(mark), one.File, g.language.Text(one.Status))
-	for _, reason := range one.Reasons {
+	for _, reason := range slices.Concat(one.Reasons, one.Remarks) {
 		p.Line("    %s", reason)
 	}
 	return p.Print()
 }
 
-// close writes the table, sums up, and sets the exit code.
+// close sums up, and sets the exit code.
 func (g *grading) close(all []graded) error {
 	count := make(map[string]int)
 	for _, one := range all {
@@ -213,11 +228,6 @@ func (g *grading) close(all []graded) error {
 		g.code = Failed
 	case count[grade.Undecided] > 0:
 		g.code = Undecided
-	}
-	if g.output != "" {
-		if err := writeGrades(g.output, g.seed, all); err != nil {
-			return notKept(err)
-		}
 	}
 	if g.json {
 		return g.document(struct {

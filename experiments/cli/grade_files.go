@@ -2,89 +2,32 @@ package cli
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/csv"
-	"errors"
-	"io/fs"
+	"fmt"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"nines/experiments/internal/atomicfile"
 	"nines/experiments/internal/grade"
+	"nines/experiments/internal/untrusted"
 )
 
-// handIn is a file that a student has handed in.
-type handIn struct {
-	name string
-	err  error // why it could not even be listed
-}
-
-// handIns returns the files that arguments name. Hidden ones in a folder are left out:
-// archives from macOS have one beside each file.
-func handIns(args []string) (all []handIn) {
-	for _, arg := range args {
-		if info, err := os.Lstat(arg); err != nil || !info.IsDir() {
-			all = append(all, handIn{name: arg})
-			continue
-		}
-		before := len(all)
-		_ = filepath.WalkDir(arg, func(name string, entry fs.DirEntry, err error) error { // which returns no error
-			hidden := name != arg && strings.HasPrefix(filepath.Base(name), ".")
-			switch {
-			case hidden && entry.IsDir():
-				return fs.SkipDir
-			case err != nil || !hidden && !entry.IsDir() && isYAML(name):
-				all = append(all, handIn{name, err})
-			}
-			return nil
-		})
-		if len(all) == before {
-			all = append(all, handIn{arg, errors.New("the folder has no .yaml or .yml file")})
-		}
+// keep writes the table. That of a grading which was stopped replaces no earlier one.
+func (g *grading) keep(all []graded, stopped bool) error {
+	if g.output == "" {
+		return nil
 	}
-	return all
-}
-
-// printed returns the name, in quotes and with escapes if it has bytes that are no text, so
-// that names in another encoding can still be told apart.
-func (h handIn) printed() string {
-	if utf8.ValidString(h.name) && !strings.ContainsFunc(h.name, func(c rune) bool { return !unicode.IsGraphic(c) }) {
-		return h.name
+	if info, err := os.Stat(g.output); stopped && err == nil && info.Mode().IsRegular() && info.Size() > 0 {
+		_, _ = fmt.Fprintf(g.err, "nines: grading was stopped, so %s stays as it was\n", untrusted.Path(g.output))
+		return nil
 	}
-	return strconv.QuoteToGraphic(h.name)
-}
-
-// isYAML takes mine.yaml.txt too: Windows adds the ending and hides it, and its student would
-// be missing from the grades.
-func isYAML(name string) bool {
-	name = strings.TrimSuffix(strings.ToLower(name), ".txt")
-	return slices.Contains([]string{".yaml", ".yml"}, filepath.Ext(name))
-}
-
-// read follows no link, because one from a student's archive may lead to any file of the
-// teacher, such as the solution.
-func (h handIn) read() ([]byte, error) {
-	info, err := os.Lstat(h.name)
-	switch err = cmp.Or(h.err, err); {
-	case errors.Is(err, fs.ErrNotExist):
-		return nil, errors.New("there is no such file")
-	case err != nil:
-		return nil, err
-	case !info.Mode().IsRegular():
-		return nil, errors.New("this is a link, a pipe or a device: only regular files are read")
+	if err := writeGrades(g.output, g.seed, all); err != nil {
+		return notKept(err)
 	}
-	file, err := os.Open(h.name)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	return readScenario(h.name, file)
+	return nil
 }
 
 // writeGrades writes a row for each file, with a column for each goal. The byte order mark
@@ -97,6 +40,9 @@ func writeGrades(name string, seed uint64, all []graded) error {
 			header = append(header, goal.Name())
 		}
 	}
+	if slices.ContainsFunc(all, func(one graded) bool { return one.Remarks != nil }) {
+		header = append(header, "remarks")
+	}
 	rows := [][]string{header}
 	for _, one := range all {
 		row := make([]string, len(header))
@@ -108,6 +54,9 @@ func writeGrades(name string, seed uint64, all []graded) error {
 		}
 		for i, goal := range one.Goals {
 			row[fixed+i] = goal.Status + ": " + goal.Found
+		}
+		if one.Remarks != nil {
+			row[len(row)-1] = strings.Join(one.Remarks, " | ")
 		}
 		rows = append(rows, row)
 	}

@@ -31,6 +31,7 @@ type Grade struct {
 	Changes []string      `json:"changes,omitempty"` // the allowed ones, as "path: before → after"
 	Goals   []Goal        `json:"goals,omitempty"`   // in the order of the trials; none if nothing was run
 	Digest  report.Digest `json:"digest,omitempty"`  // of the runs; 0 if there were none
+	Remarks []string      `json:"remarks,omitempty"` // what was assumed or left out
 }
 
 // Goal is an expectation of the challenge in one trial, or its limit on machines.
@@ -74,6 +75,9 @@ func Judge(challenge *experiments.File, name string, raw []byte, reg *experiment
 		g = execute(c, exam, run.Options{Seed: o.Seed, Workers: o.Workers, Interrupted: o.Interrupted, Progress: o.Progress})
 	}
 	g.Changes = lines(h.allowed())
+	if doc.Warning != "" {
+		g.Remarks = []string{doc.Warning}
+	}
 	return g
 }
 
