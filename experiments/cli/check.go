@@ -80,9 +80,6 @@ func (a *app) judge(files []string, ruleName string, steps int64) error {
 		if err != nil {
 			return misused("%w", err)
 		}
-		if warning := histories[0].Warning; warning != "" { // with -q too
-			_, _ = fmt.Fprintf(a.err, "nines: %s: %s\n", untrusted.Path(name), warning)
-		}
 		before := len(all)
 		for i := range histories {
 			rule, err := recording.RuleFor(&histories[i], ruleName)
@@ -93,7 +90,7 @@ func (a *app) judge(files []string, ruleName string, steps int64) error {
 				continue
 			}
 			for _, remark := range histories[i].Remarks {
-				a.say("%s: %s", name, remark)
+				a.say("%s: %s", untrusted.Path(name), remark)
 			}
 			j := recording.Judge(untrusted.Path(name), &histories[i], rule, steps)
 			worst, all = max(worst, j.Status), append(all, j)

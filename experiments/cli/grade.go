@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"iter"
@@ -103,7 +102,6 @@ func (g *grading) open(name string) (err error) {
 	if err := grade.Check(g.file, g.registry); err != nil {
 		return err
 	}
-	g.remark(g.file)
 	// A slip such as -o *.yaml must not cost a student's work.
 	if handin.IsWork(g.output) {
 		return misused("--output %s: the grades are a table, so name a file such as grades.csv", g.output)
@@ -132,14 +130,7 @@ func (g *grading) all(files iter.Seq[handin.File]) error {
 		}
 		all = append(all, one)
 	}
-	lost := g.keep(all, stop.Err() != nil)
-	if err := cmp.Or(g.close(all), lost); err != nil {
-		return err
-	}
-	if stop.Err() != nil {
-		g.code = Interrupted
-	}
-	return nil
+	return g.close(all, stop.Err() != nil)
 }
 
 func (g *grading) translate(lines []string) {
@@ -217,24 +208,32 @@ func (g *grading) tell(one graded) error {
 	return p.Print()
 }
 
-// close sums up, and sets the exit code.
-func (g *grading) close(all []graded) error {
+// close writes the table, sums up, and sets the exit code.
+func (g *grading) close(all []graded, stopped bool) error {
 	count := make(map[string]int)
 	for _, one := range all {
 		count[one.Status]++
 	}
 	switch {
+	case stopped:
+		g.code = Interrupted
 	case count[grade.Passed]+count[grade.Undecided] < len(all):
 		g.code = Failed
 	case count[grade.Undecided] > 0:
 		g.code = Undecided
 	}
+	var lost *report.Failure // the grades are printed all the same
+	if err := g.keep(all, stopped); err != nil {
+		g.code, lost = Internal, report.NewFailure(Internal, err)
+		g.printWarnings(lost.Message)
+	}
 	if g.json {
 		return g.document(struct {
-			Challenge string      `json:"challenge"`
-			Seed      report.Seed `json:"seed"`
-			Grades    []graded    `json:"grades"`
-		}{g.file.BaseName(), report.Seed(g.seed), all})
+			Challenge string          `json:"challenge"`
+			Seed      report.Seed     `json:"seed"`
+			Grades    []graded        `json:"grades"`
+			Error     *report.Failure `json:"error,omitempty"`
+		}{g.file.BaseName(), report.Seed(g.seed), all, lost})
 	}
 	var sums []string
 	for _, status := range []string{grade.Passed, grade.Failed, grade.Undecided, grade.Refused, grade.Invalid} {

@@ -3,7 +3,6 @@ package cli
 import (
 	"bytes"
 	"encoding/csv"
-	"fmt"
 	"os"
 	"regexp"
 	"slices"
@@ -21,7 +20,7 @@ func (g *grading) keep(all []graded, stopped bool) error {
 		return nil
 	}
 	if info, err := os.Stat(g.output); stopped && err == nil && info.Mode().IsRegular() && info.Size() > 0 {
-		_, _ = fmt.Fprintf(g.err, "nines: grading was stopped, so %s stays as it was\n", untrusted.Path(g.output))
+		g.printWarnings("grading was stopped, so " + untrusted.Path(g.output) + " stays as it was")
 		return nil
 	}
 	if err := writeGrades(g.output, g.seed, all); err != nil {

@@ -103,7 +103,7 @@ func TestGradeTakesOtherSpellingsAndEncodings(t *testing.T) {
 		t.Fatal(err)
 	}
 	for range 2 { // the table is no hand-in
-		if code, out := runGrade("exam.yaml", ".", "-q", "-o", "g.csv"); code != Met || !strings.Contains(out, "2 passed") || !strings.Contains(read("g.csv"), "read as GBK") {
+		if code, out := runGrade("exam.yaml", ".", "-o", "g.csv"); code != Met || !strings.Contains(out, "2 passed") || !strings.Contains(read("g.csv"), "read as GBK") {
 			t.Errorf("exit code %d: %s", code, out)
 		}
 	}

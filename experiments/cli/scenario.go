@@ -9,10 +9,12 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/untrusted"
 	"nines/sim/words"
 )
 
@@ -42,6 +44,9 @@ func (a *app) decode(name string, raw []byte, settings []string) (*experiments.F
 		return nil, misused("%w", err)
 	}
 	defer folder.Close()
+	if !utf8.ValidString(name) {
+		name = untrusted.Path(name)
+	}
 	return decode.FileIn(folder.FS(), name, raw, settings, a.registry)
 }
 

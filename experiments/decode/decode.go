@@ -35,6 +35,10 @@ func FileIn(folder fs.FS, name string, raw []byte, settings []string, reg *exper
 	if err == nil {
 		file.Changed = fromShipped(file, raw, settings, reg)
 	}
+	if err == nil && doc.Warning != "" {
+		warning := file.BaseName() + ": " + doc.Warning
+		file.Remarks, file.Warnings = append(file.Remarks, warning), append(file.Warnings, warning)
+	}
 	return file, err
 }
 

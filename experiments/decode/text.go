@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"nines/experiments/document"
+	"nines/sim/charset"
 )
 
 // textMax is the size in bytes of a text that a system may store. The scenario keeps a copy.
@@ -25,12 +25,15 @@ func (s *recorded) text(name string) (string, error) {
 		return "", err
 	}
 	raw, _ := io.ReadAll(file) // it is in memory
-	switch text := document.PlainText(raw); {
+	switch text, guess := charset.Decode(string(raw)); {
 	case text == "":
 		return "", fmt.Errorf("%.64q is empty", name)
 	case strings.Contains(text, "\x00") || strings.HasPrefix(text, "%PDF-"):
 		return "", fmt.Errorf("%.64q is no plain text: unpack it, or save it as .txt", name)
 	default:
+		if guess != "" {
+			s.warn(name + ": " + guess)
+		}
 		return text, nil
 	}
 }

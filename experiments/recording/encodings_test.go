@@ -30,8 +30,8 @@ func TestDifferentValuesStayDifferent(t *testing.T) {
 				}
 				in := &all[0]
 				got := recording.Judge("h", in, check.Rules()[0], check.DefaultBudget).Status
-				if got != want || !strings.Contains(in.Warning, c.warning) || (in.Warning == "") != (c.warning == "") {
-					t.Errorf("%q: %v, %q", &text, got, in.Warning)
+				if got != want || !strings.Contains(fmt.Sprint(in.Remarks), c.warning) || (len(in.Remarks) == 0) != (c.warning == "") {
+					t.Errorf("%q: %v, %q", &text, got, in.Remarks)
 				}
 			}
 		}

@@ -84,10 +84,9 @@ func Read(r io.Reader) (histories []history.Import, err error) {
 	if err == nil && len(histories) == 0 {
 		err = errors.New("there is no operation in this file")
 	}
-	for i := range histories {
-		histories[i].Warning = warning
-	}
-	if err != nil && warning != "" {
+	if err == nil && warning != "" {
+		histories[0].Remarks = append(histories[0].Remarks, warning)
+	} else if warning != "" {
 		err = fmt.Errorf("%w\n%s", err, warning)
 	}
 	return histories, err

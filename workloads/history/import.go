@@ -19,7 +19,6 @@ type Import struct {
 	Values  []string // what the value numbered i was; Values[ask.Nil] is "nil"
 	Lines   bool     // of time, only the order of the lines is known: each is a millisecond
 	Remarks []string // what was assumed, or makes a verdict mean little
-	Warning string   // that the encoding is a guess, or the text is damaged
 }
 
 // lineTime is how long a line lasts in a file that knows no time.

@@ -48,7 +48,9 @@ func ReadJepsen(r io.Reader) (Import, error) {
 	}
 	decoded, warning := charset.Decode(text.String())
 	in, err := importJepsen(decoded)
-	in.Warning = warning
+	if warning != "" {
+		in.Remarks = append(in.Remarks, warning)
+	}
 	return in, err
 }
 

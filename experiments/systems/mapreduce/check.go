@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"nines/experiments"
 	"nines/experiments/param"
@@ -145,7 +147,23 @@ func (o *options) Advice(s *experiments.Scenario) string {
 	if open := slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return l.Calls == name && l.Open != nil }); open && busy > 0.7*float64(o.Slots) {
 		all = append(all, fmt.Sprintf("its jobs may keep %.3g slots of each worker busy, so that they queue. Set slots: %d, or add workers.", busy, min(slotsMax, dist.Saturate(2*busy)+2)))
 	}
-	return strings.Join(all, " Also, ")
+	return strings.Join(append(all, o.joinedWords(s)...), " Also, ")
+}
+
+// joinedWords warns of the first blank that parts no words.
+func (o *options) joinedWords(s *experiments.Scenario) []string {
+	text := o.input.Text
+	at := strings.IndexFunc(text, func(r rune) bool { return r > unicode.MaxASCII && unicode.IsSpace(r) || r == '\v' || r == '\u200b' })
+	if at < 0 || o.job != "word-count" {
+		return nil
+	}
+	blank, _ := utf8.DecodeRuneInString(text[at:])
+	name := "its text"
+	if n := s.Resolved.Get("systems").Get(o.reads).Get("text"); n != nil {
+		name = n.Text
+	}
+	return []string{fmt.Sprintf("line %d of %s has the blank %U, which counts as part of a word, as in Hadoop. Replace such blanks with ASCII ones to part words there.",
+		strings.Count(text[:at], "\n")+1, name, blank)}
 }
 
 // durations estimates how long a job and a map take in an idle cluster, over the longest distances.

@@ -172,12 +172,23 @@ func TestTextsAsPeopleSaveThem(t *testing.T) {
 			t.Fatalf("%s: %v", name, err)
 		}
 		want := "b\t2\né\t1\n"
-		if name == "Latin-1" { // its bytes stay as they are
-			want = "b\t2\n\xe9\t1\n"
-		}
 		o := scenariotest.Observe(t, systems.Builtin(), string(document.Print(f.Tree)))
 		if got, err := o.Account("jobs").(experiments.Producing).Output(); got != want {
 			t.Errorf("%s: got %q, %v", name, got, err)
+		}
+	}
+}
+
+func TestDoubtfulTextsAreWarnedOf(t *testing.T) {
+	for text, want := range map[string]string{
+		"a\nb\u3000c": "line 2 of book.txt has the blank U+3000", "a\u00a0b": "U+00A0", "\xd1\xa7\xc9\xfa": "book.txt: line 1 is not UTF-8", "学 生": "[]",
+	} {
+		f, err := decode.FileIn(fstest.MapFS{"book.txt": {Data: []byte(text)}}, "s.yaml", []byte(book), nil, systems.Builtin())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := fmt.Sprint(f.Warnings); !strings.Contains(got, want) {
+			t.Errorf("%q: %s", text, got)
 		}
 	}
 }

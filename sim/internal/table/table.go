@@ -192,6 +192,9 @@ func (t *reader) end() error {
 			return err
 		}
 	}
+	if mixed := t.records.lines.stream.Warning; mixed != "" {
+		t.warn("%s", mixed)
+	}
 	t.noticeSum()
 	t.noticeShapes()
 	if t.records.comments.n > 0 {

@@ -89,6 +89,7 @@ var cases = []struct {
 	{"an empty cell pushed out", "rtt,note\n7,\n8,5,\n", rtt, "", "decimal comma"},
 	{"Cyrillic before a bar", "n|rtt\n\xec\xe8\xf0|7\n", rtt, "7", ""},
 	{"Cyrillic heading", "\xef\xe8\xed\xe3\n7\n", ms("пинг"), "7", ""},
+	{"two encodings", "n,rtt\n\xba\xcf,7\n合,8\n", ms("rtt", "n", "合"), "7 8", "two encodings"},
 	{"Macintosh", "dur\x8ee\r7\r", ms("durée"), "7", ""},
 	{"separator at the end", "n,rtt\n1,7,\n2,8,\n", rtt, "7 8", ""},
 	{"column added after CR", "n\r,rtt\n1\r,7\n", rtt, "7", ""},
