@@ -166,7 +166,8 @@ func (s source) plainEnd(from int, inFlow bool) int {
 }
 
 func (s source) opensComment(at int) bool {
-	return s.text[at] == '#' && (at == 0 || strings.IndexByte(" \t\r\n", s.text[at-1]) >= 0)
+	before, _ := utf8.DecodeLastRuneInString(s.text[:at])
+	return s.text[at] == '#' && (at == 0 || unicode.IsSpace(before))
 }
 
 func (s source) flowItems(open int) []span {
