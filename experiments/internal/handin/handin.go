@@ -28,8 +28,13 @@ func All(paths []string, grades string, data []string) iter.Seq[File] {
 	return func(yield func(File) bool) {
 		w := walk{yield: yield, data: data, names: map[string]int{}}
 		w.grades, _ = os.Stat(grades) // there may be none
-		for _, name := range paths {
-			w.visit(name, onDisk(name), false)
+		entries := make([]*entry, len(paths))
+		for i, name := range paths {
+			entries[i] = onDisk(name)
+		}
+		ofStudents := count(entries, folder, zipped) > 1
+		for i, name := range paths {
+			w.visit(name, entries[i], ofStudents)
 		}
 	}
 }
@@ -75,12 +80,9 @@ func (w *walk) visit(name string, e *entry, ofStudent bool) {
 func (w *walk) folder(dir string, entries []*entry, ofStudent bool) {
 	decodeNames(entries)
 	entries = slices.DeleteFunc(entries, w.isLeftOut)
-	count := map[kind]int{}
-	for _, e := range entries {
-		count[e.kind()]++
-	}
+	ofStudents := ofStudent || count(entries, folder, zipped) > 1
 	var beside []string
-	if ofStudent && count[scenario] == 1 {
+	if ofStudent && count(entries, scenario) == 1 {
 		entries = slices.DeleteFunc(entries, func(e *entry) bool {
 			attached := e.kind() == text || e.kind() == binary
 			if attached {
@@ -92,13 +94,22 @@ func (w *walk) folder(dir string, entries []*entry, ofStudent bool) {
 	for _, e := range entries {
 		name := filepath.Join(dir, e.name)
 		if e.kind() != scenario {
-			w.visit(name, e, ofStudent || count[folder]+count[zipped] > 1)
+			w.visit(name, e, ofStudents)
 			continue
 		}
 		f := e.file(name)
 		f.Beside = beside
 		w.add(f)
 	}
+}
+
+func count(entries []*entry, kinds ...kind) (n int) {
+	for _, e := range entries {
+		if slices.Contains(kinds, e.kind()) {
+			n++
+		}
+	}
+	return n
 }
 
 func decodeNames(entries []*entry) {
