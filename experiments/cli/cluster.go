@@ -211,7 +211,7 @@ func (d *delegated) follow() error {
 		return nil
 	case ctx.Err() != nil:
 		rest := "what was submitted goes on"
-		if !d.scheduler.Chains() {
+		if !d.scheduler.Chains() || errors.Is(err, cluster.ErrNoMerge) {
 			rest += ", and the merge starts when you come back"
 		}
 		return fmt.Errorf("%w: %s\nto come back:  %s\nto cancel:     %s", sim.ErrInterrupted, rest, d.comeBack(), d.scheduler.Cancel())

@@ -120,6 +120,39 @@ func TestRealSlurmRefuses(t *testing.T) {
 	l.start(append(on, "--program", "/no/nines")...).ends(cli.Internal, "shard 1 failed (FAILED)", "/no/nines: not found")
 }
 
+// The QOS "small" allows two queued jobs of ten minutes.
+func TestRealSlurmLimits(t *testing.T) {
+	l := realLab(t, "slurm", "SLURM_CONF")
+	demand := l.unsharded("out")
+	on := []string{"--on", "slurm", "--shards", "2", "-o", "out", "--resume", "--option", "--qos=small", "--option"}
+	l.start(append(on, "--time=11")...).ends(cli.Internal, "shard 1 cannot start, and is still queued (QOSMaxWallDurationPerJobLimit)")
+	l.output("scancel", "--qos=small")
+	sweep := l.start(append(on, "--time=10")...)
+	demand(sweep.ends(cli.Failed, "QOSMaxSubmitJobPerUserLimit", "submitted again when the shards are complete"))
+	t.Log(&sweep.said)
+}
+
+func TestRealSlurmFederation(t *testing.T) {
+	l := realLab(t, "slurm", "SLURM_CONF")
+	demand := l.unsharded("out")
+	l.output("sacctmgr", "--immediate", "add", "federation", "both", "clusters=test,sibling")
+	defer l.output("sacctmgr", "--immediate", "delete", "federation", "both")
+	until(func() bool { return strings.Contains(l.output("scontrol", "show", "federation"), "Synced:Yes") })
+	sweep := l.start("--on", "slurm", "--shards", "1", "-o", "out")
+	l.untilMidRun("out", 1)
+	l.output("scontrol", "update", "PartitionName=all", "State=DOWN")
+	until(func() bool { return l.read("out.shards/1/shard.json") != "" })
+
+	// An ordinary job moves to the sibling now. The merge does not.
+	l.output("sbatch", "--wait", "--output="+l.path("moved"), "--wrap=sleep 10; echo $SLURM_CLUSTER_NAME")
+	if moved, log := l.read("moved"), l.read("out.shards/logs/merge.log"); moved != "sibling\n" || log != "" {
+		t.Errorf("an ordinary job ran on %q, and the merge said %q", moved, log)
+	}
+	t.Log(l.output("squeue", "--all", "--states=all", "--name=wrap"))
+	l.output("scontrol", "update", "PartitionName=all", "State=UP")
+	demand(sweep.ends(cli.Failed))
+}
+
 // pod is what the stand-in for a kubelet reads.
 type pod struct {
 	Metadata struct {
@@ -139,8 +172,11 @@ type kubelet struct {
 	stop      map[string]context.CancelFunc // by the same
 }
 
-// mockExec does what a kubelet does for kubectl exec. All else goes to the real kubectl.
-const mockExec = `[ "$2" = exec ] || exec %q "$@"
+// mockExec does what a kubelet does for kubectl exec. The real kubectl goes first, and must get
+// past the authorization, to where the API server looks for the node.
+const mockExec = `[ "$2" = exec ] || exec %[1]q "$@"
+said=$(%[1]q "$@" 2>&1 </dev/null)
+case $said in *'does not have a host assigned'*) ;; *) echo "$said" >&2; exit 1 ;; esac
 while [ "$1" != -- ]; do shift; done
 shift; cd "$LAB/volume" && exec "$@"`
 
@@ -154,6 +190,11 @@ func newKubelet(t *testing.T, namespace string) *kubelet {
 	until(func() bool {
 		return exec.Command("kubectl", k.namespace, "get", "serviceaccount", "default").Run() == nil
 	})
+	// nines is the user ada, who has only the Role of the manual.
+	k.env = append(k.env, "KUBECONFIG="+os.Getenv("KUBECONFIG")+"-ada")
+	k.write("role.yaml", os.Getenv("NINES_ROLE"))
+	k.output("kubectl", k.namespace, "apply", "--filename="+k.path("role.yaml"))
+	k.output("kubectl", k.namespace, "create", "rolebinding", "nines", "--role=nines", "--user=ada")
 	return k
 }
 
@@ -199,6 +240,12 @@ func (k *kubelet) run(p pod) {
 	process := exec.CommandContext(ctx, words[0], words[1:]...)
 	process.Dir = k.path("volume")
 	log, err := process.CombinedOutput()
+	if len(p.Spec.Containers) > 1 {
+		const rest = `"image":"","imageID":"","ready":false,"restartCount":0`
+		status(fmt.Sprintf(`{"containerStatuses":[{"name":"nines",%s,"state":{"terminated":{"exitCode":%d,"reason":"Error"}}},
+			{"name":"proxy",%[1]s,"state":{"running":{}}}]}`, rest, process.ProcessState.ExitCode()&0xff))
+		return
+	}
 	if err == nil {
 		status(`{"phase":"Succeeded"}`)
 		return
@@ -270,6 +317,47 @@ func TestRealKubernetesWithoutAMount(t *testing.T) {
 		t.Errorf("a ferry is left:\n%s", jobs)
 	}
 	t.Log(&sweep.said)
+}
+
+func TestRealKubernetesWithSidecars(t *testing.T) {
+	k, out := newKubelet(t, "sidecars"), "volume/out"
+	demand := k.unsharded(out)
+	k.write("patch.yaml", "spec: {template: {spec: {containers: [{name: nines}, {name: proxy, image: proxy}]}}}")
+	on := k.on(out, "--mounted-at", "volume", "--patch", "patch.yaml", "--at-once", "2", "--resume")
+	sweep := k.start(on...)
+	until(func() bool { return len(k.pods()) == 2 })
+	k.write(out+".shards/3/in the way", "")
+	k.serve()
+	sweep.ends(cli.Internal, "a new Job makes the rest: 3", "shard 3 failed (Error, exit code 2)")
+	t.Log(&sweep.said)
+	k.must(os.RemoveAll(k.path(out + ".shards/3")))
+	demand(k.start(on...).ends(cli.Failed, "submitted shard 3"))
+	k.demandStarted("1-3@0", "1-3@1", "3@0", "3@0", "merge@0")
+	if jobs := k.output("kubectl", k.namespace, "get", "jobs", "--output=name"); jobs != "" {
+		t.Errorf("these run for ever:\n%s", jobs)
+	}
+}
+
+// Without any one verb of the Role, the API server refuses something.
+func TestRealKubernetesNeedsTheWholeRole(t *testing.T) {
+	k := newKubelet(t, "least")
+	k.sweep = append(k.sweep, "--replications", "2")
+	k.serve()
+	var role struct {
+		Rules []struct{ Resources, Verbs []string }
+	}
+	k.must(json.Unmarshal([]byte(k.output("kubectl", k.namespace, "get", "role", "nines", "--output=json")), &role))
+	for i, rule := range role.Rules {
+		for j, verb := range rule.Verbs {
+			k.output("kubectl", k.namespace, "patch", "role", "nines", "--type=json", fmt.Sprintf(`--patch=[{"op":"replace","path":"/rules/%d/verbs/%d","value":"none"}]`, i, j))
+			code := cli.Misused
+			if verb == "delete" { // the sweep ends, and leaves Jobs behind
+				code = cli.Failed
+			}
+			k.start(k.on(fmt.Sprint("out", i, j))...).ends(code, fmt.Sprintf("cannot %s resource %q", verb, rule.Resources[0]))
+			k.output("kubectl", k.namespace, "apply", "--filename="+k.path("role.yaml"))
+		}
+	}
 }
 
 func TestRealKubernetesRefuses(t *testing.T) {

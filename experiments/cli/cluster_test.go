@@ -133,7 +133,7 @@ func (l *lab) unsharded(dir string) (demand func(output string)) {
 
 // mockSbatch runs the tasks of a script at once, from another folder, except the one in $LAB/skip.
 const mockSbatch = `cd / && cat >"$LAB/script" && printf '%s\n' "$@" >>"$LAB/arguments"
-array=$(sed -n 's/^#SBATCH --array=//p' "$LAB/script")
+array=$(sed -n 's/^#SBATCH --array=//p' "$LAB/script" | grep -vx 0)
 echo "${array:-merge}" >>"$LAB/submitted"
 echo 'nonsense' >"$LAB/times.csv"
 [ -n "$array" ] || { sh "$LAB/script"; echo "merge $?" >>"$LAB/submitted"; exit; }

@@ -7,6 +7,7 @@
 //	DIR.shards/scenario/NAME  the scenario as it was submitted, with settings and files in it
 //	DIR.shards/1, 2, …        complete shards
 //	DIR.shards/nines, logs/   on Slurm: a copy of the program, and what the tasks printed
+//	DIR.shards/user-ID        on Slurm: an empty file for each user whose jobs are looked for
 //	DIR                       what the merge makes of the shards
 //
 // The folder says what is complete, and the scheduler says what is under way. Nothing else

@@ -22,6 +22,7 @@ func ExampleSlurm_Describe() {
 	// #!/bin/sh
 	// # sbatch --time=30 '--output=/s/5%% out.shards/logs/merge.log'
 	// #SBATCH --job-name=nines-1f
+	// #SBATCH --array=0
 	// #SBATCH --nodes=1
 	// #SBATCH --requeue
 	// #SBATCH --open-mode=append

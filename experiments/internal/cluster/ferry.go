@@ -84,6 +84,7 @@ func (f Folder) Receive(in io.Reader, out io.Writer, check func(Sweep) error) er
 
 // Fetch copies the results from the volume. They get their name when all of them have arrived.
 func (k *Kubernetes) Fetch(ctx context.Context) error {
+	k.endSidecars(ctx)
 	if k.MountedAt != "" {
 		return nil
 	}
@@ -179,7 +180,9 @@ func (k *Kubernetes) withFerry(ctx context.Context, task string, use func(Call) 
 	defer func() {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), pauseMax)
 		defer cancel()
-		_, _ = k.kubectl(ctx, "", "delete", "job", name, "--wait=false") // otherwise it ends by itself
+		if err := k.delete(ctx, name); err != nil {
+			k.Say("the Job %s is left behind: %v", name, err)
+		}
 	}()
 	pod, err := k.awaitFerry(ctx, name)
 	if err != nil {
@@ -191,7 +194,7 @@ func (k *Kubernetes) withFerry(ctx context.Context, task string, use func(Call) 
 
 // awaitFerry returns the pod of a ferry, once it runs.
 func (k *Kubernetes) awaitFerry(ctx context.Context, name string) (pod string, err error) {
-	pause := pauseFirst
+	pause := time.Second // a pod often starts in a few
 	for waited := time.Duration(0); ; waited, pause = waited+pause, min(pauseMax, pause*5/4) {
 		tasks, err := k.look(ctx)
 		if err != nil {

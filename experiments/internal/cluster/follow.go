@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -13,8 +14,8 @@ import (
 
 // A scheduler serves many, so it is asked ever more rarely.
 const (
-	pauseFirst = 200 * time.Millisecond
-	pauseMax   = 15 * time.Second
+	pauseFirst = 3 * time.Second
+	pauseMax   = 30 * time.Second
 )
 
 // patience is how long a state may last that often passes: a scheduler that does not answer,
@@ -30,10 +31,15 @@ type Refusal struct {
 // Error returns what the scheduler said.
 func (r *Refusal) Error() string { return r.Err.Error() }
 
+// ErrNoMerge is among the errors of a Follow that was interrupted before it had submitted the merge.
+var ErrNoMerge = errors.New("the merge is not submitted")
+
 // follower sees a sweep through.
 type follower struct {
 	Scheduler
 	Order
+
+	needsMerge bool // no merge is queued behind all shards
 
 	pause time.Duration
 	told  map[string]bool // of failures
@@ -65,6 +71,9 @@ func Follow(ctx context.Context, s Scheduler, o Order) error {
 	}
 	if !stock.Merged {
 		if err := f.finish(ctx, tasks, stock.Missing(f.Sweep.Shards)); err != nil {
+			if ctx.Err() != nil && f.needsMerge {
+				return errors.Join(err, ErrNoMerge)
+			}
 			return err
 		}
 	}
@@ -78,6 +87,8 @@ func (f *follower) finish(ctx context.Context, tasks []Task, missing []int64) er
 	if complete := f.Sweep.Shards - int64(len(missing)); int64(len(absent)) < f.Sweep.Shards {
 		f.Say("of %s, %d complete and %d under way", words.Count(f.Sweep.Shards, "shard"), complete, len(missing)-len(absent))
 	}
+	// A merge that is queued does not wait for shards that are added now.
+	f.needsMerge = len(absent) > 0 || !q[merge].State.isActive()
 	if len(absent) > 0 {
 		if err := f.Submit(ctx, absent); err != nil {
 			now, unknown := f.Look(ctx) // a job may be accepted although the answer was lost
@@ -85,23 +96,27 @@ func (f *follower) finish(ctx context.Context, tasks []Task, missing []int64) er
 		}
 		f.Say("submitted %s %s", words.Agree(len(absent), "shard", "shards"), Ranges(absent))
 	}
-	// A merge that is queued does not wait for the shards that were added just now.
-	needsMerge := len(absent) > 0 || !q[merge].State.isActive()
-	if needsMerge && f.Chains() {
-		if err := f.submitMerge(ctx); err != nil {
+	if f.needsMerge && f.Chains() && len(missing) > 0 {
+		err := f.submitMerge(ctx)
+		if _, refused := errors.AsType[*Refusal](err); refused && ctx.Err() == nil { // the shards may fill the user's share of the queue
+			f.Say("%v\nit is submitted again when the shards are complete", err)
+		} else if err != nil {
 			return err
 		}
 	}
 	if err := f.await(ctx, missing); err != nil {
 		return err
 	}
-	if needsMerge && !f.Chains() {
-		if err := f.submitMerge(ctx); err != nil {
+	if f.needsMerge {
+		if err := f.retry(ctx, f.submitMerge, queueIsFull.MatchString); err != nil {
 			return err
 		}
 	}
 	return f.await(ctx, []int64{merge})
 }
+
+// queueIsFull matches the refusals of sbatch and kubectl that pass when other jobs end.
+var queueIsFull = regexp.MustCompile(`SubmitJob|job submit limit|queue full|temporarily|exceeded quota`)
 
 func (f *follower) submitMerge(ctx context.Context) error {
 	tasks, err := f.look(ctx)
@@ -111,21 +126,31 @@ func (f *follower) submitMerge(ctx context.Context) error {
 	if err := f.Merge(ctx, activeJobs(tasks)); err != nil {
 		return &Refusal{Err: fmt.Errorf("the merge was not submitted: %w", err)}
 	}
+	f.needsMerge = false
 	return nil
 }
 
 // look asks until the scheduler answers.
-func (f *follower) look(ctx context.Context) ([]Task, error) {
+func (f *follower) look(ctx context.Context) (tasks []Task, err error) {
+	err = f.retry(ctx, func(ctx context.Context) (err error) {
+		tasks, err = f.Look(ctx)
+		return err
+	}, func(string) bool { return true })
+	return tasks, err
+}
+
+// retry repeats a call for a while, as long as its error is one that may pass.
+func (f *follower) retry(ctx context.Context, call func(context.Context) error, mayPass func(message string) bool) error {
 	for waited := time.Duration(0); ; waited += pauseMax {
-		tasks, err := f.Look(ctx)
-		if err == nil || ctx.Err() != nil || waited >= patience {
-			return tasks, err
+		err := call(ctx)
+		if err == nil || ctx.Err() != nil || waited >= patience || !mayPass(err.Error()) {
+			return err
 		}
 		if waited == 0 {
 			f.Say("asking again: %v", err)
 		}
 		if err := f.Sleep(ctx, pauseMax); err != nil {
-			return nil, err
+			return err
 		}
 	}
 }
@@ -133,13 +158,15 @@ func (f *follower) look(ctx context.Context) ([]Task, error) {
 // await waits until the shards are complete, or the merge, or until no task can bring that about.
 func (f *follower) await(ctx context.Context, shards []int64) error {
 	f.pause = pauseFirst
-	for idle := time.Duration(0); len(shards) > 0; f.pause = min(pauseMax, f.pause*5/4) {
+	for idle := time.Duration(0); len(shards) > 0; f.pause = min(pauseMax, 2*f.pause) {
 		tasks, err := f.look(ctx)
 		if err != nil {
 			return err
 		}
 		q := newQueue(tasks)
 		switch {
+		case shards[0] == merge && q[merge].State == Waiting && f.Folder.IsMerged():
+			return nil // an earlier merge has done it, or one that this scheduler does not see
 		case q.has(shards, Waiting, Running):
 			idle = 0
 		case q.has(shards, Stuck) && idle < patience:

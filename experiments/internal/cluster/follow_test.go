@@ -4,6 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -14,6 +17,7 @@ type moment struct {
 	queue    string // as squeue prints it, with spaces between the lines; "!" is no answer
 	complete string
 	merged   bool
+	refusal  string // of a merge
 }
 
 // played is a Slurm that goes through moments, and stays at the last.
@@ -39,6 +43,9 @@ func (p *played) Submit(_ context.Context, shards []int64) error {
 }
 
 func (p *played) Merge(_ context.Context, after []string) error {
+	if refusal := p.moments[0].refusal; refusal != "" {
+		return errors.New(refusal)
+	}
 	p.submitted = append(p.submitted, fmt.Sprint("merge", after))
 	p.next()
 	return nil
@@ -67,7 +74,8 @@ func (p *played) sleep(_ context.Context, d time.Duration) error {
 }
 
 func TestFollow(t *testing.T) {
-	const running, merging = "9|1|RUNNING|None 9|2|PENDING|Resources ", "10|N/A|PENDING|Dependency "
+	const running, merging = "9|1|RUNNING|None 9|2|PENDING|Resources ", "10|0|PENDING|Dependency "
+	const full = "QOSMaxSubmitJobPerUserLimit"
 	done := moment{complete: "1-2", merged: true}
 	for _, c := range []struct {
 		name, submitted, err string
@@ -91,6 +99,11 @@ func TestFollow(t *testing.T) {
 		{name: "NFS is late", moments: []moment{{queue: running + merging}, {queue: "9|2|COMPLETED|None", complete: "1"}, {queue: "10|N/A|COMPLETED|None", complete: "1-2"}, done}},
 		{name: "no shared folder", err: "do all machines share the same folder?", moments: []moment{{queue: running + merging}, {queue: "9|2|COMPLETED|None", complete: "1"}}},
 		{name: "the merge fails", err: "the merge failed (FAILED)", moments: []moment{{queue: merging, complete: "1-2"}, {queue: "10|N/A|FAILED|NonZeroExitCode", complete: "1-2"}}},
+		{name: "the shards fill the queue", submitted: "1-2 merge[]", moments: []moment{{}, {queue: running, refusal: full}, {complete: "1-2"}, done}},
+		{name: "other jobs fill the queue", submitted: "merge[]", moments: []moment{{complete: "1-2", refusal: full}, {complete: "1-2"}, done}},
+		{name: "the queue stays full", err: full, moments: []moment{{complete: "1-2", refusal: full}}},
+		{name: "the merge is refused", err: "invalid partition", moments: []moment{{complete: "1-2", refusal: "invalid partition"}, done}},
+		{name: "the merge is on a sibling", moments: []moment{{queue: "10|N/A|REVOKED|None", complete: "1-2"}, done}},
 		{name: "the merge comes last", unchained: true, submitted: "1-2 merge[]", moments: []moment{{}, {queue: running}, {complete: "1-2"}, done}},
 		{name: "no merge after a failure", unchained: true, submitted: "1-2", err: "is not complete: 2", moments: []moment{{}, {queue: running}, {complete: "1"}}},
 	} {
@@ -103,6 +116,79 @@ func TestFollow(t *testing.T) {
 		}
 		if got := strings.Join(p.submitted, " "); got != c.submitted {
 			t.Errorf("%s: submitted %q, want %q", c.name, got, c.submitted)
+		}
+	}
+}
+
+func TestPollsAreRareAndAnInterruptNamesTheMerge(t *testing.T) {
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	var pauses []time.Duration
+	p := &played{chains: true, moments: []moment{{queue: "9|1|RUNNING|None", refusal: "AssocMaxSubmitJobLimit"}}}
+	o := Order{Sweep: Sweep{Shards: 1}, Folder: "none", Call: p.squeue, Say: t.Logf, Sleep: func(_ context.Context, d time.Duration) error {
+		if pauses = append(pauses, d); len(pauses) == 6 {
+			interrupt()
+		}
+		return ctx.Err()
+	}}
+	p.Slurm = &Slurm{o}
+	if err := Follow(ctx, p, o); !errors.Is(err, ErrNoMerge) || fmt.Sprint(pauses) != "[3s 6s 12s 24s 30s 30s]" {
+		t.Errorf("%v after pauses of %v", err, pauses)
+	}
+}
+
+// The origin shows a job as revoked also after it has ended on a sibling.
+func TestResultsEndTheWaitForAMerge(t *testing.T) {
+	dir := t.TempDir()
+	p := &played{chains: true, moments: []moment{{queue: "10|N/A|REVOKED|None", complete: "1"}}}
+	o := Order{Sweep: Sweep{Shards: 1}, Folder: Folder(dir), Call: p.squeue, Say: t.Logf, Sleep: func(ctx context.Context, d time.Duration) error {
+		return errors.Join(p.sleep(ctx, d), os.WriteFile(filepath.Join(dir, "manifest.json"), nil, 0o666))
+	}}
+	p.Slurm = &Slurm{o}
+	if err := Follow(t.Context(), p, o); err != nil || p.slept != pauseFirst {
+		t.Errorf("%v after %v", err, p.slept)
+	}
+}
+
+func TestSqueueIsAskedForThoseWhoSubmitted(t *testing.T) {
+	var args []string
+	mine := Slurm{Order{Folder: Folder(filepath.Join(t.TempDir(), "out")), Program: "nines", Call: func(_ context.Context, c Call) error {
+		args = c.Args
+		return nil
+	}}}
+	theirs := mine
+	theirs.Options = []string{"--uid=ada"}
+	me := fmt.Sprint("--user=", os.Getuid())
+	for _, c := range []struct {
+		submitter Slurm
+		want      string
+	}{{mine, me}, {theirs, me + ",ada"}} {
+		if err := c.submitter.Submit(t.Context(), []int64{1}); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := mine.Look(t.Context()); err != nil || !slices.Contains(args, c.want) {
+			t.Errorf("squeue %q: %v; want %s", args, err, c.want)
+		}
+	}
+}
+
+func TestPendingReasons(t *testing.T) {
+	for want, reasons := range map[State][]string{
+		Stuck: {
+			"QOSMaxWallDurationPerJobLimit", "AssocMaxCpuPerJobLimit", "QOSMaxMemoryPerJob", "AssocMaxMemPerNode", "QOSMaxGRESMinutesPerJob",
+			"QOSMinCpuNotSatisfied", "QOSMinGRES", "MaxMemPerLimit", "PartitionTimeLimit", "QOSNotAllowed", "AccountNotAllowed",
+			"ReservationInvalid", "Reservation class was deleted", "launch failed requeued held", "job requeued in held state",
+			"Job's QOS not permitted to use this partition (all allows long not normal)",
+		},
+		Waiting: {
+			"Resources", "Priority", "JobHeldUser", "JobArrayTaskLimit", "Reservation", "PartitionDown", "ReqNodeNotAvail, Reserved for maintenance",
+			"QOSMaxJobsPerUserLimit", "QOSMaxNodePerUserLimit", "AssocMaxJobsLimit", "MaxCpuPerAccount", "QOSGrpCpuLimit", "AssocGrpCPUMinutesLimit",
+		},
+	} {
+		for _, reason := range reasons {
+			if got, _ := slurmState("PENDING", reason); got != want {
+				t.Errorf("%s gives state %d, want %d", reason, got, want)
+			}
 		}
 	}
 }

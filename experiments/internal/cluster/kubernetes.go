@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"nines/sim/words"
 )
 
 // Kubernetes makes the shards in an Indexed Job, and merges them in another.
@@ -21,8 +23,9 @@ type Kubernetes struct {
 	MountedAt string // where this machine has that volume, as an absolute path; "" if it has not
 	Patch     string // a file with a strategic merge patch for the Jobs
 
-	jobs []string // the names that were taken at the last look
-	told string   // why a ferry waits, as it was last said
+	jobs      []string // the names that were taken at the last look
+	lingering []string // those of them with a pod that only a sidecar keeps running
+	told      string   // why a ferry waits, as it was last said
 }
 
 // Place returns the options that choose a cluster and a namespace.
@@ -97,6 +100,12 @@ func (k *Kubernetes) create(ctx context.Context, j job) error {
 	return err
 }
 
+// delete does not wait, which would need the rights to get and watch Jobs.
+func (k *Kubernetes) delete(ctx context.Context, job string) error {
+	_, err := k.kubectl(ctx, "", "delete", "job", job, "--wait=false")
+	return err
+}
+
 // Submit creates an Indexed Job.
 func (k *Kubernetes) Submit(ctx context.Context, shards []int64) error {
 	return k.create(ctx, k.shardsJob(k.freeName("shards"), shards))
@@ -107,12 +116,16 @@ func (k *Kubernetes) Merge(ctx context.Context, active []string) error {
 	if slices.ContainsFunc(active, func(job string) bool { return strings.Contains(job, "-merge-") }) {
 		return nil
 	}
+	k.endSidecars(ctx)
 	return k.create(ctx, mergeJob(k.freeName("merge")))
 }
 
-// Look asks for the Jobs and their pods.
+// Look asks for the Jobs and their pods. It replaces a Job that sidecars have blocked.
 func (k *Kubernetes) Look(ctx context.Context) ([]Task, error) {
 	tasks, err := k.look(ctx)
+	if err == nil {
+		tasks, err = k.unblock(ctx, tasks)
+	}
 	return slices.DeleteFunc(tasks, func(t Task) bool { return t.Shard == ferry }), err
 }
 
@@ -126,9 +139,12 @@ func (k *Kubernetes) look(ctx context.Context) ([]Task, error) {
 		return nil, fmt.Errorf("kubectl get printed no JSON: %w", err)
 	}
 	tasks := tasksOf(list.Items)
-	k.jobs = nil
+	k.jobs, k.lingering = nil, nil
 	for _, t := range tasks {
 		k.jobs = append(k.jobs, t.Job)
+		if t.lingers {
+			k.lingering = words.Once(k.lingering, t.Job)
+		}
 	}
 	return tasks, nil
 }
@@ -138,5 +154,5 @@ func (k *Kubernetes) Log(t Task) string {
 	if t.pod == "" {
 		return ""
 	}
-	return strings.TrimSpace(tail(t.said) + "\nthe log:  " + k.line("logs", t.pod))
+	return strings.TrimSpace(tail(t.said) + "\nthe log:  " + k.line("logs", t.pod, "--container=nines"))
 }

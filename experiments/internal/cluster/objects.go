@@ -12,8 +12,8 @@ import (
 type object struct {
 	Kind     string
 	Metadata struct {
-		Name, CreationTimestamp string
-		Labels, Annotations     map[string]string
+		Name, CreationTimestamp, DeletionTimestamp string
+		Labels, Annotations                        map[string]string
 	}
 	Status struct {
 		cause
@@ -24,15 +24,20 @@ type object struct {
 
 		CompletedIndexes, FailedIndexes string // of a Job
 
-		Phase             string // of a Pod
-		ContainerStatuses []struct {
-			State struct {
-				Waiting    cause
-				Terminated *struct {
-					cause
-					ExitCode int64
-				}
-			}
+		Phase                                    string // of a Pod
+		ContainerStatuses, InitContainerStatuses []container
+	}
+}
+
+// container is the status of one container of a Pod.
+type container struct {
+	Name  string
+	State struct {
+		Waiting    cause
+		Running    *struct{}
+		Terminated *struct {
+			cause
+			ExitCode int64
 		}
 	}
 }
@@ -98,7 +103,7 @@ func tasksOf(objects []object) (tasks []Task) {
 	return append(tasks, active...)
 }
 
-// jobTasks believes the Job about what has ended, because a failed pod may get a successor.
+// jobTasks believes the Job about what has failed, because a failed pod may get a successor.
 func (o object) jobTasks(pods map[slot]Task) (tasks []Task) {
 	completed, _ := ParseRanges(o.Status.CompletedIndexes)
 	failed, _ := ParseRanges(o.Status.FailedIndexes)
@@ -117,10 +122,8 @@ func (o object) jobTasks(pods map[slot]Task) (tasks []Task) {
 			t.State, t.Reason = Failed, cmp.Or(t.Reason, "its pods are gone")
 		case isOver:
 			t.State, t.Reason = Failed, why.String()
-		case t.State == Failed:
+		case t.State == Failed && !t.lingers:
 			t.State, t.Reason = Waiting, "for another try after "+t.Reason
-		case t.State == Succeeded: // the Job has not counted it yet
-			t.State = Running
 		case t.State == Gone:
 			t.State, t.Reason = podless.State, podless.Reason
 		}
@@ -151,10 +154,10 @@ func (o object) podless(indices int, pods map[slot]Task) Task {
 }
 
 // unmendable are the reasons for which a container waits for a person.
-var unmendable = []string{"ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "CreateContainerConfigError", "CreateContainerError"}
+var unmendable = []string{"ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "CreateContainerConfigError", "CreateContainerError", "CrashLoopBackOff"}
 
 func (o object) podTask(shard int64) Task {
-	t := Task{Shard: shard, Job: o.Metadata.Labels["job-name"], State: Waiting, pod: o.Metadata.Name}
+	t := Task{Shard: shard, Job: o.Metadata.Labels["job-name"], State: Waiting, pod: o.Metadata.Name, scheduled: true}
 	switch o.Status.Phase {
 	case "Running":
 		t.State = Running
@@ -164,14 +167,20 @@ func (o object) podTask(shard int64) Task {
 		t.State, t.Reason = Failed, cmp.Or(o.Status.cause.String(), "Failed")
 	}
 	if why, ok := o.condition("PodScheduled", "False"); ok && t.State == Waiting {
+		t.scheduled = false
 		if t.Reason = why.String(); strings.Contains(why.Message, "persistentvolumeclaim") && strings.Contains(why.Message, "not found") {
 			t.State = Stuck
 		}
 	}
-	for _, c := range o.Status.ContainerStatuses {
+	if t.State.isActive() {
+		o.readOwnContainer(&t)
+	}
+	hasCause := false // of a failure; that of nines counts before that of a sidecar
+	for _, c := range slices.Concat(o.Status.InitContainerStatuses, o.Status.ContainerStatuses) {
 		switch end := c.State.Terminated; {
-		case t.State == Failed && end != nil && end.ExitCode != 0:
+		case t.State == Failed && end != nil && end.ExitCode != 0 && (c.isOwn() || !hasCause):
 			t.Reason, t.said = fmt.Sprintf("%s, exit code %d", cmp.Or(o.Status.Reason, end.Reason), end.ExitCode), end.Message
+			hasCause = true
 		case t.State == Waiting && c.State.Waiting.Reason != "":
 			if t.Reason = c.State.Waiting.String(); slices.Contains(unmendable, c.State.Waiting.Reason) {
 				t.State = Stuck
@@ -179,4 +188,25 @@ func (o object) podTask(shard int64) Task {
 		}
 	}
 	return t
+}
+
+func (c container) isOwn() bool { return c.Name == "nines" }
+
+// readOwnContainer corrects the task of a pod that has not ended, because the phase is also that of its sidecars.
+func (o object) readOwnContainer(t *Task) {
+	all := o.Status.ContainerStatuses
+	own := slices.IndexFunc(all, container.isOwn)
+	if own < 0 {
+		return
+	}
+	_, isEvicted := o.condition("DisruptionTarget", "True")
+	stays := !isEvicted && o.Metadata.DeletionTimestamp == "" && slices.ContainsFunc(all, func(c container) bool { return c.State.Terminated == nil })
+	switch state := all[own].State; {
+	case state.Running != nil:
+		t.State = Running
+	case state.Terminated != nil && state.Terminated.ExitCode == 0:
+		t.State, t.lingers = Succeeded, stays
+	case state.Terminated != nil:
+		t.State, t.lingers = Failed, stays
+	}
 }

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"nines/sim/words"
 )
 
 // Slurm makes the shards in a job array, whose indices are their numbers.
@@ -96,12 +98,13 @@ func (s *Slurm) array(shards []int64) Call {
 }
 
 // merge follows failed tasks too, and then says what is missing. With afterok it could stay queued.
+// It is an array of one task, because a federation may move other jobs to a cluster that lacks the folder.
 func (s *Slurm) merge(after []string) Call {
 	var dependency []string
 	if len(after) > 0 {
 		dependency = []string{"--dependency=afterany:" + strings.Join(after, ":")}
 	}
-	return s.submission(s.script("", "merge", "--merge"), "merge", dependency...)
+	return s.submission(s.script(fmt.Sprintf("#SBATCH --array=%d\n", merge), "merge", "--merge"), "merge", dependency...)
 }
 
 // slurmEnv leaves out the variables that override #SBATCH lines of nines, or hide jobs from squeue.
@@ -148,6 +151,9 @@ func (s *Slurm) Merge(ctx context.Context, after []string) error {
 func (s *Slurm) submit(ctx context.Context, c Call) error {
 	// Slurm accepts a job whose log has no folder, and fails it later.
 	err := os.MkdirAll(s.logs(), 0o777)
+	if err == nil {
+		err = os.WriteFile(filepath.Join(s.Folder.Work(), userPrefix+s.user()), nil, 0o666)
+	}
 	if err == nil && s.Program == "" {
 		var self string
 		if self, err = os.Executable(); err == nil {
@@ -158,6 +164,31 @@ func (s *Slurm) submit(ctx context.Context, c Call) error {
 		_, err = s.Call.output(ctx, c)
 	}
 	return err
+}
+
+// userPrefix begins the name of an empty file for each user who has submitted jobs of a sweep.
+const userPrefix = "user-"
+
+// user returns whom new jobs belong to. Root may submit them for somebody else.
+func (s *Slurm) user() string {
+	for _, option := range slices.Backward(s.Options) {
+		if user, ok := strings.CutPrefix(option, "--uid="); ok {
+			return user
+		}
+	}
+	return strconv.Itoa(os.Getuid())
+}
+
+// users returns all who may have jobs of the sweep, because a colleague can resume it.
+func (s *Slurm) users() string {
+	users := []string{s.user()}
+	entries, _ := os.ReadDir(s.Folder.Work()) // Stock reports a folder that cannot be read
+	for _, entry := range entries {
+		if user, ok := strings.CutPrefix(entry.Name(), userPrefix); ok {
+			users = words.Once(users, user)
+		}
+	}
+	return strings.Join(users, ",")
 }
 
 var maxArraySize = regexp.MustCompile(`(?m)^MaxArraySize\s*=\s*(\d+)`)
@@ -174,9 +205,10 @@ func (s *Slurm) arrayLimit(ctx context.Context) string {
 }
 
 // Look asks squeue, which also knows the jobs that ended in the last minutes. Not every cluster has sacct.
+// Unless one user is named, the controller sends all its jobs, and squeue picks those with the name.
 func (s *Slurm) Look(ctx context.Context) (tasks []Task, err error) {
 	out, err := s.Call.output(ctx, Call{Program: "squeue", Env: slurmEnv(), Args: []string{
-		"--name=" + s.Sweep.Name, "--all", "--array", "--states=all", "--noheader", "--format=%F|%K|%T|%r",
+		"--name=" + s.Sweep.Name, "--user=" + s.users(), "--all", "--array", "--states=all", "--noheader", "--format=%F|%K|%T|%r",
 	}})
 	if err != nil {
 		return nil, err
@@ -206,6 +238,7 @@ func slurmTasks(job, indices, state, reason string) (tasks []Task) {
 }
 
 // slurmState takes an unknown state for one of the many that pass, so that nothing is submitted twice.
+// REVOKED is such a state: another cluster of a federation has the job.
 func slurmState(state, reason string) (State, string) {
 	if reason == "None" {
 		reason = ""
@@ -213,9 +246,9 @@ func slurmState(state, reason string) (State, string) {
 	switch state {
 	case "COMPLETED":
 		return Succeeded, ""
-	case "BOOT_FAIL", "CANCELLED", "DEADLINE", "FAILED", "NODE_FAIL", "OUT_OF_MEMORY", "PREEMPTED", "REVOKED", "TIMEOUT":
+	case "BOOT_FAIL", "CANCELLED", "DEADLINE", "FAILED", "NODE_FAIL", "OUT_OF_MEMORY", "PREEMPTED", "TIMEOUT":
 		return Failed, state
-	case "SPECIAL_EXIT", "RESV_DEL_HOLD":
+	case "SPECIAL_EXIT", "REQUEUE_HOLD", "RESV_DEL_HOLD":
 		return Stuck, state
 	case "RUNNING", "COMPLETING":
 		return Running, ""
@@ -229,7 +262,15 @@ func slurmState(state, reason string) (State, string) {
 }
 
 // hopeless matches the reasons that waiting does not remove. A job that its owner holds is waited for.
-var hopeless = regexp.MustCompile(`requeued.held|^(JobHeldAdmin|JobHoldMaxRequeue|DependencyNeverSatisfied|BadConstraints|Invalid(Account|QOS)|Partition(Config|NodeLimit|TimeLimit))$`)
+// So is one at a limit of a user, account or group, which other jobs may be using up.
+var hopeless = regexp.MustCompile(strings.Join([]string{
+	`^(JobHeldAdmin|JobHoldMaxRequeue|DependencyNeverSatisfied|BadConstraints|BurstBufferOperation)$`,
+	`^(Invalid(Account|QOS)|(Account|QOS)NotAllowed|Reservation(Deleted|Invalid))$`,
+	// The job alone breaks a limit. Slurm accepts it, unless the site has DenyOnLimit or EnforcePartLimits.
+	`^((QOS|Assoc)Max\w+Per(Job|Node)(Limit)?|QOSMin\w+|MaxMemPerLimit|Partition(Config|NodeLimit|TimeLimit))$`,
+	// squeue prints a sentence in the place of some reasons.
+	`requeued.(in.)?held|use.this.partition|^Reservation.+was.deleted`,
+}, "|"))
 
 // Log reads the file of the task.
 func (s *Slurm) Log(t Task) string {

@@ -84,7 +84,10 @@ type Task struct {
 	State  State
 	Reason string // why it waits or has failed, in the scheduler's words
 
-	pod, said string // on Kubernetes
+	// On Kubernetes:
+	pod, said string
+	scheduled bool // its pod has a node, or may get one at any moment
+	lingers   bool // it has ended, and a sidecar keeps its pod running
 }
 
 // String names the task.
