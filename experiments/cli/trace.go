@@ -26,6 +26,7 @@ type tracing struct {
 	diagram   string // the file that it is drawn to
 	output    string // the system whose result is printed
 	format    string
+	start     exportStart
 }
 
 func (a *app) traceCommand() *cobra.Command {
@@ -47,7 +48,8 @@ mapreduce.
 
 --format otlp writes a few failed and slow requests instead, hop by hop, as
 OpenTelemetry JSON. The page shows the same ones. --from, --to and --operation
-choose others.`,
+choose others. Their date is 2000-01-01, so add --start now for a server that
+searches only recent traces.`,
 		Example: `  nines trace results/latest | head
   nines trace out --variant one --from 10s --to 10.5s
   nines trace out --node A1 --kind timer
@@ -77,6 +79,7 @@ func (t *tracing) flags(command *cobra.Command) {
 	flags.Var(fileFlag(&t.diagram), "diagram", "draw a space-time diagram to this file: .svg, .pdf, .png, or .csv for its numbers")
 	flags.Var(nameFlag(&t.output), "output", "print what this system has computed, and no events")
 	flags.Var(traceFormatFlag(&t.format), "format", "log, or otlp for failed and slow requests as OpenTelemetry JSON")
+	flags.Var(t.start.flag(), "start", "the date at which an otlp run begins, or now for requests that have just ended")
 	flags.BoolVar(&t.json, "json", false, "print the whole trace as a file of JSON lines, from --from to --to")
 	flags.BoolVarP(&t.quiet, "quiet", "q", false, "no remarks on standard error, only warnings")
 }
@@ -103,6 +106,9 @@ func (t *tracing) do(dir string) error {
 	}
 	if t.format == formatOTLP {
 		return t.export(stored, chosen[0])
+	}
+	if t.start != nil {
+		return misused("--start sets the date of an export: it needs --format otlp")
 	}
 	if t.output != "" {
 		return t.printOutput(stored, chosen[0])

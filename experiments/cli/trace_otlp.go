@@ -2,6 +2,8 @@ package cli
 
 import (
 	"errors"
+	"io"
+	"time"
 
 	"nines/experiments"
 	"nines/experiments/results"
@@ -21,6 +23,47 @@ func traceFormatFlag(to *string) flagValue {
 		}
 		return nil
 	}}
+}
+
+// exportStart is the value of trace --start: it says when a run begins. It is nil without the flag.
+type exportStart func(*trace.Trace) time.Time
+
+func (s *exportStart) flag() flagValue {
+	return flagValue{"DATE", "", func(text string) error {
+		if text == "now" {
+			*s = justEnded
+			return nil
+		}
+		for _, layout := range []string{time.RFC3339, time.DateOnly} {
+			if date, err := time.Parse(layout, text); err == nil && date.Unix() > 0 && date.Year() < 2262 {
+				*s = func(*trace.Trace) time.Time { return date }
+				return nil
+			}
+		}
+		return errors.New("want now, or a date after 1970-01-01 and before 2262, such as 2026-03-01 or 2026-03-01T14:30:00+01:00")
+	}}
+}
+
+// justEnded returns the start at which the last span ends now, because no search covers the future.
+func justEnded(t *trace.Trace) time.Time {
+	var last sim.Time
+	for i := range t.Requests {
+		for span := range t.Requests[i].Root.All() {
+			last = max(last, span.To)
+		}
+	}
+	return time.Now().Add(-last.Sub(sim.Start))
+}
+
+func (s exportStart) write(w io.Writer, t *trace.Trace) error {
+	if s == nil {
+		return t.WriteOTLP(w)
+	}
+	start := s(t)
+	if start.Unix() <= 0 {
+		return misused("--start now: this run would begin before 1970; name a date, or choose earlier requests with --to")
+	}
+	return t.WriteOTLPAt(w, start)
 }
 
 // export makes a run again, and prints some of its requests for OpenTelemetry.
@@ -44,7 +87,7 @@ func (t *tracing) export(s *results.Stored, i int) error {
 	if err := known(followed, trace.Filter{Operation: f.Operation}); err != nil {
 		return err
 	}
-	if err := followed.WriteOTLP(t.out); err != nil {
+	if err := t.start.write(t.out, followed); err != nil {
 		return err
 	}
 	t.say("%s of seed %d, as it was kept: %s", s.RunName(i), s.Plan.Seed, words.Count(len(followed.Requests), "request"))

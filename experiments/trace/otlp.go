@@ -5,13 +5,15 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"math"
 	"strconv"
+	"time"
 
 	"nines/nodes/ask"
 	"nines/sim"
 )
 
-// otlpEpoch is when a run begins in an export: 2000-01-01T00:00:00Z, in nanoseconds since 1970.
+// otlpEpoch is when a run begins in an export by default: 2000-01-01T00:00:00Z, in nanoseconds since 1970.
 // To OpenTelemetry the time 0 means that there is none.
 const otlpEpoch = 946_684_800 * uint64(1e9)
 
@@ -84,14 +86,22 @@ func (a *otlpAttributes) number(key string, value int64) {
 
 // WriteOTLP writes t.Requests as one line of OpenTelemetry's OTLP/JSON: a trace for each request, and
 // a resource for each machine. The same run gives the same bytes. It begins on 2000-01-01 at 0:00 UTC.
-func (t *Trace) WriteOTLP(w io.Writer) error {
+func (t *Trace) WriteOTLP(w io.Writer) error { return t.WriteOTLPAt(w, time.Unix(0, int64(otlpEpoch))) }
+
+// WriteOTLPAt is WriteOTLP for a run that begins at start, which must lie between 1970 and 2262.
+// Each start gives other identifiers, so that a server does not join two exports into one trace.
+func (t *Trace) WriteOTLPAt(w io.Writer, start time.Time) error {
+	if !start.After(time.Unix(0, 0)) || start.After(time.Unix(0, math.MaxInt64)) {
+		return fmt.Errorf("a run cannot begin at %s: OTLP's times lie between 1970 and 2262", start.Format(time.RFC3339))
+	}
+	epoch := uint64(start.UnixNano())
 	file, resources := otlpFile{[]*otlpResource{}}, make(map[Place]*otlpResource)
 	for i := range t.Requests {
 		r, ids := &t.Requests[i], make(map[*Span]string)
 		for s, parent := range r.Root.All() {
-			ids[s] = t.identifier(r, uint64(len(ids))+2)
-			span := otlpSpanOf(s)
-			span.Trace, span.Span, span.Parent = t.identifier(r, 0)+t.identifier(r, 1), ids[s], ids[parent]
+			ids[s] = t.identifier(r, epoch, uint64(len(ids))+2)
+			span := otlpSpanOf(s, epoch)
+			span.Trace, span.Span, span.Parent = t.identifier(r, epoch, 0)+t.identifier(r, epoch, 1), ids[s], ids[parent]
 			if parent == nil {
 				span.Attributes.number("nines.operation", int64(r.Operation))
 				span.Attributes.text("nines.sort", string(r.Sort))
@@ -110,10 +120,13 @@ func (t *Trace) WriteOTLP(w io.Writer) error {
 }
 
 // identifier returns the n-th 64 bits that are a request's own, in hexadecimal. They are never zero.
-func (t *Trace) identifier(r *Request, n uint64) string {
+func (t *Trace) identifier(r *Request, epoch, n uint64) string {
 	var run sim.Digest
 	for _, word := range []uint64{t.Run.Digest, t.Run.Seed, t.Run.Replication, sim.HashString(t.Run.Variant)} {
 		run.Word(word)
+	}
+	if epoch != otlpEpoch {
+		run.Word(epoch)
 	}
 	draws := sim.Key(run.Sum()).At(sim.Cause(r.Operation), n)
 	return fmt.Sprintf("%016x", max(draws.Uint64(), 1))
@@ -132,9 +145,9 @@ func (t *Trace) otlpResource(p Place) *otlpResource {
 	return r
 }
 
-func otlpSpanOf(s *Span) otlpSpan {
+func otlpSpanOf(s *Span, epoch uint64) otlpSpan {
 	span := otlpSpan{
-		Name: s.Name, Kind: otlpKinds[s.Role], Start: otlpEpoch + uint64(s.From), End: otlpEpoch + uint64(s.To),
+		Name: s.Name, Kind: otlpKinds[s.Role], Start: epoch + uint64(s.From), End: epoch + uint64(s.To),
 		Status: otlpStatus{Code: otlpOK},
 	}
 	if s.Outcome != ask.OK {
@@ -148,7 +161,7 @@ func otlpSpanOf(s *Span) otlpSpan {
 	span.Attributes.text("nines.fault", s.Fault)
 	span.Attributes.number("nines.attempt", s.Attempt)
 	for _, l := range s.Losses {
-		span.Events = append(span.Events, otlpEvent{otlpEpoch + uint64(l.At), l.String()})
+		span.Events = append(span.Events, otlpEvent{epoch + uint64(l.At), l.String()})
 	}
 	return span
 }

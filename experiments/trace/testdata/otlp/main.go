@@ -7,6 +7,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"flag"
 	"fmt"
 	"io"
 	"log"
@@ -30,6 +31,8 @@ var epoch = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
 
 func main() {
 	log.SetFlags(0)
+	flag.TextVar(&epoch, "start", epoch, "when the run begins")
+	flag.Parse()
 	text, err := io.ReadAll(os.Stdin)
 	check(err == nil, "reading: %v", err)
 	traces, err := new(ptrace.JSONUnmarshaler).UnmarshalTraces(text)
