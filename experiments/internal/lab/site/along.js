@@ -1,16 +1,27 @@
 // What can be taken along: a link, the scenario, and figures and report from a second program.
 import { byId, element, save, setText } from "./dom.js";
 import { Engine, load } from "./engine.js";
-import { Complaint, language, say } from "./texts.js";
+import { language, notLoaded, say } from "./texts.js";
+/** @import { Download, Report, Source } from "./protocol.js" */
 
 export class Along {
-  #reporter = null; // the promise of an engine
+  /** @type {Promise<Engine> | null} */
+  #reporter = null;
+  /** @type {{from: string, report: Report} | null} */
   #drawn = null; // the last report, with what it was made of
   #turn = 0; // of the report that is wanted
   busy = false;
 
+  /**
+   * @param {Download} program
+   * @param {{source: () => Source, address: () => Promise<string>, fail: (error: unknown) => void, render: () => void}} page
+   */
   constructor(program, { source, address, fail, render }) {
-    Object.assign(this, { program, source, address, render });
+    this.program = program;
+    this.source = source;
+    this.address = address;
+    this.render = render;
+    /** @param {keyof TagById} id @param {() => Promise<void>} action */
     const button = (id, action) => (byId(id).onclick = () => action().catch(fail));
     button("share", () => this.#share());
     button("save", async () => save(`${source().name}.yaml`, "application/yaml", source().text));
@@ -40,6 +51,7 @@ export class Along {
     setText(byId("taken"), copied ? say("copied") : say("copyIt"));
   }
 
+  /** @param {string} words @param {number} [share] */
   #tell(words, share) {
     setText(byId("taken"), words);
     Object.assign(byId("drawn"), { hidden: share === undefined, value: share ?? 0 });
@@ -48,6 +60,7 @@ export class Along {
     this.render();
   }
 
+  /** @param {(report: Report) => void} use */
   async #withReport(use) {
     const request = { ...this.source(), language };
     const turn = ++this.#turn;
@@ -70,10 +83,11 @@ export class Along {
       return new Engine(await load(this.program, (share) => (byId("drawn").value = share)));
     } catch (error) {
       this.#reporter = null; // the next click tries again
-      throw new Complaint(() => say("notLoaded", error.message));
+      throw notLoaded(error);
     }
   }
 
+  /** @param {Report} report */
   #showFigures({ figures }) {
     if (!figures) return this.#tell(say("noFigures"));
     byId("figures").replaceChildren(...figures.map(({ title, files }) => {

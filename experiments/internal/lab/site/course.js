@@ -1,20 +1,23 @@
 // The top of the page: predict, run, explain; and the challenge.
 import { byId, element, fill, setText } from "./dom.js";
 import { pick, say } from "./texts.js";
+/** @import { Challenge, Expectation, Outcome, Outline, Question } from "./protocol.js" */
+/** @import { Marking } from "./runs.js" */
 
 export class Course {
   #predicted = 0; // the choice, from 1
   #revealed = false;
 
+  /** @param {{render: () => void}} page */
   constructor({ render }) {
     byId("choices").onchange = ({ target }) => {
-      this.#predicted = Number(target.value);
+      this.#predicted = Number(/** @type {HTMLInputElement} */ (target).value);
       render();
     };
     byId("reveal").onclick = () => {
       this.#revealed = true;
       render();
-      byId("explanation").firstChild.focus();
+      byId("explanation").querySelector("summary")?.focus();
     };
   }
 
@@ -30,6 +33,9 @@ export class Course {
     return news;
   }
 
+  /**
+   * @param {{name: string, outline: Outline | null, outcome: Outcome | null, metAsOpened: boolean, mark: Marking | null, original: boolean}} state
+   */
   render({ name, outline, outcome, metAsOpened, mark, original }) {
     const question = outline?.question;
     const open = !question || this.#revealed;
@@ -45,7 +51,10 @@ export class Course {
     if (outline?.challenge) showChallenge(outline.challenge, mark, original);
   }
 
-  // showQuestion gives the author's answer only if runs have met the author's expectations.
+  /**
+   * showQuestion gives the author's answer only if runs have met the author's expectations.
+   * @param {Question} question @param {Outcome | null} outcome @param {boolean} metAsOpened
+   */
   #showQuestion({ ask, choices, answer, because }, outcome, metAsOpened) {
     const answered = this.#revealed && Boolean(outcome?.met || metAsOpened);
     setText(byId("ask"), pick(ask));
@@ -55,6 +64,7 @@ export class Course {
     }));
     for (const input of byId("choices").querySelectorAll("input")) Object.assign(input, { checked: Number(input.value) === this.#predicted, disabled: answered });
     byId("reveal").hidden = this.#revealed;
+    /** @type {(string | false | null)[]} */
     let words = [this.#predicted ? say("predicted") : say("predict")];
     if (answered) words = [this.#predicted > 0 && (this.#predicted === answer ? say("right") : say("wrong")), pick(because), outcome && !outcome.met && say("asOpened")];
     else if (this.#revealed) words = [outcome ? say("noAnswer") : say("waitForRuns")];
@@ -62,17 +72,24 @@ export class Course {
   }
 }
 
-// paragraphs undoes the line breaks of a lesson. A line with a gap after its first words explains a term.
+/**
+ * paragraphs undoes the line breaks of a lesson. A line with a gap after its first words explains a term.
+ * @param {string} lesson
+ */
 function paragraphs(lesson) {
-  const blocks = lesson.trim().split(/\n\s*\n|\n(?=\S+(?: \S+){0,2}  +\S)/);
+  const blocks = lesson.trim().split(/\n\s*\n|\n(?=\S+(?: \S+){0,2} {2,}\S)/);
   return blocks.map((block) => {
-    const [, term, meaning] = block.match(/^(\S+(?: \S+){0,2})  +(\S.*)$/s) ?? [];
+    const [, term, meaning] = block.match(/^(\S+(?: \S+){0,2}) {2,}(\S.*)$/s) ?? [];
     return term ? element("p.term", element("b", term), ` ${meaning}`) : element("p", block);
   });
 }
 
-// showChallenge is told whether the lab has the challenge as its author wrote it. A link or a file may be somebody's attempt.
+/**
+ * showChallenge is told whether the lab has the challenge as its author wrote it. A link or a file may be somebody's attempt.
+ * @param {Challenge} challenge @param {Marking | null} mark @param {boolean} original
+ */
 function showChallenge({ task, variant, goal, may }, mark, original) {
+  /** @param {string[] | null} texts */
   const codes = (texts) => (texts ?? []).map((text) => element("code", text));
   setText(byId("task"), pick(task));
   fill(byId("goal"), [goal, variant], () => [...codes(goal), variant && say("judgedVariant", variant)]);
@@ -84,7 +101,8 @@ function showChallenge({ task, variant, goal, may }, mark, original) {
   });
 }
 
+/** @param {Expectation} expected */
 export function expectation({ variant, text, status, found }) {
-  const sign = { met: "✓", failed: "✗" }[status] ?? "?";
+  const sign = { met: "✓", failed: "✗", undecided: "?" }[status];
   return element(status === "met" ? "li" : "li.trouble", `${sign} `, variant && `${variant}: `, element("code", text), found && element("span.hint", ` → ${found}`));
 }

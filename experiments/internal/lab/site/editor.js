@@ -1,33 +1,44 @@
 // The editor has the text of the scenario, with its errors and the sliders that change it.
 import { byId, element, fill, keep, setText } from "./dom.js";
 import { pick, say } from "./texts.js";
+/** @import { Action, Edit, Outline, Problem, Slider } from "./protocol.js" */
+/** @import { Complaint } from "./texts.js" */
 
 const pauseInTyping = 500; // ms
 const numberedMax = 2000; // lines; recorded values may have a hundred thousand
 
 export class Editor {
   #area = byId("text");
-  #marks = new Map(); // "written" or "wrong", by line
+  /** @type {Map<number | undefined, "written" | "wrong">} */
+  #marks = new Map(); // by line
   #typing = 0;
+  /** @type {Outline | null} */
   #outline = null;
+  /** @type {WeakMap<HTMLInputElement, Slider>} */
+  #sliders = new WeakMap();
 
+  /** @param {{typed: () => void, edited: () => void, act: (action: Action) => Promise<void>}} page */
   constructor({ typed, edited, act }) {
-    Object.assign(this, { edited, act });
+    this.edited = edited;
+    this.act = act;
     this.#area.oninput = () => {
       clearTimeout(this.#typing);
       this.#typing = setTimeout(() => this.flush(), pauseInTyping);
       typed();
     };
-    byId("seed").onchange = ({ target }) => target.reportValidity() && this.#set("study.seed", target);
+    byId("seed").onchange = () => byId("seed").reportValidity() && this.#set("study.seed", byId("seed"));
   }
 
-  // set writes the value of an input into the scenario. If that is refused, the input goes back.
+  /**
+   * set writes the value of an input into the scenario. If that is refused, the input goes back.
+   * @param {string} path @param {HTMLInputElement} input
+   */
   async #set(path, input, value = input.value) {
     const before = this.#outline;
     await this.act({ do: "set", path, value });
     if (this.#outline !== before) return;
-    input.value = input.slider?.index ?? before?.seed ?? "";
-    input.oninput?.();
+    input.value = String(this.#sliders.get(input)?.index ?? before?.seed ?? "");
+    input.dispatchEvent(new Event("input"));
   }
 
   get text() {
@@ -42,7 +53,10 @@ export class Editor {
     this.edited();
   }
 
-  // write replaces the text, and shows a line: by default the first that is no prose.
+  /**
+   * write replaces the text, and shows a line: by default the first that is no prose.
+   * @param {string} text @param {number} [line]
+   */
   write(text, line) {
     this.#area.value = text;
     this.#number();
@@ -50,6 +64,7 @@ export class Editor {
     else this.#scrollTo(this.text.split("\n").findIndex((each) => /^(sites|links|systems):/.test(each)) + 1, 0);
   }
 
+  /** @param {{complaint: Complaint | null, edit: Edit | null, outline: Outline | null}} state */
   render({ complaint, edit, outline }) {
     this.#outline = outline;
     if (this.#typing) edit = null; // its line may have moved
@@ -57,38 +72,46 @@ export class Editor {
     const problems = complaint ? (complaint.problems ?? [{ message: complaint.words() }]) : [];
     const warnings = complaint ? [] : (outline?.warnings ?? []);
     byId("earlier").hidden = !complaint || !outline;
-    this.#area.ariaInvalid = problems.length > 0;
+    this.#area.ariaInvalid = String(problems.length > 0);
     fill(byId("problems"), [problems, warnings], () => [...problems.map((p) => this.#problem(p)), ...warnings.map((w) => element("li.warning", say("warning", w)))]);
-    const written = line && this.text.split("\n", line).at(-1).trim();
-    fill(byId("written"), edit, () => (line ? [say("written", line), " ", element("code", written), ` ${pick(edit.note)}`] : []));
-    this.#marks = new Map([[line, "written"], ...problems.map((p) => [p.line, "wrong"])]);
+    const written = line && this.text.split("\n", line).at(-1)?.trim();
+    fill(byId("written"), edit, () => (edit?.line ? [say("written", edit.line), " ", element("code", written), ` ${pick(edit.note)}`] : []));
+    this.#marks = new Map([[line, "written"]]);
+    for (const problem of problems) this.#marks.set(problem.line, "wrong");
     this.#number();
     if (outline && document.activeElement !== byId("seed")) byId("seed").value = outline.seed;
     this.#showSliders(outline?.sliders ?? []);
   }
 
-  #problem({ line, column, message, hint, source, in: scopes }) {
+  /** @param {Problem} problem */
+  #problem({ line, column = 1, message, hint, source, in: scopes }) {
     const place = line && element("button", say("position", line, column));
     if (place) place.onclick = () => this.#select(line, column);
     const letters = [...(source ?? "")];
-    const [, word, after] = letters.slice(column - 1, column + 30).join("").match(/^(.?[^\s,:}\]]*)(.*)/su);
+    const [, word, after] = letters.slice(column - 1, column + 30).join("").match(/^(.?[^\s,:}\]]*)(.*)/su) ?? [];
     const quote = source && element("code", letters.slice(Math.max(0, column - 30), column - 1).join(""), element("mark", word || " "), after);
     return element("li", place, ` ✗ ${message}`, scopes && ` (${scopes.join(", ")})`, quote, hint && element("p.hint", hint));
   }
 
-  // select puts the caret at a position, whose column counts characters.
+  /**
+   * select puts the caret at a position, whose column counts characters.
+   * @param {number} line @param {number} column
+   */
   #select(line, column) {
     const lines = this.text.split("\n", line);
-    const before = [...lines.pop()].slice(0, column - 1).join("");
+    const before = [...(lines.pop() ?? "")].slice(0, column - 1).join("");
     const offset = [...lines, before].join("\n").length;
     this.#area.focus({ preventScroll: true });
     this.#area.setSelectionRange(offset, offset + 1);
     this.#scrollTo(line, 0.4);
   }
 
-  // scrollTo shows a line with a share of the editor above it.
+  /**
+   * scrollTo shows a line with a share of the editor above it.
+   * @param {number} line @param {number} above
+   */
   #scrollTo(line, above) {
-    byId("editor").scrollTop = (byId("lines").children[line - 1]?.offsetTop ?? 0) - above * byId("editor").clientHeight;
+    byId("editor").scrollTop = (byId("lines").querySelectorAll("div")[line - 1]?.offsetTop ?? 0) - above * byId("editor").clientHeight;
   }
 
   // number lays an invisible copy of each line behind the text. It wraps alike, so it can carry the number and a mark.
@@ -100,16 +123,19 @@ export class Editor {
     });
   }
 
+  /** @param {Slider[]} sliders */
   #showSliders(sliders) {
     const make = () => element("label.slider", element("code"), element("b"), Object.assign(element("input"), { type: "range" }));
     keep(byId("sliders"), sliders, (slider) => slider.path, make).forEach((label, i) => {
-      const [{ path, values, index }, [name, shown, input]] = [sliders[i], label.children];
+      const { path, values, index } = sliders[i];
+      const [name, shown, input] = /** @type {[Element, Element, HTMLInputElement]} */ ([...label.children]);
       setText(name, path);
-      input.oninput = () => setText(shown, (input.ariaValueText = values[input.value]));
-      input.onchange = () => this.#set(path, input, values[input.value]);
-      if (input.slider === sliders[i]) return; // a hand may be moving it
-      Object.assign(input, { slider: sliders[i], max: values.length - 1, value: index });
-      input.oninput();
+      input.oninput = () => setText(shown, (input.ariaValueText = values[input.valueAsNumber]));
+      input.onchange = () => this.#set(path, input, values[input.valueAsNumber]);
+      if (this.#sliders.get(input) === sliders[i]) return; // a hand may be moving it
+      this.#sliders.set(input, sliders[i]);
+      Object.assign(input, { max: values.length - 1, value: index });
+      input.dispatchEvent(new Event("input"));
     });
   }
 }

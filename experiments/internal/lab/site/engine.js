@@ -1,9 +1,13 @@
 import { Complaint, pick, say } from "./texts.js";
+/** @import { Calls, Download, Pending, Reply } from "./protocol.js" */
 
-// load fetches a program and compiles it. It is stored packed, so that any web server delivers it small.
+/**
+ * load fetches a program and compiles it. It is stored packed, so that any web server delivers it small.
+ * @param {Download} download @param {(share: number) => void} progress
+ */
 export async function load({ file, bytes }, progress) {
   const response = await fetch(file);
-  if (!response.ok) throw new Error(`${file}: ${response.status}`);
+  if (!response.ok || !response.body) throw new Error(`${file}: ${response.status}`);
   const chunks = [];
   let count = 0;
   for (const reader = response.body.getReader(); ; ) {
@@ -12,13 +16,14 @@ export async function load({ file, bytes }, progress) {
     chunks.push(value);
     progress(Math.min(1, (count += value.length) / bytes));
   }
-  let program = new Blob(chunks);
+  const program = new Blob(chunks);
   const [first] = new Uint8Array(await program.slice(0, 1).arrayBuffer());
-  if (first !== 0) program = new Response(program.stream().pipeThrough(new DecompressionStream("gzip"))); // else the browser has unpacked it
-  return WebAssembly.compile(await program.arrayBuffer());
+  const unpacked = first === 0 ? program : new Response(program.stream().pipeThrough(new DecompressionStream("gzip"))); // the browser may have unpacked it
+  return WebAssembly.compile(await unpacked.arrayBuffer());
 }
 
-const script = globalThis.trustedTypes?.createPolicy("worker", { createScriptURL: () => "worker.js" }).createScriptURL("") ?? "worker.js";
+// TypeScript's Worker does not know trusted types yet.
+const script = /** @type {string} */ (window.trustedTypes?.createPolicy("worker", { createScriptURL: (url) => (url === "worker.js" ? url : "") }).createScriptURL("worker.js") ?? "worker.js");
 
 const patience = 4000; // ms
 
@@ -27,10 +32,13 @@ export class Stopped extends Error {}
 
 // An Engine is a program in a worker, which starts with the first call.
 export class Engine {
+  /** @type {Worker | null} */
   #worker = null;
+  /** @type {Map<number, Pending>} */
   #calls = new Map();
   #last = 0;
 
+  /** @param {WebAssembly.Module} program */
   constructor(program) {
     this.program = program;
   }
@@ -39,10 +47,17 @@ export class Engine {
     return this.#calls.size > 0;
   }
 
+  /**
+   * @template {keyof Calls} Name
+   * @param {Name} name
+   * @param {Calls[Name]["request"]} request
+   * @param {(told: Calls[Name]["told"]) => void} [tell]
+   * @returns {Promise<Calls[Name]["answer"]>}
+   */
   call(name, request, tell) {
     if (!this.#worker) {
       this.#worker = new Worker(script);
-      this.#worker.onmessage = ({ data }) => this.#hear(data);
+      this.#worker.onmessage = (/** @type {MessageEvent<Reply>} */ { data }) => this.#hear(data);
       this.#worker.onerror = () => this.#hear({ crashed: true });
       this.#worker.postMessage(this.program);
     }
@@ -51,7 +66,13 @@ export class Engine {
     return new Promise((resolve, reject) => this.#calls.set(id, { resolve, reject, tell }));
   }
 
-  // alone ends what the engine is doing, makes a call, and frees the memory.
+  /**
+   * alone ends what the engine is doing, makes a call, and frees the memory.
+   * @template {keyof Calls} Name
+   * @param {Name} name
+   * @param {Calls[Name]["request"]} request
+   * @param {(told: Calls[Name]["told"]) => void} [tell]
+   */
   async alone(name, request, tell) {
     this.stop();
     const answer = this.call(name, request, tell);
@@ -76,8 +97,10 @@ export class Engine {
     this.#calls.clear();
   }
 
-  #hear({ id, told, answer, error, problems, crashed }) {
-    if (crashed) return this.stop(new Complaint(() => say("crashed")));
+  /** @param {Reply} reply */
+  #hear(reply) {
+    if (reply.crashed) return this.stop(new Complaint(() => say("crashed")));
+    const { id, told, answer, error, problems } = reply;
     const call = this.#calls.get(id);
     if (told) return call?.tell?.(told);
     this.#calls.delete(id);

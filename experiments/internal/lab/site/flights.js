@@ -4,21 +4,29 @@ const flightTime = 700; // ms
 const flightsMax = 28;
 const still = matchMedia("(prefers-reduced-motion: reduce)");
 
+/** @typedef {Pick<import("./protocol.js").Message, "fate" | "way"> & {from?: Element, to?: Element, since?: number}} Flight */
+/** @typedef {{x: number, y: number}} Point */
+
 export class Flights {
+  /** @type {Flight[]} */
   #flights = [];
   #asked = false;
 
+  /** @param {HTMLCanvasElement} canvas */
   constructor(canvas) {
     this.canvas = canvas;
     new ResizeObserver(() => this.#ask()).observe(canvas);
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.#ask());
   }
 
-  // show takes messages whose ends are elements.
+  /**
+   * show takes messages whose ends are elements.
+   * @param {Flight[]} messages @param {boolean} fast
+   */
   show(messages, fast) {
     const now = performance.now();
     if (fast && !still.matches) {
-      this.#flights = this.#flights.filter((flight) => now - flight.since < flightTime);
+      this.#flights = this.#flights.filter(({ since }) => since && now - since < flightTime);
       const ended = messages.filter(({ fate }) => fate !== "flying");
       const latest = this.#flights.at(-1)?.since ?? 0;
       const room = Math.min(4, Math.floor(((now - latest) * flightsMax) / flightTime));
@@ -40,12 +48,13 @@ export class Flights {
     const frame = this.canvas.getBoundingClientRect();
     Object.assign(this.canvas, { width: frame.width * devicePixelRatio, height: frame.height * devicePixelRatio });
     const pen = this.canvas.getContext("2d");
+    if (!pen) return;
     pen.scale(devicePixelRatio, devicePixelRatio);
     pen.translate(-frame.x, -frame.y);
     const style = getComputedStyle(this.canvas);
     for (const { from, to, fate, way, since } of this.#flights) {
       const done = since ? (performance.now() - since) / flightTime : way;
-      if (done > 1 || !from.isConnected || !to.isConnected) continue;
+      if (done > 1 || !from?.isConnected || !to?.isConnected) continue;
       if (since) this.#ask();
       const [a, b] = [from.getBoundingClientRect(), to.getBoundingClientRect()];
       const dead = fate === "lost" && done >= 0.5;
@@ -55,7 +64,10 @@ export class Flights {
   }
 }
 
-// edge returns where the line between the middles of two boxes leaves the first.
+/**
+ * edge returns where the line between the middles of two boxes leaves the first.
+ * @param {DOMRect} box @param {DOMRect} other
+ */
 function edge(box, other) {
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   const [dx, dy] = [other.x + other.width / 2 - x, other.y + other.height / 2 - y];
@@ -63,8 +75,12 @@ function edge(box, other) {
   return { x: x + dx * part, y: y + dy * part };
 }
 
-// drawMessage draws an arrowhead on a faint line, or a cross if the message is lost.
+/**
+ * drawMessage draws an arrowhead on a faint line, or a cross if the message is lost.
+ * @param {CanvasRenderingContext2D} pen @param {Point} from @param {Point} to @param {number} way @param {boolean} dead
+ */
 function drawMessage(pen, from, to, way, dead) {
+  /** @param {[number, number][]} points */
   const path = (...points) => {
     pen.beginPath();
     for (const [x, y] of points) pen.lineTo(x, y);

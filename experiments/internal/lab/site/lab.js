@@ -8,33 +8,47 @@ import { pack, plainName, readFile, unpack } from "./link.js";
 import { Panes } from "./panes.js";
 import { Player } from "./player.js";
 import { Runs } from "./runs.js";
-import { Complaint, language, pick, say, speak } from "./texts.js";
+import { asComplaint, Complaint, isLanguage, language, notLoaded, pick, say, speak } from "./texts.js";
+/** @import { Action, Edit, Frame, Lesson, Manifest, Move, Outline, Source } from "./protocol.js" */
+
+/** @typedef {{href: string, turn: number}} Visit */
+/** @typedef {Source & {opened?: string}} Work */
 
 const state = {
   name: "",
-  visit: null, // the entry of the browser's history that the scenario belongs to
+  visit: /** @type {Visit | null} */ (null), // the entry of the browser's history that the scenario belongs to
   opened: "", // the text that "Start again" goes back to
-  running: null, // the last text that was right
-  earlier: [], // texts to undo to
-  shown: [],
-  outline: null,
-  frame: null,
-  complaint: null, // about the text in the editor
-  edit: null, // what the last click has written
+  running: /** @type {string | null} */ (null), // the last text that was right
+  earlier: /** @type {string[]} */ ([]), // texts to undo to
+  shown: /** @type {string[]} */ ([]),
+  outline: /** @type {Outline | null} */ (null),
+  frame: /** @type {Frame | null} */ (null),
+  complaint: /** @type {Complaint | null} */ (null), // about the text in the editor
+  edit: /** @type {Edit | null} */ (null), // what the last click has written
   metAsOpened: false,
-  notice: null,
+  notice: /** @type {(() => string) | null} */ (null),
   languageChosen: false,
 };
-let lastVisit; // ahead of state.visit while another scenario is being opened
-let config, lessons, usual, engine, player, panes, editor, course, runs, along;
+/** @type {Visit} */ let lastVisit; // ahead of state.visit while another scenario is being opened
+/** @type {Manifest} */ let config;
+/** @type {Lesson[]} */ let lessons;
+/** @type {Lesson} */ let usual;
+/** @type {Engine} */ let engine;
+/** @type {Player} */ let player;
+/** @type {Panes} */ let panes;
+/** @type {Editor} */ let editor;
+/** @type {Course} */ let course;
+/** @type {Runs} */ let runs;
+/** @type {Along} */ let along;
 
 const asked = () => new URLSearchParams(location.hash.slice(1));
 
 const arrive = () => (lastVisit = { href: location.href, turn: 0 });
 
+/** @param {unknown} error */
 function fail(error) {
   if (error instanceof Stopped) return;
-  state.notice = error.words ?? (() => String(error));
+  state.notice = asComplaint(error).words;
   showNotice();
 }
 
@@ -48,7 +62,10 @@ function dismiss() {
   showNotice();
 }
 
-// begin opens a scenario in the place of the one that there is.
+/**
+ * begin opens a scenario in the place of the one that there is.
+ * @param {Work} work @param {Visit} visit
+ */
 function begin({ name, text, opened, shown = [] }, visit) {
   player.stop();
   return player.anew(() => {
@@ -68,8 +85,11 @@ function outdate() {
   render();
 }
 
-// adopt runs the text in the editor up to an instant. If it is wrong, the picture stays.
-// sameUntil is how long its runs are like those that there were.
+/**
+ * adopt runs the text in the editor up to an instant. If it is wrong, the picture stays.
+ * sameUntil is how long its runs are like those that there were.
+ * @param {Move} move @param {Edit | null} edit
+ */
 async function adopt(move, edit = null, sameUntil = 0) {
   const source = { name: state.name, text: editor.text, shown: state.shown };
   state.edit = edit;
@@ -80,7 +100,7 @@ async function adopt(move, edit = null, sameUntil = 0) {
     player.fit(state.outline, anew);
   } catch (error) {
     if (error instanceof Stopped) return; // another text is waiting
-    state.complaint = error;
+    state.complaint = asComplaint(error);
     runs.forget();
     return render();
   } finally {
@@ -93,6 +113,7 @@ async function adopt(move, edit = null, sameUntil = 0) {
   await player.reach(move);
 }
 
+/** @param {Action} action */
 function act(action) {
   editor.flush();
   dismiss();
@@ -128,9 +149,13 @@ function reset() {
   });
 }
 
+/** @param {string} wanted */
 const isLesson = (wanted) => lessons.some(({ name, text }) => name === state.name && text === wanted);
 
-// address returns a link to the scenario. The address bar names a lesson, if that is unchanged.
+/**
+ * address returns a link to the scenario. The address bar names a lesson, if that is unchanged.
+ * @param {boolean} brief
+ */
 async function address(brief) {
   const isShipped = brief && isLesson(editor.text);
   const parts = [[isShipped ? "lesson" : "name", state.name], ...state.shown.filter((name) => name).map((name) => ["show", name])];
@@ -157,12 +182,15 @@ async function remember() {
   }
 }
 
-// wanted returns the scenario that the address asks for, or else the one that the lab was made for.
+/**
+ * wanted returns the scenario that the address asks for, or else the one that the lab was made for.
+ * @param {URLSearchParams} parts
+ */
 async function wanted(parts) {
   const shown = parts.getAll("show").slice(0, 2);
   const name = plainName(parts.get("name") ?? parts.get("lesson") ?? "");
-  if (parts.has("s")) return { name, text: await unpack(parts.get("s")), shown };
-  if (parts.has("name") || (parts.size > 0 && !parts.has("lesson") && !parts.has("lang"))) throw new Complaint(() => say("damagedLink"));
+  if (parts.has("s")) return { name, text: await unpack(parts.get("s") ?? ""), shown };
+  if (parts.has("name") || (String(parts) !== "" && !parts.has("lesson") && !parts.has("lang"))) throw new Complaint(() => say("damagedLink"));
   if (!parts.has("lesson")) return usual;
   const lesson = lessons.find((lesson) => lesson.name === name);
   if (!lesson) throw new Complaint(() => say("unknownLesson", name));
@@ -171,14 +199,22 @@ async function wanted(parts) {
 
 async function follow() {
   dismiss();
-  state.languageChosen = ["en", "zh"].includes(asked().get("lang"));
-  if (state.languageChosen) speak(asked().get("lang"));
+  const code = asked().get("lang");
+  state.languageChosen = isLanguage(code);
+  if (isLanguage(code)) speak(code);
   const visit = arrive();
-  const scenario = history.state ?? (await wanted(asked()).catch((error) => visit === lastVisit && (fail(error) ?? usual)));
+  /** @type {Work} */
+  const scenario = history.state ?? (await wanted(asked()).catch((error) => {
+    if (visit === lastVisit) fail(error);
+    return usual;
+  }));
   if (visit === lastVisit) await begin(scenario, visit); // else another address came while a link was unpacked
 }
 
-// leave opens another scenario. The browser's Back button returns to this one.
+/**
+ * leave opens another scenario. The browser's Back button returns to this one.
+ * @param {Source} scenario
+ */
 function leave(scenario) {
   dismiss();
   history.pushState(null, "");
@@ -192,7 +228,7 @@ function render() {
   runs.show(along.busy || player.behind, editor.text === state.running && !state.complaint);
   player.render();
   byId("stage").hidden = !state.outline;
-  byId("undo").ariaDisabled = state.earlier.length === 0 && !state.complaint;
+  byId("undo").ariaDisabled = String(state.earlier.length === 0 && !state.complaint);
   if (!state.outline) return;
   const [sites, systems] = [(state.outline.sites ?? []).filter((name) => name), state.outline.systems ?? []];
   offer(byId("client-site"), sites.map((name) => [name, name]));
@@ -203,7 +239,9 @@ function render() {
   if (state.frame) show(state.frame);
 }
 
+/** @param {Frame} frame */
 function show(frame) {
+  if (!state.outline) return;
   state.frame = frame;
   const { now, end, key, playing, speed } = player;
   panes.show(state.outline, frame, runs.records, { now, end, key, playing, speed });
@@ -215,7 +253,8 @@ function show(frame) {
 
 function showLessons() {
   const own = !lessons.some(({ name }) => name === state.name);
-  const group = (label, some) => Object.assign(element("optgroup", ...some.map(({ name, title }) => new Option(`${name}: ${pick(title)}`, name))), { label });
+  /** @param {string} label @param {Lesson[]} some */
+  const group = (label, some) => Object.assign(element("optgroup", ...some.map(({ name, title }) => title && new Option(`${name}: ${pick(title)}`, name))), { label });
   fill(byId("lessons"), state.name, () => [
     own && new Option(state.name, state.name),
     ...lessons.filter(({ title }) => !title).map(({ name }) => new Option(name, name)),
@@ -225,21 +264,30 @@ function showLessons() {
   if (document.activeElement !== byId("lessons") || byId("lessons").selectedIndex <= 0) byId("lessons").value = state.name;
 }
 
+/** @param {WebAssembly.Module} program */
 function connect(program) {
   player = new Player(engine, { show, fail, changed: render });
   panes = new Panes({ act, choose: (shown) => player.anew((to) => Object.assign(state, { shown }) && adopt({ to }, state.edit)) });
-  editor = new Editor({ act, typed: () => dismiss() ?? outdate(), edited: () => player.anew((to) => adopt({ to })) });
+  const typed = () => {
+    dismiss();
+    outdate();
+  };
+  editor = new Editor({ act, typed, edited: () => player.anew((to) => adopt({ to })) });
   course = new Course({ render });
   runs = new Runs(program, { render, fail, concluded: ({ text }, { met }) => (state.metAsOpened ||= met && text === state.opened) });
   along = new Along(config.reporter, { source: () => ({ name: state.name, text: editor.text }), address: () => address(false), fail, render });
-  byId("lessons").onchange = ({ target }) => leave(lessons.find(({ name }) => name === target.value));
+  byId("lessons").onchange = () => {
+    const lesson = lessons.find(({ name }) => name === byId("lessons").value);
+    if (lesson) leave(lesson);
+  };
   byId("open").onclick = () => byId("file").click();
-  byId("file").onchange = ({ target }) => {
-    const [file] = target.files; // browsers call a second download "cap (1).yaml"
+  byId("file").onchange = () => {
+    const file = byId("file").files?.[0];
+    if (!file) return;
     readFile(file, new Engine(program)).then(async ({ text, warning }) => {
-      await leave({ name: plainName(file.name).replace(/(\S) ?\(\d+\)$/, "$1"), text });
+      await leave({ name: plainName(file.name).replace(/(\S) ?\(\d+\)$/, "$1"), text }); // browsers call a second download "cap (1).yaml"
       if (warning) fail(new Complaint(() => pick(warning)));
-    }).catch(fail).finally(() => (target.value = ""));
+    }).catch(fail).finally(() => (byId("file").value = ""));
   };
   byId("language").onclick = () => {
     speak(language === "en" ? "zh" : "en");
@@ -249,7 +297,7 @@ function connect(program) {
     showNotice();
     render();
   };
-  for (const verb of ["read", "write"]) {
+  for (const verb of /** @type {const} */ (["read", "write"])) {
     byId(verb).onclick = () => {
       if (!byId("key").reportValidity()) return;
       player.key = Number(byId("key").value);
@@ -272,7 +320,8 @@ function connect(program) {
 async function start() {
   byId("unserved").remove();
   byId("notice-close").onclick = dismiss;
-  const choose = (given) => speak([asked().get("lang"), given, navigator.language.slice(0, 2), "en"].find((code) => code === "en" || code === "zh"));
+  /** @param {string} [given] */
+  const choose = (given) => speak([asked().get("lang"), given, navigator.language.slice(0, 2)].find(isLanguage) ?? "en");
   choose();
   byId("loading").hidden = false;
   try {
@@ -281,7 +330,7 @@ async function start() {
     engine = new Engine(await load(config.engine, (share) => (byId("loaded").value = share)));
     lessons = await engine.call("lessons", {});
   } catch (error) {
-    return fail(new Complaint(() => say("notLoaded", error.message)));
+    return fail(notLoaded(error));
   } finally {
     byId("loading").hidden = true;
   }
@@ -290,7 +339,7 @@ async function start() {
   if (own) lessons = [own, ...lessons.filter(({ name }) => name !== own.name)];
   usual = lessons.find(({ name }) => name === config.scenario?.name) ?? lessons[0];
   connect(engine.program);
-  for (const id of ["lessons", "open", "language", "lab"]) byId(id).hidden = false;
+  for (const id of /** @type {const} */ (["lessons", "open", "language", "lab"])) byId(id).hidden = false;
   await follow();
 }
 

@@ -10,6 +10,7 @@ const tooLarge = () => new Complaint(() => say("largeLink"));
 /** @param {Uint8Array} bytes */
 const base64 = (bytes) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
 
+/** @param {string} text */
 export async function pack(text) {
   const plain = new Blob([text]);
   if (plain.size > textMax) throw tooLarge();
@@ -19,6 +20,7 @@ export async function pack(text) {
   return letters.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 
+/** @param {string} letters */
 export async function unpack(letters) {
   if (letters.length > linkMax) throw tooLarge();
   try {
@@ -40,7 +42,6 @@ const fileMax = 9 << 20; // a scenario with its recorded files
  * readFile has the engine decode a file, so that it means the same as on the command line.
  * @param {File} file
  * @param {import("./engine.js").Engine} engine
- * @returns {Promise<{text: string, warning?: {en: string, zh: string}}>}
  */
 export async function readFile(file, engine) {
   if (file.size > fileMax) throw new Complaint(() => say("largeFile", plainName(file.name)));
@@ -48,5 +49,8 @@ export async function readFile(file, engine) {
   return engine.alone("read", base64(bytes));
 }
 
-// plainName makes a name from a link or a file fit to be shown, and to name a download.
+/**
+ * plainName makes a name from a link or a file fit to be shown, and to name a download.
+ * @param {string} name
+ */
 export const plainName = (name) => name.replace(/\.ya?ml$/i, "").replace(/[\p{C}/\\]/gu, "_").slice(0, 60) || "scenario";

@@ -3,18 +3,21 @@ import { byId, element, keep, offer, setText } from "./dom.js";
 import { RecordView } from "./record.js";
 import { SceneView } from "./scene.js";
 import { say } from "./texts.js";
+/** @import { Moment } from "./player.js" */
+/** @import { Action, Frame, Outline, RunRecord } from "./protocol.js" */
 
 export class Panes {
-  #views = new WeakMap();
-
+  /** @param {{act: (action: Action) => void, choose: (shown: string[]) => void}} page */
   constructor({ act, choose }) {
-    Object.assign(this, { act, choose });
+    this.act = act;
+    this.choose = choose;
   }
 
+  /** @param {Outline} outline @param {Frame} frame @param {RunRecord[]} records @param {Moment} moment */
   show({ variants, shown }, frame, records, moment) {
     const panes = keep(byId("panes"), frame.scenes, (_, i) => String(i), () => this.#make());
     panes.forEach((pane, i) => {
-      const { choosers, scene, record } = this.#views.get(pane);
+      const { choosers, scene, record } = pane.views;
       // A single pane offers the second one.
       const places = variants.length < 2 ? [] : panes.length === 1 ? [0, 1] : [i];
       keep(choosers, places, String, () => element("label", element("span"), " ", element("select"))).forEach((label, j) => this.#offer(label, places[j], variants, shown));
@@ -28,13 +31,13 @@ export class Panes {
     // The rows of two panes begin at the same height.
     const rows = [[choosers, scene.map], [scene.links, scene.copies, record.hand, record.own], [record.curves], [record.verdicts, record.events, scene.messages]];
     const pane = element("section.pane", ...rows.map((row) => element("div", ...row)));
-    this.#views.set(pane, { choosers, scene, record });
-    return pane;
+    return Object.assign(pane, { views: { choosers, scene, record } });
   }
 
+  /** @param {Element} label @param {number} place @param {string[]} variants @param {string[]} shown */
   #offer(label, place, variants, shown) {
-    const select = label.lastChild;
-    setText(label.firstChild, place === 0 ? say("variant") : say("beside"));
+    const [caption, select] = /** @type {[Element, HTMLSelectElement]} */ ([...label.children]);
+    setText(caption, place === 0 ? say("variant") : say("beside"));
     const pairs = [...(place === 0 ? [] : [["", say("nothing")]]), ...variants.map((name) => [name, name])];
     // Each frame comes here, and must not take back a choice that is under way.
     const from = JSON.stringify([pairs, shown]);

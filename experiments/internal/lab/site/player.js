@@ -1,6 +1,10 @@
 // The player moves the runs on screen through time. It asks the engine one thing after another.
 import { byId, offer, setText } from "./dom.js";
 import { clock, percent, say } from "./texts.js";
+/** @import { Engine } from "./engine.js" */
+/** @import { Frame, Move, Outline } from "./protocol.js" */
+
+/** @typedef {Pick<Player, "now" | "end" | "key" | "playing" | "speed">} Moment */
 
 export class Player {
   now = 0;
@@ -11,19 +15,26 @@ export class Player {
   #tasks = Promise.resolve();
   #waiting = 0; // tasks
   #turn = 0; // a move ends early when a later one is asked for
+  /** @type {{wall: number, now: number, seen: number} | null} */
   #anchor = null; // when, by the wall clock, playing was at which instant
+  /** @type {{to: number, done: number} | null} */
   #far = null; // a move that takes long: its goal, and the share that is done
+  /** @type {number[]} */
   #steps = []; // where the steps began that have led here
 
+  /** @param {Engine} engine @param {{show: (frame: Frame) => void, fail: (error: unknown) => void, changed: () => void}} page */
   constructor(engine, { show, fail, changed }) {
-    Object.assign(this, { engine, show, fail, changed });
+    this.engine = engine;
+    this.show = show;
+    this.fail = fail;
+    this.changed = changed;
     byId("play").onclick = () => (this.playing ? this.pause() : this.play());
     byId("step").onclick = () => this.step();
     byId("back").onclick = () => this.back();
     byId("speed").onchange = () => (this.#anchor = null);
-    byId("time").oninput = ({ target }) => this.goTo(Math.round((target.value / target.max) * this.end));
-    byId("key").onchange = ({ target }) => {
-      if (target.validity.valid) this.key = Number(target.value);
+    byId("time").oninput = () => this.goTo(Math.round((byId("time").valueAsNumber / Number(byId("time").max)) * this.end));
+    byId("key").onchange = () => {
+      if (byId("key").validity.valid) this.key = Number(byId("key").value);
       this.inTurn(() => this.reach({ to: this.now }));
     };
     requestAnimationFrame(this.#tick);
@@ -37,28 +48,37 @@ export class Player {
     return this.#far !== null;
   }
 
-  // fit prepares for the runs of an outline. The usual speed plays them in three minutes at most.
+  /**
+   * fit prepares for the runs of an outline. The usual speed plays them in three minutes at most.
+   * @param {Outline} outline @param {boolean} anew
+   */
   fit({ end, bucket, key }, anew) {
-    if (anew) [this.key, byId("key").value] = [key ?? 0, key ?? byId("key").defaultValue];
+    if (anew) [this.key, byId("key").value] = [key ?? 0, String(key ?? byId("key").defaultValue)];
     [this.end, this.#steps] = [end, []];
     this.#bucket = bucket;
     const speeds = [0.001, 0.01, 0.1, 1, 3];
     for (let speed = 10; speed * 1e6 < end; speed *= 10) speeds.push(speed);
     const usual = speeds.find((speed) => speed >= 1 && end / speed <= 180e6);
-    offer(byId("speed"), speeds.map((speed) => [speed, `${speed.toLocaleString("en")}×`]), anew || !speeds.includes(this.speed) ? usual : this.speed);
+    offer(byId("speed"), speeds.map((speed) => [String(speed), `${speed.toLocaleString("en")}×`]), String(anew || !speeds.includes(this.speed) ? usual : this.speed));
   }
 
-  // inTurn runs a task when those before it are done.
+  /**
+   * inTurn runs a task when those before it are done.
+   * @param {() => Promise<void> | false | void} task
+   */
   inTurn(task) {
     this.#wait(1);
-    this.#tasks = this.#tasks.then(task).catch((error) => {
+    const ended = this.#tasks.then(task).catch((error) => {
       this.pause();
       this.fail(error);
     });
-    return (this.#tasks = this.#tasks.then(() => this.#wait(-1)));
+    return (this.#tasks = ended.then(() => this.#wait(-1)));
   }
 
-  // anew is for a task that makes the runs again. It takes over the goal of a move that takes long.
+  /**
+   * anew is for a task that makes the runs again. It takes over the goal of a move that takes long.
+   * @param {(to: number) => Promise<void>} task
+   */
   anew(task) {
     const goal = this.#far?.to;
     if (this.#far) this.#turn++;
@@ -66,12 +86,16 @@ export class Player {
     return this.inTurn(() => task(goal ?? this.now));
   }
 
+  /** @param {number} more */
   #wait(more) {
-    byId("stage").ariaBusy = (this.#waiting += more) > 0;
-    if (this.#waiting === 0) byId("time").value = (this.now / this.end || 0) * byId("time").max; // before, a hand may be moving it
+    byId("stage").ariaBusy = String((this.#waiting += more) > 0);
+    if (this.#waiting === 0) byId("time").value = String((this.now / this.end || 0) * Number(byId("time").max)); // before, a hand may be moving it
   }
 
-  // reach makes a move. The frames on the way are not shown, because they are of another time.
+  /**
+   * reach makes a move. The frames on the way are not shown, because they are of another time.
+   * @param {Move} move @param {"seek" | "step"} first
+   */
   async reach(move, first = "seek") {
     const turn = this.#turn;
     let frame = await this.engine.call(first, { ...move, key: this.key });
@@ -87,6 +111,7 @@ export class Player {
     this.#arrive(frame);
   }
 
+  /** @param {{to: number, done: number} | null} far */
   #tell(far) {
     const was = this.behind;
     this.#far = far;
@@ -94,6 +119,7 @@ export class Player {
     else this.changed();
   }
 
+  /** @param {number} to */
   goTo(to) {
     const turn = ++this.#turn;
     this.#steps = [];
@@ -141,6 +167,7 @@ export class Player {
     byId("time").ariaValueText = clock(this.now, this.end);
   }
 
+  /** @param {Frame} frame */
   #arrive(frame) {
     this.now = frame.now;
     if (this.now >= this.end) this.playing = false;
@@ -148,10 +175,11 @@ export class Player {
     this.show(frame);
   }
 
+  /** @param {number} wall */
   #tick = (wall) => {
     requestAnimationFrame(this.#tick);
     if (!this.playing || this.#waiting > 0) return;
-    if (!this.#anchor || wall - this.#anchor.seen > 1000) this.#anchor = { wall, now: this.now }; // a hidden tab gets no frames
+    if (!this.#anchor || wall - this.#anchor.seen > 1000) this.#anchor = { wall, now: this.now, seen: wall }; // a hidden tab gets no frames
     this.#anchor.seen = wall;
     const to = this.#anchor.now + Math.round((wall - this.#anchor.wall) * 1000 * this.speed);
     this.inTurn(async () => {

@@ -4,8 +4,14 @@ import { expectation } from "./course.js";
 import { byId, fill, setText } from "./dom.js";
 import { Engine } from "./engine.js";
 import { say } from "./texts.js";
+/** @import { Mark, Outcome, Progress, RunRecord, Source } from "./protocol.js" */
 
-// until returns the beginning of a record. Its charts stay, so that nothing on the page moves.
+/** @typedef {Partial<Mark & Progress>} Marking A mark, or the progress towards one. */
+
+/**
+ * until returns the beginning of a record. Its charts stay, so that nothing on the page moves.
+ * @param {RunRecord} record @param {number} instant
+ */
 const until = ({ curves, faults, events }, instant) => ({
   curves: curves?.map((curve) => ({ ...curve, points: curve.points?.filter(({ to }) => to <= instant) })),
   faults: faults?.filter(({ from }) => from < instant).map((fault) => ({ ...fault, to: Math.min(fault.to, instant) })),
@@ -13,16 +19,29 @@ const until = ({ curves, faults, events }, instant) => ({
 });
 
 export class Runs {
+  /** @type {RunRecord[]} */
   records = [];
+  /** @type {Outcome | null} */
   outcome = null;
-  mark = null; // or the progress towards one
+  /** @type {Marking | null} */
+  mark = null;
+  /** @type {Progress | null} */
   #progress = null;
+  /** @type {Source | null} */
   #source = null;
   #serial = 0;
 
+  /**
+   * @param {WebAssembly.Module} program
+   * @param {{render: () => void, concluded: (source: Source, outcome: Outcome) => void, fail: (error: unknown) => void}} page
+   */
   constructor(program, { render, concluded, fail }) {
-    Object.assign(this, { render, concluded, fail });
-    [this.surveyor, this.runner, this.judge] = [new Engine(program), new Engine(program), new Engine(program)];
+    this.render = render;
+    this.concluded = concluded;
+    this.fail = fail;
+    this.surveyor = new Engine(program);
+    this.runner = new Engine(program);
+    this.judge = new Engine(program);
   }
 
   get busy() {
@@ -31,6 +50,7 @@ export class Runs {
 
   // follow works on a scenario. Of the records that there are, the part that has not changed stays.
   follow(source = this.#source, sameUntil = 0) {
+    if (!source) return;
     if (source.text !== this.#source?.text) {
       this.forget();
       this.records = this.records.map((record) => ({ ...until(record, sameUntil), serial: ++this.#serial }));
@@ -56,7 +76,9 @@ export class Runs {
     this.outcome = this.mark = null;
   }
 
+  /** @param {Source} challenge @param {string} text */
   check(challenge, text) {
+    /** @param {Marking} mark */
     const note = (mark) => {
       this.mark = mark;
       this.render();
@@ -70,16 +92,19 @@ export class Runs {
     this.#progress = null;
   }
 
+  /** @param {() => Promise<void>} task */
   #work(task) {
     task().catch(this.fail).finally(this.render);
     this.render();
   }
 
+  /** @param {RunRecord[]} records */
   #note(records) {
     this.records = records.map((record) => ({ ...record, serial: ++this.#serial }));
     this.render();
   }
 
+  /** @param {boolean} otherWork @param {boolean} runnable */
   show(otherWork, runnable) {
     const [outcome, progress, working] = [this.outcome, this.#progress, !this.outcome && (this.surveyor.busy || this.runner.busy)];
     byId("progress").hidden = !working;

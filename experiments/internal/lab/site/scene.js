@@ -2,8 +2,11 @@
 import { byId, element, fill, keep, offer, setText } from "./dom.js";
 import { Flights } from "./flights.js";
 import { pick, say } from "./texts.js";
+/** @import { Moment } from "./player.js" */
+/** @import { Action, Box, Link, Part, Scene } from "./protocol.js" */
 
 export class SceneView {
+  /** @param {(action: Action) => void} act */
   constructor(act) {
     this.act = act;
     this.sites = element("div.sites");
@@ -15,6 +18,7 @@ export class SceneView {
     this.map = element("div.map", canvas, this.sites);
   }
 
+  /** @param {Scene} scene @param {Moment} moment */
   show(scene, { key, playing, speed }) {
     const boxes = scene.boxes ?? [];
     const nodes = this.#showSites(scene.sites ?? [], boxes, playing);
@@ -28,10 +32,14 @@ export class SceneView {
     fill(this.messages, lines, () => lines.map(([ends, kind, fate]) => element("li", ends, element("code", kind), fate)));
   }
 
-  // showSites returns the element of each box. Clients that are at no site come first.
+  /**
+   * showSites returns the element of each box. Clients that are at no site come first.
+   * @param {string[]} names @param {Box[]} boxes @param {boolean} playing
+   */
   #showSites(names, boxes, playing) {
     const sites = names.map((name, i) => ({ name, boxes: boxes.filter((box) => box.site === i) })).filter((site) => site.boxes.length > 0);
-    sites.sort((a, b) => (b.name === "internet") - (a.name === "internet"));
+    sites.sort((a, b) => Number(b.name === "internet") - Number(a.name === "internet"));
+    /** @type {Map<Box, HTMLElement>} */
     const nodes = new Map();
     this.sites.classList.toggle("dense", boxes.filter((box) => !box.client).length > 10);
     const cards = keep(this.sites, sites, (site) => site.name, () => element("div.site", element("h3"), element("div.clients"), element("div.machines")));
@@ -39,7 +47,8 @@ export class SceneView {
       const [heading, clients, machines] = cards[i].children;
       setText(heading, siteName(site.name));
       cards[i].classList.toggle("wide", site.name === "internet");
-      for (const [parent, client] of [[clients, true], [machines, false]]) {
+      for (const parent of [clients, machines]) {
+        const client = parent === clients;
         const some = site.boxes.filter((box) => box.client === client);
         keep(parent, some, (box) => box.name, () => element(client ? "span.client" : "button.machine")).forEach((node, j) => {
           nodes.set(some[j], node);
@@ -49,12 +58,14 @@ export class SceneView {
       }
     });
     // A box that shrank with each shorter note would move the others away from under the pointer.
-    const sizes = [...nodes.values()].map((node) => [node, node.offsetWidth, node.offsetHeight]);
-    for (const [node, width, height] of sizes) Object.assign(node.style, { minWidth: playing ? `${width}px` : "", minHeight: playing ? `${height}px` : "" });
+    const sizes = [...nodes.values()].map((node) => ({ node, width: node.offsetWidth, height: node.offsetHeight }));
+    for (const { node, width, height } of sizes) Object.assign(node.style, { minWidth: playing ? `${width}px` : "", minHeight: playing ? `${height}px` : "" });
     return nodes;
   }
 
+  /** @param {HTMLElement} node @param {Box} box */
   #showMachine(node, box) {
+    /** @type {[number | boolean, string][]} */
     const troubles = [[box.down, say("down")], [box.paused, say("paused")], [box.slow, say("slow")], [box.isolated, say("isolated")]];
     node.classList.toggle("down", box.down === box.count);
     node.classList.toggle("troubled", troubles.some(([count]) => count));
@@ -71,6 +82,7 @@ export class SceneView {
     ]);
   }
 
+  /** @param {Link[]} links */
   #showLinks(links) {
     keep(this.links, links, (link) => JSON.stringify(link.sites), () => element("button.link")).forEach((node, i) => {
       const { sites, state } = links[i];
@@ -84,22 +96,28 @@ export class SceneView {
 
 const fates = () => ({ flying: say("flying"), arrived: say("arrived"), lost: say("lost") });
 
+/** @param {Part} part */
 function showPart({ name, state, says }) {
   if (state === "spare") return element("span.fine", pick(says));
   return state === "ok" ? element("span.fine", name) : element("span.trouble", `${name} ${pick(says)}`);
 }
 
+/** @param {string} name */
 function siteName(name) {
   if (name === "internet") return say("internet");
   return name === "…" ? say("otherSites") : name && say("site", name);
 }
 
+/** @param {Box} box */
 function nameOf(box) {
   if (box.client) return box.system || say("you");
   return box.count > 1 ? box.system : box.machines[0];
 }
 
-// openMenu offers what can be done to a machine. Of a folded box one is chosen.
+/**
+ * openMenu offers what can be done to a machine. Of a folded box one is chosen.
+ * @param {Element} node @param {Box} box @param {(action: Action) => void} act
+ */
 function openMenu(node, box, act) {
   const [menu, choice] = [byId("menu"), byId("menu-machine")];
   setText(byId("menu-name"), nameOf(box));

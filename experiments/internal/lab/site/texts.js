@@ -1,3 +1,5 @@
+/** @import { Language, Problem, Text } from "./protocol.js" */
+
 // All words of the page, in English and Chinese. {1} and {2} stand for arguments.
 const texts = {
   tool: ["nines lab", "nines 实验室"],
@@ -132,29 +134,51 @@ const texts = {
   noFigures: ["This scenario has no figures.", "此场景没有图表。"],
 };
 
+/** @typedef {keyof typeof texts} Key */
+
+/** @type {Language} */
 export let language = "en";
 
+/** @param {string | null | undefined} code */
+export const isLanguage = (code) => code === "en" || code === "zh";
+
+/** @param {Language} wanted */
 export function speak(wanted) {
   language = wanted;
   document.documentElement.lang = language === "zh" ? "zh-CN" : "en";
-  for (const node of document.querySelectorAll("[data-text]")) node.textContent = say(node.dataset.text);
-  for (const node of document.querySelectorAll("[data-label]")) node.ariaLabel = say(node.dataset.label);
+  for (const node of document.querySelectorAll("[data-text]")) node.textContent = say(/** @type {Key} */ (node.getAttribute("data-text")));
+  for (const node of document.querySelectorAll("[data-label]")) node.ariaLabel = say(/** @type {Key} */ (node.getAttribute("data-label")));
 }
 
-export const say = (key, ...args) => texts[key][language === "zh" ? 1 : 0].replace(/\{(\d)\}/g, (_, n) => args[n - 1]);
+/** @param {Key} key @param {(string | number)[]} args */
+export const say = (key, ...args) => texts[key][language === "zh" ? 1 : 0].replace(/\{(\d)\}/g, (_, n) => String(args[Number(n) - 1]));
 
-// pick takes one language of a text from the engine.
+/**
+ * pick takes one language of a text from the engine.
+ * @param {Text} text
+ */
 export const pick = (text) => text[language];
 
 // A Complaint is an error that is shown in the language of the moment.
 export class Complaint extends Error {
+  /** @param {() => string} words @param {Problem[]} [problems] */
   constructor(words, problems) {
     super(words());
-    Object.assign(this, { words, problems });
+    this.words = words;
+    this.problems = problems;
   }
 }
 
-// clock prints microseconds in a unit that suits a run of some length.
+/** @param {unknown} error */
+export const asComplaint = (error) => (error instanceof Complaint ? error : new Complaint(() => String(error)));
+
+/** @param {unknown} error */
+export const notLoaded = (error) => new Complaint(() => say("notLoaded", error instanceof Error ? error.message : String(error)));
+
+/**
+ * clock prints microseconds in a unit that suits a run of some length.
+ * @param {number} instant @param {number} end
+ */
 export function clock(instant, end) {
   const seconds = instant / 1e6;
   if (end <= 1200e6) return say("seconds", seconds.toFixed(3));
@@ -163,9 +187,14 @@ export function clock(instant, end) {
   return say("days", (seconds / 86400).toFixed(2));
 }
 
+/** @param {number} number */
 const rounded = (number) => Number(number.toPrecision(3));
 
+/** @param {number} seconds */
 export const span = (seconds) => (seconds < 1 ? say("milliseconds", rounded(seconds * 1e3)) : say("seconds", rounded(seconds)));
 
-// percent keeps the nines of a share: 99.97 % is not 100 %.
+/**
+ * percent keeps the nines of a share: 99.97 % is not 100 %.
+ * @param {number} share
+ */
 export const percent = (share) => (share > 0.99 ? Number((100 - Number((100 - share * 100).toPrecision(1))).toFixed(8)) : rounded(share * 100)) + "%";

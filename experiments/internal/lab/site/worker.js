@@ -1,10 +1,12 @@
 // A worker runs one program. The first message is the compiled program, and all others are calls.
 importScripts("wasm_exec.js");
 
+/** @type {Promise<void>} */
 let started;
 
+/** @param {MessageEvent<WebAssembly.Module | import("./protocol.js").Request>} event */
 onmessage = async ({ data }) => {
-  if (data instanceof WebAssembly.Module) {
+  if (!("id" in data)) {
     const go = new Go();
     go.env = { GOGC: "200" }; // collecting takes the only thread there is
     started = WebAssembly.instantiate(data, go.importObject).then((instance) => void go.run(instance));
