@@ -10,6 +10,9 @@
 //	link.js     a scenario in an address
 //	engine.js   workers; worker.js is the other end
 //	texts.js    all words of the page, in English and Chinese
+//	served.js   says so if the server gives scripts the wrong type
+//
+// The types are in JSDoc and in protocol.d.ts, and .ci/web checks them.
 //
 // Nothing is ever parsed as HTML: dom.js makes elements and sets their text. The page's
 // Content-Security-Policy demands that, and forbids other hosts.

@@ -10,11 +10,14 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	protocol "github.com/chromedp/cdproto/cdp"
@@ -371,4 +374,33 @@ func prefer(scheme string) chromedp.Action[chromedp.Void] {
 		_, err := protocol.Call(ctx, target, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: features})
 		return err
 	})
+}
+
+func TestWrongContentTypeIsNamed(t *testing.T) {
+	dir := t.TempDir()
+	if said, err := exec.Command(program(t), "lab", "-o", dir).CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, said)
+	}
+	var corrected atomic.Bool
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if strings.HasSuffix(r.URL.Path, ".js") && !corrected.Load() {
+			w.Header().Set("Content-Type", "text/plain")
+		}
+		http.FileServer(http.Dir(dir)).ServeHTTP(w, r)
+	}))
+	t.Cleanup(server.Close)
+	b := newBrowser(t, server.URL)
+	b.do(chromedp.Navigate(server.URL))
+	b.waitFor("body", "with the wrong Content-Type")
+
+	// The browser's cache still has the wrong type, so the page loads twice.
+	corrected.Store(true)
+	b.do(chromedp.Navigate("about:blank"), chromedp.Navigate(server.URL))
+	b.until("a request for lab.json", func() bool {
+		b.mutex.Lock()
+		defer b.mutex.Unlock()
+		b.faults = slices.DeleteFunc(b.faults, func(fault string) bool { return strings.Contains(fault, `MIME type of "text/plain"`) })
+		return slices.Contains(b.requests, server.URL+"/lab.json")
+	})
+	b.wait(`$(".machine") && $("#mislabelled").hidden`)
 }
