@@ -2,6 +2,7 @@ package workloads
 
 import (
 	"fmt"
+	"slices"
 	"sort"
 	"time"
 
@@ -34,6 +35,16 @@ func (c *Curve) at(t sim.Time) (share float64, until sim.Time) {
 
 // Highest returns the highest share from one instant to just before another.
 func (c *Curve) Highest(from, to sim.Time) (highest float64) {
+	if from.Add(c.Period) <= to && from < to { // a long table is not searched for each level
+		end := c.Period
+		for _, l := range slices.Backward(c.Levels) {
+			if l.At < end && l.Share > highest {
+				highest = l.Share
+			}
+			end = l.At
+		}
+		return highest
+	}
 	for t := from; t < min(to, from.Add(c.Period)); {
 		var share float64
 		share, t = c.at(t)

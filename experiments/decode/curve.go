@@ -2,9 +2,7 @@ package decode
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -14,16 +12,14 @@ import (
 	"nines/experiments/internal/curve"
 	"nines/experiments/param"
 	"nines/sim"
-	"nines/sim/dist"
 )
 
 // varying is a rate that follows a curve, as it is written.
 type varying struct {
-	peak, trough, peakAt, rates, where, start *document.Node
+	peak, trough, peakAt, rates, where, start, counter *document.Node
 
-	file              dist.Table
-	times             string
-	per, step, period time.Duration
+	file        curve.Source // its Step is also that of rates
+	per, period time.Duration
 }
 
 // Params returns the keys of a map under open.
@@ -34,13 +30,14 @@ func (v *varying) Params() []param.Param {
 		{Name: "trough", Value: param.Node(&v.trough, "rate, or share of the peak"), Doc: "the lowest rate of a day that rises and falls as a wave; it comes twelve hours after the peak"},
 		{Name: "peak-at", Value: param.Node(&v.peakAt, "time of day"), Doc: "with trough: when the peak is; default: 12:00"},
 		{Name: "rates", Value: param.Node(&v.rates, "list of rates"), Doc: "rates from midnight on that last equally long, such as 24 for the hours of a day"},
-		{Name: "file", Value: param.Text(&v.file.File), Doc: "a table of up to 1 MiB with one rate in each row, in the folder of the scenario; it is read as those of empirical are, and stored with the results"},
+		{Name: "file", Value: param.Text(&v.file.File), Doc: "a table with one rate in each row, in the folder of the scenario; it is read as those of empirical are, and stored with the results; of more than 1 MiB, at most 100,000 steps are kept"},
 		{Name: "column", Value: param.Text(&v.file.Column), Doc: `with file: the column of the rates, by its heading or as "column 2"; not needed if there is only one`},
-		{Name: "per", Value: param.Duration(&v.per, 1), Doc: "with file: the time that its numbers count requests in: 1s for requests a second, 1h for requests an hour; not needed with peak"},
-		{Name: "time", Value: param.Text(&v.times), Doc: "with file: the column that says when each rate begins, as 2025-03-31 14:00, 14:00, 90s or a Unix time; default: the rows last equally long"},
+		{Name: "per", Value: param.Duration(&v.per, 1), Doc: "with file: the time that its numbers count requests in: 1s for requests a second, 1h for requests an hour; not needed with peak, or if the file says it, as in 80 req/s"},
+		{Name: "counter", Value: param.Node(&v.counter, "true or false"), Doc: "with file: its numbers are a running total, whose increase is the rate; default: if they rise and have a name such as requests_total, with a warning"},
+		{Name: "time", Value: param.Text(&v.file.Time), Doc: "with file: the column that says when each rate begins, as 2025-03-31 14:00, 14:00, 90s or a Unix time; default: the rows last equally long"},
 		{Name: "where", Value: param.Node(&v.where, "map"), Doc: "with file: only the rows that have these values in these columns: {service: web}"},
 		{Name: "decimal", Value: param.Text(&v.file.Decimal), Doc: `with file: the decimal mark, "." or ",", if no value shows it`},
-		{Name: "step", Value: param.Duration(&v.step, 1, param.Day*366), Doc: "how long each rate lasts, or what 1 means in a column of times; default: the rates share a day"},
+		{Name: "step", Value: param.Duration(&v.file.Step, 1, param.Day*366), Doc: "how long each rate lasts, or what 1 means in a column of times; default: the rates share a day"},
 		{Name: "period", Value: param.Duration(&v.period, time.Millisecond, century), Doc: "how long the whole curve takes in the run, before it repeats; 10min compresses a day, and leaves the rates as they are; default: its real length"},
 		{Name: "start", Value: param.Node(&v.start, "time of day"), Doc: "where in the curve the run begins, as 18:00 or 18h; default: at midnight, or at the first row of a file"},
 	}
@@ -50,7 +47,7 @@ func (v *varying) Params() []param.Param {
 var sourceKeys = map[string][]string{
 	"trough": {"trough", "peak-at"},
 	"rates":  {"rates", "step"},
-	"file":   {"file", "column", "per", "time", "where", "decimal", "step"},
+	"file":   {"file", "column", "per", "counter", "time", "where", "decimal", "step"},
 }
 
 // curve reads a rate that rises and falls.
@@ -91,7 +88,15 @@ func (g *loading) curve(n *document.Node) {
 			g.Errorf(v.start, "the curve does not reach this time: it begins at %s and lasts %s", sim.FormatDuration(t.Origin), sim.FormatDuration(t.Length))
 		}
 	}
-	g.load.Open.Curve = t.Curve(offset, cmp.Or(v.period, t.Length))
+	if source != "file" {
+		g.load.Open.Curve = t.Curve(offset, cmp.Or(v.period, t.Length))
+		return
+	}
+	key := fmt.Sprint(v.file, v.per, offset, v.period)
+	if g.recorded.curves[key] == nil { // it may take megabytes, so the points of a study share it
+		g.recorded.curves[key] = t.Curve(offset, cmp.Or(v.period, t.Length))
+	}
+	g.load.Open.Curve = g.recorded.curves[key]
 }
 
 // rates reads the table that stands at a node.
@@ -105,31 +110,13 @@ func (g *loading) rates(v *varying, source string, n *document.Node) curve.Table
 			rates = append(rates, g.Rate(item))
 		}
 	case "file":
-		rows := g.rows(v, n)
-		if v.times != "" && rows != nil {
-			t, remark, err := curve.Timed(rows, v.times, v.step)
-			if err != nil {
-				g.Errorf(n, "%s:%v", v.file.File, err)
-			} else if remark != "" {
-				g.recorded.remark(v.file.File + ": " + remark)
-			}
-			return t
-		}
-		for _, r := range rows {
-			rates = append(rates, r.Value)
-		}
-		if rows == nil {
-			return curve.Table{}
-		}
-		if v.step == 0 && len(rows) != 24 {
-			g.recorded.remark(fmt.Sprintf("%s: its %d rates are taken to share one day; set step or time if they do not", v.file.File, len(rows)))
-		}
+		return g.fromFile(v, n)
 	}
-	if len(rates) == 0 || float64(v.step)*float64(len(rates)) > 1<<62 {
+	if len(rates) == 0 || float64(v.file.Step)*float64(len(rates)) > 1<<62 {
 		g.Errorf(n, "a curve needs at least one rate, and must end within 100 years")
 		return curve.Table{}
 	}
-	return curve.Even(rates, cmp.Or(v.step, param.Day/time.Duration(len(rates))))
+	return curve.Even(rates, cmp.Or(v.file.Step, param.Day/time.Duration(len(rates))))
 }
 
 // day reads the wave of a day.
@@ -159,66 +146,6 @@ func (d *decoder) timeOfDay(n *document.Node) time.Duration {
 	})
 }
 
-// rows reads the rates a second of a file. It returns nil if that is wrong.
-func (g *loading) rows(v *varying, n *document.Node) []dist.Row {
-	for _, e := range g.Entries(v.where) {
-		filter := dist.Filter{Column: e.Key.Text}
-		for _, value := range g.oneOrMore(e.Value) {
-			filter.Values = append(filter.Values, g.String(value))
-		}
-		v.file.Where = append(v.file.Where, filter)
-	}
-	rows, err := g.recorded.rows(v.file, v.times)
-	switch i := slices.IndexFunc(rows, func(r dist.Row) bool { return r.Value < 0 }); {
-	case err != nil:
-		g.Errorf(n, "%s", asKeys(err.Error()))
-	case i >= 0:
-		g.Errorf(n, "%s:%d: the rate %g is negative", v.file.File, rows[i].Line, rows[i].Value)
-	case v.per == 0 && v.peak == nil:
-		g.Report(n, "the numbers of the file have no unit", "add per: 1s if they are requests a second, or per: 1min, or scale them with peak: 300/s")
-	default:
-		rows = slices.Clone(rows)
-		for i := range rows {
-			rows[i].Value /= cmp.Or(v.per, time.Second).Seconds()
-		}
-		return rows
-	}
-	return nil
-}
-
-// rows reads the values of a file in order, once for all points of a study.
-func (s *recorded) rows(t dist.Table, label string) ([]dist.Row, error) {
-	key := t.String() + label
-	if rows := s.series[key]; rows != nil {
-		return rows, nil
-	}
-	if size, err := s.size(t.File); err == nil && size > wholeMax && s.texts[t.File] == "" {
-		return nil, errors.New(t.File + " is larger than 1 MiB, too large to be stored with the results: keep only the columns that are needed, or make the steps longer")
-	}
-	file, err := s.Open(t.File)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	rows, remarks, err := t.Rows(file, label)
-	for _, remark := range remarks {
-		s.remark(asKeys(remark))
-	}
-	s.series[key] = rows
-	return rows, err
-}
-
-var (
-	whereCall   = regexp.MustCompile(`where\(("[^"]*"), ([^)]*)\)`)
-	decimalCall = regexp.MustCompile(`decimal\(("[.,]")\)`)
-)
-
-// asKeys words advice about the parameters of empirical as advice about the keys of a curve.
-func asKeys(text string) string {
-	text = decimalCall.ReplaceAllString(whereCall.ReplaceAllString(text, "where: {$1: $2}"), "decimal: $1")
-	return strings.NewReplacer(" as a last parameter", "", "a last parameter such as ", "").Replace(text)
-}
-
 // missedPeak warns of a run that sees only a quiet part of a curve, unless its author has chosen that.
 func missedPeak(s *experiments.Scenario, l *experiments.Load) string {
 	if l.Open == nil || l.Open.Curve == nil || l.Check() != nil {
@@ -226,7 +153,7 @@ func missedPeak(s *experiments.Scenario, l *experiments.Load) string {
 	}
 	from := max(l.From, s.Window.From)
 	written := new(document.Reader).Inherit(s.Resolved.Get("load"), "like").Get(l.Name)
-	highest := l.Open.Curve.Highest(from, l.To)
+	highest := l.Open.Curve.Highest(from, l.To) / l.Open.Curve.Highest(0, sim.Never)
 	if highest > 0.9 || at(written, "open.start") != nil {
 		return ""
 	}

@@ -3,6 +3,8 @@ package decode_test
 import (
 	"fmt"
 	"math"
+	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -68,6 +70,74 @@ func TestDoubtfulCurvesAreNamed(t *testing.T) {
 		}
 		if !strings.Contains(said, want) {
 			t.Errorf("%s: want %q, got %s", open, want, said)
+		}
+	}
+}
+
+// The rows are a second apart, so five of them repeat twice in the run.
+func TestUnitsOfRatesAndCounters(t *testing.T) {
+	for _, c := range []struct {
+		heading, cells, keys string
+		mean                 float64
+		warning              string
+	}{
+		{"web", "80 req/s|1.25K req/s|0|70/s|6000 req/m", "", 300, ""},
+		{"web", "1.20 K|1.2万|0.001 Mil|700次|100", "per: 1min", 50, ""},
+		{"web", "5 QPS|5次/秒|300 opm|5 ops/s|5 per second", "per: 1min", 5, "per: 1m is not used"},
+		{"web", "5 keys/s|5 Msg/s|0.005 kHz|0.005kreq/s|0.005k/s", "", 5, ""},
+		{"requests (per minute)", "120|240", "per: 1s", 3, "per: 1s is not used"},
+		{"每5分钟请求数", "600|1200", "", 3, ""},
+		{"RequestsPerHour", "7200|14400", "", 3, ""},
+		{"web_rpm", "120|240", "per: 60s", 3, ""},
+		{"GET /api/d", "2|4", "per: 1s", 3, ""},
+		{"请求数（万）", "2|4", "per: 1s", 3, "may mean thousands"},
+		{"sum(rate(http_requests_total[5m]))", "1|2|3|4|5", "", 3, ""},
+		{"http_requests_total", "1000|1010|1030|10|20|70", "", 20, "their increase is the rate"},
+		{"n", "1000|1010|1030|10|20|70", "counter: true", 20, ""},
+		{"n", "1000|1010|1020|700|710|720", "counter: true", 10, "too high for a new start"},
+		{"n", "10|20|30|40|50", "per: 1s", 30, "may be a running total"},
+		{"n_total", "10|20|30|40|50", "per: 1s, counter: false", 30, ""},
+		{"web", "5 MB/s|6 MB/s", "per: 1s", 0, "is not a rate"},
+	} {
+		table := "t," + c.heading
+		for i, cell := range strings.Split(c.cells, "|") {
+			table += fmt.Sprintf("\n%ds,%s", i, cell)
+		}
+		f, err := besideTable(table, "", fmt.Sprintf("load.a.open={file: d.csv, time: t, column: %q, %s}", c.heading, c.keys))
+		mean, told := 0.0, fmt.Sprint(err)
+		if err == nil {
+			mean, told = f.Variants[0].Loads[0].Expected()/10, strings.Join(f.DataWarnings, "\n")
+		}
+		if math.Abs(mean-c.mean) > 1e-6 || !strings.Contains(told, c.warning) || (told == "") != (c.warning == "") {
+			t.Errorf("%s %s: %v a second with <%s>, want %v with <%s>", c.heading, c.cells, mean, told, c.mean, c.warning)
+		}
+	}
+}
+
+func TestLargeCurvesAreKeptAsSummaries(t *testing.T) {
+	for _, c := range []struct {
+		pairs, levels, warnings int
+	}{{500, 1000, 0}, {60_000, 60_000, 1}} {
+		note := strings.Repeat("x", 600_000/c.pairs)
+		table := "n,note\n" + strings.Repeat("10,"+note+"\n30,"+note+"\n", c.pairs)
+		f, err := besideTable(table, "study: {axes: {load.a.open.peak: [60/s, 90/s]}}", "load.a.open={file: d.csv, column: n, step: 1s, peak: 60/s}")
+		if err != nil {
+			t.Fatal(err)
+		}
+		text := document.Print(f.Tree)
+		kept, err := decode.File("s.yaml", text, nil, systems.Builtin())
+		if err != nil {
+			t.Fatal(err)
+		}
+		load := f.Points[0].Scenario.Loads[0]
+		if len(load.Open.Curve.Levels) != c.levels || math.Abs(load.Expected()-400) > 1e-6 || len(f.Warnings) != c.warnings || len(text) > len(table)/4 {
+			t.Errorf("%d levels in %d bytes offer %v, with %q", len(load.Open.Curve.Levels), len(text), load.Expected(), f.Warnings)
+		}
+		if !reflect.DeepEqual(load.Open, kept.Points[0].Scenario.Loads[0].Open) || !slices.Equal(f.Warnings, kept.Warnings) {
+			t.Errorf("the stored scenario has another curve, or warns %q", kept.Warnings)
+		}
+		if load.Open.Curve != f.Points[1].Scenario.Loads[0].Open.Curve {
+			t.Error("each point has its own copy of the curve")
 		}
 	}
 }

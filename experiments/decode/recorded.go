@@ -11,8 +11,10 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/curve"
 	"nines/sim/dist"
 	"nines/sim/words"
+	"nines/workloads"
 )
 
 // Recorded values come from files beside the scenario: a latency may be
@@ -28,7 +30,7 @@ import (
 //	    0.9
 //
 // A large file is read as a stream. Its summary is kept instead, under the text of
-// the distribution.
+// the distribution or of the curve.
 
 // wholeMax is the size in bytes up to which a file is kept as it is.
 const wholeMax = 1 << 20
@@ -36,16 +38,17 @@ const wholeMax = 1 << 20
 // recorded are the files that a scenario's distributions may name: a file system
 // for dist.Parser.
 type recorded struct {
-	outside  fs.FS             // the folder of the scenario, or nil
-	texts    map[string]string // by name: those in the scenario, and those that were read
-	read     []string          // from outside, in order
-	parsed   map[string]dist.Distribution
-	series   map[string][]dist.Row // of curves
-	wrong    map[string]bool       // what is wrong with files
-	failed   map[string]error      // summaries, which are too slow to try again
-	lenient  bool                  // see isKept
-	remarks  []string              // what else there is to say of them
-	warnings []string              // those remarks that doubt what a file means
+	outside    fs.FS             // the folder of the scenario, or nil
+	texts      map[string]string // by name: those in the scenario, and those that were read
+	read       []string          // from outside, in order
+	parsed     map[string]dist.Distribution
+	recordings map[string]curve.Recording
+	curves     map[string]*workloads.Curve
+	wrong      map[string]bool  // what is wrong with files
+	failed     map[string]error // summaries, which are too slow to try again
+	lenient    bool             // see isKept
+	remarks    []string         // what else there is to say of them
+	warnings   []string         // those remarks that doubt what a file means
 }
 
 func (s *recorded) remark(text string) { s.remarks = words.Once(s.remarks, text) }
@@ -180,7 +183,8 @@ func (s *recorded) once(all []*document.Error) []*document.Error {
 }
 
 func newRecorded(outside fs.FS) *recorded {
-	return &recorded{outside: outside, texts: make(map[string]string), parsed: make(map[string]dist.Distribution), series: make(map[string][]dist.Row), failed: make(map[string]error), wrong: make(map[string]bool)}
+	return &recorded{outside: outside, texts: make(map[string]string), parsed: make(map[string]dist.Distribution),
+		recordings: make(map[string]curve.Recording), curves: make(map[string]*workloads.Curve), failed: make(map[string]error), wrong: make(map[string]bool)}
 }
 
 // use lets distributions name the files of s.

@@ -9,12 +9,14 @@ import (
 	"strings"
 
 	"nines/sim"
+	"nines/sim/internal/table"
 	"nines/sim/words"
 )
 
 const valuesMax = 1 << 20 // of a file that is not summarized
 
 const aboutFiles = `To use only some rows, add where("column", "value") as a last parameter. A row must have one of the values of each where, as in where("status", 200, 204). ` +
+	`A column such as count says how often each row counts; weights("column") names it, and with weights(none) each counts once. ` +
 	"Cells may be separated by commas, semicolons, tabs or |, in UTF-8, UTF-16, GBK or Windows-1252. Titles, comments (#), and totals below the table are left out, with a remark. " +
 	`Numbers may have a unit, a decimal comma and thousands marks. If no value shows what 1,234 means, add decimal(".") or decimal(","). ` +
 	"Files may have any size. The stored scenario keeps a file of up to 1 MiB. Of a larger one it keeps a histogram of at most 4,096 values, with the same mean and the rare values."
@@ -22,12 +24,15 @@ const aboutFiles = `To use only some rows, add where("column", "value") as a las
 var empiricalDescription = Description{
 	Name: "empirical",
 	Parameters: []Parameter{
-		{Name: `"file.csv"`, Kind: Text, Meaning: "a file with one value in each row"},
+		{Name: `"file.csv"`, Kind: Text, Meaning: "a table with one value in each row, a histogram, or the log of Gatling"},
 		{Name: `"column"`, Kind: Text, Meaning: `which column, by its heading or as "column 3"; not needed where there is only one`},
 		{Name: "unit", Kind: Unit, Meaning: "of numbers that have none, such as ms; not needed if the heading names it, as in rtt (ms)"},
 	},
-	Sentence: "Recorded values from a file. All rows are equally likely, and there are no values in between. Rows without a value are left out, such as those of lost pings. So are negative times, except as offsets of clocks. " + aboutFiles,
-	Example:  `empirical("latency.csv", "rtt", ms)`,
+	Sentence: "Recorded values from a file. Samples are equally likely, and there are no values in between. " +
+		"Histograms and tables of percentiles are read by their weights, and spread between their bounds: those of HdrHistogram, wrk2, vegeta and Prometheus need no column. " +
+		`cumulative("column") names a column of percentiles or cumulative counts. ` +
+		"Rows without a value are left out, such as those of lost pings. So are negative times, except as offsets of clocks. " + aboutFiles,
+	Example: `empirical("latency.csv", "rtt", ms)`,
 }
 
 // Table names the values of a CSV file.
@@ -41,7 +46,9 @@ type Table struct {
 	// Decimal is the decimal mark, "." or ","; "" if the values show it.
 	Decimal string
 
-	reading reading
+	weighting table.Weighting
+	weights   string // their column
+	reading   reading
 }
 
 // Filter selects the rows that have one of some values in a column.
@@ -70,6 +77,14 @@ func (t Table) String() string {
 			text += ", " + strconv.Quote(value)
 		}
 		all = append(all, text+")")
+	}
+	switch t.weighting {
+	case table.Unweighted:
+		all = append(all, "weights(none)")
+	case table.Counts:
+		all = append(all, "weights("+strconv.Quote(t.weights)+")")
+	case table.Cumulative:
+		all = append(all, "cumulative("+strconv.Quote(t.weights)+")")
 	}
 	if t.Decimal != "" {
 		all = append(all, "decimal("+strconv.Quote(t.Decimal)+")")
@@ -134,7 +149,8 @@ func (r rows) remarks() (told []string) {
 // ReadCSV reads the values of an empirical distribution, at most 2^20: for more,
 // see Summarize. Each is as likely as any other, and nothing is interpolated, so that
 // two modes stay two modes and the mean is the recorded one. If the table names a
-// column of what has failed, the values are lifetimes.
+// column of what has failed, the values are lifetimes. A histogram or a table of
+// percentiles is read by its weights.
 //
 // Each value is a duration with a unit (1.5ms), or a bare number whose unit
 // the table or the heading declares as in "rtt (ms)", or else all are plain

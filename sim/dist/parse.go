@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"nines/sim"
+	"nines/sim/internal/table"
 	"nines/sim/words"
 )
 
@@ -126,6 +127,10 @@ func named(n *node) (t Table, err error) {
 			t.Where = append(t.Where, f)
 		case argument.text == "decimal" && argument.weight == nil && len(argument.arguments) == 1 && t.Decimal == "":
 			t.Decimal = argument.arguments[0].text
+		case (argument.text == "weights" || argument.text == "cumulative" && n.text == empiricalDescription.Name) && argument.weight == nil && len(argument.arguments) == 1 && t.weighting == table.Detected:
+			if err := t.readWeights(&argument); err != nil {
+				return t, err
+			}
 		case argument.weight != nil || isUnit && (t.Unit != "" || t.File == ""):
 			return t, wrong(argument.offset)
 		case isUnit:
@@ -140,6 +145,21 @@ func named(n *node) (t Table, err error) {
 		return t, wrong(n.offset)
 	}
 	return t, nil
+}
+
+// readWeights reads weights("column"), cumulative("column") or weights(none).
+func (t *Table) readWeights(n *node) error {
+	switch column := n.arguments[0]; {
+	case column.kind != textNode && column.text == "none" && n.text == "weights":
+		t.weighting = table.Unweighted
+	case column.kind != textNode || column.text == "":
+		return faultf(n.offset, `write a column in quotes, as in %s("count"), or weights(none)`, n.text)
+	case n.text == "weights":
+		t.weighting, t.weights = table.Counts, column.text
+	default:
+		t.weighting, t.weights = table.Cumulative, column.text
+	}
+	return nil
 }
 
 // readFilter reads where("column", "value", ...).

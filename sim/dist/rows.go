@@ -1,11 +1,16 @@
 package dist
 
 import (
+	"cmp"
 	"fmt"
 	"io"
+	"strings"
+	"time"
 
 	"nines/sim/internal/table"
 )
+
+const seriesRowsMax = 1 << 22
 
 // Row is a plain number of a table, with the text of another cell in its row.
 type Row struct {
@@ -14,35 +19,63 @@ type Row struct {
 	Line  int64
 }
 
-// Rows reads the plain numbers of a table whose order matters, such as rates over time. label
-// names a column that tells the rows apart. A row without a value is left out with a remark, or
-// is an error if label is "", because the later rows would then move up.
+// Series is the numbers of a table whose order matters, such as rates over time.
+type Series struct {
+	Rows     []Row
+	Per      time.Duration // that they count in, if the cells or their heading say so; else 0
+	Remarks  []string
+	Warnings []string // those Remarks that doubt what the file means
+}
+
+// Rows returns the rows and the remarks of a Series. If label is "", the rows have none.
 func (t Table) Rows(r io.Reader, label string) (rows []Row, remarks []string, err error) {
+	s, err := t.Series(r, label)
+	for i := 0; label == "" && i < len(s.Rows); i++ {
+		s.Rows[i].Label = ""
+	}
+	return s.Rows, s.Remarks, err
+}
+
+// Series reads numbers such as 80, 1.2K or 80 req/s in order. label names a column that tells
+// the rows apart; by default they get their first cell. A row without a value is left out with a
+// warning, or is an error if label is "", because the later rows would then move up.
+func (t Table) Series(r io.Reader, label string) (s Series, err error) {
 	q := table.Query{File: t.File, Column: t.Column, Label: label, Decimal: t.Decimal, Series: true}
 	for _, f := range t.Where {
 		q.Where = append(q.Where, table.Filter(f))
 	}
+	per := 0.0
 	result, err := table.Read(r, q, func(v table.Value) error {
-		if len(rows) == valuesMax {
-			return fmt.Errorf("more than %d values", valuesMax)
+		if len(s.Rows) == seriesRowsMax {
+			return fmt.Errorf("more than %d values: export longer steps", seriesRowsMax)
 		}
-		rows = append(rows, Row{v.Number, v.Label, int64(v.Line)})
+		if per = cmp.Or(per, v.Per); v.Per != 0 && v.Per != per {
+			v.Number = v.Number * per / v.Per
+		}
+		s.Rows = append(s.Rows, Row{v.Number, strings.Clone(v.Label), int64(v.Line)}) // or the whole row stays in memory
 		return nil
 	})
+	warn := func(text string) {
+		result.Remarks, result.Warnings = append(result.Remarks, text), append(result.Warnings, text)
+	}
 	switch {
 	case err != nil:
-		return nil, nil, err
+		return Series{}, err
 	case result.Durations:
-		return nil, nil, fmt.Errorf("%s: the values are lengths of time, not plain numbers: name another column", t.File)
+		return Series{}, fmt.Errorf("%s: the values are lengths of time, not plain numbers: name another column", t.File)
 	case result.FirstLost != "" && label == "":
-		return nil, nil, fmt.Errorf("%s: a row has no value (%s): fill it in, or name the column of times", t.File, result.FirstLost)
+		return Series{}, fmt.Errorf("%s: a row has no value (%s): fill it in, or name the column of times", t.File, result.FirstLost)
 	case result.FirstLost != "":
-		result.Remarks = append(result.Remarks, "rows without a value are left out"+firstOf(result.FirstLost))
+		warn("rows without a value are left out" + firstOf(result.FirstLost) + "; write 0 where nothing happened")
 	case result.Lost > 0 && label == "":
-		result.Remarks = append(result.Remarks, "empty lines are left out; write 0 where nothing happened")
+		warn("empty lines are left out; write 0 where nothing happened")
 	}
 	for _, remark := range result.Remarks {
-		remarks = append(remarks, t.File+": "+remark)
+		s.Remarks = append(s.Remarks, t.File+": "+remark)
 	}
-	return rows, remarks, nil
+	for _, warning := range result.Warnings {
+		s.Warnings = append(s.Warnings, t.File+": "+warning)
+	}
+	s.Per = time.Duration(Saturate(per))
+	return s, nil
 }

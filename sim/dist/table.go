@@ -25,18 +25,23 @@ func (t *sample) read(r io.Reader, take func(bin) error) error {
 	q := table.Query{
 		File: t.File, Column: t.Column, Unit: t.Unit, Failed: t.Failed,
 		Decimal: t.Decimal, Timed: t.reading.timed || t.Failed != "", Lenient: t.reading.lenient,
+		Weighting: t.weighting, Weights: t.weights,
 	}
 	for _, f := range t.Where {
 		q.Where = append(q.Where, table.Filter(f))
 	}
+	total := int64(0)
 	result, err := table.Read(r, q, func(v table.Value) error {
-		b := bin{value: v.Number, rows: 1}
-		if v.Failed {
-			b.failed = 1
+		b := bin{value: v.Number, rows: v.Weight}
+		if total += v.Weight; v.Failed {
+			b.failed = v.Weight
 		}
 		return take(b)
 	})
 	t.rows = rows{all: result.Values + result.Lost, left: result.Lost, filtered: result.Filtered, firstLeft: result.FirstLost, notes: result.Remarks, doubts: result.Warnings}
+	if result.Weighted { // from here on, it stands for a table in which the rows are repeated
+		t.rows = rows{all: total, notes: t.remarks(), doubts: t.doubts}
+	}
 	if t.dimension, t.firstNegative = Number, result.FirstNegative; result.Durations {
 		t.dimension = Time
 	}

@@ -16,6 +16,8 @@ type Table struct {
 	Times  []time.Duration // at which each begins; the first is 0
 	Length time.Duration
 	Origin time.Duration // the time of day at which the table begins
+
+	peak float64 // before steps were joined, or 0
 }
 
 // Even returns a table whose rates last equally long.
@@ -43,7 +45,19 @@ func Day(peak, trough float64, peakAt time.Duration) Table {
 }
 
 // Peak returns the highest rate.
-func (t Table) Peak() float64 { return slices.Max(t.Rates) }
+func (t Table) Peak() float64 { return max(t.peak, slices.Max(t.Rates)) }
+
+// Divided returns the table with all rates divided by a number.
+func (t Table) Divided(by float64) Table {
+	if by == 1 {
+		return t
+	}
+	t.Rates, t.peak = slices.Clone(t.Rates), t.peak/by
+	for i := range t.Rates {
+		t.Rates[i] /= by
+	}
+	return t
+}
 
 // Offset returns how long after its beginning the table reaches a time of day, or a time
 // after its first midnight. ok is false if it ends before.

@@ -5,4 +5,5 @@
 //	or a recording       real time   begun at some time of day
 //
 // A rate holds from its time to the next one, and the table repeats for ever.
+// A Source makes a Recording of the rows of a file. Of a large file only its Summary is stored.
 package curve

@@ -9,9 +9,15 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"nines/sim"
 	"nines/sim/dist"
+)
+
+const (
+	century = 36500 * day
+	unixMax = 2e9 * time.Second // in 2033; the digits of a date look like a later Unix time
 )
 
 // stamp is the time of a row.
@@ -24,43 +30,60 @@ type stamp struct {
 // form is one way to write times.
 type form struct {
 	read  func(text string) (at, clock time.Duration, ok bool)
-	wraps bool // it tells no day
+	cycle time.Duration // a day if it tells no day, a year if it tells no year, or else 0
 }
 
 // Timed returns the table of rows whose labels are times: dates, times of day, Unix times, lengths
 // of time, or numbers of a unit. heading is the name of their column; it may tell the unit, if
 // that is 0. The last rate lasts as long as the one before it. Errors begin with a line number.
-func Timed(rows []dist.Row, heading string, unit time.Duration) (t Table, remark string, err error) {
+// A warning may be empty.
+func Timed(rows []dist.Row, heading string, unit time.Duration) (t Table, warnings []string, err error) {
 	if len(rows) < 2 {
-		return t, "", fmt.Errorf("%d: a curve needs two rows at least", rows[0].Line)
+		return t, nil, fmt.Errorf("%d: a curve needs two rows at least", rows[0].Line)
+	}
+	rows = slices.Clone(rows)
+	for i := range rows {
+		rows[i].Label = plain(rows[i].Label)
 	}
 	var found []Table
-	furthest := 0
-	for _, f := range forms(cmp.Or(unit, unitIn(heading))) {
+	furthest, yearless := 0, false
+	for _, f := range forms(rows, cmp.Or(unit, unitIn(heading))) {
 		stamps := f.all(rows)
 		if furthest = max(furthest, len(stamps)); len(stamps) < len(rows) {
 			continue
 		}
 		if t, err = f.table(stamps); err != nil {
-			return t, "", err
+			return t, nil, err
 		}
-		found = append(found, t)
+		if number.MatchString(rows[0].Label) && stamps[0].at > unixMax {
+			warnings = append(warnings, fmt.Sprintf("%.40q is read as a time in the year %d; if it is another date, write it as 2025-03-31 14:00", stamps[0].Label, time.Unix(0, int64(stamps[0].at)).UTC().Year()))
+		}
+		if f.cycle == day && len(rows) == 2 && t.Times[1] > day/2 {
+			warnings = append(warnings, "two times of day do not show which comes first; add the dates")
+		}
+		found, yearless = append(found, t), f.cycle > day
+	}
+	if yearless && len(found) > 1 { // the wrong order makes months of days
+		if found[1].Length < found[0].Length {
+			found[0], warnings = found[1], append(warnings, fmt.Sprintf("in %.40q the day is taken to come first; write dates as 2025-03-31", rows[0].Label))
+		}
+		found = found[:1]
 	}
 	switch r := rows[min(furthest, len(rows)-1)]; {
-	case found == nil && furthest == 0 && number.MatchString(plain(r.Label)):
-		return t, "", fmt.Errorf("%d: the time %.40q has no unit: say what 1 means, as in step: 1h, or step: 1d for the dates of a spreadsheet", r.Line, r.Label)
+	case found == nil && furthest == 0 && number.MatchString(r.Label):
+		return t, nil, fmt.Errorf("%d: the time %.40q has no unit: say what 1 means, as in step: 1h, or step: 1d for the dates of a spreadsheet", r.Line, r.Label)
 	case found == nil:
-		return t, "", fmt.Errorf("%d: %.40q is not a time, or not written as those above it: write 2025-03-31 14:00, 14:00 or 90s", r.Line, r.Label)
+		return t, nil, fmt.Errorf("%d: %.40q is not a time, or not written as those above it: write 2025-03-31 14:00, 14:00 or 90s", r.Line, r.Label)
 	case len(found) > 1 && !(slices.Equal(found[0].Times, found[1].Times) && slices.Equal(found[0].Rates, found[1].Rates)):
-		return t, "", fmt.Errorf("%d: in %.40q the day or the month may come first: write dates as 2025-03-31", r.Line, r.Label)
+		return t, nil, fmt.Errorf("%d: in %.40q the day or the month may come first: write dates as 2025-03-31", r.Line, r.Label)
 	}
-	return found[0], found[0].gap(), nil
+	return found[0], append(warnings, found[0].gap()), nil
 }
 
 // all reads the times of the rows, up to the first that has another form.
 func (f form) all(rows []dist.Row) (stamps []stamp) {
 	for _, r := range rows {
-		at, clock, ok := f.read(plain(r.Label))
+		at, clock, ok := f.read(r.Label)
 		if !ok {
 			break
 		}
@@ -71,8 +94,8 @@ func (f form) all(rows []dist.Row) (stamps []stamp) {
 
 // table puts rows in order.
 func (f form) table(stamps []stamp) (t Table, err error) {
-	if f.wraps {
-		unwrap(stamps)
+	if f.cycle > 0 {
+		unwrap(stamps, f.cycle)
 	}
 	slices.SortStableFunc(stamps, func(a, b stamp) int { return cmp.Compare(a.at, b.at) })
 	last, even := time.Duration(0), true
@@ -80,37 +103,54 @@ func (f form) table(stamps []stamp) (t Table, err error) {
 		if i > 0 {
 			step := s.at - stamps[i-1].at
 			if step == 0 {
-				return t, fmt.Errorf("%d: line %d has the time %.40q too: keep one rate for each time, or choose rows with where", s.Line, stamps[i-1].Line, s.Label)
+				return t, fmt.Errorf("%d: line %d has the time %.40q too: keep one rate for each time, or choose rows with where; if the clocks were put back, export in UTC", s.Line, stamps[i-1].Line, s.Label)
 			}
 			last, even = step, even && (i == 1 || step == last)
 		}
 		t.Times, t.Rates = append(t.Times, s.at-stamps[0].at), append(t.Rates, s.Value)
 	}
 	span := t.Times[len(t.Times)-1]
-	if span < 0 || span > 100*365*day {
+	if span < 0 || span > century {
 		return t, fmt.Errorf("%d: the times span more than 100 years", stamps[len(stamps)-1].Line)
 	}
 	t.Origin, t.Length = stamps[0].clock, span+last
-	if f.wraps && !even && span >= day/2 && span < day { // such as night, morning, noon and evening
+	if f.cycle == day && !even && span >= day/2 && span < day { // such as night, morning, noon and evening
 		t.Length = day
 	}
 	return t, nil
 }
 
-// unwrap lets times of day pass midnight, if they go forward otherwise.
-func unwrap(stamps []stamp) {
-	back := 0
-	for i := range stamps[1:] {
-		if step := stamps[i+1].at - stamps[i].at; step < 0 {
-			if back++; step > -day/2 {
-				return // the rows are in another order
+// unwrap lets times pass midnight or the new year, if they go in one direction otherwise.
+func unwrap(stamps []stamp, cycle time.Duration) {
+	var steps []time.Duration
+	for i, s := range stamps[1:] {
+		steps = append(steps, s.at-stamps[i].at)
+	}
+	// span returns how long the rows take in a direction, in cycles.
+	span := func(sign time.Duration) (cycles float64) {
+		for _, step := range steps {
+			if step *= sign; step <= -cycle/2 {
+				step += cycle
+			}
+			if cycles += float64(step) / float64(cycle); step < 0 {
+				return math.Inf(1)
 			}
 		}
+		return cycles
 	}
-	for i := 1; i < len(stamps) && 2*back < len(stamps); i++ {
-		if stamps[i].at += stamps[i-1].at / day * day; stamps[i].at < stamps[i-1].at {
-			stamps[i].at += day
+	forward, backward := span(1), span(-1)
+	if slices.Min(steps) >= 0 || math.IsInf(min(forward, backward), 1) {
+		return // the rows are in order, or in none
+	}
+	if backward < forward || backward == forward && len(steps) == 1 {
+		slices.Reverse(stamps)
+	}
+	passed := time.Duration(0)
+	for i := 1; i < len(stamps) && passed <= 2*century; i++ {
+		if stamps[i].at+passed < stamps[i-1].at {
+			passed += cycle
 		}
+		stamps[i].at += passed
 	}
 }
 
@@ -122,7 +162,9 @@ func (t Table) gap() string {
 	}
 	slices.Sort(steps)
 	usual, longest := steps[len(steps)/2], steps[len(steps)-1]
-	if len(steps) < 5 || steps[len(steps)/4] != usual || longest < 2*usual {
+	if lower := steps[(len(steps)-1)/2]; longest/20 >= lower {
+		usual = lower
+	} else if len(steps) < 5 || steps[len(steps)/4] != usual || longest < 2*usual {
 		return ""
 	}
 	return fmt.Sprintf("most rows are %s apart, but some %s; a rate holds until the next row, so write 0 where nothing arrived", sim.FormatDuration(usual), sim.FormatDuration(longest))
@@ -136,16 +178,60 @@ func plain(text string) string {
 		}
 		return r
 	}
-	return strings.Join(strings.Fields(strings.Map(narrow, text)), " ")
+	if text = strings.Map(narrow, text); strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }) {
+		text = fromChinese(text)
+	}
+	return strings.Join(strings.Fields(text), " ")
 }
 
 var (
-	number = regexp.MustCompile(`^\d+(?:[.,]\d+)?(?:[eE]\+?\d+)?$`)
-	clock  = regexp.MustCompile(`(?i)^(\d\d?)(?::([0-5]\d)(?::([0-5]\d(?:[.,]\d+)?))?)? ?([AP]M)?$`)
-	dated  = regexp.MustCompile(`^(.*?\d日?)(?:(?:,? |T)(\d\d?:.*?))? ?(?:UTC|GMT)?(Z|[-+]\d\d(?::?\d\d)?)?(?: UTC)?$`)
+	weekday      = regexp.MustCompile(`\(?(?:星期|周)[一二三四五六日天]\)?`)
+	chineseClock = regexp.MustCompile(`(凌晨|早上|上午|中午|下午|傍晚|晚上)? ?(\d\d?)[:时時点點](?:(\d\d?)[:分]?(?:([\d.]+)秒?)?)? ?([上下]午)?$`)
 )
 
-func forms(unit time.Duration) []form {
+// fromChinese writes 下午 1:00 and 13时 as 13:00:00, and leaves the day of the week out.
+func fromChinese(text string) string {
+	text = strings.TrimSpace(weekday.ReplaceAllString(text, " "))
+	m := chineseClock.FindStringSubmatch(text)
+	if m == nil {
+		return text
+	}
+	hour, _ := strconv.Atoi(m[2])
+	switch half := m[1] + m[5]; {
+	case half == "" || hour > 12 || half == "中午" && hour > 10:
+	case half == "晚上" && hour == 12:
+		hour = 24
+	case strings.Contains("凌晨 早上 上午", half):
+		hour %= 12
+	default:
+		hour = hour%12 + 12
+	}
+	return fmt.Sprintf("%s %d:%02s:%02s", strings.TrimSuffix(text, m[0]), hour, m[3], m[4])
+}
+
+var (
+	number     = regexp.MustCompile(`^\d+(?:[.,]\d+)?(?:[eE]\+?\d+)?$`)
+	clock      = regexp.MustCompile(`(?i)^(\d\d?)(?::([0-5]\d)(?::([0-5]\d(?:[.,]\d+)?))?)? ?([AP]M)?$`)
+	packedDate = regexp.MustCompile(`^(?:199|20\d)\d(?:\d{4}(?:[T _-]?\d\d(?::?\d\d){0,2})?|-\d\d-\d\d[T _-]\d\d)$`)
+	leapDay    = regexp.MustCompile(`^(?:(?:0?2[-/月]|Feb )29|29[-/.]0?2)`)
+	dated      = regexp.MustCompile(`^(.*?\d[日.]?)(?:(?:,? |T)(\d\d?:.*?))? ?(?:UTC|GMT)?(Z|[-+]\d\d(?::?\d\d)?)?(?: UTC)?$`)
+)
+
+// forms returns the ways in which the times of some rows may be written.
+func forms(rows []dist.Row, unit time.Duration) []form {
+	if _, _, ok := digits(rows[0].Label); ok {
+		if f := (form{read: digits}); len(f.all(rows)) == len(rows) || len(rows[0].Label) > 10 {
+			return []form{f}
+		}
+	}
+	year, days := "1970 ", time.Duration(365)
+	if slices.ContainsFunc(rows, func(r dist.Row) bool { return leapDay.MatchString(r.Label) }) {
+		year, days = "1972 ", 366
+	}
+	yearless := func(layouts ...string) form {
+		read := date(layouts...)
+		return form{func(text string) (at, clock time.Duration, ok bool) { return read(year + text) }, days * day}
+	}
 	inYear := []string{"2006-1-2", "2006/1/2", "2006.1.2", "2006年1月2日", "2.1.2006", "2.1.06", "2 Jan 2006", "2-Jan-2006", "2-Jan-06", "2/Jan/2006", "Jan 2, 2006", "2 January 2006", "January 2, 2006"}
 	timeOfDay := func(text string) (at, clock time.Duration, ok bool) {
 		at, ok = Clock(text)
@@ -156,9 +242,27 @@ func forms(unit time.Duration) []form {
 		return at, at % day, err == nil && at >= 0 && !number.MatchString(text)
 	}
 	return []form{
-		{read: timeOfDay, wraps: true}, {read: length}, {read: counted(unit)},
+		{read: timeOfDay, cycle: day}, {read: length}, {read: counted(unit)},
 		{read: date(inYear...)}, {read: date("1/2/2006", "1/2/06", "1-2-2006")}, {read: date("2/1/2006", "2/1/06", "2-1-2006")},
+		yearless("2006 1-2", "2006 1/2", "2006 1月2日", "2006 Jan 2"), yearless("2006 2-1", "2006 2/1", "2006 2.1."),
 	}
+}
+
+// digits reads a date whose parts have no marks between them, or that ends with its hour.
+func digits(text string) (at, clock time.Duration, ok bool) {
+	text = strings.TrimSuffix(strings.TrimSuffix(text, ".0"), "Z")
+	packed := strings.Map(func(r rune) rune {
+		if strings.ContainsRune("T _-:", r) {
+			return -1
+		}
+		return r
+	}, text)
+	if !packedDate.MatchString(text) {
+		return 0, 0, false
+	}
+	d, err := time.Parse("20060102150405"[:len(packed)], packed)
+	at = time.Duration(d.UnixNano())
+	return at, at % day, err == nil
 }
 
 // Clock reads a time of day, such as 14:00, 14:00:30 or 2 PM.
@@ -200,6 +304,10 @@ func counted(unit time.Duration) func(string) (at, clock time.Duration, ok bool)
 // date reads a date in one of some layouts, with a time of day and a zone if it has them.
 func date(layouts ...string) func(string) (at, clock time.Duration, ok bool) {
 	return func(text string) (at, clock time.Duration, ok bool) {
+		// Large exports mostly have this form, and the patterns are slow.
+		if d, err := time.Parse(time.DateTime, text); err == nil && layouts[0] == "2006-1-2" && d.Year()/100 == 20 {
+			return time.Duration(d.UnixNano()), time.Duration(d.UnixNano()) % day, true
+		}
 		m := dated.FindStringSubmatch(text)
 		if m == nil {
 			return 0, 0, false

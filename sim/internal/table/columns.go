@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -24,6 +25,7 @@ type columns struct {
 	serial, model int     // which disk it is about
 	device        int     // which disk it may be about
 	unit          float64 // of bare numbers, in nanoseconds, or 0
+	per           float64 // the nanoseconds that bare rates count in, or 0
 }
 
 // heading is the parts of "rtt (ms)", "rtt [ms]" or "rtt_ms".
@@ -141,6 +143,8 @@ func (t *reader) bind(heading []string, width int) error {
 	t.value, t.where = found[0], found[len(found)-len(t.Where):]
 	if t.Label != "" {
 		t.label = found[1]
+	} else if t.Series && t.value > 0 {
+		t.label = 0
 	}
 	t.units = t.named("unit units timeunit einheit unité 单位 " + fold(t.Column) + "unit")
 	if t.metric = t.named("metricname metric field variable 指标"); t.metric < 0 {
@@ -152,14 +156,25 @@ func (t *reader) bind(heading []string, width int) error {
 	if slices.Contains(found, t.metric) {
 		t.metric = -1
 	}
-	if i := t.named("count totalcount frequency freq weight requests percentile quantile percentageserved anzahl 次数"); i >= 0 && !t.Series && !slices.Contains(found, i) {
-		t.warn("each row counts once, whatever the column %q says; to weigh a value, repeat its row", heading[i])
-	}
 	if t.model = t.named("model"); t.Failed != "" {
 		t.failed = found[1]
 		t.bindDisks()
 	}
+	if t.serial >= 0 && t.Weights != "" {
+		return t.errorf(t.here(t.serial), "rows with serial numbers are single disks, and can have no weights")
+	}
+	if t.Series || t.serial >= 0 {
+		t.weights.weighting = Unweighted
+	}
+	if t.Series && t.declareRate(cellAt(heading, t.value)) {
+		return nil
+	}
 	return t.declare(parseHeading(cellAt(heading, t.value)))
+}
+
+// nameOf returns what a query calls a column.
+func (t *reader) nameOf(column int) string {
+	return cmp.Or(cellAt(t.heading, column), "column "+strconv.Itoa(column+1))
 }
 
 // named returns the first column that has one of some folded names, or -1.
@@ -173,6 +188,10 @@ func (t *reader) find(name string) (int, error) {
 	switch {
 	case name == "" && filled(t.heading) <= 1:
 		return max(0, slices.IndexFunc(t.heading, func(cell string) bool { return cell != "" })), nil
+	case name == "" && t.named("le") >= 0:
+		return t.named("le"), nil
+	case name == "" && t.named("value") == 0 && t.named("percentile") == 1:
+		return 0, nil
 	case name == "":
 	case len(found) > 1 && t.heading[found[0]] != t.heading[found[1]]:
 		return found[0], t.doubt(at, "%q may be %.40q or %.40q: name the column in full", name, t.heading[found[0]], t.heading[found[1]])

@@ -124,7 +124,9 @@ func (s *start) layout(names []string) layout {
 		return l
 	}
 	l := s.widest()
-	if position(names[0]) >= 0 && slices.ContainsFunc(l.heading, isQuantity) {
+	i := position(names[0])
+	hasRate := func(cells []string) bool { return isRate(cellAt(cells, i)) && !isQuantity(cellAt(cells, i)) }
+	if i >= 0 && (slices.ContainsFunc(l.heading, isQuantity) || hasRate(l.heading) && slices.ContainsFunc(l.below, hasRate)) {
 		l.heading = nil
 	}
 	return l
@@ -165,7 +167,7 @@ func (l layout) values(name string, rows int) (n int) {
 	}
 	column := matches(l.heading, name)[0]
 	for _, cells := range l.below[:min(rows, len(l.below))] {
-		if isQuantity(cellAt(cells, column)) {
+		if cell := cellAt(cells, column); isQuantity(cell) || isRate(cell) {
 			n++
 		}
 	}

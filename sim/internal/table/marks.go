@@ -30,7 +30,7 @@ func (t *reader) queue(r row) error {
 	if r.wrong != nil {
 		return r.wrong
 	}
-	m.whole = m.whole || n.point == n.comma && n.point != "0" && n.point[0] != '-'
+	m.whole = m.whole || !r.open && n.point == n.comma && n.point != "0" && n.point[0] != '-'
 	if m.decimal != "" || n.point == n.comma && m.waiting == nil {
 		return t.convert(r)
 	}
@@ -87,6 +87,11 @@ func (t *reader) settleMark(mark string, because row) error {
 func (t *reader) convert(r row) error {
 	m, n := &t.marks, r.number
 	switch number := n.with(m.decimal); {
+	case r.open && n.with("") == "" && t.weights.weighting == Unweighted:
+		t.Lost++
+		return nil
+	case r.open && n.with("") == "":
+		return t.hold(r, 0)
 	case number == "":
 		return t.errorf(r.at, "%.40q does not fit the decimal %s of %s: write all values in one way", r.cell, markName(m.decimal), m.why)
 	case !m.told && t.Decimal == "" && len(number) < max(len(n.point), len(n.comma)):
@@ -108,10 +113,15 @@ func (t *reader) convert(r row) error {
 		return t.errorf(r.at, "a lifetime of %.40q is negative: correct the cell, or empty it to leave the row out", r.cell)
 	case x < 0 && t.FirstNegative == "":
 		t.FirstNegative = quoteLine(r.at.line, r.cell)
+	case isDuration && x > 1e18 && x < 2.5e18 && t.totals.count == 0 && t.Failed == "":
+		t.warn("%s is more than 30 years, and may be a date: name a column of durations", quoteLine(r.at.line, r.cell))
 	}
 	if t.totals.add(r, x); r.disk != "" || t.disks.all != nil {
 		t.disks.add(r, x)
 		return nil
 	}
-	return t.emit(r.at, Value{x, r.failed, r.label, r.at.line})
+	if t.weights.weighting != Unweighted {
+		return t.hold(r, x)
+	}
+	return t.emit(r.at, Value{Number: x, Failed: r.failed, Label: r.label, Line: r.at.line, Per: r.per})
 }

@@ -73,9 +73,10 @@ func parseNumeral(cell string) (numeral, error) {
 	return n, fmt.Errorf("%.40q is not a number", cell)
 }
 
-func splitNumeral(cell string) (n numeral, ok bool) {
+// cutNumeral parts a cell into a number, if it begins with one, and the rest.
+func cutNumeral(cell string) numeral {
 	if cell != "" && isDigits(cell) { // most cells
-		return numeral{point: cell, comma: cell}, true
+		return numeral{point: cell, comma: cell}
 	}
 	cell = strings.Map(plain, cell)
 	if strings.Count(cell, ":") == 2 && stopwatch.MatchString(cell) {
@@ -86,7 +87,11 @@ func splitNumeral(cell string) (n numeral, ok bool) {
 	if rest != "" {
 		power = exponent.FindString(rest)
 	}
-	n = numeral{withMark(digits, ".", power), withMark(digits, ",", power), strings.TrimSpace(rest[len(power):])}
+	return numeral{withMark(digits, ".", power), withMark(digits, ",", power), strings.TrimSpace(rest[len(power):])}
+}
+
+func splitNumeral(cell string) (n numeral, ok bool) {
+	n = cutNumeral(cell)
 	if ok = n.point != "" || n.comma != ""; ok && n.unit != "" && unitOf(n.unit) == 0 {
 		_, err := sim.ParseDuration(cmp.Or(n.point, n.comma) + n.unit) // 1m30s
 		ok = err == nil

@@ -13,6 +13,9 @@ type place struct{ line, column int }
 
 // here returns the place of a cell in the row that was just read.
 func (t *reader) here(column int) (at place) {
+	if t.report.line > 0 {
+		return place{t.report.line, 1}
+	}
 	at.line, at.column = t.records.cells.FieldPos(min(column, t.selection.width-1))
 	return at
 }
@@ -46,6 +49,19 @@ func (t *reader) doubt(at place, format string, arguments ...any) error {
 	}
 	t.warn("line %d: %s", at.line, fmt.Sprintf(format, arguments...))
 	return nil
+}
+
+// format prints a value for a remark.
+func (t *reader) format(x float64) string {
+	switch {
+	case !t.Durations:
+		return fmt.Sprintf("%.3g", x)
+	case x < 999e6:
+		return fmt.Sprintf("%.3g ms", x/1e6)
+	case x < 999e9:
+		return fmt.Sprintf("%.3g s", x/1e9)
+	}
+	return fmt.Sprintf("%.1f h", x/3600e9)
 }
 
 func quoteLine(line int, text string) string { return fmt.Sprintf("line %d: %.40q", line, text) }

@@ -1,6 +1,8 @@
 package table
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -17,6 +19,11 @@ type row struct {
 	disk   string
 	label  string
 	wrong  error // unless it turns out to be a total or a footer
+
+	per         float64 // the nanoseconds that a rate counts in, or 0
+	count, rank string  // the cells that may give a weight
+	low         numeral // where a range begins; it ends at number
+	open        bool    // the range has no end
 }
 
 // selection is what is remembered to tell the rows with a value from the others.
@@ -37,6 +44,9 @@ func (t *reader) add(cells []string) error {
 		cells = cells[:t.width] // further left, a decimal comma could have pushed an empty cell out
 	}
 	isWide := len(cells) > t.width && filled(cells) > 0
+	if cell := cellAt(cells, t.value); !t.weights.bound && err == nil && !isHeading && (hasDigit(cell) || infinite.MatchString(cell)) && t.passes(cells) {
+		err = t.bindWeights(cells)
+	}
 	switch {
 	case err != nil:
 		return err
@@ -59,6 +69,9 @@ func (t *reader) add(cells []string) error {
 	if isWide { // 14,5 is no 14
 		r.wrong = t.errorf(t.here(0), "wrong number of fields: %.40q has %d, not %d: put a cell that has a separator, such as a decimal comma, in quotes", t.text(cells), len(cells), t.width)
 	}
+	if t.weights.weighting == percentiles && r.wrong == nil && (isStatistic(r.rank) || beginsAsNumber(r.rank)) { // max is no footer here
+		return t.queue(r)
+	}
 	return t.sift(r, cells)
 }
 
@@ -68,6 +81,9 @@ func (t *reader) readHeading(cells []string) (is bool, err error) {
 		if t.selection.begun = false; slices.Equal(cells, t.heading) {
 			return true, nil
 		}
+		if w := &t.weights; w.bound && w.weighting != Unweighted {
+			w.count, w.rank = t.movedTo(cells, w.count), t.movedTo(cells, w.rank)
+		}
 		t.selection.numbers = nil
 		return true, t.bind(cells, len(cells))
 	}
@@ -76,10 +92,25 @@ func (t *reader) readHeading(cells []string) (is bool, err error) {
 	}
 	t.selection.begun = true
 	name := strings.TrimSpace(strings.Trim(cellAt(cells, t.value), "()[]"))
+	if t.Series && !hasDigit(name) && t.declareRate(name) {
+		return true, nil
+	}
 	if unitOf(name) == 0 {
 		return false, nil
 	}
 	return true, t.declare(heading{bracket: "[", note: name, unit: unitOf(name)})
+}
+
+// movedTo returns where a column is under the heading of a joined file.
+func (t *reader) movedTo(heading []string, column int) int {
+	name := cellAt(t.heading, column)
+	if found := matches(heading, name); name != "" && found != nil {
+		return found[0]
+	}
+	if column >= 0 && t.weights.weighting != Detected {
+		t.warn("the heading in line %d lacks the column %q, so the weights below it may be wrong", t.here(0).line, name)
+	}
+	return column
 }
 
 func (t *reader) passes(cells []string) bool {
@@ -111,6 +142,9 @@ func respell(cell string) string {
 // another column that holds numbers: some tools write what was lost in this way.
 func (t *reader) isLost(cells []string) bool {
 	cell, s := cellAt(cells, t.value), &t.selection
+	if t.weights.weighting > Unweighted && infinite.MatchString(cell) {
+		return false
+	}
 	if !hasDigit(cell) || cell[0] == '#' && strings.HasSuffix(cell, "!") || t.Failed != "" && slices.Contains([]string{"", "NA", "N/A", "#N/A", "NaN", "NULL"}, cellAt(cells, t.failed)) {
 		return true
 	}
@@ -137,8 +171,8 @@ func (t *reader) isLost(cells []string) bool {
 
 func (t *reader) row(cells []string) row {
 	r := row{at: t.here(t.value), cell: cells[t.value], unit: t.unitIn(cells), disk: t.diskOf(cells), label: cellAt(cells, t.label)}
-	var err error
-	if r.number, err = parseNumeral(r.cell); err != nil {
+	r.count, r.rank = cellAt(cells, t.weights.count), cellAt(cells, t.weights.rank)
+	if err := t.readNumber(&r); err != nil {
 		r.wrong = t.errorf(r.at, "%v; correct the cell, or empty it to leave the row out", err)
 	} else if t.Failed != "" {
 		var known bool
@@ -147,6 +181,24 @@ func (t *reader) row(cells []string) row {
 		}
 	}
 	return r
+}
+
+// readNumber reads the cell of a row as a rate, a quantity or a range, whichever the table may have.
+func (t *reader) readNumber(r *row) (err error) {
+	if t.Series {
+		if n, per, ok := t.suffixes.splitRate(r.cell); ok {
+			r.number, r.per = n, cmp.Or(per, t.per)
+			return nil
+		} else if n.with("") != "" && !isQuantity(r.cell) {
+			return fmt.Errorf("%.40q is not a rate, such as 80, 1.2K or 80 req/s", r.cell)
+		}
+	}
+	r.number, err = parseNumeral(r.cell)
+	// Among samples, <1 is a damaged value.
+	if w := &t.weights; err != nil && w.count >= 0 && (w.weighting > Unweighted || w.alone && between.MatchString(r.cell) && t.totals.last == nil) && r.readRange() {
+		return nil
+	}
+	return err
 }
 
 // noticeShapes tells of rows that were read, but may not belong to the table as they are.

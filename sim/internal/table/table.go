@@ -24,6 +24,9 @@ type Query struct {
 	Decimal string   // "." or ","; "" if the values are to show it
 	Timed   bool     // durations are wanted, so that a heading such as rtt_ms gives a unit
 	Lenient bool     // doubts are warnings
+
+	Weighting Weighting
+	Weights   string // the column of Counts or Cumulative
 }
 
 // Filter selects the rows that have one of some values in a column.
@@ -38,11 +41,14 @@ type Value struct {
 	Failed bool
 	Label  string
 	Line   int
+	Weight int64   // how many times it counts; at least 1
+	Per    float64 // of a series: the nanoseconds that it counts in, or 0 if the file does not say
 }
 
 // Result says what became of the rows.
 type Result struct {
 	Durations                bool
+	Weighted                 bool   // the rows were a histogram; Values still counts rows
 	Values, Lost, Filtered   int64  // a lost row has no value
 	FirstLost, FirstNegative string // as `line 3: "-1"`, or ""
 	Remarks                  []string
@@ -76,14 +82,17 @@ type reader struct {
 	totals    totals
 	marks     marks
 	disks     disks
+	weights   weights
+	report    reportState
+	suffixes  suffixes
 }
 
 // Read calls take for each value. Its memory is constant, except that it grows with
-// the number of disks that have a serial number. Errors begin with the file and,
+// the number of disks that have a serial number, and with the rows of a histogram. Errors begin with the file and,
 // if they have one, with line and column.
 func Read(r io.Reader, q Query, take func(Value) error) (Result, error) {
-	t := &reader{Query: q, take: take, marks: marks{decimal: q.Decimal, why: "the scenario"}}
-	t.disks.models = map[string]string{}
+	t := &reader{Query: q, take: take, suffixes: suffixes{}, marks: marks{decimal: q.Decimal, why: "the scenario"}}
+	t.disks.models, t.weights = map[string]string{}, weights{weighting: q.Weighting, count: -1, rank: -1}
 	err := t.begin(r)
 	for err == nil {
 		var cells []string
@@ -116,6 +125,15 @@ func (t *reader) begin(r io.Reader) error {
 	s, err := readStart(lines, t.Decimal)
 	if err != nil {
 		return fmt.Errorf("%s: %w", t.File, err)
+	}
+	if r := t.reportOf(s); r != nil {
+		return t.readReport(r, s, lines)
+	}
+	if i := slices.IndexFunc(s.lines, intervalLog.MatchString); i >= 0 && t.Weighting != Unweighted {
+		const convert = "this is an interval log of HdrHistogram, whose histograms are compressed: convert it with HistogramLogProcessor -i FILE -o NAME, and read NAME.hgrm"
+		if err := t.doubt(place{i + 1, 1}, convert); err != nil {
+			return err
+		}
 	}
 	l := s.layout(t.names())
 	t.open(s, l, lines)
@@ -187,7 +205,7 @@ func (t *reader) next() ([]string, error) {
 
 // end passes on what the steps still hold.
 func (t *reader) end() error {
-	for _, step := range []func() error{t.endTotals, t.assumeMark, t.endDisks} {
+	for _, step := range []func() error{t.endTotals, t.assumeMark, t.endWeights, t.endDisks} {
 		if err := step(); err != nil {
 			return err
 		}
@@ -216,7 +234,7 @@ func (t *reader) end() error {
 
 // emit hands a value to the caller.
 func (t *reader) emit(at place, v Value) error {
-	t.Values++
+	t.Values, v.Weight = t.Values+1, 1
 	if err := t.take(v); err != nil {
 		return t.errorf(at, "%v", err)
 	}

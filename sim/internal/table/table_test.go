@@ -195,8 +195,6 @@ var cases = []struct {
 	{"k6, lenient", k6, Query{Column: "metric_value", Unit: "ms", Lenient: true}, "1 41.5 90", "are mixed"},
 	{"InfluxDB", "_measurement,_field,rtt\nweb,time,7\nweb,bytes,900\n", rtt, "7 900", `where("_field"`},
 	{"Grafana's rows", "Series;Time;rtt\nlatency;1;7\nthroughput;1;900\n", rtt, "7 900", `where("Series"`},
-	{"spectrum", "Value   Percentile\n7   0.5\n9   1.0\n#[Mean = 8, Max = 9]\n", ms("Value"), "7 9", "each row counts once"},
-	{"histogram", "rtt,count\n7,90\n8,1\n", rtt, "7 8", "each row counts once"},
 	{"two tables without a gap", "n,rtt\n1,7\nn,bytes\n1,900\n", rtt, "7 900", "another table may begin in line 3"},
 	{"Locust", locust, ms("95%"), "", `where("Name"`},
 	{"Locust, chosen", locust, ms("95%", "Name", "Aggregated"), "8 6", ""},

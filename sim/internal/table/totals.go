@@ -90,7 +90,7 @@ func (t *reader) sift(r row, cells []string) error {
 	if cellAt(t.heading, len(cells)) != "" {
 		t.selection.short.add(r.at.line, t.text(cells))
 	}
-	if s.last != nil && !beginsAsNumber(cells[0]) && (beginsAsNumber(s.last[0]) && !hasDigit(cells[0]) || t.records.afterGap) {
+	if s.last != nil && !r.open && !beginsAsNumber(cells[0]) && (beginsAsNumber(s.last[0]) && !hasDigit(cells[0]) || t.records.afterGap) {
 		s.stranger, s.strangerLine = t.text(cells), r.at.line
 	}
 	s.last, s.lastLine = append(s.last[:0], cells...), r.at.line
@@ -105,6 +105,7 @@ func (t *reader) suspect(r row, cells []string) (heldRow, bool) {
 			continue
 		}
 		is, sure := classify(cell)
+		is = is || i == t.weights.rank && isStatistic(cell)
 		if !is || slices.Contains(t.where, i) || t.isNoLabel(cells, i) {
 			continue
 		}
@@ -203,7 +204,7 @@ func (s *totals) add(r row, x float64) {
 
 // noticeSum tells of a total without a label.
 func (t *reader) noticeSum() {
-	if s := &t.totals; s.count > 2 && isClose(s.latest, s.sum) {
+	if s := &t.totals; s.count > 2 && !t.Weighted && isClose(s.latest, s.sum) {
 		t.warn("%s is the sum of the values above it, and counts as a measurement; remove it if it is a total", quoteLine(s.latestRow.at.line, s.latestRow.cell))
 	}
 }

@@ -1,0 +1,102 @@
+package decode
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+
+	"nines/experiments/document"
+	"nines/experiments/internal/curve"
+	"nines/sim"
+	"nines/sim/dist"
+)
+
+// fromFile reads the rates a second of the file that a node names.
+func (g *loading) fromFile(v *varying, n *document.Node) curve.Table {
+	for _, e := range g.Entries(v.where) {
+		filter := dist.Filter{Column: e.Key.Text}
+		for _, value := range g.oneOrMore(e.Value) {
+			filter.Values = append(filter.Values, g.String(value))
+		}
+		v.file.Where = append(v.file.Where, filter)
+	}
+	if v.counter != nil {
+		v.file.Counter = new(g.Bool(v.counter))
+	}
+	r, err := g.recorded.recording(v.file)
+	switch {
+	case err != nil:
+		g.Errorf(n, "%s", asKeys(err.Error()))
+	case v.peak != nil: // only the shape counts
+	case v.per == 0 && r.Per == 0:
+		g.Report(n, "the numbers of the file have no unit", "add per: 1s if they are requests a second, or per: 1min, or counter: true for a running total, or scale them with peak: 300/s")
+	case r.Per != 0:
+		if v.per != 0 && v.per != r.Per {
+			g.recorded.warn(fmt.Sprintf("%s: it gives requests per %s, so per: %s is not used; remove that, or scale the rates with peak", v.file.File, sim.FormatDuration(r.Per), sim.FormatDuration(v.per)))
+		}
+		v.per = r.Per
+	}
+	return r.Divided(cmp.Or(v.per, time.Second).Seconds())
+}
+
+// recording reads a file of rates, once for all points of a study.
+func (s *recorded) recording(source curve.Source) (curve.Recording, error) {
+	key := source.String()
+	if _, known := s.recordings[key]; !known {
+		s.recordings[key], s.failed[key] = s.readRecording(source)
+		for _, warning := range s.recordings[key].Warnings {
+			s.warn(asKeys(warning))
+		}
+	}
+	return s.recordings[key], s.failed[key]
+}
+
+// readRecording reads a file or its summary. Of a large file, it keeps the summary.
+func (s *recorded) readRecording(source curve.Source) (r curve.Recording, err error) {
+	key := source.String()
+	_, whole := s.texts[source.File]
+	if !whole && s.texts[key] != "" {
+		if r, err = curve.ReadSummary(s.texts[key]); err != nil {
+			err = fmt.Errorf("%s: %w", source.File, err)
+		}
+		return r, err
+	}
+	size, _ := s.size(source.File) // Open reports the error
+	open, isLarge := s.Open, !whole && size > wholeMax
+	if isLarge {
+		open = s.outside.Open
+	}
+	file, err := open(source.File)
+	if err != nil {
+		return r, err
+	}
+	defer file.Close()
+	series, err := source.Series(file, source.Time)
+	if err != nil {
+		return r, err
+	}
+	for _, remark := range series.Remarks {
+		s.remark(asKeys(remark))
+	}
+	if r, err = source.Read(series); err != nil || !isLarge {
+		return r, err
+	}
+	if joined := r.Shorten(source.File); joined > 1 {
+		s.remark(fmt.Sprintf("%s: %d rows are kept as %d steps, each the mean of %d", source.File, len(series.Rows), len(r.Rates), joined))
+	}
+	s.texts[key], s.read = r.Summary(), append(s.read, key)
+	return r, nil
+}
+
+var (
+	whereCall   = regexp.MustCompile(`where\(("[^"]*"), ([^)]*)\)`)
+	decimalCall = regexp.MustCompile(`decimal\(("[.,]")\)`)
+)
+
+// asKeys words advice about the parameters of empirical as advice about the keys of a curve.
+func asKeys(text string) string {
+	text = decimalCall.ReplaceAllString(whereCall.ReplaceAllString(text, "where: {$1: $2}"), "decimal: $1")
+	return strings.NewReplacer(" as a last parameter", "", "a last parameter such as ", "").Replace(text)
+}

@@ -1,0 +1,260 @@
+package table
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Weighting is what a column says about how often the values occur.
+type Weighting uint8
+
+// The weightings. A query can ask for the first four.
+const (
+	Detected    Weighting = iota // the table is to show it
+	Unweighted                   // each row counts once
+	Counts                       // how many have the value of the row
+	Cumulative                   // how many have at most that value
+	percentiles                  // which share has at most that value
+	buckets                      // Cumulative, in any order, with a row for each series and bound
+)
+
+const (
+	probeRows  = 4096    // after which a table that looks like samples is read as a stream
+	entriesMax = 1 << 20 // rows of a histogram
+)
+
+// Folded headings.
+var (
+	countHeading = regexp.MustCompile(`^(?:(?:n|no\.?|num|number)(?:of)?)?(?:(?:sample|request|req|call|hit|observation|occurr?ence|event|operation|op|disk|drive|bucket)(?:s|s?count)|queries)$` +
+		`|^(?:counts?|cnt|doccount|freq|frequency|weights?|probability|proportion|share|quantity|qty|anzahl|häufigkeit|nombre|effectif|fréquence)$` +
+		`|^(?:请求|样本|调用|出现|访问|硬盘|磁盘)?(?:[次个频计条笔件台]?[数數]量?|量|频[次率]|权重|占比|比例|概率)$`)
+	cumulativeHeading = regexp.MustCompile(`^(?:totalcount$|cum|runningtotal|kumul|累[计积計])`)
+	percentileHeading = regexp.MustCompile(`^(?:percentiles?|quantiles?|pctl|%ile|percentageserved|e?cdf|perzentil|quantil|centile|百?分位[数点]?)$`)
+	boundHeading      = regexp.MustCompile(`bucket|bound|^bin|^upper|^lower|^from$|^to$|^upto|[上下]限`)
+	// What stands beside samples, and is no count of them.
+	otherHeading = regexp.MustCompile(`^(?:t|ts|at|no\.?|nr\.?|run|ttl|rank)?$|id$|time(?:$|stamp)|date|seq|index|status|code|size|bytes|length|port$|thread|user|cpu|load|loss|retr|attempt|offset|时间|[序编]号|状态|大小`)
+)
+
+// weights holds the rows of a table back until it is clear how often each counts.
+type weights struct {
+	weighting   Weighting
+	name        string // of the column
+	count, rank int    // the columns of counts and of percentiles, or -1
+	bound       bool   // they were looked for
+	sure        bool   // the scenario or the format says that the rows have weights
+	alone       bool   // the table has hardly any other column
+	entries     []entry
+	mean        float64 // that the file states, or 0
+}
+
+// entry is a row that may belong to a histogram.
+type entry struct {
+	at           place
+	low, value   float64 // they differ if the cell is a range
+	count, rank  string
+	failed, open bool // an open one has no upper bound
+}
+
+// bindWeights looks for the columns of weights, by the heading and the first row with a value.
+func (t *reader) bindWeights(cells []string) (err error) {
+	w := &t.weights
+	w.bound, w.count, w.rank = true, -1, -1
+	if w.weighting == Unweighted {
+		return nil
+	}
+	var others []int // those to the right of the values come first
+	for i := range t.width {
+		if i = (t.value + i) % t.width; i != t.value && i != t.failed && !slices.Contains(t.where, i) && cellAt(cells, i) != "" {
+			others = append(others, i)
+		}
+	}
+	first := func(test func(h heading, cell string) bool) int {
+		for _, i := range others {
+			if h := parseHeading(cellAt(t.heading, i)); test(heading{name: fold(h.name), unit: h.unit}, cells[i]) {
+				return i
+			}
+		}
+		return -1
+	}
+	headed := func(pattern *regexp.Regexp) int {
+		return first(func(h heading, cell string) bool {
+			return h.unit == 0 && pattern.MatchString(h.name) && beginsAsNumber(cell)
+		})
+	}
+	likely := first(func(h heading, cell string) bool {
+		return h.unit == 0 && (t.heading == nil || !otherHeading.MatchString(h.name)) && isRate(strings.TrimSuffix(cell, "%"))
+	})
+	rank := first(func(h heading, _ string) bool { return percentileHeading.MatchString(h.name) })
+	counts, isBound := headed(countHeading), isOneOf(parseHeading(cellAt(t.heading, t.value)).name, "le")
+	switch w.alone = len(others) == 1; {
+	case t.Weights != "":
+		w.count, err = t.find(t.Weights)
+		if w.sure = true; isBound && t.Weighting == Cumulative {
+			w.weighting = buckets
+		} else if t.Weighting == Cumulative && (w.count == rank || isPercentile(cellAt(cells, w.count))) {
+			w.weighting, w.count, w.rank = percentiles, -1, w.count
+		}
+	case t.Failed != "":
+		w.weighting, w.count = Counts, counts
+	case isBound && others != nil:
+		if w.weighting, w.sure, w.count = buckets, true, max(counts, headed(cumulativeHeading), t.named("value valuea 值")); w.count < 0 {
+			if w.count = cmp.Or(likely+1, others[0]+1) - 1; !w.alone {
+				t.warn(`the counts of the buckets are taken from the column %q; name theirs with cumulative("…") as a last parameter`, cellAt(t.heading, w.count))
+			}
+		}
+	case rank >= 0:
+		w.weighting, w.rank, w.count = percentiles, rank, t.named("totalcount")
+	case counts >= 0:
+		w.weighting, w.count = Counts, counts
+	case headed(cumulativeHeading) >= 0:
+		w.weighting, w.count = Cumulative, headed(cumulativeHeading)
+	case slices.Contains(others, 0) && isStatistic(cells[0]):
+		w.rank = 0
+	default:
+		w.count = likely
+	}
+	if w.name = t.nameOf(max(w.count, w.rank)); max(w.count, w.rank) < 0 {
+		w.weighting = Unweighted
+	}
+	if slices.Contains(others, t.named("le")) {
+		t.warn(`the column "le" has the bounds of buckets, so %q may be counts: name "le" to read the histogram`, t.Column)
+	}
+	return err
+}
+
+// hold keeps a value until its weight is known.
+func (t *reader) hold(r row, x float64) error {
+	w := &t.weights
+	e := entry{r.at, x, x, strings.Clone(r.count), strings.Clone(r.rank), r.failed, r.open}
+	if r.low.with("") != "" {
+		var err error
+		if e.low, _, err = r.low.value(t.marks.decimal, r.unit); err != nil || e.low > x {
+			return t.errorf(r.at, "%.40q is no range from a lower to a higher value", r.cell)
+		}
+		w.weighting, w.sure = cmp.Or(w.weighting, Counts), true
+	}
+	switch w.entries = append(w.entries, e); {
+	case len(w.entries) == probeRows && !t.isHistogram():
+		return t.emitUnweighted()
+	case len(w.entries) > entriesMax:
+		return t.errorf(r.at, "a histogram may have %d rows: sum them up, or add weights(none) as a last parameter if each counts once", entriesMax)
+	}
+	return nil
+}
+
+// isHistogram decides whether the rows have weights, and warns if that is a guess.
+func (t *reader) isHistogram() bool {
+	w := &t.weights
+	if w.sure {
+		return true
+	}
+	const choose = "add weights(%[1]q) as a last parameter if it counts the values, cumulative(%[1]q) if it counts those up to each, or else weights(none)"
+	counts, err := t.counts()
+	n, turns := len(w.entries), turnsOf(w.entries)
+	switch {
+	case w.rank >= 0, w.weighting == Cumulative:
+		if _, err := t.cumulativeRuns(); err == nil && (w.weighting != Detected || isSummary(w.entries)) {
+			return true
+		} else if w.weighting == Detected && !isSummary(w.entries) {
+			return false
+		}
+	case err == nil && slices.Min(counts) == slices.Max(counts) && (t.Failed == "" || counts[0] == 1):
+		return false
+	case w.weighting == Detected:
+		if err != nil || turns > 0 || n < 3 || n >= probeRows || isNumbering(counts) || !w.alone && n < 5 {
+			return false
+		}
+		// Counts differ widely, which a status or a size hardly does.
+		if w.alone && w.count > t.value && !slices.IsSorted(counts) && slices.Max(counts) >= 4*slices.Min(counts) {
+			t.warn("the table looks like a histogram, so the values are weighted by the column %q; "+choose, w.name)
+			return true
+		}
+	case err == nil && isNumbering(counts):
+	case w.alone || 4*turns < n-2:
+		if err == nil && n > 2 && turns == 0 && slices.IsSorted(counts) {
+			t.warn("the values are weighted by the column %q, but it only rises; "+choose, w.name)
+		}
+		return true
+	}
+	t.warn("each row counts once, whatever the column %q says; "+choose, w.name)
+	return false
+}
+
+// turnsOf counts the values that break the prevailing order. A histogram has one for each further series.
+func turnsOf(entries []entry) int {
+	up, down := 0, 0
+	for i, e := range entries[1:] {
+		if e.value > entries[i].value || e.open {
+			up++
+		} else if e.value < entries[i].value {
+			down++
+		}
+	}
+	return len(entries) - 1 - max(up, down)
+}
+
+// isNumbering tells whether a column numbers the rows, which may have been sorted since.
+func isNumbering(numbers []float64) bool {
+	sorted := slices.Compact(slices.Sorted(slices.Values(numbers)))
+	return len(sorted) == len(numbers) && sorted[0] <= 1 && sorted[len(sorted)-1]-sorted[0] == float64(len(sorted)-1)
+}
+
+// emitUnweighted passes the rows on as samples, and lets all later ones through.
+func (t *reader) emitUnweighted() error {
+	entries := t.weights.entries
+	t.weights = weights{weighting: Unweighted, bound: true, count: -1, rank: -1}
+	for _, e := range entries {
+		if e.open {
+			t.Lost, t.FirstLost = t.Lost+1, cmp.Or(t.FirstLost, quoteLine(e.at.line, "Inf"))
+		} else if err := t.emit(e.at, Value{Number: e.value, Failed: e.failed, Line: e.at.line}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// endWeights passes on the rows that were held.
+func (t *reader) endWeights() error {
+	w := &t.weights
+	if w.entries == nil || !t.isHistogram() {
+		return t.emitUnweighted()
+	}
+	read := t.countedBins
+	if w.weighting == buckets {
+		read = t.bucketBins
+	} else if w.rank >= 0 || w.weighting == Cumulative {
+		read = t.cumulativeBins
+	}
+	bins, err := read()
+	if err != nil {
+		return err
+	}
+	t.Values, t.Weighted = int64(len(w.entries)), true
+	return t.emitBins(bins)
+}
+
+// counts reads the column of counts. An empty cell is 0.
+func (t *reader) counts() (counts []float64, err error) {
+	marks := []string{".", ","}
+	if t.marks.decimal == "," || t.marks.decimal == "" && t.records.cells.Comma == ';' {
+		slices.Reverse(marks)
+	}
+	for _, mark := range marks {
+		counts = counts[:0]
+		for _, e := range t.weights.entries {
+			n, _, ok := t.suffixes.splitRate(cmp.Or(strings.TrimRight(e.count, "-%％"), "0"))
+			x, _, wrong := n.value(mark, 0)
+			if !ok || wrong != nil || x < 0 {
+				err = cmp.Or(err, t.errorf(e.at, "%.40q in the column %q is not a count: correct it, or add weights(none) as a last parameter", e.count, t.weights.name))
+				break
+			}
+			counts = append(counts, x)
+		}
+		if len(counts) == len(t.weights.entries) {
+			return counts, nil
+		}
+	}
+	return nil, err
+}
