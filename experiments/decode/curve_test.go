@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"nines/experiments/decode"
 	"nines/experiments/document"
@@ -138,6 +139,20 @@ func TestLargeCurvesAreKeptAsSummaries(t *testing.T) {
 		}
 		if load.Open.Curve != f.Points[1].Scenario.Loads[0].Open.Curve {
 			t.Error("each point has its own copy of the curve")
+		}
+	}
+}
+
+// Four weeks in steps of ten seconds, as Grafana formats them: 10 MB.
+func BenchmarkLargeCurve(b *testing.B) {
+	table := []byte("Time,web,checkout\n")
+	for i := range 241_920 {
+		table = fmt.Appendf(table, "%s,%d req/s,1.25K req/s\n", time.Unix(1772323200+10*int64(i), 0).UTC().Format(time.DateTime), i%997)
+	}
+	b.SetBytes(int64(len(table)))
+	for b.Loop() {
+		if _, err := besideTable(string(table), "", "load.a.open={file: d.csv, time: Time, column: web}"); err != nil {
+			b.Fatal(err)
 		}
 	}
 }

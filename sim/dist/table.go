@@ -32,9 +32,9 @@ func (t *sample) read(r io.Reader, take func(bin) error) error {
 	}
 	total := int64(0)
 	result, err := table.Read(r, q, func(v table.Value) error {
-		b := bin{value: v.Number, rows: v.Weight}
-		if total += v.Weight; v.Failed {
-			b.failed = v.Weight
+		b := bin{value: v.Number, rows: Saturate(v.Weight)}
+		if total += b.rows; v.Failed {
+			b.failed = b.rows
 		}
 		return take(b)
 	})

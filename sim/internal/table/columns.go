@@ -289,13 +289,13 @@ func (t *reader) isHeading(cells []string) bool {
 	if slices.Equal(cells, t.heading) {
 		return slices.ContainsFunc(cells, func(cell string) bool { return !isQuantity(cell) })
 	}
-	if t.heading == nil || t.Column == "" || slices.ContainsFunc(cells, isQuantity) {
+	if t.heading == nil || t.Column == "" {
 		return false
 	}
 	for i, name := range t.heading[:min(len(t.heading), 20)] {
 		// The name of the values alone may be the label of a row.
 		if i != t.value && name != "" && slices.Contains(cells, name) || t.width == 1 && strings.Contains(cells[0], t.Column) {
-			return hasColumns(cells, t.names())
+			return !slices.ContainsFunc(cells, isQuantity) && hasColumns(cells, t.names())
 		}
 	}
 	return false

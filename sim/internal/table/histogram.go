@@ -153,7 +153,7 @@ func (t *reader) emitBins(bins []bin) error {
 			if sum += float64(x * each); t.Durations {
 				x = math.RoundToEven(x)
 			}
-			if err := t.take(Value{Number: x, Failed: b.failed, Weight: max(1, int64(each*scale))}); err != nil {
+			if err := t.take(Value{Number: x, Failed: b.failed, Weight: max(1, math.Floor(each*scale))}); err != nil {
 				return t.errorf(top, "%v", err)
 			}
 		}

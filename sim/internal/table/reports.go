@@ -54,9 +54,9 @@ var reports = []report{
 
 // reportOf returns the report that a file is, or nil.
 func (t *reader) reportOf(s *start) *report {
-	for i, r := range reports {
+	for _, r := range reports {
 		if !t.Series && t.Failed == "" && t.Weighting != Unweighted && slices.ContainsFunc(s.lines, r.sign.MatchString) {
-			return &reports[i]
+			return &r
 		}
 	}
 	return nil
@@ -88,7 +88,7 @@ func (t *reader) readReport(r *report, s *start, rest *lines) error {
 	case t.wantedMetric() == "" && len(names) > 1, t.wantedMetric() != "" && !t.report.metrics[t.wantedMetric()]:
 		return t.errorf(place{1, 1}, "name a histogram in the place of the column: %.600s", words.List(names, "or"))
 	case t.report.count > 0:
-		t.weights.mean = t.report.sum / t.report.count * cmp.Or(t.unit, 1)
+		t.weights.mean = float64(t.report.sum / t.report.count * cmp.Or(t.unit, 1))
 	}
 	return io.EOF
 }

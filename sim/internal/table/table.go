@@ -41,7 +41,7 @@ type Value struct {
 	Failed bool
 	Label  string
 	Line   int
-	Weight int64   // how many times it counts; at least 1
+	Weight float64 // how many times it counts: a whole number, at least 1
 	Per    float64 // of a series: the nanoseconds that it counts in, or 0 if the file does not say
 }
 
