@@ -64,6 +64,8 @@ var mayImport = map[string][]string{
 	"sim/charset":        {"golang.org/x/text/..."},
 	"sim/dist":           {"sim", "sim/words", "sim/internal/table"},
 	"sim/internal/table": {"sim", "sim/words", "sim/charset", "golang.org/x/text/unicode/norm"},
+	// Only one leaf package knows the operating systems.
+	"experiments/internal/host": {"golang.org/x/sys/..."},
 	// Only its adapter knows the library.
 	"nodes/consensus/etcd": {"sim", "nodes", "nodes/consensus/...", "go.etcd.io/raft/v3/...", "google.golang.org/protobuf/proto"},
 	// The model of a scenario knows no system, fault or measure by name, and only

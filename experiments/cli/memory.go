@@ -2,81 +2,44 @@ package cli
 
 import (
 	"fmt"
-	"math"
 	"os"
-	"path"
 	"runtime/debug"
 	"runtime/metrics"
 	"strconv"
-	"strings"
 	"sync"
 	"time"
+
+	"nines/experiments/internal/host"
 )
 
 // endless is a limit that is none.
-const endless = math.MaxInt64 >> 10
+const endless = host.Unlimited
 
-// memory is how much of it the runs may take, as it was in the beginning.
-var memory = sync.OnceValue(freeMemory)
+// memory is how much of it the runs may take, as it was in the beginning: what is free, or less
+// where GOMEMLIMIT or ulimit -v says so. It is endless where the system does not tell.
+var memory = sync.OnceValue(func() int64 {
+	return min(debug.SetMemoryLimit(-1), host.FreeMemory(), addressable()) // -1 sets nothing
+})
 
-// freeMemory is how much of it the runs may take: what is free, or less where the
-// program is in a container, or GOMEMLIMIT or ulimit -v says so. It is as good as
-// endless where the system does not tell.
-func freeMemory() int64 {
-	limit := debug.SetMemoryLimit(-1) // which sets nothing
-	for line := range strings.Lines(read("/proc/meminfo")) {
-		if fields := strings.Fields(line); len(fields) == 3 && fields[0] == "MemAvailable:" {
-			limit = min(limit, amount(fields[1])<<10)
-		}
-	}
-	limit = min(limit, addressSpace())
-	for line := range strings.Lines(read("/proc/self/cgroup")) {
-		_, group, _ := strings.Cut(strings.TrimSpace(line), ":")
-		controllers, group, _ := strings.Cut(group, ":")
-		root, file := "/sys/fs/cgroup", "memory.max"
-		if controllers == "memory" { // the first version of control groups
-			root, file = "/sys/fs/cgroup/memory", "memory.limit_in_bytes"
-		} else if controllers != "" {
-			continue
-		}
-		// In a container the group may not be where its name says, but the root is.
-		for ; ; group = path.Dir(group) {
-			limit = min(limit, amount(strings.TrimSpace(read(path.Join(root, group, file)))))
-			if group == "/" || group == "." {
-				break
-			}
-		}
-	}
-	return limit
-}
-
-// addressSpace is what ulimit -v leaves. The runtime reserves much that it never uses, and takes
-// the heap in steps of 64 MiB.
-func addressSpace() int64 {
-	field := func(file, label string) int64 {
-		_, rest, _ := strings.Cut(read(file), label)
-		return amount(append(strings.Fields(rest), "")[0])
-	}
-	limit, taken := field("/proc/self/limits", "Max address space"), field("/proc/self/status", "VmSize:")
-	if limit >= endless || taken >= endless {
+// addressable is how much memory the runs may take under ulimit -v. It shrinks as they go on: with
+// cgo each new thread maps up to 72 MiB, and what the heap has released keeps its addresses.
+func addressable() int64 {
+	const arena, least = 64 << 20, 32 << 20 // the heap grows by whole arenas
+	left := host.AddressSpace()
+	if left >= endless {
 		return endless
 	}
-	return max(32<<20, (limit-taken<<10)/4*3)
+	used, released := memoryInUse()
+	// A list that grows needs one large piece beside its old one, and not every gap will do.
+	return max(least, (max(0, left-arena/4)/arena*arena+used+released/2)/3*2)
 }
 
-// read returns what a file of the system says; nothing if there is none.
-func read(name string) string {
-	text, _ := os.ReadFile(name)
-	return string(text)
-}
-
-// amount reads a number of bytes; "max" and what is no number are no limit.
-func amount(text string) int64 {
-	n, err := strconv.ParseInt(text, 10, 64)
-	if err != nil || n > endless {
-		return math.MaxInt64 >> 10
-	}
-	return n
+// memoryInUse returns the bytes that the runtime holds, and those that it has given back.
+func memoryInUse() (used, released int64) {
+	samples := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
+	metrics.Read(samples)
+	released = int64(samples[1].Value.Uint64())
+	return int64(samples[0].Value.Uint64()) - released, released
 }
 
 // inGigabytes prints an amount of memory.
@@ -91,12 +54,20 @@ func (s *stopper) watchMemory(limit int64) {
 	if limit >= endless {
 		return
 	}
-	const pause, usable = 20 * time.Millisecond, 0.9 // the rest is taken before the runs end
-	budget := int64(float64(limit) * usable)
-	debug.SetMemoryLimit(budget)
-	taken := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
+	const usable = 0.9 // the rest is taken before the runs end
+	pause, shrinks, free := 20*time.Millisecond, addressable() < endless, limit
+	if shrinks {
+		pause /= 4
+	}
 	for tick := time.NewTicker(pause); !s.wanted(); <-tick.C {
-		if metrics.Read(taken); int64(taken[0].Value.Uint64()-taken[1].Value.Uint64()) > budget {
+		if shrinks {
+			limit = min(free, addressable())
+		}
+		budget := int64(float64(limit) * usable)
+		if budget != debug.SetMemoryLimit(-1) {
+			debug.SetMemoryLimit(budget)
+		}
+		if used, _ := memoryInUse(); used > budget {
 			s.app.shortage.Store(limit)
 			s.want()
 		}

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"nines/experiments/document"
+	"nines/experiments/internal/host"
 )
 
 // locate finds the folder that was named; a link leads to where it leads.
@@ -64,9 +65,6 @@ func (f *Folder) take() error {
 	return nil
 }
 
-// errBusy says that another process has locked a folder.
-var errBusy = errors.New("another process is at work")
-
 // A process that was killed holds its lock until the system has cleared it
 // away: so long another one waits before it gives up.
 const (
@@ -77,12 +75,9 @@ const (
 // lock opens the folder and keeps other processes out, if need be after those
 // that are on their way out.
 func (f *Folder) lock() (err error) {
-	if f.folder, err = openFolder(f.Partial()); err != nil {
-		return err
-	}
 	for try := 1; ; try++ {
-		f.release, err = lock(f.folder)
-		if try == lockTries || !errors.Is(err, errBusy) {
+		f.folder, f.release, err = host.Lock(f.Partial())
+		if try == lockTries || !errors.Is(err, host.ErrBusy) {
 			break
 		}
 		f.Pause(lockPause)
