@@ -17,7 +17,7 @@ func (a *app) help(command *cobra.Command) error {
 	p.Paragraphs(cmp.Or(command.Long, command.Short+"."))
 	tellPart(p, "usage", usage(command))
 	if command.Example != "" {
-		tellPart(p, "examples", command.Example)
+		tellPart(p, "examples", present.Examples(command.Example))
 	}
 	tellCommands(p, command)
 	tellFlags(p, command)

@@ -141,7 +141,7 @@ func (a *app) tellModule(dir string) error {
 	p.Line("")
 	p.Heading("next")
 	if filepath.Clean(dir) != "." {
-		p.Line("  cd %s", present.ShellQuote(dir))
+		p.Line("  cd %s", present.Argument(dir))
 	}
 	p.Paragraphs(`
   go build .                  a program like nines, with this store

@@ -182,7 +182,7 @@ func resumeWhat(unfinished string) error {
 	if unfinished == "" {
 		return misused("--resume needs the folder to go on with: -o DIR")
 	}
-	return misused("--resume needs the folder to go on with: -o DIR\nthe newest that was left unfinished:  -o %s", present.ShellQuote(unfinished))
+	return misused("--resume needs the folder to go on with: -o DIR\nthe newest that was left unfinished:  -o %s", present.Argument(unfinished))
 }
 
 // again answers from a folder in which everything is done.

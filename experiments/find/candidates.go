@@ -121,7 +121,7 @@ func (o Options) goals(file *experiments.File) (goals []*document.Node, err erro
 		goals = own.Items
 	}
 	if len(goals) == 0 {
-		return nil, errors.New("there is no goal: add --goal 99.95%, or --goal 'latency(users, p99) < 200ms'")
+		return nil, errors.New(`there is no goal: add --goal 99.95%, or --goal "latency(users, p99) < 200ms"`)
 	}
 	return goals, nil
 }
