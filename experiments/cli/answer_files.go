@@ -33,8 +33,7 @@ func drawFiles(figure figures.Drawn, formats []figures.Format, style plots.Style
 	return files, nil
 }
 
-// answerBytesMax is how large a file of an answer may be. A search of the most candidates
-// takes about a megabyte for each goal.
+// answerBytesMax is up to which size a file is read without a look at whether it is text.
 const answerBytesMax = 32 << 20
 
 // filesOf reads from a folder that may be a stranger's.

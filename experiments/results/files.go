@@ -13,8 +13,7 @@ import (
 	"nines/experiments/internal/untrusted"
 )
 
-// fileBytesMax is how large a file may be to be read. The largest, the manifest
-// and the rows of a million runs, have less than half of it.
+// fileBytesMax is up to which size a file is read without a look at whether it is text.
 const fileBytesMax = 1 << 30
 
 // open opens a file of a folder for reading.
