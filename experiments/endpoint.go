@@ -2,7 +2,6 @@ package experiments
 
 import (
 	"fmt"
-	"slices"
 
 	"nines/nodes/ask"
 )
@@ -21,24 +20,10 @@ type Repeating interface {
 
 // Endpoints returns those of a system, or else those of a system to which it passes requests on.
 func (s *Scenario) Endpoints(system string) []*ask.Endpoint {
-	next := []string{system}
-	for i := 0; i < len(next); i++ {
-		p := s.System(next[i])
-		if p == nil {
-			continue
-		}
-		if b, ok := p.Options.(Branching); ok && b.Endpoints(s) != nil {
-			return b.Endpoints(s)
-		}
-		if passing, ok := p.Options.(Passing); ok {
-			for _, name := range passing.Passes() {
-				if !slices.Contains(next, name) {
-					next = append(next, name)
-				}
-			}
-		}
+	if g := s.graph(); g != nil {
+		return s.findOffer(system, g.offers).endpoints
 	}
-	return nil
+	return s.findOffer(system, make(map[string]offer)).endpoints
 }
 
 // Endpoint returns the endpoint of a system that has a name; nil if there is none.
@@ -62,6 +47,13 @@ func (s *Scenario) EndpointNames(system string) (names []string) {
 // CheckWays returns an error if one request can lead to more operations of stores than there are
 // identities for. The stores would take two of them for one.
 func (s *Scenario) CheckWays() error {
+	if g := s.graph(); g != nil {
+		return g.ways()
+	}
+	return s.countWays()
+}
+
+func (s *Scenario) countWays() error {
 	w := World{Scenario: s, ways: make(map[string]uint64)}
 	for i := range s.Systems {
 		if name := s.Systems[i].Name; w.Ways(name) == waysMax {

@@ -77,8 +77,11 @@ func (p *Placed) Roles() []Role {
 	return roles
 }
 
-// inventory lists the machines of all systems, without their balancers.
-func (s *Scenario) inventory() iter.Seq[place] {
+// inventory lists the machines of a system, or of all if none is named, without their balancers.
+func (s *Scenario) inventory(system string) iter.Seq[place] {
+	if p := s.System(system); p != nil {
+		return slices.Values(s.machinesIn(p))
+	}
 	return func(yield func(place) bool) {
 		for i := range s.Systems {
 			for _, m := range s.machinesIn(&s.Systems[i]) {
@@ -216,7 +219,7 @@ func (w *World) AddRole(system, role string, spec nodes.Spec) (added []nodes.ID)
 func (s *Scenario) Hosts(name string) (hosts []Site) {
 	meant, _ := s.place(name)
 	counts := make(map[string]int64)
-	for m := range s.inventory() {
+	for m := range s.inventory(meant.system) {
 		if meant.contains(m) {
 			counts[m.site]++
 		}

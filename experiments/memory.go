@@ -37,7 +37,7 @@ func (s *Scenario) Work() (events float64) {
 	f := s.footprint()
 	for i := range s.Systems {
 		p := &s.Systems[i]
-		d := f.demand(p.Name)
+		d := f.asked[p.Name]
 		if p.Kind.Verbs == nil {
 			events += float64(d.all * perVisit)
 		} else {
@@ -48,16 +48,14 @@ func (s *Scenario) Work() (events float64) {
 }
 
 func (s *Scenario) footprint() *footprint {
-	return &footprint{Scenario: s, gathers: s.Gathers(), histories: s.KeepsHistories(), packs: s.packs(), asked: make(map[string]demand)}
+	return &footprint{Scenario: s, gathers: s.Gathers(), histories: s.KeepsHistories(), packs: s.packs(), asked: s.demands()}
 }
 
 func (f *footprint) sum() int64 {
 	s := f.Scenario
 	sum, operations := 0.0, 0.0
 	for i := range s.Loads {
-		l := &s.Loads[i]
-		n := s.usualOperations(l)
-		operations, sum = operations+n, sum+float64(n*f.perAsking(l.Calls))
+		operations += s.usualOperations(&s.Loads[i])
 	}
 	for i := range s.Systems {
 		sum += f.ofSystem(&s.Systems[i])
@@ -101,9 +99,6 @@ type footprint struct {
 	asked                     map[string]demand // by system
 }
 
-// demand is how many operations a system is asked for, and how many of them mutate.
-type demand struct{ all, writes float64 }
-
 func (f *footprint) perAsking(to string) float64 {
 	switch {
 	case f.gathers:
@@ -116,49 +111,6 @@ func (f *footprint) perAsking(to string) float64 {
 	return perEntry + perRecord
 }
 
-// demand takes each system to call each one that it uses once for an operation.
-func (f *footprint) demand(system string) (d demand) {
-	if known, ok := f.asked[system]; ok {
-		return known
-	}
-	f.asked[system] = d // a circle ends here
-	for i := range f.Loads {
-		if l := &f.Loads[i]; l.Calls == system {
-			n := f.usualOperations(l)
-			d = demand{d.all + n, d.writes + float64(n*l.mutating())}
-		}
-	}
-	for i := range f.Systems {
-		if p := &f.Systems[i]; slices.Contains(f.callees(p), system) {
-			from := f.demand(p.Name)
-			d = demand{d.all + from.all, d.writes + from.writes}
-		}
-	}
-	f.asked[system] = d
-	return d
-}
-
-// callees returns the systems that one asks for its operations. A store does not ask its coordinator for each.
-func (f *footprint) callees(p *Placed) []string {
-	if _, passes := p.Options.(Passing); !passes && p.Kind.Judgeable() {
-		return nil
-	}
-	return p.Uses()
-}
-
-// mutating returns the share of a load's operations that mutate.
-func (l *Load) mutating() (share float64) {
-	if len(l.Asks) == 0 {
-		return 1 - l.Reads
-	}
-	for _, s := range l.Asks {
-		if s.Verb.Mutates {
-			share += s.Of
-		}
-	}
-	return share
-}
-
 // replicas returns how many machines an operation reaches at most.
 func (p *Placed) replicas() int64 {
 	if fanned, ok := p.Options.(Fanned); ok {
@@ -168,7 +120,7 @@ func (p *Placed) replicas() int64 {
 }
 
 func (f *footprint) ofSystem(p *Placed) (sum float64) {
-	d := f.demand(p.Name)
+	d := f.asked[p.Name]
 	if !f.over {
 		sum = float64(p.Options.Places().Machines()*perMachine) + float64(d.writes*float64(p.replicas()*p.Kind.Keeps))
 	}
@@ -178,10 +130,7 @@ func (f *footprint) ofSystem(p *Placed) (sum float64) {
 	if p.Kind.Verbs == nil && !f.gathers {
 		sum += float64(d.all * perVisit)
 	}
-	for _, to := range f.callees(p) {
-		sum += float64(d.all * f.perAsking(to))
-	}
-	return sum
+	return sum + float64(d.all*f.perAsking(p.Name))
 }
 
 // memory returns about how many bytes a gathering will hold.

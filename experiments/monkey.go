@@ -42,7 +42,7 @@ func (s *Scenario) Machines(of Selector) (names []string) {
 		return names
 	}
 	all, _ := s.place(of.Name)
-	for m := range s.inventory() {
+	for m := range s.inventory(all.system) {
 		if all.contains(m) {
 			names = append(names, s.selectorOf(m, s.nameOf(m)))
 		}

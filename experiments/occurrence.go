@@ -218,7 +218,11 @@ type Accountant interface {
 func (s *Scenario) Tellers(event, name string) []string {
 	var tellers, silent []string
 	meant := func(e *nodes.Event) bool { return e.Name == event }
-	for _, who := range s.Parts() {
+	parts := []string{name}
+	if name == "" || s.System(name) == nil {
+		parts = s.Parts()
+	}
+	for _, who := range parts {
 		switch p := s.System(who); {
 		case name != "" && who != name:
 		case slices.ContainsFunc(s.Events(who), meant):

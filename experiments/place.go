@@ -104,7 +104,7 @@ func (s *Scenario) role(p place, name string) (role place, ok bool) {
 
 // inhabited tells whether a machine lies within a place.
 func (s *Scenario) inhabited(p place) bool {
-	for m := range s.inventory() {
+	for m := range s.inventory(p.system) {
 		if p.contains(m) {
 			return true
 		}
@@ -128,7 +128,7 @@ func SplitNumber(name string) (site string, number int64) {
 }
 
 func (s *Scenario) hasSystem(name string) bool {
-	return slices.ContainsFunc(s.Systems, func(p Placed) bool { return p.Name == name })
+	return s.System(name) != nil
 }
 
 // balanced tells whether SYSTEM.balancer means a load balancer in front of a system.

@@ -76,7 +76,7 @@ func TestLargeFilesAreKept(t *testing.T) {
 	if _, err := decode.File("b.yaml", []byte(kept+"    1.5ms \n"), nil, toys()); err == nil || !strings.Contains(err.Error(), "no place in a document") {
 		t.Errorf("a blank at the end of a line: %v", err)
 	}
-	if _, err := decode.File("b.yaml", []byte(strings.Replace(kept, "files:", "fill:", 1)), nil, toys()); err == nil || !strings.Contains(err.Error(), "more than 256 KiB are too many") {
+	if _, err := decode.File("b.yaml", []byte(strings.Replace(kept, "files:", "fill:", 1)+strings.Repeat("    1ms\n", 1<<19)), nil, toys()); err == nil || !strings.Contains(err.Error(), "more than 4 MiB are too many") {
 		t.Errorf("what is no file: %v", err)
 	}
 }

@@ -46,6 +46,8 @@ type Scenario struct {
 	Cap int64
 	// LeftOut are the usual measures that are not reported, because a Long run cannot gather them.
 	LeftOut []string
+
+	frozen *callGraph // nil until Freeze
 }
 
 // KeepsHistories tells whether a run keeps each operation in full, or only how it
@@ -109,39 +111,18 @@ func (s *Scenario) deduplicates(system string) bool {
 // of that itself, or of one to which it passes that on. It is empty if there is
 // none, because the answer is no more than that there is one.
 func (s *Scenario) Store(system string) string {
-	store, _ := s.store(system, len(s.Systems))
-	return store
-}
-
-// store looks no further than so many systems, because a file may have a circle. single
-// tells that no operation on several keys gets there.
-func (s *Scenario) store(system string, most int) (store string, single bool) {
-	p := s.System(system)
-	if p == nil || most == 0 {
-		return "", false
-	}
-	if p.Kind.Verbs != nil {
-		return system, false
-	}
-	if passing, ok := p.Options.(Passing); ok {
-		for _, next := range passing.Passes() {
-			if store, single = s.store(next, most-1); store != "" {
-				return store, single || p.Kind.Single
-			}
-		}
-	}
-	return "", false
+	return s.store(system).name
 }
 
 // Verbs returns what a system can be asked for. Where there is no store behind it,
 // to read and to write is the same.
 func (s *Scenario) Verbs(system string) []*ask.Verb {
-	store, single := s.store(system, len(s.Systems))
-	if store == "" {
+	store := s.store(system)
+	if store.name == "" {
 		return []*ask.Verb{ask.Read, ask.Write}
 	}
-	verbs := s.System(store).Kind.Verbs
-	if single {
+	verbs := s.System(store.name).Kind.Verbs
+	if store.single {
 		verbs = slices.DeleteFunc(slices.Clone(verbs), func(v *ask.Verb) bool { return v.Each != nil || v.Transaction })
 	}
 	return verbs
@@ -314,6 +295,11 @@ func (s *Scenario) Writer(store string) string {
 
 // System returns the system of a name, or nil.
 func (s *Scenario) System(name string) *Placed {
+	if g := s.graph(); g != nil {
+		if i, ok := g.index[name]; ok && s.Systems[i].Name == name {
+			return &s.Systems[i]
+		}
+	}
 	for i := range s.Systems {
 		if s.Systems[i].Name == name {
 			return &s.Systems[i]

@@ -134,3 +134,9 @@ func TestAStoppedGradingReplacesNoTable(t *testing.T) {
 		}
 	}
 }
+
+// read returns the text of a file; nothing if there is none.
+func read(name string) string {
+	text, _ := os.ReadFile(name)
+	return string(text)
+}

@@ -75,6 +75,7 @@ func read(folder fs.FS, name string, tree *document.Node, settings []string, reg
 	file.Remarks = slices.Concat(d.recorded.remarks, rangeRemarks(file), file.Warnings)
 	d.recorded.tell(file)
 	file.Tree = d.withFiles(d.withDefaults(tree, file))
+	d.checkCopy(file.Tree)
 	if err := d.Err(); err != nil {
 		return nil, err
 	}
@@ -91,7 +92,8 @@ func withoutExtensions(tree *document.Node) *document.Node {
 
 // decoder turns a tree into scenarios and collects what is wrong with it.
 type decoder struct {
-	endpoints []string // names of those in the scenario whose measures are read
+	endpoints   []string              // names of those in the scenario whose measures are read
+	endpointsOf *experiments.Scenario // that scenario
 	*param.Reader
 	registry *experiments.Registry
 	events   []string           // the result of eventNames, once it is known
@@ -109,17 +111,20 @@ type decoder struct {
 
 	surging []string            // the names of the surges of the scenario whose measure is being read
 	heirs   map[string][]string // the systems that are like a system, in any variant
+	isLike  map[string]bool     // all of these heirs
 	orphans []*document.Node    // systems that are like one that is wrong
 
 	// What stands unsaid in the variant that is being read, by path: defaults, and
 	// what a short form stands for.
 	implied map[string]*document.Node
+	copies  map[*document.Node]bool // the parts that fill has made, and may change
 
 	conditionals []conditional // of all variants and points
 }
 
 func newDecoder(reg *experiments.Registry) *decoder {
 	d := &decoder{registry: reg, noted: make(map[[2]string]bool), heirs: make(map[string][]string), implied: make(map[string]*document.Node)}
+	d.copies, d.isLike = make(map[*document.Node]bool), make(map[string]bool)
 	d.Reader = &param.Reader{Reader: new(document.Reader)}
 	d.use(newRecorded(nil))
 	return d
@@ -168,6 +173,7 @@ func (d *decoder) variant(name string, tree *document.Node, asked asked) *experi
 		d.drain(s, window)
 	})
 	d.report(s, window.report)
+	usual := max(0, len(s.Measures)-len(s.Asked)) // those of many systems must leave room for the author's
 	if asked.primary != nil {
 		d.primary = d.measured(s, asked.primary).Text
 	}
@@ -178,8 +184,8 @@ func (d *decoder) variant(name string, tree *document.Node, asked asked) *experi
 	d.forRunning(func() { d.references(s, asked.reference) })
 	d.draw(s)
 	s.AddBehind()
-	if len(s.Measures) > measuresMax {
-		d.Errorf(parts.measure, "%d measures are too many: at most %d", len(s.Measures), measuresMax)
+	if len(s.Measures)-usual > measuresMax {
+		d.Errorf(parts.measure, "%d measures are too many: at most %d", len(s.Measures)-usual, measuresMax)
 	}
 	if d.Err() == nil {
 		d.forRunning(func() { d.weigh(s, tree) })

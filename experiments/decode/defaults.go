@@ -14,16 +14,55 @@ import (
 // is empty, the map inherits from another and the default is noted there.
 func (d *decoder) note(s *experiments.Scenario, path, key, text string) *document.Node {
 	n := document.NewText(text)
-	d.implied[path+"."+key] = n
+	entry := document.NewEntry(path+"."+key, n)
+	d.implied[entry.Key.Text] = n
 	if part := at(s.Resolved, path); part != nil && (part.Kind == document.Map || part.Kind == document.Null) {
-		entry := document.NewEntry(path+"."+key, n)
 		if setting := [2]string{entry.Key.Text, text}; !d.noted[setting] {
 			d.noted[setting] = true
 			d.defaults = append(d.defaults, entry)
 		}
-		s.Resolved = d.Apply(s.Resolved, entry)
+		s.Resolved = d.fill(s.Resolved, entry)
 	}
 	return n
+}
+
+// fill is Apply for a default whose map exists. Apply would copy the map of all systems for each
+// default. fill copies a part of the scenario once, and from then on changes its own copy.
+func (d *decoder) fill(tree *document.Node, entry document.Entry) *document.Node {
+	path := entry.Key.Text
+	last := strings.LastIndexByte(path, '.')
+	if name, _, _ := strings.Cut(path, "."); !d.copies[tree.Get(name)] {
+		root, part := *tree, copyMaps(tree.Get(name))
+		root.Entries = slices.Clone(tree.Entries)
+		root.Entries[slices.Index(keys(tree), name)].Value = part
+		tree, d.copies[part] = &root, true
+	}
+	into, key := at(tree, path[:last]), path[last+1:]
+	if into != nil && into.Kind == document.Null {
+		*into = document.Node{Kind: document.Map}
+	}
+	if into == nil || into.Kind != document.Map {
+		return d.Apply(tree, entry)
+	}
+	if i := slices.IndexFunc(into.Entries, func(e document.Entry) bool { return e.Key.Text == key }); i >= 0 {
+		into.Entries[i].Value = entry.Value
+	} else {
+		into.Entries = append(into.Entries, document.NewEntry(key, entry.Value))
+	}
+	return tree
+}
+
+// copyMaps returns a tree that shares only its texts and lists with another.
+func copyMaps(n *document.Node) *document.Node {
+	if n.Kind == document.Text || n.Kind == document.List {
+		return n
+	}
+	copied := *n
+	copied.Entries = slices.Clone(n.Entries)
+	for i, e := range n.Entries {
+		copied.Entries[i].Value = copyMaps(e.Value)
+	}
+	return &copied
 }
 
 // withDefaults writes the defaults into the tree that the variants change, so
@@ -32,7 +71,7 @@ func (d *decoder) note(s *experiments.Scenario, path, key, text string) *documen
 func (d *decoder) withDefaults(tree *document.Node, f *experiments.File) *document.Node {
 	for _, entry := range d.defaults {
 		if at(tree, entry.Key.Text) == nil && share(f, tree, entry) && d.heritable(f, entry) && !reachedInto(tree, entry) {
-			tree = d.Apply(tree, entry)
+			tree = d.fill(tree, entry)
 		}
 	}
 	if at(tree, "study.replications") == nil {

@@ -57,10 +57,13 @@ func (g *loading) stepEndpoint(step *workloads.Step, name *document.Node) {
 
 // endpointNames returns the names of the endpoints of all systems.
 func endpointNames(s *experiments.Scenario) (names []string) {
+	seen := make(map[string]bool)
 	for i := range s.Systems {
 		if b, ok := s.Systems[i].Options.(experiments.Branching); ok {
 			for _, e := range b.Endpoints(s) {
-				names = words.Once(names, e.Name)
+				if !seen[e.Name] {
+					names, seen[e.Name] = append(names, e.Name), true
+				}
 			}
 		}
 	}

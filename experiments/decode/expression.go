@@ -42,7 +42,9 @@ func (d *decoder) expression(s *experiments.Scenario, text string) (experiments.
 		return experiments.Expression{}, placed(text, len(head), "the parenthesis is not closed")
 	}
 	e := experiments.Expression{Measure: m, Args: make(experiments.Arguments)}
-	d.endpoints = endpointNames(s)
+	if d.endpointsOf != s {
+		d.endpoints, d.endpointsOf = endpointNames(s), s
+	}
 	if err := d.arguments(&e, text, pieces); err != nil {
 		return experiments.Expression{}, err
 	}
@@ -67,6 +69,11 @@ func (d *decoder) measure(s *experiments.Scenario, name string, pieces []piece) 
 		}
 	}
 	kinds = append(kinds, nil)
+	for _, kind := range kinds {
+		if m := d.registry.Measure(name, kind); m != nil {
+			return m, nil
+		}
+	}
 	for _, p := range s.Systems {
 		kinds = append(kinds, p.Kind)
 	}

@@ -34,11 +34,14 @@ func (d *decoder) spellOut(tree *document.Node) *document.Node {
 			heir = document.NewMap() // what it is like is wrong, and that was said
 			d.orphans = append(d.orphans, heir)
 		case kind != nil: // it may be of another kind than its model
-			heir = keeping(heir, func(key string) bool { return key == "kind" || e.Value.Get(key) != nil || takes(kind, key) })
+			table := kind.New().Params()
+			heir = keeping(heir, func(key string) bool { return key == "kind" || e.Value.Get(key) != nil || inTable(table, key) })
 		}
 		if all.Entries[i].Value = heir; d.isHeir(e) {
 			model := e.Value.Get("like").Text
-			d.heirs[model] = words.Once(d.heirs[model], e.Key.Text)
+			if name := e.Key.Text; !d.isLike[name] || !slices.Contains(d.heirs[model], name) {
+				d.heirs[model], d.isLike[name] = append(d.heirs[model], name), true
+			}
 		}
 	}
 	spelled := *tree
@@ -59,7 +62,10 @@ func (d *decoder) isHeir(system document.Entry) bool {
 // kindOf returns the kind that a system has or inherits, or nil.
 func (d *decoder) kindOf(tree *document.Node, name string) *experiments.System {
 	systems := tree.Get("systems")
-	for range keys(systems) { // a longer chain is a cycle
+	if systems == nil {
+		return nil
+	}
+	for range systems.Entries { // a longer chain is a cycle
 		if kind := systems.Get(name).Get("kind"); kind != nil {
 			return d.registry.System(kind.Text)
 		}
@@ -73,8 +79,10 @@ func (d *decoder) kindOf(tree *document.Node, name string) *experiments.System {
 }
 
 // takes tells whether a kind has a parameter.
-func takes(kind *experiments.System, key string) bool {
-	return key == hostKey || slices.ContainsFunc(kind.New().Params(), func(p param.Param) bool { return p.Name == key })
+func takes(kind *experiments.System, key string) bool { return inTable(kind.New().Params(), key) }
+
+func inTable(table []param.Param, key string) bool {
+	return key == hostKey || slices.ContainsFunc(table, func(p param.Param) bool { return p.Name == key })
 }
 
 // keeping returns a map with only some of its keys.
@@ -92,10 +100,8 @@ func (d *decoder) heritable(f *experiments.File, entry document.Entry) bool {
 	if steps[0] != "systems" || len(steps) < 3 {
 		return true
 	}
-	for _, heirs := range d.heirs {
-		if slices.Contains(heirs, steps[1]) {
-			return false
-		}
+	if d.isLike[steps[1]] {
+		return false
 	}
 	line := slices.Clone(d.heirs[steps[1]])
 	for i := 0; i < len(line); i++ {

@@ -227,9 +227,5 @@ func (d *decoder) withFiles(tree *document.Node) *document.Node {
 	for _, name := range d.recorded.read {
 		entries = append(entries, document.NewEntry(name, document.NewText(d.recorded.texts[name])))
 	}
-	tree = d.Apply(tree, document.NewEntry("files", document.NewMap(entries...)))
-	if _, err := document.Parse("", document.Print(tree)); err != nil { // nobody could run it again
-		d.Errorf(tree, "the scenario cannot be kept with the files that it names, %s: %v", words.List(d.recorded.read, "and"), err)
-	}
-	return tree
+	return d.Apply(tree, document.NewEntry("files", document.NewMap(entries...)))
 }

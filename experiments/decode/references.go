@@ -147,7 +147,7 @@ func (d *decoder) mutants(f *experiments.File, tree *document.Node, n *document.
 		variants = []document.Entry{document.NewEntry("", document.NewMap())}
 	}
 	entries := d.Named(n)
-	if size := sizeOf(tree) * int64(len(entries)*len(variants)); len(entries) > variantsMax || size > decodedMax {
+	if size := pointSize(tree) * int64(len(entries)*len(variants)); len(entries) > variantsMax || size > decodedMax {
 		d.Errorf(n, "%d mutants of %d variants are too many", len(entries), len(variants))
 		return
 	}

@@ -177,7 +177,7 @@ func (d *decoder) points(tree *document.Node, s *draft) (points []experiments.Po
 	if d.scopes = len(chosen); d.scopes == 0 {
 		d.Errorf(s.grid.node, "no point is left: everything is skipped")
 	}
-	if size := sizeOf(tree) - sizeOf(tree.Get("study")); size*int64(len(chosen)) > decodedMax {
+	if size := pointSize(tree); size*int64(len(chosen)) > decodedMax {
 		d.Errorf(s.grid.node, "%d points of a scenario of %d kB each are too much: at most %d MB in all", len(chosen), size/1000+1, int64(decodedMax/1e6))
 		return nil
 	}
@@ -197,19 +197,6 @@ func (d *decoder) points(tree *document.Node, s *draft) (points []experiments.Po
 		}
 	}
 	return points
-}
-
-// sizeOf returns how many characters a tree has, and a few more for each value.
-func sizeOf(n *document.Node) int64 {
-	const value = 8
-	size := int64(len(n.Text)) + value
-	for _, entry := range n.Entries {
-		size += sizeOf(entry.Key) + sizeOf(entry.Value)
-	}
-	for _, item := range n.Items {
-		size += sizeOf(item)
-	}
-	return size
 }
 
 // precision reads when there are replications enough.

@@ -3,6 +3,7 @@ package decode
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -64,13 +65,14 @@ func (d *decoder) systems(s *experiments.Scenario, n *document.Node) {
 		}
 		s.Systems = append(s.Systems, p)
 	}
+	s.Freeze()
 	uses := make(map[string][]string)
 	for i := range s.Systems {
-		s.Systems[i].Freeze()
 		uses[s.Systems[i].Name] = s.Systems[i].Uses()
 	}
+	cyclic := hasCycle(uses)
 	for _, name := range right {
-		if !d.circular(s, uses, name, n) {
+		if !cyclic || !d.circular(s, uses, name, n) {
 			d.judge(s, s.System(name.Text), name, n)
 		}
 	}
@@ -114,6 +116,20 @@ func (d *decoder) circular(s *experiments.Scenario, uses map[string][]string, na
 		}
 	}
 	return found
+}
+
+// hasCycle tells whether any system uses itself. It looks at each call once.
+func hasCycle(uses map[string][]string) bool {
+	onPath := make(map[string]bool) // of all that were visited
+	var visit func(name string) bool
+	visit = func(name string) bool {
+		if _, visited := onPath[name]; !visited {
+			onPath[name] = true
+			onPath[name] = slices.ContainsFunc(uses[name], visit)
+		}
+		return onPath[name]
+	}
+	return slices.ContainsFunc(slices.Collect(maps.Keys(uses)), visit)
 }
 
 // way returns the systems over which one leads to another, both among them; nil

@@ -177,6 +177,9 @@ func usualMeasures(s *experiments.Scenario) []string {
 	systems := slices.Clone(s.Systems)
 	slices.SortStableFunc(systems, func(a, b experiments.Placed) int { return autonomous(b) - autonomous(a) })
 	for _, p := range systems {
+		if len(texts) >= measuresMax {
+			break
+		}
 		if p.Kind.Judgeable() && !p.Kind.Weak && s.Called(p.Name) && !s.Transacts(p.Name) {
 			texts = append(texts, "linearizable("+p.Name+")")
 		}

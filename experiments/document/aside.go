@@ -24,7 +24,10 @@ import (
 const FilesMax = 8 << 20
 
 // BytesMax is how many bytes a document may have with them.
-const BytesMax = bytesMax + FilesMax
+const BytesMax = smallMax + FilesMax
+
+// smallMax is the size in bytes up to which the parser of YAML reads the files too.
+const smallMax = 256 << 10
 
 const filesHeading = "\nfiles:\n"
 
@@ -32,7 +35,7 @@ const filesHeading = "\nfiles:\n"
 // it is too large, otherwise from those that YAML cannot hold.
 // What Print would not write like this stays where it is.
 func aside(text string) (rest string, texts map[int]string) {
-	start, large, within := strings.LastIndex("\n"+text, filesHeading), len(text) > bytesMax, true
+	start, large, within := strings.LastIndex("\n"+text, filesHeading), len(text) > smallMax, true
 	if start < 0 {
 		return text, nil
 	}

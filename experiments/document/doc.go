@@ -39,7 +39,7 @@
 //
 // # Hostile input
 //
-// A document may come from anybody. It has at most 256 KiB, and the YAML
+// A document may come from anybody. It has at most 4 MiB, and the YAML
 // library takes time and memory in proportion to that. What it has read is
 // bounded in depth and number (limits.go), because overlays and printing cost
 // more. Aliases and merge keys can make a small file large, so the bounds hold

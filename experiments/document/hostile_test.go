@@ -10,11 +10,11 @@ import (
 )
 
 const (
-	room = 256<<10 - 4096 // what fits into a document, with some margin
+	room = 256<<10 - 4096 // how large these documents are
 	wide = 2000           // how long the lines of fill are
 )
 
-// fill repeats a piece up to the size of the largest document, in long lines.
+// fill repeats a piece up to that size, in long lines.
 func fill(piece string) string {
 	line := strings.Repeat(piece, wide/len(piece)) + "\n"
 	return strings.Repeat(line, room/len(line))
@@ -59,18 +59,18 @@ func TestHostile(t *testing.T) {
 		{"braces", fill("{a: "), "hostile.yaml:21:1: exceeded max depth of 10000"},
 		{"dashes", fill("- "), "hostile.yaml:1:67: nested more than 32 levels deep"},
 		{"deep indentation", staircase(300), "hostile.yaml:34:34: nested more than 32 levels deep"},
-		{"5 MB of maps", strings.Repeat("a: 1\n", 1<<20), "hostile.yaml: more than 256 KiB are too many for a scenario, and more than 8 MiB for its files"},
+		{"5 MB of maps", strings.Repeat("a: 1\n", 1<<20), "hostile.yaml: more than 4 MiB are too many for a scenario, and more than 8 MiB for its files"},
 		{"256 KiB of maps", rows("a: 1\n"), `hostile.yaml:2:1: duplicate key "a": the first is on line 1`},
 		{"256 KiB of keys", rows("a:\n"), `hostile.yaml:2:1: duplicate key "a": the first is on line 1`},
-		{"256 KiB of items", rows("-\n"), "hostile.yaml:16383:2: too much for one document: more than 16384 keys and values"},
-		{"256 KiB of commas", "[" + fill("a,") + "]", "hostile.yaml:17:765: too much for one document: more than 16384 keys and values"},
+		{"too many items", strings.Repeat("-\n", 1<<18), "hostile.yaml:262143:2: too much for one document: more than 262144 keys and values"},
+		{"too many commas", "[" + strings.Repeat(fill("a,"), 3) + "]", "hostile.yaml:263:285: too much for one document: more than 262144 keys and values"},
 		{"200,000 quotes", strings.Repeat(`"`, 200000), "hostile.yaml:1:3: this does not belong here: check the indentation, and quotes and commas before it"},
 		{"quotes in lines", fill(`"`), "hostile.yaml:1:3: this does not belong here: check the indentation, and quotes and commas before it"},
 		{"unterminated", `a: "` + fill("x"), `hostile.yaml:1:4: this " is not closed`},
 		{"unterminated in flow", "[" + rows("'a\n"), "hostile.yaml:2:2: expected \",\" or \"]\" here"},
 		{"open calls", "[" + fill("f(a,") + "]", `hostile.yaml:1:2: this "(" is not closed on its line: close it, or quote the text`},
 		{"tabs in quotes", `a: "` + fill("\t"), `hostile.yaml:1:4: this " is not closed`},
-		{"alias bomb", aliasBomb, "hostile.yaml:7:13: too much for one document: more than 16384 keys and values, once this alias is expanded"},
+		{"alias bomb", aliasBomb, "hostile.yaml:9:13: too much for one document: more than 262144 keys and values, once this alias is expanded"},
 		{"merge keys", rows("<<: \n"), "hostile.yaml:1:4: a merge key takes maps: write <<: *name, or <<: [*first, *second]"},
 		{"documents", rows("---\n"), "hostile.yaml:2:1: a second document begins here: one file holds one"},
 		{"comments", rows("#\n"), "hostile.yaml: nothing but blanks and comments: write key: value"},

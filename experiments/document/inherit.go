@@ -24,7 +24,7 @@ func (r *Reader) Inherit(siblings *Node, key string) *Node {
 	if siblings == nil || siblings.Kind != Map {
 		return siblings
 	}
-	h := heritage{reader: r, siblings: siblings, key: key, resolved: make(map[string]*Node)}
+	h := heritage{reader: r, siblings: siblings, names: siblings.keys(), key: key, resolved: make(map[string]*Node)}
 	result := siblings.fork()
 	for i, entry := range siblings.Entries {
 		result.Entries[i].Value = h.resolve(entry)
@@ -36,6 +36,7 @@ func (r *Reader) Inherit(siblings *Node, key string) *Node {
 type heritage struct {
 	reader   *Reader
 	siblings *Node
+	names    []string // of the siblings
 	key      string
 	resolved map[string]*Node
 	line     []string // the names being resolved, each like the next
@@ -64,7 +65,7 @@ func (h *heritage) resolve(entry Entry) *Node {
 
 // parent returns the resolved value that like names, or nil.
 func (h *heritage) parent(like *Node) *Node {
-	name := h.reader.OneOf(like, h.siblings.keys()...)
+	name := h.reader.OneOf(like, h.names...)
 	i := h.siblings.find(name)
 	if i < 0 {
 		return nil
@@ -87,11 +88,16 @@ func (h *heritage) combine(parent, own, like *Node) *Node {
 	return h.reader.merge(parent, own)
 }
 
-// countEntries counts the entries of a tree, which bounds what a merge copies.
-func countEntries(n *Node) int {
-	count := len(n.Entries)
+// countEntries counts the entries of a tree, which bounds what a merge copies. The first
+// texts of each map are free, so that writing out the defaults does not raise the count.
+func countEntries(n *Node) (count int) {
+	free := 64
 	for _, entry := range n.Entries {
-		count += countEntries(entry.Value)
+		if entry.Value.Kind == Text && free > 0 {
+			free--
+		} else {
+			count += 1 + countEntries(entry.Value)
+		}
 	}
 	return count
 }

@@ -9,11 +9,11 @@ import (
 	"nines/sim/charset"
 )
 
-// What a document may cost; each number is several times what the largest
-// sensible scenario needs.
+// What a document may cost; each number is several times what a thousand
+// services need with their defaults. Results folders hold documents, so none may be lowered.
 const (
-	bytesMax = 256 << 10
-	nodesMax = 16384
+	bytesMax = 4 << 20
+	nodesMax = 1 << 18
 	depthMax = 32
 )
 
@@ -26,7 +26,7 @@ func decode(name string, raw []byte) (src *source, files map[int]string, err *Er
 	text, guess := charset.Decode(string(raw))
 	text, files = aside(text)
 	if len(text) > bytesMax || len(raw) > BytesMax {
-		message := fmt.Sprintf("more than %d KiB are too many for a scenario, and more than %d MiB for its files", bytesMax>>10, FilesMax>>20)
+		message := fmt.Sprintf("more than %d MiB are too many for a scenario, and more than %d MiB for its files", bytesMax>>20, FilesMax>>20)
 		return nil, nil, &Error{File: name, Message: message}
 	}
 	src = newSource(name, text)

@@ -31,6 +31,10 @@ type Node struct {
 	Items   []*Node // List: the elements
 	Entries []Entry // Map: keys and values in the order written
 	Pos     Position
+
+	// index says where the keys of a large map stood when it was parsed. It is only a
+	// hint, because copies with other entries share it.
+	index map[string]int
 }
 
 // Entry is one key of a map with its value. The key is a Text node, for it
@@ -90,12 +94,27 @@ func (n *Node) find(key string) int {
 	if n == nil || n.Kind != Map {
 		return -1
 	}
+	if i, ok := n.index[key]; ok && i < len(n.Entries) && n.Entries[i].Key.Text == key {
+		return i
+	}
 	for i, entry := range n.Entries {
 		if entry.Key.Text == key {
 			return i
 		}
 	}
 	return -1
+}
+
+// indexOf returns the place of each key, or nil if there are so few that a search is faster.
+func indexOf(entries []Entry) map[string]int {
+	if len(entries) < 32 {
+		return nil
+	}
+	index := make(map[string]int, len(entries))
+	for i, entry := range entries {
+		index[entry.Key.Text] = i
+	}
+	return index
 }
 
 // keys returns the keys of a map in order.

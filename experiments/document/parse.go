@@ -18,7 +18,7 @@ type Document struct {
 	Warning string // that the encoding is a guess, if a key or a value may depend on it
 }
 
-// Parse reads one YAML document of at most 256 KiB, and the texts of recorded files
+// Parse reads one YAML document of at most 4 MiB, and the texts of recorded files
 // at its end. The name is what errors
 // call it, usually its path. The bytes may come from anybody. The error is an
 // *Errors: one syntax error, or all duplicate keys and whatever else of YAML is
@@ -152,12 +152,15 @@ func (b *treeBuilder) node(n *yaml.Node, depth int, flow bool) *Node {
 	case n.Kind == yaml.DocumentNode:
 		return b.node(n.Content[0], depth, flow)
 	case n.Kind == yaml.MappingNode:
-		return &Node{Kind: Map, Entries: b.entries(n.Content, depth, flow), Pos: at}
+		entries := b.entries(n.Content, depth, flow)
+		return &Node{Kind: Map, Entries: entries, Pos: at, index: indexOf(entries)}
 	case n.Kind == yaml.SequenceNode:
 		b.checkCommas(n.Content)
 		list := &Node{Kind: List, Pos: at}
 		for _, item := range n.Content {
-			list.Items = append(list.Items, b.node(item, depth+1, flow))
+			if !b.full {
+				list.Items = append(list.Items, b.node(item, depth+1, flow))
+			}
 		}
 		return list
 	case n.Tag != "!!null":

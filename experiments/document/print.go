@@ -18,7 +18,7 @@ const (
 // collection stands on one line if it fits there, texts of several lines stand
 // below a |, and quotes appear only where YAML could misread a text.
 //
-// Indentation takes room: what was read from 256 KiB may be too large for Parse
+// Indentation takes room: what was read from 4 MiB may be too large for Parse
 // once it is printed.
 func Print(n *Node) []byte {
 	var b strings.Builder

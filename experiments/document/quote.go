@@ -17,7 +17,8 @@ func quote(text string) string {
 	case "null", "yes", "no", "on", "off":
 		return strconv.Quote(text)
 	}
-	if plainText.MatchString(text) && isBalanced(text) {
+	isWord := text != "" && text[0] != '-' && strings.TrimLeft(text, "abcdefghijklmnopqrstuvwxyz0123456789-") == "" // most are, and the pattern is slow
+	if isWord || plainText.MatchString(text) && isBalanced(text) {
 		return text
 	}
 	return strconv.Quote(text) // YAML knows all escapes of Go

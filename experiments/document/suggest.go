@@ -10,8 +10,17 @@ import (
 // Missing reports a name that nothing bears, with the name that was probably
 // meant or else all there are. what says what was looked for: "system".
 func (r *Reader) Missing(n *Node, what, name string, known []string) {
-	message, hint := Missing(what, name, known)
+	message, hint := Missing(what, name, r.suggestible(known))
 	r.Report(n, message, hint)
+}
+
+// suggestible returns the names among which a suggestion is looked for. Few errors are shown,
+// so thousands of wrong names are not each compared with thousands of right ones.
+func (r *Reader) suggestible(names []string) []string {
+	if len(r.found) > 5*errorsMax {
+		return names[:min(len(names), 50)]
+	}
+	return names
 }
 
 // Missing returns what Reader.Missing reports.

@@ -24,7 +24,7 @@ var typed = []struct{ text, want string }{
 	{"a: *", "f:1:4: an anchor (&name) or an alias"},
 	{"a: &x [1]\n*x : 2", "f:2:1: a key is a word"},
 	{"a: &x " + strings.Repeat("[", 31) + strings.Repeat("]", 31) + "\nb: [[[*x]]]", "f:2:7: nested more than 32 levels deep, once"},
-	{"a: &x " + strings.Repeat("y", 1000) + "\nb: [" + strings.Repeat("*x,", 300) + "]", "f:2:788: too much for one document: more than 262144 characters, once"},
+	{"a: &x " + strings.Repeat("y", 16000) + "\nb: [" + strings.Repeat("*x,", 300) + "]", "f:2:788: too much for one document: more than 4194304 characters, once"},
 
 	{"{\n\t\"a\":\t{\n\t\t\"b\": \"1\\/s\"\n\t}\n}\n", "{a: {b: 1/s}}"},
 	{"a: 1\t# c\n\t\nb:\t2\t\n", "{a: 1, b: 2}"},

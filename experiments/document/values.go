@@ -46,14 +46,17 @@ func checkName(text string) error {
 
 // OneOf returns a scalar that must be one of names.
 func (r *Reader) OneOf(n *Node, names ...string) string {
+	if n != nil && n.Kind == Text && slices.Contains(names, n.Text) {
+		return n.Text
+	}
 	text, ok := r.scalar(n, "one of "+enumerate(names))
-	if !ok || slices.Contains(names, text) {
+	if !ok {
 		return text
 	}
 	if slices.Contains(names, lowerBool(text)) {
 		return lowerBool(text)
 	}
-	message, hint := unknown("value", text, names)
+	message, hint := unknown("value", text, r.suggestible(names))
 	r.Report(n, message, hint)
 	return ""
 }

@@ -16,7 +16,10 @@ func BoolOrFallback(into *bool, system *string) Value {
 	v := Bool(into)
 	v.Says = "true, false or a system"
 	v.read = func(r *Reader, n *document.Node, _ string) {
-		word := r.OneOf(n, slices.Concat(v.Choices, r.Systems)...)
+		word := n.Text
+		if !slices.Contains(v.Choices, word) && !slices.Contains(r.Systems, word) {
+			word = r.OneOf(n, slices.Concat(v.Choices, r.Systems)...)
+		}
 		if *into, *system = word == "true", ""; !slices.Contains(v.Choices, word) {
 			*system = word
 		}

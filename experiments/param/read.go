@@ -28,6 +28,8 @@ type Reader struct {
 	// Conditional is told that a key with an Idle has another value than its default;
 	// nil: nobody wants to know.
 	Conditional func(path string, value *document.Node, idle func() string)
+
+	systemAt map[string]int // where each name was last seen in Systems
 }
 
 // Read reads the keys of a map into the fields of a table; path is where the
@@ -94,7 +96,15 @@ func (r *Reader) group(n *document.Node, table []Param, shorthand, path string) 
 
 // system reports a name that no system bears.
 func (r *Reader) system(n *document.Node, name string) {
+	if i, ok := r.systemAt[name]; ok && i < len(r.Systems) && r.Systems[i] == name {
+		return
+	}
 	if !slices.Contains(r.Systems, name) {
 		r.Missing(n, "system", name, r.Systems)
+		return
+	}
+	r.systemAt = make(map[string]int, len(r.Systems))
+	for i, system := range r.Systems {
+		r.systemAt[system] = i
 	}
 }

@@ -135,7 +135,7 @@ func TestWhatCannotBeRunIsInvalid(t *testing.T) {
 		{"", "nothing but blanks"},
 		{"[1, 2]", "no scenario"},
 		{"\x00\x1b[2J\xff", ""},
-		{strings.Repeat("# more\n", 50_000), "256 KiB"},
+		{strings.Repeat("# more\n", 600_000), "4 MiB"},
 		{edited(t, "machines: {b: 1}", "machines: {z: 1}"), "line 5: "},
 		{edited(t, "service: *quick,", `service: 'empirical("other.csv")',`), "is not at hand"},
 	} {

@@ -100,7 +100,11 @@ func entriesOf(s *experiments.Scenario) (entries []string) {
 		if slices.ContainsFunc(s.References, func(c experiments.Closed) bool { return c.Measure == m.Text }) {
 			continue
 		}
-		for _, p := range s.Systems {
+		systems := s.Systems
+		if p := s.System(m.Args["system"]); p != nil && !slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return l.Name == p.Name }) {
+			systems = []experiments.Placed{*p} // no other can be its subject
+		}
+		for _, p := range systems {
 			about, ok := newSubject(s, m, p.Name)
 			if !ok || about.isBeyondTheory() {
 				continue

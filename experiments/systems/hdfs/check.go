@@ -193,7 +193,7 @@ func (o *options) checkSizes() (string, error) {
 
 // Advice warns of loads and faults that will not do what their author expects.
 func (o *options) Advice(s *experiments.Scenario) string {
-	name := shared.NameOf(s, o)
+	name := s.NameOf(o)
 	var all []string
 	for _, l := range loadsOf(s, name) {
 		reads, writes := asks(l, ask.Read), asks(l, ask.Write)

@@ -19,7 +19,7 @@ import (
 
 // Advice warns of settings, loads and faults that will not do what their author expects.
 func (o *options) Advice(s *experiments.Scenario) string {
-	name := shared.NameOf(s, o)
+	name := s.NameOf(o)
 	var all []string
 	if o.threshold != nil && *o.threshold > 0 && *o.threshold <= o.Needed && o.Needed < o.Pieces {
 		all = append(all, fmt.Sprintf("a file with fewer than %d pieces cannot be read, so none is ever repaired. Raise threshold above needed, or set it to 0 if you mean that.", o.Needed))

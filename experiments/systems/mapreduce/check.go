@@ -117,7 +117,7 @@ func (o *options) Weigh(s *experiments.Scenario, p *experiments.Placed) (string,
 
 // Advice warns of loads and runs that leave a job too little time or room.
 func (o *options) Advice(s *experiments.Scenario) string {
-	name := shared.NameOf(s, o)
+	name := s.NameOf(o)
 	var all []string
 	least, task := o.durations(s)
 	if !s.Called(name) && least > s.Window.End().Sub(sim.Start) {

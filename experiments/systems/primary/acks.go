@@ -19,7 +19,7 @@ const maxLagDefault = 10 * time.Second
 func (o *options) own(s *experiments.Scenario, text string) (names []string, err error) {
 	system := s.Systems[slices.IndexFunc(s.Systems, func(p experiments.Placed) bool { return p.Options.Places() == &o.Placement })].Name
 	for part := range strings.SplitSeq(text, "+") {
-		some := slices.DeleteFunc(s.Machines(experiments.Selector{Name: part}), func(name string) bool { return !strings.HasPrefix(name, system+".") || o.keepsCopies(system, name) })
+		some := slices.DeleteFunc(s.Machines(experiments.Selector{Name: cmp.Or(part, system)}), func(name string) bool { return !strings.HasPrefix(name, system+".") || o.keepsCopies(system, name) })
 		if !s.Knows(part) || !(experiments.Selector{Name: part}).Fixed() || len(some) == 0 || part == "" && text != "" {
 			return nil, fmt.Errorf("%q is no machine of %s, and no site that has one", part, system)
 		}

@@ -97,7 +97,7 @@ func (o *options) checkPrepared(s *experiments.Scenario, i int) (string, error) 
 func (o *options) Advice(s *experiments.Scenario) string {
 	text, took := o.Logged.Advice(s), time.Duration(2+3*len(o.steps))*o.Trip(s)
 	for i := range s.Loads {
-		if l := &s.Loads[i]; o.Machines() > 1 && !o.Accepts && s.Store(l.Calls) == shared.NameOf(s, o) && took > l.Deadline {
+		if l := &s.Loads[i]; o.Machines() > 1 && !o.Accepts && s.Store(l.Calls) == s.NameOf(o) && took > l.Deadline {
 			return strings.TrimSpace(fmt.Sprintf("%s An order can take %v, because its machines are far apart. That is more than the deadline of %s.", text, took.Round(time.Millisecond), l.Name))
 		}
 	}
@@ -130,6 +130,16 @@ func (o *options) Orders(each func(system, verb string)) {
 	}
 	for i := range o.publish {
 		each(o.publish[i].Options.callee(o.publish[i].Name), o.publish[i].Options.verb)
+	}
+}
+
+// MeanCalls names the calls of an order that needs no compensation.
+func (o *options) MeanCalls(_ string, each func(system, asked string, times, serial float64)) {
+	for _, t := range o.steps {
+		each(t.Options.callee(t.Name), t.Options.verb, 1, 1)
+	}
+	for _, c := range o.publish {
+		each(c.Options.callee(c.Name), c.Options.verb, 1, 1)
 	}
 }
 

@@ -63,15 +63,23 @@ func (c *call) plain() bool {
 	return c.times <= 1 && (c.chance == nil || *c.chance == 1) && !c.detached
 }
 
-// passes tells whether a system gets each request once, as it came, and nothing else.
-func (all calls) passes(system string) bool {
-	count, passed := 0, false
+// meanTimes returns how often the call is made for a request on average.
+func (c *call) meanTimes() float64 {
+	return float64(float64(max(c.times, 1)) * *cmp.Or(c.chance, new(1.0)))
+}
+
+// passed returns the systems that get each request once, as it came, and nothing else.
+func (all calls) passed() (systems []string) {
+	count := make(map[string]int, len(all))
 	for i := range all {
-		if c := &all[i]; callee(c) == system {
-			count, passed = count+1, c.Options.verb == "" && c.Options.plain()
+		count[callee(&all[i])]++
+	}
+	for i := range all {
+		if c := &all[i]; count[callee(c)] == 1 && c.Options.verb == "" && c.Options.plain() {
+			systems = append(systems, callee(c))
 		}
 	}
-	return count == 1 && passed
+	return systems
 }
 
 // need tells whether a request fails whenever a system does not answer.
@@ -143,7 +151,7 @@ func (f *farm) dependencies(all calls, incoming []*ask.Verb) []service.Dependenc
 		c, system := &all[i].Options, callee(&all[i])
 		d := service.Dependency{
 			Dial:     func(env *nodes.Env) *ask.Caller { return w.Caller(env, f.name, system, c.Settings()) },
-			ByClient: c.byClient, Answers: slices.Contains(passes, system) && w.Scenario.Store(system) != "",
+			ByClient: c.byClient, Answers: w.Scenario.Store(system) != "" && slices.Contains(passes, system),
 			Times: max(c.times, 1), Apart: w.CallWays(system, c.Settings()), AtOnce: c.atOnce, WithPrevious: c.with != "", Detached: c.detached, Optional: c.optional,
 		}
 		d.Verb, d.Endpoint = asks(w.Scenario, &all[i], incoming)

@@ -22,7 +22,7 @@ func (o *options) checkOperations(s *experiments.Scenario) (string, error) {
 	if !o.deployed() {
 		return "", nil
 	}
-	switch a, p := o.autoscale, s.System(o.name(s)); {
+	switch a, p := o.autoscale, s.System(s.NameOf(o)); {
 	case p != nil && p.On != "":
 		return "on", errors.New("a deployed service has machines of its own, because its pods move: leave out on, or deploy and autoscale")
 	case o.Machines() > podsMax:
@@ -101,7 +101,7 @@ func (o *options) reading(s *experiments.Scenario) (*ask.Verb, *ask.Endpoint) {
 	if len(o.endpoints) > 0 || calls(o.calls).mutate(s, "") {
 		return nil, nil
 	}
-	return s.Verb(o.name(s), ask.Read.Name), nil
+	return s.Verb(s.NameOf(o), ask.Read.Name), nil
 }
 
 // deployAdvice warns of settings that Kubernetes accepts, and that do harm.

@@ -79,11 +79,10 @@ func (o *options) written() iter.Seq[*param.Named[call]] {
 // Passes returns the systems that get each request once, whatever its endpoint.
 func (o *options) Passes() (names []string) {
 	routes := o.routes()
-	for i := range routes[0] {
-		system := callee(&routes[0][i])
-		if !slices.ContainsFunc(routes, func(r calls) bool { return !r.passes(system) }) {
-			names = append(names, system)
-		}
+	names = routes[0].passed()
+	for _, route := range routes[1:] {
+		passed := route.passed()
+		names = slices.DeleteFunc(names, func(system string) bool { return !slices.Contains(passed, system) })
 	}
 	return names
 }
@@ -103,9 +102,31 @@ func (o *options) Orders(each func(system, verb string)) {
 	}
 }
 
+// route returns the calls for a request that names an endpoint, or none.
+func (o *options) route(asked string) calls {
+	return o.routes()[max(0, slices.IndexFunc(o.endpoints, func(e param.Named[endpoint]) bool { return e.Name == asked }))]
+}
+
+// MeanCalls weighs the calls of an endpoint by their chance and their times.
+func (o *options) MeanCalls(asked string, each func(system, asked string, times, serial float64)) {
+	route, serial := o.route(asked), 0.0
+	for i := range route {
+		switch c := &route[i].Options; {
+		case c.together || c.detached || c.with != "" || o.KeepsDeadline:
+		case c.atOnce:
+			serial += c.meanTimes() / float64(max(c.times, 1))
+		default:
+			serial += c.meanTimes()
+		}
+	}
+	for i := range route {
+		each(callee(&route[i]), route[i].Options.verb, route[i].Options.meanTimes(), max(1, serial))
+	}
+}
+
 // Relays names the calls that are made for each request.
 func (o *options) Relays(asked string) (all []shared.Relay) {
-	route := o.routes()[max(0, slices.IndexFunc(o.endpoints, func(e param.Named[endpoint]) bool { return e.Name == asked }))]
+	route := o.route(asked)
 	for i := range route {
 		if c := &route[i].Options; (c.chance == nil || *c.chance == 1) && !c.optional {
 			all = append(all, shared.Relay{System: callee(&route[i]), Asked: cmp.Or(c.verb, asked), Fallback: c.Settings().Backup, Detached: c.detached})
@@ -126,16 +147,6 @@ func (o *options) Fanout() (most int64) {
 	return most
 }
 
-// name returns what the service is called in a scenario.
-func (o *options) name(s *experiments.Scenario) string {
-	for i := range s.Systems {
-		if s.Systems[i].Options == experiments.Options(o) {
-			return s.Systems[i].Name
-		}
-	}
-	return ""
-}
-
 // Endpoints returns what the service can be asked for. Check calls it, so runs only read what
 // it has kept. They are kept before their verbs are known, because a wrong file may have a circle.
 func (o *options) Endpoints(s *experiments.Scenario) []*ask.Endpoint {
@@ -145,7 +156,7 @@ func (o *options) Endpoints(s *experiments.Scenario) []*ask.Endpoint {
 	for _, e := range o.endpoints {
 		o.offered = append(o.offered, &ask.Endpoint{Name: e.Name, Verb: ask.Read})
 	}
-	self := o.name(s)
+	self := s.NameOf(o)
 	for i, offered := range o.offered {
 		e := &o.endpoints[i].Options
 		verb := s.Verb(self, cmp.Or(e.verb, offered.Name))
@@ -173,7 +184,7 @@ func (all calls) mutate(s *experiments.Scenario, endpoint string) bool {
 
 // checkCalls returns what is wrong with the endpoints and calls, and where.
 func (o *options) checkCalls(s *experiments.Scenario) (string, error) {
-	self := o.name(s)
+	self := s.NameOf(o)
 	if len(o.endpoints) == 0 {
 		if key, err := calls(o.calls).check(s, o.Machines(), s.EndpointNames(self)); err != nil {
 			return "calls." + key, err

@@ -117,7 +117,7 @@ func (o *options) neverDegrades() string {
 // slowest returns the longest mean time that the clients of a load need to send a request here.
 func (o *options) slowest(s *experiments.Scenario) (longest time.Duration) {
 	for i := 0; s != nil && i < len(s.Loads); i++ {
-		if l := &s.Loads[i]; l.Slow != nil && l.Calls == o.name(s) {
+		if l := &s.Loads[i]; l.Slow != nil && l.Calls == s.NameOf(o) {
 			longest = max(longest, l.Sending())
 		}
 	}

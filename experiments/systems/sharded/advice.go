@@ -32,7 +32,7 @@ func (o *options) Advice(s *experiments.Scenario) string {
 		return text
 	}
 	for i := range s.Loads {
-		if l := &s.Loads[i]; s.Store(l.Calls) == shared.NameOf(s, o) {
+		if l := &s.Loads[i]; s.Store(l.Calls) == s.NameOf(o) {
 			if text := o.paced(l, 2*across+3*(within+sync)); text != "" {
 				return text
 			}

@@ -10,7 +10,6 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/schedule"
 	"nines/experiments/param"
-	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"
 	protocol "nines/nodes/transactions/sharded"
 	"nines/sim/dist"
@@ -140,7 +139,7 @@ func (o *options) Weigh(s *experiments.Scenario, p *experiments.Placed) (string,
 
 // keys returns the number of keys. A service that names one account of a transfer needs a second.
 func (o *options) keys(s *experiments.Scenario) int64 {
-	name := shared.NameOf(s, o)
+	name := s.NameOf(o)
 	used := min(usedKeys(s, name), keysMax)
 	if slices.Contains(s.AskedFor(name), ask.Transfer) {
 		used = max(used, 2)

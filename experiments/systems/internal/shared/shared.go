@@ -26,11 +26,6 @@ func Damages(k *experiments.FaultKind) bool {
 	return slices.Contains([]string{"rot", "latent-error", "lying-sync", "lost-writes", "misdirected-writes"}, k.Name)
 }
 
-// NameOf returns the name of the system that has these options.
-func NameOf(s *experiments.Scenario, o experiments.Options) string {
-	return s.Systems[slices.IndexFunc(s.Systems, func(p experiments.Placed) bool { return p.Options == o })].Name
-}
-
 // LastChange returns when a fault last began or ended.
 func LastChange(w *experiments.World) (changed sim.Time) {
 	for _, p := range w.Episodes {

@@ -1,0 +1,132 @@
+package experiments
+
+import (
+	"maps"
+	"slices"
+	"time"
+)
+
+// calling are options of a system that does not make each of its calls once for a request.
+type calling interface {
+	// MeanCalls names the calls for a request to an endpoint, which may be empty: what each asks
+	// for (empty: the same), how often it is made on average, and how many calls of the request
+	// follow one another within its deadline.
+	MeanCalls(endpoint string, each func(system, asked string, times, serial float64))
+}
+
+// demand is how many operations a system is asked for, and how many of them mutate.
+type demand struct {
+	all, writes float64
+	most        float64 // that deadlines leave time for
+}
+
+func (d demand) plus(e demand) demand {
+	return demand{d.all + e.all, d.writes + e.writes, d.most + e.most}
+}
+
+// demands are what the loads of a scenario lead to while nothing fails.
+type demands struct {
+	of         map[string]demand            // by system
+	byEndpoint map[string]map[string]demand // by system, and then by the name that is asked for
+}
+
+func (all demands) add(system, endpoint string, d demand) {
+	if all.byEndpoint[system] == nil {
+		all.byEndpoint[system] = make(map[string]demand)
+	}
+	all.of[system] = all.of[system].plus(d)
+	all.byEndpoint[system][endpoint] = all.byEndpoint[system][endpoint].plus(d)
+}
+
+// demands follows the operations of the loads down the calls.
+func (s *Scenario) demands() map[string]demand {
+	const shortestCall = time.Millisecond
+	all := demands{make(map[string]demand), make(map[string]map[string]demand)}
+	for i := range s.Loads {
+		l := &s.Loads[i]
+		n, serial := s.usualOperations(l), float64(max(1, l.Deadline/shortestCall))
+		if len(l.Asks) == 0 {
+			all.add(l.Calls, "", demand{n, float64(n * (1 - l.Reads)), float64(n * serial)})
+		}
+		for _, share := range l.Asks {
+			d, endpoint := demand{all: float64(n * share.Of), most: float64(n * share.Of * serial)}, ""
+			if share.Verb.Mutates {
+				d.writes = d.all
+			}
+			if share.Endpoint != nil {
+				endpoint = share.Endpoint.Name
+			}
+			all.add(l.Calls, endpoint, d)
+		}
+	}
+	for _, p := range s.callersFirst() {
+		for _, endpoint := range slices.Sorted(maps.Keys(all.byEndpoint[p.Name])) {
+			s.passOn(all, p, endpoint)
+		}
+	}
+	return all.of
+}
+
+// passOn adds the calls that a system makes for the requests to one endpoint.
+func (s *Scenario) passOn(all demands, p *Placed, endpoint string) {
+	const finite = 1e30 // repetitions of repetitions would overflow
+	from := all.byEndpoint[p.Name][endpoint]
+	if from.all == 0 {
+		return
+	}
+	p.meanCalls(endpoint, func(system, asked string, times, serial float64) {
+		d := demand{most: min(finite, from.most*times/serial)}
+		d.all = min(d.most, float64(from.all*times))
+		verb := s.Verb(system, asked)
+		if e := s.Endpoint(system, asked); e != nil {
+			verb = e.Verb
+		}
+		switch {
+		case verb == nil && s.Verb(system, "read") != nil:
+			d.writes = d.all * from.writes / from.all
+		case verb == nil || verb.Mutates: // a queue takes even a read as a message
+			d.writes = d.all
+		}
+		if asked == "" && p.Kind.Verbs == nil {
+			asked = endpoint
+		}
+		all.add(system, asked, d)
+	})
+}
+
+// meanCalls is MeanCalls for any system. A cache is taken to miss each time.
+func (p *Placed) meanCalls(endpoint string, each func(system, asked string, times, serial float64)) {
+	switch o := p.Options.(type) {
+	case calling:
+		o.MeanCalls(endpoint, each)
+	case Ordering:
+		o.Orders(func(system, asked string) { each(system, asked, 1, 1) })
+	default:
+		if _, passes := o.(Passing); passes || !p.Kind.Judgeable() { // a store does not ask its coordinator each time
+			for _, system := range p.Uses() {
+				each(system, "", 1, 1)
+			}
+		}
+	}
+}
+
+// callersFirst returns the systems, each before those that it uses.
+func (s *Scenario) callersFirst() (order []*Placed) {
+	seen := make(map[*Placed]bool)
+	var visit func(p *Placed)
+	visit = func(p *Placed) {
+		if p == nil || seen[p] {
+			return
+		}
+		seen[p] = true
+		for _, used := range p.Uses() {
+			visit(s.System(used))
+		}
+		order = append(order, p)
+	}
+	for i := range s.Systems {
+		visit(&s.Systems[i])
+	}
+	slices.Reverse(order)
+	return order
+}
