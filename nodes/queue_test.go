@@ -11,6 +11,7 @@ import (
 	"nines/nodes"
 	"nines/sim"
 	"nines/sim/dist"
+	"nines/sim/tier"
 )
 
 // station is a node that customers reach in a Poisson stream and that serves
@@ -128,6 +129,7 @@ func shareNear(t *testing.T, what string, got, want, tolerance float64) {
 // from the variance of a time average, so that the tolerance is at least three
 // standard errors: sd(L) = sqrt(2·rho·(1+rho)·C / ((1-rho)⁴·c·T)).
 func TestMarkovQueues(t *testing.T) {
+	tier.Middle(t)
 	for _, row := range []struct {
 		cores     int64
 		rho       float64
@@ -161,6 +163,7 @@ func TestMarkovQueues(t *testing.T) {
 // formula: what counts of the law of service is its mean and its variance. The
 // relaxation time, and with it the length of a row, grows with 1 + variance.
 func TestQueuesWithAnyService(t *testing.T) {
+	tier.Middle(t)
 	for _, row := range []struct {
 		name      string
 		service   dist.Distribution // of mean 1 s
@@ -192,6 +195,7 @@ func TestQueuesWithAnyService(t *testing.T) {
 // TestQueuesThatRefuse compares bounded queues with Erlang's loss formula,
 // which does not depend on the law of service, and with M/M/1/K.
 func TestQueuesThatRefuse(t *testing.T) {
+	tier.Middle(t)
 	exponential, constant := dist.Exponential(time.Second), dist.Constant(time.Second)
 	for _, row := range []struct {
 		name   string

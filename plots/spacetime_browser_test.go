@@ -14,6 +14,8 @@ import (
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"nines/sim/tier"
 )
 
 // visitor looks at a page in a browser that nobody sees.
@@ -26,6 +28,7 @@ type visitor struct {
 // visit opens a page, or skips the test where there is no browser.
 func visit(t *testing.T, page string, width int64) *visitor {
 	t.Helper()
+	tier.Middle(t)
 	browser := ""
 	for _, name := range []string{"chromium", "chromium-browser", "google-chrome", "chrome"} {
 		if found, err := exec.LookPath(name); err == nil {

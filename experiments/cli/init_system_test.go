@@ -11,11 +11,13 @@ import (
 	"testing"
 
 	"nines/experiments/cli"
+	"nines/sim/tier"
 )
 
 // TestInitSystem adds a kind of system to a copy of what it needs to know, lays
 // that over the source, and does what it prints.
 func TestInitSystem(t *testing.T) {
+	tier.Middle(t)
 	if _, err := exec.LookPath("go"); err != nil || testing.Short() {
 		t.Skip("no go command, or no time for it")
 	}

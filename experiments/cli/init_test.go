@@ -9,11 +9,13 @@ import (
 	"testing"
 
 	"nines/experiments/cli"
+	"nines/sim/tier"
 )
 
 // TestInit walks the way of somebody who begins: init, and then each of the
 // commands that it prints, with the modules that Go has already. .ci/starters vets it.
 func TestInit(t *testing.T) {
+	tier.Middle(t)
 	if _, err := exec.LookPath("go"); err != nil || testing.Short() {
 		t.Skip("no go command, or no time for it")
 	}

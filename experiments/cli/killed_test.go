@@ -13,12 +13,15 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"nines/sim/tier"
 )
 
 // TestKilledAgainAndAgain: a sweep that SIGKILL ends at ten random moments, and
 // that is resumed each time, keeps every run that was over and gives the bytes
 // of one that nobody disturbed.
 func TestKilledAgainAndAgain(t *testing.T) {
+	tier.Middle(t)
 	if testing.Short() {
 		t.Skip("many processes")
 	}

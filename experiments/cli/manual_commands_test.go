@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"nines/experiments/scenariotest"
+	"nines/sim/tier"
 )
 
 var (
@@ -97,6 +98,7 @@ func (d desk) follow(page string, enter func(line string) string) {
 }
 
 func TestManualCommands(t *testing.T) {
+	tier.Middle(t)
 	t.Parallel()
 	for page, slow := range map[string]bool{"scenarios": false, "commands": true, "modelling": true, "limits": true, "services": false, "weak-points": true} {
 		t.Run(page, func(t *testing.T) {

@@ -10,12 +10,14 @@ import (
 
 	"nines/experiments"
 	"nines/sim/golden"
+	"nines/sim/tier"
 	"nines/sim/words"
 )
 
 // TestReadme does what README.md says, with the program that it builds. The answers, the
 // curve and the numbers in its prose must come out.
 func TestReadme(t *testing.T) {
+	tier.Middle(t)
 	if _, err := exec.LookPath("go"); err != nil {
 		t.Skip("no go command to build nines with")
 	}

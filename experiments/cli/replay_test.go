@@ -17,6 +17,7 @@ import (
 	"nines/experiments/cli"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 // impatient is what nines ships, but for one constant of the register.
@@ -138,6 +139,7 @@ func TestDivergenceAsJSON(t *testing.T) {
 
 // TestInterruptedReplay: Ctrl-C ends it, and it says how far it got.
 func TestInterruptedReplay(t *testing.T) {
+	tier.Middle(t)
 	if runtime.GOOS == "windows" || runtime.GOARCH == "wasm" {
 		t.Skip("a process cannot signal itself here")
 	}

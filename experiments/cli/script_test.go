@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"nines/experiments/cli"
+	"nines/sim/tier"
 
 	"github.com/rogpeppe/go-internal/testscript"
 )
@@ -27,6 +28,9 @@ func TestMain(m *testing.M) {
 	})
 }
 
+// quickScripts are those of the quick tier. The others start too many processes for it.
+var quickScripts = []string{"run", "check", "codes", "grade", "json", "scenario", "stored", "stores", "timeline", "warnings"}
+
 // TestScripts runs the stories under testdata/script. Beside what testscript
 // offers they may say, with the module's root in $SOURCE,
 //
@@ -35,8 +39,12 @@ func TestMain(m *testing.M) {
 //	shape FILE                  prints the paths and types of a JSON document
 //	tmpfs SIZE DIR              mounts a small file system (condition [tmpfs])
 func TestScripts(t *testing.T) {
+	all, _ := filepath.Glob("testdata/script/*.txtar")
+	quick := slices.DeleteFunc(slices.Clone(all), func(file string) bool {
+		return !slices.Contains(quickScripts, strings.TrimSuffix(filepath.Base(file), ".txtar"))
+	})
 	testscript.Run(t, testscript.Params{
-		Dir:                 "testdata/script",
+		Files:               tier.Size(t, quick, all),
 		RequireExplicitExec: true,
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("LANG", "C.UTF-8")

@@ -17,6 +17,7 @@ import (
 	"nines/experiments/param"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 // grown are the options of a kind that has gained a key with a default.
@@ -42,6 +43,7 @@ func laterVersion(kinds ...string) *experiments.Registry {
 }
 
 func TestFrozenRunsOpenWithNewDefaults(t *testing.T) {
+	tier.Middle(t)
 	eachFrozenRun(t, func(t *testing.T, _, dir string) { showsWhatIsStored(t, laterVersion("register"), dir) })
 
 	// The same version does run with the new key and measure.

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"nines/experiments/cli"
+	"nines/sim/tier"
 )
 
 // explained returns what explain says on a terminal of so many columns.
@@ -38,6 +39,7 @@ func topicNames(t *testing.T) (names []string) {
 // TestTextsFit: every topic fits its terminal, narrow or wide, and loses no
 // word on the way.
 func TestTextsFit(t *testing.T) {
+	tier.Middle(t)
 	t.Setenv("LC_ALL", "C.UTF-8")
 	for _, name := range topicNames(t) {
 		words := strings.Join(strings.Fields(explained(t, 100, name)), " ")
@@ -67,6 +69,7 @@ func TestTextsBeyondTheirTerminal(t *testing.T) {
 
 // TestTextsWithoutUnicode: no sign of a text is lost where the locale is C.
 func TestTextsWithoutUnicode(t *testing.T) {
+	tier.Middle(t)
 	rich := map[string]string{}
 	for _, name := range topicNames(t) {
 		t.Setenv("LC_ALL", "C.UTF-8")

@@ -13,6 +13,7 @@ import (
 	"nines/experiments/run"
 	"nines/experiments/systems"
 	"nines/sim/golden"
+	"nines/sim/tier"
 )
 
 func execute(t testing.TB, text string, o run.Options) *run.Result {
@@ -53,6 +54,7 @@ study:   {primary: yield(users)}
 // are told apart by ten runs each under the same weather, and not by eighty
 // under weather of their own.
 func TestSameWeatherTakesFewerRuns(t *testing.T) {
+	tier.Middle(t)
 	of := func(deadline string, seed uint64, n int64) compare.Side {
 		return compare.Of(deadline, execute(t, patient(deadline), run.Options{Seed: seed, Replications: n}))
 	}

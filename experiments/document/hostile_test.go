@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"nines/experiments/document"
+	"nines/sim/tier"
 )
 
 const (
@@ -45,6 +46,7 @@ func staircase(n int) string {
 // TestHostile sends documents that are made to hurt. Each is refused, in a time
 // that its size bounds and with a text that can be read.
 func TestHostile(t *testing.T) {
+	tier.Middle(t)
 	allBytes := make([]byte, 256)
 	for i := range allBytes {
 		allBytes[i] = byte(i)
@@ -96,6 +98,7 @@ func TestHostile(t *testing.T) {
 // TestLargest sends documents that touch the limits from inside; they are
 // read, in a time that the limits bound.
 func TestLargest(t *testing.T) {
+	tier.Middle(t)
 	var keys strings.Builder
 	for i := range 5461 {
 		fmt.Fprintf(&keys, "k%d: v\n", i)

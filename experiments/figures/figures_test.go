@@ -11,6 +11,7 @@ import (
 	"nines/experiments/run"
 	"nines/plots"
 	"nines/sim/golden"
+	"nines/sim/tier"
 )
 
 // small is a study with every kind of figure. Its second fault strikes at times
@@ -106,6 +107,7 @@ func files(t testing.TB, r *run.Result) map[string]string {
 
 // The bytes do not depend on how the runs were made.
 func TestSameBytesInAnyOrder(t *testing.T) {
+	tier.Middle(t)
 	one := files(t, execute(t, small, run.Options{Study: true, Workers: 1}))
 	several := execute(t, small, run.Options{Study: true, Workers: 5})
 	for i := range several.Variants {
@@ -120,6 +122,7 @@ func TestSameBytesInAnyOrder(t *testing.T) {
 
 // With few runs, or none, there is less to draw, and never a panic.
 func TestFewRuns(t *testing.T) {
+	tier.Middle(t)
 	whole := execute(t, small, run.Options{Study: true})
 	for n := range int64(3) {
 		var runs []run.Run

@@ -12,11 +12,13 @@ import (
 	"nines/experiments/systems"
 	"nines/plots"
 	"nines/sim/golden"
+	"nines/sim/tier"
 )
 
 // TestREADME draws the time line of docs/teaching.md from real runs, and
 // holds the one that is there against it.
 func TestREADME(t *testing.T) {
+	tier.Middle(t)
 	raw, isShipped := systems.Builtin().Open(experiments.Lessons, "three-tier")
 	if !isShipped {
 		t.Fatal("it is not in the library")

@@ -9,6 +9,7 @@ import (
 	"nines/experiments/find"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 // queueing is M/M/c, in a run so short that it would flatter.
@@ -48,6 +49,7 @@ func sojourn(cores int, utilisation float64) float64 {
 }
 
 func TestMostAgreesWithErlangC(t *testing.T) {
+	tier.Middle(t)
 	type queue struct {
 		cores       int
 		utilisation float64

@@ -13,6 +13,7 @@ import (
 	"nines/experiments/systems"
 	"nines/nodes"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // each runs a test for each scenario in a folder of testdata.
@@ -80,6 +81,9 @@ func TestBroken(t *testing.T) {
 		if strings.Contains(t.Name(), "rare") && !scenariotest.Long() {
 			t.Skip("takes hundreds of worlds: NINES_LONG=1")
 		}
+		if !strings.HasSuffix(t.Name(), "/paused-lock") {
+			tier.Middle(t)
+		}
 		operations := 3
 		if strings.HasSuffix(t.Name(), "-ties") {
 			operations = 4 // two writes at once, and a read of each
@@ -110,7 +114,7 @@ func TestDoubleCharge(t *testing.T) {
 
 // With safe settings no world breaks a rule, and clients are served after healing.
 func TestSafe(t *testing.T) {
-	worlds := int64(30)
+	worlds := tier.Size[int64](t, 2, 30)
 	if scenariotest.Long() {
 		worlds = 10_000
 	}
@@ -145,6 +149,7 @@ measure: {to: 10s}
 
 // Each sort of rule and of load is hunted, and leaves a file with what it needs.
 func TestWhatIsLeft(t *testing.T) {
+	tier.Middle(t)
 	const amnesia = "faults.m={monkey: store.1, kinds: [amnesia]}"
 	for name, c := range map[string]struct {
 		has      string
@@ -204,6 +209,7 @@ func TestAPanicOfAMeasureIsAnError(t *testing.T) {
 }
 
 func TestWorkersChangeNothing(t *testing.T) {
+	tier.Middle(t)
 	one, four := hunted(t, store, hunt.Options{Workers: 1, Probe: true}), hunted(t, store, hunt.Options{Workers: 4, Probe: true})
 	if string(one.YAML()) != string(four.YAML()) || !reflect.DeepEqual(one.Coverage, four.Coverage) {
 		t.Errorf("with one worker:\n%s%+v\nwith four:\n%s%+v", one.YAML(), one.Coverage, four.YAML(), four.Coverage)

@@ -16,12 +16,15 @@ import (
 	cdp "github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"nines/sim/tier"
 )
 
 // browser starts a headless Chromium, or skips where there is none. What it
 // writes on its console are the complaints.
 func browser(t *testing.T) (context.Context, *console) {
 	t.Helper()
+	tier.Middle(t)
 	var path string
 	for _, name := range []string{"chromium", "chromium-browser", "google-chrome", "chrome"} {
 		if found, err := exec.LookPath(name); err == nil {

@@ -19,6 +19,7 @@ import (
 	"nines/experiments/run"
 	"nines/experiments/systems"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // studied has everything that a folder keeps: variants and axes, quotients,
@@ -154,7 +155,7 @@ func TestResumedStudiesAreTheSame(t *testing.T) {
 	}
 	want := contents(t, whole)
 	r := rand.New(rand.NewSource(1))
-	for i := range 10 {
+	for i := range tier.Size(t, 2, 10) {
 		dir := filepath.Join(root, string(rune('a'+i)))
 		stop := 1 + r.Intn(total-1)
 		_, made, err := carry(t, dir, run.Options{Workers: 1 + int64(i%3)}, stop)

@@ -12,6 +12,7 @@ import (
 	"nines/experiments/run"
 	"nines/experiments/systems"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // traps are what a stranger may have put where a file is going to be written,
@@ -64,6 +65,7 @@ func TestWriteStaysInTheFolder(t *testing.T) {
 // An unfinished folder is gone on with, whatever lies where its files will be,
 // and comes to the same bytes.
 func TestResumeStaysInTheFolder(t *testing.T) {
+	tier.Middle(t)
 	root := t.TempDir()
 	whole := filepath.Join(root, "whole")
 	if _, _, err := carry(t, whole, run.Options{}, all); err != nil {
@@ -182,6 +184,7 @@ func TestNothingSteersTheTerminal(t *testing.T) {
 // Whatever lies in the place of a file is refused by whoever reads it, at once
 // and by name.
 func TestReadersTakeRegularFiles(t *testing.T) {
+	tier.Middle(t)
 	whole := filepath.Join(t.TempDir(), "whole")
 	if _, _, err := carry(t, whole, run.Options{}, all); err != nil {
 		t.Fatal(err)

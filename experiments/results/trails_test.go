@@ -12,6 +12,7 @@ import (
 	"nines/experiments/run"
 	"nines/experiments/systems"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // rewriteTrails changes the rows of digests.csv.
@@ -67,6 +68,7 @@ func TestRunsLeaveTrails(t *testing.T) {
 // A run whose row is there, but not its trail, or not that of its events, is
 // made again.
 func TestRunsWithoutTrailsAreMadeAgain(t *testing.T) {
+	tier.Middle(t)
 	root := t.TempDir()
 	whole := filepath.Join(root, "whole")
 	if _, _, err := carry(t, whole, run.Options{}, all); err != nil {

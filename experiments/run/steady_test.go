@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"nines/experiments/run"
+	"nines/sim/tier"
 )
 
 // A store that nobody on the left reaches at first, and then loses a message
@@ -188,6 +189,7 @@ measure: {run: steady, to: 200s, report: [sojourn(pool), "sojourn(pool, p90)"]}
 // Bursts belong to the steady state. If the early ones are dropped as warm-up, many runs
 // give a narrow interval around a value that is too low.
 func TestABurstIsNoWarmup(t *testing.T) {
+	tier.Middle(t)
 	all := metrics(t, halfBusy, run.Options{Replications: 200})
 	for k, truth := range []float64{200e6, 200e6 * math.Ln10} {
 		if i := all[k].Interval; i.Low > truth || i.High < truth {

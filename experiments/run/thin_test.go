@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"nines/experiments/run"
+	"nines/sim/tier"
 )
 
 // TestAThinLoadSaysSo: while one replica in three is away, each client fails about once,
@@ -12,6 +13,7 @@ import (
 // many more there are. It does not where messages get lost, where nobody is served for a
 // while, and where clients cannot turn elsewhere, however few requests there are.
 func TestAThinLoadSaysSo(t *testing.T) {
+	tier.Middle(t)
 	const scenario = `
 sites:   {C: 1, A: 3}
 links:   {default: 1ms}

@@ -10,6 +10,7 @@ import (
 	"gonum.org/v1/gonum/stat/distuv"
 
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // Whether an interval is worth its name is a question of coverage: over many
@@ -93,6 +94,7 @@ func (t tally) isHonest() bool {
 
 // TestCoverage is the promise of this package.
 func TestCoverage(t *testing.T) {
+	tier.Middle(t)
 	for _, group := range [][]experiment{means, shares, counts, comparisons, recoveries, steady, resampled} {
 		for _, e := range group {
 			count := repeat(e, often())
@@ -107,6 +109,7 @@ func TestCoverage(t *testing.T) {
 // TestCoverageCatches shows that the test above can fail: each wrong estimate
 // is one that is found in the field.
 func TestCoverageCatches(t *testing.T) {
+	tier.Middle(t)
 	for _, wrong := range []experiment{
 		{"a degree of freedom too many", 0, func(s *sim.Stream) Interval {
 			x := draws(gaussian, 3, s)

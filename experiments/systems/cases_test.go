@@ -8,11 +8,13 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/run"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 // The cases are public questions and plain scenarios whose right outcome is known. Each file
 // names its source and expects that outcome.
 func TestCasesHaveTheirKnownOutcome(t *testing.T) {
+	tier.Middle(t)
 	paths, _ := filepath.Glob("testdata/cases/*.yaml")
 	if len(paths) == 0 {
 		t.Fatal("there are no cases")

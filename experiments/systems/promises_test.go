@@ -10,6 +10,7 @@ import (
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 
 	"github.com/jedib0t/go-pretty/v6/text"
 )
@@ -67,6 +68,7 @@ var promised = map[string]struct {
 // What the lessons say comes out: in one world of each scenario, and in many
 // when there is time (NINES_LONG=1).
 func TestLessonsComeOut(t *testing.T) {
+	tier.Middle(t)
 	long := os.Getenv("NINES_LONG") != ""
 	for _, name := range systems.Builtin().Shipped(experiments.Lessons) {
 		t.Run(name, func(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments/run"
 	"nines/experiments/stats"
+	"nines/sim/tier"
 )
 
 // What holds a measure against another formula than the file does.
@@ -79,6 +80,7 @@ var serviceRows = []struct {
 }
 
 func TestServicesAgreeWithTables(t *testing.T) {
+	tier.Middle(t)
 	for _, row := range serviceRows {
 		t.Run(row.name, func(t *testing.T) {
 			skipLong(t, row.name)
@@ -111,6 +113,7 @@ func TestServicesAgreeWithTables(t *testing.T) {
 
 // A row that nothing can turn red is no evidence.
 func TestTablesNoticeBrokenServices(t *testing.T) {
+	tier.Middle(t)
 	for _, row := range serviceRows {
 		t.Run(row.name, func(t *testing.T) {
 			skipLong(t, row.name)

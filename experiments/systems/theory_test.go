@@ -14,6 +14,7 @@ import (
 	"nines/experiments/scenariotest"
 	"nines/experiments/stats"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 // theoryRows are references of scenarios that anybody can run, and a mutant each:
@@ -112,6 +113,7 @@ func skipLong(t *testing.T, name string) {
 }
 
 func TestSimulationAgreesWithTheory(t *testing.T) {
+	tier.Middle(t)
 	for _, row := range sampled(theoryRows) {
 		t.Run(row.name, func(t *testing.T) {
 			skipLong(t, row.name)
@@ -141,6 +143,7 @@ func TestSimulationAgreesWithTheory(t *testing.T) {
 
 // A row that nothing can turn red is no evidence.
 func TestTheoryNoticesMutants(t *testing.T) {
+	tier.Middle(t)
 	for _, row := range sampled(theoryRows) {
 		t.Run(row.name, func(t *testing.T) {
 			skipLong(t, row.name)

@@ -12,6 +12,7 @@ import (
 	"nines/nodes"
 	"nines/nodes/replication/register"
 	"nines/sim/golden"
+	"nines/sim/tier"
 )
 
 // told prints sentences, one a line.
@@ -38,6 +39,9 @@ func TestStories(t *testing.T) {
 			name = "hardship"
 		}
 		t.Run(name, func(t *testing.T) {
+			if name != "one" && name != "hardship" {
+				tier.Middle(t)
+			}
 			golden.Equal(t, "testdata/"+name+".txt", story(t, s, seed(1)))
 		})
 	}

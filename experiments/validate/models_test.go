@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"nines/experiments/validate"
+	"nines/sim/tier"
 
 	"gonum.org/v1/gonum/stat"
 )
@@ -115,6 +116,7 @@ func sample(m model, times, effort int) map[string][]float64 {
 // and rests on other trials, and by four standard errors of the model.
 // NINES_LONG=1 makes these ten times smaller.
 func TestModelsGiveTheExpectedValues(t *testing.T) {
+	tier.Middle(t)
 	used := 0
 	for _, row := range shippedRows(t) {
 		if m := models[row.String()]; m != nil {
@@ -151,6 +153,7 @@ func reproduce(t *testing.T, m model, claims []validate.Claim) {
 // The dissertation's values rest on 10,000 elections each. A tolerance may have a
 // share of the value, and four standard errors of such a sample.
 func TestModelGivesTheErrorsOfElections(t *testing.T) {
+	tier.Middle(t)
 	shares := values{
 		"election-time(store)": 0.01, "election-time(store, p50)": 0.01, "election-time(store, p90)": 0.01,
 		"election-time(store, p99)": 0.03, "election-time(store, p99.9)": 0.05,

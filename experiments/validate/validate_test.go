@@ -16,6 +16,7 @@ import (
 	"nines/experiments/systems"
 	"nines/experiments/validate"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // Every shipped table is right, has a lesson and mutants, and something to be
@@ -91,6 +92,7 @@ func TestExpectedValuesFollowTheParameters(t *testing.T) {
 var fast = []string{"messages/one-phase-of3", "messages/two-phases-of5", "skew/sigma", "rowa/read-one-of3-p50"}
 
 func TestFastRowsAgreeAndNotice(t *testing.T) {
+	tier.Middle(t)
 	rows, err := validate.Check(tables(t, fast...), validate.Options{Seed: 1, Mutants: true})
 	if err != nil {
 		t.Fatal(err)

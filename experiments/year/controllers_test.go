@@ -5,11 +5,13 @@ import (
 	"testing"
 
 	"nines/experiments/year"
+	"nines/sim/tier"
 )
 
 // Each zone fails 12 times a year. After the first outage all pods are in one zone, so half of
 // the outages take them all, for 6 minutes. A daily release spreads them again.
 func TestPodsStayWhereAZoneDroveThem(t *testing.T) {
+	tier.Middle(t)
 	t.Parallel()
 	const zones = `
 sites: {a: 0, b: 0}

@@ -12,6 +12,7 @@ import (
 	"nines/experiments/stats"
 	"nines/experiments/year"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // plainRun returns the bad minutes of a year as one long run has them, by the means of its hours.
@@ -55,6 +56,7 @@ func decided(t *testing.T, text string, seed uint64, minutes float64) *year.Resu
 // The truth of each scenario is one long plain run. A goal of twice its bad minutes must not be
 // missed, and one of half of them must not be met.
 func TestDifferential(t *testing.T) {
+	tier.Middle(t)
 	numbers, tried, length := []uint64{5, 14, 19}, designs[:18], 8*time.Hour // a further design leaves these three as they are
 	if scenariotest.Long() {
 		numbers, tried, length = nil, designs, 20*time.Hour

@@ -14,6 +14,7 @@ import (
 	"nines/experiments/systems"
 	"nines/experiments/year"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 const (
@@ -90,6 +91,7 @@ var deceptive = []struct {
 }
 
 func TestWhatTheFirstSecondsHide(t *testing.T) {
+	tier.Middle(t)
 	for _, c := range deceptive {
 		t.Run(c.name, func(t *testing.T) {
 			budget := int64(year.WorkMin)
@@ -142,6 +144,7 @@ func TestEpisodesMeetEveryHour(t *testing.T) {
 
 // The twentieth delivery of a message fails after ten minutes.
 func TestLossesThatComeLate(t *testing.T) {
+	tier.Middle(t)
 	for repair, want := range map[string]float64{"1h": 12.16, "5m": 0} {
 		s := scenario(t, single, "systems.jobs={kind: queue, dead-letters: false, calls: {web: {}}}", "load.users.calls=jobs", "faults.wear={life: exponential(30d), repair: "+repair+"}")
 		study, err := year.New(s, year.Options{Work: year.WorkPerSecond})
@@ -215,6 +218,7 @@ func TestEveryShippedKindHasAnOutlook(t *testing.T) {
 }
 
 func TestTooSmallABudgetIsRefusedAtOnce(t *testing.T) {
+	tier.Middle(t)
 	s := scenario(t, single, "load.users.open=15000/s", "systems.web.service=~")
 	var work atomic.Int64
 	_, err := year.New(s, year.Options{Work: year.WorkMin, Progress: work.Store})

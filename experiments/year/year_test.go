@@ -21,6 +21,7 @@ import (
 	"nines/nodes/ask"
 	"nines/sim"
 	"nines/sim/dist"
+	"nines/sim/tier"
 )
 
 func Example() {
@@ -267,6 +268,7 @@ func TestARecoveryThatGrowsIsNotSkipped(t *testing.T) {
 
 // In each case the first episodes, or the first seconds of each, look harmless.
 func TestHarmThatIsEasyToMiss(t *testing.T) {
+	tier.Middle(t)
 	for name, c := range map[string]struct {
 		want, within float64 // bad minutes; how far the value may be off
 		settings     []string
@@ -290,6 +292,7 @@ func TestHarmThatIsEasyToMiss(t *testing.T) {
 }
 
 func TestLostDataCountsInEvents(t *testing.T) {
+	tier.Middle(t)
 	for ack, want := range map[string]float64{"none, lag: 1s": 36.5 / 3, "one": 0} {
 		s := scenario(t, single, "systems.web={kind: primary, service: ~, replicas: 3, ack: "+ack+"}", "load.users.reads=0%")
 		if got := studied(t, s, 1, 0).Result(0.95).Losses; math.Abs(got-want) > want/20 {

@@ -7,6 +7,7 @@ import (
 
 	"nines/nodes/detection"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // quality is what Chen's theorem gives, in seconds.
@@ -65,6 +66,7 @@ func TestTheoryIsAsPublished(t *testing.T) {
 // TestFreshnessPointsClimbTheStaircase judges by equivalence: the interval about
 // the simulated value, two standard errors to each side, lies in the tolerance.
 func TestFreshnessPointsClimbTheStaircase(t *testing.T) {
+	tier.Middle(t)
 	for _, row := range staircase {
 		t.Run(row.margin.String(), func(t *testing.T) {
 			worlds := climb(row.heartbeats, func() detection.Detector {

@@ -13,6 +13,7 @@ import (
 	"nines/nodes/disk"
 	"nines/sim"
 	"nines/sim/dist"
+	"nines/sim/tier"
 )
 
 // history is a log through several incarnations of its machine, and what
@@ -235,6 +236,7 @@ func TestALogThatDiscardsEarlyIsCaught(t *testing.T) {
 // A disk that breaks its promises can make a log lose records, never make it
 // return wrong ones.
 func TestNoFaultMakesALogReturnAWrongRecord(t *testing.T) {
+	tier.Middle(t)
 	for _, fault := range []disk.Fault{
 		disk.LyingSync{}, disk.LostWrites{Probability: 0.2}, disk.MisdirectedWrites{Probability: 0.2},
 		disk.Rot{Sectors: 2}, disk.Latent{Sectors: 2},

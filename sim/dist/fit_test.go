@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/sim"
+	"nines/sim/tier"
 
 	"gonum.org/v1/gonum/stat/distuv"
 )
@@ -79,6 +80,7 @@ var continuous = []struct {
 }
 
 func TestSamplesFollowTheLaw(t *testing.T) {
+	tier.Middle(t)
 	for _, c := range continuous {
 		t.Run(c.d.String(), func(t *testing.T) {
 			t.Parallel()
@@ -121,6 +123,7 @@ func checkMoments(t *testing.T, d Distribution, law law, all []float64) {
 // The same test, with the same number of samples, rejects what is nearly
 // right: so passing it means something.
 func TestNearlyRightSamplersAreRejected(t *testing.T) {
+	tier.Middle(t)
 	for name, c := range map[string]struct {
 		d   Distribution
 		law law

@@ -1,6 +1,7 @@
 package tier
 
 import (
+	"flag"
 	"os" //nines:allow environment no simulation runs here
 	"testing"
 )
@@ -8,7 +9,13 @@ import (
 // deferred is the line that .ci/tests looks for.
 const deferred = "left to the middle tier: NINES_MIDDLE=1"
 
-func quick() bool { return os.Getenv("NINES_MIDDLE") == "" && os.Getenv("NINES_LONG") == "" }
+func quick() bool {
+	// Whoever records golden files anew wants all of them.
+	if rewrite := flag.Lookup("rewrite"); rewrite != nil && rewrite.Value.String() == "true" {
+		return false
+	}
+	return os.Getenv("NINES_MIDDLE") == "" && os.Getenv("NINES_LONG") == ""
+}
 
 // Middle skips the test in the quick tier.
 func Middle(t testing.TB) {

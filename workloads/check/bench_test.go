@@ -8,6 +8,7 @@ import (
 
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/tier"
 	"nines/workloads/history"
 )
 
@@ -75,6 +76,7 @@ var shapes = []struct {
 // Long keys of every kind are decided, and a single stale read among their
 // operations is found and told in few of them.
 func TestLongKeysAreDecided(t *testing.T) {
+	tier.Middle(t)
 	for _, shape := range shapes {
 		for _, concurrency := range []int{2, 5} {
 			h := simulated(2000, concurrency, 2, shape.kinds...)

@@ -7,6 +7,7 @@ import (
 
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/tier"
 	"nines/workloads/history"
 )
 
@@ -116,6 +117,7 @@ func someFromNowhere(h history.History) bool {
 
 // The zone check is right about every history of up to four operations.
 func TestEverySmallHistory(t *testing.T) {
+	tier.Middle(t)
 	tally := map[Status]int{}
 	for h := range smallHistories() {
 		got, want := Linearizable(h, 0), bruteForce(h)

@@ -7,6 +7,7 @@ import (
 
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/tier"
 	"nines/workloads/history"
 
 	"pgregory.net/rapid"
@@ -176,6 +177,7 @@ func simulatedMany(n, concurrency int, keys uint64, gap sim.Time) history.Histor
 // Long histories of connected keys are decided. A gap between two keys is found, and told
 // in few operations.
 func TestLongHistoriesOfSeveralKeysAreDecided(t *testing.T) {
+	tier.Middle(t)
 	for _, keys := range []uint64{3, 10, 100} {
 		for _, concurrency := range []int{2, 5} {
 			if v := Linearizable(simulatedMany(2000, concurrency, keys, 0), 0); v.Status != NoViolation {

@@ -9,6 +9,7 @@ import (
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/sim/golden"
+	"nines/sim/tier"
 )
 
 const (
@@ -41,8 +42,9 @@ func hold(t *testing.T, suite *laws.Suite, all ...experiments.Law) {
 
 func TestEveryKind(t *testing.T) {
 	registry := systems.Builtin()
+	held := tier.Size(t, []experiments.Law{experiments.Health, experiments.Healing}, laws.All)
 	for _, kind := range registry.Systems {
-		t.Run(kind.Kind, func(t *testing.T) { hold(t, laws.New(registry, kind, scenariotest.Long()), laws.All...) })
+		t.Run(kind.Kind, func(t *testing.T) { hold(t, laws.New(registry, kind, scenariotest.Long()), held...) })
 	}
 }
 

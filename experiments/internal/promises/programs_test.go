@@ -7,11 +7,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"nines/sim/tier"
 )
 
 // TestStarters runs the tests that init wrote in each release. They build as packages
 // of nines, which needs no network; .ci/starters builds them with their own go.mod.
 func TestStarters(t *testing.T) {
+	tier.Middle(t)
 	if _, err := exec.LookPath("go"); err != nil || testing.Short() {
 		t.Skip("no go command, or no time for it")
 	}

@@ -8,6 +8,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 	"nines/workloads/check"
 )
 
@@ -32,6 +33,7 @@ measure: {to: 6s, report: [linearizable(clients)]}
 // Nobody can tell a cache of one machine from the store behind it. Without leases
 // somebody can.
 func TestACacheCannotBeToldFromTheStore(t *testing.T) {
+	tier.Middle(t)
 	const runs = 5
 	for _, row := range []struct {
 		settings []string

@@ -10,6 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/scenariotest"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // A freeWorld loses its leader once. The moment is spread over a whole election time-out,
@@ -34,6 +35,7 @@ measure: {from: 1s, to: 5s, report: [yield(users)]}`
 // With the library's timers (see ticked), package raft has the library's election times and
 // yields. Pre-vote and check-quorum are on, unless a world says otherwise.
 func TestAgreesWithRaftInFreeWorlds(t *testing.T) {
+	tier.Middle(t)
 	worlds := []freeWorld{{kill, "0%", "replicas: 3"}, {cut, "0%", "replicas: 3"}, {kill, "10%", "replicas: 3"}}
 	if scenariotest.Long() {
 		worlds = append(worlds, []freeWorld{

@@ -6,11 +6,13 @@ import (
 
 	"nines/experiments/scenariotest"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // A sole member leads again when it has read its disk and timed out. The disk is slow, so that
 // reading takes much longer than the time-out.
 func TestSnapshotsBoundRestartAndSpace(t *testing.T) {
+	tier.Middle(t)
 	const text = `
 systems: {store: {kind: etcd, replicas: 1, heartbeat: 10ms, election: 20ms, disk: 0s}}
 load: {users: {calls: store, open: 300/s, asks: {write-many: 100%}, touches: 100, keys: uniform(200)}}

@@ -12,6 +12,7 @@ import (
 	"nines/experiments/systems/hdfs"
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // smallWorld has fast timers, so that a minute of trouble has deaths, repairs and failovers. What
@@ -53,6 +54,7 @@ func randomWorld(n uint64) string {
 // No read returns wrong bytes, and no acknowledged write is lost. After healing, each block of
 // which a good replica survived is read, and has all its replicas on enough racks.
 func TestRandomWorlds(t *testing.T) {
+	tier.Middle(t)
 	first, worlds := mutation.Worlds(60, 10_000)
 	registry, seen := systems.Builtin(), make(map[string]int)
 	for n := first; n < first+worlds; n++ {

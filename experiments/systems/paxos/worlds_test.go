@@ -10,6 +10,7 @@ import (
 	"nines/experiments/systems"
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // smallWorld has eight seconds of trouble. The quorums always intersect, most of them barely.
@@ -41,6 +42,7 @@ var sights = []string{"preemption", "overwrite", "snapshot-installed", "handover
 
 // No guarantee breaks and no write is lost. After healing, a new write is chosen.
 func TestRandomWorlds(t *testing.T) {
+	tier.Middle(t)
 	first, worlds := mutation.Worlds(100, 10_000)
 	registry, seen := systems.Builtin(), make(map[string]uint64)
 	for n := first; n < first+worlds; n++ {

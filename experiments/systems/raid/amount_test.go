@@ -6,12 +6,14 @@ import (
 
 	"nines/experiments"
 	"nines/nodes/ask"
+	"nines/sim/tier"
 )
 
 // What is told as lost is what reads no longer return, whatever the level, and
 // however far a rebuild had come. Where disks are lost as a whole, the counters
 // say the same.
 func TestTheAmountLostIsWhatReadsDoNotReturn(t *testing.T) {
+	tier.Middle(t)
 	const text = `
 links: {default: 10us}
 systems: {array: {kind: raid, disks: 6, capacity: 84KiB, chunk: 4KiB, block: 512B, order: sequential}}

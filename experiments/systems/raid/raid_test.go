@@ -16,6 +16,7 @@ import (
 	"nines/experiments/systems"
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // busy is an array under load, whose disks nothing has happened to yet.
@@ -41,10 +42,11 @@ func refused(o *experiments.Observation, load int) (n int) {
 // As many disks as a level survives may die, and nobody notices but by the
 // time it takes. One more, and the reads of what is lost fail; none is wrong.
 func TestArraysServeWhileDisksDie(t *testing.T) {
-	for _, c := range []struct {
+	levels := []struct {
 		level    string
 		survives int
-	}{{"0", 0}, {"1", 4}, {"3", 1}, {"4", 1}, {"5", 1}, {"6", 2}, {"rs", 2}} {
+	}{{"5", 1}, {"0", 0}, {"1", 4}, {"3", 1}, {"4", 1}, {"6", 2}, {"rs", 2}}
+	for _, c := range tier.Size(t, levels[:1], levels) {
 		for _, dead := range []int{c.survives, c.survives + 1} {
 			settings := []string{"systems.array.level=" + c.level, "load.writers.keys=uniform(200)", "load.readers.keys=uniform(200)"}
 			if dead > 0 {
@@ -80,6 +82,7 @@ func TestASpareIsRebuilt(t *testing.T) {
 // Disks that live and die under load: what is refused was lost, and nothing is
 // wrong, though an array that lost data serves what it has left.
 func TestArraysServeWhileDisksWear(t *testing.T) {
+	tier.Middle(t)
 	losses := int64(0)
 	for seed := range uint64(4) {
 		o := observe(t, busy, seed, 0, "load.readers.from=0s",
@@ -118,6 +121,7 @@ func TestARepairEndsWithItsRebuild(t *testing.T) {
 // repaired when it is read, or by a scrub in time; without them a rebuild
 // trusts what it finds, and wrong bytes are returned as right.
 func TestARebuildThatTrustsARottenBlockIsCaught(t *testing.T) {
+	tier.Middle(t)
 	faults := "faults={rot: {rot: array.disk3, sectors: 200, at: 2500ms}, dead: {fail: disk1, at: 3500ms}}"
 	judge := func(settings ...string) (experiments.Quantity, int) {
 		o := observe(t, busy, 1, 0, append(settings, faults, "systems.array.spares=1")...)
@@ -138,6 +142,7 @@ func TestARebuildThatTrustsARottenBlockIsCaught(t *testing.T) {
 // data on it that nobody was writing is gone, or wrong. A journal closes the
 // hole.
 func TestTheWriteHoleIsCaught(t *testing.T) {
+	tier.Middle(t)
 	faults := "faults={dead: {fail: disk1, at: 900ms}, power: {crash: array, at: 1s, for: 20ms, every: 50ms, until: 1900ms}}"
 	judge := func(settings ...string) (wrong bool, failed int) {
 		for seed := range uint64(3) {
@@ -175,6 +180,7 @@ func TestParityThatDoesNotRotateIsSeenInTheCounts(t *testing.T) {
 
 // The counts of the textbooks (D3), by the measure that a scenario reports.
 func TestWhatRequestsCost(t *testing.T) {
+	tier.Middle(t)
 	for _, c := range []struct {
 		level         string
 		disks         string

@@ -10,6 +10,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/systems"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // observe runs a scenario once.
@@ -41,6 +42,7 @@ func reported(t testing.TB, o *experiments.Observation, text string) experiments
 // One file, two fidelities: the disks fail at the same instants, and data is
 // lost in the same events, whatever the level and the discipline.
 func TestBytesAndCountersLoseDataInTheSameEvents(t *testing.T) {
+	tier.Middle(t)
 	const text = `
 systems: {array: {kind: raid, disks: 6, capacity: 64KiB, chunk: 4KiB}}
 faults:  {wear: {fail: each(disk), life: weibull(1.12, 1500h), repair: {time: exponential(60h)}}}
@@ -91,6 +93,7 @@ func firstDifference(counters, bytes []experiments.Occurrence) string {
 // A rebuild that takes long leaves part of what is lost readable, and what is
 // read is right. The disks of arrays that are gone take no memory.
 func TestSlowRebuildsReturnNoWrongBytes(t *testing.T) {
+	tier.Middle(t)
 	const text = `
 systems: {array: {kind: raid, disks: 4, disk: hdd, capacity: 2MiB, chunk: 4KiB, rebuild: 1%}}
 faults:  {wear: {fail: each(disk), life: exponential(15m), repair: exponential(10s)}}

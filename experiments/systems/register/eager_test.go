@@ -8,6 +8,7 @@ import (
 	"nines/experiments/systems"
 	"nines/nodes"
 	"nines/nodes/replication/register"
+	"nines/sim/tier"
 )
 
 // eager is a store that looks right: the first machine orders all writes, the
@@ -50,6 +51,7 @@ func (p *eager) Receive(env *nodes.Env, _ nodes.ID, m nodes.Message) {
 // Links of which nothing is said scatter, so that what goes wrong only where
 // messages overtake each other goes wrong at last.
 func TestLinksThatNobodySetCatchBrokenStores(t *testing.T) {
+	tier.Middle(t)
 	reg := systems.Builtin()
 	reg.Systems = append(reg.Systems, systems.Store("eager", "Acknowledges before it copies.",
 		func() nodes.Protocol { return new(eager) }))

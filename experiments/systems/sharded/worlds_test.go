@@ -11,6 +11,7 @@ import (
 	"nines/experiments/systems"
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // smallWorld has three seconds of trouble. After healing, one transaction writes every key.
@@ -65,6 +66,7 @@ func promised(text string, s *experiments.Scenario) []string {
 }
 
 func TestRandomWorlds(t *testing.T) {
+	tier.Middle(t)
 	first, worlds := mutation.Worlds(60, 10_000)
 	registry, seen := systems.Builtin(), make(map[string]uint64)
 	for n := first; n < first+worlds; n++ {

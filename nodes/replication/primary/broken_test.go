@@ -4,11 +4,13 @@ import (
 	"testing"
 
 	"nines/nodes/replication/primary"
+	"nines/sim/tier"
 )
 
 // Each part of the promise is there for a reason: without it, the same storms
 // lose acknowledged writes.
 func TestBrokenVariantsLoseWrites(t *testing.T) {
+	tier.Middle(t)
 	for _, row := range []struct {
 		name  string
 		n     int64

@@ -10,6 +10,7 @@ import (
 	"nines/nodes/replication/primary"
 	"nines/sim"
 	"nines/sim/dist"
+	"nines/sim/tier"
 )
 
 // eager suspects a primary whose heartbeat takes longer than a fifth of the
@@ -71,6 +72,7 @@ func TestWithFailoverThereIsAPrimary(t *testing.T) {
 // Heartbeats that are always late, but come, keep a primary in office, though
 // all backups suspect it for ever.
 func TestALatePrimaryStays(t *testing.T) {
+	tier.Middle(t)
 	for seed := range seeds() {
 		o := brisk
 		o.Detector = eager

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/nodes/replication/primary"
+	"nines/sim/tier"
 	"nines/workloads/check"
 )
 
@@ -13,6 +14,7 @@ import (
 // strikes as will do, and then to the operations that convict it. The same
 // strikes do no harm to a store that fences.
 func TestTheShortestSplitBrain(t *testing.T) {
+	tier.Middle(t)
 	fenced, unfenced := brisk, brisk
 	unfenced.Unfenced = true
 	var shortest []int

@@ -7,6 +7,7 @@ import (
 
 	"nines/sim"
 	"nines/sim/dist"
+	"nines/sim/tier"
 )
 
 // farm is a pool of machines with one server and a queue each; requests take
@@ -114,6 +115,7 @@ func (r row) check(t *testing.T) (times []float64) {
 
 // Random: each machine alone is M/M/1, W = 1/(1-ρ) and exponential.
 func TestRandomIsMM1(t *testing.T) {
+	tier.Middle(t)
 	for load, requests := range map[float64]uint64{.5: 1_000_000, .8: 3_000_000} {
 		want := 1 / (1 - load)
 		times := row{"random", Random{}, 10, load, want, .02, requests}.check(t)
@@ -127,6 +129,7 @@ func TestRandomIsMM1(t *testing.T) {
 // Round robin: each machine sees every tenth arrival, E10/M/1. W = 1/(1-σ) with
 // σ = (nρ/(nρ+1-σ))^n.
 func TestRoundRobinIsErlangArrivals(t *testing.T) {
+	tier.Middle(t)
 	for load, requests := range map[float64]uint64{.5: 500_000, .8: 2_000_000, .9: 6_500_000} {
 		if load > .8 && testing.Short() {
 			continue
@@ -158,6 +161,7 @@ func TestSupermarketLimit(t *testing.T) {
 
 // The better of two distinct ones of a hundred machines.
 func TestPowerOfTwoChoices(t *testing.T) {
+	tier.Middle(t)
 	for _, r := range []row{
 		{load: .5, want: 1.2661, requests: 300_000},
 		{load: .7, want: 1.6185, requests: 700_000},
@@ -179,6 +183,7 @@ func TestThreeChoices(t *testing.T) {
 
 // Least connections: the shortest of ten queues.
 func TestLeastConnectionsIsTheShortestQueue(t *testing.T) {
+	tier.Middle(t)
 	for _, r := range []row{
 		{load: .5, want: 1.0245, requests: 300_000},
 		{load: .7, want: 1.1608, requests: 300_000},

@@ -8,6 +8,7 @@ import (
 
 	"nines/sim"
 	"nines/sim/dist"
+	"nines/sim/tier"
 )
 
 // A fixed share f of all attempts fails: with n attempts 1 - f^n of the calls
@@ -188,6 +189,7 @@ func (c contention) run(t *testing.T, seed uint64, clients int, b Backoff) (end,
 // The published simulation starts at 5 ms and doubles before the first retry:
 // the exponential waits begin at 10.
 func TestBackoffAndJitter(t *testing.T) {
+	tier.Middle(t)
 	exponential := func(s Shape) Backoff { return Backoff{Shape: s, Base: 10 * ms, Max: 2 * time.Second} }
 	for _, row := range []struct {
 		clients   int

@@ -10,6 +10,7 @@ import (
 	"nines/nodes/storage/raid"
 	"nines/sim"
 	"nines/sim/dist"
+	"nines/sim/tier"
 )
 
 // long tells whether to take the time for narrow tolerances.
@@ -90,6 +91,7 @@ func hours(h float64) time.Duration { return time.Duration(h * float64(hour)) }
 // The counting against the chain, for the rows whose losses are frequent enough
 // to be seen; those of more nines with disks that fail more often.
 func TestMissionsLoseDataAsOftenAsTheChain(t *testing.T) {
+	tier.Middle(t)
 	for _, c := range []struct {
 		name             string
 		disks, tolerates int64
@@ -144,6 +146,7 @@ func TestParallelRepairIsInsensitive(t *testing.T) {
 // With serial repair it does not hold, and the test above would see it: repairs
 // of constant length lose half as often as exponential ones.
 func TestSerialRepairIsNot(t *testing.T) {
+	tier.Middle(t)
 	const mttf, mttr = 5_000, 20
 	serial := LeadingMTTDL(8, 2, mttf, mttr, Serial)
 	for _, c := range []struct {
@@ -177,6 +180,7 @@ func (d shifted) Mean() float64                { return float64(d.by) + d.Distri
 // Elerath and Pecht's array, per 1,000 groups in ten years: without latent
 // errors MTTDL is nearly right, with them it is off by orders of magnitude.
 func TestLatentErrorsAreTheWholeAnswerForSingleParity(t *testing.T) {
+	tier.Middle(t)
 	latent := dist.Exponential(9259 * hour)
 	scrub := func(eta time.Duration) dist.Distribution { return shifted{6 * hour, dist.Weibull(3, eta)} }
 	for _, c := range []struct {
