@@ -13,6 +13,8 @@ import (
 	"unicode/utf8"
 
 	"nines/sim/words"
+
+	"nines/experiments/internal/present"
 )
 
 // Kubernetes makes the shards in an Indexed Job, and merges them in another.
@@ -70,7 +72,7 @@ func (k *Kubernetes) selector() string { return "--selector=" + sweepLabel + "="
 func (k *Kubernetes) Cancel() string { return k.line("delete", "jobs", k.selector()) }
 
 func (k *Kubernetes) line(args ...string) string {
-	return "kubectl " + shellLine(slices.Concat(k.Options, args)...)
+	return present.Program("kubectl").Command(slices.Concat(k.Options, args)...)
 }
 
 func (k *Kubernetes) kubectl(ctx context.Context, in string, args ...string) (string, error) {
