@@ -55,6 +55,8 @@ var histograms = []struct {
 	{"cumulative", "rtt,累计\n0,0\n10,2\n20,8\n", inMs, 12.5, ""},
 	{"ranges", "rtt,count\n<10,5\n10-20,3\n\"[20, 40)\",1\n40+,1\n", inMs, 14, "10% of the values lie above"},
 	{"ranges with units", "rtt,n\n0~10ms,3\n10ms-1s,1\n", `, "rtt"`, 130, ""},
+	{"missing count", "rtt,count\n5,\n10,9\n20,1\n", inMs, 11, "line 2 has no count"},
+	{"missing value", "rtt,count\n10,9\n20,1\ntimeout,500\n", inMs, 11, `lack of a value: line 4`},
 	{"damaged count", "rtt,count\n10,9\n20,-1\n", inMs, 0, `d:3:1: "-1"`},
 	{"nothing counted", "le,count\n1,0\n+Inf,0\n", ", s", 0, "all counts are 0"},
 
@@ -80,6 +82,7 @@ var histograms = []struct {
 	{"pandas", ",rtt\ncount,900\nmean,10\nstd,3\nmin,0\n50%,10\nmax,20\n", inMs, 2.5 + 5/math.Ln2, "is read as percentiles"},
 	{"without ends", "分位,rtt\nTP50,10\nTP999,20\n", inMs, 5.02 + 4.99/math.Ln2, "the lowest 50%"},
 	{"of k6", "stat,rtt\nmin,0\nmed,10\nmax,20\np(90),20\n", inMs, 4.5 + 4/math.Ln2, "is read as percentiles"},
+	{"exponents", "quantile,rtt\n0E+00,0\n5E-01,10\n1E+00,10\n", inMs, 7.5, ""},
 	{"falling", "quantile,rtt\n0.5,30\n0.9,10\n", inMs, 20, "each row counts once"},
 
 	{"buckets", "le,count\n0.01,3\n0.03,4\n+Inf,4\n", `, "le", s`, 8.75, ""},

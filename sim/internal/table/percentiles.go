@@ -19,6 +19,9 @@ var rankCell = regexp.MustCompile(`^(t?p\(?)?(\d*[.,]?\d+)\)?((?:st|nd|rd|th|%)?
 
 // parseRank reads 99%, p99, p999, median or max as a percentage. A bare number may also be a fraction.
 func parseRank(cell string) (x float64, bare, ok bool) {
+	if x, err := strconv.ParseFloat(cell, 64); err == nil {
+		return x, true, x >= 0 && x <= 100
+	}
 	for i, names := range []string{"min minimum 最小 最小值", "median med 中位数", "max maximum 最大 最大值"} {
 		if isOneOf(cell, names) {
 			return float64(50 * i), false, true

@@ -62,6 +62,9 @@ func (t *reader) add(cells []string) error {
 		if !isHeading && (t.records.afterGap || cells[0] != "" && cells[0] == cellAt(t.heading, 0)) && filled(cells) > 1 && !slices.ContainsFunc(cells, beginsAsNumber) {
 			t.selection.strange.add(t.here(0).line, t.text(cells))
 		}
+		if t.weights.weighting != Unweighted && !isHeading && !isStatistic(cellAt(cells, t.value)) && slices.ContainsFunc(cells, beginsAsNumber) {
+			t.weights.valueless.add(t.here(0).line, t.text(cells))
+		}
 		t.keepFailure(cells)
 		return nil
 	}

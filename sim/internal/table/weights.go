@@ -46,6 +46,7 @@ type weights struct {
 	sure        bool   // the scenario or the format says that the rows have weights
 	alone       bool   // the table has hardly any other column
 	entries     []entry
+	valueless   tally   // rows such as "timeout,500"
 	mean        float64 // that the file states, or 0
 }
 
@@ -66,13 +67,13 @@ func (t *reader) bindWeights(cells []string) (err error) {
 	}
 	var others []int // those to the right of the values come first
 	for i := range t.width {
-		if i = (t.value + i) % t.width; i != t.value && i != t.failed && !slices.Contains(t.where, i) && cellAt(cells, i) != "" {
+		if i = (t.value + i) % t.width; i != t.value && i != t.failed && !slices.Contains(t.where, i) && cellAt(cells, i)+cellAt(t.heading, i) != "" {
 			others = append(others, i)
 		}
 	}
 	first := func(test func(h heading, cell string) bool) int {
 		for _, i := range others {
-			if h := parseHeading(cellAt(t.heading, i)); test(heading{name: fold(h.name), unit: h.unit}, cells[i]) {
+			if h := parseHeading(cellAt(t.heading, i)); test(heading{name: fold(h.name), unit: h.unit}, cellAt(cells, i)) {
 				return i
 			}
 		}
@@ -80,7 +81,7 @@ func (t *reader) bindWeights(cells []string) (err error) {
 	}
 	headed := func(pattern *regexp.Regexp) int {
 		return first(func(h heading, cell string) bool {
-			return h.unit == 0 && pattern.MatchString(h.name) && beginsAsNumber(cell)
+			return h.unit == 0 && pattern.MatchString(h.name) && (beginsAsNumber(cell) || isMissing(cell))
 		})
 	}
 	likely := first(func(h heading, cell string) bool {
@@ -231,11 +232,21 @@ func (t *reader) endWeights() error {
 	if err != nil {
 		return err
 	}
+	if i := slices.IndexFunc(w.entries, func(e entry) bool { return e.rank == "" && isMissing(e.count) }); i >= 0 {
+		t.warn("line %d has no count, which is taken as 0", w.entries[i].at.line)
+	}
+	if w.valueless.n > 0 {
+		t.warn("left out of the histogram, for lack of a value: %v", w.valueless)
+	}
 	t.Values, t.Weighted = int64(len(w.entries)), true
 	return t.emitBins(bins)
 }
 
-// counts reads the column of counts. An empty cell is 0.
+func isMissing(cell string) bool {
+	return !hasDigit(cell) && (fold(cell) == "" || isOneOf(cell, "na n/a nan null"))
+}
+
+// counts reads the column of counts. A missing one is 0.
 func (t *reader) counts() (counts []float64, err error) {
 	marks := []string{".", ","}
 	if t.marks.decimal == "," || t.marks.decimal == "" && t.records.cells.Comma == ';' {
@@ -244,7 +255,10 @@ func (t *reader) counts() (counts []float64, err error) {
 	for _, mark := range marks {
 		counts = counts[:0]
 		for _, e := range t.weights.entries {
-			n, _, ok := t.suffixes.splitRate(cmp.Or(strings.TrimRight(e.count, "-%％"), "0"))
+			n, _, ok := t.suffixes.splitRate(strings.TrimRight(e.count, "%％"))
+			if isMissing(e.count) {
+				n, ok = cutNumeral("0"), true
+			}
 			x, _, wrong := n.value(mark, 0)
 			if !ok || wrong != nil || x < 0 {
 				err = cmp.Or(err, t.errorf(e.at, "%.40q in the column %q is not a count: correct it, or add weights(none) as a last parameter", e.count, t.weights.name))
