@@ -178,7 +178,7 @@ func FuzzHistograms(f *testing.F) {
 		f.Add(c.file, c.parameters)
 	}
 	f.Fuzz(func(t *testing.T, file, parameters string) {
-		if d, _ := weighed(file, `empirical("d"`+parameters+")", false); d != nil && (digestOf(d) == 0 || !(math.Abs(d.Mean()) < 0x1p64)) {
+		if d, _ := weighed(file, `empirical("d"`+parameters+")", false); d != nil && (math.IsNaN(d.Sample(new(sim.Stream))) || !(math.Abs(d.Mean()) < 0x1p64)) {
 			t.Errorf("a mean of %v", d.Mean())
 		}
 	})
