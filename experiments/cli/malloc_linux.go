@@ -1,10 +1,12 @@
 //go:build cgo
 
-package host
+package cli
 
 import (
 	"os"
 	"syscall"
+
+	"nines/experiments/internal/host"
 )
 
 // A plain go build links the C library, whose malloc reserves 64 MiB of addresses for each thread.
@@ -15,7 +17,7 @@ func init() {
 	const setting, tight = "MALLOC_ARENA_MAX", 1 << 30
 	var limit syscall.Rlimit
 	_, isSet := os.LookupEnv(setting)
-	if isSet || syscall.Getrlimit(syscall.RLIMIT_AS, &limit) != nil || limit.Cur >= Unlimited || AddressSpace() > tight {
+	if isSet || syscall.Getrlimit(syscall.RLIMIT_AS, &limit) != nil || limit.Cur >= host.Unlimited || host.AddressSpace() > tight {
 		return
 	}
 	if program, err := os.Executable(); err == nil {
