@@ -27,6 +27,21 @@ var beginsAsEDN = regexp.MustCompile(`^(?:[\s\pZ,(\[]|;.*\n)*(?:[{^]|#[_:]|#\pL[
 // preamble is comments as other languages write them. No EDN begins with "# ".
 var preamble = regexp.MustCompile(`^(?:\s*#+(?:[ \t].*)?\n)*`)
 
+// doubtfulQuote matches what may be an escaped quote, or the end of a string whose last character
+// was not decoded. In GBK, Big5 and Shift JIS, the second byte may be that of a backslash.
+var doubtfulQuote = regexp.MustCompile(`[^[:ascii:]\p{Han}]\\"(?:\s*[,\]})\n]|\s+[:"])`)
+
+// checkQuotes refuses a text of unknown encoding in which a string may swallow later operations.
+func checkQuotes(text string) error {
+	if !strings.Contains(text, `\"`) {
+		return nil
+	}
+	if at := doubtfulQuote.FindStringIndex(text); at != nil {
+		return fmt.Errorf("line %d: where a string ends depends on the encoding: save the file as UTF-8", 1+strings.Count(text[:at[0]], "\n"))
+	}
+	return nil
+}
+
 // readEvents reads any of the forms.
 func readEvents(text string) (events []event, err error) {
 	if above := preamble.FindString(text); above != "" {

@@ -161,3 +161,18 @@ func FuzzReadJepsen(f *testing.F) {
 		}
 	})
 }
+
+func TestHalfACharacterEscapesNoQuote(t *testing.T) {
+	for value, refused := range map[string]bool{
+		"\xa5\\":             true,  // 功 in Big5
+		"\x83A\x83C\x83\\":   true,  // アイソ in Shift JIS
+		"\x81\\":             false, // 乗 in GBK
+		"[\\\"\xbc\xd7\\\"]": false,
+		`[\"é\"]`:            false,
+	} {
+		_, err := ReadJepsen(strings.NewReader(strings.ReplaceAll(maps, ":value 1", `:value "`+value+`"`)))
+		if refused != (err != nil) || refused && !strings.Contains(err.Error(), "UTF-8") {
+			t.Errorf("%q: got %v", value, err)
+		}
+	}
+}

@@ -47,6 +47,11 @@ func ReadJepsen(r io.Reader) (Import, error) {
 		return Import{}, errors.New("a history may have 1 GiB")
 	}
 	decoded, warning := charset.Decode(text.String())
+	if warning != "" {
+		if err := checkQuotes(decoded); err != nil {
+			return Import{}, err
+		}
+	}
 	in, err := importJepsen(decoded)
 	if warning != "" {
 		in.Remarks = append(in.Remarks, warning)
