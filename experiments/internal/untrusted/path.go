@@ -29,10 +29,41 @@ func Path(path string) string {
 func Name(name, neighbour string) string {
 	if !utf8.ValidString(name) {
 		neighbour = ""
+	} else if isJumble(name) {
+		neighbour = "\xd6\xd0\xce\xc4" // 中文 in GBK
 	}
 	text, guess := charset.Decode("/" + name + "/" + neighbour) // so it cannot begin like UTF-16
 	if guess == "" || strings.Contains(name+neighbour, "\x00") {
 		return name
 	}
 	return strings.Split(text, "/")[1]
+}
+
+// isJumble finds GBK that is valid UTF-8 by chance: all its characters have two bytes, and two
+// that follow each other are of different scripts. 谢平 would be a Cyrillic and a Latin letter.
+func isJumble(name string) (is bool) {
+	var before *unicode.RangeTable
+	for i, c := range name {
+		if c < utf8.RuneSelf {
+			before = nil
+			continue
+		}
+		if utf8.RuneLen(c) != 2 || name[i+1] <= 0xa0 {
+			return false
+		}
+		script := scriptOf(c)
+		is = is || before != nil && script != nil && script != before
+		before = script
+	}
+	return is
+}
+
+// scriptOf returns the script of a character of two bytes, or nil if all scripts share it.
+func scriptOf(c rune) *unicode.RangeTable {
+	for _, script := range []*unicode.RangeTable{unicode.Latin, unicode.Greek, unicode.Coptic, unicode.Cyrillic, unicode.Armenian, unicode.Hebrew, unicode.Arabic} {
+		if unicode.Is(script, c) {
+			return script
+		}
+	}
+	return nil
 }

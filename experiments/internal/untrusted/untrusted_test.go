@@ -23,3 +23,14 @@ func TestLargeFilesMustBeText(t *testing.T) {
 		}
 	}
 }
+
+func TestNamesInGBKThatAreValidUTF8(t *testing.T) {
+	for name, want := range map[string]string{
+		"\xd6\xa3\xce\xb0.yaml": "郑伟.yaml", "\xd0\xbb\xc6\xbd": "谢平", "hw1_\xd2\xb6\xc9\xaf": "hw1_叶莎",
+		"Цой": "Цой", "Conceição": "Conceição", "Le\u0323": "Le\u0323", "λ-é": "λ-é", "«é»": "«é»", "郑伟": "郑伟",
+	} {
+		if got := untrusted.Path(name); got != want {
+			t.Errorf("%+q: got %s, want %s", name, got, want)
+		}
+	}
+}
