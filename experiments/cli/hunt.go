@@ -11,6 +11,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/hunt"
+	"nines/experiments/internal/atomicfile"
 	"nines/experiments/internal/present"
 	"nines/experiments/report"
 	"nines/sim"
@@ -160,9 +161,14 @@ func (h *hunting) keep(dir string, w *present.Witness) error {
 	files := []keptFile{{present.FoundFile, []byte(w.Text)}, {present.HuntFile, report.Encode(w)}}
 	record := filepath.Join(dir, present.HuntFile)
 	if earlier, _ := present.ReadHunt(filesOf(dir)); earlier != nil && !isThere(filepath.Join(dir, present.FoundFile)) {
-		if err := os.Remove(record); err != nil {
+		if err := keepAll(dir, files[:1]); err != nil {
 			return err
 		}
+		err := atomicfile.Replace(record, files[1].text, 0o666)
+		if err != nil {
+			_ = os.Remove(filepath.Join(dir, present.FoundFile)) // the earlier record is not about it
+		}
+		return err
 	} else if _, err := os.Lstat(record); err == nil {
 		h.say("%s exists, so only the scenario is kept", record)
 		files = files[:1]

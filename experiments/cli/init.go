@@ -61,7 +61,13 @@ func (a *app) initialize(dir, source string) error {
 	source, err := findSource(source)
 	if err != nil && Source != nil {
 		source = filepath.Join(dir, "nines")
-		err = os.CopyFS(source, Source)
+		isNew := !isThere(source)
+		if err = os.CopyFS(source, Source); err != nil {
+			if isNew {
+				_ = os.RemoveAll(source) // or the next try would find the folder taken
+			}
+			return misused("%w", err)
+		}
 	}
 	if err != nil {
 		return err
