@@ -53,14 +53,19 @@ func (t *reader) countedBins() (bins []bin, err error) {
 		return nil, err
 	}
 	entries := t.weights.entries
-	highest := slices.MaxFunc(entries, func(a, b entry) int { return cmp.Compare(a.value, b.value) }).value
+	var bounds []float64
+	for _, e := range entries {
+		bounds = append(bounds, e.value)
+	}
+	slices.Sort(bounds)
+	highest, rising := slices.Max(bounds), shapeOf(entries, counts).rising
 	beyond, ranges := 0.0, false
 	for i, e := range entries {
 		if e.open {
 			beyond, e.low, e.value = beyond+counts[i], highest, highest
 		}
-		if i > 0 && e.low == 0 && entries[i-1].value < e.value { // <10, <20
-			if e.low = entries[i-1].value; slices.IsSorted(counts) && t.Weights == "" {
+		if at, _ := slices.BinarySearch(bounds, e.value); at > 0 && e.low == 0 && e.value > 0 { // <10, <20
+			if e.low = bounds[at-1]; (rising || len(counts) == 2 && counts[i] >= counts[1-i]) && t.Weights == "" {
 				t.warn("the column %q only rises; if it counts all values up to each bound, add cumulative(%[1]q) as a last parameter", t.weights.name)
 			}
 		}

@@ -51,6 +51,17 @@ func isSummary(entries []entry) bool {
 		slices.ContainsFunc(entries, func(e entry) bool { x, _, ok := parseRank(e.rank); return ok && x >= 75 })
 }
 
+// isRanking tells whether each point adds the same weight, as sorted samples with their ranks do.
+func isRanking(run []point) bool {
+	for i, p := range run {
+		if rank := float64(i + 1); p.count != rank && math.Abs(p.share-rank/float64(len(run))) > 0.005 {
+			return false
+		}
+	}
+	last := run[len(run)-1]
+	return last.share == 1 || last.count > 0
+}
+
 // points reads the cumulative counts and the percentiles. Rows such as the mean give none.
 func (t *reader) points() (points []point, err error) {
 	w, whole := &t.weights, 1.0
@@ -156,5 +167,8 @@ func (t *reader) binsOf(run []point) (bins []bin) {
 		t.warn("the column %q is read as percentiles; add cumulative(%[1]q) as a last parameter if it has them, or else weights(none)", w.name)
 	}
 	add(low, total)
+	if i := slices.IndexFunc(bins, func(b bin) bool { return b.tail && b.high > 10*b.low && b.weight > total/200 }); i >= 0 && w.mean == 0 {
+		t.warn("%.3g%% of the values lie somewhere from %s to %s, so the mean is a guess; add percentiles between them", 100*bins[i].weight/total, t.format(bins[i].low), t.format(bins[i].high))
+	}
 	return bins
 }

@@ -27,14 +27,16 @@ const (
 
 // Folded headings.
 var (
-	countHeading = regexp.MustCompile(`^(?:(?:n|no\.?|num|number)(?:of)?)?(?:(?:sample|request|req|call|hit|observation|occurr?ence|event|operation|op|disk|drive|bucket)(?:s|s?count)|queries)$` +
+	// These count the values, or else what one measurement involved.
+	thingsHeading = regexp.MustCompile(`^(?:(?:n|no\.?|num|number)(?:of)?|http)?(?:(?:request|req|response|call|hit|event|operation|op|disk|drive)(?:s|s?count)|queries)$`)
+	countHeading  = regexp.MustCompile(thingsHeading.String() + `|^(?:(?:n|no\.?|num|number)(?:of)?)?(?:sample|observation|occurr?ence|bucket)(?:s|s?count|size)$` +
 		`|^(?:counts?|cnt|doccount|freq|frequency|weights?|probability|proportion|share|quantity|qty|anzahl|häufigkeit|nombre|effectif|fréquence)$` +
 		`|^(?:请求|样本|调用|出现|访问|硬盘|磁盘)?(?:[次个频计条笔件台]?[数數]量?|量|频[次率]|权重|占比|比例|概率)$`)
 	cumulativeHeading = regexp.MustCompile(`^(?:totalcount$|cum|runningtotal|kumul|累[计积計])`)
 	percentileHeading = regexp.MustCompile(`^(?:percentiles?|quantiles?|pctl|%ile|percentageserved|e?cdf|perzentil|quantil|centile|百?分位[数点]?)$`)
-	boundHeading      = regexp.MustCompile(`bucket|bound|^bin|^upper|^lower|^from$|^to$|^upto|[上下]限`)
+	boundHeading      = regexp.MustCompile(`bucket|bound|^bin|^upper|^low|^high|^from|^to(?:$|.?s$)|^upto|^start|^end|^min|^max|^lt$|[上下][限界]|区间`)
 	// What stands beside samples, and is no count of them.
-	otherHeading = regexp.MustCompile(`^(?:t|ts|at|no\.?|nr\.?|run|ttl|rank)?$|id$|time(?:$|stamp)|date|seq|index|status|code|size|bytes|length|port$|thread|user|cpu|load|loss|retr|attempt|offset|时间|[序编]号|状态|大小`)
+	otherHeading = regexp.MustCompile(`^(?:t|ts|at|no\.?|nr\.?|run|ttl|rank|[km]i?b|user)$|id$|time(?:$|stamp)|date|seq|index|status|code|size|bytes|length|port$|thread|cpu|^(?:pay)?load|loss|retr|attempt|offset|时间|[序编]号|状态|大小`)
 )
 
 // weights holds the rows of a table back until it is clear how often each counts.
@@ -45,6 +47,7 @@ type weights struct {
 	bound       bool   // they were looked for
 	sure        bool   // the scenario or the format says that the rows have weights
 	alone       bool   // the table has hardly any other column
+	timed       bool   // another column has times, as with means over intervals
 	entries     []entry
 	valueless   tally   // rows such as "timeout,500"
 	mean        float64 // that the file states, or 0
@@ -65,12 +68,7 @@ func (t *reader) bindWeights(cells []string) (err error) {
 	if w.weighting == Unweighted {
 		return nil
 	}
-	var others []int // those to the right of the values come first
-	for i := range t.width {
-		if i = (t.value + i) % t.width; i != t.value && i != t.failed && !slices.Contains(t.where, i) && cellAt(cells, i)+cellAt(t.heading, i) != "" {
-			others = append(others, i)
-		}
-	}
+	others := t.otherColumns(cells)
 	first := func(test func(h heading, cell string) bool) int {
 		for _, i := range others {
 			if h := parseHeading(cellAt(t.heading, i)); test(heading{name: fold(h.name), unit: h.unit}, cellAt(cells, i)) {
@@ -81,12 +79,17 @@ func (t *reader) bindWeights(cells []string) (err error) {
 	}
 	headed := func(pattern *regexp.Regexp) int {
 		return first(func(h heading, cell string) bool {
-			return h.unit == 0 && pattern.MatchString(h.name) && (beginsAsNumber(cell) || isMissing(cell))
+			return h.unit == 0 && pattern.MatchString(h.name) && (pattern == countHeading || !otherHeading.MatchString(h.name)) && (beginsAsNumber(cell) || isMissing(cell))
 		})
 	}
 	likely := first(func(h heading, cell string) bool {
-		return h.unit == 0 && (t.heading == nil || !otherHeading.MatchString(h.name)) && isRate(strings.TrimSuffix(cell, "%"))
+		isIndex := t.heading != nil && h.name == "" && cell == cells[0] && isDigits(cell)
+		return h.unit == 0 && !isIndex && !otherHeading.MatchString(h.name) && isRate(strings.TrimSuffix(cell, "%"))
 	})
+	statistic := first(func(h heading, cell string) bool {
+		return !otherHeading.MatchString(h.name) && isStatistic(cell) && (cell == cells[0] || !beginsAsNumber(cell))
+	})
+	w.timed = first(func(h heading, _ string) bool { return isOneOf(h.name, "t ts time timestamp date 时间") }) >= 0
 	rank := first(func(h heading, _ string) bool { return percentileHeading.MatchString(h.name) })
 	counts, isBound := headed(countHeading), isOneOf(parseHeading(cellAt(t.heading, t.value)).name, "le")
 	switch w.alone = len(others) == 1; {
@@ -111,8 +114,10 @@ func (t *reader) bindWeights(cells []string) (err error) {
 		w.weighting, w.count = Counts, counts
 	case headed(cumulativeHeading) >= 0:
 		w.weighting, w.count = Cumulative, headed(cumulativeHeading)
-	case slices.Contains(others, 0) && isStatistic(cells[0]):
-		w.rank = 0
+	case statistic >= 0:
+		w.rank = statistic
+	case slices.Contains(others, t.named("p q pct")) && t.named("p q pct") < t.value:
+		w.count = t.named("p q pct")
 	default:
 		w.count = likely
 	}
@@ -123,6 +128,16 @@ func (t *reader) bindWeights(cells []string) (err error) {
 		t.warn(`the column "le" has the bounds of buckets, so %q may be counts: name "le" to read the histogram`, t.Column)
 	}
 	return err
+}
+
+// otherColumns returns those that the query does not use, first those to the right of the values.
+func (t *reader) otherColumns(cells []string) (others []int) {
+	for i := range t.width {
+		if i = (t.value + i) % t.width; i != t.value && i != t.failed && !slices.Contains(t.where, i) && cellAt(cells, i)+cellAt(t.heading, i) != "" {
+			others = append(others, i)
+		}
+	}
+	return others
 }
 
 // hold keeps a value until its weight is known.
@@ -145,7 +160,8 @@ func (t *reader) hold(r row, x float64) error {
 	return nil
 }
 
-// isHistogram decides whether the rows have weights, and warns if that is a guess.
+// isHistogram decides whether the rows have weights, and warns of a doubt. The shape of a table
+// alone gives it no weights, because sorted samples look the same.
 func (t *reader) isHistogram() bool {
 	w := &t.weights
 	if w.sure {
@@ -153,34 +169,75 @@ func (t *reader) isHistogram() bool {
 	}
 	const choose = "add weights(%[1]q) as a last parameter if it counts the values, cumulative(%[1]q) if it counts those up to each, or else weights(none)"
 	counts, err := t.counts()
-	n, turns := len(w.entries), turnsOf(w.entries)
+	s := shapeOf(w.entries, counts)
 	switch {
 	case w.rank >= 0, w.weighting == Cumulative:
-		if _, err := t.cumulativeRuns(); err == nil && (w.weighting != Detected || isSummary(w.entries)) {
-			return true
-		} else if w.weighting == Detected && !isSummary(w.entries) {
+		if w.weighting == Detected && !isSummary(w.entries) {
 			return false
+		}
+		if runs, err := t.cumulativeRuns(); err == nil && !isRanking(runs[0]) {
+			return true
 		}
 	case err == nil && slices.Min(counts) == slices.Max(counts) && (t.Failed == "" || counts[0] == 1):
 		return false
 	case w.weighting == Detected:
-		if err != nil || turns > 0 || n < 3 || n >= probeRows || isNumbering(counts) || !w.alone && n < 5 {
+		if err != nil || len(counts) >= probeRows || isNumbering(counts) || isStatus(counts) || !s.suggestsWeights(len(counts), w.alone) {
 			return false
 		}
-		// Counts differ widely, which a status or a size hardly does.
-		if w.alone && w.count > t.value && !slices.IsSorted(counts) && slices.Max(counts) >= 4*slices.Min(counts) {
-			t.warn("the table looks like a histogram, so the values are weighted by the column %q; "+choose, w.name)
-			return true
-		}
 	case err == nil && isNumbering(counts):
-	case w.alone || 4*turns < n-2:
-		if err == nil && n > 2 && turns == 0 && slices.IsSorted(counts) {
+	case t.Failed == "" && thingsHeading.MatchString(fold(parseHeading(w.name).name)) && (w.timed || s.shift > 1.1 || !s.ordered && !s.skewed):
+	case w.alone && (s.distinct || t.Failed != "") || s.ordered && !(w.timed && s.distinct) || s.skewed && !w.timed:
+		if s.rising && s.distinct {
 			t.warn("the values are weighted by the column %q, but it only rises; "+choose, w.name)
 		}
 		return true
 	}
 	t.warn("each row counts once, whatever the column %q says; "+choose, w.name)
 	return false
+}
+
+// shape is how the values of a table relate to a column that may count them.
+type shape struct {
+	ordered  bool    // the values are sorted, within each series
+	distinct bool    // no value occurs twice
+	rising   bool    // the column rises with the values, as running counts and percentiles do
+	shift    float64 // the factor by which it would change the mean
+	skewed   bool    // the values are distinct, and high ones would be rare
+}
+
+func shapeOf(entries []entry, counts []float64) (s shape) {
+	n := len(entries)
+	if s.ordered = 4*turnsOf(entries) <= n-2; counts == nil {
+		return s
+	}
+	var points []point
+	var plain, weighted, total float64
+	for i, e := range entries {
+		if !e.open {
+			points = append(points, point{entry: e, count: counts[i]})
+			plain, weighted, total = plain+e.value, weighted+float64(e.value*counts[i]), total+counts[i]
+		}
+	}
+	n = len(points)
+	slices.SortStableFunc(points, func(a, b point) int { return cmp.Compare(a.value, b.value) })
+	s.rising = n > 2 && slices.IsSortedFunc(points, func(a, b point) int { return cmp.Compare(a.count, b.count) })
+	s.distinct = len(slices.CompactFunc(points, func(a, b point) bool { return a.value == b.value })) == n
+	s.shift = weighted / total / (plain / float64(n))
+	s.skewed = s.distinct && s.shift < 0.7
+	// Percentiles may repeat a value, and come in any order.
+	s.ordered = s.ordered || s.rising && slices.ContainsFunc(counts, func(x float64) bool { return x == 99 || x == 0.99 })
+	return s
+}
+
+// suggestsWeights tells whether a column of unknown meaning deserves a warning. A few rows are sorted by chance.
+func (s shape) suggestsWeights(rows int, alone bool) bool {
+	return s.skewed || s.ordered && (rows > 3 || rows == 3 && alone)
+}
+
+// isStatus tells whether a column has status codes of HTTP, most of which are 200.
+func isStatus(numbers []float64) bool {
+	others := slices.DeleteFunc(slices.Clone(numbers), func(x float64) bool { return x == 200 })
+	return 2*len(others) < len(numbers) && slices.Min(numbers) == 200 && slices.Max(numbers) < 600
 }
 
 // turnsOf counts the values that break the prevailing order. A histogram has one for each further series.
