@@ -37,8 +37,26 @@ func (g *loading) fromFile(v *varying, n *document.Node) curve.Table {
 			g.recorded.warn(fmt.Sprintf("%s: it gives requests per %s, so per: %s is not used; remove that, or scale the rates with peak", v.file.File, sim.FormatDuration(r.Per), sim.FormatDuration(v.per)))
 		}
 		v.per = r.Per
+	default:
+		if hinted := periodHintedBy(v.file.Column); hinted != 0 && hinted != v.per {
+			g.recorded.warn(fmt.Sprintf("%s: %.60q may count requests per %s, but is read with per: %s; correct that, or rename the column", v.file.File, v.file.Column, sim.FormatDuration(hinted), sim.FormatDuration(v.per)))
+		}
 	}
 	return r.Divided(cmp.Or(v.per, time.Second).Seconds())
+}
+
+var periodHint = regexp.MustCompile(`(?:^|[ _(\[])(?:(\d+ ?(?:s|m|min|h|d))|(minute|hour|day)(?:ly)?)(?:$|[ _)\]])`)
+
+// periodHintedBy returns the time in a heading such as "hourly requests" or "increase(n[5m])", or 0.
+// That may also be the distance of the rows, so it gives no unit.
+func periodHintedBy(heading string) time.Duration {
+	heading = strings.ReplaceAll(strings.ToLower(heading), "daily", "day")
+	m := periodHint.FindStringSubmatch(heading)
+	if m == nil || strings.Contains(heading, "rate") || strings.ContainsAny(heading, "*/") {
+		return 0
+	}
+	period, _ := sim.ParseDuration(cmp.Or(m[1], "1"+m[2]))
+	return period
 }
 
 // recording reads a file of rates, once for all points of a study.

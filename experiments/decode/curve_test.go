@@ -98,6 +98,15 @@ func TestUnitsOfRatesAndCounters(t *testing.T) {
 		{"n", "1000|1010|1020|700|710|720", "counter: true", 10, "too high for a new start"},
 		{"n", "10|20|30|40|50", "per: 1s", 30, "may be a running total"},
 		{"n_total", "10|20|30|40|50", "per: 1s, counter: false", 30, ""},
+		{"rate", "10|20|30|40|50", "per: 1s", 30, ""},
+		{"rate_total", "10|20|30|40|50", "per: 1s", 30, ""},
+		{"n_total", "10|20", "per: 1s", 15, "may be a running total"},
+		{"n_total", "10|20|50|90|30", "per: 1s", 40, "may be a running total"},
+		{"QPS (每分钟)", "2|4", "per: 1s", 3, ""},
+		{"hourly requests", "2|4", "per: 1s", 3, "may count requests per 1h"},
+		{"increase(n[5m])", "2|4", "per: 1s", 3, "may count requests per 5m"},
+		{"increase(n[5m])", "600|1200", "per: 5min", 3, ""},
+		{"web", "5 ops/s|600 mops/s", "", 0, "is not a rate"},
 		{"web", "5 MB/s|6 MB/s", "per: 1s", 0, "is not a rate"},
 	} {
 		table := "t," + c.heading

@@ -78,7 +78,7 @@ func (s Source) untimed(rows []dist.Row) (t Table, warnings []string, err error)
 	if s.Step == 0 && len(rows) != 24 {
 		warnings = append(warnings, fmt.Sprintf("its %d rates are taken to share one day; set step or time if they do not", len(rows)))
 	}
-	if timed, _, err := Timed(rows, "", 0); err == nil && (!slices.Equal(timed.Rates, t.Rates) || timed.gap() != "") {
+	if timed, _, err := Timed(rows, "", 0); err == nil && (!slices.Equal(timed.Rates, t.Rates) || timed.gap(20) != "") {
 		warnings = append(warnings, "the rows are taken as they stand, but the times in the first column have gaps or another order; name that column with time")
 	}
 	return Even(t.Rates, cmp.Or(s.Step, day/time.Duration(len(rows)))), warnings, nil
@@ -86,7 +86,7 @@ func (s Source) untimed(rows []dist.Row) (t Table, warnings []string, err error)
 
 var (
 	counterName = regexp.MustCompile(`(?i)_total\b|_(?:seconds|duration)_count\b|counter\b|cumul|kumul|running.total|total request count|累[计积計]`)
-	derivedName = regexp.MustCompile(`(?i)(?:rate|increase|delta|derivative|difference)\(`)
+	derivedName = regexp.MustCompile(`(?i)(?:rate|increase|delta|derivative|difference)\(|(?:^|[^a-z])(?:rate|throughput)(?:$|[ _](?:total|all)$)`)
 )
 
 // isCounter tells whether the numbers are a running total. That takes its name and its
@@ -95,19 +95,21 @@ func (s Source) isCounter(r Recording) (is bool, doubt string) {
 	if s.Counter != nil || r.Per != 0 || derivedName.MatchString(s.Column) {
 		return s.Counter != nil && *s.Counter, ""
 	}
-	rises, resets, falls := 0, 0, 0
+	rises, resets, halvings, falls := 0, 0, 0, 0
 	for i, x := range r.Rates[1:] {
 		switch before := r.Rates[i]; {
 		case x > before:
 			rises++
-		case x < before/2:
+		case x < before/4:
 			resets++
+		case x < before/2: // a rate may do so too
+			halvings++
 		case x < before: // one of several processes may have begun again
 			falls++
 		}
 	}
-	switch named, rising := counterName.MatchString(s.Column), rises > 2*resets+20*falls; {
-	case named && rising:
+	switch named, rising := counterName.MatchString(s.Column), rises > 2*(resets+halvings)+20*falls; {
+	case named && rising && rises >= 3+20*halvings:
 		return true, "the numbers look like a running total, so their increase is the rate; say counter: true, or counter: false if they are rates"
 	case named, rising && rises >= 3:
 		return false, "the numbers are read as rates, but may be a running total; say counter: true if they are one, or else counter: false"

@@ -46,11 +46,14 @@ func Timed(rows []dist.Row, heading string, unit time.Duration) (t Table, warnin
 		rows[i].Label = plain(rows[i].Label)
 	}
 	var found []Table
-	furthest, yearless := 0, false
+	furthest, yearless, gapFactor := 0, false, time.Duration(20)
 	for _, f := range forms(rows, cmp.Or(unit, unitIn(heading))) {
 		stamps := f.all(rows)
 		if furthest = max(furthest, len(stamps)); len(stamps) < len(rows) {
 			continue
+		}
+		if f.cycle == day && !slices.IsSortedFunc(stamps, func(a, b stamp) int { return cmp.Compare(a.at, b.at) }) {
+			gapFactor = 5 // the order is a guess, and a wrong one leaves a gap
 		}
 		if t, err = f.table(stamps); err != nil {
 			return t, nil, err
@@ -60,6 +63,9 @@ func Timed(rows []dist.Row, heading string, unit time.Duration) (t Table, warnin
 		}
 		if f.cycle == day && len(rows) == 2 && t.Times[1] > day/2 {
 			warnings = append(warnings, "two times of day do not show which comes first; add the dates")
+		}
+		if f.cycle == day && t.mayBeOneDay() {
+			warnings = append(warnings, "the times of day are taken to be more than a day apart; sort them if they belong to one day, or else add the dates")
 		}
 		found, yearless = append(found, t), f.cycle > day
 	}
@@ -77,7 +83,7 @@ func Timed(rows []dist.Row, heading string, unit time.Duration) (t Table, warnin
 	case len(found) > 1 && !(slices.Equal(found[0].Times, found[1].Times) && slices.Equal(found[0].Rates, found[1].Rates)):
 		return t, nil, fmt.Errorf("%d: in %.40q the day or the month may come first: write dates as 2025-03-31", r.Line, r.Label)
 	}
-	return found[0], append(warnings, found[0].gap()), nil
+	return found[0], append(warnings, found[0].gap(gapFactor)), nil
 }
 
 // all reads the times of the rows, up to the first that has another form.
@@ -142,6 +148,10 @@ func unwrap(stamps []stamp, cycle time.Duration) {
 	if slices.Min(steps) >= 0 || math.IsInf(min(forward, backward), 1) {
 		return // the rows are in order, or in none
 	}
+	falls := len(slices.DeleteFunc(slices.Clone(steps), func(step time.Duration) bool { return step >= 0 }))
+	if min(forward, backward) > 1 && forward <= backward && 2*falls >= len(stamps) {
+		return // every other row would begin a new day
+	}
 	if backward < forward || backward == forward && len(steps) == 1 {
 		slices.Reverse(stamps)
 	}
@@ -154,15 +164,24 @@ func unwrap(stamps []stamp, cycle time.Duration) {
 	}
 }
 
-// gap tells of rows that are missing from a table whose steps are mostly equal.
-func (t Table) gap() string {
+// mayBeOneDay tells whether a few rows over several days all have different times of day, as shuffled ones do.
+func (t Table) mayBeOneDay() bool {
+	clocks := map[time.Duration]bool{}
+	for _, at := range t.Times[:min(len(t.Times), 24)] {
+		clocks[at%day] = true
+	}
+	return len(clocks) == len(t.Times) && t.Times[len(t.Times)-1] > day
+}
+
+// gap tells of rows that are missing from a table whose steps are mostly equal, or of a step that is factor times the usual one.
+func (t Table) gap(factor time.Duration) string {
 	var steps []time.Duration
 	for i := range t.Times[1:] {
 		steps = append(steps, t.Times[i+1]-t.Times[i])
 	}
 	slices.Sort(steps)
 	usual, longest := steps[len(steps)/2], steps[len(steps)-1]
-	if lower := steps[(len(steps)-1)/2]; longest/20 >= lower {
+	if lower := steps[(len(steps)-1)/2]; longest/factor >= lower {
 		usual = lower
 	} else if len(steps) < 5 || steps[len(steps)/4] != usual || longest < 2*usual {
 		return ""

@@ -76,3 +76,15 @@ func TestTimesAsPeopleWriteThem(t *testing.T) {
 		}
 	}
 }
+
+func TestAGuessedOrderIsDoubted(t *testing.T) {
+	for times, doubted := range map[string]bool{"11:00 12:00 1:00 2:00": true, "23:00 1:00 22:00 0:00": true, "1:00 0:00 23:00 22:00": false, "18:00 6:00 12:00 0:00": false, "0:00 12:00 18:00 6:00": true} {
+		var rows []dist.Row
+		for label := range strings.FieldsSeq(times) {
+			rows = append(rows, dist.Row{Label: label, Value: 1})
+		}
+		if _, warnings, err := curve.Timed(rows, "", 0); err != nil || strings.Contains(strings.Join(warnings, ""), "apart") != doubted {
+			t.Errorf("%s: %q, %v", times, warnings, err)
+		}
+	}
+}

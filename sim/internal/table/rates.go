@@ -29,7 +29,7 @@ var powers = map[string]string{"k": "e3", "K": "e3", "千": "e3", "万": "e4", "
 
 func parseSuffix(text string) (s suffix, ok bool) {
 	m := rateSuffix.FindStringSubmatch(text)
-	if m == nil || dataRate.MatchString(text) {
+	if m == nil || dataRate.MatchString(text) || strings.HasPrefix(text, "m") && multipleOf.MatchString(text) { // mops/s may be milli or mega
 		return s, false
 	}
 	if firstLetter.MatchString(text) && m[1] != "Mil" && !multipleOf.MatchString(text) { // keys/s, Msg/s
@@ -72,6 +72,9 @@ func isRate(cell string) bool {
 
 // periodIn returns the nanoseconds that a text such as "requests per minute", "req/5m" or "QPS" counts in, or 0.
 func periodIn(text string) float64 {
+	if m := shortRate.FindStringSubmatch(text); m != nil { // "QPS per minute" has a row for each minute
+		return unitOf(strings.ToLower(m[1]))
+	}
 	if m := perTime.FindStringSubmatch(text); m != nil {
 		times, _ := strconv.ParseInt(cmp.Or(m[1]+m[3], "1"), 10, 16)
 		name := m[2] + m[4]
@@ -81,9 +84,6 @@ func periodIn(text string) float64 {
 		if period := float64(times) * unitOf(name); period > 0 && period < 1e17 {
 			return period
 		}
-	}
-	if m := shortRate.FindStringSubmatch(text); m != nil {
-		return unitOf(strings.ToLower(m[1]))
 	}
 	if promRate.MatchString(text) {
 		return 1e9
