@@ -45,17 +45,17 @@ func (g *loading) fromFile(v *varying, n *document.Node) curve.Table {
 	return r.Divided(cmp.Or(v.per, time.Second).Seconds())
 }
 
-var periodHint = regexp.MustCompile(`(?:^|[ _(\[])(?:(\d+ ?(?:s|m|min|h|d))|(minute|hour|day)(?:ly)?)(?:$|[ _)\]])`)
+var periodHint = regexp.MustCompile(`(?:^|[ _(\[])(?:(\d+ ?(?:s|m|min|h|d))|(minute|hour|day)(?:ly)?)(?:$|[ _)\]])|[ _(\[](sec|min|h)(?:ond|r)?[)\]]?$`)
 
-// periodHintedBy returns the time in a heading such as "hourly requests" or "increase(n[5m])", or 0.
-// That may also be the distance of the rows, so it gives no unit.
+// periodHintedBy returns the time in a heading such as "hourly requests", "requests_min" or "increase(n[5m])", or 0.
+// That may also be the distance of the rows, or a minimum, so it gives no unit.
 func periodHintedBy(heading string) time.Duration {
 	heading = strings.ReplaceAll(strings.ToLower(heading), "daily", "day")
 	m := periodHint.FindStringSubmatch(heading)
 	if m == nil || strings.Contains(heading, "rate") || strings.ContainsAny(heading, "*/") {
 		return 0
 	}
-	period, _ := sim.ParseDuration(cmp.Or(m[1], "1"+m[2]))
+	period, _ := sim.ParseDuration(cmp.Or(m[1], "1"+m[2]+m[3]))
 	return period
 }
 

@@ -111,7 +111,7 @@ func (s Source) isCounter(r Recording) (is bool, doubt string) {
 	switch named, rising := counterName.MatchString(s.Column), rises > 2*(resets+halvings)+20*falls; {
 	case named && rising && rises >= 3+20*halvings:
 		return true, "the numbers look like a running total, so their increase is the rate; say counter: true, or counter: false if they are rates"
-	case named, rising && rises >= 3:
+	case named, rising && rises >= 3, rises == 2 && len(r.Rates) == 3:
 		return false, "the numbers are read as rates, but may be a running total; say counter: true if they are one, or else counter: false"
 	}
 	return false, ""
