@@ -71,6 +71,8 @@ var histograms = []struct {
 	{"unknown in two rows", "rtt,users\n10,900\n1000,100\n", inMs, 505, "each row counts once"},
 	{"unknown among others", "rtt,n,pct\n10,900,90\n100,90,9\n1000,10,1\n", inMs, 370, "each row counts once"},
 	{"headed by a sign", "rtt,#\n10,900\n100,90\n1000,10\n", inMs, 370, "each row counts once"},
+	{"updates are no date", "rtt,updates\n10,900\n100,90\n1000,10\n", inMs, 370, "each row counts once"},
+	{"nothing was counted", "rtt,count\n10,0\n100,0\n1000,0\n", inMs, 370, "each row counts once"},
 	{"a count of each sample", "rtt,count\n20,4\n60,9\n20,2\n20,5\n", inMs, 30, "each row counts once"},
 	{"two series", "site,rtt,count\na,10,900\na,100,90\na,1000,10\nb,10,900\nb,100,90\nb,1000,10\n", inMs, 28, ""},
 	{"cumulative downwards", "rtt,count\n30,5\n20,3\n10,2\n", inMs, 23, "only rises"},

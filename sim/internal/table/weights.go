@@ -36,7 +36,7 @@ var (
 	percentileHeading = regexp.MustCompile(`^(?:percentiles?|quantiles?|pctl|%ile|percentageserved|e?cdf|perzentil|quantil|centile|百?分位[数点]?)$`)
 	boundHeading      = regexp.MustCompile(`bucket|bound|^bin|^upper|^low|^high|^from|^to(?:$|.?s$)|^upto|^start|^end|^min|^max|^lt$|[上下][限界]|区间`)
 	// What stands beside samples, and is no count of them.
-	otherHeading = regexp.MustCompile(`^(?:t|ts|at|no\.?|nr\.?|run|ttl|rank|[km]i?b|user)$|id$|time(?:$|stamp)|date|seq|index|status|code|size|bytes|length|port$|thread|cpu|^(?:pay)?load|loss|retr|attempt|offset|时间|[序编]号|状态|大小`)
+	otherHeading = regexp.MustCompile(`^(?:t|ts|at|no\.?|nr\.?|run|ttl|rank|[km]i?b|user)$|id$|time(?:$|stamp)|(?:^|[^p])date|update(?:$|d)|seq|index|status|code|size|bytes|length|port$|thread|cpu|^(?:pay)?load|loss|retr|attempt|offset|时间|[序编]号|状态|大小`)
 )
 
 // weights holds the rows of a table back until it is clear how often each counts.
@@ -178,6 +178,7 @@ func (t *reader) isHistogram() bool {
 		if runs, err := t.cumulativeRuns(); err == nil && !isRanking(runs[0]) {
 			return true
 		}
+	case err == nil && w.weighting == Counts && t.Failed == "" && slices.Max(counts) == 0: // perhaps an empty histogram
 	case err == nil && slices.Min(counts) == slices.Max(counts) && (t.Failed == "" || counts[0] == 1):
 		return false
 	case w.weighting == Detected:
