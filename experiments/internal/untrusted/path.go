@@ -2,6 +2,7 @@ package untrusted
 
 import (
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 	"unicode"
@@ -24,6 +25,9 @@ func Path(path string) string {
 	return text
 }
 
+// alphabeticName matches names in Cyrillic, Greek, Hebrew and Arabic, which GBK hardly gives by chance.
+var alphabeticName = regexp.MustCompile(`[Ѐ-Я][а-џ]{2}|[Ά-Ω][ά-ώ]{2}|[\x{5d0}-\x{5ea}\x{621}-\x{64a}]{3}`)
+
 // Name decodes the name of a file. Some names in GBK are valid UTF-8 too; a neighbour that is not
 // shows what they are.
 func Name(name, neighbour string) string {
@@ -31,6 +35,8 @@ func Name(name, neighbour string) string {
 		neighbour = ""
 	} else if isJumble(name) {
 		neighbour = "\xd6\xd0\xce\xc4" // 中文 in GBK
+	} else if alphabeticName.MatchString(name) {
+		return name
 	}
 	text, guess := charset.Decode("/" + name + "/" + neighbour) // so it cannot begin like UTF-16
 	if guess == "" || strings.Contains(name+neighbour, "\x00") {

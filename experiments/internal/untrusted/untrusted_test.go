@@ -34,3 +34,11 @@ func TestNamesInGBKThatAreValidUTF8(t *testing.T) {
 		}
 	}
 }
+
+func TestNamesInUTF8BesideOneInGBK(t *testing.T) {
+	for name, want := range map[string]string{"Юля": "Юля", "Ζωή": "Ζωή", "\u05d3\u05d5\u05d3": "\u05d3\u05d5\u05d3", "\xd0\xbb\xd0\xa1\xd0\xa1": "谢小小"} {
+		if got := untrusted.Name(name, "\xd5\xc5\xc8\xfd"); got != want {
+			t.Errorf("%+q: got %s, want %s", name, got, want)
+		}
+	}
+}
