@@ -71,6 +71,8 @@ var histograms = []struct {
 	{"unknown in two rows", "rtt,users\n10,900\n1000,100\n", inMs, 505, "each row counts once"},
 	{"unknown among others", "rtt,n,pct\n10,900,90\n100,90,9\n1000,10,1\n", inMs, 370, "each row counts once"},
 	{"headed by a sign", "rtt,#\n10,900\n100,90\n1000,10\n", inMs, 370, "each row counts once"},
+	{"means of days", "day,rtt,count\n1,20,50\n2,10,700\n3,60,90\n", inMs, 30, "each row counts once"},
+	{"means of hosts", "host,rtt,requests\na,20,50\nb,10,700\nc,60,90\n", inMs, 30, "each row counts once"},
 	{"updates are no date", "rtt,updates\n10,900\n100,90\n1000,10\n", inMs, 370, "each row counts once"},
 	{"nothing was counted", "rtt,count\n10,0\n100,0\n1000,0\n", inMs, 370, "each row counts once"},
 	{"a count of each sample", "rtt,count\n20,4\n60,9\n20,2\n20,5\n", inMs, 30, "each row counts once"},

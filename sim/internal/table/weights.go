@@ -25,6 +25,8 @@ const (
 	entriesMax = 1 << 20 // rows of a histogram
 )
 
+const timeHeadings = "t ts time timestamp date datetime minute hour day week month 时间 日期"
+
 // Folded headings.
 var (
 	// These count the values, or else what one measurement involved.
@@ -89,7 +91,8 @@ func (t *reader) bindWeights(cells []string) (err error) {
 	statistic := first(func(h heading, cell string) bool {
 		return !otherHeading.MatchString(h.name) && isStatistic(cell) && (cell == cells[0] || !beginsAsNumber(cell))
 	})
-	w.timed = first(func(h heading, _ string) bool { return isOneOf(h.name, "t ts time timestamp date 时间") }) >= 0
+	w.timed = first(func(h heading, _ string) bool { return isOneOf(h.name, timeHeadings) }) >= 0 ||
+		slices.ContainsFunc(others, func(i int) bool { return isOneOf(cellAt(t.heading, i), timeHeadings) }) // "day" is parsed as a unit
 	rank := first(func(h heading, _ string) bool { return percentileHeading.MatchString(h.name) })
 	counts, isBound := headed(countHeading), isOneOf(parseHeading(cellAt(t.heading, t.value)).name, "le")
 	switch w.alone = len(others) == 1; {
@@ -186,7 +189,7 @@ func (t *reader) isHistogram() bool {
 			return false
 		}
 	case err == nil && isNumbering(counts):
-	case t.Failed == "" && thingsHeading.MatchString(fold(parseHeading(w.name).name)) && (w.timed || s.shift > 1.1 || !s.ordered && !s.skewed):
+	case t.Failed == "" && thingsHeading.MatchString(fold(parseHeading(w.name).name)) && (w.timed || s.shift > 1.1 || !s.ordered && !(s.skewed && w.alone)):
 	case w.alone && (s.distinct || t.Failed != "") || s.ordered && !(w.timed && s.distinct) || s.skewed && !w.timed:
 		if s.rising && s.distinct {
 			t.warn("the values are weighted by the column %q, but it only rises; "+choose, w.name)
