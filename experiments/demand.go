@@ -1,6 +1,7 @@
 package experiments
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -13,6 +14,35 @@ type calling interface {
 	// follow one another within its deadline.
 	MeanCalls(endpoint string, each func(system, asked string, times, serial float64))
 }
+
+// delaying are options of a system that knows how long it takes to answer.
+type delaying interface {
+	// MeanSeconds is the time for a request to an endpoint, without queues and links, given that of its calls.
+	MeanSeconds(endpoint string, of func(system, asked string) float64) float64
+}
+
+// responseTimes returns MeanSeconds for any system, or 0 where it is unknown. Slow answers limit
+// closed clients and repeated calls. Without them, a run that fits could be refused.
+func (s *Scenario) responseTimes() (of func(system, asked string) float64) {
+	known := make(map[[2]string]float64)
+	return func(system, asked string) float64 {
+		key := [2]string{system, asked}
+		if _, is := known[key]; !is && s.System(system) != nil {
+			known[key] = 0
+			if o, ok := s.System(system).Options.(delaying); ok {
+				if seconds := o.MeanSeconds(asked, of); seconds > 0 && seconds < finite { // a heavy tail has no mean
+					known[key] = seconds
+				}
+			}
+		}
+		return known[key]
+	}
+}
+
+const (
+	shortestCall = time.Millisecond
+	finite       = 1e30 // repetitions of repetitions would overflow
+)
 
 // demand is how many operations a system is asked for, and how many of them mutate.
 type demand struct {
@@ -28,6 +58,7 @@ func (d demand) plus(e demand) demand {
 type demands struct {
 	of         map[string]demand            // by system
 	byEndpoint map[string]map[string]demand // by system, and then by the name that is asked for
+	seconds    func(system, asked string) float64
 }
 
 func (all demands) add(system, endpoint string, d demand) {
@@ -40,8 +71,7 @@ func (all demands) add(system, endpoint string, d demand) {
 
 // demands follows the operations of the loads down the calls.
 func (s *Scenario) demands() map[string]demand {
-	const shortestCall = time.Millisecond
-	all := demands{make(map[string]demand), make(map[string]map[string]demand)}
+	all := demands{make(map[string]demand), make(map[string]map[string]demand), s.responseTimes()}
 	for i := range s.Loads {
 		l := &s.Loads[i]
 		n, serial := s.usualOperations(l), float64(max(1, l.Deadline/shortestCall))
@@ -69,14 +99,15 @@ func (s *Scenario) demands() map[string]demand {
 
 // passOn adds the calls that a system makes for the requests to one endpoint.
 func (s *Scenario) passOn(all demands, p *Placed, endpoint string) {
-	const finite = 1e30 // repetitions of repetitions would overflow
 	from := all.byEndpoint[p.Name][endpoint]
 	if from.all == 0 {
 		return
 	}
 	p.meanCalls(endpoint, func(system, asked string, times, serial float64) {
 		d := demand{most: min(finite, from.most*times/serial)}
-		d.all = min(d.most, float64(from.all*times))
+		// The first round of calls is made however slow they are.
+		slowness := max(1, all.seconds(system, cmp.Or(asked, endpoint))/shortestCall.Seconds())
+		d.all = min(d.most, float64(from.all*times), max(from.all*times/serial, d.most/slowness))
 		verb := s.Verb(system, asked)
 		if e := s.Endpoint(system, asked); e != nil {
 			verb = e.Verb

@@ -21,7 +21,8 @@ const (
 )
 
 // Memory is about how many bytes a run holds at most. Garbage comes on top of that. Operations that
-// pile up under a fault or an overload are not foreseen, and closed clients are taken to wait 10 ms.
+// pile up under a fault or an overload are not foreseen, and closed clients are taken to wait for
+// the service times on their way, and at least 10 ms.
 func (s *Scenario) Memory() int64 { return s.footprint().sum() }
 
 // Observed is the part of Memory that stays as long as the Observation of the run does.
@@ -84,7 +85,14 @@ func (s *Scenario) usualOperations(l *Load) float64 {
 	if l.Closed == nil {
 		return l.Expected()
 	}
-	usual := s.closedOperations(l, min(usualWait, l.Deadline).Seconds())
+	of := s.responseTimes()
+	wait := of(l.Calls, "")
+	for _, share := range l.Asks {
+		if share.Endpoint != nil {
+			wait += float64(share.Of * (of(l.Calls, share.Endpoint.Name) - of(l.Calls, "")))
+		}
+	}
+	usual := s.closedOperations(l, min(max(wait, usualWait.Seconds()), l.Deadline.Seconds()))
 	if s.Long() {
 		return usual
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"nines/experiments/decode"
+	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 )
 
@@ -32,6 +33,22 @@ func TestEstimatesWeighCalls(t *testing.T) {
 		workOfOne, memoryOfOne := costBehind(t, "a: {kind: service, calls: {z: {}}}", "")
 		if !(math.Abs(work/workOfOne-c.want) < 0.001 && math.Abs(memory/memoryOfOne-c.want) < 0.001) {
 			t.Errorf("%s: the work is that of %g calls and the memory that of %g, want %g", c.systems, work/workOfOne, memory/memoryOfOne, c.want)
+		}
+	}
+}
+
+// Slow answers leave time for few calls, so the estimate must not be that of quick ones.
+// It knows no queues, so b has cores enough.
+func TestEstimatesFollowServiceTimes(t *testing.T) {
+	for _, c := range []struct{ calls, load string }{
+		{"{times: 20, parallel: true}", "closed: {clients: 5}"},
+		{"{times: 100}", "open: 20/s"},
+		{"{times: 3}", "closed: {clients: 20}"},
+	} {
+		o := scenariotest.Observe(t, systems.Builtin(), "systems: {a: {kind: service, calls: {b: "+c.calls+"}}, b: {kind: service, cores: 200, service: 200ms}}\n"+
+			"load: {users: {calls: a, "+c.load+"}}\nmeasure: {to: 10s}")
+		if ratio := o.Scenario.Work() / float64(o.Events); ratio < 0.4 || ratio > 2.5 {
+			t.Errorf("%v: %g events were estimated, and there were %d", c, o.Scenario.Work(), o.Events)
 		}
 	}
 }

@@ -103,8 +103,11 @@ func (o *options) Orders(each func(system, verb string)) {
 }
 
 // route returns the calls for a request that names an endpoint, or none.
-func (o *options) route(asked string) calls {
-	return o.routes()[max(0, slices.IndexFunc(o.endpoints, func(e param.Named[endpoint]) bool { return e.Name == asked }))]
+func (o *options) route(asked string) calls { return o.routes()[o.endpointIndex(asked)] }
+
+// endpointIndex is 0 for a request that names no endpoint.
+func (o *options) endpointIndex(asked string) int {
+	return max(0, slices.IndexFunc(o.endpoints, func(e param.Named[endpoint]) bool { return e.Name == asked }))
 }
 
 // MeanCalls weighs the calls of an endpoint by their chance and their times.
@@ -122,6 +125,34 @@ func (o *options) MeanCalls(asked string, each func(system, asked string, times,
 	for i := range route {
 		each(callee(&route[i]), route[i].Options.verb, route[i].Options.meanTimes(), max(1, serial))
 	}
+}
+
+// MeanSeconds adds up the service times that a request waits for.
+func (o *options) MeanSeconds(asked string, of func(system, asked string) float64) float64 {
+	var serial, longest float64
+	route := o.route(asked)
+	for i := range route {
+		c := &route[i].Options
+		if c.detached {
+			continue
+		}
+		rounds := c.meanTimes()
+		if c.atOnce {
+			rounds /= float64(max(c.times, 1))
+		}
+		seconds := float64(rounds * of(callee(&route[i]), cmp.Or(c.verb, asked)))
+		if longest = max(longest, seconds); !c.together && c.with == "" {
+			serial += seconds
+		}
+	}
+	own := o.Service
+	if i := o.endpointIndex(asked); i < len(o.endpoints) && o.endpoints[i].Options.service != nil {
+		own = o.endpoints[i].Options.service
+	}
+	if own == nil {
+		return max(serial, longest)
+	}
+	return own.Mean()/1e9 + max(serial, longest)
 }
 
 // Relays names the calls that are made for each request.
