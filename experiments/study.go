@@ -25,7 +25,7 @@ type File struct {
 	Remarks    []string // what there is to say about ranges, files of recorded values and likely mistakes
 	Warnings   []string // those Remarks that are about likely mistakes, which -q does not hide
 
-	// DataWarnings are those Warnings that doubt what a file of recorded values means.
+	// DataWarnings are those Warnings that doubt what a file means: its values, or its encoding.
 	// Each begins with the name of its file.
 	DataWarnings []string
 

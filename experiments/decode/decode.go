@@ -38,6 +38,7 @@ func FileIn(folder fs.FS, name string, raw []byte, settings []string, reg *exper
 	if err == nil && doc.Warning != "" {
 		warning := file.BaseName() + ": " + doc.Warning
 		file.Remarks, file.Warnings = append(file.Remarks, warning), append(file.Warnings, warning)
+		file.DataWarnings = append(file.DataWarnings, warning)
 	}
 	return file, err
 }

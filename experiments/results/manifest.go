@@ -2,8 +2,10 @@ package results
 
 import (
 	"maps"
+	"strings"
 	"time"
 
+	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/report"
 	"nines/experiments/run"
@@ -23,6 +25,18 @@ type Manifest struct {
 	ChangedLesson bool `json:"changedLesson,omitempty"`
 	// A lesson's expectations were changed, so its author's conclusion is not shown.
 	ConclusionWithheld bool `json:"conclusionWithheld,omitempty"`
+	// The warning that the encoding of the scenario's file was guessed. Its copy is UTF-8, and cannot tell.
+	EncodingWarning string `json:"encodingWarning,omitempty"`
+}
+
+// encodingWarning returns the warning that is about the scenario's own file, or "".
+func encodingWarning(file *experiments.File) string {
+	for _, warning := range file.DataWarnings {
+		if strings.HasPrefix(warning, file.BaseName()+": ") {
+			return warning
+		}
+	}
+	return ""
 }
 
 // Request is what was asked for: all that the runs depend on.
@@ -80,6 +94,7 @@ func (f *Folder) manifest(r *run.Result) Manifest {
 	}
 	file := f.Plan.File
 	m.ChangedLesson, m.ConclusionWithheld = len(file.Changed) > 0, file.Conclusion == nil && file.Tree.Get("conclusion") != nil
+	m.EncodingWarning = encodingWarning(file)
 	m.Host.Started = m.Host.Started.UTC()
 	m.Host.Elapsed = time.Since(f.Host.Started)
 	for _, one := range r.Runs {

@@ -176,6 +176,9 @@ func (s *Stored) decode(registry *experiments.Registry) error {
 			}
 		}
 	}
+	if w := document.Printable(m.EncodingWarning); w != "" {
+		file.Remarks, file.Warnings, file.DataWarnings = append(file.Remarks, w), append(file.Warnings, w), append(file.DataWarnings, w)
+	}
 	file.Name = m.Scenario.Name
 	o := run.Options{Seed: uint64(m.Seed), Study: m.Study}
 	if m.AtMost == 0 {

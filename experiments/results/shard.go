@@ -35,6 +35,7 @@ type ShardManifest struct {
 	// What was known of the scenario, and scenario.yaml does not tell.
 	Changes            []LessonChange `json:"changes,omitempty"`
 	ConclusionWithheld bool           `json:"conclusionWithheld,omitempty"`
+	EncodingWarning    string         `json:"encodingWarning,omitempty"`
 	Remarks            []string       `json:"remarks,omitempty"`
 	Warnings           []string       `json:"warnings,omitempty"`
 }
@@ -89,7 +90,7 @@ const ShardsMax = 1_000_000
 
 // stored returns a shard as a folder whose files can be verified and whose scenario can be read.
 func (m *ShardManifest) stored(folder *os.Root) *Stored {
-	return &Stored{Dir: folder.Name(), folder: folder, Manifest: Manifest{Request: m.Sweep, Files: m.Files, ConclusionWithheld: m.ConclusionWithheld}}
+	return &Stored{Dir: folder.Name(), folder: folder, Manifest: Manifest{Request: m.Sweep, Files: m.Files, ConclusionWithheld: m.ConclusionWithheld, EncodingWarning: m.EncodingWarning}}
 }
 
 // FinishShard is Finish for a folder with Options.Shard: it puts the runs in order and gives
@@ -115,7 +116,7 @@ func (f *Folder) shardManifest() ShardManifest {
 	whole, file := f.manifest(new(run.Result)), f.Plan.File
 	m := ShardManifest{
 		Format: shardFormat, Shard: f.Shard, Sweep: whole.Request, Program: f.Program, Typed: f.Typed, Files: maps.Clone(f.files), Host: whole.Host,
-		ConclusionWithheld: whole.ConclusionWithheld, Remarks: file.Remarks, Warnings: file.Warnings,
+		ConclusionWithheld: whole.ConclusionWithheld, EncodingWarning: whole.EncodingWarning, Remarks: file.Remarks, Warnings: file.Warnings,
 	}
 	text := func(n *document.Node) *string {
 		if n == nil {
