@@ -42,6 +42,7 @@ func TestEstimatesWeighCalls(t *testing.T) {
 func TestEstimatesFollowServiceTimes(t *testing.T) {
 	for _, c := range []struct{ calls, load string }{
 		{"{times: 20, parallel: true}", "closed: {clients: 5}"},
+		{"{timeout: 20ms}", "closed: {clients: 5}"},
 		{"{times: 100}", "open: 20/s"},
 		{"{times: 3}", "closed: {clients: 20}"},
 	} {

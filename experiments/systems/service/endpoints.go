@@ -140,7 +140,11 @@ func (o *options) MeanSeconds(asked string, of func(system, asked string) float6
 		if c.atOnce {
 			rounds /= float64(max(c.times, 1))
 		}
-		seconds := float64(rounds * of(callee(&route[i]), cmp.Or(c.verb, asked)))
+		wait := of(callee(&route[i]), cmp.Or(c.verb, asked))
+		if timeout := c.Settings().Timeout; timeout > 0 {
+			wait = min(wait, timeout.Seconds())
+		}
+		seconds := float64(rounds * wait)
 		if longest = max(longest, seconds); !c.together && c.with == "" {
 			serial += seconds
 		}
