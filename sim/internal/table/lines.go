@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"strings"
 	"unicode/utf8"
 
@@ -15,6 +16,9 @@ import (
 const rowBytesMax = 1 << 20
 
 var errLongRow = fmt.Errorf("a row has more than %d bytes: if a column has long cells, such as the bodies of responses, remove it", rowBytesMax)
+
+// colourCode is left in output that was captured from a terminal or from the log of a CI job.
+var colourCode = regexp.MustCompile("\x1b\\[[0-9;]*[mK]")
 
 // lines reads text in any of the usual encodings and with any line ends.
 type lines struct {
@@ -90,6 +94,9 @@ func (l *lines) next() (string, error) {
 	}
 	line := strings.TrimPrefix(l.scanner.Text(), "\ufeff") // files that were joined have several
 	line = strings.TrimSuffix(line, "\x1a")                // the copy command of Windows ends a file with it
+	if strings.Contains(line, "\x1b[") {
+		line = colourCode.ReplaceAllString(line, "")
+	}
 	if line == "" {
 		l.gap++
 	} else {

@@ -27,6 +27,9 @@ const (
 
 const timeHeadings = "t ts time timestamp date datetime minute hour day week month 时间 日期"
 
+// These mostly describe one measurement, but may count them: pandas calls the count of a group "size".
+const ambiguousHeadings = "size length attempts retries valid invalid paid 大小"
+
 // Folded headings.
 var (
 	// These count the values, or else what one measurement involved.
@@ -50,6 +53,7 @@ type weights struct {
 	sure        bool   // the scenario or the format says that the rows have weights
 	alone       bool   // the table has hardly any other column
 	timed       bool   // another column has times, as with means over intervals
+	unlikely    bool   // the counts have one of the ambiguousHeadings
 	entries     []entry
 	valueless   tally   // rows such as "timeout,500"
 	mean        float64 // that the file states, or 0
@@ -121,6 +125,8 @@ func (t *reader) bindWeights(cells []string) (err error) {
 		w.rank = statistic
 	case slices.Contains(others, t.named("p q pct")) && t.named("p q pct") < t.value:
 		w.count = t.named("p q pct")
+	case likely < 0 && slices.Contains(others, t.named(ambiguousHeadings)):
+		w.count, w.unlikely = t.named(ambiguousHeadings), true
 	default:
 		w.count = likely
 	}
@@ -183,6 +189,8 @@ func (t *reader) isHistogram() bool {
 		}
 	case err == nil && w.weighting == Counts && t.Failed == "" && slices.Max(counts) == 0: // perhaps an empty histogram
 	case err == nil && slices.Min(counts) == slices.Max(counts) && (t.Failed == "" || counts[0] == 1):
+		return false
+	case w.unlikely && !(s.ordered && s.distinct && !s.rising):
 		return false
 	case w.weighting == Detected:
 		if err != nil || len(counts) >= probeRows || isNumbering(counts) || isStatus(counts) || !s.suggestsWeights(len(counts), w.alone) {
