@@ -61,7 +61,7 @@ func TestHostile(t *testing.T) {
 		{"braces", fill("{a: "), "hostile.yaml:21:1: exceeded max depth of 10000"},
 		{"dashes", fill("- "), "hostile.yaml:1:67: nested more than 32 levels deep"},
 		{"deep indentation", staircase(300), "hostile.yaml:34:34: nested more than 32 levels deep"},
-		{"5 MB of maps", strings.Repeat("a: 1\n", 1<<20), "hostile.yaml: more than 4 MiB are too many for a scenario, and more than 8 MiB for its files"},
+		{"5 MB of maps", strings.Repeat("a: 1\n", 1<<20), "hostile.yaml: more than 4 MiB are too many for a scenario, and more than 8.25 MiB with its files"},
 		{"256 KiB of maps", rows("a: 1\n"), `hostile.yaml:2:1: duplicate key "a": the first is on line 1`},
 		{"256 KiB of keys", rows("a:\n"), `hostile.yaml:2:1: duplicate key "a": the first is on line 1`},
 		{"too many items", strings.Repeat("-\n", 1<<18), "hostile.yaml:262143:2: too much for one document: more than 262144 keys and values"},

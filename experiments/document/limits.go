@@ -15,19 +15,21 @@ const (
 	bytesMax = 4 << 20
 	nodesMax = 1 << 18
 	depthMax = 32
+
+	// Print makes at most four bytes of each byte of a recorded file.
+	storedMax = bytesMax + 4*FilesMax
 )
 
 // decode checks that raw bytes are text and returns it with plain line ends, and
 // the texts of recorded files if they make it large.
-func decode(name string, raw []byte) (src *source, files map[int]string, err *Error) {
-	if len(raw) > BytesMax {
-		raw = raw[:BytesMax+1]
+func decode(name string, raw []byte, rawMax int) (src *source, files map[int]string, err *Error) {
+	if len(raw) > rawMax {
+		return nil, nil, tooLarge(name)
 	}
 	text, guess := charset.Decode(string(raw))
 	text, files = aside(text)
-	if len(text) > bytesMax || len(raw) > BytesMax {
-		message := fmt.Sprintf("more than %d MiB are too many for a scenario, and more than %d MiB for its files", bytesMax>>20, FilesMax>>20)
-		return nil, nil, &Error{File: name, Message: message}
+	if len(text) > bytesMax {
+		return nil, nil, tooLarge(name)
 	}
 	src = newSource(name, text)
 	src.guess = guess
@@ -48,6 +50,11 @@ func decode(name string, raw []byte) (src *source, files map[int]string, err *Er
 		}
 	}
 	return src, files, nil
+}
+
+func tooLarge(name string) *Error {
+	message := fmt.Sprintf("more than %d MiB are too many for a scenario, and more than %g MiB with its files", bytesMax>>20, float64(BytesMax)/(1<<20))
+	return &Error{File: name, Message: message}
 }
 
 func notUTF8(at Position) *Error { return newError(at, "this is not UTF-8", "save the file as UTF-8") }

@@ -18,7 +18,7 @@ func ParseSetting(text string) (Entry, error) { return ParseFlag(settingFile, te
 
 // ParseFlag is ParseSetting for another flag than --set. Errors name that flag.
 func ParseFlag(flag, text string) (Entry, error) {
-	src, _, err := decode(flag, []byte(text))
+	src, _, err := decode(flag, []byte(text), BytesMax)
 	if err != nil {
 		return Entry{}, asError([]*Error{err})
 	}

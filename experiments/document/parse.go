@@ -28,8 +28,14 @@ type Document struct {
 // and a second document. Aliases and merge keys are expanded. One rule is added: a plain text
 // with an open parenthesis runs to the closing one on its line, so that
 // {latency: lognormal(10ms, 0.4)} needs no quotes.
-func Parse(name string, raw []byte) (*Document, error) {
-	src, files, err := decode(name, raw)
+func Parse(name string, raw []byte) (*Document, error) { return parseUpTo(name, raw, BytesMax) }
+
+// ParseStored is [Parse] for the copy of a scenario in a results folder. Before version 0.13,
+// defaults and indentation could make that copy larger than [BytesMax].
+func ParseStored(name string, raw []byte) (*Document, error) { return parseUpTo(name, raw, storedMax) }
+
+func parseUpTo(name string, raw []byte, rawMax int) (*Document, error) {
+	src, files, err := decode(name, raw, rawMax)
 	if err != nil {
 		return nil, asError([]*Error{err})
 	}

@@ -141,7 +141,7 @@ func readTree(folder *os.Root) (*document.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	doc, err := document.Parse(filepath.Join(folder.Name(), "scenario.yaml"), raw)
+	doc, err := document.ParseStored(filepath.Join(folder.Name(), "scenario.yaml"), raw)
 	if err != nil {
 		return nil, err
 	}
