@@ -16,6 +16,7 @@ import (
 	"testing/fstest"
 
 	"nines/sim/determinism"
+	"nines/sim/tier"
 )
 
 // The rules of the house: what lies where, who may import whom, how long a
@@ -167,6 +168,9 @@ func TestTidy(t *testing.T) {
 	}
 	for _, r := range houseRules {
 		t.Run(r.name, func(t *testing.T) {
+			if r.name == "determinism" { // it checks the types of the whole module
+				tier.Middle(t)
+			}
 			for _, complaint := range r.rule(h) {
 				t.Error(complaint)
 			}

@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // A machine that several faults have stopped runs again when the last of them
@@ -202,6 +203,7 @@ func TestEachMachineHasItsOwnLife(t *testing.T) {
 // A series that in spite of its mean comes far too often ends the run with an
 // error instead of filling the memory.
 func TestEndlessEpisodesEndTheRun(t *testing.T) {
+	tier.Middle(t)
 	s := only(t, "faults: {f: {rot: A1, at: 1s, every: 'mixture(0.9999999999: 0s, 0.0000000001: 200y)'}}\nload: {left: {calls: store, open: 1/s}}\n")
 	_, err := s.Run(sim.Options{Seed: 1})
 	if limit, ok := errors.AsType[*sim.LimitError](err); !ok || limit.Limit != "episodes of faults" {

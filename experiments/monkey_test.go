@@ -10,6 +10,7 @@ import (
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 const monkeyed = `
@@ -39,6 +40,7 @@ func writtenOut(o *experiments.Observation) (faults string) {
 // Clients see the same if the faults of a run are written out. The faults end when they should,
 // and no more last at once than may.
 func TestMonkeyWrittenOut(t *testing.T) {
+	tier.Middle(t)
 	for seed := range uint64(20) {
 		o := underFaults(t, "{trouble: {monkey: all, at-once: 2, at: 1s, until: 15s, ambush: true}}", seed)
 		for i, p := range o.Episodes {

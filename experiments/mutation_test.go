@@ -13,6 +13,7 @@ import (
 	"nines/experiments/systems"
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/tier"
 
 	"pgregory.net/rapid"
 )
@@ -126,6 +127,7 @@ expect: {a: ["yield(left) >= 0%"], b: [not cap-available(cut)]}
 
 // Whatever is done to a scenario, it is refused with a reason or it runs.
 func TestMutatedScenarios(t *testing.T) {
+	tier.Middle(t)
 	trees, reg := originals(t), toys()
 	rapid.Check(t, func(t *rapid.T) {
 		tree := rapid.SampledFrom(trees).Draw(t, "tree")

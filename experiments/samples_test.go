@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/sim/tier"
 )
 
 // recorded is a scenario whose links take as long as some did that were
@@ -64,6 +65,7 @@ func TestRecordedValuesBecomePartOfTheScenario(t *testing.T) {
 // Files of many rows are kept like others, though what else is in a scenario has
 // to be small.
 func TestLargeFilesAreKept(t *testing.T) {
+	tier.Middle(t)
 	f, err := decode.FileIn(folder(), "a.yaml", []byte(strings.Replace(recorded, "data/rtt.csv", "large.csv", 1)), nil, toys())
 	if err != nil {
 		t.Fatal(err)
@@ -83,6 +85,7 @@ func TestLargeFilesAreKept(t *testing.T) {
 
 // Of a huge file a summary is kept, which gives the same run without the file.
 func TestHugeFilesAreSummarized(t *testing.T) {
+	tier.Middle(t)
 	f, err := decode.FileIn(folder(), "a.yaml", []byte(strings.Replace(recorded, "data/rtt.csv", "huge.csv", 1)), nil, toys())
 	if err != nil {
 		t.Fatal(err)

@@ -95,6 +95,7 @@ func TestMostClients(t *testing.T) {
 
 // No request of a short run waits for a minute, but the queue of 101/s grows until all do.
 func TestMostSeesAQueueGrow(t *testing.T) {
+	tier.Middle(t)
 	l := climb(t, "load.users.open", "99%", 1, "systems.web={cores: ~, threads: 1, service: 10ms}", "load.users.arrivals=constant", "faults.cut={crash: web, at: 1s}")
 	if l.Status != find.Met || l.Best.Value > 100 || l.Best.Value < 95 || !l.Next.Overloaded || l.Best.Busy[0].Kind != "threads" || len(l.LeftOut) != 1 {
 		t.Errorf("%s between %+v and %+v, without %v", l.Status, l.Best, l.Next, l.LeftOut)

@@ -10,6 +10,7 @@ import (
 	"nines/experiments/formula"
 	"nines/sim"
 	"nines/sim/dist"
+	"nines/sim/tier"
 
 	"gonum.org/v1/gonum/mat"
 	"pgregory.net/rapid"
@@ -159,6 +160,7 @@ func TestAtLeastCountsSets(t *testing.T) {
 // A queue of each machine that is played by hand (Lindley): every tenth arrival
 // comes to it.
 func TestRoundRobinIsWhatOneMachineSees(t *testing.T) {
+	tier.Middle(t)
 	const requests, machines = 4_000_000, 10
 	wait, sum := 0.0, 0.0
 	stream, one := sim.Key(7).At(0, 0), dist.Exponential(1.0)

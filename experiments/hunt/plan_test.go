@@ -6,11 +6,13 @@ import (
 
 	"nines/experiments/decode"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 // Shrinking begins with the faults and the operations of a world written out. That must be the
 // same world, or a rare failure would be lost.
 func TestAWorldWrittenOutIsTheSame(t *testing.T) {
+	tier.Middle(t)
 	for _, text := range []string{`
 systems: {store: {kind: primary, replicas: 3, lease: 300ms}}
 load: {users: {calls: store, open: 50/s, keys: uniform(3), reads: 50%}}

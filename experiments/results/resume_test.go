@@ -232,6 +232,7 @@ func TestResumeKnowsWhatItGoesOnWith(t *testing.T) {
 // A process may end in the instant after it has made the folder, and in the one
 // before it renames it.
 func TestResumeFromTheFirstAndTheLastInstant(t *testing.T) {
+	tier.Middle(t)
 	root := t.TempDir()
 	first := filepath.Join(root, "first")
 	if err := os.MkdirAll(first+".partial", 0o777); err != nil {

@@ -146,6 +146,7 @@ func TestRunsDoNotMix(t *testing.T) {
 // What a folder says of itself is printed, and must not reach the terminal as a
 // command.
 func TestNothingSteersTheTerminal(t *testing.T) {
+	tier.Middle(t)
 	for _, escape := range []string{`\u001b`, `\u001B`, `\u009b`, "\u009b", `\b`, `\r`, `\u0007`, `\u007f`, "\x7f", "\u202e", `\u202E`} {
 		folder, err := keep(results.Options{Dir: filepath.Join(t.TempDir(), "out"), Plan: plan(t, 1), Tool: "test"})
 		if err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments/run"
 	"nines/experiments/stats"
+	"nines/sim/tier"
 )
 
 // unit is one machine that fails and is repaired, both at random, and a user
@@ -44,6 +45,7 @@ func holds(t *testing.T, what string, i stats.Interval, truth float64) {
 // 1 s is up for 99 of 100 seconds. A probe every 100 ms sees all failures but
 // those that it just misses, a share of 1-(1-exp(-0.1))/0.1.
 func TestFailuresAndRepairs(t *testing.T) {
+	tier.Middle(t)
 	metrics := repaired(t, "exponential(99s)", "exponential(1s)", "2000s", "10", run.Options{Seed: 1})
 	uptime, mtbf, recovery := metrics[0], metrics[1], metrics[2]
 	holds(t, "availability", uptime.Interval, 0.99)

@@ -82,6 +82,7 @@ func TestNoSteadyState(t *testing.T) {
 // Several steady runs are samples, each after a warm-up of its own; a warm-up
 // that is given is left out of all.
 func TestSeveralSteadyRunsAreSamples(t *testing.T) {
+	tier.Middle(t)
 	found := metrics(t, warming, run.Options{Replications: 3})[0]
 	given := metrics(t, strings.Replace(warming, "run: steady", "run: steady, warmup: 40s", 1), run.Options{Replications: 3})[0]
 	from := metrics(t, strings.Replace(warming, "run: steady", "from: 40s", 1), run.Options{Replications: 3})[0]

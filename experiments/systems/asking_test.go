@@ -15,6 +15,7 @@ import (
 	"nines/nodes/ask"
 	"nines/nodes/replication/register"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // shop has web servers, a payment service, and a store that people see through the
@@ -35,6 +36,7 @@ expect:  [linearizable(db), linearizable(users), "yield(users, before limp) >= 9
 // Which store stands behind the web servers is said in one line, whether nines ships
 // it or not. Nothing else in the scenario knows.
 func TestAnyStoreStandsBehindAService(t *testing.T) {
+	tier.Middle(t)
 	const line = "db:  {kind: primary, replicas: 3, ack: one}"
 	for _, db := range []string{line, "db: {kind: register, replicas: 3}", "db: {kind: single, replicas: 3}"} {
 		f := scenariotest.Decode(t, vocabulary(), strings.Replace(shop, line, db, 1))

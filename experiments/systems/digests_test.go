@@ -11,11 +11,13 @@ import (
 	"nines/experiments/run"
 	"nines/experiments/systems"
 	"nines/sim/golden"
+	"nines/sim/tier"
 )
 
 // The table has the digest of "nines run LESSON --replications 1". A line changes only with a
 // commit that says why, and with a row in docs/upgrading.md.
 func TestLessonsKeepTheirDigests(t *testing.T) {
+	tier.Middle(t)
 	registry := systems.Builtin()
 	var table strings.Builder
 	for _, name := range slices.Sorted(slices.Values(registry.Shipped(experiments.Lessons))) {

@@ -15,6 +15,7 @@ import (
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 const (
@@ -153,6 +154,7 @@ func TestWrongPlacesAreReportedWithAPosition(t *testing.T) {
 }
 
 func TestCommandsWorkWithZonesDigitsAndGuests(t *testing.T) {
+	tier.Middle(t)
 	for _, text := range []string{zoned + "\nlinks: {east/west: 5ms}", digits, lodged} {
 		dir := t.TempDir()
 		t.Chdir(dir) // spof writes a folder

@@ -11,6 +11,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/systems"
 	"nines/experiments/validate"
+	"nines/sim/tier"
 	"nines/sim/words"
 )
 
@@ -38,6 +39,7 @@ func shippedRows(t *testing.T) []validate.Row {
 }
 
 func TestEveryShippedValueHasAnOrigin(t *testing.T) {
+	tier.Middle(t)
 	for _, row := range shippedRows(t) {
 		for _, c := range row.Claims {
 			if c.Origin == "" {

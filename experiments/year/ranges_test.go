@@ -8,11 +8,13 @@ import (
 
 	"nines/experiments/year"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // A machine is down for repair / (life + repair) of the time, and the goal allows 1 / 2000.
 // A majority of three is down for 3u² − 2u³ of it, which is 1 / 2000 at u = 0.012966.
 func TestARangeFlipsWhereTheClosedFormDoes(t *testing.T) {
+	tier.Middle(t)
 	down := func(life, repair float64) float64 { return year.Minutes * repair / (life + repair) }
 	for _, c := range []struct {
 		name, text, wear string

@@ -12,12 +12,15 @@ import (
 	"testing/fstest"
 
 	"github.com/rogpeppe/go-internal/txtar"
+
+	"nines/sim/tier"
 )
 
 // TestRules reads one archive for each rule. A line that breaks a rule ends in
 // a comment // want "part of the message" …; every other line must be left
 // alone.
 func TestRules(t *testing.T) {
+	tier.Middle(t)
 	archives, err := filepath.Glob("testdata/*.txt")
 	if err != nil || len(archives) == 0 {
 		t.Fatal("no archives", err)

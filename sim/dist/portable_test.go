@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"gonum.org/v1/gonum/stat/distuv"
+
+	"nines/sim/tier"
 )
 
 // The references are computed from their series with 200 bits.
@@ -90,6 +92,7 @@ func TestTables(t *testing.T) {
 const logBound, expBound = 1.0, 1.0
 
 func TestLogError(t *testing.T) {
+	tier.Middle(t)
 	random := rand.New(rand.NewSource(1))
 	worst := 0.0
 	for range 1500 {
@@ -111,6 +114,7 @@ func TestLogError(t *testing.T) {
 }
 
 func TestExpError(t *testing.T) {
+	tier.Middle(t)
 	random := rand.New(rand.NewSource(2))
 	worst := 0.0
 	for range 8000 {

@@ -9,6 +9,7 @@ import (
 
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/tier"
 	"nines/workloads/history"
 )
 
@@ -103,6 +104,7 @@ func everyOverlap(n int, times []interval, visit func([]interval)) {
 }
 
 func TestEverySmallSession(t *testing.T) {
+	tier.Middle(t)
 	seen, count := census{}, 0
 	for n := 1; n <= 5; n++ {
 		shapes := map[string]bool{}

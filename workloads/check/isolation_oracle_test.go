@@ -9,6 +9,7 @@ import (
 
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/tier"
 	"nines/workloads/history"
 )
 
@@ -159,6 +160,7 @@ func damaged(r *rand.Rand, list, final []ask.Value) []ask.Value {
 }
 
 func TestIsolationsAgreeWithTheirDefinitions(t *testing.T) {
+	tier.Middle(t)
 	worlds, found := uint64(6000), map[string]int{}
 	if long {
 		worlds = 300_000

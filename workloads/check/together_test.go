@@ -83,6 +83,7 @@ func runTorn(t *rapid.T, h history.History) {
 // Operations on several keys are judged as the definition says, and a witness convicts
 // by itself.
 func TestSeveralKeysAgreeWithBruteForce(t *testing.T) {
+	tier.Middle(t)
 	for name, kinds := range map[string][]*ask.Verb{
 		"registers": {ask.Read, ask.Write, ask.ReadMany, ask.ReadMany, ask.WriteMany},
 		"compared":  {ask.Read, ask.Write, ask.ReadMany, ask.ReadMany, ask.WriteMany, ask.CompareAndSet},

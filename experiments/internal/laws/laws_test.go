@@ -42,7 +42,7 @@ func hold(t *testing.T, suite *laws.Suite, all ...experiments.Law) {
 
 func TestEveryKind(t *testing.T) {
 	registry := systems.Builtin()
-	held := tier.Size(t, []experiments.Law{experiments.Health, experiments.Healing}, laws.All)
+	held := tier.Size(t, []experiments.Law{experiments.Health}, laws.All)
 	for _, kind := range registry.Systems {
 		t.Run(kind.Kind, func(t *testing.T) { hold(t, laws.New(registry, kind, scenariotest.Long()), held...) })
 	}

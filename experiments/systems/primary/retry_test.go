@@ -9,6 +9,7 @@ import (
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/sim"
+	"nines/sim/tier"
 
 	"pgregory.net/rapid"
 )
@@ -77,6 +78,7 @@ func judged(t testing.TB, text string, seed uint64, settings ...string) (violati
 // A store that remembers operations is linearizable to those who ask it, and to people
 // who retry through whatever stands in front of it.
 func TestRetriesAreDoneOnce(t *testing.T) {
+	tier.Middle(t)
 	worlds, undecided := 0, 0
 	rapid.Check(t, func(r *rapid.T) {
 		text, seed := drawRetried(r), rapid.Uint64Range(1, 1000).Draw(r, "seed")

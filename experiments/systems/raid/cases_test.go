@@ -11,6 +11,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/systems"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // mean runs a scenario of testdata, and returns the mean of a count or a duration.
@@ -36,6 +37,7 @@ func mean(t *testing.T, name, measure string, runs uint64, settings ...string) (
 // Disks that are still alive count. The file has 18 failures in 787 years of use,
 // but few of them are early: the fourth is at 16,293 h, when 1.478 % have failed.
 func TestCaseOfCensoredLifetimes(t *testing.T) {
+	tier.Middle(t)
 	const runs, want = 1000, 20 * 0.01478 * 8760 / 16293
 	got, f := mean(t, "lifetimes.yaml", "count(failure)", runs)
 	if math.Abs(got-want) > 3*math.Sqrt(want/runs) {

@@ -11,6 +11,7 @@ import (
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/nodes/storage/durability"
+	"nines/sim/tier"
 )
 
 // closedForm returns what theory says of a measure; ok is false if nothing.
@@ -118,6 +119,7 @@ func TestMirrorsOfOneArrayAreRenewedTogether(t *testing.T) {
 // What is counted agrees with the chain, for groups side by side and repair in
 // both disciplines.
 func TestArraysLoseDataAsOftenAsTheChain(t *testing.T) {
+	tier.Middle(t)
 	for _, c := range []struct{ name, array, wear string }{
 		{"RAID-6, parallel", `level: "6"`, "life: exponential(1000h), repair: exponential(24h)"},
 		{"RAID-6, serial", `level: "6"`, "life: exponential(1000h), repair: {time: exponential(24h), discipline: serial}"},

@@ -115,6 +115,7 @@ measure: {to: 3h, report: [intact(array), "count(loss)"]}
 // Disks wear while their controller is down, too: what it holds is read when it
 // is up again, and what is lost meanwhile is renewed.
 func TestDisksWearWhileTheControllerIsDown(t *testing.T) {
+	tier.Middle(t)
 	const text = `
 systems: {array: {kind: raid, capacity: 64KiB, chunk: 4KiB, scrub: 100h}}
 faults:

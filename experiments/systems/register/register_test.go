@@ -8,6 +8,7 @@ import (
 	"nines/experiments/systems"
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/tier"
 	"nines/workloads/check"
 )
 
@@ -28,6 +29,7 @@ measure: {to: 6s, report: [linearizable(store)]}
 `
 
 func TestABDStandsWhatItIsBuiltFor(t *testing.T) {
+	tier.Middle(t)
 	f := scenariotest.Decode(t, systems.Builtin(), contended)
 	if count, witness := scenariotest.Violations(t, f, 30); count > 0 {
 		t.Fatalf("%d of 30 runs violated:\n%s", count, witness)

@@ -15,6 +15,7 @@ import (
 	"nines/experiments/systems"
 	"nines/experiments/systems/sharded"
 	"nines/sim"
+	"nines/sim/tier"
 	"nines/workloads/check"
 )
 
@@ -63,6 +64,9 @@ var behaviours = []struct{ name, settings, want string }{
 func TestBehaviours(t *testing.T) {
 	for _, c := range behaviours {
 		t.Run(c.name, func(t *testing.T) {
+			if c.name == "from snapshots" {
+				tier.Middle(t)
+			}
 			settings := strings.ReplaceAll("; "+c.settings, "; .", "; systems.db.")
 			parts := slices.DeleteFunc(strings.Split(settings, "; "), func(s string) bool { return s == "" })
 			if strings.Contains(c.settings, "users.asks={") { // a map is merged with the one before

@@ -57,6 +57,7 @@ func TestWithoutFailoverTheFirstPrimaryRemains(t *testing.T) {
 // With failover a detector that errs costs a store its primary now and then, but
 // it always gets one again.
 func TestWithFailoverThereIsAPrimary(t *testing.T) {
+	tier.Middle(t)
 	for seed := range seeds() {
 		n, o, link := calm(seed, 50, 1)
 		w := newWorld(t, seed, n, o, link)

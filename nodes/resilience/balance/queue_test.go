@@ -178,6 +178,7 @@ func TestPowerOfTwoChoices(t *testing.T) {
 
 // The best of three, at a load where the finite number of machines shows.
 func TestThreeChoices(t *testing.T) {
+	tier.Middle(t)
 	row{"three choices", &Choices{Of: 3}, 100, .8, 1.6016, .01, 1_400_000}.check(t)
 }
 

@@ -124,6 +124,7 @@ func TestRetryBudgetForTenSeconds(t *testing.T) {
 // In the long run, above a failure rate of r/(1+r): load 1 + r, success
 // (1-f)(1+r).
 func TestRetryBudgetInTheLongRun(t *testing.T) {
+	tier.Middle(t)
 	for _, failure := range []float64{.2, .5} {
 		success, load := throttled{}.run(t, 1, 10, 2000*time.Second, failure)
 		within(t, fmt.Sprint("load at f = ", failure), load, 1.1, .01)

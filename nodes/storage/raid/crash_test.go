@@ -8,6 +8,7 @@ import (
 
 	"nines/nodes/disk"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 // crashRig is an array of disks whose writes take long enough to be cut off,
@@ -152,6 +153,7 @@ func TestTheWriteHole(t *testing.T) {
 
 // What closes it: with a journal nothing is lost, with checksums or without.
 func TestAJournalClosesTheWriteHole(t *testing.T) {
+	tier.Middle(t)
 	for _, level := range []Level{Level1, Level5, Level6, ReedSolomon} {
 		for _, degraded := range []bool{false, true} {
 			for _, trusting := range []bool{false, true} {

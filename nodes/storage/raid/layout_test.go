@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"nines/sim/tier"
 )
 
 // draw prints a layout as doc.go does.
@@ -74,6 +76,7 @@ func TestEveryPieceHasAPlaceOfItsOwn(t *testing.T) {
 
 // The bands of a request cover each of its bytes once.
 func TestBandsCoverARequestOnce(t *testing.T) {
+	tier.Middle(t)
 	for _, a := range everyArray {
 		l := Layout{Level: a.level, Disks: int64(a.disks), Rows: 8, Chunk: 2048}.orDefault()
 		for from := int64(0); from < l.Capacity(); from += l.Block() {
