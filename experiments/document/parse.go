@@ -30,8 +30,8 @@ type Document struct {
 // {latency: lognormal(10ms, 0.4)} needs no quotes.
 func Parse(name string, raw []byte) (*Document, error) { return parseUpTo(name, raw, BytesMax) }
 
-// ParseStored is [Parse] for the copy of a scenario in a results folder. Before version 0.13,
-// defaults and indentation could make that copy larger than [BytesMax].
+// ParseStored is [Parse] for the copy of a scenario in a results folder. In a folder of
+// an earlier release, defaults and indentation may make that copy larger than [BytesMax].
 func ParseStored(name string, raw []byte) (*Document, error) { return parseUpTo(name, raw, storedMax) }
 
 func parseUpTo(name string, raw []byte, rawMax int) (*Document, error) {

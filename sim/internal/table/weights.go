@@ -53,7 +53,7 @@ type weights struct {
 	sure        bool   // the scenario or the format says that the rows have weights
 	alone       bool   // the table has hardly any other column
 	timed       bool   // another column has times, as with means over intervals
-	unlikely    bool   // the counts have one of the ambiguousHeadings
+	ambiguous   bool   // the counts have one of the ambiguousHeadings
 	entries     []entry
 	valueless   tally   // rows such as "timeout,500"
 	mean        float64 // that the file states, or 0
@@ -126,7 +126,7 @@ func (t *reader) bindWeights(cells []string) (err error) {
 	case slices.Contains(others, t.named("p q pct")) && t.named("p q pct") < t.value:
 		w.count = t.named("p q pct")
 	case likely < 0 && slices.Contains(others, t.named(ambiguousHeadings)):
-		w.count, w.unlikely = t.named(ambiguousHeadings), true
+		w.count, w.ambiguous = t.named(ambiguousHeadings), true
 	default:
 		w.count = likely
 	}
@@ -190,7 +190,7 @@ func (t *reader) isHistogram() bool {
 	case err == nil && w.weighting == Counts && t.Failed == "" && slices.Max(counts) == 0: // perhaps an empty histogram
 	case err == nil && slices.Min(counts) == slices.Max(counts) && (t.Failed == "" || counts[0] == 1):
 		return false
-	case w.unlikely && !(s.ordered && s.distinct && !s.rising):
+	case w.ambiguous && (!s.ordered || !s.distinct || s.rising): // larger answers take longer
 		return false
 	case w.weighting == Detected:
 		if err != nil || len(counts) >= probeRows || isNumbering(counts) || isStatus(counts) || !s.suggestsWeights(len(counts), w.alone) {
