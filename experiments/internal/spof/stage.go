@@ -12,6 +12,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/judge"
 	"nines/nodes"
 	"nines/sim"
 	"nines/sim/words"
@@ -117,20 +118,13 @@ func (s *Study) crash(target string, at time.Duration) experiments.Fault {
 	}
 }
 
-// role is what equal machines have in common.
-type role struct {
-	system, site, protocol string
-	leads, asked           bool
-}
-
 // listLosses looks at a world that has warmed up, so it knows no kind of system. It tells
 // of a member of a system that it cannot take out.
 func (s *Study) listLosses(w *experiments.World) (unseen string) {
 	var sites, spared []string
 	for _, system := range w.Systems {
-		groups, machines := groupsOf(w, system)
-		for _, group := range groups {
-			// Where machines hold different keys, the busiest is missed most.
+		machines := len(system.Instance.Members())
+		for _, group := range s.groupsOf(w, system) {
 			chosen := slices.MaxFunc(group, func(a, b *nodes.Node) int { return cmp.Compare(a.Counts().Received, b.Counts().Received) })
 			sites = words.Once(sites, chosen.Site())
 			l := &Loss{Target: w.SelectorOf(chosen.ID()), Sort: Machine, system: system.Name}
@@ -169,13 +163,9 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 	return unseen
 }
 
-// groupsOf returns the groups of equal machines of a system, its balancers included, and how
-// many members it has.
-func groupsOf(w *experiments.World, system experiments.Built) (groups [][]*nodes.Node, members int) {
-	asked, index := make(map[nodes.ID]bool), make(map[role]int)
-	for _, m := range system.Instance.Port().Machines {
-		asked[m.ID] = true
-	}
+// groupsOf returns the groups of equal machines of a system, its balancers included.
+func (s *Study) groupsOf(w *experiments.World, system experiments.Built) [][]*nodes.Node {
+	var machines []*nodes.Node
 	var spares []nodes.ID
 	if e, ok := system.Instance.(experiments.Elastic); ok {
 		spares = e.Spares()
@@ -193,13 +183,12 @@ func groupsOf(w *experiments.World, system experiments.Built) (groups [][]*nodes
 		if host := n.Host(); host != n && strings.HasPrefix(host.Name(), system.Name+".") { // it crashes with that one
 			continue
 		}
-		r := role{system.Name, n.Site(), fmt.Sprintf("%T", n.Protocol()), leads(n), asked[n.ID()]}
-		if _, known := index[r]; !known {
-			index[r], groups = len(groups), append(groups, nil)
-		}
-		groups[index[r]] = append(groups[index[r]], n)
+		machines = append(machines, n)
 	}
-	return groups, len(system.Instance.Members())
+	if s.Each {
+		return slices.Collect(slices.Chunk(machines, 1))
+	}
+	return judge.Equals(w, system.Name, machines)
 }
 
 func leads(n *nodes.Node) bool {

@@ -21,6 +21,7 @@ type Options struct {
 	Seed         uint64
 	Replications int64         // of each loss; 0: six, but fewer of those that are not shown if runs are costly
 	Watch        time.Duration // after how long a state is taken to last; 0: the timers of the scenario say
+	Each         bool          // take out every machine, also those that their kind says are equal
 
 	Workers     int64                   // runs at a time; 0: one a core; changes no result
 	Progress    func(done, total int64) // hears of each run, from any goroutine; may be nil
