@@ -100,7 +100,7 @@ func (w *World) Caller(env *nodes.Env, from, to string, p ask.Policies) *ask.Cal
 		backup = dial(env, habits)
 	}
 	return ask.NewCaller(env, ask.Options{
-		Name: to, Client: client, Backup: backup,
+		Name: to, Client: client, Backup: backup, Follower: w.followCalls(from, to, false, p),
 		Policies: p, Journal: journal, Told: w.teller(from),
 		Draw: func(purpose string) sim.Stream { return w.Engine.Draw(w.Engine.Key(purpose, sim.HashString(from))) },
 	})

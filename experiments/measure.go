@@ -60,6 +60,9 @@ type Measure struct {
 	// Traffic tells that Evaluate reads Observation.Traffic. Counting takes time, so a
 	// run does it only for such measures.
 	Traffic bool
+	// Follow makes the Observation.Follower that Evaluate reads; nil: it reads none.
+	Follow func(*World) Follower
+
 	// Meter is the name of the argument that says which of Observation.Meters Evaluate reads.
 	Meter string
 	// Whole tells that only a whole run has the measure: it can be followed
@@ -195,6 +198,12 @@ type Quantity struct {
 	Num     int64 // the count, the span in nanoseconds, or the numerator
 	Den     int64 // denominator of a ratio; 0 means that nothing was offered: undefined. Of an Average, how many things it is over
 	Missing bool  // there is none in this run
+
+	// Unknown is set with Missing if there is a value that the run could not see. Otherwise the
+	// measure does not apply to the run.
+	Unknown bool
+	// Open is how many of a Share's Den still wait for their outcome. They are not in Num.
+	Open int64
 
 	Spells []Spell // of a Recovery: all that there were in this run
 

@@ -38,7 +38,8 @@ type Observation struct {
 	// Gathered tells that the run has kept no operations, but what each Measure.Gather has asked for.
 	Gathered bool
 
-	shelves map[*ask.Journal]*history.Shelf // in the place of records
+	shelves  map[*ask.Journal]*history.Shelf // in the place of records
+	follower Follower
 
 	whole *Observation   // of the run, if this is of a part of it
 	known map[string]any // what Once has computed
@@ -111,7 +112,7 @@ func (w *World) observed() *Observation {
 		Scenario: w.Scenario, Episodes: w.Episodes, Messages: w.Network.CountsByKind(), Traffic: w.traffic,
 		End: w.Engine.Now(), Digest: w.Engine.Digest(), Events: w.Engine.Processed(),
 		accounts: make(map[string]any), tallies: w.tallies, Meters: w.Network.Meters(),
-		Replication: w.Engine.Replication(), shelves: make(map[*ask.Journal]*history.Shelf),
+		Replication: w.Engine.Replication(), shelves: make(map[*ask.Journal]*history.Shelf), follower: w.follower,
 	}
 	for id := range nodes.ID(w.Network.Endpoints()) {
 		o.Machines = append(o.Machines, w.MachineName(id))
@@ -130,6 +131,9 @@ func (w *World) observed() *Observation {
 // Observe collects what the run has left behind. Call it when the run is over.
 func (w *World) Observe() *Observation {
 	o := w.observed()
+	if w.follower != nil {
+		w.follower.Close()
+	}
 	for _, p := range o.Episodes {
 		p.told, p.effect = p.Effect(), nil // which would keep the whole world alive
 	}

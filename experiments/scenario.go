@@ -46,6 +46,8 @@ type Scenario struct {
 	Cap int64
 	// LeftOut are the usual measures that are not reported, because a Long run cannot gather them.
 	LeftOut []string
+	// NewFollower makes the Follower of each run; nil: that of a measure, if one has any.
+	NewFollower func(*World) Follower
 
 	frozen *callGraph // nil until Freeze
 }
@@ -224,6 +226,8 @@ type Load struct {
 	Guarded bool   // policies stand around its operations
 
 	Pace time.Duration // between the steps of a schedule; 0: it has none
+
+	FulfilWithin time.Duration // after its invocation, the work of an operation is too late; 0: never
 }
 
 // Window says how long a run is and what is measured of it.

@@ -52,6 +52,7 @@ type World struct {
 
 	occurrences occurrences
 	traffic     map[Flow]Volume
+	follower    Follower
 
 	gathering *Gathering      // nil: operations are kept
 	settleAt  uint64          // the number of events at which it counts next
@@ -93,6 +94,7 @@ func (w *World) build(o sim.Options) *World {
 	w.Cluster.Watch(w.watch)
 	w.countTraffic()
 	w.meterTransfers()
+	w.follower = w.newFollower()
 	for i := range s.Systems {
 		p := &s.Systems[i]
 		w.Systems = append(w.Systems, Built{p.Name, p.Options.Build(w, p.Name)})
@@ -198,6 +200,7 @@ func (w *World) startLoad(number uint64, l *Load) *workloads.Group {
 	load.Port, load.Brief = w.Port(l.Calls), !w.Scenario.KeepsHistories()
 	load.Prepare = func(j *ask.Journal) { w.prepare(Asking{l.Name, l.Calls, j}, true, l.Expected()) }
 	load.Backup = w.backup(l.Name, l.Calls, l.Policies)
+	load.Follower = w.followCalls(l.Name, l.Calls, true, l.Policies)
 	if l.Guarded {
 		load.Told = w.teller(l.Name)
 	}

@@ -74,7 +74,7 @@ func (d *desk) Start(env *nodes.Env) {
 	d.caller = ask.NewCaller(env, ask.Options{
 		Name:     port.Name,
 		Client:   port.Dial(env, ask.Habits{Site: d.site, Sessions: l.Users, Stays: stays, Patience: l.Patience}),
-		Policies: l.Policies, Journal: d.group.journal, Told: l.Told, Backup: backup,
+		Policies: l.Policies, Journal: d.group.journal, Told: l.Told, Backup: backup, Follower: l.Follower,
 	})
 }
 

@@ -42,6 +42,8 @@ type Load struct {
 	// Told hears of what happens to the operations; see ask.Options.
 	Told func(*ask.Caller, ask.Event)
 
+	Follower ask.Follower // hears of each operation; may be nil
+
 	Open   *Open   // operations arrive whether or not earlier ones were answered
 	Closed *Closed // each client waits for an answer, thinks, and asks again
 	Script []Step  // these operations, one after another

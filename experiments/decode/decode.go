@@ -189,6 +189,7 @@ func (d *decoder) variant(name string, tree *document.Node, asked asked) *experi
 		d.Errorf(parts.measure, "%d measures are too many: at most %d", len(s.Measures)-usual, measuresMax)
 	}
 	if d.Err() == nil {
+		d.followWork(s)
 		d.forRunning(func() { d.weigh(s, tree) })
 	}
 	return s

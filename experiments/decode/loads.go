@@ -71,6 +71,7 @@ func (g *loading) Params() []param.Param {
 		{Name: "patience", Value: param.Duration(&l.Patience, time.Microsecond, param.Day), Doc: "how long a client waits for one machine before it also asks another one; the first answer counts; default: a third of the time that is left",
 			Idle: param.Unless(func() bool { return !l.Pinned || l.Policies.Backup != "" }, "pinned clients ask no second machine")},
 		{Name: "deadline", Value: param.Duration(&l.Deadline, time.Microsecond), Default: "1s", Doc: "how long a client waits for its answer; a later one does not count as a success"},
+		{Name: "fulfil-within", Value: param.Duration(&l.FulfilWithin, time.Microsecond), Doc: "how soon after it was sent all work of an operation must be done, also behind queues, logs and sagas; later work does not count as fulfilled; default: no limit"},
 		{Name: "reads", Value: param.Share(&l.Reads), Default: "50%", Doc: "share of reads; the other operations are writes. A system without reads ignores it, with a warning, and is asked for its first operation, such as publish",
 			Idle: func() string { return "" }}, // so that it is known to act here, if it is idle in another variant or load
 		{Name: "asks", Value: param.Custom("map of shares, by what is asked for", g.asks), Doc: "which operations the clients ask for, instead of reads: {read: 80%, compare-and-set: 20%}; nines explain shows the operations of each kind of system. Of a service with endpoints they ask for these: {home: 70%, order: 30%}"},

@@ -25,7 +25,7 @@ func rules() (all []*experiments.Measure) {
 				return checkJudged(s, rule, args["of"])
 			},
 			Evaluate: func(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-				return judge(o, rule, args["of"])
+				return judgeHistory(o, rule, args["of"])
 			},
 			Example: rule.Name + "(store)", Doc: rule.Doc + " If you name a system, all operations on it are checked, whoever sent them. If you name a load, " +
 				"nines checks what its clients saw. Services and caches in between can change that. A run without a violation is no proof.",
@@ -34,7 +34,7 @@ func rules() (all []*experiments.Measure) {
 	return all
 }
 
-func judge(o *experiments.Observation, rule check.Rule, of string) experiments.Quantity {
+func judgeHistory(o *experiments.Observation, rule check.Rule, of string) experiments.Quantity {
 	v := experiments.Once(o, rule.Name+"("+of+")", func(whole *experiments.Observation) *check.Verdict { // a part has no order of its own
 		store := judged(whole.Scenario, of)
 		parts := partsOf(whole, rule, store, of)

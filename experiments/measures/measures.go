@@ -43,6 +43,7 @@ func availability() []*experiments.Measure {
 				"For a part of the run, an operation counts only if it was sent in that part, and if its deadline was in that part, too. " +
 				"In a closed load, clients wait for an answer before they ask again. So they ask less during an outage, and the yield looks better than it is. " +
 				"If most failures are a client's first request after a fault, the share depends on how often clients ask, and the report says so."},
+		fulfilment(),
 		{Name: "harvest", Args: []experiments.Arg{loadsArg, kindArg, When}, Unit: experiments.Share, Evaluate: harvest, Gather: harvests.gather,
 			Clause:  "the answers to the KIND of LOAD had VALUE of their data WHEN",
 			Label:   "data in the answers to the KIND of LOAD WHEN",

@@ -16,6 +16,8 @@ type Backup struct {
 	// Valueless tells that its answers say nothing of the values that the first system has. They
 	// count as degraded.
 	Valueless bool
+
+	Follower Follower // of the calls to the backup; may be nil
 }
 
 // backupAttempt is the number of the attempt that goes to a backup. Both systems may lead to one

@@ -26,6 +26,8 @@ type Options struct {
 	// Draw returns random numbers for the jitter of retries; nil is that of the
 	// machine itself.
 	Draw func(purpose string) sim.Stream
+
+	Follower Follower // may be nil
 }
 
 // Caller asks a system for operations, for one incarnation of a machine. Make one
@@ -77,7 +79,7 @@ func NewCaller(env *nodes.Env, o Options) *Caller {
 		c.most *= 1 + max(p.Hedge.Times, 1)
 	}
 	if b := o.Backup; b != nil {
-		c.backup = NewCaller(env, Options{Name: b.Name, Client: b.Client, Journal: b.Journal, Told: o.Told})
+		c.backup = NewCaller(env, Options{Name: b.Name, Client: b.Client, Journal: b.Journal, Told: o.Told, Follower: b.Follower})
 	}
 	if p.Bulkhead != nil {
 		c.gate = NewGate(env, *p.Bulkhead)
@@ -88,6 +90,9 @@ func NewCaller(env *nodes.Env, o Options) *Caller {
 
 // Crashed notes that the machine has crashed, and its breaker with it.
 func (c *Caller) Crashed() {
+	if c.Follower != nil {
+		c.Follower.Crashed()
+	}
 	if c.breaker != nil && c.breaker.state != breaker.Closed {
 		c.tell(Closed)
 	}
@@ -124,7 +129,7 @@ type call struct {
 	attempts  int64
 	record    int          // in the journal
 	uncertain bool         // an attempt that failed may have taken effect
-	result    guard.Result // while the backup is asked
+	result    guard.Result // of the attempts, without the fallback
 
 	first  try
 	hedges []*try      // beside the first
@@ -156,6 +161,9 @@ func (c *Caller) Do(o Operation, deadline sim.Time, asker Asker) {
 	k.first.Operation = o
 	k.asker, k.deadline, k.attempts, k.uncertain, k.head, k.won = asker, deadline, 0, false, &k.first, false
 	k.deadline = k.detach(deadline)
+	if c.Follower != nil {
+		c.Follower.Began(&k.asked, k.detached())
+	}
 	k.record = c.Journal.begin(&o, k.until(k.deadline))
 	if c.gate == nil {
 		k.Entered(bulkhead.Admitted)
@@ -248,8 +256,7 @@ func (k *call) end(result guard.Result, inside bool) {
 		t.Answer = Answer{Outcome: Fail, Reason: result.String()}
 	}
 	o, backed := k.standIn()
-	if backed {
-		k.result = result
+	if k.result = result; backed {
 		c.Journal.leave(k.record, k.until(k.deadline))
 	} else {
 		c.Journal.end(k.record, &t.Answer, result)
@@ -270,6 +277,9 @@ func (k *call) end(result guard.Result, inside bool) {
 // answer tells the asker.
 func (k *call) answer() {
 	k.head.Strays = k.uncertain || k.live > 0 && k.asked.Verb.Mutates
+	if f := k.caller.Follower; f != nil {
+		f.Ended(&k.asked, &k.head.Answer, k.detached(), k.result != guard.Succeeded && k.head.Outcome == OK)
+	}
 	k.asker.Answered(k.caller, &k.head.Operation, &k.head.Answer)
 	k.asker = nil
 	k.release()

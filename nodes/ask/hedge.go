@@ -79,7 +79,7 @@ func (j *Journal) swap(number int, o *Operation, earlier *Turn) (parked *Turn) {
 		if *link == earlier {
 			*link = earlier.Earlier
 			r.Operation, r.Answer = *o, Answer{Outcome: earlier.Outcome, Reason: earlier.Reason}
-			r.Node, r.Sent, r.Return = earlier.Node, earlier.Sent, earlier.Return
+			r.Node, r.Sent, r.Return, r.Origin = earlier.Node, earlier.Sent, earlier.Return, Origin{}
 			break
 		}
 	}

@@ -121,6 +121,7 @@ func (j *Journal) begin(o *Operation, until sim.Time) int {
 	*j.entry(number) = Entry{Invoke: now, Return: until, Verb: o.Verb, Client: uint32(o.Client), Endpoint: o.Endpoint}
 	if r := j.record(number); r != nil {
 		*r = Record{Operation: *o, Answer: Answer{Reason: "under way"}, Invoke: now, Return: until, Sent: now, Cause: j.engine.Cause(), Node: -1}
+		r.Origin = Origin{}
 	}
 	return number
 }
@@ -174,7 +175,7 @@ func (j *Journal) send(number int, a *Attempt, until sim.Time) {
 		r.giveUp()
 	}
 	r.Operation, r.Answer, r.Node = a.Operation, Answer{Reason: "under way"}, int64(a.Machine)
-	r.Sent, r.Return = j.engine.Now(), until
+	r.Sent, r.Return, r.Origin = j.engine.Now(), until, Origin{}
 }
 
 // hear notes how a request ended.

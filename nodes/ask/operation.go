@@ -134,6 +134,8 @@ type Operation struct {
 	Sending  time.Duration // that a slow client needs to send it to a service
 	Load     uint32        // tells the Clients of two loads apart; 0: it comes from none
 	Priority Priority
+
+	Origin Origin
 }
 
 // Level is a consistency level. The store that does the operation defines it.
@@ -178,6 +180,7 @@ func (o *Operation) become(n, most int64) {
 func (o Operation) Beside(n uint64) Operation {
 	writes := o.Arg == Value(o.ID)
 	o.ID += ID(n)
+	o.Origin.Beside += uint16(n)
 	if writes {
 		o.Arg = Value(o.ID)
 	}

@@ -109,6 +109,7 @@ func (v *visit) call(dependency int) {
 	d, caller := &v.handler.Calls[dependency], v.handler.callers[dependency]
 	o := v.asked.Beside(d.Beside + uint64(v.made[dependency])*d.Apart)
 	v.made[dependency]++
+	o.Origin.Optional = o.Origin.Optional || d.Optional
 	if d.Verb != nil {
 		o.Verb, o.Endpoint, o.Arg, o.More, o.Level, o.Body = d.Verb, d.Endpoint, ask.Nil, nil, nil, nil
 		if o.Verb.Takes("NEW") {
@@ -120,7 +121,7 @@ func (v *visit) call(dependency int) {
 	}
 	if d.Detached {
 		o.Background = max(o.Background, lookAfter)
-		caller.Do(o, sim.Never, nobody{})
+		caller.Do(o, sim.Never, ask.Nobody{})
 		return
 	}
 	deadline := v.deadline
@@ -133,11 +134,6 @@ func (v *visit) call(dependency int) {
 
 // lookAfter is how often a detached call without a time-out looks whether it is still worked on.
 const lookAfter = time.Second
-
-// nobody is who waits for a detached call.
-type nobody struct{}
-
-func (nobody) Answered(*ask.Caller, *ask.Operation, *ask.Answer) {}
 
 // Answered hears how a call ended. The first one that came to nothing, or was declined, ends the
 // visit, as soon as no other is under way.

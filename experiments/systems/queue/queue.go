@@ -211,7 +211,8 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	}
 	machines := w.AddMachines(name, o.Replicas, nodes.Spec{Boot: boot, Disk: &disk.Options{Model: disk.Syncing(o.disk)}})
 	w.Cluster.SetMembers(machines)
-	return built{experiments.Servers{World: w, All: machines, Codec: ask.Plain{}}, account{Ledger: settings.Ledger, pushes: len(o.calls) > 0, visibility: o.Visibility}, o}
+	fetched := w.Follower() != nil && slices.Contains(w.Scenario.AskedFor(name), protocol.Receive)
+	return built{experiments.Servers{World: w, All: machines, Codec: ask.Plain{}}, account{Ledger: settings.Ledger, pushes: len(o.calls) > 0, visibility: o.Visibility}, o, fetched}
 }
 
 // built is a queue that has been built.
@@ -219,6 +220,7 @@ type built struct {
 	experiments.Servers
 	account account
 	options *options
+	fetched bool // somebody asks for its messages; known only if the run follows its work
 }
 
 // Waiting returns how many messages have not left the queue yet.

@@ -29,7 +29,6 @@ type call struct {
 	with     string
 	detached bool
 	optional bool
-	degrades bool // its service has degrade
 	together bool // all calls of its list are made at once
 }
 
@@ -45,10 +44,9 @@ func (c *call) Params() []param.Param {
 			Doc: "the call above this one: both begin at the same time, and the next call waits for both; default: it begins when the calls above have ended"},
 		{Name: "chance", Value: param.Maybe(&c.chance, param.Share), Doc: "share of the requests for which the call is made; default: 100%"},
 		{Name: "wait", Value: param.Choice(&c.detached, "true false", false, true),
-			Doc: "false: the service goes on without the answer. The call is then not ended by the deadline of the request, and its failure fails nothing; default: true"},
+			Doc: "false: the service goes on without the answer. The call is then not ended by the deadline of the request, and its failure does not change the answer. But the request is then not fulfilled, unless the call is optional; default: true"},
 		{Name: "optional", Value: param.Bool(&c.optional),
-			Idle: param.Unless(func() bool { return c.degrades || !c.detached && !c.Settings().Fallback }, "a failure of the call fails nothing anyway, and the service has no degrade"),
-			Doc:  "true: the answer can do without this call. If it fails, the request succeeds with a lower harvest. A service with degrade leaves it out under overload; default: false"},
+			Doc: "true: the answer can do without this call. If it fails, the request succeeds with a lower harvest, and counts as fulfilled whatever becomes of this call. A service with degrade leaves it out under overload; default: false"},
 	}, c.Policies.Params()...)
 }
 

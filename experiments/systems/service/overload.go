@@ -136,9 +136,6 @@ func (o *options) checkOverload(s *experiments.Scenario) (string, error) {
 	for i := range o.endpoints {
 		o.endpoints[i].Options.scenario = s
 	}
-	for c := range o.written() {
-		c.Options.degrades = o.degrade != nil
-	}
 	if r := o.rateLimit; r != nil {
 		switch err := r.Validate(); {
 		case r.PerSecond < 1e-9 || r.PerSecond > 1e9:

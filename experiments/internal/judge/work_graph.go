@@ -1,0 +1,158 @@
+package judge
+
+import (
+	"slices"
+
+	"nines/experiments"
+	"nines/nodes/ask"
+)
+
+// Deferring are the options of a system that goes on with work after it has answered. Its instance
+// is a Holder. Any other system is done when it answers.
+type Deferring interface {
+	// Defers tells whether an operation with this verb leaves it a job.
+	Defers(v *ask.Verb) bool
+}
+
+// Holder is a system that reports what becomes of its jobs: messages, records or orders. Jobs are
+// numbered from 0 and stay. Each attempt of an operation may leave one.
+type Holder interface {
+	Jobs() int
+	// Job returns the identity of the operation that left a job.
+	Job(number int) ask.ID
+	// Fate returns the present state of the system's own part of a job: Done if its calls for
+	// the job have succeeded. What became of those calls later is not its concern.
+	Fate(number int) Result
+}
+
+// Declining are the options of a system that may say no, as to an item that is sold out.
+type Declining interface {
+	MayDecline() bool
+}
+
+// Calling are the options of a system that keeps nothing itself, and calls others for a request.
+type Calling interface {
+	CallsFor(s *experiments.Scenario, r Request) []Call
+}
+
+// Request is something that a system is asked for.
+type Request struct {
+	System   string
+	Verb     *ask.Verb
+	Endpoint *ask.Endpoint
+}
+
+// Call is a request with the way in which it is made.
+type Call struct {
+	Request
+	Policies           ask.Policies
+	Optional, Detached bool
+}
+
+// toBackup returns what the fallback of a call is asked for, if that is a system and can stand in.
+func (c Call) toBackup(s *experiments.Scenario) (backup Call, exists bool) {
+	if c.Policies.Backup == "" {
+		return c, false
+	}
+	c.System, c.Verb, c.Policies = c.Policies.Backup, s.StandIn(c.Policies.Backup, c.Verb), ask.Policies{}
+	return c, c.Verb != nil
+}
+
+// callsFor returns the calls that a system makes before it answers, or without waiting for them.
+func callsFor(s *experiments.Scenario, r Request) (calls []Call) {
+	switch o := s.System(r.System).Options.(type) {
+	case Calling:
+		return o.CallsFor(s, r)
+	case experiments.Passing:
+		for _, system := range o.Passes() {
+			calls = append(calls, Call{Request: Request{system, r.Verb, r.Endpoint}})
+		}
+	}
+	return calls
+}
+
+// leadsTo tells whether some of the calls, or one that they lead to, is such. Optional ones count
+// only if that is asked for.
+func leadsTo(s *experiments.Scenario, calls []Call, optional bool, such func(Call) bool) bool {
+	seen := make(map[Request]bool)
+	for i := 0; i < len(calls); i++ {
+		c := calls[i]
+		if c.Optional && !optional || c.Verb == nil || s.System(c.System) == nil { // the decoder asks before it has refused a wrong name
+			continue
+		}
+		if such(c) {
+			return true
+		}
+		if backup, exists := c.toBackup(s); exists {
+			calls = append(calls, backup)
+		}
+		if !seen[c.Request] {
+			seen[c.Request], calls = true, append(calls, callsFor(s, c.Request)...)
+		}
+	}
+	return false
+}
+
+// Changes tells whether a request can change data, at its system or behind it.
+func Changes(s *experiments.Scenario, r Request) bool { return changes(s, r, true) }
+
+func changes(s *experiments.Scenario, r Request, optional bool) bool {
+	return leadsTo(s, []Call{{Request: r}}, optional, func(c Call) bool { return c.Verb.Mutates && s.System(c.System).Kind.Verbs != nil })
+}
+
+// standIn returns the fate of a call for which its fallback has answered.
+func standIn(s *experiments.Scenario, c Call) Fate {
+	if !changes(s, c.Request, false) {
+		return Degraded
+	}
+	if backup, exists := c.toBackup(s); exists && changes(s, backup.Request, false) {
+		return Done
+	}
+	return Lost
+}
+
+func hasFallback(p *ask.Policies) bool { return p.Fallback || p.Backup != "" }
+
+// callsOf returns what a load may ask for.
+func callsOf(l *experiments.Load) (calls []Call) {
+	add := func(v *ask.Verb, e *ask.Endpoint, share float64) {
+		if share > 0 {
+			calls = append(calls, Call{Request: Request{l.Calls, v, e}, Policies: l.Policies})
+		}
+	}
+	for _, share := range l.Asks {
+		add(share.Verb, share.Endpoint, share.Of)
+	}
+	for _, step := range l.Script {
+		add(step.Verb, nil, 1)
+	}
+	if calls == nil {
+		add(ask.Read, nil, l.Reads)
+		add(ask.Write, nil, 1-l.Reads)
+	}
+	return calls
+}
+
+func defers(s *experiments.Scenario, c Call) bool {
+	d, ok := s.System(c.System).Options.(Deferring)
+	return c.Detached || ok && d.Defers(c.Verb)
+}
+
+// Defers tells whether some work that is needed can go on after its answer.
+func Defers(s *experiments.Scenario) bool {
+	return slices.ContainsFunc(s.Loads, func(l experiments.Load) bool {
+		return leadsTo(s, callsOf(&l), false, func(c Call) bool { return defers(s, c) })
+	})
+}
+
+// Differs tells whether an operation of a load can be answered in time and not be fulfilled,
+// even if no store loses a write.
+func Differs(s *experiments.Scenario, load string) bool {
+	l := s.Load(load)
+	declines := func(c Call) bool {
+		d, ok := s.System(c.System).Options.(Declining)
+		return ok && d.MayDecline()
+	}
+	hides := func(c Call) bool { return defers(s, c) || hasFallback(&c.Policies) && standIn(s, c) == Lost }
+	return l.FulfilWithin > 0 || leadsTo(s, callsOf(l), false, hides) || leadsTo(s, callsOf(l), true, declines)
+}

@@ -1,0 +1,60 @@
+package saga
+
+import (
+	"nines/experiments/internal/judge"
+	"nines/nodes/ask"
+	protocol "nines/nodes/transactions/saga"
+)
+
+var (
+	_ judge.Deferring = (*options)(nil)
+	_ judge.Holder    = (*built)(nil)
+)
+
+// Defers tells that each operation leaves an order. Even if its answer waits for the steps, it
+// does not wait for publications and commits.
+func (o *options) Defers(*ask.Verb) bool { return true }
+
+// Jobs returns how many orders have begun.
+func (b *built) Jobs() int { return len(b.Journal.Orders) }
+
+// Job returns the identity of an order.
+func (b *built) Job(number int) ask.ID { return b.Journal.Orders[number].ID }
+
+// Fate tells whether an order is completed, committed and published.
+func (b *built) Fate(number int) judge.Result {
+	o := b.Journal.Orders[number]
+	r, last := judge.Waits(), o.Events[len(o.Events)-1].At
+	switch {
+	case o.Declined:
+		return judge.Result{Fate: judge.Declined, At: last}
+	case o.Phase == protocol.Undoing || o.Phase == protocol.Undone:
+		return judge.Result{Fate: judge.Failed, At: last}
+	case o.Phase == protocol.Completed:
+		r = judge.Result{Fate: judge.Done, At: o.Ended}
+		for _, c := range b.Publish {
+			r = r.And(b.fateOfCall(o, c, b.Outbox))
+		}
+		for i := 0; b.TwoPhase && i < len(b.Steps); i++ {
+			r = r.And(b.fateOfCall(o, b.Steps[i].Commit, true))
+		}
+	}
+	if r.Fate == judge.Waiting && b.forgets()(o.ID) {
+		return judge.Result{Fate: judge.Lost, At: last}
+	}
+	return r
+}
+
+// fateOfCall is about a call that follows the completion of an order. One that is not repeated
+// has only its time limit, even if a crash keeps it from being made.
+func (b *built) fateOfCall(o *protocol.Order, c *protocol.Call, repeated bool) judge.Result {
+	for i := len(o.Events) - 1; i >= 0; i-- {
+		if e := &o.Events[i]; e.Call == c && e.Outcome == ask.OK {
+			return judge.Result{Fate: judge.Done, At: e.At}
+		}
+	}
+	if over := o.Ended.Add(c.Limit); !repeated && b.world.Engine.Now() > over {
+		return judge.Result{Fate: judge.Lost, At: over, System: b.targets[c].system}
+	}
+	return judge.Waits()
+}
