@@ -37,7 +37,29 @@ type RateLimit struct {
 // Counters are those of a rate limit. Make them with NewCounters.
 type Counters struct {
 	now  func() sim.Time
-	each map[user]*limit.Counter
+	each map[user]*counter
+}
+
+// counter also follows by how much the requests are ahead of the rate. A large limit hides that for long.
+type counter struct {
+	limit.Counter
+	last   sim.Time
+	ahead  float64
+	streak int64 // requests since they were not ahead
+	dry    bool  // it has refused one, and has not recovered since
+}
+
+// deep is more tokens than chance takes from a bucket that suffices.
+const deep = 20
+
+// overdrawn notes a request. It tells whether the limit still allows more than it can keep up.
+func (c *counter) overdrawn(r *limit.Rate, now sim.Time, allowed bool) bool {
+	if c.ahead -= float64(now.Sub(c.last).Seconds() * r.PerSecond); c.ahead <= 1e-6 {
+		c.ahead, c.streak = 0, 0
+	}
+	c.last, c.ahead, c.streak = now, min(c.ahead+1, float64(r.Size())), c.streak+1
+	c.dry = !allowed || c.dry && c.Left() < deep
+	return c.streak > 2*deep && !c.dry
 }
 
 type user struct {
@@ -47,16 +69,16 @@ type user struct {
 
 // NewCounters returns counters that have seen no request. They go by one clock.
 func NewCounters(now func() sim.Time) *Counters {
-	return &Counters{now, make(map[user]*limit.Counter)}
+	return &Counters{now, make(map[user]*counter)}
 }
 
-func (c *Counters) of(u user) *limit.Counter {
-	counter := c.each[u]
-	if counter == nil {
-		counter = new(limit.Counter)
-		c.each[u] = counter
+func (c *Counters) of(u user) *counter {
+	one := c.each[u]
+	if one == nil {
+		one = new(counter)
+		c.each[u] = one
 	}
-	return counter
+	return one
 }
 
 // ShedAt says how full a machine must be, in per cent, to turn away the requests of a priority.
@@ -149,7 +171,9 @@ func (d *door) allows(o *ask.Operation) bool {
 	}
 	counter := d.counters.of(who)
 	allowed := counter.Allow(&d.RateLimit.Rate, d.counters.now())
-	const deep = 20 // tokens, more than chance takes from a bucket that suffices
+	if l := d.machine.ledger; l != nil && counter.overdrawn(&d.RateLimit.Rate, d.counters.now(), allowed) {
+		l.Overdrawn = l.engine.Now()
+	}
 	if size := float64(d.RateLimit.Size()); allowed && size-counter.Left() > min(deep, size/2) {
 		d.machine.ledger.drained()
 	}

@@ -16,6 +16,8 @@ type Ledger struct {
 	// Strained is when a limit last turned a request away, or a call was left out. Drained is
 	// when a request last left a rate limit with much of its burst used up.
 	Strained, Drained sim.Time
+	// Overdrawn is when requests had last been ahead of the rate of a limit for long, and it still allowed them.
+	Overdrawn sim.Time
 
 	engine  *sim.Engine
 	at      sim.Time // up to which area is made

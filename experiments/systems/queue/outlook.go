@@ -16,14 +16,15 @@ func (b built) Outlook(changed sim.Time) experiments.Outlook {
 	return b.messages(changed, elected).Join(experiments.Outlook{Until: elected})
 }
 
-// messages tells how many wait, and when those that fail again and again are dropped. Their
+// messages tells how many wait, and when those that fail again and again are given up. Their
 // time-outs begin anew until the queue has settled.
 func (b built) messages(changed, settled sim.Time) (o experiments.Outlook) {
 	s, now := b.options, b.World.Engine.Now()
 	lately := changed.Add(now.Sub(changed) / 2)
 	var failures int64 // of the message that has had the most
-	for i := range b.account.Entries {
-		if e := &b.account.Entries[i]; e.Left == sim.Never {
+	entries := b.account.Unsettled()
+	for i := range entries {
+		if e := &entries[i]; e.Left == sim.Never {
 			if o.Backlog++; e.Deliveries > 1 || e.Taken < lately {
 				failures = max(failures, e.Deliveries)
 			}
@@ -42,7 +43,7 @@ func (b built) messages(changed, settled sim.Time) (o experiments.Outlook) {
 	if failures > 0 {
 		o.Until = settled.Add(longest + time.Second)
 	}
-	if !s.deadLetters && !s.AtMostOnce {
+	if !s.AtMostOnce { // a dead letter is kept, but its work is not done
 		o.ExpiresFrom = now.Add(time.Duration(max(0, s.Deliveries-failures-1)) * shortest)
 		o.ExpiresTo = settled.Add(time.Duration(s.Deliveries+2) * (longest + time.Second))
 	}

@@ -50,9 +50,12 @@ func (f *farm) limits(changed sim.Time) (o experiments.Outlook) {
 	}
 	if r := s.rateLimit; r != nil {
 		strained = strained || lately(f.ledger.Strained, r.Memory())
-		o.Counting = o.Counting || within(changed, 3, r.Memory())
+		o.Counting = o.Counting || within(changed, 3, r.Memory()) && (strained && r.Algorithm != limit.TokenBucket || f.mayRunDry(changed))
 		if r.Algorithm == limit.TokenBucket { // a small excess empties a bucket slowly
-			o.Counting = o.Counting || !strained && lately(f.ledger.Drained, 1+r.Memory()/time.Duration(r.Size())) && within(changed, 50, r.Memory())
+			// One bucket may be empty while that of another machine or user is on its way.
+			token := 1 + r.Memory()/time.Duration(r.Size())
+			drains := lately(f.ledger.Drained, token) && (!strained || lately(f.ledger.Overdrawn, token))
+			o.Counting = o.Counting || drains && within(changed, 50, r.Memory())
 		} else if strained {
 			o.Cycle = max(o.Cycle, r.Window)
 		}
@@ -77,6 +80,19 @@ func (f *farm) limits(changed sim.Time) (o experiments.Outlook) {
 	return o
 }
 
+// mayRunDry tells whether a rate limit is asked for more than its rate, or whether it is too early to tell.
+func (f *farm) mayRunDry(changed sim.Time) bool {
+	const telling = 400 // tokens, in which even a small excess shows
+	now, seconds := f.world.Engine.Now(), max(2, telling/f.options.rateLimit.PerSecond)
+	early := now.Sub(changed).Seconds() < seconds && f.visitsSince(changed) > 0 || f.world.Counting(changed, telling/4, f.visitsSince)
+	return now == changed || early || f.ledger.Overdrawn > 0 && now.Sub(f.ledger.Overdrawn).Seconds() < seconds/2
+}
+
+func (f *farm) visitsSince(from sim.Time) int64 {
+	visits := f.ledger.Visits
+	return int64(len(visits) - sort.Search(len(visits), func(i int) bool { return visits[i].Arrived >= from }))
+}
+
 // wavers tells whether some balancer is about to change its mind about a machine.
 func (f *farm) wavers() bool {
 	for _, id := range f.entrances {
@@ -94,12 +110,9 @@ func (f *farm) wavers() bool {
 
 // ejections is the outlook of balancers that eject machines, each time for longer.
 func (f *farm) ejections(changed sim.Time) (o experiments.Outlook) {
-	e, visits := f.options.eject, f.ledger.Visits
-	since := func(from sim.Time) int64 {
-		return int64(len(visits) - sort.Search(len(visits), func(i int) bool { return visits[i].Arrived >= from }))
-	}
+	e := f.options.eject
 	balancers := int64(max(len(f.options.Balancers()), len(f.sidecars)))
-	o.Counting = f.world.Counting(changed, 3*e.Errors*f.options.Machines()*balancers, since)
+	o.Counting = f.world.Counting(changed, 3*e.Errors*f.options.Machines()*balancers, f.visitsSince)
 	const growsTo = 10 // times the first ejection
 	look, longest := cmp.Or(e.Interval, e.For/3), max(e.For, cmp.Or(e.Longest, growsTo*e.For))
 	if f.lastRemoval > changed {

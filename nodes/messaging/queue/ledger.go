@@ -24,6 +24,7 @@ type Ledger struct {
 	reigns  int64              // how many queues have done so
 	term    uint64             // of the last of them
 	settled int                // so many first entries had left a group for good by then
+	gone    int                // so many first entries do not wait now
 	shaken  bool               // a replica has lost its disk, so any message may come back
 	givenUp map[ask.Value]bool // by some leader
 }
@@ -54,6 +55,14 @@ func (l *Ledger) Entry(message ask.Value) *Entry {
 		return &l.Entries[n]
 	}
 	return nil
+}
+
+// Unsettled returns the entries from the first that waits.
+func (l *Ledger) Unsettled() []Entry {
+	for l.gone < len(l.Entries) && l.Entries[l.gone].Left != sim.Never {
+		l.gone++
+	}
+	return l.Entries[l.gone:]
 }
 
 // The queue writes through these; without a ledger they do nothing.
@@ -120,7 +129,8 @@ func (l *Ledger) refused(message ask.Value) {
 // waits notes that a message is back in the queue.
 func (l *Ledger) waits(m *message) {
 	if l.follows(m.queue) {
-		l.Entry(m.content).Left = sim.Never
+		n := l.numbers[m.content]
+		l.Entries[n].Left, l.gone = sim.Never, min(l.gone, n)
 	}
 }
 
@@ -186,7 +196,7 @@ func (l *Ledger) follow(q *Queue) {
 		if m := q.messages[e.Message]; m == nil || m.state == dead {
 			e.Left = min(e.Left, l.engine.Now())
 		} else if q.replica != nil {
-			e.Left = sim.Never
+			e.Left, l.gone = sim.Never, min(l.gone, i)
 		}
 	}
 	for q.replica != nil && !l.shaken && l.settled < len(l.Entries) && l.Entries[l.settled].Left != sim.Never {
