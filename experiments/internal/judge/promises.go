@@ -1,0 +1,125 @@
+package judge
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/sim/words"
+)
+
+// Promising is implemented by the options of a kind that has rules besides the judgements among
+// its usual measures. A kind that keeps data promises NoLoss. A measure is never taken for a promise
+// because of its name, since a user's "lost" may count anything.
+type Promising interface {
+	// Promises returns expectations, with %s in the place of the system's name.
+	Promises() []string
+}
+
+// NoLoss is the promise that nothing confirmed is lost.
+const NoLoss = "lost(%s) = 0"
+
+// Promises returns the rules that the kinds of a scenario declare, as they would be written under
+// expect. They do not depend on what the scenario reports. The decoder refuses those that do not
+// apply to the way in which a system is used.
+func Promises(s *experiments.Scenario, registry *experiments.Registry) []string {
+	var judgements, counts []string // judgements come first, because they show a witness
+	for i := range s.Systems {
+		p := &s.Systems[i]
+		for _, text := range Usual(s, p) {
+			name, _, _ := strings.Cut(text, "(")
+			if m := registry.Measure(name, p.Kind); m != nil && m.Unit == experiments.Judgement && !Completes(p, m) {
+				judgements = words.Once(judgements, text)
+			}
+		}
+		if promising, ok := p.Options.(Promising); ok {
+			counts = append(counts, about(p, promising.Promises())...)
+		}
+	}
+	return append(judgements, counts...)
+}
+
+// Usual returns the measures that a kind offers for one of its systems.
+func Usual(s *experiments.Scenario, p *experiments.Placed) (texts []string) {
+	if p.Kind.Judgeable() && !p.Kind.Weak && s.Called(p.Name) && !s.Transacts(p.Name) {
+		texts = []string{"linearizable(%s)"}
+	}
+	if r, ok := p.Options.(experiments.Reporting); ok {
+		return about(p, append(texts, r.Usual(s, p.Name)...))
+	}
+	return about(p, append(texts, p.Kind.Usual...))
+}
+
+// about puts the name of a system into patterns.
+func about(p *experiments.Placed, patterns []string) (texts []string) {
+	for _, pattern := range patterns {
+		texts = append(texts, strings.ReplaceAll(pattern, "%s", p.Name))
+	}
+	return texts
+}
+
+// Completes tells whether a measure says that a system has done its own work; p may be nil. Any
+// fault that outlasts a deadline prevents that, so it is no promise.
+func Completes(p *experiments.Placed, m *experiments.Measure) bool {
+	if p == nil {
+		return false
+	}
+	a, ok := p.Options.(experiments.Autonomous)
+	return ok && a.Autonomous() == m.Name
+}
+
+// IsNever tells whether an expectation says that something never happens in a whole run, as
+// linearizable(store) and lost(store) = 0 do. Such a rule has a meaning under any faults.
+func IsNever(x experiments.Expectation) bool {
+	e := x.Expression
+	if FaultIn(e) != "" {
+		return false
+	}
+	if e.Unit() == experiments.Judgement {
+		return !x.Not
+	}
+	_, most := x.Range()
+	return x.Relation != "" && most == 0 && !e.Measure.Offered && e.Unit() != experiments.PerOperation
+}
+
+// FaultIn returns the fault that a measure is about; empty if there is none.
+func FaultIn(e experiments.Expression) string {
+	_, fault, _ := strings.Cut(e.Args["when"], " ")
+	return cmp.Or(fault, e.Args["fault"])
+}
+
+// IsLoss tells whether a measure counts the data that a whole run has lost: lost(db),
+// lost-writes(fs), or a fatal event as in count(loss, array) and P(loss).
+func IsLoss(e experiments.Expression) bool {
+	if FaultIn(e) != "" || e.Unit() != experiments.Count && e.Unit() != experiments.Chance {
+		return false
+	}
+	return e.Measure.Name == "lost" || e.Measure.Name == "lost-writes" || e.Event != nil && e.Event.Fatal
+}
+
+// LossRules returns the expectations of a scenario that forbid a loss of data. A limit such as
+// lost(db) <= 5 is not among them, because it was written for the length and the faults of one run.
+func LossRules(s *experiments.Scenario) []experiments.Expectation {
+	return slices.DeleteFunc(slices.Clone(s.Expectations), func(x experiments.Expectation) bool {
+		return !IsNever(x) || !IsLoss(x.Expression)
+	})
+}
+
+// Skipped returns the texts of a scenario's expectations that are not among those judged.
+func Skipped(s *experiments.Scenario, judged ...experiments.Expectation) (texts []string) {
+	for _, x := range s.Expectations {
+		if !slices.ContainsFunc(judged, func(y experiments.Expectation) bool { return y.Text == x.Text }) {
+			texts = words.Once(texts, x.Text)
+		}
+	}
+	return texts
+}
+
+// SkippedSentence is how a command names the rules that it skipped; empty if there are none.
+func SkippedSentence(command string, rules []string) string {
+	if len(rules) == 0 {
+		return ""
+	}
+	return "Not judged by " + command + ": " + strings.Join(rules, "; ") + "."
+}
