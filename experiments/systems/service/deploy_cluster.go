@@ -15,13 +15,13 @@ import (
 // cluster is the machines of a deployed service, and their controller.
 type cluster struct {
 	*deployment.Controller
-	farm     *farm
-	control  nodes.ID
-	hosts    []*host // the members first
-	seats    []int   // for each member, the host that stands for it
-	counts   []count
-	reaction time.Duration
-	probes   uint64 // deep ones so far
+	farm             *farm
+	control          nodes.ID
+	hosts            []*host // the members first
+	seats            []int   // for each member, the host that stands for it
+	counts           []count
+	reaction, notice time.Duration
+	probes           uint64 // deep ones so far
 }
 
 // count is a census from an instant on.
@@ -50,7 +50,7 @@ func (f *farm) deploy(settings service.Options) {
 		}
 	}
 	plan.Replicas, plan.Autoscale, plan.Request, plan.Changed = o.Machines(), o.autoscale.settings(), c.probe, c.changed
-	c.Controller, c.reaction, f.cluster = deployment.New(plan), plan.Reaction(), c
+	c.Controller, c.reaction, c.notice, f.cluster = deployment.New(plan), plan.Reaction(), plan.Notice(), c
 }
 
 func (c *cluster) addHost(site string, settings service.Options, shutdown deployment.Shutdown) deployment.Host {
@@ -129,10 +129,11 @@ func (c *cluster) outlook(changed sim.Time) experiments.Outlook {
 	if d := c.farm.options.deployment(); len(c.counts) == 0 || now == changed { // the slowest reaction to any fault
 		return experiments.Outlook{Until: changed.Add(c.reaction + d.NodeGrace + d.Toleration), Metered: c.farm.options.autoscale != nil}
 	}
-	prospects := []deployment.Prospect{c.Prospect()}
+	prospects, round, passing := []deployment.Prospect{c.Prospect()}, time.Duration(0), true
 	for _, h := range c.hosts {
 		if k := h.kubelet(); k != nil {
-			prospects = append(prospects, k.Prospect())
+			d, passes := k.Passing()
+			prospects, round, passing = append(prospects, k.Prospect()), max(round, d), passing && passes
 		}
 	}
 	for _, p := range prospects {
@@ -146,7 +147,11 @@ func (c *cluster) outlook(changed sim.Time) experiments.Outlook {
 	if last := c.counts[len(c.counts)-1].at; o.Cycle == 0 {
 		o.Until = max(o.Until, last)
 	}
-	o.Until = max(o.Until, w.Settled(changed, w.Scenario.System(c.farm.name).Uses()...)).Add(c.reaction)
+	below := w.Settled(changed, w.Scenario.System(c.farm.name).Uses()...)
+	if passing && o == (experiments.Outlook{Until: changed}) { // the change has not touched the cluster so far
+		return experiments.Outlook{Until: max(below.Add(round), changed.Add(c.notice))}
+	}
+	o.Until = max(o.Until, below).Add(c.reaction)
 	return o
 }
 

@@ -76,3 +76,24 @@ func (o *Options) Reaction() (d time.Duration) {
 	}
 	return max(d, o.NodeGrace/heartbeats+2*time.Second) + o.Propagation + monitorPeriod
 }
+
+// Passing tells whether the pod has passed its latest probes, and none of them depends on other
+// systems. One more round then shows whether anything is wrong with it. round is the time for that.
+func (k *Kubelet) Passing() (round time.Duration, passing bool) {
+	for _, p := range []*prober{k.readiness, k.liveness} {
+		if p == nil || k.container == nil {
+			continue
+		}
+		if !p.passed || p.streak == 0 || p.Depth == Deep {
+			return 0, false
+		}
+		round = max(round, p.Period+2*p.Timeout)
+	}
+	return round, true
+}
+
+// Notice returns by when the Prospect of the controller knows of a silent machine, and the
+// balancers have its news.
+func (o *Options) Notice() time.Duration {
+	return o.NodeGrace/heartbeats + 2*time.Second + o.Propagation
+}
