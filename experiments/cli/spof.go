@@ -50,8 +50,8 @@ and 3 if that is undecided. nines explain spof tells how to read the answer.`,
 	flags := command.Flags()
 	flags.SortFlags = false
 	flags.Var(nameFlag(&w.variant), "variant", "only this variant")
-	flags.Var(numberFlag(&w.options.Replications, 1, 200), "replications", "runs of each loss (default: 6; in a large scenario, fewer of the lesser losses)")
-	flags.Var(flagValue{"TIME", "", budgetFlag(&w.options.Watch).take}, "watch", "after how long a state is taken to last (default: as the scenario's timers need)")
+	flags.Var(numberFlag(&w.options.Replications, 1, 200), "replications", "runs of each loss (default: up to 6, most where the outcome is in doubt)")
+	flags.Var(flagValue{"TIME", "", budgetFlag(&w.options.Watch).take}, "watch", "after how long a state is taken to last (default: until the systems have settled)")
 	a.answerFlags(command, &w.options.Seed, &w.settings, &w.folder)
 	return command
 }
@@ -129,11 +129,9 @@ func (w *weakening) examine(file *experiments.File) (all []*spof.Result, err err
 			return nil, misused("%w", err)
 		}
 		r, err := study.Run()
-		if r != nil {
-			all, w.studies = append(all, r), append(w.studies, study)
-			w.repeatable(study, r, len(variants) > 1)
-		}
-		if errors.Is(err, sim.ErrInterrupted) && all != nil {
+		all, w.studies = append(all, r), append(w.studies, study)
+		w.repeatable(study, r, len(variants) > 1)
+		if errors.Is(err, sim.ErrInterrupted) && (i > 0 || len(r.Losses) > 0) {
 			w.code = Interrupted
 			return all, nil
 		} else if err != nil {
@@ -151,13 +149,13 @@ func (w *weakening) repeatable(study *spof.Study, r *spof.Result, several bool) 
 	}
 	for _, l := range r.Losses {
 		args := []string{"run", filepath.Join(w.folder.dir, name), "--set", "faults." + spof.FaultName + ".crash=" + l.Target}
-		if late := l.Harm.Value < l.Failing/2; late || l.Outcome == spof.Recovers && l.Recovered > r.Horizon {
+		if late := l.Cost().Value < l.Failing/2; late || l.Outcome == spof.Recovers && l.Recovered > r.Horizon {
 			args = append(args, "--set", fmt.Sprintf("measure.to=%.0fs", float64(r.At+l.Watched)))
 		}
 		if w.options.Seed != 1 {
 			args = append(args, "--seed", strconv.FormatUint(w.options.Seed, 10))
 		}
-		l.Command, worst = commandLine(append(args, "--replications", strconv.FormatInt(l.Runs, 10))...), cmp.Or(worst, l.Target)
+		l.Command, worst = commandLine(append(args, "--replications", strconv.FormatInt(max(1, l.Runs), 10))...), cmp.Or(worst, l.Target)
 	}
 	w.stages = append(w.stages, keptFile{name, document.Print(study.Scenario(worst))})
 }

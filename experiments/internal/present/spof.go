@@ -90,10 +90,19 @@ func weakness(r *spof.Result) string {
 	case spof.Found:
 		text = fmt.Sprintf("%s: %s. Without %s, %s stopped for good.", words.Capital(words.Count(len(points), "single point")+" of failure"),
 			lossNames(points, 6), lossName(points[0]), affected(points[0])+words.Agree(len(points[0].Affected), " is", " are"))
+		if system := points[0].Behind; system != "" {
+			text += " The requests are answered, but their work is not done at " + system + "."
+		}
 	case spof.Unknown:
 		text = "Undecided whether there is a single point of failure: " + r.Why + "."
 	default:
 		text = "No single point of failure: no machine or site stopped a load for good."
+	}
+	if sites := r.Singles(spof.Unjudged); sites != nil && r.Status == spof.None {
+		text += " " + words.Capital(lossName(sites[0])) + " is not judged, because all users are there."
+	}
+	if i := slices.IndexFunc(r.Losses, func(l *spof.Loss) bool { return l.Single() && l.LostWrites > 0 }); i >= 0 && r.Status == spof.None {
+		text += " Confirmed writes are lost with " + lossName(r.Losses[i]) + "."
 	}
 	if partly := r.Singles(spof.Degrades); partly != nil && r.Status != spof.Found {
 		text += fmt.Sprintf(" But without %s, %s for good", lossName(partly[0]), failing(partly[0]))
@@ -173,11 +182,22 @@ func outcome(l *spof.Loss) (text string) {
 		text = "recovers within " + roughly(l.Recovered)
 	case spof.Undecided:
 		text = "undecided after " + roughly(l.Watched)
+	case spof.Unjudged:
+		text = "not judged"
 	default:
 		text = "no more failures than without it"
 	}
 	if l.Showing < l.Runs && l.Outcome != spof.Recovers {
 		text += fmt.Sprintf(", in %d of %d runs", l.Showing, l.Runs)
+	}
+	if l.Behind != "" && l.Outcome != spof.Undecided {
+		text += "; not done at " + l.Behind
+	}
+	if l.Degraded > 0 && l.Outcome != spof.Stops {
+		text += "; " + percent(l.Degraded) + "% degraded"
+	}
+	if l.LostWrites > 0 {
+		text += "; loses " + words.Count(int(l.LostWrites), "confirmed write")
 	}
 	if l.Along != nil {
 		text += "; takes " + words.Some(l.Along, 2) + " along"
@@ -186,10 +206,14 @@ func outcome(l *spof.Loss) (text string) {
 }
 
 func harm(l *spof.Loss) string {
-	if l.Runs < 2 || l.Harm.Low == l.Harm.High {
-		return percent(l.Harm.Value) + "%"
+	h := l.Cost()
+	if l.Outcome == spof.Unjudged {
+		return "-"
 	}
-	return fmt.Sprintf("%s%% [%s, %s]", percent(l.Harm.Value), percent(l.Harm.Low), percent(l.Harm.High))
+	if l.Runs < 2 || h.Low == h.High {
+		return percent(h.Value) + "%"
+	}
+	return fmt.Sprintf("%s%% [%s, %s]", percent(h.Value), percent(h.Low), percent(h.High))
 }
 
 // summary is the answer for a variant in a few words.
@@ -245,7 +269,7 @@ func notesOn(r *spof.Result) (notes []string) {
 	if partly := r.Singles(spof.Degrades); partly != nil {
 		notes = append(notes, "Some requests fail for good without "+lossNames(partly, 3)+": the cause may be a balancer without health checks, too few machines for the load, or something with one copy that only some requests need.")
 	}
-	if r.Baseline < 0.999 {
+	if r.Baseline < 0.999 && r.Horizon > 0 {
 		notes = append(notes, "Without a loss, "+percent(r.Baseline)+"% of the requests are served.")
 	}
 	return append(notes, r.Remarks...)

@@ -24,7 +24,11 @@ func (w *Weaknesses) Figure() figures.Drawn {
 		Provenance: plots.Provenance{Method: "95 % intervals: ratio of sums, jackknife", Seed: uint64(w.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", w.Hash)},
 	}
 	for _, l := range shown {
-		h := plots.Estimate{Value: 100 * float64(l.Harm.Value), Low: 100 * float64(l.Harm.Low), High: 100 * float64(l.Harm.High), N: int(l.Runs)}
+		h := plots.Estimate{Value: 100 * float64(l.Cost().Value), Low: 100 * float64(l.Cost().Low), High: 100 * float64(l.Cost().High), N: int(l.Runs)}
+		if l.Outcome == spof.Unjudged {
+			f.Rows = append(f.Rows, plots.Row{Name: lossName(l) + ": not judged", Value: plots.Estimate{Value: math.NaN()}})
+			continue
+		}
 		f.Rows, f.Provenance.N = append(f.Rows, plots.Row{Name: lossName(l) + ": " + string(l.Outcome), Value: h}), int(l.Runs)
 	}
 	if shown == nil {
@@ -57,9 +61,11 @@ func (w *Weaknesses) Page(title string, worst *experiments.Observation) ([]byte,
 			p.Story = append(p.Story, prefix+sentence)
 		}
 		for _, l := range r.Losses {
-			n := page.Number{Variant: r.Variant, Measure: "lost in " + roughly(r.Horizon) + " without " + lossName(l), Value: percent(l.Harm.Value) + "%", N: l.Runs}
-			if l.Runs > 1 {
-				n.Low, n.High, n.Method = percent(l.Harm.Low)+"%", percent(l.Harm.High)+"%", "95 %, jackknife"
+			n := page.Number{Variant: r.Variant, Measure: "lost in " + roughly(r.Horizon) + " without " + lossName(l), Value: percent(l.Cost().Value) + "%", N: l.Runs}
+			if l.Outcome == spof.Unjudged {
+				n.Value = "not judged"
+			} else if l.Runs > 1 {
+				n.Low, n.High, n.Method = percent(l.Cost().Low)+"%", percent(l.Cost().High)+"%", "95 %, jackknife"
 			}
 			p.Numbers = append(p.Numbers, n)
 			p.Commands = append(p.Commands, page.Command{For: prefix + "Without " + lossName(l) + ": " + outcome(l), Line: l.Command})

@@ -23,6 +23,7 @@ type Outcome string
 
 // The outcomes of a loss.
 const (
+	Unjudged  Outcome = "unjudged"  // the site has all the users, so nobody is left to miss it
 	Harmless  Outcome = "harmless"  // no more requests failed than in the baseline
 	Recovers  Outcome = "recovers"  // requests failed for a while
 	Degrades  Outcome = "degrades"  // some requests fail for good
@@ -31,7 +32,7 @@ const (
 )
 
 // Outcomes lists them from the best to the worst.
-var Outcomes = []Outcome{Harmless, Recovers, Degrades, Undecided, Stops}
+var Outcomes = []Outcome{Unjudged, Harmless, Recovers, Degrades, Undecided, Stops}
 
 func (o Outcome) rank() int { return slices.Index(Outcomes, o) }
 
@@ -40,6 +41,8 @@ type Fate struct {
 	Outcome   Outcome      `json:"outcome"`
 	Affected  []string     `json:"affected,omitempty"`  // loads, or parts: "users (write)"
 	Failing   stats.Number `json:"failing,omitempty"`   // the share of the first of them that still fails
+	Behind    string       `json:"behind,omitempty"`    // the system at which that work waits or is lost, although it was answered
+	Degraded  stats.Number `json:"degraded,omitempty"`  // the share of all work that is fulfilled only in part from now on
 	Recovered stats.Number `json:"recovered,omitempty"` // by when 99% of the lost requests were sent
 	Watched   stats.Number `json:"watched"`
 	Why       string       `json:"why,omitempty"` // it is undecided
@@ -55,22 +58,28 @@ type Harm struct {
 
 // Loss is one thing that was taken out, and what came of it.
 type Loss struct {
-	Target  string   `json:"target"` // the selector of the crash
-	Sort    Sort     `json:"sort"`
-	Equals  []string `json:"equals,omitempty"` // other machines that it stands for
-	Along   []string `json:"lostWithIt,omitempty"`
-	Fate             // of its worst run
-	Harm    Harm     `json:"harm"`
-	Runs    int64    `json:"runs"`
-	Showing int64    `json:"runsWithOutcome"`
-	Command string   `json:"command,omitempty"` // repeats its runs; left to the caller
+	Target      string   `json:"target"` // the selector of the crash
+	Sort        Sort     `json:"sort"`
+	Machine     string   `json:"machine,omitempty"` // that a leader is in the first run
+	Equals      []string `json:"equals,omitempty"`  // other machines that it stands for
+	Along       []string `json:"lostWithIt,omitempty"`
+	Fate                 // of its worst run
+	Harm        Harm     `json:"harm"`                  // to the answers
+	Unfulfilled *Harm    `json:"unfulfilled,omitempty"` // the harm to the work, if that is greater
+	LostWrites  int64    `json:"lostWrites,omitempty"`  // confirmed ones, in the run with most
+	Runs        int64    `json:"runs"`
+	Showing     int64    `json:"runsWithOutcome"`
+	Command     string   `json:"command,omitempty"` // repeats its runs; left to the caller
 
-	system string // empty for a site
+	peers  int // machines of its system
 	trials []trial
 }
 
 // Single tells whether the loss is that of one machine or site.
 func (l *Loss) Single() bool { return l.Sort != System }
+
+// Cost returns the harm to the answers or to the work, whichever is greater.
+func (l *Loss) Cost() Harm { return *cmp.Or(l.Unfulfilled, &l.Harm) }
 
 // Status is the answer for a variant.
 type Status string
@@ -91,7 +100,8 @@ type Result struct {
 	At       stats.Number `json:"at"`
 	Horizon  stats.Number `json:"horizon"`
 	Baseline stats.Number `json:"baselineYield"`
-	Losses   []*Loss      `json:"losses"` // single points first, then by harm
+	Losses   []*Loss      `json:"losses"`            // single points first, then by harm
+	Untried  []string     `json:"untried,omitempty"` // the targets that an interrupted study has not come to
 	Remarks  []string     `json:"remarks,omitempty"`
 }
 
@@ -107,10 +117,10 @@ func (r *Result) Singles(o Outcome) (found []*Loss) {
 
 // sumUp pools the runs of a loss.
 func (l *Loss) sumUp() {
-	var lost, served []float64
+	var answers, work []cost
 	l.Fate, l.Runs, l.Showing = l.trials[0].Fate, int64(len(l.trials)), 0
 	for _, t := range l.trials {
-		lost, served = append(lost, t.lost), append(served, t.served)
+		answers, work, l.LostWrites = append(answers, t.answers), append(work, t.work), max(l.LostWrites, t.lostWrites)
 		if cmp.Or(t.Outcome.rank()-l.Outcome.rank(), cmp.Compare(t.Recovered, l.Recovered)) > 0 {
 			l.Fate = t.Fate
 		}
@@ -120,11 +130,22 @@ func (l *Loss) sumUp() {
 			l.Showing++
 		}
 	}
-	i := stats.RatioOfSums(lost, served, stats.Confidence)
-	l.Harm = Harm{share(i.Value, 0), share(i.Low, 0), share(i.High, 1)}
-	if l.Outcome == Harmless && l.Harm.Low > 0 {
+	l.Harm, l.Unfulfilled = pool(answers), nil
+	if h := pool(work); h.Value > l.Harm.Value {
+		l.Unfulfilled = &h
+	}
+	if l.Outcome == Harmless && l.Cost().Low > 0 {
 		l.Fate = l.trials[0].otherwise
 	}
+}
+
+func pool(costs []cost) Harm {
+	var lost, served []float64
+	for _, c := range costs {
+		lost, served = append(lost, c.lost), append(served, c.served)
+	}
+	i := stats.RatioOfSums(lost, served, stats.Confidence)
+	return Harm{share(i.Value, 0), share(i.Low, 0), share(i.High, 1)}
 }
 
 // share holds a value between 0 and 1.
@@ -145,7 +166,7 @@ func rank(losses []*Loss) {
 		return 0
 	}
 	slices.SortStableFunc(losses, func(a, b *Loss) int {
-		return cmp.Or(class(b)-class(a), cmp.Compare(b.Harm.Value, a.Harm.Value))
+		return cmp.Or(class(b)-class(a), cmp.Compare(b.Cost().Value, a.Cost().Value))
 	})
 }
 

@@ -152,7 +152,7 @@ func TestWhatIsNotSeenIsUndecided(t *testing.T) {
 
 func TestALoadIsLostWithItsSite(t *testing.T) {
 	_, r := examine(t, spof.Options{}, shop, "load.users.at=a")
-	if l := loss(t, r, "a"); l.Outcome != spof.Harmless || len(l.Along) != 1 || !slices.Equal(r.Points, []string{"web.a1", "db.b1", "b"}) {
+	if l := loss(t, r, "a"); l.Outcome != spof.Unjudged || len(l.Along) != 1 || !slices.Equal(r.Points, []string{"web.a1", "db.b1", "b"}) {
 		t.Errorf("%+v; points %v", l, r.Points)
 	}
 }

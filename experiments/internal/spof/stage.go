@@ -1,9 +1,9 @@
 package spof
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -75,7 +75,8 @@ func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) 
 	for i := range stage.Loads {
 		stage.Loads[i].To, s.lag = sim.Never, max(s.lag, stage.Loads[i].Deadline)
 	}
-	s.stage = &stage
+	judge.Follow(&stage)
+	s.stage, s.defers = &stage, judge.Defers(&stage)
 	return nil
 }
 
@@ -125,11 +126,11 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 	for _, system := range w.Systems {
 		machines := len(system.Instance.Members())
 		for _, group := range s.groupsOf(w, system) {
-			chosen := slices.MaxFunc(group, func(a, b *nodes.Node) int { return cmp.Compare(a.Counts().Received, b.Counts().Received) })
+			chosen := group[0]
 			sites = words.Once(sites, chosen.Site())
-			l := &Loss{Target: w.SelectorOf(chosen.ID()), Sort: Machine, system: system.Name}
+			l := &Loss{Target: w.SelectorOf(chosen.ID()), Sort: Machine, peers: machines}
 			if leads(chosen) && machines > 1 && s.hitsOne(w, system.Name+".leader") {
-				l.Target = system.Name + ".leader"
+				l.Target, l.Machine = system.Name+".leader", l.Target
 			} else if !s.hitsOne(w, l.Target) {
 				if spared = append(spared, l.Target); slices.Contains(system.Instance.Members(), chosen.ID()) {
 					unseen = "no selector names " + l.Target + " alone"
@@ -144,7 +145,7 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 			s.losses = append(s.losses, l)
 		}
 		if machines > 1 {
-			s.losses = append(s.losses, &Loss{Target: system.Name, Sort: System, system: system.Name})
+			s.losses = append(s.losses, &Loss{Target: system.Name, Sort: System, peers: math.MaxInt32})
 		}
 	}
 	s.remark(spared, "No fault can be aimed at %s, so that is taken never to fail.")
@@ -152,11 +153,14 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 		if site.Name == "" || !slices.Contains(sites, site.Name) {
 			continue
 		}
-		l := &Loss{Target: site.Name, Sort: Site}
+		l := &Loss{Target: site.Name, Sort: Site, peers: 1}
 		for _, load := range s.stage.Loads {
 			if load.Site == site.Name {
 				l.Along = append(l.Along, load.Name)
 			}
+		}
+		if !slices.ContainsFunc(s.parts, func(p part) bool { return !slices.Contains(l.Along, p.load) }) {
+			l.Outcome, l.Harm.High = Unjudged, 1
 		}
 		s.losses = append(s.losses, l)
 	}

@@ -11,16 +11,14 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/parallel"
 	"nines/sim"
-	"nines/sim/words"
-	"nines/workloads"
 )
 
 // Options say how a study is run.
 type Options struct {
 	Registry     *experiments.Registry
 	Seed         uint64
-	Replications int64         // of each loss; 0: six, but fewer of those that are not shown if runs are costly
-	Watch        time.Duration // after how long a state is taken to last; 0: the timers of the scenario say
+	Replications int64         // of each loss; 0: one to six, by doubt and cost
+	Watch        time.Duration // after how long a state is taken to last; 0: the systems say
 	Each         bool          // take out every machine, also those that their kind says are equal
 
 	Workers     int64                   // runs at a time; 0: one a core; changes no result
@@ -35,27 +33,35 @@ const (
 	requestsMax = 500_000
 )
 
+// What the first runs of all losses may cost together, in events.
+const (
+	studyCheap   = 2_000_000  // for a margin where nothing is in doubt
+	studyCareful = 40_000_000 // for a margin where work fails or slows down
+	studyMax     = 400_000_000
+)
+
 // Study is the search in one variant.
 type Study struct {
 	Options
 	variant *experiments.Scenario
 	file    *experiments.File     // of the stage
 	stage   *experiments.Scenario // without an end
-	timers  []timer
-	callers map[string][]string // of each system
+	defers  bool                  // work can go on after its answer
 	remarks []string
 
 	lag      time.Duration // until the outcome of a request is known
 	at       time.Duration // of the loss; the other times are since then
 	horizon  time.Duration
-	lasting  time.Duration // the least after which a failure is for good
-	patience time.Duration // the same with a margin, where that can be afforded
+	job      time.Duration // that the work of the slowest part takes in the baseline
+	usual    time.Duration // that a run can easily take
+	patience time.Duration // for which harm is watched, where that can be afforded
 	most     time.Duration // that a run may take
 
-	baselines []*watch // by replication
-	parts     []part   // that the baseline serves
-	losses    []*Loss
-	done      atomic.Int64
+	baselines      []*watch // by replication
+	parts          []part   // that the baseline serves
+	usuallyWaiting int64    // requests, for their turn in the baseline
+	losses         []*Loss
+	done           atomic.Int64
 }
 
 // New prepares the study of a variant. All its errors are the user's.
@@ -67,36 +73,32 @@ func New(file *experiments.File, variant *experiments.Scenario, o Options) (*Stu
 	if err := s.setStage(file, variant); err != nil {
 		return nil, err
 	}
-	s.timers, s.callers = timersOf(s.stage), make(map[string][]string)
-	for _, p := range s.stage.Systems {
-		for _, used := range p.Uses() {
-			s.callers[used] = append(s.callers[used], p.Name)
-		}
-	}
 	return s, nil
 }
 
-// Run takes out everything in turn. After an error the result has the losses that were tried,
-// or is nil if there are none.
+// Run takes out everything in turn. After an error the result has what is known by then.
 func (s *Study) Run() (*Result, error) {
-	s.baselines = []*watch{s.newWatch(0)}
 	defer func() {
 		for _, w := range s.baselines {
 			w.close()
 		}
 	}()
 	r := &Result{Variant: s.variant.Name, Points: []string{}, Losses: []*Loss{}}
-	if err := s.watchBaseline(r); err != nil {
-		return nil, err
+	err := s.watchBaseline(r)
+	if limit, ok := errors.AsType[*sim.LimitError](err); ok {
+		r.Why, err = fmt.Sprintf("even without a loss, the run has more than %d %s; a lighter load needs fewer", limit.Max, limit.Limit), nil
+	} else if err == nil {
+		err = s.tryAll()
 	}
-	err := s.tryAll()
 	for _, l := range s.losses {
-		if l.trials != nil {
+		if l.Outcome != "" {
 			r.Losses = append(r.Losses, l)
+		} else {
+			r.Untried = append(r.Untried, l.Target)
 		}
 	}
-	if err != nil && len(r.Losses) == 0 {
-		return nil, err
+	if r.Untried != nil {
+		r.Why = fmt.Sprintf("only %d of %d losses were tried", len(r.Losses), len(s.losses))
 	} else if err != nil {
 		r.Why = "not all runs were made"
 	}
@@ -122,134 +124,56 @@ func (r *Result) conclude() {
 	}
 }
 
-// setTimes chooses how long runs are, by the timers and by what a second of the baseline costs.
-func (s *Study) setTimes() (unseen string, err error) {
-	s.at = max(3*time.Second, whole(min(time.Duration(s.variant.Window.From), time.Minute)))
-	w := s.baselines[0]
-	early, err := w.tally(0, s.at, nil)
-	if err != nil {
-		return "", err
-	}
-	events := max(1, float64(w.world.Engine.Processed())) / time.Duration(w.world.Engine.Now()).Seconds()
-	requests := max(1, early.sum("").offered()) / s.at.Seconds()
-	usual := whole(span(min(eventsUsual/events, requestsMax/10/requests)))
-	s.most = max(4*s.outlast(), whole(span(min(eventsMax/events, requestsMax/requests))), s.Watch)
+// shareOf returns what a run gets of so many events of the whole study.
+func (s *Study) shareOf(events uint64) uint64 {
+	return events / max(studyMax/eventsMax, uint64(len(s.losses)))
+}
 
-	rarest, turns := s.rarest()
-	s.horizon = max(min(s.outlast(s.timers[0]), usual, 100*time.Second), min(10*time.Second, usual), min(s.outlast(), usual))
-	// A part that the baseline does not ask for up to the horizon could stop unseen.
-	if enough := whole(span(15 / rarest.perSecond)); enough <= s.most {
-		s.horizon = max(s.horizon, enough)
-	} else {
-		unseen = "some requests of " + rarest.load + " are too rare to be seen in a run"
-	}
-	s.lasting = s.outlast(s.timers[:min(3, len(s.timers))]...)
-	s.patience = max(s.lasting, 2*s.horizon, min(max(time.Minute, whole(4*s.timers[0].length), turns), 4*usual))
+// ceiling returns a limit on events. There is none if the user has said how long to watch.
+func (s *Study) ceiling(events uint64) uint64 {
 	if s.Watch > 0 {
-		s.patience = s.Watch
+		return 0
 	}
-	return unseen, nil
+	return events
 }
 
-type rate struct {
-	load      string
-	perSecond float64
-}
-
-// rarest returns the rate of the rarest part of an open load, and how long it takes until
-// all users have asked a few times. Each may have to fail before it turns elsewhere.
-func (s *Study) rarest() (least rate, turns time.Duration) {
-	least.perSecond = workloads.RateMax
-	for _, l := range s.stage.Loads {
-		if l.Open == nil {
-			continue
-		}
-		shares := []float64{l.Reads, 1 - l.Reads}
-		if l.Asks != nil {
-			shares = nil
-		}
-		for _, a := range l.Asks {
-			shares = append(shares, a.Of)
-		}
-		for _, of := range shares {
-			if perSecond := of * l.Open.PerSecond; perSecond > 0 && perSecond < least.perSecond {
-				least = rate{l.Name, perSecond}
-			}
-		}
-		turns = max(turns, whole(span(10*float64(cmp.Or(l.Users, workloads.UsersDefault))/l.Open.PerSecond)))
-	}
-	return least, turns
-}
-
-// watchBaseline finds the warm-up, what is served without a loss, and what there is to lose.
-func (s *Study) watchBaseline(r *Result) (err error) {
-	if r.Why, err = s.setTimes(); err != nil {
-		return err
-	}
-	var early, late tally
-	for w := s.baselines[0]; ; s.at *= 2 {
-		early, _ = w.tally(s.at/2, s.at, nil)
-		if late, err = w.tally(s.at, s.at+s.horizon, nil); err != nil {
-			return err
-		}
-		settled, _ := w.tally(s.at+s.horizon/2, s.at+s.horizon, nil)
-		if early.sum("").excess(settled.sum("")) == 0 && late.sum("").excess(settled.sum("")) == 0 || s.at > 2*s.horizon {
-			break
-		}
-	}
-	r.At, r.Horizon, r.Baseline = seconds(s.at), seconds(s.horizon), share(late.sum("").yield(), 0)
-	var unserved []part
-	for _, p := range late.parts {
-		if late.of[p].yield() >= servedLeast {
-			s.parts = append(s.parts, p)
-		} else {
-			unserved = append(unserved, p)
-		}
-	}
-	if unserved != nil {
-		r.Why = fmt.Sprintf("even without a loss, most requests of %s fail", words.Some(nameParts(late.parts, unserved), 3))
-	}
-	for _, l := range s.stage.Loads {
-		if late.sum(l.Name).offered() == 0 {
-			r.Why = cmp.Or(r.Why, l.Name+" sent no request in "+sim.FormatDuration(s.horizon))
-		}
-	}
-	if s.parts == nil {
-		return nil
-	}
-	w := s.newWatch(0)
-	defer w.close()
-	if err := w.world.Engine.Run(sim.Time(s.at)); err != nil {
-		return err
-	}
-	r.Why = cmp.Or(r.Why, s.listLosses(w.world))
-	return nil
-}
-
-// tryAll gives each loss its runs.
+// tryAll gives each loss a run. Further runs go to the losses in doubt, then to all if that is
+// cheap, and then to those whose harm is shown and varies.
 func (s *Study) tryAll() error {
-	const usual, affordable = 6, 6_000_000 // runs, and events
 	if err := s.tryEach(s.losses, 1); err != nil {
 		return err
 	}
 	if s.Replications > 0 {
 		return s.tryEach(s.losses, int(s.Replications))
 	}
-	var events uint64
-	for _, l := range s.losses {
-		events += l.trials[0].events
+	err := s.repeat(s.losses, studyCareful, func(l *Loss) bool { return l.Single() && l.trials[0].doubtful })
+	if err == nil {
+		err = s.repeat(s.losses, 4*studyCheap, func(*Loss) bool { return true })
 	}
-	err := s.tryEach(s.losses, int(min(usual, affordable/max(1, events))))
-	for err == nil && slices.ContainsFunc(Shown(s.losses), func(l *Loss) bool { return l.Runs < usual }) {
-		err = s.tryEach(Shown(s.losses), usual)
+	if err == nil {
+		err = s.repeat(Shown(s.losses), 4*studyCheap, func(l *Loss) bool { return l.Cost().Value < 1 })
 	}
 	return err
+}
+
+// repeat gives such losses up to six runs, as many as some events pay for. Two would give no
+// useful interval.
+func (s *Study) repeat(losses []*Loss, events uint64, such func(*Loss) bool) error {
+	losses = slices.DeleteFunc(slices.Clone(losses), func(l *Loss) bool { return l.Runs == 0 || l.Outcome == Undecided || !such(l) })
+	round := uint64(1)
+	for _, l := range losses {
+		round += l.trials[0].events
+	}
+	if runs := min(6, 1+events/round); runs > 2 {
+		return s.tryEach(losses, int(runs))
+	}
+	return nil
 }
 
 // tryEach brings some losses up to so many runs, and ranks all anew.
 func (s *Study) tryEach(losses []*Loss, runs int) error {
 	for len(s.baselines) < runs && len(losses) > 0 {
-		s.baselines = append(s.baselines, s.newWatch(len(s.baselines)))
+		s.addBaseline()
 	}
 	type job struct {
 		loss        *Loss
@@ -258,10 +182,12 @@ func (s *Study) tryEach(losses []*Loss, runs int) error {
 	}
 	var jobs []job
 	for _, l := range losses {
-		for i := len(l.trials); i < runs; i++ {
+		for i := len(l.trials); i < runs && l.Outcome != Unjudged; i++ {
 			jobs = append(jobs, job{loss: l, replication: i})
 		}
 	}
+	// The likeliest single points come first, in case the study is interrupted.
+	slices.SortStableFunc(jobs, func(a, b job) int { return a.loss.peers - b.loss.peers })
 	total := s.done.Load() + int64(len(jobs))
 	err := parallel.Each(len(jobs), s.Workers, func(i int) error {
 		j := &jobs[i]

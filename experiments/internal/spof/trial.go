@@ -4,202 +4,225 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
+	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/stats"
 	"nines/sim"
-	"nines/sim/words"
-)
-
-const (
-	servedLeast = 0.5 // the yield of a part in the baseline, for a loss to be judged by it
-	stoppedMost = 0.1 // what is left of that yield if the part is stopped
-	failedLeast = 40  // requests of a part that show that it is stopped
-	strayMost   = 4   // failures in the last third of a run that are no lasting harm
 )
 
 // trial is one run of a loss.
 type trial struct {
 	Fate
-	lost, served float64 // requests up to the horizon: that the loss cost, and that the baseline served
-	events       uint64
-	otherwise    Fate // of a Harmless run, if the runs together show harm
+	answers, work cost
+	lostWrites    int64
+	events        uint64
+	doubtful      bool // other weather may well give another outcome
+	otherwise     Fate // of a Harmless run, if the runs together show harm
 }
+
+// cost counts requests up to the horizon: that the loss has cost, and that the baseline served.
+type cost struct{ lost, served float64 }
 
 // pair is a run and its baseline.
 type pair struct {
 	*Study
 	loss          *Loss
+	first         *trial // of the loss; nil if this is it
 	run, baseline *watch
 	err           error
+
+	// Since these instants no reaction is pending, and no expiry either; sim.Never while one is.
+	reacted, expired sim.Time
+	warmUp           uint64 // events before the loss
+	queues           bool   // more requests wait for their turn than without the loss
+	seen             view   // at the last look
 }
 
-// tallies counts the requests of both between two times since the loss.
-func (p *pair) tallies(from, to time.Duration) (run, baseline tally) {
-	run, err := p.run.tally(p.at+from, p.at+to, p.loss.Along)
-	baseline, other := p.baseline.tally(p.at+from, p.at+to, p.loss.Along)
-	p.err = cmp.Or(p.err, err, other)
-	return run, baseline
+func (p *pair) now() sim.Time         { return p.run.world.Engine.Now() }
+func (p *pair) length() time.Duration { return p.now().Sub(sim.Time(p.at)) }
+
+// spent tells whether the run has used its share of so many events of the whole study.
+func (p *pair) spent(events uint64) bool {
+	return p.run.world.Engine.Processed()-p.warmUp >= p.shareOf(events)
+}
+
+// patient tells whether harm has had the time to end by itself. No Outlook covers clients, each
+// of which may have to fail before it turns elsewhere.
+func (p *pair) patient() bool {
+	return p.Watch > 0 || p.length() >= p.patience || p.spent(studyCareful)
 }
 
 // try runs a loss once. first is its first run, or nil.
 func (s *Study) try(l *Loss, replication int, first *trial) (t trial, err error) {
-	p := &pair{Study: s, loss: l, run: s.newWatch(replication, s.crash(l.Target, s.at)), baseline: s.baselines[replication]}
+	stage := *s.stage
+	stage.Faults = []experiments.Fault{s.crash(l.Target, s.at)}
+	p := &pair{Study: s, loss: l, first: first, baseline: s.baselines[replication], reacted: sim.Never, expired: sim.Never}
+	p.run = s.newWatch(stage, replication)
 	defer p.run.close()
-	run, baseline := p.tallies(0, s.horizon)
-	t.served = baseline.sum("").served
-	t.lost = t.served - run.sum("").served
-	if episodes := p.run.world.Episodes; p.err == nil && episodes[0].Missed {
-		return trial{Fate: Fate{Outcome: Undecided, Why: "nobody was the leader at the time of the loss"}}, nil
-	}
-	t.Fate, t.events = p.follow(first), p.run.world.Engine.Processed()
-	if t.Outcome == Harmless {
-		t.otherwise = p.drowned(t.Fate)
+	if t.Fate = p.follow(); p.err == nil {
+		p.account(&t)
 	}
 	if limit, ok := errors.AsType[*sim.LimitError](p.err); ok {
-		return trial{Fate: Fate{Outcome: Undecided, Why: fmt.Sprintf("the run has more than %d %s", limit.Max, limit.Limit)}}, nil
+		t, p.err = trial{Fate: Fate{Outcome: Undecided, Why: fmt.Sprintf("the run has more than %d %s", limit.Max, limit.Limit)}}, nil
 	}
+	t.Watched, t.events = seconds(p.length()), p.run.world.Engine.Processed()
 	return t, p.err
 }
 
-// follow makes a run longer until its outcome is clear. What the first run of the loss has
-// shown in a long time, later ones need not show again.
-func (p *pair) follow(first *trial) Fate {
-	hiding := p.slowestAbove(p.loss)
-	for length := p.horizon; ; {
-		v := p.look(length)
-		needed, wanted, slowest := p.outlast(hiding), p.outlast(hiding), hiding
-		switch {
-		case v.Outcome == Stops && !p.loss.Single(): // the status does not depend on it, so it gets no margin
-			needed, wanted, slowest = p.lasting, p.lasting, p.timers[0]
-		case v.Outcome != Harmless:
-			needed, wanted, slowest = p.lasting, p.patience, p.timers[0]
-		case v.slower:
-			wanted = max(wanted, 4*p.horizon)
-		}
-		if v.Outcome != Harmless { // a system may know of a later reaction than its timers show
-			needed = max(needed, p.reaction())
-			wanted = max(wanted, needed)
-		}
-		if p.Watch > 0 {
-			needed, wanted = p.Watch, p.Watch
-		}
-		repeated := first != nil && (v.Outcome == first.Outcome || v.Outcome == Harmless && first.Outcome != Stops && first.Outcome != Degrades)
-		switch last := length >= p.most || needed > p.most && v.Outcome == Harmless && v.Why == ""; {
-		case p.err != nil:
-			return v.Fate
-		case first != nil && first.Outcome == Undecided && v.Outcome != Harmless:
-			return first.Fate
-		case v.Why == "" && (repeated || length >= wanted || last && length >= needed):
-			return p.settled(v.Fate, length)
-		case last:
-			v.Outcome, v.Why = Undecided, cmp.Or(v.Why, fmt.Sprintf("%s may take %s, and the run ended %s after the loss",
-				slowest.path, sim.FormatDuration(slowest.length), sim.FormatDuration(length)))
-			return v.Fate
-		}
-		next := min(2*length, p.most)
-		if length < wanted {
-			next = min(next, wanted)
-		}
-		length = next
+// follow runs the world until the outcome is clear, or the allowance is used up.
+func (p *pair) follow() Fate {
+	w, changed := p.run.world, sim.Time(p.at)
+	if p.err = w.Engine.Run(changed.Add(time.Second)); p.err != nil || w.Episodes[0].Missed {
+		return Fate{Outcome: Undecided, Why: "nobody was the leader at the time of the loss"}
 	}
+	p.warmUp = w.Engine.Processed()
+	wait := judge.Wait{Changed: changed, Latest: changed.Add(p.most), For: p.awaited}
+	if p.Watch == 0 {
+		wait.Events = p.warmUp + p.shareOf(studyMax)
+	}
+	_, _, err := judge.Settle(w, wait)
+	if p.err = cmp.Or(p.err, err); p.seen.Why != "" {
+		p.seen.Outcome = Undecided
+	}
+	return p.seen.Fate
 }
 
-// reaction returns how long a run must be for its last third to begin after the systems have
-// reacted to the loss, as far as they can tell.
-func (p *pair) reaction() (length time.Duration) {
-	changed := sim.Time(p.at)
-	for _, o := range p.run.world.Outlooks(changed) {
-		if o.Until != sim.Never {
-			length = max(length, p.outlast(timer{length: o.Until.Sub(changed)}))
+// awaited looks at the run, and returns what it has to go on for.
+func (p *pair) awaited(prospect judge.Prospect) judge.Pending {
+	reaction, expiry := p.pending(prospect)
+	requests := judge.Pending{Cause: judge.Counting}
+	open := cmp.Or(reaction, expiry)
+	if p.queues = prospect.Waiting > 5+2*p.usuallyWaiting; p.length() < p.horizon+p.lag {
+		p.seen.Why, requests.Until = "the run was too costly to reach its horizon", sim.Time(p.at+p.horizon+p.lag)
+		return cmp.Or(open, requests)
+	}
+	if p.repeats() {
+		return judge.Pending{}
+	}
+	// What expires can only do harm, so a load that is stopped need not wait for it.
+	if p.seen = p.since(p.reacted, prospect.Cycle); p.seen.Outcome == Stops {
+		p.seen.partial, open = p.seen.partial || expiry.Cause != judge.Settled, reaction
+	} else if p.expired != p.reacted {
+		p.seen = p.since(p.expired, prospect.Cycle)
+	}
+	if open.Cause != judge.Settled {
+		p.seen.Why = "the run ended " + sim.FormatDuration(whole(p.length())) + " after the loss, too early for " + open.String()
+		p.seen.futile = open.Until > sim.Time(p.at+p.most) && p.spent(studyCareful)
+	}
+	if p.err != nil || p.enough(prospect) {
+		return judge.Pending{}
+	}
+	return cmp.Or(open, requests)
+}
+
+// enough tells whether the last view ends the run. It gets a margin, the larger the more is in doubt.
+func (p *pair) enough(prospect judge.Prospect) bool {
+	switch v := &p.seen; {
+	case v.Why != "":
+		return v.futile
+	case p.Watch > 0:
+		return p.length() >= p.Watch
+	case v.partial && p.length() < 4*p.patience, v.Outcome != Harmless && prospect.Cold > 0:
+		return p.spent(studyCareful)
+	case v.Outcome == Stops && !p.loss.Single(): // the status does not depend on it
+		return true
+	case v.Outcome != Harmless || v.strained:
+		return p.patient()
+	}
+	return p.patient() || p.spent(studyCheap)
+}
+
+// pending returns the reaction and the expiry that are still to come, and notes since when none is.
+func (p *pair) pending(prospect judge.Prospect) (reaction, expiry judge.Pending) {
+	w, now := p.run.world, p.now()
+	reaction = prospect.Pending(judge.Reacting, judge.Counting)
+	for _, system := range prospect.Silent {
+		if until := w.Settled(sim.Time(p.at), system).Add(guess(p.stage, system)); until > now {
+			reaction = judge.Pending{Cause: judge.Silent, System: system, Until: until}
 		}
 	}
-	return length
+	for i, system := range w.Systems {
+		// What expires in a backlog is work that waits, and that is judged already.
+		if _, holds := system.Instance.(judge.Holder); !holds && prospect.Outlooks[i].ExpiresTo > max(now, expiry.Until) {
+			expiry = judge.Pending{Cause: judge.Expiring, System: system.Name, Until: prospect.Outlooks[i].ExpiresTo}
+		}
+	}
+	if p.Watch > 0 {
+		reaction, expiry = judge.Pending{}, judge.Pending{}
+		if until := sim.Time(p.at + p.Watch - p.Watch/3); now < until {
+			reaction = judge.Pending{Cause: judge.Reacting, Until: until}
+		}
+	}
+	if p.reacted = min(p.reacted, now); reaction.Cause != judge.Settled {
+		p.reacted = sim.Never
+	}
+	if p.expired = max(p.reacted, min(p.expired, now)); expiry.Cause != judge.Settled {
+		p.expired = sim.Never
+	}
+	return reaction, expiry
 }
 
-// settled completes the fate of a run that is over.
-func (p *pair) settled(f Fate, length time.Duration) Fate {
-	run, baseline := p.tallies(0, length)
-	if f.Outcome == Harmless && run.sum("").excess(baseline.sum("")) > 0 {
-		f.Outcome, f.Recovered = Recovers, seconds(run.recovered(baseline).Sub(sim.Time(p.at)))
+// since returns the view of the time after the world has settled. That has to hold a whole cycle,
+// and several jobs one after another. The first third of a run never counts.
+func (p *pair) since(settled sim.Time, cycle time.Duration) view {
+	if p.Watch > 0 {
+		cycle = 0
 	}
-	return f
+	from := max(min(settled, p.now()).Add(p.lag), sim.Time(p.at+p.length()/3))
+	if p.now().Sub(from) < max(time.Second, cycle, 4*p.job) {
+		return view{Fate: Fate{Why: "the run ended too soon after the systems had settled"}}
+	}
+	return p.look(from)
 }
 
-// drowned returns the fate of a run whose harm is small beside the failures of the baseline.
-// Both meet the same weather, so their difference still tells when it ended.
-func (p *pair) drowned(f Fate) Fate {
-	length := span(float64(f.Watched))
-	if run, baseline := p.tallies(length-length/3, length); run.sum("").failed > baseline.sum("").failed+strayMost || len(p.parts) < len(baseline.parts) {
-		f.Outcome, f.Why = Undecided, "more requests fail than in the baseline, but too many fail there to tell for how long"
-		return f
+// repeats tells whether a later run has come to where the first one ended. It need not show again
+// that this state lasts.
+func (p *pair) repeats() bool {
+	switch {
+	case p.first == nil || p.first.doubtful:
+		return false
+	case p.first.Outcome == Undecided:
+		p.seen.Fate = p.first.Fate
+		return true
 	}
-	run, baseline := p.tallies(0, length)
-	f.Outcome, f.Recovered = Recovers, seconds(run.recovered(baseline).Sub(sim.Time(p.at)))
-	return f
+	p.seen = p.look(sim.Time(p.at + p.length()/2))
+	v, first := &p.seen, p.first.Outcome
+	return v.Why == "" && !v.strained && (v.Outcome == first || v.Outcome == Harmless && first == Recovers)
+}
+
+// tallies counts the requests of both that were sent between two times since the loss.
+func (p *pair) tallies(from, to time.Duration) (run, baseline tally) {
+	begin, end := sim.Time(p.at+from), sim.Time(p.at+min(to, p.length()-p.lag))
+	run, err := p.run.tally(begin, end, p.now(), p.loss.Along)
+	baseline, other := p.baseline.tally(begin, end, p.now(), p.loss.Along)
+	p.err = cmp.Or(p.err, err, other)
+	return run, baseline
+}
+
+// account completes a trial whose run is over by what the loss has cost.
+func (p *pair) account(t *trial) {
+	run, baseline := p.tallies(0, p.horizon)
+	t.answers = cost{baseline.answered - run.answered, baseline.answered}
+	t.work = cost{baseline.served() - run.served(), baseline.served()}
+	t.doubtful = t.Outcome == Harmless && p.seen.strained || t.Outcome == Degrades && t.Failing > 0.75
+	if t.Outcome != Harmless {
+		return
+	}
+	t.work.lost = run.failed() - baseline.failed() // what waits is only delayed
+	run, baseline = p.tallies(0, p.length())
+	t.otherwise = t.Fate
+	t.otherwise.Outcome, t.otherwise.Watched = Recovers, seconds(p.length())
+	t.otherwise.Recovered = seconds(run.recovered(baseline).Sub(sim.Time(p.at)))
+	if run.excess(baseline.count) > 0 {
+		t.Fate = t.otherwise
+	} else if run, baseline = p.tallies(p.length()-p.length()/3, p.length()); run.failed() > baseline.failed()+strayMost {
+		// Both meet the same weather, so their difference shows harm that the shares do not.
+		t.otherwise.Outcome, t.otherwise.Why = Undecided, "more requests fail than in the baseline, but too many fail there to tell for how long"
+	}
 }
 
 func seconds(d time.Duration) stats.Number {
 	return stats.Number(max(0, d).Round(time.Millisecond).Seconds())
-}
-
-// view is what the last third of a run shows. It has a Why while things are changing.
-type view struct {
-	Fate
-	slower bool // than the baseline, so that a queue may be growing
-}
-
-func (p *pair) look(length time.Duration) view {
-	before, _ := p.tallies(length/3, length-length/3)
-	now, baseline := p.tallies(length-length/3, length)
-	v := view{Fate: Fate{Outcome: Harmless, Watched: seconds(length)}}
-	var stopped, degraded []part
-	few := ""
-	for _, of := range p.parts {
-		is, was, usual := now.of[of], before.of[of], baseline.of[of]
-		name := nameParts(p.parts, []part{of})[0]
-		switch {
-		case slices.Contains(p.loss.Along, of.load):
-		case usual.yield() < servedLeast && usual.offered() >= failedLeast:
-			v.Why = "the baseline itself stops serving " + name
-		case is.yield() <= stoppedMost*usual.yield() && is.failed >= failedLeast:
-			stopped = append(stopped, of)
-		case is.yield() <= stoppedMost*usual.yield():
-			few = "too few requests of " + name + " were seen"
-		case is.excess(usual) > 0 && (was.excess(is) > strayMost || is.excess(was) > strayMost):
-			v.Why = "the share of " + name + " that fails was still changing"
-		case is.excess(usual) > 0:
-			degraded = append(degraded, of)
-		case is.latency() > 1.5*usual.latency():
-			if v.slower = true; is.latency() > 1.25*was.latency() && is.served >= failedLeast {
-				v.Why = "the latency of " + name + " was still growing"
-			}
-		}
-	}
-	if v.Why = cmp.Or(v.Why, few); stopped != nil {
-		v.Outcome, v.Affected, v.Why = Stops, nameParts(p.parts, stopped), ""
-		v.Failing = share(1-now.of[stopped[0]].yield(), 0)
-		if few != "" && length < min(p.most, 4*p.patience) { // the answer should name all that is stopped
-			v.Why = few
-		}
-	} else if degraded != nil {
-		v.degrade(now, baseline, degraded, length >= p.patience)
-	}
-	return v
-}
-
-// degrade names the loads of which some requests fail, the worst first. In the end a few stray
-// failures do not count.
-func (v *view) degrade(now, baseline tally, parts []part, late bool) {
-	failing := func(load string) float64 { return baseline.sum(load).yield() - now.sum(load).yield() }
-	for _, p := range parts {
-		if !late || now.sum(p.load).excess(baseline.sum(p.load)) > strayMost {
-			v.Outcome, v.Affected = Degrades, words.Once(v.Affected, p.load)
-		}
-	}
-	slices.SortStableFunc(v.Affected, func(a, b string) int { return cmp.Compare(failing(b), failing(a)) })
-	if v.Affected != nil {
-		v.Failing = share(failing(v.Affected[0]), 0)
-	}
 }

@@ -1,159 +1,112 @@
 package spof
 
 import (
-	"math"
-	"slices"
-	"sort"
-	"strings"
 	"sync"
 	"time"
 
 	"nines/experiments"
-	"nines/nodes/ask"
+	"nines/experiments/internal/judge"
 	"nines/sim"
 )
 
-// watch is a world that runs as far as it is asked about. All losses of a replication share
-// the watch of their baseline.
+// watch is a world that runs as far as it is asked about, with the fates of its operations.
 type watch struct {
-	mutex sync.Mutex
-	world *experiments.World
-	lag   time.Duration // until the outcome of a request is known
-	err   error
+	mutex   sync.Mutex
+	world   *experiments.World
+	results [][]judge.Result // by load and entry
+	reached sim.Time
+	defers  bool // work can go on after its answer
+	err     error
+
+	// All losses of a replication share their baseline. What it tells one must not depend on how
+	// far others have run it. So it takes fixed steps, and never revises the end of an operation.
+	shared bool
 }
 
-func (s *Study) newWatch(replication int, faults ...experiments.Fault) *watch {
-	stage := *s.stage
-	stage.Faults = faults
-	world := stage.Build(sim.Options{Seed: s.Seed, Replication: uint64(replication), Interrupted: s.Interrupted})
+func (s *Study) newWatch(stage experiments.Scenario, replication int) *watch {
+	world := stage.Build(sim.Options{Seed: s.Seed, Replication: uint64(replication), Interrupted: s.Interrupted, Limits: sim.Limits{Events: s.ceiling(2 * eventsMax)}})
 	if operator := world.Operator(); operator != nil { // what is lost must stay lost
 		operator.Direct()
 	}
-	return &watch{world: world, lag: s.lag}
+	return &watch{world: world, defers: s.defers, results: make([][]judge.Result, len(world.Groups))}
+}
+
+func (s *Study) addBaseline() {
+	w := s.newWatch(*s.stage, len(s.baselines))
+	w.shared, s.baselines = true, append(s.baselines, w)
 }
 
 func (w *watch) close() { w.world.Engine.Close() }
 
-// part names the requests of a load that ask for the same thing.
-type part struct{ load, asks string }
-
-// count is how some requests went.
-type count struct {
-	served, failed float64
-	seconds        float64 // that the served ones took together
-}
-
-func (c count) offered() float64 { return c.served + c.failed }
-func (c count) yield() float64   { return c.served / max(1, c.offered()) }
-func (c count) latency() float64 { return c.seconds / max(1, c.served) }
-func (c count) plus(o count) count {
-	return count{c.served + o.served, c.failed + o.failed, c.seconds + o.seconds}
-}
-
-// excess returns how many more requests failed than at the rate of other ones. It is 0 if
-// that may be chance.
-func (c count) excess(other count) float64 {
-	expected := float64(other.failed / max(1, other.offered()) * c.offered())
-	if more := c.failed - expected; other.failed == 0 || more > 3*math.Sqrt(c.failed+expected) {
-		return more
-	}
-	return 0
-}
-
-// tally is how the requests went that were sent in a span of time.
-type tally struct {
-	parts    []part // in the order of the loads
-	of       map[part]count
-	failures []sim.Time // when those that failed were sent, in order
-}
-
-// sum adds up the parts of a load; of all if the name is empty.
-func (t tally) sum(load string) (sum count) {
-	for _, p := range t.parts {
-		if load == "" || p.load == load {
-			sum = sum.plus(t.of[p])
+// reach knows the fates up to an instant.
+func (w *watch) reach(end sim.Time) error {
+	for w.reached < end {
+		next := max(end, w.world.Engine.Now())
+		if w.shared {
+			next = w.reached.Add(max(time.Second, time.Duration(w.reached)/16))
 		}
+		if w.err == nil {
+			w.err = w.world.Engine.Run(next)
+		}
+		if w.err != nil {
+			return w.err
+		}
+		w.update()
+		w.reached = next
 	}
-	return sum
+	return nil
 }
 
-// tally counts the requests of all loads but some.
-func (w *watch) tally(from, to time.Duration, but []string) (tally, error) {
-	w.mutex.Lock()
-	defer w.mutex.Unlock()
-	if e, end := w.world.Engine, sim.Time(to+w.lag+time.Millisecond); w.err == nil && e.Now() < end {
-		w.err = e.Run(end)
-	}
-	t := tally{of: make(map[part]count)}
-	if w.err != nil && w.world.Engine.Now() <= sim.Time(to+w.lag) {
-		return t, w.err
-	}
-	for _, g := range w.world.Groups {
-		if slices.Contains(but, g.Name()) {
-			continue
-		}
-		entries := g.Journal().Entries
-		first := func(d time.Duration) int {
-			return sort.Search(len(entries), func(i int) bool { return entries[i].Invoke >= sim.Time(d) })
-		}
-		for _, e := range entries[first(from):first(to)] {
-			t.add(g.Name(), &e)
-		}
-	}
-	slices.Sort(t.failures)
-	return t, nil
-}
-
-func (t *tally) add(load string, e *ask.Entry) {
-	p := part{load, e.Verb.Name}
-	if e.Endpoint != nil {
-		p.asks = e.Endpoint.Name
-	}
-	c, known := t.of[p]
-	if !known {
-		t.parts = append(t.parts, p)
-	}
-	if e.Succeeded() {
-		c.served, c.seconds = c.served+1, c.seconds+e.Return.Sub(e.Invoke).Seconds()
-	} else {
-		c.failed, t.failures = c.failed+1, append(t.failures, e.Invoke)
-	}
-	t.of[p] = c
-}
-
-// nameParts tells some parts in few words: a load if all of its parts are among them.
-func nameParts(known, parts []part) (names []string) {
-	for i, p := range parts {
-		if slices.ContainsFunc(parts[:i], func(o part) bool { return o.load == p.load }) {
-			continue
-		}
-		var asks []string
-		all := true
-		for _, o := range known {
-			if o.load == p.load && slices.Contains(parts, o) {
-				asks = append(asks, o.asks)
-			} else if o.load == p.load {
-				all = false
+func (w *watch) update() {
+	work := judge.WorkOf(w.world)
+	for load, g := range w.world.Groups {
+		results := w.results[load]
+		for n := range g.Journal().Entries {
+			if n == len(results) {
+				results = append(results, judge.Waits())
+			}
+			if !w.shared {
+				results[n] = work.Of(load, n)
+			} else if results[n].At == sim.Never {
+				results[n] = work.Of(load, n)
+				results[n].At = max(results[n].At, w.reached+1)
 			}
 		}
-		if slices.Sort(asks); !all {
-			p.load += " (" + strings.Join(asks, ", ") + ")"
-		}
-		names = append(names, p.load)
+		w.results[load] = results
 	}
-	return names
 }
 
-// recovered returns by when 99% of the failures were sent that the baseline did not have.
-func (t tally) recovered(baseline tally) sim.Time {
-	before, excess := 0, len(t.failures)-len(baseline.failures)
-	for i, at := range t.failures {
-		for before < len(baseline.failures) && baseline.failures[before] <= at {
-			before++
-		}
-		if 100*(i+1-before) >= 99*excess {
-			return at
+// operation is a request as it is known at some instant.
+type operation struct {
+	part
+	judge.Result
+	sent     sim.Time
+	answered bool // in time
+}
+
+// each visits the operations that were sent before an instant, as they were known then.
+func (w *watch) each(known sim.Time, visit func(*operation)) error {
+	w.mutex.Lock()
+	defer w.mutex.Unlock()
+	if err := w.reach(known); err != nil {
+		return err
+	}
+	var o operation
+	for load, g := range w.world.Groups {
+		for n, r := range w.results[load] {
+			e := &g.Journal().Entries[n]
+			if e.Invoke >= known {
+				break
+			}
+			if r.At > known {
+				r.Fate, r.At = judge.Waiting, sim.Never
+			}
+			o = operation{part{g.Name(), e.Verb.Name}, r, e.Invoke, e.Succeeded() && e.Return <= known}
+			if e.Endpoint != nil {
+				o.asks = e.Endpoint.Name
+			}
+			visit(&o)
 		}
 	}
-	return 0
+	return nil
 }
