@@ -110,12 +110,15 @@ func (w *World) outlookOf(system string, changed sim.Time) (o Outlook) {
 
 // Settled returns when some systems, and all that these use, have stopped changing by themselves.
 // A system that reacts to them counts its own timers from then. Systems that cannot tell are left out.
+// So is the expiry of a backlog until it begins: no caller reacts to a retention of a week before then.
 func (w *World) Settled(changed sim.Time, systems ...string) sim.Time {
 	settled := changed
 	systems = slices.Clone(systems)
 	for i := 0; i < len(systems); i++ {
 		if o := w.outlookOf(systems[i], changed); o.Until != sim.Never {
-			settled = max(settled, o.Until, o.ExpiresTo)
+			if settled = max(settled, o.Until); o.Backlog == 0 || o.ExpiresFrom <= w.Engine.Now() {
+				settled = max(settled, o.ExpiresTo)
+			}
 		}
 		for _, used := range w.usedBy(systems[i]) {
 			if !slices.Contains(systems, used) {
