@@ -199,6 +199,9 @@ func outcome(l *spof.Loss) (text string) {
 	if l.LostWrites > 0 {
 		text += "; loses " + words.Count(int(l.LostWrites), "confirmed write")
 	}
+	if l.Equals != nil && l.Outcome == spof.Stops {
+		text += "; the same without " + some(l.Equals, 2)
+	}
 	if l.Along != nil {
 		text += "; takes " + words.Some(l.Along, 2) + " along"
 	}

@@ -20,7 +20,7 @@ func (s *Study) warmUp() (unseen string, err error) {
 		return "", err
 	}
 	wait := judge.Wait{Latest: sim.Time(cmp.Or(s.Watch, 24*time.Hour)), Events: s.ceiling(eventsUsual), For: func(p judge.Prospect) judge.Pending {
-		if s.usuallyWaiting = p.Waiting; e.Now() < sim.Time(30*time.Second) && e.Processed() < eventsUsual/100 {
+		if s.usuallyWaiting = p.Waiting; e.Now() < sim.Time(30*time.Second) && e.Processed() < eventsUsual/300 {
 			return p.Pending(judge.Counting, judge.Reacting, judge.Warming)
 		}
 		return p.Pending(judge.Counting)
@@ -40,7 +40,7 @@ func (s *Study) warmUp() (unseen string, err error) {
 func (s *Study) setTimes(events, requests float64) (unseen string) {
 	s.usual = whole(span(min(eventsUsual/events, requestsMax/10/requests)))
 	s.most = max(12*s.lag, whole(span(min(eventsMax/events, requestsMax/requests))), s.Watch+s.Watch/2)
-	s.horizon = min(s.usual, max(10*time.Second, min(whole(s.usual/50), time.Minute)))
+	s.horizon = min(s.usual, max(10*time.Second, min(whole(s.usual/100), time.Minute)))
 	rarest, turns := s.rarest()
 	// A part that the baseline does not ask for up to the horizon could stop unseen.
 	if enough := whole(span(15 / rarest.perSecond)); enough <= s.most {

@@ -114,6 +114,9 @@ func (p *pair) awaited(prospect judge.Prospect) judge.Pending {
 	if p.err != nil || p.enough(prospect) {
 		return judge.Pending{}
 	}
+	if open.Cause == judge.Settled { // a few requests may be enough now, however long it took to get here
+		requests.Until = p.now().Add(max(3*p.lag, p.now().Sub(p.expired)/2))
+	}
 	return cmp.Or(open, requests)
 }
 
@@ -128,10 +131,13 @@ func (p *pair) enough(prospect judge.Prospect) bool {
 		return p.spent(studyCareful)
 	case v.Outcome == Stops && !p.loss.Single(): // the status does not depend on it
 		return true
+	case v.Outcome == Degrades && v.Behind != "": // work that piles up may come to hold up the rest
+		return p.spent(studyCareful)
 	case v.Outcome != Harmless || v.strained:
 		return p.patient()
 	}
-	return p.patient() || p.spent(studyCheap)
+	// A short view can miss a small share that fails, so the time before it must be quiet too.
+	return p.patient() || p.spent(studyCheap) && p.look(sim.Time(p.at+p.length()/2)).Outcome == Harmless
 }
 
 // pending returns the reaction and the expiry that are still to come, and notes since when none is.
