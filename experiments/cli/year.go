@@ -43,7 +43,8 @@ func (a *app) yearCommand() *cobra.Command {
 a fault with a rate: life and repair, or every and for. Write the real rates and the real load.
 Write a guess as a range, such as repair: 1h..4h, to learn whether it matters.
 
-The exit code is 0 if the goal is met, 1 if it is missed, and 3 if that is undecided.
+The exit code is 0 if the goal and the scenario's rules on losses are met, 1 if one of
+them is missed, and 3 if that is undecided.
 nines explain risks has an example, and tells how to read the answer.`,
 		Example: `  nines year ./mine.yaml --goal 99.95%
   nines year ./mine.yaml --goal 99.99% --budget 5m`,
@@ -56,7 +57,7 @@ nines explain risks has an example, and tells how to read the answer.`,
 	}
 	flags := command.Flags()
 	flags.SortFlags = false
-	flags.Var(goalFlag(&y.options.Goal), "goal", "share of the requests that must succeed (default: what the scenario expects of yield)")
+	flags.Var(goalFlag(&y.options.Goal), "goal", "share of the requests that must be answered in time and fulfilled (default: what the scenario expects)")
 	flags.Var(budgetFlag(&y.budget), "budget", "about how long two cores may work; more gives narrower intervals")
 	flags.Var(nameFlag(&y.variant), "variant", "only this variant")
 	flags.Var(budgetFlag(&y.options.Rescue), "rescue", "how long a collapse that was never seen would last")
@@ -144,10 +145,11 @@ func (y *yearly) estimateAll(variants []*experiments.Scenario) (all []present.On
 	count := int64(len(variants))
 	work := max(1, dist.Saturate(y.budget.Seconds()*year.WorkPerSecond)/count)
 	for i, s := range variants {
-		o := expected(y.options, s)
+		o, skipped := expected(y.options, s)
 		o.Workers, o.Interrupted, o.Memory = int(y.workers), stop.wanted, memory()
 		o.Progress = func(done int64) { p.update((100*int64(i)+min(99, 100*done/work))/count, 100) }
 		one, err := y.estimate(s, o, work, count)
+		one.SkippedRules = skipped
 		if err != nil && count > 1 {
 			err = fmt.Errorf("variant %s: %w", s.Name, err)
 		}
@@ -162,9 +164,10 @@ func (y *yearly) estimateAll(variants []*experiments.Scenario) (all []present.On
 			return all, nil
 		case err != nil:
 			return nil, err
-		case one.Missed:
+		}
+		if missed, undecided := one.Verdict(); missed {
 			y.code = Failed
-		case !one.Met && one.Goal > 0 && y.code != Failed:
+		} else if undecided && y.code != Failed {
 			y.code = Undecided
 		}
 		all = append(all, one)
@@ -172,14 +175,30 @@ func (y *yearly) estimateAll(variants []*experiments.Scenario) (all []present.On
 	return all, nil
 }
 
-// expected takes the goal from the scenario if there is none yet.
-func expected(o year.Options, s *experiments.Scenario) year.Options {
-	for _, x := range s.Expectations {
-		if e := x.Expression; o.Goal == 0 && e.Text == "yield("+e.Args["load"]+")" && strings.HasPrefix(x.Relation, ">") && x.Value < 1 {
-			o.Goal, o.Loads = x.Value, e.Args.Loads()
+// expected takes the rules on losses from the scenario, and the goal if there is none yet. It
+// also returns the expectations that are skipped.
+func expected(o year.Options, s *experiments.Scenario) (_ year.Options, skipped []string) {
+	first := func(measure string, follows bool) int {
+		return slices.IndexFunc(s.Expectations, func(x experiments.Expectation) bool {
+			e := x.Expression
+			plain := e.Text == measure+"("+e.Args["load"]+")" && follows == (e.Measure.Follow != nil)
+			return o.Goal == 0 && plain && strings.HasPrefix(x.Relation, ">") && x.Value > 0 && x.Value < 1
+		})
+	}
+	yield, fulfilled := first("yield", false), first("fulfilled", true)
+	for i, x := range s.Expectations {
+		switch {
+		case i == fulfilled:
+			o.Goal, o.Loads, o.Of = x.Value, x.Expression.Args.Loads(), year.Fulfilled
+		case i == yield && fulfilled < 0:
+			o.Goal, o.Loads, o.Of = x.Value, x.Expression.Args.Loads(), year.Yield
+		case i == yield || x.Expression.Measure.Name == "lost" && x.Value == 0 && x.Relation == "=":
+			o.Rules = append(o.Rules, x)
+		default:
+			skipped = append(skipped, x.Text)
 		}
 	}
-	return o
+	return o, skipped
 }
 
 // estimate works until the answer is clear or the work is done. After an error it returns what it has.
@@ -201,17 +220,21 @@ func (y *yearly) estimate(s *experiments.Scenario, o year.Options, work, parts i
 			err = study.Refine(o.Work / part)
 		}
 		one.Result = study.Result(stats.Confidence)
-		if bad := one.BadMinutes; err != nil || !y.spend && (one.Met || one.Missed) && bad.High-bad.Low <= max(bad.Value/20, one.Budget/500) {
+		_, undecided := one.Verdict()
+		if bad := one.Judged().BadMinutes; err != nil || !y.spend && one.Goal > 0 && !undecided && bad.High-bad.Low <= max(bad.Value/20, one.Budget/500) {
 			break
 		}
 	}
 	one.Years, one.Flips = study.Years(), study.Flips()
+	if one.Fulfilled != nil {
+		one.FulfilledYears = study.FulfilledYears()
+	}
 	if err == nil {
 		one.Ranges, err = study.Ranges(work - study.Work())
 	}
 	if one.Work = study.Work(); one.WorkToDecide > 0 {
 		one.WorkToDecide *= parts
-		one.Advice = year.Advice(one.WorkToDecide, one.Unknown.What)
+		one.Advice = year.Advice(one.WorkToDecide, one.Judged().Unknown.What)
 	}
 	return one, err
 }

@@ -116,6 +116,7 @@ func (w *watch) begin(hour float64) {
 	if own := w.run(w.part(w.step()) + w.step()); own.worse(w.normal) || w.normal.worse(own) {
 		w.usual = own
 	}
+	w.start = w.known()
 	w.bad, w.flawed, w.began = 0, w.fallible || w.usual.bad > 0, w.leaders()
 }
 
@@ -127,12 +128,12 @@ func (w *watch) open() {
 	}
 	w.pace(0)
 	w.advance(1) // the machines start
-	if w.join(w.world.Outlooks(0)).Metered {
+	if w.prospect(0).Metered {
 		w.pace(1) // an autoscaler would shrink a service without a load
 	}
 	w.awaitLeaders(experiments.Endless)
 	// A balancer, for example, judges a machine otherwise before its first check.
-	if until := w.join(w.world.Outlooks(0)).Until; w.idle > 0 {
+	if until := w.prospect(0).Until; w.idle > 0 {
 		w.advance(max(0, min(until.Sub(w.now()), span(float64(w.shallow)/2/w.idle))))
 	}
 }
@@ -238,7 +239,7 @@ func (w *watch) warm() {
 	w.leadIn, w.cold = w.Study.leadIn, w.Study.cold
 	for w.cold > 0 && w.events()-from < min(w.depth, w.most/4) && w.err == nil {
 		w.run(w.now().Sub(began) / 4)
-		w.leadIn, w.cold = w.now().Sub(began), w.join(w.world.Outlooks(began)).Cold
+		w.leadIn, w.cold = w.now().Sub(began), w.prospect(began).Cold
 	}
 	w.warming = w.events() - from
 }

@@ -17,6 +17,11 @@ func (s *Study) stake(r *row) float64 {
 	} else if r.meeting() { // what the earlier faults have left may matter until the last one is over
 		length = r.exposures / r.count
 	}
+	for _, k := range []*risk{r.first, r.second} {
+		if k != nil {
+			length += k.restore
+		}
+	}
 	return s.perYear(r) * (length + min(s.shortest.Seconds(), 60)) / 60
 }
 
@@ -79,7 +84,7 @@ func (s *Study) variety(r *row) float64 {
 			n = max(n, float64(4*len(s.candidates)))
 		}
 	}
-	if s.day > 0 {
+	if s.day > 0 && !(r.calm() && s.lags) {
 		n = max(n, 24)
 	}
 	return n

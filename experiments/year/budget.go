@@ -65,6 +65,9 @@ func (s *Study) setBudget() error {
 		samples := s.workOf(min(s.horizon, 2*cruiseSlices*(s.lag+3*s.shortest)))
 		s.shallow += samples + min(2*samples, dist.Saturate(float64(s.idle*s.horizon.Seconds())))
 	}
+	if s.followed != nil { // a backlog shows its way only after many requests
+		s.shallow = max(s.shallow, s.workOf(span(1000/s.rate)))
+	}
 	s.shallow = max(s.shallow, min(s.Options.Work/256, 400_000))
 	return nil
 }
@@ -85,14 +88,21 @@ func (s *Study) digMax() int64 {
 // deepen simulates some episodes again with more patience, where most is unknown. It begins
 // none after limit, and should be done by end. It returns whether any were worth that.
 func (s *Study) deepen(end, limit int64) (bool, error) {
+	jobs, before := s.neediest().doubtful(end), s.Work()
+	err := s.simulateAll(jobs, limit)
+	s.deepened += s.Work() - before
+	return jobs != nil, err
+}
+
+// doubtful returns those episodes. They are the study's own, also if it is a view that chooses them.
+func (s *Study) doubtful(end int64) (jobs []job) {
 	t := s.totals()
 	gap := math.Abs(s.budget() - t.value)
 	open := s.Goal > 0 && t.value-t.less <= s.budget() && t.value+t.more >= s.budget()-t.unseen
 	small := max(0.01*math.Abs(t.value), 0.3*math.Sqrt(t.variance), min(s.budget()/500, 0.1), 0.01)
-	var jobs []job
 	for _, r := range s.rows {
 		more, less, _ := s.unknown(r)
-		decides := open && more+less > gap/4
+		decides := open && more+less > gap/4 || s.leastForRules(r) > 0 && slices.ContainsFunc(r.episodes, func(e episode) bool { return e.unawaited })
 		if !decides && (more+less <= small || 2*s.deepened > s.Work()) {
 			continue
 		}
@@ -100,16 +110,14 @@ func (s *Study) deepen(end, limit int64) (bool, error) {
 			jobs, small = again, more+less
 		}
 	}
-	before := s.Work()
-	err := s.simulateAll(jobs, limit)
-	s.deepened += s.Work() - before
-	return jobs != nil, err
+	return jobs
 }
 
 // deeper chooses episodes of a row to be simulated again. A few scouts go ever deeper. What they
 // learn about a backlog often settles the doubts of all. If it does not, the others follow them.
 func (s *Study) deeper(r *row, work int64) (jobs []job) {
 	deepest, doubts := r.deepest(), make([]doubt, len(r.episodes))
+	own := s.row(r.sort)
 	var depth int64
 	var doubtful []int
 	for i := range r.episodes {
@@ -129,13 +137,13 @@ func (s *Study) deeper(r *row, work int64) (jobs []job) {
 			depth = min(max(depth, 4*r.episodes[i].depth, s.shallow, r.episodes[i].wants/4*5), s.depthMax())
 		}
 	} else {
-		r.depth = depth
+		own.depth = depth
 	}
 	for _, i := range chosen {
 		if len(jobs) >= scouts && work <= 0 {
 			break
 		}
-		j := job{row: r, place: i, episode: r.episodes[i], again: true}
+		j := job{row: own, place: i, episode: own.episodes[i], again: true}
 		j.depth, work = depth, work-depth
 		jobs = append(jobs, j)
 	}
@@ -230,6 +238,8 @@ func (s *Study) toDecide(t totals, bad Estimate) (work int64, why string) {
 func Advice(work int64, why string) string {
 	const longest = 24 * 3600 * WorkPerSecond
 	switch {
+	case why == declinedWhy:
+		return "Give the ledger enough stock, so that the systems behind it get work."
 	case why == "" && work > longest:
 		return "The year is too close to the goal for any budget to decide it."
 	case work == 0 || work > longest:

@@ -73,6 +73,9 @@ func (s *Study) drawAlone(r *risk, count int64) {
 func (s *Study) band(r *risk, length float64) (band int) {
 	mean, _ := r.Length()
 	hidden := 2 * (s.horizon + s.lag + 10*s.shortest).Seconds()
+	if s.ripens.Seconds() < 100*mean/1e9 {
+		hidden = max(hidden, 2*s.ripens.Seconds())
+	}
 	edge := 1.5 * mean / 1e9
 	if edge > hidden {
 		edge *= 6

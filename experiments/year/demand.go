@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/param"
 	"nines/sim"
 	"nines/sim/dist"
@@ -69,13 +70,33 @@ func (s *Study) setStage() error {
 	if s.rate == 0 {
 		return refuse("a year counts the requests of open loads that last for the whole run, and there is none; write one with open: 50/s")
 	}
+	s.setMeasures()
+	return nil
+}
+
+// setMeasures has the episodes count losses, judge the rules, and follow the work where that matters.
+func (s *Study) setMeasures() {
+	stage := s.stage
+	s.retention, s.ripens, s.routines = experiments.Endless, experiments.Endless, make([]routine, len(s.demands))
 	for _, p := range stage.Systems {
+		s.retention = min(s.retention, retention(&p))
 		if i := slices.IndexFunc(p.Kind.Measures, func(m *experiments.Measure) bool { return m.Name == "lost" }); i >= 0 {
-			stage.Measures = append(stage.Measures, experiments.Expression{Measure: p.Kind.Measures[i], Args: experiments.Arguments{"system": p.Name}})
+			s.losses = append(s.losses, experiments.Expression{Measure: p.Kind.Measures[i], Args: experiments.Arguments{"system": p.Name}})
 			stage.Recorded = append(stage.Recorded, p.Name)
 		}
 	}
-	return nil
+	stage.Measures = slices.Clone(s.losses)
+	for _, x := range s.Rules {
+		if stage.AddMeasure(x.Expression); x.Expression.Measure.Histories && !isLoss(stage, x) {
+			stage.Recorded = nil
+		}
+	}
+	for i, l := range stage.Loads {
+		if s.demands[i].counted && judge.Differs(stage, l.Name) {
+			s.followed, s.ripens = append(s.followed, i), min(s.ripens, s.retention, cmp.Or(l.FulfilWithin, s.ripens))
+			judge.Follow(stage)
+		}
+	}
 }
 
 // takeOver takes the slow changes out of an open load, and returns its mean rate over the year.
@@ -154,8 +175,9 @@ func (w *watch) pace(factor float64) {
 					level *= one.times
 				}
 			}
+			w.rates[i] = float64(level * d.rate)
 			if w.world.Groups[i].Pace(float64(level * factor)); d.counted {
-				w.offering += float64(level * d.rate)
+				w.offering += w.rates[i]
 			}
 		}
 	}

@@ -50,7 +50,7 @@ func (w *watch) moveProcesses() {
 
 // awaitProcesses lets those come back that an earlier incident has hit besides a leader.
 func (w *watch) awaitProcesses() {
-	for began := w.now(); w.err == nil && w.now().Sub(began) < 2*w.reacts && w.join(w.world.Outlooks(0)).Short; {
+	for began := w.now(); w.err == nil && w.now().Sub(began) < 2*w.reacts && w.prospect(0).Short; {
 		w.advance(time.Second)
 	}
 }

@@ -56,9 +56,9 @@ func (s *Study) simulate(e *episode) error {
 	if limit, ok := errors.AsType[*sim.LimitError](err); ok && limit.Limit == "events" {
 		unknown := seconds
 		if n := len(e.incidents); n > 0 {
-			unknown = e.incidents[n-1].to - e.incidents[n-1].from + s.Rescue.Seconds()
+			unknown = e.incidents[n-1].to - e.incidents[n-1].from + s.Rescue.Seconds() + e.incidents[n-1].risk.restore
 		}
-		e.outcome = outcome{work: e.work, doubt: doubt{more: unknown, why: tooLongWhy, wants: 2 * e.work}}
+		e.outcome = outcome{work: e.work, mayLose: true, tally: tally{doubt: doubt{more: unknown, why: tooLongWhy, wants: 2 * e.work}}}
 		return nil
 	}
 	return err
@@ -83,11 +83,13 @@ func (s *Study) strike(e *episode) (err error) {
 		if err == nil && (t.from < t.to || e.flawed) {
 			var o outcome
 			o, err = s.play(e, t.from, t.to, s.episodeMax()-e.work)
-			if t.sign < 0 {
-				o.more, o.less = o.less, o.more
+			e.include(o.tally, t.sign)
+			e.undone.include(o.undone.tally, t.sign)
+			for i, r := range o.rulings {
+				e.rulings[i].include(r.tally, t.sign)
+				e.rulings[i].broken = e.rulings[i].broken || r.broken
 			}
-			e.doubt.add(o.doubt)
-			e.bad, e.lost, e.work = e.bad+float64(t.sign*o.bad), e.lost+float64(t.sign*o.lost), e.work+o.work
+			e.lost, e.work = e.lost+float64(t.sign*o.lost), e.work+o.work
 			e.collapsed = max(e.collapsed, o.collapsed)
 		}
 	}
@@ -110,8 +112,9 @@ func (s *Study) play(e *episode, from, to int, most int64) (outcome, error) {
 		}
 	}
 	strikes := func(c change) bool { return c.incident >= from && c.incident < to }
-	matters := func(c change) bool { return !isRescue(c.Fault) && (strikes(c) && !w.undone(c) || w.flawed) }
+	matters := func(c change) bool { return !isRescue(c.Fault) && (strikes(c) && !w.cutShort(c) || w.flawed) }
 	over := span(slices.MaxFunc(e.incidents, func(a, b incident) int { return cmp.Compare(a.to, b.to) }).to - e.incidents[0].from)
+	w.lasts = over
 	ends := make([]func(), len(changes)/2)
 	for i, c := range changes {
 		w.make(c, strikes(c), &ends[c.number])
@@ -167,8 +170,16 @@ func (w *watch) make(c change, strikes bool, end *func()) {
 			w.inForce, w.rescued = append(w.inForce, c), w.rescued || isRescue(c.Fault)
 		}
 	})
+	w.noteChange()
+}
+
+// noteChange begins the time in which the systems react to something.
+func (w *watch) noteChange() {
 	w.changed = w.now()
 	clear(w.failed)
+	for i := range w.gaps {
+		w.gaps[i].until = min(w.gaps[i].until, w.changed)
+	}
 }
 
 // passHours lets a phase go by that begins at a time of the calendar. Under a curve it has parts,

@@ -104,6 +104,9 @@ func (s *Study) keep(j job) error {
 		if r.episodes[j.place].more > 0 && j.more == 0 && j.backlog.filled == 0 { // further episodes will need that, too
 			r.depth = max(r.depth, j.depth)
 		}
+		if before := &r.episodes[j.place].undone; before.more+before.less > 0 && j.undone.more+j.undone.less == 0 {
+			r.depth = max(r.depth, j.depth)
+		}
 		r.episodes[j.place] = j.episode
 	default:
 		r.episodes = append(r.episodes, j.episode)

@@ -1,11 +1,13 @@
 package year
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/sim"
 	"nines/sim/dist"
 	"nines/sim/words"
@@ -17,6 +19,10 @@ type norm struct {
 	levels    []int64 // a backlog up to this is normal; one for each of World.Outlooks
 	unsettled bool    // the warm-up ended while a limit or an autoscaler could still act
 	fallible  bool    // requests fail, or data is lost
+	lags      bool    // an autoscaler follows a curve
+
+	routines []routine // by load
+	wasted   float64   // the largest share of a load's work that comes to harm
 
 	idle, busy float64       // events a second: at a thin load, and at the peak
 	reacts     time.Duration // the slowest reaction that any fault brings about
@@ -49,6 +55,7 @@ func (s *Study) probe() error {
 		}
 	}
 	w.open()
+	s.lags = s.day > 0 && w.prospect(w.now()).Metered
 	s.findMovers(w.world)
 	w.awaitLeaders(experiments.Endless)
 	rate := func() float64 {
@@ -109,7 +116,7 @@ func (s *Study) warmOnce(ramp time.Duration) (norm, error) {
 	p := &phase{watch: w, left: experiments.Endless, from: w.events()}
 	least := max(time.Duration(s.stage.Window.From), s.lag+2*s.shortest, min(3*w.turn(), span(1000/s.rate)))
 	filling := false
-	if w.join(w.world.Outlooks(w.changed)).Metered {
+	if w.prospect(w.changed).Metered {
 		least = max(least, s.Watch)
 	}
 	for p.look(s.lag); w.err == nil; {
@@ -140,6 +147,7 @@ func (s *Study) warmOnce(ramp time.Duration) (norm, error) {
 		}
 	}
 	n.fallible = n.normal.bad > 0
+	p.learnRoutines(&n)
 	o, err := w.close()
 	s.did(o.work)
 	return n, err
@@ -156,14 +164,37 @@ func (s *Study) watchCalm(e *episode) (err error) {
 	p := &phase{watch: w, left: experiments.Endless, from: w.events()}
 	p.read()
 	seen, unsettled := p.calm()
+	whole, flows := w.worth(span(seconds)), p.calmFlows()
 	length := p.since
+	w.chargeCalm(flows)
+	steady := w.undone.bad
+	if s.day > 0 && slices.ContainsFunc(s.routines, func(r routine) bool { return r.strained }) {
+		flows = w.peakFlows()
+	}
+	w.chargeOverload(flows)
+	work := w.undone
+	if s.lags {
+		w.passDay(e.hour)
+		length = s.day
+	}
 	// What fails now and then may be lost only much later, as a message that no worker can handle.
-	if wait := p.outlook.ExpiresTo.Sub(w.now()); wait > 0 && len(s.stage.Measures) > 0 && p.outlook.Backlog > 0 && float64(s.idle*wait.Seconds()) < float64(s.shallow) {
+	if wait := p.outlook.ExpiresTo.Sub(w.now()); wait > 0 && s.losses != nil && p.outlook.Backlog > 0 && float64(s.idle*wait.Seconds()) < float64(s.shallow) {
+		w.stop = cmp.Or(w.stop, w.known())
 		w.thin(wait)
 	}
 	e.outcome, err = w.close()
-	whole := w.worth(span(seconds))
-	e.bad, e.sampled, e.doubt = float64(seen.share()*whole), seen.offered, doubt{}
+	times := seconds / w.counting().To.Sub(w.start).Seconds()
+	if s.lags {
+		times, whole, work.bad = seconds/s.day.Seconds(), seconds, work.bad-steady
+		work.include(e.undone.times(times), 1)
+		e.tally, e.sampled = e.times(times), w.counted
+	} else {
+		e.tally, e.sampled = tally{bad: float64(seen.share() * whole)}, seen.offered
+	}
+	for i := range e.rulings {
+		e.rulings[i].tally = e.rulings[i].times(times)
+	}
+	e.undone = work
 	e.lost = float64(e.lost*seconds) / length.Seconds()
 	if w.cold > 0 {
 		e.doubt.add(doubt{less: e.bad, why: coldWhy, wants: 4 * w.warming})
@@ -174,7 +205,7 @@ func (s *Study) watchCalm(e *episode) (err error) {
 	if s.unsettled {
 		e.doubt.add(doubt{more: whole - e.bad, less: e.bad, why: unsettledWhy + " (say with --watch how long it needs)", wants: never})
 	}
-	if i := slices.IndexFunc(s.stage.Faults, func(f experiments.Fault) bool { return harmOutlook(&f, 0).Counting }); i >= 0 && s.Watch == 0 {
+	if i := slices.IndexFunc(s.stage.Faults, func(f experiments.Fault) bool { return judge.HarmOutlook(&f, 0).Counting }); i >= 0 && s.Watch == 0 {
 		e.doubt.add(doubt{more: whole - e.bad, why: "the harm that " + s.stage.Faults[i].Name + " builds up over a year", wants: never})
 	}
 	return err

@@ -86,8 +86,8 @@ func (w *watch) assign(c change) {
 	}
 }
 
-// undone tells whether the operator has ended the blow of a change.
-func (w *watch) undone(c change) bool {
+// cutShort tells whether the operator has ended the blow of a change.
+func (w *watch) cutShort(c change) bool {
 	p := w.assigned[c.number]
 	return p != nil && !w.world.InForce(p)
 }
@@ -113,8 +113,8 @@ func (p phase) passActs() (quiet bool) {
 		if quiet = one.pass(); !p.acted() && one.last() == p.last() {
 			return quiet && !p.duty().Mistaken
 		}
-		p.acts, p.changed, p.inForce = p.duty().Acts, p.now(), slices.DeleteFunc(p.inForce, p.undone)
-		clear(p.failed)
+		p.acts, p.inForce = p.duty().Acts, slices.DeleteFunc(p.inForce, p.cutShort)
+		p.noteChange()
 		if !p.last() {
 			if p.left, p.relieved = one.left, !p.pending(); p.left <= 0 || p.relieved {
 				break

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/sim"
 )
 
@@ -28,8 +29,8 @@ type phase struct {
 	wandering      time.Duration // see relaxation
 
 	readings  []reading
-	outlook   experiments.Outlook // of everything together
-	quietFrom sim.Time            // no system has reacted since
+	outlook   judge.Prospect
+	quietFrom sim.Time // no system has reacted since
 	growth
 	dug    bool          // the allowance is used up for letting them grow
 	lows   []int64       // of the backlogs
@@ -116,15 +117,11 @@ func (p *phase) look(length time.Duration) {
 
 // read asks the systems what can still change, and compares their backlogs with those at half the time.
 func (p *phase) read() {
-	now := reading{p.since, p.world.Outlooks(p.changed)}
 	before := p.outlook
-	p.outlook = p.join(now.outlooks)
-	if expired := p.expired(); expired > 0 { // others react to that
-		after := p.join(p.world.Outlooks(expired))
-		p.outlook = p.outlook.Join(experiments.Outlook{Until: after.Until, Counting: after.Counting, Cycle: after.Cycle})
-	}
+	p.outlook = p.prospect(p.changed)
+	now := reading{p.since, p.outlook.Outlooks}
 	// What was awaited at the last reading may have happened only just now.
-	for _, o := range []*experiments.Outlook{&before, &p.outlook} {
+	for _, o := range []*judge.Prospect{&before, &p.outlook} {
 		if p.quietFrom = max(p.quietFrom, min(o.Until, p.now())); o.Counting {
 			p.quietFrom = p.now()
 		}
@@ -143,23 +140,11 @@ func (p *phase) read() {
 	}
 }
 
-// join returns the outlook of some systems together with that of the faults in force.
-func (w *watch) join(outlooks []experiments.Outlook) (all experiments.Outlook) {
-	for _, o := range outlooks {
-		if o.Until == sim.Never { // see blind; the timers of the others still count
-			o.Until = 0
-		}
-		all = all.Join(o)
+// prospect returns what the systems and the faults in force can still do.
+func (w *watch) prospect(changed sim.Time) judge.Prospect {
+	faults := make([]*experiments.Fault, len(w.inForce))
+	for i, c := range w.inForce {
+		faults[i] = c.Fault
 	}
-	for _, c := range w.inForce {
-		all = all.Join(harmOutlook(c.Fault, w.changed))
-	}
-	return all
-}
-
-func harmOutlook(f *experiments.Fault, changed sim.Time) experiments.Outlook {
-	if s, ok := f.Harm.(experiments.Settling); ok {
-		return s.Outlook(changed)
-	}
-	return experiments.Outlook{Counting: f.Kind.Gradual}
+	return judge.Look(w.world, changed, faults...)
 }

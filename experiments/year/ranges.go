@@ -29,8 +29,13 @@ type Trial struct {
 	Met        bool      `json:"met"`
 	Missed     bool      `json:"missed"`
 
+	Unfulfilled *Estimate `json:"unfulfilledMinutes,omitempty"` // nil unless these decide the goal
+
 	place float64
 }
+
+// Judged returns the bad minutes that decide the goal.
+func (t Trial) Judged() *Estimate { return cmp.Or(t.Unfulfilled, t.BadMinutes) }
 
 // Crossing is the value at which the bad minutes equal the budget. Low and High are where the
 // ends of their interval do, within the range. If the search did not get close, they are the
@@ -69,7 +74,11 @@ func (s *Study) Ranges(work int64) ([]Range, error) {
 }
 
 func trialOf(in experiments.Range, place float64, r *Result) Trial {
-	return Trial{Value: in.Value(place), BadMinutes: &r.BadMinutes, Met: r.Met, Missed: r.Missed, place: place}
+	t := Trial{Value: in.Value(place), BadMinutes: &r.BadMinutes, Met: r.Met, Missed: r.Missed, place: place}
+	if work := r.Judged(); work != r {
+		t.Unfulfilled = &work.BadMinutes
+	}
+	return t
 }
 
 func (g *ranging) try(in experiments.Range, place float64) Trial {
@@ -85,7 +94,7 @@ func (g *ranging) try(in experiments.Range, place float64) Trial {
 		return none(wrong.List[0].Message)
 	}
 	o, before := g.study.Options, g.study.Work()+g.done
-	o.Work = min(max(g.each, g.study.needs()), g.limit-g.done)
+	o.Rules, o.Work = nil, min(max(g.each, g.study.needs()), g.limit-g.done)
 	if o.Progress != nil {
 		o.Progress = func(done int64) { g.study.Progress(before + done) }
 	}
@@ -115,12 +124,12 @@ func (g *ranging) cross(in experiments.Range, trials []Trial, budget float64) *C
 	trials = slices.DeleteFunc(trials, func(t Trial) bool { return t.BadMinutes == nil })
 	coarse := slices.Clone(trials)
 	first, next := root(coarse, budget)
-	decided := func(t Trial) bool { return t.BadMinutes.High < budget || t.BadMinutes.Low > budget }
+	decided := func(t Trial) bool { return t.Judged().High < budget || t.Judged().Low > budget }
 	if next == 0 || !slices.ContainsFunc(trials, decided) {
 		return nil
 	}
-	near := func(t Trial) bool { return t.BadMinutes.Low <= 1.01*budget && 0.99*budget <= t.BadMinutes.High }
-	place, rises := first, trials[next].BadMinutes.Value > budget
+	near := func(t Trial) bool { return t.Judged().Low <= 1.01*budget && 0.99*budget <= t.Judged().High }
+	place, rises := first, trials[next].Judged().Value > budget
 	for range triesMax {
 		t := g.try(in, place)
 		if t.BadMinutes == nil {
@@ -136,11 +145,11 @@ func (g *ranging) cross(in experiments.Range, trials []Trial, budget float64) *C
 		// The slope comes from the ends and the middle, because between close trials it is noise.
 		t := slices.MinFunc(trials, func(a, b Trial) int { return cmp.Compare(math.Abs(a.place-place), math.Abs(b.place-place)) })
 		bounds = []float64{place}
-		for _, level := range []float64{t.BadMinutes.Low, t.BadMinutes.High} {
+		for _, level := range []float64{t.Judged().Low, t.Judged().High} {
 			bound := 0.0
-			if at, found := root(coarse, budget*t.BadMinutes.Value/level); found > 0 {
+			if at, found := root(coarse, budget*t.Judged().Value/level); found > 0 {
 				bound = max(0, min(place+at-first, 1))
-			} else if level < t.BadMinutes.Value == rises {
+			} else if level < t.Judged().Value == rises {
 				bound = 1
 			}
 			bounds = append(bounds, bound)
@@ -155,14 +164,14 @@ func (g *ranging) cross(in experiments.Range, trials []Trial, budget float64) *C
 func root(trials []Trial, minutes float64) (place float64, next int) {
 	f := func(e *Estimate) float64 { return e.Value - minutes }
 	for i := 1; i < len(trials); i++ {
-		x0, x1, y0, y1 := trials[i-1].place, trials[i].place, f(trials[i-1].BadMinutes), f(trials[i].BadMinutes)
+		x0, x1, y0, y1 := trials[i-1].place, trials[i].place, f(trials[i-1].Judged()), f(trials[i].Judged())
 		if y0 > 0 == (y1 > 0) {
 			continue
 		}
 		bend := 1.0
 		if others := slices.Concat(trials[:i-1], trials[i+1:]); len(others) > 0 {
 			third := slices.MinFunc(others, func(a, b Trial) int { return cmp.Compare(math.Abs(a.place-x0), math.Abs(b.place-x0)) })
-			x2, y2 := third.place, f(third.BadMinutes)
+			x2, y2 := third.place, f(third.Judged())
 			if b := (y2 - y0) / (x2 - x0) / ((y2 - y1) / (x2 - x1)); b > 0 && b < math.Inf(1) {
 				bend = b
 			}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/sim"
 )
 
@@ -38,11 +39,11 @@ func (p *phase) reason() reason {
 	case p.grows != nil && p.depth > 0 && !p.dug && !p.last() && p.events()-p.from <= min(p.depth/2, p.digMax()):
 		return reason{why: backlogWhy, dig: true}
 	case o.Until > now:
-		r := either("the timers of " + p.slowest(func(o *experiments.Outlook) sim.Time { return o.Until }))
+		r := either(o.Pending(judge.Reacting).String())
 		r.until = o.Until
 		return r
 	case p.expires():
-		return reason{why: "what expires in " + p.slowest(func(o *experiments.Outlook) sim.Time { return o.ExpiresTo }), until: o.ExpiresTo, harms: true}
+		return reason{why: o.Pending(judge.Expiring).String(), until: o.ExpiresTo, harms: true}
 	case now < max(p.quietFrom, p.expired()).Add(p.lag+p.step()): // windows show requests that were sent earlier
 		return reason{why: "the requests after a change", brief: true, harms: true, heals: true}
 	case p.last() && failing && (p.grows != nil || !p.moved()) && p.since-p.shrank < collapseAfter:
@@ -76,20 +77,21 @@ func (p *phase) expired() sim.Time {
 }
 
 // expires tells whether something runs out before the faults of the episode are over. Skipped
-// time would put that off.
+// time would put that off. What a retention takes is computed instead, where work is followed.
 func (p *phase) expires() bool {
-	return !p.last() && p.outlook.ExpiresTo > p.now() && p.outlook.ExpiresFrom < p.now().Add(p.left).Add(p.later)
-}
-
-// slowest names the system with the latest instant of some sort.
-func (p *phase) slowest(instant func(*experiments.Outlook) sim.Time) string {
-	outlooks, name, latest := p.readings[len(p.readings)-1].outlooks, "the systems", p.now()
-	for i, built := range p.world.Systems {
-		if t := instant(&outlooks[i]); t > latest && t >= instant(&outlooks[len(outlooks)-1]) {
-			name, latest = built.Name, t
+	o := p.outlook.Outlook
+	if p.followed != nil && p.retention != experiments.Endless {
+		o = experiments.Outlook{}
+		for i, other := range p.outlook.Outlooks {
+			if i == len(p.stage.Systems) || retention(&p.stage.Systems[i]) == experiments.Endless {
+				o = o.Join(other)
+			}
+		}
+		for _, c := range p.inForce {
+			o = o.Join(judge.HarmOutlook(c.Fault, p.changed))
 		}
 	}
-	return name
+	return !p.last() && o.ExpiresTo > p.now() && o.ExpiresFrom < p.now().Add(p.left).Add(p.later)
 }
 
 // watchedMax is how many requests are watched for the sake of many users, if none of them fails.

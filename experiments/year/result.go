@@ -39,6 +39,14 @@ type Result struct {
 	Met    bool `json:"met"`
 	Missed bool `json:"missed"`
 
+	// Fulfilled has the same numbers for the work that ends well, and its own verdict. It is nil if
+	// that cannot differ from the answers. Met and Missed above follow it, unless the goal is YieldOnly.
+	Fulfilled *Result `json:"fulfilled,omitempty"`
+	YieldOnly bool    `json:"yieldOnly,omitempty"`
+	Rules     []Rule  `json:"rules,omitempty"` // by Options.Rules; Met and Missed do not include them
+
+	LossInterval *Estimate `json:"losses,omitempty"` // of Losses; nil if nothing keeps data
+
 	Losses   float64  `json:"lossesPerYear"` // incidents that lose acknowledged data
 	Episodes int64    `json:"episodes"`
 	Requests int64    `json:"requestsWithoutFault"` // about how many were simulated
@@ -49,6 +57,14 @@ type Result struct {
 	Work         int64   `json:"work,omitempty"`           // that was done
 	WorkToDecide int64   `json:"workToDecide,omitempty"`   // a rough guess; 0 if the goal is decided, or no budget helps
 	Advice       string  `json:"advice,omitempty"`         // what would decide the goal
+}
+
+// Judged returns the result whose numbers decide the goal: r itself, or its Fulfilled.
+func (r *Result) Judged() *Result {
+	if r.Fulfilled == nil || r.YieldOnly {
+		return r
+	}
+	return r.Fulfilled
 }
 
 // UnknownNote begins each UnknownRemark.
@@ -69,6 +85,8 @@ type Risk struct {
 	Share      float64  `json:"share"` // of the budget, or of all bad minutes if there is no goal
 	Losses     float64  `json:"lossesPerYear"`
 	Episodes   int64    `json:"episodes"`
+
+	LossInterval *Estimate `json:"losses,omitempty"` // as in a Result
 }
 
 func (s *Study) budget() float64 {
@@ -80,6 +98,28 @@ func (s *Study) budget() float64 {
 
 // Result returns the estimate so far, with two-sided intervals at a confidence such as 0.95.
 func (s *Study) Result(confidence float64) *Result {
+	r := s.result(confidence)
+	if s.followed != nil {
+		r.Fulfilled, r.YieldOnly = s.fulfilled().result(confidence), s.Of == Yield
+	}
+	if work := r.Judged(); work != r {
+		// The bounds of the yield hold for the work, too, and chance must not let it look better.
+		work.Missed = work.Missed || r.Missed
+		if work.Met = work.Met && r.Met; work.Missed {
+			work.WorkToDecide, work.Advice = 0, ""
+		} else if work.Advice == "" {
+			work.WorkToDecide, work.Advice = r.WorkToDecide, r.Advice
+		}
+		r.Met, r.Missed, r.WorkToDecide, r.Advice = work.Met, work.Missed, work.WorkToDecide, work.Advice
+	}
+	for i := range s.Rules {
+		r.Rules = append(r.Rules, s.verdict(i, confidence))
+	}
+	return r
+}
+
+// result returns the estimate of one view.
+func (s *Study) result(confidence float64) *Result {
 	t := s.totals()
 	bad := t.bounds(confidence).within(0, Minutes)
 	good := func(minutes float64) float64 { return 1 - minutes/Minutes }
@@ -88,7 +128,7 @@ func (s *Study) Result(confidence float64) *Result {
 		Method: "stratified jackknife, t corrected for skewness", Remarks: s.remarks, Work: s.Work(),
 	}
 	result.Omitted.BadMinutes, result.Unknown.BadMinutes = stats.Round(min(t.unseen, Minutes-bad.High)), stats.Round(min(t.more, Minutes-bad.Value))
-	result.OmittedIsCalm = t.calm
+	result.OmittedIsCalm, result.LossInterval = t.calm, s.lossInterval(s.rows, confidence)
 	result.Met, result.Missed = s.Goal > 0 && bad.High+t.unseen <= result.Budget, s.Goal > 0 && bad.Low > result.Budget
 	if t.more+t.less > max(bad.Value/20, result.Budget/20, 0.1) {
 		result.Unknown.What = cmp.Or(t.why, "rare faults and long repairs that got no episode")
@@ -129,7 +169,7 @@ func (s *Study) shown() (all [][]*row) {
 
 func (s *Study) risk(bands []*row, confidence float64) Risk {
 	t := s.totals(bands...)
-	one, negative := Risk{Name: bands[0].String(), Meeting: bands[0].meeting()}, false
+	one, negative := Risk{Name: bands[0].String(), Meeting: bands[0].meeting(), LossInterval: s.lossInterval(bands, confidence)}, false
 	for _, r := range bands {
 		var losses float64
 		for _, e := range r.episodes {
@@ -168,6 +208,7 @@ func (e Estimate) within(low, high float64) Estimate {
 // Difference returns how many more bad minutes a year b has than a. Episodes of the same row and
 // number are paired: with one seed they meet the same weather.
 func Difference(a, b *Study, confidence float64) Estimate {
+	a, b = a.judged(), b.judged()
 	first, second := a.totals(), b.totals()
 	d := second.plus(sum{-first.value, first.variance, -first.third, first.doubt})
 	unpaired := d.variance

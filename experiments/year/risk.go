@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/sim"
 	"nines/sim/dist"
 	"nines/sim/words"
@@ -37,8 +38,9 @@ type risk struct {
 	repairs  float64 // the sum of those that were drawn alone
 	longest  int     // the highest band among these
 
-	memory float64 // how long after its end the system can still differ
-	growth float64 // and how much longer for each second that it lasts
+	restore float64 // how long after its end the data that it destroys can be missing
+	memory  float64 // how long after its end the system can still differ
+	growth  float64 // and how much longer for each second that it lasts
 
 	drawn, due, skipped int64 // incidents drawn alone; due in the calendar; skipped there
 }
@@ -79,7 +81,7 @@ func (s *Study) findRisks() error {
 			return refuse("the fault %s never ends, and its harm comes too late for an episode. Write what it does as a risk, "+
 				"such as {kill: each(web), life: exponential(1d), repair: 5s}", f.Name)
 		case !counts && f.IsAlways(s.scenario.Window):
-			if harmOutlook(f, 0).Counting {
+			if judge.HarmOutlook(f, 0).Counting {
 				s.remark("The fault %s begins anew in each episode, so its harm does not build up over the year. Give it a rate and an end, or say with --watch how long it needs.", f.Name)
 			}
 			s.stage.Faults = append(s.stage.Faults, *f)
@@ -137,6 +139,11 @@ func newRisk(f *experiments.Fault, w *experiments.World) *risk {
 		if g.Random > 0 {
 			all := experiments.Target{Each: true, Components: f.Target.Components, Groups: []experiments.Selector{{Name: g.Name}}}
 			r.variety = 5 * float64(w.Turns(&experiments.Fault{Target: all})) / float64(g.Random)
+		}
+	}
+	for _, p := range w.Scenario.Systems {
+		if o, ok := p.Options.(judge.Recovering); ok && (f.Kind.Instant || f.Kind.Name == "amnesia") {
+			r.restore = max(r.restore, o.RestoreTime().Seconds())
 		}
 	}
 	r.longTail = f.Mend != nil && dist.Deviation(f.Mend) > 10*f.Mend.Mean()

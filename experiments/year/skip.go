@@ -5,6 +5,7 @@ import (
 
 	"nines/sim"
 	"nines/sim/dist"
+	"nines/workloads/measure"
 )
 
 // cruiseSlices is how many samples stand for a wait at a thin load.
@@ -15,7 +16,7 @@ const cruiseSlices = 12
 func (p *phase) cruise(until sim.Time) bool {
 	lead := p.lag + max(p.step(), p.leadIn)
 	length := min(p.left-lead, until.Sub(p.now()), until.Sub(p.changed)/cruiseSlices)
-	if length < 3*(lead+p.step()) || p.now() < p.changed.Add(lead) || p.saturated() {
+	if length < 3*(lead+p.step()) || p.now() < p.changed.Add(lead) || p.saturated() || p.needsFullLoad(until) {
 		return false
 	}
 	// Heartbeats go on, so even a thin load has its cost.
@@ -37,6 +38,7 @@ func (p *phase) slice(length, lead time.Duration) float64 {
 	p.thin(first)
 	p.run(lead)
 	seen := p.run(p.step())
+	p.gaps = append(p.gaps, gap{sample: measure.Window{From: p.known() - sim.Time(p.step()), To: p.known()}, length: thin.Seconds(), thin: true})
 	p.thin(thin - first)
 	p.assume(seen.share(), thin)
 	p.sampled, p.latest = p.sampled+seen.offered, seen
@@ -57,16 +59,19 @@ func (p *phase) finish() (quiet bool) {
 		} else if failing {
 			p.stranded, p.strandedShare = p.leaders(), p.latest.share()
 		}
+		p.awaitWork()
 		return !failing
 	}
 	share := p.sample()
+	g := p.nextGap(p.patience())
 	var skipped time.Duration
 	if p.left > 0 && !p.acted() {
 		p.settled = p.settled || len(p.inForce) > 0 && p.outlook.ExpiresTo <= p.now()
 		skipped = p.skip(share)
+		p.leave(g, skipped)
 	}
 	p.pile(skipped)
-	return !failing && p.catch.peaks == nil
+	return !failing && p.catch.peaks == nil && !g.holds
 }
 
 // sample returns the share of the requests that fail in a steady state.
@@ -74,7 +79,7 @@ func (p *phase) sample() float64 {
 	length, lead := p.whole(max(p.step(), min(p.since/4, span(1000/p.rate)))), p.lag+max(p.step(), p.leadIn)
 	if cycle := p.outlook.Cycle; cycle > 0 {
 		cycle = 2*cycle + p.part(cycle)
-		if cycle/cruiseSlices >= 3*(lead+p.step()) && cycle+lead < p.left && !p.saturated() {
+		if cycle/cruiseSlices >= 3*(lead+p.step()) && cycle+lead < p.left && !p.saturated() && p.followed == nil {
 			var share float64
 			for range cruiseSlices {
 				share += p.slice(cycle/cruiseSlices, lead) / cruiseSlices
@@ -101,6 +106,9 @@ func (p *phase) pile(skipped time.Duration) {
 func (p *phase) giveUp(r reason) {
 	share, unknown := p.latest.share(), p.left
 	d := doubt{why: r.why}
+	if p.unawaited = p.unawaited || p.expires(); p.last() {
+		defer p.awaitWork()
+	}
 	switch {
 	case r.collapse && p.since-p.shrank >= max(time.Minute, p.since/2):
 		p.collapsed = p.since
@@ -128,7 +136,10 @@ func (p *phase) giveUp(r reason) {
 	}
 	counted := unknown
 	if unpaged := p.duty().Waiting > 0; !p.last() {
+		g := p.nextGap(0)
+		g.harms, g.heals = g.harms && !harms, g.heals || r.heals // the doubt about the answers counts, too
 		counted = p.skip(share)
+		p.leave(g, counted)
 		p.pile(counted)
 		if unpaged { // the operator may have come later, or never
 			d.more = float64(share * p.worth(p.left))

@@ -22,7 +22,12 @@ const WorkPerSecond = 2_500_000
 type Options struct {
 	Goal  float64  // share of the requests that must succeed, below 1; 0: there is none
 	Loads []string // whose requests count; nil: all open loads
+	Of    Subject  // what success is for the goal
 	Seed  uint64
+
+	// Rules are judged over the year, too. A share or a percentile is added up like the yield.
+	// Any other rule must hold in each episode.
+	Rules []experiments.Expectation
 
 	// Work is the budget: the most that Refine will be asked for. No episode takes more than a
 	// third of it, or of WorkMin. 0 means 30 seconds, or as much as the scenario needs.
@@ -57,6 +62,11 @@ type Study struct {
 	day     time.Duration       // the longest period of a curve; 0 without one
 	beat    time.Duration       // the same of those that are brief
 
+	followed  []int                    // the counted loads whose work can end otherwise than their answers say
+	retention time.Duration            // the shortest of any system; Endless without one
+	ripens    time.Duration            // the same, or the shortest fulfil-within
+	losses    []experiments.Expression // that count lost data
+
 	led        []int // systems with a leader
 	candidates []nodes.ID
 	movers     []mover
@@ -72,14 +82,14 @@ type Study struct {
 	calendar calendar
 	rows     []*row
 	bySort   map[sort]*row
-	done     atomic.Int64
+	done     *atomic.Int64
 }
 
 // New makes a first, rough estimate. The error is a Refusal if the scenario has no year, and also
 // a *Shortfall if it has none within the budget. After sim.ErrInterrupted there may be a study, too.
 func New(scenario *experiments.Scenario, o Options) (*Study, error) {
 	o.Rescue, o.Workers = cmp.Or(o.Rescue, 30*time.Minute), cmp.Or(o.Workers, runtime.GOMAXPROCS(0))
-	s := &Study{Options: o, scenario: scenario, bySort: make(map[sort]*row)}
+	s := &Study{Options: o, scenario: scenario, bySort: make(map[sort]*row), done: new(atomic.Int64)}
 	for _, step := range []func() error{s.setStage, s.findRisks, s.probe, s.weigh, s.setBudget, s.watchNormal} {
 		if err := step(); err != nil {
 			return nil, err
@@ -108,13 +118,15 @@ func (s *Study) pilot() error {
 	for _, r := range s.risks {
 		s.drawAlone(r, 1000)
 	}
-	if s.places > 1 || s.day > 0 {
+	if s.places > 1 || s.day > 0 && !s.lags {
 		count = 12
 	}
 	if err := s.extend(map[*row]int{calm: count}, s.Work()+s.Options.Work/16); err != nil {
 		return err
 	}
-	s.fallible = s.fallible || slices.ContainsFunc(calm.episodes, func(e episode) bool { return e.bad > 0 || e.lost > 0 })
+	s.fallible = s.fallible || slices.ContainsFunc(calm.episodes, func(e episode) bool {
+		return e.bad > 0 || e.lost > 0 || e.undone.bad > 0 || slices.ContainsFunc(e.rulings, func(r ruling) bool { return r.bad > 0 })
+	})
 	s.shareAt = calm.shares()
 	more := make(map[*row]int)
 	for _, r := range s.risks {
@@ -163,7 +175,7 @@ func (s *Study) firstRound(limit int64) error {
 	s.lengthen(0)
 	more := make(map[*row]int)
 	for _, r := range s.rows {
-		more[r] = s.least(r) - len(r.episodes)
+		more[r] = max(s.least(r), s.leastForRules(r)) - len(r.episodes)
 	}
 	if err := s.extend(more, limit); err != nil {
 		return err
@@ -171,7 +183,7 @@ func (s *Study) firstRound(limit int64) error {
 	if err := s.deepenUntil(limit, limit); err != nil {
 		return err
 	}
-	if t, calm := s.totals(), s.row(sort{}); t.value+t.more < s.budget() {
+	if t, calm := s.judged().totals(), s.row(sort{}); t.value+t.more < s.budget() && !s.lags {
 		// So many that rare failures could take only a quarter of the budget.
 		enough := dist.Saturate(min(4*3*Minutes/s.budget()/(s.rate*s.baseline().Seconds()), 1000))
 		return s.extend(map[*row]int{calm: int(enough) - len(calm.episodes)}, limit)
@@ -187,7 +199,14 @@ func (s *Study) round(work, limit int64) error {
 	if err := s.deepenUntil(end, limit); err != nil {
 		return err
 	}
-	return s.extend(s.allocate(float64(end-s.Work())), limit)
+	more := make(map[*row]int)
+	for r, count := range s.neediest().allocate(float64(end - s.Work())) {
+		more[s.row(r.sort)] = count
+	}
+	for _, r := range s.rows {
+		more[r] = max(more[r], s.leastForRules(r)-len(r.episodes))
+	}
+	return s.extend(more, limit)
 }
 
 func (s *Study) deepenUntil(end, limit int64) (err error) {
@@ -200,7 +219,7 @@ func (s *Study) deepenUntil(end, limit int64) (err error) {
 // lengthen gives the calendar its part of some work.
 func (s *Study) lengthen(work int64) {
 	var all, calendar float64 // variances
-	for _, r := range s.rows {
+	for _, r := range s.judged().rows {
 		t, part := s.estimate(r)
 		all, calendar = all+t.variance, calendar+part
 	}

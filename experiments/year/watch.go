@@ -5,6 +5,7 @@ import (
 
 	"nines/experiments"
 	"nines/sim"
+	"nines/workloads/measure"
 )
 
 // watch follows the requests of one running world.
@@ -33,6 +34,18 @@ type watch struct {
 	next             []int         // for each load, its first request that is not counted yet
 	failed           map[user]bool // since the last change
 	thinFrom, thinTo sim.Time      // requests in between are not counted
+
+	start   sim.Time      // what comes to harm from then on counts
+	stop    sim.Time      // requests from then on count for no rule; 0: all do
+	lasts   time.Duration // from the start until the last fault is over, with skipped time
+	rates   []float64     // requests a second of each load, at the hour
+	counted float64       // requests
+	thinned []measure.Window
+	gaps    []gap
+	rests   []rest // by load
+
+	mayExpire bool     // a job may have outlived a retention in skipped time
+	expiredIn []string // the systems in which some have
 }
 
 type user struct {
@@ -42,13 +55,17 @@ type user struct {
 
 // outcome is what one run showed, or all runs of an episode. Times are bad seconds.
 type outcome struct {
-	bad      float64 // beyond those of a normal day
-	doubt            // what time that was not awaited may add or take away
+	tally            // beyond that of a normal day
 	guess    float64 // the part of bad that is expected of that time
 	backlog  backlog
 	extended float64 // the part of bad that is due to the backlog of skipped time
 	lost     float64 // 1 if data was lost
 	work     int64
+
+	undone    undone
+	rulings   []ruling // by Options.Rules
+	unawaited bool     // something was about to expire when the allowance ended
+	mayLose   bool     // it is unknown whether data was lost
 
 	skipped float64 // seconds that were not simulated at the full load
 	sampled float64 // requests that stand for them
@@ -81,6 +98,7 @@ func (s *Study) newWatch(replication uint64, depth, most int64) *watch {
 	world := s.stage.Start(sim.Options{Seed: s.Seed, Replication: replication, Interrupted: s.Interrupted, Limits: sim.Limits{Events: uint64(max(1, most))}})
 	w := &watch{
 		Study: s, world: world, depth: depth, most: most, usual: s.normal,
+		rates: make([]float64, len(s.demands)), rests: make([]rest, len(s.demands)),
 		next: make([]int, len(s.demands)), failed: make(map[user]bool), draws: world.Engine.Key("year.phase", sim.NoEntity).At(0, 0),
 	}
 	w.beginShift()
@@ -120,6 +138,7 @@ func (w *watch) run(d time.Duration) (seen window) {
 			}
 		}
 	}
+	w.counted += seen.offered
 	w.bad += (seen.bad - float64(w.usual.share()*seen.offered)) / w.rate
 	return seen
 }
@@ -143,6 +162,7 @@ func (w *watch) thin(d time.Duration) {
 	if w.thinTo != w.now() {
 		w.thinFrom = w.now()
 	}
+	w.thinned = append(w.thinned, measure.Window{From: w.now(), To: w.now().Add(d)})
 	w.pace(w.thinness())
 	w.advance(d)
 	w.pace(1)
@@ -178,14 +198,20 @@ func (w *watch) close() (outcome, error) {
 	}
 	w.endCatchUp()
 	w.outcome.extend([]backlog{w.backlog})
+	for _, load := range w.followed {
+		w.chargeRun(load)
+	}
 	o := w.world.Observe()
-	for _, lost := range w.stage.Measures {
-		if q := lost.Evaluate(o); q.Defined() && q.Num > 0 {
-			w.lost = 1
-		}
+	w.lost, w.mayLose = oneIf(w.expiredIn != nil), w.mayExpire || w.unawaited
+	for _, lost := range w.losses {
+		q := lost.Evaluate(o)
+		w.lost, w.mayLose = max(w.lost, oneIf(q.Defined() && q.Num > 0)), w.mayLose || q.Unknown
+	}
+	for _, x := range w.Rules {
+		w.rulings = append(w.rulings, w.rule(x, o))
 	}
 	if o.Ruined() { // lost data counts in events, not in minutes
-		return outcome{lost: 1, work: w.work}, nil
+		return outcome{lost: 1, work: w.work, rulings: w.rulings}, nil
 	}
 	return w.outcome, nil
 }

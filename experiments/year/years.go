@@ -31,6 +31,9 @@ func (s *Study) Years() Years {
 	return Years{float64(within) / float64(len(years)), stats.Round(max(0, years[len(years)/2])), stats.Round(years[len(years)*19/20])}
 }
 
+// FulfilledYears is Years for the work that ends well.
+func (s *Study) FulfilledYears() Years { return s.fulfilled().Years() }
+
 // yearOf returns a function that draws the bad seconds of a row in one year.
 func (s *Study) yearOf(r *row) func(*sim.Stream) float64 {
 	const drawnMax = 60 // of more costly incidents a year, so many are drawn and their deviation is scaled
@@ -91,6 +94,7 @@ type Flip struct {
 // first. A row grows with the rate once for each incident of the risk in it. That is right only
 // while faults rarely meet, so other flips are left out.
 func (s *Study) Flips() (flips []Flip) {
+	s = s.judged()
 	total := s.totals()
 	for _, k := range s.risks {
 		var linear, square, together float64

@@ -13,11 +13,15 @@ import (
 
 // Figure shows each variant against the budget, and the ranges and risks of the best one.
 func (y *AllYears) Figure() figures.Drawn {
-	all, file := y.All(), experiments.File{Name: y.Scenario}
-	best := bestYear(all)
+	all, unit := judgedYears(y.All())
+	best, file := bestYear(all), experiments.File{Name: y.Scenario}
+	meaning := "In a bad minute all requests fail."
+	if unit != badMinutes {
+		meaning = "In an unfulfilled minute all work fails, is lost or comes too late."
+	}
 	f := plots.Budget{
-		Title: yearAnswer(all), Limit: best.Budget, TotalsLabel: "bad minutes a year", PartsLabel: "bad minutes a year, by risk",
-		Caption: "In a bad minute all requests fail. Each panel has its own scale. The dotted bar is an upper bound: it adds what a collapse " +
+		Title: yearAnswer(y.All()), Limit: best.Budget, TotalsLabel: unit + " a year", PartsLabel: unit + " a year, by risk",
+		Caption: meaning + " Each panel has its own scale. The dotted bar is an upper bound: it adds what a collapse " +
 			"could cost that no episode has shown. Faults at once count only what their meeting adds.",
 		Provenance: plots.Provenance{
 			Method: fmt.Sprintf("%s episodes; 95 %% intervals: %s", words.Grouped(best.Episodes), best.Method),
@@ -39,7 +43,7 @@ func (y *AllYears) Figure() figures.Drawn {
 	for _, r := range best.Ranges {
 		for _, end := range []year.Trial{r.Low, r.High} {
 			if end.BadMinutes != nil {
-				f.Totals = append(f.Totals, row(with+rangeName(r)+" "+end.Value, *end.BadMinutes))
+				f.Totals = append(f.Totals, row(with+rangeName(r)+" "+end.Value, *end.Judged()))
 			}
 		}
 	}

@@ -13,7 +13,12 @@ type OneYear struct {
 	Flips  []year.Flip  `json:"flips"`
 	Ranges []year.Range `json:"ranges"`
 
+	FulfilledYears year.Years `json:"fulfilledYears,omitzero"`
+	SkippedRules   []string   `json:"skippedRules,omitempty"` // expectations of the scenario that were not judged
+
 	Interrupted bool `json:"interrupted,omitempty"`
+
+	answers *year.Result // the yield, where judgedYears has put the fulfilled work in its place
 }
 
 // AllYears is what year --json prints: the first variant, and a list of all if there are several.

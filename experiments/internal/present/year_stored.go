@@ -2,6 +2,7 @@ package present
 
 import (
 	"nines/experiments/document"
+	"nines/experiments/year"
 )
 
 // ReadYear reads the folder of a year.
@@ -12,9 +13,9 @@ func ReadYear(folder Folder) (*AllYears, error) {
 	}
 	for _, one := range y.All() {
 		switch {
-		case one.Result == nil || len(one.Risks) == 0:
+		case one.Result == nil || len(one.Risks) == 0 || len(one.Judged().Risks) == 0:
 			return nil, damaged(YearFile, "a year has no risks")
-		case one.Met && (one.Missed || one.BadMinutes.High+one.Omitted.BadMinutes > one.Budget*(1+rounding)):
+		case one.Met && (one.Missed || exceeds(one.Result) || exceeds(one.Judged())):
 			return nil, damaged(YearFile, "it calls a goal met, and its numbers do not")
 		}
 	}
@@ -25,6 +26,10 @@ func ReadYear(folder Folder) (*AllYears, error) {
 		}
 	}
 	return y, nil
+}
+
+func exceeds(r *year.Result) bool {
+	return r.BadMinutes.High+r.Omitted.BadMinutes > r.Budget*(1+rounding)
 }
 
 // rounding bounds the relative error of a few numbers with nine digits.
@@ -44,6 +49,12 @@ func (y *AllYears) Tell(p *Page) { p.years(y.All()) }
 // Interrupt marks a year of a command that was stopped, and withdraws each "met".
 func (y *OneYear) Interrupt() {
 	y.Interrupted, y.Met, y.Flips = true, false, nil
+	if y.Fulfilled != nil {
+		y.Fulfilled.Met = false
+	}
+	for i := range y.Rules {
+		y.Rules[i].Met = false
+	}
 	for i := range y.Ranges {
 		r := &y.Ranges[i]
 		r.Low.Met, r.Middle.Met, r.High.Met = false, false, false

@@ -24,11 +24,15 @@ const (
 
 // years prints the answer, a line for each variant if there are several, and the year of the best.
 func (p *Page) years(all []OneYear) {
-	best := bestYear(all)
 	p.Heading(p.Wrap(yearAnswer(all), p.Style.Width))
+	all, unit := judgedYears(all)
+	best := bestYear(all)
 	p.Line("")
 	if len(all) > 1 {
-		rows := []table.Row{{"", "availability", "bad minutes a year", "goal"}}
+		rows := []table.Row{{"", "availability", unit + " a year", "goal"}}
+		if unit != badMinutes {
+			rows[0][1] = "fulfilled"
+		}
 		for _, one := range all {
 			rows = append(rows, table.Row{one.Variant, availability(one.Availability), minutes(one.BadMinutes), one.verdict(one.BadMinutes, one.Met, one.Missed)})
 		}
@@ -40,9 +44,9 @@ func (p *Page) years(all []OneYear) {
 		}
 		p.Paragraphs(fmt.Sprintf("The risks of %s (--variant shows those of another):", best.Variant))
 	}
-	p.risks(best.Result)
-	p.ranges(best)
-	for _, sentence := range slices.Concat(rangeNotes(best), yearNotes(best), best.Remarks) {
+	p.risks(best, unit)
+	p.ranges(best, unit)
+	for _, sentence := range slices.Concat(rangeNotes(best), yearNotes(best, unit), best.Remarks) {
 		p.Verbatim(p.Wrap(sentence, p.Style.Width))
 	}
 }
@@ -96,7 +100,7 @@ func bestYear(all []OneYear) OneYear {
 		return 0
 	}
 	return slices.MinFunc(all, func(a, b OneYear) int {
-		return cmp.Or(rank(a)-rank(b), cmp.Compare(a.BadMinutes.Value, b.BadMinutes.Value))
+		return cmp.Or(rank(a)-rank(b), cmp.Compare(a.Judged().BadMinutes.Value, b.Judged().BadMinutes.Value))
 	})
 }
 
@@ -122,19 +126,20 @@ func goalWord(goal float64, met, missed bool) string {
 
 func yearAnswer(all []OneYear) string {
 	best := bestYear(all)
-	answer := availability(best.Availability) + " of a year's requests succeed"
-	if best.BadMinutes.High == 0 {
-		answer = fmt.Sprintf("No request failed in %s episodes", words.Grouped(best.Episodes))
-	}
+	answer := best.shares()
 	if len(all) > 1 {
 		answer += " with " + best.Variant
 	}
-	answer += "."
+	answer = ruleVerdicts(all) + answer + "."
 	if best.Interrupted {
 		answer = interruptedNote + " " + answer
 	}
 	if best.Goal > 0 {
-		answer += fmt.Sprintf(" The goal of %.10g%% is %s.", 100*best.Goal, goalVerdicts(all, best.Goal))
+		of := ""
+		if best.YieldOnly && best.differs() {
+			of = " for the answers"
+		}
+		answer += fmt.Sprintf(" The goal of %.10g%%%s is %s.", 100*best.Goal, of, goalVerdicts(all, best.Goal))
 	}
 	var deciding []string
 	for _, r := range best.Ranges {
@@ -145,7 +150,7 @@ func yearAnswer(all []OneYear) string {
 	if deciding != nil {
 		return answer + " That depends on your guess of " + words.List(deciding, "and") + "."
 	}
-	if worst := best.Risks[0]; worst.BadMinutes.Value > 0 && len(all) == 1 {
+	if worst := best.Judged().Risks[0]; worst.BadMinutes.Value > 0 && len(all) == 1 {
 		answer += fmt.Sprintf(" The largest risk is %q.", worst.Name)
 	}
 	return answer
@@ -188,19 +193,23 @@ func shownRisks(r *year.Result) (shown []year.Risk) {
 	return shown
 }
 
-func (p *Page) risks(r *year.Result) {
+func (p *Page) risks(y OneYear, unit string) {
+	r := y.Result
 	whole, of := r.Budget, "of budget"
 	if r.Goal == 0 {
 		whole, of = max(r.BadMinutes.Value, 1e-9), "share"
 	}
 	share := func(bad float64) string { return fmt.Sprintf("%.1f%%", math.Round(1000*bad/whole)/10+0) }
-	rows := []table.Row{{"", "times a year", "bad minutes a year", of}}
+	rows := []table.Row{{"", "times a year", unit + " a year", of}}
 	for _, risk := range append(shownRisks(r), year.Risk{Name: "all", BadMinutes: r.BadMinutes}) {
 		times := ""
 		if risk.PerYear > 0 {
 			times = rough(risk.PerYear)
 		}
 		rows = append(rows, table.Row{risk.Name, times, minutes(risk.BadMinutes), share(risk.BadMinutes.Value)})
+	}
+	if y.answers != nil {
+		rows = append(rows, table.Row{"of it, not answered", "", minutes(y.answers.BadMinutes), share(y.answers.BadMinutes.Value)})
 	}
 	unseen := table.Row{neverSeen, "", "up to " + rough(r.Omitted.BadMinutes), ""}
 	if r.OmittedIsCalm {
@@ -215,13 +224,13 @@ func (p *Page) risks(r *year.Result) {
 func rangeName(r year.Range) string { return strings.TrimPrefix(r.Path, "faults.") }
 
 // ranges prints what the ends of the ranges give.
-func (p *Page) ranges(y OneYear) {
-	rows := []table.Row{{"one guess at a time", "bad minutes a year", "goal"}}
+func (p *Page) ranges(y OneYear, unit string) {
+	rows := []table.Row{{"one guess at a time", unit + " a year", "goal"}}
 	for _, r := range y.Ranges {
 		for _, end := range []year.Trial{r.Low, r.High} {
 			if end.BadMinutes != nil {
 				name := fmt.Sprintf("%s %s instead of %s", rangeName(r), end.Value, r.Middle.Value)
-				rows = append(rows, table.Row{name, minutes(*end.BadMinutes), y.verdict(*end.BadMinutes, end.Met, end.Missed)})
+				rows = append(rows, table.Row{name, minutes(*end.Judged()), y.verdict(*end.Judged(), end.Met, end.Missed)})
 			}
 		}
 	}
@@ -256,18 +265,18 @@ func rangeNotes(y OneYear) (notes []string) {
 	return notes
 }
 
-func yearNotes(y OneYear) (notes []string) {
+func yearNotes(y OneYear, unit string) (notes []string) {
 	note := func(format string, args ...any) { notes = append(notes, fmt.Sprintf(format, args...)) }
 	if y.Unknown.What != "" { // the estimate may be far off, and so may all that follows from it
 		y.Years.Bad, y.Flips = 0, nil
 	}
 	if y.Goal > 0 && y.Unknown.What != "" {
-		note("The budget is %s bad minutes.", rough(y.Budget))
+		note("The budget is %s %s.", rough(y.Budget), unit)
 	} else if y.Goal > 0 {
-		note("The budget is %s bad minutes. %g%% of the years stay within it.", rough(y.Budget), math.Floor(1000*y.Years.Meeting)/10)
+		note("The budget is %s %s. %g%% of the years stay within it.", rough(y.Budget), unit, math.Floor(1000*y.Years.Meeting)/10)
 	}
 	if y.Years.Bad > 0 {
-		note("A typical year has %s bad minutes. One year in 20 has more than %s.", rough(y.Years.Median), rough(y.Years.Bad))
+		note("A typical year has %s %s. One year in 20 has more than %s.", rough(y.Years.Median), unit, rough(y.Years.Bad))
 	}
 	other := "missed"
 	if y.BadMinutes.Value > y.Budget {
@@ -284,9 +293,7 @@ func yearNotes(y OneYear) (notes []string) {
 			note("The goal would be %s if %s came about %s times a year instead of %s.", other, f.Fault, rough(f.At), rough(f.Now))
 		}
 	}
-	if y.Losses > 0 {
-		note("Acknowledged data is lost about %s times a year. The minutes do not count that.", rough(y.Losses))
-	}
+	notes = append(notes, ruleNotes(y)...)
 	if y.Unknown.What != "" {
 		note("%s", y.UnknownRemark())
 	}

@@ -1,0 +1,107 @@
+package present
+
+import (
+	"fmt"
+	"slices"
+
+	"nines/experiments/year"
+	"nines/sim/words"
+)
+
+const badMinutes = "bad minutes"
+
+// differs tells whether the fulfilled work shows other numbers than the answers.
+func (y OneYear) differs() bool {
+	return y.Fulfilled != nil && minutes(y.Fulfilled.BadMinutes) != minutes(y.BadMinutes)
+}
+
+// judgedYears returns the years with the numbers that decide their goals, and the name of those.
+func judgedYears(all []OneYear) ([]OneYear, string) {
+	all, unit := slices.Clone(all), badMinutes
+	for i, y := range all {
+		if y.differs() && !y.YieldOnly {
+			work := *y.Fulfilled
+			work.Met, work.Missed, work.Advice, work.Rules = y.Met, y.Missed, y.Advice, y.Rules
+			all[i].Result, all[i].Years, all[i].answers, unit = &work, y.FulfilledYears, y.Result, "unfulfilled minutes"
+		}
+	}
+	return all, unit
+}
+
+// shares says how many requests succeed, and how many are fulfilled if that differs.
+func (y OneYear) shares() string {
+	switch {
+	case y.differs():
+		return fmt.Sprintf("%s of a year's requests are answered in time, and %s are fulfilled", yearShare(y.Result, "Between"), yearShare(y.Fulfilled, "between"))
+	case y.BadMinutes.High == 0 && (y.Met || y.Goal == 0):
+		return fmt.Sprintf("No request failed in %s episodes", words.Grouped(y.Episodes))
+	}
+	return yearShare(y.Result, "Between") + " of a year's requests succeed"
+}
+
+// yearShare prints an availability. An estimate that rests on next to nothing must not head an
+// open answer, so only its bounds do then, with what was never seen.
+func yearShare(r *year.Result, between string) string {
+	a, bad := r.Availability, r.BadMinutes
+	if r.Met || r.Missed || r.Goal == 0 && r.Unknown.What == "" || 10*bad.Value > bad.High {
+		return availability(a)
+	}
+	low := max(0, a.Low-r.Omitted.BadMinutes/year.Minutes)
+	d := decimals(100 * (1 - low))
+	return fmt.Sprintf("%s %.*f%% and %.*f%%", between, d, 100*low, d, 100*a.High)
+}
+
+// Verdict tells whether the goal or a rule is missed, and whether one of them is undecided.
+func (y OneYear) Verdict() (missed, undecided bool) {
+	missed, undecided = y.Missed, y.Goal > 0 && !y.Met && !y.Missed
+	for _, r := range y.Rules {
+		missed, undecided = missed || r.Missed, undecided || !r.Met && !r.Missed
+	}
+	return missed, undecided
+}
+
+// ruleVerdicts returns a sentence for each rule that is not met, with a space after it.
+func ruleVerdicts(all []OneYear) (text string) {
+	for _, y := range all {
+		with := ""
+		if len(all) > 1 {
+			with = " with " + y.Variant
+		}
+		for _, r := range y.Rules {
+			if r.Missed && r.Share == nil {
+				text += fmt.Sprintf("The rule %s is broken%s, in %s of %s episodes. ", r.Text, with, words.Grouped(r.Broken), words.Grouped(r.Episodes))
+			} else if !r.Met {
+				text += fmt.Sprintf("The rule %s is %s%s. ", r.Text, goalWord(1, r.Met, r.Missed), with)
+			}
+		}
+	}
+	return text
+}
+
+// ruleNotes tells of lost data, of the evidence for the rules, and of those that were skipped.
+func ruleNotes(y OneYear) (notes []string) {
+	if times := rough(y.Losses); y.Losses > 0 {
+		if y.LossInterval != nil {
+			times = minutes(*y.LossInterval)
+		}
+		notes = append(notes, fmt.Sprintf("Acknowledged data is lost about %s times a year. The minutes do not count that.", times))
+	}
+	held := false
+	for _, r := range y.Rules {
+		switch {
+		case r.Why != "":
+			notes = append(notes, r.Text+" is undecided. "+r.Why)
+		case r.Share != nil:
+			notes = append(notes, fmt.Sprintf("%s is %s, with %s.", r.Text, goalWord(1, r.Met, r.Missed), availability(*r.Share)))
+		case r.Met:
+			notes, held = append(notes, fmt.Sprintf("%s held in all %s episodes.", r.Text, words.Grouped(r.Episodes))), true
+		}
+	}
+	if held && y.Losses == 0 && y.LossInterval != nil {
+		notes = append(notes, fmt.Sprintf("Up to %s losses a year could have gone unseen.", rough(y.LossInterval.High)))
+	}
+	if y.SkippedRules != nil {
+		notes = append(notes, "Not judged over the year: "+words.List(y.SkippedRules, "and")+".")
+	}
+	return notes
+}

@@ -1,0 +1,230 @@
+package year
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/stats"
+	"nines/sim"
+	"nines/sim/words"
+	"nines/workloads/measure"
+)
+
+// Rule is the verdict on one of Options.Rules. If it is neither met nor missed, it is undecided.
+type Rule struct {
+	Text   string `json:"text"`
+	Met    bool   `json:"met"`
+	Missed bool   `json:"missed"`
+
+	// Share is that of the year, of a rule on a share. Of a percentile it is the share within the limit.
+	Share *Estimate `json:"share,omitempty"`
+
+	// Other rules are judged in each episode.
+	Episodes int64 `json:"episodes"`
+	Broken   int64 `json:"broken"`
+	Unknown  int64 `json:"unknown"`
+
+	Why string `json:"why,omitempty"` // it is undecided, and what would decide it
+}
+
+// ruling is what a run has shown of a rule.
+type ruling struct {
+	broken, unknown bool
+
+	tally               // of a rule on a share: the cases that count against it
+	cases, rate float64 // of a run without faults: all cases, and how many a second has
+}
+
+func (o *outcome) ruling(i int) ruling {
+	if o.rulings == nil { // the run was cut short
+		return ruling{unknown: true}
+	}
+	return o.rulings[i]
+}
+
+// goalOf returns the share of the cases that a rule wants to be good, if these add up over time.
+// Otherwise it returns 0.
+func goalOf(x experiments.Expectation) (goal float64) {
+	switch e, most := x.Expression, strings.HasPrefix(x.Relation, "<"); {
+	case e.Measure.Whole || e.Args["when"] != "" || x.Relation == "=":
+	case e.Unit() == experiments.Share && most:
+		goal = 1 - x.Value
+	case e.Unit() == experiments.Share:
+		goal = x.Value
+	case e.Unit() == experiments.Span && e.Measure.Values != nil && e.Args["percentile"] != "" && most:
+		goal = e.Quantile()
+	}
+	return oneIf(goal > 0 && goal < 1) * goal
+}
+
+// against counts the cases of a window that are bad for such a rule, and all its cases.
+func against(x experiments.Expectation, o *experiments.Observation, w measure.Window) (bad, all float64) {
+	e, part := x.Expression, o.During(w.From, max(w.From, w.To))
+	if e.Unit() == experiments.Span {
+		for _, v := range e.Measure.Values(part, e.Args) {
+			bad, all = bad+oneIf(float64(v) > x.Value || x.Relation == "<" && float64(v) == x.Value), all+1
+		}
+		return bad, all
+	}
+	q := e.Evaluate(part)
+	if strings.HasPrefix(x.Relation, "<") {
+		return float64(q.Num), float64(q.Den)
+	}
+	return float64(q.Den - q.Num), float64(q.Den)
+}
+
+// counting returns the time of a run whose work has had its usual time to end.
+func (w *watch) counting() measure.Window {
+	to := cmp.Or(w.stop, w.known())
+	for _, load := range w.followed {
+		to = min(to, w.known()-sim.Time(w.routines[load].takes/2))
+	}
+	return measure.Window{From: w.start, To: max(w.start+1, to)}
+}
+
+// addUp counts the cases against a rule on a share, in simulated time and in the gaps.
+func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r ruling) {
+	whole := w.counting()
+	r.bad, r.cases = against(x, o, whole)
+	all, length := r.cases, whole.To.Sub(whole.From).Seconds()
+	for _, thin := range w.thinned {
+		bad, _ := against(x, o, measure.Window{From: max(thin.From, whole.From), To: min(thin.To, whole.To)})
+		r.bad -= bad
+	}
+	for _, g := range w.gaps {
+		// Work that was sent earlier has met its fate before the skip. Waits are cut short by it.
+		var age sim.Time
+		var cut bool
+		for _, f := range g.flows {
+			if f != nil {
+				age = max(age, sim.Time(f.lossAge))
+				cut = cut || f.grows() && (f.lost > 0 || w.lasts > w.ripens || x.Expression.Unit() == experiments.Span && x.Expression.Args["load"] == "")
+			}
+		}
+		bad, cases := against(x, o, measure.Window{From: g.sample.From - age, To: g.sample.To - age})
+		times := g.length / max(1e-9, g.sample.To.Sub(g.sample.From).Seconds())
+		r.bad, all, length = r.bad+float64(bad*times), all+float64(cases*times), length+float64(oneIf(!g.thin)*g.length)
+		if d := (doubt{oneIf(cut || g.harms) * (cases - bad) * times, oneIf(g.heals) * bad * times, waitingWhy, 2 * w.events()}); d.more+d.less > 0 {
+			r.add(d)
+		}
+	}
+	r.rate = all / length
+	return r
+}
+
+// rule judges a run by a rule.
+func (w *watch) rule(x experiments.Expectation, o *experiments.Observation) (r ruling) {
+	if goalOf(x) > 0 {
+		return w.addUp(x, o)
+	}
+	e := x.Expression
+	if whole := w.counting(); !e.Measure.Whole {
+		o = o.During(whole.From, whole.To)
+	}
+	q := e.Evaluate(o)
+	r.broken = !x.MetBy(q)
+	r.unknown = q.Unknown || q.Unit == experiments.Judgement && q.Verdict == experiments.Undecided || w.unawaited
+	if isLoss(w.stage, x) && retention(w.stage.System(e.Args["system"])) != experiments.Endless && (e.Args["how"] == "" || e.Args["how"] == "expired") {
+		r.broken = r.broken || isNever(x) && slices.Contains(w.expiredIn, e.Args["system"])
+		r.unknown = r.unknown || w.mayExpire
+	}
+	for _, g := range w.gaps { // what has begun may have grown in skipped time
+		r.unknown = r.unknown || !isNever(x) && (q.Num > 0 || q.Spells != nil) && (g.fails || g.holds || q.Unit == experiments.Count)
+		r.unknown = r.unknown || !e.Measure.Whole && !x.MetBy(e.Evaluate(o.During(g.sample.From, g.sample.To)))
+	}
+	return r
+}
+
+// ruleView returns the view of a rule on a share; nil for any other.
+func (s *Study) ruleView(i int) *Study {
+	rate := s.row(sort{}).mean(func(e *episode) float64 { return e.ruling(i).rate })
+	if rate == 0 {
+		return nil
+	}
+	return s.view(goalOf(s.Rules[i]), func(e *episode) {
+		r := e.ruling(i)
+		e.bad, e.guess, e.extended, e.less = 0, 0, 0, min(e.less, max(0, r.bad/rate))
+		e.include(r.times(1/rate), 1)
+		if e.incidents == nil {
+			e.sampled = r.cases
+			e.add(e.undone.doubt)
+		}
+	})
+}
+
+// open tells whether there is a goal that is undecided.
+func (s *Study) open() bool {
+	r := s.result(stats.Confidence)
+	return s.Goal > 0 && !r.Met && !r.Missed
+}
+
+func (s *Study) verdict(i int, confidence float64) Rule {
+	x := s.Rules[i]
+	if goalOf(x) == 0 {
+		return s.verdictOfEpisodes(i)
+	}
+	v := s.ruleView(i)
+	if v == nil {
+		return Rule{Text: x.Text, Why: "It has no value without a fault."}
+	}
+	r := v.result(confidence)
+	rule := Rule{Text: x.Text, Met: r.Met, Missed: r.Missed, Share: &r.Availability, Episodes: r.Episodes, Why: r.Advice}
+	if a := r.Availability; x.Expression.Unit() == experiments.Share && strings.HasPrefix(x.Relation, "<") {
+		rule.Share = &Estimate{1 - a.Value, 1 - a.High, 1 - a.Low}
+	}
+	if r.Advice != "" && r.Unknown.What != "" {
+		rule.Why = r.UnknownRemark() + " " + r.Advice
+	}
+	return rule
+}
+
+// verdictOfEpisodes is met only if every row has episodes, and all of them have kept the rule.
+func (s *Study) verdictOfEpisodes(i int) Rule {
+	x := s.Rules[i]
+	rule, untried := Rule{Text: x.Text}, ""
+	for _, r := range s.rows {
+		if len(r.episodes) < s.leastForRules(r) && untried == "" {
+			untried = r.String()
+		}
+		for n := range r.episodes {
+			seen := r.episodes[n].ruling(i)
+			rule.Episodes, rule.Broken, rule.Unknown = rule.Episodes+1, rule.Broken+int64(oneIf(seen.broken)), rule.Unknown+int64(oneIf(seen.unknown && !seen.broken))
+		}
+	}
+	always := s.row(sort{}).mean(func(e *episode) float64 { return oneIf(!e.ruling(i).broken) }) == 0
+	switch {
+	case rule.Broken > 0 && (isNever(x) || isLoss(s.stage, x) || always && x.Expression.Unit() != experiments.Count):
+		rule.Missed = true
+	case rule.Broken > 0:
+		rule.Why = fmt.Sprintf("It fails in %s of the episodes, and such values do not add up over a year. Write it as a share or a percentile.", words.Grouped(rule.Broken))
+	case rule.Unknown > 0:
+		rule.Why = fmt.Sprintf("It is unknown in %s of the episodes. Try a larger --budget, or nines run with the fault at its full length.", words.Grouped(rule.Unknown))
+	case untried != "":
+		rule.Why = fmt.Sprintf("%q has too few episodes. A larger --budget gives it more.", untried)
+	default:
+		rule.Met = true
+	}
+	return rule
+}
+
+// leastForRules returns how many episodes a row needs before a rule can count as kept in it.
+func (s *Study) leastForRules(r *row) int {
+	switch {
+	case !slices.ContainsFunc(s.Rules, func(x experiments.Expectation) bool { return goalOf(x) == 0 }):
+		return 0
+	case r.alone() && r.band == 0 && r.along == nil:
+		return int(min(s.variety(r), r.count))
+	}
+	return 1
+}
+
+func isNever(x experiments.Expectation) bool {
+	return x.Expression.Unit() == experiments.Judgement || x.Value == 0
+}
+
+func isLoss(_ *experiments.Scenario, x experiments.Expectation) bool {
+	return x.Expression.Measure.Name == "lost"
+}
