@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/param"
 	"nines/nodes/ask"
 	"nines/nodes/operations/metrics"
@@ -18,15 +19,16 @@ import (
 
 // alert is a rule as a scenario has it.
 type alert struct {
-	of         string
-	signal     protocol.Signal
-	targets    string
-	slowerThan time.Duration
-	above, slo *float64
-	burnRate   float64
-	window     time.Duration
-	short      *time.Duration
-	pending    time.Duration
+	of          string
+	signal      protocol.Signal
+	targets     string
+	sideEffects bool
+	slowerThan  time.Duration
+	above, slo  *float64
+	burnRate    float64
+	window      time.Duration
+	short       *time.Duration
+	pending     time.Duration
 }
 
 const (
@@ -43,6 +45,8 @@ func (a *alert) Params() []param.Param {
 				"probe: of the monitor's own reads that failed; a dead process counts nothing, so only down and probe notice that all of a system is gone", Default: "errors"},
 		{Name: "targets", Value: param.Word(&a.targets, machines, balancers), Idle: param.Unless(func() bool { return a.signal != protocol.Probe }, "a probe goes the way of any request"),
 			Doc: "whom the monitor scrapes; a balancer also counts the requests that no machine has answered; default: for errors and slow the balancers, if there are any, and otherwise the machines"},
+		{Name: "side-effects", Value: param.Bool(&a.sideEffects), Idle: param.Unless(func() bool { return a.signal == protocol.Probe }, "signal is not probe"),
+			Doc: "true: a probe asks for the first endpoint, even if the calls behind it change data; default: it asks for the first one that changes nothing"},
 		{Name: "slower-than", Value: param.Duration(&a.slowerThan, metrics.Bounds[0], metrics.Bounds[len(metrics.Bounds)-1]), Default: "1s",
 			Idle: param.Unless(func() bool { return a.signal == protocol.Slow }, "signal is not slow"), Doc: "a request is slow beyond this bound of the histogram: " + words.List(bounds(), "or")},
 		{Name: "above", Value: param.Maybe(&a.above, param.Share), Doc: "the alert is active while the share is higher than this; default: 5%"},
@@ -154,4 +158,19 @@ func probeVerb(s *experiments.Scenario, system string) *ask.Verb {
 		}
 	}
 	return nil
+}
+
+// probe returns what the alert's probes ask for. It is false if every request would change data
+// behind the system, and the alert does not allow that.
+func (a *alert) probe(s *experiments.Scenario, system string) (judge.Request, bool) {
+	plain := judge.Request{System: system, Verb: probeVerb(s, system)}
+	if a.sideEffects || !judge.Changes(s, plain) {
+		return plain, true
+	}
+	for _, e := range s.Endpoints(system) {
+		if r := (judge.Request{System: system, Verb: plain.Verb, Endpoint: e}); !judge.Changes(s, r) {
+			return r, true
+		}
+	}
+	return plain, false
 }

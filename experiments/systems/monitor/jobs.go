@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
 	"nines/nodes/ask"
@@ -16,6 +17,7 @@ import (
 type job struct {
 	system  string
 	targets string // machines or balancers; empty: it is a probe
+	probe   judge.Request
 }
 
 // jobs returns the alerts as the protocol wants them.
@@ -23,10 +25,11 @@ func (b *built) jobs() (jobs []protocol.Job, rules []protocol.Rule) {
 	var known []job
 	for i := range b.options.alerts {
 		a := &b.options.alerts[i].Options
-		j := job{a.system(b.options.alerts[i].Name), a.targets}
+		j := job{system: a.system(b.options.alerts[i].Name), targets: a.targets}
 		switch {
 		case a.signal == protocol.Probe:
 			j.targets = ""
+			j.probe, _ = a.probe(b.World.Scenario, j.system)
 		case j.targets == "" && a.signal.Counted() && balanced(b.World.Scenario.System(j.system)):
 			j.targets = balancers
 		case j.targets == "":
@@ -47,7 +50,7 @@ func (b *built) job(j job) protocol.Job {
 	w := b.World
 	switch {
 	case j.targets == "":
-		return protocol.Job{Targets: func() []nodes.ID { return []nodes.ID{0} }, Dial: func(env *nodes.Env) protocol.Reader { return b.prober(env, j.system) }}
+		return protocol.Job{Targets: func() []nodes.ID { return []nodes.ID{0} }, Dial: func(env *nodes.Env) protocol.Reader { return b.prober(env, j.probe) }}
 	case !exports(w.Scenario.System(j.system)):
 		return protocol.Job{Targets: func() []nodes.ID { return w.System(j.system).Members() }, Dial: protocol.Connector}
 	}
@@ -61,12 +64,12 @@ func (b *built) job(j job) protocol.Job {
 }
 
 // prober returns a reader that asks a system as a client does, once and without policies.
-func (b *built) prober(env *nodes.Env, system string) protocol.Reader {
+func (b *built) prober(env *nodes.Env, r judge.Request) protocol.Reader {
 	w := b.World
-	client := w.Port(system).Dial(env, ask.Habits{Site: w.Cluster.Node(env.ID()).Site()})
-	caller, verb := ask.NewCaller(env, ask.Options{Name: system, Client: client}), probeVerb(w.Scenario, system)
+	client := w.Port(r.System).Dial(env, ask.Habits{Site: w.Cluster.Node(env.ID()).Site()})
+	caller := ask.NewCaller(env, ask.Options{Name: r.System, Client: client})
 	return func(_ nodes.ID, timeout time.Duration, done func(metrics.Sample, bool)) {
-		caller.Do(ask.Operation{ID: b.identity(), Verb: verb}, env.Monotonic().Add(timeout), probe(done))
+		caller.Do(ask.Operation{ID: b.identity(), Verb: r.Verb, Endpoint: r.Endpoint}, env.Monotonic().Add(timeout), probe(done))
 	}
 }
 

@@ -34,7 +34,7 @@ func measuresOfMonitors() []*experiments.Measure {
 		{Name: "missed-outages", Args: []experiments.Arg{measures.System, load, {Name: "tau", Type: experiments.ArgSpan, Optional: true, Default: "1m", Doc: "how long an outage must last to count"}},
 			Unit: experiments.Count, Gather: measures.KeepLoads, Evaluate: missedOutages,
 			Clause: "no page of SYSTEM came for VALUE outages of LOAD", Label: "outages of LOAD without a page", Example: "missed-outages(prometheus, users)",
-			Doc: "How many outages ended without a page, during them or just after them. In an outage at least 3 operations are sent, and none succeeds. One that the end of the run cuts short counts only if its page is overdue by then."},
+			Doc: "How many outages ended without a page, during them or just after them. In an outage nine tenths of the requests of a load, of one endpoint or of one operation such as write fail, and at least 3. One that the end of the run cuts short counts only if its page is overdue by then."},
 		{Name: "false-alarms", Args: []experiments.Arg{measures.System, {Name: "k", Type: experiments.ArgCount, Optional: true, Default: "10", Doc: "how many operations must have suffered"}, alert},
 			Unit: experiments.Count, Gather: keepAllLoads, Evaluate: falseAlarms,
 			Clause: "the alert ALERT of SYSTEM gave VALUE false alarms", Label: "false alarms by the alert ALERT of SYSTEM", Example: "false-alarms(prometheus)",
@@ -42,7 +42,7 @@ func measuresOfMonitors() []*experiments.Measure {
 		{Name: "pages-in-time", Args: []experiments.Arg{measures.System, load, {Name: "within", Type: experiments.ArgSpan, Optional: true, Default: "5m", Doc: "how soon the page must come"}},
 			Unit: experiments.Judgement, Gather: measures.KeepLoads, Evaluate: pagesInTime,
 			Label: "every outage of LOAD pages in time", Example: "pages-in-time(prometheus, users, 5m)",
-			Doc: "Whether every outage of a load that lasts longer than some time has paged by then. If not, the command explain tells what the alerts and the operator did."},
+			Doc: "Whether every outage of a load or of one of its endpoints that lasts longer than some time has paged by then. If not, the command explain tells what the alerts and the operator did."},
 	}
 	for _, m := range all {
 		m.Whole, m.Check = true, checkAlert

@@ -32,10 +32,11 @@ func Kind() *experiments.System {
 			{Product: "Prometheus", Text: "It spreads the scrapes of its targets over the interval, and restores pending alerts after a restart. Here all targets are scraped together, and for begins again. The samples survive in both."},
 			{Product: "Alertmanager", Text: "It is a process of its own, and can group, inhibit and silence alerts. Here it lives and dies with the monitor, each alert is a group, and a page arrives even from a site that is cut off."},
 		},
-		Events:   []*nodes.Event{firing, page, fix, mistake},
-		Measures: measuresOfMonitors(),
-		Files:    files,
-		New:      func() experiments.Options { return new(options) },
+		Exceptions: []experiments.Exception{{Law: experiments.Effect, Case: "alerts.helper.side-effects", Reason: "The key side-effects acts only where a read of a service changes data behind it."}},
+		Events:     []*nodes.Event{firing, page, fix, mistake},
+		Measures:   measuresOfMonitors(),
+		Files:      files,
+		New:        func() experiments.Options { return new(options) },
 	}
 }
 

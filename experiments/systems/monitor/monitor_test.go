@@ -62,7 +62,7 @@ func TestMonitors(t *testing.T) {
 		"a reset is no error":       {"count(firing, prom) = 0", []string{one + "{targets: machines}", "faults.out={kill: web.A, for: 20s, every: 1m}"}},
 		"a store is probed":         {"paged(prom, out) = 100%; linearizable(db); linearizable(users)", []string{store, one + "{of: db, signal: probe}"}},
 		"a store is down":           {"paged(prom, out) = 100%", []string{store, one + "{of: db, signal: down}"}},
-		"probes write unique":       {"linearizable(db)", []string{store, "systems.web.calls.db.do=write", one + "{signal: probe}", "load.own={calls: db, open: 1/s}"}},
+		"probes write unique":       {"linearizable(db)", []string{store, "systems.web.calls.db.do=write", one + "{signal: probe, side-effects: true}", "load.own={calls: db, open: 1/s}"}},
 		"the operator ends it":      {"count(fix, prom) = 1; downtime(users) <= 2m; downtime(users) >= 90s; yield(users, after out) = 100%", []string{operator}},
 		"but not without a page":    {"count(fix, prom) = 0; downtime(users) >= 350s", []string{operator, one + "{of: db}"}},
 		"nor what is not theirs":    {"count(fix, prom) = 0", []string{operator, "systems.prom.operator.ends=pause"}},
@@ -141,4 +141,47 @@ func TestWrongSettings(t *testing.T) {
 func TestThePageOfAHungMonitorExpires(t *testing.T) {
 	faults := "faults={out: {for: 2m}, hang: {pause: prom, at: 170s}, later: {kill: db, at: 10m, for: 4m}}"
 	scenariotest.Expect(t, systems.Builtin(), shop, "paged(prom, out) = 100%; paged(prom, later) = 0%; missed-outages(prom, users) = 1", faults, "measure.to=25m")
+}
+
+func TestPartialOutages(t *testing.T) {
+	const (
+		endpoints = "systems.web={calls: ~, endpoints: {page: {}, checkout: {calls: {db: {}}}}}"
+		blind     = "systems.prom.alerts.one.signal=down"
+		missed    = "missed-outages(prom, users) = 1; not pages-in-time(prom, users, 3m)"
+		none      = "missed-outages(prom, users) = 0; pages-in-time(prom, users, 3m)"
+	)
+	for name, c := range map[string]struct {
+		want     string
+		settings []string
+	}{
+		"the main endpoint": {missed, []string{blind, endpoints, "load.users.asks={page: 5%, checkout: 95%}"}},
+		"a rare endpoint":   {missed, []string{blind, endpoints, "load.users.asks={page: 90%, checkout: 10%}"}},
+		"it is paged for":   {none, []string{endpoints, "load.users.asks={page: 50%, checkout: 50%}"}},
+		"most of a load":    {missed, []string{blind, "systems.web.calls.db.chance=96%", "load.users.open=10/s"}},
+		"half of a load":    {none, []string{blind, "systems.web.calls.db.chance=50%"}},
+		"one of two loads":  {"missed-outages(prom, users+others) = 1", []string{blind, "load.others={calls: prom, open: 1/s}"}},
+		"twice":             {"missed-outages(prom, users) = 2", []string{blind, "faults.out.for=200s", "faults.again={kill: db, at: 280s, for: 200s}"}},
+	} {
+		t.Run(name, func(t *testing.T) { scenariotest.Expect(t, systems.Builtin(), shop, c.want, c.settings...) })
+	}
+}
+
+func TestProbesChangeNothing(t *testing.T) {
+	const probed = `
+systems:
+  front: {kind: service, calls: {web: {}}}
+  web: {kind: service, endpoints: {buy: {calls: {items: {do: reserve}}}}}
+  items: {kind: ledger, stock: 20}
+  prom: {kind: monitor, scrape-interval: 1s, alerts: {gone: {of: web, signal: probe}}}
+load: {users: {calls: prom, open: 1/s}}
+measure: {to: 30s}
+`
+	for _, system := range []string{"web", "front"} {
+		of := "systems.prom.alerts.gone.of=" + system
+		if _, err := decode.File("probed.yaml", []byte(probed), []string{of}, systems.Builtin()); !strings.Contains(fmt.Sprint(err), "would change data") {
+			t.Errorf("%s: the error is %v", system, err)
+		}
+		scenariotest.Expect(t, systems.Builtin(), probed, "held(items) = 0; count(firing, prom) = 0", of, "systems.web.endpoints.health={}")
+		scenariotest.Expect(t, systems.Builtin(), probed, "held(items) = 20", of, "systems.prom.alerts.gone.side-effects=true")
+	}
 }

@@ -89,6 +89,11 @@ func (o *options) Weigh(s *experiments.Scenario, _ *experiments.Placed) (string,
 		if window := o.alerts[i].Options.rule().Window; min(window, time.Duration(s.Window.End()))/o.Scrape > samplesMax {
 			return "alerts." + o.alerts[i].Name + ".window", fmt.Errorf("the window holds more than %d samples of each target: shorten it, or scrape less often", samplesMax)
 		}
+		if a, name := &o.alerts[i].Options, o.alerts[i].Name; a.signal == protocol.Probe {
+			if r, ok := a.probe(s, a.system(name)); !ok {
+				return "alerts." + name + ".signal", fmt.Errorf("each probe of %s would change data, by the calls that it makes. Give it an endpoint that only reads, use signal: down, or allow that with side-effects: true", r.System)
+			}
+		}
 	}
 	if o.operator != nil {
 		return "operator.ends", o.operator.check(s)

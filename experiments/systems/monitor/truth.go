@@ -15,31 +15,22 @@ import (
 
 // The measures of this file hold the pages against what users really saw.
 
-// outages returns those of some loads that last at least tau.
-func outages(o *experiments.Observation, args experiments.Arguments, tau time.Duration) []measure.Outage {
-	const least = 3 // operations
-	window := o.Scenario.Window
-	var all []ask.Entry
-	for _, name := range args.Loads() {
-		all = append(all, sent(o.Load(name).Operations, window.From, window.To)...)
-	}
-	slices.SortStableFunc(all, func(a, b ask.Entry) int { return cmp.Compare(a.Invoke, b.Invoke) })
-	return measure.Outages(all, tau, least, window.To)
-}
-
 func sent(all []ask.Entry, from, to sim.Time) []ask.Entry {
 	return measure.Between(all, measure.Window{From: from, To: to}, func(e *ask.Entry) sim.Time { return e.Invoke })
 }
 
 func missedOutages(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	q, alerts := experiments.Quantity{Unit: experiments.Count}, alertsOf(o, args)
-	for _, out := range outages(o, args, args.Span("tau")) {
+	// Taken by their ends, as many count as do not overlap.
+	all, counted := outages(o, args, args.Span("tau")), sim.Start
+	slices.SortStableFunc(all, func(a, b outage) int { return cmp.Compare(a.To, b.To) })
+	for _, out := range all {
 		awaited := !out.Over && slices.ContainsFunc(alerts, func(a seen) bool {
 			r := a.alert.rule()
 			return o.End < out.From.Add(time.Duration(float64(r.Above*float64(r.Window)))+r.For+a.delay)
 		})
-		if !awaited && firstPage(alerts, spell{out.From, out.To}) == sim.Never {
-			q.Num++
+		if out.From >= counted && !awaited && firstPage(alerts, spell{out.From, out.To}) == sim.Never {
+			q.Num, counted = q.Num+1, out.To
 		}
 	}
 	return q
@@ -84,7 +75,7 @@ func pagesInTime(o *experiments.Observation, args experiments.Arguments) experim
 		if at <= out.From.Add(within) {
 			continue
 		}
-		reason := fmt.Sprintf("no request of %s succeeded from %v on, and nobody was paged within %s", args["load"], out.From, sim.FormatDuration(within))
+		reason := fmt.Sprintf("%s from %v on, and nobody was paged within %s", out.symptom, out.From, sim.FormatDuration(within))
 		until := min(max(at, out.To), o.End)
 		return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Violated, Reason: reason, Story: story(o, args, spell{out.From, until})}
 	}
