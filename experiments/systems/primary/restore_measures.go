@@ -18,7 +18,7 @@ func measuresOfRestores() []*experiments.Measure {
 	return []*experiments.Measure{
 		{Name: "restored", Args: []experiments.Arg{measures.System}, Unit: experiments.Judgement, Whole: true, Evaluate: restored,
 			Example: "restored(store)",
-			Doc: "Whether the store got its data back after each deletion, and after each loss of all disks. It is violated if there was no readable copy. " +
+			Doc: "Whether the store got its data back after each deletion, and after each loss of all disks. It is violated if there was no readable copy, or if a fault without an end keeps the copies out of reach. " +
 				"It is undecided if the restore is not over at the end of the run, or if no primary can be elected then. How much the restore left out is told by lost and rpo."},
 		{Name: "restore-time", Args: []experiments.Arg{measures.System, {Name: "fault", Type: experiments.ArgFault}}, Unit: experiments.Recovery, Whole: true,
 			Evaluate: restoreSpells,
@@ -44,6 +44,8 @@ func restored(o *experiments.Observation, args experiments.Arguments) experiment
 	case !left.damaged || last < 0:
 	case left.repairs[last].failed:
 		q.Verdict, q.Reason = experiments.Violated, fmt.Sprintf("%s has lacked data since %s, and no readable copy from before that was left", system, roughly(left.repairs[last].from))
+	case left.stranded:
+		q.Verdict, q.Reason = experiments.Violated, fmt.Sprintf("%s has lacked data since %s, and its copies are down or cut off from it for good", system, roughly(left.repairs[last].from))
 	case !o.Scenario.System(system).Options.(*options).any():
 		q.Verdict, q.Reason = experiments.Violated, uncopied(system, left.repairs[last].from)
 	}

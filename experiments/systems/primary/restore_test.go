@@ -64,10 +64,25 @@ func TestRestores(t *testing.T) {
 		"archive burns too": {[]string{burn, "faults.oops.amnesia=all"}, failed},
 		"one replica left":  {[]string{burn, "faults.oops.amnesia=A", "systems.db.ack=all"}, "count(damage, db) = 0; lost(db) = 0; linearizable(db)"},
 		"archive is down":   {[]string{log, "faults.down={crash: db.archive, at: 22500ms, for: 7500ms}"}, "lost(db) = 0; restore-time(db, oops) > 11s"},
+		"cut off for good":  {[]string{"faults.cut={partition: [A+B, C], at: 19s}"}, "not restored(db); yield(users, after oops) < 1%"},
+		"delayed cut off":   {[]string{"systems.db={archive: ~, delayed: {by: 1m}}", "faults.cut={one-way: [C, A+B], at: 19s}"}, "not restored(db)"},
+		"down for good":     {[]string{"faults.down={crash: db.archive, at: 19s}"}, "not restored(db)"},
+		"cut off at first":  {[]string{"faults.cut={partition: [A+B, C], at: 19s, for: 11s}"}, "restored(db); restore-time(db, oops) = 11s ± 300ms"},
+		"cut in between":    {[]string{"systems.db.archive.size=1GB", "faults.cut={partition: [A+B, C], at: 24s, for: 5s}"}, "restore-time(db, oops) = 17s ± 300ms"},
+		"cut until the end": {[]string{"faults.cut={partition: [A+B, C], at: 22500ms}"}, "not restored(db)"},
+		"the nearer copy":   {[]string{"systems.db={archive: {at: A}, delayed: {by: 1m}}", "faults.cut={partition: [A+B, C], at: 21s}"}, "restore-time(db, oops) = 3s ± 50ms"},
+		"another cut":       {[]string{"faults.cut={partition: [B, C], at: 19s}"}, "restore-time(db, oops) = 3s ± 50ms"},
 		"primary dies":      {[]string{log, "faults.down={crash: db.leader, at: 23s, for: 5s}"}, "restored(db); lost(db) = 0; linearizable(db)"},
 		"behind a balancer": {[]string{log, "systems.db.route={kind: balancer, interval: 1s}"}, "count(damage, db) = 1; lost(db) = 0"},
 	} {
 		t.Run(name, func(t *testing.T) { scenariotest.Expect(t, systems.Builtin(), archived, c.expect, c.settings...) })
+	}
+}
+
+func TestACutThatWillHealLeavesTheRestoreUndecided(t *testing.T) {
+	o := scenariotest.Observe(t, systems.Builtin(), archived, "faults.cut={partition: [A+B, C], at: 19s, for: 1h}", "measure.report=[restored(db)]")
+	if q := o.Scenario.Measures[0].Evaluate(o); q.Verdict != experiments.Undecided {
+		t.Errorf("the verdict is %+v", q)
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/nodes"
 	"nines/nodes/disk"
 	"nines/nodes/operations/backup"
@@ -68,7 +69,7 @@ func (s *store) addCopies() {
 		add(roleDelayed, backup.Delayed(backup.DelayedOptions{Store: members, By: p.delayed.by}))
 	}
 	o := p.operator()
-	o.Sources = s.keepers
+	o.Sources, o.Connected = s.keepers, w.Network.Connected
 	s.operator, s.exposed = backup.NewOperator(o), true
 	id := w.Cluster.Add(nodes.Spec{Name: s.name + ".operator", Site: experiments.Internet, Boot: func() nodes.Protocol { return s.operator }}).ID()
 	s.options.Operator = func() nodes.ID { return id }
@@ -138,6 +139,18 @@ func (s *store) accountForDamage(left *account, best *protocol.Member) {
 	if s.exposed && best != nil {
 		left.parts, left.damaged = best.Holds()
 	}
+	left.stranded = s.damage != nil && s.isStranded()
+}
+
+// isStranded tells whether the restore waits for copies that will never be within reach.
+func (s *store) isStranded() bool {
+	if s.operator == nil || s.operator.Awaited() == nil || !judge.IsForGood(s.World) {
+		return false
+	}
+	return !slices.ContainsFunc(s.operator.Awaited(), func(source nodes.ID) bool {
+		reaches := func(replica nodes.ID) bool { return s.World.Network.Connected(source, replica) }
+		return s.World.Cluster.Node(source).Protocol() != nil && slices.ContainsFunc(s.All, reaches)
+	})
 }
 
 // repaired returns when a restore has got as far as it can, if that is after a change.

@@ -183,10 +183,11 @@ type account struct {
 	known  bool             // which log that is
 	reigns []measure.Window // in which there was a running primary
 
-	parts   map[protocol.Part]bool // in the place of kept, if data was ever damaged
-	damaged bool                   // it still is
-	repairs []repair
-	emptied sim.Time // see restores
+	parts    map[protocol.Part]bool // in the place of kept, if data was ever damaged
+	damaged  bool                   // it still is
+	stranded bool                   // and no copy will ever be within reach
+	repairs  []repair
+	emptied  sim.Time // see restores
 }
 
 // Account returns which writes have survived: those in the log of the latest

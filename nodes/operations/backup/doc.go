@@ -22,7 +22,8 @@
 // # Limits
 //
 // The copies hold the real writes, but their bytes do not pass through the network or a disk. A
-// snapshot and a download take the time that the options say. The primary keeps all of its log, so
+// snapshot and a download take the time that the options say, and a download moves only while its
+// source can reach the primary. The primary keeps all of its log, so
 // an archive that was down can always catch up.
 //
 // # Glossary

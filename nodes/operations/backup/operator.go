@@ -17,8 +17,9 @@ type Operator struct {
 	env     *nodes.Env
 	repairs map[primary.Alarm]*repair
 
-	undetected   int64    // damages whose restore has not begun
-	begins, ends sim.Time // of the latest restore
+	undetected   int64      // damages whose restore has not begun
+	begins, ends sim.Time   // of the latest restore
+	awaited      []nodes.ID // see Awaited
 }
 
 // repair is the work on one damage.
@@ -29,6 +30,10 @@ type repair struct {
 	stalled    bool     // a source is silent; the next alarm is the time to try again
 	unreadable map[sim.Time]bool
 	data       *primary.Copy // that is ready to be loaded
+
+	source, target nodes.ID      // of the copy that is under way, or ready
+	looked         sim.Time      // when the way between them was last looked at; 0: no copy was chosen
+	blocked        time.Duration // for how long of the present step that way was cut
 }
 
 // choice is an offer, and who made it.
@@ -51,6 +56,13 @@ func (o *Operator) Start(env *nodes.Env) { o.env = env }
 // false, a restore only begins at that time.
 func (o *Operator) Due() (at sim.Time, chosen bool) { return max(o.begins, o.ends), o.undetected == 0 }
 
+// Awaited returns the sources that are silent or cut off from the primary, if no other has a copy.
+func (o *Operator) Awaited() []nodes.ID { return o.awaited }
+
+func (o *Operator) connected(source, primary nodes.ID) bool {
+	return o.options.Connected == nil || o.options.Connected(source, primary)
+}
+
 // Receive handles an alarm.
 func (o *Operator) Receive(env *nodes.Env, from nodes.ID, message nodes.Message) {
 	alarm, ok := message.(primary.Alarm)
@@ -63,13 +75,29 @@ func (o *Operator) Receive(env *nodes.Env, from nodes.ID, message nodes.Message)
 		o.repairs[alarm] = r
 		r.detect()
 	}
-	switch r.primary = from; {
+	r.primary = from
+	r.watchTransfer()
+	switch {
 	case r.data != nil:
 		r.load()
 	case r.stalled:
 		r.stalled = false
 		r.inquire()
 	}
+}
+
+// watchTransfer counts the time in which the copy could not move, to the nearest alarm. A transfer
+// follows a fail-over, but does not turn to a primary that it cannot reach, which may be deposed.
+func (r *repair) watchTransfer() {
+	if r.looked == 0 {
+		return
+	}
+	if r.connected(r.source, r.primary) {
+		r.target = r.primary
+	} else if !r.connected(r.source, r.target) {
+		r.blocked += r.env.Now().Sub(r.looked)
+	}
+	r.looked = r.env.Now()
 }
 
 // detection returns how long it takes from the first alarm until the restore begins.
@@ -84,6 +112,7 @@ func (o *Operator) detection() time.Duration {
 func (r *repair) detect() {
 	span := r.detection()
 	r.undetected++
+	r.awaited = nil
 	r.begins = max(r.begins, r.env.Now().Add(span))
 	r.env.After(span, func() {
 		r.undetected--
@@ -92,17 +121,22 @@ func (r *repair) detect() {
 	})
 }
 
-// inquire asks all sources what they have.
+// inquire asks all sources what they have. One that is cut off from the primary counts as silent.
 func (r *repair) inquire() {
 	var choices []choice
-	left, silent := len(r.options.Sources), false
+	var silent []nodes.ID
+	left, asker := len(r.options.Sources), r.primary
 	for _, source := range r.options.Sources {
 		r.env.Call(source, inquiry{}, timeout, func(reply nodes.Message, _ bool) {
 			c, answered := reply.(catalogue)
+			if !answered || !r.connected(source, asker) && !r.connected(source, r.primary) {
+				c.offers, silent = nil, append(silent, source)
+			}
 			for _, o := range c.offers {
 				choices = append(choices, choice{o, source, c.boot})
 			}
-			if left, silent = left-1, silent || !answered; left == 0 {
+			if left--; left == 0 {
+				r.target = asker
 				slices.SortStableFunc(choices, better)
 				r.try(choices, silent)
 			}
@@ -123,18 +157,22 @@ func better(a, b choice) int {
 
 // try gets the first of some choices that can be read. The operator gives up only if every source
 // has said what it has.
-func (r *repair) try(choices []choice, silent bool) {
+func (r *repair) try(choices []choice, silent []nodes.ID) {
 	for len(choices) > 0 && choices[0].isSnapshot && r.unreadable[choices[0].base] {
 		choices = choices[1:]
 	}
 	if len(choices) == 0 {
-		if r.stalled = silent; !silent {
+		if r.stalled, r.awaited = silent != nil, silent; !r.stalled {
 			r.env.Tell(Failed, 0)
 		}
 		return
 	}
 	r.ends = max(r.ends, r.env.Now().Add(r.foresee(choices)))
 	c := choices[0]
+	r.source, r.awaited = c.source, nil
+	if r.connected(r.source, r.primary) {
+		r.target = r.primary
+	}
 	replay := func() { r.work(c, r.replayTime(c), func() { r.data = &c.data; r.load() }) }
 	if !c.isSnapshot {
 		replay()
@@ -169,9 +207,20 @@ func (r *repair) foresee(choices []choice) (span time.Duration) {
 }
 
 // work takes a step for which a source must run. If that has restarted meanwhile, or is
-// silent at the end, the restore begins again.
+// silent or cut off at the end, the restore begins again. The time of a cut in between is made up for.
 func (r *repair) work(c choice, span time.Duration, done func()) {
-	r.env.After(span, func() { r.confirm(c, probesMax, done) })
+	r.looked, r.blocked = r.env.Now(), 0
+	r.env.After(span, func() {
+		r.confirm(c, probesMax, func() {
+			left := min(span, r.blocked)
+			if left == 0 {
+				done()
+				return
+			}
+			r.ends = max(r.ends, r.env.Now()).Add(left)
+			r.work(c, left, done)
+		})
+	})
 }
 
 // probesMax is how often a source is asked, so that one lost message does not undo a download.
@@ -183,8 +232,10 @@ const Patience = (probesMax + 2) * timeout
 func (r *repair) confirm(c choice, tries int64, done func()) {
 	r.env.Call(c.source, probe{}, timeout, func(reply nodes.Message, ok bool) {
 		switch {
-		case reply == boot{c.boot}:
+		case reply == boot{c.boot} && r.connected(r.source, r.target):
 			done()
+		case reply == boot{c.boot} && tries > 1:
+			r.env.After(timeout, func() { r.confirm(c, tries-1, done) })
 		case !ok && tries > 1:
 			r.confirm(c, tries-1, done)
 		default:
@@ -194,5 +245,5 @@ func (r *repair) confirm(c choice, tries int64, done func()) {
 }
 
 func (r *repair) load() {
-	r.env.Send(r.primary, primary.Restore{Alarm: r.alarm, From: *r.data, Scope: r.options.Scope})
+	r.env.Send(r.target, primary.Restore{Alarm: r.alarm, From: *r.data, Scope: r.options.Scope})
 }

@@ -38,6 +38,9 @@ type OperatorOptions struct {
 	Download time.Duration     // of one snapshot
 	Replay   float64           // time to replay the log, as a share of the time in which it was written
 	Scope    primary.Scope
+
+	// Connected tells whether data can travel from a source to a primary now; nil is always.
+	Connected func(source, primary nodes.ID) bool
 }
 
 // timeout is how long the machines of this package wait for an answer.
