@@ -126,12 +126,13 @@ func (s *Suite) fitting() []weather {
 	return s.weathers
 }
 
-// under returns the settings of systems under a weather.
+// under returns the settings of systems under a weather. A fault is tried with the weather's own
+// settings, because the plain scenario is short and refuses a fault that strikes after its end.
 func (s *Suite) under(w weather, systems []string) []string {
 	settings := slices.Concat(systems, w.settings)
 	for i, fault := range w.faults {
 		one := fmt.Sprintf("faults.f%d=%s", i, fault)
-		if s.shared(append(slices.Clip(systems), one)).err == nil {
+		if s.shared(slices.Concat(systems, w.settings, []string{one})).err == nil {
 			settings = append(settings, one)
 		}
 	}

@@ -38,7 +38,7 @@ func (s *Suite) settings(w *witness, more ...string) []string {
 		}
 	}
 	if slices.ContainsFunc(operated, func(o weather) bool { return o.name == w.weather.name }) && w.key.path != "deploy" {
-		systems = append(systems, s.root+".deploy={}", w.weather.settings[0]) // its faults need both
+		systems = append(systems, s.root+".deploy={}") // its faults need that
 	}
 	return slices.Concat(s.under(w.weather, systems), own, more)
 }
