@@ -1,0 +1,121 @@
+package judge
+
+import (
+	"math"
+
+	"nines/experiments"
+	"nines/experiments/stats"
+)
+
+// Status is what the evidence says of an expectation.
+type Status uint8
+
+// An expectation is Met only if it survives the worst case of what was not seen, and Missed only
+// if the best case does not save it.
+const (
+	Undecided Status = iota
+	Met
+	Missed
+)
+
+// Within judges a number that may be anything from low to high. The caller widens that range by
+// all that it has left out.
+func Within(x experiments.Expectation, low, high float64) Status {
+	from, to := x.Range()
+	below, above := x.Relation == "<", x.Relation == ">"
+	switch {
+	case high < from, low > to, below && low == to, above && high == from:
+		return Missed
+	case low >= from && high <= to && !(below && high == to) && !(above && low == from):
+		return Met
+	}
+	return Undecided
+}
+
+// Unseen returns the share of cases that may differ although n of them were alike. At a
+// confidence of 95% that is about 3/n: a thousand requests cannot show five nines.
+func Unseen(n int64, confidence float64) float64 {
+	if n <= 0 {
+		return 1
+	}
+	return stats.AtMost(0, n, confidence)
+}
+
+// IsUnknown tells whether a run has a value of a measure that it could not see. Such a run may be
+// worse than all others, unlike one to which the measure does not apply.
+func IsUnknown(e experiments.Expression, q experiments.Quantity) bool {
+	if q.Defined() {
+		return q.Unit == experiments.Judgement && q.Verdict == experiments.Undecided
+	}
+	return q.Unknown || e.Measure.Complete
+}
+
+// Highest returns what a quantity can still become when the work that waits has ended. A share
+// gains its open cases. Any other number with open cases is only a lower bound.
+func Highest(q experiments.Quantity) experiments.Quantity {
+	switch {
+	case q.Open == 0:
+	case q.Unit == experiments.Share:
+		q.Num += q.Open
+	default:
+		q.Num = math.MaxInt64
+	}
+	q.Open = 0
+	return q
+}
+
+// Evidence counts runs, worlds or episodes by what each has shown of a rule.
+type Evidence struct {
+	Kept, Broken int64
+	Unknown      int64 // it may have been broken
+	Inapplicable int64 // there was nothing to judge
+}
+
+// Examine returns the evidence of one run.
+func Examine(x experiments.Expectation, q experiments.Quantity) Evidence {
+	status := Missed
+	switch {
+	case IsUnknown(x.Expression, q):
+		status = Undecided
+	case !q.Defined():
+		return Evidence{Inapplicable: 1}
+	case q.Open > 0:
+		status = Within(x, valueOf(q), valueOf(Highest(q)))
+	case x.MetBy(q):
+		status = Met
+	}
+	return [...]Evidence{Undecided: {Unknown: 1}, Met: {Kept: 1}, Missed: {Broken: 1}}[status]
+}
+
+func valueOf(q experiments.Quantity) float64 {
+	if q.Unit.Ratio() {
+		return float64(q.Num) / float64(q.Den)
+	}
+	return float64(q.Num)
+}
+
+// Add counts more runs.
+func (e *Evidence) Add(more Evidence) {
+	*e = Evidence{e.Kept + more.Kept, e.Broken + more.Broken, e.Unknown + more.Unknown, e.Inapplicable + more.Inapplicable}
+}
+
+// All returns how many runs were counted.
+func (e Evidence) All() int64 { return e.Kept + e.Broken + e.Unknown + e.Inapplicable }
+
+// Never judges a rule that one run refutes. It is met if some run kept it, and none broke it or
+// left it unknown.
+func (e Evidence) Never() Status { return e.unless(e.Unknown > 0) }
+
+// Searched is Never for a search through random faults, of which some always hide the answer. The
+// rule must have been judged in at least half of the worlds.
+func (e Evidence) Searched() Status { return e.unless(2*e.Kept < e.All()) }
+
+func (e Evidence) unless(doubtful bool) Status {
+	switch {
+	case e.Broken > 0:
+		return Missed
+	case doubtful || e.Kept == 0:
+		return Undecided
+	}
+	return Met
+}
