@@ -75,6 +75,12 @@ var weathers = []weather{
 		size:     "1GiB",
 		faults:   []string{"{fail: each(PART), life: exponential(8s), repair: {delivery: 500ms}}"},
 	},
+	{
+		name:     "stall", // one long pause, and then time for slow timers
+		settings: []string{"measure.to=90s", "load.users={open: 2/s, keys: uniform(5)}"},
+		faults:   []string{"{pause: store.leader, at: 1s, for: 14s}"},
+		allVerbs: true,
+	},
 }
 
 // operated are for a kind that can be deployed. Controllers take minutes, so the loads are thin.
