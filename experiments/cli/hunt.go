@@ -41,8 +41,9 @@ rule is broken. Then find the smallest scenario that still breaks it, and write 
 file. You can run, explain and change that file, and keep it as a test.
 
 Rules are expectations that must hold under all faults, such as linearizable(store) or
-lost(store) = 0. Clients must also be served again after the last fault. The exit code is 1
-if a rule was broken, and 0 if none was. nines explain hunting tells you more.`,
+lost(store) = 0. Without any, each system must keep the promises of its kind. Clients must
+also be served again after the last fault. The exit code is 1 if a rule was broken, 0 if
+none was, and 3 if too little could be judged. nines explain hunting tells you more.`,
 		Example: `  nines hunt ./mine.yaml
   nines hunt ./mine.yaml --budget 10m -o found
   nines run found/found.yaml`,
@@ -116,6 +117,8 @@ func (h *hunting) do() error {
 		}
 		out.Found = new(*witness.Found)
 		out.Found.File = path
+	} else {
+		out.Undecided = result.Undecided()
 	}
 	page := newPage(h.out)
 	switch {
@@ -137,7 +140,7 @@ func (h *hunting) witness(file *experiments.File, result *hunt.Result) (w *prese
 	f := result.Found
 	w = &present.Witness{Stamp: stamp(file), Text: string(f.YAML())}
 	w.Hunted = present.Hunted{Scenario: file.BaseName(), Seed: report.Seed(h.seed), Coverage: result.Coverage, Found: &present.FoundWorld{
-		World: report.Seed(f.World), Variant: f.Variant, Rule: f.Rule, Why: f.Why,
+		World: report.Seed(f.World), Variant: f.Variant, Rule: f.Rule, Why: f.Why, Promised: f.Promised,
 		Faults: f.Faults, Operations: f.Operations, Seed: report.Seed(f.Seed), File: present.FoundFile,
 	}}
 	defer func() {
@@ -207,7 +210,7 @@ func (h *hunting) search(file *experiments.File) (*hunt.Result, error) {
 		}
 	case result.Found != nil:
 		h.code = Failed
-	case !present.Tested(&result.Coverage):
+	case result.Undecided() != "":
 		h.code = Undecided
 	}
 	return result, nil

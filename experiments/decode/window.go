@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/judge"
 	"nines/experiments/param"
 	"nines/sim"
 )
@@ -180,16 +180,7 @@ func usualMeasures(s *experiments.Scenario) []string {
 		if len(texts) >= measuresMax {
 			break
 		}
-		if p.Kind.Judgeable() && !p.Kind.Weak && s.Called(p.Name) && !s.Transacts(p.Name) {
-			texts = append(texts, "linearizable("+p.Name+")")
-		}
-		usual := p.Kind.Usual
-		if r, ok := p.Options.(experiments.Reporting); ok {
-			usual = r.Usual(s, p.Name)
-		}
-		for _, text := range usual {
-			texts = append(texts, strings.ReplaceAll(text, "%s", p.Name))
-		}
+		texts = append(texts, judge.Usual(s, &p)...)
 	}
 	return texts[:min(len(texts), measuresMax)]
 }

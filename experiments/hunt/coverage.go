@@ -1,9 +1,12 @@
 package hunt
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	"nines/sim"
 	"nines/sim/words"
@@ -22,6 +25,8 @@ type Coverage struct {
 	States []string `json:"states"`
 	// LastNew is the last world, from 1, in which a kind of fault met a state for the first time.
 	LastNew int64 `json:"lastNew"`
+	// Skipped are the expectations that were no rules, because they are meant for the scenario's own faults.
+	Skipped []string `json:"skipped,omitempty"`
 }
 
 // Rule says how often a rule was put to the test.
@@ -29,6 +34,29 @@ type Rule struct {
 	Text   string `json:"text"`
 	Worlds int64  `json:"worlds"` // to which it applied
 	Judged int64  `json:"judged"` // of these: had a verdict
+
+	Expected bool `json:"expected,omitempty"` // the scenario has written it
+}
+
+// Tested tells whether the rule was judged in at least half of its worlds.
+func (r Rule) Tested() bool {
+	return judge.Evidence{Kept: r.Judged, Unknown: r.Worlds - r.Judged}.Searched() == judge.Met
+}
+
+// Undecided says why a hunt that found nothing is no evidence; empty if it is.
+func (c *Coverage) Undecided() string {
+	for _, r := range c.Rules {
+		if r.Expected && !r.Tested() {
+			return fmt.Sprintf("%s could be judged in %s of %s, and needs at least half", r.Text, words.Grouped(r.Judged), words.Count(words.Grouped(cmp.Or(r.Worlds, c.Worlds)), "world"))
+		}
+	}
+	switch {
+	case len(c.Struck) == 0:
+		return "no fault struck"
+	case !slices.ContainsFunc(c.Rules, Rule.Tested):
+		return "no rule could be judged in at least half of the worlds"
+	}
+	return ""
 }
 
 // Struck says what a kind of fault has met and done.
@@ -49,17 +77,22 @@ func (c *Coverage) of(kind string) *Struck {
 	return &c.Struck[i]
 }
 
+// rule returns the counts of a rule.
+func (c *Coverage) rule(text string) *Rule {
+	i := slices.IndexFunc(c.Rules, func(r Rule) bool { return r.Text == text })
+	if i < 0 {
+		i, c.Rules = len(c.Rules), append(c.Rules, Rule{Text: text})
+	}
+	return &c.Rules[i]
+}
+
 // add counts one more world.
 func (c *Coverage) add(w *world) {
 	c.Worlds++
 	for i, judged := range w.judged {
-		text := w.rules[i].Text
-		k := slices.IndexFunc(c.Rules, func(r Rule) bool { return r.Text == text })
-		if k < 0 {
-			k, c.Rules = len(c.Rules), append(c.Rules, Rule{Text: text})
-		}
-		if c.Rules[k].Worlds++; judged {
-			c.Rules[k].Judged++
+		r := c.rule(cmp.Or(w.quarry.patient, w.quarry.wild).Expectations[i].Text)
+		if r.Worlds++; judged {
+			r.Judged++
 		}
 	}
 	for i, p := range w.seen.Episodes {

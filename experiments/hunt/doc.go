@@ -12,7 +12,8 @@
 //	}
 //
 // There are two judgements. While there is trouble nothing wrong may happen: every rule that the
-// scenario expects to hold, such as linearizable(store), must hold. After the last fault the
+// scenario expects to hold, such as linearizable(store), must hold; without any, the promises of
+// its kinds must, such as lost(store) = 0. After the last fault the
 // system must make progress: each load must be served again, and each queue must drain. TigerBeetle's
 // simulator (VOPR) calls
 // these the safety and the liveness mode.

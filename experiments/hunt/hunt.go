@@ -11,6 +11,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/judge"
+	"nines/sim/words"
 )
 
 // Options of a hunt. Registry is needed. The functions may be nil, and may be called from
@@ -44,6 +46,8 @@ type Found struct {
 	Seed    uint64         // with which that fails; it says so itself
 
 	Faults, Operations int // of the smallest scenario
+
+	Promised bool // the rule was chosen because the scenario has no "never" rule of its own
 }
 
 // YAML returns the smallest scenario as a file.
@@ -60,6 +64,9 @@ func Hunt(file *experiments.File, o Options) (*Result, error) {
 		q, err := prepare(file, s, o.Registry)
 		if err != nil {
 			return nil, err
+		}
+		for _, text := range judge.Skipped(s, expected(s)...) {
+			result.Skipped = words.Once(result.Skipped, text)
 		}
 		if len(q.wild.Expectations) > 0 {
 			h.variants = append(h.variants, q)
@@ -78,6 +85,11 @@ func Hunt(file *experiments.File, o Options) (*Result, error) {
 		}
 		return w.broken()
 	})
+	for _, q := range h.variants { // also those whose turn never came
+		for _, text := range q.expected {
+			result.rule(text).Expected = true
+		}
+	}
 	if h.first != nil {
 		if o.Shrinking != nil {
 			o.Shrinking(h.first.seed)
@@ -122,12 +134,12 @@ func (h *hunter) world(number int64) (w *world) {
 	if q.tame != nil && (seed-1)/variants%rarely == rarely-1 {
 		s = q.tame
 	}
-	w = run(s, seed, h.over)
+	w = run(s, seed, h.over, q.promised...)
 	final := func(x experiments.Expectation) bool { return x.Text == w.rule.Text } // the scenario's own limit
 	if s == q.wild && q.patient != nil && (w.tooShort() || w.stuck() && !slices.ContainsFunc(q.patient.Expectations, final)) {
-		w = run(q.patient, seed, h.over)
+		w = run(q.patient, seed, h.over, q.promised...)
 	}
-	w.rules = cmp.Or(q.patient, q.wild).Expectations
+	w.quarry = q
 	if h.Probe && !w.broken() && (number < probedFirst || seed%rarely == 1) {
 		w.probe(h.over)
 	}
@@ -184,7 +196,7 @@ func (h *hunter) smallest() *Found {
 
 // another returns a world that breaks the same rule as the first; nil if the work is used up.
 func (h *hunter) another(s *experiments.Scenario, seed uint64, work *int64) (found *world) {
-	again := hunter{Options: Options{Seed: seed, Workers: h.Workers, Interrupted: h.Interrupted}, variants: []quarry{{wild: s}}}
+	again := hunter{Options: Options{Seed: seed, Workers: h.Workers, Interrupted: h.Interrupted}, variants: []quarry{{wild: s, promised: h.first.quarry.promised}}}
 	err := again.search(func(w *world) bool {
 		if *work -= w.work() / 2; *work > 0 && w.breaksAs(h.first) {
 			found = w

@@ -231,11 +231,11 @@ func TestCoverage(t *testing.T) {
 
 // A scenario that mentions progress is still judged for both safety and progress.
 func TestBothJudgementsStay(t *testing.T) {
-	for _, settings := range [][]string{
-		{"expect=['recovers(users,2s)']"},
-		{"expect=[linearizable(store)]", "measure.report=['recovers(users, 2s)']"},
+	for rules, settings := range map[int][]string{
+		3: {"expect=['recovers(users,2s)']"}, // and two promises
+		2: {"expect=[linearizable(store)]", "measure.report=['recovers(users, 2s)']"},
 	} {
-		if r := hunted(t, store, hunt.Options{Worlds: 1}, settings...); len(r.Rules) != 2 {
+		if r := hunted(t, store, hunt.Options{Worlds: 1}, settings...); len(r.Rules) != rules {
 			t.Errorf("%s: the rules are %v", settings, r.Rules)
 		}
 	}

@@ -1,7 +1,6 @@
 package hunt
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/judge"
 	"nines/sim"
 	"nines/sim/words"
 )
@@ -27,6 +27,9 @@ type quarry struct {
 	// patient is wild with much more time to recover. It is run only if wild is not seen to
 	// recover, to tell a slow system from one that is stuck. nil: wild decides.
 	patient *experiments.Scenario
+
+	expected []string // the rules that the scenario has written
+	promised []string // those that stand in for them
 }
 
 // prepare makes the scenarios that are run for a variant.
@@ -39,18 +42,22 @@ func prepare(file *experiments.File, s *experiments.Scenario, registry *experime
 		}
 		return prepared, err
 	}
-	rules := withOwnProgress(s, rulesOf(s))
+	for _, x := range expected(s) {
+		q.expected = words.Once(q.expected, x.Text)
+	}
+	q.promised = applicable(promised(s, registry), tree, registry)
+	rules := withOwnProgress(s, slices.Concat(q.expected, q.promised))
 	if len(s.Faults) > 0 && !slices.ContainsFunc(s.Faults, isMonkey) {
 		if q.tame, err = named(tree, rules); err != nil {
 			return q, err
 		}
 	}
 	length := s.Window.To.Sub(sim.Start)
-	if q.wild, err = named(with(tree, "faults", monkeys(s)), slices.Concat(rules, progress(s, max(1, length/10)))); err != nil {
+	if q.wild, err = named(with(tree, "faults", monkeys(s)), slices.Concat(rules, progress(s, rules, max(1, length/10)))); err != nil {
 		return q, err
 	}
 	grace := max(length, graceLeast)
-	slow := progress(s, grace)
+	slow := progress(s, rules, grace)
 	if i := slices.IndexFunc(q.wild.Expectations, isLiveness); slow == nil && i >= 0 {
 		grace = q.wild.Expectations[i].Expression.Args.Span("grace")
 	}
@@ -79,58 +86,63 @@ func withOwnProgress(s *experiments.Scenario, rules []string) []string {
 	return rules
 }
 
-// rulesOf returns what must hold in each world. That is what the scenario expects whatever goes
-// wrong; if that is nothing, or only progress, all that it judges. A number such as a yield is a rule
-// only if the scenario has a monkey, because otherwise it was meant for other faults.
-func rulesOf(s *experiments.Scenario) (rules []string) {
+// expected returns the expectations of a scenario that must hold in each world. A number such as a
+// yield is one only if the scenario has a monkey, because otherwise it was meant for other faults.
+func expected(s *experiments.Scenario) (rules []experiments.Expectation) {
 	wild := slices.ContainsFunc(s.Faults, isMonkey)
 	for _, x := range s.Expectations {
-		if invariant(x) || wild && !x.Not && x.Tolerance == 0 && x.Expression.Unit().Repeats() {
-			rules = append(rules, x.Text)
-		}
-	}
-	if slices.ContainsFunc(s.Expectations, func(x experiments.Expectation) bool { return invariant(x) && !isProgress(x) }) {
-		return rules
-	}
-	for _, m := range s.Measures {
-		expected := slices.ContainsFunc(s.Expectations, func(x experiments.Expectation) bool { return invariant(x) && x.Expression.Text == m.Text })
-		if invariant(experiments.Expectation{Expression: m}) && !expected && !isDone(s, m) {
-			rules = words.Once(rules, m.Text)
+		if judge.IsNever(x) || wild && !x.Not && x.Tolerance == 0 && x.Expression.Unit().Repeats() {
+			rules = append(rules, x)
 		}
 	}
 	return rules
 }
 
-// isDone tells whether a measure says that a system has done its work. Any fault that outlasts a
-// deadline prevents that, so it is a rule only for those who expect it.
-func isDone(s *experiments.Scenario, m experiments.Expression) bool {
-	p := s.System(m.Args["system"])
-	if p == nil {
-		return false
+// promised returns the rules of a scenario that has no "never" rule besides progress: the promises
+// of its kinds, and any further judgement that it measures. Its own limit on a measure wins.
+func promised(s *experiments.Scenario, registry *experiments.Registry) (rules []string) {
+	own := expected(s)
+	if slices.ContainsFunc(own, func(x experiments.Expectation) bool { return judge.IsNever(x) && !isProgress(x) }) {
+		return nil
 	}
-	a, ok := p.Options.(experiments.Autonomous)
-	return ok && a.Autonomous() == m.Measure.Name
+	for _, m := range s.Measures {
+		if judge.IsNever(experiments.Expectation{Expression: m}) && !judge.Completes(s.System(m.Args["system"]), m.Measure) {
+			rules = append(rules, m.Text)
+		}
+	}
+	for _, rule := range judge.Promises(s, registry) {
+		rules = words.Once(rules, rule)
+	}
+	return slices.DeleteFunc(rules, func(rule string) bool {
+		return slices.ContainsFunc(own, func(x experiments.Expectation) bool { return strings.HasPrefix(rule, x.Expression.Text) })
+	})
 }
 
-// invariant tells whether an expectation says that something never happens in a whole run, as
-// linearizable(store) and lost(store) = 0 do.
-func invariant(x experiments.Expectation) bool {
-	e := x.Expression
-	_, most := x.Range()
-	never := e.Unit() == experiments.Judgement && !x.Not || x.Relation != "" && most == 0 && !e.Measure.Offered && e.Unit() != experiments.PerOperation
-	return never && faultIn(e) == ""
-}
-
-// faultIn returns the fault that a measure is about, if there is one.
-func faultIn(e experiments.Expression) string {
-	_, fault, _ := strings.Cut(e.Args["when"], " ")
-	return cmp.Or(fault, e.Args["fault"])
+// applicable returns the rules that the decoder accepts for a tree, and that have a meaning under
+// any faults. It halves the list to find the others, because a large tree is slow to decode.
+func applicable(rules []string, tree *document.Node, registry *experiments.Registry) (kept []string) {
+	if len(rules) == 0 {
+		return nil
+	}
+	s, err := scenario(with(tree, "expect", texts(rules)), registry)
+	if half := len(rules) / 2; err != nil && half > 0 {
+		return append(applicable(rules[:half], tree, registry), applicable(rules[half:], tree, registry)...)
+	} else if err != nil {
+		return nil
+	}
+	var measures []string // one measure can be written in several ways
+	for _, x := range s.Expectations {
+		if judge.IsNever(x) && !slices.Contains(measures, x.Expression.Text) {
+			kept, measures = append(kept, x.Text), append(measures, x.Expression.Text)
+		}
+	}
+	return kept
 }
 
 // progress returns the rules that loads are served again, unless the scenario has its own. A
 // pinned load is owed nothing, because the leader may have left its site for good.
-func progress(s *experiments.Scenario, grace time.Duration) (rules []string) {
-	if slices.ContainsFunc(rulesOf(s), func(rule string) bool { return strings.HasPrefix(rule, liveness+"(") }) {
+func progress(s *experiments.Scenario, others []string, grace time.Duration) (rules []string) {
+	if slices.ContainsFunc(others, func(rule string) bool { return strings.HasPrefix(rule, liveness+"(") }) {
 		return nil
 	}
 	for _, l := range s.Loads {

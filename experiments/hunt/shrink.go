@@ -6,6 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/judge"
 	"nines/sim"
 	"nines/workloads/history"
 )
@@ -49,6 +50,7 @@ func (h *hunter) shrink(w *world, harms []*document.Node, work *int64) *shrinker
 // finish makes the scenario easy to read, however much work is left.
 func (s *shrinker) finish() *Found {
 	s.work = new(int64(workMax / 4))
+	s.fewerTargets()
 	if s.world.safety() && s.plan.rest.Get("faults") == nil { // a monkey that had to stay keeps its bounds
 		s.simpler()
 	} else {
@@ -57,7 +59,7 @@ func (s *shrinker) finish() *Found {
 	}
 	w := s.world
 	return &Found{
-		World: s.first.seed, Variant: s.first.scenario.Name, Rule: w.rule.Text, Why: w.why(),
+		World: s.first.seed, Variant: s.first.scenario.Name, Rule: w.rule.Text, Why: w.why(), Promised: slices.Contains(s.first.quarry.promised, w.rule.Text),
 		Tree: s.plan.tree(stepsWritten), Seed: s.plan.seed, Faults: len(w.faults()), Operations: w.operations(),
 	}
 }
@@ -81,7 +83,7 @@ func (s *shrinker) tame() bool {
 // writeOut puts what monkeys did in their place.
 func (s *shrinker) writeOut(p *plan) {
 	p.rest = with(p.rest, "faults", nil)
-	if f := s.world.scenario.Fault(faultIn(s.world.rule.Expression)); f != nil && isMonkey(*f) {
+	if f := s.world.scenario.Fault(judge.FaultIn(s.world.rule.Expression)); f != nil && isMonkey(*f) {
 		p.monkey = f.Name
 	}
 	for _, f := range s.world.faults() {

@@ -32,6 +32,7 @@ func (s *shrinker) simpler() {
 	s.insist(insistence, func(p *plan) { p.seed = 1 })
 	leaveOut(s, faultsOf)
 	leaveOut(s, stepsOf)
+	s.fewerTargets()
 	s.spareMachines()
 	for i := range s.plan.faults {
 		if s.longest == 0 {

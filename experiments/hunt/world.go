@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/sim"
 	"nines/sim/words"
 )
@@ -26,13 +27,13 @@ type world struct {
 	quantity experiments.Quantity    // that broke it
 	judged   []bool                  // for each rule before that: the run had a verdict
 
-	rules    []experiments.Expectation // as the result names them
-	probed   string                    // the kind of fault without which it was run again; empty: none
-	mattered bool                      // that made a difference
+	quarry   *quarry // nil in a world of the shrinker
+	probed   string  // the kind of fault without which it was run again; empty: none
+	mattered bool    // that made a difference
 }
 
-// run runs a world, unless stop says so, and judges it.
-func run(s *experiments.Scenario, seed uint64, stop func() bool) *world {
+// run runs a world, unless stop says so, and judges it. Some of its rules may be promises of kinds.
+func run(s *experiments.Scenario, seed uint64, stop func() bool, promised ...string) *world {
 	built := s.Build(sim.Options{Seed: seed, Interrupted: stop})
 	defer built.Engine.Close()
 	w := &world{scenario: s, seed: seed, err: built.Engine.Run(s.Window.End())}
@@ -42,13 +43,28 @@ func run(s *experiments.Scenario, seed uint64, stop func() bool) *world {
 	}
 	for _, x := range s.Expectations {
 		q := x.Expression.Evaluate(w.seen)
-		w.judged = append(w.judged, q.Defined() && (q.Unit != experiments.Judgement || q.Verdict != experiments.Undecided))
-		if !x.MetBy(q) {
+		shown := judge.Examine(x, q)
+		if shown.Broken > 0 && slices.Contains(promised, x.Text) && judge.IsLoss(x.Expression) && w.overwhelmed(x.Expression.Args["system"]) {
+			shown = judge.Evidence{Inapplicable: 1}
+		}
+		if w.judged = append(w.judged, shown.Never() != judge.Undecided); shown.Broken > 0 {
 			w.rule, w.quantity = x, q
 			break
 		}
 	}
 	return w
+}
+
+// overwhelmed tells whether a monkey has destroyed several disks of a system. Enough of that loses
+// the data of any design, so it breaks no promise.
+func (w *world) overwhelmed(system string) bool {
+	destroyed := 0
+	for _, p := range w.seen.Episodes {
+		if f := p.As; f != nil && f.Name != p.Fault && f.Kind.Name == "fail" && strings.HasPrefix(f.Target.Text, system+".") {
+			destroyed++
+		}
+	}
+	return destroyed > 1
 }
 
 func (w *world) broken() bool { return w.err != nil || w.rule.Text != "" }
@@ -65,7 +81,7 @@ func (w *world) stuck() bool {
 
 // tooShort tells whether the run ended before its progress could be judged.
 func (w *world) tooShort() bool {
-	if w.broken() || slices.ContainsFunc(w.seen.Episodes, func(p *experiments.Episode) bool { return p.To == sim.Never }) {
+	if w.broken() || judge.LastHealing(w.seen) == sim.Never {
 		return false
 	}
 	for i, judged := range w.judged {
@@ -78,7 +94,7 @@ func (w *world) tooShort() bool {
 }
 
 // safety tells whether something happened that must never happen, whatever the load is.
-func (w *world) safety() bool { return w.err != nil || invariant(w.rule) && !w.stuck() }
+func (w *world) safety() bool { return w.err != nil || judge.IsNever(w.rule) && !w.stuck() }
 
 // work is what the world cost, counted in events. Reading a scenario and building its world costs
 // as much as a thousand of them.

@@ -7,9 +7,10 @@ import (
 
 // Hunted is what hunt --json prints.
 type Hunted struct {
-	Scenario string      `json:"scenario"`
-	Seed     report.Seed `json:"seed"`
-	Found    *FoundWorld `json:"found"` // null: no rule was broken
+	Scenario  string      `json:"scenario"`
+	Seed      report.Seed `json:"seed"`
+	Found     *FoundWorld `json:"found"`               // null: no rule was broken
+	Undecided string      `json:"undecided,omitempty"` // why it is no evidence that none was
 	hunt.Coverage
 }
 
@@ -23,4 +24,5 @@ type FoundWorld struct {
 	Operations int         `json:"operations"`
 	Seed       report.Seed `json:"seed"` // with which the file fails
 	File       string      `json:"file"`
+	Promised   bool        `json:"promised,omitempty"` // see hunt.Found
 }

@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/figures"
+	"nines/experiments/internal/judge"
 	"nines/experiments/report"
 	"nines/experiments/trace"
 	"nines/plots"
@@ -49,7 +50,7 @@ func WitnessOf(text []byte, seed uint64, seen *experiments.Observation, failed e
 		return w
 	}
 	for _, x := range seen.Scenario.Expectations {
-		if q := x.Expression.Evaluate(seen); !x.MetBy(q) {
+		if q := x.Expression.Evaluate(seen); judge.Examine(x, q).Broken > 0 {
 			value := report.Decimal(q)
 			if q.Unit.Time() {
 				value = sim.FormatDuration(q.Duration())

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"nines/experiments/hunt"
+	"nines/experiments/internal/judge"
 	"nines/experiments/report"
 	"nines/sim/words"
 
@@ -38,6 +39,10 @@ func (p *Page) Found(w *Witness, path string) {
 	if strings.Contains(w.Text, " write: ") {
 		p.Line("In a script, the number after write or read is the key.")
 	}
+	if r.Promised {
+		p.Paragraphs("nines chose this rule. To hunt for others instead, list them under expect: checks such as linearizable(db), or counts that must be 0.")
+	}
+	p.skippedByHunt(&w.Coverage)
 	if path != "" {
 		p.Line("\nrun it     %s", p.program.Command("run", path))
 	}
@@ -52,14 +57,15 @@ func (p *Page) Covered(c *hunt.Coverage) {
 		p.Paragraphs("No world was run to its end. Give the hunt a larger --budget, or make the scenario shorter.")
 		return
 	}
-	p.Heading(fmt.Sprintf("No rule was broken in %s.", words.Count(words.Grouped(c.Worlds), "world")))
+	p.Heading(p.Wrap(coveredHeadline(c), p.Style.Width))
 	least := c.Worlds
 	for _, r := range c.Rules {
 		least = min(least, cmp.Or(r.Judged, least))
 	}
-	if Tested(c) { // the upper end of a one-sided 95% interval
+	if c.Undecided() == "" { // the upper end of a one-sided 95% interval
 		p.Paragraphs(fmt.Sprintf("That is no proof: up to %.2g%% of such worlds may break one.", 100*(1-math.Pow(0.05, 1/float64(least)))))
 	}
+	p.skippedByHunt(c)
 	var rules []table.Row
 	for _, r := range c.Rules {
 		held := "held in " + words.Count(words.Grouped(r.Judged), "world")
@@ -72,8 +78,8 @@ func (p *Page) Covered(c *hunt.Coverage) {
 		p.Line("")
 		p.Table(nil, rules)
 	}
-	if slices.ContainsFunc(c.Rules, func(r hunt.Rule) bool { return 2*r.Judged < r.Worlds }) {
-		p.Paragraphs("This hunt says little about a rule that could not be judged in most worlds. Try a longer run, or a load that sends more operations.")
+	if slices.ContainsFunc(c.Rules, func(r hunt.Rule) bool { return !r.Tested() }) {
+		p.Paragraphs("This hunt says little about a rule that could not be judged in most worlds. Try a longer run or measure.drain, more operations, or more worlds. nines explain with the name of the measure says when it is judged.")
 	}
 	if len(c.Struck) == 0 {
 		p.Paragraphs("No fault struck. Check the monkey's times, and whether the scenario has enough machines or disks for its kinds of faults.")
@@ -97,9 +103,29 @@ func (p *Page) Covered(c *hunt.Coverage) {
 	p.Paragraphs("nines explain hunting says what the columns mean.")
 }
 
-// Tested tells whether a hunt has put any rule to the test.
-func Tested(c *hunt.Coverage) bool {
-	return len(c.Struck) > 0 && slices.ContainsFunc(c.Rules, func(r hunt.Rule) bool { return r.Judged > 0 })
+// coveredHeadline is the answer of a hunt that found nothing.
+func coveredHeadline(c *hunt.Coverage) string {
+	if why := c.Undecided(); why != "" {
+		return "Undecided: " + why + "."
+	}
+	var untested []string
+	for _, r := range c.Rules {
+		if !r.Tested() {
+			untested = append(untested, r.Text)
+		}
+	}
+	headline := "No rule was broken in " + words.Count(words.Grouped(c.Worlds), "world")
+	if untested != nil {
+		headline += ", but most of them could not judge " + words.List(untested, "or")
+	}
+	return headline + "."
+}
+
+// skippedByHunt names the expectations that were no rules.
+func (p *Page) skippedByHunt(c *hunt.Coverage) {
+	if c.Skipped != nil {
+		p.Paragraphs(judge.SkippedSentence("hunt", c.Skipped) + " Use nines run for that.")
+	}
 }
 
 // meetings is a table of faults and states, with as many states as fit.

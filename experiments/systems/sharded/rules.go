@@ -19,7 +19,7 @@ func rules() (all []*experiments.Measure) {
 		all = append(all, &experiments.Measure{
 			Name: rule.Name, Args: system, Unit: experiments.Judgement, Whole: true, Histories: true, Check: checkCalled, Example: rule.Name + "(db)",
 			Evaluate: func(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-				return judge(o, args, rule)
+				return judgeHistory(o, args, rule)
 			},
 			Label: rule.Name + " in SYSTEM",
 			Doc:   rule.Doc + " All attempts of all operations on the system are checked, whoever sent them. A run without a violation is no proof.",
@@ -62,7 +62,7 @@ func transactions(o *experiments.Observation, args experiments.Arguments) histor
 	})
 }
 
-func judge(o *experiments.Observation, args experiments.Arguments, rule check.Rule) experiments.Quantity {
+func judgeHistory(o *experiments.Observation, args experiments.Arguments, rule check.Rule) experiments.Quantity {
 	h := transactions(o, args)
 	if !slices.ContainsFunc(h, committed) {
 		return experiments.Quantity{Unit: experiments.Judgement, Missing: true}

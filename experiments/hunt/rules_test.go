@@ -1,0 +1,101 @@
+package hunt_test
+
+import (
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"nines/experiments"
+	"nines/experiments/hunt"
+	"nines/experiments/internal/judge"
+	"nines/experiments/scenariotest"
+	"nines/experiments/systems"
+	"nines/nodes"
+	"nines/sim/tier"
+)
+
+// unshrunk hunts until a rule is broken, and leaves that world as it is.
+func unshrunk(t *testing.T, worlds int64, settings ...string) *hunt.Result {
+	t.Helper()
+	var found atomic.Bool
+	return hunted(t, store, hunt.Options{Worlds: worlds, Shrinking: func(uint64) { found.Store(true) }, Interrupted: found.Load}, settings...)
+}
+
+func TestWhichRulesAreJudged(t *testing.T) {
+	const (
+		promises = "linearizable(store); invariants(store); lost(store) = 0"
+		monkey   = "faults.m={monkey: store, kinds: [clock-jump]}"
+	)
+	for _, c := range []struct {
+		rules, skipped string
+		settings       []string
+	}{
+		{promises, "", nil},
+		{promises, "", []string{"measure.report=[yield(users)]"}},
+		{"read-your-writes(store); " + promises, "", []string{"measure.report=[read-your-writes(store)]"}},
+		{"invariants(store)", "", []string{"expect=[invariants(store)]"}},
+		{promises, "fulfilled(users) >= 50%", []string{"expect=[fulfilled(users) >= 50%]"}},
+		{"fulfilled(users) >= 50%; " + promises, "", []string{monkey, "expect=[fulfilled(users) >= 50%]"}},
+		{"lost(store) <= 5; linearizable(store); invariants(store)", "", []string{monkey, "expect=[lost(store) <= 5]"}},
+	} {
+		r := unshrunk(t, 1, append(c.settings, "systems.store.kind=raft")...)
+		var rules []string
+		for _, rule := range r.Rules {
+			rules = append(rules, rule.Text)
+		}
+		if strings.Join(rules, "; ") != c.rules+"; recovers(users, 2m)" || strings.Join(r.Skipped, "; ") != c.skipped {
+			t.Errorf("%s: judged %q and skipped %q", c.settings, rules, r.Skipped)
+		}
+	}
+}
+
+func TestEveryKindThatCountsLossesPromisesNone(t *testing.T) {
+	registry := systems.Builtin()
+	for _, kind := range registry.Systems {
+		p, ok := kind.New().(judge.Promising)
+		if promises, counts := ok && slices.Contains(p.Promises(), judge.NoLoss), registry.Measure("lost", kind) != nil; counts && !promises {
+			t.Errorf("%s does not promise %s", kind.Kind, judge.NoLoss)
+		}
+	}
+}
+
+func TestTheLostOfAUsersKindIsNoPromise(t *testing.T) {
+	kind := systems.Store("primary", "It counts lost packets.", func() nodes.Protocol { return restless{} })
+	kind.Usual, kind.Measures = []string{"lost(%s)"}, []*experiments.Measure{{
+		Name: "lost", Unit: experiments.Count, Args: []experiments.Arg{{Name: "system", Type: experiments.ArgSystem}},
+	}}
+	registry := scenariotest.Registry(kind)
+	if got := judge.Promises(scenariotest.Decode(t, registry, store).Variants[0], registry); !slices.Equal(got, []string{"linearizable(store)"}) {
+		t.Errorf("it promises %q", got)
+	}
+}
+
+func TestLossesAreFoundUnasked(t *testing.T) {
+	tier.Middle(t)
+	for _, system := range []string{"{ack: none, lag: 1s}", "{kind: log, partitions: 1, acks: 1}"} {
+		f := unshrunk(t, 30, "systems.store="+system, "load.users.keys=uniform(1000000)").Found
+		if f == nil || f.Rule != "lost(store) = 0" || !f.Promised {
+			t.Errorf("%s: found %+v", system, f)
+		}
+	}
+}
+
+// Work that waits neither keeps a rule nor breaks it, and other rules do not vouch for it.
+func TestARuleThatIsRarelyJudgedIsUndecided(t *testing.T) {
+	for _, rule := range []string{"drains(store)", "fulfilled(users) >= 90%"} {
+		r := unshrunk(t, 2, "systems.store={kind: log, replicas: 1, brokers: 1, groups: {billing: {calls: {worker: {}}}}}", "load.users.open=3/s",
+			"systems.worker={kind: service, errors: 100%}", "faults.m={monkey: worker, kinds: [pause]}", "expect=["+rule+"]")
+		if r.Found != nil || !strings.HasPrefix(r.Undecided(), rule+" could be judged in 0 of 2 worlds") {
+			t.Errorf("%s: found %+v, undecided: %q", rule, r.Found, r.Undecided())
+		}
+	}
+}
+
+func TestAFaultKeepsOnlyTheTargetsThatItNeeds(t *testing.T) {
+	f := found(t, store, "systems.store={kind: service, replicas: ~}", "systems.idle={kind: service, machines: 4}", "expect=[yield(users) = 100%]",
+		"faults={m: {monkey: idle, kinds: [clock-jump]}, f: {crash: idle.1+idle.2+store.1+idle.3+idle.4, at: 1s, for: 2s}}")
+	if !strings.Contains(string(f.YAML()), "{crash: store.1, ") {
+		t.Error("the crash has other targets than store.1")
+	}
+}
