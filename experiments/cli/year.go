@@ -12,6 +12,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/figures"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/present"
 	"nines/experiments/report"
 	"nines/experiments/stats"
@@ -186,19 +187,17 @@ func expected(o year.Options, s *experiments.Scenario) (_ year.Options, skipped 
 		})
 	}
 	yield, fulfilled := first("yield", false), first("fulfilled", true)
-	for i, x := range s.Expectations {
-		switch {
-		case i == fulfilled:
-			o.Goal, o.Loads, o.Of = x.Value, x.Expression.Args.Loads(), year.Fulfilled
-		case i == yield && fulfilled < 0:
-			o.Goal, o.Loads, o.Of = x.Value, x.Expression.Args.Loads(), year.Yield
-		case i == yield || x.Expression.Measure.Name == "lost" && x.Value == 0 && x.Relation == "=":
-			o.Rules = append(o.Rules, x)
-		default:
-			skipped = append(skipped, x.Text)
-		}
+	var goals []experiments.Expectation
+	if o.Rules = judge.LossRules(s); yield >= 0 {
+		o.Of, goals = year.Yield, s.Expectations[yield:yield+1]
 	}
-	return o, skipped
+	if fulfilled >= 0 {
+		o.Of, o.Rules, goals = year.Fulfilled, append(o.Rules, goals...), s.Expectations[fulfilled:fulfilled+1]
+	}
+	if goals != nil {
+		o.Goal, o.Loads = goals[0].Value, goals[0].Expression.Args.Loads()
+	}
+	return o, judge.Skipped(s, slices.Concat(goals, o.Rules)...)
 }
 
 // estimate works until the answer is clear or the work is done. After an error it returns what it has.

@@ -80,14 +80,13 @@ func (s *Study) setMeasures() {
 	s.retention, s.ripens, s.routines = experiments.Endless, experiments.Endless, make([]routine, len(s.demands))
 	for _, p := range stage.Systems {
 		s.retention = min(s.retention, retention(&p))
-		if i := slices.IndexFunc(p.Kind.Measures, func(m *experiments.Measure) bool { return m.Name == "lost" }); i >= 0 {
-			s.losses = append(s.losses, experiments.Expression{Measure: p.Kind.Measures[i], Args: experiments.Arguments{"system": p.Name}})
-			stage.Recorded = append(stage.Recorded, p.Name)
+		if losses := judge.Losses(&p); losses != nil {
+			s.losses, stage.Recorded = append(s.losses, losses...), append(stage.Recorded, p.Name)
 		}
 	}
 	stage.Measures = slices.Clone(s.losses)
 	for _, x := range s.Rules {
-		if stage.AddMeasure(x.Expression); x.Expression.Measure.Histories && !isLoss(stage, x) {
+		if stage.AddMeasure(x.Expression); x.Expression.Measure.Histories && !slices.ContainsFunc(s.losses, func(e experiments.Expression) bool { return e.Text == x.Expression.Text }) {
 			stage.Recorded = nil
 		}
 	}

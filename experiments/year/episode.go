@@ -93,8 +93,10 @@ func (s *Study) strike(e *episode) (err error) {
 			e.collapsed = max(e.collapsed, o.collapsed)
 		}
 	}
-	if math.Abs(e.bad) < 1e-9 { // left by rounding
-		e.bad = 0
+	for _, bad := range []*float64{&e.bad, &e.undone.bad} {
+		if math.Abs(*bad) < 1e-9 { // left by rounding
+			*bad = 0
+		}
 	}
 	return err
 }

@@ -33,6 +33,15 @@ func (s *Study) newFluid(load int, f *flow) fluid {
 
 func (f *fluid) inflow() float64 { return float64(f.affected * f.rate * f.level(f.hour)) }
 
+// levelBefore returns that of the load so many seconds ago.
+func (f *fluid) levelBefore(ago float64) float64 {
+	if f.curve == nil {
+		return 1
+	}
+	period := f.curve.Period.Seconds()
+	return f.level(f.hour + period - math.Mod(ago, period))
+}
+
 // arrived returns how much work has come in the last so many seconds.
 func (f *fluid) arrived(length float64) float64 {
 	const samples = 8
@@ -42,14 +51,14 @@ func (f *fluid) arrived(length float64) float64 {
 	} else if c != nil {
 		level = 0
 		for i := range samples {
-			level += float64(f.level(f.hour+c.Period.Seconds()-float64(length*(float64(i)+0.5)/samples)) / samples)
+			level += float64(f.levelBefore(float64(length*(float64(i)+0.5)/samples)) / samples)
 		}
 	}
 	return float64(f.affected * f.rate * level * length)
 }
 
-// pass lets the fluid grow at some rate for some time, on top of a simulated backlog. Meanwhile so
-// many requests a second are late if the two together are too old.
+// pass lets the fluid grow at some rate for some time, on top of a simulated backlog. While the
+// two together are too old, a share of the requests that reach their limit is late.
 func (f *fluid) pass(length, growth, simulated, exposed float64) {
 	from, to := f.size, f.size+float64(growth*length)
 	edge, room := f.arrived(f.within)-simulated, max(0, f.arrived(f.retention)-simulated)
@@ -58,14 +67,14 @@ func (f *fluid) pass(length, growth, simulated, exposed float64) {
 		over = (max(from, to) - edge) / math.Abs(to-from)
 	}
 	if f.within < f.retention {
-		f.late += float64(exposed * over * length)
+		f.late += float64(exposed * f.rate * f.levelBefore(f.within) * over * length)
 	}
 	f.size, f.expired = max(0, min(to, room)), f.expired+max(0, to-room)
 }
 
 // work lets time go by at the full capacity.
 func (f *fluid) work(length float64) {
-	f.pass(length, f.inflow()-f.capacity, 0, f.inflow())
+	f.pass(length, f.inflow()-f.capacity, 0, f.affected)
 	f.hour += length
 }
 
@@ -151,7 +160,7 @@ func (w *watch) pour(f *fluid, load int, c course, unsure bool) (behind float64)
 		if simulated <= normal {
 			f.work(length)
 		} else if simulated <= f.arrived(f.within) { // otherwise the run has counted that time
-			f.pass(length, 0, simulated, f.inflow())
+			f.pass(length, 0, simulated, f.affected)
 		}
 	}
 	simulate := func(to sim.Time) {
@@ -169,7 +178,7 @@ func (w *watch) pour(f *fluid, load int, c course, unsure bool) (behind float64)
 		if f.hour = g.hour; !seen.grows() {
 			steady(g.length, seen.waiting())
 		} else if unsure || !g.heals {
-			f.pass(g.length, seen.growth()*seen.rate, c.size(g.at), max(0, seen.affected()-seen.harm())*seen.rate)
+			f.pass(g.length, seen.growth()*seen.rate, c.size(g.at), max(0, seen.affected()-seen.harm()))
 		}
 	}
 	simulate(w.known())

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/stats"
 	"nines/sim"
 	"nines/sim/words"
@@ -127,12 +128,12 @@ func (w *watch) rule(x experiments.Expectation, o *experiments.Observation) (r r
 	q := e.Evaluate(o)
 	r.broken = !x.MetBy(q)
 	r.unknown = q.Unknown || q.Unit == experiments.Judgement && q.Verdict == experiments.Undecided || w.unawaited
-	if isLoss(w.stage, x) && retention(w.stage.System(e.Args["system"])) != experiments.Endless && (e.Args["how"] == "" || e.Args["how"] == "expired") {
-		r.broken = r.broken || isNever(x) && slices.Contains(w.expiredIn, e.Args["system"])
+	if judge.IsLoss(e) && retention(w.stage.System(e.Args["system"])) != experiments.Endless && (e.Args["how"] == "" || e.Args["how"] == "expired") {
+		r.broken = r.broken || judge.IsNever(x) && slices.Contains(w.expiredIn, e.Args["system"])
 		r.unknown = r.unknown || w.mayExpire
 	}
 	for _, g := range w.gaps { // what has begun may have grown in skipped time
-		r.unknown = r.unknown || !isNever(x) && (q.Num > 0 || q.Spells != nil) && (g.fails || g.holds || q.Unit == experiments.Count)
+		r.unknown = r.unknown || !judge.IsNever(x) && (q.Num > 0 || q.Spells != nil) && (g.fails || g.holds || q.Unit == experiments.Count)
 		r.unknown = r.unknown || !e.Measure.Whole && !x.MetBy(e.Evaluate(o.During(g.sample.From, g.sample.To)))
 	}
 	return r
@@ -196,7 +197,7 @@ func (s *Study) verdictOfEpisodes(i int) Rule {
 	}
 	always := s.row(sort{}).mean(func(e *episode) float64 { return oneIf(!e.ruling(i).broken) }) == 0
 	switch {
-	case rule.Broken > 0 && (isNever(x) || isLoss(s.stage, x) || always && x.Expression.Unit() != experiments.Count):
+	case rule.Broken > 0 && (judge.IsNever(x) || judge.IsLoss(x.Expression) || always && x.Expression.Unit() != experiments.Count):
 		rule.Missed = true
 	case rule.Broken > 0:
 		rule.Why = fmt.Sprintf("It fails in %s of the episodes, and such values do not add up over a year. Write it as a share or a percentile.", words.Grouped(rule.Broken))
@@ -219,12 +220,4 @@ func (s *Study) leastForRules(r *row) int {
 		return int(min(s.variety(r), r.count))
 	}
 	return 1
-}
-
-func isNever(x experiments.Expectation) bool {
-	return x.Expression.Unit() == experiments.Judgement || x.Value == 0
-}
-
-func isLoss(_ *experiments.Scenario, x experiments.Expectation) bool {
-	return x.Expression.Measure.Name == "lost"
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"nines/experiments/internal/judge"
 	"nines/experiments/year"
 	"nines/sim/words"
 )
@@ -101,7 +102,7 @@ func ruleNotes(y OneYear) (notes []string) {
 		notes = append(notes, fmt.Sprintf("Up to %s losses a year could have gone unseen.", rough(y.LossInterval.High)))
 	}
 	if y.SkippedRules != nil {
-		notes = append(notes, "Not judged over the year: "+words.List(y.SkippedRules, "and")+".")
+		notes = append(notes, judge.SkippedSentence("year", y.SkippedRules))
 	}
 	return notes
 }
