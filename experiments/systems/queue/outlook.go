@@ -21,12 +21,16 @@ func (b built) Outlook(changed sim.Time) experiments.Outlook {
 func (b built) messages(changed, settled sim.Time) (o experiments.Outlook) {
 	s, now := b.options, b.World.Engine.Now()
 	lately := changed.Add(now.Sub(changed) / 2)
-	var failures int64 // of the message that has had the most
+	var failures int64   // of the message that has had the most
+	refused := sim.Never // since when a message may have been
 	entries := b.account.Unsettled()
 	for i := range entries {
 		if e := &entries[i]; e.Left == sim.Never {
 			if o.Backlog++; e.Deliveries > 1 || e.Taken < lately {
 				failures = max(failures, e.Deliveries)
+			}
+			if s.CountRefusals && e.Published < lately { // the ledger takes a refused delivery back
+				failures, refused = max(failures, 1), min(refused, e.Published)
 			}
 		}
 	}
@@ -45,6 +49,7 @@ func (b built) messages(changed, settled sim.Time) (o experiments.Outlook) {
 	}
 	if !s.AtMostOnce { // a dead letter is kept, but its work is not done
 		o.ExpiresFrom = now.Add(time.Duration(max(0, s.Deliveries-failures-1)) * shortest)
+		o.ExpiresFrom = min(o.ExpiresFrom, max(now, refused.Add(time.Duration(s.Deliveries-1)*shortest)))
 		o.ExpiresTo = settled.Add(time.Duration(s.Deliveries+2) * (longest + time.Second))
 	}
 	return o
