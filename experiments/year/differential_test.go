@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"nines/experiments/internal/judge"
 	"nines/experiments/scenariotest"
 	"nines/experiments/stats"
 	"nines/experiments/year"
@@ -16,19 +17,23 @@ import (
 )
 
 // plainRun returns the bad minutes of a year as one long run has them, by the means of its hours.
-func plainRun(t *testing.T, text string, seed uint64, length time.Duration) stats.Interval {
+func plainRun(t *testing.T, text string, seed uint64, length time.Duration, of year.Subject) stats.Interval {
 	const warmUp, batches = time.Hour, 20
 	s := scenario(t, text+fmt.Sprintf("measure: {to: %v, report: []}", sim.FormatDuration(warmUp+length)))
 	s.Measures, s.Series = nil, nil
+	if of == year.Fulfilled { // the last requests get time for their work
+		s.Window.To = s.Window.To.Add(time.Hour)
+		judge.Follow(s)
+	}
 	o, err := s.Run(sim.Options{Seed: seed})
 	if err != nil {
 		t.Fatal(err)
 	}
 	bad, offered := make([]float64, batches), make([]float64, batches)
-	for _, e := range o.Load("users").Operations {
+	for n, e := range o.Load("users").Operations {
 		if at := time.Duration(e.Invoke) - warmUp; at >= 0 && at < length {
 			batch := at / (length / batches)
-			if offered[batch]++; !e.Succeeded() {
+			if offered[batch]++; !e.Succeeded() || of == year.Fulfilled && !o.Follower().(*judge.Work).Of(0, n).Fate.Fulfilled() {
 				bad[batch] += year.Minutes
 			}
 		}
@@ -37,15 +42,15 @@ func plainRun(t *testing.T, text string, seed uint64, length time.Duration) stat
 }
 
 // decided refines a study until its goal is decided, or the budget is used up.
-func decided(t *testing.T, text string, seed uint64, minutes float64) *year.Result {
+func decided(t *testing.T, text string, seed uint64, minutes float64, of year.Subject) *year.Result {
 	const budget = 4 * year.WorkPerSecond
-	study, err := year.New(scenario(t, text+"measure: {to: 1m}"), year.Options{Goal: 1 - minutes/year.Minutes, Loads: []string{"users"}, Seed: seed, Work: budget, Workers: 1})
+	study, err := year.New(scenario(t, text+"measure: {to: 1m}"), year.Options{Goal: 1 - minutes/year.Minutes, Loads: []string{"users"}, Of: of, Seed: seed, Work: budget, Workers: 1})
 	for work := int64(budget / 8); err == nil; work *= 2 {
 		if r := study.Result(0.95); r.Met || r.Missed || work > budget {
 			if r.Work > budget*3/2 {
 				t.Errorf("%d of work, with a budget of %d", r.Work, budget)
 			}
-			return r
+			return r.Judged()
 		}
 		err = study.Refine(work)
 	}
@@ -57,13 +62,31 @@ func decided(t *testing.T, text string, seed uint64, minutes float64) *year.Resu
 // missed, and one of half of them must not be met.
 func TestDifferential(t *testing.T) {
 	tier.Middle(t)
-	numbers, tried, length := []uint64{5, 14, 19}, designs[:18], 8*time.Hour // a further design leaves these three as they are
 	if scenariotest.Long() {
-		numbers, tried, length = nil, designs, 20*time.Hour
-		for n := range uint64(100) {
-			numbers = append(numbers, n)
-		}
+		differential(t, year.Yield, designs, 20*time.Hour, upTo(100)...)
+	} else { // a further design leaves these three as they are
+		differential(t, year.Yield, designs[:18], 8*time.Hour, 5, 14, 19)
 	}
+}
+
+// The same holds for the work behind the answers.
+func TestDifferentialOfFulfilled(t *testing.T) {
+	tier.Middle(t)
+	if scenariotest.Long() {
+		differential(t, year.Fulfilled, deferring, 20*time.Hour, upTo(40)...)
+	} else {
+		differential(t, year.Fulfilled, deferring, 8*time.Hour, 0)
+	}
+}
+
+func upTo(count uint64) (numbers []uint64) {
+	for n := range count {
+		numbers = append(numbers, n)
+	}
+	return numbers
+}
+
+func differential(t *testing.T, of year.Subject, tried []design, length time.Duration, numbers ...uint64) {
 	var lock sync.Mutex
 	var overlap, skipped, skippable, verdicts int
 	var ratios []float64
@@ -72,11 +95,11 @@ func TestDifferential(t *testing.T) {
 			kind, text := randomScenario(n, tried)
 			t.Run(fmt.Sprint(n, "-", kind), func(t *testing.T) {
 				t.Parallel()
-				truth := plainRun(t, text, n, length)
+				truth := plainRun(t, text, n, length, of)
 				if truth.High-truth.Value > 0.4*truth.Value { // too rough to tell a factor of two
-					truth = plainRun(t, text, n, 4*length)
+					truth = plainRun(t, text, n, 4*length, of)
 				}
-				generous, strict := decided(t, text, n, min(2*truth.Value, 0.99*year.Minutes)), decided(t, text, n, truth.Value/2)
+				generous, strict := decided(t, text, n, min(2*truth.Value, 0.99*year.Minutes), of), decided(t, text, n, truth.Value/2, of)
 				bad := generous.BadMinutes
 				overlaps := bad.Low <= truth.High && truth.Low <= bad.High
 				t.Logf("truth %.0f [%.0f, %.0f], year %.0f [%.0f, %.0f] + %.0f, overlap %t, met %t, missed %t, work %d %s",

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/sim"
 )
 
@@ -135,21 +136,23 @@ func (c course) falls(size float64, from, to sim.Time) sim.Time {
 
 // capacityAfter returns how many jobs a second were done after a gap. The first and the last
 // fifth of the backlog are left out, because they may wait for timers. limited tells that new
-// work had to wait its turn. Otherwise each job may have had a timer of its own.
-func (w *watch) capacityAfter(load int, g *gap, c course) (capacity float64, limited bool) {
+// work had to wait its turn. Otherwise each job may have had a timer of its own. losing is
+// the share of the new work that was lost meanwhile.
+func (w *watch) capacityAfter(load int, g *gap, c course) (capacity float64, limited bool, losing float64) {
 	f, peak := g.flows[load], c.size(g.at)
 	from := c.falls(0.8*peak, g.at, w.known())
 	to := c.falls(0.2*peak, from, w.known())
 	if from == w.known() {
-		return 0, false
+		return 0, false, 0
 	}
-	var came, held float64
+	var came, held, lost float64
 	for sent, r := range w.answered(load) {
 		if sent >= from && sent < to {
-			came, held = came+1, held+oneIf(r.At.Sub(sent) > w.routines[load].takes)
+			came, held, lost = came+1, held+oneIf(r.At.Sub(sent) > w.routines[load].takes), lost+oneIf(r.Fate >= judge.Failed)
 		}
 	}
-	return max(1, c.size(from)-c.size(to)+float64(came*f.affected())) / max(1e-9, to.Sub(from).Seconds()), 2*held >= came*f.affected()
+	capacity = max(1, c.size(from)-c.size(to)+float64(came*f.affected())) / max(1e-9, to.Sub(from).Seconds())
+	return capacity, 2*held >= came*f.affected(), max(0, lost/max(1, came)-w.wasted)
 }
 
 // pour takes a fluid through a run. Gaps that may have healed add to it only if that is asked for.

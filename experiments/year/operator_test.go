@@ -118,8 +118,8 @@ func TestOperatorsAgainstPlainRuns(t *testing.T) {
 			t.Run(fmt.Sprint(n), func(t *testing.T) {
 				t.Parallel()
 				text := watched(n)
-				truth := plainRun(t, text, n, 200*time.Hour)
-				generous, strict := decided(t, text, n, 1.5*truth.High), decided(t, text, n, truth.Low/1.5)
+				truth := plainRun(t, text, n, 200*time.Hour, year.Yield)
+				generous, strict := decided(t, text, n, 1.5*truth.High, year.Yield), decided(t, text, n, truth.Low/1.5, year.Yield)
 				bad := generous.BadMinutes
 				ratios[n], overlap[n] = math.Log(bad.Value/truth.Value), bad.Low <= truth.High && truth.Low <= bad.High
 				t.Logf("truth %.0f [%.0f, %.0f], year %.0f [%.0f, %.0f], met %t, missed %t %s", truth.Value, truth.Low, truth.High, bad.Value, bad.Low, bad.High, generous.Met, strict.Missed, generous.Unknown.What)

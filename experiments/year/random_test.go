@@ -81,6 +81,28 @@ var designs = []design{
 	{"primary", "store: {kind: primary, heartbeat: 2s, archive: {every: 10m, takes: 5s<|, log: 10s>, size: <2GB|10GB>}, restore: <30s|2m>}", "", []string{"delete: store"}, false},
 }
 
+const (
+	worker = "worker: {kind: service, cores: 1, service: <20ms|150ms|exponential(200ms)>}, "
+	oneLog = "store: {kind: log, brokers: 1, replicas: 1, partitions: <1|2>, election: 6s, groups: {g: {calls: {worker: {}}}}"
+	timely = ", fulfil-within: <30s|1m|2m>"
+)
+
+var workerAway = []string{"<kill|crash|pause>: worker"}
+
+// deferring has the designs in which work can come to harm after its answer.
+var deferring = []design{
+	{"late", worker + "store: {kind: queue, calls: {worker: {}}}", timely, workerAway, false},
+	{"dead-letters", worker + "store: {kind: queue, count-refusals: true, deliveries: <2|4>, visibility: <5s|15s>, calls: {worker: {}}}", "", []string{"<kill|kill|crash>: worker"}, false},
+	{"retention", worker + oneLog + ", retention: <1m|2m>}", "", workerAway, false},
+	{"orders", "pay: {kind: ledger, idempotency: 24h}, store: {kind: saga, wait: false, steps: {pay: {do: charge, timeout: 400ms<|, retry: 3>}}}", "", []string{"<kill|crash>: pay"}, false},
+	{"fallback", "db: {kind: primary, replicas: 1, heartbeat: 2s}, store: {kind: service, calls: {db: {timeout: 400ms, fallback: true<|, breaker: {preset: gobreaker, wait: 20s}>}}}", ", reads: <0%|60%>", []string{"<kill|crash>: db"}, false},
+	{"late-log", worker + oneLog + "}", timely, workerAway, false},
+	{"slow", "worker: {kind: service, cores: 1, service: 150ms}, store: {kind: queue, calls: {worker: {}}}", ", fulfil-within: <20s|30s>", []string{"slow: worker, factor: <8|12>"}, false},
+	{"outbox", worker + "store: {kind: saga, outbox: <true|false>, publish: {worker: {}}}", timely, workerAway, false},
+	{"two-queues", worker + "next: {kind: queue, calls: {worker: {}}}, relay: {kind: service, calls: {next: {}}}, store: {kind: queue, calls: {relay: {}}}", timely, []string{"<kill|crash>: <worker|relay|next>"}, false},
+	{"failing-worker", "db: {kind: service}, worker: {kind: service, calls: {db: {timeout: 400ms}}}, store: {kind: queue, deliveries: <3|5>, visibility: 10s<|, requeue: 1s>, calls: {worker: {}}}", "", []string{"<kill|crash>: db"}, false},
+}
+
 // randomScenario returns a small scenario whose faults are so frequent that a plain run can count
 // what they cost. The numbers go round some designs, so that all of these are tried.
 func randomScenario(n uint64, designs []design) (kind, text string) {

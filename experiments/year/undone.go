@@ -98,9 +98,9 @@ func (w *watch) chargeGap(load int, g *gap) {
 // chargeFluid adds the work that becomes too old in the backlog of skipped time.
 func (w *watch) chargeFluid(load int, largest *gap, c course) {
 	const atOnce = 1e15 // jobs a second
-	likely, limited := w.newFluid(load, largest.flows[load]), true
+	likely, limited, losing := w.newFluid(load, largest.flows[load]), true, 0.0
 	if f := w.routines[load].overload; f == nil {
-		likely.capacity, limited = w.capacityAfter(load, largest, c)
+		likely.capacity, limited, losing = w.capacityAfter(load, largest, c)
 	} else if likely.capacity = w.newFluid(load, f).capacity; likely.spare() <= 0 {
 		return // the time without faults has the doubt about all that waits
 	}
@@ -114,7 +114,10 @@ func (w *watch) chargeFluid(load int, largest *gap, c course) {
 	best := likely
 	w.pour(&best, load, c, false)
 	w.pour(&worst, load, c, true)
-	w.undone.behind = max(w.undone.behind, w.pour(&likely, load, c, true))
+	behind := w.pour(&likely, load, c, true)
+	lost := float64(losing * behind * w.rates[load])
+	w.undone.behind = max(w.undone.behind, behind)
+	w.charge(0, lost, lost, backlogWhy)
 	if w.charge(best.harmed(), likely.harmed(), worst.harmed(), backlogWhy); best.expired >= 1 {
 		w.expiredIn = append(w.expiredIn, largest.flows[load].backlog.System)
 	}

@@ -55,7 +55,7 @@ func TestUnfulfilledWork(t *testing.T) {
 		{"jobs take long", inQueue, "systems.worker={cores: 500, service: exponential(20s)};systems.jobs={prefetch: 500, visibility: 10m}", 0},
 		// Work is late for (length − limit) / (1 − utilisation).
 		{"late", inQueue, within, 6 * hourAway},
-		{"late in a log", inLog, within, 6 * hourAway},
+		{"late in a log", inLog, within, 3 / (1 - 5*0.102) * hourAway}, // a consumer also waits for the network
 		{"late mostly while catching up", inQueue, within + "load.users.open=8/s", 15 * hourAway},
 		{"late after long repairs only", inQueue, within + "faults.out={every: ~, for: ~, life: exponential(30d), repair: exponential(20m)}", 2 * math.Exp(-3) / 3 * hourAway},
 		// The oldest job ages at half the speed, is late after 2 hours, and until 1 hour after the repair.
