@@ -87,7 +87,9 @@ func (s *Study) strike(e *episode) (err error) {
 			e.undone.include(o.undone.tally, t.sign)
 			for i, r := range o.rulings {
 				e.rulings[i].include(r.tally, t.sign)
-				e.rulings[i].broken = e.rulings[i].broken || r.broken
+				if r.Broken > 0 {
+					e.rulings[i].Evidence = r.Evidence
+				}
 			}
 			e.lost, e.work = e.lost+float64(t.sign*o.lost), e.work+o.work
 			e.collapsed = max(e.collapsed, o.collapsed)

@@ -33,7 +33,7 @@ type Rule struct {
 
 // ruling is what a run has shown of a rule.
 type ruling struct {
-	broken, unknown bool
+	judge.Evidence
 
 	tally               // of a rule on a share: the cases that count against it
 	cases, rate float64 // of a run without faults: all cases, and how many a second has
@@ -41,7 +41,7 @@ type ruling struct {
 
 func (o *outcome) ruling(i int) ruling {
 	if o.rulings == nil { // the run was cut short
-		return ruling{unknown: true}
+		return ruling{Evidence: judge.Evidence{Unknown: 1}}
 	}
 	return o.rulings[i]
 }
@@ -122,19 +122,22 @@ func (w *watch) rule(x experiments.Expectation, o *experiments.Observation) (r r
 		return w.addUp(x, o)
 	}
 	e := x.Expression
-	if whole := w.counting(); !e.Measure.Whole {
+	if whole := w.counting(); !e.Measure.Whole && !judge.IsNever(x) {
 		o = o.During(whole.From, whole.To)
 	}
 	q := e.Evaluate(o)
-	r.broken = !x.MetBy(q)
-	r.unknown = q.Unknown || q.Unit == experiments.Judgement && q.Verdict == experiments.Undecided || w.unawaited
-	if judge.IsLoss(e) && retention(w.stage.System(e.Args["system"])) != experiments.Endless && (e.Args["how"] == "" || e.Args["how"] == "expired") {
-		r.broken = r.broken || judge.IsNever(x) && slices.Contains(w.expiredIn, e.Args["system"])
-		r.unknown = r.unknown || w.mayExpire
+	broken, unknown := false, w.unawaited
+	if system := e.Args["system"]; judge.IsLoss(e) && retention(w.stage.System(system)) != experiments.Endless && cmp.Or(e.Args["how"], "expired") == "expired" {
+		broken, unknown = judge.IsNever(x) && slices.Contains(w.expiredIn, system), unknown || w.mayExpire
 	}
 	for _, g := range w.gaps { // what has begun may have grown in skipped time
-		r.unknown = r.unknown || !judge.IsNever(x) && (q.Num > 0 || q.Spells != nil) && (g.fails || g.holds || q.Unit == experiments.Count)
-		r.unknown = r.unknown || !e.Measure.Whole && !x.MetBy(e.Evaluate(o.During(g.sample.From, g.sample.To)))
+		grows := !judge.IsNever(x) && (q.Num > 0 || q.Spells != nil) && (g.fails || g.holds || q.Unit == experiments.Count)
+		unknown = unknown || grows || !e.Measure.Whole && !judge.IsNever(x) && !x.MetBy(e.Evaluate(o.During(g.sample.From, g.sample.To)))
+	}
+	if r.Evidence = judge.Examine(x, q); broken {
+		r.Evidence = judge.Evidence{Broken: 1}
+	} else if unknown && r.Broken == 0 {
+		r.Evidence = judge.Evidence{Unknown: 1}
 	}
 	return r
 }
@@ -185,17 +188,17 @@ func (s *Study) verdict(i int, confidence float64) Rule {
 // verdictOfEpisodes is met only if every row has episodes, and all of them have kept the rule.
 func (s *Study) verdictOfEpisodes(i int) Rule {
 	x := s.Rules[i]
-	rule, untried := Rule{Text: x.Text}, ""
+	seen, untried := judge.Evidence{}, ""
 	for _, r := range s.rows {
 		if len(r.episodes) < s.leastForRules(r) && untried == "" {
 			untried = r.String()
 		}
 		for n := range r.episodes {
-			seen := r.episodes[n].ruling(i)
-			rule.Episodes, rule.Broken, rule.Unknown = rule.Episodes+1, rule.Broken+int64(oneIf(seen.broken)), rule.Unknown+int64(oneIf(seen.unknown && !seen.broken))
+			seen.Add(r.episodes[n].ruling(i).Evidence)
 		}
 	}
-	always := s.row(sort{}).mean(func(e *episode) float64 { return oneIf(!e.ruling(i).broken) }) == 0
+	rule := Rule{Text: x.Text, Episodes: seen.All(), Broken: seen.Broken, Unknown: seen.Unknown}
+	always := s.row(sort{}).mean(func(e *episode) float64 { return oneIf(e.ruling(i).Broken == 0) }) == 0
 	switch {
 	case rule.Broken > 0 && (judge.IsNever(x) || judge.IsLoss(x.Expression) || always && x.Expression.Unit() != experiments.Count):
 		rule.Missed = true
@@ -205,8 +208,10 @@ func (s *Study) verdictOfEpisodes(i int) Rule {
 		rule.Why = fmt.Sprintf("It is unknown in %s of the episodes. Try a larger --budget, or nines run with the fault at its full length.", words.Grouped(rule.Unknown))
 	case untried != "":
 		rule.Why = fmt.Sprintf("%q has too few episodes. A larger --budget gives it more.", untried)
-	default:
+	case seen.Never() == judge.Met:
 		rule.Met = true
+	default:
+		rule.Why = "It has no value in any episode."
 	}
 	return rule
 }

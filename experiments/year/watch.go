@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/sim"
 	"nines/workloads/measure"
 )
@@ -205,7 +206,7 @@ func (w *watch) close() (outcome, error) {
 	w.lost, w.mayLose = oneIf(w.expiredIn != nil), w.mayExpire || w.unawaited
 	for _, lost := range w.losses {
 		q := lost.Evaluate(o)
-		w.lost, w.mayLose = max(w.lost, oneIf(q.Defined() && q.Num > 0)), w.mayLose || q.Unknown
+		w.lost, w.mayLose = max(w.lost, oneIf(q.Defined() && q.Num > 0)), w.mayLose || judge.IsUnknown(lost, q)
 	}
 	for _, x := range w.Rules {
 		w.rulings = append(w.rulings, w.rule(x, o))

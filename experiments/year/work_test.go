@@ -84,7 +84,6 @@ func TestUnfulfilledWork(t *testing.T) {
 			}
 			r := judged(t, year.Options{Goal: 1 - budget/year.Minutes}, away+c.jobs, c.settings)
 			bad := r.Fulfilled.BadMinutes
-			t.Logf("%.0f %+v %+v %d %s", c.minutes, bad, r.Fulfilled.Omitted, r.Episodes, r.Fulfilled.Unknown.What)
 			if bad.Low > 1.02*c.minutes || bad.High < 0.98*c.minutes || r.Met != (c.minutes == 0) || r.Missed == r.Met {
 				t.Errorf("%+v unfulfilled minutes, want %.0f; met %t, missed %t", bad, c.minutes, r.Met, r.Missed)
 			}
