@@ -73,7 +73,7 @@ func TestTheLostOfAUsersKindIsNoPromise(t *testing.T) {
 
 func TestLossesAreFoundUnasked(t *testing.T) {
 	tier.Middle(t)
-	for _, system := range []string{"{ack: none, lag: 1s}", "{kind: log, partitions: 1, acks: 1}"} {
+	for _, system := range []string{"{ack: none, lag: 1s}", "{kind: log, brokers: 3, partitions: 1, acks: 1}"} {
 		f := unshrunk(t, 30, "systems.store="+system, "load.users.keys=uniform(1000000)").Found
 		if f == nil || f.Rule != "lost(store) = 0" || !f.Promised {
 			t.Errorf("%s: found %+v", system, f)
