@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	"nines/sim"
 	"nines/sim/words"
@@ -22,15 +23,6 @@ func recovers() *experiments.Measure {
 			"It is violated if all operations of one kind, such as all writes or all of one endpoint, fail from then on. At least five operations must fail. " +
 			"A run is not judged if a fault never ends, or if an array has lost more disks than it can survive.",
 	}
-}
-
-// healing returns when the last fault has ended.
-func healing(o *experiments.Observation) sim.Time {
-	healed := sim.Start
-	for _, p := range o.Episodes {
-		healed = max(healed, p.To)
-	}
-	return healed
 }
 
 // progress is what a load has got done in a window, by verb or endpoint.
@@ -64,7 +56,7 @@ func gatherProgress(g *experiments.Gathering, args experiments.Arguments) {
 		experiments.Once(g.SoFar, progressOf(load, args), func(*experiments.Observation) *progress {
 			p := new(progress)
 			g.Follow([]string{load}, func(batch []ask.Entry) {
-				p.see(measure.Window{From: healing(g.SoFar).Add(args.Span("grace")), To: sim.Never}, batch)
+				p.see(measure.Window{From: judge.LastHealing(g.SoFar).Add(args.Span("grace")), To: sim.Never}, batch)
 			})
 			return p
 		})
@@ -73,7 +65,7 @@ func gatherProgress(g *experiments.Gathering, args experiments.Arguments) {
 
 func recovered(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	q := experiments.Quantity{Unit: experiments.Judgement, Missing: true}
-	healed := healing(o)
+	healed := judge.LastHealing(o)
 	if healed == sim.Never || o.Ruined() {
 		return q
 	}

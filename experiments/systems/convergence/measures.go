@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
 	"nines/nodes/ask"
 	"nines/sim"
@@ -115,10 +116,7 @@ func convergenceTimes(o *experiments.Observation, args experiments.Arguments) []
 }
 
 func converges(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	healed, grace := sim.Start, args.Span("grace")
-	for _, p := range o.Episodes {
-		healed = max(healed, p.To)
-	}
+	healed, grace := judge.LastHealing(o), args.Span("grace")
 	if o.End.Sub(healed) <= grace || accountOf(o, args).Partial {
 		return experiments.Quantity{Unit: experiments.Judgement, Missing: true}
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
 	protocol "nines/nodes/messaging/log"
 	"nines/sim"
@@ -22,10 +23,7 @@ func drains() *experiments.Measure {
 }
 
 func drained(o *observation, args arguments) quantity {
-	a, healed := accountOf(o, args), sim.Start
-	for _, p := range o.Episodes {
-		healed = max(healed, p.To)
-	}
+	a, healed := accountOf(o, args), judge.LastHealing(o)
 	q := quantity{Unit: experiments.Judgement, Verdict: experiments.Holds}
 	if q.Missing = healed == sim.Never || o.Ruined() || len(a.Entries) == 0; q.Missing {
 		return q

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
 	protocol "nines/nodes/messaging/queue"
 	"nines/sim"
@@ -25,10 +26,7 @@ func drains() *experiments.Measure {
 }
 
 func drained(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	a, healed := accountOf(o, args), sim.Start
-	for _, p := range o.Episodes {
-		healed = max(healed, p.To)
-	}
+	a, healed := accountOf(o, args), judge.LastHealing(o)
 	q := experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Undecided}
 	if healed == sim.Never || o.Ruined() || !a.up || !a.Serving || len(a.Entries) == 0 || !a.pushes && !a.Polled {
 		q.Missing = true

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"
@@ -73,10 +74,7 @@ func allOrNothing(o *experiments.Observation, args experiments.Arguments) experi
 }
 
 func ends(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	a, healed := accountOf(o, args), sim.Start
-	for _, p := range o.Episodes {
-		healed = max(healed, p.To)
-	}
+	a, healed := accountOf(o, args), judge.LastHealing(o)
 	q := experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Holds, Missing: healed == sim.Never || len(a.Journal.Orders) == 0}
 	tried, delivered := a.relayed()
 	for _, order := range a.Journal.Orders {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
 	"nines/nodes/ask"
 	"nines/sim"
@@ -87,10 +88,7 @@ func atomic(o *experiments.Observation, args experiments.Arguments) experiments.
 }
 
 func resolves(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	a, healed := accountOf(o, args), sim.Start
-	for _, p := range o.Episodes {
-		healed = max(healed, p.To)
-	}
+	a, healed := accountOf(o, args), judge.LastHealing(o)
 	q := experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Holds, Missing: healed == sim.Never}
 	for _, d := range a.Ledger.Doubts {
 		if d.To != sim.Never || q.Missing {
