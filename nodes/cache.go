@@ -52,6 +52,17 @@ func (env *Env) RecoverCached(period time.Duration, replay func(record []byte), 
 	})
 }
 
+// SurveyCached is disk.Disk.Survey for the records that RecoverCached would find.
+func (n *Node) SurveyCached(each func(record []byte)) disk.Health {
+	if n.cache == nil {
+		return n.disk.Survey(func(page []byte) { unpack(page, each) })
+	}
+	for _, page := range n.cache.pages {
+		unpack(page, each)
+	}
+	return disk.Intact
+}
+
 func unpack(page []byte, each func(record []byte)) {
 	for len(page) > 0 {
 		length, read := binary.Uvarint(page)

@@ -39,6 +39,14 @@ func (env *Env) Recover(replay func(record []byte), ready func()) {
 	})
 }
 
+// Recovered returns the protocol of a node that is up and has read its disk, and else nil.
+func (n *Node) Recovered() Protocol {
+	if n.recovering {
+		return nil
+	}
+	return n.Protocol()
+}
+
 // Keep writes a record to the disk, and calls done when the record will survive
 // a crash: answer then, not before. done runs in the cause in which Keep was
 // called. If the disk fails, done is not called and the node halts, because it

@@ -119,6 +119,7 @@ func (l *Log) onCommitted(err error) {
 	l.err = cmp.Or(l.err, err)
 	if l.err == nil {
 		l.synced = l.end - int64(len(l.batch))
+		l.disk.drive.acknowledged = l.synced
 		l.chill()
 	}
 	l.tell(l.flying)

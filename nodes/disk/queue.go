@@ -22,6 +22,8 @@ type drive struct {
 	scratch    []byte   // what the last read returned
 	keys       [drawCount]sim.Key
 	kinds      [OpSync + 1]sim.Kind
+
+	acknowledged int64 // the owner of its log relies on all before this byte
 }
 
 // The purposes for which a disk draws. Every request and every fault draws

@@ -238,6 +238,9 @@ func (r *recovery) end(found Recovery) {
 	l.open, l.err = true, found.Err
 	l.sequence, l.end, l.synced, l.warm = r.last.sequence, r.at, r.at, r.at
 	l.epoch = max(r.last.epoch+1, uint64(l.disk.engine.Now()))
+	if found.Err == nil {
+		l.disk.drive.acknowledged = r.at
+	}
 	r.done(found)
 }
 

@@ -46,12 +46,7 @@ func Measures() []*experiments.Measure {
 			Example: "converges(store, 5s)",
 			Doc: "Eventual consistency with a time limit. It is violated if the copies of a key still differ when the grace period has passed since both the last fault and the key's last write. " +
 				"A new write hides an old difference, so use many keys. A run is not judged if it ends less than the grace period after its last fault, or with a machine down."},
-		{Name: "lost", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "writes", Whole: true, Histories: true, ByKeys: true, Evaluate: lost,
-			Clause:  "the system SYSTEM lost VALUE writes that it had acknowledged",
-			Label:   "acknowledged writes that SYSTEM lost",
-			Example: "lost(store)",
-			Doc: "How many acknowledged writes were lost. A write is lost if, at the end of the run, no machine holds it or a write that wins over it. " +
-				"If a write is missing and a machine is down, the number is unknown."},
+		judge.LostMeasure("writes", "A write is lost if no machine holds it or a write that wins over it. Writing its key again afterwards does not bring it back."),
 		{Name: "discarded", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "writes", Whole: true, Histories: true, ByKeys: true, Evaluate: discarded,
 			Clause:  "the system SYSTEM discarded VALUE acknowledged writes in conflicts",
 			Label:   "acknowledged writes that SYSTEM discarded",
@@ -129,11 +124,14 @@ func converges(o *experiments.Observation, args experiments.Arguments) experimen
 	return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Holds}
 }
 
-func lost(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	a := accountOf(o, args)
-	q := acknowledged(o.AskedByKeys(args["system"]), a.Lost)
-	q.Missing = a.Partial && q.Num > 0
-	return q
+var _ judge.Keeper = Account{}
+
+// Surviving tells the measures what the store has left of a write, as far as Lost and Partial say it.
+func (a Account) Surviving(write *history.Op) judge.Effects {
+	if write.Outcome != ask.OK || a.Lost == nil {
+		return judge.Once(false, true)
+	}
+	return judge.Once(!a.Lost(write), a.Partial)
 }
 
 func discarded(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {

@@ -123,5 +123,5 @@ func (b built) Port() ask.Port { return protocol.Port(b.world.Cluster, b.machine
 func (b built) Account() any {
 	s := *b.settings
 	s.Books = &protocol.Books{Entries: s.Books.Entries, Busy: s.Books.Busy}
-	return shared.Books{Options: &s}
+	return shared.Books{Options: &s, Keeper: b.survey()}
 }

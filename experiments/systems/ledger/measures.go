@@ -5,6 +5,7 @@ import (
 	"iter"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"
@@ -27,6 +28,7 @@ func measuresOfLedgers() []*experiments.Measure {
 		{Name: "oversold", Args: system, Unit: experiments.Count, Whole: true, Check: hasStock, Evaluate: oversold,
 			Clause: "the sales of SYSTEM exceeded its stock by VALUE items", Label: "items that SYSTEM oversold", Example: "oversold(stock)",
 			Doc: "How many items were promised beyond the stock, summed over the keys, at the end of the run. An operation that got a yes counts once, unless an undo of its order has reached the ledger and no saga has completed that order."},
+		judge.LostMeasure("writes", "An operation that took or gave back a unit is lost if it is not in the log at the end of the run. The other measures still count it, because money that was charged stays charged."),
 		{Name: "held", Args: system, Unit: experiments.Count, Counts: "units", Whole: true, Evaluate: held,
 			Clause: "orders held VALUE units at SYSTEM in the end", Label: "units held at SYSTEM", Example: "held(pay)",
 			Doc: "How many units all orders hold at the end of the run: charges less refunds."},

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
 	"nines/experiments/param"
 	"nines/nodes/ask"
@@ -39,7 +40,7 @@ func harms() []*experiments.Measure {
 			Clause: "the system SYSTEM lost VALUE HOW records that it had confirmed", Label: "confirmed HOW records that SYSTEM lost", Example: "lost(events)",
 			Doc: "How many confirmed records were lost. gone: the latest leader of its partition lacks it at the end of the run, even if a consumer had it before. " +
 				"skipped: a group has passed it without handling it. expired: the retention ended before a group fetched it. " +
-				"If the latest leader of a partition has stopped and no other has taken over, only the losses that are known count; without any, the number is unknown."},
+				"If the latest leader of a partition has stopped and no other has taken over, a record is gone if no replica has it, be it on the disk of one that is down. If none is gone, but some replicas lack one, the number is unknown."},
 		{Name: "duplicates", Args: when, Unit: experiments.Count, Counts: "records", Evaluate: duplicates,
 			Clause: "the log of SYSTEM has VALUE surplus copies of records WHEN", Label: "surplus copies in SYSTEM WHEN", Example: "duplicates(events)",
 			Doc: "How many records in the log are further copies of one publication, because a producer or its caller has sent it again. A record belongs to the part of the run in which it was published."},
@@ -142,18 +143,21 @@ func counting(such func(*entry) bool) func(*observation, arguments) quantity {
 
 func lost(o *observation, args arguments) quantity {
 	a, how := accountOf(o, args), args["how"]
-	q := quantity{Unit: experiments.Count}
+	var count int64
 	passed := func(f protocol.Fate) bool {
-		return f.Handled == sim.Never && f.Left != sim.Never && f.Open == 0 && (how == "" || how == expired && f.Expired || how == skipped && !f.Expired)
+		return isPassedOver(f) && (how == "" || how == expired && f.Expired || how == skipped && !f.Expired)
 	}
+	inDoubt, countsGone := false, how == "" || how == gone
 	for _, e := range a.Entries {
-		if e.Told == ask.OK && (e.Copies == 0 && (how == "" || how == gone) || e.Copies > 0 && slices.ContainsFunc(e.Fates, passed)) {
-			q.Num++
+		switch left := a.stored(e); {
+		case e.Told != ask.OK:
+		case left.Most == 0 && countsGone, left.Most > 0 && slices.ContainsFunc(e.Fates, passed):
+			count++
+		case left.Least == 0 && countsGone:
+			inDoubt = true
 		}
 	}
-	// A partition without a leader may have lost more, but what is known to be lost stays so.
-	q.Missing = q.Num == 0 && (how == "" || how == gone) && slices.ContainsFunc(a.Books, func(b protocol.Book) bool { return !b.Serving && len(b.Log) > 0 })
-	return q
+	return judge.CountLost(count, inDoubt)
 }
 
 // copies counts all attempts of a publication together.

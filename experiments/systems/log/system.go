@@ -97,6 +97,7 @@ func (o *options) settling() time.Duration {
 type account struct {
 	*protocol.Ledger
 	*options
+	remains
 }
 
 // Account passes over the records that have expired without a consumer to notice it.
@@ -111,7 +112,7 @@ func (s *system) Account() any {
 			}
 		}
 	}
-	return account{l, s.options}
+	return account{l, s.options, s.survey(l)}
 }
 
 func accountOf(o *experiments.Observation, args experiments.Arguments) account {

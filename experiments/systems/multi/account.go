@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/systems/convergence"
+	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
 	"nines/nodes/ask"
 	protocol "nines/nodes/replication/multi"
@@ -20,6 +22,9 @@ type built struct {
 	audit   *audit
 	audited bool // a measure may need the audit
 	started map[nodes.ID]bool
+
+	deduplicates bool
+	versions     *shared.Versions[protocol.Version] // nil unless it is audited, and the last writer wins
 }
 
 // Port gives each group of clients a codec of its own, because it holds their contexts.
@@ -37,6 +42,7 @@ func (b *built) Outlook(sim.Time) experiments.Outlook {
 // Accepted notes an update.
 func (b *built) Accepted(id protocol.Dot, op ask.Operation, v protocol.Version, saw protocol.Updates) {
 	if b.audited {
+		b.versions.TakeStock()
 		u := &update{id: id, op: op.ID, verb: op.Verb, version: v, saw: saw}
 		b.audit.key(op.Key).updates[id], b.audit.attempts[op.ID] = u, u
 	}
@@ -44,6 +50,10 @@ func (b *built) Accepted(id protocol.Dot, op ask.Operation, v protocol.Version, 
 
 // Stored notes the new state of a copy.
 func (b *built) Stored(primary nodes.ID, key uint64, s protocol.State) {
+	if b.versions != nil && len(s.Versions) > 0 {
+		b.versions.Stored(key, s.Versions[0])
+		b.versions.Acknowledged(key, s.Versions[0])
+	}
 	b.ledger.Holds(primary, key, s.Hash())
 	b.check(primary, key, s)
 }
@@ -70,40 +80,25 @@ func (b *built) Recovered(primary nodes.ID, states map[uint64]protocol.State) {
 type account struct {
 	convergence.Account
 	*audit
-	up []string // primaries at the end of the run
+	up           []string // primaries at the end of the run
+	copies       copies
+	deduplicates bool
+	kept         func(key uint64, v protocol.Version, confirmed bool) judge.Effects // if the last writer wins
 }
 
 // Account returns the account.
 func (b *built) Account() any {
-	a := &account{audit: b.audit}
+	a := &account{audit: b.audit, deduplicates: b.deduplicates, kept: b.versions.Closed()}
+	if b.audited {
+		a.copies = b.copies()
+	}
 	for _, id := range b.All {
 		if !b.ledger.Down(id) {
 			a.up = append(a.up, b.World.Cluster.Node(id).Name())
 		}
 	}
-	a.Account = convergence.Account{Spells: b.ledger.Spells, Lost: a.lost, Discarded: a.discarded, Partial: len(a.up) < len(b.All)}
+	a.Account = convergence.Account{Spells: b.ledger.Spells, Discarded: a.discarded, Partial: len(a.up) < len(b.All)}
 	return a
-}
-
-// anywhere tells whether some copy of a key matches at the end of the run.
-func (a *account) anywhere(key uint64, match func(*replica) bool) bool {
-	return slices.ContainsFunc(a.up, func(name string) bool {
-		r := a.keys[key].replicas[name]
-		return r != nil && match(r)
-	})
-}
-
-func (a *account) lost(op *history.Op) bool {
-	u := a.attempts[op.ID]
-	return !soldOut(op) && !a.anywhere(op.Key, func(r *replica) bool {
-		switch {
-		case a.data.Counts():
-			return r.counted[op.ID.Operation()]
-		case a.data == protocol.LWW:
-			return r.Versions[0].Compare(u.version) >= 0
-		}
-		return r.Updates.Has(u.id)
-	})
 }
 
 func (a *account) discarded(op *history.Op) bool {

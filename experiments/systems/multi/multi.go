@@ -167,6 +167,9 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 		}
 	}
 	w.Cluster.SetMembers(b.All)
+	if b.deduplicates = o.Deduplicate; b.audited && o.Data == protocol.LWW {
+		b.watchVersions()
+	}
 	b.ledger = convergence.NewLedger(w.Cluster, func(uint64) []nodes.ID { return b.All })
 	return b
 }

@@ -4,7 +4,9 @@ import (
 	"cmp"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
+	"nines/experiments/systems/internal/shared"
 	"nines/experiments/systems/raft"
 	"nines/nodes/ask"
 	"nines/nodes/consensus/host"
@@ -37,19 +39,16 @@ func (g group) Port() ask.Port {
 type account struct {
 	raft.Account
 	syncs int64 // of all disks
+	logs  shared.Replicas[ask.ID]
 }
 
 // Account returns what the measures need.
 func (g group) Account() any {
-	var kept []ask.ID
 	observer := g.cores.Observer
+	a := account{Account: raft.NewAccount(cmp.Or(observer.Violations[:]...), int64(observer.Highest.Round()), nil, false)}
 	if g.World.Scenario.KeepsHistories() {
-		for _, value := range observer.Kept(g.Running()) {
-			kept = append(kept, host.Identity(value))
-		}
+		a.logs = g.logs()
 	}
-	prepare, _ := g.options.quorums()
-	a := account{Account: raft.NewAccount(cmp.Or(observer.Violations[:]...), int64(observer.Highest.Round()), kept, int64(g.Running().Len()) >= prepare)}
 	a.syncs = -observer.Starts // opening a log takes a sync, which is not the protocol's
 	for _, id := range g.All {
 		a.syncs += int64(g.World.Cluster.Node(id).Disk().Counts().Syncs)
@@ -67,8 +66,7 @@ func kindMeasures() []*experiments.Measure {
 			m.Doc = "The guarantees of Paxos, checked at every change of every disk. At most one value is chosen for a slot. A member applies only chosen values. " +
 				"A ballot proposes at most one value for a slot. A new leader finds all that is chosen. A value counts as chosen once an accept-quorum has had it on disk in one ballot, even if no member knows that."
 		case "lost":
-			m.Doc = "How many acknowledged writes were lost. A write is lost if, among the members that are up at the end of the run, it is neither in the latest snapshot nor the value with the highest ballot in its slot. " +
-				"If no prepare-quorum is up at the end, the number is unknown."
+			m.Doc = judge.LostMeasure("writes", "A write is lost if, at the end of the run, it is neither in the latest snapshot nor the value with the highest ballot in its slot.").Doc
 		case "terms":
 			m.Counts, m.Clause, m.Label = "rounds", "the ballots of SYSTEM went through VALUE rounds", "rounds of ballots in SYSTEM"
 			m.Doc = "The round of the highest ballot that any member has promised. A proposer takes the round after the highest that it knows, so an undisturbed group stays in round 1."

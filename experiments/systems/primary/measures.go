@@ -6,22 +6,16 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
-	"nines/nodes/ask"
 	"nines/sim"
-	"nines/workloads/history"
 )
 
 // measuresOfFailover are those of what a fail-over costs.
 func measuresOfFailover() []*experiments.Measure {
 	fault := experiments.Arg{Name: "fault", Type: experiments.ArgFault}
 	return []*experiments.Measure{
-		{Name: "lost", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "writes", Whole: true, Histories: true, ByKeys: true, Evaluate: lostWrites,
-			Clause:  "the system SYSTEM lost VALUE writes that it had acknowledged",
-			Label:   "acknowledged writes that SYSTEM lost",
-			Example: "lost(store)",
-			Doc: "How many acknowledged writes were lost. A write is lost if it is not in the log of the primary at the end of the run, or was deleted and not restored. " +
-				"If too few machines are up at the end to elect a primary, the number is unknown."},
+		lostWrites(),
 		{Name: "rpo", Args: []experiments.Arg{measures.System, fault, measures.Percentile}, Unit: experiments.Span, Whole: true, Once: true, Histories: true, ByKeys: true, Evaluate: recoveryPoint, Values: recoveryPoints,
 			Clause:  "the PERCENTILE span of the writes that FAULT cost SYSTEM was VALUE",
 			Label:   "PERCENTILE age of the oldest lost write when FAULT struck SYSTEM",
@@ -62,33 +56,13 @@ func checkFailover(s *experiments.Scenario, args experiments.Arguments) error {
 
 func accountOf(o *experiments.Observation, system string) account { return o.Account(system).(account) }
 
-// lost returns the acknowledged writes that did not survive.
-func lost(o *experiments.Observation, system string) (lost history.History) {
-	left := accountOf(o, system)
-	for part := range o.AskedByKeys(system) {
-		for i := range part {
-			if op := &part[i]; op.Mutates() && op.Outcome == ask.OK && !left.has(op) {
-				lost = append(lost, *op)
-			}
-		}
-	}
-	lost.Sort()
-	return lost
-}
-
-func lostWrites(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	system := args["system"]
-	count, left := int64(len(lost(o, system))), accountOf(o, system)
-	return experiments.Quantity{Unit: experiments.Count, Num: count, Missing: !left.known || left.damaged && count == 0}
-}
-
 // recoveryPoints returns one for each time that the fault struck.
 func recoveryPoints(o *experiments.Observation, args experiments.Arguments) (points []time.Duration) {
 	left, since := accountOf(o, args["system"]), sim.Start
 	if left.damaged {
 		return nil
 	}
-	gone, gaps := left.blame(lost(o, args["system"]))
+	gone, gaps := left.blame(judge.LossOf(o, args["system"]).Writes)
 	for _, at := range measures.Strikes(o, args["fault"]) {
 		first, last := at.From, at.From
 		i := left.repairOf(at)

@@ -80,15 +80,6 @@ func (a *account) repairOf(at measures.Strike) int {
 	return slices.IndexFunc(a.repairs, func(r repair) bool { return r.to > at.From && r.from <= at.Next && r.struck <= at.From })
 }
 
-// has tells whether a write has survived.
-func (a *account) has(op *history.Op) bool {
-	if a.parts == nil {
-		_, kept := slices.BinarySearch(a.kept, uint64(op.ID))
-		return kept
-	}
-	return holds(a.parts, op)
-}
-
 func holds(parts map[protocol.Part]bool, op *history.Op) bool {
 	lacks := func(key uint64) bool { return !parts[protocol.Part{Write: uint64(op.ID), Key: key}] }
 	return !lacks(op.Key) && !slices.ContainsFunc(op.More, lacks)

@@ -137,7 +137,7 @@ func (s *store) hearOperator(event *nodes.Event) {
 func (s *store) accountForDamage(left *account, best *protocol.Member) {
 	left.repairs, left.damaged, left.emptied = s.repairs, s.damage != nil, s.emptied
 	if s.exposed && best != nil {
-		left.parts, left.damaged = best.Holds()
+		_, left.damaged = best.Holds()
 	}
 	left.stranded = s.damage != nil && s.isStranded()
 }

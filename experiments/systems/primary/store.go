@@ -1,10 +1,9 @@
 package primary
 
 import (
-	"slices"
-
 	"nines/experiments"
 	"nines/experiments/systems/coordinator"
+	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
 	"nines/nodes/ask"
 	recipes "nines/nodes/coordination/coordinator"
@@ -13,6 +12,7 @@ import (
 	protocol "nines/nodes/replication/primary"
 	"nines/nodes/routing/dns"
 	"nines/sim"
+	"nines/workloads/history"
 	"nines/workloads/measure"
 )
 
@@ -179,27 +179,26 @@ func (s *store) lookForTwo() {
 
 // account is what a store with a primary leaves behind.
 type account struct {
-	kept   []uint64         // ids of the writes in the log that survives, in ascending order; only beside histories
-	known  bool             // which log that is
-	reigns []measure.Window // in which there was a running primary
+	logs   shared.Replicas[*history.Op] // only beside histories
+	known  bool                         // which log survives
+	reigns []measure.Window             // in which there was a running primary
 
-	parts    map[protocol.Part]bool // in the place of kept, if data was ever damaged
-	damaged  bool                   // it still is
-	stranded bool                   // and no copy will ever be within reach
+	damaged  bool // data is deleted and not restored
+	stranded bool // and no copy will ever be within reach
 	repairs  []repair
 	emptied  sim.Time // see restores
 }
 
 // Account returns which writes have survived: those in the log of the latest
 // primary or, where that is gone, in the most advanced log of those machines
-// that are up, if they are enough to elect one. Otherwise nobody can tell, for
-// the disks of the others may come back.
+// that are up, if they are enough to elect one. Otherwise it goes by the
+// disks of the others too, which may come back.
 func (s *store) Account() any {
 	var best *protocol.Member
 	up, reigns := []nodes.ID(nil), false
 	for _, id := range s.All {
-		m := s.member(id)
-		if m == nil {
+		m, ok := s.World.Cluster.Node(id).Recovered().(*protocol.Member)
+		if !ok {
 			continue
 		}
 		up = append(up, id)
@@ -210,12 +209,13 @@ func (s *store) Account() any {
 	}
 	left := account{reigns: s.reigns}
 	s.accountForDamage(&left, best)
-	if best != nil {
-		left.known = reigns || s.options.Elects(up, s.All)
-		if s.World.Scenario.KeepsHistories() {
-			left.kept = best.Writes()
-			slices.Sort(left.kept)
-		}
+	left.known = best != nil && (reigns || s.options.Elects(up, s.All))
+	switch {
+	case !s.World.Scenario.KeepsHistories():
+	case left.known:
+		left.logs = shared.Replicas[*history.Op]{{Has: s.writesOf(best), Electable: true}}
+	default:
+		left.logs = s.survey()
 	}
 	return left
 }

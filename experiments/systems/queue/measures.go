@@ -16,12 +16,7 @@ import (
 // what the queue wrote down.
 func measuresOfQueues() []*experiments.Measure {
 	return []*experiments.Measure{
-		{Name: "lost", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "messages", Whole: true, Histories: true, Evaluate: lost,
-			Clause:  "the system SYSTEM lost VALUE messages that it had confirmed",
-			Label:   "confirmed messages that SYSTEM lost",
-			Example: "lost(jobs)",
-			Doc: "How many confirmed messages were lost. A message is lost if no worker has handled it, and it is neither in the queue nor among the dead letters at the end of the run. " +
-				"If the queue is down at the end, the number is unknown. Of a group, the leader's messages count; the number is unknown unless a majority follows a leader."},
+		lost(),
 		{Name: "repeated", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.Count, Counts: "messages", Evaluate: repeated,
 			Clause:  "workers may have handled VALUE messages of SYSTEM more than once WHEN",
 			Label:   "messages of SYSTEM that may have been handled twice WHEN",
@@ -57,24 +52,6 @@ func measuresOfQueues() []*experiments.Measure {
 
 func accountOf(o *experiments.Observation, args experiments.Arguments) account {
 	return o.Account(args["system"]).(account)
-}
-
-// lost counts what was confirmed and is nowhere. A message that a client has received
-// was not lost by the queue, whether or not the client acknowledged it.
-func lost(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	a, asked := accountOf(o, args), o.Asked(args["system"])
-	received := make(map[ask.Value]bool)
-	for i := range asked {
-		received[asked[i].Result] = true
-	}
-	q := experiments.Quantity{Unit: experiments.Count, Missing: !a.up}
-	for i := range asked {
-		op := &asked[i]
-		if op.Verb == protocol.Publish && op.Outcome == ask.OK && a.Entry(op.Arg).Handled == sim.Never && !a.held[op.Arg] && !received[op.Arg] {
-			q.Num++
-		}
-	}
-	return q
 }
 
 // published returns the messages that were published in the parts of the run that the

@@ -10,6 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/param"
 	"nines/experiments/policies"
+	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/consensus/host"
@@ -239,7 +240,8 @@ type account struct {
 	pushes     bool
 	visibility time.Duration
 	up         bool
-	held       map[ask.Value]bool // messages that are there, be it among the dead letters
+	held       map[ask.Value]bool      // messages that are there, be it among the dead letters
+	disks      shared.Replicas[ask.ID] // in the place of held, unless it is up
 }
 
 // Account returns what the measures of queues need.
@@ -247,7 +249,9 @@ func (b built) Account() any {
 	a := b.account
 	a.held = make(map[ask.Value]bool)
 	q := b.serving()
-	a.up = q != nil
+	if a.up = q != nil && (len(b.All) > 1 || b.World.Cluster.Node(b.All[0]).Recovered() != nil); !a.up {
+		a.disks = b.survey()
+	}
 	for i := range a.Entries {
 		message := a.Entries[i].Message
 		a.held[message] = a.up && q.Holds(message)

@@ -2,13 +2,17 @@ package quorum
 
 import (
 	"cmp"
+	"slices"
 	"sort"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
 	"nines/experiments/systems/convergence"
+	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
 	"nines/nodes/ask"
+	"nines/nodes/disk"
 	protocol "nines/nodes/replication/quorum"
 	"nines/sim"
 	"nines/workloads/history"
@@ -21,13 +25,16 @@ type built struct {
 	ledger  *convergence.Ledger
 	writes  writes
 	options *options
+
+	versions *shared.Versions[protocol.Entry] // nil without histories
+	latest   map[nodes.ID]*protocol.Member    // the last incarnation of each machine that has read its disk
 }
 
 // writes is what became of the writes of a run.
 type writes struct {
 	stamped   map[ask.Value]protocol.Entry
 	winners   map[uint64][]winner       // by key, in order of time
-	survivors map[uint64]protocol.Entry // has every written key; Account fills in the entries
+	survivors map[uint64]protocol.Entry // has every written key; survey fills in the entries
 	purged    map[uint64]protocol.Entry // by key: the newest tombstone that a machine has purged
 	zombies   map[ask.Value]bool
 
@@ -39,6 +46,8 @@ type writes struct {
 type account struct {
 	convergence.Account
 	zombies int64
+	writes  writes
+	kept    func(key uint64, e protocol.Entry, confirmed bool) judge.Effects
 }
 
 // winner is an entry that beat all that had been stored before.
@@ -56,17 +65,22 @@ func newWrites() writes {
 
 // Stamped notes the time that a write was given.
 func (b *built) Stamped(e protocol.Entry) {
+	b.versions.TakeStock()
 	b.writes.stamped[e.Value], b.writes.survivors[e.Key] = e, protocol.Entry{}
 }
 
 // Acknowledged notes that a write has met its level.
-func (b *built) Acknowledged(e protocol.Entry) { b.writes.acknowledged[e.Value] = true }
+func (b *built) Acknowledged(e protocol.Entry) {
+	b.writes.acknowledged[e.Value] = true
+	b.versions.Acknowledged(e.Key, e)
+}
 
 // Stored notes the new value of a copy.
 func (b *built) Stored(owner nodes.ID, old, e protocol.Entry) {
 	if _, replaced := b.writes.unseen[old.Value]; !replaced {
 		b.writes.unseen[old.Value] = b.writes.acknowledged[e.Value]
 	}
+	b.versions.Stored(e.Key, e)
 	b.ledger.Holds(owner, e.Key, uint64(e.Visible()))
 	b.findZombie(e.Key)
 	if all := b.writes.winners[e.Key]; all == nil || e.Beats(all[len(all)-1].Entry) {
@@ -76,6 +90,7 @@ func (b *built) Stored(owner nodes.ID, old, e protocol.Entry) {
 
 // Recovered notes what a machine has found on its disk.
 func (b *built) Recovered(machine nodes.ID, m *protocol.Member) {
+	b.latest[machine] = m
 	states := make(map[uint64]uint64)
 	for key := range b.writes.survivors {
 		states[key] = uint64(m.Owned(key).Visible())
@@ -134,20 +149,9 @@ func (b *built) member(id nodes.ID) (m *protocol.Member, up bool) {
 
 // Account returns what the measures need.
 func (b *built) Account() any {
-	a := convergence.Account{Spells: b.ledger.Spells, Lost: b.writes.lost, Discarded: b.writes.discarded}
-	for _, id := range b.All {
-		m, up := b.member(id)
-		if !up {
-			a.Partial = true
-			continue
-		}
-		for key, best := range b.writes.survivors {
-			if e := m.Newest(key); e.Beats(best) {
-				b.writes.survivors[key] = e
-			}
-		}
-	}
-	return account{a, int64(len(b.writes.zombies))}
+	a := convergence.Account{Spells: b.ledger.Spells, Discarded: b.writes.discarded}
+	a.Partial = slices.ContainsFunc(b.All, b.ledger.Down)
+	return account{a, int64(len(b.writes.zombies)), b.writes, b.versions.Closed()}
 }
 
 // entry returns what a write or a delete sent to the owners.
@@ -155,9 +159,36 @@ func (w writes) entry(op *history.Op) protocol.Entry {
 	return w.stamped[cmp.Or(op.Arg, ask.Value(op.ID))]
 }
 
-func (w writes) lost(op *history.Op) bool {
-	e := w.entry(op)
-	return e.Beats(w.survivors[op.Key]) && e.Beats(w.purged[op.Key])
+// survey finds the newest entry of each key. A member shows only what is durable, so the last
+// incarnation of a machine tells what is on an intact disk.
+func (b *built) survey() (has func(uint64, protocol.Entry) bool, damaged bool) {
+	var members []*protocol.Member
+	for _, id := range b.All {
+		health := shared.Health(b.World.Cluster.Node(id))
+		if damaged = damaged || health == disk.Damaged; health == disk.Intact && b.latest[id] != nil {
+			members = append(members, b.latest[id])
+		}
+	}
+	w := b.writes
+	for key := range w.survivors {
+		var best protocol.Entry
+		for _, m := range members {
+			if e := m.Newest(key); e.Beats(best) {
+				best = e
+			}
+		}
+		w.survivors[key] = best
+	}
+	return func(key uint64, e protocol.Entry) bool { return !e.Beats(w.survivors[key]) || !e.Beats(w.purged[key]) }, damaged
+}
+
+// Surviving tells what the store has left of a write.
+func (a account) Surviving(write *history.Op) (left judge.Effects) {
+	if e := a.writes.entry(write); e.Value != ask.Nil {
+		left = a.kept(e.Key, e, write.Outcome == ask.OK || a.writes.acknowledged[e.Value])
+		left.Place = int64(e.Time)
+	}
+	return left
 }
 
 // discarded tells whether a write lost to an earlier one, or to a later one that was

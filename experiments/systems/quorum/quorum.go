@@ -12,6 +12,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/param"
 	"nines/experiments/systems/convergence"
+	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/disk"
@@ -187,11 +188,15 @@ func (*options) Deduplicates() bool { return false }
 
 // Build adds the replicas, and then the coordinators.
 func (o *options) Build(w *experiments.World, name string) experiments.Instance {
-	b := &built{writes: newWrites(), options: o}
+	b := &built{writes: newWrites(), options: o, latest: make(map[nodes.ID]*protocol.Member)}
 	replicas := o.add(w, name, b, o.Replicas, nil)
 	w.Cluster.SetMembers(replicas)
 	coordinators := o.add(w, name, b, o.Coordinators, replicas)
 	b.Servers = experiments.Servers{World: w, All: slices.Concat(replicas, coordinators), Asked: coordinators, Codec: ask.Plain{}}
+	if w.Scenario.KeepsHistories() {
+		b.versions = &shared.Versions[protocol.Entry]{Beats: protocol.Entry.Beats, Survey: b.survey}
+		b.versions.Watch(w.Cluster, b.All)
+	}
 
 	var machines []protocol.Machine
 	for _, id := range replicas {

@@ -2,11 +2,14 @@ package raft
 
 import (
 	"nines/experiments"
+	"nines/experiments/internal/judge"
+	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/consensus/host"
 	"nines/nodes/consensus/raft"
 	"nines/nodes/disk"
+	"nines/workloads/history"
 )
 
 // What only somebody who sees all members can tell.
@@ -153,15 +156,14 @@ func (g *Group) Backlog() (entries int64) {
 type Account struct {
 	violations [4]string
 	terms      int64
-	kept       []ask.ID
-	quorate    bool // a majority is up at the end
+	logs       shared.Replicas[ask.ID]
 }
 
 // NewAccount returns the account of a protocol with an observer of its own. violation is the
 // first broken invariant, or "". kept names the writes that the group still has, which counts
 // only if it is quorate: enough members are up to elect a leader.
 func NewAccount(violation string, terms int64, kept []ask.ID, quorate bool) Account {
-	return Account{[4]string{violation}, terms, kept, quorate}
+	return Account{[4]string{violation}, terms, shared.Replicas[ask.ID]{{Has: shared.InLog(kept, 0), Electable: quorate, Damaged: !quorate}}}
 }
 
 // Running returns the members that are up.
@@ -175,21 +177,24 @@ func (g *Group) Overwritten(entries int64) { g.World.Occur(g.name, overwrite, en
 
 func (a Account) consensus() Account { return a }
 
-// kept returns the commands that the group still has. The log of a member that is down may look
-// more up to date than the leader's, if the others have lost their disks and count terms anew.
-func (g *Group) kept() []ask.ID {
-	if g.led() {
-		return g.options.Observer.KeptBy(g.leader)
-	}
-	return g.options.Observer.Kept()
-}
+var _ judge.Keeper = Account{}
+
+// Surviving tells the measures what the group has left of a write.
+func (a Account) Surviving(write *history.Op) judge.Effects { return a.logs.Has(write.ID) }
 
 // Account returns an Account.
 func (g *Group) Account() any {
-	up, ahead := g.running()
-	a := Account{violations: g.options.Observer.Violations, terms: int64(g.term), quorate: ahead.Config.Quorum(up)}
-	if g.World.Scenario.KeepsHistories() {
-		a.kept = g.kept()
+	a := Account{violations: g.options.Observer.Violations, terms: int64(g.term)}
+	if g.options.OwnFormat { // only the kind can read its disks
+		a.logs = shared.Replicas[ask.ID]{{Has: shared.InLog[ask.ID](nil, 0), Damaged: true}}
+	} else if remembers := g.options.Deduplicate; g.World.Scenario.KeepsHistories() {
+		a.logs = shared.OfLogs(host.Survey(g.World.Cluster, g.All, &g.options), func(l *host.Log) func(ask.ID) judge.Effects {
+			ids := make([]ask.ID, 0, len(l.Entries))
+			for id := range l.Commands {
+				ids = append(ids, id)
+			}
+			return shared.InLog(ids, remembers)
+		})
 	}
 	return a
 }

@@ -2,12 +2,11 @@ package raft
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
-	"nines/nodes/ask"
 )
 
 // Measures are those of a Group.
@@ -18,10 +17,7 @@ func Measures() []*experiments.Measure {
 			Clause: "the system SYSTEM kept the invariants of Raft", Label: "invariants of Raft in SYSTEM", Example: "invariants(store)",
 			Doc: "The guarantees of Raft, checked at every change of every member. A term has at most one leader. Logs that share an entry are equal up to it. " +
 				"A leader has all entries that were committed in earlier terms. The committed part of the log only grows."},
-		{Name: "lost", Args: system, Unit: experiments.Count, Counts: "writes", Whole: true, Histories: true, ByKeys: true, Evaluate: lost,
-			Clause: "the system SYSTEM lost VALUE writes that it had acknowledged", Label: "acknowledged writes that SYSTEM lost", Example: "lost(store)",
-			Doc: "How many acknowledged writes were lost. A write is lost if it is not in the leader's log or its snapshot at the end of the run; without a leader, in the most up-to-date log. " +
-				"If no majority is up at the end, the number is unknown."},
+		judge.LostMeasure("writes", "A write is lost if it is not in the leader's log or its snapshot at the end of the run; without a leader, if no member has it."),
 		{Name: "leaderless", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.Span, Whole: true, Evaluate: leaderless, Values: vacancies,
 			Clause: "the system SYSTEM had no leader for VALUE WHEN", Label: "time without a leader in SYSTEM WHEN", Example: "leaderless(store)",
 			Doc: "The total time in which nobody led, including the time before the first election. A leader that is cut off counts as leading until it steps down."},
@@ -42,20 +38,6 @@ func invariants(o *experiments.Observation, args experiments.Arguments) experime
 		return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Violated, Reason: reason}
 	}
 	return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Holds}
-}
-
-func lost(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	a := accountOf(o, args)
-	q, kept := experiments.Quantity{Unit: experiments.Count, Missing: !a.quorate}, slices.Sorted(slices.Values(a.kept))
-	for part := range o.AskedByKeys(args["system"]) {
-		for i := range part {
-			if op := &part[i]; op.Mutates() && op.Outcome == ask.OK {
-				_, found := slices.BinarySearch(kept, op.ID)
-				q.Num += measures.One(!found)
-			}
-		}
-	}
-	return q
 }
 
 // vacancies returns the length of each time without a leader.

@@ -48,6 +48,11 @@ func measuresOfArrays() []*experiments.Measure {
 			Label:   "disks that SYSTEM can lose",
 			Example: "tolerates(array)",
 			Doc:     "How many disks an array can lose without losing data, whichever they are."},
+		{Name: "lost", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "bytes", Whole: true, Evaluate: lostBytes,
+			Clause:  "the system SYSTEM lost VALUE bytes",
+			Label:   "bytes that SYSTEM lost",
+			Example: "lost(array)",
+			Doc:     "How many bytes were lost in the run, because too many disks were missing, or because of a latent error. An array counts as full."},
 		{Name: "nomdl", Args: []experiments.Arg{measures.System}, Unit: experiments.PerOperation, Counts: "bytes/TB", Whole: true, Evaluate: nomdl,
 			Clause:  "for each terabyte that it holds, SYSTEM lost VALUE bytes",
 			Label:   "bytes lost for each terabyte of SYSTEM",
@@ -141,6 +146,10 @@ func arrayCapacity(o *experiments.Observation, args experiments.Arguments) exper
 
 func tolerates(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	return experiments.Quantity{Unit: experiments.Count, Num: accountOf(o, args).Tolerates}
+}
+
+func lostBytes(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	return experiments.Quantity{Unit: experiments.Count, Num: accountOf(o, args).Lost}
 }
 
 // nomdl counts by a unit of which the arrays hold some thousand, so that both

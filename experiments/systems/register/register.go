@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/nodes/disk"
@@ -28,8 +29,9 @@ func Kind() *experiments.System {
 		Differences: []experiments.Difference{
 			{Product: "Dynamo, Cassandra", Text: "They keep hints for replicas that are down, and compare replicas in the background. A register does neither, so a replica that missed a write gets it only by read repair. The kind quorum has both."},
 		},
-		Files: files,
-		New:   func() experiments.Options { return new(options) },
+		Measures: []*experiments.Measure{judge.LostMeasure("writes", "A write is lost if no machine holds it or a write that wins over it. Writing its key again afterwards does not bring it back.")},
+		Files:    files,
+		New:      func() experiments.Options { return new(options) },
 	}
 }
 
@@ -135,5 +137,10 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 		s.Asked = w.AddMachines(name, o.Coordinators, spec)
 		s.All = append(replicas[:len(replicas):len(replicas)], s.Asked...)
 	}
-	return s
+	b := &built{Servers: s}
+	if w.Scenario.KeepsHistories() {
+		b.watch(replicas, !o.sync)
+		settings.Observer = b
+	}
+	return b
 }

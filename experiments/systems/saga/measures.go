@@ -29,6 +29,7 @@ func measuresOfSagas() []*experiments.Measure {
 			Label: "every order of SYSTEM ends", Example: "ends(orders)",
 			Doc: "Whether the orchestrator has finished all orders that it knows, with their messages. It is violated if, with no fault left, it has left an order alone for twice as long as time-outs and backoff allow, or has not finished one in twenty times that. " +
 				"Otherwise an unfinished order makes it undecided, and needs a longer measure.drain. A run is not judged if a fault never ends. The command hunt applies this rule to every saga."},
+		judge.LostMeasure("orders", "An order that was not declined is lost if it is not in the log at the end of the run. An orchestrator without a log loses only those that it had not finished."),
 		{Name: "stuck", Args: timed, Unit: experiments.Count, Evaluate: stuck,
 			Clause: "the run left VALUE orders half done in SYSTEM WHEN", Label: "stuck orders in SYSTEM WHEN", Example: "stuck(orders)",
 			Doc: "How many orders are half done at the end of the run: unfinished, completed without one of their effects, or not completed with an effect that stays. Give the run a measure.drain in which orders can end. " +

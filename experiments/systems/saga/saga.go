@@ -59,8 +59,9 @@ type account struct {
 	spacing uint64        // of the operations of loads
 	pause   time.Duration // the longest time in which nothing happens to an unfinished order, without a fault
 
-	forgotten map[ask.ID]bool // orders that no machine has any more
-	unsettled map[string]bool // systems behind one that still has messages or requests
+	logs      shared.Replicas[ask.ID] // only beside histories
+	forgotten map[ask.ID]bool         // orders that no machine has any more
+	unsettled map[string]bool         // systems behind one that still has messages or requests
 }
 
 // target is where a call goes.
@@ -162,6 +163,7 @@ func (b *built) Waiting() (count int64) {
 // Account returns the journal, with what only the end of the run can tell.
 func (b *built) Account() any {
 	a, forgotten := b.account, b.forgets()
+	a.logs = shared.OfGroup(b.world, b.machines, protocol.Logged)
 	a.forgotten, a.unsettled = make(map[ask.ID]bool), make(map[string]bool)
 	for _, o := range a.Journal.Orders {
 		if forgotten(o.ID) {

@@ -29,7 +29,7 @@ func Kind() *experiments.System {
 		Keeps:       210,
 		Usual:       []string{"atomic-commit(%s)", "abort-rate(%s)", "in-doubt(%s, p100)"},
 		Events:      []*nodes.Event{protocol.Aborted, protocol.Deadlocked, noCoordinator, host.Compacted, host.Installed},
-		Measures:    slices.Concat(rules(), ofTransactions(), ofCommits()),
+		Measures:    append(slices.Concat(rules(), ofTransactions(), ofCommits()), lost()),
 		Files:       files,
 		New:         func() experiments.Options { return new(options) },
 	}

@@ -30,6 +30,7 @@ type account struct {
 	*protocol.Options
 	vacancies [][]protocol.Spell // of each coordinator
 	settling  time.Duration      // how long it needs to get over a fault, if no message is lost
+	remains
 }
 
 // snapshotsEvery is after how many entries a log is compacted.
@@ -64,6 +65,9 @@ func (o *options) demands() map[string]dist.Distribution {
 func (o *options) settings(w *experiments.World) *protocol.Options {
 	s := o.Options
 	s.Keys, s.Ledger = o.keys(w.Scenario), protocol.NewLedger(w.Engine.Now)
+	if w.Scenario.KeepsHistories() {
+		s.Ledger.Writes = []protocol.Write{}
+	}
 	s.Initial, _ = o.initials() // they were checked
 	if o.lockTimeout != nil {
 		s.LockTimeout = cmp.Or(*o.lockTimeout, protocol.NoWait)
@@ -149,7 +153,7 @@ func (o *options) settling(s *experiments.Scenario, name string) time.Duration {
 func (s *store) Account() any {
 	options := *s.Options
 	options.Ledger = s.Ledger.Closed()
-	return account{&options, s.vacancies, s.settling}
+	return account{&options, s.vacancies, s.settling, s.survey()}
 }
 
 func accountOf(o *experiments.Observation, args experiments.Arguments) account {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
 	"nines/experiments/param"
 	"nines/nodes"
@@ -35,7 +36,7 @@ func Kind() *experiments.System {
 			Label:   "tickets that SYSTEM handed out a second time",
 			Example: "duplicates(office)",
 			Doc:     "How many clients got a ticket that another client already had.",
-		}},
+		}, judge.LostMeasure("tickets", "A ticket is lost if the keeper's disk has forgotten that it was handed out.")},
 		Exceptions: []experiments.Exception{
 			{Law: experiments.Health, Case: "over regions", Reason: "The keeper refuses a clerk while another one holds the lock, and has no queue. A distant clerk holds the lock for a whole round trip, so even a light load meets refusals."},
 			{Law: experiments.Proportion, Case: "at ten times the load", Reason: "When a fault makes the lock slow, more load finds it taken. Each refused client then asks again until its deadline."},
@@ -103,5 +104,5 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	spec := nodes.Spec{Boot: func() nodes.Protocol { return new(o.Member) }, Disk: new(disk.Options)}
 	all := append(w.AddMachines(name, o.Replicas, spec), w.AddMachines(name, o.Coordinators, spec)...)
 	w.Cluster.SetMembers(all)
-	return experiments.Servers{World: w, All: all, Asked: all[1:], Codec: ask.Plain{}}
+	return watch(experiments.Servers{World: w, All: all, Asked: all[1:], Codec: ask.Plain{}})
 }

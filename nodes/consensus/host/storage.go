@@ -94,6 +94,20 @@ func (s *storage) split(update []byte, each func(record []byte, last bool)) {
 	}
 }
 
+// joined undoes split: what it returns takes records, and calls each with the complete updates.
+func joined(each func(update []byte)) func(record []byte) {
+	var update []byte
+	return func(record []byte) {
+		first, last := record[0] == 1, record[1] == 1
+		if first {
+			update = nil
+		}
+		if update = append(update, record[2:]...); last {
+			each(update)
+		}
+	}
+}
+
 func (m *Member) saved() {
 	m.synced++
 	m.Flush()
@@ -102,19 +116,13 @@ func (m *Member) saved() {
 func (m *Member) recover(ready func(raft.Stable)) {
 	m.onSaved = m.saved
 	stable := raft.Bootstrap(m.Options.Voters)
-	var update []byte
-	m.Env.Recover(func(record []byte) {
-		first, last := record[0] == 1, record[1] == 1
-		if first {
-			update = nil
-		}
-		update = append(update, record[2:]...)
-		if last && m.Options.OwnFormat {
+	m.Env.Recover(joined(func(update []byte) {
+		if m.Options.OwnFormat {
 			m.recovered = append(m.recovered, update)
-		} else if last {
+		} else {
 			stable.Apply(decodeUpdate(update))
 		}
-	}, func() {
+	}), func() {
 		if m.Options.Defect == VolatileVotes {
 			stable.Vote = raft.None
 		}

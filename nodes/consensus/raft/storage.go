@@ -61,6 +61,12 @@ func (s *Stable) Apply(u Update) {
 	}
 }
 
+// Stable returns what the server's disk has once all updates are saved. The caller must not change it.
+func (n *Node) Stable() Stable {
+	l := &n.log
+	return Stable{n.Status().HardState, *l.snapshot, l.entries[l.snapshot.Index-l.base.Index:]}
+}
+
 // Compact takes a snapshot of the state machine, which has applied the log up to index.
 // The entries since the previous snapshot stay in memory, so that a follower that is
 // slightly behind needs no snapshot.

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"nines/nodes/ask"
+	"nines/nodes/consensus/host"
+	"nines/nodes/disk"
 )
 
 // records has the last committed record of each message that is not gone, by its serial number.
@@ -40,4 +42,28 @@ func (all records) Restore(snapshot []byte) {
 	for record := range slices.Chunk(snapshot, recordSize) {
 		all.Apply(0, record)
 	}
+}
+
+// Logged returns the messages that the log of a replica has, be it among the dead letters.
+func Logged(l *host.Log) []ask.ID {
+	all := make(records)
+	all.Restore(l.State())
+	for _, record := range l.Commands {
+		all.Apply(0, record)
+	}
+	return all.messages()
+}
+
+// Survey is Logged for the disk of a queue on one machine.
+func Survey(d *disk.Disk) ([]ask.ID, disk.Health) {
+	all := make(records)
+	health := d.Survey(func(record []byte) { all.Apply(0, slices.Clone(record)) })
+	return all.messages(), health
+}
+
+func (all records) messages() (ids []ask.ID) {
+	for _, serial := range all.serials() {
+		ids = append(ids, ask.ID(decode(all[serial]).content))
+	}
+	return ids
 }

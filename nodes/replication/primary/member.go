@@ -6,6 +6,7 @@ import (
 
 	"nines/nodes"
 	"nines/nodes/ask"
+	"nines/nodes/disk"
 	"nines/nodes/replication/register"
 	"nines/nodes/routing/balancer"
 )
@@ -141,6 +142,16 @@ func (m *Member) Writes() (ids []uint64) {
 		}
 	}
 	return ids
+}
+
+// Survey returns the member on a machine, for whoever judges a run. If the machine is down, that is one
+// with the log on its disk, which does not run. damaged tells that the disk cannot be read to the end.
+func Survey(n *nodes.Node, o Options) (m *Member, damaged bool) {
+	if m, ok := n.Recovered().(*Member); ok {
+		return m, false
+	}
+	m = New(o)
+	return m, n.Disk().Survey(m.journal.replay) == disk.Damaged
 }
 
 // Last returns how advanced the log is.

@@ -156,6 +156,9 @@ func (op *operation) stale(stale []nodes.ID) []nodes.ID {
 // for need acknowledgements.
 func (m *Member) tell(env *nodes.Env, op *operation, version Version, targets []nodes.ID, need int64) {
 	op.phase, op.version, op.need, op.heard = telling, version, need, op.heard[:0]
+	if o := m.options.Observer; o != nil && op.write {
+		o.Stamped(op.value, version)
+	}
 	if len(targets) > 0 {
 		var message nodes.Message = store{op.number, op.key, version, op.value}
 		for _, replica := range targets {
@@ -216,6 +219,9 @@ func (m *Member) timeOut(env *nodes.Env, number uint64) {
 }
 
 func (m *Member) finish(env *nodes.Env, op *operation, r Result) {
+	if o := m.options.Observer; o != nil && op.write && r.Outcome == Done {
+		o.Acknowledged(op.key, op.version)
+	}
 	delete(m.running, op.number)
 	op.request.Reply(env, r)
 }

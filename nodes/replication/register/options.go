@@ -51,6 +51,8 @@ type Options struct {
 	Ties          Ties          //
 	Unsynced      bool          // acknowledge before the disk has synced: a crash loses what was promised
 	QuorumTimeout time.Duration // patience of a coordinator for a whole operation; 0 means 500 ms
+
+	Observer Observer // may be nil
 }
 
 // QuorumTimeoutDefault is the coordinator's patience unless Options say

@@ -97,6 +97,9 @@ func (m *Member) keep(env *nodes.Env, from nodes.ID, s store) {
 func (m *Member) apply(s store) {
 	if m.values[s.key].version.Compare(s.version) < 0 {
 		m.values[s.key] = cell{s.version, s.value}
+		if o := m.options.Observer; o != nil {
+			o.Stored(s.key, s.version)
+		}
 	}
 }
 

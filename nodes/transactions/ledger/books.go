@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"nines/nodes/ask"
+	"nines/nodes/consensus/host"
 	"nines/sim"
 )
 
@@ -87,4 +88,12 @@ func (b *Books) note(index uint64, c *command, result Result, replayed bool) (fi
 	b.applied[index] = c.id
 	b.Entries = append(b.Entries, Entry{b.Now(), c.id, c.verb, c.key, result, replayed})
 	return true
+}
+
+// Logged returns the requests that a log has, in order.
+func Logged(l *host.Log) (attempts []ask.ID) {
+	for _, record := range l.Commands {
+		attempts = append(attempts, decode(record).id)
+	}
+	return attempts
 }

@@ -53,6 +53,9 @@ const (
 	TakenOver
 )
 
+// Order returns the order that an operation has begun; nil if there is none.
+func (j *Journal) Order(id ask.ID) *Order { return j.byID[id.Operation()] }
+
 // reached notes a change of phase, unless another member or incarnation has applied its record before.
 func (j *Journal) reached(s *order) {
 	if j == nil || j.turns[life{s.id, s.life}] >= s.turn {

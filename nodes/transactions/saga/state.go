@@ -172,3 +172,13 @@ func (s *state) post(o *order, c *Call) {
 		}
 	}
 }
+
+// Logged returns the orders that a log has, in order.
+func Logged(l *host.Log) (orders []ask.ID) {
+	for _, record := range l.Commands {
+		if d := host.Decoder(record); d.Number() == begun {
+			orders = append(orders, ask.ID(d.Number()))
+		}
+	}
+	return orders
+}

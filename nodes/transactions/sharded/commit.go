@@ -64,6 +64,7 @@ func (c *coordinator) count(t *transaction, p *part, v vote) {
 		return
 	}
 	t.deciding = true
+	c.Ledger.stamped(t.id, d.at)
 	c.force(d.record(t.id), func(ok bool) {
 		if ok {
 			c.announce(t, d)

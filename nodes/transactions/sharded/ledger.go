@@ -26,6 +26,7 @@ type Ledger struct {
 	Decisions []Spell // of two-phase commits, from the first prepare until the decision is durable; in the order of their ends
 	Rounds    []Spell // the same until all shards have acknowledged it, if the coordinator lived that long
 	Work      []Work  // of shards
+	Writes    []Write // kept only if it is not nil
 	Forced    int64   // records of transactions that were forced to a log
 
 	// Split tells of the first transaction that was committed and aborted too; it is empty if there is none.
@@ -91,6 +92,7 @@ func (p party) String() string {
 type fate struct {
 	committer, aborter party   // the first of each
 	committed          []int64 // shards
+	writes             []int   // in Ledger.Writes
 	ended              bool
 }
 
@@ -101,7 +103,7 @@ func NewLedger(now func() sim.Time) *Ledger {
 
 // Closed returns what the ledger has when the run is over. It does not keep the world alive.
 func (l *Ledger) Closed() *Ledger {
-	return &Ledger{Ends: l.Ends, Doubts: l.Doubts, Waits: l.Waits, Decisions: l.Decisions, Rounds: l.Rounds, Work: l.Work, Forced: l.Forced, Split: l.Split}
+	return &Ledger{Ends: l.Ends, Doubts: l.Doubts, Waits: l.Waits, Decisions: l.Decisions, Rounds: l.Rounds, Work: l.Work, Writes: l.Writes, Forced: l.Forced, Split: l.Split}
 }
 
 // Crashed ends the waits at a machine.

@@ -31,6 +31,7 @@ func (s *shard) prepare(r nodes.Request, m prepare) {
 	b.state, b.at, b.value = preparing, s.tick(), m.value
 	b.reads = slices.DeleteFunc(slices.Concat(m.reads, b.held), func(key uint64) bool { return slices.Contains(b.keys, key) })
 	s.share(b)
+	s.Ledger.wrote(b, s.number, m.alone)
 	if m.alone {
 		s.decide(r, b)
 		return

@@ -5,12 +5,16 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	"nines/nodes/transactions/ledger"
 )
 
 // Books are the account of a ledger. The sagas that call it read them too.
-type Books struct{ *ledger.Options }
+type Books struct {
+	*ledger.Options
+	judge.Keeper
+}
 
 // Noun names the operation of an entry: "booking".
 func Noun(e *ledger.Entry) string {

@@ -1,0 +1,118 @@
+package judge
+
+import (
+	"iter"
+	"slices"
+
+	"nines/experiments"
+	"nines/nodes/ask"
+	"nines/workloads/history"
+)
+
+// Keeper is the account of a system that keeps data. It is asked only in a run with histories.
+type Keeper interface {
+	// Surviving tells what is left at the end of the run of a write among Observation.Asked,
+	// whether or not that was confirmed. A write survives being replaced by a later one.
+	Surviving(write *history.Op) Effects
+}
+
+// Delivering is a Keeper that need not keep what a client has received from it.
+type Delivering interface {
+	// Delivered returns the value that an operation has received, or ask.Nil.
+	Delivered(op *history.Op) ask.Value
+}
+
+// Effects are how often a write is in effect. The bounds differ if that depends on what the run has
+// not seen, such as who wins the next election. The zero value is a write that is gone.
+type Effects struct {
+	Least, Most int64
+	Place       int64 // of the last one in the store's order of the key's writes; 0: not known
+}
+
+// Once returns the effects of a write that surely or possibly survives, and is not repeated.
+func Once(surely, possibly bool) (e Effects) {
+	if surely {
+		e.Least = 1
+	}
+	if surely || possibly {
+		e.Most = 1
+	}
+	return e
+}
+
+// Loss is what a system has lost of the writes that it has confirmed.
+type Loss struct {
+	Writes  history.History // that are certainly gone
+	InDoubt bool            // others may be
+}
+
+// LossOf holds the writes that a Keeper has confirmed against what it has left.
+func LossOf(o *experiments.Observation, system string) Loss {
+	return experiments.Once(o, "loss of "+system, func(whole *experiments.Observation) Loss {
+		s := whole.Scenario
+		keeper, ok := whole.Account(system).(Keeper)
+		if !ok || !s.KeepsHistories() || s.Recorded != nil && !slices.Contains(s.Recorded, system) {
+			return Loss{InDoubt: true}
+		}
+		return lossIn(whole.AskedByKeys(system), keeper)
+	})
+}
+
+func lossIn(parts iter.Seq[history.History], keeper Keeper) (l Loss) {
+	delivering, _ := keeper.(Delivering)
+	delivered, doubtful := make(map[ask.Value]bool), []ask.Value(nil)
+	for part := range parts {
+		for i := range part {
+			op := &part[i]
+			if delivering != nil {
+				delivered[delivering.Delivered(op)] = true
+			}
+			if !op.Mutates() || op.Outcome != ask.OK {
+				continue
+			}
+			if e := keeper.Surviving(op); e.Most == 0 {
+				l.Writes = append(l.Writes, *op)
+			} else if e.Least == 0 {
+				doubtful = append(doubtful, op.Arg)
+			}
+		}
+	}
+	l.Writes = slices.DeleteFunc(l.Writes, func(op history.Op) bool { return delivered[op.Arg] })
+	l.InDoubt = slices.ContainsFunc(doubtful, func(v ask.Value) bool { return !delivered[v] })
+	l.Writes.Sort()
+	return l
+}
+
+// LostWrites returns the confirmed attempts that a system has certainly lost. known tells that there
+// are no others. It is false without histories, and for a system whose account is no Keeper.
+func LostWrites(o *experiments.Observation, system string) (ids []ask.ID, known bool) {
+	l := LossOf(o, system)
+	for i := range l.Writes {
+		ids = append(ids, l.Writes[i].ID)
+	}
+	return ids, !l.InDoubt
+}
+
+// CountLost returns the value of a measure of losses. Certain ones are reported even if others are in doubt.
+func CountLost(certain int64, inDoubt bool) experiments.Quantity {
+	unknown := inDoubt && certain == 0
+	return experiments.Quantity{Unit: experiments.Count, Num: certain, Missing: unknown, Unknown: unknown}
+}
+
+// LostMeasure returns the measure "lost" of a kind whose account is a Keeper. things names its writes,
+// and doc says when one is lost.
+func LostMeasure(things, doc string) *experiments.Measure {
+	return &experiments.Measure{
+		Name: "lost", Args: []experiments.Arg{{Name: "system", Type: experiments.ArgSystem}},
+		Unit: experiments.Count, Counts: things, Whole: true, Histories: true, ByKeys: true,
+		Clause:  "the system SYSTEM lost VALUE " + things + " that it had acknowledged",
+		Label:   "acknowledged " + things + " that SYSTEM lost",
+		Example: "lost(store)",
+		Doc: "How many acknowledged " + things + " were lost. " + doc + " A machine that is down counts with what is on its disk. " +
+			"Only certain losses count. If there are none, but the outcome depends on a damaged disk or on the next election, the number is unknown.",
+		Evaluate: func(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+			l := LossOf(o, args["system"])
+			return CountLost(int64(len(l.Writes)), l.InDoubt)
+		},
+	}
+}

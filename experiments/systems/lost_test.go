@@ -1,0 +1,168 @@
+package systems_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/internal/judge"
+	"nines/experiments/scenariotest"
+	"nines/experiments/systems"
+	"nines/nodes/ask"
+	"nines/sim"
+	"nines/sim/tier"
+)
+
+// keepsNothing has the kinds without the measure "lost", with the reason.
+var keepsNothing = map[string]string{
+	"service":   "it holds a request only until it answers",
+	"cache":     "it confirms a write when the system behind it has",
+	"workers":   "their locks are at the coordinator, and their counter is an instrument that no fault erases",
+	"mapreduce": "its input and output are files of another system, and it computes all else again",
+	"monitor":   "it confirms its samples to nobody",
+}
+
+// keepers are sound designs of the other kinds, with what their loads ask for.
+var keepers = []struct{ system, load string }{
+	{"register", ""},
+	{"register, protocol: lww", ""},
+	{"primary", ""},
+	{"primary, replicas: 1", ""},
+	{"quorum", ""},
+	{"multi", ""},
+	{"multi, data: g-counter", ""},
+	{"raft", ""},
+	{"raft, snapshots: 5", ""},
+	{"etcd", ""},
+	{"paxos", ""},
+	{"coordinator", ""},
+	{"sharded, shards: 2", ""},
+	{"sharded, shards: 2, replicas: 3", "asks: {transfer: 100%}"},
+	{"ledger", ""},
+	{"ledger, machines: 3, idempotency: 1h, declines: 20%", ""},
+	{"saga, steps: {stock: {do: reserve}}}, stock: {kind: ledger", ""},
+	{"queue", "asks: {publish: 100%}"},
+	{"queue, machines: 3", "asks: {publish: 100%}"},
+	{"log, sync: true", ""},
+	{"tickets, fencing: true", ""},
+	{"raid", ""},
+	{"hdfs", ""},
+	{"lent", ""},
+}
+
+func TestEveryKindThatKeepsDataHasLost(t *testing.T) {
+	tested := make(map[string]bool)
+	for _, k := range keepers {
+		kind, _, _ := strings.Cut(k.system, ",")
+		tested[kind] = true
+	}
+	for _, kind := range systems.Builtin().Systems {
+		has := slices.ContainsFunc(kind.Measures, func(m *experiments.Measure) bool { return m.Name == "lost" })
+		if reason := keepsNothing[kind.Kind]; has != (reason == "") || has != tested[kind.Kind] {
+			t.Errorf("%s: has lost: %v, is among the keepers: %v, keeps nothing because %q", kind.Kind, has, tested[kind.Kind], reason)
+		}
+	}
+}
+
+// lostUnder runs a store with two keys, so that later writes replace all that a fault has hit.
+func lostUnder(t *testing.T, system, load, faults string, seed uint64) (experiments.Quantity, *experiments.Observation) {
+	t.Helper()
+	text := fmt.Sprintf(`
+sites: {A: 3}
+systems: {db: {kind: %s}}
+load: {users: {calls: db, open: 15/s, keys: uniform(2), %s}}
+faults: {%s}
+measure: {to: 8s}
+expect: [lost(db) = 0]`, system, load, faults)
+	s := scenariotest.Decode(t, systems.Builtin(), text).Variants[0]
+	o, err := s.Run(sim.Options{Seed: seed})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s.Expectations[0].Expression.Evaluate(o), o
+}
+
+func TestCrashesLoseNothing(t *testing.T) {
+	tier.Middle(t)
+	for _, k := range keepers {
+		t.Run(k.system, func(t *testing.T) {
+			for _, fault := range []string{"crash: db, at: 4s", "crash: db, at: 4s, for: 1s", "kill: db, at: 4s", "pause: db, at: 4s", "crash: each(db), life: exponential(2s), repair: exponential(500ms)"} {
+				for seed := range uint64(4) {
+					// A replica of a log may lag, and any of them is taken for the next leader.
+					lags := strings.HasPrefix(k.system, "log") && strings.Contains(fault, "each")
+					if q, _ := lostUnder(t, k.system, k.load, "f: {"+fault+"}", seed); q.Num != 0 || q.Missing && !(lags && q.Unknown) {
+						t.Errorf("%s, seed %d: lost %d, unknown: %v", fault, seed, q.Num, q.Unknown)
+					}
+				}
+			}
+		})
+	}
+}
+
+func TestAWipeLosesWhatWasConfirmedBeforeIt(t *testing.T) {
+	for _, k := range keepers {
+		t.Run(k.system, func(t *testing.T) {
+			for _, fault := range []string{"amnesia: db, at: 4s", "amnesia: db, at: 4s, for: 500ms"} {
+				q, o := lostUnder(t, k.system, k.load, "f: {"+fault+"}", 1)
+				if q.Missing || q.Num == 0 {
+					t.Errorf("%s: lost %d, unknown: %v", fault, q.Num, q.Unknown)
+				}
+				if _, ofWrites := o.Account("db").(judge.Keeper); !ofWrites {
+					continue
+				}
+				var want []ask.ID
+				for _, op := range o.Asked("db") {
+					if op.Mutates() && op.Outcome == ask.OK && op.Reason != "declined" && op.Return < sim.Start.Add(4100*time.Millisecond) {
+						want = append(want, op.ID)
+					}
+				}
+				if got, known := judge.LostWrites(o, "db"); !known || !slices.Equal(got, want) || q.Num != int64(len(want)) {
+					t.Errorf("%s: lost %d: %v (known: %v), want %v", fault, q.Num, got, known, want)
+				}
+			}
+		})
+	}
+}
+
+func TestLostIsUnknownWhereTheRunCannotSee(t *testing.T) {
+	for faults, designs := range map[string][]string{
+		// The disks may come back to life.
+		"a: {dead-disk: db, at: 4s}, b: {crash: db, at: 4s}": {"register", "tickets", "raft", "paxos", "primary", "quorum", "multi", "ledger", "sharded", "log, sync: true"},
+		// The two empty members could elect each other.
+		"a: {amnesia: majority(db), at: 4s}, b: {crash: db, at: 4s}": {"raft", "etcd", "paxos", "primary", "ledger, machines: 3"},
+	} {
+		for _, system := range designs {
+			if q, _ := lostUnder(t, system, "", faults, 1); !q.Missing || !q.Unknown {
+				t.Errorf("%s under %s: %+v", system, faults, q)
+			}
+		}
+	}
+}
+
+func TestACrashLosesWhatWasNotSynced(t *testing.T) {
+	for _, system := range []string{"register, sync: false, disk: 500ms", "queue, sync: false, disk: 500ms", "log"} {
+		for _, fault := range []string{"f: {crash: db, at: 4s}", "f: {crash: db, at: 4s, for: 100ms}"} {
+			if q, _ := lostUnder(t, system, "", fault, 1); q.Num == 0 {
+				t.Errorf("%s under %s: %+v", system, fault, q)
+			}
+		}
+	}
+}
+
+func TestLostWritesAreNotKnownWithoutHistories(t *testing.T) {
+	s := scenariotest.Decode(t, systems.Builtin(), `
+systems: {db: {kind: raft, replicas: 3}}
+load: {users: {calls: db, open: 10/s}}
+measure: {to: 1s, report: [yield(users)]}`).Variants[0]
+	s.Traced = false
+	o, err := s.Run(sim.Options{Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if ids, known := judge.LostWrites(o, "db"); known || ids != nil {
+		t.Errorf("got %v, %v", ids, known)
+	}
+}

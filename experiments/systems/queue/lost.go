@@ -1,0 +1,45 @@
+package queue
+
+import (
+	"nines/experiments"
+	"nines/experiments/internal/judge"
+	"nines/experiments/systems/internal/shared"
+	"nines/nodes/ask"
+	"nines/nodes/disk"
+	protocol "nines/nodes/messaging/queue"
+	"nines/sim"
+	"nines/workloads/history"
+)
+
+var (
+	_ judge.Keeper     = account{}
+	_ judge.Delivering = account{}
+)
+
+func lost() *experiments.Measure {
+	m := judge.LostMeasure("messages", "A message is lost if no worker has handled or received it, and it is neither in the queue nor among the dead letters at the end of the run. Of a group, the leader's messages count.")
+	m.Clause, m.Label, m.Example = "the system SYSTEM lost VALUE messages that it had confirmed", "confirmed messages that SYSTEM lost", "lost(jobs)"
+	return m
+}
+
+// survey returns what a queue that does not serve would find on its disks.
+func (b built) survey() shared.Replicas[ask.ID] {
+	if b.options.replicated() {
+		return shared.OfGroup(b.World, b.All, protocol.Logged)
+	}
+	messages, health := protocol.Survey(b.World.Cluster.Node(b.All[0]).Disk())
+	return shared.Replicas[ask.ID]{{Has: shared.InLog(messages, 0), Electable: health != disk.Damaged, Damaged: health == disk.Damaged}}
+}
+
+// Surviving tells whether a message was handled, or still can be.
+func (a account) Surviving(op *history.Op) judge.Effects {
+	switch e := a.Entry(op.Arg); {
+	case op.Verb != protocol.Publish, e != nil && e.Handled != sim.Never, a.held[op.Arg]:
+		return judge.Once(true, true)
+	default:
+		return a.disks.Has(ask.ID(op.Arg))
+	}
+}
+
+// Delivered returns the message that an operation has taken out of the queue's care.
+func (account) Delivered(op *history.Op) ask.Value { return op.Result }

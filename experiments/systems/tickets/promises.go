@@ -1,0 +1,8 @@
+package tickets
+
+import "nines/experiments/internal/judge"
+
+var _ judge.Promising = (*options)(nil)
+
+// Promises says that no confirmed data is lost.
+func (*options) Promises() []string { return []string{judge.NoLoss} }
