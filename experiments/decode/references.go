@@ -121,7 +121,7 @@ func possible(value float64, unit experiments.Unit) bool {
 func (d *decoder) tolerance(s *experiments.Scenario, r *reference, unit experiments.Unit, expected float64) float64 {
 	switch {
 	case r.relative != nil:
-		return float64(d.Percent(r.relative) * expected)
+		return float64(d.Percent(r.relative) * math.Abs(expected))
 	case r.tolerance != nil && strings.Contains(r.tolerance.Text, "expected"):
 		return d.formula(s, r.tolerance, unit, &expected).Value
 	}
