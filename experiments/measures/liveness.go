@@ -90,8 +90,11 @@ func recovered(o *experiments.Observation, args experiments.Arguments) experimen
 			case sent[verb] >= failuresLeast:
 				return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Violated,
 					Reason: fmt.Sprintf("no fault was left after %v, but from %v on, all %s %s operations of %s failed", healed, due.From, words.Grouped(sent[verb]), verb, name)}
+			case sent[verb] > 0:
+				q.Unknown = true
 			}
 		}
 	}
+	q.Unknown = q.Unknown && q.Missing // all that was sent has failed, but it is too little to tell
 	return q
 }

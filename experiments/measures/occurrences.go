@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/sim"
 	"nines/workloads/measure"
 )
@@ -54,12 +55,12 @@ func occurrenceMeasures() []*experiments.Measure {
 			Example: "amount(loss)",
 			Doc:     "The sum of the amounts of all events of a kind, in the event's own unit. An amount is, for example, the number of writes that were lost." + ofEvents},
 		{Name: "duration", Args: []experiments.Arg{eventArg, Percentile, optionalSystem, When}, Unit: experiments.Span, Check: checkEvent,
-			Evaluate: Times(ended), Values: ended,
+			Evaluate: duration, Values: ended,
 			Clause:  "the PERCENTILE duration of AN-EVENT WHEN was VALUE",
 			Label:   "PERCENTILE duration of AN-EVENT WHEN",
 			Example: "duration(repair, p50)",
 			Doc: "How long an event lasted: the mean, or a percentile. A percentile is taken in each run, and then averaged. Only events that came to their own end in the run count. " +
-				"If some did not, or if a run has few events, use the measure \"recovery\"." + ofEvents},
+				"If the value depends on one that goes on and has outlasted all others, it meets no upper limit. Then, or if a run has few events, use the measure \"recovery\"." + ofEvents},
 		{Name: "mtbf", Args: eventOrOutage, Unit: experiments.Between, Whole: true, Check: checkEventOrOutage, Evaluate: timeBetween, Gather: gatherHappenings,
 			Clause:  "the mean time from one EVENT to the next WHEN was VALUE",
 			Label:   "time from one EVENT to the next WHEN",
@@ -181,6 +182,20 @@ func amounts(o *experiments.Observation, args experiments.Arguments) (all []int6
 		}
 	}
 	return all
+}
+
+// duration is Open if events that go on have outlasted all that ended. Younger ones are left out,
+// because some event is under way at the end of most runs, however long these are.
+func duration(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
+	lengths, outlasting := ended(o, args), int64(0)
+	for _, c := range happenings(o, args) {
+		outlasting += One(c.To == sim.Never && (lengths == nil || o.End.Sub(c.From) > lengths[len(lengths)-1]))
+	}
+	q := Times(func(*experiments.Observation, experiments.Arguments) []time.Duration { return lengths })(o, args)
+	if q.Unknown = q.Missing && outlasting > 0; !q.Missing {
+		q.Open = judge.OpenAmong(outlasting, int64(len(lengths))+outlasting, args)
+	}
+	return q
 }
 
 // ended returns how long what is over had lasted, from short to long.

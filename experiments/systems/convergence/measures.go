@@ -113,7 +113,7 @@ func convergenceTimes(o *experiments.Observation, args experiments.Arguments) []
 func converges(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	healed, grace := judge.LastHealing(o), args.Span("grace")
 	if o.End.Sub(healed) <= grace || accountOf(o, args).Partial {
-		return experiments.Quantity{Unit: experiments.Judgement, Missing: true}
+		return experiments.Quantity{Unit: experiments.Judgement, Missing: true, Unknown: o.End.Sub(healed) > grace}
 	}
 	for _, s := range accountOf(o, args).Spells {
 		if quiet := max(healed, s.Written); min(s.To, o.End).Sub(quiet) > grace {

@@ -153,5 +153,5 @@ func expiry(o *experiments.Observation, args experiments.Arguments) experiments.
 			return experiments.Quantity{Unit: experiments.Span, Num: int64(c.From.Sub(o.Episodes[first].From))}
 		}
 	}
-	return experiments.Quantity{Unit: experiments.Span, Missing: true}
+	return experiments.Quantity{Unit: experiments.Span, Missing: true, Unknown: first >= 0}
 }

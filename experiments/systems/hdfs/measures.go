@@ -84,7 +84,7 @@ func replicated(o *experiments.Observation, a *account) experiments.Quantity {
 	}
 	switch {
 	case slices.ContainsFunc(o.Episodes, hinders) || a.Short > 0 && !a.Serving && a.Until <= o.End || a.Short == 0 && a.Thin+a.Missing > 0:
-		return experiments.Quantity{Unit: experiments.Judgement, Missing: true}
+		return experiments.Quantity{Unit: experiments.Judgement, Missing: true, Unknown: !slices.ContainsFunc(o.Episodes, hinders) && a.Short > 0}
 	case a.Short == 0:
 		return verdict("")
 	case a.Until > o.End || a.Short == a.Unnoticed && a.scanned > o.End:
@@ -135,7 +135,7 @@ func detection(o *experiments.Observation, args experiments.Arguments) experimen
 			return experiments.Quantity{Unit: experiments.Span, Num: int64(c.From.Sub(strikes[0].From))}
 		}
 	}
-	return experiments.Quantity{Unit: experiments.Span, Missing: true}
+	return experiments.Quantity{Unit: experiments.Span, Missing: true, Unknown: strikes != nil}
 }
 
 func replicationTime(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {

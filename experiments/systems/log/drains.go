@@ -18,7 +18,7 @@ func drains() *experiments.Measure {
 		Example: "drains(events)",
 		Doc: "Whether a log works off its backlog after the last fault. It holds if all records that were appended by the middle of the time from then to the end of the run are committed, and every group is done with them. A record that is lost no longer waits, so ask for lost too. " +
 			"It is violated if a record stays uncommitted, or a group leaves a partition alone, for twice as long as all time-outs together. It is also violated if a partition goes round in rebalances, and none of its records is new. " +
-			"Otherwise it is undecided: the consumers are overloaded, their calls fail, or the run needs a longer measure.drain. A run is not judged if a fault never ends. The command hunt applies this rule to every log.",
+			"Otherwise it is undecided: the consumers are overloaded, their calls fail, or the run needs a longer measure.drain. A run is not judged if a fault never ends. Without a group, it can be violated but does not hold. The command hunt applies this rule to every log.",
 	}
 }
 
@@ -41,6 +41,9 @@ func drained(o *observation, args arguments) quantity {
 		}) {
 			q.Verdict = experiments.Undecided
 		}
+	}
+	if len(a.groups) == 0 && q.Verdict == experiments.Holds { // nothing was worked off
+		return quantity{Unit: experiments.Judgement, Missing: true}
 	}
 	return q
 }

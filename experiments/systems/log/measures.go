@@ -80,10 +80,10 @@ func ofGroups() []*experiments.Measure {
 		{Name: "catch-up", Args: []experiments.Arg{measures.System, {Name: "fault", Type: experiments.ArgFault}, group}, Unit: experiments.Recovery, Whole: true, Check: checkGroup, Evaluate: catchUp,
 			Clause: "the GROUP consumers of SYSTEM had caught up VALUE after FAULT", Label: "time until the GROUP consumers of SYSTEM have caught up after FAULT", Example: "catch-up(events, outage)",
 			Doc: "The median time from the end of a fault until no record waits for a group. If the run ends first, the time counts as longer than was observed."},
-		{Name: "sojourn", Args: []experiments.Arg{measures.System, measures.Percentile, group, measures.When}, Unit: experiments.Span, Check: checkGroup, Evaluate: measures.Times(sojourns), Values: sojourns,
+		{Name: "sojourn", Args: []experiments.Arg{measures.System, measures.Percentile, group, measures.When}, Unit: experiments.Span, Check: checkGroup, Evaluate: judge.Waited(sojourns).Evaluate, Values: judge.Waited(sojourns).Values,
 			Clause: "the PERCENTILE time of a record in SYSTEM until GROUP consumers had handled it WHEN was VALUE", Label: "PERCENTILE time in SYSTEM until GROUP consumers are done WHEN", Example: "sojourn(events, p99)",
-			Doc: "How long records waited: the mean, or a percentile. The time runs from the append until every group has handled the record. Only records that were handled count. " +
-				"A record belongs to the part of the run in which it was published."},
+			Doc: "How long records waited: the mean, or a percentile. The time runs from the append until every group has handled the record. " + judge.WaitedDoc +
+				" Lost records do not count. A record belongs to the part of the run in which it was published."},
 	}
 }
 
@@ -241,14 +241,14 @@ func catchUp(o *observation, args arguments) quantity {
 	return q
 }
 
-// sojourns returns the times from short to long.
-func sojourns(o *observation, args arguments) (all []time.Duration) {
+func sojourns(o *observation, args arguments) (took, ages []time.Duration) {
 	fates := accountOf(o, args).fates(args)
 	for e := range published(o, args) {
-		if at, _ := done(fates(e)); at != sim.Never && e.Appended <= at {
-			all = append(all, at.Sub(e.Appended))
+		if at, left := done(fates(e)); at != sim.Never && e.Appended <= at {
+			took = append(took, at.Sub(e.Appended))
+		} else if min(left, e.Removed) == sim.Never && e.Appended <= o.End {
+			ages = append(ages, o.End.Sub(e.Appended))
 		}
 	}
-	slices.Sort(all)
-	return all
+	return took, ages
 }

@@ -28,8 +28,12 @@ func drains() *experiments.Measure {
 func drained(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	a, healed := accountOf(o, args), judge.LastHealing(o)
 	q := experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Undecided}
-	if healed == sim.Never || o.Ruined() || !a.up || !a.Serving || len(a.Entries) == 0 || !a.pushes && !a.Polled {
+	if healed == sim.Never || o.Ruined() || len(a.Entries) == 0 || !a.pushes && !a.Polled {
 		q.Missing = true
+		return q
+	}
+	if !a.up || !a.Serving {
+		q.Missing, q.Unknown = true, true
 		return q
 	}
 	if count, oldest := a.stranded(healed, o.End); count > 0 {
@@ -88,7 +92,7 @@ func drainTime() *experiments.Measure {
 		Example: "drain-time(jobs)",
 		Doc: "The time from the end of the last fault or surge until the queue is empty for the first time: the mean of all runs, or a percentile of them. " +
 			"To count from the end of a certain one, name it: drain-time(jobs, after sale). Messages that are with a worker are still in the queue, and dead letters are not. " +
-			"If the queue is not empty by the end of a run, that run has no value for the mean. In a percentile, it counts as taking longer (Kaplan and Meier, 1958). " +
+			"If the queue is not empty by the end of a run, its time is unknown, and the mean meets no upper limit. In a percentile, it counts as taking longer (Kaplan and Meier, 1958). " +
 			"No messages arrive during measure.drain, so the measurement should last until the queue is empty.",
 	}
 }
@@ -110,7 +114,7 @@ func draining(o *experiments.Observation, args experiments.Arguments) experiment
 	case args["percentile"] != "":
 		return experiments.Quantity{Unit: experiments.Recovery, Spells: spells}
 	case len(spells) == 0 || !spells[0].Ended:
-		return experiments.Quantity{Unit: experiments.Span, Missing: true}
+		return experiments.Quantity{Unit: experiments.Span, Missing: true, Unknown: len(spells) > 0}
 	}
 	return experiments.Quantity{Unit: experiments.Span, Num: int64(spells[0].Length)}
 }

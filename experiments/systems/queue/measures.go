@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
 	"nines/nodes/ask"
 	protocol "nines/nodes/messaging/queue"
@@ -33,12 +34,12 @@ func measuresOfQueues() []*experiments.Measure {
 			Label:   "messages in SYSTEM WHEN",
 			Example: "backlog(jobs)",
 			Doc:     "The mean number of messages that wait in the queue or are with a worker, over time. Dead letters do not count."},
-		{Name: "sojourn", Args: []experiments.Arg{measures.System, measures.Percentile, measures.When}, Unit: experiments.Span, Evaluate: measures.Times(sojourns), Values: sojourns,
+		{Name: "sojourn", Args: []experiments.Arg{measures.System, measures.Percentile, measures.When}, Unit: experiments.Span, Evaluate: judge.Waited(sojourns).Evaluate, Values: judge.Waited(sojourns).Values,
 			Clause:  "the PERCENTILE time of a message in SYSTEM WHEN was VALUE",
 			Label:   "PERCENTILE time of a message in SYSTEM WHEN",
 			Example: "sojourn(jobs, p99)",
 			Doc: "How long messages were in the queue: the mean, or a percentile. The time runs from the confirmation of a message until the queue knows that it was handled. " +
-				"Only messages that were handled count. A message belongs to the part of the run in which it was published."},
+				judge.WaitedDoc + " Lost messages and dead letters do not count. A message belongs to the part of the run in which it was published."},
 		{Name: "reordered", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.Count, Counts: "messages", Evaluate: reordered,
 			Clause:  "in SYSTEM, VALUE messages were handled after a younger one with the same key WHEN",
 			Label:   "messages of SYSTEM handled out of order WHEN",
@@ -127,13 +128,14 @@ func backlog(o *experiments.Observation, args experiments.Arguments) experiments
 	return q
 }
 
-// sojourns returns the times from short to long.
-func sojourns(o *experiments.Observation, args experiments.Arguments) (all []time.Duration) {
+func sojourns(o *experiments.Observation, args experiments.Arguments) (took, ages []time.Duration) {
+	a := accountOf(o, args)
 	for e := range published(o, args) {
 		if e.Handled != sim.Never {
-			all = append(all, e.Handled.Sub(e.Published))
+			took = append(took, e.Handled.Sub(e.Published))
+		} else if e.Left == sim.Never && (a.pushes || a.Polled) {
+			ages = append(ages, o.End.Sub(e.Published))
 		}
 	}
-	slices.Sort(all)
-	return all
+	return took, ages
 }

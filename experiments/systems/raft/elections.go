@@ -37,7 +37,7 @@ func settling(o *experiments.Observation, args experiments.Arguments) experiment
 		}
 	}
 	if args["percentile"] == "" {
-		return experiments.Quantity{Unit: experiments.Span, Num: int64(spell.Length)}
+		return experiments.Quantity{Unit: experiments.Span, Num: int64(spell.Length), Open: measures.One(!spell.Ended)}
 	}
 	return experiments.Quantity{Unit: experiments.Recovery, Spells: []experiments.Spell{spell}}
 }

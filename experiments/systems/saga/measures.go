@@ -46,12 +46,12 @@ func measuresOfSagas() []*experiments.Measure {
 		{Name: "compensations", Args: timed, Unit: experiments.PerOperation, Evaluate: compensations,
 			Clause: "an order in SYSTEM WHEN needed VALUE compensations on average", Label: "compensations per order in SYSTEM WHEN", Example: "compensations(orders)",
 			Doc: "How many steps were undone or aborted, on average over all orders. The attempts of one undo count once."},
-		{Name: "sojourn", Args: spans, Unit: experiments.Span, Evaluate: measures.Times(sojourns), Values: sojourns,
+		{Name: "sojourn", Args: spans, Unit: experiments.Span, Evaluate: judge.Waited(sojourns).Evaluate, Values: judge.Waited(sojourns).Values,
 			Clause: "the PERCENTILE time of an order in SYSTEM WHEN was VALUE", Label: "PERCENTILE time of an order in SYSTEM WHEN", Example: "sojourn(orders, p99)",
-			Doc: "How long orders took until they were completed or undone: the mean, or a percentile. Those that never ended do not count."},
-		{Name: "intermediate", Args: spans, Unit: experiments.Span, Evaluate: measures.Times(intermediates), Values: intermediates,
+			Doc: "How long orders took until they were completed or undone: the mean, or a percentile. " + judge.WaitedDoc},
+		{Name: "intermediate", Args: spans, Unit: experiments.Span, Evaluate: judge.Waited(intermediates).Evaluate, Values: judge.Waited(intermediates).Values,
 			Clause: "the PERCENTILE time for which an order in SYSTEM WHEN was half done was VALUE", Label: "PERCENTILE time half done in SYSTEM WHEN", Example: "intermediate(orders, p99)",
-			Doc: "How long others could see an order half done: from the yes of its first step until it was completed or undone. Orders without that yes, or without an end, do not count."},
+			Doc: "How long others could see an order half done: from the yes of its first step until it was completed or undone. Orders without that yes do not count. " + judge.WaitedDoc},
 	}
 }
 
@@ -142,24 +142,25 @@ func compensations(o *experiments.Observation, args experiments.Arguments) exper
 	return q
 }
 
-func sojourns(o *experiments.Observation, args experiments.Arguments) []time.Duration {
+func sojourns(o *experiments.Observation, args experiments.Arguments) (took, ages []time.Duration) {
 	return spans(o, args, func(e protocol.Event) bool { return e.What == protocol.Reached })
 }
 
-func intermediates(o *experiments.Observation, args experiments.Arguments) []time.Duration {
+func intermediates(o *experiments.Observation, args experiments.Arguments) (took, ages []time.Duration) {
 	steps := accountOf(o, args).Steps
 	return spans(o, args, func(e protocol.Event) bool {
 		return e.What == protocol.Answered && len(steps) > 0 && e.Call == steps[0].Do && e.Outcome == ask.OK && !e.Declined
 	})
 }
 
-// spans returns the times from the first such event of orders to their ends, from short to long.
-func spans(o *experiments.Observation, args experiments.Arguments, such func(protocol.Event) bool) (all []time.Duration) {
+// spans returns the times from the first such event of orders to their ends.
+func spans(o *experiments.Observation, args experiments.Arguments, such func(protocol.Event) bool) (took, ages []time.Duration) {
 	for order := range began(o, args) {
 		if i := slices.IndexFunc((*order).Events, such); i >= 0 && (*order).Ended != sim.Never {
-			all = append(all, (*order).Ended.Sub((*order).Events[i].At))
+			took = append(took, (*order).Ended.Sub((*order).Events[i].At))
+		} else if i >= 0 {
+			ages = append(ages, o.End.Sub((*order).Events[i].At))
 		}
 	}
-	slices.Sort(all)
-	return all
+	return took, ages
 }

@@ -1,8 +1,6 @@
 package service
 
 import (
-	"time"
-
 	"nines/experiments"
 	"nines/experiments/measures"
 	"nines/nodes/service"
@@ -13,13 +11,10 @@ import (
 type counter struct {
 	name   string
 	spread bool
-	add    func(*experiments.Tally, *service.Visit)
+	add    func(t *experiments.Tally, v *service.Visit, end sim.Time)
 }
 
 var (
-	sojournTimes = timeCounter("sojourns", sojourns)
-	waitTimes    = timeCounter("waits", waits)
-
 	wholeVisits = spanCounter("visits", wholeVisit)
 	waitings    = spanCounter("waiting visits", waiting)
 	holdings    = spanCounter("holding visits", holding)
@@ -29,20 +24,20 @@ var (
 	turnedAway = shareCounter("limited visits", func(v *service.Visit) (bool, bool) { return v.Outcome.TurnedAway(), true })
 )
 
-func timeCounter(name string, of func(*service.Visit) (time.Duration, bool)) counter {
-	return counter{name, true, func(t *experiments.Tally, v *service.Visit) {
-		if span, counts := of(v); counts {
+func timeCounter(name string, of timing) counter {
+	return counter{name, true, func(t *experiments.Tally, v *service.Visit, end sim.Time) {
+		if span, counts, _ := of(v, end); counts {
 			t.Add(v.Arrived, int64(span))
 		}
 	}}
 }
 
 func spanCounter(name string, part func(*service.Visit) (from, to sim.Time)) counter {
-	return counter{name, false, func(t *experiments.Tally, v *service.Visit) { t.Cover(part(v)) }}
+	return counter{name, false, func(t *experiments.Tally, v *service.Visit, _ sim.Time) { t.Cover(part(v)) }}
 }
 
 func shareCounter(name string, of func(*service.Visit) (so, counts bool)) counter {
-	return counter{name, false, func(t *experiments.Tally, v *service.Visit) {
+	return counter{name, false, func(t *experiments.Tally, v *service.Visit, _ sim.Time) {
 		if so, counts := of(v); counts {
 			t.Add(v.Arrived, measures.One(so))
 		}
@@ -99,11 +94,11 @@ func gatherLimits(g *experiments.Gathering, args experiments.Arguments) {
 
 // feed has the ledger pass everything on to the tallies.
 func (f *farm) feed(g *experiments.Gathering) {
-	all := feedsOf(g, f.name)
+	all, end := feedsOf(g, f.name), g.SoFar.Scenario.Window.End()
 	f.ledger.Pass(func(v *service.Visit) {
 		for _, to := range all.visits {
 			if to.endpoint == "" || f.options.offered[v.Endpoint].Is(to.endpoint) {
-				to.add(to.tally, v)
+				to.add(to.tally, v, end)
 			}
 		}
 	}, func(l service.Limit) {

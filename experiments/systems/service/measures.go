@@ -2,7 +2,6 @@ package service
 
 import (
 	"iter"
-	"slices"
 	"time"
 
 	"nines/experiments"
@@ -18,16 +17,16 @@ func measuresOfServices() []*experiments.Measure {
 	endpoint := experiments.Arg{Name: "endpoint", Type: experiments.ArgEndpoint, Optional: true}
 	timed, plain := []experiments.Arg{measures.System, measures.Percentile, endpoint, measures.When}, []experiments.Arg{measures.System, endpoint, measures.When}
 	return []*experiments.Measure{
-		{Name: "sojourn", Args: timed, Unit: experiments.Span, Evaluate: measures.Either(times(sojourns), sojournTimes.sum), Values: times(sojourns), Summed: sojournTimes.sum, Gather: sojournTimes.gather,
+		{Name: "sojourn", Args: timed, Unit: experiments.Span, Evaluate: sojournTimes.evaluate, Values: sojournTimes.values, Summed: sojournTimes.all.sum, Gather: sojournTimes.gather,
 			Clause:  "the PERCENTILE time of a request at SYSTEM ENDPOINT WHEN was VALUE",
 			Label:   "PERCENTILE time of a request at SYSTEM ENDPOINT WHEN",
 			Example: "sojourn(front, p99)",
-			Doc:     "How long successful requests stayed on a machine of a service, from arrival to answer. It is the mean, or a percentile. A request belongs to the part of the run in which it arrived."},
-		{Name: "wait", Args: timed, Unit: experiments.Span, Evaluate: measures.Either(times(waits), waitTimes.sum), Values: times(waits), Summed: waitTimes.sum, Gather: waitTimes.gather,
+			Doc:     "How long successful requests stayed on a machine of a service, from arrival to answer. It is the mean, or a percentile. A request belongs to the part of the run in which it arrived." + stillThere},
+		{Name: "wait", Args: timed, Unit: experiments.Span, Evaluate: waitTimes.evaluate, Values: waitTimes.values, Summed: waitTimes.all.sum, Gather: waitTimes.gather,
 			Clause:  "the PERCENTILE wait at SYSTEM ENDPOINT WHEN was VALUE",
 			Label:   "PERCENTILE wait at SYSTEM ENDPOINT WHEN",
 			Example: "wait(front)",
-			Doc:     "How long requests waited on a machine of a service for their turn. It is the mean, or a percentile. Requests that never had a turn do not count."},
+			Doc:     "How long requests waited on a machine of a service for their turn. It is the mean, or a percentile. Requests that left without a turn do not count." + stillThere},
 		{Name: "waited", Args: plain, Unit: experiments.Share, Evaluate: hadToWait.share(waited), Gather: hadToWait.gather,
 			Clause:  "VALUE of the requests at SYSTEM had to wait ENDPOINT WHEN",
 			Label:   "requests that had to wait at SYSTEM ENDPOINT WHEN",
@@ -73,32 +72,6 @@ func ledgersOf(o *experiments.Observation, args experiments.Arguments) *account 
 // arrived returns the visits that came in the measured parts of the run.
 func arrived(o *experiments.Observation, args experiments.Arguments) iter.Seq[*service.Visit] {
 	return measures.Began(o, args, ledgersOf(o, args).visits, func(v *service.Visit) sim.Time { return v.Arrived })
-}
-
-// sojourns and waits return what a visit contributes, if it does.
-func sojourns(v *service.Visit) (time.Duration, bool) {
-	return v.Left.Sub(v.Arrived), v.Outcome.OK()
-}
-func waits(v *service.Visit) (time.Duration, bool) {
-	return v.Began.Sub(v.Arrived), v.Began != sim.Never
-}
-
-// times returns what all visits contribute, in ascending order.
-func times(of func(*service.Visit) (time.Duration, bool)) func(*experiments.Observation, experiments.Arguments) []time.Duration {
-	return func(o *experiments.Observation, args experiments.Arguments) []time.Duration {
-		visits := 0
-		for range arrived(o, args) {
-			visits++
-		}
-		all := make([]time.Duration, 0, visits) // growing would take five times the memory
-		for v := range arrived(o, args) {
-			if span, ok := of(v); ok {
-				all = append(all, span)
-			}
-		}
-		slices.Sort(all)
-		return all
-	}
 }
 
 // wholeVisit, waiting and holding return in which part of its visit a request
@@ -167,5 +140,11 @@ func adaptiveLimits(o *experiments.Observation, args experiments.Arguments) expe
 }
 
 func waited(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	return measures.ShareOf(slices.Values(times(waits)(o, args)), func(wait time.Duration) bool { return wait > 0 })
+	q := experiments.Quantity{Unit: experiments.Share}
+	for v := range arrived(o, args) {
+		if v.Began != sim.Never {
+			q.Num, q.Den = q.Num+measures.One(v.Began > v.Arrived), q.Den+1
+		}
+	}
+	return q
 }

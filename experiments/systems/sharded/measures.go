@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/schedule"
 	"nines/experiments/measures"
 	"nines/nodes/ask"
@@ -40,7 +41,7 @@ func ofTransactions() []*experiments.Measure {
 			Doc: "The share of aborts among the transactions whose end a coordinator knows. Each attempt counts, and so do a single read or write, and the last read of a schedule. See aborts for the causes."},
 		{Name: "lock-waits", Args: plain, Unit: experiments.Count, Counts: "statements", Whole: true,
 			Evaluate: func(o *observation, args arguments) quantity {
-				return quantity{Unit: experiments.Count, Num: int64(len(waits(o, args)))}
+				return quantity{Unit: experiments.Count, Num: int64(len(waits.Values(o, args)))}
 			},
 			Clause: "VALUE statements of SYSTEM waited for a lock WHEN", Label: "statements of SYSTEM that wait for a lock WHEN", Example: "lock-waits(db)",
 			Doc: "How many statements had to wait: writes for the lock of their key, and reads for a transaction that may have committed."},
@@ -64,7 +65,7 @@ func ofCommits() []*experiments.Measure {
 	plain := []experiments.Arg{measures.System, measures.When}
 	doubt := times("in-doubt", "time in doubt in SYSTEM", lengths(doubts),
 		"How long a shard could neither commit nor abort a transaction, from its yes until it heard the outcome: the mean, or a percentile; p100 is the longest. It keeps its locks meanwhile. "+
-			"A doubt that outlasts the run counts until then; resolves tells whether there is one.")
+			judge.WaitedDoc)
 	return []*experiments.Measure{
 		doubt,
 		times("commit-time", "time to decide a two-phase commit in SYSTEM", lengths(func(a account) []protocol.Spell { return a.Ledger.Decisions }),
@@ -84,28 +85,31 @@ func ofCommits() []*experiments.Measure {
 	}
 }
 
-func times(name, noun string, values func(*observation, arguments) []time.Duration, doc string) *experiments.Measure {
+func times(name, noun string, values judge.Waited, doc string) *experiments.Measure {
 	return &experiments.Measure{
-		Name: name, Args: []experiments.Arg{measures.System, measures.Percentile, measures.When}, Unit: experiments.Span, Whole: true, Evaluate: measures.Times(values), Values: values,
+		Name: name, Args: []experiments.Arg{measures.System, measures.Percentile, measures.When}, Unit: experiments.Span, Whole: true, Evaluate: values.Evaluate, Values: values.Values,
 		Clause: "the PERCENTILE " + noun + " WHEN was VALUE", Label: "PERCENTILE " + noun + " WHEN", Example: name + "(db, p99)", Doc: doc,
 	}
 }
 
-// lengths returns those of the spells that reach into the measured part of a run, from short to long.
+// lengths returns those of the spells that reach into the measured part of a run.
 // The spells that matter during a fault have begun just before it.
-func lengths(of func(account) []protocol.Spell) func(*observation, arguments) []time.Duration {
-	return func(o *observation, args arguments) (all []time.Duration) {
+func lengths(of func(account) []protocol.Spell) judge.Waited {
+	return func(o *observation, args arguments) (took, ages []time.Duration) {
 		windows := o.Measured(args)
 		for _, s := range of(accountOf(o, args)) {
 			for _, w := range windows {
 				if s.From < w.To && s.To >= w.From {
-					all = append(all, min(s.To, o.End).Sub(s.From))
+					if s.To <= o.End {
+						took = append(took, s.To.Sub(s.From))
+					} else {
+						ages = append(ages, o.End.Sub(s.From))
+					}
 					break
 				}
 			}
 		}
-		slices.Sort(all)
-		return all
+		return took, ages
 	}
 }
 
@@ -156,10 +160,11 @@ func number(o *observation, args arguments) quantity {
 		return quantity{Unit: experiments.Count, Missing: true}
 	}
 	seen := slices.Sorted(slices.Values(read.List))
-	return quantity{Unit: experiments.Count, Num: read.Number, Missing: slices.ContainsFunc(written, func(v ask.Value) bool {
+	outdated := slices.ContainsFunc(written, func(v ask.Value) bool {
 		_, found := slices.BinarySearch(seen, v)
 		return !found
-	})}
+	})
+	return quantity{Unit: experiments.Count, Num: read.Number, Missing: outdated, Unknown: outdated}
 }
 
 func checkShard(s *experiments.Scenario, args arguments) error {
