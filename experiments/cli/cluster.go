@@ -98,7 +98,7 @@ func (d *delegated) makeOrder() error {
 	}
 	d.order = cluster.Order{
 		Sweep: sweep.Named(folder), Folder: folder, Options: h.options, Program: h.program, Workers: d.workers, AtOnce: h.atOnce,
-		Call: cluster.Execute, Say: d.say, Sleep: cluster.Sleep,
+		Call: cluster.Execute, Say: d.say, Sleep: cluster.Sleep, Strict: d.strict,
 	}
 	return nil
 }
@@ -265,7 +265,7 @@ func (d *delegated) conclude() error {
 	d.warn(stored)
 	// The folder knows neither the path of the scenario, nor how it differs from a shipped one.
 	stored.Plan.File.Name, stored.Plan.File.Changed = d.plan.File.Name, d.plan.File.Changed
-	dir, result := string(d.typed()), stored.Result()
+	dir, result := string(d.typed()), d.strictly(stored.Result())
 	if d.name == stdin {
 		d.name, d.settings = filepath.Join(dir, "scenario.yaml"), nil
 	}

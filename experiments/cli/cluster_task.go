@@ -18,7 +18,7 @@ type task struct {
 	shards string
 	index  int64
 
-	merge, idle, receive, send bool
+	merge, idle, receive, send, strict bool
 }
 
 // taskCommand is hidden, because nobody types it, and it may change with any version.
@@ -40,6 +40,7 @@ func (a *app) taskCommand() *cobra.Command {
 	flags.Var(numberFlag(&t.index, 0, cluster.ShardsMax), "index", "which one of the list, counted from 0")
 	flags.Var(countFlag(&a.workers), "workers", "runs at a time")
 	flags.BoolVar(&t.merge, "merge", false, "merge the shards")
+	flags.BoolVar(&t.strict, "strict", false, "merge with --strict")
 	flags.BoolVar(&t.idle, "idle", false, "only wait, for kubectl exec")
 	flags.BoolVar(&t.receive, "receive", false, "take the sweep from standard input, and say what is complete")
 	flags.BoolVar(&t.send, "send", false, "write the results to standard output")
@@ -102,6 +103,9 @@ func (t *task) work() error {
 func (t *task) arguments(s cluster.Sweep) ([]string, error) {
 	if t.merge {
 		args := []string{"merge", "-o", string(t.folder)}
+		if t.strict {
+			args = append(args, "--strict")
+		}
 		for i := range s.Shards {
 			args = append(args, t.folder.Shard(i+1))
 		}

@@ -36,6 +36,7 @@ type running struct {
 	junit        string // the file of --junit
 	resume       bool
 	verbose      bool
+	strict       bool
 	shard        run.Shard // of --shard
 
 	name    string // of the scenario, as typed
@@ -68,6 +69,7 @@ func (r *running) resultFlags(command *cobra.Command, work string) {
 	flags.VarP(folderFlag(&r.into), "out", "o", "keep the results in this folder, which must be empty or new")
 	flags.BoolVar(&r.resume, "resume", false, "go on with what an interrupted "+work+" has left in the folder of -o")
 	flags.Var(fileFlag(&r.junit), "junit", "write the expectations to this file, for CI")
+	flags.BoolVar(&r.strict, "strict", false, "undecided if requests are too few or a fault never struck")
 	flags.BoolVar(&r.json, "json", false, "print one JSON document and nothing else")
 	flags.BoolVarP(&r.quiet, "quiet", "q", false, "no progress and no remarks on standard error, only warnings")
 	flags.BoolVarP(&r.verbose, "verbose", "v", false, "print everything")
@@ -193,7 +195,7 @@ func (r *running) again(complete error) error {
 	}
 	r.say("%v: nothing was run", complete)
 	r.warn(stored)
-	result := stored.Result()
+	result := r.strictly(stored.Result())
 	if err := r.answer(result, r.into); err != nil || r.merged == nil {
 		return err
 	}
@@ -274,6 +276,9 @@ func (r *running) resumption() string {
 	more := []string{"-o", r.folder.Path(), "--resume"}
 	switch {
 	case r.merged != nil:
+		if r.strict {
+			more = append(more, "--strict")
+		}
 		return commandLine(slices.Concat([]string{"merge"}, r.shardDirs, more)...)
 	case r.isShard():
 		more = append([]string{"--shard", r.shard.String()}, more...)
@@ -283,7 +288,7 @@ func (r *running) resumption() string {
 
 // finish keeps the results and prints the answer.
 func (r *running) finish(result *run.Result) error {
-	lost := r.folder.Finish(result)
+	lost := r.folder.Finish(r.strictly(result))
 	if lost != nil {
 		lost = r.misplaced(notKept(lost))
 	} else if err := r.folder.Point(); err != nil {
@@ -306,6 +311,14 @@ func (r *running) finish(result *run.Result) error {
 		return lost
 	}
 	return r.judge(result, r.folder.Path())
+}
+
+// strictly applies --strict to a result.
+func (r *running) strictly(result *run.Result) *run.Result {
+	if r.strict {
+		result.Strictly()
+	}
+	return result
 }
 
 // judge sets the exit code, and writes the file of --junit.
@@ -366,6 +379,9 @@ func (r *running) commandTo(more ...string) string {
 	}
 	for _, text := range settings {
 		args = append(args, "--set", text)
+	}
+	if r.strict {
+		args = append(args, "--strict")
 	}
 	if r.language == language.Chinese {
 		args = append(args, "--lang", string(r.language))

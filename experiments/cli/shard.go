@@ -54,6 +54,8 @@ func (r *running) doShard() error {
 	switch {
 	case r.into == "":
 		return misused("--shard needs a folder of its own: -o DIR")
+	case r.strict:
+		return misused("a shard judges no expectation: give --strict to nines merge")
 	case r.junit != "":
 		return misused("a shard judges no expectation: give --junit to nines merge")
 	}

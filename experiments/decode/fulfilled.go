@@ -15,6 +15,9 @@ func (d *decoder) followWork(s *experiments.Scenario) {
 			continue
 		}
 		if e, err := d.expression(s, "fulfilled("+l.Name+")"); err == nil && e.Measure.Follow != nil {
+			if yield, err := d.expression(s, "yield("+l.Name+")"); err == nil { // to hold it against
+				s.AddMeasure(yield)
+			}
 			s.AddMeasure(e)
 		}
 	}

@@ -24,7 +24,7 @@ func fulfilment() *experiments.Measure {
 func fulfilled(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	counts := countFates(o, args)
 	if counts.Untested() {
-		return experiments.Quantity{Unit: experiments.Share, Missing: true, Unknown: true}
+		return experiments.Quantity{Unit: experiments.Share, Missing: true, Unknown: true, Reason: judge.UntestedReason}
 	}
 	return experiments.Quantity{Unit: experiments.Share, Num: counts.Fulfilled(), Den: counts.Judged(), Open: counts[judge.Waiting]}
 }

@@ -57,7 +57,7 @@ func From(s Source) (*Page, error) {
 		Expectations: expectations(r), Numbers: numbers(r), Theory: theory(r),
 		Scenario: scenario(r.File.Tree), Commands: commands(r), Warnings: r.File.DataWarnings, language: s.Language,
 	}
-	p.Conclusion = p.speaks().Conclusion(r)
+	p.Conclusion, p.Caveats = p.speaks().Conclusion(r), report.CaveatsIn(p.speaks(), r)
 	for _, d := range s.Figures {
 		figure, err := drawing(d, s.Plots)
 		if err != nil {
@@ -108,7 +108,7 @@ func expectations(r *run.Result) (all []Expectation) {
 		if len(r.File.Changed) > 0 && status == Failed {
 			status = Different
 		}
-		all = append(all, Expectation{Variant: x.Variant, Text: x.Text, Status: status, Found: x.Found})
+		all = append(all, Expectation{Variant: x.Variant, Text: x.Text, Status: status, Found: x.Found, Why: x.Why})
 	}
 	return all
 }

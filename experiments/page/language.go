@@ -39,7 +39,7 @@ func (p *Page) translate() {
 		texts = append(texts, &p.Numbers[i].Value)
 	}
 	for i := range p.Expectations {
-		texts = append(texts, &p.Expectations[i].Found)
+		texts = append(texts, &p.Expectations[i].Found, &p.Expectations[i].Why)
 	}
 	for i := range p.Theory {
 		texts = append(texts, &p.Theory[i].Verdict)

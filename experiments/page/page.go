@@ -17,6 +17,7 @@ import (
 type Page struct {
 	Title        string
 	Conclusion   string   // what came out, in a sentence or two
+	Caveats      string   // what the runs have not shown
 	Warnings     []string // about the files that the results depend on
 	Lesson       string   // as the scenario tells it; see Passages
 	Facts        []Fact   // that identify what was run: seed, digest, hash
@@ -61,6 +62,7 @@ type Expectation struct {
 	Variant, Text string
 	Status        Status
 	Found         string
+	Why           string // it is undecided, and what would decide it
 }
 
 // Figure is a picture with its numbers.

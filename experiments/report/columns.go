@@ -24,7 +24,7 @@ func (a *answer) columns() []column {
 	for i := range a.result.Variants {
 		for _, m := range a.result.Variants[i].Metrics {
 			known := func(c column) bool { return c.expression.Text == m.Expression.Text }
-			if m.Expression.Unit() != experiments.Judgement && m.Runs > 0 && !slices.ContainsFunc(columns, known) {
+			if m.Expression.Unit() != experiments.Judgement && m.Runs > 0 && !slices.ContainsFunc(columns, known) && (a.style.Verbose || !a.isRedundant(m.Expression)) {
 				columns = append(columns, a.column(m.Expression))
 			}
 		}

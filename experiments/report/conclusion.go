@@ -17,21 +17,34 @@ func (a *answer) conclusion() {
 	for line := range strings.SplitSeq(a.language.Wrap(a.language.Conclusion(a.result), a.style.Columns()), "\n") {
 		a.line("%s", a.style.paint(bold, strings.TrimRight(line, " ")))
 	}
+	if caveats := CaveatsIn(a.language, a.result); caveats != "" {
+		for line := range strings.SplitSeq(a.language.Wrap(caveats, a.style.Columns()), "\n") {
+			a.line("%s", line)
+		}
+	}
 }
 
 // Conclusion returns what came out, in a sentence or two with the run's own numbers:
 // what the author of the scenario says, as long as all that was expected is met, or else
-// what the primary measure says.
-func Conclusion(r *run.Result) string {
+// what the primary measure says. Where answers hide work that was not done, it says both shares.
+func Conclusion(r *run.Result) string { return ConclusionIn(English{}, r) }
+
+// ConclusionIn is like Conclusion, with each sentence translated by the Text of a language.
+func ConclusionIn(l Language, r *run.Result) string {
+	work := unfulfilled(r)
 	if said := authors(r); said != "" {
-		return said
+		return paragraph(l, said, work)
 	}
 	a := &answer{result: r}
 	primary := a.primary()
-	if goal, ok := a.goal(primary); ok {
-		return goal
+	said, ok := a.goal(primary)
+	if !ok {
+		said = a.compared(primary)
 	}
-	return a.compared(primary)
+	if strings.HasPrefix(work, strings.TrimSuffix(said, ".")) {
+		said = ""
+	}
+	return paragraph(l, work, said)
 }
 
 // authors returns what the author of the scenario says; empty if there is nothing, or
@@ -77,7 +90,15 @@ func plain(m run.Metric) string {
 	if whole, err := strconv.ParseUint(number, 10, 64); err == nil && whole >= 10_000 {
 		number = words.Grouped(whole)
 	}
-	return number + c.Unit
+	return atLeast(m) + number + c.Unit
+}
+
+// atLeast is said before a number that counts unfinished work with its age so far.
+func atLeast(m run.Metric) string {
+	if m.Open > 0 && !m.Expression.Unit().Percent() {
+		return "at least "
+	}
+	return ""
 }
 
 // goal says at which points of a study the primary measure is large, or small, enough.
@@ -88,7 +109,7 @@ func (a *answer) goal(primary experiments.Expression) (text string, ok bool) {
 	for i := range a.result.Variants {
 		v := &a.result.Variants[i]
 		for _, x := range v.Expectations {
-			if !a.result.Study || x.Expression.Text != primary.Text || v.Metrics[x.Metric].Runs == 0 {
+			if !a.result.Study || x.Expression.Text != primary.Text || !v.Metrics[x.Metric].Applies() {
 				continue
 			}
 			if x.Relation == "" || x.Relation == "=" || points > 0 && x.Text != expected.Text {
@@ -101,7 +122,7 @@ func (a *answer) goal(primary experiments.Expression) (text string, ok bool) {
 			}
 			from, to := x.Range()
 			value := v.Metrics[x.Metric].Interval.Value
-			if off := max(from-value, value-to); nearest == nil || off < distance {
+			if off := max(from-value, value-to); v.Metrics[x.Metric].Runs > 0 && (nearest == nil || off < distance) {
 				nearest, distance = v, off
 			}
 		}

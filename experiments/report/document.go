@@ -22,6 +22,10 @@ type Document struct {
 	Expectations []Expectation `json:"expectations"`
 	Unanswered   []Unanswered  `json:"unanswered,omitempty"`
 	Results      string        `json:"results"` // the folder
+
+	Caveats []string `json:"caveats,omitempty"` // work that was answered and not done, and what the runs have not shown
+	Skipped []string `json:"skipped,omitempty"` // usual rules and measures that long runs leave out
+	Strict  bool     `json:"strict,omitempty"`
 }
 
 // Variant sums up the runs of one variant.
@@ -115,8 +119,9 @@ type Theory struct {
 type Expectation struct {
 	Variant string `json:"variant"`
 	Text    string `json:"text"`
-	Status  string `json:"status"` // met, failed, undecided
-	Found   string `json:"found"`  // what came out, in words
+	Status  string `json:"status"`        // met, failed, undecided
+	Found   string `json:"found"`         // what came out, in words
+	Why     string `json:"why,omitempty"` // it is undecided, and what would decide it
 }
 
 // NewDocument collects what came out of a scenario's runs; folder is where the
@@ -124,7 +129,10 @@ type Expectation struct {
 func NewDocument(r *run.Result, folder string) *Document {
 	d := &Document{
 		Scenario: r.File.Name, Seed: Seed(r.Seed), Digest: Digest(r.Digest), Events: r.Events,
-		Results: folder, Expectations: []Expectation{},
+		Results: folder, Expectations: []Expectation{}, Caveats: Caveats(r), Skipped: skipped(r), Strict: r.Strict,
+	}
+	if work := unfulfilled(r); work != "" {
+		d.Caveats = slices.Insert(d.Caveats, 0, work)
 	}
 	for i := range r.Variants {
 		v := &r.Variants[i]
@@ -167,6 +175,9 @@ func newExpectation(v *run.Variant, text string, status run.Status) Expectation 
 	for _, expected := range v.Expectations {
 		if expected.Text == text {
 			x.Found = found(expected, v.Metrics[expected.Metric])
+			if status == run.Undecided {
+				x.Why = expected.Why
+			}
 		}
 	}
 	if len(v.Coordinates) > 0 {

@@ -115,7 +115,7 @@ func (s *junitSuite) add(x Expectation, verdicts []Verdict) {
 		c.Failure = &junitRemark{Message: x.Found, Type: "expectation", Text: junitText(x, verdicts)}
 	case "undecided":
 		s.Skipped++
-		c.Skipped = &junitRemark{Message: "undecided: " + x.Found}
+		c.Skipped = &junitRemark{Message: "undecided: " + x.Found, Text: x.Why}
 	}
 	s.Cases = append(s.Cases, c)
 }

@@ -100,7 +100,7 @@ func (a *answer) kept(v *run.Variant) string {
 	}
 	worst := run.Met
 	for _, x := range v.Expectations {
-		if v.Metrics[x.Metric].Runs > 0 && (x.Status == run.Failed || worst == run.Met) {
+		if v.Metrics[x.Metric].Applies() && (x.Status == run.Failed || worst == run.Met) {
 			worst = x.Status
 		}
 	}
@@ -139,7 +139,9 @@ func (a *answer) point(v *run.Variant, m run.Metric, narrow bool) table.Row {
 // pointsNote says what the numbers are, and how many were left out.
 func (a *answer) pointsNote(doubtful bool) {
 	var notes []string
-	open := func(v run.Variant) bool { return a.kept(&v) == a.style.mark(run.Undecided) }
+	open := func(v run.Variant) bool {
+		return a.kept(&v) == a.style.mark(run.Undecided) && !slices.ContainsFunc(v.Expectations, func(x run.Expectation) bool { return a.lacksEvidence(&v, x) })
+	}
 	if slices.ContainsFunc(a.result.Variants, open) {
 		notes = append(notes, a.style.glyphs().undecided+": undecided, more replications may tell")
 	}

@@ -307,13 +307,15 @@ func (c Scale) long(m run.Metric) string {
 	if m.Runs == 0 {
 		return "no value"
 	}
-	text := c.with(c.Number(m.Interval.Value, half(m))) + c.ends(m)
+	text := atLeast(m) + c.with(c.Number(m.Interval.Value, half(m))) + c.ends(m)
 	least, _, bound := c.bounded(m)
 	switch {
 	case bound != "" && m.Expression.Unit() == experiments.Chance:
 		text = "none in " + words.Count(m.Runs, "run") + ": " + least + bound + c.Unit
 	case bound != "":
 		text = least + bound + c.Unit
+	case m.Unknown > 0 && !m.Computed:
+		text += " in " + words.Count(m.Runs, "run")
 	case m.Exact && !m.Computed && m.Runs > 1 && half(m) == 0:
 		text += " in all " + strconv.FormatInt(m.Runs, 10) + " runs"
 	}

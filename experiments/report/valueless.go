@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/run"
 	"nines/sim/words"
 )
@@ -25,8 +26,8 @@ func (a *answer) valueless() {
 		for _, m := range r.Variants[i].Metrics {
 			e, asked := m.Expression, slices.ContainsFunc(r.Variants[i].Scenario.Asked, func(e experiments.Expression) bool { return e.Text == m.Expression.Text })
 			switch {
-			case r.HasValue(e) || e.Unit() == experiments.Judgement && !asked:
-			case isIdle(e):
+			case r.HasValue(e) || e.Unit() == experiments.Judgement && !asked, judge.IsFulfilled(e) && !asked:
+			case isIdle(e) && !isUnknown(r, e):
 				idle = words.Once(idle, e.Args["load"])
 			case !slices.Contains(idle, e.Args["load"]):
 				reason := ""
@@ -48,6 +49,11 @@ func (a *answer) valueless() {
 // isIdle tells whether a measure without a value says that its load was idle.
 func isIdle(e experiments.Expression) bool { return e.Measure.Offered && e.Args["when"] == "" }
 
+// isUnknown tells whether some run has a value of a measure that it could not see.
+func isUnknown(r *run.Result, e experiments.Expression) bool {
+	return slices.ContainsFunc(r.Variants, func(v run.Variant) bool { m, _ := v.Metric(e.Text); return m.Unknown > 0 })
+}
+
 // whyNone says why no run has a value of a measure, as far as the scenario tells.
 func whyNone(r *run.Result, e experiments.Expression) string {
 	isEvent := func(a experiments.Arg) bool { return a.Type == experiments.ArgEvent }
@@ -62,6 +68,8 @@ func whyNone(r *run.Result, e experiments.Expression) string {
 	}
 	hasLoad := func(v run.Variant) bool { return len(v.Scenario.Loads) > 0 }
 	switch {
+	case isUnknown(r, e):
+		return "it is unknown"
 	case isIdle(e):
 		return e.Args["load"] + " never asked for anything in the measured time"
 	case e.Measure.Offered:

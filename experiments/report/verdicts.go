@@ -64,15 +64,17 @@ func (a *answer) verdicts() {
 		}
 		k := promise{variant: v, asides: unexpected(variants[from:to], brief)}
 		for i, x := range v.Expectations {
-			status, what := x.Status, found(x, v.Metrics[x.Metric])
+			status, what, at := x.Status, found(x, v.Metrics[x.Metric]), v
 			if byVariant {
+				at = &variants[claims[i].At]
+				x = at.Expectations[i]
 				status, what = claims[i].Status, a.against(claims[i])
 			}
-			if byVariant && status != run.Met && x.Expression.Text == a.primary().Text {
+			if byVariant && status != run.Met && x.Expression.Text == a.primary().Text && !a.lacksEvidence(at, x) {
 				continue // the table of points tells
 			}
 			if status != run.Met || a.style.Verbose {
-				k.others = append(k.others, a.mark(status)+" "+a.variantName(v)+x.Text+": "+what)
+				k.others = append(k.others, finding{a.mark(status) + " " + a.variantName(v) + x.Text + ": " + what, x.Why})
 			}
 		}
 		if byVariant {
@@ -82,6 +84,14 @@ func (a *answer) verdicts() {
 	}
 	a.promises(all)
 }
+
+// lacksEvidence tells whether an expectation may be undecided for another reason than a wide interval.
+func (a *answer) lacksEvidence(v *run.Variant, x run.Expectation) bool {
+	return x.Why != "" && (a.result.Strict || v.Metrics[x.Metric].Doubt() != "" || !a.result.HasValue(x.Expression))
+}
+
+// finding is the line of an expectation, and why it is undecided.
+type finding struct{ text, why string }
 
 // against says what was found where an expectation was not met.
 func (a *answer) against(claim run.Claim) string {
@@ -99,14 +109,14 @@ func (a *answer) against(claim run.Claim) string {
 // there is to say of it.
 type promise struct {
 	variant *run.Variant
-	others  []string // lines
+	others  []finding
 	asides  []string // judgements that no expectation speaks of
 }
 
 // promises prints what became of the expectations of variants: those that were met only
 // when verbose.
 func (a *answer) promises(all []promise) {
-	var lines []string
+	var lines []finding
 	for _, k := range all {
 		lines = append(lines, k.others...)
 	}
@@ -114,8 +124,13 @@ func (a *answer) promises(all []promise) {
 	if !a.style.Verbose && shown > promisesShown {
 		shown = promisesShown - 1
 	}
-	for _, line := range lines[:shown] {
-		a.line("%s", line)
+	for i, line := range lines[:shown] {
+		a.line("%s", line.text)
+		if line.why != "" && (i+1 == shown || lines[i+1].why != line.why) { // neighbours share their reason
+			for part := range strings.SplitSeq(a.language.Wrap(a.language.Text(line.why), max(1, a.style.Columns()-2)), "\n") {
+				a.line("  %s", part)
+			}
+		}
 	}
 	if left := len(lines) - shown; left > 0 {
 		a.say("-v shows %d more", left)
@@ -159,10 +174,10 @@ func unexpected(points []run.Variant, brief bool) (asides []string) {
 		}
 		for _, point := range points[1:] { // the usual measures may differ from point to point
 			other, _ := point.Metric(m.Expression.Text)
-			m.Runs += other.Runs
+			m.Runs, m.Unknown = m.Runs+other.Runs, m.Unknown+other.Unknown
 			m.Holds, m.Violated, m.Undecided = m.Holds+other.Holds, m.Violated+other.Violated, m.Undecided+other.Undecided
 		}
-		if !brief || m.Violated+m.Undecided > 0 || m.Holds == 0 {
+		if !brief || m.Violated+m.Undecided+m.Unknown > 0 || m.Holds == 0 {
 			asides = append(asides, m.Expression.Text+": "+Judged(m))
 		}
 	}
@@ -183,7 +198,8 @@ func found(x run.Expectation, m run.Metric) string {
 
 // Judged says of how many runs a judgement holds: "violated in 5 of 5 runs".
 func Judged(m run.Metric) string {
-	if m.Runs == 0 {
+	m.Undecided = max(m.Undecided, m.Unknown)
+	if !m.Applies() {
 		return "nothing to judge"
 	}
 	var parts []string

@@ -70,6 +70,7 @@ type Folder struct {
 	runs       *ledger // a row a run, in the order in which runs end
 	recoveries *ledger // nil if none is measured
 	witnesses  *ledger // nil if nothing is judged
+	gaps       *ledger
 	series     *ledger // nil if the figures need none
 	trails     *ledger // a row a run, of as many as the plan has trails
 	files      map[string]string
@@ -109,6 +110,7 @@ func newFolder(o Options) *Folder {
 func withColumns(o Options, c *columns) *Folder {
 	f := &Folder{Options: o, columns: c, files: make(map[string]string)}
 	f.runs = newLedger("runs.csv", f.columns.header())
+	f.gaps = newLedger(gapsFile, f.columns.gapHeader())
 	f.trails = newLedger("digests.csv", f.columns.trailHeader())
 	if slices.ContainsFunc(o.Plan.Points, func(p experiments.Point) bool { return len(p.Scenario.Series) > 0 }) {
 		f.series = newLedger("series.csv", f.columns.seriesHeader())
@@ -134,7 +136,7 @@ func (f *Folder) Partial() string { return f.dir + partialSuffix }
 // ledgers are the files that grow with each run, in the order in which a run
 // is added to them: a run that is in the last one is in all.
 func (f *Folder) ledgers() []*ledger {
-	all := []*ledger{f.series, f.witnesses, f.recoveries, f.trails, f.runs}
+	all := []*ledger{f.series, f.witnesses, f.recoveries, f.gaps, f.trails, f.runs}
 	return slices.DeleteFunc(all, func(l *ledger) bool { return l == nil })
 }
 
@@ -185,7 +187,7 @@ func (f *Folder) Append(r run.Run) error {
 		to   *ledger
 		rows []byte
 	}{
-		{f.series, encode(f.columns.samples(r)...)}, {f.witnesses, encode(f.columns.witnesses(r)...)},
+		{f.series, encode(f.columns.samples(r)...)}, {f.witnesses, encode(f.columns.witnesses(r)...)}, {f.gaps, encode(f.columns.gaps(r)...)},
 		{f.recoveries, encode(f.columns.recoveries(r)...)}, {f.trails, f.columns.trail(r)}, {f.runs, encode(f.columns.row(r))},
 	} {
 		if err := part.to.add(keyOf(r), part.rows); err != nil {
@@ -248,7 +250,11 @@ func (f *Folder) order(runs []run.Run) error {
 			return err
 		}
 	}
-	return nil
+	if slices.ContainsFunc(runs, func(r run.Run) bool { _, has := f.gaps.blocks[keyOf(r)]; return has }) {
+		return nil
+	}
+	delete(f.files, gapsFile)
+	return f.folder.Remove(gapsFile)
 }
 
 // seal writes the manifest, which comes last: a folder that has one is complete.

@@ -110,9 +110,10 @@ type Summary struct {
 	Variants     []report.Variant     `json:"variants,omitempty"`
 	Points       []report.Point       `json:"points,omitempty"`
 	Expectations []report.Expectation `json:"expectations"`
+	Strict       bool                 `json:"strict,omitempty"`
 }
 
 func newSummary(r *run.Result) Summary {
 	d := report.NewDocument(r, "")
-	return Summary{d.Variants, d.Points, d.Expectations}
+	return Summary{d.Variants, d.Points, d.Expectations, d.Strict}
 }

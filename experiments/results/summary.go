@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/document"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -20,6 +21,7 @@ const summaryFile = "summary.json"
 type storedSummary struct {
 	Variants, Points []storedPoint
 	Expectations     []report.Expectation
+	Strict           bool
 
 	byName    map[string]*storedPoint
 	byVariant map[string][]*storedPoint
@@ -120,6 +122,7 @@ func (s *Stored) Result() *run.Result {
 		counting.Points[i].Scenario = &bare
 	}
 	r := counting.SumUp(s.Runs)
+	r.Strict = s.summary != nil && s.summary.Strict
 	for i, p := range s.Plan.Points {
 		if r.Variants[i].Scenario = p.Scenario; s.summary != nil {
 			s.summary.at(p).restore(&r.Variants[i])
@@ -136,7 +139,7 @@ func (p *storedPoint) restore(v *run.Variant) {
 		p.Metrics[v.Metrics[i].Expression.Text].restore(&v.Metrics[i], v.Scenario)
 	}
 	for i, x := range p.Expectations {
-		v.Expectations[i].Status = statuses[x.Status]
+		v.Expectations[i].Status, v.Expectations[i].Why = statuses[x.Status], document.Printable(x.Why)
 	}
 	var rows []run.Theory
 	for _, stored := range p.Theory {

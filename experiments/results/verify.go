@@ -58,10 +58,19 @@ func (s *Stored) CheckSummary() error {
 	if err := s.verify("summary.json"); err != nil {
 		return err
 	}
-	if s.Plan.File.Unrepeatable != nil || s.Manifest.Allows("summary.json", report.Encode(newSummary(s.Plan.SumUp(s.Runs)))) != nil {
+	if s.Plan.File.Unrepeatable != nil || s.Manifest.Allows("summary.json", report.Encode(newSummary(s.sumUp()))) != nil {
 		return fmt.Errorf("%s is not what the runs of the folder come to in this version", filepath.Join(s.Dir, "summary.json"))
 	}
 	return nil
+}
+
+// sumUp judges the runs anew, as strictly as they were judged.
+func (s *Stored) sumUp() *run.Result {
+	r := s.Plan.SumUp(s.Runs)
+	if s.summary != nil && s.summary.Strict {
+		r.Strictly()
+	}
+	return r
 }
 
 // Difference is something that two runs of the same world do not agree on.

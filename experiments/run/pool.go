@@ -27,6 +27,7 @@ func (how intervals) sumUp(m experiments.Expression, runs []Run, i int) Metric {
 	metric := Metric{Expression: m, confidence: how.confidence}
 	var having []experiments.Quantity
 	for _, run := range runs {
+		metric.gaps(run.Quantities[i])
 		if q := run.Quantities[i]; q.Defined() {
 			having = append(having, q)
 			metric.count(q)

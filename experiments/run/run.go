@@ -32,6 +32,7 @@ type Run struct {
 	Quantities  []experiments.Quantity // one for each of the scenario's measures
 	Series      [][]experiments.Sample // one for each of its series; nil beyond what a plan follows
 	Trail       *sim.Trail             // to hold another run against; only Options.Finished gets it
+	Unstruck    []string               // faults of the scenario that hit nobody
 }
 
 // Result is everything that came out.
@@ -44,6 +45,7 @@ type Result struct {
 	Variants     []Variant // in the order of the plan's points
 	Events       uint64
 	Digest       uint64 // of the runs' digests, in order
+	Strict       bool   // it was judged Strictly
 }
 
 // Of returns the runs of a variant, by its index.
@@ -59,6 +61,7 @@ type Variant struct {
 	Metrics      []Metric                 // one for each of the scenario's measures
 	Theory       []Theory
 	Expectations []Expectation
+	Unstruck     []string // faults that hit nobody in any run
 }
 
 // Name tells the variant, and its point, from the others.

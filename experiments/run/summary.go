@@ -3,7 +3,6 @@ package run
 import (
 	"math"
 	"slices"
-	"strings"
 
 	"nines/experiments"
 	"nines/experiments/stats"
@@ -37,7 +36,13 @@ type Metric struct {
 
 	Holds, Violated, Undecided int64 // runs by verdict, of a judgement
 
+	Unknown int64 // runs that have a value or a verdict, and could not see it
+	Open    int64 // cases of all runs that still waited; the Interval has them as they were then
+
 	confidence float64 // of the interval
+	made       int64   // all runs
+	cases      float64 // the sum of the denominators
+	reason     string  // why a run is unknown, if one says so
 }
 
 // Status is what the runs say of an expectation.
@@ -59,7 +64,8 @@ func (s Status) String() string { return [...]string{"undecided", "met", "failed
 type Expectation struct {
 	experiments.Expectation
 	Status Status
-	Metric int // index among the variant's metrics
+	Metric int    // index among the variant's metrics
+	Why    string // it is undecided, and what would decide it
 }
 
 // Claim is what a scenario expects of a variant, and what became of it at all
@@ -73,7 +79,7 @@ type Claim struct {
 }
 
 // Claims joins the expectations of each variant's points: they hold if they
-// hold at every point. A point at which no run has a value, such as the yield
+// hold at every point. A point to which the measure does not apply, such as the yield
 // during a fault that lasts for no time, says nothing unless all are like that.
 func (r *Result) Claims() (claims []Claim) {
 	begin := 0
@@ -112,7 +118,7 @@ func (r *Result) claims(from, to int) (claims []Claim) {
 		for point := from; point < to; point++ {
 			v := &r.Variants[point]
 			x := v.Expectations[i]
-			if v.Metrics[x.Metric].Runs == 0 {
+			if !v.Metrics[x.Metric].Applies() {
 				silent++
 				continue
 			}
@@ -162,13 +168,9 @@ func (v *Variant) sumUp(runs []Run, how intervals, rare rarities) {
 		v.Metrics = append(v.Metrics, metric)
 	}
 	for _, x := range v.Scenario.Expectations {
-		i := v.metric(x.Expression.Text)
-		status := judge(x, v.Metrics[i])
-		if status == Met && x.Expression.Measure.Complete && v.Metrics[i].Runs < int64(len(runs)) {
-			status = Undecided
-		}
-		v.Expectations = append(v.Expectations, Expectation{x, status, i})
+		v.Expectations = append(v.Expectations, v.expect(x))
 	}
+	v.Unstruck = neverStruck(runs)
 	// What a system computes exactly is not held against itself.
 	forms, own := v.Scenario.Closed(), len(v.Scenario.References)
 	itself := func(t Theory) bool { return v.Metrics[t.Metric].Computed && v.Metrics[t.Metric].Exact }
@@ -227,44 +229,4 @@ func (v *Variant) metric(text string) int {
 		}
 	}
 	return -1
-}
-
-// judge compares an expectation with what came out.
-func judge(x experiments.Expectation, m Metric) Status {
-	if m.Expression.Unit() == experiments.Judgement {
-		return judgeVerdicts(x.Not, m)
-	}
-	if m.Runs == 0 {
-		return Undecided
-	}
-	low, high := m.Interval.Low, m.Interval.High
-	if m.Exact {
-		low, high = m.blurred(m.Interval.Value, m.Interval.Value)
-	}
-	if oneSided := strings.HasPrefix(x.Relation, "<"); oneSided && m.Expression.Unit() == experiments.Chance && m.Affected == 0 && !m.Computed {
-		high = stats.AtMost(0, m.Runs, Confidence) // 3/n, which is what is told of none in n
-	}
-	from, to := x.Range()
-	switch {
-	case x.Relation == "<" && low >= to, x.Relation == ">" && high <= from:
-		return Failed
-	case low >= from && high <= to && !(x.Relation == "<" && high == to) && !(x.Relation == ">" && low == from):
-		return Met
-	case high < from || low > to:
-		return Failed
-	}
-	return Undecided
-}
-
-// judgeVerdicts takes a property for broken as soon as one run has a
-// counterexample. That none has one proves nothing of the runs that were not made,
-// so that "not linearizable(store)" is then undecided, and never fails.
-func judgeVerdicts(not bool, m Metric) Status {
-	switch {
-	case m.Violated > 0 && not, m.Violated == 0 && !not && m.Undecided == 0 && m.Holds > 0:
-		return Met
-	case m.Violated > 0:
-		return Failed
-	}
-	return Undecided
 }

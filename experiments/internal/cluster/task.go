@@ -17,6 +17,7 @@ type Order struct {
 	Program string   // nines, as the tasks call it; "" lets the scheduler choose
 	Workers int64    // runs at a time in a task; 0 is one for each core that it has
 	AtOnce  int64    // tasks at a time; 0 is no limit
+	Strict  bool     // the merge judges with --strict
 
 	Call  Caller
 	Say   func(format string, args ...any)
@@ -26,6 +27,9 @@ type Order struct {
 // command returns the words that begin the command of a task.
 func (o Order) command(program, folder string) []string {
 	words := []string{program, "task", folder, "--sweep", o.Sweep.Name}
+	if o.Strict {
+		words = append(words, "--strict")
+	}
 	if o.Workers > 0 {
 		words = append(words, "--workers", strconv.FormatInt(o.Workers, 10))
 	}

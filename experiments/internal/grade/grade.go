@@ -38,8 +38,9 @@ type Grade struct {
 type Goal struct {
 	Trial  string `json:"trial,omitempty"` // empty if it is of no single one
 	Text   string `json:"text"`
-	Status string `json:"status"` // met, failed or undecided
-	Found  string `json:"found"`  // what came out, with its interval
+	Status string `json:"status"`        // met, failed or undecided
+	Found  string `json:"found"`         // what came out, with its interval
+	Why    string `json:"why,omitempty"` // it is undecided, and what would decide it
 }
 
 // Name returns the text, after the trial if there is one.
@@ -122,11 +123,14 @@ func execute(c *course.Challenge, exam *experiments.File, o run.Options) Grade {
 	}
 	for _, v := range result.Variants {
 		for _, x := range v.Expectations {
-			goal := Goal{Text: x.Text, Found: found(v.Metrics[x.Metric])}
+			goal := Goal{Text: x.Text, Found: found(v.Metrics[x.Metric]), Why: x.Why}
 			if len(c.Trials) > 0 {
 				goal.Trial = v.Scenario.Name
 			}
 			g.add(goal, x.Status)
+			if doubt := v.Metrics[x.Metric].Doubt(); x.Status == run.Undecided && doubt != "" { // the value alone would look like a pass
+				g.Reasons = append(g.Reasons, line(doubt))
+			}
 		}
 	}
 	return g

@@ -47,7 +47,7 @@ func IsUnknown(e experiments.Expression, q experiments.Quantity) bool {
 	if q.Defined() {
 		return q.Unit == experiments.Judgement && q.Verdict == experiments.Undecided
 	}
-	return q.Unknown || e.Measure.Complete
+	return q.Unknown || e.Measure != nil && e.Measure.Complete
 }
 
 // Highest returns what a quantity can still become when the work that waits has ended. A share
@@ -119,3 +119,11 @@ func (e Evidence) unless(doubtful bool) Status {
 	}
 	return Met
 }
+
+// IsFulfilled tells whether a measure is the share of fulfilled work, and not a user's own of that name.
+func IsFulfilled(e experiments.Expression) bool {
+	return e.Measure != nil && e.Measure.Name == "fulfilled" && e.Measure.Follow != nil
+}
+
+// UntestedReason is the Reason of a share that is unknown because its Counts are Untested.
+const UntestedReason = "nearly all was declined"

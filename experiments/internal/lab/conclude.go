@@ -1,6 +1,8 @@
 package lab
 
 import (
+	"strings"
+
 	"nines/experiments"
 	"nines/experiments/internal/course"
 	"nines/experiments/internal/grade"
@@ -59,8 +61,11 @@ func Conclude(source Source, reg *experiments.Registry, tell func(Progress)) (Ou
 		return Outcome{}, err
 	}
 	tally, question := report.Count(r), course.QuestionOf(r.File)
+	said := func(l language.Language) string {
+		return strings.TrimSpace(l.Conclusion(r) + " " + report.CaveatsIn(l, r))
+	}
 	return Outcome{
-		Conclusion: Text{report.Conclusion(r), language.Chinese.Conclusion(r)}, Digest: report.Digest(r.Digest),
+		Conclusion: Text{said(language.English), said(language.Chinese)}, Digest: report.Digest(r.Digest),
 		Runs: int64(len(r.Runs)), Met: tally.Met == tally.All() && question != nil && !question.Unbacked,
 		Expectations: report.NewDocument(r, "").Expectations,
 	}, nil
@@ -93,7 +98,7 @@ func Judge(a Attempt, reg *experiments.Registry, tell func(Progress)) (Mark, err
 	g := grade.Judge(challenge, a.Challenge.Name, []byte(a.Text), reg, options(challenge, tell))
 	m := Mark{Status: g.Status, Reasons: allTranslated(g.Reasons)}
 	for _, goal := range g.Goals {
-		m.Goals = append(m.Goals, report.Expectation{Variant: goal.Trial, Text: goal.Text, Status: goal.Status, Found: goal.Found})
+		m.Goals = append(m.Goals, report.Expectation{Variant: goal.Trial, Text: goal.Text, Status: goal.Status, Found: goal.Found, Why: goal.Why})
 	}
 	return m, nil
 }

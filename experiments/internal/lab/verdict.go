@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/steer"
 	"nines/nodes/ask"
 	"nines/workloads/history"
@@ -24,11 +25,10 @@ const violated = "violated"
 
 func verdictOf(rule string, q experiments.Quantity, seen *experiments.Observation) Verdict {
 	v := Verdict{Rule: rule, Status: "undecided", At: instantOf(seen.End), Reason: Translated(q.Reason)}
-	switch {
-	case q.Missing:
-	case q.Verdict == experiments.Holds:
+	switch judge.Examine(experiments.Expectation{}, q).Never() {
+	case judge.Met:
 		v.Status = "holds"
-	case q.Verdict == experiments.Violated:
+	case judge.Missed:
 		v.Status = violated
 	}
 	if v.Status != violated || len(q.Witness) == 0 {

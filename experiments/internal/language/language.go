@@ -72,13 +72,13 @@ func (l Language) Lookup(english string) (text string, whole bool) {
 func (l Language) Conclusion(r *run.Result) string {
 	passages, ok := l.Passages(r.File.Conclusion)
 	if !ok || l != Chinese {
-		return l.Text(report.Conclusion(r))
+		return report.ConclusionIn(l, r)
 	}
 	// The report decides whether the author's sentence is true of these runs. If it is not,
 	// the neutral one comes back, in English.
 	result, file := *r, *r.File
 	result.File, file.Conclusion = &file, passages
-	return l.Text(report.Conclusion(&result))
+	return report.ConclusionIn(l, &result)
 }
 
 // quotation is the place of a measure in a conclusion.

@@ -1,0 +1,80 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/internal/judge"
+	"nines/experiments/run"
+	"nines/experiments/stats"
+	"nines/sim/words"
+)
+
+// shortfall returns the yield that belongs to a metric of fulfilled work, and by how much the work
+// may fall short of it. That is 0 for other metrics, and where both are printed alike.
+func shortfall(v *run.Variant, work run.Metric) (yield run.Metric, gap float64) {
+	yield, ok := v.Metric("yield" + strings.TrimPrefix(work.Expression.Text, "fulfilled"))
+	switch {
+	case !ok || !judge.IsFulfilled(work.Expression) || !work.Applies():
+		return yield, 0
+	case work.Runs == 0:
+		return yield, yield.Interval.Value
+	case work.Unknown == 0 && plain(yield) == plain(work):
+		return yield, 0
+	}
+	return yield, yield.Interval.Value - work.Interval.Value*float64(work.Runs)/float64(work.Runs+work.Unknown)
+}
+
+// unfulfilled says in a sentence where the answers hide the most work that was not done. It is
+// empty if they hide none.
+func unfulfilled(r *run.Result) (sentence string) {
+	widest := 0.0
+	for i := range r.Variants {
+		v := &r.Variants[i]
+		for _, work := range v.Metrics {
+			if yield, gap := shortfall(v, work); gap > widest {
+				widest, sentence = gap, words.Capital(yield.Expression.Clause(plain(yield)))+with(r, v)+", but "+fate(work, r.Replications)+"."
+			}
+		}
+	}
+	return sentence
+}
+
+// fate says what became of the work.
+func fate(work run.Metric, runs int64) string {
+	switch {
+	case work.Untested():
+		return fmt.Sprintf("nearly all were declined in %d of %s", work.Unknown, words.Count(runs, "run"))
+	case work.Unknown > 0:
+		return fmt.Sprintf("it is unknown in %d of %s how many were fulfilled", work.Unknown, words.Count(runs, "run"))
+	case work.Open == 0:
+		return plain(work) + " were fulfilled"
+	}
+	share := work.Waiting()
+	waiting := run.Metric{Expression: work.Expression, Runs: 1, Exact: true, Interval: stats.Interval{Value: share, Low: share, High: share}}
+	return plain(work) + " were fulfilled, and " + plain(waiting) + " still wait"
+}
+
+// isRedundant tells whether a measure is only there to find a shortfall, and has found none.
+func (a *answer) isRedundant(e experiments.Expression) bool {
+	load, file := "("+e.Args["load"]+")", a.result.File
+	if e.Text != "yield"+load && (e.Text != "fulfilled"+load || !judge.IsFulfilled(e)) || a.isPrimary(e) ||
+		slices.ContainsFunc(file.Conclusion, func(p experiments.Passage) bool { return p.Measure == e.Text }) {
+		return false
+	}
+	followed := false
+	for i := range a.result.Variants {
+		v := &a.result.Variants[i]
+		work, _ := v.Metric("fulfilled" + load)
+		_, gap := shortfall(v, work)
+		if gap > 0 || v.Scenario.Asked == nil && e.Text == "yield"+load ||
+			slices.ContainsFunc(v.Scenario.Asked, func(asked experiments.Expression) bool { return asked.Text == e.Text }) ||
+			slices.ContainsFunc(v.Expectations, func(x run.Expectation) bool { return x.Expression.Text == e.Text }) {
+			return false
+		}
+		followed = followed || work.Applies()
+	}
+	return followed
+}

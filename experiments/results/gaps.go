@@ -1,0 +1,61 @@
+package results
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"nines/experiments"
+	"nines/experiments/document"
+	"nines/experiments/run"
+)
+
+// gapsFile says what each run has not seen. A complete folder has it only if it has rows. The other
+// files do not depend on it, so it needs no format of its own: earlier versions pass it over, and
+// read the verdicts from the summary.
+const gapsFile = "gaps.csv"
+
+// The sorts of gaps.
+const (
+	gapUnknown  = "unknown"  // of a measure; the detail is the reason
+	gapWaiting  = "waiting"  // of a measure; the detail is the number of cases
+	gapUnstruck = "unstruck" // of a fault
+)
+
+func (c *columns) gapHeader() []string { return append(c.identity(), "gap", "of", "detail") }
+
+// gaps are the rows of a run.
+func (c *columns) gaps(r run.Run) (rows [][]string) {
+	for i, q := range r.Quantities {
+		text := c.plan.Points[r.Point].Scenario.Measures[i].Text
+		if q.Unknown {
+			rows = append(rows, append(c.who(r), gapUnknown, text, document.Printable(q.Reason)))
+		}
+		if q.Open > 0 {
+			rows = append(rows, append(c.who(r), gapWaiting, text, strconv.FormatInt(q.Open, 10)))
+		}
+	}
+	for _, fault := range r.Unstruck {
+		rows = append(rows, append(c.who(r), gapUnstruck, fault, ""))
+	}
+	return rows
+}
+
+// gap adds what a row says to its run.
+func (c *columns) gap(r *run.Run, row []string) (err error) {
+	cells := row[2+len(c.axes):]
+	gap, of, detail := cells[0], cells[1], cells[2]
+	i := slices.IndexFunc(c.plan.Points[r.Point].Scenario.Measures, func(m experiments.Expression) bool { return m.Text == of })
+	switch {
+	case gap == gapUnstruck:
+		r.Unstruck = append(r.Unstruck, of)
+	case gap == gapUnknown && i >= 0:
+		q := &r.Quantities[i]
+		q.Missing, q.Unknown, q.Reason = true, true, detail
+	case gap == gapWaiting && i >= 0:
+		r.Quantities[i].Open, err = strconv.ParseInt(detail, 10, 64)
+	default:
+		err = fmt.Errorf("%q of %q is no gap", gap, of)
+	}
+	return err
+}

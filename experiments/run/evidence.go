@@ -1,0 +1,201 @@
+package run
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/internal/judge"
+	"nines/experiments/stats"
+	"nines/nodes/ask"
+	"nines/sim/words"
+)
+
+// gaps notes what a run has left out of the metric.
+func (m *Metric) gaps(q experiments.Quantity) {
+	if judge.IsUnknown(m.Expression, q) {
+		m.Unknown, m.reason = m.Unknown+1, cmp.Or(m.reason, q.Reason)
+	}
+	if m.made++; q.Defined() {
+		m.Open, m.cases = m.Open+q.Open, m.cases+float64(q.Den)
+	}
+}
+
+// Waiting returns the part of a share that still waited when the runs ended.
+func (m Metric) Waiting() float64 { return float64(m.Open) / max(1, m.cases) }
+
+// Applies tells whether some run has a value of the measure, known or not.
+func (m Metric) Applies() bool { return m.Runs+m.Unknown > 0 }
+
+// Untested tells whether the value is unknown in some runs because nearly all work was declined.
+func (m Metric) Untested() bool { return m.reason == judge.UntestedReason }
+
+// Bounds returns the interval of a number, widened by all that the waiting work and the runs with
+// an unknown value can come to. Such a run weighs as much as an average one.
+func (m Metric) Bounds() (low, high float64) {
+	low, high = m.Interval.Low, m.Interval.High
+	if m.Exact {
+		low, high = m.blurred(m.Interval.Value, m.Interval.Value)
+	}
+	if m.Computed || m.Unknown+m.Open == 0 {
+		return low, high
+	}
+	if m.Runs == 0 {
+		low, high = 0, 0
+	}
+	known := float64(m.Runs) / float64(m.Runs+m.Unknown)
+	if m.Expression.Unit().Percent() {
+		return low * known, min(1, stats.Round(float64((high+m.Waiting())*known)+1-known))
+	}
+	return low * known, math.Inf(1)
+}
+
+// Doubt says what the runs have left out of the metric, and what would bring it in. It is empty if
+// they have left out nothing.
+func (m Metric) Doubt() string {
+	unknown := fmt.Sprintf("It is unknown in %d of %s. ", m.Unknown, words.Count(m.made, "run"))
+	switch {
+	case m.Computed, m.Unknown+m.Open == 0:
+		return ""
+	case m.Unknown == 0 && judge.IsFulfilled(m.Expression):
+		return "Work still waits at the end. A longer measure.drain or a fulfil-within decides it."
+	case m.Unknown == 0:
+		return "Some of it is not over when the run ends. A longer run or measure.drain may decide it."
+	case m.Untested():
+		return unknown + "Nearly all was declined. More stock or less load decides it."
+	case m.Expression.Unit() == experiments.Judgement && m.Undecided > 0:
+		return "A longer measure.drain may decide it, or a larger measure.budget if a search gave up."
+	case m.reason != "":
+		unknown += words.Capital(m.reason) + ". "
+	}
+	return unknown + "Let the faults end, and give the system a measure.drain to recover in."
+}
+
+var statuses = [...]Status{judge.Undecided: Undecided, judge.Met: Met, judge.Missed: Failed}
+
+// verdict holds an expectation against what came out.
+func (m Metric) verdict(x experiments.Expectation) Status {
+	if m.Expression.Unit() == experiments.Judgement {
+		never := judge.Evidence{Kept: m.Holds, Broken: m.Violated, Unknown: m.Unknown}.Never()
+		switch {
+		case !x.Not:
+			return statuses[never]
+		case never == judge.Missed:
+			return Met
+		}
+		return Undecided // runs without a counterexample prove nothing of those that were not made
+	}
+	low, high := m.Bounds()
+	switch {
+	case m.Runs == 0:
+		return Undecided
+	case judge.IsNever(x) && m.Interval.Value > 0: // one run refutes it, however wide the interval is
+		return Failed
+	case strings.HasPrefix(x.Relation, "<") && m.Expression.Unit() == experiments.Chance && m.Affected+m.Unknown == 0 && !m.Computed:
+		high = judge.Unseen(m.Runs, Confidence)
+	}
+	status := statuses[judge.Within(x, low, high)]
+	if status == Met && x.Expression.Measure.Complete && m.Unknown > 0 {
+		return Undecided
+	}
+	return status
+}
+
+// whyUndecided gives the reason for an undecided expectation, and what would decide it.
+func (m Metric) whyUndecided(x experiments.Expectation) string {
+	switch doubt := m.Doubt(); {
+	case doubt != "":
+		return doubt
+	case m.Runs == 0:
+		return "It applies to no run. See what it needs: nines explain " + m.Expression.Measure.Name
+	case x.Not:
+		return "More --replications or nines hunt may find a violation."
+	case m.Computed:
+		return "The limit is within the error of the computation. Only another limit decides it."
+	case m.Censored > 0:
+		return "Some of it is not over when the run ends. A longer run or measure.drain may decide it."
+	case x.Relation == "=" && x.Tolerance == 0 && !m.Expression.Unit().Repeats():
+		return "No number of runs shows an exact value. Give a limit or a tolerance."
+	}
+	return "The interval includes the limit. More --replications may decide it."
+}
+
+// expect judges an expectation, once the metrics are summed up.
+func (v *Variant) expect(x experiments.Expectation) Expectation {
+	judged := Expectation{Expectation: x, Metric: v.metric(x.Expression.Text)}
+	m := v.Metrics[judged.Metric]
+	if judged.Status = m.verdict(x); judged.Status == Undecided {
+		judged.Why = m.whyUndecided(x)
+	}
+	return judged
+}
+
+// TooFew tells whether an expectation allows fewer bad cases than its n cases could have shown,
+// by the 3/n rule. One that allows none is a rule about the runs, and no claim of nines.
+func (v *Variant) TooFew(x Expectation) (n int64, few bool) {
+	m, e, allowed := v.Metrics[x.Metric], x.Expression, 0.0
+	switch from, to := x.Range(); {
+	case m.Computed:
+	case e.Unit() == experiments.Share && to >= 1 && from > 0:
+		allowed = 1 - from
+	case e.Unit() == experiments.Share && from <= 0 && to < 1:
+		allowed = to
+	case e.Unit() == experiments.Span && e.Args["percentile"] != "" && from <= 0:
+		m, _ = v.Metric("yield(" + e.Args["load"] + ")") // a percentile does not keep its count
+		allowed = 1 - e.Quantile()
+	}
+	if e.Measure.Name == "harvest" {
+		m.cases /= ask.HarvestWhole
+	}
+	n = int64(min(m.cases, 1e15))
+	return n, n > 0 && allowed > 0 && allowed < judge.Unseen(n, Confidence)
+}
+
+// Strictly leaves those met expectations undecided that say little beyond the runs that were made:
+// there are too few cases for their nines, or a fault has never struck.
+func (r *Result) Strictly() {
+	r.Strict = true
+	for i := range r.Variants {
+		v := &r.Variants[i]
+		for k := range v.Expectations {
+			x := &v.Expectations[k]
+			switch _, few := v.TooFew(*x); {
+			case x.Status != Met || x.Not || v.Metrics[x.Metric].Computed:
+			case len(v.Unstruck) > 0:
+				x.Status, x.Why = Undecided, "A fault never struck. Longer runs or nines year may decide it."
+			case few:
+				x.Status, x.Why = Undecided, "There are too few requests. Longer runs or nines year may decide it."
+			}
+		}
+	}
+}
+
+// unstruck returns the faults that have hit nobody in a run. A fault that is switched off is not
+// missed, and neither is a response to failures that did not come.
+func unstruck(o *experiments.Observation) (names []string) {
+	end := o.Scenario.Window.To
+	for i := range o.Scenario.Faults {
+		f := &o.Scenario.Faults[i]
+		struck := func(p *experiments.Episode) bool {
+			return p.Fault == f.Name && !p.Missed && (p.From < end || f.At >= end || f.Follows != "")
+		}
+		if !f.Off() && f.If != experiments.Failing && (f.Chance == nil || *f.Chance > 0) && !slices.ContainsFunc(o.Episodes, struck) {
+			names = append(names, f.Name)
+		}
+	}
+	return names
+}
+
+// neverStruck returns the faults that are unstruck in all runs.
+func neverStruck(runs []Run) (names []string) {
+	for i, r := range runs {
+		if i == 0 {
+			names = slices.Clone(r.Unstruck)
+		}
+		names = slices.DeleteFunc(names, func(name string) bool { return !slices.Contains(r.Unstruck, name) })
+	}
+	return names
+}
