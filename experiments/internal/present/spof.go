@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/spof"
 	"nines/experiments/report"
 	"nines/experiments/stats"
@@ -274,6 +275,9 @@ func notesOn(r *spof.Result) (notes []string) {
 	}
 	if r.Baseline < 0.999 && r.Horizon > 0 {
 		notes = append(notes, "Without a loss, "+percent(r.Baseline)+"% of the requests are served.")
+	}
+	if r.Skipped != nil {
+		notes = append(notes, judge.SkippedSentence("spof", r.Skipped))
 	}
 	return append(notes, r.Remarks...)
 }

@@ -102,6 +102,7 @@ type Result struct {
 	Baseline stats.Number `json:"baselineYield"`
 	Losses   []*Loss      `json:"losses"`            // single points first, then by harm
 	Untried  []string     `json:"untried,omitempty"` // the targets that an interrupted study has not come to
+	Skipped  []string     `json:"skipped,omitempty"` // the expectations of the scenario
 	Remarks  []string     `json:"remarks,omitempty"`
 }
 

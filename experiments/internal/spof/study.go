@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/parallel"
 	"nines/sim"
 )
@@ -36,7 +37,7 @@ const (
 // What the first runs of all losses may cost together, in events.
 const (
 	studyCheap   = 2_000_000  // for a margin where nothing is in doubt
-	studyCareful = 40_000_000 // for a margin where work fails or slows down
+	studyCareful = 25_000_000 // for a margin where work fails or slows down
 	studyMax     = 400_000_000
 )
 
@@ -83,7 +84,7 @@ func (s *Study) Run() (*Result, error) {
 			w.close()
 		}
 	}()
-	r := &Result{Variant: s.variant.Name, Points: []string{}, Losses: []*Loss{}}
+	r := &Result{Variant: s.variant.Name, Points: []string{}, Losses: []*Loss{}, Skipped: judge.Skipped(s.variant)}
 	err := s.watchBaseline(r)
 	if limit, ok := errors.AsType[*sim.LimitError](err); ok {
 		r.Why, err = fmt.Sprintf("even without a loss, the run has more than %d %s; a lighter load needs fewer", limit.Max, limit.Limit), nil
@@ -151,7 +152,7 @@ func (s *Study) tryAll() error {
 		err = s.repeat(s.losses, 4*studyCheap, func(*Loss) bool { return true })
 	}
 	if err == nil {
-		err = s.repeat(Shown(s.losses), 4*studyCheap, func(l *Loss) bool { return l.Cost().Value < 1 })
+		err = s.repeat(Shown(s.losses), studyCareful, func(l *Loss) bool { return l.Cost().Value < 1 })
 	}
 	return err
 }

@@ -115,7 +115,7 @@ func (p *pair) awaited(prospect judge.Prospect) judge.Pending {
 		return judge.Pending{}
 	}
 	if open.Cause == judge.Settled { // a few requests may be enough now, however long it took to get here
-		requests.Until = p.now().Add(max(3*p.lag, p.now().Sub(p.expired)/2))
+		requests.Until = p.now().Add(max(p.lag, p.now().Sub(p.expired)/3))
 	}
 	return cmp.Or(open, requests)
 }

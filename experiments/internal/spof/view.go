@@ -14,7 +14,7 @@ const (
 	servedLeast = 0.5 // the share of a part that the baseline fulfils, for a loss to be judged by it
 	stoppedMost = 0.1 // what is left of that share if the part is stopped
 	failedLeast = 40  // requests of a part that show that it is stopped
-	seenLeast   = 5   // and that it is not
+	seenLeast   = 3   // and that it is not
 	strayMost   = 4   // failures after a long time that are no lasting harm
 )
 
@@ -40,7 +40,7 @@ func (p *pair) look(from sim.Time) view {
 		}
 		is, usual := run.of(of), baseline.of(of)
 		degraded, all = degraded+is.Counts[judge.Degraded]-usual.Counts[judge.Degraded], all+is.Judged()
-		switch p.judgePart(&v, of, is, usual) {
+		switch p.judgePart(&v, of, is, usual, run.sum(of.load)) {
 		case Stops:
 			stopped = append(stopped, of)
 		case Degrades:
@@ -60,8 +60,8 @@ func (p *pair) look(from sim.Time) view {
 	return v
 }
 
-// judgePart returns the outcome for one part. If that is Undecided, the view says why.
-func (p *pair) judgePart(v *view, of part, is, usual flow) Outcome {
+// judgePart returns the outcome for one part of a load. If that is Undecided, the view says why.
+func (p *pair) judgePart(v *view, of part, is, usual flow, load count) Outcome {
 	name, harmed := nameParts(p.parts, []part{of})[0], is.excess(usual.count) > 0
 	limit := float64(stoppedMost * usual.share() * is.offered())
 	above := (is.served() - limit) / math.Sqrt((1-stoppedMost)*limit) // in standard deviations
@@ -73,7 +73,7 @@ func (p *pair) judgePart(v *view, of part, is, usual flow) Outcome {
 		v.Why, v.futile = unfit(name, usual), usual.backlog.Arrived >= 10*failedLeast && usual.trend < judge.PilesUp
 	case harmed && is.trend == judge.WorkedOff:
 		v.Why = "the backlog of " + name + " was still being worked off"
-	case above < -2 && is.failed() >= failedLeast:
+	case above < -2 && is.failed() >= failedLeast, load.served() == 0 && load.failed() >= failedLeast && is.failed() >= seenLeast:
 		return Stops
 	case is.Untested():
 		v.Why, v.futile = "nearly all requests of "+name+" are declined", is.backlog.Arrived >= 10*failedLeast
