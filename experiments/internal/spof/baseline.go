@@ -38,7 +38,7 @@ func (s *Study) warmUp() (unseen string, err error) {
 
 // setTimes takes the events and the requests of a second.
 func (s *Study) setTimes(events, requests float64) (unseen string) {
-	s.usual = whole(span(min(eventsUsual/events, requestsMax/10/requests)))
+	s.eventRate, s.usual = events, whole(span(min(eventsUsual/events, requestsMax/10/requests)))
 	s.most = max(12*s.lag, whole(span(min(eventsMax/events, requestsMax/requests))), s.Watch+s.Watch/2)
 	s.horizon = min(s.usual, max(10*time.Second, min(whole(s.usual/100), time.Minute)))
 	rarest, turns := s.rarest()

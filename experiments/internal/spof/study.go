@@ -60,6 +60,7 @@ type Study struct {
 
 	baselines      []*watch // by replication
 	parts          []part   // that the baseline serves
+	eventRate      float64  // of the baseline, in a second
 	usuallyWaiting int64    // requests, for their turn in the baseline
 	losses         []*Loss
 	done           atomic.Int64
@@ -147,25 +148,25 @@ func (s *Study) tryAll() error {
 	if s.Replications > 0 {
 		return s.tryEach(s.losses, int(s.Replications))
 	}
-	err := s.repeat(s.losses, studyCareful, func(l *Loss) bool { return l.Single() && l.trials[0].doubtful })
+	err := s.repeat(s.losses, 6, studyCareful, func(l *Loss) bool { return l.Single() && l.trials[0].doubtful })
 	if err == nil {
-		err = s.repeat(s.losses, 4*studyCheap, func(*Loss) bool { return true })
+		err = s.repeat(s.losses, 6, 2*studyCheap, func(*Loss) bool { return true })
 	}
 	if err == nil {
-		err = s.repeat(Shown(s.losses), studyCareful, func(l *Loss) bool { return l.Cost().Value < 1 })
+		err = s.repeat(Shown(s.losses), 3, studyCareful, func(l *Loss) bool { return l.Cost().Value < 1 })
 	}
 	return err
 }
 
-// repeat gives such losses up to six runs, as many as some events pay for. Two would give no
+// repeat gives such losses as many runs as some events pay for. Two would give no
 // useful interval.
-func (s *Study) repeat(losses []*Loss, events uint64, such func(*Loss) bool) error {
+func (s *Study) repeat(losses []*Loss, most, events uint64, such func(*Loss) bool) error {
 	losses = slices.DeleteFunc(slices.Clone(losses), func(l *Loss) bool { return l.Runs == 0 || l.Outcome == Undecided || !such(l) })
 	round := uint64(1)
 	for _, l := range losses {
 		round += l.trials[0].events
 	}
-	if runs := min(6, 1+events/round); runs > 2 {
+	if runs := min(most, 1+events/round); runs > 2 {
 		return s.tryEach(losses, int(runs))
 	}
 	return nil

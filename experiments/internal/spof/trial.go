@@ -10,6 +10,7 @@ import (
 	"nines/experiments/internal/judge"
 	"nines/experiments/stats"
 	"nines/sim"
+	"nines/sim/dist"
 )
 
 // trial is one run of a loss.
@@ -45,13 +46,19 @@ func (p *pair) length() time.Duration { return p.now().Sub(sim.Time(p.at)) }
 
 // spent tells whether the run has used its share of so many events of the whole study.
 func (p *pair) spent(events uint64) bool {
-	return p.run.world.Engine.Processed()-p.warmUp >= p.shareOf(events)
+	return p.events() >= p.shareOf(events)
+}
+
+// events returns what the time since the loss has cost. A run in which nothing works is cheap, but
+// its baseline has to go as far.
+func (p *pair) events() uint64 {
+	return max(p.run.world.Engine.Processed()-p.warmUp, uint64(dist.Saturate(p.eventRate*max(0, p.length()).Seconds())))
 }
 
 // patient tells whether harm has had the time to end by itself. No Outlook covers clients, each
 // of which may have to fail before it turns elsewhere.
 func (p *pair) patient() bool {
-	return p.Watch > 0 || p.length() >= p.patience || p.spent(studyCareful)
+	return p.Watch > 0 || p.now().Sub(p.reacted) >= p.patience || p.spent(studyCareful)
 }
 
 // try runs a loss once. first is its first run, or nil.
@@ -67,7 +74,7 @@ func (s *Study) try(l *Loss, replication int, first *trial) (t trial, err error)
 	if limit, ok := errors.AsType[*sim.LimitError](p.err); ok {
 		t, p.err = trial{Fate: Fate{Outcome: Undecided, Why: fmt.Sprintf("the run has more than %d %s", limit.Max, limit.Limit)}}, nil
 	}
-	t.Watched, t.events = seconds(p.length()), p.run.world.Engine.Processed()
+	t.Watched, t.events = seconds(p.length()), p.warmUp+p.events()
 	return t, p.err
 }
 
@@ -177,7 +184,7 @@ func (p *pair) since(settled sim.Time, cycle time.Duration) view {
 		cycle = 0
 	}
 	from := max(min(settled, p.now()).Add(p.lag), sim.Time(p.at+p.length()/3))
-	if p.now().Sub(from) < max(time.Second, cycle, 4*p.job) {
+	if p.now().Sub(from) < max(time.Second, cycle, 4*p.job, p.length()/10) {
 		return view{Fate: Fate{Why: "the run ended too soon after the systems had settled"}}
 	}
 	return p.look(from)

@@ -40,7 +40,10 @@ func (p *pair) look(from sim.Time) view {
 		}
 		is, usual := run.of(of), baseline.of(of)
 		degraded, all = degraded+is.Counts[judge.Degraded]-usual.Counts[judge.Degraded], all+is.Judged()
-		switch p.judgePart(&v, of, is, usual, run.sum(of.load)) {
+		// Closed clients fail only once in a deadline, so what they would have sent counts too.
+		load := run.sum(of.load)
+		dead := load.served() == 0 && (load.failed() >= failedLeast || load.Counts[judge.Declined] == 0 && baseline.sum(of.load).served() >= 10*failedLeast)
+		switch p.judgePart(&v, of, is, usual, dead) {
 		case Stops:
 			stopped = append(stopped, of)
 		case Degrades:
@@ -60,8 +63,9 @@ func (p *pair) look(from sim.Time) view {
 	return v
 }
 
-// judgePart returns the outcome for one part of a load. If that is Undecided, the view says why.
-func (p *pair) judgePart(v *view, of part, is, usual flow, load count) Outcome {
+// judgePart returns the outcome for one part; dead says that its whole load is stopped.
+// If that is Undecided, the view says why.
+func (p *pair) judgePart(v *view, of part, is, usual flow, dead bool) Outcome {
 	name, harmed := nameParts(p.parts, []part{of})[0], is.excess(usual.count) > 0
 	limit := float64(stoppedMost * usual.share() * is.offered())
 	above := (is.served() - limit) / math.Sqrt((1-stoppedMost)*limit) // in standard deviations
@@ -73,7 +77,7 @@ func (p *pair) judgePart(v *view, of part, is, usual flow, load count) Outcome {
 		v.Why, v.futile = unfit(name, usual), usual.backlog.Arrived >= 10*failedLeast && usual.trend < judge.PilesUp
 	case harmed && is.trend == judge.WorkedOff:
 		v.Why = "the backlog of " + name + " was still being worked off"
-	case above < -2 && is.failed() >= failedLeast, load.served() == 0 && load.failed() >= failedLeast && is.failed() >= seenLeast:
+	case above < -2 && is.failed() >= failedLeast, dead && is.failed() >= seenLeast:
 		return Stops
 	case is.Untested():
 		v.Why, v.futile = "nearly all requests of "+name+" are declined", is.backlog.Arrived >= 10*failedLeast
