@@ -79,7 +79,12 @@ func (s *Study) watchBaseline(r *Result) (err error) {
 	}
 	s.addBaseline()
 	work, err := s.steady()
-	answers, other := s.baselines[0].tally(sim.Time(s.at), sim.Time(s.at+s.horizon), sim.Time(s.at+s.horizon+s.lag), nil)
+	// Where a few deadlines cost more than a whole run should, runs are long only because they wait
+	// for failures. A baseline that has settled need not go along.
+	if s.sight = sim.Never; 12*s.lag > s.usual && s.Watch == 0 {
+		s.sight = sim.Time(s.at + s.horizon + min(s.lag, s.horizon))
+	}
+	answers, other := s.baselines[0].tally(sim.Time(s.at), sim.Time(s.at+s.horizon), min(s.sight, sim.Time(s.at+s.horizon+s.lag)), nil)
 	if err = cmp.Or(err, other); err != nil {
 		return err
 	}

@@ -71,7 +71,8 @@ type Loss struct {
 	Showing     int64    `json:"runsWithOutcome"`
 	Command     string   `json:"command,omitempty"` // repeats its runs; left to the caller
 
-	peers  int // machines of its system
+	peers  int      // machines of its system
+	stores []string // the systems that may lose data with it
 	trials []trial
 }
 

@@ -103,7 +103,7 @@ func machine(t *testing.T, r *spof.Result) *spof.Loss {
 	t.Helper()
 	i := slices.IndexFunc(r.Losses, func(l *spof.Loss) bool { return l.Sort == spof.Machine && !strings.Contains(l.Target, "balancer") })
 	if i < 0 {
-		t.Fatal("no machine was taken out")
+		t.Fatal("no machine was taken out:", r.Why, r.Remarks)
 	}
 	return r.Losses[i]
 }

@@ -128,7 +128,7 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 		for _, group := range s.groupsOf(w, system) {
 			chosen := group[0]
 			sites = words.Once(sites, chosen.Site())
-			l := &Loss{Target: w.SelectorOf(chosen.ID()), Sort: Machine, peers: machines}
+			l := &Loss{Target: w.SelectorOf(chosen.ID()), Sort: Machine, peers: machines, stores: s.storesOn(chosen.Tenants())}
 			if leads(chosen) && machines > 1 && s.hitsOne(w, system.Name+".leader") {
 				l.Target, l.Machine = system.Name+".leader", l.Target
 			} else if !s.hitsOne(w, l.Target) {
@@ -153,7 +153,7 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 		if site.Name == "" || !slices.Contains(sites, site.Name) {
 			continue
 		}
-		l := &Loss{Target: site.Name, Sort: Site, peers: 1}
+		l := &Loss{Target: site.Name, Sort: Site, peers: 1, stores: s.storesOn(w.Cluster.All())}
 		for _, load := range s.stage.Loads {
 			if load.Site == site.Name {
 				l.Along = append(l.Along, load.Name)
@@ -193,6 +193,18 @@ func (s *Study) groupsOf(w *experiments.World, system experiments.Built) [][]*no
 		return slices.Collect(slices.Chunk(machines, 1))
 	}
 	return judge.Equals(w, system.Name, machines)
+}
+
+// storesOn returns the systems of some nodes that promise to lose nothing.
+func (s *Study) storesOn(all []*nodes.Node) (stores []string) {
+	for _, p := range s.stage.Systems {
+		kind, ok := p.Options.(judge.Promising)
+		if ok && slices.Contains(kind.Promises(), judge.NoLoss) &&
+			slices.ContainsFunc(all, func(n *nodes.Node) bool { return strings.HasPrefix(n.Name(), p.Name+".") }) {
+			stores = append(stores, p.Name)
+		}
+	}
+	return stores
 }
 
 func leads(n *nodes.Node) bool {

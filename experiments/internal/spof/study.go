@@ -61,6 +61,7 @@ type Study struct {
 	baselines      []*watch // by replication
 	parts          []part   // that the baseline serves
 	eventRate      float64  // of the baseline, in a second
+	sight          sim.Time // up to which a baseline is run
 	usuallyWaiting int64    // requests, for their turn in the baseline
 	losses         []*Loss
 	done           atomic.Int64

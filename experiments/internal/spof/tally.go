@@ -68,7 +68,7 @@ func (f flow) behind() string {
 	case waiting > f.hidden:
 		return f.backlog.System
 	}
-	return f.system
+	return cmp.Or(f.system, f.backlog.System) // late work names none
 }
 
 // flows has the flow of each part.

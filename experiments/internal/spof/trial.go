@@ -52,7 +52,7 @@ func (p *pair) spent(events uint64) bool {
 // events returns what the time since the loss has cost. A run in which nothing works is cheap, but
 // its baseline has to go as far.
 func (p *pair) events() uint64 {
-	return max(p.run.world.Engine.Processed()-p.warmUp, uint64(dist.Saturate(p.eventRate*max(0, p.length()).Seconds())))
+	return max(p.run.world.Engine.Processed()-p.warmUp, uint64(dist.Saturate(p.eventRate*max(0, min(p.now(), p.sight).Sub(sim.Time(p.at))).Seconds())))
 }
 
 // patient tells whether harm has had the time to end by itself. No Outlook covers clients, each
@@ -65,11 +65,13 @@ func (p *pair) patient() bool {
 func (s *Study) try(l *Loss, replication int, first *trial) (t trial, err error) {
 	stage := *s.stage
 	stage.Faults = []experiments.Fault{s.crash(l.Target, s.at)}
+	stage.Traced, stage.Recorded = l.stores != nil, l.stores
 	p := &pair{Study: s, loss: l, first: first, baseline: s.baselines[replication], reacted: sim.Never, expired: sim.Never}
 	p.run = s.newWatch(stage, replication)
 	defer p.run.close()
 	if t.Fate = p.follow(); p.err == nil {
 		p.account(&t)
+		t.lostWrites = p.lostWrites()
 	}
 	if limit, ok := errors.AsType[*sim.LimitError](p.err); ok {
 		t, p.err = trial{Fate: Fate{Outcome: Undecided, Why: fmt.Sprintf("the run has more than %d %s", limit.Max, limit.Limit)}}, nil
@@ -151,6 +153,10 @@ func (p *pair) enough(prospect judge.Prospect) bool {
 func (p *pair) pending(prospect judge.Prospect) (reaction, expiry judge.Pending) {
 	w, now := p.run.world, p.now()
 	reaction = prospect.Pending(judge.Reacting, judge.Counting)
+	if reaction.Cause == judge.Counting && prospect.Cycle > 0 && p.length() > max(time.Hour, 10*prospect.Cycle) &&
+		p.look(sim.Time(p.at+p.length()/3)).Outcome == Stops {
+		reaction = judge.Pending{} // a crash loop never ends, and it has served nobody in many rounds
+	}
 	for _, system := range prospect.Silent {
 		if until := w.Settled(sim.Time(p.at), system).Add(guess(p.stage, system)); until > now {
 			reaction = judge.Pending{Cause: judge.Silent, System: system, Until: until}
@@ -209,7 +215,7 @@ func (p *pair) repeats() bool {
 func (p *pair) tallies(from, to time.Duration) (run, baseline tally) {
 	begin, end := sim.Time(p.at+from), sim.Time(p.at+min(to, p.length()-p.lag))
 	run, err := p.run.tally(begin, end, p.now(), p.loss.Along)
-	baseline, other := p.baseline.tally(begin, end, p.now(), p.loss.Along)
+	baseline, other := p.baseline.tally(begin, end, min(p.now(), p.sight), p.loss.Along)
 	p.err = cmp.Or(p.err, err, other)
 	return run, baseline
 }
@@ -234,6 +240,18 @@ func (p *pair) account(t *trial) {
 		// Both meet the same weather, so their difference shows harm that the shares do not.
 		t.otherwise.Outcome, t.otherwise.Why = Undecided, "more requests fail than in the baseline, but too many fail there to tell for how long"
 	}
+}
+
+// lostWrites ends the run, and counts the confirmed writes that the loss has certainly cost.
+func (p *pair) lostWrites() (n int64) {
+	if p.loss.stores == nil || p.seen.Outcome == Stops {
+		return 0
+	}
+	o := p.run.world.Observe()
+	for _, system := range p.loss.stores {
+		n += int64(len(judge.LossOf(o, system).Writes))
+	}
+	return n
 }
 
 func seconds(d time.Duration) stats.Number {

@@ -29,17 +29,17 @@ type view struct {
 // look compares the work of a run from an instant until now with that of the baseline.
 func (p *pair) look(from sim.Time) view {
 	run, err := p.run.flows(from, p.now())
-	baseline, other := p.baseline.flows(from, p.now())
+	baseline, other := p.baseline.flows(p.inSight(from, p.now()))
 	p.err = cmp.Or(p.err, err, other)
 	v := view{Fate: Fate{Outcome: Harmless}}
 	var stopped, harmed []part
-	var degraded, all int64
+	var all, usually count
 	for _, of := range p.parts {
 		if slices.Contains(p.loss.Along, of.load) {
 			continue
 		}
 		is, usual := run.of(of), baseline.of(of)
-		degraded, all = degraded+is.Counts[judge.Degraded]-usual.Counts[judge.Degraded], all+is.Judged()
+		all, usually = all.plus(is.count), usually.plus(usual.count)
 		// Closed clients fail only once in a deadline, so what they would have sent counts too.
 		load := run.sum(of.load)
 		dead := load.served() == 0 && (load.failed() >= failedLeast || load.Counts[judge.Declined] == 0 && baseline.sum(of.load).served() >= 10*failedLeast)
@@ -50,8 +50,9 @@ func (p *pair) look(from sim.Time) view {
 			harmed = append(harmed, of)
 		}
 	}
-	if float64(degraded) > strayMost+3*math.Sqrt(float64(baseline.sum("").Counts[judge.Degraded])) {
-		v.Degraded = share(float64(degraded)/float64(all), 0)
+	expected := float64(float64(usually.Counts[judge.Degraded]) / max(1, usually.offered()) * all.offered())
+	if more := float64(all.Counts[judge.Degraded]) - expected; more > strayMost+float64(3*math.Sqrt(expected)) {
+		v.Degraded = share(more/all.offered(), 0)
 	}
 	if stopped == nil {
 		v.degrade(run, baseline, harmed, p.patient())
@@ -61,6 +62,14 @@ func (p *pair) look(from sim.Time) view {
 	v.Outcome, v.Affected, v.partial, v.Why = Stops, nameParts(p.parts, stopped), v.Why != "" && !v.futile, ""
 	v.Failing, v.Behind = share(1-first.share(), 0), first.behind()
 	return v
+}
+
+// inSight returns the span of the baseline that stands for one of a run.
+func (s *Study) inSight(from, to sim.Time) (sim.Time, sim.Time) {
+	if to <= s.sight {
+		return from, to
+	}
+	return max(sim.Time(s.at), s.sight-(to-from)), s.sight
 }
 
 // judgePart returns the outcome for one part; dead says that its whole load is stopped.
