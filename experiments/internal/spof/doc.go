@@ -10,9 +10,9 @@
 //	redis.b1   |xxxxxxxxxxxxxxxxxx|xxxxxxxxxxxxxxxxxxxxxx|   stops the load
 //
 // The harm of a loss is the share of the requests that it costs up to the horizon. Its outcome
-// is read from the last third of a run. While requests fail or slow down, the run is made
-// twice as long, until it has outlasted the timers of the scenario. A run that cannot be
-// made so long is undecided.
+// is read from the fates of the work after the systems have settled. A run ends as soon as
+// that is clear, with a margin while work fails or slows down. A run that cannot be made so
+// long is undecided. All allowances count events, so no result depends on the computer.
 //
 // The smallest program is
 //
@@ -23,5 +23,6 @@
 //
 //   - stage: a variant without its faults and surges, whose loads never end.
 //   - part: the requests of a load that ask for the same thing, such as its writes.
+//   - flow: the work of a part that ends in a span of time, and the growth of its backlog.
 //   - horizon: the time after the loss in which the harm is counted.
 package spof

@@ -36,6 +36,7 @@ type pair struct {
 
 	// Since these instants no reaction is pending, and no expiry either; sim.Never while one is.
 	reacted, expired sim.Time
+	relapses         int    // how often a reaction was pending again
 	warmUp           uint64 // events before the loss
 	queues           bool   // more requests wait for their turn than without the loss
 	seen             view   // at the last look
@@ -174,8 +175,12 @@ func (p *pair) pending(prospect judge.Prospect) (reaction, expiry judge.Pending)
 			reaction = judge.Pending{Cause: judge.Reacting, Until: until}
 		}
 	}
-	if p.reacted = min(p.reacted, now); reaction.Cause != judge.Settled {
-		p.reacted = sim.Never
+	// A reaction that keeps coming back is caused by the load, and belongs to the steady state.
+	const relapsesMax = 3
+	if reaction.Cause == judge.Settled {
+		p.reacted = min(p.reacted, now)
+	} else if p.reacted != sim.Never && p.relapses < relapsesMax {
+		p.reacted, p.relapses = sim.Never, p.relapses+1
 	}
 	if p.expired = max(p.reacted, min(p.expired, now)); expiry.Cause != judge.Settled {
 		p.expired = sim.Never

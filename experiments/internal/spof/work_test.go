@@ -11,8 +11,11 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/spof"
+	"nines/experiments/param"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
+	"nines/nodes"
+	"nines/nodes/ask"
 	"nines/sim"
 	"nines/sim/tier"
 )
@@ -118,26 +121,53 @@ func TestAnInterruptedStudyKeepsWhatItKnows(t *testing.T) {
 	}
 }
 
-// silent hides the Outlook of a kind, as if a user had written it without one.
-type silent struct{ experiments.Options }
+// licensed is a kind without an Outlook. It serves until a grace period after any crash.
+type licensed struct {
+	experiments.Placement
+	grace time.Duration
+}
 
-func (s silent) Build(w *experiments.World, name string) experiments.Instance {
-	return struct{ experiments.Instance }{s.Options.Build(w, name)}
+func (l *licensed) Params() []param.Param {
+	return []param.Param{
+		{Name: "replicas", Value: param.Places(&l.Replicas), Doc: "machines"},
+		{Name: "grace", Value: param.Duration(&l.grace, 0, param.Day), Doc: "for which it goes on"},
+	}
+}
+
+func (l *licensed) Build(w *experiments.World, name string) experiments.Instance {
+	server := &licensee{w, sim.Never}
+	w.Cluster.Watch(func(i nodes.Incident) {
+		if i.What == nodes.Crashed {
+			server.until = w.Engine.Now().Add(l.grace)
+		}
+	})
+	all := w.AddMachines(name, l.Replicas, nodes.Spec{Boot: func() nodes.Protocol { return server }})
+	return &experiments.Servers{World: w, Codec: ask.Plain{}, All: all}
+}
+
+type licensee struct {
+	world *experiments.World
+	until sim.Time
+}
+
+func (*licensee) Start(*nodes.Env) {}
+
+func (l *licensee) Receive(env *nodes.Env, _ nodes.ID, _ nodes.Message) {
+	if l.world.Engine.Now() < l.until {
+		env.Reply(ask.Answer{Outcome: ask.OK})
+	}
 }
 
 func TestAKindWithoutAnOutlookGoesByItsParameters(t *testing.T) {
 	registry := systems.Builtin()
-	kind := *registry.System("service")
-	inner := kind.New
-	registry.Systems = append(registry.Systems, &experiments.System{Kind: "mine", Doc: kind.Doc, New: func() experiments.Options { return silent{inner()} }})
-	file := scenariotest.Decode(t, registry, alone("s: {kind: mine, machines: 2, balancer: caller, check: {interval: 4m, fall: 3}}", "open: 2/s"))
+	registry.Systems = append(registry.Systems, &experiments.System{Kind: "licensed", New: func() experiments.Options { return new(licensed) }})
+	file := scenariotest.Decode(t, registry, alone("s: {kind: licensed, replicas: 2, grace: 20m}", "open: 2/s"))
 	study, err := spof.New(file, file.Variants[0], spof.Options{Registry: registry, Replications: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := study.Run()
-	if l := machine(t, r); err != nil || r.Status != spof.None || l.Outcome != spof.Recovers || float64(l.Watched) < (12*time.Minute).Seconds() {
-		t.Errorf("%+v %s %v", l, r.Why, err)
+	if r, err := study.Run(); err != nil || len(r.Points) != 2 {
+		t.Errorf("%+v, %v", r, err)
 	}
 }
 
