@@ -106,6 +106,9 @@ func TestAWipeLosesWhatWasConfirmedBeforeIt(t *testing.T) {
 	for _, k := range keepers {
 		t.Run(k.system, func(t *testing.T) {
 			for _, fault := range []string{"amnesia: db, at: 4s", "amnesia: db, at: 4s, for: 500ms"} {
+				if k.system == "raid" { // its disks are components, and not those of its controller
+					fault = strings.Replace(fault, "amnesia: db", "fail: db.disk", 1)
+				}
 				q, o := lostUnder(t, k.system, k.load, "f: {"+fault+"}", 1)
 				if q.Missing || q.Num == 0 {
 					t.Errorf("%s: lost %d, unknown: %v", fault, q.Num, q.Unknown)
@@ -164,5 +167,33 @@ measure: {to: 1s, report: [yield(users)]}`).Variants[0]
 	}
 	if ids, known := judge.LostWrites(o, "db"); known || ids != nil {
 		t.Errorf("got %v, %v", ids, known)
+	}
+}
+
+// The disks of machines that stay down must tell what the machines would if they came back.
+func TestDisksForetellARestart(t *testing.T) {
+	tier.Middle(t)
+	known, losses := 0, 0
+	for _, k := range keepers {
+		for _, harm := range []string{"amnesia: random(1, db)", "lying-sync: db", "rot: random(1, db)", "lost-writes: db, share: 20%"} {
+			if k.system == "raid" {
+				continue // its controller has no disk
+			}
+			faults := "a: {" + harm + ", at: 1s, for: 500ms}, b: {crash: db, at: 1400ms"
+			if strings.HasPrefix(harm, "rot") {
+				faults = strings.Replace(faults, ", for: 500ms", "", 1)
+			}
+			down, _ := lostUnder(t, k.system, k.load, faults+"}", 1)
+			back, _ := lostUnder(t, k.system, k.load, faults+", for: 500ms}", 1)
+			if down.Missing || back.Missing {
+				continue
+			}
+			if known, losses = known+1, losses+int(min(down.Num, 1)); down.Num > back.Num || down.Num == 0 && back.Num > 0 {
+				t.Errorf("%s, %s: lost %d while it is down, and %d after a restart", k.system, harm, down.Num, back.Num)
+			}
+		}
+	}
+	if known < len(keepers) || losses == 0 {
+		t.Errorf("%d pairs were compared, %d of them with losses", known, losses)
 	}
 }

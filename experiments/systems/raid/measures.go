@@ -52,7 +52,7 @@ func measuresOfArrays() []*experiments.Measure {
 			Clause:  "the system SYSTEM lost VALUE bytes",
 			Label:   "bytes that SYSTEM lost",
 			Example: "lost(array)",
-			Doc:     "How many bytes were lost in the run, because too many disks were missing, or because of a latent error. An array counts as full."},
+			Doc:     "How many bytes were lost in the run, because too many disks were missing, or because of a latent error. An array counts as full. Its disks are lost by the fault fail; amnesia only crashes its controller."},
 		{Name: "nomdl", Args: []experiments.Arg{measures.System}, Unit: experiments.PerOperation, Counts: "bytes/TB", Whole: true, Evaluate: nomdl,
 			Clause:  "for each terabyte that it holds, SYSTEM lost VALUE bytes",
 			Label:   "bytes lost for each terabyte of SYSTEM",

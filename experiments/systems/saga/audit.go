@@ -32,11 +32,15 @@ func found(certain, stuck bool, format string, args ...any) finding {
 	return finding{text: fmt.Sprintf(format, args...), certain: certain, stuck: stuck}
 }
 
-// auditor holds the orders of an orchestrator against the books of the ledgers behind it.
+// auditor holds the orders of an orchestrator against the books of the ledgers behind it, and against
+// what other stores have left.
 type auditor struct {
 	account
 	end   sim.Time
 	pools []*pool
+
+	destinations map[*protocol.Call][]destination
+	attempts     map[string][]attempt // by store
 }
 
 // audit returns a finding for each order.
@@ -44,6 +48,7 @@ func audit(o *experiments.Observation, args experiments.Arguments) []finding {
 	return experiments.Once(o, "audit of "+args["system"], func(whole *experiments.Observation) (all []finding) {
 		a := &auditor{account: accountOf(whole, args), end: whole.End}
 		a.gather(whole, args["system"])
+		a.followToStores(whole)
 		for _, order := range a.Journal.Orders {
 			f := a.judge(order)
 			f.began = order.Began
@@ -82,7 +87,10 @@ func (a *auditor) judge(o *protocol.Order) (f finding) {
 		}
 	}
 	for _, step := range a.Steps {
-		if !a.seen(step.Do) && step.Do.Verb.Mutates {
+		for _, d := range a.destinations[step.Do] {
+			f = f.worse(a.reverted(o, step, d, fate))
+		}
+		if !a.seen(step.Do) && a.destinations[step.Do] == nil && step.Do.Verb.Mutates {
 			f = f.worse(a.unseen(o, step, fate))
 		}
 	}
@@ -103,9 +111,10 @@ func (a *auditor) completed(o *protocol.Order) (f finding) {
 		case p.strays && a.end.Sub(p.last.At) <= c.Limit:
 			sending = true
 			f = f.worse(found(false, true, "is being published when the run ends"))
-		case !a.seen(c):
+		case !a.seen(c) && (!p.strays || a.destinations[c] == nil):
 			f = f.worse(found(!p.strays, !p.strays, "was completed, but %s never confirmed its message", a.targets[c].system))
 		}
+		f = f.worse(a.stored(o, c, sending))
 	}
 	for _, p := range a.pools {
 		switch h, due := a.holding(o, p), int64(len(p.calls)); {
@@ -120,6 +129,7 @@ func (a *auditor) completed(o *protocol.Order) (f finding) {
 		}
 	}
 	for _, step := range a.Steps {
+		f = f.worse(a.stored(o, step.Do, false))
 		if step.Commit != nil && !progressOf(o, step.Commit).done {
 			f = f.worse(found(!progressOf(o, step.Commit).strays, true, "was completed, but its commit was forgotten, and %s keeps its lock", a.targets[step.Do].system))
 		}
@@ -128,7 +138,7 @@ func (a *auditor) completed(o *protocol.Order) (f finding) {
 }
 
 // unseen judges a step of an order that was not completed by the answers alone, because no
-// ledger is behind it.
+// ledger or store shows both it and its undo.
 func (a *auditor) unseen(o *protocol.Order, step protocol.Step, fate string) finding {
 	do, system := progressOf(o, step.Do), a.targets[step.Do].system
 	var undo progress

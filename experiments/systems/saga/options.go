@@ -50,6 +50,7 @@ func (o *options) repeats() bool {
 
 // Check returns what is wrong with the parameters together.
 func (o *options) Check(s *experiments.Scenario) (string, error) {
+	askForHistories(s, s.NameOf(o))
 	if o.Backoff.Max < o.Backoff.Base {
 		return "backoff", fmt.Errorf("the first wait, %v, is longer than backoff-max, %v", o.Backoff.Base, o.Backoff.Max)
 	}

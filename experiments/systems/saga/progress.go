@@ -30,7 +30,7 @@ func progressOf(o *protocol.Order, c *protocol.Call) (p progress) {
 }
 
 // unfinished tells whether the orchestrator still owes a call for an order.
-func (a account) unfinished(o *protocol.Order) bool {
+func (a *account) unfinished(o *protocol.Order) bool {
 	owed := func(c *protocol.Call) bool { return c != nil && !progressOf(o, c).answered }
 	switch o.Phase {
 	case protocol.Completed:

@@ -25,7 +25,7 @@ func Kind() *experiments.System {
 		Kind: "saga",
 		Doc: "An orchestrator that carries out each order in steps on other systems. If a step fails or says no, the steps before it are undone in reverse order. A step whose outcome is unknown is undone too. " +
 			"After a crash it goes on from its log, and repeats the call that was under way. All attempts of one call have the same idempotency key, which a ledger can know again. " +
-			"A user's retry finds the same order, and gets its answer. A no counts as an answer, and an order that fails as none. The checks see the true effects only where a ledger is behind a step.",
+			"A user's retry finds the same order, and gets its answer. A no counts as an answer, and an order that fails as none. The checks see the true effects where a ledger or a store is behind a step.",
 		Differences: []experiments.Difference{
 			{Product: "Temporal", Text: "It retries every activity without end by default: say persist: true. It notices a dead worker by the time-out of the activity. Here the orchestrator makes the calls itself, and repeats them as soon as it leads again."},
 			{Product: "Temporal", Text: "A workflow is code, with branches, timers and parallel activities. Here the steps are a list. A failed workflow may be started again under its ID; here the retry gets the failure."},
@@ -48,7 +48,8 @@ type built struct {
 	world    *experiments.World
 	name     string
 	machines []nodes.ID
-	over     int // the orders before this one are finished
+	seen     int               // how many orders Waiting has looked at
+	open     []*protocol.Order // those of them that were unfinished
 }
 
 // account is what a run leaves for the measures.
@@ -61,11 +62,15 @@ type account struct {
 
 	logs      shared.Replicas[ask.ID] // only beside histories
 	forgotten map[ask.ID]bool         // orders that no machine has any more
+	wiped     map[string]bool         // systems behind it that have lost a disk
 	unsettled map[string]bool         // systems behind one that still has messages or requests
 }
 
 // target is where a call goes.
-type target struct{ system, asked string }
+type target struct {
+	system, asked string
+	ways          uint64 // identities that it takes
+}
 
 // Build adds the machines.
 func (o *options) Build(w *experiments.World, name string) experiments.Instance {
@@ -113,7 +118,7 @@ func (b *built) call(system, asked string, byClient bool, p ask.Policies) *proto
 	w := b.world
 	c := &protocol.Call{ByClient: byClient, Beside: b.ways, Limit: limit(p), Dial: func(env *nodes.Env) *ask.Caller { return w.Caller(env, b.name, system, p) }}
 	c.Verb, c.Endpoint, _ = resolve(w.Scenario, system, asked) // it was checked
-	b.targets[c] = target{system, cmp.Or(asked, c.Verb.Name)}
+	b.targets[c] = target{system, cmp.Or(asked, c.Verb.Name), w.Ways(system)}
 	b.ways += w.Ways(system)
 	b.pause = max(b.pause, c.Limit)
 	return c
@@ -149,12 +154,12 @@ func (b *built) Outlook(changed sim.Time) experiments.Outlook {
 
 // Waiting returns how many orders are unfinished.
 func (b *built) Waiting() (count int64) {
-	orders, forgotten := b.Journal.Orders, b.forgets()
-	for i := b.over; i < len(orders); i++ {
-		if b.unfinished(orders[i]) && !forgotten(orders[i].ID) {
+	b.open, b.seen = append(b.open, b.Journal.Orders[b.seen:]...), len(b.Journal.Orders)
+	b.open = slices.DeleteFunc(b.open, func(o *protocol.Order) bool { return !b.unfinished(o) })
+	forgotten := b.forgets()
+	for _, o := range b.open {
+		if !forgotten(o.ID) {
 			count++
-		} else if i == b.over {
-			b.over++
 		}
 	}
 	return count
@@ -164,13 +169,17 @@ func (b *built) Waiting() (count int64) {
 func (b *built) Account() any {
 	a, forgotten := b.account, b.forgets()
 	a.logs = shared.OfGroup(b.world, b.machines, protocol.Logged)
-	a.forgotten, a.unsettled = make(map[ask.ID]bool), make(map[string]bool)
+	a.forgotten, a.unsettled, a.wiped = make(map[ask.ID]bool), make(map[string]bool), make(map[string]bool)
 	for _, o := range a.Journal.Orders {
 		if forgotten(o.ID) {
 			a.forgotten[o.ID] = true
 		}
 	}
 	for _, system := range behind(b.world.Scenario, b.name) {
+		a.wiped[system] = slices.ContainsFunc(b.world.System(system).Members(), func(id nodes.ID) bool {
+			d := b.world.Cluster.Node(id).Disk()
+			return d != nil && d.Wipes() > 0
+		})
 		if busy(b.world.System(system)) {
 			for _, fed := range behind(b.world.Scenario, system) {
 				a.unsettled[fed] = true
@@ -196,7 +205,7 @@ func behind(s *experiments.Scenario, system string) []string {
 	all := []string{system}
 	for i := 0; i < len(all); i++ {
 		for _, used := range s.System(all[i]).Uses() {
-			if !slices.Contains(all, used) {
+			if s.System(used) != nil && !slices.Contains(all, used) { // the decoder asks before it has refused a wrong name
 				all = append(all, used)
 			}
 		}

@@ -1,0 +1,115 @@
+package saga
+
+import (
+	"slices"
+
+	"nines/experiments/internal/judge"
+	protocol "nines/nodes/transactions/saga"
+)
+
+// stored judges a call of a completed order, which must be in effect once at each destination.
+func (a *auditor) stored(o *protocol.Order, c *protocol.Call, sending bool) (f finding) {
+	for _, d := range a.destinations[c] {
+		switch t, store := a.trace(o, c, d), d.systems[0]; {
+		case t.repeats.Least > 1:
+			f = f.worse(found(true, false, "was completed, and its %s took effect more than once at %s", t.attempts[0].verb.Name, store))
+		case t.declined || d.chancy && !t.confirmed:
+		case t.kept.Most == 0 && (t.busy && progressOf(o, c).strays || !t.confirmed && (sending || t.busy || d.detached)):
+			f = f.worse(found(false, true, "has not reached %s when the run ends", store))
+		case t.kept.Most == 0:
+			f = f.worse(found(true, true, "was completed, but its effect is missing at %s", store))
+		case t.kept.Least == 0:
+			f = f.worse(found(false, true, "was completed, but %s may have lost its effect; %s", store, t.remedy()))
+		case t.repeats.Most > 1:
+			f = f.worse(found(false, false, "was completed, but its %s may have taken effect more than once at %s; %s", t.attempts[0].verb.Name, store, t.remedy()))
+		case t.repeats.Most > 0 && t.busy && progressOf(o, c).strays:
+			f = f.worse(found(false, false, "was completed, but another attempt may still reach %s when the run ends", store))
+		}
+	}
+	return f
+}
+
+// remedy says what would settle a doubt.
+func (t *trace) remedy() string {
+	if slices.ContainsFunc(t.attempts, func(one attempt) bool { return one.hearsay }) {
+		return "its kind does not say which writes it has, and a ledger would"
+	}
+	return "a run in which it recovers, or a ledger, could tell"
+}
+
+// reverted judges a step of an order that was not completed. What it has left at a destination must
+// be followed by its undo, which may go to other systems.
+func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination, fate string) finding {
+	do, store, asked := a.trace(o, step.Do, d), d.systems[0], progressOf(o, step.Do)
+	if (do.busy || d.detached) && asked.done && do.attempts == nil && !d.chancy || do.busy && asked.strays {
+		return found(false, true, "%s, but its step may still reach %s when the run ends", fate, store)
+	}
+	var undo trace
+	if step.Undo != nil {
+		undos := a.destinations[step.Undo]
+		i := slices.IndexFunc(undos, func(u destination) bool { return u.systems[0] == store })
+		if i < 0 && do.all.Most > 0 && progressOf(o, step.Undo).last != nil {
+			return a.revertedElsewhere(o, step, fate)
+		} else if i >= 0 {
+			undo = a.trace(o, step.Undo, undos[i])
+		}
+	}
+	switch {
+	case do.all.Least > 0 && undo.kept.Most == 0:
+		return found(!do.busy, true, "%s, but its %s stays at %s", fate, do.attempts[0].verb.Name, store)
+	case do.all.Most > 0 && undo.kept.Least == 0:
+		return found(false, true, "%s, but its step may stay done at %s; %s", fate, store, do.remedy())
+	case undo.repeats.Most > 0:
+		return balance(do, undo, fate, store)
+	}
+	return overtaking(do, undo, fate, d)
+}
+
+// revertedElsewhere judges an undo by its answers, and by whether its own stores still have it.
+func (a *auditor) revertedElsewhere(o *protocol.Order, step protocol.Step, fate string) (f finding) {
+	if !a.seen(step.Do) {
+		f = a.unseen(o, step, fate)
+	}
+	for _, d := range a.destinations[step.Undo] {
+		if t := a.trace(o, step.Undo, d); t.kept.Least == 0 && !d.chancy && !t.declined {
+			f = f.worse(found(t.kept.Most == 0 && !t.busy && !d.detached, true, "%s, but its undo was not found at %s", fate, d.systems[0]))
+		}
+	}
+	return f
+}
+
+// balance judges an undo that adds, as a refund does. It needs one effect for each of the step, in any order.
+func balance(do, undo trace, fate, store string) finding {
+	done, undone := greater(do.repeats, lesser(do.all, judge.Once(true, true))), undo.repeats
+	switch {
+	case done.Least > undone.Most:
+		return found(!do.busy, true, "%s, but its step took effect more often than its undo at %s", fate, store)
+	case undone.Least > max(done.Most, 1):
+		return found(!do.busy, false, "%s, and its undo took effect more often than its step at %s", fate, store)
+	case done.Most == 0:
+		return found(false, false, "%s, and its undo took effect at %s although its step did not; only a ledger could tell whether that does harm", fate, store)
+	case done.Least != undone.Most || done.Most != undone.Least:
+		return found(false, true, "%s, but its step and its undo may not have taken effect equally often at %s; %s", fate, store, do.remedy())
+	}
+	return finding{}
+}
+
+// overtaking judges an undo that overwrites, so that it must come after each attempt of the step.
+func overtaking(do, undo trace, fate string, d destination) (f finding) {
+	precedes := func(t, u attempt) bool {
+		if t.Place != 0 && u.Place != 0 && len(d.systems) == 1 {
+			return t.Place < u.Place
+		}
+		return t.done <= u.invoke
+	}
+	for _, t := range do.attempts {
+		switch {
+		case t.Most == 0 || slices.ContainsFunc(undo.attempts, func(u attempt) bool { return u.Least > 0 && precedes(t, u) }):
+		case t.Least > 0 && !slices.ContainsFunc(undo.attempts, func(u attempt) bool { return u.Most > 0 && !precedes(u, t) }):
+			f = f.worse(found(!do.busy, true, "%s, but its %s took effect at %s after the undo", fate, t.verb.Name, d.systems[0]))
+		default:
+			f = f.worse(found(false, false, "%s, but an attempt of its step may have reached %s after the undo; only a ledger or a store with a log could tell", fate, d.systems[0]))
+		}
+	}
+	return f
+}

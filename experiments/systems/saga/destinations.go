@@ -1,0 +1,115 @@
+package saga
+
+import (
+	"cmp"
+	"slices"
+
+	"nines/experiments"
+	"nines/experiments/internal/judge"
+	"nines/experiments/systems/internal/shared"
+	"nines/nodes/ask"
+	"nines/sim/words"
+)
+
+// destination is a store in which a call of the orchestrator takes effect. Ledgers have pools instead.
+type destination struct {
+	systems  []string // the store, and then those of the fallbacks on the way
+	chancy   bool     // not every order gets there
+	detached bool     // nobody knows when it does
+}
+
+// destinations returns the stores that a request changes, other than by optional calls. A queue
+// or a log is one if it changes nothing behind it.
+func destinations(s *experiments.Scenario, r judge.Request) (all []destination) {
+	if r.Verb == nil {
+		return nil
+	}
+	calls := onward(s, r)
+	_, passesOn := s.System(r.System).Options.(judge.Deferring)
+	isLast := passesOn && !slices.ContainsFunc(calls, func(c judge.Call) bool { return judge.Changes(s, c.Request) })
+	if r.Verb.Mutates && (isStore(s, r.System) || isLast && hasStore(s, r.System)) {
+		return []destination{{systems: []string{r.System}}}
+	}
+	for _, c := range calls {
+		if c.Optional || c.Verb == nil {
+			continue
+		}
+		var spares []string
+		chancy := !isAlwaysCalled(s, r, c.System)
+		if backup := c.Policies.Backup; backup != "" {
+			standIn := judge.Request{System: backup, Verb: s.StandIn(backup, c.Verb), Endpoint: c.Endpoint}
+			for _, d := range destinations(s, standIn) {
+				spares = append(spares, d.systems...)
+			}
+			chancy = chancy || spares == nil && judge.Changes(s, standIn) // a ledger stands in
+		}
+		for _, d := range destinations(s, c.Request) {
+			for _, spare := range spares {
+				d.systems = words.Once(d.systems, spare)
+			}
+			all = append(all, destination{d.systems, d.chancy || chancy, d.detached || c.Detached})
+		}
+	}
+	return all
+}
+
+// onward returns the calls that a system makes for a request, sooner or later.
+func onward(s *experiments.Scenario, r judge.Request) (all []judge.Call) {
+	add := func(system, asked string, detached bool) {
+		verb, endpoint, _ := resolve(s, system, asked) // it was checked
+		all = append(all, judge.Call{Request: judge.Request{System: system, Verb: cmp.Or(verb, s.UsualVerb(system)), Endpoint: endpoint}, Detached: detached})
+	}
+	switch o := s.System(r.System).Options.(type) {
+	case judge.Calling:
+		return o.CallsFor(s, r)
+	case *options:
+		for _, next := range o.Relays("") {
+			add(next.System, next.Asked, next.Detached)
+		}
+	case experiments.Passing:
+		for _, r.System = range o.Passes() {
+			all = append(all, judge.Call{Request: r})
+		}
+	case experiments.Ordering:
+		if r.Verb.Name == "publish" {
+			o.Orders(func(system, asked string) { add(system, asked, false) })
+		}
+	}
+	return all
+}
+
+// isAlwaysCalled tells whether each such request leads to a call of a system.
+func isAlwaysCalled(s *experiments.Scenario, r judge.Request, callee string) bool {
+	relaying, ok := s.System(r.System).Options.(shared.Relaying)
+	endpoint := cmp.Or(r.Endpoint, new(ask.Endpoint))
+	return !ok || slices.ContainsFunc(relaying.Relays(endpoint.Name), func(next shared.Relay) bool { return next.System == callee })
+}
+
+// isStore tells whether a system is the last to keep what it is asked to write, and is no ledger.
+func isStore(s *experiments.Scenario, system string) bool {
+	keeps := func(name string) bool { return s.System(name).Kind.Verbs != nil }
+	_, passesOn := s.System(system).Options.(judge.Deferring)
+	return keeps(system) && !isLedger(s, system) && !(passesOn && slices.ContainsFunc(behind(s, system), keeps))
+}
+
+// hasStore tells whether a store is behind a system.
+func hasStore(s *experiments.Scenario, name string) bool {
+	return slices.ContainsFunc(behind(s, name), func(system string) bool { return isStore(s, system) })
+}
+
+// askForHistories lets the measures of the audit read histories if a store is behind the
+// orchestrator. Ledgers keep books, so a run with only these saves the memory.
+func askForHistories(s *experiments.Scenario, name string) {
+	if !hasStore(s, name) {
+		return
+	}
+	kind := *s.System(name).Kind
+	kind.Measures = slices.Clone(kind.Measures)
+	for i, m := range kind.Measures {
+		if audited := *m; m.Name == "all-or-nothing" || m.Name == "stuck" || m.Name == "stuck-rate" {
+			audited.Histories, audited.Compact, audited.ByKeys = true, true, true
+			kind.Measures[i] = &audited
+		}
+	}
+	s.System(name).Kind = &kind
+}
