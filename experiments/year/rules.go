@@ -95,10 +95,10 @@ func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r 
 		bad, _ := against(x, o, measure.Window{From: max(thin.From, whole.From), To: min(thin.To, whole.To)})
 		r.bad -= bad
 	}
+	var cut bool
 	for _, g := range w.gaps {
 		// Work that was sent earlier has met its fate before the skip. Waits are cut short by it.
 		var age sim.Time
-		var cut bool
 		for _, f := range g.flows {
 			if f != nil {
 				age = max(age, sim.Time(f.lossAge))
@@ -112,7 +112,16 @@ func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r 
 			r.add(d)
 		}
 	}
+	// The real catching up is longer than the simulated one.
 	r.rate = all / length
+	longer := float64(oneIf(cut) * w.undone.behind * r.rate)
+	if b := w.backlog; b.filled > 0 && !cut {
+		bad, _ := against(x, o, measure.Window{From: w.changed, To: min(whole.To, w.changed.Add(w.tail))})
+		longer = min(bad, b.drained*r.rate) * b.unfilled / b.filled
+	}
+	if longer > 0 {
+		r.add(doubt{more: longer, why: backlogWhy, wants: 2 * w.events()})
+	}
 	return r
 }
 

@@ -1,6 +1,7 @@
 package year_test
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -28,7 +29,7 @@ systems:
 func judged(t *testing.T, o year.Options, text, settings string) *year.Result {
 	t.Helper()
 	s := scenario(t, text, strings.FieldsFunc(settings, func(r rune) bool { return r == ';' })...)
-	o.Seed, o.Rules, o.Work, o.Workers = 1, s.Expectations, 4*year.WorkPerSecond, 1
+	o.Seed, o.Rules, o.Work, o.Workers = 1, s.Expectations, cmp.Or(o.Work, 4*year.WorkPerSecond), 1
 	study, err := year.New(s, o)
 	for work := o.Work / 4; err == nil; work *= 2 {
 		r := study.Result(0.95)
