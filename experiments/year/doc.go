@@ -38,6 +38,15 @@
 // strata of their own. Rows get episodes by Neyman allocation (Cochran, Sampling Techniques,
 // chapters 5 and 7).
 //
+// # The work behind the answers
+//
+// Where an answer is not the end of a request, the same episodes also give the share that is
+// fulfilled. A phase then goes on until that work has shown its way. Skipped time loses work at the
+// rate at which it was lost before. What would have piled up in it is a fluid on top of the
+// simulated backlog: it is worked off at the rate that the repair shows, and it can outlast the
+// load's fulfil-within or a retention. A rule on a share is added up like the yield. Any other
+// rule is judged in each episode.
+//
 // # Alerts and operators
 //
 // An operator ([experiments.Operator]) may end a fault before its repair is over. Once the system is
@@ -64,7 +73,8 @@
 //   - budget: the bad minutes that the goal allows in a year.
 //   - collapse: requests still fail although every fault is over.
 //   - phase: the time from one beginning or end of a fault to the next.
-//   - work: simulated events. The budget of a command is counted in them.
+//   - gap: a part of a phase that is skipped, or that goes by at a thin load.
+//   - work: what a request leaves to be done. Of a study: simulated events.
 //
 // # Limits
 //

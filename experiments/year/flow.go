@@ -29,6 +29,7 @@ type flow struct {
 
 	firstLoss sim.Time      // since the last change; sim.Never: there is none
 	lossAge   time.Duration // of that work
+	atMost    float64       // the share that can come to harm, if the span is too short to tell
 }
 
 const flowParts = 32
@@ -64,7 +65,7 @@ func (w *watch) known() sim.Time { return max(0, w.now()-sim.Time(w.lag)) }
 
 func (w *watch) flowOf(load int, from sim.Time) *flow {
 	to := max(from+1, w.known())
-	f := &flow{Window: measure.Window{From: from, To: to}, rate: w.rates[load], backlog: judge.NewBacklog(from, to), firstLoss: sim.Never}
+	f := &flow{Window: measure.Window{From: from, To: to}, rate: w.rates[load], backlog: judge.NewBacklog(from, to), firstLoss: sim.Never, atMost: 1}
 	f.offered = float64(len(measure.Within(w.world.Groups[load].Journal().Entries, measure.Window{From: from + 1, To: to + 1}, 0)))
 	for sent, r := range w.answered(load) {
 		took := min(r.At, w.now()).Sub(sent)
@@ -80,6 +81,16 @@ func (w *watch) flowOf(load int, from sim.Time) *flow {
 	}
 	f.fates[judge.Failed] += int64(f.offered - f.answered)
 	return f
+}
+
+// fatesOf counts the present fates of the answered requests that a load sent in a window.
+func (w *watch) fatesOf(load int, window measure.Window) (fates judge.Counts) {
+	for sent, r := range w.answered(load) {
+		if within(window, sent) {
+			fates.Add(r.Fate)
+		}
+	}
+	return fates
 }
 
 // add counts a request whose work was under way in the span. It leaves differences in sizes.

@@ -72,7 +72,13 @@ func (w *watch) patience() int64 { return 3 * max(w.shallow, w.depth) }
 func (p *phase) standsForRest(load int, f *flow) bool {
 	const some, many = 200, 2000 // requests
 	switch {
-	case !f.showsLosses() || f.To.Sub(f.From) < p.outlook.Cycle:
+	case f.To.Sub(f.From) < p.outlook.Cycle:
+		return false
+	case !f.showsLosses():
+		// The oldest work is tried first, so newer work fares no worse than that which is old enough.
+		if old := p.fatesOf(load, measure.Window{From: p.changed, To: p.known() - sim.Time(f.lossAge)}); !p.pressed(load) {
+			f.atMost = min(1, float64(2*old.Harmed()+3)/float64(max(1, old.Judged())))
+		}
 		return false
 	case !p.pressed(load):
 		return true
@@ -143,12 +149,24 @@ type rest struct {
 
 // calmFlows watches the work of a system without faults until it keeps up or piles up.
 func (p *phase) calmFlows() []*flow {
-	flows, _ := p.await(p.patience(), func(_ int, f *flow) bool { return f.keepsUp() || f.overloaded() && f.offered >= 1000 })
+	first := measure.Window{From: p.changed, To: p.changed.Add(max(p.baseline(), 10*p.step()))}
+	flows, _ := p.await(p.patience()+2*p.workOf(p.baseline()), func(_ int, f *flow) bool {
+		return f.From >= first.To && (f.keepsUp() || f.overloaded() && f.offered >= 1000)
+	})
+	// Only a run that meets a slow loss, as of a poison message, stays until it sees one. So such
+	// losses count among the first requests, which all runs follow, unless later ones fare far worse.
+	for _, load := range p.followed {
+		f, fates := flows[load], p.fatesOf(load, first)
+		all, lost := float64(fates.Judged()+fates[judge.Declined]), float64(fates[judge.Failed]+fates[judge.Lost])
+		if f.keepsUp() && f.lossAge > 2*max(f.longest[0], f.longest[1]) && f.harm()*all < 2*lost+10 {
+			f.lost = f.ended * lost / max(1, all)
+		}
+	}
 	return flows
 }
 
 func (f *flow) keepsUp() bool {
-	return f.level() && f.backlog.Stranded == 0 && f.showsLosses() && f.offered >= 200
+	return f.level() && f.backlog.Stranded == 0 && f.showsLosses()
 }
 
 // learnRoutines learns how work goes at the peak. Episodes warm up for as long as jobs take.

@@ -40,7 +40,10 @@ func TestRulesOverAYear(t *testing.T) {
 	} {
 		t.Run(c.rule, func(t *testing.T) {
 			t.Parallel()
-			r := judged(t, year.Options{Work: year.WorkMin}, away+c.jobs, c.settings+`;expect=["`+c.rule+`"]`)
+			if c.jobs == inLog || c.want == "not met" { // heartbeats, or the whole budget
+				long(t)
+			}
+			r := judged(t, year.Options{}, away+c.jobs, c.settings+`;expect=["`+c.rule+`"]`)
 			rule := r.Rules[0]
 			if rule.Met != (c.want == "met") || c.want == "missed" && !rule.Missed || (rule.Why == "") != (rule.Met || rule.Missed) {
 				t.Errorf("%+v %v, want %s", rule, rule.Share, c.want)

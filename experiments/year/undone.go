@@ -85,7 +85,7 @@ func (w *watch) chargeGap(load int, g *gap) {
 		w.charge(harmed, harmed, answered, declinedWhy)
 		return
 	}
-	w.charge(float64(oneIf(!g.heals)*harmed), harmed, max(harmed, oneIf(g.harms)*answered), waitingWhy)
+	w.charge(float64(oneIf(!g.heals)*harmed), harmed, max(harmed, oneIf(g.harms)*f.atMost*answered), waitingWhy)
 	// What has piled up shares the fate of the simulated backlog, which a later fault may wipe.
 	piled := float64(f.growth() * requests)
 	each := piled / float64(max(1, later.Judged()))

@@ -51,33 +51,39 @@ func TestUnfulfilledWork(t *testing.T) {
 		minutes              float64
 	}{
 		{"it only waits", inQueue, "", 0},
-		{"it waits in a log", inLog, "", 0},
+		{"it waits in a log, long", inLog, "", 0},
 		{"it waits within its limit", inQueue, "load.users.fulfil-within=5h", 0},
-		{"jobs take long", inQueue, "systems.worker={cores: 500, service: exponential(20s)};systems.jobs={prefetch: 500, visibility: 10m}", 0},
+		{"jobs take long, long", inQueue, "systems.worker={cores: 500, service: exponential(20s)};systems.jobs={prefetch: 500, visibility: 10m}", 0},
 		// Work is late for (length − limit) / (1 − utilisation).
 		{"late", inQueue, within, 6 * hourAway},
-		{"late in a log", inLog, within, 3 / (1 - 5*0.102) * hourAway}, // a consumer also waits for the network
+		{"late in a log, long", inLog, within, 3 / (1 - 5*0.102) * hourAway}, // a consumer also waits for the network
 		{"late mostly while catching up", inQueue, within + "load.users.open=8/s", 15 * hourAway},
-		{"late after long repairs only", inQueue, within + "faults.out={every: ~, for: ~, life: exponential(30d), repair: exponential(20m)}", 2 * math.Exp(-3) / 3 * hourAway},
+		{"late after long repairs only, long", inQueue, within + "faults.out={every: ~, for: ~, life: exponential(30d), repair: exponential(20m)}", 2 * math.Exp(-3) / 3 * hourAway},
 		// The oldest job ages at half the speed, is late after 2 hours, and until 1 hour after the repair.
 		{"late behind a slow worker", inQueue, within + "faults.out={kill: ~, slow: worker, factor: 4}", 3 * hourAway},
 		{"retention", inLog, "systems.jobs.retention=1h", 3 * hourAway},
-		{"short retention", inLog, "systems.jobs.retention=30s", (4 - 1.0/120) * hourAway},
+		{"short retention, long", inLog, "systems.jobs.retention=30s", (4 - 1.0/120) * hourAway},
 		{"dead letters", inQueue, "systems.jobs={count-refusals: true, deliveries: 3, visibility: 1m}", (4 - 2.0/60) * hourAway},
 		{"at most once", inQueue, "systems.jobs={count-refusals: true, guarantee: at-most-once}", 4 * hourAway},
 		{"the backlog is wiped", inQueue, "faults.wipe={amnesia: jobs, follows: out, wait: 3h, for: 1s}", 3 * hourAway},
 		{"undone orders", "{kind: saga, wait: false, steps: {worker: {}}}", "", 4 * hourAway},
-		{"an outbox", "{kind: saga, publish: {worker: {}}}", "systems.worker.service=1ms", 0},
-		{"late in an outbox", "{kind: saga, publish: {worker: {}}}", within + "systems.worker.service=1ms", 3 * hourAway},
+		{"an outbox, long", "{kind: saga, publish: {worker: {}}}", "systems.worker.service=1ms", 0},
+		{"late in an outbox, long", "{kind: saga, publish: {worker: {}}}", within + "systems.worker.service=1ms", 3 * hourAway},
 		{"no outbox", "{kind: saga, outbox: false, publish: {worker: {}}}", "", 4 * hourAway},
 		{"thrown-away writes", "{kind: service, calls: {db: {timeout: 200ms, fallback: true}}}", "systems.db={kind: primary, replicas: 1};faults.out.kill=db;load.users.reads=75%", hourAway},
-		{"poison", inQueue, "systems.jobs={poison: 5%, deliveries: 2, visibility: 5s}", 0.05 * year.Minutes},
-		{"overload", inQueue, "load.users.open=15/s", year.Minutes / 3},
+		{"poison, long", inQueue, "systems.jobs={poison: 5%, deliveries: 2, visibility: 5s}", 0.05 * year.Minutes},
+		// Ten messages at a time use up their 20 deliveries of 30 seconds.
+		{"a worker that hangs, long", inQueue, "faults.out={kill: ~, crash: worker};systems.worker.service=1ms", 23 * 10 / (5 * 3600.0) * hourAway},
+		{"rare poison, long", inQueue, "systems.jobs={poison: 0.2%, deliveries: 5};faults.out.for=1s", 0.002 * year.Minutes},
+		{"overload, long", inQueue, "load.users.open=15/s", year.Minutes / 3},
 		{"a peak that the night works off", inQueue, day, 0},
 		// Requests are late from 2 hours into the peak, until 2.5 hours after it.
-		{"a peak that makes work late", inQueue, day + within, (4*15 + 2.5*2) / (6 * 21) * year.Minutes},
+		{"a peak that makes work late, long", inQueue, day + within, (4*15 + 2.5*2) / (6 * 21) * year.Minutes},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			if strings.HasSuffix(c.name, ", long") {
+				long(t)
+			}
 			t.Parallel()
 			budget := c.minutes / 2
 			if c.minutes == 0 {

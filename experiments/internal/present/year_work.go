@@ -40,11 +40,16 @@ func (y OneYear) shares() string {
 	return yearShare(y.Result, "Between") + " of a year's requests succeed"
 }
 
-// yearShare prints an availability. An estimate that rests on next to nothing must not head an
-// open answer, so only its bounds do then, with what was never seen.
+// vague tells whether an answer is open, and its episodes have shown little of what it allows for.
+func vague(r *year.Result) bool {
+	open := !r.Met && !r.Missed && (r.Goal > 0 || r.Unknown.What != "")
+	return open && 10*r.BadMinutes.Value <= r.BadMinutes.High
+}
+
+// yearShare prints an availability. Of a vague one it prints only the bounds, with what was never seen.
 func yearShare(r *year.Result, between string) string {
-	a, bad := r.Availability, r.BadMinutes
-	if r.Met || r.Missed || r.Goal == 0 && r.Unknown.What == "" || 10*bad.Value > bad.High {
+	a := r.Availability
+	if !vague(r) {
 		return availability(a)
 	}
 	low := max(0, a.Low-r.Omitted.BadMinutes/year.Minutes)
