@@ -81,6 +81,17 @@ func TestLossesAreFoundUnasked(t *testing.T) {
 	}
 }
 
+func TestNoKindPromisesToSurviveManyDestroyedDisks(t *testing.T) {
+	array := []string{"systems.store={kind: raid, replicas: ~, disks: 3, capacity: 64KiB, chunk: 4KiB}", "load=~",
+		"faults.m={monkey: store, kinds: [fail], every: 50ms, for: 5s}"}
+	if r := unshrunk(t, 2, array...); r.Found != nil {
+		t.Errorf("%s was broken", r.Rule)
+	}
+	if unshrunk(t, 2, append(array, "expect=[lost(store) = 0]")...).Found == nil {
+		t.Error("the expected rule was not broken")
+	}
+}
+
 // Work that waits neither keeps a rule nor breaks it, and other rules do not vouch for it.
 func TestARuleThatIsRarelyJudgedIsUndecided(t *testing.T) {
 	for _, rule := range []string{"drains(store)", "fulfilled(users) >= 90%"} {
