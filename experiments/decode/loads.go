@@ -150,6 +150,7 @@ func (d *decoder) load(s *experiments.Scenario, entry document.Entry, path strin
 		g.usual()
 	}
 	f.Done()
+	g.checkPinned(f)
 	if kind != "script" {
 		g.check(f)
 	}
@@ -236,12 +237,16 @@ func (g *loading) callee(n *document.Node) {
 	}
 }
 
-// check reports where and when a load cannot be.
+// checkPinned reports pinned clients without a site.
+func (g *loading) checkPinned(f *document.Fields) {
+	if l := g.load; l.Pinned && f.Get("at") == nil && (len(l.Script) == 0 || l.ByUsers()) {
+		g.Report(f.Get("pinned"), "pinned clients are pinned to a site, and there is none", "say where they are, such as at: A")
+	}
+}
+
+// check reports when a load cannot be.
 func (g *loading) check(f *document.Fields) {
 	l, window := g.load, g.scenario.Window
-	if pinned := f.Get("pinned"); l.Pinned && f.Get("at") == nil {
-		g.Report(pinned, "pinned clients are pinned to a site, and there is none", "say where they are, such as at: A")
-	}
 	to := f.Get("to")
 	if to != nil && l.To > window.To && window.To > 0 {
 		g.Errorf(to, "the run is measured until %v: nothing is offered after it", seconds(window.To))

@@ -110,3 +110,9 @@ func TestAFaultKeepsOnlyTheTargetsThatItNeeds(t *testing.T) {
 		t.Error("the crash has other targets than store.1")
 	}
 }
+
+// The shrinker tries a script without the site of its pinned users, which the decoder must refuse.
+func TestAPinnedLoadIsShrunk(t *testing.T) {
+	tier.Middle(t)
+	found(t, store, "sites={A: 1, B: 2}", "systems.store={ack: none, lag: 1s}", "load.users={at: A, pinned: true}", "expect=[lost(store) = 0]")
+}
