@@ -91,7 +91,7 @@ func partial(r *run.Result) string {
 			case m.Unknown > 0 && (passed || judge.IsLoss(e) || e.Text == primary):
 				return fmt.Sprintf("%s is unknown in %d of %s.", e.Text, m.Unknown, of)
 			case passed && e.Unit().Repeats():
-				return fmt.Sprintf("%s applies to %d of %s.", e.Text, m.Runs, of)
+				return fmt.Sprintf("%s has a value in %d of %s.", e.Text, m.Runs, of)
 			}
 		}
 	}

@@ -314,7 +314,7 @@ func (c Scale) long(m run.Metric) string {
 		text = "none in " + words.Count(m.Runs, "run") + ": " + least + bound + c.Unit
 	case bound != "":
 		text = least + bound + c.Unit
-	case m.Unknown > 0 && !m.Computed:
+	case m.Unknown > 0 && !m.Computed && !m.Expression.Measure.Complete: // earlier summaries hold the text of a Complete one
 		text += " in " + words.Count(m.Runs, "run")
 	case m.Exact && !m.Computed && m.Runs > 1 && half(m) == 0:
 		text += " in all " + strconv.FormatInt(m.Runs, 10) + " runs"

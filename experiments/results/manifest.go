@@ -113,7 +113,14 @@ type Summary struct {
 	Strict       bool                 `json:"strict,omitempty"`
 }
 
+// newSummary leaves out why an expectation is undecided. That follows from the runs, and better
+// advice in a later version must not make a stored summary differ.
 func newSummary(r *run.Result) Summary {
 	d := report.NewDocument(r, "")
+	for _, p := range append(d.Points, report.Point{Expectations: d.Expectations}) {
+		for i := range p.Expectations {
+			p.Expectations[i].Why = ""
+		}
+	}
 	return Summary{d.Variants, d.Points, d.Expectations, d.Strict}
 }

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/document"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -125,7 +124,7 @@ func (s *Stored) Result() *run.Result {
 	r.Strict = s.summary != nil && s.summary.Strict
 	for i, p := range s.Plan.Points {
 		if r.Variants[i].Scenario = p.Scenario; s.summary != nil {
-			s.summary.at(p).restore(&r.Variants[i])
+			s.summary.at(p).restore(&r.Variants[i], r.Strict)
 		}
 	}
 	return r
@@ -134,12 +133,12 @@ func (s *Stored) Result() *run.Result {
 var statuses = map[string]run.Status{run.Met.String(): run.Met, run.Failed.String(): run.Failed}
 
 // restore replaces what this version says of a point by what is stored.
-func (p *storedPoint) restore(v *run.Variant) {
+func (p *storedPoint) restore(v *run.Variant, strict bool) {
 	for i := range v.Metrics {
 		p.Metrics[v.Metrics[i].Expression.Text].restore(&v.Metrics[i], v.Scenario)
 	}
 	for i, x := range p.Expectations {
-		v.Expectations[i].Status, v.Expectations[i].Why = statuses[x.Status], document.Printable(x.Why)
+		v.Restore(i, statuses[x.Status], strict)
 	}
 	var rows []run.Theory
 	for _, stored := range p.Theory {

@@ -110,7 +110,7 @@ func (m Metric) whyUndecided(x experiments.Expectation) string {
 	case doubt != "":
 		return doubt
 	case m.Runs == 0:
-		return "It applies to no run. See what it needs: nines explain " + m.Expression.Measure.Name
+		return "No run has a value. See what it needs: nines explain " + m.Expression.Measure.Name
 	case x.Not:
 		return "More --replications or nines hunt may find a violation."
 	case m.Computed:
@@ -159,18 +159,34 @@ func (v *Variant) TooFew(x Expectation) (n int64, few bool) {
 func (r *Result) Strictly() {
 	r.Strict = true
 	for i := range r.Variants {
-		v := &r.Variants[i]
-		for k := range v.Expectations {
-			x := &v.Expectations[k]
-			switch _, few := v.TooFew(*x); {
-			case x.Status != Met || x.Not || v.Metrics[x.Metric].Computed:
-			case len(v.Unstruck) > 0:
-				x.Status, x.Why = Undecided, "A fault never struck. Longer runs or nines year may decide it."
-			case few:
-				x.Status, x.Why = Undecided, "There are too few requests. Longer runs or nines year may decide it."
-			}
+		for k, x := range r.Variants[i].Expectations {
+			r.Variants[i].Expectations[k] = r.Variants[i].strictly(x)
 		}
 	}
+}
+
+func (v *Variant) strictly(x Expectation) Expectation {
+	switch _, few := v.TooFew(x); {
+	case x.Status != Met || x.Not || v.Metrics[x.Metric].Computed:
+	case len(v.Unstruck) > 0:
+		x.Status, x.Why = Undecided, "A fault never struck. Longer runs or nines year may decide it."
+	case few:
+		x.Status, x.Why = Undecided, "There are too few requests. Longer runs or nines year may decide it."
+	}
+	return x
+}
+
+// Restore gives the i-th expectation a stored status. It gets a reason only if this version comes
+// to the same status from the variant's metrics.
+func (v *Variant) Restore(i int, stored Status, strict bool) {
+	x := v.expect(v.Expectations[i].Expectation)
+	if strict {
+		x = v.strictly(x)
+	}
+	if x.Status != stored {
+		x.Status, x.Why = stored, ""
+	}
+	v.Expectations[i] = x
 }
 
 // unstruck returns the faults that have hit nobody in a run. A fault that is switched off is not
