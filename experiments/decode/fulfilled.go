@@ -1,14 +1,18 @@
 package decode
 
 import (
+	"slices"
+
 	"nines/experiments"
 	"nines/experiments/internal/judge"
+	"nines/sim/words"
 )
 
 // followWork measures the fulfilled share of each load whose yield can hide unfinished work. That
 // does not depend on measure.report, because a short list must not hide it either. A program's own
 // measure of that name is not meant.
 func (d *decoder) followWork(s *experiments.Scenario) {
+	followIntoStores(s)
 	for i := 0; i < len(s.Loads) && d.complete(s); i++ {
 		l := &s.Loads[i]
 		if len(l.Script) > 0 || l.Flood || !judge.Differs(s, l.Name) {
@@ -21,4 +25,23 @@ func (d *decoder) followWork(s *experiments.Scenario) {
 			s.AddMeasure(e)
 		}
 	}
+}
+
+// followIntoStores has a run keep its histories if the scenario names the fulfilled share, so that
+// a write which a store loses counts. A long run cannot, and says so.
+func followIntoStores(s *experiments.Scenario) {
+	i := slices.IndexFunc(s.Measures, func(e experiments.Expression) bool { return e.Measure.Follow != nil })
+	stores := judge.Stores(s)
+	if i < 0 || stores == nil || s.KeepsHistories() {
+		return
+	}
+	if s.Long() {
+		for _, lost := range stores {
+			s.LeftOut = words.Once(s.LeftOut, lost.Text)
+		}
+		return
+	}
+	m := *s.Measures[i].Measure
+	m.Histories, m.Compact, m.ByKeys = true, true, true
+	s.Measures[i].Measure = &m
 }

@@ -26,6 +26,9 @@ func fulfilled(o *experiments.Observation, args experiments.Arguments) experimen
 	if counts.Untested() {
 		return experiments.Quantity{Unit: experiments.Share, Missing: true, Unknown: true, Reason: judge.UntestedReason}
 	}
+	if judge.Untraced(o) {
+		return experiments.Quantity{Unit: experiments.Share, Missing: true, Unknown: true, Reason: "a store may have lost data, and cannot say of which operations"}
+	}
 	return experiments.Quantity{Unit: experiments.Share, Num: counts.Fulfilled(), Den: counts.Judged(), Open: counts[judge.Waiting]}
 }
 

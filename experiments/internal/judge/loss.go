@@ -42,8 +42,9 @@ func Once(surely, possibly bool) (e Effects) {
 
 // Loss is what a system has lost of the writes that it has confirmed.
 type Loss struct {
-	Writes  history.History // that are certainly gone
-	InDoubt bool            // others may be
+	Writes   history.History // that are certainly gone
+	InDoubt  bool            // others may be
+	Doubtful []ask.ID        // those of them that can be named
 }
 
 // LossOf holds the writes that a Keeper has confirmed against what it has left.
@@ -73,7 +74,7 @@ func lossIn(parts iter.Seq[history.History], keeper Keeper) (l Loss) {
 			if e := keeper.Surviving(op); e.Most == 0 {
 				l.Writes = append(l.Writes, *op)
 			} else if e.Least == 0 {
-				doubtful = append(doubtful, op.Arg)
+				doubtful, l.Doubtful = append(doubtful, op.Arg), append(l.Doubtful, op.ID)
 			}
 		}
 	}

@@ -10,15 +10,20 @@ import (
 )
 
 // Fates returns the operations that a load began in a window, in a run that has followed its work
-// and has not gathered its measures.
+// and has not gathered its measures. Unlike Work.Of it knows the writes that stores have lost, if
+// the run is over and has kept its histories.
 func Fates(o *experiments.Observation, load string, window measure.Window) iter.Seq2[Invocation, Fate] {
 	w := o.Follower().(*Work)
 	number := slices.IndexFunc(w.scenario.Loads, func(l experiments.Load) bool { return l.Name == load })
-	l := &w.loads[number]
+	l, wiped := &w.loads[number], wipedIn(o).fates
 	return func(yield func(Invocation, Fate) bool) {
 		first := sort.Search(l.count, func(n int) bool { return l.at(n).At >= window.From })
 		for n := first; n < l.count && l.at(n).At < window.To; n++ {
-			if !yield(l.at(n).Invocation, w.Of(number, n).Fate) {
+			fate := w.Of(number, n).Fate
+			if fate != Declined && fate != Failed {
+				fate = max(fate, wiped[l.at(n)])
+			}
+			if !yield(l.at(n).Invocation, fate) {
 				return
 			}
 		}

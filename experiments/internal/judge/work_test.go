@@ -125,7 +125,7 @@ func TestLongRunsCountTheSameFates(t *testing.T) {
 	for _, c := range fateCases {
 		s := workScenario(t, c.systems, c.load, "faults.death.for=4s")
 		kept := observeWork(t, s)
-		s.Cap = 1
+		s.Cap, s.Measures[0].Measure = 1, s.Measures[1].Measure // only the first asks for histories
 		gathered := observeWork(t, s)
 		for _, m := range s.Measures {
 			got, want := m.Evaluate(gathered), m.Evaluate(kept)
@@ -153,6 +153,23 @@ func TestDeclinedWorkIsLeftOut(t *testing.T) {
 			if q.Unknown != unknown || q.Num != q.Den || !unknown && (q.Den < offered*4/10 || q.Den > offered*6/10) {
 				t.Errorf("%s with %s declined: %+v of %d", front, declines, q, offered)
 			}
+		}
+	}
+}
+
+func TestWipedWritesAreNotFulfilled(t *testing.T) {
+	for front, want := range map[string]judge.Fate{
+		"service, calls: {last: {}}":               judge.Lost,
+		"queue, calls: {last: {timeout: 1s}}":      judge.Lost,
+		"saga, steps: {last: {}}":                  judge.Lost,
+		"service, calls: {last: {optional: true}}": judge.Done,
+	} {
+		for _, store := range []string{lastStore, lastLedger, "last: {kind: raft, replicas: 1}"} {
+			t.Run(front+" "+store, func(t *testing.T) {
+				o := observeWork(t, workScenario(t, "front: {kind: "+front+"}, "+store, "", "faults.death={kill: ~, amnesia: last, for: 1s}"))
+				wantFate(t, o, "users", 3, 9, want)
+				wantFate(t, o, "users", 18, 20, judge.Done)
+			})
 		}
 	}
 }
