@@ -79,6 +79,9 @@ type Loss struct {
 // Single tells whether the loss is that of one machine or site.
 func (l *Loss) Single() bool { return l.Sort != System }
 
+// alone tells whether the loss is that of the only machine of a system.
+func (l *Loss) alone() bool { return l.Sort == Machine && l.peers == 1 }
+
 // Cost returns the harm to the answers or to the work, whichever is greater.
 func (l *Loss) Cost() Harm { return *cmp.Or(l.Unfulfilled, &l.Harm) }
 

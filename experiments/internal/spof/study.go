@@ -160,9 +160,12 @@ func (s *Study) tryAll() error {
 }
 
 // repeat gives such losses as many runs as some events pay for. Two would give no
-// useful interval.
+// useful interval. Where a load stops because nothing of a system is left, the weather plays no part.
 func (s *Study) repeat(losses []*Loss, most, events uint64, such func(*Loss) bool) error {
-	losses = slices.DeleteFunc(slices.Clone(losses), func(l *Loss) bool { return l.Runs == 0 || l.Outcome == Undecided || !such(l) })
+	losses = slices.DeleteFunc(slices.Clone(losses), func(l *Loss) bool {
+		return l.Runs == 0 || l.Outcome == Undecided || !such(l) ||
+			l.Outcome == Stops && (l.alone() || !l.Single())
+	})
 	round := uint64(1)
 	for _, l := range losses {
 		round += l.trials[0].events

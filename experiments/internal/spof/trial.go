@@ -141,6 +141,8 @@ func (p *pair) enough(prospect judge.Prospect) bool {
 		return p.spent(studyCareful)
 	case v.Outcome == Stops && !p.loss.Single(): // the status does not depend on it
 		return true
+	case v.Outcome == Stops && p.loss.alone() && v.Failing == 1 && prospect.Silent == nil: // clients have nobody to turn to
+		return true
 	case v.Outcome == Degrades && v.Behind != "": // work that piles up may come to hold up the rest
 		return p.spent(studyCareful)
 	case v.Outcome != Harmless || v.strained:
