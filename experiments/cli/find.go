@@ -38,8 +38,8 @@ func (a *app) findCommand() *cobra.Command {
 	command := &cobra.Command{
 		Use:   "find SCENARIO",
 		Short: "Find the cheapest design, or the highest load, that meets a goal",
-		Long: `Try designs from the cheapest upwards, until one meets every goal. If faults have rates, a
-goal for the yield is about a whole year. You get the best design as a scenario file, the
+		Long: `Try designs from the cheapest upwards, until one meets every goal. If faults have rates, the
+goals are about a whole year. You get the best design as a scenario file, the
 runner-up, what one nine more would cost, and a figure.
 
 The exit code is 0 if a design was found, 1 if none meets the goal, and 3 if that is
@@ -64,7 +64,7 @@ explain most.`,
 	}
 	flags, o := command.Flags(), &f.options
 	flags.SortFlags = false
-	flags.Var(flagValue{"GOAL", "", settingsFlag(&o.Goals).take}, "goal", "an expectation, or a yield such as 99.95%; may be repeated (default: what the scenario expects)")
+	flags.Var(flagValue{"GOAL", "", settingsFlag(&o.Goals).take}, "goal", "an expectation, or a share of the work such as 99.95%; may be repeated (default: what the scenario expects)")
 	flags.Var(flagValue{"PATH=a,b", "", settingsFlag(&o.Vary).take}, "vary", "a dotted path and its values; may be repeated (default: the axes of the study)")
 	flags.Var(textFlag(&f.most, "PATH", "", "a dotted path"), "most", "find the highest value of this path, such as load.users.open; replaces --vary")
 	flags.Var(textFlag(&o.Cost, "FORMULA", "", "a formula"), "cost", "what a design costs, from dotted paths and measures (default: the number of machines)")

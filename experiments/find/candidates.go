@@ -12,7 +12,6 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
-	"nines/experiments/formula"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/experiments/year"
@@ -21,7 +20,7 @@ import (
 // Options say what to look for, and how long.
 type Options struct {
 	Registry *experiments.Registry
-	Goals    []string // expectations, or a percentage for the yield of all open loads; nil: those of the file
+	Goals    []string // expectations, or a percentage for the yield and the fulfilled share of all open loads; nil: those of the file
 	Vary     []string // each PATH=a,b,…; nil: the axes of the file's study
 	Variant  string   // the only one to try; empty: all
 	Cost     string   // a formula over paths and measures; empty: the number of machines
@@ -50,80 +49,70 @@ type design struct {
 // only if all are wrong.
 func New(file *experiments.File, o Options) (*Search, error) {
 	s := &Search{options: o}
-	goals, wrongGoal := o.goals(file)
+	goals, wrongGoal := o.goals(file, nil)
 	designs, wrongDesign := o.designs(file)
 	if err := cmp.Or(wrongGoal, wrongDesign); err != nil {
 		return nil, err
 	}
-	for _, d := range designs {
-		if c := o.candidate(file, d, goals); c.Err == nil {
-			s.valid = append(s.valid, c)
-		} else {
-			c.Status, s.invalid = Invalid, append(s.invalid, c)
-		}
+	// Only the designs themselves show whether a percentage stands for two goals.
+	if more, _ := o.goals(file, s.decode(file, designs, goals)); more.given > goals.given {
+		goals = more
+		s.decode(file, designs, goals)
 	}
 	if s.valid == nil {
 		return nil, s.invalid[0].Err
 	}
 	s.options.Work = cmp.Or(o.Work, int64(max(6, len(s.valid)))*8*year.WorkPerSecond)
 	risks := slices.ContainsFunc(s.valid, func(c *Candidate) bool { return year.HasRisks(c.File.Variants[0]) })
-	for _, x := range s.valid[0].File.Variants[0].Expectations {
-		g := Goal{Expectation: x, zone: o.Zone}
-		g.Yearly = risks && g.AtLeast() && x.Expression.Text == "yield("+x.Expression.Args["load"]+")"
-		switch {
-		case x.Not:
-			return nil, fmt.Errorf("%q is no goal for a design: nines hunt looks for broken rules", x.Text)
+	for _, g := range goals.of(s.valid[0].File, o.Zone) {
+		switch g.Yearly = risks && g.available(); {
+		case g.Not:
+			return nil, fmt.Errorf("%q is no goal for a design: nines hunt looks for broken rules", g.Text)
 		case g.Yearly && (g.Value <= 0 || g.Value >= 1):
-			return nil, fmt.Errorf("%q cannot be shown for a year: want a share above 0%% and below 100%%", x.Text)
+			return nil, fmt.Errorf("%q cannot be shown for a year: want a share above 0%% and below 100%%", g.Text)
 		}
 		s.goals = append(s.goals, g)
 	}
 	for _, c := range s.valid {
-		simulated, kept := c.File, new([]run.Run)
-		if m, ok := c.meter.(*byMeasures); ok {
-			simulated, m.search, m.kept = m.file, s, kept
-		}
-		if scenario := simulated.Variants[0]; !scenario.Window.Steady {
-			scenario.Series = nil // no figure shows them, and only steady runs need them for intervals
-		}
-		for _, g := range s.goals {
-			if g.Yearly {
-				c.trials = append(c.trials, &byYear{search: s, scenario: c.File.Variants[0]})
-			} else {
-				c.trials = append(c.trials, &byRuns{search: s, file: simulated, kept: kept})
-			}
-		}
+		s.addTrials(c, goals.written)
 	}
 	return s, nil
 }
 
-func (o Options) goals(file *experiments.File) (goals []*document.Node, err error) {
-	var open []string
-	for _, l := range file.Variants[0].Loads {
-		if l.Open != nil {
-			open = append(open, l.Name)
+// decode makes the candidates, and returns the scenarios of the valid ones.
+func (s *Search) decode(file *experiments.File, designs []design, goals wanted) (valid []*experiments.Scenario) {
+	s.valid, s.invalid, s.skipped = nil, nil, goals.skipped
+	for _, d := range designs {
+		if c := s.options.candidate(file, d, goals.written); c.Err == nil {
+			s.valid, valid = append(s.valid, c), append(valid, c.File.Variants[0])
+		} else {
+			c.Status, s.invalid = Invalid, append(s.invalid, c)
 		}
 	}
-	for _, text := range o.Goals {
-		if _, bare := formula.Quantity(text); bare {
-			if open == nil {
-				return nil, fmt.Errorf("the scenario has no open load whose yield could be %s: name a measure in --goal", text)
-			}
-			text = "yield(" + strings.Join(open, "+") + ") >= " + text
+	return valid
+}
+
+// addTrials chooses how each goal is judged.
+func (s *Search) addTrials(c *Candidate, written []*document.Node) {
+	simulated, kept := c.File, new([]run.Run)
+	if m, ok := c.meter.(*byMeasures); ok {
+		simulated, m.search, m.kept = m.file, s, kept
+	}
+	if scenario := simulated.Variants[0]; !scenario.Window.Steady {
+		scenario.Series = nil // no figure shows them, and only steady runs need them for intervals
+	}
+	for i, yearly := range s.years(c.File.Variants[0]) {
+		runs := &byRuns{search: s, file: simulated, kept: kept}
+		var t trial = runs
+		if g := s.goals[i]; g.Yearly {
+			t = yearly
+		} else if yearly != nil {
+			t, runs.drains = &checked{byRuns: runs, longRun: yearly}, true
+		} else if steady := s.steadyLoad(c.File, g, written[i]); steady != nil {
+			t, runs.drains = &checked{byRuns: runs, longRun: steady}, true
 		}
-		goal, err := document.Parse("--goal", []byte(text))
-		if err != nil {
-			return nil, err
-		}
-		goals = append(goals, goal.Root)
+		c.trials = append(c.trials, t)
 	}
-	if own := file.Written.Get("expect"); goals == nil && own != nil {
-		goals = own.Items
-	}
-	if len(goals) == 0 {
-		return nil, errors.New(`there is no goal: add --goal 99.95%, or --goal "latency(users, p99) < 200ms"`)
-	}
-	return goals, nil
 }
 
 // designs combines each variant with each value of each path.

@@ -13,8 +13,9 @@
 //	search, err := find.New(file, find.Options{Registry: registry, Goals: goals, Vary: vary})
 //	result, err := search.Run()
 //
-// A goal for the yield of a scenario with risks is judged by package year. Any other goal is
-// judged by ordinary runs.
+// The yield and the fulfilled share of a scenario with risks come from package year. Any other
+// number comes from ordinary runs. A goal that these do not miss must also hold in the long run:
+// over the episodes of a year if there are rare risks, and otherwise under a steady load.
 //
 // # Measured costs
 //

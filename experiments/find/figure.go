@@ -43,6 +43,9 @@ func (r *Result) Figure(title string, o Options) plots.Frontier {
 			stop.At += " (best)"
 		}
 		on := &trails[1]
+		if c.Status == Missed && g.excess(e.Value) <= 0 { // for a reason that the axis does not show
+			stop.At += " (missed)"
+		}
 		if g.excess(e.Value) < record {
 			on, record = &trails[0], g.excess(e.Value)
 		}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/stats"
 )
 
@@ -27,6 +28,7 @@ type Goal struct {
 	experiments.Expectation
 	Yearly bool // judged over a year, not by runs
 	zone   float64
+	own    bool // a rule of the scenario, which nobody has named as a goal
 }
 
 // WithZone returns the goal with a zone of indifference, as in Options.
@@ -61,9 +63,8 @@ func (g Goal) excess(value float64) float64 {
 }
 
 func (g Goal) judge(i stats.Interval) Status {
-	from, to := g.Range()
 	switch {
-	case i.High < from, i.Low > to, g.Relation == "<" && i.Low == to, g.Relation == ">" && i.High == from:
+	case judge.Within(g.Expectation, i.Low, i.High) == judge.Missed:
 		return Missed
 	case max(g.excess(i.Low), g.excess(i.High)) <= g.Slack():
 		return Met
@@ -81,4 +82,17 @@ func (g Goal) withNine() (_ Goal, ok bool) {
 	g.Value /= 10
 	g.Text = g.Expression.Text + " " + g.Relation + " " + stats.Nine(100*g.Value) + "%"
 	return g, ok
+}
+
+// never tells whether one run refutes a goal.
+func (g Goal) never() bool {
+	return g.Expression.Unit() == experiments.Judgement || g.Value == 0 && g.Tolerance == 0 && !g.AtLeast()
+}
+
+// highest returns the most that the measure can be.
+func (g Goal) highest() float64 {
+	if g.Expression.Unit().Percent() {
+		return 1
+	}
+	return math.Inf(1)
 }

@@ -30,6 +30,11 @@ type Limit struct {
 
 	LeftOut []string // faults that strike once, and that no goal is about
 	Remarks []string
+
+	// Doubt says why Best or Next has only the verdict of short runs. The Status is then Undecided.
+	Doubt   string
+	Why     string   // Next is missed, or a value is undecided, if the numbers do not show it
+	Skipped []string // the scenario's own rules that were not judged
 }
 
 // Climb is the search for a Limit. It takes a higher value to be no better than a lower one.
@@ -43,6 +48,10 @@ type Climb struct {
 	whole   bool    // the path takes no fractions
 	steady  *steady // nil: the runs are as the scenario says
 	done    int64   // work
+
+	risks       []string // the faults that are too rare for runs, so that a value must also pass a year
+	misled      bool     // the long run has overturned a verdict, so each end is confirmed at once
+	answersOnly bool     // work that piles up behind the answers is no overload
 }
 
 const (
@@ -58,24 +67,25 @@ var numberWithUnit = regexp.MustCompile(`^(\d+\.?\d*(?:e\d+)?)(\D*)$`)
 // value that the variant has. Of the options, Vary, Variant, Cost and Rescue are not used,
 // and a Work of 0 means 48 seconds of two cores. All its errors are the user's.
 func Most(file *experiments.File, variant *experiments.Scenario, path string, o Options) (*Climb, error) {
-	o.Cost, o.Work = "", cmp.Or(o.Work, 48*year.WorkPerSecond)
+	o.Cost, o.Variant, o.Work = "", variant.Name, cmp.Or(o.Work, 48*year.WorkPerSecond)
 	c := &Climb{options: o, file: file, variant: variant, limit: Limit{Variant: variant.Name, Path: path}}
-	err := c.readStart()
-	if err == nil {
-		c.goals, err = o.goals(file)
-	}
-	if err != nil {
+	wanted, wrongGoal := o.goals(file, []*experiments.Scenario{variant})
+	if err := cmp.Or(c.readStart(), wrongGoal); err != nil {
 		return nil, err
 	}
+	c.goals, c.limit.Skipped = wanted.written, wanted.skipped
 	first := c.candidate(c.start, nil)
 	if first.Err != nil {
 		return nil, first.Err
 	}
-	for _, x := range first.File.Variants[0].Expectations {
+	for _, x := range wanted.of(first.File, o.Zone) {
 		if x.Not || x.Relation == "=" && x.Value != 0 && x.Value != 1 {
 			return nil, fmt.Errorf("%q is no goal for --most: want a bound, such as 'latency(users, p99) < 200ms'", x.Text)
 		}
-		c.limit.Goals = append(c.limit.Goals, Goal{Expectation: x, zone: o.Zone})
+		c.limit.Goals = append(c.limit.Goals, x)
+		if x.lasts() {
+			c.risks = rareRisks(variant)
+		}
 	}
 	c.whole = c.limit.Unit == "" && c.start == math.Trunc(c.start) && c.candidate(c.start+0.5, nil).Err != nil && c.candidate(c.start-0.5, nil).Err != nil
 	c.plan()
@@ -106,7 +116,11 @@ func (c *Climb) readStart() error {
 // candidate decodes the variant with a value, and further changes. Only the goals are measured.
 func (c *Climb) candidate(value float64, more []document.Entry) *Candidate {
 	change := document.NewEntry(c.limit.Path, document.NewText(strconv.FormatFloat(value, 'f', -1, 64)+c.limit.Unit))
-	changes := slices.Concat(more, []document.Entry{change, document.NewEntry("measure.report", document.NewList())})
+	changes := slices.Clip(more)
+	if c.limit.Path != "" { // see bySteadyLoad
+		changes = append(changes, change)
+	}
+	changes = append(changes, document.NewEntry("measure.report", document.NewList()))
 	one := c.options.candidate(c.file, design{c.variant.Name, changes}, c.goals)
 	if one.Settings = []experiments.Setting{{Path: c.limit.Path, Text: change.Value.Text}}; one.Err != nil {
 		one.Status = Invalid
@@ -118,14 +132,16 @@ func (c *Climb) candidate(value float64, more []document.Entry) *Candidate {
 // sim.ErrInterrupted, the result has what was known before.
 func (c *Climb) Run() (*Limit, error) {
 	for {
-		p := c.choose()
-		if p == nil {
-			p = c.unconfirmed()
+		p, step := c.unconfirmed(), c.confirm
+		if p == nil || !c.misled {
+			if open := c.choose(); open != nil {
+				p, step = open, c.look
+			}
 		}
 		if p == nil {
 			return c.result(), nil
 		}
-		err := c.look(p)
+		err := step(p)
 		if refused, ok := errors.AsType[refusal](err); ok {
 			p.Err, p.Status = refused.error, Refused
 		} else if err != nil {
@@ -173,6 +189,9 @@ func (c *Climb) choose() *Probe {
 	open := slices.DeleteFunc(slices.Clone(between), func(p *Probe) bool {
 		return p.Err != nil || p.stuck || c.done+p.work > c.options.Work
 	})
+	if i := slices.IndexFunc(open, func(p *Probe) bool { return c.closes(p, best, next) }); i >= 0 {
+		return open[i]
+	}
 	if len(open) < 2 {
 		if p := c.add(c.another(best, next, between)); p != nil {
 			return p
@@ -182,6 +201,23 @@ func (c *Climb) choose() *Probe {
 		return nil
 	}
 	return slices.MinFunc(open, func(a, b *Probe) int { return cmp.Compare(a.work, b.work) })
+}
+
+// closes tells whether the verdict to which a probe leans would give the first answer. That is
+// worth a few more runs before any other value is tried.
+func (c *Climb) closes(p, best, next *Probe) bool {
+	if p.Estimates == nil || p.Runs > 2*steadyFirst || c.narrow(best, next, apartMax) {
+		return false
+	}
+	for i, g := range c.limit.Goals {
+		switch e := p.Estimates[i]; {
+		case math.Abs(g.excess(e.Value)) < (e.High-e.Low)/5: // within about a standard error it leans to no side
+			return false
+		case p.growing || g.excess(e.Value) > 0:
+			return c.narrow(best, p, apartMax)
+		}
+	}
+	return c.narrow(p, next, apartMax)
 }
 
 // another returns a value that may move an end of the bracket, or 0.
@@ -235,17 +271,46 @@ func (c *Climb) add(value float64) *Probe {
 	return p
 }
 
-// unconfirmed returns an end of the bracket whose runs were shorter than the scenario's own.
-// What is slow, such as a cache that fills, does not show in them.
+// unconfirmed returns an end of the bracket that has only the verdict of short runs. Without
+// that step there is no answer, so it may go beyond the budget.
 func (c *Climb) unconfirmed() *Probe {
 	best, next, _ := c.bracket()
 	for _, p := range []*Probe{best, next} {
-		if c.steady != nil && p != nil && p.Err == nil && p.Length < c.steady.thorough(p) {
-			p.wanted = c.steady.thorough(p)
+		if p != nil && !c.confirmed(p) && c.done < 2*c.options.Work+year.WorkMin {
 			return p
 		}
 	}
 	return nil
+}
+
+// explain gives a limit its reasons, and withdraws a verdict that the long run has not confirmed.
+func (c *Climb) explain(l *Limit, between []*Probe) {
+	for _, p := range []*Probe{l.Best, l.Next} {
+		if p == nil || p.Err != nil {
+			continue
+		}
+		if l.Doubt = cmp.Or(l.Doubt, p.doubt); !c.confirmed(p) {
+			l.Doubt = cmp.Or(l.Doubt, "The search ended before the longer runs. A larger --budget may decide it.")
+		}
+	}
+	if l.Doubt != "" {
+		l.Status = Undecided
+	}
+	p := l.Next
+	if l.Status == Undecided && between != nil {
+		p = between[0]
+	}
+	if p != nil {
+		if l.Why = p.Why(); p.Overloaded && p.piles != "" {
+			l.Why = p.overload()
+		}
+		if l.Why != "" {
+			l.Why = "At " + p.Settings[0].Text + ": " + l.Why
+		}
+	}
+	if p = cmp.Or(l.Best, l.Next); p != nil && p.shortcuts != nil {
+		l.Remarks = append(slices.Clip(l.Remarks), p.assumed())
+	}
 }
 
 func (c *Climb) result() *Limit {
@@ -258,6 +323,7 @@ func (c *Climb) result() *Limit {
 	case best == nil && !slices.ContainsFunc(between, func(p *Probe) bool { return p.Err == nil }):
 		l.Status = Missed
 	}
+	c.explain(&l, between)
 	for _, p := range l.Probes {
 		if next != nil && p.Status == Met && p.Value > next.Value {
 			l.Remarks = append(slices.Clip(l.Remarks), p.Settings[0].Text+" meets the goal although a lower value does not, so there may be no single limit.")

@@ -10,6 +10,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/parallel"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -32,6 +33,15 @@ type Probe struct {
 	wanted   time.Duration // the length of the next runs, if they must be longer
 	stuck    bool          // no further look can help
 	work     int64         // of the samples
+	growing  bool          // the work that waits, as far as the runs tell
+	piles    string        // the system in which it does; empty: requests wait for their answers
+
+	shortcuts     []shortcut
+	warmUp, drain time.Duration // beyond the usual ones
+	outdated      bool          // the samples lack some of these
+
+	awaited, yearly bool   // the steps of confirm that it has had
+	doubt           string // why they have not confirmed its Status
 }
 
 func (p *Probe) busiest() float64 {
@@ -91,7 +101,7 @@ func (c *Climb) plan() {
 	episodic := func(g Goal) bool {
 		e := g.Expression
 		lasts := e.Measure.Values != nil || e.Unit().Ratio() && !e.Measure.Whole || e.Unit() == experiments.Judgement && len(v.Faults) == 0
-		return !lasts || e.Args["when"] != "" || e.Args["fault"] != ""
+		return !g.own && (!lasts || g.ofFault())
 	}
 	timed := func(l experiments.Load) bool {
 		return l.Script != nil || l.From > 0 || l.To < v.Window.To || l.Open != nil && (l.Open.Surges != nil || l.Open.Curve != nil)
@@ -107,6 +117,10 @@ func (c *Climb) plan() {
 			first = v.Fault(f.Follows)
 		}
 		switch recurs := (first.Every != nil || first.Life != nil) && first.Until == 0; {
+		case slices.Contains(c.risks, first.Name): // see timed
+			if f.Follows == "" && f.At > 0 {
+				s.changes = append(s.changes, document.NewEntry("faults."+f.Name+".at", document.NewText("0s")))
+			}
 		case recurs || first.IsAlways(v.Window):
 			s.lead, s.recurring = max(s.lead, time.Duration(first.At)), s.recurring || recurs
 		default:
@@ -119,33 +133,53 @@ func (c *Climb) plan() {
 		}
 		s.changes = append(s.changes, document.NewEntry("load."+l.Name+".from", document.NewText(sim.FormatDuration(s.lead))))
 	}
-	if c.steady = s; s.recurring {
-		c.limit.Remarks = []string{"Faults that are rarer than one in a run hardly count."}
-	}
+	c.steady = s
 }
 
-// lengthen gives a probe runs of a length, after a warm-up of a quarter of it.
-func (c *Climb) lengthen(p *Probe, length time.Duration) error {
-	from := c.steady.lead + length/4
+// timed returns the scenario of a probe that is measured from an instant on, for some time.
+func (c *Climb) timed(p *Probe, from, length time.Duration) *Candidate {
 	text := func(path string, d time.Duration) document.Entry {
 		return document.NewEntry(path, document.NewText(sim.FormatDuration(d)))
 	}
-	longer := c.candidate(p.Value, append(slices.Clip(c.steady.changes), text("measure.from", from), text("measure.to", from+length)))
+	changes := append(slices.Clip(c.steady.changes), text("measure.from", from), text("measure.to", from+length))
+	if p.drain > 0 {
+		changes = append(changes, text("measure.drain", p.drain))
+	}
+	for _, s := range p.shortcuts {
+		changes = append(changes, s.change)
+	}
+	one := c.candidate(p.Value, changes)
+	// Rare risks count over a year. They are put off and not removed, because an operator may name them.
+	for i := 0; one.Err == nil && i < len(c.risks); i++ {
+		s := one.File.Variants[0]
+		s.Fault(c.risks[i]).At = s.Window.End().Add(time.Hour)
+	}
+	return one
+}
+
+// lengthen gives a probe runs of a length, after a warm-up of at least a quarter of it.
+func (c *Climb) lengthen(p *Probe, length time.Duration) error {
+	longer := c.timed(p, c.steady.lead+max(p.warmUp, length/4), length)
 	if longer.Err != nil {
 		return refusal{longer.Err}
 	}
-	p.File, p.Err, p.samples, p.work = longer.File, nil, nil, 0
+	p.File, p.Err, p.samples, p.work, p.outdated = longer.File, nil, nil, 0, false
 	return nil
 }
 
 // nextLength returns how long the runs of the next look are.
 func (c *Climb) nextLength(p *Probe) time.Duration {
-	if p.samples != nil {
+	if p.outdated {
+		return max(p.wanted, p.Length)
+	} else if p.samples != nil {
 		return max(p.wanted, min(4*p.Length, c.steady.thorough(p)))
 	}
 	// The value may be too high for a run as long as the scenario's, so a short one tells the rate.
 	if c.lengthen(p, time.Microsecond) != nil {
 		return time.Microsecond
+	}
+	if c.limit.Path != "" {
+		c.take(p, judge.Reveals)
 	}
 	rate := 0.0
 	for _, l := range p.File.Variants[0].Loads {
@@ -164,7 +198,7 @@ func (c *Climb) nextLength(p *Probe) time.Duration {
 // look makes the runs of a probe longer, or twice as many.
 func (c *Climb) look(p *Probe) error {
 	if c.steady != nil {
-		if length := c.nextLength(p); length > p.Length {
+		if length := c.nextLength(p); length > p.Length || p.outdated {
 			if err := c.lengthen(p, length); err != nil {
 				return err
 			}
@@ -174,6 +208,7 @@ func (c *Climb) look(p *Probe) error {
 	}
 	s, had := p.File.Variants[0], len(p.samples)
 	s.Series, s.Window.Steady = nil, false // the intervals are over runs, never over batches
+	judge.Follow(s)
 	more := make([]sample, max(steadyFirst, had))
 	err := parallel.Each(len(more), c.options.Workers, func(i int) (err error) {
 		if c.options.Interrupted != nil && c.options.Interrupted() { // a short run ends before its engine asks
@@ -192,7 +227,10 @@ func (c *Climb) look(p *Probe) error {
 		c.options.Progress(c.done, c.options.Work)
 	}
 	p.Runs, p.Length, p.Busy = int64(len(p.samples)), s.Window.Length(), busiestOf(p.samples)
-	return c.judge(p)
+	if err := c.judge(p); err != nil || !p.outdated {
+		return err
+	}
+	return c.look(p)
 }
 
 // judge gives a probe its estimates and its status.
@@ -205,16 +243,21 @@ func (c *Climb) judge(p *Probe) error {
 	p.requests, p.Yield, p.Estimates = all.offered/float64(p.Runs), 1-all.failing(), nil
 	o := run.Options{Seed: c.options.Seed, Replications: p.Runs}
 	r := run.NewPlan(p.File, o).SumUp(runs)
+	p.Caveat = unfulfilled(c.limit.Goals, p.File.Variants[0], runs, p.Yield)
+	p.stuck = p.Runs >= steadyFirst<<looksMax
 	var lacking error
 	for _, g := range c.limit.Goals {
-		t := &byRuns{file: p.File}
-		early := p.Runs < 2*steadyFirst && (c.steady == nil || g.Expression.Unit() != experiments.Share)
+		t := &byRuns{file: p.File, drains: c.steady != nil}
+		early := !g.own && p.Runs < 2*steadyFirst && (c.steady == nil || g.Expression.Unit() != experiments.Share)
 		e, err := t.estimate(g, r, o, early, probeConfidence)
 		if c.steady != nil && e.Unseen > 0 { // the bound is by requests, so a remark on runs would mislead
 			e.Remarks = nil
 		}
+		if err == nil && refutes(g, t.values) {
+			e.bounds.High = min(e.bounds.High, e.Value)
+		}
 		p.Estimates, lacking = append(p.Estimates, e), cmp.Or(lacking, err)
-		p.stuck = e.Computed || p.Runs >= steadyFirst<<looksMax
+		p.stuck = p.stuck || e.status(g) == Undecided && (e.Computed || e.final)
 	}
 	switch {
 	case lacking == nil:
@@ -230,7 +273,29 @@ func (c *Climb) judge(p *Probe) error {
 	if c.steady == nil {
 		return nil
 	}
-	return c.settle(p, all)
+	err := c.settle(p, all)
+	switch s := p.File.Variants[0]; {
+	case p.Status == Met && c.take(p, judge.Harms), p.Status == Missed && c.take(p, judge.Helps):
+		p.again()
+	case p.Status == Undecided && !p.growing && p.wanted <= p.Length && s.Window.Drain < drainMax && slices.ContainsFunc(p.Estimates, func(e Estimate) bool { return e.waits }):
+		p.drain = longerDrain(s)
+		p.again()
+	}
+	return err
+}
+
+// refutes tells whether some runs have lost far more of a share than a goal allows. Runs that
+// collapse at random times differ too much for an interval to show that. If the goal holds, each
+// factor has a mean of at most 1, so by Markov's inequality their product is seldom large.
+func refutes(g Goal, runs []experiments.Quantity) bool {
+	if g.Expression.Unit() != experiments.Share || !g.AtLeast() || g.Value >= 1 {
+		return false
+	}
+	product := 1.0
+	for _, q := range runs {
+		product *= (1 + float64(q.Den-q.Num-q.Open)/float64(max(1, q.Den))/(1-g.Value)) / 2
+	}
+	return product > 2/(1-probeConfidence)
 }
 
 // settle withdraws a verdict if the runs were too short for it. They begin with empty queues,
@@ -238,6 +303,7 @@ func (c *Climb) judge(p *Probe) error {
 func (c *Climb) settle(p *Probe, all requests) error {
 	open := slices.ContainsFunc(p.File.Variants[0].Loads, func(l experiments.Load) bool { return l.Open != nil })
 	slower, failing := drift(p.samples, requests.latency), drift(p.samples, requests.failing)
+	backlog := c.backlog(p)
 	if p.Overloaded = open && p.busiest() > 0.99 && slower > 3 && p.Length > 2*seconds(all.latency()); p.Overloaded {
 		p.Status = Missed
 		return nil
@@ -247,7 +313,8 @@ func (c *Climb) settle(p *Probe, all requests) error {
 		least = max(least, min(10/(1-g.Expression.Quantile()), requestsMax/2))
 	}
 	needed := p.lengthFor(least)
-	if p.Status == Missed && min(slower, failing) < -2 && p.requests < requestsThorough || p.Status != Missed && max(slower, failing) > 2 {
+	recovers := failing < -2 || slower < -2 && all.failing() < 0.1 // in a collapse, requests fail ever faster
+	if p.Status == Missed && recovers && p.requests < requestsThorough || p.Status != Missed && max(slower, failing) > 2 {
 		needed = max(needed, 2*p.Length)
 	}
 	if idle := 1 - p.busiest(); p.Status != Missed && open { // a queue relaxes in about 2/idle² arrivals
@@ -256,12 +323,13 @@ func (c *Climb) settle(p *Probe, all requests) error {
 	if p.Status != Missed {
 		needed = max(needed, seconds(20*all.latency()))
 	}
-	if p.Status != Missed && open && p.pilesUp() { // in a short run, a queue may only be finding its level
-		if p.Overloaded = p.requests >= 0.8*requestsThorough; p.Overloaded {
+	if p.Status != Missed && open && p.growing { // in a short run, a queue may only be finding its level
+		plain := p.piles != "" && (p.busiest() > 0.99 || backlog.Undone() > 0.1 && backlog.Undone() < 0.9)
+		if p.Overloaded = backlog.Trend() >= judge.PilesUp && (p.requests >= 0.8*requestsThorough || plain); p.Overloaded {
 			p.Status = Missed
 			return nil
 		}
-		needed = max(needed, p.lengthFor(0.8*requestsThorough), 2*p.Length)
+		needed = max(needed, 3*p.Length)
 	}
 	most := p.lengthFor(requestsMax)
 	switch {
@@ -274,6 +342,19 @@ func (c *Climb) settle(p *Probe, all requests) error {
 		p.Status, p.stuck = Undecided, true
 	}
 	return nil
+}
+
+// backlog notes where the work that waits is heading in all runs of a probe together.
+func (c *Climb) backlog(p *Probe) *judge.Backlog {
+	window := p.File.Variants[0].Window
+	all := judge.NewBacklog(window.From, window.To)
+	for _, s := range p.samples {
+		all.Merge(s.backlog)
+	}
+	if p.growing, p.piles = all.Trend() >= judge.Unclear && (all.System == "" || !c.answersOnly), ""; p.growing {
+		p.piles = all.System
+	}
+	return all
 }
 
 // drift returns by how many standard errors the last thirds of the runs are above their first

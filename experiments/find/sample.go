@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/param"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -35,7 +36,7 @@ type sample struct {
 	run.Run
 	all, early, late requests // of the measured window, its first third and its last
 	busy             []Resource
-	piled            float64 // by how much the backlog grew in that window
+	backlog          *judge.Backlog // in that window
 }
 
 func takeSample(s *experiments.Scenario, o sim.Options) (one sample, err error) {
@@ -44,11 +45,11 @@ func takeSample(s *experiments.Scenario, o sim.Options) (one sample, err error) 
 	if err := w.Engine.Run(s.Window.From); err != nil {
 		return one, err
 	}
-	before, held := worked(w), backlog(w)
+	before := worked(w)
 	if err := w.Engine.Run(s.Window.To); err != nil {
 		return one, err
 	}
-	one.piled = backlog(w) - held
+	one.backlog = judge.BacklogOf(w, s.Window.From)
 	for i, r := range worked(w) {
 		r.Utilisation = min(1, (r.Utilisation-before[i].Utilisation)/s.Window.Length().Seconds())
 		one.busy = append(one.busy, r)

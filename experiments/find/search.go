@@ -24,6 +24,9 @@ type trial interface {
 	minus(other trial) stats.Interval
 }
 
+// NoValue is the Method of an Estimate whose runs all left the measure unknown.
+const NoValue = "unknown"
+
 // Estimate is what is known of one measure of a candidate.
 type Estimate struct {
 	stats.Interval          // at 95%; N counts runs or episodes
@@ -32,8 +35,24 @@ type Estimate struct {
 	Computed       bool     // as in run.Metric: more runs tell no more
 	Remarks        []string // what the number leaves out
 
+	// LongRun is the verdict over a year, or under a steady load, where the number is that of
+	// shorter runs. It is empty if there is none.
+	LongRun Status
+	Why     string // the reason for a verdict that the number does not show
+
 	bounds      stats.Interval // by which it is judged
 	work, looks int64
+	borrowed    int64 // work minus what this goal has cost
+	caveat      string
+	waits       bool // some of its work had not ended when the runs did
+	final       bool // no further look can decide it
+}
+
+func (e Estimate) status(g Goal) Status {
+	if own := g.judge(e.bounds); own == Missed || e.LongRun == "" || e.LongRun == Met {
+		return own
+	}
+	return e.LongRun
 }
 
 // Candidate is one design.
@@ -45,9 +64,20 @@ type Candidate struct {
 	Status    Status
 	Err       error      // why it is invalid or refused
 	Estimates []Estimate // one for each goal; nil if it has no numbers
+	Caveat    string     // says so if less is fulfilled than answered, and no goal is about that
 
 	trials []trial
 	meter  meter // nil if Price is
+}
+
+// Why gives the reason for a Status that the numbers do not show. It may be empty.
+func (c *Candidate) Why() string {
+	for _, e := range c.Estimates {
+		if e.Why != "" && (e.LongRun == c.Status || c.Status == Undecided && e.LongRun != Met) {
+			return e.Why
+		}
+	}
+	return ""
 }
 
 func (c *Candidate) judge(goals []Goal) Status {
@@ -59,7 +89,7 @@ func (c *Candidate) judge(goals []Goal) Status {
 	}
 	status := Met
 	for i, g := range goals {
-		switch g.judge(c.Estimates[i].bounds) {
+		switch c.Estimates[i].status(g) {
 		case Missed:
 			return Missed
 		case Undecided:
@@ -73,7 +103,7 @@ func (c *Candidate) judge(goals []Goal) Status {
 func (c *Candidate) open(goals []Goal) int {
 	least := -1
 	for i, e := range c.Estimates {
-		if goals[i].judge(e.bounds) == Undecided && !e.Computed && e.looks < looksMax && (least < 0 || e.work < c.Estimates[least].work) {
+		if e.status(goals[i]) == Undecided && !e.final && !e.Computed && e.looks < looksMax && (least < 0 || e.work < c.Estimates[least].work) {
 			least = i
 		}
 	}
@@ -84,6 +114,7 @@ func (c *Candidate) open(goals []Goal) int {
 type Search struct {
 	options        Options
 	goals          []Goal
+	skipped        []string
 	valid, invalid []*Candidate
 	done, answered int64 // work so far, and until the answer was first known
 }
@@ -106,6 +137,7 @@ type Result struct {
 	Candidates []*Candidate   // by cost, then by the first goal; invalid ones last
 	Work       int64          // that was done
 	Rivals     []*Candidate   // may meet the goals too, at a measured cost that cannot be told from that of Best
+	Skipped    []string       // the scenario's own rules that were not judged
 }
 
 // Run searches until the answer is known or the work is done. After an error, such as
@@ -207,7 +239,7 @@ func first(ranked []*Candidate, goals []Goal, work int64) *Candidate {
 // the figure.
 func vague(ranked []*Candidate, best *Candidate, goals []Goal, work int64) (least *Candidate) {
 	consider := func(c *Candidate) {
-		if e := c.Estimates[max(0, c.open(goals))]; e.work < work && !e.Computed && e.looks < looksMax/2 {
+		if e := c.Estimates[max(0, c.open(goals))]; e.work < work && !e.final && !e.Computed && e.looks < looksMax/2 {
 			least, work = c, e.work
 		}
 	}
@@ -250,8 +282,10 @@ func (s *Search) look(c *Candidate, goals []Goal) error {
 	confidence := 1 - 2*wrongMax/float64(len(s.valid)*len(goals)*looksMax) // only one end can mislead
 	estimates, open := make([]Estimate, len(goals)), max(0, c.open(goals))
 	copy(estimates, c.Estimates)
-	for i, before := range estimates {
-		if before.looks > 0 && i != open {
+	for turn := range estimates { // the others may share the new episodes of the open goal
+		i := (open + turn) % len(goals)
+		before := estimates[i]
+		if shared, ok := c.trials[i].(interface{ stale() bool }); before.looks > 0 && i != open && !(ok && shared.stale()) {
 			continue
 		}
 		e, err := c.trials[i].look(goals[i], confidence)
@@ -260,19 +294,30 @@ func (s *Search) look(c *Candidate, goals []Goal) error {
 			return err
 		}
 		e.looks = before.looks + 1
-		if estimates[i], s.done = e, s.done+e.work-before.work; err != nil {
+		if estimates[i], s.done = e, s.done+(e.work-e.borrowed)-(before.work-before.borrowed); err != nil {
 			c.Estimates = estimates
 			return err
 		}
 	}
-	c.Estimates = estimates
+	c.Estimates, c.Caveat = estimates, ""
+	for _, e := range estimates {
+		c.Caveat = cmp.Or(c.Caveat, e.caveat)
+	}
 	return nil
 }
 
 func (s *Search) withNine() (goals []Goal, ok bool) {
 	goals = slices.Clone(s.goals)
 	goals[0], ok = goals[0].withNine()
-	return goals, ok
+	raised := 1
+	if ok && len(goals) > 1 && twins(s.goals[0], goals[1]) {
+		goals[1], _ = goals[1].withNine()
+		raised++
+	}
+	// A verdict of the long run is about the goal as it was given.
+	return goals, ok && !slices.ContainsFunc(s.valid, func(c *Candidate) bool {
+		return c.Estimates != nil && slices.ContainsFunc(c.Estimates[:raised], func(e Estimate) bool { return e.LongRun == Met })
+	})
 }
 
 func answer(ranked []*Candidate, goals []Goal) Answer {
@@ -293,7 +338,7 @@ func answer(ranked []*Candidate, goals []Goal) Answer {
 
 func (s *Search) result() *Result {
 	ranked := s.ranked()
-	r := &Result{Answer: answer(ranked, s.goals), Candidates: slices.Concat(ranked, s.invalid), Work: s.done}
+	r := &Result{Answer: answer(ranked, s.goals), Candidates: slices.Concat(ranked, s.invalid), Work: s.done, Skipped: s.skipped}
 	for _, c := range ranked {
 		c.Status = c.judge(s.goals)
 	}

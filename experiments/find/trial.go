@@ -1,6 +1,7 @@
 package find
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -9,6 +10,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/compare"
+	"nines/experiments/internal/judge"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/experiments/year"
@@ -38,53 +40,59 @@ func (s *Search) progress(work int64) {
 	}
 }
 
-// byYear measures the availability of a year.
-type byYear struct {
-	search   *Search
-	scenario *experiments.Scenario
-	study    *year.Study
-	work     int64 // of the looks that are over
+// finding is what the long run shows of a goal.
+type finding struct {
+	status      Status // empty: no more than the scenario's runs
+	why, caveat string
+	final       bool  // more work tells no more
+	work, spent int64 // in all, and by this check
 }
 
-func (t *byYear) look(g Goal, confidence float64) (_ Estimate, err error) {
-	if o := t.search.options; t.study == nil {
-		with := year.Options{
-			Goal: g.Value, Loads: g.Expression.Args.Loads(), Seed: o.Seed, Rescue: o.Rescue, Workers: int(o.Workers),
-			Interrupted: o.Interrupted, Progress: func(done int64) { t.search.progress(done - t.work) },
-			Work: max(1, o.Work/int64(min(len(t.search.valid), few))),
-		}
-		t.study, err = year.New(t.scenario, with)
-		if short, ok := errors.AsType[*year.Shortfall](err); ok && short.Needs <= t.search.room() {
-			with.Work = short.Needs
-			t.study, err = year.New(t.scenario, with)
-		}
-	} else {
-		t.study.Goal = g.Value // it decides where episodes are needed
-		err = t.study.Refine(2 * t.work)
-	}
-	if t.study == nil || err != nil && !errors.Is(err, sim.ErrInterrupted) {
-		return Estimate{}, refusing(err)
-	}
-	t.work = t.study.Work()
-	r, strict := t.study.Result(stats.Confidence), t.study.Result(confidence).Availability
-	e := Estimate{Unseen: r.Omitted.BadMinutes / year.Minutes, Remarks: slices.Clone(r.Remarks), work: t.work}
-	e.Interval = stats.Interval{Value: r.Availability.Value, Low: r.Availability.Low, High: r.Availability.High, N: r.Episodes, Method: r.Method}
-	e.bounds = stats.Interval{Low: strict.Low - e.Unseen, High: strict.High}
-	if worst := r.Risks[0]; worst.BadMinutes.Value > 0 {
-		e.Risk = worst.Name
-	}
-	if r.Losses > 0 {
-		e.Remarks = append(e.Remarks, fmt.Sprintf("Acknowledged data is lost about %.3g times a year. The yield does not count that.", r.Losses))
-	}
-	if r.Unknown.What != "" {
-		e.Remarks = append(e.Remarks, r.UnknownRemark())
-	}
-	return e, err
+// longRun sees what the runs of a scenario are too short for.
+type longRun interface {
+	// check about doubles its work if more is wanted.
+	check(g Goal, confidence float64, more bool) (finding, error)
 }
 
-func (t *byYear) minus(other trial) stats.Interval {
-	d := year.Difference(t.study, other.(*byYear).study, stats.Confidence)
-	return stats.Interval{Value: d.Value / year.Minutes, Low: d.Low / year.Minutes, High: d.High / year.Minutes}
+// checked takes its numbers from runs. A goal that they miss is missed; any other must also hold
+// in the long run.
+type checked struct {
+	*byRuns
+	longRun longRun
+	last    Estimate // of the runs
+	found   finding
+	spent   int64 // by all checks
+}
+
+func (t *checked) stale() bool {
+	y, ok := t.longRun.(*byYear)
+	return ok && t.found.status != "" && !t.found.final && y.stale()
+}
+
+func (t *checked) look(g Goal, confidence float64) (_ Estimate, err error) {
+	open := t.found.status == Undecided && !t.found.final
+	more := open && (t.last.status(g) == Met || t.found.work < t.last.work)
+	if !more && !t.stale() {
+		if t.last, err = t.byRuns.look(g, confidence); err != nil {
+			return Estimate{}, err
+		}
+	}
+	if t.last.status(g) != Missed && !t.last.Computed && !t.found.final {
+		if t.found, err = t.longRun.check(g, confidence, more); err != nil {
+			return Estimate{}, err
+		}
+		t.spent += t.found.spent
+	}
+	e, f := t.last, t.found
+	if e.LongRun, e.caveat = f.status, cmp.Or(e.caveat, f.caveat); f.status != Met || e.status(g) == Met {
+		e.Why = cmp.Or(f.why, e.Why)
+	}
+	if f.status == Missed {
+		e.Remarks = nil // they are about the number of the runs
+	}
+	e.final = e.final || f.final && f.status == Undecided
+	e.work, e.borrowed = e.work+f.work, f.work-t.spent
+	return e, nil
 }
 
 const (
@@ -100,15 +108,23 @@ type byRuns struct {
 	kept   *[]run.Run // shared by the goals of a candidate
 	values []experiments.Quantity
 	metric run.Metric
+
+	drains bool // the long run shows whether work piles up, so the runs may wait for its end
+	waits  bool // as in the last Estimate
 }
 
 func (t *byRuns) look(g Goal, confidence float64) (e Estimate, err error) {
 	n := max(t.least(), 2*int64(len(t.values)))
+	if s := t.file.Variants[0]; t.drains && t.waits && s.Window.Drain < drainMax {
+		s.Window.Drain, *t.kept = longerDrain(s), nil
+	}
 	r, o, err := t.execute(n)
 	if err != nil {
 		return e, err
 	}
-	return t.estimate(g, r, o, n < 4*t.least(), confidence)
+	e, err = t.estimate(g, r, o, n < 4*t.least(), confidence)
+	t.waits, e.caveat = e.waits, unfulfilled(t.search.goals, t.file.Variants[0], r.Runs, 1)
+	return e, err
 }
 
 // least returns how many runs a first look takes.
@@ -161,12 +177,18 @@ func (t *byRuns) estimate(g Goal, r *run.Result, o run.Options, early bool, conf
 	s, n, plan := t.file.Variants[0], o.Replications, run.NewPlan(t.file, o)
 	i := slices.IndexFunc(s.Measures, func(m experiments.Expression) bool { return m.Text == g.Expression.Text })
 	t.values = t.values[:0]
+	var seen judge.Evidence
+	unknown := 0
 	for _, one := range r.Runs {
 		t.values = append(t.values, one.Quantities[i])
+		if seen.Add(judge.Examine(g.Expectation, one.Quantities[i])); judge.IsUnknown(g.Expression, one.Quantities[i]) {
+			unknown++
+		}
 	}
 	plan.Confidence = confidence
 	m := r.Variants[0].Metrics[i]
-	if m.Runs == 0 || math.IsNaN(m.Interval.Value) {
+	none := m.Runs == 0 || math.IsNaN(m.Interval.Value)
+	if none && unknown == 0 {
 		return e, refusal{fmt.Errorf("none of %d runs has a value of %s", n, g.Expression.Text)}
 	}
 	e = Estimate{Interval: m.Interval, bounds: plan.SumUp(r.Runs).Variants[0].Metrics[i].Interval, work: int64(r.Events) + n*runWork}
@@ -174,12 +196,17 @@ func (t *byRuns) estimate(g Goal, r *run.Result, o run.Options, early bool, conf
 		return e, nil
 	}
 	e.N = n
-	t.doubt(&e, g, m, early, confidence)
+	if none {
+		e.Interval = stats.Interval{High: g.highest(), N: n, Method: NoValue}
+	} else {
+		t.doubt(&e, g, m, early, confidence)
+	}
+	if !g.never() || seen.Never() != judge.Missed {
+		t.allowForWaiting(&e, g)
+		t.allowForUnknown(&e, g, unknown)
+	}
 	if m.Expression.DemandBiased(s) {
 		e.Remarks = append(e.Remarks, g.Expression.Text+" is demand-biased: clients that wait hide an outage.")
-	}
-	if year.HasRisks(s) && len(s.Loads) > 0 {
-		e.Remarks = append(e.Remarks, fmt.Sprintf("%s is measured in runs of %s. Faults that are rarer hardly count.", g.Expression.Text, sim.FormatDuration(s.Window.Length())))
 	}
 	return e, nil
 }
@@ -188,7 +215,7 @@ func (t *byRuns) estimate(g Goal, r *run.Result, o run.Options, early bool, conf
 // and of a measure in which all runs agree.
 func (t *byRuns) doubt(e *Estimate, g Goal, m run.Metric, early bool, confidence float64) {
 	unit := g.Expression.Unit()
-	rule := unit == experiments.Judgement || g.Value == 0 && g.Tolerance == 0 && !g.AtLeast()
+	rule := g.never()
 	if rule { // one run refutes it
 		e.bounds = stats.Interval{Low: e.Value, High: e.Value}
 	}
@@ -197,22 +224,66 @@ func (t *byRuns) doubt(e *Estimate, g Goal, m run.Metric, early bool, confidence
 	}
 	e.Low, e.High = e.Value, e.Value
 	e.Remarks = append(e.Remarks, fmt.Sprintf("%s was the same in all %s runs. Up to %.2g%% of runs may differ.",
-		g.Expression.Text, words.Grouped(m.Runs), 100*stats.AtMost(0, m.Runs, stats.Confidence)))
+		g.Expression.Text, words.Grouped(m.Runs), 100*judge.Unseen(m.Runs, stats.Confidence)))
 	switch {
-	case early, unit == experiments.Judgement && m.Undecided > 0:
+	case early:
 		e.bounds = stats.Interval{Low: math.Inf(-1), High: math.Inf(1)}
-	case unit == experiments.Share && g.Value > 0 && g.Value < 1: // a thousand requests cannot show five nines
+	case unit == experiments.Share && g.Value > 0 && g.Value < 1:
 		var requests int64
 		for _, q := range t.values {
 			requests += q.Den
 		}
-		most := stats.AtMost(0, requests, confidence)
+		most := judge.Unseen(requests, confidence)
 		e.bounds = stats.Interval{Low: e.Value - most, High: e.Value + most}
-		e.Unseen = stats.AtMost(0, requests, stats.Confidence)
+		e.Unseen = judge.Unseen(requests, stats.Confidence)
 	}
 }
 
+// allowForWaiting raises the upper bound by the work that had not ended when the runs did.
+func (t *byRuns) allowForWaiting(e *Estimate, g Goal) {
+	var open, all float64
+	for _, q := range t.values {
+		open, all = open+float64(q.Open), all+float64(q.Den)
+	}
+	if open == 0 {
+		return
+	}
+	more, before := math.Inf(1), e.status(g)
+	if g.Expression.Unit() == experiments.Share {
+		more = open / all
+	}
+	e.bounds.High += more
+	if e.waits = e.status(g) == Undecided; e.waits && before != Undecided {
+		e.Why = g.Expression.Text + " depends on work that still waits when the runs end. A longer measure.drain, or a fulfil-within, decides it."
+		e.final = !t.drains || t.file.Variants[0].Window.Drain >= drainMax
+	}
+}
+
+// allowForUnknown widens the bounds by the worst and the best that runs without a value may hide.
+func (t *byRuns) allowForUnknown(e *Estimate, g Goal, unknown int) {
+	if unknown == 0 {
+		return
+	}
+	part, known := float64(unknown)/float64(len(t.values)), e.bounds
+	e.bounds = stats.Interval{Low: math.Inf(-1), High: math.Inf(1)}
+	if part < 1 && !g.never() {
+		e.bounds = stats.Interval{Low: known.Low * (1 - part), High: float64(known.High*(1-part)) + float64(g.highest()*part)}
+	}
+	if e.status(g) != Undecided {
+		return
+	}
+	remedy := "nines run on the kept scenario says why."
+	if g.follows() {
+		remedy = "Nearly all work is declined: give it more stock, or fewer declines."
+	}
+	e.Why = fmt.Sprintf("%s is unknown in %d of %d runs. %s", g.Expression.Text, unknown, len(t.values), remedy)
+	e.final = part == 1 || g.never() || g.judge(known) != Undecided
+}
+
 func (t *byRuns) minus(other trial) stats.Interval {
+	if c, ok := other.(*checked); ok {
+		other = c.byRuns
+	}
 	theirs := other.(*byRuns)
 	n := min(len(t.values), len(theirs.values))
 	return compare.Metrics(theirs.metric, t.metric, theirs.values[:n], t.values[:n], true).Difference

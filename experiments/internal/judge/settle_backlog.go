@@ -30,12 +30,13 @@ type Backlog struct {
 	Stranded int64  // that waited during all of it; if the Trend is KeepsUp, they wait for ever
 	System   string // where most wait; empty: for their answers
 
-	from, to sim.Time
-	sizes    [backlogParts + 1]int64
-	at       map[string]int64
+	from, to  sim.Time
+	sizes     [backlogParts + 1]int64
+	endedLate int64 // in the second half
+	at        map[string]int64
 }
 
-// NewBacklog returns that of a span, without any operation. Several runs may add to it.
+// NewBacklog returns that of a span, without any operation.
 func NewBacklog(from, to sim.Time) *Backlog {
 	return &Backlog{from: from, to: to, at: make(map[string]int64)}
 }
@@ -74,6 +75,20 @@ func (b *Backlog) Add(began sim.Time, r Result) {
 		if b.at[r.System]++; b.at[r.System] > b.at[b.System] {
 			b.System = r.System
 		}
+	} else if r.At > b.from+(b.to-b.from)/2 {
+		b.endedLate++
+	}
+}
+
+// Merge adds the backlog of the same span in another run.
+func (b *Backlog) Merge(other *Backlog) {
+	b.Arrived, b.Stranded = b.Arrived+other.Arrived, b.Stranded+other.Stranded
+	b.endedLate += other.endedLate
+	for i, size := range other.sizes {
+		b.sizes[i] += size
+	}
+	if b.at[other.System] += other.at[other.System]; b.at[other.System] > b.at[b.System] {
+		b.System = other.System
 	}
 }
 
@@ -93,10 +108,12 @@ func (b *Backlog) Trend() Trend {
 	growth, late := float64(b.Growth()), float64(b.Waiting()-b.sizes[backlogParts/2])
 	varies, wanders := math.Sqrt(float64(b.Waiting()+b.sizes[0])), math.Sqrt(float64(2*b.Arrived))
 	ended := b.Arrived - b.Growth()
+	// While long jobs fill a system that has room, ever more of them end.
+	fills := float64(2*b.endedLate-ended) > max(float64(ended)/20, 3*math.Sqrt(float64(ended)))
 	switch {
 	case ended == 0 && (b.Stranded > 0 || b.Waiting() >= least):
 		return Stalled
-	case growth >= least && 3*late >= growth && (growth > 3*wanders || slices.IsSorted(b.sizes[:])):
+	case growth >= least && !fills && 3*late >= growth && (growth > 3*wanders || slices.IsSorted(b.sizes[:])):
 		return PilesUp
 	case -growth > 3*varies:
 		return WorkedOff

@@ -30,6 +30,7 @@ type Searched struct {
 	Paths       []string `json:"paths"` // of the settings, in order
 	Narrow      bool     `json:"withinZone"`
 	Interrupted bool     `json:"interrupted,omitempty"`
+	Skipped     []string `json:"rulesSkipped,omitempty"`
 }
 
 type cheapest struct {
@@ -99,6 +100,7 @@ type candidate struct {
 	*Bounded                    // of the first goal
 	Goals    []interval         `json:"goals,omitempty"`
 	Why      string             `json:"why,omitempty"`
+	Caveat   string             `json:"caveat,omitempty"`
 	Remarks  []string           `json:"remarks,omitempty"`
 	Details  []detail           `json:"details,omitempty"` // one for each of Goals
 }
@@ -109,6 +111,8 @@ type detail struct {
 	Unseen   stats.Number `json:"unseen,omitempty"`
 	Risk     string       `json:"largestRisk,omitempty"`
 	Computed bool         `json:"computed,omitempty"`
+	LongRun  find.Status  `json:"longRun,omitempty"`
+	Why      string       `json:"why,omitempty"`
 }
 
 // interval can be read back.
@@ -133,10 +137,10 @@ func boundedOf(i stats.Interval) *Bounded {
 }
 
 func candidateOf(c *find.Candidate, goals []find.Goal) *candidate {
-	one := &candidate{Settings: report.NewCoordinates(c.Settings), Status: c.Status, Why: reason(c)}
+	one := &candidate{Settings: report.NewCoordinates(c.Settings), Status: c.Status, Why: reason(c), Caveat: c.Caveat}
 	for i, e := range c.Estimates {
 		one.Goals = append(one.Goals, interval{report.InBaseUnit(e.Interval, goals[i].Expression.Unit())})
-		one.Details = append(one.Details, detail{Unseen: stats.Number(e.Unseen), Risk: e.Risk, Computed: e.Computed})
+		one.Details = append(one.Details, detail{Unseen: stats.Number(e.Unseen), Risk: e.Risk, Computed: e.Computed, LongRun: e.LongRun, Why: e.Why})
 		if hasNines(goals[i]) {
 			one.Details[i].Failing = boundedOf(e.Complement())
 		}
@@ -154,7 +158,7 @@ func candidateOf(c *find.Candidate, goals []find.Goal) *candidate {
 // Document returns the search for programs, and for its folder.
 func (s *Search) Document() Searched {
 	r := s.Result
-	out := Searched{Stamp: s.Stamp, Scenario: s.Scenario, Seed: report.Seed(s.Seed), Zone: s.Zone, Formula: s.Cost, Narrow: r.Narrow, Interrupted: s.Interrupted, Work: r.Work}
+	out := Searched{Stamp: s.Stamp, Scenario: s.Scenario, Seed: report.Seed(s.Seed), Zone: s.Zone, Formula: s.Cost, Narrow: r.Narrow, Interrupted: s.Interrupted, Work: r.Work, Skipped: r.Skipped}
 	for _, setting := range r.Candidates[0].Settings {
 		out.Paths = append(out.Paths, setting.Path)
 	}

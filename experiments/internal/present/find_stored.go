@@ -7,6 +7,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strings"
 
 	"nines/experiments"
 	"nines/experiments/figures"
@@ -42,10 +43,16 @@ func (s *Search) Interrupt() {
 
 // Headline is the answer in a sentence or two.
 func (s *Search) Headline() string {
-	if s.Interrupted {
-		return interruptedNote + " " + findAnswer(s.Result)
+	text := findAnswer(s.Result)
+	if c, _ := Chosen(s.Result); c == s.Result.Best {
+		text += " " + c.Caveat
+	} else {
+		text += " " + cmp.Or(s.Result.Open, c).Why()
 	}
-	return findAnswer(s.Result)
+	if s.Interrupted {
+		text = interruptedNote + " " + text
+	}
+	return strings.TrimSpace(text)
 }
 
 // Tell prints what the find command prints.
@@ -82,7 +89,7 @@ func ReadFind(folder Folder, registry *experiments.Registry) (*Search, error) {
 
 // result is the inverse of Search.Document.
 func (d *Searched) result() (r *find.Result, err error) {
-	r = &find.Result{Narrow: d.Narrow, Work: d.Work}
+	r = &find.Result{Narrow: d.Narrow, Work: d.Work, Skipped: d.Skipped}
 	for _, c := range d.Candidates {
 		if len(c.Goals) > 0 && len(c.Goals) != len(d.Demands) || len(c.Details) != len(c.Goals) || len(c.Settings) != len(d.Paths) {
 			return nil, errors.New("a candidate does not have one value for each goal and each path")
@@ -142,7 +149,7 @@ func (d *Searched) among(r *find.Result, c *candidate) *find.Candidate {
 }
 
 func (d *Searched) restore(c *candidate) *find.Candidate {
-	one := &find.Candidate{File: &experiments.File{Name: d.Scenario}, Status: c.Status}
+	one := &find.Candidate{File: &experiments.File{Name: d.Scenario}, Status: c.Status, Caveat: c.Caveat}
 	for _, path := range d.Paths {
 		one.Settings = append(one.Settings, experiments.Setting{Path: path, Text: c.Settings[path]})
 	}
@@ -156,7 +163,7 @@ func (d *Searched) restore(c *candidate) *find.Candidate {
 		one.Err = errors.New(c.Why)
 	}
 	for i, more := range c.Details {
-		e := find.Estimate{Interval: inNanoseconds(c.Goals[i].Interval, d.Demands[i].Unit), Unseen: float64(more.Unseen), Risk: more.Risk, Computed: more.Computed}
+		e := find.Estimate{Interval: inNanoseconds(c.Goals[i].Interval, d.Demands[i].Unit), Unseen: float64(more.Unseen), Risk: more.Risk, Computed: more.Computed, LongRun: more.LongRun, Why: more.Why}
 		if f := more.Failing; f != nil {
 			e.Value, e.Low, e.High = sharpened(e.Value, f.Value), sharpened(e.Low, f.High), sharpened(e.High, f.Low)
 		}

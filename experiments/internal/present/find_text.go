@@ -11,6 +11,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/find"
+	"nines/experiments/internal/judge"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -30,9 +31,15 @@ func (p *Page) designs(r *find.Result, cost string) {
 		notes = append(notes, whyOpen(r.Answer))
 	}
 	c, _ := Chosen(r)
+	if i := slices.Index(r.Candidates, r.Best) - 1; i >= 0 && r.Candidates[i].Status == find.Missed && r.Candidates[i].Why() != "" {
+		notes = append(notes, fmt.Sprintf("%s misses the goal. %s", r.Candidates[i], r.Candidates[i].Why()))
+	}
 	for _, e := range c.Estimates {
 		if e.Risk != "" {
 			notes = append(notes, fmt.Sprintf("The largest risk of %s is %q.", c, e.Risk))
+		}
+		if e.LongRun == find.Met {
+			notes = append(notes, e.Why)
 		}
 		notes = append(notes, e.Remarks...)
 	}
@@ -40,7 +47,7 @@ func (p *Page) designs(r *find.Result, cost string) {
 	if cost == "" {
 		last = "The cost is the number of machines. " + last
 	}
-	notes = slices.Concat(notes, costNotes(r, c), leftOut(r), []string{zones(r), last})
+	notes = slices.Concat(notes, costNotes(r, c), leftOut(r), []string{judge.SkippedSentence("find", r.Skipped), zones(r), last})
 	for i, note := range notes {
 		if note != "" && !slices.Contains(notes[:i], note) {
 			p.Verbatim(p.Wrap(note, p.Style.Width))
@@ -97,9 +104,7 @@ func (p *Page) candidates(r *find.Result) {
 		header = append(header, label)
 	}
 	for _, g := range r.Goals {
-		if header = append(header, g.Expression.Text); g.Yearly {
-			header[len(header)-1] = g.Expression.Text + " of a year"
-		}
+		header = append(header, columnOf(g, r.Goals))
 	}
 	t.AppendHeader(append(header, "goal"))
 	middle := slices.Index(r.Candidates, cmp.Or(r.Best, r.Next))
@@ -113,6 +118,20 @@ func (p *Page) candidates(r *find.Result) {
 	if more := len(r.Candidates) - t.Length(); more > 0 {
 		p.Line("and %d more in find.json", more)
 	}
+}
+
+// columnOf heads the values of a goal. The two goals of a bare percentage leave their loads to the headline.
+func columnOf(g find.Goal, all []find.Goal) string {
+	text := g.Expression.Text
+	name, loads, _ := strings.Cut(text, "(")
+	twin := map[string]string{"yield": "fulfilled(", "fulfilled": "yield("}[name] + loads
+	if slices.ContainsFunc(all, func(other find.Goal) bool { return other.Expression.Text == twin }) && strings.Contains(loads, "+") {
+		text = name
+	}
+	if g.Yearly {
+		return text + " of a year"
+	}
+	return text
 }
 
 func candidateRow(r *find.Result, c *find.Candidate) table.Row {
@@ -138,6 +157,10 @@ func candidateRow(r *find.Result, c *find.Candidate) table.Row {
 func reached(g find.Goal, e find.Estimate) string {
 	i := e.Interval
 	switch rule := g.Expression.Unit() == experiments.Judgement; {
+	case e.LongRun == find.Missed: // the number of the short runs would reassure
+		return "not in the long run"
+	case e.Method == find.NoValue:
+		return find.NoValue
 	case g.Yearly:
 		return availability(year.Estimate{Value: i.Value, Low: i.Low, High: i.High})
 	case rule && i.Value > 0:
@@ -213,6 +236,11 @@ func oneNineMore(r *find.Result) string {
 
 // whyOpen explains a verdict that the table alone may not bear out.
 func whyOpen(a find.Answer) string {
+	if why := a.Open.Why(); why != "" && a.Best == nil { // the headline has it
+		return ""
+	} else if why != "" {
+		return fmt.Sprintf("%s is undecided. %s", a.Open, why)
+	}
 	for i, e := range a.Open.Estimates {
 		if unknown := slices.IndexFunc(e.Remarks, func(remark string) bool { return strings.HasPrefix(remark, year.UnknownNote) }); unknown >= 0 && a.Best != nil {
 			return fmt.Sprintf("%s is undecided. %s", a.Open, e.Remarks[unknown])

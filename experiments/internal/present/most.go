@@ -10,6 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/figures"
 	"nines/experiments/find"
+	"nines/experiments/internal/judge"
 	"nines/experiments/report"
 	"nines/experiments/stats"
 	"nines/plots"
@@ -49,6 +50,9 @@ type limit struct {
 	Demands    []demand       `json:"demands"`
 	LeftOut    []string       `json:"faultsLeftOut,omitempty"`
 	Remarks    []string       `json:"remarks,omitempty"`
+	Doubt      string         `json:"doubt,omitempty"`
+	Why        string         `json:"why,omitempty"`
+	Skipped    []string       `json:"rulesSkipped,omitempty"`
 }
 
 type probe struct {
@@ -86,6 +90,7 @@ func limitOf(l *find.Limit) limit {
 	out := limit{
 		Variant: l.Variant, Goal: goalsText(l.Goals), Status: l.Status, Path: l.Path, Unit: l.Unit,
 		Tried: len(l.Probes), Demands: demandsOf(l.Goals), LeftOut: l.LeftOut, Remarks: l.Remarks,
+		Doubt: l.Doubt, Why: l.Why, Skipped: l.Skipped,
 	}
 	for _, p := range l.Probes {
 		one := &probe{*candidateOf(p.Candidate, l.Goals), p.Value, p.Busy, stats.Number(p.Yield), p.Overloaded, p.Runs, stats.Number(p.Length.Seconds())}
@@ -143,6 +148,9 @@ func (l *limit) value(p *probe) string { return p.Settings[l.Path] }
 // Headline is the answer in a sentence or two.
 func (c *Capacity) Headline() string {
 	text := c.answer()
+	if c.Best != nil && c.Best.Caveat != "" {
+		text += " " + c.Best.Caveat
+	}
 	if c.LeftOut != nil {
 		text += " That is without the " + words.Agree(len(c.LeftOut), "fault ", "faults ") + some(c.LeftOut, 3) + "."
 	}
@@ -161,6 +169,10 @@ func (l *limit) answer() string {
 		return fmt.Sprintf("The highest %s that meets %s is %s; %s misses it.", l.Path, l.Goal, l.value(l.Best), l.value(l.Next))
 	case l.Status == find.Missed:
 		return fmt.Sprintf("No %s that was tried meets %s, not even %s.", l.Path, l.Goal, l.value(l.Next))
+	case l.Doubt != "" && l.Best != nil:
+		return fmt.Sprintf("Undecided: %s of %s meets %s in short runs, but the long run is not known. %s", l.Path, l.value(l.Best), l.Goal, l.Doubt)
+	case l.Doubt != "":
+		return fmt.Sprintf("Undecided: no %s meets %s in short runs, but the long run is not known. %s", l.Path, l.Goal, l.Doubt)
 	case l.Best == nil:
 		return fmt.Sprintf("Undecided: no %s is known to meet %s.", l.Path, l.Goal)
 	case l.Next == nil || l.Next.Status != find.Missed:
@@ -213,8 +225,8 @@ func (c *Capacity) Tell(p *Page) {
 func (p *Page) probes(l *limit) {
 	const shown = 8
 	t, restored, header := report.NewTable(), l.restored(), table.Row{l.Path[strings.LastIndex(l.Path, ".")+1:]}
-	for _, x := range l.Demands {
-		header = append(header, x.Measure)
+	for _, g := range restored.Goals {
+		header = append(header, columnOf(g, restored.Goals))
 	}
 	t.AppendHeader(append(header, "busiest", "goal"))
 	from := max(0, min(slices.Index(restored.Probes, restored.Best)+1-shown/2, len(l.Candidates)-shown))
@@ -243,6 +255,9 @@ func (p *Page) probes(l *limit) {
 
 // notes returns what the table does not say.
 func (l *limit) notes() (notes []string) {
+	if l.Why != "" {
+		notes = append(notes, l.Why)
+	}
 	if b := l.Best; b != nil {
 		if len(b.Busy) > 1 && b.Busy[1].Utilisation >= busyLeast {
 			notes = append(notes, "Next busiest: "+busy(b.Busy[1])+".")
@@ -259,13 +274,16 @@ func (l *limit) notes() (notes []string) {
 	switch {
 	case l.Next != nil && l.Next.Why != "":
 		notes = append(notes, l.value(l.Next)+" cannot be run: "+l.Next.Why+".")
-	case l.Status == find.Undecided:
+	case l.Status == find.Undecided && l.Doubt == "":
 		notes = append(notes, "A larger --budget may decide it.")
 	case l.Status == find.Missed:
 		notes = append(notes, "The search takes a higher value to be no better than a lower one.")
 	}
 	if l.LeftOut != nil {
 		notes = append(notes, "A goal that names a fault keeps the faults, as in 'yield(LOAD, during "+l.LeftOut[0]+") >= 99%'.")
+	}
+	if l.Skipped != nil {
+		notes = append(notes, judge.SkippedSentence("find", l.Skipped))
 	}
 	return append(notes, l.Remarks...)
 }

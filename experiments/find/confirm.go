@@ -1,0 +1,225 @@
+package find
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/document"
+	"nines/experiments/internal/judge"
+	"nines/sim"
+)
+
+// shortcut is the judge.Shortcut of a system.
+type shortcut struct {
+	judge.Shortcut
+	system string
+	change document.Entry
+}
+
+// take gives a probe the shortcuts with an effect, and tells whether one is new. The path of the
+// search is left alone.
+func (c *Climb) take(p *Probe, effect judge.Effect) (taken bool) {
+	if slices.ContainsFunc(p.shortcuts, func(s shortcut) bool { return s.Effect == effect }) {
+		return false
+	}
+	for _, system := range p.File.Variants[0].Systems {
+		slow, ok := system.Options.(judge.Slow)
+		if !ok || effect == judge.Helps && p.limitedBeside(system.Name) {
+			continue
+		}
+		for _, s := range slow.Shortcuts() {
+			path := "systems." + system.Name + "." + s.Key
+			if change, err := document.ParseFlag("--most", path+"="+s.Value); err == nil && s.Effect == effect && path != c.limit.Path {
+				p.shortcuts, taken = append(p.shortcuts, shortcut{s, system.Name, change}), true
+			}
+		}
+	}
+	return taken
+}
+
+// limitedBeside tells whether a system has room while the cores or disks of another are full.
+func (p *Probe) limitedBeside(system string) bool {
+	return p.busiest() > 0.9 && p.Busy[0].Kind != "threads" &&
+		!slices.ContainsFunc(p.Busy, func(r Resource) bool { return r.System == system && r.Utilisation > 0.5 })
+}
+
+// assumed says what the shortcuts of a probe take for granted.
+func (p *Probe) assumed() string {
+	var parts []string
+	for _, s := range p.shortcuts {
+		parts = append(parts, fmt.Sprintf(s.Says, s.system))
+	}
+	if parts == nil {
+		return ""
+	}
+	return "To show the long run, " + strings.Join(parts, ", and ") + "."
+}
+
+// again withdraws the verdict of a probe whose scenario has changed.
+func (p *Probe) again() { p.Status, p.Overloaded, p.stuck, p.outdated = Undecided, false, false, true }
+
+// confirmed tells whether confirm has nothing left to do.
+func (c *Climb) confirmed(p *Probe) bool {
+	steady := c.steady == nil || p.awaited && p.Length >= c.steady.thorough(p)
+	return p.Err != nil || p.yearly || steady && (p.Status != Met || c.risks == nil)
+}
+
+// confirm takes the next step from the verdict of short runs to that of the long run. These steps
+// are costly, so only the ends of the bracket get them.
+func (c *Climb) confirm(p *Probe) (err error) {
+	before := p.Status
+	switch {
+	case c.steady != nil && !p.awaited:
+		if err = c.await(p); err == nil && p.outdated {
+			err = c.look(p)
+		}
+	case c.steady != nil && p.Length < c.steady.thorough(p):
+		p.wanted = c.steady.thorough(p)
+		return c.look(p)
+	default:
+		err = c.overYear(p)
+	}
+	c.misled = c.misled || p.Status != before && p.Status != Undecided
+	return err
+}
+
+// await learns in one run how long the systems need to settle under the load. If the runs of the
+// probe were measured before that, they are outdated.
+func (c *Climb) await(p *Probe) error {
+	p.awaited = true
+	longest, measured := p.lengthFor(requestsMax), p.File.Variants[0].Window.From
+	pilot := c.timed(p, c.steady.lead, longest)
+	if pilot.Err != nil {
+		return refusal{pilot.Err}
+	}
+	s := pilot.File.Variants[0]
+	w := s.Build(sim.Options{Seed: c.options.Seed, Interrupted: c.options.Interrupted})
+	defer w.Engine.Close()
+	wait := judge.Wait{
+		Changed: sim.Time(c.steady.lead), Step: p.Length / 8, Latest: s.Window.To, Events: uint64(max(1, c.options.Work/steadyFirst)),
+		For: func(ahead judge.Prospect) judge.Pending { return p.awaits(s, ahead, w.Engine.Now()) },
+	}
+	for i := range s.Faults {
+		if f := &s.Faults[i]; f.IsAlways(s.Window) {
+			wait.InForce = append(wait.InForce, f)
+		}
+	}
+	if err := w.Engine.Run(measured); err != nil {
+		return refusing(err)
+	}
+	ahead, pending, err := judge.Settle(w, wait)
+	c.done += int64(w.Engine.Processed())
+	switch waited := w.Engine.Now().Sub(wait.Changed); {
+	case err != nil:
+		return refusing(err)
+	case pending.Cause != judge.Settled:
+		remedy := "A larger --budget may decide it."
+		if waited >= longest {
+			remedy = "A longer run of nines run would show it."
+		}
+		p.doubt = fmt.Sprintf("A run of %s was too short for %s. %s", sim.FormatDuration(seconds(waited.Seconds())), pending, remedy)
+	case w.Engine.Now() > measured:
+		p.warmUp, p.wanted = seconds(waited.Seconds()), max(p.wanted, c.steady.thorough(p), min(ahead.Cycle, longest))
+		p.again()
+	}
+	return nil
+}
+
+// awaits returns a change that can still overturn the verdict of a probe. Timers matter only where
+// they have something to react to. Caches, and kinds without an outlook, are left to the drift of the runs.
+func (p *Probe) awaits(s *experiments.Scenario, ahead judge.Prospect, now sim.Time) judge.Pending {
+	faulty := slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return f.IsAlways(s.Window) })
+	for i, system := range s.Systems {
+		o, piles := ahead.Outlooks[i], p.piles == system.Name && p.busiest() < 0.95
+		// With all its shortcuts, or without any, a system can only do worse later.
+		if slow, ok := system.Options.(judge.Slow); ok && p.Status == Missed && !faulty &&
+			(slow.Shortcuts() != nil || slices.ContainsFunc(p.shortcuts, func(s shortcut) bool { return s.system == system.Name })) {
+			continue
+		}
+		switch {
+		case o.Counting && o.InStep == 0:
+			return judge.Pending{Cause: judge.Counting, System: system.Name}
+		case o.Until > now && o.Until != sim.Never && (faulty || piles || o.Metered || o.Short):
+			return judge.Pending{Cause: judge.Reacting, System: system.Name, Until: o.Until}
+		case o.ExpiresTo > now && (piles && o.ExpiresTo < s.Window.To || faulty && p.Status == Met && o.InStep > 0):
+			return judge.Pending{Cause: judge.Expiring, System: system.Name, Until: o.ExpiresTo}
+		}
+	}
+	if pending := ahead.Pending(judge.Counting); s.System(pending.System) == nil { // a fault, or a policy of a caller
+		return pending
+	}
+	return judge.Pending{}
+}
+
+// drainMax is how long a run may go on for the sake of work that waits.
+const drainMax = time.Hour
+
+// longerDrain returns the next time to try.
+func longerDrain(s *experiments.Scenario) time.Duration {
+	return min(drainMax, max(time.Minute, 4*s.Window.Drain))
+}
+
+// bySteadyLoad asks whether a design that meets a goal in the scenario's runs keeps it up.
+type bySteadyLoad struct{ climb *Climb }
+
+// steadyLoad returns nil if the goal or the loads are about the scenario's own episode.
+func (s *Search) steadyLoad(design *experiments.File, g Goal, written *document.Node) *bySteadyLoad {
+	o, v := s.options, design.Variants[0]
+	o.Cost, o.Progress, o.Work = "", nil, o.Work/int64(min(len(s.valid), few))
+	c := &Climb{options: o, file: design, variant: v, goals: []*document.Node{written}, limit: Limit{Goals: []Goal{g}}}
+	c.answersOnly = g.Expression.Args["load"] != "" && !g.follows()
+	open := slices.ContainsFunc(v.Loads, func(l experiments.Load) bool { return l.Open != nil })
+	if c.plan(); c.steady == nil || !open || g.own || g.Expression.Unit() == experiments.Judgement || c.steady.recurring && !judge.Defers(v) {
+		return nil
+	}
+	return &bySteadyLoad{climb: c}
+}
+
+// check has a verdict only where the long run differs from the beginning.
+func (t *bySteadyLoad) check(g Goal, _ float64, _ bool) (f finding, err error) {
+	c := t.climb
+	p := &Probe{Candidate: c.candidate(0, nil)}
+	differs := func() bool { return p.warmUp > 0 || p.shortcuts != nil }
+	for err = c.look(p); err == nil; {
+		open := p.Status == Undecided && !p.stuck && (p.growing || differs())
+		if open && c.done < c.options.Work {
+			err = c.look(p)
+		} else if p.Status != Missed && c.take(p, judge.Harms) {
+			p.again()
+		} else if !p.awaited {
+			err = c.await(p)
+		} else {
+			break
+		}
+	}
+	switch _, refused := err.(refusal); {
+	case refused: // the scenario's own runs have the measure
+	case err != nil:
+		return f, err
+	case p.doubt != "":
+		f.status, f.why = Undecided, p.doubt
+	case p.Overloaded:
+		f.status, f.why = Missed, p.overload()
+	case p.Status == Missed && differs():
+		f.status, f.why = Missed, strings.TrimSpace(g.Text+" is missed once the systems have settled. "+p.assumed())
+	case p.Status == Undecided && (differs() || p.growing):
+		f.status, f.why = Undecided, "The runs do not show whether it keeps up with the load. A larger --budget may decide it."
+	case differs():
+		f.status = Met
+	}
+	f.final, f.spent = true, c.done
+	return f, nil
+}
+
+// overload says why a probe is Overloaded.
+func (p *Probe) overload() string {
+	where := p.piles
+	if len(p.Busy) > 0 {
+		where = cmp.Or(where, p.Busy[0].System)
+	}
+	return "Work piles up without end in " + cmp.Or(where, "the systems") + "."
+}

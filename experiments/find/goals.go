@@ -1,0 +1,176 @@
+package find
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/document"
+	"nines/experiments/formula"
+	"nines/experiments/internal/judge"
+	"nines/experiments/run"
+	"nines/sim/words"
+)
+
+// wanted are the goals before a design has decoded them.
+type wanted struct {
+	written []*document.Node
+	given   int      // so many first ones are the user's; the others are the scenario's rules on losses
+	skipped []string // its other rules
+}
+
+// goals returns what is wanted of some designs.
+func (o Options) goals(file *experiments.File, designs []*experiments.Scenario) (w wanted, err error) {
+	texts, err := o.spelledOut(file, designs)
+	if err != nil {
+		return w, err
+	}
+	for _, text := range texts {
+		goal, err := document.Parse("--goal", []byte(text))
+		if err != nil {
+			return w, err
+		}
+		w.written = append(w.written, goal.Root)
+	}
+	if own := file.Written.Get("expect"); texts == nil && own != nil {
+		w.written = slices.Clip(own.Items)
+	}
+	if w.given = len(w.written); w.given == 0 {
+		return w, errors.New(`there is no goal: add --goal 99.95%, or --goal "latency(users, p99) < 200ms"`)
+	}
+	w.addRules(slices.DeleteFunc(slices.Clone(file.Variants), func(s *experiments.Scenario) bool { return o.Variant != "" && s.Name != o.Variant }))
+	return w, nil
+}
+
+// spelledOut turns each bare percentage into a goal for the yield, and one for the fulfilled share
+// if that can differ in some design.
+func (o Options) spelledOut(file *experiments.File, designs []*experiments.Scenario) (texts []string, err error) {
+	var open []string
+	for _, l := range file.Variants[0].Loads {
+		if l.Open != nil {
+			open = append(open, l.Name)
+		}
+	}
+	differs := slices.ContainsFunc(designs, func(s *experiments.Scenario) bool {
+		return slices.ContainsFunc(s.Measures, func(m experiments.Expression) bool {
+			return isFulfilled(m) && slices.Contains(open, m.Args["load"])
+		})
+	})
+	for _, text := range o.Goals {
+		_, bare := formula.Quantity(text)
+		switch bound := "(" + strings.Join(open, "+") + ") >= " + text; {
+		case !bare:
+			texts = append(texts, text)
+		case open == nil:
+			return nil, fmt.Errorf("the scenario has no open load whose yield could be %s: name a measure in --goal", text)
+		case differs:
+			texts = append(texts, "yield"+bound, "fulfilled"+bound)
+		default:
+			texts = append(texts, "yield"+bound)
+		}
+	}
+	return texts, nil
+}
+
+// addRules adds the rules on losses that all variants have. A goal on the same measure replaces a rule.
+func (w *wanted) addRules(variants []*experiments.Scenario) {
+	for _, s := range variants {
+		for _, x := range s.Expectations {
+			lacks := func(other *experiments.Scenario) bool {
+				return !slices.ContainsFunc(other.Expectations, func(y experiments.Expectation) bool { return y.Text == x.Text })
+			}
+			switch {
+			case slices.ContainsFunc(w.written, func(n *document.Node) bool { return n.Text == x.Text || strings.HasPrefix(n.Text, x.Expression.Text) }):
+			case judge.IsNever(x) && judge.IsLoss(x.Expression) && !slices.ContainsFunc(variants, lacks):
+				w.written = append(w.written, document.NewText(x.Text))
+			default:
+				w.skipped = words.Once(w.skipped, x.Text)
+			}
+		}
+	}
+}
+
+// of returns the goals as a design has decoded them.
+func (w wanted) of(design *experiments.File, zone float64) (goals []Goal) {
+	for i, x := range design.Variants[0].Expectations {
+		goals = append(goals, Goal{Expectation: x, zone: zone, own: i >= w.given})
+	}
+	return goals
+}
+
+// isFulfilled is false for a program's own measure of that name.
+func isFulfilled(e experiments.Expression) bool {
+	return e.Measure.Name == "fulfilled" && e.Measure.Follow != nil
+}
+
+func (g Goal) follows() bool { return isFulfilled(g.Expression) }
+
+// ofFault tells whether a goal is about a part of the scenario's own runs.
+func (g Goal) ofFault() bool {
+	return g.Expression.Args["when"] != "" || g.Expression.Args["fault"] != ""
+}
+
+// lasts tells whether a goal is about all times, so that rare faults count. A chance and a mean
+// time to failure say themselves which time they are about.
+func (g Goal) lasts() bool {
+	unit := g.Expression.Unit()
+	return !g.ofFault() && unit != experiments.Chance && unit != experiments.Between
+}
+
+// available tells whether a goal is one for the availability of whole loads.
+func (g Goal) available() bool {
+	e := g.Expression
+	return g.AtLeast() && (e.Measure.Name == "yield" || g.follows()) && e.Text == e.Measure.Name+"("+e.Args["load"]+")"
+}
+
+// twins tells whether two goals are what a bare percentage stands for.
+func twins(a, b Goal) bool {
+	return a.available() && b.available() && a.Value == b.Value && a.Expression.Args["load"] == b.Expression.Args["load"]
+}
+
+// unfulfilled returns a Caveat if no goal is about the fulfilled share, and that of a load is
+// worse than the yield. The last few operations of any run may still wait.
+func unfulfilled(goals []Goal, s *experiments.Scenario, runs []run.Run, yield float64) string {
+	for i, m := range s.Measures {
+		if !isFulfilled(m) || slices.ContainsFunc(goals, Goal.follows) {
+			continue
+		}
+		share, open := pooled(runs, i)
+		if own := slices.IndexFunc(s.Measures, func(y experiments.Expression) bool { return y.Text == "yield("+m.Args["load"]+")" }); own >= 0 {
+			yield, _ = pooled(runs, own)
+		}
+		if slices.ContainsFunc(runs, func(r run.Run) bool { return r.Quantities[i].Unknown }) {
+			return "But " + m.Text + " is unknown, as it is if nearly all work is declined."
+		} else if worse(share+min(open, 0.01), yield) {
+			return onlyFulfilled(m.Text, share)
+		}
+	}
+	return ""
+}
+
+// pooled returns a share over all runs, and the share that still waits. Both are NaN without any operation.
+func pooled(runs []run.Run, column int) (share, open float64) {
+	var all float64
+	for _, r := range runs {
+		q := r.Quantities[column]
+		share, open, all = share+float64(q.Num), open+float64(q.Open), all+float64(q.Den)
+	}
+	return share / all, open / all
+}
+
+func worse(fulfilled, yield float64) bool { return 1-fulfilled > 1.1*(1-yield) }
+
+func onlyFulfilled(measure string, share float64) string {
+	return fmt.Sprintf("But %s is only %s: not all work that is answered gets done.", measure, percent(share))
+}
+
+// percent shows two digits of what is missing from a share.
+func percent(share float64) string {
+	digits := 0
+	for missing := 1 - share; missing > 0 && missing < 0.1; missing *= 10 {
+		digits++
+	}
+	return fmt.Sprintf("%.*f%%", digits, 100*share)
+}

@@ -1,0 +1,98 @@
+package find_test
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"testing"
+
+	"nines/experiments/find"
+	"nines/experiments/scenariotest"
+	"nines/experiments/systems"
+	"nines/experiments/year"
+	"nines/sim/tier"
+)
+
+// Each scenario has a system front, which takes the requests, and most have a system back.
+const (
+	asked  = "load: {users: {calls: front, open: 25/s, keys: uniform(2)}}\nmeasure: {to: 10s}\nsystems:\n"
+	worker = "  back: {kind: service, cores: 1, service: 100ms}\n"
+	queued = "  front: {kind: queue, calls: {back: {timeout: 20s}}}\n" + worker
+	logged = "  front: {kind: log, partitions: 1, groups: {g: {calls: {back: {}}}}}\n" + worker
+	stored = "  front: {kind: primary, replicas: 1}\n"
+	plain  = "  front: {kind: service, cores: 1, queue: 50, service: 10ms}\n"
+	quota  = "  front: {kind: service, rate-limit: {rate: 10/s, algorithm: sliding-window, window: 24h}}\n"
+	stock  = "  front: {kind: service, threads: 8, queue: 8, calls: {items: {do: reserve}, back: {}}}\n  items: {kind: ledger, stock: 2}\n" + worker
+	wiped  = "faults: {wear: {amnesia: each(front), life: exponential(30d), repair: 1m}}\n"
+	dies   = "faults: {wear: {kill: each(front), life: exponential(30d), repair: 24h}}\n"
+)
+
+func TestCheapestInTheLongRun(t *testing.T) {
+	tier.Middle(t)
+	for _, c := range []struct {
+		name, text, goal, vary string
+		status                 find.Status
+		says                   string // a part of the best or nearest design, its reason, its caveat and the skipped rules
+	}{
+		{"a slow worker", queued, "99%", "systems.back.cores=2,4", find.Met, "cores=4"},
+		{"a drain hides no backlog", queued, "99%", "measure.drain=5m", find.Missed, "piles up without end in front"},
+		{"a slow consumer", logged, "99%", "systems.back.cores=4", find.Missed, "piles up"},
+		{"long jobs", "  front: {kind: queue, prefetch: 500, calls: {back: {timeout: 20s}}}\n  back: {kind: service, cores: 500}\n", "99%", "systems.back.service=8s", find.Met, ""},
+		{"a named measure", queued, "yield(users) >= 99%", "systems.back.cores=1", find.Met, "fulfilled(users) is only"},
+		{"a quota", quota, "99%", "systems.front.rate-limit.rate=20/s", find.Missed, "quota of front"},
+		{"a quota that suffices", quota, "99%", "systems.front.rate-limit.rate=40/s", find.Met, ""},
+		{"sold out", stock, "99%", "systems.back.cores=4", find.Undecided, "declined"},
+		{"the rule on losses", stored + wiped + "expect: [lost(front) = 0]", "99%", "systems.front.replicas=1", find.Missed, "lost(front) = 0 is missed"},
+		{"another rule", stored + "expect: [linearizable(front)]", "99%", "systems.front.replicas=1", find.Met, "linearizable(front)"},
+		{"an unknown loss", stored + "faults: {gone: {amnesia: front, at: 5s}}", "lost(front) = 0", "systems.front.replicas=1", find.Undecided, "unknown"},
+		{"a part of a load", stored + dies, "yield(users, writes) >= 99%", "faults.wear.repair=24h", find.Missed, "Over a year"},
+		{"short repairs", stored + dies, "yield(users, writes) >= 99%", "faults.wear.repair=1h", find.Met, "Over a year"},
+		{"no year", stored + dies, "lost(front) = 0", "load.users={open: ~, closed: {clients: 1, think: 1s}}", find.Undecided, "cannot be judged over a year"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			o := find.Options{Registry: systems.Builtin(), Goals: []string{c.goal}, Vary: []string{c.vary}, Seed: 1, Work: year.WorkPerSecond}
+			s, err := find.New(scenariotest.Decode(t, o.Registry, asked+c.text), o)
+			if err != nil {
+				t.Fatal(err)
+			}
+			r, err := s.Run()
+			if err != nil {
+				t.Fatal(err)
+			}
+			one := cmp.Or(r.Best, r.Candidates[0])
+			says := strings.Join(slices.Concat([]string{one.String(), one.Why(), one.Caveat}, r.Skipped), " ")
+			if r.Status != c.status || !strings.Contains(says, c.says) {
+				t.Errorf("%s: %s (%v); want %s: %s", r.Status, says, one.Err, c.status, c.says)
+			}
+		})
+	}
+}
+
+func TestMostInTheLongRun(t *testing.T) {
+	tier.Middle(t)
+	for _, c := range []struct {
+		name, text, goal string
+		limit            float64 // requests a second; 0: no load meets the goal
+		long             bool
+	}{
+		{"a quota", quota, "90%", 10 / 0.9, true},
+		{"a bucket", "  front: {kind: service, rate-limit: {rate: 30/s, burst: 1000000}}\n", "80%", 30 / 0.8, false},
+		{"dead letters", "  front: {kind: queue, deliveries: 1, requeue: 0s, count-refusals: true, calls: {back: {}}}\n  back: {kind: service, rate-limit: 20/s}\n", "80%", 20 / 0.8, true},
+		{"a stock", stock, "80%", 10 / 0.8, true},
+		{"a log", logged, "99%", 1 / 0.102, true},
+		{"an autoscaler", "  front: {kind: service, cores: 1, queue: 5, service: 100ms, autoscale: {max: 4, target: 60%}}\n", "80%", 40 / 0.8, true},
+		{"a risk", plain + dies, "99%", 0, true},
+		{"a risk that leaves room", plain + dies, "80%", 100 / 0.8 * 30 / 31, true},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			if c.long && !scenariotest.Long() {
+				t.Skip("set NINES_LONG")
+			}
+			l := climbIn(t, asked+c.text, "load.users.open", c.goal, 1, "links.default=1ms", "load.users.deadline=5s")
+			found := l.Status == find.Met && l.Best.Value <= 1.005*c.limit && l.Next.Value >= 0.995*c.limit
+			if c.limit > 0 && !found || c.limit == 0 && l.Status != find.Missed {
+				t.Errorf("%s between %v and %v, want %.4g. %s %s", l.Status, l.Best, l.Next, c.limit, l.Doubt, l.Why)
+			}
+		})
+	}
+}

@@ -1,0 +1,215 @@
+package find
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/stats"
+	"nines/experiments/year"
+	"nines/sim"
+)
+
+// rareRisks names the faults with a rate that a run of the scenario may well miss.
+func rareRisks(s *experiments.Scenario) (names []string) {
+	for i, f := range s.Faults {
+		isRisk := len(s.Loads) > 0 && year.HasRisks(&experiments.Scenario{Faults: s.Faults[i : i+1]})
+		if isRisk && (f.At >= s.Window.To || cmp.Or(f.Life, f.Every).Mean() > float64(s.Window.Length())) {
+			names = append(names, f.Name)
+		}
+	}
+	return names
+}
+
+// sharedYear is a study of a candidate that serves several goals.
+type sharedYear struct {
+	search   *Search
+	scenario *experiments.Scenario
+	options  year.Options
+	study    *year.Study
+	work     int64 // of the looks that are over
+}
+
+// byYear judges one goal over a year.
+type byYear struct {
+	*sharedYear
+	rule     int   // its place among the rules of the study, unless the goal is available
+	seen     int64 // the work of the study at its last look
+	borrowed int64 // the part of it that was done for other goals
+	caveat   bool  // no goal is about the fulfilled share
+}
+
+// years returns a trial for each goal that lasts. A study has one availability, and any number of rules.
+func (s *Search) years(scenario *experiments.Scenario) []*byYear {
+	all, caveat := make([]*byYear, len(s.goals)), !slices.ContainsFunc(s.goals, Goal.follows)
+	first := &sharedYear{search: s, scenario: scenario}
+	for i, g := range s.goals {
+		all[i] = &byYear{sharedYear: first, rule: len(first.options.Rules), caveat: caveat}
+		switch t := all[i]; {
+		case g.Yearly && i > 0 && twins(s.goals[i-1], g):
+			t.sharedYear = all[i-1].sharedYear
+			t.options.Of = year.Both
+		case g.Yearly:
+			if first.options.Goal > 0 {
+				t.sharedYear = &sharedYear{search: s, scenario: scenario}
+			}
+			if t.options.Goal, t.options.Loads, t.options.Of = g.Value, g.Expression.Args.Loads(), year.Yield; g.follows() {
+				t.options.Of = year.Fulfilled
+			}
+		case g.lasts() && rareRisks(scenario) != nil:
+			first.options.Rules = append(first.options.Rules, scenario.Expectations[i])
+		default:
+			all[i] = nil
+		}
+	}
+	return all
+}
+
+// stale tells whether a look for another goal has added episodes.
+func (t *byYear) stale() bool { return t.seen < t.work }
+
+// advance begins the study or doubles its work, unless it has episodes that this goal has not seen.
+func (t *byYear) advance() (spent int64, err error) {
+	switch o, with := t.search.options, t.options; {
+	case t.study == nil:
+		with.Seed, with.Rescue, with.Workers, with.Interrupted = o.Seed, o.Rescue, int(o.Workers), o.Interrupted
+		with.Progress = func(done int64) { t.search.progress(done - t.work) }
+		with.Work = max(1, o.Work/int64(min(len(t.search.valid), few)))
+		t.study, err = year.New(t.scenario, with)
+		if short, ok := errors.AsType[*year.Shortfall](err); ok && short.Needs <= t.search.room() {
+			with.Work = short.Needs
+			t.study, err = year.New(t.scenario, with)
+		}
+	case !t.stale():
+		err = t.study.Refine(2 * t.work)
+	}
+	if t.study != nil {
+		spent, t.work, t.seen = t.study.Work()-t.work, t.study.Work(), t.study.Work()
+	}
+	return spent, refusing(err)
+}
+
+// result returns the part of the study's result that a goal is about.
+func (t *byYear) result(g Goal, confidence float64) *year.Result {
+	r := t.study.Result(confidence)
+	if g.follows() {
+		return cmp.Or(r.Fulfilled, r)
+	}
+	return r
+}
+
+func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
+	if t.study != nil && !t.stale() {
+		t.study.Goal = g.Value // it decides where episodes are needed
+	}
+	t.borrowed += t.work - t.seen
+	_, err := t.advance()
+	if t.study == nil || err != nil && !errors.Is(err, sim.ErrInterrupted) {
+		return Estimate{}, err
+	}
+	whole, r, strict := t.study.Result(stats.Confidence), t.result(g, stats.Confidence), t.result(g, confidence).Availability
+	e := Estimate{Unseen: r.Omitted.BadMinutes / year.Minutes, Remarks: slices.Clone(whole.Remarks), work: t.work, borrowed: t.borrowed}
+	e.Interval = stats.Interval{Value: r.Availability.Value, Low: r.Availability.Low, High: r.Availability.High, N: whole.Episodes, Method: whole.Method}
+	e.bounds = stats.Interval{Low: strict.Low - e.Unseen, High: strict.High}
+	if worst := r.Risks[0]; worst.BadMinutes.Value > 0 {
+		e.Risk = worst.Name
+	}
+	if whole.Losses > 0 {
+		e.Remarks = append(e.Remarks, fmt.Sprintf("Acknowledged data is lost about %.3g times a year. The yield does not count that.", whole.Losses))
+	}
+	if r.Unknown.What != "" {
+		e.Remarks = append(e.Remarks, r.UnknownRemark())
+	}
+	e.caveat = t.unfulfilled(whole)
+	return e, err
+}
+
+func (t *byYear) unfulfilled(r *year.Result) string {
+	if f := r.Fulfilled; t.caveat && f != nil && worse(f.Availability.Value, r.Availability.Value) {
+		return onlyFulfilled("the fulfilled share of a year", f.Availability.Value)
+	}
+	return ""
+}
+
+func (t *byYear) minus(other trial) stats.Interval {
+	d := year.Difference(t.study, other.(*byYear).study, stats.Confidence)
+	return stats.Interval{Value: d.Value / year.Minutes, Low: d.Low / year.Minutes, High: d.High / year.Minutes}
+}
+
+// check judges a goal whose number comes from runs. Without a year, it stays undecided.
+func (t *byYear) check(g Goal, confidence float64, more bool) (f finding, err error) {
+	if f.status = Undecided; more || t.study == nil || t.stale() {
+		f.spent, err = t.advance()
+	}
+	_, short := errors.AsType[*year.Shortfall](err)
+	if _, refused := errors.AsType[refusal](err); refused || short {
+		f.why, f.final = fmt.Sprintf("%s cannot be judged over a year: %s.", g.Text, strings.TrimSuffix(err.Error(), ".")), true
+		return f, nil
+	} else if err != nil {
+		return f, err
+	}
+	r := t.result(g, confidence)
+	if f.work, f.caveat = t.work, t.unfulfilled(r); g.Yearly {
+		a := r.Availability
+		f.status = g.judge(stats.Interval{Low: a.Low - r.Omitted.BadMinutes/year.Minutes, High: a.High})
+		f.why = strings.TrimSpace(fmt.Sprintf("Over a year, %s is between %s and %s. %s", g.Expression.Text, percent(a.Low), percent(a.High), r.Advice))
+		return f, nil
+	}
+	rule := t.study.Result(confidence).Rules[t.rule]
+	if rule.Met {
+		f.status = Met
+	} else if rule.Missed {
+		f.status = Missed
+	}
+	f.why, f.final = ruleText(rule, f.status), rule.Broken > 0
+	return f, nil
+}
+
+// ruleText gives the evidence for the verdict on a rule.
+func ruleText(r year.Rule, status Status) string {
+	text := fmt.Sprintf("Over a year, %s is %s", r.Text, status)
+	switch {
+	case r.Why != "":
+		return text + ". " + r.Why
+	case r.Share != nil:
+		return text + fmt.Sprintf(": the share is %s [%s, %s].", percent(r.Share.Value), percent(r.Share.Low), percent(r.Share.High))
+	}
+	return text + fmt.Sprintf(": %d of %d episodes broke it.", r.Broken, r.Episodes)
+}
+
+// overYear judges a probe that meets the goals without the rare risks once more, with them.
+func (c *Climb) overYear(p *Probe) error {
+	design := c.candidate(p.Value, nil)
+	if design.Err != nil {
+		return refusal{design.Err}
+	}
+	s := &Search{options: c.options, goals: slices.Clone(c.limit.Goals), valid: []*Candidate{design}}
+	s.options.Progress = nil
+	for i, g := range s.goals {
+		s.goals[i].Yearly = g.available() && g.Value > 0 && g.Value < 1
+	}
+	for i, t := range s.years(design.File.Variants[0]) {
+		e := &p.Estimates[i]
+		for looks := 0; t != nil && looks < looksMax; looks++ {
+			f, err := t.check(s.goals[i], probeConfidence, looks > 0)
+			if err != nil {
+				return err
+			}
+			c.done, e.LongRun, e.Why, p.Caveat = c.done+f.spent, f.status, f.why, cmp.Or(p.Caveat, f.caveat)
+			if f.status != Undecided || f.final || f.work > c.options.Work/3 {
+				break
+			}
+		}
+		if e.LongRun == Missed {
+			p.Status, p.doubt = Missed, ""
+			break
+		} else if e.LongRun == Undecided {
+			p.doubt = cmp.Or(p.doubt, e.Why)
+		}
+	}
+	p.yearly = true
+	return nil
+}

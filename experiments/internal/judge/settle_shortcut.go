@@ -1,0 +1,24 @@
+package judge
+
+// Shortcut is a setting that begins a run in the state which a steady load would bring about only
+// after a long time.
+type Shortcut struct {
+	Key, Value string // of the system, as in a scenario
+	Effect     Effect
+	Says       string // what the runs then assume, with %s for the system
+}
+
+// Effect is what a Shortcut can do to a verdict.
+type Effect uint8
+
+// The effects.
+const (
+	Harms   Effect = iota // a goal must be met with it and without it
+	Helps                 // a goal is missed only if it is missed with it too
+	Reveals               // without it, a long run stops testing the systems
+)
+
+// Slow are the options of a system whose long run may be out of reach.
+type Slow interface {
+	Shortcuts() []Shortcut
+}

@@ -1,0 +1,43 @@
+package service
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"nines/experiments/internal/judge"
+)
+
+var _ judge.Slow = (*options)(nil)
+
+// Shortcuts use up a quota, and start all pods that an autoscaler may add.
+func (o *options) Shortcuts() (all []judge.Shortcut) {
+	const burst = 100 // evens out chance, and is soon gone
+	if r := o.rateLimit; r != nil && r.Size() > burst && r.Memory() > 2*time.Second {
+		value := "{burst: %d}"
+		if r.Window > 0 {
+			value = "{algorithm: token-bucket, window: ~, burst: %d}"
+		}
+		all = append(all, judge.Shortcut{
+			Key: "rate-limit", Value: fmt.Sprintf(value, burst), Effect: judge.Harms,
+			Says: "the quota of %s is used up, so that only its rate is left",
+		})
+	}
+	if a := o.autoscale; a != nil && a.Max > o.Machines() {
+		var sites []string
+		pods, machines := a.Max, o.Machines()
+		for _, site := range o.Replicas {
+			here := pods * site.Machines / max(1, machines)
+			sites, pods, machines = append(sites, fmt.Sprintf("%q: %d", site.Name, here)), pods-here, machines-site.Machines
+		}
+		value := "{" + strings.Join(sites, ", ") + "}"
+		if o.Replicas[0].Name == "" { // the scenario has no sites
+			value = fmt.Sprint(a.Max)
+		}
+		all = append(all, judge.Shortcut{
+			Key: "machines", Value: value, Effect: judge.Helps,
+			Says: "%s begins with all the pods that its autoscaler allows",
+		})
+	}
+	return all
+}
