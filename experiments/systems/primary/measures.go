@@ -84,10 +84,11 @@ func recoveryPoint(o *experiments.Observation, args experiments.Arguments) exper
 	for _, point := range recoveryPoints(o, args) {
 		q.Num, q.Missing = max(q.Num, int64(point)), !accountOf(o, args["system"]).known
 	}
+	q.Unknown = q.Missing && len(measures.Strikes(o, args["fault"])) > 0
 	if args["percentile"] == "" {
 		return q
 	}
-	spells := experiments.Quantity{Unit: experiments.Recovery}
+	spells := experiments.Quantity{Unit: experiments.Recovery, Missing: q.Unknown, Unknown: q.Unknown}
 	if !q.Missing {
 		spells.Spells = []experiments.Spell{{Length: q.Duration(), Ended: true}}
 	}

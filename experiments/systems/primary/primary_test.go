@@ -92,15 +92,15 @@ faults:
 measure: {to: 6s, report: [lost(store)]}
 `
 
-// Where the last primary and its backup are down nobody can tell what is lost:
-// not by the log of one before it, which has not heard that it is deposed.
+// Where the last primary and its backup are down, their disks tell what is lost, and
+// not the log of one before it, which has not heard that it is deposed.
 func TestAZombieDoesNotSayWhatIsLost(t *testing.T) {
 	r, err := run.Execute(scenariotest.Decode(t, systems.Builtin(), forsaken), run.Options{Seed: 1, Replications: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if q := r.Runs[0].Quantities[0]; !q.Missing {
-		t.Errorf("%d writes are said to be lost, while their disks may come back", q.Num)
+	if q := r.Runs[0].Quantities[0]; q.Missing || q.Num != 0 {
+		t.Errorf("lost %v, although two disks have all writes", q)
 	}
 }
 

@@ -21,17 +21,17 @@ func TestFailoverTakesAsLongAsTheLeaderIsMissed(t *testing.T) {
 }
 
 // The worker is away, so all 49 messages wait when disks are lost.
-func TestLostIsKnownOnlyWithALeader(t *testing.T) {
+func TestLostGoesByTheLeaderOrTheDisks(t *testing.T) {
 	const unknown = -1
 	for faults, want := range map[string]int64{
 		"one={amnesia: jobs.1, at: 6s, for: 1s}":                                                    0,
 		"all={amnesia: jobs, at: 6s, for: 1s}":                                                      49,
 		"two={amnesia: jobs.1+jobs.2, at: 6s, for: 1s}|third={crash: jobs.3, at: 6s}":               49,
 		"two={amnesia: jobs.2+jobs.3, at: 6s, for: 1s}|first={pause: jobs.1, at: 6s}":               49,
-		"two={crash: jobs.2+jobs.3, at: 6s}":                                                        unknown,
+		"two={crash: jobs.2+jobs.3, at: 6s}":                                                        0,
 		"two={amnesia: jobs.2+jobs.3, at: 6s}|first={pause: jobs.1, at: 6s}":                        unknown,
-		"cut={partition: [jobs.1, jobs.2, jobs.3], at: 6s}":                                         unknown,
-		"first={pause: jobs.1, at: 2s}|next={crash: jobs.3, at: 8s}|last={crash: jobs.2, at: 8.1s}": unknown,
+		"cut={partition: [jobs.1, jobs.2, jobs.3], at: 6s}":                                         0,
+		"first={pause: jobs.1, at: 2s}|next={crash: jobs.3, at: 8s}|last={crash: jobs.2, at: 8.1s}": 0,
 	} {
 		settings := []string{"faults.away={kill: worker, at: 0s}", "measure.report=[lost(jobs)]"}
 		for fault := range strings.SplitSeq(faults, "|") {

@@ -84,8 +84,10 @@ func TestLostWrite(t *testing.T) {
 	const cut = "faults.cut={partition: [A, B], at: 2s, for: 4s}"
 	scenariotest.Expect(t, registry(), wiped, "lost(store) = 1; discarded(store) = 0", cut)
 	scenariotest.Expect(t, registry(), wiped, "lost(store) = 0", cut, "systems.store.write=all")
-	if q := measure(t, wiped, "lost(store)", cut, "faults.down={crash: store.B1, at: 9s}"); q.Defined() {
-		t.Errorf("a machine is down, but the number is known: %+v", q)
+	const down = "faults.down={crash: store.B1, at: 9s}"
+	scenariotest.Expect(t, registry(), wiped, "lost(store) = 1", cut, down)
+	if q := measure(t, wiped, "lost(store)", cut, "faults.early={crash: store.B1, at: 2s}", "faults.dead={dead-disk: store.B1, at: 2s}"); !q.Unknown {
+		t.Errorf("a disk cannot be read, but the number is known: %+v", q)
 	}
 }
 
