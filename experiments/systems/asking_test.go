@@ -355,11 +355,11 @@ measure: {to: 5s}
 // A measure that several kinds of systems have is refused to others by naming them all.
 func TestWhoHasAMeasureIsTold(t *testing.T) {
 	_, err := decode.File("db.yaml", []byte(`
-systems: {db: {kind: register, replicas: 3}}
+systems: {db: {kind: service}}
 load: {users: {calls: db, open: 10/s}}
 measure: {to: 5s, report: [lost(db)]}
 `), nil, systems.Builtin())
-	if want := "db is a register: only a primary, a quorum, "; err == nil || !strings.Contains(err.Error(), want) {
+	if want := "db is a service: only a register, a primary, a quorum, "; err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("%v, want %q", err, want)
 	}
 }

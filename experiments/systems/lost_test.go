@@ -197,3 +197,14 @@ func TestDisksForetellARestart(t *testing.T) {
 		t.Errorf("%d pairs were compared, %d of them with losses", known, losses)
 	}
 }
+
+func TestARemoveIsLostOnlyIfItsElementIsBack(t *testing.T) {
+	const text = `
+sites: {A: 1, B: 1}
+systems: {db: {kind: multi, data: or-set}}
+load: {users: {at: A, calls: db, script: [{at: 1s, user: 1, add: 0}, {at: 3s, user: 1, remove: %d}]}}
+faults: {cut: {partition: [A, B], at: 2s}, wipe: {amnesia: db.A1, at: 6s}}
+measure: {to: 7s}`
+	scenariotest.Expect(t, systems.Builtin(), fmt.Sprintf(text, 0), "lost(db) = 1")
+	scenariotest.Expect(t, systems.Builtin(), fmt.Sprintf(text, 1), "lost(db) = 0")
+}

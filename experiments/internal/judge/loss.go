@@ -96,8 +96,10 @@ func LostWrites(o *experiments.Observation, system string) (ids []ask.ID, known 
 
 // CountLost returns the value of a measure of losses. Certain ones are reported even if others are in doubt.
 func CountLost(certain int64, inDoubt bool) experiments.Quantity {
-	unknown := inDoubt && certain == 0
-	return experiments.Quantity{Unit: experiments.Count, Num: certain, Missing: unknown, Unknown: unknown}
+	if inDoubt && certain == 0 {
+		return experiments.Quantity{Unit: experiments.Count, Missing: true, Unknown: true, Reason: "it depends on a damaged disk, an election or a restore"}
+	}
+	return experiments.Quantity{Unit: experiments.Count, Num: certain}
 }
 
 // LostMeasure returns the measure "lost" of a kind whose account is a Keeper. things names its writes,

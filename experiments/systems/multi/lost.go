@@ -69,8 +69,15 @@ func (a *account) Surviving(op *history.Op) judge.Effects {
 		left := a.kept(op.Key, u.version, confirmed)
 		left.Place = int64(u.version.Time)
 		return left
+	case op.Verb == protocol.Remove && confirmed && !a.copies.anywhere(op.Key, u.wouldRemove):
+		return judge.Once(true, true) // peers do not store a remove that changes nothing
 	default:
 		match = func(r *replica) bool { return r.Updates.Has(u.id) }
 	}
 	return judge.Once(a.copies.anywhere(op.Key, match), a.copies.damaged)
+}
+
+// wouldRemove tells whether a copy has a tag that an update has seen.
+func (u *update) wouldRemove(r *replica) bool {
+	return slices.ContainsFunc(r.Versions, func(tag protocol.Version) bool { return u.saw.Has(tag.Dot) })
 }

@@ -44,9 +44,9 @@ func (s *Versions[V]) Watch(c *nodes.Cluster, machines []nodes.ID) {
 	})
 }
 
-// Acknowledged notes a version that the store must keep.
+// Acknowledged notes a version that the store must keep. Replicas may each tell of it, mostly in a row.
 func (s *Versions[V]) Acknowledged(key uint64, v V) {
-	if s != nil {
+	if s != nil && !slices.Contains(s.acknowledged[max(0, len(s.acknowledged)-4):], version[V]{key, v}) {
 		s.acknowledged = append(s.acknowledged, version[V]{key, v})
 	}
 }
