@@ -108,7 +108,7 @@ func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r 
 		bad, cases := against(x, o, measure.Window{From: g.sample.From - age, To: g.sample.To - age})
 		times := g.length / max(1e-9, g.sample.To.Sub(g.sample.From).Seconds())
 		r.bad, all, length = r.bad+float64(bad*times), all+float64(cases*times), length+float64(oneIf(!g.thin)*g.length)
-		if d := (doubt{oneIf(cut || g.harms) * (cases - bad) * times, oneIf(g.heals) * bad * times, waitingWhy, 2 * w.events()}); d.more+d.less > 0 {
+		if d := (doubt{float64(oneIf(cut || g.harms) * (cases - bad) * times), float64(oneIf(g.heals) * bad * times), waitingWhy, 2 * w.events()}); d.more+d.less > 0 {
 			r.add(d)
 		}
 	}
