@@ -26,6 +26,7 @@ func Kind() *experiments.System {
 			"makes the calls that it needs, and then answers. Each call can have policies around it: fallback ( bulkhead ( deadline ( retry ( breaker ( time-out ( attempt )))))). " +
 			"The first one is the outermost. Deadlines are passed on with the requests.",
 		Differences: differences,
+		Exceptions:  exceptions(),
 		Usual:       []string{"sojourn(%s)"},
 		Events:      slices.Concat([]*nodes.Event{removed}, service.Events, []*nodes.Event{balancer.Panicking}, deployment.Events),
 		Measures:    append(measuresOfServices(), measuresOfPods()...),
@@ -103,3 +104,15 @@ func (f *farm) Present() int64 { return f.ledger.Present() }
 
 // Members returns the machines without the balancers.
 func (f *farm) Members() []nodes.ID { return f.machines }
+
+func exceptions() (all []experiments.Exception) {
+	const reason = "Beside wait: false or a fallback, optional changes no run. It says whether a request is fulfilled without the call."
+	for _, beside := range []string{
+		"calls.helper.optional beside calls.helper.wait: false",
+		"calls.helper.optional beside calls.helper.fallback: true",
+		"endpoints.helper.calls.helper.optional beside endpoints.helper.calls.helper.wait: false",
+	} {
+		all = append(all, experiments.Exception{Law: experiments.Effect, Case: beside, Reason: reason})
+	}
+	return all
+}
