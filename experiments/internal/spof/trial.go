@@ -104,7 +104,8 @@ func (p *pair) awaited(prospect judge.Prospect) judge.Pending {
 	reaction, expiry := p.pending(prospect)
 	requests := judge.Pending{Cause: judge.Counting}
 	open := cmp.Or(reaction, expiry)
-	if p.queues = prospect.Waiting > 5+2*p.usuallyWaiting; p.length() < p.horizon+p.lag {
+	hopeless := reaction.Until > sim.Time(p.at+p.most) && p.spent(studyCareful/4)
+	if p.queues = prospect.Waiting > 5+2*p.usuallyWaiting; p.length() < p.horizon+p.lag && !hopeless {
 		p.seen.Why, requests.Until = "the run was too costly to reach its horizon", sim.Time(p.at+p.horizon+p.lag)
 		return cmp.Or(open, requests)
 	}
@@ -119,7 +120,7 @@ func (p *pair) awaited(prospect judge.Prospect) judge.Pending {
 	}
 	if open.Cause != judge.Settled {
 		p.seen.Why = "the run ended " + sim.FormatDuration(whole(p.length())) + " after the loss, too early for " + open.String()
-		p.seen.futile = open.Until > sim.Time(p.at+p.most) && p.spent(studyCareful)
+		p.seen.futile = hopeless || open.Until > sim.Time(p.at+p.most) && p.spent(studyCareful)
 	}
 	if p.err != nil || p.enough(prospect) {
 		return judge.Pending{}
@@ -220,7 +221,7 @@ func (p *pair) repeats() bool {
 
 // tallies counts the requests of both that were sent between two times since the loss.
 func (p *pair) tallies(from, to time.Duration) (run, baseline tally) {
-	begin, end := sim.Time(p.at+from), sim.Time(p.at+min(to, p.length()-p.lag))
+	begin, end := sim.Time(p.at+from), sim.Time(p.at+min(to, max(p.length()-p.lag, min(p.horizon, p.length()/2))))
 	run, err := p.run.tally(begin, end, p.now(), p.loss.Along)
 	baseline, other := p.baseline.tally(begin, end, min(p.now(), p.sight), p.loss.Along)
 	p.err = cmp.Or(p.err, err, other)
