@@ -11,9 +11,9 @@ import (
 	"nines/sim/words"
 )
 
-// Caveats says what the runs have not shown, where the conclusion or a met expectation might
+// caveats says what the runs have not shown, where the conclusion or a met expectation might
 // suggest that they have. Each sort is said once, so that the answer stays short.
-func Caveats(r *run.Result) []string {
+func caveats(r *run.Result) []string {
 	all := []string{unstruck(r), tooFew(r), partial(r)}
 	if all[0] != "" || all[1] != "" {
 		all = slices.Insert(all, 2, "For the long run, use nines year.")
@@ -24,8 +24,15 @@ func Caveats(r *run.Result) []string {
 	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
 }
 
-// CaveatsIn returns the Caveats as a paragraph in a language.
-func CaveatsIn(l Language, r *run.Result) string { return paragraph(l, Caveats(r)...) }
+// CaveatsIn returns the paragraph that follows the conclusion, in a language. After an author's
+// own words, it begins with the work that was answered and not done.
+func CaveatsIn(l Language, r *run.Result) string {
+	all := caveats(r)
+	if authors(r) != "" {
+		all = slices.Insert(all, 0, unfulfilled(r))
+	}
+	return paragraph(l, all...)
+}
 
 // paragraph translates sentences one by one, so that an unknown one keeps no other in English.
 func paragraph(l Language, sentences ...string) (text string) {

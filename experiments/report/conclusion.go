@@ -26,14 +26,13 @@ func (a *answer) conclusion() {
 
 // Conclusion returns what came out, in a sentence or two with the run's own numbers:
 // what the author of the scenario says, as long as all that was expected is met, or else
-// what the primary measure says. Where answers hide work that was not done, it says both shares.
+// what the primary measure says. The latter begins with the work that was answered and not done.
 func Conclusion(r *run.Result) string { return ConclusionIn(English{}, r) }
 
 // ConclusionIn is like Conclusion, with each sentence translated by the Text of a language.
 func ConclusionIn(l Language, r *run.Result) string {
-	work := unfulfilled(r)
 	if said := authors(r); said != "" {
-		return paragraph(l, said, work)
+		return l.Text(said)
 	}
 	a := &answer{result: r}
 	primary := a.primary()
@@ -41,6 +40,7 @@ func ConclusionIn(l Language, r *run.Result) string {
 	if !ok {
 		said = a.compared(primary)
 	}
+	work := unfulfilled(r)
 	if strings.HasPrefix(work, strings.TrimSuffix(said, ".")) {
 		said = ""
 	}

@@ -129,7 +129,7 @@ type Expectation struct {
 func NewDocument(r *run.Result, folder string) *Document {
 	d := &Document{
 		Scenario: r.File.Name, Seed: Seed(r.Seed), Digest: Digest(r.Digest), Events: r.Events,
-		Results: folder, Expectations: []Expectation{}, Caveats: Caveats(r), Skipped: skipped(r), Strict: r.Strict,
+		Results: folder, Expectations: []Expectation{}, Caveats: caveats(r), Skipped: skipped(r), Strict: r.Strict,
 	}
 	if work := unfulfilled(r); work != "" {
 		d.Caveats = slices.Insert(d.Caveats, 0, work)

@@ -66,6 +66,8 @@ func (m Metric) Doubt() string {
 		return "Some of it is not over when the run ends. A longer run or measure.drain may decide it."
 	case m.Untested():
 		return unknown + "Nearly all was declined. More stock or less load decides it."
+	case judge.IsFulfilled(m.Expression):
+		return unknown + "A store may have lost data that it cannot trace. Expect its losses to be 0 instead."
 	case m.Expression.Unit() == experiments.Judgement && m.Undecided > 0:
 		return "A longer measure.drain may decide it, or a larger measure.budget if a search gave up."
 	case m.reason != "":
