@@ -55,7 +55,7 @@ func (o Options) spelledOut(file *experiments.File, designs []*experiments.Scena
 	}
 	differs := slices.ContainsFunc(designs, func(s *experiments.Scenario) bool {
 		return slices.ContainsFunc(s.Measures, func(m experiments.Expression) bool {
-			return isFulfilled(m) && slices.Contains(open, m.Args["load"])
+			return judge.IsFulfilled(m) && slices.Contains(open, m.Args["load"])
 		})
 	})
 	for _, text := range o.Goals {
@@ -100,12 +100,7 @@ func (w wanted) of(design *experiments.File, zone float64) (goals []Goal) {
 	return goals
 }
 
-// isFulfilled is false for a program's own measure of that name.
-func isFulfilled(e experiments.Expression) bool {
-	return e.Measure.Name == "fulfilled" && e.Measure.Follow != nil
-}
-
-func (g Goal) follows() bool { return isFulfilled(g.Expression) }
+func (g Goal) follows() bool { return judge.IsFulfilled(g.Expression) }
 
 // ofFault tells whether a goal is about a part of the scenario's own runs.
 func (g Goal) ofFault() bool {
@@ -134,7 +129,7 @@ func twins(a, b Goal) bool {
 // worse than the yield. The last few operations of any run may still wait.
 func unfulfilled(goals []Goal, s *experiments.Scenario, runs []run.Run, yield float64) string {
 	for i, m := range s.Measures {
-		if !isFulfilled(m) || slices.ContainsFunc(goals, Goal.follows) {
+		if !judge.IsFulfilled(m) || slices.ContainsFunc(goals, Goal.follows) {
 			continue
 		}
 		share, open := pooled(runs, i)

@@ -189,9 +189,6 @@ func (c *Climb) choose() *Probe {
 	open := slices.DeleteFunc(slices.Clone(between), func(p *Probe) bool {
 		return p.Err != nil || p.stuck || c.done+p.work > c.options.Work
 	})
-	if i := slices.IndexFunc(open, func(p *Probe) bool { return c.closes(p, best, next) }); i >= 0 {
-		return open[i]
-	}
 	if len(open) < 2 {
 		if p := c.add(c.another(best, next, between)); p != nil {
 			return p
@@ -201,23 +198,6 @@ func (c *Climb) choose() *Probe {
 		return nil
 	}
 	return slices.MinFunc(open, func(a, b *Probe) int { return cmp.Compare(a.work, b.work) })
-}
-
-// closes tells whether the verdict to which a probe leans would give the first answer. That is
-// worth a few more runs before any other value is tried.
-func (c *Climb) closes(p, best, next *Probe) bool {
-	if p.Estimates == nil || p.Runs > 2*steadyFirst || c.narrow(best, next, apartMax) {
-		return false
-	}
-	for i, g := range c.limit.Goals {
-		switch e := p.Estimates[i]; {
-		case math.Abs(g.excess(e.Value)) < (e.High-e.Low)/5: // within about a standard error it leans to no side
-			return false
-		case p.growing || g.excess(e.Value) > 0:
-			return c.narrow(best, p, apartMax)
-		}
-	}
-	return c.narrow(p, next, apartMax)
 }
 
 // another returns a value that may move an end of the bracket, or 0.

@@ -178,17 +178,14 @@ func (t *byRuns) estimate(g Goal, r *run.Result, o run.Options, early bool, conf
 	i := slices.IndexFunc(s.Measures, func(m experiments.Expression) bool { return m.Text == g.Expression.Text })
 	t.values = t.values[:0]
 	var seen judge.Evidence
-	unknown := 0
 	for _, one := range r.Runs {
 		t.values = append(t.values, one.Quantities[i])
-		if seen.Add(judge.Examine(g.Expectation, one.Quantities[i])); judge.IsUnknown(g.Expression, one.Quantities[i]) {
-			unknown++
-		}
+		seen.Add(judge.Examine(g.Expectation, one.Quantities[i]))
 	}
 	plan.Confidence = confidence
 	m := r.Variants[0].Metrics[i]
 	none := m.Runs == 0 || math.IsNaN(m.Interval.Value)
-	if none && unknown == 0 {
+	if none && m.Unknown == 0 {
 		return e, refusal{fmt.Errorf("none of %d runs has a value of %s", n, g.Expression.Text)}
 	}
 	e = Estimate{Interval: m.Interval, bounds: plan.SumUp(r.Runs).Variants[0].Metrics[i].Interval, work: int64(r.Events) + n*runWork}
@@ -201,9 +198,8 @@ func (t *byRuns) estimate(g Goal, r *run.Result, o run.Options, early bool, conf
 	} else {
 		t.doubt(&e, g, m, early, confidence)
 	}
-	if !g.never() || seen.Never() != judge.Missed {
-		t.allowForWaiting(&e, g)
-		t.allowForUnknown(&e, g, unknown)
+	if m.Doubt() != "" && (!g.never() || seen.Never() != judge.Missed) {
+		t.widen(&e, g, m)
 	}
 	if m.Expression.DemandBiased(s) {
 		e.Remarks = append(e.Remarks, g.Expression.Text+" is demand-biased: clients that wait hide an outage.")
@@ -239,45 +235,20 @@ func (t *byRuns) doubt(e *Estimate, g Goal, m run.Metric, early bool, confidence
 	}
 }
 
-// allowForWaiting raises the upper bound by the work that had not ended when the runs did.
-func (t *byRuns) allowForWaiting(e *Estimate, g Goal) {
-	var open, all float64
-	for _, q := range t.values {
-		open, all = open+float64(q.Open), all+float64(q.Den)
-	}
-	if open == 0 {
-		return
-	}
-	more, before := math.Inf(1), e.status(g)
-	if g.Expression.Unit() == experiments.Share {
-		more = open / all
-	}
-	e.bounds.High += more
-	if e.waits = e.status(g) == Undecided; e.waits && before != Undecided {
-		e.Why = g.Expression.Text + " depends on work that still waits when the runs end. A longer measure.drain, or a fulfil-within, decides it."
-		e.final = !t.drains || t.file.Variants[0].Window.Drain >= drainMax
-	}
-}
-
-// allowForUnknown widens the bounds by the worst and the best that runs without a value may hide.
-func (t *byRuns) allowForUnknown(e *Estimate, g Goal, unknown int) {
-	if unknown == 0 {
-		return
-	}
-	part, known := float64(unknown)/float64(len(t.values)), e.bounds
-	e.bounds = stats.Interval{Low: math.Inf(-1), High: math.Inf(1)}
-	if part < 1 && !g.never() {
-		e.bounds = stats.Interval{Low: known.Low * (1 - part), High: float64(known.High*(1-part)) + float64(g.highest()*part)}
+// widen allows for the work that still waits, and for the runs whose value is unknown.
+func (t *byRuns) widen(e *Estimate, g Goal, m run.Metric) {
+	before := e.status(g)
+	m.Interval, m.Exact = e.bounds, false
+	if e.bounds.Low, e.bounds.High = m.Bounds(); g.never() {
+		e.bounds = stats.Interval{Low: math.Inf(-1), High: math.Inf(1)}
 	}
 	if e.status(g) != Undecided {
 		return
 	}
-	remedy := "nines run on the kept scenario says why."
-	if g.follows() {
-		remedy = "Nearly all work is declined: give it more stock, or fewer declines."
+	if e.waits = m.Open > 0; before != Undecided || m.Runs == 0 {
+		e.Why = g.Text + " is undecided. " + m.Doubt()
+		e.final = !e.waits || !t.drains || t.file.Variants[0].Window.Drain >= drainMax
 	}
-	e.Why = fmt.Sprintf("%s is unknown in %d of %d runs. %s", g.Expression.Text, unknown, len(t.values), remedy)
-	e.final = part == 1 || g.never() || g.judge(known) != Undecided
 }
 
 func (t *byRuns) minus(other trial) stats.Interval {
