@@ -65,7 +65,7 @@ func (p *Probe) again() { p.Status, p.Overloaded, p.stuck, p.outdated = Undecide
 // confirmed tells whether confirm has nothing left to do.
 func (c *Climb) confirmed(p *Probe) bool {
 	steady := c.steady == nil || p.awaited && p.Length >= c.steady.thorough(p)
-	return p.Err != nil || p.yearly || steady && (p.Status != Met || c.risks == nil)
+	return p.Err != nil || p.yearly || steady && (p.Status != Met || !c.overYears)
 }
 
 // confirm takes the next step from the verdict of short runs to that of the long run. These steps

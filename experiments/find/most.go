@@ -28,7 +28,7 @@ type Limit struct {
 	Next   *Probe   // the lowest that misses them or cannot be run; may be nil
 	Probes []*Probe // by value
 
-	LeftOut []string // faults that strike once, and that no goal is about
+	LeftOut []string // faults that no goal is about: those that strike once, and rare risks if all goals are mean times
 	Remarks []string
 
 	// Doubt says why Best or Next has only the verdict of short runs. The Status is then Undecided.
@@ -49,7 +49,8 @@ type Climb struct {
 	steady  *steady // nil: the runs are as the scenario says
 	done    int64   // work
 
-	risks       []string // the faults that are too rare for runs, so that a value must also pass a year
+	risks       []string // the faults that are too rare for runs
+	overYears   bool     // a value must also pass a year with them
 	misled      bool     // the long run has overturned a verdict, so each end is confirmed at once
 	answersOnly bool     // work that piles up behind the answers is no overload
 }
@@ -89,6 +90,13 @@ func Most(file *experiments.File, variant *experiments.Scenario, path string, o 
 	}
 	c.whole = c.limit.Unit == "" && c.start == math.Trunc(c.start) && c.candidate(c.start+0.5, nil).Err != nil && c.candidate(c.start-0.5, nil).Err != nil
 	c.plan()
+	// A mean time does not add up over a year. If nothing else is asked, the answer names the risks as left out.
+	c.overYears = c.risks != nil && (c.steady == nil || slices.ContainsFunc(c.limit.Goals, func(g Goal) bool {
+		return !g.Expression.Unit().Time() || g.Expression.Args["percentile"] != ""
+	}))
+	if !c.overYears {
+		c.limit.LeftOut = append(c.limit.LeftOut, c.risks...)
+	}
 	return c, nil
 }
 

@@ -274,10 +274,11 @@ func (c *Climb) judge(p *Probe) error {
 		return nil
 	}
 	err := c.settle(p, all)
+	waits := !p.growing && slices.ContainsFunc(p.Estimates, func(e Estimate) bool { return e.waits })
 	switch s := p.File.Variants[0]; {
 	case p.Status == Met && c.take(p, judge.Harms), p.Status == Missed && c.take(p, judge.Helps):
 		p.again()
-	case p.Status == Undecided && !p.growing && p.wanted <= p.Length && s.Window.Drain < drainMax && slices.ContainsFunc(p.Estimates, func(e Estimate) bool { return e.waits }):
+	case p.Status == Undecided && waits && p.wanted <= p.Length && s.Window.Drain < drainMax && c.done+p.work < c.options.Work:
 		p.drain = longerDrain(s)
 		p.again()
 	}

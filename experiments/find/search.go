@@ -44,7 +44,7 @@ type Estimate struct {
 	work, looks int64
 	borrowed    int64 // work minus what this goal has cost
 	caveat      string
-	waits       bool // some of its work had not ended when the runs did
+	waits       bool // its verdict depends on work that had not ended when the runs did
 	final       bool // no further look can decide it
 }
 

@@ -237,7 +237,7 @@ func (t *byRuns) doubt(e *Estimate, g Goal, m run.Metric, early bool, confidence
 
 // widen allows for the work that still waits, and for the runs whose value is unknown.
 func (t *byRuns) widen(e *Estimate, g Goal, m run.Metric) {
-	before := e.status(g)
+	before, noise := e.status(g), e.High-e.Low
 	m.Interval, m.Exact = e.bounds, false
 	if e.bounds.Low, e.bounds.High = m.Bounds(); g.never() {
 		e.bounds = stats.Interval{Low: math.Inf(-1), High: math.Inf(1)}
@@ -245,7 +245,8 @@ func (t *byRuns) widen(e *Estimate, g Goal, m run.Metric) {
 	if e.status(g) != Undecided {
 		return
 	}
-	if e.waits = m.Open > 0; before != Undecided || m.Runs == 0 {
+	e.waits = m.Open > 0 && (before != Undecided || m.Waiting() > noise/4)
+	if before != Undecided || m.Runs == 0 {
 		e.Why = g.Text + " is undecided. " + m.Doubt()
 		e.final = !e.waits || !t.drains || t.file.Variants[0].Window.Drain >= drainMax
 	}

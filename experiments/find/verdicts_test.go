@@ -97,3 +97,11 @@ func TestMostInTheLongRun(t *testing.T) {
 		})
 	}
 }
+
+func TestMostNamesTheRisksThatAMeanLeavesOut(t *testing.T) {
+	tier.Middle(t)
+	l := climbIn(t, asked+plain+dies, "load.users.open", "latency(users) < 15ms", 1, "links.default=0s")
+	if l.Status != find.Met || l.Best.Value > 50 || l.Next.Value < 50 || !slices.Equal(l.LeftOut, []string{"wear"}) { // M/D/1
+		t.Errorf("%s between %v and %v without %v, want 50/s without wear. %s", l.Status, l.Best, l.Next, l.LeftOut, l.Doubt)
+	}
+}
