@@ -28,8 +28,11 @@ const (
 	// formatShortTrails, since v0.3.0, continues a long trail over several rows of
 	// digests.csv, and its manifest tells a changed lesson.
 	formatShortTrails = 2
+	// formatGaps, since v0.14.0, has gaps.csv if a run has left something unseen. A reader that
+	// ignored it would judge the runs too well.
+	formatGaps = 3
 
-	format = formatShortTrails // what this version writes
+	format = formatGaps // what this version writes
 )
 
 // checkFormat refuses a folder of a format that this version does not know.

@@ -10,9 +10,7 @@ import (
 	"nines/experiments/run"
 )
 
-// gapsFile says what each run has not seen. A complete folder has it only if it has rows. The other
-// files do not depend on it, so it needs no format of its own: earlier versions pass it over, and
-// read the verdicts from the summary.
+// gapsFile says what each run has not seen. A complete folder has it only if it has rows.
 const gapsFile = "gaps.csv"
 
 // The sorts of gaps.

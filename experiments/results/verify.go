@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/report"
 	"nines/experiments/run"
 )
@@ -93,6 +94,9 @@ func (s *Stored) Differences(i int, now run.Run) (found []Difference) {
 	scenario := s.Plan.Points[kept.Point].Scenario
 	for k, m := range scenario.Measures {
 		was, is := kept.Quantities[k], now.Quantities[k]
+		if s.Manifest.Format < formatGaps && !was.Defined() && judge.IsLoss(m) {
+			continue // those versions could not see the disks of machines that were down
+		}
 		before := len(found)
 		if add(m.Text, said(was), said(is)); len(found) == before {
 			add("why "+m.Text+" is "+said(is), reasons(was), reasons(is))
