@@ -13,9 +13,13 @@ import (
 // measure of that name is not meant.
 func (d *decoder) followWork(s *experiments.Scenario) {
 	followIntoStores(s)
+	// Lost writes are known at no further cost where the run counts them anyway.
+	countsLosses := len(s.Faults) > 0 && slices.ContainsFunc(judge.Stores(s), func(lost experiments.Expression) bool {
+		return lost.Measure.Histories && slices.ContainsFunc(s.Measures, func(e experiments.Expression) bool { return e.Text == lost.Text })
+	})
 	for i := 0; i < len(s.Loads) && d.complete(s); i++ {
 		l := &s.Loads[i]
-		if len(l.Script) > 0 || l.Flood || !judge.Differs(s, l.Name) {
+		if len(l.Script) > 0 || l.Flood || !countsLosses && !judge.Differs(s, l.Name) {
 			continue
 		}
 		if e, err := d.expression(s, "fulfilled("+l.Name+")"); err == nil && e.Measure.Follow != nil {

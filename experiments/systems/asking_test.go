@@ -452,7 +452,7 @@ load: {users: {calls: web, open: 50/s}, others: {calls: db, open: 50/s}}
 measure: {to: 5s, report: [linearizable(db), linearizable(jobs)]}
 `)
 	for measure, q := range told {
-		if q.Verdict != experiments.Holds {
+		if q.Unit == experiments.Judgement && q.Verdict != experiments.Holds {
 			t.Errorf("%s: %s\n%s", measure, q.Reason, q.Witness)
 		}
 	}
