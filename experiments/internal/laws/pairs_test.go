@@ -66,12 +66,12 @@ func readPair(text string, settings ...string) (*experiments.File, error) {
 	return decode.File("pair.yaml", []byte(text), settings, systems.Builtin())
 }
 
-// eachPair tries all pairs in the long tier. Otherwise each kind gets one caller in turn.
+// eachPair tries all pairs in the long tier. Otherwise it tries each caller with a service and a ledger in turn.
 func eachPair(t *testing.T, try func(t *testing.T, c pairCaller, kind *experiments.System)) {
 	tier.Middle(t)
-	for i, kind := range systems.Builtin().Systems {
+	for _, kind := range systems.Builtin().Systems {
 		for j, c := range pairCallers {
-			if !scenariotest.Long() && j != i%len(pairCallers) {
+			if !scenariotest.Long() && kind.Kind != [...]string{"ledger", "service"}[j%2] {
 				continue
 			}
 			t.Run(kind.Kind+"/"+c.name, func(t *testing.T) {

@@ -18,7 +18,6 @@ import (
 	"nines/nodes/ask"
 	"nines/nodes/resilience/guard"
 	"nines/sim"
-	"nines/sim/tier"
 )
 
 // architecture is a random chain of systems with side branches. Each request needs an effect at
@@ -202,11 +201,10 @@ func (a *architecture) compare(t *testing.T, text string) (decided bool, points 
 
 // TestAgainstCrashesInLongRuns takes the truth from plain runs, without the package judge.
 func TestAgainstCrashesInLongRuns(t *testing.T) {
-	tier.Middle(t)
-	count := int64(2)
-	if scenariotest.Long() {
-		count = 100
+	if !scenariotest.Long() {
+		t.Skip("it runs each loss for ten minutes; set NINES_LONG")
 	}
+	const count = 100
 	var tried, deferred, decided, points atomic.Int64
 	t.Run("seed", func(t *testing.T) {
 		for seed := range count {
