@@ -126,7 +126,21 @@ func (c *Climb) await(p *Probe) error {
 		p.warmUp, p.wanted = seconds(waited.Seconds()), max(p.wanted, c.steady.thorough(p), min(ahead.Cycle, longest))
 		p.again()
 	}
+	c.outlastBurst(p)
 	return nil
+}
+
+// outlastBurst lengthens the warm-up as far as the budget allows. A quota that is used up keeps a
+// burst of 100, which hides an excess of 1% for 10,000 requests.
+func (c *Climb) outlastBurst(p *Probe) {
+	if p.Status == Missed || !slices.ContainsFunc(p.shortcuts, func(s shortcut) bool { return s.Effect == judge.Harms }) {
+		return
+	}
+	affordable := p.requests * float64(c.options.Work/4) / float64(max(1, p.work))
+	if warmUp := p.lengthFor(min(10_000, affordable)); warmUp > max(p.warmUp, p.Length) {
+		p.warmUp, p.wanted = warmUp, max(p.wanted, warmUp/2)
+		p.again()
+	}
 }
 
 // awaits returns a change that can still overturn the verdict of a probe. Timers matter only where
@@ -161,58 +175,6 @@ const drainMax = time.Hour
 // longerDrain returns the next time to try.
 func longerDrain(s *experiments.Scenario) time.Duration {
 	return min(drainMax, max(time.Minute, 4*s.Window.Drain))
-}
-
-// bySteadyLoad asks whether a design that meets a goal in the scenario's runs keeps it up.
-type bySteadyLoad struct{ climb *Climb }
-
-// steadyLoad returns nil if the goal or the loads are about the scenario's own episode.
-func (s *Search) steadyLoad(design *experiments.File, g Goal, written *document.Node) *bySteadyLoad {
-	o, v := s.options, design.Variants[0]
-	o.Cost, o.Progress, o.Work = "", nil, o.Work/int64(min(len(s.valid), few))
-	c := &Climb{options: o, file: design, variant: v, goals: []*document.Node{written}, limit: Limit{Goals: []Goal{g}}}
-	c.answersOnly = g.Expression.Args["load"] != "" && !g.follows()
-	open := slices.ContainsFunc(v.Loads, func(l experiments.Load) bool { return l.Open != nil })
-	if c.plan(); c.steady == nil || !open || g.own || g.Expression.Unit() == experiments.Judgement || c.steady.recurring && !judge.Defers(v) {
-		return nil
-	}
-	return &bySteadyLoad{climb: c}
-}
-
-// check has a verdict only where the long run differs from the beginning.
-func (t *bySteadyLoad) check(g Goal, _ float64, _ bool) (f finding, err error) {
-	c := t.climb
-	p := &Probe{Candidate: c.candidate(0, nil)}
-	differs := func() bool { return p.warmUp > 0 || p.shortcuts != nil }
-	for err = c.look(p); err == nil; {
-		open := p.Status == Undecided && !p.stuck && (p.growing || differs())
-		if open && c.done < c.options.Work {
-			err = c.look(p)
-		} else if p.Status != Missed && c.take(p, judge.Harms) {
-			p.again()
-		} else if !p.awaited {
-			err = c.await(p)
-		} else {
-			break
-		}
-	}
-	switch _, refused := err.(refusal); {
-	case refused: // the scenario's own runs have the measure
-	case err != nil:
-		return f, err
-	case p.doubt != "":
-		f.status, f.why = Undecided, p.doubt
-	case p.Overloaded:
-		f.status, f.why = Missed, p.overload()
-	case p.Status == Missed && differs():
-		f.status, f.why = Missed, strings.TrimSpace(g.Text+" is missed once the systems have settled. "+p.assumed())
-	case p.Status == Undecided && (differs() || p.growing):
-		f.status, f.why = Undecided, "The runs do not show whether it keeps up with the load. A larger --budget may decide it."
-	case differs():
-		f.status = Met
-	}
-	f.final, f.spent = true, c.done
-	return f, nil
 }
 
 // overload says why a probe is Overloaded.

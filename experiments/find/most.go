@@ -142,7 +142,9 @@ func (c *Climb) Run() (*Limit, error) {
 	for {
 		p, step := c.unconfirmed(), c.confirm
 		if p == nil || !c.misled {
-			if open := c.choose(); open != nil {
+			if open := c.choose(); open != nil && c.steady == nil {
+				p, step = open, c.lookAtEpisode
+			} else if open != nil {
 				p, step = open, c.look
 			}
 		}

@@ -40,6 +40,10 @@ type Probe struct {
 	warmUp, drain time.Duration // beyond the usual ones
 	outdated      bool          // the samples lack some of these
 
+	besides *bySteadyLoad // nil unless the runs are the scenario's own
+	inRuns  Status        // the verdict without it
+	found   finding       // by it
+
 	awaited, yearly bool   // the steps of confirm that it has had
 	doubt           string // why they have not confirmed its Status
 }
@@ -95,21 +99,30 @@ func (s *steady) thorough(p *Probe) time.Duration {
 	return p.Length
 }
 
+// episodic tells whether a goal means something else in runs of another length.
+func (g Goal) episodic(v *experiments.Scenario) bool {
+	e := g.Expression
+	lasts := e.Measure.Values != nil || e.Unit().Ratio() && !e.Measure.Whole || e.Unit() == experiments.Judgement && len(v.Faults) == 0
+	return !g.own && (!lasts || g.ofFault())
+}
+
 // plan decides whether the goals are about a steady state, or about the scenario's episode.
 func (c *Climb) plan() {
-	v, remove := c.variant, func(path string) document.Entry { return document.NewEntry(path, &document.Node{Kind: document.Null}) }
-	episodic := func(g Goal) bool {
-		e := g.Expression
-		lasts := e.Measure.Values != nil || e.Unit().Ratio() && !e.Measure.Whole || e.Unit() == experiments.Judgement && len(v.Faults) == 0
-		return !g.own && (!lasts || g.ofFault())
-	}
-	timed := func(l experiments.Load) bool {
-		return l.Script != nil || l.From > 0 || l.To < v.Window.To || l.Open != nil && (l.Open.Surges != nil || l.Open.Curve != nil)
-	}
-	if len(v.Loads) == 0 || slices.ContainsFunc(c.limit.Goals, episodic) || slices.ContainsFunc(v.Loads, timed) {
-		c.limit.Remarks = []string{fmt.Sprintf("The answer is about runs of %s, as the scenario has them. A queue may grow for longer.", sim.FormatDuration(v.Window.Length()))}
+	v := c.variant
+	if len(v.Loads) > 0 && !uneven(v) && !slices.ContainsFunc(c.limit.Goals, func(g Goal) bool { return g.episodic(v) }) {
+		c.planSteady()
 		return
 	}
+	beyond := "A queue may grow for longer."
+	if newSteadyLoad(c.options, c.file, v, c.limit.Goals, c.goals) != nil {
+		beyond = "A value must also keep up with a steady load at the mean rate."
+	}
+	c.limit.Remarks = []string{fmt.Sprintf("The answer is about runs of %s, as the scenario has them. %s", sim.FormatDuration(v.Window.Length()), beyond)}
+}
+
+// planSteady leaves out what happens only once.
+func (c *Climb) planSteady() {
+	v, remove := c.variant, func(path string) document.Entry { return document.NewEntry(path, &document.Node{Kind: document.Null}) }
 	s := &steady{changes: []document.Entry{remove("measure")}, lead: 3 * time.Second, own: max(v.Window.Length(), 4*time.Duration(v.Window.From))}
 	for _, f := range v.Faults {
 		first := &f
@@ -128,6 +141,10 @@ func (c *Climb) plan() {
 		}
 	}
 	for _, l := range v.Loads {
+		if l.Script != nil {
+			s.changes = append(s.changes, remove("load."+l.Name))
+			continue
+		}
 		if v.Resolved.Get("load").Get(l.Name).Get("to") != nil {
 			s.changes = append(s.changes, remove("load."+l.Name+".to"))
 		}
@@ -149,6 +166,9 @@ func (c *Climb) timed(p *Probe, from, length time.Duration) *Candidate {
 		changes = append(changes, s.change)
 	}
 	one := c.candidate(p.Value, changes)
+	if one.Err == nil {
+		level(one.File.Variants[0], c.variant)
+	}
 	// Rare risks count over a year. They are put off and not removed, because an operator may name them.
 	for i := 0; one.Err == nil && i < len(c.risks); i++ {
 		s := one.File.Variants[0]
@@ -183,7 +203,7 @@ func (c *Climb) nextLength(p *Probe) time.Duration {
 	}
 	rate := 0.0
 	for _, l := range p.File.Variants[0].Loads {
-		if l.Open != nil {
+		if l.Open != nil && !ends(*c.variant.Load(l.Name), c.variant) {
 			rate += l.Open.PerSecond
 		}
 	}
@@ -247,7 +267,7 @@ func (c *Climb) judge(p *Probe) error {
 	p.stuck = p.Runs >= steadyFirst<<looksMax
 	var lacking error
 	for _, g := range c.limit.Goals {
-		t := &byRuns{file: p.File, drains: c.steady != nil}
+		t := &byRuns{file: p.File, drains: c.steady != nil || p.besides != nil}
 		early := !g.own && p.Runs < 2*steadyFirst && (c.steady == nil || g.Expression.Unit() != experiments.Share)
 		e, err := t.estimate(g, r, o, early, probeConfidence)
 		if c.steady != nil && e.Unseen > 0 { // the bound is by requests, so a remark on runs would mislead
@@ -260,6 +280,8 @@ func (c *Climb) judge(p *Probe) error {
 		p.stuck = p.stuck || e.status(g) == Undecided && (e.Computed || e.final)
 	}
 	switch {
+	case c.limit.Goals == nil: // only the backlog is in question
+		p.Status = Met
 	case lacking == nil:
 		p.Status = p.Candidate.judge(c.limit.Goals)
 	case all.offered > 0 && p.Yield == 0: // no latency is short enough if nobody is answered
@@ -324,7 +346,9 @@ func (c *Climb) settle(p *Probe, all requests) error {
 	if p.Status != Missed {
 		needed = max(needed, seconds(20*all.latency()))
 	}
-	if p.Status != Missed && open && p.growing { // in a short run, a queue may only be finding its level
+	// Clients that wait for their answers do not wait for the work behind these.
+	unbounded := open || p.piles != "" && p.requests >= requestsFirst/2
+	if p.Status != Missed && unbounded && p.growing { // in a short run, a queue may only be finding its level
 		plain := p.piles != "" && (p.busiest() > 0.99 || backlog.Undone() > 0.1 && backlog.Undone() < 0.9)
 		if p.Overloaded = backlog.Trend() >= judge.PilesUp && (p.requests >= 0.8*requestsThorough || plain); p.Overloaded {
 			p.Status = Missed

@@ -64,7 +64,7 @@ type Candidate struct {
 	Status    Status
 	Err       error      // why it is invalid or refused
 	Estimates []Estimate // one for each goal; nil if it has no numbers
-	Caveat    string     // says so if less is fulfilled than answered, and no goal is about that
+	Caveat    string     // says so if a year loses data, or if less is fulfilled than answered and no goal is about that
 
 	trials []trial
 	meter  meter // nil if Price is
@@ -301,7 +301,7 @@ func (s *Search) look(c *Candidate, goals []Goal) error {
 	}
 	c.Estimates, c.Caveat = estimates, ""
 	for _, e := range estimates {
-		c.Caveat = cmp.Or(c.Caveat, e.caveat)
+		c.Caveat = joinCaveats(c.Caveat, e.caveat)
 	}
 	return nil
 }

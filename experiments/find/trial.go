@@ -84,7 +84,7 @@ func (t *checked) look(g Goal, confidence float64) (_ Estimate, err error) {
 		t.spent += t.found.spent
 	}
 	e, f := t.last, t.found
-	if e.LongRun, e.caveat = f.status, cmp.Or(e.caveat, f.caveat); f.status != Met || e.status(g) == Met {
+	if e.LongRun, e.caveat = f.status, joinCaveats(e.caveat, f.caveat); f.status != Met || e.status(g) == Met {
 		e.Why = cmp.Or(f.why, e.Why)
 	}
 	if f.status == Missed {

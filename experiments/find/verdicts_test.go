@@ -36,6 +36,17 @@ func TestCheapestInTheLongRun(t *testing.T) {
 	}{
 		{"a slow worker", queued, "99%", "systems.back.cores=2,4", find.Met, "cores=4"},
 		{"a drain hides no backlog", queued, "99%", "measure.drain=5m", find.Missed, "piles up without end in front"},
+		{"late only in the long run", queued, "99%", "load.users.fulfil-within=30s", find.Missed, ""},
+		{"a surge hides no backlog", queued, "99%", "load.users={fulfil-within: 1m, surge: {at: 2s, for: 1s, times: 2}}", find.Missed, ""},
+		{"a surge that is worked off", queued, "99%", "load.users={open: 5/s, surge: {at: 2s, for: 5s, times: 5}}", find.Met, ""},
+		{"surges that add up", queued, "99%", "load.users={open: 5/s, surge: {at: 2s, for: 5s, times: 5, every: 10s}}", find.Missed, "piles up"},
+		{"a peak that is worked off", queued, "99%", "load.users.open={peak: 12/s, trough: 2/s, period: 10s}", find.Met, ""},
+		{"a curve hides no quota", quota, "99%", "load.users.open={peak: 30/s, trough: 20/s}", find.Missed, "quota of front"},
+		{"a load that begins late", quota, "99%", "load.users.from=2s", find.Missed, "quota of front"},
+		{"a load that ends", quota, "99%", "load.users.to=8s", find.Met, ""},
+		{"a batch beside the load", queued, "99%", "load={users: {open: 5/s}, batch: {calls: front, open: 50/s, to: 2s}}", find.Met, ""},
+		{"a rule hides no backlog", queued, "lost(front) = 0", "systems.back.cores=1,4", find.Met, "cores=4"},
+		{"losses that no goal counts", stored + wiped, "fulfilled(users) >= 99%", "systems.front.replicas=1", find.Met, "data is lost about 12"},
 		{"a slow consumer", logged, "99%", "systems.back.cores=4", find.Missed, "piles up"},
 		{"long jobs", "  front: {kind: queue, prefetch: 500, calls: {back: {timeout: 20s}}}\n  back: {kind: service, cores: 500}\n", "99%", "systems.back.service=8s", find.Met, ""},
 		{"a named measure", queued, "yield(users) >= 99%", "systems.back.cores=1", find.Met, "fulfilled(users) is only"},
@@ -93,6 +104,30 @@ func TestMostInTheLongRun(t *testing.T) {
 			found := l.Status == find.Met && l.Best.Value <= 1.005*c.limit && l.Next.Value >= 0.995*c.limit
 			if c.limit > 0 && !found || c.limit == 0 && l.Status != find.Missed {
 				t.Errorf("%s between %v and %v, want %.4g. %s %s", l.Status, l.Best, l.Next, c.limit, l.Doubt, l.Why)
+			}
+		})
+	}
+}
+
+// The worker does 10/s, and so does the quota. A small budget brackets that roughly.
+func TestMostKeepsUpWhateverTheRunsAre(t *testing.T) {
+	tier.Middle(t)
+	for _, c := range []struct{ name, text, path, goal, load string }{
+		{"a whole run", queued, "open", "lost(front) = 0", "{open: 7/s}"},
+		{"a surge", queued, "open", "99%", "{open: 7/s, surge: {at: 8s, for: 1s, times: 3}}"},
+		{"a quota", quota, "open", "99%", "{open: 7/s, from: 1s}"},
+		{"closed clients", queued, "closed.clients", "fulfilled(users) >= 99%", "{open: ~, closed: {clients: 7, think: 1s}}"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			o := find.Options{Registry: systems.Builtin(), Goals: []string{c.goal}, Seed: 1, Work: year.WorkPerSecond}
+			file := scenariotest.Decode(t, o.Registry, asked+c.text, "load.users="+c.load)
+			climb, err := find.Most(file, file.Variants[0], "load.users."+c.path, o)
+			if err != nil {
+				t.Fatal(err)
+			}
+			l, err := climb.Run()
+			if err != nil || l.Best == nil || l.Next == nil || l.Best.Value > 10/0.99 || l.Next.Value < 10 || l.Next.Status != find.Missed {
+				t.Errorf("%s between %v and %v (%v), want 10", l.Status, l.Best, l.Next, err)
 			}
 		})
 	}

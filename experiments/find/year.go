@@ -117,21 +117,34 @@ func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 	if worst := r.Risks[0]; worst.BadMinutes.Value > 0 {
 		e.Risk = worst.Name
 	}
-	if whole.Losses > 0 {
-		e.Remarks = append(e.Remarks, fmt.Sprintf("Acknowledged data is lost about %.3g times a year. The yield does not count that.", whole.Losses))
+	if whole.Losses > 0 && e.status(g) != Met { // or else the caveat is shown
+		e.Remarks = append(e.Remarks, fmt.Sprintf("%s %.3g times a year. The yield does not count that.", losesData, whole.Losses))
 	}
 	if r.Unknown.What != "" {
 		e.Remarks = append(e.Remarks, r.UnknownRemark())
 	}
-	e.caveat = t.unfulfilled(whole)
+	e.caveat = t.uncounted(whole)
 	return e, err
 }
 
-func (t *byYear) unfulfilled(r *year.Result) string {
+// uncounted returns a Caveat on the harm of a year that the goals do not count.
+func (t *byYear) uncounted(r *year.Result) (caveat string) {
 	if f := r.Fulfilled; t.caveat && f != nil && worse(f.Availability.Value, r.Availability.Value) {
-		return onlyFulfilled("the fulfilled share of a year", f.Availability.Value)
+		caveat = onlyFulfilled("the fulfilled share of a year", f.Availability.Value)
 	}
-	return ""
+	if r.Losses > 0 {
+		caveat = joinCaveats(caveat, fmt.Sprintf("%s %.3g times a year. The shares do not count that.", losesData, r.Losses))
+	}
+	return caveat
+}
+
+const losesData = "Acknowledged data is lost about"
+
+// joinCaveats keeps the first remark on unfulfilled work, and the first on lost data.
+func joinCaveats(a, b string) string {
+	workA, _, _ := strings.Cut(a, losesData)
+	workB, _, _ := strings.Cut(b, losesData)
+	return strings.TrimSpace(strings.TrimSpace(cmp.Or(workA, workB)) + " " + cmp.Or(a[len(workA):], b[len(workB):]))
 }
 
 func (t *byYear) minus(other trial) stats.Interval {
@@ -152,7 +165,7 @@ func (t *byYear) check(g Goal, confidence float64, more bool) (f finding, err er
 		return f, err
 	}
 	r := t.result(g, confidence)
-	if f.work, f.caveat = t.work, t.unfulfilled(r); g.Yearly {
+	if f.work, f.caveat = t.work, t.uncounted(t.study.Result(confidence)); g.Yearly {
 		a := r.Availability
 		f.status = g.judge(stats.Interval{Low: a.Low - r.Omitted.BadMinutes/year.Minutes, High: a.High})
 		f.why = strings.TrimSpace(fmt.Sprintf("Over a year, %s is between %s and %s. %s", g.Expression.Text, percent(a.Low), percent(a.High), r.Advice))
@@ -198,7 +211,7 @@ func (c *Climb) overYear(p *Probe) error {
 			if err != nil {
 				return err
 			}
-			c.done, e.LongRun, e.Why, p.Caveat = c.done+f.spent, f.status, f.why, cmp.Or(p.Caveat, f.caveat)
+			c.done, e.LongRun, e.Why, p.Caveat = c.done+f.spent, f.status, f.why, joinCaveats(p.Caveat, f.caveat)
 			if f.status != Undecided || f.final || f.work > c.options.Work/3 {
 				break
 			}
