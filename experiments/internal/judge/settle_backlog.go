@@ -101,6 +101,13 @@ func (b *Backlog) Growth() int64 { return b.Waiting() - b.sizes[0] }
 // Undone returns the share of the arriving work that is never done, if the growth goes on.
 func (b *Backlog) Undone() float64 { return float64(max(0, b.Growth())) / float64(max(1, b.Arrived)) }
 
+// Saturated tells whether the backlog exceeds a usual one by as much as that of a queue at its very
+// limit would. A slight overload looks like that for long before its Trend shows. A queue with room
+// keeps its level, so a longer span clears it.
+func (b *Backlog) Saturated(usual *Backlog) bool {
+	return float64(slices.Max(b.sizes[:])-slices.Max(usual.sizes[:])) > math.Sqrt(float64(b.Arrived))/3
+}
+
 // Trend tells growth from chance. The work under way in a system with room varies by the root of
 // its amount, and a queue at its very limit wanders by the root of twice the arrivals.
 func (b *Backlog) Trend() Trend {

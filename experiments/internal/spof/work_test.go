@@ -42,6 +42,8 @@ func TestWorkIsJudgedToItsEnd(t *testing.T) {
 		"a spare worker":       {twoWorkers, "open: 5/s", "w.1", spof.Harmless, ""},
 		"too few workers":      {twoWorkers, "open: 15/s", "w.1", spof.Degrades, "s"},
 		"late in the end":      {twoWorkers, "open: 15/s, fulfil-within: 10m", "w.1", spof.Stops, "s"},
+		"a slight overload":    {twoWorkers, "open: 10.2/s, fulfil-within: 1m", "w.1", spof.Stops, "s"},
+		"a busy survivor":      {twoWorkers, "open: 9/s, fulfil-within: 1m", "w.1", spof.Harmless, ""},
 		"a quota runs out":     {"s: {kind: service, calls: {a: {timeout: 99ms, fallback: b}}}, a: {kind: service}, b: {kind: service, rate-limit: {rate: 0.1/s, burst: 9000}}", "open: 10/s", "a.1", spof.Stops, ""},
 		"a crash loop":         {"s: {kind: service, machines: 2, deploy: {liveness: {probe: deep}}, calls: {db: {}}}, db: {kind: service}", "open: 5/s", "db.1", spof.Stops, ""},
 		"an hour for failures": {"s: {kind: service, service: 1ms}", "closed: {clients: 1}, deadline: 1h", "s.1", spof.Stops, ""},
