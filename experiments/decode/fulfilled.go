@@ -13,8 +13,8 @@ import (
 // measure of that name is not meant.
 func (d *decoder) followWork(s *experiments.Scenario) {
 	followIntoStores(s)
-	// Lost writes are known at no further cost where the run counts them anyway.
-	countsLosses := len(s.Faults) > 0 && slices.ContainsFunc(judge.Stores(s), func(lost experiments.Expression) bool {
+	// Lost writes cost nothing where the usual measures count them. A list that names lost shows them itself.
+	countsLosses := s.Asked == nil && len(s.Faults) > 0 && slices.ContainsFunc(judge.Stores(s), func(lost experiments.Expression) bool {
 		return lost.Measure.Histories && slices.ContainsFunc(s.Measures, func(e experiments.Expression) bool { return e.Text == lost.Text })
 	})
 	for i := 0; i < len(s.Loads) && d.complete(s); i++ {
