@@ -187,6 +187,8 @@ func ruleText(r year.Rule, status Status) string {
 	switch {
 	case r.Why != "":
 		return text + ". " + r.Why
+	case r.Mean != nil:
+		return text + " by the mean of the whole year."
 	case r.Share != nil:
 		return text + fmt.Sprintf(": the share is %s [%s, %s].", percent(r.Share.Value), percent(r.Share.Low), percent(r.Share.High))
 	}

@@ -21,6 +21,8 @@ const brief = time.Minute
 
 // demand is how one load of the stage varies over the year.
 type demand struct {
+	mean float64 // requests a second over the year, if it is counted
+
 	counted bool
 	lasts   bool             // for the whole year; others keep their times and rates
 	rate    float64          // requests a second at the top of the curve, without slow surges
@@ -59,7 +61,7 @@ func (s *Study) setStage() error {
 			s.remark("The flood %s is left out, because it has no rate. Write it as a surge with every.", l.Name)
 		case s.Loads != nil && !slices.Contains(s.Loads, l.Name), s.Loads == nil && l.Flood:
 		case mean > 0:
-			d.counted, s.rate, s.lag = true, s.rate+mean, max(s.lag, l.Deadline)
+			d.counted, d.mean, s.rate, s.lag = true, mean, s.rate+mean, max(s.lag, l.Deadline)
 		default:
 			s.remark("The requests of %s are not counted, because it is not an open load that lasts.", l.Name)
 		}
@@ -71,7 +73,21 @@ func (s *Study) setStage() error {
 		return refuse("a year counts the requests of open loads that last for the whole run, and there is none; write one with open: 50/s")
 	}
 	s.setMeasures()
+	s.remarkStocks()
 	return nil
+}
+
+// remarkStocks names what a real year would use up, and no episode is long enough to.
+func (s *Study) remarkStocks() {
+	for _, p := range s.stage.Systems {
+		if slow, ok := p.Options.(judge.Slow); ok {
+			for _, c := range slow.Shortcuts() {
+				if c.Effect == judge.Reveals {
+					s.remark(StockNote+"%s, as if that of %s were refilled all the time.", c.Key, p.Name)
+				}
+			}
+		}
+	}
 }
 
 // setMeasures has the episodes count losses, judge the rules, and follow the work where that matters.

@@ -87,6 +87,8 @@ func (s *Study) strike(e *episode) (err error) {
 			e.undone.include(o.undone.tally, t.sign)
 			for i, r := range o.rulings {
 				e.rulings[i].include(r.tally, t.sign)
+				e.rulings[i].all += float64(t.sign * r.all)
+				e.rulings[i].length += float64(t.sign * r.length)
 				if r.Broken > 0 {
 					e.rulings[i].Evidence = r.Evidence
 				}

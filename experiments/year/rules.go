@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
+	"time"
 
 	"nines/experiments"
 	"nines/experiments/internal/judge"
@@ -22,6 +22,8 @@ type Rule struct {
 
 	// Share is that of the year, of a rule on a share. Of a percentile it is the share within the limit.
 	Share *Estimate `json:"share,omitempty"`
+	// Mean is that of the year, of a rule on a mean latency (in nanoseconds) or on the goodput.
+	Mean *Estimate `json:"mean,omitempty"`
 
 	// Other rules are judged in each episode.
 	Episodes int64 `json:"episodes"`
@@ -34,47 +36,26 @@ type Rule struct {
 // ruling is what a run has shown of a rule.
 type ruling struct {
 	judge.Evidence
+	hidden string // why it is Unknown, and what would decide it
 
-	tally               // of a rule on a share: the cases that count against it
+	tally               // of a pooled rule: the cases that count against it
 	cases, rate float64 // of a run without faults: all cases, and how many a second has
+	all, length float64 // cases and seconds, with those of the gaps
 }
+
+// Why an episode leaves a rule unknown. Each goes on from "It is unknown in 3 of the episodes".
+const (
+	cutShortWhy  = "which were too long for the budget. Try a larger --budget."
+	unawaitedWhy = "where a timer, such as a delivery limit or a retention, had not run out yet. Try a larger --budget, or nines run with the fault at its full length."
+	skippedWhy   = "because it cannot be added up over time that they skip, whatever the budget. Use a goal on the yield or on a percentile, or nines run with the fault at its full length."
+	unseenWhy    = "which ended before its value could be seen. Try nines run with the fault at its full length."
+)
 
 func (o *outcome) ruling(i int) ruling {
 	if o.rulings == nil { // the run was cut short
-		return ruling{Evidence: judge.Evidence{Unknown: 1}}
+		return ruling{Evidence: judge.Evidence{Unknown: 1}, hidden: cutShortWhy}
 	}
 	return o.rulings[i]
-}
-
-// goalOf returns the share of the cases that a rule wants to be good, if these add up over time.
-// Otherwise it returns 0.
-func goalOf(x experiments.Expectation) (goal float64) {
-	switch e, most := x.Expression, strings.HasPrefix(x.Relation, "<"); {
-	case e.Measure.Whole || e.Args["when"] != "" || x.Relation == "=":
-	case e.Unit() == experiments.Share && most:
-		goal = 1 - x.Value
-	case e.Unit() == experiments.Share:
-		goal = x.Value
-	case e.Unit() == experiments.Span && e.Measure.Values != nil && e.Args["percentile"] != "" && most:
-		goal = e.Quantile()
-	}
-	return oneIf(goal > 0 && goal < 1) * goal
-}
-
-// against counts the cases of a window that are bad for such a rule, and all its cases.
-func against(x experiments.Expectation, o *experiments.Observation, w measure.Window) (bad, all float64) {
-	e, part := x.Expression, o.During(w.From, max(w.From, w.To))
-	if e.Unit() == experiments.Span {
-		for _, v := range e.Measure.Values(part, e.Args) {
-			bad, all = bad+oneIf(float64(v) > x.Value || x.Relation == "<" && float64(v) == x.Value), all+1
-		}
-		return bad, all
-	}
-	q := e.Evaluate(part)
-	if strings.HasPrefix(x.Relation, "<") {
-		return float64(q.Num), float64(q.Den)
-	}
-	return float64(q.Den - q.Num), float64(q.Den)
 }
 
 // counting returns the time of a run whose work has had its usual time to end.
@@ -86,15 +67,18 @@ func (w *watch) counting() measure.Window {
 	return measure.Window{From: w.start, To: max(w.start+1, to)}
 }
 
-// addUp counts the cases against a rule on a share, in simulated time and in the gaps.
+// addUp counts the cases against a pooled rule, in simulated time and in the gaps.
 func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r ruling) {
-	whole := w.counting()
-	r.bad, r.cases = against(x, o, whole)
-	all, length := r.cases, whole.To.Sub(whole.From).Seconds()
-	for _, thin := range w.thinned {
-		bad, _ := against(x, o, measure.Window{From: max(thin.From, whole.From), To: min(thin.To, whole.To)})
-		r.bad -= bad
+	p, whole := w.poolOf(x), w.counting()
+	from := whole.From
+	for _, thin := range append(slices.Clone(w.thinned), measure.Window{From: whole.To}) {
+		if to := min(thin.From, whole.To); to > from {
+			bad, cases := w.against(p, o, measure.Window{From: from, To: to})
+			r.bad, r.cases = r.bad+bad, r.cases+cases
+		}
+		from = max(from, thin.To)
 	}
+	all, length := r.cases, whole.To.Sub(whole.From).Seconds()
 	var cut bool
 	for _, g := range w.gaps {
 		// Work that was sent earlier has met its fate before the skip. Waits are cut short by it.
@@ -105,7 +89,7 @@ func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r 
 				cut = cut || f.grows() && (f.lost > 0 || w.lasts > w.ripens || x.Expression.Unit() == experiments.Span && x.Expression.Args["load"] == "")
 			}
 		}
-		bad, cases := against(x, o, measure.Window{From: g.sample.From - age, To: g.sample.To - age})
+		bad, cases := w.against(p, o, measure.Window{From: g.sample.From - age, To: g.sample.To - age})
 		times := g.length / max(1e-9, g.sample.To.Sub(g.sample.From).Seconds())
 		r.bad, all, length = r.bad+float64(bad*times), all+float64(cases*times), length+float64(oneIf(!g.thin)*g.length)
 		if d := (doubt{float64(oneIf(cut || g.harms) * (cases - bad) * times), float64(oneIf(g.heals) * bad * times), waitingWhy, 2 * w.events()}); d.more+d.less > 0 {
@@ -113,10 +97,10 @@ func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r 
 		}
 	}
 	// The real catching up is longer than the simulated one.
-	r.rate = all / length
+	r.all, r.length, r.rate = all, length, all/length
 	longer := float64(oneIf(cut) * w.undone.behind * r.rate)
 	if b := w.backlog; b.filled > 0 && !cut {
-		bad, _ := against(x, o, measure.Window{From: w.changed, To: min(whole.To, w.changed.Add(w.tail))})
+		bad, _ := w.against(p, o, measure.Window{From: w.changed, To: min(whole.To, w.changed.Add(w.tail))})
 		longer = min(bad, b.drained*r.rate) * b.unfilled / b.filled
 	}
 	if longer > 0 {
@@ -127,7 +111,7 @@ func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r 
 
 // rule judges a run by a rule.
 func (w *watch) rule(x experiments.Expectation, o *experiments.Observation) (r ruling) {
-	if goalOf(x) > 0 {
+	if w.poolOf(x).goal > 0 {
 		return w.addUp(x, o)
 	}
 	e := x.Expression
@@ -139,9 +123,14 @@ func (w *watch) rule(x experiments.Expectation, o *experiments.Observation) (r r
 	if system := e.Args["system"]; judge.IsLoss(e) && retention(w.stage.System(system)) != experiments.Endless && cmp.Or(e.Args["how"], "expired") == "expired" {
 		broken, unknown = judge.IsNever(x) && slices.Contains(w.expiredIn, system), unknown || w.mayExpire
 	}
-	for _, g := range w.gaps { // what has begun may have grown in skipped time
-		grows := !judge.IsNever(x) && (q.Num > 0 || q.Spells != nil) && (g.fails || g.holds || q.Unit == experiments.Count)
-		unknown = unknown || grows || !e.Measure.Whole && !judge.IsNever(x) && !x.MetBy(e.Evaluate(o.During(g.sample.From, g.sample.To)))
+	switch r.hidden = unseenWhy; {
+	case judge.IsNever(x) && !unknown:
+	case !judge.IsNever(x) && slices.ContainsFunc(w.gaps, func(g gap) bool { return w.hides(g, x, o, q) }):
+		unknown, r.hidden = true, skippedWhy
+	case unknown:
+		r.hidden = unawaitedWhy
+	case e.Unit() == experiments.Share && !e.Measure.Whole && !hasParts(e.Measure):
+		unknown = !q.Defined() && w.bad > 0 // its window is longer than the episode
 	}
 	if r.Evidence = judge.Examine(x, q); broken {
 		r.Evidence = judge.Evidence{Broken: 1}
@@ -151,18 +140,57 @@ func (w *watch) rule(x experiments.Expectation, o *experiments.Observation) (r r
 	return r
 }
 
-// ruleView returns the view of a rule on a share; nil for any other.
+// hides tells whether a rule may be broken in a gap, if the rest of the run has the value q.
+func (w *watch) hides(g gap, x experiments.Expectation, o *experiments.Observation, q experiments.Quantity) bool {
+	e := x.Expression
+	grows := (q.Num > 0 || q.Spells != nil) && (g.fails || g.holds || q.Unit == experiments.Count)
+	if e.Measure.Whole {
+		return grows
+	}
+	sample := o.During(g.sample.From, g.sample.To)
+	seen := judge.Examine(x, e.Evaluate(sample))
+	if e.Unit() == experiments.Average && e.Measure.Values != nil && !g.holds && w.more == 0 {
+		// A mean does not grow with the length of a steady state, unless the skip has cut waits short.
+		grows = g.fails && slices.ContainsFunc(e.Measure.Values(sample, e.Args), func(d time.Duration) bool { return d > w.lag })
+		return grows || seen.Broken+seen.Unknown > 0
+	}
+	if e.Unit() == experiments.PerOperation && !g.holds && w.more == 0 && isLevel(e, o, g.sample) {
+		grows = false
+	}
+	return grows || seen.Broken+seen.Unknown > 0 || seen.Inapplicable > 0 && (g.fails || g.holds)
+}
+
+// isLevel tells whether a ratio is the same in a window and in its first half. One that drifts is
+// not, and nor is a total.
+func isLevel(e experiments.Expression, o *experiments.Observation, in measure.Window) bool {
+	whole, half := e.Evaluate(o.During(in.From, in.To)), e.Evaluate(o.During(in.From, in.From+(in.To-in.From)/2))
+	return whole.Defined() && half.Defined() && float64(whole.Num)/float64(whole.Den) == float64(half.Num)/float64(half.Den)
+}
+
+// ruleView returns the view of a pooled rule; nil for any other.
 func (s *Study) ruleView(i int) *Study {
 	rate := s.row(sort{}).mean(func(e *episode) float64 { return e.ruling(i).rate })
 	if rate == 0 {
 		return nil
 	}
-	return s.view(goalOf(s.Rules[i]), func(e *episode) {
+	p, usual := s.poolOf(s.Rules[i]), rate
+	for _, r := range s.rows { // an outage has fewer successes to count, and a storm more calls
+		if !p.fixed && !r.calm() {
+			rate += s.perYear(r) * r.mean(func(e *episode) float64 { return e.ruling(i).all - float64(usual*e.ruling(i).length) }) / seconds
+		}
+	}
+	rate = max(rate, usual/100)
+	if loads := s.Rules[i].Expression.Args.Loads(); p.fixed && s.Rules[i].Expression.Unit() != experiments.Share {
+		rate = s.meanRate(loads)
+	}
+	return s.view(p.goal, func(e *episode) {
 		r := e.ruling(i)
 		e.bad, e.guess, e.extended, e.less = 0, 0, 0, min(e.less, max(0, r.bad/rate))
 		e.include(r.times(1/rate), 1)
 		if e.incidents == nil {
-			e.sampled = r.cases
+			if !p.timed { // microseconds or parts of an answer are no trials of their own
+				e.sampled = min(e.sampled, r.cases)
+			}
 			e.add(e.undone.doubt)
 		}
 	})
@@ -176,7 +204,8 @@ func (s *Study) open() bool {
 
 func (s *Study) verdict(i int, confidence float64) Rule {
 	x := s.Rules[i]
-	if goalOf(x) == 0 {
+	p := s.poolOf(x)
+	if p.goal == 0 {
 		return s.verdictOfEpisodes(i)
 	}
 	v := s.ruleView(i)
@@ -184,9 +213,9 @@ func (s *Study) verdict(i int, confidence float64) Rule {
 		return Rule{Text: x.Text, Why: "It has no value without a fault."}
 	}
 	r := v.result(confidence)
-	rule := Rule{Text: x.Text, Met: r.Met, Missed: r.Missed, Share: &r.Availability, Episodes: r.Episodes, Why: r.Advice}
-	if a := r.Availability; x.Expression.Unit() == experiments.Share && strings.HasPrefix(x.Relation, "<") {
-		rule.Share = &Estimate{1 - a.Value, 1 - a.High, 1 - a.Low}
+	rule := Rule{Text: x.Text, Met: r.Met, Missed: r.Missed, Share: p.value(r.Availability), Episodes: r.Episodes, Why: r.Advice}
+	if unit := x.Expression.Unit(); unit == experiments.Average || unit == experiments.PerOperation {
+		rule.Share, rule.Mean = nil, rule.Share
 	}
 	if r.Advice != "" && r.Unknown.What != "" {
 		rule.Why = r.UnknownRemark() + " " + r.Advice
@@ -197,13 +226,16 @@ func (s *Study) verdict(i int, confidence float64) Rule {
 // verdictOfEpisodes is met only if every row has episodes, and all of them have kept the rule.
 func (s *Study) verdictOfEpisodes(i int) Rule {
 	x := s.Rules[i]
-	seen, untried := judge.Evidence{}, ""
+	seen, untried, hidden := judge.Evidence{}, "", ""
 	for _, r := range s.rows {
 		if len(r.episodes) < s.leastForRules(r) && untried == "" {
 			untried = r.String()
 		}
 		for n := range r.episodes {
-			seen.Add(r.episodes[n].ruling(i).Evidence)
+			one := r.episodes[n].ruling(i)
+			if seen.Add(one.Evidence); one.Unknown > 0 && hidden != skippedWhy {
+				hidden = one.hidden
+			}
 		}
 	}
 	rule := Rule{Text: x.Text, Episodes: seen.All(), Broken: seen.Broken, Unknown: seen.Unknown}
@@ -212,9 +244,9 @@ func (s *Study) verdictOfEpisodes(i int) Rule {
 	case rule.Broken > 0 && (judge.IsNever(x) || judge.IsLoss(x.Expression) || always && x.Expression.Unit() != experiments.Count):
 		rule.Missed = true
 	case rule.Broken > 0:
-		rule.Why = fmt.Sprintf("It fails in %s of the episodes, and such values do not add up over a year. Write it as a share or a percentile.", words.Grouped(rule.Broken))
+		rule.Why = fmt.Sprintf("It fails in %s of the episodes, and such values do not add up over a year. Use a goal on the yield or on a percentile.", words.Grouped(rule.Broken))
 	case rule.Unknown > 0:
-		rule.Why = fmt.Sprintf("It is unknown in %s of the episodes. Try a larger --budget, or nines run with the fault at its full length.", words.Grouped(rule.Unknown))
+		rule.Why = fmt.Sprintf("It is unknown in %s of the episodes, %s", words.Grouped(rule.Unknown), hidden)
 	case untried != "":
 		rule.Why = fmt.Sprintf("%q has too few episodes. A larger --budget gives it more.", untried)
 	case seen.Never() == judge.Met:
@@ -228,7 +260,7 @@ func (s *Study) verdictOfEpisodes(i int) Rule {
 // leastForRules returns how many episodes a row needs before a rule can count as kept in it.
 func (s *Study) leastForRules(r *row) int {
 	switch {
-	case !slices.ContainsFunc(s.Rules, func(x experiments.Expectation) bool { return goalOf(x) == 0 }):
+	case !slices.ContainsFunc(s.Rules, func(x experiments.Expectation) bool { return s.poolOf(x).goal == 0 }):
 		return 0
 	case r.alone() && r.band == 0 && r.along == nil:
 		return int(min(s.variety(r), r.count))

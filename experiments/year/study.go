@@ -25,8 +25,8 @@ type Options struct {
 	Of    Subject  // what success is for the goal
 	Seed  uint64
 
-	// Rules are judged over the year, too. A share or a percentile is added up like the yield.
-	// Any other rule must hold in each episode.
+	// Rules are judged over the year, too. A share, a percentile, a mean latency or a goodput is
+	// added up like the yield. Any other rule must hold in each episode.
 	Rules []experiments.Expectation
 
 	// Work is the budget: the most that Refine will be asked for. No episode takes more than a

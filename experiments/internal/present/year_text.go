@@ -46,7 +46,7 @@ func (p *Page) years(all []OneYear) {
 	}
 	p.risks(best, unit)
 	p.ranges(best, unit)
-	for _, sentence := range slices.Concat(rangeNotes(best), yearNotes(best, unit), best.Remarks) {
+	for _, sentence := range slices.Concat(rangeNotes(best), yearNotes(best, unit), slices.DeleteFunc(slices.Clone(best.Remarks), isOfStock)) {
 		p.Verbatim(p.Wrap(sentence, p.Style.Width))
 	}
 }
@@ -148,12 +148,12 @@ func yearAnswer(all []OneYear) string {
 		}
 	}
 	if deciding != nil {
-		return answer + " That depends on your guess of " + words.List(deciding, "and") + "."
+		return answer + " That depends on your guess of " + words.List(deciding, "and") + "." + caveats(all)
 	}
 	if worst := best.Judged().Risks[0]; worst.BadMinutes.Value > 0 && len(all) == 1 && !vague(best.Judged()) {
 		answer += fmt.Sprintf(" The largest risk is %q.", worst.Name)
 	}
-	return answer
+	return answer + caveats(all)
 }
 
 // goalVerdicts says which variants meet a goal: "met with a and b, and missed with c".

@@ -3,6 +3,7 @@ package present
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"nines/experiments/internal/judge"
 	"nines/experiments/year"
@@ -74,7 +75,7 @@ func ruleVerdicts(all []OneYear) (text string) {
 			with = " with " + y.Variant
 		}
 		for _, r := range y.Rules {
-			if r.Missed && r.Share == nil {
+			if r.Missed && r.Share == nil && r.Mean == nil {
 				text += fmt.Sprintf("The rule %s is broken%s, in %s of %s episodes. ", r.Text, with, words.Grouped(r.Broken), words.Grouped(r.Episodes))
 			} else if !r.Met {
 				text += fmt.Sprintf("The rule %s is %s%s. ", r.Text, goalWord(1, r.Met, r.Missed), with)
@@ -82,6 +83,31 @@ func ruleVerdicts(all []OneYear) (text string) {
 		}
 	}
 	return text
+}
+
+func isOfStock(remark string) bool { return strings.HasPrefix(remark, year.StockNote) }
+
+// caveats returns what the best year and each "met" leave out, with a space before each sentence.
+func caveats(all []OneYear) string {
+	var sentences []string
+	for _, y := range all {
+		if !y.Met && y.Variant != bestYear(all).Variant {
+			continue
+		}
+		if y.Losses > 0 && y.LossInterval != nil { // a folder without the interval keeps its answer
+			who := "The design"
+			if len(all) > 1 {
+				who = y.Variant
+			}
+			sentences = append(sentences, fmt.Sprintf(" %s loses acknowledged data about %s times a year.", who, rough(y.Losses)))
+		}
+		for _, remark := range y.Remarks {
+			if isOfStock(remark) {
+				sentences = words.Once(sentences, " "+remark)
+			}
+		}
+	}
+	return strings.Join(sentences, "")
 }
 
 // ruleNotes tells of lost data, of the evidence for the rules, and of those that were skipped.
@@ -99,6 +125,8 @@ func ruleNotes(y OneYear) (notes []string) {
 			notes = append(notes, r.Text+" is undecided. "+r.Why)
 		case r.Share != nil:
 			notes = append(notes, fmt.Sprintf("%s is %s, with %s.", r.Text, goalWord(1, r.Met, r.Missed), availability(*r.Share)))
+		case r.Mean != nil:
+			notes = append(notes, fmt.Sprintf("%s is %s by the mean of the year.", r.Text, goalWord(1, r.Met, r.Missed)))
 		case r.Met:
 			notes, held = append(notes, fmt.Sprintf("%s held in all %s episodes.", r.Text, words.Grouped(r.Episodes))), true
 		}

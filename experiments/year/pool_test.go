@@ -1,0 +1,72 @@
+package year_test
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+	"testing"
+
+	"nines/experiments/year"
+	"nines/sim/tier"
+)
+
+// The only machine is away for a tenth of the time.
+const tenth = `
+systems: {web: {kind: service, cores: 50, service: 100ms}}
+load: {users: {calls: web, open: 10/s}}
+faults: {out: {kill: web, every: 30d, for: 3d}}
+measure: {to: 30s}`
+
+func TestMeasuresThatAreNoSharesOfRequests(t *testing.T) {
+	tier.Middle(t)
+	const slow = "faults.out={kill: ~, slow: web, factor: 5}"
+	for _, c := range []struct {
+		rule, settings, want string // the verdict, or a part of the reason that there is none
+		value                float64
+	}{
+		{"uptime(users) > 92%", "", "missed", 0.9},
+		{"uptime(users) > 92%", "load.users.users=1000", "missed", 0.9},
+		{"uptime(users) > 85%", "load.users.users=1", "met", 0.9},
+		{"goodput(users) > 5", "", "met", 9},
+		{"goodput(users) > 9.5", "", "missed", 9},
+		{"latency(users) < 150ms", "", "met", 102e6}, // an outage makes no answer faster
+		{"latency(users) < 200ms", slow, "met", 142e6},
+		{"latency(users) < 120ms", slow, "missed", 142e6},
+		{"utilisation(web) < 2.4%", slow, "missed", 0.028},
+		{"sojourn(web) < 150ms", "", "met", 0},
+		{"amplification(users) < 2", "", "met", 0},
+		{"number(web) < 5", "", "met", 0},
+		{"sojourn(web) < 120ms", slow, "percentile", 0},
+		{"worst-uptime(users, 2s) > 50%", "", "yield", 0},
+		{"worst-uptime(users, 20s) > 50%", "", "yield", 0},
+		{"downtime(users) < 1h", "", "whatever the budget", 0},
+	} {
+		rule := judged(t, year.Options{Work: year.WorkPerSecond / 4}, tenth, c.settings+`;expect=["`+c.rule+`"]`).Rules[0]
+		if rule.Met != (c.want == "met") || rule.Missed != (c.want == "missed") || !rule.Met && !rule.Missed && !strings.Contains(rule.Why, c.want) {
+			t.Errorf("%+v, want %s", rule, c.want)
+		}
+		if got := cmp.Or(rule.Share, rule.Mean, &year.Estimate{}); math.Abs(got.Value-c.value) > 0.03*c.value {
+			t.Errorf("%s with %q: %+v, want %g", c.rule, c.settings, got, c.value)
+		}
+	}
+}
+
+// The budget is too small to wait for five deliveries of a day each.
+func TestAnUnknownLossHasItsReason(t *testing.T) {
+	tier.Middle(t)
+	const queue = "{kind: queue, visibility: 1d, deliveries: 5, count-refusals: true, calls: {worker: {}}}"
+	rule := judged(t, year.Options{Work: year.WorkPerSecond / 4}, away+queue, `faults.out.for=10d;expect=["lost(jobs) = 0"]`).Rules[0]
+	if !strings.Contains(rule.Why, "delivery limit") {
+		t.Errorf("%+v does not name the timer", rule)
+	}
+}
+
+func TestAStockIsNamed(t *testing.T) {
+	for ledger, want := range map[string]bool{"{kind: ledger, stock: 100000}": true, "{kind: ledger}": false} {
+		r := judged(t, year.Options{}, away+"{kind: saga, steps: {items: {do: reserve, undo: release}, worker: {}}}", "faults.out.for=1s;systems.items="+ledger)
+		if slices.ContainsFunc(r.Remarks, func(s string) bool { return strings.HasPrefix(s, year.StockNote) }) != want {
+			t.Errorf("%s: the remarks are %q", ledger, r.Remarks)
+		}
+	}
+}
