@@ -37,6 +37,7 @@ func TestWorkIsJudgedToItsEnd(t *testing.T) {
 		"long jobs":            {"s: {kind: queue, visibility: 10m, prefetch: 500, calls: {w: {timeout: 5m}}}, w: {kind: service, cores: 500, service: 2m}", "open: 1/s", "w.1", spof.Stops, "s"},
 		"a log behind pods":    {"s: {kind: service, deploy: {}, calls: {l: {}}}, l: {kind: log, brokers: 1, groups: {g: {consumers: 1}}}", "open: 5/s", "l.g1", spof.Stops, "l"},
 		"an accepted order":    {"s: {kind: saga, wait: false, steps: {pay: {do: charge}}}, pay: {kind: ledger}", "open: 5/s", "pay.1", spof.Stops, "s"},
+		"an endless undo":      {"s: {kind: saga, wait: false, steps: {pay: {do: charge, undo: refund}}}, pay: {kind: ledger}", "open: 5/s", "pay.1", spof.Stops, "s"},
 		"nobody waits":         {"s: {kind: service, calls: {db: {wait: false}}}, db: {kind: primary, replicas: 1}", "open: 5/s, reads: 0%", "db.1", spof.Stops, "db"},
 		"a discarded write":    {"s: {kind: service, calls: {db: {timeout: 99ms, fallback: true}}}, db: {kind: primary, replicas: 1}", "open: 5/s", "db.1", spof.Stops, "db"},
 		"a spare worker":       {twoWorkers, "open: 5/s", "w.1", spof.Harmless, ""},

@@ -4,6 +4,7 @@ import (
 	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	protocol "nines/nodes/transactions/saga"
+	"nines/sim"
 )
 
 var (
@@ -27,9 +28,9 @@ func (b *built) Fate(number int) judge.Result {
 	r, last := judge.Waits(), o.Events[len(o.Events)-1].At
 	switch {
 	case o.Declined:
-		return judge.Result{Fate: judge.Declined, At: last}
+		return judge.Result{Fate: judge.Declined, At: givenUp(o)}
 	case o.Phase == protocol.Undoing || o.Phase == protocol.Undone:
-		return judge.Result{Fate: judge.Failed, At: last}
+		return judge.Result{Fate: judge.Failed, At: givenUp(o)}
 	case o.Phase == protocol.Completed:
 		r = judge.Result{Fate: judge.Done, At: o.Ended}
 		for _, c := range b.Publish {
@@ -43,6 +44,17 @@ func (b *built) Fate(number int) judge.Result {
 		return judge.Result{Fate: judge.Lost, At: last}
 	}
 	return r
+}
+
+// givenUp returns when it was decided to undo an order. That is the end of its work, however long
+// the compensations are repeated.
+func givenUp(o *protocol.Order) sim.Time {
+	for i := range o.Events {
+		if e := &o.Events[i]; e.Phase == protocol.Undoing || e.Phase == protocol.Undone {
+			return e.At
+		}
+	}
+	return o.Ended
 }
 
 // fateOfCall is about a call that follows the completion of an order. One that is not repeated
