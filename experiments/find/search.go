@@ -24,9 +24,6 @@ type trial interface {
 	minus(other trial) stats.Interval
 }
 
-// NoValue is the Method of an Estimate whose runs all left the measure unknown.
-const NoValue = "unknown"
-
 // Estimate is what is known of one measure of a candidate.
 type Estimate struct {
 	stats.Interval          // at 95%; N counts runs or episodes

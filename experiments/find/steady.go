@@ -117,7 +117,7 @@ func (t *bySteadyLoad) suspect() bool {
 		if unit := g.Expression.Unit(); uneven(v) { // a goal for a rate may count on the peak
 			tells = unit == experiments.Share || unit.Time() || !g.AtLeast()
 		}
-		if tells && e.Method != NoValue && g.excess(e.Value) > 0 {
+		if tells && e.Method != judge.NoValue && g.excess(e.Value) > 0 {
 			return true
 		}
 	}

@@ -194,7 +194,7 @@ func (t *byRuns) estimate(g Goal, r *run.Result, o run.Options, early bool, conf
 	}
 	e.N = n
 	if none {
-		e.Interval = stats.Interval{High: g.highest(), N: n, Method: NoValue}
+		e.Interval = stats.Interval{High: g.highest(), N: n, Method: judge.NoValue}
 	} else {
 		t.doubt(&e, g, m, early, confidence)
 	}

@@ -122,7 +122,7 @@ func TestAWipeLosesWhatWasConfirmedBeforeIt(t *testing.T) {
 						want = append(want, op.ID)
 					}
 				}
-				if got, known := judge.LostWrites(o, "db"); !known || !slices.Equal(got, want) || q.Num != int64(len(want)) {
+				if got, known := lostAttempts(o, "db"); !known || !slices.Equal(got, want) || q.Num != int64(len(want)) {
 					t.Errorf("%s: lost %d: %v (known: %v), want %v", fault, q.Num, got, known, want)
 				}
 			}
@@ -165,7 +165,7 @@ measure: {to: 1s, report: [yield(users)]}`).Variants[0]
 	if err != nil {
 		t.Fatal(err)
 	}
-	if ids, known := judge.LostWrites(o, "db"); known || ids != nil {
+	if ids, known := lostAttempts(o, "db"); known || ids != nil {
 		t.Errorf("got %v, %v", ids, known)
 	}
 }
@@ -207,4 +207,14 @@ faults: {cut: {partition: [A, B], at: 2s}, wipe: {amnesia: db.A1, at: 6s}}
 measure: {to: 7s}`
 	scenariotest.Expect(t, systems.Builtin(), fmt.Sprintf(text, 0), "lost(db) = 1")
 	scenariotest.Expect(t, systems.Builtin(), fmt.Sprintf(text, 1), "lost(db) = 0")
+}
+
+// lostAttempts returns the confirmed attempts that a system has certainly lost. known tells that there
+// are no others. It is false without histories, and for a system whose account is no Keeper.
+func lostAttempts(o *experiments.Observation, system string) (ids []ask.ID, known bool) {
+	l := judge.LossOf(o, system)
+	for i := range l.Writes {
+		ids = append(ids, l.Writes[i].ID)
+	}
+	return ids, !l.InDoubt
 }

@@ -83,7 +83,7 @@ func (s *Study) remarkStocks() {
 		if slow, ok := p.Options.(judge.Slow); ok {
 			for _, c := range slow.Shortcuts() {
 				if c.Effect == judge.Reveals {
-					s.remark(StockNote+"%s, as if that of %s were refilled all the time.", c.Key, p.Name)
+					s.remark(judge.StockNote+"%s, as if that of %s were refilled all the time.", c.Key, p.Name)
 				}
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"nines/experiments/internal/judge"
 	"nines/experiments/year"
 	"nines/sim/tier"
 )
@@ -65,7 +66,7 @@ func TestAnUnknownLossHasItsReason(t *testing.T) {
 func TestAStockIsNamed(t *testing.T) {
 	for ledger, want := range map[string]bool{"{kind: ledger, stock: 100000}": true, "{kind: ledger}": false} {
 		r := judged(t, year.Options{}, away+"{kind: saga, steps: {items: {do: reserve, undo: release}, worker: {}}}", "faults.out.for=1s;systems.items="+ledger)
-		if slices.ContainsFunc(r.Remarks, func(s string) bool { return strings.HasPrefix(s, year.StockNote) }) != want {
+		if slices.ContainsFunc(r.Remarks, func(s string) bool { return strings.HasPrefix(s, judge.StockNote) }) != want {
 			t.Errorf("%s: the remarks are %q", ledger, r.Remarks)
 		}
 	}

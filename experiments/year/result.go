@@ -67,9 +67,6 @@ func (r *Result) Judged() *Result {
 	return r.Fulfilled
 }
 
-// StockNote begins each of the Remarks about a stock that a real year may use up.
-const StockNote = "Each episode begins with a full "
-
 // UnknownNote begins each UnknownRemark.
 const UnknownNote = "Not simulated: "
 

@@ -127,3 +127,6 @@ func IsFulfilled(e experiments.Expression) bool {
 
 // UntestedReason is the Reason of a share that is unknown because its Counts are Untested.
 const UntestedReason = "nearly all was declined"
+
+// NoValue is the Method of an interval whose runs all left the measure unknown.
+const NoValue = "unknown"

@@ -84,16 +84,6 @@ func lossIn(parts iter.Seq[history.History], keeper Keeper) (l Loss) {
 	return l
 }
 
-// LostWrites returns the confirmed attempts that a system has certainly lost. known tells that there
-// are no others. It is false without histories, and for a system whose account is no Keeper.
-func LostWrites(o *experiments.Observation, system string) (ids []ask.ID, known bool) {
-	l := LossOf(o, system)
-	for i := range l.Writes {
-		ids = append(ids, l.Writes[i].ID)
-	}
-	return ids, !l.InDoubt
-}
-
 // CountLost returns the value of a measure of losses. Certain ones are reported even if others are in doubt.
 func CountLost(certain int64, inDoubt bool) experiments.Quantity {
 	if inDoubt && certain == 0 {

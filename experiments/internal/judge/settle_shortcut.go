@@ -22,3 +22,6 @@ const (
 type Slow interface {
 	Shortcuts() []Shortcut
 }
+
+// StockNote begins each remark about a stock that a real year may use up.
+const StockNote = "Each episode begins with a full "

@@ -159,8 +159,8 @@ func reached(g find.Goal, e find.Estimate) string {
 	switch rule := g.Expression.Unit() == experiments.Judgement; {
 	case e.LongRun == find.Missed: // the number of the short runs would reassure
 		return "not in the long run"
-	case e.Method == find.NoValue:
-		return find.NoValue
+	case e.Method == judge.NoValue:
+		return judge.NoValue
 	case g.Yearly:
 		return availability(year.Estimate{Value: i.Value, Low: i.Low, High: i.High})
 	case rule && i.Value > 0:

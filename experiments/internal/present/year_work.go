@@ -85,7 +85,7 @@ func ruleVerdicts(all []OneYear) (text string) {
 	return text
 }
 
-func isOfStock(remark string) bool { return strings.HasPrefix(remark, year.StockNote) }
+func isOfStock(remark string) bool { return strings.HasPrefix(remark, judge.StockNote) }
 
 // caveats returns what the best year and each "met" leave out, with a space before each sentence.
 func caveats(all []OneYear) string {
