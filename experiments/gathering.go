@@ -47,6 +47,9 @@ func (s *Scenario) newGathering() *Gathering {
 		g.series.Expression.Measure.Gather(g, g.series.Expression.Args)
 	}
 	g.series = Series{}
+	for _, t := range g.tallies {
+		t.final = t.faults == nil
+	}
 	return g
 }
 

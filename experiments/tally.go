@@ -27,6 +27,7 @@ type Tally struct {
 	// An amount waits until no episode can begin or end any more that would cut before it.
 	waiting []amount
 	covered []measure.Window
+	final   bool // no further cut can come, so no amount need wait
 }
 
 type amount struct {
@@ -35,7 +36,13 @@ type amount struct {
 }
 
 // Add counts an amount, which is not negative, at an instant that is not in the future.
-func (t *Tally) Add(at sim.Time, size int64) { t.waiting = append(t.waiting, amount{at, size}) }
+func (t *Tally) Add(at sim.Time, size int64) {
+	if t.final {
+		t.cells[t.find(at)].count(size, t.spread)
+		return
+	}
+	t.waiting = append(t.waiting, amount{at, size})
+}
 
 // Cover adds a stretch of time: to each cell the nanoseconds that lie in it. Its end may be in the
 // future only when the run is over.
