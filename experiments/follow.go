@@ -22,8 +22,11 @@ func (w *World) newFollower() Follower {
 		return follow(w)
 	}
 	for _, e := range w.Scenario.expressions() {
-		if e.Measure.Follow != nil {
-			return e.Measure.Follow(w)
+		if e.Measure.Follow == nil {
+			continue
+		}
+		if f := e.Measure.Follow(w); f != nil {
+			return f
 		}
 	}
 	return nil

@@ -60,7 +60,7 @@ type Measure struct {
 	// Traffic tells that Evaluate reads Observation.Traffic. Counting takes time, so a
 	// run does it only for such measures.
 	Traffic bool
-	// Follow makes the Observation.Follower that Evaluate reads; nil: it reads none.
+	// Follow makes the Observation.Follower that Evaluate reads. It is nil, or returns nil, if none is needed.
 	Follow func(*World) Follower
 
 	// Meter is the name of the argument that says which of Observation.Meters Evaluate reads.

@@ -2,6 +2,7 @@ package judge
 
 import (
 	"cmp"
+	"slices"
 
 	"nines/experiments"
 	"nines/nodes/ask"
@@ -18,13 +19,18 @@ type Work struct {
 	loads    []loadWork
 	holders  []*holder
 	ways     map[string]uint64 // World.Ways, once the run is over
+
+	// What a long run has dropped is used again.
+	sparePage  *page
+	spareParts *part
 }
 
 // loadWork has the operations of a load in pages, so that a long run can drop those it has counted.
 type loadWork struct {
 	pages []*page
 	count int
-	live  []int // the numbers of the pages that a long run has not dropped
+	live  []int  // the numbers of the pages that a long run has not dropped
+	kept  []Fate // of all that a long run has counted, if KeepFates was called
 }
 
 const pageSize = 256
@@ -83,6 +89,14 @@ func NewWork(world *experiments.World) experiments.Follower {
 	return w
 }
 
+// NewWorkIfHidden is NewWork if an answer can hide unfinished work, and otherwise nil.
+func NewWorkIfHidden(world *experiments.World) experiments.Follower {
+	if s := world.Scenario; slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return Differs(s, l.Name) }) {
+		return NewWork(world)
+	}
+	return nil
+}
+
 func (w *Work) now() sim.Time { return w.world.Engine.Now() }
 
 func (w *Work) holderOf(system string) *holder {
@@ -96,7 +110,13 @@ func (w *Work) holderOf(system string) *holder {
 
 // place returns the load of an identity, and the number of its operation there.
 func (w *Work) place(id ask.ID) (load int, n uint64) {
-	serial, loads := uint64(id.Operation()-1)/w.spacing, uint64(len(w.loads))
+	serial, loads := uint64(id.Operation()-1), uint64(len(w.loads))
+	if w.spacing > 1 { // each call comes here, and a division costs more than all the rest
+		serial /= w.spacing
+	}
+	if loads == 1 {
+		return 0, serial
+	}
 	return int(serial % loads), serial / loads
 }
 
@@ -119,7 +139,10 @@ func (w *Work) begin(o *ask.Operation) {
 	l := &w.loads[load]
 	if l.count%pageSize == 0 {
 		w.gather(load, false)
-		l.live, l.pages = append(l.live, len(l.pages)), append(l.pages, new(page))
+		if w.sparePage == nil {
+			w.sparePage = new(page)
+		}
+		l.live, l.pages, w.sparePage = append(l.live, len(l.pages)), append(l.pages, w.sparePage), nil
 	}
 	*l.at(l.count) = operation{Invocation: Invocation{w.now(), o.Verb, o.Endpoint}, fate: Waiting, ended: sim.Never}
 	l.count++
@@ -144,12 +167,13 @@ func (w *Work) index(h *holder) {
 func (w *Work) Of(load, n int) Result {
 	op := w.loads[load].at(n)
 	r := Result{Fate: op.fate, At: op.ended}
-	if w.world == nil {
+	limit := w.scenario.Loads[load].FulfilWithin
+	if w.world == nil || op.parts == nil && limit == 0 {
 		return r
 	}
 	id := ask.ID((uint64(n)*uint64(len(w.loads))+uint64(load))*w.spacing + 1)
 	r = w.withParts(op, job{ofLoads, id}, r)
-	limit, counts := w.scenario.Loads[load].FulfilWithin, r.Fate.Fulfilled() || r.Fate == Waiting
+	counts := r.Fate.Fulfilled() || r.Fate == Waiting
 	if limit > 0 && counts && min(r.At, w.now()).Sub(op.At) > limit {
 		r.Fate = Late
 	}

@@ -175,6 +175,21 @@ func (c *caller) partOf(o *ask.Operation) *part {
 			return p
 		}
 	}
-	op.parts = &part{next: op.parts, caller: c, parent: parent, id: id, optional: o.Origin.Optional}
-	return op.parts
+	p := c.work.newPart()
+	p.next, p.caller, p.parent, p.id, p.optional = op.parts, c, parent, id, o.Origin.Optional
+	op.parts = p
+	return p
+}
+
+// newPart returns an empty part. They are allocated in batches, because most calls may need one.
+func (w *Work) newPart() *part {
+	if w.spareParts == nil {
+		batch := make([]part, 64)
+		for i := range batch {
+			batch[i].next, w.spareParts = w.spareParts, &batch[i]
+		}
+	}
+	p := w.spareParts
+	w.spareParts, *p = p.next, part{}
+	return p
 }

@@ -6,6 +6,7 @@ import (
 	"sort"
 
 	"nines/experiments"
+	"nines/nodes/ask"
 	"nines/workloads/measure"
 )
 
@@ -14,7 +15,7 @@ import (
 // the run is over and has kept its histories.
 func Fates(o *experiments.Observation, load string, window measure.Window) iter.Seq2[Invocation, Fate] {
 	w := o.Follower().(*Work)
-	number := slices.IndexFunc(w.scenario.Loads, func(l experiments.Load) bool { return l.Name == load })
+	number := w.numberOf(load)
 	l, wiped := &w.loads[number], wipedIn(o).fates
 	return func(yield func(Invocation, Fate) bool) {
 		first := sort.Search(l.count, func(n int) bool { return l.at(n).At >= window.From })
@@ -33,14 +34,45 @@ func Fates(o *experiments.Observation, load string, window measure.Window) iter.
 // HearFates stands for Fates in a run that gathers its measures. It has a function called with
 // each operation of a load, once its fate is final or the run is over.
 func HearFates(g *experiments.Gathering, load string, hear func(Invocation, Fate)) {
-	all := hearers(g, load)
-	*all = append(*all, hear)
+	want := wanted(g, load)
+	want.hearers = append(want.hearers, hear)
 }
 
-func hearers(g *experiments.Gathering, load string) *[]func(Invocation, Fate) {
-	return experiments.Once(g.SoFar, "hearers of the fates of "+load, func(*experiments.Observation) *[]func(Invocation, Fate) {
-		return new([]func(Invocation, Fate))
-	})
+// KeepFates has a run that gathers its measures keep the operations of a load, and what Entries needs.
+func KeepFates(g *experiments.Gathering, load string) {
+	g.Keep(load)
+	wanted(g, load).kept = true
+}
+
+// Entries returns the operations of a load, in which those with some fate or a worse one have
+// failed. A run that has not followed its work knows only their answers.
+func Entries(o *experiments.Observation, load string, failed Fate) []ask.Entry {
+	all := o.Load(load).Operations
+	w, follows := o.Follower().(*Work)
+	if !follows {
+		return all
+	}
+	all, number := slices.Clone(all), w.numberOf(load)
+	for n := range all {
+		if o.Gathered && w.loads[number].kept[n] >= failed || !o.Gathered && w.Of(number, n).Fate >= failed {
+			all[n].Outcome = ask.Fail
+		}
+	}
+	return all
+}
+
+func (w *Work) numberOf(load string) int {
+	return slices.IndexFunc(w.scenario.Loads, func(l experiments.Load) bool { return l.Name == load })
+}
+
+// demand is what the measures of a run that gathers them want of the fates of a load.
+type demand struct {
+	hearers []func(Invocation, Fate)
+	kept    bool
+}
+
+func wanted(g *experiments.Gathering, load string) *demand {
+	return experiments.Once(g.SoFar, "demand for the fates of "+load, func(*experiments.Observation) *demand { return new(demand) })
 }
 
 // gather counts and drops the operations whose fate is final, if the run gathers its measures.
@@ -49,7 +81,10 @@ func (w *Work) gather(load int, over bool) {
 	if g == nil {
 		return
 	}
-	all := *hearers(g, w.scenario.Loads[load].Name)
+	want := wanted(g, w.scenario.Loads[load].Name)
+	if want.kept {
+		l.kept = append(l.kept, make([]Fate, l.count-len(l.kept))...)
+	}
 	l.live = slices.DeleteFunc(l.live, func(number int) bool {
 		p, first := l.pages[number], number*pageSize
 		for ; p.counted < min(pageSize, l.count-first); p.counted++ {
@@ -58,11 +93,26 @@ func (w *Work) gather(load int, over bool) {
 			if !over && (r.At > w.now() || mayReturn) {
 				return false
 			}
-			for _, hear := range all {
+			for _, hear := range want.hearers {
 				hear(op.Invocation, r.Fate)
 			}
+			if want.kept {
+				l.kept[first+p.counted] = r.Fate
+			}
 		}
+		w.release(p)
 		l.pages[number] = nil
 		return true
 	})
+}
+
+// release makes a page and the parts of its operations spare.
+func (w *Work) release(p *page) {
+	for i := range p.operations {
+		for op := &p.operations[i]; op.parts != nil; {
+			one := op.parts
+			op.parts, one.next, w.spareParts = one.next, w.spareParts, one
+		}
+	}
+	p.counted, w.sparePage = 0, p
 }
