@@ -2,8 +2,10 @@ package decode
 
 import (
 	"slices"
+	"strings"
 
 	"nines/experiments"
+	"nines/experiments/document"
 	"nines/experiments/internal/judge"
 	"nines/sim/words"
 )
@@ -17,24 +19,48 @@ func (d *decoder) followWork(s *experiments.Scenario) {
 	countsLosses := s.Asked == nil && len(s.Faults) > 0 && slices.ContainsFunc(judge.Stores(s), func(lost experiments.Expression) bool {
 		return lost.Measure.Histories && slices.ContainsFunc(s.Measures, func(e experiments.Expression) bool { return e.Text == lost.Text })
 	})
+	hides := false
 	for i := 0; i < len(s.Loads) && d.complete(s); i++ {
 		l := &s.Loads[i]
 		if len(l.Script) > 0 || l.Flood || !countsLosses && !judge.Differs(s, l.Name) {
 			continue
 		}
-		if e, err := d.expression(s, "fulfilled("+l.Name+")"); err == nil && e.Measure.Follow != nil {
+		if e, err := d.expression(s, "fulfilled("+l.Name+")"); err == nil && judge.IsFulfilled(e) {
 			if yield, err := d.expression(s, "yield("+l.Name+")"); err == nil { // to hold it against
 				s.AddMeasure(yield)
 			}
 			s.AddMeasure(e)
+			hides = hides || judge.Differs(s, l.Name)
 		}
 	}
+	if hides {
+		d.drawFulfilled(s)
+	}
+}
+
+// drawFulfilled adds a time line to the usual one, unless a stored folder lacks its series. It comes
+// last, so that the files of the other figures have the same names with it and without it.
+func (d *decoder) drawFulfilled(s *experiments.Scenario) {
+	if d.stored != nil && !slices.ContainsFunc(d.stored.Series, func(name string) bool { return strings.HasPrefix(name, "fulfilled(") }) {
+		return
+	}
+	i := slices.IndexFunc(d.drawn, func(k *sketch) bool { return k.usual && k.Kind == experiments.FigureTimeline })
+	if i < 0 {
+		return
+	}
+	k := d.drawn[len(d.drawn)-1]
+	if k.y != nil { // no earlier variant has added it
+		added := *d.drawn[i]
+		added.y, added.Y = nil, nil
+		k, d.drawn = &added, append(d.drawn, &added)
+	}
+	d.drawAll(s, k, document.NewText("fulfilled"), &k.Y)
 }
 
 // followIntoStores has a run keep its histories if the scenario names the fulfilled share, so that
 // a write which a store loses counts. A long run cannot, and says so.
 func followIntoStores(s *experiments.Scenario) {
-	i := slices.IndexFunc(s.Measures, func(e experiments.Expression) bool { return e.Measure.Follow != nil })
+	i := slices.IndexFunc(s.Measures, judge.IsFulfilled)
 	stores := judge.Stores(s)
 	if i < 0 || stores == nil || s.KeepsHistories() {
 		return

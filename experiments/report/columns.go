@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/run"
 
 	"github.com/jedib0t/go-pretty/v6/text"
@@ -36,12 +37,15 @@ func (a *answer) columns() []column {
 	for i := range columns {
 		columns[i].head, columns[i].sub = columns[i].headings(oneFault)
 	}
-	leads := a.leading(columns)
+	leads, hidden := a.leading(columns), HidesWork(a.result)
 	order := func(c column) int {
 		if leads(c) {
 			return 0
 		}
-		return 1
+		if hidden && (judge.IsFulfilled(c.expression) || c.expression.Measure.Name == "yield") {
+			return 1
+		}
+		return 2
 	}
 	slices.SortStableFunc(columns, func(x, y column) int { return order(x) - order(y) })
 	return columns

@@ -20,6 +20,9 @@ func (a *answer) followFigure(variants []run.Variant) bool {
 	if i < 0 {
 		return false
 	}
+	if work := slices.IndexFunc(figures, isTimelineOf("fulfilled")); work > 0 && isTimelineOf("yield")(figures[i]) && HidesWork(a.result) {
+		i = work
+	}
 	curves := curvesOf(figures[i], variants)
 	if len(curves) == 0 {
 		return false
@@ -44,6 +47,12 @@ func (a *answer) followFigure(variants []run.Variant) bool {
 	}
 	a.timeline(curves[0].run, fmt.Sprintf("%s, 0 to %s, in the %s", what, scale.with(scale.Number(largest, 0)), runs), tracks)
 	return true
+}
+
+func isTimelineOf(measure string) func(experiments.Figure) bool {
+	return func(f experiments.Figure) bool {
+		return f.Kind == experiments.FigureTimeline && len(f.Y) > 0 && strings.HasPrefix(f.Y[0], measure+"(")
+	}
 }
 
 // curve is a measure over the time of one run.
