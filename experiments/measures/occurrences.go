@@ -60,7 +60,7 @@ func occurrenceMeasures() []*experiments.Measure {
 			Label:   "PERCENTILE duration of AN-EVENT WHEN",
 			Example: "duration(repair, p50)",
 			Doc: "How long an event lasted: the mean, or a percentile. A percentile is taken in each run, and then averaged. Only events that came to their own end in the run count. " +
-				"If the value depends on one that goes on and has outlasted all others, it meets no upper limit. Then, or if a run has few events, use the measure \"recovery\"." + ofEvents},
+				"If the value depends on events that go on, and these have outlasted all others or are most of those above it, it meets no upper limit. Then, or if a run has few events, use the measure \"recovery\"." + ofEvents},
 		{Name: "mtbf", Args: eventOrOutage, Unit: experiments.Between, Whole: true, Check: checkEventOrOutage, Evaluate: timeBetween, Gather: gatherHappenings,
 			Clause:  "the mean time from one EVENT to the next WHEN was VALUE",
 			Label:   "time from one EVENT to the next WHEN",
@@ -184,14 +184,20 @@ func amounts(o *experiments.Observation, args experiments.Arguments) (all []int6
 	return all
 }
 
-// duration is Open if events that go on have outlasted all that ended. Younger ones are left out,
-// because some event is under way at the end of most runs, however long these are.
+// duration is Open if events that go on have outlasted all that ended, or are most of those that
+// exceed the value. Others are left out, because some event is under way at the end of most runs.
 func duration(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	lengths, outlasting := ended(o, args), int64(0)
-	for _, c := range happenings(o, args) {
-		outlasting += One(c.To == sim.Never && (lengths == nil || o.End.Sub(c.From) > lengths[len(lengths)-1]))
-	}
+	lengths := ended(o, args)
 	q := Times(func(*experiments.Observation, experiments.Arguments) []time.Duration { return lengths })(o, args)
+	var outlasting, older, longer int64
+	for _, c := range happenings(o, args) {
+		age := min(c.To, o.End).Sub(c.From)
+		outlasting += One(c.To == sim.Never && (lengths == nil || age > lengths[len(lengths)-1]))
+		older, longer = older+One(c.To == sim.Never && int64(age) > q.Num), longer+One(c.Ended() && int64(age) > q.Num)
+	}
+	if older > longer {
+		outlasting = older
+	}
 	if q.Unknown = q.Missing && outlasting > 0; !q.Missing {
 		q.Open = judge.OpenAmong(outlasting, int64(len(lengths))+outlasting, args)
 	}
