@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/measures"
 	"nines/experiments/param"
 	"nines/sim"
@@ -32,15 +33,15 @@ func measuresOfMonitors() []*experiments.Measure {
 			Clause: "the alert ALERT of SYSTEM paged for VALUE of the strikes of FAULT", Label: "strikes of FAULT for which the alert ALERT pages", Example: "paged(prometheus, outage)",
 			Doc: "The share of the strikes of a fault during which a page was open, or just after which one came. It is the recall of the alerts, also for faults that fail only some requests."},
 		{Name: "missed-outages", Args: []experiments.Arg{measures.System, load, {Name: "tau", Type: experiments.ArgSpan, Optional: true, Default: "1m", Doc: "how long an outage must last to count"}},
-			Unit: experiments.Count, Gather: measures.KeepLoads, Evaluate: missedOutages,
+			Unit: experiments.Count, Gather: keepLoads, Follow: judge.NewWorkIfHidden, Evaluate: missedOutages,
 			Clause: "no page of SYSTEM came for VALUE outages of LOAD", Label: "outages of LOAD without a page", Example: "missed-outages(prometheus, users)",
-			Doc: "How many outages ended without a page, during them or just after them. In an outage nine tenths of the requests of a load, of one endpoint or of one operation such as write fail, and at least 3. One that the end of the run cuts short counts only if its page is overdue by then."},
+			Doc: "How many outages ended without a page, during them or just after them. In an outage nine tenths of the requests of a load, of one endpoint or of one operation such as write fail or are not fulfilled, and at least 3. One that the end of the run cuts short counts only if its page is overdue by then."},
 		{Name: "false-alarms", Args: []experiments.Arg{measures.System, {Name: "k", Type: experiments.ArgCount, Optional: true, Default: "10", Doc: "how many operations must have suffered"}, alert},
-			Unit: experiments.Count, Gather: keepAllLoads, Evaluate: falseAlarms,
+			Unit: experiments.Count, Gather: keepAllLoads, Follow: judge.NewWorkIfHidden, Evaluate: falseAlarms,
 			Clause: "the alert ALERT of SYSTEM gave VALUE false alarms", Label: "false alarms by the alert ALERT of SYSTEM", Example: "false-alarms(prometheus)",
 			Doc: "How many pages came although users hardly suffered. In the time that the alert looks back on, fewer than k operations of all loads failed, or less than 1% of them and less than half the threshold. For an alert on slow requests, slow operations count too."},
 		{Name: "pages-in-time", Args: []experiments.Arg{measures.System, load, {Name: "within", Type: experiments.ArgSpan, Optional: true, Default: "5m", Doc: "how soon the page must come"}},
-			Unit: experiments.Judgement, Gather: measures.KeepLoads, Evaluate: pagesInTime,
+			Unit: experiments.Judgement, Gather: keepLoads, Follow: judge.NewWorkIfHidden, Evaluate: pagesInTime,
 			Label: "every outage of LOAD pages in time", Example: "pages-in-time(prometheus, users, 5m)",
 			Doc: "Whether every outage of a load or of one of its endpoints that lasts longer than some time has paged by then. If not, the command explain tells what the alerts and the operator did."},
 	}

@@ -3,9 +3,11 @@ package monitor
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	"nines/sim"
 	"nines/sim/words"
@@ -18,11 +20,13 @@ const (
 	successesToEnd     = 10 // in a row end an outage, however long it was
 )
 
-// outage is a time in which nine tenths of the requests of a load or of an endpoint failed. The
-// same share makes a single point of failure.
+// outage is a time in which nine tenths of the requests of a load or of an endpoint failed, or
+// were not fulfilled. The same share makes a single point of failure.
 type outage struct {
 	measure.Outage
-	symptom string // a clause that says what failed
+	symptom  string        // a clause that says what failed
+	grace    time.Duration // for which work may wait before anybody need notice
+	doubtful bool          // its work still waits, and may yet be done
 }
 
 // outages returns those of some loads that last at least tau, the earliest first. They may overlap,
@@ -30,27 +34,33 @@ type outage struct {
 func outages(o *experiments.Observation, args experiments.Arguments, tau time.Duration) []outage {
 	window := o.Scenario.Window
 	var total, partial []outage
-	look := func(ops []ask.Entry, which string) {
-		for _, out := range mostlyFailed(ops, tau, window.To) {
-			partial = append(partial, outage{out, "at least nine in ten " + which + " failed"})
+	look := func(ops []ask.Entry, load, how string, like outage) {
+		ops = sent(ops, window.From, window.To)
+		var asked []string
+		for _, e := range ops {
+			asked = words.Once(asked, askedFor(e))
+		}
+		for _, one := range append(asked, "") {
+			like.symptom = strings.TrimSpace("at least nine in ten "+one) + " requests of " + load + " " + how
+			chosen := slices.DeleteFunc(slices.Clone(ops), func(e ask.Entry) bool { return one != "" && askedFor(e) != one })
+			for _, like.Outage = range mostlyFailed(chosen, tau, window.To) {
+				partial = append(partial, like)
+			}
 		}
 	}
 	var all []ask.Entry
 	for _, name := range args.Loads() {
 		ops := sent(o.Load(name).Operations, window.From, window.To)
-		var asked []string
-		for _, e := range ops {
-			asked = words.Once(asked, askedFor(e))
+		look(ops, name, "failed", outage{})
+		if grace := o.Scenario.Load(name).FulfilWithin; judge.Differs(o.Scenario, name) {
+			look(judge.Entries(o, name, judge.Late), name, "were not fulfilled", outage{grace: grace})
+			look(judge.Entries(o, name, judge.Waiting), name, "are not fulfilled yet", outage{grace: grace, doubtful: true})
 		}
-		for _, one := range asked {
-			look(slices.DeleteFunc(slices.Clone(ops), func(e ask.Entry) bool { return askedFor(e) != one }), one+" requests of "+name)
-		}
-		look(ops, "requests of "+name)
 		all = append(all, ops...)
 	}
 	slices.SortStableFunc(all, func(a, b ask.Entry) int { return cmp.Compare(a.Invoke, b.Invoke) })
 	for _, out := range measure.Outages(all, tau, failuresLeast, window.To) {
-		total = append(total, outage{out, "no request of " + args["load"] + " succeeded"})
+		total = append(total, outage{Outage: out, symptom: "no request of " + args["load"] + " succeeded"})
 	}
 	found := append(total, partial...)
 	slices.SortStableFunc(found, func(a, b outage) int { return cmp.Compare(a.From, b.From) })

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	protocol "nines/nodes/operations/monitor"
 	"nines/sim"
@@ -19,34 +20,50 @@ func sent(all []ask.Entry, from, to sim.Time) []ask.Entry {
 	return measure.Between(all, measure.Window{From: from, To: to}, func(e *ask.Entry) sim.Time { return e.Invoke })
 }
 
+const stillWaits = "work still waits, and nobody was paged; fulfil-within says when that is an outage"
+
 func missedOutages(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	q, alerts := experiments.Quantity{Unit: experiments.Count}, alertsOf(o, args)
+	q, alerts, inDoubt := experiments.Quantity{Unit: experiments.Count}, alertsOf(o, args), false
 	// Taken by their ends, as many count as do not overlap.
 	all, counted := outages(o, args, args.Span("tau")), sim.Start
 	slices.SortStableFunc(all, func(a, b outage) int { return cmp.Compare(a.To, b.To) })
 	for _, out := range all {
 		awaited := !out.Over && slices.ContainsFunc(alerts, func(a seen) bool {
 			r := a.alert.rule()
-			return o.End < out.From.Add(time.Duration(float64(r.Above*float64(r.Window)))+r.For+a.delay)
+			return o.End < out.From.Add(time.Duration(float64(r.Above*float64(r.Window)))+r.For+a.delay+out.grace)
 		})
-		if out.From >= counted && !awaited && firstPage(alerts, spell{out.From, out.To}) == sim.Never {
+		missed := out.From >= counted && !awaited && firstPage(alerts, spell{out.From, out.To.Add(out.grace)}) == sim.Never
+		if inDoubt = inDoubt || missed && out.doubtful; missed && !out.doubtful {
 			q.Num, counted = q.Num+1, out.To
 		}
+	}
+	if inDoubt && q.Num == 0 {
+		q.Missing, q.Unknown, q.Reason = true, true, stillWaits
 	}
 	return q
 }
 
+func keepLoads(g *experiments.Gathering, args experiments.Arguments) {
+	for _, load := range args.Loads() {
+		judge.KeepFates(g, load)
+	}
+}
+
 func keepAllLoads(g *experiments.Gathering, _ experiments.Arguments) {
 	for _, l := range g.SoFar.Scenario.Loads {
-		g.Keep(l.Name)
+		judge.KeepFates(g, l.Name)
 	}
 }
 
 func falseAlarms(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	q, window := experiments.Quantity{Unit: experiments.Count}, o.Scenario.Window
+	var loads [][]ask.Entry
+	for _, l := range o.Loads {
+		loads = append(loads, judge.Entries(o, l.Load.Name, judge.Late))
+	}
 	for _, a := range alertsOf(o, args) {
 		for _, at := range a.pages {
-			if at >= window.From && at < window.To && !a.justified(o, at, args.Count("k")) {
+			if at >= window.From && at < window.To && !a.justified(loads, at, args.Count("k")) {
 				q.Num++
 			}
 		}
@@ -55,11 +72,11 @@ func falseAlarms(o *experiments.Observation, args experiments.Arguments) experim
 }
 
 // justified tells whether users have suffered before a page.
-func (a seen) justified(o *experiments.Observation, at sim.Time, least int64) bool {
+func (a seen) justified(loads [][]ask.Entry, at sim.Time, least int64) bool {
 	r := a.alert.rule()
 	var offered, bad int64
-	for _, l := range o.Loads {
-		for _, e := range sent(l.Operations, at.Add(-r.Shortest()-r.For-a.delay), at) {
+	for _, ops := range loads {
+		for _, e := range sent(ops, at.Add(-r.Shortest()-r.For-a.delay), at) {
 			if offered++; !e.Succeeded() || r.Signal == protocol.Slow && e.Return.Sub(e.Invoke) > r.SlowerThan {
 				bad++
 			}
@@ -70,16 +87,21 @@ func (a seen) justified(o *experiments.Observation, at sim.Time, least int64) bo
 
 func pagesInTime(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	alerts, within := alertsOf(o, args), args.Span("within")
+	q := experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Holds}
 	for _, out := range outages(o, args, within) {
-		at := firstPage(alerts, spell{out.From, out.To})
-		if at <= out.From.Add(within) {
+		at, due := firstPage(alerts, spell{out.From, out.To.Add(out.grace)}), out.From.Add(out.grace+within)
+		if at <= due || due > o.End {
 			continue
 		}
-		reason := fmt.Sprintf("%s from %v on, and nobody was paged within %s", out.symptom, out.From, sim.FormatDuration(within))
+		if out.doubtful {
+			q.Verdict, q.Reason = experiments.Undecided, stillWaits
+			continue
+		}
+		reason := fmt.Sprintf("%s from %v on, and nobody was paged within %s", out.symptom, out.From, sim.FormatDuration(out.grace+within))
 		until := min(max(at, out.To), o.End)
 		return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Violated, Reason: reason, Story: story(o, args, spell{out.From, until})}
 	}
-	return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Holds}
+	return q
 }
 
 // story tells what the alerts and the operator did about an outage.
