@@ -4,7 +4,9 @@ import (
 	"math"
 	"slices"
 
+	"nines/experiments/internal/judge"
 	"nines/experiments/stats"
+	"nines/sim/dist"
 )
 
 // What episodes have not shown is bounded here. All results are bad minutes a year.
@@ -98,10 +100,10 @@ func (s *Study) untried(r *row) float64 {
 	n := float64(len(r.episodes))
 	if n < s.variety(r) {
 		t, _ := s.estimate(r)
-		return max(0, s.stake(r)-t.value) * 3 / (n + 3)
+		return float64(max(0, s.stake(r)-t.value) * unseenIn(n))
 	}
 	if met := float64(n * s.rate * r.length()); r.alone() && met < fewRequests {
-		return s.perYear(r) * r.length() / 60 / max(1, met/3)
+		return float64(s.perYear(r) * r.length() / 60 * unseenIn(met))
 	}
 	return s.unsampled(r)
 }
@@ -131,9 +133,11 @@ func (s *Study) beyond(r *row) float64 {
 	return float64(s.perYear(r) * excess / 60 * max(0, 1-r.fit().slope))
 }
 
+// unseenIn bounds the chance of what so many trials have not shown.
+func unseenIn(trials float64) float64 { return judge.Unseen(dist.Saturate(trials), stats.Confidence) }
+
 // unsampled returns what requests may cost that fail in skipped time, more rarely than its samples
-// can tell. The chance of what n trials have not shown is below 3/n, at a confidence of 95% (the
-// rule of three).
+// can tell.
 func (s *Study) unsampled(r *row) float64 {
 	var good, sampled float64
 	for i := range r.episodes {
@@ -143,18 +147,18 @@ func (s *Study) unsampled(r *row) float64 {
 	if good == 0 || r.calm() {
 		return 0
 	}
-	return float64(s.perYear(r) * good / float64(len(r.episodes)) / 60 * math.Min(1, 3/sampled))
+	return float64(s.perYear(r) * good / float64(len(r.episodes)) / 60 * unseenIn(sampled))
 }
 
 // unseen returns what could happen although no episode has shown any sign of it: a collapse, or
-// requests that fail without any fault. It also follows the rule of three.
+// requests that fail without any fault.
 func (s *Study) unseen(r *row) float64 {
 	if r.calm() {
 		var sampled float64
 		for i := range r.episodes {
 			sampled += r.episodes[i].sampled
 		}
-		return max(Minutes*math.Min(1, 3/sampled), s.unvisited(r))
+		return max(Minutes*unseenIn(sampled), s.unvisited(r))
 	}
 	if slices.ContainsFunc(r.episodes, func(e episode) bool { return e.rescued }) {
 		return 0
@@ -165,7 +169,7 @@ func (s *Study) unseen(r *row) float64 {
 			lasts = f.Wait.Mean() / 60e9
 		}
 	}
-	return float64(s.perYear(r) * math.Min(1, 3/float64(len(r.episodes))) * lasts)
+	return float64(s.perYear(r) * unseenIn(float64(len(r.episodes))) * lasts)
 }
 
 // unvisited returns what a state without faults may cost that is known to be bad, but has not come
@@ -186,7 +190,7 @@ func (s *Study) unvisited(calm *row) float64 {
 			}
 		}
 	}
-	return float64(share * Minutes * math.Min(1, 3/float64(max(1, len(calm.episodes)))))
+	return float64(share * Minutes * unseenIn(float64(len(calm.episodes))))
 }
 
 // shares returns the most that have failed in the calm episodes, by the sites of the leaders.

@@ -70,14 +70,12 @@ func (s *Study) probe() error {
 	rate() // the first requests are still under way
 	s.busy, s.shortest, s.turns = max(s.idle, rate()), w.step(), min(6*w.turn(), span(watchedMax/s.rate))
 	s.idle += float64((s.busy - s.idle) * s.thinness())
+	outlook := w.prospect(w.now())
+	s.reacts, s.inStep = max(outlook.Until.Sub(w.now()), s.Watch), max(outlook.InStep, s.beat)
+	s.horizon = max(s.reacts, outlook.ExpiresTo.Sub(w.now()))
 	var silent []string
-	for i, o := range w.world.Outlooks(w.now()) {
-		if o.Until == sim.Never {
-			p := s.stage.Systems[i]
-			silent, o.Until = append(silent, fmt.Sprintf("%s (kind %s)", p.Name, p.Kind.Kind)), 0
-		}
-		s.reacts = max(s.reacts, o.Until.Sub(w.now()), s.Watch)
-		s.horizon, s.inStep = max(s.horizon, s.reacts, o.ExpiresTo.Sub(w.now())), max(s.inStep, o.InStep, s.beat)
+	for _, name := range outlook.Silent {
+		silent = append(silent, fmt.Sprintf("%s (kind %s)", name, s.stage.System(name).Kind.Kind))
 	}
 	if s.silent = words.List(silent, "and"); silent != nil {
 		s.remark("The system %s does not say until when it can change by itself. Implement experiments.Settling, or say with --watch how long it needs.", s.silent)
@@ -127,7 +125,7 @@ func (s *Study) warmOnce(ramp time.Duration) (norm, error) {
 		}
 		filling = o.Cold > 0 || o.Counting && o.InStep > 0
 		// Only a system that fails by itself has anything to react to.
-		settled := p.latest.like(p.before) && o.Cold == 0 && !o.Counting && (p.all.bad == 0 || p.since >= s.reacts)
+		settled := p.latest.like(p.before) && o.Pending(judge.Counting, judge.Warming).Cause == judge.Settled && (p.all.bad == 0 || p.since >= s.reacts)
 		if p.since >= least && (settled || w.events()-p.from > s.shallow) {
 			if filling {
 				n.leadIn = p.since
