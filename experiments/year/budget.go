@@ -240,6 +240,8 @@ func Advice(work int64, why string) string {
 	switch {
 	case why == declinedWhy:
 		return "Give the ledger enough stock, so that the systems behind it get work."
+	case why == unsettledWhy:
+		return "A larger --budget waits longer for that. Or say with --watch how long it needs."
 	case why == "" && work > longest:
 		return "The year is too close to the goal for any budget to decide it."
 	case work == 0 || work > longest:

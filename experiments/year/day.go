@@ -5,10 +5,41 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 )
 
 // An autoscaler lags behind a curve, so no hour can stand for itself. Episodes without a fault
 // then go through a whole period, and each change of the load begins a phase.
+
+// tryJump spares the episodes that period if nothing follows the curve after all, as an autoscaler
+// whose minimum carries the peak. It lets the load jump from its trough to its peak, which is the
+// steepest change that the day can have. Neither a system nor the requests may show a reaction.
+func (s *Study) tryJump() error {
+	if !s.lags || s.unsettled {
+		return nil
+	}
+	w, reacted := s.newWatch(0, 0, never), false
+	pending := func(o judge.Prospect) judge.Pending {
+		if o.Cycle == 0 && !o.Short {
+			return o.Pending(judge.Counting, judge.Reacting)
+		}
+		if reacted = w.hour == atPeak; reacted {
+			return judge.Pending{}
+		}
+		return judge.Pending{Cause: judge.Counting}
+	}
+	w.begin(atTrough)
+	if _, settled := w.settle(s.episodeMax()/4, pending); settled {
+		w.hour = atPeak
+		w.noteChange()
+		w.pace(1)
+		seen, settled := w.settle(s.episodeMax()/2, pending)
+		s.lags = !settled || reacted || !seen.plus(w.run(s.lag+s.shortest)).like(s.normal)
+	}
+	o, err := w.close()
+	s.did(o.work)
+	return tooLarge("the time without faults", err)
+}
 
 // passDay counts the harm of a whole period.
 func (w *watch) passDay(hour float64) {

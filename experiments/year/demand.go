@@ -154,8 +154,8 @@ func meanLevel(c *workloads.Curve) (mean float64) {
 	return mean
 }
 
-// atPeak is the time of the calendar at which every curve has its highest level.
-const atPeak = -1
+// At these times of the calendar every curve has its highest level, or its lowest.
+const atPeak, atTrough = -1, -2
 
 // level returns the share of its rate that a load has at a time of the calendar.
 func (d *demand) level(at float64) float64 {
@@ -164,6 +164,8 @@ func (d *demand) level(at float64) float64 {
 		return 1
 	case at == atPeak:
 		return d.curve.Highest(0, sim.Never)
+	case at == atTrough:
+		return slices.MinFunc(d.curve.Levels, func(a, b workloads.Level) int { return cmp.Compare(a.Share, b.Share) }).Share
 	}
 	t := sim.Time(span(math.Mod(at, d.curve.Period.Seconds())))
 	return d.curve.Highest(t, t+1)

@@ -135,7 +135,14 @@ func (s *Study) warmOnce(ramp time.Duration) (norm, error) {
 	}
 	// The last window has shown that the one before it was normal already.
 	n.warmUp, n.cold = max(least, p.readings[max(0, len(p.readings)-2)].at, n.leadIn), p.outlook.Cold
-	n.unsettled = p.outlook.Counting && p.outlook.Metered && s.Watch == 0
+	if p.outlook.Counting && p.outlook.Metered && s.Watch == 0 {
+		// An autoscaler takes minutes at any load, and nothing can be decided before it is done.
+		began := w.now()
+		_, settled := w.settle(s.Options.Work/32, func(o judge.Prospect) judge.Pending { return o.Pending(judge.Counting) })
+		if n.unsettled = !settled; settled {
+			n.warmUp = p.since + w.now().Sub(began)
+		}
+	}
 	const looks = 20
 	n.levels = make([]int64, len(w.world.Systems)+1)
 	for range looks {
@@ -201,7 +208,7 @@ func (s *Study) watchCalm(e *episode) (err error) {
 		e.doubt.add(doubt{more: whole - e.bad, why: "requests that may pile up without any fault", wants: 4 * e.work})
 	}
 	if s.unsettled {
-		e.doubt.add(doubt{more: whole - e.bad, less: e.bad, why: unsettledWhy + " (say with --watch how long it needs)", wants: never})
+		e.doubt.add(doubt{more: whole - e.bad, less: e.bad, why: unsettledWhy, wants: never})
 	}
 	if i := slices.IndexFunc(s.stage.Faults, func(f experiments.Fault) bool { return judge.HarmOutlook(&f, 0).Counting }); i >= 0 && s.Watch == 0 {
 		e.doubt.add(doubt{more: whole - e.bad, why: "the harm that " + s.stage.Faults[i].Name + " builds up over a year", wants: never})

@@ -149,3 +149,16 @@ func (w *watch) prospect(changed sim.Time) judge.Prospect {
 	}
 	return judge.Look(w.world, changed, faults...)
 }
+
+// settle runs the full load until no change is pending that matters, or until the run has taken
+// some work. It returns the requests of that time.
+func (w *watch) settle(work int64, matters func(judge.Prospect) judge.Pending) (seen window, settled bool) {
+	_, pending, err := judge.Settle(w.world, judge.Wait{
+		Changed: w.changed, Step: w.step(), Events: uint64(work), For: matters,
+		Advance: func(to sim.Time) error {
+			seen = seen.plus(w.run(to.Sub(w.now())))
+			return w.err
+		},
+	})
+	return seen, err == nil && pending.Cause == judge.Settled
+}

@@ -89,6 +89,24 @@ faults: {wear: {kill: "random(1, web)", life: exponential(180d), repair: 5s}}
 	}
 }
 
+// A plain run of one day serves more than 99.99% in each of these.
+func TestASoundAutoscalerMeetsTheGoal(t *testing.T) {
+	tier.Middle(t)
+	const sound = `
+systems: {web: {kind: service, machines: 3, cores: 1, deploy: {start: 30s, readiness: 5s}, autoscale: {min: 3, max: 12, target: 50%}}}
+load: {users: {calls: web}}
+faults: {wear: {kill: "random(1, web)", life: exponential(30d), repair: 1m}}
+measure: {to: 1m}`
+	for name, settings := range map[string]string{
+		"its minimum carries the peak": "systems.web.service=1ms;load.users.open={peak: 300/s, trough: 50/s}",
+		"it follows the curve":         "systems.web.service=exponential(50ms);load.users.open={rates: [10/s, 20/s, 30/s, 40/s, 30/s, 20/s]}",
+	} {
+		if r := judged(t, year.Options{Goal: 0.995}, sound, settings); !r.Met {
+			t.Errorf("%s: %+v bad minutes, and unknown is %q", name, r.BadMinutes, r.Unknown.What)
+		}
+	}
+}
+
 // The study is interrupted before the deletion has an episode. People come after an hour.
 func TestTheBoundOfADeletionCountsTheRestore(t *testing.T) {
 	steps := 0

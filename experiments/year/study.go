@@ -90,7 +90,7 @@ type Study struct {
 func New(scenario *experiments.Scenario, o Options) (*Study, error) {
 	o.Rescue, o.Workers = cmp.Or(o.Rescue, 30*time.Minute), cmp.Or(o.Workers, runtime.GOMAXPROCS(0))
 	s := &Study{Options: o, scenario: scenario, bySort: make(map[sort]*row), done: new(atomic.Int64)}
-	for _, step := range []func() error{s.setStage, s.findRisks, s.probe, s.weigh, s.setBudget, s.watchNormal} {
+	for _, step := range []func() error{s.setStage, s.findRisks, s.probe, s.weigh, s.setBudget, s.watchNormal, s.tryJump} {
 		if err := step(); err != nil {
 			return nil, err
 		}
