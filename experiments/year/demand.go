@@ -73,21 +73,8 @@ func (s *Study) setStage() error {
 		return refuse("a year counts the requests of open loads that last for the whole run, and there is none; write one with open: 50/s")
 	}
 	s.setMeasures()
-	s.remarkStocks()
+	s.sold = make([]sales, len(stage.Systems))
 	return nil
-}
-
-// remarkStocks names what a real year would use up, and no episode is long enough to.
-func (s *Study) remarkStocks() {
-	for _, p := range s.stage.Systems {
-		if slow, ok := p.Options.(judge.Slow); ok {
-			for _, c := range slow.Shortcuts() {
-				if c.Effect == judge.Reveals {
-					s.remark(judge.StockNote+"%s, as if that of %s were refilled all the time.", c.Key, p.Name)
-				}
-			}
-		}
-	}
 }
 
 // setMeasures has the episodes count losses, judge the rules, and follow the work where that matters.

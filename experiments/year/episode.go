@@ -22,6 +22,7 @@ type episode struct {
 	// depth, an episode also lets a backlog grow for as long as it can.
 	depth int64
 	outcome
+	sales []sales // of one without a fault, until the study has added them up
 }
 
 // change is the beginning or the end of a blow.

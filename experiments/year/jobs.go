@@ -109,6 +109,10 @@ func (s *Study) keep(j job) error {
 		}
 		r.episodes[j.place] = j.episode
 	default:
+		for i, sold := range j.sales {
+			s.sold[i].add(sold)
+		}
+		j.sales = nil
 		r.episodes = append(r.episodes, j.episode)
 	}
 	s.done.Add(j.work)

@@ -138,7 +138,7 @@ func (s *Study) warmOnce(ramp time.Duration) (norm, error) {
 	if p.outlook.Counting && p.outlook.Metered && s.Watch == 0 {
 		// An autoscaler takes minutes at any load, and nothing can be decided before it is done.
 		began := w.now()
-		_, settled := w.settle(s.Options.Work/32, func(o judge.Prospect) judge.Pending { return o.Pending(judge.Counting) })
+		_, settled := w.settle(s.Options.Work/32, func(o judge.Prospect) judge.Pending { return o.Pending(judge.Counting, judge.Reacting) })
 		if n.unsettled = !settled; settled {
 			n.warmUp = p.since + w.now().Sub(began)
 		}
@@ -171,6 +171,7 @@ func (s *Study) watchCalm(e *episode) (err error) {
 	seen, unsettled := p.calm()
 	whole, flows := w.worth(span(seconds)), p.calmFlows()
 	length := p.since
+	e.sales = w.countSales()
 	w.chargeCalm(flows)
 	steady := w.undone.bad
 	if s.day > 0 && slices.ContainsFunc(s.routines, func(r routine) bool { return r.strained }) {

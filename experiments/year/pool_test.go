@@ -63,11 +63,33 @@ func TestAnUnknownLossHasItsReason(t *testing.T) {
 	}
 }
 
-func TestAStockIsNamed(t *testing.T) {
-	for ledger, want := range map[string]bool{"{kind: ledger, stock: 100000}": true, "{kind: ledger}": false} {
-		r := judged(t, year.Options{}, away+"{kind: saga, steps: {items: {do: reserve, undo: release}, worker: {}}}", "faults.out.for=1s;systems.items="+ledger)
-		if slices.ContainsFunc(r.Remarks, func(s string) bool { return strings.HasPrefix(s, judge.StockNote) }) != want {
-			t.Errorf("%s: the remarks are %q", ledger, r.Remarks)
+// A year has 158 million orders, and 12 minutes in which they fail.
+func TestAStockMustLast(t *testing.T) {
+	tier.Middle(t)
+	const (
+		saga = "{kind: saga, steps: {items: {do: reserve, undo: release}, worker: {}}}"
+		hot  = `"mixture(25%: 0, 75%: uniform(1, 100000))"`
+	)
+	for _, c := range []struct {
+		jobs, stock, keys string
+		lasts, met        bool
+	}{
+		{saga, "~", "uniform(1)", true, true},
+		{saga, "170000000", "uniform(1)", true, true},
+		{saga, "80000000", "uniform(1)", false, true},
+		{saga, "100000", "uniform(1)", false, false},
+		{saga, "100000", "uniform(100000)", true, true},
+		{saga, "50", "uniform(100000)", false, false},
+		{saga, "100000", hot, false, true},
+		{"{kind: queue, calls: {items: {do: book}}}", "100000", "uniform(10)", false, false},
+		{"{kind: service, calls: {items: {do: book}}}", "100000", "uniform(10)", false, false},
+		{"{kind: saga, protocol: two-phase, steps: {items: {do: reserve}}}", "1000", "uniform(1000)", false, false},
+	} {
+		r := judged(t, year.Options{Goal: 0.99, Work: year.WorkMin / 10}, away+c.jobs, `expect=["fulfilled(users) >= 99%", "yield(users) >= 99%"];`+
+			"systems.worker.service=1ms;faults.out.for=1m;systems.items={kind: ledger, stock: 1};systems.items.stock="+c.stock+";load.users.keys="+c.keys)
+		named := slices.ContainsFunc(r.Remarks, func(s string) bool { return strings.HasPrefix(s, judge.StockNote) })
+		if r.Met != c.met || r.Missed || named == c.lasts || strings.Contains(r.Advice, "stock") == c.met || r.Rules[0].Met != c.met || !r.Rules[1].Met {
+			t.Errorf("%+v: met %t, missed %t, rules %+v, remarks %q, advice %q", c, r.Met, r.Missed, r.Rules, r.Remarks, r.Advice)
 		}
 	}
 }

@@ -123,9 +123,10 @@ func (s *Study) result(confidence float64) *Result {
 	t := s.totals()
 	bad := t.bounds(confidence).within(0, Minutes)
 	good := func(minutes float64) float64 { return 1 - minutes/Minutes }
+	_, stocks := s.scarcest()
 	result := &Result{
 		Goal: s.Goal, Budget: s.budget(), BadMinutes: bad, Availability: Estimate{good(bad.Value), good(bad.High), good(bad.Low)},
-		Method: "stratified jackknife, t corrected for skewness", Remarks: s.remarks, Work: s.Work(),
+		Method: "stratified jackknife, t corrected for skewness", Remarks: slices.Concat(s.remarks, stocks), Work: s.Work(),
 	}
 	result.Omitted.BadMinutes, result.Unknown.BadMinutes = stats.Round(min(t.unseen, Minutes-bad.High)), stats.Round(min(t.more, Minutes-bad.Value))
 	result.OmittedIsCalm, result.LossInterval = t.calm, s.lossInterval(s.rows, confidence)

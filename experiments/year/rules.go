@@ -183,6 +183,7 @@ func (s *Study) ruleView(i int) *Study {
 	if loads := s.Rules[i].Expression.Args.Loads(); p.fixed && s.Rules[i].Expression.Unit() != experiments.Share {
 		rate = s.meanRate(loads)
 	}
+	covered, _ := s.scarcest()
 	return s.view(p.goal, func(e *episode) {
 		r := e.ruling(i)
 		e.bad, e.guess, e.extended, e.less = 0, 0, 0, min(e.less, max(0, r.bad/rate))
@@ -192,6 +193,12 @@ func (s *Study) ruleView(i int) *Study {
 				e.sampled = min(e.sampled, r.cases)
 			}
 			e.add(e.undone.doubt)
+		}
+		if x := s.Rules[i].Expression; judge.IsFulfilled(x) {
+			e.sellOut(covered)
+		} else if x.Unit() == experiments.Share && x.Args["load"] == "" && e.incidents == nil && covered < 1 {
+			// A no is an answer to a load, but it may count against a system's share, as of completed orders.
+			e.add(doubt{more: float64(seconds * (1 - covered)), why: soldOutWhy, wants: never})
 		}
 	})
 }

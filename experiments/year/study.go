@@ -66,6 +66,7 @@ type Study struct {
 	retention time.Duration            // the shortest of any system; Endless without one
 	ripens    time.Duration            // the same, or the shortest fulfil-within
 	losses    []experiments.Expression // that count lost data
+	sold      []sales                  // in the episodes without a fault, by system
 
 	led        []int // systems with a leader
 	candidates []nodes.ID

@@ -60,10 +60,13 @@ func (r *row) mean(of func(*episode) float64) (mean float64) {
 	return mean
 }
 
+// testedMin is the share of the requests that must not be declined, as in judge.Counts.Untested.
+const testedMin = 0.1
+
 // fulfilled returns the view of the work that ends well.
 func (s *Study) fulfilled() *Study {
 	judged := 1 - s.row(sort{}).mean(func(e *episode) float64 { return e.undone.declined })
-	if judged < 0.1 { // all is in doubt anyway
+	if judged < testedMin { // all is in doubt anyway
 		judged = 1
 	}
 	var behind float64
@@ -72,6 +75,7 @@ func (s *Study) fulfilled() *Study {
 			behind += float64(s.perYear(r) * r.mean(func(e *episode) float64 { return e.undone.behind }))
 		}
 	}
+	covered, _ := s.scarcest()
 	return s.view(s.Goal, func(e *episode) {
 		if e.include(e.undone.tally, 1); behind > seconds/2 {
 			e.add(doubt{more: e.undone.piled, why: "backlogs that may never be worked off between the faults", wants: never})
@@ -81,6 +85,7 @@ func (s *Study) fulfilled() *Study {
 			e.settled = false
 		}
 		e.tally = e.times(1 / judged)
+		e.sellOut(covered)
 	})
 }
 

@@ -1,5 +1,7 @@
 package judge
 
+import "nines/sim"
+
 // Shortcut is a setting that begins a run in the state which a steady load would bring about only
 // after a long time.
 type Shortcut struct {
@@ -21,6 +23,13 @@ const (
 // Slow are the options of a system whose long run may be out of reach.
 type Slow interface {
 	Shortcuts() []Shortcut
+}
+
+// Stocked is a system that declines the requests for a key once its stock is used up.
+type Stocked interface {
+	// Sales returns the stock that each key began with, and by how much those of the keys have
+	// shrunk since an instant. taken is empty if there is no limit.
+	Sales(since sim.Time) (stock int64, taken map[uint64]int64)
 }
 
 // StockNote begins each remark about a stock that a real year may use up.

@@ -1,8 +1,28 @@
 package ledger
 
-import "nines/experiments/internal/judge"
+import (
+	"nines/experiments/internal/judge"
+	"nines/sim"
+)
 
-var _ judge.Declining = (*options)(nil)
+var (
+	_ judge.Declining = (*options)(nil)
+	_ judge.Stocked   = built{}
+)
 
 // MayDecline tells whether items can be sold out, or a share of the operations gets a no.
 func (o *options) MayDecline() bool { return o.Stock != nil || o.Declines > 0 }
+
+// Sales goes by the books, so a unit that was given back does not count.
+func (b built) Sales(since sim.Time) (stock int64, taken map[uint64]int64) {
+	if b.settings.Stock == nil {
+		return 0, nil
+	}
+	taken = make(map[uint64]int64)
+	for _, e := range b.settings.Books.Entries {
+		if e.At >= since {
+			taken[e.Key] += e.Units()
+		}
+	}
+	return *b.settings.Stock, taken
+}

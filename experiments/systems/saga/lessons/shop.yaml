@@ -45,7 +45,7 @@ faults:
   cut: {partition: stock, at: 5s, for: 4s}
   outage: {kill: events, at: 13s, for: 3s}
   crash: {crash: orders, at: 20s, for: 1s}
-  wear: {crash: each(all), life: exponential(180d), repair: exponential(30m)} # for nines year
+  wear: {crash: each(all), life: exponential(180d), repair: exponential(30m)} # for nines year, with more stock
 measure:
   to: 40s
   drain: 20s
