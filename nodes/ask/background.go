@@ -43,12 +43,17 @@ func (t *try) linger(request nodes.Alarm) {
 	if t.Background == 0 {
 		return
 	}
-	request.Linger(t.Background, func(by time.Duration) {
-		t.Until = max(t.Until, t.call.caller.env.Monotonic().Add(by))
-		if !t.call.won {
-			t.call.Overdue()
-		}
-	})
+	if t.extended == nil {
+		t.extended = t.extend
+	}
+	request.Linger(t.Background, t.extended)
+}
+
+func (t *try) extend(by time.Duration) {
+	t.Until = max(t.Until, t.call.caller.env.Monotonic().Add(by))
+	if !t.call.won {
+		t.call.Overdue()
+	}
 }
 
 // Overdue tells the asker. The caller of a backup tells the call that it stands in for.

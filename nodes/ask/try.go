@@ -2,6 +2,7 @@ package ask
 
 import (
 	"slices"
+	"time"
 
 	"nines/nodes"
 	"nines/sim"
@@ -19,6 +20,7 @@ type try struct {
 
 	answered func(nodes.Message, bool) // the method hear, bound once
 	woken    func()                    // the method wake, bound once
+	extended func(time.Duration)       // the method extend, bound once
 }
 
 // request is a machine that was asked.
