@@ -20,7 +20,7 @@ type Work struct {
 	holders  []*holder
 	ways     map[string]uint64 // World.Ways, once the run is over
 
-	// What a long run has dropped is used again.
+	// What has been released is used again.
 	sparePage  *page
 	spareParts *part
 }
@@ -47,6 +47,7 @@ type operation struct {
 	parts *part
 	jobs  *heldJob
 	fate  Fate // by its answer
+	final bool // its parts have been released, and it takes no more
 }
 
 // Invocation is what measures choose operations by.
@@ -145,7 +146,27 @@ func (w *Work) begin(o *ask.Operation) {
 		l.live, l.pages, w.sparePage = append(l.live, len(l.pages)), append(l.pages, w.sparePage), nil
 	}
 	*l.at(l.count) = operation{Invocation: Invocation{w.now(), o.Verb, o.Endpoint}, fate: Waiting, ended: sim.Never}
-	l.count++
+	if l.count++; l.count > finishLag && w.world.Gathering() == nil {
+		w.finish(load, l.count-1-finishLag)
+	}
+}
+
+// finishLag is how many later operations begin before an operation is looked at again.
+const finishLag = pageSize
+
+// finish releases the parts of an operation that is done for good, which only saves memory.
+// A job can still be lost, and an optional part tells whether a lost write matters.
+func (w *Work) finish(load, n int) {
+	op := w.loads[load].at(n)
+	for p := op.parts; p != nil; p = p.next {
+		if p.optional || p.caller.callee != nil || p.open > 0 {
+			return
+		}
+	}
+	if r := w.Of(load, n); r.Fate == Done && op.parts != nil {
+		op.ended = r.At
+		w.release(op)
+	}
 }
 
 // index gives the new jobs of a holder to their operations.

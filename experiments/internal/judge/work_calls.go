@@ -161,17 +161,17 @@ func (c *caller) standIn(o *ask.Operation) Fate {
 }
 
 // partOf returns the part that a call is an attempt of. It is nil for the work of no load, such
-// as a monitor's probe, and for work that a long run has counted already.
+// as a monitor's probe, and for work that is final.
 func (c *caller) partOf(o *ask.Operation) *part {
 	id := o.ID.Operation()
 	parent := job{o.Origin.Holder, id - ask.ID(o.Origin.Beside)}
 	op := c.work.find(parent.id)
-	if op == nil || parent.holder == 0 {
+	if op == nil || op.final || parent.holder == 0 {
 		return nil
 	}
 	for p := op.parts; p != nil; p = p.next {
 		same := p.id == id && p.parent == parent && p.optional == o.Origin.Optional
-		if same && p.caller.link == c.link {
+		if same && (p.caller == c || p.caller.link == c.link) {
 			return p
 		}
 	}
@@ -192,4 +192,12 @@ func (w *Work) newPart() *part {
 	p := w.spareParts
 	w.spareParts, *p = p.next, part{}
 	return p
+}
+
+// release makes the parts of an operation spare.
+func (w *Work) release(op *operation) {
+	for op.final = true; op.parts != nil; {
+		p := op.parts
+		op.parts, p.next, w.spareParts = p.next, w.spareParts, p
+	}
 }

@@ -99,20 +99,9 @@ func (w *Work) gather(load int, over bool) {
 			if want.kept {
 				l.kept[first+p.counted] = r.Fate
 			}
+			w.release(op)
 		}
-		w.release(p)
-		l.pages[number] = nil
+		l.pages[number], w.sparePage, p.counted = nil, p, 0
 		return true
 	})
-}
-
-// release makes a page and the parts of its operations spare.
-func (w *Work) release(p *page) {
-	for i := range p.operations {
-		for op := &p.operations[i]; op.parts != nil; {
-			one := op.parts
-			op.parts, one.next, w.spareParts = one.next, w.spareParts, one
-		}
-	}
-	p.counted, w.sparePage = 0, p
 }
