@@ -102,7 +102,7 @@ func (s *Search) addTrials(c *Candidate, written []*document.Node) {
 		scenario.Series = nil // no figure shows them, and only steady runs need them for intervals
 	}
 	for i, yearly := range s.years(c.File.Variants[0]) {
-		runs := &byRuns{search: s, file: simulated, kept: kept}
+		runs := &byRuns{search: s, file: simulated, kept: kept, drains: finite(simulated.Variants[0])}
 		var t trial = runs
 		if g := s.goals[i]; g.Yearly {
 			t = yearly

@@ -298,6 +298,9 @@ func (c *Climb) explain(l *Limit, between []*Probe) {
 			l.Why = "At " + p.Settings[0].Text + ": " + l.Why
 		}
 	}
+	if p = l.Best; p != nil && c.steady == nil && !p.Estimates[0].Computed {
+		p.Caveat = joinCaveats(p.Caveat, unfinished(*p.File.Variants[0], l.Goals, c.options))
+	}
 	if p = cmp.Or(l.Best, l.Next); p != nil && p.shortcuts != nil {
 		l.Remarks = append(slices.Clip(l.Remarks), p.assumed())
 	}

@@ -86,6 +86,8 @@ type steady struct {
 	lead      time.Duration // before the loads begin, in which leaders are elected at little cost
 	own       time.Duration // the length that the scenario asks for
 	recurring bool          // faults strike again and again, and a short run would miss them
+	putOff    []string      // faults that stay in the scenario, because an operator may name them, but never strike
+	atPeak    bool          // curves stay at their highest rate, not at their mean
 }
 
 func (s *steady) thorough(p *Probe) time.Duration {
@@ -124,20 +126,28 @@ func (c *Climb) plan() {
 func (c *Climb) planSteady() {
 	v, remove := c.variant, func(path string) document.Entry { return document.NewEntry(path, &document.Node{Kind: document.Null}) }
 	s := &steady{changes: []document.Entry{remove("measure")}, lead: 3 * time.Second, own: max(v.Window.Length(), 4*time.Duration(v.Window.From))}
+	var once []document.Entry
 	for _, f := range v.Faults {
 		first := &f
 		if f.Follows != "" {
 			first = v.Fault(f.Follows)
 		}
 		switch recurs := (first.Every != nil || first.Life != nil) && first.Until == 0; {
-		case slices.Contains(c.risks, first.Name): // see timed
-			if f.Follows == "" && f.At > 0 {
-				s.changes = append(s.changes, document.NewEntry("faults."+f.Name+".at", document.NewText("0s")))
-			}
+		case slices.Contains(c.risks, first.Name): // they count over a year
 		case recurs || first.IsAlways(v.Window):
 			s.lead, s.recurring = max(s.lead, time.Duration(first.At)), s.recurring || recurs
 		default:
-			s.changes, c.limit.LeftOut = append(s.changes, remove("faults."+f.Name)), append(c.limit.LeftOut, f.Name)
+			once, c.limit.LeftOut = append(once, remove("faults."+f.Name)), append(c.limit.LeftOut, f.Name)
+		}
+	}
+	if s.putOff = c.risks; once == nil || c.options.candidate(c.file, design{v.Name, slices.Concat(once, []document.Entry{remove("measure.report")})}, c.goals).Err == nil {
+		s.changes = append(s.changes, once...)
+	} else {
+		s.putOff = slices.Concat(c.risks, c.limit.LeftOut)
+	}
+	for _, name := range s.putOff { // see timed
+		if f := v.Fault(name); f.Follows == "" && f.At > 0 {
+			s.changes = append(s.changes, document.NewEntry("faults."+name+".at", document.NewText("0s")))
 		}
 	}
 	for _, l := range v.Loads {
@@ -167,12 +177,11 @@ func (c *Climb) timed(p *Probe, from, length time.Duration) *Candidate {
 	}
 	one := c.candidate(p.Value, changes)
 	if one.Err == nil {
-		level(one.File.Variants[0], c.variant)
-	}
-	// Rare risks count over a year. They are put off and not removed, because an operator may name them.
-	for i := 0; one.Err == nil && i < len(c.risks); i++ {
 		s := one.File.Variants[0]
-		s.Fault(c.risks[i]).At = s.Window.End().Add(time.Hour)
+		level(s, c.variant, c.steady.atPeak)
+		for _, name := range c.steady.putOff {
+			s.Fault(name).At = s.Window.End().Add(time.Hour)
+		}
 	}
 	return one
 }
@@ -280,7 +289,7 @@ func (c *Climb) judge(p *Probe) error {
 		p.stuck = p.stuck || e.status(g) == Undecided && (e.Computed || e.final)
 	}
 	switch {
-	case c.limit.Goals == nil: // only the backlog is in question
+	case len(c.limit.Goals) == 0: // only the backlog is in question
 		p.Status = Met
 	case lacking == nil:
 		p.Status = p.Candidate.judge(c.limit.Goals)

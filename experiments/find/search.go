@@ -61,7 +61,7 @@ type Candidate struct {
 	Status    Status
 	Err       error      // why it is invalid or refused
 	Estimates []Estimate // one for each goal; nil if it has no numbers
-	Caveat    string     // says so if a year loses data, or if less is fulfilled than answered and no goal is about that
+	Caveat    string     // what the goals do not count: lost data, unfulfilled work, or what goes on when the runs end
 
 	trials []trial
 	meter  meter // nil if Price is
@@ -346,6 +346,10 @@ func (s *Search) result() *Result {
 	}
 	if r.Best == nil {
 		return r
+	}
+	inRuns := func(g Goal) bool { return !g.Yearly && !g.own }
+	if r.Best.File != nil && slices.ContainsFunc(s.goals, inRuns) && !r.Best.Estimates[0].Computed {
+		r.Best.Caveat = joinCaveats(r.Best.Caveat, unfinished(*r.Best.File.Variants[0], s.goals, s.options))
 	}
 	r.Rivals = s.rivals(r.Best)
 	for i, e := range r.Best.Estimates {

@@ -2,18 +2,26 @@ package find
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/judge"
+	"nines/sim"
 	"nines/workloads"
 )
 
 // ends tells whether a load has only so much work, and so no long run.
 func ends(l experiments.Load, v *experiments.Scenario) bool {
 	return l.Script != nil || l.To < v.Window.To
+}
+
+// finite tells whether all loads end.
+func finite(v *experiments.Scenario) bool {
+	return !slices.ContainsFunc(v.Loads, func(l experiments.Load) bool { return !ends(l, v) })
 }
 
 // uneven tells whether some load changes with time.
@@ -25,16 +33,33 @@ func uneven(v *experiments.Scenario) bool {
 
 // level gives the loads of s their rates of the long run. Those that end in the original are
 // silenced and not removed, because a goal may name them among others.
-func level(s, original *experiments.Scenario) {
+func level(s, original *experiments.Scenario, atPeak bool) {
 	for i := range s.Loads {
 		l := &s.Loads[i]
 		if ends(*original.Load(l.Name), original) {
 			l.To = l.From + 1
 		}
 		if l.Open != nil {
+			if atPeak && l.Open.Curve != nil {
+				l.Open.PerSecond, l.Open.Curve = l.Open.PerSecond*peak(l.Open.Curve), nil
+			}
 			l.Open.PerSecond, l.Open.Curve, l.Open.Surges = meanRate(l.Open), nil, nil
 		}
 	}
+}
+
+func peak(c *workloads.Curve) float64 {
+	return slices.MaxFunc(c.Levels, func(a, b workloads.Level) int { return cmp.Compare(a.Share, b.Share) }).Share
+}
+
+// unseenPeriod returns the longest period of a curve that the scenario's runs do not cover, or 0.
+func unseenPeriod(v *experiments.Scenario) (period time.Duration) {
+	for _, l := range v.Loads {
+		if l.Open != nil && l.Open.Curve != nil && !ends(l, v) && l.Open.Curve.Period > v.Window.Length() {
+			period = max(period, l.Open.Curve.Period)
+		}
+	}
+	return period
 }
 
 // meanRate takes the curve and the surges that repeat to be independent of each other.
@@ -71,8 +96,9 @@ func newSteadyLoad(o Options, file *experiments.File, v *experiments.Scenario, g
 		goesOn := g.Expression.Args["load"] == "" || slices.ContainsFunc(v.Loads, func(l experiments.Load) bool {
 			return !ends(l, v) && slices.Contains(g.Expression.Args.Loads(), l.Name)
 		})
-		expires := defers && g.lasts() && g.never() && judge.IsLoss(g.Expression)
-		if goesOn && (expires || !g.own && !g.episodic(v) && g.Expression.Unit() != experiments.Judgement) {
+		// A count of 0 means the same in runs of any length. Load alone loses only work that waits.
+		none := g.lasts() && g.never() && g.Expression.Unit() == experiments.Count && (defers || !judge.IsLoss(g.Expression))
+		if goesOn && (none || !g.own && !g.episodic(v) && g.Expression.Unit() != experiments.Judgement) {
 			c.goals, c.limit.Goals = append(c.goals, written[i]), append(c.limit.Goals, g)
 		}
 	}
@@ -93,9 +119,7 @@ func (s *Search) steadyLoad(design *experiments.File, g Goal, written *document.
 	c := t.climb
 	c.options.Work /= int64(min(len(s.valid), few))
 	c.answersOnly = g.Expression.Args["load"] != "" && !g.follows()
-	if c.planSteady(); c.steady.recurring && !judge.Defers(v) {
-		return nil
-	}
+	c.planSteady()
 	return t
 }
 
@@ -124,10 +148,26 @@ func (t *bySteadyLoad) suspect() bool {
 	return p.growing || t.differs()
 }
 
-// advance looks until there is a verdict, or so much work is done in all. It has one only where
-// the long run differs from the beginning.
-func (t *bySteadyLoad) advance(work int64) (f finding, err error) {
-	c, before := t.climb, t.climb.done
+// advance looks until there is a verdict, or so much work is done in all. The mean rate of a curve
+// must be carried. If the scenario's runs show only a part of it, to carry its peak is enough.
+func (t *bySteadyLoad) advance(work int64) (finding, error) {
+	c, before, period := t.climb, t.climb.done, unseenPeriod(t.climb.variant)
+	f, err := t.atOneRate(work)
+	if err == nil && period > 0 && !c.steady.atPeak && f.status != Missed && f.status != Undecided {
+		c.steady.atPeak, t.probe = true, nil
+		f, err = t.atOneRate(work)
+	}
+	if c.steady.atPeak && f.status == Missed {
+		f.status, f.why = Undecided, "It does not keep up with a lasting peak, and the runs show only a part of the curve. With --set measure.to="+
+			sim.FormatDuration(time.Duration(c.variant.Window.From)+period)+" they show all of it."
+	}
+	f.spent = c.done - before
+	return f, err
+}
+
+// atOneRate has a verdict only where the long run differs from the beginning.
+func (t *bySteadyLoad) atOneRate(work int64) (f finding, err error) {
+	c := t.climb
 	if t.probe == nil {
 		t.probe = &Probe{Candidate: c.candidate(t.value, nil), Value: t.value}
 	}
@@ -146,11 +186,18 @@ func (t *bySteadyLoad) advance(work int64) (f finding, err error) {
 			break
 		}
 	}
-	f.final, f.spent = true, c.done-before
-	switch _, refused := err.(refusal); {
-	case refused && (p.growing || p.Runs == 0 && uneven(c.variant)):
+	f.final = true
+	r, refused := err.(refusal)
+	switch lacking, lacks := r.error.(noValue); {
+	case lacks: // that goal measures what a single fault does
+		i := slices.IndexFunc(c.limit.Goals, func(g Goal) bool { return g.Expression.Text == lacking.measure })
+		c.goals, c.limit.Goals, t.probe = slices.Delete(c.goals, i, i+1), slices.Delete(c.limit.Goals, i, i+1), nil
+		return t.atOneRate(work)
+	case refused:
+		if all, ok := errors.AsType[*document.Errors](r.error); ok {
+			err = errors.New(all.List[0].Message)
+		}
 		f.status, f.why = Undecided, "It cannot be run under a steady load: "+err.Error()+". A longer run of nines run would show whether it keeps up."
-	case refused: // the scenario's own runs have the measure
 	case err != nil:
 		return f, err
 	case p.doubt != "":

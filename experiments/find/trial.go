@@ -22,6 +22,16 @@ import (
 // refusal is an error that ends a candidate, but not the search.
 type refusal struct{ error }
 
+// noValue tells that a measure applies to none of some runs.
+type noValue struct {
+	runs    int64
+	measure string
+}
+
+func (e noValue) Error() string {
+	return fmt.Sprintf("none of %d runs has a value of %s", e.runs, e.measure)
+}
+
 func refusing(err error) error {
 	if _, short := errors.AsType[*year.Shortfall](err); short { // a larger budget may show that it is the best
 		return err
@@ -109,7 +119,7 @@ type byRuns struct {
 	values []experiments.Quantity
 	metric run.Metric
 
-	drains bool // the long run shows whether work piles up, so the runs may wait for its end
+	drains bool // the loads end, or the long run shows whether work piles up, so the runs may wait for its end
 	waits  bool // as in the last Estimate
 }
 
@@ -186,7 +196,7 @@ func (t *byRuns) estimate(g Goal, r *run.Result, o run.Options, early bool, conf
 	m := r.Variants[0].Metrics[i]
 	none := m.Runs == 0 || math.IsNaN(m.Interval.Value)
 	if none && m.Unknown == 0 {
-		return e, refusal{fmt.Errorf("none of %d runs has a value of %s", n, g.Expression.Text)}
+		return e, refusal{noValue{n, g.Expression.Text}}
 	}
 	e = Estimate{Interval: m.Interval, bounds: plan.SumUp(r.Runs).Variants[0].Metrics[i].Interval, work: int64(r.Events) + n*runWork}
 	if t.metric, e.Computed = m, m.Computed; m.Computed {

@@ -1,0 +1,61 @@
+package find
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"nines/experiments"
+	"nines/experiments/internal/judge"
+	"nines/sim"
+)
+
+// unfinished returns a Caveat if a run of the scenario ends before its story does. No steady load
+// has the single surges and faults, the scripts or the loads that end, so nothing else would tell.
+func unfinished(s experiments.Scenario, goals []Goal, o Options) string {
+	passes := slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return ends(l, &s) || l.Open != nil && l.Open.Surges != nil })
+	strikes := slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return f.Every == nil && f.Life == nil && !f.IsAlways(s.Window) })
+	if len(s.Loads) == 0 || !passes && !strikes && !slices.ContainsFunc(goals, func(g Goal) bool { return g.episodic(&s) }) {
+		return ""
+	}
+	judge.Follow(&s)
+	w := s.Build(sim.Options{Seed: o.Seed, Interrupted: o.Interrupted})
+	defer w.Engine.Close()
+	if w.Engine.Run(s.Window.To) != nil { // the verdict rests on this very run, so this is an interruption
+		return ""
+	}
+	ahead := judge.Look(w, 0)
+	if w.Engine.Run(s.Window.End()) != nil {
+		return ""
+	}
+	const only = "But that is about runs of %s, and at the end of one %s. A longer measure.%s shows what follows."
+	length, left := sim.FormatDuration(s.Window.Length()), judge.BacklogOf(w, 0)
+	if left.Undone() > 0.01 {
+		return fmt.Sprintf(only, length, fmt.Sprintf("%.0f%% of the work still waits in %s", 100*left.Undone(), cmp.Or(left.System, "the systems")), "drain")
+	} else if (passes || strikes) && endsFailing(w.Observe()) {
+		return fmt.Sprintf(only, length, "most requests still fail", "to")
+	}
+	for i, system := range s.Systems {
+		if o := ahead.Outlooks[i]; o.Counting && o.Metered {
+			return fmt.Sprintf(only, length, system.Name+" has not settled", "to")
+		}
+	}
+	return ""
+}
+
+// endsFailing tells whether most of the last requests of some load have failed.
+func endsFailing(seen *experiments.Observation) bool {
+	const last = 20
+	for _, l := range seen.Loads {
+		failed := 0
+		for _, e := range l.Operations[max(0, len(l.Operations)-last):] {
+			if !e.Succeeded() {
+				failed++
+			}
+		}
+		if failed > last/2 {
+			return true
+		}
+	}
+	return false
+}
