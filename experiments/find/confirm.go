@@ -62,22 +62,29 @@ func (p *Probe) assumed() string {
 // again withdraws the verdict of a probe whose scenario has changed.
 func (p *Probe) again() { p.Status, p.Overloaded, p.stuck, p.outdated = Undecided, false, false, true }
 
+// tooShort tells whether a probe has been awaited, and still lacks the longer runs.
+func (c *Climb) tooShort(p *Probe) bool {
+	return p.awaited && (p.outdated || p.Length < c.steady.thorough(p))
+}
+
 // confirmed tells whether confirm has nothing left to do.
 func (c *Climb) confirmed(p *Probe) bool {
-	steady := c.steady == nil || p.awaited && p.Length >= c.steady.thorough(p)
+	steady := c.steady == nil || p.awaited && !c.tooShort(p)
 	return p.Err != nil || p.yearly || steady && (p.Status != Met || !c.overYears)
 }
 
 // confirm takes the next step from the verdict of short runs to that of the long run. These steps
 // are costly, so only the ends of the bracket get them.
 func (c *Climb) confirm(p *Probe) (err error) {
-	before := p.Status
+	before, overloaded := p.Status, p.Overloaded
 	switch {
 	case c.steady != nil && !p.awaited:
-		if err = c.await(p); err == nil && p.outdated {
-			err = c.look(p)
-		}
-	case c.steady != nil && p.Length < c.steady.thorough(p):
+		err = c.await(p)
+		p.wanted = max(p.wanted, c.steady.thorough(p))
+		p.Status, p.Overloaded = before, overloaded // they stand until the budget buys longer runs
+	case p.outdated:
+		err = c.look(p)
+	case c.tooShort(p):
 		p.wanted = c.steady.thorough(p)
 		return c.look(p)
 	default:

@@ -141,7 +141,10 @@ func (c *Climb) candidate(value float64, more []document.Entry) *Candidate {
 func (c *Climb) Run() (*Limit, error) {
 	for {
 		p, step := c.unconfirmed(), c.confirm
-		if p == nil || !c.misled {
+		// A costly search must not use up its work near a limit that holds only until the systems have settled.
+		_, next, _ := c.bracket()
+		early := p != nil && next != nil && c.steady != nil && p.Status == Met && (!p.awaited || p.outdated) && c.done > c.options.Work/4
+		if p == nil || !c.misled && !early {
 			if open := c.choose(); open != nil && c.steady == nil {
 				p, step = open, c.lookAtEpisode
 			} else if open != nil {
@@ -197,7 +200,7 @@ func (c *Climb) choose() *Probe {
 		return nil
 	}
 	open := slices.DeleteFunc(slices.Clone(between), func(p *Probe) bool {
-		return p.Err != nil || p.stuck || c.done+p.work > c.options.Work
+		return p.Err != nil || p.stuck || c.done+c.cost(p) > c.options.Work
 	})
 	if len(open) < 2 {
 		if p := c.add(c.another(best, next, between)); p != nil {
@@ -207,7 +210,7 @@ func (c *Climb) choose() *Probe {
 	if len(open) == 0 {
 		return nil
 	}
-	return slices.MinFunc(open, func(a, b *Probe) int { return cmp.Compare(a.work, b.work) })
+	return slices.MinFunc(open, func(a, b *Probe) int { return cmp.Compare(c.cost(a), c.cost(b)) })
 }
 
 // another returns a value that may move an end of the bracket, or 0.
@@ -261,12 +264,16 @@ func (c *Climb) add(value float64) *Probe {
 	return p
 }
 
-// unconfirmed returns an end of the bracket that has only the verdict of short runs. Without
-// that step there is no answer, so it may go beyond the budget.
+// unconfirmed returns an end of the bracket that has only the verdict of short runs, if its next
+// step fits the budget. Where nothing else is missing for an answer, half as much again is allowed.
 func (c *Climb) unconfirmed() *Probe {
-	best, next, _ := c.bracket()
+	best, next, between := c.bracket()
+	room := c.options.Work + year.WorkMin - c.done
+	if c.narrow(best, next, apartMax) || best == nil && between == nil {
+		room += c.options.Work / 2
+	}
 	for _, p := range []*Probe{best, next} {
-		if p != nil && !c.confirmed(p) && c.done < 2*c.options.Work+year.WorkMin {
+		if p != nil && !c.confirmed(p) && room > 0 && (!c.tooShort(p) || c.cost(p) <= room) {
 			return p
 		}
 	}

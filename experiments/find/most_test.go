@@ -130,3 +130,18 @@ func TestMostSeesABacklogThatNoClientFeels(t *testing.T) {
 		}
 	}
 }
+
+// Near the limit each look is several times as long as the last, and the autoscaler asks for a long warm-up.
+func TestMostKeepsToItsBudget(t *testing.T) {
+	tier.Middle(t)
+	var done int64
+	o := find.Options{Registry: systems.Builtin(), Goals: []string{"99%"}, Seed: 1, Work: 2_000_000, Progress: func(work, _ int64) { done = work }}
+	file := scenariotest.Decode(t, o.Registry, queueing, "systems.web={service: exponential(2ms), autoscale: {max: 2, target: 60%}}", "measure.to=1m")
+	c, err := find.Most(file, file.Variants[0], "load.users.open", o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if l, err := c.Run(); err != nil || l.Best == nil || l.Next == nil || l.Best.Value > 1000 || l.Next.Value < 1000 || done > o.Work*3/2 {
+		t.Errorf("between %v and %v (%v) after %d events, want 1000/s after about %d", l.Best, l.Next, err, done, o.Work)
+	}
+}

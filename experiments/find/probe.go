@@ -224,6 +224,19 @@ func (c *Climb) nextLength(p *Probe) time.Duration {
 	return seconds(requestsFirst / rate)
 }
 
+// cost returns about how much work the next look at a probe takes.
+func (c *Climb) cost(p *Probe) int64 {
+	if c.steady == nil || p.samples == nil {
+		return p.work
+	}
+	length := c.nextLength(p)
+	if length <= p.Length && !p.outdated {
+		return p.work
+	}
+	before := time.Duration(p.File.Variants[0].Window.To) - c.steady.lead
+	return dist.Saturate(float64(p.work/p.Runs*steadyFirst) * float64(max(p.warmUp, length/4)+length) / float64(before))
+}
+
 // look makes the runs of a probe longer, or twice as many.
 func (c *Climb) look(p *Probe) error {
 	if c.steady != nil {

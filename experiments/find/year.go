@@ -202,7 +202,7 @@ func (c *Climb) overYear(p *Probe) error {
 		return refusal{design.Err}
 	}
 	s := &Search{options: c.options, goals: slices.Clone(c.limit.Goals), valid: []*Candidate{design}}
-	s.options.Progress = nil
+	s.options.Progress, s.options.Work = nil, max(c.options.Work-c.done, c.options.Work/4)
 	for i, g := range s.goals {
 		s.goals[i].Yearly = g.available() && g.Value > 0 && g.Value < 1
 	}
@@ -214,7 +214,7 @@ func (c *Climb) overYear(p *Probe) error {
 				return err
 			}
 			c.done, e.LongRun, e.Why, p.Caveat = c.done+f.spent, f.status, f.why, joinCaveats(p.Caveat, f.caveat)
-			if f.status != Undecided || f.final || f.work > c.options.Work/3 {
+			if f.status != Undecided || f.final || f.work > c.options.Work/3 || c.done+f.work > c.options.Work*3/2+year.WorkMin {
 				break
 			}
 		}

@@ -169,6 +169,8 @@ func (l *limit) answer() string {
 		return fmt.Sprintf("The highest %s that meets %s is %s; %s misses it.", l.Path, l.Goal, l.value(l.Best), l.value(l.Next))
 	case l.Status == find.Missed:
 		return fmt.Sprintf("No %s that was tried meets %s, not even %s.", l.Path, l.Goal, l.value(l.Next))
+	case l.Doubt != "" && l.Best != nil && l.Next != nil && l.Next.Status == find.Missed:
+		return fmt.Sprintf("Undecided: in short runs the highest %s that meets %s lies between %s and %s, but the long run is not known. %s", l.Path, l.Goal, l.value(l.Best), l.value(l.Next), l.Doubt)
 	case l.Doubt != "" && l.Best != nil:
 		return fmt.Sprintf("Undecided: %s of %s meets %s in short runs, but the long run is not known. %s", l.Path, l.value(l.Best), l.Goal, l.Doubt)
 	case l.Doubt != "":
