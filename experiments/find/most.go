@@ -202,6 +202,9 @@ func (c *Climb) choose() *Probe {
 	open := slices.DeleteFunc(slices.Clone(between), func(p *Probe) bool {
 		return p.Err != nil || p.stuck || c.done+c.cost(p) > c.options.Work
 	})
+	if best == nil && len(between) >= 4 && !slices.ContainsFunc(between, func(p *Probe) bool { return !p.stuck }) && between[0].Value < c.start/4 {
+		return nil // no run can judge the goal, whatever the value
+	}
 	if len(open) < 2 {
 		if p := c.add(c.another(best, next, between)); p != nil {
 			return p
@@ -219,6 +222,8 @@ func (c *Climb) another(best, next *Probe, between []*Probe) float64 {
 	lowest, highest := all[0], all[len(all)-1]
 	idle := len(all) >= 3 && lowest.busiest() < 0.02 // less load cannot help
 	switch {
+	case best == nil && lowest.stuck && lowest.Status == Undecided && len(all) < 4: // more load would tell no more
+		return lowest.Value / 4
 	case next == nil && highest.Err == nil && !strings.HasPrefix(c.limit.Path, "load."):
 		return 2 * highest.Value
 	case next == nil && highest.Err == nil:

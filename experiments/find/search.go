@@ -245,7 +245,9 @@ func vague(ranked []*Candidate, best *Candidate, goals []Goal, work int64) (leas
 		case Untried:
 			return c
 		case Undecided:
-			consider(c)
+			if c.open(goals) >= 0 {
+				consider(c)
+			}
 		case Met:
 			if a, b := c.Estimates[0], best.Estimates[0]; c != best && c.Cost == best.Cost && a.Low < b.High && b.Low < a.High {
 				consider(c)

@@ -74,18 +74,12 @@ func TestCheapestInTheLongRun(t *testing.T) {
 		{"down with its disk", stored + "faults: {gone: {crash: front, at: 5s}}", "lost(front) = 0", "systems.front.replicas=1", find.Met, ""},
 		{"a part of a load", stored + dies, "yield(users, writes) >= 99%", "faults.wear.repair=24h", find.Missed, "Over a year"},
 		{"short repairs", stored + dies, "yield(users, writes) >= 99%", "faults.wear.repair=1h", find.Met, "Over a year"},
+		{"the mean of a year", plain + dies, "goodput(users) > 20", "faults.wear.repair=24h", find.Met, "the mean is 24"},
 		{"no year", stored + dies, "lost(front) = 0", "load.users={open: ~, closed: {clients: 1, think: 1s}}", find.Undecided, "cannot be judged over a year"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := find.Options{Registry: systems.Builtin(), Goals: []string{c.goal}, Vary: []string{c.vary}, Seed: 1, Work: year.WorkPerSecond}
-			s, err := find.New(scenariotest.Decode(t, o.Registry, asked+c.text), o)
-			if err != nil {
-				t.Fatal(err)
-			}
-			r, err := s.Run()
-			if err != nil {
-				t.Fatal(err)
-			}
+			r := searched(t, asked+c.text, o)
 			one := cmp.Or(r.Best, r.Candidates[0])
 			says := strings.Join(slices.Concat([]string{one.String(), one.Why(), one.Caveat}, r.Skipped), " ")
 			if r.Status != c.status || !strings.Contains(says, c.says) {
@@ -93,6 +87,29 @@ func TestCheapestInTheLongRun(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestNoWorkForWhatNoBudgetDecides(t *testing.T) {
+	tier.Middle(t)
+	for goal, text := range map[string]string{"90%": stock + dies, "backlog(front) < 100000": queued + strings.Replace(dies, "front", "back", 1)} {
+		o := find.Options{Registry: systems.Builtin(), Goals: []string{goal}, Vary: []string{"systems.back.cores=8"}, Seed: 1, Work: 8 * year.WorkPerSecond}
+		if r := searched(t, asked+text, o); r.Status != find.Undecided || r.Work > o.Work/3 || r.Open.Why() == "" {
+			t.Errorf("%s is %s after %d events of %d: %s", goal, r.Status, r.Work, o.Work, r.Candidates[0].Why())
+		}
+	}
+}
+
+func searched(t *testing.T, text string, o find.Options) *find.Result {
+	t.Helper()
+	s, err := find.New(scenariotest.Decode(t, o.Registry, text), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := s.Run()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
 }
 
 func TestMostInTheLongRun(t *testing.T) {

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/report"
+	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/experiments/year"
 	"nines/sim"
@@ -123,6 +125,9 @@ func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 	if r.Unknown.What != "" {
 		e.Remarks = append(e.Remarks, r.UnknownRemark())
 	}
+	if e.final = r.Hopeless() && e.status(g) == Undecided; e.final {
+		e.Why = r.Advice
+	}
 	e.caveat = t.uncounted(whole)
 	return e, err
 }
@@ -167,6 +172,7 @@ func (t *byYear) check(g Goal, confidence float64, more bool) (f finding, err er
 	r := t.result(g, confidence)
 	if f.work, f.caveat = t.work, t.uncounted(t.study.Result(confidence)); g.Yearly {
 		a := r.Availability
+		f.final = r.Hopeless()
 		f.status = g.judge(stats.Interval{Low: a.Low - r.Omitted.BadMinutes/year.Minutes, High: a.High})
 		f.why = strings.TrimSpace(fmt.Sprintf("Over a year, %s is between %s and %s. %s", g.Expression.Text, percent(a.Low), percent(a.High), r.Advice))
 		return f, nil
@@ -177,22 +183,23 @@ func (t *byYear) check(g Goal, confidence float64, more bool) (f finding, err er
 	} else if rule.Missed {
 		f.status = Missed
 	}
-	f.why, f.final = ruleText(rule, f.status), rule.Broken > 0
+	f.why, f.final = ruleText(g, rule, f.status), rule.Final
 	return f, nil
 }
 
 // ruleText gives the evidence for the verdict on a rule.
-func ruleText(r year.Rule, status Status) string {
+func ruleText(g Goal, r year.Rule, status Status) string {
 	text := fmt.Sprintf("Over a year, %s is %s", r.Text, status)
 	switch {
-	case r.Why != "":
-		return text + ". " + r.Why
 	case r.Mean != nil:
-		return text + " by the mean of the whole year."
+		m := run.Metric{Expression: g.Expression, Runs: r.Episodes, Interval: stats.Interval{Value: r.Mean.Value, Low: r.Mean.Low, High: r.Mean.High}}
+		text += ": the mean is " + report.ScaleFor(m).Metric(m)
 	case r.Share != nil:
-		return text + fmt.Sprintf(": the share is %s [%s, %s].", percent(r.Share.Value), percent(r.Share.Low), percent(r.Share.High))
+		text += fmt.Sprintf(": the share is %s [%s, %s]", percent(r.Share.Value), percent(r.Share.Low), percent(r.Share.High))
+	case r.Why == "":
+		text += fmt.Sprintf(": %d of %d episodes broke it", r.Broken, r.Episodes)
 	}
-	return text + fmt.Sprintf(": %d of %d episodes broke it.", r.Broken, r.Episodes)
+	return strings.TrimSpace(text + ". " + r.Why)
 }
 
 // overYear judges a probe that meets the goals without the rare risks once more, with them.

@@ -31,6 +31,8 @@ type Rule struct {
 	Unknown  int64 `json:"unknown"`
 
 	Why string `json:"why,omitempty"` // it is undecided, and what would decide it
+	// Final tells that no budget can show it to be met.
+	Final bool `json:"-"`
 }
 
 // ruling is what a run has shown of a rule.
@@ -203,6 +205,11 @@ func (s *Study) ruleView(i int) *Study {
 	})
 }
 
+// Hopeless tells whether the goal is undecided because of something that no budget can simulate.
+func (r *Result) Hopeless() bool {
+	return r.Advice != "" && (r.WorkToDecide == 0 || r.Unknown.What == declinedWhy)
+}
+
 // open tells whether there is a goal that is undecided.
 func (s *Study) open() bool {
 	r := s.result(stats.Confidence)
@@ -217,10 +224,10 @@ func (s *Study) verdict(i int, confidence float64) Rule {
 	}
 	v := s.ruleView(i)
 	if v == nil {
-		return Rule{Text: x.Text, Why: "It has no value without a fault."}
+		return Rule{Text: x.Text, Why: "It has no value without a fault.", Final: true}
 	}
 	r := v.result(confidence)
-	rule := Rule{Text: x.Text, Met: r.Met, Missed: r.Missed, Share: p.value(r.Availability), Episodes: r.Episodes, Why: r.Advice}
+	rule := Rule{Text: x.Text, Met: r.Met, Missed: r.Missed, Share: p.value(r.Availability), Episodes: r.Episodes, Why: r.Advice, Final: r.Hopeless()}
 	if unit := x.Expression.Unit(); unit == experiments.Average || unit == experiments.PerOperation {
 		rule.Share, rule.Mean = nil, rule.Share
 	}
@@ -246,6 +253,7 @@ func (s *Study) verdictOfEpisodes(i int) Rule {
 		}
 	}
 	rule := Rule{Text: x.Text, Episodes: seen.All(), Broken: seen.Broken, Unknown: seen.Unknown}
+	rule.Final = seen.Broken > 0 || untried == "" && (hidden == skippedWhy || hidden == unseenWhy || seen.Inapplicable == seen.All())
 	always := s.row(sort{}).mean(func(e *episode) float64 { return oneIf(e.ruling(i).Broken == 0) }) == 0
 	switch {
 	case rule.Broken > 0 && (judge.IsNever(x) || judge.IsLoss(x.Expression) || always && x.Expression.Unit() != experiments.Count):

@@ -276,7 +276,7 @@ func (l *limit) notes() (notes []string) {
 	switch {
 	case l.Next != nil && l.Next.Why != "":
 		notes = append(notes, l.value(l.Next)+" cannot be run: "+l.Next.Why+".")
-	case l.Status == find.Undecided && l.Doubt == "":
+	case l.Status == find.Undecided && l.Doubt == "" && !strings.Contains(l.Why, "--set"):
 		notes = append(notes, "A larger --budget may decide it.")
 	case l.Status == find.Missed:
 		notes = append(notes, "The search takes a higher value to be no better than a lower one.")
