@@ -49,13 +49,13 @@ type design struct {
 // only if all are wrong.
 func New(file *experiments.File, o Options) (*Search, error) {
 	s := &Search{options: o}
-	goals, wrongGoal := o.goals(file, nil)
+	goals, wrongGoal := o.goals(file, nil, year.HasRisks)
 	designs, wrongDesign := o.designs(file)
 	if err := cmp.Or(wrongGoal, wrongDesign); err != nil {
 		return nil, err
 	}
 	// Only the designs themselves show whether a percentage stands for two goals.
-	if more, _ := o.goals(file, s.decode(file, designs, goals)); more.given > goals.given {
+	if more, _ := o.goals(file, s.decode(file, designs, goals), year.HasRisks); more.given > goals.given {
 		goals = more
 		s.decode(file, designs, goals)
 	}

@@ -3,19 +3,22 @@ package find
 import (
 	"cmp"
 	"math"
+	"slices"
 	"strings"
 
+	"nines/experiments/internal/judge"
 	"nines/experiments/stats"
 	"nines/plots"
 )
 
-// Figure draws the first goal against the cost, for the candidates that were simulated.
+// Figure draws the goal that decides against the cost, for the candidates that were simulated.
 // A line joins those that are better than all cheaper ones.
 func (s *Search) Figure(r *Result, title string) plots.Frontier { return r.Figure(title, s.options) }
 
 // Figure is Search.Figure for a result whose search is gone. Of the options it needs Cost and Seed.
 func (r *Result) Figure(title string, o Options) plots.Frontier {
-	g, c := r.Goals[0], r.Candidates[0]
+	shown := deciding(r.Goals, r.Candidates)
+	g, c := r.Goals[shown], r.Candidates[0]
 	f := plots.Frontier{
 		Title: title, Along: strings.Join(c.Labels(), ", "), Y: g.axis(),
 		X:          plots.Axis{Label: "cost: " + cmp.Or(o.Cost, "machines"), Names: make(map[float64]string)},
@@ -32,7 +35,7 @@ func (r *Result) Figure(title string, o Options) plots.Frontier {
 		for _, setting := range c.Settings {
 			values = append(values, setting.Text)
 		}
-		e := c.Estimates[0]
+		e := c.Estimates[shown]
 		stop := plots.Stop{At: strings.Join(values, ", "), X: plots.Estimate{Value: c.Cost, Low: math.NaN()}, Y: g.drawn(e)}
 		if p := c.Price; p == nil {
 			f.X.Names[c.Cost] = stats.Nine(c.Cost)
@@ -57,6 +60,20 @@ func (r *Result) Figure(title string, o Options) plots.Frontier {
 		}
 	}
 	return f
+}
+
+// deciding returns the first of the goals that keep most candidates from passing. It uses only what
+// a stored folder holds.
+func deciding(goals []Goal, candidates []*Candidate) int {
+	failed := make([]int, len(goals))
+	for _, c := range candidates {
+		for i, e := range c.Estimates {
+			if c.Status != Met && e.Method != judge.NoValue && (e.LongRun == Missed || goals[i].excess(e.Value) > 0) {
+				failed[i]++
+			}
+		}
+	}
+	return slices.Index(failed, slices.Max(failed))
 }
 
 func (g Goal) axis() plots.Axis {
@@ -84,9 +101,14 @@ func (g Goal) drawn(e Estimate) plots.Estimate {
 	return plots.Estimate{Value: stats.Round(e.Value), Low: stats.Round(e.Low), High: stats.Round(e.High), N: int(e.N)}
 }
 
-// Figure draws the first goal against the values near the limit.
+// Figure draws the goal that decides against the values near the limit.
 func (l *Limit) Figure(title string, from plots.Provenance) plots.Curve {
-	g, near := l.Goals[0], cmp.Or(l.Best, l.Next, l.Probes[0]).Value
+	var tried []*Candidate
+	for _, p := range l.Probes {
+		tried = append(tried, p.Candidate)
+	}
+	shown := deciding(l.Goals, tried)
+	g, near := l.Goals[shown], cmp.Or(l.Best, l.Next, l.Probes[0]).Value
 	f := plots.Curve{
 		Title: title, X: plots.Axis{Label: l.Path}, Y: g.axis(), Provenance: from, Lines: []plots.Line{{Name: cmp.Or(l.Variant, g.Expression.Text)}},
 		Caption: "Each point is a value that was simulated. The dashed line is the goal. Beyond what the system can carry, a number depends on the length of the runs.",
@@ -98,11 +120,11 @@ func (l *Limit) Figure(title string, from plots.Provenance) plots.Curve {
 		if p.Estimates == nil {
 			continue
 		}
-		f.Lines[0].Points = append(f.Lines[0].Points, plots.Sample{X: p.Value, Y: g.drawn(p.Estimates[0])})
+		f.Lines[0].Points = append(f.Lines[0].Points, plots.Sample{X: p.Value, Y: g.drawn(p.Estimates[shown])})
 		if p.Value > 20*near || p.Value < near/20 {
 			f.X.Scale = plots.Logarithmic
 		}
-		if g.Expression.Unit().Time() && p.Estimates[0].Value > 10*g.Value {
+		if g.Expression.Unit().Time() && p.Estimates[shown].Value > 10*g.Value {
 			f.Y.Scale = plots.Logarithmic
 		}
 	}

@@ -21,9 +21,9 @@ type wanted struct {
 	skipped []string // its other rules
 }
 
-// goals returns what is wanted of some designs.
-func (o Options) goals(file *experiments.File, designs []*experiments.Scenario) (w wanted, err error) {
-	texts, err := o.spelledOut(file, designs)
+// goals returns what is wanted of some designs. yearly tells whether the faults of one count only over a year.
+func (o Options) goals(file *experiments.File, designs []*experiments.Scenario, yearly func(*experiments.Scenario) bool) (w wanted, err error) {
+	texts, err := o.spelledOut(file, designs, yearly)
 	if err != nil {
 		return w, err
 	}
@@ -46,17 +46,18 @@ func (o Options) goals(file *experiments.File, designs []*experiments.Scenario) 
 
 // spelledOut turns each bare percentage into a goal for the yield, and one for the fulfilled share
 // if that can differ in some design.
-func (o Options) spelledOut(file *experiments.File, designs []*experiments.Scenario) (texts []string, err error) {
+func (o Options) spelledOut(file *experiments.File, designs []*experiments.Scenario, yearly func(*experiments.Scenario) bool) (texts []string, err error) {
 	var open []string
 	for _, l := range file.Variants[0].Loads {
 		if l.Open != nil {
 			open = append(open, l.Name)
 		}
 	}
-	differs := slices.ContainsFunc(designs, func(s *experiments.Scenario) bool {
-		return slices.ContainsFunc(s.Measures, func(m experiments.Expression) bool {
-			return judge.IsFulfilled(m) && slices.Contains(open, m.Args["load"])
-		})
+	builtIn := judge.IsFulfilled(experiments.Expression{Measure: o.Registry.Measure("fulfilled", nil)})
+	differs := builtIn && slices.ContainsFunc(designs, func(s *experiments.Scenario) bool {
+		// A year counts the writes that a store loses as events, and not in the share.
+		loses := len(s.Faults) > 0 && !yearly(s) && !s.Long() && slices.ContainsFunc(judge.Stores(s), func(lost experiments.Expression) bool { return lost.Measure.Histories })
+		return loses || slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return l.Open != nil && !l.Flood && judge.Differs(s, l.Name) })
 	})
 	for _, text := range o.Goals {
 		_, bare := formula.Quantity(text)

@@ -70,7 +70,7 @@ var numberWithUnit = regexp.MustCompile(`^(\d+\.?\d*(?:e\d+)?)(\D*)$`)
 func Most(file *experiments.File, variant *experiments.Scenario, path string, o Options) (*Climb, error) {
 	o.Cost, o.Variant, o.Work = "", variant.Name, cmp.Or(o.Work, 48*year.WorkPerSecond)
 	c := &Climb{options: o, file: file, variant: variant, limit: Limit{Variant: variant.Name, Path: path}}
-	wanted, wrongGoal := o.goals(file, []*experiments.Scenario{variant})
+	wanted, wrongGoal := o.goals(file, []*experiments.Scenario{variant}, func(s *experiments.Scenario) bool { return len(rareRisks(s)) == len(s.Faults) })
 	if err := cmp.Or(c.readStart(), wrongGoal); err != nil {
 		return nil, err
 	}

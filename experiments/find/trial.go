@@ -231,10 +231,7 @@ func (t *byRuns) doubt(e *Estimate, g Goal, m run.Metric, early bool, confidence
 	e.Low, e.High = e.Value, e.Value
 	e.Remarks = append(e.Remarks, fmt.Sprintf("%s was the same in all %s runs. Up to %.2g%% of runs may differ.",
 		g.Expression.Text, words.Grouped(m.Runs), 100*judge.Unseen(m.Runs, stats.Confidence)))
-	switch {
-	case early:
-		e.bounds = stats.Interval{Low: math.Inf(-1), High: math.Inf(1)}
-	case unit == experiments.Share && g.Value > 0 && g.Value < 1:
+	if unit == experiments.Share && g.Value > 0 && g.Value < 1 {
 		var requests int64
 		for _, q := range t.values {
 			requests += q.Den
@@ -242,6 +239,9 @@ func (t *byRuns) doubt(e *Estimate, g Goal, m run.Metric, early bool, confidence
 		most := judge.Unseen(requests, confidence)
 		e.bounds = stats.Interval{Low: e.Value - most, High: e.Value + most}
 		e.Unseen = judge.Unseen(requests, stats.Confidence)
+	}
+	if early {
+		e.bounds = stats.Interval{Low: math.Inf(-1), High: math.Inf(1)}
 	}
 }
 

@@ -99,6 +99,24 @@ func TestNoWorkForWhatNoBudgetDecides(t *testing.T) {
 	}
 }
 
+func TestTheFigureShowsTheGoalThatDecides(t *testing.T) {
+	tier.Middle(t)
+	for _, c := range []struct {
+		text, vary, axis string
+		goals            int
+	}{
+		{queued, "systems.back.cores=1,2", "fulfilled(users)", 2},
+		{stored + dies, "systems.front.replicas=1", "yield(users) of a year", 1},
+		{stored + "faults: {gone: {amnesia: front, at: 9s, for: 1ms}}", "measure.report=[yield(users)]", "fulfilled(users)", 2},
+	} {
+		o := find.Options{Registry: systems.Builtin(), Goals: []string{"85%"}, Vary: []string{c.vary, "load.users.keys=uniform(1000)"}, Seed: 1, Work: year.WorkPerSecond}
+		r := searched(t, asked+c.text, o)
+		if axis := r.Figure("", o).Y.Label; axis != c.axis || len(r.Goals) != c.goals {
+			t.Errorf("%s: %s of %d goals, want %s of %d", c.vary, axis, len(r.Goals), c.axis, c.goals)
+		}
+	}
+}
+
 func searched(t *testing.T, text string, o find.Options) *find.Result {
 	t.Helper()
 	s, err := find.New(scenariotest.Decode(t, o.Registry, text), o)

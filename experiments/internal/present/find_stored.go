@@ -61,7 +61,7 @@ func (s *Search) Tell(p *Page) {
 	p.designs(s.Result, s.Cost)
 }
 
-// Figure draws the first goal against the cost.
+// Figure draws the goal that decides against the cost.
 func (s *Search) Figure() figures.Drawn {
 	return figures.Drawn{Name: "frontier", Figure: s.Result.Figure(s.Headline(), find.Options{Cost: s.Cost, Seed: s.Seed})}
 }

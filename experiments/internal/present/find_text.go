@@ -34,6 +34,7 @@ func (p *Page) designs(r *find.Result, cost string) {
 	if i := slices.Index(r.Candidates, r.Best) - 1; i >= 0 && r.Candidates[i].Status == find.Missed && r.Candidates[i].Why() != "" {
 		notes = append(notes, fmt.Sprintf("%s misses the goal. %s", r.Candidates[i], r.Candidates[i].Why()))
 	}
+	shown, places := distinct(r.Goals, r.Candidates)
 	for _, e := range c.Estimates {
 		if e.Risk != "" {
 			notes = append(notes, fmt.Sprintf("The largest risk of %s is %q.", c, e.Risk))
@@ -43,11 +44,12 @@ func (p *Page) designs(r *find.Result, cost string) {
 		}
 		notes = append(notes, e.Remarks...)
 	}
+	notes = withoutRepeats(notes, r.Goals, places)
 	last := "95% intervals. More: nines explain finding"
 	if cost == "" {
 		last = "The cost is the number of machines. " + last
 	}
-	notes = slices.Concat(notes, costNotes(r, c), leftOut(r), []string{judge.SkippedSentence("find", r.Skipped), zones(r), last})
+	notes = slices.Concat(notes, costNotes(r, c), leftOut(r), []string{judge.SkippedSentence("find", r.Skipped), zones(shown), last})
 	for i, note := range notes {
 		if note != "" && !slices.Contains(notes[:i], note) {
 			p.Verbatim(p.Wrap(note, p.Style.Width))
@@ -73,10 +75,38 @@ func goalsText(goals []find.Goal) string {
 	return strings.Join(texts, " and ")
 }
 
+// distinct returns the goals that are worth showing. One on the fulfilled share is not, if it only
+// repeats the goal on the yield before it in every candidate.
+func distinct(goals []find.Goal, candidates []*find.Candidate) (shown []find.Goal, places []int) {
+	for i, g := range goals {
+		differs := func(c *find.Candidate) bool {
+			e := c.Estimates
+			return e != nil && (reached(g, e[i]) != reached(g, e[i-1]) || e[i].LongRun != e[i-1].LongRun)
+		}
+		bound, follows := strings.CutPrefix(g.Text, "fulfilled(")
+		if i == 0 || !follows || goals[i-1].Text != "yield("+bound || slices.ContainsFunc(candidates, differs) {
+			shown, places = append(shown, g), append(places, i)
+		}
+	}
+	return shown, places
+}
+
+// withoutRepeats replaces the notes on the goals that are not shown.
+func withoutRepeats(notes []string, goals []find.Goal, shown []int) []string {
+	for i, g := range goals {
+		if !slices.Contains(shown, i) {
+			notes = slices.DeleteFunc(notes, func(note string) bool { return strings.HasPrefix(note, g.Expression.Text) })
+			notes = words.Once(notes, "The fulfilled share was judged too, and equals the yield.")
+		}
+	}
+	return notes
+}
+
 func priced(c *find.Candidate) string { return fmt.Sprintf("%s (cost %s)", c, costOf(c)) }
 
 func findAnswer(r *find.Result) string {
-	goal := goalsText(r.Goals)
+	shown, _ := distinct(r.Goals, r.Candidates)
+	goal := goalsText(shown)
 	if r.Narrow {
 		goal += ", within the zone of indifference,"
 	}
@@ -103,15 +133,16 @@ func (p *Page) candidates(r *find.Result) {
 	for _, label := range r.Candidates[0].Labels() {
 		header = append(header, label)
 	}
-	for _, g := range r.Goals {
-		header = append(header, columnOf(g, r.Goals))
+	shown, places := distinct(r.Goals, r.Candidates)
+	for _, g := range shown {
+		header = append(header, columnOf(g, shown))
 	}
 	t.AppendHeader(append(header, "goal"))
 	middle := slices.Index(r.Candidates, cmp.Or(r.Best, r.Next))
 	from := max(0, min(middle-candidatesShown/2, len(r.Candidates)-candidatesShown))
 	for i, c := range r.Candidates {
 		if i >= from && i < from+candidatesShown || c == r.Next || c == r.Open {
-			t.AppendRow(candidateRow(r, c))
+			t.AppendRow(candidateRow(r, c, places))
 		}
 	}
 	p.Verbatim(t.Render())
@@ -134,7 +165,7 @@ func columnOf(g find.Goal, all []find.Goal) string {
 	return text
 }
 
-func candidateRow(r *find.Result, c *find.Candidate) table.Row {
+func candidateRow(r *find.Result, c *find.Candidate, goals []int) table.Row {
 	row := table.Row{costOf(c)}
 	if c.Status == find.Invalid {
 		row[0] = ""
@@ -142,9 +173,9 @@ func candidateRow(r *find.Result, c *find.Candidate) table.Row {
 	for _, s := range c.Settings {
 		row = append(row, s.Text)
 	}
-	for i, g := range r.Goals {
+	for _, i := range goals {
 		if row = append(row, ""); c.Estimates != nil {
-			row[len(row)-1] = reached(g, c.Estimates[i])
+			row[len(row)-1] = reached(r.Goals[i], c.Estimates[i])
 		}
 	}
 	if c == r.Best {
@@ -252,9 +283,9 @@ func whyOpen(a find.Answer) string {
 	return "A larger --budget may decide it. A verdict needs more confidence than the 95% of the table."
 }
 
-func zones(r *find.Result) string {
+func zones(goals []find.Goal) string {
 	var ends []string
-	for _, g := range r.Goals {
+	for _, g := range goals {
 		end, way := g.Value+g.Tolerance+g.Slack(), "up"
 		if g.AtLeast() {
 			end, way = g.Value-g.Slack(), "down"

@@ -143,6 +143,14 @@ func (l *limit) restored() *find.Limit {
 	return out
 }
 
+func (l *limit) distinct() ([]find.Goal, []int) {
+	restored, tried := l.restored(), []*find.Candidate(nil)
+	for _, p := range restored.Probes {
+		tried = append(tried, p.Candidate)
+	}
+	return distinct(restored.Goals, tried)
+}
+
 func (l *limit) value(p *probe) string { return p.Settings[l.Path] }
 
 // Headline is the answer in a sentence or two.
@@ -164,23 +172,25 @@ func (c *Capacity) Headline() string {
 }
 
 func (l *limit) answer() string {
+	shown, _ := l.distinct()
+	goal := goalsText(shown)
 	switch {
 	case l.Status == find.Met:
-		return fmt.Sprintf("The highest %s that meets %s is %s; %s misses it.", l.Path, l.Goal, l.value(l.Best), l.value(l.Next))
+		return fmt.Sprintf("The highest %s that meets %s is %s; %s misses it.", l.Path, goal, l.value(l.Best), l.value(l.Next))
 	case l.Status == find.Missed:
-		return fmt.Sprintf("No %s that was tried meets %s, not even %s.", l.Path, l.Goal, l.value(l.Next))
+		return fmt.Sprintf("No %s that was tried meets %s, not even %s.", l.Path, goal, l.value(l.Next))
 	case l.Doubt != "" && l.Best != nil && l.Next != nil && l.Next.Status == find.Missed:
-		return fmt.Sprintf("Undecided: in short runs the highest %s that meets %s lies between %s and %s, but the long run is not known. %s", l.Path, l.Goal, l.value(l.Best), l.value(l.Next), l.Doubt)
+		return fmt.Sprintf("Undecided: in short runs the highest %s that meets %s lies between %s and %s, but the long run is not known. %s", l.Path, goal, l.value(l.Best), l.value(l.Next), l.Doubt)
 	case l.Doubt != "" && l.Best != nil:
-		return fmt.Sprintf("Undecided: %s of %s meets %s in short runs, but the long run is not known. %s", l.Path, l.value(l.Best), l.Goal, l.Doubt)
+		return fmt.Sprintf("Undecided: %s of %s meets %s in short runs, but the long run is not known. %s", l.Path, l.value(l.Best), goal, l.Doubt)
 	case l.Doubt != "":
-		return fmt.Sprintf("Undecided: no %s meets %s in short runs, but the long run is not known. %s", l.Path, l.Goal, l.Doubt)
+		return fmt.Sprintf("Undecided: no %s meets %s in short runs, but the long run is not known. %s", l.Path, goal, l.Doubt)
 	case l.Best == nil:
-		return fmt.Sprintf("Undecided: no %s is known to meet %s.", l.Path, l.Goal)
+		return fmt.Sprintf("Undecided: no %s is known to meet %s.", l.Path, goal)
 	case l.Next == nil || l.Next.Status != find.Missed:
-		return fmt.Sprintf("No limit found: %s of %s still meets %s, and no higher value is known to miss it.", l.Path, l.value(l.Best), l.Goal)
+		return fmt.Sprintf("No limit found: %s of %s still meets %s, and no higher value is known to miss it.", l.Path, l.value(l.Best), goal)
 	}
-	return fmt.Sprintf("Undecided: the highest %s that meets %s lies between %s, which meets it, and %s.", l.Path, l.Goal, l.value(l.Best), l.value(l.Next))
+	return fmt.Sprintf("Undecided: the highest %s that meets %s lies between %s, which meets it, and %s.", l.Path, goal, l.value(l.Best), l.value(l.Next))
 }
 
 func resource(r find.Resource) string { return r.Kind + " of " + cmp.Or(r.Machine, r.System) }
@@ -227,16 +237,17 @@ func (c *Capacity) Tell(p *Page) {
 func (p *Page) probes(l *limit) {
 	const shown = 8
 	t, restored, header := report.NewTable(), l.restored(), table.Row{l.Path[strings.LastIndex(l.Path, ".")+1:]}
-	for _, g := range restored.Goals {
-		header = append(header, columnOf(g, restored.Goals))
+	goals, places := l.distinct()
+	for _, g := range goals {
+		header = append(header, columnOf(g, goals))
 	}
 	t.AppendHeader(append(header, "busiest", "goal"))
 	from := max(0, min(slices.Index(restored.Probes, restored.Best)+1-shown/2, len(l.Candidates)-shown))
 	for i, one := range l.Candidates {
 		row := table.Row{l.value(one)}
-		for j, g := range restored.Goals {
+		for _, j := range places {
 			if row = append(row, ""); restored.Probes[i].Estimates != nil {
-				row[len(row)-1] = reached(g, restored.Probes[i].Estimates[j])
+				row[len(row)-1] = reached(restored.Goals[j], restored.Probes[i].Estimates[j])
 			}
 		}
 		if row = append(row, "", one.Status); len(one.Busy) > 0 {
@@ -287,10 +298,11 @@ func (l *limit) notes() (notes []string) {
 	if l.Skipped != nil {
 		notes = append(notes, judge.SkippedSentence("find", l.Skipped))
 	}
-	return append(notes, l.Remarks...)
+	_, shown := l.distinct()
+	return append(withoutRepeats(notes, l.restored().Goals, shown), l.Remarks...)
 }
 
-// Figure draws the first goal against the values that were tried.
+// Figure draws the goal that decides against the values that were tried.
 func (c *Capacity) Figure() figures.Drawn {
 	file := experiments.File{Name: c.Scenario}
 	return figures.Drawn{Name: "capacity", Figure: c.restored().Figure(c.Headline(), plots.Provenance{Method: "95% intervals", Seed: uint64(c.Seed), Scenario: file.BaseName()})}
