@@ -104,6 +104,9 @@ func (s *Search) addTrials(c *Candidate, written []*document.Node) {
 	for i, yearly := range s.years(c.File.Variants[0]) {
 		runs := &byRuns{search: s, file: simulated, kept: kept, drains: finite(simulated.Variants[0])}
 		var t trial = runs
+		if yearly != nil && hasQuota(c.File.Variants[0]) {
+			yearly.quota = s.steadyLoad(c.File, s.goals[i], written[i])
+		}
 		if g := s.goals[i]; g.Yearly {
 			t = yearly
 		} else if yearly != nil {

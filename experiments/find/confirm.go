@@ -41,6 +41,16 @@ func (c *Climb) take(p *Probe, effect judge.Effect) (taken bool) {
 	return taken
 }
 
+// hasQuota tells whether a system does worse after a time that may be out of reach.
+func hasQuota(s *experiments.Scenario) bool {
+	for _, system := range s.Systems {
+		if slow, ok := system.Options.(judge.Slow); ok && slices.ContainsFunc(slow.Shortcuts(), func(s judge.Shortcut) bool { return s.Effect == judge.Harms }) {
+			return true
+		}
+	}
+	return false
+}
+
 // limitedBeside tells whether a system has room while the cores or disks of another are full.
 func (p *Probe) limitedBeside(system string) bool {
 	return p.busiest() > 0.9 && p.Busy[0].Kind != "threads" &&
@@ -100,6 +110,10 @@ func (c *Climb) await(p *Probe) error {
 	p.awaited = true
 	longest, measured := p.lengthFor(requestsMax), p.File.Variants[0].Window.From
 	pilot := c.timed(p, c.steady.lead, longest)
+	for pilot.Err != nil && longest > 4*p.Length { // a run has only so many steps of a curve, or episodes of a fault
+		longest = seconds(longest.Seconds() / 4)
+		pilot = c.timed(p, c.steady.lead, longest)
+	}
 	if pilot.Err != nil {
 		return refusal{pilot.Err}
 	}

@@ -119,6 +119,7 @@ func (s *Search) steadyLoad(design *experiments.File, g Goal, written *document.
 	c := t.climb
 	c.options.Work /= int64(min(len(s.valid), few))
 	c.answersOnly = g.Expression.Args["load"] != "" && !g.follows()
+	c.risks = rareRisks(v)
 	c.planSteady()
 	return t
 }

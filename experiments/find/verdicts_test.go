@@ -25,7 +25,7 @@ const (
 	stock  = "  front: {kind: service, threads: 8, queue: 8, calls: {items: {do: reserve}, back: {}}}\n  items: {kind: ledger, stock: 2}\n" + worker
 	wiped  = "faults: {wear: {amnesia: each(front), life: exponential(30d), repair: 1m}}\n"
 	flaps  = "faults: {flap: {slow: front, factor: 2, every: 2s, for: 100ms}}\n"
-	paged  = "  eye: {kind: monitor, alerts: {errors: {of: front, slo: 99%, burn-rate: 10, window: 1m}}, operator: {ends: [lag]}}\nfaults: {lag: {slow: front, factor: 2, at: 5s}}\n"
+	paged  = "  eye: {kind: monitor, alerts: {errors: {of: front, slo: 99%, burn-rate: 10, window: 1h}}, operator: {ends: [lag]}}\nfaults: {lag: {slow: front, factor: 2, at: 5s}}\n"
 	dies   = "faults: {wear: {kill: each(front), life: exponential(30d), repair: 24h}}\n"
 )
 
@@ -56,15 +56,14 @@ func TestCheapestInTheLongRun(t *testing.T) {
 		{"a quota that suffices", quota, "99%", "systems.front.rate-limit.rate=40/s", find.Met, ""},
 		{"frequent faults hide no quota", quota + flaps, "yield(users, writes) >= 99%", "systems.front.rate-limit.rate=20/s", find.Missed, "quota of front"},
 		{"frequent faults and enough quota", quota + flaps, "yield(users, writes) >= 99%", "systems.front.rate-limit.rate=40/s", find.Met, ""},
-		{"a year hides no quota", quota + flaps, "99%", "systems.front.rate-limit.rate=20/s", find.Missed, ""},
-		{"a rare risk hides no quota", quota + dies, "90%", "systems.front.rate-limit.rate=20/s", find.Missed, ""},
+		{"a rare risk hides no quota", quota + dies, "90%", "systems.front.rate-limit.rate=20/s", find.Missed, "quota of front"},
 		{"an operator hides no quota", quota + paged, "99%", "systems.front.rate-limit.rate=20/s", find.Missed, "quota of front"},
 		{"an operator and enough quota", quota + paged, "99%", "systems.front.rate-limit.rate=40/s", find.Met, ""},
-		{"no steady runs", "  front: {kind: service, cores: 1000, service: 30s}\n", "latency(users) < 1m", "load.users={open: 1000/s, deadline: 2m, from: 9900ms}", find.Undecided, ""},
+		{"no steady runs", "  front: {kind: service, cores: 1000, service: 30s}\n", "latency(users) < 1m", "load.users={open: 1000/s, deadline: 2m, from: 9900ms}", find.Undecided, "cannot be run under a steady load"},
 		{"a peak after the runs", plain, "99%", "load.users.open={rates: [10/s, 120/s], period: 1h}", find.Undecided, "measure.to=1h"},
 		{"a low peak after the runs", plain, "99%", "load.users.open={rates: [10/s, 60/s], period: 1h}", find.Met, ""},
 		{"a batch that is worked off", queued, "99%", "load.users.to=9s", find.Met, ""},
-		{"a batch that still waits", queued, "lost(front) = 0", "load.users.to=9s", find.Met, "But"},
+		{"a batch that still waits", queued, "lost(front) = 0", "load.users.to=9s", find.Met, "fulfilled(users) is only"},
 		{"a surge that is not over", plain, "50%", "load.users.surge={at: 9500ms, for: 1m, times: 20}", find.Met, "most requests still fail"},
 		{"a quota that outlasts the load", quota, "99%", "load.users.to=9s", find.Met, "front has not settled"},
 		{"sold out", stock, "99%", "systems.back.cores=4", find.Undecided, "declined"},

@@ -42,6 +42,19 @@ type byYear struct {
 	seen     int64 // the work of the study at its last look
 	borrowed int64 // the part of it that was done for other goals
 	caveat   bool  // no goal is about the fulfilled share
+
+	quota *bySteadyLoad // nil unless one may run out
+	dry   finding       // by it
+}
+
+// runsDry tells whether a quota fails the goal even without the rare risks. No episode may be long
+// enough to see that.
+func (t *byYear) runsDry() (_ bool, err error) {
+	if t.quota != nil && t.quota.probe == nil {
+		t.dry, err = t.quota.advance(t.quota.climb.options.Work / 4)
+		t.search.done, t.dry.spent = t.search.done+t.dry.spent, 0
+	}
+	return t.dry.status == Missed, err
 }
 
 // years returns a trial for each goal that lasts. A study has one availability, and any number of rules.
@@ -128,6 +141,10 @@ func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 	if e.final = r.Hopeless() && e.status(g) == Undecided; e.final {
 		e.Why = r.Advice
 	}
+	dry, stopped := t.runsDry()
+	if err = cmp.Or(err, stopped); dry {
+		e.LongRun, e.Why, e.Remarks = Missed, t.dry.why, nil
+	}
 	e.caveat = t.uncounted(whole)
 	return e, err
 }
@@ -159,6 +176,9 @@ func (t *byYear) minus(other trial) stats.Interval {
 
 // check judges a goal whose number comes from runs. Without a year, it stays undecided.
 func (t *byYear) check(g Goal, confidence float64, more bool) (f finding, err error) {
+	if dry, err := t.runsDry(); dry || err != nil {
+		return t.dry, err
+	}
 	if f.status = Undecided; more || t.study == nil || t.stale() {
 		f.spent, err = t.advance()
 	}
