@@ -64,6 +64,7 @@ func TestCheapestInTheLongRun(t *testing.T) {
 		{"a low peak after the runs", plain, "99%", "load.users.open={rates: [10/s, 60/s], period: 1h}", find.Met, ""},
 		{"a batch that is worked off", queued, "99%", "load.users.to=9s", find.Met, ""},
 		{"a batch that still waits", queued, "lost(front) = 0", "load.users.to=9s", find.Met, "fulfilled(users) is only"},
+		{"a script that still waits", strings.Replace(queued, "100ms", "10s", 1), "latency(users) < 1s", "load.users={open: ~, keys: ~, script: [{at: 9s, publish: 1}]}", find.Met, "still waits in front"},
 		{"a surge that is not over", plain, "50%", "load.users.surge={at: 9500ms, for: 1m, times: 20}", find.Met, "most requests still fail"},
 		{"a quota that outlasts the load", quota, "99%", "load.users.to=9s", find.Met, "front has not settled"},
 		{"sold out", stock, "99%", "systems.back.cores=4", find.Undecided, "declined"},
@@ -95,6 +96,14 @@ func TestNoWorkForWhatNoBudgetDecides(t *testing.T) {
 		if r := searched(t, asked+text, o); r.Status != find.Undecided || r.Work > o.Work/3 || r.Open.Why() == "" {
 			t.Errorf("%s is %s after %d events of %d: %s", goal, r.Status, r.Work, o.Work, r.Candidates[0].Why())
 		}
+	}
+}
+
+func TestMostGivesUpWhereAllIsDeclined(t *testing.T) {
+	tier.Middle(t)
+	l := climbIn(t, asked+stock, "load.users.open", "90%", 1, "systems.items.stock=0")
+	if l.Status != find.Undecided || len(l.Probes) > 5 || !strings.Contains(l.Why, "declined") {
+		t.Errorf("%s after %d values: %s", l.Status, len(l.Probes), l.Why)
 	}
 }
 
