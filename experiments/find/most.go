@@ -58,6 +58,7 @@ type Climb struct {
 const (
 	apartWanted = 1.04 // Next over Best
 	apartMax    = 1.05
+	apartRough  = 1.15
 	apartLeast  = 1.01 // of two probes
 	stepsDown   = 10
 )
@@ -142,8 +143,8 @@ func (c *Climb) Run() (*Limit, error) {
 	for {
 		p, step := c.unconfirmed(), c.confirm
 		// A costly search must not use up its work near a limit that holds only until the systems have settled.
-		_, next, _ := c.bracket()
-		early := p != nil && next != nil && c.steady != nil && p.Status == Met && (!p.awaited || p.outdated) && c.done > c.options.Work/4
+		best, next, _ := c.bracket()
+		early := c.narrow(best, next, apartRough) && p == best && c.steady != nil && (!p.awaited || p.outdated) && c.done > c.options.Work/4
 		if p == nil || !c.misled && !early {
 			if open := c.choose(); open != nil && c.steady == nil {
 				p, step = open, c.lookAtEpisode
@@ -213,7 +214,18 @@ func (c *Climb) choose() *Probe {
 	if len(open) == 0 {
 		return nil
 	}
-	return slices.MinFunc(open, func(a, b *Probe) int { return cmp.Compare(c.cost(a), c.cost(b)) })
+	return slices.MinFunc(open, func(a, b *Probe) int { return cmp.Compare(c.toDecide(a), c.toDecide(b)) })
+}
+
+// toDecide guesses the work until a verdict. A goal in the middle half of an interval is several
+// doublings away from one.
+func (c *Climb) toDecide(p *Probe) int64 {
+	for i, e := range p.Estimates {
+		if math.Abs(c.limit.Goals[i].excess(e.Value)) < (e.High-e.Low)/4 && p.Runs > steadyFirst {
+			return 8 * c.cost(p)
+		}
+	}
+	return c.cost(p)
 }
 
 // another returns a value that may move an end of the bracket, or 0.
