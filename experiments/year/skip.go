@@ -63,6 +63,7 @@ func (p *phase) finish() (quiet bool) {
 		return !failing
 	}
 	share := p.sample()
+	p.keepInStep()
 	g := p.nextGap(p.patience())
 	var skipped time.Duration
 	if p.left > 0 && !p.acted() {
@@ -92,6 +93,18 @@ func (p *phase) sample() float64 {
 	p.look(length)
 	p.sampled += p.latest.offered
 	return p.latest.share()
+}
+
+// keepInStep leaves whole cycles to be skipped, so that the repair finds an open breaker as far
+// into its wait as it really is. Otherwise all episodes may end at the same place of the cycle.
+func (p *phase) keepInStep() {
+	if o := &p.outlook; o.Cycle > 0 && !o.Metered && p.fails(p.latest) && !p.acted() && !p.needsAlerts() {
+		if odd := p.left % o.Cycle; odd >= p.step() && p.workOf(odd) <= min(2*p.allowance(reason{}), (p.most-p.events())/4) {
+			sample := p.latest // a part of a cycle does not stand for the rest
+			p.look(odd)
+			p.latest = sample
+		}
+	}
 }
 
 // pile notes the backlogs that grow at the end of the phase, of which so much time is skipped.
