@@ -130,3 +130,6 @@ const UntestedReason = "nearly all was declined"
 
 // NoValue is the Method of an interval whose runs all left the measure unknown.
 const NoValue = "unknown"
+
+// WaitingReason is the Reason of a value that depends on whether waiting work is ever done.
+const WaitingReason = "work still waits"

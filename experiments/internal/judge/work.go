@@ -19,6 +19,7 @@ type Work struct {
 	loads    []loadWork
 	holders  []*holder
 	ways     map[string]uint64 // World.Ways, once the run is over
+	harmed   map[job]Result    // see HarmBehind
 
 	// What has been released is used again.
 	sparePage  *page
@@ -81,7 +82,7 @@ func WorkOf(w *experiments.World) *Work { return w.Follower().(*Work) }
 // NewWork makes the follower of a run.
 func NewWork(world *experiments.World) experiments.Follower {
 	s := world.Scenario
-	w := &Work{world: world, scenario: s, spacing: world.Spacing(), loads: make([]loadWork, len(s.Loads))}
+	w := &Work{world: world, scenario: s, spacing: world.Spacing(), harmed: make(map[job]Result), loads: make([]loadWork, len(s.Loads))}
 	for _, p := range s.Systems {
 		if d, ok := p.Options.(Deferring); ok {
 			w.holders = append(w.holders, &holder{Deferring: d, system: p.Name, number: uint32(ofLoads + 1 + len(w.holders))})
@@ -267,6 +268,7 @@ func (w *Work) Close() {
 		w.gather(load, true)
 		for l, n := &w.loads[load], 0; w.world.Gathering() == nil && n < l.count; n++ {
 			r := w.Of(load, n)
+			w.noteHarm(l.at(n), r)
 			l.at(n).fate, l.at(n).ended = r.Fate, r.At
 		}
 	}

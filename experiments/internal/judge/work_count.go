@@ -45,20 +45,50 @@ func KeepFates(g *experiments.Gathering, load string) {
 }
 
 // Entries returns the operations of a load, in which those with some fate or a worse one have
-// failed. A run that has not followed its work knows only their answers.
+// failed. Declined ones are left out. A run that has not followed its work knows only the answers.
 func Entries(o *experiments.Observation, load string, failed Fate) []ask.Entry {
 	all := o.Load(load).Operations
 	w, follows := o.Follower().(*Work)
 	if !follows {
 		return all
 	}
-	all, number := slices.Clone(all), w.numberOf(load)
-	for n := range all {
-		if o.Gathered && w.loads[number].kept[n] >= failed || !o.Gathered && w.Of(number, n).Fate >= failed {
-			all[n].Outcome = ask.Fail
+	judged, number := make([]ask.Entry, 0, len(all)), w.numberOf(load)
+	for n, e := range all {
+		var fate Fate
+		if o.Gathered {
+			fate = w.loads[number].kept[n]
+		} else {
+			fate = w.Of(number, n).Fate
+		}
+		if fate >= failed {
+			e.Outcome = ask.Fail
+		}
+		if fate != Declined {
+			judged = append(judged, e)
 		}
 	}
-	return all
+	return judged
+}
+
+// HarmBehind returns the harm that came to the calls of a Holder for one job, although their
+// answers showed none. The run must be over. Without such harm the result is Done.
+func HarmBehind(o *experiments.Observation, system string, id ask.ID) Result {
+	if w, follows := o.Follower().(*Work); follows {
+		return w.harmed[job{w.holderOf(system).number, id.Operation()}]
+	}
+	return Result{}
+}
+
+// noteHarm keeps what HarmBehind needs of an operation, while the holders can still be asked.
+func (w *Work) noteHarm(op *operation, last Result) {
+	for p := op.parts; p != nil && !last.Fate.Fulfilled(); p = p.next {
+		if p.parent.holder == ofLoads || p.optional {
+			continue
+		}
+		if r := w.ofPart(op, p); r.Fate.Harm() {
+			w.harmed[p.parent] = w.harmed[p.parent].And(r)
+		}
+	}
 }
 
 func (w *Work) numberOf(load string) int {
@@ -99,6 +129,7 @@ func (w *Work) gather(load int, over bool) {
 			if want.kept {
 				l.kept[first+p.counted] = r.Fate
 			}
+			w.noteHarm(op, r)
 			w.release(op)
 		}
 		l.pages[number], w.sparePage, p.counted = nil, p, 0

@@ -53,7 +53,8 @@ func outages(o *experiments.Observation, args experiments.Arguments, tau time.Du
 		ops := sent(o.Load(name).Operations, window.From, window.To)
 		look(ops, name, "failed", outage{})
 		if grace := o.Scenario.Load(name).FulfilWithin; judge.Differs(o.Scenario, name) {
-			look(judge.Entries(o, name, judge.Late), name, "were not fulfilled", outage{grace: grace})
+			look(judge.Entries(o, name, judge.Failed), name, "were not fulfilled", outage{})
+			look(judge.Entries(o, name, judge.Late), name, "were not fulfilled in time", outage{grace: grace})
 			look(judge.Entries(o, name, judge.Waiting), name, "are not fulfilled yet", outage{grace: grace, doubtful: true})
 		}
 		all = append(all, ops...)

@@ -30,6 +30,8 @@ expect: ["pages-in-time(prom, users, 2m)", "missed-outages(prom, users) = 0"]`
 	}{
 		"lost":                  {judge.Missed, []string{detached}},
 		"lost, with a page":     {judge.Met, []string{detached, watched}},
+		"lost, with a limit":    {judge.Missed, []string{detached, "load.users.fulfil-within=1h"}},
+		"failed or declined":    {judge.Missed, []string{"systems.stock={kind: ledger, declines: 30%}", "systems.orders={kind: saga, steps: {stock: {}, worker: {}}}", "load.users.calls=orders"}},
 		"caught up on":          {judge.Met, nil},
 		"late":                  {judge.Missed, []string{limit}},
 		"late, with a page":     {judge.Met, []string{limit, watched}},

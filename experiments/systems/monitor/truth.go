@@ -20,8 +20,6 @@ func sent(all []ask.Entry, from, to sim.Time) []ask.Entry {
 	return measure.Between(all, measure.Window{From: from, To: to}, func(e *ask.Entry) sim.Time { return e.Invoke })
 }
 
-const stillWaits = "work still waits, and nobody was paged; fulfil-within says when that is an outage"
-
 func missedOutages(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	q, alerts, inDoubt := experiments.Quantity{Unit: experiments.Count}, alertsOf(o, args), false
 	// Taken by their ends, as many count as do not overlap.
@@ -37,8 +35,13 @@ func missedOutages(o *experiments.Observation, args experiments.Arguments) exper
 			q.Num, counted = q.Num+1, out.To
 		}
 	}
+	return unknownIf(inDoubt, q)
+}
+
+// unknownIf leaves a count of 0 unknown if it depends on work that still waits.
+func unknownIf(inDoubt bool, q experiments.Quantity) experiments.Quantity {
 	if inDoubt && q.Num == 0 {
-		q.Missing, q.Unknown, q.Reason = true, true, stillWaits
+		q.Missing, q.Unknown, q.Reason = true, true, judge.WaitingReason
 	}
 	return q
 }
@@ -57,18 +60,21 @@ func keepAllLoads(g *experiments.Gathering, _ experiments.Arguments) {
 
 func falseAlarms(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	q, window := experiments.Quantity{Unit: experiments.Count}, o.Scenario.Window
-	var loads [][]ask.Entry
+	var best, worst [][]ask.Entry
+	inDoubt := false
 	for _, l := range o.Loads {
-		loads = append(loads, judge.Entries(o, l.Load.Name, judge.Late))
+		best, worst = append(best, judge.Entries(o, l.Load.Name, judge.Late)), append(worst, judge.Entries(o, l.Load.Name, judge.Waiting))
 	}
 	for _, a := range alertsOf(o, args) {
 		for _, at := range a.pages {
-			if at >= window.From && at < window.To && !a.justified(loads, at, args.Count("k")) {
-				q.Num++
+			if at >= window.From && at < window.To && !a.justified(best, at, args.Count("k")) {
+				if inDoubt = true; !a.justified(worst, at, args.Count("k")) {
+					q.Num++
+				}
 			}
 		}
 	}
-	return q
+	return unknownIf(inDoubt, q)
 }
 
 // justified tells whether users have suffered before a page.
@@ -94,7 +100,7 @@ func pagesInTime(o *experiments.Observation, args experiments.Arguments) experim
 			continue
 		}
 		if out.doubtful {
-			q.Verdict, q.Reason = experiments.Undecided, stillWaits
+			q.Verdict, q.Reason = experiments.Undecided, judge.WaitingReason
 			continue
 		}
 		reason := fmt.Sprintf("%s from %v on, and nobody was paged within %s", out.symptom, out.From, sim.FormatDuration(out.grace+within))

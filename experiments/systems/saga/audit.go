@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/judge"
 	"nines/experiments/systems/internal/shared"
 	protocol "nines/nodes/transactions/saga"
 	"nines/sim"
@@ -39,6 +40,9 @@ type auditor struct {
 	end   sim.Time
 	pools []*pool
 
+	run  *experiments.Observation
+	name string
+
 	destinations map[*protocol.Call][]destination
 	attempts     map[string][]attempt // by store
 }
@@ -46,7 +50,7 @@ type auditor struct {
 // audit returns a finding for each order.
 func audit(o *experiments.Observation, args experiments.Arguments) []finding {
 	return experiments.Once(o, "audit of "+args["system"], func(whole *experiments.Observation) (all []finding) {
-		a := &auditor{account: accountOf(whole, args), end: whole.End}
+		a := &auditor{account: accountOf(whole, args), end: whole.End, run: whole, name: args["system"]}
 		a.gather(whole, args["system"])
 		a.followToStores(whole)
 		for _, order := range a.Journal.Orders {
@@ -134,7 +138,24 @@ func (a *auditor) completed(o *protocol.Order) (f finding) {
 			f = f.worse(found(!progressOf(o, step.Commit).strays, true, "was completed, but its commit was forgotten, and %s keeps its lock", a.targets[step.Do].system))
 		}
 	}
-	return f
+	return f.worse(a.handedOn(o))
+}
+
+// handedOn judges the work that a completed order has left behind the answers to its calls,
+// where no ledger or store shows it.
+func (a *auditor) handedOn(o *protocol.Order) finding {
+	r, s := judge.HarmBehind(a.run, a.name, o.ID), a.run.Scenario
+	shows := func(system string) bool {
+		_, passesOn := s.System(system).Options.(judge.Deferring)
+		return s.System(system).Kind.Verbs != nil && !passesOn
+	}
+	switch {
+	case !r.Fate.Harm() || shows(r.System) || slices.ContainsFunc(behind(s, r.System), shows):
+		return finding{}
+	case r.Fate == judge.Failed:
+		return found(true, true, "was completed, but its work failed at %s", r.System)
+	}
+	return found(false, true, "was completed, but its work was given up at %s; only a ledger behind it could tell whether it took effect", r.System)
 }
 
 // unseen judges a step of an order that was not completed by the answers alone, because no

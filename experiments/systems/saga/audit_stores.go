@@ -10,6 +10,7 @@ import (
 // stored judges a call of a completed order, which must be in effect once at each destination.
 func (a *auditor) stored(o *protocol.Order, c *protocol.Call, sending bool) (f finding) {
 	for _, d := range a.destinations[c] {
+		d.detached = d.detached && judge.HarmBehind(a.run, a.name, o.ID).System != d.systems[0] // or the call has ended
 		switch t, store := a.trace(o, c, d), d.systems[0]; {
 		case t.repeats.Least > 1:
 			f = f.worse(found(true, false, "was completed, and its %s took effect more than once at %s", t.attempts[0].verb.Name, store))
@@ -49,7 +50,10 @@ func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination,
 		undos := a.destinations[step.Undo]
 		i := slices.IndexFunc(undos, func(u destination) bool { return u.systems[0] == store })
 		if i < 0 && do.all.Most > 0 && progressOf(o, step.Undo).last != nil {
-			return a.revertedElsewhere(o, step, fate)
+			if a.undoesElsewhere(step) {
+				return a.revertedElsewhere(o, step, fate)
+			}
+			return found(do.all.Least > 0, true, "%s, but its undo does not change %s; if the step may stay there, make that call optional", fate, store)
 		} else if i >= 0 {
 			undo = a.trace(o, step.Undo, undos[i])
 		}
@@ -63,6 +67,14 @@ func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination,
 		return balance(do, undo, fate, store)
 	}
 	return overtaking(do, undo, fate, d)
+}
+
+// undoesElsewhere tells whether an undo goes to a system or a store that its step does not, so
+// that it may make up there for what stays.
+func (a *auditor) undoesElsewhere(step protocol.Step) bool {
+	return a.targets[step.Undo].system != a.targets[step.Do].system || slices.ContainsFunc(a.destinations[step.Undo], func(u destination) bool {
+		return !slices.ContainsFunc(a.destinations[step.Do], func(d destination) bool { return d.systems[0] == u.systems[0] })
+	})
 }
 
 // revertedElsewhere judges an undo by its answers, and by whether its own stores still have it.

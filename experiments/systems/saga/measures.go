@@ -21,7 +21,7 @@ func measuresOfSagas() []*experiments.Measure {
 	system, timed := []experiments.Arg{measures.System}, []experiments.Arg{measures.System, measures.When}
 	spans := []experiments.Arg{measures.System, measures.Percentile, measures.When}
 	return []*experiments.Measure{
-		{Name: "all-or-nothing", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: allOrNothing,
+		{Name: "all-or-nothing", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: allOrNothing, Follow: judge.NewWork,
 			Label: "each order of SYSTEM wholly done or wholly undone", Example: "all-or-nothing(orders)",
 			Doc: "Whether each order is wholly done or wholly undone at the end of the run. A completed order must hold one unit at each ledger that its steps and messages lead to, and any other order none. " +
 				"In any other store, the writes of a completed order must survive, and one that adds, such as an append, must be there once. Those of any other order must be followed by their undo. Optional calls do not count. " +
@@ -31,11 +31,11 @@ func measuresOfSagas() []*experiments.Measure {
 			Doc: "Whether the orchestrator has finished all orders that it knows, with their messages. It is violated if, with no fault left, it has left an order alone for twice as long as time-outs and backoff allow, or has not finished one in twenty times that. " +
 				"Otherwise an unfinished order makes it undecided, and needs a longer measure.drain. A run is not judged if a fault never ends. The command hunt applies this rule to every saga."},
 		judge.LostMeasure("orders", "An order that was not declined is lost if it is not in the log at the end of the run. An orchestrator without a log loses only those that it had not finished."),
-		{Name: "stuck", Args: timed, Unit: experiments.Count, Evaluate: stuck,
+		{Name: "stuck", Args: timed, Unit: experiments.Count, Evaluate: stuck, Follow: judge.NewWork,
 			Clause: "the run left VALUE orders half done in SYSTEM WHEN", Label: "stuck orders in SYSTEM WHEN", Example: "stuck(orders)",
 			Doc: "How many orders are half done at the end of the run: unfinished, completed without one of their effects, or not completed with an effect that stays. Give the run a measure.drain in which orders can end. " +
 				"An order belongs to the part of the run in which it began."},
-		{Name: "stuck-rate", Args: timed, Unit: experiments.Share, Evaluate: stuckRate,
+		{Name: "stuck-rate", Args: timed, Unit: experiments.Share, Evaluate: stuckRate, Follow: judge.NewWork,
 			Clause: "VALUE of the orders in SYSTEM WHEN were left half done", Label: "stuck orders in SYSTEM WHEN", Example: "stuck-rate(orders)",
 			Doc: "The same as stuck, as a share of the orders."},
 		{Name: "completed", Args: timed, Unit: experiments.Share, Evaluate: shareOf(func(o *protocol.Order) bool { return o.Phase == protocol.Completed }),
