@@ -66,7 +66,7 @@ func From(s Source) (*Page, error) {
 		p.Figures = append(p.Figures, figure)
 	}
 	work := slices.IndexFunc(p.Figures, func(f Figure) bool { return strings.Contains(f.Name, "-timeline-fulfilled") })
-	if work > 0 && strings.HasPrefix(p.Figures[0].Name, "1-timeline-yield") && report.HidesWork(r) {
+	if work > 0 && strings.HasPrefix(p.Figures[0].Name, "1-timeline-yield") && report.Unfulfilled(r) != "" {
 		p.Figures = slices.Concat(p.Figures[work:work+1], p.Figures[:work], p.Figures[work+1:])
 	}
 	err := p.tell(s)

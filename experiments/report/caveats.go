@@ -29,7 +29,7 @@ func caveats(r *run.Result) []string {
 func CaveatsIn(l Language, r *run.Result) string {
 	all := caveats(r)
 	if authors(r) != "" {
-		all = slices.Insert(all, 0, unfulfilled(r))
+		all = slices.Insert(all, 0, Unfulfilled(r))
 	}
 	return paragraph(l, all...)
 }

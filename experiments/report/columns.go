@@ -37,7 +37,7 @@ func (a *answer) columns() []column {
 	for i := range columns {
 		columns[i].head, columns[i].sub = columns[i].headings(oneFault)
 	}
-	leads, hidden := a.leading(columns), HidesWork(a.result)
+	leads, hidden := a.leading(columns), Unfulfilled(a.result) != ""
 	order := func(c column) int {
 		if leads(c) {
 			return 0

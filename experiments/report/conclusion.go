@@ -40,7 +40,7 @@ func ConclusionIn(l Language, r *run.Result) string {
 	if !ok {
 		said = a.compared(primary)
 	}
-	work := unfulfilled(r)
+	work := Unfulfilled(r)
 	if strings.HasPrefix(work, strings.TrimSuffix(said, ".")) {
 		said = ""
 	}
@@ -84,7 +84,7 @@ func plain(m run.Metric) string {
 		return least + bound + c.Unit
 	}
 	number := c.Number(m.Interval.Value, half(m))
-	if rounded := c.Number(m.Interval.Value, 0); len(rounded) < len(number) {
+	if rounded := c.Number(m.Interval.Value, 0); len(rounded) < len(number) || number == "0" {
 		number = rounded
 	}
 	if whole, err := strconv.ParseUint(number, 10, 64); err == nil && whole >= 10_000 {

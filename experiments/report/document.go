@@ -131,7 +131,7 @@ func NewDocument(r *run.Result, folder string) *Document {
 		Scenario: r.File.Name, Seed: Seed(r.Seed), Digest: Digest(r.Digest), Events: r.Events,
 		Results: folder, Expectations: []Expectation{}, Caveats: caveats(r), Skipped: skipped(r), Strict: r.Strict,
 	}
-	if work := unfulfilled(r); work != "" {
+	if work := Unfulfilled(r); work != "" {
 		d.Caveats = slices.Insert(d.Caveats, 0, work)
 	}
 	for i := range r.Variants {

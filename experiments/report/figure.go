@@ -20,10 +20,14 @@ func (a *answer) followFigure(variants []run.Variant) bool {
 	if i < 0 {
 		return false
 	}
-	if work := slices.IndexFunc(figures, isTimelineOf("fulfilled")); work > 0 && isTimelineOf("yield")(figures[i]) && HidesWork(a.result) {
-		i = work
-	}
 	curves := curvesOf(figures[i], variants)
+	if work := slices.IndexFunc(figures, isTimelineOf("fulfilled")); work > 0 && isTimelineOf("yield")(figures[i]) && Unfulfilled(a.result) != "" {
+		followed := curvesOf(figures[work], variants)
+		// A variant that follows no work keeps its yield, which is the same.
+		curves = append(followed, slices.DeleteFunc(curves, func(c curve) bool {
+			return slices.ContainsFunc(followed, func(f curve) bool { return f.run == c.run })
+		})...)
+	}
 	if len(curves) == 0 {
 		return false
 	}

@@ -27,12 +27,9 @@ func shortfall(v *run.Variant, work run.Metric) (yield run.Metric, gap float64) 
 	return yield, yield.Interval.Value - work.Interval.Value*float64(work.Runs)/float64(work.Runs+work.Unknown)
 }
 
-// HidesWork tells whether fewer operations were fulfilled than answered, so that the yield alone would mislead.
-func HidesWork(r *run.Result) bool { return unfulfilled(r) != "" }
-
-// unfulfilled says in a sentence where the answers hide the most work that was not done. It is
+// Unfulfilled says in a sentence where the answers hide the most work that was not done. It is
 // empty if they hide none.
-func unfulfilled(r *run.Result) (sentence string) {
+func Unfulfilled(r *run.Result) (sentence string) {
 	widest := 0.0
 	for i := range r.Variants {
 		v := &r.Variants[i]

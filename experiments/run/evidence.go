@@ -60,7 +60,7 @@ func (m Metric) Doubt() string {
 	switch {
 	case m.Computed, m.Unknown+m.Open == 0:
 		return ""
-	case m.Unknown == 0 && judge.IsFulfilled(m.Expression):
+	case m.Unknown == 0 && judge.IsFulfilled(m.Expression), m.reason == judge.WaitingReason:
 		return "Work still waits at the end. A longer measure.drain or a fulfil-within decides it."
 	case m.Unknown == 0:
 		return "Some of it is not over when the run ends. A longer run or measure.drain may decide it."
@@ -111,6 +111,8 @@ func (m Metric) whyUndecided(x experiments.Expectation) string {
 	switch doubt := m.Doubt(); {
 	case doubt != "":
 		return doubt
+	case m.Runs == 0 && m.Expression.Measure.Offered && judge.FaultIn(m.Expression) != "":
+		return "No request lay in that time with its whole deadline. A longer time or a shorter deadline decides it."
 	case m.Runs == 0:
 		return "No run has a value. See what it needs: nines explain " + m.Expression.Measure.Name
 	case x.Not:
@@ -149,8 +151,11 @@ func (v *Variant) TooFew(x Expectation) (n int64, few bool) {
 		m, _ = v.Metric("yield(" + e.Args["load"] + ")") // a percentile does not keep its count
 		allowed = 1 - e.Quantile()
 	}
-	if e.Measure.Name == "harvest" {
+	switch e.Measure.Name {
+	case "harvest":
 		m.cases /= ask.HarvestWhole
+	case "uptime", "worst-uptime": // these are shares of time, which only requests reveal
+		m, _ = v.Metric("yield(" + e.Args["load"] + ")")
 	}
 	n = int64(min(m.cases, 1e15))
 	return n, n > 0 && allowed > 0 && allowed < judge.Unseen(n, Confidence)

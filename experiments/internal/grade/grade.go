@@ -77,7 +77,7 @@ func Judge(challenge *experiments.File, name string, raw []byte, reg *experiment
 	}
 	g.Changes = lines(h.allowed())
 	if doc.Warning != "" {
-		g.Remarks = []string{doc.Warning}
+		g.Remarks = append(g.Remarks, doc.Warning)
 	}
 	return g
 }
@@ -115,6 +115,9 @@ func execute(c *course.Challenge, exam *experiments.File, o run.Options) Grade {
 		return invalid(exam.Name, err)
 	}
 	g := Grade{Status: Passed, Digest: report.Digest(result.Digest)}
+	if hidden := report.Unfulfilled(result); hidden != "" {
+		g.Remarks = []string{line(hidden)}
+	}
 	if count, status := machines(exam), run.Met; c.Machines > 0 {
 		if count > c.Machines {
 			status = run.Failed
