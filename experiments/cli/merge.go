@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/judge"
 	"nines/experiments/internal/theory"
 	"nines/experiments/internal/tool"
 	"nines/experiments/results"
@@ -141,6 +142,9 @@ func (r *running) adopt(s *results.Shards) {
 	}
 	if made := s.First.Sweep.Tool; made != tool.Name {
 		r.say("the runs were made by %s; intervals, verdicts and figures are those of %s", tool.Describe(made), tool.Name)
+	}
+	if !s.KnowsGaps() && slices.ContainsFunc(file.Variants, judge.Defers) {
+		r.say("these runs do not know what work still waited or was lost behind the answers, so a verdict may be too good; run the sweep again")
 	}
 	r.warnOfBuilds(s.Builds, s.First.Sweep.Tool)
 	r.remark(file)

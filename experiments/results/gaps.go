@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/judge"
 	"nines/experiments/run"
 )
 
@@ -57,3 +58,15 @@ func (c *columns) gap(r *run.Run, row []string) (err error) {
 	}
 	return err
 }
+
+// assumeGaps marks what a run of a format without gaps may not have seen: a loss without a value.
+func (c *columns) assumeGaps(r *run.Run) {
+	for i, m := range c.plan.Points[r.Point].Scenario.Measures {
+		if q := &r.Quantities[i]; q.Missing && judge.IsLoss(m) {
+			q.Unknown, q.Reason = true, "an earlier version has stored no value"
+		}
+	}
+}
+
+// KnowsGaps tells whether the version that made the shards has noted what its runs left unseen.
+func (s *Shards) KnowsGaps() bool { return s.First.Sweep.Format >= formatGaps }

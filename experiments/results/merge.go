@@ -141,6 +141,9 @@ func (f *Folder) readShard(folder *os.Root, m *ShardManifest) ([]run.Run, error)
 		if !m.Shard.Has(f.Plan, r.Point, r.Replication) {
 			return nil, fmt.Errorf("it holds a run of another shard: %s", runName(f.Plan, *r))
 		}
+		if m.Sweep.Format < formatGaps {
+			f.columns.assumeGaps(r)
+		}
 		r.Trail = trails[keyOf(*r)]
 		if f.Plan.Trail(r.Point, r.Replication) != nil && (r.Trail == nil || r.Trail.Events() != r.Events) {
 			return nil, fmt.Errorf("%s has no trail of %s", f.trails.name, runName(f.Plan, *r))
