@@ -20,6 +20,9 @@ const (
 	Reveals               // without it, a long run stops testing the systems
 )
 
+// EndlessStock is the shortcut of a system that can sell out.
+var EndlessStock = Shortcut{Key: "stock", Value: "1000000000", Effect: Reveals, Says: "%s never sells out"}
+
 // Slow are the options of a system whose long run may be out of reach.
 type Slow interface {
 	Shortcuts() []Shortcut

@@ -58,18 +58,20 @@ func (p *part) end(attempt ask.ID, fate Fate, at sim.Time) {
 // caller hears the calls of one incarnation of a machine to one system.
 type caller struct {
 	link
-	work     *Work
-	policies ask.Policies
-	ofLoad   bool
-	own      uint32  // the number of its system, if that is a Holder; otherwise 0
-	callee   *holder // nil: the called system is done when it answers
-	crashed  sim.Time
-	standIns map[Request]Fate
+	work      *Work
+	policies  ask.Policies
+	ofLoad    bool
+	own       uint32            // the number of its system, if that is a Holder; otherwise 0
+	callee    *holder           // nil: the called system is done when it answers
+	declining DecliningByResult // may be nil
+	crashed   sim.Time
+	standIns  map[Request]Fate
 }
 
 // Calls returns what hears the calls of one machine.
 func (w *Work) Calls(from, to string, ofLoad bool, p ask.Policies) ask.Follower {
 	c := &caller{link: link{from, to}, work: w, policies: p, ofLoad: ofLoad, callee: w.holderOf(to), crashed: sim.Never}
+	c.declining, _ = w.scenario.System(to).Options.(DecliningByResult)
 	if h := w.holderOf(from); h != nil && !ofLoad {
 		c.own = h.number
 	}
@@ -100,6 +102,10 @@ func (c *caller) Began(o *ask.Operation, detached bool) {
 // somebody waits for hides nothing: it shows in that one's answer, or in the fate of a job.
 func (c *caller) Ended(o *ask.Operation, a *ask.Answer, detached, fellBack bool) {
 	fate := fateOf(a)
+	saidNo := fate == Done && !fellBack && c.declining != nil && c.declining.Declines(o.Verb, a.Result)
+	if saidNo {
+		fate = Declined
+	}
 	if c.ofLoad {
 		if op := c.work.find(o.ID); op != nil {
 			op.fate, op.ended = fate, c.work.now()
@@ -113,7 +119,7 @@ func (c *caller) Ended(o *ask.Operation, a *ask.Answer, detached, fellBack bool)
 		fate = Lost
 	case fate == Failed:
 		return
-	case detached, handed:
+	case detached, handed, saidNo:
 	case c.own != 0 && fate != Done: // a holder takes any answer for a success
 	case hasFallback(&c.policies) && c.standIn(o) == Lost: // another attempt may be thrown away
 	case o.Origin.Optional && o.Verb.Mutates: // a store may lose it without harm

@@ -30,6 +30,12 @@ type Declining interface {
 	MayDecline() bool
 }
 
+// DecliningByResult are those of one whose no is only a result, which its callers do not act on.
+type DecliningByResult interface {
+	Declining
+	Declines(v *ask.Verb, result ask.Value) bool
+}
+
 // Calling are the options of a system that keeps nothing itself, and calls others for a request.
 type Calling interface {
 	CallsFor(s *experiments.Scenario, r Request) []Call

@@ -157,6 +157,13 @@ func TestDeclinedWorkIsLeftOut(t *testing.T) {
 	}
 }
 
+func TestAResultCanSayNo(t *testing.T) {
+	for _, front := range []string{"service", "queue"} {
+		systems := "front: {kind: " + front + ", calls: {last: {do: buy, timeout: 1s}}}, last: {kind: multi, data: stock, stock: 1}"
+		wantFate(t, observeWork(t, workScenario(t, systems, "", "faults.death.kill=aside", "load.users.keys=uniform(1)")), "users", 5, 20, judge.Declined)
+	}
+}
+
 func TestWipedWritesAreNotFulfilled(t *testing.T) {
 	for front, want := range map[string]judge.Fate{
 		"service, calls: {last: {}}":               judge.Lost,

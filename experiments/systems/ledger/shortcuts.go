@@ -9,5 +9,5 @@ func (o *options) Shortcuts() []judge.Shortcut {
 	if o.Stock == nil || *o.Stock == 0 {
 		return nil
 	}
-	return []judge.Shortcut{{Key: "stock", Value: "1000000000", Effect: judge.Reveals, Says: "%s never sells out"}}
+	return []judge.Shortcut{judge.EndlessStock}
 }

@@ -1,0 +1,28 @@
+package multi
+
+import (
+	"nines/experiments/internal/judge"
+	"nines/nodes/ask"
+	protocol "nines/nodes/replication/multi"
+)
+
+var (
+	_ judge.DecliningByResult = (*options)(nil)
+	_ judge.Slow              = (*options)(nil)
+)
+
+// MayDecline tells whether items can be sold out.
+func (o *options) MayDecline() bool { return o.Data == protocol.Stock }
+
+// Declines tells whether a buyer has got nothing.
+func (o *options) Declines(v *ask.Verb, result ask.Value) bool {
+	return v == protocol.Buy && result == 0
+}
+
+// Shortcuts keeps a long run from selling out.
+func (o *options) Shortcuts() []judge.Shortcut {
+	if !o.MayDecline() {
+		return nil
+	}
+	return []judge.Shortcut{judge.EndlessStock}
+}
