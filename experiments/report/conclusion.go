@@ -84,7 +84,7 @@ func plain(m run.Metric) string {
 		return least + bound + c.Unit
 	}
 	number := c.Number(m.Interval.Value, half(m))
-	if rounded := c.Number(m.Interval.Value, 0); len(rounded) < len(number) || number == "0" {
+	if rounded := c.Number(m.Interval.Value, 0); len(rounded) < len(number) {
 		number = rounded
 	}
 	if whole, err := strconv.ParseUint(number, 10, 64); err == nil && whole >= 10_000 {

@@ -111,7 +111,7 @@ func (c Scale) Number(value, half float64) string {
 	}
 	if half > 0 {
 		decimals := max(decimalsTo(half, 2), c.apart(value, 1))
-		if size := math.Abs(value); size > 1e-9*half && size*math.Pow10(decimals) < 0.5 { // it would be 0
+		if size := math.Abs(value); size > 1e-9*half && size*math.Pow10(decimals) <= 0.5 { // it would be 0
 			decimals = decimalsTo(size, 1)
 		}
 		return strconv.FormatFloat(value, 'f', decimals, 64)

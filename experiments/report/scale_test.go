@@ -112,6 +112,7 @@ func TestRareAndHugeNumbers(t *testing.T) {
 		{experiments.Chance, 4.9e-6, 4e-7, "0.00049%"},
 		{experiments.Chance, 0.0183, 0.002, "1.8%"},
 		{experiments.Chance, 0, 0, "0%"},
+		{experiments.Count, 0.5, 6, "0.5"},
 		{experiments.Share, 0.25, 1e-3, "25.00%"},
 		{experiments.Between, 8312045599900 * year, 831204559990 * year, "8.3e12 y"},
 		{experiments.Between, 2037383 * year, 203738 * year, "2.0e6 y"},

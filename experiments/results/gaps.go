@@ -27,7 +27,7 @@ func (c *columns) gapHeader() []string { return append(c.identity(), "gap", "of"
 func (c *columns) gaps(r run.Run) (rows [][]string) {
 	for i, q := range r.Quantities {
 		text := c.plan.Points[r.Point].Scenario.Measures[i].Text
-		if q.Unknown {
+		if q.Unknown || isUndecided(q) && q.Reason != "" {
 			rows = append(rows, append(c.who(r), gapUnknown, text, document.Printable(q.Reason)))
 		}
 		if q.Open > 0 {
@@ -40,6 +40,10 @@ func (c *columns) gaps(r run.Run) (rows [][]string) {
 	return rows
 }
 
+func isUndecided(q experiments.Quantity) bool {
+	return q.Defined() && q.Unit == experiments.Judgement && q.Verdict == experiments.Undecided
+}
+
 // gap adds what a row says to its run.
 func (c *columns) gap(r *run.Run, row []string) (err error) {
 	cells := row[2+len(c.axes):]
@@ -48,6 +52,8 @@ func (c *columns) gap(r *run.Run, row []string) (err error) {
 	switch {
 	case gap == gapUnstruck:
 		r.Unstruck = append(r.Unstruck, of)
+	case gap == gapUnknown && i >= 0 && isUndecided(r.Quantities[i]):
+		r.Quantities[i].Reason = detail
 	case gap == gapUnknown && i >= 0:
 		q := &r.Quantities[i]
 		q.Missing, q.Unknown, q.Reason = true, true, detail

@@ -68,6 +68,8 @@ func (m Metric) Doubt() string {
 		return unknown + "Nearly all was declined. More stock or less load decides it."
 	case judge.IsFulfilled(m.Expression):
 		return unknown + "A store may have lost data that it cannot trace. Expect its losses to be 0 instead."
+	case m.Undecided > 0 && strings.Contains(m.reason, "; "): // what follows the semicolon is its own remedy
+		return words.Capital(m.reason) + "."
 	case m.Expression.Unit() == experiments.Judgement && m.Undecided > 0:
 		return "A longer measure.drain may decide it, or a larger measure.budget if a search gave up."
 	case m.reason != "":
