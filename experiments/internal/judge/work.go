@@ -18,8 +18,8 @@ type Work struct {
 	spacing  uint64
 	loads    []loadWork
 	holders  []*holder
-	ways     map[string]uint64 // World.Ways, once the run is over
-	harmed   map[job]Result    // see HarmBehind
+	ways     map[string]uint64   // World.Ways, once the run is over
+	harmed   map[job][]Shortfall // see Shortfalls
 
 	// What has been released is used again.
 	sparePage  *page
@@ -82,7 +82,7 @@ func WorkOf(w *experiments.World) *Work { return w.Follower().(*Work) }
 // NewWork makes the follower of a run.
 func NewWork(world *experiments.World) experiments.Follower {
 	s := world.Scenario
-	w := &Work{world: world, scenario: s, spacing: world.Spacing(), harmed: make(map[job]Result), loads: make([]loadWork, len(s.Loads))}
+	w := &Work{world: world, scenario: s, spacing: world.Spacing(), harmed: make(map[job][]Shortfall), loads: make([]loadWork, len(s.Loads))}
 	for _, p := range s.Systems {
 		if d, ok := p.Options.(Deferring); ok {
 			w.holders = append(w.holders, &holder{Deferring: d, system: p.Name, number: uint32(ofLoads + 1 + len(w.holders))})

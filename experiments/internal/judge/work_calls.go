@@ -24,6 +24,9 @@ type part struct {
 	parent job
 	id     ask.ID
 
+	verb     *ask.Verb
+	endpoint *ask.Endpoint
+
 	// One attempt of the parent may make the call several times, and needs them all. Of its
 	// attempts, one is enough.
 	attempt         ask.ID
@@ -176,14 +179,14 @@ func (c *caller) partOf(o *ask.Operation) *part {
 		return nil
 	}
 	for p := op.parts; p != nil; p = p.next {
-		same := p.id == id && p.parent == parent && p.optional == o.Origin.Optional
+		same := p.id == id && p.parent == parent && p.optional == o.Origin.Optional && p.verb == o.Verb && p.endpoint == o.Endpoint
 		if same && (p.caller == c || p.caller.link == c.link) {
 			return p
 		}
 	}
 	p := c.work.newPart()
 	p.next, p.caller, p.parent, p.id, p.optional = op.parts, c, parent, id, o.Origin.Optional
-	op.parts = p
+	p.verb, p.endpoint, op.parts = o.Verb, o.Endpoint, p
 	return p
 }
 

@@ -70,27 +70,6 @@ func Entries(o *experiments.Observation, load string, failed Fate) []ask.Entry {
 	return judged
 }
 
-// HarmBehind returns the harm that came to the calls of a Holder for one job, although their
-// answers showed none. The run must be over. Without such harm the result is Done.
-func HarmBehind(o *experiments.Observation, system string, id ask.ID) Result {
-	if w, follows := o.Follower().(*Work); follows {
-		return w.harmed[job{w.holderOf(system).number, id.Operation()}]
-	}
-	return Result{}
-}
-
-// noteHarm keeps what HarmBehind needs of an operation, while the holders can still be asked.
-func (w *Work) noteHarm(op *operation, last Result) {
-	for p := op.parts; p != nil && !last.Fate.Fulfilled(); p = p.next {
-		if p.parent.holder == ofLoads || p.optional {
-			continue
-		}
-		if r := w.ofPart(op, p); r.Fate.Harm() {
-			w.harmed[p.parent] = w.harmed[p.parent].And(r)
-		}
-	}
-}
-
 func (w *Work) numberOf(load string) int {
 	return slices.IndexFunc(w.scenario.Loads, func(l experiments.Load) bool { return l.Name == load })
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
 	"nines/experiments/systems/internal/shared"
 	protocol "nines/nodes/transactions/saga"
 	"nines/sim"
@@ -94,6 +93,9 @@ func (a *auditor) judge(o *protocol.Order) (f finding) {
 		for _, d := range a.destinations[step.Do] {
 			f = f.worse(a.reverted(o, step, d, fate))
 		}
+		if step.Undo != nil && progressOf(o, step.Do).done {
+			f = f.worse(a.handedOn(o, step.Undo, fate+", but its undo"))
+		}
 		if !a.seen(step.Do) && a.destinations[step.Do] == nil && step.Do.Verb.Mutates {
 			f = f.worse(a.unseen(o, step, fate))
 		}
@@ -118,7 +120,7 @@ func (a *auditor) completed(o *protocol.Order) (f finding) {
 		case !a.seen(c) && (!p.strays || a.destinations[c] == nil):
 			f = f.worse(found(!p.strays, !p.strays, "was completed, but %s never confirmed its message", a.targets[c].system))
 		}
-		f = f.worse(a.stored(o, c, sending))
+		f = f.worse(a.stored(o, c, sending)).worse(a.handedOn(o, c, "was completed, but its work"))
 	}
 	for _, p := range a.pools {
 		switch h, due := a.holding(o, p), int64(len(p.calls)); {
@@ -133,29 +135,12 @@ func (a *auditor) completed(o *protocol.Order) (f finding) {
 		}
 	}
 	for _, step := range a.Steps {
-		f = f.worse(a.stored(o, step.Do, false))
+		f = f.worse(a.stored(o, step.Do, false)).worse(a.handedOn(o, step.Do, "was completed, but its work"))
 		if step.Commit != nil && !progressOf(o, step.Commit).done {
 			f = f.worse(found(!progressOf(o, step.Commit).strays, true, "was completed, but its commit was forgotten, and %s keeps its lock", a.targets[step.Do].system))
 		}
 	}
-	return f.worse(a.handedOn(o))
-}
-
-// handedOn judges the work that a completed order has left behind the answers to its calls,
-// where no ledger or store shows it.
-func (a *auditor) handedOn(o *protocol.Order) finding {
-	r, s := judge.HarmBehind(a.run, a.name, o.ID), a.run.Scenario
-	shows := func(system string) bool {
-		_, passesOn := s.System(system).Options.(judge.Deferring)
-		return s.System(system).Kind.Verbs != nil && !passesOn
-	}
-	switch {
-	case !r.Fate.Harm() || shows(r.System) || slices.ContainsFunc(behind(s, r.System), shows):
-		return finding{}
-	case r.Fate == judge.Failed:
-		return found(true, true, "was completed, but its work failed at %s", r.System)
-	}
-	return found(false, true, "was completed, but its work was given up at %s; only a ledger behind it could tell whether it took effect", r.System)
+	return f
 }
 
 // unseen judges a step of an order that was not completed by the answers alone, because no

@@ -10,7 +10,8 @@ import (
 // stored judges a call of a completed order, which must be in effect once at each destination.
 func (a *auditor) stored(o *protocol.Order, c *protocol.Call, sending bool) (f finding) {
 	for _, d := range a.destinations[c] {
-		d.detached = d.detached && judge.HarmBehind(a.run, a.name, o.ID).System != d.systems[0] // or the call has ended
+		ended := func(s judge.Shortfall) bool { return s.System == d.systems[0] }
+		d.detached = d.detached && !slices.ContainsFunc(a.shortfalls(o, c), ended)
 		switch t, store := a.trace(o, c, d), d.systems[0]; {
 		case t.repeats.Least > 1:
 			f = f.worse(found(true, false, "was completed, and its %s took effect more than once at %s", t.attempts[0].verb.Name, store))
@@ -49,7 +50,8 @@ func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination,
 	if step.Undo != nil {
 		undos := a.destinations[step.Undo]
 		i := slices.IndexFunc(undos, func(u destination) bool { return u.systems[0] == store })
-		if i < 0 && do.all.Most > 0 && progressOf(o, step.Undo).last != nil {
+		undo = a.trace(o, step.Undo, d) // an optional call has no destination, and may get there all the same
+		if i < 0 && undo.attempts == nil && do.all.Most > 0 && progressOf(o, step.Undo).last != nil {
 			if a.undoesElsewhere(step) {
 				return a.revertedElsewhere(o, step, fate)
 			}

@@ -51,6 +51,11 @@ var behaviours = []struct{ name, settings, want string }{
 	{"an order fails behind another saga", "systems.plain={kind: service, errors: 100%}; systems.inner={kind: saga, wait: false, steps: {plain: {}}}; systems.orders.steps.pay={to: inner, do: order, undo: ~}", half + "completed(orders) = 100%"},
 	{"an undo forgets a store", lastNo + "systems.db={kind: raft}; systems.front={kind: service, endpoints: {put: {calls: {db: {do: write}}}, drop: {}}}; systems.orders.steps.pay={to: front, do: put, undo: drop}", half + "declined(orders) = 100%"},
 	{"a write that nobody waits for is refused", "systems.db={kind: raft}; faults.f={kill: db, at: 0s, for: 3s}; systems.front={kind: service, calls: {db: {wait: false, timeout: 100ms}}}; systems.orders.steps.pay={to: front, do: write, undo: ~}", half + "completed(orders) = 100%"},
+	{"a read behind failed work does not show it", "systems.db={kind: raft}; systems.plain={kind: service, errors: 100%, calls: {db: {do: read}}}; systems.inner={kind: saga, wait: false, steps: {plain: {}}}; systems.orders.steps.pay={to: inner, do: order, undo: ~}", half + "completed(orders) = 100%"},
+	{"an undo fails behind another saga", lastNo + "systems.front={kind: service}; systems.plain={kind: service, errors: 100%}; systems.inner={kind: saga, wait: false, steps: {plain: {}}}; systems.orders.steps.pay={to: front, do: write, undo: {to: inner, do: order}}", half + "declined(orders) = 100%"},
+	{"an optional call can undo", lastNo + "systems.db={kind: raft}; systems.front={kind: service, endpoints: {put: {calls: {db: {do: write}}}, drop: {calls: {db: {do: write, optional: true}}}}}; systems.orders.steps.pay={to: front, do: put, undo: drop}", undone},
+	{"a lost read leaves nothing half done", "systems.plain={kind: service, errors: 100%}; systems.front={kind: service, calls: {plain: {do: read, wait: false}}}; systems.orders.steps.pay={to: front, do: write, undo: ~}", sound + "completed(orders) = 100%"},
+	{"a no that the orchestrator does not hear", "systems.shop={kind: multi, data: stock, stock: 1}; systems.orders.steps.pay={to: shop, do: buy, undo: ~}; load.users.script=[{at: 1s, order: 0}, {at: 3s, order: 0}]", half + "completed(orders) = 100%"},
 	{"a refund for another key undoes nothing", viaService + lastNo + "systems.front.endpoints.pay.calls.pay.key=user; systems.pay.undo=blind; load.users.script=[{at: 1s, order: 7}]", half + "excess-undos(pay) = 1"},
 	{"an order that begins anew oversells", "systems.orders.durable=false; systems.stock={stock: 1, undo: matched}; systems.pay.undo=matched; faults={p: {crash: pay, at: 0s, for: 3s}, o: {crash: orders, at: 4500ms, for: 100ms}}; " +
 		"load.users={deadline: 9s, retry: {times: 1, backoff: constant, base: 3s}, script: [{at: 1s, order: 0}, {at: 8s, order: 0}]}", "oversold(stock) = 1; not all-or-nothing(orders)"},
@@ -82,6 +87,8 @@ func TestUndecided(t *testing.T) {
 		"systems.orders.outbox=false; load.users.deadline=100ms; measure={to: 1055ms, drain: 100ms}": "is being published",
 
 		"systems.plain={kind: service, errors: 100%}; systems.front={kind: service, calls: {plain: {wait: false}}}; systems.orders.steps.pay={to: front, do: write, undo: ~}": "was given up at plain",
+
+		"systems.plain={kind: service, errors: 100%}; systems.front={kind: service, calls: {plain: {wait: false}}}; systems.orders.steps.pay={to: front, do: read, undo: write}; " + lastNo: "its undo was given up at plain",
 	} {
 		o := scenariotest.Observe(t, systems.Builtin(), oneOrder, append(split(settings), "measure.report=[all-or-nothing(orders)]")...)
 		if q := o.Scenario.Asked[0].Evaluate(o); q.Verdict != experiments.Undecided || !strings.Contains(q.Reason, want) {

@@ -1,0 +1,34 @@
+package judge
+
+import (
+	"nines/experiments"
+	"nines/nodes/ask"
+)
+
+// Shortfall is a needed call for a job that came to harm, or got a no, without its Holder hearing of it.
+type Shortfall struct {
+	Result
+	ID      ask.ID
+	OwnID   bool // it leads to a store, so no other call of the job has its ID
+	Request Request
+}
+
+// Shortfalls returns those of one job of a system. The run must be over.
+func Shortfalls(o *experiments.Observation, system string, id ask.ID) []Shortfall {
+	if w, follows := o.Follower().(*Work); follows {
+		return w.harmed[job{w.holderOf(system).number, id.Operation()}]
+	}
+	return nil
+}
+
+// noteHarm keeps the Shortfalls of an operation, while the holders can still be asked.
+func (w *Work) noteHarm(op *operation, last Result) {
+	for p := op.parts; p != nil && !last.Fate.Fulfilled(); p = p.next {
+		if p.parent.holder == ofLoads || p.optional {
+			continue
+		}
+		if r := w.ofPart(op, p); r.Fate.Harm() || r.Fate == Declined && p.caller.declining != nil {
+			w.harmed[p.parent] = append(w.harmed[p.parent], Shortfall{r, p.id, w.world.Ways(p.caller.to) > 0, Request{p.caller.to, p.verb, p.endpoint}})
+		}
+	}
+}
