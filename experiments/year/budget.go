@@ -239,9 +239,9 @@ func Advice(work int64, why string) string {
 	const longest = 24 * 3600 * WorkPerSecond
 	switch {
 	case why == declinedWhy:
-		return "Give the ledger enough stock, so that the systems behind it get work."
+		return "Give the system enough stock, so that those behind it get work."
 	case why == soldOutWhy:
-		return "Give the ledger the stock of a whole year, with all that is refilled in it."
+		return "Give the system the stock of a whole year, with all that is refilled in it."
 	case why == unsettledWhy:
 		return "A larger --budget waits longer for that. Or say with --watch how long it needs."
 	case why == "" && work > longest:

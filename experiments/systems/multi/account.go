@@ -23,6 +23,8 @@ type built struct {
 	audited bool // a measure may need the audit
 	started map[nodes.ID]bool
 
+	stock        int64
+	sales        []sale // empty in a run that gathers its measures
 	deduplicates bool
 	versions     *shared.Versions[protocol.Version] // nil unless it is audited, and the last writer wins
 }
@@ -41,6 +43,9 @@ func (b *built) Outlook(sim.Time) experiments.Outlook {
 
 // Accepted notes an update.
 func (b *built) Accepted(id protocol.Dot, op ask.Operation, v protocol.Version, saw protocol.Updates) {
+	if op.Verb == protocol.Buy && b.World.Gathering() == nil {
+		b.sales = append(b.sales, sale{b.World.Engine.Now(), op.Key})
+	}
 	if b.audited {
 		b.versions.TakeStock()
 		u := &update{id: id, op: op.ID, verb: op.Verb, version: v, saw: saw}

@@ -4,11 +4,13 @@ import (
 	"nines/experiments/internal/judge"
 	"nines/nodes/ask"
 	protocol "nines/nodes/replication/multi"
+	"nines/sim"
 )
 
 var (
 	_ judge.DecliningByResult = (*options)(nil)
 	_ judge.Slow              = (*options)(nil)
+	_ judge.Stocked           = (*built)(nil)
 )
 
 // MayDecline tells whether items can be sold out.
@@ -25,4 +27,20 @@ func (o *options) Shortcuts() []judge.Shortcut {
 		return nil
 	}
 	return []judge.Shortcut{judge.EndlessStock}
+}
+
+type sale struct {
+	at  sim.Time
+	key uint64
+}
+
+// Sales counts the items that the primaries have sold.
+func (b *built) Sales(since sim.Time) (stock int64, taken map[uint64]int64) {
+	taken = make(map[uint64]int64)
+	for _, s := range b.sales {
+		if s.at >= since {
+			taken[s.key]++
+		}
+	}
+	return b.stock, taken
 }

@@ -156,7 +156,7 @@ func (o *options) Deduplicates() bool { return o.Deduplicate }
 
 // Build adds the primaries.
 func (o *options) Build(w *experiments.World, name string) experiments.Instance {
-	b := &built{Servers: experiments.Servers{World: w}, audit: newAudit(o.Data), audited: w.Scenario.KeepsHistories(), started: make(map[nodes.ID]bool)}
+	b := &built{Servers: experiments.Servers{World: w}, audit: newAudit(o.Data), stock: o.Stock, audited: w.Scenario.KeepsHistories(), started: make(map[nodes.ID]bool)}
 	for _, site := range o.Replicas {
 		for range site.Machines {
 			i := int64(len(b.All))
