@@ -3,6 +3,7 @@ package find
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"nines/experiments"
@@ -39,8 +40,20 @@ func unfinished(s experiments.Scenario, goals []Goal, o Options) string {
 		if o := ahead.Outlooks[i]; o.Counting && o.Metered {
 			return fmt.Sprintf(only, length, system.Name+" has not settled", "to")
 		}
+		atItsEnd := func(g Goal) bool {
+			return g.Expression.Args["system"] == system.Name && g.Expression.Measure.Name == "oversold"
+		}
+		if stocked, ok := w.Systems[i].Instance.(judge.Stocked); ok && slices.ContainsFunc(goals, atItsEnd) && !soldOut(stocked) {
+			return fmt.Sprintf(only, length, system.Name+" has not sold out", "to")
+		}
 	}
 	return ""
+}
+
+// soldOut tells whether the stock of some key is used up, or nothing is sold from a stock at all.
+func soldOut(system judge.Stocked) bool {
+	stock, taken := system.Sales(0)
+	return len(taken) == 0 || slices.Max(slices.Collect(maps.Values(taken))) >= stock
 }
 
 // endsFailing tells whether most of the last requests of some load have failed.

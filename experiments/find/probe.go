@@ -169,8 +169,12 @@ func (c *Climb) timed(p *Probe, from, length time.Duration) *Candidate {
 		return document.NewEntry(path, document.NewText(sim.FormatDuration(d)))
 	}
 	changes := append(slices.Clip(c.steady.changes), text("measure.from", from), text("measure.to", from+length))
-	if p.drain > 0 {
-		changes = append(changes, text("measure.drain", p.drain))
+	drain := p.drain
+	if judge.Defers(c.variant) && slices.ContainsFunc(c.limit.Goals, func(g Goal) bool { return g.Expression.Args["load"] == "" }) {
+		drain = max(drain, c.variant.Window.Drain) // a measure such as stuck counts on the time that the scenario gives
+	}
+	if drain > 0 {
+		changes = append(changes, text("measure.drain", drain))
 	}
 	for _, s := range p.shortcuts {
 		changes = append(changes, s.change)

@@ -67,6 +67,8 @@ func TestCheapestInTheLongRun(t *testing.T) {
 		{"a script that still waits", strings.Replace(queued, "100ms", "10s", 1), "latency(users) < 1s", "load.users={open: ~, keys: ~, script: [{at: 9s, publish: 1}]}", find.Met, "still waits in front"},
 		{"a surge that is not over", plain, "50%", "load.users.surge={at: 9500ms, for: 1m, times: 20}", find.Met, "most requests still fail"},
 		{"a quota that outlasts the load", quota, "99%", "load.users.to=9s", find.Met, "front has not settled"},
+		{"orders that need the drain", "  front: {kind: saga, wait: false, steps: {back: {timeout: 1m}}}\n  back: {kind: service, cores: 500, service: 8s}\n", "stuck(front) = 0", "measure.drain=30s", find.Met, ""},
+		{"a stock that outlasts the runs", "  front: {kind: multi, data: stock, stock: 1}\n", "oversold(front) = 0", "systems.front.stock=1000000", find.Met, "front has not sold out"},
 		{"sold out", stock, "99%", "systems.back.cores=4", find.Undecided, "declined"},
 		{"the rule on losses", stored + wiped + "expect: [lost(front) = 0]", "99%", "systems.front.replicas=1", find.Missed, "lost(front) = 0 is missed"},
 		{"another rule", stored + "expect: [linearizable(front)]", "99%", "systems.front.replicas=1", find.Met, "linearizable(front)"},
