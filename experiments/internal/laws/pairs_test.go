@@ -49,6 +49,7 @@ var smallest = map[string]string{
 	"mapreduce": "{kind: mapreduce, reads: fs, reduces: 0, heartbeat: 100ms}, fs: {kind: hdfs, copies: 1, files: 10, size: 10kB}",
 	"monitor":   "{kind: monitor, alerts: {gone: {of: web, signal: down}}}, web: {kind: service}",
 	"tickets":   "{kind: tickets, clerks: 1}",
+	"workers":   "{kind: workers, coordinator: zk, recipe: election}, zk: {kind: coordinator}",
 }
 
 func (c pairCaller) scenario(kind *experiments.System) string {
