@@ -114,10 +114,10 @@ func happenings(o *experiments.Observation, args experiments.Arguments) (chosen 
 	if args["load"] != "" {
 		all = asOccurrences(o, args)
 	}
-	windows := o.Measured(args)
+	windows, event, system := o.Measured(args), args["event"], args["system"]
 	for _, c := range all {
 		inside := func(w measure.Window) bool { return w.From <= c.From && c.From < w.To }
-		if c.Event == args["event"] && (args["system"] == "" || c.System == args["system"]) && slices.ContainsFunc(windows, inside) {
+		if c.Event == event && (system == "" || c.System == system) && slices.ContainsFunc(windows, inside) {
 			chosen = append(chosen, c)
 		}
 	}
@@ -166,10 +166,10 @@ func sumAmounts(o *experiments.Observation, args experiments.Arguments) experime
 // amounts returns how much of each occurrence of an event lies in the measured parts. It leaves
 // out those of which nothing does.
 func amounts(o *experiments.Observation, args experiments.Arguments) (all []int64) {
-	windows := o.Measured(args)
+	windows, event, system := o.Measured(args), args["event"], args["system"]
 	for i := range o.Occurrences {
 		c, sum, counts := &o.Occurrences[i], int64(0), false
-		if c.Event != args["event"] || args["system"] != "" && c.System != args["system"] {
+		if c.Event != event || system != "" && c.System != system {
 			continue
 		}
 		for _, w := range windows {
@@ -187,10 +187,11 @@ func amounts(o *experiments.Observation, args experiments.Arguments) (all []int6
 // duration is Open if events that go on have outlasted all that ended, or are most of those that
 // exceed the value. Others are left out, because some event is under way at the end of most runs.
 func duration(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
-	lengths := ended(o, args)
+	all := happenings(o, args)
+	lengths := lengthsOf(all)
 	q := Times(func(*experiments.Observation, experiments.Arguments) []time.Duration { return lengths })(o, args)
 	var outlasting, older, longer int64
-	for _, c := range happenings(o, args) {
+	for _, c := range all {
 		age := min(c.To, o.End).Sub(c.From)
 		outlasting += One(c.To == sim.Never && (lengths == nil || age > lengths[len(lengths)-1]))
 		older, longer = older+One(c.To == sim.Never && int64(age) > q.Num), longer+One(c.Ended() && int64(age) > q.Num)
@@ -205,8 +206,12 @@ func duration(o *experiments.Observation, args experiments.Arguments) experiment
 }
 
 // ended returns how long what is over had lasted, from short to long.
-func ended(o *experiments.Observation, args experiments.Arguments) (lengths []time.Duration) {
-	for _, c := range happenings(o, args) {
+func ended(o *experiments.Observation, args experiments.Arguments) []time.Duration {
+	return lengthsOf(happenings(o, args))
+}
+
+func lengthsOf(all []experiments.Occurrence) (lengths []time.Duration) {
+	for _, c := range all {
 		if c.Ended() {
 			lengths = append(lengths, c.To.Sub(c.From))
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"nines/nodes/internal/grow"
 	"nines/nodes/resilience/guard"
 	"nines/sim"
 	"nines/sim/dist"
@@ -115,8 +116,8 @@ func (j *Journal) begin(o *Operation, until sim.Time) int {
 	now, number := j.engine.Now(), len(j.Entries)
 	if j.passing != nil {
 		number = j.admit()
-	} else if j.Entries = append(roomy(j.Entries), Entry{}); !j.Brief {
-		j.Records = append(roomy(j.Records), Record{})
+	} else if j.Entries = append(grow.Doubled(j.Entries), Entry{}); !j.Brief {
+		j.Records = append(grow.Doubled(j.Records), Record{})
 	}
 	*j.entry(number) = Entry{Invoke: now, Return: until, Verb: o.Verb, Client: uint32(o.Client), Endpoint: o.Endpoint}
 	if r := j.record(number); r != nil {
@@ -124,15 +125,6 @@ func (j *Journal) begin(o *Operation, until sim.Time) int {
 		r.Origin = Origin{}
 	}
 	return number
-}
-
-// roomy doubles the capacity of a full list. Nobody knows how much closed clients will ask,
-// and append alone would copy each item of a long list four times.
-func roomy[T any](list []T) []T {
-	if len(list) < cap(list) {
-		return list
-	}
-	return append(make([]T, 0, 2*len(list)), list...)
 }
 
 // attempt notes that policies allow an attempt.

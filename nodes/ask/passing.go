@@ -1,6 +1,9 @@
 package ask
 
-import "nines/sim"
+import (
+	"nines/nodes/internal/grow"
+	"nines/sim"
+)
 
 // passing is what a journal has that passes its operations on.
 type passing struct {
@@ -66,7 +69,7 @@ func (j *Journal) admit() (place int) {
 		}
 	}
 	if p.keeps {
-		j.Entries = append(roomy(j.Entries), Entry{})
+		j.Entries = append(grow.Doubled(j.Entries), Entry{})
 	}
 	p.open[place].number = p.begun
 	p.begun++

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"nines/nodes"
+	"nines/nodes/internal/grow"
 	"nines/sim"
 )
 
@@ -91,10 +92,7 @@ func (l *Ledger) arrived(machine nodes.ID, endpoint int) int {
 		l.Visits[visit], l.free, l.over = v, l.free[:last], 0
 		return visit
 	}
-	if n := len(l.Visits); n == cap(l.Visits) { // append alone would copy each visit of a long list four times
-		l.Visits = append(make([]Visit, 0, 2*n), l.Visits...)
-	}
-	l.Visits = append(l.Visits, v)
+	l.Visits = append(grow.Doubled(l.Visits), v)
 	return len(l.Visits) - 1
 }
 

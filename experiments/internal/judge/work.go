@@ -49,6 +49,9 @@ type operation struct {
 	jobs  *heldJob
 	fate  Fate // by its answer
 	final bool // its parts have been released, and it takes no more
+	// needsParts is set by a job, which can still be lost, and by an optional part, which tells
+	// whether a lost write matters.
+	needsParts bool
 }
 
 // Invocation is what measures choose operations by.
@@ -156,15 +159,17 @@ func (w *Work) begin(o *ask.Operation) {
 const finishLag = pageSize
 
 // finish releases the parts of an operation that is done for good, which only saves memory.
-// A job can still be lost, and an optional part tells whether a lost write matters.
 func (w *Work) finish(load, n int) {
 	op := w.loads[load].at(n)
+	if op.parts == nil || op.needsParts {
+		return
+	}
 	for p := op.parts; p != nil; p = p.next {
-		if p.optional || p.caller.callee != nil || p.open > 0 {
+		if p.open > 0 {
 			return
 		}
 	}
-	if r := w.Of(load, n); r.Fate == Done && op.parts != nil {
+	if r := w.Of(load, n); r.Fate == Done {
 		op.ended = r.At
 		w.release(op)
 	}

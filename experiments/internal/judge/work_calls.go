@@ -187,6 +187,7 @@ func (c *caller) partOf(o *ask.Operation) *part {
 	p := c.work.newPart()
 	p.next, p.caller, p.parent, p.id, p.optional = op.parts, c, parent, id, o.Origin.Optional
 	p.verb, p.endpoint, op.parts = o.Verb, o.Endpoint, p
+	op.needsParts = op.needsParts || p.optional || c.callee != nil
 	return p
 }
 

@@ -59,13 +59,14 @@ func (b *built) Stored(primary nodes.ID, key uint64, s protocol.State) {
 		b.versions.Stored(key, s.Versions[0])
 		b.versions.Acknowledged(key, s.Versions[0])
 	}
-	b.ledger.Holds(primary, key, s.Hash())
-	b.check(primary, key, s)
+	hash := s.Hash()
+	b.ledger.Holds(primary, key, hash)
+	b.check(primary, key, s, hash)
 }
 
-func (b *built) check(primary nodes.ID, key uint64, s protocol.State) {
+func (b *built) check(primary nodes.ID, key uint64, s protocol.State, hash uint64) {
 	if b.audited {
-		b.audit.check(sighting{b.World.Cluster.Node(primary).Name(), b.World.Engine.Now()}, key, s)
+		b.audit.check(sighting{b.World.Cluster.Node(primary).Name(), b.World.Engine.Now()}, key, s, hash)
 	}
 }
 
@@ -76,7 +77,7 @@ func (b *built) Recovered(primary nodes.ID, states map[uint64]protocol.State) {
 	hashes := make(map[uint64]uint64)
 	for _, key := range slices.Sorted(maps.Keys(states)) {
 		hashes[key] = states[key].Hash()
-		b.check(primary, key, states[key])
+		b.check(primary, key, states[key], hashes[key])
 	}
 	b.ledger.Recovered(primary, hashes)
 }

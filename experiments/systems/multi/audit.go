@@ -73,11 +73,11 @@ func (a *audit) forget(primary string) {
 	}
 }
 
-func (a *audit) check(here sighting, key uint64, s protocol.State) {
+func (a *audit) check(here sighting, key uint64, s protocol.State, hash uint64) {
 	l, updates := a.key(key), s.Updates.Hash()
 	if first, known := l.outcomes[updates]; !known {
-		l.outcomes[updates] = outcome{here, s.Hash()}
-	} else if a.diverged == "" && first.hash != s.Hash() {
+		l.outcomes[updates] = outcome{here, hash}
+	} else if a.diverged == "" && first.hash != hash {
 		a.diverged = fmt.Sprintf("%s at %v and %s at %v had the same updates of key %d, but different states", first.primary, first.at, here.primary, here.at, key)
 	}
 	r := l.replicas[here.primary]

@@ -3,6 +3,7 @@ package log
 import (
 	"nines/nodes"
 	"nines/nodes/ask"
+	"nines/nodes/internal/grow"
 	"nines/sim"
 )
 
@@ -16,8 +17,8 @@ type Ledger struct {
 	now       func() sim.Time
 	groups    int64
 	producers []*nodes.Env // of each; nil when it has crashed
-	entries   map[origin]*Entry
-	settled   int // no entry before it waits
+	entries   [][][]*Entry // by producer, partition and sequence
+	settled   int          // no entry before it waits
 }
 
 // origin names a record.
@@ -80,7 +81,7 @@ type Reader struct {
 
 // NewLedger returns an empty ledger for a log.
 func NewLedger(e *sim.Engine, o *Options) *Ledger {
-	l := &Ledger{now: e.Now, groups: int64(len(o.Groups)), Books: make([]Book, o.Partitions()), entries: make(map[origin]*Entry)}
+	l := &Ledger{now: e.Now, groups: int64(len(o.Groups)), Books: make([]Book, o.Partitions())}
 	for i := range l.Books {
 		for range o.Groups {
 			l.Books[i].Readers = append(l.Books[i].Readers, Reader{sequences: make(map[uint64]int64)})
@@ -147,12 +148,12 @@ func (l *Ledger) Stopped(machine nodes.ID) {
 }
 
 func (l *Ledger) newProducer(env *nodes.Env) uint64 {
-	l.producers = append(l.producers, env)
+	l.producers, l.entries = append(l.producers, env), append(l.entries, nil)
 	return uint64(len(l.producers))
 }
 
 func (l *Ledger) entry(r *record, partition int64) *Entry {
-	return l.entries[origin{r.producer, partition, r.sequence}]
+	return l.entries[r.producer-1][partition][r.sequence-1]
 }
 
 func (l *Ledger) sent(r *record, partition int64, cause sim.Cause) {
@@ -163,7 +164,11 @@ func (l *Ledger) sent(r *record, partition int64, cause sim.Cause) {
 	for i := range e.Fates {
 		e.Fates[i] = Fate{Handled: sim.Never, Left: sim.Never}
 	}
-	l.Entries, l.entries[e.origin] = append(l.Entries, e), e
+	if l.entries[r.producer-1] == nil {
+		l.entries[r.producer-1] = make([][]*Entry, len(l.Books))
+	}
+	stream := &l.entries[r.producer-1][partition] // its sequence counts from 1 without a gap
+	l.Entries, *stream = append(grow.Doubled(l.Entries), e), append(grow.Doubled(*stream), e)
 }
 
 func (l *Ledger) answered(r *record, partition int64, outcome ask.Outcome, heard bool) {

@@ -2,6 +2,7 @@ package queue
 
 import (
 	"nines/nodes/ask"
+	"nines/nodes/internal/grow"
 	"nines/sim"
 )
 
@@ -80,7 +81,7 @@ func (l *Ledger) published(m *message) {
 		e.Left = e.Published
 	}
 	l.numbers[m.content] = len(l.Entries)
-	l.Entries = append(l.Entries, e)
+	l.Entries = append(grow.Doubled(l.Entries), e)
 }
 
 func (l *Ledger) polled(q *Queue, found bool) {
