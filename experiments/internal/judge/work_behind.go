@@ -5,7 +5,8 @@ import (
 	"nines/nodes/ask"
 )
 
-// Shortfall is a needed call for a job that came to harm, or got a no, without its Holder hearing of it.
+// Shortfall is a needed call for a job that came to harm, got a no or still waits, without its
+// Holder hearing of it.
 type Shortfall struct {
 	Result
 	ID      ask.ID
@@ -27,7 +28,7 @@ func (w *Work) noteHarm(op *operation, last Result) {
 		if p.parent.holder == ofLoads || p.optional {
 			continue
 		}
-		if r := w.ofPart(op, p); r.Fate.Harm() || r.Fate == Declined && p.caller.declining != nil {
+		if r := w.ofPart(op, p); r.Fate >= Waiting || r.Fate == Declined && p.caller.declining != nil {
 			w.harmed[p.parent] = append(w.harmed[p.parent], Shortfall{r, p.id, w.world.Ways(p.caller.to) > 0, Request{p.caller.to, p.verb, p.endpoint}})
 		}
 	}

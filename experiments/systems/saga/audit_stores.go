@@ -10,7 +10,7 @@ import (
 // stored judges a call of a completed order, which must be in effect once at each destination.
 func (a *auditor) stored(o *protocol.Order, c *protocol.Call, sending bool) (f finding) {
 	for _, d := range a.destinations[c] {
-		ended := func(s judge.Shortfall) bool { return s.System == d.systems[0] }
+		ended := func(s judge.Shortfall) bool { return s.System == d.systems[0] && s.Fate != judge.Waiting }
 		d.detached = d.detached && !slices.ContainsFunc(a.shortfalls(o, c), ended)
 		switch t, store := a.trace(o, c, d), d.systems[0]; {
 		case t.repeats.Least > 1:

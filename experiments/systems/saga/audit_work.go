@@ -38,6 +38,8 @@ func (a *auditor) handedOn(o *protocol.Order, c *protocol.Call, subject string) 
 		case s.Fate == judge.Declined:
 			f = f.worse(found(true, true, "%s was declined at %s", subject, s.System))
 		case isKeptBehind(a.run.Scenario, s.Request, s.System):
+		case s.Fate == judge.Waiting:
+			f = f.worse(found(false, true, "%s still waits at %s when the run ends", subject, s.System))
 		case s.Fate == judge.Failed:
 			f = f.worse(found(true, true, "%s failed at %s", subject, s.System))
 		default:
