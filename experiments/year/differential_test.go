@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"regexp"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -90,33 +91,43 @@ func differential(t *testing.T, of year.Subject, tried []design, length time.Dur
 	var lock sync.Mutex
 	var overlap, skipped, skippable, verdicts int
 	var ratios []float64
+	compare := func(t *testing.T, text string, n uint64, length time.Duration) (skips bool) {
+		truth := plainRun(t, text, n, length, of)
+		if truth.High-truth.Value > 0.4*truth.Value { // too rough to tell a factor of two
+			truth = plainRun(t, text, n, 4*length, of)
+		}
+		generous, strict := decided(t, text, n, min(2*truth.Value, 0.99*year.Minutes), of), decided(t, text, n, truth.Value/2, of)
+		bad := generous.BadMinutes
+		overlaps := bad.Low <= truth.High && truth.Low <= bad.High
+		t.Logf("truth %.0f [%.0f, %.0f], year %.0f [%.0f, %.0f] + %.0f, overlap %t, met %t, missed %t, work %d %s",
+			truth.Value, truth.Low, truth.High, bad.Value, bad.Low, bad.High, generous.Omitted.BadMinutes, overlaps, generous.Met, strict.Missed, generous.Work, generous.Unknown.What)
+		if generous.Missed || strict.Met {
+			t.Errorf("a verdict is wrong in %s", text)
+		} else if !overlaps || !generous.Met || !strict.Missed {
+			t.Log(text)
+		}
+		lock.Lock()
+		defer lock.Unlock()
+		overlap, verdicts = overlap+count(overlaps), verdicts+count(generous.Met)+count(strict.Missed)
+		ratios = append(ratios, math.Log(bad.Value/truth.Value))
+		return generous.Skipped > float64(generous.Episodes)/6 // ten seconds an episode
+	}
 	t.Run("each", func(t *testing.T) {
 		for _, n := range numbers {
 			kind, text := randomScenario(n, tried)
 			t.Run(fmt.Sprint(n, "-", kind), func(t *testing.T) {
 				t.Parallel()
-				truth := plainRun(t, text, n, length, of)
-				if truth.High-truth.Value > 0.4*truth.Value { // too rough to tell a factor of two
-					truth = plainRun(t, text, n, 4*length, of)
-				}
-				generous, strict := decided(t, text, n, min(2*truth.Value, 0.99*year.Minutes), of), decided(t, text, n, truth.Value/2, of)
-				bad := generous.BadMinutes
-				overlaps := bad.Low <= truth.High && truth.Low <= bad.High
-				t.Logf("truth %.0f [%.0f, %.0f], year %.0f [%.0f, %.0f] + %.0f, overlap %t, met %t, missed %t, work %d %s",
-					truth.Value, truth.Low, truth.High, bad.Value, bad.Low, bad.High, generous.Omitted.BadMinutes, overlaps, generous.Met, strict.Missed, generous.Work, generous.Unknown.What)
-				if generous.Missed || strict.Met {
-					t.Errorf("a verdict is wrong in %s", text)
-				} else if !overlaps || !generous.Met || !strict.Missed {
-					t.Log(text)
+				skips := compare(t, text, n, length)
+				// At these rates a backlog takes minutes to show how it grows, and the fault may be over
+				// by then. Longer faults put the skipping of such a scenario to the test as well.
+				if !skips && of == year.Fulfilled {
+					skips = compare(t, stretched(text), n, stretch*length)
 				}
 				lock.Lock()
 				defer lock.Unlock()
-				overlap, verdicts = overlap+count(overlaps), verdicts+count(generous.Met)+count(strict.Missed)
-				skips := generous.Skipped > float64(generous.Episodes)/6 // ten seconds an episode
 				if t.Log("skips time:", skips); !unskippable.MatchString(text) {
 					skipped, skippable = skipped+count(skips), skippable+1
 				}
-				ratios = append(ratios, math.Log(bad.Value/truth.Value))
 			})
 		}
 	})
@@ -130,6 +141,17 @@ func differential(t *testing.T, of year.Subject, tried []design, length time.Dur
 	if all >= 100 && (math.Exp(bias.Low) < 0.9 || math.Exp(bias.High) > 1.1) {
 		t.Error("year may be biased by more than a tenth")
 	}
+}
+
+const stretch = 5
+
+// stretched returns a scenario whose faults are longer and rarer by the factor stretch.
+func stretched(text string) string {
+	rest, faults, _ := strings.Cut(text, "faults:")
+	return rest + "faults:" + regexp.MustCompile(`\d+[smh]\b`).ReplaceAllStringFunc(faults, func(span string) string {
+		d, _ := time.ParseDuration(span)
+		return sim.FormatDuration(stretch * d)
+	})
 }
 
 func count(holds bool) int {

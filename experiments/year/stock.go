@@ -87,9 +87,9 @@ func (s *Study) scarcest() (least float64, remarks []string) {
 // declined can still fail, and then count among the fewer that are judged.
 func (e *episode) sellOut(covered float64) {
 	switch {
-	case covered >= testedMin && covered < 1:
+	case covered >= judge.TestedMin && covered < 1:
 		e.add(doubt{more: float64(max(0, e.bad+e.more) * (1/covered - 1)), why: soldOutWhy, wants: never})
-	case covered < testedMin && e.incidents == nil:
+	case covered < judge.TestedMin && e.incidents == nil:
 		e.add(doubt{more: seconds, why: soldOutWhy, wants: never})
 	}
 }

@@ -2,6 +2,8 @@ package year
 
 import (
 	"slices"
+
+	"nines/experiments/internal/judge"
 )
 
 // The same episodes serve for several shares: the yield, the fulfilled work, and those of rules.
@@ -60,13 +62,10 @@ func (r *row) mean(of func(*episode) float64) (mean float64) {
 	return mean
 }
 
-// testedMin is the share of the requests that must not be declined, as in judge.Counts.Untested.
-const testedMin = 0.1
-
 // fulfilled returns the view of the work that ends well.
 func (s *Study) fulfilled() *Study {
 	judged := 1 - s.row(sort{}).mean(func(e *episode) float64 { return e.undone.declined })
-	if judged < testedMin { // all is in doubt anyway
+	if judged < judge.TestedMin { // all is in doubt anyway
 		judged = 1
 	}
 	var behind float64

@@ -74,6 +74,9 @@ func (c Counts) Harmed() int64 { return c[Late] + c[Failed] + c[Lost] }
 // Judged returns how many count in a share: all that were not declined.
 func (c Counts) Judged() int64 { return c.Fulfilled() + c[Waiting] + c.Harmed() }
 
-// Untested tells whether more than nine tenths were declined. The few others then show little
-// of the systems behind the one that says no.
-func (c Counts) Untested() bool { return c[Declined] > 9*c.Judged() }
+// TestedMin is the share of the operations that must not be declined. Fewer show little of the
+// systems behind the one that says no.
+const TestedMin = 0.1
+
+// Untested tells whether less than TestedMin was judged.
+func (c Counts) Untested() bool { return c[Declined] > (1/TestedMin-1)*c.Judged() }
