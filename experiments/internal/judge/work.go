@@ -144,19 +144,18 @@ func (w *Work) begin(o *ask.Operation) {
 	l := &w.loads[load]
 	if l.count%pageSize == 0 {
 		w.gather(load, false)
+		// The page before the last one has had time to end.
+		for n := max(0, l.count-2*pageSize); n < l.count-pageSize && w.world.Gathering() == nil; n++ {
+			w.finish(load, n)
+		}
 		if w.sparePage == nil {
 			w.sparePage = new(page)
 		}
 		l.live, l.pages, w.sparePage = append(l.live, len(l.pages)), append(l.pages, w.sparePage), nil
 	}
 	*l.at(l.count) = operation{Invocation: Invocation{w.now(), o.Verb, o.Endpoint}, fate: Waiting, ended: sim.Never}
-	if l.count++; l.count > finishLag && w.world.Gathering() == nil {
-		w.finish(load, l.count-1-finishLag)
-	}
+	l.count++
 }
-
-// finishLag is how many later operations begin before an operation is looked at again.
-const finishLag = pageSize
 
 // finish releases the parts of an operation that is done for good, which only saves memory.
 func (w *Work) finish(load, n int) {

@@ -121,8 +121,11 @@ func backlog(o *experiments.Observation, args experiments.Arguments) experiments
 	q := experiments.Quantity{Unit: experiments.PerOperation}
 	for _, w := range o.Measured(args) {
 		q.Den += w.To.Sub(w.From).Microseconds()
-		for _, e := range accountOf(o, args).Entries {
-			q.Num += max(0, min(e.Left, w.To).Sub(max(e.Published, w.From))).Microseconds()
+		entries := accountOf(o, args).Entries
+		for i := 0; i < len(entries) && entries[i].Published < w.To; i++ {
+			if e := &entries[i]; e.Left > w.From {
+				q.Num += max(0, min(e.Left, w.To).Sub(max(e.Published, w.From))).Microseconds()
+			}
 		}
 	}
 	return q
