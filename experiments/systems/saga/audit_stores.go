@@ -52,10 +52,15 @@ func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination,
 		i := slices.IndexFunc(undos, func(u destination) bool { return u.systems[0] == store })
 		undo = a.trace(o, step.Undo, d) // an optional call has no destination, and may get there all the same
 		if i < 0 && undo.attempts == nil && do.all.Most > 0 && progressOf(o, step.Undo).last != nil {
-			if a.undoesElsewhere(step) {
+			stays := found(do.all.Least > 0, true, "%s, but its undo does not change %s; if the step may stay there, make that call optional", fate, store)
+			switch {
+			case a.targets[step.Undo].system != a.targets[step.Do].system: // the scenario says that this makes up for it
 				return a.revertedElsewhere(o, step, fate)
+			case a.undoesElsewhere(step):
+				stays.certain = false
+				return stays.worse(a.revertedElsewhere(o, step, fate))
 			}
-			return found(do.all.Least > 0, true, "%s, but its undo does not change %s; if the step may stay there, make that call optional", fate, store)
+			return stays
 		} else if i >= 0 {
 			undo = a.trace(o, step.Undo, undos[i])
 		}
@@ -71,10 +76,10 @@ func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination,
 	return overtaking(do, undo, fate, d)
 }
 
-// undoesElsewhere tells whether an undo goes to a system or a store that its step does not, so
-// that it may make up there for what stays.
+// undoesElsewhere tells whether an undo goes to a store that its step does not. It may make up
+// there for what stays, or only keep a record.
 func (a *auditor) undoesElsewhere(step protocol.Step) bool {
-	return a.targets[step.Undo].system != a.targets[step.Do].system || slices.ContainsFunc(a.destinations[step.Undo], func(u destination) bool {
+	return slices.ContainsFunc(a.destinations[step.Undo], func(u destination) bool {
 		return !slices.ContainsFunc(a.destinations[step.Do], func(d destination) bool { return d.systems[0] == u.systems[0] })
 	})
 }

@@ -91,6 +91,9 @@ func TestUndecided(t *testing.T) {
 		"systems.plain={kind: service, errors: 100%}; systems.front={kind: service, calls: {plain: {wait: false}}}; systems.orders.steps.pay={to: front, do: read, undo: write}; " + lastNo: "its undo was given up at plain",
 
 		"systems.plain={kind: service}; systems.jobs={kind: queue, calls: {plain: {}}}; systems.orders.steps.pay={to: jobs, do: publish, undo: ~}; faults.f={crash: plain, at: 0s}": "still waits at jobs",
+
+		"systems.db={kind: raft}; systems.notes={kind: raft}; systems.front={kind: service, endpoints: {put: {calls: {db: {do: write}}}, drop: {calls: {notes: {do: write}}}}}; " +
+			"systems.orders.steps.pay={to: front, do: put, undo: drop}; " + lastNo: "its undo does not change db",
 	} {
 		o := scenariotest.Observe(t, systems.Builtin(), oneOrder, append(split(settings), "measure.report=[all-or-nothing(orders)]")...)
 		if q := o.Scenario.Asked[0].Evaluate(o); q.Verdict != experiments.Undecided || !strings.Contains(q.Reason, want) {
