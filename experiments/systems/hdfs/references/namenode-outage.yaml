@@ -38,11 +38,11 @@ study:
     silent-120s: {systems.fs.takeover: 120s, faults.silence.for: 1h}
   replications: 20
 reference:
-  - {variants: refused-2s, measure: latency(users), expected: 3.7s, relative: 3%, source: "200,000 trials of the sleeps of Hadoop's RetryPolicies", origin: own-model}
+  - {variants: refused-2s, measure: latency(users), expected: 3.75s, relative: 3%, source: "200,000 trials of the sleeps of Hadoop's RetryPolicies", origin: own-model}
   - {variants: refused-10s, measure: latency(users), expected: 15.7s, relative: 3%, source: "200,000 trials of the sleeps of Hadoop's RetryPolicies", origin: own-model}
   - {variants: refused-25s, measure: latency(users), expected: 45s, relative: 3%, source: "200,000 trials of the sleeps of Hadoop's RetryPolicies", origin: own-model}
   - {variants: refused-45s, measure: latency(users), expected: 60s, relative: 3%, source: "200,000 trials of the sleeps of Hadoop's RetryPolicies", origin: own-model}
-  - {variants: refused-80s, measure: latency(users), expected: 96s, relative: 3%, source: "200,000 trials of the sleeps of Hadoop's RetryPolicies", origin: own-model}
+  - {variants: refused-80s, measure: latency(users), expected: 96.4s, relative: 3%, source: "200,000 trials of the sleeps of Hadoop's RetryPolicies", origin: own-model}
   - {variants: refused-120s, measure: latency(users), expected: 136s, relative: 3%, source: "200,000 trials of the sleeps of Hadoop's RetryPolicies", origin: own-model}
   - {variants: silent-2s, measure: latency(users), expected: 20s, relative: 3%, source: "200,000 trials of the sleeps of Hadoop's RetryPolicies", origin: own-model}
   - {variants: silent-10s, measure: latency(users), expected: 20s, relative: 3%, source: "200,000 trials of the sleeps of Hadoop's RetryPolicies", origin: own-model}
