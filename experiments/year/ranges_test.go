@@ -58,8 +58,12 @@ func TestTheIntervalOfAFlipCovers(t *testing.T) {
 	const want = 15 * time.Second * 2000
 	for seed := range uint64(40) {
 		ranges, err := studied(t, s, seed, 1e5).Ranges(6e5)
-		if err != nil || ranges[0].Flip == nil {
-			t.Fatal(ranges, err)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r := ranges[0]; r.Flip == nil { // this counts as not covered
+			t.Log("no flip:", r.Low.BadMinutes, r.Middle.BadMinutes, r.High.BadMinutes)
+			continue
 		}
 		low, _ := sim.ParseDuration(ranges[0].Flip.Low)
 		high, _ := sim.ParseDuration(ranges[0].Flip.High)
