@@ -1,4 +1,3 @@
-// Package grow makes room in the long lists that journals and ledgers keep during a run.
 package grow
 
 // Doubled doubles the capacity of a full list. Append alone would copy each item of a long
