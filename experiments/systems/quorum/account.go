@@ -77,12 +77,17 @@ func (b *built) Acknowledged(e protocol.Entry) {
 
 // Stored notes the new value of a copy.
 func (b *built) Stored(owner nodes.ID, old, e protocol.Entry) {
+	b.replace(old, e)
+	b.ledger.Holds(owner, e.Key, uint64(e.Visible()))
+	b.findZombie(e.Key)
+}
+
+// replace notes that an entry has taken the place of another at some owner.
+func (b *built) replace(old, e protocol.Entry) {
 	if _, replaced := b.writes.unseen[old.Value]; !replaced {
 		b.writes.unseen[old.Value] = b.writes.acknowledged[e.Value]
 	}
 	b.versions.Stored(e.Key, e)
-	b.ledger.Holds(owner, e.Key, uint64(e.Visible()))
-	b.findZombie(e.Key)
 	if all := b.writes.winners[e.Key]; all == nil || e.Beats(all[len(all)-1].Entry) {
 		b.writes.winners[e.Key] = append(all, winner{e, b.World.Engine.Now()})
 	}
@@ -90,10 +95,16 @@ func (b *built) Stored(owner nodes.ID, old, e protocol.Entry) {
 
 // Recovered notes what a machine has found on its disk.
 func (b *built) Recovered(machine nodes.ID, m *protocol.Member) {
+	before := b.latest[machine]
 	b.latest[machine] = m
 	states := make(map[uint64]uint64)
 	for key := range b.writes.survivors {
-		states[key] = uint64(m.Owned(key).Visible())
+		e := m.Owned(key)
+		states[key] = uint64(e.Visible())
+		// A write can reach the disk just before a crash, so that Stored was never called.
+		if before != nil && e.Beats(before.Owned(key)) {
+			b.replace(before.Owned(key), e)
+		}
 	}
 	b.ledger.Recovered(machine, states)
 	for key := range b.writes.purged {

@@ -12,6 +12,7 @@ import (
 	"nines/experiments/systems/quorum"
 	"nines/experiments/systems/register"
 	"nines/experiments/systems/service"
+	"nines/sim"
 )
 
 func registry() *experiments.Registry {
@@ -204,5 +205,41 @@ func TestWrongLevels(t *testing.T) {
 func TestCausalIsRefusedWithDeletes(t *testing.T) {
 	if _, err := decode.File("x", []byte(tiers), []string{"expect=[causal(store)]"}, registry()); err == nil || !strings.Contains(err.Error(), "users deletes keys") {
 		t.Error(err)
+	}
+}
+
+// A is killed while it syncs the second write. In some runs it finds that write at its restart.
+func TestWriteFoundAtRecovery(t *testing.T) {
+	const text = `
+sites: {A: 1, B: 1}
+links: {default: 20ms, local: 1ms}
+systems: {store: {kind: quorum, write: one, hints: off}}
+load: {users: {calls: store, script: [{at: 1s, site: A, write: 0}, {at: 2s, site: A, write: 0}, {at: 6s, site: A, write: 0}]}}
+faults:
+  cut: {partition: [A, B], at: 1.5s, for: 2s}
+  kill: {kill: store.A1, at: 2.00105s, for: 1s}
+measure: {to: 8s}
+expect: [discarded(store) = 0, unrepaired(store) = 0]`
+	holds := func(seed uint64, settings ...string) (noneDiscarded, copiesAgree bool) {
+		o, err := scenariotest.Decode(t, registry(), text, settings...).Variants[0].Run(sim.Options{Seed: seed})
+		if err != nil {
+			t.Fatal(err)
+		}
+		x := o.Scenario.Expectations
+		return x[0].MetBy(x[0].Expression.Evaluate(o)), x[1].MetBy(x[1].Expression.Evaluate(o))
+	}
+	var found bool
+	for seed := range uint64(20) {
+		if none, _ := holds(seed); !none {
+			t.Errorf("seed %d: a write that A had replaced counts as discarded", seed)
+		}
+		// With a time far ahead, a write that was found beats the third at A, so that the copies differ.
+		none, agree := holds(seed, "faults.skew={clock-jump: A, by: 1m, at: 1.5s, for: 1s}")
+		if found = found || !agree; none != agree {
+			t.Errorf("seed %d: none discarded: %v, copies agree: %v", seed, none, agree)
+		}
+	}
+	if !found {
+		t.Error("the write never survived")
 	}
 }
