@@ -55,19 +55,27 @@ func (a *sales) add(b sales) {
 func (a sales) covered() float64 {
 	const seldom, withheld = 10, 6
 	lacking := func(rate float64) float64 { return max(0, 1-float64(a.stock)*a.years/rate) }
-	var all, rare, repeats, declined float64
+	var all, rare, repeats, declined, singly float64
 	for _, units := range slices.Sorted(maps.Values(a.taken)) {
 		n := float64(max(0, units))
 		if all += n; n > seldom {
 			declined += float64(n * lacking(n))
 		} else {
 			rare += n
+			if n > 1 {
+				singly += float64(n * lacking(n-1))
+			}
 		}
 		if n <= seldom+1 {
 			repeats += float64(n * (n - 1))
 		}
 	}
-	return 1 - (declined+float64(rare*lacking((repeats+withheld)/max(1, rare))))/max(1, all)
+	pooled := float64(rare * lacking((repeats+withheld)/max(1, rare)))
+	if declined+pooled == 0 {
+		return 1
+	}
+	// Some key runs out. The mean hides the busiest of the rare ones, so each is also judged by its own repeats.
+	return 1 - (declined+max(pooled, singly))/max(1, all)
 }
 
 // scarcest returns the least share of its demand that any stock covers, and a remark on each
