@@ -256,8 +256,11 @@ func (t *byRuns) widen(e *Estimate, g Goal, m run.Metric) {
 		return
 	}
 	e.waits = m.Open > 0 && (before != Undecided || m.Waiting() > noise/4)
-	if before != Undecided || m.Runs == 0 {
+	onlyDoubt := before != Undecided || m.Runs == 0
+	if onlyDoubt || g.never() { // more runs can refute such a rule, but not meet it
 		e.Why = g.Text + " is undecided. " + m.Doubt()
+	}
+	if onlyDoubt {
 		e.final = !e.waits || !t.drains || t.file.Variants[0].Window.Drain >= drainMax
 	}
 }

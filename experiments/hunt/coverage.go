@@ -27,6 +27,8 @@ type Coverage struct {
 	LastNew int64 `json:"lastNew"`
 	// Skipped are the expectations that were no rules, because they are meant for the scenario's own faults.
 	Skipped []string `json:"skipped,omitempty"`
+
+	doubts map[string]string // by rule: why the first world that gave a reason had no verdict
 }
 
 // Rule says how often a rule was put to the test.
@@ -47,7 +49,7 @@ func (r Rule) Tested() bool {
 func (c *Coverage) Undecided() string {
 	for _, r := range c.Rules {
 		if r.Expected && !r.Tested() {
-			return fmt.Sprintf("%s could be judged in %s of %s, and needs at least half", r.Text, words.Grouped(r.Judged), words.Count(words.Grouped(cmp.Or(r.Worlds, c.Worlds)), "world"))
+			return fmt.Sprintf("%s could be judged in %s of %s, and needs at least half", r.Text, words.Grouped(r.Judged), words.Count(words.Grouped(cmp.Or(r.Worlds, c.Worlds)), "world")) + c.doubts[r.Text]
 		}
 	}
 	switch {
@@ -93,6 +95,11 @@ func (c *Coverage) add(w *world) {
 		r := c.rule(cmp.Or(w.quarry.patient, w.quarry.wild).Expectations[i].Text)
 		if r.Worlds++; judged {
 			r.Judged++
+		} else if c.doubts[r.Text] == "" && w.reasons[i] != "" {
+			if c.doubts == nil {
+				c.doubts = make(map[string]string)
+			}
+			c.doubts[r.Text] = ". In one, " + w.reasons[i]
 		}
 	}
 	for i, p := range w.seen.Episodes {

@@ -26,6 +26,7 @@ type world struct {
 	rule     experiments.Expectation // the first that it broke; without a Text: none
 	quantity experiments.Quantity    // that broke it
 	judged   []bool                  // for each rule before that: the run had a verdict
+	reasons  []string                // for each of them: what its measure said
 
 	quarry   *quarry // nil in a world of the shrinker
 	probed   string  // the kind of fault without which it was run again; empty: none
@@ -47,6 +48,7 @@ func run(s *experiments.Scenario, seed uint64, stop func() bool, promised ...str
 		if shown.Broken > 0 && slices.Contains(promised, x.Text) && judge.IsLoss(x.Expression) && w.overwhelmed(x.Expression.Args["system"]) {
 			shown = judge.Evidence{Inapplicable: 1}
 		}
+		w.reasons = append(w.reasons, q.Reason)
 		if w.judged = append(w.judged, shown.Never() != judge.Undecided); shown.Broken > 0 {
 			w.rule, w.quantity = x, q
 			break
