@@ -24,7 +24,7 @@ func Shortfalls(o *experiments.Observation, system string, id ask.ID) []Shortfal
 
 // noteHarm keeps the Shortfalls of an operation, while the holders can still be asked.
 func (w *Work) noteHarm(op *operation, last Result) {
-	for p := op.parts; p != nil && !last.Fate.Fulfilled(); p = p.next {
+	for p := op.parts; p != nil && last.Fate != Done; p = p.next { // harm behind an optional call only degrades it
 		if p.parent.holder == ofLoads || p.optional {
 			continue
 		}

@@ -90,12 +90,13 @@ func (a *auditor) judge(o *protocol.Order) (f finding) {
 		}
 	}
 	for _, step := range a.Steps {
-		for _, d := range a.destinations[step.Do] {
-			f = f.worse(a.reverted(o, step, d, fate))
-		}
 		if step.Undo != nil && progressOf(o, step.Do).done {
 			f = f.worse(a.handedOn(o, step.Undo, fate+", but its undo"))
 		}
+		for _, d := range a.destinations[step.Do] {
+			f = f.worse(a.reverted(o, step, d, fate))
+		}
+		f = f.worse(a.undoneElsewhere(o, step, fate)).worse(a.pending(o, step.Do, fate))
 		if !a.seen(step.Do) && a.destinations[step.Do] == nil && step.Do.Verb.Mutates {
 			f = f.worse(a.unseen(o, step, fate))
 		}
@@ -120,7 +121,7 @@ func (a *auditor) completed(o *protocol.Order) (f finding) {
 		case !a.seen(c) && (!p.strays || a.destinations[c] == nil):
 			f = f.worse(found(!p.strays, !p.strays, "was completed, but %s never confirmed its message", a.targets[c].system))
 		}
-		f = f.worse(a.stored(o, c, sending)).worse(a.handedOn(o, c, "was completed, but its work"))
+		f = f.worse(a.stored(o, c, sending))
 	}
 	for _, p := range a.pools {
 		switch h, due := a.holding(o, p), int64(len(p.calls)); {
@@ -133,6 +134,9 @@ func (a *auditor) completed(o *protocol.Order) (f finding) {
 		case p.busy && !p.keyed && p.awaits(o, h):
 			f = f.worse(found(false, false, "was completed, but another attempt may still reach %s when the run ends", p.name))
 		}
+	}
+	for _, c := range a.Publish {
+		f = f.worse(a.handedOn(o, c, "was completed, but its work"))
 	}
 	for _, step := range a.Steps {
 		f = f.worse(a.stored(o, step.Do, false)).worse(a.handedOn(o, step.Do, "was completed, but its work"))

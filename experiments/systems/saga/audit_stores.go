@@ -40,7 +40,7 @@ func (t *trace) remedy() string {
 }
 
 // reverted judges a step of an order that was not completed. What it has left at a destination must
-// be followed by its undo, which may go to other systems.
+// be followed by its undo.
 func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination, fate string) finding {
 	do, store, asked := a.trace(o, step.Do, d), d.systems[0], progressOf(o, step.Do)
 	if (do.busy || d.detached) && asked.done && do.attempts == nil && !d.chancy || do.busy && asked.strays {
@@ -52,15 +52,7 @@ func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination,
 		i := slices.IndexFunc(undos, func(u destination) bool { return u.systems[0] == store })
 		undo = a.trace(o, step.Undo, d) // an optional call has no destination, and may get there all the same
 		if i < 0 && undo.attempts == nil && do.all.Most > 0 && progressOf(o, step.Undo).last != nil {
-			stays := found(do.all.Least > 0, true, "%s, but its undo does not change %s; if the step may stay there, make that call optional", fate, store)
-			switch {
-			case a.targets[step.Undo].system != a.targets[step.Do].system: // the scenario says that this makes up for it
-				return a.revertedElsewhere(o, step, fate)
-			case a.undoesElsewhere(step):
-				stays.certain = false
-				return stays.worse(a.revertedElsewhere(o, step, fate))
-			}
-			return stays
+			return a.bypassed(o, step, store, do, fate)
 		} else if i >= 0 {
 			undo = a.trace(o, step.Undo, undos[i])
 		}
@@ -71,30 +63,51 @@ func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination,
 	case do.all.Most > 0 && undo.kept.Least == 0:
 		return found(false, true, "%s, but its step may stay done at %s; %s", fate, store, do.remedy())
 	case undo.repeats.Most > 0:
-		return balance(do, undo, fate, store)
+		return balance(do, undo, fate, store).worse(otherKey(do, undo, fate, store))
 	}
-	return overtaking(do, undo, fate, d)
+	return overtaking(do, undo, fate, d).worse(otherKey(do, undo, fate, store))
 }
 
-// undoesElsewhere tells whether an undo goes to a store that its step does not. It may make up
-// there for what stays, or only keep a record.
-func (a *auditor) undoesElsewhere(step protocol.Step) bool {
-	return slices.ContainsFunc(a.destinations[step.Undo], func(u destination) bool {
-		return !slices.ContainsFunc(a.destinations[step.Do], func(d destination) bool { return d.systems[0] == u.systems[0] })
+// bypassed judges a step whose undo does not reach a store that it has changed. An undo that goes
+// elsewhere may make up for it there, or only keep a record.
+func (a *auditor) bypassed(o *protocol.Order, step protocol.Step, store string, do trace, fate string) finding {
+	elsewhere := a.targets[step.Undo].system != a.targets[step.Do].system || len(a.onlyOfUndo(step)) > 0
+	f := found(do.all.Least > 0 && !elsewhere, true, "%s, but its undo does not change %s; let it, or make that call optional if the step may stay there", fate, store)
+	if elsewhere && do.attempts[0].verb.Name == "publish" {
+		f = found(false, false, "%s, but its undo may have overtaken its message in %s; only a ledger or a store behind both could tell", fate, store)
+	}
+	if !a.seen(step.Do) {
+		f = f.worse(a.unseen(o, step, fate))
+	}
+	return f
+}
+
+// onlyOfUndo returns the destinations of an undo that its step does not have.
+func (a *auditor) onlyOfUndo(step protocol.Step) []destination {
+	return slices.DeleteFunc(slices.Clone(a.destinations[step.Undo]), func(u destination) bool {
+		return slices.ContainsFunc(a.destinations[step.Do], func(d destination) bool { return d.systems[0] == u.systems[0] })
 	})
 }
 
-// revertedElsewhere judges an undo by its answers, and by whether its own stores still have it.
-func (a *auditor) revertedElsewhere(o *protocol.Order, step protocol.Step, fate string) (f finding) {
-	if !a.seen(step.Do) {
-		f = a.unseen(o, step, fate)
-	}
-	for _, d := range a.destinations[step.Undo] {
-		if t := a.trace(o, step.Undo, d); t.kept.Least == 0 && !d.chancy && !t.declined {
-			f = f.worse(found(t.kept.Most == 0 && !t.busy && !d.detached, true, "%s, but its undo was not found at %s", fate, d.systems[0]))
+// undoneElsewhere judges a confirmed undo by whether the stores that only it changes still have it.
+func (a *auditor) undoneElsewhere(o *protocol.Order, step protocol.Step, fate string) (f finding) {
+	for _, d := range a.onlyOfUndo(step) {
+		if t := a.trace(o, step.Undo, d); progressOf(o, step.Undo).done && t.kept.Least == 0 && (!d.chancy || t.confirmed) && !t.declined {
+			certain := progressOf(o, step.Do).done && t.kept.Most == 0 && !t.busy && !d.detached
+			f = f.worse(found(certain, true, "%s, but its undo was not found at %s", fate, d.systems[0]))
 		}
 	}
 	return f
+}
+
+// otherKey judges an undo that has reached the store of its step by the keys that it has changed.
+func otherKey(do, undo trace, fate, store string) finding {
+	for _, t := range do.attempts {
+		if t.Most > 0 && t.verb.Name != "publish" && !slices.ContainsFunc(undo.attempts, func(u attempt) bool { return u.key == t.key }) {
+			return found(false, true, "%s, but its undo leaves a key of %s as its step wrote it; give both calls the same key", fate, store)
+		}
+	}
+	return finding{}
 }
 
 // balance judges an undo that adds, as a refund does. It needs one effect for each of the step, in any order.

@@ -31,32 +31,63 @@ func leadsTo(s *experiments.Scenario, r judge.Request, system string) bool {
 	})
 }
 
-// handedOn judges the work behind the answer to a call, where no ledger or store shows it.
+// handedOn judges the work behind the answer to a call, as far as no ledger or store shows it.
 func (a *auditor) handedOn(o *protocol.Order, c *protocol.Call, subject string) (f finding) {
 	for _, s := range a.shortfalls(o, c) {
-		switch {
+		switch shown := isShown(a.run.Scenario, s.Request, s.System); {
 		case s.Fate == judge.Declined:
 			f = f.worse(found(true, true, "%s was declined at %s", subject, s.System))
-		case isKeptBehind(a.run.Scenario, s.Request, s.System):
-		case s.Fate == judge.Waiting:
-			f = f.worse(found(false, true, "%s still waits at %s when the run ends", subject, s.System))
+		case s.Fate == judge.Waiting: // even if its effect is there, it may have it again
+			f = f.worse(found(false, !shown, "%s still waits at %s when the run ends", subject, s.System))
+		case shown:
 		case s.Fate == judge.Failed:
 			f = f.worse(found(true, true, "%s failed at %s", subject, s.System))
 		default:
-			f = f.worse(found(false, true, "%s was given up at %s; only a ledger behind it could tell whether it took effect", subject, s.System))
+			f = f.worse(found(false, true, "%s was given up at %s; only a ledger behind each part of it could tell whether it took effect", subject, s.System))
 		}
 	}
 	return f
 }
 
-// isKeptBehind tells whether a request has to change a ledger or a store, at a system on its way or
-// behind that. Without a system, any way counts.
-func isKeptBehind(s *experiments.Scenario, r judge.Request, system string) bool {
+// pending judges a step of an order that was not completed. While its work waits, it can still
+// come after the undo.
+func (a *auditor) pending(o *protocol.Order, c *protocol.Call, fate string) finding {
+	for _, s := range a.shortfalls(o, c) {
+		if s.Fate == judge.Waiting {
+			return found(false, false, "%s, but its step still waits at %s when the run ends", fate, s.System)
+		}
+	}
+	return finding{}
+}
+
+// isShown tells whether ledgers and stores show all the work of a request from a system on its way.
+func isShown(s *experiments.Scenario, r judge.Request, system string) bool {
 	if r.System == system {
-		system = ""
+		return endsInStores(s, r, make(map[string]bool))
 	}
+	calls := slices.DeleteFunc(neededCalls(s, r), func(c judge.Call) bool { return !leadsTo(s, c.Request, system) })
+	return len(calls) > 0 && !slices.ContainsFunc(calls, func(c judge.Call) bool {
+		return !isAlwaysCalled(s, r, c.System) || !isShown(s, c.Request, system)
+	})
+}
+
+// endsInStores tells whether each branch of a request always changes a ledger, or a store that no
+// other branch has reached. In a shared store, the write of one would pass for that of the other.
+func endsInStores(s *experiments.Scenario, r judge.Request, reached map[string]bool) bool {
 	if _, passesOn := s.System(r.System).Options.(judge.Deferring); !passesOn && s.System(r.System).Kind.Verbs != nil {
-		return system == "" && r.Verb.Mutates
+		shared := reached[r.System]
+		reached[r.System] = !isLedger(s, r.System)
+		return r.Verb.Mutates && !shared
 	}
-	return slices.ContainsFunc(onward(s, r), func(c judge.Call) bool { return !c.Optional && c.Verb != nil && isKeptBehind(s, c.Request, system) })
+	calls := neededCalls(s, r)
+	return len(calls) > 0 && !slices.ContainsFunc(calls, func(c judge.Call) bool {
+		return !isAlwaysCalled(s, r, c.System) || !endsInStores(s, c.Request, reached)
+	})
+}
+
+// neededCalls leaves out optional calls and mere reads. A delivery is needed whatever its verb is.
+func neededCalls(s *experiments.Scenario, r judge.Request) []judge.Call {
+	return slices.DeleteFunc(slices.Clone(onward(s, r)), func(c judge.Call) bool {
+		return c.Optional || c.Verb == nil || !c.Verb.Mutates && !judge.Changes(s, c.Request) && r.Verb.Name != "publish"
+	})
 }

@@ -24,8 +24,8 @@ func measuresOfSagas() []*experiments.Measure {
 		{Name: "all-or-nothing", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: allOrNothing, Follow: judge.NewWork,
 			Label: "each order of SYSTEM wholly done or wholly undone", Example: "all-or-nothing(orders)",
 			Doc: "Whether each order is wholly done or wholly undone at the end of the run. A completed order must hold one unit at each ledger that its steps and messages lead to, and any other order none. " +
-				"In any other store, the writes of a completed order must survive, and one that adds, such as an append, must be there once. Those of any other order must be followed by their undo, unless the step sends that to another system. Optional calls do not count. " +
-				"A step that leads to no store is judged by its answers, and a yes counts as done once. The run is undecided if an order or its message is still under way, if a store cannot tell what it has, if an undo changes only other stores than its step, or if a step without a store had no clear answer and was undone."},
+				"In any other store, the writes of a completed order must survive, and one that adds, such as an append, must be there once. Those of any other order must be followed by their undo. Optional calls do not count. " +
+				"A step that leads to no store is judged by its answers, and a yes counts as done once. The run is undecided if an order or its message is still under way, if a store cannot tell what it has, if work was given up that no store would show, if an undo goes to other stores or keys than its step, or if a step without a store had no clear answer and was undone."},
 		{Name: "ends", Args: system, Unit: experiments.Judgement, Whole: true, Progress: true, Evaluate: ends,
 			Label: "every order of SYSTEM ends", Example: "ends(orders)",
 			Doc: "Whether the orchestrator has finished all orders that it knows, with their messages. It is violated if, with no fault left, it has left an order alone for twice as long as time-outs and backoff allow, or has not finished one in twenty times that. " +

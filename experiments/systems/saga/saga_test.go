@@ -24,7 +24,12 @@ const (
 		"systems.orders.steps.pay={to: front, do: pay, undo: back}; "
 	noLedger = "systems.pay={kind: service, disk: ~, idempotency: ~, endpoints: {charge: {do: write}, refund: {do: write}}}; "
 	lastNo   = "systems.last={kind: ledger, declines: 100%}; systems.orders.steps.last={}; "
-	payCut   = "faults.cut={partition: pay, at: 1145ms, for: 2s}; "
+	putDrop  = "systems.db={kind: raft}; systems.front={kind: service, endpoints: {put: {calls: {db: {do: write}}}, drop: {calls: {db: {do: write}}}}}; " +
+		"systems.orders.steps.pay={to: front, do: put, undo: drop}; " + lastNo
+	broken    = "systems.plain={kind: service, errors: 100%}; "
+	twoGroups = broken + "systems.events=~; systems.events={kind: log, groups: {shipping: {calls: {warehouse: {do: book}}}, mail: {calls: {plain: {}}}}}; "
+	undoSends = putDrop + "systems.notes={kind: raft}; systems.plain={kind: service, calls: {notes: {do: write}}}; systems.jobs={kind: queue, calls: {plain: {}}}; systems.front.endpoints.drop.calls.jobs={}; "
+	payCut    = "faults.cut={partition: pay, at: 1145ms, for: 2s}; "
 )
 
 // Settings and expectations are separated by semicolons.
@@ -53,6 +58,9 @@ var behaviours = []struct{ name, settings, want string }{
 	{"a write that nobody waits for is refused", "systems.db={kind: raft}; faults.f={kill: db, at: 0s, for: 3s}; systems.front={kind: service, calls: {db: {wait: false, timeout: 100ms}}}; systems.orders.steps.pay={to: front, do: write, undo: ~}", half + "completed(orders) = 100%"},
 	{"a read behind failed work does not show it", "systems.db={kind: raft}; systems.plain={kind: service, errors: 100%, calls: {db: {do: read}}}; systems.inner={kind: saga, wait: false, steps: {plain: {}}}; systems.orders.steps.pay={to: inner, do: order, undo: ~}", half + "completed(orders) = 100%"},
 	{"an undo fails behind another saga", lastNo + "systems.front={kind: service}; systems.plain={kind: service, errors: 100%}; systems.inner={kind: saga, wait: false, steps: {plain: {}}}; systems.orders.steps.pay={to: front, do: write, undo: {to: inner, do: order}}", half + "declined(orders) = 100%"},
+	{"an undo also sends a message", undoSends, undone},
+	{"which must not be dropped", undoSends + broken + "systems.jobs={deliveries: 1, visibility: 1s, dead-letters: false}", half + "declined(orders) = 100%"},
+	{"two groups handle a message", twoGroups + "systems.plain.errors=0%", done},
 	{"an optional call can undo", lastNo + "systems.db={kind: raft}; systems.front={kind: service, endpoints: {put: {calls: {db: {do: write}}}, drop: {calls: {db: {do: write, optional: true}}}}}; systems.orders.steps.pay={to: front, do: put, undo: drop}", undone},
 	{"a lost read leaves nothing half done", "systems.plain={kind: service, errors: 100%}; systems.front={kind: service, calls: {plain: {do: read, wait: false}}}; systems.orders.steps.pay={to: front, do: write, undo: ~}", sound + "completed(orders) = 100%"},
 	{"a no that the orchestrator does not hear", "systems.shop={kind: multi, data: stock, stock: 1}; systems.orders.steps.pay={to: shop, do: buy, undo: ~}; load.users.script=[{at: 1s, order: 0}, {at: 3s, order: 0}]", half + "completed(orders) = 100%"},
@@ -94,6 +102,18 @@ func TestUndecided(t *testing.T) {
 
 		"systems.db={kind: raft}; systems.notes={kind: raft}; systems.front={kind: service, endpoints: {put: {calls: {db: {do: write}}}, drop: {calls: {notes: {do: write}}}}}; " +
 			"systems.orders.steps.pay={to: front, do: put, undo: drop}; " + lastNo: "its undo does not change db",
+
+		putDrop + "systems.plain={kind: service}; systems.orders.steps.pay.undo={to: plain, do: write}":    "its undo does not change db",
+		putDrop + "systems.front.endpoints.drop.calls.db.key=user; load.users.script=[{at: 1s, order: 7}]": "give both calls the same key",
+
+		undoSends + "faults.f={crash: plain, at: 0s}": "its undo still waits at jobs",
+		twoGroups: "still waits at events",
+		twoGroups + "systems.events.groups.mail.on-failure=skip": "was given up at events",
+
+		twoGroups + "systems.web={kind: service, calls: {orders: {do: order, optional: true}}}; load.users={calls: web, script: [{at: 1s, write: 0}]}": "still waits at events",
+
+		putDrop + broken + "systems.worker={kind: service, calls: {db: {do: write}, plain: {}}}; systems.jobs={kind: queue, requeue: 1h, calls: {worker: {}}}; " +
+			"systems.front.endpoints.put.calls={db: ~, jobs: {}}; systems.last.service=500ms": "its step still waits at jobs",
 	} {
 		o := scenariotest.Observe(t, systems.Builtin(), oneOrder, append(split(settings), "measure.report=[all-or-nothing(orders)]")...)
 		if q := o.Scenario.Asked[0].Evaluate(o); q.Verdict != experiments.Undecided || !strings.Contains(q.Reason, want) {

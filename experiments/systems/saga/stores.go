@@ -18,6 +18,7 @@ import (
 type attempt struct {
 	judge.Effects
 	id           ask.ID
+	key          uint64
 	verb         *ask.Verb
 	invoke, done sim.Time // done is sim.Never unless it was confirmed
 	declined     bool
@@ -60,7 +61,7 @@ func (a *auditor) attemptsAt(o *experiments.Observation, system string) (all []a
 			if !op.Verb.Mutates || op.Outcome == ask.Fail {
 				continue
 			}
-			t := attempt{id: op.ID, hearsay: !ok, verb: op.Verb, invoke: op.Invoke, done: sim.Never, declined: op.Mismatch}
+			t := attempt{id: op.ID, key: op.Key, hearsay: !ok, verb: op.Verb, invoke: op.Invoke, done: sim.Never, declined: op.Mismatch}
 			if !t.declined {
 				t.Effects = keeper.Surviving(op)
 			}
