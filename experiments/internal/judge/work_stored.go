@@ -1,6 +1,8 @@
 package judge
 
 import (
+	"slices"
+
 	"nines/experiments"
 	"nines/nodes/ask"
 )
@@ -36,7 +38,7 @@ func wipedIn(o *experiments.Observation) wiped {
 	return experiments.Once(o, "wiped work", func(whole *experiments.Observation) wiped {
 		all := wiped{fates: make(map[*operation]Fate)}
 		charge := func(write ask.ID, fate Fate) {
-			if op := w.find(write); op != nil && !w.isOptional(op, write.Operation()) {
+			if op := w.find(write); op != nil && !w.isOptional(op, write.Operation(), nil) {
 				all.fates[op] = max(all.fates[op], fate)
 			}
 		}
@@ -58,10 +60,17 @@ func wipedIn(o *experiments.Observation) wiped {
 	})
 }
 
-// isOptional tells whether an identity belongs to an optional call of an operation, or to what is behind that.
-func (w *Work) isOptional(op *operation, id ask.ID) bool {
+// IsOptional tells whether a write is known to come of an optional call by one of some systems. The run must be over.
+func IsOptional(o *experiments.Observation, write ask.ID, callers []string) bool {
+	w, follows := o.Follower().(*Work)
+	return follows && w.find(write) != nil && w.isOptional(w.find(write), write.Operation(), callers)
+}
+
+// isOptional tells whether an identity belongs to an optional call of an operation, or to what is
+// behind that. Without callers, any counts.
+func (w *Work) isOptional(op *operation, id ask.ID, callers []string) bool {
 	for p := op.parts; p != nil; p = p.next {
-		if p.optional && id >= p.id && uint64(id-p.id) < w.ways[p.caller.to] {
+		if p.optional && id >= p.id && uint64(id-p.id) < w.ways[p.caller.to] && (callers == nil || slices.Contains(callers, p.caller.from)) {
 			return true
 		}
 	}

@@ -90,8 +90,10 @@ func (a *auditor) judge(o *protocol.Order) (f finding) {
 		}
 	}
 	for _, step := range a.Steps {
-		if step.Undo != nil && progressOf(o, step.Do).done {
-			f = f.worse(a.handedOn(o, step.Undo, fate+", but its undo"))
+		if step.Undo != nil {
+			undo := a.handedOn(o, step.Undo, fate+", but its undo")
+			undo.certain = undo.certain && progressOf(o, step.Do).done // otherwise there may be nothing to undo
+			f = f.worse(undo)
 		}
 		for _, d := range a.destinations[step.Do] {
 			f = f.worse(a.reverted(o, step, d, fate))

@@ -63,9 +63,9 @@ func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination,
 	case do.all.Most > 0 && undo.kept.Least == 0:
 		return found(false, true, "%s, but its step may stay done at %s; %s", fate, store, do.remedy())
 	case undo.repeats.Most > 0:
-		return balance(do, undo, fate, store).worse(otherKey(do, undo, fate, store))
+		return balance(do, undo, fate, store).worse(a.unmatched(do, undo, fate))
 	}
-	return overtaking(do, undo, fate, d).worse(otherKey(do, undo, fate, store))
+	return overtaking(do, undo, fate).worse(a.unmatched(do, undo, fate))
 }
 
 // bypassed judges a step whose undo does not reach a store that it has changed. An undo that goes
@@ -100,11 +100,18 @@ func (a *auditor) undoneElsewhere(o *protocol.Order, step protocol.Step, fate st
 	return f
 }
 
-// otherKey judges an undo that has reached the store of its step by the keys that it has changed.
-func otherKey(do, undo trace, fate, store string) finding {
+// unmatched judges the writes of a step for which its undo has nothing with the same store and key.
+func (a *auditor) unmatched(do, undo trace, fate string) finding {
 	for _, t := range do.attempts {
-		if t.Most > 0 && t.verb.Name != "publish" && !slices.ContainsFunc(undo.attempts, func(u attempt) bool { return u.key == t.key }) {
-			return found(false, true, "%s, but its undo leaves a key of %s as its step wrote it; give both calls the same key", fate, store)
+		reaches := func(u attempt) bool { return u.Least > 0 && u.system == t.system }
+		switch i := slices.IndexFunc(undo.attempts, func(u attempt) bool { return u.Least > 0 && t.meets(u) }); {
+		case t.Most == 0 || t.optional:
+		case !slices.ContainsFunc(undo.attempts, reaches):
+			return found(false, true, "%s, but a fallback took its undo past its step at %s; only ledgers could tell whether that does harm", fate, t.system)
+		case i < 0:
+			return found(false, true, "%s, but its undo leaves a key of %s as its step wrote it; give both calls the same key", fate, t.system)
+		case t.adds() && t.verb == undo.attempts[i].verb && a.run.Scenario.Verb(t.system, "decrement") != nil:
+			return found(false, true, "%s, but its undo repeats the %s at %s; let it do the opposite", fate, t.verb.Name, t.system)
 		}
 	}
 	return finding{}
@@ -122,25 +129,29 @@ func balance(do, undo trace, fate, store string) finding {
 		return found(false, false, "%s, and its undo took effect at %s although its step did not; only a ledger could tell whether that does harm", fate, store)
 	case done.Least != undone.Most || done.Most != undone.Least:
 		return found(false, true, "%s, but its step and its undo may not have taken effect equally often at %s; %s", fate, store, do.remedy())
+	case max(do.added, 1) != max(undo.added, 1):
+		return found(false, true, "%s, but its step and its undo made different numbers of changes at %s; only a ledger could tell whether they cancel", fate, store)
 	}
 	return finding{}
 }
 
 // overtaking judges an undo that overwrites, so that it must come after each attempt of the step.
-func overtaking(do, undo trace, fate string, d destination) (f finding) {
+func overtaking(do, undo trace, fate string) (f finding) {
 	precedes := func(t, u attempt) bool {
-		if t.Place != 0 && u.Place != 0 && len(d.systems) == 1 {
+		if t.Place != 0 && u.Place != 0 {
 			return t.Place < u.Place
 		}
 		return t.done <= u.invoke
 	}
 	for _, t := range do.attempts {
+		undos := slices.DeleteFunc(slices.Clone(undo.attempts), func(u attempt) bool { return u.Most == 0 || !t.meets(u) })
 		switch {
-		case t.Most == 0 || slices.ContainsFunc(undo.attempts, func(u attempt) bool { return u.Least > 0 && precedes(t, u) }):
-		case t.Least > 0 && !slices.ContainsFunc(undo.attempts, func(u attempt) bool { return u.Most > 0 && !precedes(u, t) }):
-			f = f.worse(found(!do.busy, true, "%s, but its %s took effect at %s after the undo", fate, t.verb.Name, d.systems[0]))
+		case t.Most == 0 || t.optional || len(undos) == 0: // unmatched judges the last
+		case slices.ContainsFunc(undos, func(u attempt) bool { return u.Least > 0 && precedes(t, u) }):
+		case t.Least > 0 && !slices.ContainsFunc(undos, func(u attempt) bool { return !precedes(u, t) }):
+			f = f.worse(found(!do.busy, true, "%s, but its %s took effect at %s after the undo", fate, t.verb.Name, t.system))
 		default:
-			f = f.worse(found(false, false, "%s, but an attempt of its step may have reached %s after the undo; only a ledger or a store with a log could tell", fate, d.systems[0]))
+			f = f.worse(found(false, false, "%s, but an attempt of its step may have reached %s after the undo; only a ledger or a store with a log could tell", fate, t.system))
 		}
 	}
 	return f

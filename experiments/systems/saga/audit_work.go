@@ -34,7 +34,7 @@ func leadsTo(s *experiments.Scenario, r judge.Request, system string) bool {
 // handedOn judges the work behind the answer to a call, as far as no ledger or store shows it.
 func (a *auditor) handedOn(o *protocol.Order, c *protocol.Call, subject string) (f finding) {
 	for _, s := range a.shortfalls(o, c) {
-		switch shown := isShown(a.run.Scenario, s.Request, s.System); {
+		switch shown := isShown(a.run.Scenario, s.Request, s.System) && !a.sharesStore(c); {
 		case s.Fate == judge.Declined:
 			f = f.worse(found(true, true, "%s was declined at %s", subject, s.System))
 		case s.Fate == judge.Waiting: // even if its effect is there, it may have it again
@@ -60,28 +60,29 @@ func (a *auditor) pending(o *protocol.Order, c *protocol.Call, fate string) find
 	return finding{}
 }
 
-// isShown tells whether ledgers and stores show all the work of a request from a system on its way.
-func isShown(s *experiments.Scenario, r judge.Request, system string) bool {
-	if r.System == system {
-		return endsInStores(s, r, make(map[string]bool))
+// sharesStore tells whether two branches of a call end in one store, where the write of one would
+// pass for that of the other.
+func (a *auditor) sharesStore(c *protocol.Call) bool {
+	var stores []string
+	for _, d := range a.destinations[c] {
+		stores = append(stores, d.systems...)
 	}
-	calls := slices.DeleteFunc(neededCalls(s, r), func(c judge.Call) bool { return !leadsTo(s, c.Request, system) })
-	return len(calls) > 0 && !slices.ContainsFunc(calls, func(c judge.Call) bool {
-		return !isAlwaysCalled(s, r, c.System) || !isShown(s, c.Request, system)
-	})
+	slices.Sort(stores)
+	return len(slices.Compact(stores)) < len(stores)
 }
 
-// endsInStores tells whether each branch of a request always changes a ledger, or a store that no
-// other branch has reached. In a shared store, the write of one would pass for that of the other.
-func endsInStores(s *experiments.Scenario, r judge.Request, reached map[string]bool) bool {
-	if _, passesOn := s.System(r.System).Options.(judge.Deferring); !passesOn && s.System(r.System).Kind.Verbs != nil {
-		shared := reached[r.System]
-		reached[r.System] = !isLedger(s, r.System)
-		return r.Verb.Mutates && !shared
+// isShown tells whether each branch of a request through a system always changes a ledger or a
+// store. Without a system, all branches count.
+func isShown(s *experiments.Scenario, r judge.Request, system string) bool {
+	if r.System == system {
+		system = ""
 	}
-	calls := neededCalls(s, r)
+	if _, passesOn := s.System(r.System).Options.(judge.Deferring); !passesOn && s.System(r.System).Kind.Verbs != nil {
+		return system == "" && r.Verb.Mutates
+	}
+	calls := slices.DeleteFunc(neededCalls(s, r), func(c judge.Call) bool { return system != "" && !leadsTo(s, c.Request, system) })
 	return len(calls) > 0 && !slices.ContainsFunc(calls, func(c judge.Call) bool {
-		return !isAlwaysCalled(s, r, c.System) || !endsInStores(s, c.Request, reached)
+		return !isAlwaysCalled(s, r, c.System) || !isShown(s, c.Request, system)
 	})
 }
 

@@ -29,6 +29,8 @@ const (
 	broken    = "systems.plain={kind: service, errors: 100%}; "
 	twoGroups = broken + "systems.events=~; systems.events={kind: log, groups: {shipping: {calls: {warehouse: {do: book}}}, mail: {calls: {plain: {}}}}}; "
 	undoSends = putDrop + "systems.notes={kind: raft}; systems.plain={kind: service, calls: {notes: {do: write}}}; systems.jobs={kind: queue, calls: {plain: {}}}; systems.front.endpoints.drop.calls.jobs={}; "
+	counts    = putDrop + "systems.db={kind: multi, data: pn-counter}; systems.front.endpoints={put: {calls: {db: {do: increment}}}, drop: {calls: {db: {do: decrement}}}}; "
+	twoKeys   = putDrop + "load.users.script=[{at: 1s, order: 7}]; systems.plain={kind: service, calls: {db: {do: write, key: user}}}; systems.front.endpoints.put.calls.plain={do: write}; "
 	payCut    = "faults.cut={partition: pay, at: 1145ms, for: 2s}; "
 )
 
@@ -61,6 +63,10 @@ var behaviours = []struct{ name, settings, want string }{
 	{"an undo also sends a message", undoSends, undone},
 	{"which must not be dropped", undoSends + broken + "systems.jobs={deliveries: 1, visibility: 1s, dead-letters: false}", half + "declined(orders) = 100%"},
 	{"two groups handle a message", twoGroups + "systems.plain.errors=0%", done},
+	{"a decrement undoes an increment", counts, undone},
+	{"an optional write of another key may stay", twoKeys + "systems.front.endpoints.put.calls.plain.optional=true", undone},
+	{"a later undo of another key hides nothing", twoKeys + "systems.plain.service=300ms; systems.late={kind: service, service: 600ms, calls: {db: {}}}; " +
+		"systems.front.endpoints={put: {calls: {plain: {wait: false}}}, drop: {calls: {db: {key: user}, late: {do: write}}}}", half + "declined(orders) = 100%"},
 	{"an optional call can undo", lastNo + "systems.db={kind: raft}; systems.front={kind: service, endpoints: {put: {calls: {db: {do: write}}}, drop: {calls: {db: {do: write, optional: true}}}}}; systems.orders.steps.pay={to: front, do: put, undo: drop}", undone},
 	{"a lost read leaves nothing half done", "systems.plain={kind: service, errors: 100%}; systems.front={kind: service, calls: {plain: {do: read, wait: false}}}; systems.orders.steps.pay={to: front, do: write, undo: ~}", sound + "completed(orders) = 100%"},
 	{"a no that the orchestrator does not hear", "systems.shop={kind: multi, data: stock, stock: 1}; systems.orders.steps.pay={to: shop, do: buy, undo: ~}; load.users.script=[{at: 1s, order: 0}, {at: 3s, order: 0}]", half + "completed(orders) = 100%"},
@@ -114,6 +120,18 @@ func TestUndecided(t *testing.T) {
 
 		putDrop + broken + "systems.worker={kind: service, calls: {db: {do: write}, plain: {}}}; systems.jobs={kind: queue, requeue: 1h, calls: {worker: {}}}; " +
 			"systems.front.endpoints.put.calls={db: ~, jobs: {}}; systems.last.service=500ms": "its step still waits at jobs",
+
+		counts + "systems.front.endpoints.put.calls.db.times=2":       "different numbers of changes",
+		counts + "systems.front.endpoints.drop.calls.db.do=increment": "repeats the increment",
+
+		twoKeys + broken + "systems.last.declines=0%; systems.front.endpoints.put.calls.plain.wait=false": "was given up at plain",
+
+		twoKeys + "systems.web={kind: service, calls: {orders: {do: order, optional: true}}}; load.users={calls: web, script: [{at: 1s, write: 7}]}": "give both calls the same key",
+
+		putDrop + "systems.plain={kind: service, errors: 100%, calls: {db: {}}}; systems.spare={kind: raft}; " +
+			"systems.front.endpoints.drop.calls={db: ~, plain: {do: write, fallback: spare}}": "a fallback took its undo past",
+
+		undoSends + "faults.f={crash: plain, at: 0s}; systems.front.endpoints.put.calls.plain={do: read, timeout: 50ms}; systems.plain.calls=~": "its undo still waits at jobs",
 	} {
 		o := scenariotest.Observe(t, systems.Builtin(), oneOrder, append(split(settings), "measure.report=[all-or-nothing(orders)]")...)
 		if q := o.Scenario.Asked[0].Evaluate(o); q.Verdict != experiments.Undecided || !strings.Contains(q.Reason, want) {

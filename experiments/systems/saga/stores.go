@@ -18,7 +18,9 @@ import (
 type attempt struct {
 	judge.Effects
 	id           ask.ID
+	system       string
 	key          uint64
+	optional     bool
 	verb         *ask.Verb
 	invoke, done sim.Time // done is sim.Never unless it was confirmed
 	declined     bool
@@ -32,6 +34,11 @@ func (t *attempt) adds() bool {
 		return false
 	}
 	return t.verb.Name != "publish"
+}
+
+// meets tells whether two writes are for the same thing in the same store.
+func (t *attempt) meets(u attempt) bool {
+	return t.system == u.system && (t.key == u.key || t.verb.Name == "publish")
 }
 
 // followToStores finds the destinations of all calls, and what was written there.
@@ -55,13 +62,15 @@ func (a *auditor) attemptsAt(o *experiments.Observation, system string) (all []a
 	if !ok {
 		keeper = answers{trusted: !a.wiped[system] && !reportsLoss(o, system)}
 	}
+	callers := behind(o.Scenario, a.name)
 	for part := range o.AskedByKeys(system) {
 		for i := range part {
 			op := &part[i]
 			if !op.Verb.Mutates || op.Outcome == ask.Fail {
 				continue
 			}
-			t := attempt{id: op.ID, key: op.Key, hearsay: !ok, verb: op.Verb, invoke: op.Invoke, done: sim.Never, declined: op.Mismatch}
+			t := attempt{id: op.ID, system: system, key: op.Key, hearsay: !ok, verb: op.Verb, invoke: op.Invoke, done: sim.Never, declined: op.Mismatch}
+			t.optional = judge.IsOptional(o, op.ID, callers)
 			if !t.declined {
 				t.Effects = keeper.Surviving(op)
 			}
@@ -106,6 +115,7 @@ type trace struct {
 	all      judge.Effects // of the operation with most
 	kept     judge.Effects // of the confirmed one with fewest; of any, if none was confirmed
 	repeats  judge.Effects // of the one with most, among those that add
+	added    int           // how many needed operations that add may have taken effect
 
 	confirmed, declined bool // by the store
 	busy                bool // more may be on its way
@@ -138,6 +148,9 @@ func (a *auditor) trace(o *protocol.Order, c *protocol.Call, d destination) (t t
 		}
 		if t.all = greater(t.all, sum); one.adds() {
 			t.repeats = greater(t.repeats, sum)
+			if sum.Most > 0 && !one.optional {
+				t.added++
+			}
 		}
 		if confirmed {
 			t.kept, t.confirmed = lesser(t.kept, sum), true
