@@ -33,6 +33,18 @@ func drawFiles(figure figures.Drawn, formats []figures.Format, style plots.Style
 	return files, nil
 }
 
+// drawAll draws each figure in each format.
+func drawAll(drawn []figures.Drawn, formats []figures.Format, style plots.Style) (files []keptFile, err error) {
+	for _, figure := range drawn {
+		some, err := drawFiles(figure, formats, style)
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, some...)
+	}
+	return files, nil
+}
+
 // answerBytesMax is up to which size a file is read without a look at whether it is text.
 const answerBytesMax = 32 << 20
 

@@ -24,7 +24,7 @@ import (
 func answered(dir string) string {
 	for _, mark := range []struct{ file, command string }{
 		{"manifest.json", ""}, {"plan.json", ""}, {results.ShardFile, ""},
-		{present.YearFile, "year"}, {present.FindFile, "find"}, {present.MostFile, "find --most"}, {present.SpofFile, "spof"},
+		{present.CurvesFile, "sweep --year"}, {present.YearFile, "year"}, {present.FindFile, "find"}, {present.MostFile, "find --most"}, {present.SpofFile, "spof"},
 		{present.FoundFile, "hunt"}, {present.HuntFile, "hunt"},
 	} {
 		if _, err := os.Lstat(filepath.Join(dir, mark.file)); err == nil {
@@ -59,6 +59,8 @@ func (a *app) readAnswer(dir string) (answer present.Answer, err error) {
 	switch answered(dir) {
 	case "year":
 		answer, err = present.ReadYear(filesOf(dir))
+	case "sweep --year":
+		answer, err = present.ReadCurves(filesOf(dir))
 	case "find":
 		answer, err = present.ReadFind(filesOf(dir), a.registry)
 	case "find --most":
@@ -168,12 +170,17 @@ func (a *app) plotAnswer(dir string, f *plotFlags) error {
 	}
 	var files []keptFile
 	if err := showing(dir, func() (err error) {
-		figure := answer.Figure()
-		figure.Figure = figures.Captioned(figure.Figure, f.labels.Labels)
-		if remark := figures.Unreadable([]figures.Drawn{figure}, f.formats); remark != "" {
+		drawn := []figures.Drawn{answer.Figure()}
+		if c, ok := answer.(*present.Curves); ok {
+			drawn = c.Figures()
+		}
+		for i := range drawn {
+			drawn[i].Figure = figures.Captioned(drawn[i].Figure, f.labels.Labels)
+		}
+		if remark := figures.Unreadable(drawn, f.formats); remark != "" {
 			a.say("%s", remark)
 		}
-		files, err = drawFiles(figure, f.formats, f.style)
+		files, err = drawAll(drawn, f.formats, f.style)
 		return err
 	}); err != nil {
 		return err

@@ -17,7 +17,7 @@ import (
 
 func (a *app) sweepCommand() *cobra.Command {
 	r := &running{app: a, seed: 1, study: true}
-	dry, h := false, new(handover)
+	dry, h, y := false, new(handover), new(yearFlags)
 	command := &cobra.Command{
 		Use:   "sweep SCENARIO",
 		Short: "Run the whole study of a scenario",
@@ -39,8 +39,11 @@ With --on, Slurm or Kubernetes makes all parts and the merge: docs/clusters.md.`
   nines sweep ./mine.yaml --on slurm --shards 50 --option --time=30 -o out`,
 		Args:              exactly("a scenario"),
 		ValidArgsFunction: a.completeScenario,
-		RunE: func(_ *cobra.Command, args []string) error {
-			if r.name = args[0]; h.isWanted() {
+		RunE: func(command *cobra.Command, args []string) error {
+			if r.name = args[0]; y.wanted {
+				return r.sweepYears(y, command.Flags().Changed("budget"))
+			}
+			if h.isWanted() {
 				return r.delegate(h, dry)
 			}
 			if dry {
@@ -55,6 +58,7 @@ With --on, Slurm or Kubernetes makes all parts and the merge: docs/clusters.md.`
 	r.flags(command, "point")
 	command.Flags().Var(shardFlag(&r.shard), "shard", "make only the I-th of N parts of the runs, for nines merge")
 	command.Flags().BoolVar(&dry, "dry-run", false, "list the points, and run nothing; with --on, print the scripts or manifests")
+	y.declare(command)
 	h.flags(command)
 	return command
 }
