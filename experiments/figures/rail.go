@@ -32,13 +32,27 @@ const namesMax = 10
 // rail lays the values of a dimension along an axis: by size where all of them
 // are of one sort of quantity, distributions by their means, and others side by side.
 func (p *picture) rail(points []int, dimension string) rail {
-	name, texts := report.ShortPath(dimension), p.values(points, dimension)
+	of := experiments.Axis{Path: dimension}
+	if i := slices.IndexFunc(p.File.Study.Axes, func(a experiments.Axis) bool { return a.Path == dimension }); i >= 0 {
+		of = p.File.Study.Axes[i]
+	}
+	return railOf(of, p.values(points, dimension))
+}
+
+// Along returns an axis of a study as figures have it, and the place of each of its values.
+func Along(of experiments.Axis) (plots.Axis, map[string]float64) {
+	r := railOf(of, of.Values)
+	return r.axis, r.place
+}
+
+// railOf makes a rail of some values of an axis.
+func railOf(of experiments.Axis, texts []string) rail {
+	name := report.ShortPath(of.Path)
 	r := laid(name, texts)
-	i := slices.IndexFunc(p.File.Study.Axes, func(a experiments.Axis) bool { return a.Path == dimension })
-	if i < 0 || p.File.Study.Axes[i].Means == nil || r.axis.Categories == nil {
+	if of.Means == nil || r.axis.Categories == nil {
 		return r
 	}
-	byMeans, err := averaged(name, texts, p.File.Study.Axes[i])
+	byMeans, err := averaged(name, texts, of)
 	if err != nil {
 		r.caption = "The distributions stand side by side, because " + err.Error() + "."
 		return r

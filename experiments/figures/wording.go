@@ -95,6 +95,14 @@ func (p *picture) worded(figure plots.Figure) plots.Figure {
 		f.X.Label, f.Y.Label = p.xLabel(f.X.Label), p.yLabel(f.Y.Label)
 		renameAll(p, f.Lines, func(l *plots.Line) *string { return &l.Name })
 		return f
+	case plots.Availability:
+		f.Title, f.Caption = p.rename(f.Title), p.rename(f.Caption)
+		f.Curve, f.Downtime = p.worded(f.Curve).(plots.Curve), p.yLabel(f.Downtime)
+		return f
+	case plots.Heatmap:
+		f.Title, f.X, f.Y = p.rename(f.Title), p.renameAxis(f.X), p.renameAxis(f.Y)
+		f.X.Label, f.Y.Label = p.xLabel(f.X.Label), p.rename(f.Y.Label)
+		return f
 	case plots.Frontier:
 		f.X.Label, f.Y.Label = p.xLabel(f.X.Label), p.yLabel(f.Y.Label)
 		renameAll(p, f.Trails, func(t *plots.Trail) *string { return &t.Name })
@@ -133,6 +141,12 @@ func (p *picture) worded(figure plots.Figure) plots.Figure {
 		return f
 	}
 	return figure
+}
+
+// Labelled returns a figure with an author's labels, names and caption. It renames the lines in place.
+func Labelled(figure plots.Figure, l experiments.Labels) plots.Figure {
+	p := picture{artist: &artist{renamed: make(map[string]bool)}, Figure: experiments.Figure{Labels: l}}
+	return Captioned(p.worded(figure), l)
 }
 
 // renameAll renames the parts of a figure in their places.

@@ -12,11 +12,8 @@ func ReadYear(folder Folder) (*AllYears, error) {
 		return nil, err
 	}
 	for _, one := range y.All() {
-		switch {
-		case one.Result == nil || len(one.Risks) == 0 || len(one.Judged().Risks) == 0:
-			return nil, damaged(YearFile, "a year has no risks")
-		case one.Met && (one.Missed || exceeds(one.Result) || exceeds(one.Judged())):
-			return nil, damaged(YearFile, "it calls a goal met, and its numbers do not")
+		if why := one.flaw(); why != "" {
+			return nil, damaged(YearFile, why)
 		}
 	}
 	if y.Hash == "" { // format 1; only the caption needs it
@@ -26,6 +23,17 @@ func ReadYear(folder Folder) (*AllYears, error) {
 		}
 	}
 	return y, nil
+}
+
+// flaw says why a stored year cannot be right. It is empty if it can.
+func (y OneYear) flaw() string {
+	switch {
+	case y.Result == nil || len(y.Risks) == 0 || len(y.Judged().Risks) == 0:
+		return "a year has no risks"
+	case y.Met && (y.Missed || exceeds(y.Result) || exceeds(y.Judged())):
+		return "it calls a goal met, and its numbers do not"
+	}
+	return ""
 }
 
 func exceeds(r *year.Result) bool {

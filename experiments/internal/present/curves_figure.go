@@ -1,0 +1,215 @@
+package present
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/figures"
+	"nines/experiments/stats"
+	"nines/experiments/year"
+	"nines/plots"
+	"nines/sim/words"
+)
+
+// Figure returns the first of Figures.
+func (c *Curves) Figure() figures.Drawn { return c.Figures()[0] }
+
+// Figures returns all figures, the one with the answer first.
+func (c *Curves) Figures() []figures.Drawn { return c.drawn("") }
+
+func (c *Curves) drawn(mapTitle string) (all []figures.Drawn) {
+	count := make(map[string]int)
+	add := func(name, title string, f plots.Figure, a CurveAxis) {
+		if count[name]++; count[name] > 1 {
+			name += fmt.Sprint("-", count[name])
+		}
+		if l := a.Labels; l != nil {
+			f = figures.Labelled(f, experiments.Labels{X: l.X, Y: l.Y, Names: l.Names, Caption: l.Caption})
+		}
+		all = append(all, figures.Drawn{Name: name, Title: title, Alt: title, Figure: f})
+	}
+	for i, a := range c.Axes {
+		// The first axis shows every point. Another one is drawn if that takes few sheets.
+		if sheets := c.sheets(a); i == 0 || len(sheets) <= 4 {
+			for _, lines := range sheets {
+				f := c.nines(lines)
+				add("nines", f.Title, f, a)
+			}
+		}
+	}
+	if len(c.Axes) > 1 {
+		for _, points := range groupedBy(c.Points, func(p YearPoint) string { return p.key(paths(c.Axes[2:])) }) {
+			f := c.heatmap(points)
+			f.Title = cmp.Or(mapTitle, f.Title)
+			add("map", f.Title, f, c.Axes[0])
+		}
+	}
+	return all
+}
+
+// Labelled is Figures with some words in the place of the author's. The label of x is for the first axis.
+func (c *Curves) Labelled(title string, l experiments.Labels) []figures.Drawn {
+	worded := *c
+	worded.Axes = slices.Clone(c.Axes)
+	for i, a := range c.Axes {
+		own, names := *cmp.Or(a.Labels, new(CurveLabels)), make(map[string]string)
+		maps.Copy(names, own.Names)
+		maps.Copy(names, l.Names)
+		if len(l.Y) > 0 {
+			own.Y = l.Y
+		}
+		worded.Axes[i].Labels = &CurveLabels{cmp.Or(title, own.Title), cmp.Or(l.X, own.X), own.Y, names, cmp.Or(l.Caption, own.Caption)}
+		l.X = ""
+	}
+	return worded.drawn(title)
+}
+
+// sheets divides the lines of an axis by their goals, and by their variants if each has many.
+func (c *Curves) sheets(a CurveAxis) (sheets [][]curve) {
+	all := c.curves(a)
+	lead := slices.MinFunc(all, byInterest)
+	for _, lines := range groupedBy(all, func(v curve) string {
+		if len(v.known) == 0 {
+			v.goal = lead.goal
+		}
+		if len(all) > plots.AvailabilityLines && len(c.Axes) > 1 {
+			return fmt.Sprint(v.goal, " ", c.Points[slices.Max(v.Points)].Variant)
+		}
+		return fmt.Sprint(v.goal)
+	}) {
+		sheets = slices.AppendSeq(sheets, slices.Chunk(lines, plots.AvailabilityLines))
+	}
+	slices.SortStableFunc(sheets, func(a, b []curve) int {
+		return byInterest(slices.MinFunc(a, byInterest), slices.MinFunc(b, byInterest))
+	})
+	return sheets
+}
+
+// nines draws some lines of one axis.
+func (c *Curves) nines(lines []curve) plots.Availability {
+	lead := slices.MinFunc(lines, byInterest)
+	f := plots.Availability{Downtime: "downtime a year"}
+	f.X, f.Y, f.Provenance = lead.axis.plotted(), plots.Axis{Label: "availability", Scale: plots.Nines}, c.provenance()
+	if c.unit() != badMinutes {
+		f.Y.Label, f.Downtime = "fulfilled work", "unfulfilled a year"
+	}
+	if lead.goal > 0 {
+		f.Y.Goal = stats.Round(1 - lead.goal)
+	}
+	f.Title, f.Caption, _ = strings.Cut(c.answer(lead)+" ", ". ")
+	if l := lead.axis.Labels; l != nil && l.Title != "" {
+		f.Title, f.Caption = l.Title, c.answer(lead)+" "
+	}
+	var points []YearPoint
+	for _, v := range lines {
+		line, more := v.plotted()
+		f.Lines, f.Annotations, points = append(f.Lines, line), append(f.Annotations, more), append(points, v.points...)
+		if but, ok := strings.CutPrefix(v.but(), "; it"); ok && v.Name != lead.Name {
+			f.Caption += v.Name + but + ". "
+		}
+	}
+	f.Caption += "Open markers add to the interval what failures could cost that no episode has shown."
+	if sources := references(points); sources != "" {
+		f.Caption += " The reference is " + sources + "."
+	}
+	return f
+}
+
+func (c *Curves) provenance() plots.Provenance {
+	file := experiments.File{Name: c.Scenario}
+	return plots.Provenance{Method: "95 % intervals", Seed: uint64(c.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", c.Hash)}
+}
+
+// plotted returns a line in parts of a year.
+func (v curve) plotted() (line plots.Line, more plots.Annotation) {
+	share := func(minutes float64) float64 { return stats.Round(minutes / year.Minutes) }
+	line.Name = v.Name
+	for k, p := range v.points {
+		x, e, unseen, reference, verdict := float64(k), p.bad(), math.NaN(), math.NaN(), p.cell()
+		if v.axis.Places != nil {
+			x = v.axis.Places[k]
+		}
+		if p.Result != nil {
+			if unseen, verdict = share(e.High+p.Judged().Omitted.BadMinutes), ""; p.Goal > 0 {
+				verdict = standings[p.standing()]
+			}
+		}
+		if p.Reference != nil {
+			reference = share(p.Reference.BadMinutes)
+		}
+		line.Points = append(line.Points, plots.Sample{X: x, Y: plots.Estimate{Value: share(e.Value), Low: share(e.Low), High: share(e.High)}})
+		more.Unseen, more.Reference, more.Verdicts = append(more.Unseen, unseen), append(more.Reference, reference), append(more.Verdicts, verdict)
+	}
+	for _, x := range v.Crossings {
+		more.Crossings = append(more.Crossings, x.Value)
+	}
+	return line, more
+}
+
+// plotted returns the axis of a curve. It names few values themselves, and else round ones.
+func (a CurveAxis) plotted() plots.Axis {
+	if a.Places == nil {
+		return a.categories()
+	}
+	axis := plots.Axis{Label: a.Label, Unit: a.Unit, Names: make(map[float64]string), Settings: make(map[float64]string)}
+	if a.Logarithmic {
+		axis.Scale = plots.Logarithmic
+	}
+	for k, x := range a.Places {
+		axis.Names[x], axis.Settings[x] = a.value(k), a.Values[k]
+	}
+	switch n := len(a.Places); {
+	case n <= 10:
+	case a.Unit != "ns":
+		axis.Names, axis.Label, axis.Unit = nil, strings.TrimSuffix(a.Label+", "+a.Unit, ", "), ""
+	case a.Places[0] >= 0 && a.Places[n-1] < 9e18: // what a time.Duration holds
+		axis.Names, axis.Durations = nil, true
+	}
+	return axis
+}
+
+func (a CurveAxis) categories() plots.Axis {
+	axis := plots.Axis{Label: a.Label}
+	for k := range a.Values {
+		axis.Categories = append(axis.Categories, a.value(k))
+	}
+	return axis
+}
+
+// heatmap draws points that differ in the first two axes: by their verdicts, or without a goal by their nines.
+func (c *Curves) heatmap(points []YearPoint) plots.Heatmap {
+	x, y, who := c.Axes[0], c.Axes[1], cmp.Or(points[0].name(paths(c.Axes[2:])), "the design")
+	f := plots.Heatmap{
+		Title: "The estimated nines of " + who, X: x.categories(), Y: y.categories(), Ordered: x.Places != nil, Measure: c.unit() + " a year",
+		Classes: [...]string{"99.999 % or more", "99.99 %", "99.9 %", "less"}, Provenance: c.provenance(),
+	}
+	caption := []string{"Numbers in cells are estimates of the " + f.Measure + ", without what was never seen."}
+	for _, p := range points {
+		if p.Result == nil {
+			continue
+		}
+		e := p.bad()
+		cell := plots.Cell{
+			X: slices.Index(x.Values, p.Coordinates[x.Path]), Y: slices.Index(y.Values, p.Coordinates[y.Path]),
+			Value: plots.Estimate{Value: e.Value, Low: e.Low, High: e.High}, Text: rough(e.Value),
+		}
+		cell.Class, _ = slices.BinarySearch([]float64{1e-5, 1e-4, 1e-3}, e.Value/year.Minutes)
+		if p.Goal > 0 {
+			f.Title, f.Classes, cell.Class = fmt.Sprintf("Where %s meets %.10g%%", who, 100*p.Goal), standings, int(p.standing())
+			for _, r := range p.Rules {
+				caption = words.Once(caption, "The verdicts include the rule "+r.Text+".")
+			}
+		}
+		if p.Losses > 0 {
+			caption = words.Once(caption, "Some points lose acknowledged data.")
+		}
+		f.Cells = append(f.Cells, cell)
+	}
+	f.Caption = strings.Join(caption, " ")
+	return f
+}

@@ -1,0 +1,201 @@
+package present
+
+import (
+	"bytes"
+	"fmt"
+	"math"
+	"strings"
+	"testing"
+
+	"nines/experiments/decode"
+	"nines/experiments/document"
+	"nines/experiments/figures"
+	"nines/experiments/report"
+	"nines/experiments/systems"
+	"nines/experiments/year"
+	"nines/plots"
+)
+
+const (
+	curveScenario = `systems: {db: {kind: raft, replicas: 3}}
+load: {users: {calls: db, open: 20/s}}
+faults: {wear: {crash: each(db), life: exponential(30d), repair: exponential(4h)}}
+measure: {to: 60s}
+reference: [{measure: yield(users), formula: "majority(systems.db.replicas, faults.wear.life / (faults.wear.life + faults.wear.repair))", tolerance: 1%}]
+study:
+`
+	threeVariants = "  variants: {one: {systems.db.replicas: 1}, three: {}, five: {systems.db.replicas: 5}}\n"
+	lives         = "  axes:\n    faults.wear.life: [exponential(3d), exponential(10d), exponential(30d), exponential(100d), exponential(1y)]\n"
+	repairs       = "    faults.wear.repair: [8h, 1h, 4h]\n"
+)
+
+// madeUp gives each point the minutes of the formula and half a minute more, ±5 %, and 20 that were never seen.
+func madeUp(t *testing.T, text string, change func(int, *YearPoint)) (c *Curves, printed string) {
+	t.Helper()
+	file, err := decode.File("made-up", []byte(text), nil, systems.Builtin())
+	if err != nil {
+		t.Fatal(err)
+	}
+	var points []YearPoint
+	for i, at := range file.Points {
+		bad := (1-at.Scenario.References[0].Expected)*year.Minutes + 0.5
+		r := &year.Result{Goal: 0.9999, Budget: 52.56, BadMinutes: year.Estimate{Value: bad, Low: 0.95 * bad, High: 1.05 * bad}, Risks: []year.Risk{{Name: "wear"}}}
+		r.Omitted.BadMinutes = 20
+		p := YearPoint{OneYear: OneYear{Variant: at.Variant, Result: r}, Coordinates: report.NewCoordinates(at.Coordinates)}
+		if change != nil {
+			change(i, &p)
+		}
+		e := r.Judged().BadMinutes
+		r.Met, r.Missed = e.High+r.Omitted.BadMinutes <= r.Budget, r.Goal > 0 && e.Low > r.Budget
+		r.Availability = year.Estimate{Value: 1 - e.Value/year.Minutes, Low: 1 - e.High/year.Minutes, High: 1 - e.Low/year.Minutes}
+		points = append(points, p)
+	}
+	return NewCurves(file, points), string(document.Print(file.Tree))
+}
+
+func toldCurves(c *Curves) string {
+	p := NewPage(nil, report.Style{Width: 80, Unicode: true}, "nines")
+	c.Tell(p)
+	return p.String()
+}
+
+func readCurves(raw []byte) (*Curves, error) {
+	return ReadCurves(func(string) ([]byte, error) { return raw, nil })
+}
+
+func fiftyLives() string {
+	var all []string
+	for i := range 50 {
+		all = append(all, fmt.Sprintf("exponential(%.0fh)", 72*math.Pow(1.1, float64(i))))
+	}
+	return "  axes:\n    faults.wear.life: [" + strings.Join(all, ", ") + "]\n"
+}
+
+func refuse(at int) func(int, *YearPoint) {
+	return func(i int, p *YearPoint) {
+		if i == at || at < 0 {
+			p.Result, p.Refused = nil, "it never heals"
+		}
+	}
+}
+
+func noGoal(_ int, p *YearPoint) { p.Goal, p.Budget = 0, 0 }
+
+var curveCases = []struct {
+	name, study string
+	change      func(int, *YearPoint)
+	want        string // how the text begins, and after each | something else in it
+}{
+	{"lives", threeVariants + lives, nil, "three reaches 99.99% if a machine lives at least 29 days on average. The 95% interval is 28 to 30 days. With what was never seen, the goal is met only at 100 days and 1 year.|one misses|48 ±5% ~ 48"},
+	{"fifty", threeVariants + fiftyLives(), nil, "three reaches 99.99% if a machine lives at least 28.8 days|Not all 150 points"},
+	{"unsorted", "  axes:\n" + repairs, nil, "The design reaches 99.99% if a repair takes at most 4.1 hours."},
+	{"counts", "  axes: {systems.db.replicas: [1, 5, 9]}", nil, "The design reaches 99.99% if db.replicas is at least 5, among the values tried. db.replicas"},
+	{"zigzag", "  axes: {systems.db.replicas: [1, 2, 3, 4, 5]}", nil, "The design reaches 99.99% only at db.replicas 3 and 5."},
+	{"from zero", "  axes: {faults.wear.together: [0%, 10%]}", func(i int, p *YearPoint) {
+		bad := 2.56 + 100*float64(i)
+		p.BadMinutes = year.Estimate{Value: bad, Low: bad - 1, High: bad + 1}
+	}, "The design reaches 99.99% if wear.together is at most 5%. The 95% interval is 4.9% to 5.1%."},
+	{"rates", "  axes: {load.users.open: [1/s, 10/s, 100/s]}", nil, "The design reaches 99.99% at users.open 1/s to 100/s. With what was never seen, that is undecided."},
+	{"equal means", threeVariants + `  axes: {faults.wear.repair: [4h, exponential(4h), "uniform(2h, 6h)"]}`, nil, "three reaches 99.99% at wear.repair 4h, exponential(4h) and uniform(2h, 6h)."},
+	{"maps", "  axes:\n    systems.db:\n    - replicas: 1\n    - {replicas: '5'}", nil, "The design reaches 99.99% only at systems.db {replicas: "},
+	{"no axis", threeVariants, nil, "99.9997|met with five, and undecided with three, and missed with one"},
+	{"one value", "  axes: {faults.wear.life: [3d]}", nil, "99.20%|is missed"},
+	{"two axes", threeVariants + lives + repairs, refuse(19), "three (wear.repair=8h) reaches 99.99% if a machine lives at least 58 days"},
+	{"three axes", lives + repairs + "    systems.db.replicas: [3, 5]", noGoal, "wear.repair=8h, db.replicas=3 answers 97.2%"},
+	{"lockstep", "  lockstep: [[faults.wear.life, faults.wear.repair]]\n  axes:\n    faults.wear.life: [1d, 100d, 1y]\n" + repairs, nil, "The design reaches|wear.repair"},
+	{"no goal", threeVariants + lives, noGoal, "one answers 94.7% [94.5, 95.0] of a year's requests at wear.life 3 days, and 99.954%|never seen could add up to 20"},
+	{"gap", lives, refuse(3), "The design reaches 99.99% only at wear.life 30 days and 1 year; it has no estimate at some values.|100 days: No estimate: it never heals."},
+	{"all refused", lives, refuse(-1), "The design has no estimate.|it never heals"},
+	{"wide", lives, func(_ int, p *YearPoint) {
+		p.BadMinutes.Low, p.BadMinutes.High, p.Unknown.What = 0, p.BadMinutes.High+100, "a backlog"
+	}, "The design may reach|has no end|undecided|Not simulated: a backlog"},
+	{"zero", lives, func(i int, p *YearPoint) {
+		if i > 1 {
+			p.BadMinutes = year.Estimate{High: float64(4 - i)}
+		}
+	}, "The design reaches 99.99% if a machine lives at least 30 days on average. The 95% interval is 10 to 30 days."},
+	{"rules", lives, func(_ int, p *YearPoint) {
+		p.Rules, p.SkippedRules, p.Remarks = []year.Rule{{Text: "lost(db) = 0", Missed: true}}, []string{"linearizable(users)"}, []string{"A remark."}
+	}, "The design|on average; it breaks the rule lost(db) = 0.|0.83 ±5% ✗|linearizable(users)|A remark."},
+	{"work", lives, func(_ int, p *YearPoint) {
+		p.Fulfilled = &year.Result{BadMinutes: year.Estimate{Value: 9000, Low: 8000, High: 9900}, Risks: p.Risks}
+	}, "The design misses 99.99% at wear.life 3 days to 1 year.|Unfulfilled minutes"},
+}
+
+// Each study has its answer, and gives the same document, text and figures from its folder.
+func TestCurves(t *testing.T) {
+	for _, test := range curveCases {
+		t.Run(test.name, func(t *testing.T) {
+			c, printed := madeUp(t, curveScenario+test.study, test.change)
+			text := toldCurves(c)
+			for i, want := range strings.Split(test.want, "|") {
+				if at := strings.Index(strings.Join(strings.Fields(text), " "), want); at < 0 || i == 0 && at > 0 {
+					t.Errorf("want %q in:\n%s", want, text)
+				}
+			}
+			if n := strings.Count(text, "\n"); n > 22 && len(c.Axes) == 1 {
+				t.Errorf("%d lines:\n%s", n, text)
+			}
+			if again, _ := madeUp(t, printed, test.change); !bytes.Equal(report.Encode(again), report.Encode(c)) {
+				t.Error("the printed scenario gives another document")
+			}
+			stored, err := readCurves(report.Encode(c))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if svg := drawnCurves(t, c, figures.SVG); toldCurves(stored) != text || drawnCurves(t, stored, figures.SVG) != svg || strings.Contains(svg, "NaN") {
+				t.Error("the folder shows something else, or a mark has no place")
+			}
+		})
+	}
+}
+
+func drawnCurves(t *testing.T, c *Curves, format figures.Format) string {
+	var b strings.Builder
+	for _, f := range c.Figures() {
+		if err := f.Write(&b, format, plots.Style{}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return b.String()
+}
+
+func TestCurvesHaveMapsAndLabels(t *testing.T) {
+	figure := "figures: [{x: faults.wear.repair, y: yield(users), title: Mine, x-label: MTTR, names: {three: trio}}]"
+	c, _ := madeUp(t, curveScenario+threeVariants+lives+repairs+figure, nil)
+	all := drawnCurves(t, c, figures.SVG) + drawnCurves(t, c, figures.CSV)
+	for _, want := range []string{">Mine<", ">MTTR<", "Where trio meets 99.99%", "4 hours,30 days,met apart from what was never seen,48.4", "8 hours,3 days,missed", "1 hour,1 year,met,"} {
+		if !strings.Contains(all, want) {
+			t.Errorf("no figure has %q", want)
+		}
+	}
+}
+
+func TestCurvesOfOneVariant(t *testing.T) {
+	for _, axes := range []string{"", lives, lives + repairs} {
+		all, _ := madeUp(t, curveScenario+threeVariants+axes, nil)
+		alone, _ := madeUp(t, curveScenario+"  variants: {three: {}}\n"+axes, nil)
+		if got, want := toldCurves(all.Only("three")), toldCurves(alone); got != want {
+			t.Errorf("got\n%swant\n%s", got, want)
+		}
+	}
+}
+
+func TestDamagedCurves(t *testing.T) {
+	for name, damage := range map[string]func(*Curves){
+		"met":        func(c *Curves) { c.Points[2].Met = true },
+		"no result":  func(c *Curves) { c.Points[0].Result = nil },
+		"few points": func(c *Curves) { c.Points = c.Points[:2] },
+		"no axes":    func(c *Curves) { c.Axes = []CurveAxis{} },
+		"no path":    func(c *Curves) { c.Axes[1].Path = "" },
+		"places":     func(c *Curves) { c.Axes[0].Places[1] = 1 },
+		"crossing":   func(c *Curves) { c.Axes[0].Lines[0].Crossings[0].After = 4 },
+		"coordinate": func(c *Curves) { c.Points[0].Coordinates = nil },
+	} {
+		c, _ := madeUp(t, curveScenario+lives+repairs, nil)
+		damage(c)
+		if _, err := readCurves(report.Encode(c)); err == nil || !strings.Contains(err.Error(), "damaged") {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}

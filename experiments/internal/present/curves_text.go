@@ -1,0 +1,231 @@
+package present
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/internal/judge"
+	"nines/experiments/report"
+	"nines/sim/words"
+
+	"github.com/jedib0t/go-pretty/v6/table"
+)
+
+// A terminal shows so many lines, and so many values of each.
+const (
+	curvesShown = 6
+	valuesShown = 7
+)
+
+// Tell prints what sweep --year prints.
+func (c *Curves) Tell(p *Page) {
+	all := c.curves(c.Axes[0])
+	first := slices.SortedStableFunc(slices.Values(all), byInterest)[:min(len(all), curvesShown)]
+	p.Heading(p.Wrap(c.answer(first[0]), p.Style.Width))
+	for _, v := range first[1:] {
+		p.Verbatim(p.Wrap(v.answer(c.unit()), p.Style.Width))
+	}
+	p.Line("")
+	values, notes := shownValues(first), c.notes()
+	if len(first) < len(all) || len(values) < len(c.Axes[0].Values) {
+		notes = append(notes, fmt.Sprintf("Not all %d points are shown here. The figures and --json have them all.", len(c.Points)))
+	}
+	if len(first) < len(all) {
+		all = first
+	}
+	p.curveTable(all, values)
+	for _, note := range notes {
+		p.Verbatim(p.Wrap(note, p.Style.Width))
+	}
+}
+
+// answer is that of a line, or that of the year command if only the variants differ.
+func (c *Curves) answer(v curve) string {
+	if v.axis.Path != "" || len(v.known) == 0 {
+		return v.answer(c.unit())
+	}
+	var years []OneYear
+	for k, p := range v.points {
+		if p.Variant = v.axis.Values[k]; p.Result != nil {
+			years = append(years, p.OneYear)
+		}
+	}
+	if len(years) == 1 && len(v.points) > 1 {
+		return "Only " + years[0].Variant + " has an estimate. " + yearAnswer(years)
+	}
+	return yearAnswer(years)
+}
+
+// shownValues chooses the ends of the axis, the neighbours of crossings, and others at equal steps.
+func shownValues(all []curve) []int {
+	last := len(all[0].points) - 1
+	if all[0].axis.Places == nil {
+		return indices(last + 1)
+	}
+	shown := words.Once([]int{0}, last)
+	for _, v := range all {
+		for _, x := range v.Crossings {
+			shown = words.Once(words.Once(shown, x.After), x.After+1)
+		}
+	}
+	for step := valuesShown - 2; step > 0; step-- {
+		shown = words.Once(shown, step*last/(valuesShown-1))
+	}
+	return slices.Sorted(slices.Values(shown[:min(len(shown), valuesShown)]))
+}
+
+// curveTable prints a column for each line, and one for its reference. What is too wide goes on below.
+func (p *Page) curveTable(all []curve, values []int) {
+	rows := []table.Row{{report.ShortPath(all[0].axis.Path)}}
+	for _, k := range values {
+		rows = append(rows, table.Row{all[0].axis.value(k)})
+	}
+	width := min(widest(rows, 0), 16)
+	column := func(v curve, name string, cell func(YearPoint) string) {
+		rows[0] = append(rows[0], name)
+		for i, k := range values {
+			rows[i+1] = append(rows[i+1], cell(v.points[k]))
+		}
+		width += widest(rows, len(rows[0])-1) + 2
+	}
+	for i, v := range all {
+		column(v, cmp.Or(v.Name, "minutes"), func(at YearPoint) string {
+			if !p.Style.Unicode {
+				return strings.ReplaceAll(at.cell(), "±", "+-")
+			}
+			return at.cell()
+		})
+		if v.some(func(p YearPoint) bool { return p.Reference != nil }) {
+			column(v, "ref.", func(p YearPoint) string {
+				if p.Reference == nil {
+					return ""
+				}
+				return rough(p.Reference.BadMinutes)
+			})
+		}
+		if width > p.Style.Width && i > 0 {
+			p.curveTable(all[:i], values)
+			p.curveTable(all[i:], values)
+			return
+		}
+	}
+	p.fitted(rows)
+}
+
+var standingMarks = [...]string{"✓", "~", "?", "✗"}
+
+// cell prints the minutes of a point. A narrow interval is given by its longer side.
+func (p YearPoint) cell() string {
+	if p.Refused != "" {
+		return "refused"
+	} else if p.Result == nil {
+		return ""
+	}
+	e := p.bad()
+	text := minutes(e)
+	if side := max(e.High-e.Value, e.Value-e.Low) / e.Value; side > 0 && side <= 0.3 {
+		text = fmt.Sprintf("%s ±%.0f%%", rough(e.Value), math.Ceil(100*side-1e-6))
+	}
+	if p.Goal > 0 {
+		text += " " + standingMarks[p.standing()]
+	}
+	return text
+}
+
+// notes explain the table, and say each thing once that its numbers leave out.
+func (c *Curves) notes() []string {
+	var marks [len(standings)]string
+	var unseen, losses float64
+	var cheapest YearPoint
+	for _, p := range c.Points {
+		if p.Result == nil {
+			continue
+		}
+		if s := p.standing(); p.Goal > 0 {
+			marks[s] = "; " + standingMarks[s] + " " + standings[s]
+		}
+		unseen, losses = max(unseen, p.Judged().Omitted.BadMinutes), max(losses, p.Losses)
+		if p.Advice != "" && (cheapest.Result == nil || cmp.Or(p.WorkToDecide, math.MaxInt64) < cmp.Or(cheapest.WorkToDecide, math.MaxInt64)) {
+			cheapest = p
+		}
+	}
+	notes := []string{fmt.Sprintf("%s a year, with 95%% intervals%s. What was never seen could add up to %s.", words.Capital(c.unit()), strings.Join(marks[:], ""), rough(unseen))}
+	if slices.ContainsFunc(c.Axes[0].Lines, func(l CurveLine) bool { return l.Crossings != nil }) && !c.Axes[0].counts() {
+		notes[0] += " Crossings are interpolated."
+	}
+	if sources := references(c.Points); sources != "" {
+		notes = append(notes, "ref.: "+sources+".")
+	}
+	if losses > 0 {
+		notes = append(notes, fmt.Sprintf("Acknowledged data is lost up to %s times a year. The minutes do not count that.", rough(losses)))
+	}
+	if notes = append(notes, c.remarks()...); cheapest.Result != nil {
+		notes = append(notes, c.called(cheapest)+": "+cheapest.Advice)
+	}
+	return notes
+}
+
+// remarks says what there is to say of single points, and of which ones unless it is of all.
+func (c *Curves) remarks() (all []string) {
+	concerned := make(map[string][]string)
+	for _, p := range c.Points {
+		for _, remark := range p.remarks() {
+			all, concerned[remark] = words.Once(all, remark), append(concerned[remark], c.called(p))
+		}
+	}
+	for i, remark := range all {
+		if names := concerned[remark]; len(names) < len(c.Points) {
+			all[i] = few(names, 2) + ": " + remark
+		}
+	}
+	return all
+}
+
+func (p YearPoint) remarks() (all []string) {
+	if p.Result == nil {
+		return []string{"No estimate: " + strings.TrimSuffix(p.Refused, ".") + "."}
+	}
+	for _, r := range p.Rules {
+		if !r.Met {
+			all = append(all, strings.TrimSpace(fmt.Sprintf("The rule %s is %s. %s", r.Text, goalWord(1, r.Met, r.Missed), r.Why)))
+		}
+	}
+	if p.Judged().Unknown.What != "" {
+		all = append(all, p.Judged().UnknownRemark())
+	}
+	if p.SkippedRules != nil {
+		all = append(all, judge.SkippedSentence("year", p.SkippedRules))
+	}
+	return slices.Concat(all, rangeNotes(p.OneYear), p.Remarks)
+}
+
+// called names a point in short: "three at 30 days".
+func (c *Curves) called(p YearPoint) string {
+	a := c.Axes[0]
+	if a.Path == "" {
+		return cmp.Or(p.Variant, "The design")
+	}
+	return cmp.Or(p.name(paths(c.Axes[1:])), report.ShortPath(a.Path)) + " at " + a.value(slices.Index(a.Values, p.Coordinates[a.Path]))
+}
+
+func paths(axes []CurveAxis) (all []experiments.Axis) {
+	for _, a := range axes {
+		all = append(all, experiments.Axis{Path: a.Path})
+	}
+	return all
+}
+
+// references names the measures and the sources of the references of some points.
+func references(points []YearPoint) string {
+	var all []string
+	for _, p := range points {
+		if r := p.Reference; r != nil {
+			all = words.Once(all, r.Measure+" by "+r.Source)
+		}
+	}
+	return strings.Join(all, "; ")
+}
