@@ -143,11 +143,11 @@ func identify(dir string) *part {
 		p.fault, p.why = unreadable, filepath.Join(p.dir, ShardFile)+" may not be read"
 	case !errors.Is(err, fs.ErrNotExist):
 		p.fault, p.why = damaged, err.Error()
-	case has("manifest.json") || has(planFile):
+	case has("manifest.json") || has(RequestFile) || has(planFile):
 		p.fault, p.why = foreign, p.dir+" is the folder of a whole sweep or run, not of a shard"
 	case strings.HasSuffix(p.dir, partialSuffix):
 		p.fault, p.why = unfinished, p.dir+" was interrupted as it began"
-	case has("runs.csv"):
+	case has("runs.csv") || has(groupsDir):
 		p.fault, p.why = damaged, p.dir+" has no "+ShardFile
 	default:
 		p.fault, p.why = foreign, p.dir+" is no shard: it has no "+ShardFile
@@ -167,7 +167,9 @@ func (p *part) against(model *part) string {
 		what = append(what, otherScenario(p, model))
 	}
 	differ("the seed", fmt.Sprint(uint64(p.Seed)), fmt.Sprint(uint64(model.Seed)))
-	differ("the number of replications", fmt.Sprint(p.Replications), fmt.Sprint(model.Replications))
+	if differ("the sweep", p.command(), model.command()); p.Year == model.Year {
+		differ("the number of replications", fmt.Sprint(p.Replications), fmt.Sprint(model.Replications))
+	}
 	differ("the number of shards", fmt.Sprint(p.Shard.Count), fmt.Sprint(model.Shard.Count))
 	differ("the version", tool.Describe(p.Tool), tool.Describe(model.Tool))
 	differ("the format of the tables", fmt.Sprint(p.Format), fmt.Sprint(model.Format))

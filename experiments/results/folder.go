@@ -41,6 +41,10 @@ type Options struct {
 	Shard run.Shard
 	Typed Typed
 
+	// Year has the flags of a sweep that estimates years, such as "--year --goal 99.9%". Its
+	// folder keeps groups of points in place of runs.
+	Year string
+
 	Open  Opener              // nil means files of the operating system
 	Pause func(time.Duration) // nil means time.Sleep
 }
@@ -61,6 +65,7 @@ type Folder struct {
 
 	Options
 	Kept    []run.Run         // that an interrupted process left, in order
+	Groups  [][]byte          // the same of a folder with Year, in no order
 	Missing []figures.Missing // of the figures, once it is finished
 
 	dir        string
@@ -136,6 +141,9 @@ func (f *Folder) Partial() string { return f.dir + partialSuffix }
 // ledgers are the files that grow with each run, in the order in which a run
 // is added to them: a run that is in the last one is in all.
 func (f *Folder) ledgers() []*ledger {
+	if f.Year != "" {
+		return nil
+	}
 	all := []*ledger{f.series, f.witnesses, f.recoveries, f.gaps, f.trails, f.runs}
 	return slices.DeleteFunc(all, func(l *ledger) bool { return l == nil })
 }
@@ -250,7 +258,7 @@ func (f *Folder) order(runs []run.Run) error {
 			return err
 		}
 	}
-	if slices.ContainsFunc(runs, func(r run.Run) bool { _, has := f.gaps.blocks[keyOf(r)]; return has }) {
+	if f.Year != "" || slices.ContainsFunc(runs, func(r run.Run) bool { _, has := f.gaps.blocks[keyOf(r)]; return has }) {
 		return nil
 	}
 	delete(f.files, gapsFile)

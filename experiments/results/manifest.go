@@ -48,6 +48,7 @@ type Request struct {
 	Study        bool        `json:"study"`            // every point, not only the variants at the values in the file
 	Replications int64       `json:"replications"`     // of each point, at least
 	AtMost       int64       `json:"atMost,omitempty"` // where they went on until the study's precision was reached
+	Year         string      `json:"year,omitempty"`   // as in Options
 }
 
 // planFile holds the request while runs are under way.
@@ -83,7 +84,7 @@ func (f *Folder) request() Request {
 	p := f.Plan
 	return Request{
 		Format: format, Tool: f.Tool, Scenario: Scenario{p.File.BaseName(), document.Hash(p.File.Tree)},
-		Seed: report.Seed(p.Seed), Study: p.Study, Replications: p.Replications, AtMost: p.Precision.AtMost,
+		Seed: report.Seed(p.Seed), Study: p.Study, Replications: p.Replications, AtMost: p.Precision.AtMost, Year: f.Year,
 	}
 }
 

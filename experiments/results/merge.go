@@ -19,6 +19,7 @@ type Shards struct {
 	First  ShardManifest // of shard 1
 	Plan   run.Plan
 	Runs   []run.Run // in order, with their trails
+	Groups [][]byte  // in their place, of a sweep that estimates years
 	Builds int64     // how many different programs made them, all of one version
 }
 
@@ -39,6 +40,9 @@ func ReadShards(dirs []string, registry *experiments.Registry) (*Shards, error) 
 					return err
 				}
 				tables = stored.reader()
+			}
+			if p.Year != "" {
+				return s.readGroups(stored.folder, p.manifest)
 			}
 			runs, err := tables.readShard(stored.folder, p.manifest)
 			s.Runs = append(s.Runs, runs...)
@@ -90,7 +94,7 @@ func (p *part) verified(read func(*Stored) error) error {
 	defer folder.Close()
 	stored := p.manifest.stored(folder)
 	for _, name := range []string{"scenario.yaml", "runs.csv"} {
-		if _, listed := p.manifest.Files[name]; !listed {
+		if _, listed := p.manifest.Files[name]; !listed && (p.Year == "" || name != "runs.csv") {
 			return fmt.Errorf("%s does not list %s", ShardFile, name)
 		}
 	}

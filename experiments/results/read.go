@@ -160,11 +160,7 @@ func (s *Stored) decode(registry *experiments.Registry) error {
 	if hash := document.Hash(tree); hash != m.Scenario.Hash && !recoded {
 		return fmt.Errorf("%s has the hash %s, the manifest says %s: one of them was changed", name, hash, m.Scenario.Hash)
 	}
-	contents, err := s.contents()
-	if err != nil {
-		return err
-	}
-	file, err := decode.Stored(name, tree, contents, registry)
+	file, err := s.decodeTree(name, tree, registry)
 	if err != nil {
 		return err
 	}
@@ -186,6 +182,18 @@ func (s *Stored) decode(registry *experiments.Registry) error {
 	}
 	s.Plan = run.NewPlan(file, o)
 	return nil
+}
+
+// decodeTree reads a scenario with the measures of the folder's tables, if it has tables.
+func (s *Stored) decodeTree(name string, tree *document.Node, registry *experiments.Registry) (*experiments.File, error) {
+	if s.Manifest.Year != "" {
+		return decode.Tree(name, tree, registry)
+	}
+	contents, err := s.contents()
+	if err != nil {
+		return nil, err
+	}
+	return decode.Stored(name, tree, contents, registry)
 }
 
 // check demands that the runs are those that the manifest lists.

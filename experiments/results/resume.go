@@ -37,7 +37,7 @@ func Resume(o Options) (*Folder, error) {
 	case !errors.Is(err, fs.ErrNotExist):
 		return nil, err
 	}
-	if err := f.completeShard(); err != nil {
+	if err := cmp.Or(f.completeShard(), f.completeYears()); err != nil {
 		return nil, err
 	}
 	if _, err := os.Lstat(f.Partial()); errors.Is(err, fs.ErrNotExist) {
@@ -77,6 +77,9 @@ func (f *Folder) goOn() error {
 	}
 	if err != nil {
 		return err
+	}
+	if f.Year != "" {
+		return f.keepGroups(there)
 	}
 	if there.Format != 0 && !f.sameProgram(there) {
 		return f.takeOver(there.Request)
@@ -129,7 +132,7 @@ type intent struct {
 
 // readIntent reads plan.json, or the manifest of a folder that was about to be renamed.
 func readIntent(folder *os.Root) (there intent, err error) {
-	for _, name := range []string{planFile, "manifest.json"} {
+	for _, name := range []string{planFile, "manifest.json", RequestFile} {
 		if err := parse(folder, name, &there); !errors.Is(err, fs.ErrNotExist) {
 			return there, err
 		}
@@ -187,13 +190,15 @@ func (f *Folder) differs(there intent, dir string) error {
 	differ("the hash of the scenario", there.Scenario.Hash, r.Scenario.Hash)
 	differ("the seed", uint64(there.Seed), uint64(r.Seed))
 	differ("a sweep over the whole study", there.Study, r.Study)
-	differ("the number of replications", there.Replications, r.Replications)
-	differ("the most replications", there.AtMost, r.AtMost)
+	if differ("the sweep", there.command(), r.command()); there.Year == r.Year {
+		differ("the number of replications", there.Replications, r.Replications)
+		differ("the most replications", there.AtMost, r.AtMost)
+	}
 	differ("the shard", shardName(there.Shard), shardName(f.Shard))
 	if there.Tool == r.Tool && f.isReordered(dir) { // another version may write its defaults in another order
 		what = append(what, otherOrder+": see "+filepath.Join(dir, "scenario.yaml"))
 	}
-	if len(what) == 0 {
+	if len(what) == 0 && (r.Year == "" || there.Tool == r.Tool) { // only runs have digests that vouch for another version
 		return nil
 	}
 	if there.Tool != r.Tool {

@@ -20,7 +20,11 @@ const ShardFile = "shard.json"
 
 // shardFormat numbers the layouts of a shard, apart from those of a results folder. It
 // covers ShardFile and the rule of run.Shard.Has. Request.Format covers the tables.
-const shardFormat = 1
+const (
+	shardOfRuns  = 1
+	shardOfYears = 2
+	shardFormat  = shardOfYears // the newest
+)
 
 // ShardManifest says which part of which sweep a folder holds.
 type ShardManifest struct {
@@ -78,7 +82,7 @@ func readShard(folder *os.Root) (*ShardManifest, error) {
 		return nil, err
 	}
 	within := func(n, most int64) bool { return n >= 1 && n <= most }
-	if m.Format < 1 || m.Sweep.Format < formatShortTrails || m.Sweep.AtMost != 0 || !within(m.Sweep.Replications, experiments.RunsMax) ||
+	if m.Format < 1 || (m.Format == shardOfYears) != (m.Sweep.Year != "") || m.Sweep.Format < formatShortTrails || m.Sweep.AtMost != 0 || !within(m.Sweep.Replications, experiments.RunsMax) ||
 		!within(m.Shard.Count, ShardsMax) || !within(m.Shard.Index, m.Shard.Count) {
 		return nil, fmt.Errorf("the %s of %s describes no shard that nines makes", ShardFile, folder.Name())
 	}
@@ -97,7 +101,7 @@ func (m *ShardManifest) stored(folder *os.Root) *Stored {
 // the folder its name. Nothing is summed up.
 func (f *Folder) FinishShard() error {
 	defer f.release()
-	if there, want := int64(len(f.runs.blocks)), f.Shard.Runs(f.Plan); there != want {
+	if there, want := int64(len(f.runs.blocks)), f.Shard.Runs(f.Plan); there != want && f.Year == "" {
 		return errors.Join(fmt.Errorf("shard %v has %d of its %d runs", f.Shard, there, want), f.close())
 	}
 	var runs []run.Run
@@ -115,8 +119,11 @@ func (f *Folder) FinishShard() error {
 func (f *Folder) shardManifest() ShardManifest {
 	whole, file := f.manifest(new(run.Result)), f.Plan.File
 	m := ShardManifest{
-		Format: shardFormat, Shard: f.Shard, Sweep: whole.Request, Program: f.Program, Typed: f.Typed, Files: maps.Clone(f.files), Host: whole.Host,
+		Format: shardOfRuns, Shard: f.Shard, Sweep: whole.Request, Program: f.Program, Typed: f.Typed, Files: maps.Clone(f.files), Host: whole.Host,
 		ConclusionWithheld: whole.ConclusionWithheld, EncodingWarning: whole.EncodingWarning, Remarks: file.Remarks, Warnings: file.Warnings,
+	}
+	if f.Year != "" {
+		m.Format = shardOfYears
 	}
 	text := func(n *document.Node) *string {
 		if n == nil {

@@ -82,7 +82,7 @@ func TestAllThatIsWrongWithShardsIsNamed(t *testing.T) {
 	given := append(dirs[:6:6], dirs[8], clone(dirs[0], "copy"), filepath.Join(root, "none"), root,
 		forged("seed", `"seed": 1`, `"seed": 2`), forged("more", `"replications": 3`, `"replications": 4`),
 		forged("count", `"count": 9`, `"count": 8`), forged("tool", `"tool": ""`, `"tool": "nines v9.0.0"`),
-		forged("hash", `"hash": "`, `"hash": "0`), forged("newer", `"format": 1`, `"format": 2`), forged("index", `"index": 8`, `"index": 10`))
+		forged("hash", `"hash": "`, `"hash": "0`), forged("newer", `"format": 1`, `"format": 3`), forged("index", `"index": 8`, `"index": 10`))
 	_, err := results.ReadShards(given, systems.Builtin())
 	said := strings.ReplaceAll(fmt.Sprint(err), root+string(filepath.Separator), "")
 	for _, want := range []string{
@@ -101,7 +101,7 @@ func TestAllThatIsWrongWithShardsIsNamed(t *testing.T) {
 		"foreign:    count is of another sweep than 1: the number of shards is 8, not 9",
 		"foreign:    tool is of another sweep than 1: the version is nines v9.0.0",
 		"foreign:    hash is of another sweep than 1: the scenario has another hash",
-		"foreign:    newer is a shard of the format 2",
+		"foreign:    newer is a shard of the format 3",
 	} {
 		if !strings.Contains(said, want) {
 			t.Errorf("it does not say %q:\n%s", want, said)
