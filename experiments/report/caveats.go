@@ -15,8 +15,12 @@ import (
 // suggest that they have. Each sort is said once, so that the answer stays short.
 func caveats(r *run.Result) []string {
 	all := []string{unstruck(r), tooFew(r), partial(r)}
+	advice := "For the long run, use nines year."
+	if len(r.File.Study.Axes) > 0 {
+		advice = "For the long run, use nines sweep --year."
+	}
 	if all[0] != "" || all[1] != "" {
-		all = slices.Insert(all, 2, "For the long run, use nines year.")
+		all = slices.Insert(all, 2, advice)
 	}
 	if rules := skipped(r); rules != nil {
 		all = append(all, "Not judged in so long a run, unless expected: "+strings.Join(rules, "; ")+".")
