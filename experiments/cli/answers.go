@@ -17,14 +17,17 @@ import (
 	"nines/experiments/results"
 	"nines/experiments/trace"
 	"nines/sim"
+	"nines/sim/words"
 )
 
-// answered returns the command whose answer a folder holds: year, find, spof or hunt. It is empty for
+const sweepYear = "sweep --year"
+
+// answered returns the command whose answer a folder holds, such as year or hunt. It is empty for
 // all other folders. A hunt may write into any folder, so what else is there comes first.
 func answered(dir string) string {
 	for _, mark := range []struct{ file, command string }{
 		{"manifest.json", ""}, {"plan.json", ""}, {results.ShardFile, ""},
-		{present.CurvesFile, "sweep --year"}, {present.YearFile, "year"}, {present.FindFile, "find"}, {present.MostFile, "find --most"}, {present.SpofFile, "spof"},
+		{present.CurvesFile, sweepYear}, {present.YearFile, "year"}, {present.FindFile, "find"}, {present.MostFile, "find --most"}, {present.SpofFile, "spof"},
 		{present.FoundFile, "hunt"}, {present.HuntFile, "hunt"},
 	} {
 		if _, err := os.Lstat(filepath.Join(dir, mark.file)); err == nil {
@@ -40,6 +43,9 @@ func noRuns(dir string) error {
 	text := fmt.Sprintf("%s holds the answer of nines %s, and no runs to compare, replay or trace\nto read it:  %s\nto draw it:  %s",
 		dir, command, commandLine("explain", dir+string(filepath.Separator)), commandLine("plot", dir))
 	switch command {
+	case sweepYear:
+		text += "\nto compare it, name another folder of sweep --year, or two of its variants: DIR:VARIANT" +
+			"\nto repeat it, with the same flags:  " + commandLine("sweep", filepath.Join(dir, present.ScenarioFile), "--year")
 	case "year":
 		text += "\nto repeat it, with the same flags:  " + commandLine("year", filepath.Join(dir, present.ScenarioFile))
 	case "find":
@@ -59,7 +65,7 @@ func (a *app) readAnswer(dir string) (answer present.Answer, err error) {
 	switch answered(dir) {
 	case "year":
 		answer, err = present.ReadYear(filesOf(dir))
-	case "sweep --year":
+	case sweepYear:
 		answer, err = present.ReadCurves(filesOf(dir))
 	case "find":
 		answer, err = present.ReadFind(filesOf(dir), a.registry)
@@ -119,7 +125,7 @@ func (a *app) recordFound(file *experiments.File) (*trace.Trace, *experiments.Ob
 
 // explainAnswer prints the answer in a folder again.
 func (a *app) explainAnswer(dir string, c *choice) error {
-	if c.point != 0 || c.replication >= 0 || c.variant != "" && answered(dir) != "year" && answered(dir) != "spof" {
+	if by := answered(dir); c.replication >= 0 || by != sweepYear && (c.point != 0 || c.variant != "" && by != "year" && by != "spof") {
 		return misused("%s holds the answer of nines %s, and no runs to choose from", dir, answered(dir))
 	}
 	answer, err := a.readAnswer(dir)
@@ -141,7 +147,13 @@ func (a *app) explainAnswer(dir string, c *choice) error {
 		w.Take(w.All()[i : i+1])
 	}
 	p := newPage(a.out)
-	if err := showing(dir, func() error { answer.Tell(p); return nil }); err != nil {
+	if err := showing(dir, func() error {
+		if curves, ok := answer.(*present.Curves); ok {
+			return explainCurves(p, dir, curves, c)
+		}
+		answer.Tell(p)
+		return nil
+	}); err != nil {
 		return err
 	}
 	p.Line("\nkept by  %s\nthis is  nines %s\nfigure   %s", answer.Maker(), version(), commandLine("plot", dir))
@@ -165,14 +177,20 @@ func (a *app) plotAnswer(dir string, f *plotFlags) error {
 	if err != nil {
 		return err
 	}
-	if l := f.labels; l.number > 1 || l.title != "" || l.X != "" || l.Y != nil || l.Names != nil {
+	curves, several := answer.(*present.Curves)
+	if l := f.labels; !several && (l.number > 1 || l.title != "" || l.X != "" || l.Y != nil || l.Names != nil) {
 		return misused("%s has one figure, of which only --caption changes the words", dir)
 	}
 	var files []keptFile
 	if err := showing(dir, func() (err error) {
 		drawn := []figures.Drawn{answer.Figure()}
-		if c, ok := answer.(*present.Curves); ok {
-			drawn = c.Figures()
+		if several {
+			drawn = curves.Labelled(f.labels.title, f.labels.Labels)
+		}
+		if n := f.labels.number; n > int64(len(drawn)) {
+			return misused("--figure %d: %s has %s", n, dir, words.Count(len(drawn), "figure"))
+		} else if n > 0 {
+			drawn = drawn[n-1 : n]
 		}
 		for i := range drawn {
 			drawn[i].Figure = figures.Captioned(drawn[i].Figure, f.labels.Labels)

@@ -84,8 +84,11 @@ func (d *delegated) makeOrder() error {
 	if d.shard = (run.Shard{}); err != nil {
 		return err
 	}
-	if runs := d.shard.Runs(d.plan); h.shards > runs {
+	if runs := d.shard.Runs(d.plan); d.year == "" && h.shards > runs {
 		return misused("--shards %d: the sweep has only %s", h.shards, words.Count(runs, "run"))
+	}
+	if d.year != "" && h.shards > int64(len(d.groups)) {
+		d.say("--shards %d: the sweep has only %s of points, so some tasks have nothing to do", h.shards, words.Count(len(d.groups), "group"))
 	}
 	dir, err := filepath.Abs(d.into)
 	if err != nil {
@@ -94,7 +97,7 @@ func (d *delegated) makeOrder() error {
 	file, folder := d.plan.File, cluster.Folder(dir)
 	sweep := cluster.Sweep{
 		Tool: tool.Name, Scenario: file.BaseName(), Hash: textHash(file.Tree),
-		Seed: d.seed, Replications: d.plan.Replications, Shards: h.shards, Cluster: h.place(),
+		Seed: d.seed, Replications: d.plan.Replications, Shards: h.shards, Cluster: h.place(), Year: d.year,
 	}
 	d.order = cluster.Order{
 		Sweep: sweep.Named(folder), Folder: folder, Options: h.options, Program: h.program, Workers: d.workers, AtOnce: h.atOnce,
@@ -257,6 +260,10 @@ func (d *delegated) conclude() error {
 	}
 	if err := d.openFolder(); !errors.Is(err, results.ErrComplete) { // which demands this very sweep
 		return err
+	}
+	if d.year != "" {
+		d.warnOfBuilds(d.order.Folder.Builds(), tool.Name)
+		return d.answerStoredYears()
 	}
 	stored, err := results.Read(d.into, d.registry)
 	if err != nil {

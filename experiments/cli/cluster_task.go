@@ -1,7 +1,9 @@
 package cli
 
 import (
+	"cmp"
 	"strconv"
+	"strings"
 	"time"
 
 	"nines/experiments/internal/cluster"
@@ -116,8 +118,9 @@ func (t *task) arguments(s cluster.Sweep) ([]string, error) {
 		return nil, misused("--shard %q has no shard at index %d", t.shards, t.index)
 	}
 	number := func(n int64) string { return strconv.FormatInt(n, 10) }
-	return []string{
-		"sweep", t.folder.Scenario(s), "--seed", strconv.FormatUint(s.Seed, 10), "--replications", number(s.Replications),
+	size := strings.Fields(cmp.Or(s.Year, "--replications "+number(s.Replications)))
+	return append([]string{
+		"sweep", t.folder.Scenario(s), "--seed", strconv.FormatUint(s.Seed, 10),
 		"--shard", number(shards[t.index]) + "/" + number(s.Shards), "-o", t.folder.Shard(shards[t.index]),
-	}, nil
+	}, size...), nil
 }

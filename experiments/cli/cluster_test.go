@@ -120,7 +120,7 @@ func (l *lab) unsharded(dir string) (demand func(output string)) {
 			l.Errorf("it prints\n%s\nwant\n%s", output, want)
 		}
 		got := contentsOf(l.T, l.path(dir))
-		if len(got) != len(files) || len(files["runs.csv"]) == 0 {
+		if len(got) != len(files) || len(files["runs.csv"])+len(files["curves.json"]) == 0 {
 			l.Errorf("%d files, want %d", len(got), len(files))
 		}
 		for name := range files {
@@ -206,7 +206,11 @@ type podSpec struct{ Containers []struct{ Command []string } }
 
 func TestOnKubernetes(t *testing.T) {
 	t.Parallel()
-	l, out := newLab(t), "volume/"+awkward
+	onKubernetes(t, newLab(t))
+}
+
+func onKubernetes(t *testing.T, l *lab) {
+	out := "volume/" + awkward
 	demand := l.unsharded(out)
 	on := []string{"--on", "kubernetes", "--shards", "2", "-o", out, "--image", "lab/nines", "--volume", "data", "--mounted-at", "volume"}
 	manifests := strings.Split(l.start(append(on, "--dry-run")...).ends(cli.Met), "\n---\n")

@@ -1,9 +1,11 @@
 package cli
 
 import (
+	"path/filepath"
 	"strings"
 
 	"nines/experiments/compare"
+	"nines/experiments/internal/present"
 	"nines/experiments/internal/tool"
 	"nines/experiments/results"
 
@@ -22,13 +24,18 @@ all runs agree, while they are too few for the test to confirm it.
 A and B are folders, or one variant or point of a folder: DIR:VARIANT. Runs with
 the same seed met the same delays and faults. They are compared in pairs, so that
 fewer runs show a difference. The primary measure of the scenario is judged by
-itself, and all others together.`,
+itself, and all others together.
+
+Of two folders of sweep --year it compares the bad minutes a year.`,
 		Example: `  nines compare out before
   nines compare out:abd out:one
   nines compare 'out:abd, faults.cut.for=20s' 'out:abd, faults.cut.for=0s'`,
 		Args:              twoSides,
 		ValidArgsFunction: folders,
 		RunE: func(_ *cobra.Command, args []string) error {
+			if isCurves(args[0]) || isCurves(args[1]) {
+				return a.compareCurves(args)
+			}
 			first, firstFolder, err := a.side(args[0])
 			if err != nil {
 				return err
@@ -55,12 +62,60 @@ itself, and all others together.`,
 	return command
 }
 
-// side reads what stands for one side: DIR or DIR:VARIANT.
-func (a *app) side(name string) (side compare.Side, stored *results.Stored, err error) {
-	dir, point := name, ""
+// splitSide splits DIR:VARIANT. Both may have colons.
+func splitSide(name string) (dir, point string) {
+	dir = name
 	for i := strings.LastIndex(dir, ":"); i > 0 && !isFolder(dir); i = strings.LastIndex(dir, ":") {
 		dir, point = name[:i], name[i+1:]
 	}
+	return results.Followed(dir), point
+}
+
+func isCurves(side string) bool {
+	dir, _ := splitSide(side)
+	return answered(dir) == sweepYear
+}
+
+// compareCurves compares the years in two folders of sweep --year.
+func (a *app) compareCurves(names []string) error {
+	var sides [2]present.YearSide
+	var makers [2]string
+	for i, name := range names {
+		dir, point := splitSide(name)
+		if !isCurves(name) {
+			if answered(dir) == "" && !isThere(filepath.Join(dir, "manifest.json")) {
+				return noResults(dir)
+			}
+			return misused("%s holds the years of sweep --year, and %s does not: make both with sweep --year to compare them", names[1-i], name)
+		}
+		c, err := present.ReadCurves(filesOf(dir))
+		if err != nil {
+			return misused("%s: %w", dir, err)
+		}
+		if sides[i], err = c.Side(name, point); err != nil {
+			return misused("%w", err)
+		}
+		a.printWarnings(c.Warnings...)
+		makers[i] = c.Maker()
+	}
+	if makers[0] != makers[1] {
+		a.say(otherVersions, names[0], makers[0], names[1], makers[1])
+	}
+	comparison, err := present.CompareYears(sides[0], sides[1])
+	if err != nil {
+		return misused("%w", err)
+	}
+	if a.json {
+		return a.document(comparison)
+	}
+	page := newPage(a.out)
+	comparison.Tell(page)
+	return page.Print()
+}
+
+// side reads what stands for one side: DIR or DIR:VARIANT.
+func (a *app) side(name string) (side compare.Side, stored *results.Stored, err error) {
+	dir, point := splitSide(name)
 	stored, err = a.stored(dir)
 	if err != nil {
 		return side, nil, err
@@ -74,10 +129,12 @@ func (a *app) side(name string) (side compare.Side, stored *results.Stored, err 
 	return side, stored, nil
 }
 
+const otherVersions = "%s was made by %s, and %s by %s: a difference may come from the version"
+
 // warnOfVersions says if two folders are not known to be of one version.
 func (a *app) warnOfVersions(first, second *results.Stored) {
 	one, other := tool.Describe(first.Manifest.Tool), tool.Describe(second.Manifest.Tool)
 	if first.Dir != second.Dir && (one != other || one == tool.Unknown) {
-		a.say("%s was made by %s, and %s by %s: a difference may come from the version", first.Dir, one, second.Dir, other)
+		a.say(otherVersions, first.Dir, one, second.Dir, other)
 	}
 }

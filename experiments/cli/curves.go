@@ -2,86 +2,183 @@ package cli
 
 import (
 	"cmp"
-	"time"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
 
 	"nines/experiments"
-	"nines/experiments/document"
-	"nines/experiments/figures"
 	"nines/experiments/internal/present"
 	"nines/experiments/report"
+	"nines/experiments/results"
 	"nines/experiments/run"
-	"nines/experiments/stats"
 	"nines/experiments/year"
-	"nines/plots"
+	"nines/sim"
 	"nines/sim/dist"
-
-	"github.com/spf13/cobra"
+	"nines/sim/words"
 )
 
-// yearFlags are what sweep --year adds to the flags of sweep.
-type yearFlags struct {
-	wanted  bool
-	options year.Options
-	budget  time.Duration
+// estimates are the years of some points, by their index in the study. A group is stored in this form.
+type estimates map[int]present.YearPoint
+
+// add reads stored groups. Every point passes through here, so the answer cannot depend on who made it.
+func (e estimates) add(groups ...[]byte) error {
+	for _, text := range groups {
+		if err := json.Unmarshal(text, &e); err != nil {
+			return misused("a group of points is damaged: %w", err)
+		}
+	}
+	return nil
 }
 
-func (f *yearFlags) declare(command *cobra.Command) {
-	f.budget = 30 * time.Second
-	flags := command.Flags()
-	flags.BoolVar(&f.wanted, "year", false, "estimate the year of each point, as nines year does")
-	flags.Var(goalFlag(&f.options.Goal), "goal", "with --year: the availability to reach")
-	flags.Var(budgetFlag(&f.budget), "budget", "with --year: about how long two cores may work on the whole study")
-}
-
-// sweepYears estimates the year of each point.
-func (r *running) sweepYears(f *yearFlags, spend bool) error {
+// prepareYears is prepare for sweep --year.
+func (r *running) prepareYears() error {
 	file, err := r.endless(r.name, r.settings)
 	if err != nil {
 		return err
 	}
-	folder := answerFolder{dir: r.into}
-	if err := folder.choose(file, "curves"); err != nil {
+	if !slices.ContainsFunc(file.Points, func(p experiments.Point) bool { return year.HasRisks(p.Scenario) }) {
+		return misused("the study has no risks: no fault has a rate, so there is nothing to add up over a year\n" +
+			"give a fault life and repair, or every and for: {crash: each(db), life: exponential(90d), repair: exponential(1h)}\nor sweep without --year")
+	}
+	r.remarkOfYear(file)
+	if !*r.seeded {
+		r.seed = file.Study.Seed
+	}
+	r.plan = run.NewPlan(file, run.Options{Seed: r.seed, Study: true, Replications: 1})
+	r.groups = year.Groups(r.plan.Points)
+	return r.checkShard()
+}
+
+// ownGroups returns the groups of the shard, or all. The largest comes first, and each goes to
+// the shard that has the least work so far.
+func (r *running) ownGroups() (own []year.Group) {
+	loads := make([]float64, min(max(1, int(r.shard.Count)), len(r.groups)))
+	for _, g := range slices.SortedStableFunc(slices.Values(r.groups), func(a, b year.Group) int { return cmp.Compare(b.Share, a.Share) }) {
+		i := slices.Index(loads, slices.Min(loads))
+		if loads[i] += g.Share; !r.isShard() || int64(i+1) == r.shard.Index {
+			own = append(own, g)
+		}
+	}
+	return own
+}
+
+// groupNumbers returns the points of each own group, as sweep --dry-run numbers them. It is nil without --year.
+func (r *running) groupNumbers() [][]int {
+	if r.year == "" {
+		return nil
+	}
+	all := [][]int{}
+	for _, g := range r.ownGroups() {
+		var numbers []int
+		for _, i := range g.Points {
+			numbers = append(numbers, i+1)
+		}
+		all = append(all, numbers)
+	}
+	return all
+}
+
+// doYears fills the folder of sweep --year, of one of its shards, or of their merge.
+func (r *running) doYears(all estimates) error {
+	err := r.openFolder()
+	if errors.Is(err, results.ErrComplete) {
+		if r.say("%v: nothing was run", err); r.isShard() {
+			return r.answerShard()
+		}
+		return r.answerStoredYears()
+	} else if err != nil {
 		return err
 	}
+	if err := r.estimateGroups(all); err != nil {
+		return r.unfinished(err)
+	}
+	if r.isShard() {
+		return r.finishShard()
+	}
+	return r.finishYears(all)
+}
+
+// mergeYears is doYears with the groups of all shards, so nothing is left to estimate.
+func (r *running) mergeYears() error {
+	if r.strict {
+		return strictYears()
+	}
+	all := estimates{}
+	if err := all.add(r.merged.Groups...); err != nil {
+		return err
+	}
+	for i, p := range r.plan.Points {
+		if one := all[i]; one.Result == nil && one.Refused == "" {
+			return misused("the shards are damaged: none has point %d (%s)", i+1, p)
+		}
+	}
+	return r.doYears(all)
+}
+
+// estimateGroups adds the groups that are lacking, and keeps each as soon as it is finished.
+func (r *running) estimateGroups(all estimates) error {
+	if err := all.add(r.folder.Groups...); err != nil {
+		return err
+	}
+	own := r.ownGroups()
+	total := words.Count(len(own), "group") + " of points"
+	left := slices.DeleteFunc(slices.Clone(own), func(g year.Group) bool { _, kept := all[g.Points[0]]; return kept })
+	if len(left) < len(own) {
+		r.say("kept %d of %s", len(own)-len(left), total)
+	}
+	stop := r.catchInterrupts()
+	defer stop.release()
 	defer collectAsItGrows(searchGarbage)()
-	points := run.NewPlan(file, run.Options{Study: true}).Points
-	all := make([]present.YearPoint, len(points))
-	for _, g := range year.Groups(points) {
-		var scenarios []*experiments.Scenario
-		for _, i := range g.Points {
-			scenarios = append(scenarios, points[i].Scenario)
-		}
-		o, skipped := expected(f.options, scenarios[0])
-		o.Seed, o.Workers, o.Work = r.seed, int(r.workers), max(1, dist.Saturate(f.budget.Seconds()*year.WorkPerSecond*g.Share))
-		years, err := year.Sweep(scenarios, o, spend)
-		if err != nil {
+	p := r.newProgress("steps", 100)
+	defer p.end()
+	var whole, past float64 // shares of the budget
+	for _, g := range left {
+		whole += g.Share
+	}
+	for i, g := range left {
+		// A group gets its share whatever the others have used, so a shard gives the same bytes.
+		o := r.years.options
+		o.Work = max(1, dist.Saturate(r.years.budget.Seconds()*year.WorkPerSecond*g.Share))
+		o.Seed, o.Workers, o.Interrupted, o.Memory = r.seed, int(r.workers), stop.wanted, memory()
+		o.Progress = func(done int64) { p.update(int64(99*(past+g.Share*min(1, float64(done)/float64(o.Work)))/whole), 100) }
+		some, err := r.estimateGroup(g, o)
+		if errors.Is(err, sim.ErrInterrupted) || stop.wanted() {
+			return fmt.Errorf("%w after %d of %s", sim.ErrInterrupted, len(own)-len(left)+i, total)
+		} else if err != nil {
 			return err
 		}
-		for k, i := range g.Points {
-			p := &all[i]
-			p.Variant, p.Coordinates, p.SkippedRules = points[i].Variant, report.NewCoordinates(points[i].Coordinates), skipped
-			if s := years[k].Study; s != nil {
-				p.Result, p.Years, p.Flips = s.Result(stats.Confidence), s.Years(), s.Flips()
-			} else {
-				p.Refused = years[k].Refused.Error()
-			}
+		text := report.Encode(some)
+		if err := cmp.Or(r.folder.AppendGroup(text), all.add(text)); err != nil {
+			return notKept(err)
 		}
+		past += g.Share
 	}
-	c := present.NewCurves(file, all)
-	c.Stamp, c.Scenario, c.Hash, c.Seed = stamp(file), file.Name, document.Hash(file.Tree), report.Seed(r.seed)
-	files := []keptFile{{present.ScenarioFile, document.Print(file.Tree)}, {present.CurvesFile, report.Encode(c)}}
-	for _, figure := range c.Figures() {
-		drawn, err := drawFiles(figure, figures.Kept, plots.Style{})
-		if err != nil {
-			return err
+	return nil
+}
+
+// estimateGroup returns the years of a group. Each budget that they name is that of the whole study.
+func (r *running) estimateGroup(g year.Group, o year.Options) (estimates, error) {
+	var scenarios []*experiments.Scenario
+	for _, i := range g.Points {
+		scenarios = append(scenarios, r.plan.Points[i].Scenario)
+	}
+	o, skipped := expected(o, scenarios[0])
+	years, err := year.Sweep(scenarios, o, r.years.spend)
+	some := estimates{}
+	for k, y := range years {
+		point := r.plan.Points[g.Points[k]]
+		one := present.YearPoint{Coordinates: report.NewCoordinates(point.Coordinates)}
+		if short, ok := errors.AsType[*year.Shortfall](y.Refused); ok {
+			y.Refused = &year.Shortfall{Needs: dist.Saturate(float64(short.Needs) / g.Share)}
 		}
-		files = append(files, drawn...)
+		if y.Refused != nil {
+			one.Refused = y.Refused.Error()
+		} else if one.OneYear = yearOf(y.Study, 1/g.Share); len(point.Scenario.Ranges) > 0 {
+			one.Remarks = append(one.Remarks, "Each range keeps its middle. nines year tries its ends too.")
+		}
+		one.Variant, one.SkippedRules, one.Ranges = point.Variant, skipped, []year.Range{}
+		some[g.Points[k]] = one
 	}
-	lost := keepAll(folder.dir, files)
-	if c.Results = folder.dir; r.json {
-		return cmp.Or(r.document(c), lost)
-	}
-	page := newPage(r.out)
-	c.Tell(page)
-	return cmp.Or(page.Print(), lost)
+	return some, err
 }

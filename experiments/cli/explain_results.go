@@ -5,12 +5,13 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/results"
 	"nines/experiments/trace"
 )
 
 // explainFolder prints the stored answer of a results folder, and what happened in it.
 func (a *app) explainFolder(dir string, c *choice) error {
-	if answered(dir) != "" {
+	if dir = results.Followed(dir); answered(dir) != "" {
 		return a.explainAnswer(dir, c)
 	}
 	stored, err := a.stored(dir)

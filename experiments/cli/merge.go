@@ -63,7 +63,9 @@ func (r *running) merge(dirs []string) error {
 	for _, dir := range dirs {
 		r.shardDirs = append(r.shardDirs, noFlag(dir))
 	}
-	r.adopt(shards)
+	if r.adopt(shards); r.year != "" {
+		return r.mergeYears()
+	}
 	switch err := r.openFolder(); {
 	case errors.Is(err, results.ErrComplete):
 		return r.again(err)
@@ -134,11 +136,16 @@ func enclosing(path string) (places []os.FileInfo) {
 // adopt takes from the shards what a sweep takes from its command line.
 func (r *running) adopt(s *results.Shards) {
 	typed, file := s.First.Typed, s.Plan.File
-	r.merged, r.plan, r.seed = s, s.Plan, s.Plan.Seed
+	r.merged, r.plan, r.seed, r.year = s, s.Plan, s.Plan.Seed, s.First.Sweep.Year
 	r.name, r.settings, r.replications = typed.Scenario, typed.Settings, typed.Replications
 	r.options = run.Options{Seed: r.seed, Study: s.Plan.Study, Replications: s.Plan.Replications, Workers: r.workers}
 	if r.name != stdin && r.name != "" {
 		file.Name = r.name
+	}
+	if r.year != "" {
+		r.warnOfBuilds(s.Builds, s.First.Sweep.Tool)
+		r.remark(file)
+		return
 	}
 	if made := s.First.Sweep.Tool; made != tool.Name {
 		r.say("the runs were made by %s; intervals, verdicts and figures are those of %s", tool.Describe(made), tool.Name)
@@ -155,9 +162,13 @@ func (r *running) adopt(s *results.Shards) {
 
 // warnOfBuilds says, also with -q, if several programs of a version have made the shards.
 func (r *running) warnOfBuilds(builds int64, version string) {
+	advice := "check the result with nines replay"
+	if r.year != "" {
+		advice = "make them again with one"
+	}
 	if builds > 1 {
-		_, _ = fmt.Fprintf(r.err, "nines: the shards were made by %d different builds of %s; unless these differ only in their platform, check the result with nines replay\n",
-			builds, tool.Describe(version))
+		_, _ = fmt.Fprintf(r.err, "nines: the shards were made by %d different builds of %s; unless these differ only in their platform, %s\n",
+			builds, tool.Describe(version), advice)
 	}
 }
 

@@ -67,7 +67,7 @@ func (a *app) plot(dir string, f *plotFlags) error {
 	if f.labels.given() && f.folder == "" {
 		return misused("%s has its figures as its scenario asks for them: -o keeps other ones in another folder", dir)
 	}
-	if answered(dir) != "" {
+	if dir = results.Followed(dir); answered(dir) != "" {
 		if a.language == language.Chinese {
 			a.say("%s", a.language.Text("this figure stays English: only those of run and sweep are translated"))
 		}

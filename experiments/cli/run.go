@@ -9,6 +9,7 @@ import (
 	"runtime"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"nines/experiments/figures"
@@ -19,6 +20,7 @@ import (
 	"nines/experiments/report"
 	"nines/experiments/results"
 	"nines/experiments/run"
+	"nines/experiments/year"
 	"nines/sim"
 	"nines/sim/words"
 
@@ -45,6 +47,10 @@ type running struct {
 	options run.Options
 	folder  *results.Folder
 	lost    error // why a run could not be kept
+
+	years  yearFlags
+	year   string       // these as text; "" unless years are estimated in place of runs
+	groups []year.Group // of the whole study
 
 	merged    *results.Shards // what a merge has read
 	shardDirs []string        // and from where
@@ -105,6 +111,9 @@ func (r *running) do() error {
 	if err := r.prepare(); err != nil {
 		return err
 	}
+	if r.year != "" {
+		return r.doYears(estimates{})
+	}
 	if err := r.weigh(); err != nil {
 		return err
 	}
@@ -130,6 +139,9 @@ func (r *running) do() error {
 
 // prepare reads the scenario and makes the plan.
 func (r *running) prepare() error {
+	if r.year != "" {
+		return r.prepareYears()
+	}
 	file, err := r.load(r.name, r.settings)
 	if err != nil {
 		return err
@@ -159,7 +171,7 @@ func (r *running) openFolder() (err error) {
 	if r.resume {
 		open = results.Resume
 	}
-	o := results.Options{Dir: r.into, Plan: r.plan, Tool: "nines " + version(), Program: fingerprint(), Host: r.host(), Language: r.language}
+	o := results.Options{Dir: r.into, Plan: r.plan, Tool: "nines " + version(), Program: fingerprint(), Host: r.host(), Language: r.language, Year: r.year}
 	o.Shard, o.Typed = r.shard, results.Typed{Scenario: r.name, Settings: r.settings, Replications: r.replications}
 	if r.merged != nil {
 		o.Tool = r.merged.First.Sweep.Tool // which made the runs
@@ -373,6 +385,7 @@ func (r *running) commandTo(more ...string) string {
 	if r.name == stdin && len(more) > 0 {
 		args[1] = filepath.Join(r.folder.Partial(), "scenario.yaml")
 	}
+	args = append(args, strings.Fields(r.year)...)
 	args = append(args, "--seed", strconv.FormatUint(r.seed, 10))
 	if r.replications != 0 {
 		args = append(args, "--replications", strconv.FormatInt(r.replications, 10))

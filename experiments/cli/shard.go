@@ -75,7 +75,8 @@ type madeShard struct {
 	Scenario string      `json:"scenario"`
 	Seed     report.Seed `json:"seed"`
 	Shard    run.Shard   `json:"shard"`
-	Runs     int64       `json:"runs"`
+	Runs     *int64      `json:"runs,omitempty"`
+	Groups   [][]int     `json:"groups,omitzero"` // in their place, with --year
 	Results  string      `json:"results"`
 }
 
@@ -83,14 +84,25 @@ type madeShard struct {
 func (r *running) answerShard() error {
 	dir := filepath.Clean(r.into)
 	if r.json {
-		return r.document(madeShard{r.plan.File.Name, report.Seed(r.seed), r.shard, r.shard.Runs(r.plan), dir})
+		return r.document(madeShard{r.plan.File.Name, report.Seed(r.seed), r.shard, r.shardRuns(), r.groupNumbers(), dir})
 	}
 	_, err := fmt.Fprintf(r.out, "%s, in %s\n%s\n", r.shardSize(), dir, mergeAdvice(r.shard))
 	return err
 }
 
+// shardRuns counts the runs of the shard. It is nil with --year.
+func (r *running) shardRuns() *int64 {
+	if r.year != "" {
+		return nil
+	}
+	return new(r.shard.Runs(r.plan))
+}
+
 // shardSize says how much of the sweep the shard is.
 func (r *running) shardSize() string {
+	if r.year != "" {
+		return fmt.Sprintf("Shard %v has %d of %s of points", r.shard, len(r.ownGroups()), words.Count(len(r.groups), "group"))
+	}
 	return "Shard " + r.shard.String() + " has " + strconv.FormatInt(r.shard.Runs(r.plan), 10) + " of " + words.Count(run.Shard{}.Runs(r.plan), "run")
 }
 

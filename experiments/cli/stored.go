@@ -169,6 +169,10 @@ func completeVariant(_ *cobra.Command, args []string, word string) ([]cobra.Comp
 			for _, r := range m.Runs {
 				names = append(names, r.Variant)
 			}
+		} else if c, err := present.ReadCurves(filesOf(args[0])); err == nil {
+			for _, p := range c.Points {
+				names = append(names, p.Variant)
+			}
 		}
 	}
 	slices.Sort(names)

@@ -17,7 +17,7 @@ import (
 
 func (a *app) sweepCommand() *cobra.Command {
 	r := &running{app: a, seed: 1, study: true}
-	dry, h, y := false, new(handover), new(yearFlags)
+	dry, h := false, new(handover)
 	command := &cobra.Command{
 		Use:   "sweep SCENARIO",
 		Short: "Run the whole study of a scenario",
@@ -28,6 +28,10 @@ verdicts, and the primary measure at each point with its interval.
 Each run is kept as soon as it is over. A sweep that was interrupted, however
 it was, goes on with --resume from where it stood, and gives the same bytes.
 
+Short runs do not meet faults that come once a month. With --year it estimates
+the year of each point, as nines year does, and draws availability curves. The
+exit code is then 1 if a point misses the goal, and else 3 if one is undecided.
+
 With --shard I/N it makes one of N parts of the runs, and judges nothing. The
 parts can run on different machines, and nines merge puts them together.
 With --on, Slurm or Kubernetes makes all parts and the merge: docs/clusters.md.`,
@@ -35,15 +39,16 @@ With --on, Slurm or Kubernetes makes all parts and the merge: docs/clusters.md.`
   nines sweep cap --set 'study.axes={faults.cut.for: [0s, 10s, 20s]}'
   nines sweep ./mine.yaml -o out
   nines sweep ./mine.yaml -o out --resume
+  nines sweep ./mine.yaml --year --goal 99.99%
   nines sweep ./mine.yaml --shard 2/7 -o parts/2
   nines sweep ./mine.yaml --on slurm --shards 50 --option --time=30 -o out`,
 		Args:              exactly("a scenario"),
 		ValidArgsFunction: a.completeScenario,
-		RunE: func(command *cobra.Command, args []string) error {
-			if r.name = args[0]; y.wanted {
-				return r.sweepYears(y, command.Flags().Changed("budget"))
+		RunE: func(command *cobra.Command, args []string) (err error) {
+			if r.year, err = r.years.take(command.Flags()); err != nil {
+				return err
 			}
-			if h.isWanted() {
+			if r.name = args[0]; h.isWanted() {
 				return r.delegate(h, dry)
 			}
 			if dry {
@@ -58,7 +63,7 @@ With --on, Slurm or Kubernetes makes all parts and the merge: docs/clusters.md.`
 	r.flags(command, "point")
 	command.Flags().Var(shardFlag(&r.shard), "shard", "make only the I-th of N parts of the runs, for nines merge")
 	command.Flags().BoolVar(&dry, "dry-run", false, "list the points, and run nothing; with --on, print the scripts or manifests")
-	y.declare(command)
+	r.years.declare(command)
 	h.flags(command)
 	return command
 }
@@ -97,6 +102,9 @@ func (r *running) list() error {
 // size says how much there is to run.
 func (r *running) size() string {
 	p, points := r.plan, int64(len(r.plan.Points))
+	if r.year != "" {
+		return words.Count(points, "point") + " in " + words.Count(len(r.groups), "group") + ", with a budget of " + sim.FormatDuration(r.years.budget) + " for all. The points of a group share episodes."
+	}
 	text := words.Count(points, "point") + ", " + words.Count(p.Replications, "run") + " each: " + words.Count(points*p.Replications, "run")
 	if p.Precision.Wanted() {
 		text += ", or up to " + words.Count(points*p.Precision.AtMost, "run") + " until " + p.File.Study.Primary + " is precise enough"
@@ -132,12 +140,13 @@ func (r *running) virtualTime() string {
 type planned struct {
 	Scenario     string        `json:"scenario"`
 	Seed         report.Seed   `json:"seed"`
-	Replications int64         `json:"replications"` // of each point, at least
-	AtMost       int64         `json:"atMost"`
+	Replications int64         `json:"replications,omitzero"` // of each point, at least
+	AtMost       int64         `json:"atMost,omitzero"`
 	Points       []plannedOne  `json:"points"`
 	Shard        run.Shard     `json:"shard,omitzero"`
 	Runs         *int64        `json:"runs,omitempty"` // of the shard
-	Memory       plannedMemory `json:"memory"`
+	Memory       plannedMemory `json:"memory,omitzero"`
+	Groups       [][]int       `json:"groups,omitzero"` // with --year, in place of runs and memory
 }
 
 // plannedMemory is what the program is expected to take at its peak.
@@ -153,13 +162,16 @@ type plannedOne struct {
 }
 
 func (r *running) listJSON() error {
-	p := planned{Scenario: r.plan.File.Name, Seed: report.Seed(r.seed), Replications: r.plan.Replications, AtMost: r.plan.Most()}
+	p := planned{Scenario: r.plan.File.Name, Seed: report.Seed(r.seed), Groups: r.groupNumbers()}
 	if r.isShard() {
-		p.Shard, p.Runs = r.shard, new(r.shard.Runs(r.plan))
+		p.Shard, p.Runs = r.shard, r.shardRuns()
 	}
-	need := needOf(r.plan)
-	together := need.fitting(r.together())
-	p.Memory = plannedMemory{need.peak(max(1, together)), max(1, together), together > 0}
+	if r.year == "" {
+		p.Replications, p.AtMost = r.plan.Replications, r.plan.Most()
+		need := needOf(r.plan)
+		together := need.fitting(r.together())
+		p.Memory = plannedMemory{need.peak(max(1, together)), max(1, together), together > 0}
+	}
 	for _, point := range r.plan.Points {
 		p.Points = append(p.Points, plannedOne{point.Variant, report.NewCoordinates(point.Coordinates)})
 	}

@@ -23,6 +23,9 @@ import (
 	"github.com/spf13/cobra"
 )
 
+// The defaults of --budget and --rescue.
+const yearBudget, yearRescue = 30 * time.Second, 30 * time.Minute
+
 // yearly is one execution of the year command.
 type yearly struct {
 	*app
@@ -35,7 +38,7 @@ type yearly struct {
 }
 
 func (a *app) yearCommand() *cobra.Command {
-	y := &yearly{app: a, budget: 30 * time.Second, options: year.Options{Seed: 1, Rescue: 30 * time.Minute}}
+	y := &yearly{app: a, budget: yearBudget, options: year.Options{Seed: 1, Rescue: yearRescue}}
 	y.folder.formats = figures.Kept
 	command := &cobra.Command{
 		Use:   "year SCENARIO",
@@ -43,6 +46,7 @@ func (a *app) yearCommand() *cobra.Command {
 		Long: `Estimate which share of a year's requests succeeds, and what each risk costs. A risk is
 a fault with a rate: life and repair, or every and for. Write the real rates and the real load.
 Write a guess as a range, such as repair: 1h..4h, to learn whether it matters.
+The axes of a study are left out: nines sweep --year estimates each of its points.
 
 The exit code is 0 if the goal and the scenario's rules on losses are met, 1 if one of
 them is missed, and 3 if that is undecided.
@@ -91,6 +95,15 @@ func (a *app) endless(name string, settings []string) (*experiments.File, error)
 	return a.decode(name, raw, settings)
 }
 
+// remarkOfYear is remark without what concerns only runs.
+func (a *app) remarkOfYear(file *experiments.File) {
+	// A year has the whole of each curve, however short the measured time of a run is.
+	file.Remarks = slices.DeleteFunc(file.Remarks, func(remark string) bool {
+		return strings.Contains(remark, "of its peak in the measured time") || strings.Contains(remark, "leaves out what needs each of them")
+	})
+	a.remark(file)
+}
+
 func (y *yearly) do(name string) error {
 	file, err := y.endless(name, y.settings)
 	if err != nil {
@@ -103,11 +116,7 @@ func (y *yearly) do(name string) error {
 	if err := y.folder.choose(file, "year"); err != nil {
 		return err
 	}
-	// A year has the whole of each curve, however short the measured time of a run is.
-	file.Remarks = slices.DeleteFunc(file.Remarks, func(remark string) bool {
-		return strings.Contains(remark, "of its peak in the measured time") || strings.Contains(remark, "leaves out what needs each of them")
-	})
-	y.remark(file)
+	y.remarkOfYear(file)
 	all, err := y.estimateAll(variants)
 	if err != nil {
 		return err
@@ -120,6 +129,9 @@ func (y *yearly) do(name string) error {
 	out := present.AllYears{Stamp: stamp(file), Scenario: file.Name, Hash: document.Hash(file.Tree), Seed: report.Seed(y.options.Seed), OneYear: all[0]}
 	if len(all) > 1 {
 		out.Variants = all
+	}
+	for _, axis := range file.Study.Axes {
+		out.AxesLeftOut = append(out.AxesLeftOut, axis.Path)
 	}
 	figure, lost := y.folder.keep(out.Figure(), keptFile{present.ScenarioFile, document.Print(file.Tree)}, keptFile{present.YearFile, report.Encode(out)})
 	if lost == nil {
@@ -213,7 +225,7 @@ func (y *yearly) estimate(s *experiments.Scenario, o year.Options, work, parts i
 	if study == nil {
 		return present.OneYear{}, err
 	}
-	one := present.OneYear{Variant: s.Name}
+	var one present.OneYear
 	for _, part := range []int64{8, 4, 2, 1} {
 		if err == nil {
 			err = study.Refine(o.Work / part)
@@ -224,16 +236,24 @@ func (y *yearly) estimate(s *experiments.Scenario, o year.Options, work, parts i
 			break
 		}
 	}
-	one.Years, one.Flips = study.Years(), study.Flips()
+	if one = yearOf(study, float64(parts)); err == nil {
+		one.Ranges, err = study.Ranges(work - study.Work())
+	}
+	one.Variant, one.Work = s.Name, study.Work()
+	return one, err
+}
+
+// yearOf returns what a study knows. Its advice is for a budget so many times its own.
+func yearOf(study *year.Study, times float64) present.OneYear {
+	one := present.OneYear{Result: study.Result(stats.Confidence), Years: study.Years(), Flips: study.Flips()}
 	if one.Fulfilled != nil {
 		one.FulfilledYears = study.FulfilledYears()
 	}
-	if err == nil {
-		one.Ranges, err = study.Ranges(work - study.Work())
+	for _, r := range []*year.Result{one.Result, one.Fulfilled} {
+		if r != nil && r.WorkToDecide > 0 {
+			r.WorkToDecide = dist.Saturate(float64(r.WorkToDecide) * times)
+			r.Advice = year.Advice(r.WorkToDecide, r.Judged().Unknown.What)
+		}
 	}
-	if one.Work = study.Work(); one.WorkToDecide > 0 {
-		one.WorkToDecide *= parts
-		one.Advice = year.Advice(one.WorkToDecide, one.Judged().Unknown.What)
-	}
-	return one, err
+	return one
 }

@@ -29,7 +29,8 @@ type Sweep struct {
 	Seed         uint64 `json:"seed,string"`
 	Replications int64  `json:"replications"`
 	Shards       int64  `json:"shards"`
-	Cluster      string `json:"cluster"` // where its jobs are to be looked for
+	Cluster      string `json:"cluster"`        // where its jobs are to be looked for
+	Year         string `json:"year,omitempty"` // the flags of sweep --year
 }
 
 // Named returns the sweep with a name that no other sweep or folder has.
@@ -52,6 +53,7 @@ func (s Sweep) Differences(there Sweep) (all []string) {
 	differ("the seed", fmt.Sprint(there.Seed), fmt.Sprint(s.Seed))
 	differ("the number of replications", fmt.Sprint(there.Replications), fmt.Sprint(s.Replications))
 	differ("the number of shards", fmt.Sprint(there.Shards), fmt.Sprint(s.Shards))
+	differ("the command", strings.TrimSpace("sweep "+there.Year), strings.TrimSpace("sweep "+s.Year))
 	differ("the cluster", there.Cluster, s.Cluster)
 	return all
 }
@@ -161,7 +163,9 @@ func (f Folder) Builds() int64 {
 }
 
 // IsMerged tells whether the results are there.
-func (f Folder) IsMerged() bool { return has(string(f), "manifest.json") }
+func (f Folder) IsMerged() bool {
+	return has(string(f), "manifest.json") || has(string(f), results.RequestFile)
+}
 
 func has(dir, name string) bool {
 	_, err := os.Stat(filepath.Join(dir, name))

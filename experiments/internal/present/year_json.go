@@ -30,4 +30,6 @@ type AllYears struct {
 	OneYear
 	Variants []OneYear `json:"variants,omitempty"`
 	Results  string    `json:"results,omitempty"` // the folder; not in its own year.json
+
+	AxesLeftOut []string `json:"axesLeftOut,omitempty"` // the paths of the study's axes
 }

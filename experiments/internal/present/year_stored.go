@@ -1,6 +1,8 @@
 package present
 
 import (
+	"strings"
+
 	"nines/experiments/document"
 	"nines/experiments/year"
 )
@@ -52,7 +54,12 @@ func (y *AllYears) All() []OneYear {
 }
 
 // Tell prints what the year command prints.
-func (y *AllYears) Tell(p *Page) { p.years(y.All()) }
+func (y *AllYears) Tell(p *Page) {
+	if p.years(y.All()); len(y.AxesLeftOut) > 0 {
+		p.Verbatim(p.Wrap("The axes of the study are left out ("+strings.Join(y.AxesLeftOut, ", ")+").", p.Style.Width))
+		p.Verbatim(p.Wrap("For the year of each point, use nines sweep --year.", p.Style.Width))
+	}
+}
 
 // Interrupt marks a year of a command that was stopped, and withdraws each "met".
 func (y *OneYear) Interrupt() {

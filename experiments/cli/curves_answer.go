@@ -1,0 +1,137 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"nines/experiments/document"
+	"nines/experiments/figures"
+	"nines/experiments/internal/atomicfile"
+	"nines/experiments/internal/language"
+	"nines/experiments/internal/present"
+	"nines/experiments/report"
+	"nines/plots"
+	"nines/sim/words"
+)
+
+// finishYears keeps the curves and their figures, and prints the answer.
+func (r *running) finishYears(all estimates) error {
+	file := *r.plan.File
+	file.Name = file.BaseName() // the folder is the same wherever the scenario lies
+	var points []present.YearPoint
+	for i := range r.plan.Points {
+		points = append(points, all[i])
+	}
+	if err := r.refuseAll(points); err != nil {
+		return misused("%w", errors.Join(err, r.folder.Close(), os.RemoveAll(r.folder.Partial())))
+	}
+	c := present.NewCurves(&file, points)
+	c.Stamp, c.Scenario, c.Hash, c.Seed = stamp(&file), file.Name, document.Hash(file.Tree), report.Seed(r.seed)
+	c.Tool = r.folder.Tool // which made the estimates
+	files := map[string][]byte{present.CurvesFile: report.Encode(c.Document())}
+	// What is shown is read from the document, so explain and plot will show the same.
+	c, err := present.ReadCurves(func(name string) ([]byte, error) { return files[name], nil })
+	if err != nil {
+		return r.unfinished(err)
+	}
+	drawn, err := drawAll(c.Figures(), figures.Kept, plots.Style{})
+	if err != nil {
+		return r.unfinished(err)
+	}
+	for _, f := range drawn {
+		files[f.name] = f.text
+	}
+	if err := r.folder.FinishYears(files); err != nil {
+		return r.misplaced(notKept(err))
+	}
+	if err := r.folder.Point(); err != nil {
+		r.say("results/latest points at an older run: %v", err)
+	}
+	return r.answerYears(c, r.folder.Path())
+}
+
+// refuseAll gives each reason once if no point has a year. Otherwise it returns nil.
+func (r *running) refuseAll(points []present.YearPoint) error {
+	var lines []string
+	for i, p := range points {
+		if p.Result != nil {
+			return nil
+		}
+		if !slices.ContainsFunc(points[:i], func(q present.YearPoint) bool { return q.Refused == p.Refused }) {
+			lines = append(lines, strings.TrimPrefix(r.plan.Points[i].String()+": "+p.Refused, ": "))
+		}
+	}
+	return fmt.Errorf("no point of the study has a year:\n%s", document.Printable(strings.Join(lines, "\n")))
+}
+
+// answerStoredYears answers from the complete folder of -o.
+func (r *running) answerStoredYears() error {
+	c, err := present.ReadCurves(filesOf(r.into))
+	if err != nil {
+		return misused("%s: %w", r.into, err)
+	}
+	return showing(r.into, func() error { return r.answerYears(c, filepath.Clean(r.into)) })
+}
+
+// answerYears prints the answer, sets the exit code, and writes the file of --junit.
+func (r *running) answerYears(c *present.Curves, dir string) (lost error) {
+	verdicts := c.Expectations()
+	count := make(map[string]int64)
+	for _, x := range verdicts.Expectations {
+		count[x.Status]++
+	}
+	if r.code = codeFor(count["failed"], count["undecided"]); r.junit != "" {
+		if err := atomicfile.Write(r.junit, verdicts.JUnit()); err != nil {
+			lost = notKept(err)
+		}
+	}
+	if r.json {
+		c.Scenario, c.Results = r.plan.File.Name, dir
+		return cmp.Or(r.document(c.Document()), lost)
+	}
+	if r.language == language.Chinese {
+		r.say("the answer of --year stays English")
+	}
+	page := newPage(r.out)
+	tellCurves(page, c, r.verbose)
+	page.Line("\nfigure  %s", filepath.Join(dir, c.Figure().FileName(figures.Kept[0])))
+	return cmp.Or(page.Print(), lost)
+}
+
+func tellCurves(page *present.Page, c *present.Curves, verbose bool) {
+	c.Tell(page)
+	for i := 0; verbose && i < len(c.Points); i++ {
+		page.Line("")
+		c.TellPoint(page, i)
+	}
+}
+
+// explainCurves prints the answer of all points or of a variant, or the risks of one point.
+func explainCurves(page *present.Page, dir string, all *present.Curves, c *choice) error {
+	var variants []string
+	for _, p := range all.Points {
+		variants = words.Once(variants, p.Variant)
+	}
+	switch {
+	case c.variant != "" && variants[0] == "":
+		return misused("--variant %s: the scenario of %s has no variants", c.variant, dir)
+	case c.variant != "" && !slices.Contains(variants, c.variant):
+		return unknown("variant", c.variant, variants)
+	case c.point > int64(len(all.Points)):
+		return misused("--point %d: %s has %s", c.point, dir, words.Count(len(all.Points), "point"))
+	case c.point > 0 && c.variant != "" && all.Points[c.point-1].Variant != c.variant:
+		return misused("--point %d is not of variant %s but of %s", c.point, c.variant, all.Points[c.point-1].Variant)
+	case c.point > 0:
+		all.TellPoint(page, int(c.point-1))
+		return nil
+	case c.variant != "":
+		all = all.Only(c.variant)
+	}
+	tellCurves(page, all, c.verbose)
+	return nil
+}

@@ -1,0 +1,171 @@
+//go:build unix
+
+package cli_test
+
+import (
+	"encoding/json"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"nines/experiments/cli"
+	"nines/experiments/systems"
+	"nines/sim/tier"
+)
+
+// curvesScenario has no measure.to. Its first point is down for 1 hour in 241.
+const curvesScenario = `
+systems: {web: {kind: service, machines: 1}}
+load: {users: {calls: web, open: 5/s}}
+faults: {wear: {crash: each(web), life: exponential(30d), repair: 30m..2h}}
+study:
+  variants: {one: {faults.wear.repair: 1h}, two: {systems.web.machines: 2}, dead: {faults.wear.repair: 20y}}
+  axes: {faults.wear.life: [exponential(10d), exponential(100d)]}
+`
+
+// inCurvesFolder returns what runs a command beside s.yaml, and demands its exit code and some words.
+func inCurvesFolder(t *testing.T) func(code int, command string, said ...string) string {
+	t.Chdir(t.TempDir())
+	write(t, "s.yaml", curvesScenario)
+	return func(code int, command string, said ...string) string {
+		t.Helper()
+		out, remarks := endsWith(t, code, systems.Builtin(), strings.Fields(command)...)
+		for _, words := range said {
+			if !strings.Contains(strings.Join(strings.Fields(out+remarks), " "), words) {
+				t.Errorf("%s does not say %q:\n%s%s", command, words, out, remarks)
+			}
+		}
+		return out
+	}
+}
+
+const curvesSweep = "sweep s.yaml --year --goal 99.9% --budget 100ms "
+
+func TestCurvesInParts(t *testing.T) {
+	tier.Middle(t)
+	nines := inCurvesFolder(t)
+	want := outcomeOf(t, "dir-a", strings.Fields(curvesSweep+"-j 1")...)
+	for _, i := range []string{"1", "2", "3", "4", "5"} {
+		nines(cli.Met, curvesSweep+"-j 3 --shard "+i+"/5 -o p"+i)
+	}
+	outcomeOf(t, "dir-b", "merge", "p5", "p3", "p1", "p4", "p2").demand(t, want)
+	nines(cli.Failed, "merge p1 p2 p3 p4 p5 -o dir-b --resume", "nothing was run")
+	nines(cli.Met, curvesSweep+"--shard 1/5 -o p1 --resume", "nothing was run")
+
+	// This is what a killed sweep leaves, with one group intact and one damaged.
+	second, _ := filepath.Glob("p2/groups/*")
+	write(t, second[0], strings.Replace(textOf(t, second[0]), "false", "true", 1))
+	for _, part := range []string{"p1", "p2"} {
+		if err := os.CopyFS("dir-c.partial/groups", os.DirFS(part+"/groups")); err != nil {
+			t.Fatal(err)
+		}
+	}
+	write(t, "dir-c.partial/plan.json", strings.Replace(want["request.json"], `"nines `, `"nines 0`, 1))
+	nines(cli.Misused, curvesSweep+"-o dir-c --resume", "the version is")
+	write(t, "dir-c.partial/plan.json", want["request.json"])
+	for _, dir := range []string{"dir-a", "dir-c"} {
+		for _, other := range []string{"--goal 99%", "--budget 1s", "--seed 2", "--rescue 1m", "--watch 1m", "--set load.users.open=6/s", "--shard 1/2"} {
+			nines(cli.Misused, curvesSweep+other+" --resume -o "+dir, "there and")
+		}
+		nines(cli.Misused, "sweep s.yaml --set measure.to=1m --resume -o "+dir, "without --year here")
+	}
+	nines(cli.Failed, curvesSweep+"-o dir-c --resume", "kept 1 of")
+	if !maps.Equal(snapshot(t, "dir-c"), snapshot(t, "dir-a")) {
+		t.Error("the resumed sweep has other files")
+	}
+
+	nines(cli.Met, curvesSweep+"--goal 99% --shard 5/5 -o other")
+	nines(cli.Met, "sweep s.yaml --set measure.to=1m --shard 5/5 -o plain")
+	nines(cli.Misused, "merge p1 p1 p2 p3 other plain dir-a -o none", "missing: shards 4-5 of 5", "repeated: shard 1/5", "damaged: p2",
+		"is with --year --goal 99% --budget 100ms, not", "is without --year, not", "dir-a is the folder of a whole sweep")
+	nines(cli.Misused, "explain ./p1", "is shard 1/5")
+}
+
+func TestCurvesOpen(t *testing.T) {
+	tier.Middle(t)
+	nines := inCurvesFolder(t)
+	type keys map[string]json.RawMessage
+	var made, planned struct{ Points []keys }
+	var year keys
+	for _, err := range []error{
+		json.Unmarshal([]byte(nines(cli.Failed, curvesSweep+"--json --junit j.xml -o out", "Each range keeps its middle")), &made),
+		json.Unmarshal([]byte(nines(cli.Met, curvesSweep+"--json --dry-run")), &planned),
+		json.Unmarshal([]byte(nines(cli.Failed, "year s.yaml --variant one --goal 99.9% --budget 100ms --json -o y", "axesLeftOut")), &year),
+	} {
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	name := func(k keys) string { return string(k["variant"]) + string(k["coordinates"]) }
+	if !slices.EqualFunc(made.Points, planned.Points, func(a, b keys) bool { return name(a) == name(b) }) {
+		t.Error("the points are not those of the dry run")
+	}
+	for _, key := range strings.Fields("format tool scenario scenarioHash seed goal availability badMinutes risks omitted met missed years flips ranges") {
+		if year[key] == nil || made.Points[0][key] == nil {
+			t.Errorf("%s is %s in a year, and %s in a point", key, year[key], made.Points[0][key])
+		}
+	}
+	if junit := textOf(t, "j.xml"); !strings.Contains(junit, "<failure") || strings.Count(junit, "undecided: refused") != 2 {
+		t.Error(junit)
+	}
+	nines(cli.Met, "explain ./y", "axes of the study are left out", "sweep --year")
+	nines(cli.Met, "explain ./out --point 1", "99.9% is missed", "times a year")
+	nines(cli.Met, "explain ./out --point 5", "more than 10 years")
+	nines(cli.Misused, "explain ./out --point 7", "6 points")
+	nines(cli.Misused, "explain ./out --variant twp", "did you mean two")
+	nines(cli.Met, "plot out --figure 1 --format pdf -o paper", ".pdf")
+	nines(cli.Met, "plot out --title Lifetimes --name one=solo -o paper")
+	if svg := textOf(t, "paper/nines.svg"); !strings.Contains(svg, "Lifetimes") || !strings.Contains(svg, "solo") {
+		t.Error("the figure lacks the words of the flags")
+	}
+	if text := nines(cli.Met, "explain ./out --variant two", "two"); strings.Contains(text, "dead") {
+		t.Errorf("--variant shows another:\n%s", text)
+	}
+	nines(cli.Misused, "replay out", "scenario.yaml --year")
+	nines(cli.Met, "compare out out", "No difference", "refused")
+	nines(cli.Met, "compare out:faults.wear.life=exponential(10d) out:faults.wear.life=exponential(100d)", "(B) has fewer bad minutes")
+	nines(cli.Met, "sweep s.yaml --set measure.to=1s -o runs", "use nines sweep --year")
+	nines(cli.Misused, "compare runs out:one", "make both with sweep --year")
+}
+
+func TestCurvesRefuse(t *testing.T) {
+	nines := inCurvesFolder(t)
+	const calm = "--year --set faults.wear.until=30s "
+	for flags, said := range map[string]string{
+		"--goal 99%": "--goal needs --year", "--budget 1s": "--budget needs --year", "--year --strict": "means nothing", "--year --replications 3": "--budget",
+		calm: "no risks", calm + "--dry-run": "no risks", calm + "--shard 1/2": "no risks", calm + "--on slurm --shards 2 --dry-run": "no risks",
+		"--year --set study.variants.one=~ --set study.variants.two=~": "more than 10 years",
+	} {
+		nines(cli.Misused, "sweep s.yaml -o out "+flags, said)
+	}
+	if left, _ := os.ReadDir("."); len(left) != 1 {
+		t.Errorf("%v are left", left)
+	}
+}
+
+func newCurvesLab(t *testing.T) *lab {
+	tier.Middle(t)
+	t.Parallel()
+	l := newLab(t, "--year", "--goal", "99.95%", "--budget", "100ms", "--rescue", "7m")
+	l.write(l.sweep[1], strings.Replace(curvesScenario, "two: {systems.web.machines: 2}, ", "", 1))
+	return l
+}
+
+func TestCurvesOnSlurm(t *testing.T) {
+	l := newCurvesLab(t)
+	demand := l.unsharded("out")
+	l.mock("sbatch", mockSbatch)
+	l.mock("squeue", "")
+	on := []string{"--on", "slurm", "--shards", "4", "-o", "out", "--program", "nines", "--resume"}
+	l.write("skip", "2\n")
+	l.start(on...).ends(cli.Internal, "--year --goal 99.95% --budget 100ms --rescue 7m", "nothing to do")
+	l.start(append(on, "--goal", "99%")...).ends(cli.Misused, "holds another sweep")
+	l.write("skip", "")
+	demand(l.start(on...).ends(cli.Failed))
+	l.start(append(on, "--goal", "99%")...).ends(cli.Misused, "--goal 99% ")
+}
+
+func TestCurvesOnKubernetes(t *testing.T) { onKubernetes(t, newCurvesLab(t)) }

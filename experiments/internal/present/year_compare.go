@@ -1,0 +1,196 @@
+package present
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"nines/experiments/report"
+	"nines/experiments/stats"
+	"nines/experiments/year"
+	"nines/sim/words"
+
+	"github.com/jedib0t/go-pretty/v6/table"
+)
+
+// YearSide is one side of a comparison of years.
+type YearSide struct {
+	Name     string      `json:"name"`
+	Scenario string      `json:"scenario"`
+	Hash     string      `json:"hash"`
+	Seed     report.Seed `json:"seed"`
+	points   []YearPoint
+	chosen   string // terms that all of them have, with ", " around each
+}
+
+// Side returns the points that have all terms of a choice, such as "three, faults.wear.life=30d".
+func (c *Curves) Side(name, choice string) (YearSide, error) {
+	s := YearSide{Name: name, Scenario: c.Scenario, Hash: c.Hash, Seed: c.Seed, chosen: ", " + choice + ", "}
+	var known []string
+	for _, y := range c.Points {
+		rest := s.chosen // it is not split, because a value may have commas
+		for _, term := range y.terms() {
+			rest, known = strings.Replace(rest, ", "+term+", ", ", ", 1), words.Once(known, term)
+		}
+		if choice == "" || rest == ", " {
+			s.points = append(s.points, y)
+		}
+	}
+	if s.points == nil {
+		return s, fmt.Errorf("%s has no variant or point %q; there are: %s", name, choice, cmp.Or(strings.Join(known, "; "), "none with a name"))
+	}
+	return s, nil
+}
+
+// key names a point without what both sides have fixed: a variant, or the value of an axis.
+func (s YearSide) key(y YearPoint, other YearSide) string {
+	fixes := func(s YearSide, path string) bool { return strings.Contains(s.chosen, ", "+path+"=") }
+	single := func(s YearSide) bool { return s.points[0].Variant == s.points[len(s.points)-1].Variant }
+	if single(s) && single(other) {
+		y.Variant = ""
+	}
+	return strings.Join(slices.DeleteFunc(y.terms(), func(term string) bool {
+		path, _, _ := strings.Cut(term, "=")
+		return fixes(s, path) && fixes(other, path) || len(s.points)+len(other.points) == 2
+	}), ", ")
+}
+
+// YearComparison is what compare --json prints of two folders of sweep --year.
+type YearComparison struct {
+	A      YearSide   `json:"a"`
+	B      YearSide   `json:"b"`
+	Paired bool       `json:"paired"` // never, because the episodes are not kept
+	Points []yearPair `json:"points"`
+	OnlyA  []string   `json:"onlyA"`
+	OnlyB  []string   `json:"onlyB"`
+	Notes  []string   `json:"notes"`
+}
+
+type yearPair struct {
+	A        string           `json:"a"`
+	B        string           `json:"b"`
+	Measures []yearDifference `json:"measures"` // none if a side is refused; the last one decides
+	key      string
+}
+
+type yearDifference struct {
+	Measure     string        `json:"measure"`
+	A           year.Estimate `json:"a"`
+	B           year.Estimate `json:"b"`
+	Difference  year.Estimate `json:"difference"` // B minus A
+	Significant bool          `json:"significant"`
+	Reversible  bool          `json:"reversible"` // it is significant, but what was never seen could undo it
+}
+
+// differenceOf takes the far ends of both intervals. Their widths must not be added as squares:
+// the two may share episodes, and a part of each is a bound on time that was not simulated.
+func differenceOf(measure string, a, b *year.Result) yearDifference {
+	x, y := a.BadMinutes, b.BadMinutes
+	d := year.Estimate{Value: stats.Round(y.Value - x.Value), Low: stats.Round(y.Low - x.High), High: stats.Round(y.High - x.Low)}
+	significant := d.Low > 0 || d.High < 0
+	return yearDifference{measure, x, y, d, significant, significant && d.Low <= a.Omitted.BadMinutes && -d.High <= b.Omitted.BadMinutes}
+}
+
+// CompareYears pairs the points of two sides.
+func CompareYears(a, b YearSide) (*YearComparison, error) {
+	c := &YearComparison{A: a, B: b, OnlyA: []string{}, OnlyB: []string{}, Notes: []string{}}
+	left := slices.Clone(b.points)
+	for _, x := range a.points {
+		key := a.key(x, b)
+		if i := slices.IndexFunc(left, func(y YearPoint) bool { return b.key(y, a) == key }); i >= 0 {
+			c.pair(key, x, left[i])
+			left = slices.Delete(left, i, i+1)
+		} else {
+			c.OnlyA = append(c.OnlyA, x.fullName())
+		}
+	}
+	for _, y := range left {
+		c.OnlyB = append(c.OnlyB, y.fullName())
+	}
+	if c.Points == nil {
+		return nil, fmt.Errorf("%s and %s have no point in common; to compare two variants, or two points, name one of each, as in DIR:VARIANT", a.Name, b.Name)
+	}
+	if alone := len(c.OnlyA) + len(c.OnlyB); alone > 0 {
+		c.Notes = append(c.Notes, "Only one side has "+words.Some(slices.Concat(c.OnlyA, c.OnlyB), 2)+".")
+	}
+	return c, nil
+}
+
+func (c *YearComparison) pair(key string, a, b YearPoint) {
+	p := yearPair{a.fullName(), b.fullName(), []yearDifference{}, key}
+	if a.Result == nil || b.Result == nil {
+		c.Notes = words.Once(c.Notes, "Refused: "+cmp.Or(a.Refused, b.Refused)+".")
+	} else {
+		p.Measures = append(p.Measures, differenceOf("badMinutes", a.Result, b.Result))
+		if a.differs() || b.differs() {
+			p.Measures = append(p.Measures, differenceOf("unfulfilledMinutes", cmp.Or(a.Fulfilled, a.Result), cmp.Or(b.Fulfilled, b.Result)))
+		}
+	}
+	for i, y := range []YearPoint{a, b} {
+		if y.Result != nil && y.Losses > 0 {
+			c.Notes = words.Once(c.Notes, "AB"[i:i+1]+" loses acknowledged data. The minutes do not count that.")
+		}
+	}
+	c.Points = append(c.Points, p)
+}
+
+// Tell prints the comparison.
+func (c *YearComparison) Tell(p *Page) {
+	rows, unit, notes := []table.Row{{"minutes a year", "A", "B", "B - A"}}, badMinutes, c.Notes
+	var fewer, more int
+	for _, pair := range c.Points {
+		name := strings.ReplaceAll(pair.key, "faults.", "")
+		if len(pair.Measures) == 0 {
+			rows = append(rows, table.Row{name, "", "", "refused"})
+		}
+		var last yearDifference
+		for i, d := range pair.Measures {
+			if last = d; i > 0 {
+				name, unit = "unfulfilled", "unfulfilled minutes"
+			}
+			if rows = append(rows, table.Row{name, rough(d.A.Value), rough(d.B.Value), d.String()}); d.Reversible {
+				notes = words.Once(notes, "* What was never seen could undo this difference.")
+			}
+		}
+		if last.Difference.High < 0 {
+			fewer++
+		} else if last.Significant {
+			more++
+		}
+	}
+	p.Heading(p.Wrap(c.answer(fewer, more, unit), p.Style.Width))
+	p.Line("")
+	p.fitted(rows, 2, 1)
+	for _, note := range append(notes, "~ may be chance. Each interval spans the far ends of two 95% intervals.") {
+		p.Verbatim(p.Wrap(note, p.Style.Width))
+	}
+}
+
+func (c *YearComparison) answer(fewer, more int, unit string) string {
+	word, count, rest := "fewer", fewer, ""
+	switch {
+	case fewer+more == 0:
+		return fmt.Sprintf("No difference in %s shows between %s (A) and %s (B).", unit, c.A.Name, c.B.Name)
+	case fewer == 0:
+		word, count = "more", more
+	case more > 0:
+		rest = fmt.Sprintf(", and more at %d", more)
+	}
+	if len(c.Points) > 1 {
+		rest = fmt.Sprintf(" at %d of %d points%s", count, len(c.Points), rest)
+	}
+	return fmt.Sprintf("%s (B) has %s %s than %s (A)%s.", c.B.Name, word, unit, c.A.Name, rest)
+}
+
+func (d yearDifference) String() string {
+	signed := func(x float64) string { return []string{"-", "", "+"}[1+cmp.Compare(x, 0)] + rough(math.Abs(x)) }
+	value := signed(d.Difference.Value)
+	if !d.Significant {
+		value = "~"
+	} else if d.Reversible {
+		value += "*"
+	}
+	return fmt.Sprintf("%s [%s, %s]", value, signed(d.Difference.Low), signed(d.Difference.High))
+}

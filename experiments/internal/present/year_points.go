@@ -1,0 +1,95 @@
+package present
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"nines/experiments/report"
+	"nines/experiments/year"
+)
+
+// CurvesDocument is the JSON of Curves. Each point repeats what it came from, so that it can
+// be read like the document of nines year.
+type CurvesDocument struct {
+	*Curves
+	Points []stampedPoint `json:"points"`
+}
+
+type stampedPoint struct {
+	YearPoint
+	Years *year.Years `json:"years,omitempty"` // hides the zeros of a refused point
+	Stamp
+	Scenario string      `json:"scenario"`
+	Hash     string      `json:"scenarioHash"`
+	Seed     report.Seed `json:"seed"`
+}
+
+// Document returns what is stored, and what --json prints.
+func (c *Curves) Document() CurvesDocument {
+	d := CurvesDocument{Curves: c}
+	for _, p := range c.Points {
+		var years *year.Years
+		if p.Result != nil {
+			years = &p.Years
+		}
+		d.Points = append(d.Points, stampedPoint{p, years, c.Stamp, c.Scenario, c.Hash, c.Seed})
+	}
+	return d
+}
+
+// terms returns the variant of a point, if it has one, and "path=value" for each axis.
+func (y YearPoint) terms() (terms []string) {
+	if y.Variant != "" {
+		terms = append(terms, y.Variant)
+	}
+	for _, path := range slices.Sorted(maps.Keys(y.Coordinates)) {
+		terms = append(terms, path+"="+y.Coordinates[path])
+	}
+	return terms
+}
+
+func (y YearPoint) fullName() string { return strings.Join(y.terms(), ", ") }
+
+// TellPoint prints the year of one point, as the year command does.
+func (c *Curves) TellPoint(p *Page, i int) {
+	y := c.Points[i]
+	if name := y.fullName(); name != "" {
+		p.Verbatim(p.Wrap(name+":", p.Style.Width))
+	}
+	if y.Result == nil {
+		p.Heading(p.Wrap("Refused: "+y.Refused+".", p.Style.Width))
+	} else {
+		p.years([]OneYear{y.OneYear})
+	}
+}
+
+// Expectations returns the verdicts on the goal and the rules at each point. A refused point is undecided.
+func (c *Curves) Expectations() *report.Document {
+	d := &report.Document{Scenario: c.Scenario, Seed: c.Seed}
+	for _, y := range c.Points {
+		name := strings.ReplaceAll(y.fullName(), ".", "-") // in JUnit, dots part packages
+		d.Variants = append(d.Variants, report.Variant{Name: name})
+		add := func(text string, met, missed bool, found, why string) {
+			status := strings.Replace(goalWord(1, met, missed), "missed", "failed", 1)
+			d.Expectations = append(d.Expectations, report.Expectation{Variant: name, Text: text, Status: status, Found: found, Why: why})
+		}
+		if y.Result == nil {
+			add("the point has a year", false, false, "refused", y.Refused)
+			continue
+		}
+		if y.Goal > 0 {
+			add(fmt.Sprintf("the goal of %.10g%%", 100*y.Goal), y.Met, y.Missed, y.shares(), cmp.Or(y.Advice, y.Judged().Unknown.What))
+		}
+		for _, r := range y.Rules {
+			found := fmt.Sprintf("broken in %d of %d episodes", r.Broken, r.Episodes)
+			if r.Share != nil {
+				found = availability(*r.Share)
+			}
+			add(r.Text, r.Met, r.Missed, found, r.Why)
+		}
+	}
+	return d
+}
