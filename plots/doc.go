@@ -21,6 +21,8 @@
 //	Timeline      what happens, second by second, with faults shaded and named
 //	Curve         how a measure depends on what was varied, one line a variant;
 //	              of availability, each nine is as high as the last
+//	Availability  the nines of a year, with downtime, a reference and a goal
+//	Heatmap       at which combinations of two settings a goal is met
 //	Frontier      what one measure costs in another, a point for each value
 //	Distribution  how long things take, the rare ones too: CDF and its complement
 //	Plane         what a fault does to yield and to consistency

@@ -69,16 +69,17 @@ func (c *Curves) Labelled(title string, l experiments.Labels) []figures.Drawn {
 	return worded.drawn(title)
 }
 
-// sheets divides the lines of an axis by their goals, and by their variants if each has many.
+// sheets divides the lines of an axis by their goals. Of many lines, only those share a sheet that
+// differ in one more axis.
 func (c *Curves) sheets(a CurveAxis) (sheets [][]curve) {
 	all := c.curves(a)
-	lead := slices.MinFunc(all, byInterest)
+	lead, others := slices.MinFunc(all, byInterest), slices.DeleteFunc(paths(c.Axes), func(o experiments.Axis) bool { return o.Path == a.Path })
 	for _, lines := range groupedBy(all, func(v curve) string {
 		if len(v.known) == 0 {
 			v.goal = lead.goal
 		}
-		if len(all) > plots.AvailabilityLines && len(c.Axes) > 1 {
-			return fmt.Sprint(v.goal, " ", c.Points[slices.Max(v.Points)].Variant)
+		if len(all) > 4 && len(others) > 0 {
+			return fmt.Sprint(v.goal, " ", c.Points[slices.Max(v.Points)].key(others[1:]))
 		}
 		return fmt.Sprint(v.goal)
 	}) {
@@ -102,8 +103,12 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 		f.Y.Goal = stats.Round(1 - lead.goal)
 	}
 	f.Title, f.Caption, _ = strings.Cut(c.answer(lead)+" ", ". ")
-	if l := lead.axis.Labels; l != nil && l.Title != "" {
-		f.Title, f.Caption = l.Title, c.answer(lead)+" "
+	title := cmp.Or(lead.axis.Labels, new(CurveLabels)).Title
+	if lead.goal == 0 || lead.axis.Path == "" {
+		title = cmp.Or(title, "The nines of a year by "+cmp.Or(lead.axis.Label, "variant"))
+	}
+	if title != "" {
+		f.Title, f.Caption = title, c.answer(lead)+" "
 	}
 	var points []YearPoint
 	for _, v := range lines {

@@ -1,0 +1,47 @@
+package plots
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// yearly has lines of some unavailabilities, and a reference that is their cube.
+func yearly(x Axis, lines int, values ...float64) Availability {
+	a := Availability{Downtime: "downtime a year", Curve: Curve{Title: "Nines", X: x, Y: Axis{Scale: Nines, Goal: 1e-4}}}
+	for i := range lines {
+		l, more := Line{Name: strings.Repeat("a long name ", i+1)}, Annotation{Verdicts: make([]string, len(values))}
+		for k, v := range values {
+			l.Points = append(l.Points, Sample{float64(k), Estimate{Value: v, Low: v / 2 * float64(i%2), High: min(1, 2*v)}})
+			more.Unseen, more.Reference = append(more.Unseen, min(1, 100*v)), append(more.Reference, v*v*v)
+		}
+		a.Lines, a.Annotations = append(a.Lines, l), append(a.Annotations, more)
+	}
+	return a
+}
+
+func TestReadableYears(t *testing.T) {
+	long := Axis{Label: "systems.db", Categories: slices.Repeat([]string{"{replicas: 3, election: uniform(150ms, 300ms)}"}, 5)}
+	var many Axis
+	for i := range 50 {
+		many.Categories = append(many.Categories, fmt.Sprint(i, " days"))
+	}
+	classes, cells := [4]string{"met", "met apart from what was never seen", "undecided", "missed"}, []Cell{{Text: "27,682"}, {X: 1, Class: 3, Text: "0.00050"}}
+	assertReadable(t, map[string]Figure{
+		"six":      yearly(Axis{}, 6, 1, 1e-3, math.NaN(), 1e-14, 0),
+		"narrow":   yearly(Axis{}, 2, 1e-4),
+		"perfect":  yearly(Axis{}, 1, 0, 0),
+		"nothing":  yearly(Axis{}, 1, math.NaN()),
+		"names":    yearly(long, 3, 0.1, 1e-3, 0, 1e-5, 1e-6),
+		"wide map": Heatmap{X: many, Y: long, Ordered: true, Classes: classes, Cells: cells},
+		"high map": Heatmap{X: long, Y: many, Classes: classes, Cells: cells},
+	})
+}
+
+func TestDowntimeOnTheOtherSide(t *testing.T) {
+	if said := saying(yearly(Axis{}, 1, 1e-2, 1e-6)); !strings.Contains(said, "3.7 days 8.8 h 53 min 5.3 min 32 s") {
+		t.Error(said)
+	}
+}
