@@ -39,7 +39,8 @@ func strokes(i int) (solid, dashed, dotted lineStyle) {
 	return lineStyle{colour, 1.5, nil, shape}, lineStyle{colour, 1, dashes[1], shape}, lineStyle{colour, 0.7, dashes[2], shape}
 }
 
-const yearMinutes = 365 * 24 * 60
+// yearMinutes includes the leap days, as the budget of a goal does.
+const yearMinutes = 365.25 * 24 * 60
 
 func (a Availability) table() [][]string {
 	rows, n := a.Curve.table(), 0
@@ -140,8 +141,8 @@ func (d *availabilityDraw) sides(a Availability) ([]notch, string) {
 	_, nines := a.Y.ticks(low, high, 8)
 	times := slices.Clone(nines)
 	for i, t := range times {
-		times[i].label = durationName(math.Pow(10, -t.value)*float64(365*day), func(v float64) string {
-			short, _ := strconv.ParseFloat(strconv.FormatFloat(v*1.0001, 'g', 2, 64), 64) // 3.65 must round alike everywhere
+		times[i].label = durationName(math.Pow(10, -t.value)*yearMinutes*60e9, func(v float64) string {
+			short, _ := strconv.ParseFloat(strconv.FormatFloat(v, 'g', 2, 64), 64) // printed just now
 			return plain(short)
 		})
 	}
