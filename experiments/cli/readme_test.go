@@ -50,6 +50,8 @@ func (d desk) enterInClone(line string) string {
 		captured(d, `(?m)^(go test (-\S+ )*\./\.\.\.)`, projectFile(d, ".ci/run"))
 	case "./nines lab": // it does not end, so CI must open it in a browser
 		captured(d, `(?m)^(\.ci/lab )`, projectFile(d, ".ci/run"))
+	case "./nines sweep replicas --year --goal 99.99%": // it is slow, so TestCurveLessons runs it
+		return d.enter(command + "--dry-run")
 	default:
 		return d.enter(line)
 	}
@@ -115,8 +117,8 @@ func TestReadmeIsShort(t *testing.T) {
 	if n := strings.Count(readme, "\n"); n > linesMax {
 		t.Errorf("%d lines, want at most %d", n, linesMax)
 	}
-	if n := strings.Count(readme, "!["); n != 1 {
-		t.Errorf("%d pictures, want 1", n)
+	if n := strings.Count(readme, "!["); n != 2 {
+		t.Errorf("%d pictures, want 2", n)
 	}
 	for _, command := range []string{"./nines run ", "go test ./..."} {
 		if before, _, _ := strings.Cut(readme, command); strings.Count(before, "\n") >= screen {

@@ -63,6 +63,8 @@ var promised = map[string]struct {
 	"pre-vote":            {replications: 2, long: 20},
 	"quorum-in-the-world": {replications: 2, long: 10},
 	"raft":                {replications: 2, long: 20},
+	"repair-or-replicate": {replications: 1, long: 12},
+	"replicas":            {replications: 1, long: 12},
 }
 
 // What the lessons say comes out: in one world of each scenario, and in many

@@ -30,7 +30,7 @@ var project = os.DirFS("../../..")
 func squeezed(text string) string { return strings.Join(strings.Fields(text), " ") }
 
 // written returns the paragraphs that authors have written: the titles of all lessons, and
-// all texts of the course. A conclusion has numbers in the places of its measures.
+// all texts of the course and of the lessons on curves. A conclusion has numbers in the places of its measures.
 func written(t *testing.T) (all []string) {
 	for _, name := range systems.Builtin().Shipped(experiments.Lessons) {
 		raw, _ := systems.Builtin().Open(experiments.Lessons, name)
@@ -38,7 +38,7 @@ func written(t *testing.T) (all []string) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if all = append(all, doc.Root.Get("title").Text); slices.Contains(course.Lessons, name) {
+		if all = append(all, doc.Root.Get("title").Text); slices.Contains(course.Lessons, name) || name == "replicas" || name == "repair-or-replicate" {
 			all = append(all, ofCourse(doc.Root)...)
 		}
 	}
@@ -54,8 +54,10 @@ func ofCourse(tree *document.Node) []string {
 		place++
 		return "{" + string(place) + "}"
 	})
-	q := course.ReadQuestion(new(document.Reader), tree)
-	all := slices.Concat([]string{conclusion, q.Ask, q.Because}, q.Choices, strings.Split(strings.TrimSpace(tree.Get("lesson").Text), "\n\n"))
+	all := append(strings.Split(strings.TrimSpace(tree.Get("lesson").Text), "\n\n"), conclusion)
+	if q := course.ReadQuestion(new(document.Reader), tree); q != nil {
+		all = slices.Concat(all, []string{q.Ask, q.Because}, q.Choices)
+	}
 	if c := course.ReadChallenge(new(document.Reader), tree); c != nil {
 		all = append(all, c.Task)
 	}

@@ -97,7 +97,11 @@ func (p *Page) axes(f *experiments.File) {
 	}
 	p.say("There are " + words.Count(len(f.Points), "point") + ": combinations of a variant with one value for each axis. This command runs them all:")
 	p.Line("")
-	p.Line("  %s", p.program.Command("sweep", f.Name))
+	command := p.program.Command("sweep", f.Name)
+	if strings.Contains(f.Lesson, "--year") { // its faults are too rare for plain runs
+		command += " --year"
+	}
+	p.Line("  %s", command)
 }
 
 // variants prints what each variant changes and expects.
