@@ -226,13 +226,17 @@ func (y *yearly) estimate(s *experiments.Scenario, o year.Options, work, parts i
 		return present.OneYear{}, err
 	}
 	var one present.OneYear
-	for _, part := range []int64{8, 4, 2, 1} {
+	for _, part := range []int64{8, 6, 5, 4, 3, 2, 1} {
 		if err == nil {
 			err = study.Refine(o.Work / part)
 		}
 		one.Result = study.Result(stats.Confidence)
 		_, undecided := one.Verdict()
-		if bad := one.Judged().BadMinutes; err != nil || !y.spend && one.Goal > 0 && !undecided && bad.High-bad.Low <= max(bad.Value/20, one.Budget/500) {
+		bad, narrow := one.Judged().BadMinutes, 0.05
+		if part <= 6 { // the rates are guesses, so a verdict need not wait long for more than ±10 %
+			narrow = 0.2
+		}
+		if err != nil || !y.spend && one.Goal > 0 && !undecided && bad.High-bad.Low <= max(narrow*bad.Value, one.Budget/500) {
 			break
 		}
 	}

@@ -2,10 +2,13 @@ package year
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"time"
 
 	"nines/experiments"
+	"nines/sim"
+	"nines/workloads/measure"
 )
 
 // backlog is what a run showed of work that piles up during a fault, and is caught up on later.
@@ -17,6 +20,8 @@ type backlog struct {
 	drained  float64 // in which the simulated one was worked off
 	share    float64 // of the requests that failed meanwhile
 	harmless bool    // the catching up was watched until it was steady, and no request failed
+
+	sent, delayed int64 // requests during the catching up; see countWitnesses
 }
 
 // ratio returns how long the catching up can do harm, for each second of growth.
@@ -33,6 +38,8 @@ type catchUp struct {
 	grown    []bool
 	draining bool
 	began    time.Duration // the catching up, since the last change
+	low      int64         // of the grown backlogs together
+	stalled  time.Duration // since then, while a fault is in force
 }
 
 // sizes returns the backlogs.
@@ -133,16 +140,26 @@ func (w *watch) follow(d time.Duration) {
 		piece := min(d, max(2*time.Millisecond, w.now().Sub(w.changed)/24))
 		w.advance(piece)
 		d -= piece
-		left := false
+		left, grown := false, int64(0)
 		for i, size := range sizes(w.world.Outlooks(w.changed)) {
 			c.peaks[i] = max(c.peaks[i], size)
 			if !c.draining && c.grown[i] && 10*size < 9*c.peaks[i] {
-				c.draining, c.began = true, w.now().Sub(w.changed)
+				c.draining, c.began, c.low, c.stalled = true, w.now().Sub(w.changed), math.MaxInt64, 0
+				w.drains = append(w.drains, measure.Window{From: w.now()})
+			}
+			if c.grown[i] {
+				grown += size
 			}
 			left = left || size > w.levels[i]+(c.peaks[i]-w.levels[i])/10
 		}
-		if c.draining { // the first and the last tenth are not watched, because they may wait for timers
-			w.backlog.drained += piece.Seconds() / 0.8
+		// What is owed to a machine that is still down stays, and the wait for it is no catching up.
+		if c.stalled = min(c.stalled+piece, w.now().Sub(w.changed)); c.draining && (grown < c.low || len(w.inForce) == 0) {
+			// The first and the last tenth are not watched, because they may wait for timers.
+			w.backlog.drained += c.stalled.Seconds() / 0.8
+			if grown < c.low {
+				w.drains[len(w.drains)-1].To = w.now() - sim.Time(piece)
+			}
+			c.low, c.stalled = min(c.low, grown), 0
 		}
 		if c.draining && !left {
 			*c = catchUp{}

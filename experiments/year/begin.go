@@ -12,6 +12,27 @@ import (
 	"nines/sim/dist"
 )
 
+// leadership is what a study knows of the leaders and pods that faults move.
+type leadership struct {
+	led        []int // systems with a leader
+	candidates []nodes.ID
+	movers     []mover
+	drifts     bool    // faults can move processes to other sites for good
+	places     float64 // episodes until a leader has most likely been at each of its sites
+}
+
+// moves tells whether a risk can move a leader.
+func (s *Study) moves(r *risk) bool {
+	return slices.ContainsFunc(s.movers, func(m mover) bool { return m.risk == r })
+}
+
+// spreads tells whether a risk treats all machines of its systems alike.
+func (s *Study) spreads(r *risk) bool {
+	return !r.Target.Rolling && !slices.ContainsFunc(r.Target.Groups, func(g experiments.Selector) bool {
+		return s.stage.System(g.Name) == nil || g.Part != "" && g.Part != "leader"
+	})
+}
+
 // mover is a source of incidents that can move a leader.
 type mover struct {
 	risk    *risk

@@ -48,13 +48,10 @@ func (r *row) reveal(before, after *outcome) {
 }
 
 // doubtOf returns the bad seconds that an episode may have more or less than it has counted.
-func (s *Study) doubtOf(e *episode, deepest []backlog) doubt {
-	d, longer := e.doubt, 0.0
+func (s *Study) doubtOf(e *episode, known catchUps) doubt {
+	d := e.doubt
 	d.more, d.less = d.more-e.guess, d.less+e.guess
-	for _, b := range e.models(deepest) {
-		longer = max(longer, float64(b.ratio()*e.backlog.unfilled))
-	}
-	if longer > 0 || e.extended > 0 {
+	if longer, _ := known.harm(e); longer > 0 || e.extended > 0 {
 		d.add(doubt{more: max(0, longer-e.extended), less: e.extended, why: backlogWhy, wants: s.workOf(span(2 * e.backlog.unfilled))})
 	}
 	return d
@@ -63,9 +60,9 @@ func (s *Study) doubtOf(e *episode, deepest []backlog) doubt {
 // unknown returns what the time that was not awaited may add to a row, or take from it. All of
 // that time counts as bad, or as good. largest is the doubt of the episode with the most.
 func (s *Study) unknown(r *row) (more, less float64, largest doubt) {
-	deepest := r.deepest()
+	known := r.catchUps()
 	for i := range r.episodes {
-		d := s.doubtOf(&r.episodes[i], deepest)
+		d := s.doubtOf(&r.episodes[i], known)
 		if more, less = more+d.more, less+d.less; d.more+d.less > largest.more+largest.less {
 			largest = d
 		}
@@ -82,7 +79,7 @@ func (s *Study) variety(r *row) float64 {
 		n = s.places
 	case r.alone():
 		n = max(5, r.first.variety, s.places)
-		if !r.first.Target.Each && slices.ContainsFunc(s.movers, func(m mover) bool { return m.risk == r.first }) {
+		if !r.first.Target.Each && s.moves(r.first) {
 			n = max(n, float64(4*len(s.candidates)))
 		}
 	}

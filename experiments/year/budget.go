@@ -98,12 +98,17 @@ func (s *Study) deepen(end, limit int64) (bool, error) {
 func (s *Study) doubtful(end int64) (jobs []job) {
 	t := s.totals()
 	gap := math.Abs(s.budget() - t.value)
-	open := s.Goal > 0 && t.value-t.less <= s.budget() && t.value+t.more >= s.budget()-t.unseen
+	open := s.Goal > 0 && s.aim == forVerdict && t.value-t.less <= s.budget() && t.value+t.more >= s.budget()-t.unseen
 	small := max(0.01*math.Abs(t.value), 0.3*math.Sqrt(t.variance), min(s.budget()/500, 0.1), 0.01)
 	for _, r := range s.rows {
-		more, less, _ := s.unknown(r)
+		more, less, largest := s.unknown(r)
+		if s.canLinger(r) { // new episodes take that away as well
+			more -= float64(0.75 * s.unwitnessed(r))
+		}
 		decides := open && more+less > gap/4 || s.leastForRules(r) > 0 && slices.ContainsFunc(r.episodes, func(e episode) bool { return e.unawaited })
-		if !decides && (more+less <= small || 2*s.deepened > s.Work()) {
+		// A backlog that has done no harm so far can wait until it is the largest doubt.
+		waits := largest.why == backlogWhy && less == 0 && more < math.Sqrt(t.variance)+t.untried
+		if !decides && (waits || more+less <= small || 2*s.deepened > s.Work()) {
 			continue
 		}
 		if again := s.deeper(r, end-s.Work()); again != nil && (jobs == nil || more+less > small) {
@@ -116,13 +121,21 @@ func (s *Study) doubtful(end int64) (jobs []job) {
 // deeper chooses episodes of a row to be simulated again. A few scouts go ever deeper. What they
 // learn about a backlog often settles the doubts of all. If it does not, the others follow them.
 func (s *Study) deeper(r *row, work int64) (jobs []job) {
-	deepest, doubts := r.deepest(), make([]doubt, len(r.episodes))
+	known, doubts := r.catchUps(), make([]doubt, len(r.episodes))
 	own := s.row(r.sort)
 	var depth int64
+	for i := range r.episodes {
+		depth = max(depth, r.episodes[i].depth)
+	}
+	brief := len(known.deepest) > 0 && !slices.ContainsFunc(known.deepest, func(b backlog) bool { return !b.brief() })
 	var doubtful []int
 	for i := range r.episodes {
 		e := &r.episodes[i]
-		depth, doubts[i] = max(depth, e.depth), s.doubtOf(e, deepest)
+		// Of a brief catching up, the scouts tell all that a larger backlog can.
+		if brief && e.more+e.less == 0 && (e.depth < depth || depth >= 2*s.digMax()) {
+			continue
+		}
+		doubts[i] = s.doubtOf(e, known)
 		if doubts[i].more+doubts[i].less > 0 && e.depth < s.depthMax() && e.wants < 4*s.depthMax() {
 			doubtful = append(doubtful, i)
 		}
@@ -134,7 +147,7 @@ func (s *Study) deeper(r *row, work int64) (jobs []job) {
 	if len(behind) == 0 || len(ahead) >= 2 {
 		chosen = ahead[:min(scouts, len(ahead))]
 		for _, i := range chosen {
-			depth = min(max(depth, 4*r.episodes[i].depth, s.shallow, r.episodes[i].wants/4*5), s.depthMax())
+			depth = min(max(depth, 4*r.episodes[i].depth, s.shallow*(1+3*int64(oneIf(brief))), r.episodes[i].wants/4*5), s.depthMax())
 		}
 	} else {
 		own.depth = depth
@@ -145,74 +158,10 @@ func (s *Study) deeper(r *row, work int64) (jobs []job) {
 		}
 		j := job{row: own, place: i, episode: own.episodes[i], again: true}
 		j.depth, work = depth, work-depth
+		s.recall(&j, depth)
 		jobs = append(jobs, j)
 	}
 	return jobs
-}
-
-// cost returns about how much work a further episode of a row takes.
-func (s *Study) cost(r *row) (work float64) {
-	if len(r.episodes) == 0 {
-		if work = float64(s.shortEpisode() + s.workOf(s.warmUp)); r.meeting() {
-			return 4 * work
-		}
-		return work
-	}
-	var count float64
-	for _, e := range r.episodes {
-		if e.depth <= r.depth {
-			work, count = work+float64(e.work), count+1
-		}
-	}
-	return max(1, work/max(1, count), float64(r.episodes[len(r.episodes)-1].work)*max(0, 1-count))
-}
-
-// allocate divides work among the rows, piece by piece, to where it takes away the most doubt.
-func (s *Study) allocate(work float64) map[*row]int {
-	if work <= 0 {
-		return nil
-	}
-	type need struct{ n, cost, variance, hidden float64 } // variance and hidden minutes of one episode
-	needs := make([]need, len(s.rows))
-	total := s.totals()
-	weight := 0.02 // of what was never seen; it is larger if that keeps the verdict open
-	if budget := s.budget(); total.value < budget && total.value+total.more+float64(1.5*total.unseen) > budget {
-		weight = 1
-	}
-	for i, r := range s.rows {
-		t, calendar := s.estimate(r)
-		n, hidden := float64(len(r.episodes)), float64(weight*s.unseen(r))+s.untried(r)+s.beyond(r)
-		if n == 0 {
-			needs[i] = need{n: 1, cost: s.cost(r), hidden: s.untried(r)}
-			continue
-		}
-		if n < 3 { // too few for a lower bound
-			hidden += math.Abs(t.value)
-		}
-		if r.meeting() { // the next episode may be the first in which the faults meet badly
-			hidden += s.stake(r) / n
-		}
-		// A few episodes make an interval much wider than their variance does.
-		needs[i] = need{n: n, cost: s.cost(r), variance: float64(n * (t.variance - calendar) * (1 + 100/max(1, n*n))), hidden: n * hidden}
-	}
-	more := make(map[*row]int)
-	for work > 0 {
-		best, most := -1, 0.0
-		for i, k := range needs {
-			gain := (k.variance + 2*k.hidden*k.hidden/k.n) / (k.n * k.n * k.cost)
-			if r := s.rows[i]; gain > most && more[r] < max(1, 3*len(r.episodes)) && (more[r] < len(r.waiting) || r.calm()) {
-				best, most = i, gain
-			}
-		}
-		if best < 0 {
-			break
-		}
-		piece := max(math.Ceil(needs[best].n/50), 3-needs[best].n)
-		more[s.rows[best]] += int(dist.Saturate(piece))
-		needs[best].n += piece
-		work -= float64(piece * needs[best].cost)
-	}
-	return more
 }
 
 // toDecide returns about how much work in all would decide a goal that is undecided, and what

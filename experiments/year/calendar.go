@@ -17,6 +17,9 @@ type incident struct {
 	from  float64
 	to    float64 // its last blow ends, apart from rescues
 	gone  float64 // the system has forgotten it
+
+	lot    uint64 // incidents with the lowest lots get episodes
+	period int64  // the busy period of its source
 }
 
 // isRescue tells whether a fault stands for a person who steps in when requests fail.
@@ -27,6 +30,7 @@ func (s *Study) draw(r *risk, turn int64, at float64, draws *sim.Stream) inciden
 	in := incident{risk: r, from: at}
 	in.blows = s.scenario.Follow([]experiments.Blow{r.Blow(turn, 0, draws)}, r.Fault, turn, r.turns, draws)
 	in.errs = s.drawMistakes(in.blows, draws)
+	in.lot = draws.Uint64()
 	for _, b := range in.blows {
 		end := at + b.After.Seconds() + b.For.Seconds()
 		if s.canEnd(b.Fault) {
@@ -51,7 +55,7 @@ func (s *Study) drawAlone(r *risk, count int64) {
 			at = float64(r.At)/1e9 + float64(float64(r.drawn%1000)*r.Every.Mean()/1e9)
 		}
 		in := s.draw(r, 0, at, &draws)
-		r.repairs += in.blows[0].For.Seconds()
+		r.repairs, r.spans = r.repairs+in.blows[0].For.Seconds(), r.spans+(in.to-at)
 		which, length := sort{first: r}, in.to-at
 		for _, b := range in.blows[1:] {
 			if b.Fault == r.Fault && r.Together > 0 || b.Fault.Chance != nil && !isRescue(b.Fault) {
@@ -63,9 +67,22 @@ func (s *Study) drawAlone(r *risk, count int64) {
 		} else if which.along == nil {
 			which.band = s.band(r, in.blows[0].For.Seconds())
 			r.longest = max(r.longest, which.band)
+		} else if s.byLeader(which) {
+			shift := int64(draws.Below(uint64(r.turns)))
+			for i := range in.blows[:2] {
+				if in.blows[i].Turn = (in.blows[i].Turn + shift) % r.turns; in.blows[i].Turn == 0 {
+					which.band = 1
+				}
+			}
 		}
 		s.row(which).offer([]incident{in}, length)
 	}
+}
+
+// byLeader tells whether a sort has one band for the incidents that hit the leader, which has turn 0,
+// and one for the others. Most of what a common cause costs depends on that.
+func (s *Study) byLeader(k sort) bool {
+	return k.alone() && k.along == k.first.Fault && k.first.Target.Each && k.first.turns > 2 && s.moves(k.first)
 }
 
 // band returns the class of a fault's length. Each has a row, so that rare long repairs get their
@@ -94,6 +111,9 @@ type source struct {
 	turn  int64
 	next  float64
 	draws sim.Stream
+
+	over, gone float64 // its incidents are: without the memory of the system, and with it
+	period     int64   // how often it has become idle
 }
 
 // calendar lays out the incidents of all risks over the years. It is a heap of their sources.
@@ -101,6 +121,8 @@ type calendar struct {
 	sources []*source
 	recent  []incident // that the system has not forgotten
 	now     float64
+	factor  float64 // of the acceleration
+	width   int     // of the bands of large meetings, in incidents
 }
 
 // yearsMax keeps the times of a calendar exact to a few milliseconds.
@@ -113,12 +135,21 @@ func (c *calendar) Push(x any)         { c.sources = append(c.sources, x.(*sourc
 func (c *calendar) Pop() any           { panic("year: a source never leaves the calendar") }
 
 func (s *Study) openCalendar() {
+	c, present := &s.calendar, 0.0
+	c.factor = s.accelerate()
 	for _, r := range s.risks {
+		present += float64(r.perYear*(float64(r.spans/float64(r.drawn)*(1+r.growth))+r.memory)) / seconds
+		r.accelerated = c.factor > 1 && r.random()
 		for turn := range r.sources {
 			src := &source{risk: r, turn: turn, draws: s.key("year.calendar", r.Name).At(0, uint64(turn))}
-			src.next = r.First(&src.draws) / 1e9
-			heap.Push(&s.calendar, src)
+			if src.next = r.First(&src.draws) / 1e9; r.accelerated {
+				src.next /= c.factor
+			}
+			heap.Push(c, src)
 		}
+	}
+	if c.width = 1; c.factor == 1 { // otherwise each size has its own likelihood
+		c.width += int(dist.Saturate(min(2*present, 1e6)))
 	}
 }
 
@@ -130,11 +161,8 @@ func (s *Study) layOut(count int64) {
 		r := src.risk
 		c.now = src.next
 		in := s.draw(r, src.turn, c.now, &src.draws)
-		if r.Life != nil {
-			src.next += in.blows[0].For.Seconds() + max(0, dist.Draw(r.Life, &src.draws))/1e9
-		} else {
-			src.next += max(0, dist.Draw(r.Every, &src.draws)) / 1e9
-		}
+		in.period = src.period
+		src.schedule(&in, c.factor)
 		heap.Fix(c, 0)
 		c.recent = slices.DeleteFunc(c.recent, func(old incident) bool { return old.gone < c.now })
 		r.due++
@@ -156,9 +184,37 @@ func (s *Study) meet(all []incident) {
 	which := sort{first: all[0].risk, second: last.risk}
 	switch {
 	case len(all) > 2:
-		which = sort{many: true}
+		which = sort{many: true, band: (len(all) - 3) / s.calendar.width, repeated: repeated(all)}
 	case which.first.Name > which.second.Name:
 		which.first, which.second = which.second, which.first
 	}
+	for i := 0; i < len(all) && s.calendar.factor > 1; i++ {
+		if in := &all[i]; !in.risk.accelerated || slices.ContainsFunc(all[:i], func(old incident) bool {
+			return old.risk == in.risk && old.blows[0].Turn == in.blows[0].Turn && old.period == in.period
+		}) {
+			which.unaccelerated++
+		}
+	}
 	s.row(which).offer(all, overlap)
+}
+
+// repeated returns the rarest risk with three or more of some incidents, or nil. Such meetings take
+// a quorum, and would get lost among those of frequent and harmless risks.
+func repeated(all []incident) (rarest *risk) {
+	for i := range all {
+		if r := all[i].risk; (rarest == nil || r.perYear < rarest.perYear) && r.among(all[i:]) >= 3 {
+			rarest = r
+		}
+	}
+	return rarest
+}
+
+// among counts the incidents of the risk.
+func (r *risk) among(all []incident) (n int) {
+	for i := range all {
+		if all[i].risk == r {
+			n++
+		}
+	}
+	return n
 }

@@ -13,14 +13,16 @@ import (
 
 // episode is the simulation of the last of some incidents, which meets the others.
 type episode struct {
-	incidents   []incident
-	length      float64 // for which all are in force
+	draft
 	hour        float64 // the time of the calendar at which the first one begins
 	replication uint64
 
 	// depth is how much work each wait may take, if that is more than Study.shallow. With a
 	// depth, an episode also lets a backlog grow for as long as it can.
 	depth int64
+	// lingers tells that it takes a long sample while its last incident is in force. That bounds
+	// rare failures with less work than further episodes do.
+	lingers bool
 	outcome
 	sales []sales // of one without a fault, until the study has added them up
 }
@@ -28,6 +30,7 @@ type episode struct {
 // change is the beginning or the end of a blow.
 type change struct {
 	at       time.Duration // since the first one
+	place    int           // among all of the episode
 	incident int
 	number   uint64 // of the blow in the episode
 	ends     bool
@@ -40,10 +43,13 @@ func (e *episode) changes() (all []change) {
 		for place, b := range in.blows {
 			at, number := sim.Time(span(in.from-e.incidents[0].from)).Add(b.After), uint64(len(all)/2)
 			errs := slices.Contains(in.errs, place)
-			all = append(all, change{time.Duration(at), i, number, false, errs, b}, change{time.Duration(at.Add(b.For)), i, number, true, errs, b})
+			all = append(all, change{time.Duration(at), 0, i, number, false, errs, b}, change{time.Duration(at.Add(b.For)), 0, i, number, true, errs, b})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b change) int { return cmp.Compare(a.at, b.at) })
+	for i := range all {
+		all[i].place = i
+	}
 	return all
 }
 
@@ -95,15 +101,24 @@ func (s *Study) strike(e *episode) (err error) {
 				}
 			}
 			e.lost, e.work = e.lost+float64(t.sign*o.lost), e.work+o.work
-			e.collapsed = max(e.collapsed, o.collapsed)
+			e.collapsed, e.elastic = max(e.collapsed, o.collapsed), e.elastic && o.elastic && o.extended == 0
+			for _, one := range o.timings {
+				e.timings = append(e.timings, timing{from: one.from, to: one.to, steady: one.steady, bad: t.sign * one.bad})
+			}
 		}
 	}
-	for _, bad := range []*float64{&e.bad, &e.undone.bad} {
-		if math.Abs(*bad) < 1e-9 { // left by rounding
+	e.elastic = e.elastic && e.more+e.less == 0 && e.collapsed == 0
+	e.round()
+	return err
+}
+
+// round removes what is left of bad seconds that cancel.
+func (o *outcome) round() {
+	for _, bad := range []*float64{&o.bad, &o.undone.bad} {
+		if math.Abs(*bad) < 1e-9 {
 			*bad = 0
 		}
 	}
-	return err
 }
 
 // play runs an episode in which only some incidents strike. The others still mark the time, so
@@ -121,11 +136,16 @@ func (s *Study) play(e *episode, from, to int, most int64) (outcome, error) {
 	strikes := func(c change) bool { return c.incident >= from && c.incident < to }
 	matters := func(c change) bool { return !isRescue(c.Fault) && (strikes(c) && !w.cutShort(c) || w.flawed) }
 	over := span(slices.MaxFunc(e.incidents, func(a, b incident) int { return cmp.Compare(a.to, b.to) }).to - e.incidents[0].from)
-	w.lasts = over
+	w.lasts, w.elastic = over, s.retimable()
 	ends := make([]func(), len(changes)/2)
+	whole := to-from == len(e.incidents)
+	if !whole && !s.needsSameWeather(e) {
+		changes = slices.DeleteFunc(changes, func(c change) bool { return !strikes(c) })
+	}
 	for i, c := range changes {
+		w.lingers = whole && e.lingers && !w.flawed && w.lingered == 0 && c.incident == to-1 && !c.ends
 		w.make(c, strikes(c), &ends[c.number])
-		w.draws = w.world.Engine.Key("year.phase", sim.NoEntity).At(0, uint64(i+1))
+		w.draws = w.world.Engine.Key("year.phase", sim.NoEntity).At(0, uint64(c.place+1))
 		p, rest := phase{watch: w, left: experiments.Endless}, changes[i+1:]
 		p.pending = func() bool {
 			return slices.ContainsFunc(rest, func(c change) bool { return matters(c) || isRescue(c.Fault) })
@@ -134,8 +154,13 @@ func (s *Study) play(e *episode, from, to int, most int64) (outcome, error) {
 		if len(rest) > 0 {
 			p.left, p.later = min(rest[0].at-c.at, experiments.Endless-1), max(0, over-rest[0].at)
 			p.worse = slices.ContainsFunc(rest, func(c change) bool { return !c.ends && !isRescue(c.Fault) })
+			w.phaseLength, w.timings = p.left, append(w.timings, timing{from: c.place, to: rest[0].place, steady: experiments.Endless})
 		}
-		if w.passHours(p, e.hour+c.at.Seconds()) && !slices.ContainsFunc(rest, matters) {
+		quiet := w.passHours(p, e.hour+c.at.Seconds())
+		if w.elastic && !p.last() && p.left > 0 { // longer faults could reach what has not run out yet
+			w.elastic = w.prospect(w.changed).ExpiresTo <= w.now()
+		}
+		if quiet && !slices.ContainsFunc(rest, matters) {
 			break
 		}
 		if w.relieved { // however long the repairs would have taken
@@ -153,6 +178,13 @@ func (s *Study) play(e *episode, from, to int, most int64) (outcome, error) {
 		w.doubt.add(w.young)
 	}
 	return w.close()
+}
+
+// needsSameWeather tells whether the runs of an episode must stay in step, once that of all its
+// incidents is known. Sampled shares must cancel, and so must all of one risk if another is harmless.
+func (s *Study) needsSameWeather(e *episode) bool {
+	sampled := e.flawed || e.partial || s.followed != nil || s.mistakes != nil || s.day > 0
+	return sampled || !e.settled || e.incidents[0].risk.among(e.incidents) < len(e.incidents)
 }
 
 // make lets a blow begin or end.

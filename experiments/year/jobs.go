@@ -19,6 +19,7 @@ type job struct {
 	place int // among the row's episodes
 	episode
 	again, over bool
+	cached      bool // another point has paid for it
 	err         error
 }
 
@@ -33,13 +34,36 @@ func (j *job) tooDeep() bool {
 func (s *Study) extend(more map[*row]int, limit int64) error {
 	var jobs []job
 	for _, r := range s.rows {
-		for n := len(r.episodes); n < len(r.episodes)+more[r] && (r.calm() || len(r.waiting) > 0); n++ {
-			jobs = append(jobs, job{row: r, place: n, episode: s.take(r, n)})
-		}
+		jobs = append(jobs, s.plan(r, more[r], false)...)
 	}
 	turn := func(j job) int { return (j.place - len(j.row.episodes)) * 1000 / more[j.row] }
 	slices.SortStableFunc(jobs, func(a, b job) int { return cmp.Compare(turn(a), turn(b)) })
 	return s.simulateAll(jobs, limit)
+}
+
+// plan takes up to so many waiting incidents of a row, or only as many as are cached.
+func (s *Study) plan(r *row, count int, onlyCached bool) (jobs []job) {
+	next, used := len(r.episodes), make(map[uint64]bool)
+	if s.cache != nil && count > 0 {
+		next = s.cache.numbered[r.name()]
+		for i := range r.episodes {
+			used[r.episodes[i].replication] = true
+		}
+	}
+	for len(jobs) < count && (r.calm() || len(r.waiting) > 0) {
+		j := job{row: r, place: len(r.episodes) + len(jobs), episode: episode{depth: r.depth, lingers: r.lingers}}
+		if !r.calm() {
+			j.draft = r.waiting[0]
+		}
+		if matched := s.match(&j, used); onlyCached && !j.cached {
+			break
+		} else if !matched {
+			s.number(r, &j.episode, next)
+			next++
+		}
+		jobs, r.waiting = append(jobs, j), r.waiting[min(1, len(r.waiting)):]
+	}
+	return jobs
 }
 
 // simulateAll simulates jobs until the work has reached a limit. Workers run ahead, but a job
@@ -56,7 +80,10 @@ func (s *Study) simulateAll(jobs []job, limit int64) error {
 					return
 				}
 				j := &jobs[i]
-				if j.err, j.over = s.guarded(j.row, &j.episode), true; j.err != nil && !j.tooDeep() || j.collapsed > 0 {
+				if j.cached {
+					continue
+				}
+				if j.err, j.over = s.guarded(j.row, &j.episode), true; j.err != nil && !j.tooDeep() || j.collapsed > 0 && !s.remote(j.row) {
 					next.Store(int64(len(jobs))) // all earlier jobs still end, so the first error is always the same
 				}
 				s.tell(work.Add(j.work))
@@ -92,6 +119,13 @@ func (s *Study) together(jobs []job) int {
 // keep adds the outcome of a job to its row.
 func (s *Study) keep(j job) error {
 	r := j.row
+	if j.err == nil && !j.tooDeep() {
+		s.cache.store(&j)
+	}
+	if j.collapsed > 0 && s.remote(r) { // it does not take the year away from all other rows
+		j.collapsed = 0
+		j.add(doubt{more: seconds, why: "a collapse after a very rare meeting of faults", wants: never})
+	}
 	switch {
 	case j.tooDeep(): // what was known stays
 		r.episodes[j.place].depth, r.episodes[j.place].wants = j.depth, max(j.wants, 4*s.depthMax())
@@ -115,7 +149,9 @@ func (s *Study) keep(j job) error {
 		j.sales = nil
 		r.episodes = append(r.episodes, j.episode)
 	}
-	s.done.Add(j.work)
+	if !j.cached {
+		s.done.Add(j.work)
+	}
 	return nil
 }
 

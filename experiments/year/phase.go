@@ -110,7 +110,7 @@ func (p *phase) look(length time.Duration) {
 		if b.share == 0 && failing && len(p.inForce) == 0 {
 			b.share = p.latest.share()
 		}
-		watched := p.now().Sub(p.changed)-p.catch.began >= 4*(p.lag+p.step())
+		watched := p.now().Sub(p.changed)-p.catch.began-p.catch.stalled >= 4*(p.lag+p.step())
 		apart := !p.saturated() || !p.outlook.Metered && p.latest.like(p.usual) // users do not wait behind it
 		b.harmless = watched && b.share == 0 && !failing && p.lastBad < p.since/2 && p.latest.like(p.before) && p.grows == nil && apart
 	}

@@ -42,6 +42,11 @@ type risk struct {
 	memory  float64 // how long after its end the system can still differ
 	growth  float64 // and how much longer for each second that it lasts
 
+	accelerated bool    // in the calendar
+	memoryless  bool    // the time to its next strike is exponential
+	spans       float64 // the sum of the lengths of the incidents that were drawn alone
+	busy        float64 // the time in which the calendar remembers those that were due
+
 	drawn, due, skipped int64 // incidents drawn alone; due in the calendar; skipped there
 }
 
@@ -147,6 +152,7 @@ func newRisk(f *experiments.Fault, w *experiments.World) *risk {
 		}
 	}
 	r.longTail = f.Mend != nil && dist.Deviation(f.Mend) > 10*f.Mend.Mean()
+	r.memoryless = dist.IsExponential(r.gaps())
 	cycle, _ := f.Length()
 	if f.Life != nil {
 		cycle += f.Life.Mean()

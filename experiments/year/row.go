@@ -1,11 +1,12 @@
 package year
 
 import (
+	"cmp"
+	"math"
 	"slices"
 	"strings"
 
 	"nines/experiments"
-	"nines/sim"
 )
 
 // sort says which incidents belong to a row. The zero value is the time without any fault.
@@ -13,7 +14,9 @@ type sort struct {
 	first, second *risk              // second is nil if first is alone
 	along         *experiments.Fault // came along with first by chance
 	many          bool               // three or more incidents meet
-	band          int                // of the length, if first is alone; the result adds the bands up
+	band          int                // of the length, the targets or the size; the result adds the bands up
+	repeated      *risk              // has three or more of many incidents
+	unaccelerated int                // incidents of a meeting that an accelerated calendar has made no likelier
 }
 
 func (k sort) alone() bool { return k.first != nil && k.second == nil }
@@ -23,7 +26,21 @@ func (k sort) calm() bool { return k == sort{} }
 func (k sort) meeting() bool { return k.many || k.second != nil }
 
 // name tells the bands apart, too.
-func (k sort) name() string { return k.String() + strings.Repeat("+", k.band) }
+func (k sort) name() string {
+	name := k.String() + strings.Repeat("+", k.band) + strings.Repeat("'", k.unaccelerated)
+	if k.repeated != nil {
+		name += " of " + k.repeated.Name
+	}
+	return name
+}
+
+// size returns how many incidents a meeting has at least.
+func (k sort) size() int {
+	if k.many {
+		return 3 + k.band
+	}
+	return 2
+}
 
 func (k sort) String() string {
 	switch {
@@ -49,57 +66,80 @@ type row struct {
 	count, lengths, squares float64 // sums over all its incidents
 	exposures               float64 // the same of the whole length of their last faults
 
-	waiting  []episode // a random choice of incidents, in random order
-	offered  uint64    // from how many it was made
-	draws    sim.Stream
+	waiting  []draft // a random choice of incidents; trim puts them in the order of their lots
+	room     int     // for so many
+	cut      uint64  // no higher lot can be among them
 	episodes []episode
 	depth    int64 // of further ones
+	lingers  bool  // they do
 
 	revealed, turnedBad float64 // unknown seconds that deeper episodes have seen, and the bad ones among them
 }
+
+// draft is some incidents that an episode could simulate.
+type draft struct {
+	incidents []incident
+	length    float64 // for which all are in force
+}
+
+func (d draft) lot() uint64 { return d.incidents[len(d.incidents)-1].lot }
 
 // waitingMax is how many episodes a row can get in one round.
 const waitingMax = 2048
 
 func (s *Study) row(k sort) *row {
-	if s.bySort[k] == nil {
-		s.bySort[k] = &row{sort: k, draws: s.key("year.choice", k.name()).At(0, 0)}
-		s.rows = append(s.rows, s.bySort[k])
+	r := s.bySort[k]
+	if r == nil {
+		r = &row{sort: k, room: waitingMax, cut: math.MaxUint64}
+		if k.meeting() { // a sweep holds the rows of all its points
+			r.room = max(128, waitingMax/int(s.points))
+		}
+		s.bySort[k], s.rows = r, append(s.rows, r)
 	}
-	return s.bySort[k]
+	return r
 }
 
-// offer counts an incident, and may keep it for an episode (reservoir sampling).
+// offer counts an incident, and may keep it for an episode. Its lot decides that, so calendars
+// that are nearly the same choose nearly the same incidents.
 func (r *row) offer(incidents []incident, length float64) {
 	r.count, r.lengths, r.squares = r.count+1, r.lengths+length, r.squares+float64(length*length)
 	last := &incidents[len(incidents)-1]
-	r.offered, r.exposures = r.offered+1, r.exposures+(last.to-last.from)
-	place := r.draws.Below(r.offered)
-	if n := len(r.waiting); n < waitingMax {
-		r.waiting = append(r.waiting, episode{})
-		r.waiting[n] = r.waiting[place]
-	}
-	if place < waitingMax {
-		r.waiting[place] = episode{incidents: slices.Clone(incidents), length: length}
+	if r.exposures += last.to - last.from; last.lot < r.cut || len(r.waiting) < r.room {
+		if r.waiting = append(r.waiting, draft{slices.Clone(incidents), length}); len(r.waiting) >= 2*r.room {
+			r.trim()
+		}
 	}
 }
 
-// take removes the next waiting episode, and makes it number n of the row.
-func (s *Study) take(r *row, n int) (e episode) {
-	if !r.calm() {
-		e, r.waiting = r.waiting[0], r.waiting[1:]
-		r.offered = uint64(len(r.waiting))
+// trim keeps the waiting incidents with the lowest lots.
+func (r *row) trim() {
+	slices.SortFunc(r.waiting, func(a, b draft) int { return cmp.Compare(a.lot(), b.lot()) })
+	if len(r.waiting) > r.room {
+		r.cut = r.waiting[r.room].lot()
+		r.waiting = slices.Delete(r.waiting, r.room, len(r.waiting))
 	}
-	e.replication, e.depth = uint64(s.key("year.replication", r.name()))>>24+uint64(n), r.depth
+}
+
+// number makes an episode number n of its row, which chooses its weather.
+func (s *Study) number(r *row, e *episode, n int) {
+	e.replication = uint64(s.key("year.replication", r.name()))>>24 + uint64(n)
 	if e.hour = s.hourOf(r, n); !r.calm() && (!r.alone() || r.first.planned()) {
 		e.hour = e.incidents[0].from
 	}
-	if r.alone() && r.first.Target.Each { // machines take turns, so that none is overlooked
+	// Machines take turns, so that none is overlooked.
+	if s.byLeader(r.sort) {
+		pair := e.incidents[0].blows[:2]
+		first := cmp.Or(pair[0].Turn, pair[1].Turn)
+		for i, b := range pair {
+			if b.Turn != 0 {
+				pair[i].Turn = 1 + (b.Turn-first+int64(e.replication))%(r.first.turns-1)
+			}
+		}
+	} else if r.alone() && r.first.Target.Each {
 		for i, b := range e.incidents[0].blows {
 			e.incidents[0].blows[i].Turn = (b.Turn + int64(e.replication)) % r.first.turns
 		}
 	}
-	return e
 }
 
 // perYear returns how many incidents of the row a year has.
@@ -110,7 +150,7 @@ func (s *Study) perYear(r *row) float64 {
 	case r.calm():
 		return 1
 	}
-	return r.count / (s.calendar.now / seconds)
+	return float64(r.count / (s.calendar.now / seconds) * s.likelihood(r.sort))
 }
 
 // length returns the mean length of the row's incidents. Draws from a long tail fall short of
@@ -148,6 +188,10 @@ func (r *row) fit() (f fit) {
 		d := e.length - length
 		without, _ := line(n-1, x-d, y-e.bad, xx-float64(d*d), xy-float64(d*e.bad))
 		f.errors = append(f.errors, f.mean-without)
+	}
+	if n == 1 && r.alone() && r.first.longTail && r.episodes[0].settled && r.episodes[0].length > 0 {
+		f.slope = y / r.episodes[0].length // the longest band may have no second incident
+		f.mean = float64(f.slope * length)
 	}
 	return f
 }

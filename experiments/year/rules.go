@@ -275,7 +275,7 @@ func (s *Study) verdictOfEpisodes(i int) Rule {
 // leastForRules returns how many episodes a row needs before a rule can count as kept in it.
 func (s *Study) leastForRules(r *row) int {
 	switch {
-	case !slices.ContainsFunc(s.Rules, func(x experiments.Expectation) bool { return s.poolOf(x).goal == 0 }):
+	case !slices.ContainsFunc(s.Rules, func(x experiments.Expectation) bool { return s.poolOf(x).goal == 0 }), s.remote(r):
 		return 0
 	case r.alone() && r.band == 0 && r.along == nil:
 		return int(min(s.variety(r), r.count))

@@ -62,12 +62,14 @@ func (p *phase) finish() (quiet bool) {
 		p.awaitWork()
 		return !failing
 	}
+	left := p.left
 	share := p.sample()
 	p.keepInStep()
 	g := p.nextGap(p.patience())
 	var skipped time.Duration
 	if p.left > 0 && !p.acted() {
 		p.settled = p.settled || len(p.inForce) > 0 && p.outlook.ExpiresTo <= p.now()
+		p.noteSkip(left, share)
 		skipped = p.skip(share)
 		p.leave(g, skipped)
 	}
@@ -89,6 +91,10 @@ func (p *phase) sample() float64 {
 			return share
 		}
 		length = max(length, min(cycle, span(float64(p.allowance(reason{}))/p.busy)))
+	}
+	if p.lingers && p.latest.bad == 0 {
+		length = max(length, p.whole(min(span(float64(min(p.shallow, p.allowance(reason{})))/p.busy), p.left/2)))
+		p.lingers, p.lingered = false, p.workOf(length)
 	}
 	p.look(length)
 	p.sampled += p.latest.offered

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/nodes"
 	"nines/sim"
 	"nines/sim/dist"
 )
@@ -68,45 +67,84 @@ type Study struct {
 	losses    []experiments.Expression // that count lost data
 	sold      []sales                  // in the episodes without a fault, by system
 
-	led        []int // systems with a leader
-	candidates []nodes.ID
-	movers     []mover
-	drifts     bool    // faults can move processes to other sites for good
-	places     float64 // episodes until a leader has most likely been at each of its sites
+	leadership
 	norm
 	onCall
 
-	shallow  int64 // work that any wait may take
-	deepened int64 // work that has gone into deeper episodes
+	shallow int64 // work that any wait may take
 
 	risks    []*risk
 	calendar calendar
 	rows     []*row
 	bySort   map[sort]*row
-	done     *atomic.Int64
+
+	*account
+	points int64  // of its sweep; 1 without any
+	cache  *cache // nil without a sweep
+	aim    aim
+}
+
+// aim is what further work is for.
+type aim uint8
+
+const (
+	forVerdict  aim = iota // the interval, and what was never seen if that keeps the goal undecided
+	forInterval            // the interval alone
+	forUnseen              // both alike
+)
+
+// account counts the work of a study, or of all points of a sweep.
+type account struct {
+	done     atomic.Int64
+	deepened int64 // the part that has gone into deeper episodes
 }
 
 // New makes a first, rough estimate. The error is a Refusal if the scenario has no year, and also
 // a *Shortfall if it has none within the budget. After sim.ErrInterrupted there may be a study, too.
 func New(scenario *experiments.Scenario, o Options) (*Study, error) {
-	o.Rescue, o.Workers = cmp.Or(o.Rescue, 30*time.Minute), cmp.Or(o.Workers, runtime.GOMAXPROCS(0))
-	s := &Study{Options: o, scenario: scenario, bySort: make(map[sort]*row), done: new(atomic.Int64)}
-	for _, step := range []func() error{s.setStage, s.findRisks, s.probe, s.weigh, s.setBudget, s.watchNormal, s.tryJump} {
-		if err := step(); err != nil {
-			return nil, err
-		}
-	}
-	err := s.pilot()
-	s.openCalendar()
+	s, err := prepare(scenario, o)
 	if err == nil {
-		err = s.firstRound(max(WorkMin/2, min(s.Options.Work/8, 4*WorkPerSecond)))
-	} else {
-		s.lengthen(0)
+		err = s.survey()
 	}
+	if err != nil {
+		return nil, err
+	}
+	err = s.start(s.Options.Work, max(WorkMin/2, min(s.Options.Work/8, 4*WorkPerSecond)))
 	if _, refused := errors.AsType[Refusal](err); refused {
 		return nil, err
 	}
 	return s, err
+}
+
+// prepare reads the loads and the risks of a scenario.
+func prepare(scenario *experiments.Scenario, o Options) (*Study, error) {
+	o.Rescue, o.Workers = cmp.Or(o.Rescue, 30*time.Minute), cmp.Or(o.Workers, runtime.GOMAXPROCS(0))
+	s := &Study{Options: o, scenario: scenario, bySort: make(map[sort]*row), account: new(account), points: 1}
+	if err := s.setStage(); err != nil {
+		return nil, err
+	}
+	return s, s.findRisks()
+}
+
+// survey learns what does not depend on the rates of the risks.
+func (s *Study) survey() error {
+	for _, step := range []func() error{s.probe, s.weigh, s.setBudget, s.watchNormal, s.tryJump} {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// start simulates the first episodes of a study that has some budget, until the work reaches a limit.
+func (s *Study) start(budget, limit int64) error {
+	err := s.pilot(budget)
+	s.openCalendar()
+	s.lengthen(min(s.Options.Work/40, s.Options.Work/s.points/4, 100_000))
+	if err != nil {
+		return err
+	}
+	return s.firstRound(limit)
 }
 
 func (s *Study) key(purpose, name string) sim.Key {
@@ -114,7 +152,7 @@ func (s *Study) key(purpose, name string) sim.Key {
 }
 
 // pilot learns whether requests fail without a fault, and for how long the system remembers each risk.
-func (s *Study) pilot() error {
+func (s *Study) pilot(budget int64) error {
 	calm, count := s.row(sort{}), 1
 	for _, r := range s.risks {
 		s.drawAlone(r, 1000)
@@ -122,7 +160,7 @@ func (s *Study) pilot() error {
 	if s.places > 1 || s.day > 0 && !s.lags {
 		count = 12
 	}
-	if err := s.extend(map[*row]int{calm: count}, s.Work()+s.Options.Work/16); err != nil {
+	if err := s.extend(map[*row]int{calm: count}, s.Work()+max(1, budget/16)); err != nil {
 		return err
 	}
 	s.fallible = s.fallible || slices.ContainsFunc(calm.episodes, func(e episode) bool {
@@ -134,7 +172,7 @@ func (s *Study) pilot() error {
 		r.memory = (s.reacts + s.leadIn + s.lag + s.shortest).Seconds()
 		more[s.row(sort{first: r})] = int(max(3, min(r.sources, 12)))
 	}
-	err := s.extend(more, s.Work()+max(s.Options.Work/8, s.needs()/2))
+	err := s.extend(more, s.Work()+max(budget/8, s.needs()/2))
 	for _, r := range s.rows {
 		for _, e := range r.episodes {
 			if k := r.first; k != nil {
@@ -173,7 +211,6 @@ func (s *Study) Refine(work int64) error {
 
 // firstRound gives each row a few episodes, as far as some work allows.
 func (s *Study) firstRound(limit int64) error {
-	s.lengthen(0)
 	more := make(map[*row]int)
 	for _, r := range s.rows {
 		more[r] = max(s.least(r), s.leastForRules(r)) - len(r.episodes)
@@ -184,7 +221,7 @@ func (s *Study) firstRound(limit int64) error {
 	if err := s.deepenUntil(limit, limit); err != nil {
 		return err
 	}
-	if t, calm := s.judged().totals(), s.row(sort{}); t.value+t.more < s.budget() && !s.lags {
+	if t, calm := s.judged().totals(), s.row(sort{}); t.value+t.more < s.budget() && !s.lags && s.aim == forVerdict {
 		// So many that rare failures could take only a quarter of the budget.
 		enough := dist.Saturate(min(4*3*Minutes/s.budget()/(s.rate*s.baseline().Seconds()), 1000))
 		return s.extend(map[*row]int{calm: int(enough) - len(calm.episodes)}, limit)
@@ -196,13 +233,16 @@ func (s *Study) firstRound(limit int64) error {
 // work to the rows that need it most.
 func (s *Study) round(work, limit int64) error {
 	end := s.Work() + work
-	s.lengthen(work)
+	s.lengthen(s.calendarsPart(work))
 	if err := s.deepenUntil(end, limit); err != nil {
 		return err
 	}
 	more := make(map[*row]int)
 	for r, count := range s.neediest().allocate(float64(end - s.Work())) {
 		more[s.row(r.sort)] = count
+	}
+	if r := s.overlooked(); r != nil {
+		more[r] = max(more[r], min(forLowerBound-len(r.episodes), int(dist.Saturate(min(float64(work)/4/s.cost(r), forLowerBound)))))
 	}
 	for _, r := range s.rows {
 		more[r] = max(more[r], s.leastForRules(r)-len(r.episodes))
@@ -217,21 +257,45 @@ func (s *Study) deepenUntil(end, limit int64) (err error) {
 	return err
 }
 
-// lengthen gives the calendar its part of some work.
-func (s *Study) lengthen(work int64) {
-	var all, calendar float64 // variances
-	for _, r := range s.judged().rows {
-		t, part := s.estimate(r)
-		all, calendar = all+t.variance, calendar+part
-	}
-	incidents := cmp.Or(work, s.Work())/20 + dist.Saturate(float64(work)*calendar/cmp.Or(all, 1))
+// lengthen adds incidents to the calendar.
+func (s *Study) lengthen(incidents int64) {
 	incidents = max(20_000, min(incidents, 10_000_000))
 	s.layOut(incidents)
 	for _, r := range s.risks {
-		s.drawAlone(r, incidents/4/int64(len(s.risks)))
+		s.drawAlone(r, min(incidents, max(incidents/4, 100_000))/int64(len(s.risks)))
+	}
+	for _, r := range s.rows {
+		r.trim()
 	}
 	s.did(incidents / 2)
 }
+
+// calendarsPart returns how many incidents the calendar gets of some work.
+func (s *Study) calendarsPart(work int64) int64 {
+	v := s.judged()
+	var calendar float64 // variance
+	for _, r := range v.rows {
+		_, part := s.estimate(r)
+		calendar += part
+	}
+	t := v.totals()
+	all := t.variance + float64((t.untried+t.more)*(t.untried+t.more))/4
+	return (work/20 + dist.Saturate(float64(work)*calendar/cmp.Or(all, 1))) / s.points
+}
+
+// overlooked returns the meetings that could be most of the estimate and have too few episodes
+// for a lower bound; nil if there are none. The upper bound may be so far off that no work would go there.
+func (s *Study) overlooked() (found *row) {
+	most := s.judged().totals().value / 2
+	for _, r := range s.rows {
+		if r.meeting() && len(r.episodes) < forLowerBound && len(r.waiting) > 0 && s.perYear(r) > 1/yearsMax && s.stake(r) > most {
+			found, most = r, s.stake(r)
+		}
+	}
+	return found
+}
+
+const forLowerBound = 8 // episodes
 
 // least returns how many episodes a row gets if the budget allows. A row that cannot matter for
 // the goal waits until its doubt is the largest.
@@ -241,6 +305,8 @@ func (s *Study) least(r *row) int {
 		return int(max(3, s.variety(r)))
 	case r.alone() && r.band == 0:
 		return max(12, int(min(r.first.sources, 100)))
+	case s.remote(r), (r.many || r.unaccelerated > 0) && s.stake(r) < s.totals().value/100:
+		return 0
 	case s.Goal == 0:
 	case share > 0.01:
 		return 5

@@ -24,12 +24,16 @@ type watch struct {
 	changed  sim.Time // a blow last began or ended
 	draws    sim.Stream
 
+	phaseLength time.Duration
+	lingers     bool // the next sample without failures is a long one
+
 	usual   window        // how requests go in this run without a fault
 	leadIn  time.Duration // of full load, after which a thin one has left no trace
 	cold    float64       // as in an Outlook, before the first fault
 	warming int64         // the work of the warm-up
 	young   doubt         // that values in caches are younger than in the year
 	catch   catchUp
+	drains  []measure.Window // in which a backlog was worked off
 	shift
 
 	next             []int         // for each load, its first request that is not counted yet
@@ -72,6 +76,11 @@ type outcome struct {
 	sampled float64 // requests that stand for them
 	settled bool    // a fault was skipped after nothing could change any more
 	flawed  bool    // requests failed before the first fault
+
+	lingered int64    // the work of a long sample
+	partial  bool     // time was skipped in which some requests fail, and others do not
+	elastic  bool     // the timings tell all that other lengths of the phases would change
+	timings  []timing // of all phases that have an end
 
 	collapsed time.Duration // for so long requests still failed after all faults; 0: they did not
 	rescued   bool          // somebody had to step in
@@ -180,7 +189,7 @@ func (s *Study) thinness() float64 {
 // requests had failed.
 func (w *watch) assume(share float64, d time.Duration) {
 	w.bad += float64((share - w.usual.share()) * w.worth(d))
-	w.skipped += d.Seconds()
+	w.skipped, w.partial = w.skipped+d.Seconds(), w.partial || share > 0 && share < 1
 }
 
 // worth returns the bad seconds of a span in which all requests fail at the present load.
@@ -198,6 +207,7 @@ func (w *watch) close() (outcome, error) {
 		return w.outcome, w.err
 	}
 	w.endCatchUp()
+	w.countWitnesses()
 	w.outcome.extend([]backlog{w.backlog})
 	for _, load := range w.followed {
 		w.chargeRun(load)

@@ -17,9 +17,10 @@ type Years struct {
 	Bad     float64 `json:"p95BadMinutes"` // one year in twenty has more
 }
 
-// Years draws 100,000 years from the episodes. Rows are taken to be independent.
+// Years draws 100,000 years from the episodes, and for a point of a sweep at least 2,500. Rows are
+// taken to be independent.
 func (s *Study) Years() Years {
-	years := make([]float64, 100_000)
+	years := make([]float64, 100_000/min(s.points*s.points, 40))
 	for _, r := range s.rows {
 		draws, year := s.key("year.years", r.name()).At(0, 0), s.yearOf(r)
 		for i := range years {
@@ -68,11 +69,11 @@ func (s *Study) yearOf(r *row) func(*sim.Stream) float64 {
 // incidents that were not simulated count too: there are more of them, and longer ones.
 func (r *row) costs() (costs []float64) {
 	f := r.fit()
-	line := func(e episode) float64 { return f.mean + float64(f.slope*(e.length-r.length())) }
+	line := func(e draft) float64 { return f.mean + float64(f.slope*(e.length-r.length())) }
 	var off, spread float64
 	for _, e := range r.episodes {
 		costs = append(costs, e.bad)
-		off, spread = off+math.Abs(e.bad-line(e)), spread+math.Abs(e.bad-f.mean)
+		off, spread = off+math.Abs(e.bad-line(e.draft)), spread+math.Abs(e.bad-f.mean)
 	}
 	for _, e := range r.waiting {
 		if off < spread/5 {
@@ -97,14 +98,18 @@ func (s *Study) Flips() (flips []Flip) {
 	s = s.judged()
 	total := s.totals()
 	for _, k := range s.risks {
-		var linear, square, together float64
+		var together float64
+		var terms [8]float64 // bad minutes, by the number of the risk's incidents
 		for _, r := range s.rows {
 			t, _ := s.estimate(r)
 			switch {
-			case r.first == k && r.second == k:
-				square += t.value
-			case r.first == k || r.second == k:
-				linear += t.value
+			case r.many:
+				all := r.mean(func(e *episode) float64 { return math.Abs(e.bad) }) * float64(len(r.episodes))
+				for _, e := range r.episodes {
+					terms[min(k.among(e.incidents), len(terms)-1)] += t.value * math.Abs(e.bad) / cmp.Or(all, 1)
+				}
+			default:
+				terms[int(oneIf(r.first == k)+oneIf(r.second == k))] += t.value
 			}
 			if r.along == k.Fault {
 				together += t.value / k.Together
@@ -112,9 +117,9 @@ func (s *Study) Flips() (flips []Flip) {
 				together -= t.value / (1 - k.Together)
 			}
 		}
-		room := s.budget() - (total.value - linear - square)
-		factor := 2 * room / (linear + math.Sqrt(float64(linear*linear)+float64(4*square*room)))
-		if length, _ := k.Length(); room > 0 && factor > 0 && max(1, factor)*k.perYear*(length/1e9+k.memory) < seconds/10 {
+		length, _ := k.Length()
+		most := seconds / 10 / (k.perYear * (length/1e9 + k.memory))
+		if factor := solve(terms[:], s.budget(), most); factor > 0 && most > 1 {
 			flips = append(flips, Flip{k.Name, "perYear", stats.Round(k.perYear), stats.Round(factor * k.perYear)})
 		}
 		if share := k.Together + (s.budget()-total.value)/together; k.Together > 0 && together > 0 && share > 0 && share <= 1 {
@@ -123,4 +128,26 @@ func (s *Study) Flips() (flips []Flip) {
 	}
 	slices.SortStableFunc(flips, func(a, b Flip) int { return cmp.Compare(max(a.At/a.Now, a.Now/a.At), max(b.At/b.Now, b.Now/b.At)) })
 	return flips
+}
+
+// solve returns where a polynomial rises through a value between 0 and high; 0 if it does not.
+func solve(coefficients []float64, value, high float64) (low float64) {
+	above := func(x float64) bool {
+		var y float64
+		for _, c := range slices.Backward(coefficients) {
+			y = float64(y*x) + c
+		}
+		return y >= value
+	}
+	if above(0) || !above(high) {
+		return 0
+	}
+	for range 100 {
+		if middle := (low + high) / 2; above(middle) {
+			high = middle
+		} else {
+			low = middle
+		}
+	}
+	return low
 }
