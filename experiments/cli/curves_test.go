@@ -21,6 +21,7 @@ const curvesScenario = `
 systems: {web: {kind: service, machines: 1}}
 load: {users: {calls: web, open: 5/s}}
 faults: {wear: {crash: each(web), life: exponential(30d), repair: 30m..2h}}
+reference: [{measure: yield(users), formula: 1 - 1/241, tolerance: 1%}]
 study:
   variants: {one: {faults.wear.repair: 1h}, two: {systems.web.machines: 2}, dead: {faults.wear.repair: 20y}}
   axes: {faults.wear.life: [exponential(10d), exponential(100d)]}
@@ -76,6 +77,8 @@ func TestCurvesInParts(t *testing.T) {
 	if !maps.Equal(snapshot(t, "dir-c"), snapshot(t, "dir-a")) {
 		t.Error("the resumed sweep has other files")
 	}
+	write(t, "dir-c/request.json", "")
+	nines(cli.Misused, curvesSweep+"-o dir-c --resume", "request.json: unexpected end")
 
 	nines(cli.Met, curvesSweep+"--goal 99% --shard 5/5 -o other")
 	nines(cli.Met, "sweep s.yaml --set measure.to=1m --shard 5/5 -o plain")

@@ -54,8 +54,10 @@ func (f *Folder) completeYears() error {
 	}
 	defer folder.Close()
 	var there intent
-	if parse(folder, RequestFile, &there) != nil || there.Year == "" {
+	if err := parse(folder, RequestFile, &there); errors.Is(err, fs.ErrNotExist) {
 		return nil
+	} else if err != nil || there.Year == "" {
+		return err
 	}
 	return f.complete(there)
 }
