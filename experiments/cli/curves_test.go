@@ -7,6 +7,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -21,7 +22,7 @@ const curvesScenario = `
 systems: {web: {kind: service, machines: 1}}
 load: {users: {calls: web, open: 5/s}}
 faults: {wear: {crash: each(web), life: exponential(30d), repair: 30m..2h}}
-reference: [{measure: yield(users), formula: 1 - 1/241, tolerance: 1%}]
+reference: [{measure: yield(users), formula: 1 - 1/241, source: arithmetic, tolerance: 1%}]
 study:
   variants: {one: {faults.wear.repair: 1h}, two: {systems.web.machines: 2}, dead: {faults.wear.repair: 20y}}
   axes: {faults.wear.life: [exponential(10d), exponential(100d)]}
@@ -146,6 +147,23 @@ func TestCurvesRefuse(t *testing.T) {
 	}
 	if left, _ := os.ReadDir("."); len(left) != 1 {
 		t.Errorf("%v are left", left)
+	}
+}
+
+// The budget that a refusal names must be enough although the group gets only a share of it.
+func TestCurvesNameTheWholeBudget(t *testing.T) {
+	tier.Middle(t)
+	nines := inCurvesFolder(t)
+	const heavy = "sweep s.yaml --year --set load.users.open=30000/s --set systems.web.service=10us --set study.variants.two.systems.web.machines=1 --set study.variants.two.load.users.open=31000/s --budget "
+	_, said := endsWith(t, cli.Misused, systems.Builtin(), strings.Fields(heavy+"1ms")...)
+	needs := regexp.MustCompile(`one, .* needs --budget (\S+)\. `).FindStringSubmatch(said)
+	if needs == nil {
+		t.Fatal(said)
+	}
+	nines(cli.Met, heavy+needs[1]+" --shard 1/9 -o p")
+	groups, _ := filepath.Glob("p/groups/*")
+	if text := textOf(t, groups[0]); strings.Contains(text, "budget is too small") || !strings.Contains(text, `"one"`) {
+		t.Errorf("with --budget %s:\n%.1000s", needs[1], text)
 	}
 }
 
