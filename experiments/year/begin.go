@@ -114,6 +114,36 @@ func (w *watch) leadersTurn(r *risk) int64 {
 	return 0
 }
 
+// luckOf returns whether the last incident of an episode is about to hit a leader (1 or 0), less the
+// chance of that. Its mean is 0, and it explains most of why costs differ, so it is a control variate.
+func (w *watch) luckOf(e *episode, changes []change) float64 {
+	last := len(e.incidents) - 1
+	r := e.incidents[last].risk
+	var hit []int64
+	for _, c := range changes {
+		if c.incident == last && c.Fault == r.Fault && !c.ends {
+			hit = append(hit, c.Turn)
+		}
+	}
+	if !r.Target.Each || !w.moves(r) || last > 0 && (len(hit) > 1 || !r.random() || e.sameSource(last) < last) {
+		return 0
+	}
+	var free, leaders, luck float64
+	leading := w.leading()
+	for turn := range r.turns {
+		if !slices.ContainsFunc(e.incidents[:last], func(in incident) bool { return in.risk == r && in.blows[0].Turn == turn }) {
+			if free++; aimsAt(w.world, experiments.Blow{Fault: r.Fault, Turn: turn}, 0, leading) {
+				leaders, luck = leaders+1, max(luck, oneIf(slices.Contains(hit, turn)))
+			}
+		}
+	}
+	missed := 1.0
+	for i := range hit {
+		missed = missed * max(0, free-leaders-float64(i)) / (free - float64(i))
+	}
+	return luck - (1 - missed)
+}
+
 // begin brings a new world into a state that the year has at some time of the calendar.
 func (w *watch) begin(hour float64) {
 	w.hour = hour

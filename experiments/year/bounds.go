@@ -166,7 +166,17 @@ func (s *Study) unseen(r *row) float64 {
 			lasts = f.Wait.Mean() / 60e9
 		}
 	}
-	return float64(s.perYear(r) * unseenIn(float64(len(r.episodes))) * lasts)
+	return max(float64(s.perYear(r)*unseenIn(float64(len(r.episodes)))*lasts), s.unexplored(r))
+}
+
+// unexplored returns what a meeting may cost that has done no lasting harm so far, while some choices
+// of its targets may not have come up. Of many machines, only a few pairs hold all copies of a key.
+func (s *Study) unexplored(r *row) float64 {
+	n := float64(len(r.episodes))
+	if !r.meeting() || n == 0 || n >= 3*s.ways(r) || math.Abs(r.fit().mean) > r.length()/100 {
+		return 0
+	}
+	return float64(s.perYear(r) * r.length() / 60 * unseenIn(n))
 }
 
 // unvisited returns what a state without faults may cost that is known to be bad, but has not come

@@ -67,22 +67,9 @@ func (s *Study) drawAlone(r *risk, count int64) {
 		} else if which.along == nil {
 			which.band = s.band(r, in.blows[0].For.Seconds())
 			r.longest = max(r.longest, which.band)
-		} else if s.byLeader(which) {
-			shift := int64(draws.Below(uint64(r.turns)))
-			for i := range in.blows[:2] {
-				if in.blows[i].Turn = (in.blows[i].Turn + shift) % r.turns; in.blows[i].Turn == 0 {
-					which.band = 1
-				}
-			}
 		}
 		s.row(which).offer([]incident{in}, length)
 	}
-}
-
-// byLeader tells whether a sort has one band for the incidents that hit the leader, which has turn 0,
-// and one for the others. Most of what a common cause costs depends on that.
-func (s *Study) byLeader(k sort) bool {
-	return k.alone() && k.along == k.first.Fault && k.first.Target.Each && k.first.turns > 2 && s.moves(k.first)
 }
 
 // band returns the class of a fault's length. Each has a row, so that rare long repairs get their
@@ -134,9 +121,9 @@ func (c *calendar) Swap(i, j int)      { c.sources[i], c.sources[j] = c.sources[
 func (c *calendar) Push(x any)         { c.sources = append(c.sources, x.(*source)) }
 func (c *calendar) Pop() any           { panic("year: a source never leaves the calendar") }
 
-func (s *Study) openCalendar() {
+func (s *Study) openCalendar(factor float64) {
 	c, present := &s.calendar, 0.0
-	c.factor = s.accelerate()
+	c.factor = factor
 	for _, r := range s.risks {
 		present += float64(r.perYear*(float64(r.spans/float64(r.drawn)*(1+r.growth))+r.memory)) / seconds
 		r.accelerated = c.factor > 1 && r.random()

@@ -144,6 +144,9 @@ func (s *Study) play(e *episode, from, to int, most int64) (outcome, error) {
 	}
 	for i, c := range changes {
 		w.lingers = whole && e.lingers && !w.flawed && w.lingered == 0 && c.incident == to-1 && !c.ends
+		if whole && i == slices.IndexFunc(changes, func(c change) bool { return c.incident == to-1 }) {
+			w.luck = w.luckOf(e, changes)
+		}
 		w.make(c, strikes(c), &ends[c.number])
 		w.draws = w.world.Engine.Key("year.phase", sim.NoEntity).At(0, uint64(c.place+1))
 		p, rest := phase{watch: w, left: experiments.Endless}, changes[i+1:]

@@ -101,12 +101,13 @@ const watchedMax = 3000
 // what the users and the load make of them.
 func (p *phase) steady() bool {
 	least := p.lag + 3*p.step()
-	if !p.last() && !p.all.persists() && p.thinTo <= p.changed {
+	lasting := p.all.persists() && p.latest.share() > 0.8*p.all.share()
+	if !p.last() && !lasting && p.thinTo <= p.changed {
 		// Each user may fail once before it turns elsewhere. One such failure in a sample would
 		// stand for many.
 		least = max(least, min(6*p.turn(), span(watchedMax/p.rate)))
 		if p.lastBad > 0 {
-			least = max(least, min(12*p.turn(), 5*p.lastBad/2+6*p.turn()))
+			least = max(least, min(12*p.turn(), max(5*p.lastBad/2+6*p.turn(), span(watchedMax/p.rate))))
 		}
 	}
 	if p.last() && p.lastBad > 0 && !p.fails(p.latest) { // failures that die away have gaps

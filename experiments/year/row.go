@@ -14,7 +14,7 @@ type sort struct {
 	first, second *risk              // second is nil if first is alone
 	along         *experiments.Fault // came along with first by chance
 	many          bool               // three or more incidents meet
-	band          int                // of the length, the targets or the size; the result adds the bands up
+	band          int                // of the length, or of the size if many meet; the result adds the bands up
 	repeated      *risk              // has three or more of many incidents
 	unaccelerated int                // incidents of a meeting that an accelerated calendar has made no likelier
 }
@@ -126,16 +126,7 @@ func (s *Study) number(r *row, e *episode, n int) {
 	if e.hour = s.hourOf(r, n); !r.calm() && (!r.alone() || r.first.planned()) {
 		e.hour = e.incidents[0].from
 	}
-	// Machines take turns, so that none is overlooked.
-	if s.byLeader(r.sort) {
-		pair := e.incidents[0].blows[:2]
-		first := cmp.Or(pair[0].Turn, pair[1].Turn)
-		for i, b := range pair {
-			if b.Turn != 0 {
-				pair[i].Turn = 1 + (b.Turn-first+int64(e.replication))%(r.first.turns-1)
-			}
-		}
-	} else if r.alone() && r.first.Target.Each {
+	if r.alone() && r.first.Target.Each { // machines take turns, so that none is overlooked
 		for i, b := range e.incidents[0].blows {
 			e.incidents[0].blows[i].Turn = (b.Turn + int64(e.replication)) % r.first.turns
 		}
@@ -161,75 +152,4 @@ func (r *row) length() float64 {
 		mean = max(mean/2, mean+float64((k.Mend.Mean()/1e9-k.repairs/float64(k.drawn))*float64(k.drawn))/r.count)
 	}
 	return mean
-}
-
-// fit is a line through the bad seconds of a row's episodes, over their lengths.
-type fit struct {
-	mean   float64   // of all incidents of the row
-	slope  float64   // the share of requests that fail while it lasts
-	errors []float64 // what each episode adds to the error of mean
-}
-
-func (r *row) fit() (f fit) {
-	n, length := float64(len(r.episodes)), r.length()
-	var x, y, xx, xy float64
-	for _, e := range r.episodes {
-		d := e.length - length
-		x, y, xx, xy = x+d, y+e.bad, xx+float64(d*d), xy+float64(d*e.bad)
-	}
-	line := func(n, x, y, xx, xy float64) (mean, slope float64) {
-		if spread := xx - float64(x*x)/n; n > 1 && spread > 1e-3*n {
-			slope = max(-3, min((xy-float64(x*y)/n)/spread, 3))
-		}
-		return (y - float64(slope*x)) / max(1, n), slope
-	}
-	f.mean, f.slope = line(n, x, y, xx, xy)
-	for _, e := range r.episodes { // the jackknife
-		d := e.length - length
-		without, _ := line(n-1, x-d, y-e.bad, xx-float64(d*d), xy-float64(d*e.bad))
-		f.errors = append(f.errors, f.mean-without)
-	}
-	if n == 1 && r.alone() && r.first.longTail && r.episodes[0].settled && r.episodes[0].length > 0 {
-		f.slope = y / r.episodes[0].length // the longest band may have no second incident
-		f.mean = float64(f.slope * length)
-	}
-	return f
-}
-
-// sum is an estimate of bad minutes a year, with the moments of its error. Rows are
-// independent, so their sums add up.
-type sum struct {
-	value, variance, third float64
-	doubt                  float64 // variance² / degrees of freedom (Satterthwaite)
-}
-
-func (a sum) plus(b sum) sum {
-	return sum{a.value + b.value, a.variance + b.variance, a.third + b.third, a.doubt + b.doubt}
-}
-
-// estimate returns the bad minutes of a row, and the part of their variance that is the calendar's.
-func (s *Study) estimate(r *row) (t sum, calendar float64) {
-	f, scale := r.fit(), s.perYear(r)/60
-	t.value = float64(scale * f.mean)
-	for _, e := range f.errors {
-		e *= scale
-		t.variance, t.third = t.variance+float64(e*e), t.third+float64(e*e*e)
-	}
-	// The cost may depend on which machines fail together, and a few episodes may agree by chance.
-	// So the variance allows for one more episode that costs nothing.
-	if r.along != nil || r.meeting() {
-		one := t.value / float64(len(r.episodes)+1)
-		t.variance += float64(one * one)
-	}
-	t.doubt = t.variance * t.variance / max(1, float64(len(r.episodes)-2))
-	if r.count > 0 {
-		length, random := r.lengths/r.count, 1.0
-		if r.alone() {
-			random -= r.count / float64(r.first.drawn)
-		}
-		spread := max(0, r.squares/r.count-float64(length*length))
-		calendar = scale * scale * (float64(f.slope*f.slope*spread) + float64(random*f.mean*f.mean)) / r.count
-	}
-	t.variance += calendar
-	return t, calendar
 }

@@ -139,7 +139,7 @@ func (s *Study) survey() error {
 // start simulates the first episodes of a study that has some budget, until the work reaches a limit.
 func (s *Study) start(budget, limit int64) error {
 	err := s.pilot(budget)
-	s.openCalendar()
+	s.openCalendar(s.accelerate())
 	s.lengthen(min(s.Options.Work/40, s.Options.Work/s.points/4, 100_000))
 	if err != nil {
 		return err

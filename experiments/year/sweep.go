@@ -196,7 +196,7 @@ func (w *sweep) refine(limit int64, purpose aim, need func(*Result) float64) err
 				continue
 			}
 			if w.results[i] == nil {
-				w.results[i] = p.Study.Result(stats.Confidence)
+				w.results[i] = p.Study.interim()
 			}
 			if gain := need(w.results[i]) / math.Sqrt(float64(w.paid[i]+w.Work/p.Study.points/4)); gain > most {
 				best, most = i, gain
@@ -215,6 +215,16 @@ func (w *sweep) refine(limit int64, purpose aim, need func(*Result) float64) err
 		}
 		w.paid[best] += s.Work() - done
 	}
+}
+
+// interim returns the result that guides the work. An interval that is narrow only because few
+// targets have met must not end it.
+func (s *Study) interim() *Result {
+	result, v := s.Result(stats.Confidence), s.judged()
+	for _, r := range v.rows {
+		result.Judged().BadMinutes.High += v.unexplored(r)
+	}
+	return result
 }
 
 // unshared returns the work that the episodes of a study would have taken without other points.

@@ -77,6 +77,7 @@ type outcome struct {
 	settled bool    // a fault was skipped after nothing could change any more
 	flawed  bool    // requests failed before the first fault
 
+	luck     float64  // see luckOf
 	lingered int64    // the work of a long sample
 	partial  bool     // time was skipped in which some requests fail, and others do not
 	elastic  bool     // the timings tell all that other lengths of the phases would change
