@@ -31,8 +31,10 @@ func (s *Study) weighed(unseen float64, total totals, budget float64) float64 {
 	switch {
 	case s.aim == forInterval:
 		return 0
-	case s.aim == forUnseen, total.value < budget && total.value+total.more+float64(1.3*unseen) > budget:
+	case s.aim == forUnseen:
 		return unseen
+	case total.value < budget && total.value+total.more+float64(1.3*unseen) > budget:
+		return unseen / 2 // for the verdict, a standard error counts twice
 	}
 	return float64(0.02 * unseen)
 }

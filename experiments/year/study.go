@@ -140,7 +140,7 @@ func (s *Study) survey() error {
 func (s *Study) start(budget, limit int64) error {
 	err := s.pilot(budget)
 	s.openCalendar(s.accelerate())
-	s.lengthen(min(s.Options.Work/40, s.Options.Work/s.points/4, 100_000))
+	s.lengthen(min(s.Options.Work/40, s.Options.Work/s.points/4, 20*s.shortEpisode(), 100_000))
 	if err != nil {
 		return err
 	}
