@@ -98,8 +98,14 @@ func (g *ranging) try(in experiments.Range, place float64) Trial {
 	if o.Progress != nil {
 		o.Progress = func(done int64) { g.study.Progress(before + done) }
 	}
-	study, err := New(scenario, o)
+	// A flip rests on the interval. A first estimate that is low by chance must not send all work
+	// to the bound on what was never seen.
+	study, err := newStudy(scenario, o, forInterval)
 	if err == nil {
+		err = study.Refine(min(g.each, g.limit-g.done, WorkMin/4))
+	}
+	if err == nil {
+		study.aim = forVerdict
 		err = study.Refine(min(g.each, g.limit-g.done))
 	}
 	if _, short := errors.AsType[*Shortfall](err); short {

@@ -102,8 +102,13 @@ type account struct {
 // New makes a first, rough estimate. The error is a Refusal if the scenario has no year, and also
 // a *Shortfall if it has none within the budget. After sim.ErrInterrupted there may be a study, too.
 func New(scenario *experiments.Scenario, o Options) (*Study, error) {
+	return newStudy(scenario, o, forVerdict)
+}
+
+func newStudy(scenario *experiments.Scenario, o Options, purpose aim) (*Study, error) {
 	s, err := prepare(scenario, o)
 	if err == nil {
+		s.aim = purpose
 		err = s.survey()
 	}
 	if err != nil {
