@@ -106,6 +106,8 @@ func (v curve) answer(unit string) string {
 	}
 	isMet := func(p YearPoint) bool { return p.Met }
 	switch {
+	case v.some(func(p YearPoint) bool { return p.Met && p.standing() != 0 }):
+		doubt += " The minutes alone are within the goal at " + v.where(isMet) + "."
 	case v.all(func(p YearPoint) bool { return p.Met || !p.reaches() }):
 		if v.hasThreshold() && !v.axis.counts() { // the crossing itself has no verdict
 			doubt += " The goal is met at " + v.where(isMet) + "."
@@ -185,11 +187,11 @@ func (a CurveAxis) threshold(x Crossing) (condition, interval string) {
 	}
 	switch {
 	case x.Low == nil && x.High == nil:
-		return condition, " The 95% interval has no end among the values."
+		return condition, " The 95% interval allows any of the values."
 	case x.Low == nil:
-		interval = a.say(*x.High, gap, math.Ceil) + " or less"
+		interval = "from below the values to " + a.say(*x.High, gap, math.Ceil)
 	case x.High == nil:
-		interval = a.say(*x.Low, gap, math.Floor) + " or more"
+		interval = "from " + a.say(*x.Low, gap, math.Floor) + " to beyond the values"
 	case *x.Low == *x.High:
 		return condition, ""
 	default:

@@ -9,10 +9,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/figures"
 	"nines/experiments/report"
-	"nines/experiments/stats"
-	"nines/experiments/year"
 	"nines/plots"
-	"nines/sim/dist"
 )
 
 // CurveAxis is an axis of a study, with the lines that run along it.
@@ -164,60 +161,6 @@ func (a CurveAxis) counts() bool {
 // rank is lowest for the axis that suits an answer best.
 func (a CurveAxis) rank() int {
 	return slices.Index([]bool{a.Labels != nil, !a.counts(), a.Places != nil, true}, true)
-}
-
-// crossings finds where neighbours lie on different sides of the goal. None leads across a gap.
-func (a CurveAxis) crossings(points []YearPoint) (all []Crossing) {
-	for k := 1; k < len(a.Places); k++ {
-		if points[k-1].Result == nil || points[k].Result == nil || points[k-1].reaches() == points[k].reaches() {
-			continue
-		}
-		good, bad := k, k-1
-		if !points[k].reaches() {
-			good, bad = bad, good
-		}
-		x := Crossing{After: k - 1, ReachedAbove: good == k, Value: a.between(points, bad, good, func(e year.Estimate) float64 { return e.Value })}
-		x.Low = a.edge(points, bad, bad-good, func(e year.Estimate) float64 { return e.Low })
-		x.High = a.edge(points, good, good-bad, func(e year.Estimate) float64 { return e.High })
-		if x.High != nil && (*x.High < x.Value) == x.ReachedAbove { // an estimate of 0 was not interpolated
-			x.High = new(x.Value)
-		}
-		if !x.ReachedAbove {
-			x.Low, x.High = x.High, x.Low
-		}
-		all = append(all, x)
-	}
-	return all
-}
-
-// edge walks away from a crossing for as long as the estimates stay on their side of the goal. It
-// returns from where on one end of their intervals does so, too.
-func (a CurveAxis) edge(points []YearPoint, from, step int, end func(year.Estimate) float64) (at *float64) {
-	side := points[from].reaches()
-	for k := from; k >= 0 && k < len(points) && points[k].Result != nil && points[k].reaches() == side; k += step {
-		switch {
-		case (end(points[k].bad()) <= points[k].Budget) != side:
-			at = nil
-		case at == nil:
-			at = new(a.between(points, k-step, k, end))
-		}
-	}
-	return at
-}
-
-// between interpolates where some minutes equal the budget. Downtime goes with a power of a rate or
-// of a repair time, so that is done in logarithms. Where it cannot be done, the answer is the place to.
-func (a CurveAxis) between(points []YearPoint, from, to int, of func(year.Estimate) float64) float64 {
-	x0, x1, y0, y1, budget := a.Places[from], a.Places[to], of(points[from].bad()), of(points[to].bad()), points[to].Budget
-	switch {
-	case a.counts() && y1 > budget:
-		return x0 // of two counts, the crossing is the one within the budget
-	case a.counts(), min(y0, y1) <= 0, (y0 <= budget) == (y1 <= budget):
-		return x1
-	case min(x0, x1) <= 0:
-		return stats.Round(x0 + float64((x1-x0)*((budget-y0)/(y1-y0))))
-	}
-	return stats.Round(x0 * dist.Exp(dist.Log(x1/x0)*dist.Log(budget/y0)/dist.Log(y1/y0)))
 }
 
 // fits tells whether a stored axis can be one of some points.

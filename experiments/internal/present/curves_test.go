@@ -86,7 +86,7 @@ var curveCases = []struct {
 	change      func(int, *YearPoint)
 	want        string // how the text begins, and after each | something else in it
 }{
-	{"lives", threeVariants + lives, nil, "three reaches 99.99% if a machine lives at least 29 days on average. The 95% interval is 28 to 30 days. With what was never seen, the goal is met only at 100 days and 1 year.|one misses|48 ±5% ~ 48"},
+	{"lives", threeVariants + lives, nil, "three reaches 99.99% if a machine lives at least 29 days on average. The 95% interval is 27 to 30 days. With what was never seen, the goal is met only at 100 days and 1 year.|one misses|48 ±5% ~ 48"},
 	{"fifty", threeVariants + fiftyLives(), nil, "three reaches 99.99% if a machine lives at least 28.8 days|Not all 150 points"},
 	{"unsorted", "  axes:\n" + repairs, nil, "The design reaches 99.99% if a repair takes at most 4.1 hours."},
 	{"counts", "  axes: {systems.db.replicas: [1, 5, 9]}", nil, "The design reaches 99.99% if db.replicas is at least 5, among the values tried. db.replicas"},
@@ -94,7 +94,7 @@ var curveCases = []struct {
 	{"from zero", "  axes: {faults.wear.together: [0%, 10%]}", func(i int, p *YearPoint) {
 		bad := 2.56 + 100*float64(i)
 		p.BadMinutes = year.Estimate{Value: bad, Low: bad - 1, High: bad + 1}
-	}, "The design reaches 99.99% if wear.together is at most 5%. The 95% interval is 4.9% to 5.1%."},
+	}, "The design reaches 99.99% if wear.together is at most 5%. The 95% interval is 0% to 10%."},
 	{"rates", "  axes: {load.users.open: [1/s, 10/s, 100/s]}", nil, "The design reaches 99.99% at users.open 1/s to 100/s. With what was never seen, that is undecided."},
 	{"equal means", threeVariants + `  axes: {faults.wear.repair: [4h, exponential(4h), "uniform(2h, 6h)"]}`, nil, "three reaches 99.99% at wear.repair 4h, exponential(4h) and uniform(2h, 6h)."},
 	{"maps", "  axes:\n    systems.db:\n    - replicas: 1\n    - {replicas: '5'}", nil, "The design reaches 99.99% only at systems.db {replicas: "},
@@ -108,15 +108,15 @@ var curveCases = []struct {
 	{"all refused", lives, refuse(-1), "The design has no estimate.|it never heals"},
 	{"wide", lives, func(_ int, p *YearPoint) {
 		p.BadMinutes.Low, p.BadMinutes.High, p.Unknown.What = 0, p.BadMinutes.High+100, "a backlog"
-	}, "The design may reach|has no end|undecided|Not simulated: a backlog"},
+	}, "The design may reach|allows any of the values|undecided|Not simulated: a backlog"},
 	{"zero", lives, func(i int, p *YearPoint) {
 		if i > 1 {
 			p.BadMinutes = year.Estimate{High: float64(4 - i)}
 		}
-	}, "The design reaches 99.99% if a machine lives at least 30 days on average. The 95% interval is 10 to 30 days."},
+	}, "The design reaches 99.99% if a machine lives at least 24 days on average. The 95% interval is 12 to 25 days."},
 	{"rules", lives, func(_ int, p *YearPoint) {
 		p.Rules, p.SkippedRules, p.Remarks = []year.Rule{{Text: "lost(db) = 0", Missed: true}}, []string{"linearizable(users)"}, []string{"A remark."}
-	}, "The design|on average; it breaks the rule lost(db) = 0.|0.83 ±5% ✗|linearizable(users)|A remark."},
+	}, "The design|on average; it breaks the rule lost(db) = 0.|The minutes alone|0.83 ±5% ✗|linearizable(users)|A remark."},
 	{"work", lives, func(_ int, p *YearPoint) {
 		p.Fulfilled = &year.Result{BadMinutes: year.Estimate{Value: 9000, Low: 8000, High: 9900}, Risks: p.Risks}
 	}, "The design misses 99.99% at wear.life 3 days to 1 year.|Unfulfilled minutes"},
@@ -147,6 +147,32 @@ func TestCurves(t *testing.T) {
 				t.Error("the folder shows something else, or a mark has no place")
 			}
 		})
+	}
+}
+
+// Whatever the shape between the values, the interval holds the crossing, and the sentence is safe.
+func TestCrossingsOfKnownCurves(t *testing.T) {
+	for name, f := range map[string]func(float64) float64{
+		"a square":         func(x float64) float64 { return x * x },
+		"a life":           func(x float64) float64 { return 1e4 / (x * x * x) },
+		"a second risk":    func(x float64) float64 { return 48 + x/5 },
+		"a life beside it": func(x float64) float64 { return 48 + 100/x },
+		"a deadline":       func(x float64) float64 { return 1e-6 + 13*max(0, x-10) },
+		"a cliff":          func(x float64) float64 { return 3 + min(5000, 2000*max(0, x-7)) },
+		"a ceiling":        func(x float64) float64 { return min(10*x, 90) },
+	} {
+		a := CurveAxis{Unit: "ns", Places: []float64{1, 5, 20, 60}}
+		for _, budget := range []float64{52.56, 55, 59} {
+			var points []YearPoint
+			for _, x := range a.Places {
+				bad := year.Estimate{Value: f(x), Low: 0.999 * f(x), High: 1.001 * f(x)}
+				points = append(points, YearPoint{OneYear: OneYear{Result: &year.Result{Goal: 0.9999, Budget: budget, BadMinutes: bad}}})
+			}
+			x := a.crossings(points)[0]
+			if (f(*x.Low) > budget) == (f(*x.High) > budget) || f(x.Value) > 1.001*budget {
+				t.Errorf("%s passes %v at %v [%v, %v]", name, budget, x.Value, *x.Low, *x.High)
+			}
+		}
 	}
 }
 

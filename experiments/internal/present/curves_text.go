@@ -118,7 +118,8 @@ func (p *Page) curveTable(all []curve, values []int) {
 
 var standingMarks = [...]string{"✓", "~", "?", "✗"}
 
-// cell prints the minutes of a point. A narrow interval is given by its longer side.
+// cell prints the minutes of a point. A narrow interval is given by its longer side,
+// unless that would seem to hold the budget although the interval does not.
 func (p YearPoint) cell() string {
 	if p.Refused != "" {
 		return "refused"
@@ -127,8 +128,10 @@ func (p YearPoint) cell() string {
 	}
 	e := p.bad()
 	text := minutes(e)
-	if side := max(e.High-e.Value, e.Value-e.Low) / e.Value; side > 0 && side <= 0.3 {
-		text = fmt.Sprintf("%s ±%.0f%%", rough(e.Value), math.Ceil(100*side-1e-6))
+	side := math.Ceil(100*max(e.High-e.Value, e.Value-e.Low)/e.Value - 1e-6)
+	misleads := (p.Budget < e.Low || p.Budget > e.High) && 100*math.Abs(p.Budget-e.Value) < side*e.Value
+	if side > 0 && side <= 30 && !misleads {
+		text = fmt.Sprintf("%s ±%.0f%%", rough(e.Value), side)
 	}
 	if p.Goal > 0 {
 		text += " " + standingMarks[p.standing()]
@@ -141,6 +144,7 @@ func (c *Curves) notes() []string {
 	var marks [len(standings)]string
 	var unseen, losses float64
 	var cheapest YearPoint
+	var where string
 	for _, p := range c.Points {
 		if p.Result == nil {
 			continue
@@ -148,12 +152,14 @@ func (c *Curves) notes() []string {
 		if s := p.standing(); p.Goal > 0 {
 			marks[s] = "; " + standingMarks[s] + " " + standings[s]
 		}
-		unseen, losses = max(unseen, p.Judged().Omitted.BadMinutes), max(losses, p.Losses)
-		if p.Advice != "" && (cheapest.Result == nil || cmp.Or(p.WorkToDecide, math.MaxInt64) < cmp.Or(cheapest.WorkToDecide, math.MaxInt64)) {
+		if losses = max(losses, p.Losses); p.Judged().Omitted.BadMinutes > unseen {
+			unseen, where = p.Judged().Omitted.BadMinutes, " ("+c.called(p)+")"
+		}
+		if missed, _ := p.Verdict(); !missed && p.Advice != "" && (cheapest.Result == nil || cmp.Or(p.WorkToDecide, math.MaxInt64) < cmp.Or(cheapest.WorkToDecide, math.MaxInt64)) {
 			cheapest = p
 		}
 	}
-	notes := []string{fmt.Sprintf("%s a year, with 95%% intervals%s. What was never seen could add up to %s.", words.Capital(c.unit()), strings.Join(marks[:], ""), rough(unseen))}
+	notes := []string{fmt.Sprintf("%s a year, with 95%% intervals%s. What was never seen could add up to %s%s.", words.Capital(c.unit()), strings.Join(marks[:], ""), rough(unseen), where)}
 	if slices.ContainsFunc(c.Axes[0].Lines, func(l CurveLine) bool { return l.Crossings != nil }) && !c.Axes[0].counts() {
 		notes[0] += " Crossings are interpolated."
 	}
