@@ -34,9 +34,10 @@
 // E may be any number of faults. The sum stays right if faults are frequent, and even if
 // the system is never without one.
 //
-// Each row is a stratum with a regression estimator on the length of the fault. Long repairs have
-// strata of their own. Rows get episodes by Neyman allocation (Cochran, Sampling Techniques,
-// chapters 5 and 7).
+// Each row is a stratum with a regression estimator on the length of the fault, and on whether it
+// hits a leader. Long repairs have strata of their own. Rows get episodes by Neyman allocation
+// (Cochran, Sampling Techniques, chapters 5 and 7). The calendar finds rare meetings by importance
+// sampling. In a [Sweep], points that differ only in rates and repair times share episodes.
 //
 // # The work behind the answers
 //
