@@ -87,7 +87,7 @@ func holdsColumns(table, stored []byte) bool {
 
 // A program that knows no system, fault or measure can neither decode nor simulate, and still shows the same.
 func TestFrozenAnswers(t *testing.T) {
-	for command, table := range map[string]string{"year": "risks.csv", "find": "frontier.csv", "spof": "losses.csv", "most": "capacity.csv"} {
+	for command, table := range map[string]string{"year": "risks.csv", "find": "frontier.csv", "spof": "losses.csv", "most": "capacity.csv", "curves": "nines.csv"} {
 		eachAnswer(t, command, func(t *testing.T, dir string, stored map[string][]byte) {
 			registry, want := new(experiments.Registry), string(stored["stdout.txt"])
 			out := t.TempDir()

@@ -69,7 +69,7 @@ func (a *app) plot(dir string, f *plotFlags) error {
 	}
 	if dir = results.Followed(dir); answered(dir) != "" {
 		if a.language == language.Chinese {
-			a.say("%s", a.language.Text("this figure stays English: only those of run and sweep are translated"))
+			a.say("%s", a.language.Text("this figure stays English: only those of run and of sweep without --year are translated"))
 		}
 		return a.plotAnswer(dir, f)
 	}

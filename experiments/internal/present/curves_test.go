@@ -211,6 +211,7 @@ func TestDamagedCurves(t *testing.T) {
 	for name, damage := range map[string]func(*Curves){
 		"met":        func(c *Curves) { c.Points[2].Met = true },
 		"no result":  func(c *Curves) { c.Points[0].Result = nil },
+		"no share":   func(c *Curves) { c.Points[0].Availability = year.Estimate{} },
 		"few points": func(c *Curves) { c.Points = c.Points[:2] },
 		"no axes":    func(c *Curves) { c.Axes = []CurveAxis{} },
 		"no path":    func(c *Curves) { c.Axes[1].Path = "" },

@@ -32,6 +32,8 @@ func (y OneYear) flaw() string {
 	switch {
 	case y.Result == nil || len(y.Risks) == 0 || len(y.Judged().Risks) == 0:
 		return "a year has no risks"
+	case y.Availability == year.Estimate{} && y.BadMinutes.Value < year.Minutes/2:
+		return "a year has no availability"
 	case y.Met && (y.Missed || exceeds(y.Result) || exceeds(y.Judged())):
 		return "it calls a goal met, and its numbers do not"
 	}
