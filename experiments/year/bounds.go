@@ -16,7 +16,7 @@ func (s *Study) stake(r *row) float64 {
 	length := r.length()
 	if r.calm() {
 		return Minutes
-	} else if r.meeting() { // what the earlier faults have left may matter until the last one is over
+	} else if r.meeting() || r.along != nil { // harm may go on after the overlap, until the last fault is over
 		length = r.exposures / r.count
 	}
 	for _, k := range []*risk{r.first, r.second} {
@@ -100,7 +100,7 @@ func (s *Study) untried(r *row) float64 {
 		return float64(max(0, s.stake(r)-t.value) * unseenIn(n))
 	}
 	if met := float64(n * s.rate * r.length()); r.alone() && met < fewRequests {
-		return float64(s.perYear(r) * r.length() / 60 * unseenIn(met))
+		return max(float64(s.perYear(r)*r.length()/60*unseenIn(met)), s.unsampled(r))
 	}
 	return s.unsampled(r)
 }

@@ -178,3 +178,25 @@ func TestSharedEpisodesAgreeWithSeparateStudies(t *testing.T) {
 		t.Fail()
 	}
 }
+
+// The follower never overlaps its cause, and the first round does not reach its row at every point.
+func TestAFollowerCountsWithoutEpisodes(t *testing.T) {
+	tier.Middle(t)
+	points := pointsOf(t, `
+systems: {web: {kind: service, calls: {db: {}}}, db: {kind: service}}
+load: {users: {calls: web, open: 5/s, deadline: 1s}}
+faults:
+  rel: {kill: web, every: 7d, for: 5m}
+  wear: {crash: db, life: exponential(100d), repair: 10m}
+  oops: {crash: web, follows: wear, wait: 30m, chance: 10%, for: 1h}
+measure: {to: 1m}
+study:
+  axes: {faults.rel.for: [0s, 1m, 20m], faults.rel.every: [1d, 30d], faults.oops.chance: [0%, 10%, 100%]}
+reference: [{measure: yield(users), formula: "(1 - faults.rel.for / faults.rel.every) * (1 - (10m + faults.oops.chance * 1h) / 100d)", source: arithmetic, tolerance: 1%}]
+`)
+	for i, r := range swept(t, points, year.Options{Goal: 0.9999, Seed: 1, Work: year.WorkPerSecond}) {
+		if want := year.Minutes * (1 - points[i].Scenario.References[0].Expected); r.BadMinutes.High < 0.99*want {
+			t.Errorf("%v: %v, want %v", points[i].Coordinates, r.BadMinutes, want)
+		}
+	}
+}
