@@ -114,7 +114,7 @@ func (v curve) answer(unit string) string {
 		}
 	case v.some(isMet):
 		doubt += " With what was never seen, the goal is met only at " + v.where(isMet) + "."
-	default:
+	case v.some(func(p YearPoint) bool { missed, _ := p.Verdict(); return !missed }):
 		doubt += " With what was never seen, that is undecided."
 	}
 	return fmt.Sprintf("%s %s %s %s%s.%s", who, verb, goal, condition, v.but(), doubt)

@@ -68,6 +68,9 @@ func (a CurveAxis) between(points []YearPoint, from, to int, of func(year.Estima
 	outer := slices.DeleteFunc([][2]int{{from, 2*from - to}, {to, 2*to - from}}, func(pair [2]int) bool {
 		return pair[1] < 0 || pair[1] >= len(points) || points[pair[1]].Result == nil
 	})
+	if len(outer) == 0 { // nothing tells how the curve bends
+		return x[to], x[to]
+	}
 
 	// One risk costs a power of its rate or its repair time. A third point must confirm that power.
 	power := func(i, j int) float64 { return dist.Log(y(j)/y(i)) / dist.Log(x[j]/x[i]) }
@@ -99,9 +102,6 @@ func (a CurveAxis) between(points []YearPoint, from, to int, of func(year.Estima
 		return within(t(t(x[i]) + float64(part*(t(x[other])-t(x[i])))))
 	}
 	chord := bySecant(from, to)
-	if len(outer) == 0 {
-		return chord, x[to]
-	}
 	one, last := bySecant(outer[0][0], outer[0][1]), bySecant(outer[len(outer)-1][0], outer[len(outer)-1][1])
 	if bound = nearest(x[to], chord, one, last); (one < chord) == (last < chord) {
 		bound = nearest(x[to], chord, nearest(chord, one, last))

@@ -94,7 +94,7 @@ var curveCases = []struct {
 	{"from zero", "  axes: {faults.wear.together: [0%, 10%]}", func(i int, p *YearPoint) {
 		bad := 2.56 + 100*float64(i)
 		p.BadMinutes = year.Estimate{Value: bad, Low: bad - 1, High: bad + 1}
-	}, "The design reaches 99.99% if wear.together is at most 5%. The 95% interval is 0% to 10%."},
+	}, "The design reaches 99.99% if wear.together is at most 0%. The 95% interval is 0% to 10%."},
 	{"rates", "  axes: {load.users.open: [1/s, 10/s, 100/s]}", nil, "The design reaches 99.99% at users.open 1/s to 100/s. With what was never seen, that is undecided."},
 	{"equal means", threeVariants + `  axes: {faults.wear.repair: [4h, exponential(4h), "uniform(2h, 6h)"]}`, nil, "three reaches 99.99% at wear.repair 4h, exponential(4h) and uniform(2h, 6h)."},
 	{"maps", "  axes:\n    systems.db:\n    - replicas: 1\n    - {replicas: '5'}", nil, "The design reaches 99.99% only at systems.db {replicas: "},
