@@ -227,25 +227,29 @@ func (s *Study) totals(rows ...*row) (t totals) {
 	if rows == nil {
 		rows = s.rows
 	}
-	var most float64
+	var most, allLacking float64
 	for _, r := range rows {
 		one, _ := s.estimate(r)
 		more, less, largest := s.unknown(r)
 		if more+less > most {
 			most, t.why, t.wants = more+less, largest.why, largest.wants
 		}
+		lacking := s.beyond(r) // for want of episodes
 		if untried := s.untried(r); len(r.episodes) == 0 {
-			more += untried
+			lacking += untried
 		} else {
 			t.untried = math.Sqrt(float64(t.untried*t.untried) + float64(untried*untried))
 		}
 		if len(r.episodes) < 3 && !r.calm() { // too few to tell their own error
 			less = max(less, one.value)
 		}
-		t.sum, t.more, t.less = t.plus(one), t.more+more+s.beyond(r), t.less+less
+		t.sum, t.more, t.less, allLacking = t.plus(one), t.more+more+lacking, t.less+less, allLacking+lacking
 		if unseen := s.unseen(r); unseen > t.unseen {
 			t.unseen, t.calm = unseen, r.calm()
 		}
+	}
+	if allLacking > 10*most { // a small doubt of another sort must not lead the advice
+		t.why, t.wants = "", 0
 	}
 	return t
 }

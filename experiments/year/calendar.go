@@ -56,14 +56,10 @@ func (s *Study) drawAlone(r *risk, count int64) {
 		}
 		in := s.draw(r, 0, at, &draws)
 		r.repairs, r.spans = r.repairs+in.blows[0].For.Seconds(), r.spans+(in.to-at)
-		which, length := sort{first: r}, in.to-at
-		for _, b := range in.blows[1:] {
-			if b.Fault == r.Fault && r.Together > 0 || b.Fault.Chance != nil && !isRescue(b.Fault) {
-				which.along, length = b.Fault, max(0, min(in.blows[0].For-b.After, b.For).Seconds())
-			}
-		}
-		if which.along == nil && in.errs != nil {
-			which.along = mistaken
+		which, length := sort{first: r}.withChances(in), in.to-at
+		if i := slices.IndexFunc(in.blows[1:], func(b experiments.Blow) bool { return b.Fault == which.along }); i >= 0 {
+			b := in.blows[1+i]
+			length = max(0, min(in.blows[0].For-b.After, b.For).Seconds())
 		} else if which.along == nil {
 			which.band = s.band(r, in.blows[0].For.Seconds())
 			r.longest = max(r.longest, which.band)
@@ -110,6 +106,7 @@ type calendar struct {
 	now     float64
 	factor  float64 // of the acceleration
 	width   int     // of the bands of large meetings, in incidents
+	usual   *risk   // so often in force that it joins many meetings of the others; nil if none is
 }
 
 // yearsMax keeps the times of a calendar exact to a few milliseconds.
@@ -125,7 +122,8 @@ func (s *Study) openCalendar(factor float64) {
 	c, present := &s.calendar, 0.0
 	c.factor = factor
 	for _, r := range s.risks {
-		present += float64(r.perYear*(float64(r.spans/float64(r.drawn)*(1+r.growth))+r.memory)) / seconds
+		r.present = float64(r.perYear*(float64(r.spans/float64(r.drawn)*(1+r.growth))+r.memory)) / seconds
+		present += r.present
 		r.accelerated = c.factor > 1 && r.random()
 		for turn := range r.sources {
 			src := &source{risk: r, turn: turn, draws: s.key("year.calendar", r.Name).At(0, uint64(turn))}
@@ -134,6 +132,9 @@ func (s *Study) openCalendar(factor float64) {
 			}
 			heap.Push(c, src)
 		}
+	}
+	if present > crowded {
+		c.usual = slices.MaxFunc(s.risks, byPresence)
 	}
 	if c.width = 1; c.factor == 1 { // otherwise each size has its own likelihood
 		c.width += int(dist.Saturate(min(2*present, 1e6)))
@@ -159,49 +160,4 @@ func (s *Study) layOut(count int64) {
 			s.meet(c.recent)
 		}
 	}
-}
-
-// meet notes that the last of some incidents has met the others.
-func (s *Study) meet(all []incident) {
-	last := all[len(all)-1]
-	overlap := last.to - last.from
-	for _, in := range all {
-		overlap = max(0, min(overlap, in.to-last.from))
-	}
-	which := sort{first: all[0].risk, second: last.risk}
-	switch {
-	case len(all) > 2:
-		which = sort{many: true, band: (len(all) - 3) / s.calendar.width, repeated: repeated(all)}
-	case which.first.Name > which.second.Name:
-		which.first, which.second = which.second, which.first
-	}
-	for i := 0; i < len(all) && s.calendar.factor > 1; i++ {
-		if in := &all[i]; !in.risk.accelerated || slices.ContainsFunc(all[:i], func(old incident) bool {
-			return old.risk == in.risk && old.blows[0].Turn == in.blows[0].Turn && old.period == in.period
-		}) {
-			which.unaccelerated++
-		}
-	}
-	s.row(which).offer(all, overlap)
-}
-
-// repeated returns the rarest risk with three or more of some incidents, or nil. Such meetings take
-// a quorum, and would get lost among those of frequent and harmless risks.
-func repeated(all []incident) (rarest *risk) {
-	for i := range all {
-		if r := all[i].risk; (rarest == nil || r.perYear < rarest.perYear) && r.among(all[i:]) >= 3 {
-			rarest = r
-		}
-	}
-	return rarest
-}
-
-// among counts the incidents of the risk.
-func (r *risk) among(all []incident) (n int) {
-	for i := range all {
-		if all[i].risk == r {
-			n++
-		}
-	}
-	return n
 }

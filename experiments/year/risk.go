@@ -44,6 +44,7 @@ type risk struct {
 
 	accelerated bool    // in the calendar
 	memoryless  bool    // the time to its next strike is exponential
+	present     float64 // the mean number of its incidents that the system remembers
 	spans       float64 // the sum of the lengths of the incidents that were drawn alone
 	busy        float64 // the time in which the calendar remembers those that were due
 
@@ -69,6 +70,9 @@ func (s *Study) findRisks() error {
 		}
 	}
 	if !HasRisks(s.scenario) {
+		if i := slices.IndexFunc(s.scenario.Faults, func(f experiments.Fault) bool { return f.Off() && (f.Life != nil || f.Every != nil) }); i >= 0 {
+			return refuse("the fault %s is switched off, and no other has a rate, so there is nothing to add up over a year", s.scenario.Faults[i].Name)
+		}
 		return refuse("no fault has a rate, so there is nothing to add up over a year. Give a fault life and repair, or every and for: " +
 			"{crash: each(db), life: exponential(90d), repair: exponential(1h)}")
 	}

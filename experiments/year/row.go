@@ -2,6 +2,7 @@ package year
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -11,13 +12,17 @@ import (
 
 // sort says which incidents belong to a row. The zero value is the time without any fault.
 type sort struct {
-	first, second *risk              // second is nil if first is alone
-	along         *experiments.Fault // came along with first by chance
+	first, second *risk              // second is nil if first is alone; of many, see Study.rarest
+	along         *experiments.Fault // the least likely of those that came along by chance
+	chances       int                // how many did, up to countedMax
 	many          bool               // three or more incidents meet
 	band          int                // of the length, or of the size if many meet; the result adds the bands up
-	repeated      *risk              // has three or more of many incidents
+	repeats       int                // of many incidents, so many are of second, up to countedMax
 	unaccelerated int                // incidents of a meeting that an accelerated calendar has made no likelier
 }
+
+// countedMax bounds the number of rows. So many failures take the majority of 11 replicas.
+const countedMax = 6
 
 func (k sort) alone() bool { return k.first != nil && k.second == nil }
 
@@ -28,8 +33,13 @@ func (k sort) meeting() bool { return k.many || k.second != nil }
 // name tells the bands apart, too.
 func (k sort) name() string {
 	name := k.String() + strings.Repeat("+", k.band) + strings.Repeat("'", k.unaccelerated)
-	if k.repeated != nil {
-		name += " of " + k.repeated.Name
+	if k.many && k.second != nil {
+		if name += " of " + k.first.Name; k.first != k.second || k.repeats != k.size() {
+			name += fmt.Sprintf(" and %d of %s", k.repeats, k.second.Name)
+		}
+	}
+	if k.chances > 1 || k.chances > 0 && k.meeting() {
+		name += fmt.Sprintf(" with %s among %d", k.along.Name, k.chances)
 	}
 	return name
 }

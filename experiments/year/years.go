@@ -112,9 +112,9 @@ func (s *Study) Flips() (flips []Flip) {
 				terms[int(oneIf(r.first == k)+oneIf(r.second == k))] += t.value
 			}
 			if r.along == k.Fault {
-				together += t.value / k.Together
-			} else if r.alone() && r.first == k && r.along == nil {
-				together -= t.value / (1 - k.Together)
+				together += float64(float64(r.chances) * t.value / k.Together)
+			} else if !r.many && r.along == nil {
+				together -= float64((oneIf(r.first == k) + oneIf(r.second == k)) * t.value / (1 - k.Together))
 			}
 		}
 		length, _ := k.Length()
