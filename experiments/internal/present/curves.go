@@ -201,8 +201,16 @@ func (p YearPoint) bad() year.Estimate {
 
 // reaches tells whether the estimate is within the budget. That is less than a goal that is met.
 func (p YearPoint) reaches() bool {
-	return p.Result != nil && p.Goal > 0 && !p.Missed && p.bad().Value <= p.Budget
+	return p.estimated() && p.Goal > 0 && !p.Missed && p.bad().Value <= p.Budget
 }
+
+// onlyBounded tells whether the episodes may have missed the largest risk. That counts as 0 in the
+// estimate, so only the interval is shown.
+func (p YearPoint) onlyBounded() bool {
+	return p.Result != nil && vague(p.Judged()) && p.bad().High > p.Budget
+}
+
+func (p YearPoint) estimated() bool { return p.Result != nil && !p.onlyBounded() }
 
 // unit names the minutes that decide.
 func (c *Curves) unit() string {

@@ -85,21 +85,25 @@ func (v curve) answer(unit string) string {
 		return who + v.extremes(unit) + v.but() + "."
 	case v.all(func(p YearPoint) bool { return p.Missed }):
 		return fmt.Sprintf("%s misses %s at %s %s%s.", who, goal, path, v.where(func(YearPoint) bool { return true }), v.but())
+	case !v.some(YearPoint.reaches) && v.some(YearPoint.onlyBounded):
+		return fmt.Sprintf("Whether %s reaches %s is undecided at %s %s%s.", cmp.Or(v.Name, "the design"), goal, path, v.where(func(p YearPoint) bool { return !p.Missed }), v.but())
 	case !v.some(YearPoint.reaches):
 		return fmt.Sprintf("%s is estimated to miss %s%s. That is undecided at %s %s.", who, goal, v.but(), path, v.where(func(p YearPoint) bool { return !p.Missed }))
 	}
 	isWide := func(p YearPoint) bool { return p.reaches() && p.bad().High > p.Budget }
 	verb, condition, doubt := "reaches", "at "+path+" "+v.where(YearPoint.reaches), ""
-	if !v.all(YearPoint.reaches) {
+	if !v.all(YearPoint.reaches) && !v.some(YearPoint.onlyBounded) {
 		condition = "only " + condition
 	}
 	if v.hasThreshold() {
-		x := v.Crossings[0]
-		if condition, doubt = v.axis.threshold(x); x.ReachedAbove && x.High == nil || !x.ReachedAbove && x.Low == nil {
+		if condition, doubt = v.axis.threshold(v.Crossings[0]); v.Crossings[0].loose() {
 			verb = "may reach"
 		}
 	} else if v.some(isWide) {
 		verb, doubt = "may reach", " The interval allows a miss at "+v.where(isWide)+"."
+	}
+	if v.some(YearPoint.onlyBounded) {
+		doubt += " Too little was simulated for an estimate at " + v.where(YearPoint.onlyBounded) + "."
 	}
 	if v.axis.With != nil {
 		condition += ", with " + words.List(v.axis.With, "and") + " in lockstep"
@@ -118,6 +122,15 @@ func (v curve) answer(unit string) string {
 		doubt += " With what was never seen, that is undecided."
 	}
 	return fmt.Sprintf("%s %s %s %s%s.%s", who, verb, goal, condition, v.but(), doubt)
+}
+
+// loose tells whether the interval is sure of the goal only far from a crossing, or nowhere.
+func (x Crossing) loose() bool {
+	sure := x.Low
+	if x.ReachedAbove {
+		sure = x.High
+	}
+	return sure == nil || math.Abs(*sure-x.Value) > math.Abs(x.Value)/4
 }
 
 // hasThreshold tells whether the goal is reached at all values on one side of a crossing, and at no other.
@@ -182,7 +195,7 @@ func (a CurveAxis) threshold(x Crossing) (condition, interval string) {
 	if strings.HasPrefix(a.Label, "mean of ") {
 		condition += " on average"
 	}
-	if a.counts() && a.Places[len(a.Places)-1]-a.Places[0] >= float64(len(a.Places)) {
+	if n := len(a.Places); !a.interpolates() && (!a.counts() || a.Places[n-1]-a.Places[0] >= float64(n)) {
 		condition += ", among the values tried"
 	}
 	switch {

@@ -13,7 +13,7 @@ import (
 // crossings finds where neighbours lie on different sides of the goal. None leads across a gap.
 func (a CurveAxis) crossings(points []YearPoint) (all []Crossing) {
 	for k := 1; k < len(a.Places); k++ {
-		if points[k-1].Result == nil || points[k].Result == nil || points[k-1].reaches() == points[k].reaches() {
+		if !points[k-1].estimated() || !points[k].estimated() || points[k-1].reaches() == points[k].reaches() {
 			continue
 		}
 		good, bad := k, k-1
@@ -37,6 +37,9 @@ func (a CurveAxis) crossings(points []YearPoint) (all []Crossing) {
 	}
 	return all
 }
+
+// interpolates tells whether a crossing can lie between two values of the axis.
+func (a CurveAxis) interpolates() bool { return !a.counts() && len(a.Places) > 2 }
 
 // edge walks away from a crossing for as long as the estimates stay on their side of the goal. It
 // returns from where on one end of their intervals does so, too.
@@ -66,7 +69,7 @@ func (a CurveAxis) between(points []YearPoint, from, to int, of func(year.Estima
 	}
 	within := func(v float64) float64 { return stats.Round(max(x[min(from, to)], min(v, x[max(from, to)]))) }
 	outer := slices.DeleteFunc([][2]int{{from, 2*from - to}, {to, 2*to - from}}, func(pair [2]int) bool {
-		return pair[1] < 0 || pair[1] >= len(points) || points[pair[1]].Result == nil
+		return pair[1] < 0 || pair[1] >= len(points) || !points[pair[1]].estimated()
 	})
 	if len(outer) == 0 { // nothing tells how the curve bends
 		return x[to], x[to]

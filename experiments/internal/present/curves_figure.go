@@ -119,6 +119,9 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 		}
 	}
 	f.Caption += "Open markers add to the interval what failures could cost that no episode has shown."
+	if slices.ContainsFunc(points, YearPoint.onlyBounded) {
+		f.Caption += " Where one stands alone, too little was simulated for an estimate."
+	}
 	if sources := references(points); sources != "" {
 		f.Caption += " The reference is " + sources + "."
 	}
@@ -143,6 +146,9 @@ func (v curve) plotted() (line plots.Line, more plots.Annotation) {
 			if unseen, verdict = share(e.High+p.Judged().Omitted.BadMinutes), ""; p.Goal > 0 {
 				verdict = standings[p.standing()]
 			}
+		}
+		if p.onlyBounded() {
+			e.Value = math.NaN()
 		}
 		if p.Reference != nil {
 			reference = share(p.Reference.BadMinutes)
@@ -202,6 +208,9 @@ func (c *Curves) heatmap(points []YearPoint) plots.Heatmap {
 		cell := plots.Cell{
 			X: slices.Index(x.Values, p.Coordinates[x.Path]), Y: slices.Index(y.Values, p.Coordinates[y.Path]),
 			Value: plots.Estimate{Value: e.Value, Low: e.Low, High: e.High}, Text: rough(e.Value),
+		}
+		if p.onlyBounded() {
+			cell.Text, e.Value = "< "+rough(e.High), e.High
 		}
 		cell.Class, _ = slices.BinarySearch([]float64{1e-5, 1e-4, 1e-3}, e.Value/year.Minutes)
 		if p.Goal > 0 {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 	"testing"
 
@@ -79,6 +80,15 @@ func refuse(at int) func(int, *YearPoint) {
 	}
 }
 
+// untried leaves the largest risk of some points without episodes.
+func untried(at ...int) func(int, *YearPoint) {
+	return func(i int, p *YearPoint) {
+		if slices.Contains(at, i) {
+			p.BadMinutes = year.Estimate{Value: 7, Low: 4, High: 8000}
+		}
+	}
+}
+
 func noGoal(_ int, p *YearPoint) { p.Goal, p.Budget = 0, 0 }
 
 var curveCases = []struct {
@@ -94,7 +104,7 @@ var curveCases = []struct {
 	{"from zero", "  axes: {faults.wear.together: [0%, 10%]}", func(i int, p *YearPoint) {
 		bad := 2.56 + 100*float64(i)
 		p.BadMinutes = year.Estimate{Value: bad, Low: bad - 1, High: bad + 1}
-	}, "The design reaches 99.99% if wear.together is at most 0%. The 95% interval is 0% to 10%."},
+	}, "The design reaches 99.99% if wear.together is at most 0%, among the values tried. The 95% interval is 0% to 10%."},
 	{"rates", "  axes: {load.users.open: [1/s, 10/s, 100/s]}", nil, "The design reaches 99.99% at users.open 1/s to 100/s. With what was never seen, that is undecided."},
 	{"equal means", threeVariants + `  axes: {faults.wear.repair: [4h, exponential(4h), "uniform(2h, 6h)"]}`, nil, "three reaches 99.99% at wear.repair 4h, exponential(4h) and uniform(2h, 6h)."},
 	{"maps", "  axes:\n    systems.db:\n    - replicas: 1\n    - {replicas: '5'}", nil, "The design reaches 99.99% only at systems.db {replicas: "},
@@ -107,8 +117,15 @@ var curveCases = []struct {
 	{"gap", lives, refuse(3), "The design reaches 99.99% only at wear.life 30 days and 1 year; it has no estimate at some values.|100 days: No estimate: it never heals."},
 	{"all refused", lives, refuse(-1), "The design has no estimate.|it never heals"},
 	{"wide", lives, func(_ int, p *YearPoint) {
-		p.BadMinutes.Low, p.BadMinutes.High, p.Unknown.What = 0, p.BadMinutes.High+100, "a backlog"
+		p.BadMinutes, p.Unknown.What = year.Estimate{Value: max(20, p.BadMinutes.Value), High: p.BadMinutes.High + 100}, "a backlog"
 	}, "The design may reach|allows any of the values|undecided|Not simulated: a backlog"},
+	{"untried at one value", lives, untried(2), "The design reaches 99.99% at wear.life 100 days and 1 year. Too little was simulated for an estimate at 30 days.|4.0 to 8,000 ?"},
+	{"untried", lives, untried(2, 3, 4), "Whether the design reaches 99.99% is undecided at wear.life 30 days to 1 year."},
+	{"loose", lives, func(i int, p *YearPoint) {
+		if i == 2 {
+			p.BadMinutes.High *= 4
+		}
+	}, "The design may reach 99.99% if a machine lives at least 29 days"},
 	{"zero", lives, func(i int, p *YearPoint) {
 		if i > 1 {
 			p.BadMinutes = year.Estimate{High: float64(4 - i)}

@@ -130,7 +130,9 @@ func (p YearPoint) cell() string {
 	text := minutes(e)
 	side := math.Ceil(100*max(e.High-e.Value, e.Value-e.Low)/e.Value - 1e-6)
 	misleads := (p.Budget < e.Low || p.Budget > e.High) && 100*math.Abs(p.Budget-e.Value) < side*e.Value
-	if side > 0 && side <= 30 && !misleads {
+	if p.onlyBounded() {
+		text = rough(e.Low) + " to " + rough(e.High)
+	} else if side > 0 && side <= 30 && !misleads {
 		text = fmt.Sprintf("%s ±%.0f%%", rough(e.Value), side)
 	}
 	if p.Goal > 0 {
@@ -160,7 +162,7 @@ func (c *Curves) notes() []string {
 		}
 	}
 	notes := []string{fmt.Sprintf("%s a year, with 95%% intervals%s. What was never seen could add up to %s%s.", words.Capital(c.unit()), strings.Join(marks[:], ""), rough(unseen), where)}
-	if slices.ContainsFunc(c.Axes[0].Lines, func(l CurveLine) bool { return l.Crossings != nil }) && !c.Axes[0].counts() {
+	if slices.ContainsFunc(c.Axes[0].Lines, func(l CurveLine) bool { return l.Crossings != nil }) && c.Axes[0].interpolates() {
 		notes[0] += " Crossings are interpolated."
 	}
 	if sources := references(c.Points); sources != "" {

@@ -317,7 +317,7 @@ func fixed(x float64, decimals int) string {
 	if math.Abs(x) < 1e-4 && decimals > 5 {
 		return strings.Replace(strconv.FormatFloat(x, 'g', 2, 64), "e-0", "e-", 1)
 	}
-	if decimals == 0 && x >= 0 {
+	if decimals == 0 && x > -0.5 {
 		return words.Grouped(int64(math.Round(x)))
 	}
 	return strconv.FormatFloat(x, 'f', decimals, 64)
