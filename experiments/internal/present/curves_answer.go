@@ -102,9 +102,6 @@ func (v curve) answer(unit string) string {
 	} else if v.some(isWide) {
 		verb, doubt = "may reach", " The interval allows a miss at "+v.where(isWide)+"."
 	}
-	if v.some(YearPoint.onlyBounded) {
-		doubt += " Too little was simulated for an estimate at " + v.where(YearPoint.onlyBounded) + "."
-	}
 	if v.axis.With != nil {
 		condition += ", with " + words.List(v.axis.With, "and") + " in lockstep"
 	}
@@ -120,6 +117,9 @@ func (v curve) answer(unit string) string {
 		doubt += " With what was never seen, the goal is met only at " + v.where(isMet) + "."
 	case v.some(func(p YearPoint) bool { missed, _ := p.Verdict(); return !missed }):
 		doubt += " With what was never seen, that is undecided."
+	}
+	if v.some(YearPoint.onlyBounded) {
+		doubt += " Too little was simulated for an estimate at " + v.where(YearPoint.onlyBounded) + "."
 	}
 	return fmt.Sprintf("%s %s %s %s%s.%s", who, verb, goal, condition, v.but(), doubt)
 }

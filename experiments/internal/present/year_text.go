@@ -181,7 +181,7 @@ func shownRisks(r *year.Result) (shown []year.Risk) {
 	var times, small float64
 	for _, risk := range r.Risks {
 		switch bad := risk.BadMinutes; {
-		case risk.Meeting && math.Abs(bad.Value) <= r.BadMinutes.Value/100:
+		case risk.Meeting && math.Abs(bad.Value) <= r.BadMinutes.Value/100 && bad.High <= r.BadMinutes.High/10:
 			times, small = times+risk.PerYear, small+bad.Value
 		case risk.PerYear > 0 || bad.Value > 0:
 			shown = append(shown, risk)
@@ -287,10 +287,10 @@ func yearNotes(y OneYear, unit string) (notes []string) {
 		flips = nil // there is no goal, or the author has said which inputs are in doubt
 	}
 	for _, f := range flips {
-		if f.Input == "together" {
-			note("The goal would be %s if %s had together: %s%% instead of %s%%.", other, f.Fault, rough(100*f.At), rough(100*f.Now))
-		} else {
-			note("The goal would be %s if %s came about %s times a year instead of %s.", other, f.Fault, rough(f.At), rough(f.Now))
+		if at, now := rough(100*f.At), rough(100*f.Now); f.Input == "together" && at != now {
+			note("The goal would be %s if %s had together: %s%% instead of %s%%.", other, f.Fault, at, now)
+		} else if at, now := rough(f.At), rough(f.Now); f.Input != "together" && at != now {
+			note("The goal would be %s if %s came about %s times a year instead of %s.", other, f.Fault, at, now)
 		}
 	}
 	notes = append(notes, ruleNotes(y)...)
