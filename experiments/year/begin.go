@@ -125,6 +125,9 @@ func (w *watch) luckOf(e *episode, changes []change) float64 {
 			hit = append(hit, c.Turn)
 		}
 	}
+	if r.parts != nil && (last > 0 || len(hit) > 1) { // the row has not left the targets to chance
+		return 0
+	}
 	if !r.Target.Each || !w.moves(r) || last > 0 && (len(hit) > 1 || !r.random() || e.sameSource(last) < last) {
 		return 0
 	}

@@ -242,6 +242,10 @@ func (s *Study) totals(rows ...*row) (t totals) {
 		}
 		if len(r.episodes) < 3 && !r.calm() { // too few to tell their own error
 			less = max(less, one.value)
+			if r.meeting() { // with one degree of freedom, Student's interval would be many times the stake
+				less, t.untried = max(less, -one.value), math.Sqrt(float64(t.untried*t.untried)+float64(one.value*one.value))
+				one = sum{value: one.value}
+			}
 		}
 		t.sum, t.more, t.less, allLacking = t.plus(one), t.more+more+lacking, t.less+less, allLacking+lacking
 		if unseen := s.unseen(r); unseen > t.unseen {

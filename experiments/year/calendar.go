@@ -54,9 +54,12 @@ func (s *Study) drawAlone(r *risk, count int64) {
 		if r.planned() {
 			at = float64(r.At)/1e9 + float64(float64(r.drawn%1000)*r.Every.Mean()/1e9)
 		}
-		in := s.draw(r, 0, at, &draws)
+		in := s.draw(r, r.drawn%int64(max(1, len(r.parts))), at, &draws)
+		if r.parts != nil && in.rotates() { // so that its episodes go through all targets in order
+			in.blows[0].Turn = 0
+		}
 		r.repairs, r.spans = r.repairs+in.blows[0].For.Seconds(), r.spans+(in.to-at)
-		which, length := sort{first: r}.withChances(in), in.to-at
+		which, length := sort{first: r, along: in.along()}.with([]incident{in}), in.to-at
 		if i := slices.IndexFunc(in.blows[1:], func(b experiments.Blow) bool { return b.Fault == which.along }); i >= 0 {
 			b := in.blows[1+i]
 			length = max(0, min(in.blows[0].For-b.After, b.For).Seconds())

@@ -126,7 +126,7 @@ func (o *outcome) round() {
 func (s *Study) play(e *episode, from, to int, most int64) (outcome, error) {
 	w, changes := s.newWatch(e.replication, e.depth, most), e.changes()
 	w.begin(e.hour)
-	if r := e.incidents[0].risk; len(e.incidents) == 1 && r.Target.Each {
+	if r := e.incidents[0].risk; len(e.incidents) == 1 && e.incidents[0].rotates() {
 		// Machines take turns from the leader on, so that it is hit as often as any other.
 		first := w.leadersTurn(r)
 		for i := range changes {

@@ -2,14 +2,17 @@ package year
 
 import (
 	"cmp"
+	"math"
 	"slices"
+	"strings"
 
 	"nines/experiments"
 )
 
 // A row gets a few dozen episodes. If one of its incidents in fifty takes a quorum and the others
 // are harmless, these would most likely all agree on a wrong value. So incidents go to different
-// rows by all that makes them rare: their risks, their number, and what has come along by chance.
+// rows by all that makes them rare: their risks, their number, what has come along by chance, and
+// whether they hit the same small system.
 
 // meet notes that the last of some incidents has met the others.
 func (s *Study) meet(all []incident) {
@@ -27,12 +30,11 @@ func (s *Study) meet(all []incident) {
 		if !which.many || which.second == nil || in.risk == which.first || in.risk == which.second {
 			overlap = max(0, min(overlap, in.whole()-last.from))
 		}
-		which = which.withChances(in)
 		if s.calendar.factor > 1 && (!in.risk.accelerated || slices.ContainsFunc(all[:i], in.continues)) {
 			which.unaccelerated++
 		}
 	}
-	s.row(which).offer(all, overlap)
+	s.row(which.with(all)).offer(all, overlap)
 }
 
 // continues tells whether an earlier incident is in the same busy period of the same source.
@@ -42,33 +44,62 @@ func (in incident) continues(old incident) bool {
 
 // whole returns when the incident ends, or the first of two blows with a common cause.
 func (in incident) whole() float64 {
-	if len(in.blows) > 1 && in.risk.Together > 0 && in.blows[1].Fault == in.risk.Fault {
+	if in.common() {
 		return in.from + min(in.blows[0].For, in.blows[1].For).Seconds()
 	}
 	return in.to
 }
 
-// withChances adds what has come along with an incident by chance.
-func (k sort) withChances(in incident) sort {
-	for _, b := range in.blows[1:] {
-		if f := b.Fault; f == in.risk.Fault && f.Together > 0 || f.Chance != nil && !isRescue(f) {
-			if k.chances = min(k.chances+1, countedMax); k.along == nil || chanceOf(f) < chanceOf(k.along) {
-				k.along = f
-			}
-		}
-	}
-	if in.errs != nil {
-		k.along, k.chances = cmp.Or(k.along, mistaken), min(k.chances+1, countedMax)
-	}
-	return k
+// common tells whether the incident takes a second target along.
+func (in incident) common() bool {
+	return len(in.blows) > 1 && in.risk.Together > 0 && in.blows[1].Fault == in.risk.Fault
 }
 
-// chanceOf returns how likely a fault is to come along.
-func chanceOf(f *experiments.Fault) float64 {
-	if f.Chance != nil {
-		return *f.Chance
+// rotates tells whether an episode may move the incident to other targets without changing its sort.
+func (in incident) rotates() bool {
+	return in.risk.Target.Each && (in.risk.parts == nil || !in.common())
+}
+
+// along returns the least likely fault that has come along by chance, or nil.
+func (in incident) along() (rarest *experiments.Fault) {
+	least := math.Inf(1)
+	if in.common() {
+		rarest, least = in.risk.Fault, in.risk.Together
 	}
-	return f.Together
+	for _, b := range in.blows[1:] {
+		if f := b.Fault; f.Chance != nil && !isRescue(f) && *f.Chance < least {
+			rarest, least = f, *f.Chance
+		}
+	}
+	if rarest == nil && in.errs != nil {
+		return mistaken
+	}
+	return rarest
+}
+
+// likely is the chance from which the first episodes of a row meet a follower anyway.
+const likely = 0.25
+
+// with adds what chance has made of some incidents.
+func (k sort) with(all []incident) sort {
+	var followers []string
+	for _, in := range all {
+		if in.common() {
+			k.commons = min(k.commons+1, countedMax)
+		}
+		for _, b := range in.blows[1:] {
+			if f := b.Fault; f.Chance != nil && *f.Chance < likely && !isRescue(f) {
+				followers = append(followers, f.Name)
+			}
+		}
+		if in.errs != nil {
+			followers = append(followers, mistaken.Name)
+		}
+	}
+	slices.Sort(followers)
+	k.followers = strings.Join(followers[:min(len(followers), countedMax)], "\n")
+	k.part, k.inPart = sharedPart(all)
+	return k
 }
 
 // crowded is the mean number of remembered incidents from which a third one often joins two that meet.

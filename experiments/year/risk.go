@@ -33,6 +33,7 @@ type risk struct {
 	sources int64   // schedules: one, or one for each target
 	perYear float64 // of all sources
 	variety float64 // episodes until each of its targets has most likely been hit
+	parts   []part  // by turn; nil if all targets are alike
 
 	longTail bool    // rare repairs are so long that draws do not show their mean
 	repairs  float64 // the sum of those that were drawn alone
@@ -142,7 +143,7 @@ func (s *Study) checkRisks() error {
 func newRisk(f *experiments.Fault, w *experiments.World) *risk {
 	r := &risk{Fault: f, turns: w.Turns(f), sources: 1}
 	if f.Target.Each {
-		r.sources, r.variety = r.turns, float64(r.turns)
+		r.sources, r.variety, r.parts = r.turns, float64(r.turns), partsOf(f, w)
 	}
 	for _, g := range f.Target.Groups {
 		if g.Random > 0 {

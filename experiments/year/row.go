@@ -13,8 +13,11 @@ import (
 // sort says which incidents belong to a row. The zero value is the time without any fault.
 type sort struct {
 	first, second *risk              // second is nil if first is alone; of many, see Study.rarest
-	along         *experiments.Fault // the least likely of those that came along by chance
-	chances       int                // how many did, up to countedMax
+	along         *experiments.Fault // the least likely of those that came along with first by chance; nil in a meeting
+	commons       int                // incidents with a common cause, up to countedMax
+	followers     string             // the unlikely faults that followed, sorted
+	part          string             // of the targets of a risk, if it has had several blows
+	inPart        int                // so many, up to countedMax
 	many          bool               // three or more incidents meet
 	band          int                // of the length, or of the size if many meet; the result adds the bands up
 	repeats       int                // of many incidents, so many are of second, up to countedMax
@@ -38,8 +41,8 @@ func (k sort) name() string {
 			name += fmt.Sprintf(" and %d of %s", k.repeats, k.second.Name)
 		}
 	}
-	if k.chances > 1 || k.chances > 0 && k.meeting() {
-		name += fmt.Sprintf(" with %s among %d", k.along.Name, k.chances)
+	if k.followers != "" || k.part != "" || k.commons > 0 && k.meeting() {
+		name += fmt.Sprintf(" with %d %q %d %q", k.commons, k.followers, k.inPart, k.part)
 	}
 	return name
 }
@@ -136,7 +139,7 @@ func (s *Study) number(r *row, e *episode, n int) {
 	if e.hour = s.hourOf(r, n); !r.calm() && (!r.alone() || r.first.planned()) {
 		e.hour = e.incidents[0].from
 	}
-	if r.alone() && r.first.Target.Each { // machines take turns, so that none is overlooked
+	if r.alone() && e.incidents[0].rotates() { // machines take turns, so that none is overlooked
 		for i, b := range e.incidents[0].blows {
 			e.incidents[0].blows[i].Turn = (b.Turn + int64(e.replication)) % r.first.turns
 		}

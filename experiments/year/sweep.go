@@ -104,6 +104,7 @@ func Sweep(scenarios []*experiments.Scenario, o Options, spend bool) ([]Point, e
 		need func(*Result) float64
 	}{
 		{w.Work / 3 * 2, forInterval, func(r *Result) float64 { return oneIf(width(r) > narrow) * width(r) }},
+		{w.Work / 4, forInterval, unfloored},
 		{w.Work / 10, forUnseen, func(r *Result) float64 { return max(0, r.Judged().Omitted.BadMinutes/scale(r)-1) }},
 		{w.Work, forVerdict, w.nearVerdict},
 		{w.Work, forInterval, func(r *Result) float64 { return oneIf(spend || width(r) > narrow) * width(r) }},
@@ -165,6 +166,12 @@ func scale(r *Result) float64 {
 func width(r *Result) float64 {
 	bad := r.Judged().BadMinutes
 	return max(1e-9, (bad.High-bad.Low)/scale(r))
+}
+
+// unfloored is the width of an interval that begins at 0 although its estimate matters, or else 0.
+func unfloored(r *Result) float64 {
+	bad := r.Judged().BadMinutes
+	return oneIf(bad.Low == 0 && bad.Value >= scale(r)) * width(r)
 }
 
 // nearVerdict is 0 unless the budget may decide something of a point. It is larger the less that takes.

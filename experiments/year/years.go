@@ -111,11 +111,7 @@ func (s *Study) Flips() (flips []Flip) {
 			default:
 				terms[int(oneIf(r.first == k)+oneIf(r.second == k))] += t.value
 			}
-			if r.along == k.Fault {
-				together += float64(float64(r.chances) * t.value / k.Together)
-			} else if !r.many && r.along == nil {
-				together -= float64((oneIf(r.first == k) + oneIf(r.second == k)) * t.value / (1 - k.Together))
-			}
+			together += float64(t.value * r.byTogether(k))
 		}
 		length, _ := k.Length()
 		most := seconds / 10 / (k.perYear * (length/1e9 + k.memory))
@@ -128,6 +124,20 @@ func (s *Study) Flips() (flips []Flip) {
 	}
 	slices.SortStableFunc(flips, func(a, b Flip) int { return cmp.Compare(max(a.At/a.Now, a.Now/a.At), max(b.At/b.Now, b.Now/b.At)) })
 	return flips
+}
+
+// byTogether returns how the logarithm of the row's rate grows with a risk's share of common causes.
+func (r *row) byTogether(k *risk) float64 {
+	return r.mean(func(e *episode) (growth float64) {
+		for _, in := range e.incidents {
+			if in.risk == k && in.common() {
+				growth += 1 / k.Together
+			} else if in.risk == k {
+				growth -= 1 / (1 - k.Together)
+			}
+		}
+		return growth
+	})
 }
 
 // solve returns where a polynomial rises through a value between 0 and high; 0 if it does not.
