@@ -2,7 +2,6 @@ package year
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"strings"
 
@@ -60,15 +59,15 @@ func (in incident) rotates() bool {
 	return in.risk.Target.Each && (in.risk.parts == nil || !in.common())
 }
 
-// along returns the least likely fault that has come along by chance, or nil.
+// along returns the fault that names the incident's row: its own after a common cause, or else the
+// least likely one that has followed by chance. It is nil if nothing has come along.
 func (in incident) along() (rarest *experiments.Fault) {
-	least := math.Inf(1)
 	if in.common() {
-		rarest, least = in.risk.Fault, in.risk.Together
+		return in.risk.Fault
 	}
 	for _, b := range in.blows[1:] {
-		if f := b.Fault; f.Chance != nil && !isRescue(f) && *f.Chance < least {
-			rarest, least = f, *f.Chance
+		if f := b.Fault; f.Chance != nil && !isRescue(f) && (rarest == nil || *f.Chance < *rarest.Chance) {
+			rarest = f
 		}
 	}
 	if rarest == nil && in.errs != nil {

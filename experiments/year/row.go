@@ -13,7 +13,7 @@ import (
 // sort says which incidents belong to a row. The zero value is the time without any fault.
 type sort struct {
 	first, second *risk              // second is nil if first is alone; of many, see Study.rarest
-	along         *experiments.Fault // the least likely of those that came along with first by chance; nil in a meeting
+	along         *experiments.Fault // see incident.along; nil in a meeting
 	commons       int                // incidents with a common cause, up to countedMax
 	followers     string             // the unlikely faults that followed, sorted
 	part          string             // of the targets of a risk, if it has had several blows
