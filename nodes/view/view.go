@@ -28,6 +28,11 @@ type View struct {
 	Value string // under the key; "" if there is none
 	Note  string // about 14 characters: "term 3"
 	Parts []Part
+
+	// Version orders the copies of the key within one system, by its first element that differs.
+	// A copy is stale if another one has a later version and another value. Where all versions
+	// are equal, copies can only differ.
+	Version [3]int64
 }
 
 // Part is a component of a machine, such as a disk of an array.
