@@ -1,6 +1,12 @@
 package language
 
-import "cmp"
+import (
+	"cmp"
+	"strings"
+
+	"nines/experiments"
+	"nines/sim/words"
+)
 
 // Event says the name of an event in words. In English the name is the word.
 func (l Language) Event(name string) string {
@@ -8,4 +14,27 @@ func (l Language) Event(name string) string {
 		return name
 	}
 	return cmp.Or(chinese().exact[phrase{"event", name}], name)
+}
+
+// Measure returns a title for the values of a measure: "Reads of left answered in time
+// during cut". Shares and times carry their own unit, so it names only that of a plain
+// number, such as "per second".
+func (l Language) Measure(e experiments.Expression) string {
+	label := e.Label()
+	if e.Unit() == experiments.Judgement {
+		label = "runs that violate " + e.Text
+	}
+	said, whole := l.Lookup(label)
+	if !whole && e.Event != nil {
+		// Few of the nouns of events have a translation, but all of their names have.
+		plain := e.Measure.Name + " of " + e.Event.Name + " in " + cmp.Or(e.Args["system"], "all systems") + " " + e.Args["when"]
+		said, whole = l.Lookup(strings.TrimSpace(plain))
+	}
+	switch {
+	case l == Chinese && whole:
+		return said
+	case label == e.Text:
+		return label
+	}
+	return words.Capital(label)
 }
