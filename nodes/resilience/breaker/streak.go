@@ -60,6 +60,7 @@ type Streak struct {
 	generation Permit
 	counts     Counts
 	expiry     sim.Time // end of the wait in Open, of the period in Closed
+	reopened   bool     // it was a probe that opened it last
 }
 
 // NewStreak returns a closed breaker whose first period begins now.
@@ -112,6 +113,7 @@ func (s *Streak) fail(now sim.Time) {
 	s.counts.ConsecutiveFailures++
 	s.counts.ConsecutiveSuccesses = 0
 	if s.state == HalfOpen || s.counts.ConsecutiveFailures >= s.options.Failures {
+		s.reopened = s.state == HalfOpen
 		s.enter(Open, now)
 	}
 }

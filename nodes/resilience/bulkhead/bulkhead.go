@@ -145,3 +145,9 @@ func (b *Bulkhead[T]) Waiting() int64 { return b.queue.Len() }
 func (b *Bulkhead[T]) Withdraw(such func(T) bool) bool {
 	return b.queue.Remove(func(w *waiter[T]) bool { return such(w.call) })
 }
+
+// Running returns how many calls hold a permit.
+func (b *Bulkhead[T]) Running() int64 { return b.running }
+
+// Options returns those of the bulkhead, defaults filled in.
+func (b *Bulkhead[T]) Options() Options { return b.options }
