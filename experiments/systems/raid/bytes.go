@@ -37,6 +37,8 @@ type blockArray struct {
 
 	requests []arrayRequest
 	written  int64 // bytes, by clients
+
+	recording bool // somebody watches
 }
 
 // open puts a new array in place.
@@ -60,6 +62,9 @@ func (b *blockArray) open() {
 		o.Journal = b.makeDisk(journalSize)
 	}
 	b.array = raid.New(b.world.Engine, disks, o)
+	if b.recording {
+		b.array.Record()
+	}
 	b.filled = false
 	b.held = make([]int64, b.layout.Disks)
 	b.dead = make([]*disk.Disk, b.layout.Disks)

@@ -44,6 +44,8 @@ type diskHistory struct {
 	lost    int64                     // bytes
 	env     *nodes.Env                // of the controller, which logs what happens
 
+	rebuilds map[int64]sim.Time // by disk of all arrays: since when; nil unless somebody watches
+
 	// Of an array of bytes: what happens to them.
 	failed   func(place int64)
 	repaired func(place int64)
@@ -156,9 +158,12 @@ func (h *diskHistory) arm() {
 }
 
 // Handle lets it happen.
-func (h *diskHistory) Handle(*sim.Engine, sim.Event) {
+func (h *diskHistory) Handle(_ *sim.Engine, e sim.Event) {
 	h.pending = sim.Handle{}
 	h.mission.Step()
+	if h.rebuilds != nil {
+		h.noteRebuilds(int64(e.Arg) / h.layout.Disks)
+	}
 	h.arm()
 }
 
@@ -169,9 +174,11 @@ func (h *diskHistory) Fail(number int64) (restore func()) {
 	h.play()
 	array, place := (number-1)/h.layout.Disks, (number-1)%h.layout.Disks
 	h.mission.Fail(h.now(), array, place)
+	h.noteRebuilds(array)
 	h.arm()
 	return func() {
 		h.mission.Replace(h.now(), array, place)
+		h.noteRebuilds(array)
 		h.arm()
 	}
 }

@@ -90,6 +90,9 @@ type Array struct {
 
 	written   *btree.BTreeG[int64] // rows that are not blank
 	crossings []*crossing          // that wait for their timer
+
+	recording bool   // somebody watches
+	latest    *trace // of the last write that has succeeded since
 }
 
 // member is the disk in one place of the array.
@@ -208,8 +211,11 @@ func (a *Array) request(offset int64, data []byte, write bool, done func(error))
 		panic("raid: a request to an array that has crashed; Recover comes first")
 	}
 	bands := a.layout.bands(offset, length)
-	asked := new(int64)
+	asked, trace := new(int64), a.newTrace(write, offset)
 	ended := a.join(len(bands)+1, func(err error) {
+		if trace != nil && err == nil && length > 0 {
+			a.latest = trace
+		}
 		if a.options.Observe != nil {
 			a.options.Observe(Request{write, length, *asked, err == nil})
 		}
@@ -219,7 +225,7 @@ func (a *Array) request(offset int64, data []byte, write bool, done func(error))
 		if write {
 			a.touch(b.stripe)
 		}
-		a.begin(&operation{array: a, band: b, exclusive: write, asked: asked, run: func(op *operation) {
+		a.begin(&operation{array: a, band: b, exclusive: write, asked: asked, trace: trace, run: func(op *operation) {
 			if write {
 				op.write(offset, data, ended)
 			} else {

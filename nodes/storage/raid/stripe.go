@@ -19,6 +19,7 @@ type operation struct {
 	gone      []int64     // sectors that could not be fetched, in bytes from the start of the band
 	flying    int         // requests of disks under way
 	asked     *int64      // requests of disks made so far, for all of the request that this is a part of
+	trace     *trace      // of the same; nil unless somebody watches
 	journal   record      // where it is in the journal
 }
 
@@ -114,7 +115,7 @@ func (a *Array) KeptCauses(keep func(sim.Cause)) {
 // sector returns an operation on one sector of each piece.
 func (op *operation) sector(from int64) *operation {
 	b := band{op.stripe, from, from + op.array.sector, op.first, op.last}
-	return &operation{array: op.array, band: b, cause: op.cause, asked: op.asked, buffers: make([][]byte, len(op.buffers))}
+	return &operation{array: op.array, band: b, cause: op.cause, asked: op.asked, trace: op.trace, buffers: make([][]byte, len(op.buffers))}
 }
 
 // length returns the bytes of each piece.
