@@ -16,6 +16,7 @@ type dataNode struct {
 	links    []link
 	seen     condition
 	copying  int64
+	orders   []copying // that it works on, if somebody watches
 	scanning bool
 }
 
@@ -259,10 +260,12 @@ func (d *dataNode) finish(m finishBlock, done func(disks []int)) {
 // repair makes the replicas of an order. It says nothing if it fails: the NameNode will
 // order them again.
 func (d *dataNode) repair(o order) {
-	d.copying++
+	if d.copying++; d.recording != nil {
+		d.orders = append(d.orders, copying{o, d.engine.Now()})
+	}
 	t := &task{Cluster: d.Cluster, env: d.env, speed: d.options.CopySpeed}
 	write := func(lanes []lane, disk int) {
-		t.pipelines(o.block, lanes, disk, true, func() { d.copying-- })
+		t.pipelines(o.block, lanes, disk, true, func() { d.repaired(o.id) })
 	}
 	if o.sources == nil {
 		d.read(o.block, func(own blockData) {
@@ -273,14 +276,14 @@ func (d *dataNode) repair(o order) {
 			if own.ok && own.piece == l.piece {
 				write([]lane{l}, own.disk)
 			} else {
-				d.copying--
+				d.repaired(o.id)
 			}
 		})
 		return
 	}
 	t.gather(located{o.block, o.sources}, func(data []byte, ok bool) {
 		if !ok {
-			d.copying--
+			d.repaired(o.id)
 			return
 		}
 		var lanes []lane
@@ -290,4 +293,12 @@ func (d *dataNode) repair(o order) {
 		}
 		write(lanes, 0)
 	})
+}
+
+// repaired ends the work on an order, well or not.
+func (d *dataNode) repaired(id blockID) {
+	d.copying--
+	if i := slices.IndexFunc(d.orders, func(o copying) bool { return o.id == id }); i >= 0 {
+		d.orders = slices.Delete(d.orders, i, i+1)
+	}
 }

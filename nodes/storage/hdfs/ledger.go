@@ -23,6 +23,8 @@ type ledger struct {
 	auditing bool
 	ruined   bool     // the namespace is lost
 	progress sim.Time // when a replica last changed for a repair
+
+	recording *recording // nil unless somebody watches
 }
 
 // History is what has happened in a cluster.
@@ -140,7 +142,7 @@ func (c *Cluster) note(r replica, node int) {
 		return
 	}
 	if c.progress = c.engine.Now(); r.state != sound && !c.auditing && !c.lost[b.id] && c.examine(b).lost {
-		c.lost[b.id] = true
+		c.lose(b.id)
 		c.tellLost(1)
 	} else if c.lost[b.id] && !c.examine(b).lost { // a copy was under way
 		delete(c.lost, b.id)
@@ -157,7 +159,7 @@ func (c *Cluster) erased() {
 		before := len(c.lost)
 		for b := range c.suspects() {
 			if c.examine(b).lost {
-				c.lost[b.id] = true
+				c.lose(b.id)
 			}
 		}
 		if c.auditing = false; len(c.lost) > before {

@@ -114,10 +114,13 @@ func (s *store) set(r replica) {
 
 // erase loses all that is on a disk.
 func (s *store) erase(index int) {
-	v := &s.volumes[index]
+	v, changed := &s.volumes[index], slices.Sorted(maps.Keys(s.changes))
+	if s.cluster.recording != nil {
+		s.recordErasure(index, changed)
+	}
 	v.erasures++
 	s.condition.changes++
-	for _, id := range slices.Sorted(maps.Keys(s.changes)) {
+	for _, id := range changed {
 		if r := s.changes[id]; r.state != gone && int(r.disk) == index {
 			s.set(replica{block: id})
 		}
