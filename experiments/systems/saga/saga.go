@@ -50,6 +50,9 @@ type built struct {
 	machines []nodes.ID
 	seen     int               // how many orders Waiting has looked at
 	open     []*protocol.Order // those of them that were unfinished
+
+	names     []string // of the steps, and then of the publications
+	recording recording
 }
 
 // account is what a run leaves for the measures.
@@ -79,10 +82,12 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	s.Backoff.Shape, s.Group, s.Journal = retry.Equal, shared.Group(o.Election), &protocol.Journal{Now: w.Engine.Now}
 	for i := range o.steps {
 		t := &o.steps[i].Options
+		b.names = append(b.names, o.steps[i].Name)
 		s.Steps = append(s.Steps, protocol.Step{Do: b.call(t.callee(o.steps[i].Name), t.verb, t.byClient, t.Settings()), Persistent: t.persistent})
 	}
 	for i := range o.publish {
 		c := &o.publish[i].Options
+		b.names = append(b.names, o.publish[i].Name)
 		s.Publish = append(s.Publish, b.call(c.callee(o.publish[i].Name), c.verb, c.byClient, c.Settings()))
 	}
 	for i := range o.steps { // last, so that the other calls have the same identities with and without them

@@ -10,6 +10,10 @@ type Journal struct {
 	Orders []*Order        // in order of their beginnings
 	Now    func() sim.Time // the true time
 
+	// Changed is told when an order has begun, or has reached another phase. It may be nil, and must
+	// not act on the world.
+	Changed func(*Order)
+
 	byID  map[ask.ID]*Order
 	turns map[life]uint64 // how many records of each were applied
 }
@@ -77,6 +81,9 @@ func (j *Journal) reached(s *order) {
 		o.Ended = j.Now()
 	}
 	j.note(s, Event{What: Reached, Phase: s.phase})
+	if j.Changed != nil {
+		j.Changed(o)
+	}
 }
 
 func (j *Journal) note(s *order, e Event) {
