@@ -17,6 +17,7 @@ type Timer struct {
 	name   string
 	do     func()
 	period time.Duration // 0 unless made by Every
+	span   time.Duration // of the last Reset
 	source uint32
 	fired  uint64 // firings so far, those of earlier incarnations included
 	engine sim.Timer
@@ -79,7 +80,7 @@ func (t *Timer) Reset(d time.Duration) {
 		return
 	}
 	n := t.env.node
-	t.due = false
+	t.due, t.span = false, d
 	t.engine.ResetAs(sim.NewCause(t.source, t.fired), n.clock.when(n.cluster.engine.Now(), d))
 }
 
@@ -95,6 +96,16 @@ func (t *Timer) Stop() bool {
 
 // Armed tells whether the timer will fire.
 func (t *Timer) Armed() bool { return t.env.live && (t.due || t.engine.Armed()) }
+
+// Left returns how far the node's clock has to move until the timer fires, and for how long it
+// was last set. left is 0 if it is stopped, or waits for a paused node.
+func (t *Timer) Left() (left, whole time.Duration) {
+	if t.env.live && t.engine.Armed() {
+		n := t.env.node
+		left = n.clock.gone(t.engine.Deadline().Sub(n.cluster.engine.Now()))
+	}
+	return left, t.span
+}
 
 // Handle takes the timer's event from the engine; it is not for others.
 func (t *Timer) Handle(*sim.Engine, sim.Event) {

@@ -135,3 +135,18 @@ func TestPeriodicTimersBeginInAPhaseOfTheirOwn(t *testing.T) {
 		}
 	}
 }
+
+func TestWhatIsLeftOfATimerIsByTheNodesClock(t *testing.T) {
+	w := newWorld(t)
+	w.addSpec(nodes.Spec{Name: "fast", Clock: nodes.Clock{DriftPPB: nodes.DriftMax}}, scripted{start: func(env *nodes.Env) {
+		timer := env.NewTimer("election", func() {})
+		timer.Reset(100 * ms)
+		for _, after := range []time.Duration{40 * ms, 120 * ms} {
+			env.After(after, func() {
+				left, whole := timer.Left()
+				env.Log("%v of %v", left, whole)
+			})
+		}
+	}})
+	w.Wants(time.Second, "20ms fast 60ms of 100ms", "60ms fast 0s of 100ms")
+}
