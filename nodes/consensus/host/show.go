@@ -25,6 +25,7 @@ func (m *Member) Show(v *view.View) {
 		v.Role, v.Copy = "spare", false
 	}
 	v.Number("term {}", int64(m.status.Term))
+	v.Version = [3]int64{int64(m.applied.Index)} // all members apply the same entries
 	v.Ask(m.core)
 	v.Ask(m.machine)
 }

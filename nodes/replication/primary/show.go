@@ -14,6 +14,8 @@ func (m *Member) Show(v *view.View) {
 		return
 	}
 	v.Hold(ask.Value(m.state.value(v.Key)), m.state.lists[v.Key]...)
+	at := m.position(m.applied)
+	v.Version = [3]int64{int64(at.Epoch.Round), int64(at.Epoch.Owner), int64(at.Index)}
 	switch {
 	case m.role == isPrimary && !m.mayServe():
 		v.Note = "no lease"
