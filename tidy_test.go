@@ -68,7 +68,7 @@ var mayImport = map[string][]string{
 	// Only one leaf package knows the operating systems.
 	"experiments/internal/host": {"golang.org/x/sys/..."},
 	// Only its adapter knows the library.
-	"nodes/consensus/etcd": {"sim", "nodes", "nodes/consensus/...", "go.etcd.io/raft/v3/...", "google.golang.org/protobuf/proto"},
+	"nodes/consensus/etcd": {"sim", "nodes", "nodes/consensus/...", "nodes/view", "nodes/internal/logrow", "go.etcd.io/raft/v3/...", "google.golang.org/protobuf/proto"},
 	// The model of a scenario knows no system, fault or measure by name, and only
 	// the list of kinds knows the kinds; these may use each other's messages.
 	"experiments":                without(experimentsImport, "experiments/...", "experiments/document", "experiments/param", "experiments/stats", "experiments/internal/circles"),

@@ -27,6 +27,7 @@ type store struct {
 	voters  []nodes.ID // All, and then the arbiters
 
 	mistakes map[nodes.ID]*experiments.Occurrence // that go on, by the machine that is mistaken
+	counted  map[nodes.ID]int64                   // mistakes so far; nil unless somebody watches
 	reigns   []measure.Window                     // in which there was a running primary
 	split    *experiments.Occurrence              // nil while there is none
 	chosen   *nodes.Node                          // last
@@ -51,7 +52,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 		}
 	}
 	spec := nodes.Spec{
-		Boot: func() nodes.Protocol { return protocol.New(s.options) },
+		Boot: s.boot,
 		Disk: &disk.Options{Model: disk.Syncing(o.disk)},
 	}
 	if s.All = o.addReplicas(w, name, spec); o.arbiters != nil {
@@ -92,6 +93,7 @@ func (s *store) Hear(n nodes.Notice) {
 		}
 		if n.Phase == nodes.Began && s.led() {
 			s.mistakes[id] = s.World.Begin(s.name, mistake)
+			s.countMistake(id)
 		}
 	case n.Event == protocol.Decision:
 		if s.chosen != nil && s.chosen != n.Node {

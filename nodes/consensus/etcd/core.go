@@ -23,6 +23,7 @@ type core struct {
 	server
 	member *host.Member
 	jitter *jitter
+	ticker *nodes.Timer
 	busy   bool // a batch waits for the disk, or the library has panicked
 	ticked bool // a tick waits for that batch
 
@@ -48,7 +49,7 @@ func New(m *host.Member, disk raft.Stable) host.Core {
 	if disk.Term == 0 && m.ID == o.First {
 		must(c.node.Campaign())
 	}
-	m.Env.Every("tick", o.Heartbeat, func() {
+	c.ticker = m.Env.Every("tick", o.Heartbeat, func() {
 		c.tick()
 		m.Flush()
 	})

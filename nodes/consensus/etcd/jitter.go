@@ -46,9 +46,14 @@ func (j *jitter) follow() {
 
 // timeoutOf returns the private field that holds a node's time-out.
 func timeoutOf(node *library.RawNode) *int {
-	field := reflect.ValueOf(node).Elem().Field(0).Elem().FieldByName("randomizedElectionTimeout")
+	return (*int)(privateField(node, "randomizedElectionTimeout").Addr().UnsafePointer())
+}
+
+// privateField returns an integer of a node's state.
+func privateField(node *library.RawNode, name string) reflect.Value {
+	field := reflect.ValueOf(node).Elem().Field(0).Elem().FieldByName(name)
 	if field.Kind() != reflect.Int {
-		panic("etcd: this version of go.etcd.io/raft/v3 has no field randomizedElectionTimeout: use the version in the go.mod of nines")
+		panic("etcd: this version of go.etcd.io/raft/v3 has no field " + name + ": use the version in the go.mod of nines")
 	}
-	return (*int)(field.Addr().UnsafePointer())
+	return field
 }

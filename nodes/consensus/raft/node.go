@@ -96,6 +96,9 @@ func (n *Node) Status() Status {
 	return Status{HardState{n.term, n.vote, n.commit}, n.role, n.leader, n.log.last().Index, n.log.config}
 }
 
+// Entries returns the log, without what has been discarded for a snapshot. The caller must not change it.
+func (n *Node) Entries() []Entry { return slices.Clip(n.log.entries) }
+
 // SetClock tells the server how long it has been running. Call it before each input.
 func (n *Node) SetClock(now time.Duration) { n.now = now }
 

@@ -20,6 +20,7 @@ type backup struct {
 	suspects  bool
 	suspicion *nodes.Timer
 	bound     sim.Time // until then it promotes nobody
+	pulse     *pulse   // nil unless somebody watches
 
 	// These are for Options.Stages.
 	lastBeat, lastMessage sim.Time // on the monotonic clock
@@ -141,6 +142,9 @@ func (m *Member) hearBeat(h heartbeat) {
 	}
 	if m.heard != h.epoch || m.broken {
 		m.heard, m.detector = h.epoch, m.options.Detector(h.first)
+	}
+	if m.pulse != nil {
+		m.recordBeat(h)
 	}
 	m.noteBeat(h)
 	m.review()

@@ -102,6 +102,9 @@ func (m *Member) promote(e Epoch) {
 func (m *Member) abdicate() {
 	ended := m.reign
 	m.reign = nil
+	if m.pulse != nil {
+		*m.pulse = pulse{} // it has missed no heartbeats while it sent them
+	}
 	m.beats.Stop()
 	m.degrading.Stop()
 	for i := range ended.peers {
@@ -122,9 +125,10 @@ func (m *Member) abdicate() {
 
 // mayServe tells whether the primary may answer clients: without a lease,
 // always; with one, while a majority was heard within it.
-func (m *Member) mayServe() bool {
-	return m.options.Lease == 0 || m.hasMajority(m.options.Lease-m.options.Lease/driftAllowance)
-}
+func (m *Member) mayServe() bool { return m.options.Lease == 0 || m.hasMajority(m.ownLease()) }
+
+// ownLease returns how long the lease is for the primary.
+func (m *Member) ownLease() time.Duration { return m.options.Lease - m.options.Lease/driftAllowance }
 
 // driftAllowance is by what part of itself a lease is shorter for the primary
 // than for those who gave it: clocks that run apart by less do no harm.
