@@ -12,15 +12,20 @@ import (
 // change is a value that two trees do not share, or a map whose keys are in another order.
 type change struct {
 	document.Change
+	keys      []string // of the path
 	reordered bool
 }
 
 // differences is document.Differences without those of spelling, and with those of order
 // where order has a meaning.
 func differences(before, after *document.Node, sites []string) (all []change) {
-	var walk func(path string, before, after *document.Node)
-	walk = func(path string, before, after *document.Node) {
-		c := change{Change: document.Change{Path: strings.TrimPrefix(path, "."), Before: before, After: after}}
+	var walk func(keys []string, before, after *document.Node)
+	walk = func(keys []string, before, after *document.Node) {
+		path := ""
+		for _, key := range keys {
+			path = step(path, key)
+		}
+		c := change{Change: document.Change{Path: strings.TrimPrefix(path, "."), Before: before, After: after}, keys: slices.Clone(keys)}
 		if before == nil || after == nil || before.Kind != document.Map || after.Kind != document.Map {
 			if !course.Same(before, after) {
 				all = append(all, c)
@@ -32,15 +37,15 @@ func differences(before, after *document.Node, sites []string) (all []change) {
 			all = append(all, c)
 		}
 		for _, key := range was {
-			walk(step(path, key), before.Get(key), after.Get(key))
+			walk(append(keys, key), before.Get(key), after.Get(key))
 		}
 		for _, e := range after.Entries {
 			if before.Get(e.Key.Text) == nil {
-				walk(step(path, e.Key.Text), nil, e.Value)
+				walk(append(keys, e.Key.Text), nil, e.Value)
 			}
 		}
 	}
-	walk("", before, after)
+	walk(nil, before, after)
 	return all
 }
 

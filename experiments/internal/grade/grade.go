@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/internal/course"
 	"nines/experiments/report"
@@ -54,34 +53,25 @@ func Judge(challenge *experiments.File, name string, raw []byte, reg *experiment
 			g = Without(Invalid, fmt.Sprint("panic: ", thrown))
 		}
 	}()
-	c := course.ChallengeOf(challenge)
-	if c == nil {
+	if course.ChallengeOf(challenge) == nil {
 		return Without(Invalid, challenge.BaseName()+" has no challenge")
 	}
-	doc, err := document.Parse(name, raw)
+	h, err := read(challenge, name, raw, reg)
 	if err != nil {
 		return invalid(name, err)
 	}
-	if doc.Root.Get("systems") == nil {
-		return Without(Invalid, "this is no scenario: it has no systems")
-	}
-	student, _, err := decode.Respell(doc.Root, reg)
-	if err != nil {
-		return invalid(name, err)
-	}
-	h := newHandIn(c, challenge, student, reg)
-	exam, err := decode.Tree(name, c.Exam(h.merged), reg)
+	exam, err := h.exam()
 	switch reasons := h.refusals(exam); {
 	case len(reasons) > 0:
 		g = Without(Refused, reasons...)
 	case err != nil:
 		g = invalid(name, err)
 	default:
-		g = execute(c, exam, run.Options{Seed: o.Seed, Workers: o.Workers, Interrupted: o.Interrupted, Progress: o.Progress})
+		g = execute(h.challenge, exam, run.Options{Seed: o.Seed, Workers: o.Workers, Interrupted: o.Interrupted, Progress: o.Progress})
 	}
 	g.Changes = lines(h.allowed())
-	if doc.Warning != "" {
-		g.Remarks = append(g.Remarks, doc.Warning)
+	if h.warning != "" {
+		g.Remarks = append(g.Remarks, h.warning)
 	}
 	return g
 }

@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -11,18 +12,41 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/internal/course"
+	"nines/experiments/internal/yamledit"
 )
 
 // handIn is a student's file beside the teacher's.
 type handIn struct {
 	challenge *course.Challenge
 	file      *experiments.File // the teacher's
+	warning   string            // about the encoding of the student's
 
 	teacher, student *document.Node
 	merged           *document.Node // the teacher's, with the student's values where these may differ
 
+	exam func() (*experiments.File, error) // of the merged tree, which is what is run
+
 	// The exams of both trees, for their defaults; nil if one cannot be decoded.
 	ofTeacher, ofStudent func() *experiments.File
+}
+
+// read reads a student's file. The teacher's must have a challenge.
+func read(file *experiments.File, name string, raw []byte, reg *experiments.Registry) (*handIn, error) {
+	doc, err := document.Parse(name, raw)
+	if err != nil {
+		return nil, err
+	}
+	if doc.Root.Get("systems") == nil {
+		return nil, errors.New("this is no scenario: it has no systems")
+	}
+	student, _, err := decode.Respell(doc.Root, reg)
+	if err != nil {
+		return nil, err
+	}
+	h := newHandIn(course.ChallengeOf(file), file, student, reg)
+	h.warning = doc.Warning
+	h.exam = func() (*experiments.File, error) { return decode.Tree(name, h.challenge.Exam(h.merged), reg) }
+	return h, nil
 }
 
 func newHandIn(c *course.Challenge, file *experiments.File, student *document.Node, reg *experiments.Registry) *handIn {
@@ -44,16 +68,52 @@ func newHandIn(c *course.Challenge, file *experiments.File, student *document.No
 	return h
 }
 
-// refusals says what was changed and may not be. exam is that of the merged tree, or nil.
-func (h *handIn) refusals(exam *experiments.File) (reasons []string) {
+// outside returns what was changed and may not be. exam is that of the merged tree, or nil.
+func (h *handIn) outside(exam *experiments.File) (changes []change) {
 	for _, c := range differences(h.essence(h.merged), h.essence(h.student), siteNames(h.teacher)) {
 		switch {
 		case c.After == nil && course.Below(c.Path, "files"): // they lie beside the student's file, as beside the teacher's
 		case c.Before == nil && (isDefault(exam, c.Path, c.After) || isDefault(h.ofTeacher(), c.Path, c.After)):
 		case c.After == nil && isDefault(h.ofStudent(), c.Path, c.Before):
 		default:
-			reasons = append(reasons, where(c.After)+forbidden(c))
+			changes = append(changes, c)
 		}
+	}
+	return changes
+}
+
+// Kept returns a student's text without the changes that the challenge does not allow. It is
+// empty if there are none, or if no solution that can be run would be left.
+func Kept(challenge *experiments.File, text string, reg *experiments.Registry) string {
+	h, err := read(challenge, "", []byte(text), reg)
+	if err != nil || len(h.allowed()) == 0 {
+		return ""
+	}
+	exam, err := h.exam()
+	if err != nil {
+		return ""
+	}
+	tree := h.student
+	for _, c := range h.outside(exam) {
+		tree = yamledit.With(tree, c.keys, yamledit.At(h.merged, c.keys...))
+	}
+	if links := tree.Get("links"); links != nil && links == h.teacher.Get("links") && links.Pos == (document.Position{}) {
+		tree = course.With(tree, "links", nil) // the usual ones, which nobody has written
+	}
+	kept, line, err := yamledit.Rewrite(text, tree)
+	if err != nil || line == 0 {
+		return ""
+	}
+	if h, err = read(challenge, "", []byte(kept), reg); err != nil || len(h.refusals(exam)) > 0 {
+		return "" // a value is out of bounds, or keys are in another order
+	}
+	return kept
+}
+
+// refusals says what was changed and may not be, and which rules are broken.
+func (h *handIn) refusals(exam *experiments.File) (reasons []string) {
+	for _, c := range h.outside(exam) {
+		reasons = append(reasons, where(c.After)+forbidden(c))
 	}
 	for _, rule := range h.challenge.Rules {
 		if reason := h.breaks(rule); reason != "" {
@@ -66,7 +126,7 @@ func (h *handIn) refusals(exam *experiments.File) (reasons []string) {
 // ignored is what a student may change freely, because no run depends on it. The lab writes
 // the seed, and translates the texts. A solution breaks the lesson's expectations, so students
 // correct them.
-var ignored = []string{"title", "lesson", "conclusion", "question", "figures", "expect", "reference", "challenge.task", "study.seed"}
+var ignored = []string{"title", "lesson", "conclusion", "question", "tour", "figures", "expect", "reference", "challenge.task", "study.seed"}
 
 // essence returns what of a tree is compared.
 func (h *handIn) essence(tree *document.Node) *document.Node {

@@ -28,6 +28,11 @@ func lesson(t *testing.T, name string) *experiments.File {
 
 // attempts returns the solutions and the tricks for a shipped challenge. Each has values by path.
 func attempts(t *testing.T, name string) (solutions, tricks []document.Entry) {
+	all := attemptsBySort(t, name)
+	return all.Get("solutions").Entries, all.Get("tricks").Entries
+}
+
+func attemptsBySort(t *testing.T, name string) *document.Node {
 	t.Helper()
 	raw, err := os.ReadFile("testdata/" + name + ".yaml")
 	if err != nil {
@@ -37,15 +42,19 @@ func attempts(t *testing.T, name string) (solutions, tricks []document.Entry) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return doc.Root.Get("solutions").Entries, doc.Root.Get("tricks").Entries
+	return doc.Root
 }
 
 func attempt(f *experiments.File, seed uint64, changes ...document.Entry) grade.Grade {
+	return grade.Judge(f, "mine.yaml", changed(f, changes), registry, run.Options{Seed: seed})
+}
+
+func changed(f *experiments.File, changes []document.Entry) []byte {
 	tree := f.Written
 	for _, change := range changes {
 		tree = course.With(tree, change.Key.Text, change.Value)
 	}
-	return grade.Judge(f, "mine.yaml", document.Print(tree), registry, run.Options{Seed: seed})
+	return document.Print(tree)
 }
 
 func eachChallenge(t *testing.T, test func(t *testing.T, f *experiments.File)) {
@@ -90,6 +99,35 @@ func TestChallengesFailAsShippedAndCanBeSolved(t *testing.T) {
 				if g := attempt(f, seed, s.Value.Entries...); g.Status != grade.Passed {
 					t.Errorf("%s, seed %d: %+v", s.Key.Text, seed, g)
 				}
+			}
+		}
+	})
+}
+
+// The seeds that grade here are none of those that Confirm has tried.
+func TestSolutionsWithoutAWarningPassWith19Of20Seeds(t *testing.T) {
+	if os.Getenv("NINES_LONG") == "" {
+		t.Skip("needs NINES_LONG")
+	}
+	eachChallenge(t, func(t *testing.T, f *experiments.File) {
+		for _, sort := range attemptsBySort(t, f.Name).Entries {
+			if sort.Key.Text == "tricks" {
+				continue
+			}
+			for _, s := range sort.Value.Entries {
+				t.Run(s.Key.Text, func(t *testing.T) {
+					tried, passed := int64(0), 0
+					warnings, err := grade.Confirm(f, "mine.yaml", changed(f, s.Value.Entries), registry, 0, func(done, _ int64) { tried = done + 1 })
+					for seed := uint64(1); seed <= 20; seed++ {
+						if attempt(f, seed, s.Value.Entries...).Status == grade.Passed {
+							passed++
+						}
+					}
+					t.Logf("passes with %d of 20 seeds; %d were tried before: %q", passed, tried, warnings)
+					if err != nil || warnings == nil && passed < 19 || warnings != nil && sort.Key.Text == "solutions" {
+						t.Error("it is not judged fairly", err)
+					}
+				})
 			}
 		}
 	})

@@ -13,15 +13,21 @@ type Attempt struct {
 	Text      string `json:"text"`
 }
 
-// Mark is what nines grade says of an attempt.
+// Mark is what nines grade says of an attempt, and whether it would say so with other seeds.
 type Mark struct {
-	Status  string               `json:"status"`
-	Reasons []Text               `json:"reasons"`
-	Goals   []report.Expectation `json:"goals"`
+	Status   string               `json:"status"` // empty until the runs with the scenario's seed are made
+	Reasons  []Text               `json:"reasons"`
+	Goals    []report.Expectation `json:"goals"`
+	Warnings []Text               `json:"warnings"` // why a pass may not hold with the teacher's seed
+	Kept     string               `json:"kept"`     // of a refusal: the text without what is refused, if a solution is left
+
+	Confirming bool  `json:"confirming"` // a pass is being tried with other seeds
+	Done       int64 `json:"done"`       // runs, or seeds while it is confirming
+	Total      int64 `json:"total"`
 }
 
-// Judge grades an attempt.
-func Judge(a Attempt, reg *experiments.Registry, tell func(Progress)) (Mark, error) {
+// Judge grades an attempt. It tells a pass at once, and then tries it with other seeds.
+func Judge(a Attempt, reg *experiments.Registry, tell func(Mark)) (Mark, error) {
 	challenge, err := a.Challenge.runnable(reg)
 	if err != nil {
 		return Mark{}, err
@@ -31,10 +37,21 @@ func Judge(a Attempt, reg *experiments.Registry, tell func(Progress)) (Mark, err
 			return Mark{}, err
 		}
 	}
-	g := grade.Judge(challenge, a.Challenge.Name, []byte(a.Text), reg, options(challenge, tell))
+	o := options(challenge, func(p Progress) { tell(Mark{Done: p.Done, Total: p.Total}) })
+	g := grade.Judge(challenge, a.Challenge.Name, []byte(a.Text), reg, o)
 	m := Mark{Status: g.Status, Reasons: allTranslated(g.Reasons)}
 	for _, goal := range g.Goals {
 		m.Goals = append(m.Goals, report.Expectation{Variant: goal.Trial, Text: goal.Text, Status: goal.Status, Found: goal.Found, Why: goal.Why})
+	}
+	switch g.Status {
+	case grade.Refused:
+		m.Kept = grade.Kept(challenge, a.Text, reg)
+	case grade.Passed:
+		warnings, err := grade.Confirm(challenge, a.Challenge.Name, []byte(a.Text), reg, o.Workers, func(done, total int64) {
+			tell(Mark{Status: m.Status, Goals: m.Goals, Confirming: true, Done: done, Total: total})
+		})
+		m.Warnings = allTranslated(warnings)
+		return m, err
 	}
 	return m, nil
 }

@@ -6,3 +6,10 @@ tricks:
   never: {systems.store.detector.timeout: 10s}
   another-detector: {systems.store.detector.kind: phi}
   more-heartbeats: {systems.store.heartbeat: 100ms}
+borderline:
+  fixed-2080: {systems.store.detector.timeout: 2080ms}
+  fixed-2100: {systems.store.detector.timeout: 2100ms}
+  fixed-2300: {systems.store.detector.timeout: 2300ms}
+  fixed-2350: {systems.store.detector.timeout: 2350ms}
+  fixed-2400: {systems.store.detector.timeout: 2400ms}
+  nfd-s: {systems.store.detector: {kind: nfd-s, timeout: 2100ms, threshold: 3}}
