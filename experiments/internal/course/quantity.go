@@ -1,9 +1,12 @@
 package course
 
 import (
+	"cmp"
+	"fmt"
 	"math"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"nines/experiments/document"
@@ -52,6 +55,51 @@ func ordered(low, high string) bool {
 	b, okHigh := quantityOf(high)
 	return okLow && okHigh && a.value <= b.value && (a.dimension == b.dimension || a == quantity{} || b == quantity{})
 }
+
+// ladders are the units in which round times and sizes are written, by dimension.
+var ladders = map[int][]string{1: {"us", "ms", "s", "m", "h", "d", "y"}, 3: {"B", "KiB", "MiB", "GiB", "TiB"}}
+
+// Round returns the bounds of a rule and round values between them, in order. They reach a hundred
+// times beyond a single bound. Numbers are whole if the bounds and the present value are.
+func (r Rule) Round(present string) []string {
+	from, _ := quantityOf(r.From)
+	to, bounded := quantityOf(r.To)
+	model := r.From
+	if bounded {
+		model = r.To
+	} else {
+		to = quantity{from.dimension, 100 * cmp.Or(from.value, 1)}
+	}
+	units := ladders[to.dimension]
+	if units == nil {
+		units = []string{strings.TrimLeft(model, "+-0123456789.")}
+	}
+	whole := units[0] == "" && !strings.Contains(r.From+r.To+present, ".")
+	least, digits := cmp.Or(from.value, to.value/100), []int{10, 12, 15, 18, 20, 22, 25, 30, 35, 40, 50, 60, 70, 80, 90}
+	if to.value > 1000*least {
+		digits = []int{10, 20, 50}
+	}
+	values := slices.DeleteFunc([]string{r.From, r.To}, func(bound string) bool { return bound == "" })
+	for i, unit := range units {
+		for power := -7; power <= 7; power++ {
+			for _, d := range digits {
+				x, _ := strconv.ParseFloat(fmt.Sprint(d, "e", power), 64)
+				text := strconv.FormatFloat(x, 'f', -1, 64) + unit
+				q, ok := quantityOf(text)
+				odd := whole && x != math.Floor(x) || len(units) > 1 && x < 1 || i+1 < len(units) && ordered("1"+units[i+1], text)
+				if ok && !odd && least <= q.value && q.value <= to.value && r.Admits(document.NewText(text)) {
+					values = append(values, text)
+				}
+			}
+		}
+	}
+	value := func(text string) float64 { q, _ := quantityOf(text); return q.value }
+	slices.SortStableFunc(values, func(a, b string) int { return cmp.Compare(value(a), value(b)) })
+	return slices.CompactFunc(values, func(a, b string) bool { return value(a) == value(b) })
+}
+
+// Precedes tells whether a value is a lesser quantity than another.
+func Precedes(a, b string) bool { return ordered(a, b) && !ordered(b, a) }
 
 // tokens are the parts of a text such as lognormal(10ms, 0.4) or yield(users) >= 99%.
 var tokens = regexp.MustCompile(`[(),<=>±]|[^(),<=>±]+`)

@@ -4,6 +4,7 @@
 //
 //	crash A1             crash-1: {crash: store.A1, at: 3.2s}
 //	restart A1           crash-1: {crash: store.A1, at: 3.2s, for: 1.5s}
+//	fail disk 2          fail-1: {fail: array.disk2, at: 4s}
 //	cut A from B         cut-1: {partition: [A, B], at: 5s}
 //	write key 7 at B     - {at: 5.01s, site: B, write: 7}
 //

@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/glance"
 	"nines/nodes"
 	"nines/sim/words"
 )
@@ -98,6 +99,31 @@ func (d *desk) restart(a Action) ([]draft, error) {
 	}
 	changes, err := d.finish(found)
 	return d.alter(changes...), err
+}
+
+// fail lets a disk die for good. What takes its place is up to its system.
+func (d *desk) fail(a Action) ([]draft, error) {
+	part := fmt.Sprint("disk", a.Disk)
+	disk := a.System + "." + part
+	has := func(s *experiments.Scenario) bool { return s.Components(experiments.Selector{Name: disk}) != nil }
+	err := fmt.Errorf("there is no disk %q", disk)
+	for _, w := range d.worlds {
+		switch {
+		case !has(w.Scenario):
+		case shows(w, a.System, glance.Part{Name: part, State: "dead"}):
+			err = fmt.Errorf("the disk %s is dead already", disk)
+		case shows(w, a.System, glance.Part{Name: part, State: "rebuilding"}): // a fault would change nothing
+			err = fmt.Errorf("the disk %s has failed already and is being rebuilt: choose another one", disk)
+		default:
+			return d.add("faults."+d.unused("fail", 1), document.NewMap(entry("fail", disk), document.NewEntry("at", instant(d.at))), has), nil
+		}
+	}
+	return nil, err
+}
+
+// shows tells whether a machine of a system has a part in some state.
+func shows(w *experiments.World, system string, part glance.Part) bool {
+	return slices.ContainsFunc(w.System(system).Members(), func(id nodes.ID) bool { return slices.Contains(glance.At(w, id, 0).Parts, part) })
 }
 
 // within tells whether all of a group are among some machines, or are processes on them.

@@ -192,7 +192,7 @@ func (k knob) slider(scale []string) []Slider {
 	if len(values) < 2 {
 		return nil
 	}
-	return []Slider{{k.path, values, int64(i)}}
+	return []Slider{{Path: k.path, Label: label(k.path), Values: values, Index: int64(i)}}
 }
 
 // including returns values with one more in its place, or instead of another spelling of it.

@@ -16,8 +16,10 @@ import (
 // Slider is a value of a scenario that is worth changing, with the action set.
 type Slider struct {
 	Path   string   `json:"path"`
+	Label  string   `json:"label"` // in English words
 	Values []string `json:"values"`
-	Index  int64    `json:"index"` // of the current value
+	Index  int64    `json:"index"` // of the current value; -1 if a control has none
+	Text   string   `json:"text"`  // of a control without Values: the current value in one line of YAML, or empty
 }
 
 const (
@@ -26,8 +28,11 @@ const (
 	slidersLeast = 4
 )
 
-// set gives a path a value in the variants on screen.
+// set gives a path a value in the variants on screen, or else for a challenge.
 func (d *desk) set(a Action) ([]draft, error) {
+	if a.Control && strings.TrimSpace(a.Value) == "" {
+		a.Value = "~" // a field that was emptied
+	}
 	setting, err := document.ParseSetting(a.Path + "=" + a.Value)
 	if err != nil {
 		return nil, plain(err)
@@ -42,6 +47,9 @@ func (d *desk) set(a Action) ([]draft, error) {
 	c := change{path: meant[0].Key.Text, value: meant[0].Value}
 	if c.value.Kind == document.Null {
 		c.value = nil
+	}
+	if a.Control {
+		return d.control(c), nil
 	}
 	for _, s := range d.shown() {
 		for all := steps(c.path); len(all) > 1; all = all[:len(all)-1] {
@@ -72,7 +80,7 @@ var sorts = []sort{
 }
 
 // clicked matches the paths of what actions have added. Sliders for them would push others aside.
-var clicked = regexp.MustCompile(`^faults\.(crash|pause|restart|cut)-[0-9]+\.|^load\.` + handStem + `(-[0-9]+)?\.`)
+var clicked = regexp.MustCompile(`^faults\.(crash|pause|restart|fail|cut)-[0-9]+\.|^load\.` + handStem + `(-[0-9]+)?\.`)
 
 // Sliders returns up to six for the variants on screen: the axes of the study, and then one of
 // each sort of value in turn. A value in which these variants differ gets none, because it is what

@@ -13,7 +13,7 @@ import (
 
 // Action is what a click asks for.
 type Action struct {
-	// Do is crash, pause, restart, cut, heal, read, write or set. restart also resumes a paused machine.
+	// Do is crash, pause, restart, fail, cut, heal, read, write or set. restart also resumes a paused machine.
 	Do string `json:"do"`
 	// Machines have names as World.MachineName gives them. Without Sites, cut isolates them
 	// together from everybody else, and heal ends that.
@@ -22,12 +22,15 @@ type Action struct {
 	// heal without Sites and Machines ends every cut.
 	Sites []string `json:"sites,omitempty"`
 
-	System string `json:"system,omitempty"` // whom read and write ask
+	System string `json:"system,omitempty"` // whom read and write ask, or whose disk fails
+	Disk   int64  `json:"disk,omitempty"`   // its number in the system, from 1
 	Site   string `json:"site,omitempty"`   // of the client; empty: none
 	Key    uint64 `json:"key,omitempty"`
 
 	Path  string `json:"path,omitempty"`  // what set changes: faults.cut.for
 	Value string `json:"value,omitempty"` // in YAML
+	// Control lets set write where a challenge is judged: outside the variants, whichever are on screen.
+	Control bool `json:"control,omitempty"`
 }
 
 // Edit is a scenario after an action.
@@ -84,6 +87,8 @@ func (d *desk) drafts(a Action) ([]draft, error) {
 		write = d.stop
 	case "restart":
 		write = d.restart
+	case "fail":
+		write = d.fail
 	case "cut":
 		write = d.cut
 	case "heal":

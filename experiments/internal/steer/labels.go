@@ -1,0 +1,75 @@
+package steer
+
+import (
+	"slices"
+	"strings"
+)
+
+// labels name values in words, by their paths. Each * stands for a name, in the order of the path.
+var labels = map[string]string{
+	"sites.*":               "Machines at site *",
+	"links.default":         "Network delay",
+	"links.default.latency": "Network delay",
+	"links.default.loss":    "Message loss",
+	"faults.*.for":          "Length of the fault *",
+
+	"load.*.open":           "Request rate of *",
+	"load.*.closed.clients": "Clients of *",
+	"load.*.reads":          "Share of reads of *",
+	"load.*.deadline":       "Deadline of *",
+	"load.*.timeout":        "Time-out of *",
+	"load.*.retry":          "Retries of *",
+	"load.*.breaker":        "Circuit breaker of *",
+
+	"systems.*.machines":         "Machines of *",
+	"systems.*.machines.*":       "Machines of * at *",
+	"systems.*.replicas":         "Replicas of *",
+	"systems.*.replicas.*":       "Replicas of * at *",
+	"systems.*.copies":           "Copies of each item in *",
+	"systems.*.disks":            "Disks per machine of *",
+	"systems.*.spares":           "Spare disks of *",
+	"systems.*.threads":          "Threads per machine of *",
+	"systems.*.service":          "Service time of *",
+	"systems.*.protocol":         "Protocol of *",
+	"systems.*.read":             "Read quorum of *",
+	"systems.*.write":            "Write quorum of *",
+	"systems.*.quorum-timeout":   "Wait for a quorum of *",
+	"systems.*.replica-timeout":  "Wait for a replica of *",
+	"systems.*.hints":            "Hinted hand-off of *",
+	"systems.*.repair":           "Read repair of *",
+	"systems.*.anti-entropy":     "Anti-entropy interval of *",
+	"systems.*.heartbeat":        "Heartbeat interval of *",
+	"systems.*.lease":            "Lease of *",
+	"systems.*.timeout":          "Time-out of *",
+	"systems.*.detector.kind":    "Failure detector of *",
+	"systems.*.detector.timeout": "Detector time-out of *",
+	"systems.*.check.interval":   "Health check interval of *",
+	"systems.*.check.timeout":    "Health check time-out of *",
+	"systems.*.check.fall":       "Failed checks that take out a machine of *",
+	"systems.*.route.interval":   "Health check interval of *",
+	"systems.*.route.ttl":        "DNS time to live of *",
+	"systems.*.calls.*.timeout":  "Time-out of calls from * to *",
+}
+
+// label names the value at a path. One without words of its own is called by its keys.
+func label(path string) string {
+	keys := steps(path)
+	for _, places := range [][]int{{}, {1}, {1, 3}} {
+		pattern := slices.Clone(keys)
+		for _, i := range places {
+			if i < len(keys) {
+				pattern[i] = "*"
+			}
+		}
+		if words, ok := labels[strings.Join(pattern, ".")]; ok {
+			for _, i := range places {
+				words = strings.Replace(words, "*", keys[i], 1)
+			}
+			return words
+		}
+	}
+	if len(keys) > 2 {
+		return "Setting " + strings.Join(keys[2:], ".") + " of " + keys[1]
+	}
+	return "Setting " + path
+}
