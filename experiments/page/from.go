@@ -55,7 +55,7 @@ func From(s Source) (*Page, error) {
 	p := &Page{
 		Title: cmp.Or(r.File.Title, r.File.BaseName()), Lesson: strings.TrimRight(r.File.Lesson, "\n"), Facts: facts(s),
 		Expectations: expectations(r), Numbers: numbers(r), Theory: theory(r),
-		Scenario: scenario(r.File.Tree), Commands: commands(r), Warnings: r.File.DataWarnings, language: s.Language,
+		Scenario: scenario(r.File.Tree), Commands: commands(r), Warnings: slices.Clone(r.File.DataWarnings), language: s.Language,
 	}
 	p.Conclusion, p.Caveats = p.speaks().Conclusion(r), report.CaveatsIn(p.speaks(), r)
 	for _, d := range s.Figures {
@@ -242,6 +242,7 @@ func (p *Page) draw(t *trace.Trace, v trace.Violation) error {
 	slice := v.Slice()
 	slice.Heading = "" // the caption says what is to be seen
 	diagram := trace.SpaceTime(trace.Part{Trace: t, Slice: slice})
+	p.translateScene(&diagram.Scenes[0])
 	if err := diagram.WriteInteractiveSVG(&b, "diagram"); err != nil {
 		return err
 	}

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strings"
 	"unicode/utf8"
+
+	"nines/experiments/internal/language"
 )
 
 // Passage is a part of a lesson. What was laid out by hand stays so; all else
@@ -55,7 +57,7 @@ func explained(lines []string) (terms []Fact, ok bool) {
 			column = before(line, found[3])
 			terms = append(terms, Fact{found[1], found[3]})
 		case column > 0 && column == before(line, text) && !apart.MatchString(text):
-			terms[len(terms)-1].Value += " " + text
+			terms[len(terms)-1].Value = language.Rejoin(terms[len(terms)-1].Value, text)
 		default:
 			return nil, false
 		}

@@ -112,6 +112,7 @@ func Write(w io.Writer, p *Page) error {
 	functions := template.FuncMap{
 		"say":          p.say,
 		"text":         p.speaks().Text,
+		"part":         p.part,
 		"tally":        p.tally,
 		"lang":         p.speaks().Tag,
 		"css":          func() template.CSS { return template.CSS(style) },

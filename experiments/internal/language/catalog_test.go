@@ -14,12 +14,20 @@ func TestCatalog(t *testing.T) {
 	}
 	seen, sections, reached := map[phrase]string{}, map[string]bool{}, map[string]bool{wholeTexts: true}
 	narrow := regexp.MustCompile(`\p{Han}[,;:?!]|\p{Han}\.$`)
+	for _, section := range strings.Fields("sort request hop what end box arrow quantity") { // the page asks for them by Part
+		reached[section] = true
+	}
 	for _, e := range all {
 		if other, ok := seen[e.phrase]; ok && other != e.translation {
 			t.Errorf("%s: %q is both %q and %q", e.file, e.english, other, e.translation)
 		}
 		if narrow.MatchString(e.translation) {
 			t.Errorf("%s: %q needs full-width punctuation", e.file, e.translation)
+		}
+		for _, term := range []string{"变体", "摘要", "读者", "沉默"} {
+			if strings.Contains(e.translation, term) {
+				t.Errorf("%s: %q has %s; see glossary.txt", e.file, e.translation, term)
+			}
 		}
 		seen[e.phrase], sections[e.section] = e.translation, true
 	}

@@ -8,8 +8,8 @@
 // An entry is some lines of English and some lines of the translation. White space in
 // the English does not count. A longer text is looked up paragraph by paragraph.
 //
-//	< What the readers see
-//	> 读者看到了什么
+//	< Calls that failed
+//	> 失败的调用
 //
 // In a conclusion, {1}, {2} and so on stand for the measures that it quotes. Other braces
 // make an entry a pattern. A digit tells two places of one sort apart, as in {name2}.
@@ -23,7 +23,7 @@
 //
 // A line such as [when] begins a section. Its entries translate only what stands in the
 // place {when} of a pattern. So a short word is never mistaken for a name, or for a text
-// of the user's.
+// of the user's. Part asks one section directly.
 //
 // A pattern must fit a whole sentence, and the one with the most words of its own is tried
 // first. If none fits, the sentence stays English.

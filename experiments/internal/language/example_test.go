@@ -12,7 +12,7 @@ func Example() {
 	fmt.Println(zh.Text("All 4 points have yield(users) >= 99%."))
 	fmt.Println(zh.Text("A title of my own"))
 	// Output:
-	// 两个主节点，靠什么把它们隔开
+	// 脑裂：如何防止出现两个主节点
 	// 全部 4 个参数点都满足 yield(users) >= 99%。
 	// A title of my own
 }

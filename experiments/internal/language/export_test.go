@@ -1,6 +1,9 @@
 package language
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Entry is one of the Chinese catalog.
 type Entry struct {
@@ -16,10 +19,19 @@ func Entries() (all []Entry) {
 	return all
 }
 
-// Without returns Chinese.Text of a paragraph as it would be without one of Entries.
+// Without returns Chinese.Text of a paragraph as it would be without one of Entries, or
+// with all if i is negative. A text that begins with [section] is a Part.
 func Without(i int) func(english string) string {
-	c := newCatalog(slices.Delete(entries(), i, i+1))
+	c := chinese()
+	if i >= 0 {
+		c = newCatalog(slices.Delete(entries(), i, i+1))
+	}
 	return func(english string) string {
+		if section, part, ok := strings.Cut(english, "]"); ok && c.patterns[strings.TrimPrefix(section, "[")] != nil {
+			s := search{catalog: c, known: make(map[phrase]string)}
+			said, _ := s.phrase(phrase{section[1:], part})
+			return said
+		}
 		if text, ok := c.translate(english); ok {
 			return text
 		}

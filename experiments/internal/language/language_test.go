@@ -55,7 +55,7 @@ var sentences = [][2]string{
 	{"0% of the operations of left were answered in time during cut with abd and majority-lww, and 100% with one.",
 		"cut 期间，left 的操作按时响应率为 0%（abd 和 majority-lww）和 100%（one）。"},
 	{"30,000 calls of users had the result failed with none, 90 with resilience4j and 10 with gobreaker.",
-		"users 失败的调用次数为 30,000（none）、90（resilience4j）和 10（gobreaker）。"},
+		"users 失败的调用次数平均为 30,000（none）、90（resilience4j）和 10（gobreaker）。"},
 	{"87% of the operations of users were answered in time, and 0% during cut.", "users 的操作按时响应率为 87%；cut 期间为 0%。"},
 	{"linearizable(store) was violated in 2 of 6 runs.", "linearizable(store) 的结果为 6 次运行中违反 2 次。"},
 	{"2 of 4 points have yield(users) >= 99%: db.replicas=3, db.replicas=5.", "4 个参数点中有 2 个满足 yield(users) >= 99%：db.replicas=3、db.replicas=5。"},
@@ -66,10 +66,14 @@ var sentences = [][2]string{
 	{"store.A1 is down already", "store.A1 已经宕机"},
 	{"balancer: rto", "balancer：恢复服务"}, // the variant, not the role
 	{"theory: 3 of 3 closed forms agree", "理论：3 个解析解中 3 个一致"},
-	{"calls(users, failed), 0 to 2000, in the first runs, 0s to 46m", "各变体首次运行中的 calls(users, failed)，范围 0 至 2000，时间 0s 至 46m"},
+	{"calls(users, failed), 0 to 2000, in the first runs, 0s to 46m", "各方案首次运行中的 calls(users, failed)，范围 0 至 2000，时间 0s 至 46m"},
 	{"line 1: this is not UTF-8; save the file as UTF-8", "第 1 行：文件的编码不是 UTF-8；请以 UTF-8 编码重新保存"},
 	{`line 5: no key; "：" is a full-width character: type the ASCII ": " instead`, "第 5 行：no key；“：”是全角字符：请改用半角的“: ”"},
 	{"time of a request at reads", "reads 的请求耗时"}, // a name is no word
+	{"5.282 s: since 2.000 s 108 requests of left had no success because of cut: 100 were never answered, 1 was refused",
+		"5.282 s：自 2.000 s 起，left 有 108 个请求因故障 cut 而未成功：100 个始终没有响应，1 个被拒绝"},
+	{"11:06:41.010: store: suspicion at store.2 until the end", "11:06:41.010：store 的 store.2：怀疑主节点宕机，持续到运行结束"},
+	{`unknown key "read"; did you mean "reads"?`, "未知的键“read”；是不是想写“reads”？"},
 	{"reads", ""},
 	{"Backup", ""},
 	{"0% of the operations of left were answered in time, unless it rained.", ""},
@@ -102,14 +106,14 @@ func TestEditedLesson(t *testing.T) {
 func TestConclusion(t *testing.T) {
 	r := execute(t, lesson(t, "raft"), run.Options{Seed: 1, Replications: 3})
 	number := regexp.MustCompile(`\d+`).FindString(report.Conclusion(r))
-	if got := zh.Conclusion(r); !strings.HasPrefix(got, "旧的领导者接收了 "+number+" 次") {
+	if got := zh.Conclusion(r); !strings.HasPrefix(got, "旧的领导者平均接收了 "+number+" 次") {
 		t.Errorf("%s\nbecame %s", report.Conclusion(r), got)
 	}
 	if got := language.English.Conclusion(r); got != report.Conclusion(r) || !strings.HasPrefix(got, "The old leader") {
 		t.Errorf("afterwards, English has %s", got)
 	}
 	r = execute(t, lesson(t, "raft", "faults.cut.for=0s", "measure.to=3s"), run.Options{Seed: 1, Replications: 2})
-	if got := zh.Conclusion(r); got != "被覆盖的条目数为 0（basic 和 check-quorum）。" {
+	if got := zh.Conclusion(r); got != "被覆盖的条目数平均为 0（basic 和 check-quorum）。" {
 		t.Errorf("%s\nbecame %s", report.Conclusion(r), got)
 	}
 }

@@ -1,6 +1,7 @@
 package language_test
 
 import (
+	"html"
 	"io"
 	"io/fs"
 	"os"
@@ -69,7 +70,7 @@ func ofCourse(tree *document.Node) []string {
 
 // isWritten tells whether an entry is for a text of an author.
 func isWritten(e language.Entry) bool {
-	return slices.Contains([]string{"titles.txt", "lessons.txt", "questions.txt"}, path.Base(e.File))
+	return slices.Contains([]string{"titles.txt", "lessons.txt", "questions.txt", "tours.txt"}, path.Base(e.File))
 }
 
 // Whoever changes a lesson is told which paragraph needs a translation, and which one is left over.
@@ -81,7 +82,7 @@ func TestLessonsAreTranslated(t *testing.T) {
 			t.Errorf("zh lacks:\n< %s", text)
 		}
 		// Chinese may have digits where English has a word.
-		for _, number := range digits(strings.ReplaceAll(text, "1,000", "")) {
+		for _, number := range digits(strings.NewReplacer("1,000", "", " 000", "000").Replace(text)) {
 			if !slices.Contains(digits(got), number) {
 				t.Errorf("the translation lacks %s:\n< %s\n> %s", number, text, got)
 			}
@@ -135,6 +136,11 @@ func (l listener) Text(english string) string {
 	return l.Language.Text(english)
 }
 
+func (l listener) Part(section, english string) string {
+	*l.asked = append(*l.asked, "["+section+"]"+english)
+	return l.Language.Part(section, english)
+}
+
 var shorter = map[string][]string{"heartbeat": {"measure.to=410s", "faults.crash.at=400s"}, "balancers": {"measure.to=2s", "measure.warmup=1s"}}
 
 // composed runs the course. It returns the texts that must be translated, and others that
@@ -146,11 +152,14 @@ func composed(t *testing.T) (needed, others []string) {
 		if len(f.Study.Axes) > 0 {
 			results = append(results, execute(t, f, run.Options{Seed: 1, Replications: 6, Study: true}))
 		}
+		for _, s := range f.Variants[1:] { // a page tells of one run only
+			alone := *f
+			alone.Variants, alone.Conclusion = []*experiments.Scenario{s}, nil
+			checkPage(t, page.Source{Result: execute(t, &alone, run.Options{Seed: 2, Replications: 1}), Language: listener{zh, &others}})
+		}
 		for _, r := range results {
 			drawn, _ := figures.DrawIn(listener{zh, &needed}, r)
-			if _, err := page.From(page.Source{Result: r, Figures: drawn, Language: listener{zh, &others}}); err != nil {
-				t.Fatal(err)
-			}
+			checkPage(t, page.Source{Result: r, Figures: drawn, Language: listener{zh, &others}})
 			if err := report.WriteIn(listener{zh, &others}, io.Discard, r, report.Style{Unicode: true}, report.Closing{}); err != nil {
 				t.Fatal(err)
 			}
@@ -165,6 +174,38 @@ func composed(t *testing.T) (needed, others []string) {
 		}
 	}
 	return needed, others
+}
+
+var (
+	verbatim = regexp.MustCompile(`(?s)<style.*?</style>|<script.*?</script>|<pre.*?</pre>|<code.*?</code>`)
+	readable = regexp.MustCompile(`>([^<]+)|(?:aria-label|data-is)="([^"]*)"`)
+	// The lessons quote commands, a title and English terms. Messages have fields, and faults, settings
+	// and measures are written as in a scenario.
+	quoted = regexp.MustCompile(`nines [ -~]+|“The [ -~]+”|（[a-z ]+）|\([^()]*\)：|\{.*?\}|[\w.-]+=|\w\([a-z][^()]*`)
+	// Names stand alone, or before a number. Two words in a row are English, as are a word after a number
+	// and those that are no names.
+	english = regexp.MustCompile(`\b[A-Za-z]+,? [a-z]{2,}\b|\d [a-z]{4,}|(?:^|[^\w-])(?:the|at|of|is|in|to|by|ok|load|failed|refused|unknown|slowest|typical|low|high)(?:$|[^\w-])`)
+)
+
+// checkPage demands that a page has no English but names, keys and measures.
+func checkPage(t *testing.T, s page.Source) {
+	p, err := page.From(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var b strings.Builder
+	if err := page.Write(&b, p); err != nil {
+		t.Fatal(err)
+	}
+	var left []string
+	for _, found := range readable.FindAllStringSubmatch(verbatim.ReplaceAllString(b.String(), "<>"), -1) {
+		if text := html.UnescapeString(found[1] + found[2]); english.MatchString(quoted.ReplaceAllString(text, "，")) {
+			left = words.Once(left, squeezed(text))
+		}
+	}
+	for _, text := range left {
+		t.Errorf("the page of %s has English:\n< %s", s.Result.File.Name, text)
+	}
 }
 
 // source returns the program, in lower case.
@@ -198,7 +239,10 @@ func TestRunsAreTranslated(t *testing.T) {
 			t.Errorf("zh lacks:\n< %s", text)
 		}
 	}
-	texts := slices.Concat(needed, others, shown(), reasons())
+	texts := slices.Concat(needed, others, shown(), reasons(), complaints(t), meanings(), []string{"[request]1 hop is not shown."})
+	for _, e := range measures(t) {
+		texts = append(texts, e.Label())
+	}
 	for _, s := range sentences {
 		texts = append(texts, s[0])
 	}
@@ -210,12 +254,17 @@ func TestRunsAreTranslated(t *testing.T) {
 		if isWritten(e) || !slices.ContainsFunc(e.Words, isGone) {
 			continue
 		}
-		without := language.Without(i)
-		if !slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(text, "\n") && without(text) != zh.Text(text) }) {
+		with, without := language.Without(-1), language.Without(i)
+		needs := func(text string) bool {
+			return !strings.Contains(text, "\n") && strings.Contains(strings.ToLower(text), strings.ToLower(slices.MaxFunc(e.Words, byLength))) && without(text) != with(text)
+		}
+		if !slices.ContainsFunc(texts, needs) {
 			t.Errorf("%s: nothing says:\n< %s", e.File, e.English)
 		}
 	}
 }
+
+func byLength(a, b string) int { return len(a) - len(b) }
 
 // The lab tells why an operation was refused.
 func TestRefusalsAreTranslated(t *testing.T) {

@@ -159,11 +159,16 @@ func tightened(text string) string {
 	for i, r := range text {
 		before, _ := utf8.DecodeLastRuneInString(text[:i])
 		after, _ := utf8.DecodeRuneInString(text[min(i+1, len(text)):])
-		if r != ' ' || !(isWide(before) && isWide(after) || isStop(before) || isStop(after)) {
+		if r != ' ' || !abut(before, after) {
 			b.WriteRune(r)
 		}
 	}
 	return b.String()
+}
+
+// abut tells whether two characters stand side by side without a blank.
+func abut(before, after rune) bool {
+	return isWide(before) && isWide(after) || isStop(before) || isStop(after)
 }
 
 func isWide(r rune) bool { return unicode.Is(unicode.Han, r) || isStop(r) }

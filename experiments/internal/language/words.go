@@ -9,11 +9,17 @@ import (
 )
 
 // Event says the name of an event in words. In English the name is the word.
-func (l Language) Event(name string) string {
+func (l Language) Event(name string) string { return l.Part("event", name) }
+
+// Part translates by one section of the catalog what is too short to be understood by
+// itself: "failed" is another word for a request than for an expectation.
+func (l Language) Part(section, english string) string {
 	if l != Chinese {
-		return name
+		return english
 	}
-	return cmp.Or(chinese().exact[phrase{"event", name}], name)
+	s := search{catalog: chinese(), known: make(map[phrase]string)}
+	said, _ := s.phrase(phrase{section, squeezed(english)})
+	return cmp.Or(said, english)
 }
 
 // Measure returns a title for the values of a measure: "Reads of left answered in time

@@ -1,7 +1,15 @@
 package language_test
 
 import (
+	"bytes"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"io/fs"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -10,6 +18,8 @@ import (
 	"nines/experiments/internal/language"
 	"nines/experiments/systems"
 	"nines/nodes"
+
+	"github.com/jedib0t/go-pretty/v6/text"
 )
 
 func events() []*nodes.Event {
@@ -77,6 +87,96 @@ func TestMeasuresAreTranslated(t *testing.T) {
 	} {
 		if titles[text] != want {
 			t.Errorf("%s is %q, want %q", text, titles[text], want)
+		}
+	}
+}
+
+// meanings returns what a story says at the first occurrence of each event.
+func meanings() (all []string) {
+	for _, e := range events() {
+		all = append(all, "[meaning]"+regexp.MustCompile(`[;.] .*`).ReplaceAllString(e.Doc, ""))
+	}
+	return all
+}
+
+// drawn returns the words of a file that supplies shapes to the lab: its strings, but for
+// those of imports, tags and panics, formats, identifiers, and the parts of a name.
+func drawn(t *testing.T, name string) (all []string) {
+	source, _ := fs.ReadFile(project, name)
+	file, err := parser.ParseFile(token.NewFileSet(), name, source, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if file.Name.Name != "view" && !bytes.Contains(source, []byte(`"nines/nodes/view"`)) {
+		return nil
+	}
+	isWords := regexp.MustCompile(`^[a-z]{2}(?:[a-z-]*|[^%]* [^%]*[^ ])$|^[A-Z][^%]* [^%]*[^ ]$`)
+	ast.Inspect(file, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.ImportSpec, *ast.Field:
+			return false
+		case *ast.BinaryExpr:
+			return n.Op != token.ADD
+		case *ast.CallExpr:
+			called := types.ExprString(n.Fun)
+			return called != "panic" && !strings.HasPrefix(called, "fmt.") && !strings.HasPrefix(called, "strings.")
+		case *ast.BasicLit:
+			if text, _ := strconv.Unquote(n.Value); isWords.MatchString(text) {
+				all = append(all, text)
+			}
+		}
+		return true
+	})
+	return all
+}
+
+func TestShapesAreTranslated(t *testing.T) {
+	found := 0
+	for _, folder := range []string{"nodes", "experiments"} {
+		err := fs.WalkDir(project, folder, func(name string, _ fs.DirEntry, err error) error {
+			if !strings.HasSuffix(name, "draw.go") {
+				return err
+			}
+			for _, text := range drawn(t, name) {
+				found++
+				if _, whole := zh.Lookup(text); !whole {
+					t.Errorf("zh lacks, for %s:\n< %s", name, text)
+				}
+			}
+			return err
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	if found == 0 {
+		t.Error("no words of shapes were found")
+	}
+}
+
+// What is laid out in columns is shown as it is, so its translation must be laid out too.
+func TestColumns(t *testing.T) {
+	laidOut, term := regexp.MustCompile(`(?m)^ |\S  `), regexp.MustCompile(`^(?:[a-z][\w-]*)? +`)
+	for _, name := range course.Lessons {
+		for paragraph := range strings.SplitSeq(strings.TrimSpace(lesson(t, name).Lesson), "\n\n") {
+			said := zh.Text(paragraph)
+			if laidOut.MatchString(said) != laidOut.MatchString(paragraph) {
+				t.Errorf("%s: the layout differs:\n%s\n%s", name, paragraph, said)
+			}
+			for line := range strings.SplitSeq(said, "\n") {
+				isTerms := said[0] != ' ' && laidOut.MatchString(said)
+				if laidOut.MatchString(said) && text.StringWidth(line) > 82 || isTerms && len(term.FindString(line)) != len(term.FindString(said)) {
+					t.Errorf("%s: too wide, or out of line:\n%s", name, line)
+				}
+			}
+		}
+	}
+}
+
+func TestRejoin(t *testing.T) {
+	for _, c := range [][3]string{{"多数", "派", "多数派"}, {"应答。", "B 的", "应答。B 的"}, {"站点", "A", "站点 A"}, {"a", "cut", "a cut"}} {
+		if got := language.Rejoin(c[0], c[1]); got != c[2] {
+			t.Errorf("got %q, want %q", got, c[2])
 		}
 	}
 }

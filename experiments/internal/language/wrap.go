@@ -3,6 +3,7 @@ package language
 import (
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"nines/experiments/report"
 
@@ -24,6 +25,16 @@ func (l Language) Wrap(paragraph string, columns int) string {
 		line += piece
 	}
 	return strings.Join(append(lines, line), "\n")
+}
+
+// Rejoin joins two lines of a paragraph, with a blank unless Chinese has none there.
+func Rejoin(line, next string) string {
+	last, _ := utf8.DecodeLastRuneInString(line)
+	first, _ := utf8.DecodeRuneInString(next)
+	if abut(last, first) {
+		return line + next
+	}
+	return line + " " + next
 }
 
 // pieces cuts a text where a line may end: not after an opening bracket, nor before other

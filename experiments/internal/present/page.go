@@ -169,7 +169,7 @@ func definitions(lines []string) (rows []table.Row) {
 			return nil
 		}
 		last := rows[len(rows)-1]
-		last[1] = fmt.Sprint(last[1], " ", more[1])
+		last[1] = language.Rejoin(fmt.Sprint(last[1]), more[1])
 	}
 	return rows
 }
