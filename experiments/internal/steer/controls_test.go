@@ -22,7 +22,7 @@ var solutions = map[string][]string{
 	"base":        {"coordinator", "", "3s"},
 	"three-tier":  {"{a: 1, b: 1}", "{a: 1, b: 1, c: 1}", "200ms", "100ms", "", "300ms", "2"},
 	"heartbeat":   {"2.2s"},
-	"split-brain": {"200ms", "1.8s", "1.5s"},
+	"split-brain": {"200ms", "1.5s", "1.2s"},
 	"breaker":     {"{preset: gobreaker, failures: 15, wait: 4s}"},
 }
 

@@ -1,5 +1,6 @@
 solutions:
   all-shorter: {systems.store.heartbeat: 200ms, systems.store.detector.timeout: 1600ms, systems.store.lease: 1400ms}
+  on-the-sliders: {systems.store.heartbeat: 200ms, systems.store.detector.timeout: 1.5s, systems.store.lease: 1.2s}
 tricks:
   no-lease: {systems.store.heartbeat: 200ms, systems.store.detector.timeout: 1600ms, systems.store.lease: 0s}
   hasty: {systems.store.heartbeat: 100ms, systems.store.detector.timeout: 300ms, systems.store.lease: 200ms}
