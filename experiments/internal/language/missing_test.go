@@ -249,6 +249,9 @@ func TestRunsAreTranslated(t *testing.T) {
 	program, texts := source(t), slices.Compact(slices.Sorted(slices.Values(texts)))
 	for i, e := range language.Entries() {
 		isGone := func(words string) bool {
+			if e.Section == "message" { // a kind of message is named after its Go type
+				words = strings.ReplaceAll(words, "-", "")
+			}
 			return !strings.Contains(program, strings.ToLower(strings.Trim(words, " .,;:")))
 		}
 		if isWritten(e) || !slices.ContainsFunc(e.Words, isGone) {
