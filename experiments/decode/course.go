@@ -5,13 +5,14 @@ import (
 	"nines/experiments/internal/course"
 )
 
-// course reports what is wrong with the form of the question and the challenge. After settings,
+// course reports what is wrong with the form of the question, the tour and the challenge. After settings,
 // or in a tree that a program made, one that is wrong is left out: what is run then is another
 // experiment. Whether goals and trials fit the scenario is asked only when it is graded, so
 // that a challenge does not hinder those who play with its lesson.
 func (d *decoder) course(tree *document.Node, asWritten bool) *document.Node {
-	var question, challenge document.Reader
+	var question, tour, challenge document.Reader
 	course.ReadQuestion(&question, tree)
+	course.ReadTour(&tour, tree, d.eventNames())
 	course.ReadChallenge(&challenge, tree)
 	settle := func(key string, err error) {
 		if asWritten {
@@ -21,6 +22,7 @@ func (d *decoder) course(tree *document.Node, asWritten bool) *document.Node {
 		}
 	}
 	settle("question", question.Err())
+	settle("tour", tour.Err())
 	settle("challenge", challenge.Err())
 	return tree
 }

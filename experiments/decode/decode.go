@@ -30,7 +30,7 @@ func FileIn(folder fs.FS, name string, raw []byte, settings []string, reg *exper
 		return nil, err
 	}
 	asWritten := len(settings) == 0 || slices.ContainsFunc(settings, func(s string) bool {
-		return strings.HasPrefix(s, "question") || strings.HasPrefix(s, "challenge")
+		return strings.HasPrefix(s, "question") || strings.HasPrefix(s, "tour") || strings.HasPrefix(s, "challenge")
 	})
 	file, err := read(folder, name, doc.Root, settings, reg, len(settings) == 0 && isKept(folder, name), asWritten)
 	if err == nil {

@@ -79,8 +79,11 @@ func Parts() []Part {
 			`mutant: {half-the-rate: {load.users.open: 10/s}}`, nil},
 		{"figures", "the scenario", "A list of what is drawn. By default, the usual figures are drawn. Not every kind of figure has every key.",
 			"figures: [{kind: timeline, y: yield, by: load}]", figure.Params()},
-		{"question", "the scenario", "What the lab asks students before the run, so that they predict the result. Like the conclusion, the answer is shown only if all expectations are met. So let an expectation check it.",
+		{"question", "the scenario", "What the lab asks students before the run, so that they predict the result. The lab gives the answer at once, and takes it back if the runs do not meet all expectations. So let an expectation check it.",
 			`question: {ask: "How many requests are answered?", choices: [None, About half, Nearly all], answer: 3, because: Nothing fails.}`, course.QuestionKeys()},
+		{"tour", "the scenario", "A list of moments at which the lab pauses, points at something and explains it. Each is tied to something that happens in the first replication. " +
+			"The lab offers the tour for the variants that it shows first, until a change makes their runs different. nines run ignores it.",
+			`tour: [{at: start, after: 1s, point: store, say: All copies agree.}]`, course.MomentKeys()},
 		{"challenge", "the scenario", "A goal that students reach by changing the scenario. It says what they may change. The lab and nines grade judge their files, and refuse other changes. nines run ignores the challenge.",
 			`challenge: {task: Answer sooner., goal: ["latency(users, p99) < 20ms"], may: {systems.store.replicas: {from: 1, to: 5}}}`, course.ChallengeKeys()},
 	}
@@ -92,7 +95,7 @@ type parts struct {
 
 	study, expect, reference, mutant, figures, products, files *document.Node
 
-	question, challenge *document.Node
+	question, tour, challenge *document.Node
 }
 
 // Params returns the keys at the top of a scenario.
@@ -116,6 +119,7 @@ func (p *parts) Params() []param.Param {
 		{Name: "products", Value: param.Node(&p.products, "map"), Doc: "definitions of products, by name, which win over the shipped ones. A stored scenario has those that it uses here, so that a later correction does not change its result"},
 		{Name: "files", Value: param.Node(&p.files, "map"), Doc: "recorded values for empirical() and lifetimes(), by file name; values from files next to the scenario are copied here"},
 		{Name: "question", Value: param.Node(&p.question, "map"), Doc: "what students are asked before the run; see question"},
+		{Name: "tour", Value: param.Node(&p.tour, "list"), Doc: "moments at which the lab pauses and explains; see tour"},
 		{Name: "challenge", Value: param.Node(&p.challenge, "map"), Doc: "a goal that students reach by changing the scenario; see challenge"},
 	}
 }
@@ -147,5 +151,5 @@ func (d *decoder) withCallee(load *document.Node) *document.Node {
 // Which parts variants and axes may change, and which all variants share.
 var (
 	variantKeys = course.Changeable
-	fileKeys    = []string{"title", "lesson", "conclusion", "study", "expect", "reference", "mutant", "figures", "products", "files", "question", "challenge"}
+	fileKeys    = []string{"title", "lesson", "conclusion", "study", "expect", "reference", "mutant", "figures", "products", "files", "question", "tour", "challenge"}
 )

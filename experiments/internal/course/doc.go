@@ -1,6 +1,6 @@
 // Package course holds what makes a scenario a lesson for a class: a question that is
-// asked before the run, and a challenge that students solve by changing the scenario.
+// asked before the run, a tour of the run, and a challenge that students solve by changing the scenario.
 //
-// Both are read from the tree of a scenario. Package decode reads them to report what is
+// All are read from the tree of a scenario. Package decode reads them to report what is
 // wrong, and package grade judges what students hand in.
 package course

@@ -68,11 +68,7 @@ func ReadQuestion(r *document.Reader, tree *document.Node) *Question {
 		q.Choices = append(q.Choices, choice)
 	}
 	for _, item := range r.List(w.variants) {
-		name, known := r.Name(item), Keys(At(tree, "study.variants"))
-		if name != "" && !slices.Contains(known, name) {
-			r.Missing(item, "variant", name, known)
-		}
-		q.Variants = append(q.Variants, name)
+		q.Variants = append(q.Variants, among(r, item, "variant", Keys(At(tree, "study.variants"))))
 	}
 	switch count := int64(len(q.Choices)); {
 	case count >= 2 && count <= choicesMax:

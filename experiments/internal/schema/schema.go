@@ -56,6 +56,7 @@ func (b *builder) scenario() node {
 		"mutant":    named(changes),
 		"figures":   listOf(withMeasures(b.part("figures", nil))),
 		"question":  b.part("question", nil),
+		"tour":      listOf(b.part("tour", nil)),
 		"challenge": b.part("challenge", keys{"trials": named(changes), "may": {Others: encode(node{Properties: keys{"from": {}, "to": {}}, Others: closed(nil).Others})}}),
 	})
 	// Only a scenario that defines products may name a kind that the registry lacks.

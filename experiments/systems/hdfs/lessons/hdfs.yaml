@@ -76,3 +76,14 @@ question:
     Among many blocks, some have all three copies in the same rack by chance. The
     other two ways never put more of a block into one rack than it can lose. Where
     the copies lie matters as much as how many there are.
+tour:
+  - {at: start, after: 30s, point: where some blocks are (file.block),
+     say: "Each row is a block, and each column a machine. With two-racks, the three copies always lie in two racks. With random, they lie anywhere."}
+  - {at: disk, after: 4s, point: where some blocks are (file.block),
+     say: "A disk has died. Its machine has told the NameNode, and the blocks that lack a copy are being copied to other machines."}
+  - {at: rack, after: 30s, variant: random, point: [rack4, where some blocks are (file.block)],
+     say: "A whole rack has died. With random, a few blocks had all three copies in it, and these are lost."}
+  - {at: datanode-dead, after: 10s, point: [where some blocks are (file.block), curves],
+     say: "After more than ten minutes of silence, the NameNode gives the machines up. It copies every block that still has a copy."}
+  - {at: end, point: totals,
+     say: "With copies on two racks, nothing is lost. Where the copies lie matters as much as how many there are."}

@@ -116,3 +116,14 @@ question:
     The waits add up: first the health checks must fail, and then the address that a
     client remembers must expire. The database is ready long before its clients find
     it. A load balancer with frequent checks is much faster.
+tour:
+  - {at: crash, after: 200ms, point: heartbeat time-out,
+     say: "The primary has crashed. Its backups get no more heartbeats, and their time-outs run down."}
+  - {at: promotion, after: 200ms,
+     say: "In less than a second, a backup has become the primary. The database is ready, but its clients still go to the dead machine."}
+  - {at: reroute, after: 8s, variant: balancer, point: curves,
+     say: "The load balancer checks every two seconds. It has found the new primary and given up on the old one, so its users are served."}
+  - {at: reroute, after: 2s, variant: dns, point: curves,
+     say: "Only now have three health checks failed, and the DNS name changes. But each client remembers the old address for up to a minute."}
+  - {at: end, variant: dns, point: curves,
+     say: "With DNS, the users came back one by one. The typical one waited for about a minute, although the database was ready at once."}

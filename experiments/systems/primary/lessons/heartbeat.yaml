@@ -88,6 +88,17 @@ question:
     One lost heartbeat is enough: the silence then lasts for two beats, which is
     longer than the time-out. A longer time-out makes such mistakes rarer, but a
     real crash is noticed later.
+tour:
+  - {at: start, after: 25s, point: [heartbeats, heartbeat time-out],
+     say: "The primary sends a heartbeat every second. Each one that arrives starts the backup's time-out anew."}
+  - {at: mistake, before: 150ms, point: heartbeat time-out,
+     say: "The network has lost a heartbeat, and the time-out runs down. The next heartbeat will come too late."}
+  - {at: mistake, after: 200ms, point: [store.2, false suspicions],
+     say: "The backup believes that the primary is dead, but it is alive. One lost heartbeat was enough for this mistake."}
+  - {at: crash, before: 2s, point: [false suspicions, curves],
+     say: "Eleven hours later, the primary is still alive. The backup has mistaken it for dead hundreds of times."}
+  - {at: suspicion, after: 2s, point: [store.1, heartbeats],
+     say: "Now the primary has really crashed. At first, the backup cannot tell this silence from a lost heartbeat."}
 challenge:
   task: >-
     The backup suspects a live primary too often. Make the mean time between its

@@ -93,6 +93,15 @@ question:
     The rules protect writes only. The old primary answers reads from its own data,
     and does not know what the new one has written. A lease makes it stop before
     another machine is promoted.
+tour:
+  - {at: cut, after: 3s, point: [A1, log],
+     say: "The primary at A is cut off. It still appends writes to its log, but no backup has them, so it acknowledges none."}
+  - {at: split-brain, after: 8s, variant: no-lease, point: [A1, B2, curves],
+     say: "B has promoted a backup, so there are two primaries. The old one goes on answering reads from its own data, which is now stale."}
+  - {at: end of cut, after: 1s, variant: no-lease, point: log,
+     say: "The cut is over. With fencing, the backups refuse the old primary's writes. It drops them, and nobody was told that they were done."}
+  - {at: end, variant: no-fencing, point: totals,
+     say: "Without fencing, the backups took the old primary's writes too, and acknowledged writes were lost. With fencing, only reads were wrong."}
 challenge:
   task: >-
     The store is safe, but its fail-over is slow. Serve 85% of the requests at site

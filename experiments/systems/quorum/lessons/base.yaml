@@ -70,6 +70,17 @@ question:
     Read repair mends only what somebody reads. The readers soon see fresh values,
     so the store looks healthy, but the other keys stay as the cut left them. Hints
     and anti-entropy reach those too.
+tour:
+  - {at: cut, before: 500ms, point: copies of keys,
+     say: "Each column is one of the 400 keys, with its three copies. So far, the copies agree."}
+  - {at: end of cut, before: 100ms, point: [copies of keys, curves],
+     say: "Both sites have taken writes during the cut, so many copies are stale. Now the cut ends, and so does the writing."}
+  - {at: end of handed-off, after: 500ms, variant: hints, point: copies of keys,
+     say: "With hints, the machines have kept the writes that they could not deliver. They have now delivered them, and all copies agree."}
+  - {at: end of read-repair, variant: read-repair, point: copies of keys,
+     say: "Read repair mends a key when somebody reads it. Clients read only the keys below 200, so these have been mended."}
+  - {at: end, variant: read-repair, point: [copies of keys, curves],
+     say: "The readers see no old values any more, so the store looks healthy. But the keys that nobody reads still differ."}
 challenge:
   task: >-
     Make all copies agree within three seconds after the cut. In a second trial a

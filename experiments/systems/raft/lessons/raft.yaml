@@ -63,3 +63,14 @@ question:
     A write is acknowledged only when a majority has it, and two of five are no
     majority. The other three elect a new leader, whose log wins when the cut ends.
     No client was told that an overwritten write was done.
+tour:
+  - {at: cut, before: 200ms, point: log,
+     say: "Each cell is an entry of the log, with the term in which it was written. An entry is committed when a majority has it."}
+  - {at: elected, before: 30ms, point: election time-out,
+     say: "The sites are cut off. The three followers at B do not hear the leader any more, so their election time-outs run down."}
+  - {at: elected, after: 2320ms, variant: basic, point: log,
+     say: "There are two leaders now. The old one takes more writes in term 1, but two of five cannot commit them. The new one commits in term 2."}
+  - {at: end of cut, before: 100ms, variant: check-quorum, point: [A1, log],
+     say: "With check-quorum, the old leader has stepped down, because it heard no majority. So it has taken only a few such writes."}
+  - {at: overwrite, after: 200ms, variant: basic, point: [log, curves],
+     say: "The cut is over, and the entries of term 2 have overwritten the uncommitted ones. No client was told that those were done."}

@@ -134,3 +134,12 @@ question:
     The array reads the old data and the old parity, computes the new parity from
     them, and writes both anew. This is the small-write penalty. A mirror of two
     disks needs two requests, but more space.
+tour:
+  - {at: dead, before: 2s, point: stripes on the disks,
+     say: "Each row is a stripe over six disks. RAID 5 has one block of parity (P) in each stripe, and RAID 6 has two (P and Q)."}
+  - {at: dead, before: 500ms, point: [stripes on the disks, curves],
+     say: "To change one block, the array reads the old data and parity, and writes both anew. That is four requests, or six with two blocks of parity."}
+  - {at: dead, after: 2400ms, point: [stripes on the disks, rebuild of],
+     say: "A disk has died, and a spare has taken its place. The array computes the missing blocks from the other disks, stripe by stripe."}
+  - {at: end of repair, after: 200ms, variant: raid-6, point: curves,
+     say: "Both arrays are whole again, and nothing was lost. During the rebuild, their users got fewer requests done."}

@@ -112,6 +112,15 @@ question:
     Two machines of five are no majority. They cannot know what B has written, so
     even a read must fail. The store gives no wrong answer, and pays with its
     availability at A. A store that asks one machine makes the opposite choice.
+tour:
+  - {at: cut, before: 1s, point: copies of keys,
+     say: "Five machines keep copies of the same keys. A write reaches all of them within milliseconds, so the copies agree."}
+  - {at: cut, after: 3s, variant: abd, point: [A, curves],
+     say: "The sites are cut off from each other. With abd, the two machines at A are no majority, so all reads and writes of their clients (left) fail."}
+  - {at: cut, after: 8250ms, variant: one, point: [copies of keys, curves],
+     say: "With one, both sites go on answering. Neither hears of the other's writes, so copies go stale, and clients read old values."}
+  - {at: end of cut, after: 5s, point: curves,
+     say: "The cut is over. While it lasted, abd gave site A no answers, and one gave it outdated answers. A store must choose one of the two."}
 challenge:
   task: >-
     Site A has become the important one. Serve its clients (left) all through the

@@ -81,3 +81,10 @@ question:
     By chance, some machines get several requests in a row. These wait in a queue,
     while other machines are idle. A balancer that looks at how busy the machines
     are avoids much of the waiting.
+tour:
+  - {at: start, after: 3s, variant: random, point: requests in the queue,
+     say: "The balancer picks machines at random. By chance, some have long queues while others have nothing to do."}
+  - {at: start, after: 20s, variant: two-choices, point: requests in the queue,
+     say: "This balancer draws two machines, and takes the less busy one. That is enough to keep all queues short."}
+  - {at: end, point: curves,
+     say: "The work takes 10 ms in both. With a random choice, a request spends several times as long in a queue."}

@@ -71,6 +71,15 @@ question:
     An open breaker refuses calls at once. That spares the caller the wait, and the
     service the load, but it answers nothing. It can even refuse calls after the
     service is back, until its next try.
+tour:
+  - {at: outage, after: 300ms, variant: resilience4j, point: calls that the breaker judges by,
+     say: "The service is dead, and calls time out. The breaker is still closed. It looks at the last 100 calls, and will open when half have failed."}
+  - {at: opened, after: 30s, variant: resilience4j, point: [circuit breaker, until the next probe],
+     say: "The breaker is open. It refuses every call at once, so nobody waits for the dead service. Without a breaker, every call still does."}
+  - {at: opened, after: 60050ms, variant: resilience4j, point: circuit breaker,
+     say: "After a minute the breaker is half-open, and lets ten probes through. They fail, so it will open for another minute."}
+  - {at: end of open, after: 20s, variant: resilience4j, point: [circuit breaker, curves],
+     say: "The service is back, the probes have succeeded, and the breaker is closed. It has spared many time-outs, but made no extra call succeed."}
 challenge:
   task: >-
     Give the users a circuit breaker that does well in three trials. In the long

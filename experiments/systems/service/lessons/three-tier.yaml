@@ -85,6 +85,17 @@ question:
     Two web servers still run, but every request needs the database, and the backups
     went down with the primary. A shop survives the loss of a zone only if every
     tier is spread over the zones.
+tour:
+  - {at: power-cut, before: 2s, point: db,
+     say: "Both shops have a web server in each zone. They differ in the database: all of it is in zone b, or it is spread too."}
+  - {at: power-cut, after: 2s, variant: web-spread, point: db,
+     say: "Zone b has lost power. Two web servers still run, but the whole database is down, so every call to it fails."}
+  - {at: takeover, after: 2s, variant: both-spread, open: db, point: db.c1,
+     say: "The spread database has lost only its primary. A backup in another zone has taken over."}
+  - {at: removed, after: 3s, variant: both-spread, point: [web, curves],
+     say: "The load balancers have noticed the dead web server, and send it nothing more. This shop serves everybody again."}
+  - {at: end of power-cut, before: 1s, variant: web-spread, point: curves,
+     say: "This shop has served nobody since the power failed. One tier in a single zone is enough to stop all of it."}
 challenge:
   task: >-
     Answer 99.9% of all requests with five machines or fewer, whichever zone loses

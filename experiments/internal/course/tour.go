@@ -1,0 +1,117 @@
+package course
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"nines/experiments/document"
+	"nines/experiments/param"
+)
+
+// Moment is a stop of a tour. It is tied to something that happens in a run, and not to a time.
+type Moment struct {
+	At      string        // a fault or an event; empty: the run itself
+	End     bool          // the end of it is meant, and not its beginning
+	Shift   time.Duration // from then
+	Variant string        // in whose run it happens; empty: the first on screen that has it
+	Open    string        // the system whose machines are shown; empty: what the lab shows first
+	Point   []string      // names of what is pointed at; none: the machines that it happens to
+	Say     string
+}
+
+// The words for the beginning and the end of a run.
+const (
+	start = "start"
+	end   = "end"
+)
+
+const momentsMax = 20
+
+// MomentKeys returns the keys of a moment.
+func MomentKeys() []param.Param { return new(writtenMoment).Params() }
+
+type writtenMoment struct{ at, after, before, variant, open, point, say *document.Node }
+
+// Params returns the keys of a moment.
+func (w *writtenMoment) Params() []param.Param {
+	return []param.Param{
+		{Name: "at", Value: param.Node(&w.at, "text"), Needed: true, Doc: "start, end, or the name of a fault or an event, such as cut or elected; \"end of cut\" is when that is over. " +
+			"It is the first one from that of the moment before on"},
+		{Name: "after", Value: param.Node(&w.after, "duration"), Doc: "how much later the lab pauses; default: 0s"},
+		{Name: "before", Value: param.Node(&w.before, "duration"), Doc: "how much earlier the lab pauses; default: 0s"},
+		{Name: "variant", Value: param.Node(&w.variant, "name"), Doc: "the variant in whose run it happens, and at which the lab points; default: the first on screen in which it happens, and the lab points at all"},
+		{Name: "open", Value: param.Node(&w.open, "name"), Doc: "the system whose machines are shown, if there are several; default: the call graph"},
+		{Name: "point", Value: param.Node(&w.point, "text or list"), Doc: "what is pointed at: machines, sites, loads and systems by their names in the picture, the English title of a panel such as log, curves, or totals (the line below a picture); default: the machines that it happens to"},
+		{Name: "say", Value: param.Node(&w.say, "text"), Needed: true, Doc: "what there is to see, in a sentence or two"},
+	}
+}
+
+// TourOf returns the tour in the tree of a decoded scenario.
+func TourOf(tree *document.Node) []Moment { return ReadTour(new(document.Reader), tree, nil) }
+
+// ReadTour reads the tour of a scenario. events are the names that kinds know; nil: any name
+// is taken. It returns nil if there is no tour, or if it has reported an error.
+func ReadTour(r *document.Reader, tree *document.Node, events []string) (tour []Moment) {
+	before, items := r.Reports(), r.List(tree.Get("tour"))
+	if len(items) > momentsMax {
+		r.Errorf(tree.Get("tour"), "%d moments are too many: at most %d", len(items), momentsMax)
+		return nil
+	}
+	for _, item := range items {
+		w := new(writtenMoment)
+		(&param.Reader{Reader: r}).ReadMap(item, w.Params(), "tour")
+		m := Moment{Shift: r.Duration(w.after) - r.Duration(w.before), Say: sentence(r, w.say)}
+		m.readAt(r, w.at, added(tree, "faults"), events)
+		m.Variant, m.Open = among(r, w.variant, "variant", Keys(At(tree, "study.variants"))), among(r, w.open, "system", added(tree, "systems"))
+		points := []*document.Node{w.point}
+		if w.point == nil || w.point.Kind == document.List {
+			points = r.List(w.point)
+		}
+		for _, point := range points {
+			m.Point = append(m.Point, sentence(r, point))
+		}
+		tour = append(tour, m)
+	}
+	if r.Reports() > before {
+		return nil
+	}
+	return tour
+}
+
+// readAt lets a fault with the name start or end win.
+func (m *Moment) readAt(r *document.Reader, n *document.Node, faults, events []string) {
+	text := sentence(r, n)
+	m.At, m.End = strings.CutPrefix(text, end+" of ")
+	switch {
+	case text == "" || slices.Contains(faults, m.At):
+	case text == start || text == end:
+		m.At, m.End = "", text == end
+	case events != nil && !slices.Contains(events, m.At):
+		r.Missing(n, "fault or event", m.At, slices.Concat(faults, []string{start, end}, events))
+	}
+}
+
+// among reads a name that may be left out.
+func among(r *document.Reader, n *document.Node, what string, known []string) string {
+	name := r.Name(n)
+	if name != "" && !slices.Contains(known, name) {
+		r.Missing(n, what, name, known)
+	}
+	return name
+}
+
+// added returns the names in a part of a scenario, with those that its variants add.
+func added(tree *document.Node, part string) []string {
+	names := Keys(tree.Get(part))
+	for _, variant := range Keys(At(tree, "study.variants")) {
+		changes := At(tree, "study.variants").Get(variant)
+		names = append(names, Keys(changes.Get(part))...)
+		for _, path := range Keys(changes) {
+			if steps := strings.Split(path, "."); len(steps) > 1 && steps[0] == part {
+				names = append(names, steps[1])
+			}
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(names)))
+}
