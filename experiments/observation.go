@@ -127,12 +127,18 @@ func (w *World) observed() *Observation {
 	}
 	o.Occurrences = slices.Concat(w.occurrences.pages...)
 	for i, group := range w.Groups {
-		l := &w.Scenario.Loads[i]
-		o.Loads = append(o.Loads, LoadHistory{l, group.Machines(), group.Journal().Entries, group.History()})
-		o.Askings = append(o.Askings, Asking{l.Name, l.Calls, group.Journal()})
+		o.Loads = append(o.Loads, LoadHistory{&w.Scenario.Loads[i], group.Machines(), group.Journal().Entries, group.History()})
 	}
-	o.Askings = append(o.Askings, w.asked...)
+	o.Askings = w.Askings()
 	return o
+}
+
+// Askings returns what loads and then systems have asked so far. The journals go on with the run.
+func (w *World) Askings() (all []Asking) {
+	for i, group := range w.Groups {
+		all = append(all, Asking{w.Scenario.Loads[i].Name, w.Scenario.Loads[i].Calls, group.Journal()})
+	}
+	return append(all, w.asked...)
 }
 
 // Observe collects what the run has left behind. Call it when the run is over.

@@ -53,7 +53,12 @@ type call struct {
 func Of(s *experiments.Scenario, seen *experiments.Observation) *Graph {
 	w := s.Start(sim.Options{}) // Build would make room for every operation
 	defer w.Engine.Close()
-	g, hit := new(Graph), hitIn(seen)
+	return OfWorld(w, seen)
+}
+
+// OfWorld is Of for a world that has been built. It does not change it.
+func OfWorld(w *experiments.World, seen *experiments.Observation) *Graph {
+	s, g, hit := w.Scenario, new(Graph), hitIn(seen)
 	for i := range s.Loads {
 		l := &s.Loads[i]
 		b := &box{name: l.Name, kind: "load", load: true}
@@ -181,6 +186,28 @@ func (g *Graph) rank() {
 
 // back tells whether the call closes a circle.
 func (c *call) back() bool { return c.to.layer <= c.from.layer }
+
+// Node is a load or a system, for whoever draws the graph in another way.
+type Node struct {
+	Name    string
+	Load    bool
+	Layer   int
+	Callees []string
+}
+
+// Nodes returns the loads and systems by layer.
+func (g *Graph) Nodes() (all []Node) {
+	for _, b := range g.boxes {
+		n := Node{Name: b.name, Load: b.load, Layer: b.layer}
+		for _, c := range g.calls {
+			if c.from == b {
+				n.Callees = append(n.Callees, c.to.name)
+			}
+		}
+		all = append(all, n)
+	}
+	return all
+}
 
 // Failures tells whether any call failed.
 func (g *Graph) Failures() bool {

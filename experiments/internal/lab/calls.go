@@ -40,17 +40,27 @@ func brief[Request, Answer any](f func(Request) (Answer, error)) Call {
 func EngineCalls(reg *experiments.Registry) Calls {
 	s := NewSession(reg)
 	return Calls{
-		"lessons": brief(func(struct{}) ([]Lesson, error) { return Lessons(reg) }),
-		"open":    brief(s.Open), "seek": brief(s.Seek), "step": brief(s.Step), "act": brief(s.Act), "read": brief(readFile),
+		"units": brief(func(struct{}) ([]Unit, error) { return Units(reg) }),
+		"open":  brief(s.Open), "seek": brief(s.Seek), "step": brief(s.Step), "act": brief(s.Act), "read": brief(readFile),
 		"survey": NewCall(Survey, reg), "conclude": NewCall(Conclude, reg), "judge": NewCall(Judge, reg),
 	}
 }
 
 // reply has an answer, or says why there is none.
 type reply struct {
-	Answer   json.RawMessage   `json:"answer,omitempty"`
-	Error    *Text             `json:"error,omitempty"`
-	Problems []*document.Error `json:"problems,omitempty"` // of a scenario
+	Answer   json.RawMessage `json:"answer,omitempty"`
+	Error    *Text           `json:"error,omitempty"`
+	Problems []problem       `json:"problems,omitempty"` // of a scenario
+}
+
+// problem is an error whose sentences are translated.
+type problem struct {
+	Line    int    `json:"line"`
+	Column  int    `json:"column"`
+	Message Text   `json:"message"`
+	Hint    Text   `json:"hint"`
+	In      []Text `json:"in"`
+	Source  string `json:"source"`
 }
 
 // Answer makes a call, and returns the reply in JSON. A panic is an error, so that the worker lives on.
@@ -62,7 +72,9 @@ func (c Calls) Answer(name string, request []byte, tell func([]byte)) []byte {
 		r.Error = &text
 	}
 	if wrong, ok := errors.AsType[*document.Errors](err); ok {
-		r.Problems = wrong.List
+		for _, e := range wrong.List {
+			r.Problems = append(r.Problems, problem{e.Line, e.Column, Translated(e.Message), Translated(e.Hint), allTranslated(e.In), e.Source})
+		}
 	}
 	encoded, _ := json.Marshal(r) // of texts, and of JSON that was just made
 	return encoded

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"runtime"
 	"strings"
 
 	"nines/experiments"
@@ -22,7 +23,10 @@ func Execute(source Source, reg *experiments.Registry, tell func(Progress)) (*ru
 	if err != nil {
 		return nil, err
 	}
-	o := options(file, tell)
+	return execute(file, options(file, tell))
+}
+
+func execute(file *experiments.File, o run.Options) (*run.Result, error) {
 	plan := run.NewPlan(file, o)
 	if err := plan.Check(); err != nil {
 		return nil, err
@@ -30,7 +34,7 @@ func Execute(source Source, reg *experiments.Registry, tell func(Progress)) (*ru
 	for _, v := range file.Variants {
 		v.Compact = true
 	}
-	tell(Progress{0, plan.Replications * int64(len(plan.Points))})
+	o.Progress(0, plan.Replications*int64(len(plan.Points)))
 	return run.Execute(file, o)
 }
 
@@ -46,16 +50,47 @@ func options(file *experiments.File, tell func(Progress)) run.Options {
 
 // Outcome is what came out of all runs.
 type Outcome struct {
-	Conclusion   Text                 `json:"conclusion"`
-	Digest       report.Digest        `json:"digest"`
-	Runs         int64                `json:"runs"`
-	Met          bool                 `json:"met"` // the author's expectations are, so that the answer to the question holds
-	Expectations []report.Expectation `json:"expectations"`
+	Conclusion   Text          `json:"conclusion"`
+	Digest       report.Digest `json:"digest"`
+	Runs         int64         `json:"runs"`
+	Met          bool          `json:"met"` // the author's expectations are, so that the answer to the question holds
+	Expectations []Expectation `json:"expectations"`
+	Estimates    []Estimate    `json:"estimates"`
 }
 
-// Conclude makes all runs, and says what came out.
-func Conclude(source Source, reg *experiments.Registry, tell func(Progress)) (Outcome, error) {
-	r, err := Execute(source, reg, tell)
+// Expectation is what became of one.
+type Expectation struct {
+	Variant string `json:"variant"`
+	Text    string `json:"text"`
+	Status  string `json:"status"`
+	Found   Text   `json:"found"`
+}
+
+func expectations(reported []report.Expectation) (all []Expectation) {
+	for _, x := range reported {
+		all = append(all, Expectation{x.Variant, x.Text, x.Status, Translated(x.Found)})
+	}
+	return all
+}
+
+// Interim is what is known before all runs are made.
+type Interim struct {
+	Progress
+	Estimates []Estimate `json:"estimates"`
+}
+
+// Conclude makes all runs, and says what came out. From the first run on it tells its estimates.
+func Conclude(source Source, reg *experiments.Registry, tell func(Interim)) (Outcome, error) {
+	file, err := source.runnable(reg)
+	if err != nil {
+		return Outcome{}, err
+	}
+	e := newEstimator(file, source.shown(file))
+	o := options(file, func(p Progress) { tell(Interim{p, e.estimates()}) })
+	o.Finished = e.add
+	// WebAssembly has one thread and no preemption, so a run would delay the news of the one before.
+	o.Interrupted = func() bool { runtime.Gosched(); return false }
+	r, err := execute(file, o)
 	if err != nil {
 		return Outcome{}, err
 	}
@@ -66,6 +101,6 @@ func Conclude(source Source, reg *experiments.Registry, tell func(Progress)) (Ou
 	return Outcome{
 		Conclusion: Text{said(language.English), said(language.Chinese)}, Digest: report.Digest(r.Digest),
 		Runs: int64(len(r.Runs)), Met: tally.Met == tally.All() && question != nil && !question.Unbacked,
-		Expectations: report.NewDocument(r, "").Expectations,
+		Expectations: expectations(report.NewDocument(r, "").Expectations), Estimates: e.of(r),
 	}, nil
 }

@@ -4,7 +4,6 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/course"
 	"nines/experiments/internal/grade"
-	"nines/experiments/report"
 )
 
 // Attempt is a student's scenario, and the challenge that it was made of.
@@ -15,11 +14,11 @@ type Attempt struct {
 
 // Mark is what nines grade says of an attempt, and whether it would say so with other seeds.
 type Mark struct {
-	Status   string               `json:"status"` // empty until the runs with the scenario's seed are made
-	Reasons  []Text               `json:"reasons"`
-	Goals    []report.Expectation `json:"goals"`
-	Warnings []Text               `json:"warnings"` // why a pass may not hold with the teacher's seed
-	Kept     string               `json:"kept"`     // of a refusal: the text without what is refused, if a solution is left
+	Status   string        `json:"status"` // empty until the runs with the scenario's seed are made
+	Reasons  []Text        `json:"reasons"`
+	Goals    []Expectation `json:"goals"`
+	Warnings []Text        `json:"warnings"` // why a pass may not hold with the teacher's seed
+	Kept     string        `json:"kept"`     // of a refusal: the text without what is refused, if a solution is left
 
 	Confirming bool  `json:"confirming"` // a pass is being tried with other seeds
 	Done       int64 `json:"done"`       // runs, or seeds while it is confirming
@@ -41,7 +40,7 @@ func Judge(a Attempt, reg *experiments.Registry, tell func(Mark)) (Mark, error) 
 	g := grade.Judge(challenge, a.Challenge.Name, []byte(a.Text), reg, o)
 	m := Mark{Status: g.Status, Reasons: allTranslated(g.Reasons)}
 	for _, goal := range g.Goals {
-		m.Goals = append(m.Goals, report.Expectation{Variant: goal.Trial, Text: goal.Text, Status: goal.Status, Found: goal.Found, Why: goal.Why})
+		m.Goals = append(m.Goals, Expectation{goal.Trial, goal.Text, goal.Status, Translated(goal.Found)})
 	}
 	switch g.Status {
 	case grade.Refused:

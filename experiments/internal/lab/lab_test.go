@@ -147,23 +147,30 @@ func TestClientFindsAMachineThatServes(t *testing.T) {
 }
 
 // sameRuns demands that the runs on screen, which are at their end, and those of Survey are the first of nines run.
-func (s *student) sameRuns() []Record {
+func (s *student) sameRuns() Overview {
 	s.Helper()
 	result, err := Execute(s.source, registry, func(Progress) {})
 	if err != nil {
 		s.Fatal(err)
 	}
-	records, err := Survey(s.source, registry, func([]Record) {})
-	if err != nil {
-		s.Fatal(err)
-	}
+	overview := s.survey()
+	records := overview.Records
 	for i, p := range s.panes {
 		variant := slices.IndexFunc(result.File.Variants, func(v *experiments.Scenario) bool { return v.Name == p.world.Scenario.Name })
 		if want := result.Of(variant)[0].Digest; p.world.Engine.Digest() != want || records[i].Digest != want {
 			s.Errorf("variant %d: the screen has the digest %x, the survey %x, and the run %x", i, p.world.Engine.Digest(), records[i].Digest, want)
 		}
 	}
-	return records
+	return overview
+}
+
+func (s *student) survey() Overview {
+	s.Helper()
+	overview, err := Survey(s.source, registry, func(Overview) {})
+	if err != nil {
+		s.Fatal(err)
+	}
+	return overview
 }
 
 func TestWatchingChangesNothing(t *testing.T) {
@@ -186,14 +193,15 @@ func TestWatchingChangesNothing(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	abd := s.sameRuns()[0]
-	for _, p := range abd.Curves[0].Points {
+	overview := s.sameRuns()
+	abd, yield := overview.Records[0], overview.Charts[0]
+	for _, p := range yield.Lines[0] {
 		if cut := abd.Faults[0].From; p.From > cut && p.Value != 0 || p.To < cut-500_000 && p.Value != 1 {
 			t.Errorf("with a cut at %d, the yield is %+v", cut, p)
 		}
 	}
-	if len(abd.Curves) != 3 || len(abd.Curves[0].Points) < 50 || abd.Verdicts[0].Status != "holds" {
-		t.Errorf("abd has the curves %v and the verdicts %v", abd.Curves, abd.Verdicts)
+	if yield.Measure != "yield(left)" || len(yield.Lines[0]) < 50 || abd.Verdicts[0].Status != "holds" {
+		t.Errorf("abd has the curves %v and the verdicts %v", overview.Charts, abd.Verdicts)
 	}
 }
 

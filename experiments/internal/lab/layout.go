@@ -3,6 +3,7 @@ package lab
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"nines/experiments"
@@ -27,6 +28,7 @@ type Box struct {
 	Leads    bool     `json:"leads"`
 	Note     Text     `json:"note"`
 	Values   []string `json:"values"` // the different ones that its copies hold; "" is none
+	Stale    bool     `json:"stale"`  // one of them is
 	Parts    []Part   `json:"parts"`
 
 	first nodes.ID
@@ -37,6 +39,7 @@ type Part struct {
 	Name  string `json:"name"`
 	State string `json:"state"`
 	Says  Text   `json:"says"` // the state in words
+	Disk  int64  `json:"disk"` // the number that selects it; 0: it is no disk
 }
 
 // Link is what lies between two sites or, where they are many, between one and all others.
@@ -65,6 +68,10 @@ type layout struct {
 	boxes []Box
 	boxOf []int64 // by machine; -1: it is not shown
 
+	folding           folding
+	machines, clients []nodes.ID // that are shown
+	held              copies     // of the key, by those machines
+
 	siteOf map[string]int64
 	named  map[boxName]int64
 }
@@ -83,12 +90,13 @@ const (
 	bySystem
 )
 
-// layOut folds as little as the screen allows. It never unfolds, so that boxes stay where they are.
-func (p *pane) layOut(key uint64) *layout {
-	l := p.fill(key)
-	for l.machineBoxes() > machinesMax && p.folding < bySystem {
-		p.folding++
-		l = p.fill(key)
+// layOut shows one system with the loads that call it, or else all. It folds as little as the
+// screen allows. It never unfolds, so that boxes stay where they are.
+func (p *pane) layOut(key uint64, open string) *layout {
+	l := p.fill(key, open)
+	for l.machineBoxes() > machinesMax && p.foldings[open] < bySystem {
+		p.foldings[open]++
+		l = p.fill(key, open)
 	}
 	for i := range l.boxes {
 		l.boxes[i].Isolated = l.isolated(&l.boxes[i])
@@ -105,28 +113,49 @@ func (l *layout) machineBoxes() (count int) {
 	return count
 }
 
-func (p *pane) fill(key uint64) *layout {
+func (p *pane) fill(key uint64, open string) *layout {
 	w := p.world
-	l := &layout{pane: p, siteOf: make(map[string]int64), named: make(map[boxName]int64)}
+	l := &layout{pane: p, folding: p.foldings[open], siteOf: make(map[string]int64), named: make(map[boxName]int64)}
 	for _, site := range w.Scenario.SiteNames() { // in the order of the file, and also if they are empty
 		l.site(site)
 	}
-	loadOf := make(map[nodes.ID]string)
-	for i, group := range w.Groups {
-		for _, id := range group.Machines() {
-			loadOf[id] = w.Scenario.Loads[i].Name
+	var seen []glance.Machine
+	for _, n := range w.Cluster.All() {
+		l.boxOf = append(l.boxOf, -1)
+		load, isClient := p.loadOf[n.ID()]
+		switch {
+		case isClient && (open == "" || w.Scenario.Load(load).Calls == open):
+			l.addClient(n, load, glance.At(w, n.ID(), key))
+			l.clients = append(l.clients, n.ID())
+		case !isClient && (open == "" || systemOf(n) == open):
+			if m := glance.At(w, n.ID(), key); m.Role != "spare" || n.Up() { // one that is off is no server yet
+				l.addMachine(n, m)
+				l.machines, seen = append(l.machines, n.ID()), append(seen, m)
+			}
 		}
 	}
-	all := w.Cluster.All()
-	l.boxOf = make([]int64, len(all))
-	for _, n := range all {
-		if load, ok := loadOf[n.ID()]; ok {
-			l.addClient(n, load, glance.At(w, n.ID(), key))
-		} else {
-			l.addMachine(n, glance.At(w, n.ID(), key))
-		}
+	if open != "" || len(w.Systems) == 1 {
+		l.compare(seen)
 	}
 	return l
+}
+
+// comparedMax bounds the copies that are compared, because each is held against all others.
+const comparedMax = 64
+
+// compare marks the boxes with stale copies.
+func (l *layout) compare(seen []glance.Machine) {
+	var holders []nodes.ID
+	for i, id := range l.machines {
+		if known(l.world.Cluster.Node(id), seen[i]) && len(holders) < comparedMax {
+			holders, l.held = append(holders, id), append(l.held, seen[i])
+		}
+	}
+	for i, id := range holders {
+		if l.held.stale(l.held[i]) {
+			l.boxes[l.boxOf[id]].Stale = true
+		}
+	}
 }
 
 // site returns the number of the site, or the zone, under which a site is shown.
@@ -174,17 +203,17 @@ func (l *layout) addClient(n *nodes.Node, load string, m glance.Machine) {
 }
 
 func (l *layout) addMachine(n *nodes.Node, m glance.Machine) {
-	system, _, _ := strings.Cut(n.Name(), ".")
-	machine := l.world.MachineName(n.ID())
+	system, machine := systemOf(n), l.world.MachineName(n.ID())
 	name := machine
-	if !m.Leads {
-		name = [...]string{unfolded: machine, byRole: system + " " + m.Role, bySystem: system + " "}[l.folding]
+	if !m.Leads { // what the system was built with apart, such as a balancer, is never counted as a server
+		name = [...]string{unfolded: machine, byRole: system + " " + m.Role, bySystem: system + " " + l.world.RoleOf(n.ID())}[l.folding]
 	}
 	b := l.box(n, name)
 	if b.Count++; b.Count == 1 {
 		b.System, b.Role, b.Leads, b.Note = system, l.translated(m.Role), m.Leads, l.translated(m.Note)
 		for _, p := range m.Parts[:min(len(m.Parts), partsMax)] {
-			b.Parts = append(b.Parts, Part{p.Name, p.State, l.translated(p.State)})
+			disk, _ := strconv.ParseInt(strings.TrimPrefix(p.Name, "disk"), 10, 64)
+			b.Parts = append(b.Parts, Part{p.Name, p.State, l.translated(p.State), disk})
 		}
 	} else {
 		if b.Note, b.Parts = (Text{}), nil; b.Role.English != m.Role {
@@ -193,8 +222,6 @@ func (l *layout) addMachine(n *nodes.Node, m glance.Machine) {
 	}
 	place := 0
 	switch {
-	case m.Role == "spare": // it is off until it is needed
-		place = len(b.Machines)
 	case !n.Up():
 		b.Down++
 	case n.Paused():
@@ -206,8 +233,7 @@ func (l *layout) addMachine(n *nodes.Node, m glance.Machine) {
 	}
 	b.Machines = slices.Insert(b.Machines, place, machine)
 	b.Machines = b.Machines[:min(len(b.Machines), namesMax)]
-	known := m.Value != "" || n.Up() && !n.Recovering() // nobody looks at the disk of a machine that is down
-	if m.Copy && known && len(b.Values) < valuesMax && !slices.Contains(b.Values, m.Value) {
+	if known(n, m) && len(b.Values) < valuesMax && !slices.Contains(b.Values, m.Value) {
 		b.Values = append(b.Values, m.Value)
 	}
 }

@@ -3,30 +3,35 @@ package lab
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"nines/experiments"
 	"nines/experiments/internal/course"
 	"nines/experiments/internal/steer"
 	"nines/nodes/ask"
+	"nines/sim/words"
 )
 
 // Outline is what the page shows of a scenario before it runs.
 type Outline struct {
-	Title     Text           `json:"title"`
-	Lesson    Text           `json:"lesson"`
-	Question  *Question      `json:"question"`
-	Challenge *Challenge     `json:"challenge"`
-	Warnings  []string       `json:"warnings"`
-	Seed      string         `json:"seed"` // a number of JSON would lose its last digits
-	Variants  []string       `json:"variants"`
-	Shown     []string       `json:"shown"`
-	End       Instant        `json:"end"`
-	Bucket    Instant        `json:"bucket"`  // the length of a step of the curves
-	Sites     []string       `json:"sites"`   // where a client may be
-	Systems   []string       `json:"systems"` // that it may ask, the likeliest first
-	Sliders   []steer.Slider `json:"sliders"`
-	Key       *uint64        `json:"key"` // of the last operation by hand
+	Title     Text       `json:"title"`
+	Lesson    Text       `json:"lesson"`
+	Question  *Question  `json:"question"`
+	Challenge *Challenge `json:"challenge"`
+	Tour      []Moment   `json:"tour"`
+	Changed   bool       `json:"changed"` // the runs are not those of the text as it was opened
+	Warnings  []Text     `json:"warnings"`
+	Seed      string     `json:"seed"` // a number of JSON would lose its last digits
+	Variants  []string   `json:"variants"`
+	Shown     []string   `json:"shown"`
+	Usual     []string   `json:"usual"`    // the variants that the lab shows first, which the tour is about
+	Openable  []string   `json:"openable"` // the systems on screen
+	Open      string     `json:"open"`     // the one that is shown first; empty: the call graph
+	End       Instant    `json:"end"`
+	Bucket    Instant    `json:"bucket"`  // the length of a step of the curves
+	Sites     []string   `json:"sites"`   // where a client may be
+	Systems   []string   `json:"systems"` // that it may ask, the likeliest first
+	Sliders   []Slider   `json:"sliders"`
+	Key       *uint64    `json:"key"` // of the last operation by hand
 }
 
 // Question is what a lesson asks first.
@@ -39,40 +44,61 @@ type Question struct {
 
 // Challenge is what a lesson asks a student to reach.
 type Challenge struct {
-	Task    Text     `json:"task"`
-	Variant string   `json:"variant"`
-	Goal    []string `json:"goal"`
-	May     []string `json:"may"`
+	Task     Text     `json:"task"`
+	Variant  string   `json:"variant"`
+	Goal     []string `json:"goal"`
+	Machines int64    `json:"machines"` // at most; 0: any number
+	Controls []Slider `json:"controls"` // for what may be changed
+}
+
+// Slider is a steer.Slider whose label is translated.
+type Slider struct {
+	steer.Slider
+	Label Text `json:"label"`
+}
+
+func labelled(sliders []steer.Slider) (all []Slider) {
+	for _, s := range sliders {
+		all = append(all, Slider{s, Translated(s.Label)})
+	}
+	return all
 }
 
 func outline(file *experiments.File, shown []*experiments.Scenario) Outline {
 	o := Outline{
-		Title: Translated(file.Title), Lesson: Translated(file.Lesson), Warnings: file.Warnings,
+		Title: Translated(file.Title), Lesson: Translated(file.Lesson), Warnings: allTranslated(file.Warnings),
 		Seed: strconv.FormatUint(file.Study.Seed, 10), End: end(shown), Sites: shown[0].SiteNames(), Systems: askable(shown[0]),
 		Bucket: max(1, Instant(shown[0].Window.Bucket().Microseconds())),
 	}
-	for _, v := range file.Variants {
-		o.Variants = append(o.Variants, v.Name)
-	}
+	o.Variants, o.Shown = names(file.Variants), names(shown)
 	for _, v := range shown {
-		o.Shown = append(o.Shown, v.Name)
+		for i := range v.Systems {
+			o.Openable = words.Once(o.Openable, v.Systems[i].Name)
+		}
+	}
+	for _, m := range course.TourOf(file.Tree) {
+		o.Tour = append(o.Tour, Moment{Translated(m.Say), m.Variant, m.Open, m.Point})
 	}
 	for _, l := range shown[0].Loads {
 		if steer.ByHand(l.Name) && len(l.Script) > 0 {
 			o.Key = &l.Script[len(l.Script)-1].Key
 		}
 	}
-	o.Sliders = steer.Sliders(file, o.Shown)
+	o.Sliders = labelled(steer.Sliders(file, o.Shown))
 	if q := course.QuestionOf(file); q != nil {
 		o.Question = &Question{Translated(q.Ask), allTranslated(q.Choices), q.Answer, Translated(q.Because)}
 	}
 	if c := course.ChallengeOf(file); c != nil {
-		o.Challenge = &Challenge{Translated(c.Task), c.Variant, c.Goal, nil}
-		for _, rule := range c.Rules {
-			o.Challenge.May = append(o.Challenge.May, strings.TrimSuffix(rule.Path+": "+rule.Limits(), ": "))
-		}
+		o.Challenge = &Challenge{Translated(c.Task), c.Variant, c.Goal, c.Machines, labelled(steer.Controls(file, c))}
 	}
 	return o
+}
+
+func names(variants []*experiments.Scenario) (all []string) {
+	for _, v := range variants {
+		all = append(all, v.Name)
+	}
+	return all
 }
 
 // end returns when the longest of the runs ends.

@@ -2,19 +2,27 @@ package lab
 
 import (
 	"slices"
+	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/architecture"
+	"nines/experiments/internal/glance"
 	"nines/experiments/internal/steer"
+	"nines/nodes"
+	"nines/nodes/view"
 	"nines/sim"
 )
 
 // pane is one run that is watched.
 type pane struct {
-	world   *experiments.World
-	traffic *traffic
-	hand    hand
-	folding folding
-	texts   map[string]Text // roles and notes, which every frame has
+	world    *experiments.World
+	traffic  *traffic
+	hand     hand
+	calls    []architecture.Node
+	keys     []uint64            // whose copies are compared
+	loadOf   map[nodes.ID]string // of each client
+	foldings map[string]folding  // by the system that is open
+	texts    map[string]Text     // roles and notes, which every frame has
 }
 
 func newPane(variant *experiments.Scenario, o sim.Options, reg *experiments.Registry) *pane {
@@ -22,7 +30,17 @@ func newPane(variant *experiments.Scenario, o sim.Options, reg *experiments.Regi
 	byHand := func(l experiments.Load) bool { return steer.ByHand(l.Name) }
 	watched.Traced = slices.ContainsFunc(variant.Loads, byHand) && !variant.Long()
 	w := watched.Start(o)
-	return &pane{world: w, traffic: watchTraffic(w), hand: newHand(w, reg), texts: make(map[string]Text)}
+	glance.Watch(w)
+	p := &pane{
+		world: w, traffic: watchTraffic(w), hand: newHand(w, reg), calls: architecture.OfWorld(w, nil).Nodes(), keys: sampleKeys(variant),
+		loadOf: make(map[nodes.ID]string), foldings: make(map[string]folding), texts: make(map[string]Text),
+	}
+	for i, group := range w.Groups {
+		for _, id := range group.Machines() {
+			p.loadOf[id] = variant.Loads[i].Name
+		}
+	}
+	return p
 }
 
 func (p *pane) now() sim.Time { return p.world.Engine.Now() }
@@ -33,10 +51,13 @@ func (p *pane) run(to sim.Time) error { return p.world.Engine.Run(max(p.now(), m
 
 func (p *pane) waits() bool { return p.now() < p.end() && p.hand.waits() }
 
-// Scene is a run at an instant.
+// Scene is a run at an instant. It has the call graph, or the machines of one system.
 type Scene struct {
+	Graph      *Graph      `json:"graph"`
 	Sites      []string    `json:"sites"`
 	Boxes      []Box       `json:"boxes"`
+	Differ     bool        `json:"differ"` // the copies of the key do
+	Panels     []Panel     `json:"panels"`
 	Links      []Link      `json:"links"`
 	Messages   []Message   `json:"messages"`
 	Operations []Operation `json:"operations"` // the latest by hand
@@ -44,14 +65,47 @@ type Scene struct {
 }
 
 // scene looks at the run. In passing it leaves out what takes long to find.
-func (p *pane) scene(key uint64, passing bool) Scene {
-	l := p.layOut(key)
-	s := Scene{Sites: l.sites, Boxes: l.boxes, Links: l.links(), Messages: p.traffic.take(l.boxOf)}
+func (p *pane) scene(m Move, passing bool) Scene {
+	open, systems := m.Open, p.world.Scenario.Systems
+	if len(systems) == 1 {
+		open = systems[0].Name
+	}
+	l := p.layOut(m.Key, "")
+	s := Scene{Links: l.links()}
+	if p.world.Scenario.System(open) == nil {
+		s.Graph = l.graph()
+		p.traffic.take(l.boxOf) // the edges stand for them
+	} else {
+		if len(systems) > 1 {
+			l = p.layOut(m.Key, open)
+		}
+		s.Sites, s.Boxes, s.Differ, s.Messages = l.sites, l.boxes, l.held.differ(), p.traffic.take(l.boxOf)
+		s.Panels = l.draw(m.Key)
+	}
 	if !passing {
 		p.hand.update()
 	}
 	s.Operations, s.Violation = p.hand.operations, p.hand.violation
 	return s
+}
+
+// draw returns the panels of the clients and machines on screen. A store without shapes of its
+// own gets the grid of its copies.
+func (l *layout) draw(key uint64) []Panel {
+	own := l.panels(l.machines, key)
+	if own == nil {
+		if g, ok := l.grid(l.machines, key); ok {
+			s := &sheet{pane: l.pane}
+			s.add(view.Drawing{Grids: []view.Grid{g}})
+			own = []Panel{s.panels[0].Panel}
+		}
+	}
+	return append(l.panels(l.clients, key), own...)
+}
+
+func systemOf(n *nodes.Node) string {
+	system, _, _ := strings.Cut(n.Name(), ".")
+	return system
 }
 
 // textsMax bounds the translations that are remembered, because notes have numbers in them.

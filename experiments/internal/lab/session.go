@@ -32,7 +32,15 @@ func (s *Session) Open(source Source) (Outline, error) {
 	shown := source.shown(file)
 	s.source, s.file, s.end = source, file, end(shown)
 	s.rewind()
-	return outline(file, shown), nil
+	o := outline(file, shown)
+	o.Changed, o.Usual = source.changed(), names(Source{}.shown(file))
+	if first := s.panes[0]; !isConnected(first.calls) { // a graph would show little
+		o.Open = first.world.Systems[0].Name
+		if loads := first.world.Scenario.Loads; len(loads) > 0 {
+			o.Open = loads[0].Calls
+		}
+	}
+	return o, nil
 }
 
 // rewind builds the worlds anew.
@@ -50,6 +58,7 @@ func (s *Session) rewind() {
 type Move struct {
 	To     Instant `json:"to"`
 	Key    uint64  `json:"key"`    // whose copies are shown
+	Open   string  `json:"open"`   // the system whose machines are shown; empty: the call graph
 	Settle bool    `json:"settle"` // go on until the operations by hand have ended
 }
 
@@ -76,7 +85,7 @@ func (s *Session) Seek(m Move) (Frame, error) {
 	for most := s.events() + eventsPerCall; s.now < to || m.Settle && s.now < s.end && s.waits(); {
 		before := s.events()
 		if before >= most {
-			return s.frame(m.Key, true), nil
+			return s.frame(m, true), nil
 		}
 		next := min(s.now+s.stride.length, to)
 		if s.now >= to {
@@ -87,7 +96,7 @@ func (s *Session) Seek(m Move) (Frame, error) {
 		}
 		s.stride.adapt(s.events() - before)
 	}
-	return s.frame(m.Key, false), s.run(s.now)
+	return s.frame(m, false), s.run(s.now)
 }
 
 // settleStep is how far a run may go beyond the end of an operation by hand.
@@ -156,10 +165,10 @@ func (s *Session) events() (sum uint64) {
 
 func (s *Session) waits() bool { return slices.ContainsFunc(s.panes, (*pane).waits) }
 
-func (s *Session) frame(key uint64, behind bool) Frame {
+func (s *Session) frame(m Move, behind bool) Frame {
 	f := Frame{Now: s.now, Behind: behind}
 	for _, p := range s.panes {
-		f.Scenes = append(f.Scenes, p.scene(key, behind))
+		f.Scenes = append(f.Scenes, p.scene(m, behind))
 	}
 	return f
 }

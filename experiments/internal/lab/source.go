@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"slices"
@@ -17,6 +18,21 @@ type Source struct {
 	Name  string   `json:"name"`
 	Text  string   `json:"text"`
 	Shown []string `json:"shown"` // the variants on screen; empty: those of the question, or of the conclusion
+
+	Opened string `json:"opened"` // the text before any change; empty: this one
+}
+
+// changed tells whether the runs differ from those of the text as it was opened.
+// What its author has said of them may then be wrong.
+func (s Source) changed() bool {
+	if s.Opened == "" || s.Opened == s.Text {
+		return false
+	}
+	now, err := document.Parse(s.Name, []byte(s.Text))
+	then, other := document.Parse(s.Name, []byte(s.Opened))
+	return err != nil || other != nil || slices.ContainsFunc(slices.Concat(course.Changeable, []string{"study.variants", "study.seed", "files", "products"}), func(path string) bool {
+		return !course.Same(course.At(now.Root, path), course.At(then.Root, path))
+	})
 }
 
 // Decode reads the scenario.
@@ -76,29 +92,34 @@ const panesMax = 2
 // firstRun is the replication that the lab shows.
 func firstRun(file *experiments.File) sim.Options { return sim.Options{Seed: file.Study.Seed} }
 
+// Unit is the shipped scenarios on one subject.
+type Unit struct {
+	Title   Text     `json:"title"`
+	Lessons []Lesson `json:"lessons"`
+}
+
 // Lesson is a shipped scenario.
 type Lesson struct {
 	Name   string `json:"name"`
 	Title  Text   `json:"title"`
 	Text   string `json:"text"`
-	Course bool   `json:"course"`
+	Course bool   `json:"course"` // it has a question and a tour
 }
 
-// Lessons returns the shipped scenarios: those of the course in its order, then the others.
-func Lessons(reg *experiments.Registry) (all []Lesson, err error) {
-	names := slices.Clone(course.Lessons)
-	for _, name := range reg.Shipped(experiments.Lessons) {
-		if !slices.Contains(names, name) {
-			names = append(names, name)
+// Units returns the shipped scenarios by subject.
+func Units(reg *experiments.Registry) (all []Unit, err error) {
+	for _, u := range course.Units {
+		unit := Unit{Title: Translated(u.Title)}
+		for _, name := range u.Lessons {
+			raw, _ := reg.Open(experiments.Lessons, name)
+			first, _, _ := bytes.Cut(raw, []byte("\n")) // to parse them all would delay the first picture
+			doc, err := document.Parse(name, first)
+			if err != nil || doc.Root.Get("title") == nil {
+				return nil, fmt.Errorf("the lesson %s does not begin with its title", name)
+			}
+			unit.Lessons = append(unit.Lessons, Lesson{name, Translated(doc.Root.Get("title").Text), string(raw), slices.Contains(course.Lessons, name)})
 		}
-	}
-	for i, name := range names {
-		raw, _ := reg.Open(experiments.Lessons, name)
-		doc, err := document.Parse(name, raw) // to decode them all would take seconds
-		if err != nil {
-			return nil, fmt.Errorf("lesson %s: %w", name, err)
-		}
-		all = append(all, Lesson{name, Translated(doc.Root.Get("title").Text), string(raw), i < len(course.Lessons)})
+		all = append(all, unit)
 	}
 	return all, nil
 }

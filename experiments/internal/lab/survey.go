@@ -2,135 +2,153 @@ package lab
 
 import (
 	"slices"
-	"strings"
+	"strconv"
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/steer"
+	"nines/experiments/internal/course"
+	"nines/experiments/internal/language"
+	"nines/experiments/report"
 	"nines/sim"
 )
 
-// Record is what is known of a run up to an instant. The page shows of it what lies
-// before the instant on screen.
+// Overview is what is known of the runs on screen. The page shows of it what lies before the
+// instant on screen.
+type Overview struct {
+	Records []Record `json:"records"`
+	Charts  []Chart  `json:"charts"`
+	Stops   []Stop   `json:"stops"` // one for each moment of the tour, as far as they are known
+}
+
+// Record is what has happened in a run.
 type Record struct {
-	Curves   []Curve     `json:"curves"`
 	Faults   []Happening `json:"faults"`
 	Events   []Happening `json:"events"`
 	Verdicts []Verdict   `json:"verdicts"` // once the run is over
+	Totals   []Total     `json:"totals"`   // likewise
 	Digest   uint64      `json:"-"`
-}
-
-// Curve is a measure of some loads over time.
-type Curve struct {
-	Measure string  `json:"measure"` // yield, latency or stale
-	Load    string  `json:"load"`    // empty: all of them
-	Points  []Point `json:"points"`
-}
-
-// Point is a share, or seconds, in a bucket of time.
-type Point struct {
-	From  Instant `json:"from"`
-	To    Instant `json:"to"`
-	Value float64 `json:"value"`
 }
 
 // Happening is an episode of a fault, or something that a system has told of.
 type Happening struct {
-	Name  string  `json:"name"`
+	Name  Text    `json:"name"`
 	Where string  `json:"where"`
 	From  Instant `json:"from"`
 	To    Instant `json:"to"`
 }
 
-const (
-	happeningsMax = 2000
-	curvesMax     = 4 // of a measure; more loads have one together
-)
+// Total is one of the lesson's own measures that only a whole run has.
+type Total struct {
+	Title Text    `json:"title"`
+	Unit  string  `json:"unit"` // as of a chart
+	Value float64 `json:"value"`
+}
+
+const happeningsMax = 2000
+
+// survey is the runs on screen, made to their end.
+type survey struct {
+	file     *experiments.File
+	measures []experiments.Expression
+	runs     []*surveyed
+}
+
+// surveyed is a run with the series of its curves.
+type surveyed struct {
+	world *experiments.World
+	wait  time.Duration // until every operation of a bucket has ended
+}
 
 // Survey makes the runs that are on screen to their end. On the way it tells what it
 // knows so far.
-func Survey(source Source, reg *experiments.Registry, tell func([]Record)) ([]Record, error) {
+func Survey(source Source, reg *experiments.Registry, tell func(Overview)) (Overview, error) {
 	file, err := source.runnable(reg)
 	if err != nil {
-		return nil, err
+		return Overview{}, err
 	}
 	shown := source.shown(file)
-	var all []*surveyor
+	s := &survey{file: file, measures: candidates(file, shown, reg)}
 	for _, variant := range shown {
-		s := newSurveyor(variant, firstRun(file), reg)
-		defer s.world.Engine.Close()
-		all = append(all, s)
+		r := s.start(*variant, reg)
+		defer r.world.Engine.Close()
+		s.runs = append(s.runs, r)
 	}
-	records, last := make([]Record, len(all)), end(shown)
+	last := end(shown)
 	// A look at a run costs as much as it has operations. So the looks get rarer as it grows.
 	for now, step, look := Instant(0), newStride(last), uint64(4*eventsPerCall); now < last; {
 		now = min(now+step.length, last)
 		var before, events uint64
-		for _, s := range all {
-			before += s.world.Engine.Processed()
-			if err := s.world.Engine.Run(min(now.time(), s.world.Scenario.Window.End())); err != nil {
-				return nil, err
+		for _, r := range s.runs {
+			before += r.world.Engine.Processed()
+			if err := r.world.Engine.Run(min(now.time(), r.world.Scenario.Window.End())); err != nil {
+				return Overview{}, err
 			}
-			events += s.world.Engine.Processed()
+			events += r.world.Engine.Processed()
 		}
 		if step.adapt(events - before); events >= look && now < last {
-			for i, s := range all {
-				records[i] = s.record(s.world.Snapshot())
-			}
-			tell(records)
+			tell(s.overview(false))
 			look = events + events/2 + 4*eventsPerCall
 		}
 	}
-	for i, s := range all {
-		records[i] = s.finish()
-	}
-	return records, nil
+	return s.overview(true), nil
 }
 
-// surveyor is a run with the series of its curves.
-type surveyor struct {
-	world  *experiments.World
-	series []experiments.Series
-	wait   time.Duration // until every operation of a bucket has ended
-}
-
-func newSurveyor(variant *experiments.Scenario, o sim.Options, reg *experiments.Registry) *surveyor {
-	s, scenario := new(surveyor), *variant
-	var loads []string
+func (s *survey) start(scenario experiments.Scenario, reg *experiments.Registry) *surveyed {
+	r := new(surveyed)
 	for i := range scenario.Loads {
-		if l := &scenario.Loads[i]; (l.Open != nil || l.Closed != nil) && !steer.ByHand(l.Name) {
-			loads, s.wait = append(loads, l.Name), max(s.wait, l.Deadline)
+		if l := &scenario.Loads[i]; l.Script == nil {
+			r.wait = max(r.wait, l.Deadline)
 		}
 	}
-	if len(loads) > curvesMax {
-		loads = []string{strings.Join(loads, "+")}
+	scenario.Series = nil
+	for _, e := range s.measures {
+		if fits(&scenario, e, reg) {
+			scenario.Series = append(scenario.Series, experiments.Series{Name: e.Text, Expression: e, Bucket: scenario.Window.Bucket()})
+		}
 	}
-	for _, name := range []string{"yield", "latency", "stale"} {
-		for _, load := range loads {
-			m, args := reg.Measure(name, nil), experiments.Arguments{"load": load}
-			if (m.Check == nil || m.Check(&scenario, args) == nil) && !(m.Histories && scenario.Long()) {
-				e := experiments.Expression{Text: name + "(" + load + ")", Measure: m, Args: args}
-				s.series = append(s.series, experiments.Series{Name: e.Text, Expression: e, Bucket: scenario.Window.Bucket()})
+	r.world = scenario.Start(firstRun(s.file))
+	return r
+}
+
+// overview looks at the runs. There is no observation in the middle of one that keeps no operations.
+func (s *survey) overview(over bool) (o Overview) {
+	observe, measures := (*experiments.World).Snapshot, s.measures[:min(len(s.measures), chartsMax)]
+	if over {
+		observe, measures = (*experiments.World).Observe, s.measures
+	}
+	var all []*experiments.Observation
+	for _, r := range s.runs {
+		all = append(all, observe(r.world))
+		o.Records = append(o.Records, s.record(all[len(all)-1], over))
+	}
+	for _, e := range measures {
+		c := Chart{Measure: e.Text, Title: titleOf(e), Unit: unitOf(e), Lines: make([][]Point, len(all))}
+		for i, r := range s.runs {
+			series := r.world.Scenario.Series
+			if j := slices.IndexFunc(series, func(x experiments.Series) bool { return x.Name == e.Text }); j >= 0 && all[i] != nil && (over || isEarly(e)) {
+				c.Lines[i] = line(series[j], all[i], r.wait)
 			}
 		}
+		if over {
+			c.sum(e, all)
+		}
+		o.Charts = append(o.Charts, c)
 	}
-	scenario.Series = s.series
-	s.world = scenario.Start(o)
-	return s
+	if o.Stops = stops(course.TourOf(s.file.Tree), all, over); over {
+		o.Charts = telling(o.Charts)
+	}
+	return o
 }
 
-// record reads an observation. There is none in the middle of a run that keeps no operations.
-func (s *surveyor) record(seen *experiments.Observation) (r Record) {
+func (s *survey) record(seen *experiments.Observation, over bool) (r Record) {
 	if seen == nil {
 		return r
 	}
 	r.Digest = seen.Digest
-	for _, series := range s.series {
-		r.Curves = append(r.Curves, s.curve(series, seen))
-	}
+	until := func(t sim.Time) Instant { return instantOf(min(t, seen.End)) }
 	for _, p := range seen.Episodes[:min(len(seen.Episodes), happeningsMax)] {
 		if !p.Missed && p.To > p.From {
-			r.Faults = append(r.Faults, Happening{Name: p.Fault, From: instantOf(p.From), To: instantOf(min(p.To, seen.End))})
+			r.Faults = append(r.Faults, Happening{Name: Text{p.Fault, p.Fault}, From: instantOf(p.From), To: until(p.To)})
 		}
 	}
 	for _, c := range seen.Occurrences[:min(len(seen.Occurrences), happeningsMax)] {
@@ -138,31 +156,18 @@ func (s *surveyor) record(seen *experiments.Observation) (r Record) {
 		if c.Local {
 			where = seen.Machines[c.Machine]
 		}
-		r.Events = append(r.Events, Happening{c.Event, where, instantOf(c.From), instantOf(min(c.To, seen.End))})
+		r.Events = append(r.Events, Happening{Text{c.Event, language.Chinese.Event(c.Event)}, where, instantOf(c.From), until(c.To)})
 	}
-	return r
-}
-
-func (s *surveyor) curve(series experiments.Series, seen *experiments.Observation) Curve {
-	c := Curve{Measure: series.Expression.Measure.Name, Load: series.Expression.Args["load"]}
-	if strings.Contains(c.Load, "+") {
-		c.Load = ""
-	}
-	window := seen.Scenario.Window
-	for _, sample := range series.Evaluate(seen) {
-		from := sim.Start.Add(time.Duration(sample.X))
-		if to := min(from.Add(series.Bucket), window.To); to.Add(s.wait) <= seen.End || seen.End >= window.End() {
-			c.Points = append(c.Points, Point{instantOf(from), instantOf(to), float64(sample.Num) / float64(sample.Den)})
+	for _, e := range seen.Scenario.Measures {
+		switch {
+		case !over:
+		case e.Unit() == experiments.Judgement:
+			r.Verdicts = append(r.Verdicts, verdictOf(e.Text, seen.Scenario.Evaluate(e, seen), seen))
+		case e.Measure.Whole && unitOf(e) != "" && isAbout(s.file, e):
+			if value, err := strconv.ParseFloat(report.Decimal(seen.Scenario.Evaluate(e, seen)), 64); err == nil {
+				r.Totals = append(r.Totals, Total{titleOf(e), unitOf(e), value})
+			}
 		}
-	}
-	return c
-}
-
-func (s *surveyor) finish() Record {
-	seen := s.world.Observe()
-	r := s.record(seen)
-	for _, e := range slices.DeleteFunc(slices.Clone(seen.Scenario.Measures), func(e experiments.Expression) bool { return e.Unit() != experiments.Judgement }) {
-		r.Verdicts = append(r.Verdicts, verdictOf(e.Text, seen.Scenario.Evaluate(e, seen), seen))
 	}
 	return r
 }

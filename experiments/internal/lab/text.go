@@ -3,6 +3,7 @@ package lab
 import (
 	"time"
 
+	"nines/experiments"
 	"nines/experiments/internal/language"
 	"nines/sim"
 )
@@ -15,6 +16,11 @@ type Text struct {
 
 // Translated returns an English text with its translation.
 func Translated(english string) Text { return Text{english, language.Chinese.Text(english)} }
+
+// titleOf says a measure in words.
+func titleOf(e experiments.Expression) Text {
+	return Text{language.English.Measure(e), language.Chinese.Measure(e)}
+}
 
 func allTranslated(english []string) (all []Text) {
 	for _, text := range english {

@@ -2,6 +2,7 @@ package lab
 
 import (
 	"nines/experiments"
+	"nines/experiments/internal/language"
 	"nines/network"
 	"nines/sim"
 )
@@ -10,7 +11,7 @@ import (
 type Message struct {
 	From int64   `json:"from"`
 	To   int64   `json:"to"`
-	Kind string  `json:"kind"`
+	Kind Text    `json:"kind"`
 	Fate string  `json:"fate"` // flying; or, since the last frame, arrived or lost
 	Way  float64 `json:"way"`  // how far it is, from 0 to 1
 }
@@ -34,6 +35,7 @@ type traffic struct {
 type flight struct {
 	packet network.Packet
 	fate   string // empty: the number is free
+	ended  sim.Time
 }
 
 func watchTraffic(w *experiments.World) *traffic {
@@ -48,7 +50,7 @@ func (t *traffic) Packet(p network.Passage) {
 		t.flying = append(t.flying, flight{})
 	}
 	if p.Step < network.Arrived {
-		t.flying[p.Flight] = flight{p.Packet, "flying"}
+		t.flying[p.Flight] = flight{packet: p.Packet, fate: "flying"}
 		return
 	}
 	t.flying[p.Flight] = flight{}
@@ -60,7 +62,7 @@ func (t *traffic) Packet(p network.Passage) {
 		fate = "arrived"
 		t.took[t.route(p.Packet)] = t.world.Engine.Now() - p.Packet.Sent
 	}
-	t.ended[t.ends%messagesMax] = flight{p.Packet, fate}
+	t.ended[t.ends%messagesMax] = flight{p.Packet, fate, t.world.Engine.Now()}
 	t.ends++
 }
 
@@ -77,14 +79,17 @@ func (t *traffic) take(boxOf []int64) (all []Message) {
 		if from, to := boxOf[f.packet.From], boxOf[f.packet.To]; f.fate != "" && from != to && min(from, to) >= 0 {
 			age := float64(t.world.Engine.Now() - f.packet.Sent)
 			way := 0.1 + 0.8*min(1, age/float64(max(1, t.took[t.route(f.packet)])))
-			all = append(all, Message{from, to, t.world.Network.Kind(f.packet.Message), f.fate, way})
+			kind := t.world.Network.Kind(f.packet.Message)
+			all = append(all, Message{from, to, Text{kind, language.Chinese.Part("message", kind)}, f.fate, way})
 		}
 	}
 	for i := 0; i < len(t.flying) && len(all) < messagesMax; i++ {
 		add(t.flying[i])
 	}
 	for t.taken = max(t.taken, t.ends-messagesMax); t.taken < t.ends; t.taken++ {
-		add(t.ended[t.taken%messagesMax])
+		if f := t.ended[t.taken%messagesMax]; t.world.Engine.Now().Sub(f.ended) <= t.world.Scenario.Window.Bucket()/10 { // a jump leaves old ones behind
+			add(f)
+		}
 	}
 	return all
 }

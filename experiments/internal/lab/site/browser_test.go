@@ -27,7 +27,7 @@ import (
 
 // The tests in a browser use the program that NINES_LAB names, as .ci/lab does. They are
 // skipped without it, because the first nines lab compiles for a minute.
-func program(t *testing.T) string {
+func program(t testing.TB) string {
 	path := os.Getenv("NINES_LAB")
 	if path == "" {
 		t.Skip("run .ci/lab")
@@ -36,7 +36,7 @@ func program(t *testing.T) string {
 }
 
 // serve starts nines lab and returns its address.
-func serve(t *testing.T, args ...string) string {
+func serve(t testing.TB, args ...string) string {
 	command := exec.CommandContext(t.Context(), program(t), append([]string{"lab"}, args...)...)
 	out, err := command.StdoutPipe()
 	if command.Stderr = os.Stderr; err != nil || command.Start() != nil {
@@ -63,7 +63,7 @@ func digestOf(t *testing.T, file string) string {
 // tab is a tab of a headless Chromium. Whatever it logs or throws fails the test, and so does a
 // request to another host.
 type tab struct {
-	*testing.T
+	testing.TB
 	ctx       context.Context
 	origin    string
 	downloads string
@@ -73,18 +73,18 @@ type tab struct {
 	requests []string
 }
 
-func newBrowser(t *testing.T, origin string) *tab {
+func newBrowser(t testing.TB, origin string) *tab {
 	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.DisableGPU, chromedp.Flag("disable-quic", true), chromedp.Flag("lang", "en"))
 	if os.Geteuid() == 0 {
 		options = append(options, chromedp.NoSandbox)
 	}
 	ctx, stop := chromedp.NewExecAllocator(context.Background(), options...)
 	t.Cleanup(stop)
-	return (&tab{T: t, ctx: ctx, origin: origin}).newTab()
+	return (&tab{TB: t, ctx: ctx, origin: origin}).newTab()
 }
 
 func (b *tab) newTab() *tab {
-	n := &tab{T: b.T, origin: b.origin, downloads: b.TempDir()}
+	n := &tab{TB: b.TB, origin: b.origin, downloads: b.TempDir()}
 	ctx, stop := chromedp.NewContext(b.ctx, chromedp.WithListener(n.listen))
 	n.ctx = ctx
 	b.Cleanup(func() {
@@ -95,7 +95,7 @@ func (b *tab) newTab() *tab {
 			b.Errorf("the browser complains: %q", n.faults)
 		}
 	})
-	n.do(chromedp.EmulateViewport(1280, 800), chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
+	n.do(chromedp.EmulateViewport(1366, 768), chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
 		_, err := protocol.Call(ctx, target, browser.SetDownloadBehavior, browser.SetDownloadBehaviorParams{Behavior: "allow", DownloadPath: n.downloads})
 		return err
 	}))
@@ -165,10 +165,10 @@ func (b *tab) waitFor(selector, text string) {
 func (b *tab) open(address string) {
 	b.Helper()
 	b.do(chromedp.Navigate("about:blank"), chromedp.Navigate(address))
-	b.wait(`$(".machine")`)
+	b.wait(`$(".machine, .system")`)
 }
 
-// press gives an element the focus and types there: the tests use no mouse.
+// press gives an element the focus and types there: the page must work without a mouse.
 func (b *tab) press(selector string, keys ...string) {
 	b.Helper()
 	b.wait(fmt.Sprintf("($(%q)?.focus(), document.activeElement === $(%[1]q) && $(%[1]q).tabIndex >= 0)", selector))
@@ -178,9 +178,17 @@ func (b *tab) press(selector string, keys ...string) {
 	b.do(chromedp.KeyEvent(strings.Join(keys, "")))
 }
 
+func (b *tab) unfold(details string) {
+	b.Helper()
+	if !ask[bool](b, fmt.Sprintf(`$(%q).open`, details)) {
+		b.press(details + " > summary")
+	}
+}
+
 // edit types a text into the editor, in the place of a part of it.
 func (b *tab) edit(old, text string) {
 	b.Helper()
+	b.unfold("#source")
 	if !ask[bool](b, fmt.Sprintf(`((at) => ($("#text").focus(), $("#text").setSelectionRange(at, at + %q.length), at >= 0))($("#text").value.lastIndexOf(%[1]q))`, old)) {
 		b.Fatalf("the scenario has no %q", old)
 	}

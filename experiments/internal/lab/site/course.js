@@ -1,8 +1,7 @@
-// The top of the page: predict, run, explain; and the challenge.
+// The question of a lesson, its answer with the numbers of the runs, and the lesson's text.
 import { byId, element, fill, setText } from "./dom.js";
 import { pick, say } from "./texts.js";
-/** @import { Challenge, Expectation, Outcome, Outline, Question } from "./protocol.js" */
-/** @import { Marking } from "./runs.js" */
+/** @import { Estimate, Outcome, Outline, Question } from "./protocol.js" */
 
 export class Course {
   #predicted = 0; // the choice, from 1
@@ -17,13 +16,13 @@ export class Course {
     byId("reveal").onclick = () => {
       this.#revealed = true;
       render();
-      byId("explanation").querySelector("summary")?.focus();
+      byId("feedback").focus();
     };
   }
 
   begin() {
     [this.#predicted, this.#revealed] = [0, false];
-    byId("explanation").open = byId("challenge").open = false;
+    byId("explanation").open = false;
   }
 
   // ended is told that the runs on screen are over. It tells whether that reveals anything.
@@ -33,30 +32,27 @@ export class Course {
     return news;
   }
 
-  /**
-   * @param {{name: string, outline: Outline | null, outcome: Outcome | null, metAsOpened: boolean, mark: Marking | null, original: boolean}} state
-   */
-  render({ name, outline, outcome, metAsOpened, mark, original }) {
+  /** @param {{name: string, outline: Outline | null, outcome: Outcome | null, estimates: Estimate[]}} state */
+  render({ name, outline, outcome, estimates }) {
     const question = outline?.question;
     const open = !question || this.#revealed;
     setText(byId("title"), (outline && pick(outline.title)) || name);
     document.title = `${byId("title").textContent} · ${say("tool")}`;
     setText(byId("conclusion"), open && outcome ? pick(outcome.conclusion) : "");
+    fill(byId("estimates"), open && estimates, () => (open ? numbers(estimates) : []));
     byId("question").hidden = !question;
-    if (question) this.#showQuestion(question, outcome, metAsOpened);
+    if (question) this.#showQuestion(question, outline.changed, outcome);
     const lesson = outline ? pick(outline.lesson) : "";
     byId("explanation").hidden = !lesson || !(open || this.#predicted);
     fill(byId("lesson-text"), lesson, () => paragraphs(lesson));
-    byId("challenge").hidden = !outline?.challenge;
-    if (outline?.challenge) showChallenge(outline.challenge, mark, original);
   }
 
   /**
-   * showQuestion gives the author's answer only if runs have met the author's expectations.
-   * @param {Question} question @param {Outcome | null} outcome @param {boolean} metAsOpened
+   * showQuestion gives the author's answer at once. It takes it back if the author's own runs do not meet the expectations.
+   * @param {Question} question @param {boolean} changed @param {Outcome | null} outcome
    */
-  #showQuestion({ ask, choices, answer, because }, outcome, metAsOpened) {
-    const answered = this.#revealed && Boolean(outcome?.met || metAsOpened);
+  #showQuestion({ ask, choices, answer, because }, changed, outcome) {
+    const answered = this.#revealed && (changed || outcome?.met !== false);
     setText(byId("ask"), pick(ask));
     fill(byId("choices"), [choices, answered && answer], () => choices.map((choice, i) => {
       const input = Object.assign(element("input"), { type: "radio", name: "choice", value: i + 1 });
@@ -66,43 +62,35 @@ export class Course {
     byId("reveal").hidden = this.#revealed;
     /** @type {(string | false | null)[]} */
     let words = [this.#predicted ? say("predicted") : say("predict")];
-    if (answered) words = [this.#predicted > 0 && (this.#predicted === answer ? say("right") : say("wrong")), pick(because), outcome && !outcome.met && say("asOpened")];
-    else if (this.#revealed) words = [outcome ? say("noAnswer") : say("waitForRuns")];
+    if (answered) words = [this.#predicted > 0 && (this.#predicted === answer ? say("right") : say("wrong")), pick(because), changed && say("asOpened")];
+    else if (this.#revealed) words = [say("noAnswer")];
     setText(byId("feedback"), words.filter((each) => each).join(" "));
   }
 }
 
+/** @param {Estimate[]} estimates */
+function numbers(estimates) {
+  return [...new Set(estimates.map(({ title }) => pick(title)))].flatMap((title) => [
+    element("dt", title),
+    ...estimates.filter((each) => pick(each.title) === title).map(({ variant, value, low, high, runs }) => {
+      const basis = [low && say("interval", low, high), runs === 1 ? say("oneRun") : say("runs", runs)].filter((words) => words).join(", ");
+      return element("dd", variant && `${variant}: `, element("b", pick(value)), element("span.hint", ` (${basis})`));
+    }),
+  ]);
+}
+
 /**
- * paragraphs undoes the line breaks of a lesson. A line with a gap after its first words explains a term.
+ * paragraphs undoes the line breaks of a lesson, except in tables and diagrams: these are indented,
+ * or have several gaps in a line. A line with a gap after its first words explains a term.
  * @param {string} lesson
  */
 function paragraphs(lesson) {
-  const blocks = lesson.trim().split(/\n\s*\n|\n(?=\S+(?: \S+){0,2} {2,}\S)/);
-  return blocks.map((block) => {
-    const [, term, meaning] = block.match(/^(\S+(?: \S+){0,2}) {2,}(\S.*)$/s) ?? [];
-    return term ? element("p.term", element("b", term), ` ${meaning}`) : element("p", block);
+  return lesson.trimEnd().split(/\n\s*\n/).flatMap((block) => {
+    if (/^\n*[ \u3000]|\S {2,}\S.* {2,}\S/.test(block)) return Object.assign(element("pre", block), { tabIndex: 0 });
+    return block.split(/\n(?=\S+(?: \S+){0,2} {2,}\S)/).map((part) => {
+      const text = part.replace(/(?<=[^ -~])\n\s*(?=[^ -~])/g, ""); // Chinese has no blank where a line was broken
+      const [, term, meaning] = text.match(/^(\S+(?: \S+){0,2}) {2,}(\S.*)$/s) ?? [];
+      return /** @type {HTMLElement} */ (term ? element("p.term", element("b", term), ` ${meaning}`) : element("p", text));
+    });
   });
-}
-
-/**
- * showChallenge is told whether the lab has the challenge as its author wrote it. A link or a file may be somebody's attempt.
- * @param {Challenge} challenge @param {Marking | null} mark @param {boolean} original
- */
-function showChallenge({ task, variant, goal, may }, mark, original) {
-  /** @param {string[] | null} texts */
-  const codes = (texts) => (texts ?? []).map((text) => element("code", text));
-  setText(byId("task"), pick(task));
-  fill(byId("goal"), [goal, variant], () => [...codes(goal), variant && say("judgedVariant", variant)]);
-  fill(byId("may"), may, () => codes(may));
-  const statuses = { passed: say("passed"), failed: say("failed"), undecided: say("undecided"), refused: say("refused"), invalid: say("invalid") };
-  fill(byId("mark"), mark, () => {
-    if (!mark?.status) return [mark && Object.assign(element("progress"), mark.total ? { max: mark.total, value: mark.done } : {})];
-    return [element("b", statuses[mark.status]), !original && element("p.hint", say("sinceOpened")), element("ul.marks", ...(mark.goals?.map(expectation) ?? (mark.reasons ?? []).map((reason) => element("li", pick(reason)))))];
-  });
-}
-
-/** @param {Expectation} expected */
-export function expectation({ variant, text, status, found }) {
-  const sign = { met: "✓", failed: "✗", undecided: "?" }[status];
-  return element(status === "met" ? "li" : "li.trouble", `${sign} `, variant && `${variant}: `, element("code", text), found && element("span.hint", ` → ${found}`));
 }

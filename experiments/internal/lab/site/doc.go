@@ -3,10 +3,16 @@
 //
 //	lab.js      the state of the page, and what changes it
 //	player.js   time: play, pause, step, go back
+//	home.js     the course by unit
+//	panes.js    one variant beside the other
 //	scene.js    sites, machines and links of a run; flights.js draws its messages
-//	record.js   curves, verdicts and witnesses
-//	editor.js   the text of the scenario, and its errors
-//	course.js   question, conclusion and challenge
+//	panels.js   the shapes that kinds supply
+//	graph.js    the call graph
+//	charts.js   the lesson's measures over time
+//	record.js   faults, events, verdicts and witnesses
+//	tour.js     the moments at which a run pauses
+//	editor.js   the text of the scenario, and its errors; controls.js writes single values
+//	course.js   question, numbers and conclusion; challenge.js has the challenge
 //	link.js     a scenario in an address
 //	engine.js   workers; worker.js is the other end
 //	texts.js    all words of the page, in English and Chinese

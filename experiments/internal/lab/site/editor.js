@@ -1,7 +1,7 @@
-// The editor has the text of the scenario, with its errors and the sliders that change it.
-import { byId, element, fill, keep, setText } from "./dom.js";
+// The editor has the text of the scenario, with its errors.
+import { byId, element, fill } from "./dom.js";
 import { pick, say } from "./texts.js";
-/** @import { Action, Edit, Outline, Problem, Slider } from "./protocol.js" */
+/** @import { Edit, Outline, Problem } from "./protocol.js" */
 /** @import { Complaint } from "./texts.js" */
 
 const pauseInTyping = 500; // ms
@@ -12,33 +12,17 @@ export class Editor {
   /** @type {Map<number | undefined, "written" | "wrong">} */
   #marks = new Map(); // by line
   #typing = 0;
-  /** @type {Outline | null} */
-  #outline = null;
-  /** @type {WeakMap<HTMLInputElement, Slider>} */
-  #sliders = new WeakMap();
+  #line = { number: 0, above: 0 }; // to which it is scrolled when it is unfolded
 
-  /** @param {{typed: () => void, edited: () => void, act: (action: Action) => Promise<void>}} page */
-  constructor({ typed, edited, act }) {
+  /** @param {{typed: () => void, edited: () => void}} page */
+  constructor({ typed, edited }) {
     this.edited = edited;
-    this.act = act;
     this.#area.oninput = () => {
       clearTimeout(this.#typing);
       this.#typing = setTimeout(() => this.flush(), pauseInTyping);
       typed();
     };
-    byId("seed").onchange = () => byId("seed").reportValidity() && this.#set("study.seed", byId("seed"));
-  }
-
-  /**
-   * set writes the value of an input into the scenario. If that is refused, the input goes back.
-   * @param {string} path @param {HTMLInputElement} input
-   */
-  async #set(path, input, value = input.value) {
-    const before = this.#outline;
-    await this.act({ do: "set", path, value });
-    if (this.#outline !== before) return;
-    input.value = String(this.#sliders.get(input)?.index ?? before?.seed ?? "");
-    input.dispatchEvent(new Event("input"));
+    byId("source").ontoggle = () => this.#scrollTo(this.#line.number, this.#line.above);
   }
 
   get text() {
@@ -66,21 +50,18 @@ export class Editor {
 
   /** @param {{complaint: Complaint | null, edit: Edit | null, outline: Outline | null}} state */
   render({ complaint, edit, outline }) {
-    this.#outline = outline;
     if (this.#typing) edit = null; // its line may have moved
     const line = edit?.line;
-    const problems = complaint ? (complaint.problems ?? [{ message: complaint.words() }]) : [];
+    const problems = complaint ? (complaint.problems ?? [{ message: { en: complaint.words(), zh: complaint.words() } }]) : [];
     const warnings = complaint ? [] : (outline?.warnings ?? []);
     byId("earlier").hidden = !complaint || !outline;
     this.#area.ariaInvalid = String(problems.length > 0);
-    fill(byId("problems"), [problems, warnings], () => [...problems.map((p) => this.#problem(p)), ...warnings.map((w) => element("li.warning", say("warning", w)))]);
+    fill(byId("problems"), [problems, warnings], () => [...problems.map((p) => this.#problem(p)), ...warnings.map((w) => element("li.warning", say("warning", pick(w))))]);
     const written = line && this.text.split("\n", line).at(-1)?.trim();
     fill(byId("written"), edit, () => (edit?.line ? [say("written", edit.line), " ", element("code", written), ` ${pick(edit.note)}`] : []));
     this.#marks = new Map([[line, "written"]]);
     for (const problem of problems) this.#marks.set(problem.line, "wrong");
     this.#number();
-    if (outline && document.activeElement !== byId("seed")) byId("seed").value = outline.seed;
-    this.#showSliders(outline?.sliders ?? []);
   }
 
   /** @param {Problem} problem */
@@ -90,7 +71,7 @@ export class Editor {
     const letters = [...(source ?? "")];
     const [, word, after] = letters.slice(column - 1, column + 30).join("").match(/^(.?[^\s,:}\]]*)(.*)/su) ?? [];
     const quote = source && element("code", letters.slice(Math.max(0, column - 30), column - 1).join(""), element("mark", word || " "), after);
-    return element("li", place, ` ✗ ${message}`, scopes && ` (${scopes.join(", ")})`, quote, hint && element("p.hint", hint));
+    return element("li", place, ` ✗ ${pick(message)}`, scopes && ` (${scopes.map(pick).join(", ")})`, quote, hint && element("p.hint", pick(hint)));
   }
 
   /**
@@ -101,6 +82,7 @@ export class Editor {
     const lines = this.text.split("\n", line);
     const before = [...(lines.pop() ?? "")].slice(0, column - 1).join("");
     const offset = [...lines, before].join("\n").length;
+    byId("source").open = true;
     this.#area.focus({ preventScroll: true });
     this.#area.setSelectionRange(offset, offset + 1);
     this.#scrollTo(line, 0.4);
@@ -111,6 +93,7 @@ export class Editor {
    * @param {number} line @param {number} above
    */
   #scrollTo(line, above) {
+    this.#line = { number: line, above };
     byId("editor").scrollTop = (byId("lines").querySelectorAll("div")[line - 1]?.offsetTop ?? 0) - above * byId("editor").clientHeight;
   }
 
@@ -120,22 +103,6 @@ export class Editor {
       const lines = this.text.split("\n");
       const numbered = lines.splice(0, numberedMax).map((line, i) => element(`div.${this.#marks.get(i + 1) ?? "plain"}`, line || " "));
       return [...numbered, lines.length && element("div", `${lines.join("\n")} `)];
-    });
-  }
-
-  /** @param {Slider[]} sliders */
-  #showSliders(sliders) {
-    const make = () => element("label.slider", element("code"), element("b"), Object.assign(element("input"), { type: "range" }));
-    keep(byId("sliders"), sliders, (slider) => slider.path, make).forEach((label, i) => {
-      const { path, values, index } = sliders[i];
-      const [name, shown, input] = /** @type {[Element, Element, HTMLInputElement]} */ ([...label.children]);
-      setText(name, path);
-      input.oninput = () => setText(shown, (input.ariaValueText = values[input.valueAsNumber]));
-      input.onchange = () => this.#set(path, input, values[input.valueAsNumber]);
-      if (this.#sliders.get(input) === sliders[i]) return; // a hand may be moving it
-      this.#sliders.set(input, sliders[i]);
-      Object.assign(input, { max: values.length - 1, value: index });
-      input.dispatchEvent(new Event("input"));
     });
   }
 }

@@ -1,20 +1,24 @@
 // The state of the page is the text of a scenario. Typing, clicks and links change it.
 import { Along } from "./along.js";
+import { showChallenge } from "./challenge.js";
+import { Controls } from "./controls.js";
 import { Course } from "./course.js";
-import { byId, element, fill, offer, setText } from "./dom.js";
+import { byId, offer, setText } from "./dom.js";
 import { Editor } from "./editor.js";
 import { Engine, load, Stopped } from "./engine.js";
+import { showHome, showLessons } from "./home.js";
 import { pack, plainName, readFile, unpack } from "./link.js";
 import { Panes } from "./panes.js";
 import { Player } from "./player.js";
 import { Runs } from "./runs.js";
 import { asComplaint, Complaint, isLanguage, language, notLoaded, pick, say, speak } from "./texts.js";
-/** @import { Action, Edit, Frame, Lesson, Manifest, Move, Outline, Source } from "./protocol.js" */
+import { Tour } from "./tour.js";
+/** @import { Action, Edit, Frame, Lesson, Manifest, Move, Outline, Source, Unit } from "./protocol.js" */
 
 /** @typedef {{href: string, turn: number}} Visit */
-/** @typedef {Source & {opened?: string}} Work */
 
 const state = {
+  home: false, // the course is shown, and no scenario
   name: "",
   visit: /** @type {Visit | null} */ (null), // the entry of the browser's history that the scenario belongs to
   opened: "", // the text that "Start again" goes back to
@@ -25,19 +29,21 @@ const state = {
   frame: /** @type {Frame | null} */ (null),
   complaint: /** @type {Complaint | null} */ (null), // about the text in the editor
   edit: /** @type {Edit | null} */ (null), // what the last click has written
-  metAsOpened: false,
   notice: /** @type {(() => string) | null} */ (null),
   languageChosen: false,
 };
 /** @type {Visit} */ let lastVisit; // ahead of state.visit while another scenario is being opened
 /** @type {Manifest} */ let config;
 /** @type {Lesson[]} */ let lessons;
-/** @type {Lesson} */ let usual;
+/** @type {Unit[]} */ let units;
+/** @type {Lesson | null} */ let usual;
 /** @type {Engine} */ let engine;
 /** @type {Player} */ let player;
 /** @type {Panes} */ let panes;
 /** @type {Editor} */ let editor;
+/** @type {Controls} */ let controls;
 /** @type {Course} */ let course;
+/** @type {Tour} */ let tour;
 /** @type {Runs} */ let runs;
 /** @type {Along} */ let along;
 
@@ -64,17 +70,33 @@ function dismiss() {
 
 /**
  * begin opens a scenario in the place of the one that there is.
- * @param {Work} work @param {Visit} visit
+ * @param {Source} source @param {Visit} visit
  */
 function begin({ name, text, opened, shown = [] }, visit) {
   player.stop();
   return player.anew(() => {
     editor.write(text);
     opened ??= lessons.find((lesson) => lesson.name === name)?.text ?? editor.text;
-    Object.assign(state, { name, visit, opened, running: null, earlier: [], shown, outline: null, frame: null, metAsOpened: false });
-    runs.records = [];
+    Object.assign(state, { home: false, name, visit, opened, running: null, earlier: [], shown, outline: null, frame: null });
+    runs.leave();
     course.begin();
+    tour.begin();
+    byId("challenge").open = byId("settings").open = false;
+    byId("source").open = !lessons.some((lesson) => lesson.name === name); // whoever brings a scenario works on its text
+    scrollTo(0, 0);
     return adopt({ to: 0 });
+  });
+}
+
+// goHome shows the course. The runs of the scenario that is left would only take time.
+function goHome() {
+  player.stop();
+  return player.anew(async () => {
+    editor.flush();
+    Object.assign(state, { home: true, visit: null });
+    runs.leave();
+    along.outdate();
+    render();
   });
 }
 
@@ -91,7 +113,7 @@ function outdate() {
  * @param {Move} move @param {Edit | null} edit
  */
 async function adopt(move, edit = null, sameUntil = 0) {
-  const source = { name: state.name, text: editor.text, shown: state.shown };
+  const source = { name: state.name, text: editor.text, shown: state.shown, opened: state.opened };
   state.edit = edit;
   if (source.text !== state.running) outdate();
   try {
@@ -101,6 +123,7 @@ async function adopt(move, edit = null, sameUntil = 0) {
   } catch (error) {
     if (error instanceof Stopped) return; // another text is waiting
     state.complaint = asComplaint(error);
+    byId("source").open = true;
     runs.forget();
     return render();
   } finally {
@@ -139,14 +162,21 @@ function undo() {
   });
 }
 
-function reset() {
+/** @param {string} text */
+function rewrite(text, shown = state.shown) {
   editor.flush();
   dismiss();
   player.stop();
-  player.anew(() => {
-    editor.write(state.opened);
+  return player.anew(() => {
+    editor.write(text);
+    state.shown = shown;
     return adopt({ to: 0 });
   });
+}
+
+function check() {
+  editor.flush();
+  player.inTurn(() => runs.check({ name: state.name, text: state.opened }, editor.text));
 }
 
 /** @param {string} wanted */
@@ -183,13 +213,14 @@ async function remember() {
 }
 
 /**
- * wanted returns the scenario that the address asks for, or else the one that the lab was made for.
+ * wanted returns the scenario that the address asks for, or else the one that the lab was made for, if any.
  * @param {URLSearchParams} parts
  */
 async function wanted(parts) {
   const shown = parts.getAll("show").slice(0, 2);
   const name = plainName(parts.get("name") ?? parts.get("lesson") ?? "");
   if (parts.has("s")) return { name, text: await unpack(parts.get("s") ?? ""), shown };
+  if (parts.has("course")) return null;
   if (parts.has("name") || (String(parts) !== "" && !parts.has("lesson") && !parts.has("lang"))) throw new Complaint(() => say("damagedLink"));
   if (!parts.has("lesson")) return usual;
   const lesson = lessons.find((lesson) => lesson.name === name);
@@ -203,12 +234,12 @@ async function follow() {
   state.languageChosen = isLanguage(code);
   if (isLanguage(code)) speak(code);
   const visit = arrive();
-  /** @type {Work} */
+  /** @type {Source | null} */
   const scenario = history.state ?? (await wanted(asked()).catch((error) => {
     if (visit === lastVisit) fail(error);
     return usual;
   }));
-  if (visit === lastVisit) await begin(scenario, visit); // else another address came while a link was unpacked
+  if (visit === lastVisit) await (scenario ? begin(scenario, visit) : goHome()); // else another address came while a link was unpacked
 }
 
 /**
@@ -222,18 +253,23 @@ function leave(scenario) {
 }
 
 function render() {
-  showLessons();
-  course.render({ ...state, outcome: runs.outcome, mark: runs.mark, original: isLesson(state.opened) });
+  byId("home").hidden = !(byId("lab").hidden = byId("to-home").hidden = byId("lessons").hidden = state.home);
+  if (state.home) return showHome(units, usual && !usual.title ? usual : null, state.languageChosen);
+  showLessons(units, lessons, state.name);
+  course.render({ ...state, outcome: runs.outcome, estimates: runs.estimates });
+  showChallenge(state.outline?.challenge ?? null, runs.mark, runs.judge.busy, isLesson(state.opened));
   editor.render(state);
+  controls.render(state.outline);
   runs.show(along.busy || player.behind, editor.text === state.running && !state.complaint);
   player.render();
   byId("stage").hidden = !state.outline;
+  byId("changes").hidden = state.earlier.length === 0 && editor.text === state.opened;
   byId("undo").ariaDisabled = String(state.earlier.length === 0 && !state.complaint);
   if (!state.outline) return;
   const [sites, systems] = [(state.outline.sites ?? []).filter((name) => name), state.outline.systems ?? []];
   offer(byId("client-site"), sites.map((name) => [name, name]));
   offer(byId("client-system"), systems.map((name) => [name, name]));
-  byId("client-at").hidden = sites.length < 2;
+  byId("client-at").hidden = sites.length < 2 || systems.length === 0;
   byId("client-asks").hidden = systems.length < 2;
   byId("read").hidden = byId("write").hidden = systems.length === 0;
   if (state.frame) show(state.frame);
@@ -243,39 +279,27 @@ function render() {
 function show(frame) {
   if (!state.outline) return;
   state.frame = frame;
-  const { now, end, key, playing, speed } = player;
-  panes.show(state.outline, frame, runs.records, { now, end, key, playing, speed });
-  if (now >= end && course.ended()) {
-    render();
-    scrollTo(0, 0);
-  }
-}
-
-function showLessons() {
-  const own = !lessons.some(({ name }) => name === state.name);
-  /** @param {string} label @param {Lesson[]} some */
-  const group = (label, some) => Object.assign(element("optgroup", ...some.map(({ name, title }) => title && new Option(`${name}: ${pick(title)}`, name))), { label });
-  fill(byId("lessons"), state.name, () => [
-    own && new Option(state.name, state.name),
-    ...lessons.filter(({ title }) => !title).map(({ name }) => new Option(name, name)),
-    group(say("course"), lessons.filter((lesson) => lesson.course)),
-    group(say("otherLessons"), lessons.filter((lesson) => lesson.title && !lesson.course)),
-  ]);
-  if (document.activeElement !== byId("lessons") || byId("lessons").selectedIndex <= 0) byId("lessons").value = state.name;
+  const { now, end, key, open, playing, speed } = player;
+  panes.show(state.outline, frame, runs.overview, { now, end, key, open, playing, speed });
+  tour.show(state.outline, runs.overview.stops ?? []);
+  if (now >= end && course.ended()) render();
 }
 
 /** @param {WebAssembly.Module} program */
 function connect(program) {
-  player = new Player(engine, { show, fail, changed: render });
-  panes = new Panes({ act, choose: (shown) => player.anew((to) => Object.assign(state, { shown }) && adopt({ to }, state.edit)) });
+  player = new Player(engine, { show, fail, changed: render, nextStop: () => tour.nextStop() });
+  tour = new Tour(player, { restore: () => rewrite(state.outline?.changed ? state.opened : editor.text, []), render });
+  panes = new Panes({ act, look: (system) => player.look(system), choose: (shown) => player.anew((to) => Object.assign(state, { shown }) && adopt({ to }, state.edit)) });
   const typed = () => {
     dismiss();
     outdate();
   };
-  editor = new Editor({ act, typed, edited: () => player.anew((to) => adopt({ to })) });
+  editor = new Editor({ typed, edited: () => player.anew((to) => adopt({ to })) });
+  controls = new Controls({ act });
   course = new Course({ render });
-  runs = new Runs(program, { render, fail, concluded: ({ text }, { met }) => (state.metAsOpened ||= met && text === state.opened) });
+  runs = new Runs(program, { render, fail });
   along = new Along(config.reporter, { source: () => ({ name: state.name, text: editor.text }), address: () => address(false), fail, render });
+  byId("to-home").onclick = () => (location.hash = `course${state.languageChosen ? `&lang=${language}` : ""}`);
   byId("lessons").onchange = () => {
     const lesson = lessons.find(({ name }) => name === byId("lessons").value);
     if (lesson) leave(lesson);
@@ -299,16 +323,15 @@ function connect(program) {
   };
   for (const verb of /** @type {const} */ (["read", "write"])) {
     byId(verb).onclick = () => {
-      if (!byId("key").reportValidity()) return;
-      player.key = Number(byId("key").value);
-      act({ do: verb, site: byId("client-site").value, system: byId("client-system").value, key: player.key });
+      if (byId("key").reportValidity()) act({ do: verb, site: byId("client-site").value, system: byId("client-system").value, key: player.keyByHand() });
     };
   }
   byId("undo").onclick = undo;
-  byId("reset").onclick = reset;
-  byId("check").onclick = () => {
-    editor.flush();
-    player.inTurn(() => runs.check({ name: state.name, text: state.opened }, editor.text));
+  byId("reset").onclick = () => rewrite(state.opened);
+  byId("check").onclick = check;
+  byId("keep").onclick = () => {
+    byId("check").focus();
+    rewrite(runs.mark?.kept || editor.text).then(check);
   };
   byId("stop").onclick = () => {
     if (!runs.busy && !along.busy && !player.behind) return runs.follow();
@@ -328,7 +351,7 @@ async function start() {
     config = await (await fetch("lab.json", { cache: "no-cache" })).json();
     choose(config.language);
     engine = new Engine(await load(config.engine, (share) => (byId("loaded").value = share)));
-    lessons = await engine.call("lessons", {});
+    units = await engine.call("units", {});
   } catch (error) {
     return fail(notLoaded(error));
   } finally {
@@ -336,10 +359,11 @@ async function start() {
   }
   // The scenario that the lab was made for is a lesson without a title, in the place of one of its name.
   const own = config.scenario?.text && { name: plainName(config.scenario.name), text: config.scenario.text.replace(/\r\n?/g, "\n") }; // as the editor has it
-  if (own) lessons = [own, ...lessons.filter(({ name }) => name !== own.name)];
-  usual = lessons.find(({ name }) => name === config.scenario?.name) ?? lessons[0];
+  if (own) units = units.map((unit) => ({ ...unit, lessons: unit.lessons.filter(({ name }) => name !== own.name) }));
+  lessons = [...(own ? [own] : []), ...units.flatMap((unit) => unit.lessons)];
+  usual = own || (lessons.find(({ name }) => name === config.scenario?.name) ?? null);
   connect(engine.program);
-  for (const id of /** @type {const} */ (["lessons", "open", "language", "lab"])) byId(id).hidden = false;
+  for (const id of /** @type {const} */ (["open", "language"])) byId(id).hidden = false;
   await follow();
 }
 

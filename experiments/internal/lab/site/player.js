@@ -4,13 +4,19 @@ import { clock, percent, say } from "./texts.js";
 /** @import { Engine } from "./engine.js" */
 /** @import { Frame, Move, Outline } from "./protocol.js" */
 
-/** @typedef {Pick<Player, "now" | "end" | "key" | "playing" | "speed">} Moment */
+/** @typedef {Pick<Player, "now" | "end" | "key" | "open" | "playing" | "speed">} Position */
+
+const quietKey = 42; // few loads use it, so what is written there by hand stays
+const approachTime = 1.5e6; // µs of the wall clock
 
 export class Player {
   now = 0;
   end = 0;
   playing = false;
-  key = 0; // whose copies are shown: at first one that loads use, while the field offers one that few do
+  key = 0; // whose copies are shown
+  open = ""; // the system whose machines are shown; empty: the call graph
+  #keyChosen = false;
+  #usualSpeed = 1;
   #bucket = 1;
   #tasks = Promise.resolve();
   #waiting = 0; // tasks
@@ -22,8 +28,9 @@ export class Player {
   /** @type {number[]} */
   #steps = []; // where the steps began that have led here
 
-  /** @param {Engine} engine @param {{show: (frame: Frame) => void, fail: (error: unknown) => void, changed: () => void}} page */
-  constructor(engine, { show, fail, changed }) {
+  /** @param {Engine} engine @param {{show: (frame: Frame) => void, fail: (error: unknown) => void, changed: () => void, nextStop: () => number}} page */
+  constructor(engine, { show, fail, changed, nextStop }) {
+    this.nextStop = nextStop;
     this.engine = engine;
     this.show = show;
     this.fail = fail;
@@ -34,9 +41,10 @@ export class Player {
     byId("speed").onchange = () => (this.#anchor = null);
     byId("time").oninput = () => this.goTo(Math.round((byId("time").valueAsNumber / Number(byId("time").max)) * this.end));
     byId("key").onchange = () => {
-      if (byId("key").validity.valid) this.key = Number(byId("key").value);
+      if (byId("key").validity.valid) [this.key, this.#keyChosen] = [Number(byId("key").value), true];
       this.inTurn(() => this.reach({ to: this.now }));
     };
+    byId("system").onchange = () => this.look(byId("system").value);
     requestAnimationFrame(this.#tick);
   }
 
@@ -52,14 +60,27 @@ export class Player {
    * fit prepares for the runs of an outline. The usual speed plays them in three minutes at most.
    * @param {Outline} outline @param {boolean} anew
    */
-  fit({ end, bucket, key }, anew) {
-    if (anew) [this.key, byId("key").value] = [key ?? 0, String(key ?? byId("key").defaultValue)];
+  fit({ end, bucket, key, open, openable }, anew) {
+    if (anew) [this.key, byId("key").value, this.#keyChosen] = [key ?? 0, String(key ?? 0), key !== null];
+    if (anew || (this.open && !openable.includes(this.open))) this.open = open;
     [this.end, this.#steps] = [end, []];
     this.#bucket = bucket;
     const speeds = [0.001, 0.01, 0.1, 1, 3];
     for (let speed = 10; speed * 1e6 < end; speed *= 10) speeds.push(speed);
-    const usual = speeds.find((speed) => speed >= 1 && end / speed <= 180e6);
+    const usual = (this.#usualSpeed = speeds.find((speed) => speed >= 1 && end / speed <= 180e6) ?? 1);
     offer(byId("speed"), speeds.map((speed) => [String(speed), `${speed.toLocaleString("en")}×`]), String(anew || !speeds.includes(this.speed) ? usual : this.speed));
+  }
+
+  // keyByHand returns the key of a read or a write. The field and the picture show it from then on.
+  keyByHand() {
+    if (!this.#keyChosen) [this.key, byId("key").value, this.#keyChosen] = [quietKey, String(quietKey), true];
+    return this.key;
+  }
+
+  /** @param {string} system */
+  look(system) {
+    this.open = system;
+    return this.inTurn(() => this.reach({ to: this.now }));
   }
 
   /**
@@ -98,11 +119,11 @@ export class Player {
    */
   async reach(move, first = "seek") {
     const turn = this.#turn;
-    let frame = await this.engine.call(first, { ...move, key: this.key });
+    let frame = await this.engine.call(first, { ...move, key: this.key, open: this.open });
     try {
       while (frame.behind && turn === this.#turn) {
         this.#tell({ to: move.to, done: Math.min(1, Math.floor((100 * frame.now) / move.to) / 100) });
-        frame = await this.engine.call("seek", { ...move, key: this.key });
+        frame = await this.engine.call("seek", { ...move, key: this.key, open: this.open });
       }
     } finally {
       this.#tell(null);
@@ -126,6 +147,22 @@ export class Player {
     this.inTurn(() => turn === this.#turn && this.reach({ to }));
   }
 
+  /**
+   * approach plays the last moments before an instant at which playing stops, slowly if it is near.
+   * @param {number} to
+   */
+  approach(to) {
+    const speeds = [...byId("speed").options].map(({ value }) => Number(value));
+    const fitting = speeds.filter((speed) => speed <= this.#usualSpeed && speed * approachTime <= to - this.now).at(-1);
+    if (fitting) byId("speed").value = String(fitting);
+    if (!fitting || matchMedia("(prefers-reduced-motion: reduce)").matches) {
+      this.pause();
+      return this.goTo(to);
+    }
+    this.goTo(Math.round(to - fitting * approachTime));
+    this.play();
+  }
+
   step() {
     this.pause();
     this.inTurn(() => {
@@ -143,7 +180,6 @@ export class Player {
   play() {
     if (this.now >= this.end) this.goTo(0);
     [this.playing, this.#anchor, this.#steps] = [true, null, []];
-    if (byId("stage").getBoundingClientRect().top > 0) byId("stage").scrollIntoView(); // the curves lie below the first screen
     this.render();
   }
 
@@ -181,10 +217,12 @@ export class Player {
     if (!this.playing || this.#waiting > 0) return;
     if (!this.#anchor || wall - this.#anchor.seen > 1000) this.#anchor = { wall, now: this.now, seen: wall }; // a hidden tab gets no frames
     this.#anchor.seen = wall;
-    const to = this.#anchor.now + Math.round((wall - this.#anchor.wall) * 1000 * this.speed);
+    const stop = this.nextStop();
+    const to = Math.min(stop, this.#anchor.now + Math.round((wall - this.#anchor.wall) * 1000 * this.speed));
     this.inTurn(async () => {
-      const frame = await this.engine.call("seek", { to, key: this.key });
+      const frame = await this.engine.call("seek", { to, key: this.key, open: this.open });
       if (frame.behind) this.#anchor = null; // as fast as it goes, without a debt
+      if (frame.now === stop) this.playing = false;
       this.#arrive(frame);
     });
   };

@@ -10,60 +10,88 @@ export type Text = Record<Language, string>;
 export type Download = { file: string; bytes: number };
 export type Manifest = { engine: Download; reporter: Download; language: Language | ""; scenario: Source | null };
 
-export type Source = { name: string; text: string; shown?: string[] };
+export type Source = { name: string; text: string; shown?: string[]; opened?: string };
 export type Lesson = Source & { title?: Text; course?: boolean };
-export type Problem = { message: string; line?: number; column?: number; hint?: string; in?: string[]; source?: string };
+export type Unit = { title: Text; lessons: Lesson[] };
+export type Problem = { message: Text; line?: number; column?: number; hint?: Text; in?: List<Text>; source?: string };
 export type Question = { ask: Text; choices: Text[]; answer: number; because: Text };
-export type Challenge = { task: Text; variant: string; goal: List<string>; may: List<string> };
-export type Slider = { path: string; values: string[]; index: number };
+export type Challenge = { task: Text; variant: string; goal: List<string>; machines: number; controls: List<Slider> };
+export type Slider = { path: string; label: Text; values: List<string>; index: number; text: string };
+export type Moment = { say: Text; variant: string; open: string; point: List<string> };
 export type Outline = {
-  title: Text; lesson: Text; question: Question | null; challenge: Challenge | null; warnings: List<string>;
-  seed: string; variants: string[]; shown: string[]; end: number; bucket: number;
+  title: Text; lesson: Text; question: Question | null; challenge: Challenge | null; tour: List<Moment>; changed: boolean; warnings: List<Text>;
+  seed: string; variants: string[]; shown: string[]; usual: string[]; openable: string[]; open: string; end: number; bucket: number;
   sites: List<string>; systems: List<string>; sliders: List<Slider>; key: number | null;
 };
 
-export type Action = { do: string; machines?: string[]; sites?: string[]; system?: string; site?: string; key?: number; path?: string; value?: string };
+export type Action = { do: string; machines?: string[]; sites?: string[]; system?: string; site?: string; key?: number; disk?: number; path?: string; value?: string; control?: boolean };
 export type Edit = { text: string; line: number; at: number; note: Text };
-export type Move = { to: number; key?: number; settle?: boolean };
+export type Move = { to: number; key?: number; open?: string; settle?: boolean };
 
-export type Part = { name: string; state: string; says: Text };
+export type Part = { name: string; state: string; says: Text; disk: number };
 export type Box = {
   name: string; site: number; system: string; client: boolean; machines: string[];
   count: number; down: number; paused: number; slow: number; isolated: boolean;
-  role: Text; leads: boolean; note: Text; values: List<string>; parts: List<Part>;
+  role: Text; leads: boolean; note: Text; values: List<string>; stale: boolean; parts: List<Part>;
 };
 export type Link = { sites: string[]; state: "whole" | "cut" | "partial" };
-export type Message = { from: number; to: number; kind: string; fate: "flying" | "arrived" | "lost"; way: number };
+export type Message = { from: number; to: number; kind: Text; fate: "flying" | "arrived" | "lost"; way: number };
 export type Operation = {
   from: number; to: number; load: string; machine: string; verb: string; key: string; value: string;
   outcome: "ok" | "refused" | "unknown" | "waiting"; reason: Text; stale: boolean; storeless: boolean; words: string;
 };
 export type Verdict = { rule: string; status: "holds" | "violated" | "undecided"; at: number; reason: Text; witness: List<Operation>; omitted: number };
-export type Scene = { sites: List<string>; boxes: List<Box>; links: List<Link>; messages: List<Message>; operations: List<Operation>; violation: Verdict | null };
+
+export type Heading = { text: Text; bad?: boolean; machine?: string; site?: string; system?: string; disk?: number };
+/** A look and a unit are the numbers of the Go package view. */
+export type Cell = { look: number; text?: string; colour?: number; meaning?: number };
+export type Gauge = { value: number; most: number; unit: number; bad: boolean };
+export type Line = { heading: Heading; cells: List<Cell>; mark: number; gauge: Gauge | null };
+export type State = { name: Text; says: Text; next: List<number>; count: number };
+export type Panel = {
+  key: string; title: Text; columns: List<Heading>; lines: List<Line>; omitted: number;
+  legend: List<{ sample: Cell; says: Text }>; marked: Text; states: List<State>;
+};
+export type Place = { site: string; up: number; troubled: number; down: number };
+export type GraphNode = { name: string; load: boolean; layer: number; places: List<Place> };
+export type Edge = { from: number; to: number; calls: number; failed: number; rate: number };
+export type Graph = { nodes: GraphNode[]; edges: List<Edge> };
+export type Scene = {
+  graph: Graph | null; sites: List<string>; boxes: List<Box>; differ: boolean; panels: List<Panel>;
+  links: List<Link>; messages: List<Message>; operations: List<Operation>; violation: Verdict | null;
+};
 export type Frame = { now: number; behind: boolean; scenes: Scene[] };
 
-export type Curve = { measure: "yield" | "latency" | "stale"; load: string; points?: List<{ from: number; to: number; value: number }> };
-export type Happening = { name: string; where: string; from: number; to: number };
-/** The page adds the serial number, by which it knows what it has drawn. */
-export type RunRecord = { curves?: List<Curve>; faults?: List<Happening>; events?: List<Happening>; verdicts?: List<Verdict>; serial?: number };
+export type Scale = "share" | "seconds" | "number";
+export type Point = { from: number; to: number; value: number };
+export type Chart = { measure: string; title: Text; unit: Scale; summed: boolean; lines: List<Point>[] };
+export type Happening = { name: Text; where: string; from: number; to: number };
+export type RunRecord = { faults?: List<Happening>; events?: List<Happening>; verdicts?: List<Verdict>; totals?: List<{ title: Text; unit: Scale; value: number }> };
+export type Stop = { at: number; machines: List<string> };
+/** The page adds the serial number, by which it knows what it has drawn, and whether the runs have reached their end. */
+export type Overview = { records: RunRecord[]; charts: List<Chart>; stops: List<Stop>; serial?: number; whole?: boolean };
 
 export type Progress = { done: number; total: number };
-export type Expectation = { variant: string; text: string; status: "met" | "failed" | "undecided"; found: string };
-export type Outcome = { conclusion: Text; digest: string; runs: number; met: boolean; expectations: List<Expectation> };
-export type Mark = { status: "passed" | "failed" | "undecided" | "refused" | "invalid"; reasons: List<Text>; goals: List<Expectation> };
+export type Estimate = { title: Text; variant: string; value: Text; low: string; high: string; runs: number };
+export type Expectation = { variant: string; text: string; status: "met" | "failed" | "undecided"; found: Text };
+export type Outcome = { conclusion: Text; digest: string; runs: number; met: boolean; expectations: List<Expectation>; estimates: List<Estimate> };
+export type Mark = Progress & {
+  status: "" | "passed" | "failed" | "undecided" | "refused" | "invalid"; reasons: List<Text>; goals: List<Expectation>;
+  warnings: List<Text>; kept: string; confirming: boolean;
+};
 export type Report = { page: string; figures: List<{ title: string; files: { name: string; type: string; text: string }[] }> };
 
 type Call<Request, Answer, Told = never> = { request: Request; answer: Answer; told: Told };
 export type Calls = {
-  lessons: Call<Record<string, never>, Lesson[]>;
+  units: Call<Record<string, never>, Unit[]>;
   read: Call<string, { text: string; warning?: Text }>;
   open: Call<Source, Outline>;
   seek: Call<Move, Frame>;
   step: Call<Move, Frame>;
   act: Call<Action, Edit>;
-  survey: Call<Source, RunRecord[], RunRecord[]>;
-  conclude: Call<Source, Outcome, Progress>;
-  judge: Call<{ challenge: Source; text: string }, Mark, Progress>;
+  survey: Call<Source, Overview, Overview>;
+  conclude: Call<Source, Outcome, Progress & { estimates: List<Estimate> }>;
+  judge: Call<{ challenge: Source; text: string }, Mark, Mark>;
   report: Call<Source & { language: Language }, Report, Progress>;
 };
 

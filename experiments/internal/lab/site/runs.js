@@ -1,29 +1,35 @@
-// Runs is the work behind the picture: the records of the runs on screen, then all runs for the
-// conclusion and the digest, and the mark of a challenge. A change of the scenario ends what is under way.
-import { expectation } from "./course.js";
+// Runs is the work behind the picture: the overview of the runs on screen, all runs for the
+// numbers and the digest, and the mark of a challenge. A change of the scenario ends what is under way.
+import { expectation } from "./challenge.js";
 import { byId, fill, setText } from "./dom.js";
 import { Engine } from "./engine.js";
 import { say } from "./texts.js";
-/** @import { Mark, Outcome, Progress, RunRecord, Source } from "./protocol.js" */
+/** @import { Estimate, Mark, Outcome, Overview, Progress, Source } from "./protocol.js" */
 
-/** @typedef {Partial<Mark & Progress>} Marking A mark, or the progress towards one. */
+/** @type {Overview} */
+const nothing = { records: [], charts: null, stops: null };
 
 /**
- * until returns the beginning of a record. Its charts stay, so that nothing on the page moves.
- * @param {RunRecord} record @param {number} instant
+ * until returns the beginning of an overview. Its charts stay, so that nothing on the page moves.
+ * @param {Overview} overview @param {number} instant
+ * @returns {Overview}
  */
-const until = ({ curves, faults, events }, instant) => ({
-  curves: curves?.map((curve) => ({ ...curve, points: curve.points?.filter(({ to }) => to <= instant) })),
-  faults: faults?.filter(({ from }) => from < instant).map((fault) => ({ ...fault, to: Math.min(fault.to, instant) })),
-  events: events?.filter(({ from }) => from < instant),
+const until = ({ records, charts }, instant) => ({
+  charts: charts && charts.map((chart) => ({ ...chart, lines: chart.lines.map((line) => line && line.filter(({ to }) => to <= instant)) })),
+  records: records.map(({ faults, events }) => ({
+    faults: faults?.filter(({ from }) => from < instant).map((fault) => ({ ...fault, to: Math.min(fault.to, instant) })),
+    events: events?.filter(({ from }) => from < instant),
+  })),
+  stops: null,
 });
 
 export class Runs {
-  /** @type {RunRecord[]} */
-  records = [];
+  overview = nothing;
+  /** @type {Estimate[]} */
+  estimates = [];
   /** @type {Outcome | null} */
   outcome = null;
-  /** @type {Marking | null} */
+  /** @type {Partial<Mark> | null} */
   mark = null;
   /** @type {Progress | null} */
   #progress = null;
@@ -33,11 +39,10 @@ export class Runs {
 
   /**
    * @param {WebAssembly.Module} program
-   * @param {{render: () => void, concluded: (source: Source, outcome: Outcome) => void, fail: (error: unknown) => void}} page
+   * @param {{render: () => void, fail: (error: unknown) => void}} page
    */
-  constructor(program, { render, concluded, fail }) {
+  constructor(program, { render, fail }) {
     this.render = render;
-    this.concluded = concluded;
     this.fail = fail;
     this.surveyor = new Engine(program);
     this.runner = new Engine(program);
@@ -48,37 +53,44 @@ export class Runs {
     return this.surveyor.busy || this.runner.busy || this.judge.busy;
   }
 
-  // follow works on a scenario. Of the records that there are, the part that has not changed stays.
+  // follow works on a scenario. Of the overview that there is, the part that has not changed stays.
   follow(source = this.#source, sameUntil = 0) {
     if (!source) return;
     if (source.text !== this.#source?.text) {
       this.forget();
-      this.records = this.records.map((record) => ({ ...until(record, sameUntil), serial: ++this.#serial }));
+      this.overview = { ...until(this.overview, sameUntil), serial: ++this.#serial };
     }
-    if (source.name !== this.#source?.name || String(source.shown) !== String(this.#source?.shown)) this.records = [];
+    if (source.name !== this.#source?.name || String(source.shown) !== String(this.#source?.shown)) this.overview = nothing;
     this.#source = source;
-    this.#work(async () => {
-      this.#note(await this.surveyor.alone("survey", source, (records) => this.#note(records)));
-      if (this.outcome || this.runner.busy) return;
-      const outcome = this.runner.alone("conclude", source, (progress) => {
-        this.#progress = progress;
-        this.render();
-      });
-      this.render(); // or the page would say that it has stopped
-      this.outcome = await outcome;
-      this.concluded(source, this.outcome);
+    if (!this.outcome && !this.runner.busy) this.#work(() => this.#conclude(source));
+    this.#work(async () => this.#note({ ...(await this.surveyor.alone("survey", source, (overview) => this.#note(overview))), whole: true }));
+  }
+
+  /** @param {Source} source */
+  async #conclude(source) {
+    this.outcome = await this.runner.alone("conclude", source, (interim) => {
+      [this.#progress, this.estimates] = [interim, interim.estimates ?? []];
+      this.render();
     });
+    this.estimates = this.outcome.estimates ?? [];
+  }
+
+  // leave drops all that is known.
+  leave() {
+    this.forget();
+    [this.overview, this.#source] = [nothing, null];
   }
 
   // forget drops what is known of a scenario that is not in the editor any more.
   forget() {
     this.stop();
     this.outcome = this.mark = null;
+    this.estimates = [];
   }
 
   /** @param {Source} challenge @param {string} text */
   check(challenge, text) {
-    /** @param {Marking} mark */
+    /** @param {Mark} mark */
     const note = (mark) => {
       this.mark = mark;
       this.render();
@@ -98,9 +110,9 @@ export class Runs {
     this.render();
   }
 
-  /** @param {RunRecord[]} records */
-  #note(records) {
-    this.records = records.map((record) => ({ ...record, serial: ++this.#serial }));
+  /** @param {Overview} overview */
+  #note(overview) {
+    this.overview = { ...overview, serial: ++this.#serial };
     this.render();
   }
 

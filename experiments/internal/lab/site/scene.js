@@ -2,7 +2,7 @@
 import { byId, element, fill, keep, offer, setText } from "./dom.js";
 import { Flights } from "./flights.js";
 import { pick, say } from "./texts.js";
-/** @import { Moment } from "./player.js" */
+/** @import { Position } from "./player.js" */
 /** @import { Action, Box, Link, Part, Scene } from "./protocol.js" */
 
 export class SceneView {
@@ -11,24 +11,27 @@ export class SceneView {
     this.act = act;
     this.sites = element("div.sites");
     this.links = element("div.links.bar");
-    this.copies = element("p.hint");
     this.messages = element("ul.messages");
     const canvas = element("canvas");
     this.flights = new Flights(canvas);
     this.map = element("div.map", canvas, this.sites);
   }
 
-  /** @param {Scene} scene @param {Moment} moment */
-  show(scene, { key, playing, speed }) {
+  /** @param {Scene} scene @param {Position} position */
+  show(scene, { playing, speed }) {
     const boxes = scene.boxes ?? [];
+    const machines = boxes.filter((box) => !box.client);
+    this.map.hidden = scene.graph !== null;
+    // Where panels tell the state, many boxes only name the machines, and disks are not shown twice.
+    this.sites.classList.toggle("dense", machines.length > (scene.panels ? 5 : 10));
+    this.sites.classList.toggle("terse", machines.length > 8 && scene.panels !== null);
+    this.sites.classList.toggle("diskless", (scene.panels ?? []).some(({ columns }) => columns?.some(({ disk }) => disk)));
     const nodes = this.#showSites(scene.sites ?? [], boxes, playing);
     this.#showLinks(scene.links ?? []);
-    const values = new Set(boxes.flatMap((box) => box.values ?? []));
-    setText(this.copies, values.size > 1 ? say("copiesDiffer", key) : values.size ? say("copies", key) : "");
     const messages = scene.messages ?? [];
     this.flights.show(messages.map((m) => ({ ...m, from: nodes.get(boxes[m.from]), to: nodes.get(boxes[m.to]) })), playing && speed >= 0.1);
     const told = playing ? [] : [...messages.filter((m) => m.fate !== "flying").slice(-1), ...messages.filter((m) => m.fate === "flying").slice(0, 2)];
-    const lines = told.map((m) => [`${nameOf(boxes[m.from])} → ${nameOf(boxes[m.to])} `, m.kind, ` ${fates()[m.fate]}`]);
+    const lines = told.map((m) => [`${nameOf(boxes[m.from])} → ${nameOf(boxes[m.to])} `, pick(m.kind), ` ${fates()[m.fate]}`]);
     fill(this.messages, lines, () => lines.map(([ends, kind, fate]) => element("li", ends, element("code", kind), fate)));
   }
 
@@ -41,19 +44,23 @@ export class SceneView {
     sites.sort((a, b) => Number(b.name === "internet") - Number(a.name === "internet"));
     /** @type {Map<Box, HTMLElement>} */
     const nodes = new Map();
-    this.sites.classList.toggle("dense", boxes.filter((box) => !box.client).length > 10);
+    const hasValues = boxes.some(({ values }) => values?.some((value) => value));
     const cards = keep(this.sites, sites, (site) => site.name, () => element("div.site", element("h3"), element("div.clients"), element("div.machines")));
     sites.forEach((site, i) => {
       const [heading, clients, machines] = cards[i].children;
       setText(heading, siteName(site.name));
+      cards[i].dataset.name = site.name;
+      cards[i].style.setProperty("--boxes", String(site.boxes.filter((box) => !box.client).length));
       cards[i].classList.toggle("wide", site.name === "internet");
       for (const parent of [clients, machines]) {
         const client = parent === clients;
         const some = site.boxes.filter((box) => box.client === client);
         keep(parent, some, (box) => box.name, () => element(client ? "span.client" : "button.machine")).forEach((node, j) => {
           nodes.set(some[j], node);
+          node.dataset.name = nameOf(some[j]);
+          node.classList.toggle("common", boxes.filter(({ role }) => role.en === some[j].role.en).length > 2);
           if (client) setText(node, [nameOf(some[j]), pick(some[j].note)].filter((text) => text).join(": "));
-          else this.#showMachine(node, some[j]);
+          else this.#showMachine(node, some[j], site.name, hasValues);
         });
       }
     });
@@ -63,8 +70,9 @@ export class SceneView {
     return nodes;
   }
 
-  /** @param {HTMLElement} node @param {Box} box */
-  #showMachine(node, box) {
+  /** @param {HTMLElement} node @param {Box} box @param {string} site @param {boolean} hasValues whether any box has one */
+  #showMachine(node, box, site, hasValues) {
+    const prefix = [`${site}.`, `${box.system}.`].find((each) => nameOf(box).startsWith(each)) ?? "";
     /** @type {[number | boolean, string][]} */
     const troubles = [[box.down, say("down")], [box.paused, say("paused")], [box.slow, say("slow")], [box.isolated, say("isolated")]];
     node.classList.toggle("down", box.down === box.count);
@@ -72,11 +80,12 @@ export class SceneView {
     node.classList.toggle("leads", box.leads);
     node.ariaHasPopup = "dialog";
     node.onclick = () => openMenu(node, box, this.act);
-    fill(node, box, () => [
-      element("b", nameOf(box), box.count > 1 && ` ×${box.count}`),
+    node.title = `${nameOf(box)} ${pick(box.role)}`;
+    fill(node, [box, hasValues], () => [
+      element("b", element("span.prefix", prefix), nameOf(box).slice(prefix.length), box.count > 1 && ` ×${box.count}`),
       element("span.role", box.leads && "★ ", pick(box.role)),
       ...troubles.map(([count, words]) => count && element("span.trouble", words, box.count > 1 && ` ×${count}`)),
-      box.values && element("span.value", box.values.map((value) => value || "–").join(" ")),
+      hasValues && box.values && element(box.stale ? "span.value.stale" : "span.value", box.values.map((value) => value || "–").join(" "), box.stale && element("small", ` ${say("stale")}`)),
       element("span.note", pick(box.note)),
       box.parts && element("span.parts", ...box.parts.map((part) => showPart(part))),
     ]);
@@ -86,7 +95,8 @@ export class SceneView {
   #showLinks(links) {
     keep(this.links, links, (link) => JSON.stringify(link.sites), () => element("button.link")).forEach((node, i) => {
       const { sites, state } = links[i];
-      const ends = `${sites[0]} ⇄ ${sites[1] ?? say("others")}`;
+      const ends = sites.join(" ⇄ ");
+      node.title = `${sites[0]} ⇄ ${sites[1] ?? say("others")}`;
       setText(node, { whole: say("whole", ends), cut: say("cut", ends), partial: say("partial", ends) }[state]);
       node.classList.toggle("troubled", state !== "whole");
       node.onclick = () => this.act({ do: state === "whole" ? "cut" : "heal", sites });
@@ -105,7 +115,8 @@ function showPart({ name, state, says }) {
 /** @param {string} name */
 function siteName(name) {
   if (name === "internet") return say("internet");
-  return name === "…" ? say("otherSites") : name && say("site", name);
+  if (name === "…") return say("otherSites");
+  return name && (/^rack/.test(name) ? say("rack", name) : say("site", name));
 }
 
 /** @param {Box} box */
@@ -124,8 +135,13 @@ function openMenu(node, box, act) {
   const troubled = box.down + box.paused + box.slow; // they come first
   offer(choice, box.machines.map((name, i) => [name, i < troubled ? `✕ ${name}` : name]), box.machines[0]);
   choice.hidden = box.count === 1;
+  const disks = (box.parts ?? []).filter(({ disk, state }) => disk && state !== "dead");
+  byId("menu-disks").replaceChildren(...disks.map(({ name, disk }) => Object.assign(element("button", say("failDisk", name)), { value: disk })));
   menu.returnValue = "";
-  menu.onclose = () => menu.returnValue && act({ do: menu.returnValue, machines: [choice.value] });
+  menu.onclose = () => {
+    const disk = Number(menu.returnValue);
+    if (menu.returnValue) act(disk ? { do: "fail", system: box.system, disk } : { do: menu.returnValue, machines: [choice.value] });
+  };
   menu.onclick = ({ target }) => {
     if (target === menu) menu.close(); // a click beside it
   };

@@ -15,7 +15,7 @@ addEventListener("load", async () => {
 
   if (!isMislabelled(await request("lab.js", "force-cache"))) return;
   // The cache keeps wrong types after the server is corrected, because the files have not changed.
-  await request("lab.css", "reload");
+  for (const sheet of ["lab.css", "picture.css"]) await request(sheet, "reload");
   if (!isMislabelled(await request("lab.js", "reload"))) return location.reload();
   [unserved.hidden, mislabelled.hidden] = [true, false];
 });

@@ -5,7 +5,6 @@ package site_test
 import (
 	"bytes"
 	"compress/zlib"
-	"context"
 	"encoding/base64"
 	"fmt"
 	"io"
@@ -20,8 +19,6 @@ import (
 	"sync/atomic"
 	"testing"
 
-	protocol "github.com/chromedp/cdproto/cdp"
-	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
@@ -29,11 +26,14 @@ import (
 const (
 	abd = ".pane:nth-child(1) "
 	one = ".pane:nth-child(2) "
+
+	abdRecord = ".record:nth-child(1) "
+	oneRecord = ".record:nth-child(2) "
 )
 
 // breakCap cuts the sites of cap, writes at B and reads at A.
 func (b *tab) breakCap() {
-	operations := func(n int) { b.wait(fmt.Sprintf(`$("%s.by-hand").children.length === %d`, one, n)) }
+	operations := func(n int) { b.wait(fmt.Sprintf(`$("%s.by-hand").children.length === %d`, oneRecord, n)) }
 	b.press("#write")
 	operations(1)
 	b.press("#time", kb.PageUp)
@@ -60,12 +60,13 @@ func TestCutWriteReadAndTakeAlong(t *testing.T) {
 	}
 	b.breakCap()
 	old := ask[string](b, `text("`+one+`.site:not(.wide) .value").split("\n")[0]`)
-	b.waitFor(one+".by-hand", "→ "+old+" ✗ stale")
-	b.waitFor(one+"[role=status] .violation", "→ "+old)
+	b.waitFor(one+".latest", "→ "+old+" ✗ stale")
+	b.waitFor(oneRecord+"[role=status] .violation", "→ "+old)
 	b.waitFor(one, "The copies of key 42 differ")
-	if got := ask[string](b, `text("`+abd+`.by-hand li:last-child") + text("`+abd+`.violation")`); !strings.Contains(got, "→ refused") || strings.Contains(got, "Violated") {
+	if got := ask[string](b, `text("`+abdRecord+`.by-hand li:last-child") + text("`+abdRecord+`.violation")`); !strings.Contains(got, "→ refused") || strings.Contains(got, "Violated") {
 		t.Errorf("abd says %q", got)
 	}
+	b.unfold("#settings")
 	b.press("#seed", kb.Backspace, kb.Delete, "5", kb.Enter)
 	b.waitFor("#written", "seed: 5")
 
@@ -107,16 +108,17 @@ func (b *tab) loaded() (size int64) {
 func TestEveryLessonStarts(t *testing.T) {
 	address := serve(t)
 	b := newBrowser(t, address)
-	b.open(address)
-	names := ask[[]string](b, `[...$("#lessons").options].map((o) => o.value)`)
+	b.do(chromedp.Navigate(address))
+	b.wait(`$(".unit a")`)
+	names := ask[[]string](b, `[...document.querySelectorAll(".unit a")].map((a) => a.hash.replace("#lesson=", ""))`)
 	if files, _ := filepath.Glob("../../../systems/*/lessons/*.yaml"); len(names) != len(files) {
 		t.Errorf("the page offers %d of %d lessons", len(names), len(files))
 	}
 	for _, name := range names {
 		b.do(chromedp.Navigate(address + "#lesson=" + name))
-		b.wait(fmt.Sprintf(`$("#lessons").value === %q && $(".machine") && parseFloat(text("#clock")) === 0`, name))
+		b.wait(fmt.Sprintf(`$("#lessons").value === %q && $("#stage").ariaBusy === "false" && $(".machine, .system") && !/[1-9]/.test(text("#clock"))`, name))
 		b.press("#play")
-		b.wait(`parseFloat(text("#clock")) > 0`)
+		b.wait(`/[1-9]/.test(text("#clock")) && $(".chart") && !$("#charts .hint") || $("#progress").hidden || text("#notice-text")`)
 		if complaint := ask[string](b, `text("#notice-text") + text("#problems li:not(.warning)")`); complaint != "" {
 			t.Errorf("%s: %s", name, complaint)
 		}
@@ -136,8 +138,9 @@ func TestMachinesSlidersAndErrors(t *testing.T) {
 	}
 	b.press("#undo")
 	b.wait(`!$(".machine .trouble") && !$("#text").value.includes("pause: store.A1")`)
-	b.press(".slider input", kb.ArrowRight)
-	b.wait(`text("#written").includes($(".slider b").innerText) && document.activeElement === $(".slider input")`)
+	b.unfold("#settings")
+	b.press("#sliders input", kb.ArrowRight)
+	b.wait(`text("#written").includes($("#sliders b").innerText) && document.activeElement === $("#sliders input")`)
 
 	b.press("#seed", strings.Repeat("9", 25), kb.Enter)
 	b.wait(`text("#notice-text").includes("no seed") && $("#seed").value === "1"`)
@@ -227,7 +230,7 @@ func TestNothingStaysOfAnEarlierText(t *testing.T) {
 	b.open(address + linkTo("mine", ownChallenge))
 	b.digest()
 	b.press("#time", kb.End)
-	b.wait(`$(".chart > svg .line[d^=M]") && $(".band[d^=M]")`)
+	b.wait(`$(".plot .line[d^=M]") && $(".band[d^=M]")`)
 	// The new runs take so long that they have no curves yet.
 	const typing = `($("#text").value = $("#text").value.replace("20/s", "20000/s").replace("5s", "200s"), $("#text").oninput(), text("#digest"))`
 	if digest := ask[string](b, typing); digest != "" {
@@ -236,7 +239,7 @@ func TestNothingStaysOfAnEarlierText(t *testing.T) {
 	b.waitFor("#clock", "computing")
 	b.press("#stop")
 	b.wait(`text("#runs") === "Stopped." && $("#stage").ariaBusy === "false"`)
-	if ask[bool](b, `Boolean($(".chart > svg .line[d^=M]"))`) {
+	if ask[bool](b, `Boolean($(".plot .line[d^=M]"))`) {
 		t.Error("the curves of the earlier text are shown")
 	}
 }
@@ -262,7 +265,7 @@ func TestPredictRunExplainAndReport(t *testing.T) {
 		t.Errorf("before the prediction the page says %q", early)
 	}
 	b.press("#choices input", " ")
-	b.press("#play")
+	b.press("#time", kb.End)
 	b.waitFor("#feedback", "你的预测")
 	b.wait(`/\p{Script=Han}/u.test(text("#conclusion")) && $(".answer") && $(".chart")`)
 	b.press("#save-figures")
@@ -326,56 +329,6 @@ measure: {to: 1s}
 	}
 }
 
-// overlaps lists controls and texts that lie on one another, or beyond the edge of their pane or the screen.
-const overlaps = `(() => {
-	const all = [...document.querySelectorAll("button, select, input, h1, h3, .client, .chart, .violation, #clock")].filter((e) => e.checkVisibility());
-	const found = document.documentElement.scrollWidth > innerWidth ? ["the page"] : [];
-	all.forEach((e, i) => {
-		const a = e.getBoundingClientRect(), around = (e.closest(".site, .pane") ?? document.body).getBoundingClientRect();
-		if (a.right > around.right + 1 || a.left < around.left - 1) found.push(e.outerHTML);
-		for (const other of all.slice(0, i)) {
-			const b = other.getBoundingClientRect();
-			if (Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1) found.push(e.outerHTML + other.outerHTML);
-		}
-	});
-	return found;
-})()`
-
-// TestNothingOverlaps also keeps its pictures, in the folder that NINES_PICTURES names.
-func TestNothingOverlaps(t *testing.T) {
-	address := serve(t, "cap")
-	b := newBrowser(t, address)
-	b.open(address)
-	b.breakCap()
-	b.wait(`$(".chart")`)
-	for _, language := range []string{"en", "zh"} {
-		for _, width := range []int64{1280, 390} {
-			for _, scheme := range []string{"light", "dark"} {
-				b.do(chromedp.EmulateViewport(width, 800), prefer(scheme))
-				name := fmt.Sprintf("%s-%d-%s.png", language, width, scheme)
-				if found := ask[[]string](b, "(scrollTo(0, 0), "+overlaps+")"); len(found) > 0 {
-					t.Errorf("%s: %q", name, found)
-				}
-				if folder := os.Getenv("NINES_PICTURES"); folder != "" {
-					picture, err := chromedp.Run(b.ctx, chromedp.FullScreenshot(100))
-					if err != nil || os.WriteFile(filepath.Join(folder, name), picture, 0o666) != nil {
-						t.Fatal("no picture: ", err)
-					}
-				}
-			}
-		}
-		b.press("#language")
-	}
-}
-
-func prefer(scheme string) chromedp.Action[chromedp.Void] {
-	return chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
-		features := []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: scheme}}
-		_, err := protocol.Call(ctx, target, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: features})
-		return err
-	})
-}
-
 func TestWrongContentTypeIsNamed(t *testing.T) {
 	dir := t.TempDir()
 	if said, err := exec.Command(program(t), "lab", "-o", dir).CombinedOutput(); err != nil {
@@ -402,5 +355,5 @@ func TestWrongContentTypeIsNamed(t *testing.T) {
 		b.faults = slices.DeleteFunc(b.faults, func(fault string) bool { return strings.Contains(fault, `MIME type of "text/plain"`) })
 		return slices.Contains(b.requests, server.URL+"/lab.json")
 	})
-	b.wait(`$(".machine") && $("#mislabelled").hidden`)
+	b.wait(`$(".unit") && $("#mislabelled").hidden`)
 }

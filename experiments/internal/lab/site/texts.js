@@ -1,12 +1,15 @@
-/** @import { Language, Problem, Text } from "./protocol.js" */
+/** @import { Language, Problem, Scale, Text } from "./protocol.js" */
 
 // All words of the page, in English and Chinese. {1} and {2} stand for arguments.
 const texts = {
   tool: ["nines lab", "nines 实验室"],
   otherLanguage: ["中文", "English"],
   lessons: ["Lesson", "课程"],
-  course: ["The course", "入门课程"],
-  otherLessons: ["More lessons", "更多课程"],
+  allLessons: ["All lessons", "全部课程"],
+  home: ["Distributed systems that you can watch and break", "看得见、可动手破坏的分布式系统"],
+  welcome: ["Each lesson runs real protocols on simulated machines, here in your browser. Begin with one that has a tour.", "每节课都在你的浏览器里，用仿真的机器运行真实的协议。建议从带导览的课程开始。"],
+  hasTour: ["tour", "导览"],
+  own: ["This lab's scenario", "本实验室的场景"],
   open: ["Open a file", "打开文件"],
   close: ["Close", "关闭"],
   loading: ["Loading the simulator", "正在加载仿真器"],
@@ -18,28 +21,46 @@ const texts = {
   largeFile: ["{1} is too large for a scenario.", "{1} 太大，不是场景文件。"],
 
   reveal: ["Show the answer", "显示答案"],
-  predict: ["Predict first. Then press Play.", "先预测，再点“播放”。"],
-  predicted: ["Now press Play, and watch.", "现在点“播放”，观察结果。"],
-  waitForRuns: ["The answer comes when all runs are made.", "全部运行结束后显示答案。"],
+  predict: ["Predict first. Then watch the run.", "先预测，再观察运行。"],
+  predicted: ["Now watch the run.", "现在观察运行。"],
   right: ["✓ Your prediction was right.", "✓ 你的预测正确。"],
   wrong: ["✗ Your prediction was wrong.", "✗ 你的预测有误。"],
   theAnswer: ["✓ the answer", "✓ 正确答案"],
   asOpened: ["This is the answer before your changes.", "这是你修改之前的答案。"],
-  noAnswer: ["The lesson's expectations are not met now, so its answer may not hold. “Start again” takes changes back.", "课程的预期现在未能满足，原答案未必成立。点“重新开始”可撤销修改。"],
+  noAnswer: ["The runs do not meet the lesson's expectations, so its answer may not hold.", "运行结果不符合课程的预期，原答案未必成立。"],
+  interval: ["{1} to {2}", "{1} 至 {2}"],
+  oneRun: ["1 run", "1 次运行"],
+  runs: ["{1} runs", "{1} 次运行"],
   explanation: ["The lesson explained", "课程讲解"],
   challenge: ["Challenge", "挑战"],
   goal: ["Goal", "目标"],
-  judgedVariant: ["in the variant {1}", "（变体 {1}）"],
+  judgedVariant: ["in the variant {1}", "（方案 {1}）"],
   may: ["You may change", "允许修改"],
+  machinesMost: ["Machines: at most {1}", "机器：至多 {1} 台"],
+  unset: ["not set", "未设置"],
   check: ["Check my solution", "检查我的方案"],
   sinceOpened: ["Changes that the file or the link already had are not checked.", "文件或链接中原有的修改不在检查之列。"],
   passed: ["✓ Passed. Download the scenario, and hand it in.", "✓ 通过。请下载场景并提交。"],
+  narrow: ["⚠ Passed with this seed, but it may fail with the teacher's.", "⚠ 用当前种子通过了，但换用教师的种子可能不通过。"],
+  confirming: ["Passed with this seed. Trying other seeds.", "用当前种子通过了。正在尝试其他种子。"],
+  unconfirmed: ["⚠ Passed with this seed. Other seeds were not tried to the end.", "⚠ 用当前种子通过了。其他种子尚未试完。"],
+  keep: ["Keep only my solution, and check again", "只保留我的方案并重新检查"],
   failed: ["✗ The goal is not reached.", "✗ 未达到目标。"],
   undecided: ["? Undecided: the result is too close to the goal.", "? 未判定：结果与目标太接近。"],
   refused: ["✗ Refused: you have changed more than you may.", "✗ 被拒绝：修改超出了允许的范围。"],
   invalid: ["✗ The scenario cannot be run.", "✗ 场景无法运行。"],
 
   stage: ["The run", "运行"],
+  tour: ["Tour", "导览"],
+  startTour: ["Start the tour", "开始导览"],
+  next: ["Next", "下一步"],
+  previous: ["Previous", "上一步"],
+  backToTour: ["Back to the tour", "回到导览"],
+  tourOffer: ["The tour stops the run at {1} moments, and explains them.", "导览会在 {1} 个时刻暂停运行并加以讲解。"],
+  tourWaits: ["Looking for the next moment in the run.", "正在运行中寻找下一个时刻。"],
+  tourMissing: ["Moments that do not come in this run: {1}.", "本次运行中没有出现的时刻：{1}。"],
+  tourChanged: ["The tour is about the lesson without your changes. “Undo” will bring them back.", "导览讲的是未经修改的课程。之后可用“撤销”找回你的修改。"],
+  tourElsewhere: ["The tour is about other variants: {1}.", "导览讲的是其他方案：{1}。"],
   play: ["Play", "播放"],
   pause: ["Pause", "暂停"],
   back: ["Back", "后退"],
@@ -49,16 +70,22 @@ const texts = {
   catchingUp: ["computing {1}", "计算中 {1}"],
   seconds: ["{1} s", "{1} 秒"],
   milliseconds: ["{1} ms", "{1} 毫秒"],
-  minutes: ["{1} min", "{1} 分钟"],
-  hours: ["{1} h", "{1} 小时"],
+  minutes: ["{1} min {2} s", "{1} 分 {2} 秒"],
+  hours: ["{1} h {2} min {3} s", "{1} 时 {2} 分 {3} 秒"],
+  wholeMinutes: ["{1} min", "{1} 分"],
+  wholeHours: ["{1} h", "{1} 时"],
   days: ["{1} d", "{1} 天"],
 
   clientAt: ["Client at", "客户端位于"],
-  asks: ["asks", "访问"],
+  asks: ["Client asks", "客户端访问"],
   key: ["Key", "键"],
   write: ["Write", "写入"],
   read: ["Read", "读取"],
-  clickHint: ["Click a machine or a link to break it.", "点击机器或链路可制造故障。"],
+  clickHint: ["Click a machine or a disk to break it.", "点击机器或磁盘可制造故障。"],
+  show: ["Show", "显示"],
+  allSystems: ["all systems", "全部系统"],
+  backToGraph: ["← All systems", "← 全部系统"],
+  failDisk: ["Break {1}", "损坏 {1}"],
   machine: ["Machine", "机器"],
   crash: ["Crash", "崩溃"],
   freeze: ["Pause", "暂停"],
@@ -67,10 +94,18 @@ const texts = {
   reconnect: ["Reconnect", "恢复连接"],
   mendFirst: ["The scenario has errors. Correct them first.", "场景中有错误，请先改正。"],
 
-  variant: ["Variant", "变体"],
+  variant: ["Variant", "方案"],
   beside: ["Compare with", "对比"],
   nothing: ["(nothing)", "（不对比）"],
   site: ["Site {1}", "站点 {1}"],
+  rack: ["Rack {1}", "机架 {1}"],
+  servers: ["{1} up, {2} paused or slow, {3} down", "{1} 台正常，{2} 台暂停或变慢，{3} 台宕机"],
+  graphLegend: ["■ server  ◪ paused or slow  ✕ down. Click a system to see its machines.", "■ 服务器  ◪ 暂停或变慢  ✕ 宕机。点击系统可查看其机器。"],
+  rate: ["{1}/s", "{1}/秒"],
+  failing: ["✕ {1} fail", "✕ {1} 失败"],
+  more: ["and {1} more", "另有 {1} 个"],
+  made: ["{1} of {2}", "{1} / {2}"],
+  now: ["now", "当前"],
   otherSites: ["Other sites", "其他站点"],
   internet: ["Anywhere", "任意位置"],
   you: ["you", "你"],
@@ -79,7 +114,7 @@ const texts = {
   slow: ["≈ slow", "≈ 变慢"],
   isolated: ["⊘ cut off", "⊘ 已隔离"],
   noValue: ["no value", "无值"],
-  copies: ["Boxes show what each copy holds under key {1}.", "方框显示各副本中键 {1} 的值。"],
+  copies: ["Boxes show the value of key {1}.", "方框显示键 {1} 的值。"],
   copiesDiffer: ["≠ The copies of key {1} differ.", "≠ 键 {1} 的各副本不一致。"],
   others: ["others", "其他"],
   whole: ["Cut {1}", "切断 {1}"],
@@ -101,13 +136,13 @@ const texts = {
   omitted: ["Earlier operations left out: {1}", "省略了之前的 {1} 个操作"],
   holds: ["✓ {1}: no violation found", "✓ {1}：未发现违反"],
   notJudged: ["? {1}: undecided", "? {1}：未判定"],
-  yield: ["Answered in time (yield)", "按时响应率（yield）"],
-  latency: ["Mean latency", "平均延迟"],
-  staleReads: ["Stale reads", "陈旧读"],
-  allLoads: ["all", "全部"],
   inForce: ["Faults now: {1}", "当前故障：{1}"],
+  total: ["{1}: {2}", "{1}：{2}"],
+  soFar: ["{1}, so far", "{1}（累计）"],
+  computing: ["computing", "计算中"],
 
-  scenario: ["Scenario", "场景"],
+  scenario: ["Scenario (YAML)", "场景（YAML）"],
+  settings: ["Settings", "参数"],
   written: ["Line {1}:", "第 {1} 行："],
   position: ["Line {1}, column {2}", "第 {1} 行，第 {2} 列"],
   warning: ["Warning: {1}", "警告：{1}"],
@@ -116,8 +151,7 @@ const texts = {
   reset: ["Start again", "重新开始"],
   seed: ["Seed", "种子"],
   allRuns: ["All runs", "全部运行"],
-  made: ["{1} of {2}", "{1} / {2}"],
-  digest: ["Runs: {1}. Digest:", "共 {1} 次运行。摘要："],
+  digest: ["Runs: {1}. Digest:", "共 {1} 次运行。结果哈希："],
   stop: ["Stop", "停止"],
   stopped: ["Stopped.", "已停止。"],
   again: ["Run them", "重新运行"],
@@ -182,13 +216,14 @@ export const notLoaded = (error) => new Complaint(() => say("notLoaded", error i
 export function clock(instant, end) {
   const seconds = instant / 1e6;
   if (end <= 1200e6) return say("seconds", seconds.toFixed(3));
-  if (end <= 3 * 3600e6) return say("minutes", (seconds / 60).toFixed(2));
-  if (end <= 5 * 86400e6) return say("hours", (seconds / 3600).toFixed(3));
-  return say("days", (seconds / 86400).toFixed(2));
+  if (end > 5 * 86400e6) return say("days", (seconds / 86400).toFixed(2));
+  const tenths = Math.floor(instant / 1e5);
+  const [hours, minutes, rest] = [Math.floor(tenths / 36000), Math.floor(tenths / 600) % 60, ((tenths % 600) / 10).toFixed(1)];
+  return hours > 0 ? say("hours", hours, minutes, rest) : say("minutes", minutes, rest);
 }
 
 /** @param {number} number */
-const rounded = (number) => Number(number.toPrecision(3));
+export const rounded = (number) => Number(number.toPrecision(3));
 
 /** @param {number} seconds */
 export const span = (seconds) => (seconds < 1 ? say("milliseconds", rounded(seconds * 1e3)) : say("seconds", rounded(seconds)));
@@ -198,3 +233,6 @@ export const span = (seconds) => (seconds < 1 ? say("milliseconds", rounded(seco
  * @param {number} share
  */
 export const percent = (share) => (share > 0.99 ? Number((100 - Number((100 - share * 100).toPrecision(1))).toFixed(8)) : rounded(share * 100)) + "%";
+
+/** @type {Record<Scale, (value: number) => string>} */
+export const print = { share: percent, seconds: span, number: (value) => (value >= 1000 ? Math.round(value) : rounded(value)).toLocaleString("en") };

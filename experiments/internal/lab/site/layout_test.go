@@ -1,0 +1,104 @@
+//go:build !js && !wasip1
+
+package site_test
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+
+	protocol "github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
+)
+
+// overlaps lists controls and texts that lie on one another, or beyond the edge of their pane or the screen.
+const overlaps = `(() => {
+	const all = [...document.querySelectorAll("button, select, input, h1, h3, .client, .panel, .chart, .violation, #clock")].filter((e) => e.checkVisibility());
+	const found = document.documentElement.scrollWidth > innerWidth ? ["the page"] : [];
+	const name = (e) => e.outerHTML.slice(0, 120);
+	all.forEach((e, i) => {
+		const a = e.getBoundingClientRect(), around = (e.closest(".site, .pane") ?? document.body).getBoundingClientRect();
+		if (a.right > around.right + 1 || a.left < around.left - 1) found.push(name(e));
+		for (const other of all.slice(0, i).filter((other) => !other.contains(e))) {
+			const b = other.getBoundingClientRect();
+			if (Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1) found.push(name(e) + name(other));
+		}
+	});
+	return found;
+})()`
+
+// misplaced lists what is wrong with the places of pictures, curves and controls. On a screen all
+// are in the window. On a telephone the variants follow each other, and fit the window together.
+const misplaced = `(() => {
+	const [first, last, charts, controls] = [".pane", ".pane:last-child", "#charts", "#controls"].map((s) => $(s).getBoundingClientRect());
+	if (innerWidth < 600) return last.top - first.bottom > 20 || last.bottom - first.top > 1000 ? ["the variants take " + (last.bottom - first.top)] : [];
+	return charts.bottom > controls.top + 1 || controls.bottom > innerHeight + 1 ? ["the curves end at " + charts.bottom] : [];
+})()`
+
+// look checks the layout, and keeps its picture in the folder that NINES_PICTURES names.
+func (b *tab) look(name string) {
+	b.Helper()
+	if found := ask[[]string](b, "(scrollTo(0, 0), [..."+overlaps+", ..."+misplaced+"])"); len(found) > 0 {
+		b.Errorf("%s: %q", name, found)
+	}
+	if folder := os.Getenv("NINES_PICTURES"); folder != "" {
+		picture, err := chromedp.Run(b.ctx, chromedp.FullScreenshot(100))
+		if err != nil || os.WriteFile(filepath.Join(folder, name+".png"), picture, 0o666) != nil {
+			b.Fatal("no picture: ", err)
+		}
+	}
+}
+
+// lookEverywhere looks in both languages, on a screen and a telephone, light and dark.
+func (b *tab) lookEverywhere(name string) {
+	b.Helper()
+	for _, language := range []string{"en", "zh"} {
+		for _, c := range []struct {
+			width, height int64
+			scheme        string
+		}{{390, 844, "light"}, {390, 844, "dark"}, {1366, 768, "dark"}, {1366, 768, "light"}} {
+			b.do(chromedp.EmulateViewport(c.width, c.height), prefer("prefers-color-scheme", c.scheme))
+			ask[bool](b, `await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(() => drawn(true))))`)
+			b.look(fmt.Sprintf("%s-%s-%d-%s", name, language, c.width, c.scheme))
+		}
+		if language == "zh" {
+			b.findEnglish(name)
+		}
+		b.press("#language")
+	}
+}
+
+// english lists the words on the page that are not in the data of the scenario, nor names of its machines or units.
+const english = `(() => {
+	const names = [...document.querySelectorAll("[data-name], #lessons")].filter((e) => !e.matches(".panel, #charts, .latest")).map((e) => e.dataset.name ?? e.value);
+	const data = $("#text").value.replace(/^(title|conclusion|lesson|question|tour):.*\n(( .*)?\n)*/gm, "").replace(/^  task:.*\n(    .*\n)*|title: .*/gm, "");
+	const known = new Set([data, ...names, "nines English YAML RAID DNS Web NameNode DataNode Raft disk min fencing"].join(" ").match(/[A-Za-z]{3,}/g));
+	return [...new Set(text("header > :not(select), #stage, #guide > :not(section)").match(/[A-Za-z]{3,}/g))].filter((word) => !known.has(word));
+})()`
+
+func (b *tab) findEnglish(name string) {
+	b.Helper()
+	if found := ask[[]string](b, english); len(found) > 0 {
+		b.Errorf("%s: the Chinese page says %q", name, found)
+	}
+}
+
+func prefer(feature, value string) chromedp.Action[chromedp.Void] {
+	return chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
+		features := []*emulation.MediaFeature{{Name: feature, Value: value}}
+		_, err := protocol.Call(ctx, target, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: features})
+		return err
+	})
+}
+
+func TestNothingOverlaps(t *testing.T) {
+	address := serve(t, "cap")
+	b := newBrowser(t, address)
+	b.open(address)
+	b.breakCap()
+	b.wait(`$(".plot .line[d^=M]")`)
+	b.lookEverywhere("by-hand")
+}

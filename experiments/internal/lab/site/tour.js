@@ -1,0 +1,108 @@
+// The tour stops the run at the moments that its author has named, points, and explains.
+import { byId, element, fill, setText } from "./dom.js";
+import { pick, say } from "./texts.js";
+/** @import { Player } from "./player.js" */
+/** @import { Moment, Outline, Stop } from "./protocol.js" */
+
+export class Tour {
+  /** @type {Outline | null} */
+  #outline = null;
+  /** @type {(Moment & Stop)[]} */
+  #stops = []; // that are known to come, in the author's order
+  #complete = false; // no more will become known
+  #visited = -1; // the stop that was last gone to
+  #wanted = -1; // a stop that was asked for before it was known
+  #goal = -1; // the stop that is being approached
+
+  /** @param {Player} player @param {{restore: () => Promise<void>, render: () => void}} page */
+  constructor(player, { restore, render }) {
+    this.player = player;
+    this.render = render;
+    byId("next").onclick = () => (this.#applies() ? this.#go(this.#following()) : restore());
+    byId("previous").onclick = () => this.#go(this.#current() >= 0 ? this.#current() - 1 : this.#stops.map(({ at }) => at < player.now).lastIndexOf(true));
+  }
+
+  begin() {
+    this.#stops = [];
+    this.#visited = this.#wanted = this.#goal = -1;
+  }
+
+  // applies tells whether the runs on screen are those that the author has described.
+  #applies() {
+    return this.#outline !== null && !this.#outline.changed && String(this.#outline.shown) === String(this.#outline.usual);
+  }
+
+  #current() {
+    const isHere = (/** @type {Stop | undefined} */ stop) => stop?.at === this.player.now && !this.player.playing;
+    return isHere(this.#stops[this.#visited]) ? this.#visited : this.#stops.findIndex(isHere);
+  }
+
+  // following begins again after the last stop.
+  #following() {
+    const from = this.#goal >= 0 ? this.#goal : this.#current();
+    const next = from >= 0 ? from + 1 : this.#stops.findIndex(({ at }) => at > this.player.now);
+    if (next >= 0 && next < this.#stops.length) return next;
+    return this.#complete ? 0 : this.#stops.length;
+  }
+
+  // nextStop returns the instant at which playing is to pause.
+  nextStop() {
+    if (this.#goal >= 0) return this.#stops[this.#goal]?.at ?? Infinity;
+    return Math.min(...this.#stops.map(({ at }) => at).filter((at) => at > this.player.now));
+  }
+
+  /** @param {number} number */
+  #go(number) {
+    const stop = this.#stops[number];
+    this.#wanted = stop || this.#complete ? -1 : number;
+    if (stop) {
+      this.#visited = this.#goal = number;
+      this.player.open = stop.open || (this.#outline?.open ?? "");
+      this.player.approach(stop.at);
+    }
+    if (number >= 0 && !stop) this.render();
+  }
+
+  /** @param {Outline} outline @param {Stop[]} stops */
+  show(outline, stops) {
+    const moments = outline.tour ?? [];
+    this.#outline = outline;
+    this.#stops = this.#applies() ? stops.slice(0, moments.length).map((stop, i) => ({ ...moments[i], ...stop })).filter(({ at }) => at >= 0) : [];
+    this.#complete = stops.length >= moments.length;
+    if (!this.player.playing) this.#goal = -1;
+    if (this.#wanted >= 0 && (this.#wanted < this.#stops.length || this.#complete)) this.#go(this.#wanted);
+    const current = this.#current();
+    const stop = this.#stops.at(current < 0 ? Infinity : current);
+    if (stop && current !== this.#visited) { // playing has come here by itself
+      this.#visited = current;
+      this.player.look(stop.open || outline.open);
+    }
+    byId("tour").hidden = moments.length === 0;
+    byId("tour").classList.toggle("here", Boolean(stop));
+    const missing = stops.flatMap(({ at }, i) => (at < 0 ? i + 1 : []));
+    const words = stop ? pick(stop.say) : this.#offer(outline, moments.length - missing.length, missing);
+    fill(byId("caption"), [words, current], () => [stop && element("b", `${current + 1}/${moments.length - missing.length} `), words]);
+    const isFirst = this.#following() === 0 && this.#goal < 0;
+    setText(byId("next"), this.#applies() ? (isFirst ? say("startTour") : say("next")) : say("backToTour"));
+    byId("previous").hidden = !this.#applies();
+    byId("previous").ariaDisabled = String(!this.#stops.some(({ at }) => at < this.player.now));
+    point(stop, outline.shown);
+  }
+
+  /** @param {Outline} outline @param {number} count @param {number[]} missing */
+  #offer({ changed, usual }, count, missing) {
+    if (!this.#applies()) return changed ? say("tourChanged") : say("tourElsewhere", usual.join(", "));
+    if (this.#goal >= 0) return "…";
+    return this.#wanted >= 0 ? say("tourWaits") : `${say("tourOffer", count)} ${missing.length ? say("tourMissing", missing.join(", ")) : ""}`;
+  }
+}
+
+/** @param {(Moment & Stop) | undefined} stop @param {string[]} shown */
+function point(stop, shown) {
+  const names = stop ? (stop.point ?? stop.machines ?? []) : [];
+  for (const node of byId("stage").querySelectorAll("[data-name]")) {
+    const pane = [...byId("panes").children].findIndex((each) => each.contains(node));
+    const isMeant = pane < 0 || !stop?.variant || shown[pane] === stop.variant;
+    node.classList.toggle("pointed", isMeant && names.includes(node.getAttribute("data-name") ?? ""));
+  }
+}
