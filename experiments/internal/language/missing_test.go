@@ -43,6 +43,9 @@ func written(t *testing.T) (all []string) {
 			all = append(all, ofCourse(doc.Root)...)
 		}
 	}
+	for _, unit := range course.Units {
+		all = append(all, unit.Title)
+	}
 	for i := range all {
 		all[i] = squeezed(all[i])
 	}
@@ -61,6 +64,9 @@ func ofCourse(tree *document.Node) []string {
 	}
 	if c := course.ReadChallenge(new(document.Reader), tree); c != nil {
 		all = append(all, c.Task)
+	}
+	for _, moment := range course.TourOf(tree) {
+		all = append(all, moment.Say)
 	}
 	for _, figure := range tree.Get("figures").Items {
 		all = append(all, figure.Get("title").Text)
@@ -249,7 +255,7 @@ func TestRunsAreTranslated(t *testing.T) {
 	program, texts := source(t), slices.Compact(slices.Sorted(slices.Values(texts)))
 	for i, e := range language.Entries() {
 		isGone := func(words string) bool {
-			if e.Section == "message" { // a kind of message is named after its Go type
+			if e.Section == "message" && !strings.Contains(program, words) { // it may be named after its Go type
 				words = strings.ReplaceAll(words, "-", "")
 			}
 			return !strings.Contains(program, strings.ToLower(strings.Trim(words, " .,;:")))
