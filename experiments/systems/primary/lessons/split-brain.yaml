@@ -117,7 +117,7 @@ challenge:
   trials:
     cut: {}
     hiccup: {faults.cut.for: 1s}
-  replications: 9 # from ten on, intervals are adjusted for skewness, and one slow run can widen them past the goal
+  replications: 20
   goal:
     cut: [linearizable(store), "yield(right, during cut) >= 85%"]
     hiccup: [linearizable(store), count(promotion) = 1, yield(left) >= 95%] # the first primary is promoted, too
