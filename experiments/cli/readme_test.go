@@ -117,8 +117,8 @@ func TestReadmeIsShort(t *testing.T) {
 	if n := strings.Count(readme, "\n"); n > linesMax {
 		t.Errorf("%d lines, want at most %d", n, linesMax)
 	}
-	if n := strings.Count(readme, "!["); n != 2 {
-		t.Errorf("%d pictures, want 2", n)
+	if n := strings.Count(readme, "!["); n != 3 {
+		t.Errorf("%d pictures, want 3", n)
 	}
 	for _, command := range []string{"./nines run ", "go test ./..."} {
 		if before, _, _ := strings.Cut(readme, command); strings.Count(before, "\n") >= screen {

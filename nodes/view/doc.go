@@ -11,4 +11,7 @@
 // A protocol is asked only while its machine is up and has read its disk. The system
 // that built the machine may be a Shower too. It is asked first, and also about a machine
 // that is down, so it says what the machine is for.
+//
+// A [Drawer] adds shapes that show a mechanism: a [Row] of cells, a [Grid], a [Gauge] or a
+// [StateMachine]. Whoever draws them needs to know no protocol.
 package view

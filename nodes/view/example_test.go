@@ -26,3 +26,14 @@ func Example() {
 	// replica "[7]" "1 value"
 	// replica "[…,5,8,13]" "4 values"
 }
+
+func (r replica) Draw(d *view.Drawing) {
+	d.Gauges = append(d.Gauges, view.Gauge{Title: view.Label{Words: "keys"}, Value: int64(len(r))})
+}
+
+func ExampleDrawer() {
+	var d view.Drawing
+	d.Ask(replica{1: {7}, 2: {3}})
+	fmt.Println(d.Gauges[0].Title.Words, d.Gauges[0].Value)
+	// Output: keys 2
+}

@@ -2,8 +2,8 @@
 // in package site, only draws what it is told.
 //
 //	page ── open, seek, step, act ──▶ Session  the one or two runs on screen, at one instant
-//	     ── survey ─────────────────▶ Survey   the same runs to their end: curves and verdicts
-//	     ── conclude ───────────────▶ Conclude all runs, as nines run makes them
+//	     ── survey ─────────────────▶ Survey   the same runs to their end: curves, verdicts, and the moments of a tour
+//	     ── conclude ───────────────▶ Conclude all runs, as nines run makes them, with estimates on the way
 //
 // Each of the three has a worker of its own, so that none waits for another. They agree
 // because a run depends only on its scenario and seed.

@@ -31,13 +31,13 @@ type Place struct {
 	Down     int64  `json:"down"`
 }
 
-// Edge is the calls of one node to another that have ended lately.
+// Edge is the calls of one node to another in the last step.
 type Edge struct {
 	From   int64   `json:"from"`
 	To     int64   `json:"to"`
-	Calls  int64   `json:"calls"`
+	Calls  int64   `json:"calls"`  // that have ended
 	Failed int64   `json:"failed"` // also if a fallback stood in
-	Rate   float64 `json:"rate"`   // of calls in a second
+	Rate   float64 `json:"rate"`   // of calls that have begun, in a second
 }
 
 // isConnected tells whether a system calls another one.
@@ -87,7 +87,7 @@ func (l *layout) places(system string) (all []Place) {
 	return all
 }
 
-// count looks at the calls that have ended in the last step. None lasts longer than the load
+// count looks at the calls that have begun or ended in the last step. None lasts longer than the load
 // that it is made for waits, unless a queue makes it.
 func (p *pane) count(e *Edge, from, to string) {
 	step, longest := p.world.Scenario.Window.Bucket(), time.Second
@@ -99,6 +99,7 @@ func (p *pane) count(e *Edge, from, to string) {
 			continue
 		}
 		entries := a.Journal.Since(p.now().Add(-step - 2*longest))
+		e.Rate += float64(len(a.Journal.Since(p.now().Add(-step)))) / step.Seconds()
 		for i := range entries {
 			if call := &entries[i]; call.Ended != guard.UnderWay && call.Return > p.now().Add(-step) {
 				if e.Calls++; call.Ended != guard.Succeeded {
@@ -107,5 +108,4 @@ func (p *pane) count(e *Edge, from, to string) {
 			}
 		}
 	}
-	e.Rate = float64(e.Calls) / step.Seconds()
 }

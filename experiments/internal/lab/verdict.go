@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -23,8 +24,12 @@ type Verdict struct {
 
 const violated = "violated"
 
+// noValue is how a reason quotes the value of a key that was never written. A translation keeps what is quoted.
+var noValue = regexp.MustCompile(`\bnil\b`)
+
 func verdictOf(rule string, q experiments.Quantity, seen *experiments.Observation) Verdict {
 	v := Verdict{Rule: rule, Status: "undecided", At: instantOf(seen.End), Reason: Translated(q.Reason)}
+	v.Reason.Chinese = noValue.ReplaceAllString(v.Reason.Chinese, "空值")
 	switch judge.Examine(experiments.Expectation{}, q).Never() {
 	case judge.Met:
 		v.Status = "holds"

@@ -106,7 +106,7 @@ func compress(path string) ([]byte, error) {
 	}
 	defer file.Close()
 	var packed bytes.Buffer
-	w := gzip.NewWriter(&packed)
+	w, _ := gzip.NewWriterLevel(&packed, gzip.BestCompression) // the level is valid
 	_, err = io.Copy(w, file)
 	err = cmp.Or(err, w.Close())
 	return packed.Bytes(), err

@@ -70,7 +70,7 @@ func TestPlayingPausesUntilTheLessonIsChanged(t *testing.T) {
 	b.press("#next")
 	b.wait(`text("#next") === "Start the tour" && !$("#text").value.includes("cut-1")`)
 	b.press("#to-home")
-	b.wait(`$(".unit").checkVisibility() && !$("#lab").checkVisibility()`)
+	b.wait(`$(".unit")?.checkVisibility() && !$("#lab").checkVisibility()`)
 	ask[bool](b, `(history.back(), true)`)
 	b.wait(`$("#lab").checkVisibility() && text("#title").includes("A leader is cut off")`)
 }
@@ -86,7 +86,7 @@ func TestAnAnswerIsTakenBackIfTheRunsContradictIt(t *testing.T) {
 func TestTablesOfALessonKeepTheirLines(t *testing.T) {
 	address := serve(t)
 	b := newBrowser(t, address)
-	for name, want := range map[string]string{"raid": "\nraid-5 ", "raft": "\n", "heartbeat": "\n", "raid&lang=zh": "\nraid-5 "} {
+	for name, want := range map[string]string{"raid": "raid-5     5/6", "raft": "\n", "heartbeat": "\n", "raid&lang=zh": "raid-5     5/6"} {
 		b.open(address + "#lesson=" + name)
 		b.press("#reveal")
 		b.unfold("#explanation")

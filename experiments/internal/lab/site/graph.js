@@ -1,15 +1,17 @@
-// The call graph: loads and systems in layers from left to right, and the calls that have ended lately.
+// The call graph: loads and systems in layers from the top down, and how their calls have gone lately.
 import { element, fill, keep, setText, shape } from "./dom.js";
 import { percent, rounded, say } from "./texts.js";
 /** @import { Edge, Graph, GraphNode, Place } from "./protocol.js" */
 
-const labelledMax = 5; // edges, beyond which only those that fail have a label
+const labelledMax = 6; // edges, beyond which only those that fail have a label
 
 export class GraphView {
   /** @type {Graph | null} */
   #graph = null;
   /** @type {HTMLElement[]} */
-  #nodes = [];
+  #spots = []; // the nodes, and then the places at which edges pass a layer
+  /** @type {number[][]} */
+  #routes = []; // the spots of each edge
 
   /** @param {(system: string) => void} look */
   constructor(look) {
@@ -26,13 +28,16 @@ export class GraphView {
   show(graph) {
     this.picture.hidden = !(this.#graph = graph);
     if (!graph) return;
-    const layers = arrange(graph);
-    this.picture.classList.toggle("small", graph.nodes.length <= 5);
-    keep(this.layers, layers, (_, i) => String(i), () => element("div.layer")).forEach((column, i) => {
-      const some = layers[i].map((number) => graph.nodes[number]);
-      keep(column, some, ({ name, load }) => name + load, ({ load }) => element(load ? "span.client" : "button.system")).forEach((node, j) => {
-        this.#nodes[layers[i][j]] = node;
-        this.#showNode(node, some[j]);
+    const { layers, routes } = arrange(graph);
+    this.#routes = routes;
+    this.picture.classList.toggle("small", graph.nodes.length <= 7);
+    /** @param {number} spot */
+    const kind = (spot) => (spot >= graph.nodes.length ? "span.lane" : graph.nodes[spot].load ? "span.client" : "button.system");
+    keep(this.layers, layers, (_, i) => String(i), () => element("div.layer")).forEach((row, i) => {
+      keep(row, layers[i], (spot) => `${spot} ${kind(spot)}`, (spot) => element(kind(spot))).forEach((node, j) => {
+        const spot = layers[i][j];
+        this.#spots[spot] = node;
+        if (spot < graph.nodes.length) this.#showNode(node, graph.nodes[spot]);
       });
     });
     setText(this.legend, say("graphLegend"));
@@ -44,7 +49,7 @@ export class GraphView {
     node.dataset.name = name;
     node.onclick = load ? null : () => this.look(name);
     node.classList.toggle("troubled", Boolean(places?.every(({ up, troubled }) => up + troubled === 0)));
-    fill(node, places, () => [element("b", name), places && element("span.places", ...places.map(place))]);
+    fill(node, [name, places], () => [element("b", name), places && element("span.places", ...places.map(place))]);
   }
 
   // connect draws the edges where the browser has put the nodes. Those that fail lie on top.
@@ -53,18 +58,30 @@ export class GraphView {
     const { nodes } = this.#graph;
     const edges = this.#graph.edges ?? [];
     const origin = this.picture.getBoundingClientRect();
-    const boxes = nodes.map((_, i) => this.#nodes[i].getBoundingClientRect());
-    const drawn = [...edges].sort((a, b) => a.failed / (a.calls || 1) - b.failed / (b.calls || 1)).map((edge) => {
-      const [from, to] = [boxes[edge.from], boxes[edge.to]];
-      const rivals = edges.filter((other) => other.to === edge.to).sort((a, b) => boxes[a.from].y - boxes[b.from].y);
-      const [x1, y1] = [from.right - origin.x, from.y + from.height / 2 - origin.y];
-      const [x2, y2] = [to.x - origin.x, to.y + (to.height * (rivals.indexOf(edge) + 1)) / (rivals.length + 1) - origin.y];
-      const bend = Math.max(14, Math.min(40, (x2 - x1) / 2));
-      const kind = edge.failed ? "failing" : edge.calls ? "busy" : "idle";
-      const line = shape("path", { class: `edge ${kind}`, "stroke-width": String(1.2 + Math.min(2.5, Math.log10(1 + edge.rate))), d: `M${x1} ${y1}C${x1 + bend} ${y1} ${x2 - bend} ${y2} ${x2 - 6} ${y2}` });
+    const boxes = this.#spots.map((spot) => spot.getBoundingClientRect());
+    /**
+     * port spreads the edges along a side of a spot, in the order of their other ends.
+     * @param {number} spot @param {number} other @param {1 | -1} side
+     */
+    const port = (spot, other, side) => {
+      const others = neighboursOf(spot, side, this.#routes).sort((a, b) => boxes[a].x - boxes[b].x);
+      const { x, y, width, height } = boxes[spot];
+      return [x + (width * (others.indexOf(other) + 1)) / (others.length + 1) - origin.x, y + (side > 0 ? height : 0) - origin.y];
+    };
+    const share = (/** @type {number} */ i) => edges[i].failed / (edges[i].calls || 1);
+    const drawn = [...edges.keys()].sort((a, b) => share(a) - share(b)).map((i) => {
+      const [edge, route] = [edges[i], this.#routes[i]];
+      const legs = route.slice(1).map((to, j) => [...port(route[j], to, 1), ...port(to, route[j], -1)]);
+      const d = legs.map(([x1, y1, x2, y2], j) => {
+        const bend = Math.max(10, (y2 - y1) / 2);
+        return `${j ? "L" : "M"}${x1} ${y1}C${x1} ${y1 + bend} ${x2} ${y2 - bend} ${x2} ${y2 - (j === legs.length - 1 ? 5 : 0)}`;
+      });
+      const [x1, y1, x2, y2] = legs[legs.length - 1];
+      const kind = edge.failed ? "failing" : edge.calls ? "busy" : edge.rate ? "waiting" : "idle";
+      const line = shape("path", { class: `edge ${kind}`, "stroke-width": String(1 + Math.min(2, 0.7 * Math.log10(1 + edge.rate))), d: d.join("") });
       const label = element("li", element("span.spoken", `${nodes[edge.from].name} → ${nodes[edge.to].name} `), ...words(edge, edges.length <= labelledMax));
-      Object.assign(label.style, { left: `${(x1 + x2) / 2}px`, top: `${(y1 + y2) / 2}px` });
-      return { paths: [line, shape("path", { class: `head ${kind}`, d: `M${x2} ${y2}l-8 -4.5v9z` })], label };
+      Object.assign(label.style, { left: `${(x1 + x2) / 2}px`, top: `${(y1 + y2) / 2 - 2}px` });
+      return { paths: [line, shape("path", { class: `tip ${kind}`, d: `M${x2} ${y2}l-4 -7h8z` })], label };
     });
     this.edges.replaceChildren(...drawn.flatMap(({ paths }) => paths));
     this.labels.replaceChildren(...drawn.map(({ label }) => label));
@@ -74,7 +91,8 @@ export class GraphView {
 /** @param {Edge} edge @param {boolean} roomy */
 function words({ calls, failed, rate }, roomy) {
   const share = percent(failed / calls).replace(/^([1-8]\d|[1-9])\.\d+/, "$1");
-  return [element(roomy && calls ? "span" : "span.spoken", say("rate", rounded(rate))), failed > 0 && element("b.trouble", roomy ? say("failing", share) : `✕${share}`)];
+  const traffic = [say("rate", rounded(rate)), rate > 0 && calls === 0 && say("unanswered")].filter((text) => text).join(", ");
+  return [element(roomy && rate ? "span" : "span.spoken", traffic), failed > 0 && element("b.trouble", roomy ? say("failing", share) : `✕${share}`)];
 }
 
 /** @param {Place} place */
@@ -86,21 +104,31 @@ function place({ site, up, troubled, down }) {
   return node;
 }
 
+/** @param {number} spot @param {number} side 1 for those that it leads to, -1 for those that lead to it @param {number[][]} routes */
+const neighboursOf = (spot, side, routes) => routes.flatMap((route) => (route.includes(spot) ? (route[route.indexOf(spot) + side] ?? []) : []));
+
 /**
- * arrange returns the numbers of the nodes in each layer. A node stands near the mean place of its callers.
+ * arrange returns the spots of each layer, and those that each edge passes. An edge has a lane in
+ * every layer that it crosses, so that it runs between the nodes. A spot stands near the mean place of its neighbours.
  * @param {Graph} graph
  */
 function arrange({ nodes, edges }) {
-  /** @type {number[]} */
-  const heights = [];
-  return [...new Set(nodes.map(({ layer }) => layer))].map((layer) => {
-    /** @param {number} node */
-    const pull = (node) => {
-      const callers = (edges ?? []).filter(({ from, to }) => to === node && from in heights);
-      return callers.length ? callers.reduce((sum, { from }) => sum + heights[from], 0) / callers.length : 1;
-    };
-    const members = [...nodes.keys()].filter((i) => nodes[i].layer === layer).sort((a, b) => pull(a) - pull(b));
-    members.forEach((node, i) => (heights[node] = (i + 0.5) / members.length));
-    return members;
+  const depths = [...new Set(nodes.map(({ layer }) => layer))];
+  const layerOf = nodes.map(({ layer }) => depths.indexOf(layer));
+  const routes = (edges ?? []).map(({ from, to }) => {
+    const lanes = Array.from({ length: Math.max(0, layerOf[to] - layerOf[from] - 1) }, (_, i) => layerOf.push(layerOf[from] + 1 + i) - 1);
+    return [from, ...lanes, to];
   });
+  const layers = depths.map((_, layer) => [...layerOf.keys()].filter((spot) => layerOf[spot] === layer));
+  const place = (/** @type {number} */ spot) => (layers[layerOf[spot]].indexOf(spot) + 0.5) / layers[layerOf[spot]].length;
+  for (const side of [-1, 1, -1, 1, -1]) {
+    for (const layer of side < 0 ? layers : [...layers].reverse()) {
+      const pulls = new Map(layer.map((spot) => {
+        const neighbours = neighboursOf(spot, side, routes);
+        return [spot, neighbours.length ? neighbours.reduce((sum, other) => sum + place(other), 0) / neighbours.length : place(spot)];
+      }));
+      layer.sort((a, b) => (pulls.get(a) ?? 0) - (pulls.get(b) ?? 0));
+    }
+  }
+  return { layers, routes };
 }

@@ -15,6 +15,7 @@ import (
 )
 
 // overlaps lists controls and texts that lie on one another, or beyond the edge of their pane or the screen.
+// On a telephone, the controls of time float above the rest.
 const overlaps = `(() => {
 	const all = [...document.querySelectorAll("button, select, input, h1, h3, .client, .panel, .chart, .violation, #clock")].filter((e) => e.checkVisibility());
 	const found = document.documentElement.scrollWidth > innerWidth ? ["the page"] : [];
@@ -22,7 +23,7 @@ const overlaps = `(() => {
 	all.forEach((e, i) => {
 		const a = e.getBoundingClientRect(), around = (e.closest(".site, .pane") ?? document.body).getBoundingClientRect();
 		if (a.right > around.right + 1 || a.left < around.left - 1) found.push(name(e));
-		for (const other of all.slice(0, i).filter((other) => !other.contains(e))) {
+		for (const other of all.slice(0, i).filter((other) => !other.contains(e) && !(innerWidth < 600 && e.closest("#transport") && !other.closest("#transport")))) {
 			const b = other.getBoundingClientRect();
 			if (Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1) found.push(name(e) + name(other));
 		}

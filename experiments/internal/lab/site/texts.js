@@ -102,6 +102,7 @@ const texts = {
   servers: ["{1} up, {2} paused or slow, {3} down", "{1} 台正常，{2} 台暂停或变慢，{3} 台宕机"],
   graphLegend: ["■ server  ◪ paused or slow  ✕ down. Click a system to see its machines.", "■ 服务器  ◪ 暂停或变慢  ✕ 宕机。点击系统可查看其机器。"],
   rate: ["{1}/s", "{1}/秒"],
+  unanswered: ["no answer yet", "尚无响应"],
   failing: ["✕ {1} fail", "✕ {1} 失败"],
   more: ["and {1} more", "另有 {1} 个"],
   made: ["{1} of {2}", "{1} / {2}"],
