@@ -33,6 +33,7 @@ func TestMistakesInAQuestionOrChallengeHaveTheirPlace(t *testing.T) {
 		{"[Yes, No]", "[Yes]", "6:33: a question needs from 2"},
 		{"[Yes, No]", "[No, No]", "6:38: this choice is there twice"},
 		{"[big]", "[bigg]", `did you mean "big"`},
+		{"[big]", "{bigg: three machines}", `did you mean "big"`},
 		{`"Up?"`, `""`, "6:17: the text is empty"},
 		{"plain: {}", "plain: {question.answer: 1}", "question is of the whole scenario"},
 		{"5}}\n", "5}}\ntour: [{at: dawn, say: Now.}]", `13:13: there is no fault or event "dawn"; did you mean "down"`},

@@ -16,7 +16,8 @@ type Question struct {
 	Choices  []string
 	Answer   int64 // the right choice, from 1
 	Because  string
-	Variants []string // that it is about
+	Variants []string          // that it is about
+	Meanings map[string]string // of these, in a few words; nil: their names must do
 
 	// Unbacked tells that the expectations of a shipped lesson were replaced, so that
 	// they do not check the answer any more.
@@ -46,7 +47,7 @@ func (w *writtenQuestion) Params() []param.Param {
 		{Name: "choices", Value: param.Node(&w.choices, "list"), Needed: true, Doc: "from 2 to 9 answers to choose from"},
 		{Name: "answer", Value: param.Node(&w.answer, "whole number"), Needed: true, Doc: "which choice is right, counted from 1"},
 		{Name: "because", Value: param.Node(&w.because, "text"), Doc: "why it is right"},
-		{Name: "variants", Value: param.Node(&w.variants, "list"), Doc: "the variants that the lab shows first; default: the first two that the conclusion quotes"},
+		{Name: "variants", Value: param.Node(&w.variants, "list or map"), Doc: "the variants that the lab shows first. A map says in a few words what each one is: {abd: asks a majority}; default: the first two that the conclusion quotes"},
 	}
 }
 
@@ -67,9 +68,7 @@ func ReadQuestion(r *document.Reader, tree *document.Node) *Question {
 		}
 		q.Choices = append(q.Choices, choice)
 	}
-	for _, item := range r.List(w.variants) {
-		q.Variants = append(q.Variants, among(r, item, "variant", Keys(At(tree, "study.variants"))))
-	}
+	q.readVariants(r, w.variants, Keys(At(tree, "study.variants")))
 	switch count := int64(len(q.Choices)); {
 	case count >= 2 && count <= choicesMax:
 		q.Answer = r.Int(w.answer, 1, count)
@@ -80,6 +79,20 @@ func ReadQuestion(r *document.Reader, tree *document.Node) *Question {
 		return nil
 	}
 	return q
+}
+
+func (q *Question) readVariants(r *document.Reader, n *document.Node, known []string) {
+	if n == nil || n.Kind != document.Map {
+		for _, item := range r.List(n) {
+			q.Variants = append(q.Variants, among(r, item, "variant", known))
+		}
+		return
+	}
+	q.Meanings = make(map[string]string)
+	for _, e := range r.Entries(n) {
+		name := among(r, e.Key, "variant", known)
+		q.Variants, q.Meanings[name] = append(q.Variants, name), sentence(r, e.Value)
+	}
 }
 
 // sentence reads a text that must say something.

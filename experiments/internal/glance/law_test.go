@@ -136,7 +136,7 @@ func TestWordsHaveAllThatKindsSay(t *testing.T) {
 		}
 		files = append(files, found...)
 	}
-	isWord, others := regexp.MustCompile(`^[A-Za-z{].*[A-Za-z]`), []string{"disk", "cmp", "slices", "strconv", "strings"}
+	isWord, others := regexp.MustCompile(`^[A-Za-z{].*[A-Za-z]`), []string{"disk", "cmp", "math", "slices", "strconv", "strings"}
 	for _, name := range files {
 		text, err := os.ReadFile(name)
 		if err != nil {

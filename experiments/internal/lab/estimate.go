@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"regexp"
 	"slices"
 
 	"nines/experiments"
@@ -28,6 +29,8 @@ type estimator struct {
 }
 
 const estimatesMax = 8
+
+var countedThings = regexp.MustCompile(`(\d) [a-z ]+$`)
 
 // newEstimator wants the measures of the conclusion, and the primary one of the variants on screen.
 func newEstimator(file *experiments.File, shown []*experiments.Scenario) *estimator {
@@ -74,6 +77,9 @@ func (e *estimator) of(r *run.Result) (all []Estimate) {
 		for i := range r.Variants {
 			if m, ok := r.Variants[i].Metric(p.Measure); ok && r.Variants[i].Scenario.Name == p.Variant {
 				value, low, high := report.Told(m)
+				if m.Expression.Measure.Counts != "" { // the title says what it counts
+					value = countedThings.ReplaceAllString(value, "$1")
+				}
 				all = append(all, Estimate{titleOf(m.Expression), p.Variant, Translated(value), low, high, m.Runs})
 			}
 		}

@@ -40,6 +40,8 @@ type Question struct {
 	Choices []Text `json:"choices"`
 	Answer  int64  `json:"answer"` // from 1
 	Because Text   `json:"because"`
+
+	Meanings map[string]Text `json:"meanings"` // of variants
 }
 
 // Challenge is what a lesson asks a student to reach.
@@ -86,7 +88,10 @@ func outline(file *experiments.File, shown []*experiments.Scenario) Outline {
 	}
 	o.Sliders = labelled(steer.Sliders(file, o.Shown))
 	if q := course.QuestionOf(file); q != nil {
-		o.Question = &Question{Translated(q.Ask), allTranslated(q.Choices), q.Answer, Translated(q.Because)}
+		o.Question = &Question{Translated(q.Ask), allTranslated(q.Choices), q.Answer, Translated(q.Because), make(map[string]Text)}
+		for name, meaning := range q.Meanings {
+			o.Question.Meanings[name] = Translated(meaning)
+		}
 	}
 	if c := course.ChallengeOf(file); c != nil {
 		o.Challenge = &Challenge{Translated(c.Task), c.Variant, c.Goal, c.Machines, labelled(steer.Controls(file, c))}

@@ -4,6 +4,7 @@ import (
 	"html"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"regexp"
@@ -60,7 +61,7 @@ func ofCourse(tree *document.Node) []string {
 	})
 	all := append(strings.Split(strings.TrimSpace(tree.Get("lesson").Text), "\n\n"), conclusion)
 	if q := course.ReadQuestion(new(document.Reader), tree); q != nil {
-		all = slices.Concat(all, []string{q.Ask, q.Because}, q.Choices)
+		all = slices.Concat(all, []string{q.Ask, q.Because}, q.Choices, slices.Sorted(maps.Values(q.Meanings)))
 	}
 	if c := course.ReadChallenge(new(document.Reader), tree); c != nil {
 		all = append(all, c.Task)

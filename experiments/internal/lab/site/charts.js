@@ -1,6 +1,6 @@
 // Charts show the lesson's measures up to the instant on screen, with a line for each variant.
 import { byId, element, fill, shape } from "./dom.js";
-import { pick, print, rounded, say } from "./texts.js";
+import { clock, pick, print, rounded, say } from "./texts.js";
 /** @import { Position } from "./player.js" */
 /** @import { Chart, Happening, Overview } from "./protocol.js" */
 
@@ -52,11 +52,15 @@ function chart(chart, shown, faults, now, end, whole) {
   });
   const title = chart.summed ? say("soFar", pick(chart.title)) : pick(chart.title);
   const caption = element("figcaption", Object.assign(element("b", title), { title: `${title}: ${chart.measure}` }), ...(whole || now <= latest ? values : []), !whole && element("span.hint", say("computing")));
+  // The numbers are those of the last whole step, which may be well behind the picture.
+  const read = Math.max(0, ...chart.lines.flatMap((line) => (line ?? []).filter(({ to }) => to <= now).slice(-1).map(({ to }) => to)));
+  if (whole && read > 0) caption.append(element("span.as-of", say("until", clock(read, end).replace(/\.0+(?= )/, ""))));
   const scale = element("div.scale", element("span", print[chart.unit](most)), element("span", print[chart.unit](least)));
   /** @param {string} text @param {number} instant */
   const placed = (text, instant) => {
     const label = element("span", text);
     label.style.left = `${(100 * instant) / end}%`;
+    label.classList.toggle("late", instant > 0.85 * end);
     return label;
   };
   const firsts = faults.filter((fault, i) => faults.findIndex(({ name }) => name.en === fault.name.en) === i).slice(0, 4);

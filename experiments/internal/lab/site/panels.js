@@ -26,7 +26,7 @@ export function showPanels(parent, panels, all, act) {
     showLines(lines, panel, scaleOf(panel, all, lines), act);
     fill(states, panel.states, () => (panel.states ? machine(panel.states) : []));
     fill(legend, [panel.legend, panel.marked, panel.omitted], () => [
-      ...(panel.legend ?? []).map(({ sample, says }) => element("span", paint(element("span"), sample), ` ${pick(says)}`)),
+      ...[...(panel.legend ?? [])].sort((a, b) => a.sample.look - b.sample.look).map(({ sample, says }) => element("span", paint(element("span"), sample), ` ${pick(says)}`)),
       pick(panel.marked) && element("span", element("span.cell.marked"), ` ${pick(panel.marked)}`),
       panel.omitted > 0 && element("span", say("more", panel.omitted)),
     ]);
@@ -108,11 +108,12 @@ function paint(node, { look, text, colour }) {
 
 /** @param {HTMLElement} node @param {Gauge} gauge @param {number} scale */
 function showGauge(node, { value, most, unit, bad }, scale) {
+  const left = node.closest(".roomy") ? say("left", span(value / 1e9)) : span(value / 1e9);
   fill(node, "gauge", () => [element("span.track", element("span.level")), element("span.reading")]);
   const [level, reading] = /** @type {NodeListOf<HTMLElement>} */ (node.querySelectorAll(".level, .reading"));
   node.className = bad ? "gauge trouble" : "gauge";
   level.style.width = `${Math.min(100, (100 * value) / (most || scale))}%`;
-  const readings = [most ? say("made", value, most) : String(value), percent(value / most), span(value / 1e9)];
+  const readings = [most ? say("made", value, most) : String(value), percent(value / most), left];
   setText(reading, `${bad ? "✕ " : ""}${readings[unit]}`);
 }
 

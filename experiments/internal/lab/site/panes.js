@@ -5,7 +5,7 @@ import { GraphView } from "./graph.js";
 import { showPanels } from "./panels.js";
 import { RecordView } from "./record.js";
 import { SceneView } from "./scene.js";
-import { say } from "./texts.js";
+import { pick, say } from "./texts.js";
 /** @import { Position } from "./player.js" */
 /** @import { Action, Frame, Outline, Overview } from "./protocol.js" */
 
@@ -18,14 +18,16 @@ export class Panes {
   }
 
   /** @param {Outline} outline @param {Frame} frame @param {Overview} overview @param {Position} position */
-  show({ variants, shown, openable }, frame, overview, position) {
+  show({ variants, shown, openable, question, changed }, frame, overview, position) {
     const panes = keep(byId("panes"), frame.scenes, (_, i) => String(i), () => this.#make());
     const all = frame.scenes.flatMap((scene) => scene.panels ?? []);
     panes.forEach((pane, i) => {
-      const { choosers, back, scene, graph, panels, record, notes } = pane.views;
+      const { choosers, meaning, back, scene, graph, panels, record, notes } = pane.views;
       // A single pane offers the second one.
       const places = variants.length < 2 ? [] : panes.length === 1 ? [0, 1] : [i];
       keep(choosers, places, String, (place) => element("label", sample(place), " ", element("select"))).forEach((label, j) => this.#offer(label, places[j], variants, shown));
+      const words = changed ? undefined : question?.meanings[shown[i]]; // a change may have made them wrong
+      setText(meaning, words?.en ? pick(words) : "");
       setText(back, say("backToGraph"));
       back.hidden = openable.length < 2 || frame.scenes[i].graph !== null;
       scene.show(frame.scenes[i], position);
@@ -42,14 +44,14 @@ export class Panes {
   }
 
   #make() {
-    const [choosers, back, panels] = [element("span.choosers"), element("button.back"), element("div.panels")];
+    const [choosers, meaning, back, panels] = [element("span.choosers"), element("p.meaning"), element("button.back"), element("div.panels")];
     const [scene, record] = [new SceneView(this.act), new RecordView()];
     // The button that was pressed goes away, so the keyboard's place moves to one that stays.
     const graph = new GraphView((system) => this.look(system).then(() => back.focus({ preventScroll: true })));
     back.onclick = () => this.look("").then(() => graph.picture.querySelector("button")?.focus({ preventScroll: true }));
-    const pane = element("section.pane", element("div.head", choosers, back, scene.links), scene.map, graph.picture, panels, record.latest);
+    const pane = element("section.pane", element("div.head", choosers, back, scene.links, meaning), scene.map, graph.picture, panels, record.latest);
     const notes = element("section.record", element("h2"), record.hand, record.own, record.verdicts, record.events, scene.messages);
-    return Object.assign(pane, { views: { choosers, back, scene, graph, panels, record, notes } });
+    return Object.assign(pane, { views: { choosers, meaning, back, scene, graph, panels, record, notes } });
   }
 
   /** @param {Element} label @param {number} place @param {string[]} variants @param {string[]} shown */

@@ -29,8 +29,10 @@ export class RecordView {
     const inForce = [...new Set(faults.map((fault) => pick(fault.name)))].join(", ");
     const totals = now === end ? (record?.totals ?? []).map(({ title, unit, value }) => say("total", pick(title), print[unit](value))) : [];
     const copies = scene.differ ? say("copiesDiffer", key) : scene.boxes?.some((box) => box.values?.some((value) => value)) && say("copies", key);
-    fill(this.latest, [inForce, totals, copies, operations.at(-1)], () => [
-      element("p.hint", inForce && element("b.trouble", `${say("inForce", inForce)} `), totals.length === 0 && copies && element("span.copies", copies)),
+    const lasting = (record?.events ?? []).filter(({ from, to }) => from <= now && now < to);
+    const goingOn = [...new Set(lasting.map(({ name }) => pick(name)))].slice(0, 3).join(", ");
+    fill(this.latest, [inForce, goingOn, totals, copies, operations.at(-1)], () => [
+      element("p.hint", inForce && element("b.trouble", say("inForce", inForce)), goingOn && element("span", say("goingOn", goingOn)), totals.length === 0 && copies && element("span.copies", copies)),
       element("p.totals", totals.join(" · ")),
       element("ol.operations", ...operations.slice(-1).map((op) => operation(op, end))),
     ]);

@@ -28,6 +28,8 @@ export class SceneView {
     this.sites.classList.toggle("diskless", (scene.panels ?? []).some(({ columns }) => columns?.some(({ disk }) => disk)));
     const nodes = this.#showSites(scene.sites ?? [], boxes, playing);
     this.#showLinks(scene.links ?? []);
+    const severed = (scene.links ?? []).flatMap(({ sites, state }) => (state === "cut" ? sites : []));
+    for (const site of this.sites.children) site.classList.toggle("severed", severed.includes(site.getAttribute("data-name") ?? ""));
     const messages = scene.messages ?? [];
     this.flights.show(messages.map((m) => ({ ...m, from: nodes.get(boxes[m.from]), to: nodes.get(boxes[m.to]) })), playing && speed >= 0.1);
     const told = playing ? [] : [...messages.filter((m) => m.fate !== "flying").slice(-1), ...messages.filter((m) => m.fate === "flying").slice(0, 2)];

@@ -66,6 +66,9 @@ question:
   ask: >-
     A file system keeps its blocks on twenty machines in four racks. A whole rack
     dies at once. Which way to store the blocks loses some of them?
+  variants:
+    two-racks: three copies on two racks
+    random: three copies on any three machines
   choices:
     - Three copies, on any three machines
     - Three copies, on two racks only

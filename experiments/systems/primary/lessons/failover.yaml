@@ -105,7 +105,9 @@ question:
     find the primary by a DNS name. A health check every 10 s changes the name after
     three failures in a row, and clients remember an address for 60 s. How long is a
     typical user without service?
-  variants: [dns, balancer]
+  variants:
+    dns: clients find the primary by a DNS name
+    balancer: clients ask a load balancer
   choices:
     - Less than a second
     - About 10 seconds

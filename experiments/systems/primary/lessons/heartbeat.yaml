@@ -78,6 +78,9 @@ question:
     A primary sends its backup a heartbeat every second. The network loses one in a
     hundred. After 1.5 seconds of silence, the backup believes that the primary is
     dead. How often does it believe this of a primary that is alive?
+  variants:
+    fixed: waits 1.5 s after each heartbeat
+    phi: learns how long to wait
   choices:
     - Many times a day
     - About once a week
@@ -91,9 +94,9 @@ question:
 tour:
   - {at: start, after: 25s, point: [heartbeats, heartbeat time-out],
      say: "The primary sends a heartbeat every second. Each one that arrives starts the backup's time-out anew."}
-  - {at: mistake, before: 150ms, point: heartbeat time-out,
+  - {at: mistake, before: 150ms, variant: fixed, point: heartbeat time-out,
      say: "The network has lost a heartbeat, and the time-out runs down. The next heartbeat will come too late."}
-  - {at: mistake, after: 200ms, point: [store.2, false suspicions],
+  - {at: mistake, after: 200ms, variant: fixed, point: [store.2, false suspicions],
      say: "The backup believes that the primary is dead, but it is alive. One lost heartbeat was enough for this mistake."}
   - {at: crash, before: 2s, point: [false suspicions, curves],
      say: "Eleven hours later, the primary is still alive. The backup has mistaken it for dead hundreds of times."}

@@ -83,6 +83,9 @@ question:
     themselves. The old primary goes on serving the clients at its site. It
     acknowledges a write only when a backup has it, and backups refuse writes from
     an old primary. What goes wrong?
+  variants:
+    no-lease: backups refuse writes from an old primary
+    no-fencing: backups accept writes from an old primary
   choices:
     - "Nothing: these rules keep the store correct"
     - Some reads get wrong answers, but no acknowledged write is lost
@@ -100,7 +103,7 @@ tour:
      say: "B has promoted a backup, so there are two primaries. The old one goes on answering reads from its own data, which is now stale."}
   - {at: end of cut, after: 1s, variant: no-lease, point: log,
      say: "The cut is over. With fencing, the backups refuse the old primary's writes. It drops them, and nobody was told that they were done."}
-  - {at: end, variant: no-fencing, point: totals,
+  - {at: end, point: totals,
      say: "Without fencing, the backups took the old primary's writes too, and acknowledged writes were lost. With fencing, only reads were wrong."}
 challenge:
   task: >-

@@ -60,7 +60,9 @@ question:
     the cut ends, and the writing stops. Clients go on reading the popular keys.
     Each read compares the copies and updates the old ones (read repair). There is
     no other repair. When do the copies of all keys agree?
-  variants: [read-repair, hints]
+  variants:
+    read-repair: reads mend the copies that they find
+    hints: undelivered writes are kept and sent later
   choices:
     - As soon as the cut ends
     - "Not at all: many keys still differ at the end"
@@ -75,7 +77,7 @@ tour:
      say: "Each column is one of the 400 keys, with its three copies. So far, the copies agree."}
   - {at: end of cut, before: 100ms, point: [copies of keys, curves],
      say: "Both sites have taken writes during the cut, so many copies are stale. Now the cut ends, and so does the writing."}
-  - {at: end of handed-off, after: 500ms, variant: hints, point: copies of keys,
+  - {at: end of handed-off, after: 1500ms, variant: hints, point: copies of keys,
      say: "With hints, the machines have kept the writes that they could not deliver. They have now delivered them, and all copies agree."}
   - {at: end of read-repair, variant: read-repair, point: copies of keys,
      say: "Read repair mends a key when somebody reads it. Clients read only the keys below 200, so these have been mended."}

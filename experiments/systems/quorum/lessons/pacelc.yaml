@@ -61,7 +61,9 @@ question:
     Three distant sites each have a copy of the data, and nothing fails. To be fast,
     a read waits only for the nearest copy. For how many copies must a write wait,
     so that no read misses an acknowledged write?
-  variants: [n3-r1-w2, n3-r1-w3]
+  variants:
+    n3-r1-w2: a read waits for one copy, and a write for two of three
+    n3-r1-w3: a read waits for one copy, and a write for all three
   choices:
     - One, because nothing fails
     - Two, which is a majority

@@ -53,6 +53,9 @@ question:
     A Raft group has five members. A cut separates the leader and one follower from
     the other three. The leader does not notice, and clients go on sending it
     writes. What becomes of these writes?
+  variants:
+    basic: the leader does not notice the cut
+    check-quorum: a leader without a majority steps down
   choices:
     - They are acknowledged, and merged with the others when the cut ends
     - They are acknowledged, and lost when the cut ends
@@ -72,5 +75,5 @@ tour:
      say: "There are two leaders now. The old one takes more writes in term 1, but two of five cannot commit them. The new one commits in term 2."}
   - {at: end of cut, before: 100ms, variant: check-quorum, point: [A1, log],
      say: "With check-quorum, the old leader has stepped down, because it heard no majority. So it has taken only a few such writes."}
-  - {at: overwrite, after: 200ms, variant: basic, point: [log, curves],
+  - {at: overwrite, after: 400ms, variant: basic, point: [log, curves],
      say: "The cut is over, and the entries of term 2 have overwritten the uncommitted ones. No client was told that those were done."}

@@ -123,7 +123,9 @@ question:
     A RAID 5 array has six disks. Each stripe has five blocks of data and one block
     of parity, from which a lost block can be computed. A program changes one small
     block. How many requests do the disks get?
-  variants: [raid-5, raid-6]
+  variants:
+    raid-5: one block of parity in each stripe
+    raid-6: two blocks of parity in each stripe
   choices:
     - One
     - Two
@@ -138,7 +140,7 @@ tour:
   - {at: dead, before: 2s, point: stripes on the disks,
      say: "Each row is a stripe over six disks. RAID 5 has one block of parity (P) in each stripe, and RAID 6 has two (P and Q)."}
   - {at: dead, before: 500ms, point: [stripes on the disks, curves],
-     say: "To change one block, the array reads the old data and parity, and writes both anew. That is four requests, or six with two blocks of parity."}
+     say: "To change one block, RAID 5 reads the old data and parity, and writes both anew: four requests. RAID 6 has more parity to renew, and needs six."}
   - {at: dead, after: 2400ms, point: [stripes on the disks, rebuild of],
      say: "A disk has died, and a spare has taken its place. The array computes the missing blocks from the other disks, stripe by stripe."}
   - {at: end of repair, after: 200ms, variant: raid-6, point: curves,

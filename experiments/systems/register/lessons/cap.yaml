@@ -102,6 +102,9 @@ question:
     Five machines keep the same data: two at site A, three at site B. Every read and
     every write asks a majority of them. Then the sites cannot reach each other.
     What do clients get who can only ask the machines at A?
+  variants:
+    abd: asks a majority of the machines
+    one: asks one machine
   choices:
     - Right answers, but more slowly
     - Answers at once, but some are outdated

@@ -72,6 +72,9 @@ question:
     Ten machines are busy 80% of the time. Each works on one request at a time, and
     a request needs 10 ms of work on average. A balancer sends each request to a
     machine that it draws at random. How long does a request take on average?
+  variants:
+    random: a machine drawn at random
+    two-choices: the less busy of two machines
   choices:
     - About 10 ms, because there is capacity to spare
     - About 12.5 ms, which is 10 ms divided by 80%

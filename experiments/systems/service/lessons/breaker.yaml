@@ -61,6 +61,9 @@ question:
     A client calls a service a hundred times a second. The service is dead for five
     minutes. The client gets a circuit breaker, which stops calling after many
     failures and tries again a minute later. What does the breaker change?
+  variants:
+    none: no circuit breaker
+    resilience4j: with a circuit breaker
   choices:
     - More calls succeed
     - Far fewer calls wait for a time-out, but no extra call succeeds

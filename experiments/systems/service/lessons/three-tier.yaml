@@ -74,7 +74,9 @@ question:
     A shop has one web server in each of three zones. Its database has a primary and
     two backups, all in the same zone. That zone loses power. How many of the
     requests are answered until the power is back?
-  variants: [web-spread, both-spread]
+  variants:
+    web-spread: the database is in one zone
+    both-spread: the database is in three zones
   choices:
     - None
     - About a third
