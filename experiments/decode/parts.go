@@ -82,7 +82,7 @@ func Parts() []Part {
 		{"question", "the scenario", "What the lab asks students before the run, so that they predict the result. The lab gives the answer at once, and takes it back if the runs do not meet all expectations. So let an expectation check it.",
 			`question: {ask: "How many requests are answered?", choices: [None, About half, Nearly all], answer: 3, because: Nothing fails.}`, course.QuestionKeys()},
 		{"tour", "the scenario", "A list of moments at which the lab pauses, points at something and explains it. Each is tied to something that happens in the first replication. " +
-			"The lab offers the tour for the variants that it shows first, until a change makes their runs different. nines run ignores it.",
+			"The lab offers the tour for the variants that it shows first. nines run ignores it.",
 			`tour: [{at: start, after: 1s, point: store, say: All copies agree.}]`, course.MomentKeys()},
 		{"challenge", "the scenario", "A goal that students reach by changing the scenario. It says what they may change. The lab and nines grade judge their files, and refuse other changes. nines run ignores the challenge.",
 			`challenge: {task: Answer sooner., goal: ["latency(users, p99) < 20ms"], may: {systems.store.replicas: {from: 1, to: 5}}}`, course.ChallengeKeys()},

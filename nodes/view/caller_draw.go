@@ -13,6 +13,9 @@ func (d *Drawing) Caller(name string, c *ask.Caller) {
 	if c == nil {
 		return
 	}
+	if name != "" {
+		name = "→ " + name
+	}
 	if s, ok := c.Breaker(); ok {
 		d.breaker(name, s)
 	}

@@ -114,8 +114,8 @@ load:
   senders: {calls: jobs, open: 20/s, arrivals: constant, deadline: 1m}
 measure: {to: 2s, report: [yield(users)]}`)
 	for name, want := range map[string]string{
-		"front": "requests in the queue 8/8; threads in use 12/12; calls in the bulkhead back 9/9; waiting for the bulkhead back 3/5; " +
-			"connection pool in use back 4/4; waiting for a connection back 5/0; ",
+		"front": "requests in the queue 8/8; threads in use 12/12; calls in the bulkhead → back 9/9; waiting for the bulkhead → back 3/5; " +
+			"connection pool in use → back 4/4; waiting for a connection → back 5/0; ",
 		"back":   "requests in the queue 3/0; ",
 		"jobs":   "messages that wait 17/0; messages with the workers 3/3; ",
 		"worker": "requests in the queue 1/0; cores in use 2/2; ",

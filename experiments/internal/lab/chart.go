@@ -123,10 +123,12 @@ func fits(s *experiments.Scenario, e experiments.Expression, reg *experiments.Re
 	for _, arg := range e.Measure.Args {
 		for name := range strings.SplitSeq(e.Args[arg.Name], "+") {
 			system := s.System(name)
+			isLoad := slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return l.Name == name })
 			switch {
 			case name == "":
-			case arg.Type == experiments.ArgLoads && s.Load(name) == nil,
-				arg.Type == experiments.ArgPart && s.Load(name) == nil && system == nil,
+			case arg.Type == experiments.ArgLoads && !isLoad,
+				arg.Type == experiments.ArgPart && !isLoad && system == nil,
+				arg.Type == experiments.ArgFault || arg.Type == experiments.ArgWhen, // it is of a part of the run
 				arg.Type == experiments.ArgSystem && (system == nil || reg.Measure(e.Measure.Name, system.Kind) != e.Measure):
 				return false
 			}
@@ -173,20 +175,23 @@ func line(series experiments.Series, seen *experiments.Observation, wait time.Du
 }
 
 // telling returns the charts of whole runs that say most. One that is flat says nothing. One whose
-// lines are the same says nothing of the difference between the variants, and comes last.
+// lines are the same says nothing of the difference between the variants, and comes late.
+// So does one that a variant lacks.
 func telling(charts []Chart) []Chart {
-	var differing, same []Chart
+	var differing, same, partial []Chart
 	for _, c := range charts {
 		points := slices.Concat(c.Lines...)
 		switch {
 		case !slices.ContainsFunc(points, func(p Point) bool { return p.Value != points[0].Value }):
+		case slices.ContainsFunc(c.Lines, func(line []Point) bool { return line == nil }):
+			partial = append(partial, c)
 		case len(c.Lines) > 1 && slices.Equal(c.Lines[0], c.Lines[1]):
 			same = append(same, c)
 		default:
 			differing = append(differing, c)
 		}
 	}
-	if all := append(differing, same...); all != nil {
+	if all := slices.Concat(differing, same, partial); len(all) > 0 {
 		return all[:min(len(all), chartsMax)]
 	}
 	charts = slices.DeleteFunc(charts, func(c Chart) bool { return len(slices.Concat(c.Lines...)) == 0 })

@@ -69,6 +69,28 @@ func TestEveryLessonOfTheCourseHasItsTourAndItsMeasure(t *testing.T) {
 	}
 }
 
+// The curves of a scenario are read for one variant, and may be of systems or of loads that another one lacks.
+func TestCurvesFitEachVariant(t *testing.T) {
+	o := sitDown(t, `
+systems: {web: {kind: service, calls: {api: {timeout: 10ms, breaker: {preset: gobreaker}}}}, api: {kind: service}}
+load: {users: {calls: web, open: 50/s}}
+faults: {death: {crash: api, at: 1s}}
+measure: {to: 4s, report: ["calls(web, refused, api)"]}
+study: {variants: {more: {load.others: {calls: web, open: 50/s}}, plain: {}}}`)
+	var drawn []string
+	for _, c := range o.survey().Charts {
+		if drawn = append(drawn, c.Measure); c.Lines[0] == nil || c.Lines[1] == nil != strings.Contains(c.Measure, "others") {
+			t.Errorf("%s has the lines %v", c.Measure, c.Lines)
+		}
+	}
+	if o.reach(Move{To: 3e6}); !slices.Equal(drawn, []string{"calls(web, refused, api)", "yield(users)", "yield(users+others)"}) {
+		t.Errorf("the curves are %q", drawn)
+	}
+	if edges := o.frame.Scenes[1].Graph.Edges; edges[1].Calls == 0 || edges[1].Refused != edges[1].Calls || edges[0].Refused > 0 {
+		t.Errorf("behind an open breaker the edges are %+v", edges)
+	}
+}
+
 const toured = `
 systems: {db: {kind: raft, replicas: 3}}
 load: {users: {calls: db, open: 20/s}}
@@ -79,7 +101,8 @@ tour:
   - {at: elected, after: 1ms, say: Another one leads.}
   - {at: end of death, say: It is back.}
   - {at: elected, say: This does not come again.}
-  - {at: end, after: 1h, say: Over.}
+  - {at: end, say: Over.}
+  - {at: end, after: 1h, say: Too late.}
 `
 
 func TestMomentsFollowTheRun(t *testing.T) {
@@ -92,7 +115,7 @@ func TestMomentsFollowTheRun(t *testing.T) {
 		for _, stop := range o.Stops {
 			got = append(got, stop.At)
 		}
-		if want := []Instant{crash - 1e6, elected.From + 1000, crash + 1e6, -1, s.end}; !slices.Equal(got, want) || !slices.Equal(o.Stops[1].Machines, []string{elected.Where}) {
+		if want := []Instant{crash - 1e6, elected.From + 1000, crash + 1e6, -1, s.end, -1}; !slices.Equal(got, want) || !slices.Equal(o.Stops[1].Machines, []string{elected.Where}) {
 			t.Errorf("the stops are %v, want them at %v", o.Stops, want)
 		}
 	}

@@ -33,11 +33,12 @@ type Place struct {
 
 // Edge is the calls of one node to another in the last step.
 type Edge struct {
-	From   int64   `json:"from"`
-	To     int64   `json:"to"`
-	Calls  int64   `json:"calls"`  // that have ended
-	Failed int64   `json:"failed"` // also if a fallback stood in
-	Rate   float64 `json:"rate"`   // of calls that have begun, in a second
+	From    int64   `json:"from"`
+	To      int64   `json:"to"`
+	Calls   int64   `json:"calls"`   // that have ended
+	Failed  int64   `json:"failed"`  // also if a fallback stood in
+	Refused int64   `json:"refused"` // of those, by the caller's own breaker or bulkhead
+	Rate    float64 `json:"rate"`    // of calls that have begun, in a second
 }
 
 // isConnected tells whether a system calls another one.
@@ -104,6 +105,9 @@ func (p *pane) count(e *Edge, from, to string) {
 			if call := &entries[i]; call.Ended != guard.UnderWay && call.Return > p.now().Add(-step) {
 				if e.Calls++; call.Ended != guard.Succeeded {
 					e.Failed++
+				}
+				if call.Ended == guard.Refused || call.Ended == guard.Crowded {
+					e.Refused++
 				}
 			}
 		}

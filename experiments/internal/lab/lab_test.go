@@ -214,6 +214,9 @@ func TestEveryLessonIsWatchedUnchanged(t *testing.T) {
 			raw, _ := registry.Open(experiments.Lessons, name)
 			s := sitDown(t, string(raw))
 			s.do(steer.Action{Do: "set", Path: "study.replications", Value: "1"})
+			for _, system := range s.file.Variants[0].Systems {
+				s.reach(Move{To: s.end / 2, Open: system.Name})
+			}
 			s.reach(Move{To: s.end})
 			s.sameRuns()
 		})

@@ -48,8 +48,12 @@ func stops(tour []course.Moment, runs []*experiments.Observation, over bool) (al
 				return all // the next run may have it, but this one comes first
 			}
 			if found {
-				if since, stop.At = at, instantOf(max(0, min(at.Add(m.Shift), last))); m.At == "" {
-					since = stop.At.time() // so a tour can skip early events
+				paused := at.Add(m.Shift)
+				if since = at; m.At == "" {
+					since = paused // so a tour can skip early events
+				}
+				if paused >= 0 && paused <= last {
+					stop.At = instantOf(paused)
 				}
 				for _, id := range machines[:min(len(machines), pointedMax)] {
 					stop.Machines = append(stop.Machines, seen.Machines[id])

@@ -96,6 +96,9 @@ func (p *Picture) Draw(d *view.Drawing) {
 		if p.array != nil && p.array.rebuilds != nil {
 			i = int(p.array.rebuilds.place)
 		}
+		if last, _, used := l.At(int64(i), l.Rows-1); used && p.lost(last) {
+			return // what is left cannot be computed, so progress would mislead
+		}
 		title := view.Label{Words: "rebuild of", Name: "disk" + decimal(p.Before+int64(i)+1)}
 		d.Gauges = append(d.Gauges, view.Gauge{Title: title, Value: max(0, p.Rows[i]), Most: l.Rows, Unit: view.Percent})
 	}

@@ -8,7 +8,8 @@ import { clock, pick, print, rounded, say } from "./texts.js";
 export function showCharts({ charts, records, serial, whole }, shown, { now, end }) {
   const faults = records.flatMap((record) => record.faults ?? []).filter((fault) => fault.from <= now);
   const step = Math.floor((now / end) * 400); // a curve moves in steps that can be seen
-  fill(byId("charts"), [step, end, serial], () => (charts ?? []).map((each) => chart(each, shown, faults, now, end, Boolean(whole))));
+  byId("charts").hidden = Boolean(whole) && !charts?.length;
+  fill(byId("charts"), [step, end, serial], () => charts?.map((each) => chart(each, shown, faults, now, end, Boolean(whole))) ?? [element("p.hint", say("computing"))]);
 }
 
 /**
@@ -44,10 +45,13 @@ function chart(chart, shown, faults, now, end, whole) {
   const latest = Math.max(...chart.lines.map((line) => line?.at(-1)?.to ?? 0));
   const values = chart.lines.map((line, i) => {
     const points = (line ?? []).filter((point) => point.to <= now);
-    const d = points.map((point, j) => `${points[j - 1]?.to === point.from ? "L" : "M"}${x(point.from)} ${y(point.value)}H${x(point.to)}`);
+    const d = points.map(({ from, to, value }, j) => {
+      if (chart.summed) return `${j ? "" : `M${x(from)} ${y(0)}`}L${x(to)} ${y(value)}`; // a sum is reached at the end of its step
+      return `${points[j - 1]?.to === from ? "L" : "M"}${x(from)} ${y(value)}H${x(to)}`;
+    });
     picture.append(shape("path", { class: `line line${i}`, d: d.join("") }));
     const last = points.at(-1);
-    const current = last && (now - last.to <= last.to - last.from || (now === end && last.to === latest)); // the run goes on for the last answers
+    const current = last && (now - last.to <= last.to - last.from || (whole && last.to === latest)); // the run goes on for the last answers
     return element("span", sample(i), ` ${shown[i] ?? ""} `, element("b", current ? print[chart.unit](last.value) : "–"));
   });
   const title = chart.summed ? say("soFar", pick(chart.title)) : pick(chart.title);

@@ -44,8 +44,8 @@ func TestTours(t *testing.T) {
 		for number, count := 1, 1; number <= count; number++ {
 			b.press("#next")
 			count = b.atMoment(number)
-			if !ask[bool](b, `[...document.querySelectorAll(".pointed")].some((e) => e.checkVisibility())`) {
-				t.Errorf("%s: moment %d points at nothing", name, number)
+			if !ask[bool](b, `[...document.querySelectorAll(".pointed")].some((e) => e.checkVisibility()) && !text("#caption").includes("Not in the picture")`) {
+				t.Errorf("%s: moment %d points at what is not there", name, number)
 			}
 			b.lookEverywhere(fmt.Sprintf("%s-%d", name, number))
 		}
@@ -56,13 +56,15 @@ func TestPlayingPausesUntilTheLessonIsChanged(t *testing.T) {
 	address := serve(t, "raft")
 	b := newBrowser(t, address)
 	b.open(address)
-	b.digest()
-	b.press("#play")
+	for number := range 3 { // the first time before the moments are known
+		b.press("#play")
+		b.atMoment(number + 1)
+	}
+	b.press("#previous", kb.Enter, kb.Enter)
 	b.atMoment(1)
-	b.press("#play")
-	b.atMoment(2)
-	b.press("#previous")
-	b.atMoment(1)
+	b.wait(`($("#next").click(), $("#time").value = 900, $("#time").dispatchEvent(new Event("input")))`)
+	b.wait(`parseFloat(text("#clock")) > 8`)
+	b.press("#time", kb.Home)
 	b.press(".link")
 	b.waitFor("#caption", "without your changes")
 	b.press("#reveal")
@@ -73,6 +75,16 @@ func TestPlayingPausesUntilTheLessonIsChanged(t *testing.T) {
 	b.wait(`$(".unit")?.checkVisibility() && !$("#lab").checkVisibility()`)
 	ask[bool](b, `(history.back(), true)`)
 	b.wait(`$("#lab").checkVisibility() && text("#title").includes("A leader is cut off")`)
+}
+
+func TestOwnTourGoesOnAfterAChange(t *testing.T) {
+	address := serve(t)
+	b := newBrowser(t, address)
+	b.open(address + linkTo("mine", ownChallenge+"tour: [{at: death, after: 1s, point: [db.1, moon], say: Dead.}]\n"))
+	b.edit("at: 2s", "at: 3s")
+	b.press("#next")
+	b.atMoment(1)
+	b.wait(`text("#clock") === "4.000 s" && text("#caption").endsWith("Dead. (Written before your changes.) (Not in the picture: moon.)")`)
 }
 
 func TestAnAnswerIsTakenBackIfTheRunsContradictIt(t *testing.T) {

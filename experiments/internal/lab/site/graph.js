@@ -89,10 +89,10 @@ export class GraphView {
 }
 
 /** @param {Edge} edge @param {boolean} roomy */
-function words({ calls, failed, rate }, roomy) {
-  const share = percent(failed / calls).replace(/^([1-8]\d|[1-9])\.\d+/, "$1");
+function words({ calls, failed, refused, rate }, roomy) {
+  const share = percent((2 * refused > failed ? refused : failed) / calls).replace(/^([1-8]\d|[1-9])\.\d+/, "$1");
   const traffic = [say("rate", rounded(rate)), rate > 0 && calls === 0 && say("unanswered")].filter((text) => text).join(", ");
-  return [element(roomy && rate ? "span" : "span.spoken", traffic), failed > 0 && element("b.trouble", roomy ? say("failing", share) : `✕${share}`)];
+  return [element(roomy && rate ? "span" : "span.spoken", traffic), failed > 0 && element("b.trouble", 2 * refused > failed ? say("heldBack", share) : roomy ? say("failing", share) : `✕${share}`)];
 }
 
 /** @param {Place} place */

@@ -182,15 +182,17 @@ function check() {
 /** @param {string} wanted */
 const isLesson = (wanted) => lessons.some(({ name, text }) => name === state.name && text === wanted);
 
+const isShipped = () => lessons.some(({ name, title }) => name === state.name && title);
+
 /**
  * address returns a link to the scenario. The address bar names a lesson, if that is unchanged.
  * @param {boolean} brief
  */
 async function address(brief) {
-  const isShipped = brief && isLesson(editor.text);
-  const parts = [[isShipped ? "lesson" : "name", state.name], ...state.shown.filter((name) => name).map((name) => ["show", name])];
+  const isNamed = brief && isLesson(editor.text);
+  const parts = [[isNamed ? "lesson" : "name", state.name], ...state.shown.filter((name) => name).map((name) => ["show", name])];
   if (language !== "en" || (brief && state.languageChosen)) parts.push(["lang", language]);
-  if (!isShipped) parts.push(["s", await pack(editor.text)]);
+  if (!isNamed) parts.push(["s", await pack(editor.text)]);
   return `${location.href.split("#")[0]}#${new URLSearchParams(parts)}`;
 }
 
@@ -281,14 +283,14 @@ function show(frame) {
   state.frame = frame;
   const { now, end, key, open, playing, speed } = player;
   panes.show(state.outline, frame, runs.overview, { now, end, key, open, playing, speed });
-  tour.show(state.outline, runs.overview.stops ?? []);
+  tour.show(state.outline, runs.overview.stops ?? [], isShipped());
   if (now >= end && course.ended()) render();
 }
 
 /** @param {WebAssembly.Module} program */
 function connect(program) {
-  player = new Player(engine, { show, fail, changed: render, nextStop: () => tour.nextStop() });
-  tour = new Tour(player, { restore: () => rewrite(state.outline?.changed ? state.opened : editor.text, []), render });
+  player = new Player(engine, { show, fail, changed: render, nextStop: () => tour.nextStop(runs.surveyor.busy) });
+  tour = new Tour(player, { restore: () => rewrite(state.outline?.changed && isShipped() ? state.opened : editor.text, []), render });
   panes = new Panes({ act, look: (system) => player.look(system), choose: (shown) => player.anew((to) => Object.assign(state, { shown }) && adopt({ to }, state.edit)) });
   const typed = () => {
     dismiss();

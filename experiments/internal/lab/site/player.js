@@ -28,7 +28,7 @@ export class Player {
   /** @type {number[]} */
   #steps = []; // where the steps began that have led here
 
-  /** @param {Engine} engine @param {{show: (frame: Frame) => void, fail: (error: unknown) => void, changed: () => void, nextStop: () => number}} page */
+  /** @param {Engine} engine @param {{show: (frame: Frame) => void, fail: (error: unknown) => void, changed: () => void, nextStop: () => number | null}} page */
   constructor(engine, { show, fail, changed, nextStop }) {
     this.nextStop = nextStop;
     this.engine = engine;
@@ -218,6 +218,10 @@ export class Player {
     if (!this.#anchor || wall - this.#anchor.seen > 1000) this.#anchor = { wall, now: this.now, seen: wall }; // a hidden tab gets no frames
     this.#anchor.seen = wall;
     const stop = this.nextStop();
+    if (stop === null) {
+      this.#anchor = null;
+      return;
+    }
     const to = Math.min(stop, this.#anchor.now + Math.round((wall - this.#anchor.wall) * 1000 * this.speed));
     this.inTurn(async () => {
       const frame = await this.engine.call("seek", { to, key: this.key, open: this.open });

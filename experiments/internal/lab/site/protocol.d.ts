@@ -54,7 +54,7 @@ export type Panel = {
 };
 export type Place = { site: string; up: number; troubled: number; down: number };
 export type GraphNode = { name: string; load: boolean; layer: number; places: List<Place> };
-export type Edge = { from: number; to: number; calls: number; failed: number; rate: number };
+export type Edge = { from: number; to: number; calls: number; failed: number; refused: number; rate: number };
 export type Graph = { nodes: GraphNode[]; edges: List<Edge> };
 export type Scene = {
   graph: Graph | null; sites: List<string>; boxes: List<Box>; differ: boolean; panels: List<Panel>;

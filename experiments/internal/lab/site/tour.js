@@ -13,13 +13,19 @@ export class Tour {
   #visited = -1; // the stop that was last gone to
   #wanted = -1; // a stop that was asked for before it was known
   #goal = -1; // the stop that is being approached
+  #shipped = false; // the scenario is a lesson, and not the viewer's own
+  #shown = -1; // the stop whose caption stands
 
   /** @param {Player} player @param {{restore: () => Promise<void>, render: () => void}} page */
   constructor(player, { restore, render }) {
     this.player = player;
     this.render = render;
     byId("next").onclick = () => (this.#applies() ? this.#go(this.#following()) : restore());
-    byId("previous").onclick = () => this.#go(this.#current() >= 0 ? this.#current() - 1 : this.#stops.map(({ at }) => at < player.now).lastIndexOf(true));
+    byId("previous").onclick = () => this.#go(this.#place() >= 0 ? this.#place() - 1 : this.#stops.map(({ at }) => at < player.now).lastIndexOf(true));
+    // Whoever moves through time by hand has left the way to a stop.
+    const leave = () => (this.#goal = this.#wanted = -1);
+    for (const id of /** @type {const} */ (["play", "back", "step"])) byId(id).addEventListener("click", leave);
+    byId("time").addEventListener("input", leave);
   }
 
   begin() {
@@ -27,9 +33,9 @@ export class Tour {
     this.#visited = this.#wanted = this.#goal = -1;
   }
 
-  // applies tells whether the runs on screen are those that the author has described.
+  // applies tells whether the runs on screen are those that the author has described, or the viewer may be the author.
   #applies() {
-    return this.#outline !== null && !this.#outline.changed && String(this.#outline.shown) === String(this.#outline.usual);
+    return this.#outline !== null && !(this.#outline.changed && this.#shipped) && String(this.#outline.shown) === String(this.#outline.usual);
   }
 
   #current() {
@@ -37,18 +43,26 @@ export class Tour {
     return isHere(this.#stops[this.#visited]) ? this.#visited : this.#stops.findIndex(isHere);
   }
 
+  #place() {
+    return this.#goal >= 0 ? this.#goal : this.#current();
+  }
+
   // following begins again after the last stop.
   #following() {
-    const from = this.#goal >= 0 ? this.#goal : this.#current();
+    const from = this.#place();
     const next = from >= 0 ? from + 1 : this.#stops.findIndex(({ at }) => at > this.player.now);
     if (next >= 0 && next < this.#stops.length) return next;
     return this.#complete ? 0 : this.#stops.length;
   }
 
-  // nextStop returns the instant at which playing is to pause.
-  nextStop() {
+  /**
+   * nextStop returns the instant at which playing is to pause, or null if playing must wait until that is known.
+   * @param {boolean} searching
+   */
+  nextStop(searching) {
     if (this.#goal >= 0) return this.#stops[this.#goal]?.at ?? Infinity;
-    return Math.min(...this.#stops.map(({ at }) => at).filter((at) => at > this.player.now));
+    const next = Math.min(...this.#stops.map(({ at }) => at).filter((at) => at > this.player.now));
+    return next === Infinity && searching && this.#applies() && !this.#complete ? null : next;
   }
 
   /** @param {number} number */
@@ -63,15 +77,15 @@ export class Tour {
     if (number >= 0 && !stop) this.render();
   }
 
-  /** @param {Outline} outline @param {Stop[]} stops */
-  show(outline, stops) {
+  /** @param {Outline} outline @param {Stop[]} stops @param {boolean} shipped */
+  show(outline, stops, shipped) {
     const moments = outline.tour ?? [];
-    this.#outline = outline;
+    [this.#outline, this.#shipped] = [outline, shipped];
     this.#stops = this.#applies() ? stops.slice(0, moments.length).map((stop, i) => ({ ...moments[i], ...stop })).filter(({ at }) => at >= 0) : [];
     this.#complete = stops.length >= moments.length;
-    if (!this.player.playing) this.#goal = -1;
+    if (!this.#stops[this.#goal] || this.#goal === this.#current()) this.#goal = -1;
     if (this.#wanted >= 0 && (this.#wanted < this.#stops.length || this.#complete)) this.#go(this.#wanted);
-    const current = this.#current();
+    const current = this.#goal < 0 ? this.#current() : -1;
     const stop = this.#stops.at(current < 0 ? Infinity : current);
     if (stop && current !== this.#visited) { // playing has come here by itself
       this.#visited = current;
@@ -80,24 +94,30 @@ export class Tour {
     byId("tour").hidden = moments.length === 0;
     byId("tour").classList.toggle("here", Boolean(stop));
     const missing = stops.flatMap(({ at }, i) => (at < 0 ? i + 1 : []));
-    const words = stop ? pick(stop.say) : this.#offer(outline, moments.length - missing.length, missing);
+    const unseen = point(stop, outline.shown);
+    const remarks = [outline.changed && say("tourEdited"), unseen.length > 0 && say("tourUnseen", unseen.join(", "))];
+    const words = stop ? [pick(stop.say), ...remarks].filter((text) => text).join(" ") : this.#offer(outline, moments.length - missing.length, missing);
     fill(byId("caption"), [words, current], () => [stop && element("b", `${current + 1}/${moments.length - missing.length} `), words]);
     const isFirst = this.#following() === 0 && this.#goal < 0;
     setText(byId("next"), this.#applies() ? (isFirst ? say("startTour") : say("next")) : say("backToTour"));
     byId("previous").hidden = !this.#applies();
     byId("previous").ariaDisabled = String(!this.#stops.some(({ at }) => at < this.player.now));
-    point(stop, outline.shown);
+    if (stop && current !== this.#shown && matchMedia("(max-width: 36rem)").matches) document.querySelector(".pointed")?.scrollIntoView({ block: "center" });
+    this.#shown = current;
   }
 
   /** @param {Outline} outline @param {number} count @param {number[]} missing */
   #offer({ changed, usual }, count, missing) {
-    if (!this.#applies()) return changed ? say("tourChanged") : say("tourElsewhere", usual.join(", "));
+    if (!this.#applies()) return changed && this.#shipped ? say("tourChanged") : say("tourElsewhere", usual.join(", "));
     if (this.#goal >= 0) return "…";
-    return this.#wanted >= 0 ? say("tourWaits") : `${say("tourOffer", count)} ${missing.length ? say("tourMissing", missing.join(", ")) : ""}`;
+    return this.#wanted >= 0 || (this.player.playing && !this.#complete) ? say("tourWaits") : `${say("tourOffer", count)} ${missing.length ? say("tourMissing", missing.join(", ")) : ""}`;
   }
 }
 
-/** @param {(Moment & Stop) | undefined} stop @param {string[]} shown */
+/**
+ * point returns the names of the author's that are not in the picture.
+ * @param {(Moment & Stop) | undefined} stop @param {string[]} shown
+ */
 function point(stop, shown) {
   const names = stop ? (stop.point ?? stop.machines ?? []) : [];
   for (const node of byId("stage").querySelectorAll("[data-name]")) {
@@ -105,4 +125,6 @@ function point(stop, shown) {
     const isMeant = pane < 0 || !stop?.variant || shown[pane] === stop.variant;
     node.classList.toggle("pointed", isMeant && names.includes(node.getAttribute("data-name") ?? ""));
   }
+  const pointed = [...document.querySelectorAll(".pointed")].map((node) => node.getAttribute("data-name"));
+  return (stop?.point ?? []).filter((name) => !pointed.includes(name));
 }

@@ -86,7 +86,7 @@ tour:
      say: "A disk has died. Its machine has told the NameNode, and the blocks that lack a copy are being copied to other machines."}
   - {at: rack, after: 30s, variant: random, point: [rack4, where some blocks are (file.block)],
      say: "A whole rack has died. With random, a few blocks had all three copies in it, and these are lost."}
-  - {at: datanode-dead, after: 10s, point: [where some blocks are (file.block), curves],
+  - {at: datanode-dead, after: 10s, point: where some blocks are (file.block),
      say: "After more than ten minutes of silence, the NameNode gives the machines up. It copies every block that still has a copy."}
   - {at: end, point: totals,
      say: "With copies on two racks, nothing is lost. Where the copies lie matters as much as how many there are."}

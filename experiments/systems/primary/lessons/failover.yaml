@@ -125,7 +125,7 @@ tour:
      say: "In less than a second, a backup has become the primary. The database is ready, but its clients still go to the dead machine."}
   - {at: reroute, after: 8s, variant: balancer, point: curves,
      say: "The load balancer checks every two seconds. It has found the new primary and given up on the old one, so its users are served."}
-  - {at: reroute, after: 2s, variant: dns, point: curves,
-     say: "Only now have three health checks failed, and the DNS name changes. But each client remembers the old address for up to a minute."}
+  - {at: reroute, before: 500ms, variant: dns, point: [failed health checks, curves],
+     say: "Only now is the third health check about to fail, which changes the DNS name. Then each client still remembers the old address for up to a minute."}
   - {at: end, variant: dns, point: curves,
      say: "With DNS, the users came back one by one. The typical one waited for about a minute, although the database was ready at once."}

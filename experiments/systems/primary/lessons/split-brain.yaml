@@ -100,7 +100,7 @@ tour:
   - {at: cut, after: 3s, point: [A1, log],
      say: "The primary at A is cut off. It still appends writes to its log, but no backup has them, so it acknowledges none."}
   - {at: split-brain, after: 8s, variant: no-lease, point: [A1, B2, curves],
-     say: "B has promoted a backup, so there are two primaries. The old one goes on answering reads from its own data, which is now stale."}
+     say: "B has promoted a backup, so there are two primaries. The old one lacks the writes of epoch 2, but goes on answering reads. Ever more of these are stale."}
   - {at: end of cut, after: 1s, variant: no-lease, point: log,
      say: "The cut is over. With fencing, the backups refuse the old primary's writes. It drops them, and nobody was told that they were done."}
   - {at: end, point: totals,

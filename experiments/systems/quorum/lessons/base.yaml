@@ -79,7 +79,7 @@ tour:
      say: "Both sites have taken writes during the cut, so many copies are stale. Now the cut ends, and so does the writing."}
   - {at: end of handed-off, after: 1500ms, variant: hints, point: copies of keys,
      say: "With hints, the machines have kept the writes that they could not deliver. They have now delivered them, and all copies agree."}
-  - {at: end of read-repair, variant: read-repair, point: copies of keys,
+  - {at: end of read-repair, after: 10s, variant: read-repair, point: copies of keys,
      say: "Read repair mends a key when somebody reads it. Clients read only the keys below 200, so these have been mended."}
   - {at: end, variant: read-repair, point: [copies of keys, curves],
      say: "The readers see no old values any more, so the store looks healthy. But the keys that nobody reads still differ."}

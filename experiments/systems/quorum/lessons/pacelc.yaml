@@ -77,7 +77,7 @@ question:
 tour:
   - {at: start, after: 2s, point: [A, B],
      say: "Nothing is broken. Others write at B, and a write needs some time to reach the distant copies. The users at A read only their nearest copy."}
-  - {at: start, after: 7900ms, variant: n3-r1-w2, point: [A, curves],
+  - {at: start, after: 8100ms, variant: n3-r1-w2, point: [A, curves],
      say: "Here a write is acknowledged when two of the three copies have it. The third may be the one at A, so some reads return an old value."}
   - {at: end, variant: n3-r1-w3, point: curves,
      say: "Here a write waits for all three copies, so no read is stale. The price is that each write waits for the slowest site."}

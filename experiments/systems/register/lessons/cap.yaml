@@ -117,7 +117,7 @@ question:
     availability at A. A store that asks one machine makes the opposite choice.
 tour:
   - {at: cut, before: 1s, point: copies of keys,
-     say: "Five machines keep copies of the same keys. A write reaches all of them within milliseconds, so the copies agree."}
+     say: "Five machines keep copies of the same keys. A write reaches all of them within milliseconds, so a copy is stale only for a moment."}
   - {at: cut, after: 3s, variant: abd, point: [A, curves],
      say: "The sites are cut off from each other. With abd, the two machines at A are no majority, so all reads and writes of their clients (left) fail."}
   - {at: cut, after: 8250ms, variant: one, point: [copies of keys, curves],
