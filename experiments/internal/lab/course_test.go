@@ -79,11 +79,11 @@ measure: {to: 4s, report: ["calls(web, refused, api)"]}
 study: {variants: {more: {load.others: {calls: web, open: 50/s}}, plain: {}}}`)
 	var drawn []string
 	for _, c := range o.survey().Charts {
-		if drawn = append(drawn, c.Measure); c.Lines[0] == nil || c.Lines[1] == nil != strings.Contains(c.Measure, "others") {
+		if drawn = append(drawn, c.Measure); c.Lines[0] == nil || c.Lines[1] == nil {
 			t.Errorf("%s has the lines %v", c.Measure, c.Lines)
 		}
 	}
-	if o.reach(Move{To: 3e6}); !slices.Equal(drawn, []string{"calls(web, refused, api)", "yield(users)", "yield(users+others)"}) {
+	if o.reach(Move{To: 3e6}); !slices.Equal(drawn, []string{"calls(web, refused, api)", "yield(users)", "latency(users)"}) {
 		t.Errorf("the curves are %q", drawn)
 	}
 	if edges := o.frame.Scenes[1].Graph.Edges; edges[1].Calls == 0 || edges[1].Refused != edges[1].Calls || edges[0].Refused > 0 {

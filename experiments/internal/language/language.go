@@ -121,6 +121,9 @@ func squeezed(text string) string { return strings.Join(strings.Fields(text), " 
 
 // places returns the braces of a text, sorted.
 func places(text string) []string {
+	if !strings.Contains(text, "{") { // most have none, and a browser reads the catalog before it shows anything
+		return nil
+	}
 	all := slices.Concat(quotation.FindAllString(text, -1), placeholder.FindAllString(text, -1))
 	slices.Sort(all)
 	return slices.Compact(all)

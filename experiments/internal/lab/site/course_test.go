@@ -158,19 +158,25 @@ func TestAChallengeIsSolvedAfterClicks(t *testing.T) {
 	}
 }
 
-// BenchmarkFirstNumbers is the time from opening a lesson to the first numbers of its answer. It
-// also works with the program of an earlier release, whose first numbers are the conclusion.
+// BenchmarkFirstNumbers is the time from opening a lesson to its picture, to the first numbers of its
+// answer, and to those of both variants. It also works with the program of an earlier release, whose
+// first numbers are the conclusion. Run it with -benchtime 1x.
 func BenchmarkFirstNumbers(b *testing.B) {
 	address := serve(b)
 	for _, name := range []string{"cap", "hdfs"} {
 		b.Run(name, func(b *testing.B) {
 			for range b.N {
-				b.StopTimer()
 				page := newBrowser(b, address)
-				b.StartTimer()
-				page.open(address + "#lesson=" + name)
-				page.press("#reveal")
-				page.wait(`document.querySelectorAll("#estimates dd").length >= 3 || text("#conclusion")`) // those of both variants
+				page.do(chromedp.Navigate(address + "#lesson=" + name))
+				// The page's own clock began with its request. Asking from outside would take one of two cores.
+				const when = `await new Promise((come) => setInterval(() => (%s) && come(performance.now() / 1000), 20))`
+				picture := ask[float64](page, fmt.Sprintf(when, `$(".machine")`))
+				ask[bool](page, `($("#reveal").click(), true)`)
+				first := ask[float64](page, fmt.Sprintf(when, `$("#estimates dd") || $("#conclusion").textContent`))
+				both := ask[float64](page, fmt.Sprintf(when, `document.querySelectorAll("#estimates dd").length >= 3 || $("#conclusion").textContent`))
+				b.ReportMetric(picture, "s/picture")
+				b.ReportMetric(first, "s/first")
+				b.ReportMetric(both, "s/both")
 			}
 		})
 	}

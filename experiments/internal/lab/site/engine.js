@@ -8,18 +8,20 @@ import { Complaint, pick, say } from "./texts.js";
 export async function load({ file, bytes }, progress) {
   const response = await fetch(file);
   if (!response.ok || !response.body) throw new Error(`${file}: ${response.status}`);
-  const chunks = [];
-  let count = 0;
-  for (const reader = response.body.getReader(); ; ) {
-    const { value, done } = await reader.read();
-    if (done) break;
-    chunks.push(value);
-    progress(Math.min(1, (count += value.length) / bytes));
-  }
-  const program = new Blob(chunks);
-  const [first] = new Uint8Array(await program.slice(0, 1).arrayBuffer());
-  const unpacked = first === 0 ? program : new Response(program.stream().pipeThrough(new DecompressionStream("gzip"))); // the browser may have unpacked it
-  return WebAssembly.compile(await unpacked.arrayBuffer());
+  const reader = response.body.getReader();
+  let [part, count] = [await reader.read(), 0];
+  const isPacked = part.value?.[0] !== 0; // the browser may have unpacked it
+  // Fetching, unpacking and compiling overlap.
+  const fetched = new ReadableStream({
+    async pull(stream) {
+      if (part.done) return stream.close();
+      stream.enqueue(part.value);
+      progress(Math.min(1, (count += part.value.length) / bytes));
+      part = await reader.read();
+    },
+  });
+  const program = isPacked ? fetched.pipeThrough(new DecompressionStream("gzip")) : fetched;
+  return WebAssembly.compileStreaming(new Response(program, { headers: { "Content-Type": "application/wasm" } }));
 }
 
 // TypeScript's Worker does not know trusted types yet.
@@ -74,7 +76,7 @@ export class Engine {
    * @param {(told: Calls[Name]["told"]) => void} [tell]
    */
   async alone(name, request, tell) {
-    this.stop();
+    if (this.busy) this.stop();
     const answer = this.call(name, request, tell);
     const worker = this.#worker;
     try {

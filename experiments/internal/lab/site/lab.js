@@ -118,6 +118,7 @@ async function adopt(move, edit = null, sameUntil = 0) {
   if (source.text !== state.running) outdate();
   try {
     const anew = !state.outline;
+    if (anew) runs.lead(source);
     state.outline = await engine.call("open", source);
     player.fit(state.outline, anew);
   } catch (error) {
@@ -287,9 +288,9 @@ function show(frame) {
   if (now >= end && course.ended()) render();
 }
 
-/** @param {WebAssembly.Module} program */
-function connect(program) {
-  player = new Player(engine, { show, fail, changed: render, nextStop: () => tour.nextStop(runs.surveyor.busy) });
+/** @param {Engine} runner */
+function connect(runner) {
+  player = new Player(engine, { show, fail, changed: render, nextStop: () => tour.nextStop(runs.surveying) });
   tour = new Tour(player, { restore: () => rewrite(state.outline?.changed && isShipped() ? state.opened : editor.text, []), render });
   panes = new Panes({ act, look: (system) => player.look(system), choose: (shown) => player.anew((to) => Object.assign(state, { shown }) && adopt({ to }, state.edit)) });
   const typed = () => {
@@ -299,7 +300,7 @@ function connect(program) {
   editor = new Editor({ typed, edited: () => player.anew((to) => adopt({ to })) });
   controls = new Controls({ act });
   course = new Course({ render });
-  runs = new Runs(program, { render, fail });
+  runs = new Runs(runner, { render, fail });
   along = new Along(config.reporter, { source: () => ({ name: state.name, text: editor.text }), address: () => address(false), fail, render });
   byId("to-home").onclick = () => (location.hash = `course${state.languageChosen ? `&lang=${language}` : ""}`);
   byId("lessons").onchange = () => {
@@ -310,7 +311,7 @@ function connect(program) {
   byId("file").onchange = () => {
     const file = byId("file").files?.[0];
     if (!file) return;
-    readFile(file, new Engine(program)).then(async ({ text, warning }) => {
+    readFile(file, new Engine(engine.program)).then(async ({ text, warning }) => {
       await leave({ name: plainName(file.name).replace(/(\S) ?\(\d+\)$/, "$1"), text }); // browsers call a second download "cap (1).yaml"
       if (warning) fail(new Complaint(() => pick(warning)));
     }).catch(fail).finally(() => (byId("file").value = ""));
@@ -349,11 +350,13 @@ async function start() {
   const choose = (given) => speak([asked().get("lang"), given, navigator.language.slice(0, 2)].find(isLanguage) ?? "en");
   choose();
   byId("loading").hidden = false;
+  /** @type {Engine} */ let runner;
   try {
     config = await (await fetch("lab.json", { cache: "no-cache" })).json();
     choose(config.language);
     engine = new Engine(await load(config.engine, (share) => (byId("loaded").value = share)));
-    units = await engine.call("units", {});
+    runner = new Engine(engine.program);
+    [units] = await Promise.all([engine, runner].map((each) => each.call("units", {}))); // the first call of a worker is slow, so both make it now
   } catch (error) {
     return fail(notLoaded(error));
   } finally {
@@ -364,7 +367,7 @@ async function start() {
   if (own) units = units.map((unit) => ({ ...unit, lessons: unit.lessons.filter(({ name }) => name !== own.name) }));
   lessons = [...(own ? [own] : []), ...units.flatMap((unit) => unit.lessons)];
   usual = own || (lessons.find(({ name }) => name === config.scenario?.name) ?? null);
-  connect(engine.program);
+  connect(runner);
   for (const id of /** @type {const} */ (["open", "language"])) byId(id).hidden = false;
   await follow();
 }

@@ -6,6 +6,9 @@ import { Engine } from "./engine.js";
 import { say } from "./texts.js";
 /** @import { Estimate, Mark, Outcome, Overview, Progress, Source } from "./protocol.js" */
 
+// With two cores, the first two runs are made sooner without the survey beside them.
+const headStart = 1500; // ms at most
+
 /** @type {Overview} */
 const nothing = { records: [], charts: null, stops: null };
 
@@ -35,44 +38,71 @@ export class Runs {
   #progress = null;
   /** @type {Source | null} */
   #source = null;
+  #followed = false; // the picture of the source has been made
   #serial = 0;
+  /** @type {(() => void) | null} */
+  #held = null; // starts the survey, which waits for the first numbers
 
   /**
-   * @param {WebAssembly.Module} program
+   * @param {Engine} runner which may have started
    * @param {{render: () => void, fail: (error: unknown) => void}} page
    */
-  constructor(program, { render, fail }) {
+  constructor(runner, { render, fail }) {
     this.render = render;
     this.fail = fail;
-    this.surveyor = new Engine(program);
-    this.runner = new Engine(program);
-    this.judge = new Engine(program);
+    this.surveyor = new Engine(runner.program);
+    this.runner = runner;
+    this.judge = new Engine(runner.program);
   }
 
   get busy() {
-    return this.surveyor.busy || this.runner.busy || this.judge.busy;
+    return this.surveying || this.runner.busy || this.judge.busy;
+  }
+
+  get surveying() {
+    return this.surveyor.busy || this.#held !== null;
+  }
+
+  /**
+   * lead begins all runs of a scenario that is being opened, before its picture is made.
+   * @param {Source} source
+   */
+  lead(source) {
+    [this.#source, this.#followed] = [source, false];
+    this.#conclude(source).catch((error) => this.#followed && this.fail(error)).finally(this.render); // before, the editor tells what is wrong
   }
 
   // follow works on a scenario. Of the overview that there is, the part that has not changed stays.
   follow(source = this.#source, sameUntil = 0) {
     if (!source) return;
+    const isOpening = this.overview === nothing && this.runner.busy;
     if (source.text !== this.#source?.text) {
       this.forget();
       this.overview = { ...until(this.overview, sameUntil), serial: ++this.#serial };
     }
     if (source.name !== this.#source?.name || String(source.shown) !== String(this.#source?.shown)) this.overview = nothing;
-    this.#source = source;
+    [this.#source, this.#followed] = [source, true];
     if (!this.outcome && !this.runner.busy) this.#work(() => this.#conclude(source));
-    this.#work(async () => this.#note({ ...(await this.surveyor.alone("survey", source, (overview) => this.#note(overview))), whole: true }));
+    const survey = () => {
+      if (this.#held !== survey) return;
+      this.#held = null;
+      this.#work(async () => this.#note({ ...(await this.surveyor.alone("survey", source, (overview) => this.#note(overview))), whole: true }));
+    };
+    this.surveyor.stop();
+    this.#held = survey;
+    if (isOpening && navigator.hardwareConcurrency <= 2) setTimeout(survey, headStart);
+    else survey();
   }
 
   /** @param {Source} source */
   async #conclude(source) {
     this.outcome = await this.runner.alone("conclude", source, (interim) => {
       [this.#progress, this.estimates] = [interim, interim.estimates ?? []];
+      if (interim.done >= 2) this.#held?.();
       this.render();
     });
     this.estimates = this.outcome.estimates ?? [];
+    this.#held?.();
   }
 
   // leave drops all that is known.
@@ -100,8 +130,8 @@ export class Runs {
   }
 
   stop() {
-    for (const engine of [this.surveyor, this.runner, this.judge]) engine.stop();
-    this.#progress = null;
+    for (const engine of [this.surveyor, this.runner, this.judge]) if (engine.busy) engine.stop();
+    this.#progress = this.#held = null;
   }
 
   /** @param {() => Promise<void>} task */
@@ -118,7 +148,7 @@ export class Runs {
 
   /** @param {boolean} otherWork @param {boolean} runnable */
   show(otherWork, runnable) {
-    const [outcome, progress, working] = [this.outcome, this.#progress, !this.outcome && (this.surveyor.busy || this.runner.busy)];
+    const [outcome, progress, working] = [this.outcome, this.#progress, !this.outcome && (this.surveying || this.runner.busy)];
     byId("progress").hidden = !working;
     if (progress) Object.assign(byId("progress"), { max: progress.total, value: progress.done });
     else byId("progress").removeAttribute("value");
