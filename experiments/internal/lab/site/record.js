@@ -31,10 +31,12 @@ export class RecordView {
     const copies = scene.differ ? say("copiesDiffer", key) : scene.boxes?.some((box) => box.values?.some((value) => value)) && say("copies", key);
     const lasting = (record?.events ?? []).filter(({ from, to }) => from <= now && now < to);
     const goingOn = [...new Set(lasting.map(({ name }) => pick(name)))].slice(0, 3).join(", ");
-    fill(this.latest, [inForce, goingOn, totals, copies, operations.at(-1)], () => [
+    const broken = operations.length === 0 && totals.length === 0 && known.find(({ status, witness }) => status === "violated" && witness);
+    fill(this.latest, [inForce, goingOn, totals, copies, operations.at(-1), broken], () => [
       element("p.hint", inForce && element("b.trouble", say("inForce", inForce)), goingOn && element("span", say("goingOn", goingOn)), totals.length === 0 && copies && element("span.copies", copies)),
       element("p.totals", totals.join(" · ")),
       element("ol.operations", ...operations.slice(-1).map((op) => operation(op, end))),
+      broken && element("div.broken", element("b.trouble", `✗ ${broken.rule}`), element("ol", ...(broken.witness ?? []).slice(-1).map((op) => operation(op, end)))),
     ]);
   }
 }
