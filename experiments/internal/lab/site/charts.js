@@ -5,11 +5,12 @@ import { clock, pick, print, rounded, say } from "./texts.js";
 /** @import { Chart, Happening, Overview } from "./protocol.js" */
 
 /** @param {Overview} overview @param {string[]} shown @param {Position} position */
-export function showCharts({ charts, records, serial, whole }, shown, { now, end }) {
+export function showCharts({ charts, records, serial, whole, growing }, shown, { now, end }) {
+  const remark = whole ? "" : growing ? say("computing") : say("stopped");
   const faults = records.flatMap((record) => record.faults ?? []).filter((fault) => fault.from <= now);
   const step = Math.floor((now / end) * 400); // a curve moves in steps that can be seen
   byId("charts").hidden = Boolean(whole) && !charts?.length;
-  fill(byId("charts"), [step, end, serial], () => charts?.map((each) => chart(each, shown, faults, now, end, Boolean(whole))) ?? [element("p.hint", say("computing"))]);
+  fill(byId("charts"), [step, end, serial, remark], () => charts?.map((each) => chart(each, shown, faults, now, end, remark)) ?? [element("p.hint", remark)]);
 }
 
 /**
@@ -34,8 +35,9 @@ function range({ unit, lines }) {
   return [least || 0, power * ([1, 1.5, 2, 3, 4, 6, 8].find((factor) => factor * power >= most) ?? 10)];
 }
 
-/** @param {Chart} chart @param {string[]} shown @param {Happening[]} faults @param {number} now @param {number} end @param {boolean} whole */
-function chart(chart, shown, faults, now, end, whole) {
+/** @param {Chart} chart @param {string[]} shown @param {Happening[]} faults @param {number} now @param {number} end @param {string} remark why it is not whole */
+function chart(chart, shown, faults, now, end, remark) {
+  const whole = remark === "";
   const [least, most] = range(chart);
   const x = (/** @type {number} */ instant) => ((1000 * instant) / end).toFixed(1);
   const y = (/** @type {number} */ value) => (95 - (90 * (value - least)) / (most - least)).toFixed(1);
@@ -55,7 +57,7 @@ function chart(chart, shown, faults, now, end, whole) {
     return element("span", sample(i), ` ${shown[i] ?? ""} `, element("b", current ? print[chart.unit](last.value) : "–"));
   });
   const title = chart.summed ? say("soFar", pick(chart.title)) : pick(chart.title);
-  const caption = element("figcaption", Object.assign(element("b", title), { title: `${title}: ${chart.measure}` }), ...(whole || now <= latest ? values : []), !whole && element("span.hint", say("computing")));
+  const caption = element("figcaption", Object.assign(element("b", title), { title: `${title}: ${chart.measure}` }), ...(whole || now <= latest ? values : []), !whole && element("span.hint", remark));
   // The numbers are those of the last whole step, which may be well behind the picture.
   const read = Math.max(0, ...chart.lines.flatMap((line) => (line ?? []).filter(({ to }) => to <= now).slice(-1).map(({ to }) => to)));
   if (whole && read > 0) caption.append(element("span.as-of", say("until", clock(read, end).replace(/\.0+(?= )/, ""))));

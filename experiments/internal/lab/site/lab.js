@@ -283,7 +283,7 @@ function show(frame) {
   if (!state.outline) return;
   state.frame = frame;
   const { now, end, key, open, playing, speed } = player;
-  panes.show(state.outline, frame, runs.overview, { now, end, key, open, playing, speed });
+  panes.show(state.outline, frame, { ...runs.overview, growing: runs.surveying }, { now, end, key, open, playing, speed });
   tour.show(state.outline, runs.overview.stops ?? [], isShipped());
   if (now >= end && course.ended()) render();
 }
@@ -291,7 +291,7 @@ function show(frame) {
 /** @param {Engine} runner */
 function connect(runner) {
   player = new Player(engine, { show, fail, changed: render, nextStop: () => tour.nextStop(runs.surveying) });
-  tour = new Tour(player, { restore: () => rewrite(state.outline?.changed && isShipped() ? state.opened : editor.text, []), render });
+  tour = new Tour(player, { restore: () => rewrite(state.outline?.changed && isShipped() ? state.opened : editor.text, []), search: () => (runs.surveying || state.complaint ? render() : runs.follow()) });
   panes = new Panes({ act, look: (system) => player.look(system), choose: (shown) => player.anew((to) => Object.assign(state, { shown }) && adopt({ to }, state.edit)) });
   const typed = () => {
     dismiss();

@@ -32,7 +32,7 @@ const overlaps = `(() => {
 })()`
 
 // misplaced lists what is wrong with the places of pictures, curves and controls. On a screen all
-// are in the window. On a telephone the variants follow each other, and fit the window together.
+// are in the window. On a telephone nothing lies between the variants, and together they are little higher than the window.
 const misplaced = `(() => {
 	const [first, last, charts, controls] = [".pane", ".pane:last-child", "#charts", "#controls"].map((s) => $(s).getBoundingClientRect());
 	if (innerWidth < 600) return last.top - first.bottom > 20 || last.bottom - first.top > 1000 ? ["the variants take " + (last.bottom - first.top)] : [];

@@ -16,7 +16,7 @@ export class Player {
   key = 0; // whose copies are shown
   open = ""; // the system whose machines are shown; empty: the call graph
   #keyChosen = false;
-  #usualSpeed = 1;
+  #slowed = 0; // the speed of an approach, while it lasts
   #bucket = 1;
   #tasks = Promise.resolve();
   #waiting = 0; // tasks
@@ -38,7 +38,7 @@ export class Player {
     byId("play").onclick = () => (this.playing ? this.pause() : this.play());
     byId("step").onclick = () => this.step();
     byId("back").onclick = () => this.back();
-    byId("speed").onchange = () => (this.#anchor = null);
+    byId("speed").onchange = () => ([this.#anchor, this.#slowed] = [null, 0]);
     byId("time").oninput = () => this.goTo(Math.round((byId("time").valueAsNumber / Number(byId("time").max)) * this.end));
     byId("key").onchange = () => {
       if (byId("key").validity.valid) [this.key, this.#keyChosen] = [Number(byId("key").value), true];
@@ -49,7 +49,7 @@ export class Player {
   }
 
   get speed() {
-    return Number(byId("speed").value);
+    return this.#slowed || Number(byId("speed").value);
   }
 
   get behind() {
@@ -67,7 +67,8 @@ export class Player {
     this.#bucket = bucket;
     const speeds = [0.001, 0.01, 0.1, 1, 3];
     for (let speed = 10; speed * 1e6 < end; speed *= 10) speeds.push(speed);
-    const usual = (this.#usualSpeed = speeds.find((speed) => speed >= 1 && end / speed <= 180e6) ?? 1);
+    const usual = speeds.find((speed) => speed >= 1 && end / speed <= 180e6);
+    this.#slowed = 0;
     offer(byId("speed"), speeds.map((speed) => [String(speed), `${speed.toLocaleString("en")}×`]), String(anew || !speeds.includes(this.speed) ? usual : this.speed));
   }
 
@@ -143,7 +144,7 @@ export class Player {
   /** @param {number} to */
   goTo(to) {
     const turn = ++this.#turn;
-    this.#steps = [];
+    [this.#steps, this.#slowed] = [[], 0];
     this.inTurn(() => turn === this.#turn && this.reach({ to }));
   }
 
@@ -153,14 +154,14 @@ export class Player {
    */
   approach(to) {
     const speeds = [...byId("speed").options].map(({ value }) => Number(value));
-    const fitting = speeds.filter((speed) => speed <= this.#usualSpeed && speed * approachTime <= to - this.now).at(-1);
-    if (fitting) byId("speed").value = String(fitting);
+    const fitting = speeds.filter((speed) => speed <= Number(byId("speed").value) && speed * approachTime <= to - this.now).at(-1);
     if (!fitting || matchMedia("(prefers-reduced-motion: reduce)").matches) {
       this.pause();
       return this.goTo(to);
     }
     this.goTo(Math.round(to - fitting * approachTime));
     this.play();
+    this.#slowed = fitting;
   }
 
   step() {
@@ -179,7 +180,7 @@ export class Player {
 
   play() {
     if (this.now >= this.end) this.goTo(0);
-    [this.playing, this.#anchor, this.#steps] = [true, null, []];
+    [this.playing, this.#anchor, this.#steps, this.#slowed] = [true, null, [], 0];
     this.render();
   }
 

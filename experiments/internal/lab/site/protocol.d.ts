@@ -68,8 +68,8 @@ export type Chart = { measure: string; title: Text; unit: Scale; summed: boolean
 export type Happening = { name: Text; where: string; from: number; to: number };
 export type RunRecord = { faults?: List<Happening>; events?: List<Happening>; verdicts?: List<Verdict>; totals?: List<{ title: Text; unit: Scale; value: number }> };
 export type Stop = { at: number; machines: List<string> };
-/** The page adds the serial number, by which it knows what it has drawn, and whether the runs have reached their end. */
-export type Overview = { records: RunRecord[]; charts: List<Chart>; stops: List<Stop>; serial?: number; whole?: boolean };
+/** The page adds the serial number, by which it knows what it has drawn, and whether the runs have reached their end or still go on. */
+export type Overview = { records: RunRecord[]; charts: List<Chart>; stops: List<Stop>; serial?: number; whole?: boolean; growing?: boolean };
 
 export type Progress = { done: number; total: number };
 export type Estimate = { title: Text; variant: string; value: Text; low: string; high: string; runs: number };

@@ -58,7 +58,7 @@ const texts = {
   backToTour: ["Back to the tour", "回到导览"],
   tourOffer: ["The tour stops the run at {1} moments, and explains them.", "导览会在 {1} 个时刻暂停运行并加以讲解。"],
   tourWaits: ["Looking for the next moment in the run.", "正在运行中寻找下一个时刻。"],
-  tourMissing: ["Moment no. {1} does not come in this run.", "第 {1} 个时刻在本次运行中没有出现。"],
+  tourMissing: ["(Left out, because it does not come in this run: entry {1} of the tour.)", "（导览的第 {1} 项在本次运行中没有出现，已略去。）"],
   tourChanged: ["The tour is about the lesson without your changes. Going back to it removes them; “Undo” then restores them.", "导览讲的是未经修改的课程。回到导览会去掉你的修改，之后可用“撤销”恢复。"],
   tourEdited: ["(Written before your changes.)", "（写于你修改之前。）"],
   tourUnseen: ["(Not in the picture: {1}.)", "（画面中没有：{1}。）"],

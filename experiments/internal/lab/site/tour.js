@@ -16,10 +16,10 @@ export class Tour {
   #shipped = false; // the scenario is a lesson, and not the viewer's own
   #shown = -1; // the stop whose caption stands
 
-  /** @param {Player} player @param {{restore: () => Promise<void>, render: () => void}} page */
-  constructor(player, { restore, render }) {
+  /** @param {Player} player @param {{restore: () => Promise<void>, search: () => void}} page search goes on with runs that were stopped */
+  constructor(player, { restore, search }) {
     this.player = player;
-    this.render = render;
+    this.search = search;
     byId("next").onclick = () => (this.#applies() ? this.#go(this.#following()) : restore());
     byId("previous").onclick = () => this.#go(this.#place() >= 0 ? this.#place() - 1 : this.#stops.map(({ at }) => at < player.now).lastIndexOf(true));
     // Whoever moves through time by hand has left the way to a stop.
@@ -74,7 +74,7 @@ export class Tour {
       this.player.open = stop.open || (this.#outline?.open ?? "");
       this.player.approach(stop.at);
     }
-    if (number >= 0 && !stop) this.render();
+    if (number >= 0 && !stop) this.search();
   }
 
   /** @param {Outline} outline @param {Stop[]} stops @param {boolean} shipped */
@@ -95,7 +95,7 @@ export class Tour {
     byId("tour").classList.toggle("here", Boolean(stop));
     const missing = stops.flatMap(({ at }, i) => (at < 0 ? i + 1 : []));
     const unseen = point(stop, outline.shown);
-    const remarks = [outline.changed && say("tourEdited"), unseen.length > 0 && say("tourUnseen", unseen.join(", "))];
+    const remarks = [outline.changed && say("tourEdited"), unseen.length > 0 && say("tourUnseen", unseen.join(", ")), current === this.#stops.length - 1 && missing.length > 0 && say("tourMissing", missing.join(", "))];
     const words = stop ? [pick(stop.say), ...remarks].filter((text) => text).join(" ") : this.#offer(outline, moments.length - missing.length, missing);
     fill(byId("caption"), [words, current], () => [stop && element("b", `${current + 1}/${moments.length - missing.length} `), words]);
     const isFirst = this.#following() === 0 && this.#goal < 0;

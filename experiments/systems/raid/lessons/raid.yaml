@@ -143,5 +143,5 @@ tour:
      say: "To change one block, RAID 5 reads the old data and parity, and writes both anew: four requests. RAID 6 has more parity to renew, and needs six."}
   - {at: dead, after: 2400ms, point: [stripes on the disks, rebuild of],
      say: "A disk has died, and a spare has taken its place. The array computes the missing blocks from the other disks, stripe by stripe."}
-  - {at: end of repair, after: 200ms, variant: raid-6, point: [stripes on the disks, curves],
-     say: "Both arrays are whole again, and nothing was lost. During the rebuild, their users got fewer requests done."}
+  - {at: end of repair, before: 1s, point: [stripes on the disks, curves],
+     say: "The rebuild is nearly done, and nothing is lost. Since the disk died, the arrays have served fewer requests, because the rebuild uses the disks too."}
