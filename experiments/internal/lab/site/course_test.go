@@ -170,7 +170,7 @@ func BenchmarkFirstNumbers(b *testing.B) {
 				page.do(chromedp.Navigate(address + "#lesson=" + name))
 				// The page's own clock began with its request. Asking from outside would take one of two cores.
 				const when = `await new Promise((come) => setInterval(() => (%s) && come(performance.now() / 1000), 20))`
-				picture := ask[float64](page, fmt.Sprintf(when, `$(".machine")`))
+				picture := ask[float64](page, fmt.Sprintf(when, `$(".machine")?.checkVisibility()`))
 				ask[bool](page, `($("#reveal").click(), true)`)
 				first := ask[float64](page, fmt.Sprintf(when, `$("#estimates dd") || $("#conclusion").textContent`))
 				both := ask[float64](page, fmt.Sprintf(when, `document.querySelectorAll("#estimates dd").length >= 3 || $("#conclusion").textContent`))

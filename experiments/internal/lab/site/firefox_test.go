@@ -131,7 +131,7 @@ func TestFirstExperimentInFirefox(t *testing.T) {
 		f.wait(fmt.Sprintf(`$("%s.by-hand").children.length === %d`, oneRecord, i+1))
 	}
 	f.wait(`text("` + one + `.latest").includes("✗ stale") && text("` + abd + `.latest").includes("refused") && $("` + oneRecord + `.violation") && $(".cell.bad") && $(".plot .line")`)
-	if found := f.ask(overlaps); found != "" {
+	if found := f.ask("[..." + overlaps + ", ..." + misplaced + "]"); found != "" {
 		t.Error(found)
 	}
 	f.wait(`text("#digest")`)

@@ -92,6 +92,7 @@ export class Runs {
     this.#held = survey;
     if (isOpening && navigator.hardwareConcurrency <= 2) setTimeout(survey, headStart);
     else survey();
+    this.render();
   }
 
   /** @param {Source} source */
