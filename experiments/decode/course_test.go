@@ -105,3 +105,11 @@ func TestAnAnswerNeedsTheAuthorsExpectations(t *testing.T) {
 		}
 	}
 }
+
+// A key at the top is moved into its part, which then exists only as the decoder has made it.
+func TestAnErrorInAPartThatWasNotWrittenHasAPlace(t *testing.T) {
+	_, err := decode.File("a.yaml", []byte("systems: {web: {kind: service}}\nfrom: 1s\n"), nil, systems.Builtin())
+	if err == nil || !strings.Contains(err.Error(), `a.yaml:2:7: missing key "to"`) {
+		t.Error(err)
+	}
+}

@@ -38,6 +38,8 @@ func With(tree *document.Node, path string, value *document.Node) *document.Node
 	changed := document.NewMap()
 	if tree != nil && tree.Kind == document.Map {
 		changed.Pos, changed.Entries = tree.Pos, slices.Clone(tree.Entries)
+	} else if value != nil {
+		changed.Pos = value.Pos // an error in the new map needs a place
 	}
 	switch i := slices.Index(Keys(changed), key); {
 	case i < 0:
