@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/inquiry"
 	"nines/experiments/internal/present"
 	"nines/experiments/report"
 	"nines/experiments/results"
@@ -163,7 +164,7 @@ func (r *running) estimateGroup(g year.Group, o year.Options) (estimates, error)
 	for _, i := range g.Points {
 		scenarios = append(scenarios, r.plan.Points[i].Scenario)
 	}
-	o, skipped := expected(o, scenarios[0])
+	o, skipped := inquiry.Expected(o, scenarios[0])
 	years, err := year.Sweep(scenarios, o, r.years.spend)
 	some := estimates{}
 	for k, y := range years {
@@ -174,7 +175,7 @@ func (r *running) estimateGroup(g year.Group, o year.Options) (estimates, error)
 		}
 		if y.Refused != nil {
 			one.Refused = y.Refused.Error()
-		} else if one.OneYear = yearOf(y.Study, 1/g.Share); len(point.Scenario.Ranges) > 0 {
+		} else if one.OneYear = inquiry.YearOf(y.Study, 1/g.Share); len(point.Scenario.Ranges) > 0 {
 			one.Remarks = append(one.Remarks, "Each range keeps its middle. nines year tries its ends too.")
 		}
 		one.Variant, one.SkippedRules, one.Ranges = point.Variant, skipped, []year.Range{}

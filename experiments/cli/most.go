@@ -20,7 +20,9 @@ import (
 
 // checkMost refuses the flags that mean nothing beside --most.
 func (f *searching) checkMost(command *cobra.Command) error {
-	if f.most == "" {
+	if f.most == "" && f.options.WithoutRisks {
+		return misused("--without-risks goes only with --most")
+	} else if f.most == "" {
 		return nil
 	}
 	for _, name := range []string{"vary", "cost", "rescue"} {

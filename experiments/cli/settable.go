@@ -6,6 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/intro"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/product"
 	"nines/experiments/param"
@@ -146,7 +147,7 @@ func withParams(all []settable, path string, there *document.Node, params []para
 		case len(p.Value.Inner) > 0 && (value == nil || value.Kind == document.Map):
 			all = withParams(all, at, value, p.Value.Inner)
 		default:
-			all = withChoices(all, at, p.Value.Choices, present.CutAt(p.Doc, ". ", "; ")) // "gobreaker only: ..." is not cut at its colon
+			all = withChoices(all, at, p.Value.Choices, intro.CutAt(p.Doc, ". ", "; ")) // "gobreaker only: ..." is not cut at its colon
 		}
 	}
 	return all

@@ -10,22 +10,19 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/figures"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/inquiry"
 	"nines/experiments/internal/present"
 	"nines/experiments/report"
-	"nines/experiments/stats"
 	"nines/experiments/year"
 	"nines/sim"
-	"nines/sim/dist"
 
 	"github.com/spf13/cobra"
 )
 
 // The defaults of --budget and --rescue.
-const yearBudget, yearRescue = 30 * time.Second, 30 * time.Minute
+const yearBudget, yearRescue = inquiry.YearBudget, 30 * time.Minute
 
 // yearly is one execution of the year command.
 type yearly struct {
@@ -93,12 +90,7 @@ func (a *app) endless(name string, settings []string) (*experiments.File, error)
 	if err != nil {
 		return nil, err
 	}
-	if doc, err := document.Parse(name, raw); err == nil {
-		if tree, _, _ := decode.Respell(doc.Root, a.registry); tree.Get("measure").Get("to") == nil { // errors are reported below
-			settings = append([]string{"measure.to=1m"}, settings...)
-		}
-	}
-	return a.decode(name, raw, settings)
+	return a.decode(name, raw, append(inquiry.Ending(name, raw, a.registry), settings...))
 }
 
 // remarkOfYear is remark without what concerns only runs.
@@ -162,13 +154,12 @@ func (y *yearly) estimateAll(variants []*experiments.Scenario) (all []present.On
 	p := y.newProgress("steps", 100)
 	defer p.end()
 	count := int64(len(variants))
-	work := max(1, dist.Saturate(y.budget.Seconds()*year.WorkPerSecond)/count)
 	for i, s := range variants {
-		o, skipped := expected(y.options, s)
+		o := inquiry.Year{Options: y.options, Budget: y.budget, Variants: count, Spend: y.spend}
+		work := o.Share()
 		o.Workers, o.Interrupted, o.Memory = int(y.workers), stop.wanted, memory()
 		o.Progress = func(done int64) { p.update((100*int64(i)+min(99, 100*done/work))/count, 100) }
-		one, err := y.estimate(s, o, work, count)
-		one.SkippedRules = skipped
+		one, err := o.Estimate(s)
 		if err != nil && count > 1 {
 			err = fmt.Errorf("variant %s: %w", s.Name, err)
 		}
@@ -192,78 +183,4 @@ func (y *yearly) estimateAll(variants []*experiments.Scenario) (all []present.On
 		all = append(all, one)
 	}
 	return all, nil
-}
-
-// expected takes the rules on losses from the scenario, and the goal if there is none yet. It
-// also returns the expectations that are skipped.
-func expected(o year.Options, s *experiments.Scenario) (_ year.Options, skipped []string) {
-	first := func(measure string, follows bool) int {
-		return slices.IndexFunc(s.Expectations, func(x experiments.Expectation) bool {
-			e := x.Expression
-			plain := e.Text == measure+"("+e.Args["load"]+")" && follows == (e.Measure.Follow != nil)
-			return o.Goal == 0 && plain && strings.HasPrefix(x.Relation, ">") && x.Value > 0 && x.Value < 1
-		})
-	}
-	yield, fulfilled := first("yield", false), first("fulfilled", true)
-	var goals []experiments.Expectation
-	if o.Rules = judge.LossRules(s); yield >= 0 {
-		o.Of, goals = year.Yield, s.Expectations[yield:yield+1]
-	}
-	if fulfilled >= 0 {
-		o.Of, o.Rules, goals = year.Fulfilled, append(o.Rules, goals...), s.Expectations[fulfilled:fulfilled+1]
-	}
-	if goals != nil {
-		o.Goal, o.Loads = goals[0].Value, goals[0].Expression.Args.Loads()
-	}
-	return o, judge.Skipped(s, slices.Concat(goals, o.Rules)...)
-}
-
-// estimate works until the answer is clear or the work is done. After an error it returns what it has.
-// The work is one of so many equal parts of the budget.
-func (y *yearly) estimate(s *experiments.Scenario, o year.Options, work, parts int64) (present.OneYear, error) {
-	if o.Work = work; len(s.Ranges) > 0 {
-		o.Work, parts = max(1, work/3), 3*parts
-	}
-	study, err := year.New(s, o)
-	if short, ok := errors.AsType[*year.Shortfall](err); ok {
-		short.Needs *= parts
-	}
-	if study == nil {
-		return present.OneYear{}, err
-	}
-	var one present.OneYear
-	for _, part := range []int64{8, 6, 5, 4, 3, 2, 1} {
-		if err == nil {
-			err = study.Refine(o.Work / part)
-		}
-		one.Result = study.Result(stats.Confidence)
-		_, undecided := one.Verdict()
-		bad, narrow := one.Judged().BadMinutes, 0.05
-		if part <= 6 { // the rates are guesses, so a verdict need not wait long for more than ±10 %
-			narrow = 0.2
-		}
-		if err != nil || !y.spend && one.Goal > 0 && !undecided && bad.High-bad.Low <= max(narrow*bad.Value, one.Budget/500) {
-			break
-		}
-	}
-	if one = yearOf(study, float64(parts)); err == nil {
-		one.Ranges, err = study.Ranges(work - study.Work())
-	}
-	one.Variant, one.Work = s.Name, study.Work()
-	return one, err
-}
-
-// yearOf returns what a study knows. Its advice is for a budget so many times its own.
-func yearOf(study *year.Study, times float64) present.OneYear {
-	one := present.OneYear{Result: study.Result(stats.Confidence), Years: study.Years(), Flips: study.Flips()}
-	if one.Fulfilled != nil {
-		one.FulfilledYears = study.FulfilledYears()
-	}
-	for _, r := range []*year.Result{one.Result, one.Fulfilled} {
-		if r != nil && r.WorkToDecide > 0 {
-			r.WorkToDecide = dist.Saturate(float64(r.WorkToDecide) * times)
-			r.Advice = year.Advice(r.WorkToDecide, r.Judged().Unknown.What)
-		}
-	}
-	return one
 }

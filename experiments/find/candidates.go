@@ -28,6 +28,9 @@ type Options struct {
 	Seed     uint64
 	Rescue   time.Duration // as in year.Options
 
+	// WithoutRisks lets Most leave out the faults that are rarer than once in a run.
+	WithoutRisks bool
+
 	// Work is about how many events may be simulated. Candidates for which it does not
 	// suffice stay untried. 0 means 8 seconds of two cores a candidate, and at least 48.
 	Work int64

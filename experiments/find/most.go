@@ -29,7 +29,7 @@ type Limit struct {
 	Next   *Probe   // the lowest that misses them or cannot be run; may be nil
 	Probes []*Probe // by value
 
-	LeftOut []string // faults that no goal is about: those that strike once, and rare risks if all goals are mean times
+	LeftOut []string // faults that no goal is about: those that strike once, and rare risks if all goals are mean times or WithoutRisks is set
 	Remarks []string
 	Guesses []string // the paths of the guessed values of systems, on which the limit rests
 
@@ -96,7 +96,7 @@ func Most(file *experiments.File, variant *experiments.Scenario, path string, o 
 	c.whole = c.limit.Unit == "" && c.start == math.Trunc(c.start) && c.candidate(c.start+0.5, nil).Err != nil && c.candidate(c.start-0.5, nil).Err != nil
 	c.plan()
 	// A mean time does not add up over a year. If nothing else is asked, the answer names the risks as left out.
-	c.overYears = c.risks != nil && (c.steady == nil || slices.ContainsFunc(c.limit.Goals, func(g Goal) bool {
+	c.overYears = c.risks != nil && !o.WithoutRisks && (c.steady == nil || slices.ContainsFunc(c.limit.Goals, func(g Goal) bool {
 		return !g.Expression.Unit().Time() || g.Expression.Args["percentile"] != ""
 	}))
 	if !c.overYears {
@@ -171,7 +171,10 @@ func (c *Climb) candidate(value float64, more []document.Entry) *Candidate {
 
 // Run searches until the limit is known or the work is done. After an error, such as
 // sim.ErrInterrupted, the result has what was known before.
-func (c *Climb) Run() (*Limit, error) {
+func (c *Climb) Run() (*Limit, error) { return c.Watch(func(*Limit) {}) }
+
+// Watch is Run that tells the ends of what is known before each step. They are not confirmed yet, so their Status is Undecided.
+func (c *Climb) Watch(tell func(*Limit)) (*Limit, error) {
 	for {
 		p, step := c.unconfirmed(), c.confirm
 		// A costly search must not use up its work near a limit that holds only until the systems have settled.
@@ -187,6 +190,9 @@ func (c *Climb) Run() (*Limit, error) {
 		if p == nil {
 			return c.result(), nil
 		}
+		known := c.limit
+		known.Best, known.Next, known.Status = best, next, Undecided
+		tell(&known)
 		err := step(p)
 		if refused, ok := errors.AsType[refusal](err); ok {
 			p.Err, p.Status = refused.error, Refused

@@ -253,7 +253,7 @@ func (c *Climb) overYear(p *Probe) error {
 			p.Status, p.doubt = Missed, ""
 			break
 		} else if e.LongRun == Undecided {
-			p.doubt = cmp.Or(p.doubt, e.Why+" To leave a risk out, add --set faults."+c.risks[0]+"=~.")
+			p.doubt = cmp.Or(p.doubt, e.Why+" To leave a risk out, add --set faults."+c.risks[0]+"=~; --without-risks leaves out all.")
 		}
 	}
 	p.yearly = true

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/circles"
+	"nines/experiments/param"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/resilience/guard"
@@ -193,12 +194,18 @@ type Node struct {
 	Load    bool
 	Layer   int
 	Callees []string
+	Places  []param.Site // of its machines, without balancers
 }
 
 // Nodes returns the loads and systems by layer.
 func (g *Graph) Nodes() (all []Node) {
 	for _, b := range g.boxes {
 		n := Node{Name: b.name, Load: b.load, Layer: b.layer}
+		for _, s := range b.sites {
+			if count := s.counts[machine] + s.counts[hitMachine]; count > 0 {
+				n.Places = append(n.Places, param.Site{Name: s.name, Machines: int64(count)})
+			}
+		}
 		for _, c := range g.calls {
 			if c.from == b {
 				n.Callees = append(n.Callees, c.to.name)

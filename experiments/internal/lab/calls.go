@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/sketch"
 	"nines/experiments/report"
 )
 
@@ -42,8 +43,17 @@ func EngineCalls(reg *experiments.Registry) Calls {
 	return Calls{
 		"units": brief(func(struct{}) ([]Unit, error) { return Units(reg) }),
 		"open":  brief(s.Open), "seek": brief(s.Seek), "step": brief(s.Step), "act": brief(s.Act), "read": brief(readFile),
-		"survey": NewCall(Survey, reg), "conclude": NewCall(Conclude, reg), "judge": NewCall(Judge, reg),
+		"palette": brief(func(struct{}) (sketch.Palette, error) { return sketch.NewPalette(reg), nil }),
+		"design":  brief(func(source sketch.Source) (sketch.View, error) { return sketch.Look(source, reg) }),
+		"change":  brief(func(c change) (sketch.Edit, error) { return sketch.Apply(c.Source, c.Action, reg) }),
+		"survey":  NewCall(Survey, reg), "conclude": NewCall(Conclude, reg), "judge": NewCall(Judge, reg),
 	}
+}
+
+// change is an action of the designer on a scenario.
+type change struct {
+	sketch.Source
+	Action sketch.Action `json:"action"`
 }
 
 // reply has an answer, or says why there is none.

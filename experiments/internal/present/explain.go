@@ -10,6 +10,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/formula"
+	"nines/experiments/internal/intro"
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/nodes/ask"
@@ -50,7 +51,7 @@ func (p *Page) Explain(c Catalog, found []Subject) {
 		p.Line("")
 		p.key(name, keys)
 	}
-	if kind := CutAt(found[0].Kind, " "); kind == "word" || kind == "synonym" || kind == "event" { // these do not say what to run
+	if kind := intro.CutAt(found[0].Kind, " "); kind == "word" || kind == "synonym" || kind == "event" { // these do not say what to run
 		p.Related(c.Search(name))
 	}
 }

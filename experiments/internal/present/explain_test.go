@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
+	"nines/experiments/internal/intro"
 	"nines/experiments/internal/product"
 	"nines/experiments/internal/search"
 	"nines/experiments/report"
@@ -19,17 +20,17 @@ import (
 func TestEachKindIsIntroduced(t *testing.T) {
 	c := Catalog{systems.Builtin()}
 	for _, s := range c.Registry.Systems {
-		if !strings.Contains(string(introductions), "\n"+s.Kind+":\n") && len(s.New().Params()) <= mainKeysMax {
+		in, err := intro.Written(s)
+		if err != nil && in.Example == "" && len(s.New().Params()) <= intro.KeysMax {
 			continue // the plain introduction has all its keys
 		}
-		in, err := c.writtenIntroduction(s)
-		if err != nil {
-			t.Error(err)
+		f, wrong := decode.File(s.Kind, []byte(in.Example), nil, c.Registry)
+		if err != nil || wrong != nil {
+			t.Error(err, wrong)
 			continue
 		}
-		f, _ := decode.File(s.Kind, []byte(in.example), nil, c.Registry)
-		if len(f.Warnings) > 0 || len(in.keys) > mainKeysMax || !strings.Contains(in.example, "kind: "+s.Kind) || text.LongestLineLen(in.example) > screenColumns-2 {
-			t.Errorf("%s has %d keys, the warnings %q and the example\n%s", s.Kind, len(in.keys), f.Warnings, in.example)
+		if len(f.Warnings) > 0 || len(in.Keys) > intro.KeysMax || !strings.Contains(in.Example, "kind: "+s.Kind) || text.LongestLineLen(in.Example) > screenColumns-2 {
+			t.Errorf("%s has %d keys, the warnings %q and the example\n%s", s.Kind, len(in.Keys), f.Warnings, in.Example)
 		}
 	}
 }
@@ -43,7 +44,7 @@ func TestOwnKindIsIntroduced(t *testing.T) {
 		if p.introduce(c, &own); !strings.Contains(p.String(), "{mine: {kind: "+name+"}}") || !strings.Contains(p.String(), "\nreplicas ") {
 			t.Errorf("the introduction of %s is\n%s", name, p)
 		}
-		if _, err := decode.File(name, []byte(plainIntroduction(&own).example), nil, c.Registry); err != nil {
+		if _, err := decode.File(name, []byte(intro.Plain(&own).Example), nil, c.Registry); err != nil {
 			t.Error(err)
 		}
 	}

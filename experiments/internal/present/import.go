@@ -110,16 +110,25 @@ func (m *Imported) Tell(p *Page) {
 			100*importer.RateWithin, 100*importer.P50Within, 100*importer.P99Within))
 	}
 	p.Line("")
-	if guessed := m.guessed(); guessed != nil {
-		say("Guessed, with a comment each: " + strings.Join(guessed, "; ") + ".")
+	gaps := m.Gaps()
+	gaps[len(gaps)-1] += " Add what you know with --with FILE."
+	for _, sentence := range gaps {
+		say(sentence)
 	}
-	say("The sources cannot show: " + strings.Join(m.Unknown, "; ") + ". Add what you know with --with FILE.")
 	if len(m.Notes) > 0 {
 		p.Line("")
 	}
 	for _, note := range m.Notes {
 		p.Verbatim("- " + strings.ReplaceAll(p.Wrap(note, cmp.Or(p.Style.Width, 80)-2), "\n", "\n  "))
 	}
+}
+
+// Gaps says what was guessed, and what is not known at all.
+func (m *Imported) Gaps() (sentences []string) {
+	if guessed := m.guessed(); guessed != nil {
+		sentences = append(sentences, "Guessed, with a comment each: "+strings.Join(guessed, "; ")+".")
+	}
+	return append(sentences, "The sources cannot show: "+strings.Join(m.Unknown, "; ")+".")
 }
 
 func fitRow(f importer.Fit) table.Row {

@@ -9,6 +9,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/formula"
+	"nines/experiments/internal/intro"
 	"nines/nodes"
 	"nines/sim/dist"
 )
@@ -157,18 +158,7 @@ func (c Catalog) written(name string) *document.Node {
 }
 
 // firstSentence cuts a text behind its first full stop or colon.
-func firstSentence(text string) string { return CutAt(text, ". ", ": ", "; ") }
-
-// CutAt cuts a text where the first of these begins.
-func CutAt(text string, stops ...string) string {
-	end := len(text)
-	for _, stop := range stops {
-		if i := strings.Index(text, stop); i >= 0 {
-			end = min(end, i)
-		}
-	}
-	return strings.TrimSuffix(text[:end], ".")
-}
+func firstSentence(text string) string { return intro.CutAt(text, ". ", ": ", "; ") }
 
 // unitWords says how a measure is printed and pooled.
 var unitWords = map[experiments.Unit]string{

@@ -26,6 +26,10 @@ type Options struct {
 	Workers     int64                   // runs at a time; 0: one a core; changes no result
 	Progress    func(done, total int64) // hears of each run, from any goroutine; may be nil
 	Interrupted func() bool             // ends the study with sim.ErrInterrupted; may be nil
+
+	// Interim hears what is known after each run, as if the study had been interrupted. It may be
+	// nil. Runs are then made one after another, and the result stays the same.
+	Interim func(*Result)
 }
 
 // What a run may cost, in events.
@@ -65,6 +69,7 @@ type Study struct {
 	sight          sim.Time // up to which a baseline is run
 	usuallyWaiting int64    // requests, for their turn in the baseline
 	losses         []*Loss
+	begun          Result // what the baseline has told
 	done           atomic.Int64
 }
 
@@ -87,15 +92,21 @@ func (s *Study) Run() (*Result, error) {
 			w.close()
 		}
 	}()
-	r := &Result{Variant: s.variant.Name, Points: []string{}, Losses: []*Loss{}, Skipped: judge.Skipped(s.variant)}
-	err := s.watchBaseline(r)
+	s.begun = Result{Variant: s.variant.Name, Points: []string{}, Losses: []*Loss{}, Skipped: judge.Skipped(s.variant)}
+	err := s.watchBaseline(&s.begun)
 	if limit, ok := errors.AsType[*sim.LimitError](err); ok {
-		r.Why, err = fmt.Sprintf("even without a loss, the run has more than %d %s; a lighter load needs fewer", limit.Max, limit.Limit), nil
+		s.begun.Why, err = fmt.Sprintf("even without a loss, the run has more than %d %s; a lighter load needs fewer", limit.Max, limit.Limit), nil
 	} else if err == nil {
 		s.remark(s.baselines[0].bound(), "Chance decides which machines of %s have the lasting connections, so each can cost as much as the worst.")
 		err = s.tryAll()
 	}
-	for _, l := range s.losses {
+	return s.result(s.losses, err == nil), err
+}
+
+// result returns what is known of some ranked losses.
+func (s *Study) result(losses []*Loss, whole bool) *Result {
+	r := new(s.begun)
+	for _, l := range losses {
 		for _, t := range l.trials {
 			r.Differences = product.Union(r.Differences, t.differences)
 		}
@@ -107,12 +118,12 @@ func (s *Study) Run() (*Result, error) {
 	}
 	if r.Untried != nil {
 		r.Why = fmt.Sprintf("only %d of %d losses were tried", len(r.Losses), len(s.losses))
-	} else if err != nil {
+	} else if !whole {
 		r.Why = "not all runs were made"
 	}
 	r.conclude()
 	r.Remarks = s.remarks
-	return r, err
+	return r
 }
 
 func (r *Result) conclude() {
@@ -186,11 +197,6 @@ func (s *Study) tryEach(losses []*Loss, runs int) error {
 	for len(s.baselines) < runs && len(losses) > 0 {
 		s.addBaseline()
 	}
-	type job struct {
-		loss        *Loss
-		replication int
-		trial       *trial
-	}
 	var jobs []job
 	for _, l := range losses {
 		for i := len(l.trials); i < runs && l.Outcome != Unjudged; i++ {
@@ -199,7 +205,33 @@ func (s *Study) tryEach(losses []*Loss, runs int) error {
 	}
 	// The likeliest single points come first, in case the study is interrupted.
 	slices.SortStableFunc(jobs, func(a, b job) int { return a.loss.peers - b.loss.peers })
-	total := s.done.Load() + int64(len(jobs))
+	total, together := s.done.Load()+int64(len(jobs)), max(1, len(jobs))
+	if s.Interim != nil {
+		together = 1
+	}
+	var err error
+	for some := range slices.Chunk(jobs, together) {
+		if err = s.work(some, total); err != nil {
+			break
+		} else if s.Interim != nil {
+			ranked := slices.Clone(s.losses) // their order decides between equal ranks later
+			rank(ranked)
+			s.Interim(s.result(ranked, false))
+		}
+	}
+	rank(s.losses)
+	return err
+}
+
+// job is one run of a loss.
+type job struct {
+	loss        *Loss
+	replication int
+	trial       *trial
+}
+
+// work makes some runs side by side, and adds them to their losses.
+func (s *Study) work(jobs []job, total int64) error {
 	err := parallel.Each(len(jobs), s.Workers, func(i int) error {
 		j := &jobs[i]
 		if s.Interrupted != nil && s.Interrupted() { // a short run ends before its engine asks
@@ -224,6 +256,5 @@ func (s *Study) tryEach(losses []*Loss, runs int) error {
 			j.loss.sumUp()
 		}
 	}
-	rank(s.losses)
 	return err
 }

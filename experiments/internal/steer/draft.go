@@ -72,7 +72,7 @@ func (d *desk) try(one draft) (Edit, *experiments.File, error) {
 // write returns the text of a draft. The action itself is written last, so that line is its own.
 func (d *desk) write(one draft) (text string, line int64, err error) {
 	rewrite := func(text string, tree *document.Node) (string, int64, error) {
-		return yamledit.Rewrite(text, asWritten(tree, d.root, d.written))
+		return yamledit.Rewrite(text, yamledit.AsWritten(tree, d.root, d.written))
 	}
 	if one.skip == nil {
 		return rewrite(d.text, one.tree)

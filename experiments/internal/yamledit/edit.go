@@ -47,9 +47,11 @@ func (s source) value(have, want *document.Node, inFlow, top bool) splice {
 }
 
 func (s source) inMap(have, want *document.Node, flow, top bool) splice {
-	for _, e := range have.Entries {
+	for i, e := range have.Entries {
 		switch value := want.Get(e.Key.Text); {
 		case Equal(e.Value, value):
+		case value == nil && len(have.Entries) == len(want.Entries) && have.Get(want.Entries[i].Key.Text) == nil && s.owns(have, e):
+			return s.rename(e.Key, want.Entries[i].Key.Text)
 		case value == nil && flow && !s.owns(have, e):
 			return splice{s.begin(have), s.tokenEnd(s.begin(have), true), want.String()}
 		case value == nil:
@@ -70,6 +72,12 @@ func (s source) inMap(have, want *document.Node, flow, top bool) splice {
 		}
 	}
 	return s.add(have, after, want.Entries[i], flow, top)
+}
+
+// rename gives an entry another key. It keeps its place, because the order of calls matters.
+func (s source) rename(key *document.Node, name string) splice {
+	at := s.begin(key)
+	return splice{at, s.tokenEnd(at, true), document.NewText(name).String()}
 }
 
 // owns tells whether an entry is written in a map. One that is merged stands at an earlier anchor.

@@ -44,8 +44,28 @@ func (s *Sources) ReadPaths(paths []string, stdin io.Reader, progress func(done,
 			progress(done, l.total(done))
 		}
 	}
+	return s.readAll(l, func(path string) error { return s.readPath(path, stdin, count) })
+}
+
+// File is one that the caller has found and opened.
+type File struct {
+	io.Reader
+	Path  string
+	Named bool // by itself, and not by its directory
+}
+
+// ReadFiles is ReadPaths for a program without a file system. Of files with one path, the last counts.
+func (s *Sources) ReadFiles(files []File) error {
+	l, readers := listing{named: map[string]bool{}}, map[string]io.Reader{}
+	for _, f := range files {
+		l.named[f.Path], readers[f.Path] = f.Named, f.Reader
+	}
+	return s.readAll(l, func(path string) error { return s.Read(path, readers[path]) })
+}
+
+func (s *Sources) readAll(l listing, read func(path string) error) error {
 	for _, path := range slices.Sorted(maps.Keys(l.named)) {
-		err := s.readPath(path, stdin, count)
+		err := read(path)
 		_, isForeign := errors.AsType[foreign](err)
 		switch {
 		case err == nil:

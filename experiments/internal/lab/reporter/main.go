@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/figures"
+	"nines/experiments/internal/inquiry"
 	"nines/experiments/internal/lab"
 	"nines/experiments/internal/language"
 	"nines/experiments/internal/tool"
@@ -15,7 +16,10 @@ import (
 	"nines/plots"
 )
 
-func main() { lab.Calls{"report": lab.NewCall(makeReport, systems.Builtin())}.Serve() }
+func main() {
+	reg := systems.Builtin()
+	lab.Calls{"report": lab.NewCall(makeReport, reg), "ask": lab.NewCall(inquiry.Ask, reg), "import": lab.NewCall(importFiles, reg)}.Serve()
+}
 
 type request struct {
 	lab.Source

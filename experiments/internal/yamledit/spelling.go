@@ -1,17 +1,16 @@
-package steer
+package yamledit
 
 import (
 	"slices"
 	"strings"
 
 	"nines/experiments/document"
-	"nines/experiments/internal/yamledit"
 )
 
-// asWritten returns an edited tree with the author's synonyms, so that an action changes no more
+// AsWritten returns an edited tree with the author's synonyms, so that an action changes no more
 // of the text than it must. respelled is what decode.Respell has made of written.
-func asWritten(edited, respelled, written *document.Node) *document.Node {
-	if yamledit.Equal(edited, respelled) {
+func AsWritten(edited, respelled, written *document.Node) *document.Node {
+	if edited.String() == respelled.String() {
 		return written
 	}
 	if edited.Kind != document.Map || written.Kind != document.Map || len(written.Entries) != len(respelled.Entries) {
@@ -27,9 +26,9 @@ func asWritten(edited, respelled, written *document.Node) *document.Node {
 		mean, isExponential := strings.CutPrefix(e.Value.Text, "exponential(")
 		switch takesMean := own.Key.Text != e.Key.Text && strings.Contains(before.Text, "("); {
 		case !takesMean || e.Value.Text == before.Text:
-			entries[i] = document.Entry{Key: own.Key, Value: asWritten(e.Value, before, own.Value)}
+			entries[i] = document.Entry{Key: own.Key, Value: AsWritten(e.Value, before, own.Value)}
 		case isExponential && own.Value.Text != before.Text: // any other value needs the key's own name
-			entries[i] = entry(own.Key.Text, strings.TrimSuffix(mean, ")"))
+			entries[i] = document.NewEntry(own.Key.Text, document.NewText(strings.TrimSuffix(mean, ")")))
 		}
 	}
 	return document.NewMap(entries...)

@@ -1,0 +1,16 @@
+// Package inquiry answers the three questions of the lab's designer by the code of spof, year
+// and find --most, and imports what is dropped on the page.
+//
+// Each answer names the command that gives its numbers. A browser is several times slower than a
+// terminal, so a question tells what it knows on the way. No such answer says "met" or "none": the
+// page can then stop the work at any time, and keep the last one.
+//
+// # The smallest program
+//
+//	answer, err := inquiry.Ask(inquiry.Question{Sort: "spof", Name: "design", Text: text}, registry, func(inquiry.Progress) {})
+//
+// # Glossary
+//
+//   - finding: a loss, a risk or a bottleneck.
+//   - mark: what a finding says of a system or a zone, for the call graph.
+package inquiry

@@ -1,0 +1,89 @@
+package intro
+
+import (
+	_ "embed"
+	"fmt"
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/document"
+	"nines/experiments/param"
+)
+
+//go:embed introductions.yaml
+var introductions []byte
+
+// KeysMax is how many keys an introduction may have.
+const KeysMax = 10
+
+// Introduction is what a newcomer needs first of a kind of system.
+type Introduction struct {
+	Example string // a whole scenario
+	Keys    []param.Param
+}
+
+// Written returns an error if no introduction fits the kind. A program's own kind
+// may have the name of one of ours.
+func Written(s *experiments.System) (Introduction, error) {
+	all, err := document.Parse("introductions.yaml", introductions)
+	if err != nil {
+		panic(err) // it is embedded
+	}
+	entry := all.Root.Get(s.Kind)
+	if entry == nil {
+		return Introduction{}, fmt.Errorf("introductions.yaml lacks %s", s.Kind)
+	}
+	in, params := Introduction{Example: entry.Get("example").Text}, s.New().Params()
+	for name := range strings.FieldsSeq(entry.Get("keys").Text) {
+		if len(param.Only(params, name)) == 0 {
+			return in, fmt.Errorf("%s has no key %s", s.Kind, name)
+		}
+		in.Keys = append(in.Keys, param.Find(params, name))
+	}
+	return in, nil
+}
+
+// Plain takes the keys that a kind needs, and then its first ones.
+func Plain(s *experiments.System) Introduction {
+	var needed, others []param.Param
+	system := "kind: " + s.Kind
+	for _, p := range s.New().Params() {
+		if p.Needed {
+			needed, system = append(needed, p), system+", "+p.Name+": ..."
+		} else {
+			others = append(others, p)
+		}
+	}
+	keys := slices.Concat(needed, others)
+	return Introduction{
+		"systems: {mine: {" + system + "}}\nload: {users: {calls: mine, open: 10/s}}\nmeasure: {to: 30s}",
+		keys[:min(len(keys), KeysMax)],
+	}
+}
+
+// Gist says in a few words what a key is for.
+func Gist(k param.Param) string {
+	first := CutAt(k.Doc, ". ", "; ")
+	if strings.HasPrefix(first, "with ") && len(k.Doc) > len(first)+2 { // that only says when it applies
+		return first + "; " + CutAt(k.Doc[len(first)+2:], ". ", "; ")
+	}
+	if len(k.Value.Choices) == 0 || slices.Contains(k.Value.Choices, "true") {
+		return first
+	}
+	if first = CutAt(first, ": "); slices.Contains(k.Value.Choices, first) {
+		return k.Value.Says // the description only goes through the choices
+	}
+	return first + ": " + k.Value.Says
+}
+
+// CutAt returns a text up to the first of some stops, without a full stop.
+func CutAt(text string, stops ...string) string {
+	end := len(text)
+	for _, stop := range stops {
+		if i := strings.Index(text, stop); i >= 0 {
+			end = min(end, i)
+		}
+	}
+	return strings.TrimSuffix(text[:end], ".")
+}

@@ -1,0 +1,177 @@
+package sketch_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"nines/experiments"
+	"nines/experiments/decode"
+	"nines/experiments/internal/sketch"
+	"nines/experiments/systems"
+	"nines/sim"
+)
+
+var (
+	registry = systems.Builtin()
+	palette  = sketch.NewPalette(registry)
+)
+
+// commented has comments, synonyms, blocks, inheritance and endpoints.
+const commented = `# Ours.
+sites: {a: 0, b: 0}
+systems:
+  web:  # the front
+    kind: service
+    replicas: 2  # guess
+    endpoints:
+      home: {calls: {api: {}, search: {with: api}}}
+      buy: {calls: {api: {do: write}, again: {to: api, do: read}}}
+  api: {kind: service, machines: {b: 1, a: 1}, calls: {db: {timeout: 1s}}}
+  search: {like: api, threads: 4}  # a copy
+  db: {kind: postgres, replicas: 2, settings: {bootstrap: {dcs: {ttl: 40}}}}
+load:
+  users: {calls: web, rate: 5/s, asks: {home: 90%, buy: 10%}}
+faults:
+  wear: {crash: each(db), mtbf: 30d, mttr: 1h}  # measured
+  slip: {kill: api, follows: wear, for: 1m}
+measure: {duration: 10s, report: [yield(users), lost(db)]}
+`
+
+type failer interface{ Fatal(args ...any) }
+
+func look(t failer, source sketch.Source) sketch.View {
+	view, err := sketch.Look(source, registry)
+	if err != nil {
+		t.Fatal(err, "\n", source.Text)
+	}
+	return view
+}
+
+func lesson(name string) string {
+	raw, _ := registry.Open(experiments.Lessons, name)
+	return string(raw)
+}
+
+func apply(t *testing.T, text string, actions ...sketch.Action) sketch.Source {
+	t.Helper()
+	source := sketch.Source{Name: "design", Text: text}
+	for _, a := range actions {
+		edit, err := sketch.Apply(source, a, registry)
+		if err != nil {
+			t.Fatalf("%+v: %v\n%s", a, err, source.Text)
+		}
+		source = edit.Source
+	}
+	return source
+}
+
+type act = sketch.Action
+
+func TestActions(t *testing.T) {
+	for _, c := range []struct {
+		actions []act
+		want    []string // with a ! before what must be gone
+	}{
+		{[]act{{Do: "rename", Part: "systems.api", Value: "core"}}, []string{"{core: {}, search: {with: core}}", "again: {to: core,", "  core: {kind", "{like: core,", "kill: core", "!api"}},
+		{[]act{{Do: "rename", Part: "systems.db", Value: "exponential"}}, []string{"each(exponential), mtbf: 30d", "lost(exponential)"}},
+		{[]act{{Do: "rename", Part: "load.users", Value: "顾客"}}, []string{"顾客: {calls: web", "yield(顾客)"}},
+		{[]act{{Do: "remove", Part: "systems.db"}}, []string{"!db", "!faults", "# measured", "report: [yield(users)]"}},
+		{[]act{{Do: "remove", Part: "systems.api"}}, []string{"home: {calls: {search: {}}}", "buy: {calls: {}}", "!like", "threads: 4", "!slip"}},
+		{[]act{{Do: "remove", Part: "systems.web"}}, []string{"users: {calls: api, rate: 5/s}"}},
+		{[]act{{Do: "set", Part: "systems.api", Key: "cores", Value: "2"}}, []string{"cores: 2}", "cores: ~"}},
+		{[]act{{Do: "disconnect", Part: "systems.search", To: "db"}}, []string{"calls: ~", "calls: {db: {timeout: 1s}}"}},
+		{[]act{{Do: "connect", Part: "systems.web", Value: "db"}}, []string{"search: {with: api}, db: {}}", "do: read}, db: {}}"}},
+		{[]act{{Do: "call", Part: "systems.web", To: "api", Key: "retry", Value: "1"}}, []string{"{api: {retry: 1}", "{do: write, retry: 1}", "do: read, retry: 1}"}},
+		{[]act{{Do: "setting", Part: "systems.db", Key: "ttl", Value: "60"}}, []string{"{dcs: {ttl: 60}}"}},
+		{[]act{{Do: "place", Part: "systems.web", Key: "b", Value: "3"}}, []string{"replicas: {a: 1, b: 3}  # guess"}},
+		{[]act{{Do: "place", Part: "systems.api", Key: "a", Value: "2"}}, []string{"machines: {b: 1, a: 2}"}},
+		{[]act{{Do: "rate", Part: "systems.db", Key: "life", Value: "1y"}}, []string{"mtbf: 1y, mttr: 1h}  # measured"}},
+		{[]act{{Do: "rate", Part: "systems.db", Key: "life"}}, []string{"!wear", "!slip"}},
+		{[]act{{Do: "rate", Key: "life", Value: "2y"}, {Do: "zones", Value: "a，c"}}, []string{"{a: 0, c: 0}", "c-fails: {crash: c, life: exponential(2y)", "!b-fails", "machines: 2"}},
+		{[]act{{Do: "assume"}}, []string{"web-fails", "search-fails", "!db-fails"}},
+		{[]act{{Do: "goal", Value: "99.95"}, {Do: "add", Value: "users"}}, []string{"[fulfilled(users+users-2) >= 99.95%]"}},
+		{[]act{{Do: "goal", Value: "99%"}, {Do: "keep"}, {Do: "add", Value: "users"}}, []string{"current: [fulfilled(users+users-2) >= 99%]", "design-1: [fulfilled(users) >= 99%]"}},
+		{[]act{{Do: "keep"}, {Do: "spread", Part: "systems.api"}}, []string{"machines: 2", "systems.api.machines: {b: 1, a: 1}"}},
+		{[]act{{Do: "keep"}, {Do: "disconnect", Part: "systems.web", To: "api"}, {Do: "forget"}}, []string{"!study", "again: {to: api"}},
+		{[]act{{Do: "keep"}, {Do: "call-it", Value: "mine"}}, []string{"{mine: {}, design-1: {}}"}},
+		{[]act{{Do: "title", Value: "<b>: #1"}}, []string{`title: "<b>: #1"`}},
+	} {
+		text := apply(t, commented, c.actions...).Text
+		for _, want := range c.want {
+			if gone, must := strings.CutPrefix(want, "!"); strings.Contains(text, gone) == must {
+				t.Errorf("%+v: want %s in\n%s", c.actions, want, text)
+			}
+		}
+	}
+}
+
+func TestRefusals(t *testing.T) {
+	for a, want := range map[act]string{
+		{Do: "rename", Part: "systems.db", Value: "api"}:                   "the name api is in use",
+		{Do: "rename", Part: "systems.db", Value: "<b>"}:                   "is no name",
+		{Do: "connect", Part: "systems.db", Value: "api"}:                  "calls no other system",
+		{Do: "connect", Part: "systems.api", Value: "users"}:               "only a system can be called",
+		{Do: "disconnect", Part: "load.users", To: "web"}:                  "must call one system",
+		{Do: "place", Part: "systems.db", Value: "0"}:                      "at least one machine",
+		{Do: "set", Part: "systems.api", Key: "service", Value: "5"}:       "unit",
+		{Do: "rate", Part: "systems.db", Key: "life", Value: "frequently"}: "frequently",
+		{Do: "goal", Value: "100%"}:                                        "below 100%",
+		{Do: "forget"}:                                                     "the only design",
+		{Do: "remove", Part: "faults.wear"}:                                "no part",
+	} {
+		if _, err := sketch.Apply(sketch.Source{Text: commented}, a, registry); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%+v: got %v, want %q", a, err, want)
+		}
+	}
+}
+
+// checkServes demands that nearly all work of a design is done, and that nothing is amiss.
+func checkServes(t *testing.T, text string) {
+	t.Helper()
+	file, err := decode.File("design", []byte(text), []string{"measure.to=10s", "faults=~"}, registry)
+	if err != nil || file.Warnings != nil {
+		t.Fatalf("%v %q\n%s", err, file.Warnings, text)
+	}
+	s := file.Variants[0]
+	seen, err := s.Run(sim.Options{Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if done, all := s.Expectations[0].Expression.Evaluate(seen).Parts(); done < 0.98*all || all < 50 {
+		t.Errorf("%v of %v requests are fulfilled in\n%s", done, all, text)
+	}
+}
+
+func TestTemplatesServe(t *testing.T) {
+	for _, template := range palette.Templates[1:] {
+		checkServes(t, template.Text)
+	}
+}
+
+func TestEachItemServesBehindEachCaller(t *testing.T) {
+	for _, callers := range [][]string{nil, {"service"}, {"service", "rabbitmq", "service"}, {"service", "kafka", "service"}, {"service", "sqs"}, {"service", "kafka"}} {
+		for _, item := range palette.Items[1:] {
+			source := sketch.Source{Text: palette.Templates[0].Text}
+			for _, name := range append(slices.Clone(callers), item.Name) {
+				source = apply(t, source.Text, act{Do: "add", Value: name, Part: source.Part})
+			}
+			source = apply(t, source.Text, act{Do: "add", Value: "users"})
+			if parts := look(t, source).Parts; parts[len(parts)-1].Layer != len(callers)+1 {
+				t.Errorf("the parts are no chain:\n%s", source.Text)
+			}
+			checkServes(t, source.Text)
+		}
+	}
+}
+
+func TestEachPartOfEachLessonHasAForm(t *testing.T) {
+	for _, name := range []string{"boutique", "shop", "hdfs", "raid", "word-count", "flash-sale"} {
+		source := sketch.Source{Name: name, Text: lesson(name)}
+		for _, p := range look(t, source).Parts {
+			if source.Part = p.Path; len(look(t, source).Form) < 2 {
+				t.Errorf("%s of %s has only a name", p.Path, name)
+			}
+		}
+	}
+}
