@@ -41,6 +41,7 @@ const (
 // Answer is what is known.
 type Answer struct {
 	Gist     language.Both   `json:"gist"`
+	Facts    []language.Both `json:"facts"`
 	Tone     Tone            `json:"tone"`
 	Headline language.Both   `json:"headline"`
 	Findings []Finding       `json:"findings"`
@@ -126,7 +127,7 @@ func (a *asking) only() []string {
 }
 
 func (a *asking) answer(b present.Brief, tone Tone, command string, play func(present.BriefRow) *Play) Answer {
-	out := Answer{Gist: language.Both(b.Gist), Tone: tone, Headline: language.Both(b.Headline), Notes: language.AllBoth(b.Notes), Command: command}
+	out := Answer{Gist: language.Both(b.Gist), Facts: language.AllBoth(b.Facts), Tone: tone, Headline: language.Both(b.Headline), Notes: language.AllBoth(b.Notes), Command: command}
 	for _, row := range b.Rows {
 		out.Findings = append(out.Findings, Finding{language.Both(row.Name), language.Both(row.Says), play(row)})
 	}
@@ -135,12 +136,12 @@ func (a *asking) answer(b present.Brief, tone Tone, command string, play func(pr
 
 func (a *asking) spof() (Answer, error) {
 	var study *spof.Study
-	answer := func(r *spof.Result) Answer {
+	answer := func(r *spof.Result, whole bool) Answer {
 		tone := map[spof.Status]Tone{spof.None: Good, spof.Unknown: Open, spof.Found: Bad}[r.Status]
 		if tone == Good && r.Singles(spof.Degrades) != nil {
 			tone = Open
 		}
-		out := a.answer(present.SpofBrief(r), tone, a.command("spof", a.only()...), func(row present.BriefRow) *Play {
+		out := a.answer(present.SpofBrief(r, whole), tone, a.command("spof", a.only()...), func(row present.BriefRow) *Play {
 			return a.playLoss(study, r, r.Losses[slices.IndexFunc(r.Losses, func(l *spof.Loss) bool { return l.Target == row.Target })], row.Name)
 		})
 		for _, outcome := range []spof.Outcome{spof.Stops, spof.Undecided, spof.Degrades} {
@@ -154,7 +155,7 @@ func (a *asking) spof() (Answer, error) {
 		return out
 	}
 	o := spof.Options{Registry: a.registry, Seed: seed, Workers: workers, Progress: a.progress}
-	o.Interim = func(r *spof.Result) { a.tell(Progress{a.share, new(answer(r))}) }
+	o.Interim = func(r *spof.Result) { a.tell(Progress{a.share, new(answer(r, false))}) }
 	study, err := spof.New(a.file, a.scenario, o)
 	if err != nil {
 		return Answer{}, err
@@ -163,11 +164,11 @@ func (a *asking) spof() (Answer, error) {
 	if err != nil {
 		return Answer{}, err
 	}
-	return answer(r), nil
+	return answer(r, true), nil
 }
 
 // firstBudgets give estimates long before the default budget has its first one. Together they add a tenth to its work.
-var firstBudgets = []time.Duration{400 * time.Millisecond, 2 * time.Second}
+var firstBudgets = []time.Duration{400 * time.Millisecond, time.Second}
 
 func (a *asking) year() (Answer, error) {
 	answer := func(one present.OneYear, flags ...string) Answer {

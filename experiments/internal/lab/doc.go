@@ -13,6 +13,9 @@
 // world would give another digest than the same fault in a file. Going back also makes
 // the run again.
 //
+// The designer's calls, design and change, need no session (package sketch). Its questions and the
+// import run in the larger program, reporter (package inquiry).
+//
 // Scenarios are decoded without a folder, so they cannot name files.
 //
 // Times are microseconds, because JavaScript's numbers hold 285 years of these exactly.

@@ -2,17 +2,20 @@ package present
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
 	"nines/experiments/find"
 	"nines/experiments/internal/product"
 	"nines/experiments/internal/spof"
+	"nines/experiments/year"
 )
 
 // Brief is the answer for one variant in the sentences of the terminal, for a page to lay out.
 type Brief struct {
-	Gist     string // a few words
+	Gist     string   // a few words
+	Facts    []string // that must stand beside the gist wherever it is shown
 	Headline string
 	Rows     []BriefRow
 	Notes    []string
@@ -25,15 +28,20 @@ type BriefRow struct {
 }
 
 // SpofBrief leaves out the losses that do no harm.
-func SpofBrief(r *spof.Result) Brief {
+func SpofBrief(r *spof.Result, whole bool) Brief {
 	b := Brief{Gist: "No single point of failure", Headline: product.After(weakness(r), r.Differences), Notes: notesOn(r)}
 	switch partly := r.Singles(spof.Degrades); {
 	case r.Status == spof.Found:
 		b.Gist = "Stops without " + lossNames(r.Singles(spof.Stops), 4)
+	case !whole && r.Singles(spof.Undecided) == nil && partly == nil:
+		b.Gist = fmt.Sprintf("No single point in %d of %d losses", len(r.Losses), len(r.Losses)+len(r.Untried))
 	case r.Status == spof.Unknown:
 		b.Gist = "Undecided"
 	case partly != nil:
 		b.Gist = "Fails in part without " + lossNames(partly, 4)
+	}
+	if slices.ContainsFunc(r.Losses, func(l *spof.Loss) bool { return l.Single() && l.LostWrites > 0 }) {
+		b.Facts = []string{"can lose confirmed writes"}
 	}
 	for _, l := range spof.Shown(slices.DeleteFunc(slices.Clone(r.Losses), func(l *spof.Loss) bool { return l.Outcome == spof.Harmless && l.LostWrites == 0 })) {
 		b.Rows = append(b.Rows, BriefRow{l.Target, lossName(l), outcome(l)})
@@ -45,7 +53,13 @@ func SpofBrief(r *spof.Result) Brief {
 func YearBrief(y OneYear) Brief {
 	judged, unit := judgedYears([]OneYear{y})
 	r := judged[0].Result
-	b := Brief{Gist: yearShare(r, "Between"), Headline: strings.TrimPrefix(yearAnswer([]OneYear{y}), interruptedNote+" ")}
+	b := Brief{Gist: ninesOf(r), Facts: []string{yearShare(r, "between")}, Headline: strings.TrimPrefix(yearAnswer([]OneYear{y}), interruptedNote+" ")}
+	if y.Goal > 0 {
+		b.Facts = append(b.Facts, "goal "+goalWord(y.Goal, y.Met, y.Missed))
+	}
+	if y.Losses > 0 {
+		b.Facts = append(b.Facts, "can lose confirmed writes")
+	}
 	for _, risk := range shownRisks(r) {
 		says := minutes(risk.BadMinutes) + " " + unit + " a year"
 		if risk.PerYear > 0 {
@@ -58,6 +72,17 @@ func YearBrief(y OneYear) Brief {
 		b.Notes = slices.Concat([]string{unseen}, rangeNotes(judged[0]), yearNotes(judged[0], unit), slices.DeleteFunc(slices.Clone(r.Remarks), isOfStock))
 	}
 	return b
+}
+
+// ninesOf rounds down. Where the estimate is vague or no request has failed, it gives the worst that may be.
+func ninesOf(r *year.Result) string {
+	nines := func(bad float64) float64 {
+		return math.Floor(-10*math.Log10(min(1, max(bad/year.Minutes, 1e-15)))+1e-9)/10 + 0
+	}
+	if vague(r) || r.BadMinutes.Value <= 0 {
+		return fmt.Sprintf("At least %.1f nines", nines(r.BadMinutes.High+r.Omitted.BadMinutes))
+	}
+	return fmt.Sprintf("%.1f nines", nines(r.BadMinutes.Value))
 }
 
 // MostBrief has only the ends and the bottleneck of a search that goes on.

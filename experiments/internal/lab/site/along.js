@@ -1,11 +1,12 @@
 // What can be taken along: a link, the scenario, and figures and report from a second program.
 import { byId, element, save, setText } from "./dom.js";
-import { Engine, load } from "./engine.js";
-import { language, notLoaded, say } from "./texts.js";
-/** @import { Download, Report, Source } from "./protocol.js" */
+import { Engine } from "./engine.js";
+import { language, say } from "./texts.js";
+/** @import { Program } from "./engine.js" */
+/** @import { Report, Source } from "./protocol.js" */
 
 export class Along {
-  /** @type {Promise<Engine> | null} */
+  /** @type {Engine | null} */
   #reporter = null;
   /** @type {{from: string, report: Report} | null} */
   #drawn = null; // the last report, with what it was made of
@@ -13,7 +14,7 @@ export class Along {
   busy = false;
 
   /**
-   * @param {Download} program
+   * @param {Program} program
    * @param {{source: () => Source, address: () => Promise<string>, fail: (error: unknown) => void, render: () => void}} page
    */
   constructor(program, { source, address, fail, render }) {
@@ -39,7 +40,7 @@ export class Along {
 
   stop() {
     this.#turn++;
-    this.#reporter?.then((engine) => engine.stop(), () => {});
+    this.#reporter?.stop();
     this.#tell("");
   }
 
@@ -67,24 +68,15 @@ export class Along {
     try {
       if (this.#drawn?.from !== JSON.stringify(request)) {
         this.#tell(say("loadingFigures"), 0);
-        const reporter = await (this.#reporter ??= this.#load());
+        const compiled = await this.program.load((share) => (byId("drawn").value = share));
         if (turn !== this.#turn) return;
-        const report = await reporter.alone("report", request, ({ done, total }) => this.#tell(say("made", done, total), done / total));
+        const report = await (this.#reporter ??= new Engine(compiled)).alone("report", request, ({ done, total }) => this.#tell(say("made", done, total), done / total));
         this.#drawn = { from: JSON.stringify(request), report };
       }
     } finally {
       if (turn === this.#turn) this.#tell("");
     }
     use(this.#drawn.report);
-  }
-
-  async #load() {
-    try {
-      return new Engine(await load(this.program, (share) => (byId("drawn").value = share)));
-    } catch (error) {
-      this.#reporter = null; // the next click tries again
-      throw notLoaded(error);
-    }
   }
 
   /** @param {Report} report */

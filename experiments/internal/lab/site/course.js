@@ -1,7 +1,7 @@
 // The question of a lesson, its answer with the numbers of the runs, and the lesson's text.
 import { byId, element, fill, setText } from "./dom.js";
 import { pick, say } from "./texts.js";
-/** @import { Estimate, Outcome, Outline, Question } from "./protocol.js" */
+/** @import { Estimate, Outcome, Outline, Question, Text } from "./protocol.js" */
 
 export class Course {
   #predicted = 0; // the choice, from 1
@@ -32,11 +32,11 @@ export class Course {
     return news;
   }
 
-  /** @param {{name: string, outline: Outline | null, outcome: Outcome | null, estimates: Estimate[]}} state */
-  render({ name, outline, outcome, estimates }) {
+  /** @param {{name: string, title?: Text, outline: Outline | null, outcome: Outcome | null, estimates: Estimate[]}} state */
+  render({ name, title, outline, outcome, estimates }) {
     const question = outline?.question;
     const open = !question || this.#revealed;
-    setText(byId("title"), (outline && pick(outline.title)) || name);
+    setText(byId("title"), (title && pick(title)) || name);
     document.title = `${byId("title").textContent} · ${say("tool")}`;
     setText(byId("conclusion"), open && outcome ? pick(outcome.conclusion) : "");
     fill(byId("estimates"), open && estimates, () => (open ? numbers(estimates) : []));

@@ -1,4 +1,4 @@
-// Package site has the page of the lab: HTML, a style sheet, and JavaScript modules that
+// Package site has the page of the lab: HTML, style sheets, and JavaScript modules that
 // a browser runs as they are.
 //
 //	lab.js      the state of the page, and what changes it
@@ -13,6 +13,9 @@
 //	tour.js     the moments at which a run pauses
 //	editor.js   the text of the scenario, and its errors; controls.js writes single values
 //	course.js   question, numbers and conclusion; challenge.js has the challenge
+//	design.js   the designer's palette and call graph; form.js has its form, and sketching.js its state
+//	questions.js  what stops a design, its nines, and what it carries
+//	files.js    files that are dropped or chosen
 //	link.js     a scenario in an address
 //	engine.js   workers; worker.js is the other end
 //	texts.js    all words of the page, in English and Chinese

@@ -1,4 +1,4 @@
-import { Complaint, pick, say } from "./texts.js";
+import { Complaint, notLoaded, pick, say } from "./texts.js";
 /** @import { Calls, Download, Pending, Reply } from "./protocol.js" */
 
 /**
@@ -24,6 +24,25 @@ export async function load({ file, bytes }, progress) {
   return WebAssembly.compileStreaming(new Response(program, { headers: { "Content-Type": "application/wasm" } }));
 }
 
+// A Program is loaded when it is first needed, and once.
+export class Program {
+  /** @type {Promise<WebAssembly.Module> | null} */
+  #compiled = null;
+
+  /** @param {Download} download */
+  constructor(download) {
+    this.download = download;
+  }
+
+  /** @param {(share: number) => void} progress */
+  load(progress) {
+    return (this.#compiled ??= load(this.download, progress).catch((error) => {
+      this.#compiled = null; // the next click tries again
+      throw notLoaded(error);
+    }));
+  }
+}
+
 // TypeScript's Worker does not know trusted types yet.
 const script = /** @type {string} */ (window.trustedTypes?.createPolicy("worker", { createScriptURL: (url) => (url === "worker.js" ? url : "") }).createScriptURL("worker.js") ?? "worker.js");
 
@@ -39,6 +58,8 @@ export class Engine {
   /** @type {Map<number, Pending>} */
   #calls = new Map();
   #last = 0;
+  /** @type {File[]} */
+  files = []; // that the program may read
 
   /** @param {WebAssembly.Module} program */
   constructor(program) {
@@ -64,7 +85,7 @@ export class Engine {
       this.#worker.postMessage(this.program);
     }
     const id = ++this.#last;
-    this.#worker.postMessage({ id, name, request });
+    this.#worker.postMessage({ id, name, request, files: this.files });
     return new Promise((resolve, reject) => this.#calls.set(id, { resolve, reject, tell }));
   }
 

@@ -32,20 +32,30 @@ export class GraphView {
     this.#routes = routes;
     this.picture.classList.toggle("small", graph.nodes.length <= 7);
     /** @param {number} spot */
-    const kind = (spot) => (spot >= graph.nodes.length ? "span.lane" : graph.nodes[spot].load ? "span.client" : "button.system");
+    const kind = (spot) => (spot >= graph.nodes.length ? "span.lane" : this.tagOf(graph.nodes[spot]));
     keep(this.layers, layers, (_, i) => String(i), () => element("div.layer")).forEach((row, i) => {
       keep(row, layers[i], (spot) => `${spot} ${kind(spot)}`, (spot) => element(kind(spot))).forEach((node, j) => {
         const spot = layers[i][j];
         this.#spots[spot] = node;
-        if (spot < graph.nodes.length) this.#showNode(node, graph.nodes[spot]);
+        if (spot < graph.nodes.length) this.showNode(node, graph.nodes[spot]);
       });
     });
     setText(this.legend, say("graphLegend"));
     this.#connect();
   }
 
+  /** @param {GraphNode} node @returns {"span.client" | "button.system"} */
+  tagOf({ load }) {
+    return load ? "span.client" : "button.system";
+  }
+
+  /** @param {Edge} edge @param {boolean} roomy */
+  traffic(edge, roomy) {
+    return words(edge, roomy);
+  }
+
   /** @param {HTMLElement} node @param {GraphNode} shown */
-  #showNode(node, { name, load, places }) {
+  showNode(node, { name, load, places }) {
     node.dataset.name = name;
     node.onclick = load ? null : () => this.look(name);
     node.classList.toggle("troubled", Boolean(places?.every(({ up, troubled }) => up + troubled === 0)));
@@ -79,7 +89,7 @@ export class GraphView {
       const [x1, y1, x2, y2] = legs[legs.length - 1];
       const kind = edge.failed ? "failing" : edge.calls ? "busy" : edge.rate ? "waiting" : "idle";
       const line = shape("path", { class: `edge ${kind}`, "stroke-width": String(1 + Math.min(2, 0.7 * Math.log10(1 + edge.rate))), d: d.join("") });
-      const label = element("li", element("span.spoken", `${nodes[edge.from].name} → ${nodes[edge.to].name} `), ...words(edge, edges.length <= labelledMax));
+      const label = element("li", element("span.spoken", `${nodes[edge.from].name} → ${nodes[edge.to].name} `), ...this.traffic(edge, edges.length <= labelledMax));
       Object.assign(label.style, { left: `${(x1 + x2) / 2}px`, top: `${(y1 + y2) / 2 - 2}px` });
       return { paths: [line, shape("path", { class: `tip ${kind}`, d: `M${x2} ${y2}l-4 -7h8z` })], label };
     });
@@ -96,7 +106,7 @@ function words({ calls, failed, refused, rate }, roomy) {
 }
 
 /** @param {Place} place */
-function place({ site, up, troubled, down }) {
+export function place({ site, up, troubled, down }) {
   const marks = (/** @type {string} */ sign, /** @type {number} */ count) => (count > 4 ? `${sign}×${count}` : sign.repeat(count));
   const node = element("span", site && `${site} `, marks("■", up), element("b.trouble", marks("◪", troubled), marks("✕", down)));
   node.role = "img";

@@ -5,12 +5,14 @@ import { Controls } from "./controls.js";
 import { Course } from "./course.js";
 import { byId, offer, setText } from "./dom.js";
 import { Editor } from "./editor.js";
-import { Engine, load, Stopped } from "./engine.js";
+import { Engine, load, Program, Stopped } from "./engine.js";
+import { Files } from "./files.js";
 import { showHome, showLessons } from "./home.js";
-import { pack, plainName, readFile, unpack } from "./link.js";
+import { pack, plainName, unpack } from "./link.js";
 import { Panes } from "./panes.js";
 import { Player } from "./player.js";
 import { Runs } from "./runs.js";
+import { Sketching } from "./sketching.js";
 import { asComplaint, Complaint, isLanguage, language, notLoaded, pick, say, speak } from "./texts.js";
 import { Tour } from "./tour.js";
 /** @import { Action, Edit, Frame, Lesson, Manifest, Move, Outline, Source, Unit } from "./protocol.js" */
@@ -46,6 +48,7 @@ const state = {
 /** @type {Tour} */ let tour;
 /** @type {Runs} */ let runs;
 /** @type {Along} */ let along;
+/** @type {Sketching} */ let sketching;
 
 const asked = () => new URLSearchParams(location.hash.slice(1));
 
@@ -72,17 +75,17 @@ function dismiss() {
  * begin opens a scenario in the place of the one that there is.
  * @param {Source} source @param {Visit} visit
  */
-function begin({ name, text, opened, shown = [] }, visit) {
+function begin({ name, text, opened, shown = [], design }, visit) {
   player.stop();
   return player.anew(() => {
     editor.write(text);
     opened ??= lessons.find((lesson) => lesson.name === name)?.text ?? editor.text;
-    Object.assign(state, { home: false, name, visit, opened, running: null, earlier: [], shown, outline: null, frame: null });
+    Object.assign(state, { home: false, name, visit, opened, running: null, earlier: sketching.begin(editor.text, design), shown, outline: null, frame: null });
     runs.leave();
     course.begin();
     tour.begin();
     byId("challenge").open = byId("settings").open = false;
-    byId("source").open = !lessons.some((lesson) => lesson.name === name); // whoever brings a scenario works on its text
+    byId("source").open = !sketching.active && !sketching.origin && !lessons.some((lesson) => lesson.name === name); // whoever brings a scenario works on its text
     scrollTo(0, 0);
     return adopt({ to: 0 });
   });
@@ -118,9 +121,12 @@ async function adopt(move, edit = null, sameUntil = 0) {
   if (source.text !== state.running) outdate();
   try {
     const anew = !state.outline;
-    if (anew) runs.lead(source);
-    state.outline = await engine.call("open", source);
-    player.fit(state.outline, anew);
+    if (sketching.active) {
+      await sketching.draw(source);
+    } else {
+      if (anew) runs.lead(source);
+      player.fit((state.outline = await engine.call("open", source)), anew);
+    }
   } catch (error) {
     if (error instanceof Stopped) return; // another text is waiting
     state.complaint = asComplaint(error);
@@ -131,7 +137,8 @@ async function adopt(move, edit = null, sameUntil = 0) {
     remember();
   }
   if (state.running !== null && state.running !== source.text) state.earlier.push(state.running);
-  Object.assign(state, { running: source.text, shown: state.outline.shown, complaint: null, frame: null });
+  Object.assign(state, { running: source.text, shown: state.outline?.shown ?? [], complaint: null, frame: null });
+  if (!state.outline) return render(); // the designer makes no runs
   runs.follow({ ...source, shown: state.shown }, sameUntil);
   if (editor.text !== source.text) outdate(); // typing came between
   await player.reach(move);
@@ -147,6 +154,37 @@ function act(action) {
     if (editor.text !== state.running) return; // typing came between
     editor.write(edit.text, edit.line);
     await adopt({ to: Math.max(player.now, edit.at), settle: action.do === "read" || action.do === "write" }, edit, action.do === "set" ? 0 : edit.at);
+  });
+}
+
+/**
+ * revise puts the text that a change of the design gives into the editor.
+ * @param {(source: Source) => Promise<Edit | null>} make
+ */
+function revise(make) {
+  editor.flush();
+  dismiss();
+  return player.inTurn(async () => {
+    if (state.complaint) throw new Complaint(() => say("mendFirst"));
+    const edit = await make({ name: state.name, text: editor.text });
+    if (editor.text !== state.running) return; // typing came between
+    if (edit) editor.write(edit.text, edit.line);
+    await adopt({ to: 0 }, edit);
+  });
+}
+
+/**
+ * turn goes from the runs to the designer, or back.
+ * @param {boolean} toDesign
+ */
+function turn(toDesign) {
+  editor.flush();
+  player.stop();
+  return player.anew(async () => {
+    if (toDesign === sketching.active) return;
+    Object.assign(state, { shown: sketching.turn(state.shown), outline: null, frame: null });
+    runs.leave();
+    await adopt({ to: 0 });
   });
 }
 
@@ -192,6 +230,7 @@ const isShipped = () => lessons.some(({ name, title }) => name === state.name &&
 async function address(brief) {
   const isNamed = brief && isLesson(editor.text);
   const parts = [[isNamed ? "lesson" : "name", state.name], ...state.shown.filter((name) => name).map((name) => ["show", name])];
+  if (sketching.active) parts.push(["design", sketching.variant]);
   if (language !== "en" || (brief && state.languageChosen)) parts.push(["lang", language]);
   if (!isNamed) parts.push(["s", await pack(editor.text)]);
   return `${location.href.split("#")[0]}#${new URLSearchParams(parts)}`;
@@ -202,7 +241,7 @@ async function address(brief) {
 async function remember() {
   const { name, visit, opened, shown } = state;
   if (visit !== lastVisit) return;
-  const work = isLesson(editor.text) ? null : { name, opened, shown, text: editor.text };
+  const work = isLesson(editor.text) ? null : { name, opened, shown, text: editor.text, design: sketching.active ? sketching.variant : undefined };
   const turn = ++visit.turn;
   const href = await address(true).catch(() => location.href.split("#")[0]);
   // A link or Back changes the address before the page hears of it. That entry is not ours to write.
@@ -222,13 +261,14 @@ async function remember() {
 async function wanted(parts) {
   const shown = parts.getAll("show").slice(0, 2);
   const name = plainName(parts.get("name") ?? parts.get("lesson") ?? "");
-  if (parts.has("s")) return { name, text: await unpack(parts.get("s") ?? ""), shown };
+  const design = parts.get("design") ?? undefined;
+  if (parts.has("s")) return { name, text: await unpack(parts.get("s") ?? ""), shown, design };
   if (parts.has("course")) return null;
   if (parts.has("name") || (String(parts) !== "" && !parts.has("lesson") && !parts.has("lang"))) throw new Complaint(() => say("damagedLink"));
   if (!parts.has("lesson")) return usual;
   const lesson = lessons.find((lesson) => lesson.name === name);
   if (!lesson) throw new Complaint(() => say("unknownLesson", name));
-  return { ...lesson, shown };
+  return { ...lesson, shown, design };
 }
 
 async function follow() {
@@ -257,16 +297,17 @@ function leave(scenario) {
 
 function render() {
   byId("home").hidden = !(byId("lab").hidden = byId("to-home").hidden = byId("lessons").hidden = state.home);
+  sketching.render({ ...state, text: editor.text });
   if (state.home) return showHome(units, usual && !usual.title ? usual : null, state.languageChosen);
   showLessons(units, lessons, state.name);
-  course.render({ ...state, outcome: runs.outcome, estimates: runs.estimates });
+  course.render({ ...state, title: (sketching.design ?? state.outline)?.title, outcome: runs.outcome, estimates: runs.estimates });
   showChallenge(state.outline?.challenge ?? null, runs.mark, runs.judge.busy, isLesson(state.opened));
   editor.render(state);
   controls.render(state.outline);
   runs.show(along.busy || player.behind, editor.text === state.running && !state.complaint);
   player.render();
   byId("stage").hidden = !state.outline;
-  byId("changes").hidden = state.earlier.length === 0 && editor.text === state.opened;
+  byId("changes").hidden = !sketching.active && state.earlier.length === 0 && editor.text === state.opened;
   byId("undo").ariaDisabled = String(state.earlier.length === 0 && !state.complaint);
   if (!state.outline) return;
   const [sites, systems] = [(state.outline.sites ?? []).filter((name) => name), state.outline.systems ?? []];
@@ -301,20 +342,21 @@ function connect(runner) {
   controls = new Controls({ act });
   course = new Course({ render });
   runs = new Runs(runner, { render, fail });
-  along = new Along(config.reporter, { source: () => ({ name: state.name, text: editor.text }), address: () => address(false), fail, render });
+  const reporter = new Program(config.reporter);
+  sketching = new Sketching(engine, reporter, player, { revise, turn, leave, render, fail });
+  new Files(engine.program, reporter, {
+    fail,
+    imported: (made) => sketching.take(made),
+    opened: async (name, text, warning) => {
+      await leave({ name, text, design: sketching.active && !state.home ? "" : undefined });
+      if (warning) fail(new Complaint(() => pick(warning)));
+    },
+  });
+  along = new Along(reporter, { source: () => ({ name: state.name, text: editor.text }), address: () => address(false), fail, render });
   byId("to-home").onclick = () => (location.hash = `course${state.languageChosen ? `&lang=${language}` : ""}`);
   byId("lessons").onchange = () => {
     const lesson = lessons.find(({ name }) => name === byId("lessons").value);
     if (lesson) leave(lesson);
-  };
-  byId("open").onclick = () => byId("file").click();
-  byId("file").onchange = () => {
-    const file = byId("file").files?.[0];
-    if (!file) return;
-    readFile(file, new Engine(engine.program)).then(async ({ text, warning }) => {
-      await leave({ name: plainName(file.name).replace(/(\S) ?\(\d+\)$/, "$1"), text }); // browsers call a second download "cap (1).yaml"
-      if (warning) fail(new Complaint(() => pick(warning)));
-    }).catch(fail).finally(() => (byId("file").value = ""));
   };
   byId("language").onclick = () => {
     speak(language === "en" ? "zh" : "en");
@@ -368,7 +410,7 @@ async function start() {
   lessons = [...(own ? [own] : []), ...units.flatMap((unit) => unit.lessons)];
   usual = own || (lessons.find(({ name }) => name === config.scenario?.name) ?? null);
   connect(runner);
-  for (const id of /** @type {const} */ (["open", "language"])) byId(id).hidden = false;
+  for (const id of /** @type {const} */ (["new", "open", "language"])) byId(id).hidden = false;
   await follow();
 }
 

@@ -1,4 +1,4 @@
-// What the page and the Go programs tell each other. The Go packages lab, lab/reporter and lab/bundle
+// What the page and the Go programs tell each other. The Go packages lab, lab/reporter, lab/bundle, sketch and inquiry
 // explain the fields. This file is for the type checker, and is no part of the site.
 
 /** Go writes an empty slice as null. */
@@ -10,7 +10,8 @@ export type Text = Record<Language, string>;
 export type Download = { file: string; bytes: number };
 export type Manifest = { engine: Download; reporter: Download; language: Language | ""; scenario: Source | null };
 
-export type Source = { name: string; text: string; shown?: string[]; opened?: string };
+/** With design, the page opens that variant in the designer. */
+export type Source = { name: string; text: string; shown?: string[]; opened?: string; design?: string };
 export type Lesson = Source & { title?: Text; course?: boolean };
 export type Unit = { title: Text; lessons: Lesson[] };
 export type Problem = { message: Text; line?: number; column?: number; hint?: Text; in?: List<Text>; source?: string };
@@ -81,6 +82,24 @@ export type Mark = Progress & {
 };
 export type Report = { page: string; figures: List<{ title: string; files: { name: string; type: string; text: string }[] }> };
 
+export type Palette = { templates: { name: string; title: Text; text: string }[]; items: { name: string; title: Text }[] };
+export type Sketch = { name: string; text: string; variant: string; part: string };
+export type Change = { do: string; part?: string; to?: string; key?: string; value?: string };
+export type Field = Change & { label: Text; help: Text; unit: Text; usual: Text; choices: List<string> };
+export type Group = { sort: "main" | "places" | "rates" | "keys" | "call" | "settings"; to: string; fields: List<Field> };
+export type DesignPart = { path: string; name: string; load: boolean; says: Text; layer: number; places: List<{ site: string; machines: number }>; callees: List<string>; calls: boolean };
+export type Design = {
+  title: Text; variants: string[]; variant: string; zones: List<string>; parts: List<DesignPart>; part: string; form: Group[]; warnings: List<Text>; unfailing: List<string>;
+};
+export type Sort = "spof" | "year" | "most";
+export type Inquiry = { sort: Sort; name: string; text: string; variant: string; load: string };
+export type Play = { text: string; at: number };
+export type Sign = { name: string; sort: "stops" | "degrades" | "undecided" | "bottleneck" };
+export type Answer = {
+  gist: Text; facts: List<Text>; tone: "plain" | "good" | "open" | "bad"; headline: Text; findings: List<{ name: Text; says: Text; play: Play | null }>; marks: List<Sign>; notes: List<Text>; command: string;
+};
+export type Imported = { text: string; headline: Text; notes: List<Text> };
+
 type Call<Request, Answer, Told = never> = { request: Request; answer: Answer; told: Told };
 export type Calls = {
   units: Call<Record<string, never>, Unit[]>;
@@ -89,6 +108,11 @@ export type Calls = {
   seek: Call<Move, Frame>;
   step: Call<Move, Frame>;
   act: Call<Action, Edit>;
+  palette: Call<Record<string, never>, Palette>;
+  design: Call<Sketch, Design>;
+  change: Call<Sketch & { action: Change }, Sketch & { line: number; note: Text }>;
+  ask: Call<Inquiry, Answer, { share: number; answer?: Answer }>;
+  import: Call<{ path: string; named: boolean; size: number }[], Imported, Progress>;
   survey: Call<Source, Overview, Overview>;
   conclude: Call<Source, Outcome, Progress & { estimates: List<Estimate> }>;
   judge: Call<{ challenge: Source; text: string }, Mark, Mark>;
@@ -96,7 +120,7 @@ export type Calls = {
 };
 
 type SomeCall = Calls[keyof Calls];
-export type Request = { id: number; name: keyof Calls; request: SomeCall["request"] };
+export type Request = { id: number; name: keyof Calls; request: SomeCall["request"]; files: File[] };
 export type Reply = { id: number; told?: SomeCall["told"]; answer: SomeCall["answer"]; error?: Text; problems?: Problem[]; crashed?: false } | { crashed: true };
 export type Pending = { resolve(answer: SomeCall["answer"]): void; reject(why: Error): void; tell?(told: SomeCall["told"]): void };
 
@@ -107,5 +131,6 @@ declare global {
     importObject: WebAssembly.Imports;
     run(instance: WebAssembly.Instance): Promise<void>;
   }
+  var piece: (file: number, from: number) => Uint8Array | null;
   function nines(name: keyof Calls, request: string, tell: (told: string) => void): string;
 }

@@ -3,6 +3,17 @@ importScripts("wasm_exec.js");
 
 /** @type {Promise<void>} */
 let started;
+/** @type {File[]} */
+let files = [];
+
+// The program reads a file by this, in pieces of a megabyte. An exception would end it.
+globalThis.piece = (file, from) => {
+  try {
+    return new Uint8Array(new FileReaderSync().readAsArrayBuffer(files[file].slice(from, from + (1 << 20))));
+  } catch {
+    return null;
+  }
+};
 
 /** @param {MessageEvent<WebAssembly.Module | import("./protocol.js").Request>} event */
 onmessage = async ({ data }) => {
@@ -13,6 +24,7 @@ onmessage = async ({ data }) => {
     return;
   }
   const { id, name, request } = data;
+  files = data.files;
   try {
     await started;
     const reply = nines(name, JSON.stringify(request), (told) => postMessage({ id, told: JSON.parse(told) }));

@@ -1,0 +1,99 @@
+// Files that are dropped on the page or chosen: a scenario is opened, and traces and manifests are imported. None leaves the browser.
+import { byId } from "./dom.js";
+import { Engine } from "./engine.js";
+import { plainName, readFile } from "./link.js";
+import { Complaint, say } from "./texts.js";
+/** @import { Program } from "./engine.js" */
+/** @import { Imported, Text } from "./protocol.js" */
+
+/** @typedef {{file: File, path: string, named: boolean}} Found */
+
+const bytesMax = 256 << 20; // of all files of an import
+const filesMax = 5000;
+
+// The importer knows its formats by these marks, too.
+const foreign = /^\x1f\ufffd|(^|[{,-])\s*["']?apiVersion["']?\s*:|"(trace_?id|resource_?spans|batches)"\s*:/im;
+
+/**
+ * gather adds a file, or all that is in a folder and not hidden.
+ * @param {FileSystemEntry} entry @param {Found[]} found
+ */
+async function gather(entry, found, named = true) {
+  if (found.length > filesMax || (!named && entry.name.startsWith("."))) return;
+  if (entry.isFile) {
+    /** @type {File} */
+    const file = await new Promise((resolve, reject) => /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject));
+    return void found.push({ file, path: entry.fullPath.slice(1), named });
+  }
+  const reader = /** @type {FileSystemDirectoryEntry} */ (entry).createReader();
+  for (;;) {
+    /** @type {FileSystemEntry[]} */
+    const some = await new Promise((resolve, reject) => reader.readEntries(resolve, reject));
+    if (some.length === 0) return;
+    for (const inner of some) await gather(inner, found, false);
+  }
+}
+
+export class Files {
+  /** @type {AbortController | null} */
+  #importing = null;
+
+  /**
+   * @param {WebAssembly.Module} engine @param {Program} importer
+   * @param {{opened: (name: string, text: string, warning?: Text) => Promise<void>, imported: (made: Imported) => Promise<void>, fail: (error: unknown) => void}} page
+   */
+  constructor(engine, importer, page) {
+    this.engine = engine;
+    this.importer = importer;
+    this.page = page;
+    /** @param {File} file */
+    const named = (file) => ({ file, path: file.name, named: true });
+    byId("open").onclick = byId("import").onclick = () => byId("file").click();
+    byId("file").onchange = () => this.#take([...(byId("file").files ?? [])].map(named)).catch(page.fail).finally(() => (byId("file").value = ""));
+    byId("import-stop").onclick = () => this.#importing?.abort();
+    /** @param {DragEvent} event @param {boolean} over */
+    const hover = (event, over) => {
+      const hasFiles = Boolean(event.dataTransfer?.types.includes("Files"));
+      if (hasFiles) event.preventDefault();
+      byId("drop").hidden = !(hasFiles && over);
+      return hasFiles;
+    };
+    addEventListener("dragover", (event) => hover(event, true));
+    addEventListener("dragleave", (event) => hover(event, event.relatedTarget !== null));
+    addEventListener("drop", (event) => {
+      if (!hover(event, false)) return;
+      // The items are gone when the event is over.
+      const items = [...(event.dataTransfer?.items ?? [])].map((item) => ({ entry: item.webkitGetAsEntry(), file: item.getAsFile() }));
+      /** @type {Found[]} */
+      const found = [];
+      Promise.all(items.map(({ entry, file }) => (entry?.isDirectory ? gather(entry, found) : file && found.push(named(file))))).then(() => this.#take(found)).catch(page.fail);
+    });
+  }
+
+  /** @param {Found[]} found */
+  async #take(found) {
+    byId("templates").close();
+    const [{ file } = { file: null }] = found;
+    if (!file) return;
+    if (found.length === 1 && found[0].named && !/\.(zip|tar|gz|zst|jsonl|ndjson)$/i.test(file.name) && !foreign.test(await file.slice(0, 64 << 10).text())) {
+      const { text, warning } = await readFile(file, new Engine(this.engine));
+      return this.page.opened(plainName(file.name).replace(/(\S) ?\(\d+\)$/, "$1"), text, warning); // browsers call a second download "cap (1).yaml"
+    }
+    if (found.length > filesMax || found.reduce((sum, each) => sum + each.file.size, 0) > bytesMax) throw new Complaint(() => say("largeImport", bytesMax >> 20, filesMax));
+    this.#importing?.abort();
+    const importing = (this.#importing = new AbortController());
+    importing.signal.onabort = () => (byId("importing").hidden = true);
+    byId("importing").hidden = false;
+    byId("read-share").value = 0;
+    try {
+      const engine = new Engine(await this.importer.load((share) => (byId("read-share").value = share)));
+      if (importing.signal.aborted) return;
+      importing.signal.addEventListener("abort", () => engine.stop());
+      engine.files = found.map((each) => each.file);
+      const request = found.map(({ file: { size }, path, named }) => ({ path, named, size }));
+      await this.page.imported(await engine.alone("import", request, ({ done, total }) => (byId("read-share").value = done / total)));
+    } finally {
+      importing.abort();
+    }
+  }
+}

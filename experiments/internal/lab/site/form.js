@@ -1,0 +1,90 @@
+// The form of a part, or of the whole design. The engine says which fields there are.
+import { byId, element, fill, keep, offer, setText } from "./dom.js";
+import { pick, say } from "./texts.js";
+/** @import { Change, Design, Field, Group, DesignPart } from "./protocol.js" */
+
+/** @param {Change} action */
+const identity = (action) => [action.do, action.to, action.key].join("/");
+
+/**
+ * showForm tells whether a refusal stands beside a field.
+ * @param {Design} design @param {{action: Change, words: () => string} | null} refusal @param {(action: Change) => void} change
+ */
+export function showForm(design, refusal, change) {
+  const part = design.parts?.find(({ path }) => path === design.part);
+  const isOther = byId("form").dataset.part !== design.part;
+  let isShown = false;
+  byId("form").dataset.part = design.part;
+  setText(byId("form-title"), part ? [part.name, !part.load && pick(part.says)].filter((text) => text).join(" · ") : say("wholeDesign"));
+  keep(byId("groups"), design.form, ({ sort, to }) => `${sort}/${to}`, makeGroup).forEach((box, i) => {
+    const group = design.form[i];
+    const fields = group.fields ?? [];
+    setText(box.heading, group.sort === "call" ? say("callsTo", group.to) : say("productSettings"));
+    keep(box.fields, fields, (field) => identity(field) + Boolean(field.choices), makeField).forEach((row, j) => {
+      const isRefused = refusal !== null && identity(refusal.action) === identity(fields[j]) && refusal.action.part === fields[j].part;
+      isShown ||= isRefused;
+      showField(row, fields[j], isRefused ? refusal.words() : "", isOther, change);
+    });
+    const isSpreadable = group.sort === "places" && (design.zones?.length ?? 0) > 1;
+    box.button.hidden = group.sort !== "call" && !isSpreadable;
+    setText(box.button, isSpreadable ? say("spread") : say("disconnect"));
+    box.button.onclick = () => change({ do: isSpreadable ? "spread" : "disconnect", part: design.part, to: group.to });
+  });
+  showEnd(design, part, change);
+  return isShown;
+}
+
+/** @param {Group} group */
+function makeGroup({ sort }) {
+  const [heading, fields, button] = [element("summary"), element("div.fields"), element("button")];
+  const box = sort === "call" || sort === "settings" ? element("details", heading, fields, button) : element("div", fields, button);
+  box.classList.add("group", sort);
+  return Object.assign(box, { heading, fields, button });
+}
+
+let serial = 0;
+
+/** @param {Field} field */
+function makeField({ choices }) {
+  const input = choices ? element("select") : Object.assign(element("input"), { spellcheck: false, autocomplete: "off", autocapitalize: "off" });
+  const [name, help, problem] = [element("span"), element("small.hint"), element("small.trouble")];
+  [help.id, problem.role] = [`help-${++serial}`, "alert"];
+  input.setAttribute("aria-describedby", help.id);
+  return Object.assign(element("div.field", element("label", name, input), problem, help), { views: { input, name, help, problem } });
+}
+
+/**
+ * showField leaves what is being typed alone, and what was refused.
+ * @param {ReturnType<makeField>} row @param {Field} field @param {string} refused @param {boolean} isOther @param {(action: Change) => void} change
+ */
+function showField(row, field, refused, isOther, change) {
+  const { input, name, help, problem } = row.views;
+  const [value, usual, label] = [field.value ?? "", pick(field.usual), pick(field.label)];
+  fill(name, [label, field.key], () => [label || element("code", field.key)]);
+  setText(help, [pick(field.help), pick(field.unit)].filter((text) => text).join(" · "));
+  setText(problem, refused && `✗ ${refused}`);
+  const isTyping = document.activeElement === input && input.dataset.value === value && !isOther;
+  Object.assign(input.dataset, { value, field: identity(field) });
+  input.ariaInvalid = String(refused !== "");
+  input.onchange = () => change({ do: field.do, part: field.part, to: field.to, key: field.key, value: input.value });
+  if (input instanceof HTMLSelectElement) {
+    const choices = [...new Set([...(field.choices ?? []), value])].filter((choice) => choice);
+    return offer(input, [["", usual ? say("usually", usual) : say("unset")], ...choices.map((choice) => [choice, choice])], isTyping && !refused ? input.value : value);
+  }
+  input.placeholder = input.title = usual;
+  if (!isTyping && !refused) input.value = value;
+}
+
+/** @param {Design} design @param {DesignPart | undefined} part @param {(action: Change) => void} change */
+function showEnd({ parts, variants }, part, change) {
+  const others = (parts ?? []).filter(({ name, load }) => !load && name !== part?.name && !part?.callees?.includes(name));
+  byId("connecting").hidden = !part?.calls || others.length === 0;
+  offer(byId("callee"), others.map(({ name }) => [name, name]));
+  byId("connect").onclick = () => change({ do: "connect", part: part?.path, value: byId("callee").value });
+  byId("remove").hidden = !part && variants.length < 2;
+  setText(byId("remove"), part ? say("remove") : say("forget"));
+  byId("remove").onclick = () => {
+    byId("whole").focus(); // this button may go away
+    change(part ? { do: "remove", part: part.path } : { do: "forget" });
+  };
+}

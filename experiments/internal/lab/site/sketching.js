@@ -1,0 +1,160 @@
+// Sketching is what the designer looks at in the text of the page, and the way to and from the runs.
+import { Designer } from "./design.js";
+import { byId, element, fill } from "./dom.js";
+import { Stopped } from "./engine.js";
+import { Questions } from "./questions.js";
+import { asComplaint, pick, say } from "./texts.js";
+/** @import { Engine, Program } from "./engine.js" */
+/** @import { Player } from "./player.js" */
+/** @import { Change, Design, Edit, Imported, Palette, Play, Source } from "./protocol.js" */
+/** @import { Complaint } from "./texts.js" */
+
+/** @typedef {{name: string, text: string, earlier: string[]}} Work */
+
+const leadIn = 2; // seconds that are played before a failure
+
+export class Sketching {
+  active = false;
+  variant = "";
+  #part = "";
+  /** @type {Design | null} */
+  design = null;
+  #drawn = ""; // the text of the design
+  /** @type {Work | null} */
+  origin = null; // the design whose finding is being played
+  /** @type {Work} */
+  #work = { name: "", text: "", earlier: [] };
+  #played = ""; // the text of that finding
+  /** @type {Palette | null} */
+  #palette = null;
+  /** @type {{action: Change, words: () => string} | null} */
+  #refusal = null;
+  /** @type {Imported | null} */
+  #imported = null;
+
+  /**
+   * @param {Engine} engine @param {Program} reporter @param {Player} player
+   * @param {{revise: (make: (source: Source) => Promise<Edit | null>) => Promise<void>, turn: (toDesign: boolean) => void,
+   *   leave: (scenario: Source) => Promise<void>, render: () => void, fail: (error: unknown) => void}} page
+   */
+  constructor(engine, reporter, player, page) {
+    this.engine = engine;
+    this.player = player;
+    this.page = page;
+    /** @param {Change} action */
+    const change = (action) => page.revise((source) => this.#change(source, action));
+    /** @param {() => void} move */
+    const look = (move) => page.revise(async () => {
+      this.#refusal = null;
+      move();
+      return null;
+    });
+    const show = (/** @type {string} */ variant) => look(() => (this.variant = variant));
+    this.designer = new Designer({ change, show, choose: (part) => look(() => (this.#part = part)) });
+    // A question waits for the change that a field makes when it loses the focus.
+    const ask = (/** @type {import("./protocol.js").Sort} */ sort) => look(() => this.design && this.questions.ask(sort, this.design));
+    this.questions = new Questions(reporter, { ask, show, change, play: (play) => this.#play(play), fail: page.fail, render: page.render });
+    byId("new").onclick = byId("begin").onclick = () => this.#offerTemplates().catch(page.fail);
+    byId("view-design").onclick = () => page.turn(true);
+    byId("view-run").onclick = () => byId("view-run").ariaDisabled === "true" || page.turn(false);
+    byId("to-origin").onclick = () => history.back();
+  }
+
+  async #loadPalette() {
+    return (this.#palette ??= await this.engine.call("palette", {}));
+  }
+
+  async #offerTemplates() {
+    const { templates } = await this.#loadPalette();
+    fill(byId("template-list"), templates, () => templates.map(({ name, title, text }, i) => Object.assign(element("button", i === 0 ? say("emptyDesign") : pick(title)), {
+      value: name,
+      onclick: async () => {
+        byId("templates").close();
+        await this.page.leave({ name: "design", text, design: "" });
+        byId("palette").querySelector("button")?.focus();
+      },
+    })));
+    byId("templates").showModal();
+  }
+
+  /** @param {Imported} made */
+  take(made) {
+    this.#imported = made;
+    return this.page.leave({ name: "imported", text: made.text, design: "" });
+  }
+
+  /**
+   * begin is told of another scenario. It returns the texts to undo to, which a design keeps while one of its findings is played.
+   * @param {string} text @param {string | undefined} variant undefined opens the runs
+   */
+  begin(text, variant) {
+    const earlier = this.origin?.text === text ? this.origin.earlier : null;
+    [this.active, this.variant, this.design, this.#refusal] = [variant !== undefined, variant ?? "", null, null];
+    if (!earlier) this.#part = "";
+    if (text !== this.#played) [this.origin, this.#played] = [null, ""];
+    return earlier ?? [];
+  }
+
+  /**
+   * turn goes to the other view, and returns the variants that the runs are to show.
+   * @param {string[]} shown
+   */
+  turn(shown) {
+    const others = this.design?.variants.filter((name) => name !== this.variant) ?? [];
+    [this.active, this.design, this.#refusal] = [!this.active, null, null];
+    if (this.active) this.variant = shown[0] ?? "";
+    return this.active ? [] : [this.variant, ...others.slice(-1)].filter((name) => name);
+  }
+
+  /** @param {Source} source */
+  async draw({ name, text }) {
+    await this.#loadPalette();
+    this.design = await this.engine.call("design", { name, text, variant: this.variant, part: this.#part });
+    if (text !== this.#drawn) this.#refusal = null;
+    [this.variant, this.#part, this.#drawn] = [this.design.variant, this.design.part, text];
+  }
+
+  /** @param {Source} source @param {Change} action */
+  async #change({ name, text }, action) {
+    if (action.do === "add") action = { ...action, part: this.#part };
+    try {
+      const edit = await this.engine.call("change", { name, text, variant: this.variant, part: this.#part, action });
+      [this.variant, this.#part, this.#refusal] = [edit.variant, edit.part, null];
+      return { ...edit, at: 0 };
+    } catch (error) {
+      if (error instanceof Stopped) throw error;
+      this.#refusal = { action, words: asComplaint(error).brief };
+      return null;
+    }
+  }
+
+  /** @param {Play} play */
+  async #play({ text, at }) {
+    [this.origin, this.#played] = [this.#work, text];
+    await this.page.leave({ name: `${this.#work.name}-failure`, text });
+    if (this.#played !== text) return; // the user has gone on
+    byId("play").focus();
+    this.player.goTo(Math.round(1e6 * Math.max(0, at - leadIn)));
+    this.player.play();
+  }
+
+  /** @param {Work & {home: boolean, edit: Edit | null, complaint: Complaint | null}} state */
+  render({ home, name, text, earlier, edit, complaint }) {
+    this.#work = { name, text, earlier };
+    this.questions.follow(home ? { name: "", text: "" } : (this.origin ?? this.#work));
+    byId("to-origin").hidden = home || !this.origin;
+    byId("views").hidden = home || this.origin !== null;
+    byId("view-run").ariaPressed = String(!this.active);
+    byId("view-design").ariaPressed = String(this.active);
+    byId("view-run").ariaDisabled = String(this.design?.parts === null);
+    byId("lab").classList.toggle("designing", this.active);
+    if (!this.active || home) return;
+    const current = text === this.#drawn && !complaint ? this.design : null;
+    this.designer.render(this.design, this.#palette, current ? this.questions.marks(current.variant) : [], this.#refusal, edit ? pick(edit.note) : "");
+    this.questions.render(current);
+    const imported = this.#imported?.text === text ? this.#imported : null;
+    fill(byId("imported"), imported?.headline ?? "", () => (imported ? [
+      element("p", pick(imported.headline)), element("details", element("summary", say("importNotes")), ...(imported.notes ?? []).map((note) => element("p", pick(note)))),
+    ] : []));
+  }
+}
