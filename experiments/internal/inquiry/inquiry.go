@@ -220,20 +220,20 @@ const mostGoal = "99%"
 func (a *asking) most() (Answer, error) {
 	loads := slices.DeleteFunc(slices.Clone(a.scenario.Loads), func(l experiments.Load) bool { return !canGrow(l) })
 	load := loads[max(0, slices.IndexFunc(loads, func(l experiments.Load) bool { return l.Name == a.Load }))]
-	path := "load." + load.Name + ".open"
-	if load.Open == nil {
-		path = "load." + load.Name + ".closed.clients"
+	path, goal := "load."+load.Name+".open", mostGoal
+	if load.Open == nil { // a percentage alone is about open loads
+		path, goal = "load."+load.Name+".closed.clients", "yield("+load.Name+") >= "+mostGoal
 	} else if load.Open.Curve != nil {
 		path += ".peak"
 	}
-	o := find.Options{Registry: a.registry, Goals: []string{mostGoal}, Seed: seed, Rescue: 30 * time.Minute, WithoutRisks: true, Workers: workers, Progress: a.progress}
+	o := find.Options{Registry: a.registry, Goals: []string{goal}, Seed: seed, Rescue: 30 * time.Minute, WithoutRisks: true, Workers: workers, Progress: a.progress}
 	climb, err := find.Most(a.file, a.scenario, path, o)
 	if err != nil {
 		return Answer{}, err
 	}
 	answer := func(l *find.Limit, whole bool) Answer {
 		tone, b := cmp.Or(map[find.Status]Tone{find.Met: Plain, find.Missed: Bad}[l.Status], Open), present.MostBrief(l, whole)
-		command := a.command("find", append(a.only(), "--most", path, "--goal", mostGoal, "--without-risks")...)
+		command := a.command("find", append(a.only(), "--most", path, "--goal", goal, "--without-risks")...)
 		out := a.answer(b, tone, command, func(present.BriefRow) *Play { return a.playOverload(l) })
 		for _, row := range b.Rows {
 			out.Marks = append(out.Marks, Mark{row.Target, "bottleneck"})

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 
 	"nines/experiments/document"
 	"nines/experiments/internal/yamledit"
@@ -84,8 +85,10 @@ func (f *file) canCall(system *document.Node) bool { return policiesOf(f.paramsO
 func (f *file) withCall(system *document.Node, callee string, way int) *document.Node {
 	key, call := callKey(f.paramsOf(system)), calls[way]
 	if key == "groups" {
-		// A group that began at the latest record would skip those that come before it has joined.
-		return yamledit.With(system, []string{key, callee}, document.NewMap(document.NewEntry("calls", document.NewMap(document.NewEntry(callee, call))), entry("offset-reset", "earliest")))
+		// A single consumer would be a single point that no form can mend. A group's name may not end in a number.
+		_, _, consumers := beginning(serviceItem, len(f.zones()))
+		group := document.NewMap(entry("consumers", strconv.Itoa(consumers)), document.NewEntry("calls", document.NewMap(document.NewEntry(callee, call))))
+		return yamledit.With(system, []string{key, callee + "-group"}, group)
 	}
 	inherited := system.Get("endpoints") == nil
 	for _, e := range entriesOf(system.Get("endpoints")) {

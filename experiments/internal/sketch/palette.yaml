@@ -8,7 +8,7 @@ mongodb: {names: [db], size: 1}
 cassandra: {names: [store], size: 3}
 redis: {names: [redis], size: 1}
 memcached: {names: [cache], size: 1}
-kafka: {names: [events], size: 3}
+kafka: {names: [events], size: 3, keys: {settings: {num.partitions: 3}}}
 rabbitmq: {names: [jobs], size: 1}
 sqs: {names: [jobs], size: 0}
 zookeeper: {names: [coordinator], size: 3}

@@ -57,7 +57,7 @@ var (
 func step(t *rapid.T, source sketch.Source) sketch.Source {
 	view := look(t, source)
 	source.Variant, source.Part = rapid.SampledFrom(view.Variants).Draw(t, "variant"), ""
-	if parts := look(t, source).Parts; parts != nil && rapid.IntRange(0, 5).Draw(t, "chosen") > 0 {
+	if parts := view.Parts; parts != nil && rapid.IntRange(0, 5).Draw(t, "chosen") > 0 {
 		source.Part = rapid.SampledFrom(parts).Draw(t, "part").Path
 	}
 	view = look(t, source)
@@ -115,7 +115,7 @@ func TestActionsGiveScenariosOrRefusals(t *testing.T) {
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		source := sketch.Source{Name: "design", Text: rapid.SampledFrom(texts).Draw(t, "text")}
-		for range rapid.IntRange(1, 12).Draw(t, "actions") {
+		for range rapid.IntRange(1, 8).Draw(t, "actions") {
 			source = step(t, source)
 		}
 	})

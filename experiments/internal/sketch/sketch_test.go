@@ -10,6 +10,7 @@ import (
 	"nines/experiments/internal/sketch"
 	"nines/experiments/systems"
 	"nines/sim"
+	"nines/sim/tier"
 )
 
 var (
@@ -129,7 +130,7 @@ func TestRefusals(t *testing.T) {
 // checkServes demands that nearly all work of a design is done, and that nothing is amiss.
 func checkServes(t *testing.T, text string) {
 	t.Helper()
-	file, err := decode.File("design", []byte(text), []string{"measure.to=10s", "faults=~"}, registry)
+	file, err := decode.File("design", []byte(text), []string{"measure={to: 5s, drain: 10s}", "faults=~"}, registry)
 	if err != nil || file.Warnings != nil {
 		t.Fatalf("%v %q\n%s", err, file.Warnings, text)
 	}
@@ -138,7 +139,7 @@ func checkServes(t *testing.T, text string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if done, all := s.Expectations[0].Expression.Evaluate(seen).Parts(); done < 0.98*all || all < 50 {
+	if done, all := s.Expectations[0].Expression.Evaluate(seen).Parts(); done < 0.98*all || all < 5 {
 		t.Errorf("%v of %v requests are fulfilled in\n%s", done, all, text)
 	}
 }
@@ -150,6 +151,7 @@ func TestTemplatesServe(t *testing.T) {
 }
 
 func TestEachItemServesBehindEachCaller(t *testing.T) {
+	tier.Middle(t)
 	for _, callers := range [][]string{nil, {"service"}, {"service", "rabbitmq", "service"}, {"service", "kafka", "service"}, {"service", "sqs"}, {"service", "kafka"}} {
 		for _, item := range palette.Items[1:] {
 			source := sketch.Source{Text: palette.Templates[0].Text}

@@ -76,6 +76,18 @@ func TestRewrite(t *testing.T) {
 	}
 }
 
+func TestRenamedKeyKeepsItsPlace(t *testing.T) {
+	for text, want := range map[string]string{
+		"c: {a: 1, b: 2}  # two\n":           "c: {z: 1, b: 2}  # two\n",
+		"c:\n  'a':  # one\n    1\n  b: 2\n": "c:\n  z:  # one\n    1\n  b: 2\n",
+	} {
+		renamed, _ := document.Parse("", []byte(want))
+		if got, _, err := yamledit.Rewrite(text, renamed.Root); got != want {
+			t.Errorf("got %q (%v), want %q", got, err, want)
+		}
+	}
+}
+
 // FuzzRewrite holds that whatever comes back reads as it should.
 func FuzzRewrite(f *testing.F) {
 	for _, c := range rewrites {

@@ -27,6 +27,9 @@ var settings = []string{
 	"GOFLAGS=-mod=readonly", "GOEXPERIMENT=,", "GOWASM=,", "GOFIPS140=off",
 }
 
+// cold are packages in which no run spends its time. Without inlining they take 200 kB less to download.
+var cold = []string{"go/...", "nines/experiments/decode", "nines/experiments/internal/sketch", "nines/experiments/internal/steer"}
+
 // Build compiles the programs from a folder with the source of nines. It writes nothing there.
 func Build(ctx context.Context, source string) (p Programs, err error) {
 	work, err := os.MkdirTemp("", "nines-lab-")
@@ -52,7 +55,11 @@ func Build(ctx context.Context, source string) (p Programs, err error) {
 		g.env = append(g.env, "GOCACHE="+filepath.Join(work, "cache"))
 	}
 	const lab = "./experiments/internal/lab/"
-	if _, err := g.run(ctx, "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", work, lab+"engine", lab+"reporter"); err != nil {
+	args := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", work}
+	for _, pattern := range cold {
+		args = append(args, "-gcflags="+pattern+"=-l")
+	}
+	if _, err := g.run(ctx, append(args, lab+"engine", lab+"reporter")...); err != nil {
 		return p, err
 	}
 	var both sync.WaitGroup

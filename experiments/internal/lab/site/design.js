@@ -16,7 +16,6 @@ class Board extends GraphView {
   #parts = [];
   /** @type {Sign[]} */
   #marks = [];
-  #chosen = "";
 
   /** @param {Page} page */
   constructor(page) {
@@ -32,9 +31,9 @@ class Board extends GraphView {
   /** @param {Design} design @param {Sign[]} marks */
   draw({ parts, part }, marks) {
     const all = (this.#parts = parts ?? []);
-    [this.#marks, this.#chosen] = [marks, part];
+    this.#marks = marks;
     const edges = all.flatMap(({ callees }, from) => (callees ?? []).map((callee) => ({ from, to: all.findIndex(({ name, load }) => !load && name === callee), calls: 1, failed: 0, refused: 0, rate: 0 })));
-    this.show({ nodes: all.map(({ name, load, layer }) => ({ name, load, layer, places: null })), edges });
+    this.show({ nodes: all.map(({ name, load, layer, path }) => ({ name, load, layer, places: null, chosen: path === part })), edges });
     setText(this.legend, all.length ? say("boardLegend") : say("emptyBoard"));
     this.picture.classList.toggle("empty", all.length === 0);
   }
@@ -48,13 +47,13 @@ class Board extends GraphView {
   }
 
   /** @param {HTMLElement} node @param {GraphNode} shown */
-  showNode(node, { name, load }) {
+  showNode(node, { name, load, chosen }) {
     const part = this.#parts.find((each) => each.name === name && each.load === load);
     if (!part) return;
     const marks = load ? [] : this.#marks.filter((mark) => mark.name === name);
     const isIdle = !load && !this.#parts.some(({ callees }) => callees?.includes(name));
     Object.assign(node.dataset, { name, path: part.path });
-    node.ariaPressed = String(part.path === this.#chosen);
+    node.ariaPressed = String(chosen);
     node.onclick = () => this.page.choose(part.path);
     for (const [style, is] of Object.entries({ load, idle: isIdle, marked: marks.length > 0 })) node.classList.toggle(style, is);
     fill(node, [part, marks], () => [

@@ -88,7 +88,7 @@ export class GraphView {
       });
       const [x1, y1, x2, y2] = legs[legs.length - 1];
       const kind = edge.failed ? "failing" : edge.calls ? "busy" : edge.rate ? "waiting" : "idle";
-      const line = shape("path", { class: `edge ${kind}`, "stroke-width": String(1 + Math.min(2, 0.7 * Math.log10(1 + edge.rate))), d: d.join("") });
+      const line = shape("path", { class: `edge ${kind}${nodes[edge.from].chosen || nodes[edge.to].chosen ? " chosen" : ""}`, "stroke-width": String(1 + Math.min(2, 0.7 * Math.log10(1 + edge.rate))), d: d.join("") });
       const label = element("li", element("span.spoken", `${nodes[edge.from].name} → ${nodes[edge.to].name} `), ...this.traffic(edge, edges.length <= labelledMax));
       Object.assign(label.style, { left: `${(x1 + x2) / 2}px`, top: `${(y1 + y2) / 2 - 2}px` });
       return { paths: [line, shape("path", { class: `tip ${kind}`, d: `M${x2} ${y2}l-4 -7h8z` })], label };

@@ -22,7 +22,7 @@ const overlaps = `(() => {
 	const name = (e) => e.outerHTML.slice(0, 120);
 	all.forEach((e, i) => {
 		const a = e.getBoundingClientRect(), around = (e.closest(".site, .pane") ?? document.body).getBoundingClientRect();
-		if (a.right > around.right + 1 || a.left < around.left - 1) found.push(name(e));
+		if ((a.right > around.right + 1 || a.left < around.left - 1) && !e.closest("#board")) found.push(name(e));
 		for (const other of all.slice(0, i).filter((other) => !other.contains(e) && !(innerWidth < 600 && e.closest("#transport") && !other.closest("#transport")))) {
 			const b = other.getBoundingClientRect();
 			if (Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1) found.push(name(e) + name(other));
@@ -33,7 +33,9 @@ const overlaps = `(() => {
 
 // misplaced lists what is wrong with the places of pictures, curves and controls. On a screen all
 // are in the window. On a telephone nothing lies between the variants, and together they are little higher than the window.
+// Of the designer, the whole graph is in the window of a screen.
 const misplaced = `(() => {
+	if ($(".designing")) return innerWidth > 600 && ($("#desk").getBoundingClientRect().bottom > innerHeight + 1 || $("#board").scrollWidth > $("#board").clientWidth) ? ["the graph does not fit"] : [];
 	const [first, last, charts, controls] = [".pane", ".pane:last-child", "#charts", "#controls"].map((s) => $(s).getBoundingClientRect());
 	if (innerWidth < 600) return last.top - first.bottom > 20 || last.bottom - first.top > 1000 ? ["the variants take " + (last.bottom - first.top)] : [];
 	return charts.bottom > controls.top + 1 || controls.bottom > innerHeight + 1 ? ["the curves end at " + charts.bottom] : [];
@@ -75,9 +77,10 @@ func (b *tab) lookEverywhere(name string) {
 // english lists the words on the page that are not in the data of the scenario, nor names of its machines or units.
 const english = `(() => {
 	const names = [...document.querySelectorAll("[data-name], #lessons")].filter((e) => !e.matches(".panel, #charts, .latest")).map((e) => e.dataset.name ?? e.value);
+	if ($(".designing")) names.push(text("#palette, .says, #form code, #form option"), "WAL balancer leader");
 	const data = $("#text").value.replace(/^(title|conclusion|lesson|question|tour):.*\n(( .*)?\n)*/gm, "").replace(/^  task:.*\n(    .*\n)*|title: .*/gm, "");
 	const known = new Set([data, ...names, "nines English YAML RAID DNS Web NameNode DataNode Raft disk min fencing"].join(" ").match(/[A-Za-z]{3,}/g));
-	return [...new Set(text("header > :not(select), #stage, #guide > :not(section)").match(/[A-Za-z]{3,}/g))].filter((word) => !known.has(word));
+	return [...new Set([...document.querySelectorAll("header > :not(select), #stage, #guide > :not(section), #asked, #desk")].filter((e) => e.checkVisibility()).map((e) => e.innerText).join(" ").match(/[A-Za-z]{3,}/g))].filter((word) => !known.has(word));
 })()`
 
 func (b *tab) findEnglish(name string) {

@@ -54,7 +54,7 @@ export type Panel = {
   legend: List<{ sample: Cell; says: Text }>; marked: Text; states: List<State>;
 };
 export type Place = { site: string; up: number; troubled: number; down: number };
-export type GraphNode = { name: string; load: boolean; layer: number; places: List<Place> };
+export type GraphNode = { name: string; load: boolean; layer: number; places: List<Place>; chosen?: boolean };
 export type Edge = { from: number; to: number; calls: number; failed: number; refused: number; rate: number };
 export type Graph = { nodes: GraphNode[]; edges: List<Edge> };
 export type Scene = {
