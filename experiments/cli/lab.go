@@ -33,8 +33,9 @@ func (a *app) labCommand() *cobra.Command {
 		Use:   "lab [SCENARIO]",
 		Short: "Watch and break a system in the browser",
 		Long: `Serve the lab to this machine and print its address; Ctrl-C ends it. The page shows a
-scenario as it runs, and lets you crash machines and cut links. The runs are made in the
-browser, so -o can write the lab as static files for any web server.
+scenario as it runs, and lets you crash machines and cut links. You can also sketch a system
+there, and ask for its single points, nines and capacity. The runs are made in the browser,
+so -o can write the lab as static files for any web server.
 
 A release has the lab's WebAssembly inside. A program that was built from source builds it
 on first use, which needs Go.`,

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -126,8 +127,11 @@ func (a *asking) only() []string {
 	return []string{"--variant", a.Variant}
 }
 
+// difference begins a paragraph, because the catalog translates each one whole or not at all.
+var difference = regexp.MustCompile(` (\S+ differs from real )`)
+
 func (a *asking) answer(b present.Brief, tone Tone, command string, play func(present.BriefRow) *Play) Answer {
-	out := Answer{Gist: language.Both(b.Gist), Facts: language.AllBoth(b.Facts), Tone: tone, Headline: language.Both(b.Headline), Notes: language.AllBoth(b.Notes), Command: command}
+	out := Answer{Gist: language.Both(b.Gist), Facts: language.AllBoth(b.Facts), Tone: tone, Headline: language.Both(difference.ReplaceAllString(b.Headline, "\n\n$1")), Notes: language.AllBoth(b.Notes), Command: command}
 	for _, row := range b.Rows {
 		out.Findings = append(out.Findings, Finding{language.Both(row.Name), language.Both(row.Says), play(row)})
 	}

@@ -65,7 +65,7 @@ func fields(a Action, own *document.Node, table []param.Param, names []string) (
 			}
 			_, usual, _ := strings.Cut(p.Doc, "default: ")
 			a.Key, a.Value = name, shown(value)
-			f := Field{Action: a, Label: labels[name], Help: language.Both(intro.CutAt(p.Doc, "; default: ", ". ")), Unit: language.Both(unit)}
+			f := Field{Action: a, Label: labels[name], Help: language.Both(intro.CutAt(p.Doc, "; default: ", "; see ", ". ")), Unit: language.Both(unit)}
 			if f.Usual = language.Both(cmp.Or(p.Default, intro.CutAt(usual, "; ", ". "))); unit == strings.Join(p.Value.Choices, ", ") || unit == "true or false" {
 				f.Unit, f.Choices = "", p.Value.Choices
 			}
@@ -172,10 +172,10 @@ func (f *file) designForm(design *document.Node) []Group {
 	_, goal := goalOf(design)
 	main := Group{Sort: "main", Fields: []Field{
 		{Action: Action{Do: "title", Value: text(f.root.Get("title"))}, Label: "Title"},
-		{Action: Action{Do: "zones", Value: strings.Join(keys(design.Get("sites")), ", ")}, Label: "Zones", Help: "places that fail apart from each other", Unit: "names, such as a, b, c"},
+		{Action: Action{Do: "zones", Value: strings.Join(keys(design.Get("sites")), ", ")}, Label: "Zones", Help: "places that fail apart from each other; answers call them sites", Unit: "names, such as a, b, c"},
 	}}
 	if users(design) != "" {
-		main.Fields = append(main.Fields, Field{Action: Action{Do: "goal", Value: goal}, Label: "Goal", Help: "the share of a year's requests that must succeed", Unit: "share, such as 99.95%", Usual: "none"})
+		main.Fields = append(main.Fields, Field{Action: Action{Do: "goal", Value: goal}, Label: "Goal", Help: "the share of a year's requests that must succeed", Unit: "share, such as 99.95%", Usual: "no goal"})
 	}
 	if f.Variant != "" {
 		main.Fields = append(main.Fields, Field{Action: Action{Do: "call-it", Value: f.Variant}, Label: "Name of this design"})

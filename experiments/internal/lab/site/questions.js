@@ -159,7 +159,7 @@ export class Questions {
       return element("li", play ? Object.assign(element("button", "▶ ", ...words), { title: say("playIt"), onclick: () => this.page.play(play) }) : element("div", ...words));
     });
     return [
-      element("p.headline", pick(answer.headline)), element("ul.findings", ...findings), sort === "year" && element("p.hint", say("guessed")), ...rates,
+      ...pick(answer.headline).split("\n\n").map((paragraph) => element("p.headline", paragraph)), element("ul.findings", ...findings), sort === "year" && element("p.hint", say("guessed")), ...rates,
       element("details", element("summary", say("method")), ...(answer.notes ?? []).map((note) => element("p", pick(note))),
         element("p", whole ? say("sameCommand") : say("laterCommand")), element("code.command", answer.command)),
     ];
