@@ -125,8 +125,9 @@ func (f *file) tree() *document.Node {
 		if differ = differ || !yamledit.Equal(design.Get("expect"), f.designs[f.variants[0]].Get("expect")); design.Get("expect") != nil {
 			expected.Entries = append(expected.Entries, document.NewEntry(variant, design.Get("expect")))
 		}
-		if design = sectionsOf(design); variant != "" && !same(sectionsOf(f.design(variant)), design, keyDepth) {
-			tree = with(tree, document.NewMap(overlay(under, design)...), "study", "variants", variant)
+		r := new(document.Reader)
+		if given := sectionsOf(r.Apply(under, f.overlayOf(variant)...)); variant != "" && (r.Err() != nil || !same(given, sectionsOf(design), keyDepth)) {
+			tree = with(tree, document.NewMap(overlay(under, sectionsOf(design))...), "study", "variants", variant)
 		}
 	}
 	if !differ {

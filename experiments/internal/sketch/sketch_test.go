@@ -95,6 +95,8 @@ func TestActions(t *testing.T) {
 		{[]act{{Do: "goal", Value: "99%"}, {Do: "keep"}, {Do: "add", Value: "users"}}, []string{"current: [fulfilled(users+users-2) >= 99%]", "design-1: [fulfilled(users) >= 99%]"}},
 		{[]act{{Do: "keep"}, {Do: "spread", Part: "systems.api"}}, []string{"machines: 2", "systems.api.machines: {b: 1, a: 1}"}},
 		{[]act{{Do: "keep"}, {Do: "disconnect", Part: "systems.web", To: "api"}, {Do: "forget"}}, []string{"!study", "again: {to: api"}},
+		{[]act{{Do: "keep"}, {Do: "add", Value: "redis"}, {Do: "remove", Part: "systems.redis"}}, []string{"design-1: {}"}},
+		{[]act{{Do: "disconnect", Part: "systems.search", To: "db"}, {Do: "remove", Part: "systems.db"}}, []string{"search: {like: api, threads: 4}"}},
 		{[]act{{Do: "keep"}, {Do: "call-it", Value: "mine"}}, []string{"{mine: {}, design-1: {}}"}},
 		{[]act{{Do: "title", Value: "<b>: #1"}}, []string{`title: "<b>: #1"`}},
 	} {

@@ -133,9 +133,13 @@ func patch(from, to *document.Node) *document.Node {
 	return p
 }
 
-// patched returns a tree with a patch laid over it.
+// patched returns a tree with a patch laid over it; nil if the patch removes a key that is not there.
 func patched(tree, p *document.Node) *document.Node {
-	return new(document.Reader).Apply(document.NewMap(document.NewEntry("tree", tree)), document.NewEntry("tree", p)).Get("tree")
+	r := new(document.Reader)
+	if tree = r.Apply(document.NewMap(document.NewEntry("tree", tree)), document.NewEntry("tree", p)); r.Err() != nil {
+		return nil
+	}
+	return tree.Get("tree")
 }
 
 // overlay returns the entries of a variant that turn a base into a design, each with a path to

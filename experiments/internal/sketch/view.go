@@ -78,5 +78,8 @@ func (f *file) titleOf(system *document.Node) language.Both {
 	if _, p := f.kindOf(system); p != nil {
 		return language.Both(cmp.Or(p.Title, p.Name))
 	}
-	return language.Both(text(system.Get("kind")))
+	if kind := text(system.Get("kind")); kind != serviceItem {
+		return language.Both(kind)
+	}
+	return "Service"
 }

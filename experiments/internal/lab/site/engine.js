@@ -3,9 +3,10 @@ import { Complaint, notLoaded, pick, say } from "./texts.js";
 
 /**
  * load fetches a program and compiles it. It is stored packed, so that any web server delivers it small.
+ * Unpacking takes the page's own thread, so it pauses after each slice of so many bytes.
  * @param {Download} download @param {(share: number) => void} progress
  */
-export async function load({ file, bytes }, progress) {
+export async function load({ file, bytes }, progress, slice = Infinity) {
   const response = await fetch(file);
   if (!response.ok || !response.body) throw new Error(`${file}: ${response.status}`);
   const reader = response.body.getReader();
@@ -15,7 +16,10 @@ export async function load({ file, bytes }, progress) {
   const fetched = new ReadableStream({
     async pull(stream) {
       if (part.done) return stream.close();
-      stream.enqueue(part.value);
+      for (let from = 0; from < part.value.length; from += slice) {
+        stream.enqueue(part.value.subarray(from, from + slice));
+        if (slice < Infinity) await new Promise((go) => setTimeout(go));
+      }
       progress(Math.min(1, (count += part.value.length) / bytes));
       part = await reader.read();
     },
@@ -36,7 +40,7 @@ export class Program {
 
   /** @param {(share: number) => void} progress */
   load(progress) {
-    return (this.#compiled ??= load(this.download, progress).catch((error) => {
+    return (this.#compiled ??= load(this.download, progress, 512 << 10).catch((error) => {
       this.#compiled = null; // the next click tries again
       throw notLoaded(error);
     }));

@@ -12,7 +12,13 @@ const bytesMax = 256 << 20; // of all files of an import
 const filesMax = 5000;
 
 // The importer knows its formats by these marks, too.
-const foreign = /^\x1f\ufffd|(^|[{,-])\s*["']?apiVersion["']?\s*:|"(trace_?id|resource_?spans|batches)"\s*:/im;
+const foreign = /(^|[{,-])\s*["']?apiVersion["']?\s*:|"(trace_?id|resource_?spans|batches)"\s*:/im;
+
+/** @param {File} file */
+async function isScenario(file) {
+  const head = await file.slice(0, 64 << 10).text();
+  return !/\.(zip|tar|gz|zst|jsonl|ndjson)$/i.test(file.name) && !head.startsWith("\x1f") && !foreign.test(head); // that begins gzip
+}
 
 /**
  * gather adds a file, or all that is in a folder and not hidden.
@@ -75,7 +81,7 @@ export class Files {
     byId("templates").close();
     const [{ file } = { file: null }] = found;
     if (!file) return;
-    if (found.length === 1 && found[0].named && !/\.(zip|tar|gz|zst|jsonl|ndjson)$/i.test(file.name) && !foreign.test(await file.slice(0, 64 << 10).text())) {
+    if (found.length === 1 && found[0].named && (await isScenario(file))) {
       const { text, warning } = await readFile(file, new Engine(this.engine));
       return this.page.opened(plainName(file.name).replace(/(\S) ?\(\d+\)$/, "$1"), text, warning); // browsers call a second download "cap (1).yaml"
     }

@@ -145,7 +145,10 @@ export class Questions {
         fill(row.children[1], words.map((each) => each && [each.className, each.textContent]), () => words);
       });
       const known = sort === this.#open && design ? this.#of(sort, design.variant) : undefined;
-      fill(details, [known?.answer, known?.whole, known?.refusal?.(), design?.unfailing], () => (known && design ? this.#details(sort, known, design) : []));
+      fill(details, [known?.answer, known?.whole, known?.refusal?.(), design?.unfailing, gists.children.length], () => {
+        if (known && design) return this.#details(sort, known, design);
+        return [gists.children.length === 0 && element("p.hint", { spof: say("aboutSpof"), year: say("aboutYear"), most: say("aboutMost") }[sort])];
+      });
     }
   }
 

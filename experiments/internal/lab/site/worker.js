@@ -6,7 +6,10 @@ let started;
 /** @type {File[]} */
 let files = [];
 
-// The program reads a file by this, in pieces of a megabyte. An exception would end it.
+/**
+ * The program reads a file by this, in pieces of a megabyte. An exception would end it.
+ * @param {number} file @param {number} from
+ */
 globalThis.piece = (file, from) => {
   try {
     return new Uint8Array(new FileReaderSync().readAsArrayBuffer(files[file].slice(from, from + (1 << 20))));
