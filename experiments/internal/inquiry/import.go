@@ -16,6 +16,7 @@ import (
 type Imported struct {
 	Text     string          `json:"text"`
 	Headline language.Both   `json:"headline"`
+	Cautions []language.Both `json:"cautions"` // why it cannot be run, and files that were not read whole
 	Notes    []language.Both `json:"notes"`
 }
 
@@ -34,6 +35,7 @@ func Import(files []input.File, reg *experiments.Registry) (Imported, error) {
 		refused = err.Error()
 	}
 	answer := present.NewImported("", "", refused, made)
-	notes := slices.DeleteFunc(slices.Concat([]string{strings.TrimSpace(refused)}, made.Warnings, answer.Gaps(), made.Notes), func(note string) bool { return note == "" })
-	return Imported{made.Scenario, language.Both(answer.Headline()), language.AllBoth(notes)}, nil
+	cautions := slices.DeleteFunc(append(sources.Notes, strings.TrimSpace(refused)), func(note string) bool { return note == "" })
+	notes := slices.DeleteFunc(slices.Concat(made.Warnings, answer.Gaps(), made.Notes), func(note string) bool { return slices.Contains(cautions, note) })
+	return Imported{made.Scenario, language.Both(answer.Headline()), language.AllBoth(cautions), language.AllBoth(notes)}, nil
 }

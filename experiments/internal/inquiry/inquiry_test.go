@@ -174,7 +174,7 @@ func TestImport(t *testing.T) {
 		return []input.File{{Reader: bytes.NewReader(raw), Path: "in/traces.gz"}, {Reader: strings.NewReader("Read me."), Path: "in/README", Named: named}}
 	}
 	made, err := inquiry.Import(files(false), registry)
-	if err != nil || !strings.Contains(string(made.Headline), "it fits the 600 traces") || !strings.Contains(fmt.Sprint(made.Notes), "skipped 1 file") || decoded(t, made.Text).Variants[0].System("orders") == nil {
+	if err != nil || !strings.Contains(string(made.Headline), "it fits the 600 traces") || !strings.Contains(fmt.Sprint(made.Cautions), "skipped 1 file") || decoded(t, made.Text).Variants[0].System("orders") == nil {
 		t.Errorf("got %+v, %v", made, err)
 	}
 	if _, err := inquiry.Import(files(true), registry); err == nil || !strings.Contains(err.Error(), "in/README") {

@@ -15,9 +15,18 @@ import (
 // callKeys have maps of calls, each named after its system unless it has the key to.
 var callKeys = []string{"calls", "steps", "publish"}
 
-// calls are the ways to write a new call. A service passes on what it is asked for, which not
-// every system can do, and only one store should.
-var calls = []*document.Node{document.NewMap(), document.NewMap(entry("do", "read")), document.NewMap(entry("do", "write")), document.NewMap(entry("do", "publish"))}
+// waysToCall returns how a new call of a system can be written, the best first. A service passes
+// on what it is asked for, which not every system can do, and only one store should.
+func waysToCall(callee *document.Node) []*document.Node {
+	ways := []*document.Node{document.NewMap()}
+	for _, verb := range append(keys(callee.Get("endpoints")), "read", "write", "publish") {
+		ways = append(ways, document.NewMap(entry("do", verb)))
+	}
+	if callee.Get("endpoints") != nil {
+		return ways[1:2]
+	}
+	return ways
+}
 
 func calleeOf(key string, call *document.Node) string { return cmp.Or(text(call.Get("to")), key) }
 
@@ -81,9 +90,9 @@ func policiesOf(table []param.Param) []param.Param {
 
 func (f *file) canCall(system *document.Node) bool { return policiesOf(f.paramsOf(system)) != nil }
 
-// withCall adds a call to a system, in one of the ways to write it. Each endpoint makes it.
-func (f *file) withCall(system *document.Node, callee string, way int) *document.Node {
-	key, call := callKey(f.paramsOf(system)), calls[way]
+// withCall adds a call to a system. Each endpoint makes it.
+func (f *file) withCall(system *document.Node, callee string, call *document.Node) *document.Node {
+	key := callKey(f.paramsOf(system))
 	if key == "groups" {
 		// A single consumer would be a single point that no form can mend. A group's name may not end in a number.
 		_, _, consumers := beginning(serviceItem, len(f.zones()))
@@ -156,9 +165,36 @@ func (c *change) connect() error {
 		c.note("It calls only one system, so it no longer calls %s.", words.List(callees(system), "and"))
 		system = yamledit.With(system, []string{"calls"}, nil)
 	}
-	c.more = c.attempt+1 < len(calls)
-	c.put(c.withCall(system, c.Value, c.attempt), c.section, c.name)
+	ways := waysToCall(yamledit.At(c.design, "systems", c.Value))
+	c.more = c.attempt+1 < len(ways)
+	c.put(c.withCall(system, c.Value, ways[c.attempt]), c.section, c.name)
+	for _, e := range entriesOf(c.design.Get("systems")) {
+		if c.isCache(system) && callsTo(e.Value, c.name) != nil && callsTo(e.Value, c.Value) != nil {
+			c.put(withoutCalls(e.Value, c.name), "systems", e.Key.Text)
+			c.interpose(e.Key.Text, c.name, c.Value)
+		}
+	}
 	return nil
+}
+
+func (f *file) isCache(system *document.Node) bool {
+	kind, _ := f.kindOf(system)
+	return kind != nil && kind.Kind == "cache"
+}
+
+// interpose lets a system call a cache wherever it has called the store behind that. The time of a query stays with the store.
+func (c *change) interpose(caller, cache, store string) {
+	system := yamledit.At(c.design, "systems", caller)
+	c.put(callsTo(system, store)[0].Get("query"), "systems", cache, "calls", store, "query")
+	c.put(mapCalls(renaming{store: cache}.part(system), func(all *document.Node) *document.Node {
+		return mapEntries(all, func(key string, call *document.Node) (string, *document.Node) {
+			if calleeOf(key, call) == cache {
+				call = yamledit.With(call, []string{"query"}, nil)
+			}
+			return key, call
+		})
+	}), "systems", caller)
+	c.note("%s calls %s, which calls %s.", caller, cache, store)
 }
 
 func (c *change) disconnect() error {

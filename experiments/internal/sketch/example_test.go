@@ -38,5 +38,7 @@ func Example() {
 	// measure: {to: 1m}
 	// expect: [fulfilled(users) >= 99.9%]
 	// study:
-	//   variants: {current: {}, design-1: {systems.db.replicas: 1}}
+	//   variants:
+	//     current: {}
+	//     design-1: {systems.db.replicas: 1}
 }

@@ -101,13 +101,39 @@ func (f *file) partForm(p Part, design *document.Node) []Group {
 	if table := kind.New().Params(); real != nil {
 		groups = append(groups, settingsForm(p.Path, own, real))
 	} else {
-		groups = append(groups, Group{Sort: "keys", Fields: fields(set, own, table, f.mainKeys(own))})
+		groups = append(groups, Group{Sort: "keys", Fields: withEndpoints(fields(set, own, table, f.mainKeys(own)), own.Get("endpoints"))})
 	}
 	for _, to := range callees(own) {
 		names := slices.DeleteFunc(slices.Clone(policies), func(key string) bool { return key == "query" && f.canCall(yamledit.At(design, "systems", to)) })
-		groups = append(groups, Group{"call", to, fields(Action{Do: "call", Part: p.Path, To: to}, callsTo(own, to)[0], policiesOf(kind.New().Params()), names)})
+		all := fields(Action{Do: "call", Part: p.Path, To: to}, callsTo(own, to)[0], policiesOf(kind.New().Params()), names)
+		if len(all) > 0 && all[0].Key == "do" {
+			if all[0].Choices = keys(yamledit.At(design, "systems", to, "endpoints")); len(callsTo(own, to)) > 1 { // each asks for something else
+				all = all[1:]
+			}
+		}
+		groups = append(groups, Group{"call", to, all})
 	}
 	return groups
+}
+
+// withEndpoints adds the service time of each endpoint that has its own. That of the service goes if none is left to use it.
+func withEndpoints(all []Field, endpoints *document.Node) []Field {
+	i := slices.IndexFunc(all, func(f Field) bool { return f.Key == "service" })
+	if i < 0 || endpoints == nil {
+		return all
+	}
+	var own []Field
+	for _, e := range endpoints.Entries {
+		if time := e.Value.Get("service"); time != nil {
+			f := all[i]
+			f.Key, f.Value, f.Label = "endpoints."+e.Key.Text+".service", shown(time), language.Both("Service time of "+e.Key.Text)
+			own = append(own, f)
+		}
+	}
+	if len(own) < len(endpoints.Entries) {
+		own = append(own, all[i])
+	}
+	return slices.Replace(all, i, i+1, own...)
 }
 
 // mainKeys returns the keys that a new part of this kind has, and then those that introduce the kind.

@@ -76,12 +76,35 @@ func (r renaming) sections(tree *document.Node) *document.Node {
 			value = r.entries(value, r.fault)
 		case "measure", "expect", "conclusion", "figures":
 			value = mapTexts(value, r.measure)
-		case "study":
-			if primary := value.Get("primary"); primary != nil {
-				value = yamledit.With(value, []string{"primary"}, mapTexts(primary, r.measure))
-			}
+		case "study", "challenge", "tour":
+			value = r.paths(value)
 		}
 		return key, value
+	})
+}
+
+// paths renames in the sections that point into a design, by paths such as systems.db.replicas, by measures or by selectors.
+func (r renaming) paths(n *document.Node) *document.Node {
+	if n.Kind == document.List {
+		list := document.NewList()
+		for _, item := range n.Items {
+			list.Items = append(list.Items, r.paths(item))
+		}
+		return list
+	}
+	return mapEntries(n, func(key string, value *document.Node) (string, *document.Node) {
+		switch steps := strings.Split(key, "."); {
+		case len(steps) > 1:
+			if steps[1] = r.name(steps[1]); steps[0] == "faults" {
+				value = mapTexts(value, r.selector)
+			}
+			return dotted(steps), value
+		case key == "primary" || key == "goal":
+			return key, mapTexts(value, r.measure)
+		case key == "point" || key == "open":
+			return key, mapTexts(value, r.selector)
+		}
+		return key, r.paths(value)
 	})
 }
 
@@ -111,9 +134,4 @@ func (c *change) isTakenAnywhere(name string) bool {
 		}
 	}
 	return false
-}
-
-// splitNames takes names with commas or blanks between them, also the commas of Chinese.
-func splitNames(list string) []string {
-	return strings.FieldsFunc(list, func(r rune) bool { return strings.ContainsRune(",，、 \t", r) })
 }

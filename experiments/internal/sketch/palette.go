@@ -72,6 +72,6 @@ func beginning(item string, zones int) (names []string, entries []document.Entry
 	for _, name := range own.Get("names").Items {
 		names = append(names, name.Text)
 	}
-	size, _ = strconv.Atoi(cmp.Or(text(own.Get("size")), strconv.Itoa(max(1, min(zones, 3)))))
+	size, _ = strconv.Atoi(cmp.Or(text(own.Get("size")), strconv.Itoa(max(2, min(zones, 3)))))
 	return names, entriesOf(own.Get("keys")), size
 }

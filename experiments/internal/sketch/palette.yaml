@@ -1,5 +1,5 @@
 # What a new part is called and begins with. A product that is not listed has its own name and one machine.
-# size is its number of machines; without one it has one in each zone, up to three.
+# size is its number of machines; without one it has one in each zone, but two at least and three at most.
 users: {names: [users], keys: {open: 20/s, deadline: 1s, keys: uniform(1000)}}
 service: {names: [web, api], keys: {cores: 1, service: exponential(20ms), check: 5s}}
 postgres: {names: [db], size: 1}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"nines/experiments"
 	"nines/experiments/document"
@@ -44,14 +45,29 @@ func (c *change) add() error {
 	}
 	caller := c.caller()
 	name, err := c.addSystem(c.Value)
+	if err != nil {
+		return err
+	}
+	system, added := yamledit.At(c.design, "systems", caller), yamledit.At(c.design, "systems", name)
+	ways, stores := waysToCall(added), slices.DeleteFunc(callees(system), func(callee string) bool { return c.canCall(yamledit.At(c.design, "systems", callee)) })
+	if c.isCache(added) && len(stores) > 0 { // it belongs in front of the chosen store
+		ways = slices.Insert(ways, 0, nil)
+	}
 	// If no call is possible, the system is added without one.
-	if c.more = caller != "" && c.attempt < len(calls); err == nil && (c.more || c.possible) {
-		c.put(c.withCall(yamledit.At(c.design, "systems", caller), name, c.attempt%len(calls)), "systems", caller)
+	switch c.more = caller != "" && c.attempt < len(ways); {
+	case c.more && ways[c.attempt] == nil:
+		store := stores[max(0, slices.Index(stores, c.name))]
+		c.put(c.withCall(added, store, document.NewMap()), "systems", name)
+		c.interpose(caller, name, store)
+	case c.more:
+		c.put(c.withCall(system, name, ways[c.attempt]), "systems", caller)
 		c.note("%s calls %s.", caller, name)
-	} else if c.decoded != nil {
+	case c.possible:
+		return errors.New("an earlier way to add it is better")
+	case c.decoded != nil:
 		c.note("Nobody calls %s yet.", name)
 	}
-	return err
+	return nil
 }
 
 // caller returns the system that is to call a new one: the part of the action, or else the nearest one that can.
@@ -128,7 +144,9 @@ func (c *change) entrance(except string) string {
 
 func (c *change) remove() error {
 	if c.section == "systems" {
-		successor := cmp.Or(append(slices.DeleteFunc(callees(c.part()), func(name string) bool { return name == c.name }), c.entrance(c.name))...)
+		behind := slices.DeleteFunc(callees(c.part()), func(name string) bool { return name == c.name })
+		callers := slices.DeleteFunc(slices.Clone(behind), func(name string) bool { return !c.canCall(yamledit.At(c.design, "systems", name)) })
+		successor := cmp.Or(slices.Concat(callers, behind, []string{c.entrance(c.name)})...)
 		if successor == "" {
 			return errors.New("a design needs at least one system: add another one first")
 		}
@@ -178,7 +196,7 @@ func (c *change) drop(name string) {
 
 func (c *change) set() error {
 	value, err := c.value()
-	c.put(value, c.section, c.name, c.Key)
+	c.put(value, append([]string{c.section, c.name}, strings.Split(c.Key, ".")...)...)
 	return err
 }
 

@@ -1,6 +1,7 @@
 package sketch
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -76,34 +77,47 @@ func (c *change) place() error {
 	if err := c.checkPlaceable(); err != nil {
 		return err
 	}
-	r := new(document.Reader)
-	count := r.Int(document.NewText(c.Value), 0, param.MachinesMax)
-	places := c.placesOf(c.name)
+	r, s := new(document.Reader), c.scenario()
+	count, places := r.Int(document.NewText(cmp.Or(c.Value, "0")), 0, param.MachinesMax), c.placesOf(c.name)
 	switch i := slices.IndexFunc(places, func(site param.Site) bool { return site.Name == c.Key }); {
 	case r.Err() != nil:
 		return r.Err()
-	case c.Key == "":
-		places = param.Spread(count, c.scenario().Sites, c.scenario().Zones)
+	case c.Key == "" && c.isCounted(c.name):
+		places = param.Spread(count, s.Sites, s.Zones)
+	case c.Key == "": // whoever has chosen the zones asks for more machines there
+		places = param.Spread(count, places, nil)
 	case i < 0:
 		places = append(places, param.Site{Name: c.Key, Machines: count})
 	default:
 		places[i].Machines = count
 	}
-	return c.putPlaces(places)
+	return c.putPlaces(c.name, places, s.Sites)
 }
 
-// spread gives each zone a machine, and spreads any further ones evenly.
+// isCounted tells whether a system has a plain number of machines, or none of its own.
+func (c *change) isCounted(name string) bool {
+	system := yamledit.At(c.design, "systems", name)
+	return len(entriesOf(system.Get(placesKey(c.paramsOf(system))))) == 0
+}
+
+// spread gives each zone a machine, and spreads any further ones evenly. The first machine stays where it is, because it leads.
 func (c *change) spread() error {
 	if err := c.checkPlaceable(); err != nil {
 		return err
 	} else if len(c.zones()) < 2 {
 		return errors.New("the design has no zones to spread over: name some first")
 	}
-	return c.putPlaces(param.Spread(max(total(c.placesOf(c.name)), int64(len(c.zones()))), c.scenario().Sites, c.scenario().Zones))
+	before, s := c.placesOf(c.name), c.scenario()
+	places := param.Spread(max(total(before), int64(len(c.zones()))), s.Sites, s.Zones)
+	rank := func(site param.Site) uint {
+		return uint(slices.IndexFunc(before, func(old param.Site) bool { return old.Name == site.Name })) // a new zone comes last
+	}
+	slices.SortStableFunc(places, func(a, b param.Site) int { return cmp.Compare(rank(a), rank(b)) })
+	return c.putPlaces(c.name, places, s.Sites)
 }
 
-// putPlaces writes a plain number where that means the same.
-func (c *change) putPlaces(places []param.Site) error {
+// putPlaces leaves a plain number one, if that means the same at some sites.
+func (c *change) putPlaces(name string, places, sites []param.Site) error {
 	used := func(all []param.Site) []param.Site {
 		return slices.DeleteFunc(all, func(site param.Site) bool { return site.Machines == 0 })
 	}
@@ -111,50 +125,12 @@ func (c *change) putPlaces(places []param.Site) error {
 		return errors.New("a system needs at least one machine")
 	}
 	value := document.NewText(strconv.FormatInt(total(places), 10))
-	if !slices.Equal(places, used(param.Spread(total(places), c.scenario().Sites, c.scenario().Zones))) {
+	if places[0].Name != "" && (!c.isCounted(name) || !slices.Equal(places, used(param.Spread(total(places), sites, c.scenario().Zones)))) {
 		value = document.NewMap()
 		for _, site := range places {
 			value.Entries = append(value.Entries, entry(site.Name, strconv.FormatInt(site.Machines, 10)))
 		}
 	}
-	c.put(value, c.section, c.name, placesKey(c.paramsOf(c.part())))
-	return nil
-}
-
-// setZones replaces the sites. The machines of a system that was in a zone that goes are spread anew.
-func (c *change) setZones() error {
-	before, names, sites := c.zones(), splitNames(c.Value), document.NewMap()
-	if !slices.Equal(before, keys(c.design.Get("sites"))) {
-		return errors.New("these sites are grouped: change them in the text of the scenario")
-	}
-	for _, name := range names {
-		if err := checkName(name); err != nil {
-			return err
-		} else if sites.Get(name) != nil || !slices.Contains(before, name) && c.isTaken(name) {
-			return fmt.Errorf("the name %s is in use", name)
-		}
-		sites.Entries = append(sites.Entries, entry(name, "0"))
-	}
-	isGone := func(site string) bool { return slices.Contains(before, site) && !slices.Contains(names, site) }
-	for _, e := range entriesOf(c.design.Get("systems")) {
-		if key := placesKey(c.paramsOf(e.Value)); c.isPlaceable(e.Key.Text) && (e.Value.Get(key) == nil || slices.ContainsFunc(keys(e.Value.Get(key)), isGone)) {
-			c.put(document.NewText(strconv.FormatInt(total(c.placesOf(e.Key.Text)), 10)), "systems", e.Key.Text, key)
-		}
-	}
-	for _, load := range keys(c.design.Get("load")) {
-		if isGone(text(yamledit.At(c.design, "load", load, "at"))) {
-			c.put(nil, "load", load, "at")
-		}
-	}
-	rates := c.zoneRisk()
-	for _, name := range slices.DeleteFunc(slices.Clone(before), func(site string) bool { return !isGone(site) }) {
-		c.drop(name)
-	}
-	c.put(sites, "sites")
-	for _, name := range names {
-		if rates != nil && !slices.Contains(before, name) {
-			c.addRisk(name, name, text(rates.Get("life")), text(rates.Get("repair")))
-		}
-	}
+	c.put(value, "systems", name, placesKey(c.paramsOf(yamledit.At(c.design, "systems", name))))
 	return nil
 }

@@ -5,9 +5,12 @@ import (
 	"errors"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"nines/experiments/document"
+	"nines/experiments/internal/intro"
+	"nines/experiments/internal/language"
 	"nines/experiments/internal/yamledit"
 )
 
@@ -65,6 +68,9 @@ func (c *change) setRate() error {
 	names := []string{c.name}
 	if c.name == "" {
 		names = c.zones()
+	}
+	if c.Value == "never" || c.Value == language.Chinese.Text("never") { // as the empty field says
+		c.Value = ""
 	}
 	value, err := c.value()
 	switch {
@@ -130,13 +136,13 @@ func goalOf(design *document.Node) (expectation, share string) {
 	return "", ""
 }
 
-// withGoal replaces the goal of a design. It is about the fulfilled work, because a queue answers whatever becomes of that.
+// withGoal replaces the goal of a design. A new one is about the fulfilled work, because a queue answers whatever becomes of that.
 func withGoal(design *document.Node, share string) *document.Node {
 	flat := unfold(design)
 	old, _ := goalOf(flat)
 	others := slices.DeleteFunc(slices.Clone(itemsOf(design.Get("expect"))), func(item *document.Node) bool { return item.Text == old })
 	if share != "" && users(flat) != "" {
-		others = slices.Insert(others, 0, document.NewText("fulfilled("+users(flat)+") >= "+share))
+		others = slices.Insert(others, 0, document.NewText(cmp.Or(intro.CutAt(old, "("), "fulfilled")+"("+users(flat)+") >= "+share))
 	}
 	return with(design, document.NewList(others...), "expect")
 }
@@ -153,6 +159,9 @@ func keepGoal(design, before *document.Node) *document.Node {
 
 func (c *change) setGoal() error {
 	share := strings.TrimSpace(strings.TrimRight(c.Value, "%％"))
+	if part, err := strconv.ParseFloat(c.Value, 64); err == nil && part < 1 { // 0.999 is a share, and 99.9 a percentage
+		share = strconv.FormatFloat(100*part, 'g', 12, 64)
+	}
 	if share != "" {
 		r := new(document.Reader)
 		if share += "%"; !goalPattern.MatchString("yield() > "+share) || !(r.Percent(document.NewText(share)) > 0 && r.Percent(document.NewText(share)) < 1) {

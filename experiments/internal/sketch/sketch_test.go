@@ -89,15 +89,25 @@ func TestActions(t *testing.T) {
 		{[]act{{Do: "place", Part: "systems.api", Key: "a", Value: "2"}}, []string{"machines: {b: 1, a: 2}"}},
 		{[]act{{Do: "rate", Part: "systems.db", Key: "life", Value: "1y"}}, []string{"mtbf: 1y, mttr: 1h}  # measured"}},
 		{[]act{{Do: "rate", Part: "systems.db", Key: "life"}}, []string{"!wear", "!slip"}},
-		{[]act{{Do: "rate", Key: "life", Value: "2y"}, {Do: "zones", Value: "a，c"}}, []string{"{a: 0, c: 0}", "c-fails: {crash: c, life: exponential(2y)", "!b-fails", "machines: 2"}},
+		{[]act{{Do: "rate", Key: "life", Value: "2y"}, {Do: "zones", Value: "a，c"}}, []string{"{a: 0, c: 0}", "c-fails: {crash: c, life: exponential(2y)", "!b-fails", "machines: {c: 1, a: 1}", "replicas: 2  # guess"}},
+		{[]act{{Do: "zones", Value: "a, b, c"}, {Do: "place", Part: "systems.api", Value: "4"}}, []string{"machines: {b: 2, a: 2}", "replicas: 2, settings"}},
+		{[]act{{Do: "place", Part: "systems.db", Value: "3"}, {Do: "zones", Value: "a, b, c"}}, []string{"replicas: {a: 2, b: 1}"}},
+		{[]act{{Do: "zones", Value: "b"}}, []string{"{b: 0}", "machines: {b: 2}"}},
+		{[]act{{Do: "zones"}}, []string{"!sites", "machines: 2,"}},
+		{[]act{{Do: "goal", Value: "0.9995"}}, []string{">= 99.95%"}},
+		{[]act{{Do: "add", Value: "service"}, {Do: "connect", Part: "systems.api-2", Value: "web"}}, []string{"calls: {web: {do: home}}"}},
+		{[]act{{Do: "add", Value: "memcached", Part: "systems.db"}}, []string{"calls: {cache: {timeout: 1s}}", "machines: 1, calls: {db: {}}}"}},
+		{[]act{{Do: "add", Value: "memcached"}, {Do: "connect", Part: "systems.api", Value: "cache"}, {Do: "connect", Part: "systems.cache", Value: "db"}}, []string{"calls: {cache: {timeout: 1s}}"}},
+		{[]act{{Do: "set", Part: "systems.web", Key: "endpoints.buy.service", Value: "5ms"}}, []string{"do: read}}, service: 5ms}"}},
 		{[]act{{Do: "assume"}}, []string{"web-fails", "search-fails", "!db-fails"}},
 		{[]act{{Do: "goal", Value: "99.95"}, {Do: "add", Value: "users"}}, []string{"[fulfilled(users+users-2) >= 99.95%]"}},
 		{[]act{{Do: "goal", Value: "99%"}, {Do: "keep"}, {Do: "add", Value: "users"}}, []string{"current: [fulfilled(users+users-2) >= 99%]", "design-1: [fulfilled(users) >= 99%]"}},
-		{[]act{{Do: "keep"}, {Do: "spread", Part: "systems.api"}}, []string{"machines: 2", "systems.api.machines: {b: 1, a: 1}"}},
+		{[]act{{Do: "keep"}, {Do: "spread", Part: "systems.api"}}, []string{"machines: {b: 1, a: 1}", "design-1: {}"}},
+		{[]act{{Do: "keep"}, {Do: "place", Part: "systems.api", Key: "b"}}, []string{"machines: {a: 1}", "systems.api.machines: ~, systems.api: {machines: {b: 1, a: 1}}"}},
 		{[]act{{Do: "keep"}, {Do: "disconnect", Part: "systems.web", To: "api"}, {Do: "forget"}}, []string{"!study", "again: {to: api"}},
 		{[]act{{Do: "keep"}, {Do: "add", Value: "redis"}, {Do: "remove", Part: "systems.redis"}}, []string{"design-1: {}"}},
 		{[]act{{Do: "disconnect", Part: "systems.search", To: "db"}, {Do: "remove", Part: "systems.db"}}, []string{"search: {like: api, threads: 4}"}},
-		{[]act{{Do: "keep"}, {Do: "call-it", Value: "mine"}}, []string{"{mine: {}, design-1: {}}"}},
+		{[]act{{Do: "keep"}, {Do: "call-it", Value: "mine"}}, []string{"mine: {}\n    design-1: {}"}},
 		{[]act{{Do: "title", Value: "<b>: #1"}}, []string{`title: "<b>: #1"`}},
 	} {
 		text := apply(t, commented, c.actions...).Text
@@ -105,6 +115,18 @@ func TestActions(t *testing.T) {
 			if gone, must := strings.CutPrefix(want, "!"); strings.Contains(text, gone) == must {
 				t.Errorf("%+v: want %s in\n%s", c.actions, want, text)
 			}
+		}
+	}
+}
+
+func TestRenamingInShippedTexts(t *testing.T) {
+	if text := apply(t, lesson("three-tier"), act{Do: "rename", Part: "systems.db", Value: "orders"}).Text; !strings.Contains(text, "systems.orders.replicas: any") || !strings.Contains(text, "point: orders.c1") {
+		t.Errorf("got\n%s", text)
+	}
+	text := apply(t, palette.Templates[3].Text, act{Do: "zones", Value: "europe, us"}).Text
+	for _, want := range []string{"regions: {europe: eu}", "replicas: {europe: 2, us: 1}", "at: europe", "europe-fails: {crash: europe"} {
+		if !strings.Contains(text, want) {
+			t.Errorf("want %s in\n%s", want, text)
 		}
 	}
 }

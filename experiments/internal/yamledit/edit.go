@@ -61,7 +61,10 @@ func (s source) inMap(have, want *document.Node, flow, top bool) splice {
 		case e.Value.Kind == document.Null || top && !flow && e.Value.Kind == document.Map && len(e.Value.Entries) == 0:
 			return s.fill(e, value, flow, top)
 		default:
-			return s.value(e.Value, value, flow, false)
+			if edit := s.value(e.Value, value, flow, false); edit != impossible || flow {
+				return edit
+			}
+			return s.replace(e.Key, value, top)
 		}
 	}
 	i := slices.IndexFunc(want.Entries, func(e document.Entry) bool { return have.Get(e.Key.Text) == nil })
@@ -72,6 +75,17 @@ func (s source) inMap(have, want *document.Node, flow, top bool) splice {
 		}
 	}
 	return s.add(have, after, want.Entries[i], flow, top)
+}
+
+// replace prints an entry of a block anew, below its comments.
+func (s source) replace(key, value *document.Node, top bool) splice {
+	from := s.offset(key)
+	to, indent := s.blockEnd(from, true), s.indent(from)
+	var b strings.Builder
+	for _, comment := range s.comments(from, to) {
+		b.WriteString(comment + "\n" + indent)
+	}
+	return splice{from, to, b.String() + blockEntry(key.Text, value, indent, top)}
 }
 
 // rename gives an entry another key. It keeps its place, because the order of calls matters.
@@ -192,7 +206,7 @@ func flowEntry(key string, value *document.Node) string {
 
 // blockEntry prints an entry from its key on.
 func blockEntry(key string, value *document.Node, indent string, top bool) string {
-	return document.NewText(key).String() + ":" + blockValue(value, indent, top)
+	return document.NewText(key).String() + ":" + blockValue(value, indent, top || key == "variants") // which grow, like the parts
 }
 
 // blockValue prints what follows a colon. The entries of a part of the document and the maps of a

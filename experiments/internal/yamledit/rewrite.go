@@ -101,13 +101,7 @@ func index(entries []document.Entry, key string) int {
 func (s source) reprint(have, want *document.Node) splice {
 	for _, e := range have.Entries {
 		if value := want.Get(e.Key.Text); value != nil && !Equal(e.Value, value) {
-			from := s.offset(e.Key)
-			to, indent := s.blockEnd(from, true), s.indent(from)
-			var b strings.Builder
-			for _, comment := range s.comments(from, to) {
-				b.WriteString(comment + "\n" + indent)
-			}
-			return splice{from, to, b.String() + blockEntry(e.Key.Text, value, indent, true)}
+			return s.replace(e.Key, value, true)
 		}
 	}
 	return s.value(have, want, false, true)

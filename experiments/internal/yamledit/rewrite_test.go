@@ -56,6 +56,7 @@ var rewrites = []struct{ name, text, setting, want string }{
 	{"remove the first", "f: {a: 1, b: 2}\n", "f.a=~", "f: {b: 2}\n"},
 	{"remove a line", "f:\n  a: 1\n  b: 2\n", "f.a=~", "f:\n  b: 2\n"},
 	{"remove but a comment", "f:\n  a: 1 # c\n  b: 2\n", "f.a=~", "f:\n  # c\n  b: 2\n"},
+	{"a block becomes a text", "f:\n  a: 1 # a\n  b:\n    c: 1 # c\n", "f.b=2", "f:\n  a: 1 # a\n  # c\n  b: 2\n"},
 	{"printed anew", "m: 1 # m\nf: # c\n  a: >\n    long\n  b: 2 # d\n", "f.a=x", "m: 1 # m\n# c\n# d\nf:\n  a: x\n  b: 2\n"},
 }
 

@@ -113,6 +113,10 @@ export class Designer {
     byId("whole").ariaPressed = String(!design.part);
     fill(byId("zones"), [design.zones, marks], () => (design.zones ?? []).slice(0, 12).map((zone) => element("span.zone", zone, badge(marks.find(({ name }) => name === zone)))));
     this.board.draw(design, marks);
+    const [board, names] = [byId("board"), String(design.parts?.map(({ name }) => name))];
+    const first = board.querySelector("[aria-pressed=true]") ?? board.querySelector(".load");
+    if (board.dataset.names !== names && first instanceof HTMLElement) board.scrollLeft = first.offsetLeft - board.clientWidth / 2; // a wide graph is scrolled
+    board.dataset.names = names;
     fill(byId("cautions"), design.warnings, () => (design.warnings ?? []).map((warning) => element("li", say("warning", pick(warning)))));
     const isBesideField = showForm(design, refusal, this.page.change);
     setText(byId("remark"), refusal && !isBesideField ? `✗ ${refusal.words()}` : note);

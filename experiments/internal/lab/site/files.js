@@ -13,11 +13,14 @@ const filesMax = 5000;
 
 // The importer knows its formats by these marks, too.
 const foreign = /(^|[{,-])\s*["']?apiVersion["']?\s*:|"(trace_?id|resource_?spans|batches)"\s*:/im;
+// A scenario with mistakes belongs in the editor, so any of its usual keys will do.
+const ours = /(^|\{)[^\S\n]*["']?(systems|title|sites|load|faults|measure)["']?\s*[:：]/im;
 
 /** @param {File} file */
-async function isScenario(file) {
+async function isForImport(file) {
   const head = await file.slice(0, 64 << 10).text();
-  return !/\.(zip|tar|gz|zst|jsonl|ndjson)$/i.test(file.name) && !head.startsWith("\x1f") && !foreign.test(head); // that begins gzip
+  const isPacked = /\.(zip|tar|gz|zst|jsonl|ndjson)$/i.test(file.name) || head.startsWith("\x1f"); // as gzip does
+  return isPacked || (foreign.test(head.replaceAll("\0", "")) && !/^systems:/m.test(head)); // UTF-16 has zeros
 }
 
 /**
@@ -55,7 +58,7 @@ export class Files {
     /** @param {File} file */
     const named = (file) => ({ file, path: file.name, named: true });
     byId("open").onclick = byId("import").onclick = () => byId("file").click();
-    byId("file").onchange = () => this.#take([...(byId("file").files ?? [])].map(named)).catch(page.fail).finally(() => (byId("file").value = ""));
+    byId("file").onchange = () => byId("file").value && this.#take([...(byId("file").files ?? [])].map(named)).catch(page.fail).finally(() => (byId("file").value = ""));
     byId("import-stop").onclick = () => this.#importing?.abort();
     /** @param {DragEvent} event @param {boolean} over */
     const hover = (event, over) => {
@@ -80,9 +83,10 @@ export class Files {
   async #take(found) {
     byId("templates").close();
     const [{ file } = { file: null }] = found;
-    if (!file) return;
-    if (found.length === 1 && found[0].named && (await isScenario(file))) {
+    if (!file) throw new Complaint(() => say("noFile"));
+    if (found.length === 1 && found[0].named && !(await isForImport(file))) {
       const { text, warning } = await readFile(file, new Engine(this.engine));
+      if (!ours.test(text)) throw new Complaint(() => say("unknownFile", file.name));
       return this.page.opened(plainName(file.name).replace(/(\S) ?\(\d+\)$/, "$1"), text, warning); // browsers call a second download "cap (1).yaml"
     }
     if (found.length > filesMax || found.reduce((sum, each) => sum + each.file.size, 0) > bytesMax) throw new Complaint(() => say("largeImport", bytesMax >> 20, filesMax));

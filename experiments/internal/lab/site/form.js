@@ -63,16 +63,25 @@ function showField(row, field, refused, isOther, change) {
   fill(name, [label, field.key], () => [label || element("code", field.key)]);
   setText(help, [pick(field.help), pick(field.unit)].filter((text) => text).join(" · "));
   setText(problem, refused && `✗ ${refused}`);
-  const isTyping = document.activeElement === input && input.dataset.value === value && !isOther;
+  // A field with the focus keeps its content while a change of it is under way.
+  const isKept = document.activeElement === input && (input.dataset.typing === "yes" || (input.dataset.value === value && !isOther));
   Object.assign(input.dataset, { value, field: identity(field) });
   input.ariaInvalid = String(refused !== "");
-  input.onchange = () => change({ do: field.do, part: field.part, to: field.to, key: field.key, value: input.value });
+  input.onblur = () => (input.dataset.typing = "");
+  input.oninput = () => (input.dataset.typing = "yes");
+  input.onchange = () => {
+    input.dataset.typing = "";
+    change({ do: field.do, part: field.part, to: field.to, key: field.key, value: input.value });
+  };
   if (input instanceof HTMLSelectElement) {
     const choices = [...new Set([...(field.choices ?? []), value])].filter((choice) => choice);
-    return offer(input, [["", usual ? say("usually", usual) : say("unset")], ...choices.map((choice) => [choice, choice])], isTyping && !refused ? input.value : value);
+    return offer(input, [["", usual ? say("usually", usual) : say("unset")], ...choices.map((choice) => [choice, choice])], isKept && !refused ? input.value : value);
   }
   input.placeholder = input.title = usual;
-  if (!isTyping && !refused) input.value = value;
+  if (isKept || refused || input.value === value) return;
+  const isSelected = document.activeElement === input && input.selectionStart === 0 && input.selectionEnd === input.value.length; // as after Tab
+  input.value = value;
+  if (isSelected) input.select();
 }
 
 /** @param {Design} design @param {DesignPart | undefined} part @param {(action: Change) => void} change */

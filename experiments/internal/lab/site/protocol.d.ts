@@ -98,7 +98,7 @@ export type Sign = { name: string; sort: "stops" | "degrades" | "undecided" | "b
 export type Answer = {
   gist: Text; facts: List<Text>; tone: "plain" | "good" | "open" | "bad"; headline: Text; findings: List<{ name: Text; says: Text; play: Play | null }>; marks: List<Sign>; notes: List<Text>; command: string;
 };
-export type Imported = { text: string; headline: Text; notes: List<Text> };
+export type Imported = { text: string; headline: Text; cautions: List<Text>; notes: List<Text> };
 
 type Call<Request, Answer, Told = never> = { request: Request; answer: Answer; told: Told };
 export type Calls = {

@@ -11,6 +11,7 @@ import { asComplaint, pick, say } from "./texts.js";
 
 /** @typedef {{name: string, text: string, earlier: string[]}} Work */
 
+const noticeTime = 1000; // ms
 const leadIn = 2; // seconds that are played before a failure
 
 export class Sketching {
@@ -29,6 +30,8 @@ export class Sketching {
   #palette = null;
   /** @type {{action: Change, words: () => string} | null} */
   #refusal = null;
+  #refusedAt = 0;
+  #renamed = { from: "", to: "" }; // by the last change, which a click may have caused by leaving the field
   /** @type {Imported | null} */
   #imported = null;
 
@@ -45,7 +48,8 @@ export class Sketching {
     const change = (action) => page.revise((source) => this.#change(source, action));
     /** @param {() => void} move */
     const look = (move) => page.revise(async () => {
-      this.#refusal = null;
+      // The click that leaves a field must not wipe out what is said of its value.
+      if (performance.now() - this.#refusedAt > noticeTime) this.#refusal = null;
       move();
       return null;
     });
@@ -117,13 +121,15 @@ export class Sketching {
   /** @param {Source} source @param {Change} action */
   async #change({ name, text }, action) {
     if (action.do === "add") action = { ...action, part: this.#part };
+    else if (action.part === this.#renamed.from && this.#part === this.#renamed.to && !this.design?.parts?.some(({ path }) => path === action.part)) action = { ...action, part: this.#part };
     try {
       const edit = await this.engine.call("change", { name, text, variant: this.variant, part: this.#part, action });
       [this.variant, this.#part, this.#refusal] = [edit.variant, edit.part, null];
+      if (action.do === "rename") this.#renamed = { from: action.part ?? "", to: edit.part };
       return { ...edit, at: 0 };
     } catch (error) {
       if (error instanceof Stopped) throw error;
-      this.#refusal = { action, words: asComplaint(error).brief };
+      [this.#refusal, this.#refusedAt] = [{ action, words: asComplaint(error).brief }, performance.now()];
       return null;
     }
   }
@@ -138,8 +144,8 @@ export class Sketching {
     this.player.play();
   }
 
-  /** @param {Work & {home: boolean, edit: Edit | null, complaint: Complaint | null}} state */
-  render({ home, name, text, earlier, edit, complaint }) {
+  /** @param {Work & {home: boolean, opened: string, edit: Edit | null, complaint: Complaint | null}} state */
+  render({ home, name, text, opened, earlier, edit, complaint }) {
     this.#work = { name, text, earlier };
     this.questions.follow(home ? { name: "", text: "" } : (this.origin ?? this.#work));
     byId("to-origin").hidden = home || !this.origin;
@@ -152,9 +158,10 @@ export class Sketching {
     const current = text === this.#drawn && !complaint ? this.design : null;
     this.designer.render(this.design, this.#palette, current ? this.questions.marks(current.variant) : [], this.#refusal, edit ? pick(edit.note) : "");
     this.questions.render(current);
-    const imported = this.#imported?.text === text ? this.#imported : null;
-    fill(byId("imported"), imported?.headline ?? "", () => (imported ? [
-      element("p", pick(imported.headline)), element("details", element("summary", say("importNotes")), ...(imported.notes ?? []).map((note) => element("p", pick(note)))),
+    const imported = opened === this.#imported?.text ? this.#imported : null;
+    const headline = imported?.text === text && pick(imported.headline); // a design that has changed may not fit its traces
+    fill(byId("imported"), [headline, imported?.notes, imported?.cautions], () => (imported ? [
+      ...(imported.cautions ?? []).map((caution) => element("p.trouble", pick(caution))), element("p", headline), element("details", element("summary", say("importNotes")), ...(imported.notes ?? []).map((note) => element("p", pick(note)))),
     ] : []));
   }
 }
