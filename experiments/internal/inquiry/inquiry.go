@@ -11,6 +11,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
+	"nines/experiments/document"
 	"nines/experiments/find"
 	"nines/experiments/internal/language"
 	"nines/experiments/internal/present"
@@ -88,10 +89,14 @@ const (
 	memory  = 1 << 30
 )
 
+var errNoUsers = errors.New("the questions are about users, and this design has none")
+
 // Ask answers a question. An error says why there is no answer.
 func Ask(q Question, reg *experiments.Registry, tell func(Progress)) (Answer, error) {
 	file, err := decode.File(q.Name, []byte(q.Text), Ending(q.Name, []byte(q.Text), reg), reg)
-	if err != nil {
+	if doc, _ := document.Parse(q.Name, []byte(q.Text)); doc != nil && doc.Root.Get("systems") == nil { // the empty design
+		return Answer{}, errNoUsers
+	} else if err != nil {
 		return Answer{}, err
 	}
 	i := slices.IndexFunc(file.Variants, func(s *experiments.Scenario) bool { return s.Name == q.Variant })
@@ -100,7 +105,7 @@ func Ask(q Question, reg *experiments.Registry, tell func(Progress)) (Answer, er
 	case i < 0 || answer == nil:
 		return Answer{}, fmt.Errorf("there is no question %q of a variant %q", q.Sort, q.Variant)
 	case !slices.ContainsFunc(file.Variants[i].Loads, canGrow):
-		return Answer{}, errors.New("the questions are about users, and this design has none")
+		return Answer{}, errNoUsers
 	}
 	return answer(&asking{Question: q, registry: reg, file: file, scenario: file.Variants[i], tell: tell, plays: map[string]*Play{}})
 }

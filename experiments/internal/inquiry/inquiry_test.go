@@ -156,7 +156,8 @@ func TestHowMuchItCarries(t *testing.T) {
 
 func TestQuestionsWithoutAnswers(t *testing.T) {
 	for text, want := range map[string]string{
-		"systems: {web: {kind: service}}":                                         "this design has none",
+		"title: Empty":                    "this design has none",
+		"systems: {web: {kind: service}}": "this design has none",
 		"systems: {web: {kind: service}}\nload: {users: {calls: web, open: 1/s}}": "no fault has a rate",
 	} {
 		if _, err := inquiry.Ask(inquiry.Question{Sort: "year", Text: text}, registry, func(inquiry.Progress) {}); err == nil || !strings.Contains(err.Error(), want) {

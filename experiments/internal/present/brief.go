@@ -3,6 +3,7 @@ package present
 import (
 	"fmt"
 	"math"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -10,6 +11,7 @@ import (
 	"nines/experiments/internal/product"
 	"nines/experiments/internal/spof"
 	"nines/experiments/year"
+	"nines/sim/words"
 )
 
 // Brief is the answer for one variant in the sentences of the terminal, for a page to lay out.
@@ -32,13 +34,13 @@ func SpofBrief(r *spof.Result, whole bool) Brief {
 	b := Brief{Gist: "No single point of failure", Headline: product.After(weakness(r), r.Differences), Notes: notesOn(r)}
 	switch partly := r.Singles(spof.Degrades); {
 	case r.Status == spof.Found:
-		b.Gist = "Stops without " + lossNames(r.Singles(spof.Stops), 4)
+		b.Gist = words.Agree(len(r.Points), "Single point: ", "Single points: ") + lossNames(r.Singles(spof.Stops), 4)
 	case !whole && r.Singles(spof.Undecided) == nil && partly == nil:
 		b.Gist = fmt.Sprintf("No single point in %d of %d losses", len(r.Losses), len(r.Losses)+len(r.Untried))
 	case r.Status == spof.Unknown:
 		b.Gist = "Undecided"
 	case partly != nil:
-		b.Gist = "Fails in part without " + lossNames(partly, 4)
+		b.Gist = "Fails in part without " + lossName(partly[0])
 	}
 	if slices.ContainsFunc(r.Losses, func(l *spof.Loss) bool { return l.Single() && l.LostWrites > 0 }) {
 		b.Facts = []string{"can lose confirmed writes"}
@@ -46,16 +48,25 @@ func SpofBrief(r *spof.Result, whole bool) Brief {
 	for _, l := range spof.Shown(slices.DeleteFunc(slices.Clone(r.Losses), func(l *spof.Loss) bool { return l.Outcome == spof.Harmless && l.LostWrites == 0 })) {
 		b.Rows = append(b.Rows, BriefRow{l.Target, lossName(l), outcome(l)})
 	}
+	if len(b.Rows) < len(r.Losses) {
+		b.Notes = slices.Insert(b.Notes, 0, fmt.Sprintf("The list has %d of %d losses. The command lists all.", len(b.Rows), len(r.Losses)))
+	}
 	return b
 }
 
-// YearBrief has no notes on an interrupted year, because most of them need the whole estimate.
+// YearBrief has few notes on an interrupted year, because most of them need the whole estimate.
 func YearBrief(y OneYear) Brief {
 	judged, unit := judgedYears([]OneYear{y})
-	r := judged[0].Result
-	b := Brief{Gist: ninesOf(r), Facts: []string{yearShare(r, "between")}, Headline: strings.TrimPrefix(yearAnswer([]OneYear{y}), interruptedNote+" ")}
+	r, verdict := judged[0].Result, goalWord(y.Goal, y.Met, y.Missed)
+	b := Brief{Gist: yearShare(r, "Between"), Headline: strings.TrimPrefix(yearAnswer([]OneYear{y}), interruptedNote+" ")}
+	if !vague(r) { // a bound in nines would look worse than the estimate of a worse design
+		b.Gist, b.Facts = ninesOf(r), []string{b.Gist}
+	}
+	if y.Interrupted && !y.Missed {
+		verdict, b.Headline = "not judged yet", undecidedGoal.ReplaceAllString(b.Headline, "")
+	}
 	if y.Goal > 0 {
-		b.Facts = append(b.Facts, "goal "+goalWord(y.Goal, y.Met, y.Missed))
+		b.Facts = append(b.Facts, "goal "+verdict)
 	}
 	if y.Losses > 0 {
 		b.Facts = append(b.Facts, "can lose confirmed writes")
@@ -65,21 +76,26 @@ func YearBrief(y OneYear) Brief {
 		if risk.PerYear > 0 {
 			says += "; " + rough(risk.PerYear) + " times a year"
 		}
-		b.Rows = append(b.Rows, BriefRow{risk.Name, risk.Name, says})
+		if risk.Name != otherMeetings || risk.BadMinutes.Value > 0 { // outages that overlap cost less than their sum
+			b.Rows = append(b.Rows, BriefRow{risk.Name, risk.Name, says})
+		}
 	}
+	b.Notes = []string{fmt.Sprintf("What was never seen could add up to %s %s a year.", rough(r.Omitted.BadMinutes), unit)}
 	if !y.Interrupted {
-		unseen := fmt.Sprintf("What was never seen could add up to %s %s a year.", rough(r.Omitted.BadMinutes), unit)
-		b.Notes = slices.Concat([]string{unseen}, rangeNotes(judged[0]), yearNotes(judged[0], unit), slices.DeleteFunc(slices.Clone(r.Remarks), isOfStock))
+		b.Notes = slices.Concat(b.Notes, rangeNotes(judged[0]), yearNotes(judged[0], unit))
 	}
+	b.Notes = append(b.Notes, slices.DeleteFunc(slices.Clone(r.Remarks), isOfStock)...)
 	return b
 }
 
-// ninesOf rounds down. Where the estimate is vague or no request has failed, it gives the worst that may be.
+var undecidedGoal = regexp.MustCompile(` The goal of \S+( for the answers)? is undecided\.`)
+
+// ninesOf rounds down. Where no request has failed, it gives the worst that may be.
 func ninesOf(r *year.Result) string {
 	nines := func(bad float64) float64 {
 		return math.Floor(-10*math.Log10(min(1, max(bad/year.Minutes, 1e-15)))+1e-9)/10 + 0
 	}
-	if vague(r) || r.BadMinutes.Value <= 0 {
+	if r.BadMinutes.Value <= 0 {
 		return fmt.Sprintf("At least %.1f nines", nines(r.BadMinutes.High+r.Omitted.BadMinutes))
 	}
 	return fmt.Sprintf("%.1f nines", nines(r.BadMinutes.Value))

@@ -15,17 +15,25 @@ import (
 // callKeys have maps of calls, each named after its system unless it has the key to.
 var callKeys = []string{"calls", "steps", "publish"}
 
-// waysToCall returns how a new call of a system can be written, the best first. A service passes
-// on what it is asked for, which not every system can do, and only one store should.
+// waysToCall returns how a new call of a system can be written, the best first. A service passes on
+// what it is asked for, which not every system can do, and only one store should. A further store is
+// written to, because a store may serve reads when it refuses writes. The palette names the exceptions.
 func waysToCall(callee *document.Node) []*document.Node {
-	ways := []*document.Node{document.NewMap()}
-	for _, verb := range append(keys(callee.Get("endpoints")), "read", "write", "publish") {
-		ways = append(ways, document.NewMap(entry("do", verb)))
+	if endpoints := keys(callee.Get("endpoints")); endpoints != nil {
+		return []*document.Node{document.NewMap(entry("do", endpoints[0]))}
 	}
-	if callee.Get("endpoints") != nil {
-		return ways[1:2]
+	_, listed := embedded("palette")
+	verb := cmp.Or(text(listed.Get(text(callee.Get("kind"))).Get("asks")), "write")
+	return []*document.Node{document.NewMap(), document.NewMap(entry("do", verb)), document.NewMap(entry("do", "publish"))}
+}
+
+// noteCall says what a new call asks for, if that is not what its caller was asked for.
+func (c *change) noteCall(caller, callee string, call *document.Node) {
+	if verb := text(call.Get("do")); verb != "" {
+		c.note("%s calls %s, and asks for %s each time.", caller, callee, verb)
+	} else {
+		c.note("%s calls %s.", caller, callee)
 	}
-	return ways
 }
 
 func calleeOf(key string, call *document.Node) string { return cmp.Or(text(call.Get("to")), key) }
@@ -168,6 +176,7 @@ func (c *change) connect() error {
 	ways := waysToCall(yamledit.At(c.design, "systems", c.Value))
 	c.more = c.attempt+1 < len(ways)
 	c.put(c.withCall(system, c.Value, ways[c.attempt]), c.section, c.name)
+	c.noteCall(c.name, c.Value, ways[c.attempt])
 	for _, e := range entriesOf(c.design.Get("systems")) {
 		if c.isCache(system) && callsTo(e.Value, c.name) != nil && callsTo(e.Value, c.Value) != nil {
 			c.put(withoutCalls(e.Value, c.name), "systems", e.Key.Text)

@@ -96,7 +96,10 @@ func (f *file) partForm(p Part, design *document.Node) []Group {
 	if f.isPlaceable(p.Name) {
 		groups = append(groups, f.placesForm(p))
 	}
-	groups = append(groups, ratesForm(p.Path, yamledit.At(design, "faults", riskOf(design, each(p.Name))), "Each machine fails every"))
+	rates := ratesForm(p.Path, yamledit.At(design, "faults", riskOf(design, each(p.Name))), "Each machine fails every")
+	if groups = append(groups, rates); f.scenario().Managed(p.Name) {
+		rates.Fields[0].Label = "The whole service fails every"
+	}
 	kind, real := f.kindOf(own)
 	if table := kind.New().Params(); real != nil {
 		groups = append(groups, settingsForm(p.Path, own, real))

@@ -61,7 +61,7 @@ func (c *change) add() error {
 		c.interpose(caller, name, store)
 	case c.more:
 		c.put(c.withCall(system, name, ways[c.attempt]), "systems", caller)
-		c.note("%s calls %s.", caller, name)
+		c.noteCall(caller, name, ways[c.attempt])
 	case c.possible:
 		return errors.New("an earlier way to add it is better")
 	case c.decoded != nil:
@@ -76,9 +76,11 @@ func (c *change) caller() string {
 	if c.section == "load" {
 		candidates = []string{text(c.part().Get("calls"))}
 	}
-	for _, e := range entriesOf(c.design.Get("systems")) {
-		if slices.Contains(callees(e.Value), candidates[0]) {
-			candidates = append(candidates, e.Key.Text)
+	for i := 0; i < len(candidates); i++ {
+		for _, e := range entriesOf(c.design.Get("systems")) {
+			if slices.Contains(callees(e.Value), candidates[i]) {
+				candidates = words.Once(candidates, e.Key.Text)
+			}
 		}
 	}
 	for _, name := range candidates {
@@ -105,7 +107,9 @@ func (c *change) addSystem(item string) (name string, err error) {
 	}
 	name = c.unused(names...)
 	c.put(document.NewMap(slices.Concat(system.Entries, more)...), "systems", name)
-	c.addRisk(name, each(name), usualLife, usualRepair)
+	if size > 0 {
+		c.addRisk(name, each(name), usualLife, usualRepair)
+	}
 	c.file.Part = "systems." + name
 	return name, nil
 }

@@ -111,7 +111,9 @@ func unfailing(design *document.Node, names []string) []string {
 
 func (c *change) assume() error {
 	for _, name := range unfailing(c.design, keys(c.design.Get("systems"))) {
-		c.addRisk(name, each(name), usualLife, usualRepair)
+		if !c.scenario().Managed(name) { // the rates of a machine are not those of a provider's service
+			c.addRisk(name, each(name), usualLife, usualRepair)
+		}
 	}
 	return nil
 }

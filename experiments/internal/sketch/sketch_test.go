@@ -94,6 +94,8 @@ func TestActions(t *testing.T) {
 		{[]act{{Do: "place", Part: "systems.db", Value: "3"}, {Do: "zones", Value: "a, b, c"}}, []string{"replicas: {a: 2, b: 1}"}},
 		{[]act{{Do: "zones", Value: "b"}}, []string{"{b: 0}", "machines: {b: 2}"}},
 		{[]act{{Do: "zones"}}, []string{"!sites", "machines: 2,"}},
+		{[]act{{Do: "add", Value: "mysql", Part: "systems.db"}, {Do: "add", Value: "redis", Part: "systems.db"}}, []string{"db-2: {do: write}, redis: {do: read}"}},
+		{[]act{{Do: "add", Value: "memcached", Part: "systems.db"}, {Do: "add", Value: "sqs", Part: "systems.db"}, {Do: "assume"}}, []string{"{timeout: 1s}, jobs: {", "!jobs-fails"}},
 		{[]act{{Do: "goal", Value: "0.9995"}}, []string{">= 99.95%"}},
 		{[]act{{Do: "add", Value: "service"}, {Do: "connect", Part: "systems.api-2", Value: "web"}}, []string{"calls: {web: {do: home}}"}},
 		{[]act{{Do: "add", Value: "memcached", Part: "systems.db"}}, []string{"calls: {cache: {timeout: 1s}}", "machines: 1, calls: {db: {}}}"}},
@@ -154,9 +156,11 @@ func TestRefusals(t *testing.T) {
 // checkServes demands that nearly all work of a design is done, and that nothing is amiss.
 func checkServes(t *testing.T, text string) {
 	t.Helper()
-	file, err := decode.File("design", []byte(text), []string{"measure={to: 5s, drain: 10s}", "faults=~"}, registry)
-	if err != nil || file.Warnings != nil {
-		t.Fatalf("%v %q\n%s", err, file.Warnings, text)
+	file, err := decode.File("design", []byte(text), []string{"measure={to: 5s, drain: 10s}"}, registry)
+	if err != nil {
+		t.Fatal(err)
+	} else if file.Warnings != nil {
+		t.Errorf("%q\n%s", file.Warnings, text)
 	}
 	s := file.Variants[0]
 	seen, err := s.Run(sim.Options{Seed: 1})

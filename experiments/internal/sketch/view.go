@@ -24,6 +24,8 @@ type View struct {
 
 	// Unfailing are the systems and zones that no fault with a rate names, so a year counts no failure of theirs.
 	Unfailing []string `json:"unfailing"`
+	// Unshown are the faults that no form has.
+	Unshown []string `json:"unshown"`
 }
 
 // Part is a load or a system.
@@ -54,6 +56,10 @@ func Look(source Source, reg *experiments.Registry) (View, error) {
 	v := View{Title: language.Both(text(f.root.Get("title"))), Variants: f.variants, Variant: f.Variant, Zones: f.zones()}
 	if s := f.scenario(); s != nil {
 		v.Warnings, v.Unfailing = language.AllBoth(f.decoded.Warnings), unfailing(design, slices.Concat(keys(design.Get("systems")), v.Zones))
+		v.Unshown = keys(design.Get("faults"))
+		for _, name := range slices.Concat(keys(design.Get("systems")), v.Zones) {
+			v.Unshown = slices.DeleteFunc(v.Unshown, func(fault string) bool { return fault == cmp.Or(riskOf(design, each(name)), riskOf(design, name)) })
+		}
 		for _, n := range architecture.Of(s, nil).Nodes() {
 			p := Part{Path: "systems." + n.Name, Name: n.Name, Load: n.Load, Layer: n.Layer, Callees: n.Callees, Calls: true}
 			if own := yamledit.At(design, "systems", n.Name); n.Load {

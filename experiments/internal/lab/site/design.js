@@ -117,7 +117,9 @@ export class Designer {
     const first = board.querySelector("[aria-pressed=true]") ?? board.querySelector(".load");
     if (board.dataset.names !== names && first instanceof HTMLElement) board.scrollLeft = first.offsetLeft - board.clientWidth / 2; // a wide graph is scrolled
     board.dataset.names = names;
-    fill(byId("cautions"), design.warnings, () => (design.warnings ?? []).map((warning) => element("li", say("warning", pick(warning)))));
+    fill(byId("cautions"), [design.warnings, design.unshown], () => [
+      ...(design.warnings ?? []).map((warning) => element("li", say("warning", pick(warning)))), design.unshown?.length && element("li", say("unshown", design.unshown.join(", "))),
+    ]);
     const isBesideField = showForm(design, refusal, this.page.change);
     setText(byId("remark"), refusal && !isBesideField ? `✗ ${refusal.words()}` : note);
     byId("remark").classList.toggle("trouble", Boolean(refusal));

@@ -137,7 +137,7 @@ func TestSketchByKeyboardInChinese(t *testing.T) {
 	d.use(".spof .findings li:nth-child(3) button")
 	d.wait(`$("#stage .edge.failing") && $("#text").value.includes("crash: db.leader")`)
 	d.use("#to-origin")
-	d.wait(`$(".spof .good")?.checkVisibility() && $("#undo").ariaDisabled === "false"`)
+	d.wait(`$(".spof .good")?.checkVisibility() && $("#undo").ariaDisabled === "false" && document.activeElement.innerText.includes("db.leader") && text("#form-title").startsWith("db")`)
 	d.use("#share")
 	d.wait(`$("#link").value`)
 	link := ask[string](d.tab, `$("#link").value`)

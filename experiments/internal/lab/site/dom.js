@@ -72,7 +72,9 @@ export function keep(parent, items, keyOf, make) {
   return items.map((item, i) => {
     const child = had.get(keys[i]) ?? make(item);
     child.dataset.key = keys[i];
+    const focused = document.activeElement;
     if (parent.children[i] !== child) parent.insertBefore(child, parent.children[i] ?? null);
+    if (focused !== document.activeElement && focused instanceof HTMLElement) focused.focus({ preventScroll: true }); // what is moved loses it
     return child;
   });
 }

@@ -89,7 +89,7 @@ export type Field = Change & { label: Text; help: Text; unit: Text; usual: Text;
 export type Group = { sort: "main" | "places" | "rates" | "keys" | "call" | "settings"; to: string; fields: List<Field> };
 export type DesignPart = { path: string; name: string; load: boolean; says: Text; layer: number; places: List<{ site: string; machines: number }>; callees: List<string>; calls: boolean };
 export type Design = {
-  title: Text; variants: string[]; variant: string; zones: List<string>; parts: List<DesignPart>; part: string; form: Group[]; warnings: List<Text>; unfailing: List<string>;
+  title: Text; variants: string[]; variant: string; zones: List<string>; parts: List<DesignPart>; part: string; form: Group[]; warnings: List<Text>; unfailing: List<string>; unshown: List<string>;
 };
 export type Sort = "spof" | "year" | "most";
 export type Inquiry = { sort: Sort; name: string; text: string; variant: string; load: string };

@@ -5,7 +5,7 @@ import { asComplaint, pick, say } from "./texts.js";
 /** @import { Program } from "./engine.js" */
 /** @import { Answer, Change, Design, Play, Inquiry, Sort } from "./protocol.js" */
 
-/** @typedef {{answer?: Answer, refusal?: () => string, share: number, whole: boolean}} Known of one variant */
+/** @typedef {{answer?: Answer, refusal?: () => string, share: number, reached: number, whole: boolean}} Known of one variant; reached is the share of the work behind the answer */
 /** @typedef {{name: string, text: string}} Subject */
 
 /** @type {Sort[]} */
@@ -22,6 +22,9 @@ export class Questions {
   #subject = { name: "", text: "" };
   /** @type {Sort | null} */
   #open = null; // whose details are shown
+  #isBack = false;
+  /** @type {string | undefined} */
+  #played; // the finding that gets the focus back
 
   /**
    * @param {Program} program
@@ -32,7 +35,7 @@ export class Questions {
     this.page = page;
     this.boxes = sorts.map((sort) => {
       const [ask, stop, progress] = [element("button.first.ask"), element("button.stop"), element("progress")];
-      const [load, gists, details] = [element("select"), element("ul.gists"), element("div.details")];
+      const [load, gists, details] = [element("select"), element("ul.gists"), makeDetails()];
       [ask.value, gists.ariaLive] = [sort, "polite"];
       ask.onclick = () => page.ask(sort);
       const end = () => {
@@ -99,13 +102,14 @@ export class Questions {
   async #answer(question, engine) {
     const key = JSON.stringify(question);
     /** @type {Known} */
-    const known = { answer: this.#known.get(key)?.answer, share: 0, whole: false };
+    const known = { reached: 0, ...this.#known.get(key), refusal: undefined, share: 0, whole: false };
     this.#known.delete(key);
     this.#known.set(key, known);
     if (this.#known.size > rememberedMax) this.#known.delete([...this.#known.keys()][0]);
     try {
-      known.answer = await engine.alone("ask", question, ({ share, answer = known.answer }) => {
-        Object.assign(known, { share, answer });
+      known.answer = await engine.alone("ask", question, ({ share, answer }) => {
+        // Work that begins again after a stop must first come as far as it was.
+        Object.assign(known, { share }, answer && share >= known.reached && { answer, reached: share });
         this.page.render();
       });
       known.whole = true;
@@ -119,6 +123,11 @@ export class Questions {
   /** @param {string} variant */
   marks(variant) {
     return sorts.flatMap((sort) => this.#of(sort, variant)?.answer?.marks ?? []);
+  }
+
+  // back is told that the page returns from a finding.
+  back() {
+    this.#isBack = true;
   }
 
   /** @param {Design | null} design of the text that is followed */
@@ -145,28 +154,48 @@ export class Questions {
         fill(row.children[1], words.map((each) => each && [each.className, each.textContent]), () => words);
       });
       const known = sort === this.#open && design ? this.#of(sort, design.variant) : undefined;
-      fill(details, [known?.answer, known?.whole, known?.refusal?.(), design?.unfailing, gists.children.length], () => {
-        if (known && design) return this.#details(sort, known, design);
-        return [gists.children.length === 0 && element("p.hint", { spof: say("aboutSpof"), year: say("aboutYear"), most: say("aboutMost") }[sort])];
-      });
+      const about = gists.children.length === 0 && { spof: say("aboutSpof"), year: say("aboutYear"), most: say("aboutMost") }[sort];
+      this.#showDetails(details, sort, known, design, about);
     }
+    if (design) this.#isBack = false;
   }
 
-  /** @param {Sort} sort @param {Known} known @param {Design} design */
-  #details(sort, { answer, refusal, whole }, { unfailing, zones }) {
-    const assume = Object.assign(element("button", say("assume")), { onclick: () => this.page.change({ do: "assume" }) });
-    const rates = sort === "year" && unfailing?.length ? [element("p.unfailing", say("unfailing", unfailing.map((name) => (zones?.includes(name) ? say("zone", name) : name)).join(", "))), unfailing.some((name) => !zones?.includes(name)) && assume] : [];
-    if (!answer) return refusal ? [element("p", refusal()), ...rates] : [];
-    const findings = (answer.findings ?? []).map(({ name, says, play }) => {
-      const words = [element("b", pick(name)), " ", element("span", pick(says))];
-      return element("li", play ? Object.assign(element("button", "▶ ", ...words), { title: say("playIt"), onclick: () => this.page.play(play) }) : element("div", ...words));
+  /**
+   * showDetails keeps the elements that can have the focus, because an answer changes while it is read.
+   * @param {Details} details @param {Sort} sort @param {Known | undefined} known @param {Design | null} design @param {string | false} about
+   */
+  #showDetails({ headline, findings, rates, method, notes }, sort, known, design, about) {
+    const answer = known?.answer;
+    const words = answer ? pick(answer.headline) : (known?.refusal?.() ?? "");
+    fill(headline, [words, about], () => [about && element("p.hint", about), ...words.split("\n\n").map((paragraph) => element("p.headline", paragraph))]);
+    const all = answer?.findings ?? [];
+    keep(findings, all, ({ name, play }) => name.en + Boolean(play), ({ play }) => element("li", element(play ? "button" : "div"))).forEach((row, i) => {
+      const [{ name, says, play }, line] = [all[i], /** @type {HTMLElement} */ (row.firstElementChild)];
+      fill(line, [name, says], () => [play && "▶ ", element("b", pick(name)), " ", element("span", pick(says))]);
+      line.title = play ? say("playIt") : "";
+      line.onclick = play && (() => ((this.#played = row.dataset.key), this.page.play(play)));
+      if (row.dataset.key === this.#played && this.#isBack) line.focus();
     });
-    return [
-      ...pick(answer.headline).split("\n\n").map((paragraph) => element("p.headline", paragraph)), element("ul.findings", ...findings), sort === "year" && element("p.hint", say("guessed")), ...rates,
-      element("details", element("summary", say("method")), ...(answer.notes ?? []).map((note) => element("p", pick(note))),
-        element("p", whole ? say("sameCommand") : say("laterCommand")), element("code.command", answer.command)),
-    ];
+    const { unfailing = null, zones = null, parts = null } = (sort === "year" && (answer || known?.refusal) && design) || {};
+    fill(rates, [unfailing, Boolean(answer)], () => [
+      sort === "year" && answer && element("p.hint", say("guessed")),
+      unfailing?.length && element("p.unfailing", say("unfailing", unfailing.map((name) => (zones?.includes(name) ? say("zone", name) : name)).join(", "))),
+      parts?.some(({ name, places }) => places && unfailing?.includes(name)) && Object.assign(element("button", say("assume")), { onclick: () => this.page.change({ do: "assume" }) }),
+    ]);
+    method.hidden = !answer;
+    setText(method.children[0], say("method"));
+    fill(notes, [answer?.notes, answer?.command, known?.whole], () => [
+      ...(answer?.notes ?? []).map((note) => element("p", pick(note))), element("p", known?.whole ? say("sameCommand") : say("laterCommand")), element("code.command", answer?.command),
+    ]);
   }
+}
+
+/** @typedef {ReturnType<makeDetails>} Details */
+
+function makeDetails() {
+  const [headline, findings, rates, notes] = [element("div"), element("ul.findings"), element("div"), element("div")];
+  const method = element("details", element("summary"), notes);
+  return Object.assign(element("div.details", headline, findings, rates, method), { headline, findings, rates, method, notes });
 }
 
 /** @param {Known | undefined} known @param {string} doing what the question is at; empty if it is not running */

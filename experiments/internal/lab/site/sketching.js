@@ -10,8 +10,10 @@ import { asComplaint, pick, say } from "./texts.js";
 /** @import { Complaint } from "./texts.js" */
 
 /** @typedef {{name: string, text: string, earlier: string[]}} Work */
+/** @typedef {{earlier: string[], part: string, origin: Work | null}} Left what the browser's history does not keep of a scenario */
 
 const noticeTime = 1000; // ms
+const leftMax = 20; // scenarios
 const leadIn = 2; // seconds that are played before a failure
 
 export class Sketching {
@@ -25,7 +27,8 @@ export class Sketching {
   origin = null; // the design whose finding is being played
   /** @type {Work} */
   #work = { name: "", text: "", earlier: [] };
-  #played = ""; // the text of that finding
+  /** @type {Map<string, Left>} */
+  #left = new Map(); // by text
   /** @type {Palette | null} */
   #palette = null;
   /** @type {{action: Change, words: () => string} | null} */
@@ -88,15 +91,16 @@ export class Sketching {
   }
 
   /**
-   * begin is told of another scenario. It returns the texts to undo to, which a design keeps while one of its findings is played.
+   * begin is told of another scenario. It returns the texts to undo to, if the page comes back to one that it has left.
    * @param {string} text @param {string | undefined} variant undefined opens the runs
    */
   begin(text, variant) {
-    const earlier = this.origin?.text === text ? this.origin.earlier : null;
-    [this.active, this.variant, this.design, this.#refusal] = [variant !== undefined, variant ?? "", null, null];
-    if (!earlier) this.#part = "";
-    if (text !== this.#played) [this.origin, this.#played] = [null, ""];
-    return earlier ?? [];
+    if (this.#work.earlier.length > 0 || this.#part) this.#left.set(this.#work.text, { earlier: this.#work.earlier, part: this.#part, origin: this.origin });
+    if (this.#left.size > leftMax) this.#left.delete([...this.#left.keys()][0]);
+    if (this.origin?.text === text) this.questions.back();
+    const { earlier = [], part = "", origin = null } = this.#left.get(text) ?? {};
+    [this.active, this.variant, this.design, this.#refusal, this.#part, this.origin] = [variant !== undefined, variant ?? "", null, null, part, origin];
+    return earlier;
   }
 
   /**
@@ -136,9 +140,10 @@ export class Sketching {
 
   /** @param {Play} play */
   async #play({ text, at }) {
-    [this.origin, this.#played] = [this.#work, text];
+    const origin = this.#work;
+    this.#left.set(text, { earlier: [], part: "", origin });
     await this.page.leave({ name: `${this.#work.name}-failure`, text });
-    if (this.#played !== text) return; // the user has gone on
+    if (this.origin !== origin) return; // the user has gone on
     byId("play").focus();
     this.player.goTo(Math.round(1e6 * Math.max(0, at - leadIn)));
     this.player.play();

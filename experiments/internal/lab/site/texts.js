@@ -41,6 +41,7 @@ const texts = {
   wholeDesign: ["The whole design", "整个设计"],
   emptyBoard: ["The design is empty. Begin with “+ Users”.", "设计还是空的。请从“+ 用户”开始。"],
   boardLegend: ["Click a part to change it. Drag from one to another to connect them. ■ is a machine.", "点击组件即可修改；从一个组件拖到另一个即可连接。■ 表示一台机器。"],
+  unshown: ["Further faults, which only the scenario's text shows: {1}", "另有一些故障只见于场景文本：{1}"],
   spread: ["Spread over all zones", "分布到所有可用区"],
   callsTo: ["Calls to {1}", "对 {1} 的调用"],
   productSettings: ["Settings of the product", "产品配置"],
