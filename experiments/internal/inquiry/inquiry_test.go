@@ -154,6 +154,21 @@ func TestHowMuchItCarries(t *testing.T) {
 	}
 }
 
+func TestALimitOfConsumersIsNotBlamedOnCores(t *testing.T) {
+	if os.Getenv("NINES_LONG") == "" {
+		t.Skip("the search takes half a minute; set NINES_LONG")
+	}
+	_, whole := ask(t, "most", `
+systems:
+  events: {kind: log, brokers: 1, groups: {work: {calls: {api: {}}}}}
+  api: {kind: service, cores: 2, service: 100ms}
+load: {users: {calls: events, open: 5/s, arrivals: constant}}
+measure: {to: 20s}`)
+	if !strings.Contains(string(whole.Headline), "such as the consumers of a log") {
+		t.Errorf("got %+v", whole)
+	}
+}
+
 func TestQuestionsWithoutAnswers(t *testing.T) {
 	for text, want := range map[string]string{
 		"title: Empty":                    "this design has none",

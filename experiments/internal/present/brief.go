@@ -123,7 +123,10 @@ func MostBrief(known *find.Limit, whole bool) Brief {
 		b.Rows = []BriefRow{{at.System, resource(*at), fmt.Sprintf("busy %.0f%% of the time at %s", 100*at.Utilisation, c.value(c.Best))}}
 	}
 	if whole {
-		b.Headline, b.Notes = c.Headline(), c.notes()
+		b.Headline, b.Notes = c.Headline(), slices.DeleteFunc(c.notes(), func(note string) bool { return note == uncounted })
+	}
+	if c.isUnexplained() {
+		b.Headline += " " + uncounted
 	}
 	return b
 }

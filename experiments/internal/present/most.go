@@ -292,6 +292,13 @@ func (p *Page) probes(l *limit) {
 	}
 }
 
+const uncounted = "The limit may also come from what is not counted, such as the consumers of a log or the prefetch of a queue."
+
+// isUnexplained tells whether work piles up just above a value at which nothing is nearly full.
+func (l *limit) isUnexplained() bool {
+	return l.Best != nil && l.Next != nil && l.Next.Overloaded && l.Next.At < 1.2*l.Best.At && (l.Bottleneck == nil || l.Bottleneck.Utilisation < 0.7)
+}
+
 // notes returns what the table does not say.
 func (l *limit) notes() (notes []string) {
 	if l.Why != "" {
@@ -300,6 +307,9 @@ func (l *limit) notes() (notes []string) {
 	if b := l.Best; b != nil {
 		if len(b.Busy) > 1 && b.Busy[1].Utilisation >= busyLeast {
 			notes = append(notes, "Next busiest: "+busy(b.Busy[1])+".")
+		}
+		if l.isUnexplained() {
+			notes = append(notes, uncounted)
 		}
 		if b.Yield < 0.99 && !strings.Contains(l.Goal, "yield(") {
 			notes = append(notes, fmt.Sprintf("At %s only %s%% of the requests succeed, and a latency counts only these: add --goal 99%%.", l.value(b), percent(b.Yield)))

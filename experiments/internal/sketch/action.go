@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 
 	"nines/experiments"
@@ -23,12 +24,12 @@ import (
 //	set         yes           a key         in YAML
 //	call        yes   system  a policy      in YAML
 //	setting     yes           of a product  in YAML
-//	place       yes           a zone        its machines there; without a Key, all of them, spread evenly
+//	place       yes           a zone        its machines there; without a Key, all of them
 //	spread      yes
 //	rate        any           life, repair  a time; without a Part, of each zone
 //	assume                                  gives the usual rates to each system that has none
 //	title, goal, zones                      a text, a percentage, names with commas between them
-//	keep, forget, call-it                   the variant is copied, removed, or gets the Value as its name
+//	keep, forget, rename-variant            the variant is copied, removed, or gets the Value as its name
 type Action struct {
 	Do    string `json:"do"`
 	Part  string `json:"part,omitempty"`
@@ -71,9 +72,11 @@ var (
 	}
 	global = map[string]func(*change) error{
 		"rename": (*change).rename, "title": (*change).setTitle, "goal": (*change).setGoal,
-		"keep": (*change).keep, "forget": (*change).forget, "call-it": (*change).renameVariant,
+		"keep": (*change).keep, "forget": (*change).forget, "rename-variant": (*change).renameVariant,
 	}
 )
+
+var ofAPart = []string{"remove", "rename", "connect", "disconnect", "set", "call", "setting", "place", "spread"}
 
 // Apply returns the scenario after an action. An error is a sentence for whoever asked, or a
 // *document.Errors whose places are in a text that nobody has seen.
@@ -107,7 +110,7 @@ func (c *change) make() (Edit, error) {
 	}
 	var err error
 	switch {
-	case c.name == "" && strings.Contains(" remove rename connect disconnect set call setting place spread ", " "+c.Do+" "):
+	case c.name == "" && slices.Contains(ofAPart, c.Do):
 		err = fmt.Errorf("the action %s needs a part", c.Do)
 	case c.decoded == nil && c.Do != "add" && c.Do != "title" && c.Do != "zones":
 		err = errEmpty
@@ -158,7 +161,7 @@ func (c *change) value() (*document.Node, error) {
 	return e.Value, nil
 }
 
-// unused returns the first of some names that nothing in any design has, or else the last one with a number.
+// unused returns the first of some names that nothing in the design has, or else the last one with a number.
 func (c *change) unused(names ...string) string {
 	for i := 0; ; i++ {
 		name := names[min(i, len(names)-1)]

@@ -207,7 +207,7 @@ func (f *file) designForm(design *document.Node) []Group {
 		main.Fields = append(main.Fields, Field{Action: Action{Do: "goal", Value: goal}, Label: "Goal", Help: "the share of a year's requests that must succeed", Unit: "share, such as 99.95%", Usual: "no goal"})
 	}
 	if f.Variant != "" {
-		main.Fields = append(main.Fields, Field{Action: Action{Do: "call-it", Value: f.Variant}, Label: "Name of this design"})
+		main.Fields = append(main.Fields, Field{Action: Action{Do: "rename-variant", Value: f.Variant}, Label: "Name of this design"})
 	}
 	if f.decoded == nil || f.zones() == nil {
 		return []Group{main}

@@ -109,7 +109,7 @@ func TestActions(t *testing.T) {
 		{[]act{{Do: "keep"}, {Do: "disconnect", Part: "systems.web", To: "api"}, {Do: "forget"}}, []string{"!study", "again: {to: api"}},
 		{[]act{{Do: "keep"}, {Do: "add", Value: "redis"}, {Do: "remove", Part: "systems.redis"}}, []string{"design-1: {}"}},
 		{[]act{{Do: "disconnect", Part: "systems.search", To: "db"}, {Do: "remove", Part: "systems.db"}}, []string{"search: {like: api, threads: 4}"}},
-		{[]act{{Do: "keep"}, {Do: "call-it", Value: "mine"}}, []string{"mine: {}\n    design-1: {}"}},
+		{[]act{{Do: "keep"}, {Do: "rename-variant", Value: "mine"}}, []string{"mine: {}\n    design-1: {}"}},
 		{[]act{{Do: "title", Value: "<b>: #1"}}, []string{`title: "<b>: #1"`}},
 	} {
 		text := apply(t, commented, c.actions...).Text
