@@ -18,6 +18,7 @@ import (
 	"nines/experiments/internal/spof"
 	"nines/experiments/year"
 	"nines/sim"
+	"nines/sim/words"
 )
 
 // Question is asked of one variant.
@@ -80,6 +81,8 @@ type asking struct {
 	tell     func(Progress)
 	share    float64
 	plays    map[string]*Play
+
+	unreached []string // systems, whose failures no user feels
 }
 
 // The defaults of the commands. A worker of a browser has one thread, and about so much room for runs.
@@ -107,7 +110,28 @@ func Ask(q Question, reg *experiments.Registry, tell func(Progress)) (Answer, er
 	case !slices.ContainsFunc(file.Variants[i].Loads, canGrow):
 		return Answer{}, errNoUsers
 	}
-	return answer(&asking{Question: q, registry: reg, file: file, scenario: file.Variants[i], tell: tell, plays: map[string]*Play{}})
+	return answer(&asking{Question: q, registry: reg, file: file, scenario: file.Variants[i], tell: tell, plays: map[string]*Play{}, unreached: unreached(file.Variants[i])})
+}
+
+// unreached returns the systems to which no call leads from a load.
+func unreached(s *experiments.Scenario) (names []string) {
+	var reached []string
+	for _, l := range s.Loads {
+		reached = append(reached, l.Calls, l.Policies.Backup)
+	}
+	for i := 0; i < len(reached); i++ {
+		if p := s.System(reached[i]); p != nil {
+			for _, used := range p.Uses() {
+				reached = words.Once(reached, used)
+			}
+		}
+	}
+	for _, p := range s.Systems {
+		if !slices.Contains(reached, p.Name) {
+			names = append(names, p.Name)
+		}
+	}
+	return names
 }
 
 func canGrow(l experiments.Load) bool { return !l.Flood && (l.Open != nil || l.Closed != nil) }
@@ -137,6 +161,9 @@ var difference = regexp.MustCompile(` (\S+ differs from real )`)
 
 func (a *asking) answer(b present.Brief, tone Tone, command string, play func(present.BriefRow) *Play) Answer {
 	out := Answer{Gist: language.Both(b.Gist), Facts: language.AllBoth(b.Facts), Tone: tone, Headline: language.Both(difference.ReplaceAllString(b.Headline, "\n\n$1")), Notes: language.AllBoth(b.Notes), Command: command}
+	if a.unreached != nil {
+		out.Facts = append(out.Facts, language.Both("no request reaches "+words.Some(a.unreached, 3)))
+	}
 	for _, row := range b.Rows {
 		out.Findings = append(out.Findings, Finding{language.Both(row.Name), language.Both(row.Says), play(row)})
 	}

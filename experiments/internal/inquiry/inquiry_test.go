@@ -106,6 +106,12 @@ func TestWhatStopsIt(t *testing.T) {
 	}
 }
 
+func TestAnswersNameWhatNoRequestReaches(t *testing.T) {
+	if _, whole := ask(t, "spof", strings.Replace(design, ", calls: {db: {}}", "", 1)); !slices.Contains(whole.Facts, "no request reaches db") {
+		t.Errorf("got %+v", whole)
+	}
+}
+
 func TestInterimAnswersChangeNoLoss(t *testing.T) {
 	var results []*spof.Result
 	for _, hear := range []func(*spof.Result){nil, func(*spof.Result) {}} {

@@ -153,6 +153,9 @@ func withoutCalls(part *document.Node, callee string) *document.Node {
 
 // aim lets a load ask another system, which has other endpoints.
 func (c *change) aim(load, system string) {
+	if c.note("%s calls %s.", load, system); yamledit.At(c.design, "load", load, "asks") != nil {
+		c.note("Its mix of requests is gone.")
+	}
 	c.put(document.NewText(system), "load", load, "calls")
 	c.put(nil, "load", load, "asks")
 }
@@ -178,7 +181,7 @@ func (c *change) connect() error {
 	c.put(c.withCall(system, c.Value, ways[c.attempt]), c.section, c.name)
 	c.noteCall(c.name, c.Value, ways[c.attempt])
 	for _, e := range entriesOf(c.design.Get("systems")) {
-		if c.isCache(system) && callsTo(e.Value, c.name) != nil && callsTo(e.Value, c.Value) != nil {
+		if c.isCache(system) && c.name != c.Value && callsTo(e.Value, c.name) != nil && callsTo(e.Value, c.Value) != nil {
 			c.put(withoutCalls(e.Value, c.name), "systems", e.Key.Text)
 			c.interpose(e.Key.Text, c.name, c.Value)
 		}
@@ -194,16 +197,36 @@ func (f *file) isCache(system *document.Node) bool {
 // interpose lets a system call a cache wherever it has called the store behind that. The time of a query stays with the store.
 func (c *change) interpose(caller, cache, store string) {
 	system := yamledit.At(c.design, "systems", caller)
-	c.put(callsTo(system, store)[0].Get("query"), "systems", cache, "calls", store, "query")
-	c.put(mapCalls(renaming{store: cache}.part(system), func(all *document.Node) *document.Node {
+	all := callsTo(system, store)
+	c.put(all[0].Get("query"), "systems", cache, "calls", store, "query")
+	c.put(withPolicy(renaming{store: cache}.part(system), cache, "query", nil), "systems", caller)
+	c.note("%s calls %s, which calls %s.", caller, cache, store)
+	if slices.ContainsFunc(all, func(call *document.Node) bool { return !yamledit.Equal(call.Get("query"), all[0].Get("query")) }) {
+		c.note("All its queries take the time of the first one now.")
+	}
+}
+
+// bypass is the reverse of interpose, for a cache that goes.
+func (c *change) bypass(cache, store string) {
+	query := callsTo(yamledit.At(c.design, "systems", cache), store)[0].Get("query")
+	for _, e := range entriesOf(c.design.Get("systems")) {
+		if callsTo(e.Value, cache) != nil && callsTo(e.Value, store) == nil {
+			c.put(withPolicy(renaming{cache: store}.part(e.Value), store, "query", query), "systems", e.Key.Text)
+			c.note("%s calls %s.", e.Key.Text, store)
+		}
+	}
+}
+
+// withPolicy changes a key of all calls of a system to another one.
+func withPolicy(system *document.Node, callee, policy string, value *document.Node) *document.Node {
+	return mapCalls(system, func(all *document.Node) *document.Node {
 		return mapEntries(all, func(key string, call *document.Node) (string, *document.Node) {
-			if calleeOf(key, call) == cache {
-				call = yamledit.With(call, []string{"query"}, nil)
+			if calleeOf(key, call) == callee {
+				call = yamledit.With(call, []string{policy}, value)
 			}
 			return key, call
 		})
-	}), "systems", caller)
-	c.note("%s calls %s, which calls %s.", caller, cache, store)
+	})
 }
 
 func (c *change) disconnect() error {
@@ -216,19 +239,11 @@ func (c *change) disconnect() error {
 	return nil
 }
 
-// setCall changes a policy of all calls of a system to another one.
 func (c *change) setCall() error {
 	value, err := c.value()
 	if err == nil && callsTo(c.part(), c.To) == nil {
 		err = fmt.Errorf("%s makes no call to %s", c.name, c.To)
 	}
-	c.put(mapCalls(c.part(), func(all *document.Node) *document.Node {
-		return mapEntries(all, func(key string, call *document.Node) (string, *document.Node) {
-			if calleeOf(key, call) == c.To {
-				call = yamledit.With(call, []string{c.Key}, value)
-			}
-			return key, call
-		})
-	}), c.section, c.name)
+	c.put(withPolicy(c.part(), c.To, c.Key, value), c.section, c.name)
 	return err
 }

@@ -126,7 +126,7 @@ func (f *file) tree() *document.Node {
 			expected.Entries = append(expected.Entries, document.NewEntry(variant, design.Get("expect")))
 		}
 		r := new(document.Reader)
-		if given := sectionsOf(r.Apply(under, f.overlayOf(variant)...)); variant != "" && (r.Err() != nil || !same(given, sectionsOf(design), keyDepth)) {
+		if given := sectionsOf(r.Apply(under, f.overlayOf(variant)...)); variant != "" && (r.Err() != nil || !sameDesign(given, sectionsOf(design))) {
 			tree = with(tree, document.NewMap(overlay(under, sectionsOf(design))...), "study", "variants", variant)
 		}
 	}
@@ -160,12 +160,12 @@ func (f *file) write() (after *file, line int64, err error) {
 // the decoder has further rules for overlays, such as those for a change of the kind.
 func (f *file) gives(after *file, variant string) bool {
 	if was := f.decodedOf(variant); was != nil && f.designs[variant] == f.unchanged[variant] {
-		return same(sectionsOf(was.Resolved), sectionsOf(after.decodedOf(variant).Resolved), keyDepth)
+		return sameDesign(sectionsOf(was.Resolved), sectionsOf(after.decodedOf(variant).Resolved))
 	}
-	return same(unfold(after.designs[variant]), unfold(f.designs[variant]), keyDepth)
+	return sameDesign(unfold(after.designs[variant]), unfold(f.designs[variant]))
 }
 
-// reorder writes those keys of parts and those overlays anew whose entries are not in the order
+// reorder writes the sites, keys of parts and overlays anew where their entries are not in the order
 // of a tree. That order has a meaning, and yamledit ignores it.
 func reorder(text string, tree *document.Node) (string, error) {
 	doc, err := document.Parse("", []byte(text))
@@ -173,6 +173,9 @@ func reorder(text string, tree *document.Node) (string, error) {
 		return "", err
 	}
 	emptied := doc.Root
+	if !same(doc.Root.Get("sites"), tree.Get("sites"), 0) {
+		emptied = yamledit.With(emptied, []string{"sites"}, document.NewMap())
+	}
 	for _, section := range slices.Concat(course.Changeable, []string{"study"}) {
 		for _, part := range entriesOf(tree.Get(section)) {
 			for _, e := range part.Value.Entries {

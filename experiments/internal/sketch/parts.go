@@ -154,13 +154,15 @@ func (c *change) remove() error {
 		if successor == "" {
 			return errors.New("a design needs at least one system: add another one first")
 		}
+		if c.isCache(c.part()) && len(behind) > 0 {
+			c.bypass(c.name, behind[0])
+		}
 		for _, e := range entriesOf(c.design.Get("systems")) {
 			c.put(withoutCalls(e.Value, c.name), "systems", e.Key.Text)
 		}
 		for _, e := range entriesOf(c.design.Get("load")) {
 			if c.put(withoutCalls(e.Value, c.name), "load", e.Key.Text); text(e.Value.Get("calls")) == c.name {
 				c.aim(e.Key.Text, successor)
-				c.note("%s calls %s.", e.Key.Text, successor)
 			}
 		}
 	}
@@ -171,8 +173,8 @@ func (c *change) remove() error {
 }
 
 // drop removes the faults, measures and expectations that name something that is gone.
-func (c *change) drop(name string) {
-	gone := []string{name}
+func (c *change) drop(names ...string) {
+	gone := slices.Clone(names)
 	for i := 0; i < len(gone); i++ {
 		for _, e := range entriesOf(c.design.Get("faults")) {
 			if faultMentions(e.Value, gone[i]) {
@@ -181,8 +183,8 @@ func (c *change) drop(name string) {
 			}
 		}
 	}
-	if len(gone) > 1 {
-		c.note("These faults went with it: %s.", words.List(gone[1:], "and"))
+	if len(gone) > len(names) {
+		c.note("These faults went with it: %s.", words.List(gone[len(names):], "and"))
 	}
 	goal, _ := goalOf(unfold(c.designs[c.Variant]))
 	for _, path := range [][]string{{"measure", "report"}, {"expect"}} {

@@ -22,7 +22,7 @@ var names = []string{
 	"", "a b", "a.b", "x: y", "{a}", "*a", "&a", "#", "<img src=x onerror=alert(1)>", "a\nb", "'", strings.Repeat("n", 64), strings.Repeat("n", 65),
 }
 
-var values = slices.Concat([]string{"", "0", "1", "2", "3", "5", "-1", "1.5", "1e9", "10ms", "2s", "30d", "1h..4h", "50%", "99.95%", "40/s", "exponential(5ms)", "{times: 1}", "[", "~", "a, b", "eu，us, ap", "guess(4)"}, names)
+var values = slices.Concat([]string{"", "0", "1", "2", "3", "5", "-1", "1.5", "1e9", "10ms", "2s", "30d", "1h..4h", "50%", "99.95%", "40/s", "exponential(5ms)", "{times: 1}", "[", "~", "a, b", "x, b, c", "c, a", "eu，us, ap", "guess(4)"}, names)
 
 // anAction draws one that the page offers in a view, with any value.
 func anAction(t *rapid.T, v sketch.View) sketch.Action {
@@ -98,8 +98,13 @@ func step(t *rapid.T, source sketch.Source) sketch.Source {
 func checkOthers(t *rapid.T, before, after *experiments.File, changed string) {
 	for _, was := range before.Variants {
 		for _, is := range after.Variants {
-			for _, section := range []string{"sites", "systems", "load", "faults"} {
-				if is.Name == was.Name && is.Name != changed && !yamledit.Equal(is.Resolved.Get(section), was.Resolved.Get(section)) {
+			if is.Name != was.Name || is.Name == changed {
+				continue
+			} else if !slices.Equal(is.Sites, was.Sites) {
+				t.Fatalf("the sites of %s have changed from %v to %v", is.Name, was.Sites, is.Sites)
+			}
+			for _, section := range []string{"systems", "load", "faults"} {
+				if !yamledit.Equal(is.Resolved.Get(section), was.Resolved.Get(section)) {
 					t.Fatalf("%s of %s has changed from %s to %s", section, is.Name, was.Resolved.Get(section), is.Resolved.Get(section))
 				}
 			}

@@ -161,7 +161,7 @@ func keepGoal(design, before *document.Node) *document.Node {
 
 func (c *change) setGoal() error {
 	share := strings.TrimSpace(strings.TrimRight(c.Value, "%％"))
-	if part, err := strconv.ParseFloat(c.Value, 64); err == nil && part < 1 { // 0.999 is a share, and 99.9 a percentage
+	if part, err := strconv.ParseFloat(c.Value, 64); err == nil && part <= 1 { // 0.999 is a share, and 99.9 a percentage
 		share = strconv.FormatFloat(100*part, 'g', 12, 64)
 	}
 	if share != "" {

@@ -96,6 +96,10 @@ func TestActions(t *testing.T) {
 		{[]act{{Do: "zones"}}, []string{"!sites", "machines: 2,"}},
 		{[]act{{Do: "add", Value: "mysql", Part: "systems.db"}, {Do: "add", Value: "redis", Part: "systems.db"}}, []string{"db-2: {do: write}, redis: {do: read}"}},
 		{[]act{{Do: "add", Value: "memcached", Part: "systems.db"}, {Do: "add", Value: "sqs", Part: "systems.db"}, {Do: "assume"}}, []string{"{timeout: 1s}, jobs: {", "!jobs-fails"}},
+		{[]act{{Do: "keep"}, {Do: "zones", Value: "x, b"}}, []string{"design-1: {sites: ~, sites.a: 0, sites.b: 0,"}},
+		{[]act{{Do: "zones", Value: "b, a"}}, []string{"  b: 0\n  a: 0", "replicas: {a: 1, b: 1}"}},
+		{[]act{{Do: "zones", Value: "b, x"}}, []string{"machines: {b: 1, x: 1}"}},
+		{[]act{{Do: "add", Value: "memcached", Part: "systems.db"}, {Do: "remove", Part: "systems.cache"}}, []string{"calls: {db: {timeout: 1s}}", "!cache"}},
 		{[]act{{Do: "goal", Value: "0.9995"}}, []string{">= 99.95%"}},
 		{[]act{{Do: "add", Value: "service"}, {Do: "connect", Part: "systems.api-2", Value: "web"}}, []string{"calls: {web: {do: home}}"}},
 		{[]act{{Do: "add", Value: "memcached", Part: "systems.db"}}, []string{"calls: {cache: {timeout: 1s}}", "machines: 1, calls: {db: {}}}"}},
@@ -121,9 +125,15 @@ func TestActions(t *testing.T) {
 	}
 }
 
-func TestRenamingInShippedTexts(t *testing.T) {
+func TestActionsOnShippedTexts(t *testing.T) {
 	if text := apply(t, lesson("three-tier"), act{Do: "rename", Part: "systems.db", Value: "orders"}).Text; !strings.Contains(text, "systems.orders.replicas: any") || !strings.Contains(text, "point: orders.c1") {
 		t.Errorf("got\n%s", text)
+	}
+	if text := apply(t, palette.Templates[3].Text, act{Do: "zones", Value: "eu, ap"}).Text; strings.Contains(text, "regions: {") {
+		t.Errorf("ap is not its own region in\n%s", text)
+	}
+	if _, err := sketch.Apply(sketch.Source{Text: lesson("edge")}, act{Do: "connect", Part: "systems.cdn", Value: "cdn"}, registry); err == nil {
+		t.Error("a cache calls itself")
 	}
 	text := apply(t, palette.Templates[3].Text, act{Do: "zones", Value: "europe, us"}).Text
 	for _, want := range []string{"regions: {europe: eu}", "replicas: {europe: 2, us: 1}", "at: europe", "europe-fails: {crash: europe"} {
@@ -144,6 +154,7 @@ func TestRefusals(t *testing.T) {
 		{Do: "set", Part: "systems.api", Key: "service", Value: "5"}:       "unit",
 		{Do: "rate", Part: "systems.db", Key: "life", Value: "frequently"}: "frequently",
 		{Do: "goal", Value: "100%"}:                                        "below 100%",
+		{Do: "goal", Value: "1"}:                                           "below 100%",
 		{Do: "forget"}:                                                     "the only design",
 		{Do: "remove", Part: "faults.wear"}:                                "no part",
 	} {

@@ -114,6 +114,11 @@ func same(a, b *document.Node, orderedFrom int) bool {
 // keyDepth is that of a key of a part, as in systems.db.replicas.
 const keyDepth = 3
 
+// sameDesign also minds the order of the sites, in which a number of machines is dealt out.
+func sameDesign(a, b *document.Node) bool {
+	return same(a, b, keyDepth) && same(a.Get("sites"), b.Get("sites"), 0)
+}
+
 // patch returns the map that turns one tree into another when it is laid over it.
 func patch(from, to *document.Node) *document.Node {
 	if from == nil || from.Kind != document.Map || to.Kind != document.Map {
@@ -146,10 +151,12 @@ func patched(tree, p *document.Node) *document.Node {
 // a key of a part. path has the keys that lead to both trees.
 func overlay(base, design *document.Node, path ...string) (all []document.Entry) {
 	switch at := dotted(path); {
-	case same(base, design, keyDepth-len(path)):
+	case len(path) > 0 && at != "sites" && same(base, design, keyDepth-len(path)):
 		return nil
 	case design == nil:
 		return []document.Entry{document.NewEntry(at, &document.Node{Kind: document.Null})}
+	case at == "sites" && base != nil && !same(patched(base, patch(base, design)), design, 0):
+		return append(overlay(base, nil, at), overlay(document.NewMap(), design, at)...)
 	case len(path) < keyDepth && base != nil && base.Kind == document.Map && design.Kind == document.Map:
 		for _, key := range slices.Concat(keys(design), slices.DeleteFunc(keys(base), func(key string) bool { return design.Get(key) != nil })) {
 			all = append(all, overlay(base.Get(key), design.Get(key), append(slices.Clip(path), key)...)...)

@@ -34,11 +34,7 @@ func (c *change) setZones() error {
 	if err := c.keepPlaces(names, r); err != nil {
 		return err
 	}
-	for _, zone := range before {
-		if !slices.Contains(names, r.name(zone)) {
-			c.drop(zone)
-		}
-	}
+	c.drop(slices.DeleteFunc(slices.Clone(before), func(zone string) bool { return slices.Contains(names, r.name(zone)) })...)
 	c.renameZones(names, r)
 	c.put(sites, "sites")
 	for _, name := range names {
@@ -50,7 +46,7 @@ func (c *change) setZones() error {
 }
 
 // keepPlaces writes where the machines of each system are among new zones. Those of a zone
-// that goes join the other machines of their system.
+// that goes join the other machines of their system, or go to a zone that is new.
 func (c *change) keepPlaces(zones []string, r renaming) error {
 	sites := []param.Site{{}} // a scenario without sites has one without a name
 	for i, name := range zones {
@@ -69,6 +65,11 @@ func (c *change) keepPlaces(zones []string, r renaming) error {
 			}
 		}
 		if len(places) < len(before) {
+			for _, site := range sites {
+				if len(places) < len(before) && !slices.ContainsFunc(c.zones(), func(old string) bool { return r.name(old) == site.Name }) {
+					places = append(places, site)
+				}
+			}
 			if moved = append(moved, name); places == nil {
 				places = sites
 			}
@@ -89,8 +90,9 @@ func (c *change) renameZones(zones []string, r renaming) {
 	for _, e := range entriesOf(c.design.Get("load")) {
 		if at := r.name(text(e.Value.Get("at"))); slices.Contains(zones, at) {
 			c.put(document.NewText(at), "load", e.Key.Text, "at")
-		} else {
+		} else if at != "" {
 			c.put(nil, "load", e.Key.Text, "at")
+			c.note("%s is in no zone now.", e.Key.Text)
 		}
 	}
 	c.put(r.entries(c.design.Get("faults"), r.fault), "faults")
@@ -100,11 +102,16 @@ func (c *change) renameZones(zones []string, r renaming) {
 		}
 		return key, value
 	})
-	if links.Get("matrix") != nil { // a zone keeps the region that its name stood for
+	if links.Get("matrix") != nil {
+		// A new name is taken for that of a region. If there is none, the zone keeps the region that it had.
 		regions := document.NewMap()
+		c.more = c.attempt == 0 && len(r) > 0
 		for _, old := range c.zones() {
-			if region := cmp.Or(text(links.Get("regions").Get(old)), old); region != r.name(old) && slices.Contains(zones, r.name(old)) {
-				regions.Entries = append(regions.Entries, entry(r.name(old), region))
+			region, name := cmp.Or(text(links.Get("regions").Get(old)), old), r.name(old)
+			if region != name && slices.Contains(zones, name) && (name == old || !c.more) {
+				if regions.Entries = append(regions.Entries, entry(name, region)); name != old {
+					c.note("%s has the latencies of the region %s.", name, region)
+				}
 			}
 		}
 		if links = yamledit.With(links, []string{"regions"}, regions); regions.Entries == nil {

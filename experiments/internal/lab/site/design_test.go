@@ -88,6 +88,13 @@ func (d *designer) checkCommand(sort, file string) {
 	}
 }
 
+// finish waits for the whole answer as long as there is progress.
+func (d *designer) finish(sort string) {
+	for d.settle(); ask[bool](d.tab, fmt.Sprintf(`Boolean($(".%s .partial"))`, sort)); {
+		d.wait(fmt.Sprintf(`!$(".%s .partial") || $(".%[1]s progress").value > %v`, sort, ask[float64](d.tab, fmt.Sprintf(`$(".%s progress").value`, sort))))
+	}
+}
+
 // compareShops is the whole way from an empty page to the nines of two designs.
 func (d *designer) compareShops(whole bool) (file string) {
 	d.sketchShop()
@@ -109,8 +116,8 @@ func (d *designer) compareShops(whole bool) (file string) {
 	}
 	d.use(".ask[value=year]")
 	if d.wait(`$(".year li:first-child b") && text(".year li:last-child b").includes("3.3")`); whole {
-		d.until("the whole year", func() bool { return ask[bool](d.tab, `$(".year progress").value > 0.4 || !$(".year .partial")`) })
-		d.wait(`!$(".year .partial") && text(".year li:first-child .good").startsWith("5.")`)
+		d.finish("year")
+		d.wait(`text(".year li:first-child .good").startsWith("5.")`)
 	} else {
 		d.use(".year .stop")
 		d.wait(`$(".year .stop").hidden && $(".year li:first-child .open")`)
@@ -157,8 +164,12 @@ func TestSketchByMouseToTheEnd(t *testing.T) {
 	file := d.compareShops(true)
 	d.use(".ask[value=most]")
 	d.wait(`$("#board [data-name=web] .sign.bottleneck")`)
-	d.until("half of the search", func() bool { return ask[bool](d.tab, `$(".most progress").value > 0.1 || !$(".most .partial")`) })
-	d.wait(`!$(".most .partial")`)
+	d.use(".most .stop")
+	kept := ask[string](d.tab, `text(".most .gists b")`)
+	if d.use(".ask[value=most]"); !strings.Contains(kept, "Between") {
+		t.Errorf("a stop has kept %q", kept)
+	}
+	d.finish("most")
 	d.checkCommand("most", file)
 	d.lookEverywhere("design")
 }

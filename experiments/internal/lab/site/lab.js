@@ -308,7 +308,7 @@ function render() {
   player.render();
   byId("stage").hidden = !state.outline;
   byId("changes").hidden = !sketching.active && state.earlier.length === 0 && editor.text === state.opened;
-  byId("undo").ariaDisabled = String(state.earlier.length === 0 && !state.complaint);
+  byId("undo").ariaDisabled = String(state.earlier.length === 0 && !(state.complaint && state.running !== null));
   if (!state.outline) return;
   const [sites, systems] = [(state.outline.sites ?? []).filter((name) => name), state.outline.systems ?? []];
   offer(byId("client-site"), sites.map((name) => [name, name]));

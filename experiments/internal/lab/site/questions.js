@@ -5,7 +5,7 @@ import { asComplaint, pick, say } from "./texts.js";
 /** @import { Program } from "./engine.js" */
 /** @import { Answer, Change, Design, Play, Inquiry, Sort } from "./protocol.js" */
 
-/** @typedef {{answer?: Answer, refusal?: () => string, share: number, reached: number, whole: boolean}} Known of one variant; reached is the share of the work behind the answer */
+/** @typedef {{answer?: Answer, refusal?: () => string, share: number, reached: number, whole: boolean}} Known of one variant; reached counts the answers that have led to this one */
 /** @typedef {{name: string, text: string}} Subject */
 
 /** @type {Sort[]} */
@@ -106,15 +106,16 @@ export class Questions {
     this.#known.delete(key);
     this.#known.set(key, known);
     if (this.#known.size > rememberedMax) this.#known.delete([...this.#known.keys()][0]);
+    let told = 0;
     try {
       known.answer = await engine.alone("ask", question, ({ share, answer }) => {
         // Work that begins again after a stop must first come as far as it was.
-        Object.assign(known, { share }, answer && share >= known.reached && { answer, reached: share });
+        Object.assign(known, { share }, answer && ++told > known.reached && { answer, reached: told });
         this.page.render();
       });
       known.whole = true;
     } catch (error) {
-      if (!(error instanceof Stopped)) Object.assign(known, { refusal: asComplaint(error).brief, answer: undefined });
+      if (!(error instanceof Stopped)) Object.assign(known, { refusal: asComplaint(error).brief, answer: undefined, reached: 0 });
     }
     known.share = 1;
     this.page.render();

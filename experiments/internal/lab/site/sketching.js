@@ -34,7 +34,7 @@ export class Sketching {
   /** @type {{action: Change, words: () => string} | null} */
   #refusal = null;
   #refusedAt = 0;
-  #renamed = { from: "", to: "" }; // by the last change, which a click may have caused by leaving the field
+  #renamed = { from: "", to: "" }; // the paths of a part
   /** @type {Imported | null} */
   #imported = null;
 
@@ -51,13 +51,12 @@ export class Sketching {
     const change = (action) => page.revise((source) => this.#change(source, action));
     /** @param {() => void} move */
     const look = (move) => page.revise(async () => {
-      // The click that leaves a field must not wipe out what is said of its value.
-      if (performance.now() - this.#refusedAt > noticeTime) this.#refusal = null;
+      this.#dismiss();
       move();
       return null;
     });
     const show = (/** @type {string} */ variant) => look(() => (this.variant = variant));
-    this.designer = new Designer({ change, show, choose: (part) => look(() => (this.#part = part)) });
+    this.designer = new Designer({ change, show, choose: (part) => look(() => (this.#part = this.#now(part))) });
     // A question waits for the change that a field makes when it loses the focus.
     const ask = (/** @type {import("./protocol.js").Sort} */ sort) => look(() => this.design && this.questions.ask(sort, this.design));
     this.questions = new Questions(reporter, { ask, show, change, play: (play) => this.#play(play), fail: page.fail, render: page.render });
@@ -65,6 +64,20 @@ export class Sketching {
     byId("view-design").onclick = () => page.turn(true);
     byId("view-run").onclick = () => byId("view-run").ariaDisabled === "true" || page.turn(false);
     byId("to-origin").onclick = () => history.back();
+  }
+
+  // The click that leaves a field must not wipe out what is said of its value.
+  #dismiss() {
+    if (performance.now() - this.#refusedAt > noticeTime) this.#refusal = null;
+  }
+
+  /**
+   * now returns the path of a part that a click has named before the change of its name was made.
+   * @template {string | undefined} Path
+   * @param {Path} path
+   */
+  #now(path) {
+    return path === this.#renamed.from && !this.design?.parts?.some((part) => part.path === path) ? this.#renamed.to : path;
   }
 
   async #loadPalette() {
@@ -118,17 +131,17 @@ export class Sketching {
   async draw({ name, text }) {
     await this.#loadPalette();
     this.design = await this.engine.call("design", { name, text, variant: this.variant, part: this.#part });
-    if (text !== this.#drawn) this.#refusal = null;
+    if (text !== this.#drawn) this.#dismiss();
     [this.variant, this.#part, this.#drawn] = [this.design.variant, this.design.part, text];
   }
 
   /** @param {Source} source @param {Change} action */
   async #change({ name, text }, action) {
-    if (action.do === "add") action = { ...action, part: this.#part };
-    else if (action.part === this.#renamed.from && this.#part === this.#renamed.to && !this.design?.parts?.some(({ path }) => path === action.part)) action = { ...action, part: this.#part };
+    action = { ...action, part: action.do === "add" ? this.#part : this.#now(action.part) };
     try {
       const edit = await this.engine.call("change", { name, text, variant: this.variant, part: this.#part, action });
-      [this.variant, this.#part, this.#refusal] = [edit.variant, edit.part, null];
+      [this.variant, this.#part] = [edit.variant, edit.part];
+      if (this.#refusal?.action.do === action.do && this.#refusal.action.key === action.key) this.#refusal = null;
       if (action.do === "rename") this.#renamed = { from: action.part ?? "", to: edit.part };
       return { ...edit, at: 0 };
     } catch (error) {
