@@ -14,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
@@ -34,12 +35,17 @@ func newDesigner(t testing.TB, hash string) *designer {
 
 func (d *designer) settle() { d.wait(`$("#stage").ariaBusy === "false"`) }
 
+// placeOf scrolls to an element, and returns a point in it.
+func (d *designer) placeOf(selector string) [2]float64 {
+	return ask[[2]float64](d.tab, fmt.Sprintf(`((e) => (e.scrollIntoView({block: "nearest"}), [e.getBoundingClientRect().x + 9, e.getBoundingClientRect().y + 9]))($(%q))`, selector))
+}
+
 // use presses a button. The keyboard gets there by Tab alone.
 func (d *designer) use(selector string) {
 	d.Helper()
 	d.wait(fmt.Sprintf(`$(%q)?.checkVisibility()`, selector))
 	if d.actions++; d.byMouse {
-		at := ask[[2]float64](d.tab, fmt.Sprintf(`((e) => (e.scrollIntoView({block: "nearest"}), [e.getBoundingClientRect().x + 9, e.getBoundingClientRect().y + 9]))($(%q))`, selector))
+		at := d.placeOf(selector)
 		d.do(chromedp.MouseClickXY(at[0], at[1]))
 		return
 	}
@@ -201,6 +207,11 @@ func TestTracesAreDroppedAndBoutiqueIsRead(t *testing.T) {
 	}
 	d.wait(`$("#board [data-name=orders]")`)
 	d.lookEverywhere("imported")
+	for i, event := range []input.DispatchMouseEventType{"mousePressed", "mouseMoved", "mouseReleased"} {
+		at := d.placeOf("#board [data-name=" + []string{"recs", "stock", "stock"}[i] + "]")
+		d.do(chromedp.MouseEvent(event, at[0], at[1], chromedp.ButtonLeft))
+	}
+	d.wait(`$("#text").value.includes("calls: {stock: {do: level}}") && !text("#imported").includes("fits")`)
 }
 
 // randomAction presses a button of the designer, or types into a field, as two numbers choose.
