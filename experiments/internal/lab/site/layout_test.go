@@ -77,7 +77,7 @@ func (b *tab) lookEverywhere(name string) {
 // english lists the words on the page that are not in the data of the scenario, nor names of its machines or units.
 const english = `(() => {
 	const names = [...document.querySelectorAll("[data-name], #lessons")].filter((e) => !e.matches(".panel, #charts, .latest")).map((e) => e.dataset.name ?? e.value);
-	if ($(".designing")) names.push(text("#palette, .says, #form code, #form option"), "WAL balancer leader");
+	if ($(".designing")) names.push(text("#palette, .says, #form code, #form option"), "WAL CPU balancer leader yield");
 	const data = $("#text").value.replace(/^(title|conclusion|lesson|question|tour):.*\n(( .*)?\n)*/gm, "").replace(/^  task:.*\n(    .*\n)*|title: .*/gm, "");
 	const known = new Set([data, ...names, "nines English YAML RAID DNS Web NameNode DataNode Raft disk min fencing"].join(" ").match(/[A-Za-z]{3,}/g));
 	return [...new Set([...document.querySelectorAll("header > :not(select), #stage, #guide > :not(section), #asked, #desk")].filter((e) => e.checkVisibility()).map((e) => e.innerText).join(" ").match(/[A-Za-z]{3,}/g))].filter((word) => !known.has(word));
