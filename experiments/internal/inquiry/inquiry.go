@@ -82,7 +82,8 @@ type asking struct {
 	share    float64
 	plays    map[string]*Play
 
-	unreached []string // systems, whose failures no user feels
+	products  *document.Node // that the text defines itself; may be nil
+	unreached []string       // systems, whose failures no user feels
 }
 
 // The defaults of the commands. A worker of a browser has one thread, and about so much room for runs.
@@ -96,10 +97,15 @@ var errNoUsers = errors.New("the questions are about users, and this design has 
 
 // Ask answers a question. An error says why there is no answer.
 func Ask(q Question, reg *experiments.Registry, tell func(Progress)) (Answer, error) {
-	file, err := decode.File(q.Name, []byte(q.Text), Ending(q.Name, []byte(q.Text), reg), reg)
-	if doc, _ := document.Parse(q.Name, []byte(q.Text)); doc != nil && doc.Root.Get("systems") == nil { // the empty design
+	raw := []byte(q.Text)
+	doc, err := document.Parse(q.Name, raw)
+	if err != nil {
+		return Answer{}, err
+	} else if doc.Root.Get("systems") == nil { // the empty design
 		return Answer{}, errNoUsers
-	} else if err != nil {
+	}
+	file, err := decode.File(q.Name, raw, Ending(q.Name, raw, reg), reg)
+	if err != nil {
 		return Answer{}, err
 	}
 	i := slices.IndexFunc(file.Variants, func(s *experiments.Scenario) bool { return s.Name == q.Variant })
@@ -110,7 +116,11 @@ func Ask(q Question, reg *experiments.Registry, tell func(Progress)) (Answer, er
 	case !slices.ContainsFunc(file.Variants[i].Loads, canGrow):
 		return Answer{}, errNoUsers
 	}
-	return answer(&asking{Question: q, registry: reg, file: file, scenario: file.Variants[i], tell: tell, plays: map[string]*Play{}, unreached: unreached(file.Variants[i])})
+	s := file.Variants[i]
+	return answer(&asking{
+		Question: q, registry: reg, file: file, scenario: s, tell: tell,
+		plays: map[string]*Play{}, products: doc.Root.Get("products"), unreached: unreached(s),
+	})
 }
 
 // unreached returns the systems to which no call leads from a load.
@@ -203,7 +213,7 @@ func (a *asking) spof() (Answer, error) {
 	return answer(r, true), nil
 }
 
-// firstBudgets give estimates long before the default budget has its first one. Together they add a tenth to its work.
+// firstBudgets give estimates long before the default budget has its first one.
 var firstBudgets = []time.Duration{400 * time.Millisecond, time.Second}
 
 func (a *asking) year() (Answer, error) {

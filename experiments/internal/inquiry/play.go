@@ -26,15 +26,11 @@ type Play struct {
 
 // play leaves out the definitions of shipped products, which would be most of the text.
 func (a *asking) play(tree *document.Node, title string, at time.Duration) *Play {
-	if doc, err := document.Parse(a.Name, []byte(a.Text)); err == nil {
-		tree = yamledit.With(tree, []string{"products"}, doc.Root.Get("products"))
-	}
+	tree = yamledit.With(tree, []string{"products"}, a.products)
 	tree = yamledit.With(yamledit.With(tree, []string{"expect"}, nil), []string{"study", "replications"}, document.NewText("3"))
 	tree = document.NewMap(slices.Insert(slices.Clone(tree.Entries), 0, document.NewEntry("title", document.NewText(title)))...)
 	return &Play{string(document.Print(tree)), at.Seconds()}
 }
-
-func seconds[Number ~float64](n Number) time.Duration { return time.Duration(n) * time.Second }
 
 // playLoss is the scenario that spof keeps for a loss, up to some time after its recovery.
 func (a *asking) playLoss(study *spof.Study, r *spof.Result, l *spof.Loss, name string) *Play {
@@ -45,7 +41,7 @@ func (a *asking) playLoss(study *spof.Study, r *spof.Result, l *spof.Loss, name 
 	if l.Outcome != spof.Recovers && l.Cost().Value < l.Failing/2 { // the harm comes late
 		watched = l.Watched
 	}
-	end := document.NewText(sim.FormatDuration(seconds(r.At + watched + 1)))
+	end := document.NewText(sim.FormatDuration(time.Duration(r.At+watched+1) * time.Second))
 	return a.play(yamledit.With(study.Scenario(l.Target), []string{"measure", "to"}, end), "Without "+name, time.Duration(float64(r.At)*float64(time.Second)))
 }
 
