@@ -66,19 +66,19 @@ var mayImport = map[string][]string{
 	"sim/dist":           {"sim", "sim/words", "sim/internal/table"},
 	"sim/internal/table": {"sim", "sim/words", "sim/charset", "golang.org/x/text/unicode/norm"},
 	// Only one leaf package knows the operating systems.
-	"experiments/internal/host": {"golang.org/x/sys/..."},
+	"experiments/internal/platform/host": {"golang.org/x/sys/..."},
 	// Only its adapter knows the library.
 	"nodes/consensus/etcd": {"sim", "nodes", "nodes/consensus/...", "nodes/view", "nodes/internal/logrow", "go.etcd.io/raft/v3/...", "google.golang.org/protobuf/proto"},
 	// The model of a scenario knows no system, fault or measure by name, and only
 	// the list of kinds knows the kinds; these may use each other's messages.
-	"experiments":                without(experimentsImport, "experiments/...", "experiments/document", "experiments/param", "experiments/stats", "experiments/internal/circles"),
-	"experiments/decode":         without(experimentsImport, "experiments/...", "experiments", "experiments/document", "experiments/param", "experiments/policies", "experiments/formula", "experiments/internal/curve", "experiments/internal/activity", "experiments/internal/schedule", "experiments/internal/course", "experiments/internal/judge", "experiments/internal/product"),
-	"experiments/faults":         without(experimentsImport, "experiments/...", "experiments", "experiments/param"),
-	"experiments/measures":       without(experimentsImport, "experiments/...", "experiments", "experiments/internal/judge"),
-	"experiments/internal/judge": without(experimentsImport, "experiments/...", "experiments", "experiments/stats"),
-	"experiments/systems/...":    without(experimentsImport, "experiments/...", "experiments", "experiments/param", "experiments/policies", "experiments/faults", "experiments/measures", "experiments/systems/...", "experiments/internal/schedule", "experiments/internal/judge", "experiments/internal/circles"),
-	"experiments/...":            experimentsImport,
-	"experiments/cli":            append(slices.Clip(experimentsImport), "github.com/spf13/pflag", "github.com/spf13/cobra/..."),
+	"experiments":                         without(experimentsImport, "experiments/...", "experiments/document", "experiments/param", "experiments/stats", "experiments/internal/scenarios/circles"),
+	"experiments/decode":                  without(experimentsImport, "experiments/...", "experiments", "experiments/document", "experiments/param", "experiments/policies", "experiments/formula", "experiments/internal/scenarios/curve", "experiments/internal/present/activity", "experiments/internal/scenarios/schedule", "experiments/internal/course", "experiments/internal/verdicts/judge", "experiments/internal/scenarios/product"),
+	"experiments/faults":                  without(experimentsImport, "experiments/...", "experiments", "experiments/param"),
+	"experiments/measures":                without(experimentsImport, "experiments/...", "experiments", "experiments/internal/verdicts/judge"),
+	"experiments/internal/verdicts/judge": without(experimentsImport, "experiments/...", "experiments", "experiments/stats"),
+	"experiments/systems/...":             without(experimentsImport, "experiments/...", "experiments", "experiments/param", "experiments/policies", "experiments/faults", "experiments/measures", "experiments/systems/...", "experiments/internal/scenarios/schedule", "experiments/internal/verdicts/judge", "experiments/internal/scenarios/circles"),
+	"experiments/...":                     experimentsImport,
+	"experiments/cli":                     append(slices.Clip(experimentsImport), "github.com/spf13/pflag", "github.com/spf13/cobra/..."),
 	// Manifests have several documents and tags, which a scenario may not have.
 	"experiments/internal/importer/manifests": append(slices.Clip(experimentsImport), "go.yaml.in/yaml/v4"),
 	"experiments/document":                    append(slices.Clip(experimentsImport), "github.com/rivo/uniseg", "go.yaml.in/yaml/v4"),

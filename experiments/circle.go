@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/circles"
+	"nines/experiments/internal/scenarios/circles"
 )
 
 // Routing are the options of a system that may be on a circle of systems, as in a → b → a.

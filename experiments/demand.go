@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	"nines/experiments/internal/circles"
+	"nines/experiments/internal/scenarios/circles"
 )
 
 // calling are options of a system that does not make each of its calls once for a request.

@@ -3,7 +3,7 @@ package experiments
 import (
 	"time"
 
-	"nines/experiments/internal/circles"
+	"nines/experiments/internal/scenarios/circles"
 	"nines/network"
 	"nines/nodes"
 	"nines/sim"

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"nines/experiments/internal/circles"
+	"nines/experiments/internal/scenarios/circles"
 )
 
 // A system on a circle cannot give each of its calls identities of its own, because some of them

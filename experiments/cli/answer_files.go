@@ -10,8 +10,8 @@ import (
 	"slices"
 
 	"nines/experiments/figures"
+	"nines/experiments/internal/platform/untrusted"
 	"nines/experiments/internal/present"
-	"nines/experiments/internal/untrusted"
 	"nines/plots"
 )
 

@@ -13,7 +13,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/figures"
 	"nines/experiments/internal/present"
-	"nines/experiments/internal/spof"
+	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/results"
 	"nines/experiments/trace"
 	"nines/sim"

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/platform/untrusted"
 	"nines/experiments/internal/present"
-	"nines/experiments/internal/untrusted"
 	"nines/experiments/recording"
 	"nines/experiments/report"
 	"nines/nodes/ask"

@@ -12,7 +12,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/language"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/report"
 	"nines/experiments/systems"
 	"nines/sim"

@@ -17,8 +17,8 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/figures"
-	"nines/experiments/internal/cluster"
-	"nines/experiments/internal/tool"
+	"nines/experiments/internal/platform/cluster"
+	"nines/experiments/internal/platform/tool"
 	"nines/experiments/results"
 	"nines/experiments/run"
 	"nines/sim"

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"nines/experiments/internal/cluster"
+	"nines/experiments/internal/platform/cluster"
 
 	"github.com/spf13/cobra"
 )

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"nines/experiments/internal/cluster"
-	"nines/experiments/internal/tool"
+	"nines/experiments/internal/platform/cluster"
+	"nines/experiments/internal/platform/tool"
 
 	"github.com/spf13/cobra"
 )

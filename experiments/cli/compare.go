@@ -7,8 +7,8 @@ import (
 	"nines/experiments/compare"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/platform/tool"
 	"nines/experiments/internal/present"
-	"nines/experiments/internal/tool"
 	"nines/experiments/results"
 
 	"github.com/spf13/cobra"

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/inquiry"
+	"nines/experiments/internal/lab/inquiry"
 	"nines/experiments/internal/present"
 	"nines/experiments/report"
 	"nines/experiments/results"

@@ -11,9 +11,9 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/figures"
-	"nines/experiments/internal/atomicfile"
-	"nines/experiments/internal/language"
+	"nines/experiments/internal/platform/atomicfile"
 	"nines/experiments/internal/present"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/report"
 	"nines/plots"
 	"nines/sim/words"

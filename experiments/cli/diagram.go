@@ -7,7 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/figures"
-	"nines/experiments/internal/atomicfile"
+	"nines/experiments/internal/platform/atomicfile"
 	"nines/experiments/results"
 	"nines/experiments/trace"
 	"nines/nodes/ask"

@@ -17,8 +17,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/course"
-	"nines/experiments/internal/grade"
-	"nines/experiments/internal/handin"
+	"nines/experiments/internal/course/grade"
+	"nines/experiments/internal/course/handin"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/sim"

@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
-	"nines/experiments/internal/atomicfile"
-	"nines/experiments/internal/grade"
-	"nines/experiments/internal/untrusted"
+	"nines/experiments/internal/course/grade"
+	"nines/experiments/internal/platform/atomicfile"
+	"nines/experiments/internal/platform/untrusted"
 )
 
 // keep writes the table. That of a grading which was stopped replaces no earlier one.

@@ -11,7 +11,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/hunt"
-	"nines/experiments/internal/atomicfile"
+	"nines/experiments/internal/platform/atomicfile"
 	"nines/experiments/internal/present"
 	"nines/experiments/report"
 	"nines/sim"

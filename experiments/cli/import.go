@@ -8,11 +8,11 @@ import (
 	"path/filepath"
 
 	"nines/experiments/document"
-	"nines/experiments/internal/atomicfile"
 	"nines/experiments/internal/importer"
 	"nines/experiments/internal/importer/input"
+	"nines/experiments/internal/platform/atomicfile"
+	"nines/experiments/internal/platform/untrusted"
 	"nines/experiments/internal/present"
-	"nines/experiments/internal/untrusted"
 	"nines/experiments/run"
 	"nines/sim"
 

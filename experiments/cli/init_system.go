@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/atomicfile"
+	"nines/experiments/internal/platform/atomicfile"
 )
 
 // concernDefault is the folder under nodes in which a new protocol begins.

@@ -3,8 +3,8 @@ package cli
 import (
 	"slices"
 
-	"nines/experiments/internal/language"
 	"nines/experiments/internal/present"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/report"
 
 	"github.com/spf13/cobra"

@@ -6,7 +6,7 @@ import (
 	"os"
 	"syscall"
 
-	"nines/experiments/internal/host"
+	"nines/experiments/internal/platform/host"
 )
 
 // A plain go build links the C library, whose malloc reserves 64 MiB of addresses for each thread.

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"nines/experiments/internal/host"
+	"nines/experiments/internal/platform/host"
 )
 
 // endless is a limit that is none.

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"nines/experiments/figures"
-	"nines/experiments/internal/language"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/report"
 	"nines/experiments/results"
 	"nines/plots"

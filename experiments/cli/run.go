@@ -13,10 +13,10 @@ import (
 	"time"
 
 	"nines/experiments/figures"
-	"nines/experiments/internal/atomicfile"
-	"nines/experiments/internal/language"
+	"nines/experiments/internal/platform/atomicfile"
 	"nines/experiments/internal/present"
-	"nines/experiments/internal/theory"
+	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/verdicts/theory"
 	"nines/experiments/report"
 	"nines/experiments/results"
 	"nines/experiments/run"

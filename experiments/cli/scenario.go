@@ -14,7 +14,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
-	"nines/experiments/internal/untrusted"
+	"nines/experiments/internal/platform/untrusted"
 	"nines/sim/words"
 )
 

@@ -1,7 +1,7 @@
 package cli
 
 import (
-	"nines/experiments/internal/schema"
+	"nines/experiments/internal/scenarios/schema"
 
 	"github.com/spf13/cobra"
 )

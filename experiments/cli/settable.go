@@ -6,9 +6,9 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/intro"
 	"nines/experiments/internal/present"
-	"nines/experiments/internal/product"
+	"nines/experiments/internal/scenarios/intro"
+	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/param"
 )
 

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/platform/tool"
 	"nines/experiments/internal/present"
-	"nines/experiments/internal/tool"
 	"nines/experiments/results"
 	"nines/sim/words"
 

@@ -13,7 +13,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/cli"
-	"nines/experiments/internal/tool"
+	"nines/experiments/internal/platform/tool"
 	"nines/experiments/param"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"

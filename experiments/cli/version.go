@@ -9,7 +9,7 @@ import (
 	"os"
 	"runtime"
 
-	"nines/experiments/internal/tool"
+	"nines/experiments/internal/platform/tool"
 )
 
 // version names what this program was built from.

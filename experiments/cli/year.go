@@ -12,7 +12,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/figures"
-	"nines/experiments/internal/inquiry"
+	"nines/experiments/internal/lab/inquiry"
 	"nines/experiments/internal/present"
 	"nines/experiments/report"
 	"nines/experiments/year"

@@ -8,7 +8,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/internal/course"
-	"nines/experiments/internal/grade"
+	"nines/experiments/internal/course/grade"
 	"nines/experiments/systems"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/curve"
+	"nines/experiments/internal/scenarios/curve"
 	"nines/experiments/param"
 	"nines/sim"
 )

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"nines/experiments/document"
-	"nines/experiments/internal/curve"
+	"nines/experiments/internal/scenarios/curve"
 	"nines/sim"
 	"nines/sim/dist"
 )

@@ -10,7 +10,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/product"
+	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/param"
 )
 

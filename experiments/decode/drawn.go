@@ -7,7 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/activity"
+	"nines/experiments/internal/present/activity"
 	"nines/sim"
 )
 

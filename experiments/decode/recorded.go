@@ -11,7 +11,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/curve"
+	"nines/experiments/internal/scenarios/curve"
 	"nines/sim/dist"
 	"nines/sim/words"
 	"nines/workloads"

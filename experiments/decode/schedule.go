@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"nines/experiments/document"
-	"nines/experiments/internal/schedule"
+	"nines/experiments/internal/scenarios/schedule"
 	"nines/experiments/param"
 	"nines/nodes/ask"
 	"nines/workloads"

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/activity"
+	"nines/experiments/internal/present/activity"
 	"nines/plots"
 	"nines/sim"
 	"nines/sim/words"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/stats"
 	"nines/plots"
 )

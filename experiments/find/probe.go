@@ -11,9 +11,9 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/judge"
-	"nines/experiments/internal/parallel"
-	"nines/experiments/internal/product"
+	"nines/experiments/internal/platform/parallel"
+	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"

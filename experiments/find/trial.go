@@ -10,8 +10,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/compare"
-	"nines/experiments/internal/judge"
-	"nines/experiments/internal/product"
+	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"

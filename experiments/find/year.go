@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/product"
+	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"

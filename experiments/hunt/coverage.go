@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
-	"nines/experiments/internal/product"
+	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/nodes/ask"
 	"nines/sim"
 	"nines/sim/words"

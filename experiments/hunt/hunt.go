@@ -11,8 +11,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/judge"
-	"nines/experiments/internal/product"
+	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/sim/words"
 )
 

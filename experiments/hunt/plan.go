@@ -8,7 +8,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
-	"nines/experiments/internal/schedule"
+	"nines/experiments/internal/scenarios/schedule"
 	"nines/experiments/param"
 	"nines/nodes/ask"
 	"nines/sim"

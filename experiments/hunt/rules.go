@@ -9,7 +9,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 	"nines/sim/words"
 )

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 	"nines/sim/words"
 )

@@ -2,7 +2,7 @@ package page
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/architecture"
+	"nines/experiments/internal/present/architecture"
 	"nines/experiments/run"
 	"nines/sim"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"nines/experiments/internal/language"
+	"nines/experiments/internal/present/language"
 )
 
 // Passage is a part of a lesson. What was laid out by hand stays so; all else

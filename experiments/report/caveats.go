@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
-	"nines/experiments/internal/product"
+	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
 	"nines/sim/words"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/sim/words"

@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"nines/experiments/document"
-	"nines/experiments/internal/tool"
+	"nines/experiments/internal/platform/tool"
 	"nines/sim/words"
 )
 

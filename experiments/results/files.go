@@ -9,8 +9,8 @@ import (
 	"path"
 	"path/filepath"
 
-	"nines/experiments/internal/atomicfile"
-	"nines/experiments/internal/untrusted"
+	"nines/experiments/internal/platform/atomicfile"
+	"nines/experiments/internal/platform/untrusted"
 )
 
 // fileBytesMax is up to which size a file is read without a look at whether it is text.

@@ -12,7 +12,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/tool"
+	"nines/experiments/internal/platform/tool"
 	"nines/experiments/report"
 	"nines/experiments/run"
 )

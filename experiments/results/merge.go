@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/tool"
+	"nines/experiments/internal/platform/tool"
 	"nines/experiments/run"
 	"nines/sim"
 	"nines/sim/words"

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"nines/experiments/document"
-	"nines/experiments/internal/host"
+	"nines/experiments/internal/platform/host"
 )
 
 // locate finds the folder that was named; a link leads to where it leads.

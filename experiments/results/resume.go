@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"nines/experiments/document"
-	"nines/experiments/internal/tool"
+	"nines/experiments/internal/platform/tool"
 	"nines/experiments/run"
 )
 

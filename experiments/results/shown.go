@@ -9,7 +9,7 @@ import (
 	"regexp"
 
 	"nines/experiments/figures"
-	"nines/experiments/internal/language"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/page"
 	"nines/experiments/report"
 	"nines/plots"

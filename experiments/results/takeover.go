@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 
-	"nines/experiments/internal/tool"
+	"nines/experiments/internal/platform/tool"
 	"nines/experiments/report"
 	"nines/experiments/run"
 )

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/experiments/run"
 )

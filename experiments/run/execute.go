@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"nines/experiments"
-	"nines/experiments/internal/product"
+	"nines/experiments/internal/scenarios/product"
 	"nines/sim"
 )
 

@@ -2,7 +2,7 @@ package run
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/product"
+	"nines/experiments/internal/scenarios/product"
 	"nines/sim"
 )
 

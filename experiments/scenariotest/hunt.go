@@ -10,7 +10,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/hunt"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 )
 
 // Hunt runs a scenario in so many worlds, each with other faults at other times, and fails if one

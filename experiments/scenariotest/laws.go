@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"nines/experiments"
-	"nines/experiments/internal/laws"
+	"nines/experiments/internal/testsupport/laws"
 )
 
 // Laws holds a kind of system to each experiments.Law, in a subtest of its own:

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 )
 
 // An autoscaler lags behind a curve, so no hour can stand for itself. Episodes without a fault

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/scenariotest"
 	"nines/experiments/stats"
 	"nines/experiments/year"

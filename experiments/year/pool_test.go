@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/year"
 	"nines/sim/tier"
 )

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"nines/experiments/internal/product"
+	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/stats"
 	"nines/sim/dist"
 

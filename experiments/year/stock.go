@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 	"nines/workloads/measure"
 )

@@ -3,7 +3,7 @@ package year
 import (
 	"slices"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 )
 
 // The same episodes serve for several shares: the yield, the fulfilled work, and those of rules.

@@ -8,7 +8,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
-	"nines/experiments/internal/yamledit"
+	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/param"
 	"nines/sim/words"
 )

@@ -9,7 +9,7 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
-	"nines/experiments/internal/yamledit"
+	"nines/experiments/internal/scenarios/yamledit"
 )
 
 // sizeKeys are the keys for the number of machines, where that is not replicas.

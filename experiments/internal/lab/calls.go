@@ -7,7 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/sketch"
+	"nines/experiments/internal/lab/sketch"
 	"nines/experiments/report"
 )
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/steer"
+	"nines/experiments/internal/lab/steer"
 	"nines/sim"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"nines/experiments"
-	"nines/experiments/internal/glance"
+	"nines/experiments/internal/lab/glance"
 	"nines/nodes"
 	"nines/nodes/view"
 	"nines/sim"

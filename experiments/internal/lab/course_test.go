@@ -9,7 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/course"
-	"nines/experiments/internal/language"
+	"nines/experiments/internal/present/language"
 	"nines/sim/tier"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"nines/experiments/internal/architecture"
-	"nines/experiments/internal/steer"
+	"nines/experiments/internal/lab/steer"
+	"nines/experiments/internal/present/architecture"
 	"nines/nodes/resilience/guard"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/steer"
+	"nines/experiments/internal/lab/steer"
 	"nines/nodes/ask"
 	"nines/workloads/check"
 	"nines/workloads/history"

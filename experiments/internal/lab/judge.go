@@ -3,7 +3,7 @@ package lab
 import (
 	"nines/experiments"
 	"nines/experiments/internal/course"
-	"nines/experiments/internal/grade"
+	"nines/experiments/internal/course/grade"
 )
 
 // Attempt is a student's scenario, and the challenge that it was made of.

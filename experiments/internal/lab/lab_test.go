@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"nines/experiments"
-	"nines/experiments/internal/steer"
+	"nines/experiments/internal/lab/steer"
 	"nines/experiments/systems"
 )
 

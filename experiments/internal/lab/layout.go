@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/glance"
-	"nines/experiments/internal/steer"
+	"nines/experiments/internal/lab/glance"
+	"nines/experiments/internal/lab/steer"
 	"nines/nodes"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/course"
-	"nines/experiments/internal/steer"
+	"nines/experiments/internal/lab/steer"
 	"nines/nodes/ask"
 	"nines/sim/words"
 )

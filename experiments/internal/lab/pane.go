@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/architecture"
-	"nines/experiments/internal/glance"
-	"nines/experiments/internal/steer"
+	"nines/experiments/internal/lab/glance"
+	"nines/experiments/internal/lab/steer"
+	"nines/experiments/internal/present/architecture"
 	"nines/nodes"
 	"nines/nodes/view"
 	"nines/sim"

@@ -3,7 +3,7 @@ package lab
 import (
 	"slices"
 
-	"nines/experiments/internal/glance"
+	"nines/experiments/internal/lab/glance"
 	"nines/nodes"
 	"nines/nodes/view"
 )

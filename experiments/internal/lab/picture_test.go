@@ -11,7 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"nines/experiments"
-	"nines/experiments/internal/glance"
+	"nines/experiments/internal/lab/glance"
 	"nines/experiments/scenariotest"
 	"nines/nodes/view"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/steer"
+	"nines/experiments/internal/lab/steer"
 )
 
 // Session is the runs that are on screen. Between calls they all stand at one instant.

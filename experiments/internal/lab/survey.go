@@ -7,7 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/course"
-	"nines/experiments/internal/language"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/report"
 	"nines/sim"
 )

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/language"
+	"nines/experiments/internal/present/language"
 	"nines/sim"
 )
 

@@ -2,7 +2,7 @@ package lab
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/language"
+	"nines/experiments/internal/present/language"
 	"nines/network"
 	"nines/sim"
 )

@@ -9,8 +9,8 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/figures"
-	"nines/experiments/internal/tool"
-	"nines/experiments/internal/untrusted"
+	"nines/experiments/internal/platform/tool"
+	"nines/experiments/internal/platform/untrusted"
 )
 
 // Format numbers the layout of the folders of year, find, spof and hunt. Format 1 recorded no number.

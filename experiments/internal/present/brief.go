@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"nines/experiments/find"
-	"nines/experiments/internal/product"
-	"nines/experiments/internal/spof"
+	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/year"
 	"nines/sim/words"
 )

@@ -10,7 +10,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/formula"
-	"nines/experiments/internal/intro"
+	"nines/experiments/internal/scenarios/intro"
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/nodes/ask"

@@ -5,7 +5,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/course"
-	"nines/experiments/internal/language"
+	"nines/experiments/internal/present/language"
 
 	"github.com/jedib0t/go-pretty/v6/table"
 )

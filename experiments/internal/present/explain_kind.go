@@ -5,7 +5,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
-	"nines/experiments/internal/intro"
+	"nines/experiments/internal/scenarios/intro"
 
 	"github.com/jedib0t/go-pretty/v6/table"
 )

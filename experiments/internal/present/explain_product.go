@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/product"
+	"nines/experiments/internal/scenarios/product"
 	"nines/sim/words"
 
 	"github.com/jedib0t/go-pretty/v6/table"

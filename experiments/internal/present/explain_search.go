@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/intro"
-	"nines/experiments/internal/language"
-	"nines/experiments/internal/product"
-	"nines/experiments/internal/search"
+	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/present/search"
+	"nines/experiments/internal/scenarios/intro"
+	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/param"
 
 	"github.com/jedib0t/go-pretty/v6/table"

@@ -8,9 +8,9 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
-	"nines/experiments/internal/intro"
-	"nines/experiments/internal/product"
-	"nines/experiments/internal/search"
+	"nines/experiments/internal/present/search"
+	"nines/experiments/internal/scenarios/intro"
+	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/report"
 	"nines/experiments/systems"
 
@@ -90,7 +90,7 @@ func TestSearch(t *testing.T) {
 			t.Errorf("%q finds %s", query, r.Entries[0].Name)
 		}
 	}
-	terms, err := os.ReadFile("../search/terms.txt")
+	terms, err := os.ReadFile("search/terms.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/find"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"

@@ -9,7 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/figures"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/experiments/trace"
 	"nines/plots"

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"nines/experiments/hunt"
-	"nines/experiments/internal/judge"
-	"nines/experiments/internal/product"
+	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/sim/words"
 

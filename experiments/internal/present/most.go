@@ -10,7 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/figures"
 	"nines/experiments/find"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/experiments/stats"
 	"nines/plots"

@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"nines/experiments/internal/language"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/report"
 
 	"github.com/jedib0t/go-pretty/v6/table"

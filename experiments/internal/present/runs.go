@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/tool"
+	"nines/experiments/internal/platform/tool"
 	"nines/experiments/report"
 	"nines/experiments/results"
 	"nines/experiments/trace"

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"nines/experiments/internal/judge"
-	"nines/experiments/internal/product"
-	"nines/experiments/internal/spof"
+	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/report"
 	"nines/experiments/stats"
 	"nines/sim"

@@ -9,8 +9,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/figures"
-	"nines/experiments/internal/product"
-	"nines/experiments/internal/spof"
+	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/page"
 	"nines/plots"
 )

@@ -9,7 +9,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/formula"
-	"nines/experiments/internal/intro"
+	"nines/experiments/internal/scenarios/intro"
 	"nines/nodes"
 	"nines/sim/dist"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/judge"
-	"nines/experiments/internal/product"
+	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/year"
 	"nines/sim/words"
 )

@@ -2,7 +2,7 @@ package cache
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 )
 
 var _ judge.Calling = (*options)(nil)

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"nines/experiments/internal/mutation"
+	"nines/experiments/internal/testsupport/mutation"
 	"nines/experiments/systems"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"nines/experiments"
-	"nines/experiments/internal/mutation"
+	"nines/experiments/internal/testsupport/mutation"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/experiments/systems/hdfs"

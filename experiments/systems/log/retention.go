@@ -3,7 +3,7 @@ package log
 import (
 	"slices"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/param"
 )
 

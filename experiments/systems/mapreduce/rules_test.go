@@ -3,7 +3,7 @@ package mapreduce_test
 import (
 	"testing"
 
-	"nines/experiments/internal/mutation"
+	"nines/experiments/internal/testsupport/mutation"
 	"nines/experiments/systems"
 )
 

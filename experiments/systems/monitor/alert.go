@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/param"
 	"nines/nodes/ask"
 	"nines/nodes/operations/metrics"

@@ -1,6 +1,6 @@
 package primary
 
-import "nines/experiments/internal/judge"
+import "nines/experiments/internal/verdicts/judge"
 
 var _ judge.Promising = (*options)(nil)
 

@@ -3,7 +3,7 @@ package queue_test
 import (
 	"testing"
 
-	"nines/experiments/internal/mutation"
+	"nines/experiments/internal/testsupport/mutation"
 )
 
 // Ten messages a second go to a worker that keeps up. Machine 1 leads at the start.

@@ -3,7 +3,7 @@ package saga
 import (
 	"slices"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	protocol "nines/nodes/transactions/saga"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"nines/experiments/internal/language"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/scenariotest"

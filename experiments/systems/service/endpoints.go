@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/circles"
+	"nines/experiments/internal/scenarios/circles"
 	"nines/experiments/param"
 	"nines/experiments/systems/internal/shared"
 	"nines/nodes/ask"

@@ -1,7 +1,7 @@
 package service
 
 import (
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/nodes"
 )
 

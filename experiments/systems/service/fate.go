@@ -2,7 +2,7 @@ package service
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/nodes/ask"
 )
 

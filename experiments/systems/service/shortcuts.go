@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 )
 
 var _ judge.Slow = (*options)(nil)

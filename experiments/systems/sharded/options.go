@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/schedule"
+	"nines/experiments/internal/scenarios/schedule"
 	"nines/experiments/param"
 	"nines/nodes/ask"
 	protocol "nines/nodes/transactions/sharded"

@@ -28,7 +28,7 @@ var settings = []string{
 }
 
 // cold are packages in which no run spends its time. Without inlining they take 200 kB less to download.
-var cold = []string{"go/...", "nines/experiments/decode", "nines/experiments/internal/sketch", "nines/experiments/internal/steer"}
+var cold = []string{"go/...", "nines/experiments/decode", "nines/experiments/internal/lab/sketch", "nines/experiments/internal/lab/steer"}
 
 // Build compiles the programs from a folder with the source of nines. It writes nothing there.
 func Build(ctx context.Context, source string) (p Programs, err error) {

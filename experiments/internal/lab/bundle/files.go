@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 
-	"nines/experiments/internal/tool"
+	"nines/experiments/internal/platform/tool"
 )
 
 const (

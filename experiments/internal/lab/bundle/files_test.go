@@ -11,7 +11,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"nines/experiments/internal/tool"
+	"nines/experiments/internal/platform/tool"
 )
 
 func must(t *testing.T, err error) {

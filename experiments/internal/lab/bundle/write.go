@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/atomicfile"
+	"nines/experiments/internal/platform/atomicfile"
 )
 
 // recordName is the file in which Write lists what it has written, in the format of sha256sum.

@@ -9,8 +9,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/importer/input"
-	"nines/experiments/internal/inquiry"
 	"nines/experiments/internal/lab"
+	"nines/experiments/internal/lab/inquiry"
 )
 
 // dropped is a file that the worker's script has, under the same number.

@@ -7,10 +7,10 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/figures"
-	"nines/experiments/internal/inquiry"
 	"nines/experiments/internal/lab"
-	"nines/experiments/internal/language"
-	"nines/experiments/internal/tool"
+	"nines/experiments/internal/lab/inquiry"
+	"nines/experiments/internal/platform/tool"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/page"
 	"nines/experiments/systems"
 	"nines/plots"

@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"nines/experiments"
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/consensus/host"

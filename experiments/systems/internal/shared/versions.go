@@ -3,7 +3,7 @@ package shared
 import (
 	"slices"
 
-	"nines/experiments/internal/judge"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/nodes"
 )
 

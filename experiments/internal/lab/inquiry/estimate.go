@@ -1,0 +1,122 @@
+package inquiry
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/decode"
+	"nines/experiments/document"
+	"nines/experiments/internal/present"
+	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/stats"
+	"nines/experiments/year"
+	"nines/sim/dist"
+)
+
+// YearBudget is the budget of a year unless the user gives one.
+const YearBudget = 30 * time.Second
+
+// Year is how the year of one variant is estimated, in the terminal and in the lab.
+type Year struct {
+	year.Options
+	Budget   time.Duration
+	Variants int64                 // that share the budget
+	Spend    bool                  // all of it, even if the answer is clear before
+	Interim  func(present.OneYear) // hears of the estimate before each refinement; may be nil
+}
+
+// Share returns the work that the variant may take.
+func (y Year) Share() int64 {
+	return max(1, dist.Saturate(y.Budget.Seconds()*year.WorkPerSecond)/y.Variants)
+}
+
+// Ending returns the setting that gives a scenario an end, if it has none. Episodes end by themselves.
+func Ending(name string, raw []byte, reg *experiments.Registry) (settings []string) {
+	if doc, err := document.Parse(name, raw); err == nil { // the decoder reports errors
+		if tree, _, _ := decode.Respell(doc.Root, reg); tree.Get("measure").Get("to") == nil {
+			return []string{"measure.to=1m"}
+		}
+	}
+	return nil
+}
+
+// Expected takes the rules on losses from the scenario, and the goal if there is none yet. It
+// also returns the expectations that are skipped.
+func Expected(o year.Options, s *experiments.Scenario) (_ year.Options, skipped []string) {
+	first := func(measure string, follows bool) int {
+		return slices.IndexFunc(s.Expectations, func(x experiments.Expectation) bool {
+			e := x.Expression
+			plain := e.Text == measure+"("+e.Args["load"]+")" && follows == (e.Measure.Follow != nil)
+			return o.Goal == 0 && plain && strings.HasPrefix(x.Relation, ">") && x.Value > 0 && x.Value < 1
+		})
+	}
+	yield, fulfilled := first("yield", false), first("fulfilled", true)
+	var goals []experiments.Expectation
+	if o.Rules = judge.LossRules(s); yield >= 0 {
+		o.Of, goals = year.Yield, s.Expectations[yield:yield+1]
+	}
+	if fulfilled >= 0 {
+		o.Of, o.Rules, goals = year.Fulfilled, append(o.Rules, goals...), s.Expectations[fulfilled:fulfilled+1]
+	}
+	if goals != nil {
+		o.Goal, o.Loads = goals[0].Value, goals[0].Expression.Args.Loads()
+	}
+	return o, judge.Skipped(s, slices.Concat(goals, o.Rules)...)
+}
+
+// Estimate works until the answer is clear or the work is done. After an error it returns what it has.
+func (y Year) Estimate(s *experiments.Scenario) (present.OneYear, error) {
+	o, skipped := Expected(y.Options, s)
+	work, parts := y.Share(), y.Variants
+	if o.Work = work; len(s.Ranges) > 0 {
+		o.Work, parts = max(1, work/3), 3*parts
+	}
+	study, err := year.New(s, o)
+	if short, ok := errors.AsType[*year.Shortfall](err); ok {
+		short.Needs *= parts
+	}
+	if study == nil {
+		return present.OneYear{}, err
+	}
+	var one present.OneYear
+	for _, part := range []int64{8, 6, 5, 4, 3, 2, 1} {
+		if err == nil && y.Interim != nil {
+			y.Interim(present.OneYear{Result: study.Result(stats.Confidence)})
+		}
+		if err == nil {
+			err = study.Refine(o.Work / part)
+		}
+		one.Result = study.Result(stats.Confidence)
+		_, undecided := one.Verdict()
+		bad, narrow := one.Judged().BadMinutes, 0.05
+		if part <= 6 { // the rates are guesses, so a verdict need not wait long for more than ±10 %
+			narrow = 0.2
+		}
+		if err != nil || !y.Spend && one.Goal > 0 && !undecided && bad.High-bad.Low <= max(narrow*bad.Value, one.Budget/500) {
+			break
+		}
+	}
+	if one = YearOf(study, float64(parts)); err == nil {
+		one.Ranges, err = study.Ranges(work - study.Work())
+	}
+	one.Variant, one.Work, one.SkippedRules = s.Name, study.Work(), skipped
+	return one, err
+}
+
+// YearOf returns what a study knows. Its advice is for a budget so many times its own.
+func YearOf(study *year.Study, times float64) present.OneYear {
+	one := present.OneYear{Result: study.Result(stats.Confidence), Years: study.Years(), Flips: study.Flips()}
+	if one.Fulfilled != nil {
+		one.FulfilledYears = study.FulfilledYears()
+	}
+	for _, r := range []*year.Result{one.Result, one.Fulfilled} {
+		if r != nil && r.WorkToDecide > 0 {
+			r.WorkToDecide = dist.Saturate(float64(r.WorkToDecide) * times)
+			r.Advice = year.Advice(r.WorkToDecide, r.Judged().Unknown.What)
+		}
+	}
+	return one
+}

@@ -1,0 +1,41 @@
+package inquiry
+
+import (
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/internal/importer"
+	"nines/experiments/internal/importer/input"
+	"nines/experiments/internal/present"
+	"nines/experiments/internal/present/language"
+	"nines/experiments/run"
+)
+
+// Imported is a scenario made of traces and manifests, with what nines import says of it.
+type Imported struct {
+	Text     string          `json:"text"`
+	Headline language.Both   `json:"headline"`
+	Cautions []language.Both `json:"cautions"` // why it cannot be run, and files that were not read whole
+	Notes    []language.Both `json:"notes"`
+}
+
+// Import does what nines import does with some files.
+func Import(files []input.File, reg *experiments.Registry) (Imported, error) {
+	var sources input.Sources
+	if err := sources.ReadFiles(files); err != nil {
+		return Imported{}, err
+	}
+	made, err := importer.New(&sources, importer.Options{Registry: reg, Name: "imported"})
+	if err != nil {
+		return Imported{}, err
+	}
+	refused := ""
+	if err := made.Check(reg, run.Options{Seed: seed, Workers: workers}); err != nil {
+		refused = err.Error()
+	}
+	answer := present.NewImported("", "", refused, made)
+	cautions := slices.DeleteFunc(append(sources.Notes, strings.TrimSpace(refused)), func(note string) bool { return note == "" })
+	notes := slices.DeleteFunc(slices.Concat(made.Warnings, answer.Gaps(), made.Notes), func(note string) bool { return slices.Contains(cautions, note) })
+	return Imported{made.Scenario, language.Both(answer.Headline()), language.AllBoth(cautions), language.AllBoth(notes)}, nil
+}

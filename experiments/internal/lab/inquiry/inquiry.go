@@ -1,0 +1,300 @@
+package inquiry
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/decode"
+	"nines/experiments/document"
+	"nines/experiments/find"
+	"nines/experiments/internal/present"
+	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/verdicts/spof"
+	"nines/experiments/year"
+	"nines/sim"
+	"nines/sim/words"
+)
+
+// Question is asked of one variant.
+type Question struct {
+	Sort    string `json:"sort"` // spof, year or most
+	Name    string `json:"name"`
+	Text    string `json:"text"`
+	Variant string `json:"variant"`
+	Load    string `json:"load"` // that grows, for most; empty: the first that can
+}
+
+// Tone is how an answer is to be taken.
+type Tone string
+
+// An answer is Plain if nothing was demanded, and Open if it is undecided or not whole.
+const (
+	Plain Tone = "plain"
+	Good  Tone = "good"
+	Open  Tone = "open"
+	Bad   Tone = "bad"
+)
+
+// Answer is what is known.
+type Answer struct {
+	Gist     language.Both   `json:"gist"`
+	Facts    []language.Both `json:"facts"`
+	Tone     Tone            `json:"tone"`
+	Headline language.Both   `json:"headline"`
+	Findings []Finding       `json:"findings"`
+	Marks    []Mark          `json:"marks"`
+	Notes    []language.Both `json:"notes"`
+	Command  string          `json:"command"` // gives these numbers, at least in the end
+}
+
+// Finding is a row of an answer.
+type Finding struct {
+	Name language.Both `json:"name"`
+	Says language.Both `json:"says"`
+	Play *Play         `json:"play"` // nil if no run can show it
+}
+
+// Mark belongs to a system or a zone.
+type Mark struct {
+	Name string `json:"name"`
+	Sort string `json:"sort"` // stops, degrades, undecided or bottleneck
+}
+
+// Progress has an Answer if more is known than before.
+type Progress struct {
+	Share  float64 `json:"share"` // of the work that may be needed
+	Answer *Answer `json:"answer,omitempty"`
+}
+
+// asking is one question under way.
+type asking struct {
+	Question
+	registry *experiments.Registry
+	file     *experiments.File
+	scenario *experiments.Scenario
+	tell     func(Progress)
+	share    float64
+	plays    map[string]*Play
+
+	products  *document.Node // that the text defines itself; may be nil
+	unreached []string       // systems, whose failures no user feels
+}
+
+// The defaults of the commands. A worker of a browser has one thread, and about so much room for runs.
+const (
+	seed    = 1
+	workers = 1
+	memory  = 1 << 30
+)
+
+var errNoUsers = errors.New("the questions are about users, and this design has none")
+
+// Ask answers a question. An error says why there is no answer.
+func Ask(q Question, reg *experiments.Registry, tell func(Progress)) (Answer, error) {
+	raw := []byte(q.Text)
+	doc, err := document.Parse(q.Name, raw)
+	if err != nil {
+		return Answer{}, err
+	} else if doc.Root.Get("systems") == nil { // the empty design
+		return Answer{}, errNoUsers
+	}
+	file, err := decode.File(q.Name, raw, Ending(q.Name, raw, reg), reg)
+	if err != nil {
+		return Answer{}, err
+	}
+	i := slices.IndexFunc(file.Variants, func(s *experiments.Scenario) bool { return s.Name == q.Variant })
+	answer := map[string]func(*asking) (Answer, error){"spof": (*asking).spof, "year": (*asking).year, "most": (*asking).most}[q.Sort]
+	switch {
+	case i < 0 || answer == nil:
+		return Answer{}, fmt.Errorf("there is no question %q of a variant %q", q.Sort, q.Variant)
+	case !slices.ContainsFunc(file.Variants[i].Loads, canGrow):
+		return Answer{}, errNoUsers
+	}
+	s := file.Variants[i]
+	return answer(&asking{
+		Question: q, registry: reg, file: file, scenario: s, tell: tell,
+		plays: map[string]*Play{}, products: doc.Root.Get("products"), unreached: unreached(s),
+	})
+}
+
+// unreached returns the systems to which no call leads from a load.
+func unreached(s *experiments.Scenario) (names []string) {
+	var reached []string
+	for _, l := range s.Loads {
+		reached = append(reached, l.Calls, l.Policies.Backup)
+	}
+	for i := 0; i < len(reached); i++ {
+		if p := s.System(reached[i]); p != nil {
+			for _, used := range p.Uses() {
+				reached = words.Once(reached, used)
+			}
+		}
+	}
+	for _, p := range s.Systems {
+		if !slices.Contains(reached, p.Name) {
+			names = append(names, p.Name)
+		}
+	}
+	return names
+}
+
+func canGrow(l experiments.Load) bool { return !l.Flood && (l.Open != nil || l.Closed != nil) }
+
+// progress tells a hundred times at most.
+func (a *asking) progress(done, total int64) {
+	if share := min(1, float64(done)/float64(total)); share >= a.share+0.01 {
+		a.share = share
+		a.tell(Progress{Share: share})
+	}
+}
+
+func (a *asking) command(verb string, flags ...string) string {
+	return present.Program("nines").Command(slices.Concat([]string{verb, a.Name + ".yaml"}, flags)...)
+}
+
+// only returns the flag that chooses the variant.
+func (a *asking) only() []string {
+	if len(a.file.Variants) == 1 {
+		return nil
+	}
+	return []string{"--variant", a.Variant}
+}
+
+// difference begins a paragraph, because the catalog translates each one whole or not at all.
+var difference = regexp.MustCompile(` (\S+ differs from real )`)
+
+func (a *asking) answer(b present.Brief, tone Tone, command string, play func(present.BriefRow) *Play) Answer {
+	out := Answer{Gist: language.Both(b.Gist), Facts: language.AllBoth(b.Facts), Tone: tone, Headline: language.Both(difference.ReplaceAllString(b.Headline, "\n\n$1")), Notes: language.AllBoth(b.Notes), Command: command}
+	if a.unreached != nil {
+		out.Facts = append(out.Facts, language.Both("no request reaches "+words.Some(a.unreached, 3)))
+	}
+	for _, row := range b.Rows {
+		out.Findings = append(out.Findings, Finding{language.Both(row.Name), language.Both(row.Says), play(row)})
+	}
+	return out
+}
+
+func (a *asking) spof() (Answer, error) {
+	var study *spof.Study
+	answer := func(r *spof.Result, whole bool) Answer {
+		tone := map[spof.Status]Tone{spof.None: Good, spof.Unknown: Open, spof.Found: Bad}[r.Status]
+		if tone == Good && r.Singles(spof.Degrades) != nil {
+			tone = Open
+		}
+		out := a.answer(present.SpofBrief(r, whole), tone, a.command("spof", a.only()...), func(row present.BriefRow) *Play {
+			return a.playLoss(study, r, r.Losses[slices.IndexFunc(r.Losses, func(l *spof.Loss) bool { return l.Target == row.Target })], row.Name)
+		})
+		for _, outcome := range []spof.Outcome{spof.Stops, spof.Undecided, spof.Degrades} {
+			for _, l := range r.Singles(outcome) {
+				name, _, _ := strings.Cut(l.Target, ".")
+				if !slices.ContainsFunc(out.Marks, func(m Mark) bool { return m.Name == name }) {
+					out.Marks = append(out.Marks, Mark{name, string(outcome)})
+				}
+			}
+		}
+		return out
+	}
+	o := spof.Options{Registry: a.registry, Seed: seed, Workers: workers, Progress: a.progress}
+	o.Interim = func(r *spof.Result) { a.tell(Progress{a.share, new(answer(r, false))}) }
+	study, err := spof.New(a.file, a.scenario, o)
+	if err != nil {
+		return Answer{}, err
+	}
+	r, err := study.Run()
+	if err != nil {
+		return Answer{}, err
+	}
+	return answer(r, true), nil
+}
+
+// firstBudgets give estimates long before the default budget has its first one.
+var firstBudgets = []time.Duration{400 * time.Millisecond, time.Second}
+
+func (a *asking) year() (Answer, error) {
+	answer := func(one present.OneYear, flags ...string) Answer {
+		tone := Plain
+		if missed, undecided := one.Verdict(); missed {
+			tone = Bad
+		} else if undecided || one.Interrupted {
+			tone = Open
+		} else if one.Goal > 0 {
+			tone = Good
+		}
+		return a.answer(present.YearBrief(one), tone, a.command("year", flags...), a.playRisk)
+	}
+	var best int64 // the work behind the estimate that was told last
+	interim := func(one present.OneYear, flags ...string) {
+		if one.Interrupt(); one.Work > best {
+			best = one.Work
+			a.tell(Progress{a.share, new(answer(one, flags...))})
+		}
+	}
+	whole := Year{Options: year.Options{Seed: seed, Workers: workers, Memory: memory}, Budget: YearBudget, Variants: int64(len(a.file.Variants))}
+	var before, needs int64
+	for _, budget := range firstBudgets {
+		first := whole
+		if first.Budget, first.Variants, first.Spend = budget, 1, true; first.Share() < needs || 2*first.Share() > whole.Share() {
+			continue
+		}
+		first.Progress = func(done int64) { a.progress(before+done, before+whole.Share()) }
+		one, err := first.Estimate(a.scenario)
+		if short, ok := errors.AsType[*year.Shortfall](err); ok {
+			needs = short.Needs
+		} else if err == nil { // any other refusal may be one of this budget alone
+			before += one.Work
+			interim(one, append(a.only(), "--budget", sim.FormatDuration(budget))...)
+		}
+	}
+	whole.Progress = func(done int64) { a.progress(before+done, before+whole.Share()) }
+	whole.Interim = func(one present.OneYear) { interim(one) }
+	one, err := whole.Estimate(a.scenario)
+	if err != nil {
+		return Answer{}, err
+	}
+	return answer(one), nil
+}
+
+// mostGoal is the share of the work that a design must do in time to carry a load.
+const mostGoal = "99%"
+
+func (a *asking) most() (Answer, error) {
+	loads := slices.DeleteFunc(slices.Clone(a.scenario.Loads), func(l experiments.Load) bool { return !canGrow(l) })
+	load := loads[max(0, slices.IndexFunc(loads, func(l experiments.Load) bool { return l.Name == a.Load }))]
+	path, goal := "load."+load.Name+".open", mostGoal
+	if load.Open == nil { // a percentage alone is about open loads
+		path, goal = "load."+load.Name+".closed.clients", "yield("+load.Name+") >= "+mostGoal
+	} else if load.Open.Curve != nil {
+		path += ".peak"
+	}
+	o := find.Options{Registry: a.registry, Goals: []string{goal}, Seed: seed, Rescue: 30 * time.Minute, WithoutRisks: true, Workers: workers, Progress: a.progress}
+	climb, err := find.Most(a.file, a.scenario, path, o)
+	if err != nil {
+		return Answer{}, err
+	}
+	answer := func(l *find.Limit, whole bool) Answer {
+		tone, b := cmp.Or(map[find.Status]Tone{find.Met: Plain, find.Missed: Bad}[l.Status], Open), present.MostBrief(l, whole)
+		command := a.command("find", append(a.only(), "--most", path, "--goal", goal, "--without-risks")...)
+		out := a.answer(b, tone, command, func(present.BriefRow) *Play { return a.playOverload(l) })
+		for _, row := range b.Rows {
+			out.Marks = append(out.Marks, Mark{row.Target, "bottleneck"})
+		}
+		return out
+	}
+	l, err := climb.Watch(func(l *find.Limit) {
+		if l.Best != nil || l.Next != nil {
+			a.tell(Progress{a.share, new(answer(l, false))})
+		}
+	})
+	if err != nil {
+		return Answer{}, err
+	} else if !slices.ContainsFunc(l.Probes, func(p *find.Probe) bool { return p.Err == nil && p.Runs > 0 }) {
+		return Answer{}, fmt.Errorf("no value can be judged. With %s, %w", l.Probes[0], l.Probes[0].Err)
+	}
+	return answer(l, true), nil
+}

@@ -1,0 +1,205 @@
+package inquiry_test
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"nines/experiments"
+	"nines/experiments/decode"
+	"nines/experiments/internal/importer/input"
+	"nines/experiments/internal/lab/inquiry"
+	"nines/experiments/internal/present"
+	"nines/experiments/internal/verdicts/spof"
+	"nines/experiments/report"
+	"nines/experiments/systems"
+	"nines/experiments/year"
+	"nines/sim"
+	"nines/sim/tier"
+)
+
+var registry = systems.Builtin()
+
+const design = `
+sites: {a: 0, b: 0}
+systems:
+  web: {kind: service, machines: 2, cores: 1, service: 100ms, check: 1s, calls: {db: {}}}
+  db: {kind: postgres, replicas: 1}
+load: {users: {calls: web, open: 5/s}}
+faults:
+  wear: {crash: each(db), mtbf: 90d, mttr: 1h}
+  once: {crash: web, at: 1s}
+measure: {to: 20s}
+expect: [fulfilled(users) >= 99%]
+`
+
+// ask returns the answers on the way, and then the whole one.
+func ask(t *testing.T, sort, text string) (interim []inquiry.Answer, whole inquiry.Answer) {
+	share := 0.0
+	whole, err := inquiry.Ask(inquiry.Question{Sort: sort, Name: "design", Text: text, Variant: decoded(t, text).Variants[0].Name}, registry, func(p inquiry.Progress) {
+		if p.Share < share || p.Share > 1 {
+			t.Errorf("the progress goes from %v to %v", share, p.Share)
+		}
+		if share = p.Share; p.Answer != nil {
+			interim = append(interim, *p.Answer)
+		}
+	})
+	if err != nil || len(interim) == 0 {
+		t.Fatalf("%d answers come first, and then %v", len(interim), err)
+	}
+	for _, a := range interim {
+		if a.Tone == inquiry.Good || strings.Contains(string(a.Headline), " is met") || strings.Contains(string(a.Gist), "of failure") {
+			t.Errorf("an answer on the way reassures: %+v", a)
+		}
+	}
+	return interim, whole
+}
+
+// served plays a finding, and returns the share of the requests between two seconds that succeeded.
+func served(t *testing.T, f inquiry.Finding, from, to float64) float64 {
+	file, err := decode.File("play", []byte(f.Play.Text), nil, registry)
+	if err != nil {
+		t.Fatal(err)
+	}
+	seen, err := file.Variants[0].Run(sim.Options{Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var good, all float64
+	for _, e := range seen.Askings[0].Journal.Entries {
+		if at := float64(e.Invoke) / 1e9; at >= from && at < to {
+			if all++; e.Succeeded() {
+				good++
+			}
+		}
+	}
+	return good / all
+}
+
+func checkOutage(t *testing.T, f inquiry.Finding) {
+	t.Helper()
+	if before, after := served(t, f, 0, f.Play.At-1), served(t, f, f.Play.At, f.Play.At+5); before != 1 || after != 0 {
+		t.Errorf("%v of the requests succeed before %s, and %v after it", before, f.Name, after)
+	}
+}
+
+func decoded(t *testing.T, text string) *experiments.File {
+	file, err := decode.File("design", []byte(text), nil, registry)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return file
+}
+
+func TestWhatStopsIt(t *testing.T) {
+	interim, whole := ask(t, "spof", design)
+	if want := []inquiry.Mark{{"db", "stops"}, {"a", "stops"}}; !slices.Equal(whole.Marks, want) || !slices.Equal(interim[0].Marks, want[:1]) || whole.Tone != inquiry.Bad {
+		t.Errorf("the marks are %v, and at first %v", whole.Marks, interim[0].Marks)
+	}
+	checkOutage(t, whole.Findings[0])
+	if _, whole = ask(t, "spof", strings.NewReplacer("b: 0}", "b: 0, c: 0}", "replicas: 1", "replicas: 3").Replace(design)); whole.Marks != nil || whole.Tone != inquiry.Good {
+		t.Errorf("with three replicas: %+v", whole)
+	}
+}
+
+func TestAnswersNameWhatNoRequestReaches(t *testing.T) {
+	if _, whole := ask(t, "spof", strings.Replace(design, ", calls: {db: {}}", "", 1)); !slices.Contains(whole.Facts, "no request reaches db") {
+		t.Errorf("got %+v", whole)
+	}
+}
+
+func TestInterimAnswersChangeNoLoss(t *testing.T) {
+	var results []*spof.Result
+	for _, hear := range []func(*spof.Result){nil, func(*spof.Result) {}} {
+		file := decoded(t, design)
+		study, err := spof.New(file, file.Variants[0], spof.Options{Registry: registry, Seed: 1, Interim: hear})
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := study.Run()
+		if results = append(results, r); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if a, b := report.Encode(results[0]), report.Encode(results[1]); !bytes.Equal(a, b) {
+		t.Errorf("got\n%s\nwant\n%s", b, a)
+	}
+}
+
+func TestHowManyNines(t *testing.T) {
+	tier.Middle(t)
+	shared := design + "study: {variants: {one: {}, b: {}, c: {}, d: {}, e: {}, f: {}, g: {}, h: {}}}" // the budget is divided
+	interim, whole := ask(t, "year", shared)
+	// The only database is down for one hour in 90 days and an hour: 3.33 nines.
+	if whole.Gist != "3.3 nines" || whole.Tone != inquiry.Good || whole.Command != "nines year design.yaml" || interim[0].Command != "nines year design.yaml --variant one --budget 400ms" {
+		t.Errorf("got %+v, and at first %+v", whole, interim[0])
+	}
+	checkOutage(t, whole.Findings[0])
+	alone, err := inquiry.Year{Options: year.Options{Seed: 1}, Budget: inquiry.YearBudget, Variants: 8}.Estimate(decoded(t, shared).Variants[0])
+	if want := present.YearBrief(alone); err != nil || want.Headline != strings.ReplaceAll(string(whole.Headline), "\n\n", " ") || want.Rows[0].Says != string(whole.Findings[0].Says) {
+		t.Errorf("without answers on the way: %+v, %v", want, err)
+	}
+}
+
+func TestHowMuchItCarries(t *testing.T) {
+	// A core does 10 requests of 100ms in a second, and the tenth client waits for longer than its deadline.
+	for load, want := range map[string][2]float64{"open: 2/s, arrivals: constant": {9.5, 10}, "closed: {clients: 2}": {9, 9}} {
+		_, whole := ask(t, "most", "systems: {web: {kind: service, service: 100ms}}\nload: {users: {calls: web, "+load+"}}\n"+
+			"faults: {wear: {crash: web, mtbf: 10d, mttr: 1d}}\nmeasure: {to: 20s}")
+		most, err := strconv.ParseFloat(strings.TrimSuffix(strings.TrimPrefix(string(whole.Gist), "Up to "), "/s"), 64)
+		if err != nil || most < want[0] || most > want[1] || !slices.Equal(whole.Marks, []inquiry.Mark{{"web", "bottleneck"}}) || !strings.Contains(string(whole.Headline), "without the fault wear") {
+			t.Fatalf("got %+v", whole)
+		}
+		if share := served(t, whole.Findings[0], 0, 1e6); share >= 0.99 {
+			t.Errorf("%v of the requests succeed in\n%s", share, whole.Findings[0].Play.Text)
+		}
+	}
+}
+
+func TestALimitOfConsumersIsNotBlamedOnCores(t *testing.T) {
+	if os.Getenv("NINES_LONG") == "" {
+		t.Skip("the search takes half a minute; set NINES_LONG")
+	}
+	_, whole := ask(t, "most", `
+systems:
+  events: {kind: log, brokers: 1, groups: {work: {calls: {api: {}}}}}
+  api: {kind: service, cores: 2, service: 100ms}
+load: {users: {calls: events, open: 5/s, arrivals: constant}}
+measure: {to: 20s}`)
+	if !strings.Contains(string(whole.Headline), "such as the consumers of a log") {
+		t.Errorf("got %+v", whole)
+	}
+}
+
+func TestQuestionsWithoutAnswers(t *testing.T) {
+	for text, want := range map[string]string{
+		"title: Empty":                    "this design has none",
+		"systems: {web: {kind: service}}": "this design has none",
+		"systems: {web: {kind: service}}\nload: {users: {calls: web, open: 1/s}}": "no fault has a rate",
+	} {
+		if _, err := inquiry.Ask(inquiry.Question{Sort: "year", Text: text}, registry, func(inquiry.Progress) {}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+}
+
+func TestImport(t *testing.T) {
+	raw, err := os.ReadFile("../../../../docs/shop-traces.jsonl.gz")
+	if err != nil {
+		t.Fatal(err)
+	}
+	files := func(named bool) []input.File {
+		return []input.File{{Reader: bytes.NewReader(raw), Path: "in/traces.gz"}, {Reader: strings.NewReader("Read me."), Path: "in/README", Named: named}}
+	}
+	made, err := inquiry.Import(files(false), registry)
+	if err != nil || !strings.Contains(string(made.Headline), "it fits the 600 traces") || !strings.Contains(fmt.Sprint(made.Cautions), "skipped 1 file") || decoded(t, made.Text).Variants[0].System("orders") == nil {
+		t.Errorf("got %+v, %v", made, err)
+	}
+	if _, err := inquiry.Import(files(true), registry); err == nil || !strings.Contains(err.Error(), "in/README") {
+		t.Errorf("a file that was named is skipped: %v", err)
+	}
+}

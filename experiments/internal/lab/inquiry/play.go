@@ -1,0 +1,126 @@
+package inquiry
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/decode"
+	"nines/experiments/document"
+	"nines/experiments/find"
+	"nines/experiments/internal/present"
+	"nines/experiments/internal/scenarios/yamledit"
+	"nines/experiments/internal/verdicts/spof"
+	"nines/experiments/year"
+	"nines/sim"
+)
+
+// Play is a scenario of its own that shows a finding.
+type Play struct {
+	Text string  `json:"text"`
+	At   float64 `json:"at"` // seconds until the failure
+}
+
+// play leaves out the definitions of shipped products, which would be most of the text.
+func (a *asking) play(tree *document.Node, title string, at time.Duration) *Play {
+	tree = yamledit.With(tree, []string{"products"}, a.products)
+	tree = yamledit.With(yamledit.With(tree, []string{"expect"}, nil), []string{"study", "replications"}, document.NewText("3"))
+	tree = document.NewMap(slices.Insert(slices.Clone(tree.Entries), 0, document.NewEntry("title", document.NewText(title)))...)
+	return &Play{string(document.Print(tree)), at.Seconds()}
+}
+
+// playLoss is the scenario that spof keeps for a loss, up to some time after its recovery.
+func (a *asking) playLoss(study *spof.Study, r *spof.Result, l *spof.Loss, name string) *Play {
+	if l.Outcome == spof.Unjudged {
+		return nil
+	}
+	watched := max(r.Horizon, l.Recovered+10)
+	if l.Outcome != spof.Recovers && l.Cost().Value < l.Failing/2 { // the harm comes late
+		watched = l.Watched
+	}
+	end := document.NewText(sim.FormatDuration(time.Duration(r.At+watched+1) * time.Second))
+	return a.play(yamledit.With(study.Scenario(l.Target), []string{"measure", "to"}, end), "Without "+name, time.Duration(float64(r.At)*float64(time.Second)))
+}
+
+// playOverload is the design at the lowest load that misses the goal.
+func (a *asking) playOverload(l *find.Limit) *Play {
+	if l.Next == nil || l.Next.File == nil || l.Next.Err != nil {
+		return nil
+	}
+	return a.play(yamledit.With(l.Next.File.Written, []string{"measure", "report"}, nil), "Too much load: "+l.Next.Settings[0].Text, 0)
+}
+
+// A risk is played once, and is repaired early, so that one can watch it to its end.
+const (
+	riskAt     = 10 * time.Second
+	riskLength = time.Minute
+)
+
+var (
+	// riskName has the forms of the rows of a year, in which one or two faults strike.
+	riskName = regexp.MustCompile(`^([^ ,]+)(?:(, two at once|, common cause)|(?: and |, then )([^ ,]+)(?: at once)?)?$`)
+	inTurn   = regexp.MustCompile(`^(?:each|rolling)\((.+)\)$`)
+)
+
+// schedule has the keys of a fault that say when it strikes.
+var schedule = []string{"at", "for", "every", "life", "repair", "until", "together", "stagger", "follows", "wait", "chance", "if"}
+
+func (a *asking) playRisk(row present.BriefRow) *Play {
+	if _, known := a.plays[row.Target]; !known {
+		a.plays[row.Target] = a.strike(row.Target)
+	}
+	return a.plays[row.Target]
+}
+
+// strike returns the design in which the faults of a row of its year strike, and no others that strike once.
+func (a *asking) strike(risk string) *Play {
+	found := riskName.FindStringSubmatch(risk)
+	design, err := decode.Design(a.file, a.Variant, nil, nil, a.registry)
+	if found == nil || err != nil || a.scenario.Fault(found[1]) == nil {
+		return nil
+	}
+	end := document.NewEntry("to", document.NewText(sim.FormatDuration(2*riskAt+riskLength)))
+	tree := yamledit.With(design.Written, []string{"measure"}, document.NewMap(end))
+	for i, f := range a.scenario.Faults {
+		path := []string{"faults", f.Name}
+		switch once := yamledit.At(tree, path...); {
+		case f.Name == found[1] || f.Name == found[3]:
+			for _, key := range schedule {
+				once = yamledit.With(once, []string{key}, nil)
+			}
+			if among := inTurn.FindStringSubmatch(f.Target.Text); among != nil {
+				once = yamledit.With(once, []string{f.Kind.Name}, document.NewText(a.victims(among[1], found[2] != "")))
+			}
+			once = yamledit.With(once, []string{"at"}, document.NewText(sim.FormatDuration(riskAt)))
+			tree = yamledit.With(tree, path, yamledit.With(once, []string{"for"}, document.NewText(sim.FormatDuration(riskLength))))
+		case f.Follows == "" && !year.HasRisks(&experiments.Scenario{Faults: a.scenario.Faults[i : i+1]}):
+			tree = yamledit.With(tree, append(path, "for"), document.NewText("0s")) // others may name it
+		}
+	}
+	play := a.play(tree, fmt.Sprintf("One minute of %q", risk), riskAt)
+	if _, err := decode.File(a.Name, []byte(play.Text), nil, a.registry); err != nil {
+		return nil
+	}
+	return play
+}
+
+// victims chooses among the machines of a selector. Of a single failure, that of a leader costs most.
+func (a *asking) victims(among string, two bool) string {
+	if two {
+		return "random(2, " + among + ")"
+	}
+	if a.scenario.System(among) != nil && !strings.Contains(among, ".") {
+		w := a.scenario.Start(sim.Options{Seed: seed})
+		defer w.Engine.Close()
+		_ = w.Engine.Run(sim.Time(riskAt)) // a run that fails has no leader
+		for _, id := range w.System(among).Members() {
+			if leader, ok := w.Cluster.Node(id).Protocol().(experiments.Leader); ok && leader.Leader() {
+				return among + ".leader"
+			}
+		}
+	}
+	return "random(1, " + among + ")"
+}

@@ -1,0 +1,216 @@
+package sketch
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"nines/experiments/decode"
+	"nines/experiments/document"
+	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/scenarios/intro"
+	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/scenarios/yamledit"
+	"nines/experiments/param"
+)
+
+// Group is some fields of a form.
+type Group struct {
+	Sort   string  `json:"sort"` // main, places, rates, keys, call or settings
+	To     string  `json:"to"`   // of a call
+	Fields []Field `json:"fields"`
+}
+
+// Field is a value that can be changed: by its action, with a new Value.
+type Field struct {
+	Action
+	Label   language.Both `json:"label"` // empty: the Key says it
+	Help    language.Both `json:"help"`
+	Unit    language.Both `json:"unit"`  // what may stand there
+	Usual   language.Both `json:"usual"` // what an empty field means
+	Choices []string      `json:"choices"`
+}
+
+// The keys of loads and calls that matter most. Those of kinds are in package intro.
+var (
+	loadKeys = []string{"open", "closed", "deadline", "fulfil-within", "at", "reads", "timeout", "retry"}
+	policies = []string{"do", "timeout", "retry", "breaker", "fallback", "query"}
+)
+
+// labels has words for the keys that most designs have.
+var labels = map[string]language.Both{
+	"open": "Requests", "closed": "Clients", "deadline": "Deadline", "fulfil-within": "Work done within", "at": "Zone", "reads": "Reads",
+	"do": "Asks for", "timeout": "Time-out", "retry": "Retries", "breaker": "Circuit breaker", "fallback": "Fallback", "query": "Query time",
+	"cores": "Cores", "threads": "Threads", "service": "Service time", "queue": "Queue", "proxy": "Load balancer", "check": "Health check", "rate-limit": "Rate limit",
+}
+
+// shown prints a value as it may be typed.
+func shown(n *document.Node) string {
+	if n == nil || n.Kind == document.Text {
+		return text(n)
+	}
+	return n.String()
+}
+
+// fields returns those of some keys of a table that a line of text can set.
+func fields(a Action, own *document.Node, table []param.Param, names []string) (all []Field) {
+	for _, name := range names {
+		for _, p := range param.Only(table, name) {
+			value, unit := own.Get(name), p.Value.Says
+			if short := param.Only(p.Value.Inner, p.Value.Shorthand); len(short) > 0 {
+				unit = name + "." + short[0].Name + ": " + short[0].Value.Says
+			} else if p.Value.Named || value == nil && p.Value.Inner != nil && name != "open" {
+				continue
+			}
+			_, usual, _ := strings.Cut(p.Doc, "default: ")
+			a.Key, a.Value = name, shown(value)
+			f := Field{Action: a, Label: labels[name], Help: language.Both(intro.CutAt(p.Doc, "; default: ", "; see ", ". ")), Unit: language.Both(unit)}
+			if f.Usual = language.Both(cmp.Or(p.Default, intro.CutAt(usual, "; ", ". "))); unit == strings.Join(p.Value.Choices, ", ") || unit == "true or false" {
+				f.Unit, f.Choices = "", p.Value.Choices
+			}
+			all = append(all, f)
+			break
+		}
+	}
+	return all
+}
+
+func (f *file) partForm(p Part, design *document.Node) []Group {
+	groups := []Group{{Sort: "main", Fields: []Field{{Action: Action{Do: "rename", Part: p.Path, Value: p.Name}, Label: "Name"}}}}
+	set := Action{Do: "set", Part: p.Path}
+	if p.Load {
+		parts := decode.Parts()
+		table := parts[slices.IndexFunc(parts, func(p decode.Part) bool { return p.Name == "load" })].Keys
+		own := yamledit.At(design, "load", p.Name)
+		names := slices.DeleteFunc(slices.Clone(loadKeys), func(key string) bool {
+			return (key == "open" || key == "closed") && own.Get(key) == nil || key == "at" && f.zones() == nil
+		})
+		all := fields(set, own, table, names)
+		if i := slices.IndexFunc(all, func(f Field) bool { return f.Key == "at" }); i >= 0 {
+			all[i].Unit, all[i].Choices = "", f.zones()
+		}
+		return append(groups, Group{Sort: "keys", Fields: all})
+	}
+	own := yamledit.At(design, "systems", p.Name)
+	if f.isPlaceable(p.Name) {
+		groups = append(groups, f.placesForm(p))
+	}
+	rates := ratesForm(p.Path, yamledit.At(design, "faults", riskOf(design, each(p.Name))), "Each machine fails every")
+	if groups = append(groups, rates); f.scenario().Managed(p.Name) {
+		rates.Fields[0].Label = "The whole service fails every"
+	}
+	kind, real := f.kindOf(own)
+	if table := kind.New().Params(); real != nil {
+		groups = append(groups, settingsForm(p.Path, own, real))
+	} else {
+		groups = append(groups, Group{Sort: "keys", Fields: withEndpoints(fields(set, own, table, f.mainKeys(own)), own.Get("endpoints"))})
+	}
+	for _, to := range callees(own) {
+		names := slices.DeleteFunc(slices.Clone(policies), func(key string) bool { return key == "query" && f.canCall(yamledit.At(design, "systems", to)) })
+		all := fields(Action{Do: "call", Part: p.Path, To: to}, callsTo(own, to)[0], policiesOf(kind.New().Params()), names)
+		if len(all) > 0 && all[0].Key == "do" {
+			if all[0].Choices = keys(yamledit.At(design, "systems", to, "endpoints")); len(callsTo(own, to)) > 1 { // each asks for something else
+				all = all[1:]
+			}
+		}
+		groups = append(groups, Group{"call", to, all})
+	}
+	return groups
+}
+
+// withEndpoints adds the service time of each endpoint that has its own. That of the service goes if none is left to use it.
+func withEndpoints(all []Field, endpoints *document.Node) []Field {
+	i := slices.IndexFunc(all, func(f Field) bool { return f.Key == "service" })
+	if i < 0 || endpoints == nil {
+		return all
+	}
+	var own []Field
+	for _, e := range endpoints.Entries {
+		if time := e.Value.Get("service"); time != nil {
+			f := all[i]
+			f.Key, f.Value, f.Label = "endpoints."+e.Key.Text+".service", shown(time), language.Both("Service time of "+e.Key.Text)
+			own = append(own, f)
+		}
+	}
+	if len(own) < len(endpoints.Entries) {
+		own = append(own, all[i])
+	}
+	return slices.Replace(all, i, i+1, own...)
+}
+
+// mainKeys returns the keys that a new part of this kind has, and then those that introduce the kind.
+func (f *file) mainKeys(system *document.Node) []string {
+	kind, _ := f.kindOf(system)
+	in, err := intro.Written(kind)
+	if err != nil {
+		in = intro.Plain(kind)
+	}
+	_, first, _ := beginning(kind.Kind, 0)
+	names := keys(document.NewMap(first...))
+	for _, p := range in.Keys {
+		if p.Name != placesKey(in.Keys) && !slices.Contains(names, p.Name) {
+			names = append(names, p.Name)
+		}
+	}
+	return names
+}
+
+func (f *file) placesForm(p Part) Group {
+	places := f.placesOf(p.Name)
+	field := func(zone string, machines int64) Field {
+		return Field{Action: Action{Do: "place", Part: p.Path, Key: zone, Value: strconv.FormatInt(machines, 10)}}
+	}
+	g := Group{Sort: "places", Fields: []Field{field("", total(places))}}
+	g.Fields[0].Label = "Machines"
+	if zones := f.zones(); len(zones) <= zoneFieldsMax {
+		for _, zone := range zones {
+			g.Fields = append(g.Fields, field(zone, total(slices.DeleteFunc(slices.Clone(places), func(site param.Site) bool { return site.Name != zone }))))
+		}
+	}
+	return g
+}
+
+// zoneFieldsMax keeps the racks of a large cluster out of the form.
+const zoneFieldsMax = 12
+
+func ratesForm(part string, risk *document.Node, label language.Both) Group {
+	const unit = "a mean time, such as 90d or 4h"
+	return Group{Sort: "rates", Fields: []Field{
+		{Action: Action{Do: "rate", Part: part, Key: "life", Value: meanOf(risk.Get("life"))}, Label: label, Unit: unit, Usual: "never"},
+		{Action: Action{Do: "rate", Part: part, Key: "repair", Value: cmp.Or(meanOf(risk.Get("repair")), shown(risk.Get("for")))}, Label: "The repair takes"},
+	}}
+}
+
+func settingsForm(part string, system *document.Node, p *product.Product) Group {
+	g := Group{Sort: "settings"}
+	for _, s := range p.Settings {
+		f := Field{Action: Action{Do: "setting", Part: part, Key: s.Name}, Help: language.Both(s.Doc), Unit: language.Both(s.Unit), Usual: language.Both(s.Default)}
+		if w := writtenSetting(p, system, s.Name); w != nil {
+			f.Value = shown(w.Value)
+		}
+		if !s.Numeric && s.Unit == "" {
+			f.Choices = s.Values
+		}
+		g.Fields = append(g.Fields, f)
+	}
+	return g
+}
+
+func (f *file) designForm(design *document.Node) []Group {
+	_, goal := goalOf(design)
+	main := Group{Sort: "main", Fields: []Field{
+		{Action: Action{Do: "title", Value: text(f.root.Get("title"))}, Label: "Title"},
+		{Action: Action{Do: "zones", Value: strings.Join(keys(design.Get("sites")), ", ")}, Label: "Zones", Help: "places that fail apart from each other; answers call them sites", Unit: "names, such as a, b, c"},
+	}}
+	if users(design) != "" {
+		main.Fields = append(main.Fields, Field{Action: Action{Do: "goal", Value: goal}, Label: "Goal", Help: "the share of a year's requests that must succeed", Unit: "share, such as 99.95%", Usual: "no goal"})
+	}
+	if f.Variant != "" {
+		main.Fields = append(main.Fields, Field{Action: Action{Do: "rename-variant", Value: f.Variant}, Label: "Name of this design"})
+	}
+	if f.decoded == nil || f.zones() == nil {
+		return []Group{main}
+	}
+	return []Group{main, ratesForm("", f.zoneRisk(), "Each zone fails every")}
+}

@@ -1,0 +1,77 @@
+package sketch
+
+import (
+	"cmp"
+	"embed"
+	"slices"
+	"strconv"
+
+	"nines/experiments"
+	"nines/experiments/document"
+	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/scenarios/product"
+)
+
+//go:embed palette.yaml templates
+var files embed.FS
+
+func embedded(name string) (text string, tree *document.Node) {
+	raw, _ := files.ReadFile(name + ".yaml")
+	doc, err := document.Parse(name, raw)
+	if err != nil {
+		panic(err) // it is a part of the program
+	}
+	return string(raw), doc.Root
+}
+
+// Template is a design to begin with.
+type Template struct {
+	Name  string        `json:"name"`
+	Title language.Both `json:"title"`
+	Text  string        `json:"text"`
+}
+
+// Item is something that the action add takes as its value.
+type Item struct {
+	Name  string        `json:"name"`
+	Title language.Both `json:"title"`
+}
+
+// Palette is what a design can be made of. The first template is empty.
+type Palette struct {
+	Templates []Template `json:"templates"`
+	Items     []Item     `json:"items"`
+}
+
+// The items that are no products.
+const usersItem, serviceItem = "users", "service"
+
+// NewPalette returns the templates, and the items in the order of palette.yaml.
+func NewPalette(reg *experiments.Registry) (p Palette) {
+	for _, name := range []string{"empty", "web-shop", "pipeline", "two-regions", "replicated-store"} {
+		text, tree := embedded("templates/" + name)
+		p.Templates = append(p.Templates, Template{name, language.Both(tree.Get("title").Text), text})
+	}
+	_, listed := embedded("palette")
+	p.Items = []Item{{usersItem, "Users"}, {serviceItem, "Service"}}
+	for _, name := range slices.Concat(keys(listed), product.Names(reg)) {
+		if found := product.Find(reg, name); found != nil && !slices.ContainsFunc(p.Items, func(i Item) bool { return i.Name == name }) {
+			p.Items = append(p.Items, Item{name, language.Both(found.Title)})
+		}
+	}
+	return p
+}
+
+// beginning returns the names that an item may get, its keys, and its number of machines.
+func beginning(item string, zones int) (names []string, entries []document.Entry, size int) {
+	_, listed := embedded("palette")
+	own := listed.Get(item)
+	if own == nil {
+		return []string{item}, nil, 1
+	}
+	for _, name := range own.Get("names").Items {
+		names = append(names, name.Text)
+	}
+	size, _ = strconv.Atoi(cmp.Or(text(own.Get("size")), strconv.Itoa(max(2, min(zones, 3)))))
+	return names, entriesOf(own.Get("keys")), size
+}

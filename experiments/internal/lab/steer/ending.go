@@ -1,0 +1,92 @@
+package steer
+
+import (
+	"fmt"
+	"slices"
+
+	"nines/experiments"
+	"nines/experiments/internal/scenarios/yamledit"
+	"nines/sim"
+)
+
+// episode is one in a world.
+type episode struct {
+	*experiments.Episode
+	world *experiments.World
+}
+
+// inForce returns some of the episodes that do harm now.
+func (d *desk) inForce(meant func(*experiments.World, *experiments.Episode) bool) (found []episode) {
+	for _, w := range d.worlds {
+		for _, p := range w.Episodes {
+			if p.As != nil && !p.Missed && w.InForce(p) && meant(w, p) {
+				found = append(found, episode{p, w})
+			}
+		}
+	}
+	return found
+}
+
+// finish returns the changes that end episodes now. One that began at a drawn time gets a round
+// length, and so the time of the action may move by a tick.
+func (d *desk) finish(episodes []episode) (changes []change, err error) {
+	now := d.at
+	for _, e := range episodes {
+		f := e.world.Scenario.Fault(e.Fault)
+		if err := d.endable(e, f); err != nil {
+			return nil, err
+		}
+		lasted := d.roundUp(now.Sub(d.began(e.Fault)))
+		d.at = max(d.at, sim.Start.Add(d.roundUp(e.From.Add(lasted).Sub(sim.Start))))
+		path := "faults." + f.Name
+		variant := d.sharing(e.world.Scenario, path)
+		changes = append(changes, change{variant, path + ".for", length(lasted)})
+		if f.Mend != nil {
+			changes = append(changes, change{variant, path + ".repair", nil})
+		}
+		switch _, ends := f.Length(); {
+		case f.Life != nil && !ends: // with an end it would come back
+			changes = append(changes, change{variant, path + ".until", instant(now)})
+		case f.Life != nil || f.Every != nil || f.Target.Rolling:
+			d.note = "The fault " + f.Name + " comes back, and lasts " + length(lasted).Text + " each time."
+		}
+	}
+	return changes, nil
+}
+
+// sharing returns the name of a variant, and those of the variants off screen that have a copy of
+// its fault because the base cannot hold it.
+func (d *desk) sharing(s *experiments.Scenario, fault string) []string {
+	names := []string{s.Name}
+	for _, other := range d.file.Variants {
+		if at(d.root, fault) == nil && !d.isShown(other) && yamledit.Equal(at(s.Resolved, fault), at(other.Resolved, fault)) {
+			names = append(names, other.Name)
+		}
+	}
+	return names
+}
+
+// began returns when a fault in force struck first in any world. They share its length, and it must
+// not end in the past of one.
+func (d *desk) began(fault string) sim.Time {
+	first := d.at
+	for _, e := range d.inForce(func(_ *experiments.World, p *experiments.Episode) bool { return p.Fault == fault }) {
+		first = min(first, e.From)
+	}
+	return first
+}
+
+// endable returns an error if no length ends an episode and keeps the past.
+func (d *desk) endable(e episode, f *experiments.Fault) error {
+	if f == nil {
+		return fmt.Errorf("%s is not a fault of the scenario, and cannot be ended", e.Fault)
+	}
+	if _, wild := f.Harm.(experiments.Monkey); wild {
+		return fmt.Errorf("the monkey %s ends its faults itself: wait, or edit its line", f.Name)
+	}
+	other := func(p *experiments.Episode) bool { return p.Fault == f.Name && p.From != e.From }
+	if slices.ContainsFunc(e.world.Episodes, other) {
+		return fmt.Errorf("the fault %s has struck several times, and another length would change the past: wait, or edit its line", f.Name)
+	}
+	return nil
+}

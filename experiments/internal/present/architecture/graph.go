@@ -1,0 +1,295 @@
+package architecture
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/internal/scenarios/circles"
+	"nines/experiments/param"
+	"nines/nodes"
+	"nines/nodes/ask"
+	"nines/nodes/resilience/guard"
+	"nines/sim"
+	"nines/sim/words"
+)
+
+// Graph is the loads and systems of a scenario, and the calls between them.
+type Graph struct {
+	boxes []*box // by layer, and then as in the scenario
+	calls []*call
+}
+
+// box is a load or a system.
+type box struct {
+	name, kind string
+	load       bool
+	sites      []site
+	layer      int
+}
+
+// site is the machines that a system has at one site.
+type site struct {
+	name   string
+	counts [sorts]int // by sort
+}
+
+// The sorts of machines. Each is followed by the same one hit by a fault.
+const (
+	balancer = iota
+	hitBalancer
+	machine
+	hitMachine
+	sorts
+)
+
+// call is all that one box asks of another.
+type call struct {
+	from, to               *box
+	made, failed, fellBack int64 // fellBack is a part of failed
+}
+
+// Of returns the graph of a scenario. seen is one run of it, or nil.
+func Of(s *experiments.Scenario, seen *experiments.Observation) *Graph {
+	w := s.Start(sim.Options{}) // Build would make room for every operation
+	defer w.Engine.Close()
+	return OfWorld(w, seen)
+}
+
+// OfWorld is Of for a world that has been built. It does not change it.
+func OfWorld(w *experiments.World, seen *experiments.Observation) *Graph {
+	s, g, hit := w.Scenario, new(Graph), hitIn(seen)
+	for i := range s.Loads {
+		l := &s.Loads[i]
+		b := &box{name: l.Name, kind: "load", load: true}
+		if l.Site != "" {
+			b.kind += " at " + l.Site
+		}
+		g.boxes = append(g.boxes, b)
+	}
+	for _, p := range s.Systems {
+		g.boxes = append(g.boxes, &box{name: p.Name, kind: p.Kind.Kind, sites: sitesOf(w, p.Name, hit)})
+	}
+	for i := range s.Loads {
+		g.call(s.Loads[i].Name, s.Loads[i].Calls)
+		if backup := s.Loads[i].Policies.Backup; backup != "" {
+			g.call(s.Loads[i].Name, backup)
+		}
+	}
+	for i := range s.Systems {
+		for _, used := range s.Systems[i].Uses() {
+			g.call(s.Systems[i].Name, used)
+		}
+	}
+	if seen != nil {
+		for _, a := range seen.Askings {
+			g.call(a.From, a.To).count(a.Journal.Entries, s.Window, seen.End)
+		}
+	}
+	g.rank()
+	return g
+}
+
+// hitIn returns the machines that faults were aimed at. A fault with several groups, such as
+// a partition, lies between machines.
+func hitIn(seen *experiments.Observation) map[nodes.ID]bool {
+	hit := make(map[nodes.ID]bool)
+	if seen == nil {
+		return hit
+	}
+	for _, p := range seen.Episodes {
+		if len(p.Targets) == 1 {
+			for _, id := range p.Targets[0] {
+				hit[id] = true
+			}
+		}
+	}
+	return hit
+}
+
+// sitesOf counts the machines and balancers that were built for a system.
+func sitesOf(w *experiments.World, system string, hit map[nodes.ID]bool) (all []site) {
+	members := make(map[nodes.ID]bool)
+	for _, id := range w.System(system).Members() {
+		members[id] = true
+	}
+	for id := range nodes.ID(w.Network.Endpoints()) {
+		n, sort := w.Cluster.Node(id), machine
+		switch {
+		case members[id]:
+		case strings.HasPrefix(n.Name()+".", system+".balancer."):
+			sort = balancer
+		default:
+			continue
+		}
+		if hit[id] {
+			sort++
+		}
+		i := slices.IndexFunc(all, func(s site) bool { return s.name == n.Site() })
+		if i < 0 {
+			i, all = len(all), append(all, site{name: n.Site()})
+		}
+		all[i].counts[sort]++
+	}
+	return all
+}
+
+// call returns the arrow between two boxes, and makes it if there is none.
+func (g *Graph) call(from, to string) *call {
+	if i := slices.IndexFunc(g.calls, func(c *call) bool { return c.from.name == from && c.to.name == to }); i >= 0 {
+		return g.calls[i]
+	}
+	c := &call{
+		from: g.boxes[slices.IndexFunc(g.boxes, func(b *box) bool { return b.name == from })],
+		to:   g.boxes[slices.IndexFunc(g.boxes, func(b *box) bool { return b.name == to && !b.load })],
+	}
+	g.calls = append(g.calls, c)
+	return c
+}
+
+// count adds the operations of the measured window. One that has no end tells nothing about
+// the callee if the calling system crashed, but a user who got no answer was not served.
+func (c *call) count(entries []ask.Entry, w experiments.Window, end sim.Time) {
+	for i := range entries {
+		e := &entries[i]
+		open := e.Ended == guard.UnderWay
+		if e.Invoke < w.From || e.Invoke >= w.To || open && (!c.from.load || e.Return > end) {
+			continue
+		}
+		c.made++
+		if e.Ended != guard.Succeeded {
+			c.failed++
+			if e.Succeeded() {
+				c.fellBack++
+			}
+		}
+	}
+}
+
+// rank puts each box one layer below its lowest caller. A call that closes a circle does not count.
+func (g *Graph) rank() {
+	callees := make(map[*box][]*box)
+	for _, c := range g.calls {
+		callees[c.from] = append(callees[c.from], c.to)
+	}
+	ranked := make(map[*box]bool)
+	for _, from := range circles.Order(g.boxes, func(b *box) []*box { return callees[b] }) {
+		ranked[from] = true
+		for _, to := range callees[from] {
+			if !ranked[to] {
+				to.layer = max(to.layer, from.layer+1)
+			}
+		}
+	}
+	slices.SortStableFunc(g.boxes, func(a, b *box) int { return a.layer - b.layer })
+}
+
+// back tells whether the call closes a circle.
+func (c *call) back() bool { return c.to.layer <= c.from.layer }
+
+// Node is a load or a system, for whoever draws the graph in another way.
+type Node struct {
+	Name    string
+	Load    bool
+	Layer   int
+	Callees []string
+	Places  []param.Site // of its machines, without balancers
+}
+
+// Nodes returns the loads and systems by layer.
+func (g *Graph) Nodes() (all []Node) {
+	for _, b := range g.boxes {
+		n := Node{Name: b.name, Load: b.load, Layer: b.layer}
+		for _, s := range b.sites {
+			if count := s.counts[machine] + s.counts[hitMachine]; count > 0 {
+				n.Places = append(n.Places, param.Site{Name: s.name, Machines: int64(count)})
+			}
+		}
+		for _, c := range g.calls {
+			if c.from == b {
+				n.Callees = append(n.Callees, c.to.name)
+			}
+		}
+		all = append(all, n)
+	}
+	return all
+}
+
+// Failures tells whether any call failed.
+func (g *Graph) Failures() bool {
+	return slices.ContainsFunc(g.calls, func(c *call) bool { return c.failed > 0 })
+}
+
+// Balancers tells whether any system has one.
+func (g *Graph) Balancers() bool { return g.has(balancer) || g.has(hitBalancer) }
+
+// Hits tells whether a fault was aimed at any machine.
+func (g *Graph) Hits() bool { return g.has(hitMachine) || g.has(hitBalancer) }
+
+func (g *Graph) has(sort int) bool {
+	return slices.ContainsFunc(g.boxes, func(b *box) bool {
+		return slices.ContainsFunc(b.sites, func(s site) bool { return s.counts[sort] > 0 })
+	})
+}
+
+// String says what the pictures show, a line for each box.
+func (g *Graph) String() string {
+	var lines []string
+	for _, b := range g.boxes {
+		parts := []string{b.kind}
+		for _, s := range b.sites {
+			parts = append(parts, s.String())
+		}
+		for _, c := range g.calls {
+			if c.from == b && c.failed > 0 {
+				parts = append(parts, fmt.Sprintf("calls %s (%s)", c.to.name, c.loss()))
+			} else if c.from == b {
+				parts = append(parts, "calls "+c.to.name)
+			}
+		}
+		lines = append(lines, b.name+": "+strings.Join(parts, "; ")+".")
+	}
+	return strings.Join(lines, "\n")
+}
+
+func (s site) String() string {
+	var parts []string
+	if n := s.counts[machine] + s.counts[hitMachine]; n > 0 {
+		parts = append(parts, words.Count(n, "machine"))
+	}
+	if n := s.counts[balancer] + s.counts[hitBalancer]; n > 0 {
+		parts = append(parts, words.Count(n, "balancer"))
+	}
+	text := words.List(parts, "and")
+	if s.name != "" {
+		text += " at " + s.name
+	}
+	if n := s.counts[hitMachine] + s.counts[hitBalancer]; n > 0 {
+		text += fmt.Sprintf(", %d hit", n)
+	}
+	return text
+}
+
+// loss says what became of the calls that failed.
+func (c *call) loss() string {
+	if c.fellBack == c.failed {
+		return share(c.failed, c.made) + " fell back"
+	}
+	return share(c.failed, c.made) + " failed"
+}
+
+// share rounds neither to none nor to all.
+func share(part, whole int64) string {
+	switch tenths := (1000*part + whole/2) / whole; {
+	case part == whole:
+		return "100%"
+	case tenths == 0:
+		return "<0.1%"
+	case tenths == 1000:
+		return ">99.9%"
+	case tenths < 100 || tenths > 990:
+		return fmt.Sprintf("%d.%d%%", tenths/10, tenths%10)
+	}
+	return fmt.Sprintf("%d%%", (100*part+whole/2)/whole)
+}

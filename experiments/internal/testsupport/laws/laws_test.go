@@ -1,0 +1,62 @@
+package laws_test
+
+import (
+	"os"
+	"testing"
+
+	"nines/experiments"
+	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/testsupport/laws"
+	"nines/experiments/scenariotest"
+	"nines/experiments/systems"
+	"nines/sim/golden"
+	"nines/sim/tier"
+)
+
+const (
+	hintsFile    = "testdata/witnesses.txt"
+	hintsHeading = "# Where each key was seen to act. These lines only shorten the search; go test -rewrite adds to them.\n" +
+		"# kind and key | value | weather | replication | kind of the helper | other keys\n"
+)
+
+// hold checks laws with the hints that are on file.
+func hold(t *testing.T, suite *laws.Suite, all ...experiments.Law) {
+	raw, err := os.ReadFile(hintsFile)
+	if err != nil {
+		t.Fatal(err)
+	}
+	suite.Hints = laws.ParseHints(string(raw))
+	for _, law := range all {
+		t.Run(string(law), func(t *testing.T) {
+			for _, problem := range suite.Check(law) {
+				t.Error(problem)
+			}
+		})
+	}
+	if golden.Rewriting() {
+		suite.Remember()
+		if err := os.WriteFile(hintsFile, []byte(hintsHeading+suite.Hints.String()), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+func TestEveryKind(t *testing.T) {
+	registry := systems.Builtin()
+	held := tier.Size(t, []experiments.Law{experiments.Health}, laws.All)
+	for _, kind := range registry.Systems {
+		t.Run(kind.Kind, func(t *testing.T) { hold(t, laws.New(registry, kind, scenariotest.Long()), held...) })
+	}
+}
+
+func TestEveryProduct(t *testing.T) {
+	registry := systems.Builtin()
+	held := tier.Size(t, []experiments.Law{experiments.Health}, laws.All)
+	for _, p := range product.All(registry) {
+		t.Run(p.Name, func(t *testing.T) { hold(t, laws.OfProduct(registry, p, scenariotest.Long()), held...) })
+	}
+}
+
+func TestPoliciesOfLoads(t *testing.T) {
+	hold(t, laws.OfLoads(systems.Builtin(), scenariotest.Long()), experiments.Effect, experiments.Defaults)
+}

@@ -1,0 +1,147 @@
+package spof
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/internal/verdicts/judge"
+	"nines/sim"
+	"nines/workloads"
+)
+
+// warmUp chooses the time of the loss, and how long runs are by what a second costs. A system that
+// adapts to its load must have done so: an autoscaler may leave one machine of three. Timers and
+// cold caches get time only if that is cheap, because every run pays for it again.
+func (s *Study) warmUp() (unseen string, err error) {
+	w := s.newWatch(*s.stage, 0)
+	defer w.close()
+	e := w.world.Engine
+	if err := e.Run(sim.Time(max(3*time.Second, whole(min(time.Duration(s.variant.Window.From), time.Minute))))); err != nil {
+		return "", err
+	}
+	wait := judge.Wait{Latest: sim.Time(cmp.Or(s.Watch, 24*time.Hour)), Events: s.ceiling(eventsUsual), For: func(p judge.Prospect) judge.Pending {
+		if s.usuallyWaiting = p.Waiting; e.Now() < sim.Time(30*time.Second) && e.Processed() < eventsUsual/300 {
+			return p.Pending(judge.Counting, judge.Reacting, judge.Warming)
+		}
+		return p.Pending(judge.Counting)
+	}}
+	_, pending, err := judge.Settle(w.world, wait)
+	if err != nil {
+		return "", err
+	}
+	if s.at = whole(time.Duration(e.Now())); pending.Cause == judge.Counting && s.Watch == 0 {
+		unseen = "even without a loss, " + sim.FormatDuration(s.at) + " did not show " + pending.String() + "; --watch says how long to wait"
+	}
+	early, err := w.tally(0, e.Now(), e.Now(), nil)
+	return cmp.Or(s.setTimes(max(1, float64(e.Processed()))/s.at.Seconds(), max(1, early.sent)/s.at.Seconds()), unseen), err
+}
+
+// setTimes takes the events and the requests of a second.
+func (s *Study) setTimes(events, requests float64) (unseen string) {
+	s.eventRate, s.usual = events, whole(span(min(eventsUsual/events, requestsMax/10/requests)))
+	s.most = max(12*s.lag, whole(span(min(eventsMax/events, requestsMax/requests))), s.Watch+s.Watch/2)
+	s.horizon = min(s.usual, max(10*time.Second, min(whole(s.usual/100), time.Minute)))
+	rarest, turns := s.rarest()
+	// A part that the baseline does not ask for up to the horizon could stop unseen.
+	if enough := whole(span(15 / rarest.perSecond)); enough <= s.most {
+		s.horizon = max(s.horizon, enough)
+	} else {
+		unseen = "some requests of " + rarest.load + " are too rare to be seen in a run"
+	}
+	s.patience = max(time.Minute, 2*s.horizon, 6*s.lag, turns)
+	return unseen
+}
+
+// steady puts off the loss until the baseline does as well as it ever will, and returns its work
+// from then on. Long jobs look like a backlog that grows, until the first of them end.
+func (s *Study) steady() (flows, error) {
+	for w, at := s.baselines[0], s.at; ; at *= 2 {
+		early, _ := w.flows(sim.Time(at/2), sim.Time(at))
+		late, err := w.flows(sim.Time(at), sim.Time(at+max(at, s.horizon)))
+		improves, grows := early.sum("").excess(late.sum("")) > 0 && at <= 2*s.horizon, false
+		for _, f := range late.all { // in any order
+			grows = grows || f.trend >= judge.Unclear || f.offered() == 0 && !f.Untested()
+		}
+		if err != nil || grows && at > s.usual {
+			return late, err
+		}
+		if !improves && !grows {
+			s.at = at
+			return late, nil
+		}
+	}
+}
+
+// watchBaseline finds the warm-up, what is served without a loss, and what there is to lose.
+func (s *Study) watchBaseline(r *Result) (err error) {
+	if r.Why, err = s.warmUp(); err != nil {
+		return err
+	}
+	s.addBaseline()
+	work, err := s.steady()
+	// Where a few deadlines cost more than a whole run should, or closed clients each wait for theirs,
+	// runs are long only because failures are slow. A baseline that has settled need not go along.
+	closed := s.lag > time.Second && !slices.ContainsFunc(s.stage.Loads, func(l experiments.Load) bool { return l.Open != nil })
+	if s.sight = sim.Never; (12*s.lag > s.usual || closed && work.sum("").served() >= 10*failedLeast) && s.Watch == 0 {
+		s.sight = sim.Time(s.at + s.horizon + min(s.lag, s.horizon))
+	}
+	answers, other := s.baselines[0].tally(sim.Time(s.at), sim.Time(s.at+s.horizon), min(s.sight, sim.Time(s.at+s.horizon+s.lag)), nil)
+	if err = cmp.Or(err, other); err != nil {
+		return err
+	}
+	r.At, r.Horizon, r.Baseline = seconds(s.at), seconds(s.horizon), share(answers.answered/answers.sent, 0)
+	for _, p := range work.parts {
+		if why := unfit(nameParts(work.parts, []part{p})[0], work.of(p)); why != "" {
+			r.Why = why
+		} else {
+			s.parts, s.job = append(s.parts, p), max(s.job, span(work.of(p).latency()))
+		}
+	}
+	for _, l := range s.stage.Loads {
+		if work.sum(l.Name).offered() == 0 {
+			r.Why = cmp.Or(r.Why, l.Name+" sent no request in "+sim.FormatDuration(s.horizon))
+		}
+	}
+	if s.parts == nil {
+		return nil
+	}
+	w := s.newWatch(*s.stage, 0)
+	defer w.close()
+	if err := w.world.Engine.Run(sim.Time(s.at)); err != nil {
+		return err
+	}
+	r.Why = cmp.Or(r.Why, s.listLosses(w.world))
+	return nil
+}
+
+type rate struct {
+	load      string
+	perSecond float64
+}
+
+// rarest returns the rate of the rarest part of an open load, and how long it takes until
+// all users have asked a few times. Each may have to fail before it turns elsewhere.
+func (s *Study) rarest() (least rate, turns time.Duration) {
+	least.perSecond = workloads.RateMax
+	for _, l := range s.stage.Loads {
+		if l.Open == nil {
+			continue
+		}
+		shares := []float64{l.Reads, 1 - l.Reads}
+		if l.Asks != nil {
+			shares = nil
+		}
+		for _, a := range l.Asks {
+			shares = append(shares, a.Of)
+		}
+		for _, of := range shares {
+			if perSecond := of * l.Open.PerSecond; perSecond > 0 && perSecond < least.perSecond {
+				least = rate{l.Name, perSecond}
+			}
+		}
+		turns = max(turns, whole(span(10*float64(cmp.Or(l.Users, workloads.UsersDefault))/l.Open.PerSecond)))
+	}
+	return least, turns
+}

@@ -1,0 +1,225 @@
+package spof
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/decode"
+	"nines/experiments/document"
+	"nines/experiments/internal/verdicts/judge"
+	"nines/nodes"
+	"nines/sim"
+	"nines/sim/words"
+)
+
+// FaultName is that of the crash in the scenario that repeats a loss.
+const FaultName = "loss"
+
+// setStage takes from a variant all that happens at a time of its own, so that any time after
+// the warm-up is like any other.
+func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) (err error) {
+	remove := func(path string) document.Entry { return document.NewEntry(path, &document.Node{Kind: document.Null}) }
+	changes := []document.Entry{remove("measure"), document.NewEntry("measure.to", document.NewText("1s"))}
+	var faults, scripts, floods, timed, pinned []string
+	for _, f := range variant.Faults {
+		faults = append(faults, f.Name)
+	}
+	if variant.Resolved.Get("faults") != nil {
+		changes = append(changes, remove("faults"))
+	}
+	for _, l := range variant.Loads {
+		if l.Script != nil {
+			scripts, changes = append(scripts, l.Name), append(changes, remove("load."+l.Name))
+			continue
+		}
+		if l.Flood {
+			floods, changes = append(floods, l.Name), append(changes, remove("load."+l.Name))
+			continue
+		}
+		for _, key := range []string{"from", "to", "surge"} {
+			if variant.Resolved.Get("load").Get(l.Name).Get(key) != nil {
+				changes = append(changes, remove("load."+l.Name+"."+key))
+			}
+		}
+		if l.Pinned {
+			pinned = append(pinned, l.Name)
+		}
+		curved := l.Open != nil && l.Open.Curve != nil
+		if curved {
+			changes = append(changes, document.NewEntry("load."+l.Name+".open", document.NewText(strconv.FormatFloat(l.Open.PerSecond, 'f', -1, 64)+"/s")))
+		}
+		if curved || l.From > 0 || l.To < variant.Window.To || l.Open != nil && l.Open.Surges != nil {
+			timed = append(timed, l.Name)
+		}
+	}
+	if len(scripts)+len(floods) == len(variant.Loads) {
+		return errors.New("spof asks what a loss does to the loads, and there is no open or closed one: write one with open: 50/s")
+	}
+	s.remark(faults, "The scenario's own faults are left out: %s.")
+	s.remark(pinned, "Pinned clients turn to no other machine: %s.")
+	s.remark(scripts, "Scripts are left out: %s.")
+	s.remark(floods, "Floods are left out: %s.")
+	s.remark(timed, "These loads run all the time, without surges, and at the peak of any curve: %s.")
+	if s.file, err = decode.Design(file, variant.Name, changes, nil, s.Registry); err != nil {
+		return err
+	}
+	stage := *s.file.Variants[0]
+	stage.Measures, stage.Series, stage.Loads = nil, nil, slices.Clone(stage.Loads)
+	stage.Window.To, stage.Window.Drain = sim.Never, 0
+	for i := range stage.Loads {
+		stage.Loads[i].To, s.lag = sim.Never, max(s.lag, stage.Loads[i].Deadline)
+	}
+	judge.Follow(&stage)
+	s.stage, s.defers = &stage, judge.Defers(&stage)
+	return nil
+}
+
+func (s *Study) remark(names []string, format string) {
+	if len(names) > 0 {
+		s.remarks = append(s.remarks, fmt.Sprintf(format, words.Some(names, 4)))
+	}
+}
+
+// Scenario returns the stage with the crash of a target, for nines run. It ends at the horizon.
+func (s *Study) Scenario(target string) *document.Node {
+	text := func(path, value string) document.Entry { return document.NewEntry(path, document.NewText(value)) }
+	changes := []document.Entry{
+		document.NewEntry("expect", &document.Node{Kind: document.Null}), text("measure.to", sim.FormatDuration(s.at+s.horizon)),
+	}
+	if target != "" {
+		changes = append(changes, text("faults."+FaultName+".crash", target), text("faults."+FaultName+".at", sim.FormatDuration(s.at)))
+	}
+	return new(document.Reader).Apply(s.file.Written, changes...)
+}
+
+// Observe runs the first replication without a target up to the horizon, for a picture.
+func (s *Study) Observe(target string) (*experiments.Observation, error) {
+	stage := *s.stage
+	stage.Faults, stage.Loads = []experiments.Fault{s.crash(target, s.at)}, slices.Clone(stage.Loads)
+	stage.Window.From, stage.Window.To, stage.Window.Drain = sim.Time(s.at), sim.Time(s.at+s.horizon), s.lag
+	for i := range stage.Loads {
+		stage.Loads[i].To = stage.Window.To
+	}
+	stage.Cap = experiments.GatheredMax // the picture counts the calls
+	return stage.Run(sim.Options{Seed: s.Seed})
+}
+
+// crash returns the fault that takes out a target.
+func (s *Study) crash(target string, at time.Duration) experiments.Fault {
+	kind := s.Registry.Fault("crash")
+	return experiments.Fault{
+		Name: FaultName, Kind: kind, Harm: kind.New(), Schedule: experiments.Schedule{At: sim.Time(at)},
+		Target: experiments.Target{Text: target, Groups: []experiments.Selector{{Name: target}}},
+	}
+}
+
+// listLosses looks at a world that has warmed up, so it knows no kind of system. It tells
+// of a member of a system that it cannot take out.
+func (s *Study) listLosses(w *experiments.World) (unseen string) {
+	var sites, spared, managed []string
+	for _, system := range w.Systems {
+		if s.stage.Managed(system.Name) {
+			managed, s.losses = append(managed, system.Name), append(s.losses, &Loss{Target: system.Name, Sort: System, peers: math.MaxInt32})
+			continue
+		}
+		machines := len(system.Instance.Members())
+		for _, group := range s.groupsOf(w, system) {
+			chosen := group[0]
+			sites = words.Once(sites, chosen.Site())
+			l := &Loss{Target: w.SelectorOf(chosen.ID()), Sort: Machine, peers: machines, stores: s.storesOn(chosen.Tenants())}
+			if leads(chosen) && machines > 1 && s.hitsOne(w, system.Name+".leader") {
+				l.Target, l.Machine = system.Name+".leader", l.Target
+			} else if !s.hitsOne(w, l.Target) {
+				if spared = append(spared, l.Target); slices.Contains(system.Instance.Members(), chosen.ID()) {
+					unseen = "no selector names " + l.Target + " alone"
+				}
+				continue
+			}
+			for _, n := range group {
+				if n != chosen {
+					l.Equals = append(l.Equals, w.SelectorOf(n.ID()))
+				}
+			}
+			s.losses = append(s.losses, l)
+		}
+		if machines > 1 {
+			s.losses = append(s.losses, &Loss{Target: system.Name, Sort: System, peers: math.MaxInt32})
+		}
+	}
+	s.remark(managed, "A managed service fails only as a whole, which is no single point: %s.")
+	s.remark(spared, "No fault can be aimed at %s, so that is taken never to fail.")
+	for _, site := range s.stage.Sites {
+		if site.Name == "" || !slices.Contains(sites, site.Name) {
+			continue
+		}
+		l := &Loss{Target: site.Name, Sort: Site, peers: 1, stores: s.storesOn(w.Cluster.All())}
+		for _, load := range s.stage.Loads {
+			if load.Site == site.Name {
+				l.Along = append(l.Along, load.Name)
+			}
+		}
+		if !slices.ContainsFunc(s.parts, func(p part) bool { return !slices.Contains(l.Along, p.load) }) {
+			l.Outcome, l.Harm.High = Unjudged, 1
+		}
+		s.losses = append(s.losses, l)
+	}
+	return unseen
+}
+
+// groupsOf returns the groups of equal machines of a system, its balancers included.
+func (s *Study) groupsOf(w *experiments.World, system experiments.Built) [][]*nodes.Node {
+	var machines []*nodes.Node
+	var spares []nodes.ID
+	if e, ok := system.Instance.(experiments.Elastic); ok {
+		spares = e.Spares()
+	}
+	clients := make(map[nodes.ID]bool)
+	for _, g := range w.Groups {
+		for _, id := range g.Machines() {
+			clients[id] = true
+		}
+	}
+	for _, n := range w.Cluster.All() {
+		if clients[n.ID()] || slices.Contains(spares, n.ID()) || !strings.HasPrefix(n.Name(), system.Name+".") {
+			continue
+		}
+		if host := n.Host(); host != n && strings.HasPrefix(host.Name(), system.Name+".") { // it crashes with that one
+			continue
+		}
+		machines = append(machines, n)
+	}
+	if s.Each {
+		return slices.Collect(slices.Chunk(machines, 1))
+	}
+	return judge.Equals(w, system.Name, machines)
+}
+
+// storesOn returns the systems of some nodes that promise to lose nothing.
+func (s *Study) storesOn(all []*nodes.Node) (stores []string) {
+	for _, p := range s.stage.Systems {
+		kind, ok := p.Options.(judge.Promising)
+		if ok && slices.Contains(kind.Promises(), judge.NoLoss) &&
+			slices.ContainsFunc(all, func(n *nodes.Node) bool { return strings.HasPrefix(n.Name(), p.Name+".") }) {
+			stores = append(stores, p.Name)
+		}
+	}
+	return stores
+}
+
+func leads(n *nodes.Node) bool {
+	leader, ok := n.Protocol().(experiments.Leader)
+	return ok && leader.Leader()
+}
+
+// hitsOne tells whether a scenario can aim a fault at a name, and that is one machine now.
+func (s *Study) hitsOne(w *experiments.World, target string) bool {
+	f := s.crash(target, 0)
+	f.Target.Each = true
+	return s.stage.Knows(target) && w.Turns(&f) == 1
+}

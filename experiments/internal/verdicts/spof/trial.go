@@ -1,0 +1,272 @@
+package spof
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/stats"
+	"nines/sim"
+	"nines/sim/dist"
+)
+
+// trial is one run of a loss.
+type trial struct {
+	Fate
+	answers, work cost
+	lostWrites    int64
+	differences   []string // from real products
+	events        uint64
+	doubtful      bool // other weather may well give another outcome
+	otherwise     Fate // of a Harmless run, if the runs together show harm
+}
+
+// cost counts requests up to the horizon: that the loss has cost, and that the baseline served.
+type cost struct{ lost, served float64 }
+
+// pair is a run and its baseline.
+type pair struct {
+	*Study
+	loss          *Loss
+	first         *trial // of the loss; nil if this is it
+	run, baseline *watch
+	err           error
+
+	// Since these instants no reaction is pending, and no expiry either; sim.Never while one is.
+	reacted, expired sim.Time
+	relapses         int    // how often a reaction was pending again
+	warmUp           uint64 // events before the loss
+	queues           bool   // more requests wait for their turn than without the loss
+	seen             view   // at the last look
+}
+
+func (p *pair) now() sim.Time         { return p.run.world.Engine.Now() }
+func (p *pair) length() time.Duration { return p.now().Sub(sim.Time(p.at)) }
+
+// spent tells whether the run has used its share of so many events of the whole study.
+func (p *pair) spent(events uint64) bool {
+	return p.events() >= p.shareOf(events)
+}
+
+// events returns what the time since the loss has cost. A run in which nothing works is cheap, but
+// its baseline has to go as far.
+func (p *pair) events() uint64 {
+	return max(p.run.world.Engine.Processed()-p.warmUp, uint64(dist.Saturate(p.eventRate*max(0, min(p.now(), p.sight).Sub(sim.Time(p.at))).Seconds())))
+}
+
+// patient tells whether harm has had the time to end by itself. No Outlook covers clients, each
+// of which may have to fail before it turns elsewhere.
+func (p *pair) patient() bool {
+	return p.Watch > 0 || p.now().Sub(p.reacted) >= p.patience || p.spent(studyCareful)
+}
+
+// try runs a loss once. first is its first run, or nil.
+func (s *Study) try(l *Loss, replication int, first *trial) (t trial, err error) {
+	stage := *s.stage
+	stage.Faults = []experiments.Fault{s.crash(l.Target, s.at)}
+	stage.Traced, stage.Recorded = l.stores != nil, l.stores
+	p := &pair{Study: s, loss: l, first: first, baseline: s.baselines[replication], reacted: sim.Never, expired: sim.Never}
+	p.run = s.newWatch(stage, replication)
+	defer p.run.close()
+	if t.Fate = p.follow(); p.err == nil {
+		p.account(&t)
+		if l.Single() && product.Possible(&stage) {
+			t.differences = product.Met(p.run.world.Snapshot())
+		}
+		t.lostWrites = p.lostWrites()
+	}
+	if limit, ok := errors.AsType[*sim.LimitError](p.err); ok {
+		t, p.err = trial{Fate: Fate{Outcome: Undecided, Why: fmt.Sprintf("the run has more than %d %s", limit.Max, limit.Limit)}}, nil
+	}
+	t.Watched, t.events = seconds(p.length()), p.warmUp+p.events()
+	return t, p.err
+}
+
+// follow runs the world until the outcome is clear, or the allowance is used up.
+func (p *pair) follow() Fate {
+	w, changed := p.run.world, sim.Time(p.at)
+	if p.err = w.Engine.Run(changed.Add(time.Second)); p.err != nil || w.Episodes[0].Missed {
+		return Fate{Outcome: Undecided, Why: "nobody was the leader at the time of the loss"}
+	}
+	p.warmUp = w.Engine.Processed()
+	wait := judge.Wait{Changed: changed, Latest: changed.Add(p.most), For: p.awaited}
+	if p.Watch == 0 {
+		wait.Events = p.warmUp + p.shareOf(studyMax)
+	}
+	_, _, err := judge.Settle(w, wait)
+	if p.err = cmp.Or(p.err, err); p.seen.Why != "" {
+		p.seen.Outcome = Undecided
+	}
+	return p.seen.Fate
+}
+
+// awaited looks at the run, and returns what it has to go on for.
+func (p *pair) awaited(prospect judge.Prospect) judge.Pending {
+	reaction, expiry := p.pending(prospect)
+	requests := judge.Pending{Cause: judge.Counting}
+	open := cmp.Or(reaction, expiry)
+	hopeless := reaction.Until > sim.Time(p.at+p.most) && p.spent(studyCareful/4)
+	if p.queues = prospect.Waiting > 5+2*p.usuallyWaiting; p.length() < p.horizon+p.lag && !hopeless {
+		p.seen.Why, requests.Until = "the run was too costly to reach its horizon", sim.Time(p.at+p.horizon+p.lag)
+		return cmp.Or(open, requests)
+	}
+	if p.repeats() {
+		return judge.Pending{}
+	}
+	// What expires can only do harm, so a load that is stopped need not wait for it.
+	if p.seen = p.since(p.reacted, prospect.Cycle); p.seen.Outcome == Stops {
+		p.seen.partial, open = p.seen.partial || expiry.Cause != judge.Settled, reaction
+	} else if p.expired != p.reacted {
+		p.seen = p.since(p.expired, prospect.Cycle)
+	}
+	if open.Cause != judge.Settled {
+		p.seen.Why = "the run ended " + sim.FormatDuration(whole(p.length())) + " after the loss, too early for " + open.String()
+		p.seen.futile = hopeless || open.Until > sim.Time(p.at+p.most) && p.spent(studyCareful)
+	}
+	if p.err != nil || p.enough(prospect) {
+		return judge.Pending{}
+	}
+	if open.Cause == judge.Settled { // a few requests may be enough now, however long it took to get here
+		requests.Until = p.now().Add(max(p.lag, p.now().Sub(p.expired)/3))
+	}
+	return cmp.Or(open, requests)
+}
+
+// enough tells whether the last view ends the run. It gets a margin, the larger the more is in doubt.
+func (p *pair) enough(prospect judge.Prospect) bool {
+	switch v := &p.seen; {
+	case v.Why != "":
+		return v.futile
+	case p.Watch > 0:
+		return p.length() >= p.Watch
+	case v.partial && p.length() < 4*p.patience, v.Outcome != Harmless && prospect.Cold > 0:
+		return p.spent(studyCareful)
+	case v.Outcome == Stops && !p.loss.Single(): // the status does not depend on it
+		return true
+	case v.Outcome == Stops && p.loss.alone() && v.Failing == 1 && prospect.Silent == nil: // clients have nobody to turn to
+		return true
+	case v.Outcome == Degrades && v.Behind != "": // work that piles up may come to hold up the rest
+		return p.spent(studyCareful)
+	case v.Outcome != Harmless || v.strained:
+		return p.patient()
+	}
+	// A short view can miss a small share that fails, so the time before it must be quiet too.
+	return p.patient() || p.spent(studyCheap) && p.look(sim.Time(p.at+p.length()/2)).Outcome == Harmless
+}
+
+// pending returns the reaction and the expiry that are still to come, and notes since when none is.
+func (p *pair) pending(prospect judge.Prospect) (reaction, expiry judge.Pending) {
+	w, now := p.run.world, p.now()
+	reaction = prospect.Pending(judge.Reacting, judge.Counting)
+	if reaction.Cause == judge.Counting && prospect.Cycle > 0 && p.length() > max(time.Hour, 10*prospect.Cycle) &&
+		p.look(sim.Time(p.at+p.length()/3)).Outcome == Stops {
+		reaction = judge.Pending{} // a crash loop never ends, and it has served nobody in many rounds
+	}
+	for _, system := range prospect.Silent {
+		if until := w.Settled(sim.Time(p.at), system).Add(guess(p.stage, system)); until > now {
+			reaction = judge.Pending{Cause: judge.Silent, System: system, Until: until}
+		}
+	}
+	for i, system := range w.Systems {
+		// What expires in a backlog is work that waits, and that is judged already.
+		if _, holds := system.Instance.(judge.Holder); !holds && prospect.Outlooks[i].ExpiresTo > max(now, expiry.Until) {
+			expiry = judge.Pending{Cause: judge.Expiring, System: system.Name, Until: prospect.Outlooks[i].ExpiresTo}
+		}
+	}
+	if p.Watch > 0 {
+		reaction, expiry = judge.Pending{}, judge.Pending{}
+		if until := sim.Time(p.at + p.Watch - p.Watch/3); now < until {
+			reaction = judge.Pending{Cause: judge.Reacting, Until: until}
+		}
+	}
+	// A reaction that keeps coming back is caused by the load, and belongs to the steady state.
+	const relapsesMax = 3
+	if reaction.Cause == judge.Settled {
+		p.reacted = min(p.reacted, now)
+	} else if p.reacted != sim.Never && p.relapses < relapsesMax {
+		p.reacted, p.relapses = sim.Never, p.relapses+1
+	}
+	if p.expired = max(p.reacted, min(p.expired, now)); expiry.Cause != judge.Settled {
+		p.expired = sim.Never
+	}
+	return reaction, expiry
+}
+
+// since returns the view of the time after the world has settled. That has to hold a whole cycle,
+// and several jobs one after another. The first third of a run never counts.
+func (p *pair) since(settled sim.Time, cycle time.Duration) view {
+	if p.Watch > 0 {
+		cycle = 0
+	}
+	from := max(min(settled, p.now()).Add(p.lag), sim.Time(p.at+p.length()/3))
+	if p.now().Sub(from) < max(time.Second, cycle, 4*p.job, p.length()/10) {
+		return view{Fate: Fate{Why: "the run ended too soon after the systems had settled"}}
+	}
+	return p.look(from)
+}
+
+// repeats tells whether a later run has come to where the first one ended. It need not show again
+// that this state lasts.
+func (p *pair) repeats() bool {
+	switch {
+	case p.first == nil || p.first.doubtful:
+		return false
+	case p.first.Outcome == Undecided:
+		p.seen.Fate = p.first.Fate
+		return true
+	}
+	p.seen = p.look(sim.Time(p.at + p.length()/2))
+	v, first := &p.seen, p.first.Outcome
+	return v.Why == "" && !v.strained && (v.Outcome == first || v.Outcome == Harmless && first == Recovers)
+}
+
+// tallies counts the requests of both that were sent between two times since the loss.
+func (p *pair) tallies(from, to time.Duration) (run, baseline tally) {
+	begin, end := sim.Time(p.at+from), sim.Time(p.at+min(to, max(p.length()-p.lag, min(p.horizon, p.length()/2))))
+	run, err := p.run.tally(begin, end, p.now(), p.loss.Along)
+	baseline, other := p.baseline.tally(begin, end, min(p.now(), p.sight), p.loss.Along)
+	p.err = cmp.Or(p.err, err, other)
+	return run, baseline
+}
+
+// account completes a trial whose run is over by what the loss has cost.
+func (p *pair) account(t *trial) {
+	run, baseline := p.tallies(0, p.horizon)
+	t.answers = cost{baseline.answered - run.answered, baseline.answered}
+	t.work = cost{baseline.served() - run.served(), baseline.served()}
+	t.doubtful = t.Outcome == Harmless && (p.seen.strained || p.run.bound() != nil) || t.Outcome == Degrades && t.Failing > 0.75
+	if t.Outcome != Harmless {
+		return
+	}
+	t.work.lost = run.failed() - baseline.failed() // what waits is only delayed
+	run, baseline = p.tallies(0, p.length())
+	t.otherwise = t.Fate
+	t.otherwise.Outcome, t.otherwise.Watched = Recovers, seconds(p.length())
+	t.otherwise.Recovered = seconds(run.recovered(baseline).Sub(sim.Time(p.at)))
+	if run.excess(baseline.count) > 0 {
+		t.Fate = t.otherwise
+	} else if run, baseline = p.tallies(p.length()-p.length()/3, p.length()); run.failed() > baseline.failed()+strayMost {
+		// Both meet the same weather, so their difference shows harm that the shares do not.
+		t.otherwise.Outcome, t.otherwise.Why = Undecided, "more requests fail than in the baseline, but too many fail there to tell for how long"
+	}
+}
+
+// lostWrites ends the run, and counts the confirmed writes that the loss has certainly cost.
+func (p *pair) lostWrites() (n int64) {
+	if p.loss.stores == nil || p.seen.Outcome == Stops {
+		return 0
+	}
+	o := p.run.world.Observe()
+	for _, system := range p.loss.stores {
+		n += int64(len(judge.LossOf(o, system).Writes))
+	}
+	return n
+}
+
+func seconds(d time.Duration) stats.Number {
+	return stats.Number(max(0, d).Round(time.Millisecond).Seconds())
+}

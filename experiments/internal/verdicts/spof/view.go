@@ -1,0 +1,144 @@
+package spof
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"nines/experiments/internal/verdicts/judge"
+	"nines/sim"
+	"nines/sim/words"
+)
+
+const (
+	servedLeast = 0.5 // the share of a part that the baseline fulfils, for a loss to be judged by it
+	stoppedMost = 0.1 // what is left of that share if the part is stopped
+	failedLeast = 40  // requests of a part that show that it is stopped
+	seenLeast   = 3   // and that it is not
+	strayMost   = 4   // failures after a long time that are no lasting harm
+)
+
+// view is what a span of a run shows. It has a Why if a longer run must tell.
+type view struct {
+	Fate
+	strained bool // work takes longer than in the baseline, so that a queue may be growing
+	partial  bool // it Stops some parts, and others are not clear yet
+	futile   bool // a longer run would not help
+}
+
+// look compares the work of a run from an instant until now with that of the baseline.
+func (p *pair) look(from sim.Time) view {
+	run, err := p.run.flows(from, p.now())
+	baseline, other := p.baseline.flows(p.inSight(from, p.now()))
+	p.err = cmp.Or(p.err, err, other)
+	v := view{Fate: Fate{Outcome: Harmless}}
+	var stopped, harmed []part
+	var all, usually count
+	for _, of := range p.parts {
+		if slices.Contains(p.loss.Along, of.load) {
+			continue
+		}
+		is, usual := run.of(of), baseline.of(of)
+		all, usually = all.plus(is.count), usually.plus(usual.count)
+		// Closed clients fail only once in a deadline, so what they would have sent counts too.
+		load := run.sum(of.load)
+		dead := load.served() == 0 && (load.failed() >= failedLeast || load.Counts[judge.Declined] == 0 && baseline.sum(of.load).served() >= 10*failedLeast)
+		switch p.judgePart(&v, of, is, usual, dead) {
+		case Stops:
+			stopped = append(stopped, of)
+		case Degrades:
+			harmed = append(harmed, of)
+		}
+	}
+	expected := float64(float64(usually.Counts[judge.Degraded]) / max(1, usually.offered()) * all.offered())
+	if more := float64(all.Counts[judge.Degraded]) - expected; more > strayMost+float64(3*math.Sqrt(expected)) {
+		v.Degraded = share(more/all.offered(), 0)
+	}
+	if stopped == nil {
+		v.degrade(run, baseline, harmed, p.patient())
+		return v
+	}
+	first := run.of(stopped[0])
+	v.Outcome, v.Affected, v.partial, v.Why = Stops, nameParts(p.parts, stopped), v.Why != "" && !v.futile, ""
+	v.Failing, v.Behind = share(1-first.share(), 0), first.behind()
+	return v
+}
+
+// inSight returns the span of the baseline that stands for one of a run.
+func (s *Study) inSight(from, to sim.Time) (sim.Time, sim.Time) {
+	if to <= s.sight {
+		return from, to
+	}
+	return max(sim.Time(s.at), s.sight-(to-from)), s.sight
+}
+
+// judgePart returns the outcome for one part; dead says that its whole load is stopped.
+// If that is Undecided, the view says why.
+func (p *pair) judgePart(v *view, of part, is, usual flow, dead bool) Outcome {
+	name, harmed := nameParts(p.parts, []part{of})[0], is.excess(usual.count) > 0
+	limit := float64(stoppedMost * usual.share() * is.offered())
+	above := (is.served() - limit) / math.Sqrt((1-stoppedMost)*limit) // in standard deviations
+	early, late := is.halves[0], is.halves[1]
+	slower := is.latency() > 1.5*usual.latency() || p.queues
+	v.strained = v.strained || slower || is.trend == judge.WorkedOff
+	switch {
+	case unfit(name, usual) != "":
+		v.Why, v.futile = unfit(name, usual), usual.backlog.Arrived >= 10*failedLeast && usual.trend < judge.PilesUp
+	case harmed && is.trend == judge.WorkedOff:
+		v.Why = "the backlog of " + name + " was still being worked off"
+	case above < -2 && is.failed() >= failedLeast, dead && is.failed() >= seenLeast:
+		return Stops
+	case is.Untested():
+		v.Why, v.futile = "nearly all requests of "+name+" are declined", is.backlog.Arrived >= 10*failedLeast
+	case is.served() < seenLeast:
+		v.Why = "too few requests of " + name + " were seen"
+	case above < 3:
+		v.Why = "the share of " + name + " that fails is too near nine tenths"
+	case is.trend == judge.Unclear:
+		v.Why = "the backlog of " + name + " may still be growing"
+	case is.trend == judge.PilesUp && p.stage.Load(of.load).FulfilWithin > 0 && late.latency() > 1.25*early.latency():
+		v.Why = "the work of " + name + " piles up, and was not yet late"
+	case slower && is.trend < judge.PilesUp && p.stage.Load(of.load).FulfilWithin > 0 && is.backlog.Saturated(usual.backlog):
+		v.Why = "the backlog of " + name + " may still be growing" // the least growth makes all work late in the end
+	case harmed && (early.excess(late) > strayMost || late.excess(early) > strayMost):
+		v.Why = "the share of " + name + " that fails was still changing"
+	case slower && is.trend != judge.PilesUp && late.latency()-usual.latency() > 1.25*math.Abs(early.latency()-usual.latency()):
+		v.Why = "the latency of " + name + " was still growing"
+	case harmed:
+		return Degrades
+	default:
+		return Harmless
+	}
+	return Undecided
+}
+
+// unfit returns why a flow of the baseline cannot show what a loss does; empty: it can.
+func unfit(name string, f flow) string {
+	switch {
+	case f.Untested():
+		return "even without a loss, nearly all requests of " + name + " are declined; more stock would test the systems behind"
+	case f.trend >= judge.PilesUp:
+		return "even without a loss, the work of " + name + " piles up; it needs more workers or less load"
+	case f.offered() == 0:
+		return "too few requests of " + name + " were seen"
+	case f.share() < servedLeast:
+		return "even without a loss, most requests of " + name + " fail"
+	}
+	return ""
+}
+
+// degrade names the loads of which some requests fail, the worst first. In the end a few stray
+// failures do not count.
+func (v *view) degrade(run, baseline flows, parts []part, late bool) {
+	failing := func(p part) float64 { return baseline.sum(p.load).share() - run.sum(p.load).share() }
+	slices.SortStableFunc(parts, func(a, b part) int { return cmp.Compare(failing(b), failing(a)) })
+	for _, p := range parts {
+		if late && run.sum(p.load).excess(baseline.sum(p.load)) <= min(strayMost, run.sum(p.load).offered()/50) {
+			continue
+		}
+		if v.Affected == nil {
+			v.Outcome, v.Failing, v.Behind = Degrades, share(failing(p), 0), run.of(p).behind()
+		}
+		v.Affected = words.Once(v.Affected, p.load)
+	}
+}
