@@ -29,7 +29,7 @@ func TestCurveLessons(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		golden.Equal(t, "../../plots/testdata/replicas.svg", curve)
+		golden.Equal(t, "../../docs/pictures/replicas.svg", curve)
 	})
 	t.Run("together", func(t *testing.T) {
 		at, _ := sweptLesson(t, strings.Replace(readme, "--year", "--year --set faults.wear.together=2%", 1), "faults.wear.life")

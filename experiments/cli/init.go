@@ -103,7 +103,7 @@ func vacant(dir string) error {
 }
 
 // newModule returns the texts of a module's files by their names. The program is
-// the one of docs/library.md, word for word.
+// the one of docs/extending/library.md, word for word.
 func newModule(dir, source string) (map[string][]byte, error) {
 	path, err := filepath.Abs(dir)
 	if err != nil {

@@ -3,6 +3,7 @@ package cli_test
 import (
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"regexp"
 	"strconv"
@@ -10,6 +11,7 @@ import (
 	"testing"
 
 	"nines/experiments/scenariotest"
+	"nines/sim/golden"
 	"nines/sim/tier"
 )
 
@@ -83,36 +85,55 @@ func (d desk) enter(line string) string {
 	return out
 }
 
+// steps finds the blocks of a page and, between them, its figures. A figure stands below a
+// comment that names the file which the commands before it wrote.
+var steps = regexp.MustCompile(fenced.String() + `|^<!-- figure: (\S+) -->\n!\[[^\n]*\]\((\S+)\)$`)
+
 // follow enters each line of the sh blocks of a page. A text block must be a part of what the
-// sh block before it printed.
+// sh block before it printed, and a figure must be what it wrote. With -rewrite, figures are copied.
 func (d desk) follow(page string, enter func(line string) string) {
 	printed := ""
-	for _, b := range codeBlocks(projectFile(d, page)) {
-		switch b.language {
-		case "sh":
+	for _, m := range steps.FindAllStringSubmatch(testedElsewhere.ReplaceAllString(projectFile(d, page), ""), -1) {
+		switch language, text, written, shown := m[1], m[2], m[3], m[4]; {
+		case language == "sh":
 			printed = ""
-			for line := range strings.Lines(b.text) {
+			for line := range strings.Lines(strings.ReplaceAll(text, "\\\n", "")) {
 				printed += enter(strings.TrimSpace(line))
 			}
-		case "text":
-			if !strings.Contains(oneLine(printed), oneLine(b.text)) {
-				d.Errorf("%s shows\n%s\nbut the commands print\n%s", page, b.text, printed)
+		case language == "text" && !strings.Contains(oneLine(printed), oneLine(text)):
+			d.Errorf("%s shows\n%s\nbut the commands print\n%s", page, text, printed)
+		case written != "":
+			figure, err := os.ReadFile(filepath.Join(d.dir, written))
+			if err != nil {
+				d.Fatalf("%s: %v", page, err)
 			}
+			golden.Equal(d, filepath.Join("../..", path.Dir(page), shown), figure)
 		}
 	}
 }
 
+// testedElsewhere finds the comment before a block that cannot run on a desk, because it needs
+// a clone, a cluster or a browser. It names the file, and the test or part in it, that does the same.
+var testedElsewhere = regexp.MustCompile(`(?ms)^<!-- tested by: (\S+) (\S+) -->\n` + "```sh\n.*?^```\n(\n```text\n.*?^```$)?")
+
+// slowPage marks a page whose commands take more than about ten seconds.
+const slowPage = "<!-- slow -->"
+
 func TestManualCommands(t *testing.T) {
 	tier.Middle(t)
 	t.Parallel()
-	for page, slow := range map[string]bool{"scenarios": false, "commands": true, "modelling": true, "limits": true, "services": false, "importing": false, "weak-points": true} {
-		t.Run(page, func(t *testing.T) {
-			if slow && !scenariotest.Long() {
+	for _, page := range manualPages(t) {
+		text := projectFile(t, page)
+		if page == "README.md" || !strings.Contains(testedElsewhere.ReplaceAllString(text, ""), "```sh\n") {
+			continue
+		}
+		t.Run(strings.TrimSuffix(path.Base(page), ".md"), func(t *testing.T) {
+			if strings.Contains(text, slowPage) && !scenariotest.Long() {
 				t.Skip("takes minutes: NINES_LONG=1")
 			}
 			t.Parallel()
 			d := newDesk(t)
-			d.follow("docs/"+page+".md", d.enter)
+			d.follow(page, d.enter)
 		})
 	}
 }

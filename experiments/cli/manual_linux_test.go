@@ -11,10 +11,10 @@ import (
 	"nines/sim/golden"
 )
 
-// BenchmarkManual measures the commands in the table of docs/performance.md. With -rewrite
+// BenchmarkManual measures the commands in the table of docs/evidence/performance.md. With -rewrite
 // it enters the figures there.
 func BenchmarkManual(b *testing.B) {
-	const name = "docs/performance.md"
+	const name = "docs/evidence/performance.md"
 	page := projectFile(b, name)
 	for _, row := range regexp.MustCompile("(?m)^\\| `(nines .*)` \\|.*$").FindAllStringSubmatch(page, -1) {
 		b.Run(row[1], func(b *testing.B) {

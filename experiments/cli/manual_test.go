@@ -69,11 +69,13 @@ func anchors(page string) (all []string) {
 
 func TestManualLinks(t *testing.T) {
 	t.Parallel()
-	_, contents, _ := strings.Cut(projectFile(t, "README.md"), "## The manual")
+	index := projectFile(t, "docs/README.md")
 	headings := map[string][]string{}
 	for _, page := range manualPages(t) {
-		if page != "README.md" && !strings.Contains(contents, "]("+page+")") {
-			t.Errorf("the table in README.md lacks %s", page)
+		// The page of a kind is listed by the page of all kinds.
+		isListed := path.Base(page) == "README.md" || path.Dir(page) == "docs/reference/kinds"
+		if !isListed && !strings.Contains(index, "]("+strings.TrimPrefix(page, "docs/")+")") {
+			t.Errorf("docs/README.md lacks %s", page)
 		}
 		for _, m := range linkTarget.FindAllStringSubmatch(fenced.ReplaceAllString(projectFile(t, page), ""), -1) {
 			if strings.Contains(m[1], "://") {
@@ -128,7 +130,7 @@ func TestManualQuotesTestedGo(t *testing.T) {
 		t.Errorf("the student's program takes %d lines, want under 60", lines)
 	}
 	tested := oneLine(starter + projectFile(t, "experiments/run/example_test.go"))
-	for _, b := range codeBlocks(projectFile(t, "docs/library.md")) {
+	for _, b := range codeBlocks(projectFile(t, "docs/extending/library.md")) {
 		if b.language == "go" && !strings.Contains(tested, oneLine(b.text)) {
 			t.Errorf("no tested program has:\n%s", b.text)
 		}

@@ -28,7 +28,7 @@ func TestReadme(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	golden.Equal(t, "../../plots/testdata/shop.svg", curve)
+	golden.Equal(t, "../../docs/pictures/shop.svg", curve)
 	d.enter("test -s results/latest/report.html")
 
 	for _, found := range unchecked(projectFile(t, "README.md"),

@@ -34,7 +34,7 @@ exit code is then 1 if a point misses the goal, and else 3 if one is undecided.
 
 With --shard I/N it makes one of N parts of the runs, and judges nothing. The
 parts can run on different machines, and nines merge puts them together.
-With --on, Slurm or Kubernetes makes all parts and the merge: docs/clusters.md.`,
+With --on, Slurm or Kubernetes makes all parts and the merge: docs/studies/clusters.md.`,
 		Example: `  nines sweep cap --dry-run
   nines sweep cap --set 'study.axes={faults.cut.for: [0s, 10s, 20s]}'
   nines sweep ./mine.yaml -o out

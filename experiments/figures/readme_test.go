@@ -15,7 +15,7 @@ import (
 	"nines/sim/tier"
 )
 
-// TestREADME draws the time line of docs/teaching.md from real runs, and
+// TestREADME draws the time line of docs/teaching/course.md from real runs, and
 // holds the one that is there against it.
 func TestREADME(t *testing.T) {
 	tier.Middle(t)
@@ -40,5 +40,5 @@ func TestREADME(t *testing.T) {
 	if err := drawn[0].Write(&svg, figures.SVG, plots.Style{}); err != nil {
 		t.Fatal(err)
 	}
-	golden.Equal(t, "../../plots/testdata/three-tier.svg", svg.Bytes())
+	golden.Equal(t, "../../docs/pictures/three-tier.svg", svg.Bytes())
 }

@@ -21,7 +21,7 @@ var quantity = regexp.MustCompile(`\d+(?:[.,]\d+)*(?:%| (?:ms|s|MB)\b)?`)
 // taught returns the row of a lesson in the manual's table.
 func taught(t *testing.T, name string) (question, answer string) {
 	t.Helper()
-	page, err := os.ReadFile("../../docs/teaching.md")
+	page, err := os.ReadFile("../../docs/teaching/course.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -30,7 +30,7 @@ func taught(t *testing.T, name string) (question, answer string) {
 			return question, answer
 		}
 	}
-	t.Fatalf("docs/teaching.md has no row for %s", name)
+	t.Fatalf("docs/teaching/course.md has no row for %s", name)
 	return "", ""
 }
 
@@ -45,7 +45,7 @@ func checkNumbers(t *testing.T, cell, source string) {
 	t.Helper()
 	for _, number := range quantity.FindAllString(cell, -1) {
 		if !slices.Contains(quantity.FindAllString(source, -1), number) {
-			t.Errorf("docs/teaching.md says %s, which is not in: %s", number, source)
+			t.Errorf("docs/teaching/course.md says %s, which is not in: %s", number, source)
 		}
 	}
 }

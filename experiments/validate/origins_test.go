@@ -50,7 +50,7 @@ func TestEveryShippedValueHasAnOrigin(t *testing.T) {
 }
 
 func TestManualCountsTheOrigins(t *testing.T) {
-	manual, err := os.ReadFile("../../docs/validation.md")
+	manual, err := os.ReadFile("../../docs/evidence/validation.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -63,7 +63,7 @@ func TestManualCountsTheOrigins(t *testing.T) {
 		slices.Sort(tables)
 		line := fmt.Sprintf("| `%s` | %d | %s |", origin, d.Origins[origin].Undecided, strings.Join(tables, ", "))
 		if !strings.Contains(string(manual), line) {
-			t.Errorf("docs/validation.md lacks %s", line)
+			t.Errorf("docs/evidence/validation.md lacks %s", line)
 		}
 	}
 }

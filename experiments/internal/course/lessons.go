@@ -12,7 +12,7 @@ type Unit struct {
 	Lessons []string
 }
 
-// Units have all shipped scenarios, as docs/teaching.md lists them.
+// Units have all shipped scenarios, as docs/teaching/course.md lists them.
 var Units = []Unit{
 	{"Redundancy", []string{"three-tier", "balancers", "heartbeat", "failover", "regions", "boutique"}},
 	{"CAP and BASE", []string{"cap", "pacelc", "base", "sessions", "edge", "flash-sale"}},

@@ -15,7 +15,7 @@ import (
 
 func TestUnitsAreThoseOfTheManual(t *testing.T) {
 	units, err := Units(registry)
-	manual, _ := os.ReadFile("../../../docs/teaching.md") // without it, the lists differ
+	manual, _ := os.ReadFile("../../../docs/teaching/course.md") // without it, the lists differ
 	var offered, listed, names []string
 	for _, u := range units {
 		offered = append(offered, u.Title.English)

@@ -23,7 +23,7 @@ var (
 // with <!-- explain: KIND NAME --> or <!-- explain: each KIND -->, and -rewrite fills it.
 func TestManualHasTheTexts(t *testing.T) {
 	all := Catalog{Registry: systems.Builtin()}.Subjects()
-	for _, pattern := range []string{"*.md", "*/*.md"} {
+	for _, pattern := range []string{"*/*.md"} {
 		pages, err := filepath.Glob("../../../docs/" + pattern)
 		if err != nil || len(pages) == 0 {
 			t.Fatalf("no page is called %s: %v", pattern, err)

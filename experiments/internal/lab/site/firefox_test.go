@@ -117,7 +117,7 @@ func (f *firefox) click(selector string) {
 	}
 }
 
-// The steps are those of docs/lab.md.
+// The steps are those of docs/start/lab.md.
 func TestFirstExperimentInFirefox(t *testing.T) {
 	f := newFirefox(t)
 	f.call("WebDriver:Navigate", fmt.Sprintf(`{"url":%q}`, serve(t)))

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -100,7 +101,7 @@ func TestAcceptsWhatShips(t *testing.T) {
 
 func TestAcceptsTheManual(t *testing.T) {
 	fenced, whole, found := regexp.MustCompile("(?ms)^```(\\w*)\n(.*?)^```$"), regexp.MustCompile(`(?ms)^systems:.*^measure:`), 0
-	for _, page := range append(must(filepath.Glob("../../../../docs/*.md")), "../../../../README.md", "../../../../docs/reference/kinds.md") {
+	for _, page := range slices.Concat(must(filepath.Glob("../../../../docs/*/*.md")), must(filepath.Glob("../../../../docs/*/*/*.md")), []string{"../../../../README.md"}) {
 		for _, block := range fenced.FindAllStringSubmatch(string(must(os.ReadFile(page))), -1) {
 			if block[1] != "go" && whole.MatchString(block[2]) {
 				found++

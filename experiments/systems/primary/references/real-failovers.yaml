@@ -5,7 +5,7 @@ lesson: |
   product's time-out and, where it can be set, the interval of its heartbeats.
 
   A row counts as fitted if its trials were known when the product's waits were chosen.
-  docs/validation.md has the method, and .ci/long failovers measures Redis and PostgreSQL again.
+  docs/evidence/validation.md has the method, and .ci/long failovers measures Redis and PostgreSQL again.
 links: {default: 100us}
 systems: {db: {kind: redis, replicas: 3}}
 load: {writer: {calls: db, closed: {clients: 1, think: 100ms}, reads: 0%, deadline: 1s}}
