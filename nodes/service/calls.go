@@ -179,7 +179,9 @@ func (v *visit) unasked() bool {
 	return v.declined && slices.ContainsFunc(v.handler.Calls[v.at:], func(d Dependency) bool { return d.Answers })
 }
 
-// settle notes that a call is over, and goes on if it was the last one under way.
+// settle notes that a call is over, and goes on if it was the last one under way. open counts the
+// calls that the visit waits for, and one more while proceed is starting them. Each of these must
+// settle exactly once. So a visit never answers while such a call is under way.
 func (v *visit) settle() {
 	v.open--
 	switch {

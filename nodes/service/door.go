@@ -199,6 +199,7 @@ func (d *door) began(v *visit) {
 }
 
 // left learns from a request that has ended. A failure that came in time says nothing of the load.
+// It must be called once for each request, because it gives back the place that admits has counted.
 func (d *door) left(v *visit, outcome Outcome) {
 	now, dropped := d.machine.env.Monotonic(), outcome == Rejected || outcome == Shed || outcome == Expired
 	if dropped || outcome == Throttled {

@@ -140,7 +140,9 @@ func (m *master) learn(a *attempt, s status) {
 	}
 }
 
-// commit accepts the result of an attempt, and stops the others of its task.
+// commit accepts the result of an attempt, and stops the others of its task. So a task has at most
+// one accepted result at a time: the others leave their workers' lists, and their reports are then
+// ignored. The attempt must still be running in the master's view.
 func (m *master) commit(a *attempt, s status) {
 	t, j, siblings := a.of, a.of.job, a.of.siblings()
 	m.release(a)
@@ -182,7 +184,8 @@ func (m *master) slowStart(j *job) int64 {
 	return (j.maps*m.options.SlowStart + million - 1) / million
 }
 
-// release frees the slot of an attempt.
+// release frees the slot of an attempt. It must be called exactly once for each attempt, because it
+// keeps the counts of busy slots and of active tasks.
 func (m *master) release(a *attempt) {
 	t, siblings := a.of, a.of.siblings()
 	same := func(other *attempt) bool { return other == a }
@@ -237,7 +240,9 @@ func (m *master) complained(c complaint) {
 	}
 }
 
-// recompute runs a map again, unless that output has been given up before.
+// recompute runs a map again, unless that output has been given up before. A place on the board is
+// never reused: it becomes void, and the new output gets another. Reduces that have fetched the old
+// output keep it, so the job is right only if every attempt of a map gives the same output.
 func (m *master) recompute(j *job, place int32) {
 	maps := &j.phases[mapping]
 	if t := &maps.all[j.outputs[place].task]; t.done && t.place == place {

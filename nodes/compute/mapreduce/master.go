@@ -106,7 +106,8 @@ func (m *master) Receive(env *nodes.Env, _ nodes.ID, message nodes.Message) {
 	m.dispatch()
 }
 
-// hear takes a heartbeat. It is an offer too.
+// hear takes a heartbeat. It is an offer too. Heartbeats may overtake each other, so only a later
+// one counts. A new incarnation has lost the attempts and the map outputs of the old one.
 func (m *master) hear(h heartbeat) {
 	p := &m.peers[h.worker]
 	if h.incarnation < p.incarnation || h.incarnation == p.incarnation && h.serial <= p.serial {
@@ -193,6 +194,7 @@ func (m *master) touch(p *peer) {
 }
 
 // dispatch ends each event: it places new work, and tells the workers what has changed for them.
+// Orders list all attempts that a worker should have, so later ones make up for any that were lost.
 func (m *master) dispatch() {
 	if m.wanting {
 		m.wanting = false

@@ -231,6 +231,7 @@ func (s *shuffle) stream(from nodes.ID, bytes int64, done func(ok bool)) {
 }
 
 // arrived keeps the first output of each map that it gets, because two attempts may both deliver.
+// The reduce begins only when it has exactly one output of every map.
 func (s *shuffle) arrived(places []int32, records [][]record, bytes int64) {
 	s.active, s.bytes, s.advanced = s.active-1, s.bytes+bytes, s.env.Monotonic()
 	for i, place := range places {

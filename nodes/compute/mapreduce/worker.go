@@ -84,7 +84,9 @@ func (w *worker) Receive(env *nodes.Env, _ nodes.ID, m nodes.Message) {
 	}
 }
 
-// obey compares the orders with what is running. Both are in the order of their numbers.
+// obey compares the orders with what is running. Both are in the order of their numbers. The caller
+// must have checked that the orders are for this incarnation, and newer than the last. Older ones
+// would start an attempt again that has been stopped.
 func (w *worker) obey(o orders) {
 	w.state.obeyed = o.version
 	old := w.runs

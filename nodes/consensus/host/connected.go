@@ -43,7 +43,9 @@ type (
 func (connection) Size() int64 { return nodes.WireSize(0) }
 func (hangUp) Size() int64     { return nodes.WireSize(1) }
 
-// connected replaces the election time-outs of a driver.
+// connected replaces the election time-outs of a driver. It decides only when a member campaigns or
+// gives its leader up. Votes and commits still follow the rules of package raft, so no timing here
+// can break safety.
 type connected struct {
 	Core
 	driver *driver

@@ -18,8 +18,10 @@ func (m *Member) Recovered() (updates [][]byte) {
 // Load gives the state machine the snapshot that the core has found among those updates.
 func (m *Member) Load(s *raft.Snapshot) { m.load(s) }
 
-// Keep is Save for an update in the core's own format, which may be empty. whole says that
-// it replaces all earlier updates, so that the disk can discard them.
+// Keep is Save for an update in the core's own format, which may be empty. whole says that it
+// replaces all earlier updates, so that the disk can discard them. done is called when this update
+// and all earlier ones are durable. The core must hold back until then every message that relies on
+// them.
 func (m *Member) Keep(update []byte, whole bool, done func()) {
 	if len(update) > 0 {
 		m.written++

@@ -52,7 +52,9 @@ func (m *Member) forward(id ask.ID, command []byte, done func(ask.Answer)) {
 	}
 }
 
-// redeem answers the proposal with a ticket, if it waits here.
+// redeem answers the proposal with a ticket, if it waits here. Each proposal is answered once, by
+// its entry or by its time-out. A time-out is an unknown outcome, because the entry may still be
+// committed.
 func (m *Member) redeem(number uint64, answer ask.Answer) {
 	if t, ok := m.tickets[number]; ok {
 		delete(m.tickets, number)

@@ -20,7 +20,9 @@ func (n *Node) handlePrepare(m Message) {
 	}
 }
 
-// raise promises to accept nothing below a ballot.
+// raise promises to accept nothing below a ballot, which must be higher than the present promise.
+// What the server accepted in earlier ballots stops counting for has, because the new leader may
+// propose other values for those slots.
 func (n *Node) raise(b Ballot) { n.promised, n.has = b, n.chosen }
 
 // report sends a promise, with all that the server has accepted after a slot. If it has
@@ -63,6 +65,9 @@ func (n *Node) handleLeader(m Message) {
 	}
 }
 
+// accept puts a proposal into the log. The caller must have checked that its ballot is the promised
+// one, and that its slot is not known to be chosen. A ballot has at most one value for a slot, so
+// equal ballots mean equal values.
 func (n *Node) accept(p Proposal) {
 	if p.Slot > n.log.last() || n.log.at(p.Slot).Ballot != p.Ballot { // otherwise it is a repetition
 		n.log.put(p)
@@ -70,8 +75,9 @@ func (n *Node) accept(p Proposal) {
 	}
 }
 
-// learn notes how far the leader knows the slots to be chosen. That says nothing about a
-// value of another ballot, so the server stops at such a value as it does at a gap.
+// learn notes how far the leader knows the slots to be chosen. That says nothing about a value of
+// another ballot, so the server stops at such a value as it does at a gap. The caller must have
+// raised the promise to the ballot of that leader.
 func (n *Node) learn(chosen uint64) {
 	n.has = max(n.has, n.chosen)
 	for n.has < n.log.last() && n.log.at(n.has+1).Ballot == n.promised {

@@ -9,13 +9,15 @@ import (
 
 // leadership is what a server knows only while it leads.
 type leadership struct {
-	peers     []progress // by ID, with the leader itself
-	votes     []raft.Set // who has accepted each slot after the chosen ones
-	end       uint64     // the last slot with a proposal
-	opening   uint64     // the no-op that follows the commands of earlier ballots
-	announced uint64     // the last slot that a Commit has announced
-	shared    uint64     // the last slot that a thrifty leader sends to all
-	fastest   raft.Set   // the others that complete a quorum first
+	peers []progress // by ID, with the leader itself
+	// votes[i] has the servers that have slot chosen+1+i on their disks in this ballot, so
+	// len(votes) == end-chosen.
+	votes     []raft.Set
+	end       uint64   // the last slot with a proposal
+	opening   uint64   // the no-op that follows the commands of earlier ballots
+	announced uint64   // the last slot that a Commit has announced
+	shared    uint64   // the last slot that a thrifty leader sends to all
+	fastest   raft.Set // the others that complete a quorum first
 
 	round        uint64 // counts the rounds of heartbeats; replies echo it
 	roundWanted  bool   // the next Effects begins a round
@@ -51,6 +53,8 @@ func (n *Node) Propose(value []byte) (slot uint64, ok bool) {
 
 func (n *Node) takesCommands() bool { return n.role == raft.Leader && n.successor == raft.None }
 
+// propose takes the next slot, so a ballot never proposes two values for one slot. It does not
+// count the leader's own vote: release does that when the proposal is on the disk.
 func (n *Node) propose(value []byte) uint64 {
 	n.end, n.votes = n.end+1, append(n.votes, 0)
 	n.accept(Proposal{n.end, n.promised, value})
@@ -171,6 +175,9 @@ func (n *Node) take(p *progress, last uint64) []Proposal {
 	return batch
 }
 
+// handleReply counts the votes of an acceptor, and chooses the slots that have a quorum. The caller
+// must have checked that the server leads and that the reply is of its ballot, because votes of
+// different ballots do not add up to a quorum.
 func (n *Node) handleReply(m Message) {
 	p, has := &n.peers[m.From], min(m.Has, n.end) // it has more only if a chosen value was lost
 	n.count(m.From, p.has+1, has)
@@ -197,7 +204,9 @@ func (n *Node) count(id ID, first, last uint64) {
 }
 
 // handleRound takes the reply to a newer heartbeat. If the acceptor lacks a slot that was sent
-// before that heartbeat, the leader goes back to it. Nothing else is ever sent again.
+// before that heartbeat, the leader goes back to it. Nothing else is ever sent again. The lease
+// counts from when the heartbeat was sent, so it ends before the acceptor stops ignoring other
+// proposers, if Lease is below MinTimeout by more than the clocks drift.
 func (n *Node) handleRound(p *progress, m Message) {
 	p.round, p.lease = m.Round, m.Sent+n.options.Lease
 	if m.Has < m.Last && m.Round > p.resent {

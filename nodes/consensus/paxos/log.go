@@ -67,6 +67,7 @@ type log struct {
 
 func (l *log) last() uint64 { return l.base + uint64(len(l.slots)) }
 
+// at returns the proposal of a slot. It requires base < slot <= last().
 func (l *log) at(slot uint64) *Proposal { return &l.slots[slot-l.base-1] }
 
 func (l *log) put(p Proposal) {
@@ -79,7 +80,8 @@ func (l *log) put(p Proposal) {
 	*l.at(p.Slot) = p
 }
 
-// between returns a copy of the proposals from first to last, both included.
+// between returns a copy of the proposals from first to last, both included. It leaves out gaps.
+// Unless the range is empty, it requires base < first and last <= last().
 func (l *log) between(first, last uint64) []Proposal {
 	if first > last {
 		return nil
@@ -87,7 +89,8 @@ func (l *log) between(first, last uint64) []Proposal {
 	return slices.DeleteFunc(slices.Clone(l.slots[first-l.base-1:last-l.base]), func(p Proposal) bool { return p.Ballot == 0 })
 }
 
-// discard forgets the slots up to one.
+// discard forgets the slots up to one. The snapshot must cover them, or report could not tell a
+// candidate that they are taken.
 func (l *log) discard(slot uint64) {
 	l.slots, l.base = l.slots[min(slot, l.last())-l.base:], slot
 }

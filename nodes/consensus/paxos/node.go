@@ -46,15 +46,19 @@ type Node struct {
 	others  raft.Set
 	options Options
 
-	// Persistent state.
-	promised Ballot // of a candidate or leader, this is its own ballot
+	// promised never falls, and the server accepts nothing in a lower ballot. For a candidate or a
+	// leader it is its own ballot, so a message that the server signs names the ballot that it acts
+	// in.
+	promised Ballot
 	log      log
 
 	// Volatile state.
-	role        raft.Role
-	leader      ID     // if known
-	highest     Ballot // that it has heard of
-	chosen      uint64 // all slots up to here are chosen, and the log has their values
+	role    raft.Role
+	leader  ID     // if known
+	highest Ballot // that it has heard of
+	// All slots up to chosen are chosen, and the log or its snapshot has their values. It never
+	// falls while the server runs, and applied <= chosen.
+	chosen      uint64
 	has         uint64 // all slots up to here are chosen, or accepted in the promised ballot
 	applied     uint64 // last slot that Effects has returned as chosen
 	now         time.Duration
@@ -68,8 +72,10 @@ type Node struct {
 	out     Effects
 }
 
-// New returns a follower that starts from what is on its disk. Its clock shows 0.
-// The caller restores the state machine from the snapshot and starts the election timer.
+// New returns a follower that starts from what is on its disk. Its clock shows 0. The caller
+// restores the state machine from the snapshot and starts the election timer. A server that has
+// lost its disk has forgotten its promises and its votes, and Paxos is not safe if it takes part
+// again.
 func New(id ID, disk Stable, o Options) *Node {
 	o.PrepareQuorum, o.AcceptQuorum = o.Quorums()
 	o.Batch, o.Pipeline = cmp.Or(o.Batch, 256), cmp.Or(o.Pipeline, 256)
@@ -102,10 +108,12 @@ func (n *Node) Status() Status {
 	return Status{n.role, n.leader, n.promised, n.chosen, max(n.has, n.chosen)}
 }
 
-// SetClock tells the server how long it has been running. Call it before each input.
+// SetClock tells the server how long it has been running. Call it before each input. The clock must
+// not go back. Only leases depend on it for safety.
 func (n *Node) SetClock(now time.Duration) { n.now = now }
 
-// Step handles a message. Messages may be lost, late, repeated or out of order.
+// Step handles a message. Messages may be lost, late, repeated or out of order. A promise or a vote
+// counts only if it is for the ballot that the server holds at present.
 func (n *Node) Step(m Message) {
 	n.highest = max(n.highest, m.Ballot)
 	current := m.Ballot == n.promised
@@ -168,8 +176,9 @@ type Effects struct {
 	Preempted  bool       // the server has given its ballot up, because there is a higher one
 }
 
-// Effects returns what the inputs since the last call require. Proposals and reads
-// between two calls form a batch: they share one write and one round of messages.
+// Effects returns what the inputs since the last call require. Proposals and reads between two
+// calls form a batch: they share one write and one round of messages. The caller must act on every
+// result, in order, because nothing is returned twice.
 func (n *Node) Effects() Effects {
 	if n.role == raft.Leader {
 		n.replicate()
@@ -188,7 +197,8 @@ func (n *Node) Effects() Effects {
 // send queues a message that does not depend on the disk.
 func (n *Node) send(m Message) { n.out.Messages = append(n.out.Messages, n.sign(m)) }
 
-// promise queues a message that must stay true after a crash.
+// promise queues a message that must stay true after a crash. Every Prepare, Promise and Accepted
+// goes this way, so no quorum rests on something that is only in memory.
 func (n *Node) promise(m Message) { n.out.Promises = append(n.out.Promises, n.sign(m)) }
 
 func (n *Node) sign(m Message) Message {

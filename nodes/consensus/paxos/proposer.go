@@ -60,9 +60,11 @@ func (n *Node) countPromise(m Message) {
 	}
 }
 
-// becomeLeader ends phase 1. An earlier ballot may have chosen any of the reported values,
-// so the leader proposes them again. It fills the gaps with no-ops, because a state machine
-// cannot skip a slot. A last no-op marks the end of the earlier ballots.
+// becomeLeader ends phase 1. An earlier ballot may have chosen any of the reported values, so the
+// leader proposes them again. It fills the gaps with no-ops, because a state machine cannot skip a
+// slot. A last no-op marks the end of the earlier ballots. The caller must have the promises of a
+// PrepareQuorum for this ballot. That quorum shares a server with every AcceptQuorum, so the
+// promises report each value that can have been chosen.
 func (n *Node) becomeLeader() {
 	found, chosen := n.reported()
 	n.role, n.leader, n.promises, n.putOffUntil = raft.Leader, n.id, nil, 0

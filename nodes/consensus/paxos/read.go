@@ -23,8 +23,10 @@ func (n *Node) Read(number uint64) bool {
 	return true
 }
 
-// releaseReads ends the wait of confirmed reads. A new leader must first apply all slots of
-// earlier ballots, because it cannot know which of them were acknowledged.
+// releaseReads ends the wait of confirmed reads. A new leader must first apply all slots of earlier
+// ballots, because it cannot know which of them were acknowledged. A round confirms a read only if
+// it began after the read arrived. Its quorum shares a server with every PrepareQuorum, so no later
+// leader had been elected by then.
 func (n *Node) releaseReads() {
 	confirms := func(p *progress) bool { return p.round >= n.reads[0].round }
 	for len(n.reads) > 0 && n.chosen >= n.opening && n.backed(confirms) {

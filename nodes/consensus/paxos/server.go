@@ -99,6 +99,8 @@ func (d *driver) Status() raft.Status {
 	}
 }
 
+// Act carries out the Effects in the order that they require: promises wait for the disk, a
+// snapshot is restored before the later slots are applied, and reads are answered last.
 func (d *driver) Act() {
 	d.setClock()
 	if d.group.Rivals {

@@ -117,7 +117,9 @@ func (b *broker) askController(m nodes.Message, done func(answered bool)) {
 	})
 }
 
-// learn takes newer metadata. A broker that hears none goes on as it was, even as a leader.
+// learn takes newer metadata, unless that is about another incarnation of this broker. A broker
+// that hears none goes on as it was, even as a leader. After a clean election it commits nothing
+// more, because its watermark waits for the new leader, which has stopped fetching from it.
 func (b *broker) learn(m *metadata) {
 	if m.brokers[b.number].incarnation != b.incarnation || b.metadata != nil && m.version <= b.metadata.version {
 		return

@@ -40,8 +40,10 @@ type feed struct {
 	partition int64
 	fetched   position
 	buffer    deque.Deque[item]
-	polled    int64    // so many of the buffer are in the batch
-	handled   position // or given up
+	polled    int64 // so many of the buffer are in the batch
+	// handled is the position after the last record that was handled or given up. Only CommitBefore
+	// commits beyond it, which is why that rule alone can lose a record in a crash.
+	handled   position
 	committed position
 	pending   nodes.Alarm
 	failures  int64

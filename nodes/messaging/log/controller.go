@@ -121,7 +121,9 @@ func (c *controller) heartbeat(r nodes.Request, m brokerHeartbeat) {
 	r.Reply(c.member.Env, c.metadata)
 }
 
-// Apply changes the metadata. The leader tells all brokers, and heartbeats make up for lost messages.
+// Apply changes the metadata. The leader tells all brokers, and heartbeats make up for lost
+// messages. A command may be late or repeated, so each one names the incarnation or the version
+// that it is meant for, and does nothing to a later one.
 func (c *controller) Apply(_ uint64, command []byte) ask.Answer {
 	d, before := host.Decoder(command), c.metadata
 	switch what, whom := d.Number(), int64(d.Number()); what {

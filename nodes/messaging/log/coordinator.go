@@ -163,7 +163,8 @@ func (c *coordinator) rebalance() {
 	c.assign(news, c.seats, requests)
 }
 
-// assign tells members their ranges of the partitions, once all that the answers rest on is committed.
+// assign tells members their ranges of the partitions, once all that the answers rest on is
+// committed. The ranges of one generation do not overlap, and cover all partitions.
 func (c *coordinator) assign(news records, seats []*seat, requests []nodes.Request) {
 	answers := make([]groupAnswer, len(seats))
 	each, more := c.Partitions()/max(int64(len(c.seats)), 1), c.Partitions()%max(int64(len(c.seats)), 1)
@@ -182,7 +183,9 @@ func (c *coordinator) assign(news records, seats []*seat, requests []nodes.Reque
 	})
 }
 
-// keep commits the offsets of a member of the present generation, unless later ones have overtaken them.
+// keep commits the offsets of a member of the present generation, unless later ones have overtaken
+// them. That fences the commits of a consumer that was removed. It does not stop that consumer from
+// handling the records that it has, so these may be handled twice.
 func (c *coordinator) keep(r nodes.Request, m commitOffsets) {
 	s, p := c.identify(m.member, m.generation)
 	if p == fine && (c.tooFew() || m.number < s.commits) {

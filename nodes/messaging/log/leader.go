@@ -12,15 +12,22 @@ import (
 // leader is a replica for the time of one epoch in which it leads.
 type leader struct {
 	*replica
-	begin     int64 // where its epoch begins
-	stored    int64 // its own log counts up to here
+	begin int64 // where its epoch begins
+	// stored is the end of the leader's own log, as far as that counts. Followers get nothing
+	// beyond it, and the watermark never passes it.
+	stored    int64
 	retained  int64 // consumers get nothing before it
 	checked   int64 // by the ledger
 	followers []follower
 	sequences map[uint64]int64 // the last of each idempotent producer
 
-	altering bool // the controller has been asked, and the state is still the old one
-	joining  set  // whom it was asked to add; they count already
+	// altering says that a request to change the in-sync set is open. There is at most one at a
+	// time.
+	altering bool
+	// joining has the follower that the controller was asked to add. It counts for the watermark
+	// from the request on, because the controller may add it and elect it before the leader hears
+	// of that.
+	joining set
 
 	waiters deque.Deque[waiter]
 	parked  []*parked
@@ -101,7 +108,10 @@ func (l *leader) changed(altered bool) {
 	l.advance()
 }
 
-// produce appends the records of a request that the log does not have yet.
+// produce appends the records of a request that the log does not have yet. With idempotence, it
+// skips the sequence numbers that it has seen, and refuses a request whose predecessor is missing.
+// With AcksAll even a mere repetition waits for the watermark, because the first copy may not be
+// committed yet.
 func (l *leader) produce(m produce, reply func(problem)) {
 	last := l.sequences[m.producer]
 	switch {
@@ -161,8 +171,12 @@ func (l *leader) publish(done func()) {
 	})
 }
 
-// advance moves the watermark to the least end of those in sync, and answers whom it can. It also waits
-// for a follower that is about to join, because under load that one would never reach it.
+// advance moves the watermark to the least end of those in sync, and answers whom it can. It also
+// waits for a follower that is about to join, because under load that one would never reach it.
+//
+// Every replica of the in-sync set has all records below the watermark, unless it has lost its page
+// cache or its disk. That is why any of them may be elected. The watermark of a leader never falls,
+// and stands still while fewer than MinInSync replicas are in sync.
 func (l *leader) advance() {
 	reached, now := l.stored, l.env.Monotonic()
 	counted, live := l.state.inSync|l.joining, l.metadata.live(l.Replicas[l.partition])
@@ -188,7 +202,7 @@ func (l *leader) advance() {
 	})
 }
 
-// visible returns how far somebody may read.
+// visible returns how far somebody may read. Consumers get only committed records.
 func (l *leader) visible(m fetch) int64 {
 	if m.replica == nobody {
 		return l.watermark
@@ -196,7 +210,9 @@ func (l *leader) visible(m fetch) int64 {
 	return l.stored
 }
 
-// fetch answers at once if there are records, or if the asker's log is no prefix of this one.
+// fetch answers at once if there are records, or if the asker's log is no prefix of this one. Only
+// one leader appends in an epoch, so two logs with the same epoch at an offset are equal up to
+// there.
 func (l *leader) fetch(r nodes.Request, m fetch) {
 	if m.from.epoch > l.state.epoch || m.replica != nobody && m.epoch != l.state.epoch {
 		r.Reply(l.env, fetched{problem: notLeader})
@@ -246,8 +262,11 @@ func (l *leader) expire() {
 	}
 }
 
-// heard notes what a follower has. It was caught up when the leader had no more than that.
-// It may join when it has all that is committed, in this epoch or an earlier one.
+// heard notes what a follower has. It was caught up when the leader had no more than that. It may
+// join when it has all that is committed, in this epoch or an earlier one. A new leader's watermark
+// may lag behind what its predecessor committed, so the follower must also have reached the
+// beginning of the epoch. The caller must have checked that the follower's log is a prefix of this
+// one.
 func (l *leader) heard(m fetch) {
 	f, now := &l.followers[m.replica], l.env.Monotonic()
 	if m.incarnation < f.incarnation { // a late message of a process whose log may be gone
@@ -267,7 +286,8 @@ func (l *leader) heard(m fetch) {
 	l.advance()
 }
 
-// shrink asks the controller to remove the followers that lag. They count until it has.
+// shrink asks the controller to remove the followers that lag. They count until it has. A leader
+// that left one out on its own could commit a record which the next leader lacks.
 func (l *leader) shrink() {
 	inSync := l.state.inSync
 	for i, f := range l.followers {

@@ -19,7 +19,8 @@ func (s set) has(replica int64) bool { return s&only(replica) != 0 }
 func (s set) size() int64            { return int64(bits.OnesCount64(uint64(s))) }
 func (s set) first() int64           { return int64(bits.TrailingZeros64(uint64(s))) }
 
-// metadata is what the controller has decided. A change makes a new value.
+// metadata is what the controller has decided. A change makes a new value with a higher version.
+// Brokers, clients and messages share the old one, so it must never be modified.
 type metadata struct {
 	version    int64
 	brokers    []registration
@@ -35,7 +36,8 @@ type registration struct {
 	fenced      bool
 }
 
-// state is that of a partition.
+// state is that of a partition. The leader, if there is one, is in inSync, and no replica is in
+// both inSync and eligible.
 type state struct {
 	leader   int64
 	epoch    int64 // counts changes of the leader
@@ -84,7 +86,8 @@ func (o *Options) resize(partition int64, s state, inSync set) state {
 }
 
 // elect finds a leader if the partition needs one: the first in the order of the assignment,
-// however long its log is. clean tells that it is known to have all that is committed.
+// however long its log is. clean tells that it is known to have all that is committed. Every change
+// of the leader begins a new epoch, so no epoch has two leaders.
 func (o *Options) elect(s state, live set) (next state, clean bool) {
 	if s.leader != nobody && (s.inSync & live).has(s.leader) {
 		return s, true

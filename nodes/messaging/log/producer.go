@@ -57,7 +57,9 @@ type outgoing struct {
 	done   func(ask.Answer) // nil: nobody waits
 	expiry nodes.Alarm      // not set: it is finished
 	sends  int64
-	doubts int64   // sends that may have been appended
+	// doubts counts the sends that may have been appended. A send stops counting only when a broker
+	// says that it did nothing.
+	doubts int64
 	last   problem // that a broker named
 }
 
@@ -206,7 +208,8 @@ func (s *stream) keepAlive() {
 	})
 }
 
-// hear takes the answers in the order of the requests.
+// hear takes the answers in the order of the requests. After a failure nothing is sent until all
+// open requests have ended, and the failed records then go first.
 func (s *stream) hear(f *flight, answer nodes.Message) {
 	switch m := answer.(type) {
 	case produced:

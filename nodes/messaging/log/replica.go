@@ -23,7 +23,8 @@ type replica struct {
 
 func (r *replica) end() int64 { return int64(len(r.log)) }
 
-// learn takes up the role that the controller has given it.
+// learn takes up the role that the controller has given it. Within an epoch the leader stays the
+// same. A new epoch stops the open fetch, so no answer of a former leader is appended.
 func (r *replica) learn(s state) {
 	before := r.state
 	if r.state = s; s.epoch == before.epoch {
@@ -45,7 +46,8 @@ func (r *replica) learn(s state) {
 	}
 }
 
-// follow asks for what comes after its log. That also tells the leader what it has.
+// follow asks for what comes after its log. That also tells the leader what it has. So the request
+// waits until the log is stored.
 func (r *replica) follow() {
 	epoch := r.state.epoch
 	r.store(func() {
@@ -77,6 +79,10 @@ func (r *replica) fetched(answer nodes.Message, ok bool) {
 	r.follow()
 }
 
+// truncate drops the records from an offset on. A follower does so only where its leader's epochs
+// show that the logs diverge. Its own watermark would be the wrong place, because that lags behind
+// what is committed. The log is clipped so that later appends do not overwrite records which
+// messages still share.
 func (r *replica) truncate(offset int64) {
 	if r.partition < r.Partitions() && offset < r.end() {
 		r.env.Tell(truncated, r.end()-offset)

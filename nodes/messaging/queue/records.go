@@ -9,7 +9,9 @@ import (
 	"nines/nodes/disk"
 )
 
-// records has the last committed record of each message that is not gone, by its serial number.
+// records has the last committed record of each message that is not gone, by its serial number. A
+// record has the whole state of its message, so a later one replaces it, and a snapshot is just
+// these records.
 type records map[uint64][]byte
 
 func (all records) serials() []uint64 { return slices.Sorted(maps.Keys(all)) }

@@ -88,7 +88,8 @@ func (r *Replica) Crashed() {
 	}
 }
 
-// lead makes a queue of the committed records, as one machine does of its disk after a crash.
+// lead makes a queue of the committed records, as one machine does of its disk after a crash. Each
+// term gets a new queue, so nothing that an earlier term had only in memory survives.
 func (r *Replica) lead() {
 	if r.workers == nil && r.options.Dial != nil {
 		r.workers = r.options.dial(r.Env)
@@ -111,7 +112,9 @@ func (r *Replica) depose() {
 	}
 }
 
-// commit replicates the latest record of a queue, and calls done when a majority has it.
+// commit replicates the latest record of a queue, and calls done when a majority has it. If the
+// leader steps down first, done is never called, and the record may still be committed by the next
+// one. So whatever a client may rely on must happen in done.
 func (r *Replica) commit(q *Queue, request nodes.Request, done func()) {
 	env, cause, reign := r.Env, r.Env.Cause(), q.options.Ledger.reign()
 	r.Propose(0, q.record, func(a ask.Answer) {

@@ -86,7 +86,9 @@ func (a *archive) snapshot() {
 	}
 }
 
-// finish completes a snapshot after a time, if the store had its data all that time.
+// finish completes a snapshot after a time, if the store had its data all that time. A snapshot is
+// dropped if a deletion came before its end, or a failover has undone what it began with. So no
+// complete snapshot is damaged.
 func (a *archive) finish(c primary.Copy, after time.Duration) {
 	a.env.After(after, func() {
 		a.fetch(func(now primary.Copy) {
@@ -134,7 +136,8 @@ func (a *archive) expire() {
 	}
 }
 
-// offers returns each snapshot, with the log that continues it up to the damage.
+// offers returns each snapshot, with the log that continues it up to the damage. A log is never
+// replayed onto a snapshot that it does not continue.
 func (a *archive) offers() (offers []offer) {
 	a.expire()
 	for _, s := range a.snapshots {

@@ -25,7 +25,7 @@ type medium struct {
 	taken uint64 // snapshots; it addresses their draws
 }
 
-// keep calls done when an item will survive a crash.
+// keep calls done when an item will survive a crash. Nobody may offer the item before that.
 func (m *medium) keep(env *nodes.Env, it item, done func(item)) {
 	m.items = append(m.items, it)
 	record := make([]byte, 512) // a sector, so that a full disk refuses it

@@ -244,6 +244,8 @@ func (r *repair) confirm(c choice, tries int64, done func()) {
 	})
 }
 
+// load sends the copy. It may be repeated, because the primary ignores a restore for damage that
+// it has repaired or is repairing.
 func (r *repair) load() {
 	r.env.Send(r.target, primary.Restore{Alarm: r.alarm, From: *r.data, Scope: r.options.Scope})
 }

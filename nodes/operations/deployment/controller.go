@@ -31,7 +31,8 @@ type Controller struct {
 	directory *balancer.Directory
 }
 
-// host is a machine as the controller knows it.
+// host is a machine as the controller knows it. It has at most one pod, and stays taken until its
+// kubelet reports that pod gone. So a silent machine never gets a second one.
 type host struct {
 	Host
 	pod    *pod
@@ -176,7 +177,8 @@ func (c *Controller) monitor() {
 	c.reconcile()
 }
 
-// reconcile does all that the present state calls for.
+// reconcile does all that the present state calls for. It looks only at that state, not at what has
+// changed, so it may be called at any time. Whoever changes pods, hosts or sets must call it.
 func (c *Controller) reconcile() {
 	for c.keepPods(); c.roll(); {
 		c.keepPods()

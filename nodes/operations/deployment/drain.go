@@ -65,7 +65,8 @@ func (c *Controller) needed() int64 {
 }
 
 // evict ends the pods of drained machines that the budget can spare. Even one that is not ready
-// stays while too few others are.
+// stays while too few others are. No eviction takes the ready pods below the budget. Crashes and
+// rollouts do not ask the budget.
 func (c *Controller) evict() {
 	spare := int64(len(c.readyNodes())) - c.needed()
 	for i := range c.hosts {

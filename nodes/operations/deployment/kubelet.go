@@ -117,6 +117,9 @@ func (k *Kubelet) report() {
 	})
 }
 
+// assign acts on an assignment only if it is news: a later pod, or the order to end the present
+// one. Assignments may be late or repeated, and an incarnation never runs a pod again that it was
+// told to end.
 func (k *Kubelet) assign(a assignment) {
 	switch {
 	case a.Pod > k.assigned.Pod:

@@ -21,12 +21,15 @@ type rollout struct {
 	target *replicaSet   // that all pods are to be of
 	newest *replicaSet   // that was released last
 
-	rolls    bool
-	trial    bool  // only the canary has the target's version
-	tried    bool  // for long enough
+	rolls bool // a rollout is under way
+	// trial says that only the canary pods are to have the target's version. It ends when they are
+	// available, their time is over and the analysis has passed them, or when the target changes.
+	trial bool
+	// tried says that the canary has run for Canary.For.
+	tried    bool
 	progress int64 // grows with each step
 
-	triedAt sim.Time // tries fires then
+	triedAt sim.Time // when canaryTimer fires
 
 	stalls, tries *nodes.Timer
 	analysis
@@ -66,6 +69,7 @@ func (c *Controller) withdraw(set *replicaSet) {
 }
 
 // enlist returns the latest set from one back that has not been withdrawn, and lets it have pods.
+// The first set is never withdrawn, so there always is one.
 func (c *Controller) enlist(set *replicaSet) *replicaSet {
 	for set.withdrawn {
 		set = set.previous
@@ -102,7 +106,9 @@ func (c *Controller) goal() int64 {
 	return c.replicas
 }
 
-// bounds returns how many pods there may be at most, and how many must be available.
+// bounds returns how many pods there may be at most, and how many must be available. If both
+// allowances round to 0, one pod may be unavailable, as in Kubernetes. Otherwise a rollout could
+// never begin.
 func (c *Controller) bounds() (most, least int64) {
 	surge, unavailable := c.options.Surge.Up(c.replicas), c.options.Unavailable.Down(c.replicas)
 	if surge == 0 && unavailable == 0 {
@@ -132,7 +138,10 @@ func (c *Controller) total() (pods int64) {
 	return pods
 }
 
-// roll makes one step of a rollout, and tells whether there was any. Growth comes first.
+// roll makes one step of a rollout, and tells whether there was any. Growth comes first. The target
+// grows only within the surge, and an old set loses an available pod only while more pods are
+// available than must be. The caller must run keepPods before each step, so that the sizes of the
+// sets agree with their pods.
 func (c *Controller) roll() bool {
 	most, least := c.bounds()
 	set, total := c.target, c.total()

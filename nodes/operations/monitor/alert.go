@@ -16,7 +16,8 @@ type alert struct {
 	state
 }
 
-// state is what a crash takes.
+// state is what a crash takes. An alert fires only while it is active, and has an open page only
+// while it is grouped. So Fired and Cleared alternate, and so do Paged and Resolved.
 type state struct {
 	active, firing bool
 	since          sim.Time // it is active

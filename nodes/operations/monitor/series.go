@@ -36,7 +36,7 @@ type point struct {
 }
 
 // series is what a rule has of one target. Of requests it has a point for each scrape that
-// succeeded. Of scrapes it has one for each.
+// succeeded. Of scrapes it has one for each. The points are in the order of time.
 type series struct {
 	target nodes.ID
 	points []point
@@ -82,7 +82,8 @@ func (s *series) learn(p point, trouble bool) {
 	}
 }
 
-// add appends a point, and drops those that no window reaches.
+// add appends a point, and drops those that no window reaches. The point must not be older than the
+// last, because within searches them by time.
 func (s *series) add(p point, window time.Duration) {
 	if s.first == (point{}) {
 		s.first = p

@@ -126,8 +126,9 @@ func (a *alert) plain(seen counts, short, long float64) bool {
 	return share+float64(4*deviation(a.Above, long)) < a.Above
 }
 
-// Skip lets time go by in which each series follows its trend. It must not be longer than Due,
-// or scrapes and evaluations are left out. running tells whether the machine is.
+// Skip lets time go by in which each series follows its trend. It must not be longer than Due, or
+// scrapes and evaluations are left out. running tells whether the machine is. Call Extrapolate
+// first, which sets the trends.
 func (m *Monitor) Skip(d time.Duration, running bool) {
 	if m.skipped += d; !running {
 		return

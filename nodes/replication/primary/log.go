@@ -38,7 +38,7 @@ type unpacked struct {
 
 func (l *log) len() uint64 { return uint64(len(l.cold))*blockEntries + uint64(len(l.hot)) }
 
-// at returns the entry of an index. The caller must not change it.
+// at returns the entry of an index, which must be from 1 to len(). The caller must not change it.
 func (l *log) at(index uint64) *entry { return &l.after(index - 1)[0] }
 
 // after returns the entries that follow an index, as far as they lie together.

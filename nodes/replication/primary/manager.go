@@ -63,7 +63,9 @@ func (m *Member) qualified() bool {
 	return m.entries.len() > 0 || m.isEmptied()
 }
 
-// claim records an epoch at the manager, and tells whether that has accepted it.
+// claim records an epoch at the manager, and tells whether that has accepted it. The rounds that it
+// accepts only grow, so it accepts at most one primary for a round. A candidate must not take
+// office if it is refused.
 func (m *Member) claim(e Epoch) bool {
 	g := m.options.Manager
 	if g == nil {
@@ -78,6 +80,7 @@ func (m *Member) claim(e Epoch) bool {
 }
 
 // report tells the manager that the primary of an epoch lives, and returns whether it was heard.
+// Only the latest epoch is heard, so a deposed primary cannot renew its lease.
 func (m *Member) report(e Epoch) bool {
 	g := m.options.Manager
 	if !g.decides() || g.latest != e || !g.Reaches(m.env.ID()) {

@@ -37,7 +37,9 @@ func (c Copy) timeline() sim.Time {
 	return sim.Time(c.entries.at(1).value)
 }
 
-// Continues tells whether the copy follows from another one by further entries, or none.
+// Continues tells whether the copy follows from another one by further entries, or none. It
+// compares only the last entry of the earlier copy, and so relies on log matching: two logs that
+// agree in an entry agree in all before it.
 func (c Copy) Continues(earlier Copy) bool {
 	n := earlier.entries.len()
 	if n > c.entries.len() || c.timeline() != earlier.timeline() {
@@ -106,7 +108,8 @@ func (Restore) Size() int64 { return nodes.WireSize(7) }
 // gone answers an operation on a key that is missing.
 var gone = register.Result{Outcome: register.Failed, Reason: "the data is gone"}
 
-// copy answers a Fetch.
+// copy answers a Fetch. It hands out only the applied prefix of the log, so a copy has no write
+// that is still waiting for its backups.
 func (m *Member) copy(r nodes.Request) {
 	if !m.Leader() || m.state.damage == 1 {
 		m.refuse(r)

@@ -43,7 +43,9 @@ func (m *Member) noteAlive(p *peer) {
 	}
 }
 
-// nameStandbys replaces the standbys that are gone, if the manager can be told.
+// nameStandbys replaces the standbys that are gone, if the manager can be told. The set changes
+// only if the manager hears of it in the same step. So every backup that the manager lists is one
+// that writes wait for.
 func (m *Member) nameStandbys() {
 	gone := func(p peer) bool { return p.arbiter || p.aliveUntil <= m.env.Monotonic() }
 	if m.enoughNamed() && !slices.ContainsFunc(m.peers, func(p peer) bool { return p.named && gone(p) }) || !m.report(m.epoch) {

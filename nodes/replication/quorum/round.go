@@ -127,7 +127,9 @@ func (r *round) askNext(have []nodes.ID) bool {
 	return true
 }
 
-// ended takes the outcome of a call.
+// ended takes the outcome of a call. The round ends once: when the answers meet the level, or no
+// call is left. An owner counts at most once, because its stand-in is asked only after its own call
+// has failed.
 func (r *round) ended(asked route, reply nodes.Message, ok bool) {
 	if ok {
 		v, _ := reply.(report)

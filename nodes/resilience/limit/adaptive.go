@@ -64,7 +64,9 @@ type Sample struct {
 	Dropped    bool  // it failed or was late because of overload
 }
 
-// Adaptive is a limit that follows the latency. Make one with NewAdaptive.
+// Adaptive is a limit that follows the latency. Make one with NewAdaptive. The limit always stays
+// between Least and Most. The caller counts the requests in progress: it asks Allows before each,
+// and tells Observe how the admitted ones went.
 type Adaptive struct {
 	options Concurrency
 	draws   sim.Stream

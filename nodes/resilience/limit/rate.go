@@ -65,7 +65,8 @@ type Counter struct {
 	allowed *deque.Deque[sim.Time]
 }
 
-// Allow tells whether a request may pass, and counts it if so. Time must not go back.
+// Allow tells whether a request may pass, and counts it if so. Time must not go back. A refused
+// request uses up nothing. Every call must pass the same Rate.
 func (c *Counter) Allow(r *Rate, now sim.Time) bool {
 	left := c.at(r, now) - 1
 	// A token that is less than a nanosecond away counts, so that rounding refuses no request

@@ -47,7 +47,8 @@ func (b *Balancer) discover(d *Discovery) {
 	next.Reset(0)
 }
 
-// list takes a listing. A target that is listed anew has no past.
+// list takes a listing. A target that is listed anew has no past. Only one watch is open at a time,
+// and it asks for a later listing, so the balancer never goes back to an older one.
 func (b *Balancer) list(l Listing) {
 	b.listing, b.listed = l.Number, 0
 	for i, id := range b.options.Targets {

@@ -67,7 +67,8 @@ func (o *Options) forwarding() Forward {
 	return Forward{Retries: math.MaxInt64, On: Unconnected | Reset | TimedOut | HungUp}
 }
 
-// mayRetry tells whether the rules allow another try after a failure.
+// mayRetry tells whether the rules allow another try after a failure. A write that may have reached
+// its target is repeated only if Forward.Writes allows it.
 func (r *relay) mayRetry(failure Failures) bool {
 	b, f, tries := r.balancer, &r.balancer.forward, int64(len(r.tried))
 	if b.options.Forward != nil && f.Avoid == AvoidTried && !b.options.Once && tries >= b.listed {

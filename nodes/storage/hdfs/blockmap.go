@@ -31,8 +31,10 @@ type peer struct {
 	differs         map[blockID]bool
 	load            int64
 
-	// While the NameNode is active.
-	fresh         bool // it has sent a full report in this term
+	// fresh says that the DataNode has sent a full report while it followed this term's epoch. From
+	// then on it obeys no earlier NameNode, so its replicas cannot vanish by an order that this one
+	// does not know.
+	fresh         bool
 	leaving, left bool
 	orders        []order
 	doomed        map[blockID]uint64 // the serials of replicas that it is to delete
@@ -55,7 +57,9 @@ func (c *Cluster) newBlockMap(running bool) blockMap {
 
 func (c *Cluster) allDisks() uint64 { return 1<<len(c.stores[0].volumes) - 1 }
 
-// hear takes a heartbeat or a report. Only one that comes in turn gets orders.
+// hear takes a heartbeat or a report. Only one that comes in turn gets orders. Reports may overtake
+// each other, so only a higher serial counts. Changes are applied only within the session that the
+// NameNode knows. Otherwise it asks for a full report.
 func (n *nameNode) hear(r blockReport, inTurn bool) {
 	p := &n.peers[r.node]
 	if n.loading || r.serial <= p.serial { // a later one has told it all
@@ -198,7 +202,8 @@ func (n *nameNode) stale(node int) bool {
 	return n.options.Stale > 0 && n.env.Monotonic().Sub(n.peers[node].heard) > n.options.Stale
 }
 
-// census sorts the replicas of a block.
+// census sorts the replicas of a block. Each replica is in exactly one list. One that is to be
+// deleted does not count as live, so two reviews cannot each delete a different last copy.
 type census struct {
 	scheme  *scheme
 	live    []holding // good ones that stay

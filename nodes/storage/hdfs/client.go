@@ -50,8 +50,10 @@ type operation struct {
 	asked  ask.Operation
 	done   func(ask.Answer)
 
-	at        int  // the NameNode that it asks
-	uncertain bool // it has asked for the edit with which it takes effect
+	at int // the NameNode that it asks
+	// uncertain says that it has asked for the edit with which it takes effect. From then on a
+	// failure must be reported as an unknown outcome.
+	uncertain bool
 	number    uint64
 	setbacks  int64 // of a read
 	extra     extra // of a Session
@@ -233,9 +235,10 @@ func (w *writing) try() {
 	})
 }
 
-// recover goes on under a new generation stamp. A DataNode that failed at the set-up is replaced
-// if there is another. One that failed later is replaced only if half of three or more copies
-// are gone, and then it must be.
+// recover goes on under a new generation stamp. A DataNode that failed at the set-up is replaced if
+// there is another. One that failed later is replaced only if half of three or more copies are
+// gone, and then it must be. The replicas that the failed DataNodes keep have the old stamp, so
+// nobody reads or counts them.
 func (w *writing) recover() {
 	const recoveriesMax = 9
 	if w.stamp++; w.stamp > recoveriesMax {

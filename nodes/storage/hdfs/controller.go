@@ -125,8 +125,9 @@ func (c *controller) granted(token uint64) {
 	})
 }
 
-// fence stops the other NameNode, and tells done whether to go on. It ends without a word when
-// the lock is lost.
+// fence stops the other NameNode, and tells done whether to go on. It ends without a word when the
+// lock is lost. Fencing only keeps the other one from serving stale reads. The edit log is
+// protected by its epochs, whatever happens here.
 func (c *controller) fence(other int, still func() bool, done func(fenced bool)) {
 	method, target := c.options.Failover.Fencing, c.machines.NameNodes[other]
 	force := func() {

@@ -109,6 +109,9 @@ func (d *dataNode) send(l *link, m nodes.Message, serial uint64, full bool) {
 	})
 }
 
+// obey carries out commands. The caller must have checked that their epoch is not below the one
+// that the DataNode follows. A deletion names the serial of a replica, so a late one cannot remove
+// a newer replica of the same block.
 func (d *dataNode) obey(c commands) {
 	d.store.follows = max(d.store.follows, c.epoch)
 	for _, doomed := range c.deletions {
@@ -184,7 +187,8 @@ func (d *dataNode) scan(ids []blockID) {
 	}
 }
 
-// open takes part in a pipeline, and passes the request on.
+// open takes part in a pipeline, and passes the request on. It never replaces a replica by one with
+// an older generation stamp.
 func (d *dataNode) open(m openBlock, done func(disks []int)) {
 	size, old := d.replicaSize(m.block), d.store.find(m.id)
 	disk := int(old.disk)

@@ -8,7 +8,10 @@ import (
 	"nines/sim/deque"
 )
 
-// editLog is how an active NameNode writes to a majority of the journals.
+// editLog is how an active NameNode writes to a majority of the journals. An edit is committed when
+// a majority has it on disk. At most one batch of edits is under way, so they are committed in the
+// order of their txids. A round that fails closes the log for good, because the writer cannot know
+// whether it has been replaced.
 type editLog struct {
 	env      *nodes.Env
 	channels []channel
@@ -59,6 +62,11 @@ func (c *Cluster) newEditLog(env *nodes.Env, broken func()) *editLog {
 
 // recover takes the log over: it gets the promise of a majority for a new epoch, and makes sure
 // that a majority has the last segment. Then it hands over all edits.
+//
+// That majority shares a journal with every majority that has committed an edit, so the log has all
+// committed edits, and no earlier writer can commit another. The last segment is written back in
+// the new epoch, so that a later recovery cannot choose a different end for it. No edit is written
+// before that.
 func (l *editLog) recover(done func([]segment)) {
 	l.ask(getEpoch{}, true, func(acks []journalAck) {
 		for _, a := range acks {
@@ -85,6 +93,8 @@ func (l *editLog) recover(done func([]segment)) {
 func (l *editLog) roll(done func(edit)) { l.append(edit{change: segmentBegun}, done) }
 
 // append calls done when a majority has the edit. Edits that come meanwhile share the next round.
+// The caller must not apply the edit, or tell a client of it, before then. If the log is closed
+// first, done is never called, and the edit may still be recovered.
 func (l *editLog) append(e edit, done func(edit)) {
 	l.queue = append(l.queue, entry{e, l.env.Cause(), done})
 	l.flush()

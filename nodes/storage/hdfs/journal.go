@@ -56,8 +56,12 @@ func (a journalAck) Fold(d *sim.Digest) { d.Word(a.promised) }
 
 // journal keeps the edit log on its disk: a JournalNode, or the only NameNode.
 type journal struct {
-	cluster  *Cluster
-	env      *nodes.Env
+	cluster *Cluster
+	env     *nodes.Env
+	// promised is the highest epoch that the journal has seen. It never falls, and is on the disk
+	// before any acknowledgement that relies on it. Each epoch is promised at most once, and writes
+	// of lower ones are refused. So at most one writer has a majority. Failover.NoEpochs switches
+	// these checks off.
 	promised uint64
 	segments []segment // by their first txid; there may be gaps
 	staged   []edit    // of a write whose last record has not been replayed
@@ -98,7 +102,8 @@ func (j *journal) Receive(env *nodes.Env, _ nodes.ID, m nodes.Message) {
 	}
 }
 
-// apply takes edits into a segment, unless they would leave a hole.
+// apply takes edits into a segment, unless they would leave a hole. Only the epoch that has written
+// a segment may append to it.
 func (j *journal) apply(s segment) bool {
 	i, found := slices.BinarySearchFunc(j.segments, s.first, func(have segment, first uint64) int { return cmp.Compare(have.first, first) })
 	switch s.edits = slices.Clip(s.edits); {
@@ -169,8 +174,9 @@ func segmentsOf(acks []journalAck) (journals [][]segment) {
 	return journals
 }
 
-// recoverLog returns the log of which a majority of the journals have shown their segments. Of
-// each segment the one of the highest epoch counts, and among those the longest.
+// recoverLog returns the log of which a majority of the journals have shown their segments. Of each
+// segment the one of the highest epoch counts, and among those the longest. The epoch comes first,
+// because a longer segment of an earlier epoch has edits that a recovery has already dropped.
 func recoverLog(journals [][]segment) (log []segment) {
 	best := make(map[uint64]segment)
 	for _, segments := range journals {

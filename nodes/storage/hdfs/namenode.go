@@ -191,7 +191,8 @@ func (n *nameNode) KeptCauses(keep func(sim.Cause)) {
 	}
 }
 
-// apply makes an edit that is durable.
+// apply makes an edit, which must be durable. After the recovery of the log the namespace changes
+// only here, so no client reads an edit that a failover could undo.
 func (t *term) apply(e edit) {
 	t.committed(e)
 	if f := t.names.apply(e); f != nil {
@@ -281,7 +282,9 @@ func (t *term) await(from nodes.Request, r request) {
 	}
 }
 
-// trySeal seals a block if it can, and tells whether the request has stopped waiting.
+// trySeal seals a block if it can, and tells whether the request has stopped waiting. A block is
+// sealed only when DataNodes have reported enough replicas with its stamp. The writer's word does
+// not count.
 func (t *term) trySeal(s seal) bool {
 	if t.take(s.block).readable() < t.schemeOf(s.key).needed {
 		return !s.alarm.IsSet()

@@ -82,7 +82,10 @@ func (n *namespace) sealed(f *file) int64 {
 	return int64(len(f.stamps))
 }
 
-// apply makes an edit, and returns the file that it has done away with, if any.
+// apply makes an edit, and returns the file that it has done away with, if any. It depends on
+// nothing but the edits, so every NameNode that replays a log gets the same namespace. A file
+// replaces the former one of its key with the edit that seals its last block, so a reader never
+// finds half a file. An operation takes effect at most once.
 func (n *namespace) apply(e edit) (dropped *file) {
 	n.last = e.txid
 	f := n.open[e.number]
@@ -115,7 +118,8 @@ func (n *namespace) apply(e edit) (dropped *file) {
 	return dropped
 }
 
-// standing is what a block is to the namespace.
+// standing is what a block is to the namespace. Only garbage may be deleted outright. An unsealed
+// block must be left alone.
 type standing uint8
 
 const (

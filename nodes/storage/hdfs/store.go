@@ -186,7 +186,8 @@ func (s *store) allocate(index uint8, data []byte) extent {
 
 func wholeSectors(bytes int64) int64 { return (bytes + sector - 1) / sector * sector }
 
-// write makes a replica durable, and then enters it in the directory.
+// write makes a replica durable, and then enters it in the directory. It fails if the disk was
+// erased meanwhile, or a replica with a newer stamp has arrived.
 func (s *store) write(r replica, data []byte, checksum uint32, done func(ok bool)) {
 	v := &s.volumes[r.disk]
 	if len(data) == 0 {

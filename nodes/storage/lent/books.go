@@ -9,8 +9,12 @@ import (
 	"nines/sim"
 )
 
-// books are the broker's database. They outlive its process, but not its disk. The database
-// itself is not simulated: a change is atomic.
+// books are the broker's database. They outlive its process, but not its disk. The database itself
+// is not simulated: a change is atomic.
+//
+// A listed piece p is both p.file.pieces[p.index] and p.holder.pieces[p.slot]. No owner has two
+// listed pieces of one file, and a disqualified member has none. Only list and strike may change
+// these lists, because they also keep file.counted and the observer up to date.
 type books struct {
 	cluster *Cluster
 	files   map[uint64]*file
@@ -112,8 +116,9 @@ func (b *books) member(w who) *member {
 
 func (b *books) owner(m *member) int { return m.device / int(b.cluster.options.Household) }
 
-// choose gives tickets to up to so many random members that fit. Each has another owner, and
-// none has the owner of a member in taken.
+// choose gives tickets to up to so many random members that fit. Each has another owner, and none
+// has the owner of a member in taken. No ticket is given twice, so a late deletion cannot hit a
+// later piece.
 func (b *books) choose(draws *sim.Stream, count int, taken []*member, fits func(*member) bool) (places []place) {
 	owners := make([]int, 0, len(taken)+count)
 	for _, m := range taken {
@@ -140,7 +145,8 @@ func (b *books) accepted(places []place) (count int64) {
 	return count
 }
 
-// enter makes a record the file of a key, and returns that; nil if the record is empty.
+// enter makes a record the file of a key, and returns that; nil if the record is empty. The pieces
+// must be stored already: the old file's are discarded here.
 func (b *books) enter(key uint64, r record) *file {
 	if old := b.files[key]; old != nil {
 		old.retired = true

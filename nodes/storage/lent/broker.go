@@ -88,7 +88,8 @@ func (b *broker) hear(c checkIn) {
 	}
 }
 
-// await writes a member off unless it is heard again in time.
+// await writes a member off unless it is heard again in time. Its pieces stay listed, and count
+// again if it returns.
 func (b *broker) await(m *member) {
 	wait := b.options.Grace
 	if !m.left {
@@ -133,7 +134,8 @@ func (b *broker) reserve() response {
 	return response{record: record{places: places}}
 }
 
-// commit waits for the disk, as a database does.
+// commit waits for the disk, as a database does. A write takes effect here, and only if at least
+// Options.Write of its pieces are with members in good standing.
 func (b *broker) commit(c commit, r nodes.Request) {
 	d := b.env.Disk()
 	d.Write(0, make([]byte, sector), func(written error) {

@@ -84,7 +84,8 @@ func (c *code) encode(whole content) []content {
 	return pieces
 }
 
-// decode computes a file from as many pieces as are needed. One wrong piece makes it wrong.
+// decode computes a file from as many pieces as are needed. One wrong piece makes it wrong. So the
+// caller must have checked each against its hash.
 func (c *code) decode(pieces []content, present erasure.Set) (whole content) {
 	if c.length == 0 {
 		first := true

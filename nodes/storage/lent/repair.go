@@ -17,7 +17,8 @@ type workshop struct {
 	parked  []*job // have stalled since a device last came
 }
 
-// job is the repair of one file, from the check until enough pieces count.
+// job is the repair of one file, from the check until enough pieces count. A file has at most one
+// job, so no two repairs write the same index.
 type job struct {
 	*file
 	pause   time.Duration // before the last try
@@ -216,6 +217,8 @@ func (b *broker) repair(j *job) {
 	})
 }
 
+// finish lists the pieces that a repair has stored. If the file was replaced or deleted meanwhile,
+// it discards them instead, so a repair never brings an old version back.
 func (b *broker) finish(j *job, stored []place) {
 	for _, at := range stored {
 		if j.retired {

@@ -79,7 +79,9 @@ func (r *round) take() (at place) {
 }
 
 // download reads as many pieces as are needed, and decodes them. It tells checked of each answer
-// whether it is good. For a piece that is missing or has the wrong hash, it takes another.
+// whether it is good. For a piece that is missing or has the wrong hash, it takes another. Only
+// pieces that match their hashes are decoded, so a device can withhold data but cannot falsify it.
+// done is called at most once.
 func (t *task) download(h hashes, places []place, checked func(at place, good bool), done func(whole content, ok bool)) {
 	var r round
 	var present erasure.Set

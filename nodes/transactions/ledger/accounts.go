@@ -50,7 +50,9 @@ type stored struct {
 	until   sim.Time
 }
 
-// accounts are the durable state. Only commands of the log change it.
+// accounts are the durable state. Only commands of the log change it, and its time is that of the
+// commands, so all members come to the same state. For each key, taken is the sum of the units of
+// its holdings.
 type accounts struct {
 	*Options
 	taken    map[uint64]int64 // of each key; blind undos can make that negative
@@ -66,7 +68,8 @@ func newAccounts(o *Options) accounts {
 
 func (a *accounts) claimOf(c *command) claim { return claim{a.Order(c.id), c.key} }
 
-// execute does a command. replayed tells that the result is a stored one.
+// execute does a command. replayed tells that the result is a stored one. The effect and the stored
+// answer come from one command, so no crash can keep one without the other.
 func (a *accounts) execute(c *command) (result Result, replayed bool) {
 	switch {
 	case c.verb == Prepare:
@@ -118,6 +121,9 @@ func (a *accounts) perform(c *command) Result {
 	return a.take(c)
 }
 
+// take gives the order one more unit, unless the key is sold out or the order is declined. It never
+// lets taken exceed the stock. A blind undo can still cause overselling, because it lowers taken
+// for a unit that nobody held.
 func (a *accounts) take(c *command) Result {
 	if a.Stock != nil && a.taken[c.key] >= *a.Stock {
 		return SoldOut
@@ -140,6 +146,8 @@ func (a *accounts) declines(id ask.ID) bool {
 	return a.Declines > 0 && draws.Float64() < a.Declines
 }
 
+// giveBack undoes one unit of a claim. With Fenced it leaves a mark even if there is nothing to
+// give back, so that an operation which its own undo has overtaken is refused.
 func (a *accounts) giveBack(of claim, rule Undo) Result {
 	h, result := a.holdings[of], Nothing
 	if h.units > 0 || rule == Blind {
@@ -152,7 +160,8 @@ func (a *accounts) giveBack(of claim, rule Undo) Result {
 	return result
 }
 
-// prepare takes a unit at once, so that operations which ignore locks cannot take it away.
+// prepare takes a unit at once, so that operations which ignore locks cannot take it away. At most
+// one order holds the lock of a key, and a repeated prepare takes no second unit.
 func (a *accounts) prepare(c *command) Result {
 	of := a.claimOf(c)
 	switch h := a.holdings[of]; {
@@ -170,6 +179,9 @@ func (a *accounts) prepare(c *command) Result {
 	return result
 }
 
+// resolve commits or aborts, and frees the key only if this order has locked it. Both may be
+// repeated. The coordinator must never send both for one order: an abort gives the unit back even
+// after a commit.
 func (a *accounts) resolve(c *command) Result {
 	of := a.claimOf(c)
 	if a.locks[c.key] == of.order {

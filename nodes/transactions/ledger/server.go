@@ -95,7 +95,8 @@ func (s *server) fails() bool {
 	return draws.Float64() < s.Errors
 }
 
-// admit lets the next call try for the lock of a key, if that is free.
+// admit lets the next call try for the lock of a key, if that is free. This only spares the log
+// commands that would fail. Whether a call gets the lock is decided when its command is applied.
 func (s *server) admit(key uint64) {
 	l := s.lines[key]
 	if l == nil || l.logging {

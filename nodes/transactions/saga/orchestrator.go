@@ -24,7 +24,9 @@ type orchestrator struct {
 	phase   time.Duration // of the polls
 
 	serving bool
-	reign   int64 // counts the changes of that; what an earlier reign has begun is dropped
+	// reign counts the changes of serving. A call or a timer remembers it, and does nothing if it
+	// has changed, so a leader that has stepped down starts no further call.
+	reign int64
 }
 
 func newOrchestrator(options *Options, m *host.Member) *orchestrator {
@@ -43,7 +45,9 @@ func newOrchestrator(options *Options, m *host.Member) *orchestrator {
 	return o
 }
 
-// Lead takes over the unfinished orders, or hangs up on those who wait for them.
+// Lead takes over the unfinished orders, or hangs up on those who wait for them. A new leader
+// resumes no order before its takeover record is applied. From then on the log rejects the results
+// of earlier leaders.
 func (o *orchestrator) Lead(leads bool) {
 	o.serving = leads
 	o.reign++
@@ -121,7 +125,8 @@ func (o *orchestrator) began(id ask.ID, request nodes.Request, fresh bool) {
 	}
 }
 
-// advance does what the last record of an order asks for.
+// advance does what the last record of an order asks for. That record must have been applied, so
+// that the log knows of an order before any of its steps is called.
 func (o *orchestrator) advance(s *order) {
 	o.tell(s)
 	switch {
@@ -151,7 +156,8 @@ func (o *orchestrator) work(s *order, step int64) {
 	})
 }
 
-// publish makes the calls that have no outbox, once.
+// publish makes the calls that have no outbox, once. A crash after the order's last record loses
+// them, which is the dual write that the outbox is there to avoid.
 func (o *orchestrator) publish(s *order) {
 	for i := 0; s.phase == Completed && !o.Outbox && i < len(o.Publish); i++ {
 		o.call(s, o.Publish[i], 0, func(result) {})

@@ -84,7 +84,10 @@ func (o *orchestrator) fill(r *relay) {
 // roundsOfLeader are the identities that each leader has for a row.
 const roundsOfLeader = 64
 
-// send makes the call of the first row of a key. A crash before its record is durable sends it again.
+// send makes the call of the first row of a key. A crash before its record is durable sends it
+// again. So a row is delivered at least once, and the receiver must cope with repetitions. The next
+// row of the key waits for that record, so the rows of a key are first sent in the order of the
+// log.
 func (o *orchestrator) send(r *relay, key uint64, failures int64) {
 	chain := r.chains[key]
 	w := *chain.First()

@@ -26,11 +26,16 @@ type order struct {
 	life        uint64 // tells it from an earlier order of its identity, which was forgotten
 	number      uint64 // in order of their beginnings
 
-	phase    Phase
-	step     int64  // whose call is next
-	turn     uint64 // counts its records, so that a late result is known
-	failures int64  // of that call
-	unsure   bool   // that call may have taken effect
+	phase Phase
+	step  int64 // whose call is next
+	// turn counts the records that have changed the order. A result carries the turn at which its
+	// call began, and is applied only if that is still the turn. So each turn takes at most one
+	// result, however many leaders have made the call.
+	turn     uint64
+	failures int64 // of that call
+	// unsure says that some attempt of that call may have taken effect. If the step then fails
+	// without being declined, it is compensated too.
+	unsure   bool
 	declined bool
 
 	// These are not durable.
@@ -56,7 +61,9 @@ const (
 	takeover
 )
 
-// state is what the log says. Only its records change it.
+// state is what the log says. Only its records change it, and Apply reads no clock and draws
+// nothing, so every member and incarnation comes to the same state. Orders are never removed: that
+// is how a repeated request finds its first attempt.
 type state struct {
 	*Options
 	orders    map[ask.ID]*order
@@ -98,7 +105,8 @@ func (s *state) Apply(_ uint64, record []byte) ask.Answer {
 	return ask.Answer{Outcome: ask.OK}
 }
 
-// hear moves an order on by the result of its call.
+// hear moves an order on by the result of its call. An order turns from Doing to Undoing at most
+// once, and never back. Compensations run in the reverse order of the steps.
 func (s *state) hear(o *order, r result) {
 	step := &s.Steps[o.step]
 	o.unsure = o.unsure || r == unknown
@@ -121,7 +129,8 @@ func (s *state) hear(o *order, r result) {
 
 func (o *order) turnTo(step int64) { o.step, o.failures, o.unsure = step, 0, false }
 
-// takeOver makes the results of earlier leaders late. Their calls may have taken effect.
+// takeOver makes the results of earlier leaders late. Their calls may have taken effect. In a
+// two-phase commit, an order without a logged decision is aborted at every participant.
 func (s *state) takeOver() {
 	s.takeovers++
 	for _, o := range s.unfinished() {
@@ -140,7 +149,9 @@ func (s *state) unfinished() (all []*order) {
 	return all
 }
 
-// settle ends an order that has no call left. Its rows are in the same record as its end.
+// settle ends an order that has no call left. Its rows are in the same record as its end. So no
+// crash can leave an order ended without its outbox rows, or publish for an order that has not
+// ended. Every record that changes an order must end here, because this advances its turn.
 func (s *state) settle(o *order) {
 	for o.phase == Undoing && o.step >= 0 && (s.TwoPhase || s.Steps[o.step].Undo == nil) {
 		s.post(o, s.Steps[o.step].Undo)

@@ -42,7 +42,10 @@ func (c *coordinator) prepare(t *transaction) {
 	}
 }
 
-// count takes a vote. When all have said yes, the commit is forced to the log before anybody hears of it.
+// count takes a vote. When all have said yes, the commit is forced to the log before anybody hears
+// of it. That record is the commit point. Once deciding is set, the coordinator must not abort by
+// itself, because the record may become durable even if its leader steps down. The stamp of the
+// commit is the latest of the votes, so it is no earlier than any shard has prepared.
 func (c *coordinator) count(t *transaction, p *part, v vote) {
 	c.witness(v.clock)
 	t.at, p.gone = max(t.at, v.clock), v.readOnly || v.failure != NoCause
@@ -74,7 +77,7 @@ func (c *coordinator) count(t *transaction, p *part, v vote) {
 	})
 }
 
-// announce begins the second phase. The client need not wait for it.
+// announce begins the second phase. The client need not wait for it. The decision must be durable.
 func (c *coordinator) announce(t *transaction, d *decision) {
 	c.open[t.id] = d
 	c.Ledger.decided(t.id, t.prepared)
@@ -115,7 +118,9 @@ func (c *coordinator) committed(t *transaction) {
 	c.answer(t, t.answer(ask.OK, ""))
 }
 
-// abort ends a transaction without a record, and tells the shards that may hold its locks.
+// abort ends a transaction without a record, and tells the shards that may hold its locks. The
+// caller must know that no commit can be logged for it: deciding is not set, or the only shard has
+// voted no or was never reached.
 func (c *coordinator) abort(t *transaction, why Cause) {
 	t.pause.Stop()
 	for _, p := range t.parts {

@@ -11,7 +11,9 @@ import (
 	"nines/sim"
 )
 
-// coordinator runs the statements of transactions on the shards, and decides their outcomes.
+// coordinator runs the statements of transactions on the shards, and decides their outcomes. While
+// it serves, each of its transactions that may still commit at a shard is in running or in open, or
+// is committed by its only shard without it. Recovery relies on that when it aborts all others.
 type coordinator struct {
 	replica
 	leaders []int // of each shard: the machine that is asked next

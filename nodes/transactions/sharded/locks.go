@@ -6,7 +6,9 @@ import (
 	"nines/nodes/ask"
 )
 
-// lock is who may change a key.
+// lock is who may change a key. No statement takes it while it has another holder, or readers. A
+// holder that was there before the readers cannot vote to write the key. So a key does not change
+// between the vote of a transaction that has read it and that transaction's end.
 type lock struct {
 	key     uint64
 	holder  *branch   // that has written or locked it
@@ -24,7 +26,8 @@ func (s *shard) lock(key uint64) *lock {
 }
 
 // blocks tells whether a statement must wait; l may be nil. A plain read waits only for a
-// transaction that may have committed already.
+// transaction that may have committed already. That is one which has voted to write the key, at a
+// stamp that the read would see.
 func (l *lock) blocks(t *task) bool {
 	switch {
 	case l == nil || l.holder != nil && l.holder == t.branch:

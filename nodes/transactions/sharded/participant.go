@@ -64,7 +64,9 @@ func (s *shard) leave(r nodes.Request, b *branch) {
 }
 
 // objection returns why a transaction cannot commit. Of two that conflict, the first to vote wins.
-// A write by itself always does, because it cannot meet a conflict.
+// A write by itself always does, because it cannot meet a conflict. A shard that has restarted or
+// dropped the transaction has lost its locks, which shows in the count of the locking statements,
+// and must vote no.
 func (s *shard) objection(b *branch, m prepare) Cause {
 	if !b.has(m.locked) {
 		return Unavailable
@@ -99,7 +101,9 @@ func (s *shard) decide(r nodes.Request, b *branch) {
 	})
 }
 
-// commit forces the decision to the log, because the coordinator forgets it after the acknowledgement.
+// commit forces the decision to the log, because the coordinator forgets it after the
+// acknowledgement. The locks are released only when the record is applied, so whoever waited for
+// them finds the new versions.
 func (s *shard) commit(r nodes.Request, m commit) {
 	b := s.branches[m.id]
 	if b == nil { // it has committed before, unless another machine leads by now
@@ -123,7 +127,8 @@ func (s *shard) commit(r nodes.Request, m commit) {
 }
 
 // abort rolls a transaction back. Its record is not forced: if it is lost, the transaction is in
-// doubt again, and the coordinator presumes the same.
+// doubt again, and the coordinator presumes the same. For a prepared transaction only the
+// coordinator may ask for this.
 func (s *shard) abort(t id) {
 	switch b := s.branches[t]; {
 	case b == nil:

@@ -34,6 +34,11 @@ func (c *coordinator) recover() {
 }
 
 // resolve commits what the log says, and aborts what it does not know.
+//
+// An open transaction had all its votes before the round began, so a shard that does not list it
+// has committed it or has no part in it. A transaction is an orphan only if it began before the
+// round, and was then neither running nor open. Orphans are aborted only after a quorum has
+// confirmed that this machine still leads in the same term.
 func (c *coordinator) resolve(r *round, shard int64, pending []id) {
 	for _, t := range r.open {
 		switch {

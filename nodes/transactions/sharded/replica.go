@@ -29,6 +29,8 @@ type replica struct {
 // that the machine has heard of.
 type stamp int64
 
+// tick returns a stamp that is later than all that this incarnation has given or witnessed, even if
+// the machine's clock has gone back.
 func (r *replica) tick() stamp {
 	r.clock = max(r.clock+1, stamp(r.env.Now()))
 	return r.clock
@@ -38,7 +40,8 @@ func (r *replica) witness(s stamp) { r.clock = max(r.clock, s) }
 
 func (r *replica) term() uint64 { return r.member.Status().Term }
 
-// note logs a record without forcing it. It reaches the disk with the next one.
+// note logs a record without forcing it. It reaches the disk with the next one. It may be lost, so
+// it must be a record that recovery can do without.
 func (r *replica) note(record []byte) { r.lazy = append(r.lazy, record...) }
 
 // flush writes what was noted.

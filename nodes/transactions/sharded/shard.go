@@ -69,7 +69,10 @@ func newShard(r replica) host.Machine {
 	return s
 }
 
-// Lead gives the prepared transactions their locks again, or drops all that is not durable.
+// Lead gives the prepared transactions their locks again, or drops all that is not durable. Locks
+// live only in the leader's memory, so it must not serve before it has rebuilt them. Its clock is
+// then beyond the horizon, so it prepares nothing that a snapshot of an earlier leader should have
+// seen.
 func (s *shard) Lead(leads bool) {
 	s.serving, s.lazy = false, nil
 	s.opening.Stop()
@@ -124,7 +127,9 @@ func (s *shard) Receive(r nodes.Request) {
 	}
 }
 
-// admit begins a statement as soon as what it reads cannot be out of date.
+// admit begins a statement as soon as what it reads cannot be out of date. A snapshot is read only
+// if the durable horizon covers it. The clock has witnessed it by then, so whatever this shard
+// prepares afterwards gets a later stamp, and stays invisible to it.
 func (s *shard) admit(t *task) {
 	s.witness(t.id.begun)
 	s.Ledger.served(s.number, int64(len(t.keys)))
@@ -204,7 +209,8 @@ func (s *shard) run(t *task) {
 	t.request.Reply(s.env, result{clock: s.clock, rows: t.rows})
 }
 
-// touch does a statement on one key. Writes stay in the branch until it commits.
+// touch does a statement on one key. Writes stay in the branch until it commits. The caller must
+// have checked that the lock does not block the statement.
 func (s *shard) touch(t *task, key uint64) row {
 	r, b := s.version(key, t.sees(), s.First(key)), t.branch
 	if b == nil {
@@ -246,7 +252,8 @@ func (s *shard) fail(t *task, why Cause) {
 	}
 }
 
-// drop ends a transaction that has not voted. A shard may always do that.
+// drop ends a transaction that has not voted. A shard may always do that, but the caller must never
+// pass a branch that has voted yes: its fate is the coordinator's to decide.
 func (s *shard) drop(b *branch, why Cause) {
 	s.Ledger.outcome(b.id, s, false)
 	if b.waiting != nil {

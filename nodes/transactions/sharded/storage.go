@@ -16,7 +16,9 @@ type storage struct {
 	newest  stamp         // of all records
 }
 
-// cell has all versions of a key, oldest first.
+// cell has all versions of a key, oldest first. Its stamps increase, because a writer holds the
+// key's lock until it is installed, and the next one prepares at a later stamp. Its three lists
+// have the same length, which is never 0.
 type cell struct {
 	stamps  []stamp
 	numbers []int64
@@ -70,7 +72,8 @@ func (s *storage) Apply(_ uint64, records []byte) ask.Answer {
 	return ask.Answer{Outcome: ask.OK}
 }
 
-// install makes versions of a transaction's writes.
+// install makes versions of a transaction's writes. Without an intent it changes no key, so a
+// repeated commit record does no harm.
 func (s *storage) install(t id, at stamp) {
 	intent := s.intents[t]
 	for i, key := range intent.keys {
