@@ -1,0 +1,83 @@
+# Checks each change. A tag such as v1.0.0 also builds the archives, attaches them to a release,
+# and publishes the lab. See docs/extending/testing.md.
+name: ci
+
+on:
+  push:
+    branches: [main]
+    tags: ['v*']
+  pull_request:
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  check:
+    runs-on: ubuntu-latest
+    # The scripts install Debian's packages. Ubuntu's chromium is only a wrapper of a snap.
+    container: golang:1.26-bookworm
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      # Debian 12 has Node.js 18, which is too old for eslint.
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 22
+      # The checkout belongs to another user than the container's, and go build asks git about it.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run
+
+  build:
+    if: github.ref_type == 'tag'
+    needs: check
+    runs-on: ubuntu-latest
+    container: golang:1.26-bookworm
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - run: .ci/release
+      # This fails if the tag is not the program's version.
+      - name: Write the lab
+        run: |
+          name=nines-$GITHUB_REF_NAME-linux-amd64
+          tar -xzf "dist/$name.tar.gz"
+          "$name/nines" lab -o site
+      - uses: actions/upload-artifact@v7
+        with:
+          name: archives
+          path: dist
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: site
+
+  release:
+    needs: build
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v8
+        with:
+          name: archives
+          path: dist
+      - run: gh release create "$GITHUB_REF_NAME" dist/* --verify-tag --notes "See docs/upgrading.md."
+        env:
+          GH_REPO: ${{ github.repository }}
+          GH_TOKEN: ${{ github.token }}
+
+  lab:
+    needs: build
+    runs-on: ubuntu-latest
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.pages.outputs.page_url }}
+    steps:
+      - id: pages
+        uses: actions/deploy-pages@v5
