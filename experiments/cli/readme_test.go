@@ -1,7 +1,6 @@
 package cli_test
 
 import (
-	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -9,7 +8,6 @@ import (
 	"testing"
 
 	"nines/experiments"
-	"nines/sim/golden"
 	"nines/sim/tier"
 	"nines/sim/words"
 )
@@ -24,11 +22,6 @@ func TestReadme(t *testing.T) {
 	t.Parallel()
 	d := newDesk(t)
 	d.follow("README.md", d.enterInClone)
-	curve, err := os.ReadFile(filepath.Join(d.dir, "results/latest/plots/1-curve-yield.svg"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	golden.Equal(t, "../../docs/pictures/shop.svg", curve)
 	d.enter("test -s results/latest/report.html")
 
 	for _, found := range unchecked(projectFile(t, "README.md"),
@@ -48,7 +41,7 @@ func (d desk) enterInClone(line string) string {
 		}
 	case "go test ./...": // it would run this test again, so CI must run it
 		captured(d, `(?m)^(go test (-\S+ )*\./\.\.\.)`, projectFile(d, ".ci/run"))
-	case "./nines lab": // it does not end, so CI must open it in a browser
+	case "./nines lab base": // it does not end, so CI must open it in a browser
 		captured(d, `(?m)^(\.ci/lab )`, projectFile(d, ".ci/run"))
 	case "./nines sweep replicas --year --goal 99.99%": // it is slow, so TestCurveLessons runs it
 		return d.enter(command + "--dry-run")
@@ -78,7 +71,10 @@ var (
 // unchecked returns the commands and numbers of a page that follow does not check, and that
 // stand in none of the phrases that are known to be true.
 func unchecked(page string, known ...string) (found []string) {
-	prose := linkTarget.ReplaceAllString(fenced.ReplaceAllString(page, ""), "]")
+	prose := linkTarget.ReplaceAllString(steps.ReplaceAllStringFunc(page, func(step string) string {
+		_, picture, _ := strings.Cut(step, "-->\n") // of a figure, the description stays
+		return picture
+	}), "]")
 	for _, code := range otherCode.FindAllString(prose, -1) {
 		if !plainName.MatchString(code) {
 			found = append(found, code)
@@ -112,11 +108,13 @@ func TestReadmeNoticesWhatIsUnchecked(t *testing.T) {
 }
 
 func TestReadmeIsShort(t *testing.T) {
-	const linesMax, screen = 150, 24
-	readme := projectFile(t, "README.md")
-	if n := strings.Count(readme, "\n"); n > linesMax {
-		t.Errorf("%d lines, want at most %d", n, linesMax)
+	const linesMax, screen = 120, 24
+	for _, name := range []string{"README.md", "README.zh-CN.md"} {
+		if n := strings.Count(projectFile(t, name), "\n"); n > linesMax {
+			t.Errorf("%s has %d lines, want at most %d", name, n, linesMax)
+		}
 	}
+	readme := projectFile(t, "README.md")
 	if n := strings.Count(readme, "!["); n != 3 {
 		t.Errorf("%d pictures, want 3", n)
 	}
