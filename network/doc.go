@@ -41,6 +41,10 @@
 // core with all others, max-min fairly. A cut lets it stand still, and a change of the bandwidth
 // slows it. Latency and partial loss do not.
 //
+// Rates are exact while a change reaches at most 1,500 transfers. Beyond that, the beginning or
+// end of a transfer changes the rates late, by at most 0.5% of the time that it takes at the
+// mean rate.
+//
 // # Faults
 //
 // Faults are data, and print as a text that says all of them:

@@ -35,6 +35,18 @@
 // the values of all of them. A single long run is cut into batches that stand for
 // runs (Law, section 9.5.3).
 //
+// # Collapses
+//
+// To find a [Collapse], each run is divided into 60 parts, and the yield of each load is compared
+// with that of the best run. So is its fulfilled share, if that is measured. A collapse is a fall
+// of at least 33 points, while the other runs serve at least 75%. In one run or more, it must
+// cover the last tenth of the time, or any fifth. A single run has none, and neither has a load
+// with fewer than 100 requests.
+//
+// It is a tipping point if runs that held met the same faults, and runs seldom come back by
+// themselves. After a fault, most requests at some service must also wait or be turned away,
+// because otherwise it may be a slow fail-over.
+//
 // # Going on
 //
 // Runs that an interrupted execution has kept are not made again: given as

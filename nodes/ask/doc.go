@@ -43,6 +43,22 @@
 // retry or a [Hedge] repeats a write that may have taken effect: within one attempt a write whose
 // answer does not come is given up.
 //
+// # Hedges
+//
+// A hedge goes to another machine, but to the same leader, and to the cache machine that has the
+// key. A balancer on a machine of its own chooses as for any request. Each hedge counts as an
+// attempt in the amplification.
+//
+// # Pools
+//
+// Unless it has several streams, a connection closes when its attempt times out. A store's client
+// chooses a machine for each request, so a pool can have its whole size in connections to each
+// machine. A bulkhead is no pool: it belongs to one call, and is held over all attempts.
+//
+// The pool follows Go's database/sql: its size is SetMaxOpenConns, and SetMaxIdleConns,
+// SetConnMaxIdleTime and SetConnMaxLifetime are the keys max-idle, idle and max-age. The tests run
+// both on a virtual clock. While at most one query waits, each ends at the same nanosecond in both.
+//
 // # Identity
 //
 // Each attempt of an operation has an ID of its own, of which ID.Operation is what

@@ -11,10 +11,18 @@
 //	rate, counter := limit.Rate{PerSecond: 10, Burst: 5}, limit.Counter{}
 //	allowed := counter.Allow(&rate, now)
 //
+// # Where Vegas settles
+//
+// On c cores with a constant service time, Vegas settles at c + 3 to c + 6 below a limit of 100,
+// and at c + 6 to c + 12 above; nines validate vegas checks that. It takes any rise in latency
+// for a queue, so with exponential service times and 100 cores it stays near 30. It measures
+// the latency without load again only after 15 to 30 windows for each unit of the limit.
+//
 // # Glossary
 //
 //   - token bucket: it holds Burst tokens and refills evenly; each request takes one
-//   - sliding window: no span of that length has more than a number of allowed requests
+//   - sliding window: no span of that length has more than a number of allowed requests; it
+//     is exact, and not estimated from two counters
 //   - fixed window: the count begins anew at each multiple of that length
 //   - Vegas: a limit that keeps a few requests waiting, which it infers from their latency
 //   - AIMD: additive increase, multiplicative decrease

@@ -2,7 +2,8 @@ title: One bad backend behind a real HAProxy or nginx
 lesson: |
   One of three backend processes is killed, frozen, 40 times slower, or answers 500. Each expected
   value is the mean yield of ten real runs in the 25 s after the fault. .ci/long proxies repeats
-  them, and docs/systems/proxies.md has the settings of the proxies.
+  them, and experiments/systems/service/testdata/README.md has the settings
+  of the proxies.
 links: {default: 100us}
 systems: {web: {kind: service, machines: 3, cores: 1000, service: exponential(50ms)}}
 load: {users: {calls: web, open: 15/s, reads: 70%, deadline: 2s}}
