@@ -118,7 +118,7 @@ func (n *Network) bulk() *flows {
 
 // Transfer begins a transfer.
 func (n *Network) Transfer(t Transfer) *Flow {
-	if len(t.Route) == 0 || t.Bytes < 0 || t.BytesPerSecond < 0 || t.Done == nil {
+	if len(t.Route) == 0 || min(t.Bytes, t.BytesPerSecond) < 0 || t.Done == nil {
 		panic(fmt.Sprintf("network: a transfer needs a route, no negative size or speed, and Done: %+v", t))
 	}
 	s := n.bulk()
@@ -223,7 +223,8 @@ func (s *flows) passes(from, to ID) int64 {
 	if wire := s.wires[machines]; wire != nil {
 		n.Resize(wire, cmp.Or(c.base.BytesPerSecond, unlimited))
 	}
-	if c.dead != nil && c.dead[c.way] != nil || c.now.Loss == 1 || slices.ContainsFunc(c.cuts, func(cut *Cut) bool { return cut.partition.loss() == 1 }) {
+	linkDown := c.dead != nil && c.dead[c.way] != nil || c.now.Loss == 1
+	if linkDown || slices.ContainsFunc(c.cuts, func(cut *Cut) bool { return cut.partition.loss() == 1 }) {
 		return 0
 	}
 	rate := cmp.Or(c.base.BytesPerSecond, rateMax)
@@ -235,7 +236,8 @@ func (s *flows) passes(from, to ID) int64 {
 	return rate
 }
 
-// setRate changes the rate from now on.
+// setRate changes the rate from now on. Only it may change a rate, because it keeps the load of
+// each pipe equal to the sum of its flows' rates, and books the bytes moved at the old rate.
 func (f *Flow) setRate(rate int64) {
 	now, by := f.flows.network.engine.Now(), rate-f.rate
 	f.moved, f.since, f.rate = f.moved.plus(f.rate, now.Sub(f.since)), now, rate

@@ -8,9 +8,12 @@ import (
 	"nines/sim"
 )
 
-// PageCache is a file of records that the operating system writes to the disk later. It belongs
-// to the machine, so Kill leaves it alone, and Crash loses what was not written yet. It has no
-// bound: a slow disk delays only Flush.
+// PageCache is a file of records that the operating system writes to the disk later. It belongs to
+// the machine, so Kill leaves it alone, and Crash loses what was not written yet. It has no bound:
+// a slow disk delays only Flush.
+//
+// Pages reach the disk in order, and stored <= begun <= len(pages). A page that the disk has been
+// given never changes. So what survives a crash of a sound disk is a prefix of the records.
 type PageCache struct {
 	node   *Node
 	log    *disk.Log

@@ -36,7 +36,8 @@ func (c *Conn) Broken() bool {
 		return false
 	}
 	env := c.server.env
-	return !env.live && (env.node.refuses || env.node.Up()) || c.onward != nil && c.onward.Broken()
+	wasReset := !env.live && (env.node.refuses || env.node.Up())
+	return wasReset || c.onward != nil && c.onward.Broken()
 }
 
 // Close closes the connection. Its calls go on, and the server counts it until they are over.
@@ -85,7 +86,8 @@ func (env *Env) dropConns(off bool) {
 			far = c.onward
 		}
 		s := far.server
-		if !off || s == nil || s.Keepalive == 0 || !s.env.live {
+		keepsAlive := s != nil && s.Keepalive != 0 && s.env.live
+		if !off || !keepsAlive {
 			c.Close()
 			continue
 		}

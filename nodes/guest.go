@@ -63,7 +63,8 @@ func (m *machine) dispatch() {
 		var oldest *processor
 		for _, n := range m.tenants {
 			c := n.cpu
-			if c != nil && !n.paused && len(c.idle) > 0 && c.queue.Len() > 0 && (oldest == nil || c.queue.First().number < oldest.queue.First().number) {
+			runnable := c != nil && !n.paused && len(c.idle) > 0 && c.queue.Len() > 0
+			if runnable && (oldest == nil || c.queue.First().number < oldest.queue.First().number) {
 				oldest = c
 			}
 		}

@@ -76,7 +76,8 @@ func (env *Env) replied(call uint64) {
 func (a *alarm) extend() bool {
 	l, c := a.linger, a.env.node.cluster
 	now := c.engine.Now()
-	if now >= l.until || l.holder != nil && (!l.holder.live || l.holder.node.paused) {
+	holderStopped := l.holder != nil && (!l.holder.live || l.holder.node.paused)
+	if now >= l.until || holderStopped {
 		return false
 	}
 	by := l.period

@@ -65,7 +65,7 @@ func (v *server) take(x *Exchange) {
 	}
 	leader, isLed := v.env.protocol.(interface{ Leader() bool })
 	switch q := x.query; {
-	case q.Time == 0 || q.Leader && isLed && !leader.Leader():
+	case q.Time == 0, q.Leader && isLed && !leader.Leader():
 		v.deliver(x)
 	case q.Cancel && x.hungUp:
 		v.finish(x)

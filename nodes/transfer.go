@@ -140,7 +140,8 @@ func (f *Flow) culprit() int {
 
 func (f *Flow) broken(s Stop) bool {
 	n := f.env.node.cluster.nodes[s.Node]
-	return n.refuses || n.env != nil && s.Disk > 0 && n.disks[s.Disk-1].Dead()
+	diskDied := n.env != nil && s.Disk > 0 && n.disks[s.Disk-1].Dead()
+	return n.refuses || diskDied
 }
 
 func (f *Flow) silent(s Stop) bool {

@@ -54,5 +54,6 @@ func (t *try) failure(now sim.Time) (f Failures) {
 // final tells whether the policies allow no retry after a failed attempt.
 func (t *try) final(now sim.Time) bool {
 	p := &t.call.caller.Policies
-	return p.RetryOn != 0 && p.RetryOn&t.failure(now) == 0 || p.RetrySafe && t.call.uncertain
+	notListed := p.RetryOn != 0 && p.RetryOn&t.failure(now) == 0
+	return notListed || p.RetrySafe && t.call.uncertain
 }

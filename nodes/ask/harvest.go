@@ -35,7 +35,8 @@ func (p *Parts) Harvest() Harvest {
 
 // harvest is nothing for a failure, and for a stand-in that does not say how much it has.
 func (a *Answer) harvest() Harvest {
-	if a.Outcome != OK || a.Degraded && !a.Declined && a.Harvest.missing == 0 {
+	isBareStandIn := a.Degraded && !a.Declined && a.Harvest.missing == 0
+	if a.Outcome != OK || isBareStandIn {
 		return Harvest{HarvestWhole}
 	}
 	return a.Harvest

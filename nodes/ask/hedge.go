@@ -28,7 +28,8 @@ const Overtaken = "another attempt was faster"
 // arm sets the alarm for the next hedge, if there is to be one.
 func (k *call) arm(now sim.Time) {
 	h := k.caller.Policies.Hedge
-	if h == nil || k.hedged == max(h.Times, 1) || h.ReadsOnly && k.asked.Verb.Mutates || now.Add(h.After) >= k.limit {
+	applies := h != nil && !(h.ReadsOnly && k.asked.Verb.Mutates)
+	if !applies || k.hedged == max(h.Times, 1) || now.Add(h.After) >= k.limit {
 		return
 	}
 	if k.hedging == nil {
@@ -40,7 +41,8 @@ func (k *call) arm(now sim.Time) {
 // hedge makes another attempt beside those that are under way.
 func (k *call) hedge() {
 	c, now := k.caller, k.caller.env.Monotonic()
-	if now >= k.limit || c.breaker != nil && c.breaker.state != breaker.Closed || c.retry != nil && !c.retry.Hedge(now) {
+	barred := now >= k.limit || c.breaker != nil && c.breaker.state != breaker.Closed
+	if barred || c.retry != nil && !c.retry.Hedge(now) {
 		return
 	}
 	avoid := []nodes.ID{k.first.Machine}
@@ -101,7 +103,9 @@ func (j *Journal) lost(request *Turn, answer *Answer) {
 // hedge begins an attempt beside others. It goes to another machine if that can answer as well,
 // at the client's own site if possible. Its session stays where it is.
 func (s *seeker) hedge(now sim.Time, a *Attempt) Step {
-	if s.Resolver != nil || s.Spread || s.Led && s.sessions != nil && (a.Verb.Mutates || !s.ReadAny) {
+	needsLeader := s.Led && (a.Verb.Mutates || !s.ReadAny)
+	choosesAnew := s.Resolver != nil || s.Spread
+	if choosesAnew || needsLeader && s.sessions != nil {
 		return s.send(now, a)
 	}
 	free := func(i int32) bool { return !slices.Contains(a.Avoid, s.Machines[i].ID) }

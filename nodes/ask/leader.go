@@ -57,7 +57,10 @@ func (s *seeker) follow(now sim.Time, a *Attempt, u *session) bool {
 // redirect lets a client that stays follow one hint, if that names another of the machines that it may ask.
 func (s *seeker) redirect(now sim.Time, a *Attempt) Step {
 	id, named := a.Hint.Machine()
-	if !s.habits.Stays || !s.Led || s.Resolver != nil || a.Outcome != Fail || a.hints > 0 || !named || id == a.Machine || s.index(id) < 0 {
+	followsHints := s.habits.Stays && s.Led && s.Resolver == nil
+	firstRefusal := a.Outcome == Fail && a.hints == 0
+	namesOther := named && id != a.Machine && s.index(id) >= 0
+	if !followsHints || !firstRefusal || !namesOther {
 		return Step{}
 	}
 	a.hints++
@@ -77,9 +80,12 @@ func (s *seeker) unserved(now sim.Time, a *Attempt, heard Heard) {
 	if heard == Silence && a.hints > 0 { // those who gave them may know better by now
 		a.tried = 1 << (s.index(a.Machine) % 64)
 	}
-	slow := heard == Silence && !a.Verb.Mutates && (s.Relayed || s.Led && !s.ReadAny || s.session(a).slow)
+	silentRead := heard == Silence && !a.Verb.Mutates
+	viaLeader := s.Relayed || s.Led && !s.ReadAny
+	slow := silentRead && (viaLeader || s.session(a).slow)
 	leaderless := heard == Answered && a.Outcome == Fail && s.Relayed
-	if (slow || leaderless) && !a.astray && now < a.Until {
+	mayDetour := !a.astray && now < a.Until
+	if (slow || leaderless) && mayDetour {
 		a.detour = *s.session(a)
 		a.astray, a.left = true, s.index(a.Machine)
 	}

@@ -165,7 +165,8 @@ func (l *lease) waited(granted bool) {
 // next is Client.Next for an attempt with a connection.
 func (l *lease) next(now sim.Time, heard Heard, m nodes.Message) (step Step) {
 	a, wasBound := &l.try.Attempt, l.bound
-	if l.bound = heard == Nothing && l.rejoiner != nil && l.conn != nil && len(l.conn.links) > 0; l.bound {
+	isOpen := l.conn != nil && len(l.conn.links) > 0
+	if l.bound = heard == Nothing && l.rejoiner != nil && isOpen; l.bound {
 		return l.rejoiner.Rejoin(now, a, l.conn.links[0].To())
 	}
 	full := heard != Woken && l.exchange.TurnedAway()

@@ -142,10 +142,13 @@ func (p *Pool) expire(c *pooled) {
 	}
 }
 
-// put takes a connection back. won is the call that has just succeeded with it, or nil.
+// put takes a connection back. won is the call that has just succeeded with it, or nil. Each take
+// must be followed by exactly one put, because these keep the count of its streams.
 func (p *Pool) put(c *pooled, won *call) {
 	p.used(-1)
-	if c.streams--; c.expired || c.streams == 0 && len(c.links) == 0 && !c.answered {
+	c.streams--
+	neverOpened := len(c.links) == 0 && !c.answered
+	if c.expired || c.streams == 0 && neverOpened {
 		p.expire(c)
 	} else if c.streams == p.Streams-1 {
 		p.free = append(p.free, c)
@@ -169,14 +172,15 @@ func (p *Pool) unused() (count int64) {
 	return count
 }
 
-// serve gives connections to those who wait, each in its own cause. A hedge of a call that has
-// won needs none any more.
+// serve gives connections to those who wait, each in its own cause. A hedge of a call that has won
+// needs none any more. It is not reentrant: a nested call returns at once, and the outer loop sees
+// what has come free.
 func (p *Pool) serve(won *call) {
 	if p.serving {
 		return
 	}
 	p.serving = true
-	running := p.env.Cause()
+	defer p.env.SetCause(p.env.Cause())
 	for p.waiting.Len() > 0 && (len(p.free) > 0 || int64(len(p.all)) < p.Size) {
 		l := p.waiting.Take(p.turn())
 		p.env.SetCause(l.cause)
@@ -186,7 +190,6 @@ func (p *Pool) serve(won *call) {
 			l.grant(p.take())
 		}
 	}
-	p.env.SetCause(running)
 	p.serving = false
 }
 

@@ -172,7 +172,8 @@ func (t *try) wake() {
 	t.proceed(now, Woken, nil)
 }
 
-// end stops waiting, and tells the call.
+// end stops waiting, and tells the call. It must be called exactly once for each attempt, because
+// it gives back the connection and the call counts its live attempts.
 func (t *try) end(now sim.Time) {
 	t.current.Stop()
 	for _, r := range t.silent {

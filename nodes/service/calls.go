@@ -44,12 +44,7 @@ func (m *Machine) prepare() {
 
 // route returns the number of the handler of a request: the first, unless it names another.
 func (m *Machine) route(e *ask.Endpoint) int {
-	for i := range m.handlers {
-		if e.Is(m.handlers[i].Name) {
-			return i
-		}
-	}
-	return 0
+	return max(0, slices.IndexFunc(m.handlers, func(h handler) bool { return e.Is(h.Name) }))
 }
 
 // proceed begins the next calls, all that go together, or answers.
@@ -74,7 +69,8 @@ func (v *visit) proceed() {
 			continue
 		}
 		v.call(v.at)
-		for (h.Parallel || d.AtOnce || d.Detached) && v.made[v.at] < d.Times {
+		together := h.Parallel || d.AtOnce || d.Detached
+		for together && v.made[v.at] < d.Times {
 			v.call(v.at)
 		}
 	}

@@ -19,7 +19,8 @@ func (v *visit) watch() bool {
 		return false
 	}
 	v.exchange.OnHangUp(func() {
-		if v.job.Stop() || !v.holds && !v.calling && v.machine.station.Withdraw(v) {
+		isQueued := !v.holds && !v.calling
+		if v.job.Stop() || isQueued && v.machine.station.Withdraw(v) {
 			v.end(Expired)
 		}
 	})

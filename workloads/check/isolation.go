@@ -85,7 +85,8 @@ func (l level) judge(h history.History, budget int64) Verdict {
 	v.Anomaly, _, _ = strings.Cut(v.Reason.String(), ":")
 	for i, e := range again.cycle {
 		d := part.dependency(e)
-		if i == 1 && len(again.cycle) == 2 && d.Kind == "rw" && v.Cycle[0].Kind == "rw" && d.Key == v.Cycle[0].Key {
+		closesPair := i == 1 && len(again.cycle) == 2 && d.Key == v.Cycle[0].Key
+		if closesPair && d.Kind == "rw" && v.Cycle[0].Kind == "rw" {
 			d.Reason = because("%v, and both wrote it, so one arrow is also ww", d.Reason)
 		}
 		v.Cycle = append(v.Cycle, d)
@@ -169,7 +170,8 @@ func (vs *versions) nameOf(cycle []edge) Reason {
 		next := cycle[(i+1)%len(cycle)]
 		count[e.kind]++
 		adjacent = adjacent || e.kind == readWrite && next.kind == readWrite
-		oneKey = oneKey && e.kind != earlier && next.kind != earlier && vs.writes[e.write].key == vs.writes[next.write].key
+		aboutKeys := e.kind != earlier && next.kind != earlier
+		oneKey = oneKey && aboutKeys && vs.writes[e.write].key == vs.writes[next.write].key
 	}
 	name, plain := "G0", "dirty write"
 	switch {

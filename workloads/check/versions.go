@@ -242,7 +242,8 @@ func (vs *versions) observe() anomaly {
 		}
 	}
 	for i, w := range vs.writes {
-		if w.place == absent && vs.all[w.by].committed() && (w.previous == absent || vs.writes[w.previous].place != absent) {
+		firstUnread := w.place == absent && (w.previous == absent || vs.writes[w.previous].place != absent)
+		if firstUnread && vs.all[w.by].committed() {
 			vs.keys[w.key].unread = append(vs.keys[w.key].unread, int32(i))
 		}
 	}

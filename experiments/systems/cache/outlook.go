@@ -26,12 +26,14 @@ func (t *tier) Outlook(changed sim.Time) experiments.Outlook {
 	// is no failure yet, and its readers are served until its time is over.
 	const convincing = 300
 	fetched, failed := t.fetches(changed.Add(now.Sub(changed) / 2))
-	if s.TTL > 0 && (failed > 0 || fetched < convincing && now < below.Add(s.TTL+s.TTL/8+s.StaleWhileRevalidate)) {
+	unproven := fetched < convincing && now < below.Add(s.TTL+s.TTL/8+s.StaleWhileRevalidate)
+	if s.TTL > 0 && (failed > 0 || unproven) {
 		o.ExpiresFrom, o.ExpiresTo = changed, below.Add(lasts)
 	}
 	// Writes decide how old the values are, and a write without an answer expires one.
 	starting := s.TTL > 0 && len(t.reads) > 0 && changed <= t.reads[0].at
-	if (failed > 0 || starting) && (s.TTL == 0 || now < changed.Add(s.TTL)) {
+	holdsOldValues := s.TTL == 0 || now < changed.Add(s.TTL)
+	if (failed > 0 || starting) && holdsOldValues {
 		o.Counting = w.Counting(changed, 3*t.held, t.writes)
 	}
 	return o

@@ -57,7 +57,8 @@ func (o *options) settings() protocol.Options {
 func (o *options) real() bool {
 	settings := o.settings()
 	_, replicas, _, _ := settings.Size()
-	return o.fidelity == realBytes || o.Text != "" || o.fidelity == automatic && replicas <= realUsual
+	isSmall := o.fidelity == automatic && replicas <= realUsual
+	return o.fidelity == realBytes || o.Text != "" || isSmall
 }
 
 // carried returns how many real bytes a replica has at most.

@@ -80,11 +80,15 @@ func verdict(reason string) experiments.Quantity {
 
 func replicated(o *experiments.Observation, a *account) experiments.Quantity {
 	hinders := func(p *experiments.Episode) bool {
-		return p.To == sim.Never && p.As != nil && !p.As.Kind.Instant && !slices.Contains([]string{"crash", "kill", "amnesia", "fail", "dead-disk", "decommission"}, p.As.Kind.Name)
+		lasts := p.To == sim.Never && p.As != nil && !p.As.Kind.Instant
+		return lasts && !slices.Contains([]string{"crash", "kill", "amnesia", "fail", "dead-disk", "decommission"}, p.As.Kind.Name)
 	}
+	hindered := slices.ContainsFunc(o.Episodes, hinders)
+	noNameNode := a.Short > 0 && !a.Serving && a.Until <= o.End
+	beyondRepair := a.Short == 0 && a.Thin+a.Missing > 0
 	switch {
-	case slices.ContainsFunc(o.Episodes, hinders) || a.Short > 0 && !a.Serving && a.Until <= o.End || a.Short == 0 && a.Thin+a.Missing > 0:
-		return experiments.Quantity{Unit: experiments.Judgement, Missing: true, Unknown: !slices.ContainsFunc(o.Episodes, hinders) && a.Short > 0}
+	case hindered || noNameNode || beyondRepair:
+		return experiments.Quantity{Unit: experiments.Judgement, Missing: true, Unknown: !hindered && a.Short > 0}
 	case a.Short == 0:
 		return verdict("")
 	case a.Until > o.End || a.Short == a.Unnoticed && a.scanned > o.End:
@@ -148,7 +152,9 @@ func replicationTime(o *experiments.Observation, args experiments.Arguments) exp
 		for i, s := range a.Samples[1:] {
 			// This may be the end of earlier trouble, before the NameNode has felt the strike.
 			premature := i+2 < len(a.Samples) && a.Samples[i+2].At <= strike.From.Add(a.notice)
-			if s.At > strike.From && s.Whole && !a.Samples[i].Whole && !premature && !(s.Rotten && rots) {
+			becomesWhole := s.At > strike.From && s.Whole && !a.Samples[i].Whole
+			rotten := s.Rotten && rots
+			if becomesWhole && !rotten && !premature {
 				spell = experiments.Spell{Length: s.At.Sub(strike.From), Ended: true}
 				break
 			}

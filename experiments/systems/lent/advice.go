@@ -21,7 +21,8 @@ import (
 func (o *options) Advice(s *experiments.Scenario) string {
 	name := s.NameOf(o)
 	var all []string
-	if o.threshold != nil && *o.threshold > 0 && *o.threshold <= o.Needed && o.Needed < o.Pieces {
+	tooLow := o.threshold != nil && *o.threshold > 0 && *o.threshold <= o.Needed
+	if tooLow && o.Needed < o.Pieces {
 		all = append(all, fmt.Sprintf("a file with fewer than %d pieces cannot be read, so none is ever repaired. Raise threshold above needed, or set it to 0 if you mean that.", o.Needed))
 	}
 	// A grace of 0s is no oversight.

@@ -63,11 +63,16 @@ func (a account) stuck(b *protocol.Book, healed, end sim.Time) string {
 		elsewhere := slices.ContainsFunc(a.Books, func(other protocol.Book) bool { // a long batch of another partition may hold up this one
 			return other.Readers[group].Open > 0 || !overdue(other.Readers[group].Active)
 		})
-		switch since := max(healed, r.Active); {
-		case i >= 0 && !overdue(b.Log[i].Appended), i < 0 && overdue(r.Active):
-		case r.Assigned[0] > max(healed, r.Progressed) && r.Active > r.Assigned[0] && overdue(r.Progressed):
+		waits, since := i >= 0, max(healed, r.Active)
+		// The group has got the partition twice since its last progress, and has worked on it.
+		circles := r.Assigned[0] > max(healed, r.Progressed) && r.Active > r.Assigned[0] && overdue(r.Progressed)
+		neglected := waits && r.Open == 0 && overdue(since)
+		switch {
+		case waits && !overdue(b.Log[i].Appended): // it is too early to tell
+		case !waits && overdue(r.Active): // the group is done, and at rest
+		case circles:
 			return fmt.Sprintf("had given the group %s the same records again and again since %v", g.Name, r.Progressed)
-		case i >= 0 && r.Open == 0 && overdue(since) && (!elsewhere || overdue(max(since, b.Log[i].Appended).Add(g.Options.PollInterval*time.Duration(len(a.Books))))):
+		case neglected && (!elsewhere || overdue(max(since, b.Log[i].Appended).Add(g.Options.PollInterval*time.Duration(len(a.Books))))):
 			return fmt.Sprintf("was not read by the group %s, although a record had waited since %v", g.Name, b.Log[i].Appended)
 		}
 	}

@@ -3,6 +3,7 @@ package log
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"nines/experiments"
 	"nines/experiments/param"
@@ -62,7 +63,7 @@ func (c *call) Params() []param.Param {
 func (g *group) check(s *experiments.Scenario, name string) (string, error) {
 	_, number := experiments.SplitNumber(name)
 	switch {
-	case number > 0 || name != "" && name[len(name)-1] == '0' || slices.Contains([]string{broker, controller, partition, offsets, "leader", "balancer"}, name):
+	case number > 0 || strings.HasSuffix(name, "0") || slices.Contains([]string{broker, controller, partition, offsets, "leader", "balancer"}, name):
 		return "", fmt.Errorf("selectors could not tell the group %s from other machines: choose another name, without a number at its end", name)
 	case count(g.places) == 0:
 		return ".consumers", fmt.Errorf("the group %s has no consumer", name)

@@ -145,7 +145,11 @@ func lost(o *observation, args arguments) quantity {
 	a, how := accountOf(o, args), args["how"]
 	var count int64
 	passed := func(f protocol.Fate) bool {
-		return isPassedOver(f) && (how == "" || how == expired && f.Expired || how == skipped && !f.Expired)
+		way := skipped
+		if f.Expired {
+			way = expired
+		}
+		return isPassedOver(f) && (how == "" || how == way)
 	}
 	inDoubt, countsGone := false, how == "" || how == gone
 	for _, e := range a.Entries {

@@ -18,7 +18,6 @@ type system struct {
 	log     *protocol.Options
 	options *options
 	world   *experiments.World
-	name    string
 	members []nodes.ID
 }
 
@@ -34,7 +33,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	l.Brokers = w.AddRole(name, broker, nodes.Spec{Boot: func() nodes.Protocol { return protocol.NewBroker(&l) }, Disk: drive})
 	l.Controllers = w.AddRole(name, controller, nodes.Spec{Boot: func() nodes.Protocol { return protocol.NewController(&l) }, Disk: drive})
 	w.Cluster.SetMembers(l.Controllers)
-	s := &system{&l, o, w, name, slices.Concat(l.Brokers, l.Controllers)}
+	s := &system{&l, o, w, slices.Concat(l.Brokers, l.Controllers)}
 	for i, g := range o.groups {
 		s.members = append(s.members, w.AddRole(name, g.Name, nodes.Spec{Boot: func() nodes.Protocol { return protocol.NewConsumer(&l, int64(i)) }})...)
 	}

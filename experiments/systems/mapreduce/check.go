@@ -153,7 +153,9 @@ func (o *options) Advice(s *experiments.Scenario) string {
 // joinedWords warns of the first blank that parts no words.
 func (o *options) joinedWords(s *experiments.Scenario) []string {
 	text := o.input.Text
-	at := strings.IndexFunc(text, func(r rune) bool { return r > unicode.MaxASCII && unicode.IsSpace(r) || r == '\v' || r == '\u200b' })
+	at := strings.IndexFunc(text, func(r rune) bool {
+		return r > unicode.MaxASCII && unicode.IsSpace(r) || strings.ContainsRune("\v\u200b", r)
+	})
 	if at < 0 || o.job != "word-count" {
 		return nil
 	}

@@ -58,7 +58,8 @@ func (p *person) chance() float64 {
 
 // can tells whether the operator can end a fault that strikes under a name.
 func (p *person) can(name string, f *experiments.Fault) bool {
-	return f != nil && !f.Kind.Instant && (slices.Contains(p.ends, name) || slices.Contains(p.ends, f.Kind.Name))
+	lasts := f != nil && !f.Kind.Instant
+	return lasts && (slices.Contains(p.ends, name) || slices.Contains(p.ends, f.Kind.Name))
 }
 
 func (p *person) check(s *experiments.Scenario) error {

@@ -31,7 +31,8 @@ func missedOutages(o *experiments.Observation, args experiments.Arguments) exper
 			return o.End < out.From.Add(time.Duration(float64(min(1, r.Above)*float64(r.Window)))+r.For+a.delay+out.grace)
 		})
 		missed := out.From >= counted && !awaited && firstPage(alerts, spell{out.From, out.To.Add(out.grace)}) == sim.Never
-		if inDoubt = inDoubt || missed && out.doubtful; missed && !out.doubtful {
+		inDoubt = inDoubt || missed && out.doubtful
+		if missed && !out.doubtful {
 			q.Num, counted = q.Num+1, out.To
 		}
 	}

@@ -191,7 +191,8 @@ func (o *options) Roles() (roles []experiments.Role) {
 
 // keepsCopies tells whether a machine is the archive or the delayed replica.
 func (c *copies) keepsCopies(system, machine string) bool {
-	return c.archive != nil && machine == system+"."+roleArchive+"1" || c.delayed != nil && machine == system+"."+roleDelayed+"1"
+	isArchive := c.archive != nil && machine == system+"."+roleArchive+"1"
+	return isArchive || c.delayed != nil && machine == system+"."+roleDelayed+"1"
 }
 
 // sharedFate warns of a fault that is aimed at the replicas' disks and takes the copies along.

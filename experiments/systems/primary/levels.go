@@ -29,7 +29,8 @@ func (o *options) Level(name string, write bool) (int64, error) {
 	for word := range strings.SplitSeq(name, "+") {
 		word = strings.TrimSpace(word)
 		part := levels[word]
-		if part == 0 || part.At() != 0 && level.At() != 0 || part.Sees() != 0 && level.Sees() != 0 {
+		twoPlaces, twoViews := part.At() != 0 && level.At() != 0, part.Sees() != 0 && level.Sees() != 0
+		if part == 0 || twoPlaces || twoViews {
 			return 0, fmt.Errorf("%q is no level: say where a read goes (primary, primary-first, backup, backup-first or any), what it sees (committed, local or received), or both, as in backup+local", name)
 		}
 		if word == "majority" && !o.acksMajority() {

@@ -87,7 +87,8 @@ func holds(parts map[protocol.Part]bool, op *history.Op) bool {
 
 // leftOut tells whether a write is missing after the restore, and had not been lost before the damage.
 func (r *repair) leftOut(op *history.Op) bool {
-	return op.Invoke <= r.to && !holds(r.parts, op) && (r.before == nil || op.Return >= r.struck || holds(r.before, op))
+	wasThere := r.before == nil || op.Return >= r.struck || holds(r.before, op)
+	return op.Invoke <= r.to && !holds(r.parts, op) && wasThere
 }
 
 // blame returns for each restore when the first and the last of the writes that it left out

@@ -140,14 +140,18 @@ func (s *store) manager() *protocol.Manager {
 
 // isOnlyFull tells whether a full disk has stopped a machine, and nothing silences it besides.
 func (s *store) isOnlyFull(id nodes.ID) bool {
-	return s.member(id) == nil && s.suffers(id, "full-disk") && s.reachesManager(id) &&
-		!s.suffers(id, "crash", "kill", "pause", "amnesia", "dead-disk", "worn-disk", "fail")
+	stopped := s.member(id) == nil && s.suffers(id, "full-disk")
+	return stopped && s.reachesManager(id) && !s.suffers(id, "crash", "kill", "pause", "amnesia", "dead-disk", "worn-disk", "fail")
+}
+
+func (s *store) inForce(e *experiments.Episode) bool {
+	return e.To > s.World.Engine.Now() && e.As != nil
 }
 
 // suffers tells whether a fault of one of these kinds is in force on a machine.
 func (s *store) suffers(id nodes.ID, kinds ...string) bool {
 	return slices.ContainsFunc(s.World.Episodes, func(e *experiments.Episode) bool {
-		return e.To > s.World.Engine.Now() && e.As != nil && slices.Contains(kinds, e.As.Kind.Name) && e.Group(id) > 0
+		return s.inForce(e) && slices.Contains(kinds, e.As.Kind.Name) && e.Group(id) > 0
 	})
 }
 
@@ -164,7 +168,8 @@ func (s *store) reachesManager(id nodes.ID) bool {
 		return 2*side > len(s.voters)
 	}
 	return !slices.ContainsFunc(s.World.Episodes, func(e *experiments.Episode) bool {
-		return e.To > s.World.Engine.Now() && e.As != nil && e.As.Kind.Cuts && len(e.As.Target.Groups) == 1 && !e.Missed && slices.Contains(e.Targets[0], id)
+		isolates := s.inForce(e) && e.As.Kind.Cuts && len(e.As.Target.Groups) == 1
+		return isolates && !e.Missed && slices.Contains(e.Targets[0], id)
 	})
 }
 

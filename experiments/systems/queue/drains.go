@@ -28,8 +28,8 @@ func drains() *experiments.Measure {
 func drained(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	a, healed := accountOf(o, args), judge.LastHealing(o)
 	q := experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Undecided}
-	if healed == sim.Never || o.Ruined() || len(a.Entries) == 0 || !a.pushes && !a.Polled {
-		q.Missing = true
+	hasWork := len(a.Entries) > 0 && (a.pushes || a.Polled)
+	if q.Missing = healed == sim.Never || o.Ruined() || !hasWork; q.Missing {
 		return q
 	}
 	if !a.up || !a.Serving {

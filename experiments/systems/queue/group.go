@@ -55,7 +55,8 @@ func (o *options) slowVotes(s *experiments.Scenario) string {
 func (o *options) idleWorkers(s *experiments.Scenario) string {
 	const usual = 10
 	for _, c := range o.calls {
-		if callee := s.System(c.Name); callee.Product != "" && shared.IsProduct(s, o) && len(s.Faults) > 0 && !o.Unlimited && !o.CountRefusals {
+		mayWait := len(s.Faults) > 0 && !o.Unlimited && !o.CountRefusals
+		if s.System(c.Name).Product != "" && shared.IsProduct(s, o) && mayWait {
 			return fmt.Sprintf("%s stands for the workers, so messages wait while it refuses them. Real workers fail, and use up the deliveries: put a service between the two.", c.Name)
 		}
 		for _, key := range []string{"threads", "cores"} {
@@ -70,16 +71,8 @@ func (o *options) idleWorkers(s *experiments.Scenario) string {
 }
 
 // longestTrip returns the mean round trip between the farthest machines.
-func (o *options) longestTrip(s *experiments.Scenario) (longest time.Duration) {
-	way := func(from, to string) time.Duration { return min(s.Topology.MeanLatency(from, to), time.Hour) }
-	for _, a := range o.Replicas {
-		for _, b := range o.Replicas {
-			if min(a.Machines, b.Machines) > 0 && (a.Name != b.Name || a.Machines > 1) {
-				longest = max(longest, way(a.Name, b.Name)+way(b.Name, a.Name))
-			}
-		}
-	}
-	return longest
+func (o *options) longestTrip(s *experiments.Scenario) time.Duration {
+	return shared.LongestTrip(o.Replicas, func(from, to string) time.Duration { return min(s.Topology.MeanLatency(from, to), time.Hour) })
 }
 
 // Port returns the machines, of which only the leader serves.

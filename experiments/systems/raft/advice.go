@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/systems/internal/shared"
 	"nines/sim/dist"
 )
 
@@ -27,26 +28,13 @@ func (o *Options) Advice(s *experiments.Scenario) string {
 }
 
 // longestTrip returns the mean round trip between the farthest members.
-func (o *Options) longestTrip(s *experiments.Scenario) (longest time.Duration) {
-	way := func(from, to string) time.Duration {
+func (o *Options) longestTrip(s *experiments.Scenario) time.Duration {
+	return shared.LongestTrip(o.Replicas, func(from, to string) time.Duration {
 		return finite(s.Topology.MeanLatency(from, to)) + mean(s.Topology.Link(from, to).Jitter)
-	}
-	for _, a := range o.Replicas {
-		for _, b := range o.Replicas {
-			if min(a.Machines, b.Machines) > 0 && (a.Name != b.Name || a.Machines > 1) {
-				longest = max(longest, way(a.Name, b.Name)+way(b.Name, a.Name))
-			}
-		}
-	}
-	return longest
+	})
 }
 
-func mean(d dist.Distribution) time.Duration {
-	if d == nil {
-		return 0
-	}
-	return finite(time.Duration(dist.Saturate(d.Mean())))
-}
+func mean(d dist.Distribution) time.Duration { return finite(shared.Mean(d)) }
 
 // finite leaves out an infinite mean, because it says nothing about the usual time.
 func finite(mean time.Duration) time.Duration {

@@ -23,7 +23,8 @@ func (b *blockArray) Outlook(changed sim.Time) (o experiments.Outlook) {
 	busy := b.recover != nil
 	for place, rows := range b.array.Rows() {
 		replaced := b.array.Disk(int64(place)) != b.dead[place]
-		busy = busy || replaced && rows < b.layout.Rows && !b.crashed && !slices.Contains(b.lost, true)
+		rebuilds := rows < b.layout.Rows && !b.crashed && !slices.Contains(b.lost, true)
+		busy = busy || replaced && rebuilds
 	}
 	if now := b.world.Engine.Now(); busy {
 		o.Until = now.Add(max(time.Second, now.Sub(changed)))

@@ -126,10 +126,11 @@ func (a *auditor) completed(o *protocol.Order) (f finding) {
 		f = f.worse(a.stored(o, c, sending))
 	}
 	for _, p := range a.pools {
+		mayArrive := sending || p.busy || p.detached
 		switch h, due := a.holding(o, p), int64(len(p.calls)); {
 		case h.units > int64(len(h.takers)):
 			f = f.worse(found(true, false, "was completed, and its %s took effect more than once at %s", shared.Noun(h.taken), p.name))
-		case due > 0 && h.units < due && (sending || p.busy || p.detached):
+		case due > 0 && h.units < due && mayArrive:
 			f = f.worse(found(false, true, "has not reached %s when the run ends", p.name))
 		case due > 0 && h.units < due:
 			f = f.worse(found(true, true, "was completed, but its effect is missing at %s", p.name))

@@ -12,11 +12,14 @@ func (a *auditor) stored(o *protocol.Order, c *protocol.Call, sending bool) (f f
 	for _, d := range a.destinations[c] {
 		ended := func(s judge.Shortfall) bool { return s.System == d.systems[0] && s.Fate != judge.Waiting }
 		d.detached = d.detached && !slices.ContainsFunc(a.shortfalls(o, c), ended)
-		switch t, store := a.trace(o, c, d), d.systems[0]; {
+		t, store := a.trace(o, c, d), d.systems[0]
+		underWay := sending || t.busy || d.detached
+		mayStray, unconfirmed := t.busy && progressOf(o, c).strays, underWay && !t.confirmed
+		switch {
 		case t.repeats.Least > 1:
 			f = f.worse(found(true, false, "was completed, and its %s took effect more than once at %s", t.attempts[0].verb.Name, store))
 		case t.declined || d.chancy && !t.confirmed:
-		case t.kept.Most == 0 && (t.busy && progressOf(o, c).strays || !t.confirmed && (sending || t.busy || d.detached)):
+		case t.kept.Most == 0 && (mayStray || unconfirmed):
 			f = f.worse(found(false, true, "has not reached %s when the run ends", store))
 		case t.kept.Most == 0:
 			f = f.worse(found(true, true, "was completed, but its effect is missing at %s", store))
@@ -43,7 +46,9 @@ func (t *trace) remedy() string {
 // be followed by its undo.
 func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination, fate string) finding {
 	do, store, asked := a.trace(o, step.Do, d), d.systems[0], progressOf(o, step.Do)
-	if (do.busy || d.detached) && asked.done && do.attempts == nil && !d.chancy || do.busy && asked.strays {
+	owed := asked.done && do.attempts == nil && !d.chancy // the step was confirmed, and has not arrived
+	underWay, mayStray := do.busy || d.detached, do.busy && asked.strays
+	if mayStray || owed && underWay {
 		return found(false, true, "%s, but its step may still reach %s when the run ends", fate, store)
 	}
 	var undo trace
@@ -51,7 +56,8 @@ func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination,
 		undos := a.destinations[step.Undo]
 		i := slices.IndexFunc(undos, func(u destination) bool { return u.systems[0] == store })
 		undo = a.trace(o, step.Undo, d) // an optional call has no destination, and may get there all the same
-		if i < 0 && undo.attempts == nil && do.all.Most > 0 && progressOf(o, step.Undo).last != nil {
+		wentElsewhere := i < 0 && undo.attempts == nil && progressOf(o, step.Undo).last != nil
+		if wentElsewhere && do.all.Most > 0 {
 			return a.bypassed(o, step, store, do, fate)
 		} else if i >= 0 {
 			undo = a.trace(o, step.Undo, undos[i])
@@ -92,8 +98,11 @@ func (a *auditor) onlyOfUndo(step protocol.Step) []destination {
 // undoneElsewhere judges a confirmed undo by whether the stores that only it changes still have it.
 func (a *auditor) undoneElsewhere(o *protocol.Order, step protocol.Step, fate string) (f finding) {
 	for _, d := range a.onlyOfUndo(step) {
-		if t := a.trace(o, step.Undo, d); progressOf(o, step.Undo).done && t.kept.Least == 0 && (!d.chancy || t.confirmed) && !t.declined {
-			certain := progressOf(o, step.Do).done && t.kept.Most == 0 && !t.busy && !d.detached
+		t := a.trace(o, step.Undo, d)
+		expected := !t.declined && (!d.chancy || t.confirmed)
+		atRest := !t.busy && !d.detached
+		if progressOf(o, step.Undo).done && expected && t.kept.Least == 0 {
+			certain := progressOf(o, step.Do).done && t.kept.Most == 0 && atRest
 			f = f.worse(found(certain, true, "%s, but its undo was not found at %s", fate, d.systems[0]))
 		}
 	}

@@ -27,7 +27,8 @@ func (a *auditor) shortfalls(o *protocol.Order, c *protocol.Call) (all []judge.S
 func leadsTo(s *experiments.Scenario, r judge.Request, system string) bool {
 	return r.System == system || slices.ContainsFunc(onward(s, r), func(c judge.Call) bool {
 		spare := c.Policies.Backup
-		return c.Verb != nil && leadsTo(s, c.Request, system) || spare != "" && (spare == system || slices.Contains(behind(s, spare), system))
+		viaBackup := spare != "" && (spare == system || slices.Contains(behind(s, spare), system))
+		return c.Verb != nil && leadsTo(s, c.Request, system) || viaBackup
 	})
 }
 
@@ -89,6 +90,7 @@ func isShown(s *experiments.Scenario, r judge.Request, system string) bool {
 // neededCalls leaves out optional calls and mere reads. A delivery is needed whatever its verb is.
 func neededCalls(s *experiments.Scenario, r judge.Request) []judge.Call {
 	return slices.DeleteFunc(slices.Clone(onward(s, r)), func(c judge.Call) bool {
-		return c.Optional || c.Verb == nil || !c.Verb.Mutates && !judge.Changes(s, c.Request) && r.Verb.Name != "publish"
+		onlyReads := func() bool { return !c.Verb.Mutates && !judge.Changes(s, c.Request) && r.Verb.Name != "publish" }
+		return c.Optional || c.Verb == nil || onlyReads()
 	})
 }

@@ -27,7 +27,8 @@ func destinations(s *experiments.Scenario, r judge.Request, path ...judge.Reques
 	calls, path := onward(s, r), append(path, r)
 	_, passesOn := s.System(r.System).Options.(judge.Deferring)
 	isLast := passesOn && !slices.ContainsFunc(calls, func(c judge.Call) bool { return judge.Changes(s, c.Request) })
-	if r.Verb.Mutates && (isStore(s, r.System) || isLast && hasStore(s, r.System)) {
+	keepsIt := isStore(s, r.System) || isLast && hasStore(s, r.System)
+	if r.Verb.Mutates && keepsIt {
 		return []destination{{systems: []string{r.System}}}
 	}
 	for _, c := range calls {

@@ -101,7 +101,8 @@ func ends(o *experiments.Observation, args experiments.Arguments) experiments.Qu
 func (a account) relayed() (tried, delivered sim.Time) {
 	for _, order := range a.Journal.Orders {
 		for _, e := range order.Events {
-			if e.Call != nil && (slices.Contains(a.Publish, e.Call) || a.TwoPhase && e.Call.Verb != ledger.Prepare) {
+			isDecision := a.TwoPhase && e.Call != nil && e.Call.Verb != ledger.Prepare
+			if isDecision || slices.Contains(a.Publish, e.Call) {
 				if tried = max(tried, e.At); e.Outcome == ask.OK {
 					delivered = max(delivered, e.At)
 				}
@@ -150,7 +151,8 @@ func sojourns(o *experiments.Observation, args experiments.Arguments) (took, age
 func intermediates(o *experiments.Observation, args experiments.Arguments) (took, ages []time.Duration) {
 	steps := accountOf(o, args).Steps
 	return spans(o, args, func(e protocol.Event) bool {
-		return e.What == protocol.Answered && len(steps) > 0 && e.Call == steps[0].Do && e.Outcome == ask.OK && !e.Declined
+		succeeded := e.What == protocol.Answered && e.Outcome == ask.OK && !e.Declined
+		return succeeded && len(steps) > 0 && e.Call == steps[0].Do
 	})
 }
 

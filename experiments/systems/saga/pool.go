@@ -46,7 +46,8 @@ func (a *auditor) gather(o *experiments.Observation, name string) {
 		}
 		p := r.pool(system)
 		a.pools = words.Once(a.pools, p)
-		p.busy, p.keyed = p.busy || a.unsettled[system] || kept.Books.Busy > a.end, p.keyed && kept.Keys != nil
+		p.busy = p.busy || a.unsettled[system] || kept.Books.Busy > a.end
+		p.keyed = p.keyed && kept.Keys != nil
 		for i := range kept.Books.Entries {
 			e := &kept.Books.Entries[i]
 			fences := e.Verb == ledger.Abort || ledger.Undoes(e.Verb) && kept.Undo == ledger.Fenced

@@ -21,8 +21,10 @@ func progressOf(o *protocol.Order, c *protocol.Call) (p progress) {
 		if e.Call != c {
 			continue
 		}
-		p.strays = p.strays || e.Strays || e.What == protocol.Asked && p.last != nil && p.last.What == protocol.Asked
-		p.answered, p.done = p.answered || e.Outcome == ask.OK, p.done || e.Outcome == ask.OK && !e.Declined
+		askedAgain := e.What == protocol.Asked && p.last != nil && p.last.What == protocol.Asked // before any answer
+		p.strays = p.strays || e.Strays || askedAgain
+		p.answered = p.answered || e.Outcome == ask.OK
+		p.done = p.done || e.Outcome == ask.OK && !e.Declined
 		p.last = e
 	}
 	p.strays = p.strays || p.last != nil && p.last.What == protocol.Asked

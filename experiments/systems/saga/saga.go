@@ -148,7 +148,8 @@ func (b *built) forgets() func(ask.ID) bool {
 		up = up || n.Up()
 	}
 	return func(id ask.ID) bool {
-		return (memories != nil || b.Volatile && !up) && !slices.ContainsFunc(memories, func(has func(ask.ID) bool) bool { return has(id) })
+		canTell := memories != nil || b.Volatile && !up
+		return canTell && !slices.ContainsFunc(memories, func(has func(ask.ID) bool) bool { return has(id) })
 	}
 }
 

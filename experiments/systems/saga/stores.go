@@ -138,7 +138,8 @@ func (a *auditor) trace(o *protocol.Order, c *protocol.Call, d destination) (t t
 		if i == 0 || one.id != t.attempts[i-1].id || one.hearsay { // a Keeper tells of all requests of an attempt together
 			sum.Least, sum.Most = sum.Least+one.Least, sum.Most+one.Most
 		}
-		confirmed, t.declined = confirmed || one.done != sim.Never && !one.declined, t.declined || one.declined
+		confirmed = confirmed || one.done != sim.Never && !one.declined
+		t.declined = t.declined || one.declined
 		sum = greater(sum, one.Effects)
 		if i+1 < len(t.attempts) && t.attempts[i+1].id.Operation() == one.id.Operation() {
 			continue

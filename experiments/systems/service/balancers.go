@@ -23,7 +23,7 @@ func (o *options) Balancers() (sites []experiments.Site) {
 	switch {
 	case o.balancerSite != "":
 		return []experiments.Site{{Name: o.balancerSite, Machines: 1}}
-	case o.balancer == inCaller || o.Machines() < 2 && !o.deployed() && o.forward == nil:
+	case o.balancer == inCaller, o.Machines() < 2 && !o.deployed() && o.forward == nil:
 		return nil
 	}
 	for _, site := range o.room() {

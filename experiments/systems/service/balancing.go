@@ -154,8 +154,10 @@ func (e *eject) Params() []param.Param {
 // ejectsAtOnce tells whether the first refusal takes any machine out of rotation.
 func (o *options) ejectsAtOnce() bool {
 	e := o.eject
-	return e != nil && e.Errors == 1 && e.Most == 100 && e.rules().On&balancer.Unconnected != 0 &&
-		e.panic == 0 && o.check == nil && o.Machines() > 1 && !o.deployed()
+	atFirstRefusal := e != nil && e.Errors == 1 && e.rules().On&balancer.Unconnected != 0
+	anyMachine := atFirstRefusal && e.Most == 100 && e.panic == 0
+	fixedGroup := o.Machines() > 1 && !o.deployed()
+	return anyMachine && fixedGroup && o.check == nil
 }
 
 // policy makes what chooses the machine, for each incarnation of the balancer.

@@ -58,8 +58,11 @@ func callee(c *param.Named[call]) string { return cmp.Or(c.Options.to, c.Name) }
 
 // plain tells whether the call is made exactly once for each request, and waited for.
 func (c *call) plain() bool {
-	return c.times <= 1 && (c.chance == nil || *c.chance == 1) && !c.detached
+	return c.times <= 1 && c.awaited()
 }
+
+// awaited tells whether every request makes the call, and waits for it.
+func (c *call) awaited() bool { return (c.chance == nil || *c.chance == 1) && !c.detached }
 
 // meanTimes returns how often the call is made for a request on average.
 func (c *call) meanTimes() float64 {
@@ -84,7 +87,8 @@ func (all calls) passed() (systems []string) {
 func (all calls) need(system string) bool {
 	return slices.ContainsFunc(all, func(c param.Named[call]) bool {
 		p := c.Options.Settings()
-		return callee(&c) == system && (c.Options.chance == nil || *c.Options.chance == 1) && !c.Options.detached && !c.Options.optional && !p.Fallback && p.Backup == ""
+		dispensable := c.Options.optional || p.Fallback || p.Backup != ""
+		return callee(&c) == system && c.Options.awaited() && !dispensable
 	})
 }
 

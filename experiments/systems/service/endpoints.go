@@ -118,7 +118,7 @@ func (o *options) MeanCalls(asked string, each func(system, asked string, times,
 	route, serial := o.route(asked), 0.0
 	for i := range route {
 		switch c := &route[i].Options; {
-		case c.together || c.detached || c.with != "" || o.KeepsDeadline:
+		case c.together || c.with != "", c.detached, o.KeepsDeadline: // it adds no serial time
 		case c.atOnce:
 			serial += c.meanTimes() / float64(max(c.times, 1))
 		default:

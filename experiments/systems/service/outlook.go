@@ -90,7 +90,8 @@ func (f *farm) mayRunDry(changed sim.Time) bool {
 	const telling = 400 // tokens, in which even a small excess shows
 	now, seconds := f.world.Engine.Now(), max(2, telling/f.options.rateLimit.PerSecond)
 	early := now.Sub(changed).Seconds() < seconds && f.visitsSince(changed) > 0 || f.world.Counting(changed, telling/4, f.visitsSince)
-	return now == changed || early || f.ledger.Overdrawn > 0 && now.Sub(f.ledger.Overdrawn).Seconds() < seconds/2
+	overdrawn := f.ledger.Overdrawn > 0 && now.Sub(f.ledger.Overdrawn).Seconds() < seconds/2
+	return now == changed || early || overdrawn
 }
 
 func (f *farm) visitsSince(from sim.Time) int64 {

@@ -82,7 +82,8 @@ func (f *forward) retried() balancer.Failures {
 
 // returns tells whether a retry can go to the machine that has just refused.
 func (f *forward) returns() bool {
-	return f.retried()&balancer.Unconnected != 0 && (!f.service.redispatches() || f.Avoid != balancer.AvoidTried && !f.service.ejectsAtOnce())
+	movesOn := f.service.redispatches() && (f.Avoid == balancer.AvoidTried || f.service.ejectsAtOnce())
+	return f.retried()&balancer.Unconnected != 0 && !movesOn
 }
 
 // rules returns the settings as a balancer takes them.

@@ -137,7 +137,8 @@ func checkCause(_ *experiments.Scenario, args arguments) error {
 func aborts(o *observation, args arguments) quantity {
 	ends := measures.Began(o, args, accountOf(o, args).Ledger.Ends, func(e *protocol.End) sim.Time { return e.At })
 	return measures.ShareOf(ends, func(e *protocol.End) bool {
-		return e.Cause.String() == args["cause"] || args["cause"] == "" && e.Cause != protocol.NoCause && e.Cause != protocol.RolledBack
+		involuntary := e.Cause != protocol.NoCause && e.Cause != protocol.RolledBack
+		return e.Cause.String() == args["cause"] || args["cause"] == "" && involuntary
 	})
 }
 

@@ -15,7 +15,8 @@ func (m *master) scan() {
 	for _, j := range m.queue {
 		for phase := range j.phases {
 			siblings := &j.phases[phase]
-			if now < siblings.calm || siblings.waiting > 0 || len(siblings.stragglers) > 0 || siblings.backedUp >= m.cap(siblings) {
+			hasWaitingWork := siblings.waiting > 0 || len(siblings.stragglers) > 0
+			if now < siblings.calm || hasWaitingWork || siblings.backedUp >= m.cap(siblings) {
 				continue
 			}
 			if t := m.slowest(siblings); t != nil {
@@ -68,7 +69,8 @@ func (m *master) watch(a *attempt) {
 		return
 	}
 	m.env.After(m.options.Backups.After, func() {
-		if !a.over && mapsDone() && len(t.attempts) == 1 && t.spare == 0 {
+		runsAlone := len(t.attempts) == 1 && t.spare == 0
+		if !a.over && mapsDone() && runsAlone {
 			m.straggles(t)
 			m.dispatch()
 		}
@@ -92,7 +94,8 @@ func (m *master) chooseBackup(siblings *tasks, p *peer) *task {
 	}
 	for _, t := range siblings.stragglers {
 		here := slices.ContainsFunc(t.attempts, func(a *attempt) bool { return a.on == p })
-		if t.spare > 0 && !here && !m.shuns(t, p) && (len(t.attempts) > 1 || !capped) {
+		mayGrow := t.spare > 0 && (len(t.attempts) > 1 || !capped)
+		if mayGrow && !here && !m.shuns(t, p) {
 			return t
 		}
 	}

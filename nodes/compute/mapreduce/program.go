@@ -41,7 +41,7 @@ func WordCount() *Program {
 	}
 	return &Program{
 		Map: func(line string, emit func(key, value string)) {
-			for word := range strings.FieldsFuncSeq(line, func(r rune) bool { return r == ' ' || r == '\t' || r == '\r' || r == '\f' }) {
+			for word := range strings.FieldsFuncSeq(line, func(r rune) bool { return strings.ContainsRune(" \t\r\f", r) }) {
 				emit(word, "1")
 			}
 		},

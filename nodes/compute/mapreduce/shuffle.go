@@ -279,5 +279,6 @@ func (s *shuffle) hopeless(places []int32) bool {
 	}
 	s.unfetched, s.failures = slices.DeleteFunc(s.unfetched, s.have.has), s.failures+int64(len(places))
 	fetched, stalled := s.maps-s.missing, 2*s.env.Monotonic().Sub(s.advanced) >= s.advanced.Sub(s.began)
-	return int64(len(s.unfetched)) >= min(5, s.missing) && s.failures > max(1, fetched) && (fetched < s.missing || stalled)
+	oftenFails := int64(len(s.unfetched)) >= min(5, s.missing) && s.failures > max(1, fetched)
+	return oftenFails && (fetched < s.missing || stalled)
 }

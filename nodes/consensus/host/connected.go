@@ -180,10 +180,11 @@ func (c *connected) review() {
 	if was.Leader != raft.None && (is.Leader != was.Leader || is.Term != was.Term) {
 		c.disconnect(was)
 	}
+	hasVoted := is.Vote != raft.None && (is.Vote != was.Vote || is.Term != was.Term)
 	switch {
 	case is.Role == raft.Leader:
 		c.timer.Stop()
-	case is.Leader == raft.None && is.Vote != raft.None && (is.Vote != was.Vote || is.Term != was.Term):
+	case is.Leader == raft.None && hasVoted:
 		c.await()
 	}
 }

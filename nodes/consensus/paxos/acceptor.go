@@ -92,7 +92,8 @@ func (n *Node) loyal() bool { return n.role == raft.Leader || n.now < n.loyalUnt
 // ignores tells whether a Prepare would depose a working leader. Ignoring a message is always safe.
 // A leader that hands over gives up its own lease, but not that of a later ballot.
 func (n *Node) ignores(m Message) bool {
-	return (n.options.CheckQuorum || n.options.Lease > 0) && n.loyal() && m.Transfer < n.promised
+	protectsLeader := n.options.CheckQuorum || n.options.Lease > 0
+	return protectsLeader && n.loyal() && m.Transfer < n.promised
 }
 
 // putsOff tells whether a proposer is so far behind that another one should lead. A promise to it

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"nines/nodes/consensus/raft"
+	"nines/nodes/internal/grow"
 )
 
 // ID names a server. The servers of a group are numbered from 1.
@@ -72,10 +73,7 @@ func (l *log) at(slot uint64) *Proposal { return &l.slots[slot-l.base-1] }
 
 func (l *log) put(p Proposal) {
 	for l.last() < p.Slot {
-		if len(l.slots) == cap(l.slots) {
-			l.slots = slices.Grow(l.slots, len(l.slots)) // append alone copies long logs too often
-		}
-		l.slots = append(l.slots, Proposal{})
+		l.slots = append(grow.Doubled(l.slots), Proposal{})
 	}
 	*l.at(p.Slot) = p
 }

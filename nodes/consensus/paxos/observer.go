@@ -3,9 +3,9 @@ package paxos
 import (
 	"bytes"
 	"fmt"
-	"slices"
 
 	"nines/nodes/consensus/raft"
+	"nines/nodes/internal/grow"
 )
 
 // Property is one of the guarantees of Paxos.
@@ -59,10 +59,7 @@ type tally struct {
 
 func (o *Observer) fate(slot uint64) *fate {
 	for uint64(len(o.slots)) <= slot {
-		if len(o.slots) == cap(o.slots) {
-			o.slots = slices.Grow(o.slots, len(o.slots))
-		}
-		o.slots = append(o.slots, fate{})
+		o.slots = append(grow.Doubled(o.slots), fate{})
 	}
 	return &o.slots[slot]
 }
@@ -105,7 +102,8 @@ func (o *Observer) accepted(id ID, p Proposal) (overwritten int64) {
 	own := o.tallyOf(f, p)
 	for link := &f.tallies; *link != nil; {
 		t := *link
-		if t != own && t.now.Has(id) && !t.overwritten && len(t.Value) > 0 && !bytes.Equal(t.Value, p.Value) {
+		isReplaced := t != own && t.now.Has(id) && !bytes.Equal(t.Value, p.Value)
+		if isReplaced && !t.overwritten && len(t.Value) > 0 {
 			t.overwritten, overwritten = true, overwritten+1
 		}
 		if t.now = t.now.Without(id); t == own || t.now != 0 {

@@ -132,9 +132,9 @@ func (d *driver) keepTime(resetElection bool) {
 	m, was := d.member, d.member.Status()
 	if was.Role != d.role || Ballot(was.Term) != d.promised {
 		m.Env.Log("is %v in ballot %v", d.role, d.promised)
-	}
-	if d.role == raft.Leader && (was.Role != d.role || Ballot(was.Term) != d.promised) {
-		d.group.Observer.Led(d.id, d.promised, d.opening)
+		if d.role == raft.Leader {
+			d.group.Observer.Led(d.id, d.promised, d.opening)
+		}
 	}
 	if resetElection {
 		d.resetElection()

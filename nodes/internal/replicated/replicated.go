@@ -61,6 +61,13 @@ func Within(env *nodes.Env, cause sim.Cause, f func()) {
 	env.SetCause(before)
 }
 
+// Reply answers a request in its own cause, if it is a call.
+func Reply(env *nodes.Env, r nodes.Request, a ask.Answer) {
+	if r.Called() {
+		Within(env, r.Cause(), func() { r.Reply(env, a) })
+	}
+}
+
 // WholeLog is embedded by a state machine that remembers every request. A snapshot would be as
 // large as its log, so its group must take none.
 type WholeLog struct{}

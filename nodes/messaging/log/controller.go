@@ -6,9 +6,8 @@ import (
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/consensus/host"
-	"nines/nodes/consensus/raft"
+	"nines/nodes/internal/replicated"
 	"nines/sim"
-	"nines/sim/dist"
 )
 
 // The commands in the Raft log of the controllers.
@@ -28,28 +27,21 @@ type controller struct {
 
 // voter is the machine of a controller.
 type voter struct {
-	member  *host.Member
-	options *Options
+	member *replicated.Member
 }
 
 // NewController returns one incarnation of a controller. Its machine needs a disk, and the
 // controllers as its members.
-func NewController(o *Options) nodes.Protocol { return &voter{new(host.Member), o} }
+func NewController(o *Options) nodes.Protocol {
+	return &voter{&replicated.Member{Group: o.Quorum, State: func(m *host.Member) host.Machine {
+		return &controller{Options: o, member: m, metadata: o.firstMetadata()}
+	}}}
+}
 
 func (v *voter) Start(env *nodes.Env) {
-	h := v.options.Quorum
-	if len(env.Members()) == 1 { // it elects itself, and needs no timers
-		h = host.Options{Election: dist.Constant(host.Forever), Heartbeat: host.Forever, Eager: true}
-		h.MinTimeout = host.Forever
+	if len(env.Members()) == 1 { // it elects itself, and takes none of the settings of a group
+		v.member.Group = host.Options{}
 	}
-	for i := range env.Members() {
-		h.Voters = h.Voters.With(raft.ID(i + 1))
-	}
-	h.First, h.Core = 1, host.Raft
-	h.Machine = func(m *host.Member) host.Machine {
-		return &controller{Options: v.options, member: m, metadata: v.options.firstMetadata()}
-	}
-	v.member.Options = &h
 	v.member.Start(env)
 }
 

@@ -181,8 +181,9 @@ func (l *leader) advance() {
 	reached, now := l.stored, l.env.Monotonic()
 	counted, live := l.state.inSync|l.joining, l.metadata.live(l.Replicas[l.partition])
 	for i := range int64(len(l.followers)) {
-		if f := &l.followers[i]; i != l.place && (counted.has(i) || live.has(i) && now < f.current) {
-			reached = min(reached, f.end)
+		aboutToJoin := live.has(i) && now < l.followers[i].current
+		if i != l.place && (counted.has(i) || aboutToJoin) {
+			reached = min(reached, l.followers[i].end)
 		}
 	}
 	if reached > l.watermark && !l.tooFew() {
@@ -279,7 +280,8 @@ func (l *leader) heard(m fetch) {
 	}
 	f.end, f.asked, f.leaderEnd = m.from.offset, now, l.stored
 	admitted := l.metadata.brokers[l.Replicas[l.partition][m.replica]] == registration{incarnation: m.incarnation}
-	if !l.altering && !l.state.inSync.has(m.replica) && admitted && f.end >= max(l.watermark, l.begin) {
+	mayJoin := admitted && f.end >= max(l.watermark, l.begin)
+	if mayJoin && !l.altering && !l.state.inSync.has(m.replica) {
 		l.joining = only(m.replica)
 		l.alter(alterPartition{l.partition, l.state.version, l.state.inSync | l.joining, m.incarnation})
 	}

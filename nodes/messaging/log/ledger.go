@@ -5,6 +5,7 @@ import (
 	"nines/nodes/ask"
 	"nines/nodes/internal/grow"
 	"nines/sim"
+	"slices"
 )
 
 // Ledger is what became of the records, in true time. The machines write to it, and read only
@@ -104,12 +105,7 @@ func (l *Ledger) KeptCauses(keep func(sim.Cause)) {
 // Waits tells whether some group has still to handle a record, or is at it.
 func (l *Ledger) Waits(e *Entry) bool {
 	coming := e.Copies > 0 || e.sending && l.producers[e.producer-1] != nil
-	for i := range e.Fates {
-		if f := &e.Fates[i]; f.Open > 0 || coming && f.Left == sim.Never {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(e.Fates, func(f Fate) bool { return f.Open > 0 || coming && f.Left == sim.Never })
 }
 
 // Unsettled returns the entries from the first one on that waits.
@@ -191,7 +187,8 @@ func (l *Ledger) book(of *leader) *Book {
 // anew if all disks were lost.
 func (l *Ledger) led(by *leader) {
 	b := l.book(by)
-	if b == nil || b.epoch > by.state.epoch && (b.Serving || by.state.epoch > 1) {
+	mayBeginAnew := b != nil && !b.Serving && by.state.epoch <= 1
+	if b == nil || b.epoch > by.state.epoch && !mayBeginAnew {
 		return
 	}
 	b.leader, b.epoch, b.Serving = by, by.state.epoch, true

@@ -27,7 +27,8 @@ func (c *consumer) coordinate(m nodes.Message, failures int64, done func(a group
 	}
 	c.env.Call(to, m, c.fetchTimeout(failures/4), func(answer nodes.Message, ok bool) {
 		a, _ := answer.(groupAnswer)
-		if ok = ok && (a.problem == fine || a.problem == rebalancing || a.problem == stranger); ok {
+		fromCoordinator := a.problem == fine || a.problem == rebalancing || a.problem == stranger
+		if ok = ok && fromCoordinator; ok {
 			c.confirmed = c.env.Monotonic()
 		} else {
 			c.suspect(to)
@@ -44,7 +45,8 @@ func (c *consumer) heartbeat() {
 		return
 	}
 	c.coordinate(groupHeartbeat{c.member, generation}, 0, func(a groupAnswer, answered bool) {
-		if generation == c.generation && (answered && a.problem != fine || c.env.Monotonic().Sub(c.confirmed) > c.group.Session) {
+		mustRejoin := answered && a.problem != fine || c.env.Monotonic().Sub(c.confirmed) > c.group.Session
+		if generation == c.generation && mustRejoin {
 			c.rejoin = true
 			c.poll()
 		}
@@ -100,7 +102,8 @@ func (c *consumer) commit(ahead bool, done func(ok bool)) {
 		if ahead {
 			at = f.ahead()
 		}
-		if at != f.committed && (c.group.Commit != CommitBefore || ahead && f.polled > 0) {
+		mayCommit := c.group.Commit != CommitBefore || ahead && f.polled > 0
+		if at != f.committed && mayCommit {
 			feeds, m.offsets = append(feeds, f), append(m.offsets, offset{f.partition, at})
 		}
 	}

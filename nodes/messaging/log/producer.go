@@ -5,6 +5,7 @@ import (
 
 	"nines/nodes"
 	"nines/nodes/ask"
+	"nines/nodes/internal/replicated"
 	"nines/nodes/messaging/queue"
 	"nines/sim"
 )
@@ -109,10 +110,7 @@ func (s *stream) finish(r *outgoing, a ask.Answer) {
 	r.expiry.Stop()
 	s.Ledger.answered(&r.record, s.partition, a.Outcome, r.done != nil)
 	if r.done != nil {
-		running := s.env.Cause()
-		s.env.SetCause(r.cause)
-		r.done(a)
-		s.env.SetCause(running)
+		replicated.Within(s.env, r.cause, func() { r.done(a) })
 	}
 }
 
@@ -138,7 +136,8 @@ func (s *stream) reroute() {
 
 // send makes requests of the records that wait, as far as there is room.
 func (s *stream) send() {
-	for !s.pause.IsSet() && !s.broken && (int64(len(s.flights)) < s.InFlight || s.Acks == AcksNone) {
+	hasRoom := func() bool { return int64(len(s.flights)) < s.InFlight || s.Acks == AcksNone }
+	for !s.pause.IsSet() && !s.broken && hasRoom() {
 		for len(s.waiting) > 0 && finished(s.waiting[0]) {
 			s.waiting = s.waiting[1:]
 		}

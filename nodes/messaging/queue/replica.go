@@ -8,6 +8,7 @@ import (
 	"nines/nodes/ask"
 	"nines/nodes/consensus/host"
 	"nines/nodes/consensus/raft"
+	"nines/nodes/internal/replicated"
 	"nines/sim"
 )
 
@@ -125,10 +126,7 @@ func (r *Replica) commit(q *Queue, request nodes.Request, done func()) {
 			return
 		}
 		q.options.Ledger.committed(q, reign)
-		running := env.Cause() // one event commits the records of many causes
-		env.SetCause(cause)
-		done()
-		env.SetCause(running)
+		replicated.Within(env, cause, done) // one event commits the records of many causes
 	})
 }
 

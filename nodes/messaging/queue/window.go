@@ -70,7 +70,8 @@ type oneRound struct{ ask.Client }
 
 func (c oneRound) Next(now sim.Time, a *ask.Attempt, heard ask.Heard, m nodes.Message) ask.Step {
 	step := c.Client.Next(now, a, heard, m)
-	if step.Message == nil && (heard == ask.Refused || heard == ask.Answered) && a.Outcome == ask.Fail {
+	wasRefused := (heard == ask.Refused || heard == ask.Answered) && a.Outcome == ask.Fail
+	if step.Message == nil && wasRefused {
 		return ask.Step{}
 	}
 	return step

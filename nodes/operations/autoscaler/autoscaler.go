@@ -125,7 +125,8 @@ func (o *Options) recommend(current int64, pods Pods) int64 {
 	careful := ratio()
 	replicas := dist.Saturate(math.Ceil(float64(careful * float64(count))))
 	guessed := count > int64(len(pods.Usage))
-	if o.tolerates(careful) || careful > 1 != (measured > 1) || guessed && careful > 1 != (replicas > current) {
+	reverses := careful > 1 != (measured > 1) || guessed && careful > 1 != (replicas > current) // because of the pods without a metric
+	if o.tolerates(careful) || reverses {
 		return current
 	}
 	return replicas

@@ -125,7 +125,8 @@ func (c *Controller) hear(h *host, s status) (news bool) {
 		restarts -= h.status.Restarts
 	}
 	news, h.status, h.heard, h.lost = h.lost != 0, s, c.env.Monotonic(), 0
-	if p := h.pod; p != nil && p.number == s.Pod && p.set == c.target && restarts > 0 {
+	ofTarget := h.pod != nil && h.pod.number == s.Pod && h.pod.set == c.target
+	if ofTarget && restarts > 0 {
 		defer c.countRestarts(restarts)
 	}
 	switch p := h.pod; {

@@ -71,7 +71,8 @@ func (c *Controller) evict() {
 	spare := int64(len(c.readyNodes())) - c.needed()
 	for i := range c.hosts {
 		h := &c.hosts[i]
-		if len(h.drains) == 0 || !c.Holds(i) || spare < 0 || spare == 0 && h.pod.ready {
+		breaksBudget := func() bool { return spare < 0 || spare == 0 && h.pod.ready }
+		if len(h.drains) == 0 || !c.Holds(i) || breaksBudget() {
 			continue
 		}
 		if h.pod.ready {

@@ -56,7 +56,8 @@ func (c *Controller) Prospect() (p Prospect) {
 func (k *Kubelet) Prospect() (p Prospect) {
 	now := k.env.Monotonic()
 	p.Within = max(0, k.due.Sub(now))
-	if c := k.container; k.backoff > backoffFirst && !k.status.Gone && (c == nil || now.Sub(c.began) <= 2*k.lived) {
+	recovered := k.container != nil && now.Sub(k.container.began) > 2*k.lived
+	if k.backoff > backoffFirst && !k.status.Gone && !recovered {
 		p.Looping, p.Growing, p.Counting = backoffMax+k.lived, !k.slowest, k.served
 	}
 	// Rare and short outages cannot be sampled, so time with a leak is never skipped.

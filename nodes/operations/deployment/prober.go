@@ -60,7 +60,9 @@ func (p *prober) end() {
 func (p *prober) turn() {
 	k, round := p.kubelet, p.round
 	p.timer.Reset(p.Period)
-	if c := k.container; p.waits || !c.adopted && k.env.Monotonic().Sub(c.began) < p.InitialDelay || !c.started && p != k.startup {
+	tooEarly := !k.container.adopted && k.env.Monotonic().Sub(k.container.began) < p.InitialDelay
+	awaitsStartup := !k.container.started && p != k.startup
+	if p.waits || tooEarly || awaitsStartup {
 		return
 	}
 	p.waits = true

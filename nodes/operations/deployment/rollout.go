@@ -55,7 +55,8 @@ func (c *Controller) Release(v Version) (undo func()) {
 	c.aim(set, true)
 	return func() {
 		slowStart := v.Start != nil && (c.options.Start == nil || v.Start.Mean() > c.options.Start.Mean())
-		if v.Errors > 0 || v.Slowdown > 1 || slowStart || v.Fills != nil || v.Defect != NoDefect {
+		fails := v.Errors > 0 || v.Fills != nil || v.Defect != NoDefect
+		if fails || v.Slowdown > 1 || slowStart {
 			c.withdraw(set)
 		}
 	}

@@ -72,12 +72,13 @@ func (c *Controller) scale() {
 	pods := autoscaler.Pods{Request: o.limit() * o.Request} // in hundredths of a millicore
 	now := c.env.Monotonic()
 	for _, p := range c.pods {
+		warmingUp, neverReady := !p.ready || p.from <= p.changed, !p.ready && p.changed < p.placed.Add(firstReadiness)
 		switch young := now.Sub(p.placed) < initialisation; {
 		case p.host == nil || c.image(p.set.revision).Defect == NoImage:
 			pods.Unready++
 		case !p.measured:
 			pods.Missing++
-		case young && (!p.ready || p.from <= p.changed), !young && !p.ready && p.changed < p.placed.Add(firstReadiness):
+		case young && warmingUp, !young && neverReady:
 			pods.Unready++
 		default:
 			pods.Usage = append(pods.Usage, 100*p.used)

@@ -46,7 +46,8 @@ func (a *alert) plainEvents(from sim.Time, seen, perSecond float64) bool {
 		windows = s.latest.at.Sub(from).Seconds() / a.Window.Seconds()
 	}
 	// By the rule of three, a time without any event bounds their rate.
-	if ever == 0 && windows >= min(1, 3/(a.Above+1)) || windows >= telling && lately <= a.Above {
+	rareEnough := ever == 0 && windows >= min(1, 3/(a.Above+1))
+	if rareEnough || windows >= telling && lately <= a.Above {
 		return true
 	}
 	// Both the number in a window and the estimate of the rate vary.

@@ -140,7 +140,8 @@ func (m *Monitor) store(a *alert, target nodes.ID, r reading, sample metrics.Sam
 		if a.Signal == Events { // their threshold is for each window
 			basis = r.lived.Seconds() / a.Window.Seconds()
 		}
-		m.restless = m.restless || !r.up || r.raw.bad > float64(a.Above/2*basis) && a.Signal.Counted()
+		nearThreshold := r.raw.bad > float64(a.Above/2*basis) && a.Signal.Counted()
+		m.restless = m.restless || !r.up || nearThreshold
 		s.good.raw.bad = r.raw.bad
 	}
 	a.record(s, r)

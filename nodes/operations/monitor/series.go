@@ -77,7 +77,8 @@ type past struct {
 // estimate stays as it is then, unless it is still too rough.
 func (s *series) learn(p point, trouble bool) {
 	const enough = 200 // requests
-	if s.troubled = s.troubled || trouble && s.basis >= enough; !s.troubled && p.at > 0 {
+	s.troubled = s.troubled || trouble && s.basis >= enough
+	if !s.troubled && p.at > 0 {
 		s.usual, s.basis = p.total.all/time.Duration(p.at).Seconds(), p.total.all
 	}
 }

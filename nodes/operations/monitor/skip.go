@@ -60,7 +60,8 @@ func (m *Monitor) Extrapolate(steady time.Duration, mixed bool) (sure bool) {
 	sure = steady >= m.Scrape
 	for i := range m.alerts {
 		a := &m.alerts[i]
-		sure = a.extrapolate(m.now().Add(-steady), m.Scrape) && sure && !(mixed && a.Signal == Probe)
+		needsMoreProbes := mixed && a.Signal == Probe
+		sure = a.extrapolate(m.now().Add(-steady), m.Scrape) && sure && !needsMoreProbes
 	}
 	return sure
 }
@@ -98,7 +99,8 @@ func (a *alert) extrapolate(from sim.Time, scrape time.Duration) (sure bool) {
 // only now and then must not pass for a dead one, because its alert would fire too soon.
 func (in span) unanimous() bool {
 	failed := in.last.total.bad - in.first.total.bad + in.first.raw.bad
-	return failed == 0 && in.count >= 2 || failed == float64(in.count) && in.count >= 5
+	allFailed := failed == float64(in.count) && in.count >= 5
+	return failed == 0 && in.count >= 2 || allFailed
 }
 
 // guess lets a series go on as between its last two points.
@@ -121,7 +123,8 @@ func (a *alert) plain(seen counts, short, long float64) bool {
 	case seen.bad == 0:
 		return seen.all >= enough
 	case share > a.Above:
-		return (seen.bad >= enough || share > 0.9 && seen.bad >= enough/5) && share-float64(3*deviation(min(1, share), short)) > a.Above
+		enoughSeen := seen.bad >= enough || share > 0.9 && seen.bad >= enough/5
+		return enoughSeen && share-float64(3*deviation(min(1, share), short)) > a.Above
 	}
 	return share+float64(4*deviation(a.Above, long)) < a.Above
 }

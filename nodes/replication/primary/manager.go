@@ -40,15 +40,15 @@ func (g *Manager) decides() bool { return g != nil && g.Reaches != nil }
 // permitted tells whether the manager would accept this member as the primary now.
 func (m *Member) permitted() bool {
 	g := m.options.Manager
-	if g != nil && g.Spares != nil && g.latest != (Epoch{}) && g.latest.Owner != m.env.ID() && g.Spares(g.latest.Owner) {
+	heldByOther := g != nil && g.latest != (Epoch{}) && g.latest.Owner != m.env.ID()
+	if heldByOther && g.Spares != nil && g.Spares(g.latest.Owner) {
 		return false
 	}
 	if !g.decides() {
 		return true
 	}
-	vacant := g.latest == Epoch{} || g.latest.Owner == m.env.ID() || m.broken && g.latest == m.connected ||
-		g.Now() >= g.reported.Add(g.Timeout)
-	return vacant && g.Reaches(m.env.ID())
+	holderIsGone := m.broken && g.latest == m.connected || g.Now() >= g.reported.Add(g.Timeout)
+	return (!heldByOther || holderIsGone) && g.Reaches(m.env.ID())
 }
 
 // qualified tells whether the manager is content with a candidate's log. If all have voted for it, there is no better one.
@@ -94,8 +94,12 @@ func (m *Member) report(e Epoch) bool {
 // It skips a round, because a candidate may have votes for the next one.
 func (m *Member) resume() bool {
 	g := m.options.Manager
-	if g == nil || !g.Resume || g.unsynced || g.latest == (Epoch{}) || g.latest.Owner != m.env.ID() ||
-		m.entries.len() == 0 && !g.ResumeEmpty || !m.permitted() || g.Lossless && !m.qualified() {
+	isNamed := g != nil && g.latest != (Epoch{}) && g.latest.Owner == m.env.ID()
+	if !isNamed || !g.Resume || g.unsynced {
+		return false
+	}
+	lostLog, lacksWrites := m.entries.len() == 0 && !g.ResumeEmpty, g.Lossless && !m.qualified()
+	if lostLog || lacksWrites || !m.permitted() {
 		return false
 	}
 	e := Epoch{max(g.latest.Round, m.promised.Round) + 2, m.env.ID()}

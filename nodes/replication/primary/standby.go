@@ -18,7 +18,8 @@ type standby struct {
 
 func (m *Member) namesStandbys() bool {
 	o := &m.options
-	return o.Manager.decides() && o.Manager.Lossless && len(m.members) > 1 && (o.Ack != AckNone || o.Groups != nil)
+	waitsForBackups := len(m.members) > 1 && (o.Ack != AckNone || o.Groups != nil)
+	return o.Manager.decides() && o.Manager.Lossless && waitsForBackups
 }
 
 // resetStandbys begins a reign without standbys. Only a new store has them at once, because a run
@@ -48,7 +49,8 @@ func (m *Member) noteAlive(p *peer) {
 // that writes wait for.
 func (m *Member) nameStandbys() {
 	gone := func(p peer) bool { return p.arbiter || p.aliveUntil <= m.env.Monotonic() }
-	if m.enoughNamed() && !slices.ContainsFunc(m.peers, func(p peer) bool { return p.named && gone(p) }) || !m.report(m.epoch) {
+	allInPlace := m.enoughNamed() && !slices.ContainsFunc(m.peers, func(p peer) bool { return p.named && gone(p) })
+	if allInPlace || !m.report(m.epoch) {
 		return
 	}
 	ranked := m.rankPeers()
@@ -104,7 +106,8 @@ func (m *Member) atStandbys() (index uint64, some bool) {
 // isHeir tells whether a lossless manager would promote a member with such a log.
 func (m *Member) isHeir(id nodes.ID, last Position) bool {
 	g := m.options.Manager
-	return last.Compare(g.acknowledged) >= 0 && (!m.namesStandbys() || id == g.latest.Owner || slices.Contains(g.standbys, id))
+	isListed := !m.namesStandbys() || id == g.latest.Owner || slices.Contains(g.standbys, id)
+	return last.Compare(g.acknowledged) >= 0 && isListed
 }
 
 // compareCandidate is positive if a candidate would be a better primary than this member. A standby

@@ -61,7 +61,8 @@ func (m *Member) noteBeat(h heartbeat) {
 	} else {
 		m.detector.Heartbeat(now, h.sequence)
 	}
-	if s.Since != SinceMiss && s.Killed == 0 || m.connected == h.epoch && m.connection.IsSet() {
+	breakMatters := s.Since == SinceMiss || s.Killed != 0
+	if !breakMatters || m.connected == h.epoch && m.connection.IsSet() {
 		return
 	}
 	m.connection.Stop()

@@ -164,11 +164,12 @@ func (a *Adaptive) queue(s Sample) int64 {
 // one in which the queue drains, and one to measure.
 func (a *Adaptive) probes(s Sample) bool {
 	first := a.noLoad == 0
+	stillQueues := s.Latency < a.noLoad-a.noLoad/10 || a.young && s.InProgress >= a.lowered
 	switch a.windows++; {
 	case a.probing == 2:
 		a.probing--
 		return true
-	case a.probing == 1 && (s.Latency < a.noLoad-a.noLoad/10 || a.young && s.InProgress >= a.lowered):
+	case a.probing == 1 && stillQueues:
 		a.lower(a.lowered)
 	case a.probing == 1:
 		a.probing = 0

@@ -30,7 +30,9 @@ func (r *relay) carry(call nodes.Alarm) {
 		return
 	}
 	id := b.options.Targets[target]
-	if to, bound, _ := r.exchange.Bound(); b.options.Binds && (!bound || to != id) && r.exchange.Bind(id, func() { b.pool.End(target) }) {
+	to, bound, _ := r.exchange.Bound()
+	mustBind := b.options.Binds && (!bound || to != id)
+	if mustBind && r.exchange.Bind(id, func() { b.pool.End(target) }) {
 		b.pool.Begin(target)
 	}
 	r.exchange.Forward(call)

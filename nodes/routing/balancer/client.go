@@ -86,7 +86,8 @@ func (c *direct) Next(now sim.Time, a *ask.Attempt, heard ask.Heard, m nodes.Mes
 		a.Answer, tried = failure(heard, m), append(tried, asked)
 	}
 	delete(c.tried, a)
-	if now >= a.Until || tried != nil && (c.stays || a.Outcome == ask.Unknown && a.Verb.Mutates) {
+	mustNotRepeat := c.stays || a.Outcome == ask.Unknown && a.Verb.Mutates
+	if now >= a.Until || tried != nil && mustNotRepeat {
 		return ask.Step{}
 	}
 	i, ok := c.choose(now, a, tried)

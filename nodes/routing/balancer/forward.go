@@ -71,10 +71,13 @@ func (o *Options) forwarding() Forward {
 // its target is repeated only if Forward.Writes allows it.
 func (r *relay) mayRetry(failure Failures) bool {
 	b, f, tries := r.balancer, &r.balancer.forward, int64(len(r.tried))
-	if b.options.Forward != nil && f.Avoid == AvoidTried && !b.options.Once && tries >= b.listed {
+	needsNewTarget := b.options.Forward != nil && f.Avoid == AvoidTried && !b.options.Once
+	if needsNewTarget && tries >= b.listed {
 		return false
 	}
-	return failure&f.On != 0 && tries <= f.Retries && (failure == Unconnected || !r.mutates || f.Writes) && min(r.left(r.patience), r.left(f.Deadline)) > 0
+	allowed := failure&f.On != 0 && tries <= f.Retries
+	repeatable := failure == Unconnected || !r.mutates || f.Writes
+	return allowed && repeatable && min(r.left(r.patience), r.left(f.Deadline)) > 0
 }
 
 // retry makes the next try, and tells whether there is a target for it.

@@ -72,7 +72,7 @@ func (c *Cluster) vacancies(size int64) *vacancies {
 	for i := range v.nodes {
 		s := &c.stores[i]
 		for disk := range s.volumes {
-			v.nodes[i].open = v.nodes[i].open || s.room(disk) >= size && c.world.Node(c.machines.DataNodes[i]).Up() && c.leaving[i] == 0
+			v.nodes[i].open = v.nodes[i].open || s.room(disk) >= size && c.inService(i)
 		}
 		if v.nodes[i].open {
 			v.total, v.byRack[s.rack] = v.total+1, v.byRack[s.rack]+1
@@ -80,6 +80,11 @@ func (c *Cluster) vacancies(size int64) *vacancies {
 	}
 	v.count()
 	return v
+}
+
+// inService tells whether a DataNode is up, and is not being decommissioned.
+func (c *Cluster) inService(node int) bool {
+	return c.world.Node(c.machines.DataNodes[node]).Up() && c.leaving[node] == 0
 }
 
 // short tells whether a block could have more replicas or racks than it has, and should.
@@ -106,7 +111,7 @@ func one(counts bool) int64 {
 func (c *Cluster) suspects() iter.Seq[block] {
 	marked := c.marks()
 	for i := range c.stores {
-		marked[i] = c.carried > 0 || c.leaving[i] > 0 || c.stores[i].condition != condition{} || !c.world.Node(c.machines.DataNodes[i]).Up()
+		marked[i] = c.carried > 0 || c.stores[i].condition != condition{} || !c.inService(i)
 	}
 	return func(yield func(block) bool) {
 		for id := range c.affected(marked, append(slices.Sorted(maps.Keys(c.deviants)), c.truth.changed()...)) {
@@ -181,7 +186,9 @@ func (c *Cluster) lostWrites() (lost int64) {
 func (c *Cluster) active() (latest *term) {
 	for _, id := range c.machines.NameNodes {
 		node := c.world.Node(id)
-		if n, up := node.Protocol().(*nameNode); up && n.Leader() && !node.Paused() && (latest == nil || n.term.log.epoch > latest.log.epoch) {
+		n, up := node.Protocol().(*nameNode)
+		isActive := up && n.Leader() && !node.Paused()
+		if isActive && (latest == nil || n.term.log.epoch > latest.log.epoch) {
 			latest = n.term
 		}
 	}

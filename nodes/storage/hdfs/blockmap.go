@@ -76,11 +76,12 @@ func (n *nameNode) hear(r blockReport, inTurn bool) {
 	} else if known {
 		n.learn(r.node, r.changes)
 	}
-	answer.register = !known && !r.full || n.Leader() && !p.fresh
+	unregistered, serves := !known && !r.full, n.Leader() && !n.starting
+	answer.register = unregistered || n.Leader() && !p.fresh
 	if n.Leader() && len(r.changes) > 0 {
 		n.term.seals = slices.DeleteFunc(n.term.seals, n.term.trySeal)
 	}
-	if inTurn && !answer.register && n.Leader() && !n.starting {
+	if inTurn && !answer.register && serves {
 		answer.deletions, answer.orders = n.term.handOut(p, r.copying)
 	}
 	n.env.Reply(answer)

@@ -247,7 +247,8 @@ func (w *writing) recover() {
 	}
 	kept, copies := w.holders(), w.scheme.copies
 	early := slices.ContainsFunc(w.lanes, func(l lane) bool { return l.broke && !l.began })
-	if !early && (copies < 3 || len(kept) > copies/2 || len(kept) == 0) {
+	halfGone := copies >= 3 && len(kept) > 0 && len(kept) <= copies/2
+	if !early && !halfGone {
 		w.try()
 		return
 	}

@@ -195,8 +195,9 @@ func (d *dataNode) open(m openBlock, done func(disks []int)) {
 	if old.state == gone || m.repair || d.store.volumes[disk].Dead() {
 		disk = d.store.vacancy(size)
 	}
-	other := old.state == sound && old.stamp == m.stamp && old.piece != m.piece && !d.store.volumes[old.disk].Dead()
-	if disk < 0 || old.stamp > m.stamp || m.repair && other {
+	hasGood := old.state == sound && old.stamp == m.stamp && !d.store.volumes[old.disk].Dead()
+	displacesPiece := m.repair && hasGood && old.piece != m.piece
+	if disk < 0 || old.stamp > m.stamp || displacesPiece {
 		done(nil)
 		return
 	}

@@ -2,12 +2,12 @@ package hdfs
 
 import (
 	"cmp"
-	"encoding/binary"
 	"fmt"
 	"slices"
 
 	"nines/nodes"
 	"nines/nodes/ask"
+	"nines/nodes/consensus/host"
 	"nines/sim"
 )
 
@@ -129,9 +129,9 @@ const editsPerRecord = 500
 func (j *journal) keep(s segment, done func()) {
 	for from := 0; ; from += editsPerRecord {
 		edits := s.edits[from:min(from+editsPerRecord, len(s.edits))]
-		record := appendNumbers(nil, s.epoch, s.first, uint64(from), uint64(len(s.edits)))
+		record := host.Encode(nil, s.epoch, s.first, uint64(from), uint64(len(s.edits)))
 		for _, e := range edits {
-			record = appendNumbers(record, e.txid, uint64(e.change), uint64(e.operation), e.key, e.number, uint64(e.index), uint64(e.stamp), uint64(e.value))
+			record = host.Encode(record, e.txid, uint64(e.change), uint64(e.operation), e.key, e.number, uint64(e.index), uint64(e.stamp), uint64(e.value))
 		}
 		if from+len(edits) == len(s.edits) {
 			j.env.Keep(record, done)
@@ -141,25 +141,15 @@ func (j *journal) keep(s segment, done func()) {
 	}
 }
 
-func appendNumbers(record []byte, numbers ...uint64) []byte {
-	for _, n := range numbers {
-		record = binary.AppendUvarint(record, n)
-	}
-	return record
-}
-
 func (j *journal) replay(record []byte) {
-	next := func() uint64 {
-		n, size := binary.Uvarint(record)
-		record = record[size:]
-		return n
-	}
+	d := host.Decoder(record)
+	next := d.Number
 	s := segment{epoch: next(), first: next()}
 	from, total := next(), next()
 	if j.promised = max(j.promised, s.epoch); from == 0 {
 		j.staged = nil
 	}
-	for len(record) > 0 {
+	for len(d) > 0 {
 		j.staged = append(j.staged, edit{next(), change(next()), ask.ID(next()), next(), next(), int64(next()), uint32(next()), ask.Value(next())})
 	}
 	if s.edits = j.staged; total > 0 && uint64(len(s.edits)) == total {

@@ -141,7 +141,8 @@ func (c *Cluster) note(r replica, node int) {
 	if standing != current {
 		return
 	}
-	if c.progress = c.engine.Now(); r.state != sound && !c.auditing && !c.lost[b.id] && c.examine(b).lost {
+	mayBeLost := r.state != sound && !c.auditing && !c.lost[b.id]
+	if c.progress = c.engine.Now(); mayBeLost && c.examine(b).lost {
 		c.lose(b.id)
 		c.tellLost(1)
 	} else if c.lost[b.id] && !c.examine(b).lost { // a copy was under way
@@ -191,7 +192,9 @@ func (c *Cluster) misled(t *term) bool {
 	link := slices.Index(c.machines.NameNodes, t.env.ID())
 	for i, id := range c.machines.DataNodes {
 		d, up := c.world.Node(id).Protocol().(*dataNode)
-		if p := &t.peers[i]; p.live && (!up || c.world.Node(id).Paused() || d.links[link].session != p.session || d.seen != d.store.condition || t.silent(i)) {
+		away := !up || c.world.Node(id).Paused() || t.silent(i)
+		hasNews := !away && (d.links[link].session != t.peers[i].session || d.seen != d.store.condition)
+		if t.peers[i].live && (away || hasNews) {
 			return true
 		}
 	}

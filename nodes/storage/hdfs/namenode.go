@@ -293,7 +293,7 @@ func (t *term) trySeal(s seal) bool {
 		return true
 	}
 	r := s.Message.(request)
-	running := t.env.Cause()
+	defer t.env.SetCause(t.env.Cause())
 	t.env.SetCause(s.Cause())
 	t.log.append(edit{change: blockSealed, operation: r.operation, key: r.key, number: r.number, index: r.index, stamp: r.stamp}, func(e edit) {
 		t.apply(e)
@@ -308,7 +308,6 @@ func (t *term) trySeal(s seal) bool {
 			s.Reply(t.env, t.place(r))
 		}
 	})
-	t.env.SetCause(running)
 	return true
 }
 

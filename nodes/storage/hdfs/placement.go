@@ -151,5 +151,6 @@ func (p *placer) fits(w *wish, chosen []int, node, perRack int) bool {
 			perRack--
 		}
 	}
-	return perRack > 0 && c.open && c.free >= w.size && !slices.Contains(w.excluded, node)
+	hasRoom := c.open && c.free >= w.size
+	return perRack > 0 && hasRoom && !slices.Contains(w.excluded, node)
 }

@@ -241,7 +241,9 @@ func (t *term) tidy() {
 		}
 	}
 	for i := range t.peers {
-		if p := &t.peers[i]; p.leaving && !p.left && p.live && !needed[i] && !t.writesTo(p) {
+		p := &t.peers[i]
+		waitsToLeave := p.leaving && !p.left && p.live
+		if waitsToLeave && !needed[i] && !t.writesTo(p) {
 			p.left = true
 			t.env.Tell(Decommissioned, 0)
 		}

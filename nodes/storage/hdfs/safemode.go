@@ -63,7 +63,8 @@ func (t *term) pollSafeMode() {
 // leaveSafeMode does so if it is time, and tells whether it has.
 func (t *term) leaveSafeMode() bool {
 	now, o := t.env.Monotonic(), t.options.SafeMode
-	if t.names.blocks > 0 && now < t.reached.Add(o.Extension) && (o.Longest == 0 || now.Sub(t.entered) < o.Longest) {
+	timedOut := o.Longest != 0 && now.Sub(t.entered) >= o.Longest
+	if t.names.blocks > 0 && now < t.reached.Add(o.Extension) && !timedOut {
 		return false
 	}
 	t.starting, t.changed = false, true

@@ -202,7 +202,8 @@ func (s *store) write(r replica, data []byte, checksum uint32, done func(ok bool
 	// Only a write of a whole sector replaces one that is unreadable.
 	v.Write(x.offset, append(slices.Clip(data), make([]byte, wholeSectors(x.length)-x.length)...), func(err error) { failed = err != nil })
 	v.Sync(func(err error) {
-		ok := !failed && err == nil && erasures == v.erasures && s.find(r.block).stamp <= r.stamp
+		durable := !failed && err == nil && erasures == v.erasures
+		ok := durable && s.find(r.block).stamp <= r.stamp
 		if ok {
 			s.set(r)
 			s.extents[r.block] = x

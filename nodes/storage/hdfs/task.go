@@ -153,15 +153,7 @@ func (t *task) gather(b located, done func(data []byte, ok bool)) {
 }
 
 // order01 sorts false before true.
-func order01(a, b bool) int {
-	switch {
-	case a == b:
-		return 0
-	case b:
-		return -1
-	}
-	return 1
-}
+func order01(a, b bool) int { return int(one(a) - one(b)) }
 
 // fetch reads one replica.
 func (t *task) fetch(b block, l location, done func(data []byte, ok bool)) {

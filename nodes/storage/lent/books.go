@@ -127,7 +127,9 @@ func (b *books) choose(draws *sim.Stream, count int, taken []*member, fits func(
 	for i := 0; i < len(b.order) && len(places) < count; i++ {
 		j := i + int(draws.Below(uint64(len(b.order)-i)))
 		b.order[i], b.order[j] = b.order[j], b.order[i]
-		if m := b.latest[b.order[i]]; m != nil && !m.disqualified && fits(m) && !slices.Contains(owners, b.owner(m)) {
+		m := b.latest[b.order[i]]
+		eligible := m != nil && !m.disqualified && fits(m)
+		if eligible && !slices.Contains(owners, b.owner(m)) {
 			b.tickets++
 			places, owners = append(places, place{who: m.who, ticket: b.tickets}), append(owners, b.owner(m))
 		}

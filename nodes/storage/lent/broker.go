@@ -69,7 +69,8 @@ func (b *broker) present(m *member) bool {
 // hear takes a check-in.
 func (b *broker) hear(c checkIn) {
 	m := b.books.member(c.who)
-	if !c.goodbye && (b.env.Request().Called() || m.trash != nil || m.disqualified) {
+	needsAnswer := b.env.Request().Called() || m.trash != nil || m.disqualified
+	if !c.goodbye && needsAnswer {
 		b.env.Reply(orders{identity: m.identity, trash: m.trash, disqualified: m.disqualified})
 		m.trash = nil
 	}

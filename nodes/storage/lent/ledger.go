@@ -263,7 +263,9 @@ func (c *Cluster) State() State {
 	s.Repairs = b.pending
 	for i := range c.stores {
 		m, there := c.books.members[c.stores[i].who], c.ledger.there(i)
-		s.Misled = s.Misled || there && (m == nil || !b.present(m)) || !there && m != nil && !m.writtenOff
+		seemsAbsent := there && (m == nil || !b.present(m))
+		stillCounts := !there && m != nil && !m.writtenOff
+		s.Misled = s.Misled || seemsAbsent || stillCounts
 	}
 	return s
 }

@@ -93,7 +93,8 @@ func (b *broker) check(f *file) {
 
 // repairable tells whether a file needs a repair, and enough of its holders are there for one.
 func (b *broker) repairable(f *file) bool {
-	return !f.retired && f.counted < b.options.Repair.Below && f.counted >= b.options.Needed && len(f.places(b.present)) >= b.code.needed
+	needsRepair := !f.retired && f.counted < b.options.Repair.Below
+	return needsRepair && f.counted >= b.options.Needed && len(f.places(b.present)) >= b.code.needed
 }
 
 func (b *broker) schedule(j *job, after time.Duration) {

@@ -59,12 +59,14 @@ func (s *store) loses() bool {
 
 // accept returns what the device keeps of a piece.
 func (s *store) accept(c content) (kept content, keeps bool) {
-	trick := s.cluster.options.Cheats.Trick
-	if !s.cheats || trick == Guess && !s.audited || !s.loses() {
+	if !s.cheats || s.awaitsAudit() || !s.loses() {
 		return c, true
 	}
-	return c.garbled(), trick == Garble
+	return c.garbled(), s.cluster.options.Cheats.Trick == Garble
 }
+
+// awaitsAudit tells whether a cheat keeps all pieces until it has seen what an audit asks for.
+func (s *store) awaitsAudit() bool { return s.cluster.options.Cheats.Trick == Guess && !s.audited }
 
 // guess bets that all audits will ask for what the first one has.
 func (s *store) guess(asked uint64) {
@@ -149,7 +151,7 @@ func (s *store) disturbed() {
 
 // read returns what is on the disk. The device does not check it: nobody would believe it anyway.
 func (s *store) read(ticket uint64, audit bool, done func(answer)) {
-	if audit && s.cheats && !s.audited && s.cluster.options.Cheats.Trick == Guess {
+	if audit && s.cheats && s.awaitsAudit() {
 		s.guess(ticket)
 	}
 	switch at, has := s.held[ticket]; {

@@ -60,7 +60,7 @@ func (s *server) Receive(request nodes.Request) {
 		s.reply(c, ask.Answer{Outcome: ask.Fail, Reason: "a ledger cannot " + c.verb.Name})
 	case !s.serving:
 		s.reply(c, s.member.Refusal())
-	case s.Service == nil || c.verb == Commit || c.verb == Abort || s.knows(&c.command):
+	case s.Service == nil, c.verb == Commit || c.verb == Abort, s.knows(&c.command): // these take no time
 		s.worked(c)
 	default:
 		draws := s.env.Draw("service")
@@ -125,11 +125,7 @@ func (s *server) propose(c *call, then func()) {
 	})
 }
 
-func (s *server) reply(c *call, a ask.Answer) {
-	if c.request.Called() {
-		replicated.Within(s.env, c.request.Cause(), func() { c.request.Reply(s.env, a) })
-	}
-}
+func (s *server) reply(c *call, a ask.Answer) { replicated.Reply(s.env, c.request, a) }
 
 // Apply does a command of the log.
 func (s *server) Apply(index uint64, record []byte) ask.Answer {

@@ -198,11 +198,7 @@ func (o *orchestrator) answer(s *order, a ask.Answer) {
 	s.waiting = nil
 }
 
-func (o *orchestrator) reply(request nodes.Request, a ask.Answer) {
-	if request.Called() {
-		replicated.Within(o.env, request.Cause(), func() { request.Reply(o.env, a) })
-	}
-}
+func (o *orchestrator) reply(r nodes.Request, a ask.Answer) { replicated.Reply(o.env, r, a) }
 
 // Crashed tells the callers, whose breakers end with the machine.
 func (o *orchestrator) Crashed() {

@@ -110,8 +110,9 @@ func (s *state) Apply(_ uint64, record []byte) ask.Answer {
 func (s *state) hear(o *order, r result) {
 	step := &s.Steps[o.step]
 	o.unsure = o.unsure || r == unknown
+	retriesUndo, retriesStep := o.phase == Undoing && o.failures+1 != step.Attempts, o.phase == Doing && step.Persistent
 	switch {
-	case o.phase == Undoing && r >= failed && o.failures+1 != step.Attempts, o.phase == Doing && r >= failed && step.Persistent:
+	case r >= failed && (retriesUndo || retriesStep):
 		o.failures++
 	case o.phase == Undoing:
 		o.turnTo(o.step - 1)

@@ -23,7 +23,8 @@ func (o *Options) Port(c *nodes.Cluster) ask.Port {
 type client struct{ ask.Client }
 
 func (c client) Next(now sim.Time, a *ask.Attempt, heard ask.Heard, m nodes.Message) ask.Step {
-	if answer, ok := m.(ask.Answer); ok && heard == ask.Answered && answer.Outcome != ask.OK && answer.Done != nil {
+	answer, _ := m.(ask.Answer)
+	if isAbort := answer.Outcome != ask.OK && answer.Done != nil; isAbort && heard == ask.Answered {
 		a.Answer = answer
 		return ask.Step{}
 	}

@@ -65,7 +65,9 @@ func newCoordinator(r replica) host.Machine {
 // Lead takes up the decisions of the log, or gives up what has none.
 func (c *coordinator) Lead(leads bool) {
 	c.serving, c.lazy = leads, nil
-	c.Ledger.led(c.number, c.env.ID(), leads)
+	if c.Ledger.Led != nil {
+		c.Ledger.Led(c.number, c.env.ID(), leads)
+	}
 	if !leads {
 		c.rounds.Stop()
 		for _, id := range slices.SortedFunc(maps.Keys(c.running), compareIDs) {
@@ -126,7 +128,8 @@ func (c *coordinator) proceed(t *transaction) {
 // execute sends one statement that locks, or all plain reads that are due, to their shards.
 func (c *coordinator) execute(t *transaction) {
 	s, end := t.statements[t.step], t.step+1
-	for s.Action == ask.Get && end < len(t.statements) && t.statements[end].Action == ask.Get && t.statements[end].At <= s.At {
+	isDueRead := func(next *ask.Statement) bool { return next.Action == ask.Get && next.At <= s.At }
+	for s.Action == ask.Get && end < len(t.statements) && isDueRead(&t.statements[end]) {
 		end++
 	}
 	if s.Action == ask.Adjust {

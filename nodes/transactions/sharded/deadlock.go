@@ -24,7 +24,8 @@ func (s *shard) chase(p probe) {
 		return
 	}
 	holder := b.waiting.lock.holder
-	if holder == nil || holder.state != running || compareIDs(holder.id, p.path[0]) > 0 || slices.Contains(p.path[1:], holder.id) {
+	mayWait := holder != nil && holder.state == running // one that has voted waits for no lock
+	if !mayWait || compareIDs(holder.id, p.path[0]) > 0 || slices.Contains(p.path[1:], holder.id) {
 		return
 	}
 	s.env.Send(holder.coordinator, probe{append(slices.Clip(p.path), holder.id), p.step})

@@ -122,12 +122,6 @@ func (l *Ledger) served(shard, keys int64) {
 	l.Work = append(l.Work, Work{l.now(), int32(shard), int32(keys)})
 }
 
-func (l *Ledger) led(coordinator int64, machine nodes.ID, leads bool) {
-	if l.Led != nil {
-		l.Led(coordinator, machine, leads)
-	}
-}
-
 func (l *Ledger) waits(machine nodes.ID) int {
 	l.waiting[len(l.Waits)] = machine
 	l.Waits = append(l.Waits, Spell{l.now(), sim.Never})

@@ -40,7 +40,8 @@ func (l *lock) blocks(t *task) bool {
 
 // promised tells whether another branch than b has voted to write the key; l may be nil.
 func (l *lock) promised(b *branch) bool {
-	return l != nil && l.holder != nil && l.holder != b && l.holder.state != running && slices.Contains(l.holder.keys, l.key)
+	heldByOther := l != nil && l.holder != nil && l.holder != b
+	return heldByOther && l.holder.state != running && slices.Contains(l.holder.keys, l.key)
 }
 
 // share keeps writers from the keys that a branch has read.
@@ -121,7 +122,8 @@ func (s *shard) wake(l *lock) {
 			s.within(t.request.Cause(), func() { s.run(t) })
 		}
 	}
-	if l.holder == nil && len(l.readers) == 0 && len(l.queue) == 0 && s.locks[l.key] == l {
+	unused := l.holder == nil && len(l.readers) == 0 && len(l.queue) == 0
+	if unused && s.locks[l.key] == l {
 		delete(s.locks, l.key)
 	}
 }

@@ -7,8 +7,10 @@ import (
 	"nines/nodes"
 )
 
-// prepare votes. A yes is forced to the log first, because from then on the shard must be able
-// to commit, and must not decide alone.
+// prepare votes. A yes is forced to the log first, because from then on the shard must be able to
+// commit, and must not decide alone. It must get a prepare at most once: a second one would find
+// the branch no longer running, and drop it. Calls are never duplicated, and a coordinator repeats
+// one only after a refusal.
 func (s *shard) prepare(r nodes.Request, m prepare) {
 	b := s.branches[m.id]
 	if why := s.objection(b, m); why != NoCause {
@@ -73,7 +75,8 @@ func (s *shard) objection(b *branch, m prepare) Cause {
 	}
 	stale := func(key uint64) bool {
 		l := s.locks[key]
-		return s.changed(key, m.id.begun) || l.promised(b) || l != nil && l.holder != nil && l.holder.isolation != Serializable
+		heldByWeaker := l != nil && l.holder != nil && l.holder.isolation != Serializable
+		return s.changed(key, m.id.begun) || l.promised(b) || heldByWeaker
 	}
 	if slices.ContainsFunc(m.reads, stale) || b != nil && slices.ContainsFunc(b.keys, func(key uint64) bool { return len(s.locks[key].readers) > 0 }) {
 		return ReadConflict

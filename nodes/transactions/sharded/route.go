@@ -70,7 +70,7 @@ func (k *call) again(hopeful bool) {
 	k.turns++
 	left := k.until.Sub(k.env.Monotonic())
 	switch rests := k.turns%len(k.Shards[k.shard]) == 0; {
-	case !hopeful || left <= 0 || rests && left <= roundPause:
+	case !hopeful, left <= 0, rests && left <= roundPause:
 		k.done(nil, false)
 	case rests:
 		k.alarm = k.env.After(roundPause, k.try)

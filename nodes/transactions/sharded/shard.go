@@ -189,7 +189,10 @@ func (s *shard) begin(t *task) {
 
 // has tells whether a branch, which may be nil, is running and has got so many locking statements.
 func (b *branch) has(locked int64) bool {
-	return b == nil && locked == 0 || b != nil && b.state == running && b.locked == locked
+	if b == nil {
+		return locked == 0
+	}
+	return b.state == running && b.locked == locked
 }
 
 // run does a statement, as far as locks allow.

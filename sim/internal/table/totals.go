@@ -54,7 +54,7 @@ func classify(cell string) (is, sure bool) {
 		first, _ := classifyWord(label[:i])
 		end := label[strings.LastIndexByte(label, ' ')+1:]
 		last, _ := classifyWord(end)
-		is = first || last && end != "all" && end != "count" && end != "rows" // "get all" is an operation
+		is = first || last && !slices.Contains([]string{"all", "count", "rows"}, end) // "get all" is an operation
 	}
 	return is || isPercentile(label), false
 }

@@ -19,6 +19,18 @@ func Group(election time.Duration) (g host.Options) {
 	return g
 }
 
+// LongestTrip returns the round trip between the farthest two machines, given the time of one way.
+func LongestTrip(sites []experiments.Site, way func(from, to string) time.Duration) (longest time.Duration) {
+	for _, a := range sites {
+		for _, b := range sites {
+			if min(a.Machines, b.Machines) > 0 && (a.Name != b.Name || a.Machines > 1) {
+				longest = max(longest, way(a.Name, b.Name)+way(b.Name, a.Name))
+			}
+		}
+	}
+	return longest
+}
+
 // Logged are the options of a system that keeps a log on one machine, or on a Raft group.
 type Logged struct {
 	experiments.Placement

@@ -38,7 +38,8 @@ func (s *Versions[V]) Watch(c *nodes.Cluster, machines []nodes.ID) {
 		c.Node(id).Disk().WatchDamage(expose)
 	}
 	c.Watch(func(i nodes.Incident) {
-		if s.Exposed && (i.What == nodes.Crashed || i.What == nodes.Started) && slices.Contains(s.machines, i.Node) {
+		restarts := i.What == nodes.Crashed || i.What == nodes.Started
+		if s.Exposed && restarts && slices.Contains(s.machines, i.Node) {
 			s.due = true
 		}
 	})
