@@ -7,4 +7,13 @@
 //
 // Checks of isolation and of the bank see only what clients were told. The other measures come
 // from the protocol's ledger.
+//
+// Each key holds a number and the list of its writes. Reads return both, so that the checks can
+// tell the order of the writes. A transfer takes 10 from its first account for each of the others.
+// A read, write, compare-and-set, read-many or write-many is one operation, which is atomic at
+// every level and meets no conflict.
+//
+// The tests break each rule of the protocol, and a check must notice. With NINES_LONG=1 they run
+// 10,000 random worlds. None may break a rule, and after healing each must commit again and have
+// nothing in doubt.
 package sharded

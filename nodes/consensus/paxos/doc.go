@@ -42,6 +42,22 @@
 // it lacks. Two proposers can outbid each other for ever, so servers stay with a leader
 // while they hear its heartbeats, and wait for a random time when they do not.
 //
+// A member that lacks more than one batch of slots is ignored for four time-outs, and can then
+// lead too. The reply to a heartbeat shows what a member lacks. It gets those slots, or a snapshot.
+//
+// # What it costs
+//
+// Heartbeats aside, n members need:
+//
+//	                                messages   forced writes
+//	phase 1, once for each leader   2(n − 1)   n
+//	a write                         2(n − 1)   n
+//	a thrifty write                 2⌊n/2⌋     ⌊n/2⌋ + 1
+//	announcing what is chosen       n − 1      none
+//
+// A proposer syncs its ballot before it uses it. The members that a thrifty leader spares catch
+// up in batches after a heartbeat, so a light load saves almost nothing.
+//
 // # Using a Node
 //
 // A [Node] has no timers, no disk, no network and no randomness. Give it inputs:

@@ -48,7 +48,8 @@
 //
 // Nothing that was confirmed is lost while no disk loses what it has synced. The group serves
 // while a majority is up and connected. A replica that returns with an empty disk has forgotten
-// what it has acknowledged, and can help to elect a leader that lacks it.
+// what it has acknowledged, and can help to elect a leader that lacks it. If a run ends without
+// a majority, what counts as lost goes by what is on the disks.
 //
 // # The smallest program
 //

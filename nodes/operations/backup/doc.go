@@ -13,18 +13,23 @@
 // turns out to be unreadable, it takes the next. It waits for a machine that is silent only if no
 // other has a copy. The primary puts the restored writes into its log, and so they reach its backups.
 //
+// The delayed replica wins a tie. It is of no use once it has applied the damage, and neither is
+// a snapshot that was still running then. If the source restarts during a download, or is still
+// cut off when the copy is due, the restore begins again. An archive begins with up to 64
+// snapshots from before the run, which hold the store's first, empty state.
+//
 // # What is lost
 //
 // With a snapshot every T that can be used B after it began, of which a share b is unreadable, the
 // restored data is T/2 + B + T·b/(1−b) old on average. With b = 0 it is at most T + B old. With the
-// log, only what was not shipped is lost.
+// log, only what was not shipped is lost: L/2 on average, if it is shipped every L.
 //
 // # Limits
 //
 // The copies hold the real writes, but their bytes do not pass through the network or a disk. A
 // snapshot and a download take the time that the options say, and a download moves only while its
 // source can reach the primary. The primary keeps all of its log, so
-// an archive that was down can always catch up.
+// an archive that was down can always catch up. The operator does not use the primary's log.
 //
 // # Glossary
 //

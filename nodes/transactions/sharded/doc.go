@@ -22,7 +22,8 @@
 // stamp when the transaction begins. A yes has a stamp above all snapshots that the shard has
 // served, and the commit has the latest of these. So a read has to wait only for a transaction
 // that has voted with an earlier stamp, and what it has read never changes. A durable horizon
-// carries that promise over crashes and elections.
+// carries that promise over crashes and elections. It reaches 250 ms ahead. So a new leader waits
+// up to that long, and the first snapshot read after a quiet 250 ms waits for one write of the log.
 //
 // Writes lock their keys. From [Snapshot] on, the first to update a key wins. At [Serializable],
 // a vote also certifies that the reads are current, and keeps writers from them until the decision.
