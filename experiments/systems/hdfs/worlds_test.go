@@ -7,11 +7,9 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/testsupport/mutation"
-	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/experiments/systems/hdfs"
 	"nines/nodes/ask"
-	"nines/sim"
 	"nines/sim/tier"
 )
 
@@ -55,32 +53,16 @@ func randomWorld(n uint64) string {
 // which a good replica survived is read, and has all its replicas on enough racks.
 func TestRandomWorlds(t *testing.T) {
 	tier.Middle(t)
-	first, worlds := mutation.Worlds(60, 10_000)
-	registry, seen := systems.Builtin(), make(map[string]int)
-	for n := first; n < first+worlds; n++ {
-		text := randomWorld(n)
-		s := scenariotest.Decode(t, registry, text).Variants[0]
-		o, err := s.Run(sim.Options{Seed: n})
-		if err != nil {
-			t.Fatalf("world %d: %v\n%s", n, err, text)
-		}
-		if problem := judge(s, o); problem != "" {
-			t.Errorf("world %d: %s", n, problem)
-			if worlds == 1 {
-				t.Log(text)
-			}
-		}
-		events := make(map[string]bool)
-		for _, c := range o.Occurrences {
-			if !events[c.Event] {
-				events[c.Event], seen[c.Event] = true, seen[c.Event]+1
-			}
-		}
-	}
-	t.Logf("of %d worlds, so many had each event: %v", worlds, seen)
+	registry := systems.Builtin()
+	c := mutation.Explore(t, 60, 10_000, func(w *mutation.World) string {
+		s := w.Decode(registry, randomWorld(w.Number))[0]
+		o := w.Run(s)
+		w.CountEvents(o, "")
+		return judge(s, o)
+	})
 	for _, e := range registry.System("hdfs").Events {
-		if seen[e.Name] == 0 && worlds > 1 && e.Name != "decommissioned" {
-			t.Errorf("no world had the event %s", e.Name)
+		if c.Worlds > 1 && e.Name != "decommissioned" {
+			c.Require(1, e.Name)
 		}
 	}
 }

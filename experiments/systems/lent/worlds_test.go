@@ -7,11 +7,9 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/testsupport/mutation"
-	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/experiments/systems/lent"
 	"nines/nodes/ask"
-	"nines/sim"
 )
 
 // smallWorld has fast timers, so that a minute of trouble has nights, departures, audits and
@@ -50,38 +48,21 @@ func randomWorld(n uint64) string {
 // No read returns wrong or stale bytes. After healing, each file with enough good pieces is read,
 // and no other.
 func TestRandomWorlds(t *testing.T) {
-	first, worlds := mutation.Worlds(40, 10_000)
-	registry, seen := systems.Builtin(), make(map[string]uint64)
-	for n := first; n < first+worlds; n++ {
-		text := randomWorld(n)
-		s := scenariotest.Decode(t, registry, text).Variants[0]
-		o, err := s.Run(sim.Options{Seed: n})
-		if err != nil {
-			t.Fatalf("world %d: %v\n%s", n, err, text)
-		}
-		if problem := judge(s, o, text); problem != "" {
-			t.Errorf("world %d: %s", n, problem)
-			if worlds == 1 {
-				t.Log(text)
-			}
-		}
+	registry := systems.Builtin()
+	c := mutation.Explore(t, 40, 10_000, func(w *mutation.World) string {
+		text := randomWorld(w.Number)
+		s := w.Decode(registry, text)[0]
+		o := w.Run(s)
+		w.CountEvents(o, "")
 		h, _ := lent.TruthOf(o, "pool")
-		had := map[string]bool{"cheat": h.Cheated != nil, "read": h.Reads > 0, "survivor": h.Kept.Last() > 0}
-		for _, c := range o.Occurrences {
-			had[c.Event] = true
-		}
-		for _, what := range sights {
-			if had[what] {
-				seen[what]++
+		for what, had := range map[string]bool{"cheat": h.Cheated != nil, "read": h.Reads > 0, "survivor": h.Kept.Last() > 0} {
+			if had {
+				w.Seen[what]++
 			}
 		}
-	}
-	t.Logf("of %d worlds, so many had each: %v", worlds, seen)
-	for _, what := range sights {
-		if seen[what] < worlds/5 {
-			t.Errorf("only %d of %d worlds had a %s", seen[what], worlds, what)
-		}
-	}
+		return judge(s, o, text)
+	})
+	c.Require(c.Worlds/5, sights...)
 }
 
 var sights = []string{"cheat", "read", "survivor", "repair", "write-off", "bad-piece", "disqualification", "departure", "loss"}

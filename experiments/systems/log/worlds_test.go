@@ -2,15 +2,15 @@ package log_test
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
 	"nines/experiments"
 	"nines/experiments/internal/testsupport/mutation"
-	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/nodes/ask"
-	"nines/sim"
 )
 
 // smallWorld has four seconds of trouble, and short timers. After healing, more records are published.
@@ -52,29 +52,13 @@ var claims = [][2]string{
 }
 
 func TestRandomWorlds(t *testing.T) {
-	first, worlds := mutation.Worlds(30, 10_000)
-	registry, seen := systems.Builtin(), make(map[string]uint64)
-	for n := first; n < first+worlds; n++ {
-		claim := claims[n%uint64(len(claims))]
-		text := mutation.Choose(strings.NewReplacer("STORAGE", claim[0], "FAULTS", claim[1]).Replace(smallWorld), n)
-		s := scenariotest.Decode(t, registry, text).Variants[0]
-		o, err := s.Run(sim.Options{Seed: n})
-		if err != nil {
-			t.Fatalf("world %d: %v\n%s", n, err, text)
-		}
-		if problem := judge(s, o, seen); problem != "" {
-			t.Errorf("world %d: %s", n, problem)
-			if worlds == 1 {
-				t.Log(text)
-			}
-		}
-	}
-	t.Logf("of %d worlds, so many had each: %v", worlds, seen)
-	for what, times := range seen {
-		if times < worlds/100 {
-			t.Errorf("only %d of %d worlds had %s", times, worlds, what)
-		}
-	}
+	registry := systems.Builtin()
+	c := mutation.Explore(t, 30, 10_000, func(w *mutation.World) string {
+		claim := claims[w.Number%uint64(len(claims))]
+		s := w.Decode(registry, mutation.Choose(strings.NewReplacer("STORAGE", claim[0], "FAULTS", claim[1]).Replace(smallWorld), w.Number))[0]
+		return judge(s, w.Run(s), w.Seen)
+	})
+	c.Require(c.Worlds/100, slices.Sorted(maps.Keys(c.Seen))...)
 }
 
 func judge(s *experiments.Scenario, o *experiments.Observation, seen map[string]uint64) string {

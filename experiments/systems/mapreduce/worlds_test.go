@@ -117,24 +117,20 @@ measure: {to: 1m, report: [finished(jobs), correct(jobs), lost(fs)]}
 
 // Whatever fails, a finished job has the right bytes. After healing all are finished, unless their input is lost.
 func TestRandomWorlds(t *testing.T) {
-	first, worlds := mutation.Worlds(30, 5000)
-	var whole uint64
-	for n := first; n < first+worlds; n++ {
-		text := randomText(n)
-		s, o := runOn(t, mutation.Choose(stormy, n), text, n)
+	c := mutation.Explore(t, 30, 5000, func(w *mutation.World) string {
+		text := randomText(w.Number)
+		s, o := runOn(t, mutation.Choose(stormy, w.Number), text, w.Number)
 		finished, correct, lost := s.Asked[0].Evaluate(o), s.Asked[1].Evaluate(o), s.Asked[2].Evaluate(o)
 		if correct.Verdict == experiments.Violated || finished.Verdict != experiments.Holds && lost.Num == 0 {
-			t.Errorf("world %d: %s%s", n, correct.Reason, finished.Reason)
+			return fmt.Sprintf("correct is %v and finished is %v: %s%s", correct, finished, correct.Reason, finished.Reason)
 		}
-		got, err := o.Account("jobs").(experiments.Producing).Output()
-		if err == nil && got != sortLines(text) {
-			t.Errorf("world %d: the output is not the sorted lines", n)
+		if got, err := o.Account("jobs").(experiments.Producing).Output(); err == nil && got != sortLines(text) {
+			return "the output is not the sorted lines"
 		}
 		if finished.Verdict == experiments.Holds {
-			whole++
+			w.Seen["all jobs finished"]++
 		}
-	}
-	if t.Logf("%d of %d worlds finished all jobs", whole, worlds); whole < worlds*3/4 {
-		t.Error("too many have lost their input")
-	}
+		return ""
+	})
+	c.Require(c.Worlds*3/4, "all jobs finished") // the others have lost their input
 }

@@ -1,15 +1,14 @@
 package paxos_test
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
 	"nines/experiments"
 	"nines/experiments/internal/testsupport/mutation"
-	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/nodes/ask"
-	"nines/sim"
 	"nines/sim/tier"
 )
 
@@ -43,37 +42,20 @@ var sights = []string{"preemption", "overwrite", "snapshot-installed", "handover
 // No guarantee breaks and no write is lost. After healing, a new write is chosen.
 func TestRandomWorlds(t *testing.T) {
 	tier.Middle(t)
-	first, worlds := mutation.Worlds(100, 10_000)
-	registry, seen := systems.Builtin(), make(map[string]uint64)
-	for n := first; n < first+worlds; n++ {
-		text := mutation.Choose(smallWorld, n)
-		s := scenariotest.Decode(t, registry, text).Variants[0]
-		o, err := s.Run(sim.Options{Seed: n})
-		if err != nil {
-			t.Fatalf("world %d: %v\n%s", n, err, text)
-		}
+	registry := systems.Builtin()
+	c := mutation.Explore(t, 100, 10_000, func(w *mutation.World) string {
+		s := w.Decode(registry, mutation.Choose(smallWorld, w.Number))[0]
+		o := w.Run(s)
+		w.CountEvents(o, "")
 		for _, e := range s.Asked {
 			if q := e.Evaluate(o); !q.Defined() || q.Unit == experiments.Judgement && q.Verdict != experiments.Holds || q.Unit == experiments.Count && q.Num > 0 {
-				t.Errorf("world %d: %s is %+v\n%s", n, e.Text, q, text)
+				return fmt.Sprintf("%s is %+v", e.Text, q)
 			}
 		}
 		if !slices.ContainsFunc(o.Load("proof").Operations, func(e ask.Entry) bool { return e.Outcome == ask.OK }) {
-			t.Errorf("world %d: no write succeeds after healing\n%s", n, text)
+			return "no write succeeds after healing"
 		}
-		had := make(map[string]bool)
-		for _, c := range o.Occurrences {
-			had[c.Event] = true
-		}
-		for _, what := range sights {
-			if had[what] {
-				seen[what]++
-			}
-		}
-	}
-	t.Logf("of %d worlds, so many had each: %v", worlds, seen)
-	for _, what := range sights {
-		if seen[what] < worlds/20 {
-			t.Errorf("only %d of %d worlds had a %s", seen[what], worlds, what)
-		}
-	}
+		return ""
+	})
+	c.Require(c.Worlds/20, sights...)
 }

@@ -7,10 +7,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/testsupport/mutation"
-	"nines/experiments/scenariotest"
 	"nines/experiments/systems/queue"
 	"nines/nodes/ask"
-	"nines/sim"
 )
 
 // troubled has four seconds of all faults that spare the data on disks. In a third of the worlds
@@ -54,34 +52,16 @@ func world(n uint64) (text string, settings []string) {
 
 // Nothing that was confirmed is lost, and after healing all of it is handled or given up.
 func TestRandomWorlds(t *testing.T) {
-	first, worlds := mutation.Worlds(40, 10_000)
-	kinds, seen := registry(), make(map[string]uint64)
-	for n := first; n < first+worlds; n++ {
-		text, settings := world(n)
-		run := func(more ...string) *experiments.Observation {
-			o, err := scenariotest.Decode(t, kinds, text, append(more, settings...)...).Variants[0].Run(sim.Options{Seed: n})
-			if err != nil {
-				t.Fatalf("world %d: %v\n%s", n, err, text)
-			}
-			return o
-		}
-		o := run()
+	kinds := registry()
+	c := mutation.Explore(t, 40, 10_000, func(w *mutation.World) string {
+		text, settings := world(w.Number)
+		o := w.Run(w.Decode(kinds, text, settings...)[0])
 		if queue.Waiting(o.Account("jobs")) > 0 { // few places and many failures take longer
-			o = run("measure.to=60s")
+			o = w.Run(w.Decode(kinds, text, append([]string{"measure.to=60s"}, settings...)...)[0])
 		}
-		if problem := judge(o, seen); problem != "" {
-			t.Errorf("world %d: %s", n, problem)
-			if worlds == 1 {
-				t.Log(text, settings)
-			}
-		}
-	}
-	t.Logf("of %d worlds, so many had each: %v", worlds, seen)
-	for _, what := range []string{"failover", "repeated(jobs)", "reordered(jobs)", "amount(dead-lettered)", "drains(jobs)"} {
-		if seen[what] < worlds/20 {
-			t.Errorf("only %d of %d worlds had %s", seen[what], worlds, what)
-		}
-	}
+		return judge(o, w.Seen)
+	})
+	c.Require(c.Worlds/20, "failover", "repeated(jobs)", "reordered(jobs)", "amount(dead-lettered)", "drains(jobs)")
 }
 
 func judge(o *experiments.Observation, seen map[string]uint64) string {

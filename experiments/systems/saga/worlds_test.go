@@ -1,7 +1,7 @@
 package saga_test
 
 import (
-	"slices"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -38,38 +38,22 @@ measure.report=[at-most-once(pay), at-most-once(warehouse), all-or-nothing(order
 
 // The variants keys and two-phase keep every rule, and end every order after healing.
 func TestRandomWorlds(t *testing.T) {
-	first, worlds := mutation.Worlds(25, 10_000)
-	text, registry, seen := shop(t), systems.Builtin(), make(map[string]uint64)
-	for n := first; n < first+worlds; n++ {
-		settings := strings.Split(mutation.Choose(trouble, n), "\n")
-		variants := scenariotest.Decode(t, registry, text, settings...).Variants
+	text, registry := shop(t), systems.Builtin()
+	c := mutation.Explore(t, 25, 10_000, func(w *mutation.World) string {
+		variants := w.Decode(registry, text, strings.Split(mutation.Choose(trouble, w.Number), "\n")...)
 		for _, s := range []*experiments.Scenario{variants[len(variants)-1], variants[1]} {
-			o, err := s.Run(sim.Options{Seed: n})
-			if err != nil {
-				t.Fatalf("world %d of %s: %v", n, s.Name, err)
-			}
+			o := w.Run(s)
+			w.CountEvents(o, s.Name+" ")
 			for _, e := range s.Asked {
 				q := e.Evaluate(o)
 				if q.Unit == experiments.Judgement && q.Defined() && q.Verdict != experiments.Holds || q.Unit == experiments.Count && q.Num != 0 {
-					t.Errorf("world %d of %s: %s is %v: %s", n, s.Name, e.Text, q, q.Reason)
-					if worlds == 1 {
-						t.Log(q.Story, settings)
-					}
-				}
-			}
-			for _, what := range []string{"resumed", "replayed"} {
-				if slices.ContainsFunc(o.Occurrences, func(c experiments.Occurrence) bool { return c.Event == what }) {
-					seen[s.Name+" "+what]++
+					return fmt.Sprintf("in %s, %s is %v: %s\n%v", s.Name, e.Text, q, q.Reason, q.Story)
 				}
 			}
 		}
-	}
-	t.Logf("of %d worlds, so many had each: %v", worlds, seen)
-	for _, what := range []string{"keys resumed", "keys replayed", "two-phase resumed"} {
-		if seen[what] < worlds/3 {
-			t.Errorf("only %d of %d worlds had %s", seen[what], worlds, what)
-		}
-	}
+		return ""
+	})
+	c.Require(c.Worlds/3, "keys resumed", "keys replayed", "two-phase resumed")
 }
 
 func TestCalmShopCompletes(t *testing.T) {

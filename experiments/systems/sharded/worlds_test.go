@@ -7,7 +7,6 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/testsupport/mutation"
-	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/nodes/ask"
 	"nines/sim"
@@ -67,29 +66,14 @@ func promised(text string, s *experiments.Scenario) []string {
 
 func TestRandomWorlds(t *testing.T) {
 	tier.Middle(t)
-	first, worlds := mutation.Worlds(60, 10_000)
-	registry, seen := systems.Builtin(), make(map[string]uint64)
-	for n := first; n < first+worlds; n++ {
-		text := mutation.Choose(strings.Replace(smallWorld, "LOCKERS", lockers(n), 1), n)
-		asked := append(promised(text, scenariotest.Decode(t, registry, text).Variants[0]), sights...)
-		s := scenariotest.Decode(t, registry, text, `measure.report=["`+strings.Join(asked, `", "`)+`"]`).Variants[0]
-		o, err := s.Run(sim.Options{Seed: n})
-		if err != nil {
-			t.Fatalf("world %d: %v\n%s", n, err, text)
-		}
-		if problem := judge(s, o, seen); problem != "" {
-			t.Errorf("world %d: %s", n, problem)
-			if worlds == 1 {
-				t.Log(text)
-			}
-		}
-	}
-	t.Logf("of %d worlds, so many had each: %v", worlds, seen)
-	for _, what := range sights {
-		if seen[what] < worlds/30 {
-			t.Errorf("only %d of %d worlds had %s", seen[what], worlds, what)
-		}
-	}
+	registry := systems.Builtin()
+	c := mutation.Explore(t, 60, 10_000, func(w *mutation.World) string {
+		text := mutation.Choose(strings.Replace(smallWorld, "LOCKERS", lockers(w.Number), 1), w.Number)
+		asked := append(promised(text, w.Decode(registry, text)[0]), sights...)
+		s := w.Decode(registry, text, `measure.report=["`+strings.Join(asked, `", "`)+`"]`)[0]
+		return judge(s, w.Run(s), w.Seen)
+	})
+	c.Require(c.Worlds/30, sights...)
 }
 
 var sights = []string{"blocked(db)", "aborts(db, presumed)", "aborts(db, deadlock)", "aborts(db, write-conflict)", "aborts(db, read-conflict)", "aborts(db, rollback)", "aborts(db, timeout)"}
