@@ -66,8 +66,8 @@ func (n *Network) Crowd(id ID) { n.crowds = append(n.crowds, id) }
 // duplex is the two directions of a card or an uplink.
 type duplex struct{ out, in Pipe }
 
-// plumbing is the pipes of a network, each made at its first use.
-type plumbing struct {
+// pipeSet has the pipes of a network, each made at its first use.
+type pipeSet struct {
 	cards   map[ID]*duplex
 	uplinks map[string]*duplex
 	wires   map[[2]ID]*Pipe // of links that have a bandwidth
@@ -85,7 +85,7 @@ const (
 // Meter returns the meter of Cards, Uplinks or Core, or of what leaves one site or zone. Call
 // it before the first transfer.
 func (n *Network) Meter(part string) *Meter {
-	p := &n.bulk().plumbing
+	p := &n.bulk().pipeSet
 	if p.meters[part] == nil {
 		p.meters[part] = new(Meter)
 		p.core.meters = p.metersOf(Core)
@@ -101,7 +101,7 @@ func (n *Network) Meters() map[string]*Meter {
 	return maps.Clone(n.flows.meters)
 }
 
-func (p *plumbing) metersOf(names ...string) (meters []*Meter) {
+func (p *pipeSet) metersOf(names ...string) (meters []*Meter) {
 	for _, part := range names {
 		if m := p.meters[part]; m != nil && !slices.Contains(meters, m) {
 			meters = append(meters, m)
@@ -110,7 +110,7 @@ func (p *plumbing) metersOf(names ...string) (meters []*Meter) {
 	return meters
 }
 
-func (p *plumbing) duplex(capacity int64, meters ...string) *duplex {
+func (p *pipeSet) duplex(capacity int64, meters ...string) *duplex {
 	capacity = cmp.Or(capacity, unlimited)
 	return &duplex{Pipe{capacity: capacity, meters: p.metersOf(meters...)}, Pipe{capacity: capacity}}
 }

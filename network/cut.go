@@ -98,7 +98,7 @@ func (n *Network) KeptCauses(keep func(sim.Cause)) {
 		}
 	}
 	if n.flows != nil {
-		for _, f := range n.flows.agenda {
+		for _, f := range n.flows.byEnd {
 			keep(f.cause)
 		}
 	}

@@ -82,7 +82,7 @@ type Flow struct {
 	moved volume // until since
 	since sim.Time
 	due   sim.Time // when it ends or is given up
-	place int      // in the agenda; -1 once it is over
+	place int      // in flows.byEnd; -1 once it is over
 
 	// While rates are found.
 	round  uint64
@@ -92,10 +92,10 @@ type Flow struct {
 
 // flows is all transfers of a network.
 type flows struct {
-	plumbing
+	pipeSet
 	sharer
 	network *Network
-	agenda  agenda
+	byEnd   flowHeap
 	timer   sim.Timer
 	cause   sim.Cause
 	begun   uint64
@@ -132,7 +132,7 @@ func (n *Network) Transfer(t Transfer) *Flow {
 		f.places[i], p.flows = len(p.flows), append(p.flows, crossing{f, i})
 	}
 	f.due = f.end()
-	heap.Push(&s.agenda, f)
+	heap.Push(&s.byEnd, f)
 	f.review()
 	return f
 }
@@ -142,7 +142,7 @@ func (n *Network) Transfers() int64 {
 	if n.flows == nil {
 		return 0
 	}
-	return int64(len(n.flows.agenda))
+	return int64(len(n.flows.byEnd))
 }
 
 // Left returns how many bytes have not arrived.
@@ -170,7 +170,7 @@ func (f *Flow) Stop() {
 	}
 	s := f.flows
 	f.setRate(0)
-	heap.Remove(&s.agenda, f.place)
+	heap.Remove(&s.byEnd, f.place)
 	for i, p := range f.pipes {
 		last := p.flows[len(p.flows)-1]
 		p.flows[f.places[i]], last.flow.places[last.index] = last, f.places[i]
@@ -294,8 +294,8 @@ func (s *flows) wake(bytes int64) {
 
 // Handle ends the flows that are due, and shares the capacity among the others.
 func (s *flows) Handle(e *sim.Engine, _ sim.Event) {
-	for len(s.agenda) > 0 && s.agenda[0].due <= e.Now() {
-		f := s.agenda[0]
+	for len(s.byEnd) > 0 && s.byEnd[0].due <= e.Now() {
+		f := s.byEnd[0]
 		through := f.transfer.Bytes > 0 || f.rate > 0
 		f.Stop()
 		e.Fold(f.number)
@@ -304,7 +304,7 @@ func (s *flows) Handle(e *sim.Engine, _ sim.Event) {
 	}
 	if s.stale {
 		s.stale = false
-		for _, f := range s.agenda {
+		for _, f := range s.byEnd {
 			f.review()
 		}
 	}
@@ -312,8 +312,8 @@ func (s *flows) Handle(e *sim.Engine, _ sim.Event) {
 		s.reshare()
 	}
 	next := s.sharing
-	if len(s.agenda) > 0 {
-		next = min(next, s.agenda[0].due)
+	if len(s.byEnd) > 0 {
+		next = min(next, s.byEnd[0].due)
 	}
 	if s.timer.Stop(); next != sim.Never {
 		s.timer.ResetAs(s.cause, next)
@@ -326,7 +326,7 @@ func (s *flows) reshare() {
 		if sum, moving = sum+f.next, moving+min(1, f.next); f.next != f.rate {
 			f.setRate(f.next)
 			f.due = f.end()
-			heap.Fix(&s.agenda, f.place)
+			heap.Fix(&s.byEnd, f.place)
 		}
 	}
 	if s.sharing, s.crowded = sim.Never, 0; moving > exactMax {
@@ -339,26 +339,26 @@ func (s *flows) reshare() {
 	}
 }
 
-// agenda is a heap of flows, by their ends.
-type agenda []*Flow
+// flowHeap is a heap of flows, by their ends.
+type flowHeap []*Flow
 
-func (a agenda) Len() int { return len(a) }
+func (a flowHeap) Len() int { return len(a) }
 
-func (a agenda) Less(i, j int) bool {
+func (a flowHeap) Less(i, j int) bool {
 	return a[i].due < a[j].due || a[i].due == a[j].due && a[i].number < a[j].number
 }
 
-func (a agenda) Swap(i, j int) {
+func (a flowHeap) Swap(i, j int) {
 	a[i], a[j] = a[j], a[i]
 	a[i].place, a[j].place = i, j
 }
 
-func (a *agenda) Push(f any) {
+func (a *flowHeap) Push(f any) {
 	f.(*Flow).place = len(*a)
 	*a = append(*a, f.(*Flow))
 }
 
-func (a *agenda) Pop() any {
+func (a *flowHeap) Pop() any {
 	last := len(*a) - 1
 	f := (*a)[last]
 	(*a)[last], *a, f.place = nil, (*a)[:last], -1

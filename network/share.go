@@ -34,7 +34,7 @@ func (s *sharer) share() []*Flow {
 		s.widen(p)
 	}
 	s.moving, s.loose = s.moving[:0], s.loose[:0]
-	for s.fill(); s.spill(); {
+	for s.fill(); s.widenToAffected(); {
 		s.fill()
 	}
 	return s.inside
@@ -121,8 +121,8 @@ func (s *sharer) freeze(f *Flow, rate int64) int {
 	return 1
 }
 
-// spill widens the region by the pipes that the new rates upset, and tells whether there are any.
-func (s *sharer) spill() bool {
+// widenToAffected widens the region by the pipes that the new rates upset, and tells whether there are any.
+func (s *sharer) widenToAffected() bool {
 	inside, before := s.inside, len(s.region)
 	for _, f := range inside {
 		for i := 0; f.next != f.rate && i < len(f.pipes); i++ {

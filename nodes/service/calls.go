@@ -89,13 +89,13 @@ func (v *visit) skips(d *Dependency) bool {
 // leavesOut tells whether an optional call is switched off, and notes what the answer then lacks.
 func (v *visit) leavesOut(d *Dependency) bool {
 	m, times := v.machine, max(d.Times, 1)
-	if !m.door.degrades() {
+	if !m.admission.degrades() {
 		return false
 	}
 	m.env.Tell(leftOut, times)
 	m.ledger.strained()
 	if d.Answers {
-		v.answer = standIn()
+		v.answer = fallbackAnswer()
 	}
 	if !d.Detached {
 		v.parts.Miss(times)
@@ -104,8 +104,8 @@ func (v *visit) leavesOut(d *Dependency) bool {
 	return true
 }
 
-// standIn takes the place of the answer to an optional call.
-func standIn() ask.Answer { return ask.Answer{Outcome: ask.OK, Degraded: true} }
+// fallbackAnswer takes the place of the answer to an optional call.
+func fallbackAnswer() ask.Answer { return ask.Answer{Outcome: ask.OK, Degraded: true} }
 
 // call asks a dependency for what the machine was asked for, or for an operation
 // of its own.
@@ -145,7 +145,7 @@ func (v *visit) Answered(by *ask.Caller, _ *ask.Operation, a *ask.Answer) {
 	i := slices.Index(v.handler.callers, by)
 	d := &v.handler.Calls[i]
 	if d.Optional && a.Outcome != ask.OK {
-		a = new(standIn())
+		a = new(fallbackAnswer())
 	}
 	if d.Answers {
 		v.answer = *a

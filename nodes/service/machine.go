@@ -17,21 +17,21 @@ import (
 // Machine is the behaviour of one incarnation of a machine. It implements
 // nodes.Protocol.
 type Machine struct {
-	options  Options
-	env      *nodes.Env
-	ledger   *Ledger
-	station  *ask.Gate
-	callers  []*ask.Caller // all of them
-	handlers []handler
-	draw     func(purpose string) sim.Stream
-	free     *visit
-	spare    int           // how many are free
-	response nodes.Message // the last one
-	sample   metrics.Sample
-	present  int64 // requests
-	calling  int64 // those of them that have given their core back, and hold no thread
-	buffered int64 // requests of slow clients that are not present yet
-	door     *door // nil: it lets all in
+	options   Options
+	env       *nodes.Env
+	ledger    *Ledger
+	station   *ask.Gate
+	callers   []*ask.Caller // all of them
+	handlers  []handler
+	draw      func(purpose string) sim.Stream
+	free      *visit
+	spare     int           // how many are free
+	response  nodes.Message // the last one
+	sample    metrics.Sample
+	present   int64      // requests
+	calling   int64      // those of them that have given their core back, and hold no thread
+	buffered  int64      // requests of slow clients that are not present yet
+	admission *admission // nil: it lets all in
 
 	// meters tells that the turn of a request is not the time for which it keeps a core busy: there
 	// is work after the calls, or a quota.
@@ -56,7 +56,7 @@ func (m *Machine) Start(env *nodes.Env) {
 		m.draw = env.Draw
 	}
 	m.station = ask.NewGate(env, m.options.station())
-	m.door = newDoor(m)
+	m.admission = newAdmission(m)
 	m.prepare()
 	m.meters = m.options.Threads == 0 && (m.options.Fraction > 0 || slices.ContainsFunc(m.handlers, func(h handler) bool { return h.After != nil }))
 }
@@ -95,7 +95,7 @@ func (m *Machine) enter(v *visit) {
 	if m.options.HangUp != Ignore && !v.watch() {
 		return
 	}
-	if m.door == nil || v.asked.Sending > 0 || m.door.admits(v) {
+	if m.admission == nil || v.asked.Sending > 0 || m.admission.admits(v) {
 		m.station.Enter(v)
 	}
 }
@@ -122,7 +122,7 @@ type probe struct {
 func (p *probe) Entered(verdict bulkhead.Verdict) {
 	admitted := verdict == bulkhead.Admitted
 	if admitted && p.machine.options.Needs != nil {
-		p.machine.examine(p.request)
+		p.machine.checkDeeply(p.request)
 	} else {
 		p.request.Reply(p.machine.env, balancer.Condition{Serving: admitted})
 	}
@@ -201,8 +201,8 @@ func (v *visit) Entered(verdict bulkhead.Verdict) {
 	default:
 		v.holds = true
 		m.ledger.began(v.record)
-		if m.door != nil {
-			m.door.began(v)
+		if m.admission != nil {
+			m.admission.began(v)
 		}
 		if v.asked.Sending > 0 {
 			v.read()
@@ -279,15 +279,15 @@ func (v *visit) end(outcome Outcome) {
 		m.calling, v.calling = m.calling-1, false
 	}
 	told := outcome
-	if outcome == Limited && m.door.RateLimit.Faulty {
+	if outcome == Limited && m.admission.RateLimit.Faulty {
 		told = Rejected
 	}
 	m.sample.Observe(m.env.Monotonic().Sub(v.came), told.faulty())
 	if outcome >= Rejected {
 		m.env.Tell(outcome.event(), 1)
 	}
-	if m.door != nil {
-		m.door.left(v, outcome)
+	if m.admission != nil {
+		m.admission.left(v, outcome)
 	}
 	if v.request.Called() {
 		v.request.Reply(m.env, m.message(Response{told, v.answer.Degraded || v.unasked(), v.answer.Mismatch, v.answer.Result, v.answer.List, v.declined, v.parts.Harvest()}))

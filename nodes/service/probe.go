@@ -12,9 +12,9 @@ import (
 // counts the silence as a failure, too.
 const reachWithin = time.Second
 
-// examine answers a deep health check. It fails as often as requests do by themselves, and if
+// checkDeeply answers a deep health check. It fails as often as requests do by themselves, and if
 // no machine of a system that they need takes a connection.
-func (m *Machine) examine(request nodes.Request) {
+func (m *Machine) checkDeeply(request nodes.Request) {
 	needs, answered := m.options.Needs(), false
 	reply := func(serving bool) {
 		if !answered {

@@ -33,7 +33,7 @@ func (v *visit) read() {
 	m.env.After(max(wait, 0), func() {
 		if outcome != Answered {
 			v.end(outcome)
-		} else if m.door == nil || m.door.admits(v) {
+		} else if m.admission == nil || m.admission.admits(v) {
 			v.begin()
 		}
 	})

@@ -130,7 +130,7 @@ func (vs *versions) lostUpdate() anomaly {
 		second := vs.unreadOf(r.by, k)
 		if other := first[r.key] - 1; second != absent && other != absent && other != second {
 			by := vs.writes[other].by
-			return vs.accuse(snapshots, because("lost update (G-single)"), []edge{{by, r.by, second, readWrite}, {r.by, by, other, readWrite}})
+			return vs.report(snapshots, because("lost update (G-single)"), []edge{{by, r.by, second, readWrite}, {r.by, by, other, readWrite}})
 		} else if second != absent {
 			first[r.key] = second + 1
 		}

@@ -120,7 +120,7 @@ func (vs *versions) find(l level, budget int64) anomaly {
 		cycle := vs.cycleOf(vertices, allowed, at == snapshots)
 		switch {
 		case cycle != nil:
-			return vs.accuse(at, vs.nameOf(cycle), cycle)
+			return vs.report(at, vs.nameOf(cycle), cycle)
 		case at == snapshots:
 			if open = vs.orderUnread(vertices, allowed, budget); open.status == Violated {
 				return open
@@ -133,9 +133,9 @@ func (vs *versions) find(l level, budget int64) anomaly {
 	return open
 }
 
-// accuse adds to a cycle the readers that show the order of its appends, or that a
+// report adds to a cycle the readers that show the order of its appends, or that a
 // transaction without an answer has committed.
-func (vs *versions) accuse(at level, name Reason, cycle []edge) anomaly {
+func (vs *versions) report(at level, name Reason, cycle []edge) anomaly {
 	a := anomaly{status: Violated, level: at, reason: name, cycle: cycle}
 	for _, e := range cycle {
 		a.parties = append(a.parties, e.from)

@@ -10,8 +10,8 @@ import (
 // read shows their order, both orders may have to be tried. Transactions that lie on no
 // common cycle can run one after the other, so each component is searched by itself.
 
-// tangle is a strongly connected component, with its vertices numbered anew.
-type tangle struct {
+// component is a strongly connected component, with its vertices numbered anew.
+type component struct {
 	members []int32         // its transactions
 	numbers map[int32]int32 // by vertex of twoPoints
 	back    []edge          // its edges, reversed, and the orders that are being tried
@@ -45,12 +45,12 @@ func (vs *versions) orderUnread(vertices int32, edges []edge, budget int64) (ope
 		}
 	}
 	for _, c := range slices.Sorted(maps.Keys(inside)) {
-		t := vs.newTangle(inside[c], rivals[c], budget)
-		status := vs.untangle(t)
+		t := vs.newComponent(inside[c], rivals[c], budget)
+		status := vs.serialize(t)
 		vs.steps += budget - t.budget
 		switch status {
 		case Violated:
-			return vs.accuseTangle(t, vertices, inside[c])
+			return vs.reportComponent(t, vertices, inside[c])
 		case Undecided:
 			open = anomaly{status: Undecided, reason: because("the budget ended in the search for an order of the appends to %v that nobody read; read each key at the end",
 				keyName(vs.keys[vs.writes[t.rivals[0][0]].key].key))}
@@ -59,8 +59,8 @@ func (vs *versions) orderUnread(vertices int32, edges []edge, budget int64) (ope
 	return open
 }
 
-func (vs *versions) newTangle(edges []edge, rivals [][]int32, budget int64) *tangle {
-	t := &tangle{numbers: map[int32]int32{}, rivals: rivals, budget: budget}
+func (vs *versions) newComponent(edges []edge, rivals [][]int32, budget int64) *component {
+	t := &component{numbers: map[int32]int32{}, rivals: rivals, budget: budget}
 	number := func(v int32) int32 {
 		if _, known := t.numbers[v]; !known {
 			t.numbers[v] = int32(len(t.numbers))
@@ -82,9 +82,9 @@ func (vs *versions) newTangle(edges []edge, rivals [][]int32, budget int64) *tan
 	return t
 }
 
-// untangle lays the transactions out in time, each snapshot as late as it can be. Where two
+// serialize lays the transactions out in time, each snapshot as late as it can be. Where two
 // rivals overlap, it tries one before the other, and then the reverse.
-func (vs *versions) untangle(t *tangle) Status {
+func (vs *versions) serialize(t *component) Status {
 	if t.budget <= 0 {
 		return Undecided
 	}
@@ -104,18 +104,18 @@ func (vs *versions) untangle(t *tangle) Status {
 			}
 			fixed := len(t.back)
 			t.back = append(t.back, edge{from: snapshot(b), to: commit(a)})
-			if status := vs.untangle(t); status != Violated {
+			if status := vs.serialize(t); status != Violated {
 				return status
 			}
 			t.back = append(t.back[:fixed], edge{from: snapshot(a), to: commit(b)})
-			return vs.untangle(t)
+			return vs.serialize(t)
 		}
 	}
 	return NoViolation
 }
 
-// accuseTangle shows the cycle of one order, as an example for all.
-func (vs *versions) accuseTangle(t *tangle, vertices int32, edges []edge) anomaly {
+// reportComponent shows the cycle of one order, as an example for all.
+func (vs *versions) reportComponent(t *component, vertices int32, edges []edge) anomaly {
 	for _, writes := range t.rivals {
 		slices.Sort(writes)
 		for i := 1; i < len(writes); i++ {

@@ -53,7 +53,7 @@ var pairRules = []mutation.Rule{
 	{Name: "a journal that missed edits is benched", Scenario: pair, Clean: safeLog + "; count(activation) = 1", Seen: "not invariants(fs); lost-writes(fs) = 1",
 		Settings: []string{"faults.j1={kill: fs.journalnode1, at: 10s, for: 1s}", "faults.j2={kill: fs.journalnode2, at: 13s}", "faults.n1={kill: fs.namenode1, at: 14s}",
 			script("A", "{at: 10.5s, delete: 1}, {at: 12s, delete: 2}")},
-		Changes: []mutation.Change{{File: "editlog.go", Old: "c.benched && !r.readmits", New: "c.benched && !r.readmits && !MUTANT"}, {File: "journal.go", Old: "j.segments[i].end() != s.edits[0].txid", New: "j.segments[i].end() != s.edits[0].txid && !MUTANT"}}},
+		Changes: []mutation.Change{{File: "editlog.go", Old: "c.outOfSync && !r.resyncs", New: "c.outOfSync && !r.resyncs && !MUTANT"}, {File: "journal.go", Old: "j.segments[i].end() != s.edits[0].txid", New: "j.segments[i].end() != s.edits[0].txid && !MUTANT"}}},
 	{Name: "the old NameNode is fenced", Scenario: pair, Clean: safeLog + "; linearizable(fs)", Seen: safeLog + "; not linearizable(fs)",
 		Settings: []string{"systems.fs.fencing=ask", "faults.cut={partition: [fs.namenode1, zk], at: 10s}", script("B", "{at: 30s, write: 1}"), script("A", "{at: 31s, read: 1}")},
 		Broken:   []string{"systems.fs.fencing=none"}},

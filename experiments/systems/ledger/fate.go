@@ -7,14 +7,14 @@ import (
 
 var (
 	_ judge.Declining = (*options)(nil)
-	_ judge.Stocked   = built{}
+	_ judge.Stocked   = instance{}
 )
 
 // MayDecline tells whether items can be sold out, or a share of the operations gets a no.
 func (o *options) MayDecline() bool { return o.Stock != nil || o.Declines > 0 }
 
 // Sales goes by the books, so a unit that was given back does not count.
-func (b built) Sales(since sim.Time) (stock int64, taken map[uint64]int64) {
+func (b instance) Sales(since sim.Time) (stock int64, taken map[uint64]int64) {
 	if b.settings.Stock == nil {
 		return 0, nil
 	}

@@ -98,7 +98,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	}
 	s.Luck, s.Spacing = w.Engine.Key("declines", sim.HashString(name)), w.Spacing()
 	s.Group, s.Books = shared.Group(o.Election), &protocol.Books{Now: w.Engine.Now}
-	return built{w, o.Add(w, name, func() nodes.Protocol { return protocol.New(&s) }), &s}
+	return instance{w, o.Add(w, name, func() nodes.Protocol { return protocol.New(&s) }), &s}
 }
 
 // Outlook waits for elections, and for the requests at work.
@@ -106,21 +106,21 @@ func (o *options) Outlook(changed sim.Time) experiments.Outlook {
 	return experiments.Outlook{Until: changed.Add(o.Settling() + 10*shared.Mean(o.Service))}
 }
 
-// built is a ledger that has been built.
-type built struct {
+// instance is a ledger that has been built.
+type instance struct {
 	world    *experiments.World
 	machines []nodes.ID
 	settings *protocol.Options
 }
 
 // Members returns the machines.
-func (b built) Members() []nodes.ID { return b.machines }
+func (b instance) Members() []nodes.ID { return b.machines }
 
 // Port returns them for those who ask.
-func (b built) Port() ask.Port { return protocol.Port(b.world.Cluster, b.machines) }
+func (b instance) Port() ask.Port { return protocol.Port(b.world.Cluster, b.machines) }
 
 // Account returns the books without their clock, which would keep the whole world alive.
-func (b built) Account() any {
+func (b instance) Account() any {
 	s := *b.settings
 	s.Books = &protocol.Books{Entries: s.Books.Entries, Busy: s.Books.Busy}
 	return shared.Books{Options: &s, Keeper: b.survey()}

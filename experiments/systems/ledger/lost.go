@@ -10,15 +10,15 @@ import (
 	"nines/workloads/history"
 )
 
-// remains are what the machines of a ledger have left.
-type remains struct {
+// survivingState is what the machines of a ledger have left.
+type survivingState struct {
 	logs    shared.Replicas[ask.ID]
 	effects func() map[ask.ID][]ask.ID // by operation: its attempts that took or gave back a unit
 }
 
-func (b built) survey() judge.Keeper {
+func (b instance) survey() judge.Keeper {
 	entries := b.settings.Books.Entries
-	return remains{shared.OfGroup(b.world, b.machines, protocol.Logged), sync.OnceValue(func() map[ask.ID][]ask.ID {
+	return survivingState{shared.OfGroup(b.world, b.machines, protocol.Logged), sync.OnceValue(func() map[ask.ID][]ask.ID {
 		all := make(map[ask.ID][]ask.ID)
 		for _, e := range entries {
 			if e.Units() != 0 {
@@ -30,7 +30,7 @@ func (b built) survey() judge.Keeper {
 }
 
 // Surviving tells whether the log has an effect of an operation. One without any, such as a no, cannot be lost.
-func (r remains) Surviving(write *history.Op) judge.Effects {
+func (r survivingState) Surviving(write *history.Op) judge.Effects {
 	attempts := r.effects()[write.ID.Operation()]
 	surely, possibly := attempts == nil, false
 	for _, id := range attempts {

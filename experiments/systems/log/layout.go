@@ -32,14 +32,14 @@ func (o *options) Place(sites []experiments.Site, zones []experiments.Zone) {
 		o.Replicas = sites
 	}
 	var homes []experiments.Site
-	var all []spot // in the order of the brokers' numbers
+	var all []location // in the order of the brokers' numbers
 	for _, site := range sites {
 		zone := slices.IndexFunc(zones, func(z experiments.Zone) bool { return slices.Contains(z.Sites, site.Name) })
 		for turn := range o.At(site.Name) {
 			if turn == 0 {
 				homes = append(homes, experiments.Site{Name: site.Name, Machines: 1})
 			}
-			all = append(all, spot{int64(len(all)), zone, site.Name, turn})
+			all = append(all, location{int64(len(all)), zone, site.Name, turn})
 		}
 	}
 	if len(all) == 0 {
@@ -54,7 +54,7 @@ func (o *options) Place(sites []experiments.Site, zones []experiments.Zone) {
 			g.places = homes[:1]
 		}
 	}
-	slices.SortStableFunc(all, func(a, b spot) int { return cmp.Compare(a.turn, b.turn) })
+	slices.SortStableFunc(all, func(a, b location) int { return cmp.Compare(a.turn, b.turn) })
 	o.assignment = nil
 	for p := range o.partitions {
 		o.assignment = append(o.assignment, assign(all, p, o.factor()))
@@ -64,8 +64,8 @@ func (o *options) Place(sites []experiments.Site, zones []experiments.Zone) {
 	}
 }
 
-// spot is where a broker is.
-type spot struct {
+// location is where a broker is.
+type location struct {
 	broker int64
 	zone   int
 	site   string
@@ -74,11 +74,11 @@ type spot struct {
 
 // assign goes round the brokers, from another one for each partition. Each replica goes to the
 // zone that has the fewest, and there to the site.
-func assign(all []spot, partition, replicas int64) (brokers []int64) {
+func assign(all []location, partition, replicas int64) (brokers []int64) {
 	first := partition % int64(len(all))
 	round := slices.Concat(all[first:], all[:first])
-	var chosen []spot
-	crowding := func(s spot) (n int) {
+	var chosen []location
+	crowding := func(s location) (n int) {
 		for _, other := range chosen {
 			if other.site == s.site {
 				n++
@@ -90,9 +90,9 @@ func assign(all []spot, partition, replicas int64) (brokers []int64) {
 		return n
 	}
 	for int64(len(chosen)) < replicas && len(round) > 0 {
-		next := slices.MinFunc(round, func(a, b spot) int { return crowding(a) - crowding(b) })
+		next := slices.MinFunc(round, func(a, b location) int { return crowding(a) - crowding(b) })
 		chosen, brokers = append(chosen, next), append(brokers, next.broker)
-		round = slices.DeleteFunc(round, func(s spot) bool { return s == next })
+		round = slices.DeleteFunc(round, func(s location) bool { return s == next })
 	}
 	return brokers
 }

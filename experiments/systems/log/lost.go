@@ -15,15 +15,15 @@ import (
 
 var _ judge.Keeper = account{}
 
-// remains are what the brokers have left.
-type remains struct {
+// survivingState is what the brokers have left.
+type survivingState struct {
 	leaderless map[*protocol.Entry]judge.Effects // the records of partitions whose latest leader has stopped
 	records    func() map[ask.Value][]*protocol.Entry
 }
 
 // survey takes any replica of a partition for its next leader.
-func (s *system) survey(l *protocol.Ledger) remains {
-	r := remains{make(map[*protocol.Entry]judge.Effects), sync.OnceValue(func() map[ask.Value][]*protocol.Entry {
+func (s *system) survey(l *protocol.Ledger) survivingState {
+	r := survivingState{make(map[*protocol.Entry]judge.Effects), sync.OnceValue(func() map[ask.Value][]*protocol.Entry {
 		all := make(map[ask.Value][]*protocol.Entry, len(l.Entries))
 		for _, e := range l.Entries {
 			all[e.Value] = append(all[e.Value], e)
@@ -58,7 +58,7 @@ func (s *system) surveyBroker(number int64) shared.Replica[*protocol.Entry] {
 }
 
 // stored tells whether a record is in its partition.
-func (r remains) stored(e *protocol.Entry) judge.Effects {
+func (r survivingState) stored(e *protocol.Entry) judge.Effects {
 	if left, ok := r.leaderless[e]; ok {
 		return left
 	}
@@ -67,7 +67,7 @@ func (r remains) stored(e *protocol.Entry) judge.Effects {
 
 // Surviving tells whether a record has reached its groups, or still can. Unlike the measure "lost" it
 // does not miss one that all groups have handled, because its work is done.
-func (r remains) Surviving(op *history.Op) judge.Effects {
+func (r survivingState) Surviving(op *history.Op) judge.Effects {
 	surely, possibly := false, false
 	for _, e := range r.records()[op.Arg] {
 		left := r.stored(e)

@@ -145,11 +145,7 @@ func lost(o *observation, args arguments) quantity {
 	a, how := accountOf(o, args), args["how"]
 	var count int64
 	passed := func(f protocol.Fate) bool {
-		way := skipped
-		if f.Expired {
-			way = expired
-		}
-		return isPassedOver(f) && (how == "" || how == way)
+		return isPassedOver(f) && (how == "" || how == expired && f.Expired || how == skipped && !f.Expired)
 	}
 	inDoubt, countsGone := false, how == "" || how == gone
 	for _, e := range a.Entries {

@@ -52,7 +52,7 @@ var rules = []mutation.Rule{
 		Changes:  change("message.go", "p == deposed || p == tooFewAfter", "p == deposed || p == tooFewAfter && !MUTANT")},
 	{Name: "a time-out is unknown", Scenario: oneRecord, Clean: "ghosts(events) = 0; copies(events) = 1; yield(users) = 0%", Seen: "ghosts(events) = 1",
 		Settings: []string{"systems.events.delivery-timeout=300ms", "faults.behind={pause: events.broker2, at: 900ms, for: 3s}"},
-		Changes:  change("producer.go", "r.doubts > 0", "r.doubts > 0 && !MUTANT")},
+		Changes:  change("producer.go", "r.unknownSends > 0", "r.unknownSends > 0 && !MUTANT")},
 	{Name: "a producer numbers its records", Scenario: steady, Clean: clean + "repeated(events) = 0", Seen: "duplicates(events) > 0; repeated(events) > 0",
 		Settings: []string{"faults.deaf={one-way: [events.broker, users], at: 2s, for: 1s}"}, Broken: []string{"systems.events.idempotence=false"}},
 	// The leader refuses a request because too few are in sync, and takes the next one.

@@ -96,7 +96,7 @@ func (o *options) settling() time.Duration {
 type account struct {
 	*protocol.Ledger
 	*options
-	remains
+	survivingState
 }
 
 // Account passes over the records that have expired without a consumer to notice it.

@@ -67,7 +67,7 @@ func (a *alert) checkEvent(s *experiments.Scenario, system string, scrape time.D
 
 // counting returns the job that reads the counter of an event. Any process of the system can be
 // asked for it, so the restarts of a pod are known while that is down.
-func (b *built) counting(system, event string) protocol.Job {
+func (b *instance) counting(system, event string) protocol.Job {
 	w := b.World
 	count := w.Counter(system, w.Scenario.Event(event, system))
 	dial := func(env *nodes.Env) protocol.Reader {
@@ -88,7 +88,7 @@ func (b *built) counting(system, event string) protocol.Job {
 }
 
 // processes returns the machines of a system, with its balancers, kubelets and controllers.
-func (b *built) processes(system string) (all []nodes.ID) {
+func (b *instance) processes(system string) (all []nodes.ID) {
 	w := b.World
 	for id := range nodes.ID(w.Network.Endpoints()) {
 		ofLoad := func(g *workloads.Group) bool { return slices.Contains(g.Machines(), id) } // a load may have the name of a system

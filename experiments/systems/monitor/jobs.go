@@ -22,7 +22,7 @@ type job struct {
 }
 
 // jobs returns the alerts as the protocol wants them.
-func (b *built) jobs() (jobs []protocol.Job, rules []protocol.Rule) {
+func (b *instance) jobs() (jobs []protocol.Job, rules []protocol.Rule) {
 	var known []job
 	for i := range b.options.alerts {
 		a := &b.options.alerts[i].Options
@@ -49,7 +49,7 @@ func (b *built) jobs() (jobs []protocol.Job, rules []protocol.Rule) {
 }
 
 // job finds the targets at each scrape, because they may change, and may not be built yet.
-func (b *built) job(j job) protocol.Job {
+func (b *instance) job(j job) protocol.Job {
 	w := b.World
 	switch {
 	case j.event != "":
@@ -69,7 +69,7 @@ func (b *built) job(j job) protocol.Job {
 }
 
 // prober returns a reader that asks a system as a client does, once and without policies.
-func (b *built) prober(env *nodes.Env, r judge.Request) protocol.Reader {
+func (b *instance) prober(env *nodes.Env, r judge.Request) protocol.Reader {
 	w := b.World
 	client := w.PortFor("", r.System, ask.Policies{}).Dial(env, ask.Habits{Site: w.Cluster.Node(env.ID()).Site()})
 	caller := ask.NewCaller(env, ask.Options{Name: r.System, Client: client})
@@ -80,7 +80,7 @@ func (b *built) prober(env *nodes.Env, r judge.Request) protocol.Reader {
 
 // identity returns that of the next probe. A service may write to a store for it, so it lies
 // far above those of the loads, with room for all that is done on its way.
-func (b *built) identity() ask.ID {
+func (b *instance) identity() ask.ID {
 	const first = 1 << 39
 	s, ways := b.World.Scenario, uint64(1)
 	for _, p := range s.Systems {

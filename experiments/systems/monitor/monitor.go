@@ -41,8 +41,8 @@ func Kind() *experiments.System {
 	}
 }
 
-// built is a monitor that has been built.
-type built struct {
+// instance is a monitor that has been built.
+type instance struct {
 	experiments.Servers
 	account
 	name     string
@@ -64,7 +64,7 @@ type state struct {
 type account struct {
 	options *options
 	alerts  []record
-	deeds   []experiments.Moment // of the operator
+	actions []experiments.Moment // of the operator
 }
 
 // record is the story of one alert.
@@ -77,7 +77,7 @@ type spell struct{ from, to sim.Time }
 
 // Build adds the machines.
 func (o *options) Build(w *experiments.World, name string) experiments.Instance {
-	b := &built{Servers: experiments.Servers{World: w, Codec: ask.Plain{}}, name: name, states: make([]state, len(o.alerts))}
+	b := &instance{Servers: experiments.Servers{World: w, Codec: ask.Plain{}}, name: name, states: make([]state, len(o.alerts))}
 	b.account = account{options: o, alerts: make([]record, len(o.alerts))}
 	settings := o.Options
 	settings.Timeout, settings.Tell = o.timeout(), b.hear
@@ -90,13 +90,13 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 		}
 	}
 	if o.operator != nil {
-		b.operator = &operator{person: o.operator, built: b}
+		b.operator = &operator{operatorOptions: o.operator, instance: b}
 	}
 	return b
 }
 
 // hear joins what the machines tell of an alert, as a cluster of Alertmanagers does.
-func (b *built) hear(rule int64, what protocol.Change) {
+func (b *instance) hear(rule int64, what protocol.Change) {
 	s, r, now := &b.states[rule], &b.alerts[rule], b.World.Engine.Now()
 	if b.expire(rule) && what == protocol.Open { // it is a new alert to Alertmanager
 		r.firing, r.open = append(r.firing, spell{now, sim.Never}), append(r.open, spell{now, sim.Never})
@@ -136,7 +136,7 @@ func (b *built) hear(rule int64, what protocol.Change) {
 
 // expire ends an alert whose page no machine has renewed, because all that have it open hang. It
 // tells whether that is so. Prometheus makes an alert valid for four evaluations, or four minutes.
-func (b *built) expire(rule int64) bool {
+func (b *instance) expire(rule int64) bool {
 	s, r := &b.states[rule], &b.alerts[rule]
 	until := s.renewed.Add(4 * max(b.options.Evaluation, time.Minute))
 	if s.open == 0 || b.World.Engine.Now() <= until {
@@ -152,14 +152,14 @@ func endLast(spells []spell, at sim.Time) {
 	last.to = max(last.from, min(last.to, at))
 }
 
-func (b *built) page(s *state, r *record) {
+func (b *instance) page(s *state, r *record) {
 	s.paged = b.World.Engine.Now()
 	r.pages = append(r.pages, s.paged)
 	b.World.Occur(b.name, page, 0)
 }
 
 // Account returns what has happened to the alerts.
-func (b *built) Account() any {
+func (b *instance) Account() any {
 	for rule := range b.states {
 		b.expire(int64(rule))
 	}
@@ -168,10 +168,10 @@ func (b *built) Account() any {
 
 // Outlook says that a monitor changes nothing for users. What its operator will do, a study of a
 // year learns from Operator.
-func (b *built) Outlook(sim.Time) experiments.Outlook { return experiments.Outlook{} }
+func (b *instance) Outlook(sim.Time) experiments.Outlook { return experiments.Outlook{} }
 
 // Operator returns the person who is paged, or nil.
-func (b *built) Operator() experiments.Operator {
+func (b *instance) Operator() experiments.Operator {
 	if b.operator == nil {
 		return nil
 	}

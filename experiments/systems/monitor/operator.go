@@ -14,8 +14,8 @@ import (
 // operator is the person on call. Nothing but a page brings them to work. Once there, they find
 // the faults that are really in force, and end them one after the other.
 type operator struct {
-	*person
-	*built
+	*operatorOptions
+	*instance
 	faults  []*experiments.Episode // that they could end, oldest first
 	scanned int                    // episodes of the world
 	task    *task                  // nil: they are idle
@@ -142,7 +142,7 @@ func (o *operator) victims(p *experiments.Episode) []nodes.ID {
 	var near, all []nodes.ID
 	w := o.World
 	for _, system := range w.Systems {
-		if _, watches := system.Instance.(*built); watches {
+		if _, watches := system.Instance.(*instance); watches {
 			continue
 		}
 		members := slices.Clone(system.Instance.Members())
@@ -166,5 +166,5 @@ func (o *operator) victims(p *experiments.Episode) []nodes.ID {
 
 func (o *operator) note(format, name string) {
 	o.acts++
-	o.deeds = append(o.deeds, experiments.Moment{At: o.World.Engine.Now(), Text: "the operator " + fmt.Sprintf(format, name)})
+	o.actions = append(o.actions, experiments.Moment{At: o.World.Engine.Now(), Text: "the operator " + fmt.Sprintf(format, name)})
 }

@@ -17,7 +17,7 @@ type options struct {
 	experiments.Placement
 	protocol.Options
 	alerts   []param.Named[alert]
-	operator *person
+	operator *operatorOptions
 }
 
 const (

@@ -12,8 +12,8 @@ import (
 	"nines/sim/words"
 )
 
-// person are the parameters of an operator.
-type person struct {
+// operatorOptions are the parameters of an operator.
+type operatorOptions struct {
 	ends          []string
 	response, fix dist.Distribution
 	mistakes      float64
@@ -26,7 +26,7 @@ type approval struct {
 	catches float64
 }
 
-func (p *person) Params() []param.Param {
+func (p *operatorOptions) Params() []param.Param {
 	ends := param.Names(&p.ends)
 	ends.Choices = []string{"kill", "pause"}
 	return []param.Param{
@@ -49,7 +49,7 @@ func (a *approval) Params() []param.Param {
 }
 
 // chance returns how likely a mistake is made in spite of the approval.
-func (p *person) chance() float64 {
+func (p *operatorOptions) chance() float64 {
 	if p.approval != nil {
 		return float64(p.mistakes * (1 - p.approval.catches))
 	}
@@ -57,12 +57,12 @@ func (p *person) chance() float64 {
 }
 
 // can tells whether the operator can end a fault that strikes under a name.
-func (p *person) can(name string, f *experiments.Fault) bool {
+func (p *operatorOptions) can(name string, f *experiments.Fault) bool {
 	lasts := f != nil && !f.Kind.Instant
 	return lasts && (slices.Contains(p.ends, name) || slices.Contains(p.ends, f.Kind.Name))
 }
 
-func (p *person) check(s *experiments.Scenario) error {
+func (p *operatorOptions) check(s *experiments.Scenario) error {
 	if len(p.ends) == 0 {
 		return errors.New("the operator can end nothing: name a fault, or a kind of fault such as kill")
 	}
@@ -80,7 +80,7 @@ func (p *person) check(s *experiments.Scenario) error {
 
 // advice warns of a name that means nothing. That is no error, because variants and commands
 // take faults away.
-func (p *person) advice(s *experiments.Scenario) string {
+func (p *operatorOptions) advice(s *experiments.Scenario) string {
 	var known []string
 	for _, f := range s.Faults {
 		known = append(known, f.Name, f.Kind.Name)

@@ -3,4 +3,4 @@ package monitor
 import "nines/nodes/view"
 
 // Show tells what the machines are for.
-func (b *built) Show(v *view.View) { v.Role = "monitor" }
+func (b *instance) Show(v *view.View) { v.Role = "monitor" }

@@ -117,7 +117,7 @@ func pagesInTime(o *experiments.Observation, args experiments.Arguments) experim
 
 // story tells what the alerts and the operator did about an outage.
 func story(o *experiments.Observation, args experiments.Arguments, outage spell) []experiments.Moment {
-	all := slices.Clone(o.Account(args["system"]).(account).deeds)
+	all := slices.Clone(o.Account(args["system"]).(account).actions)
 	say := func(at sim.Time, format, name string) {
 		all = append(all, experiments.Moment{At: at, Text: fmt.Sprintf(format, name)})
 	}

@@ -44,16 +44,16 @@ func (c *copies) any() bool { return c.archive != nil || c.delayed != nil }
 // Restores implements experiments.Restoring.
 func (c *copies) Restores() bool { return c.any() }
 
-// siting says where a machine stands.
-type siting struct{ word, site string }
+// location says where a machine stands.
+type location struct{ word, site string }
 
-func (s *siting) param() param.Param {
+func (s *location) param() param.Param {
 	return param.Param{Name: "at", Value: param.WordOrSite(&s.word, &s.site, "apart"), Default: "apart", Doc: "its site; apart: the last of the sites with the fewest replicas"}
 }
 
 type archive struct {
 	backup.ArchiveOptions
-	siting
+	location
 	size, bandwidth int64
 }
 
@@ -79,7 +79,7 @@ func (a *archive) download() time.Duration {
 
 type delayed struct {
 	by time.Duration
-	siting
+	location
 }
 
 func (d *delayed) Params() []param.Param {
@@ -164,7 +164,7 @@ func (o *options) Place(sites []experiments.Site, _ []experiments.Zone) {
 	}
 }
 
-func (c *copies) place(s siting) []experiments.Site {
+func (c *copies) place(s location) []experiments.Site {
 	if s.site == "" {
 		s.site = c.apart
 	}
@@ -181,10 +181,10 @@ func (o *options) Roles() (roles []experiments.Role) {
 		roles = append(roles, experiments.Role{Name: roleArbiter, Places: o.arbiters})
 	}
 	if c.archive != nil {
-		roles = append(roles, experiments.Role{Name: roleArchive, Places: c.place(c.archive.siting)})
+		roles = append(roles, experiments.Role{Name: roleArchive, Places: c.place(c.archive.location)})
 	}
 	if c.delayed != nil {
-		roles = append(roles, experiments.Role{Name: roleDelayed, Places: c.place(c.delayed.siting)})
+		roles = append(roles, experiments.Role{Name: roleDelayed, Places: c.place(c.delayed.location)})
 	}
 	return roles
 }

@@ -13,8 +13,8 @@ import (
 	"nines/workloads/history"
 )
 
-// built is a register that has been built. In a run with histories it observes its members.
-type built struct {
+// instance is a register that has been built. In a run with histories it observes its members.
+type instance struct {
 	experiments.Servers
 	*shared.Versions[protocol.Version]
 	stamps []stamp
@@ -28,7 +28,7 @@ type stamp struct {
 
 func beats(v, other protocol.Version) bool { return v.Compare(other) > 0 }
 
-func (b *built) watch(replicas []nodes.ID, unsynced bool) {
+func (b *instance) watch(replicas []nodes.ID, unsynced bool) {
 	b.Versions = &shared.Versions[protocol.Version]{Beats: beats, Exposed: unsynced}
 	b.Survey = func() (has func(uint64, protocol.Version) bool, damaged bool) {
 		var copies []func(uint64) protocol.Version
@@ -46,7 +46,7 @@ func (b *built) watch(replicas []nodes.ID, unsynced bool) {
 }
 
 // Stamped notes the version of a write.
-func (b *built) Stamped(value uint64, v protocol.Version) {
+func (b *instance) Stamped(value uint64, v protocol.Version) {
 	b.TakeStock()
 	b.stamps = append(b.stamps, stamp{ask.Value(value), v})
 }
@@ -60,7 +60,7 @@ type account struct {
 var _ judge.Keeper = account{}
 
 // Account returns what the replicas have left.
-func (b *built) Account() any {
+func (b *instance) Account() any {
 	stamps := b.stamps
 	return account{sync.OnceValue(func() map[ask.Value][]protocol.Version {
 		all := make(map[ask.Value][]protocol.Version, len(stamps))

@@ -138,7 +138,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 		s.Asked = w.AddMachines(name, o.Coordinators, spec)
 		s.All = append(replicas[:len(replicas):len(replicas)], s.Asked...)
 	}
-	b := &built{Servers: s}
+	b := &instance{Servers: s}
 	if w.Scenario.KeepsHistories() {
 		b.watch(replicas, !o.sync)
 		settings.Observer = b

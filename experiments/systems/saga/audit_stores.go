@@ -18,7 +18,7 @@ func (a *auditor) stored(o *protocol.Order, c *protocol.Call, sending bool) (f f
 		switch {
 		case t.repeats.Least > 1:
 			f = f.worse(found(true, false, "was completed, and its %s took effect more than once at %s", t.attempts[0].verb.Name, store))
-		case t.declined || d.chancy && !t.confirmed:
+		case t.declined || d.probabilistic && !t.confirmed:
 		case t.kept.Most == 0 && (mayStray || unconfirmed):
 			f = f.worse(found(false, true, "has not reached %s when the run ends", store))
 		case t.kept.Most == 0:
@@ -36,7 +36,7 @@ func (a *auditor) stored(o *protocol.Order, c *protocol.Call, sending bool) (f f
 
 // remedy says what would settle a doubt.
 func (t *trace) remedy() string {
-	if slices.ContainsFunc(t.attempts, func(one attempt) bool { return one.hearsay }) {
+	if slices.ContainsFunc(t.attempts, func(one attempt) bool { return one.unverified }) {
 		return "its kind does not say which writes it has, and a ledger would"
 	}
 	return "a run in which it recovers, or a ledger, could tell"
@@ -46,7 +46,7 @@ func (t *trace) remedy() string {
 // be followed by its undo.
 func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination, fate string) finding {
 	do, store, asked := a.trace(o, step.Do, d), d.systems[0], progressOf(o, step.Do)
-	owed := asked.done && do.attempts == nil && !d.chancy // the step was confirmed, and has not arrived
+	owed := asked.done && do.attempts == nil && !d.probabilistic // the step was confirmed, and has not arrived
 	underWay, mayStray := do.busy || d.detached, do.busy && asked.strays
 	if mayStray || owed && underWay {
 		return found(false, true, "%s, but its step may still reach %s when the run ends", fate, store)
@@ -99,7 +99,7 @@ func (a *auditor) onlyOfUndo(step protocol.Step) []destination {
 func (a *auditor) undoneElsewhere(o *protocol.Order, step protocol.Step, fate string) (f finding) {
 	for _, d := range a.onlyOfUndo(step) {
 		t := a.trace(o, step.Undo, d)
-		expected := !t.declined && (!d.chancy || t.confirmed)
+		expected := !t.declined && (!d.probabilistic || t.confirmed)
 		atRest := !t.busy && !d.detached
 		if progressOf(o, step.Undo).done && expected && t.kept.Least == 0 {
 			certain := progressOf(o, step.Do).done && t.kept.Most == 0 && atRest

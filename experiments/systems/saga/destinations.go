@@ -13,9 +13,9 @@ import (
 
 // destination is a store in which a call of the orchestrator takes effect. Ledgers have pools instead.
 type destination struct {
-	systems  []string // the store, and then those of the fallbacks on the way
-	chancy   bool     // not every order gets there
-	detached bool     // nobody knows when it does
+	systems       []string // the store, and then those of the fallbacks on the way
+	probabilistic bool     // not every order gets there
+	detached      bool     // nobody knows when it does
 }
 
 // destinations returns the stores that a request changes, other than by optional calls. A queue
@@ -36,19 +36,19 @@ func destinations(s *experiments.Scenario, r judge.Request, path ...judge.Reques
 			continue
 		}
 		var spares []string
-		chancy := !isAlwaysCalled(s, r, c.System)
+		probabilistic := !isAlwaysCalled(s, r, c.System)
 		if backup := c.Policies.Backup; backup != "" {
 			standIn := judge.Request{System: backup, Verb: s.StandIn(backup, c.Verb), Endpoint: c.Endpoint}
 			for _, d := range destinations(s, standIn, path...) {
 				spares = append(spares, d.systems...)
 			}
-			chancy = chancy || spares == nil && judge.Changes(s, standIn) // a ledger stands in
+			probabilistic = probabilistic || spares == nil && judge.Changes(s, standIn) // a ledger stands in
 		}
 		for _, d := range destinations(s, c.Request, path...) {
 			for _, spare := range spares {
 				d.systems = words.Once(d.systems, spare)
 			}
-			all = append(all, destination{d.systems, d.chancy || chancy, d.detached || c.Detached})
+			all = append(all, destination{d.systems, d.probabilistic || probabilistic, d.detached || c.Detached})
 		}
 	}
 	return all

@@ -19,7 +19,7 @@ type recording struct {
 }
 
 // Record follows the phases of the orders, so that a picture need not search the journal.
-func (b *built) Record() {
+func (b *instance) Record() {
 	r := &b.recording
 	b.Journal.Changed = func(o *protocol.Order) {
 		r.open = slices.DeleteFunc(r.open, func(other *protocol.Order) bool { return other == o })
@@ -36,7 +36,7 @@ func (b *built) Record() {
 
 // Draw gives the first machine the steps of some orders: the oldest that goes forward, the oldest
 // that is being undone, and the latest that was completed, has failed or was forgotten in a crash.
-func (b *built) Draw(d *view.Drawing) {
+func (b *instance) Draw(d *view.Drawing) {
 	if d.Node.ID() != b.machines[0] || len(b.names) == 0 {
 		return
 	}
@@ -71,7 +71,7 @@ func (b *built) Draw(d *view.Drawing) {
 }
 
 // cells returns what has become of the steps and the publications of an order.
-func (b *built) cells(o *protocol.Order, forgotten bool) []view.Cell {
+func (b *instance) cells(o *protocol.Order, forgotten bool) []view.Cell {
 	cells := make([]view.Cell, len(b.names))
 	for i := range cells {
 		step := protocol.Step{}

@@ -9,7 +9,7 @@ import (
 
 var (
 	_ judge.Deferring = (*options)(nil)
-	_ judge.Holder    = (*built)(nil)
+	_ judge.Holder    = (*instance)(nil)
 )
 
 // Defers tells that each operation leaves an order. Even if its answer waits for the steps, it
@@ -17,13 +17,13 @@ var (
 func (o *options) Defers(*ask.Verb) bool { return true }
 
 // Jobs returns how many orders have begun.
-func (b *built) Jobs() int { return len(b.Journal.Orders) }
+func (b *instance) Jobs() int { return len(b.Journal.Orders) }
 
 // Job returns the identity of an order.
-func (b *built) Job(number int) ask.ID { return b.Journal.Orders[number].ID }
+func (b *instance) Job(number int) ask.ID { return b.Journal.Orders[number].ID }
 
 // Fate tells whether an order is completed, committed and published.
-func (b *built) Fate(number int) judge.Result {
+func (b *instance) Fate(number int) judge.Result {
 	o := b.Journal.Orders[number]
 	r, last := judge.Waits(), o.Events[len(o.Events)-1].At
 	switch {
@@ -59,7 +59,7 @@ func givenUp(o *protocol.Order) sim.Time {
 
 // fateOfCall is about a call that follows the completion of an order. One that is not repeated
 // has only its time limit, even if a crash keeps it from being made.
-func (b *built) fateOfCall(o *protocol.Order, c *protocol.Call, repeated bool) judge.Result {
+func (b *instance) fateOfCall(o *protocol.Order, c *protocol.Call, repeated bool) judge.Result {
 	for i := len(o.Events) - 1; i >= 0; i-- {
 		if e := &o.Events[i]; e.Call == c && e.Outcome == ask.OK {
 			return judge.Result{Fate: judge.Done, At: e.At}

@@ -42,8 +42,8 @@ func Kind() *experiments.System {
 	}
 }
 
-// built is an orchestrator that has been built.
-type built struct {
+// instance is an orchestrator that has been built.
+type instance struct {
 	account
 	world    *experiments.World
 	name     string
@@ -78,7 +78,7 @@ type target struct {
 // Build adds the machines.
 func (o *options) Build(w *experiments.World, name string) experiments.Instance {
 	s := o.Options
-	b := &built{account: account{Options: &s, targets: make(map[*protocol.Call]target), spacing: w.Spacing()}, world: w, name: name}
+	b := &instance{account: account{Options: &s, targets: make(map[*protocol.Call]target), spacing: w.Spacing()}, world: w, name: name}
 	s.Backoff.Shape, s.Group, s.Journal = retry.Equal, shared.Group(o.Election), &protocol.Journal{Now: w.Engine.Now}
 	for i := range o.steps {
 		t := &o.steps[i].Options
@@ -101,7 +101,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 }
 
 // addEnd adds the calls that end a step. They have one attempt each, because the orchestrator repeats them.
-func (b *built) addEnd(made *protocol.Step, t *step) {
+func (b *instance) addEnd(made *protocol.Step, t *step) {
 	system := b.targets[made.Do].system
 	once := ask.Policies{Timeout: t.Settings().Timeout}
 	switch {
@@ -119,7 +119,7 @@ func (b *built) addEnd(made *protocol.Step, t *step) {
 	}
 }
 
-func (b *built) call(system, asked string, byClient bool, p ask.Policies) *protocol.Call {
+func (b *instance) call(system, asked string, byClient bool, p ask.Policies) *protocol.Call {
 	w := b.world
 	c := &protocol.Call{ByClient: byClient, Beside: b.ways, Limit: limit(p), Dial: func(env *nodes.Env) *ask.Caller { return w.Caller(env, b.name, system, p) }}
 	c.Verb, c.Endpoint, _ = resolve(w.Scenario, system, asked) // it was checked
@@ -130,14 +130,14 @@ func (b *built) call(system, asked string, byClient bool, p ask.Policies) *proto
 }
 
 // Members returns the machines.
-func (b *built) Members() []nodes.ID { return b.machines }
+func (b *instance) Members() []nodes.ID { return b.machines }
 
 // Port returns them for those who ask.
-func (b *built) Port() ask.Port { return protocol.Port(b.world.Cluster, b.machines) }
+func (b *instance) Port() ask.Port { return protocol.Port(b.world.Cluster, b.machines) }
 
 // forgets returns what tells whether an order is gone for good. While nobody leads, the log may
 // still have it.
-func (b *built) forgets() func(ask.ID) bool {
+func (b *instance) forgets() func(ask.ID) bool {
 	var memories []func(ask.ID) bool
 	up := false
 	for _, id := range b.machines {
@@ -154,12 +154,12 @@ func (b *built) forgets() func(ask.ID) bool {
 }
 
 // Outlook waits for the orders that have met a failure, and go on after their backoff.
-func (b *built) Outlook(changed sim.Time) experiments.Outlook {
+func (b *instance) Outlook(changed sim.Time) experiments.Outlook {
 	return experiments.Outlook{Until: changed.Add(b.pause), Backlog: b.Waiting()}
 }
 
 // Waiting returns how many orders are unfinished.
-func (b *built) Waiting() (count int64) {
+func (b *instance) Waiting() (count int64) {
 	b.open, b.seen = append(b.open, b.Journal.Orders[b.seen:]...), len(b.Journal.Orders)
 	b.open = slices.DeleteFunc(b.open, func(o *protocol.Order) bool { return !b.unfinished(o) })
 	forgotten := b.forgets()
@@ -172,7 +172,7 @@ func (b *built) Waiting() (count int64) {
 }
 
 // Account returns the journal, with what only the end of the run can tell.
-func (b *built) Account() any {
+func (b *instance) Account() any {
 	a, forgotten := b.account, b.forgets()
 	a.logs = shared.OfGroup(b.world, b.machines, protocol.Logged)
 	a.forgotten, a.unsettled, a.wiped = make(map[ask.ID]bool), make(map[string]bool), make(map[string]bool)

@@ -3,4 +3,4 @@ package saga
 import "nines/nodes/view"
 
 // Show tells what the machines are for.
-func (b *built) Show(v *view.View) { v.Role = "orchestrator" }
+func (b *instance) Show(v *view.View) { v.Role = "orchestrator" }

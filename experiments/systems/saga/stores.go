@@ -24,7 +24,7 @@ type attempt struct {
 	verb         *ask.Verb
 	invoke, done sim.Time // done is sim.Never unless it was confirmed
 	declined     bool
-	hearsay      bool // only its answer is known
+	unverified   bool // only its answer is known
 }
 
 // adds tells whether a second effect of the write changes more than the first. A message may come twice.
@@ -69,7 +69,7 @@ func (a *auditor) attemptsAt(o *experiments.Observation, system string) (all []a
 			if !op.Verb.Mutates || op.Outcome == ask.Fail {
 				continue
 			}
-			t := attempt{id: op.ID, system: system, key: op.Key, hearsay: !ok, verb: op.Verb, invoke: op.Invoke, done: sim.Never, declined: op.Mismatch}
+			t := attempt{id: op.ID, system: system, key: op.Key, unverified: !ok, verb: op.Verb, invoke: op.Invoke, done: sim.Never, declined: op.Mismatch}
 			t.optional = judge.IsOptional(o, op.ID, callers)
 			if !t.declined {
 				t.Effects = keeper.Surviving(op)
@@ -135,7 +135,7 @@ func (a *auditor) trace(o *protocol.Order, c *protocol.Call, d destination) (t t
 	var sum judge.Effects
 	confirmed := false
 	for i, one := range t.attempts {
-		if i == 0 || one.id != t.attempts[i-1].id || one.hearsay { // a Keeper tells of all requests of an attempt together
+		if i == 0 || one.id != t.attempts[i-1].id || one.unverified { // a Keeper tells of all requests of an attempt together
 			sum.Least, sum.Most = sum.Least+one.Least, sum.Most+one.Most
 		}
 		confirmed = confirmed || one.done != sim.Never && !one.declined
@@ -144,7 +144,7 @@ func (a *auditor) trace(o *protocol.Order, c *protocol.Call, d destination) (t t
 		if i+1 < len(t.attempts) && t.attempts[i+1].id.Operation() == one.id.Operation() {
 			continue
 		}
-		if one.hearsay { // it may know a retry
+		if one.unverified { // it may know a retry
 			sum.Least = min(sum.Least, 1)
 		}
 		if t.all = greater(t.all, sum); one.adds() {

@@ -30,8 +30,8 @@ type entry struct {
 	value ask.Value
 }
 
-// books say what each account should hold.
-type books struct {
+// balances say what each account should hold.
+type balances struct {
 	account
 	amounts map[entry]int64       // by which each transfer changes it
 	after   map[entry]int64       // its number after a write, once that is known
@@ -41,7 +41,7 @@ type books struct {
 
 func bank(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	h := transactions(o, args)
-	b := books{account: accountOf(o, args), amounts: make(map[entry]int64), after: make(map[entry]int64), spent: make(map[entry]*history.Op)}
+	b := balances{account: accountOf(o, args), amounts: make(map[entry]int64), after: make(map[entry]int64), spent: make(map[entry]*history.Op)}
 	for i := range h {
 		for _, s := range h[i].Transaction.Statements {
 			if s.Action == ask.Adjust && h[i].Outcome != ask.Fail { // a queue sends a refused transfer again, with the same value
@@ -67,7 +67,7 @@ func bank(o *experiments.Observation, args experiments.Arguments) experiments.Qu
 }
 
 // audit judges the reads of one transaction.
-func (b *books) audit(op *history.Op) experiments.Quantity {
+func (b *balances) audit(op *history.Op) experiments.Quantity {
 	var found, first int64
 	for _, s := range op.Transaction.Statements {
 		if !s.Action.Reads() || s.Own {
@@ -107,7 +107,7 @@ func on(op *history.Op, key uint64) []ask.Statement {
 }
 
 // due returns the number that some writes should have left in an account.
-func (b *books) due(key uint64, list []ask.Value) int64 {
+func (b *balances) due(key uint64, list []ask.Value) int64 {
 	number, n := b.First(key), len(list)
 	for ; n > 0; n-- {
 		if known, ok := b.after[entry{key, list[n-1]}]; ok {

@@ -24,22 +24,22 @@ type layout struct {
 
 // Place spreads the replicas of shards and coordinators.
 func (o *options) Place(sites []experiments.Site, zones []experiments.Zone) {
-	peopled := slices.DeleteFunc(slices.Clone(sites), func(s experiments.Site) bool { return s.Machines == 0 })
+	occupied := slices.DeleteFunc(slices.Clone(sites), func(s experiments.Site) bool { return s.Machines == 0 })
 	shards, coordinators := o.shards, o.coordinators
 	if shards == nil {
-		shards = peopled
+		shards = occupied
 	}
-	if len(peopled) == 0 {
-		peopled = shards
+	if len(occupied) == 0 {
+		occupied = shards
 	}
-	if coordinators == nil && len(peopled) > 0 {
-		even := slices.Clone(peopled)
+	if coordinators == nil && len(occupied) > 0 {
+		even := slices.Clone(occupied)
 		for i := range even {
 			even[i].Machines = 1
 		}
 		coordinators = param.Spread(min(int64(len(even)), coordinatorsMost), even, zones)
 	}
-	r := ring{sites, peopled, make(map[string]string)}
+	r := ring{sites, occupied, make(map[string]string)}
 	for _, z := range zones {
 		for _, site := range z.Sites {
 			r.zones[site] = z.Name
@@ -51,9 +51,9 @@ func (o *options) Place(sites []experiments.Site, zones []experiments.Zone) {
 
 // ring are the sites in their order, of which the last is followed by the first.
 type ring struct {
-	all     []experiments.Site
-	peopled []experiments.Site // those that take replicas
-	zones   map[string]string  // by site
+	all      []experiments.Site
+	occupied []experiments.Site // those that take replicas
+	zones    map[string]string  // by site
 }
 
 // groups returns a group for each of some homes, and how many machines that makes at each site.
@@ -78,8 +78,8 @@ func (r ring) groups(homes []experiments.Site, size int64) (groups [][]string, p
 // group goes round the ring from a site. Each replica goes to the zone that has the fewest, and there to the site.
 func (r ring) group(home string, size int64) []string {
 	group := []string{home}
-	after := slices.IndexFunc(r.peopled, func(s experiments.Site) bool { return s.Name == home }) + 1
-	round := slices.Concat(r.peopled[after:], r.peopled[:after])
+	after := slices.IndexFunc(r.occupied, func(s experiments.Site) bool { return s.Name == home }) + 1
+	round := slices.Concat(r.occupied[after:], r.occupied[:after])
 	crowding := func(s experiments.Site) (n int) {
 		for _, other := range group {
 			if other == s.Name {

@@ -16,15 +16,15 @@ func lost() *experiments.Measure {
 	return judge.LostMeasure("writes", "A write or a transaction is lost if, at the end of the run, one of its shards lacks it. A part that is only prepared is lost if its coordinator has lost the decision.")
 }
 
-// remains are what the machines have left. They are empty in a run without histories.
-type remains struct {
+// survivingState is what the machines have left. It is empty in a run without histories.
+type survivingState struct {
 	shards []shared.Replicas[protocol.Write]
 	writes func() map[ask.ID][]protocol.Write // by attempt, if they came to a commit
 }
 
 var _ judge.Keeper = account{}
 
-func (s *store) survey() (r remains) {
+func (s *store) survey() (r survivingState) {
 	writes := s.Ledger.Writes
 	if writes == nil {
 		return r
@@ -61,7 +61,7 @@ func (s *store) survey() (r remains) {
 
 // Surviving counts the transactions of an attempt that are left at all of their shards. A request
 // that arrives twice runs twice, with two stamps.
-func (r remains) Surviving(op *history.Op) (left judge.Effects) {
+func (r survivingState) Surviving(op *history.Op) (left judge.Effects) {
 	writes := r.writes()[op.ID]
 	if writes == nil {
 		return judge.Once(op.Outcome == ask.OK, false) // one that only read has nothing to lose

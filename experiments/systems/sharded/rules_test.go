@@ -32,7 +32,7 @@ measure: {to: 5s}
 const (
 	bothOld = "atomic-commit(db); resolves(db); number(db, x) = 100; number(db, y) = 100; "
 	bothNew = "atomic-commit(db); resolves(db); number(db, x) = 1; number(db, y) = 1; "
-	yes     = "		r.Reply(s.env, vote{clock: b.at})\n		if b.doomed {"
+	yes     = "		r.Reply(s.env, vote{clock: b.at})\n		if b.abortPending {"
 )
 
 func change(file, old, new string) []mutation.Change {

@@ -30,7 +30,7 @@ type account struct {
 	*protocol.Options
 	vacancies [][]protocol.Spell // of each coordinator
 	settling  time.Duration      // how long it needs to get over a fault, if no message is lost
-	remains
+	survivingState
 }
 
 // snapshotsEvery is after how many entries a log is compacted.

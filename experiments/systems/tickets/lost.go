@@ -11,8 +11,8 @@ import (
 	"nines/workloads/history"
 )
 
-// built is an office that has been built.
-type built struct {
+// instance is an office that has been built.
+type instance struct {
 	experiments.Servers
 	keeper *nodes.Node
 	starts account
@@ -30,8 +30,8 @@ type reading struct {
 	damaged bool
 }
 
-func watch(s experiments.Servers) *built {
-	b := &built{Servers: s, keeper: s.World.Cluster.Node(s.All[0])}
+func watch(s experiments.Servers) *instance {
+	b := &instance{Servers: s, keeper: s.World.Cluster.Node(s.All[0])}
 	if s.World.Scenario.KeepsHistories() {
 		s.World.Cluster.Watch(func(i nodes.Incident) {
 			if i.Node == b.keeper && i.What == nodes.Started {
@@ -42,13 +42,13 @@ func watch(s experiments.Servers) *built {
 	return b
 }
 
-func (b *built) read() reading {
+func (b *instance) read() reading {
 	highest, health := protocol.Survey(b.keeper.Disk())
 	return reading{b.World.Engine.Now(), highest, health == disk.Damaged}
 }
 
 // Account returns the readings.
-func (b *built) Account() any {
+func (b *instance) Account() any {
 	if b.keeper.Up() {
 		return b.starts
 	}

@@ -16,12 +16,12 @@ func (m *master) scan() {
 		for phase := range j.phases {
 			siblings := &j.phases[phase]
 			hasWaitingWork := siblings.waiting > 0 || len(siblings.stragglers) > 0
-			if now < siblings.calm || hasWaitingWork || siblings.backedUp >= m.cap(siblings) {
+			if now < siblings.pausedUntil || hasWaitingWork || siblings.backedUp >= m.cap(siblings) {
 				continue
 			}
 			if t := m.slowest(siblings); t != nil {
 				m.straggles(t)
-				siblings.calm = now.Add(m.options.Backups.Pause)
+				siblings.pausedUntil = now.Add(m.options.Backups.Pause)
 			}
 		}
 	}
@@ -69,7 +69,7 @@ func (m *master) watch(a *attempt) {
 		return
 	}
 	m.env.After(m.options.Backups.After, func() {
-		runsAlone := len(t.attempts) == 1 && t.spare == 0
+		runsAlone := len(t.attempts) == 1 && t.backupsDue == 0
 		if !a.over && mapsDone() && runsAlone {
 			m.straggles(t)
 			m.dispatch()
@@ -78,14 +78,14 @@ func (m *master) watch(a *attempt) {
 }
 
 func (m *master) straggles(t *task) {
-	t.spare, m.wanting = m.options.Backups.Copies, true
+	t.backupsDue, m.hasNewWork = m.options.Backups.Copies, true
 	t.siblings().stragglers = append(t.siblings().stragglers, t)
 }
 
 // chooseBackup returns a straggler that may get a backup on a worker. It is of no use where the
 // straggler runs, because the machine may be what is slow.
 func (m *master) chooseBackup(siblings *tasks, p *peer) *task {
-	for len(siblings.stragglers) > 0 && siblings.stragglers[0].spare == 0 {
+	for len(siblings.stragglers) > 0 && siblings.stragglers[0].backupsDue == 0 {
 		siblings.stragglers = siblings.stragglers[1:]
 	}
 	capped := len(siblings.stragglers) == 0 || siblings.backedUp >= m.cap(siblings)
@@ -94,8 +94,8 @@ func (m *master) chooseBackup(siblings *tasks, p *peer) *task {
 	}
 	for _, t := range siblings.stragglers {
 		here := slices.ContainsFunc(t.attempts, func(a *attempt) bool { return a.on == p })
-		mayGrow := t.spare > 0 && (len(t.attempts) > 1 || !capped)
-		if mayGrow && !here && !m.shuns(t, p) {
+		mayGrow := t.backupsDue > 0 && (len(t.attempts) > 1 || !capped)
+		if mayGrow && !here && !m.avoids(t, p) {
 			return t
 		}
 	}

@@ -21,8 +21,8 @@ type Cluster struct {
 	deals    sim.Key  // of a random partition
 	jobs     jobID    // begun so far
 
-	sightings []sighting // by worker
-	ledger
+	workerChecks []workerCheck // by worker
+	observer
 }
 
 // New returns a cluster without machines.
@@ -56,7 +56,7 @@ func (c *Cluster) Open(master nodes.ID, workers []nodes.ID) {
 			c.rackOf[n.Site()] = len(c.rackOf)
 		}
 	}
-	c.sightings = make([]sighting, len(workers))
+	c.workerChecks = make([]workerCheck, len(workers))
 	name := sim.HashString(c.world.Node(master).Name())
 	c.times, c.deals = c.engine.Key("mapreduce.time", name), c.engine.Key("mapreduce.deal", name)
 	if c.byOperation = make(map[ask.ID]int); c.options.Unasked {

@@ -15,7 +15,7 @@ type job struct {
 	plan
 	board
 	locality
-	entry    int // in the books
+	entry    int // in History.Jobs
 	client   nodes.Request
 	locating *hdfs.Access // nil once the blocks are known
 	phases   [2]tasks
@@ -32,7 +32,7 @@ type tasks struct {
 	took             time.Duration // by those that are done, together
 	stragglers       []*task       // that wait for a backup
 	backedUp, active int64         // tasks with several attempts, and with any
-	calm             sim.Time      // until when no straggler is sought
+	pausedUntil      sim.Time      // until when no straggler is sought
 }
 
 type task struct {
@@ -44,7 +44,7 @@ type task struct {
 	tries      int64
 	failedOn   []*peer
 	failure    string // the latest
-	spare      int64  // backups that it is to get
+	backupsDue int64  // backups that it is to get
 	pending    bool
 	done       bool
 	place      int32 // on the board, of a map that is done
@@ -104,7 +104,7 @@ func (m *master) split(j *job, blocks []hdfs.Location) {
 	m.survey(j, blocks)
 	for phase := range j.phases {
 		for i := range j.phases[phase].all {
-			m.pend(&j.phases[phase].all[i])
+			m.makePending(&j.phases[phase].all[i])
 		}
 	}
 	if m.options.Backups.Rule == Estimate && !m.scanner.Armed() {
@@ -134,9 +134,9 @@ func (m *master) learn(a *attempt, s status) {
 		m.commit(a, s)
 	case s.stage == failed:
 		m.abandon(a)
-		m.blame(a.of, a.on, s.text)
+		m.countFailure(a.of, a.on, s.text)
 	case s.stage == shuffling && s.news < a.of.job.news():
-		m.touch(a.on)
+		m.markChanged(a.on)
 	}
 }
 
@@ -146,7 +146,7 @@ func (m *master) learn(a *attempt, s status) {
 func (m *master) commit(a *attempt, s status) {
 	t, j, siblings := a.of, a.of.job, a.of.siblings()
 	m.release(a)
-	t.done, t.spare, t.took = true, 0, m.env.Monotonic().Sub(a.began)
+	t.done, t.backupsDue, t.took = true, 0, m.env.Monotonic().Sub(a.began)
 	siblings.done, siblings.took = siblings.done+1, siblings.took+t.took
 	for len(t.attempts) > 0 {
 		m.abandon(t.attempts[0])
@@ -167,13 +167,13 @@ func (m *master) commit(a *attempt, s status) {
 // mapped goes on after a map. Reduces hear of it with their next heartbeat, and of the last at once.
 func (m *master) mapped(j *job) {
 	done := j.phases[mapping].done
-	m.wanting = m.wanting || done == m.slowStart(j)
+	m.hasNewWork = m.hasNewWork || done == m.slowStart(j)
 	if done < j.maps {
 		return
 	}
 	for i := range j.phases[reducing].all {
 		for _, a := range j.phases[reducing].all[i].attempts {
-			m.touch(a.on)
+			m.markChanged(a.on)
 			m.watch(a)
 		}
 	}
@@ -191,7 +191,7 @@ func (m *master) release(a *attempt) {
 	same := func(other *attempt) bool { return other == a }
 	a.over, a.on.attempts, t.attempts = true, slices.DeleteFunc(a.on.attempts, same), slices.DeleteFunc(t.attempts, same)
 	a.on.busy[t.phase]--
-	m.touch(a.on)
+	m.markChanged(a.on)
 	if a.stage == shuffling {
 		siblings.shuffling--
 	}
@@ -208,13 +208,13 @@ func (m *master) abandon(a *attempt) {
 	m.release(a)
 	m.discarded(a.id)
 	if t := a.of; !t.done && len(t.attempts) == 0 {
-		m.pend(t)
+		m.makePending(t)
 	}
-	m.wanting = true
+	m.hasNewWork = true
 }
 
-// blame counts a failure of a task. A lost worker is none, because the task is not at fault.
-func (m *master) blame(t *task, p *peer, reason string) {
+// countFailure counts a failure of a task. A lost worker is none, because the task is not at fault.
+func (m *master) countFailure(t *task, p *peer, reason string) {
 	m.env.Tell(TaskFailed, 1)
 	if t.failedOn, t.failure = append(t.failedOn, p), reason; int64(len(t.failedOn)) >= m.options.Attempts {
 		m.end(t.job, fmt.Sprintf("%v failed %s, last on %s: %s", t, times(len(t.failedOn)), m.nameOf(p.index), reason))
@@ -234,7 +234,7 @@ func (m *master) complained(c complaint) {
 		if t := &j.phases[mapping].all[o.task]; t.done && t.place == place && m.open[j.operation] == j {
 			if t.complaints++; t.complaints >= 3 && 2*t.complaints >= j.phases[reducing].shuffling {
 				m.recompute(j, place)
-				m.blame(t, &m.peers[o.worker], "the reduces could not fetch its output")
+				m.countFailure(t, &m.peers[o.worker], "the reduces could not fetch its output")
 			}
 		}
 	}
@@ -250,7 +250,7 @@ func (m *master) recompute(j *job, place int32) {
 		j.void = append(j.void, place)
 		m.discarded(j.outputs[place].id)
 		m.env.Tell(Recomputed, 1)
-		m.pend(t)
+		m.makePending(t)
 	}
 }
 
@@ -264,7 +264,7 @@ func (m *master) end(j *job, failure string) {
 			for t := &j.phases[phase].all[i]; len(t.attempts) > 0; {
 				m.discarded(t.attempts[0].id)
 				m.release(t.attempts[0])
-				m.wanting = true
+				m.hasNewWork = true
 			}
 		}
 	}

@@ -13,20 +13,20 @@ import (
 // master keeps nothing on disk. After a restart it begins the jobs anew when their clients ask again.
 type master struct {
 	*Cluster
-	env     *nodes.Env
-	files   *hdfs.Session
-	epoch   uint64
-	peers   []peer
-	alive   int
-	turns   []*peer // the order in which they are offered
-	changed []*peer // that must get new orders
-	wanting bool    // new work waits for offers
-	queue   []*job  // first come, first served
-	open    map[ask.ID]*job
-	results map[ask.ID]result
-	checked sim.Time // when it last looked for silent workers
-	scanner *nodes.Timer
-	others  sim.Key // of the times of other users
+	env        *nodes.Env
+	files      *hdfs.Session
+	epoch      uint64
+	peers      []peer
+	alive      int
+	turns      []*peer // the order in which they are offered
+	changed    []*peer // that must get new orders
+	hasNewWork bool    // new work waits for offers
+	queue      []*job  // first come, first served
+	open       map[ask.ID]*job
+	results    map[ask.ID]result
+	checked    sim.Time // when it last looked for silent workers
+	scanner    *nodes.Timer
+	others     sim.Key // of the times of other users
 }
 
 // peer is what the master knows of a worker.
@@ -39,7 +39,7 @@ type peer struct {
 	alive, changed      bool
 	attempts            []*attempt
 	busy                [2]int64 // slots, by phase
-	lent                uint64   // how often other users have taken one
+	takenByOthers       uint64   // how often other users have taken one
 }
 
 // unasked is the identity of the job that no client has asked for.
@@ -63,7 +63,7 @@ func (m *master) Start(env *nodes.Env) {
 	}
 	env.Every("search for lost workers", max(m.options.Heartbeat, m.options.Expiry/100), m.expire)
 	m.scanner = env.NewTimer("search for stragglers", m.scan)
-	m.others, m.wanting = env.Key("other users"), true
+	m.others, m.hasNewWork = env.Key("other users"), true
 	m.dispatch()
 	// Whether a job has ended stands in its output folder.
 	if m.options.Unasked && m.Jobs[0].To == sim.Never && !m.Jobs[0].Failed {
@@ -122,7 +122,7 @@ func (m *master) hear(h heartbeat) {
 	}
 	p.incarnation, p.serial, p.obeyed = h.incarnation, h.serial, h.obeyed
 	if behind {
-		m.touch(p)
+		m.markChanged(p)
 	}
 	// A worker that gets no orders is of no more use than a silent one.
 	if now.Sub(p.obeying) <= max(deafAfter, 3*m.options.Heartbeat) {
@@ -136,7 +136,7 @@ func (m *master) hear(h heartbeat) {
 			m.learn(p.attempts[i], s)
 		}
 	}
-	for !m.wanting && m.offer(p) { // new work is spread over all workers
+	for !m.hasNewWork && m.offer(p) { // new work is spread over all workers
 	}
 }
 
@@ -187,7 +187,7 @@ func (m *master) lose(p *peer) {
 	}
 }
 
-func (m *master) touch(p *peer) {
+func (m *master) markChanged(p *peer) {
 	if !p.changed {
 		p.changed, m.changed = true, append(m.changed, p)
 	}
@@ -196,8 +196,8 @@ func (m *master) touch(p *peer) {
 // dispatch ends each event: it places new work, and tells the workers what has changed for them.
 // Orders list all attempts that a worker should have, so later ones make up for any that were lost.
 func (m *master) dispatch() {
-	if m.wanting {
-		m.wanting = false
+	if m.hasNewWork {
+		m.hasNewWork = false
 		m.sweep()
 	}
 	oldest := m.jobs

@@ -13,7 +13,7 @@ type Options struct {
 	Dial func(*nodes.Env) *hdfs.Session
 
 	Program *Program // nil: bytes are only counted, and nothing is computed
-	Text    string   // of each file; its lines are sampled for ranges, and the ledger judges by it
+	Text    string   // of each file; its lines are sampled for ranges, and the observer judges by it
 	Unasked bool     // the master runs one job on file 0 by itself
 
 	ProgramSize         int64

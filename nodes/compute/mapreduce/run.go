@@ -15,7 +15,7 @@ import (
 type run struct {
 	*worker
 	assignment
-	stay    *stay
+	local   *localJob
 	stage   stage
 	stopped bool
 	steps   []step
@@ -34,7 +34,7 @@ type step struct {
 }
 
 func (r *run) status() status {
-	s := status{id: r.id, stage: r.stage, news: r.stay.news(), bytes: r.bytes}
+	s := status{id: r.id, stage: r.stage, news: r.local.news(), bytes: r.bytes}
 	if r.stage >= succeeded {
 		s.progress, s.text = whole, r.text
 		return s
@@ -92,7 +92,7 @@ func (r *run) join() {
 		return
 	}
 	if r.phase == mapping && r.options.Reduces > 0 {
-		r.stay.outputs[r.id] = r.parts
+		r.local.outputs[r.id] = r.parts
 	}
 	r.stage = succeeded
 	r.stop()

@@ -46,10 +46,10 @@ func (j *job) distance(t *task, p *peer) Distance {
 	return Away
 }
 
-// pend lets a task wait for a slot.
-func (m *master) pend(t *task) {
+// makePending lets a task wait for a slot.
+func (m *master) makePending(t *task) {
 	j, siblings := t.job, t.siblings()
-	t.pending, t.spare, m.wanting = true, 0, true
+	t.pending, t.backupsDue, m.hasNewWork = true, 0, true
 	siblings.pending, siblings.waiting = append(siblings.pending, t), siblings.waiting+1
 	if t.phase == reducing || !m.options.Locality {
 		return
@@ -97,8 +97,8 @@ func (m *master) fill(p *peer, of phase) bool {
 		return false
 	}
 	p.busy[mapping]++
-	p.lent++
-	draws := m.others.At(sim.Cause(p.index), p.lent)
+	p.takenByOthers++
+	draws := m.others.At(sim.Cause(p.index), p.takenByOthers)
 	m.env.After(max(time.Millisecond, dist.Delay(m.options.Others, &draws)), func() {
 		p.busy[mapping]--
 		m.offer(p)
@@ -147,15 +147,15 @@ func (m *master) first(list *[]*task, p *peer) *task {
 		*list = (*list)[1:]
 	}
 	for _, t := range *list {
-		if t.pending && !m.shuns(t, p) {
+		if t.pending && !m.avoids(t, p) {
 			return t
 		}
 	}
 	return nil
 }
 
-// shuns tells whether a task has failed on a worker, and may still try another.
-func (m *master) shuns(t *task, p *peer) bool {
+// avoids tells whether a task has failed on a worker, and may still try another.
+func (m *master) avoids(t *task, p *peer) bool {
 	return slices.Contains(t.failedOn, p) && len(t.failedOn) < m.alive
 }
 
@@ -179,14 +179,14 @@ func (m *master) launch(t *task, p *peer) {
 	}
 	t.tries, t.attempts, p.attempts = t.tries+1, append(t.attempts, a), append(p.attempts, a)
 	p.busy[t.phase]++
-	m.touch(p)
+	m.markChanged(p)
 	if !backup {
 		t.pending, siblings.waiting, siblings.active = false, siblings.waiting-1, siblings.active+1
-		m.wanting = m.wanting || siblings.waiting == 0 && len(siblings.stragglers) > 0
+		m.hasNewWork = m.hasNewWork || siblings.waiting == 0 && len(siblings.stragglers) > 0
 		m.watch(a)
 		return
 	}
-	t.spare--
+	t.backupsDue--
 	if len(t.attempts) == 2 {
 		siblings.backedUp++
 	}

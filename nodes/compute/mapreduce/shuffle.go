@@ -26,11 +26,11 @@ const (
 type shuffle struct {
 	*run
 	pool    int32 // outputs in one stream; 1: each comes from its own worker
-	seen    int32 // places on the board that are in lots
+	seen    int32 // places on the board that are in batches
 	have    bitset
 	missing int64
-	ready   []*lot
-	lots    map[int32]*lot // by worker, while they are not being fetched
+	ready   []*batch
+	batches map[int32]*batch // by worker, while they are not being fetched
 	flows   []*nodes.Flow
 	active  int64
 	records []record
@@ -42,8 +42,8 @@ type shuffle struct {
 	unfetched       []int32  // maps whose output has failed, and is still missing
 }
 
-// lot is outputs that are fetched together.
-type lot struct {
+// batch has outputs that are fetched together.
+type batch struct {
 	worker   int32   // -1: they are a pool
 	places   []int32 // on the board
 	from, to int32   // the places of a pool
@@ -54,7 +54,7 @@ type lot struct {
 func (o *Options) Pools() int64 { return max(poolsMin, streamsMax/max(1, o.Reduces)) }
 
 func newShuffle(r *run) *shuffle {
-	s := &shuffle{run: r, pool: 1, missing: r.maps, lots: make(map[int32]*lot), began: r.env.Monotonic(), advanced: r.env.Monotonic()}
+	s := &shuffle{run: r, pool: 1, missing: r.maps, batches: make(map[int32]*batch), began: r.env.Monotonic(), advanced: r.env.Monotonic()}
 	if r.options.Program == nil {
 		pools := r.options.Pools()
 		s.pool, s.spills = int32((r.maps+pools-1)/pools), r.share(scaled(r.input, r.options.Shuffle)) > reduceMemory
@@ -64,7 +64,7 @@ func newShuffle(r *run) *shuffle {
 
 // hear takes the latest board.
 func (r *run) hear(b board) {
-	if s := r.stay; b.news() > s.news() {
+	if s := r.local; b.news() > s.news() {
 		for _, place := range b.void[len(s.void):] {
 			s.lost.add(place)
 		}
@@ -79,23 +79,23 @@ func (s *shuffle) stop() {
 	for _, f := range s.flows {
 		f.Stop()
 	}
-	s.flows, s.ready, s.lots, s.records = nil, nil, nil, nil
+	s.flows, s.ready, s.batches, s.records = nil, nil, nil, nil
 }
 
 func (s *shuffle) over() bool { return s.stopped || s.stage != shuffling }
 
-// proceed makes lots of new outputs, and fetches some at random, so that not all reduces ask one worker.
+// proceed makes batches of new outputs, and fetches some at random, so that not all reduces ask one worker.
 func (s *shuffle) proceed() {
 	if s.over() {
 		return
 	}
-	b := s.stay.board
+	b := s.local.board
 	known, complete := int32(len(b.outputs)), int64(len(b.outputs)-len(b.void)) == s.maps
 	for ; s.seen < known && (complete || known-s.seen >= s.pool); s.seen = min(s.seen+s.pool, known) {
 		if s.pool == 1 {
 			s.enter(s.seen, 0)
 		} else {
-			s.ready = append(s.ready, &lot{worker: -1, from: s.seen, to: min(s.seen+s.pool, known)})
+			s.ready = append(s.ready, &batch{worker: -1, from: s.seen, to: min(s.seen+s.pool, known)})
 		}
 	}
 	for s.active < s.options.Fetches && len(s.ready) > 0 {
@@ -107,13 +107,13 @@ func (s *shuffle) proceed() {
 	}
 }
 
-// enter puts an output into the lot of its worker. A new lot waits for a penalty first.
+// enter puts an output into the batch of its worker. A new batch waits for a penalty first.
 func (s *shuffle) enter(place int32, penalty time.Duration) {
-	worker := s.stay.board.outputs[place].worker
-	l := s.lots[worker]
+	worker := s.local.board.outputs[place].worker
+	l := s.batches[worker]
 	if l == nil {
-		l = &lot{worker: worker, penalty: penalty}
-		if s.lots[worker] = l; penalty == 0 {
+		l = &batch{worker: worker, penalty: penalty}
+		if s.batches[worker] = l; penalty == 0 {
 			s.ready = append(s.ready, l)
 		} else {
 			s.postpone(l, penalty)
@@ -122,7 +122,7 @@ func (s *shuffle) enter(place int32, penalty time.Duration) {
 	l.places = append(l.places, place)
 }
 
-func (s *shuffle) postpone(l *lot, by time.Duration) {
+func (s *shuffle) postpone(l *batch, by time.Duration) {
 	s.env.After(by, func() {
 		s.ready = append(s.ready, l)
 		s.proceed()
@@ -130,15 +130,15 @@ func (s *shuffle) postpone(l *lot, by time.Duration) {
 }
 
 func (s *shuffle) needs(place int32) bool {
-	return !s.stay.lost.has(place) && !s.have.has(s.stay.board.outputs[place].task)
+	return !s.local.lost.has(place) && !s.have.has(s.local.board.outputs[place].task)
 }
 
 // serves tells whether an output could be fetched now. Only then may another worker stand in for
 // its own. This is knowledge of the simulator, in the place of a fetch that is not simulated.
 func (s *shuffle) serves(o output) bool {
-	id, seen := s.workers[o.worker], &s.sightings[o.worker]
+	id, seen := s.workers[o.worker], &s.workerChecks[o.worker]
 	if now := s.engine.Now(); seen.incarnation != o.incarnation || now.Sub(seen.at) > time.Second {
-		*seen = sighting{at: now}
+		*seen = workerCheck{at: now}
 		if n := s.world.Node(id); n.Up() && !n.Paused() && n.Disks()[0].Speed() > 0 {
 			seen.incarnation = n.Starts()
 		}
@@ -146,16 +146,16 @@ func (s *shuffle) serves(o output) bool {
 	return seen.incarnation == o.incarnation && s.world.Network().Connected(id, s.env.ID())
 }
 
-// sighting is when a worker was last looked at. A large job asks about each one thousands of times a second.
-type sighting struct {
+// workerCheck is when a worker was last looked at. A large job asks about each one thousands of times a second.
+type workerCheck struct {
 	at          sim.Time
 	incarnation uint64 // 0: it could not serve
 }
 
-// gather returns the outputs of a lot that are still needed, and those for which it asks a worker.
-func (s *shuffle) gather(l *lot) (all, asked []int32) {
+// gather returns the outputs of a batch that are still needed, and those for which it asks a worker.
+func (s *shuffle) gather(l *batch) (all, asked []int32) {
 	if l.worker >= 0 {
-		delete(s.lots, l.worker)
+		delete(s.batches, l.worker)
 		all = slices.DeleteFunc(l.places, func(place int32) bool { return !s.needs(place) })
 		return all, all
 	}
@@ -163,7 +163,7 @@ func (s *shuffle) gather(l *lot) (all, asked []int32) {
 	for place := l.from; place < l.to; place++ {
 		switch {
 		case !s.needs(place):
-		case s.serves(s.stay.board.outputs[place]):
+		case s.serves(s.local.board.outputs[place]):
 			all = append(all, place)
 		default:
 			s.enter(place, 0)
@@ -176,12 +176,12 @@ func (s *shuffle) gather(l *lot) (all, asked []int32) {
 	return all, all[turn:][:1]
 }
 
-func (s *shuffle) fetch(l *lot) {
+func (s *shuffle) fetch(l *batch) {
 	all, asked := s.gather(l)
 	if len(all) == 0 {
 		return
 	}
-	outputs := s.stay.board.outputs
+	outputs := s.local.board.outputs
 	request, from, bytes := fetch{job: s.job, reduce: s.task}, s.workers[outputs[asked[0]].worker], int64(0)
 	for _, place := range asked {
 		request.outputs = append(request.outputs, outputs[place].id)
@@ -235,7 +235,7 @@ func (s *shuffle) stream(from nodes.ID, bytes int64, done func(ok bool)) {
 func (s *shuffle) arrived(places []int32, records [][]record, bytes int64) {
 	s.active, s.bytes, s.advanced = s.active-1, s.bytes+bytes, s.env.Monotonic()
 	for i, place := range places {
-		if task := s.stay.board.outputs[place].task; !s.have.has(task) {
+		if task := s.local.board.outputs[place].task; !s.have.has(task) {
 			s.have.add(task)
 			if s.missing--; records != nil {
 				s.records = append(s.records, records[i]...)
@@ -252,12 +252,12 @@ func (s *shuffle) arrived(places []int32, records [][]record, bytes int64) {
 }
 
 // failed tells the master, and asks that worker again later. The rest of a pool is not at fault.
-func (s *shuffle) failed(l *lot, asked []int32) {
+func (s *shuffle) failed(l *batch, asked []int32) {
 	if s.active--; s.over() {
 		return
 	}
 	s.env.Send(s.master, complaint{job: s.job, places: asked})
-	if s.hopeless(asked) {
+	if s.isUnhealthy(asked) {
 		s.fail("too many of its fetches have failed")
 		return
 	}
@@ -270,12 +270,12 @@ func (s *shuffle) failed(l *lot, asked []int32) {
 	s.proceed()
 }
 
-// hopeless notes a failed fetch, and tells whether the reduce itself may be what is cut off. The
+// isUnhealthy notes a failed fetch, and tells whether the reduce itself may be what is cut off. The
 // rule is Hadoop's checkReducerHealth: five maps or all that are missing have failed, so have half
 // of the fetches before, and it has less than half of its input or has stalled.
-func (s *shuffle) hopeless(places []int32) bool {
+func (s *shuffle) isUnhealthy(places []int32) bool {
 	for _, place := range places {
-		s.unfetched = words.Once(s.unfetched, s.stay.board.outputs[place].task)
+		s.unfetched = words.Once(s.unfetched, s.local.board.outputs[place].task)
 	}
 	s.unfetched, s.failures = slices.DeleteFunc(s.unfetched, s.have.has), s.failures+int64(len(places))
 	fetched, stalled := s.maps-s.missing, 2*s.env.Monotonic().Sub(s.advanced) >= s.advanced.Sub(s.began)

@@ -10,16 +10,16 @@ import (
 // worker runs what the master orders. A new process knows nothing of the output of the old one.
 type worker struct {
 	*Cluster
-	env    *nodes.Env
-	files  *hdfs.Session
-	state  heartbeat // without its attempts
-	runs   []*run
-	stays  []*stay // in the order of their jobs
-	queued bool    // a report is about to be sent
+	env       *nodes.Env
+	files     *hdfs.Session
+	state     heartbeat // without its attempts
+	runs      []*run
+	localJobs []*localJob // in the order of their jobs
+	queued    bool        // a report is about to be sent
 }
 
-// stay is what a worker keeps for a job.
-type stay struct {
+// localJob is what a worker keeps for a job.
+type localJob struct {
 	job       jobID
 	installed bool
 	waiting   []*run                   // for the program
@@ -45,7 +45,7 @@ func (w *worker) Start(env *nodes.Env) {
 	}
 }
 
-// Crashed closes the books of the attempts.
+// Crashed tells the observer that the attempts have ended.
 func (w *worker) Crashed() {
 	for _, r := range w.runs {
 		w.ended(r.id, r.stage < succeeded)
@@ -105,39 +105,39 @@ func (w *worker) obey(o orders) {
 	for _, r := range old {
 		r.stop()
 	}
-	for len(w.stays) > 0 && w.stays[0].job < o.oldest {
-		w.stays[0], w.stays = nil, w.stays[1:]
+	for len(w.localJobs) > 0 && w.localJobs[0].job < o.oldest {
+		w.localJobs[0], w.localJobs = nil, w.localJobs[1:]
 	}
 }
 
 func (w *worker) find(job jobID) (int, bool) {
-	return slices.BinarySearchFunc(w.stays, job, func(s *stay, job jobID) int { return int(s.job - job) })
+	return slices.BinarySearchFunc(w.localJobs, job, func(s *localJob, job jobID) int { return int(s.job - job) })
 }
 
 // begin starts an attempt as soon as the program is there.
 func (w *worker) begin(a assignment) *run {
 	i, known := w.find(a.job)
 	if !known {
-		w.stays = slices.Insert(w.stays, i, &stay{job: a.job, installed: w.options.ProgramSize == 0, outputs: make(map[attemptID][][]record)})
+		w.localJobs = slices.Insert(w.localJobs, i, &localJob{job: a.job, installed: w.options.ProgramSize == 0, outputs: make(map[attemptID][][]record)})
 	}
-	r := &run{worker: w, assignment: a, stay: w.stays[i], stage: computing}
+	r := &run{worker: w, assignment: a, local: w.localJobs[i], stage: computing}
 	w.Attempts[a.id].began = true
 	if a.phase == reducing {
 		r.stage = shuffling
 	}
-	if r.stay.installed {
+	if r.local.installed {
 		r.start()
 		return r
 	}
-	r.stay.waiting = append(r.stay.waiting, r)
-	if len(r.stay.waiting) == 1 {
-		w.install(r.stay, a.seed)
+	r.local.waiting = append(r.local.waiting, r)
+	if len(r.local.waiting) == 1 {
+		w.install(r.local, a.seed)
 	}
 	return r
 }
 
 // install fetches the program from another worker, or else from the master.
-func (w *worker) install(s *stay, from nodes.ID) {
+func (w *worker) install(s *localJob, from nodes.ID) {
 	route := []nodes.Stop{{Node: from}, {Node: w.env.ID()}}
 	w.env.Stream(nodes.Stream{Route: route, Bytes: w.options.ProgramSize}, func(b *nodes.Breach) {
 		if b != nil && from != w.master {
@@ -166,7 +166,7 @@ func (w *worker) deliver(f fetch) delivery {
 			break
 		}
 		var parts [][]record
-		if parts, d.found = w.stays[i].outputs[id]; parts != nil {
+		if parts, d.found = w.localJobs[i].outputs[id]; parts != nil {
 			d.records = append(d.records, parts[f.reduce])
 		}
 	}

@@ -13,8 +13,8 @@ func (n *Node) handlePrepare(m Message) {
 	switch {
 	case m.Ballot < n.promised:
 		n.send(Message{Type: Reject, To: m.From})
-	case m.Ballot > n.promised && !n.ignores(m) && !n.putsOff(m):
-		n.yield()
+	case m.Ballot > n.promised && !n.ignores(m) && !n.defers(m):
+		n.stepDown()
 		n.raise(m.Ballot)
 		n.report(m.From, m.Chosen)
 	}
@@ -43,11 +43,11 @@ func (n *Node) handleLeader(m Message) {
 		n.send(Message{Type: Reject, To: m.From})
 		return
 	}
-	n.yield()
+	n.stepDown()
 	if m.Ballot > n.promised {
 		n.raise(m.Ballot)
 	}
-	n.leader, n.loyalUntil, n.putOffUntil = m.From, n.now+n.options.MinTimeout, 0
+	n.leader, n.loyalUntil, n.deferUntil = m.From, n.now+n.options.MinTimeout, 0
 	n.install(m.Snapshot)
 	n.unsaved.Accepted = slices.Grow(n.unsaved.Accepted, len(m.Proposals))
 	for _, p := range m.Proposals {
@@ -96,19 +96,19 @@ func (n *Node) ignores(m Message) bool {
 	return protectsLeader && n.loyal() && m.Transfer < n.promised
 }
 
-// putsOff tells whether a proposer is so far behind that another one should lead. A promise to it
+// defers tells whether a proposer is so far behind that another one should lead. A promise to it
 // could take longer than a time-out to arrive, and so could each later one. After four time-outs
 // the server answers anyway, because that proposer may be the only one that reaches a quorum.
-func (n *Node) putsOff(m Message) bool {
+func (n *Node) defers(m Message) bool {
 	if m.Transfer > 0 || m.Chosen+uint64(n.options.Batch) >= n.chosen {
 		return false
 	}
-	n.putOffUntil = cmp.Or(n.putOffUntil, n.now+4*n.options.MinTimeout)
-	return n.now < n.putOffUntil
+	n.deferUntil = cmp.Or(n.deferUntil, n.now+4*n.options.MinTimeout)
+	return n.now < n.deferUntil
 }
 
 func (n *Node) handlePreVote(m Message) {
-	if !n.loyal() && !n.putsOff(m) {
+	if !n.loyal() && !n.defers(m) {
 		n.send(Message{Type: PreVoteReply, To: m.From})
 	}
 }

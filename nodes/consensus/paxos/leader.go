@@ -71,7 +71,7 @@ func (n *Node) Heartbeat() {
 	if n.now >= n.transferUntil {
 		n.successor = raft.None
 	}
-	if n.options.CheckQuorum && !n.backed(n.active) {
+	if n.options.CheckQuorum && !n.hasQuorum(n.active) {
 		n.becomeFollower()
 	}
 }
@@ -87,8 +87,8 @@ func (n *Node) Progress(id ID) (has uint64, active bool) {
 	return n.peers[id].has, n.active(&n.peers[id])
 }
 
-// those returns the other servers that meet a condition.
-func (n *Node) those(meet func(*progress) bool) (s raft.Set) {
+// peersWhere returns the other servers that meet a condition.
+func (n *Node) peersWhere(meet func(*progress) bool) (s raft.Set) {
 	for id := range n.others.All() {
 		if meet(&n.peers[id]) {
 			s = s.With(id)
@@ -97,9 +97,9 @@ func (n *Node) those(meet func(*progress) bool) (s raft.Set) {
 	return s
 }
 
-// backed tells whether the leader and the servers that meet a condition are a quorum of phase 2.
-func (n *Node) backed(by func(*progress) bool) bool {
-	return size(n.those(by))+1 >= n.options.AcceptQuorum
+// hasQuorum tells whether the leader and the servers that meet a condition are a quorum of phase 2.
+func (n *Node) hasQuorum(by func(*progress) bool) bool {
+	return size(n.peersWhere(by))+1 >= n.options.AcceptQuorum
 }
 
 // replicate sends each acceptor what it lacks, while the leader writes to its own disk.
@@ -212,7 +212,7 @@ func (n *Node) handleRound(p *progress, m Message) {
 	if m.Has < m.Last && m.Round > p.resent {
 		p.has, p.next, p.inflight, p.resent = m.Has, m.Has+1, p.inflight[:0], n.round
 	}
-	if first := n.those(func(q *progress) bool { return q.round >= m.Round }); size(first)+1 == n.options.AcceptQuorum {
+	if first := n.peersWhere(func(q *progress) bool { return q.round >= m.Round }); size(first)+1 == n.options.AcceptQuorum {
 		n.fastest = first
 	}
 }

@@ -58,15 +58,15 @@ type Node struct {
 	highest Ballot // that it has heard of
 	// All slots up to chosen are chosen, and the log or its snapshot has their values. It never
 	// falls while the server runs, and applied <= chosen.
-	chosen      uint64
-	has         uint64 // all slots up to here are chosen, or accepted in the promised ballot
-	applied     uint64 // last slot that Effects has returned as chosen
-	now         time.Duration
-	loyalUntil  time.Duration // until then the server believes that a leader is alive
-	putOffUntil time.Duration // until then it ignores proposers that are far behind; 0: it has met none
-	backers     raft.Set      // of a candidate or pre-candidate
-	promises    []Message     // of a candidate
-	leadership                // of a leader
+	chosen     uint64
+	has        uint64 // all slots up to here are chosen, or accepted in the promised ballot
+	applied    uint64 // last slot that Effects has returned as chosen
+	now        time.Duration
+	loyalUntil time.Duration // until then the server believes that a leader is alive
+	deferUntil time.Duration // until then it ignores proposers that are far behind; 0: it has met none
+	supporters raft.Set      // of a candidate or pre-candidate
+	promises   []Message     // of a candidate
+	leadership               // of a leader
 
 	unsaved Stable // with the promise that Effects last returned
 	out     Effects
@@ -139,7 +139,7 @@ func (n *Node) Step(m Message) {
 		}
 	case Reject:
 		if m.Ballot > n.promised && n.role >= raft.Candidate {
-			n.yield()
+			n.stepDown()
 		}
 	case Handover:
 		if current {
@@ -148,8 +148,8 @@ func (n *Node) Step(m Message) {
 	}
 }
 
-// yield gives way to a higher ballot.
-func (n *Node) yield() {
+// stepDown gives way to a higher ballot.
+func (n *Node) stepDown() {
 	n.out.Preempted = n.out.Preempted || n.role >= raft.Candidate
 	n.becomeFollower()
 }
@@ -195,13 +195,13 @@ func (n *Node) Effects() Effects {
 }
 
 // send queues a message that does not depend on the disk.
-func (n *Node) send(m Message) { n.out.Messages = append(n.out.Messages, n.sign(m)) }
+func (n *Node) send(m Message) { n.out.Messages = append(n.out.Messages, n.withHeader(m)) }
 
 // promise queues a message that must stay true after a crash. Every Prepare, Promise and Accepted
 // goes this way, so no quorum rests on something that is only in memory.
-func (n *Node) promise(m Message) { n.out.Promises = append(n.out.Promises, n.sign(m)) }
+func (n *Node) promise(m Message) { n.out.Promises = append(n.out.Promises, n.withHeader(m)) }
 
-func (n *Node) sign(m Message) Message {
+func (n *Node) withHeader(m Message) Message {
 	m.From, m.Ballot, m.Chosen = n.id, n.promised, n.chosen
 	return m
 }

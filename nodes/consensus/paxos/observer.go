@@ -32,19 +32,19 @@ type Observer struct {
 	Highest    Ballot // that a server has promised
 	Starts     int64  // how often servers have started
 
-	slots     []fate                 // by slot
+	slots     []slotHistory          // by slot
 	snapshots [raft.MaxID + 1]uint64 // where the snapshot on each disk ends
-	former    map[place]*tally       // those that no disk has any more; a late message may still add a vote
+	former    map[proposalID]*tally  // those that no disk has any more; a late message may still add a vote
 	spare     []tally                // allocated many at a time
 }
 
-type place struct {
+type proposalID struct {
 	slot   uint64
 	ballot Ballot
 }
 
-// fate is what has happened to a slot.
-type fate struct {
+// slotHistory is what has happened to a slot.
+type slotHistory struct {
 	tallies *tally // that are on some disk, or were until a restart
 	chosen  *tally // the latest that a quorum has completed
 }
@@ -57,9 +57,9 @@ type tally struct {
 	next        *tally // of the same slot
 }
 
-func (o *Observer) fate(slot uint64) *fate {
+func (o *Observer) history(slot uint64) *slotHistory {
 	for uint64(len(o.slots)) <= slot {
-		o.slots = append(grow.Doubled(o.slots), fate{})
+		o.slots = append(grow.Doubled(o.slots), slotHistory{})
 	}
 	return &o.slots[slot]
 }
@@ -98,7 +98,7 @@ func (o *Observer) Saved(id ID, change Stable) {
 }
 
 func (o *Observer) accepted(id ID, p Proposal) (overwritten int64) {
-	f := o.fate(p.Slot)
+	f := o.history(p.Slot)
 	own := o.tallyOf(f, p)
 	for link := &f.tallies; *link != nil; {
 		t := *link
@@ -112,9 +112,9 @@ func (o *Observer) accepted(id ID, p Proposal) (overwritten int64) {
 		}
 		// A duel has thousands of ballots for one slot, so the list keeps only the living ones.
 		if o.former == nil {
-			o.former = make(map[place]*tally)
+			o.former = make(map[proposalID]*tally)
 		}
-		o.former[place{t.Slot, t.Ballot}], *link = t, t.next
+		o.former[proposalID{t.Slot, t.Ballot}], *link = t, t.next
 	}
 	fresh := !own.ever.Has(id)
 	own.ever, own.now = own.ever.With(id), own.now.With(id)
@@ -128,7 +128,7 @@ func (o *Observer) accepted(id ID, p Proposal) (overwritten int64) {
 }
 
 // tallyOf returns the tally of a proposal, which is then in the list of its slot.
-func (o *Observer) tallyOf(f *fate, p Proposal) *tally {
+func (o *Observer) tallyOf(f *slotHistory, p Proposal) *tally {
 	isOwn := func(t *tally) bool {
 		if t == nil || t.Ballot != p.Ballot {
 			return false
@@ -146,7 +146,7 @@ func (o *Observer) tallyOf(f *fate, p Proposal) *tally {
 	}
 	var t *tally
 	if f.tallies != nil { // otherwise the slot is new
-		t = o.former[place{p.Slot, p.Ballot}]
+		t = o.former[proposalID{p.Slot, p.Ballot}]
 	}
 	if !isOwn(t) {
 		if len(o.spare) == 0 {
@@ -162,7 +162,7 @@ func (o *Observer) tallyOf(f *fate, p Proposal) *tally {
 // Applied notes that a server gives values to its state machine.
 func (o *Observer) Applied(id ID, proposals []Proposal) {
 	for _, p := range proposals {
-		if c := o.fate(p.Slot).chosen; c == nil {
+		if c := o.history(p.Slot).chosen; c == nil {
 			o.violate(LearnsChosen, "member %d applied slot %d, for which no value was chosen", id, p.Slot)
 		} else if !bytes.Equal(c.Value, p.Value) {
 			o.violate(LearnsChosen, "member %d applied a value for slot %d, but ballot %v had chosen another", id, p.Slot, c.Ballot)

@@ -17,7 +17,7 @@ func (n *Node) Timeout() {
 // cannot win disturbs nobody.
 func (n *Node) preCampaign() {
 	n.becomeFollower()
-	n.role, n.backers = raft.PreCandidate, 0
+	n.role, n.supporters = raft.PreCandidate, 0
 	for id := range n.others.All() {
 		n.send(Message{Type: PreVote, To: id})
 	}
@@ -29,7 +29,7 @@ func (n *Node) countPreVote(from ID) {
 	if n.role != raft.PreCandidate {
 		return
 	}
-	if n.backers = n.backers.With(from); size(n.backers) >= max(n.options.PrepareQuorum, n.options.AcceptQuorum) {
+	if n.supporters = n.supporters.With(from); size(n.supporters) >= max(n.options.PrepareQuorum, n.options.AcceptQuorum) {
 		n.campaign(false)
 	}
 }
@@ -45,7 +45,7 @@ func (n *Node) campaign(transfer bool) {
 	}
 	n.becomeFollower()
 	n.raise(NewBallot(max(n.highest, n.promised).Round()+1, n.id))
-	n.role, n.backers = raft.Candidate, 0
+	n.role, n.supporters = raft.Candidate, 0
 	n.report(n.id, n.chosen)
 	for id := range n.others.All() {
 		request.To = id
@@ -54,8 +54,8 @@ func (n *Node) campaign(transfer bool) {
 }
 
 func (n *Node) countPromise(m Message) {
-	n.backers, n.promises = n.backers.With(m.From), append(n.promises, m)
-	if size(n.backers) >= n.options.PrepareQuorum {
+	n.supporters, n.promises = n.supporters.With(m.From), append(n.promises, m)
+	if size(n.supporters) >= n.options.PrepareQuorum {
 		n.becomeLeader()
 	}
 }
@@ -67,7 +67,7 @@ func (n *Node) countPromise(m Message) {
 // promises report each value that can have been chosen.
 func (n *Node) becomeLeader() {
 	found, chosen := n.reported()
-	n.role, n.leader, n.promises, n.putOffUntil = raft.Leader, n.id, nil, 0
+	n.role, n.leader, n.promises, n.deferUntil = raft.Leader, n.id, nil, 0
 	n.leadership = leadership{peers: make([]progress, n.options.Servers+1), end: n.chosen}
 	for _, p := range found.slots {
 		n.propose(p.Value)
@@ -81,7 +81,7 @@ func (n *Node) becomeLeader() {
 	for id := range n.peers {
 		n.peers[id] = progress{next: chosen + 1, heard: n.now}
 	}
-	for _, some := range [...]raft.Set{n.backers & n.others, n.others} {
+	for _, some := range [...]raft.Set{n.supporters & n.others, n.others} {
 		for id := range some.All() {
 			if size(n.fastest)+1 < n.options.AcceptQuorum {
 				n.fastest = n.fastest.With(id)

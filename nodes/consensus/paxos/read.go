@@ -16,7 +16,7 @@ func (n *Node) Read(number uint64) bool {
 		return false
 	}
 	r := read{number: number}
-	if n.options.Lease == 0 || n.leaseRevoked || !n.backed(func(p *progress) bool { return n.now < p.lease }) {
+	if n.options.Lease == 0 || n.leaseRevoked || !n.hasQuorum(func(p *progress) bool { return n.now < p.lease }) {
 		r.round, n.roundWanted = n.round+1, true
 	}
 	n.reads = append(n.reads, r)
@@ -29,7 +29,7 @@ func (n *Node) Read(number uint64) bool {
 // leader had been elected by then.
 func (n *Node) releaseReads() {
 	confirms := func(p *progress) bool { return p.round >= n.reads[0].round }
-	for len(n.reads) > 0 && n.chosen >= n.opening && n.backed(confirms) {
+	for len(n.reads) > 0 && n.chosen >= n.opening && n.hasQuorum(confirms) {
 		n.out.Readable, n.reads = n.reads[0].number, n.reads[1:]
 	}
 }

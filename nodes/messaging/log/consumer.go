@@ -19,35 +19,35 @@ const callPatience = 30 * time.Second
 
 // consumer is one incarnation of a machine that polls records and handles them, one at a time.
 type consumer struct {
-	directory
+	metadataCache
 	membership
 	group  *Group
 	caller *ask.Caller // nil: it calls nobody
 
-	feeds []*feed // of its partitions
-	turn  int     // the feed that the next poll begins with
-	batch []*feed // where each record of the last poll is that has not been handled
-	busy  bool    // between two polls, or in a rebalance
-	limit nodes.Alarm
+	partitions []*partitionState // of its partitions
+	turn       int               // the partition that the next poll begins with
+	batch      []*partitionState // where each record of the last poll is that has not been handled
+	busy       bool              // between two polls, or in a rebalance
+	limit      nodes.Alarm
 
-	current  *feed // whose first record is being handled
-	delivery int64 // of that record to the group, from 0
-	looping  bool  // work is running
+	current  *partitionState // whose first record is being handled
+	delivery int64           // of that record to the group, from 0
+	looping  bool            // work is running
 }
 
-// feed is a consumer's state of one partition.
-type feed struct {
+// partitionState is a consumer's state of one partition.
+type partitionState struct {
 	partition int64
 	fetched   position
 	buffer    deque.Deque[item]
 	polled    int64 // so many of the buffer are in the batch
 	// handled is the position after the last record that was handled or given up. Only CommitBefore
 	// commits beyond it, which is why that rule alone can lose a record in a crash.
-	handled   position
-	committed position
-	pending   nodes.Alarm
-	failures  int64
-	adrift    bool // its committed offset was lost, and it has not found the end yet
+	handled    position
+	committed  position
+	pending    nodes.Alarm
+	failures   int64
+	offsetLost bool // its committed offset was lost, and it has not found the end yet
 }
 
 // item is a record, with the position after it.
@@ -64,7 +64,7 @@ func NewConsumer(o *Options, group int64) nodes.Protocol {
 }
 
 func (c *consumer) Start(env *nodes.Env) {
-	c.directory = newDirectory(c.Options, env, func() {})
+	c.metadataCache = newMetadataCache(c.Options, env, func() {})
 	if c.group.Dial != nil {
 		c.caller = c.group.Dial(env)
 	}
@@ -103,15 +103,15 @@ func (c *consumer) KeptCauses(keep func(sim.Cause)) {
 
 // revoke drops the partitions, with all that was fetched of them.
 func (c *consumer) revoke() {
-	for _, f := range c.feeds {
+	for _, f := range c.partitions {
 		f.pending.Stop()
 		c.Ledger.revoked(c.member.group, f)
 	}
-	c.feeds, c.batch = nil, nil
+	c.partitions, c.batch = nil, nil
 }
 
-// fetch asks for more records while the feed has fewer than a poll can take.
-func (c *consumer) fetch(f *feed) {
+// fetch asks for more records while the consumer has fewer of the partition than a poll can take.
+func (c *consumer) fetch(f *partitionState) {
 	if f.pending.IsSet() || f.buffer.Len() >= c.group.PollRecords {
 		return
 	}
@@ -126,7 +126,7 @@ func (c *consumer) fetch(f *feed) {
 		return
 	}
 	timeout := c.fetchTimeout(f.failures / 4)
-	f.pending = c.env.CallPatiently(to, fetch{partition: f.partition, from: f.fetched, replica: nobody, latest: c.group.Latest, adrift: f.adrift}, timeout, timeout, func(answer nodes.Message, ok bool) {
+	f.pending = c.env.CallPatiently(to, fetch{partition: f.partition, from: f.fetched, replica: nobody, latest: c.group.Latest, adrift: f.offsetLost}, timeout, timeout, func(answer nodes.Message, ok bool) {
 		if m, _ := answer.(fetched); ok && m.problem != notLeader {
 			c.fetched(f, m)
 		} else {
@@ -136,14 +136,14 @@ func (c *consumer) fetch(f *feed) {
 }
 
 // fetched goes on wherever the leader says: further back after a truncation, further on after retention.
-func (c *consumer) fetched(f *feed, m fetched) {
+func (c *consumer) fetched(f *partitionState, m fetched) {
 	before := f.fetched
 	f.fetched, f.failures = m.from, 0
 	if c.group.Latest && m.from.offset > before.offset && f.buffer.Len() == 0 {
 		f.handled = m.from // or a failed call would go back, and jump again
 	}
-	if f.adrift { // what it has passed has not expired
-		f.adrift, before = false, m.from
+	if f.offsetLost { // what it has passed has not expired
+		f.offsetLost, before = false, m.from
 	} else if m.from.offset > before.offset {
 		c.env.Tell(reset, 1)
 	}
@@ -169,9 +169,9 @@ func (c *consumer) poll() {
 		c.due = false
 		c.commit(false, nil)
 	}
-	for range c.feeds {
-		c.turn = (c.turn + 1) % len(c.feeds)
-		f := c.feeds[c.turn]
+	for range c.partitions {
+		c.turn = (c.turn + 1) % len(c.partitions)
+		f := c.partitions[c.turn]
 		for f.polled = 0; f.polled < f.buffer.Len() && int64(len(c.batch)) < c.group.PollRecords; f.polled++ {
 			c.batch = append(c.batch, f)
 		}
@@ -257,7 +257,7 @@ func (c *consumer) Answered(_ *ask.Caller, _ *ask.Operation, a *ask.Answer) {
 // seek goes back to the first records that were not handled. They are fetched again, so those
 // that the retention has removed meanwhile are gone.
 func (c *consumer) seek() {
-	for _, f := range c.feeds {
+	for _, f := range c.partitions {
 		if f.buffer.Len() > 0 {
 			f.pending.Stop()
 			f.buffer, f.fetched = deque.Deque[item]{}, f.handled

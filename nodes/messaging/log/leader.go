@@ -30,7 +30,7 @@ type leader struct {
 	joining set
 
 	waiters deque.Deque[waiter]
-	parked  []*parked
+	delayed []*delayedFetch
 	groups  []*coordinator // of the partition with the offsets
 }
 
@@ -49,8 +49,8 @@ type waiter struct {
 	done   func(problem)
 }
 
-// parked is a fetch that waits for records.
-type parked struct {
+// delayedFetch is a fetch that waits for records.
+type delayedFetch struct {
 	fetch
 	request nodes.Request
 	alarm   nodes.Alarm
@@ -79,7 +79,7 @@ func (r *replica) lead() {
 
 func (l *leader) resign() {
 	l.release(deposed)
-	for _, p := range l.parked {
+	for _, p := range l.delayed {
 		p.alarm.Stop()
 		p.request.Reply(l.env, fetched{problem: notLeader})
 	}
@@ -134,7 +134,7 @@ func (l *leader) produce(m produce, reply func(problem)) {
 		return
 	}
 	l.append(fresh)
-	l.publish(func() { reply(fine) })
+	l.publish(func() { reply(noProblem) })
 }
 
 // commit appends records, and tells done when they and all before them are committed.
@@ -191,9 +191,9 @@ func (l *leader) advance() {
 		l.watermark = reached
 	}
 	for l.waiters.Len() > 0 && l.waiters.First().offset <= l.watermark {
-		l.waiters.Pop().done(fine)
+		l.waiters.Pop().done(noProblem)
 	}
-	l.parked = slices.DeleteFunc(l.parked, func(p *parked) bool {
+	l.delayed = slices.DeleteFunc(l.delayed, func(p *delayedFetch) bool {
 		due := p.from.offset < l.visible(p.fetch)
 		if due {
 			p.alarm.Stop()
@@ -226,14 +226,14 @@ func (l *leader) fetch(r nodes.Request, m fetch) {
 	if m.replica != nobody {
 		l.heard(m)
 	}
-	p := &parked{fetch: m, request: r}
+	p := &delayedFetch{fetch: m, request: r}
 	if m.from.offset < l.visible(m) {
 		l.serve(p)
 		return
 	}
-	l.parked = append(l.parked, p)
+	l.delayed = append(l.delayed, p)
 	p.alarm = l.env.After(fetchWait, func() {
-		l.parked = slices.DeleteFunc(l.parked, func(other *parked) bool { return other == p })
+		l.delayed = slices.DeleteFunc(l.delayed, func(other *delayedFetch) bool { return other == p })
 		l.serve(p)
 	})
 }
@@ -243,7 +243,7 @@ func (l *leader) match(other position) position {
 	return l.log.position(min(other.offset, l.log.endOf(other.epoch).offset))
 }
 
-func (l *leader) serve(p *parked) {
+func (l *leader) serve(p *delayedFetch) {
 	from := p.from.offset
 	if p.replica == nobody {
 		if l.expire(); p.adrift || p.latest && from < l.retained {

@@ -75,7 +75,7 @@ type Reader struct {
 	Open       int64       // deliveries under way
 	Assigned   [2]sim.Time // the last two times that a consumer got the partition
 
-	owner     *feed
+	owner     *partitionState
 	committed int64
 	passed    int64            // no record before it waits
 	sequences map[uint64]int64 // the highest that was handled, by producer

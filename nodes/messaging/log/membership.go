@@ -27,7 +27,7 @@ func (c *consumer) coordinate(m nodes.Message, failures int64, done func(a group
 	}
 	c.env.Call(to, m, c.fetchTimeout(failures/4), func(answer nodes.Message, ok bool) {
 		a, _ := answer.(groupAnswer)
-		fromCoordinator := a.problem == fine || a.problem == rebalancing || a.problem == stranger
+		fromCoordinator := a.problem == noProblem || a.problem == rebalancing || a.problem == unknownMember
 		if ok = ok && fromCoordinator; ok {
 			c.confirmed = c.env.Monotonic()
 		} else {
@@ -45,7 +45,7 @@ func (c *consumer) heartbeat() {
 		return
 	}
 	c.coordinate(groupHeartbeat{c.member, generation}, 0, func(a groupAnswer, answered bool) {
-		mustRejoin := answered && a.problem != fine || c.env.Monotonic().Sub(c.confirmed) > c.group.Session
+		mustRejoin := answered && a.problem != noProblem || c.env.Monotonic().Sub(c.confirmed) > c.group.Session
 		if generation == c.generation && mustRejoin {
 			c.rejoin = true
 			c.poll()
@@ -82,9 +82,9 @@ func (c *consumer) askToJoin(failures int64) {
 		}
 		c.generation, c.rejoin, c.busy = a.generation, false, false
 		for _, o := range a.offsets {
-			f := &feed{partition: o.partition, fetched: o.position, handled: o.position, committed: o.position}
-			f.adrift = c.group.Latest && o.offset == 0 && c.Ledger.reader(c.member.group, f).committed > 0
-			c.feeds = append(c.feeds, f)
+			f := &partitionState{partition: o.partition, fetched: o.position, handled: o.position, committed: o.position}
+			f.offsetLost = c.group.Latest && o.offset == 0 && c.Ledger.reader(c.member.group, f).committed > 0
+			c.partitions = append(c.partitions, f)
 			c.Ledger.assigned(c.member.group, f)
 			c.fetch(f)
 		}
@@ -96,26 +96,26 @@ func (c *consumer) askToJoin(failures int64) {
 func (c *consumer) commit(ahead bool, done func(ok bool)) {
 	c.commits++
 	m := commitOffsets{member: c.member, generation: c.generation, number: c.commits}
-	var feeds []*feed
-	for _, f := range c.feeds {
+	var partitions []*partitionState
+	for _, f := range c.partitions {
 		at := f.handled
 		if ahead {
 			at = f.ahead()
 		}
 		mayCommit := c.group.Commit != CommitBefore || ahead && f.polled > 0
 		if at != f.committed && mayCommit {
-			feeds, m.offsets = append(feeds, f), append(m.offsets, offset{f.partition, at})
+			partitions, m.offsets = append(partitions, f), append(m.offsets, offset{f.partition, at})
 		}
 	}
-	if feeds != nil && c.generation != 0 {
-		c.send(m, feeds, 0, done)
+	if partitions != nil && c.generation != 0 {
+		c.send(m, partitions, 0, done)
 	} else if done != nil {
 		done(c.generation != 0)
 	}
 }
 
-// ahead returns the position after the feed's part of the batch.
-func (f *feed) ahead() position {
+// ahead returns the position after the partition's part of the batch.
+func (f *partitionState) ahead() position {
 	at, left := f.handled, f.polled
 	for item := range f.buffer.All() {
 		if left--; left < 0 {
@@ -126,16 +126,16 @@ func (f *feed) ahead() position {
 	return at
 }
 
-func (c *consumer) send(m commitOffsets, feeds []*feed, failures int64, done func(ok bool)) {
+func (c *consumer) send(m commitOffsets, partitions []*partitionState, failures int64, done func(ok bool)) {
 	c.coordinate(m, failures, func(a groupAnswer, answered bool) {
-		ok := answered && a.problem == fine
-		for i := 0; ok && i < len(feeds); i++ {
-			feeds[i].committed = m.offsets[i].position
+		ok := answered && a.problem == noProblem
+		for i := 0; ok && i < len(partitions); i++ {
+			partitions[i].committed = m.offsets[i].position
 		}
 		switch {
 		case done == nil:
 		case !answered && c.env.Monotonic().Sub(c.confirmed) <= c.group.Session:
-			c.env.After(backoff(failures+1), func() { c.send(m, feeds, failures+1, done) })
+			c.env.After(backoff(failures+1), func() { c.send(m, partitions, failures+1, done) })
 		default:
 			c.rejoin = c.rejoin || !ok
 			done(ok)

@@ -52,15 +52,15 @@ func (r records) endOf(epoch int64) position {
 type problem uint8
 
 const (
-	fine        problem = iota
-	notLeader           // nothing was done
-	tooFew              // replicas are in sync, and nothing was done
-	outOfOrder          // the producer's earlier records are missing, and nothing was done
-	deposed             // after the append
-	tooFewAfter         // the append
-	diverged            // the asker has records that the leader has not
-	rebalancing         // the consumer must join again
-	stranger            // the group has no such member, or is in another generation
+	noProblem     problem = iota
+	notLeader             // nothing was done
+	tooFew                // replicas are in sync, and nothing was done
+	outOfOrder            // the producer's earlier records are missing, and nothing was done
+	deposed               // after the append
+	tooFewAfter           // the append
+	diverged              // the asker has records that the leader has not
+	rebalancing           // the consumer must join again
+	unknownMember         // the group has no such member, or is in another generation
 )
 
 func (p problem) String() string {

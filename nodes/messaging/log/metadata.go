@@ -115,8 +115,8 @@ func (o *Options) elect(s state, live set) (next state, clean bool) {
 	return s, clean
 }
 
-// directory is what a client knows of the leaders.
-type directory struct {
+// metadataCache is what a client knows of the leaders.
+type metadataCache struct {
 	*Options
 	env      *nodes.Env
 	known    *metadata // nil at first
@@ -128,14 +128,14 @@ type directory struct {
 	heard    func()
 }
 
-// newDirectory asks a broker first that depends on the client, so that clients spread.
-func newDirectory(o *Options, env *nodes.Env, heard func()) directory {
+// newMetadataCache asks a broker first that depends on the client, so that clients spread.
+func newMetadataCache(o *Options, env *nodes.Env, heard func()) metadataCache {
 	draws := env.Key("bootstrap").At(0, 0)
-	return directory{Options: o, env: env, turn: int64(draws.Below(uint64(len(o.Brokers)))), heard: heard}
+	return metadataCache{Options: o, env: env, turn: int64(draws.Below(uint64(len(o.Brokers)))), heard: heard}
 }
 
 // leader returns who is believed to lead a partition.
-func (d *directory) leader(partition int64) (machine nodes.ID, known bool) {
+func (d *metadataCache) leader(partition int64) (machine nodes.ID, known bool) {
 	if d.known == nil || d.env.Monotonic().Sub(d.at) > metadataAge {
 		d.refresh()
 	}
@@ -146,24 +146,24 @@ func (d *directory) leader(partition int64) (machine nodes.ID, known bool) {
 }
 
 // suspect asks for the metadata, and first somebody else than a broker that has failed.
-func (d *directory) suspect(machine nodes.ID) {
+func (d *metadataCache) suspect(machine nodes.ID) {
 	if !d.asking && d.Brokers[d.turn] == machine {
 		d.pass()
 	}
 	d.refresh()
 }
 
-func (d *directory) pass() { d.turn = (d.turn + 1) % int64(len(d.Brokers)) }
+func (d *metadataCache) pass() { d.turn = (d.turn + 1) % int64(len(d.Brokers)) }
 
 // refresh asks one broker after another until one answers.
-func (d *directory) refresh() {
+func (d *metadataCache) refresh() {
 	if !d.asking {
 		d.asking = true
 		d.ask()
 	}
 }
 
-func (d *directory) ask() {
+func (d *metadataCache) ask() {
 	for i := 0; d.known != nil && d.failures == 0 && d.known.brokers[d.turn].fenced && i < len(d.Brokers); i++ {
 		d.pass()
 	}

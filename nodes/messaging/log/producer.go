@@ -14,7 +14,7 @@ import (
 func (o *Options) Port(c *nodes.Cluster) ask.Port {
 	return ask.Port{Machines: ask.Machines(c, o.Brokers), Dialer: func(env *nodes.Env, _ ask.Port, _ ask.Habits) ask.Client {
 		p := &producer{id: o.Ledger.newProducer(env), streams: make([]*stream, o.Partitions())}
-		p.directory = newDirectory(o, env, func() {
+		p.metadataCache = newMetadataCache(o, env, func() {
 			for _, s := range p.streams {
 				if s != nil {
 					s.reroute()
@@ -27,7 +27,7 @@ func (o *Options) Port(c *nodes.Cluster) ask.Port {
 
 // producer publishes records. Like Kafka's, it goes on with a record when its caller has stopped waiting.
 type producer struct {
-	directory
+	metadataCache
 	id      uint64
 	streams []*stream // by partition; nil until it is used
 }
@@ -39,12 +39,12 @@ type stream struct {
 	sequence  int64
 	requests  int64
 
-	waiting []*outgoing
-	flights []*flight
-	again   []*outgoing // of requests that have failed; they go first when no other is under way
-	broken  bool        // a request has failed, and later ones are still under way
+	waiting  []*outgoing
+	inFlight []*inFlightRequest
+	again    []*outgoing // of requests that have failed; they go first when no other is under way
+	broken   bool        // a request has failed, and later ones are still under way
 
-	to        nodes.ID    // of the flights
+	to        nodes.ID    // of the requests in flight
 	connected bool        // that machine has answered since the last failure
 	pause     nodes.Alarm // to linger, or to back off
 	watch     nodes.Alarm // for a keep-alive
@@ -58,14 +58,14 @@ type outgoing struct {
 	done   func(ask.Answer) // nil: nobody waits
 	expiry nodes.Alarm      // not set: it is finished
 	sends  int64
-	// doubts counts the sends that may have been appended. A send stops counting only when a broker
+	// unknownSends counts the sends that may have been appended. A send stops counting only when a broker
 	// says that it did nothing.
-	doubts int64
-	last   problem // that a broker named
+	unknownSends int64
+	last         problem // that a broker named
 }
 
-// flight is a request under way.
-type flight struct {
+// inFlightRequest is a request under way.
+type inFlightRequest struct {
 	number  int64
 	records []*outgoing
 	call    nodes.Alarm
@@ -117,10 +117,10 @@ func (s *stream) finish(r *outgoing, a ask.Answer) {
 // giveUp ends a record. It has failed only if no leader can have appended it.
 func (s *stream) giveUp(r *outgoing) {
 	a := ask.Answer{Outcome: ask.Fail, Reason: "no answer"}
-	if r.doubts > 0 {
+	if r.unknownSends > 0 {
 		a.Outcome = ask.Unknown
 	}
-	if r.last != fine {
+	if r.last != noProblem {
 		a.Reason = r.last.String()
 	}
 	s.finish(r, a)
@@ -128,7 +128,7 @@ func (s *stream) giveUp(r *outgoing) {
 
 // reroute gives up the requests to a machine that no longer leads.
 func (s *stream) reroute() {
-	if to, known := s.leader(s.partition); known && to != s.to && len(s.flights) > 0 {
+	if to, known := s.leader(s.partition); known && to != s.to && len(s.inFlight) > 0 {
 		s.disconnect()
 	}
 	s.send()
@@ -136,7 +136,7 @@ func (s *stream) reroute() {
 
 // send makes requests of the records that wait, as far as there is room.
 func (s *stream) send() {
-	hasRoom := func() bool { return int64(len(s.flights)) < s.InFlight || s.Acks == AcksNone }
+	hasRoom := func() bool { return int64(len(s.inFlight)) < s.InFlight || s.Acks == AcksNone }
 	for !s.pause.IsSet() && !s.broken && hasRoom() {
 		for len(s.waiting) > 0 && finished(s.waiting[0]) {
 			s.waiting = s.waiting[1:]
@@ -159,19 +159,19 @@ func (s *stream) send() {
 func (s *stream) launch(to nodes.ID) {
 	n := min(len(s.waiting), batchMax)
 	s.requests++
-	f := &flight{number: s.requests, records: slices.DeleteFunc(s.waiting[:n:n], finished)}
+	f := &inFlightRequest{number: s.requests, records: slices.DeleteFunc(s.waiting[:n:n], finished)}
 	m := produce{partition: s.partition, producer: s.id, number: f.number, records: make(records, len(f.records))}
-	if len(s.flights) > 0 {
-		before := s.flights[len(s.flights)-1]
+	if len(s.inFlight) > 0 {
+		before := s.inFlight[len(s.inFlight)-1]
 		m.follows, m.after = before.number, before.records[len(before.records)-1].sequence
 	}
 	for i, r := range f.records {
 		m.records[i] = r.record
 		r.sends++
-		r.doubts++
+		r.unknownSends++
 	}
 	s.connected = s.connected && to == s.to
-	s.to, s.waiting, s.flights = to, s.waiting[n:], append(s.flights, f)
+	s.to, s.waiting, s.inFlight = to, s.waiting[n:], append(s.inFlight, f)
 	f.call = s.env.CallPatiently(to, m, s.RequestTimeout, s.RequestTimeout, func(answer nodes.Message, _ bool) { s.hear(f, answer) })
 	if !s.watch.IsSet() {
 		s.keepAlive()
@@ -185,17 +185,17 @@ func (s *stream) launch(to nodes.ID) {
 // it is not at it, the connection is broken: the broker has restarted, or its answer was lost.
 // A dead machine stays silent, which shows only if the connection is new.
 func (s *stream) keepAlive() {
-	f := s.flights[0]
+	f := s.inFlight[0]
 	s.watch = s.env.After(keepAlivePeriod, func() {
-		if len(s.flights) == 0 {
+		if len(s.inFlight) == 0 {
 			return
 		}
-		if s.keepAlive(); s.flights[0] != f {
+		if s.keepAlive(); s.inFlight[0] != f {
 			return
 		}
 		s.env.Call(s.to, keepAlive{s.partition, s.id, f.number}, patience, func(answer nodes.Message, _ bool) {
 			switch {
-			case len(s.flights) == 0 || s.flights[0] != f:
+			case len(s.inFlight) == 0 || s.inFlight[0] != f:
 			case answer == nil && !s.connected:
 				s.suspect(s.to)
 			case answer != nil && answer != alive{true}:
@@ -209,7 +209,7 @@ func (s *stream) keepAlive() {
 
 // hear takes the answers in the order of the requests. After a failure nothing is sent until all
 // open requests have ended, and the failed records then go first.
-func (s *stream) hear(f *flight, answer nodes.Message) {
+func (s *stream) hear(f *inFlightRequest, answer nodes.Message) {
 	switch m := answer.(type) {
 	case produced:
 		f.answer, s.connected = &m, true
@@ -219,27 +219,27 @@ func (s *stream) hear(f *flight, answer nodes.Message) {
 		s.disconnect()
 		return
 	}
-	for len(s.flights) > 0 && s.flights[0].answer != nil {
-		f, s.flights = s.flights[0], s.flights[1:]
+	for len(s.inFlight) > 0 && s.inFlight[0].answer != nil {
+		f, s.inFlight = s.inFlight[0], s.inFlight[1:]
 		s.settle(f, f.answer.problem)
 	}
-	if s.broken && len(s.flights) == 0 {
+	if s.broken && len(s.inFlight) == 0 {
 		s.backOff()
 	}
 	s.send()
 }
 
-func (s *stream) settle(f *flight, p problem) {
-	if s.broken = s.broken || p != fine; p == fine {
+func (s *stream) settle(f *inFlightRequest, p problem) {
+	if s.broken = s.broken || p != noProblem; p == noProblem {
 		s.failures = 0
 	}
 	for _, r := range f.records {
-		if p != fine && !p.appended() {
-			r.doubts--
+		if p != noProblem && !p.appended() {
+			r.unknownSends--
 		}
 		switch r.last = p; {
 		case finished(r):
-		case p == fine:
+		case p == noProblem:
 			s.finish(r, ask.Answer{Outcome: ask.OK})
 		default:
 			s.retry(r)
@@ -257,9 +257,9 @@ func (s *stream) retry(r *outgoing) {
 
 // disconnect gives up all requests under way. Nobody knows what became of them.
 func (s *stream) disconnect() {
-	flights := s.flights
-	s.flights, s.broken = nil, true
-	for _, f := range flights {
+	requests := s.inFlight
+	s.inFlight, s.broken = nil, true
+	for _, f := range requests {
 		f.call.Stop()
 		for _, r := range f.records {
 			if !finished(r) {

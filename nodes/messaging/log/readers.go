@@ -7,7 +7,9 @@ import (
 
 // These are the parts of the ledger that groups write.
 
-func (l *Ledger) reader(group int64, f *feed) *Reader { return &l.Books[f.partition].Readers[group] }
+func (l *Ledger) reader(group int64, f *partitionState) *Reader {
+	return &l.Books[f.partition].Readers[group]
+}
 
 // pass notes that a group will never come back to the records between two offsets.
 func (l *Ledger) pass(group, partition, from, to int64, expired bool) {
@@ -32,12 +34,12 @@ func (l *Ledger) kept(group int64, offsets []offset) {
 	}
 }
 
-func (l *Ledger) assigned(group int64, f *feed) {
+func (l *Ledger) assigned(group int64, f *partitionState) {
 	r := l.reader(group, f)
 	r.owner, r.Assigned, r.Fetched = f, [2]sim.Time{r.Assigned[1], l.now()}, 0
 }
 
-func (l *Ledger) revoked(group int64, f *feed) {
+func (l *Ledger) revoked(group int64, f *partitionState) {
 	if r := l.reader(group, f); r.owner == f {
 		r.owner, r.Fetched = nil, 0
 		l.pass(group, f.partition, 0, r.committed, false)
@@ -45,7 +47,7 @@ func (l *Ledger) revoked(group int64, f *feed) {
 }
 
 // fetched notes that a consumer has asked for one offset, and has got records from another.
-func (l *Ledger) fetched(group int64, f *feed, asked, got int64) {
+func (l *Ledger) fetched(group int64, f *partitionState, asked, got int64) {
 	if r := l.reader(group, f); r.owner == f {
 		if r.Fetched = f.fetched.offset; f.buffer.Len() <= f.fetched.offset-got { // it holds no earlier ones
 			l.pass(group, f.partition, 0, min(asked, got), false)
@@ -54,8 +56,8 @@ func (l *Ledger) fetched(group int64, f *feed, asked, got int64) {
 	}
 }
 
-// began returns the number of a delivery of the feed's first record, and the cause of its publication.
-func (l *Ledger) began(group int64, f *feed) (delivery int64, cause sim.Cause) {
+// began returns the number of a delivery of the partition's first record, and the cause of its publication.
+func (l *Ledger) began(group int64, f *partitionState) (delivery int64, cause sim.Cause) {
 	e, r := l.entry(f.buffer.First().record, f.partition), l.reader(group, f)
 	fate := &e.Fates[group]
 	fate.Deliveries++
@@ -66,7 +68,7 @@ func (l *Ledger) began(group int64, f *feed) (delivery int64, cause sim.Cause) {
 }
 
 // ended notes the outcome of a delivery. One that certainly had no effect does not count.
-func (l *Ledger) ended(group int64, f *feed, delivery int64, outcome ask.Outcome, last bool) {
+func (l *Ledger) ended(group int64, f *partitionState, delivery int64, outcome ask.Outcome, last bool) {
 	e, r := l.entry(f.buffer.First().record, f.partition), l.reader(group, f)
 	fate := &e.Fates[group]
 	fate.Open--

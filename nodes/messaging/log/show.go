@@ -21,6 +21,6 @@ func (v *voter) Show(seen *view.View) {
 
 // Show tells how many partitions the consumer reads.
 func (c *consumer) Show(v *view.View) {
-	v.Count(int64(len(c.feeds)), "{} partition", "{} partitions")
+	v.Count(int64(len(c.partitions)), "{} partition", "{} partitions")
 	v.Breakers(c.caller)
 }

@@ -33,7 +33,7 @@ func Archive(o ArchiveOptions) func() nodes.Protocol {
 func (a *archive) Start(env *nodes.Env) {
 	a.fetcher = fetcher{env: env, store: a.Store}
 	a.timer = env.NewTimer("snapshot", a.begin)
-	a.recover(env, a.shelve, func(first bool) {
+	a.recover(env, a.register, func(first bool) {
 		if first {
 			a.inherit()
 		}
@@ -102,7 +102,7 @@ func (a *archive) finish(c primary.Copy, after time.Duration) {
 func (a *archive) complete(c primary.Copy, at sim.Time) {
 	s := a.env.Key("archive.unreadable").At(0, a.taken)
 	a.taken++
-	a.keep(a.env, item{data: c, since: at, unreadable: s.Float64() < a.Unreadable}, a.shelve)
+	a.keep(a.env, item{data: c, since: at, unreadable: s.Float64() < a.Unreadable}, a.register)
 }
 
 // takeLog keeps what is new of the log. A deposed primary may have less than the archive.
@@ -114,14 +114,14 @@ func (a *archive) takeLog(c primary.Copy) {
 	}
 	switch {
 	case i < 0 || !a.logs[i].Continues(c):
-		a.keep(a.env, item{data: c, isLog: true}, a.shelve)
+		a.keep(a.env, item{data: c, isLog: true}, a.register)
 	case c.Continues(a.logs[i]):
 		a.logs[i].At = c.At
 	}
 }
 
-// shelve notes an item that is on the disk.
-func (a *archive) shelve(it item) {
+// register notes an item that is on the disk.
+func (a *archive) register(it item) {
 	if it.isLog {
 		a.logs = append(slices.DeleteFunc(a.logs, it.data.SameLog), it.data)
 		return

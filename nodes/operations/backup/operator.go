@@ -167,7 +167,7 @@ func (r *repair) try(choices []choice, silent []nodes.ID) {
 		}
 		return
 	}
-	r.ends = max(r.ends, r.env.Now().Add(r.foresee(choices)))
+	r.ends = max(r.ends, r.env.Now().Add(r.timeUntilReady(choices)))
 	c := choices[0]
 	r.source, r.awaited = c.source, nil
 	if r.connected(r.source, r.primary) {
@@ -193,8 +193,8 @@ func (r *repair) replayTime(c choice) time.Duration {
 	return time.Duration(dist.Saturate(r.options.Replay * float64(max(0, c.data.At.Sub(c.base)))))
 }
 
-// foresee returns how long it takes until one of some choices is ready; 0 if none ever is. Only Due may depend on it.
-func (r *repair) foresee(choices []choice) (span time.Duration) {
+// timeUntilReady returns how long it takes until one of some choices is ready; 0 if none ever is. Only Due may depend on it.
+func (r *repair) timeUntilReady(choices []choice) (span time.Duration) {
 	for _, c := range choices {
 		if c.isSnapshot {
 			span += r.options.Download

@@ -8,24 +8,24 @@ import (
 
 // analysis judges a new version by the counters of its pods.
 type analysis struct {
-	judges   bool
-	passed   bool     // a judgement
-	complete sim.Time // the rollout ended
-	window   metrics.Sample
-	restarts int64
-	scrapes  *nodes.Timer
+	judging     bool
+	passed      bool     // a judgement
+	complete    sim.Time // the rollout ended
+	window      metrics.Sample
+	restarts    int64
+	scrapeTimer *nodes.Timer
 }
 
 func (c *Controller) analyse(judges bool) {
-	c.judges, c.passed, c.window, c.restarts = judges, false, metrics.Sample{}, 0
-	if c.scrapes.Stop(); judges {
-		c.scrapes.Reset(c.options.Rollback.Interval)
+	c.judging, c.passed, c.window, c.restarts = judges, false, metrics.Sample{}, 0
+	if c.scrapeTimer.Stop(); judges {
+		c.scrapeTimer.Reset(c.options.Rollback.Interval)
 	}
 }
 
 // countRestarts rejects a version whose processes end too often. Their counters end with them.
 func (c *Controller) countRestarts(more int64) {
-	if c.restarts += more; c.judges && c.restarts >= c.options.Rollback.Restarts {
+	if c.restarts += more; c.judging && c.restarts >= c.options.Rollback.Restarts {
 		c.reject()
 	}
 }
@@ -33,11 +33,11 @@ func (c *Controller) countRestarts(more int64) {
 // scrape reads the counters of the ready pods of the target.
 func (c *Controller) scrape() {
 	o, set := c.options.Rollback, c.target
-	if !c.rolls && c.env.Monotonic().Sub(c.complete) > o.Watch {
-		c.judges = false
+	if !c.rollingOut && c.env.Monotonic().Sub(c.complete) > o.Watch {
+		c.judging = false
 		return
 	}
-	c.scrapes.Reset(o.Interval)
+	c.scrapeTimer.Reset(o.Interval)
 	open, answered := 0, false
 	for _, p := range c.pods {
 		if p.set != set || !p.ready {

@@ -181,8 +181,8 @@ func (c *Controller) monitor() {
 // reconcile does all that the present state calls for. It looks only at that state, not at what has
 // changed, so it may be called at any time. Whoever changes pods, hosts or sets must call it.
 func (c *Controller) reconcile() {
-	for c.keepPods(); c.roll(); {
-		c.keepPods()
+	for c.syncPods(); c.roll(); {
+		c.syncPods()
 	}
 	for _, p := range c.pods {
 		if p.host == nil {

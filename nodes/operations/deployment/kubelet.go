@@ -35,8 +35,8 @@ type Kubelet struct {
 	served  bool          // it was ready at some time
 	slowest bool          // it has waited for backoffMax
 
-	readiness, liveness, startup                *prober
-	listens, fills, restarts, signals, deadline *nodes.Timer
+	readiness, liveness, startup                                    *prober
+	listenTimer, oomTimer, restartTimer, sigtermTimer, sigkillTimer *nodes.Timer
 }
 
 // container is one process of a pod.
@@ -77,10 +77,10 @@ func (k *Kubelet) Start(env *nodes.Env) {
 	o := k.options
 	k.env, k.status = env, status{Pod: k.assigned.Pod, Boot: env.Monotonic()}
 	k.readiness = k.newProber("readiness probe", o.Readiness, k.setReady)
-	k.liveness = k.newProber("liveness probe", o.Liveness, k.lives)
-	k.startup = k.newProber("startup probe", o.Startup, k.hasStarted)
-	k.listens, k.fills, k.restarts = env.NewTimer("start", k.listen), env.NewTimer("full memory", k.exit), env.NewTimer("back-off", k.restart)
-	k.signals, k.deadline = env.NewTimer("SIGTERM", k.signal), env.NewTimer("SIGKILL", k.exit)
+	k.liveness = k.newProber("liveness probe", o.Liveness, k.livenessDecided)
+	k.startup = k.newProber("startup probe", o.Startup, k.startupDecided)
+	k.listenTimer, k.oomTimer, k.restartTimer = env.NewTimer("start", k.listen), env.NewTimer("full memory", k.exit), env.NewTimer("back-off", k.restart)
+	k.sigtermTimer, k.sigkillTimer = env.NewTimer("SIGTERM", k.signal), env.NewTimer("SIGKILL", k.exit)
 	env.Every("heartbeat", o.NodeGrace/heartbeats, k.report)
 	if k.assigned.Pod != 0 {
 		k.container, k.status.Ready = &container{listening: true, started: true, adopted: true}, true
@@ -148,14 +148,14 @@ func (k *Kubelet) run() {
 		v.Start = k.options.Start
 	}
 	if v.Fills != nil {
-		k.fills.Reset(k.draw("fills", v.Fills))
+		k.oomTimer.Reset(k.draw("fills", v.Fills))
 	}
 	if v.Defect != Hangs {
-		k.await(k.listens, k.draw("start", v.Start))
+		k.await(k.listenTimer, k.draw("start", v.Start))
 	}
 	k.liveness.begin()
 	if k.startup.begin(); k.startup == nil {
-		k.hasStarted(true)
+		k.startupDecided(true)
 	}
 }
 
@@ -182,18 +182,18 @@ func (k *Kubelet) listen() {
 	c.listening = true
 }
 
-// hasStarted takes the verdict of the startup probe. Without a readiness probe, a pod is ready
+// startupDecided takes the verdict of the startup probe. Without a readiness probe, a pod is ready
 // from then on, whether it listens or not.
-func (k *Kubelet) hasStarted(passed bool) {
+func (k *Kubelet) startupDecided(passed bool) {
 	k.startup.end()
 	if k.container.started = passed; !passed {
 		k.stop()
-	} else if k.readiness.now(); k.readiness == nil {
+	} else if k.readiness.beginNow(); k.readiness == nil {
 		k.setReady(true)
 	}
 }
 
-func (k *Kubelet) lives(passed bool) {
+func (k *Kubelet) livenessDecided(passed bool) {
 	if !passed {
 		k.stop()
 	}
@@ -212,8 +212,8 @@ func (k *Kubelet) stop() {
 		c.stopping = true
 		k.liveness.end()
 		k.startup.end()
-		k.signals.Reset(k.options.PreStop)
-		k.await(k.deadline, k.options.Grace)
+		k.sigtermTimer.Reset(k.options.PreStop)
+		k.await(k.sigkillTimer, k.options.Grace)
 	}
 }
 
@@ -242,7 +242,7 @@ func (k *Kubelet) exit() {
 	c := k.container
 	k.container, k.due = nil, 0
 	k.runtime.Kill()
-	for _, t := range []*nodes.Timer{k.listens, k.fills, k.restarts, k.signals, k.deadline} {
+	for _, t := range []*nodes.Timer{k.listenTimer, k.oomTimer, k.restartTimer, k.sigtermTimer, k.sigkillTimer} {
 		t.Stop()
 	}
 	for _, p := range []*prober{k.readiness, k.liveness, k.startup} {
@@ -259,7 +259,7 @@ func (k *Kubelet) exit() {
 		k.backoff = 0
 	}
 	k.slowest, k.served = k.backoff == backoffMax, c.served
-	if k.await(k.restarts, k.backoff); k.backoff > 0 {
+	if k.await(k.restartTimer, k.backoff); k.backoff > 0 {
 		k.env.Begin(backingOff)
 	}
 	k.backoff = min(max(2*k.backoff, backoffFirst), backoffMax)

@@ -34,18 +34,18 @@ func (c *Controller) Prospect() (p Prospect) {
 			await(d.over)
 		}
 	}
-	if p.Short = c.census.Ready < c.replicas; c.tries.Armed() {
-		await(c.triedAt)
+	if p.Short = c.census.Ready < c.replicas; c.canaryTimer.Armed() {
+		await(c.canaryEnds)
 	}
-	if c.judges {
+	if c.judging {
 		p.Metered = true
 		await(now.Add(o.Rollback.Interval))
 	}
 	if c.scaler != nil {
 		memory := o.Autoscale.Memory() + 2*o.Autoscale.Sync
 		// If it has wanted fewer pods for longer than its window, a policy lets it shrink only slowly.
-		p.Metered, p.Counting = true, !c.decided || c.scaler.Wants(c.replicas) > c.replicas || now.Sub(c.calmAt) > memory
-		if c.waveredAt > 0 && now.Sub(c.waveredAt) <= memory {
+		p.Metered, p.Counting = true, !c.decided || c.scaler.Wants(c.replicas) > c.replicas || now.Sub(c.lastNeeded) > memory
+		if c.lastUnsettled > 0 && now.Sub(c.lastUnsettled) <= memory {
 			p.Wavering = memory
 		}
 	}

@@ -8,8 +8,8 @@ import (
 	"nines/nodes/routing/balancer"
 )
 
-// keepPods gives each replica set as many pods as it should have.
-func (c *Controller) keepPods() {
+// syncPods gives each replica set as many pods as it should have.
+func (c *Controller) syncPods() {
 	for _, set := range c.sets {
 		for set.pods < set.size {
 			c.create(set)

@@ -24,7 +24,7 @@ func (k *Kubelet) newProber(name string, settings *Probe, decided func(bool)) *p
 		return nil
 	}
 	p := &prober{Probe: settings, kubelet: k, name: name, decided: decided}
-	p.timer = k.env.NewTimer(name, p.turn)
+	p.timer = k.env.NewTimer(name, p.probe)
 	return p
 }
 
@@ -43,8 +43,8 @@ func (p *prober) begin() {
 	}
 }
 
-// now makes the first probe at once.
-func (p *prober) now() {
+// beginNow makes the first probe at once.
+func (p *prober) beginNow() {
 	if p != nil {
 		p.timer.Reset(0)
 	}
@@ -57,7 +57,7 @@ func (p *prober) end() {
 	}
 }
 
-func (p *prober) turn() {
+func (p *prober) probe() {
 	k, round := p.kubelet, p.round
 	p.timer.Reset(p.Period)
 	tooEarly := !k.container.adopted && k.env.Monotonic().Sub(k.container.began) < p.InitialDelay

@@ -21,38 +21,38 @@ type rollout struct {
 	target *replicaSet   // that all pods are to be of
 	newest *replicaSet   // that was released last
 
-	rolls bool // a rollout is under way
-	// trial says that only the canary pods are to have the target's version. It ends when they are
+	rollingOut bool // a rollout is under way
+	// inCanary says that only the canary pods are to have the target's version. It ends when they are
 	// available, their time is over and the analysis has passed them, or when the target changes.
-	trial bool
-	// tried says that the canary has run for Canary.For.
-	tried    bool
-	progress int64 // grows with each step
+	inCanary bool
+	// canaryOver says that the canary has run for Canary.For.
+	canaryOver bool
+	progress   int64 // grows with each step
 
-	triedAt sim.Time // when canaryTimer fires
+	canaryEnds sim.Time // when canaryTimer fires
 
-	stalls, tries *nodes.Timer
+	progressTimer, canaryTimer *nodes.Timer
 	analysis
 }
 
 func (c *Controller) startRollouts() {
-	c.stalls = c.env.NewTimer("progress deadline", func() {
+	c.progressTimer = c.env.NewTimer("progress deadline", func() {
 		c.env.Tell(stalled, 1)
 		c.reject()
 	})
-	c.tries = c.env.NewTimer("end of the canary", func() {
-		c.tried = true
-		c.stalls.Reset(c.options.ProgressDeadline)
+	c.canaryTimer = c.env.NewTimer("end of the canary", func() {
+		c.canaryOver = true
+		c.progressTimer.Reset(c.options.ProgressDeadline)
 		c.reconcile()
 	})
-	c.scrapes = c.env.NewTimer("analysis", c.scrape)
+	c.scrapeTimer = c.env.NewTimer("analysis", c.scrape)
 }
 
 // Release rolls a version out. undo takes it back if it has a flaw, unless that has happened.
 func (c *Controller) Release(v Version) (undo func()) {
 	set := &replicaSet{revision: int64(len(c.versions)), previous: c.target}
 	c.versions, c.newest = append(c.versions, v), set
-	c.aim(set, true)
+	c.rollTo(set, true)
 	return func() {
 		slowStart := v.Start != nil && (c.options.Start == nil || v.Start.Mean() > c.options.Start.Mean())
 		fails := v.Errors > 0 || v.Fills != nil || v.Defect != NoDefect
@@ -66,12 +66,12 @@ func (c *Controller) withdraw(set *replicaSet) {
 	if set.withdrawn = true; set != c.target {
 		return
 	}
-	c.aim(c.enlist(set), false)
+	c.rollTo(c.reinstate(set), false)
 }
 
-// enlist returns the latest set from one back that has not been withdrawn, and lets it have pods.
+// reinstate returns the latest set from one back that has not been withdrawn, and lets it have pods.
 // The first set is never withdrawn, so there always is one.
-func (c *Controller) enlist(set *replicaSet) *replicaSet {
+func (c *Controller) reinstate(set *replicaSet) *replicaSet {
 	for set.withdrawn {
 		set = set.previous
 	}
@@ -83,25 +83,25 @@ func (c *Controller) enlist(set *replicaSet) *replicaSet {
 
 // reject takes the target back, if it is being judged.
 func (c *Controller) reject() {
-	if c.judges {
+	if c.judging {
 		c.env.Tell(rolledBack, 1)
 		c.withdraw(c.target)
 	}
 }
 
-// aim begins a rollout. The way back to an earlier version has neither canary nor analysis.
-func (c *Controller) aim(set *replicaSet, isNew bool) {
-	c.target = c.enlist(set)
-	c.rolls, c.trial, c.tried, c.progress = true, isNew && c.options.Canary != nil, false, -1<<62
-	c.tries.Stop()
+// rollTo begins a rollout. The way back to an earlier version has neither canary nor analysis.
+func (c *Controller) rollTo(set *replicaSet, isNew bool) {
+	c.target = c.reinstate(set)
+	c.rollingOut, c.inCanary, c.canaryOver, c.progress = true, isNew && c.options.Canary != nil, false, -1<<62
+	c.canaryTimer.Stop()
 	c.analyse(isNew && c.options.Rollback != nil)
 	c.env.Begin(rolling)
 	c.reconcile()
 }
 
-// goal returns how many pods of the target there should be: those of the canary during its trial.
+// goal returns how many pods of the target there should be: those of the canary while that runs.
 func (c *Controller) goal() int64 {
-	if c.trial {
+	if c.inCanary {
 		return min(c.options.Canary.Pods.Up(c.replicas), c.replicas)
 	}
 	return c.replicas
@@ -141,7 +141,7 @@ func (c *Controller) total() (pods int64) {
 
 // roll makes one step of a rollout, and tells whether there was any. Growth comes first. The target
 // grows only within the surge, and an old set loses an available pod only while more pods are
-// available than must be. The caller must run keepPods before each step, so that the sizes of the
+// available than must be. The caller must run syncPods before each step, so that the sizes of the
 // sets agree with their pods.
 func (c *Controller) roll() bool {
 	most, least := c.bounds()
@@ -152,7 +152,7 @@ func (c *Controller) roll() bool {
 	}
 	excess := total - set.size - (c.replicas - c.goal())
 	if excess < 0 { // the replicas beside a canary
-		c.enlist(set.previous).size -= excess
+		c.reinstate(set.previous).size -= excess
 		return true
 	}
 	room := min(excess, total-least-(set.size-c.availableOf(set)))
@@ -176,26 +176,26 @@ func (c *Controller) shrink(pods int64, spare func(*replicaSet) int64) (taken in
 
 // review notes the progress of a rollout, and ends its canary or all of it.
 func (c *Controller) review() {
-	if !c.rolls {
+	if !c.rollingOut {
 		return
 	}
 	available, old := c.availableOf(c.target), c.total()-c.target.size
 	progress := available + c.target.size - old
-	if progress > c.progress && !c.tries.Armed() {
-		c.stalls.Reset(c.options.ProgressDeadline)
+	if progress > c.progress && !c.canaryTimer.Armed() {
+		c.progressTimer.Reset(c.options.ProgressDeadline)
 	}
 	switch c.progress = progress; {
 	case available < c.goal():
-	case c.trial && c.tried && c.passed:
-		c.trial = false
+	case c.inCanary && c.canaryOver && c.passed:
+		c.inCanary = false
 		c.reconcile()
-	case c.trial && !c.tried && !c.tries.Armed():
-		c.stalls.Stop()
-		c.tries.Reset(c.options.Canary.For)
-		c.triedAt = c.env.Monotonic().Add(c.options.Canary.For)
-	case !c.trial && old == 0:
-		c.rolls, c.complete = false, c.env.Monotonic()
-		c.stalls.Stop()
+	case c.inCanary && !c.canaryOver && !c.canaryTimer.Armed():
+		c.progressTimer.Stop()
+		c.canaryTimer.Reset(c.options.Canary.For)
+		c.canaryEnds = c.env.Monotonic().Add(c.options.Canary.For)
+	case !c.inCanary && old == 0:
+		c.rollingOut, c.complete = false, c.env.Monotonic()
+		c.progressTimer.Stop()
 		c.env.Over(rolling)
 	}
 }
@@ -203,7 +203,7 @@ func (c *Controller) review() {
 // resize changes the replicas. During a rollout all sets change in proportion, and the largest
 // one takes what is left over. A canary keeps its size.
 func (c *Controller) resize(replicas int64) {
-	if c.trial {
+	if c.inCanary {
 		c.replicas = replicas
 		c.reconcile()
 		return

@@ -15,9 +15,9 @@ import (
 type scaling struct {
 	scaler *autoscaler.Autoscaler // nil: there is none
 
-	decided   bool     // this and the next two are for the Prospect: it has had metrics
-	waveredAt sim.Time // it last wanted other replicas than there were
-	calmAt    sim.Time // it last wanted no fewer replicas than there were
+	decided       bool     // this and the next two are for the Prospect: it has had metrics
+	lastUnsettled sim.Time // it last wanted other replicas than there were
+	lastNeeded    sim.Time // it last wanted no fewer replicas than there were
 }
 
 // metric is the usage of a pod between its last two readings.
@@ -86,10 +86,10 @@ func (c *Controller) scale() {
 	}
 	replicas := c.scaler.Decide(now, c.replicas, pods)
 	if c.decided = c.decided || len(pods.Usage) > 0; len(pods.Usage) == 0 || c.scaler.Wants(replicas) >= replicas {
-		c.calmAt = now
+		c.lastNeeded = now
 	}
 	if len(pods.Usage) > 0 && c.scaler.Wants(c.replicas) != c.replicas {
-		c.waveredAt = now
+		c.lastUnsettled = now
 	}
 	switch {
 	case replicas > c.replicas:

@@ -7,13 +7,13 @@ import (
 	"nines/sim"
 )
 
-// telling is how many windows must be watched to know that rare events stay below a threshold.
-const telling = 3
+// conclusiveWindows is how many windows must be watched to know that rare events stay below a threshold.
+const conclusiveWindows = 3
 
 // kept returns for how long the points of a counter are needed.
 func (a *alert) kept() time.Duration {
 	if a.Signal == Events {
-		return 2 * telling * a.Window
+		return 2 * conclusiveWindows * a.Window
 	}
 	return a.Window
 }
@@ -35,19 +35,19 @@ func (a *alert) events(window time.Duration, now sim.Time) (sum float64) {
 	return sum
 }
 
-// plainEvents tells whether the events since an instant show so clearly on which side of the
+// eventsAreConclusive tells whether the events since an instant show so clearly on which side of the
 // threshold their number lies that chance plays no part. So many were seen, at such a rate.
-func (a *alert) plainEvents(from sim.Time, seen, perSecond float64) bool {
+func (a *alert) eventsAreConclusive(from sim.Time, seen, perSecond float64) bool {
 	const enough = 100
 	var ever, lately, windows float64
 	for _, s := range a.series {
-		in, _ := s.within(s.latest.at.Add(-telling*a.Window), sim.Never)
+		in, _ := s.within(s.latest.at.Add(-conclusiveWindows*a.Window), sim.Never)
 		ever, lately = ever+s.total.bad, lately+in.last.total.bad-in.first.total.bad
 		windows = s.latest.at.Sub(from).Seconds() / a.Window.Seconds()
 	}
 	// By the rule of three, a time without any event bounds their rate.
 	rareEnough := ever == 0 && windows >= min(1, 3/(a.Above+1))
-	if rareEnough || windows >= telling && lately <= a.Above {
+	if rareEnough || windows >= conclusiveWindows && lately <= a.Above {
 		return true
 	}
 	// Both the number in a window and the estimate of the rate vary.

@@ -90,9 +90,9 @@ func (a *alert) extrapolate(from sim.Time, scrape time.Duration) (sure bool) {
 		}
 	}
 	if a.Signal == Events {
-		return sure && a.plainEvents(from, seen.bad, perSecond.bad)
+		return sure && a.eventsAreConclusive(from, seen.bad, perSecond.bad)
 	}
-	return sure && a.plain(seen, float64(perSecond.all*max(scrape, a.Shortest()-scrape).Seconds()), float64(perSecond.all*a.Window.Seconds()))
+	return sure && a.isConclusive(seen, float64(perSecond.all*max(scrape, a.Shortest()-scrape).Seconds()), float64(perSecond.all*a.Window.Seconds()))
 }
 
 // unanimous tells whether enough scrapes have all succeeded, or all failed. A target that fails
@@ -111,9 +111,9 @@ func (s *series) guess() {
 	}
 }
 
-// plain tells whether some requests show so clearly on which side of the threshold the share
+// isConclusive tells whether some requests show so clearly on which side of the threshold the share
 // lies that chance plays no part. The two windows of the alert hold so many requests.
-func (a *alert) plain(seen counts, short, long float64) bool {
+func (a *alert) isConclusive(seen counts, short, long float64) bool {
 	const enough = 100
 	share := seen.bad / seen.all
 	deviation := func(p, n float64) float64 { return math.Sqrt(float64(p*(1-p)) / min(n, seen.all)) }
@@ -137,7 +137,7 @@ func (m *Monitor) Skip(d time.Duration, running bool) {
 		return
 	}
 	m.each(func(_ *alert, s *series) { s.total = s.total.plus(s.perSecond.times(d.Seconds())) })
-	m.work(func() { m.each(m.imagine) })
+	m.work(func() { m.each(m.addSkippedSample) })
 }
 
 func (m *Monitor) each(do func(*alert, *series)) {
@@ -148,8 +148,8 @@ func (m *Monitor) each(do func(*alert, *series)) {
 	}
 }
 
-// imagine adds the sample that a scrape would bring now.
-func (m *Monitor) imagine(a *alert, s *series) {
+// addSkippedSample adds the sample that a scrape would bring now.
+func (m *Monitor) addSkippedSample(a *alert, s *series) {
 	now := m.stamp()
 	if s.gone || s.latest.at == 0 || s.latest.at >= now.at {
 		return

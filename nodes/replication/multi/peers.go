@@ -92,9 +92,9 @@ func (p *Primary) antiEntropy() {
 	if p.options.FullState || slices.ContainsFunc(p.peers, func(q *peer) bool { return q.needsAll }) {
 		everything = p.everything()
 	}
-	owed := settle(p.options.Data, p.debts, len(p.peers))
-	clear(p.debts)
-	p.debts = p.debts[:0]
+	owed := changesByPeer(p.options.Data, p.pending, len(p.peers))
+	clear(p.pending)
+	p.pending = p.pending[:0]
 	for i, q := range p.peers {
 		switch {
 		case p.options.FullState:
@@ -132,7 +132,7 @@ func (p *Primary) call(i int, m changes, full bool) {
 			q.needsAll = true
 		default:
 			for _, c := range m.all {
-				p.debts = append(p.debts, debt{c, i, true})
+				p.pending = append(p.pending, pendingChange{c, i, true})
 			}
 		}
 	})
@@ -172,7 +172,7 @@ func (p *Primary) passOn(c change, source int, actor uint64) {
 		source = nobody
 	}
 	if !p.options.FullState && p.options.Bug != BareOperations {
-		p.debts = append(p.debts, debt{c, source, false})
+		p.pending = append(p.pending, pendingChange{c, source, false})
 	}
 }
 

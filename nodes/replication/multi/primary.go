@@ -24,7 +24,7 @@ type Primary struct {
 
 	entries map[uint64]*entry // by key
 	shown   []*entry          // those of which something is stored
-	debts   []debt
+	pending []pendingChange
 	share   int64
 
 	pieces []byte // of the record that is being recovered

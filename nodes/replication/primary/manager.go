@@ -58,7 +58,7 @@ func (m *Member) qualified() bool {
 		return true
 	}
 	if g.Lossless {
-		return m.isHeir(m.env.ID(), m.last())
+		return m.isPromotable(m.env.ID(), m.last())
 	}
 	return m.entries.len() > 0 || m.isEmptied()
 }

@@ -103,8 +103,8 @@ func (m *Member) atStandbys() (index uint64, some bool) {
 	return index, some
 }
 
-// isHeir tells whether a lossless manager would promote a member with such a log.
-func (m *Member) isHeir(id nodes.ID, last Position) bool {
+// isPromotable tells whether a lossless manager would promote a member with such a log.
+func (m *Member) isPromotable(id nodes.ID, last Position) bool {
 	g := m.options.Manager
 	isListed := !m.namesStandbys() || id == g.latest.Owner || slices.Contains(g.standbys, id)
 	return last.Compare(g.acknowledged) >= 0 && isListed
@@ -117,7 +117,7 @@ func (m *Member) compareCandidate(c canvass) int {
 	if !m.namesStandbys() || m.options.Manager.acknowledged.Index == 0 {
 		return logs
 	}
-	return cmp.Or(cmp.Compare(oneIf(m.isHeir(c.epoch.Owner, c.last)), oneIf(m.isHeir(m.env.ID(), m.last()))), logs)
+	return cmp.Or(cmp.Compare(oneIf(m.isPromotable(c.epoch.Owner, c.last)), oneIf(m.isPromotable(m.env.ID(), m.last()))), logs)
 }
 
 func oneIf(holds bool) uint64 {

@@ -15,12 +15,12 @@ type round struct {
 	content func(owner nodes.ID) nodes.Message
 	finish  func(met bool) // called once
 
-	spare   []route    // not asked yet, the best first
-	hoped   []nodes.ID // owners that have answered or still may
-	answers []sighting
-	calls   int64 // under way
-	retry   nodes.Alarm
-	over    bool
+	spare    []route    // not asked yet, the best first
+	expected []nodes.ID // owners that have answered or still may
+	answers  []sighting
+	calls    int64 // under way
+	retry    nodes.Alarm
+	over     bool
 }
 
 // readFew does a read with RepairBlocking.
@@ -52,7 +52,7 @@ func (op *operation) repairFew(answers []sighting, routes []route) {
 		if op.entry.Beats(s.entry) {
 			r.spare = append(r.spare, s.route)
 		} else {
-			r.answers, r.hoped = append(r.answers, s), append(r.hoped, s.owner)
+			r.answers, r.expected = append(r.answers, s), append(r.expected, s.owner)
 		}
 	}
 	r.finish = func(met bool) {
@@ -93,7 +93,7 @@ func (r *round) start(patience time.Duration) {
 
 // fill asks machines until their answers would meet the level.
 func (r *round) fill() {
-	for !r.enough(r.level, r.hoped, r.owners) && r.askNext(r.hoped) {
+	for !r.enough(r.level, r.expected, r.owners) && r.askNext(r.expected) {
 	}
 }
 
@@ -108,7 +108,7 @@ func (r *round) askNext(have []nodes.ID) bool {
 		return false
 	}
 	next, sent := r.spare[i], r.env.Monotonic()
-	r.spare, r.hoped = slices.Delete(r.spare, i, i+1), append(r.hoped, next.owner)
+	r.spare, r.expected = slices.Delete(r.spare, i, i+1), append(r.expected, next.owner)
 	r.calls++
 	message := r.content(next.owner)
 	r.call(next.machine, message, func(reply nodes.Message, ok bool) {
@@ -135,7 +135,7 @@ func (r *round) ended(asked route, reply nodes.Message, ok bool) {
 		v, _ := reply.(report)
 		r.answers = append(r.answers, sighting{asked, v.entry})
 	} else {
-		r.hoped = slices.DeleteFunc(r.hoped, func(id nodes.ID) bool { return id == asked.owner })
+		r.expected = slices.DeleteFunc(r.expected, func(id nodes.ID) bool { return id == asked.owner })
 		if next, found := r.standIn(asked.owner); found {
 			r.spare = append(r.spare, next)
 		}

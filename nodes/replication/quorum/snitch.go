@@ -41,7 +41,7 @@ func (p *pace) add(took time.Duration, now sim.Time) {
 // before stand-ins, which have only the latest writes.
 func (m *Member) rank(routes []route) {
 	slices.SortStableFunc(routes, func(a, b route) int {
-		return cmp.Or(cmp.Compare(m.circle(a.machine), m.circle(b.machine)), cmp.Compare(m.roundTrip(a.machine), m.roundTrip(b.machine)))
+		return cmp.Or(cmp.Compare(m.proximity(a.machine), m.proximity(b.machine)), cmp.Compare(m.roundTrip(a.machine), m.roundTrip(b.machine)))
 	})
 	fastest := slices.Clone(routes)
 	slices.SortStableFunc(fastest, func(a, b route) int { return cmp.Compare(m.score(a), m.score(b)) })
@@ -60,8 +60,8 @@ func (m *Member) rank(routes []route) {
 	slices.SortStableFunc(routes, func(a, b route) int { return standsIn(a) - standsIn(b) })
 }
 
-// circle is 0 for this machine, 1 for the others at its site, and 2 for the rest.
-func (m *Member) circle(id nodes.ID) int {
+// proximity is 0 for this machine, 1 for the others at its site, and 2 for the rest.
+func (m *Member) proximity(id nodes.ID) int {
 	switch {
 	case id == m.env.ID():
 		return 0

@@ -11,7 +11,7 @@ import (
 // rejoin finds the target to which the request's connection is bound, in rotation or not.
 func (r *relay) rejoin() bool {
 	if r.balancer.options.Binds && r.exchange.Lasts() {
-		r.balancer.spin()
+		r.balancer.randomizeStart()
 	}
 	to, bound, established := r.exchange.Bound()
 	if r.established = established; bound {
@@ -70,13 +70,13 @@ func (c *direct) Rejoin(now sim.Time, a *ask.Attempt, machine nodes.ID) ask.Step
 // Spread implements ask.Rejoiner.
 func (c *direct) Spread() {
 	if b, balances := c.choice.(inCaller); balances {
-		b.spin()
+		b.randomizeStart()
 	}
 }
 
-// spin lets a round robin begin at a random target, once. Otherwise the first connection of every
+// randomizeStart lets a round robin begin at a random target, once. Otherwise the first connection of every
 // balancer would go to the same machine, in every run.
-func (b *Balancer) spin() {
+func (b *Balancer) randomizeStart() {
 	if b.spun {
 		return
 	}

@@ -18,13 +18,13 @@ func Nearest(env *nodes.Env, p ask.Port, h ask.Habits) ask.Client {
 	n := &nearest{env: env, first: first.Below(math.MaxUint32)}
 	c := &direct{choice: n, codec: p.Codec, stays: h.Stays}
 	for _, m := range p.Machines {
-		e := entrance{id: m.ID}
+		e := frontend{id: m.ID}
 		if m.Site == h.Site {
 			e.distance = -1 // even if all links are alike
 		} else if p.Distance != nil {
 			e.distance = p.Distance(h.Site, m.Site)
 		}
-		n.entrances, c.machines = append(n.entrances, e), append(c.machines, m.ID)
+		n.frontends, c.machines = append(n.frontends, e), append(c.machines, m.ID)
 	}
 	return c
 }
@@ -32,13 +32,13 @@ func Nearest(env *nodes.Env, p ask.Port, h ask.Habits) ask.Client {
 // nearest chooses among balancers.
 type nearest struct {
 	env       *nodes.Env
-	entrances []entrance
+	frontends []frontend
 	first     uint64 // turns the users, so that user 0 has another balancer in each run
 	equal     []int  // room for the best ones
 }
 
-// entrance is what a caller knows of a balancer.
-type entrance struct {
+// frontend is what a caller knows of a balancer.
+type frontend struct {
 	id       nodes.ID
 	distance time.Duration
 	suspect  bool
@@ -52,14 +52,14 @@ const recheck = time.Second
 
 func (n *nearest) pick(now sim.Time, user uint64, tried []int) (int, bool) {
 	n.equal = n.equal[:0]
-	for i := range n.entrances {
-		e := &n.entrances[i]
+	for i := range n.frontends {
+		e := &n.frontends[i]
 		n.probe(now, e)
 		switch {
 		case slices.Contains(tried, i):
-		case len(n.equal) == 0 || e.better(&n.entrances[n.equal[0]]):
+		case len(n.equal) == 0 || e.better(&n.frontends[n.equal[0]]):
 			n.equal = append(n.equal[:0], i)
-		case !n.entrances[n.equal[0]].better(e):
+		case !n.frontends[n.equal[0]].better(e):
 			n.equal = append(n.equal, i)
 		}
 	}
@@ -71,10 +71,10 @@ func (n *nearest) pick(now sim.Time, user uint64, tried []int) (int, bool) {
 
 func (n *nearest) pickOther(now sim.Time, user uint64, busy []int) (int, bool) {
 	i, ok := n.pick(now, user, busy)
-	return i, ok && !slices.ContainsFunc(busy, func(b int) bool { return n.entrances[b].better(&n.entrances[i]) })
+	return i, ok && !slices.ContainsFunc(busy, func(b int) bool { return n.frontends[b].better(&n.frontends[i]) })
 }
 
-func (e *entrance) better(than *entrance) bool {
+func (e *frontend) better(than *frontend) bool {
 	if e.suspect != than.suspect {
 		return than.suspect
 	}
@@ -88,15 +88,15 @@ const trust = 100 * time.Millisecond
 // ended suspects a quiet balancer at once, although the fault may lie behind it: a probe
 // clears it within a round trip.
 func (n *nearest) ended(now sim.Time, i int, failure Failures) {
-	e := &n.entrances[i]
+	e := &n.frontends[i]
 	if failure&^Erred == 0 {
 		e.trusted = now.Add(trust)
 	}
-	e.suspect = now >= e.trusted && len(n.entrances) > 1
+	e.suspect = now >= e.trusted && len(n.frontends) > 1
 	n.probe(now, e)
 }
 
-func (n *nearest) probe(now sim.Time, e *entrance) {
+func (n *nearest) probe(now sim.Time, e *frontend) {
 	if !e.suspect || now < e.next {
 		return
 	}

@@ -8,15 +8,15 @@ type probation struct {
 	onTrial bool  // no error has come since a trial began
 }
 
-// rested tells whether a target has had neither an error nor a trial for longer than Eject.For.
-func (b *Balancer) rested(t *target) bool {
+// trialIsDue tells whether a target has had neither an error nor a trial for longer than Eject.For.
+func (b *Balancer) trialIsDue(t *target) bool {
 	return time.Duration(b.sweeps-t.since)*b.options.Eject.Interval > b.options.Eject.For
 }
 
 // beginTrial makes a request the trial of its target, if one is due. A target that was
 // ejected gets no other request meanwhile.
 func (b *Balancer) beginTrial(i int) {
-	if t := &b.targets[i]; t.errors > 0 && b.rested(t) {
+	if t := &b.targets[i]; t.errors > 0 && b.trialIsDue(t) {
 		t.probation = probation{since: b.sweeps, onTrial: true}
 		if t.ejected {
 			b.pool.Eject(i)
@@ -48,7 +48,7 @@ func (b *Balancer) judgeTrial(i int, failed bool) {
 func (b *Balancer) offerTrials() {
 	b.sweeps++
 	for i := range b.targets {
-		if t := &b.targets[i]; t.ejected && b.rested(t) {
+		if t := &b.targets[i]; t.ejected && b.trialIsDue(t) {
 			b.pool.Return(i)
 			b.review(i, "end of ejection")
 		}

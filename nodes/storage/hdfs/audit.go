@@ -51,10 +51,10 @@ func (c *Cluster) Audit() (a Audit) {
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(c.lost)) {
-		_, standing := c.truth.describe(id)
-		a.Gone += one(standing == garbage)
+		_, status := c.truth.describe(id)
+		a.Gone += one(status == garbage)
 	}
-	if a.LostWrites = c.lostWrites(); c.ruined {
+	if a.LostWrites = c.lostWrites(); c.namespaceLost {
 		a.Lost, a.Missing = a.Blocks, a.Blocks
 	}
 	return a
@@ -114,8 +114,8 @@ func (c *Cluster) suspects() iter.Seq[block] {
 		marked[i] = c.carried > 0 || c.stores[i].condition != condition{} || !c.inService(i)
 	}
 	return func(yield func(block) bool) {
-		for id := range c.affected(marked, append(slices.Sorted(maps.Keys(c.deviants)), c.truth.changed()...)) {
-			if b, standing := c.truth.describe(id); standing == current && !yield(b) {
+		for id := range c.affected(marked, append(slices.Sorted(maps.Keys(c.changedHolders)), c.truth.changed()...)) {
+			if b, status := c.truth.describe(id); status == current && !yield(b) {
 				return
 			}
 		}
@@ -123,7 +123,7 @@ func (c *Cluster) suspects() iter.Seq[block] {
 }
 
 func (c *Cluster) examine(b block) (f finding) {
-	holders := slices.Clone(c.deviants[b.id])
+	holders := slices.Clone(c.changedHolders[b.id])
 	for _, node := range c.holders(b.id) {
 		if !slices.Contains(holders, int(node)) {
 			holders = append(holders, int(node))
@@ -171,7 +171,7 @@ func (s *store) intact(id blockID) bool {
 func (c *Cluster) lostWrites() (lost int64) {
 	var journals [][]segment
 	for _, id := range c.journals() {
-		if j := c.keepers[id]; j != nil && c.world.Node(id).Disk().Wipes() == 0 {
+		if j := c.latestJournals[id]; j != nil && c.world.Node(id).Disk().Wipes() == 0 {
 			journals = append(journals, j.segments)
 		}
 	}

@@ -37,7 +37,7 @@ type peer struct {
 	fresh         bool
 	leaving, left bool
 	orders        []order
-	doomed        map[blockID]uint64 // the serials of replicas that it is to delete
+	invalidated   map[blockID]uint64 // the serials of replicas that it is to delete
 }
 
 // holding is a replica at a DataNode.
@@ -98,7 +98,7 @@ func (n *nameNode) register(r blockReport, epoch uint64) {
 	if p.live, p.session, p.fresh = true, r.session, r.follows == epoch; returns {
 		n.open(r.node)
 	}
-	maps.DeleteFunc(p.doomed, func(id blockID, serial uint64) bool {
+	maps.DeleteFunc(p.invalidated, func(id blockID, serial uint64) bool {
 		return !slices.ContainsFunc(n.replicas(id), func(h holding) bool { return h.node == r.node && h.serial == serial })
 	})
 }
@@ -133,8 +133,8 @@ func (n *nameNode) erase(node int, id blockID) {
 func (n *nameNode) record(node int, r replica) {
 	p := &n.peers[node]
 	n.erase(node, r.block)
-	if serial, doomed := p.doomed[r.block]; doomed && (r.state == gone || r.serial != serial) {
-		delete(p.doomed, r.block)
+	if serial, invalidated := p.invalidated[r.block]; invalidated && (r.state == gone || r.serial != serial) {
+		delete(p.invalidated, r.block)
 	}
 	if r.state == gone && !slices.Contains(n.holders(r.block), uint16(node)) {
 		return
@@ -188,7 +188,7 @@ func (n *nameNode) searchDead() {
 	for i := range n.peers {
 		if p := &n.peers[i]; p.live && now.Sub(p.heard) > n.options.deadAfter() {
 			n.forget(i, 0)
-			p.live, p.orders, p.doomed = false, nil, nil
+			p.live, p.orders, p.invalidated = false, nil, nil
 			if n.open(i); n.Leader() {
 				n.env.Tell(Dead, 0)
 			}
@@ -203,25 +203,25 @@ func (n *nameNode) stale(node int) bool {
 	return n.options.Stale > 0 && n.env.Monotonic().Sub(n.peers[node].heard) > n.options.Stale
 }
 
-// census sorts the replicas of a block. Each replica is in exactly one list. One that is to be
-// deleted does not count as live, so two reviews cannot each delete a different last copy.
-type census struct {
-	scheme  *scheme
-	live    []holding // good ones that stay
-	leaving []holding // good ones on DataNodes that leave
-	doomed  []holding // good ones that are to be deleted
-	bad     []holding // corrupt, or with an old stamp
+// replicaStates sorts the replicas of a block. Each replica is in exactly one list. One that is to
+// be deleted does not count as live, so two reviews cannot each delete a different last copy.
+type replicaStates struct {
+	scheme      *scheme
+	live        []holding // good ones that stay
+	leaving     []holding // good ones on DataNodes that leave
+	invalidated []holding // good ones that are to be deleted
+	bad         []holding // corrupt, or with an old stamp
 }
 
-func (n *nameNode) take(b block) (c census) {
+func (n *nameNode) classify(b block) (c replicaStates) {
 	c.scheme = n.schemeOf(b.key)
 	for _, h := range n.replicas(b.id) {
 		p := &n.peers[h.node]
-		switch _, doomed := p.doomed[b.id]; {
+		switch _, invalidated := p.invalidated[b.id]; {
 		case h.state == corrupt || h.stamp != b.stamp:
 			c.bad = append(c.bad, h)
-		case doomed:
-			c.doomed = append(c.doomed, h)
+		case invalidated:
+			c.invalidated = append(c.invalidated, h)
 		case p.leaving:
 			c.leaving = append(c.leaving, h)
 		default:
@@ -247,10 +247,10 @@ func (s *scheme) count(lists ...[]holding) (count int) {
 }
 
 // staying counts the replicas that will be there.
-func (c census) staying() int { return c.scheme.count(c.live) }
+func (c replicaStates) staying() int { return c.scheme.count(c.live) }
 
 // readable counts the replicas that can be read.
-func (c census) readable() int { return c.scheme.count(c.live, c.leaving) }
+func (c replicaStates) readable() int { return c.scheme.count(c.live, c.leaving) }
 
 func nodesOf(lists ...[]holding) (nodes []int) {
 	for _, list := range lists {

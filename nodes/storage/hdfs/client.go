@@ -55,7 +55,7 @@ type operation struct {
 	// failure must be reported as an unknown outcome.
 	uncertain bool
 	number    uint64
-	setbacks  int64 // of a read
+	retries   int64 // of a read
 	extra     extra // of a Session
 }
 
@@ -143,7 +143,7 @@ func (o *operation) read(index int64) {
 		case !r.exists:
 			o.done(ask.Answer{Outcome: ask.OK})
 		case index > 0 && r.number != o.number:
-			o.setBack("the file keeps changing", func() { o.read(0) })
+			o.retry("the file keeps changing", func() { o.read(0) })
 		default:
 			o.number = r.number
 			o.readBlocks(r, index)
@@ -155,7 +155,7 @@ func (o *operation) readBlocks(r response, index int64) {
 	b := r.blocks[0]
 	o.gather(b, func(data []byte, ok bool) {
 		if !ok {
-			o.setBack("block missing", func() { o.read(index) })
+			o.retry("block missing", func() { o.read(index) })
 			return
 		}
 		o.delivered(b.block, r.value, data)
@@ -170,15 +170,15 @@ func (o *operation) readBlocks(r response, index int64) {
 	})
 }
 
-// setBack asks the NameNode again: at once, because the file may have been replaced, and then
+// retry asks the NameNode again: at once, because the file may have been replaced, and then
 // after longer and longer pauses.
-func (o *operation) setBack(reason string, again func()) {
+func (o *operation) retry(reason string, again func()) {
 	const setbacksMax, pause = 4, 3 * time.Second
-	if o.setbacks++; o.setbacks > setbacksMax {
+	if o.retries++; o.retries > setbacksMax {
 		o.fail(reason)
 		return
 	}
-	o.after(time.Duration(o.setbacks-1)*pause, again)
+	o.after(time.Duration(o.retries-1)*pause, again)
 }
 
 // writing is the write of one block.

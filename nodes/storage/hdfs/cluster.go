@@ -29,7 +29,7 @@ type Cluster struct {
 	rackOf  map[string]int
 	stores  []store // by DataNode
 	leaving []int64 // by DataNode: the orders in force that it is to leave
-	ledger
+	observer
 }
 
 // span is the DataNodes from first up to end.
@@ -64,7 +64,7 @@ func (c *Cluster) Open(m Machines) {
 		c.racks[len(c.racks)-1].end = i + 1
 		c.stores[i].open(c, i, len(c.racks)-1, n)
 	}
-	c.openLedger()
+	c.startObserver()
 	c.layOut(c.engine.Key("hdfs.image", sim.HashString(c.world.Node(m.NameNodes[0]).Name())))
 }
 

@@ -30,7 +30,7 @@ type controller struct {
 	timer  *nodes.Timer
 
 	candidate, holds bool
-	cleared          bool   // it holds the lock, and has fenced
+	hasFenced        bool   // it holds the lock, and has fenced
 	turn             uint64 // counts the changes of holds, so that steps of an earlier one stop
 }
 
@@ -59,7 +59,7 @@ func (c *controller) check() {
 		h, _ := m.(health)
 		c.timer.Reset(c.options.Failover.HealthInterval)
 		switch c.compete(h.healthy); {
-		case c.cleared && !h.active: // it has restarted between two checks, or was fenced
+		case c.hasFenced && !h.active: // it has restarted between two checks, or was fenced
 			c.compete(false)
 		case !c.holds && h.active:
 			c.lastActive(func(index int) {
@@ -82,11 +82,11 @@ func (c *controller) compete(healthy bool) {
 	}
 }
 
-func (c *controller) crumb() string { return c.options.Failover.Path + "/active" }
+func (c *controller) breadCrumb() string { return c.options.Failover.Path + "/active" }
 
 // lastActive reads the bread crumb.
 func (c *controller) lastActive(done func(index int)) {
-	c.client.Do(coordinator.Request{Op: coordinator.SyncGet, Path: c.crumb()}, func(found []coordinator.Node) {
+	c.client.Do(coordinator.Request{Op: coordinator.SyncGet, Path: c.breadCrumb()}, func(found []coordinator.Node) {
 		if len(found) == 0 {
 			done(0)
 		} else {
@@ -97,14 +97,14 @@ func (c *controller) lastActive(done func(index int)) {
 
 func (c *controller) granted(token uint64) {
 	c.turn++
-	if c.holds, c.cleared = token != 0, false; !c.holds {
+	if c.holds, c.hasFenced = token != 0, false; !c.holds {
 		return
 	}
 	turn := c.turn
 	still := func() bool { return c.turn == turn }
 	activate := func(anew bool) {
 		if still() {
-			c.cleared = true
+			c.hasFenced = true
 			c.env.Send(c.own(), activate{anew: anew})
 		}
 	}
@@ -118,7 +118,7 @@ func (c *controller) granted(token uint64) {
 				c.compete(false) // until the next check
 				return
 			}
-			c.client.Do(coordinator.Request{Op: coordinator.Set, Path: c.crumb(), Data: uint64(c.index)}, func([]coordinator.Node) {
+			c.client.Do(coordinator.Request{Op: coordinator.Set, Path: c.breadCrumb(), Data: uint64(c.index)}, func([]coordinator.Node) {
 				c.env.After(c.options.Failover.Takeover, func() { activate(true) })
 			}, nil)
 		})

@@ -114,11 +114,11 @@ func (d *dataNode) send(l *link, m nodes.Message, serial uint64, full bool) {
 // a newer replica of the same block.
 func (d *dataNode) obey(c commands) {
 	d.store.follows = max(d.store.follows, c.epoch)
-	for _, doomed := range c.deletions {
-		if r := d.store.find(doomed.block); r.serial == doomed.serial {
+	for _, deletion := range c.deletions {
+		if r := d.store.find(deletion.block); r.serial == deletion.serial {
 			d.store.set(replica{block: r.block})
 		}
-		d.changed(doomed.block)
+		d.changed(deletion.block)
 	}
 	if c.deletions != nil {
 		d.announce()

@@ -94,7 +94,7 @@ type blockRow struct {
 // survey is a cheaper examine, which also keeps the replicas that are of no use.
 func (c *Cluster) survey(b block) blockRow {
 	s := c.schemeOf(b.key)
-	row, holders := blockRow{block: b, good: make([]holding, 0, s.width())}, append(make([]int, 0, 16), c.deviants[b.id]...)
+	row, holders := blockRow{block: b, good: make([]holding, 0, s.width())}, append(make([]int, 0, 16), c.changedHolders[b.id]...)
 	for _, node := range c.holders(b.id) {
 		if !slices.Contains(holders, int(node)) {
 			holders = append(holders, int(node))
@@ -116,7 +116,7 @@ func (c *Cluster) survey(b block) blockRow {
 		}
 	}
 	row.bad = append(row.bad, away...)
-	row.lost, row.missing = c.ruined || s.count(row.good, away) < s.data, c.ruined || s.count(row.good) < s.data
+	row.lost, row.missing = c.namespaceLost || s.count(row.good, away) < s.data, c.namespaceLost || s.count(row.good) < s.data
 	return row
 }
 
@@ -139,7 +139,7 @@ func (c *Cluster) sampleRows() (rows []blockRow) {
 		}
 	}
 	for _, id := range ids {
-		if b, standing := c.truth.describe(id); standing == current {
+		if b, status := c.truth.describe(id); status == current {
 			rows = append(rows, c.survey(b))
 		}
 	}
@@ -170,7 +170,7 @@ func (c *Cluster) chooseRows(sample []blockRow, copies []copying, key uint64) (r
 	}
 	var copied, own []blockRow
 	for _, o := range copies[:min(len(copies), blocksShown)] {
-		if b, standing := c.truth.describe(o.id); standing == current {
+		if b, status := c.truth.describe(o.id); status == current {
 			copied = append(copied, c.survey(b))
 		}
 	}
@@ -319,14 +319,14 @@ func (c *Cluster) DrawBlocks(d *view.Drawing) {
 	}
 }
 
-// countLost returns the blocks that the ledger knows to be lost, and those of a sample that have
+// countLost returns the blocks that the observer knows to be lost, and those of a sample that have
 // rotted away unnoticed.
 func (c *Cluster) countLost(sample []blockRow) int64 {
-	if c.ruined { // all that there are, and those that were lost before their file was replaced
+	if c.namespaceLost { // all that there are, and those that were lost before their file was replaced
 		count := c.truth.blocks
 		for _, id := range slices.Sorted(maps.Keys(c.lost)) {
-			_, standing := c.truth.describe(id)
-			count += one(standing == garbage)
+			_, status := c.truth.describe(id)
+			count += one(status == garbage)
 		}
 		return count
 	}

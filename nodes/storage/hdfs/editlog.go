@@ -33,16 +33,16 @@ type entry struct {
 
 // channel sends to one journal, in order.
 type channel struct {
-	to      nodes.ID
-	queue   deque.Deque[*round]
-	busy    bool
-	benched bool // it has missed edits, and gets no more of this segment
+	to        nodes.ID
+	queue     deque.Deque[*round]
+	busy      bool
+	outOfSync bool // it has missed edits, and gets no more of this segment
 }
 
 // round is one message to all journals.
 type round struct {
 	message  nodes.Message
-	readmits bool // it does not build on earlier ones
+	resyncs  bool // it does not build on earlier ones
 	acks     []journalAck
 	failures int
 	alarm    nodes.Alarm // set until it is decided
@@ -89,7 +89,7 @@ func (l *editLog) recover(done func([]segment)) {
 	})
 }
 
-// roll begins a new segment, in which benched journals take part again.
+// roll begins a new segment, in which journals that are out of sync take part again.
 func (l *editLog) roll(done func(edit)) { l.append(edit{change: segmentBegun}, done) }
 
 // append calls done when a majority has the edit. Edits that come meanwhile share the next round.
@@ -129,8 +129,8 @@ func (l *editLog) flush() {
 }
 
 // ask sends a message to all journals, and calls done with the answers of a majority.
-func (l *editLog) ask(m nodes.Message, readmits bool, done func([]journalAck)) {
-	r := &round{message: m, readmits: readmits, done: done, alarm: l.env.After(l.timeout, l.fail)}
+func (l *editLog) ask(m nodes.Message, resyncs bool, done func([]journalAck)) {
+	r := &round{message: m, resyncs: resyncs, done: done, alarm: l.env.After(l.timeout, l.fail)}
 	for i := range l.channels {
 		l.channels[i].queue.Push(r)
 		l.pump(&l.channels[i])
@@ -140,14 +140,14 @@ func (l *editLog) ask(m nodes.Message, readmits bool, done func([]journalAck)) {
 func (l *editLog) pump(c *channel) {
 	for !c.busy && !l.closed && c.queue.Len() > 0 {
 		r := c.queue.Pop()
-		if c.benched && !r.readmits {
+		if c.outOfSync && !r.resyncs {
 			l.count(r, journalAck{})
 			continue
 		}
 		c.busy = true
 		l.env.Call(c.to, r.message, l.timeout, func(m nodes.Message, _ bool) {
 			ack, _ := m.(journalAck)
-			c.busy, c.benched = false, !ack.ok
+			c.busy, c.outOfSync = false, !ack.ok
 			l.count(r, ack)
 			l.pump(c)
 		})

@@ -16,7 +16,7 @@ func (c *Cluster) layOut(key sim.Key) {
 	}
 	p.count()
 	var chosen []int
-	w := wish{fresh: true}
+	w := placementRequest{fresh: true}
 	for file := range uint64(c.options.Files) {
 		s, slots := c.schemeOf(file), c.image[int64(file)*c.stride:][:c.stride]
 		w.scheme, w.draws = s, key.At(0, file)

@@ -148,7 +148,7 @@ func (t *term) begin(first bool) {
 	}
 	for i := range t.peers {
 		p := &t.peers[i]
-		p.fresh, p.orders, p.doomed = first, nil, nil
+		p.fresh, p.orders, p.invalidated = first, nil, nil
 		t.moved[i] = p.original != t.allDisks() || p.leaving
 	}
 	t.refresh()
@@ -259,7 +259,7 @@ func (t *term) place(r request) response {
 
 // pipeline chooses the DataNodes that a new block lacks, beginning with the writer's own.
 func (t *term) pipeline(r request, s *scheme, size int64) []int {
-	w := wish{scheme: s, size: size, fresh: true, excluded: r.excluded, draws: t.env.Draw("placement")}
+	w := placementRequest{scheme: s, size: size, fresh: true, excluded: r.excluded, draws: t.env.Draw("placement")}
 	chosen := slices.Clone(r.kept)
 	if own := r.from.node; len(chosen) == 0 && own >= 0 && t.placer.fits(&w, nil, own, 1) {
 		chosen = append(chosen, own)
@@ -286,7 +286,7 @@ func (t *term) await(from nodes.Request, r request) {
 // sealed only when DataNodes have reported enough replicas with its stamp. The writer's word does
 // not count.
 func (t *term) trySeal(s seal) bool {
-	if t.take(s.block).readable() < t.schemeOf(s.key).needed {
+	if t.classify(s.block).readable() < t.schemeOf(s.key).needed {
 		return !s.alarm.IsSet()
 	}
 	if !s.alarm.Stop() {
@@ -322,7 +322,7 @@ func (t *term) locate(r request, count int64) response {
 	draws := t.env.Draw("order of replicas")
 	for index := r.index; index < min(r.index+cmp.Or(count, prefetch), s.blocks); index++ {
 		b, _ := t.names.describe(t.id(f.number, index))
-		c := t.take(b)
+		c := t.classify(b)
 		if c.readable() < s.data && t.starting {
 			return response{refusal: inSafeMode}
 		}
@@ -341,8 +341,8 @@ func (t *term) rank(replicas []holding, s *scheme, reader whereabouts, draws *si
 	}
 	last := func(l location) bool { return t.peers[l.node].leaving || t.stale(l.node) }
 	slices.SortStableFunc(locations, func(a, b location) int {
-		return cmp.Or(order01(last(a), last(b)), order01(int(a.piece) >= s.data, int(b.piece) >= s.data),
-			order01(a.node != reader.node, b.node != reader.node), order01(t.stores[a.node].rack != reader.rack, t.stores[b.node].rack != reader.rack))
+		return cmp.Or(compareBools(last(a), last(b)), compareBools(int(a.piece) >= s.data, int(b.piece) >= s.data),
+			compareBools(a.node != reader.node, b.node != reader.node), compareBools(t.stores[a.node].rack != reader.rack, t.stores[b.node].rack != reader.rack))
 	})
 	return locations
 }

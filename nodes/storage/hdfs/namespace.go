@@ -118,17 +118,17 @@ func (n *namespace) apply(e edit) (dropped *file) {
 	return dropped
 }
 
-// standing is what a block is to the namespace. Only garbage may be deleted outright. An unsealed
+// blockStatus is what a block is to the namespace. Only garbage may be deleted outright. An unsealed
 // block must be left alone.
-type standing uint8
+type blockStatus uint8
 
 const (
-	unsealed standing = iota // it is being written, or its file is newer than this namespace
+	unsealed blockStatus = iota // it is being written, or its file is newer than this namespace
 	current
 	garbage
 )
 
-func (n *namespace) describe(id blockID) (block, standing) {
+func (n *namespace) describe(id blockID) (block, blockStatus) {
 	number, index := n.cluster.split(id)
 	first := uint64(n.cluster.options.Files)
 	if number < first {

@@ -29,11 +29,11 @@ type repairs struct {
 	lacking int64 // of the needs: those that are missing
 	rounds  int64 // since the queues last began from the front
 
-	pending map[blockID][]pledge
-	young   deque.Deque[youth]
-	spared  map[blockID]bool // the young ones
-	touched []blockID        // to be reviewed in the next round
-	busy    bool             // it has told that a repair is going on
+	pending  map[blockID][]pendingReplica
+	recent   deque.Deque[recentBlock]
+	isRecent map[blockID]bool // the young ones
+	touched  []blockID        // to be reviewed in the next round
+	busy     bool             // it has told that a repair is going on
 }
 
 type need struct {
@@ -49,25 +49,25 @@ type ticket struct {
 	number uint64
 }
 
-// pledge is a replica that was ordered.
-type pledge struct {
+// pendingReplica is a replica that was ordered.
+type pendingReplica struct {
 	location
 	since sim.Time
 }
 
-// youth is a block that was just sealed, so that reports of it may be under way.
-type youth struct {
+// recentBlock is a block that was just sealed, so that reports of it may be under way.
+type recentBlock struct {
 	id    blockID
 	until sim.Time
 }
 
 func newRepairs() repairs {
-	return repairs{needs: make(map[blockID]need), pending: make(map[blockID][]pledge), spared: make(map[blockID]bool)}
+	return repairs{needs: make(map[blockID]need), pending: make(map[blockID][]pendingReplica), isRecent: make(map[blockID]bool)}
 }
 
 func (t *term) sealed(id blockID) {
-	t.spared[id] = true
-	t.young.Push(youth{id, t.env.Monotonic().Add(t.options.Heartbeat)})
+	t.isRecent[id] = true
+	t.recent.Push(recentBlock{id, t.env.Monotonic().Add(t.options.Heartbeat)})
 }
 
 // unusual lists the blocks that may be otherwise than the image says.
@@ -92,34 +92,34 @@ func (t *term) survey() {
 
 // review decides what a block needs: more replicas, fewer, or nothing.
 func (t *term) review(id blockID) {
-	if t.starting || t.spared[id] {
+	if t.starting || t.isRecent[id] {
 		return
 	}
-	b, standing := t.names.describe(id)
+	b, status := t.names.describe(id)
 	level := healthy
-	switch standing {
+	switch status {
 	case unsealed:
 		return
 	case garbage:
 		for _, h := range t.replicas(id) {
-			t.doom(h)
+			t.invalidate(h)
 		}
 	case current:
-		c := t.take(b)
-		if c.staying() < c.scheme.width() && c.doomed != nil { // they are needed after all
-			for _, h := range c.doomed {
-				delete(t.peers[h.node].doomed, id)
+		c := t.classify(b)
+		if c.staying() < c.scheme.width() && c.invalidated != nil { // they are needed after all
+			for _, h := range c.invalidated {
+				delete(t.peers[h.node].invalidated, id)
 			}
-			c = t.take(b)
+			c = t.classify(b)
 		}
-		t.redeem(id, c)
+		t.clearArrived(id, c)
 		level = t.urgency(c)
 		t.prune(c, level >= misplaced && level != missing)
 	}
 	t.enqueue(id, level)
 }
 
-func (t *term) urgency(c census) urgency {
+func (t *term) urgency(c replicaStates) urgency {
 	s, staying := c.scheme, c.staying()
 	switch spare := staying - s.data; {
 	case c.readable() < s.data:
@@ -136,11 +136,11 @@ func (t *term) urgency(c census) urgency {
 	return tooFew
 }
 
-// redeem forgets the orders whose replicas have arrived.
-func (t *term) redeem(id blockID, c census) {
-	if pledges, waiting := t.pending[id]; waiting {
-		holders := nodesOf(c.live, c.leaving, c.doomed)
-		if t.pending[id] = slices.DeleteFunc(pledges, func(p pledge) bool { return slices.Contains(holders, p.node) }); len(t.pending[id]) == 0 {
+// clearArrived forgets the orders whose replicas have arrived.
+func (t *term) clearArrived(id blockID, c replicaStates) {
+	if ordered, waiting := t.pending[id]; waiting {
+		holders := nodesOf(c.live, c.leaving, c.invalidated)
+		if t.pending[id] = slices.DeleteFunc(ordered, func(p pendingReplica) bool { return slices.Contains(holders, p.node) }); len(t.pending[id]) == 0 {
 			delete(t.pending, id)
 		}
 	}
@@ -164,18 +164,18 @@ func (t *term) enqueue(id blockID, level urgency) {
 	}
 }
 
-func (t *term) doom(h holding) {
+func (t *term) invalidate(h holding) {
 	p := &t.peers[h.node]
-	if p.doomed == nil {
-		p.doomed = make(map[blockID]uint64)
+	if p.invalidated == nil {
+		p.invalidated = make(map[blockID]uint64)
 	}
-	p.doomed[h.block] = h.serial
+	p.invalidated[h.block] = h.serial
 }
 
 // prune deletes the surplus of a block, and its bad replicas if it has enough good ones. A piece
 // that is there twice goes even if another is lacking, which may need its DataNode. All holders
 // must have reported in this term, because an earlier NameNode may have told one of them to delete.
-func (t *term) prune(c census, enough bool) {
+func (t *term) prune(c replicaStates, enough bool) {
 	if !enough {
 		c.bad = nil
 	}
@@ -184,7 +184,7 @@ func (t *term) prune(c census, enough bool) {
 		return
 	}
 	for _, h := range c.bad {
-		t.doom(h)
+		t.invalidate(h)
 	}
 	for live := c.live; len(live) > needed; {
 		holders := nodesOf(live)
@@ -195,9 +195,9 @@ func (t *term) prune(c census, enough bool) {
 		alone := func(h holding) bool { return t.placer.inRack(holders, h.node) == 1 }
 		heard := func(h holding) bool { return t.env.Monotonic().Sub(t.peers[h.node].heard) <= 4*t.options.Heartbeat }
 		h := slices.MinFunc(twins, func(a, b holding) int {
-			return cmp.Or(order01(alone(a), alone(b)), order01(heard(a), heard(b)), cmp.Compare(t.placer.nodes[a.node].free, t.placer.nodes[b.node].free))
+			return cmp.Or(compareBools(alone(a), alone(b)), compareBools(heard(a), heard(b)), cmp.Compare(t.placer.nodes[a.node].free, t.placer.nodes[b.node].free))
 		})
-		t.doom(h)
+		t.invalidate(h)
 		t.env.Tell(Removed, 1)
 		if live = slices.DeleteFunc(live, func(other holding) bool { return other.node == h.node }); t.placer.racksOf(nodesOf(live)) < t.placer.racksOf(holders) {
 			t.touched = append(t.touched, h.block)

@@ -19,11 +19,11 @@ type candidate struct {
 	free    int64 // bytes
 	rack    int32
 	open    bool // alive, and not leaving
-	shunned bool // stale or overloaded, so it is taken only if there is no other
+	avoided bool // stale or overloaded, so it is taken only if there is no other
 }
 
-// wish says for what DataNodes are chosen.
-type wish struct {
+// placementRequest says for what DataNodes are chosen.
+type placementRequest struct {
 	scheme   *scheme
 	size     int64
 	fresh    bool // a new block, and no repair
@@ -82,7 +82,7 @@ func (p *placer) inRack(nodes []int, of int) (count int) {
 
 // choose appends up to so many DataNodes to those that have the block, of which the first is
 // the source of a copy.
-func (p *placer) choose(w *wish, chosen []int, count int) []int {
+func (p *placer) choose(w *placementRequest, chosen []int, count int) []int {
 	for range count {
 		within, perRack := p.prefer(w, chosen)
 		node := p.pick(w, chosen, within, perRack)
@@ -97,7 +97,7 @@ func (p *placer) choose(w *wish, chosen []int, count int) []int {
 }
 
 // prefer returns where the next replica should go, and how many a rack may then have.
-func (p *placer) prefer(w *wish, chosen []int) (within span, perRack int) {
+func (p *placer) prefer(w *placementRequest, chosen []int) (within span, perRack int) {
 	all, have := span{0, len(p.nodes)}, len(chosen)
 	switch {
 	case p.rule == Random || p.open <= 1 || have == 0:
@@ -118,17 +118,17 @@ func (p *placer) prefer(w *wish, chosen []int) (within span, perRack int) {
 }
 
 // pick draws one DataNode that fits; -1 if there is none.
-func (p *placer) pick(w *wish, chosen []int, within span, perRack int) int {
+func (p *placer) pick(w *placementRequest, chosen []int, within span, perRack int) int {
 	const tries = 8 // then it is worth looking at all
 	for range tries {
-		if node := within.first + int(w.draws.Below(uint64(within.end-within.first))); !p.nodes[node].shunned && p.fits(w, chosen, node, perRack) {
+		if node := within.first + int(w.draws.Below(uint64(within.end-within.first))); !p.nodes[node].avoided && p.fits(w, chosen, node, perRack) {
 			return node
 		}
 	}
-	for _, shunned := range [...]bool{false, true} {
+	for _, avoided := range [...]bool{false, true} {
 		found, fitting := -1, uint64(0)
 		for node := within.first; node < within.end; node++ {
-			if p.nodes[node].shunned == shunned && p.fits(w, chosen, node, perRack) {
+			if p.nodes[node].avoided == avoided && p.fits(w, chosen, node, perRack) {
 				if fitting++; w.draws.Below(fitting) == 0 {
 					found = node
 				}
@@ -141,7 +141,7 @@ func (p *placer) pick(w *wish, chosen []int, within span, perRack int) int {
 	return -1
 }
 
-func (p *placer) fits(w *wish, chosen []int, node, perRack int) bool {
+func (p *placer) fits(w *placementRequest, chosen []int, node, perRack int) bool {
 	c := &p.nodes[node]
 	for _, other := range chosen {
 		if other == node {

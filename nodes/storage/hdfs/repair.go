@@ -21,7 +21,7 @@ func (t *term) refresh() (live int64) {
 		}
 	}
 	for i := range t.peers {
-		t.placer.nodes[i].shunned = t.stale(i) || (t.peers[i].load+1)*live > 2*load
+		t.placer.nodes[i].avoided = t.stale(i) || (t.peers[i].load+1)*live > 2*load
 	}
 	t.placer.count()
 	return live
@@ -35,9 +35,9 @@ func (t *term) round() {
 		return
 	}
 	t.survey()
-	for t.young.Len() > 0 && t.young.First().until <= t.env.Monotonic() {
-		id := t.young.Pop().id
-		delete(t.spared, id)
+	for t.recent.Len() > 0 && t.recent.First().until <= t.env.Monotonic() {
+		id := t.recent.Pop().id
+		delete(t.isRecent, id)
 		t.touched = append(t.touched, id)
 	}
 	touched := t.touched
@@ -79,7 +79,7 @@ func (t *term) rewind() {
 // schedule orders replicas of a block, and tells whether all that it lacks is ordered now.
 func (t *term) schedule(id blockID, level urgency) bool {
 	b, _ := t.names.describe(id)
-	c := t.take(b)
+	c := t.classify(b)
 	lacking := t.lacks(id, c)
 	if level == misplaced && t.pending[id] == nil {
 		return t.move(b, c)
@@ -101,7 +101,7 @@ func (t *term) schedule(id blockID, level urgency) bool {
 }
 
 // lacks returns a piece for each replica that a block neither has nor waits for.
-func (t *term) lacks(id blockID, c census) (pieces []uint8) {
+func (t *term) lacks(id blockID, c replicaStates) (pieces []uint8) {
 	var have erasure.Set
 	for _, h := range c.live {
 		have.Add(int(h.piece))
@@ -137,7 +137,7 @@ func (t *term) source(holders []holding, level urgency, draws *sim.Stream) (hold
 }
 
 // targets chooses DataNodes for some pieces. A bad replica is overwritten only if there is no other place.
-func (t *term) targets(b block, c census, source int, pieces []uint8, draws *sim.Stream) (targets []location) {
+func (t *term) targets(b block, c replicaStates, source int, pieces []uint8, draws *sim.Stream) (targets []location) {
 	chosen := nodesOf(c.live)
 	if i := slices.Index(chosen, source); i > 0 {
 		chosen[0], chosen[i] = chosen[i], chosen[0]
@@ -146,10 +146,10 @@ func (t *term) targets(b block, c census, source int, pieces []uint8, draws *sim
 		chosen = append(chosen, p.node)
 	}
 	have := len(chosen)
-	w := wish{scheme: c.scheme, size: t.replicaSize(b), excluded: nodesOf(c.doomed, c.bad), draws: *draws}
+	w := placementRequest{scheme: c.scheme, size: t.replicaSize(b), excluded: nodesOf(c.invalidated, c.bad), draws: *draws}
 	chosen = t.placer.choose(&w, chosen, len(pieces))
 	if c.bad != nil {
-		w.excluded = nodesOf(c.doomed)
+		w.excluded = nodesOf(c.invalidated)
 		chosen = t.placer.choose(&w, chosen, have+len(pieces)-len(chosen))
 	}
 	for i, node := range chosen[have:] {
@@ -159,7 +159,7 @@ func (t *term) targets(b block, c census, source int, pieces []uint8, draws *sim
 }
 
 // rebuild lets the first target compute the lost pieces of a block, and returns how many.
-func (t *term) rebuild(b block, c census, lacking []uint8, draws *sim.Stream) int {
+func (t *term) rebuild(b block, c replicaStates, lacking []uint8, draws *sim.Stream) int {
 	targets := t.targets(b, c, -1, lacking, draws)
 	if len(targets) == 0 || int64(len(t.peers[targets[0].node].orders)) >= 2*t.options.Streams {
 		return 0
@@ -169,7 +169,7 @@ func (t *term) rebuild(b block, c census, lacking []uint8, draws *sim.Stream) in
 }
 
 // move copies a replica from a crowded rack to one that has none. The surplus is deleted then.
-func (t *term) move(b block, c census) bool {
+func (t *term) move(b block, c replicaStates) bool {
 	holders, draws := nodesOf(c.live), t.env.Draw("repair")
 	crowded := slices.DeleteFunc(slices.Clone(c.live), func(h holding) bool { return t.placer.inRack(holders, h.node) == 1 })
 	source, found := t.source(crowded, misplaced, &draws)
@@ -183,7 +183,7 @@ func (t *term) move(b block, c census) bool {
 // order keeps an order for the next heartbeat of a DataNode, and returns how many replicas it makes.
 func (t *term) order(worker int, o order) int {
 	for _, target := range o.targets {
-		t.pending[o.id] = append(t.pending[o.id], pledge{target, t.env.Monotonic()})
+		t.pending[o.id] = append(t.pending[o.id], pendingReplica{target, t.env.Monotonic()})
 		t.placer.nodes[target.node].free -= t.replicaSize(o.block)
 	}
 	if o.targets != nil {
@@ -195,9 +195,9 @@ func (t *term) order(worker int, o order) int {
 // handOut returns the commands for a DataNode that is making so many copies. A deletion is
 // repeated until a report shows that it is done.
 func (t *term) handOut(p *peer, copying int64) (deletions []replica, orders []order) {
-	if len(p.doomed) > 0 {
-		for _, id := range slices.Sorted(maps.Keys(p.doomed))[:min(len(p.doomed), deletionsMax)] {
-			deletions = append(deletions, replica{block: id, serial: p.doomed[id]})
+	if len(p.invalidated) > 0 {
+		for _, id := range slices.Sorted(maps.Keys(p.invalidated))[:min(len(p.invalidated), deletionsMax)] {
+			deletions = append(deletions, replica{block: id, serial: p.invalidated[id]})
 		}
 	}
 	for len(p.orders) > 0 && copying+int64(len(orders)) < t.options.Streams {
@@ -213,7 +213,7 @@ func (t *term) handOut(p *peer, copying int64) (deletions []replica, orders []or
 func (t *term) expireOrders() {
 	now := t.env.Monotonic()
 	for _, id := range slices.Sorted(maps.Keys(t.pending)) {
-		if pledges := t.pending[id]; now.Sub(pledges[len(pledges)-1].since) > t.options.CopyTimeout {
+		if ordered := t.pending[id]; now.Sub(ordered[len(ordered)-1].since) > t.options.CopyTimeout {
 			delete(t.pending, id)
 			t.review(id)
 		}
@@ -235,7 +235,7 @@ func (t *term) tidy() {
 	}
 	t.survey()
 	needed := make(map[int]bool)
-	for _, id := range slices.Concat(slices.Sorted(maps.Keys(t.needs)), slices.Sorted(maps.Keys(t.spared))) {
+	for _, id := range slices.Concat(slices.Sorted(maps.Keys(t.needs)), slices.Sorted(maps.Keys(t.isRecent))) {
 		for _, h := range t.replicas(id) {
 			needed[h.node] = true
 		}
@@ -253,7 +253,7 @@ func (t *term) tidy() {
 // writesTo tells whether a DataNode has a block that is not sealed yet.
 func (t *term) writesTo(p *peer) bool {
 	return slices.ContainsFunc(slices.Sorted(maps.Keys(p.differs)), func(id blockID) bool {
-		_, standing := t.names.describe(id)
-		return standing == unsealed
+		_, status := t.names.describe(id)
+		return status == unsealed
 	})
 }

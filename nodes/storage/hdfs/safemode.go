@@ -83,15 +83,15 @@ func (t *term) reported() bool {
 		absent[i] = t.peers[i].original != t.allDisks()
 	}
 	for id := range t.affected(absent, t.unusual()) {
-		b, standing := t.names.describe(id)
-		if standing != current {
+		b, status := t.names.describe(id)
+		if status != current {
 			continue
 		}
 		needed := t.copied.needed
 		if s := t.schemeOf(b.key); s.pieces > 1 {
 			needed = s.data
 		}
-		if t.take(b).readable() < needed {
+		if t.classify(b).readable() < needed {
 			if allowed--; allowed < 0 {
 				return false
 			}

@@ -100,7 +100,7 @@ func (s *Session) Read(key uint64, index, most int64, done func(data []byte, rea
 			a.gather(b, func(data []byte, ok bool) {
 				if !ok {
 					a.ended = 0
-					a.setBack(fmt.Sprintf("no DataNode could deliver block %d", index), try)
+					a.retry(fmt.Sprintf("no DataNode could deliver block %d", index), try)
 					return
 				}
 				if most == 0 {
@@ -133,7 +133,7 @@ func (a *Access) place(bytes, copies int64) {
 	a.ask(request{step: placing}, 0, func(r response) {
 		if int64(len(r.targets)) < min(copies, a.options.Minimum) {
 			a.failed = nil
-			a.setBack("too few DataNodes", func() { a.place(bytes, copies) })
+			a.retry("too few DataNodes", func() { a.place(bytes, copies) })
 			return
 		}
 		route, draws := []nodes.Stop{{Node: a.env.ID()}}, a.env.Draw("disk")

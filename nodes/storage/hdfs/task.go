@@ -119,7 +119,7 @@ func (t *task) gather(b located, done func(data []byte, ok bool)) {
 	s := t.schemeOf(b.key)
 	queue := slices.Clone(b.locations)
 	slices.SortStableFunc(queue, func(x, y location) int {
-		return order01(slices.Contains(t.failed, x.node), slices.Contains(t.failed, y.node))
+		return compareBools(slices.Contains(t.failed, x.node), slices.Contains(t.failed, y.node))
 	})
 	pieces := make([][]byte, s.pieces)
 	var present, sought erasure.Set // sought includes present
@@ -152,8 +152,8 @@ func (t *task) gather(b located, done func(data []byte, ok bool)) {
 	more()
 }
 
-// order01 sorts false before true.
-func order01(a, b bool) int { return int(one(a) - one(b)) }
+// compareBools sorts false before true.
+func compareBools(a, b bool) int { return int(one(a) - one(b)) }
 
 // fetch reads one replica.
 func (t *task) fetch(b block, l location, done func(data []byte, ok bool)) {

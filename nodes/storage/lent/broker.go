@@ -7,18 +7,18 @@ import (
 	"nines/sim"
 )
 
-// broker keeps the books. It serves clients, audits devices and repairs files.
+// broker keeps the catalog. It serves clients, audits devices and repairs files.
 type broker struct {
 	*Cluster
-	env     *nodes.Env
-	audited int     // the device whose turn it was last
-	dice    sim.Key // of the audits, each of which is a cause of its own
-	workshop
+	env      *nodes.Env
+	audited  int     // the device whose turn it was last
+	auditKey sim.Key // of the audits, each of which is a cause of its own
+	repairQueue
 }
 
 func (b *broker) Start(env *nodes.Env) {
 	b.env = env
-	for _, m := range b.books.roster {
+	for _, m := range b.catalog.roster {
 		// It was not listening, so it holds the time that it was down against nobody.
 		if m.expiry = (nodes.Alarm{}); !m.writtenOff {
 			m.heard = env.Monotonic()
@@ -33,10 +33,10 @@ func (b *broker) Start(env *nodes.Env) {
 	if every := b.options.Audit.Every; every > 0 {
 		draws := env.Draw("first audit")
 		b.audited = int(draws.Below(uint64(len(b.devices))))
-		b.dice = env.Key("audit")
+		b.auditKey = env.Key("audit")
 		env.Every("audit", max(1, every/time.Duration(len(b.devices))), b.audit)
 	}
-	b.openWorkshop()
+	b.startRepairs()
 }
 
 // Leader lets faults name the broker as the leader of its system.
@@ -68,11 +68,11 @@ func (b *broker) present(m *member) bool {
 
 // hear takes a check-in.
 func (b *broker) hear(c checkIn) {
-	m := b.books.member(c.who)
-	needsAnswer := b.env.Request().Called() || m.trash != nil || m.disqualified
+	m := b.catalog.member(c.who)
+	needsAnswer := b.env.Request().Called() || m.toDelete != nil || m.disqualified
 	if !c.goodbye && needsAnswer {
-		b.env.Reply(orders{identity: m.identity, trash: m.trash, disqualified: m.disqualified})
-		m.trash = nil
+		b.env.Reply(orders{identity: m.identity, trash: m.toDelete, disqualified: m.disqualified})
+		m.toDelete = nil
 	}
 	if c.serial <= m.serial {
 		return
@@ -81,7 +81,7 @@ func (b *broker) hear(c checkIn) {
 	m.serial, m.heard, m.left, m.full = c.serial, b.env.Monotonic(), c.goodbye, c.full
 	b.await(m)
 	if returns {
-		b.books.writeOff(m, false)
+		b.catalog.writeOff(m, false)
 		b.changed(m.pieces...)
 	}
 	if !hadRoom && b.hasRoom(m) {
@@ -101,18 +101,18 @@ func (b *broker) await(m *member) {
 		if len(m.pieces) > 0 && !m.writtenOff {
 			b.env.Tell(WrittenOff, int64(len(m.pieces)))
 		}
-		b.books.writeOff(m, true)
+		b.catalog.writeOff(m, true)
 		b.changed(m.pieces...)
 	})
 }
 
 // locate names all holders, because one that seems absent may be back.
 func (b *broker) locate(key uint64) response {
-	f := b.books.files[key]
+	f := b.catalog.files[key]
 	if f == nil {
 		return response{}
 	}
-	places := f.places(anybody)
+	places := f.places(anyMember)
 	if len(places) < b.code.needed {
 		return response{refusal: tooFewPieces}
 	}
@@ -123,12 +123,12 @@ func (b *broker) locate(key uint64) response {
 // has just gone. Storj offers 110 for 80. If too few are present, it adds absent ones.
 func (b *broker) reserve() response {
 	draws, wanted := b.env.Draw("placement"), (11*b.code.pieces+7)/8
-	places := b.books.choose(&draws, wanted, nil, b.present)
+	places := b.catalog.choose(&draws, wanted, nil, b.present)
 	var taken []*member
 	for _, p := range places {
-		taken = append(taken, b.books.members[p.who])
+		taken = append(taken, b.catalog.members[p.who])
 	}
-	places = append(places, b.books.choose(&draws, wanted-len(places), taken, anybody)...)
+	places = append(places, b.catalog.choose(&draws, wanted-len(places), taken, anyMember)...)
 	if int64(len(places)) < b.options.Write {
 		return response{refusal: tooFewDevices}
 	}
@@ -146,11 +146,11 @@ func (b *broker) commit(c commit, r nodes.Request) {
 				return
 			}
 			// A holder may have been disqualified since it was offered.
-			if c.places != nil && b.books.accepted(c.places) < b.options.Write {
+			if c.places != nil && b.catalog.accepted(c.places) < b.options.Write {
 				r.Reply(b.env, response{refusal: tooFewDevices})
 				return
 			}
-			if f := b.books.enter(c.key, c.record); f != nil && b.options.Repair.Every == 0 {
+			if f := b.catalog.enter(c.key, c.record); f != nil && b.options.Repair.Every == 0 {
 				b.check(f)
 			}
 			r.Reply(b.env, response{})
@@ -164,11 +164,11 @@ const wholeScore = million * million
 // audit asks the next device for a piece that it cannot foresee. Silence is absence, and no failure.
 func (b *broker) audit() {
 	b.audited = (b.audited + 1) % len(b.devices)
-	m := b.books.latest[b.audited]
+	m := b.catalog.latest[b.audited]
 	if m == nil || len(m.pieces) == 0 || !b.present(m) {
 		return
 	}
-	draws := b.dice.At(b.env.Cause(), 0)
+	draws := b.auditKey.At(b.env.Cause(), 0)
 	p := m.pieces[draws.Below(uint64(len(m.pieces)))]
 	b.env.Call(b.devices[m.device], get{place: p.place(), audit: true}, b.options.Timeout, func(reply nodes.Message, _ bool) {
 		// A piece that was struck meanwhile may be deleted with good reason.
@@ -187,7 +187,7 @@ func (b *broker) assess(p *piece, passed, strike bool) {
 	if o := &b.options.Audit; o.Every > 0 && p.holder.score(passed, o.Memory) < o.PerMillion*million {
 		b.disqualify(p.holder)
 	} else if !passed && strike {
-		b.books.strike(p)
+		b.catalog.unlist(p)
 		b.changed(p)
 	}
 }
@@ -208,7 +208,7 @@ func (b *broker) disqualify(m *member) {
 	b.env.Tell(Disqualified, m.audits)
 	for len(m.pieces) > 0 {
 		p := m.pieces[len(m.pieces)-1]
-		b.books.strike(p)
+		b.catalog.unlist(p)
 		b.changed(p)
 	}
 	b.env.Send(b.devices[m.device], orders{identity: m.identity, disqualified: true})

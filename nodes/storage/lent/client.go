@@ -76,7 +76,7 @@ func (o *operation) read(r record) {
 	}
 	o.download(r.hashes, r.places, func(place, bool) {}, func(whole content, ok bool) {
 		if ok {
-			o.ledger.delivered(o.asked.Key, r.value, whole)
+			o.observer.delivered(o.asked.Key, r.value, whole)
 			o.done(ask.Answer{Outcome: ask.OK, Result: r.value})
 			return
 		}

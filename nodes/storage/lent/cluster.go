@@ -9,17 +9,17 @@ import (
 )
 
 // Cluster is what outlives the processes of a system: the configuration, what is on the disks,
-// and the ledger of the experiment.
+// and the observer of the experiment.
 type Cluster struct {
 	options Options
 	world   *nodes.Cluster
 	code    code
 
-	broker  nodes.ID
-	devices []nodes.ID
-	stores  []store // by device
-	books   books
-	ledger  ledger
+	broker   nodes.ID
+	devices  []nodes.ID
+	stores   []store // by device
+	catalog  catalog
+	observer observer
 }
 
 // New returns a cluster without machines.
@@ -37,21 +37,21 @@ func (c *Cluster) Broker() nodes.Protocol { return &broker{Cluster: c} }
 // devices are in ascending order.
 func (c *Cluster) Open(broker nodes.ID, devices []nodes.ID) {
 	c.broker, c.devices, c.stores = broker, devices, make([]store, len(devices))
-	c.ledger.open(c)
-	c.books.open(c)
+	c.observer.open(c)
+	c.catalog.open(c)
 	for i, id := range devices {
 		c.stores[i].open(c, i, c.world.Node(id))
-		c.books.member(who{device: i})
+		c.catalog.member(who{device: i})
 	}
 	layout := c.world.Engine().Key("lent.layout", sim.HashString(c.world.Node(broker).Name()))
 	for key := range uint64(c.options.Files) {
 		draws, pieces := layout.At(0, key), c.code.encode(c.code.original(key, ask.Nil))
-		r := record{hashes: c.code.hashes(pieces), places: c.books.choose(&draws, c.code.pieces, nil, anybody)}
+		r := record{hashes: c.code.hashes(pieces), places: c.catalog.choose(&draws, c.code.pieces, nil, anyMember)}
 		for i := range r.places {
 			r.places[i].index = i
 			c.stores[r.places[i].device].preload(r.places[i].ticket, pieces[i])
 		}
-		c.books.enter(key, r)
+		c.catalog.enter(key, r)
 	}
 }
 

@@ -21,7 +21,7 @@ func (d *device) Start(env *nodes.Env) {
 	}
 }
 
-// Crashed lets the ledger see what the disk has kept.
+// Crashed lets the observer see what the disk has kept.
 func (d *device) Crashed() { d.store.disturbed() }
 
 func (d *device) report(goodbye bool) checkIn {

@@ -9,8 +9,8 @@ import (
 	"nines/sim/dist"
 )
 
-// workshop is the broker's repairs. A crash forgets them, and the next check finds them again.
-type workshop struct {
+// repairQueue has the broker's repairs. A crash forgets them, and the next check finds them again.
+type repairQueue struct {
 	queues  []deque.Deque[*job] // by rank; a job that has moved up leaves an entry behind
 	running []*job
 	pending int64  // jobs that wait or run, without those that are stalled
@@ -24,16 +24,16 @@ type job struct {
 	pause   time.Duration // before the last try
 	queued  bool
 	stalled bool  // no device can take a piece
-	parked  bool  // it is in workshop.parked
+	parked  bool  // it is in repairQueue.parked
 	rank    int64 // the pieces that counted when it was queued
 }
 
 // pauseMax bounds the time between two tries.
 const pauseMax = time.Hour
 
-func (b *broker) openWorkshop() {
+func (b *broker) startRepairs() {
 	b.queues = make([]deque.Deque[*job], b.code.pieces+1)
-	for _, f := range b.books.all() {
+	for _, f := range b.catalog.all() {
 		f.job = nil
 	}
 	every := b.options.Repair.Every
@@ -43,22 +43,22 @@ func (b *broker) openWorkshop() {
 	}
 	var timer *nodes.Timer
 	timer = b.env.NewTimer("check", func() {
-		b.books.checked = b.env.Monotonic()
+		b.catalog.checked = b.env.Monotonic()
 		timer.Reset(every)
 		b.checkAll()
 	})
-	timer.Reset(b.books.checked.Add(every).Sub(b.env.Monotonic()))
+	timer.Reset(b.catalog.checked.Add(every).Sub(b.env.Monotonic()))
 }
 
-// Crashed tells the ledger that the files under repair are no longer in the broker's memory.
+// Crashed tells the observer that the files under repair are no longer in the broker's memory.
 func (b *broker) Crashed() {
 	for _, j := range b.running {
-		b.ledger.hold(j.file, false)
+		b.observer.hold(j.file, false)
 	}
 }
 
 func (b *broker) checkAll() {
-	for _, f := range b.books.all() {
+	for _, f := range b.catalog.all() {
 		b.check(f)
 	}
 }
@@ -181,7 +181,7 @@ func (b *broker) vacancies(f *file) (indexes []int, targets []place) {
 	}
 	indexes = append(indexes, absent...)
 	draws := b.env.Draw("placement")
-	return indexes, b.books.choose(&draws, 2*len(indexes)+2, taken, b.hasRoom)
+	return indexes, b.catalog.choose(&draws, 2*len(indexes)+2, taken, b.hasRoom)
 }
 
 // repair reads a file and writes the pieces that do not count. It reads nothing unless there is
@@ -196,7 +196,7 @@ func (b *broker) repair(j *job) {
 		return
 	}
 	b.running = append(b.running, j)
-	b.ledger.hold(j.file, true)
+	b.observer.hold(j.file, true)
 	t := &task{Cluster: b.Cluster, env: b.env, repair: true}
 	sources, draws := j.places(b.present), b.env.Draw("sources")
 	for i := range sources {
@@ -223,16 +223,16 @@ func (b *broker) repair(j *job) {
 func (b *broker) finish(j *job, stored []place) {
 	for _, at := range stored {
 		if j.retired {
-			b.books.discard(at)
+			b.catalog.discard(at)
 		} else {
-			b.books.list(j.file, at)
+			b.catalog.list(j.file, at)
 		}
 	}
 	if stored != nil && !j.retired {
 		b.env.Tell(Repaired, int64(len(stored)))
 	}
 	b.running = slices.DeleteFunc(b.running, func(other *job) bool { return other == j })
-	b.ledger.hold(j.file, false)
+	b.observer.hold(j.file, false)
 	b.conclude(j)
 	b.dispatch()
 }

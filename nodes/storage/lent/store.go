@@ -22,39 +22,39 @@ type store struct {
 	end     int64   // of the real bytes
 	vacant  []int64 // offsets before it
 	fragile bool    // the disk has had a fault, so a write or a crash may do damage
-	halted  bool    // the disk is dead or stuck; only the ledger knows
+	halted  bool    // the disk is dead or stuck; only the observer knows
 
-	character sim.Key
-	cheats    bool
-	audited   bool
-	greed     int64 // a cheat loses a piece whenever this reaches a million
+	cheatKey   sim.Key
+	cheats     bool
+	audited    bool
+	lossCredit int64 // a cheat loses a piece whenever this reaches a million
 }
 
 func (s *store) open(c *Cluster, index int, n *nodes.Node) {
-	*s = store{cluster: c, disk: n.Disks()[0], who: who{device: index}, character: c.world.Engine().Key("lent.cheat", sim.HashString(n.Name()))}
+	*s = store{cluster: c, disk: n.Disks()[0], who: who{device: index}, cheatKey: c.world.Engine().Key("lent.cheat", sim.HashString(n.Name()))}
 	s.renew()
-	s.disk.WatchDamage(func() { c.ledger.survey(s.who) })
+	s.disk.WatchDamage(func() { c.observer.survey(s.who) })
 	s.disk.Watch(func() {
 		old := s.who
 		if s.fragile = true; s.identity != s.disk.Wipes() {
 			s.renew()
 		}
 		s.halted = s.disk.Speed() == 0
-		c.ledger.survey(old)
+		c.observer.survey(old)
 	})
 }
 
 // renew makes the store that of a newcomer.
 func (s *store) renew() {
-	*s = store{cluster: s.cluster, disk: s.disk, who: who{s.device, s.disk.Wipes()}, character: s.character, held: make(map[uint64]uint64)}
-	draws := s.character.At(0, s.identity)
-	s.cheats, s.greed = int64(draws.Below(million)) < s.cluster.options.Cheats.PerMillion, int64(draws.Below(million))
+	*s = store{cluster: s.cluster, disk: s.disk, who: who{s.device, s.disk.Wipes()}, cheatKey: s.cheatKey, held: make(map[uint64]uint64)}
+	draws := s.cheatKey.At(0, s.identity)
+	s.cheats, s.lossCredit = int64(draws.Below(million)) < s.cluster.options.Cheats.PerMillion, int64(draws.Below(million))
 }
 
 // loses tells whether a cheat gives up the next piece. It spreads its losses evenly.
 func (s *store) loses() bool {
-	s.greed = s.greed%million + s.cluster.options.Cheats.LosesPerMillion
-	return s.greed >= million
+	s.lossCredit = s.lossCredit%million + s.cluster.options.Cheats.LosesPerMillion
+	return s.lossCredit >= million
 }
 
 // accept returns what the device keeps of a piece.
@@ -76,7 +76,7 @@ func (s *store) guess(asked uint64) {
 			s.remove(ticket)
 		}
 	}
-	s.cluster.ledger.survey(s.who)
+	s.cluster.observer.survey(s.who)
 }
 
 func (s *store) allocate() (offset int64) {
@@ -142,10 +142,10 @@ func (s *store) write(ticket uint64, c content, done func(ok bool)) {
 	})
 }
 
-// disturbed lets the ledger look for pieces that a write or a crash has damaged.
+// disturbed lets the observer look for pieces that a write or a crash has damaged.
 func (s *store) disturbed() {
 	if s.fragile && s.cluster.options.Real {
-		s.cluster.ledger.survey(s.who)
+		s.cluster.observer.survey(s.who)
 	}
 }
 
@@ -174,7 +174,7 @@ func (s *store) read(ticket uint64, audit bool, done func(answer)) {
 	}
 }
 
-// peek is read for the ledger. It takes no time.
+// peek is read for the observer. It takes no time.
 func (s *store) peek(ticket uint64) (c content, ok bool) {
 	at, has := s.held[ticket]
 	if !has || !s.cluster.options.Real {

@@ -37,7 +37,7 @@ func (t *task) stream(at place, up bool, done func(ok bool)) {
 	}
 	t.flows = append(t.flows, t.env.Stream(nodes.Stream{Route: route, Bytes: t.options.PieceSize(), Patience: t.options.Timeout}, func(b *nodes.Breach) {
 		if b == nil && t.repair {
-			t.ledger.moved(up)
+			t.observer.moved(up)
 		}
 		done(b == nil)
 	}))

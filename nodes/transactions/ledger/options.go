@@ -84,7 +84,7 @@ const (
 // New returns one incarnation of a machine. Its group are the Env.Members. It needs a disk.
 func New(o *Options) nodes.Protocol {
 	return &replicated.Member{Group: o.Group, State: func(m *host.Member) host.Machine {
-		return &server{accounts: newAccounts(o), member: m, env: m.Env, lines: make(map[uint64]*line)}
+		return &server{accounts: newAccounts(o), member: m, env: m.Env, lockQueues: make(map[uint64]*lockQueue)}
 	}}
 }
 

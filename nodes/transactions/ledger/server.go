@@ -18,10 +18,10 @@ import (
 type server struct {
 	replicated.WholeLog
 	accounts
-	member  *host.Member
-	env     *nodes.Env
-	serving bool
-	lines   map[uint64]*line // by key
+	member     *host.Member
+	env        *nodes.Env
+	serving    bool
+	lockQueues map[uint64]*lockQueue // by key
 }
 
 // call is a request that has not been answered.
@@ -31,8 +31,8 @@ type call struct {
 	until   sim.Time // its sender waits, by the monotonic clock
 }
 
-// line are the calls that wait for the lock of a key, oldest first.
-type line struct {
+// lockQueue has the calls that wait for the lock of a key, oldest first.
+type lockQueue struct {
 	deque.Deque[*call]
 	logging bool // the one before them is on its way into the log
 }
@@ -40,12 +40,12 @@ type line struct {
 // Lead sends those who wait for a lock to the next leader.
 func (s *server) Lead(leads bool) {
 	s.serving = leads
-	for _, key := range slices.Sorted(maps.Keys(s.lines)) {
-		for l := s.lines[key]; l.Len() > 0; {
+	for _, key := range slices.Sorted(maps.Keys(s.lockQueues)) {
+		for l := s.lockQueues[key]; l.Len() > 0; {
 			s.reply(l.Pop(), s.member.Refusal())
 		}
 	}
-	clear(s.lines)
+	clear(s.lockQueues)
 }
 
 // Receive works on a request.
@@ -79,10 +79,10 @@ func (s *server) worked(c *call) {
 	case c.verb != Prepare || s.holdings[s.claimOf(&c.command)] != holding{}:
 		s.propose(c, func() { s.admit(c.key) })
 	default:
-		if s.lines[c.key] == nil {
-			s.lines[c.key] = new(line)
+		if s.lockQueues[c.key] == nil {
+			s.lockQueues[c.key] = new(lockQueue)
 		}
-		s.lines[c.key].Push(c)
+		s.lockQueues[c.key].Push(c)
 		s.admit(c.key)
 	}
 }
@@ -98,7 +98,7 @@ func (s *server) fails() bool {
 // admit lets the next call try for the lock of a key, if that is free. This only spares the log
 // commands that would fail. Whether a call gets the lock is decided when its command is applied.
 func (s *server) admit(key uint64) {
-	l := s.lines[key]
+	l := s.lockQueues[key]
 	if l == nil || l.logging {
 		return
 	}
@@ -106,7 +106,7 @@ func (s *server) admit(key uint64) {
 		l.Pop()
 	}
 	if l.Len() == 0 {
-		delete(s.lines, key)
+		delete(s.lockQueues, key)
 	} else if s.locks[key] == 0 {
 		l.logging = true
 		s.propose(l.Pop(), func() {
@@ -139,8 +139,8 @@ func (s *server) Apply(index uint64, record []byte) ask.Answer {
 
 // KeptCauses names the calls that wait for a lock.
 func (s *server) KeptCauses(keep func(sim.Cause)) {
-	for _, key := range slices.Sorted(maps.Keys(s.lines)) {
-		for c := range s.lines[key].All() {
+	for _, key := range slices.Sorted(maps.Keys(s.lockQueues)) {
+		for c := range s.lockQueues[key].All() {
 			keep((*c).request.Cause())
 		}
 	}

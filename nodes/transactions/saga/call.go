@@ -14,7 +14,7 @@ type pending struct {
 	orchestrator *orchestrator
 	order        *order
 	call         *Call
-	reign        int64
+	epoch        int64
 	done         func(result)
 }
 
@@ -31,7 +31,7 @@ func (o *orchestrator) call(s *order, c *Call, round int64, done func(result)) {
 	}
 	o.Journal.note(s, Event{What: Asked, Call: c})
 	replicated.Within(o.env, s.cause, func() {
-		o.callers[c].Do(op, o.env.Monotonic().Add(c.Limit), &pending{o, s, c, o.reign, done})
+		o.callers[c].Do(op, o.env.Monotonic().Add(c.Limit), &pending{o, s, c, o.epoch, done})
 	})
 }
 
@@ -51,7 +51,7 @@ func (p *pending) Answered(_ *ask.Caller, _ *ask.Operation, a *ask.Answer) {
 	}
 	o := p.orchestrator
 	o.Journal.note(p.order, Event{What: Answered, Call: p.call, Outcome: a.Outcome, Declined: r == declined, Strays: a.Strays, Reason: a.Reason})
-	if o.reign == p.reign {
+	if o.epoch == p.epoch {
 		p.done(r)
 	}
 }

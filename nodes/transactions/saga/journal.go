@@ -14,13 +14,13 @@ type Journal struct {
 	// not act on the world.
 	Changed func(*Order)
 
-	byID  map[ask.ID]*Order
-	turns map[life]uint64 // how many records of each were applied
+	byID     map[ask.ID]*Order
+	versions map[orderIncarnation]uint64 // how many records of each were applied
 }
 
-type life struct {
-	id   ask.ID
-	life uint64
+type orderIncarnation struct {
+	id          ask.ID
+	incarnation uint64
 }
 
 // Order is one of them. If the orchestrator has forgotten it and is asked again, it begins anew.
@@ -62,19 +62,19 @@ func (j *Journal) Order(id ask.ID) *Order { return j.byID[id.Operation()] }
 
 // reached notes a change of phase, unless another member or incarnation has applied its record before.
 func (j *Journal) reached(s *order) {
-	if j == nil || j.turns[life{s.id, s.life}] >= s.turn {
+	if j == nil || j.versions[orderIncarnation{s.id, s.incarnation}] >= s.version {
 		return
 	}
 	if j.byID == nil {
-		j.byID, j.turns = make(map[ask.ID]*Order), make(map[life]uint64)
+		j.byID, j.versions = make(map[ask.ID]*Order), make(map[orderIncarnation]uint64)
 	}
-	j.turns[life{s.id, s.life}] = s.turn
+	j.versions[orderIncarnation{s.id, s.incarnation}] = s.version
 	o := j.byID[s.id]
 	if o == nil {
 		o = &Order{ID: s.id, Key: s.key, Began: j.Now()}
 		j.byID[s.id], j.Orders = o, append(j.Orders, o)
 	}
-	if s.turn > 1 && o.Phase == s.phase {
+	if s.version > 1 && o.Phase == s.phase {
 		return
 	}
 	if o.Phase, o.Declined, o.Ended = s.phase, s.declined, sim.Never; s.phase >= Completed {

@@ -24,9 +24,9 @@ type orchestrator struct {
 	phase   time.Duration // of the polls
 
 	serving bool
-	// reign counts the changes of serving. A call or a timer remembers it, and does nothing if it
+	// epoch counts the changes of serving. A call or a timer remembers it, and does nothing if it
 	// has changed, so a leader that has stepped down starts no further call.
-	reign int64
+	epoch int64
 }
 
 func newOrchestrator(options *Options, m *host.Member) *orchestrator {
@@ -50,7 +50,7 @@ func newOrchestrator(options *Options, m *host.Member) *orchestrator {
 // of earlier leaders.
 func (o *orchestrator) Lead(leads bool) {
 	o.serving = leads
-	o.reign++
+	o.epoch++
 	for _, r := range o.relays {
 		r.sending = sending{}
 	}
@@ -75,7 +75,7 @@ func (o *orchestrator) Lead(leads bool) {
 }
 
 // log makes a record durable and applies it. Then it goes on in a cause, unless the record was
-// stale or the reign is over.
+// stale or the epoch is over.
 func (o *orchestrator) log(cause sim.Cause, then func(), words ...uint64) {
 	o.propose(cause, func(a ask.Answer) {
 		if a.Outcome == ask.OK && o.serving {
@@ -105,8 +105,8 @@ func (o *orchestrator) Receive(request nodes.Request) {
 	case r.Verb != Place:
 		o.reply(request, ask.Answer{Outcome: ask.Fail, Reason: "a saga cannot " + r.Verb.Name})
 	default:
-		id, life := r.ID.Operation(), o.env.Draw("life")
-		o.propose(request.Cause(), func(a ask.Answer) { o.began(id, request, a.Outcome == ask.OK) }, begun, uint64(id), r.Client, r.Key, life.Uint64())
+		id, incarnation := r.ID.Operation(), o.env.Draw("life")
+		o.propose(request.Cause(), func(a ask.Answer) { o.began(id, request, a.Outcome == ask.OK) }, begun, uint64(id), r.Client, r.Key, incarnation.Uint64())
 	}
 }
 
@@ -143,16 +143,16 @@ func (o *orchestrator) advance(s *order) {
 // work calls a step or its compensation, and logs the result. Only the last vote of a two-phase
 // commit needs a record.
 func (o *orchestrator) work(s *order, step int64) {
-	c, turn := o.Steps[step].Do, s.turn
+	c, version := o.Steps[step].Do, s.version
 	if s.phase == Undoing {
 		c = o.Steps[step].Undo
 	}
-	o.call(s, c, int64(turn), func(r result) {
+	o.call(s, c, int64(version), func(r result) {
 		if o.TwoPhase && r == succeeded && step+1 < int64(len(o.Steps)) {
 			o.work(s, step+1)
 			return
 		}
-		o.log(s.cause, func() { o.advance(s) }, answered, uint64(s.id), turn, uint64(step), uint64(r))
+		o.log(s.cause, func() { o.advance(s) }, answered, uint64(s.id), version, uint64(step), uint64(r))
 	})
 }
 
@@ -171,9 +171,9 @@ func (o *orchestrator) later(failures int64, f func()) {
 }
 
 func (o *orchestrator) after(d time.Duration, f func()) {
-	reign := o.reign
+	epoch := o.epoch
 	o.env.After(d, func() {
-		if o.reign == reign {
+		if o.epoch == epoch {
 			f()
 		}
 	})

@@ -28,7 +28,7 @@ type relay struct {
 type sending struct {
 	polling bool
 	last    uint64                        // number of the last row that it has read
-	chains  map[uint64]*deque.Deque[*row] // of each key; only the first may be under way
+	byKey   map[uint64]*deque.Deque[*row] // of each key; only the first may be under way
 	ready   deque.Deque[uint64]           // keys whose first row waits for a place
 	busy    int64
 }
@@ -58,16 +58,16 @@ func (o *orchestrator) wakeRelays() {
 }
 
 func (o *orchestrator) read(r *relay) {
-	if r.polling = false; r.chains == nil {
-		r.chains = make(map[uint64]*deque.Deque[*row])
+	if r.polling = false; r.byKey == nil {
+		r.byKey = make(map[uint64]*deque.Deque[*row])
 	}
 	r.rows.AscendGreaterOrEqual(&row{number: r.last + 1}, func(w *row) bool {
 		key := w.order.keyOf(r.call)
-		if r.chains[key] == nil {
-			r.chains[key] = new(deque.Deque[*row])
+		if r.byKey[key] == nil {
+			r.byKey[key] = new(deque.Deque[*row])
 			r.ready.Push(key)
 		}
-		r.chains[key].Push(w)
+		r.byKey[key].Push(w)
 		r.last = w.number
 		return true
 	})
@@ -89,7 +89,7 @@ const roundsOfLeader = 64
 // row of the key waits for that record, so the rows of a key are first sent in the order of the
 // log.
 func (o *orchestrator) send(r *relay, key uint64, failures int64) {
-	chain := r.chains[key]
+	chain := r.byKey[key]
 	w := *chain.First()
 	o.call(w.order, r.call, (o.takeovers-w.takeovers)*roundsOfLeader+failures%roundsOfLeader, func(ended result) {
 		if ended >= failed {
@@ -98,7 +98,7 @@ func (o *orchestrator) send(r *relay, key uint64, failures int64) {
 		}
 		o.log(w.order.cause, func() {
 			if chain.Pop(); chain.Len() == 0 {
-				delete(r.chains, key)
+				delete(r.byKey, key)
 			} else {
 				r.ready.Push(key)
 			}

@@ -23,15 +23,15 @@ const (
 type order struct {
 	id          ask.ID
 	client, key uint64
-	life        uint64 // tells it from an earlier order of its identity, which was forgotten
+	incarnation uint64 // tells it from an earlier order of its identity, which was forgotten
 	number      uint64 // in order of their beginnings
 
 	phase Phase
 	step  int64 // whose call is next
-	// turn counts the records that have changed the order. A result carries the turn at which its
-	// call began, and is applied only if that is still the turn. So each turn takes at most one
+	// version counts the records that have changed the order. A result carries the version at which its
+	// call began, and is applied only if that is still the version. So each version takes at most one
 	// result, however many leaders have made the call.
-	turn     uint64
+	version  uint64
 	failures int64 // of that call
 	// unsure says that some attempt of that call may have taken effect. If the step then fails
 	// without being declined, it is compensated too.
@@ -55,8 +55,8 @@ const (
 
 // The first word of a record.
 const (
-	begun    = iota // identity, client, key, life
-	answered        // identity, turn, step, result
+	begun    = iota // identity, client, key, incarnation
+	answered        // identity, version, step, result
 	sent            // relay, number of the row
 	takeover
 )
@@ -83,7 +83,7 @@ func (s *state) Apply(_ uint64, record []byte) ask.Answer {
 	d := host.Decoder(record)
 	switch d.Number() {
 	case begun:
-		o := &order{id: ask.ID(d.Number()), client: d.Number(), key: d.Number(), life: d.Number(), number: uint64(len(s.orders) + 1)}
+		o := &order{id: ask.ID(d.Number()), client: d.Number(), key: d.Number(), incarnation: d.Number(), number: uint64(len(s.orders) + 1)}
 		if s.orders[o.id] != nil {
 			return stale
 		}
@@ -92,11 +92,11 @@ func (s *state) Apply(_ uint64, record []byte) ask.Answer {
 		s.settle(o)
 	case answered:
 		o := s.orders[ask.ID(d.Number())]
-		if o == nil || o.turn != d.Number() {
+		if o == nil || o.version != d.Number() {
 			return stale
 		}
 		o.step = int64(d.Number())
-		s.hear(o, result(d.Number()))
+		s.applyResult(o, result(d.Number()))
 	case sent:
 		s.relays[d.Number()].rows.Delete(&row{number: d.Number()})
 	case takeover:
@@ -105,9 +105,9 @@ func (s *state) Apply(_ uint64, record []byte) ask.Answer {
 	return ask.Answer{Outcome: ask.OK}
 }
 
-// hear moves an order on by the result of its call. An order turns from Doing to Undoing at most
+// applyResult moves an order on by the result of its call. An order turns from Doing to Undoing at most
 // once, and never back. Compensations run in the reverse order of the steps.
-func (s *state) hear(o *order, r result) {
+func (s *state) applyResult(o *order, r result) {
 	step := &s.Steps[o.step]
 	o.unsure = o.unsure || r == unknown
 	retriesUndo, retriesStep := o.phase == Undoing && o.failures+1 != step.Attempts, o.phase == Doing && step.Persistent
@@ -115,20 +115,20 @@ func (s *state) hear(o *order, r result) {
 	case r >= failed && (retriesUndo || retriesStep):
 		o.failures++
 	case o.phase == Undoing:
-		o.turnTo(o.step - 1)
+		o.moveTo(o.step - 1)
 	case r == succeeded:
-		o.turnTo(o.step + 1)
+		o.moveTo(o.step + 1)
 	case s.TwoPhase || o.unsure && r != declined:
 		o.phase, o.declined = Undoing, r == declined
-		o.turnTo(o.step)
+		o.moveTo(o.step)
 	default:
 		o.phase, o.declined = Undoing, r == declined
-		o.turnTo(o.step - 1)
+		o.moveTo(o.step - 1)
 	}
 	s.settle(o)
 }
 
-func (o *order) turnTo(step int64) { o.step, o.failures, o.unsure = step, 0, false }
+func (o *order) moveTo(step int64) { o.step, o.failures, o.unsure = step, 0, false }
 
 // takeOver makes the results of earlier leaders late. Their calls may have taken effect. In a
 // two-phase commit, an order without a logged decision is aborted at every participant.
@@ -152,13 +152,13 @@ func (s *state) unfinished() (all []*order) {
 
 // settle ends an order that has no call left. Its rows are in the same record as its end. So no
 // crash can leave an order ended without its outbox rows, or publish for an order that has not
-// ended. Every record that changes an order must end here, because this advances its turn.
+// ended. Every record that changes an order must end here, because this advances its version.
 func (s *state) settle(o *order) {
 	for o.phase == Undoing && o.step >= 0 && (s.TwoPhase || s.Steps[o.step].Undo == nil) {
-		s.post(o, s.Steps[o.step].Undo)
+		s.addRow(o, s.Steps[o.step].Undo)
 		o.step--
 	}
-	switch o.turn++; o.step {
+	switch o.version++; o.step {
 	case -1:
 		o.phase = Undone
 		s.open.Delete(o)
@@ -166,17 +166,17 @@ func (s *state) settle(o *order) {
 		o.phase = Completed
 		s.open.Delete(o)
 		for i := range s.Steps {
-			s.post(o, s.Steps[i].Commit)
+			s.addRow(o, s.Steps[i].Commit)
 		}
 		for _, c := range s.Publish {
-			s.post(o, c)
+			s.addRow(o, c)
 		}
 	}
 	s.Journal.reached(o)
 }
 
-// post makes a row for a call, if that has a relay.
-func (s *state) post(o *order, c *Call) {
+// addRow makes a row for a call, if that has a relay.
+func (s *state) addRow(o *order, c *Call) {
 	for _, r := range s.relays {
 		if r.call == c {
 			s.rows++

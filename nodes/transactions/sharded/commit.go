@@ -105,7 +105,7 @@ func (c *coordinator) acknowledged(t id, shard int64) {
 	}
 	if d.shards = slices.DeleteFunc(d.shards, func(s int64) bool { return s == shard }); len(d.shards) == 0 {
 		delete(c.open, t)
-		c.note(t.encode([]byte{endRecord}))
+		c.logLazily(t.encode([]byte{endRecord}))
 		c.Ledger.forgotten(t, d.prepared, c.logged[t].shards)
 	}
 }

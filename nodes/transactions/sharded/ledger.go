@@ -37,9 +37,9 @@ type Ledger struct {
 
 	now     func() sim.Time
 	fates   map[id]*fate
-	doubts  map[site]doubter // those that are not over
-	heard   map[site]uint64  // the term in which a shard heard the outcome
-	waiting map[int]nodes.ID // the machine of each wait that is not over
+	doubts  map[branchID]openDoubt // those that are not over
+	heard   map[branchID]uint64    // the term in which a shard heard the outcome
+	waiting map[int]nodes.ID       // the machine of each wait that is not over
 }
 
 // Spell is a stretch of time. To is sim.Never while it lasts.
@@ -64,14 +64,14 @@ type Work struct {
 	Shard, Keys int32
 }
 
-// site is a transaction at a shard.
-type site struct {
+// branchID is a transaction at a shard.
+type branchID struct {
 	id
 	shard int64
 }
 
-// doubter is a place in Ledger.Doubts, and the latest term of the shard that has the doubt.
-type doubter struct {
+// openDoubt is a place in Ledger.Doubts, and the latest term of the shard that has the doubt.
+type openDoubt struct {
 	place int
 	term  uint64
 }
@@ -98,7 +98,7 @@ type fate struct {
 
 // NewLedger returns an empty ledger. now tells the true time.
 func NewLedger(now func() sim.Time) *Ledger {
-	return &Ledger{now: now, fates: make(map[id]*fate), doubts: make(map[site]doubter), heard: make(map[site]uint64), waiting: make(map[int]nodes.ID)}
+	return &Ledger{now: now, fates: make(map[id]*fate), doubts: make(map[branchID]openDoubt), heard: make(map[branchID]uint64), waiting: make(map[int]nodes.ID)}
 }
 
 // Closed returns what the ledger has when the run is over. It does not keep the world alive.
@@ -149,7 +149,7 @@ func (l *Ledger) ended(t id, why Cause) {
 	}
 	if why != NoCause {
 		l.fate(t).ended = true
-		l.side(t, itsCoordinator, false)
+		l.noteOutcome(t, itsCoordinator, false)
 	}
 }
 
@@ -162,31 +162,31 @@ func (l *Ledger) presumed(t id) {
 
 func (l *Ledger) decided(t id, prepared sim.Time) {
 	l.Decisions = append(l.Decisions, Spell{prepared, l.now()})
-	l.side(t, itsCoordinator, true)
+	l.noteOutcome(t, itsCoordinator, true)
 }
 
 // prepared notes that a shard has voted yes, or has found that in its log. A leader that was paused
 // may do so long after its successor has heard the outcome.
 func (l *Ledger) prepared(t id, s *shard) {
-	at := site{t, s.number}
+	at := branchID{t, s.number}
 	if d, doubts := l.doubts[at]; doubts {
-		l.doubts[at] = doubter{d.place, max(d.term, s.term())}
+		l.doubts[at] = openDoubt{d.place, max(d.term, s.term())}
 	} else if l.heard[at] <= s.term() {
-		l.doubts[at] = doubter{len(l.Doubts), s.term()}
+		l.doubts[at] = openDoubt{len(l.Doubts), s.term()}
 		l.Doubts = append(l.Doubts, Doubt{Spell{l.now(), sim.Never}, t.operation, s.number, t.coordinator})
 	}
 }
 
 // recovered ends the doubts that a shard has lost with its disk.
 func (l *Ledger) recovered(s *shard) {
-	for _, at := range slices.SortedFunc(maps.Keys(l.doubts), func(a, b site) int { return cmp.Compare(l.doubts[a].place, l.doubts[b].place) }) {
+	for _, at := range slices.SortedFunc(maps.Keys(l.doubts), func(a, b branchID) int { return cmp.Compare(l.doubts[a].place, l.doubts[b].place) }) {
 		if at.shard == s.number && s.branches[at.id] == nil {
 			l.resolve(at)
 		}
 	}
 }
 
-func (l *Ledger) resolve(at site) {
+func (l *Ledger) resolve(at branchID) {
 	if d, doubts := l.doubts[at]; doubts {
 		l.Doubts[d.place].To = l.now()
 		delete(l.doubts, at)
@@ -196,17 +196,17 @@ func (l *Ledger) resolve(at site) {
 // outcome notes that a shard commits, aborts or votes no. A leader that was replaced ends no doubt of its successor.
 func (l *Ledger) outcome(t id, s *shard, commits bool) {
 	f, shard := l.fate(t), s.number
-	if b := s.branches[t]; b != nil && b.state >= prepared && s.term() >= l.doubts[site{t, shard}].term {
-		l.resolve(site{t, shard})
-		l.heard[site{t, shard}] = max(l.heard[site{t, shard}], s.term())
+	if b := s.branches[t]; b != nil && b.state >= prepared && s.term() >= l.doubts[branchID{t, shard}].term {
+		l.resolve(branchID{t, shard})
+		l.heard[branchID{t, shard}] = max(l.heard[branchID{t, shard}], s.term())
 	}
 	if commits {
 		f.committed = append(f.committed, shard)
 	}
-	l.side(t, party(shard+1), commits)
+	l.noteOutcome(t, party(shard+1), commits)
 }
 
-func (l *Ledger) side(t id, who party, commits bool) {
+func (l *Ledger) noteOutcome(t id, who party, commits bool) {
 	f := l.fate(t)
 	if commits && f.committer == 0 {
 		f.committer = who

@@ -13,11 +13,11 @@ import (
 // one only after a refusal.
 func (s *shard) prepare(r nodes.Request, m prepare) {
 	b := s.branches[m.id]
-	if why := s.objection(b, m); why != NoCause {
+	if why := s.validate(b, m); why != NoCause {
 		if b != nil {
 			s.drop(b, why)
 		}
-		s.decline(r, m, why)
+		s.voteNo(r, m, why)
 		return
 	}
 	if b == nil {
@@ -26,7 +26,7 @@ func (s *shard) prepare(r nodes.Request, m prepare) {
 	}
 	s.witness(m.id.begun)
 	if !m.writes || len(b.held) == 0 && len(m.reads) == 0 {
-		s.leave(r, b)
+		s.voteReadOnly(r, b)
 		return
 	}
 	b.idle.Stop()
@@ -35,26 +35,26 @@ func (s *shard) prepare(r nodes.Request, m prepare) {
 	s.share(b)
 	s.Ledger.wrote(b, s.number, m.alone)
 	if m.alone {
-		s.decide(r, b)
+		s.commitOnePhase(r, b)
 		return
 	}
 	s.force(b.record(b.id), func(ok bool) {
 		if !ok {
-			s.decline(r, m, Unavailable)
+			s.voteNo(r, m, Unavailable)
 			return
 		}
 		b.state = prepared
 		s.Ledger.prepared(b.id, s)
 		r.Reply(s.env, vote{clock: b.at})
-		if b.doomed {
+		if b.abortPending {
 			s.abort(b.id)
 		}
 	})
 }
 
-// leave votes "read only". If the transaction has locks, it writes nowhere, and they count only if
+// voteReadOnly votes "read only". If the transaction has locks, it writes nowhere, and they count only if
 // this machine still leads.
-func (s *shard) leave(r nodes.Request, b *branch) {
+func (s *shard) voteReadOnly(r nodes.Request, b *branch) {
 	locked := len(b.held) > 0
 	s.release(b)
 	yes := func() { r.Reply(s.env, vote{readOnly: true, clock: s.clock}) }
@@ -65,11 +65,11 @@ func (s *shard) leave(r nodes.Request, b *branch) {
 	}
 }
 
-// objection returns why a transaction cannot commit. Of two that conflict, the first to vote wins.
+// validate returns why a transaction cannot commit. Of two that conflict, the first to vote wins.
 // A write by itself always does, because it cannot meet a conflict. A shard that has restarted or
 // dropped the transaction has lost its locks, which shows in the count of the locking statements,
 // and must vote no.
-func (s *shard) objection(b *branch, m prepare) Cause {
+func (s *shard) validate(b *branch, m prepare) Cause {
 	if !b.has(m.locked) {
 		return Unavailable
 	}
@@ -84,15 +84,15 @@ func (s *shard) objection(b *branch, m prepare) Cause {
 	return NoCause
 }
 
-func (s *shard) decline(r nodes.Request, m prepare, why Cause) {
+func (s *shard) voteNo(r nodes.Request, m prepare, why Cause) {
 	if !m.alone {
 		s.Ledger.outcome(m.id, s, false)
 	}
 	r.Reply(s.env, vote{failure: why, clock: s.clock})
 }
 
-// decide commits a transaction of this shard alone, in one phase.
-func (s *shard) decide(r nodes.Request, b *branch) {
+// commitOnePhase commits a transaction of this shard alone, in one phase.
+func (s *shard) commitOnePhase(r nodes.Request, b *branch) {
 	b.state = committing
 	s.force(append(b.record(b.id), commit{b.id, b.at}.record()...), func(ok bool) {
 		if !ok {
@@ -139,9 +139,9 @@ func (s *shard) abort(t id) {
 		s.Ledger.presumed(t)
 		s.drop(b, Unavailable)
 	case b.state == preparing:
-		b.doomed = true
+		b.abortPending = true
 	case b.state == prepared:
-		s.note(t.encode([]byte{abortRecord}))
+		s.logLazily(t.encode([]byte{abortRecord}))
 		s.Ledger.presumed(t)
 		s.Ledger.outcome(t, s, false)
 		s.release(b)

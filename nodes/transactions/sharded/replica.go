@@ -40,9 +40,9 @@ func (r *replica) witness(s stamp) { r.clock = max(r.clock, s) }
 
 func (r *replica) term() uint64 { return r.member.Status().Term }
 
-// note logs a record without forcing it. It reaches the disk with the next one. It may be lost, so
+// logLazily logs a record without forcing it. It reaches the disk with the next one. It may be lost, so
 // it must be a record that recovery can do without.
-func (r *replica) note(record []byte) { r.lazy = append(r.lazy, record...) }
+func (r *replica) logLazily(record []byte) { r.lazy = append(r.lazy, record...) }
 
 // flush writes what was noted.
 func (r *replica) flush() {

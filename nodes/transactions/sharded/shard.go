@@ -31,15 +31,15 @@ type shard struct {
 // branch is the part of a transaction at one shard. It exists from its first lock on.
 type branch struct {
 	intent
-	id          id
-	coordinator nodes.ID
-	isolation   Isolation
-	state       state
-	locked      int64    // statements that have asked for a lock
-	held        []uint64 // keys that it has locked
-	waiting     *task    // its statement that waits for a lock
-	idle        nodes.Alarm
-	doomed      bool // it was aborted while it was preparing
+	id           id
+	coordinator  nodes.ID
+	isolation    Isolation
+	state        state
+	locked       int64    // statements that have asked for a lock
+	held         []uint64 // keys that it has locked
+	waiting      *task    // its statement that waits for a lock
+	idle         nodes.Alarm
+	abortPending bool // it was aborted while it was preparing
 }
 
 type state uint8
@@ -206,15 +206,15 @@ func (s *shard) run(t *task) {
 			s.fail(t, WriteConflict)
 			return
 		}
-		t.rows = append(t.rows, s.touch(t, key))
+		t.rows = append(t.rows, s.executeOnKey(t, key))
 	}
 	s.stopWaiting(t)
 	t.request.Reply(s.env, result{clock: s.clock, rows: t.rows})
 }
 
-// touch does a statement on one key. Writes stay in the branch until it commits. The caller must
+// executeOnKey does a statement on one key. Writes stay in the branch until it commits. The caller must
 // have checked that the lock does not block the statement.
-func (s *shard) touch(t *task, key uint64) row {
+func (s *shard) executeOnKey(t *task, key uint64) row {
 	r, b := s.version(key, t.sees(), s.First(key)), t.branch
 	if b == nil {
 		return r

@@ -36,13 +36,13 @@ func (t *reader) bindDisks() {
 // disks reduces a row for each disk and day, which Backblaze publishes, to one for each
 // disk. The rows may come in any order.
 type disks struct {
-	all     []disk // in the order of their first rows
-	index   map[string]int
-	rows    int64
-	again   tally // failures of disks that have failed already
-	twins   tally // rows whose serial number had another model before
-	devices map[string]bool
-	models  map[string]string // by serial number: the first
+	all        []disk // in the order of their first rows
+	index      map[string]int
+	rows       int64
+	again      tally // failures of disks that have failed already
+	duplicates tally // rows whose serial number had another model before
+	devices    map[string]bool
+	models     map[string]string // by serial number: the first
 }
 
 type disk struct {
@@ -77,7 +77,7 @@ func (t *reader) diskOf(cells []string) string {
 	case first == "":
 		t.disks.models[strings.Clone(serial)] = strings.Clone(model)
 	case !strings.HasSuffix(fold(model), fold(first)) && !strings.HasSuffix(fold(first), fold(model)):
-		t.disks.twins.add(t.here(0).line, serial)
+		t.disks.duplicates.add(t.here(0).line, serial)
 		return serial + "\x00" + fold(model)
 	}
 	return strings.Clone(serial) // or the whole row stays in memory
@@ -158,8 +158,8 @@ func (t *reader) endDisks() error {
 	if ageless > 0 {
 		t.remark("%s failed in a row without an age; the highest known age is used", words.Count(ageless, "disk"))
 	}
-	if s.twins.n > 0 {
-		t.warn("a serial number with another model counts as another disk, in %v; if it is the same, remove the column of models", s.twins)
+	if s.duplicates.n > 0 {
+		t.warn("a serial number with another model counts as another disk, in %v; if it is the same, remove the column of models", s.duplicates)
 	}
 	if s.again.n > 0 {
 		t.warn("a disk fails only once, but further failures are in %v; if each row is a life of its own, rename the column of serial numbers", s.again)

@@ -42,31 +42,31 @@ type History struct {
 	WrongReads int64 // those in which a client got other bytes than were written
 }
 
-// ledger follows the books and the stores, and writes the History.
-type ledger struct {
+// observer follows the catalog and the stores, and writes the History.
+type observer struct {
 	History
-	cluster    *Cluster
-	promised   map[uint64]bool // by key
-	running    []bool          // by device
-	brokerRuns bool
-	within     int64 // files that would be readable if the broker ran
-	bad        int64 // pieces that count and are not good
+	cluster       *Cluster
+	promised      map[uint64]bool // by key
+	running       []bool          // by device
+	brokerRuns    bool
+	readableFiles int64 // files that would be readable if the broker ran
+	bad           int64 // pieces that count and are not good
 }
 
-// fileTruth and pieceTruth are for the ledger alone.
+// fileTruth and pieceTruth are for the observer alone.
 type fileTruth struct {
-	good, near, paid     int64 // pieces
-	futile               int64 // of these, as they are counted in History.Futile
-	open                 bool  // it is the file of its key
-	held, lost, readable bool  // held: a repair may have it in memory, so it is not lost yet
+	good, reachable, paid int64 // pieces
+	futile                int64 // of these, as they are counted in History.Futile
+	open                  bool  // it is the file of its key
+	held, lost, readable  bool  // held: a repair may have it in memory, so it is not lost yet
 }
 
 type pieceTruth struct {
-	sound, cheat                    bool // the device has the right bytes; it is a cheat
-	good, near, paid, bad, unearned bool // as they are counted
+	sound, cheat                         bool // the device has the right bytes; it is a cheat
+	good, reachable, paid, bad, unearned bool // as they are counted
 }
 
-func (l *ledger) open(c *Cluster) {
+func (l *observer) open(c *Cluster) {
 	l.cluster, l.running, l.brokerRuns = c, make([]bool, len(c.devices)), true
 	l.promised = make(map[uint64]bool)
 	for i := range l.running {
@@ -89,30 +89,30 @@ func (l *ledger) open(c *Cluster) {
 }
 
 // switched is a short form of note for all pieces of a device that has come or gone. With
-// nights, it is most of the ledger's work.
-func (l *ledger) switched(s *store) {
-	there := l.there(s.device)
+// nights, it is most of the observer's work.
+func (l *observer) switched(s *store) {
+	there := l.canServe(s.device)
 	for _, p := range l.piecesOf(s.who) {
 		t := &p.file.truth
-		if t.near += turn(&p.truth.near, p.truth.good && there); t.readable != (t.near >= l.cluster.options.Needed) {
+		if t.reachable += setFlag(&p.truth.reachable, p.truth.good && there); t.readable != (t.reachable >= l.cluster.options.Needed) {
 			l.judge(p.file)
 		}
 	}
 }
 
-// there tells whether a device could serve a piece.
-func (l *ledger) there(device int) bool {
+// canServe tells whether a device could serve a piece.
+func (l *observer) canServe(device int) bool {
 	return l.running[device] && !l.cluster.stores[device].halted
 }
 
-func (l *ledger) piecesOf(w who) []*piece {
-	if m := l.cluster.books.members[w]; m != nil {
+func (l *observer) piecesOf(w who) []*piece {
+	if m := l.cluster.catalog.members[w]; m != nil {
 		return m.pieces
 	}
 	return nil
 }
 
-func (l *ledger) add(s *Series, change int64) {
+func (l *observer) add(s *Series, change int64) {
 	now, last := l.cluster.world.Engine().Now(), len(*s)-1
 	switch {
 	case change == 0:
@@ -123,8 +123,8 @@ func (l *ledger) add(s *Series, change int64) {
 	}
 }
 
-// turn sets a flag, and returns by how much a count of such flags changes.
-func turn(flag *bool, to bool) int64 {
+// setFlag sets a flag, and returns by how much a count of such flags changes.
+func setFlag(flag *bool, to bool) int64 {
 	if *flag == to {
 		return 0
 	}
@@ -135,14 +135,14 @@ func turn(flag *bool, to bool) int64 {
 }
 
 // survey looks at all that a member is believed to have.
-func (l *ledger) survey(w who) {
+func (l *observer) survey(w who) {
 	for _, p := range l.piecesOf(w) {
 		l.inspect(p)
 	}
 }
 
 // inspect looks at the bytes of a piece. The hashes are true, because clients are honest.
-func (l *ledger) inspect(p *piece) {
+func (l *observer) inspect(p *piece) {
 	p.truth.sound = false
 	if s := &l.cluster.stores[p.holder.device]; s.who == p.holder.who {
 		c, has := s.peek(p.ticket)
@@ -152,27 +152,27 @@ func (l *ledger) inspect(p *piece) {
 }
 
 // note counts a piece anew.
-func (l *ledger) note(p *piece) {
+func (l *observer) note(p *piece) {
 	t, f := &p.truth, p.file
 	listed := f.pieces[p.index] == p
-	good, paid := turn(&t.good, listed && t.sound), turn(&t.paid, listed && !p.holder.writtenOff)
+	good, paid := setFlag(&t.good, listed && t.sound), setFlag(&t.paid, listed && !p.holder.writtenOff)
 	f.truth.good, f.truth.paid = f.truth.good+good, f.truth.paid+paid
-	f.truth.near += turn(&t.near, t.good && l.there(p.holder.device))
+	f.truth.reachable += setFlag(&t.reachable, t.good && l.canServe(p.holder.device))
 	l.add(&l.Good, good)
 	l.add(&l.Paid, paid)
-	l.bad += turn(&t.bad, t.paid && !t.good)
-	l.add(&l.Cheated, turn(&t.unearned, t.bad && t.cheat))
+	l.bad += setFlag(&t.bad, t.paid && !t.good)
+	l.add(&l.Cheated, setFlag(&t.unearned, t.bad && t.cheat))
 	l.judge(f)
 }
 
-func (l *ledger) judge(f *file) {
+func (l *observer) judge(f *file) {
 	t, needed := &f.truth, l.cluster.options.Needed
-	if change := turn(&t.readable, t.open && t.near >= needed); change != 0 {
-		l.within += change
+	if change := setFlag(&t.readable, t.open && t.reachable >= needed); change != 0 {
+		l.readableFiles += change
 		l.publish()
 	}
 	if t.open && !t.held && t.lost != (t.good < needed) {
-		change := turn(&t.lost, !t.lost)
+		change := setFlag(&t.lost, !t.lost)
 		l.add(&l.Lost, change)
 		if l.add(&l.Kept, -change); t.lost && l.cluster.options.Lost != nil {
 			l.cluster.options.Lost()
@@ -186,28 +186,28 @@ func (l *ledger) judge(f *file) {
 	t.futile = futile
 }
 
-func (l *ledger) publish() {
+func (l *observer) publish() {
 	var readable int64
 	if l.brokerRuns && !l.cluster.world.Node(l.cluster.broker).Disk().Dead() {
-		readable = l.within
+		readable = l.readableFiles
 	}
 	l.add(&l.Readable, readable-l.Readable.Last())
 }
 
-func (l *ledger) admit(f *file) {
+func (l *observer) admit(f *file) {
 	f.truth.open = true
 	l.add(&l.Kept, 1)
 	l.judge(f)
 }
 
 // promise notes whether a key is to have a file. That outlasts the broker's database.
-func (l *ledger) promise(key uint64, exists bool) {
+func (l *observer) promise(key uint64, exists bool) {
 	had := l.promised[key]
-	l.add(&l.Stored, turn(&had, exists))
+	l.add(&l.Stored, setFlag(&had, exists))
 	l.promised[key] = exists
 }
 
-func (l *ledger) retire(f *file) {
+func (l *observer) retire(f *file) {
 	if l.hold(f, false); !f.truth.lost {
 		l.add(&l.Kept, -1)
 	}
@@ -215,12 +215,12 @@ func (l *ledger) retire(f *file) {
 	l.judge(f)
 }
 
-func (l *ledger) hold(f *file, held bool) {
+func (l *observer) hold(f *file, held bool) {
 	f.truth.held = held
 	l.judge(f)
 }
 
-func (l *ledger) moved(up bool) {
+func (l *observer) moved(up bool) {
 	if up {
 		l.add(&l.Written, 1)
 	} else {
@@ -228,14 +228,14 @@ func (l *ledger) moved(up bool) {
 	}
 }
 
-func (l *ledger) delivered(key uint64, value ask.Value, got content) {
+func (l *observer) delivered(key uint64, value ask.Value, got content) {
 	if l.Reads++; !got.equal(l.cluster.code.original(key, value)) {
 		l.WrongReads++
 	}
 }
 
 // History returns what has happened so far.
-func (c *Cluster) History() History { return c.ledger.History }
+func (c *Cluster) History() History { return c.observer.History }
 
 // State is the truth about a system at one instant.
 type State struct {
@@ -248,8 +248,8 @@ type State struct {
 
 // State looks at all files and devices.
 func (c *Cluster) State() State {
-	s := State{Bad: c.ledger.bad}
-	for _, f := range c.books.all() {
+	s := State{Bad: c.observer.bad}
+	for _, f := range c.catalog.all() {
 		if !f.truth.lost && f.truth.good < c.options.Needed {
 			s.Doomed++
 		} else if !f.truth.lost && f.counted < c.options.Repair.Below {
@@ -262,7 +262,7 @@ func (c *Cluster) State() State {
 	}
 	s.Repairs = b.pending
 	for i := range c.stores {
-		m, there := c.books.members[c.stores[i].who], c.ledger.there(i)
+		m, there := c.catalog.members[c.stores[i].who], c.observer.canServe(i)
 		seemsAbsent := there && (m == nil || !b.present(m))
 		stillCounts := !there && m != nil && !m.writtenOff
 		s.Misled = s.Misled || seemsAbsent || stillCounts

@@ -17,16 +17,16 @@ func TestEachPeerGetsItsDebtsMergedInOrder(t *testing.T) {
 		for value := range ask.Value(3) { // one dot with several values, as ClientVectors makes them
 			x.states = append(x.states, State{Versions: []Version{{Dot: Dot{9, 1}, Value: value}}})
 		}
-		var debts []debt
+		var changes []pendingChange
 		for range rapid.IntRange(0, 30).Draw(t, "debts") {
 			c, peer := change{rapid.Uint64Range(0, 2).Draw(t, "key"), &delta{State: x.state(t)}}, rapid.IntRange(nobody, peers-1).Draw(t, "peer")
-			debts = append(debts, debt{c, peer, peer != nobody && rapid.Bool().Draw(t, "only")})
+			changes = append(changes, pendingChange{c, peer, peer != nobody && rapid.Bool().Draw(t, "only")})
 		}
-		for peer, got := range settle(d, slices.Clone(debts), peers) {
+		for peer, got := range changesByPeer(d, slices.Clone(changes), peers) {
 			want := make(map[uint64]State)
-			for _, debt := range debts {
-				if debt.only == (debt.peer == peer) {
-					want[debt.key] = d.Merge(want[debt.key], debt.delta.State)
+			for _, pending := range changes {
+				if pending.only == (pending.peer == peer) {
+					want[pending.key] = d.Merge(want[pending.key], pending.delta.State)
 				}
 			}
 			if !slices.EqualFunc(got, slices.Sorted(maps.Keys(want)), func(c change, key uint64) bool {

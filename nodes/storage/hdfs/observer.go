@@ -10,19 +10,19 @@ import (
 	"nines/sim"
 )
 
-// ledger is the books of the experiment. It knows true time and outlives all processes, so no
+// observer records what really happens. It knows true time and outlives all processes, so no
 // protocol may act on it.
-type ledger struct {
+type observer struct {
 	History
-	edits    []edit // as they were first committed
-	truth    *namespace
-	acked    []ask.ID
-	keepers  map[nodes.ID]*journal // the latest process of each journal
-	deviants map[blockID][]int     // DataNodes that differ from the image
-	lost     map[blockID]bool
-	auditing bool
-	ruined   bool     // the namespace is lost
-	progress sim.Time // when a replica last changed for a repair
+	edits          []edit // as they were first committed
+	truth          *namespace
+	acked          []ask.ID
+	latestJournals map[nodes.ID]*journal // the latest process of each journal
+	changedHolders map[blockID][]int     // DataNodes that differ from the image
+	lost           map[blockID]bool
+	auditing       bool
+	namespaceLost  bool     // the namespace is lost
+	progress       sim.Time // when a replica last changed for a repair
 
 	recording *recording // nil unless somebody watches
 }
@@ -54,13 +54,13 @@ type Sample struct {
 	Rotten bool
 }
 
-func (c *Cluster) openLedger() {
-	c.truth, c.keepers, c.deviants, c.lost = c.newNamespace(), map[nodes.ID]*journal{}, map[blockID][]int{}, map[blockID]bool{}
+func (c *Cluster) startObserver() {
+	c.truth, c.latestJournals, c.changedHolders, c.lost = c.newNamespace(), map[nodes.ID]*journal{}, map[blockID][]int{}, map[blockID]bool{}
 	c.Samples = []Sample{{Whole: true}}
 	for _, id := range c.journals() {
 		c.world.Node(id).Disk().Watch(func() {
-			if !c.ruined && c.unformatted() > (len(c.journals())-1)/2 {
-				c.ruined = true
+			if !c.namespaceLost && c.unformatted() > (len(c.journals())-1)/2 {
+				c.namespaceLost = true
 				c.tellLost(max(1, c.truth.blocks-int64(len(c.lost))))
 			}
 		})
@@ -76,7 +76,7 @@ func (c *Cluster) unformatted() (count int) {
 	return count
 }
 
-func (c *Cluster) watchJournal(j *journal) { c.keepers[j.env.ID()] = j }
+func (c *Cluster) watchJournal(j *journal) { c.latestJournals[j.env.ID()] = j }
 
 func (c *Cluster) transferred(b block, write bool) {
 	c.Moves = append(c.Moves, Move{c.engine.Now(), c.length(b), write})
@@ -131,14 +131,14 @@ func (c *Cluster) fork(format string, txid uint64) {
 
 // note notes that a DataNode has changed a replica.
 func (c *Cluster) note(r replica, node int) {
-	holders := slices.DeleteFunc(c.deviants[r.block], func(other int) bool { return other == node })
-	if c.deviants[r.block] = holders; r.state != gone {
-		c.deviants[r.block] = append(holders, node)
+	holders := slices.DeleteFunc(c.changedHolders[r.block], func(other int) bool { return other == node })
+	if c.changedHolders[r.block] = holders; r.state != gone {
+		c.changedHolders[r.block] = append(holders, node)
 	} else if len(holders) == 0 && c.holders(r.block) == nil {
-		delete(c.deviants, r.block)
+		delete(c.changedHolders, r.block)
 	}
-	b, standing := c.truth.describe(r.block)
-	if standing != current {
+	b, status := c.truth.describe(r.block)
+	if status != current {
 		return
 	}
 	mayBeLost := r.state != sound && !c.auditing && !c.lost[b.id]
@@ -177,7 +177,7 @@ func (c *Cluster) tellLost(blocks int64) {
 
 // sample notes what an active NameNode counts.
 func (c *Cluster) sample(t *term) {
-	s := Sample{At: c.engine.Now(), UnderReplicated: int64(len(t.needs)) - t.lacking, Whole: len(t.needs) == 0 && !t.changed && !c.misled(t)}
+	s := Sample{At: c.engine.Now(), UnderReplicated: int64(len(t.needs)) - t.lacking, Whole: len(t.needs) == 0 && !t.changed && !c.hasStaleView(t)}
 	if last := c.Samples[len(c.Samples)-1]; last.UnderReplicated != s.UnderReplicated || last.Whole != s.Whole {
 		if s.Whole && c.options.Rots {
 			a := c.Audit()
@@ -187,8 +187,8 @@ func (c *Cluster) sample(t *term) {
 	}
 }
 
-// misled tells whether a NameNode counts on a DataNode that is down, or has news for it.
-func (c *Cluster) misled(t *term) bool {
+// hasStaleView tells whether a NameNode counts on a DataNode that is down, or has news for it.
+func (c *Cluster) hasStaleView(t *term) bool {
 	link := slices.Index(c.machines.NameNodes, t.env.ID())
 	for i, id := range c.machines.DataNodes {
 		d, up := c.world.Node(id).Protocol().(*dataNode)

@@ -43,10 +43,10 @@ type Counters struct {
 // counter also follows by how much the requests are ahead of the rate. A large limit hides that for long.
 type counter struct {
 	limit.Counter
-	last   sim.Time
-	ahead  float64
-	streak int64 // requests since they were not ahead
-	dry    bool  // it has refused one, and has not recovered since
+	last      sim.Time
+	ahead     float64
+	streak    int64 // requests since they were not ahead
+	exhausted bool  // it has refused one, and has not recovered since
 }
 
 // deep is more tokens than chance takes from a bucket that suffices.
@@ -58,8 +58,8 @@ func (c *counter) overdrawn(r *limit.Rate, now sim.Time, allowed bool) bool {
 		c.ahead, c.streak = 0, 0
 	}
 	c.last, c.ahead, c.streak = now, min(c.ahead+1, float64(r.Size())), c.streak+1
-	c.dry = !allowed || c.dry && c.Left() < deep
-	return c.streak > 2*deep && !c.dry
+	c.exhausted = !allowed || c.exhausted && c.Left() < deep
+	return c.streak > 2*deep && !c.exhausted
 }
 
 type user struct {
@@ -110,24 +110,24 @@ func (o *Overload) validate() error {
 	return cmp.Or(rate, adaptive)
 }
 
-// door is what one incarnation of a machine remembers for its Overload.
-type door struct {
+// admission is what one incarnation of a machine remembers for its Overload.
+type admission struct {
 	Overload
-	machine    *Machine
-	counters   *Counters
-	adaptive   *limit.Adaptive
-	inProgress int64    // requests that have passed
-	room       int64    // for requests, in the slots and the queue
-	lean       sim.Time // optional calls are left out before it
+	machine       *Machine
+	counters      *Counters
+	adaptive      *limit.Adaptive
+	inProgress    int64    // requests that have passed
+	room          int64    // for requests, in the slots and the queue
+	degradedUntil sim.Time // optional calls are left out before it
 }
 
-// newDoor returns nil for a machine that lets every request in.
-func newDoor(m *Machine) *door {
+// newAdmission returns nil for a machine that lets every request in.
+func newAdmission(m *Machine) *admission {
 	o := m.options.Overload
 	if o.RateLimit == nil && o.Adaptive == nil && o.ShedAt == nil && o.Degrade == nil {
 		return nil
 	}
-	d := &door{Overload: o, machine: m, room: math.MaxInt32}
+	d := &admission{Overload: o, machine: m, room: math.MaxInt32}
 	if o.RateLimit != nil {
 		d.counters = cmp.Or(o.RateLimit.Shared, NewCounters(m.env.Monotonic))
 	}
@@ -141,7 +141,7 @@ func newDoor(m *Machine) *door {
 }
 
 // admits tells whether a request may go on, and ends it if not.
-func (d *door) admits(v *visit) bool {
+func (d *admission) admits(v *visit) bool {
 	m := d.machine
 	if d.adaptive != nil {
 		m.ledger.met(d.adaptive.Limit())
@@ -164,7 +164,7 @@ func (d *door) admits(v *visit) bool {
 	return false
 }
 
-func (d *door) allows(o *ask.Operation) bool {
+func (d *admission) allows(o *ask.Operation) bool {
 	var who user
 	if d.RateLimit.PerUser {
 		who = user{o.Load, o.Client}
@@ -180,7 +180,7 @@ func (d *door) allows(o *ask.Operation) bool {
 	return allowed
 }
 
-func (d *door) displaces(p ask.Priority) bool {
+func (d *admission) displaces(p ask.Priority) bool {
 	percent, others := d.ShedAt.Normal, d.machine.present-1
 	if p == ask.Low {
 		percent = &d.ShedAt.Low
@@ -192,7 +192,7 @@ func (d *door) displaces(p ask.Priority) bool {
 }
 
 // began notes that a request has its turn.
-func (d *door) began(v *visit) {
+func (d *admission) began(v *visit) {
 	if g := d.Degrade; g != nil && g.Wait > 0 && d.machine.env.Monotonic().Sub(v.came) >= g.Wait {
 		d.overloaded()
 	}
@@ -200,7 +200,7 @@ func (d *door) began(v *visit) {
 
 // left learns from a request that has ended. A failure that came in time says nothing of the load.
 // It must be called once for each request, because it gives back the place that admits has counted.
-func (d *door) left(v *visit, outcome Outcome) {
+func (d *admission) left(v *visit, outcome Outcome) {
 	now, dropped := d.machine.env.Monotonic(), outcome == Rejected || outcome == Shed || outcome == Expired
 	if dropped || outcome == Throttled {
 		d.overloaded()
@@ -215,11 +215,11 @@ func (d *door) left(v *visit, outcome Outcome) {
 	}
 }
 
-func (d *door) overloaded() {
+func (d *admission) overloaded() {
 	if d.Degrade != nil {
-		d.lean = d.machine.env.Monotonic().Add(d.Degrade.For)
+		d.degradedUntil = d.machine.env.Monotonic().Add(d.Degrade.For)
 	}
 }
 
 // degrades tells whether optional calls are left out now.
-func (d *door) degrades() bool { return d != nil && d.machine.env.Monotonic() < d.lean }
+func (d *admission) degrades() bool { return d != nil && d.machine.env.Monotonic() < d.degradedUntil }

@@ -9,13 +9,13 @@ import (
 	"nines/sim"
 )
 
-// books are the broker's database. They outlive its process, but not its disk. The database itself
+// catalog is the broker's database. It outlives its process, but not its disk. The database itself
 // is not simulated: a change is atomic.
 //
 // A listed piece p is both p.file.pieces[p.index] and p.holder.pieces[p.slot]. No owner has two
-// listed pieces of one file, and a disqualified member has none. Only list and strike may change
+// listed pieces of one file, and a disqualified member has none. Only list and unlist may change
 // these lists, because they also keep file.counted and the observer up to date.
-type books struct {
+type catalog struct {
 	cluster *Cluster
 	files   map[uint64]*file
 	members map[who]*member
@@ -29,8 +29,8 @@ type books struct {
 // member is what the broker knows of a device with one identity.
 type member struct {
 	who
-	pieces []*piece
-	trash  []uint64
+	pieces   []*piece
+	toDelete []uint64
 
 	serial uint64   // of its last check-in
 	heard  sim.Time // when that came
@@ -67,8 +67,8 @@ type piece struct {
 
 func (p *piece) place() place { return place{p.holder.who, p.ticket, p.index} }
 
-func (b *books) open(c *Cluster) {
-	*b = books{cluster: c, files: make(map[uint64]*file), members: make(map[who]*member), latest: make([]*member, len(c.devices))}
+func (b *catalog) open(c *Cluster) {
+	*b = catalog{cluster: c, files: make(map[uint64]*file), members: make(map[who]*member), latest: make([]*member, len(c.devices))}
 	for i := range c.devices {
 		b.order = append(b.order, i)
 	}
@@ -82,10 +82,10 @@ func (b *books) open(c *Cluster) {
 }
 
 // erase forgets everything. The pieces are still on the devices, but nobody knows where.
-func (b *books) erase() {
+func (b *catalog) erase() {
 	for _, f := range b.all() {
-		b.strikeAll(f)
-		b.cluster.ledger.retire(f)
+		b.unlistAll(f)
+		b.cluster.observer.retire(f)
 	}
 	clear(b.files)
 	clear(b.members)
@@ -94,7 +94,7 @@ func (b *books) erase() {
 }
 
 // all returns the files in the order of their keys.
-func (b *books) all() (files []*file) {
+func (b *catalog) all() (files []*file) {
 	for _, key := range slices.Sorted(maps.Keys(b.files)) {
 		files = append(files, b.files[key])
 	}
@@ -102,7 +102,7 @@ func (b *books) all() (files []*file) {
 }
 
 // member returns a member, which it enrols if it is new.
-func (b *books) member(w who) *member {
+func (b *catalog) member(w who) *member {
 	m := b.members[w]
 	if m == nil {
 		m = &member{who: w}
@@ -114,12 +114,12 @@ func (b *books) member(w who) *member {
 	return m
 }
 
-func (b *books) owner(m *member) int { return m.device / int(b.cluster.options.Household) }
+func (b *catalog) owner(m *member) int { return m.device / int(b.cluster.options.Household) }
 
 // choose gives tickets to up to so many random members that fit. Each has another owner, and none
 // has the owner of a member in taken. No ticket is given twice, so a late deletion cannot hit a
 // later piece.
-func (b *books) choose(draws *sim.Stream, count int, taken []*member, fits func(*member) bool) (places []place) {
+func (b *catalog) choose(draws *sim.Stream, count int, taken []*member, fits func(*member) bool) (places []place) {
 	owners := make([]int, 0, len(taken)+count)
 	for _, m := range taken {
 		owners = append(owners, b.owner(m))
@@ -138,7 +138,7 @@ func (b *books) choose(draws *sim.Stream, count int, taken []*member, fits func(
 }
 
 // accepted counts the places that are with members in good standing.
-func (b *books) accepted(places []place) (count int64) {
+func (b *catalog) accepted(places []place) (count int64) {
 	for _, at := range places {
 		if m := b.members[at.who]; m != nil && !m.disqualified {
 			count++
@@ -149,14 +149,14 @@ func (b *books) accepted(places []place) (count int64) {
 
 // enter makes a record the file of a key, and returns that; nil if the record is empty. The pieces
 // must be stored already: the old file's are discarded here.
-func (b *books) enter(key uint64, r record) *file {
+func (b *catalog) enter(key uint64, r record) *file {
 	if old := b.files[key]; old != nil {
 		old.retired = true
-		b.cluster.ledger.retire(old)
-		b.strikeAll(old)
+		b.cluster.observer.retire(old)
+		b.unlistAll(old)
 		delete(b.files, key)
 	}
-	if b.cluster.ledger.promise(key, r.places != nil); r.places == nil {
+	if b.cluster.observer.promise(key, r.places != nil); r.places == nil {
 		return nil
 	}
 	f := &file{key: key, value: r.value, hashes: r.hashes, pieces: make([]*piece, b.cluster.code.pieces)}
@@ -164,31 +164,31 @@ func (b *books) enter(key uint64, r record) *file {
 	for _, p := range r.places {
 		b.list(f, p)
 	}
-	b.cluster.ledger.admit(f)
+	b.cluster.observer.admit(f)
 	return f
 }
 
 // list notes where a piece has been stored. It replaces what was listed under its index, and
 // what its owner had of the file before.
-func (b *books) list(f *file, at place) {
+func (b *catalog) list(f *file, at place) {
 	m := b.members[at.who]
 	if m == nil || m.disqualified {
 		return
 	}
 	for _, old := range f.pieces {
 		if old != nil && (old.index == at.index || b.owner(old.holder) == b.owner(m)) {
-			b.strike(old)
+			b.unlist(old)
 		}
 	}
 	p := &piece{file: f, holder: m, ticket: at.ticket, index: at.index, slot: len(m.pieces)}
 	if f.pieces[p.index], m.pieces = p, append(m.pieces, p); !m.writtenOff {
 		f.counted++
 	}
-	b.cluster.ledger.inspect(p)
+	b.cluster.observer.inspect(p)
 }
 
-// strike takes a piece off the list, unless it is off already.
-func (b *books) strike(p *piece) {
+// unlist takes a piece off the list, unless it is off already.
+func (b *catalog) unlist(p *piece) {
 	f, m := p.file, p.holder
 	if f.pieces[p.index] != p {
 		return
@@ -199,26 +199,26 @@ func (b *books) strike(p *piece) {
 		f.counted--
 	}
 	b.discard(p.place())
-	b.cluster.ledger.note(p)
+	b.cluster.observer.note(p)
 }
 
-func (b *books) strikeAll(f *file) {
+func (b *catalog) unlistAll(f *file) {
 	for _, p := range f.pieces {
 		if p != nil {
-			b.strike(p)
+			b.unlist(p)
 		}
 	}
 }
 
 // discard has a piece deleted at the next check-in of its holder.
-func (b *books) discard(at place) {
+func (b *catalog) discard(at place) {
 	if m := b.latest[at.device]; m != nil && m.who == at.who {
-		m.trash = append(m.trash, at.ticket)
+		m.toDelete = append(m.toDelete, at.ticket)
 	}
 }
 
 // writeOff says whether the pieces of a member have stopped counting.
-func (b *books) writeOff(m *member, off bool) {
+func (b *catalog) writeOff(m *member, off bool) {
 	if m.writtenOff == off {
 		return
 	}
@@ -229,7 +229,7 @@ func (b *books) writeOff(m *member, off bool) {
 		} else {
 			p.file.counted++
 		}
-		b.cluster.ledger.note(p)
+		b.cluster.observer.note(p)
 	}
 }
 
@@ -243,4 +243,4 @@ func (f *file) places(fits func(*member) bool) (all []place) {
 	return all
 }
 
-func anybody(*member) bool { return true }
+func anyMember(*member) bool { return true }

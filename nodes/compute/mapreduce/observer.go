@@ -11,8 +11,8 @@ import (
 	"nines/sim/words"
 )
 
-// ledger is the books of the experiment. It knows true time and outlives all processes.
-type ledger struct {
+// observer records what really happens. It knows true time and outlives all processes.
+type observer struct {
 	History
 	byOperation map[ask.ID]int // places in Jobs
 	expected    *string        // the output of the sequential program
@@ -107,7 +107,7 @@ func (c *Cluster) submitted(operation ask.ID, file uint64) {
 	c.Jobs = append(c.Jobs, Job{File: file, From: c.engine.Now(), To: sim.Never})
 }
 
-// begun returns the place of a job in the books. If an earlier master had begun it, that work is lost.
+// begun returns the place of a job in History.Jobs. If an earlier master had begun it, that work is lost.
 func (c *Cluster) begun(operation ask.ID) int {
 	entry := c.byOperation[operation]
 	c.void(entry)
