@@ -54,6 +54,15 @@
 // else is a name. An author's labels (experiments.Labels) replace the usual words, in the
 // picture and in its table.
 //
+// # Tasks and routes
+//
+// A measure of your own needs Tasks and Phases for the first, and Hauls for the second. Above 24
+// machines, tasks keeps the 5 that ended last and an even sample of 10; above 3,000 tasks on them,
+// fewer. Above 36 machines, routes draws a site as one block, and above 20 sites neighbours share
+// one; totals stay exact. The folder and the CSV have only what is drawn. Systems that share a
+// machine count as one, with the name of the first. If all sites have "rack" in their names, the
+// words are "same rack" and "other rack".
+//
 // # Glossary
 //
 //   - picture: what one entry under figures asks for

@@ -17,11 +17,28 @@
 // number comes from ordinary runs. A goal that these do not miss must also hold in the long run:
 // over the episodes of a year if there are rare risks, and otherwise under a steady load.
 //
+// Over a year, shares, percentiles, mean latency and goodput add up, and anything else must hold in
+// every episode. "Met" includes what a collapse that was never seen could cost, and all time that
+// could not be simulated. A steady load has the mean rate of curves and of surges that repeat. It
+// is judged once the systems have settled: work must not pile up, and a quota counts as used up. A
+// goal about a whole run asks of it only that no work piles up, and that a count of 0 stays 0. A
+// design is undecided if no steady runs can be made.
+//
+// With at most 12 candidates, those that are dearer than the best get some work too, for the
+// figure. It shows the goal that most designs miss. The runner-up's difference to the best is
+// paired: both meet the same faults and requests.
+//
 // # Measured costs
 //
 // A cost may have measures in it, such as "20 * utilisation(web)". Then every candidate gets a first
 // look, because any may be the cheapest. The best and those whose cost cannot be told from its
 // own get more runs, which are compared in pairs. Those that remain are the [Result.Rivals].
+//
+// The first look has 20 runs, or 6 if they are steady, of the scenario's own length. They also serve
+// the goals. A measure that is the same in all of them counts as exact. The interval of a cost is its
+// range over the ends of the measures' intervals, which assumes that it only rises, or only falls,
+// with each. Runs are doubled up to six times, until the order is known, the difference is known to
+// be below 1% of the cost, or the budget is short.
 //
 // # The highest load
 //
@@ -30,6 +47,18 @@
 //
 //	climb, err := find.Most(file, file.Variants[0], "load.users.open", options)
 //	limit, err := climb.Run()
+//
+// It leaves out the first fifth of each run, and makes runs longer while the latency drifts or a
+// resource is nearly full. The two values of the answer get runs as long as the scenario's, up to
+// 30,000 requests each, and are measured only after the systems have settled. Three shortcuts save
+// that wait: a quota is used up, an overloaded autoscaler begins with all its pods, and a stock
+// never sells out. An undecided value at which some runs collapse under a steady load is missed.
+// The highest value must then hold in 96 runs or for 200,000 requests. No run measures more than
+// 400,000.
+//
+// Where only the longer runs are missing for an answer, the search may take half as much again as
+// its budget. It has no zone of indifference unless one is given. The bottleneck is a resource of a
+// system, or of one machine if that has more work than the others.
 //
 // # Errors of judgement
 //

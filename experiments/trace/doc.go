@@ -31,6 +31,27 @@
 // With Options.Requests a trace also has a few failed and slow requests as trees of spans, which
 // Trace.WriteOTLP writes for OpenTelemetry. Follow returns the same of a run of any length.
 //
+// They are chosen among the requests that began in the measured time: one for each way to fail
+// (outcome, reason, and the system and fault where it began), one degraded, the slowest success of a
+// load and verb, a second one if its time went elsewhere, and the median beside the slowest.
+//
+// The export is one line, and the same run and start give the same bytes. In it:
+//
+//	resource       a machine: service.name is its system or load (web.balancer for a
+//	               balancer), service.instance.id its name, cloud.availability_zone its
+//	               site; also nines.variant, nines.seed and nines.replication
+//	internal span  the whole request, or a call with its tries
+//	client span    one message, until the caller stops waiting; server.address is the
+//	               machine, and peer.service its system
+//	server span    that machine's part
+//	status         error unless the outcome is ok; error.type is the reason
+//	event          a lost message
+//	any span       nines.outcome, nines.reason, nines.fault, nines.attempt
+//	the root       nines.operation, nines.sort, nines.finding, nines.omitted_calls
+//
+// ".ci/long otlp" reads exports with the decoder of the OpenTelemetry Collector, and compares one
+// with spans that follow by arithmetic.
+//
 // # What a trace does not say
 //
 // It accounts for a request that failed by where its messages went (see

@@ -154,7 +154,7 @@ func (r rows) remarks() (told []string) {
 //
 // Each value is a duration with a unit (1.5ms), or a bare number whose unit
 // the table or the heading declares as in "rtt (ms)", or else all are plain
-// numbers. The heading is the row that has the columns; docs/studies/data.md lists the
+// numbers. The heading is the row that has the columns; package nines/sim/internal/table lists the
 // separators, encodings and forms of numbers, and which rows are left out.
 // A cell without any digit ("lost", "-") is no value. Errors
 // begin with name:line:column.
