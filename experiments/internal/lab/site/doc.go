@@ -16,6 +16,7 @@
 //	design.js   the designer's palette and call graph; form.js has its form, and sketching.js its state
 //	questions.js  what stops a design, its nines, and what it carries
 //	files.js    files that are dropped or chosen
+//	export.js   the link, the text, the figures and the report that a reader saves
 //	link.js     a scenario in an address
 //	engine.js   workers; worker.js is the other end
 //	texts.js    all words of the page, in English and Chinese

@@ -2,7 +2,7 @@
 import { byId, element, fill } from "./dom.js";
 import { pick, say } from "./texts.js";
 /** @import { Edit, Outline, Problem } from "./protocol.js" */
-/** @import { Complaint } from "./texts.js" */
+/** @import { LocalizedError } from "./texts.js" */
 
 const pauseInTyping = 500; // ms
 const numberedMax = 2000; // lines; recorded values may have a hundred thousand
@@ -48,13 +48,13 @@ export class Editor {
     else this.#scrollTo(this.text.split("\n").findIndex((each) => /^(sites|links|systems):/.test(each)) + 1, 0);
   }
 
-  /** @param {{complaint: Complaint | null, edit: Edit | null, outline: Outline | null}} state */
-  render({ complaint, edit, outline }) {
+  /** @param {{textError: LocalizedError | null, edit: Edit | null, outline: Outline | null}} state */
+  render({ textError, edit, outline }) {
     if (this.#typing) edit = null; // its line may have moved
     const line = edit?.line;
-    const problems = complaint ? (complaint.problems ?? [{ message: { en: complaint.words(), zh: complaint.words() } }]) : [];
-    const warnings = complaint ? [] : (outline?.warnings ?? []);
-    byId("earlier").hidden = !complaint || !outline;
+    const problems = textError ? (textError.problems ?? [{ message: { en: textError.words(), zh: textError.words() } }]) : [];
+    const warnings = textError ? [] : (outline?.warnings ?? []);
+    byId("earlier").hidden = !textError || !outline;
     this.#area.ariaInvalid = String(problems.length > 0);
     fill(byId("problems"), [problems, warnings], () => [...problems.map((p) => this.#problem(p)), ...warnings.map((w) => element("li.warning", say("warning", pick(w))))]);
     const written = line && this.text.split("\n", line).at(-1)?.trim();

@@ -1,4 +1,4 @@
-import { Complaint, notLoaded, pick, say } from "./texts.js";
+import { LocalizedError, notLoaded, pick, say } from "./texts.js";
 /** @import { Calls, Download, Pending, Reply } from "./protocol.js" */
 
 /**
@@ -111,8 +111,8 @@ export class Engine {
     }
   }
 
-  // hurry stops the engine unless it soon answers. A run in which no time passes takes minutes to fail.
-  hurry() {
+  // stopIfStuck stops the engine unless it soon answers. A run in which no time passes takes minutes to fail.
+  stopIfStuck() {
     const last = this.#last;
     setTimeout(() => this.#calls.has(last) && this.stop(), patience);
   }
@@ -126,12 +126,12 @@ export class Engine {
 
   /** @param {Reply} reply */
   #hear(reply) {
-    if (reply.crashed) return this.stop(new Complaint(() => say("crashed")));
+    if (reply.crashed) return this.stop(new LocalizedError(() => say("crashed")));
     const { id, told, answer, error, problems } = reply;
     const call = this.#calls.get(id);
     if (told) return call?.tell?.(told);
     this.#calls.delete(id);
-    if (error) call?.reject(new Complaint(() => pick(error), problems));
+    if (error) call?.reject(new LocalizedError(() => pick(error), problems));
     else call?.resolve(answer);
   }
 }

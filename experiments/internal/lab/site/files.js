@@ -2,7 +2,7 @@
 import { byId } from "./dom.js";
 import { Engine } from "./engine.js";
 import { plainName, readFile } from "./link.js";
-import { Complaint, say } from "./texts.js";
+import { LocalizedError, say } from "./texts.js";
 /** @import { Program } from "./engine.js" */
 /** @import { Imported, Text } from "./protocol.js" */
 
@@ -83,13 +83,13 @@ export class Files {
   async #take(found) {
     byId("templates").close();
     const [{ file } = { file: null }] = found;
-    if (!file) throw new Complaint(() => say("noFile"));
+    if (!file) throw new LocalizedError(() => say("noFile"));
     if (found.length === 1 && found[0].named && !(await isForImport(file))) {
       const { text, warning } = await readFile(file, new Engine(this.engine));
-      if (!ours.test(text)) throw new Complaint(() => say("unknownFile", file.name));
+      if (!ours.test(text)) throw new LocalizedError(() => say("unknownFile", file.name));
       return this.page.opened(plainName(file.name).replace(/(\S) ?\(\d+\)$/, "$1"), text, warning); // browsers call a second download "cap (1).yaml"
     }
-    if (found.length > filesMax || found.reduce((sum, each) => sum + each.file.size, 0) > bytesMax) throw new Complaint(() => say("largeImport", bytesMax >> 20, filesMax));
+    if (found.length > filesMax || found.reduce((sum, each) => sum + each.file.size, 0) > bytesMax) throw new LocalizedError(() => say("largeImport", bytesMax >> 20, filesMax));
     this.#importing?.abort();
     const importing = (this.#importing = new AbortController());
     importing.signal.onabort = () => (byId("importing").hidden = true);

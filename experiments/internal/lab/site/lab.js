@@ -1,5 +1,5 @@
 // The state of the page is the text of a scenario. Typing, clicks and links change it.
-import { Along } from "./along.js";
+import { Exporter } from "./export.js";
 import { showChallenge } from "./challenge.js";
 import { Controls } from "./controls.js";
 import { Course } from "./course.js";
@@ -13,9 +13,9 @@ import { Panes } from "./panes.js";
 import { Player } from "./player.js";
 import { Runs } from "./runs.js";
 import { Sketching } from "./sketching.js";
-import { asComplaint, Complaint, isLanguage, language, notLoaded, pick, say, speak } from "./texts.js";
+import { asLocalized, LocalizedError, isLanguage, language, notLoaded, pick, say, setLanguage } from "./texts.js";
 import { Tour } from "./tour.js";
-/** @import { Action, Edit, Frame, Lesson, Manifest, Move, Outline, Source, Unit } from "./protocol.js" */
+/** @import { Action, Edit, Frame, Lesson, Manifest, Move, Outline, Source } from "./protocol.js" */
 
 /** @typedef {{href: string, turn: number}} Visit */
 
@@ -29,26 +29,12 @@ const state = {
   shown: /** @type {string[]} */ ([]),
   outline: /** @type {Outline | null} */ (null),
   frame: /** @type {Frame | null} */ (null),
-  complaint: /** @type {Complaint | null} */ (null), // about the text in the editor
+  textError: /** @type {LocalizedError | null} */ (null), // about the text in the editor
   edit: /** @type {Edit | null} */ (null), // what the last click has written
   notice: /** @type {(() => string) | null} */ (null),
   languageChosen: false,
 };
 /** @type {Visit} */ let lastVisit; // ahead of state.visit while another scenario is being opened
-/** @type {Manifest} */ let config;
-/** @type {Lesson[]} */ let lessons;
-/** @type {Unit[]} */ let units;
-/** @type {Lesson | null} */ let usual;
-/** @type {Engine} */ let engine;
-/** @type {Player} */ let player;
-/** @type {Panes} */ let panes;
-/** @type {Editor} */ let editor;
-/** @type {Controls} */ let controls;
-/** @type {Course} */ let course;
-/** @type {Tour} */ let tour;
-/** @type {Runs} */ let runs;
-/** @type {Along} */ let along;
-/** @type {Sketching} */ let sketching;
 
 const asked = () => new URLSearchParams(location.hash.slice(1));
 
@@ -57,7 +43,7 @@ const arrive = () => (lastVisit = { href: location.href, turn: 0 });
 /** @param {unknown} error */
 function fail(error) {
   if (error instanceof Stopped) return;
-  state.notice = asComplaint(error).words;
+  state.notice = asLocalized(error).words;
   showNotice();
 }
 
@@ -77,7 +63,7 @@ function dismiss() {
  */
 function begin({ name, text, opened, shown = [], design }, visit) {
   player.stop();
-  return player.anew(() => {
+  return player.enqueueRestart(() => {
     editor.write(text);
     opened ??= lessons.find((lesson) => lesson.name === name)?.text ?? editor.text;
     Object.assign(state, { home: false, name, visit, opened, running: null, earlier: sketching.begin(editor.text, design), shown, outline: null, frame: null });
@@ -94,19 +80,19 @@ function begin({ name, text, opened, shown = [], design }, visit) {
 // goHome shows the course. The runs of the scenario that is left would only take time.
 function goHome() {
   player.stop();
-  return player.anew(async () => {
+  return player.enqueueRestart(async () => {
     editor.flush();
     Object.assign(state, { home: true, visit: null });
     runs.leave();
-    along.outdate();
+    exporter.invalidate();
     render();
   });
 }
 
-// outdate removes what was found out about a text that is not in the editor any more.
-function outdate() {
+// invalidate removes what was found out about a text that is not in the editor any more.
+function invalidate() {
   runs.forget();
-  along.outdate();
+  exporter.invalidate();
   render();
 }
 
@@ -118,18 +104,18 @@ function outdate() {
 async function adopt(move, edit = null, sameUntil = 0) {
   const source = { name: state.name, text: editor.text, shown: state.shown, opened: state.opened };
   state.edit = edit;
-  if (source.text !== state.running) outdate();
+  if (source.text !== state.running) invalidate();
   try {
-    const anew = !state.outline;
+    const isNew = !state.outline;
     if (sketching.active) {
       await sketching.draw(source);
     } else {
-      if (anew) runs.lead(source);
-      player.fit((state.outline = await engine.call("open", source)), anew);
+      if (isNew) runs.lead(source);
+      player.fit((state.outline = await engine.call("open", source)), isNew);
     }
   } catch (error) {
     if (error instanceof Stopped) return; // another text is waiting
-    state.complaint = asComplaint(error);
+    state.textError = asLocalized(error);
     byId("source").open = true;
     runs.forget();
     return render();
@@ -137,10 +123,10 @@ async function adopt(move, edit = null, sameUntil = 0) {
     remember();
   }
   if (state.running !== null && state.running !== source.text) state.earlier.push(state.running);
-  Object.assign(state, { running: source.text, shown: state.outline?.shown ?? [], complaint: null, frame: null });
+  Object.assign(state, { running: source.text, shown: state.outline?.shown ?? [], textError: null, frame: null });
   if (!state.outline) return render(); // the designer makes no runs
   runs.follow({ ...source, shown: state.shown }, sameUntil);
-  if (editor.text !== source.text) outdate(); // typing came between
+  if (editor.text !== source.text) invalidate(); // typing came between
   await player.reach(move);
 }
 
@@ -148,8 +134,8 @@ async function adopt(move, edit = null, sameUntil = 0) {
 function act(action) {
   editor.flush();
   dismiss();
-  return player.inTurn(async () => {
-    if (state.complaint) throw new Complaint(() => say("mendFirst"));
+  return player.enqueue(async () => {
+    if (state.textError) throw new LocalizedError(() => say("fixErrorsFirst"));
     const edit = await engine.call("act", action);
     if (editor.text !== state.running) return; // typing came between
     editor.write(edit.text, edit.line);
@@ -164,8 +150,8 @@ function act(action) {
 function revise(make) {
   editor.flush();
   dismiss();
-  return player.inTurn(async () => {
-    if (state.complaint) throw new Complaint(() => say("mendFirst"));
+  return player.enqueue(async () => {
+    if (state.textError) throw new LocalizedError(() => say("fixErrorsFirst"));
     const edit = await make({ name: state.name, text: editor.text });
     if (editor.text !== state.running) return; // typing came between
     if (edit) editor.write(edit.text, edit.line);
@@ -180,7 +166,7 @@ function revise(make) {
 function turn(toDesign) {
   editor.flush();
   player.stop();
-  return player.anew(async () => {
+  return player.enqueueRestart(async () => {
     if (toDesign === sketching.active) return;
     Object.assign(state, { shown: sketching.turn(state.shown), outline: null, frame: null });
     runs.leave();
@@ -191,11 +177,11 @@ function turn(toDesign) {
 function undo() {
   editor.flush();
   dismiss();
-  player.anew(async (to) => {
-    const text = (state.complaint ? state.running : state.earlier.pop()) ?? editor.text;
+  player.enqueueRestart(async (to) => {
+    const text = (state.textError ? state.running : state.earlier.pop()) ?? editor.text;
     if (text === editor.text) return adopt({ to }, state.edit);
     editor.write(text);
-    outdate();
+    invalidate();
     state.running = text; // so that the text that is undone is not kept
     await adopt({ to });
   });
@@ -206,7 +192,7 @@ function rewrite(text, shown = state.shown) {
   editor.flush();
   dismiss();
   player.stop();
-  return player.anew(() => {
+  return player.enqueueRestart(() => {
     editor.write(text);
     state.shown = shown;
     return adopt({ to: 0 });
@@ -215,7 +201,7 @@ function rewrite(text, shown = state.shown) {
 
 function check() {
   editor.flush();
-  player.inTurn(() => runs.check({ name: state.name, text: state.opened }, editor.text));
+  player.enqueue(() => runs.check({ name: state.name, text: state.opened }, editor.text));
 }
 
 /** @param {string} wanted */
@@ -264,10 +250,10 @@ async function wanted(parts) {
   const design = parts.get("design") ?? undefined;
   if (parts.has("s")) return { name, text: await unpack(parts.get("s") ?? ""), shown, design };
   if (parts.has("course")) return null;
-  if (parts.has("name") || (String(parts) !== "" && !parts.has("lesson") && !parts.has("lang"))) throw new Complaint(() => say("damagedLink"));
+  if (parts.has("name") || (String(parts) !== "" && !parts.has("lesson") && !parts.has("lang"))) throw new LocalizedError(() => say("damagedLink"));
   if (!parts.has("lesson")) return usual;
   const lesson = lessons.find((lesson) => lesson.name === name);
-  if (!lesson) throw new Complaint(() => say("unknownLesson", name));
+  if (!lesson) throw new LocalizedError(() => say("unknownLesson", name));
   return { ...lesson, shown, design };
 }
 
@@ -275,7 +261,7 @@ async function follow() {
   dismiss();
   const code = asked().get("lang");
   state.languageChosen = isLanguage(code);
-  if (isLanguage(code)) speak(code);
+  if (isLanguage(code)) setLanguage(code);
   const visit = arrive();
   /** @type {Source | null} */
   const scenario = history.state ?? (await wanted(asked()).catch((error) => {
@@ -304,11 +290,11 @@ function render() {
   showChallenge(state.outline?.challenge ?? null, runs.mark, runs.judge.busy, isLesson(state.opened));
   editor.render(state);
   controls.render(state.outline);
-  runs.show(along.busy || player.behind, editor.text === state.running && !state.complaint);
+  runs.show(exporter.busy || player.behind, editor.text === state.running && !state.textError);
   player.render();
   byId("stage").hidden = !state.outline;
   byId("changes").hidden = !sketching.active && state.earlier.length === 0 && editor.text === state.opened;
-  byId("undo").ariaDisabled = String(state.earlier.length === 0 && !(state.complaint && state.running !== null));
+  byId("undo").ariaDisabled = String(state.earlier.length === 0 && !(state.textError && state.running !== null));
   if (!state.outline) return;
   const [sites, systems] = [(state.outline.sites ?? []).filter((name) => name), state.outline.systems ?? []];
   offer(byId("client-site"), sites.map((name) => [name, name]));
@@ -329,89 +315,87 @@ function show(frame) {
   if (now >= end && course.ended()) render();
 }
 
-/** @param {Engine} runner */
-function connect(runner) {
-  player = new Player(engine, { show, fail, changed: render, nextStop: () => tour.nextStop(runs.surveying) });
-  tour = new Tour(player, { restore: () => rewrite(state.outline?.changed && isShipped() ? state.opened : editor.text, []), search: () => (runs.surveying || state.complaint ? render() : runs.follow()) });
-  panes = new Panes({ act, look: (system) => player.look(system), choose: (shown) => player.anew((to) => Object.assign(state, { shown }) && adopt({ to }, state.edit)) });
-  const typed = () => {
-    dismiss();
-    outdate();
-  };
-  editor = new Editor({ typed, edited: () => player.anew((to) => adopt({ to })) });
-  controls = new Controls({ act });
-  course = new Course({ render });
-  runs = new Runs(runner, { render, fail });
-  const reporter = new Program(config.reporter);
-  sketching = new Sketching(engine, reporter, player, { revise, turn, leave, render, fail });
-  new Files(engine.program, reporter, {
-    fail,
-    imported: (made) => sketching.take(made),
-    opened: async (name, text, warning) => {
-      await leave({ name, text, design: sketching.active && !state.home ? "" : undefined });
-      if (warning) fail(new Complaint(() => pick(warning)));
-    },
-  });
-  along = new Along(reporter, { source: () => ({ name: state.name, text: editor.text }), address: () => address(false), fail, render });
-  byId("to-home").onclick = () => (location.hash = `course${state.languageChosen ? `&lang=${language}` : ""}`);
-  byId("lessons").onchange = () => {
-    const lesson = lessons.find(({ name }) => name === byId("lessons").value);
-    if (lesson) leave(lesson);
-  };
-  byId("language").onclick = () => {
-    speak(language === "en" ? "zh" : "en");
-    state.languageChosen = true;
-    along.outdate();
-    remember();
-    showNotice();
-    render();
-  };
-  for (const verb of /** @type {const} */ (["read", "write"])) {
-    byId(verb).onclick = () => {
-      if (byId("key").reportValidity()) act({ do: verb, site: byId("client-site").value, system: byId("client-system").value, key: player.keyByHand() });
-    };
-  }
-  byId("undo").onclick = undo;
-  byId("reset").onclick = () => rewrite(state.opened);
-  byId("check").onclick = check;
-  byId("keep").onclick = () => {
-    byId("check").focus();
-    rewrite(runs.mark?.kept || editor.text).then(check);
-  };
-  byId("stop").onclick = () => {
-    if (!runs.busy && !along.busy && !player.behind) return runs.follow();
-    for (const work of [player, runs, along]) work.stop();
-  };
-  addEventListener("hashchange", follow);
-}
-
+// start loads the engine and the course.
 async function start() {
   byId("unserved").remove();
   byId("notice-close").onclick = dismiss;
   /** @param {string} [given] */
-  const choose = (given) => speak([asked().get("lang"), given, navigator.language.slice(0, 2)].find(isLanguage) ?? "en");
+  const choose = (given) => setLanguage([asked().get("lang"), given, navigator.language.slice(0, 2)].find(isLanguage) ?? "en");
   choose();
   byId("loading").hidden = false;
-  /** @type {Engine} */ let runner;
-  try {
-    config = await (await fetch("lab.json", { cache: "no-cache" })).json();
-    choose(config.language);
-    engine = new Engine(await load(config.engine, (share) => (byId("loaded").value = share)));
-    runner = new Engine(engine.program);
-    [units] = await Promise.all([engine, runner].map((each) => each.call("units", {}))); // the first call of a worker is slow, so both make it now
-  } catch (error) {
-    return fail(notLoaded(error));
-  } finally {
-    byId("loading").hidden = true;
-  }
-  // The scenario that the lab was made for is a lesson without a title, in the place of one of its name.
-  const own = config.scenario?.text && { name: plainName(config.scenario.name), text: config.scenario.text.replace(/\r\n?/g, "\n") }; // as the editor has it
-  if (own) units = units.map((unit) => ({ ...unit, lessons: unit.lessons.filter(({ name }) => name !== own.name) }));
-  lessons = [...(own ? [own] : []), ...units.flatMap((unit) => unit.lessons)];
-  usual = own || (lessons.find(({ name }) => name === config.scenario?.name) ?? null);
-  connect(runner);
-  for (const id of /** @type {const} */ (["new", "open", "language"])) byId(id).hidden = false;
-  await follow();
+  /** @type {Manifest} */
+  const config = await (await fetch("lab.json", { cache: "no-cache" })).json();
+  choose(config.language);
+  const engine = new Engine(await load(config.engine, (share) => (byId("loaded").value = share)));
+  const runner = new Engine(engine.program);
+  const [shipped] = await Promise.all([engine, runner].map((each) => each.call("units", {}))); // the first call of a worker is slow, so both make it now
+  return { config, engine, runner, shipped };
 }
 
-start();
+const { config, engine, runner, shipped } = await start().finally(() => (byId("loading").hidden = true)).catch((error) => {
+  fail(notLoaded(error));
+  return /** @type {Promise<never>} */ (new Promise(() => {})); // the page stays at the notice
+});
+// The scenario that the lab was made for is a lesson without a title, in the place of one of its name.
+const own = config.scenario?.text && { name: plainName(config.scenario.name), text: config.scenario.text.replace(/\r\n?/g, "\n") }; // as the editor has it
+const units = own ? shipped.map((unit) => ({ ...unit, lessons: unit.lessons.filter(({ name }) => name !== own.name) })) : shipped;
+/** @type {Lesson[]} */
+const lessons = [...(own ? [own] : []), ...units.flatMap((unit) => unit.lessons)];
+/** @type {Lesson | null} */
+const usual = own || (lessons.find(({ name }) => name === config.scenario?.name) ?? null);
+
+/** @type {Player} */
+const player = new Player(engine, { show, fail, changed: render, nextStop: () => tour.nextStop(runs.surveying) });
+const tour = new Tour(player, { restore: () => rewrite(state.outline?.changed && isShipped() ? state.opened : editor.text, []), search: () => (runs.surveying || state.textError ? render() : runs.follow()) });
+const panes = new Panes({ act, look: (system) => player.look(system), choose: (shown) => player.enqueueRestart((to) => Object.assign(state, { shown }) && adopt({ to }, state.edit)) });
+const typed = () => {
+  dismiss();
+  invalidate();
+};
+const editor = new Editor({ typed, edited: () => player.enqueueRestart((to) => adopt({ to })) });
+const controls = new Controls({ act });
+const course = new Course({ render });
+const runs = new Runs(runner, { render, fail });
+const reporter = new Program(config.reporter);
+const sketching = new Sketching(engine, reporter, player, { revise, turn, leave, render, fail });
+new Files(engine.program, reporter, {
+  fail,
+  imported: (made) => sketching.take(made),
+  opened: async (name, text, warning) => {
+    await leave({ name, text, design: sketching.active && !state.home ? "" : undefined });
+    if (warning) fail(new LocalizedError(() => pick(warning)));
+  },
+});
+const exporter = new Exporter(reporter, { source: () => ({ name: state.name, text: editor.text }), address: () => address(false), fail, render });
+byId("to-home").onclick = () => (location.hash = `course${state.languageChosen ? `&lang=${language}` : ""}`);
+byId("lessons").onchange = () => {
+  const lesson = lessons.find(({ name }) => name === byId("lessons").value);
+  if (lesson) leave(lesson);
+};
+byId("language").onclick = () => {
+  setLanguage(language === "en" ? "zh" : "en");
+  state.languageChosen = true;
+  exporter.invalidate();
+  remember();
+  showNotice();
+  render();
+};
+for (const verb of /** @type {const} */ (["read", "write"])) {
+  byId(verb).onclick = () => {
+    if (byId("key").reportValidity()) act({ do: verb, site: byId("client-site").value, system: byId("client-system").value, key: player.keyByHand() });
+  };
+}
+byId("undo").onclick = undo;
+byId("reset").onclick = () => rewrite(state.opened);
+byId("check").onclick = check;
+byId("keep").onclick = () => {
+  byId("check").focus();
+  rewrite(runs.mark?.kept || editor.text).then(check);
+};
+byId("stop").onclick = () => {
+  if (!runs.busy && !exporter.busy && !player.behind) return runs.follow();
+  for (const work of [player, runs, exporter]) work.stop();
+};
+addEventListener("hashchange", follow);
+for (const id of /** @type {const} */ (["new", "open", "language"])) byId(id).hidden = false;
+await follow();

@@ -1,11 +1,11 @@
 // A link has the scenario behind its #, which browsers do not send to the server. The seed
 // is a line of the scenario. The format is zlib in base64url, whose checksum shows damage.
-import { Complaint, say } from "./texts.js";
+import { LocalizedError, say } from "./texts.js";
 
 const linkMax = 100_000; // characters
 const textMax = 1 << 20; // bytes, unpacked
 
-const tooLarge = () => new Complaint(() => say("largeLink"));
+const tooLarge = () => new LocalizedError(() => say("largeLink"));
 
 /** @param {Uint8Array} bytes */
 const base64 = (bytes) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
@@ -32,7 +32,7 @@ export async function unpack(letters) {
     }
     return new TextDecoder("utf-8", { fatal: true }).decode(await new Blob(chunks).arrayBuffer());
   } catch (error) {
-    throw error instanceof Complaint ? error : new Complaint(() => say("damagedLink"));
+    throw error instanceof LocalizedError ? error : new LocalizedError(() => say("damagedLink"));
   }
 }
 
@@ -44,7 +44,7 @@ const fileMax = 9 << 20; // a scenario with its recorded files
  * @param {import("./engine.js").Engine} engine
  */
 export async function readFile(file, engine) {
-  if (file.size > fileMax) throw new Complaint(() => say("largeFile", plainName(file.name)));
+  if (file.size > fileMax) throw new LocalizedError(() => say("largeFile", plainName(file.name)));
   const bytes = new Uint8Array(await file.arrayBuffer());
   return engine.alone("read", base64(bytes));
 }

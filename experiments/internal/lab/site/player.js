@@ -42,7 +42,7 @@ export class Player {
     byId("time").oninput = () => this.goTo(Math.round((byId("time").valueAsNumber / Number(byId("time").max)) * this.end));
     byId("key").onchange = () => {
       if (byId("key").validity.valid) [this.key, this.#keyChosen] = [Number(byId("key").value), true];
-      this.inTurn(() => this.reach({ to: this.now }));
+      this.enqueue(() => this.reach({ to: this.now }));
     };
     byId("system").onchange = () => this.look(byId("system").value);
     requestAnimationFrame(this.#tick);
@@ -58,18 +58,18 @@ export class Player {
 
   /**
    * fit prepares for the runs of an outline. The usual speed plays them in three minutes at most.
-   * @param {Outline} outline @param {boolean} anew
+   * @param {Outline} outline @param {boolean} isNew
    */
-  fit({ end, bucket, key, open, openable }, anew) {
-    if (anew) [this.key, byId("key").value, this.#keyChosen] = [key ?? 0, String(key ?? 0), key !== null];
-    if (anew || (this.open && !openable.includes(this.open))) this.open = open;
+  fit({ end, bucket, key, open, openable }, isNew) {
+    if (isNew) [this.key, byId("key").value, this.#keyChosen] = [key ?? 0, String(key ?? 0), key !== null];
+    if (isNew || (this.open && !openable.includes(this.open))) this.open = open;
     [this.end, this.#steps] = [end, []];
     this.#bucket = bucket;
     const speeds = [0.001, 0.01, 0.1, 1, 3];
     for (let speed = 10; speed * 1e6 < end; speed *= 10) speeds.push(speed);
     const usual = speeds.find((speed) => speed >= 1 && end / speed <= 180e6);
     this.#slowed = 0;
-    offer(byId("speed"), speeds.map((speed) => [String(speed), `${speed.toLocaleString("en")}×`]), String(anew || !speeds.includes(this.speed) ? usual : this.speed));
+    offer(byId("speed"), speeds.map((speed) => [String(speed), `${speed.toLocaleString("en")}×`]), String(isNew || !speeds.includes(this.speed) ? usual : this.speed));
   }
 
   // keyByHand returns the key of a read or a write. The field and the picture show it from then on.
@@ -81,14 +81,14 @@ export class Player {
   /** @param {string} system */
   look(system) {
     this.open = system;
-    return this.inTurn(() => this.reach({ to: this.now }));
+    return this.enqueue(() => this.reach({ to: this.now }));
   }
 
   /**
-   * inTurn runs a task when those before it are done.
+   * enqueue runs a task when those before it are done.
    * @param {() => Promise<void> | false | void} task
    */
-  inTurn(task) {
+  enqueue(task) {
     this.#wait(1);
     const ended = this.#tasks.then(task).catch((error) => {
       this.pause();
@@ -98,14 +98,14 @@ export class Player {
   }
 
   /**
-   * anew is for a task that makes the runs again. It takes over the goal of a move that takes long.
+   * enqueueRestart is for a task that makes the runs again. It takes over the goal of a move that takes long.
    * @param {(to: number) => Promise<void>} task
    */
-  anew(task) {
+  enqueueRestart(task) {
     const goal = this.#far?.to;
     if (this.#far) this.#turn++;
-    this.engine.hurry();
-    return this.inTurn(() => task(goal ?? this.now));
+    this.engine.stopIfStuck();
+    return this.enqueue(() => task(goal ?? this.now));
   }
 
   /** @param {number} more */
@@ -145,7 +145,7 @@ export class Player {
   goTo(to) {
     const turn = ++this.#turn;
     [this.#steps, this.#slowed] = [[], 0];
-    this.inTurn(() => turn === this.#turn && this.reach({ to }));
+    this.enqueue(() => turn === this.#turn && this.reach({ to }));
   }
 
   /**
@@ -166,7 +166,7 @@ export class Player {
 
   step() {
     this.pause();
-    this.inTurn(() => {
+    this.enqueue(() => {
       this.#steps.push(this.now);
       return this.reach({ to: this.end }, "step");
     });
@@ -175,7 +175,7 @@ export class Player {
   // back takes back a step, or else goes to the beginning of a bucket of the curves.
   back() {
     this.pause();
-    this.inTurn(() => this.reach({ to: this.#steps.pop() ?? Math.max(0, Math.ceil(this.now / this.#bucket - 1) * this.#bucket) }));
+    this.enqueue(() => this.reach({ to: this.#steps.pop() ?? Math.max(0, Math.ceil(this.now / this.#bucket - 1) * this.#bucket) }));
   }
 
   play() {
@@ -189,7 +189,7 @@ export class Player {
     this.playing = false;
     this.render();
     const turn = this.#turn;
-    if (was) this.inTurn(() => turn === this.#turn && this.reach({ to: this.now })); // for the messages under way
+    if (was) this.enqueue(() => turn === this.#turn && this.reach({ to: this.now })); // for the messages under way
   }
 
   // stop also gives up a move that takes long.
@@ -224,7 +224,7 @@ export class Player {
       return;
     }
     const to = Math.min(stop, this.#anchor.now + Math.round((wall - this.#anchor.wall) * 1000 * this.speed));
-    this.inTurn(async () => {
+    this.enqueue(async () => {
       const frame = await this.engine.call("seek", { to, key: this.key, open: this.open });
       if (frame.behind) this.#anchor = null; // as fast as it goes, without a debt
       if (frame.now === stop) this.playing = false;

@@ -1,7 +1,7 @@
 // The three questions. An answer belongs to a text, so it is never shown beside another one.
 import { byId, element, fill, keep, setText } from "./dom.js";
 import { Engine, Stopped } from "./engine.js";
-import { asComplaint, pick, say } from "./texts.js";
+import { asLocalized, pick, say } from "./texts.js";
 /** @import { Program } from "./engine.js" */
 /** @import { Answer, Change, Design, Play, Inquiry, Sort } from "./protocol.js" */
 
@@ -115,7 +115,7 @@ export class Questions {
       });
       known.whole = true;
     } catch (error) {
-      if (!(error instanceof Stopped)) Object.assign(known, { refusal: asComplaint(error).brief, answer: undefined, reached: 0 });
+      if (!(error instanceof Stopped)) Object.assign(known, { refusal: asLocalized(error).brief, answer: undefined, reached: 0 });
     }
     known.share = 1;
     this.page.render();

@@ -3,11 +3,11 @@ import { Designer } from "./design.js";
 import { byId, element, fill } from "./dom.js";
 import { Stopped } from "./engine.js";
 import { Questions } from "./questions.js";
-import { asComplaint, pick, say } from "./texts.js";
+import { asLocalized, pick, say } from "./texts.js";
 /** @import { Engine, Program } from "./engine.js" */
 /** @import { Player } from "./player.js" */
 /** @import { Change, Design, Edit, Imported, Palette, Play, Source } from "./protocol.js" */
-/** @import { Complaint } from "./texts.js" */
+/** @import { LocalizedError } from "./texts.js" */
 
 /** @typedef {{name: string, text: string, earlier: string[]}} Work */
 /** @typedef {{earlier: string[], part: string, origin: Work | null}} Left what the browser's history does not keep of a scenario */
@@ -146,7 +146,7 @@ export class Sketching {
       return { ...edit, at: 0 };
     } catch (error) {
       if (error instanceof Stopped) throw error;
-      [this.#refusal, this.#refusedAt] = [{ action, words: asComplaint(error).brief }, performance.now()];
+      [this.#refusal, this.#refusedAt] = [{ action, words: asLocalized(error).brief }, performance.now()];
       return null;
     }
   }
@@ -162,8 +162,8 @@ export class Sketching {
     this.player.play();
   }
 
-  /** @param {Work & {home: boolean, opened: string, edit: Edit | null, complaint: Complaint | null}} state */
-  render({ home, name, text, opened, earlier, edit, complaint }) {
+  /** @param {Work & {home: boolean, opened: string, edit: Edit | null, textError: LocalizedError | null}} state */
+  render({ home, name, text, opened, earlier, edit, textError }) {
     this.#work = { name, text, earlier };
     this.questions.follow(home ? { name: "", text: "" } : (this.origin ?? this.#work));
     byId("to-origin").hidden = home || !this.origin;
@@ -173,7 +173,7 @@ export class Sketching {
     byId("view-run").ariaDisabled = String(this.design?.parts === null);
     byId("lab").classList.toggle("designing", this.active);
     if (!this.active || home) return;
-    const current = text === this.#drawn && !complaint ? this.design : null;
+    const current = text === this.#drawn && !textError ? this.design : null;
     this.designer.render(this.design, this.#palette, current ? this.questions.marks(current.variant) : [], this.#refusal, edit ? pick(edit.note) : "");
     this.questions.render(current);
     const imported = opened === this.#imported?.text ? this.#imported : null;

@@ -150,7 +150,7 @@ const texts = {
   restart: ["Restart or resume", "重启或恢复"],
   isolate: ["Cut off", "隔离"],
   reconnect: ["Reconnect", "恢复连接"],
-  mendFirst: ["The scenario has errors. Correct them first.", "场景中有错误，请先改正。"],
+  fixErrorsFirst: ["The scenario has errors. Correct them first.", "场景中有错误，请先改正。"],
 
   variant: ["Variant", "方案"],
   beside: ["Compare with", "对比"],
@@ -239,7 +239,7 @@ export let language = "en";
 export const isLanguage = (code) => code === "en" || code === "zh";
 
 /** @param {Language} wanted */
-export function speak(wanted) {
+export function setLanguage(wanted) {
   language = wanted;
   document.documentElement.lang = language === "zh" ? "zh-CN" : "en";
   for (const node of document.querySelectorAll("[data-text]")) node.textContent = say(/** @type {Key} */ (node.getAttribute("data-text")));
@@ -255,8 +255,8 @@ export const say = (key, ...args) => texts[key][language === "zh" ? 1 : 0].repla
  */
 export const pick = (text) => text[language];
 
-// A Complaint is an error that is shown in the language of the moment.
-export class Complaint extends Error {
+// A LocalizedError is an error that is shown in the language of the moment.
+export class LocalizedError extends Error {
   /** @param {() => string} words @param {Problem[]} [problems] */
   constructor(words, problems) {
     super(words());
@@ -268,10 +268,10 @@ export class Complaint extends Error {
 }
 
 /** @param {unknown} error */
-export const asComplaint = (error) => (error instanceof Complaint ? error : new Complaint(() => String(error)));
+export const asLocalized = (error) => (error instanceof LocalizedError ? error : new LocalizedError(() => String(error)));
 
 /** @param {unknown} error */
-export const notLoaded = (error) => new Complaint(() => say("notLoaded", error instanceof Error ? error.message : String(error)));
+export const notLoaded = (error) => new LocalizedError(() => say("notLoaded", error instanceof Error ? error.message : String(error)));
 
 /**
  * clock prints microseconds in a unit that suits a run of some length.

@@ -1,11 +1,11 @@
-// What can be taken along: a link, the scenario, and figures and report from a second program.
+// Exports of the scenario: a link, its text, and figures and report from a second program.
 import { byId, element, save, setText } from "./dom.js";
 import { Engine } from "./engine.js";
 import { language, say } from "./texts.js";
 /** @import { Program } from "./engine.js" */
 /** @import { Report, Source } from "./protocol.js" */
 
-export class Along {
+export class Exporter {
   /** @type {Engine | null} */
   #reporter = null;
   /** @type {{from: string, report: Report} | null} */
@@ -30,8 +30,8 @@ export class Along {
     button("save-report", () => this.#withReport((report) => save(`${source().name}.html`, "text/html", report.page)));
   }
 
-  // outdate removes what is not of the scenario and the language any more.
-  outdate() {
+  // invalidate removes what is not of the scenario and the language any more.
+  invalidate() {
     this.stop();
     byId("link").hidden = true;
     for (const image of byId("figures").querySelectorAll("img")) URL.revokeObjectURL(image.src);
