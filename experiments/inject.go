@@ -132,7 +132,7 @@ func (j *injector) Handle(e *sim.Engine, ev sim.Event) {
 func (j *injector) strike(n, turn uint64) (end func()) {
 	w, e, f := j.world, j.world.Engine, j.fault
 	if len(w.Episodes) >= 2*EpisodesMax {
-		panic(&sim.LimitError{Limit: "episodes of faults", Max: 2 * EpisodesMax, At: e.Now()})
+		panic(&sim.LimitError{Limit: "strikes of faults", Max: 2 * EpisodesMax, At: e.Now()})
 	}
 	targets, more := j.targets(n, turn)
 	if !more {

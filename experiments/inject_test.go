@@ -206,7 +206,7 @@ func TestEndlessEpisodesEndTheRun(t *testing.T) {
 	tier.Middle(t)
 	s := only(t, "faults: {f: {rot: A1, at: 1s, every: 'mixture(0.9999999999: 0s, 0.0000000001: 200y)'}}\nload: {left: {calls: store, open: 1/s}}\n")
 	_, err := s.Run(sim.Options{Seed: 1})
-	if limit, ok := errors.AsType[*sim.LimitError](err); !ok || limit.Limit != "episodes of faults" {
+	if limit, ok := errors.AsType[*sim.LimitError](err); !ok || limit.Limit != "strikes of faults" {
 		t.Errorf("got %v, want a limit", err)
 	}
 }

@@ -49,7 +49,7 @@ func (d *decoder) faults(s *experiments.Scenario, n *document.Node) {
 		}
 		if before := expected; before <= experiments.EpisodesMax {
 			expected += fault.Expected(s.Window.End()) * float64(schedules(s, &fault))
-			d.atMost(entry.Key, expected, experiments.EpisodesMax, "episodes of faults")
+			d.atMost(entry.Key, expected, experiments.EpisodesMax, "strikes of faults")
 		}
 		s.Faults = append(s.Faults, fault)
 	}

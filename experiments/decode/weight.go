@@ -127,7 +127,7 @@ func (d *decoder) weighFaults(s *experiments.Scenario, n *document.Node) {
 		}
 		episodes := f.Expected(s.Window.End())
 		if hits += episodes * float64(all); hits > hitsMax {
-			d.Errorf(key(n, f.Name), "about %.3g episodes, each chosen among %d machines, are too many: at most %.3g", episodes, all, float64(hitsMax)/float64(all))
+			d.Errorf(key(n, f.Name), "about %.3g strikes, each chosen among %d machines, are too many: at most %.3g", episodes, all, float64(hitsMax)/float64(all))
 			return
 		}
 	}

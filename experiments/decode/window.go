@@ -40,7 +40,7 @@ func (w *window) Params() []param.Param {
 		to.Needed, to.Default = false, steadyDefault
 	}
 	return []param.Param{
-		{Name: "run", Value: param.Choice(&w.Steady, "terminating steady", false, true), Default: "terminating", Doc: "terminating: an episode with an end; steady: a part of something that goes on for ever"},
+		{Name: "run", Value: param.Choice(&w.Steady, "terminating steady", false, true), Default: "terminating", Doc: "terminating: a period with an end; steady: a part of something that goes on for ever"},
 		{Name: "from", Value: param.Node(&w.from, "time"), Doc: "start of the measurement; earlier operations are not measured; default: 0s"},
 		{Name: "warmup", Value: param.Node(&w.warmup, "time, or "+mser5, mser5), Default: mser5, Doc: "steady runs only: the time until the steady state; MSER-5 finds it for each measure separately, or you give it"},
 		to,

@@ -274,5 +274,5 @@ func effect(episodes []*experiments.Episode) string {
 	if len(episodes) == 1 {
 		return episodes[0].Effect()
 	}
-	return words.Count(len(episodes), "episode")
+	return words.Count(len(episodes), "strike")
 }
