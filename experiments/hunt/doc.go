@@ -24,6 +24,9 @@
 // for, so the rest of the world stays as it is. The second step moves what is left at random, until
 // one more thing can go. The third makes it easy to read: plain faults, steady links, round times.
 //
+// The other parameters of the systems stay, because they are what is tested. If a rule names the
+// scenario's own monkey, the last fault of the small scenario gets its name.
+//
 // # Glossary
 //
 //   - world: one run with faults of its own, known by its seed

@@ -143,7 +143,7 @@ func TestConcurrentRecordings(t *testing.T) {
 	}
 }
 
-// Other people's recordings are not part of the project. docs/questions/histories.md says
+// Other people's recordings are not part of the project. testdata/README.md says
 // how their folder is laid out.
 func TestOutsideRecordings(t *testing.T) {
 	folder := os.Getenv("NINES_HISTORIES")

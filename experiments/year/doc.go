@@ -40,6 +40,22 @@
 // 5 and 7). The calendar finds rare meetings by importance sampling. In a [Sweep], points that
 // differ only in rates and repair times share episodes.
 //
+// # Shared episodes
+//
+// Each point of a sweep lays out its own faults. Before it simulates an incident, it looks for an
+// episode of a point that differs only in rates or repair times.
+//
+//   - Other rates. Machines fail independently. So once it is known which faults meet, their
+//     lengths and overlaps do not depend on the rates. Only the weight of the episode changes.
+//   - Other repair times. Once the system is steady, a longer repair only lengthens the skipped
+//     time. An episode whose faults begin and end in the same order is added up again with the new
+//     times. It is simulated anew if a fault would end before that state, or a timer could still
+//     run out. With work behind the answers, an operator or a daily load, each repair time has its
+//     own episodes.
+//
+// Points share nothing if their rates leave the leaders at other sites, or let plans meet
+// otherwise. Each interval holds for its own point.
+//
 // # The work behind the answers
 //
 // Where an answer is not the end of a request, the same episodes also give the share that is
@@ -65,6 +81,32 @@
 // in skipped time, and for repairs that are longer than any episode. So each episode gives bounds.
 // Work goes either to new episodes, or to the same ones with a larger allowance, whichever takes
 // away more doubt.
+//
+// Rare meetings of faults that got no episode count as wholly bad in the upper bound, too. A
+// replica may catch up a hundred times faster than it fell behind. The upper bound then counts the
+// real catching up at the largest share of requests that it can delay, judged by those sent during
+// the simulated ones. The goal is undecided if nearly all requests are declined, or if a stock
+// covers less than a tenth of the year's demand. If an autoscaler follows a daily load, episodes
+// without a fault go through the whole day.
+//
+// # The budget of nines year
+//
+// No episode begins when the budget is used up, and none takes more than a third of it. A first
+// estimate may take 0.4s whatever the budget. If the budget cannot buy a few episodes of each risk,
+// the command refuses at once and says what it needs. Without --budget it stops once the goal is
+// decided and the interval is within 2.5%, or within 10% after a sixth of the work.
+//
+// # Evidence
+//
+// Two long tests compare the estimate with other ways to get it:
+//
+//	NINES_LONG=1 go test ./experiments/year -run Differential -v -timeout 0
+//	NINES_LONG=1 go test ./experiments/year -run SharedEpisodes -v
+//
+// The first makes long plain runs of 100 random scenarios. For the fulfilled share it takes 40
+// further ones, and 10 of them again with longer faults. docs/questions/year.md has its results.
+// The second makes 30 random studies. The intervals of all 90 points overlap those of separate
+// estimates, and the ratio of their minutes is 0.997 [0.989, 1.006].
 //
 // # Glossary
 //

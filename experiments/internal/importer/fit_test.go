@@ -105,7 +105,7 @@ func predictsTheShop(t *testing.T, traces string) {
 	}
 }
 
-// The files are other people's, or are large, so the project does not hold them. See docs/start/importing.md.
+// The files are other people's, or are large, so the project does not hold them. See testdata/README.md.
 func TestOutsideTraces(t *testing.T) {
 	dir := os.Getenv("NINES_TRACES")
 	if dir == "" {

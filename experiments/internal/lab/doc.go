@@ -19,4 +19,34 @@
 // Scenarios are decoded without a folder, so they cannot name files.
 //
 // Times are microseconds, because JavaScript's numbers hold 285 years of these exactly.
+//
+// # What the page is told
+//
+//   - Messages: below the speed 0.1×, their places are estimated from the last delay between the
+//     two sites.
+//   - Copies: what is on the disk of a machine that is down is not shown. A copy is stale by the
+//     store's own order of versions.
+//   - Edges of the call graph have the calls of the last step of the curves. A call that a fallback
+//     stood in for has failed. One that the caller's breaker or bulkhead refused is "not sent". A
+//     run of more than 2,000,000 operations has no such numbers.
+//   - Curves have about 60 steps, and the numbers above one are those of its last whole step.
+//     Counts that add up are shown from the beginning of the run. The candidates are the measures
+//     of the conclusion, the primary one, those of timeline figures and those of measure.report,
+//     each over the whole run. Then comes yield, and without a conclusion also latency and stale.
+//     Of the first seven, those that are flat are left out, and those that are the same in both
+//     variants, or that one lacks, come last.
+//   - The line below a picture has the faults in force, events that go on, the user's last
+//     operation or else the last one of a violation, and at the end the measures that only a whole
+//     run has.
+//   - The numbers of a lesson are the measures of its conclusion and the primary one, with 95%
+//     intervals. The conclusion and the digest need all runs. Nothing is stored, so figures and the
+//     report make all runs again.
+//   - The answer to a lesson's question comes at once. It is taken back if the runs of the
+//     unchanged scenario do not meet its expectations.
+//   - A tour needs the variants that it was written for, and Play pauses at its moments too. That
+//     of a shipped lesson rests while its runs are changed. That of the user's own scenario goes
+//     on, with a remark.
+//   - Reads and writes by hand are steps in the script of the load by-hand. Their key is 42 unless
+//     the user has chosen one. Systems without the operations read and write cannot be asked.
+//   - A challenge whose name is that of no lesson goes by the file or link as it was opened.
 package lab

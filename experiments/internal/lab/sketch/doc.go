@@ -12,6 +12,23 @@
 //
 // The empty template is the only text without a system. It does not decode, and no action leads back to it.
 //
+// # What the actions write
+//
+//   - A new service or product is called by the chosen part, or else by the nearest caller that
+//     can. A cache goes in front of a store.
+//   - New users are an open load. The first bring a goal of 99.9% under expect.
+//   - A connection is a call, from each endpoint. A load, a cache and a queue have only one, which
+//     is replaced. A log gets a group of consumers. A service writes to a second store with each
+//     request, but only reads from Redis or memcached.
+//   - A removed part takes along the calls, faults, measures and expectations that name it. Its
+//     users, and the callers of a cache, ask the system behind it.
+//   - Machines stay in their chosen zones when their number changes, and move only if their zone
+//     goes. A new name in the place of an old one renames the zone.
+//   - How often a machine or a zone fails becomes a risk with exponential times, unless it is a
+//     distribution or a range.
+//   - A design that is kept for comparison is a variant. It holds what differs from the design that
+//     goes on changing.
+//
 // # The smallest program
 //
 //	edit, err := sketch.Apply(sketch.Source{Text: text}, sketch.Action{Do: "add", Value: "postgres"}, registry)

@@ -10,6 +10,10 @@
 //	              └▶ jobs    confirmed
 //	                  └┄▶ worker, which is dead     waiting    so the operation is waiting
 //
+// A fallback degrades only a call that changes no data. Work that is missing behind an optional
+// call is degraded too. A failed call that nobody waited for is lost. Work that still waits counts
+// in the measure sojourn with its age so far.
+//
 // # Promises
 //
 // A kind declares its rules apart from what is displayed: see [Promises]. One that keeps data

@@ -19,6 +19,21 @@
 //	study, err := spof.New(file, variant, spof.Options{Registry: registry})
 //	result, err := study.Run()
 //
+// # Which losses are run
+//
+// Every machine is tried, unless its kind says that some are equal. The machines of a service at
+// one site are, except with ip-hash, pinned clients or a guest. Systems of one machine and sites
+// come first, so an interrupted study has them.
+//
+// Each loss gets one run. It gets up to six if its outcome is in doubt or runs are cheap, and three
+// if the table shows a harm below 100%, as far as the cost allows. A loss is undecided if its run
+// needs more than 20 million events or 500,000 requests; more than 20 losses share 400 million
+// events. For a kind without an Outlook, the three longest times among its parameters stand for the
+// time that it needs to settle.
+//
+// Where a backlog grows, the share by which it grows fails. Declined requests are left out. Single
+// losses with lasting harm are ranked first, and then all others by their harm.
+//
 // # Glossary
 //
 //   - stage: a variant without its faults and surges, whose loads never end.
