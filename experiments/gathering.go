@@ -19,10 +19,10 @@ type Gathering struct {
 	// the Observation of the run, too.
 	SoFar *Observation
 
-	tallies []*Tally
-	hearers map[string][]func(*ask.Entry) // by the load or system that asks
-	streams []*stream
-	kept    []string // loads
+	tallies   []*Tally
+	listeners map[string][]func(*ask.Entry) // by the load or system that asks
+	streams   []*stream
+	kept      []string // loads
 
 	series  Series // that is being prepared; of a measure by itself, only its Expression
 	known   int    // episodes that have cut the tallies
@@ -31,7 +31,7 @@ type Gathering struct {
 
 // newGathering asks the measures what they need.
 func (s *Scenario) newGathering() *Gathering {
-	g := &Gathering{SoFar: &Observation{Scenario: s}, hearers: make(map[string][]func(*ask.Entry))}
+	g := &Gathering{SoFar: &Observation{Scenario: s}, listeners: make(map[string][]func(*ask.Entry))}
 	g.Bouts()
 	looksBack := slices.ContainsFunc(s.Faults, func(f Fault) bool { return f.If == Failing }) // see World.failing
 	for i := range s.Loads {
@@ -111,7 +111,7 @@ func (s Series) edges(w Window) []sim.Time {
 
 // Hear has a function called with each operation of a load, when it has ended or the run has.
 func (g *Gathering) Hear(load string, hear func(*ask.Entry)) {
-	g.hearers[load] = append(g.hearers[load], hear)
+	g.listeners[load] = append(g.listeners[load], hear)
 }
 
 // HearCalls is Hear for the calls of a load or a system, without those of fallbacks.
@@ -178,10 +178,10 @@ func (s *stream) release(before sim.Time) {
 func (g *Gathering) listen(a Asking, ofLoad bool) {
 	var hearers []func(*ask.Entry)
 	if !a.Journal.OfBackup {
-		hearers = slices.Concat(g.hearers[callsOf+a.From], g.hearers[callsOf+a.From+" "+a.To])
+		hearers = slices.Concat(g.listeners[callsOf+a.From], g.listeners[callsOf+a.From+" "+a.To])
 	}
 	if ofLoad {
-		hearers = slices.Concat(hearers, g.hearers[a.From])
+		hearers = slices.Concat(hearers, g.listeners[a.From])
 	}
 	a.Journal.Pass(ofLoad && slices.Contains(g.kept, a.From), func(number int64, e *ask.Entry, _ *ask.Record) {
 		for _, hear := range hearers {

@@ -18,8 +18,8 @@ type guardedCall struct {
 	retries    int64         // that use a budget up
 }
 
-// remembering is a circuit breaker that tells how long its past matters.
-type remembering interface {
+// statefulBreaker is a circuit breaker that tells how long its past matters.
+type statefulBreaker interface {
 	Memory() (calls int64, span, wait time.Duration)
 }
 
@@ -36,7 +36,7 @@ func (w *World) noteGuard(journal *ask.Journal, p ask.Policies, from string) {
 		g.retries = b.Size / max(1, b.Cost, b.PerFailure)
 	}
 	if p.Breaker != nil {
-		if b, ok := p.Breaker(w.Engine.Now()).(remembering); ok {
+		if b, ok := p.Breaker(w.Engine.Now()).(statefulBreaker); ok {
 			g.calls, g.span, g.wait = b.Memory()
 		}
 	}

@@ -78,7 +78,7 @@ func (a Availability) compose(width float64) *sheet {
 	if at := d.y.within(a.Y.coordinate(a.Y.Goal)); a.Y.Goal != 0 {
 		d.add(goalStyle.line([]point{{d.frame.left, at}, {d.frame.right, at}}))
 	}
-	for _, layer := range []func(int, Annotation){d.band, d.companions, d.estimates} {
+	for _, layer := range []func(int, Annotation){d.band, d.drawReferences, d.estimates} {
 		for i, more := range a.Annotations {
 			layer(i, more)
 		}
@@ -116,12 +116,12 @@ func (a Availability) entries() (all []keyEntry) {
 	if slices.ContainsFunc(a.Annotations, func(n Annotation) bool { return slices.ContainsFunc(n.Reference, drawable) }) {
 		add("reference", dashed, nil)
 	}
-	add("with what was never seen", dotted, lineStyle.faint)
+	add("with what was never seen", dotted, lineStyle.boundMarker)
 	return all
 }
 
-// faint returns the marker of a bound.
-func (l lineStyle) faint(at point) path {
+// boundMarker returns the marker of a bound.
+func (l lineStyle) boundMarker(at point) path {
 	return path{points: placed(l.shape, at, 0.7*markerRadius), fill: white, stroke: l.colour, width: 0.7}
 }
 
@@ -228,8 +228,8 @@ func (d *availabilityDraw) band(i int, more Annotation) {
 	}
 }
 
-// companions draws the reference of a line, and the bound with what was never seen.
-func (d *availabilityDraw) companions(i int, more Annotation) {
+// drawReferences draws the reference of a line, and the bound with what was never seen.
+func (d *availabilityDraw) drawReferences(i int, more Annotation) {
 	_, dashed, dotted := strokes(i)
 	for _, run := range d.runs(i, func(k int) float64 { return more.Reference[k] }) {
 		points := d.through(i, run)
@@ -244,7 +244,7 @@ func (d *availabilityDraw) companions(i int, more Annotation) {
 		}
 	}
 	for _, run := range d.runs(i, func(k int) float64 { return more.Unseen[k] }) {
-		d.trace(i, run, dotted, dotted.faint)
+		d.trace(i, run, dotted, dotted.boundMarker)
 	}
 }
 

@@ -37,7 +37,7 @@ func (c Curve) compose(width float64) *sheet {
 	d := curveDraw{Curve: c, chart: newChart(c.Title, width, c.Provenance, c.X, c.Y, c.trails())}
 	ticks, name := d.axes(c.X, c.Y, Axis.span, curveHeight)
 	if c.X.Categories != nil && !d.hasRoomFor(ticks) {
-		return c.lying(width)
+		return c.drawHorizontal(width)
 	}
 	d.goal(c.Y)
 	d.dodge()

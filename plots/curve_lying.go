@@ -11,8 +11,8 @@ const (
 	lineApart     = 8    // between two lines in one category
 )
 
-// lying draws the categories one below the other, where there is room for any name.
-func (c Curve) lying(width float64) *sheet {
+// drawHorizontal draws the categories one below the other, where there is room for any name.
+func (c Curve) drawHorizontal(width float64) *sheet {
 	d := curveDraw{Curve: c, chart: newChart(c.Title, width, c.Provenance, c.X, c.Y, c.trails())}
 	var values []float64
 	for _, s := range slices.Concat(d.spots...) {

@@ -22,60 +22,69 @@ import (
 
 const sweepYear = "sweep --year"
 
-// answered returns the command whose answer a folder holds, such as year or hunt. It is empty for
-// all other folders. A hunt may write into any folder, so what else is there comes first.
-func answered(dir string) string {
-	for _, mark := range []struct{ file, command string }{
-		{"manifest.json", ""}, {"plan.json", ""}, {results.ShardFile, ""},
-		{present.CurvesFile, sweepYear}, {present.YearFile, "year"}, {present.FindFile, "find"}, {present.MostFile, "find --most"}, {present.SpofFile, "spof"},
-		{present.FoundFile, "hunt"}, {present.HuntFile, "hunt"},
-	} {
-		if _, err := os.Lstat(filepath.Join(dir, mark.file)); err == nil {
-			return mark.command
-		}
-	}
-	return ""
+// answerKind is a kind of folder that holds the answer of a command, and no runs.
+type answerKind struct {
+	file, command string // the file marks the folder
+	read          func(a *app, dir string) (present.Answer, error)
+	advice        func(dir string) string // how to get more than the answer
 }
 
-// noRuns tells a command that needs runs what such a folder is good for.
-func noRuns(dir string) error {
-	command := answered(dir)
-	text := fmt.Sprintf("%s holds the answer of nines %s, and no runs to compare, replay or trace\nto read it:  %s\nto draw it:  %s",
-		dir, command, commandLine("explain", dir+string(filepath.Separator)), commandLine("plot", dir))
-	switch command {
-	case sweepYear:
-		text += "\nto compare it, name another folder of sweep --year, or two of its variants: DIR:VARIANT" +
-			"\nto repeat it, with the same flags:  " + commandLine("sweep", filepath.Join(dir, present.ScenarioFile), "--year")
-	case "year":
-		text += "\nto repeat it, with the same flags:  " + commandLine("year", filepath.Join(dir, present.ScenarioFile))
-	case "find":
-		text += "\nto repeat it, run the command at the top of its YAML file"
-	case "find --most":
-		text += "\nto repeat it, run the command at the top of best.yaml, if a value met the goal"
-	case "spof":
-		text += "\nto get a folder with the runs of a loss, use its command in " + filepath.Join(dir, present.PageFile)
-	default:
-		text += "\nto get a folder with its run:  " + commandLine("run", filepath.Join(dir, present.FoundFile))
+// answerKinds are tried in order. A hunt may write into any folder, so what else is there comes first.
+var answerKinds = []answerKind{
+	{file: "manifest.json"}, {file: "plan.json"}, {file: results.ShardFile}, // these folders hold runs
+	{present.CurvesFile, sweepYear, func(_ *app, dir string) (present.Answer, error) { return present.ReadCurves(filesOf(dir)) },
+		func(dir string) string {
+			return "to compare it, name another folder of sweep --year, or two of its variants: DIR:VARIANT\n" +
+				"to repeat it, with the same flags:  " + commandLine("sweep", filepath.Join(dir, present.ScenarioFile), "--year")
+		}},
+	{present.YearFile, "year", func(_ *app, dir string) (present.Answer, error) { return present.ReadYear(filesOf(dir)) },
+		func(dir string) string {
+			return "to repeat it, with the same flags:  " + commandLine("year", filepath.Join(dir, present.ScenarioFile))
+		}},
+	{present.FindFile, "find", func(a *app, dir string) (present.Answer, error) { return present.ReadFind(filesOf(dir), a.registry) },
+		func(string) string { return "to repeat it, run the command at the top of its YAML file" }},
+	{present.MostFile, "find --most", func(_ *app, dir string) (present.Answer, error) { return present.ReadMost(filesOf(dir)) },
+		func(string) string {
+			return "to repeat it, run the command at the top of best.yaml, if a value met the goal"
+		}},
+	{present.SpofFile, "spof", func(_ *app, dir string) (present.Answer, error) { return present.ReadSpof(filesOf(dir)) },
+		func(dir string) string {
+			return "to get a folder with the runs of a loss, use its command in " + filepath.Join(dir, present.PageFile)
+		}},
+	{present.FoundFile, "hunt", (*app).readHunt, huntAdvice},
+	{present.HuntFile, "hunt", (*app).readHunt, huntAdvice},
+}
+
+func huntAdvice(dir string) string {
+	return "to get a folder with its run:  " + commandLine("run", filepath.Join(dir, present.FoundFile))
+}
+
+// answerKindOf returns the kind of a folder. Its command is empty if the folder holds no answer.
+func answerKindOf(dir string) answerKind {
+	for _, kind := range answerKinds {
+		if _, err := os.Lstat(filepath.Join(dir, kind.file)); err == nil {
+			return kind
+		}
 	}
-	return misused("%s", text)
+	return answerKind{}
+}
+
+// answered returns the command whose answer a folder holds, such as year or hunt; else it is empty.
+func answered(dir string) string { return answerKindOf(dir).command }
+
+// noRuns tells a command that needs runs what such a folder is good for.
+func (k answerKind) noRuns(dir string) error {
+	return misused("%s holds the answer of nines %s, and no runs to compare, replay or trace\nto read it:  %s\nto draw it:  %s\n%s",
+		dir, k.command, commandLine("explain", dir+string(filepath.Separator)), commandLine("plot", dir), k.advice(dir))
 }
 
 // readAnswer reads a folder that is answered.
-func (a *app) readAnswer(dir string) (answer present.Answer, err error) {
-	switch answered(dir) {
-	case "year":
-		answer, err = present.ReadYear(filesOf(dir))
-	case sweepYear:
-		answer, err = present.ReadCurves(filesOf(dir))
-	case "find":
-		answer, err = present.ReadFind(filesOf(dir), a.registry)
-	case "find --most":
-		answer, err = present.ReadMost(filesOf(dir))
-	case "spof":
-		answer, err = present.ReadSpof(filesOf(dir))
-	default:
-		answer, err = a.readHunt(dir)
+func (a *app) readAnswer(dir string) (present.Answer, error) {
+	kind := answerKindOf(dir)
+	if kind.command == "" {
+		return nil, misused("%s has changed while it was read", dir)
 	}
+	answer, err := kind.read(a, dir)
 	if err != nil {
 		return nil, misused("%s: %w", dir, err)
 	}
@@ -84,7 +93,7 @@ func (a *app) readAnswer(dir string) (answer present.Answer, err error) {
 }
 
 // readHunt reads what a hunt has found, or runs it again if only the scenario was kept.
-func (a *app) readHunt(dir string) (*present.Witness, error) {
+func (a *app) readHunt(dir string) (present.Answer, error) {
 	w, err := present.ReadHunt(filesOf(dir))
 	if err != nil {
 		return nil, err

@@ -25,18 +25,18 @@ import (
 	"nines/sim/words"
 )
 
-// delegated is one execution of sweep --on.
-type delegated struct {
+// clusterSweep is one execution of sweep --on.
+type clusterSweep struct {
 	*running
-	flags     *handover
+	flags     *clusterFlags
 	order     cluster.Order
 	scheduler cluster.Scheduler
 	isNew     bool // nothing was submitted for the folder before
 }
 
 // delegate lets a cluster make the sweep.
-func (r *running) delegate(h *handover, dry bool) error {
-	d := &delegated{running: r, flags: h}
+func (r *running) delegate(h *clusterFlags, dry bool) error {
+	d := &clusterSweep{running: r, flags: h}
 	if err := d.makeOrder(); err != nil {
 		return err
 	}
@@ -64,10 +64,10 @@ func (r *running) delegate(h *handover, dry bool) error {
 }
 
 // typed is the folder as the user has named it.
-func (d *delegated) typed() cluster.Folder { return cluster.Folder(filepath.Clean(d.into)) }
+func (d *clusterSweep) typed() cluster.Folder { return cluster.Folder(filepath.Clean(d.into)) }
 
 // makeOrder reads the scenario, and finds out what is asked for.
-func (d *delegated) makeOrder() error {
+func (d *clusterSweep) makeOrder() error {
 	h := d.flags
 	switch err := h.check(); {
 	case err != nil:
@@ -113,7 +113,7 @@ func textHash(tree *document.Node) string {
 }
 
 // recall holds the order against what was submitted before.
-func (d *delegated) recall(dry bool) error {
+func (d *clusterSweep) recall(dry bool) error {
 	there, err := d.order.Folder.Sweep()
 	switch work := d.typed().Work(); {
 	case dry && !d.resume, errors.Is(err, fs.ErrNotExist) && !isThere(work):
@@ -144,7 +144,7 @@ type described struct {
 }
 
 // describe prints the scripts or manifests. It asks no scheduler what is under way.
-func (d *delegated) describe() error {
+func (d *clusterSweep) describe() error {
 	if _, err := exec.LookPath("kubectl"); err != nil && d.flags.patch != "" {
 		return misused("--patch needs kubectl also in a dry run, and it is not on the PATH")
 	}
@@ -165,7 +165,7 @@ func (d *delegated) describe() error {
 }
 
 // begin makes sure that the sweep can be submitted, and makes the folder that the tasks share.
-func (d *delegated) begin() error {
+func (d *clusterSweep) begin() error {
 	for _, program := range d.scheduler.Needs() {
 		if _, err := exec.LookPath(program); err != nil {
 			return misused("--on %s needs %s, which is not on the PATH\nrun nines on a machine that can submit jobs; --dry-run prints what would be submitted", d.flags.on, program)
@@ -188,7 +188,7 @@ func (d *delegated) begin() error {
 }
 
 // freeze writes the scenario with its settings and files in it, so that no later edit reaches a task.
-func (d *delegated) freeze() error {
+func (d *clusterSweep) freeze() error {
 	folder, sweep := d.order.Folder, d.order.Sweep
 	if err := folder.Create(sweep, document.Print(d.plan.File.Tree)); err != nil {
 		return misused("nowhere to keep the results: %w", err)
@@ -204,7 +204,7 @@ func (d *delegated) freeze() error {
 }
 
 // follow waits for the cluster. Every error says how to go on.
-func (d *delegated) follow() error {
+func (d *clusterSweep) follow() error {
 	ctx, release := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer release()
 	err := cluster.Follow(ctx, d.scheduler, d.order)
@@ -229,13 +229,13 @@ func (d *delegated) follow() error {
 }
 
 // isBarren tells whether no task has completed anything in the shared folder.
-func (d *delegated) isBarren() bool {
+func (d *clusterSweep) isBarren() bool {
 	stock, err := d.order.Folder.Stock()
 	return err == nil && len(stock.Shards) == 0
 }
 
 // comeBack is the command that follows the sweep again.
-func (d *delegated) comeBack() string {
+func (d *clusterSweep) comeBack() string {
 	r := *d.running
 	if r.name == stdin {
 		r.name, r.settings = d.typed().Scenario(d.order.Sweep), nil
@@ -253,7 +253,7 @@ func (d *delegated) comeBack() string {
 
 // conclude answers from the merged folder, as the sweep would have on this machine. The exit code
 // is the sweep's also if the merge ended long ago, because nobody has seen it yet.
-func (d *delegated) conclude() error {
+func (d *clusterSweep) conclude() error {
 	d.resume = true
 	if !d.order.Folder.IsMerged() {
 		return notKept(fmt.Errorf("%s has no manifest.json", d.into))

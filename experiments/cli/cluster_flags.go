@@ -15,8 +15,8 @@ import (
 
 const slurm, kubernetes = "slurm", "kubernetes"
 
-// handover is what the flags of sweep say about a cluster.
-type handover struct {
+// clusterFlags is what the flags of sweep say about a cluster.
+type clusterFlags struct {
 	on             string
 	shards, atOnce int64
 	options        []string
@@ -25,7 +25,7 @@ type handover struct {
 	image, volume, mountedAt, patch string
 }
 
-func (h *handover) flags(command *cobra.Command) {
+func (h *clusterFlags) flags(command *cobra.Command) {
 	schedulers := []string{slurm, kubernetes}
 	flags := command.Flags()
 	flags.Var(flagValue{"NAME", "", func(text string) error {
@@ -54,10 +54,10 @@ func (h *handover) flags(command *cobra.Command) {
 }
 
 // isWanted tells whether any of the flags was given.
-func (h *handover) isWanted() bool { return len(h.args()) > 0 }
+func (h *clusterFlags) isWanted() bool { return len(h.args()) > 0 }
 
 // args returns the flags as they can be typed again.
-func (h *handover) args() (args []string) {
+func (h *clusterFlags) args() (args []string) {
 	add := func(flag, value string) {
 		if value != "" {
 			args = append(args, "--"+flag, value)
@@ -83,7 +83,7 @@ func (h *handover) args() (args []string) {
 }
 
 // check refuses flags that lack another, or would do nothing.
-func (h *handover) check() error {
+func (h *clusterFlags) check() error {
 	switch {
 	case h.on == "" && h.shards > 0:
 		return misused("--shards needs a cluster: --on slurm or --on kubernetes\nto make one shard on this machine:  --shard I/N")
@@ -105,7 +105,7 @@ func (h *handover) check() error {
 }
 
 // place says where the jobs are. A sweep that went on in another place would submit them twice.
-func (h *handover) place() string {
+func (h *clusterFlags) place() string {
 	if h.on == slurm {
 		return slurm
 	}
@@ -117,7 +117,7 @@ func (h *handover) place() string {
 }
 
 // scheduler returns the scheduler for an order.
-func (h *handover) scheduler(o cluster.Order) (cluster.Scheduler, error) {
+func (h *clusterFlags) scheduler(o cluster.Order) (cluster.Scheduler, error) {
 	var s cluster.Scheduler = &cluster.Slurm{Order: o}
 	if h.on == kubernetes {
 		k := &cluster.Kubernetes{Order: o, Image: h.image, Claim: h.volume, Patch: h.patch}

@@ -34,7 +34,7 @@ type searching struct {
 }
 
 func (a *app) findCommand() *cobra.Command {
-	f := &searching{app: a, folder: answerFolder{formats: figures.Kept}, options: find.Options{Seed: 1, Zone: 0.1, Rescue: 30 * time.Minute}}
+	f := &searching{app: a, folder: answerFolder{formats: figures.Kept}, options: find.Options{Seed: 1, Zone: 0.1, Rescue: yearRescue}}
 	command := &cobra.Command{
 		Use:   "find SCENARIO",
 		Short: "Find the cheapest design, or the highest load, that meets a goal",
@@ -151,10 +151,8 @@ func (f *searching) search(file *experiments.File) (*find.Result, error) {
 		o.Work = max(1, dist.Saturate(f.budget.Seconds()*year.WorkPerSecond))
 	}
 	search, err := find.New(file, o)
-	if _, placed := errors.AsType[*document.Errors](err); placed {
-		return nil, err
-	} else if err != nil {
-		return nil, misused("%w", err)
+	if err != nil {
+		return nil, usersFault(err)
 	}
 	r, err := search.Run()
 	known := slices.ContainsFunc(r.Candidates, func(c *find.Candidate) bool { return c.Estimates != nil })

@@ -19,8 +19,8 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// laboratory is one execution of the lab command.
-type laboratory struct {
+// labExecution is one execution of the lab command.
+type labExecution struct {
 	*app
 	port  int64
 	dir   string
@@ -28,7 +28,7 @@ type laboratory struct {
 }
 
 func (a *app) labCommand() *cobra.Command {
-	l := &laboratory{app: a}
+	l := &labExecution{app: a}
 	command := &cobra.Command{
 		Use:   "lab [SCENARIO]",
 		Short: "Watch and break a system in the browser",
@@ -56,7 +56,7 @@ on first use, which needs Go.`,
 }
 
 // do finds every mistake of the user's before the build, which may take minutes.
-func (l *laboratory) do(args []string) (err error) {
+func (l *labExecution) do(args []string) (err error) {
 	if l.dir != "" && l.port != 0 {
 		return misused("-o writes the lab and --port serves it: give only one of them")
 	}
@@ -75,7 +75,7 @@ func (l *laboratory) do(args []string) (err error) {
 	return l.serve(ctx)
 }
 
-func (l *laboratory) serve(ctx context.Context) error {
+func (l *labExecution) serve(ctx context.Context) error {
 	listener, err := net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", l.port))
 	switch {
 	case err != nil && l.port != 0:
@@ -100,7 +100,7 @@ func (l *laboratory) serve(ctx context.Context) error {
 	return nil
 }
 
-func (l *laboratory) write(ctx context.Context) error {
+func (l *labExecution) write(ctx context.Context) error {
 	refused := func(err error) error {
 		return misused("the lab was not written: %w\nname another folder with -o, or clear the way in this one", err)
 	}
@@ -125,7 +125,7 @@ func (l *laboratory) write(ctx context.Context) error {
 	return err
 }
 
-func (l *laboratory) files(ctx context.Context) (bundle.Files, error) {
+func (l *labExecution) files(ctx context.Context) (bundle.Files, error) {
 	programs, err := l.programs(ctx)
 	if err != nil {
 		return nil, err
@@ -134,7 +134,7 @@ func (l *laboratory) files(ctx context.Context) (bundle.Files, error) {
 }
 
 // programs returns the WebAssembly that this program carries, has built before, or builds now.
-func (l *laboratory) programs(ctx context.Context) (bundle.Programs, error) {
+func (l *labExecution) programs(ctx context.Context) (bundle.Programs, error) {
 	programs, ok := bundle.Carried()
 	switch {
 	case ok:

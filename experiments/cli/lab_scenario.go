@@ -16,7 +16,7 @@ import (
 )
 
 // scenario checks a scenario, and returns it in a form that needs no file system.
-func (l *laboratory) scenario(name string) (*bundle.Scenario, error) {
+func (l *labExecution) scenario(name string) (*bundle.Scenario, error) {
 	raw, err := l.read(name)
 	if err != nil {
 		return nil, err
@@ -38,7 +38,7 @@ func (l *laboratory) scenario(name string) (*bundle.Scenario, error) {
 }
 
 // selfContained returns the author's text with the recorded files that it names.
-func (l *laboratory) selfContained(file *experiments.File, text string) string {
+func (l *labExecution) selfContained(file *experiments.File, text string) string {
 	files := file.Tree.Get("files")
 	if files == nil || l.means(text, file) {
 		return text
@@ -57,7 +57,7 @@ func (l *laboratory) selfContained(file *experiments.File, text string) string {
 }
 
 // means tells whether a text alone is the scenario of a file.
-func (l *laboratory) means(text string, file *experiments.File) bool {
+func (l *labExecution) means(text string, file *experiments.File) bool {
 	alone, err := decode.File(file.Name, []byte(text), nil, l.registry)
 	return err == nil && utf8.ValidString(text) && len(document.Differences(file.Tree, alone.Tree)) == 0
 }
@@ -80,7 +80,7 @@ func withoutFiles(text string) string {
 
 // warnOfOwnWords names what a program of somebody's own knows and the lab does not,
 // because its WebAssembly is built from the source of nines alone.
-func (l *laboratory) warnOfOwnWords() {
+func (l *labExecution) warnOfOwnWords() {
 	known := vocabulary(systems.Builtin())
 	var own []string
 	for _, word := range vocabulary(l.registry) {
@@ -110,6 +110,6 @@ func vocabulary(r *experiments.Registry) (all []knownWord) {
 }
 
 // warn is say for what must be known with -q too.
-func (l *laboratory) warn(format string, args ...any) {
+func (l *labExecution) warn(format string, args ...any) {
 	_, _ = fmt.Fprintf(l.err, "nines: %s\n", document.Printable(fmt.Sprintf(format, args...)))
 }

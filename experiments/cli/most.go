@@ -57,7 +57,7 @@ func (a *app) completeMost(settings *[]string) cobra.CompletionFunc {
 
 // doMost answers find --most.
 func (f *searching) doMost(file *experiments.File) error {
-	all, err := f.climb(file)
+	all, err := f.searchMost(file)
 	if err != nil {
 		return err
 	}
@@ -93,8 +93,16 @@ func (f *searching) doMost(file *experiments.File) error {
 	return cmp.Or(page.Print(), lost)
 }
 
-// climb searches in the variants one after another, with progress.
-func (f *searching) climb(file *experiments.File) (all []*find.Limit, err error) {
+// usersFault makes an error one of usage, unless it has a place in a scenario.
+func usersFault(err error) error {
+	if _, placed := errors.AsType[*document.Errors](err); placed {
+		return err
+	}
+	return misused("%w", err)
+}
+
+// searchMost searches in the variants one after another, with progress.
+func (f *searching) searchMost(file *experiments.File) (all []*find.Limit, err error) {
 	variants, err := variantsOf(file, f.options.Variant)
 	if err != nil {
 		return nil, err
@@ -112,10 +120,8 @@ func (f *searching) climb(file *experiments.File) (all []*find.Limit, err error)
 			o.Work = max(1, dist.Saturate(f.budget.Seconds()*year.WorkPerSecond)/int64(len(variants)))
 		}
 		climb, err := find.Most(file, s, f.most, o)
-		if _, placed := errors.AsType[*document.Errors](err); placed {
-			return nil, err
-		} else if err != nil {
-			return nil, misused("%w", err)
+		if err != nil {
+			return nil, usersFault(err)
 		}
 		l, err := climb.Run()
 		known := slices.ContainsFunc(l.Probes, func(p *find.Probe) bool { return p.Err == nil && p.Runs > 0 })

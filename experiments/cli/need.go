@@ -20,8 +20,8 @@ func compact(p run.Plan) {
 	}
 }
 
-// need is the memory that some runs take, in bytes.
-type need struct {
+// memoryNeed is the memory that some runs take, in bytes.
+type memoryNeed struct {
 	largest *experiments.Scenario
 	each    int64   // of a run of it
 	firsts  []int64 // of the first runs that are held for the answer
@@ -32,7 +32,7 @@ type need struct {
 // programBytes is what the program takes besides its heap, as measured.
 const programBytes = 22e6
 
-func needOf(plan run.Plan) (n need) {
+func needOf(plan run.Plan) (n memoryNeed) {
 	for i, p := range plan.Points {
 		bytes := p.Scenario.Memory()
 		if bytes >= n.each {
@@ -61,7 +61,7 @@ func (r *running) together() int64 {
 }
 
 // live is what is in use at most with so many runs at a time.
-func (n need) live(together int64) int64 {
+func (n memoryNeed) live(together int64) int64 {
 	var held int64
 	for i, bytes := range n.firsts {
 		if int64(i) < n.runs-together {
@@ -72,7 +72,7 @@ func (n need) live(together int64) int64 {
 }
 
 // peak adds the program and the garbage, and the page.
-func (n need) peak(together int64) int64 {
+func (n memoryNeed) peak(together int64) int64 {
 	const idle = 3.5e6 // is live without a run
 	live := n.live(together) + idle
 	page := programBytes + 5*idle + n.page
@@ -83,7 +83,7 @@ func (n need) peak(together int64) int64 {
 }
 
 // garbage is how much of it may pile up.
-func (n need) garbage() int64 {
+func (n memoryNeed) garbage() int64 {
 	if n.largest.Gathers() {
 		return gatherGarbage
 	}
@@ -92,7 +92,7 @@ func (n need) garbage() int64 {
 
 // fitting returns how many runs at a time fit, of so many at most. Near the limit the collector
 // leaves little garbage. One that may just fit is tried.
-func (n need) fitting(most int64) int64 {
+func (n memoryNeed) fitting(most int64) int64 {
 	for together := most; together > 1; together-- {
 		if n.live(together) <= memory()/4*3 {
 			return together
@@ -105,7 +105,7 @@ func (n need) fitting(most int64) int64 {
 }
 
 // refusal says what would fit.
-func (n need) refusal() error {
+func (n memoryNeed) refusal() error {
 	s := n.largest
 	text := fmt.Sprintf("even one run at a time needs about %s of memory, and there are %s", inBytes(n.peak(1)), inBytes(memory()))
 	if needs := s.Ungathered(); needs != nil && s.Cap == 0 {
@@ -163,7 +163,7 @@ func weighKept(all []*experiments.Scenario, traced bool) error {
 		if operations := s.Operations(); operations > experiments.KeptMax {
 			return misused("this command keeps every operation of a run, and about %.3g are too many: at most %d; lower the rate or the duration", operations, int64(experiments.KeptMax))
 		}
-		if n := (need{largest: &kept, each: kept.Memory(), runs: 1}); n.fitting(1) == 0 {
+		if n := (memoryNeed{largest: &kept, each: kept.Memory(), runs: 1}); n.fitting(1) == 0 {
 			return misused("this command keeps every operation of a run\n%w", n.refusal())
 		}
 	}

@@ -70,8 +70,8 @@ func (r *running) finishShard() error {
 	return r.answerShard()
 }
 
-// madeShard is what sweep --shard --json prints.
-type madeShard struct {
+// shardSummary is what sweep --shard --json prints.
+type shardSummary struct {
 	Scenario string      `json:"scenario"`
 	Seed     report.Seed `json:"seed"`
 	Shard    run.Shard   `json:"shard"`
@@ -84,7 +84,7 @@ type madeShard struct {
 func (r *running) answerShard() error {
 	dir := filepath.Clean(r.into)
 	if r.json {
-		return r.document(madeShard{r.plan.File.Name, report.Seed(r.seed), r.shard, r.shardRuns(), r.groupNumbers(), dir})
+		return r.document(shardSummary{r.plan.File.Name, report.Seed(r.seed), r.shard, r.shardRuns(), r.groupNumbers(), dir})
 	}
 	_, err := fmt.Fprintf(r.out, "%s, in %s\n%s\n", r.shardSize(), dir, mergeAdvice(r.shard))
 	return err

@@ -20,8 +20,8 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// weakening is one execution of the spof command.
-type weakening struct {
+// spofExecution is one execution of the spof command.
+type spofExecution struct {
 	*app
 	options  spof.Options
 	settings []string
@@ -32,7 +32,7 @@ type weakening struct {
 }
 
 func (a *app) spofCommand() *cobra.Command {
-	w := &weakening{app: a, options: spof.Options{Seed: 1}, folder: answerFolder{formats: figures.Kept}}
+	w := &spofExecution{app: a, options: spof.Options{Seed: 1}, folder: answerFolder{formats: figures.Kept}}
 	command := &cobra.Command{
 		Use:   "spof SCENARIO",
 		Short: "Find single points of failure",
@@ -68,7 +68,7 @@ func variantsOf(file *experiments.File, name string) ([]*experiments.Scenario, e
 	return file.Variants[i : i+1], nil
 }
 
-func (w *weakening) do(name string) error {
+func (w *spofExecution) do(name string) error {
 	file, err := w.endless(name, w.settings)
 	if err != nil {
 		return err
@@ -108,7 +108,7 @@ func (w *weakening) do(name string) error {
 }
 
 // examine studies the variants one after another, with progress.
-func (w *weakening) examine(file *experiments.File) (all []*spof.Result, err error) {
+func (w *spofExecution) examine(file *experiments.File) (all []*spof.Result, err error) {
 	variants, err := variantsOf(file, w.variant)
 	if err != nil {
 		return nil, err
@@ -123,10 +123,8 @@ func (w *weakening) examine(file *experiments.File) (all []*spof.Result, err err
 		o.Registry, o.Workers, o.Interrupted = w.registry, w.workers, stop.wanted
 		o.Progress = func(done, total int64) { p.update((100*int64(i)+min(99, 100*done/total))/int64(len(variants)), 100) }
 		study, err := spof.New(file, s, o)
-		if _, placed := errors.AsType[*document.Errors](err); placed {
-			return nil, err
-		} else if err != nil {
-			return nil, misused("%w", err)
+		if err != nil {
+			return nil, usersFault(err)
 		}
 		r, err := study.Run()
 		all, w.studies = append(all, r), append(w.studies, study)
@@ -142,7 +140,7 @@ func (w *weakening) examine(file *experiments.File) (all []*spof.Result, err err
 }
 
 // repeatable keeps the scenario of a study, and gives each loss the command that runs it.
-func (w *weakening) repeatable(study *spof.Study, r *spof.Result, several bool) {
+func (w *spofExecution) repeatable(study *spof.Study, r *spof.Result, several bool) {
 	name, worst := present.ScenarioFile, ""
 	if several {
 		name = "scenario-" + url.PathEscape(r.Variant) + ".yaml"

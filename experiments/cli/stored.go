@@ -83,7 +83,7 @@ func noResults(dir string) error {
 	case isShardFolder(dir):
 		return onlyShard(dir)
 	case answered(dir) != "":
-		return noRuns(dir)
+		return answerKindOf(dir).noRuns(dir)
 	case isThere(filepath.Join(dir, "plan.json")):
 		return misused("%s is not complete: an interrupted run left it, or one is at work; go on with it first (--resume)", dir)
 	}

@@ -17,7 +17,7 @@ import (
 
 func (a *app) sweepCommand() *cobra.Command {
 	r := &running{app: a, seed: 1, study: true}
-	dry, h := false, new(handover)
+	dry, h := false, new(clusterFlags)
 	command := &cobra.Command{
 		Use:   "sweep SCENARIO",
 		Short: "Run the whole study of a scenario",

@@ -22,7 +22,7 @@ import (
 )
 
 // The defaults of --budget and --rescue.
-const yearBudget, yearRescue = inquiry.YearBudget, 30 * time.Minute
+const yearBudget, yearRescue = inquiry.YearBudget, inquiry.Rescue
 
 // yearly is one execution of the year command.
 type yearly struct {

@@ -10,6 +10,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/course"
 	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/param"
 )
@@ -240,14 +241,7 @@ func (d *decoder) variant(name string, tree *document.Node, asked asked) *experi
 	return s
 }
 
-func keys(n *document.Node) (names []string) {
-	if n != nil {
-		for _, entry := range n.Entries {
-			names = append(names, entry.Key.Text)
-		}
-	}
-	return names
-}
+func keys(n *document.Node) []string { return course.Keys(n) }
 
 // overlay lays changes over a tree. A path into a part that nobody has named
 // is a slip, though a part may be added as a whole.

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/course"
 )
 
 // note notes the default of a key that was not written, so that it can be
@@ -132,9 +133,4 @@ func sameText(a, b *document.Node) bool {
 }
 
 // at returns what a dotted path leads to, or nil.
-func at(tree *document.Node, path string) *document.Node {
-	for step := range strings.SplitSeq(path, ".") {
-		tree = tree.Get(step)
-	}
-	return tree
-}
+func at(tree *document.Node, path string) *document.Node { return course.At(tree, path) }

@@ -52,7 +52,7 @@ func (d *decoder) expression(s *experiments.Scenario, text string) (experiments.
 	e.Text = canonical(&e)
 	d.shownAs(name, m.Name)
 	if d.complete(s) {
-		if err := d.excuse(s, &e, d.check(s, &e)); err != nil {
+		if err := d.tolerateMeasure(s, &e, d.check(s, &e)); err != nil {
 			return experiments.Expression{}, placed(text, blanks(text), "%s: %v", e.Text, err)
 		}
 		e.Event = s.Event(e.Args["event"], e.Args["system"])

@@ -15,20 +15,20 @@ func (d *decoder) withPresets(s *experiments.Scenario, n *document.Node, table [
 	for _, p := range table {
 		for _, preset := range p.Value.Presets {
 			if name := n.Get(p.Name); name != nil && name.Text == preset.Name {
-				n = d.underlay(s, n, preset.Values, table, path)
+				n = d.applyPreset(s, n, preset.Values, table, path)
 			}
 		}
 	}
 	return n
 }
 
-// underlay adds to a map what only a preset has, and notes that in a scenario, unless this is nil.
+// applyPreset adds to a map what only a preset has, and notes that in a scenario, unless this is nil.
 // A key that ends in "?" applies only if the map has it, and "*" stands for each key of the map.
-func (d *decoder) underlay(s *experiments.Scenario, own, preset *document.Node, table []param.Param, path string) *document.Node {
+func (d *decoder) applyPreset(s *experiments.Scenario, own, preset *document.Node, table []param.Param, path string) *document.Node {
 	merged := &document.Node{Kind: document.Map, Pos: own.Pos, Entries: slices.Clone(own.Entries)}
 	if each := preset.Get("*"); each != nil {
 		for i, e := range own.Entries {
-			merged.Entries[i].Value = d.underlayValue(s, e.Value, each, param.Value{Inner: table}, path+"."+e.Key.Text)
+			merged.Entries[i].Value = d.applyPresetValue(s, e.Value, each, param.Value{Inner: table}, path+"."+e.Key.Text)
 		}
 		return merged
 	}
@@ -51,13 +51,13 @@ func (d *decoder) underlay(s *experiments.Scenario, own, preset *document.Node, 
 		for _, p := range param.Only(table, key) {
 			takes = p.Value
 		}
-		merged.Entries[slices.Index(keys(merged), key)].Value = d.underlayValue(s, value, e.Value, takes, path+"."+key)
+		merged.Entries[slices.Index(keys(merged), key)].Value = d.applyPresetValue(s, value, e.Value, takes, path+"."+key)
 	}
 	return merged
 }
 
-// underlayValue is underlay for a value that may be a map, or the shorthand of one.
-func (d *decoder) underlayValue(s *experiments.Scenario, own, preset *document.Node, takes param.Value, path string) *document.Node {
+// applyPresetValue is applyPreset for a value that may be a map, or the shorthand of one.
+func (d *decoder) applyPresetValue(s *experiments.Scenario, own, preset *document.Node, takes param.Value, path string) *document.Node {
 	if s != nil {
 		d.preset[path] = preset
 	}
@@ -73,7 +73,7 @@ func (d *decoder) underlayValue(s *experiments.Scenario, own, preset *document.N
 	if own.Kind != document.Map && own.Kind != document.Null {
 		return own
 	}
-	return d.underlay(s, own, preset, takes.Inner, path)
+	return d.applyPreset(s, own, preset, takes.Inner, path)
 }
 
 // isPreset tells whether a value is the one that a preset gives, so that it deserves no warning.

@@ -86,13 +86,13 @@ func (d *decoder) withProduct(s *experiments.Scenario, placed *experiments.Place
 	}
 	kind := *p.Kind
 	kind.Differences, placed.Kind, placed.Product = x.Differences, &kind, p.Name
-	full := d.underlay(s, own, x.Keys, table, path)
+	full := d.applyPreset(s, own, x.Keys, table, path)
 	for i, w := range settings {
 		if w.Setting == nil || w.IsDefault() {
 			continue
 		}
 		without := p.Expand(new(document.Reader), own, slices.Delete(slices.Clone(settings), i, i+1), places)
-		changes, idle := document.Differences(d.underlay(nil, own, without.Keys, table, path), full), d.presetIdle
+		changes, idle := document.Differences(d.applyPreset(nil, own, without.Keys, table, path), full), d.presetIdle
 		d.conditionals = append(d.conditionals, conditional{path + ".settings." + strings.Join(w.Path, "."), s.Name, w.Value, func() string {
 			switch meant := document.Differences(without.Keys, x.Keys); {
 			case len(changes) == 0 && len(meant) > 0 && at(own, meant[0].Path) != nil:
@@ -124,7 +124,7 @@ func (d *decoder) placesOf(p *product.Product, own *document.Node, table []param
 	options := p.Kind.New()
 	places := product.Places{Placement: options.Places(), Sites: d.Sites}
 	d.fine(func(d *decoder) {
-		d.ReadMap(d.underlay(nil, own, p.Expand(d.Reader.Reader, own, nil, places).Keys, table, ""), options.Params(), "")
+		d.ReadMap(d.applyPreset(nil, own, p.Expand(d.Reader.Reader, own, nil, places).Keys, table, ""), options.Params(), "")
 	})
 	if placing, ok := options.(experiments.Placing); ok {
 		placing.Place(d.Sites, d.Zones)

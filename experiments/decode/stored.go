@@ -69,9 +69,9 @@ func (d *decoder) forRunning(read func()) {
 	read()
 }
 
-// excuse returns nil for the error of a measure that a folder's scenario names, and notes
+// tolerateMeasure returns nil for the error of a measure that a folder's scenario names, and notes
 // that it cannot be run. Other errors are returned as they are.
-func (d *decoder) excuse(s *experiments.Scenario, e *experiments.Expression, err error) error {
+func (d *decoder) tolerateMeasure(s *experiments.Scenario, e *experiments.Expression, err error) error {
 	if err == nil || d.stored == nil {
 		return err
 	}

@@ -41,14 +41,14 @@ func (c correction) of(key *Node) string {
 func (r *Reader) Causes(tree *Node, again func(corrected *Node) *Reader) error {
 	found := slices.Clone(r.found)
 	if len(found) > 1 && len(r.corrections) > 0 && len(r.corrections) <= errorsMax {
-		stays := make(map[spot]bool)
+		stays := make(map[location]bool)
 		for _, e := range again(r.corrected(tree)).found {
-			stays[e.spot()] = true
+			stays[e.location()] = true
 		}
 		for _, c := range r.corrections {
-			stays[c.err.spot()] = true
+			stays[c.err.location()] = true
 		}
-		found = slices.DeleteFunc(found, func(e *Error) bool { return !stays[e.spot()] })
+		found = slices.DeleteFunc(found, func(e *Error) bool { return !stays[e.location()] })
 	}
 	found = slices.DeleteFunc(found, func(e *Error) bool { // the name may be in a part that was not read
 		match := missingName.FindStringSubmatch(e.Message)
@@ -61,10 +61,10 @@ func (r *Reader) Causes(tree *Node, again func(corrected *Node) *Reader) error {
 	return asError(distinct(found))
 }
 
-// spot is where an error is. Settings differ only by their text.
-type spot struct{ place, source string }
+// location is where an error is. Settings differ only by their text.
+type location struct{ place, source string }
 
-func (e *Error) spot() spot { return spot{e.place(), e.Source} }
+func (e *Error) location() location { return location{e.place(), e.Source} }
 
 // corrected returns a tree with the keys that were probably meant.
 func (r *Reader) corrected(n *Node) *Node {
@@ -107,12 +107,12 @@ func withoutEchoes(found []*Error) []*Error {
 // distinct keeps the first error at each position, and the first about each missing name. That one
 // says in which other lines the name is.
 func distinct(found []*Error) (kept []*Error) {
-	taken, first, lines := make(map[spot]bool), make(map[[2]string]*Error), make(map[*Error][]int)
+	taken, first, lines := make(map[location]bool), make(map[[2]string]*Error), make(map[*Error][]int)
 	for _, e := range found {
-		if taken[e.spot()] && e.Line > 0 && !strings.HasPrefix(e.Message, "missing key") {
+		if taken[e.location()] && e.Line > 0 && !strings.HasPrefix(e.Message, "missing key") {
 			continue
 		}
-		taken[e.spot()] = true
+		taken[e.location()] = true
 		if match := missingName.FindStringSubmatch(e.Message); match != nil {
 			name := [2]string{e.File, match[1] + match[2]}
 			if earlier := first[name]; earlier != nil {

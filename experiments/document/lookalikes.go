@@ -36,8 +36,8 @@ func lookalike(r rune) string {
 
 var inQuotes = regexp.MustCompile(`"[^"]*"`)
 
-// slip returns a hint for a text that could not be read, or "".
-func slip(text string) string {
+// typoHint returns a hint for a text that could not be read, or "".
+func typoHint(text string) string {
 	text = inQuotes.ReplaceAllString(text, "")
 	for _, r := range text {
 		if hint := lookalike(r); hint != "" {

@@ -219,7 +219,7 @@ func (b *treeBuilder) checkColon(key *Node, value *yaml.Node) {
 		b.found = append(b.found, cmp.Or(misleading(b.source, key.Pos.Line), notAnEntry(key.Pos)))
 	default:
 		message := quoted(key.Text) + " has no value: a map is {key: value}, a list is [a, b]"
-		b.found = append(b.found, newError(key.Pos, message, slip(key.Text)))
+		b.found = append(b.found, newError(key.Pos, message, typoHint(key.Text)))
 	}
 }
 
@@ -245,7 +245,7 @@ func (b *treeBuilder) text(n *yaml.Node, flow, isFile bool) string {
 		b.failf(n, "character %U has no place in a document", r)
 	}
 	if flow && n.Style == 0 && strings.Count(text, "(") > strings.Count(text, ")") {
-		b.found = append(b.found, newError(b.source.at(n.Line, n.Column), `this "(" is not closed on its line: close it, or quote the text`, slip(text)))
+		b.found = append(b.found, newError(b.source.at(n.Line, n.Column), `this "(" is not closed on its line: close it, or quote the text`, typoHint(text)))
 	}
 	return text
 }

@@ -50,7 +50,7 @@ func (r *Reader) Report(n *Node, message, hint string) {
 	if n == nil {
 		n = &Node{}
 	}
-	r.report(n.Pos, message, cmp.Or(slip(n.Text), hint))
+	r.report(n.Pos, message, cmp.Or(typoHint(n.Text), hint))
 }
 
 // report adds an error unless it is there already.
@@ -128,7 +128,7 @@ func Read[T any](r *Reader, n *Node, expected string, parse func(text string) (T
 	if placed, ok := errors.AsType[*TextError](err); ok {
 		at = n.within(placed.Column - 1)
 	}
-	hint := slip(text)
+	hint := typoHint(text)
 	if expected == "a text" || strings.Contains(err.Error(), "without a comma") { // prose, or said already
 		hint = ""
 	}

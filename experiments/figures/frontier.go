@@ -59,5 +59,5 @@ func (p *picture) laidOut(points []int) []int {
 	if p.Along == "" {
 		return points
 	}
-	return p.ordered(points, p.Along, p.rail(points, p.Along))
+	return p.ordered(points, p.Along, p.studyAxis(points, p.Along))
 }

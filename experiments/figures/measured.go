@@ -79,7 +79,7 @@ func (p *picture) alike(points []int) [][]experiments.Expression {
 
 // curve draws measures against an axis of the study.
 func (p *picture) curve(f facet, measures []experiments.Expression) {
-	along := p.rail(f.points, p.X)
+	along := p.studyAxis(f.points, p.X)
 	s := sheet{facet: f, what: short(measures), runs: p.Replications, title: headline(measures) + " against " + along.name + p.byAxis(), nines: p.byNines(f, measures)}
 	s.caption = []string{along.caption}
 	var lines []plots.Line

@@ -210,7 +210,7 @@ func TestRails(t *testing.T) {
 		"1ms 1s": "durations log 1000000 1000000000", "": "names", "NaN": "names", "1e99 2": "names",
 	} {
 		texts := strings.Fields(values)
-		r := laid("x", texts)
+		r := textAxis("x", texts)
 		got := "names"
 		if r.axis.Categories == nil && len(texts) > 0 {
 			got = r.axis.Label

@@ -16,8 +16,8 @@ import (
 	"nines/sim/dist"
 )
 
-// rail is an axis of the study as a figure has it.
-type rail struct {
+// studyAxis is an axis of the study as a figure has it.
+type studyAxis struct {
 	axis    plots.Axis
 	place   map[string]float64 // of each value as it is written
 	texts   []string           // by place
@@ -29,26 +29,26 @@ type rail struct {
 // has one and a half replicas.
 const namesMax = 10
 
-// rail lays the values of a dimension along an axis: by size where all of them
+// studyAxis lays the values of a dimension along an axis: by size where all of them
 // are of one sort of quantity, distributions by their means, and others side by side.
-func (p *picture) rail(points []int, dimension string) rail {
+func (p *picture) studyAxis(points []int, dimension string) studyAxis {
 	of := experiments.Axis{Path: dimension}
 	if i := slices.IndexFunc(p.File.Study.Axes, func(a experiments.Axis) bool { return a.Path == dimension }); i >= 0 {
 		of = p.File.Study.Axes[i]
 	}
-	return railOf(of, p.values(points, dimension))
+	return studyAxisOf(of, p.values(points, dimension))
 }
 
 // Along returns an axis of a study as figures have it, and the place of each of its values.
 func Along(of experiments.Axis) (plots.Axis, map[string]float64) {
-	r := railOf(of, of.Values)
+	r := studyAxisOf(of, of.Values)
 	return r.axis, r.place
 }
 
-// railOf makes a rail of some values of an axis.
-func railOf(of experiments.Axis, texts []string) rail {
+// studyAxisOf makes an axis of some values of an axis.
+func studyAxisOf(of experiments.Axis, texts []string) studyAxis {
 	name := report.ShortPath(of.Path)
-	r := laid(name, texts)
+	r := textAxis(name, texts)
 	if of.Means == nil || r.axis.Categories == nil {
 		return r
 	}
@@ -60,15 +60,15 @@ func railOf(of experiments.Axis, texts []string) rail {
 	return byMeans
 }
 
-// ordered returns points in the order in which their values stand on a rail.
-func (p *picture) ordered(points []int, dimension string, r rail) []int {
+// ordered returns points in the order in which their values stand on an axis.
+func (p *picture) ordered(points []int, dimension string, r studyAxis) []int {
 	return slices.SortedStableFunc(slices.Values(points), func(a, b int) int {
 		return cmp.Compare(r.place[p.at(a, dimension)], r.place[p.at(b, dimension)])
 	})
 }
 
-// laid makes a rail of texts.
-func laid(name string, texts []string) rail {
+// textAxis makes an axis of texts.
+func textAxis(name string, texts []string) studyAxis {
 	for _, sort := range quantities {
 		sizes, ok := sizes(texts, sort.read)
 		// A share may be written as 0.5, but so is a plain number.
@@ -76,15 +76,15 @@ func laid(name string, texts []string) rail {
 			return sized(plots.Axis{Label: name, Unit: sort.unit, Durations: sort.unit == "ns"}, texts, texts, sizes)
 		}
 	}
-	r := rail{axis: plots.Axis{Label: name, Categories: texts}, place: make(map[string]float64), texts: texts, name: name}
+	r := studyAxis{axis: plots.Axis{Label: name, Categories: texts}, place: make(map[string]float64), texts: texts, name: name}
 	for i, text := range texts {
 		r.place[text] = float64(i)
 	}
 	return r
 }
 
-// averaged makes a rail of distributions, or says why their means do not tell them apart.
-func averaged(name string, texts []string, of experiments.Axis) (rail, error) {
+// averaged makes an axis of distributions, or says why their means do not tell them apart.
+func averaged(name string, texts []string, of experiments.Axis) (studyAxis, error) {
 	var means []float64
 	var ticks []string
 	for _, text := range texts {
@@ -92,9 +92,9 @@ func averaged(name string, texts []string, of experiments.Axis) (rail, error) {
 		tick := meanName(mean, of.OfTimes)
 		switch {
 		case math.IsNaN(mean) || math.IsInf(mean, 0):
-			return rail{}, errors.New(text + " has no finite mean")
+			return studyAxis{}, errors.New(text + " has no finite mean")
 		case slices.Contains(ticks, tick):
-			return rail{}, errors.New("several have the mean " + tick)
+			return studyAxis{}, errors.New("several have the mean " + tick)
 		}
 		means, ticks = append(means, mean), append(ticks, tick)
 	}
@@ -136,9 +136,9 @@ var timeUnits = []struct {
 	{" h", float64(time.Hour)}, {" days", float64(24 * time.Hour)}, {" years", year},
 }
 
-// sized makes a rail of texts that have different sizes. ticks are what the axis calls them.
-func sized(axis plots.Axis, texts, ticks []string, sizes []float64) rail {
-	r := rail{axis: axis, place: make(map[string]float64), texts: slices.Clone(texts), name: axis.Label}
+// sized makes an axis of texts that have different sizes. ticks are what the axis calls them.
+func sized(axis plots.Axis, texts, ticks []string, sizes []float64) studyAxis {
+	r := studyAxis{axis: axis, place: make(map[string]float64), texts: slices.Clone(texts), name: axis.Label}
 	// An axis of durations has no place for others, and so no round ones to name.
 	isBeyond := axis.Durations && (slices.Min(sizes) < 0 || slices.Max(sizes) > 290*year)
 	if len(texts) <= namesMax || isBeyond {

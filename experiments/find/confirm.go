@@ -83,13 +83,14 @@ const tippingRuns = 96
 // tooFew tells whether a probe may meet the goals only because none of its runs happened to
 // collapse. Runs that hold are so alike that their interval leaves no room for that.
 func (c *Climb) tooFew(p *Probe) bool {
-	return c.tips && p.Status == Met && p.Runs < tippingRuns && float64(p.Runs)*p.requests < requestsMax/2
+	return c.metastable && p.Status == Met && p.Runs < tippingRuns && float64(p.Runs)*p.requests < requestsMax/2
 }
 
 // confirmed tells whether confirm has nothing left to do.
 func (c *Climb) confirmed(p *Probe) bool {
 	steady := c.steady == nil || p.awaited && !c.tooShort(p)
-	return p.Err != nil || !c.tooFew(p) && (p.yearly || steady && (p.Status != Met || !c.overYears))
+	yearDone := p.yearly || steady && (p.Status != Met || !c.overYears)
+	return p.Err != nil || !c.tooFew(p) && yearDone
 }
 
 // confirm takes the next step from the verdict of short runs to that of the long run. These steps
@@ -187,12 +188,14 @@ func (p *Probe) awaits(s *experiments.Scenario, ahead judge.Prospect, now sim.Ti
 			(slow.Shortcuts() != nil || slices.ContainsFunc(p.shortcuts, func(s shortcut) bool { return s.system == system.Name })) {
 			continue
 		}
+		provoked := faulty || piles || o.Metered || o.Short
+		expiryMatters := piles && o.ExpiresTo < s.Window.To || faulty && p.Status == Met && o.InStep > 0
 		switch {
 		case o.Counting && o.InStep == 0:
 			return judge.Pending{Cause: judge.Counting, System: system.Name}
-		case o.Until > now && o.Until != sim.Never && (faulty || piles || o.Metered || o.Short):
+		case o.Until > now && o.Until != sim.Never && provoked:
 			return judge.Pending{Cause: judge.Reacting, System: system.Name, Until: o.Until}
-		case o.ExpiresTo > now && (piles && o.ExpiresTo < s.Window.To || faulty && p.Status == Met && o.InStep > 0):
+		case o.ExpiresTo > now && expiryMatters:
 			return judge.Pending{Cause: judge.Expiring, System: system.Name, Until: o.ExpiresTo}
 		}
 	}

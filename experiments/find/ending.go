@@ -15,8 +15,9 @@ import (
 // has the single surges and faults, the scripts or the loads that end, so nothing else would tell.
 func unfinished(s experiments.Scenario, goals []Goal, o Options) string {
 	passes := slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return ends(l, &s) || l.Open != nil && l.Open.Surges != nil })
-	strikes := slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return f.Every == nil && f.Life == nil && !f.IsAlways(s.Window) })
-	if len(s.Loads) == 0 || !passes && !strikes && !slices.ContainsFunc(goals, func(g Goal) bool { return g.episodic(&s) }) {
+	strikes := slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return isOnce(f, &s) })
+	episodic := passes || strikes || slices.ContainsFunc(goals, func(g Goal) bool { return g.episodic(&s) })
+	if len(s.Loads) == 0 || !episodic {
 		return ""
 	}
 	judge.Follow(&s)

@@ -121,8 +121,8 @@ func (g Goal) available() bool {
 	return g.AtLeast() && (e.Measure.Name == "yield" || g.follows()) && e.Text == e.Measure.Name+"("+e.Args["load"]+")"
 }
 
-// twins tells whether two goals are what a bare percentage stands for.
-func twins(a, b Goal) bool {
+// sameTarget tells whether two goals are what a bare percentage stands for.
+func sameTarget(a, b Goal) bool {
 	return a.available() && b.available() && a.Value == b.Value && a.Expression.Args["load"] == b.Expression.Args["load"]
 }
 

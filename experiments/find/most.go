@@ -54,7 +54,7 @@ type Climb struct {
 	risks       []string // the faults that are too rare for runs
 	overYears   bool     // a value must also pass a year with them
 	misled      bool     // the long run has overturned a verdict, so each end is confirmed at once
-	tips        bool     // runs of some value have collapsed at random
+	metastable  bool     // runs of some value have collapsed at random
 	answersOnly bool     // work that piles up behind the answers is no overload
 }
 
@@ -271,6 +271,7 @@ func (c *Climb) another(best, next *Probe, between []*Probe) float64 {
 	all := c.limit.Probes
 	lowest, highest := all[0], all[len(all)-1]
 	idle := len(all) >= 3 && lowest.busiest() < 0.02 // less load cannot help
+	atBottom := idle || len(all) >= stepsDown || c.whole && lowest.Value == 1
 	switch {
 	case best == nil && lowest.stuck && lowest.Status == Undecided && len(all) < 4: // more load would tell no more
 		return lowest.Value / 4
@@ -278,7 +279,7 @@ func (c *Climb) another(best, next *Probe, between []*Probe) float64 {
 		return 2 * highest.Value
 	case next == nil && highest.Err == nil:
 		return highest.Value * max(1.3, min(1.05/highest.busiest(), 8))
-	case best == nil && lowest.Err == nil && !idle && len(all) < stepsDown && !(c.whole && lowest.Value == 1):
+	case best == nil && lowest.Err == nil && !atBottom:
 		return lowest.Value / 4
 	}
 	from, to := best, next

@@ -217,7 +217,7 @@ func (s *Search) toPrice() (least *Candidate) {
 	}
 	best := answer(s.ranked(), s.goals).Best
 	for _, rival := range s.rivals(best) {
-		d, zone := s.dearer(rival, best), priceZone*math.Abs(best.Cost)
+		d, zone := s.costDifference(rival, best), priceZone*math.Abs(best.Cost)
 		if -zone < d.Low && d.High < zone {
 			continue
 		}
@@ -240,16 +240,16 @@ func (s *Search) rivals(best *Candidate) (all []*Candidate) {
 	}
 	ranked := s.ranked()
 	for _, c := range ranked[slices.Index(ranked, best)+1:] {
-		if status := c.judge(s.goals); status != Missed && status != Refused && !(s.dearer(c, best).Low >= 0) {
+		if status := c.judge(s.goals); status != Missed && status != Refused && !(s.costDifference(c, best).Low >= 0) {
 			all = append(all, c)
 		}
 	}
 	return all
 }
 
-// dearer returns bounds on how much more a costs than b. Equally many runs are compared in pairs,
+// costDifference returns bounds on how much more a costs than b. Equally many runs are compared in pairs,
 // which have met the same faults and requests.
-func (s *Search) dearer(a, b *Candidate) stats.Interval {
+func (s *Search) costDifference(a, b *Candidate) stats.Interval {
 	p, q := a.Price, b.Price
 	if p.byRun == nil || len(p.byRun) != len(q.byRun) {
 		return stats.Interval{Low: p.bounds.Low - q.bounds.High, High: p.bounds.High - q.bounds.Low}

@@ -119,7 +119,7 @@ func (c *Climb) plan() {
 		searched := strings.HasPrefix(c.limit.Path, "faults."+f.Name+".") || slices.ContainsFunc(v.Systems, func(p experiments.Placed) bool {
 			return p.Product != "" && strings.HasPrefix(c.limit.Path, "systems."+p.Name+".settings.")
 		})
-		return searched && f.Every == nil && f.Life == nil && f.Follows == "" && !f.IsAlways(v.Window)
+		return searched && isOnce(f, v) && f.Follows == ""
 	})
 	if len(v.Loads) > 0 && !uneven(v) && !ofEpisode && !slices.ContainsFunc(c.limit.Goals, func(g Goal) bool { return g.episodic(v) }) {
 		c.planSteady()
@@ -130,6 +130,11 @@ func (c *Climb) plan() {
 		beyond = "A value must also keep up with a steady load at the mean rate."
 	}
 	c.limit.Remarks = []string{fmt.Sprintf("The answer is about runs of %s, as the scenario has them. %s", sim.FormatDuration(v.Window.Length()), beyond)}
+}
+
+// isOnce tells whether a fault strikes once, and not for the whole run.
+func isOnce(f experiments.Fault, s *experiments.Scenario) bool {
+	return f.Every == nil && f.Life == nil && !f.IsAlways(s.Window)
 }
 
 // planSteady leaves out what happens only once.
@@ -301,8 +306,8 @@ func (c *Climb) judge(p *Probe) error {
 	r := run.NewPlan(p.File, o).SumUp(runs)
 	p.Caveat = product.After(unfulfilled(c.limit.Goals, p.File.Variants[0], runs, p.Yield), run.Differences(runs))
 	collapse := r.Variants[0].Collapse
-	tips := collapse != nil && collapse.Tipping
-	p.Collapse, c.tips = report.Collapsed(collapse, ""), c.tips || tips
+	metastable := collapse != nil && collapse.Tipping
+	p.Collapse, c.metastable = report.Collapsed(collapse, ""), c.metastable || metastable
 	p.stuck = p.Runs >= steadyFirst<<looksMax
 	var lacking error
 	for _, g := range c.limit.Goals {
@@ -335,7 +340,7 @@ func (c *Climb) judge(p *Probe) error {
 		return nil
 	}
 	err := c.settle(p, all)
-	if tips && p.Status == Undecided && !c.steady.recurring { // under a steady load, each run collapses sooner or later
+	if metastable && p.Status == Undecided && !c.steady.recurring { // under a steady load, each run collapses sooner or later
 		p.Status, p.wanted = Missed, 0
 	}
 	waits := !p.growing && slices.ContainsFunc(p.Estimates, func(e Estimate) bool { return e.waits })
@@ -369,7 +374,8 @@ func (c *Climb) settle(p *Probe, all requests) error {
 	open := slices.ContainsFunc(p.File.Variants[0].Loads, func(l experiments.Load) bool { return l.Open != nil })
 	slower, failing := drift(p.samples, requests.latency), drift(p.samples, requests.failing)
 	backlog := c.backlog(p)
-	if p.Overloaded = open && p.busiest() > 0.99 && slower > 3 && p.Length > 2*seconds(all.latency()); p.Overloaded {
+	slowsDown := slower > 3 && p.Length > 2*seconds(all.latency())
+	if p.Overloaded = open && p.busiest() > 0.99 && slowsDown; p.Overloaded {
 		p.Status = Missed
 		return nil
 	}
@@ -379,7 +385,9 @@ func (c *Climb) settle(p *Probe, all requests) error {
 	}
 	needed := p.lengthFor(least)
 	recovers := failing < -2 || slower < -2 && all.failing() < 0.1 // in a collapse, requests fail ever faster
-	if p.Status == Missed && recovers && p.requests < requestsThorough || p.Status != Missed && max(slower, failing) > 2 {
+	mayPass := p.Status == Missed && recovers && p.requests < requestsThorough
+	mayFail := p.Status != Missed && max(slower, failing) > 2
+	if mayPass || mayFail {
 		needed = max(needed, 2*p.Length)
 	}
 	if idle := 1 - p.busiest(); p.Status != Missed && open { // a queue relaxes in about 2/idle² arrivals

@@ -311,7 +311,7 @@ func (s *Search) withNine() (goals []Goal, ok bool) {
 	goals = slices.Clone(s.goals)
 	goals[0], ok = goals[0].withNine()
 	raised := 1
-	if ok && len(goals) > 1 && twins(s.goals[0], goals[1]) {
+	if ok && len(goals) > 1 && sameTarget(s.goals[0], goals[1]) {
 		goals[1], _ = goals[1].withNine()
 		raised++
 	}

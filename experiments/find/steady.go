@@ -98,7 +98,8 @@ func newSteadyLoad(o Options, file *experiments.File, v *experiments.Scenario, g
 		})
 		// A count of 0 means the same in runs of any length. Load alone loses only work that waits.
 		none := g.lasts() && g.never() && g.Expression.Unit() == experiments.Count && (defers || !judge.IsLoss(g.Expression))
-		if goesOn && (none || !g.own && !g.episodic(v) && g.Expression.Unit() != experiments.Judgement) {
+		steady := !g.own && !g.episodic(v) && g.Expression.Unit() != experiments.Judgement
+		if goesOn && (none || steady) {
 			c.goals, c.limit.Goals = append(c.goals, written[i]), append(c.limit.Goals, g)
 		}
 	}

@@ -65,7 +65,7 @@ func (s *Search) years(scenario *experiments.Scenario) []*byYear {
 	for i, g := range s.goals {
 		all[i] = &byYear{sharedYear: first, rule: len(first.options.Rules), caveat: caveat}
 		switch t := all[i]; {
-		case g.Yearly && i > 0 && twins(s.goals[i-1], g):
+		case g.Yearly && i > 0 && sameTarget(s.goals[i-1], g):
 			t.sharedYear = all[i-1].sharedYear
 			t.options.Of = year.Both
 		case g.Yearly:
@@ -245,7 +245,8 @@ func (c *Climb) overYear(p *Probe) error {
 				return err
 			}
 			c.done, e.LongRun, e.Why, p.Caveat = c.done+f.spent, f.status, f.why, joinCaveats(p.Caveat, f.caveat)
-			if f.status != Undecided || f.final || f.work > c.options.Work/3 || c.done+f.work > c.options.Work*3/2+year.WorkMin {
+			spent := f.work > c.options.Work/3 || c.done+f.work > c.options.Work*3/2+year.WorkMin
+			if f.status != Undecided || f.final || spent {
 				break
 			}
 		}

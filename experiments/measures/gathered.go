@@ -147,10 +147,10 @@ func (c callCounter) sum(o *experiments.Observation, args experiments.Arguments)
 	return total, calls
 }
 
-// sieve keeps the few operations by which outages are found: of each, its first k failures in
+// outageFilter keeps the few operations by which outages are found: of each, its first k failures in
 // each cell of time, and the success that ends it. In any window, they show the same outages
 // as all operations would.
-type sieve struct {
+type outageFilter struct {
 	kept     []ask.Entry
 	first    int   // the place of the first of the latest failures in a row
 	failures int64 // how many these are
@@ -166,16 +166,16 @@ func gatherOutages(g *experiments.Gathering, args experiments.Arguments) {
 	if !isNew {
 		return
 	}
-	s := experiments.Once(g.SoFar, sieveOf(args), func(*experiments.Observation) *sieve { return new(sieve) })
+	s := experiments.Once(g.SoFar, sieveOf(args), func(*experiments.Observation) *outageFilter { return new(outageFilter) })
 	tau, k := args.Span("tau"), max(1, args.Count("k"))
 	g.Follow(args.Loads(), func(batch []ask.Entry) {
 		for _, e := range batch {
-			s.sift(e, cells, tau, k)
+			s.filter(e, cells, tau, k)
 		}
 	})
 }
 
-func (s *sieve) sift(e ask.Entry, cells *experiments.Tally, tau time.Duration, k int64) {
+func (s *outageFilter) filter(e ask.Entry, cells *experiments.Tally, tau time.Duration, k int64) {
 	switch {
 	case !e.Succeeded():
 		if s.failures == 0 || s.kept[len(s.kept)-1].Invoke < cells.Cell(e.Invoke) {

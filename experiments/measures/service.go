@@ -182,7 +182,7 @@ func worstUptime(o *experiments.Observation, args experiments.Arguments) experim
 func found(o *experiments.Observation, args experiments.Arguments) []measure.Outage {
 	var ops []ask.Entry
 	if w := o.Scenario.Window; o.Gathered {
-		ops = measure.Within(experiments.Gathered[*sieve](o, sieveOf(args)).kept, measure.Window{From: w.From, To: w.To}, 0)
+		ops = measure.Within(experiments.Gathered[*outageFilter](o, sieveOf(args)).kept, measure.Window{From: w.From, To: w.To}, 0)
 	} else {
 		ops = operations(o, args)
 	}

@@ -57,7 +57,7 @@ func From(s Source) (*Page, error) {
 		Expectations: expectations(r), Numbers: numbers(r), Theory: theory(r),
 		Scenario: scenario(r.File.Tree), Commands: commands(r), Warnings: slices.Clone(r.File.DataWarnings), language: s.Language,
 	}
-	p.Conclusion, p.Caveats = p.speaks().Conclusion(r), report.CaveatsIn(p.speaks(), r)
+	p.Conclusion, p.Caveats = p.pageLanguage().Conclusion(r), report.CaveatsIn(p.pageLanguage(), r)
 	for _, d := range s.Figures {
 		figure, err := drawing(d, s.Plots)
 		if err != nil {

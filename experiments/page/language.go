@@ -10,8 +10,8 @@ import (
 	"nines/plots"
 )
 
-// speaks returns the language of the page.
-func (p *Page) speaks() report.Language {
+// pageLanguage returns the language of the page.
+func (p *Page) pageLanguage() report.Language {
 	if p.language == nil {
 		return report.English{}
 	}
@@ -20,7 +20,7 @@ func (p *Page) speaks() report.Language {
 
 // say translates words of the markup. Unlike a template, it leaves a plus sign as it is.
 func (p *Page) say(english string) template.HTML {
-	return template.HTML(template.HTMLEscapeString(p.speaks().Text(english)))
+	return template.HTML(template.HTMLEscapeString(p.pageLanguage().Text(english)))
 }
 
 // part translates words that mean what they do only as a part of some sort, such as a hop.
@@ -30,7 +30,7 @@ func (p *Page) part(sort, english string) string {
 	}); ok {
 		return l.Part(sort, english)
 	}
-	return p.speaks().Text(english)
+	return p.pageLanguage().Text(english)
 }
 
 // parts translates texts of one sort in place.
@@ -81,7 +81,7 @@ func (p *Page) translate() {
 		texts = append(texts, &p.Diagram.Title, &p.Diagram.Alt)
 	}
 	for _, text := range texts {
-		*text = p.speaks().Text(*text)
+		*text = p.pageLanguage().Text(*text)
 	}
 }
 

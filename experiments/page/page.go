@@ -111,10 +111,10 @@ var (
 func Write(w io.Writer, p *Page) error {
 	functions := template.FuncMap{
 		"say":          p.say,
-		"text":         p.speaks().Text,
+		"text":         p.pageLanguage().Text,
 		"part":         p.part,
 		"tally":        p.tally,
-		"lang":         p.speaks().Tag,
+		"lang":         p.pageLanguage().Tag,
 		"css":          func() template.CSS { return template.CSS(style) },
 		"cycleCSS":     func() template.CSS { return template.CSS(cycleStyle) },
 		"cycle":        func() *cycle { return p.cycle },

@@ -38,20 +38,20 @@ func unbound(fresh func() []Param) []Param {
 	return table
 }
 
-// sound has the first parameter of each shared table that Check has accepted.
-var sound sync.Map
+// validated has the first parameter of each shared table that Check has accepted.
+var validated sync.Map
 
 // checkInner checks a shared table only once. Those of the policies are in many kinds.
 func (v *Value) checkInner() error {
 	if !v.shared || len(v.Inner) == 0 {
 		return Check(v.Inner)
 	}
-	if _, known := sound.Load(&v.Inner[0]); known {
+	if _, known := validated.Load(&v.Inner[0]); known {
 		return nil
 	}
 	err := Check(v.Inner)
 	if err == nil {
-		sound.Store(&v.Inner[0], true)
+		validated.Store(&v.Inner[0], true)
 	}
 	return err
 }

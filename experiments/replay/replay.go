@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"runtime"
 	"runtime/debug"
 	"slices"
 	"sync"
 
 	"nines/experiments"
+	"nines/experiments/internal/platform/parallel"
 	"nines/experiments/results"
 	"nines/experiments/run"
 	"nines/nodes"
@@ -45,7 +45,6 @@ func Verify(s *results.Stored, chosen []int, o Options) ([]Divergence, error) {
 		}
 	}
 	v := &verifier{stored: s, trails: trails, Options: o}
-	v.Workers = cmp.Or(v.Workers, int64(runtime.GOMAXPROCS(0)))
 	return v.all(chosen)
 }
 
@@ -58,34 +57,26 @@ type verifier struct {
 
 // all makes the chosen runs again, some at a time.
 func (v *verifier) all(chosen []int) (parted []Divergence, err error) {
-	var runs sync.WaitGroup
 	var mutex sync.Mutex
-	done, total := int64(0), int64(len(chosen))
-	workers := make(chan struct{}, v.Workers)
-	for _, i := range chosen {
+	var done int64
+	if err := parallel.Each(len(chosen), v.Workers, func(i int) error {
 		if v.Interrupted != nil && v.Interrupted() {
-			break
+			return sim.ErrInterrupted
 		}
-		workers <- struct{}{}
-		runs.Go(func() {
-			defer func() { <-workers }()
-			d := v.again(i)
-			mutex.Lock()
-			defer mutex.Unlock()
-			if d != nil && errors.Is(d.Failure, sim.ErrInterrupted) {
-				return
-			}
-			if d != nil {
-				parted = append(parted, *d)
-			}
-			if done++; v.Progress != nil {
-				v.Progress(done, total)
-			}
-		})
-	}
-	runs.Wait()
-	if done < total {
-		return nil, sim.ErrInterrupted
+		d := v.again(chosen[i])
+		mutex.Lock()
+		defer mutex.Unlock()
+		if d != nil && errors.Is(d.Failure, sim.ErrInterrupted) {
+			return sim.ErrInterrupted
+		} else if d != nil {
+			parted = append(parted, *d)
+		}
+		if done++; v.Progress != nil {
+			v.Progress(done, int64(len(chosen)))
+		}
+		return nil
+	}); err != nil {
+		return nil, err
 	}
 	slices.SortFunc(parted, func(a, b Divergence) int {
 		return cmp.Or(cmp.Compare(a.Run.Point, b.Run.Point), cmp.Compare(a.Run.Replication, b.Run.Replication))

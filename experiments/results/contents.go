@@ -17,10 +17,10 @@ import (
 
 // contents finds out what the folder has measured and drawn.
 func (s *Stored) contents() (c decode.Contents, err error) {
-	if s.header, _, err = skim(s.folder, "runs.csv", ""); err != nil {
+	if s.header, _, err = headerAndValues(s.folder, "runs.csv", ""); err != nil {
 		return c, err
 	}
-	if _, c.Series, err = skim(s.folder, "series.csv", "series"); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if _, c.Series, err = headerAndValues(s.folder, "series.csv", "series"); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return c, err
 	}
 	for name := range s.Manifest.Files {
@@ -39,8 +39,8 @@ func (s *Stored) contents() (c decode.Contents, err error) {
 	return c, nil
 }
 
-// skim returns the header of a table, and the distinct values in one of its columns.
-func skim(folder *os.Root, name, heading string) (header, values []string, err error) {
+// headerAndValues returns the header of a table, and the distinct values in one of its columns.
+func headerAndValues(folder *os.Root, name, heading string) (header, values []string, err error) {
 	file, err := open(folder, name)
 	if err != nil {
 		return nil, nil, err

@@ -122,7 +122,8 @@ func (f *Folder) readShard(folder *os.Root, m *ShardManifest) ([]run.Run, error)
 	f.folder = folder
 	for _, l := range f.ledgers() {
 		_, listed := m.Files[l.name]
-		if _, err := folder.Lstat(l.name); !listed && (err == nil || m.Sweep.Tool == tool.Name && l != f.gaps && l != f.courses) { // an earlier version may keep fewer
+		required := m.Sweep.Tool == tool.Name && l != f.gaps && l != f.courses // an earlier version may keep fewer
+		if _, err := folder.Lstat(l.name); !listed && (err == nil || required) {
 			return nil, fmt.Errorf("%s does not list %s", ShardFile, l.name)
 		}
 		l.blocks, l.torn = make(map[key]span), false

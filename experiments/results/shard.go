@@ -82,8 +82,10 @@ func readShard(folder *os.Root) (*ShardManifest, error) {
 		return nil, err
 	}
 	within := func(n, most int64) bool { return n >= 1 && n <= most }
-	if m.Format < 1 || (m.Format == shardOfYears) != (m.Sweep.Year != "") || m.Sweep.Format < formatShortTrails || m.Sweep.AtMost != 0 || !within(m.Sweep.Replications, experiments.RunsMax) ||
-		!within(m.Shard.Count, ShardsMax) || !within(m.Shard.Index, m.Shard.Count) {
+	formatKnown := m.Format >= 1 && (m.Format == shardOfYears) == (m.Sweep.Year != "") && m.Sweep.Format >= formatShortTrails
+	runsFixed := m.Sweep.AtMost == 0 && within(m.Sweep.Replications, experiments.RunsMax)
+	numbered := within(m.Shard.Count, ShardsMax) && within(m.Shard.Index, m.Shard.Count)
+	if !formatKnown || !runsFixed || !numbered {
 		return nil, fmt.Errorf("the %s of %s describes no shard that nines makes", ShardFile, folder.Name())
 	}
 	return m, nil

@@ -101,11 +101,11 @@ func (c *Course) isUp(s stretch) bool { return !(share(c.over(s)) < healthy) }
 
 // sorted are the runs by what became of them.
 type sorted struct {
-	fallen, held []int
-	dips         []stretch // of all runs
-	clear        stretch   // the shortest collapse that is long enough to tell by itself
-	longest      stretch   // of the dips
-	late         int       // runs that came back only just before the end
+	collapsedRuns, held []int
+	dips                []stretch // of all runs
+	clear               stretch   // the shortest collapse that is long enough to tell by itself
+	longest             stretch   // of the dips
+	late                int       // runs that came back only just before the end
 }
 
 func (x *contrast) sort() (s sorted) {
@@ -120,7 +120,7 @@ func (x *contrast) sort() (s sorted) {
 		case d.length() == 0:
 			s.held = append(s.held, i)
 		case d.to == x.end || ownFall && d.length() >= lastingMin:
-			s.fallen = append(s.fallen, i)
+			s.collapsedRuns = append(s.collapsedRuns, i)
 			if d.length() >= passingMin || d.to == x.end && d.length() >= lastingMin {
 				if s.clear.length() == 0 || d.length() < s.clear.length() {
 					s.clear = d
@@ -153,7 +153,7 @@ func (x *contrast) collapse(scenario *experiments.Scenario) *Collapse {
 	if len(s.held) == 0 {
 		c.High = share(before)
 	}
-	if !(c.High >= healthy && c.High-c.Low >= fall) || !x.explain(c, s, x.wavers(scenario, s)) {
+	if !(c.High >= healthy && c.High-c.Low >= fall) || !x.explain(c, s, x.oscillates(scenario, s)) {
 		return nil
 	}
 	return c
@@ -162,7 +162,7 @@ func (x *contrast) collapse(scenario *experiments.Scenario) *Collapse {
 func (x *contrast) describe(s sorted, w experiments.Window) *Collapse {
 	c := &Collapse{Load: x.best.Load, Fulfilled: x.best.Fulfilled, Runs: int64(len(x.courses)), First: sim.Never}
 	var low, high measure.Ratio
-	for _, i := range s.fallen {
+	for _, i := range s.collapsedRuns {
 		began := w.From.Add(time.Duration(s.dips[i].from) * judge.PartLength(w))
 		c.Replications, c.First, c.Last = append(c.Replications, int64(i)), min(c.First, began), max(c.Last, began)
 		low = low.Add(x.courses[i].over(s.dips[i]))
@@ -175,13 +175,13 @@ func (x *contrast) describe(s sorted, w experiments.Window) *Collapse {
 }
 
 // explain notes what most collapses were due to, and tells whether they are worth a mention.
-func (x *contrast) explain(c *Collapse, s sorted, wavers bool) bool {
+func (x *contrast) explain(c *Collapse, s sorted, oscillates bool) bool {
 	withstood := make(map[uint64]bool)
 	for _, i := range s.held {
 		withstood[x.courses[i].Faults] = true
 	}
 	var alike, tipped, lasting int
-	for _, i := range s.fallen {
+	for _, i := range s.collapsedRuns {
 		course, d := x.courses[i], s.dips[i]
 		crowded := 2*bits.OnesCount64(course.Crowded&(1<<d.to-1)>>d.from) > d.length()
 		if d.to == x.end {
@@ -189,16 +189,17 @@ func (x *contrast) explain(c *Collapse, s sorted, wavers bool) bool {
 		}
 		// After a fault, only an overload tells a collapse from a fail-over that takes long.
 		if withstood[course.Faults] {
-			if alike++; crowded && !x.lags(d) || course.Faults == 0 && d.from > 0 && d.to == x.end {
+			spontaneous := course.Faults == 0 && d.from > 0 && d.to == x.end
+			if alike++; crowded && !x.lags(d) || spontaneous {
 				tipped++
 			}
 		}
 	}
-	most := len(s.fallen)/2 + 1
-	c.Tipping = tipped >= most && !wavers && 2*s.late <= len(s.held)
+	most := len(s.collapsedRuns)/2 + 1
+	c.Tipping = tipped >= most && !oscillates && 2*s.late <= len(s.held)
 	c.OtherFaults = alike < most && len(s.held) > 0
 	long := len(s.held) > 0 && alike >= most && s.longest.length() >= judge.Parts/2 && c.Low < 0.1
-	return c.Tipping || lasting >= most && !wavers || long
+	return c.Tipping || lasting >= most && !oscillates || long
 }
 
 // lags tells whether a dip only adds to a longer outage of the best run, as when a backlog takes
@@ -207,9 +208,9 @@ func (x *contrast) lags(d stretch) bool {
 	return d.from >= d.length() && share(x.best.over(stretch{d.from - d.length(), d.from})) < fall
 }
 
-// wavers tells whether runs often come back by themselves from bad spells that are not much shorter
+// oscillates tells whether runs often come back by themselves from bad spells that are not much shorter
 // than the collapses. A busy queue does that, and nothing has tipped.
-func (x *contrast) wavers(scenario *experiments.Scenario, s sorted) bool {
+func (x *contrast) oscillates(scenario *experiments.Scenario, s sorted) bool {
 	spells := make([]int, len(x.courses))
 	for i, c := range x.courses {
 		spells[i] = c.comebacks(max(2, s.longest.length()/8))
@@ -221,5 +222,5 @@ func (x *contrast) wavers(scenario *experiments.Scenario, s sorted) bool {
 	for _, n := range spells {
 		own += max(0, n-caused)
 	}
-	return 2*own > len(s.fallen)
+	return 2*own > len(s.collapsedRuns)
 }

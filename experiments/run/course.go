@@ -29,7 +29,8 @@ const courseLeast = 100
 func Courses(o *experiments.Observation) (all []Course) {
 	for i := range o.Loads {
 		l := &o.Loads[i]
-		if l.Load.Flood || !o.Gathered && len(l.Operations) == 0 || l.Load.Closed == nil && l.Load.Expected() < courseLeast {
+		tooLight := l.Load.Closed == nil && l.Load.Expected() < courseLeast
+		if l.Load.Flood || !o.Gathered && len(l.Operations) == 0 || tooLight {
 			continue
 		}
 		name := l.Load.Name

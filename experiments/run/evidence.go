@@ -38,7 +38,7 @@ func (m Metric) Untested() bool { return m.reason == judge.UntestedReason }
 func (m Metric) Bounds() (low, high float64) {
 	low, high = m.Interval.Low, m.Interval.High
 	if m.Exact {
-		low, high = m.blurred(m.Interval.Value, m.Interval.Value)
+		low, high = m.resolutionBounds(m.Interval.Value, m.Interval.Value)
 	}
 	if m.Computed || m.Unknown+m.Open == 0 {
 		return low, high
@@ -93,12 +93,13 @@ func (m Metric) verdict(x experiments.Expectation) Status {
 		return Undecided // runs without a counterexample prove nothing of those that were not made
 	}
 	low, high := m.Bounds()
+	neverSeen := m.Affected+m.Unknown == 0 && !m.Computed
 	switch {
 	case m.Runs == 0:
 		return Undecided
 	case judge.IsNever(x) && m.Interval.Value > 0: // one run refutes it, however wide the interval is
 		return Failed
-	case strings.HasPrefix(x.Relation, "<") && m.Expression.Unit() == experiments.Chance && m.Affected+m.Unknown == 0 && !m.Computed:
+	case strings.HasPrefix(x.Relation, "<") && m.Expression.Unit() == experiments.Chance && neverSeen:
 		high = judge.Unseen(m.Runs, Confidence)
 	}
 	status := statuses[judge.Within(x, low, high)]
@@ -205,9 +206,11 @@ func unstruck(o *experiments.Observation) (names []string) {
 	for i := range o.Scenario.Faults {
 		f := &o.Scenario.Faults[i]
 		struck := func(p *experiments.Episode) bool {
-			return p.Fault == f.Name && !p.Missed && (p.From < end || f.At >= end || f.Follows != "")
+			counts := p.From < end || f.At >= end || f.Follows != ""
+			return p.Fault == f.Name && !p.Missed && counts
 		}
-		if !f.Off() && f.If != experiments.Failing && (f.Chance == nil || *f.Chance > 0) && !slices.ContainsFunc(o.Episodes, struck) {
+		switchedOff := f.Off() || f.Chance != nil && !(*f.Chance > 0)
+		if !switchedOff && f.If != experiments.Failing && !slices.ContainsFunc(o.Episodes, struck) {
 			names = append(names, f.Name)
 		}
 	}

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"errors"
 	"math"
-	"slices"
 	"sync"
 
 	"nines/experiments"
+	"nines/experiments/internal/platform/parallel"
 	"nines/experiments/stats"
 	"nines/sim"
 	"nines/sim/dist"
@@ -124,28 +124,19 @@ func (r *rarities) sample(how *experiments.Rarity, key any) (w sampled) {
 // prepare lets the workers sample what SumUp will need, which would otherwise take one
 // core and could not be interrupted.
 func (x *execution) prepare() error {
-	var workers sync.WaitGroup
-	defer workers.Wait()
-	busy := make(chan struct{}, x.Workers)
-	for point, p := range x.Points {
-		r := rarities{p.Scenario, x.Plan.Seed, x.sampled}
-		if !slices.ContainsFunc(r.scenario.Measures, computable) {
-			continue
-		}
-		if busy <- struct{}{}; x.Interrupted != nil && x.Interrupted() {
-			return sim.ErrInterrupted
-		}
-		workers.Go(func() {
-			for i, m := range r.scenario.Measures {
-				if computable(m) {
-					metric := intervals{}.sumUp(m, x.rows[point], i)
-					r.compute(&metric)
-				}
+	return parallel.Each(len(x.Points), x.Workers, func(point int) error {
+		r := rarities{x.Points[point].Scenario, x.Plan.Seed, x.sampled}
+		for i, m := range r.scenario.Measures {
+			if !computable(m) {
+				continue
+			} else if x.Interrupted != nil && x.Interrupted() {
+				return sim.ErrInterrupted
 			}
-			<-busy
-		})
-	}
-	return nil
+			metric := intervals{}.sumUp(m, x.rows[point], i)
+			r.compute(&metric)
+		}
+		return nil
+	})
 }
 
 // computable tells whether a measure is P or mtbf of the whole run.

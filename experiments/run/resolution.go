@@ -14,9 +14,9 @@ func (p Plan) Holds(point int) bool {
 	return point < observedMax && (len(p.Points) == 1 && p.Most() == 1 || !s.Long() || s.Gathers())
 }
 
-// blur notes that the runs know a percentile only within the resolution. Runs that agree may
+// addResolutionError notes that the runs know a percentile only within the resolution. Runs that agree may
 // differ by less than that, and so the interval is wider by it.
-func (m *Metric) blur(s *experiments.Scenario) {
+func (m *Metric) addResolutionError(s *experiments.Scenario) {
 	if m.Runs == 0 || !s.Approximate(m.Expression) {
 		return
 	}
@@ -24,12 +24,12 @@ func (m *Metric) blur(s *experiments.Scenario) {
 	if m.Exact && m.Runs > 1 {
 		m.Exact, m.Interval.Low, m.Interval.High = false, m.Interval.Value, m.Interval.Value
 	}
-	m.Interval.Low, m.Interval.High = m.blurred(m.Interval.Low, m.Interval.High)
+	m.Interval.Low, m.Interval.High = m.resolutionBounds(m.Interval.Low, m.Interval.High)
 	m.Interval.Method += fmt.Sprintf("; gathered as the runs went, to within %g%%", 100*experiments.Resolution)
 }
 
-// blurred returns what values between two may really be.
-func (m *Metric) blurred(low, high float64) (float64, float64) {
+// resolutionBounds returns what values between two may really be.
+func (m *Metric) resolutionBounds(low, high float64) (float64, float64) {
 	if m.Resolution == 0 {
 		return low, high
 	}

@@ -163,7 +163,7 @@ func (v *Variant) sumUp(runs []Run, how intervals, rare rarities) {
 			metric.Interval.Method += ", " + DemandBiased
 		}
 		rare.compute(&metric)
-		metric.blur(v.Scenario)
+		metric.addResolutionError(v.Scenario)
 		metric.remark(v.Scenario, runs, i)
 		v.Metrics = append(v.Metrics, metric)
 	}

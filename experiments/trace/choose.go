@@ -39,7 +39,6 @@ type ending struct {
 // group is requests that look alike to their clients.
 type group struct {
 	ending
-	name    string
 	records []*ask.Record
 }
 
@@ -90,7 +89,7 @@ func (s Selection) groups(seen *experiments.Observation) (all []*group) {
 			k := key{endingOf(a.From, r), nameOf(&r.Operation)}
 			g := known[k]
 			if g == nil {
-				g = &group{ending: k.ending, name: k.name}
+				g = &group{ending: k.ending}
 				known[k], all = g, append(all, g)
 			}
 			g.records = append(g.records, r)

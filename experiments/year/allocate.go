@@ -52,8 +52,8 @@ func (s *Study) needOf(r *row, total totals) need {
 		hidden += math.Abs(t.value)
 	}
 	if r.meeting() { // the next episode may be the first in which the faults meet badly
-		stake := s.stake(r)
-		hidden += max(min(stake, max(total.value, s.budget())), stake*dist.Exp(-n/s.ways(r))) / n
+		exposure := s.exposure(r)
+		hidden += max(min(exposure, max(total.value, s.budget())), exposure*dist.Exp(-n/s.ways(r))) / n
 	}
 	sampling := s.unsampled(r) + unwitnessed
 	s.row(r.sort).lingers = s.canLinger(r) && n >= s.variety(r) && sampling > hidden-sampling+s.weighed(unseen, total, s.budget())+math.Sqrt(t.variance)

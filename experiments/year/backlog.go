@@ -213,8 +213,8 @@ func (r *row) deepest() (all []backlog) {
 	for i := range r.episodes {
 		b := r.episodes[i].backlog
 		if at := slices.IndexFunc(all, func(other backlog) bool { return other.filled < b.filled }); at >= 0 {
-			all = slices.Insert(all, at, b)[:min(len(all)+1, scouts)]
-		} else if len(all) < scouts && b.filled > 0 {
+			all = slices.Insert(all, at, b)[:min(len(all)+1, pilots)]
+		} else if len(all) < pilots && b.filled > 0 {
 			all = append(all, b)
 		}
 	}

@@ -14,16 +14,16 @@ import (
 
 // leadership is what a study knows of the leaders and pods that faults move.
 type leadership struct {
-	led        []int // systems with a leader
-	candidates []nodes.ID
-	movers     []mover
-	drifts     bool    // faults can move processes to other sites for good
-	places     float64 // episodes until a leader has most likely been at each of its sites
+	led         []int // systems with a leader
+	candidates  []nodes.ID
+	leaderRisks []leaderRisk
+	drifts      bool    // faults can move processes to other sites for good
+	places      float64 // episodes until a leader has most likely been at each of its sites
 }
 
 // moves tells whether a risk can move a leader.
 func (s *Study) moves(r *risk) bool {
-	return slices.ContainsFunc(s.movers, func(m mover) bool { return m.risk == r })
+	return slices.ContainsFunc(s.leaderRisks, func(m leaderRisk) bool { return m.risk == r })
 }
 
 // spreads tells whether a risk treats all machines of its systems alike.
@@ -33,15 +33,15 @@ func (s *Study) spreads(r *risk) bool {
 	})
 }
 
-// mover is a source of incidents that can move a leader.
-type mover struct {
+// leaderRisk is a source of incidents that can move a leader.
+type leaderRisk struct {
 	risk    *risk
 	turn    int64
 	perYear float64
 }
 
-// findMovers finds the machines that can lead, and the risks that can hit them.
-func (s *Study) findMovers(w *experiments.World) {
+// findLeaderRisks finds the machines that can lead, and the risks that can hit them.
+func (s *Study) findLeaderRisks(w *experiments.World) {
 	for i, built := range w.Systems {
 		members := built.Instance.Members()
 		if len(members) > 1 && slices.ContainsFunc(members, func(id nodes.ID) bool {
@@ -52,13 +52,13 @@ func (s *Study) findMovers(w *experiments.World) {
 		}
 	}
 	for _, r := range s.risks {
-		if _, load := r.Harm.(surge); load || r.Kind.Instant || r.Kind.Moves || r.Target.Components || s.led == nil {
+		if _, load := r.Harm.(surge); load || !canUnseat(r.Fault) || s.led == nil {
 			continue
 		}
 		drawn := slices.ContainsFunc(r.Target.Groups, func(g experiments.Selector) bool { return g.Random > 0 || g.Part != "" })
 		for turn := range r.sources {
 			if drawn || r.Target.Rolling || hits(w, experiments.Blow{Fault: r.Fault, Turn: turn}, 0, s.candidates) {
-				s.movers = append(s.movers, mover{r, turn, r.perYear / float64(r.sources)})
+				s.leaderRisks = append(s.leaderRisks, leaderRisk{r, turn, r.perYear / float64(r.sources)})
 			}
 		}
 	}
@@ -66,12 +66,17 @@ func (s *Study) findMovers(w *experiments.World) {
 	for _, id := range s.candidates {
 		sites[w.Cluster.Node(id).Site()] = true
 	}
-	if s.places = 1; s.movers != nil && len(sites) > 1 {
+	if s.places = 1; s.leaderRisks != nil && len(sites) > 1 {
 		s.places = float64(4 * len(sites))
 	}
 	if s.drifts = drifts(w); s.drifts {
 		s.places = max(s.places, float64(4*len(s.stage.Sites)))
 	}
+}
+
+// canUnseat tells whether a fault lasts and hits whole processes, so that it can change who leads.
+func canUnseat(f *experiments.Fault) bool {
+	return !f.Kind.Instant && !f.Kind.Moves && !f.Target.Components
 }
 
 // hits tells whether a blow would reach one of some machines.
@@ -106,7 +111,7 @@ func (w *watch) leaders() string {
 // leadersTurn returns the first target of a risk that leads; 0 if none does.
 func (w *watch) leadersTurn(r *risk) int64 {
 	leading := w.leading()
-	for _, m := range w.movers {
+	for _, m := range w.leaderRisks {
 		if m.risk == r && aimsAt(w.world, experiments.Blow{Fault: r.Fault, Turn: m.turn}, 0, leading) {
 			return m.turn
 		}
@@ -114,9 +119,9 @@ func (w *watch) leadersTurn(r *risk) int64 {
 	return 0
 }
 
-// luckOf returns whether the last incident of an episode is about to hit a leader (1 or 0), less the
+// controlVariateOf returns whether the last incident of an episode is about to hit a leader (1 or 0), less the
 // chance of that. Its mean is 0, and it explains most of why costs differ, so it is a control variate.
-func (w *watch) luckOf(e *episode, changes []change) float64 {
+func (w *watch) controlVariateOf(e *episode, changes []change) float64 {
 	last := len(e.incidents) - 1
 	r := e.incidents[last].risk
 	var hit []int64
@@ -128,15 +133,16 @@ func (w *watch) luckOf(e *episode, changes []change) float64 {
 	if r.parts != nil && (last > 0 || len(hit) > 1) { // the row has not left the targets to chance
 		return 0
 	}
-	if !r.Target.Each || !w.moves(r) || last > 0 && (len(hit) > 1 || !r.random() || e.sameSource(last) < last) {
+	dependent := last > 0 && (len(hit) > 1 || !r.random() || e.sameSource(last) < last)
+	if !r.Target.Each || !w.moves(r) || dependent {
 		return 0
 	}
-	var free, leaders, luck float64
+	var free, leaders, hitsLeader float64
 	leading := w.leading()
 	for turn := range r.turns {
 		if !slices.ContainsFunc(e.incidents[:last], func(in incident) bool { return in.risk == r && in.blows[0].Turn == turn }) {
 			if free++; aimsAt(w.world, experiments.Blow{Fault: r.Fault, Turn: turn}, 0, leading) {
-				leaders, luck = leaders+1, max(luck, oneIf(slices.Contains(hit, turn)))
+				leaders, hitsLeader = leaders+1, max(hitsLeader, oneIf(slices.Contains(hit, turn)))
 			}
 		}
 	}
@@ -144,7 +150,7 @@ func (w *watch) luckOf(e *episode, changes []change) float64 {
 	for i := range hit {
 		missed = missed * max(0, free-leaders-float64(i)) / (free - float64(i))
 	}
-	return luck - (1 - missed)
+	return hitsLeader - (1 - missed)
 }
 
 // begin brings a new world into a state that the year has at some time of the calendar.
@@ -217,7 +223,7 @@ func (w *watch) awaitLeaders(most time.Duration) {
 func (w *watch) moveLeaders() {
 	const playedMax, drawnMax = 8, 1000
 	var all, rarest float64
-	for i, m := range w.movers {
+	for i, m := range w.leaderRisks {
 		if all += m.perYear; i == 0 || m.perYear < rarest {
 			rarest = m.perYear
 		}
@@ -229,10 +235,10 @@ func (w *watch) moveLeaders() {
 	count := dist.Saturate(float64(min(all/rarest, drawnMax) * (3 + float64(2*draws.Float64()))))
 	for n, played := int64(0), 0; n < count && w.err == nil; n++ {
 		at, i := float64(draws.Float64()*all), 0
-		for ; i < len(w.movers)-1 && at >= w.movers[i].perYear; i++ {
-			at -= w.movers[i].perYear
+		for ; i < len(w.leaderRisks)-1 && at >= w.leaderRisks[i].perYear; i++ {
+			at -= w.leaderRisks[i].perYear
 		}
-		if w.replay(w.draw(w.movers[i].risk, w.movers[i].turn, 0, &draws), draws.Uint64()>>32|1<<32) {
+		if w.replay(w.draw(w.leaderRisks[i].risk, w.leaderRisks[i].turn, 0, &draws), draws.Uint64()>>32|1<<32) {
 			if played++; played == playedMax { // enough to forget the first leader
 				count = min(count, n+1+int64(draws.Below(uint64(n/2+2))))
 			}
@@ -244,7 +250,7 @@ func (w *watch) moveLeaders() {
 func (w *watch) replay(in incident, number uint64) (played bool) {
 	for i, b := range in.blows {
 		c := change{number: number + uint64(i), Blow: b}
-		if isRescue(b.Fault) || b.Fault.Kind.Instant || b.Fault.Kind.Moves || b.Fault.Target.Components || !hits(w.world, b, c.number, w.leading()) {
+		if isRescue(b.Fault) || !canUnseat(b.Fault) || !hits(w.world, b, c.number, w.leading()) {
 			continue
 		}
 		if b.Fault.Kind.Name == "amnesia" && slices.ContainsFunc(w.stage.Systems, restores) {

@@ -11,8 +11,8 @@ import (
 
 // What episodes have not shown is bounded here. All results are bad minutes a year.
 
-// stake returns for how long the incidents of a row can do harm.
-func (s *Study) stake(r *row) float64 {
+// exposure returns for how long the incidents of a row can do harm.
+func (s *Study) exposure(r *row) float64 {
 	length := r.length()
 	if r.calm() {
 		return Minutes
@@ -97,7 +97,7 @@ func (s *Study) untried(r *row) float64 {
 	n := float64(len(r.episodes))
 	if n < s.variety(r) {
 		t, _ := s.estimate(r)
-		return float64(max(0, s.stake(r)-t.value) * unseenIn(n))
+		return float64(max(0, s.exposure(r)-t.value) * unseenIn(n))
 	}
 	if met := float64(n * s.rate * r.length()); r.alone() && met < fewRequests {
 		return max(float64(s.perYear(r)*r.length()/60*unseenIn(met)), s.unsampled(r))
@@ -242,7 +242,7 @@ func (s *Study) totals(rows ...*row) (t totals) {
 		}
 		if len(r.episodes) < 3 && !r.calm() { // too few to tell their own error
 			less = max(less, one.value)
-			if r.meeting() { // with one degree of freedom, Student's interval would be many times the stake
+			if r.meeting() { // with one degree of freedom, Student's interval would be many times the exposure
 				less, t.untried = max(less, -one.value), math.Sqrt(float64(t.untried*t.untried)+float64(one.value*one.value))
 				one = sum{value: one.value}
 			}

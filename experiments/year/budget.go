@@ -41,7 +41,7 @@ func Budget(work int64) time.Duration {
 const (
 	runMax = 12_000_000         // work of one wait: what it leaves in memory takes up to 50 bytes for each event
 	never  = math.MaxInt64 >> 8 // work that no budget buys
-	scouts = 3                  // episodes of a row that go deeper first
+	pilots = 3                  // episodes of a row that go deeper first
 )
 
 // shortEpisode returns about how much work an episode takes that waits only for a first reaction.
@@ -62,7 +62,7 @@ func (s *Study) setBudget() error {
 	}
 	s.shallow = 2*s.shortEpisode() + s.workOf(s.scrapes)
 	if s.horizon > s.reacts { // enough for a wait at a thin load, unless heartbeats make that costly
-		samples := s.workOf(min(s.horizon, 2*cruiseSlices*(s.lag+3*s.shortest)))
+		samples := s.workOf(min(s.horizon, 2*fastForwardSlices*(s.lag+3*s.shortest)))
 		s.shallow += samples + min(2*samples, dist.Saturate(float64(s.idle*s.horizon.Seconds())))
 	}
 	if s.followed != nil { // a backlog shows its way only after many requests
@@ -76,9 +76,9 @@ func (s *Study) episodeMax() int64 { return s.Options.Work / 3 }
 
 func (s *Study) depthMax() int64 { return min(s.Options.Work/8, runMax) }
 
-// digMax returns how much work may go into letting one backlog grow. To count losses, a run keeps
+// growthWorkMax returns how much work may go into letting one backlog grow. To count losses, a run keeps
 // each operation in full, which takes several times the memory.
-func (s *Study) digMax() int64 {
+func (s *Study) growthWorkMax() int64 {
 	if len(s.stage.Measures) == 0 {
 		return runMax
 	}
@@ -88,7 +88,7 @@ func (s *Study) digMax() int64 {
 // deepen simulates some episodes again with more patience, where most is unknown. It begins
 // none after limit, and should be done by end. It returns whether any were worth that.
 func (s *Study) deepen(end, limit int64) (bool, error) {
-	jobs, before := s.neediest().doubtful(end), s.Work()
+	jobs, before := s.nextView().doubtful(end), s.Work()
 	err := s.simulateAll(jobs, limit)
 	s.deepened += s.Work() - before
 	return jobs != nil, err
@@ -98,17 +98,20 @@ func (s *Study) deepen(end, limit int64) (bool, error) {
 func (s *Study) doubtful(end int64) (jobs []job) {
 	t := s.totals()
 	gap := math.Abs(s.budget() - t.value)
-	open := s.Goal > 0 && s.aim == forVerdict && t.value-t.less <= s.budget() && t.value+t.more >= s.budget()-t.unseen
+	straddlesGoal := t.value-t.less <= s.budget() && t.value+t.more >= s.budget()-t.unseen
+	open := s.Goal > 0 && s.aim == forVerdict && straddlesGoal
 	small := max(0.01*math.Abs(t.value), 0.3*math.Sqrt(t.variance), min(s.budget()/500, 0.1), 0.01)
 	for _, r := range s.rows {
 		more, less, largest := s.unknown(r)
 		if s.canLinger(r) { // new episodes take that away as well
 			more -= float64(0.75 * s.unwitnessed(r))
 		}
-		decides := open && more+less > gap/4 || s.leastForRules(r) > 0 && slices.ContainsFunc(r.episodes, func(e episode) bool { return e.unawaited })
+		rulesOpen := s.leastForRules(r) > 0 && slices.ContainsFunc(r.episodes, func(e episode) bool { return e.unawaited })
+		decides := open && more+less > gap/4 || rulesOpen
 		// A backlog that has done no harm so far can wait until it is the largest doubt.
 		waits := largest.why == backlogWhy && less == 0 && more < math.Sqrt(t.variance)+t.untried
-		if !decides && (waits || more+less <= small || 2*s.deepened > s.Work()) {
+		negligible := waits || more+less <= small
+		if !decides && (negligible || 2*s.deepened > s.Work()) {
 			continue
 		}
 		if again := s.deeper(r, end-s.Work()); again != nil && (jobs == nil || more+less > small) {
@@ -118,7 +121,7 @@ func (s *Study) doubtful(end int64) (jobs []job) {
 	return jobs
 }
 
-// deeper chooses episodes of a row to be simulated again. A few scouts go ever deeper. What they
+// deeper chooses episodes of a row to be simulated again. A few pilots go ever deeper. What they
 // learn about a backlog often settles the doubts of all. If it does not, the others follow them.
 func (s *Study) deeper(r *row, work int64) (jobs []job) {
 	known, doubts := r.catchUps(), make([]doubt, len(r.episodes))
@@ -131,8 +134,8 @@ func (s *Study) deeper(r *row, work int64) (jobs []job) {
 	var doubtful []int
 	for i := range r.episodes {
 		e := &r.episodes[i]
-		// Of a brief catching up, the scouts tell all that a larger backlog can.
-		if brief && e.more+e.less == 0 && (e.depth < depth || depth >= 2*s.digMax()) {
+		// Of a brief catching up, the pilots tell all that a larger backlog can.
+		if brief && e.more+e.less == 0 && (e.depth < depth || depth >= 2*s.growthWorkMax()) {
 			continue
 		}
 		doubts[i] = s.doubtOf(e, known)
@@ -145,7 +148,7 @@ func (s *Study) deeper(r *row, work int64) (jobs []job) {
 	ahead := slices.DeleteFunc(doubtful, func(i int) bool { return r.episodes[i].depth < depth })
 	chosen := behind
 	if len(behind) == 0 || len(ahead) >= 2 {
-		chosen = ahead[:min(scouts, len(ahead))]
+		chosen = ahead[:min(pilots, len(ahead))]
 		for _, i := range chosen {
 			depth = min(max(depth, 4*r.episodes[i].depth, s.shallow*(1+3*int64(oneIf(brief))), r.episodes[i].wants/4*5), s.depthMax())
 		}
@@ -153,7 +156,7 @@ func (s *Study) deeper(r *row, work int64) (jobs []job) {
 		own.depth = depth
 	}
 	for _, i := range chosen {
-		if len(jobs) >= scouts && work <= 0 {
+		if len(jobs) >= pilots && work <= 0 {
 			break
 		}
 		j := job{row: own, place: i, episode: own.episodes[i], again: true}

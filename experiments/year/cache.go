@@ -40,21 +40,21 @@ func newCache() *cache {
 // faults leave leaders and pods, and how plans fall on each other and on the hours of the day.
 func (s *Study) setting() string {
 	var text strings.Builder
-	var movers, plans []*risk
+	var leaderRisks, plans []*risk
 	even := s.places == 1 // each machine is as good a leader as any other
 	for _, r := range s.risks {
 		if s.drifts || s.moves(r) {
-			movers, even = append(movers, r), even && s.spreads(r)
+			leaderRisks, even = append(leaderRisks, r), even && s.spreads(r)
 		}
 		if !r.random() {
 			plans = append(plans, r)
 		}
 	}
-	for _, r := range movers {
+	for _, r := range leaderRisks {
 		length, _ := r.Length()
 		class := func(x float64) int64 { return dist.Saturate(math.Round(20 * dist.Log(x))) } // 5 % wide
 		if !even {
-			fmt.Fprintln(&text, class(r.perYear/movers[0].perYear), class(1+min(length, 20*float64(s.reacts))))
+			fmt.Fprintln(&text, class(r.perYear/leaderRisks[0].perYear), class(1+min(length, 20*float64(s.reacts))))
 		}
 	}
 	for _, r := range plans {
@@ -200,9 +200,9 @@ func (c *cache) store(j *job) {
 	c.byLaw[law], c.versions[j.replication] = append(c.byLaw[law], j.replication), append(c.versions[j.replication], version{law, j.episode})
 }
 
-// borrow takes all that other points have simulated since, and tells whether there was any. A
+// adoptShared takes all that other points have simulated since, and tells whether there was any. A
 // row stops at its first incident that nobody has, because leaving that out would bias it.
-func (s *Study) borrow() (bool, error) {
+func (s *Study) adoptShared() (bool, error) {
 	var jobs []job
 	for _, r := range s.rows {
 		for i := range r.episodes {

@@ -73,7 +73,7 @@ func (s *Study) setStage() error {
 		return refuse("a year counts the requests of open loads that last for the whole run, and there is none; write one with open: 50/s")
 	}
 	s.setMeasures()
-	s.sold = make([]sales, len(stage.Systems))
+	s.sold = make([]stockUse, len(stage.Systems))
 	return nil
 }
 

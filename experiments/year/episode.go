@@ -24,7 +24,7 @@ type episode struct {
 	// rare failures with less work than further episodes do.
 	lingers bool
 	outcome
-	sales []sales // of one without a fault, until the study has added them up
+	sales []stockUse // of one without a fault, until the study has added them up
 }
 
 // change is the beginning or the end of a blow.
@@ -146,7 +146,7 @@ func (s *Study) play(e *episode, from, to int, most int64) (outcome, error) {
 	for i, c := range changes {
 		w.lingers = whole && e.lingers && !w.flawed && w.lingered == 0 && c.incident == to-1 && !c.ends
 		if whole && i == slices.IndexFunc(changes, func(c change) bool { return c.incident == to-1 }) {
-			w.luck = w.luckOf(e, changes)
+			w.controlVariate = w.controlVariateOf(e, changes)
 		}
 		w.make(c, strikes(c), &ends[c.number])
 		w.draws = w.world.Engine.Key("year.phase", sim.NoEntity).At(0, uint64(c.place+1))

@@ -8,17 +8,17 @@ type fit struct {
 }
 
 // moments are sums over episodes: of the length beyond the row's mean (x), of the length times the
-// luck (z), and of the bad seconds (y). Both x and z have the mean 0 over all incidents.
+// the control variate (z), and of the bad seconds (y). Both x and z have the mean 0 over all incidents.
 type moments struct{ n, x, z, y, xx, xz, zz, xy, zy float64 }
 
 func (m moments) with(e *episode, length, sign float64) moments {
-	x, z, y := e.length-length, float64(e.length*e.luck), e.bad
+	x, z, y := e.length-length, float64(e.length*e.controlVariate), e.bad
 	add := func(sum, term float64) float64 { return sum + float64(sign*term) }
 	return moments{m.n + sign, add(m.x, x), add(m.z, z), add(m.y, y), add(m.xx, x*x), add(m.xz, x*z), add(m.zz, z*z), add(m.xy, x*y), add(m.zy, z*y)}
 }
 
 // regress returns y where x and z are 0, and its slope in x.
-func (m moments) regress(byLuck bool) (mean, slope float64) {
+func (m moments) regress(controlled bool) (mean, slope float64) {
 	centred := func(ab, a, b float64) float64 { return ab - float64(a*b)/m.n }
 	xx, xz, zz := centred(m.xx, m.x, m.x), centred(m.xz, m.x, m.z), centred(m.zz, m.z, m.z)
 	xy, zy := centred(m.xy, m.x, m.y), centred(m.zy, m.z, m.y)
@@ -26,7 +26,7 @@ func (m moments) regress(byLuck bool) (mean, slope float64) {
 	if spreads {
 		zz, zy = zz-float64(xz*xz)/xx, zy-float64(xz*xy)/xx
 	}
-	if byLuck && zz > 1e-3*m.n {
+	if controlled && zz > 1e-3*m.n {
 		effect = max(-3, min(zy/zz, 3))
 	}
 	if spreads {
@@ -41,12 +41,12 @@ func (r *row) fit() (f fit) {
 	length := r.length()
 	for i := range r.episodes {
 		e := &r.episodes[i]
-		all, hits, misses = all.with(e, length, 1), hits+oneIf(e.luck > 0), misses+oneIf(e.luck < 0)
+		all, hits, misses = all.with(e, length, 1), hits+oneIf(e.controlVariate > 0), misses+oneIf(e.controlVariate < 0)
 	}
-	byLuck := min(hits, misses) >= 5
-	f.mean, f.slope = all.regress(byLuck)
+	controlled := min(hits, misses) >= 5
+	f.mean, f.slope = all.regress(controlled)
 	for i := range r.episodes { // the jackknife
-		without, _ := all.with(&r.episodes[i], length, -1).regress(byLuck)
+		without, _ := all.with(&r.episodes[i], length, -1).regress(controlled)
 		f.errors = append(f.errors, f.mean-without)
 	}
 	if all.n == 1 && r.alone() && r.first.longTail && r.episodes[0].settled && r.episodes[0].length > 0 {

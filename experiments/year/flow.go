@@ -148,7 +148,9 @@ func (f *flow) harm() float64 {
 func (f *flow) level() bool {
 	least := slices.Min(f.sizes[:])
 	spread := slices.Max(f.sizes[:]) - least
-	return f.backlog.Trend() == judge.KeepsUp && (f.offered >= 10*spread*spread || least >= 50 && spread*spread <= 36*least && f.ended >= least)
+	tooNarrowToWander := f.offered >= 10*spread*spread
+	longJobs := least >= 50 && spread*spread <= 36*least && f.ended >= least
+	return f.backlog.Trend() == judge.KeepsUp && (tooNarrowToWander || longJobs)
 }
 
 // overloaded tells whether work piles up because it waits for its turn. Long jobs also become
@@ -166,5 +168,6 @@ func (f *flow) showsLosses() bool {
 	if f.backlog.Trend() != judge.KeepsUp {
 		rounds = 5
 	}
-	return f.firstLoss == sim.Never || f.To.Sub(f.From) >= rounds*f.lossAge && (f.firstLoss <= f.From || f.lost <= 3)
+	lossesSteady := f.firstLoss <= f.From || f.lost <= 3
+	return f.firstLoss == sim.Never || f.To.Sub(f.From) >= rounds*f.lossAge && lossesSteady
 }

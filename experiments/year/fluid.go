@@ -161,9 +161,9 @@ func (w *watch) capacityAfter(load int, g *gap, c course) (capacity float64, lim
 	return capacity, 2*held >= came*f.affected(), max(0, lost/max(1, came)-w.wasted)
 }
 
-// pour takes a fluid through a run. Gaps that may have healed add to it only if that is asked for.
+// integrate takes a fluid through a run. Gaps that may have healed add to it only if that is asked for.
 // It returns for how long the fluid is worked off after the run.
-func (w *watch) pour(f *fluid, load int, c course, unsure bool) (behind float64) {
+func (w *watch) integrate(f *fluid, load int, c course, unsure bool) (behind float64) {
 	at, normal := w.start, w.routines[load].level
 	steady := func(length, simulated float64) {
 		if simulated <= normal {

@@ -40,8 +40,8 @@ func retention(p *experiments.Placed) judge.Retention {
 	return judge.Retention{Age: experiments.Endless}
 }
 
-// pressed tells whether work of a load can become too old before the faults are over.
-func (p *phase) pressed(load int) bool {
+// canExpire tells whether work of a load can become too old before the faults are over.
+func (p *phase) canExpire(load int) bool {
 	return min(cmp.Or(p.stage.Loads[load].FulfilWithin, experiments.Endless), p.retention)/2 < p.lasts+p.now().Sub(p.start)
 }
 
@@ -59,7 +59,8 @@ func (p *phase) await(work int64, clear func(load int, f *flow) bool) (flows []*
 			flows[load] = p.flowOf(load, p.steadySince())
 			sure = clear(load, flows[load]) && sure
 		}
-		if sure || p.events() >= end || p.left <= 0 || p.err != nil || p.acted() {
+		spent := p.events() >= end || p.left <= 0 || p.err != nil
+		if sure || spent || p.acted() {
 			return flows, sure
 		}
 	}
@@ -76,11 +77,11 @@ func (p *phase) standsForRest(load int, f *flow) bool {
 		return false
 	case !f.showsLosses():
 		// The oldest work is tried first, so newer work fares no worse than that which is old enough.
-		if old := p.fatesOf(load, measure.Window{From: p.changed, To: p.known() - sim.Time(f.lossAge)}); !p.pressed(load) {
+		if old := p.fatesOf(load, measure.Window{From: p.changed, To: p.known() - sim.Time(f.lossAge)}); !p.canExpire(load) {
 			f.atMost = min(1, float64(2*old.Harmed()+3)/float64(max(1, old.Judged())))
 		}
 		return false
-	case !p.pressed(load):
+	case !p.canExpire(load):
 		return true
 	case f.grows():
 		return f.offered >= some && f.waiting() >= 8*p.routines[load].level
@@ -118,7 +119,7 @@ func (p *phase) needsFullLoad(until sim.Time) bool {
 	cheap := p.workOf(min(p.left, until.Sub(p.changed))) < p.allowance(reason{})/2
 	return slices.ContainsFunc(p.followed, func(load int) bool {
 		f := p.flowOf(load, p.steadySince())
-		return f.waiting() > p.routines[load].level && (cheap || p.pressed(load) || f.lossAge > p.lag || len(p.inForce) == 0)
+		return f.waiting() > p.routines[load].level && (cheap || p.canExpire(load) || f.lossAge > p.lag || len(p.inForce) == 0)
 	})
 }
 
@@ -128,7 +129,9 @@ func (p *phase) awaitWork() {
 	p.await(p.patience()+2*p.from, func(load int, f *flow) bool {
 		var left, moved bool
 		for sent, r := range p.answered(load) {
-			left, moved = left || sent < p.changed && r.At > p.now(), moved || sent < p.changed && r.At > f.From && r.At <= p.now()
+			if sent < p.changed {
+				left, moved = left || r.At > p.now(), moved || r.At > f.From && r.At <= p.now()
+			}
 		}
 		usual, rest := &p.routines[load], &p.rests[load]
 		rest.stands = left && !moved && usual.overload == nil
@@ -172,7 +175,7 @@ func (f *flow) keepsUp() bool {
 }
 
 // learnRoutines learns how work goes at the peak. Episodes warm up for as long as jobs take.
-func (p *phase) learnRoutines(n *norm) {
+func (p *phase) learnRoutines(n *faultFree) {
 	flows := p.calmFlows()
 	n.routines = slices.Clone(n.routines)
 	for _, load := range p.followed {

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"runtime/debug"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"time"
 
+	"nines/experiments/internal/platform/parallel"
 	"nines/sim"
 )
 
@@ -71,26 +71,24 @@ func (s *Study) plan(r *row, count int, onlyCached bool) (jobs []job) {
 func (s *Study) simulateAll(jobs []job, limit int64) error {
 	var next, work atomic.Int64
 	work.Store(s.Work())
-	var workers sync.WaitGroup
-	for range s.together(jobs) {
-		workers.Go(func() {
-			for work.Load() < limit {
-				i := next.Add(1) - 1
-				if i >= int64(len(jobs)) {
-					return
-				}
-				j := &jobs[i]
-				if j.cached {
-					continue
-				}
-				if j.err, j.over = s.guarded(j.row, &j.episode), true; j.err != nil && !j.tooDeep() || j.collapsed > 0 && !s.remote(j.row) {
-					next.Store(int64(len(jobs))) // all earlier jobs still end, so the first error is always the same
-				}
-				s.tell(work.Add(j.work))
+	enough := errors.New("no further job is needed")
+	err := parallel.Each(len(jobs), s.together(jobs), func(int) error {
+		// Invariant: a job is numbered after this check, so only earlier jobs can keep it from running.
+		if work.Load() >= limit {
+			return enough
+		}
+		if j := &jobs[next.Add(1)-1]; !j.cached {
+			j.err, j.over = s.guarded(j.row, &j.episode), true
+			s.tell(work.Add(j.work))
+			if failed := j.err != nil && !j.tooDeep(); failed || j.collapsed > 0 && !s.remote(j.row) {
+				return enough // all earlier jobs still end, so the first error is always the same
 			}
-		})
+		}
+		return nil
+	})
+	if err != nil && err != enough {
+		return err
 	}
-	workers.Wait()
 	defer func() {
 		for _, r := range s.rows {
 			r.learn()
@@ -108,12 +106,12 @@ func (s *Study) simulateAll(jobs []job, limit int64) error {
 }
 
 // together returns how many jobs may run at a time, so that their memory stays bounded.
-func (s *Study) together(jobs []job) int {
+func (s *Study) together(jobs []job) int64 {
 	largest := s.shortEpisode()
 	for i := range jobs {
 		largest = max(largest, jobs[i].depth)
 	}
-	return int(min(int64(s.Workers), max(2, runMax/max(1, largest))))
+	return min(int64(s.Workers), max(2, runMax/max(1, largest)))
 }
 
 // keep adds the outcome of a job to its row.

@@ -26,7 +26,8 @@ func (s *Study) meet(all []incident) {
 		which.first, which.second = which.second, which.first
 	}
 	for i, in := range all {
-		if !which.many || which.second == nil || in.risk == which.first || in.risk == which.second {
+		named := in.risk == which.first || in.risk == which.second
+		if !which.many || which.second == nil || named {
 			overlap = max(0, min(overlap, in.whole()-last.from))
 		}
 		if s.calendar.factor > 1 && (!in.risk.accelerated || slices.ContainsFunc(all[:i], in.continues)) {

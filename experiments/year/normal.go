@@ -13,8 +13,8 @@ import (
 	"nines/sim/words"
 )
 
-// norm is what a study knows of the system without a fault.
-type norm struct {
+// faultFree is what a study knows of the system without a fault.
+type faultFree struct {
 	normal    window  // how requests go at the peak of the load
 	levels    []int64 // a backlog up to this is normal; one for each of World.Outlooks
 	unsettled bool    // the warm-up ended while a limit or an autoscaler could still act
@@ -62,7 +62,7 @@ func (s *Study) probe() error {
 	}
 	w.open()
 	s.lags = s.day > 0 && w.prospect(w.now()).Metered
-	s.findMovers(w.world)
+	s.findLeaderRisks(w.world)
 	w.awaitLeaders(experiments.Endless)
 	rate := func() float64 {
 		began, from := w.now(), w.events()
@@ -101,18 +101,18 @@ func (s *Study) workOf(d time.Duration) int64 { return dist.Saturate(float64(s.b
 func (s *Study) watchNormal() error {
 	plain, err := s.warmOnce(0)
 	if err == nil && plain.leadIn > 0 && plain.normal.share() > 0.1 {
-		var gentle norm
+		var gentle faultFree
 		if gentle, err = s.warmOnce(min(plain.warmUp, 10*s.shortest)); gentle.normal.share() < plain.normal.share()/2 {
 			plain = gentle
 			s.remark("The system does not get going with empty caches at the full load. Episodes begin after the load has been raised slowly.")
 		}
 	}
-	s.norm = plain
+	s.faultFree = plain
 	return tooLarge("the time without faults", err)
 }
 
-func (s *Study) warmOnce(ramp time.Duration) (norm, error) {
-	w, n := s.newWatch(0, 0, s.episodeMax()), s.norm
+func (s *Study) warmOnce(ramp time.Duration) (faultFree, error) {
+	w, n := s.newWatch(0, 0, s.episodeMax()), s.faultFree
 	w.hour, n.ramp = atPeak, ramp
 	w.open()
 	w.changed = w.now()
@@ -245,7 +245,8 @@ func (p *phase) calm() (seen window, unsettled bool) {
 			p.look(p.whole(length / looks))
 			seen, waiting = seen.plus(p.latest), waiting+float64(p.outlook.Waiting)/looks
 		}
-		full := seen.share() > 0.99 || seen.share() > 0.01 && seen.like(before) && p.grows == nil
+		steadyLoss := seen.share() > 0.01 && seen.like(before) && p.grows == nil
+		full := seen.share() > 0.99 || steadyLoss
 		if full || p.all.offered >= float64(50*waiting*waiting) {
 			break
 		}

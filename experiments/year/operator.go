@@ -61,11 +61,11 @@ func (s *Study) drawMistakes(blows []experiments.Blow, draws *sim.Stream) (place
 
 // shift follows the operator through one run.
 type shift struct {
-	operator experiments.Operator            // nil: nobody ends a risk
-	assigned map[uint64]*experiments.Episode // by the number of the blow
-	erring   bool                            // a mistake was drawn for one of them
-	acts     int64                           // that phases have followed
-	relieved bool                            // the operator has ended all that matters
+	operator     experiments.Operator            // nil: nobody ends a risk
+	assigned     map[uint64]*experiments.Episode // by the number of the blow
+	mistakeDrawn bool                            // a mistake was drawn for one of them
+	acts         int64                           // that phases have followed
+	relieved     bool                            // the operator has ended all that matters
 }
 
 // beginShift keeps the operator away from all faults but those of the episode.
@@ -81,7 +81,7 @@ func (w *watch) beginShift() {
 func (w *watch) assign(c change) {
 	if w.canEnd(c.Fault) {
 		p := w.world.Episodes[len(w.world.Episodes)-1]
-		w.assigned[c.number], w.erring = p, w.erring || c.errs
+		w.assigned[c.number], w.mistakeDrawn = p, w.mistakeDrawn || c.errs
 		w.operator.Assign(p, c.errs)
 	}
 }
@@ -142,7 +142,7 @@ func (p *phase) attended(r reason) reason {
 			r.until = 0
 		}
 	case !p.extrapolate() || p.now().Sub(p.steadyFrom) < 2*p.outlook.Cycle:
-		return reason{why: alertsWhy, heals: true, harms: p.erring || p.awaited}
+		return reason{why: alertsWhy, heals: true, harms: p.mistakeDrawn || p.awaited}
 	}
 	return r
 }

@@ -32,9 +32,9 @@ type phase struct {
 	outlook   judge.Prospect
 	quietFrom sim.Time // no system has reacted since
 	growth
-	dug    bool          // the allowance is used up for letting them grow
-	lows   []int64       // of the backlogs
-	shrank time.Duration // one of them last reached a new low
+	growthSpent bool          // the allowance is used up for letting them grow
+	lows        []int64       // of the backlogs
+	shrank      time.Duration // one of them last reached a new low
 }
 
 func (p *phase) last() bool { return p.left == experiments.Endless }
@@ -57,14 +57,14 @@ func (p *phase) pass() (quiet bool) {
 		switch spent := p.events()-p.from > p.allowance(r); {
 		case r.why == "":
 			return p.finish()
-		case r.dig && spent:
-			p.dug = true
+		case r.forGrowth && spent:
+			p.growthSpent = true
 		case r.brief && p.events()-p.from <= 5*max(p.shallow, p.depth):
 			p.look(p.whole(max(p.step(), p.lag/4)))
 		case spent && p.now().Sub(began) >= p.lag+2*p.step():
 			p.giveUp(r)
 			return false
-		case !p.cruise(r.until):
+		case !p.fastForward(r.until):
 			length := max(p.step(), p.since/4)
 			if wait := r.until.Sub(p.now()); wait > 0 {
 				length = max(p.step(), min(length, wait))
@@ -112,7 +112,9 @@ func (p *phase) look(length time.Duration) {
 		}
 		watched := p.now().Sub(p.changed)-p.catch.began-p.catch.stalled >= 4*(p.lag+p.step())
 		apart := !p.saturated() || !p.outlook.Metered && p.latest.like(p.usual) // users do not wait behind it
-		b.harmless = watched && b.share == 0 && !failing && p.lastBad < p.since/2 && p.latest.like(p.before) && p.grows == nil && apart
+		served := b.share == 0 && !failing && p.lastBad < p.since/2
+		steady := p.latest.like(p.before) && p.grows == nil
+		b.harmless = watched && served && steady && apart
 	}
 }
 

@@ -11,18 +11,18 @@ import (
 
 // reason is why a phase must go on.
 type reason struct {
-	why           string   // empty: there is none
-	until         sim.Time // only timers run until then, so a thin load will do; 0: it will not
-	harms, heals  bool     // what the awaited change can do
-	brief         bool     // it is over after a few windows, so these are watched beyond the allowance
-	collapse, dig bool     // it is that requests still fail at the end; it is only to learn about a backlog
+	why                 string   // empty: there is none
+	until               sim.Time // only timers run until then, so a thin load will do; 0: it will not
+	harms, heals        bool     // what the awaited change can do
+	brief               bool     // it is over after a few windows, so these are watched beyond the allowance
+	collapse, forGrowth bool     // it is that requests still fail at the end; it is only to learn about a backlog
 }
 
 // reason returns why the rest of the phase cannot be skipped yet. What needs the full load comes first.
 func (p *phase) reason() reason {
 	o, now, failing := &p.outlook, p.now(), p.fails(p.latest)
 	either := func(why string) reason { return reason{why: why, harms: true, heals: true} }
-	cruising := p.thinTo > p.changed && max(o.Until, o.ExpiresTo) > now
+	fastForwarding := p.thinTo > p.changed && max(o.Until, o.ExpiresTo) > now
 	switch {
 	case p.blind() && (!p.last() || p.since < 10*p.step()):
 		return either("the time of faults, because " + p.silent + " does not say when it has settled")
@@ -34,10 +34,10 @@ func (p *phase) reason() reason {
 		return reason{why: "the requests that pile up in " + p.queued, harms: true}
 	case o.Cold > 2*p.cold && (failing || p.worse):
 		return reason{why: "a cache that fills again", heals: true}
-	case !cruising && !p.steady(), p.grows != nil && !p.sure, now < p.changed.Add(p.Watch):
+	case !fastForwarding && !p.steady(), p.grows != nil && !p.sure, now < p.changed.Add(p.Watch):
 		return either("a state that did not become steady")
-	case p.grows != nil && p.depth > 0 && !p.dug && !p.last() && p.events()-p.from <= min(p.depth/2, p.digMax()):
-		return reason{why: backlogWhy, dig: true}
+	case p.mayLetGrow():
+		return reason{why: backlogWhy, forGrowth: true}
 	case o.Until > now:
 		r := either(o.Pending(judge.Reacting).String())
 		r.until = o.Until
@@ -50,6 +50,12 @@ func (p *phase) reason() reason {
 		return reason{why: "requests that still fail after a fault", harms: true, collapse: true}
 	}
 	return reason{}
+}
+
+// mayLetGrow tells whether a backlog grows during a fault, and the episode has work left to watch it.
+func (p *phase) mayLetGrow() bool {
+	hasWork := p.depth > 0 && !p.growthSpent && p.events()-p.from <= min(p.depth/2, p.growthWorkMax())
+	return p.grows != nil && !p.last() && hasWork
 }
 
 // blind tells whether a system can change at any time, as far as is known.

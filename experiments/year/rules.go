@@ -35,8 +35,8 @@ type Rule struct {
 	Final bool `json:"-"`
 }
 
-// ruling is what a run has shown of a rule.
-type ruling struct {
+// ruleEvidence is what a run has shown of a rule.
+type ruleEvidence struct {
 	judge.Evidence
 	hidden string // why it is Unknown, and what would decide it
 
@@ -53,9 +53,9 @@ const (
 	unseenWhy    = "which ended before its value could be seen. Try nines run with the fault at its full length."
 )
 
-func (o *outcome) ruling(i int) ruling {
+func (o *outcome) ruleEvidence(i int) ruleEvidence {
 	if o.rulings == nil { // the run was cut short
-		return ruling{Evidence: judge.Evidence{Unknown: 1}, hidden: cutShortWhy}
+		return ruleEvidence{Evidence: judge.Evidence{Unknown: 1}, hidden: cutShortWhy}
 	}
 	return o.rulings[i]
 }
@@ -70,7 +70,7 @@ func (w *watch) counting() measure.Window {
 }
 
 // addUp counts the cases against a pooled rule, in simulated time and in the gaps.
-func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r ruling) {
+func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r ruleEvidence) {
 	p, whole := w.poolOf(x), w.counting()
 	from := whole.From
 	for _, thin := range append(slices.Clone(w.thinned), measure.Window{From: whole.To}) {
@@ -88,7 +88,8 @@ func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r 
 		for _, f := range g.flows {
 			if f != nil {
 				age = max(age, sim.Time(f.lossAge))
-				cut = cut || f.grows() && (f.lost > 0 || w.lasts > w.ripens || x.Expression.Unit() == experiments.Span && x.Expression.Args["load"] == "")
+				waitsOfSystem := x.Expression.Unit() == experiments.Span && x.Expression.Args["load"] == ""
+				cut = cut || f.grows() && (f.lost > 0 || w.lasts > w.ripens || waitsOfSystem)
 			}
 		}
 		bad, cases := w.against(p, o, measure.Window{From: g.sample.From - age, To: g.sample.To - age})
@@ -112,7 +113,7 @@ func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r 
 }
 
 // rule judges a run by a rule.
-func (w *watch) rule(x experiments.Expectation, o *experiments.Observation) (r ruling) {
+func (w *watch) rule(x experiments.Expectation, o *experiments.Observation) (r ruleEvidence) {
 	if w.poolOf(x).goal > 0 {
 		return w.addUp(x, o)
 	}
@@ -151,15 +152,17 @@ func (w *watch) hides(g gap, x experiments.Expectation, o *experiments.Observati
 	}
 	sample := o.During(g.sample.From, g.sample.To)
 	seen := judge.Examine(x, e.Evaluate(sample))
-	if e.Unit() == experiments.Average && e.Measure.Values != nil && !g.holds && w.more == 0 {
+	quiet := !g.holds && w.more == 0 // the gap holds no work back, and none of the run is in doubt
+	if e.Unit() == experiments.Average && e.Measure.Values != nil && quiet {
 		// A mean does not grow with the length of a steady state, unless the skip has cut waits short.
 		grows = g.fails && slices.ContainsFunc(e.Measure.Values(sample, e.Args), func(d time.Duration) bool { return d > w.lag })
 		return grows || seen.Broken+seen.Unknown > 0
 	}
-	if e.Unit() == experiments.PerOperation && !g.holds && w.more == 0 && isLevel(e, o, g.sample) {
+	if e.Unit() == experiments.PerOperation && quiet && isLevel(e, o, g.sample) {
 		grows = false
 	}
-	return grows || seen.Broken+seen.Unknown > 0 || seen.Inapplicable > 0 && (g.fails || g.holds)
+	untested := seen.Inapplicable > 0 && (g.fails || g.holds)
+	return grows || seen.Broken+seen.Unknown > 0 || untested
 }
 
 // isLevel tells whether a ratio is the same in a window and in its first half. One that drifts is
@@ -171,14 +174,14 @@ func isLevel(e experiments.Expression, o *experiments.Observation, in measure.Wi
 
 // ruleView returns the view of a pooled rule; nil for any other.
 func (s *Study) ruleView(i int) *Study {
-	rate := s.row(sort{}).mean(func(e *episode) float64 { return e.ruling(i).rate })
+	rate := s.row(sort{}).mean(func(e *episode) float64 { return e.ruleEvidence(i).rate })
 	if rate == 0 {
 		return nil
 	}
 	p, usual := s.poolOf(s.Rules[i]), rate
 	for _, r := range s.rows { // an outage has fewer successes to count, and a storm more calls
 		if !p.fixed && !r.calm() {
-			rate += s.perYear(r) * r.mean(func(e *episode) float64 { return e.ruling(i).all - float64(usual*e.ruling(i).length) }) / seconds
+			rate += s.perYear(r) * r.mean(func(e *episode) float64 { return e.ruleEvidence(i).all - float64(usual*e.ruleEvidence(i).length) }) / seconds
 		}
 	}
 	rate = max(rate, usual/100)
@@ -187,7 +190,7 @@ func (s *Study) ruleView(i int) *Study {
 	}
 	covered, _ := s.scarcest()
 	return s.view(p.goal, func(e *episode) {
-		r := e.ruling(i)
+		r := e.ruleEvidence(i)
 		e.bad, e.guess, e.extended, e.less = 0, 0, 0, min(e.less, max(0, r.bad/rate))
 		e.include(r.times(1/rate), 1)
 		if e.incidents == nil {
@@ -197,7 +200,7 @@ func (s *Study) ruleView(i int) *Study {
 			e.add(e.undone.doubt)
 		}
 		if x := s.Rules[i].Expression; judge.IsFulfilled(x) {
-			e.sellOut(covered)
+			e.addStockDoubt(covered)
 		} else if x.Unit() == experiments.Share && x.Args["load"] == "" && e.incidents == nil && covered < 1 {
 			// A no is an answer to a load, but it may count against a system's share, as of completed orders.
 			e.add(doubt{more: float64(seconds * (1 - covered)), why: soldOutWhy, wants: never})
@@ -246,17 +249,20 @@ func (s *Study) verdictOfEpisodes(i int) Rule {
 			untried = r.String()
 		}
 		for n := range r.episodes {
-			one := r.episodes[n].ruling(i)
+			one := r.episodes[n].ruleEvidence(i)
 			if seen.Add(one.Evidence); one.Unknown > 0 && hidden != skippedWhy {
 				hidden = one.hidden
 			}
 		}
 	}
 	rule := Rule{Text: x.Text, Episodes: seen.All(), Broken: seen.Broken, Unknown: seen.Unknown}
-	rule.Final = seen.Broken > 0 || untried == "" && (hidden == skippedWhy || hidden == unseenWhy || seen.Inapplicable == seen.All())
-	always := s.row(sort{}).mean(func(e *episode) float64 { return oneIf(e.ruling(i).Broken == 0) }) == 0
+	// Invariant: a rule is final only if no further work could change its verdict.
+	neverShown := hidden == skippedWhy || hidden == unseenWhy || seen.Inapplicable == seen.All()
+	rule.Final = seen.Broken > 0 || untried == "" && neverShown
+	always := s.row(sort{}).mean(func(e *episode) float64 { return oneIf(e.ruleEvidence(i).Broken == 0) }) == 0
+	onceRefutes := judge.IsNever(x) || judge.IsLoss(x.Expression)
 	switch {
-	case rule.Broken > 0 && (judge.IsNever(x) || judge.IsLoss(x.Expression) || always && x.Expression.Unit() != experiments.Count):
+	case rule.Broken > 0 && (onceRefutes || always && x.Expression.Unit() != experiments.Count):
 		rule.Missed = true
 	case rule.Broken > 0:
 		rule.Why = fmt.Sprintf("It fails in %s of the episodes, and such values do not add up over a year. Use a goal on the yield or on a percentile.", words.Grouped(rule.Broken))

@@ -8,15 +8,16 @@ import (
 	"nines/workloads/measure"
 )
 
-// cruiseSlices is how many samples stand for a wait at a thin load.
-const cruiseSlices = 12
+// fastForwardSlices is how many samples stand for a wait at a thin load.
+const fastForwardSlices = 12
 
-// cruise goes one slice of the way to an instant, if a thin load saves much. A window at the
+// fastForward goes one slice of the way to an instant, if a thin load saves much. A window at the
 // full load stands for the slice. Its place is drawn, so it is right on average whatever changes.
-func (p *phase) cruise(until sim.Time) bool {
+func (p *phase) fastForward(until sim.Time) bool {
 	lead := p.lag + max(p.step(), p.leadIn)
-	length := min(p.left-lead, until.Sub(p.now()), until.Sub(p.changed)/cruiseSlices)
-	if length < 3*(lead+p.step()) || p.now() < p.changed.Add(lead) || p.saturated() || p.needsFullLoad(until) {
+	length := min(p.left-lead, until.Sub(p.now()), until.Sub(p.changed)/fastForwardSlices)
+	tooShort := length < 3*(lead+p.step()) || p.now() < p.changed.Add(lead)
+	if tooShort || p.saturated() || p.needsFullLoad(until) {
 		return false
 	}
 	// Heartbeats go on, so even a thin load has its cost.
@@ -82,10 +83,11 @@ func (p *phase) sample() float64 {
 	length, lead := p.whole(max(p.step(), min(p.since/4, span(1000/p.rate)))), p.lag+max(p.step(), p.leadIn)
 	if cycle := p.outlook.Cycle; cycle > 0 {
 		cycle = 2*cycle + p.part(cycle)
-		if cycle/cruiseSlices >= 3*(lead+p.step()) && cycle+lead < p.left && !p.saturated() && p.followed == nil {
+		fits := cycle/fastForwardSlices >= 3*(lead+p.step()) && cycle+lead < p.left
+		if fits && !p.saturated() && p.followed == nil {
 			var share float64
-			for range cruiseSlices {
-				share += p.slice(cycle/cruiseSlices, lead) / cruiseSlices
+			for range fastForwardSlices {
+				share += p.slice(cycle/fastForwardSlices, lead) / fastForwardSlices
 			}
 			p.look(lead)
 			return share

@@ -15,32 +15,32 @@ import (
 
 const soldOutWhy = "the time after the stock has run out"
 
-// sales are what some runs have taken from the stock of one system.
-type sales struct {
+// stockUse are what some runs have taken from the stock of one system.
+type stockUse struct {
 	stock int64            // of each key
 	taken map[uint64]int64 // by key
 	years float64          // that have as many requests as these runs
 }
 
 // countSales returns those of the run since its start, by system.
-func (w *watch) countSales() []sales {
+func (w *watch) countSales() []stockUse {
 	var requests int
 	for i, d := range w.demands {
 		if d.counted {
 			requests += len(measure.Within(w.world.Groups[i].Journal().Entries, measure.Window{From: w.start, To: sim.Never}, 0))
 		}
 	}
-	all := make([]sales, len(w.world.Systems))
+	all := make([]stockUse, len(w.world.Systems))
 	for i, built := range w.world.Systems {
 		if stocked, ok := built.Instance.(judge.Stocked); ok {
 			stock, taken := stocked.Sales(w.start)
-			all[i] = sales{stock, taken, float64(requests) / w.rate / seconds}
+			all[i] = stockUse{stock, taken, float64(requests) / w.rate / seconds}
 		}
 	}
 	return all
 }
 
-func (a *sales) add(b sales) {
+func (a *stockUse) add(b stockUse) {
 	if a.stock, a.years = b.stock, a.years+b.years; a.taken == nil {
 		a.taken = make(map[uint64]int64)
 	}
@@ -52,7 +52,7 @@ func (a *sales) add(b sales) {
 // covered returns the share of a year's demand that the stock covers. A key that was seldom taken
 // says little about its own rate. The mean rate of such keys follows from how often they came
 // again (Robbins's formula), with some repeats on top that chance may have withheld.
-func (a sales) covered() float64 {
+func (a stockUse) covered() float64 {
 	const seldom, withheld = 10, 6
 	lacking := func(rate float64) float64 { return max(0, 1-float64(a.stock)*a.years/rate) }
 	var all, rare, repeats, declined, singly float64
@@ -91,9 +91,9 @@ func (s *Study) scarcest() (least float64, remarks []string) {
 	return least, remarks
 }
 
-// sellOut adds the doubt of a stock that covers only a share of the demand. Requests that would be
+// addStockDoubt adds the doubt of a stock that covers only a share of the demand. Requests that would be
 // declined can still fail, and then count among the fewer that are judged.
-func (e *episode) sellOut(covered float64) {
+func (e *episode) addStockDoubt(covered float64) {
 	switch {
 	case covered >= judge.TestedMin && covered < 1:
 		e.add(doubt{more: float64(max(0, e.bad+e.more) * (1/covered - 1)), why: soldOutWhy, wants: never})

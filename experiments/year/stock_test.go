@@ -20,7 +20,7 @@ func TestTheShareThatAStockCovers(t *testing.T) {
 					cumulative[k] = total
 				}
 				random := rand.New(rand.NewPCG(keys, 1))
-				sold := sales{taken: make(map[uint64]int64), years: float64(sample) / yearly}
+				sold := stockUse{taken: make(map[uint64]int64), years: float64(sample) / yearly}
 				for range sample {
 					key, _ := slices.BinarySearch(cumulative, total*random.Float64())
 					sold.taken[uint64(key)]++

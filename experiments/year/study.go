@@ -65,10 +65,10 @@ type Study struct {
 	retention time.Duration            // the shortest of any system; Endless without one
 	ripens    time.Duration            // the same, or the shortest fulfil-within
 	losses    []experiments.Expression // that count lost data
-	sold      []sales                  // in the episodes without a fault, by system
+	sold      []stockUse               // in the episodes without a fault, by system
 
 	leadership
-	norm
+	faultFree
 	onCall
 
 	shallow int64 // work that any wait may take
@@ -169,7 +169,7 @@ func (s *Study) pilot(budget int64) error {
 		return err
 	}
 	s.fallible = s.fallible || slices.ContainsFunc(calm.episodes, func(e episode) bool {
-		return e.bad > 0 || e.lost > 0 || e.undone.bad > 0 || slices.ContainsFunc(e.rulings, func(r ruling) bool { return r.bad > 0 })
+		return e.bad > 0 || e.lost > 0 || e.undone.bad > 0 || slices.ContainsFunc(e.rulings, func(r ruleEvidence) bool { return r.bad > 0 })
 	})
 	s.shareAt = calm.shares()
 	more := make(map[*row]int)
@@ -243,7 +243,7 @@ func (s *Study) round(work, limit int64) error {
 		return err
 	}
 	more := make(map[*row]int)
-	for r, count := range s.neediest().allocate(float64(end - s.Work())) {
+	for r, count := range s.nextView().allocate(float64(end - s.Work())) {
 		more[s.row(r.sort)] = count
 	}
 	if r := s.overlooked(); r != nil {
@@ -293,8 +293,8 @@ func (s *Study) calendarsPart(work int64) int64 {
 func (s *Study) overlooked() (found *row) {
 	most := s.judged().totals().value / 2
 	for _, r := range s.rows {
-		if r.meeting() && len(r.episodes) < forLowerBound && len(r.waiting) > 0 && s.perYear(r) > 1/yearsMax && s.stake(r) > most {
-			found, most = r, s.stake(r)
+		if r.meeting() && len(r.episodes) < forLowerBound && len(r.waiting) > 0 && s.perYear(r) > 1/yearsMax && s.exposure(r) > most {
+			found, most = r, s.exposure(r)
 		}
 	}
 	return found
@@ -305,12 +305,12 @@ const forLowerBound = 8 // episodes
 // least returns how many episodes a row gets if the budget allows. A row that cannot matter for
 // the goal waits until its doubt is the largest.
 func (s *Study) least(r *row) int {
-	switch share := s.stake(r) / s.budget(); {
+	switch share := s.exposure(r) / s.budget(); {
 	case r.calm():
 		return int(max(3, s.variety(r)))
 	case r.alone() && r.band == 0:
 		return max(12, int(min(r.first.sources, 100)))
-	case s.remote(r), (r.many || r.unaccelerated > 0) && s.stake(r) < s.totals().value/100:
+	case s.remote(r), (r.many || r.unaccelerated > 0) && s.exposure(r) < s.totals().value/100:
 		return 0
 	case s.Goal == 0:
 	case share > 0.01:

@@ -104,7 +104,7 @@ func Sweep(scenarios []*experiments.Scenario, o Options, spend bool) ([]Point, e
 		need func(*Result) float64
 	}{
 		{w.Work / 3 * 2, forInterval, func(r *Result) float64 { return oneIf(width(r) > narrow) * width(r) }},
-		{w.Work / 4, forInterval, unfloored},
+		{w.Work / 4, forInterval, widthFromZero},
 		{w.Work / 10, forUnseen, func(r *Result) float64 { return max(0, r.Judged().Omitted.BadMinutes/scale(r)-1) }},
 		{w.Work, forVerdict, w.nearVerdict},
 		{w.Work, forInterval, func(r *Result) float64 { return oneIf(spend || width(r) > narrow) * width(r) }},
@@ -133,11 +133,11 @@ func (w *sweep) open(i int, scenario *experiments.Scenario) error {
 		w.model.remarks = slices.Clone(s.remarks[own:])
 	} else {
 		m := w.model
-		s.Options, s.norm, s.leadership, s.shallow, s.remarks = m.Options, m.norm, m.leadership, m.shallow, append(s.remarks, m.remarks...)
-		s.movers = nil
-		for _, one := range m.movers {
+		s.Options, s.faultFree, s.leadership, s.shallow, s.remarks = m.Options, m.faultFree, m.leadership, m.shallow, append(s.remarks, m.remarks...)
+		s.leaderRisks = nil
+		for _, one := range m.leaderRisks {
 			r := s.riskOf(one.risk)
-			s.movers = append(s.movers, mover{r, one.turn, r.perYear / float64(r.sources)})
+			s.leaderRisks = append(s.leaderRisks, leaderRisk{r, one.turn, r.perYear / float64(r.sources)})
 		}
 	}
 	setting := s.setting()
@@ -168,8 +168,8 @@ func width(r *Result) float64 {
 	return max(1e-9, (bad.High-bad.Low)/scale(r))
 }
 
-// unfloored is the width of an interval that begins at 0 although its estimate matters, or else 0.
-func unfloored(r *Result) float64 {
+// widthFromZero is the width of an interval that begins at 0 although its estimate matters, or else 0.
+func widthFromZero(r *Result) float64 {
 	bad := r.Judged().BadMinutes
 	return oneIf(bad.Low == 0 && bad.Value >= scale(r)) * width(r)
 }
@@ -194,7 +194,7 @@ func (w *sweep) refine(limit int64, purpose aim, need func(*Result) float64) err
 			if p.Study == nil {
 				continue
 			}
-			if changed, err := p.Study.borrow(); changed {
+			if changed, err := p.Study.adoptShared(); changed {
 				if err := w.note(i, err); err != nil {
 					return err
 				}

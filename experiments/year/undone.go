@@ -113,9 +113,9 @@ func (w *watch) chargeFluid(load int, largest *gap, c course) {
 	}
 	best := likely
 	best.forfeit = false // a consumer that runs skips early, and keeps what comes after that
-	w.pour(&best, load, c, false)
-	w.pour(&worst, load, c, true)
-	behind := w.pour(&likely, load, c, true)
+	w.integrate(&best, load, c, false)
+	w.integrate(&worst, load, c, true)
+	behind := w.integrate(&likely, load, c, true)
 	lost := float64(losing * behind * w.rates[load])
 	w.undone.behind = max(w.undone.behind, behind)
 	w.charge(0, lost, lost, backlogWhy)

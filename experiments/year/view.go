@@ -84,7 +84,7 @@ func (s *Study) fulfilled() *Study {
 			e.settled = false
 		}
 		e.tally = e.times(1 / judged)
-		e.sellOut(covered)
+		e.addStockDoubt(covered)
 	})
 }
 
@@ -96,8 +96,8 @@ func (s *Study) judged() *Study {
 	return s.fulfilled()
 }
 
-// neediest returns the view that further work should serve: the first whose goal is undecided.
-func (s *Study) neediest() *Study {
+// nextView returns the view that further work should serve: the first whose goal is undecided.
+func (s *Study) nextView() *Study {
 	judged := s.judged()
 	for i := range s.Rules {
 		if v := s.ruleView(i); v != nil && v.open() && !judged.open() {

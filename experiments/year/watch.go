@@ -69,9 +69,9 @@ type outcome struct {
 	work     int64
 
 	undone    undone
-	rulings   []ruling // by Options.Rules
-	unawaited bool     // something was about to expire when the allowance ended
-	mayLose   bool     // it is unknown whether data was lost
+	rulings   []ruleEvidence // by Options.Rules
+	unawaited bool           // something was about to expire when the allowance ended
+	mayLose   bool           // it is unknown whether data was lost
 
 	differences []string // from real products
 
@@ -80,11 +80,11 @@ type outcome struct {
 	settled bool    // a fault was skipped after nothing could change any more
 	flawed  bool    // requests failed before the first fault
 
-	luck     float64  // see luckOf
-	lingered int64    // the work of a long sample
-	partial  bool     // time was skipped in which some requests fail, and others do not
-	elastic  bool     // the timings tell all that other lengths of the phases would change
-	timings  []timing // of all phases that have an end
+	controlVariate float64  // see controlVariateOf
+	lingered       int64    // the work of a long sample
+	partial        bool     // time was skipped in which some requests fail, and others do not
+	elastic        bool     // the timings tell all that other lengths of the phases would change
+	timings        []timing // of all phases that have an end
 
 	collapsed time.Duration // for so long requests still failed after all faults; 0: they did not
 	rescued   bool          // somebody had to step in

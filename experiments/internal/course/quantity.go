@@ -53,11 +53,12 @@ func quantityOf(text string) (q quantity, ok bool) {
 func ordered(low, high string) bool {
 	a, okLow := quantityOf(low)
 	b, okHigh := quantityOf(high)
-	return okLow && okHigh && a.value <= b.value && (a.dimension == b.dimension || a == quantity{} || b == quantity{})
+	comparable := a.dimension == b.dimension || a == quantity{} || b == quantity{}
+	return okLow && okHigh && comparable && a.value <= b.value
 }
 
-// ladders are the units in which round times and sizes are written, by dimension.
-var ladders = map[int][]string{1: {"us", "ms", "s", "m", "h", "d", "y"}, 3: {"B", "KiB", "MiB", "GiB", "TiB"}}
+// unitScales are the units in which round times and sizes are written, by dimension.
+var unitScales = map[int][]string{1: {"us", "ms", "s", "m", "h", "d", "y"}, 3: {"B", "KiB", "MiB", "GiB", "TiB"}}
 
 // Round returns the bounds of a rule and round values between them, in order. They reach a hundred
 // times beyond a single bound. Numbers are whole if the bounds and the present value are.
@@ -70,7 +71,7 @@ func (r Rule) Round(present string) []string {
 	} else {
 		to = quantity{from.dimension, 100 * cmp.Or(from.value, 1)}
 	}
-	units := ladders[to.dimension]
+	units := unitScales[to.dimension]
 	if units == nil {
 		units = []string{strings.TrimLeft(model, "+-0123456789.")}
 	}
@@ -126,7 +127,8 @@ func Same(a, b *document.Node) bool {
 	case a.Kind != b.Kind:
 		return isEmpty(a) && isEmpty(b)
 	case a.Kind == document.Text:
-		return a.Text == b.Text || sameBool(a.Text, b.Text) || slices.EqualFunc(tokensOf(a.Text), tokensOf(b.Text), func(x, y string) bool { return x == y || ordered(x, y) && ordered(y, x) })
+		sameToken := func(x, y string) bool { return x == y || ordered(x, y) && ordered(y, x) }
+		return a.Text == b.Text || sameBool(a.Text, b.Text) || slices.EqualFunc(tokensOf(a.Text), tokensOf(b.Text), sameToken)
 	case a.Kind == document.List:
 		return slices.EqualFunc(a.Items, b.Items, Same)
 	}

@@ -5,14 +5,12 @@ import (
 	"strings"
 
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/yamledit"
 )
 
 // At returns what a dotted path leads to, or nil.
 func At(tree *document.Node, path string) *document.Node {
-	for step := range strings.SplitSeq(path, ".") {
-		tree = tree.Get(step)
-	}
-	return tree
+	return yamledit.At(tree, strings.Split(path, ".")...)
 }
 
 // Keys returns those of a map, in order.

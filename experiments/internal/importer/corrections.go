@@ -52,7 +52,7 @@ func (d *draft) correct(tree *document.Node, o Options) (*document.Node, error) 
 	for _, a := range additions(tree, corrected, nil) {
 		if added = append(added, a.path); a.meant != "" {
 			added[len(added)-1] += " (did you mean " + a.meant + "?)"
-			d.slips = append(d.slips, a)
+			d.nearMisses = append(d.nearMisses, a)
 		}
 	}
 	if added != nil {
@@ -105,7 +105,7 @@ func additions(before, after *document.Node, path []string) (added []addition) {
 // the corrections. What a correction has broken elsewhere is shown in the text of the scenario.
 func (d *draft) blame(tree *document.Node, o Options, inText error) error {
 	var r document.Reader
-	for _, slip := range d.slips {
+	for _, slip := range d.nearMisses {
 		if slip.key.Pos.Line > 0 {
 			r.Errorf(slip.key, "the sources have no %s; did you mean %q?", slip.path, slip.meant)
 		}

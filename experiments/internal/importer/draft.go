@@ -17,11 +17,11 @@ import (
 // draft writes the tree of a scenario. Comments belong to values, so they go when a correction replaces these.
 type draft struct {
 	*model
-	comments map[*document.Node]comment
-	sites    map[string]string // by the name of the zone
-	zones    []string          // sorted
-	entries  []entry
-	slips    []addition // of the corrections, whose names are nearly those of others
+	comments   map[*document.Node]comment
+	sites      map[string]string // by the name of the zone
+	zones      []string          // sorted
+	entries    []entry
+	nearMisses []addition // of the corrections, whose names are nearly those of others
 }
 
 type comment struct {

@@ -10,8 +10,8 @@ import (
 	"nines/workloads/history"
 )
 
-// hand follows the reads and writes that a student has made by hand.
-type hand struct {
+// manualOperations follows the reads and writes that a student has made by hand.
+type manualOperations struct {
 	world        *experiments.World
 	linearizable *experiments.Measure
 	loads        []int // their numbers
@@ -24,8 +24,8 @@ type hand struct {
 // operationsMax is how many operations are shown, of a witness too.
 const operationsMax = 8
 
-func newHand(w *experiments.World, reg *experiments.Registry) hand {
-	h := hand{world: w, linearizable: reg.Measure("linearizable", nil)}
+func newHand(w *experiments.World, reg *experiments.Registry) manualOperations {
+	h := manualOperations{world: w, linearizable: reg.Measure("linearizable", nil)}
 	for i := range w.Scenario.Loads {
 		if steer.ByHand(w.Scenario.Loads[i].Name) {
 			h.loads = append(h.loads, i)
@@ -35,7 +35,7 @@ func newHand(w *experiments.World, reg *experiments.Registry) hand {
 }
 
 // count returns how many operations have begun, and how many have ended.
-func (h *hand) count() (begun, ended int) {
+func (h *manualOperations) count() (begun, ended int) {
 	for _, load := range h.loads {
 		for _, e := range h.world.Groups[load].Journal().Entries {
 			if begun++; e.Return <= h.world.Engine.Now() {
@@ -46,14 +46,14 @@ func (h *hand) count() (begun, ended int) {
 	return begun, ended
 }
 
-func (h *hand) waits() bool {
+func (h *manualOperations) waits() bool {
 	begun, ended := h.count()
 	return ended < begun
 }
 
 // update looks at the history, if something has happened. That takes long, because a read
 // is judged by all writes.
-func (h *hand) update() {
+func (h *manualOperations) update() {
 	begun, ended := h.count()
 	if begun+ended == h.steps || !h.world.Scenario.Traced {
 		return
@@ -76,7 +76,7 @@ func (h *hand) update() {
 
 // judge looks for a violation in what a load was told. One in the beginning of a history
 // stays one, whatever follows.
-func (h *hand) judge(seen *experiments.Observation, load string) {
+func (h *manualOperations) judge(seen *experiments.Observation, load string) {
 	args := experiments.Arguments{"of": load}
 	if h.linearizable.Check(seen.Scenario, args) != nil {
 		return

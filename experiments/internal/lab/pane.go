@@ -15,14 +15,14 @@ import (
 
 // pane is one run that is watched.
 type pane struct {
-	world    *experiments.World
-	traffic  *traffic
-	hand     hand
-	calls    []architecture.Node
-	keys     []uint64            // whose copies are compared
-	loadOf   map[nodes.ID]string // of each client
-	foldings map[string]folding  // by the system that is open
-	texts    map[string]Text     // roles and notes, which every frame has
+	world            *experiments.World
+	traffic          *traffic
+	manualOperations manualOperations
+	calls            []architecture.Node
+	keys             []uint64            // whose copies are compared
+	loadOf           map[nodes.ID]string // of each client
+	foldings         map[string]folding  // by the system that is open
+	texts            map[string]Text     // roles and notes, which every frame has
 }
 
 func newPane(variant *experiments.Scenario, o sim.Options, reg *experiments.Registry) *pane {
@@ -32,7 +32,7 @@ func newPane(variant *experiments.Scenario, o sim.Options, reg *experiments.Regi
 	w := watched.Start(o)
 	glance.Watch(w)
 	p := &pane{
-		world: w, traffic: watchTraffic(w), hand: newHand(w, reg), calls: architecture.OfWorld(w, nil).Nodes(), keys: sampleKeys(variant),
+		world: w, traffic: watchTraffic(w), manualOperations: newHand(w, reg), calls: architecture.OfWorld(w, nil).Nodes(), keys: sampleKeys(variant),
 		loadOf: make(map[nodes.ID]string), foldings: make(map[string]folding), texts: make(map[string]Text),
 	}
 	for i, group := range w.Groups {
@@ -49,7 +49,7 @@ func (p *pane) end() sim.Time { return p.world.Scenario.Window.End() }
 
 func (p *pane) run(to sim.Time) error { return p.world.Engine.Run(max(p.now(), min(to, p.end()))) }
 
-func (p *pane) waits() bool { return p.now() < p.end() && p.hand.waits() }
+func (p *pane) waits() bool { return p.now() < p.end() && p.manualOperations.waits() }
 
 // Scene is a run at an instant. It has the call graph, or the machines of one system.
 type Scene struct {
@@ -83,9 +83,9 @@ func (p *pane) scene(m Move, passing bool) Scene {
 		s.Panels = l.draw(m.Key)
 	}
 	if !passing {
-		p.hand.update()
+		p.manualOperations.update()
 	}
-	s.Operations, s.Violation = p.hand.operations, p.hand.violation
+	s.Operations, s.Violation = p.manualOperations.operations, p.manualOperations.violation
 	return s
 }
 
@@ -95,7 +95,7 @@ func (l *layout) draw(key uint64) []Panel {
 	own := l.panels(l.machines, key)
 	if own == nil {
 		if g, ok := l.grid(l.machines, key); ok {
-			s := &sheet{pane: l.pane}
+			s := &panelBuilder{pane: l.pane}
 			s.add(view.Drawing{Grids: []view.Grid{g}})
 			own = []Panel{s.panels[0].Panel}
 		}

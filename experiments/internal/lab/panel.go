@@ -77,8 +77,8 @@ const (
 	drawingMax = 200 // machines that are asked for their shapes
 )
 
-// sheet collects the shapes of machines, in the order in which their titles come.
-type sheet struct {
+// panelBuilder collects the shapes of machines, in the order in which their titles come.
+type panelBuilder struct {
 	*pane
 	panels []*draft
 }
@@ -92,7 +92,7 @@ type draft struct {
 
 // panels draws some machines.
 func (p *pane) panels(machines []nodes.ID, key uint64) (all []Panel) {
-	s := &sheet{pane: p}
+	s := &panelBuilder{pane: p}
 	for _, id := range machines[:min(len(machines), drawingMax)] {
 		s.add(glance.Draw(p.world, id, key))
 	}
@@ -105,7 +105,7 @@ func (p *pane) panels(machines []nodes.ID, key uint64) (all []Panel) {
 	return all
 }
 
-func (s *sheet) add(d view.Drawing) {
+func (s *panelBuilder) add(d view.Drawing) {
 	for _, m := range d.StateMachines {
 		panel := s.titled(m.Title)
 		if panel.States == nil {
@@ -132,7 +132,7 @@ func (s *sheet) add(d view.Drawing) {
 	}
 }
 
-func (s *sheet) titled(title view.Label) *draft {
+func (s *panelBuilder) titled(title view.Label) *draft {
 	if i := slices.IndexFunc(s.panels, func(d *draft) bool { return d.title == title }); i >= 0 {
 		return s.panels[i]
 	}
@@ -142,7 +142,7 @@ func (s *sheet) titled(title view.Label) *draft {
 }
 
 // addLine tells whether there was room.
-func (s *sheet) addLine(d *draft, n *nodes.Node, g *Gauge) bool {
+func (s *panelBuilder) addLine(d *draft, n *nodes.Node, g *Gauge) bool {
 	if len(d.Lines) == linesMax {
 		d.Omitted++
 		return false
@@ -151,7 +151,7 @@ func (s *sheet) addLine(d *draft, n *nodes.Node, g *Gauge) bool {
 	return true
 }
 
-func (s *sheet) copyGrid(d *draft, g view.Grid, owner *nodes.Node) {
+func (s *panelBuilder) copyGrid(d *draft, g view.Grid, owner *nodes.Node) {
 	for _, h := range g.Columns[:min(len(g.Columns), cellsMax)] {
 		d.Columns = append(d.Columns, s.heading(h, owner))
 	}
@@ -164,7 +164,7 @@ func (s *sheet) copyGrid(d *draft, g view.Grid, owner *nodes.Node) {
 	}
 }
 
-func (s *sheet) heading(h view.Heading, owner *nodes.Node) Heading {
+func (s *panelBuilder) heading(h view.Heading, owner *nodes.Node) Heading {
 	told := Heading{Text: s.label(h.Label), Bad: h.Bad, Disk: h.Disk}
 	if h.Disk > 0 {
 		told.System = systemOf(owner)
@@ -182,7 +182,7 @@ func (s *sheet) heading(h view.Heading, owner *nodes.Node) Heading {
 }
 
 // cell also enters what a cell means into the legend.
-func (s *sheet) cell(d *draft, c view.Cell) Cell {
+func (s *panelBuilder) cell(d *draft, c view.Cell) Cell {
 	told := Cell{Look: c.Look, Text: c.Text, Colour: c.Colour}
 	if c.Says == "" {
 		return told

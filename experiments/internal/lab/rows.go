@@ -14,7 +14,7 @@ const numberedMax = 18
 type stretch struct{ first, last int64 }
 
 // lay fills the lines of a panel with its rows.
-func (s *sheet) lay(d *draft) {
+func (s *panelBuilder) lay(d *draft) {
 	var columns []stretch
 	if slices.ContainsFunc(d.rows, func(r view.Row) bool { return r.First > 0 }) {
 		columns = align(d.rows)

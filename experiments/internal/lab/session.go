@@ -15,7 +15,7 @@ type Session struct {
 	file     *experiments.File
 	panes    []*pane
 	now, end Instant
-	stride   stride
+	stepSize stepSize
 }
 
 // NewSession returns a session without a scenario.
@@ -48,7 +48,7 @@ func (s *Session) rewind() {
 	for _, p := range s.panes {
 		p.world.Engine.Close()
 	}
-	s.panes, s.now, s.stride = nil, 0, newStride(s.end)
+	s.panes, s.now, s.stepSize = nil, 0, newStride(s.end)
 	for _, variant := range s.source.shown(s.file) {
 		s.panes = append(s.panes, newPane(variant, firstRun(s.file), s.registry))
 	}
@@ -87,14 +87,14 @@ func (s *Session) Seek(m Move) (Frame, error) {
 		if before >= most {
 			return s.frame(m, true), nil
 		}
-		next := min(s.now+s.stride.length, to)
+		next := min(s.now+s.stepSize.length, to)
 		if s.now >= to {
-			next = min(s.now+min(s.stride.length, settleStep), s.end)
+			next = min(s.now+min(s.stepSize.length, settleStep), s.end)
 		}
 		if err := s.run(next); err != nil {
 			return Frame{}, err
 		}
-		s.stride.adapt(s.events() - before)
+		s.stepSize.adapt(s.events() - before)
 	}
 	return s.frame(m, false), s.run(s.now)
 }
@@ -173,13 +173,13 @@ func (s *Session) frame(m Move, behind bool) Frame {
 	return f
 }
 
-// stride is how far runs go at once. Runs last from milliseconds to years, so it follows
+// stepSize is how far runs go at once. Runs last from milliseconds to years, so it follows
 // the number of events.
-type stride struct{ length, most Instant }
+type stepSize struct{ length, most Instant }
 
-func newStride(end Instant) stride { return stride{1, max(1, end/500)} }
+func newStride(end Instant) stepSize { return stepSize{1, max(1, end/500)} }
 
-func (s *stride) adapt(events uint64) {
+func (s *stepSize) adapt(events uint64) {
 	switch {
 	case events < eventsPerCall/16:
 		s.length = min(2*s.length, s.most)

@@ -21,11 +21,11 @@ const messagesMax = 48
 
 // traffic watches the packets of a world.
 type traffic struct {
-	world  *experiments.World
-	flying []flight // by their numbers
-	ended  [messagesMax]flight
-	ends   int64 // so far
-	taken  int64 // of these
+	world    *experiments.World
+	inFlight []flight // by their numbers
+	ended    [messagesMax]flight
+	ends     int64 // so far
+	taken    int64 // of these
 
 	// How long the last packet between two sites took. The network does not tell when
 	// a packet will arrive, so this stands for it.
@@ -46,14 +46,14 @@ func watchTraffic(w *experiments.World) *traffic {
 
 // Packet notes a step of a packet.
 func (t *traffic) Packet(p network.Passage) {
-	for int(p.Flight) >= len(t.flying) {
-		t.flying = append(t.flying, flight{})
+	for int(p.Flight) >= len(t.inFlight) {
+		t.inFlight = append(t.inFlight, flight{})
 	}
 	if p.Step < network.Arrived {
-		t.flying[p.Flight] = flight{packet: p.Packet, fate: "flying"}
+		t.inFlight[p.Flight] = flight{packet: p.Packet, fate: "flying"}
 		return
 	}
-	t.flying[p.Flight] = flight{}
+	t.inFlight[p.Flight] = flight{}
 	if p.Packet.From == p.Packet.To {
 		return
 	}
@@ -83,8 +83,8 @@ func (t *traffic) take(boxOf []int64) (all []Message) {
 			all = append(all, Message{from, to, Text{kind, language.Chinese.Part("message", kind)}, f.fate, way})
 		}
 	}
-	for i := 0; i < len(t.flying) && len(all) < messagesMax; i++ {
-		add(t.flying[i])
+	for i := 0; i < len(t.inFlight) && len(all) < messagesMax; i++ {
+		add(t.inFlight[i])
 	}
 	for t.taken = max(t.taken, t.ends-messagesMax); t.taken < t.ends; t.taken++ {
 		if f := t.ended[t.taken%messagesMax]; t.world.Engine.Now().Sub(f.ended) <= t.world.Scenario.Window.Bucket()/10 { // a jump leaves old ones behind

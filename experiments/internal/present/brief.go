@@ -59,7 +59,7 @@ func YearBrief(y OneYear) Brief {
 	judged, unit := judgedYears([]OneYear{y})
 	r, verdict := judged[0].Result, goalWord(y.Goal, y.Met, y.Missed)
 	b := Brief{Gist: yearShare(r, "Between"), Headline: strings.TrimPrefix(yearAnswer([]OneYear{y}), interruptedNote+" ")}
-	if !vague(r) { // a bound in nines would look worse than the estimate of a worse design
+	if !mostlyUnobserved(r) { // a bound in nines would look worse than the estimate of a worse design
 		b.Gist, b.Facts = ninesOf(r), []string{b.Gist}
 	}
 	if y.Interrupted && !y.Missed {

@@ -207,7 +207,7 @@ func (p YearPoint) reaches() bool {
 // onlyBounded tells whether the episodes may have missed the largest risk. That counts as 0 in the
 // estimate, so only the interval is shown.
 func (p YearPoint) onlyBounded() bool {
-	return p.Result != nil && vague(p.Judged()) && p.bad().High > p.Budget
+	return p.Result != nil && mostlyUnobserved(p.Judged()) && p.bad().High > p.Budget
 }
 
 func (p YearPoint) estimated() bool { return p.Result != nil && !p.onlyBounded() }

@@ -176,7 +176,7 @@ func (d *Searched) restore(c *candidate) *find.Candidate {
 	for i, more := range c.Details {
 		e := find.Estimate{Interval: inNanoseconds(c.Goals[i].Interval, d.Demands[i].Unit), Unseen: float64(more.Unseen), Risk: more.Risk, Computed: more.Computed, LongRun: more.LongRun, Why: more.Why}
 		if f := more.Failing; f != nil {
-			e.Value, e.Low, e.High = sharpened(e.Value, f.Value), sharpened(e.Low, f.High), sharpened(e.High, f.Low)
+			e.Value, e.Low, e.High = withComplementDigits(e.Value, f.Value), withComplementDigits(e.Low, f.High), withComplementDigits(e.High, f.Low)
 		}
 		if i == len(c.Details)-1 {
 			e.Remarks = c.Remarks
@@ -186,8 +186,8 @@ func (d *Searched) restore(c *candidate) *find.Candidate {
 	return one
 }
 
-// sharpened gives a share near 1 the further digits that its complement has.
-func sharpened(share float64, failing stats.Number) float64 {
+// withComplementDigits gives a share near 1 the further digits that its complement has.
+func withComplementDigits(share float64, failing stats.Number) float64 {
 	if exact := 1 - float64(failing); math.Abs(exact-share) <= 1e-9 {
 		return exact
 	}

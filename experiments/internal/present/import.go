@@ -182,7 +182,7 @@ func (m *Imported) guessed() (all []string) {
 		if len(steps) > 2 {
 			key = steps[2]
 		}
-		if key == "endpoints" || key == "groups" || key == "deploy" || steps[len(steps)-1] == "retry" {
+		if slices.Contains([]string{"endpoints", "groups", "deploy"}, key) || steps[len(steps)-1] == "retry" {
 			key = steps[len(steps)-1]
 		}
 		key = cmp.Or(map[string]string{"replicas": "machines", "brokers": "machines", "open": "rate", "service": "service time"}[key], key)

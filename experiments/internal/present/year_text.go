@@ -150,7 +150,7 @@ func yearAnswer(all []OneYear) string {
 	if deciding != nil {
 		return answer + " That depends on your guess of " + words.List(deciding, "and") + "." + caveats(all)
 	}
-	if worst := best.Judged().Risks[0]; worst.BadMinutes.Value > 0 && len(all) == 1 && !vague(best.Judged()) {
+	if worst := best.Judged().Risks[0]; worst.BadMinutes.Value > 0 && len(all) == 1 && !mostlyUnobserved(best.Judged()) {
 		answer += fmt.Sprintf(" The largest risk is %q.", worst.Name)
 	}
 	return answer + caveats(all)

@@ -42,8 +42,8 @@ func (y OneYear) shares() string {
 	return yearShare(y.Result, "Between") + " of a year's requests succeed"
 }
 
-// vague tells whether an answer is open, and its episodes have shown little of what it allows for.
-func vague(r *year.Result) bool {
+// mostlyUnobserved tells whether an answer is open, and its episodes have shown little of what it allows for.
+func mostlyUnobserved(r *year.Result) bool {
 	open := !r.Met && !r.Missed && (r.Goal > 0 || r.Unknown.What != "")
 	return open && 10*r.BadMinutes.Value <= r.BadMinutes.High
 }
@@ -51,7 +51,7 @@ func vague(r *year.Result) bool {
 // yearShare prints an availability. Of a vague one it prints only the bounds, with what was never seen.
 func yearShare(r *year.Result, between string) string {
 	a := r.Availability
-	if !vague(r) {
+	if !mostlyUnobserved(r) {
 		return availability(a)
 	}
 	low := max(0, a.Low-r.Omitted.BadMinutes/year.Minutes)

@@ -70,7 +70,7 @@ func newHandIn(c *course.Challenge, file *experiments.File, student *document.No
 
 // outside returns what was changed and may not be. exam is that of the merged tree, or nil.
 func (h *handIn) outside(exam *experiments.File) (changes []change) {
-	for _, c := range differences(h.essence(h.merged), h.essence(h.student), siteNames(h.teacher)) {
+	for _, c := range differences(h.normalised(h.merged), h.normalised(h.student), siteNames(h.teacher)) {
 		switch {
 		case c.After == nil && course.Below(c.Path, "files"): // they lie beside the student's file, as beside the teacher's
 		case c.Before == nil && (isDefault(exam, c.Path, c.After) || isDefault(h.ofTeacher(), c.Path, c.After)):
@@ -128,8 +128,8 @@ func (h *handIn) refusals(exam *experiments.File) (reasons []string) {
 // correct them.
 var ignored = []string{"title", "lesson", "conclusion", "question", "tour", "figures", "expect", "reference", "challenge.task", "challenge.replications", "study.seed"}
 
-// essence returns what of a tree is compared.
-func (h *handIn) essence(tree *document.Node) *document.Node {
+// normalised returns what of a tree is compared.
+func (h *handIn) normalised(tree *document.Node) *document.Node {
 	kept := *tree
 	kept.Entries = slices.DeleteFunc(slices.Clone(tree.Entries), func(e document.Entry) bool { return strings.HasPrefix(e.Key.Text, "x-") })
 	tree = &kept

@@ -137,7 +137,7 @@ func (in *inference) group(s *System, routes []*route) {
 	for _, r := range routes {
 		key := keys[r]
 		if made[key] == nil {
-			made[key] = &Endpoint{System: s, Name: names.Take(key.wishes()...), Write: s.Topic || key.changes(r)}
+			made[key] = &Endpoint{System: s, Name: names.Take(key.preferredNames()...), Write: s.Topic || key.changes(r)}
 			s.Endpoints = append(s.Endpoints, made[key])
 		}
 		r.endpoint = made[key]
@@ -191,8 +191,8 @@ func (k routeKey) changes(first *route) bool {
 	return !rpc && slices.Contains([]string{"POST", "PUT", "PATCH", "DELETE"}, k.method)
 }
 
-// wishes returns the names that the endpoint of a route may have, the best first.
-func (k routeKey) wishes() []string {
+// preferredNames returns the names that the endpoint of a route may have, the best first.
+func (k routeKey) preferredNames() []string {
 	name, method := k.name(), strings.ToLower(k.method)
 	if name == "" && k.path {
 		name = "root"
@@ -201,7 +201,7 @@ func (k routeKey) wishes() []string {
 	}
 	switch {
 	case k.again > 0:
-		return []string{routeKey{k.system, k.label, 0}.wishes()[0] + "-again"}
+		return []string{routeKey{k.system, k.label, 0}.preferredNames()[0] + "-again"}
 	case k.message:
 		return []string{"on-" + name}
 	case method != "" && method != "get":

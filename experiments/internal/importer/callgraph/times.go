@@ -55,7 +55,7 @@ func (in *inference) scale() float64 {
 
 // fitTimes finds the own times of a service, and the times of its queries.
 func (in *inference) fitTimes(s *System) {
-	own := make([][]stay, len(s.Endpoints))
+	own := make([][]sojourn, len(s.Endpoints))
 	for i, e := range s.Endpoints {
 		own[i] = in.ownTimes(e)
 	}
@@ -78,12 +78,12 @@ func (in *inference) fitTimes(s *System) {
 	in.fitQueries(s)
 }
 
-func (in *inference) ownTimes(e *Endpoint) []stay {
+func (in *inference) ownTimes(e *Endpoint) []sojourn {
 	detached, someSucceed := map[*Endpoint]bool{}, slices.ContainsFunc(e.visits, func(v *visit) bool { return !v.failed })
 	for _, c := range e.Calls {
 		detached[c.To] = c.Detached
 	}
-	stays := make([]stay, 0, len(e.visits))
+	stays := make([]sojourn, 0, len(e.visits))
 	for _, v := range e.visits {
 		e.Latency += time.Duration(v.duration() / max(1, v.batch) / int64(len(e.visits)))
 		var waited float64
@@ -105,7 +105,7 @@ func (in *inference) ownTimes(e *Endpoint) []stay {
 		} else if in.uneven && v.trip > 0 {
 			waited -= max(0, float64(v.trip)-in.roundTrip())
 		}
-		one := stay{start: v.start, end: v.end, after: float64(v.end - last), counts: !v.failed || !someSucceed || v.abandoned && v.calls == nil && !v.outside}
+		one := sojourn{start: v.start, end: v.end, after: float64(v.end - last), counts: !v.failed || !someSucceed || v.abandoned && v.calls == nil && !v.outside}
 		if one.time = max(0, float64(v.duration())-waited-one.after); v.process != nil {
 			one.instance = v.process.Instance
 		}
@@ -121,7 +121,7 @@ func (in *inference) roundTrip() float64 { return 2 * in.Link.Mean() }
 // fitQueries finds the times of the queries of a service. Its endpoints share a pool for each store.
 func (in *inference) fitQueries(s *System) {
 	type query struct{ by, to *Endpoint }
-	stays, queries := map[query][]stay{}, map[*System][]query{}
+	stays, queries := map[query][]sojourn{}, map[*System][]query{}
 	for _, e := range s.Endpoints {
 		failed, all := map[*System]int{}, map[*System]int{}
 		for _, v := range e.visits {
@@ -131,7 +131,7 @@ func (in *inference) fitQueries(s *System) {
 					if stays[q] == nil {
 						queries[store] = append(queries[store], q)
 					}
-					stays[q] = append(stays[q], stay{instance: v.process.Instance, start: c.start, end: c.end, time: float64(c.end - c.start), counts: !c.failed || c.timedOut})
+					stays[q] = append(stays[q], sojourn{instance: v.process.Instance, start: c.start, end: c.end, time: float64(c.end - c.start), counts: !c.failed || c.timedOut})
 					if all[store]++; c.failed && !c.timedOut {
 						failed[store]++
 					}
@@ -146,7 +146,7 @@ func (in *inference) fitQueries(s *System) {
 	}
 	s.Pools = map[*System]int64{}
 	for store, asked := range queries {
-		var pool [][]stay
+		var pool [][]sojourn
 		for _, q := range asked {
 			pool = append(pool, stays[q])
 		}

@@ -6,8 +6,8 @@ import (
 	"sort"
 )
 
-// stay is the time of a request at something that only a few can use at once: a service, or a pool of connections.
-type stay struct {
+// sojourn is the time of a request at something that only a few can use at once: a service, or a pool of connections.
+type sojourn struct {
 	instance   string
 	start, end int64
 	ahead      int     // requests that were there when it came
@@ -18,7 +18,7 @@ type stay struct {
 
 // withoutWaits finds how many requests a machine takes before further ones wait, and leaves those that waited
 // out of the samples. A simulation adds the waits again. It returns 0 if the times show no such number.
-func withoutWaits(groups [][]stay) (limit int64) {
+func withoutWaits(groups [][]sojourn) (limit int64) {
 	busy := countAhead(groups)
 	for { // those that waited longest hide those that waited a little, so the search is repeated without them
 		lower := slowFrom(groups, busy)
@@ -27,7 +27,7 @@ func withoutWaits(groups [][]stay) (limit int64) {
 		}
 		limit = int64(lower)
 		for _, group := range groups {
-			if slices.ContainsFunc(group, func(one stay) bool { return one.counts && one.ahead < lower }) {
+			if slices.ContainsFunc(group, func(one sojourn) bool { return one.counts && one.ahead < lower }) {
 				for i := range group {
 					group[i].counts = group[i].counts && group[i].ahead < lower
 				}
@@ -38,7 +38,7 @@ func withoutWaits(groups [][]stay) (limit int64) {
 
 // inOneSpell tells whether those who met so many others came within a few tenths of all requests.
 // Then something was slow for a while, and the requests piled up because of that.
-func inOneSpell(groups [][]stay, ahead int) bool {
+func inOneSpell(groups [][]sojourn, ahead int) bool {
 	var starts []int64
 	for _, group := range groups {
 		for _, one := range group {
@@ -68,7 +68,7 @@ func inOneSpell(groups [][]stay, ahead int) bool {
 
 // slowFrom returns the number of requests ahead that best separates long times from short ones, by a
 // rank test within each group, or 0. busy is the mean number of requests ahead.
-func slowFrom(groups [][]stay, busy float64) int {
+func slowFrom(groups [][]sojourn, busy float64) int {
 	const (
 		most        = 256
 		zLeast      = 5   // many numbers and many services are tried
@@ -107,7 +107,7 @@ func slowFrom(groups [][]stay, busy float64) int {
 }
 
 // countAhead sets how many requests each one has met on its instance, and returns the mean of that.
-func countAhead(groups [][]stay) (mean float64) {
+func countAhead(groups [][]sojourn) (mean float64) {
 	starts, ends, n := map[string][]int64{}, map[string][]int64{}, 0
 	for _, group := range groups {
 		for _, one := range group {

@@ -1,6 +1,7 @@
 package glance_test
 
 import (
+	_ "embed"
 	"fmt"
 	"go/scanner"
 	"go/token"
@@ -20,11 +21,18 @@ import (
 	"nines/sim"
 )
 
+// wordList has the roles, the states of parts and the notes of the shipped kinds, one a line. In a
+// note, {} stands for a number. The tests of package language demand a translation of each.
+//
+//go:embed testdata/words.txt
+var wordList string
+
+var words = strings.FieldsFunc(wordList, func(r rune) bool { return r == '\r' || r == '\n' })
+
 var number = regexp.MustCompile(`\d+`)
 
 // lookAtAll looks at every machine, and checks what holds for each of them.
 func lookAtAll(t *testing.T, w *experiments.World, key uint64) {
-	words := glance.Words()
 	for _, n := range w.Cluster.All() {
 		m := glance.At(w, n.ID(), key)
 		said := []string{m.Role}
@@ -35,7 +43,7 @@ func lookAtAll(t *testing.T, w *experiments.World, key uint64) {
 			said = append(said, p.State)
 		}
 		if slices.ContainsFunc(said, func(word string) bool { return !slices.Contains(words, word) }) {
-			t.Fatalf("%s at %v: Words lacks one of %q", n.Name(), w.Engine.Now(), said)
+			t.Fatalf("%s at %v: testdata/words.txt lacks one of %q", n.Name(), w.Engine.Now(), said)
 		}
 		if !n.Up() && (m.Leads || m.Value != "") || !m.Copy && m.Value != "" {
 			t.Fatalf("%s at %v, up: %v: %+v", n.Name(), w.Engine.Now(), n.Up(), m)
@@ -146,8 +154,8 @@ func TestWordsHaveAllThatKindsSay(t *testing.T) {
 		s.Init(token.NewFileSet().AddFile(name, -1, len(text)), text, nil, 0)
 		for _, kind, literal := s.Scan(); kind != token.EOF; _, kind, literal = s.Scan() {
 			word, _ := strconv.Unquote(literal)
-			if isWord.MatchString(word) && !strings.HasPrefix(word, "nines/") && !slices.Contains(others, word) && !slices.Contains(glance.Words(), word) {
-				t.Errorf("%s says %q, which Words lacks", name, word)
+			if isWord.MatchString(word) && !strings.HasPrefix(word, "nines/") && !slices.Contains(others, word) && !slices.Contains(words, word) {
+				t.Errorf("%s says %q, which testdata/words.txt lacks", name, word)
 			}
 		}
 	}

@@ -16,8 +16,8 @@ import (
 	"nines/sim/dist"
 )
 
-// YearBudget is the budget of a year unless the user gives one.
-const YearBudget = 30 * time.Second
+// YearBudget and Rescue are the defaults of --budget and --rescue, in the terminal and in the lab.
+const YearBudget, Rescue = 30 * time.Second, 30 * time.Minute
 
 // Year is how the year of one variant is estimated, in the terminal and in the lab.
 type Year struct {

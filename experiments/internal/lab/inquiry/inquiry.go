@@ -272,7 +272,7 @@ func (a *asking) most() (Answer, error) {
 	} else if load.Open.Curve != nil {
 		path += ".peak"
 	}
-	o := find.Options{Registry: a.registry, Goals: []string{goal}, Seed: seed, Rescue: 30 * time.Minute, WithoutRisks: true, Workers: workers, Progress: a.progress}
+	o := find.Options{Registry: a.registry, Goals: []string{goal}, Seed: seed, Rescue: Rescue, WithoutRisks: true, Workers: workers, Progress: a.progress}
 	climb, err := find.Most(a.file, a.scenario, path, o)
 	if err != nil {
 		return Answer{}, err

@@ -112,7 +112,7 @@ func (c *change) make() (Edit, error) {
 	switch {
 	case c.name == "" && slices.Contains(ofAPart, c.Do):
 		err = fmt.Errorf("the action %s needs a part", c.Do)
-	case c.decoded == nil && c.Do != "add" && c.Do != "title" && c.Do != "zones":
+	case c.decoded == nil && !slices.Contains([]string{"add", "title", "zones"}, c.Do):
 		err = errEmpty
 	case global[c.Do] != nil:
 		err = global[c.Do](c)

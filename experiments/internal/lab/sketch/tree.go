@@ -33,12 +33,7 @@ func itemsOf(n *document.Node) []*document.Node {
 	return n.Items
 }
 
-func keys(n *document.Node) (all []string) {
-	for _, e := range entriesOf(n) {
-		all = append(all, e.Key.Text)
-	}
-	return all
-}
+func keys(n *document.Node) []string { return course.Keys(n) }
 
 func entry(key, value string) document.Entry { return document.NewEntry(key, document.NewText(value)) }
 

@@ -31,7 +31,7 @@ type client struct {
 }
 
 // ask adds a step to the script of a load that is free for it, or of a new one.
-func (d *desk) ask(a Action) (drafts []draft, err error) {
+func (d *actionWriter) ask(a Action) (drafts []draft, err error) {
 	c, err := d.client(a)
 	if err != nil {
 		return nil, err
@@ -60,7 +60,7 @@ func (d *desk) ask(a Action) (drafts []draft, err error) {
 
 // endpoint returns the first endpoint of a service that does what an action asks for, in all variants
 // on screen. It is empty if there is none.
-func (d *desk) endpoint(a Action) string {
+func (d *actionWriter) endpoint(a Action) string {
 	for _, e := range d.worlds[0].Scenario.Endpoints(a.System) {
 		lacks := func(s *experiments.Scenario) bool { return s.Endpoint(a.System, e.Name) == nil }
 		if e.Verb.Name == a.Do && !slices.ContainsFunc(d.shown(), lacks) {
@@ -71,7 +71,7 @@ func (d *desk) endpoint(a Action) string {
 }
 
 // client returns who does an action, if anybody can.
-func (d *desk) client(a Action) (client, error) {
+func (d *actionWriter) client(a Action) (client, error) {
 	c := client{system: a.System, site: a.Site}
 	having := slices.DeleteFunc(d.shown(), func(s *experiments.Scenario) bool { return s.System(c.system) == nil })
 	if len(having) == 0 {
@@ -119,7 +119,7 @@ func (c client) served(s *experiments.Scenario) bool {
 }
 
 // takes tells whether a load can send a step of a client at once, in every variant that the step fits.
-func (d *desk) takes(l *experiments.Load, c client, fits func(*experiments.Scenario) bool) bool {
+func (d *actionWriter) takes(l *experiments.Load, c client, fits func(*experiments.Scenario) bool) bool {
 	if l.Calls != c.system || len(l.Script) == 0 || l.ByUsers() != c.remote || c.remote && l.Site != c.site {
 		return false
 	}
@@ -133,7 +133,7 @@ func (d *desk) takes(l *experiments.Load, c client, fits func(*experiments.Scena
 }
 
 // extend returns a draft in which the script of a load has one more step, in the order of time.
-func (d *desk) extend(l *experiments.Load, step *document.Node) []draft {
+func (d *actionWriter) extend(l *experiments.Load, step *document.Node) []draft {
 	var changes []change
 	path := "load." + l.Name + ".script"
 	for _, s := range d.file.Variants {
@@ -146,7 +146,7 @@ func (d *desk) extend(l *experiments.Load, step *document.Node) []draft {
 }
 
 // load returns a new load with one step. Its clients wait as long as the others of the system.
-func (d *desk) load(c client, step *document.Node) *document.Node {
+func (d *actionWriter) load(c client, step *document.Node) *document.Node {
 	load := document.NewMap(entry("calls", c.system))
 	if c.remote {
 		load.Entries = append(load.Entries, entry("at", c.site))

@@ -77,7 +77,7 @@ func byDefault(s *experiments.Scenario, path string) *document.Node {
 
 // control returns the draft for a value of a solution. A challenge refuses changes of variants, so
 // one on screen that has its own value keeps it.
-func (d *desk) control(c change) []draft {
+func (d *actionWriter) control(c change) []draft {
 	for _, s := range d.shown() {
 		if overlay := yamledit.At(d.root, "study", "variants", s.Name); overlay != nil && sets(overlay, "", c.path) {
 			d.note = strings.TrimSpace(d.note + " The variant " + s.Name + " keeps its own value of " + c.path + ".")

@@ -28,7 +28,7 @@ type draft struct {
 }
 
 // choose returns the first draft that decodes and does what it is meant to, or else the error of the first.
-func (d *desk) choose(drafts []draft) (Edit, *experiments.File, error) {
+func (d *actionWriter) choose(drafts []draft) (Edit, *experiments.File, error) {
 	var first error
 	for _, one := range drafts {
 		edit, file, err := d.try(one)
@@ -40,7 +40,7 @@ func (d *desk) choose(drafts []draft) (Edit, *experiments.File, error) {
 	return Edit{}, nil, first
 }
 
-func (d *desk) try(one draft) (Edit, *experiments.File, error) {
+func (d *actionWriter) try(one draft) (Edit, *experiments.File, error) {
 	text, line, err := d.write(one)
 	if err != nil {
 		return Edit{}, nil, plain(err)
@@ -70,7 +70,7 @@ func (d *desk) try(one draft) (Edit, *experiments.File, error) {
 }
 
 // write returns the text of a draft. The action itself is written last, so that line is its own.
-func (d *desk) write(one draft) (text string, line int64, err error) {
+func (d *actionWriter) write(one draft) (text string, line int64, err error) {
 	rewrite := func(text string, tree *document.Node) (string, int64, error) {
 		return yamledit.Rewrite(text, yamledit.AsWritten(tree, d.root, d.written))
 	}
@@ -98,7 +98,7 @@ func steps(path string) []string { return strings.Split(path, ".") }
 
 // alter returns drafts for changes of what exists. The first makes each where its variants have
 // their value from, which is mostly the base. The second leaves all other variants alone.
-func (d *desk) alter(changes ...change) []draft {
+func (d *actionWriter) alter(changes ...change) []draft {
 	tree := d.root
 	for _, c := range changes {
 		for _, variant := range c.variants {
@@ -109,7 +109,7 @@ func (d *desk) alter(changes ...change) []draft {
 }
 
 // origin returns the keys under which a path is written for a variant, or would be.
-func (d *desk) origin(variant, path string) []string {
+func (d *actionWriter) origin(variant, path string) []string {
 	own := []string{"study", "variants", variant}
 	overlay, all := yamledit.At(d.root, own...), steps(path)
 	if overlay == nil {
@@ -130,7 +130,7 @@ func (d *desk) origin(variant, path string) []string {
 }
 
 // inVariants returns a draft that writes changes into their variants, if the study has any.
-func (d *desk) inVariants(changes []change) []draft {
+func (d *actionWriter) inVariants(changes []change) []draft {
 	if d.file.Variants[0].Name == "" {
 		return nil
 	}
@@ -149,7 +149,7 @@ func (d *desk) inVariants(changes []change) []draft {
 
 // add returns drafts for a new fault or load: in the base if it fits all variants, and else in those
 // that it fits. The last resort is the variants on screen.
-func (d *desk) add(path string, value *document.Node, fits func(*experiments.Scenario) bool) (drafts []draft) {
+func (d *actionWriter) add(path string, value *document.Node, fits func(*experiments.Scenario) bool) (drafts []draft) {
 	var fitting, shown []string
 	for _, s := range d.file.Variants {
 		if !fits(s) || d.at >= s.Window.To {
@@ -170,7 +170,7 @@ func (d *desk) add(path string, value *document.Node, fits func(*experiments.Sce
 }
 
 // withPart returns the tree with a part, which stands before measure if it is new, as in the lessons.
-func (d *desk) withPart(key string) *document.Node {
+func (d *actionWriter) withPart(key string) *document.Node {
 	i := slices.IndexFunc(d.root.Entries, func(e document.Entry) bool { return e.Key.Text == "measure" })
 	if i < 0 || d.root.Get(key) != nil {
 		return d.root
@@ -181,7 +181,7 @@ func (d *desk) withPart(key string) *document.Node {
 // unused returns the first name that no variant or point uses: from 1 it is cut-1, cut-2 and so on, and
 // from 0 the first has no number.
 // All sorts of names count, because measures and selectors take several.
-func (d *desk) unused(stem string, from int) string {
+func (d *actionWriter) unused(stem string, from int) string {
 	scenarios := d.file.Scenarios()
 	for n := from; ; n++ {
 		name := stem

@@ -16,7 +16,7 @@ type episode struct {
 }
 
 // inForce returns some of the episodes that do harm now.
-func (d *desk) inForce(meant func(*experiments.World, *experiments.Episode) bool) (found []episode) {
+func (d *actionWriter) inForce(meant func(*experiments.World, *experiments.Episode) bool) (found []episode) {
 	for _, w := range d.worlds {
 		for _, p := range w.Episodes {
 			if p.As != nil && !p.Missed && w.InForce(p) && meant(w, p) {
@@ -29,7 +29,7 @@ func (d *desk) inForce(meant func(*experiments.World, *experiments.Episode) bool
 
 // finish returns the changes that end episodes now. One that began at a drawn time gets a round
 // length, and so the time of the action may move by a tick.
-func (d *desk) finish(episodes []episode) (changes []change, err error) {
+func (d *actionWriter) finish(episodes []episode) (changes []change, err error) {
 	now := d.at
 	for _, e := range episodes {
 		f := e.world.Scenario.Fault(e.Fault)
@@ -56,7 +56,7 @@ func (d *desk) finish(episodes []episode) (changes []change, err error) {
 
 // sharing returns the name of a variant, and those of the variants off screen that have a copy of
 // its fault because the base cannot hold it.
-func (d *desk) sharing(s *experiments.Scenario, fault string) []string {
+func (d *actionWriter) sharing(s *experiments.Scenario, fault string) []string {
 	names := []string{s.Name}
 	for _, other := range d.file.Variants {
 		if at(d.root, fault) == nil && !d.isShown(other) && yamledit.Equal(at(s.Resolved, fault), at(other.Resolved, fault)) {
@@ -68,7 +68,7 @@ func (d *desk) sharing(s *experiments.Scenario, fault string) []string {
 
 // began returns when a fault in force struck first in any world. They share its length, and it must
 // not end in the past of one.
-func (d *desk) began(fault string) sim.Time {
+func (d *actionWriter) began(fault string) sim.Time {
 	first := d.at
 	for _, e := range d.inForce(func(_ *experiments.World, p *experiments.Episode) bool { return p.Fault == fault }) {
 		first = min(first, e.From)
@@ -77,7 +77,7 @@ func (d *desk) began(fault string) sim.Time {
 }
 
 // endable returns an error if no length ends an episode and keeps the past.
-func (d *desk) endable(e episode, f *experiments.Fault) error {
+func (d *actionWriter) endable(e episode, f *experiments.Fault) error {
 	if f == nil {
 		return fmt.Errorf("%s is not a fault of the scenario, and cannot be ended", e.Fault)
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // cut parts two sites, or a site or some machines from everybody else.
-func (d *desk) cut(a Action) ([]draft, error) {
+func (d *actionWriter) cut(a Action) ([]draft, error) {
 	if len(a.Sites) == 0 {
 		selectors, err := d.selectors(a.Machines)
 		return d.strike("cut", "partition", together(selectors), selectors), err
@@ -28,7 +28,7 @@ func (d *desk) cut(a Action) ([]draft, error) {
 	return d.strike("cut", "partition", target, a.Sites), nil
 }
 
-func (d *desk) checkLink(places []string) error {
+func (d *actionWriter) checkLink(places []string) error {
 	if len(places) > 2 || len(places) == 2 && places[0] == places[1] {
 		return errors.New("a link is between two sites")
 	}
@@ -56,7 +56,7 @@ func parts(_ *experiments.World, p *experiments.Episode) bool {
 }
 
 // heal ends the cuts of a link, those around some machines, or all.
-func (d *desk) heal(a Action) ([]draft, error) {
+func (d *actionWriter) heal(a Action) ([]draft, error) {
 	if len(a.Sites) > 0 {
 		return d.healLink(a.Sites)
 	}
@@ -153,7 +153,7 @@ func apart(these, those []int) bool {
 
 // healLink ends the cuts between two places, or between one and all others. Isolated machines stay so
 // if the link as a whole is cut too.
-func (d *desk) healLink(places []string) ([]draft, error) {
+func (d *actionWriter) healLink(places []string) ([]draft, error) {
 	if err := d.checkLink(places); err != nil {
 		return nil, err
 	}
@@ -182,7 +182,7 @@ const restMax = 4
 
 // keeping returns drafts that make changes which end some cuts, and in which new faults go on
 // with their other links. The last ones do without these faults.
-func (d *desk) keeping(ended []episode, places []string, begins sim.Time, changes []change) (drafts []draft) {
+func (d *actionWriter) keeping(ended []episode, places []string, begins sim.Time, changes []change) (drafts []draft) {
 	var rest []change
 	var done []string
 	for _, e := range ended {

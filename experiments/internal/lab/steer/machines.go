@@ -24,7 +24,7 @@ func machines(w *experiments.World, names []string) (found []*nodes.Node) {
 }
 
 // selectors returns what a fault calls some machines. Each must be in one of the worlds.
-func (d *desk) selectors(names []string) (selectors []string, err error) {
+func (d *actionWriter) selectors(names []string) (selectors []string, err error) {
 	if len(names) == 0 {
 		return nil, errors.New("no machine is chosen")
 	}
@@ -46,7 +46,7 @@ func (d *desk) selectors(names []string) (selectors []string, err error) {
 }
 
 // anyMachine tells whether something holds for one of some machines, in any world.
-func (d *desk) anyMachine(names []string, holds func(*nodes.Node) bool) bool {
+func (d *actionWriter) anyMachine(names []string, holds func(*nodes.Node) bool) bool {
 	return slices.ContainsFunc(d.worlds, func(w *experiments.World) bool { return slices.ContainsFunc(machines(w, names), holds) })
 }
 
@@ -54,7 +54,7 @@ func runs(n *nodes.Node) bool { return n.Up() && !n.Paused() }
 
 // strike returns drafts for a new fault that begins now. Its name begins with a stem, and its
 // target names some places.
-func (d *desk) strike(stem, kind string, target *document.Node, places []string, more ...document.Entry) []draft {
+func (d *actionWriter) strike(stem, kind string, target *document.Node, places []string, more ...document.Entry) []draft {
 	entries := []document.Entry{document.NewEntry(kind, target), document.NewEntry("at", instant(d.at))}
 	return d.add("faults."+d.unused(stem, 1), document.NewMap(append(entries, more...)...), func(s *experiments.Scenario) bool {
 		return !slices.ContainsFunc(places, func(name string) bool { return !s.Knows(name) })
@@ -64,7 +64,7 @@ func (d *desk) strike(stem, kind string, target *document.Node, places []string,
 func together(places []string) *document.Node { return document.NewText(strings.Join(places, "+")) }
 
 // stop crashes or pauses machines.
-func (d *desk) stop(a Action) ([]draft, error) {
+func (d *actionWriter) stop(a Action) ([]draft, error) {
 	selectors, err := d.selectors(a.Machines)
 	switch {
 	case err != nil:
@@ -78,7 +78,7 @@ func (d *desk) stop(a Action) ([]draft, error) {
 }
 
 // restart ends the faults that stop some machines. If none does, it crashes them for a moment.
-func (d *desk) restart(a Action) ([]draft, error) {
+func (d *actionWriter) restart(a Action) ([]draft, error) {
 	selectors, err := d.selectors(a.Machines)
 	if err != nil {
 		return nil, err
@@ -102,7 +102,7 @@ func (d *desk) restart(a Action) ([]draft, error) {
 }
 
 // fail lets a disk die for good. What takes its place is up to its system.
-func (d *desk) fail(a Action) ([]draft, error) {
+func (d *actionWriter) fail(a Action) ([]draft, error) {
 	part := fmt.Sprint("disk", a.Disk)
 	disk := a.System + "." + part
 	has := func(s *experiments.Scenario) bool { return s.Components(experiments.Selector{Name: disk}) != nil }

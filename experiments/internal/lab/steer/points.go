@@ -9,7 +9,7 @@ import (
 
 // skipping lets drafts leave out the points of the study that they do not fit. Axes come after
 // variants, so nothing else can keep a line from a point.
-func (d *desk) skipping(drafts []draft, fits func(*experiments.Scenario) bool) []draft {
+func (d *actionWriter) skipping(drafts []draft, fits func(*experiments.Scenario) bool) []draft {
 	if len(d.file.Study.Axes) == 0 {
 		return drafts
 	}
@@ -28,7 +28,7 @@ func (d *desk) skipping(drafts []draft, fits func(*experiments.Scenario) bool) [
 }
 
 // rules returns conditions that only some points meet, with as few terms as will do.
-func (d *desk) rules(meant func(experiments.Point) bool) (rules []*document.Node) {
+func (d *actionWriter) rules(meant func(experiments.Point) bool) (rules []*document.Node) {
 	terms := func(p experiments.Point) []experiments.Setting {
 		return append([]experiments.Setting{{Path: "variant", Text: p.Variant}}, p.Coordinates...)
 	}

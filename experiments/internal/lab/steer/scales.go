@@ -85,7 +85,7 @@ func around(before string, scale []string, after string) (values []string) {
 }
 
 // amounts is the scale of a rate, in its own unit, or of a number of clients.
-func amounts(k knob) []string {
+func amounts(k parameter) []string {
 	if number, period, ok := strings.Cut(k.value, "/"); ok {
 		return around("", nearest(rateScales, number), "/"+period)
 	}
@@ -93,7 +93,7 @@ func amounts(k knob) []string {
 }
 
 // usual is the scale of a time, a share or a number. Only a link may take no time.
-func usual(k knob) []string {
+func usual(k parameter) []string {
 	before, number, after := inner(k.value)
 	switch _, err := strconv.Atoi(number); {
 	case strings.HasSuffix(k.path, ".loss"):
@@ -118,7 +118,7 @@ func usual(k knob) []string {
 }
 
 // lengths is the scale of a fault: round times up to the end of the measurement.
-func lengths(k knob) []string {
+func lengths(k parameter) []string {
 	s := k.shown[0]
 	f := s.Fault(steps(k.path)[1])
 	most := s.Window.To.Sub(f.At)
@@ -131,7 +131,7 @@ func lengths(k knob) []string {
 }
 
 // counts is the scale of a number of machines. That of a site counts only for systems that do not place their own.
-func counts(k knob) []string {
+func counts(k parameter) []string {
 	if n, err := strconv.Atoi(k.value); err != nil || n == 0 || n == 1 && at(k.shown[0].Resolved, k.path).Pos.Line == 0 {
 		return nil // a kind that has one machine by default may not take more
 	}
@@ -150,7 +150,7 @@ func counts(k knob) []string {
 }
 
 // quorums is the scale of a number of copies that must answer.
-func quorums(k knob) (values []string) {
+func quorums(k parameter) (values []string) {
 	s, system := k.shown[0], steps(k.path)[1]
 	if _, err := strconv.Atoi(k.value); err != nil {
 		if words := []string{"one", "quorum", "all"}; steps(k.path)[2] != "ack" && slices.Contains(words, k.value) {
@@ -181,7 +181,7 @@ func thinned(values []string) (some []string) {
 
 // slider returns one with the values of a scale and the current one; none if that leaves no choice.
 // The value of the shipped lesson stays on it, as the way back.
-func (k knob) slider(scale []string) []Slider {
+func (k parameter) slider(scale []string) []Slider {
 	values := slices.Clone(scale)
 	for _, c := range k.file.Changed {
 		if c.Path == k.path && c.Before != nil && c.After != nil && spelled(c.After) == k.value && len(scale) > 0 {

@@ -29,7 +29,7 @@ const (
 )
 
 // set gives a path a value in the variants on screen, or else for a challenge.
-func (d *desk) set(a Action) ([]draft, error) {
+func (d *actionWriter) set(a Action) ([]draft, error) {
 	if a.Control && strings.TrimSpace(a.Value) == "" {
 		a.Value = "~" // a field that was emptied
 	}
@@ -65,7 +65,7 @@ func (d *desk) set(a Action) ([]draft, error) {
 // sort is a sort of value that sliders are made for.
 type sort struct {
 	paths *regexp.Regexp
-	scale func(k knob) []string
+	scale func(k parameter) []string
 }
 
 var sorts = []sort{
@@ -126,18 +126,18 @@ type panel struct {
 	shown []*experiments.Scenario
 }
 
-// knob is a value that the variants on screen share.
-type knob struct {
+// parameter is a value that the variants on screen share.
+type parameter struct {
 	panel
 	path, value string
 }
 
-func (p panel) knob(path string) (k knob, ok bool) {
+func (p panel) parameter(path string) (k parameter, ok bool) {
 	n := at(p.shown[0].Resolved, path)
 	if n == nil || slices.ContainsFunc(p.shown, func(s *experiments.Scenario) bool { return !yamledit.Equal(n, at(s.Resolved, path)) }) {
 		return k, false
 	}
-	return knob{p, path, spelled(n)}, true
+	return parameter{p, path, spelled(n)}, true
 }
 
 // spelled returns a value as the axes of a study have it.
@@ -150,7 +150,7 @@ func spelled(n *document.Node) string {
 
 func (p panel) ofAxes() (sliders []Slider) {
 	for _, axis := range p.file.Study.Axes {
-		if k, ok := p.knob(axis.Path); ok {
+		if k, ok := p.parameter(axis.Path); ok {
 			sliders = append(sliders, k.slider(thinned(axis.Values))...)
 		}
 	}
@@ -165,7 +165,7 @@ func (p panel) inTurn(paths []string) (sliders []Slider) {
 		if i < 0 || clicked.MatchString(path) || len(bySort[i]) == slidersMax {
 			continue
 		}
-		if k, ok := p.knob(path); ok {
+		if k, ok := p.parameter(path); ok {
 			bySort[i] = append(bySort[i], k.slider(sorts[i].scale(k))...)
 		}
 	}

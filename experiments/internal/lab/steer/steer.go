@@ -56,7 +56,7 @@ func Apply(text string, file *experiments.File, worlds []*experiments.World, a A
 	if err != nil {
 		return Edit{}, nil, plain(err)
 	}
-	d := &desk{text: text, written: doc.Root, root: root, file: file, worlds: worlds, registry: reg, at: worlds[0].Engine.Now()}
+	d := &actionWriter{text: text, written: doc.Root, root: root, file: file, worlds: worlds, registry: reg, at: worlds[0].Engine.Now()}
 	drafts, err := d.drafts(a)
 	if err != nil {
 		return Edit{}, nil, err
@@ -64,8 +64,8 @@ func Apply(text string, file *experiments.File, worlds []*experiments.World, a A
 	return d.choose(drafts)
 }
 
-// desk has what is needed to write down one action.
-type desk struct {
+// actionWriter has what is needed to write down one action.
+type actionWriter struct {
 	text     string
 	written  *document.Node // the tree of the text
 	root     *document.Node // the same without synonyms
@@ -78,7 +78,7 @@ type desk struct {
 }
 
 // drafts returns ways to write an action, the best first.
-func (d *desk) drafts(a Action) ([]draft, error) {
+func (d *actionWriter) drafts(a Action) ([]draft, error) {
 	var write func(Action) ([]draft, error)
 	switch a.Do {
 	case "set":
@@ -107,14 +107,14 @@ func (d *desk) drafts(a Action) ([]draft, error) {
 }
 
 // shown returns the scenarios of the worlds.
-func (d *desk) shown() (scenarios []*experiments.Scenario) {
+func (d *actionWriter) shown() (scenarios []*experiments.Scenario) {
 	for _, w := range d.worlds {
 		scenarios = append(scenarios, w.Scenario)
 	}
 	return scenarios
 }
 
-func (d *desk) isShown(s *experiments.Scenario) bool {
+func (d *actionWriter) isShown(s *experiments.Scenario) bool {
 	return slices.ContainsFunc(d.worlds, func(w *experiments.World) bool { return w.Scenario.Name == s.Name })
 }
 

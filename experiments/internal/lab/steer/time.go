@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/nodes/ask"
 	"nines/sim"
 	"nines/workloads"
 )
@@ -22,7 +23,7 @@ const (
 )
 
 // end returns when the first of the measurements on screen ends.
-func (d *desk) end() sim.Time {
+func (d *actionWriter) end() sim.Time {
 	end := sim.Never
 	for _, s := range d.shown() {
 		end = min(end, s.Window.To)
@@ -31,7 +32,7 @@ func (d *desk) end() sim.Time {
 }
 
 // tick returns the power of ten on whose multiples actions happen.
-func (d *desk) tick() time.Duration {
+func (d *actionWriter) tick() time.Duration {
 	tick := tickMax
 	for tick > time.Microsecond && tick*ticksLeast > d.end().Sub(sim.Start) {
 		tick /= 10
@@ -39,18 +40,18 @@ func (d *desk) tick() time.Duration {
 	return tick
 }
 
-func (d *desk) roundUp(length time.Duration) time.Duration {
+func (d *actionWriter) roundUp(length time.Duration) time.Duration {
 	return (length + d.tick() - 1) / d.tick() * d.tick()
 }
 
 // patience returns how long an operation waits at most for the answer to the one before.
-func (d *desk) patience() time.Duration {
+func (d *actionWriter) patience() time.Duration {
 	return min(max(patienceLeast, 10*momentTicks*d.tick()), d.end().Sub(sim.Start)/10)
 }
 
 // wait finds the time of the action. If earlier actions are yet to happen, it replaces the worlds by
 // runs in which they have, so that the action meets their effects. release ends these runs.
-func (d *desk) wait(forAnswers bool) (release func(), err error) {
+func (d *actionWriter) wait(forAnswers bool) (release func(), err error) {
 	now, tick := d.at, d.tick()
 	first := sim.Start.Add(d.roundUp(now.Sub(sim.Start) + 1))
 	d.at, release = first, func() {}
@@ -79,7 +80,7 @@ func (d *desk) wait(forAnswers bool) (release func(), err error) {
 }
 
 // replay replaces the worlds by new ones at their start.
-func (d *desk) replay() (release func()) {
+func (d *actionWriter) replay() (release func()) {
 	var fresh []*experiments.World
 	for _, w := range d.worlds {
 		fresh = append(fresh, w.Scenario.Start(sim.Options{Seed: d.file.Study.Seed, Replication: w.Engine.Replication()}))
@@ -93,7 +94,7 @@ func (d *desk) replay() (release func()) {
 }
 
 // taken tells whether a fault begins or ends in (from, to], or an operation by hand begins.
-func (d *desk) taken(from, to sim.Time) bool {
+func (d *actionWriter) taken(from, to sim.Time) bool {
 	in := func(t sim.Time) bool { return from < t && t <= to }
 	turns := func(f experiments.Fault) bool {
 		return !f.Off() && (in(f.At) || f.Lasts && in(f.At.Add(f.For)) || in(f.Until))
@@ -102,7 +103,7 @@ func (d *desk) taken(from, to sim.Time) bool {
 }
 
 // stepIn tells whether an operation by hand is due in (from, to].
-func (d *desk) stepIn(from, to sim.Time) bool {
+func (d *actionWriter) stepIn(from, to sim.Time) bool {
 	asks := func(l experiments.Load) bool {
 		return ByHand(l.Name) && slices.ContainsFunc(l.Script, func(s workloads.Step) bool { return from < s.At && s.At <= to })
 	}
@@ -111,12 +112,7 @@ func (d *desk) stepIn(from, to sim.Time) bool {
 
 // busy tells whether a load has an operation without an answer that began at or after some time.
 func busy(g *workloads.Group, now, since sim.Time) bool {
-	for _, e := range g.Journal().Entries {
-		if e.Return > now && e.Invoke >= since {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(g.Journal().Entries, func(e ask.Entry) bool { return e.Return > now && e.Invoke >= since })
 }
 
 func length(d time.Duration) *document.Node { return document.NewText(sim.FormatDuration(d)) }

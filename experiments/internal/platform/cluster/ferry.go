@@ -26,8 +26,8 @@ const FerryLife = time.Hour
 // ferryWithin is how long a ferry may take to start. The cluster may have to add a node.
 const ferryWithin = 10 * time.Minute
 
-// cargo is what a ferry takes to the volume.
-type cargo struct {
+// upload is what a ferry takes to the volume.
+type upload struct {
 	Sweep    Sweep  `json:"sweep"`
 	Scenario string `json:"scenario"`
 }
@@ -41,7 +41,7 @@ func (k *Kubernetes) Stock(ctx context.Context) (s Stock, err error) {
 	if err != nil {
 		return s, err
 	}
-	load, err := json.Marshal(cargo{k.Sweep, string(scenario)})
+	load, err := json.Marshal(upload{k.Sweep, string(scenario)})
 	if err != nil {
 		return s, err
 	}
@@ -58,7 +58,7 @@ func (k *Kubernetes) Stock(ctx context.Context) (s Stock, err error) {
 
 // Receive is the ferry's side of Stock. A sweep of another version is refused before it is written.
 func (f Folder) Receive(in io.Reader, out io.Writer, check func(Sweep) error) error {
-	var c cargo
+	var c upload
 	if err := json.NewDecoder(in).Decode(&c); err != nil {
 		return fmt.Errorf("no sweep on standard input: %w", err)
 	}

@@ -144,7 +144,7 @@ func (k *Kubernetes) look(ctx context.Context) ([]Task, error) {
 	k.jobs, k.lingering = nil, nil
 	for _, t := range tasks {
 		k.jobs = append(k.jobs, t.Job)
-		if t.lingers {
+		if t.sidecarRuns {
 			k.lingering = words.Once(k.lingering, t.Job)
 		}
 	}

@@ -122,7 +122,7 @@ func (o object) jobTasks(pods map[slot]Task) (tasks []Task) {
 			t.State, t.Reason = Failed, cmp.Or(t.Reason, "its pods are gone")
 		case isOver:
 			t.State, t.Reason = Failed, why.String()
-		case t.State == Failed && !t.lingers:
+		case t.State == Failed && !t.sidecarRuns:
 			t.State, t.Reason = Waiting, "for another try after "+t.Reason
 		case t.State == Gone:
 			t.State, t.Reason = podless.State, podless.Reason
@@ -205,8 +205,8 @@ func (o object) readOwnContainer(t *Task) {
 	case state.Running != nil:
 		t.State = Running
 	case state.Terminated != nil && state.Terminated.ExitCode == 0:
-		t.State, t.lingers = Succeeded, stays
+		t.State, t.sidecarRuns = Succeeded, stays
 	case state.Terminated != nil:
-		t.State, t.lingers = Failed, stays
+		t.State, t.sidecarRuns = Failed, stays
 	}
 }

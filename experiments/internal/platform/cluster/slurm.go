@@ -253,7 +253,7 @@ func slurmState(state, reason string) (State, string) {
 	case "RUNNING", "COMPLETING":
 		return Running, ""
 	case "PENDING":
-		if hopeless.MatchString(reason) {
+		if permanentReason.MatchString(reason) {
 			return Stuck, reason
 		}
 		return Waiting, reason
@@ -261,9 +261,9 @@ func slurmState(state, reason string) (State, string) {
 	return Waiting, state
 }
 
-// hopeless matches the reasons that waiting does not remove. A job that its owner holds is waited for.
+// permanentReason matches the reasons that waiting does not remove. A job that its owner holds is waited for.
 // So is one at a limit of a user, account or group, which other jobs may be using up.
-var hopeless = regexp.MustCompile(strings.Join([]string{
+var permanentReason = regexp.MustCompile(strings.Join([]string{
 	`^(JobHeldAdmin|JobHoldMaxRequeue|DependencyNeverSatisfied|BadConstraints|BurstBufferOperation)$`,
 	`^(Invalid(Account|QOS)|(Account|QOS)NotAllowed|Reservation(Deleted|Invalid))$`,
 	// The job alone breaks a limit. Slurm accepts it, unless the site has DenyOnLimit or EnforcePartLimits.

@@ -89,9 +89,9 @@ type Task struct {
 	Reason string // why it waits or has failed, in the scheduler's words
 
 	// On Kubernetes:
-	pod, said string
-	scheduled bool // its pod has a node, or may get one at any moment
-	lingers   bool // it has ended, and a sidecar keeps its pod running
+	pod, said   string
+	scheduled   bool // its pod has a node, or may get one at any moment
+	sidecarRuns bool // it has ended, and a sidecar keeps its pod running
 }
 
 // String names the task.

@@ -38,7 +38,7 @@ func hauls(e experiments.Expression, o *experiments.Observation) []experiments.S
 		from, to := o.Homes[h.From], o.Homes[h.To]
 		bytes[placeOf[from.Host]][placeOf[to.Host]][reach(from, to)] += max(h.Bytes, 0)
 	}
-	var t tape
+	var t sampleWriter
 	t.put(isTotals, int64(len(involved)), int64(len(sites)))
 	for from, place := range places {
 		t.place(place.Name, place.Site)

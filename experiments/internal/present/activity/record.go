@@ -64,21 +64,21 @@ const textBytes = 7
 // placeSamples is how many samples a place takes with its names, roughly.
 const placeSamples = 8
 
-// tape is the samples of a run while they are written.
-type tape []experiments.Sample
+// sampleWriter is the samples of a run while they are written.
+type sampleWriter []experiments.Sample
 
-func (t *tape) put(what, x, num int64) {
+func (t *sampleWriter) put(what, x, num int64) {
 	*t = append(*t, experiments.Sample{X: x, Num: num, Den: what})
 }
 
 // place begins a place.
-func (t *tape) place(name, site string) {
+func (t *sampleWriter) place(name, site string) {
 	t.put(isPlace, 0, 0)
 	t.text(isName, name)
 	t.text(isSite, site)
 }
 
-func (t *tape) text(what int64, text string) {
+func (t *sampleWriter) text(what int64, text string) {
 	for piece := range slices.Chunk([]byte(text), textBytes) {
 		var number int64
 		for _, b := range piece {

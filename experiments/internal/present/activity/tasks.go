@@ -37,7 +37,7 @@ func tasks(e experiments.Expression, o *experiments.Observation) []experiments.S
 		host := o.Homes[task.Machine].Host
 		on[host] = append(on[host], task)
 	}
-	var t tape
+	var t sampleWriter
 	t.put(isTotals, int64(len(on)), int64(len(all)))
 	for _, host := range rows(on) {
 		t.place(o.Machines[host], o.Homes[host].Site)

@@ -13,14 +13,14 @@ const (
 	sweeps   = 4
 )
 
-// spot is a place in a layer: a card, or the lane of an arrow that passes the layer.
-type spot struct {
+// layerSlot is a place in a layer: a card, or the lane of an arrow that passes the layer.
+type layerSlot struct {
 	card         *card // nil: a lane
 	x, width     int
-	above, below []*spot
+	above, below []*layerSlot
 }
 
-func (s *spot) middle() int { return s.x + s.width/2 }
+func (s *layerSlot) middle() int { return s.x + s.width/2 }
 
 // Wide returns the picture for a screen. If layers would be too wide, or an arrow leads back,
 // it is the Narrow one.
@@ -68,20 +68,20 @@ func (g *Graph) failedLast() []*call {
 }
 
 // layers returns the spots of each layer, and those that each call goes through.
-func (g *Graph) layers() (layers [][]*spot, routes map[*call][]*spot) {
-	layers, routes = make([][]*spot, g.boxes[len(g.boxes)-1].layer+1), make(map[*call][]*spot)
-	of := make(map[*box]*spot)
+func (g *Graph) layers() (layers [][]*layerSlot, routes map[*call][]*layerSlot) {
+	layers, routes = make([][]*layerSlot, g.boxes[len(g.boxes)-1].layer+1), make(map[*call][]*layerSlot)
+	of := make(map[*box]*layerSlot)
 	for _, b := range g.boxes {
 		c := g.card(b, cardMax)
-		of[b] = &spot{card: c, width: c.width}
+		of[b] = &layerSlot{card: c, width: c.width}
 		layers[b.layer] = append(layers[b.layer], of[b])
 	}
 	for _, c := range g.calls {
-		route := []*spot{of[c.from]}
+		route := []*layerSlot{of[c.from]}
 		for layer := c.from.layer + 1; layer <= c.to.layer; layer++ {
 			last, s := route[len(route)-1], of[c.to]
 			if layer < c.to.layer {
-				s = new(spot)
+				s = new(layerSlot)
 				layers[layer] = append(layers[layer], s)
 			}
 			last.below, s.above, route = append(last.below, s), append(s.above, last), append(route, s)
@@ -92,23 +92,23 @@ func (g *Graph) layers() (layers [][]*spot, routes map[*call][]*spot) {
 }
 
 // arrange orders each layer by where its neighbours are, so that few arrows cross. It returns the width.
-func arrange(layers [][]*spot) (width int) {
+func arrange(layers [][]*layerSlot) (width int) {
 	for _, layer := range layers {
 		width = max(width, pack(layer, 0))
 	}
 	for _, layer := range layers {
 		spread(layer, width)
 	}
-	order := func(layer []*spot, neighbours func(*spot) []*spot) {
-		slices.SortStableFunc(layer, func(a, b *spot) int { return a.pull(neighbours(a)) - b.pull(neighbours(b)) })
+	order := func(layer []*layerSlot, neighbours func(*layerSlot) []*layerSlot) {
+		slices.SortStableFunc(layer, func(a, b *layerSlot) int { return a.pull(neighbours(a)) - b.pull(neighbours(b)) })
 		spread(layer, width)
 	}
 	for range sweeps {
 		for _, layer := range slices.Backward(layers[1:]) {
-			order(layer, func(s *spot) []*spot { return slices.Concat(s.below, s.above) })
+			order(layer, func(s *layerSlot) []*layerSlot { return slices.Concat(s.below, s.above) })
 		}
 		for _, layer := range layers {
-			order(layer, func(s *spot) []*spot {
+			order(layer, func(s *layerSlot) []*layerSlot {
 				if s.above == nil {
 					return s.below
 				}
@@ -120,7 +120,7 @@ func arrange(layers [][]*spot) (width int) {
 }
 
 // pull returns the mean position of a spot's neighbours.
-func (s *spot) pull(neighbours []*spot) (sum int) {
+func (s *layerSlot) pull(neighbours []*layerSlot) (sum int) {
 	if len(neighbours) == 0 {
 		return s.middle()
 	}
@@ -131,7 +131,7 @@ func (s *spot) pull(neighbours []*spot) (sum int) {
 }
 
 // pack sets spots side by side, with some more room around each card. It returns their width.
-func pack(layer []*spot, more int) int {
+func pack(layer []*layerSlot, more int) int {
 	x := 0
 	for _, s := range layer {
 		margin := 0
@@ -145,7 +145,7 @@ func pack(layer []*spot, more int) int {
 }
 
 // spread shares the free width among the cards of a layer.
-func spread(layer []*spot, width int) {
+func spread(layer []*layerSlot, width int) {
 	cards := 0
 	for _, s := range layer {
 		if s.card != nil {
@@ -156,7 +156,7 @@ func spread(layer []*spot, width int) {
 }
 
 // port returns where the arrow from or to a neighbour meets a spot.
-func (s *spot) port(neighbours []*spot, neighbour *spot) int {
+func (s *layerSlot) port(neighbours []*layerSlot, neighbour *layerSlot) int {
 	left := 0
 	for _, n := range neighbours {
 		if n.x < neighbour.x {

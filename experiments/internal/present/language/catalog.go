@@ -60,7 +60,7 @@ func read(name, text string) (all []entry, err error) {
 	lines := append(strings.Split(strings.ReplaceAll(text, "\r", ""), "\n"), "")
 	for i, line := range lines {
 		if english != nil && !strings.HasPrefix(line, "> ") && (translation != nil || !strings.HasPrefix(line, "< ")) {
-			e := entry{phrase{section, squeezed(strings.Join(english, " "))}, name, strings.Join(translation, "\n")}
+			e := entry{phrase{section, singleSpaced(strings.Join(english, " "))}, name, strings.Join(translation, "\n")}
 			if translation == nil || !slices.Equal(places(e.english), places(e.translation)) {
 				return nil, fmt.Errorf("%s:%d: want a translation with the braces of %q", name, i, e.english)
 			}
@@ -106,5 +106,5 @@ func newCatalog(entries []entry) *catalog {
 // translate translates a paragraph: as a whole, or else all of its sentences.
 func (c *catalog) translate(english string) (string, bool) {
 	s := search{catalog: c, known: make(map[phrase]string)}
-	return s.sentences(squeezed(english))
+	return s.sentences(singleSpaced(english))
 }

@@ -102,7 +102,7 @@ func (l Language) Passages(english []experiments.Passage) (passages []experiment
 			fmt.Fprintf(&key, "{%d}", len(quoted))
 		}
 	}
-	text, ok := chinese().exact[phrase{wholeTexts, squeezed(key.String())}]
+	text, ok := chinese().exact[phrase{wholeTexts, singleSpaced(key.String())}]
 	if !ok {
 		return english, false
 	}
@@ -116,8 +116,8 @@ func (l Language) Passages(english []experiments.Passage) (passages []experiment
 	return append(passages, experiments.Passage{Words: words[len(words)-1]}), true
 }
 
-// squeezed returns a text with single blanks between its words.
-func squeezed(text string) string { return strings.Join(strings.Fields(text), " ") }
+// singleSpaced returns a text with single blanks between its words.
+func singleSpaced(text string) string { return strings.Join(strings.Fields(text), " ") }
 
 // places returns the braces of a text, sorted.
 func places(text string) []string {

@@ -16,7 +16,6 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/figures"
 	"nines/experiments/internal/course"
-	"nines/experiments/internal/lab/glance"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/page"
 	"nines/experiments/report"
@@ -107,9 +106,11 @@ func TestLessonsAreTranslated(t *testing.T) {
 func shown() (all []string) {
 	rare, _ := os.ReadFile("testdata/rare.txt") // without it, entries are unused
 	all = strings.Split(strings.ReplaceAll(string(rare), "\r", ""), "\n")
-	for _, word := range append(glance.Words(), plots.OwnWords()...) {
+	list, _ := os.ReadFile("../../lab/glance/testdata/words.txt") // likewise
+	glanced := strings.FieldsFunc(string(list), func(r rune) bool { return r == '\r' || r == '\n' })
+	for _, word := range append(glanced, plots.OwnWords()...) {
 		number := "7"
-		if slices.Contains(glance.Words(), word+"s") {
+		if slices.Contains(glanced, word+"s") {
 			number = "1"
 		}
 		all = append(all, strings.ReplaceAll(word, "{}", number))

@@ -18,7 +18,7 @@ func (l Language) Part(section, english string) string {
 		return english
 	}
 	s := search{catalog: chinese(), known: make(map[phrase]string)}
-	said, _ := s.phrase(phrase{section, squeezed(english)})
+	said, _ := s.phrase(phrase{section, singleSpaced(english)})
 	return cmp.Or(said, english)
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/yamledit"
 )
 
 // Expansion is what a product means for one system.
@@ -146,10 +147,7 @@ func valueOf(n *document.Node) value {
 }
 
 func at(n *document.Node, path string) *document.Node {
-	for step := range strings.SplitSeq(path, ".") {
-		n = n.Get(step)
-	}
-	return n
+	return yamledit.At(n, strings.Split(path, ".")...)
 }
 
 func (x *expander) compute(n *document.Node, expression string) value {

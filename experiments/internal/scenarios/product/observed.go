@@ -93,16 +93,16 @@ func (o observed) events(names string) (count int, gap sim.Time) {
 	return count, gap
 }
 
-// blows sum up the faults that have struck a system.
-type blows struct {
+// faultTotals sum up the faults that have struck a system.
+type faultTotals struct {
 	most              int      // machines at one time
 	longest, shortest sim.Time // shortest counts only faults that have ended
 }
 
 // struck looks at the faults of an argument such as crash|kill:broker. A fault of a host counts for its guests.
-func (o observed) struck(argument string) blows {
+func (o observed) struck(argument string) faultTotals {
 	faults, role, _ := strings.Cut(argument, ":")
-	own, until, b := o.hosts(role), make(map[nodes.ID]sim.Time), blows{shortest: sim.Never}
+	own, until, b := o.hosts(role), make(map[nodes.ID]sim.Time), faultTotals{shortest: sim.Never}
 	for _, p := range o.Episodes {
 		if p.As == nil || !slices.Contains(strings.Split(faults, "|"), p.As.Kind.Name) || role == "leader" && !p.Leader {
 			continue

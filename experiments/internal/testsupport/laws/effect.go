@@ -25,7 +25,7 @@ func (s *Suite) declared(k *key) bool { return !s.accepted(k, k.values, nil) }
 // accepted tells whether one of the values passes without an error or a warning.
 func (s *Suite) accepted(k *key, values []string, beside []choice) bool {
 	return slices.ContainsFunc(values, func(value string) bool {
-		w := &witness{choice: choice{k, value}, guest: s.usualGuest(), beside: beside}
+		w := &witness{choice: choice{k, value}, otherKind: s.usualGuest(), beside: beside}
 		without, with := s.pair(w)
 		return with.err == nil && !s.warns(k, without, with)
 	})
@@ -188,7 +188,7 @@ func (s *Suite) defaults() {
 	for _, k := range s.keys {
 		w := s.witness(k)
 		if w == nil {
-			w = &witness{choice: choice{key: k}, weather: s.fitting()[0], guest: s.usualGuest()}
+			w = &witness{choice: choice{key: k}, weather: s.fitting()[0], otherKind: s.usualGuest()}
 		}
 		// A key that the suite sets itself is taken out again.
 		unset := s.settings(w, s.setting(choice{k, "0"}), s.setting(choice{k, "~"}))

@@ -22,7 +22,7 @@ const (
 // that nothing can change any more, the same share of the requests must be served until the end.
 func (s *Suite) foresight() {
 	for _, u := range s.setups {
-		base := s.modest(u)
+		base := s.smallSetup(u)
 		s.settle(u, "the defaults", base, s.full)
 		for _, k := range s.keys {
 			// Helpers differ in their own timers, so one is enough for those of the kind.
@@ -50,7 +50,7 @@ func (s *Suite) settle(u setup, name string, settings []string, allFaults bool) 
 	if s.try(text, settings...).err != nil { // its operations may have other names
 		settings = append(settings, "load.at-A.reads=~", "load.at-B.reads=~", "load.at-C.reads=~")
 	}
-	for _, b := range s.blows(text, settings) {
+	for _, b := range s.finiteFaults(text, settings) {
 		if kind := b.entries[0].Key.Text; allFaults || kind == usualFault && b.name != "kill of "+store || s.full && kind == "crash" {
 			t := s.try(text, append(slices.Clip(settings), b.setting(time.Hour), "faults.blow.at="+sim.FormatDuration(struck))...)
 			s.note(u.name("%s with %s", b.name, name), s.unsettled(t))

@@ -14,21 +14,21 @@ import (
 // usualFault is the only one that the short suite tries.
 const usualFault = "kill"
 
-// blow is a fault that ends, without its schedule.
-type blow struct {
+// finiteFault is a fault that ends, without its schedule.
+type finiteFault struct {
 	name    string
 	entries []document.Entry
 }
 
 // setting lets it strike at 2s.
-func (b blow) setting(lasts time.Duration) string {
+func (b finiteFault) setting(lasts time.Duration) string {
 	schedule := []document.Entry{document.NewEntry("at", document.NewText("2s")), document.NewEntry("for", document.NewText(sim.FormatDuration(lasts)))}
 	return "faults.blow=" + document.NewMap(slices.Concat(b.entries, schedule)...).String()
 }
 
-// blows returns the example of each fault, aimed at the first site, at the whole system
+// finiteFaults returns the example of each fault, aimed at the first site, at the whole system
 // and at its helper. A fault that takes none of these targets keeps that of its example.
-func (s *Suite) blows(text string, settings []string) (blows []blow) {
+func (s *Suite) finiteFaults(text string, settings []string) (blows []finiteFault) {
 	for _, kind := range s.registry.Faults {
 		example := parse(kind.Example)
 		if kind.Instant || example.Get("for") == nil || !s.full && kind.Name != usualFault {
@@ -42,7 +42,7 @@ func (s *Suite) blows(text string, settings []string) (blows []blow) {
 		}
 		before := len(blows)
 		for i, target := range []*document.Node{parse("A"), parse(store), parse(helper), example.Get(kind.Name)} {
-			b := blow{kind.Name + " of " + target.String(), append([]document.Entry{document.NewEntry(kind.Name, target)}, harm...)}
+			b := finiteFault{kind.Name + " of " + target.String(), append([]document.Entry{document.NewEntry(kind.Name, target)}, harm...)}
 			if (i < 3 || len(blows) == before) && s.try(text, append(slices.Clip(settings), b.setting(time.Second))...).err == nil {
 				blows = append(blows, b)
 			}
@@ -63,8 +63,8 @@ func (s *Suite) unfinished() (measures []string) {
 	return measures
 }
 
-// modest returns a setup of three machines, with few bytes to copy in a repair.
-func (s *Suite) modest(u setup) []string {
+// smallSetup returns a setup of three machines, with few bytes to copy in a repair.
+func (s *Suite) smallSetup(u setup) []string {
 	return slices.Concat(s.sized(u, 3), s.sizes(weather{size: "256KiB"}))
 }
 
@@ -75,7 +75,7 @@ func (s *Suite) healing() {
 		text = threeZones.text(3, "82s", "90s")
 	}
 	for _, u := range s.setups {
-		settings := append(s.modest(u), "measure.drain=5s")
+		settings := append(s.smallSetup(u), "measure.drain=5s")
 		if unserved(s.try(text, settings...)) != "" {
 			// Health reports this. What fails without a fault need only succeed again at all.
 			settings = append(settings, "measure.report=[recovers(at-A, 40s)]")
@@ -93,7 +93,7 @@ func (s *Suite) healing() {
 }
 
 func (s *Suite) heal(u setup, text string, settings []string, check func(*trial) string) {
-	for _, b := range s.blows(text, settings) {
+	for _, b := range s.finiteFaults(text, settings) {
 		s.note(u.name("%s", b.name), check(s.try(text, append(slices.Clip(settings), b.setting(10*time.Second))...)))
 	}
 }
@@ -135,8 +135,8 @@ func unrecovered(t *trial) string {
 // fault that lasts ten times as long.
 func (s *Suite) proportion() {
 	for _, u := range s.setups {
-		settings := s.modest(u)
-		scenario := func(rate float64, b *blow, lasts time.Duration) *trial {
+		settings := s.smallSetup(u)
+		scenario := func(rate float64, b *finiteFault, lasts time.Duration) *trial {
 			text := threeZones.text(rate, "0s", sim.FormatDuration(lasts+4*time.Second))
 			if b == nil {
 				return s.try(text, settings...)
@@ -148,7 +148,7 @@ func (s *Suite) proportion() {
 			lasts = 10 * time.Second
 		}
 		s.note(u.name("ten times the load"), excess(scenario(rate, nil, lasts), scenario(10*rate, nil, lasts)))
-		for _, b := range s.blows(threeZones.text(rate, "0s", "10s"), settings) {
+		for _, b := range s.finiteFaults(threeZones.text(rate, "0s", "10s"), settings) {
 			s.note(u.name("ten times as long a %s", b.name), b.growth(func(times int64) *trial { return scenario(rate, &b, time.Duration(times)*lasts) }))
 			if s.full {
 				s.note(u.name("%s at ten times the load", b.name), b.growth(func(times int64) *trial { return scenario(float64(times)*rate, &b, lasts) }))
@@ -160,7 +160,7 @@ func (s *Suite) proportion() {
 // growth says so if the cost of a blow grows too fast. A full disk or a leak does no harm at
 // first, and a slow machine none under a light load, so the smaller run may not have felt the
 // fault at all. Then the next tenfold step decides. A kill is always felt.
-func (b blow) growth(scenario func(times int64) *trial) string {
+func (b finiteFault) growth(scenario func(times int64) *trial) string {
 	broken := excess(scenario(1), scenario(10))
 	if broken == "" || b.entries[0].Key.Text == usualFault {
 		return broken

@@ -60,7 +60,7 @@ func (s *Suite) symmetry() {
 						text = l.text(15, "100s", "120s")
 					}
 					s.note(u.name("size %d, %s of a site %s", machines, fault, l.name), s.unlessWarned(text, s.sized(u, machines), func(settings []string) string {
-						return s.lopsided(l, text, settings, fault)
+						return s.asymmetry(l, text, settings, fault)
 					}))
 				}
 			}
@@ -68,7 +68,7 @@ func (s *Suite) symmetry() {
 	}
 }
 
-func (s *Suite) lopsided(l layout, text string, settings []string, fault string) string {
+func (s *Suite) asymmetry(l layout, text string, settings []string, fault string) string {
 	var shares []float64
 	var said []string
 	var t *trial

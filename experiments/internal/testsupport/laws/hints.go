@@ -56,7 +56,7 @@ func (s *Suite) recall(k *key) *witness {
 	if weather < 0 || err != nil {
 		return nil
 	}
-	w := &witness{choice: choice{k, fields[0]}, weather: s.fitting()[weather], replication: replication, guest: fields[3]}
+	w := &witness{choice: choice{k, fields[0]}, weather: s.fitting()[weather], replication: replication, otherKind: fields[3]}
 	for _, field := range fields[4:] {
 		path, value, _ := strings.Cut(field, ": ")
 		i := slices.IndexFunc(s.keys, func(other *key) bool { return other.path == path })
@@ -77,7 +77,7 @@ func (s *Suite) Remember() {
 		if w == nil {
 			continue
 		}
-		fields := []string{w.value, w.weather.name, fmt.Sprint(w.replication), w.guest}
+		fields := []string{w.value, w.weather.name, fmt.Sprint(w.replication), w.otherKind}
 		for _, c := range w.beside {
 			fields = append(fields, c.String())
 		}

@@ -43,7 +43,7 @@ func (s *Suite) guesses(k *key, settable func(*key) bool) iter.Seq[*witness] {
 	siblings := slices.DeleteFunc(slices.Clone(others), func(other *key) bool { return other.parent != k.parent })
 	var starts []witness
 	for _, w := range s.fitting() {
-		starts = append(starts, witness{weather: w, guest: s.usualGuest()})
+		starts = append(starts, witness{weather: w, otherKind: s.usualGuest()})
 	}
 	near := s.near(k, settable)
 	first := slices.Concat(near[:min(2, len(near))], starts)
@@ -65,7 +65,7 @@ func (s *Suite) guesses(k *key, settable func(*key) bool) iter.Seq[*witness] {
 				w = pick(random, near)
 			}
 			if random.IntN(4) == 0 && len(s.guests) > 0 {
-				w.guest = pick(random, s.guests)
+				w.otherKind = pick(random, s.guests)
 			}
 			w.choice, w.replication = choice{k, pick(random, k.values)}, random.Uint64N(3)
 			if w.beside = slices.Concat(w.beside, draw(random, siblings, 3), draw(random, others, 1)); !yield(&w) {
@@ -83,7 +83,7 @@ func (s *Suite) levelled(k *key, starts []witness, siblings []*key) (all []witne
 		return nil
 	}
 	for _, w := range starts {
-		w.guest, w.choice = "quorum", choice{k, "one"}
+		w.otherKind, w.choice = "quorum", choice{k, "one"}
 		if i := slices.IndexFunc(siblings, func(other *key) bool { return other.Name == "do" }); i >= 0 {
 			w.beside = []choice{{siblings[i], verb}}
 		}

@@ -13,7 +13,7 @@ import (
 type witness struct {
 	choice
 	weather     weather
-	guest       string   // the kind of the helper, or of the system behind a load
+	otherKind   string   // the kind of the helper, or of the system behind a load
 	beside      []choice // other keys that are set
 	replication uint64
 }
@@ -28,13 +28,13 @@ func (s *Suite) settings(w *witness, more ...string) []string {
 	for _, c := range w.beside {
 		own = slices.Concat(own, s.opening(c.key), []string{s.setting(c)})
 	}
-	systems := []string{system(store, w.guest)}
+	systems := []string{system(store, w.otherKind)}
 	if s.kind != nil {
 		systems = slices.Concat(s.setups[0], s.size(store, s.kind.Kind, 3), s.sizes(w.weather))
 	}
 	for _, name := range []string{helper, rival} {
 		if strings.Contains(strings.Join(own, " ")+w.value, name) {
-			systems = append(systems, system(name, w.guest))
+			systems = append(systems, system(name, w.otherKind))
 		}
 	}
 	if slices.ContainsFunc(operated, func(o weather) bool { return o.name == w.weather.name }) && w.key.path != "deploy" {

@@ -23,10 +23,12 @@ const (
 func Within(x experiments.Expectation, low, high float64) Status {
 	from, to := x.Range()
 	below, above := x.Relation == "<", x.Relation == ">"
+	touchesOpenEnd := below && high == to || above && low == from
+	// Invariant: a verdict holds for every number of the range.
 	switch {
 	case high < from, low > to, below && low == to, above && high == from:
 		return Missed
-	case low >= from && high <= to && !(below && high == to) && !(above && low == from):
+	case low >= from && high <= to && !touchesOpenEnd:
 		return Met
 	}
 	return Undecided

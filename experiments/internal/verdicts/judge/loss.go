@@ -52,7 +52,8 @@ func LossOf(o *experiments.Observation, system string) Loss {
 	return experiments.Once(o, "loss of "+system, func(whole *experiments.Observation) Loss {
 		s := whole.Scenario
 		keeper, ok := whole.Account(system).(Keeper)
-		if !ok || !s.KeepsHistories() || s.Recorded != nil && !slices.Contains(s.Recorded, system) {
+		recorded := s.KeepsHistories() && (s.Recorded == nil || slices.Contains(s.Recorded, system))
+		if !ok || !recorded {
 			return Loss{InDoubt: true}
 		}
 		return lossIn(whole.AskedByKeys(system), keeper)

@@ -143,7 +143,8 @@ func Settle(w *experiments.World, wait Wait) (Prospect, Pending, error) {
 	for {
 		p := Look(w, wait.Changed, wait.InForce...)
 		pending, now := wait.For(p), w.Engine.Now()
-		if pending.Cause == Settled || now >= latest || wait.Events > 0 && w.Engine.Processed() >= wait.Events {
+		spent := now >= latest || wait.Events > 0 && w.Engine.Processed() >= wait.Events
+		if pending.Cause == Settled || spent {
 			return p, pending, nil
 		}
 		// A system may be done long before its latest instant. Steps that grow keep the looks few.

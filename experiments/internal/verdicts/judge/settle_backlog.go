@@ -117,10 +117,11 @@ func (b *Backlog) Trend() Trend {
 	ended := b.Arrived - b.Growth()
 	// While long jobs fill a system that has room, ever more of them end.
 	fills := float64(2*b.endedLate-ended) > max(float64(ended)/20, 3*math.Sqrt(float64(ended)))
+	goesOn, beyondChance := !fills && 3*late >= growth, growth > 3*wanders || slices.IsSorted(b.sizes[:])
 	switch {
 	case ended == 0 && (b.Stranded > 0 || b.Waiting() >= least):
 		return Stalled
-	case growth >= least && !fills && 3*late >= growth && (growth > 3*wanders || slices.IsSorted(b.sizes[:])):
+	case growth >= least && goesOn && beyondChance:
 		return PilesUp
 	case -growth > 3*varies:
 		return WorkedOff

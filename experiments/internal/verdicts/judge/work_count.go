@@ -35,7 +35,7 @@ func Fates(o *experiments.Observation, load string, window measure.Window) iter.
 // each operation of a load, once its fate is final or the run is over.
 func HearFates(g *experiments.Gathering, load string, hear func(Invocation, Fate)) {
 	want := wanted(g, load)
-	want.hearers = append(want.hearers, hear)
+	want.listeners = append(want.listeners, hear)
 }
 
 // KeepFates has a run that gathers its measures keep the operations of a load, and what Entries needs.
@@ -76,8 +76,8 @@ func (w *Work) numberOf(load string) int {
 
 // demand is what the measures of a run that gathers them want of the fates of a load.
 type demand struct {
-	hearers []func(Invocation, Fate)
-	kept    bool
+	listeners []func(Invocation, Fate)
+	kept      bool
 }
 
 func wanted(g *experiments.Gathering, load string) *demand {
@@ -109,7 +109,7 @@ func (w *Work) gather(load int, over bool) {
 			if !over && (r.At > w.now() || mayReturn) {
 				return false
 			}
-			for _, hear := range want.hearers {
+			for _, hear := range want.listeners {
 				hear(op.Invocation, r.Fate)
 			}
 			if want.kept {

@@ -70,7 +70,8 @@ func IsOptional(o *experiments.Observation, write ask.ID, callers []string) bool
 // behind that. Without callers, any counts.
 func (w *Work) isOptional(op *operation, id ask.ID, callers []string) bool {
 	for p := op.parts; p != nil; p = p.next {
-		if p.optional && id >= p.id && uint64(id-p.id) < uint64(p.ways) && (callers == nil || slices.Contains(callers, p.caller.from)) {
+		covers := id >= p.id && uint64(id-p.id) < uint64(p.ways)
+		if p.optional && covers && (callers == nil || slices.Contains(callers, p.caller.from)) {
 			return true
 		}
 	}

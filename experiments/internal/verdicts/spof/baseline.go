@@ -84,10 +84,11 @@ func (s *Study) watchBaseline(r *Result) (err error) {
 	// Where a few deadlines cost more than a whole run should, or closed clients each wait for theirs,
 	// runs are long only because failures are slow. A baseline that has settled need not go along.
 	closed := s.lag > time.Second && !slices.ContainsFunc(s.stage.Loads, func(l experiments.Load) bool { return l.Open != nil })
-	if s.sight = sim.Never; (12*s.lag > s.usual || closed && work.sum("").served() >= 10*failedLeast) && s.Watch == 0 {
-		s.sight = sim.Time(s.at + s.horizon + min(s.lag, s.horizon))
+	slowToFail := 12*s.lag > s.usual || closed && work.sum("").served() >= 10*failedLeast
+	if s.baselineEnd = sim.Never; slowToFail && s.Watch == 0 {
+		s.baselineEnd = sim.Time(s.at + s.horizon + min(s.lag, s.horizon))
 	}
-	answers, other := s.baselines[0].tally(sim.Time(s.at), sim.Time(s.at+s.horizon), min(s.sight, sim.Time(s.at+s.horizon+s.lag)), nil)
+	answers, other := s.baselines[0].tally(sim.Time(s.at), sim.Time(s.at+s.horizon), min(s.baselineEnd, sim.Time(s.at+s.horizon+s.lag)), nil)
 	if err = cmp.Or(err, other); err != nil {
 		return err
 	}

@@ -66,7 +66,7 @@ type Study struct {
 	baselines      []*watch // by replication
 	parts          []part   // that the baseline serves
 	eventRate      float64  // of the baseline, in a second
-	sight          sim.Time // up to which a baseline is run
+	baselineEnd    sim.Time // up to which a baseline is run
 	usuallyWaiting int64    // requests, for their turn in the baseline
 	losses         []*Loss
 	begun          Result // what the baseline has told

@@ -45,7 +45,7 @@ func appendTimers(all []time.Duration, n *document.Node) []time.Duration {
 	rounds := 1.0
 	for _, e := range n.Entries {
 		count, err := strconv.ParseFloat(e.Value.Text, 64)
-		if key := e.Key.Text; err == nil && (key == "fall" || key == "threshold" || key == "failure-threshold" || strings.HasSuffix(key, "-limit")) {
+		if key := e.Key.Text; err == nil && (slices.Contains([]string{"fall", "threshold", "failure-threshold"}, key) || strings.HasSuffix(key, "-limit")) {
 			rounds = max(rounds, count)
 		}
 	}

@@ -55,7 +55,7 @@ func (p *pair) spent(events uint64) bool {
 // events returns what the time since the loss has cost. A run in which nothing works is cheap, but
 // its baseline has to go as far.
 func (p *pair) events() uint64 {
-	return max(p.run.world.Engine.Processed()-p.warmUp, uint64(dist.Saturate(p.eventRate*max(0, min(p.now(), p.sight).Sub(sim.Time(p.at))).Seconds())))
+	return max(p.run.world.Engine.Processed()-p.warmUp, uint64(dist.Saturate(p.eventRate*max(0, min(p.now(), p.baselineEnd).Sub(sim.Time(p.at))).Seconds())))
 }
 
 // patient tells whether harm has had the time to end by itself. No Outlook covers clients, each
@@ -221,14 +221,15 @@ func (p *pair) repeats() bool {
 	}
 	p.seen = p.look(sim.Time(p.at + p.length()/2))
 	v, first := &p.seen, p.first.Outcome
-	return v.Why == "" && !v.strained && (v.Outcome == first || v.Outcome == Harmless && first == Recovers)
+	agrees := v.Outcome == first || v.Outcome == Harmless && first == Recovers
+	return v.Why == "" && !v.strained && agrees
 }
 
 // tallies counts the requests of both that were sent between two times since the loss.
 func (p *pair) tallies(from, to time.Duration) (run, baseline tally) {
 	begin, end := sim.Time(p.at+from), sim.Time(p.at+min(to, max(p.length()-p.lag, min(p.horizon, p.length()/2))))
 	run, err := p.run.tally(begin, end, p.now(), p.loss.Along)
-	baseline, other := p.baseline.tally(begin, end, min(p.now(), p.sight), p.loss.Along)
+	baseline, other := p.baseline.tally(begin, end, min(p.now(), p.baselineEnd), p.loss.Along)
 	p.err = cmp.Or(p.err, err, other)
 	return run, baseline
 }
@@ -238,7 +239,8 @@ func (p *pair) account(t *trial) {
 	run, baseline := p.tallies(0, p.horizon)
 	t.answers = cost{baseline.answered - run.answered, baseline.answered}
 	t.work = cost{baseline.served() - run.served(), baseline.served()}
-	t.doubtful = t.Outcome == Harmless && (p.seen.strained || p.run.bound() != nil) || t.Outcome == Degrades && t.Failing > 0.75
+	barelyHarmless := t.Outcome == Harmless && (p.seen.strained || p.run.bound() != nil)
+	t.doubtful = barelyHarmless || t.Outcome == Degrades && t.Failing > 0.75
 	if t.Outcome != Harmless {
 		return
 	}

@@ -42,7 +42,8 @@ func (p *pair) look(from sim.Time) view {
 		all, usually = all.plus(is.count), usually.plus(usual.count)
 		// Closed clients fail only once in a deadline, so what they would have sent counts too.
 		load := run.sum(of.load)
-		dead := load.served() == 0 && (load.failed() >= failedLeast || load.Counts[judge.Declined] == 0 && baseline.sum(of.load).served() >= 10*failedLeast)
+		heldBack := load.Counts[judge.Declined] == 0 && baseline.sum(of.load).served() >= 10*failedLeast
+		dead := load.served() == 0 && (load.failed() >= failedLeast || heldBack)
 		switch p.judgePart(&v, of, is, usual, dead) {
 		case Stops:
 			stopped = append(stopped, of)
@@ -66,10 +67,10 @@ func (p *pair) look(from sim.Time) view {
 
 // inSight returns the span of the baseline that stands for one of a run.
 func (s *Study) inSight(from, to sim.Time) (sim.Time, sim.Time) {
-	if to <= s.sight {
+	if to <= s.baselineEnd {
 		return from, to
 	}
-	return max(sim.Time(s.at), s.sight-(to-from)), s.sight
+	return max(sim.Time(s.at), s.baselineEnd-(to-from)), s.baselineEnd
 }
 
 // judgePart returns the outcome for one part; dead says that its whole load is stopped.

@@ -15,7 +15,12 @@ const up = "FAULT.life / (FAULT.life + FAULT.repair)"
 
 // wears tells whether the measure is the availability of machines that fail and are repaired.
 func (s subject) wears() bool {
-	return (s.Measure.Name == "yield" || s.Measure.Name == "uptime") && s.Args["when"] == "" && s.suffers("crash") && s.fault.Life != nil && s.fault.Mend != nil
+	return (s.Measure.Name == "yield" || s.Measure.Name == "uptime") && s.renews("crash")
+}
+
+// renews tells whether the measure is of a whole run in which a kind of fault alternates with its repair.
+func (s subject) renews(kind string) bool {
+	return s.Args["when"] == "" && s.suffers(kind) && s.fault.Life != nil && s.fault.Mend != nil
 }
 
 func ofRegister(s subject) form {
@@ -238,7 +243,7 @@ func ofArray(s subject) form {
 		read  = "(5.5ms + 0.5 / 120/s + SYSTEM.block / 150MB/s)"
 		mttdl = "mttdl(SYSTEM.level, SYSTEM.disks, FAULT.life, FAULT.repair.time) / SYSTEM.arrays"
 	)
-	wears := s.suffers("fail") && s.fault.Life != nil && s.fault.Mend != nil && s.Args["when"] == ""
+	wears := s.renews("fail")
 	seeks := s.key("disk").Text == "hdd" && s.key("disks").Text == "1" && s.key("order").Text == "keys" && len(s.Faults) == 0
 	switch name := s.Measure.Name; {
 	case name == "ios" && s.Args["kind"] != "" && (len(s.Faults) == 0 || strings.HasPrefix(s.Args["when"], "before ")):
