@@ -1,0 +1,4 @@
+// Step1 keeps the values of one machine in memory. It loses them in a crash.
+//
+// docs/extending/tutorial.md explains it.
+package main
