@@ -71,7 +71,7 @@ type System struct {
 type Difference struct {
 	Product string // such as "ZooKeeper"
 	Text    string // what the product does, what the kind does, and which parameter comes closer
-	// When is a condition such as "events(split-brain) > 0"; docs/systems/products.md has the operands. A run
+	// When is a condition such as "events(split-brain) > 0"; docs/extending/kinds.md has the operands. A run
 	// that fulfils it prints Text beside its answer. Empty: the difference is only listed.
 	When string
 }

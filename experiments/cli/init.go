@@ -102,8 +102,7 @@ func vacant(dir string) error {
 	return nil
 }
 
-// newModule returns the texts of a module's files by their names. The program is
-// the one of docs/extending/library.md, word for word.
+// newModule returns the texts of a module's files by their names.
 func newModule(dir, source string) (map[string][]byte, error) {
 	path, err := filepath.Abs(dir)
 	if err != nil {

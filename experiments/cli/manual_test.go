@@ -123,13 +123,13 @@ func TestManualScenariosDecode(t *testing.T) {
 	}
 }
 
-// The library page quotes programs that TestInit and ExampleExecute compile and run.
+// The library page quotes ExampleExecute. The tutorial has tests of its own.
 func TestManualQuotesTestedGo(t *testing.T) {
 	starter := projectFile(t, "experiments/cli/starter/main.go.txt")
 	if lines := strings.Count(starter, "\n"); lines >= 60 {
 		t.Errorf("the student's program takes %d lines, want under 60", lines)
 	}
-	tested := oneLine(starter + projectFile(t, "experiments/run/example_test.go"))
+	tested := oneLine(projectFile(t, "experiments/run/example_test.go"))
 	for _, b := range codeBlocks(projectFile(t, "docs/extending/library.md")) {
 		if b.language == "go" && !strings.Contains(tested, oneLine(b.text)) {
 			t.Errorf("no tested program has:\n%s", b.text)

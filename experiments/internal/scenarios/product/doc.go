@@ -4,6 +4,6 @@
 //	settings ──▶ keys, cases ──▶ keys of the kind, under the scenario's own
 //	    └──────▶ differences ──▶ conditions on a run ──▶ Met
 //
-// docs/systems/products.md describes the file and its expressions. A stored scenario holds the files of its
+// docs/extending/kinds.md describes the file and its expressions. A stored scenario holds the files of its
 // products, so that a later correction changes no old result.
 package product
