@@ -148,9 +148,10 @@ func spelled(n *document.Node) string {
 	return n.String()
 }
 
+// ofAxes returns the sliders whose scale is an axis of the study. An axis of one value is no scale.
 func (p panel) ofAxes() (sliders []Slider) {
 	for _, axis := range p.file.Study.Axes {
-		if k, ok := p.parameter(axis.Path); ok {
+		if k, ok := p.parameter(axis.Path); ok && len(axis.Values) > 1 {
 			sliders = append(sliders, k.slider(thinned(axis.Values))...)
 		}
 	}
