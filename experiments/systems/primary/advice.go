@@ -67,15 +67,19 @@ func (o *options) noSuccessor() string {
 				"Add a machine at another site, or set hear: all-reachable, which allows two primaries.", site.Name)
 		case 2*left > all && left < votes:
 			return fmt.Sprintf("if site %s fails with the primary, no backup is promoted, because an acknowledged write may be only at that site. "+
-				"Set ack: %d, or set hear: all-reachable, which can lose writes.", site.Name, largest(sites))
+				"Set ack: %d, or set hear: all-reachable, which can lose writes.", site.Name, largestMinority(sites, all))
 		}
 	}
 	return ""
 }
 
-func largest(sites []experiments.Site) (machines int64) {
+// largestMinority returns the machines of the largest site that the others can outvote. With that
+// many acks a write has left such a site, and the machines outside it can still give them all.
+func largestMinority(sites []experiments.Site, all int64) (machines int64) {
 	for _, site := range sites {
-		machines = max(machines, site.Machines)
+		if 2*site.Machines < all {
+			machines = max(machines, site.Machines)
+		}
 	}
 	return machines
 }
