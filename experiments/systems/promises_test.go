@@ -2,6 +2,7 @@ package systems_test
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -50,8 +51,9 @@ var promised = map[string]struct {
 	"backlog":      {replications: 2, long: 10},
 	"cache":        {replications: 1, long: 4},
 	"hdfs":         {replications: 2, long: 10},
-	"lent-storage": {replications: 2, long: 6},
+	"lent-storage": {replications: 2, long: 12},
 	"parity-disk":  {replications: 1, long: 6},
+	"queue":        {long: 20},
 	"sharding":     {replications: 2, long: 6},
 
 	"dynamodb-2015": {replications: 1, long: 6},
@@ -89,7 +91,9 @@ func TestLessonsComeOut(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if said := report.Conclusion(r); report.Count(r).Undecided == 0 && strings.Count(text.WrapSoft(said, 80), "\n") > 1 {
+				// What is undecided, and runs that fall into two groups, each add a sentence.
+				isPlain := report.Count(r).Undecided == 0 && (seed == 1 || !slices.ContainsFunc(r.Variants, func(v run.Variant) bool { return v.Collapse != nil }))
+				if said := report.Conclusion(r); isPlain && strings.Count(text.WrapSoft(said, 80), "\n") > 1 {
 					t.Errorf("seed %d: the conclusion takes more than two lines: %s", seed, said)
 				}
 				if seed == 1 && settings == nil && (replications == 0 || replications == f.Study.Replications) {
