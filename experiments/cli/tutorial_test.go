@@ -172,11 +172,16 @@ func (s *student) command(line string) string {
 	return printed
 }
 
-// The sections after the steps hunt for longer, and are left to the long tier.
+// Each program takes seconds to link, so those of step 1 and after the steps run only in the long tier.
 func TestTutorialCommands(t *testing.T) {
 	tier.Middle(t)
 	t.Parallel()
 	s, sections := newStudent(t), tutorialSections(t)
+	if !scenariotest.Long() {
+		sections[0] = slices.DeleteFunc(sections[0], func(b codeBlock) bool {
+			return b.language == "text" || strings.HasPrefix(b.text, "go run")
+		})
+	}
 	for _, b := range slices.Concat(sections[:tutorialSteps]...) {
 		s.do(b)
 	}
