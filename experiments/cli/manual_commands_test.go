@@ -44,9 +44,14 @@ func newDesk(t testing.TB) desk {
 		t.Fatal(err)
 	}
 	write(t, filepath.Join(d.dir, sample), projectFile(t, sample))
+	pageOf := map[string]string{}
 	for _, page := range manualPages(t) {
 		for _, b := range codeBlocks(projectFile(t, page)) {
 			if name := b.fileName(); name != "" {
+				if pageOf[name] != "" {
+					t.Fatalf("%s and %s both have a file %s", pageOf[name], page, name)
+				}
+				pageOf[name] = page
 				write(t, filepath.Join(d.dir, name), b.text)
 			}
 		}

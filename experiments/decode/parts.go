@@ -37,7 +37,7 @@ func Parts() []Part {
 			"variants, write the name of one before the measure, as in {abd: yield(users)}. The conclusion is printed only if all expectations are met. Otherwise, or if there is no conclusion, a sentence about the primary measure is printed.",
 			`conclusion: "{yield(users)} of the requests were answered in time."`, nil},
 		{"links", "the scenario", "How messages travel between machines. A distribution alone is the latency of a link, one way. A/B is the link between two sites or zones, in both directions. " +
-			"By default, latencies vary. If all were the same, no message would overtake another, and many broken stores would look right.",
+			"It may have several paths, in the order of preference, as in A/B: {paths: {north: 1ms, south: 3ms}}. By default, latencies vary. If all were the same, no message would overtake another, and many broken stores would look right.",
 			`links: {default: "lognormal(5ms, 0.4)", local: 1ms, A/B: {latency: 40ms, loss: 1%}}`,
 			append(d.linksTable(s, new(regions)), d.linkTable(new(network.Link))...)},
 		{"clocks", "the scenario", "How wrong the clocks of the machines are, drawn once for each machine. By default, they are right.",

@@ -24,7 +24,7 @@ func TestTheTheoremAsAPicture(t *testing.T) {
 	if err := (plots.Style{Width: plots.DoubleColumn}).WriteSVG(&drawn, figure); err != nil {
 		t.Fatal(err)
 	}
-	golden.Equal(t, "../../plots/testdata/spacetime.svg", drawn.Bytes())
+	golden.Equal(t, "../../docs/pictures/spacetime.svg", drawn.Bytes())
 }
 
 // theorem shows the two operations of the probe, side by side in two stores.

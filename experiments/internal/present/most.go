@@ -256,7 +256,11 @@ func (c *Capacity) Tell(p *Page) {
 	p.Line("")
 	p.probes(&c.limit)
 	p.Line("")
-	p.Verbatim(p.Wrap(strings.Join(append(c.notes(), "95% intervals. More: nines explain most"), " "), p.Style.Width))
+	notes := c.notes()
+	if c.Best != nil && slices.ContainsFunc(c.Candidates, func(other *probe) bool { return other.Runs > 0 && other.Seconds < c.Best.Seconds }) {
+		notes = append(notes, "Some other values had shorter runs, and can look too good.")
+	}
+	p.Verbatim(p.Wrap(strings.Join(append(notes, "95% intervals. More: nines explain most"), " "), p.Style.Width))
 }
 
 // probes prints the values around the limit.

@@ -45,7 +45,6 @@ type member struct {
 
 // file is one version of what a key names.
 type file struct {
-	key     uint64
 	value   ask.Value
 	hashes  hashes
 	pieces  []*piece // by index; nil: none is listed
@@ -159,7 +158,7 @@ func (b *catalog) enter(key uint64, r record) *file {
 	if b.cluster.observer.promise(key, r.places != nil); r.places == nil {
 		return nil
 	}
-	f := &file{key: key, value: r.value, hashes: r.hashes, pieces: make([]*piece, b.cluster.code.pieces)}
+	f := &file{value: r.value, hashes: r.hashes, pieces: make([]*piece, b.cluster.code.pieces)}
 	b.files[key] = f
 	for _, p := range r.places {
 		b.list(f, p)

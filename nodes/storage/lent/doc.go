@@ -14,7 +14,7 @@
 // enough of them, checks their hashes, and writes the missing ones to other devices. It also
 // asks each device for a random piece now and then, and disqualifies one that fails too often.
 //
-// The broker acts only on what it hears. What is true is kept in a ledger, which the protocol
+// The broker acts only on what it hears. What is true is kept by an observer, which the protocol
 // never reads: see [History].
 //
 // # Size
