@@ -11,7 +11,7 @@
 // Each key holds a number and the list of its writes. Reads return both, so that the checks can
 // tell the order of the writes. A transfer takes 10 from its first account for each of the others.
 // A read, write, compare-and-set, read-many or write-many is one operation, which is atomic at
-// every level and meets no conflict.
+// every level and meets no conflict. In a schedule, w1(x) without a value only appends to the list.
 //
 // The tests break each rule of the protocol, and a check must notice. With NINES_LONG=1 they run
 // 10,000 random worlds. None may break a rule, and after healing each must commit again and have
