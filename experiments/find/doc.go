@@ -38,7 +38,8 @@
 // the goals. A measure that is the same in all of them counts as exact. The interval of a cost is its
 // range over the ends of the measures' intervals, which assumes that it only rises, or only falls,
 // with each. Runs are doubled up to six times, until the order is known, the difference is known to
-// be below 1% of the cost, or the budget is short.
+// be below 1% of the cost, or the budget is short. An order of costs that stays open leaves the answer
+// decided. It is undecided if the budget does not reach every candidate.
 //
 // # The highest load
 //

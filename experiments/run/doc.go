@@ -33,7 +33,9 @@
 // Of a run that is to go on for ever the warm-up is left out, for each measure
 // by itself. Several such runs are samples like others, and a percentile is over
 // the values of all of them. A single long run is cut into batches that stand for
-// runs (Law, section 9.5.3).
+// runs (Law, section 9.5.3). They give only the interval, and the value is that of the
+// whole run. A share takes the ratio of the batches' sums, and a percentile the
+// percentiles of the batches (sectioning).
 //
 // # Collapses
 //

@@ -35,7 +35,8 @@
 // (outcome, reason, and the system and fault where it began), one degraded, the slowest success of a
 // load and verb, a second one if its time went elsewhere, and the median beside the slowest.
 //
-// The export is one line, and the same run and start give the same bytes. In it:
+// The export is one line, and the same run and start give the same bytes. Its times are the true
+// ones, and not those of a machine's clock. In it:
 //
 //	resource       a machine: service.name is its system or load (web.balancer for a
 //	               balancer), service.instance.id its name, cloud.availability_zone its

@@ -36,9 +36,12 @@
 //
 // Each row is a stratum with a regression estimator on the length of the fault, and on whether it
 // hits a leader. Long repairs have strata of their own, and so have common causes and each number
-// of faults at once. Rows get episodes by Neyman allocation (Cochran, Sampling Techniques, chapters
-// 5 and 7). The calendar finds rare meetings by importance sampling. In a [Sweep], points that
-// differ only in rates and repair times share episodes.
+// of faults at once. Meetings are told apart by their risks, and by the system that one risk hits
+// twice, but not by other choices of their targets.
+//
+// Rows get episodes by Neyman allocation (Cochran, Sampling Techniques, chapters 5 and 7). The
+// calendar finds rare meetings by importance sampling. In a [Sweep], points that differ only in
+// rates and repair times share episodes.
 //
 // # Shared episodes
 //

@@ -15,7 +15,9 @@
 // waits may end at any moment, and another can take its place.
 //
 // A task makes one shard, or the merge. Its command is "nines task", which reads the rest
-// from the folder. No setting of the scenario passes through a script or a manifest.
+// from the folder. No setting of the scenario passes through a script or a manifest. Unless
+// --program names another, tasks call the copy of the program on Slurm, and nines in the image
+// on Kubernetes. The image needs no shell, and tasks use no network.
 //
 // Sources: sbatch(1) and squeue(1) of Slurm 22.05, and the Job API batch/v1.
 //
