@@ -16,8 +16,8 @@ const modulePath = "nines"
 var Source fs.FS
 
 // findSource returns the folder with the source of nines, absolute. Where it
-// is not told, it is where this program was compiled from, or above the
-// program, or above here.
+// is not told, it is the clone in which the user stands, so that init --system writes
+// into no other. Else it is where this program was compiled from, or above the program.
 func findSource(told string) (string, error) {
 	if told != "" {
 		path, err := filepath.Abs(told)
@@ -42,14 +42,14 @@ func findSource(told string) (string, error) {
 // startingPoints are folders at or below which the source may be. What the
 // system does not tell is left out.
 func startingPoints() (dirs []string) {
+	if here, err := os.Getwd(); err == nil {
+		dirs = append(dirs, here)
+	}
 	if _, file, _, ok := runtime.Caller(0); ok && filepath.IsAbs(file) {
 		dirs = append(dirs, filepath.Dir(file))
 	}
 	if program, err := os.Executable(); err == nil {
 		dirs = append(dirs, filepath.Dir(program))
-	}
-	if here, err := os.Getwd(); err == nil {
-		dirs = append(dirs, here)
 	}
 	return dirs
 }
