@@ -31,8 +31,7 @@
 //
 // # Cost
 //
-// Orders that wait for a system keep retrying, so a run's cost grows faster than the outage. In
-// one trial, an outage that was ten times as long made 27 times the events.
+// Orders that wait for a system keep retrying, so a run's cost grows faster than the outage.
 //
 // # Evidence
 //

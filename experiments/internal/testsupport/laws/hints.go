@@ -1,7 +1,6 @@
 package laws
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,32 +10,10 @@ import (
 // each is run again, and the search begins if there is none or if it has gone stale.
 type Hints map[string]string
 
-// ParseHints reads what String printed.
-func ParseHints(text string) Hints {
-	hints := make(Hints)
-	for line := range strings.Lines(text) {
-		if name, hint, ok := strings.Cut(strings.TrimSpace(line), hintSeparator); ok && line[0] != '#' {
-			hints[name] = hint
-		}
-	}
-	return hints
-}
-
 const hintSeparator = " | "
 
 // inLesson is the hint of a key that needs a longer run than a search makes, and acts in a shipped scenario.
 const inLesson = "lesson"
-
-// String prints a line for each key: its value, the weather, the replication, the kind of
-// the helper, and the other keys.
-func (h Hints) String() string {
-	var lines []string
-	for name, hint := range h {
-		lines = append(lines, name+hintSeparator+hint+"\n")
-	}
-	slices.Sort(lines)
-	return strings.Join(lines, "")
-}
 
 func (s *Suite) hintName(k *key) string {
 	if s.kind == nil {
@@ -69,18 +46,4 @@ func (s *Suite) recall(k *key) *witness {
 		return nil
 	}
 	return w
-}
-
-// Remember adds the witnesses that the suite has found to its Hints.
-func (s *Suite) Remember() {
-	for k, w := range s.witnesses {
-		if w == nil {
-			continue
-		}
-		fields := []string{w.value, w.weather.name, fmt.Sprint(w.replication), w.otherKind}
-		for _, c := range w.beside {
-			fields = append(fields, c.String())
-		}
-		s.Hints[s.hintName(k)] = strings.Join(fields, hintSeparator)
-	}
 }

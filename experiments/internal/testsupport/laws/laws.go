@@ -2,12 +2,12 @@ package laws
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"nines/experiments"
 	"nines/experiments/document"
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/param"
 	"nines/experiments/policies"
 )
@@ -29,8 +29,9 @@ type Suite struct {
 	registry *experiments.Registry
 	kind     *experiments.System // nil: the policies of a load are checked
 	name     string              // of that kind, or of a product over it
-	product  *product.Product    // nil: the kind itself is checked
 	full     bool
+	// product has the checks that a product brings in the place of its kind's. It is nil for a kind.
+	product map[experiments.Law]func()
 
 	root      string   // the path to the table of the keys
 	guests    []string // the kinds that are valid without any setting
@@ -62,23 +63,6 @@ func New(registry *experiments.Registry, kind *experiments.System, full bool) *S
 	return s
 }
 
-// OfProduct returns the suite of a product. It has the exceptions of its kind. Effect and Defaults
-// are about its settings, because the suite of the kind tries the keys.
-func OfProduct(registry *experiments.Registry, p *product.Product, full bool) *Suite {
-	s := newSuite(registry, "systems."+store, full)
-	s.kind, s.name, s.product = p.Kind, p.Name, p
-	s.setups = s.findSetups()
-	return s
-}
-
-// OfLoads returns the suite of the policies of a load. Only Effect and Defaults apply.
-func OfLoads(registry *experiments.Registry, full bool) *Suite {
-	s := newSuite(registry, "load.users", full)
-	s.setups = []setup{nil}
-	s.keys = s.findKeys(policyTable(), nil)
-	return s
-}
-
 func policyTable() []param.Param { return new(policies.Policies).Params() }
 
 func newSuite(registry *experiments.Registry, root string, full bool) *Suite {
@@ -106,9 +90,7 @@ func (s *Suite) Check(law experiments.Law) (problems []string) {
 		experiments.Effect: s.effect, experiments.Healing: s.healing, experiments.Proportion: s.proportion,
 		experiments.Foresight: s.foresight,
 	}
-	if s.product != nil {
-		checks[experiments.Effect], checks[experiments.Defaults] = s.effectOfSettings, s.defaultsOfSettings
-	}
+	maps.Copy(checks, s.product)
 	checks[law]()
 	var exceptions []experiments.Exception
 	if s.kind != nil {

@@ -5,9 +5,31 @@ import (
 	"slices"
 	"strconv"
 
+	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/scenarios/product"
 )
+
+// OfProduct returns the suite of a product. It has the exceptions of its kind. Effect and Defaults
+// are about its settings, because the suite of the kind tries the keys.
+func OfProduct(registry *experiments.Registry, p *product.Product, full bool) *Suite {
+	s := newSuite(registry, "systems."+store, full)
+	s.kind, s.name = p.Kind, p.Name
+	s.product = map[experiments.Law]func(){
+		experiments.Effect:   func() { s.effectOfSettings(p) },
+		experiments.Defaults: func() { s.defaultsOfSettings(p) },
+	}
+	s.setups = s.findSetups()
+	return s
+}
+
+// OfLoads returns the suite of the policies of a load. Only Effect and Defaults apply.
+func OfLoads(registry *experiments.Registry, full bool) *Suite {
+	s := newSuite(registry, "load.users", full)
+	s.setups = []setup{nil}
+	s.keys = s.findKeys(policyTable(), nil)
+	return s
+}
 
 // configure returns the change that gives a setting of the product a value.
 func (s *Suite) configure(setting product.Setting, value string) string {
@@ -39,14 +61,14 @@ func (t *trial) meaning() string {
 
 // effectOfSettings demands that each value of a setting changes the meaning or gets a warning, and
 // that some value changes the meaning, alone or beside one other setting.
-func (s *Suite) effectOfSettings() {
+func (s *Suite) effectOfSettings(p *product.Product) {
 	beside := [][]string{nil, s.size(store, s.kind.Kind, 1), {s.root + ".groups.readers={}"}} // some act only on one machine, or on consumers
-	for _, setting := range s.product.Settings {
+	for _, setting := range p.Settings {
 		for _, change := range s.others(setting) {
 			beside = append(beside, []string{change})
 		}
 	}
-	for _, setting := range s.product.Settings {
+	for _, setting := range p.Settings {
 		acts := false
 		for i := 0; i < len(beside) && !acts; i++ {
 			for _, u := range s.setups {
@@ -70,7 +92,7 @@ func (s *Suite) effectOfSettings() {
 }
 
 // defaultsOfSettings writes out each default, and then all of the product, as a results folder does.
-func (s *Suite) defaultsOfSettings() {
+func (s *Suite) defaultsOfSettings(p *product.Product) {
 	for _, u := range s.setups {
 		settings := s.sized(u, 3)
 		without := s.try(plain, settings...)
@@ -81,7 +103,7 @@ func (s *Suite) defaultsOfSettings() {
 				s.note(name, fmt.Sprintf("to write it out changes the run of %v, or warns: %q", with, with.file.Warnings))
 			}
 		}
-		for _, setting := range s.product.Settings {
+		for _, setting := range p.Settings {
 			if setting.Default == "" {
 				continue
 			}
