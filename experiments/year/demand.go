@@ -62,6 +62,7 @@ func (s *Study) setStage() error {
 		case s.Loads != nil && !slices.Contains(s.Loads, l.Name), s.Loads == nil && l.Flood:
 		case mean > 0:
 			d.counted, d.mean, s.rate, s.lag = true, mean, s.rate+mean, max(s.lag, l.Deadline)
+			s.remarkOnClients(l, mean)
 		default:
 			s.remark("The requests of %s are not counted, because it is not an open load that lasts.", l.Name)
 		}
@@ -211,4 +212,13 @@ func (w *watch) turn() (d time.Duration) {
 		}
 	}
 	return d
+}
+
+// remarkOnClients says if clients choose among machines, and ask so seldom that the first request of each
+// after a fault may cost more than the failover. A reader would blame the protocol.
+func (s *Study) remarkOnClients(l *experiments.Load, rate float64) {
+	const seldom = 5 // seconds between two requests of a client
+	if clients := float64(cmp.Or(l.Users, 100)); clients > 1 && clients/rate >= seldom && len(s.stage.Askable(l)) > 1 {
+		s.remark("Each of the %g clients of %s asks only every %.0f s, and finds out by itself that a machine is down. To see the failover alone, give the load users: 1.", clients, l.Name, clients/rate)
+	}
 }

@@ -124,6 +124,9 @@ func (s *Study) checkRisks() error {
 		if length, _ := r.Length(); r.Every != nil && length > overlapMax*r.Every.Mean() {
 			return refuse("the fault %s strikes more than %d times before its first strike is over; make it shorter or rarer", r.Name, overlapMax)
 		}
+		if r.Target.Each && s.isOfSites(r.Target.Groups[0]) {
+			s.remark("In %s, each machine fails by itself. For the loss of a whole site, write a fault for each site, without each().", r.Name)
+		}
 		if r.longTail {
 			s.remark("A few repairs of %s are extremely long. Faults that meet them may cost more than the interval says.", r.Name)
 		}
@@ -138,6 +141,13 @@ func (s *Study) checkRisks() error {
 		}
 	}
 	return nil
+}
+
+// isOfSites tells whether a selector names several sites, and nothing else.
+func (s *Study) isOfSites(selector experiments.Selector) bool {
+	return selector.Any != nil && !slices.ContainsFunc(selector.Any, func(one experiments.Selector) bool {
+		return !slices.ContainsFunc(s.scenario.Sites, func(site experiments.Site) bool { return site.Name == one.Name })
+	})
 }
 
 func newRisk(f *experiments.Fault, w *experiments.World) *risk {
