@@ -13,6 +13,8 @@ type Availability struct {
 	Curve
 	Downtime    string       // names the other side
 	Annotations []Annotation // one for each line
+	// Names replace the legend's own entries, "reference" and "with what was never seen".
+	Names map[string]string
 }
 
 // Annotation is what stands beside a line.
@@ -114,9 +116,10 @@ func (a Availability) entries() (all []keyEntry) {
 		add("goal", goalStyle, nil)
 	}
 	if slices.ContainsFunc(a.Annotations, func(n Annotation) bool { return slices.ContainsFunc(n.Reference, drawable) }) {
-		add("reference", dashed, nil)
+		add(cmp.Or(a.Names["reference"], "reference"), dashed, nil)
 	}
-	add("with what was never seen", dotted, lineStyle.boundMarker)
+	const unseen = "with what was never seen"
+	add(cmp.Or(a.Names[unseen], unseen), dotted, lineStyle.boundMarker)
 	return all
 }
 

@@ -35,7 +35,7 @@ var answerKinds = []answerKind{
 	{present.CurvesFile, sweepYear, func(_ *app, dir string) (present.Answer, error) { return present.ReadCurves(filesOf(dir)) },
 		func(dir string) string {
 			return "to compare it, name another folder of sweep --year, or two of its variants: DIR:VARIANT\n" +
-				"to repeat it, with the same flags:  " + commandLine("sweep", filepath.Join(dir, present.ScenarioFile), "--year")
+				"to repeat it, with the seed and flags in its request.json:  " + commandLine("sweep", filepath.Join(dir, present.ScenarioFile), "--year")
 		}},
 	{present.YearFile, "year", func(_ *app, dir string) (present.Answer, error) { return present.ReadYear(filesOf(dir)) },
 		func(dir string) string {

@@ -125,6 +125,10 @@ func TestCurvesOpen(t *testing.T) {
 	if svg := textOf(t, "paper/nines.svg"); !strings.Contains(svg, "Lifetimes") || !strings.Contains(svg, "solo") {
 		t.Error("the figure lacks the words of the flags")
 	}
+	nines(cli.Met, "plot out --title none --name reference=binomial -o bare")
+	if svg := textOf(t, "bare/nines.svg"); strings.Contains(svg, ">none<") || !strings.Contains(svg, "binomial") {
+		t.Error("the figure has a title, or keeps the name of its reference")
+	}
 	if text := nines(cli.Met, "explain ./out --variant two", "two"); strings.Contains(text, "dead") {
 		t.Errorf("--variant shows another:\n%s", text)
 	}

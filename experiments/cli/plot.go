@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"nines/experiments"
 	"nines/experiments/figures"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/report"
@@ -63,6 +64,9 @@ words, as the keys of a figure in the scenario do.`,
 func (a *app) plot(dir string, f *plotFlags) error {
 	if f.style != (plots.Style{}) && f.folder == "" {
 		return misused("%s has its figures for a screen: -o keeps other ones in another folder", dir)
+	}
+	if f.labels.title == experiments.NoCaption {
+		f.labels.title = " " // an empty one would let the figure keep its own
 	}
 	if f.labels.given() && f.folder == "" {
 		return misused("%s has its figures as its scenario asks for them: -o keeps other ones in another folder", dir)

@@ -22,7 +22,7 @@ type labelFlags struct {
 
 func (l *labelFlags) declare(flags *pflag.FlagSet) {
 	flags.Var(countFlag(&l.number), "figure", "draw only the figure of this number, with which its files begin")
-	flags.Var(textFlag(&l.title, "TEXT", "", "a title"), "title", "the title above the figure")
+	flags.Var(textFlag(&l.title, "TEXT", "", "a title"), "title", "the title above the figure, or none")
 	flags.Var(textFlag(&l.X, "TEXT", "", "a label"), "x-label", "the name of the lower axis")
 	y := namesFlag(&l.Y)
 	y.kind = "TEXT"

@@ -96,7 +96,7 @@ func (p *picture) worded(figure plots.Figure) plots.Figure {
 		renameAll(p, f.Lines, func(l *plots.Line) *string { return &l.Name })
 		return f
 	case plots.Availability:
-		f.Title, f.Caption = p.rename(f.Title), p.rename(f.Caption)
+		f.Title, f.Caption, f.Names = p.rename(f.Title), p.rename(f.Caption), p.Labels.Names
 		f.Curve, f.Downtime = p.worded(f.Curve).(plots.Curve), p.yLabel(f.Downtime)
 		return f
 	case plots.Heatmap:

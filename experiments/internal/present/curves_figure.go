@@ -103,9 +103,10 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 		f.Y.Goal = stats.Round(1 - lead.goal)
 	}
 	f.Title, f.Caption, _ = strings.Cut(c.answer(lead)+" ", ". ")
-	title := cmp.Or(lead.axis.Labels, new(CurveLabels)).Title
+	labels := cmp.Or(lead.axis.Labels, new(CurveLabels))
+	title := labels.Title
 	if lead.goal == 0 || lead.axis.Path == "" {
-		title = cmp.Or(title, "The nines of a year by "+cmp.Or(lead.axis.Label, "variant"))
+		title = cmp.Or(title, "The nines of a year by "+cmp.Or(labels.X, lead.axis.Label, "variant"))
 	}
 	if title != "" {
 		f.Title, f.Caption = title, c.answer(lead)+" "
