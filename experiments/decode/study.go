@@ -51,7 +51,11 @@ func (s *draft) of(variant string) asked {
 // points of the study, then what looks at the measures of all of them.
 func (d *decoder) file(name string, tree *document.Node) *experiments.File {
 	top := new(parts)
-	d.Read(d.Map(d.misplaced(tree, "measure", new(window).Params())), top.Params(), "")
+	mended := d.misplaced(tree, "measure", new(window).Params())
+	if mended.Get("systems") != nil && mended.Get("measure") == nil { // Read says the same, without the advice
+		d.Report(mended, `missing key "measure"`, "say how long a run is, as in measure: {to: 60s}")
+	}
+	d.Read(d.Map(mended), top.Params(), "")
 	f := &experiments.File{Name: name, Written: tree, Title: d.String(top.title), Lesson: d.String(top.lesson)}
 	run := at(tree, "measure.run")
 	s := d.study(f, top.study, run != nil && run.Text == "steady")
