@@ -243,5 +243,8 @@ func (g *grading) close(all []graded, stopped bool) error {
 	}
 	sum := fmt.Sprintf("%s with seed %d: %s", words.Count(len(all), "file"), g.seed, strings.Join(sums, ", "))
 	_, err := fmt.Fprintf(g.out, "\n%s\n", g.language.Text(sum))
+	if len(all) == 1 && count[grade.Passed] == 1 { // as a student tries a solution
+		g.say("a teacher's seed may still fail it: try a few others with --seed")
+	}
 	return err
 }

@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/plots"
 	"nines/sim/words"
@@ -144,6 +145,9 @@ type sheet struct {
 // from.
 func (p *picture) heading(s sheet) (title, caption string, origin plots.Provenance) {
 	title = cmp.Or(p.Title, p.rename(s.title))
+	if p.Title != "" && len(p.File.Changed) > 0 && report.Count(p.Result).Failed > 0 { // a lesson's title may state its result
+		s.caption = append([]string{"The results differ from the original lesson's, so the title may not hold."}, s.caption...)
+	}
 	if s.facet.label != "" {
 		title += ": " + p.rename(s.facet.label)
 	}

@@ -56,9 +56,11 @@ func reasons(r *run.Result, verdict experiments.Verdict) (all []string) {
 			if k < 0 || len(runs[k].Quantities[j].Witness) > 0 || verdict == experiments.Undecided && m.Violated > 0 {
 				continue
 			}
-			what := strings.TrimPrefix(v.Name()+" is not "+m.Expression.Text, " is ")
+			what := "not " + m.Expression.Text
 			if verdict == experiments.Undecided {
 				what = strings.TrimPrefix(v.Name()+": "+m.Expression.Text+" is undecided", ": ")
+			} else if v.Name() != "" {
+				what = "Variant " + v.Name() + " breaks " + m.Expression.Text
 			}
 			all = append(all, fmt.Sprintf("%s in run %d: %s.", what, runs[k].Replication, runs[k].Quantities[j].Reason))
 		}
