@@ -209,7 +209,10 @@ func (d *spaceDraw) bars(rows []int) {
 		if !d.lay.above[o.Lane] {
 			baseline = y + barHeight/2 + whispers.size
 		}
-		d.label(o, left, right, baseline)
+		// Without its label, an operation of a counterexample would seem to have its neighbour's.
+		if !d.label(o, left, right, baseline) && o.Thread > 0 {
+			d.label(o, right+4, left-4, y+barHeight/2-2.5)
+		}
 	}
 }
 
@@ -238,10 +241,10 @@ func (d *spaceDraw) operation(o Operation, left, right, y float64) {
 }
 
 // label writes what an operation was and how it ended, beginning where it
-// begins or ending where it ends.
-func (d *spaceDraw) label(o Operation, left, right, baseline float64) {
+// begins or ending where it ends. It tells whether there was room.
+func (d *spaceDraw) label(o Operation, left, right, baseline float64) bool {
 	if o.Label == "" {
-		return
+		return true
 	}
 	style := whispers
 	style.bold = o.Thread > 0
@@ -254,9 +257,10 @@ func (d *spaceDraw) label(o Operation, left, right, baseline float64) {
 			b.right += 5
 			d.taken = append(d.taken, b)
 			d.write(style, words, x, baseline, 0)
-			return
+			return true
 		}
 	}
+	return false
 }
 
 // axis writes the instants below the lanes, and what they are.

@@ -1,0 +1,24 @@
+package plots
+
+import (
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestCloseOperationsOfACounterexampleKeepTheirLabels(t *testing.T) {
+	const ms = time.Millisecond
+	s := SpaceTime{Lanes: []Lane{{Name: "A1"}, {Name: "users", Client: true}}, Scenes: []Scene{{To: 1200 * ms, Operations: []Operation{
+		{Lane: 1, From: 400 * ms, To: 404 * ms, Label: "read key 0 → 1", Thread: 1},
+		{Lane: 1, From: 500 * ms, To: 502 * ms, Label: "read key 0 → nil", Thread: 2},
+	}}}}
+	var svg strings.Builder
+	if err := WriteSVG(&svg, s); err != nil {
+		t.Fatal(err)
+	}
+	for _, o := range s.Scenes[0].Operations {
+		if !strings.Contains(svg.String(), o.Label) {
+			t.Errorf("%q is not drawn", o.Label)
+		}
+	}
+}
