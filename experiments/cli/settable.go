@@ -6,6 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/course"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/scenarios/intro"
 	"nines/experiments/internal/scenarios/product"
@@ -112,7 +113,7 @@ func ofLoads(tree *document.Node, path string, loads *document.Node) (all []sett
 			}
 		}
 	}
-	known := map[string][]string{"at": keysOf(tree.Get("sites")), "calls": keysOf(tree.Get("systems")), "pinned": {"true", "false"}}
+	known := map[string][]string{"at": course.Keys(tree.Get("sites")), "calls": course.Keys(tree.Get("systems")), "pinned": {"true", "false"}}
 	for _, entry := range loads.Entries {
 		own := path + "." + entry.Key.Text
 		below := leaves(own, entry.Value)
@@ -124,16 +125,6 @@ func ofLoads(tree *document.Node, path string, loads *document.Node) (all []sett
 	return all
 }
 
-func keysOf(n *document.Node) (keys []string) {
-	if n == nil {
-		return nil
-	}
-	for _, entry := range n.Entries {
-		keys = append(keys, entry.Key.Text)
-	}
-	return keys
-}
-
 // withParams adds the parameters of a kind, and those within them: where authors
 // choose names, for each that is there.
 func withParams(all []settable, path string, there *document.Node, params []param.Param) []settable {
@@ -141,7 +132,7 @@ func withParams(all []settable, path string, there *document.Node, params []para
 		at, value := path+"."+p.Name, there.Get(p.Name)
 		switch {
 		case p.Value.Named:
-			for _, name := range keysOf(value) {
+			for _, name := range course.Keys(value) {
 				all = withParams(all, at+"."+name, value.Get(name), p.Value.Inner)
 			}
 		case len(p.Value.Inner) > 0 && (value == nil || value.Kind == document.Map):
