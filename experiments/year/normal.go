@@ -83,8 +83,10 @@ func (s *Study) probe() error {
 	for _, name := range outlook.Silent {
 		silent = append(silent, fmt.Sprintf("%s (kind %s)", name, s.stage.System(name).Kind.Kind))
 	}
-	if s.silent = words.List(silent, "and"); silent != nil {
+	if s.silent = words.List(silent, "and"); silent != nil && s.Watch == 0 {
 		s.remark("The system %s does not say until when it can change by itself. Implement experiments.Settling, or say with --watch how long it needs.", s.silent)
+	} else if silent != nil {
+		s.remark("The system %s does not say until when it can change by itself. The result holds only if it needs at most %s.", s.silent, sim.FormatDuration(s.Watch))
 	}
 	if s.rate < 1 {
 		s.remark("The load has less than one request a second. If the real load is higher, write that: a thin load gives another number.")

@@ -2,8 +2,11 @@ package year_test
 
 import (
 	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 
+	"nines/experiments/systems"
 	"nines/sim"
 )
 
@@ -39,7 +42,7 @@ const (
 )
 
 // designs has every kind. Heartbeats are slow only because a plain run pays for each.
-var designs = []design{
+var designs = withOtherKinds([]design{
 	{"service", "store: {kind: service, machines: 3, service: exponential(50ms), <check: {interval: 10s}|check: {interval: 20s, fall: 4, rise: 2}|eject: {for: 10s, most: 50%}|balance: random>}",
 		"", []string{oneByOne, asWhole}, true},
 	{"service", "store: {kind: service, service: <250ms|exponential(200ms)><|, queue: 20|, shed: 5s>}", ", deadline: 3s", []string{"slow: store, factor: <3|4>", "pause: store"}, false},
@@ -79,6 +82,17 @@ var designs = []design{
 	{"service", "store: {kind: service, machines: 3, threads: 1, service: exponential(300ms), <rate-limit: {rate: 0.85/s, burst: 30}|rate-limit: {rate: 0.9/s, algorithm: sliding-window, window: 30s}|adaptive-limit: {initial: 3}|queue: 4, shed-at: {normal: 60%}>}",
 		", deadline: 5s", []string{"kill: store.A", "slow: store, factor: 6"}, false},
 	{"primary", "store: {kind: primary, heartbeat: 2s, archive: {every: 10m, takes: 5s<|, log: 10s>, size: <2GB|10GB>}, restore: <30s|2m>}", "", []string{"delete: store"}, false},
+})
+
+// withOtherKinds adds each kind that is in no design, with its defaults.
+func withOtherKinds(all []design) []design {
+	for _, k := range systems.Builtin().Systems {
+		named := regexp.MustCompile("kind: " + k.Kind + "[,}<]")
+		if !slices.ContainsFunc(all, func(d design) bool { return d.kind == k.Kind || named.MatchString(d.systems) }) {
+			all = append(all, design{k.Kind, "store: {kind: " + k.Kind + "}", "", []string{oneByOne, asWhole}, false})
+		}
+	}
+	return all
 }
 
 const (

@@ -192,6 +192,9 @@ func TestAKindWithoutAnOutlook(t *testing.T) {
 		if r.Met != met || r.Missed || !slices.ContainsFunc(r.Remarks, func(remark string) bool { return strings.Contains(remark, "web (kind service)") }) {
 			t.Errorf("with a watch of %v: %+v", watch, r)
 		}
+		if said := strings.Join(r.Remarks, " "); strings.Contains(said, "say with --watch") != (watch == 0) {
+			t.Errorf("with a watch of %v it advises: %s", watch, said)
+		}
 	}
 }
 
@@ -213,7 +216,7 @@ func TestEveryShippedKindHasAnOutlook(t *testing.T) {
 		w.Engine.Close()
 	}
 	for _, kind := range left {
-		t.Errorf("the kind %s has no outlook, or no design in the differential test", kind.Kind)
+		t.Errorf("the kind %s has no outlook: implement experiments.Settling", kind.Kind)
 	}
 }
 
