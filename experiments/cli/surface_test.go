@@ -45,7 +45,7 @@ func TestSurface(t *testing.T) {
 			line = strings.TrimSpace(line)
 			if _, found := slices.BinarySearch(lines, line); !found {
 				gone = append(gone, line)
-				t.Errorf("%s promises %q, which is gone or changed", list, line)
+				t.Errorf(".ci/surface/%s promises %q, which is gone or changed. If no release had it, delete this line from the file; otherwise bring it back", list, line)
 			}
 		}
 		lines = append(lines, gone...)

@@ -25,8 +25,10 @@ var keepsNothing = map[string]string{
 	"monitor":   "it confirms its samples to nobody",
 }
 
-// keepers are sound designs of the other kinds, with what their loads ask for.
-var keepers = []struct{ system, load string }{
+// keeper is a sound design of a kind that has "lost", with what its load asks for.
+type keeper struct{ system, load string }
+
+var keepers = withOtherKinds([]keeper{
 	{"register", ""},
 	{"register, protocol: lww", ""},
 	{"primary", ""},
@@ -51,18 +53,31 @@ var keepers = []struct{ system, load string }{
 	{"raid", ""},
 	{"hdfs", ""},
 	{"lent", ""},
+})
+
+// withOtherKinds adds each kind that has "lost" and no design, with its defaults.
+func withOtherKinds(all []keeper) []keeper {
+	for _, kind := range systems.Builtin().Systems {
+		if hasLost(kind) && !slices.ContainsFunc(all, func(k keeper) bool { return strings.HasPrefix(k.system+",", kind.Kind+",") }) {
+			all = append(all, keeper{system: kind.Kind})
+		}
+	}
+	return all
+}
+
+func hasLost(kind *experiments.System) bool {
+	return slices.ContainsFunc(kind.Measures, func(m *experiments.Measure) bool { return m.Name == "lost" })
 }
 
 func TestEveryKindThatKeepsDataHasLost(t *testing.T) {
-	tested := make(map[string]bool)
-	for _, k := range keepers {
-		kind, _, _ := strings.Cut(k.system, ",")
-		tested[kind] = true
-	}
 	for _, kind := range systems.Builtin().Systems {
-		has := slices.ContainsFunc(kind.Measures, func(m *experiments.Measure) bool { return m.Name == "lost" })
-		if reason := keepsNothing[kind.Kind]; has != (reason == "") || has != tested[kind.Kind] {
-			t.Errorf("%s: has lost: %v, is among the keepers: %v, keeps nothing because %q", kind.Kind, has, tested[kind.Kind], reason)
+		switch has, excused := hasLost(kind), keepsNothing[kind.Kind] != ""; {
+		case has && excused:
+			t.Errorf("%s has the measure lost: take it out of keepsNothing in experiments/systems/lost_test.go", kind.Kind)
+		case !has && !excused:
+			t.Errorf("%s has no measure lost, so fulfilled and year assume that it never loses data. Give it judge.LostMeasure and an account "+
+				"that is a judge.Keeper, as in experiments/cli/starter/system/kind/lost.go.txt. "+
+				"If it keeps no data, give the reason in keepsNothing in experiments/systems/lost_test.go", kind.Kind)
 		}
 	}
 }

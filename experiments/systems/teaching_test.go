@@ -30,7 +30,7 @@ func taught(t *testing.T, name string) (question, answer string) {
 			return question, answer
 		}
 	}
-	t.Fatalf("docs/teaching/course.md has no row for %s", name)
+	t.Fatalf("docs/teaching/course.md has no row for %s. Add one to the table of a unit:\n| QUESTION | `%[1]s` | ANSWER |", name)
 	return "", ""
 }
 

@@ -24,19 +24,29 @@ func Equal[T string | []byte](t testing.TB, file string, got T) {
 	}
 	want, err := os.ReadFile(file)
 	if err != nil {
-		t.Fatal(err)
-	}
-	if string(want) != string(got) {
-		t.Errorf("%s: %s\n-rewrite records it anew", file, difference(string(want), string(got)))
+		t.Fatalf("%v\n%s", err, howToRecord(t))
+	} else if string(want) != string(got) {
+		t.Errorf("%s: %s\n%s", file, difference(string(want), string(got)), howToRecord(t))
 	}
 }
 
-// difference shows the first line that is another one.
+func howToRecord(t testing.TB) string {
+	folder, _ := os.Getwd() // without it, the command works in the folder of the package
+	test, _, _ := strings.Cut(t.Name(), "/")
+	return fmt.Sprintf("If that is meant, record it: go test %s -run '^%s$' -rewrite", folder, test)
+}
+
+// difference shows the first line that is another one, and of a long line the part that differs.
 func difference(want, got string) string {
+	const shown = 100 // characters before the difference, at most
 	wanted, lines := strings.Split(want, "\n"), strings.Split(got, "\n")
 	for i := range min(len(wanted), len(lines)) {
 		if wanted[i] != lines[i] {
-			return fmt.Sprintf("line %d is\n%s\nand was recorded as\n%s", i+1, lines[i], wanted[i])
+			is, was := []rune(lines[i]), []rune(wanted[i])
+			for min(len(is), len(was)) > shown && string(is[:shown]) == string(was[:shown]) {
+				is, was = append([]rune("…"), is[shown/2:]...), append([]rune("…"), was[shown/2:]...)
+			}
+			return fmt.Sprintf("line %d is\n%.*s\nand was recorded as\n%.[2]*[4]s", i+1, 2*shown, string(is), string(was))
 		}
 	}
 	return fmt.Sprintf("there are %d lines, and %d were recorded", len(lines), len(wanted))

@@ -2,6 +2,7 @@ package golden
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 )
 
@@ -25,6 +26,8 @@ func Example() {
 func TestTheFirstDifferenceIsTold(t *testing.T) {
 	for _, c := range []struct{ want, got, told string }{
 		{"a\nb\nc", "a\nB\nC", "line 2 is\nB\nand was recorded as\nb"},
+		{strings.Repeat("a", 120) + "b", strings.Repeat("a", 120) + strings.Repeat("c", 500),
+			"line 1 is\n…" + strings.Repeat("a", 70) + strings.Repeat("c", 129) + "\nand was recorded as\n…" + strings.Repeat("a", 70) + "b"},
 		{"a\nb", "a\nb\n", "there are 3 lines, and 2 were recorded"},
 	} {
 		if told := difference(c.want, c.got); told != c.told {

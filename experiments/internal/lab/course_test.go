@@ -15,6 +15,9 @@ import (
 
 func TestUnitsAreThoseOfTheManual(t *testing.T) {
 	units, err := Units(registry)
+	if err != nil {
+		t.Fatal(err)
+	}
 	manual, _ := os.ReadFile("../../../docs/teaching/course.md") // without it, the lists differ
 	var offered, listed, names []string
 	for _, u := range units {
@@ -30,8 +33,20 @@ func TestUnitsAreThoseOfTheManual(t *testing.T) {
 	for _, found := range regexp.MustCompile("(?m)^### \\d+\\. ([^\r\n]+)|^\\|[^|]+\\| `([^`]+)` \\|").FindAllStringSubmatch(listing, -1) {
 		listed = append(listed, found[1]+found[2])
 	}
-	if err != nil || !slices.Equal(offered, listed) || !slices.Equal(slices.Sorted(slices.Values(names)), slices.Sorted(slices.Values(registry.Shipped(experiments.Lessons)))) {
-		t.Errorf("the lab offers %v, and the manual lists %v: %v", offered, listed, err)
+	const inCode, inManual = "Units in experiments/internal/course/lessons.go", "docs/teaching/course.md"
+	for _, name := range registry.Shipped(experiments.Lessons) {
+		if !slices.Contains(names, name) {
+			t.Fatalf("the lesson %s is in no unit: add it to %s, at the same place as its row in %s", name, inCode, inManual)
+		}
+	}
+	if shipped := registry.Shipped(experiments.Lessons); len(names) != len(shipped) {
+		t.Errorf("%s name %d lessons, and %d are shipped: name each once", inCode, len(names), len(shipped))
+	}
+	offered, listed = append(offered, "nothing more"), append(listed, "nothing more")
+	for i := range min(len(offered), len(listed)) {
+		if offered[i] != listed[i] {
+			t.Fatalf("%s have %q where %s has %q: give both the same lessons in the same order", inCode, offered[i], inManual, listed[i])
+		}
 	}
 }
 

@@ -85,7 +85,9 @@ func TestLessonsAreTranslated(t *testing.T) {
 	for _, text := range texts {
 		got, whole := zh.Lookup(text)
 		if !whole {
-			t.Errorf("zh lacks:\n< %s", text)
+			t.Errorf("add these two lines to experiments/internal/present/language/zh/titles.txt, or for another text than a title "+
+				"to lessons.txt, questions.txt or tours.txt beside it:\n< %s\n> THE CHINESE", text)
+			continue
 		}
 		// Chinese may have digits where English has a word.
 		for _, number := range digits(strings.NewReplacer("1,000", "", " 000", "000").Replace(text)) {
@@ -128,7 +130,7 @@ func TestWordsAreTranslated(t *testing.T) {
 	}
 	for _, word := range shown() {
 		if _, whole := zh.Lookup(word); !whole {
-			t.Errorf("zh lacks:\n< %s", word)
+			t.Errorf("add these two lines to a file in experiments/internal/present/language/zh, such as lab.txt:\n< %s\n> THE CHINESE", word)
 		}
 	}
 }

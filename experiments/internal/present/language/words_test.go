@@ -34,12 +34,12 @@ func TestEventsAreTranslated(t *testing.T) {
 	var names []string
 	for _, e := range events() {
 		if names = append(names, e.Name); zh.Event(e.Name) == e.Name {
-			t.Errorf("[event] lacks:\n< %s", e.Name)
+			t.Errorf("add these two lines under [event] in experiments/internal/present/language/zh/events.txt:\n< %s\n> THE CHINESE", e.Name)
 		}
 	}
 	for _, e := range language.Entries() {
 		if e.Section == "event" && !slices.Contains(names, e.English) {
-			t.Errorf("no kind tells of %s", e.English)
+			t.Errorf("no kind has the event %s: delete its two lines from experiments/internal/present/language/zh/events.txt", e.English)
 		}
 	}
 	if got := [3]string{zh.Event("mistake"), zh.Event("leader"), language.English.Event("mistake")}; got != [3]string{"误判", "leader", "mistake"} {

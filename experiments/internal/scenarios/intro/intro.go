@@ -32,7 +32,7 @@ func Written(s *experiments.System) (Introduction, error) {
 	}
 	entry := all.Root.Get(s.Kind)
 	if entry == nil {
-		return Introduction{}, fmt.Errorf("introductions.yaml lacks %s", s.Kind)
+		return Introduction{}, fmt.Errorf("experiments/internal/scenarios/intro/introductions.yaml lacks %s: add its main keys and an example", s.Kind)
 	}
 	in, params := Introduction{Example: entry.Get("example").Text}, s.New().Params()
 	for name := range strings.FieldsSeq(entry.Get("keys").Text) {

@@ -113,7 +113,7 @@ func (s *Suite) unlessWarned(text string, settings []string, check func(settings
 		return broken + "\nno warning names a setting: " + strings.Join(t.file.Warnings, "\n")
 	}
 	if still := check(slices.Concat(settings, remedies)); still != "" {
-		return "even as the warning advises, " + still
+		return "even as the warning advises, with " + strings.Join(remedies, " and ") + ", " + still
 	}
 	return ""
 }

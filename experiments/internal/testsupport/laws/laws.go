@@ -98,6 +98,9 @@ func (s *Suite) Check(law experiments.Law) (problems []string) {
 	}
 	for _, c := range s.cases {
 		if c.broken != "" && !slices.ContainsFunc(exceptions, c.under) {
+			if s.kind != nil && s.product == nil {
+				c.broken += fmt.Sprintf("\nIf that is meant, add to the Exceptions of %s: {Law: experiments.%s, Case: %q, Reason: \"WHY\"},", s.name, strings.ToUpper(string(law[:1]))+string(law[1:]), c.name)
+			}
 			problems = append(problems, c.name+": "+c.broken)
 		}
 	}

@@ -46,8 +46,11 @@ func madeTypes(t *testing.T) made {
 	}
 	for _, kind := range registry.Systems {
 		written, err := intro.Written(kind)
-		if err != nil {
-			t.Fatal(err)
+		if err != nil { // a small kind needs no entry, if it works with its defaults
+			written = intro.Plain(kind)
+			if _, wrong := decode.File(kind.Kind, []byte(written.Example), nil, registry); wrong != nil {
+				t.Fatal(err)
+			}
 		}
 		begin(kind.Kind, []byte(written.Example))
 	}
