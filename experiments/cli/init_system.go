@@ -79,15 +79,16 @@ func (a *app) initializeSystem(name, source string) error {
 	return a.tellSystem(name, lesson, protocol, kind)
 }
 
-// listed returns the list of kinds with one more.
+// listed returns the list of kinds with one more. That goes last, because the laws take the first
+// kind that fits as the helper of another.
 func listed(source, name string) ([]byte, error) {
 	raw, err := os.ReadFile(filepath.Join(source, filepath.FromSlash(systemsList)))
 	if err != nil {
 		return nil, misused("%w", err)
 	}
-	const firstImport, list = "\t\"nines/experiments/systems/", "Systems: []*experiments.System{\n"
+	const firstImport, end = "\t\"nines/experiments/systems/", "\t\t},\n\t\tFaults:"
 	text := strings.Replace(string(raw), firstImport, firstImport+name+"\"\n"+firstImport, 1)
-	text = strings.Replace(text, list, list+name+".Kind(),\n", 1)
+	text = strings.Replace(text, end, name+".Kind(),\n"+end, 1)
 	return []byte(text), nil
 }
 
@@ -97,13 +98,14 @@ func (a *app) tellSystem(name, lesson, protocol, kind string) error {
 	p.Paragraphs(strings.NewReplacer("NAME", name, "LESSON", lesson, "PROTOCOL", protocol, "KIND", kind, "LIST", systemsList).Replace(`
 # a kind of system called NAME
   PROTOCOL  the protocol: messages in, messages out, an event; and a test that reads as a story
-  KIND      what scenarios see of it: parameters, a measure and a lesson; and a test that runs the lesson
+  KIND      what scenarios see of it: parameters, measures and a lesson; and a test that runs the lesson
   LIST      has one more line
 
 # next
   go test ./PROTOCOL ./KIND  both folders
   go run . run LESSON        the lesson
-  go run . explain NAME      what others will read of it`))
+  go run . explain NAME      what others will read of it
+  docs/extending/kinds.md    what else the tests of the project need`))
 	if lesson != name {
 		p.Line("")
 		p.Paragraphs(fmt.Sprintf("The lesson is called %s, because there is a lesson %s already.", lesson, name))

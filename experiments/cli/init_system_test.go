@@ -58,6 +58,9 @@ func TestInitSystem(t *testing.T) {
 	if next := "\n  go test " + strings.Join(packages, " "); !strings.Contains(out.String(), next) {
 		t.Errorf("it does not tell how to test:\n%s", out.String())
 	}
+	if list := textOf(t, copied, "experiments/systems/systems.go"); !strings.Contains(list, "\tlock.Kind(),\n\t\t},") {
+		t.Errorf("the kind is not the last one, so the laws may take it as the helper of others:\n%s", list)
+	}
 	// A lesson called lock is shipped.
 	if _, err := os.Stat(filepath.Join(copied, "experiments/systems/lock/lessons/my-lock.yaml")); err != nil || !strings.Contains(out.String(), "run my-lock") {
 		t.Errorf("the lesson has no name of its own: %v\n%s", err, out.String())
