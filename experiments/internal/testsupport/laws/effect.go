@@ -59,7 +59,10 @@ func (s *Suite) witness(k *key) *witness {
 	if known || len(k.values) == 0 || s.excused(k) {
 		return w
 	}
-	if w = s.recall(k); w == nil && (s.Hints[s.hintName(k)] != inLesson || !s.actsInLesson(k)) {
+	if s.shortcut != nil {
+		w, known = s.shortcut(k)
+	}
+	if !known {
 		w = s.discover(k)
 	}
 	s.witnesses[k] = w
@@ -94,9 +97,6 @@ func (s *Suite) effect() {
 		case len(k.values) == 0 && (k.Value.Inner != nil || s.required(k)), s.excused(k):
 		case w == nil && k.ofCall() && !k.passed: // a caller may refuse a policy
 		case w == nil && s.actsInLesson(k):
-			if s.Hints != nil {
-				s.Hints[s.hintName(k)] = inLesson // spares the next search
-			}
 			s.note(k.path, "")
 		case w == nil:
 			s.note(k.path, fmt.Sprintf("none of %q changes a run; if it needs a rare setting, set it in a lesson of the kind", k.values))

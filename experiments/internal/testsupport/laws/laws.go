@@ -24,7 +24,8 @@ const (
 
 // Suite checks one kind of system.
 type Suite struct {
-	Hints Hints // may be nil
+	// shortcut may know a key's witness, or that it has none, without a search. It may be nil.
+	shortcut func(*key) (w *witness, settled bool)
 
 	registry *experiments.Registry
 	kind     *experiments.System // nil: the policies of a load are checked

@@ -25,7 +25,8 @@ func hold(t *testing.T, suite *laws.Suite, all ...experiments.Law) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	suite.Hints = laws.ParseHints(string(raw))
+	hints := laws.ParseHints(string(raw))
+	suite.Use(hints)
 	for _, law := range all {
 		t.Run(string(law), func(t *testing.T) {
 			for _, problem := range suite.Check(law) {
@@ -34,8 +35,8 @@ func hold(t *testing.T, suite *laws.Suite, all ...experiments.Law) {
 		})
 	}
 	if golden.Rewriting() {
-		suite.Remember()
-		if err := os.WriteFile(hintsFile, []byte(hintsHeading+suite.Hints.String()), 0o644); err != nil {
+		suite.Remember(hints)
+		if err := os.WriteFile(hintsFile, []byte(hintsHeading+hints.String()), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
