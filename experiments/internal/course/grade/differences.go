@@ -80,6 +80,8 @@ func forbidden(c change) string {
 	switch {
 	case c.reordered:
 		return c.Path + " may not be put in another order"
+	case strings.HasPrefix(c.Path, "study.variants.") && c.Before == nil:
+		return c.Path + " may not be added: write your values outside of study"
 	case c.Before == nil:
 		return c.Path + " may not be added"
 	case c.After == nil:

@@ -1,8 +1,10 @@
 package grade
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -168,9 +170,13 @@ func (h *handIn) breaks(rule course.Rule) string {
 		return ""
 	case value == nil:
 		return rule.Path + " was removed, but must be " + rule.Wants()
+	case rule.Values == nil && isPlainNumber(value.Text) && !isPlainNumber(cmp.Or(rule.From, rule.To)):
+		return fmt.Sprintf("%s%s is %s without a unit, but must be %s", where(value), rule.Path, value.Text, rule.Wants())
 	}
 	return fmt.Sprintf("%s%s is %s, but must be %s", where(value), rule.Path, brief(value), rule.Wants())
 }
+
+var isPlainNumber = regexp.MustCompile(`^[\d.]+$`).MatchString
 
 // hiding returns the path of a changed value that may set that of a rule in another way: as
 // retry: 99 sets retry.times, and as like brings the values of another part.
