@@ -79,7 +79,7 @@ func TestOutcomes(t *testing.T) {
 		"no fail-over":                      {alone("s: {kind: primary, replicas: 3, failover: false}", "open: 10/s"), "s.leader", spof.Stops, "users", spof.Found},
 		"a slow detector":                   {alone("s: {kind: primary, replicas: 3, heartbeat: 1s, detector: {timeout: 150s}}", "open: 4/s"), "s.leader", spof.Recovers, "", spof.None},
 		"a long time to live":               {alone("s: {kind: primary, replicas: 3, heartbeat: 300ms, detector: {timeout: 1s}, route: {kind: dns, ttl: 5m}}", "open: 4/s"), "s.leader", spof.Recovers, "", spof.None},
-		"a detector too slow to watch":      {alone("s: {kind: primary, replicas: 3, detector: {timeout: 20h}}", "open: 4/s"), "s.leader", spof.Undecided, "", spof.Unknown},
+		"a detector too slow to watch":      {alone("s: {kind: primary, replicas: 3, heartbeat: 10ms, detector: {timeout: 20h}}", "open: 4/s"), "s.leader", spof.Undecided, "", spof.Unknown},
 		"the only key has one copy":         {alone("s: {kind: register, protocol: lww, replicas: 4, copies: 1}", "open: 10/s"), "", spof.Stops, "users", spof.Found},
 	} {
 		t.Run(name, func(t *testing.T) {
