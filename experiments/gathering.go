@@ -9,6 +9,7 @@ import (
 
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/words"
 	"nines/workloads/measure"
 )
 
@@ -127,9 +128,7 @@ const callsOf = "calls of "
 
 // Keep has the run keep LoadHistory.Operations of a load after all. Its memory grows with them.
 func (g *Gathering) Keep(load string) {
-	if !slices.Contains(g.kept, load) {
-		g.kept = append(g.kept, load)
-	}
+	g.kept = words.Once(g.kept, load)
 }
 
 // Follow has a function called with all operations of some loads, in batches and in the order of

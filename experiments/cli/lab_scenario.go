@@ -10,6 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/course"
 	"nines/experiments/internal/lab/bundle"
 	"nines/experiments/systems"
 	"nines/sim/words"
@@ -43,11 +44,7 @@ func (l *labExecution) selfContained(file *experiments.File, text string) string
 	if files == nil || l.means(text, file) {
 		return text
 	}
-	var names []string
-	for _, entry := range files.Entries {
-		names = append(names, entry.Key.Text)
-	}
-	l.warn("the lab includes the data of %s: whoever can open the lab can read it", words.List(names, "and"))
+	l.warn("the lab includes the data of %s: whoever can open the lab can read it", words.List(course.Keys(files), "and"))
 	text = withoutFiles(text) + string(document.Print(document.NewMap(document.NewEntry("files", files))))
 	if l.means(text, file) {
 		return text

@@ -10,6 +10,7 @@ import (
 	"nines/experiments/internal/lab/glance"
 	"nines/experiments/internal/lab/steer"
 	"nines/nodes"
+	"nines/sim/words"
 )
 
 // Box is a machine, the clients of a load at a site, or machines that are folded into one.
@@ -172,9 +173,7 @@ func (l *layout) site(name string) int64 {
 			shown = otherSites
 		}
 	}
-	if !slices.Contains(l.sites, shown) {
-		l.sites = append(l.sites, shown)
-	}
+	l.sites = words.Once(l.sites, shown)
 	l.siteOf[name] = int64(slices.Index(l.sites, shown))
 	return l.siteOf[name]
 }

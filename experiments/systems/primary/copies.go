@@ -1,6 +1,7 @@
 package primary
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -165,9 +166,7 @@ func (o *options) Place(sites []experiments.Site, _ []experiments.Zone) {
 }
 
 func (c *copies) place(s location) []experiments.Site {
-	if s.site == "" {
-		s.site = c.apart
-	}
+	s.site = cmp.Or(s.site, c.apart)
 	return []experiments.Site{{Name: s.site, Machines: 1}}
 }
 

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -111,9 +112,7 @@ func (o *options) deployAdvice() string {
 	}
 	d := o.deployment()
 	first := d.startup
-	if first == nil {
-		first = d.liveness
-	}
+	first = cmp.Or(first, d.liveness)
 	if first != nil {
 		turns := max(1, int64((first.InitialDelay+first.Period-1)/first.Period)) + first.Failures - 1
 		if patience := time.Duration(turns) * first.Period; shared.Mean(d.Start) > patience {

@@ -320,9 +320,7 @@ func (f *farm) handle(settings *service.Options) {
 	for i, offered := range o.Endpoints(s) {
 		e := &o.endpoints[i].Options
 		made := service.Endpoint{Name: offered.Name, Service: e.service, Errors: *cmp.Or(e.errors, &o.Errors), Parallel: *cmp.Or(e.parallel, &o.Parallel), Priority: e.priority}
-		if made.Service == nil {
-			made.Service = o.Service
-		}
+		made.Service = cmp.Or(made.Service, o.Service)
 		if made.After = e.after; made.After == nil {
 			made.After = o.After
 		}

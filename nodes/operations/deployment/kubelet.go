@@ -1,6 +1,7 @@
 package deployment
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -144,9 +145,7 @@ func (k *Kubelet) run() {
 		return
 	}
 	k.container = &container{version: v, began: k.env.Monotonic(), worked: k.runtime.Worked()}
-	if v.Start == nil {
-		v.Start = k.options.Start
-	}
+	v.Start = cmp.Or(v.Start, k.options.Start)
 	if v.Fills != nil {
 		k.oomTimer.Reset(k.draw("fills", v.Fills))
 	}

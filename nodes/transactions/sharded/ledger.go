@@ -231,7 +231,5 @@ func (l *Ledger) forgotten(t id, prepared sim.Time, shards []int64) {
 }
 
 func (l *Ledger) split(how string) {
-	if l.Split == "" {
-		l.Split = how
-	}
+	l.Split = cmp.Or(l.Split, how)
 }
