@@ -111,8 +111,7 @@ func (o *options) deployAdvice() string {
 		return ""
 	}
 	d := o.deployment()
-	first := d.startup
-	first = cmp.Or(first, d.liveness)
+	first := cmp.Or(d.startup, d.liveness)
 	if first != nil {
 		turns := max(1, int64((first.InitialDelay+first.Period-1)/first.Period)) + first.Failures - 1
 		if patience := time.Duration(turns) * first.Period; shared.Mean(d.Start) > patience {

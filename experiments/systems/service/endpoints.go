@@ -319,11 +319,8 @@ func (f *farm) handle(settings *service.Options) {
 	settings.Calls = f.dependencies(o.calls, s.Verbs(f.name))
 	for i, offered := range o.Endpoints(s) {
 		e := &o.endpoints[i].Options
-		made := service.Endpoint{Name: offered.Name, Service: e.service, Errors: *cmp.Or(e.errors, &o.Errors), Parallel: *cmp.Or(e.parallel, &o.Parallel), Priority: e.priority}
-		made.Service = cmp.Or(made.Service, o.Service)
-		if made.After = e.after; made.After == nil {
-			made.After = o.After
-		}
+		made := service.Endpoint{Name: offered.Name, Service: cmp.Or(e.service, o.Service), Errors: *cmp.Or(e.errors, &o.Errors), Parallel: *cmp.Or(e.parallel, &o.Parallel), Priority: e.priority}
+		made.After = cmp.Or(e.after, o.After)
 		if e.calls != nil {
 			made.Calls = f.dependencies(e.calls, s.Verbs(f.name))
 		}
