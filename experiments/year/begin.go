@@ -108,15 +108,23 @@ func (w *watch) leaders() string {
 	return strings.Join(sites, " ")
 }
 
-// leadersTurn returns the first target of a risk that leads; 0 if none does.
-func (w *watch) leadersTurn(r *risk) int64 {
-	leading := w.leading()
-	for _, m := range w.leaderRisks {
-		if m.risk == r && aimsAt(w.world, experiments.Blow{Fault: r.Fault, Turn: m.turn}, 0, leading) {
-			return m.turn
+// fromLeader returns the target of a turn if the targets of its part are counted from the first that
+// leads. A turn never leaves its part: leaders differ between episodes, so a round would skip machines
+// of other systems, and one of these may be all that matters.
+func (w *watch) fromLeader(r *risk, turn int64) int64 {
+	var peers []int64
+	for t := range r.turns {
+		if r.parts == nil || r.parts[t] == r.parts[turn] {
+			peers = append(peers, t)
 		}
 	}
-	return 0
+	leading := w.leading()
+	for _, m := range w.leaderRisks {
+		if first := slices.Index(peers, m.turn); m.risk == r && first >= 0 && aimsAt(w.world, experiments.Blow{Fault: r.Fault, Turn: m.turn}, 0, leading) {
+			return peers[(first+slices.Index(peers, turn))%len(peers)]
+		}
+	}
+	return turn
 }
 
 // controlVariateOf returns whether the last incident of an episode is about to hit a leader (1 or 0), less the

@@ -91,11 +91,13 @@ func (s *Study) variety(r *row) float64 {
 
 // untried returns what a row with few episodes may hide. Often a fault does harm only if it hits
 // the leader, or at the peak of the day, and the first episodes may all miss that. Or it is so
-// short that hardly any request has met it.
+// short that hardly any request has met it. The only machine of a system may carry the whole cost,
+// and one or two of its faults may be short by chance, so the row needs three rounds of its targets.
 func (s *Study) untried(r *row) float64 {
 	const fewRequests = 20
 	n := float64(len(r.episodes))
-	if n < s.variety(r) {
+	hasSole := r.alone() && slices.ContainsFunc(r.first.parts, func(p part) bool { return p.size == 1 })
+	if n < s.variety(r) || hasSole && n < 3*r.first.variety {
 		t, _ := s.estimate(r)
 		return float64(max(0, s.exposure(r)-t.value) * unseenIn(n))
 	}

@@ -129,9 +129,8 @@ func (s *Study) play(e *episode, from, to int, most int64) (outcome, error) {
 	w.begin(e.hour)
 	if r := e.incidents[0].risk; len(e.incidents) == 1 && e.incidents[0].rotates() {
 		// Machines take turns from the leader on, so that it is hit as often as any other.
-		first := w.leadersTurn(r)
 		for i := range changes {
-			changes[i].Turn = (changes[i].Turn + first) % r.turns
+			changes[i].Turn = w.fromLeader(r, changes[i].Turn)
 		}
 	}
 	strikes := func(c change) bool { return c.incident >= from && c.incident < to }
