@@ -61,9 +61,9 @@ func Collapsed(c *run.Collapse, where string) string {
 	case c.Tipping:
 		return fmt.Sprintf("A tipping point%s: %d of %d runs collapsed, with %s at %s, while the rest held %s.", where, n, c.Runs, metric, low, high)
 	case c.OtherFaults:
-		return fmt.Sprintf("Faults struck the runs differently%s: %s fell to %s in %d of %d runs, and was %s in the rest.", where, metric, low, n, c.Runs, high)
+		return fmt.Sprintf("Faults struck the runs differently%s: %s fell to %s in %d of %d runs, at a time when it was %s in the rest.", where, metric, low, n, c.Runs, high)
 	}
-	return fmt.Sprintf("The runs differ%s: %s fell to %s in %d of %d runs, and was %s in the rest.", where, metric, low, n, c.Runs, high)
+	return fmt.Sprintf("The runs differ%s: %s fell to %s in %d of %d runs, at a time when it was %s in the rest.", where, metric, low, n, c.Runs, high)
 }
 
 // percentOf never rounds up to 100%.

@@ -77,6 +77,9 @@ func (p *Page) Covered(c *hunt.Coverage) {
 		if r.Judged < r.Worlds {
 			held += "; could not be judged in " + words.Grouped(r.Worlds-r.Judged)
 		}
+		if r.Worlds < c.Worlds {
+			held += "; did not apply in " + words.Grouped(c.Worlds-r.Worlds)
+		}
 		rules = append(rules, table.Row{r.Text, held})
 	}
 	if rules != nil {

@@ -67,7 +67,7 @@ func (o *options) noSuccessor() string {
 				"Add a machine at another site, or set hear: all-reachable, which allows two primaries.", site.Name)
 		case 2*left > all && left < votes:
 			return fmt.Sprintf("if site %s fails with the primary, no backup is promoted, because an acknowledged write may be only at that site. "+
-				"Set ack: %d, or set hear: all-reachable, which can lose writes.", site.Name, largestMinority(sites, all))
+				"Set ack: %d, which stops writes while fewer backups are up, or set hear: all-reachable, which can lose writes.", site.Name, largestMinority(sites, all))
 		}
 	}
 	return ""
