@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/param"
 	"nines/experiments/policies"
 )
@@ -17,6 +18,7 @@ func advice(f *experiments.File) []string {
 		a.scenario = s
 		for _, p := range s.Systems {
 			a.ask("systems."+p.Name, p.Options)
+			a.say("systems."+p.Name, hidesLosses(s, &p))
 		}
 		for _, l := range s.Loads {
 			a.say("load."+l.Name+".fallback", policies.FallbackAdvice(l.Policies, l.Deadline))
@@ -64,6 +66,15 @@ func countsBursts(x experiments.Expectation) string {
 		return ""
 	}
 	return "it counts bursts, in which cases are less than a second apart. To count each case, write amount" + strings.TrimPrefix(x.Expression.Text, "count")
+}
+
+// hidesLosses warns that fulfilled looks too good in front of a user's store that does not tell what it loses.
+func hidesLosses(s *experiments.Scenario, p *experiments.Placed) string {
+	_, tells := p.Options.(judge.Promising)
+	if tells || !p.Kind.Judgeable() || !slices.ContainsFunc(s.Measures, func(e experiments.Expression) bool { return e.Measure.Name == "fulfilled" }) {
+		return ""
+	}
+	return "the kind " + p.Kind.Kind + " does not promise lost = 0, so fulfilled counts the writes that it loses as done"
 }
 
 // event warns of a measure of what cannot happen.

@@ -7,6 +7,6 @@
 //	experiments/systems/systems.go one line in the list of Builtin
 //
 // Nothing else knows a protocol by name. A program of your own can have kinds of
-// its own: Store makes one of a protocol that serves registers, and nines init
-// --system writes such a pair of folders.
+// its own: Store and StoreWith make one of a protocol that serves registers. In a
+// clone of nines, nines init --system writes such a pair of folders.
 package systems

@@ -71,9 +71,12 @@ func hasLost(kind *experiments.System) bool {
 
 func TestEveryKindThatKeepsDataHasLost(t *testing.T) {
 	for _, kind := range systems.Builtin().Systems {
+		_, promising := kind.New().(judge.Promising)
 		switch has, excused := hasLost(kind), keepsNothing[kind.Kind] != ""; {
 		case has && excused:
 			t.Errorf("%s has the measure lost: take it out of keepsNothing in experiments/systems/lost_test.go", kind.Kind)
+		case kind.Judgeable() && !promising:
+			t.Errorf("%s keeps values and has no Promises, so users are warned that it hides its losses", kind.Kind)
 		case !has && !excused:
 			t.Errorf("%s has no measure lost, so fulfilled and year assume that it never loses data. Give it judge.LostMeasure and an account "+
 				"that is a judge.Keeper, as in experiments/cli/starter/system/kind/lost.go.txt. "+

@@ -83,5 +83,12 @@ func (o *own) Build(w *experiments.World, name string) experiments.Instance {
 	}
 	members = w.AddMachines(name, o.Replicas, spec)
 	w.Cluster.SetMembers(members)
-	return experiments.Servers{World: w, All: members, Codec: register.Codec{}}
+	servers := experiments.Servers{World: w, All: members, Codec: register.Codec{}}
+	if outlook, ok := o.Protocol.(experiments.Settling); ok {
+		return struct { // own hides the method
+			experiments.Servers
+			experiments.Settling
+		}{servers, outlook}
+	}
+	return servers
 }

@@ -86,6 +86,8 @@ func (s *Study) setMeasures() {
 		s.retention = min(s.retention, retention(&p).Age)
 		if losses := judge.Losses(&p); losses != nil {
 			s.losses, stage.Recorded = append(s.losses, losses...), append(stage.Recorded, p.Name)
+		} else if p.Kind.Judgeable() {
+			s.remark("The system %s counts as never losing data, because the kind %s has no measure lost.", p.Name, p.Kind.Kind)
 		}
 	}
 	stage.Measures = slices.Clone(s.losses)

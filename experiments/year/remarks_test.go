@@ -31,3 +31,20 @@ func TestRemarksOnWhatIsEasilyMisread(t *testing.T) {
 		}
 	}
 }
+
+func TestSystemsWithoutRisksAreNamed(t *testing.T) {
+	const design = "sites: {a: 2, b: 1}\nsystems: {db: {kind: register}, web: {kind: service, calls: {db: {}}}}\nload: {users: {calls: web, open: 2/s}}\nmeasure: {to: 10s}\n"
+	for target, want := range map[string]string{
+		"each(db)": "web", "db.a": "web", "web": "db", "b": "db and web", "b+random(1, db)": "web",
+		"each(db+web)": "", "each(all)": "", "each(a)": "", "random(1, a)": "", "random(1)": "",
+	} {
+		s, err := year.New(scenario(t, design+"faults: {wear: {crash: '"+target+"', life: exponential(1y), repair: 1h}}"), year.Options{Seed: 1, Work: year.WorkMin})
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, rest, _ := strings.Cut(strings.Join(s.Result(0.95).Remarks, " "), "Failures that begin in ")
+		if named, _, _ := strings.Cut(rest, " are left out"); named != want {
+			t.Errorf("%s spares %q, want %q", target, named, want)
+		}
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"nines/experiments"
@@ -114,7 +115,36 @@ func (s *Study) findRisks() error {
 	for i := range s.surges {
 		s.risks = append(s.risks, newRisk(&s.surges[i], w))
 	}
+	s.remarkOnSpared()
 	return s.checkRisks()
+}
+
+// remarkOnSpared names the systems at which no risk is aimed, because a reader takes the answer for that of
+// the whole design. It says nothing if a risk chooses machines in a way that may mean any system.
+func (s *Study) remarkOnSpared() {
+	var spared []string
+	for _, p := range s.scenario.Systems {
+		if !slices.ContainsFunc(s.scenario.Faults, func(f experiments.Fault) bool {
+			return (isRisk(f) || f.Follows != "") && s.mayAim(f.Target.Groups, f.Target.Each || f.Target.Rolling, p.Name)
+		}) {
+			spared = append(spared, p.Name)
+		}
+	}
+	if spared != nil {
+		s.remark("Failures that begin in %s are left out, because no risk is aimed there.", words.List(spared, "and"))
+	}
+}
+
+// mayAim tells whether some selectors may mean the machines of a system. The loss of a whole site does not.
+func (s *Study) mayAim(selectors []experiments.Selector, singly bool, system string) bool {
+	return slices.ContainsFunc(selectors, func(one experiments.Selector) bool {
+		if one.Any != nil {
+			return s.mayAim(one.Any, singly, system)
+		}
+		head, _, _ := strings.Cut(one.Name, ".")
+		wholeSite := slices.Contains(s.scenario.SiteNames(), one.Name) && one.Fixed() && !singly
+		return head == system || head == "" || s.scenario.System(head) == nil && !wholeSite
+	})
 }
 
 // checkRisks refuses rates that a calendar cannot hold, and says what is only roughly known.
@@ -145,9 +175,7 @@ func (s *Study) checkRisks() error {
 
 // isOfSites tells whether a selector names several sites, and nothing else.
 func (s *Study) isOfSites(selector experiments.Selector) bool {
-	return selector.Any != nil && !slices.ContainsFunc(selector.Any, func(one experiments.Selector) bool {
-		return !slices.ContainsFunc(s.scenario.Sites, func(site experiments.Site) bool { return site.Name == one.Name })
-	})
+	return selector.Any != nil && !slices.ContainsFunc(selector.Any, func(one experiments.Selector) bool { return !slices.Contains(s.scenario.SiteNames(), one.Name) })
 }
 
 func newRisk(f *experiments.Fault, w *experiments.World) *risk {
