@@ -26,8 +26,8 @@ func (a *app) initCommand() *cobra.Command {
 lines with a weakness, a scenario that brings it out, and a test. Its first
 build downloads the modules that nines uses, unless Go has them already.
 
-With --system, add a kind of system to the source of nines itself: a folder with
-a protocol, and one with all that makes it a kind that scenarios can name.`,
+With --system, add a kind of system to the clone of nines in which you stand: a
+folder with a protocol, and one with all that lets scenarios name it.`,
 		Example: `  nines init mystore
   nines init --system coordination/lock
   cd mystore
@@ -58,7 +58,7 @@ func (a *app) initialize(dir, source string) error {
 	if err := vacant(dir); err != nil {
 		return err
 	}
-	source, err := findSource(source)
+	source, err := findSource(source, startingPoints()...)
 	if err != nil && Source != nil {
 		source = filepath.Join(dir, "nines")
 		isNew := !isThere(source)

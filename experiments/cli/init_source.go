@@ -16,9 +16,8 @@ const modulePath = "nines"
 var Source fs.FS
 
 // findSource returns the folder with the source of nines, absolute. Where it
-// is not told, it is the clone in which the user stands, so that init --system writes
-// into no other. Else it is where this program was compiled from, or above the program.
-func findSource(told string) (string, error) {
+// is not told, it is at or above the first of some folders that lies in one.
+func findSource(told string, starts ...string) (string, error) {
 	if told != "" {
 		path, err := filepath.Abs(told)
 		if err != nil || !isSource(path) {
@@ -26,25 +25,21 @@ func findSource(told string) (string, error) {
 		}
 		return path, nil
 	}
-	for _, start := range startingPoints() {
-		for dir := start; ; dir = filepath.Dir(dir) {
+	for _, start := range starts {
+		dir, _ := filepath.Abs(start)
+		for below := ""; dir != below; dir, below = filepath.Dir(dir), dir {
 			if isSource(dir) {
 				return dir, nil
 			}
-			if dir == filepath.Dir(dir) {
-				break
-			}
 		}
 	}
-	return "", misused("the source of nines, on which a module builds, was not found\nclone it, and say where it is: nines init --nines FOLDER")
+	return "", misused("the source of nines was not found\nclone it, and go there or say where it is: nines init --nines FOLDER")
 }
 
-// startingPoints are folders at or below which the source may be. What the
-// system does not tell is left out.
-func startingPoints() (dirs []string) {
-	if here, err := os.Getwd(); err == nil {
-		dirs = append(dirs, here)
-	}
+// startingPoints are folders that may lie in the source: where the user stands, where this
+// program was compiled from, and where it is. What the system does not tell is left out.
+func startingPoints() []string {
+	dirs := []string{"."}
 	if _, file, _, ok := runtime.Caller(0); ok && filepath.IsAbs(file) {
 		dirs = append(dirs, filepath.Dir(file))
 	}

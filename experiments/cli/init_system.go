@@ -33,7 +33,7 @@ func (a *app) initializeSystem(name, source string) error {
 	if !systemName.MatchString(name) || !systemName.MatchString(concern) {
 		return misused("--system %s: want a name of small letters, or with the sort of protocol before it, such as coordination/lock", name)
 	}
-	source, err := findSource(source)
+	source, err := findSource(source, ".") // it must not change a clone that the user has not chosen
 	if err != nil {
 		return err
 	}
