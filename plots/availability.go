@@ -13,7 +13,7 @@ type Availability struct {
 	Curve
 	Downtime    string       // names the other side
 	Annotations []Annotation // one for each line
-	// Names replace the legend's own entries, "reference" and "with what was never seen".
+	// Names replace the legend's own entries: "goal", "reference" and "with what was never seen".
 	Names map[string]string
 }
 
@@ -113,7 +113,7 @@ func (a Availability) entries() (all []keyEntry) {
 	_, dashed, dotted := strokes(0)
 	dashed.colour, dotted.colour = pale, pale
 	if a.Y.Goal != 0 {
-		add("goal", goalStyle, nil)
+		add(cmp.Or(a.Names["goal"], "goal"), goalStyle, nil)
 	}
 	if slices.ContainsFunc(a.Annotations, func(n Annotation) bool { return slices.ContainsFunc(n.Reference, drawable) }) {
 		add(cmp.Or(a.Names["reference"], "reference"), dashed, nil)

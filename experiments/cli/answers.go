@@ -195,6 +195,7 @@ func (a *app) plotAnswer(dir string, f *plotFlags) error {
 		drawn := []figures.Drawn{answer.Figure()}
 		if several {
 			drawn = curves.Labelled(f.labels.title, f.labels.Labels)
+			a.remarkOnNames(curves, f.labels.Names)
 		}
 		if n := f.labels.number; n > int64(len(drawn)) {
 			return misused("--figure %d: %s has %s", n, dir, words.Count(len(drawn), "figure"))

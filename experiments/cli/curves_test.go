@@ -125,9 +125,12 @@ func TestCurvesOpen(t *testing.T) {
 	if svg := textOf(t, "paper/nines.svg"); !strings.Contains(svg, "Lifetimes") || !strings.Contains(svg, "solo") {
 		t.Error("the figure lacks the words of the flags")
 	}
-	nines(cli.Met, "plot out --title none --name reference=binomial -o bare")
-	if svg := textOf(t, "bare/nines.svg"); strings.Contains(svg, ">none<") || !strings.Contains(svg, "binomial") {
-		t.Error("the figure has a title, or keeps the name of its reference")
+	nines(cli.Met, "plot out --title none --name reference=binomial --name goal=SLO -o bare")
+	if svg := textOf(t, "bare/nines.svg"); strings.Contains(svg, ">none<") || !strings.Contains(svg, "binomial") || !strings.Contains(svg, ">SLO<") {
+		t.Error("the figure has a title, or keeps the name of its reference or its goal")
+	}
+	if _, said := endsWith(t, cli.Met, systems.Builtin(), strings.Fields("plot out --name one=solo --name goal=SLO --name two=n=2 -o odd")...); said != "nines: nothing that is drawn is called two=n, so it is not renamed\n" {
+		t.Errorf("of a name that is in no figure it says %q", said)
 	}
 	if text := nines(cli.Met, "explain ./out --variant two", "two"); strings.Contains(text, "dead") {
 		t.Errorf("--variant shows another:\n%s", text)

@@ -41,7 +41,8 @@ figures are drawn.
 An SVG is light or dark as its viewer has it. --width column and page make
 figures for a journal: words are as large there as those around them. --width
 slide makes them as wide as a slide. The flags from --title to --caption replace
-words, as the keys of a figure in the scenario do.`,
+words, as the keys of a figure in the scenario do. The one figure of year, find
+or spof takes only --caption.`,
 		Example: `  nines plot results/latest --format pdf,png
   nines plot out --format pdf --width column -o paper/figures
   nines plot out --format png --width slide --caption none -o slides`,

@@ -9,6 +9,9 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/figures"
+	"nines/experiments/internal/present"
+	"nines/plots"
 
 	"github.com/spf13/pflag"
 )
@@ -27,7 +30,7 @@ func (l *labelFlags) declare(flags *pflag.FlagSet) {
 	y := namesFlag(&l.Y)
 	y.kind = "TEXT"
 	flags.Var(y, "y-label", "the name of the axis of y; repeat it for more panels")
-	flags.Var(flagValue{"OLD=NEW", "", l.name}, "name", "write NEW for a variant, load, fault or value; may be repeated")
+	flags.Var(flagValue{"OLD=NEW", "", l.name}, "name", "write NEW, which has no =, for a variant, load, fault or value; may be repeated")
 	flags.Var(textFlag(&l.Caption, "TEXT", "", "a text, or "+experiments.NoCaption), "caption", "the whole text below the figure, or "+experiments.NoCaption)
 }
 
@@ -64,4 +67,17 @@ func (l *labelFlags) apply(all []experiments.Figure) []experiments.Figure {
 		}
 	}
 	return all
+}
+
+// remarkOnNames says which names are in no figure of some curves. Renaming such a one changes no picture.
+func (a *app) remarkOnNames(curves *present.Curves, names map[string]string) {
+	renamed := func(old, text string) []keptFile {
+		files, _ := drawAll(curves.Labelled("", experiments.Labels{Names: map[string]string{old: text}}), []figures.Format{figures.SVG}, plots.Style{})
+		return files // the drawing that is kept reports an error
+	}
+	for _, old := range slices.Sorted(maps.Keys(names)) {
+		if reflect.DeepEqual(renamed(old, "a"), renamed(old, "b")) {
+			a.say("nothing that is drawn is called %s, so it is not renamed", old)
+		}
+	}
 }
