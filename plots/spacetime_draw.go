@@ -110,7 +110,7 @@ func (d *spaceDraw) bands() {
 	}
 }
 
-// band draws one, with its name where there is room.
+// band draws one, with its name in it or before it, where there is room.
 func (d *spaceDraw) band(name string, left, right, top, bottom float64) {
 	d.add(path{points: rectangle(left, top, right, bottom), fill: shade})
 	for _, y := range []float64{top, bottom} {
@@ -120,6 +120,9 @@ func (d *spaceDraw) band(name string, left, right, top, bottom float64) {
 	if words := noted.shorten(name, room); room > 20 && words != "…" {
 		d.write(noted, words, right-4, (top+bottom)/2+float64(noted.size*0.35), 1)
 		d.taken = append(d.taken, box{right - 4 - noted.width(words), top, right, bottom})
+	} else if b := (box{left - 3 - noted.width(name), top, left - 3, top + noted.size}); b.left >= d.x.low && d.free(b) {
+		d.write(noted, name, b.right, top+float64(noted.size*0.7), 1)
+		d.taken = append(d.taken, b)
 	}
 }
 

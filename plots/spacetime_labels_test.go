@@ -22,3 +22,13 @@ func TestCloseOperationsOfACounterexampleKeepTheirLabels(t *testing.T) {
 		}
 	}
 }
+
+func TestAShortFaultKeepsItsName(t *testing.T) {
+	s := SpaceTime{Lanes: []Lane{{Name: "A1"}}, Scenes: []Scene{{To: time.Minute, Faults: []Fault{
+		{Name: "reboot", From: 30 * time.Second, To: 31 * time.Second, Lanes: []int{0}},
+	}}}}
+	var svg strings.Builder
+	if err := WriteSVG(&svg, s); err != nil || !strings.Contains(svg.String(), ">reboot<") {
+		t.Errorf("the fault has no name: %v", err)
+	}
+}

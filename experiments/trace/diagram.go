@@ -212,6 +212,8 @@ func (s *scene) about(op *Operation) string {
 		return ""
 	case !op.Verb.Mutates:
 		return " " + teller.Keys(&op.Op)
+	case op.Verb == ask.Write && teller.Names == nil: // a bare number would read as a key
+		return " " + teller.Value(op.Arg) + " to " + teller.Keys(&op.Op)
 	default:
 		return " " + teller.Value(op.Arg)
 	}

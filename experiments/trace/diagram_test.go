@@ -90,6 +90,9 @@ func TestAWitnessIsDrawn(t *testing.T) {
 	if err := plots.WriteSVG(&drawn, figure); err != nil || !strings.Contains(drawn.String(), "→ nothing") {
 		t.Errorf("the stale answer is not in the picture: %v", err)
 	}
+	if label := scene.Operations[0].Label; !strings.HasPrefix(label, "write ") || !strings.Contains(label, " to key ") {
+		t.Errorf("the write does not name its key: %s", label)
+	}
 }
 
 // TestClientsStandOutside, so that the machines of two sites are neighbours
