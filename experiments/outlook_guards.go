@@ -1,11 +1,11 @@
 package experiments
 
 import (
-	"slices"
 	"time"
 
 	"nines/nodes/ask"
 	"nines/sim"
+	"nines/sim/words"
 )
 
 // guardedCall is a call with a circuit breaker or a budget of retries. Both remember earlier calls.
@@ -40,9 +40,7 @@ func (w *World) noteGuard(journal *ask.Journal, p ask.Policies, from string) {
 			g.calls, g.span, g.wait = b.Memory()
 		}
 	}
-	if !slices.Contains(w.guards, g) {
-		w.guards = append(w.guards, g)
-	}
+	w.guards = words.Once(w.guards, g)
 }
 
 func (w *World) guardsOutlook(changed sim.Time) (all Outlook) {

@@ -87,11 +87,38 @@ func zoneFlag(to *float64) flagValue {
 	}}
 }
 
-// tellRenamed says what the answer calls the synonyms in the goals of a design, or else in its file.
-func tellRenamed(page *present.Page, design, file *experiments.File) {
-	if renamed := cmp.Or(design.Renamed, file.Renamed); renamed != "" {
-		page.Line("%s", renamed)
+// searchAnswer is the answer of find, with or without --most.
+type searchAnswer interface {
+	present.Answer
+	Headline() string
+}
+
+// finish keeps an answer with its record, and prints it, or asJSON. Unless the design that it
+// chose is nil, that is kept too, under a name.
+func (f *searching) finish(answer searchAnswer, record keptFile, asJSON []byte, name string, design, file *experiments.File) error {
+	files := []keptFile{record}
+	if design != nil {
+		head := "# " + document.Printable(answer.Headline()) + "\n# " + document.Printable(f.command()) + "\n"
+		files = []keptFile{{name, append([]byte(head), document.Print(design.Written)...)}, record}
 	}
+	figure, lost := f.folder.keep(answer.Figure(), files...)
+	if f.json && lost == nil {
+		_, lost = f.out.Write(asJSON)
+	}
+	if f.json {
+		return lost
+	}
+	page := newPage(f.out)
+	if answer.Tell(page); design != nil && cmp.Or(design.Renamed, file.Renamed) != "" {
+		page.Line("%s", cmp.Or(design.Renamed, file.Renamed)) // what the answer calls the synonyms in the goals
+	}
+	if lost == nil {
+		page.Line("\nfigure    %s", figure)
+	}
+	if lost == nil && design != nil {
+		page.Line("scenario  %s", filepath.Join(f.folder.dir, name))
+	}
+	return cmp.Or(page.Print(), lost)
 }
 
 func (f *searching) do(name string) error {
@@ -118,23 +145,9 @@ func (f *searching) do(name string) error {
 	}
 	out := answer.Document()
 	c, kept := present.Chosen(r)
-	head := "# " + document.Printable(answer.Headline()) + "\n# " + document.Printable(f.command()) + "\n"
-	figure, lost := f.folder.keep(answer.Figure(),
-		keptFile{kept, append([]byte(head), document.Print(c.File.Written)...)}, keptFile{present.FindFile, report.Encode(out)})
-	switch out.Results = f.folder.dir; {
-	case f.json && lost != nil:
-		return lost
-	case f.json:
-		return f.document(out)
-	}
-	page := newPage(f.out)
-	answer.Tell(page)
-	tellRenamed(page, c.File, file)
-	if lost == nil {
-		page.Line("\nfigure    %s", figure)
-		page.Line("scenario  %s", filepath.Join(f.folder.dir, kept))
-	}
-	return cmp.Or(page.Print(), lost)
+	record := keptFile{present.FindFile, report.Encode(out)}
+	out.Results = f.folder.dir
+	return f.finish(&answer, record, report.Encode(out), kept, c.File, file)
 }
 
 // search runs with progress, and chooses the exit code.

@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"errors"
-	"path/filepath"
 	"slices"
 
 	"nines/experiments"
@@ -68,29 +67,12 @@ func (f *searching) doMost(file *experiments.File) error {
 	} else if highest.Status == find.Missed {
 		f.code = cmp.Or(f.code, Failed)
 	}
-	files := []keptFile{{present.MostFile, report.Encode(out)}}
-	if best := highest.Best; best != nil {
-		head := "# " + document.Printable(out.Headline()) + "\n# " + document.Printable(f.command()) + "\n"
-		files = append(files, keptFile{"best.yaml", append([]byte(head), document.Print(best.File.Written)...)})
+	record := keptFile{present.MostFile, report.Encode(out)}
+	var design *experiments.File
+	if out.Results = f.folder.dir; highest.Best != nil {
+		design = highest.Best.File
 	}
-	figure, lost := f.folder.keep(out.Figure(), files...)
-	switch out.Results = f.folder.dir; {
-	case f.json && lost != nil:
-		return lost
-	case f.json:
-		return f.document(out)
-	}
-	page := newPage(f.out)
-	if out.Tell(page); highest.Best != nil {
-		tellRenamed(page, highest.Best.File, file)
-	}
-	if lost == nil {
-		page.Line("\nfigure    %s", figure)
-		for _, kept := range files[1:] {
-			page.Line("scenario  %s", filepath.Join(f.folder.dir, kept.name))
-		}
-	}
-	return cmp.Or(page.Print(), lost)
+	return f.finish(out, record, report.Encode(out), "best.yaml", design, file)
 }
 
 // usersFault makes an error one of usage, unless it has a place in a scenario.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/yamledit"
 	"nines/sim"
 )
 
@@ -20,7 +21,7 @@ func boundsOf(w *world) (b bounds) {
 	timed := false
 	for _, f := range w.scenario.Faults {
 		if b.atOnce++; isMonkey(f) {
-			most, _ := strconv.Atoi(at(w.scenario.Resolved, []string{"faults", f.Name, "at-once"}).Text)
+			most, _ := strconv.Atoi(yamledit.At(w.scenario.Resolved, "faults", f.Name, "at-once").Text)
 			b.atOnce, timed = b.atOnce+most-1, timed || f.Lasts || f.Mend != nil
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/internal/scenarios/schedule"
+	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/param"
 	"nines/nodes/ask"
 	"nines/sim"
@@ -126,7 +127,7 @@ func (p *plan) script(seen *experiments.Observation) {
 			p.steps = append(p.steps, step{l.Load.Name, one})
 		}
 		path := []string{"load", l.Load.Name}
-		p.rest = within(p.rest, path, without(at(p.rest, path), "script", "schedule", "pace", "open", "closed", "arrivals", "surge", "read-back", "users", "reads", "asks", "keys", "touches", "from", "to"))
+		p.rest = within(p.rest, path, without(yamledit.At(p.rest, path...), "script", "schedule", "pace", "open", "closed", "arrivals", "surge", "read-back", "users", "reads", "asks", "keys", "touches", "from", "to"))
 	}
 }
 
@@ -200,7 +201,7 @@ const stepsWritten = 40
 // it is put in directly.
 func (p *plan) scenario(registry *experiments.Registry) (*experiments.Scenario, error) {
 	tree := p.tree(stepsWritten)
-	if report := []string{"measure", "report"}; at(tree, report) == nil {
+	if report := []string{"measure", "report"}; yamledit.At(tree, report...) == nil {
 		tree = within(tree, report, document.NewList()) // the usual measures are slow to decode, and only the rule is judged
 	}
 	file, err := decode.Tree("", tree, registry)

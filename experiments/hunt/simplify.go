@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/yamledit"
 	"nines/sim"
 	"nines/sim/dist"
 	"nines/sim/words"
@@ -83,7 +84,7 @@ func (s *shrinker) spareMachines() {
 // because they are what is tested. So do links with sessions, on whose order a protocol may rely.
 func (s *shrinker) prune() {
 	for path := range paths(without(s.plan.rest, "expect", "products")) {
-		n := at(s.plan.rest, path)
+		n := yamledit.At(s.plan.rest, path...)
 		if n != nil && !slices.Contains(path, "session") && !strings.Contains(n.String(), "session:") && (path[0] != "systems" || len(path) <= 2) {
 			s.try(func(p *plan) { p.rest = within(p.rest, path, nil) })
 		}
@@ -96,7 +97,7 @@ func steadyLinks(p *plan) {
 		p.rest = within(p.rest, []string{"links", "default"}, duration(time.Millisecond))
 	}
 	for path := range paths(only(p.rest, "links")) {
-		if drawn, err := dist.ParseDuration(at(p.rest, path).Text); err == nil {
+		if drawn, err := dist.ParseDuration(yamledit.At(p.rest, path...).Text); err == nil {
 			mean := time.Duration(dist.Saturate(drawn.Mean()))
 			p.rest = within(p.rest, path, duration(mean.Round(magnitude(mean))))
 		}

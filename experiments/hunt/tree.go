@@ -40,14 +40,6 @@ func within(n *document.Node, path []string, value *document.Node) *document.Nod
 	return with(n, path[0], within(n.Get(path[0]), path[1:], value))
 }
 
-// at returns the value at a path of keys, or nil.
-func at(n *document.Node, path []string) *document.Node {
-	for _, key := range path {
-		n = n.Get(key)
-	}
-	return n
-}
-
 // only returns a map with no other keys than these, in their order.
 func only(n *document.Node, keys ...string) (kept *document.Node) {
 	for _, key := range keys {

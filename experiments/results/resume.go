@@ -37,8 +37,11 @@ func Resume(o Options) (*Folder, error) {
 	case !errors.Is(err, fs.ErrNotExist):
 		return nil, err
 	}
-	if err := cmp.Or(f.completeShard(), f.completeYears()); err != nil {
-		return nil, err
+	if folder, err := openFolder(f.dir); err == nil { // what is wrong with the place is found when it is taken
+		err = cmp.Or(f.completeShard(folder), f.completeYears(folder))
+		if folder.Close(); err != nil {
+			return nil, err
+		}
 	}
 	if _, err := os.Lstat(f.Partial()); errors.Is(err, fs.ErrNotExist) {
 		return Create(o)

@@ -157,12 +157,7 @@ func (m *ShardManifest) restore(file *experiments.File) {
 }
 
 // completeShard is the error of going on where a complete shard lies, or nil if there is none.
-func (f *Folder) completeShard() error {
-	folder, err := openFolder(f.dir)
-	if err != nil {
-		return nil // what is wrong with the place is found when it is taken
-	}
-	defer folder.Close()
+func (f *Folder) completeShard(folder *os.Root) error {
 	m, err := readShard(folder)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):

@@ -47,12 +47,7 @@ func (f *Folder) FinishYears(files map[string][]byte) error {
 }
 
 // completeYears is the error of going on where the years of a whole study lie, or nil if there are none.
-func (f *Folder) completeYears() error {
-	folder, err := openFolder(f.dir)
-	if err != nil {
-		return nil // what is wrong with the place is found when it is taken
-	}
-	defer folder.Close()
+func (f *Folder) completeYears(folder *os.Root) error {
 	var there intent
 	if err := parse(folder, RequestFile, &there); errors.Is(err, fs.ErrNotExist) {
 		return nil

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/measures"
 	"nines/nodes/ask"
 	"nines/sim"
 )
@@ -206,6 +207,7 @@ func (t *tree) evidence(b *branch, x *exchange) []int64 {
 	follows := s.From == b.From || slices.ContainsFunc(s.Children, func(c *Span) bool { return c.To == b.From || c.From == b.From })
 	possible := b.id == 0 || x.id.Operation() <= b.id.Operation() && x.id-x.id.Operation() <= b.id-b.id.Operation()
 	idle := !slices.ContainsFunc(s.Children, func(c *Span) bool { return c.To > b.From })
+	one := measures.One
 	return []int64{one(t.mayCall(s, b.Peer.System)), one(possible), one(follows), one(t.leadsTo(b.Span, s.To)), int64(x.id.Operation()), one(idle), one(b.To <= s.To), -int64(s.From)}
 }
 
@@ -228,13 +230,6 @@ func (t *tree) leadsTo(call *Span, end sim.Time) bool {
 		}
 	}
 	return call.To == end
-}
-
-func one(is bool) int64 {
-	if is {
-		return 1
-	}
-	return 0
 }
 
 // behind returns the span for which a machine acts at an instant: the last request that it got, or

@@ -8,6 +8,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/lab/sketch"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/report"
 )
 
@@ -65,12 +66,12 @@ type reply struct {
 
 // problem is an error whose sentences are translated.
 type problem struct {
-	Line    int    `json:"line"`
-	Column  int    `json:"column"`
-	Message Text   `json:"message"`
-	Hint    Text   `json:"hint"`
-	In      []Text `json:"in"`
-	Source  string `json:"source"`
+	Line    int             `json:"line"`
+	Column  int             `json:"column"`
+	Message Text            `json:"message"`
+	Hint    Text            `json:"hint"`
+	In      []language.Both `json:"in"`
+	Source  string          `json:"source"`
 }
 
 // Answer makes a call, and returns the reply in JSON. A panic is an error, so that the worker lives on.
@@ -83,7 +84,7 @@ func (c Calls) Answer(name string, request []byte, tell func([]byte)) []byte {
 	}
 	if wrong, ok := errors.AsType[*document.Errors](err); ok {
 		for _, e := range wrong.List {
-			r.Problems = append(r.Problems, problem{e.Line, e.Column, Translated(e.Message), Translated(e.Hint), allTranslated(e.In), e.Source})
+			r.Problems = append(r.Problems, problem{e.Line, e.Column, Translated(e.Message), Translated(e.Hint), language.AllBoth(e.In), e.Source})
 		}
 	}
 	encoded, _ := json.Marshal(r) // of texts, and of JSON that was just made

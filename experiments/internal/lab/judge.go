@@ -4,6 +4,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/course"
 	"nines/experiments/internal/course/grade"
+	"nines/experiments/internal/present/language"
 )
 
 // Attempt is a student's scenario, and the challenge that it was made of.
@@ -14,11 +15,11 @@ type Attempt struct {
 
 // Mark is what nines grade says of an attempt, and whether it would say so with other seeds.
 type Mark struct {
-	Status   string        `json:"status"` // empty until the runs with the scenario's seed are made
-	Reasons  []Text        `json:"reasons"`
-	Goals    []Expectation `json:"goals"`
-	Warnings []Text        `json:"warnings"` // why a pass may not hold with the teacher's seed
-	Kept     string        `json:"kept"`     // of a refusal: the text without what is refused, if a solution is left
+	Status   string          `json:"status"` // empty until the runs with the scenario's seed are made
+	Reasons  []language.Both `json:"reasons"`
+	Goals    []Expectation   `json:"goals"`
+	Warnings []language.Both `json:"warnings"` // why a pass may not hold with the teacher's seed
+	Kept     string          `json:"kept"`     // of a refusal: the text without what is refused, if a solution is left
 
 	Confirming bool  `json:"confirming"` // a pass is being tried with other seeds
 	Done       int64 `json:"done"`       // runs, or seeds while it is confirming
@@ -38,7 +39,7 @@ func Judge(a Attempt, reg *experiments.Registry, tell func(Mark)) (Mark, error) 
 	}
 	o := options(challenge, func(p Progress) { tell(Mark{Done: p.Done, Total: p.Total}) })
 	g := grade.Judge(challenge, a.Challenge.Name, []byte(a.Text), reg, o)
-	m := Mark{Status: g.Status, Reasons: allTranslated(g.Reasons)}
+	m := Mark{Status: g.Status, Reasons: language.AllBoth(g.Reasons)}
 	for _, goal := range g.Goals {
 		m.Goals = append(m.Goals, Expectation{goal.Trial, goal.Text, goal.Status, Translated(goal.Found)})
 	}
@@ -49,7 +50,7 @@ func Judge(a Attempt, reg *experiments.Registry, tell func(Mark)) (Mark, error) 
 		warnings, err := grade.Confirm(challenge, a.Challenge.Name, []byte(a.Text), reg, o.Workers, func(done, total int64) {
 			tell(Mark{Status: m.Status, Goals: m.Goals, Confirming: true, Done: done, Total: total})
 		})
-		m.Warnings = allTranslated(warnings)
+		m.Warnings = language.AllBoth(warnings)
 		return m, err
 	}
 	return m, nil

@@ -2,6 +2,7 @@ package lab
 
 import (
 	"fmt"
+	"nines/experiments/internal/present/language"
 	"strings"
 	"testing"
 )
@@ -64,7 +65,7 @@ func TestALuckyPassGetsAWarning(t *testing.T) {
 		if m.Status != "passed" {
 			continue
 		}
-		if passes++; len(m.Warnings) != 1 || !strings.HasPrefix(m.Warnings[0].English, "flaky: yield(users) = 100% is not met with") || !strings.Contains(m.Warnings[0].Chinese, "种子") {
+		if passes++; len(m.Warnings) != 1 || !strings.HasPrefix(string(m.Warnings[0]), "flaky: yield(users) = 100% is not met with") || !strings.Contains(language.Chinese.Text(string(m.Warnings[0])), "种子") {
 			t.Errorf("seed %d: %+v", seed, m)
 		}
 	}

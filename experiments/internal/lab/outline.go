@@ -7,39 +7,40 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/course"
 	"nines/experiments/internal/lab/steer"
+	"nines/experiments/internal/present/language"
 	"nines/nodes/ask"
 	"nines/sim/words"
 )
 
 // Outline is what the page shows of a scenario before it runs.
 type Outline struct {
-	Title     Text       `json:"title"`
-	Lesson    Text       `json:"lesson"`
-	Question  *Question  `json:"question"`
-	Challenge *Challenge `json:"challenge"`
-	Tour      []Moment   `json:"tour"`
-	Changed   bool       `json:"changed"` // the runs are not those of the text as it was opened
-	Warnings  []Text     `json:"warnings"`
-	Seed      string     `json:"seed"` // a number of JSON would lose its last digits
-	Variants  []string   `json:"variants"`
-	Shown     []string   `json:"shown"`
-	Usual     []string   `json:"usual"`    // the variants that the lab shows first, which the tour is about
-	Openable  []string   `json:"openable"` // the systems on screen
-	Open      string     `json:"open"`     // the one that is shown first; empty: the call graph
-	End       Instant    `json:"end"`
-	Bucket    Instant    `json:"bucket"`  // the length of a step of the curves
-	Sites     []string   `json:"sites"`   // where a client may be
-	Systems   []string   `json:"systems"` // that it may ask, the likeliest first
-	Sliders   []Slider   `json:"sliders"`
-	Key       *uint64    `json:"key"` // of the last operation by hand
+	Title     Text            `json:"title"`
+	Lesson    Text            `json:"lesson"`
+	Question  *Question       `json:"question"`
+	Challenge *Challenge      `json:"challenge"`
+	Tour      []Moment        `json:"tour"`
+	Changed   bool            `json:"changed"` // the runs are not those of the text as it was opened
+	Warnings  []language.Both `json:"warnings"`
+	Seed      string          `json:"seed"` // a number of JSON would lose its last digits
+	Variants  []string        `json:"variants"`
+	Shown     []string        `json:"shown"`
+	Usual     []string        `json:"usual"`    // the variants that the lab shows first, which the tour is about
+	Openable  []string        `json:"openable"` // the systems on screen
+	Open      string          `json:"open"`     // the one that is shown first; empty: the call graph
+	End       Instant         `json:"end"`
+	Bucket    Instant         `json:"bucket"`  // the length of a step of the curves
+	Sites     []string        `json:"sites"`   // where a client may be
+	Systems   []string        `json:"systems"` // that it may ask, the likeliest first
+	Sliders   []Slider        `json:"sliders"`
+	Key       *uint64         `json:"key"` // of the last operation by hand
 }
 
 // Question is what a lesson asks first.
 type Question struct {
-	Ask     Text   `json:"ask"`
-	Choices []Text `json:"choices"`
-	Answer  int64  `json:"answer"` // from 1
-	Because Text   `json:"because"`
+	Ask     Text            `json:"ask"`
+	Choices []language.Both `json:"choices"`
+	Answer  int64           `json:"answer"` // from 1
+	Because Text            `json:"because"`
 
 	Meanings map[string]Text `json:"meanings"` // of variants
 }
@@ -68,7 +69,7 @@ func labelled(sliders []steer.Slider) (all []Slider) {
 
 func outline(file *experiments.File, shown []*experiments.Scenario) Outline {
 	o := Outline{
-		Title: Translated(file.Title), Lesson: Translated(file.Lesson), Warnings: allTranslated(file.Warnings),
+		Title: Translated(file.Title), Lesson: Translated(file.Lesson), Warnings: language.AllBoth(file.Warnings),
 		Seed: strconv.FormatUint(file.Study.Seed, 10), End: end(shown), Sites: shown[0].SiteNames(), Systems: askable(shown[0]),
 		Bucket: max(1, Instant(shown[0].Window.Bucket().Microseconds())),
 	}
@@ -88,7 +89,7 @@ func outline(file *experiments.File, shown []*experiments.Scenario) Outline {
 	}
 	o.Sliders = labelled(steer.Sliders(file, o.Shown))
 	if q := course.QuestionOf(file); q != nil {
-		o.Question = &Question{Translated(q.Ask), allTranslated(q.Choices), q.Answer, Translated(q.Because), make(map[string]Text)}
+		o.Question = &Question{Translated(q.Ask), language.AllBoth(q.Choices), q.Answer, Translated(q.Because), make(map[string]Text)}
 		for name, meaning := range q.Meanings {
 			o.Question.Meanings[name] = Translated(meaning)
 		}

@@ -22,13 +22,6 @@ func titleOf(e experiments.Expression) Text {
 	return Text{language.English.Measure(e), language.Chinese.Measure(e)}
 }
 
-func allTranslated(english []string) (all []Text) {
-	for _, text := range english {
-		all = append(all, Translated(text))
-	}
-	return all
-}
-
 // Instant is a time of a run, in microseconds.
 type Instant int64
 
