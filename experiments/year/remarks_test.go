@@ -1,6 +1,7 @@
 package year_test
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 
@@ -33,18 +34,39 @@ func TestRemarksOnWhatIsEasilyMisread(t *testing.T) {
 }
 
 func TestSystemsWithoutRisksAreNamed(t *testing.T) {
-	const design = "sites: {a: 2, b: 1}\nsystems: {db: {kind: register}, web: {kind: service, calls: {db: {}}}}\nload: {users: {calls: web, open: 2/s}}\nmeasure: {to: 10s}\n"
-	for target, want := range map[string]string{
-		"each(db)": "web", "db.a": "web", "web": "db", "b": "db and web", "b+random(1, db)": "web",
-		"each(db+web)": "", "each(all)": "", "each(a)": "", "random(1, a)": "", "random(1)": "",
+	const design = `
+sites: {east: {a: 2, b: 1}, west: {c: 1}}
+systems: {web: {kind: service, calls: {db: {}}}, db: {kind: register}}
+load: {users: {calls: web, open: 2/s}}
+faults: {wear: {life: exponential(1y), repair: 1h}}
+measure: {to: 10s}`
+	const guest, array = "systems.db.on=web", "systems.db={kind: raid, disks: 3, capacity: 64KiB, chunk: 4KiB}"
+	for _, c := range []struct{ fault, other, want string }{
+		{"crash=each(db)", "", "web"},
+		{"crash=db.a", "", "web"},
+		{"crash=web", "", "db"},
+		{"crash=b", "", "web and db"},
+		{"crash=east", "", "web and db"},
+		{"crash=b+random(1, db)", "", "web"},
+		{"crash=each(db+web)", "", ""},
+		{"crash=each(all)", "", ""},
+		{"crash=each(a)", "", ""},
+		{"crash=random(1, a)", "", ""},
+		{"crash=each(web)", guest, ""},
+		{"crash=each(db)", guest, ""},
+		{"kill=each(web)", guest, "db"},
+		{"fail=each(disk)", array, "web"},
+		{"partition=[users, web]", "", "db"},
+		{"crash=each(db)", "faults.next={crash: web, follows: wear, for: 5s}", ""},
+		{"crash=each(db)", "faults.rescue={crash: web, follows: wear, wait: 30m, for: 5s, if: failing}", "web"},
 	} {
-		s, err := year.New(scenario(t, design+"faults: {wear: {crash: '"+target+"', life: exponential(1y), repair: 1h}}"), year.Options{Seed: 1, Work: year.WorkMin})
+		s, err := year.New(scenario(t, design, "faults.wear."+c.fault, cmp.Or(c.other, "title=As written")), year.Options{Seed: 1, Work: year.WorkMin})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatal(c, err)
 		}
 		_, rest, _ := strings.Cut(strings.Join(s.Result(0.95).Remarks, " "), "Failures that begin in ")
-		if named, _, _ := strings.Cut(rest, " are left out"); named != want {
-			t.Errorf("%s spares %q, want %q", target, named, want)
+		if named, _, _ := strings.Cut(rest, " are left out"); named != c.want {
+			t.Errorf("%v spares %q", c, named)
 		}
 	}
 }

@@ -84,7 +84,7 @@ func (s *Study) findRisks() error {
 	for i := range s.scenario.Faults {
 		f := &s.scenario.Faults[i]
 		length, ends := f.Length()
-		counts := isRisk(*f) || f.Follows != "" && isRisk(*s.scenario.Fault(f.Follows))
+		counts := s.counts(f)
 		repaired, detailed := f.Harm.(experiments.Repaired)
 		switch {
 		case f.Off():
@@ -119,13 +119,18 @@ func (s *Study) findRisks() error {
 	return s.checkRisks()
 }
 
+// counts tells whether a fault is a risk, or follows one.
+func (s *Study) counts(f *experiments.Fault) bool {
+	return isRisk(*f) || f.Follows != "" && !f.Off() && isRisk(*s.scenario.Fault(f.Follows))
+}
+
 // remarkOnSpared names the systems at which no risk is aimed, because a reader takes the answer for that of
-// the whole design. It says nothing if a risk chooses machines in a way that may mean any system.
+// the whole design. It never names one that a risk may mean.
 func (s *Study) remarkOnSpared() {
 	var spared []string
 	for _, p := range s.scenario.Systems {
 		if !slices.ContainsFunc(s.scenario.Faults, func(f experiments.Fault) bool {
-			return (isRisk(f) || f.Follows != "") && s.mayAim(f.Target.Groups, f.Target.Each || f.Target.Rolling, p.Name)
+			return s.counts(&f) && !isRescue(&f) && s.mayAim(&f, f.Target.Groups, &p)
 		}) {
 			spared = append(spared, p.Name)
 		}
@@ -135,16 +140,28 @@ func (s *Study) remarkOnSpared() {
 	}
 }
 
-// mayAim tells whether some selectors may mean the machines of a system. The loss of a whole site does not.
-func (s *Study) mayAim(selectors []experiments.Selector, singly bool, system string) bool {
+// mayAim tells whether some selectors of a fault may mean a system. The loss of a whole site or zone does not.
+func (s *Study) mayAim(f *experiments.Fault, selectors []experiments.Selector, p *experiments.Placed) bool {
 	return slices.ContainsFunc(selectors, func(one experiments.Selector) bool {
-		if one.Any != nil {
-			return s.mayAim(one.Any, singly, system)
-		}
 		head, _, _ := strings.Cut(one.Name, ".")
-		wholeSite := slices.Contains(s.scenario.SiteNames(), one.Name) && one.Fixed() && !singly
-		return head == system || head == "" || s.scenario.System(head) == nil && !wholeSite
+		switch named := s.scenario.System(head); {
+		case one.Any != nil:
+			return s.mayAim(f, one.Any, p)
+		case named != nil: // a guest fails with its host
+			return head == p.Name || f.Kind.Machinewide && named.On+p.On != ""
+		case f.Target.Components:
+			return p.Kind.Component != nil
+		}
+		asWhole := one.Fixed() && !f.Target.Each && !f.Target.Rolling
+		isLoad := slices.ContainsFunc(s.scenario.Loads, func(l experiments.Load) bool { return l.Name == head })
+		return !isLoad && !(asWhole && s.isPlace(one))
 	})
+}
+
+// isPlace tells whether a selector names a site or a zone.
+func (s *Study) isPlace(one experiments.Selector) bool {
+	isZone := slices.ContainsFunc(s.scenario.Zones, func(z experiments.Zone) bool { return z.Name == one.Name })
+	return isZone || one.Name != "" && slices.Contains(s.scenario.SiteNames(), one.Name)
 }
 
 // checkRisks refuses rates that a calendar cannot hold, and says what is only roughly known.
@@ -154,7 +171,7 @@ func (s *Study) checkRisks() error {
 		if length, _ := r.Length(); r.Every != nil && length > overlapMax*r.Every.Mean() {
 			return refuse("the fault %s strikes more than %d times before its first strike is over; make it shorter or rarer", r.Name, overlapMax)
 		}
-		if r.Target.Each && s.isOfSites(r.Target.Groups[0]) {
+		if r.Target.Each && s.isOfPlaces(r.Target.Groups[0]) {
 			s.remark("In %s, each machine fails by itself. For the loss of a whole site, write a fault for each site, without each().", r.Name)
 		}
 		if r.longTail {
@@ -173,9 +190,9 @@ func (s *Study) checkRisks() error {
 	return nil
 }
 
-// isOfSites tells whether a selector names several sites, and nothing else.
-func (s *Study) isOfSites(selector experiments.Selector) bool {
-	return selector.Any != nil && !slices.ContainsFunc(selector.Any, func(one experiments.Selector) bool { return !slices.Contains(s.scenario.SiteNames(), one.Name) })
+// isOfPlaces tells whether a selector names several sites or zones, and nothing else.
+func (s *Study) isOfPlaces(selector experiments.Selector) bool {
+	return selector.Any != nil && !slices.ContainsFunc(selector.Any, func(one experiments.Selector) bool { return !s.isPlace(one) })
 }
 
 func newRisk(f *experiments.Fault, w *experiments.World) *risk {
