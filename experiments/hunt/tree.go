@@ -7,20 +7,13 @@ import (
 	"time"
 
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/yamledit"
 	"nines/sim"
 )
 
-// entries returns those of a map, which may be missing.
-func entries(n *document.Node) []document.Entry {
-	if n == nil {
-		return nil
-	}
-	return n.Entries
-}
-
 // with returns a map with another value at a key; nil takes the key out.
 func with(n *document.Node, key string, value *document.Node) *document.Node {
-	all := slices.Clone(entries(n))
+	all := slices.Clone(yamledit.Entries(n))
 	switch i := slices.IndexFunc(all, func(e document.Entry) bool { return e.Key.Text == key }); {
 	case i >= 0 && value == nil:
 		all = slices.Delete(all, i, i+1)
@@ -59,7 +52,7 @@ func without(n *document.Node, keys ...string) *document.Node {
 // paths returns the path to each value in a map, a whole before its parts.
 func paths(n *document.Node) iter.Seq[[]string] {
 	var all [][]string
-	for _, e := range entries(n) {
+	for _, e := range yamledit.Entries(n) {
 		all = append(all, []string{e.Key.Text})
 		for rest := range paths(e.Value) {
 			all = append(all, append([]string{e.Key.Text}, rest...))
@@ -86,7 +79,7 @@ func texts[T any](values []T) *document.Node {
 
 // written returns a decoded tree without the defaults that were put into it.
 func written(n *document.Node) *document.Node {
-	for _, e := range entries(n) {
+	for _, e := range yamledit.Entries(n) {
 		value := written(e.Value)
 		if value.Kind == document.Text && value.Pos == (document.Position{}) || len(value.Entries) == 0 && e.Key.Pos == (document.Position{}) && value.Kind == document.Map {
 			value = nil

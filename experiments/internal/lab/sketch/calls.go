@@ -108,7 +108,7 @@ func (f *file) withCall(system *document.Node, callee string, call *document.Nod
 		return yamledit.With(system, []string{key, callee + "-group"}, group)
 	}
 	inherited := system.Get("endpoints") == nil
-	for _, e := range entriesOf(system.Get("endpoints")) {
+	for _, e := range yamledit.Entries(system.Get("endpoints")) {
 		if inherited = inherited || e.Value.Get(key) == nil; e.Value.Get(key) != nil {
 			system = yamledit.With(system, []string{"endpoints", e.Key.Text, key, callee}, call)
 		}
@@ -127,7 +127,7 @@ func withoutCalls(part *document.Node, callee string) *document.Node {
 		}
 		return call
 	}
-	for _, e := range entriesOf(part.Get("groups")) {
+	for _, e := range yamledit.Entries(part.Get("groups")) {
 		if slices.Equal(callees(e.Value), []string{callee}) {
 			part = yamledit.With(part, []string{"groups", e.Key.Text}, nil)
 		}
@@ -180,7 +180,7 @@ func (c *change) connect() error {
 	c.more = c.attempt+1 < len(ways)
 	c.put(c.withCall(system, c.Value, ways[c.attempt]), c.section, c.name)
 	c.noteCall(c.name, c.Value, ways[c.attempt])
-	for _, e := range entriesOf(c.design.Get("systems")) {
+	for _, e := range yamledit.Entries(c.design.Get("systems")) {
 		if c.isCache(system) && c.name != c.Value && callsTo(e.Value, c.name) != nil && callsTo(e.Value, c.Value) != nil {
 			c.put(withoutCalls(e.Value, c.name), "systems", e.Key.Text)
 			c.interpose(e.Key.Text, c.name, c.Value)
@@ -209,7 +209,7 @@ func (c *change) interpose(caller, cache, store string) {
 // bypass is the reverse of interpose, for a cache that goes.
 func (c *change) bypass(cache, store string) {
 	query := callsTo(yamledit.At(c.design, "systems", cache), store)[0].Get("query")
-	for _, e := range entriesOf(c.design.Get("systems")) {
+	for _, e := range yamledit.Entries(c.design.Get("systems")) {
 		if callsTo(e.Value, cache) != nil && callsTo(e.Value, store) == nil {
 			c.put(withPolicy(renaming{cache: store}.part(e.Value), store, "query", query), "systems", e.Key.Text)
 			c.note("%s calls %s.", e.Key.Text, store)

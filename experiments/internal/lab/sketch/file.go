@@ -81,7 +81,7 @@ func sectionsOf(tree *document.Node) *document.Node {
 }
 
 func (f *file) overlayOf(variant string) []document.Entry {
-	return entriesOf(yamledit.At(f.root, "study", "variants", variant))
+	return yamledit.Entries(yamledit.At(f.root, "study", "variants", variant))
 }
 
 // design returns the sections of a variant, with its expectations.
@@ -177,7 +177,7 @@ func reorder(text string, tree *document.Node) (string, error) {
 		emptied = yamledit.With(emptied, []string{"sites"}, document.NewMap())
 	}
 	for _, section := range slices.Concat(course.Changeable, []string{"study"}) {
-		for _, part := range entriesOf(tree.Get(section)) {
+		for _, part := range yamledit.Entries(tree.Get(section)) {
 			for _, e := range part.Value.Entries {
 				if path := []string{section, part.Key.Text, e.Key.Text}; e.Value.Kind == document.Map && !same(yamledit.At(doc.Root, path...), e.Value, 0) {
 					emptied = yamledit.With(emptied, path, document.NewMap())

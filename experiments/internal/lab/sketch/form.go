@@ -45,14 +45,6 @@ var labels = map[string]language.Both{
 	"cores": "Cores", "threads": "Threads", "service": "Service time", "queue": "Queue", "proxy": "Load balancer", "check": "Health check", "rate-limit": "Rate limit",
 }
 
-// shown prints a value as it may be typed.
-func shown(n *document.Node) string {
-	if n == nil || n.Kind == document.Text {
-		return text(n)
-	}
-	return n.String()
-}
-
 // fields returns those of some keys of a table that a line of text can set.
 func fields(a Action, own *document.Node, table []param.Param, names []string) (all []Field) {
 	for _, name := range names {
@@ -64,7 +56,7 @@ func fields(a Action, own *document.Node, table []param.Param, names []string) (
 				continue
 			}
 			_, usual, _ := strings.Cut(p.Doc, "default: ")
-			a.Key, a.Value = name, shown(value)
+			a.Key, a.Value = name, yamledit.Spelled(value)
 			f := Field{Action: a, Label: labels[name], Help: language.Both(intro.CutAt(p.Doc, "; default: ", "; see ", ". ")), Unit: language.Both(unit)}
 			if f.Usual = language.Both(cmp.Or(p.Default, intro.CutAt(usual, "; ", ". "))); unit == strings.Join(p.Value.Choices, ", ") || unit == "true or false" {
 				f.Unit, f.Choices = "", p.Value.Choices
@@ -129,7 +121,7 @@ func withEndpoints(all []Field, endpoints *document.Node) []Field {
 	for _, e := range endpoints.Entries {
 		if time := e.Value.Get("service"); time != nil {
 			f := all[i]
-			f.Key, f.Value, f.Label = "endpoints."+e.Key.Text+".service", shown(time), language.Both("Service time of "+e.Key.Text)
+			f.Key, f.Value, f.Label = "endpoints."+e.Key.Text+".service", yamledit.Spelled(time), language.Both("Service time of "+e.Key.Text)
 			own = append(own, f)
 		}
 	}
@@ -178,7 +170,7 @@ func ratesForm(part string, risk *document.Node, label language.Both) Group {
 	const unit = "a mean time, such as 90d or 4h"
 	return Group{Sort: "rates", Fields: []Field{
 		{Action: Action{Do: "rate", Part: part, Key: "life", Value: meanOf(risk.Get("life"))}, Label: label, Unit: unit, Usual: "never"},
-		{Action: Action{Do: "rate", Part: part, Key: "repair", Value: cmp.Or(meanOf(risk.Get("repair")), shown(risk.Get("for")))}, Label: "The repair takes"},
+		{Action: Action{Do: "rate", Part: part, Key: "repair", Value: cmp.Or(meanOf(risk.Get("repair")), yamledit.Spelled(risk.Get("for")))}, Label: "The repair takes"},
 	}}
 }
 
@@ -187,7 +179,7 @@ func settingsForm(part string, system *document.Node, p *product.Product) Group 
 	for _, s := range p.Settings {
 		f := Field{Action: Action{Do: "setting", Part: part, Key: s.Name}, Help: language.Both(s.Doc), Unit: language.Both(s.Unit), Usual: language.Both(s.Default)}
 		if w := writtenSetting(p, system, s.Name); w != nil {
-			f.Value = shown(w.Value)
+			f.Value = yamledit.Spelled(w.Value)
 		}
 		if !s.Numeric && s.Unit == "" {
 			f.Choices = s.Values

@@ -10,6 +10,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/scenarios/yamledit"
 )
 
 //go:embed palette.yaml templates
@@ -73,5 +74,5 @@ func beginning(item string, zones int) (names []string, entries []document.Entry
 		names = append(names, name.Text)
 	}
 	size, _ = strconv.Atoi(cmp.Or(text(own.Get("size")), strconv.Itoa(max(2, min(zones, 3)))))
-	return names, entriesOf(own.Get("keys")), size
+	return names, yamledit.Entries(own.Get("keys")), size
 }

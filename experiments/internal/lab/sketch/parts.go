@@ -77,7 +77,7 @@ func (c *change) caller() string {
 		candidates = []string{text(c.part().Get("calls"))}
 	}
 	for i := 0; i < len(candidates); i++ {
-		for _, e := range entriesOf(c.design.Get("systems")) {
+		for _, e := range yamledit.Entries(c.design.Get("systems")) {
 			if slices.Contains(callees(e.Value), candidates[i]) {
 				candidates = words.Once(candidates, e.Key.Text)
 			}
@@ -99,7 +99,7 @@ func (c *change) addSystem(item string) (name string, err error) {
 		return "", fmt.Errorf("the palette has no %q", item)
 	}
 	names, more, size := beginning(item, len(c.zones()))
-	if len(entriesOf(c.design.Get("systems"))) > 0 && item == serviceItem {
+	if len(yamledit.Entries(c.design.Get("systems"))) > 0 && item == serviceItem {
 		names = names[1:] // only the first one faces the users
 	}
 	if key := placesKey(c.paramsOf(system)); key != "" && size > 0 {
@@ -137,7 +137,7 @@ func (c *change) addUsers() (err error) {
 // entrance returns the first system that no other one calls, or else the first of all. It leaves out one.
 func (c *change) entrance(except string) string {
 	var called []string
-	for _, e := range entriesOf(c.design.Get("systems")) {
+	for _, e := range yamledit.Entries(c.design.Get("systems")) {
 		if e.Key.Text != except {
 			called = append(called, callees(e.Value)...)
 		}
@@ -157,10 +157,10 @@ func (c *change) remove() error {
 		if c.isCache(c.part()) && len(behind) > 0 {
 			c.bypass(c.name, behind[0])
 		}
-		for _, e := range entriesOf(c.design.Get("systems")) {
+		for _, e := range yamledit.Entries(c.design.Get("systems")) {
 			c.put(withoutCalls(e.Value, c.name), "systems", e.Key.Text)
 		}
-		for _, e := range entriesOf(c.design.Get("load")) {
+		for _, e := range yamledit.Entries(c.design.Get("load")) {
 			if c.put(withoutCalls(e.Value, c.name), "load", e.Key.Text); text(e.Value.Get("calls")) == c.name {
 				c.aim(e.Key.Text, successor)
 			}
@@ -176,7 +176,7 @@ func (c *change) remove() error {
 func (c *change) drop(names ...string) {
 	gone := slices.Clone(names)
 	for i := 0; i < len(gone); i++ {
-		for _, e := range entriesOf(c.design.Get("faults")) {
+		for _, e := range yamledit.Entries(c.design.Get("faults")) {
 			if faultMentions(e.Value, gone[i]) {
 				c.put(nil, "faults", e.Key.Text)
 				gone = append(gone, e.Key.Text)
@@ -217,7 +217,7 @@ func (c *change) setSetting() error {
 	if w := writtenSetting(p, c.part(), c.Key); w != nil {
 		path = w.Path
 	}
-	if c.put(value, slices.Concat([]string{c.section, c.name, "settings"}, path)...); len(entriesOf(c.part().Get("settings"))) == 0 {
+	if c.put(value, slices.Concat([]string{c.section, c.name, "settings"}, path)...); len(yamledit.Entries(c.part().Get("settings"))) == 0 {
 		c.put(nil, c.section, c.name, "settings")
 	}
 	return nil

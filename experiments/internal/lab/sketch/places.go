@@ -97,7 +97,7 @@ func (c *change) place() error {
 // isCounted tells whether a system has a plain number of machines, or none of its own.
 func (c *change) isCounted(name string) bool {
 	system := yamledit.At(c.design, "systems", name)
-	return len(entriesOf(system.Get(placesKey(c.paramsOf(system))))) == 0
+	return len(yamledit.Entries(system.Get(placesKey(c.paramsOf(system))))) == 0
 }
 
 // spread gives each zone a machine, and spreads any further ones evenly. The first machine stays where it is, because it leads.

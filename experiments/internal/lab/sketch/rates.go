@@ -27,7 +27,7 @@ func each(system string) string { return "each(" + system + ")" }
 
 // riskOf returns the name of the first fault that crashes a target at a rate; empty if there is none.
 func riskOf(design *document.Node, target string) string {
-	for _, e := range entriesOf(design.Get("faults")) {
+	for _, e := range yamledit.Entries(design.Get("faults")) {
 		if text(e.Value.Get("crash")) == target && e.Value.Get("life") != nil {
 			return e.Key.Text
 		}
@@ -60,7 +60,7 @@ var (
 	plainTime   = regexp.MustCompile(`^[0-9.]+ ?\pL*$`)
 )
 
-func meanOf(n *document.Node) string { return exponential.ReplaceAllString(shown(n), "$1") }
+func meanOf(n *document.Node) string { return exponential.ReplaceAllString(yamledit.Spelled(n), "$1") }
 
 // setRate says how often each machine of a system fails, or each zone, or for how long.
 func (c *change) setRate() error {
@@ -103,7 +103,7 @@ func (c *change) setRate() error {
 // unfailing returns those of some systems or zones that no fault with a rate names.
 func unfailing(design *document.Node, names []string) []string {
 	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
-		return slices.ContainsFunc(entriesOf(design.Get("faults")), func(e document.Entry) bool {
+		return slices.ContainsFunc(yamledit.Entries(design.Get("faults")), func(e document.Entry) bool {
 			return (e.Value.Get("life") != nil || e.Value.Get("every") != nil) && (faultMentions(e.Value, name) || faultMentions(e.Value, "all"))
 		})
 	})

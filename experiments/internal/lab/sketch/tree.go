@@ -17,13 +17,6 @@ func text(n *document.Node) string {
 	return n.Text
 }
 
-func entriesOf(n *document.Node) []document.Entry {
-	if n == nil {
-		return nil
-	}
-	return n.Entries
-}
-
 func itemsOf(n *document.Node) []*document.Node {
 	if n == nil {
 		return nil
@@ -184,7 +177,7 @@ func unfold(tree *document.Node) *document.Node {
 func fold(unfolded, before *document.Node) *document.Node {
 	tree := unfolded
 	for _, section := range inheriting {
-		for _, e := range entriesOf(unfolded.Get(section)) {
+		for _, e := range yamledit.Entries(unfolded.Get(section)) {
 			own := before.Get(section).Get(e.Key.Text)
 			model := unfolded.Get(section).Get(text(own.Get("like")))
 			if model == nil {

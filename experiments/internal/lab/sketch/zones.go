@@ -87,7 +87,7 @@ func (c *change) keepPlaces(zones []string, r renaming) error {
 
 // renameZones renames them in loads, faults and links. A load whose zone goes is at none.
 func (c *change) renameZones(zones []string, r renaming) {
-	for _, e := range entriesOf(c.design.Get("load")) {
+	for _, e := range yamledit.Entries(c.design.Get("load")) {
 		if at := r.name(text(e.Value.Get("at"))); slices.Contains(zones, at) {
 			c.put(document.NewText(at), "load", e.Key.Text, "at")
 		} else if at != "" {

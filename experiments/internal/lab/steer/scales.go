@@ -11,6 +11,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/yamledit"
 	"nines/sim"
 )
 
@@ -184,8 +185,8 @@ func thinned(values []string) (some []string) {
 func (k parameter) slider(scale []string) []Slider {
 	values := slices.Clone(scale)
 	for _, c := range k.file.Changed {
-		if c.Path == k.path && c.Before != nil && c.After != nil && spelled(c.After) == k.value && len(scale) > 0 {
-			values, _ = including(values, spelled(c.Before))
+		if c.Path == k.path && c.Before != nil && c.After != nil && yamledit.Spelled(c.After) == k.value && len(scale) > 0 {
+			values, _ = including(values, yamledit.Spelled(c.Before))
 		}
 	}
 	values, i := including(values, k.value)

@@ -137,15 +137,7 @@ func (p panel) parameter(path string) (k parameter, ok bool) {
 	if n == nil || slices.ContainsFunc(p.shown, func(s *experiments.Scenario) bool { return !yamledit.Equal(n, at(s.Resolved, path)) }) {
 		return k, false
 	}
-	return parameter{p, path, spelled(n)}, true
-}
-
-// spelled returns a value as the axes of a study have it.
-func spelled(n *document.Node) string {
-	if n.Kind == document.Text {
-		return n.Text
-	}
-	return n.String()
+	return parameter{p, path, yamledit.Spelled(n)}, true
 }
 
 // ofAxes returns the sliders whose scale is an axis of the study. An axis of one value is no scale.

@@ -1,6 +1,7 @@
 package yamledit
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -67,6 +68,22 @@ func At(n *document.Node, keys ...string) *document.Node {
 	return n
 }
 
+// Entries returns those of a map, which may be missing.
+func Entries(n *document.Node) []document.Entry {
+	if n == nil {
+		return nil
+	}
+	return n.Entries
+}
+
+// Spelled prints a value as it may be typed, so a text has no quotes. It is empty for nil.
+func Spelled(n *document.Node) string {
+	if n = cmp.Or(n, document.NewText("")); n.Kind == document.Text {
+		return n.Text
+	}
+	return n.String()
+}
+
 // With returns a tree in which some keys lead to a value; nil removes the last of them. Maps on
 // the way are made where there are none. A new key comes last, but before the key files,
 // because recorded files must end a document.
@@ -74,10 +91,7 @@ func With(n *document.Node, keys []string, value *document.Node) *document.Node 
 	if len(keys) == 0 {
 		return value
 	}
-	var entries []document.Entry
-	if n != nil {
-		entries = slices.Clone(n.Entries)
-	}
+	entries := slices.Clone(Entries(n))
 	entry := document.NewEntry(keys[0], With(n.Get(keys[0]), keys[1:], value))
 	switch i, last := index(entries, keys[0]), len(entries)-1; {
 	case entry.Value == nil && i >= 0:
