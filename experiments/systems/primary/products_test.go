@@ -280,6 +280,25 @@ func TestAFullDiskCausesNoFailover(t *testing.T) {
 	})
 }
 
+// The warning that when-full has no effect must be true, also while a primary restarts again and again.
+func TestWhenFullIsIdleWithoutFailover(t *testing.T) {
+	digest := func(whenFull string) uint64 {
+		o, err := scenariotest.Decode(t, systems.Builtin(), `
+systems: {db: {kind: primary, replicas: 3, failover: false, when-full: `+whenFull+`}}
+load: {u: {calls: db, open: 20/s}}
+links: {default: {latency: "lognormal(10ms, 1)", loss: 3%}}
+faults: {f: {kill: each(db), life: exponential(2s), repair: exponential(700ms)}}
+measure: {to: 60s}`).Variants[0].Run(sim.Options{Seed: 1})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return o.Digest
+	}
+	if stay, usual := digest("stay"), digest("fail-over"); stay != usual {
+		t.Errorf("the run has the digest %v with stay, and %v without", stay, usual)
+	}
+}
+
 func TestClientsFindThePrimary(t *testing.T) {
 	for _, kind := range []string{"postgres", "mongodb", "primary", "raft"} {
 		holds(t, "sites: {A: 3}\nsystems: {db: {kind: "+kind+"}}\nload: {u: {at: A, calls: db, pinned: true, open: 20/s, from: 2s}}\nmeasure: {to: 10s}", "yield(u) = 100%")

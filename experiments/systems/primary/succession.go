@@ -44,13 +44,15 @@ func (o *options) successionParams() []param.Param {
 		{Name: "resume", Value: param.Choice(&o.resume, "never with-data always", "", "with-data", "always"),
 			Idle: param.Unless(func() bool { return o.elect == "" }, "the coordinator chooses the primary"),
 			Doc:  "whether a primary that restarts before it is replaced goes on without an election; with-data: unless its log is gone; always: even empty. The backups drop what it has lost. Default: never"},
-		{Name: "when-full", Value: param.Choice(&o.staysFull, "fail-over stay", false, true),
-			Idle: func() string {
-				return cmp.Or(o.withoutFailover(), param.Unless(func() bool { return o.elect == "" }, "the coordinator chooses the primary")())
-			},
+		{Name: "when-full", Value: param.Choice(&o.staysFull, "fail-over stay", false, true), Idle: o.withoutOwnFailover,
 			Doc: "what becomes of a primary that a full disk has stopped; fail-over: it is replaced; stay: it still passes for alive, so nobody serves until it has room. Default: fail-over"},
 		{Name: "persist", Value: param.Group(&o.persist, "kind"), Default: "sync", Doc: "when a write reaches a machine's disk"},
 	}
+}
+
+// withoutOwnFailover says why the members never replace a primary by themselves, or nothing if they do.
+func (o *options) withoutOwnFailover() string {
+	return cmp.Or(o.withoutFailover(), param.Unless(func() bool { return o.elect == "" }, "the coordinator chooses the primary")())
 }
 
 type takeover struct{ protocol.Stages }
@@ -126,7 +128,7 @@ func (o *options) checkSuccession() (string, error) {
 func (s *store) manager() *protocol.Manager {
 	p := s.parameters
 	g := &protocol.Manager{Resume: p.resume != "" && p.elect == "", ResumeEmpty: p.resume == "always"}
-	if p.staysFull && p.elect == "" {
+	if p.staysFull && p.withoutOwnFailover() == "" { // a Manager also changes elections, so an idle key must not bring one
 		g.Spares = s.isOnlyFull
 	}
 	if p.hear == "manager" {
