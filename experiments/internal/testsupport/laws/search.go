@@ -1,6 +1,7 @@
 package laws
 
 import (
+	"cmp"
 	"iter"
 	"math/rand/v2"
 	"slices"
@@ -47,9 +48,10 @@ func (s *Suite) guesses(k *key, settable func(*key) bool) iter.Seq[*witness] {
 	}
 	near := s.near(k, settable)
 	first := slices.Concat(near[:min(2, len(near))], starts)
+	likeliest := cmp.Or(s.witnesses[k], &witness{choice: choice{k, k.values[0]}}) // the first value may be the default
 	return func(yield func(*witness) bool) {
 		for _, w := range first {
-			if w.choice = (choice{k, k.values[0]}); !yield(&w) {
+			if w.choice = likeliest.choice; !yield(&w) {
 				return
 			}
 		}

@@ -104,6 +104,17 @@ var operated = []weather{
 		name:     "tide", // the load comes and goes
 		settings: []string{"measure.to=400s", "load.users={open: 0.05/s, surge: {at: 1s, for: 50s, times: 40}}", "systems.store.service=2s"},
 	},
+	{
+		name:     "frozen-start", // a process is paused before it has passed its startup probe
+		settings: []string{"measure.to=90s", "load.users.open=2/s"},
+		faults:   []string{"{kill: store.A, at: 1s, for: 1s}", "{pause: store.A, at: 3s, for: 31500ms}"},
+	},
+}
+
+// weathersOfKeys are only for the kinds that have such a key.
+var weathersOfKeys = map[string][]weather{
+	"deploy":    operated,
+	"when-full": {{name: "full", settings: []string{"load.users.open=40/s"}, faults: []string{"{full-disk: store.leader, at: 1s}"}}},
 }
 
 // fitting returns the weathers with the faults that the kind can have.
@@ -130,8 +141,8 @@ func (s *Suite) fitting() []weather {
 			s.weathers = append(s.weathers, w)
 		}
 	}
-	if s.kind != nil && slices.ContainsFunc(s.keys, func(k *key) bool { return k.path == "deploy" }) {
-		s.weathers = append(s.weathers, operated...)
+	for _, k := range s.keys {
+		s.weathers = append(s.weathers, weathersOfKeys[k.path]...)
 	}
 	if s.full && s.setups[len(s.setups)-1].helper() != "" {
 		s.weathers = append(s.weathers, outage(helper))
