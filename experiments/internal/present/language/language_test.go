@@ -82,6 +82,18 @@ var sentences = [][2]string{
 	{"\xff{name}", ""},
 }
 
+func TestLabelsOfOperations(t *testing.T) {
+	for english, want := range map[string]string{
+		"write 9 to key 1 → ok": "向键 1 写 9 → 成功",
+		"write a → ok":          "写 a → 成功",
+		"read key 1 → 9":        "读键 1 → 返回 9",
+	} {
+		if got := zh.Part("arrow", english); got != want {
+			t.Errorf("%s became %s, want %s", english, got, want)
+		}
+	}
+}
+
 func TestSentences(t *testing.T) {
 	for _, s := range sentences {
 		got, whole := zh.Lookup(s[0])
