@@ -12,6 +12,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim/words"
 )
@@ -218,7 +219,7 @@ func (h *hunter) fewerMachines() *world {
 	tree := whole
 	for _, p := range s.Systems {
 		if key := placementKey(p); key != "" && p.Options.Places().Machines() > few {
-			tree = within(tree, []string{"systems", p.Name, key}, text(few))
+			tree = yamledit.With(tree, []string{"systems", p.Name, key}, text(few))
 		}
 	}
 	smaller, err := scenario(tree, h.Registry)

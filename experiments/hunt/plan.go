@@ -127,7 +127,7 @@ func (p *plan) script(seen *experiments.Observation) {
 			p.steps = append(p.steps, step{l.Load.Name, one})
 		}
 		path := []string{"load", l.Load.Name}
-		p.rest = within(p.rest, path, without(yamledit.At(p.rest, path...), "script", "schedule", "pace", "open", "closed", "arrivals", "surge", "read-back", "users", "reads", "asks", "keys", "touches", "from", "to"))
+		p.rest = yamledit.With(p.rest, path, without(yamledit.At(p.rest, path...), "script", "schedule", "pace", "open", "closed", "arrivals", "surge", "read-back", "users", "reads", "asks", "keys", "touches", "from", "to"))
 	}
 }
 
@@ -143,14 +143,14 @@ func (p *plan) stepsOf(load string) (steps []workloads.Step) {
 
 // tree returns the scenario, with at most so many steps of each load.
 func (p *plan) tree(steps int) *document.Node {
-	tree := within(p.rest, []string{"measure", "to"}, duration(p.end.Sub(sim.Start)))
+	tree := yamledit.With(p.rest, []string{"measure", "to"}, duration(p.end.Sub(sim.Start)))
 	for _, load := range p.scripted {
 		script, all := document.NewList(), p.stepsOf(load)
 		for _, s := range all[:min(steps, len(all))] {
 			script.Items = append(script.Items, stepNode(s))
 		}
-		if tree = within(tree, []string{"load", load, "script"}, script); all == nil {
-			tree = within(tree, []string{"load", load}, nil)
+		if tree = yamledit.With(tree, []string{"load", load, "script"}, script); all == nil {
+			tree = yamledit.With(tree, []string{"load", load}, nil)
 		}
 	}
 	for _, f := range p.faults {
@@ -161,12 +161,12 @@ func (p *plan) tree(steps int) *document.Node {
 		if f.length != 0 {
 			node = with(node, "for", duration(f.length))
 		}
-		tree = within(tree, []string{"faults", f.name}, node)
+		tree = yamledit.With(tree, []string{"faults", f.name}, node)
 	}
 	if p.seed != 1 {
-		tree = within(tree, []string{"study", "seed"}, text(p.seed))
+		tree = yamledit.With(tree, []string{"study", "seed"}, text(p.seed))
 	}
-	tree = within(tree, []string{"study", "replications"}, text(1))
+	tree = yamledit.With(tree, []string{"study", "replications"}, text(1))
 	return only(tree, "sites", "links", "clocks", "systems", "load", "faults", "measure", "study", "expect", "products", "files")
 }
 
@@ -202,7 +202,7 @@ const stepsWritten = 40
 func (p *plan) scenario(registry *experiments.Registry) (*experiments.Scenario, error) {
 	tree := p.tree(stepsWritten)
 	if report := []string{"measure", "report"}; yamledit.At(tree, report...) == nil {
-		tree = within(tree, report, document.NewList()) // the usual measures are slow to decode, and only the rule is judged
+		tree = yamledit.With(tree, report, document.NewList()) // the usual measures are slow to decode, and only the rule is judged
 	}
 	file, err := decode.Tree("", tree, registry)
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 	"nines/sim/words"
@@ -61,7 +62,7 @@ func prepare(file *experiments.File, s *experiments.Scenario, registry *experime
 	if i := slices.IndexFunc(q.wild.Expectations, isLiveness); slow == nil && i >= 0 {
 		grace = q.wild.Expectations[i].Expression.Args.Span("grace")
 	}
-	longer := within(with(tree, "faults", q.wild.Resolved.Get("faults")), []string{"measure", "to"}, duration(length+grace+grace/4))
+	longer := yamledit.With(with(tree, "faults", q.wild.Resolved.Get("faults")), []string{"measure", "to"}, duration(length+grace+grace/4))
 	if q.patient, _ = named(longer, slices.Concat(rules, slow)); q.patient == nil { // a run cannot be that long
 		q.wild, err = named(written(q.wild.Resolved), rules)
 	}

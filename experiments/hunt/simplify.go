@@ -73,7 +73,7 @@ func (s *shrinker) spareMachines() {
 	for _, system := range s.world.scenario.Systems {
 		path := []string{"systems", system.Name, placementKey(system)}
 		for n := int64(few); n < min(system.Options.Places().Machines(), 10); n++ {
-			if s.try(func(p *plan) { p.rest = within(p.rest, path, text(n)) }) {
+			if s.try(func(p *plan) { p.rest = yamledit.With(p.rest, path, text(n)) }) {
 				break
 			}
 		}
@@ -86,7 +86,7 @@ func (s *shrinker) prune() {
 	for path := range paths(without(s.plan.rest, "expect", "products")) {
 		n := yamledit.At(s.plan.rest, path...)
 		if n != nil && !slices.Contains(path, "session") && !strings.Contains(n.String(), "session:") && (path[0] != "systems" || len(path) <= 2) {
-			s.try(func(p *plan) { p.rest = within(p.rest, path, nil) })
+			s.try(func(p *plan) { p.rest = yamledit.With(p.rest, path, nil) })
 		}
 	}
 }
@@ -94,12 +94,12 @@ func (s *shrinker) prune() {
 // steadyLinks lets every message take the same time.
 func steadyLinks(p *plan) {
 	if p.rest.Get("links") == nil {
-		p.rest = within(p.rest, []string{"links", "default"}, duration(time.Millisecond))
+		p.rest = yamledit.With(p.rest, []string{"links", "default"}, duration(time.Millisecond))
 	}
 	for path := range paths(only(p.rest, "links")) {
 		if drawn, err := dist.ParseDuration(yamledit.At(p.rest, path...).Text); err == nil {
 			mean := time.Duration(dist.Saturate(drawn.Mean()))
-			p.rest = within(p.rest, path, duration(mean.Round(magnitude(mean))))
+			p.rest = yamledit.With(p.rest, path, duration(mean.Round(magnitude(mean))))
 		}
 	}
 }

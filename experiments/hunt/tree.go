@@ -13,24 +13,7 @@ import (
 
 // with returns a map with another value at a key; nil takes the key out.
 func with(n *document.Node, key string, value *document.Node) *document.Node {
-	all := slices.Clone(yamledit.Entries(n))
-	switch i := slices.IndexFunc(all, func(e document.Entry) bool { return e.Key.Text == key }); {
-	case i >= 0 && value == nil:
-		all = slices.Delete(all, i, i+1)
-	case i >= 0:
-		all[i].Value = value
-	case value != nil:
-		all = append(all, document.NewEntry(key, value))
-	}
-	return document.NewMap(all...)
-}
-
-// within is with for a path of keys.
-func within(n *document.Node, path []string, value *document.Node) *document.Node {
-	if len(path) == 0 {
-		return value
-	}
-	return with(n, path[0], within(n.Get(path[0]), path[1:], value))
+	return yamledit.With(n, []string{key}, value)
 }
 
 // only returns a map with no other keys than these, in their order.

@@ -98,7 +98,7 @@ func With(n *document.Node, keys []string, value *document.Node) *document.Node 
 		entries = slices.Delete(entries, i, i+1)
 	case entry.Value == nil:
 	case i >= 0:
-		entries[i] = entry
+		entries[i].Value = entry.Value
 	case last > 0 && entries[last].Key.Text == "files":
 		entries = slices.Insert(entries, last, entry)
 	default:
