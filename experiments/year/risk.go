@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/judge"
+	"nines/nodes"
 	"nines/sim"
 	"nines/sim/dist"
 	"nines/sim/words"
@@ -115,7 +116,7 @@ func (s *Study) findRisks() error {
 	for i := range s.surges {
 		s.risks = append(s.risks, newRisk(&s.surges[i], w))
 	}
-	s.remarkOnSpared()
+	s.remarkOnSpared(w)
 	return s.checkRisks()
 }
 
@@ -126,11 +127,11 @@ func (s *Study) counts(f *experiments.Fault) bool {
 
 // remarkOnSpared names the systems at which no risk is aimed, because a reader takes the answer for that of
 // the whole design. It never names one that a risk may mean.
-func (s *Study) remarkOnSpared() {
+func (s *Study) remarkOnSpared(w *experiments.World) {
 	var spared []string
 	for _, p := range s.scenario.Systems {
 		if !slices.ContainsFunc(s.scenario.Faults, func(f experiments.Fault) bool {
-			return s.counts(&f) && !isRescue(&f) && s.mayAim(&f, f.Target.Groups, &p)
+			return s.counts(&f) && !isRescue(&f) && s.mayAim(w, &f, f.Target.Groups, &p)
 		}) {
 			spared = append(spared, p.Name)
 		}
@@ -140,22 +141,31 @@ func (s *Study) remarkOnSpared() {
 	}
 }
 
-// mayAim tells whether some selectors of a fault may mean a system. The loss of a whole site or zone does not.
-func (s *Study) mayAim(f *experiments.Fault, selectors []experiments.Selector, p *experiments.Placed) bool {
+// mayAim tells whether some selectors of a fault may mean a system. The loss of a path, or of a whole site or zone, does not.
+func (s *Study) mayAim(w *experiments.World, f *experiments.Fault, selectors []experiments.Selector, p *experiments.Placed) bool {
 	return slices.ContainsFunc(selectors, func(one experiments.Selector) bool {
 		head, _, _ := strings.Cut(one.Name, ".")
-		switch named := s.scenario.System(head); {
+		switch asWhole := one.Fixed() && !f.Target.Each && !f.Target.Rolling; {
 		case one.Any != nil:
-			return s.mayAim(f, one.Any, p)
-		case named != nil: // a guest fails with its host
-			return head == p.Name || f.Kind.Machinewide && named.On+p.On != ""
+			return s.mayAim(w, f, one.Any, p)
+		case head == p.Name:
+			return true
 		case f.Target.Components:
-			return p.Kind.Component != nil
+			return s.scenario.System(head) == nil && p.Kind.Component != nil
+		case f.Kind.Path, asWhole && s.isPlace(one):
+			return false
 		}
-		asWhole := one.Fixed() && !f.Target.Each && !f.Target.Rolling
-		isLoad := slices.ContainsFunc(s.scenario.Loads, func(l experiments.Load) bool { return l.Name == head })
-		return !isLoad && !(asWhole && s.isPlace(one))
+		return slices.ContainsFunc(candidates(w, *f, one.Name), func(id nodes.ID) bool { return slices.Contains(w.System(p.Name).Members(), id) })
 	})
+}
+
+// candidates returns all processes that a fault may hit under a name, with those that fail with their machines.
+func candidates(w *experiments.World, f experiments.Fault, name string) []nodes.ID {
+	f.Target = experiments.Target{Groups: []experiments.Selector{{Name: name}}}
+	if named := w.Targets(experiments.Blow{Fault: &f}, 0)[0]; len(named) > 0 || name == "" {
+		return named
+	}
+	return candidates(w, f, name[:max(0, strings.LastIndex(name, "."))]) // a leader is yet to be elected
 }
 
 // isPlace tells whether a selector names a site or a zone.
