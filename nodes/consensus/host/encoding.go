@@ -45,10 +45,3 @@ func decodeList[T ~uint64](d *Decoder) (list []T) {
 	}
 	return list
 }
-
-func bit(set bool) uint64 {
-	if set {
-		return 1
-	}
-	return 0
-}

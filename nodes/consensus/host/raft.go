@@ -3,6 +3,7 @@ package host
 import (
 	"nines/nodes"
 	"nines/nodes/consensus/raft"
+	"nines/nodes/internal/packed"
 	"nines/sim"
 	"nines/sim/deque"
 	"nines/sim/dist"
@@ -129,6 +130,6 @@ func (p *packet) Fold(d *sim.Digest) {
 	sum.Word(p.Commit)
 	sum.Word(p.Round)
 	sum.Word(uint64(len(p.Entries)))
-	sum.Word(bit(p.Reject))
+	sum.Word(packed.Bit(p.Reject))
 	*d = sum
 }

@@ -5,6 +5,7 @@ import (
 
 	"nines/nodes/ask"
 	"nines/nodes/consensus/raft"
+	"nines/nodes/internal/packed"
 	"nines/sim"
 	"nines/sim/deque"
 )
@@ -184,7 +185,7 @@ func (a *answers) encode() []byte {
 	b := Encode(nil, uint64(len(a.order)))
 	for _, id := range a.order {
 		answer := a.byID[id]
-		b = Encode(b, uint64(id), uint64(answer.Outcome), bit(answer.Mismatch), uint64(answer.Result))
+		b = Encode(b, uint64(id), uint64(answer.Outcome), packed.Bit(answer.Mismatch), uint64(answer.Result))
 		b = EncodeBytes(encodeList(b, answer.List), []byte(answer.Reason))
 	}
 	return b

@@ -5,6 +5,7 @@ import (
 
 	"nines/nodes/consensus/raft"
 	"nines/nodes/disk"
+	"nines/nodes/internal/packed"
 	"nines/sim/deque"
 )
 
@@ -88,7 +89,7 @@ func (s *storage) split(update []byte, each func(record []byte, last bool)) {
 	for rest := update; len(rest) > 0; {
 		size := min(len(rest), disk.RecordMax-2)
 		first, last := len(rest) == len(update), size == len(rest)
-		s.record = append(Encode(s.record[:0], bit(first), bit(last)), rest[:size]...)
+		s.record = append(Encode(s.record[:0], packed.Bit(first), packed.Bit(last)), rest[:size]...)
 		each(s.record, last)
 		rest = rest[size:]
 	}
@@ -133,7 +134,7 @@ func (m *Member) recover(ready func(raft.Stable)) {
 }
 
 func encodeUpdate(b []byte, u raft.Update) []byte {
-	b = Encode(b, u.Term, uint64(u.Vote), u.Commit, bit(u.Snapshot != nil))
+	b = Encode(b, u.Term, uint64(u.Vote), u.Commit, packed.Bit(u.Snapshot != nil))
 	if s := u.Snapshot; s != nil {
 		b = encodeEntry(b, raft.Entry{Position: s.Position, Config: s.Config, Data: s.Data})
 	}

@@ -9,6 +9,7 @@ import (
 
 	"nines/nodes/ask"
 	"nines/nodes/consensus/host"
+	"nines/nodes/internal/packed"
 )
 
 // Node is what the service keeps at a path.
@@ -82,7 +83,7 @@ func (r Request) pathAt(index uint64) string {
 func (t *tree) write(c call) {
 	name := c.pathAt(t.index)
 	if n, exists := t.nodes[name]; !exists {
-		t.add(Node{name, c.Data, c.session * bit(c.Ephemeral), t.index, t.index})
+		t.add(Node{name, c.Data, c.session * packed.Bit(c.Ephemeral), t.index, t.index})
 	} else if c.Op == Set {
 		n.Data, n.Modified = c.Data, t.index
 		t.nodes[name] = n
@@ -156,17 +157,10 @@ func decodeTree(d host.Decoder) tree {
 }
 
 func (c call) encode() []byte {
-	return host.Encode(host.EncodeBytes(host.Encode(nil, uint64(c.Op)), []byte(c.Path)), c.Data, bit(c.Ephemeral), bit(c.Sequential), c.session, c.serial)
+	return host.Encode(host.EncodeBytes(host.Encode(nil, uint64(c.Op)), []byte(c.Path)), c.Data, packed.Bit(c.Ephemeral), packed.Bit(c.Sequential), c.session, c.serial)
 }
 
 func decodeCall(d host.Decoder) call {
 	r := Request{Op(d.Number()), string(d.Bytes()), d.Number(), d.Number() == 1, d.Number() == 1}
 	return call{Request: r, session: d.Number(), serial: d.Number()}
-}
-
-func bit(set bool) uint64 {
-	if set {
-		return 1
-	}
-	return 0
 }

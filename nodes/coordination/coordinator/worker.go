@@ -7,6 +7,7 @@ import (
 
 	"nines/nodes"
 	"nines/nodes/ask"
+	"nines/nodes/internal/packed"
 	"nines/sim"
 	"nines/sim/dist"
 )
@@ -150,7 +151,7 @@ type access struct {
 }
 
 func (a access) String() string {
-	return fmt.Sprintf("%s with token %d", [...]string{"read", "write"}[bit(a.write)], a.token)
+	return fmt.Sprintf("%s with token %d", [...]string{"read", "write"}[packed.Bit(a.write)], a.token)
 }
 
 func (a access) Size() int64        { return nodes.WireSize(3) }

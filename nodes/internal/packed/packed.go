@@ -74,3 +74,11 @@ func Unpack(table []byte, width int) []uint64 {
 	}
 	return words
 }
+
+// Bit returns the word that stands for a truth value: 1 or 0.
+func Bit(set bool) uint64 {
+	if set {
+		return 1
+	}
+	return 0
+}

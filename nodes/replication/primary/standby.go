@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"nines/nodes"
+	"nines/nodes/internal/packed"
 	"nines/sim"
 )
 
@@ -80,7 +81,7 @@ func (m *Member) rankPeers() (ranked []*peer) {
 		ranked = append(ranked, &m.peers[i])
 	}
 	merit := func(p *peer) uint64 {
-		return 4*oneIf(slices.Contains(m.options.Candidates, p.id)) + 2*oneIf(p.named) + oneIf(slices.Contains(m.options.Preferred, p.id))
+		return 4*packed.Bit(slices.Contains(m.options.Candidates, p.id)) + 2*packed.Bit(p.named) + packed.Bit(slices.Contains(m.options.Preferred, p.id))
 	}
 	slices.SortFunc(ranked, func(a, b *peer) int {
 		return cmp.Or(cmp.Compare(merit(a), merit(b)), cmp.Compare(a.match, b.match), cmp.Compare(b.id, a.id))
@@ -89,7 +90,7 @@ func (m *Member) rankPeers() (ranked []*peer) {
 }
 
 func (m *Member) enoughNamed() bool {
-	return m.reached(1, func(p *peer) uint64 { return oneIf(p.named) }) == 1
+	return m.reached(1, func(p *peer) uint64 { return packed.Bit(p.named) }) == 1
 }
 
 // atStandbys returns the index up to which all standbys have the log, and whether there is any.
@@ -117,12 +118,5 @@ func (m *Member) compareCandidate(c canvass) int {
 	if !m.namesStandbys() || m.options.Manager.acknowledged.Index == 0 {
 		return logs
 	}
-	return cmp.Or(cmp.Compare(oneIf(m.isPromotable(c.epoch.Owner, c.last)), oneIf(m.isPromotable(m.env.ID(), m.last()))), logs)
-}
-
-func oneIf(holds bool) uint64 {
-	if holds {
-		return 1
-	}
-	return 0
+	return cmp.Or(cmp.Compare(packed.Bit(m.isPromotable(c.epoch.Owner, c.last)), packed.Bit(m.isPromotable(m.env.ID(), m.last()))), logs)
 }
