@@ -144,15 +144,15 @@ func (s *Study) remarkOnSpared(w *experiments.World) {
 // mayAim tells whether some selectors of a fault may mean a system. The loss of a path, or of a whole site or zone, does not.
 func (s *Study) mayAim(w *experiments.World, f *experiments.Fault, selectors []experiments.Selector, p *experiments.Placed) bool {
 	return slices.ContainsFunc(selectors, func(one experiments.Selector) bool {
-		head, _, _ := strings.Cut(one.Name, ".")
 		switch asWhole := one.Fixed() && !f.Target.Each && !f.Target.Rolling; {
 		case one.Any != nil:
 			return s.mayAim(w, f, one.Any, p)
-		case head == p.Name:
+		case strings.HasPrefix(one.Name+".", p.Name+"."):
 			return true
 		case f.Target.Components:
-			return s.scenario.System(head) == nil && p.Kind.Component != nil
-		case f.Kind.Path, asWhole && s.isPlace(one):
+			worn, _ := s.scenario.Worn(one.Name)
+			return slices.Contains(worn, p.Name)
+		case f.Kind.Path, asWhole && s.isPlace(one) && (f.Kind.Machinewide || f.Kind.Groups):
 			return false
 		}
 		return slices.ContainsFunc(candidates(w, *f, one.Name), func(id nodes.ID) bool { return slices.Contains(w.System(p.Name).Members(), id) })
@@ -162,10 +162,10 @@ func (s *Study) mayAim(w *experiments.World, f *experiments.Fault, selectors []e
 // candidates returns all processes that a fault may hit under a name, with those that fail with their machines.
 func candidates(w *experiments.World, f experiments.Fault, name string) []nodes.ID {
 	f.Target = experiments.Target{Groups: []experiments.Selector{{Name: name}}}
-	if named := w.Targets(experiments.Blow{Fault: &f}, 0)[0]; len(named) > 0 || name == "" {
+	if named := w.Targets(experiments.Blow{Fault: &f}, 0)[0]; len(named) > 0 || !strings.Contains(name, ".") {
 		return named
 	}
-	return candidates(w, f, name[:max(0, strings.LastIndex(name, "."))]) // a leader is yet to be elected
+	return candidates(w, f, name[:strings.LastIndex(name, ".")]) // a leader is yet to be elected
 }
 
 // isPlace tells whether a selector names a site or a zone.
