@@ -92,6 +92,8 @@ func parseSelector(text string) (Selector, error) {
 			return Selector{}, fmt.Errorf("%s: want a number of machines, as in random(2) or random(2, A)", text)
 		}
 		return Selector{Name: among(of), Random: n}, nil
+	case "each", "rolling":
+		return Selector{}, fmt.Errorf("%s() can only be the whole target of a fault that hits single machines; here, write random(1, %.64s)", name, strings.TrimSpace(inside))
 	case roleLeader, "primary", "master":
 		return Selector{}, fmt.Errorf("there is no choice %q; did you mean %.64q?", name, strings.TrimSpace(inside)+"."+roleLeader)
 	}
