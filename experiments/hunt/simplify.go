@@ -83,7 +83,7 @@ func (s *shrinker) spareMachines() {
 // prune leaves out each part of the scenario that is not needed. The parameters of a system stay,
 // because they are what is tested. So do links with sessions, on whose order a protocol may rely.
 func (s *shrinker) prune() {
-	for path := range paths(without(s.plan.rest, "expect", "products")) {
+	for _, path := range paths(without(s.plan.rest, "expect", "products")) {
 		n := yamledit.At(s.plan.rest, path...)
 		if n != nil && !slices.Contains(path, "session") && !strings.Contains(n.String(), "session:") && (path[0] != "systems" || len(path) <= 2) {
 			s.try(func(p *plan) { p.rest = yamledit.With(p.rest, path, nil) })
@@ -96,7 +96,7 @@ func steadyLinks(p *plan) {
 	if p.rest.Get("links") == nil {
 		p.rest = yamledit.With(p.rest, []string{"links", "default"}, duration(time.Millisecond))
 	}
-	for path := range paths(only(p.rest, "links")) {
+	for _, path := range paths(only(p.rest, "links")) {
 		if drawn, err := dist.ParseDuration(yamledit.At(p.rest, path...).Text); err == nil {
 			mean := time.Duration(dist.Saturate(drawn.Mean()))
 			p.rest = yamledit.With(p.rest, path, duration(mean.Round(magnitude(mean))))

@@ -2,8 +2,6 @@ package hunt
 
 import (
 	"fmt"
-	"iter"
-	"slices"
 	"time"
 
 	"nines/experiments/document"
@@ -33,15 +31,14 @@ func without(n *document.Node, keys ...string) *document.Node {
 }
 
 // paths returns the path to each value in a map, a whole before its parts.
-func paths(n *document.Node) iter.Seq[[]string] {
-	var all [][]string
+func paths(n *document.Node) (all [][]string) {
 	for _, e := range yamledit.Entries(n) {
 		all = append(all, []string{e.Key.Text})
-		for rest := range paths(e.Value) {
+		for _, rest := range paths(e.Value) {
 			all = append(all, append([]string{e.Key.Text}, rest...))
 		}
 	}
-	return slices.Values(all)
+	return all
 }
 
 func text(value any) *document.Node { return document.NewText(fmt.Sprint(value)) }
