@@ -22,6 +22,7 @@ func FuzzDecode(f *testing.F) {
 	f.Add("sites: {A: 1}\nsystems: {s: {kind: memory}}\nload: {l: {calls: s, open: 1/s}}\nmeasure: {to: 1s}\n", "")
 	f.Add("x-l: &l {calls: s, open: 5 rps}\nsystems: {s: {kind: memory}}\nload: {a: *l, b: {<<: *l}}\nmeasure: {to: 1 min}\nfiles:\n  d: \"\\xe9;t\\r1;2,5\"\n", `links.default=empirical("d", "t", ms)`)
 	f.Add("~", "")
+	f.Add(complete(""), "a..b=1")
 	reg := toys()
 	f.Fuzz(func(t *testing.T, text, settings string) {
 		var list []string

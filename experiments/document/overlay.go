@@ -90,10 +90,10 @@ func (p *overlayPath) apply(node *Node, offset int) *Node {
 		return node
 	}
 	changed := node.fork()
-	if more {
-		changed.set(step, p.apply(node.Get(name), offset+len(name)+1))
-	} else {
+	if !more {
 		p.reader.put(changed, Entry{step, p.value})
+	} else if below := p.apply(node.Get(name), offset+len(name)+1); below != nil { // a refused path must leave no key without a value
+		changed.set(step, below)
 	}
 	return changed
 }
