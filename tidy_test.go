@@ -71,11 +71,11 @@ var mayImport = map[string][]string{
 	"nodes/consensus/etcd": {"sim", "nodes", "nodes/consensus/...", "nodes/view", "nodes/internal/logrow", "go.etcd.io/raft/v3/...", "google.golang.org/protobuf/proto"},
 	// The model of a scenario knows no system, fault or measure by name, and only
 	// the list of kinds knows the kinds; these may use each other's messages.
-	"experiments":                         without(experimentsImport, "experiments/...", "experiments/document", "experiments/param", "experiments/stats", "experiments/internal/scenarios/circles"),
-	"experiments/decode":                  without(experimentsImport, "experiments/...", "experiments", "experiments/document", "experiments/param", "experiments/policies", "experiments/formula", "experiments/internal/scenarios/curve", "experiments/internal/present/activity", "experiments/internal/scenarios/schedule", "experiments/internal/course", "experiments/internal/verdicts/judge", "experiments/internal/scenarios/product"),
+	"experiments":                         without(experimentsImport, "experiments/...", "experiments/document", "experiments/param", "experiments/stats", "experiments/internal/scenarios/circles", "experiments/internal/verdicts/caveat"),
+	"experiments/decode":                  without(experimentsImport, "experiments/...", "experiments", "experiments/document", "experiments/param", "experiments/policies", "experiments/formula", "experiments/internal/scenarios/curve", "experiments/internal/present/activity", "experiments/internal/scenarios/schedule", "experiments/internal/course", "experiments/internal/verdicts/judge", "experiments/internal/scenarios/product", "experiments/internal/verdicts/caveat"),
 	"experiments/faults":                  without(experimentsImport, "experiments/...", "experiments", "experiments/param"),
 	"experiments/measures":                without(experimentsImport, "experiments/...", "experiments", "experiments/internal/verdicts/judge"),
-	"experiments/internal/verdicts/judge": without(experimentsImport, "experiments/...", "experiments", "experiments/stats"),
+	"experiments/internal/verdicts/judge": without(experimentsImport, "experiments/...", "experiments", "experiments/stats", "experiments/internal/verdicts/caveat"),
 	"experiments/systems/...":             without(experimentsImport, "experiments/...", "experiments", "experiments/param", "experiments/policies", "experiments/faults", "experiments/measures", "experiments/systems/...", "experiments/internal/scenarios/schedule", "experiments/internal/verdicts/judge", "experiments/internal/scenarios/circles"),
 	"experiments/...":                     experimentsImport,
 	"experiments/cli":                     append(slices.Clip(experimentsImport), "github.com/spf13/pflag", "github.com/spf13/cobra/..."),

@@ -1,0 +1,91 @@
+package caveat
+
+import (
+	"cmp"
+	"slices"
+)
+
+// leadingMax is how many caveats stand in the first paragraph. More would bury the answer.
+const leadingMax = 2
+
+// List is the caveats of an answer. No method changes its receiver, so results may share a list.
+type List []Caveat
+
+// With returns the list with those caveats added that it does not have yet.
+func (l List) With(more ...Caveat) List {
+	l = slices.Clip(l)
+	for _, c := range more {
+		if !slices.ContainsFunc(l, c.equal) {
+			l = append(l, c)
+		}
+	}
+	return l
+}
+
+// Only returns the caveats that have one of the codes.
+func (l List) Only(codes ...Code) List {
+	return l.filter(func(c Caveat) bool { return slices.Contains(codes, c.Code) })
+}
+
+// Without returns the caveats that have none of the codes.
+func (l List) Without(codes ...Code) List {
+	return l.filter(func(c Caveat) bool { return !slices.Contains(codes, c.Code) })
+}
+
+// filter returns nil if it keeps nothing.
+func (l List) filter(keep func(Caveat) bool) (kept List) {
+	for _, c := range l {
+		if keep(c) {
+			kept = append(kept, c)
+		}
+	}
+	return kept
+}
+
+// Across joins the lists of several variants or points. A caveat that only some have names them.
+func Across(names []string, lists []List) (all List) {
+	for _, l := range lists {
+		all = all.With(l...)
+	}
+	for i, c := range all {
+		var where []string
+		for k, l := range lists {
+			if slices.ContainsFunc(l, c.equal) {
+				where = append(where, names[k])
+			}
+		}
+		if len(where) < len(lists) {
+			all[i].Where = where
+		}
+	}
+	return all
+}
+
+// directions are ranked by the harm of the error: a wrong "met" is the worst.
+var directions = []Direction{Optimistic, "", Pessimistic}
+
+// Ranked returns each caveat once, the most important first. A difference from a real product that
+// several systems have met becomes one caveat.
+func (l List) Ranked() (ranked List) {
+	for _, c := range List(nil).With(l...) {
+		if i := slices.IndexFunc(ranked, c.equalButForParts); i >= 0 && c.Code == Difference {
+			ranked[i].Parts = slices.Concat(ranked[i].Parts, c.Parts)
+		} else {
+			ranked = append(ranked, c)
+		}
+	}
+	slices.SortStableFunc(ranked, func(a, b Caveat) int {
+		return cmp.Or(a.Code.rank()-b.Code.rank(), slices.Index(directions, a.Direction)-slices.Index(directions, b.Direction))
+	})
+	return ranked
+}
+
+// Split divides a ranked list into the caveats of the first paragraph, which could overturn the
+// answer, and the rest.
+func (l List) Split() (leading, rest List) {
+	n := 0
+	for n < min(len(l), leadingMax) && l[n].Code.mayOverturn() {
+		n++
+	}
+	return l[:n:n], l[n:]
+}

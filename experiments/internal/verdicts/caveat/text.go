@@ -1,0 +1,110 @@
+package caveat
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"nines/sim/words"
+)
+
+// So many names stand in a sentence. The JSON has all.
+const (
+	fewNames  = 3
+	manyNames = 12
+)
+
+var placeholder = regexp.MustCompile(`\{[^{}]+\}`)
+
+// fill replaces the placeholders of a template:
+//
+//	{parts}    a, b and c
+//	{few}      the same, but fewer of them
+//	{rules}    the parts with semicolons, because a rule may have commas
+//	{is|are}   the form that agrees with the number of parts
+//	{1}        the first value
+func (c Caveat) fill(template string) string {
+	return placeholder.ReplaceAllStringFunc(template, func(braced string) string {
+		name := braced[1 : len(braced)-1]
+		if one, several, agrees := strings.Cut(name, "|"); agrees {
+			return words.Agree(len(c.Parts), one, several)
+		}
+		switch n, _ := strconv.Atoi(name); {
+		case name == "parts" && len(c.Parts) <= manyNames:
+			return words.List(c.Parts, "and")
+		case name == "parts":
+			return words.Some(c.Parts, manyNames)
+		case name == "few":
+			return words.Some(c.Parts, fewNames)
+		case name == "rules":
+			return strings.Join(c.Parts, "; ")
+		case n >= 1 && n <= len(c.Values):
+			return c.Values[n-1]
+		}
+		return braced // a stored caveat may lack a value
+	})
+}
+
+func (c Caveat) wording() wording {
+	if c.stored.Text != "" {
+		return c.stored
+	}
+	e := c.Code.entry()
+	text := c.fill(e.text)
+	if e.warning != "" {
+		if text = "Warning: " + c.fill(e.warning); !strings.HasSuffix(text, "?") {
+			text += "."
+		}
+	}
+	return wording{text, c.fill(e.remedy)}
+}
+
+// Statement says what the doubt is, and where. It has no remedy.
+func (c Caveat) Statement() string { return strings.Join(c.statement(), " ") }
+
+func (c Caveat) statement() []string {
+	if c.Where == nil {
+		return []string{c.wording().Text}
+	}
+	return []string{c.wording().Text, "That concerns " + words.Some(c.Where, fewNames) + "."}
+}
+
+// String returns the statement and the remedy.
+func (c Caveat) String() string { return List{c}.After("") }
+
+// Strings returns a text for each caveat.
+func (l List) Strings() (texts []string) {
+	for _, c := range l {
+		texts = append(texts, c.String())
+	}
+	return texts
+}
+
+// Sentences returns the pieces of a paragraph, to be translated one by one. A remedy that several
+// caveats share follows the last of them.
+func (l List) Sentences() (sentences []string) {
+	for i, c := range l {
+		sentences = append(sentences, c.statement()...)
+		remedy := c.wording().Remedy
+		if remedy != "" && !slices.ContainsFunc(l[i+1:], func(later Caveat) bool { return later.wording().Remedy == remedy }) {
+			sentences = append(sentences, remedy)
+		}
+	}
+	return sentences
+}
+
+// After returns a paragraph that has an answer, and then the caveats.
+func (l List) After(answer string) string {
+	return strings.TrimSpace(answer + " " + strings.Join(l.Sentences(), " "))
+}
+
+// Warnings returns the caveats about the scenario itself, in the form of messages on standard error.
+func (l List) Warnings() (messages []string) {
+	for _, c := range l {
+		if template := c.Code.entry().warning; template != "" {
+			messages = append(messages, c.fill(template))
+		}
+	}
+	return messages
+}
