@@ -41,8 +41,14 @@ func (a Axis) bar(name string, e Estimate, p Provenance) bar {
 }
 
 // three prints a number with the first three of its digits.
-func three(v float64) string {
-	short, _ := strconv.ParseFloat(strconv.FormatFloat(v, 'g', 3, 64), 64) // printed just now
+func three(v float64) string { return significant(v, 3) }
+
+// significant prints a number with so many of its digits.
+func significant(v float64, digits int) string {
+	short, _ := strconv.ParseFloat(strconv.FormatFloat(v, 'g', digits, 64), 64) // printed just now
+	if digits > 6 { // more than readable keeps
+		return exponents.Replace(strconv.FormatFloat(short, 'g', digits, 64))
+	}
 	return exponential(short)
 }
 
@@ -57,7 +63,7 @@ func (b Bars) compose(width float64) *sheet {
 		bars, values = append(bars, b.Axis.bar(r.Name, r.Value, b.Provenance)), append(values, r.Value)
 	}
 	if !p.standing(b.Axis, bars) {
-		p.lying(b.Axis, bars, 0)
+		p.lying(b.Axis, bars, bar{})
 	}
 	return p.close(b.Caption, b.Provenance.note(values...), b.Provenance.String())
 }
@@ -86,7 +92,7 @@ func (d Differences) compose(width float64) *sheet {
 		}
 		bars, values = append(bars, b), append(values, r.Value)
 	}
-	p.lying(axis, bars, 0)
+	p.lying(axis, bars, bar{})
 	return p.close(d.Caption, note, d.Provenance.note(values...), d.Provenance.String())
 }
 
@@ -168,7 +174,7 @@ func (p *page) bar(b bar, area []point, place func(v float64) point) {
 
 // lying draws bars one below the other, with their names to the left and their
 // values to the right. A budget above 0 is drawn if the axis reaches it.
-func (p *page) lying(axis Axis, bars []bar, budget float64) {
+func (p *page) lying(axis Axis, bars []bar, budget bar) {
 	low, high := axis.barSpan(bars)
 	unit, ticks := axis.ticks(low, high, 5)
 	nameMax := float64(rowNameShare * p.width)
@@ -184,7 +190,7 @@ func (p *page) lying(axis Axis, bars []bar, budget float64) {
 		height += float64(float64(max(1, len(lines)))*named.line()) + rowGap
 	}
 	p.paragraph(headed, axis.name(unit))
-	hasBudget := budget > 0 && budget <= high
+	hasBudget := budget.at > 0 && budget.at <= high
 	if hasBudget {
 		p.y += named.line()
 	}

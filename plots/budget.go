@@ -1,6 +1,11 @@
 package plots
 
-import "slices"
+import (
+	"slices"
+	"strconv"
+
+	"nines/plots/digits"
+)
 
 // Budget shows totals against a limit, and below them the parts of one total. The parts have
 // a scale of their own, so they can be read even if the limit is far away.
@@ -22,23 +27,45 @@ func (b Budget) compose(width float64) *sheet {
 		}
 		return all
 	}
+	limit, label := b.labels()
 	totals := bars(b.Totals)
+	for i, r := range b.Totals {
+		if totals[i].isDrawn() {
+			totals[i].words = label(r.Value.Value)
+		}
+	}
 	for _, r := range b.Bounds {
 		bound := Axis{}.bar(r.Name, exact(r.Value.High), b.Provenance)
-		bound.words, bound.beyond = "≤ "+bound.words, -1
+		bound.words, bound.beyond = "≤ "+label(r.Value.High), -1
 		totals = append(totals, bound)
 	}
-	p.lying(Axis{Label: b.TotalsLabel, High: b.Limit}, totals, b.Limit)
+	p.lying(Axis{Label: b.TotalsLabel, High: b.Limit}, totals, limit)
 	if len(b.Parts) > 0 {
 		p.y += panelGap
-		p.lying(Axis{Label: b.PartsLabel}, bars(b.Parts), b.Limit)
+		p.lying(Axis{Label: b.PartsLabel}, bars(b.Parts), limit)
 	}
 	return p.close(b.Caption, b.Provenance.String())
 }
 
+// labels returns the limit, and what prints a total or a bound. Both are rounded, and keep their order.
+func (b Budget) labels() (limit bar, label func(float64) string) {
+	var values []float64
+	for _, r := range b.Totals {
+		values = append(values, r.Value.Value)
+	}
+	for _, r := range b.Bounds {
+		values = append(values, r.Value.High)
+	}
+	format := digits.Format(func(x float64, n int) string { return strconv.FormatFloat(x, 'g', n, 64) })
+	n := format.Enough(3, values, b.Limit)
+	limits := []float64{b.Limit, format.Rounded(b.Limit, n)}
+	limit.at, limit.words = b.Limit, significant(b.Limit, n)
+	return limit, func(x float64) string { return significant(x, format.Enough(3, limits, x)) }
+}
+
 // budgetLine draws a limit across lying bars, with its value above the frame.
-func (p *page) budgetLine(f frame, x scale, limit float64) {
-	at, words := x.at(limit), "budget: "+three(limit)
+func (p *page) budgetLine(f frame, x scale, limit bar) {
+	at, words := x.at(limit.at), "budget: "+limit.words
 	p.add(path{points: []point{{at, f.top}, {at, f.bottom}}, stroke: ink, width: 1.2, dashes: dashes[1]})
 	p.write(named, words, min(at, p.right()-named.room(words)/2), f.top-4, 0.5)
 }

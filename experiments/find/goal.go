@@ -51,6 +51,19 @@ func (g Goal) Slack() float64 {
 	return float64(g.zone * g.Value)
 }
 
+// Limits returns the values at which a verdict of a search changes: those of the goal, the end of
+// its zone of indifference, and the goal with one nine more.
+func (g Goal) Limits() []float64 {
+	limits := judge.Limits(g.Expectation)
+	if from, to := g.Range(); limits != nil {
+		limits = append(limits, from-g.Slack(), to+g.Slack())
+	}
+	if stricter, ok := g.withNine(); ok {
+		limits = append(limits, stricter.Value)
+	}
+	return limits
+}
+
 // excess returns by how much a value misses the goal. It is negative if there is room.
 func (g Goal) excess(value float64) float64 {
 	switch g.Relation {

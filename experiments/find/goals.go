@@ -11,6 +11,7 @@ import (
 	"nines/experiments/formula"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
+	"nines/plots/digits"
 	"nines/sim/words"
 )
 
@@ -162,11 +163,11 @@ func onlyFulfilled(measure string, share float64) string {
 	return fmt.Sprintf("But %s is only %s: not all work that is answered gets done.", measure, percent(share))
 }
 
-// percent shows two digits of what is missing from a share.
-func percent(share float64) string {
-	digits := 0
+// percent shows two digits of what is missing from a share, and more if it is near a limit.
+func percent(share float64, limits ...float64) string {
+	decimals := 0
 	for missing := 1 - share; missing > 0 && missing < 0.1; missing *= 10 {
-		digits++
+		decimals++
 	}
-	return fmt.Sprintf("%.*f%%", digits, 100*share)
+	return digits.Percent(share, digits.ForPercent(decimals, limits, share)) + "%"
 }

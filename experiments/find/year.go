@@ -198,7 +198,7 @@ func (t *byYear) check(g Goal, confidence float64, more bool) (f finding, err er
 		a := r.Availability
 		f.final = r.Hopeless()
 		f.status = g.judge(stats.Interval{Low: a.Low - r.Omitted.BadMinutes/year.Minutes, High: a.High})
-		f.why = strings.TrimSpace(fmt.Sprintf("Over a year, %s is between %s and %s. %s", g.Expression.Text, percent(a.Low), percent(a.High), r.Advice))
+		f.why = strings.TrimSpace(fmt.Sprintf("Over a year, %s is between %s and %s. %s", g.Expression.Text, percent(a.Low, g.Limits()...), percent(a.High, g.Limits()...), r.Advice))
 		return f, nil
 	}
 	rule := t.study.Result(confidence).Rules[t.rule]
@@ -217,9 +217,10 @@ func ruleText(g Goal, r year.Rule, status Status) string {
 	switch {
 	case r.Mean != nil:
 		m := run.Metric{Expression: g.Expression, Runs: r.Episodes, Interval: stats.Interval{Value: r.Mean.Value, Low: r.Mean.Low, High: r.Mean.High}}
+		m.Limits = []float64{r.Limit}
 		text += ": the mean is " + report.ScaleFor(m).Metric(m)
 	case r.Share != nil:
-		text += fmt.Sprintf(": the share is %s [%s, %s]", percent(r.Share.Value), percent(r.Share.Low), percent(r.Share.High))
+		text += fmt.Sprintf(": the share is %s [%s, %s]", percent(r.Share.Value, r.Limit), percent(r.Share.Low, r.Limit), percent(r.Share.High, r.Limit))
 	case r.Why == "":
 		text += fmt.Sprintf(": %d of %d episodes broke it", r.Broken, r.Episodes)
 	}

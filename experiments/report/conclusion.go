@@ -84,8 +84,8 @@ func plain(m run.Metric) string {
 	if least, _, bound := c.bounded(m); bound != "" {
 		return least + bound + c.Unit
 	}
-	number := c.Number(m.Interval.Value, half(m))
-	if rounded := c.Number(m.Interval.Value, 0); len(rounded) < len(number) {
+	number := c.alone(m, m.Interval.Value, half(m))
+	if rounded := c.alone(m, m.Interval.Value, 0); len(rounded) < len(number) {
 		number = rounded
 	}
 	if whole, err := strconv.ParseUint(number, 10, 64); err == nil && whole >= 10_000 {

@@ -16,6 +16,8 @@ import (
 // may fall short of it. That is 0 for other metrics, and where both are printed alike.
 func shortfall(v *run.Variant, work run.Metric) (yield run.Metric, gap float64) {
 	yield, ok := v.Metric("yield" + strings.TrimPrefix(work.Expression.Text, "fulfilled"))
+	work.Limits = slices.Concat(work.Limits, yield.Limits) // equal values must get equal digits
+	yield.Limits = work.Limits
 	switch {
 	case !ok || !judge.IsFulfilled(work.Expression) || !work.Applies():
 		return yield, 0

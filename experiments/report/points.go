@@ -113,8 +113,8 @@ func (a *answer) point(v *run.Variant, m run.Metric, narrow bool) table.Row {
 	for _, c := range v.Coordinates {
 		row = append(row, c.Text)
 	}
-	c, h := ScaleFor(m), half(m)
-	interval, value := strings.TrimSpace(c.ends(m)), c.with(c.Number(m.Interval.Value, h))
+	c := ScaleFor(m)
+	interval, value := strings.TrimSpace(c.ends(m)), c.with(c.value(m))
 	_, sign, bound := c.bounded(m)
 	switch {
 	case bound != "":

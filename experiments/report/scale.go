@@ -10,6 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/run"
 	"nines/experiments/stats"
+	"nines/plots/digits"
 	"nines/sim/words"
 )
 
@@ -21,6 +22,7 @@ type Scale struct {
 	Unit   string // with a blank before it where one belongs there
 	share  bool   // 0 and 1 are walls, and what is near them is told apart from them
 	powers bool   // chances that lie orders of magnitude apart: those below 1 % have an exponent
+	extra  int    // digits beyond the usual ones; see fitted
 }
 
 // ScaleOf chooses the scale for values of a measure up to some size.
@@ -107,17 +109,17 @@ func (c Scale) Number(value, half float64) string {
 		return ""
 	}
 	if c.extreme(value, half) {
-		return exponential(value, half)
+		return c.exponential(value, half)
 	}
 	if half > 0 {
 		decimals := max(decimalsTo(half, 2), c.apart(value, 1))
 		if size := math.Abs(value); size > 1e-9*half && size*math.Pow10(decimals) <= 0.5 { // it would be 0
 			decimals = decimalsTo(size, 1)
 		}
-		return strconv.FormatFloat(value, 'f', decimals, 64)
+		return strconv.FormatFloat(value, 'f', decimals+c.extra, 64)
 	}
 	decimals := max(decimalsTo(math.Abs(value), 100), c.apart(value, 10))
-	text := strconv.FormatFloat(value, 'f', decimals, 64)
+	text := strconv.FormatFloat(value, 'f', decimals+c.extra, 64)
 	if strings.Contains(text, ".") {
 		text = strings.TrimRight(strings.TrimRight(text, "0"), ".")
 	}
@@ -128,7 +130,7 @@ func (c Scale) Number(value, half float64) string {
 // end or the half of its interval, and has an exponent if that has one.
 func (c Scale) beside(value, half, x float64) string {
 	if x*c.Factor != 0 && !math.IsInf(x, 0) && c.extreme(value*c.Factor, finite(half*c.Factor)) {
-		return exponential(x*c.Factor, half*c.Factor)
+		return c.exponential(x*c.Factor, half*c.Factor)
 	}
 	return c.Number(x, half)
 }
@@ -148,14 +150,14 @@ func (c Scale) extreme(value, half float64) bool {
 }
 
 // exponential prints 5.2e-13 and 8.3e12, with as many digits as Number leaves.
-func exponential(value, half float64) string {
+func (c Scale) exponential(value, half float64) string {
 	_, text, _ := strings.Cut(strconv.FormatFloat(value, 'e', -1, 64), "e")
 	power, _ := strconv.Atoi(text)
 	digits := 2
 	if half > 0 {
 		digits = decimalsTo(half/math.Pow10(power), 2)
 	}
-	mantissa, text, _ := strings.Cut(strconv.FormatFloat(value, 'e', digits, 64), "e")
+	mantissa, text, _ := strings.Cut(strconv.FormatFloat(value, 'e', digits+c.extra, 64), "e")
 	if half == 0 {
 		mantissa = strings.TrimRight(strings.TrimRight(mantissa, "0"), ".")
 	}
@@ -240,11 +242,11 @@ func (c Scale) bounded(m run.Metric) (least, sign, bound string) {
 	case m.Runs == 0:
 	case unit == experiments.Chance && m.Interval.Value == 0:
 		most := stats.AtMost(0, m.Runs, run.Confidence)
-		return "at most ", "<", c.Number(most, most/10)
+		return "at most ", "<", c.alone(m, most, most/10)
 	case math.IsInf(m.Interval.Value, 1) && m.Interval.Low == 0 && m.Censored > 0: // too few for an interval
-		return "more than ", ">", c.Number(m.Outlasted, 0)
+		return "more than ", ">", c.alone(m, m.Outlasted, 0)
 	case math.IsInf(m.Interval.Value, 1):
-		return "more than ", ">", c.Number(m.Interval.Low, 0)
+		return "more than ", ">", c.alone(m, m.Interval.Low, 0)
 	}
 	return "", "", ""
 }
@@ -277,16 +279,17 @@ func (s Style) cell(c Scale, m run.Metric) string {
 		return sign + bound
 	}
 	h := half(m)
-	text := c.Number(m.Interval.Value, h)
+	text := c.value(m)
+	certain := m.Interval.High-m.Interval.Low < m.Interval.Value/5000 && digits.SameSide(m.Interval.Low, m.Interval.High, m.Limits)
 	switch {
 	case atLeast(m) != "":
 		return ">" + text
-	case m.Expression.Unit().Time() && h > 0 && m.Interval.High-m.Interval.Low < m.Interval.Value/5000:
-		return c.Number(m.Interval.Value, m.Interval.Value/400)
-	case !m.Expression.Unit().Repeats() || lopsided(m.Interval):
+	case m.Expression.Unit().Time() && h > 0 && certain:
+		return c.alone(m, m.Interval.Value, m.Interval.Value/400)
+	case !m.Expression.Unit().Repeats() || lopsided(m.Interval) || c.halfMisleads(m):
 		text += c.ends(m)
 	case h > 0:
-		text += s.glyphs().plusMinus + c.beside(m.Interval.Value, h, h)
+		text += s.glyphs().plusMinus + c.fitted(m).beside(m.Interval.Value, h, h)
 	}
 	return text
 }
@@ -296,10 +299,11 @@ func (c Scale) ends(m run.Metric) string {
 	h := half(m)
 	switch {
 	case h > 0:
+		c = c.fitted(m)
 		low, high := c.beside(m.Interval.Value, h, m.Interval.Low), c.beside(m.Interval.Value, h, m.Interval.High)
 		return " [" + low + ", " + high + "]"
 	case endless(m.Interval):
-		return " [" + c.Number(m.Interval.Low, 0) + ", ∞]"
+		return " [" + c.alone(m, m.Interval.Low, 0) + ", ∞]"
 	}
 	return ""
 }
@@ -309,7 +313,7 @@ func (c Scale) long(m run.Metric) string {
 	if m.Runs == 0 {
 		return "no value"
 	}
-	text := atLeast(m) + c.with(c.Number(m.Interval.Value, half(m))) + c.ends(m)
+	text := atLeast(m) + c.with(c.value(m)) + c.ends(m)
 	least, _, bound := c.bounded(m)
 	switch {
 	case bound != "" && m.Expression.Unit() == experiments.Chance:
@@ -338,12 +342,13 @@ func Told(m run.Metric) (value, low, high string) {
 	if _, _, bound := c.bounded(m); bound != "" || m.Censored > 0 || atLeast(m) != "" {
 		return c.long(m), "", ""
 	}
-	value = c.with(c.Number(m.Interval.Value, h))
+	value = c.with(c.value(m))
 	unit := ""
 	if m.Expression.Unit() == experiments.Judgement {
 		unit = c.Unit // its ends stand beside a sentence, which has none
 	}
 	if h > 0 {
+		c = c.fitted(m)
 		low, high = c.beside(m.Interval.Value, h, m.Interval.Low)+unit, c.beside(m.Interval.Value, h, m.Interval.High)+unit
 	}
 	return value, low, high

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/stats"
 )
 
@@ -26,6 +27,8 @@ type Metric struct {
 	Caveat   string // of a computed value, or why it is not computed although the runs have seen too little
 
 	Resolution float64 // by what share of itself the value of a run may be off; 0: it is exact
+
+	Limits []float64 // that expectations hold it against; rounding must not move a number across one
 
 	Thin string // that the value depends on how often clients ask, if it does
 
@@ -168,7 +171,9 @@ func (v *Variant) sumUp(runs []Run, how intervals, rare rarities) {
 		v.Metrics = append(v.Metrics, metric)
 	}
 	for _, x := range v.Scenario.Expectations {
-		v.Expectations = append(v.Expectations, v.expect(x))
+		judged := v.expect(x)
+		v.Expectations = append(v.Expectations, judged)
+		v.Metrics[judged.Metric].Limits = append(v.Metrics[judged.Metric].Limits, judge.Limits(x)...)
 	}
 	v.Unstruck, v.Collapse = neverStruck(runs), collapseOf(v.Scenario, runs)
 	// What a system computes exactly is not held against itself.

@@ -24,6 +24,8 @@ type Rule struct {
 	Share *Estimate `json:"share,omitempty"`
 	// Mean is that of the year, of a rule on a mean latency (in nanoseconds) or on the goodput.
 	Mean *Estimate `json:"mean,omitempty"`
+	// Limit is the Share or the Mean at which the verdict changes.
+	Limit float64 `json:"limit,omitempty"`
 
 	// Other rules are judged in each episode.
 	Episodes int64 `json:"episodes"`
@@ -231,6 +233,7 @@ func (s *Study) verdict(i int, confidence float64) Rule {
 	}
 	r := v.result(confidence)
 	rule := Rule{Text: x.Text, Met: r.Met, Missed: r.Missed, Share: p.value(r.Availability), Episodes: r.Episodes, Why: r.Advice, Final: r.Hopeless()}
+	rule.Limit = stats.Round(p.value(Estimate{Value: p.goal}).Value)
 	if unit := x.Expression.Unit(); unit == experiments.Average || unit == experiments.PerOperation {
 		rule.Share, rule.Mean = nil, rule.Share
 	}

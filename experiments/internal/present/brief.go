@@ -2,7 +2,6 @@ package present
 
 import (
 	"fmt"
-	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -72,7 +71,7 @@ func YearBrief(y OneYear) Brief {
 		b.Facts = append(b.Facts, "can lose confirmed writes")
 	}
 	for _, risk := range shownRisks(r) {
-		says := minutes(risk.BadMinutes) + " " + unit + " a year"
+		says := minutes(risk.BadMinutes, budgetLeft(r, 0)...) + " " + unit + " a year"
 		if risk.PerYear > 0 {
 			says += "; " + rough(risk.PerYear) + " times a year"
 		}
@@ -80,9 +79,10 @@ func YearBrief(y OneYear) Brief {
 			b.Rows = append(b.Rows, BriefRow{risk.Name, risk.Name, says})
 		}
 	}
-	b.Notes = []string{fmt.Sprintf("What was never seen could add up to %s %s a year.", rough(r.Omitted.BadMinutes), unit)}
+	_, unseen := totalMinutes(r)
+	b.Notes = []string{fmt.Sprintf("What was never seen could add up to %s %s a year.", unseen, unit)}
 	if !y.Interrupted {
-		b.Notes = slices.Concat(b.Notes, rangeNotes(judged[0]), yearNotes(judged[0], unit))
+		b.Notes = slices.Concat(b.Notes, rangeNotes(judged[0]), yearNotes(judged[0], judged, unit))
 	}
 	b.Notes = append(b.Notes, slices.DeleteFunc(slices.Clone(r.Remarks), isOfStock)...)
 	return b
@@ -92,13 +92,10 @@ var undecidedGoal = regexp.MustCompile(` The goal of \S+( for the answers)? is u
 
 // ninesOf rounds down. Where no request has failed, it gives the worst that may be.
 func ninesOf(r *year.Result) string {
-	nines := func(bad float64) float64 {
-		return math.Floor(-10*math.Log10(min(1, max(bad/year.Minutes, 1e-15)))+1e-9)/10 + 0
-	}
 	if r.BadMinutes.Value <= 0 {
-		return fmt.Sprintf("At least %.1f nines", nines(r.BadMinutes.High+r.Omitted.BadMinutes))
+		return fmt.Sprintf("At least %s nines", nines(r, r.BadMinutes.High+r.Omitted.BadMinutes))
 	}
-	return fmt.Sprintf("%.1f nines", nines(r.BadMinutes.Value))
+	return fmt.Sprintf("%s nines", nines(r, r.BadMinutes.Value))
 }
 
 // MostBrief has only the ends and the bottleneck of a search that goes on.

@@ -205,15 +205,19 @@ func (c *Curves) heatmap(points []YearPoint) plots.Heatmap {
 		if p.Result == nil {
 			continue
 		}
-		e := p.bad()
+		e, classes := p.bad(), []float64{1e-5 * year.Minutes, 1e-4 * year.Minutes, 1e-3 * year.Minutes}
+		limits := classes
+		if p.Goal > 0 {
+			limits = []float64{p.Budget}
+		}
 		cell := plots.Cell{
 			X: slices.Index(x.Values, p.Coordinates[x.Path]), Y: slices.Index(y.Values, p.Coordinates[y.Path]),
-			Value: plots.Estimate{Value: e.Value, Low: e.Low, High: e.High}, Text: rough(e.Value),
+			Value: plots.Estimate{Value: e.Value, Low: e.Low, High: e.High}, Text: rough(e.Value, limits...),
 		}
 		if p.onlyBounded() {
-			cell.Text, e.Value = "< "+rough(e.High), e.High
+			cell.Text, e.Value = "< "+rough(e.High, limits...), e.High
 		}
-		cell.Class, _ = slices.BinarySearch([]float64{1e-5, 1e-4, 1e-3}, e.Value/year.Minutes)
+		cell.Class, _ = slices.BinarySearch(classes, e.Value)
 		if p.Goal > 0 {
 			f.Title, f.Classes, cell.Class = fmt.Sprintf("Where %s meets %.10g%%", who, 100*p.Goal), standings, int(p.standing())
 			for _, r := range p.Rules {

@@ -11,6 +11,7 @@ import (
 	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
+	"nines/plots/digits"
 	"nines/sim/words"
 
 	"github.com/jedib0t/go-pretty/v6/table"
@@ -126,21 +127,22 @@ func (p *Page) curveTable(all []curve, values []int) {
 var standingMarks = [...]string{"✓", "~", "?", "✗"}
 
 // cell prints the minutes of a point. A narrow interval is given by its longer side,
-// unless that would seem to hold the budget although the interval does not.
+// unless that would put one of its ends on the wrong side of the budget.
 func (p YearPoint) cell() string {
 	if p.Refused != "" {
 		return "refused"
 	} else if p.Result == nil {
 		return ""
 	}
-	e := p.bad()
-	text := minutes(e)
+	e, limits := p.bad(), limitOrNone(p.Budget)
+	text := minutes(e, limits...)
 	side := math.Ceil(100*max(e.High-e.Value, e.Value-e.Low)/e.Value - 1e-6)
-	misleads := (p.Budget < e.Low || p.Budget > e.High) && 100*math.Abs(p.Budget-e.Value) < side*e.Value
+	shown := roughValue(e.Value, limits...)
+	misleads := !digits.SameSide(e.Low, shown*(1-side/100), limits) || !digits.SameSide(e.High, shown*(1+side/100), limits)
 	if p.onlyBounded() {
-		text = rough(e.Low) + " to " + rough(e.High)
+		text = rough(e.Low, limits...) + " to " + rough(e.High, limits...)
 	} else if side > 0 && side <= 30 && !misleads {
-		text = fmt.Sprintf("%s ±%.0f%%", rough(e.Value), side)
+		text = fmt.Sprintf("%s ±%.0f%%", rough(e.Value, limits...), side)
 	}
 	if p.Goal > 0 {
 		text += " " + standingMarks[p.standing()]

@@ -193,13 +193,13 @@ func reached(g find.Goal, e find.Estimate) string {
 	case e.Method == judge.NoValue:
 		return judge.NoValue
 	case g.Yearly:
-		return availability(year.Estimate{Value: i.Value, Low: i.Low, High: i.High})
+		return availability(year.Estimate{Value: i.Value, Low: i.Low, High: i.High}, g.Limits()...)
 	case rule && i.Value > 0:
 		return "violated"
 	case rule:
 		return "no violation found"
 	}
-	m := run.Metric{Expression: g.Expression, Interval: i, Runs: max(1, i.N), Computed: e.Computed, Exact: i.Low == i.High}
+	m := run.Metric{Expression: g.Expression, Interval: i, Runs: max(1, i.N), Computed: e.Computed, Exact: i.Low == i.High, Limits: g.Limits()}
 	return report.ScaleFor(m).Metric(m)
 }
 

@@ -86,7 +86,7 @@ func (c *Curves) Expectations() *report.Document {
 		for _, r := range y.Rules {
 			found := fmt.Sprintf("broken in %d of %d episodes", r.Broken, r.Episodes)
 			if r.Share != nil {
-				found = availability(*r.Share)
+				found = availability(*r.Share, limitOrNone(r.Limit)...)
 			}
 			add(r.Text, r.Met, r.Missed, found, r.Why)
 		}

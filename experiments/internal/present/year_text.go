@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	"nines/experiments/report"
@@ -34,7 +33,8 @@ func (p *Page) years(all []OneYear) {
 			rows[0][1] = "fulfilled"
 		}
 		for _, one := range all {
-			rows = append(rows, table.Row{one.Variant, availability(one.Availability), minutes(one.BadMinutes), one.verdict(one.BadMinutes, one.Met, one.Missed)})
+			bad, _ := totalMinutes(one.Result)
+			rows = append(rows, table.Row{one.Variant, availability(one.Availability, limitOrNone(one.Goal)...), bad, one.verdict(one.BadMinutes, one.Met, one.Missed)})
 		}
 		p.fitted(rows, 2)
 		for _, one := range all {
@@ -46,7 +46,7 @@ func (p *Page) years(all []OneYear) {
 	}
 	p.risks(best, unit)
 	p.ranges(best, unit)
-	for _, sentence := range slices.Concat(rangeNotes(best), yearNotes(best, unit), slices.DeleteFunc(slices.Clone(best.Remarks), isOfStock)) {
+	for _, sentence := range slices.Concat(rangeNotes(best), yearNotes(best, all, unit), slices.DeleteFunc(slices.Clone(best.Remarks), isOfStock)) {
 		p.Verbatim(p.Wrap(sentence, p.Style.Width))
 	}
 }
@@ -195,23 +195,25 @@ func shownRisks(r *year.Result) (shown []year.Risk) {
 
 func (p *Page) risks(y OneYear, unit string) {
 	r := y.Result
-	whole, of := r.Budget, "of budget"
+	of := "of budget"
 	if r.Goal == 0 {
-		whole, of = max(r.BadMinutes.Value, 1e-9), "share"
+		of = "share"
 	}
-	share := func(bad float64) string { return fmt.Sprintf("%.1f%%", math.Round(1000*bad/whole)/10+0) }
+	share := func(bad float64) string { return shareOfBudget(r, bad) }
 	rows := []table.Row{{"", "times a year", unit + " a year", of}}
-	for _, risk := range append(shownRisks(r), year.Risk{Name: "all", BadMinutes: r.BadMinutes}) {
+	for _, risk := range shownRisks(r) {
 		times := ""
 		if risk.PerYear > 0 {
 			times = rough(risk.PerYear)
 		}
-		rows = append(rows, table.Row{risk.Name, times, minutes(risk.BadMinutes), share(risk.BadMinutes.Value)})
+		rows = append(rows, table.Row{risk.Name, times, minutes(risk.BadMinutes, budgetLeft(r, 0)...), share(risk.BadMinutes.Value)})
 	}
+	bad, omitted := totalMinutes(r)
+	rows = append(rows, table.Row{"all", "", bad, share(r.BadMinutes.Value)})
 	if y.answers != nil {
-		rows = append(rows, table.Row{"of it, not answered", "", minutes(y.answers.BadMinutes), share(y.answers.BadMinutes.Value)})
+		rows = append(rows, table.Row{"of it, not answered", "", minutes(y.answers.BadMinutes, budgetLeft(r, 0)...), share(y.answers.BadMinutes.Value)})
 	}
-	unseen := table.Row{neverSeen, "", "up to " + rough(r.Omitted.BadMinutes), ""}
+	unseen := table.Row{neverSeen, "", "up to " + omitted, ""}
 	if r.OmittedIsCalm {
 		unseen[0] = "rare failures never seen"
 	}
@@ -230,7 +232,7 @@ func (p *Page) ranges(y OneYear, unit string) {
 		for _, end := range []year.Trial{r.Low, r.High} {
 			if end.BadMinutes != nil {
 				name := fmt.Sprintf("%s %s instead of %s", rangeName(r), end.Value, r.Middle.Value)
-				rows = append(rows, table.Row{name, minutes(*end.Judged()), y.verdict(*end.Judged(), end.Met, end.Missed)})
+				rows = append(rows, table.Row{name, minutes(*end.Judged(), budgetLeft(y.Result, 0)...), y.verdict(*end.Judged(), end.Met, end.Missed)})
 			}
 		}
 	}
@@ -265,18 +267,18 @@ func rangeNotes(y OneYear) (notes []string) {
 	return notes
 }
 
-func yearNotes(y OneYear, unit string) (notes []string) {
+func yearNotes(y OneYear, all []OneYear, unit string) (notes []string) {
 	note := func(format string, args ...any) { notes = append(notes, fmt.Sprintf(format, args...)) }
 	if y.Unknown.What != "" { // the estimate may be far off, and so may all that follows from it
 		y.Years.Bad, y.Flips = 0, nil
 	}
 	if y.Goal > 0 && y.Unknown.What != "" {
-		note("The budget is %s %s.", rough(y.Budget), unit)
+		note("The budget is %s %s.", printedBudget(y.Budget, all), unit)
 	} else if y.Goal > 0 {
-		note("The budget is %s %s. %g%% of the years stay within it.", rough(y.Budget), unit, math.Floor(1000*y.Years.Meeting)/10)
+		note("The budget is %s %s. %g%% of the years stay within it.", printedBudget(y.Budget, all), unit, math.Floor(1000*y.Years.Meeting)/10)
 	}
-	if y.Years.Bad > 0 {
-		note("A typical year has %s %s. One year in 20 has more than %s.", rough(y.Years.Median), unit, rough(y.Years.Bad))
+	if limits := budgetLeft(y.Result, 0); y.Years.Bad > 0 {
+		note("A typical year has %s %s. One year in 20 has more than %s.", rough(y.Years.Median, limits...), unit, rough(y.Years.Bad, limits...))
 	}
 	other := "missed"
 	if y.BadMinutes.Value > y.Budget {
@@ -302,44 +304,4 @@ func yearNotes(y OneYear, unit string) (notes []string) {
 	}
 	note("95%% intervals, from %s episodes. More: nines explain risks", words.Grouped(y.Episodes))
 	return notes
-}
-
-// decimals returns how many a number needs for two significant digits.
-func decimals(x float64) int {
-	if x == 0 {
-		return 0
-	}
-	return max(0, min(1-int(math.Floor(math.Log10(math.Abs(x)))), 9))
-}
-
-// fixed prints a number with so many decimals, or with an exponent if it is tiny.
-func fixed(x float64, decimals int) string {
-	if math.Abs(x) < 1e-4 && decimals > 5 {
-		return strings.Replace(strconv.FormatFloat(x, 'g', 2, 64), "e-0", "e-", 1)
-	}
-	if decimals == 0 && x > -0.5 {
-		return words.Grouped(int64(math.Round(x)))
-	}
-	return strconv.FormatFloat(x, 'f', decimals, 64)
-}
-
-// rough prints two significant digits, or all that stand before the point.
-func rough(x float64) string { return fixed(x, decimals(x)) }
-
-// minutes prints an estimate of bad minutes.
-func minutes(e year.Estimate) string {
-	if e.Low == e.High {
-		return rough(e.Value)
-	}
-	d := decimals(max(math.Abs(e.Value), e.High/10))
-	if fixed(e.Low, d) == fixed(e.High, d) {
-		d++
-	}
-	return fmt.Sprintf("%s [%s, %s]", fixed(e.Value, d), fixed(e.Low, d), fixed(e.High, d))
-}
-
-// availability prints a share with two digits of what it lacks.
-func availability(e year.Estimate) string {
-	d := decimals(100 * (1 - e.Low))
-	return fmt.Sprintf("%.*f%% [%.*f, %.*f]", d, 100*e.Value, d, 100*e.Low, d, 100*e.High)
 }

@@ -8,6 +8,7 @@ import (
 	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/year"
+	"nines/plots/digits"
 	"nines/sim/words"
 )
 
@@ -15,7 +16,8 @@ const badMinutes = "bad minutes"
 
 // differs tells whether the fulfilled work shows other numbers than the answers.
 func (y OneYear) differs() bool {
-	return y.Fulfilled != nil && minutes(y.Fulfilled.BadMinutes) != minutes(y.BadMinutes)
+	limits := budgetLeft(y.Result, 0)
+	return y.Fulfilled != nil && minutes(y.Fulfilled.BadMinutes, limits...) != minutes(y.BadMinutes, limits...)
 }
 
 // judgedYears returns the years with the numbers that decide their goals, and the name of those.
@@ -52,10 +54,10 @@ func mostlyUnobserved(r *year.Result) bool {
 func yearShare(r *year.Result, between string) string {
 	a := r.Availability
 	if !mostlyUnobserved(r) {
-		return availability(a)
+		return availability(a, limitOrNone(r.Goal)...)
 	}
 	low := max(0, a.Low-r.Omitted.BadMinutes/year.Minutes)
-	d := decimals(100 * (1 - low))
+	d := digits.ForPercent(decimals(100*(1-low)), limitOrNone(r.Goal), low, a.High)
 	return fmt.Sprintf("%s %.*f%% and %.*f%%", between, d, 100*low, d, 100*a.High)
 }
 
@@ -129,7 +131,7 @@ func ruleNotes(y OneYear) (notes []string) {
 		case r.Why != "":
 			notes = append(notes, r.Text+" is undecided. "+r.Why)
 		case r.Share != nil:
-			notes = append(notes, fmt.Sprintf("%s is %s, with %s.", r.Text, goalWord(1, r.Met, r.Missed), availability(*r.Share)))
+			notes = append(notes, fmt.Sprintf("%s is %s, with %s.", r.Text, goalWord(1, r.Met, r.Missed), availability(*r.Share, limitOrNone(r.Limit)...)))
 		case r.Mean != nil:
 			notes = append(notes, fmt.Sprintf("%s is %s by the mean of the year.", r.Text, goalWord(1, r.Met, r.Missed)))
 		case r.Met:

@@ -34,6 +34,14 @@ func Within(x experiments.Expectation, low, high float64) Status {
 	return Undecided
 }
 
+// Limits returns the values at which the verdict on an expectation changes.
+func Limits(x experiments.Expectation) []float64 {
+	if x.Relation == "" {
+		return nil
+	}
+	return []float64{x.Value - x.Tolerance, x.Value + x.Tolerance}
+}
+
 // Unseen returns the share of cases that may differ although n of them were alike. At a
 // confidence of 95% that is about 3/n: a thousand requests cannot show five nines.
 func Unseen(n int64, confidence float64) float64 {
