@@ -37,7 +37,18 @@ type Limit struct {
 	Doubt   string
 	Why     string   // Next is missed, or a value is undecided, if the numbers do not show it
 	Skipped []string // the scenario's own rules that were not judged
+
+	Remedy Remedy // empty unless the Status is Undecided without a Doubt, which names its own
 }
+
+// Remedy is what may decide a search.
+type Remedy string
+
+// For LongerRuns, the Why of a Limit names the setting.
+const (
+	LargerBudget Remedy = "budget"
+	LongerRuns   Remedy = "longerRuns"
+)
 
 // Climb is the search for a Limit. It takes a higher value to be no better than a lower one.
 type Climb struct {
@@ -353,6 +364,12 @@ func (c *Climb) explain(l *Limit, between []*Probe) {
 	if l.Status == Undecided && between != nil {
 		p = between[0]
 	}
+	if l.Status == Undecided && l.Doubt == "" {
+		l.Remedy = LargerBudget
+		if p != nil {
+			l.Remedy = cmp.Or(p.found.remedy, l.Remedy)
+		}
+	}
 	if p != nil {
 		if l.Why = p.Why(); p.Overloaded && p.piles != "" {
 			l.Why = p.overload()
@@ -362,7 +379,7 @@ func (c *Climb) explain(l *Limit, between []*Probe) {
 		}
 	}
 	if p = l.Best; p != nil && c.steady == nil && !p.Estimates[0].Computed {
-		p.Caveat = joinCaveats(p.Caveat, unfinished(*p.File.Variants[0], l.Goals, c.options))
+		p.note(uncounted{work: unfinished(*p.File.Variants[0], l.Goals, c.options)})
 	}
 	if p = cmp.Or(l.Best, l.Next); p != nil && p.shortcuts != nil {
 		l.Remarks = append(slices.Clip(l.Remarks), p.assumed())

@@ -12,9 +12,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/platform/parallel"
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/verdicts/judge"
-	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/sim"
@@ -304,10 +302,12 @@ func (c *Climb) judge(p *Probe) error {
 	p.requests, p.Yield, p.Estimates = all.offered/float64(p.Runs), 1-all.failing(), nil
 	o := run.Options{Seed: c.options.Seed, Replications: p.Runs}
 	r := run.NewPlan(p.File, o).SumUp(runs)
-	p.Caveat = product.After(unfulfilled(c.limit.Goals, p.File.Variants[0], runs, p.Yield), run.Differences(runs))
+	p.uncounted = uncounted{}
+	p.note(uncounted{work: unfulfilled(c.limit.Goals, p.File.Variants[0], runs, p.Yield), differences: run.Differences(runs)})
 	collapse := r.Variants[0].Collapse
 	metastable := collapse != nil && collapse.Tipping
-	p.Collapse, c.metastable = report.Collapsed(collapse, ""), c.metastable || metastable
+	p.setCollapse(collapse, p.Settings[0].Text)
+	c.metastable = c.metastable || metastable
 	p.stuck = p.Runs >= steadyFirst<<looksMax
 	var lacking error
 	for _, g := range c.limit.Goals {

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/report"
+	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/experiments/year"
 )
@@ -31,6 +33,7 @@ type Estimate struct {
 	Risk           string   // the row of a year that costs most; may be empty
 	Computed       bool     // as in run.Metric: more runs tell no more
 	Remarks        []string // what the number leaves out
+	NotSimulated   string   // the one of the Remarks that names time of a year which was not simulated; may be empty
 
 	// LongRun is the verdict over a year, or under a steady load, where the number is that of
 	// shorter runs. It is empty if there is none.
@@ -40,8 +43,8 @@ type Estimate struct {
 	bounds      stats.Interval // by which it is judged
 	work, looks int64
 	borrowed    int64 // work minus what this goal has cost
-	caveat      string
-	collapse    string
+	caveat      uncounted
+	collapse    *run.Collapse
 	waits       bool // its verdict depends on work that had not ended when the runs did
 	final       bool // no further look can decide it
 }
@@ -65,8 +68,12 @@ type Candidate struct {
 	Caveat    string     // what the goals do not count: lost data, unfulfilled work, or what goes on when the runs end
 	Collapse  string     // that some of its runs collapsed, in a sentence
 
-	trials []trial
-	meter  meter // nil if Price is
+	// NamedCollapse is Collapse with the name of the candidate in it, for an answer about several.
+	NamedCollapse string
+
+	uncounted uncounted
+	trials    []trial
+	meter     meter // nil if Price is
 }
 
 // Why gives the reason for a Status that the numbers do not show. It may be empty.
@@ -300,11 +307,19 @@ func (s *Search) look(c *Candidate, goals []Goal) error {
 			return err
 		}
 	}
-	c.Estimates, c.Caveat, c.Collapse = estimates, "", ""
+	c.Estimates, c.uncounted = estimates, uncounted{}
+	var collapse *run.Collapse
 	for _, e := range estimates {
-		c.Caveat, c.Collapse = joinCaveats(c.Caveat, e.caveat), cmp.Or(c.Collapse, e.collapse)
+		c.note(e.caveat)
+		collapse = cmp.Or(collapse, e.collapse)
 	}
+	c.setCollapse(collapse, c.String())
 	return nil
+}
+
+// setCollapse tells of a collapse, which may be nil.
+func (c *Candidate) setCollapse(collapse *run.Collapse, name string) {
+	c.Collapse, c.NamedCollapse = report.Collapsed(collapse, ""), report.Collapsed(collapse, " with "+name)
 }
 
 func (s *Search) withNine() (goals []Goal, ok bool) {
@@ -353,7 +368,7 @@ func (s *Search) result() *Result {
 	}
 	inRuns := func(g Goal) bool { return !g.Yearly && !g.own }
 	if r.Best.File != nil && slices.ContainsFunc(s.goals, inRuns) && !r.Best.Estimates[0].Computed {
-		r.Best.Caveat = joinCaveats(r.Best.Caveat, unfinished(*r.Best.File.Variants[0], s.goals, s.options))
+		r.Best.note(uncounted{work: unfinished(*r.Best.File.Variants[0], s.goals, s.options)})
 	}
 	r.Rivals = s.rivals(r.Best)
 	for i, e := range r.Best.Estimates {

@@ -162,6 +162,7 @@ func (t *bySteadyLoad) advance(work int64) (finding, error) {
 	if c.steady.atPeak && f.status == Missed {
 		f.status, f.why = Undecided, "It does not keep up with a lasting peak, and the runs show only a part of the curve. With --set measure.to="+
 			sim.FormatDuration(time.Duration(c.variant.Window.From)+period)+" they show all of it."
+		f.remedy = LongerRuns
 	}
 	f.spent = c.done - before
 	return f, err
@@ -209,7 +210,8 @@ func (t *bySteadyLoad) atOneRate(work int64) (f finding, err error) {
 	case p.Status == Missed && (t.suspect() || p.Estimates == nil):
 		f.status, f.why = Missed, t.whyMissed()
 	case p.Status == Undecided && t.suspect():
-		f.status, f.why, f.final = Undecided, "The runs do not show whether it keeps up with the load. A larger --budget may decide it.", p.stuck
+		f.status, f.why, f.final = Undecided, "The runs do not show whether it keeps up with the load.", p.stuck
+		f.remedy = LargerBudget
 	case t.differs():
 		f.status = Met
 	}
@@ -288,6 +290,6 @@ func (c *Climb) lookAtEpisode(p *Probe) (err error) {
 		}
 	}
 	e := &p.Estimates[about]
-	e.LongRun, e.Why = f.status, strings.TrimSuffix(f.why, " A larger --budget may decide it.") // the answer says that itself
+	e.LongRun, e.Why = f.status, f.why
 	return nil
 }

@@ -10,9 +10,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/compare"
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/verdicts/judge"
-	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/experiments/year"
@@ -55,7 +53,9 @@ func (s *Search) progress(work int64) {
 // finding is what the long run shows of a goal.
 type finding struct {
 	status      Status // empty: no more than the scenario's runs
-	why, caveat string
+	why         string
+	remedy      Remedy // of an undecided one
+	caveat      uncounted
 	final       bool  // more work tells no more
 	work, spent int64 // in all, and by this check
 }
@@ -96,8 +96,11 @@ func (t *checked) look(g Goal, confidence float64) (_ Estimate, err error) {
 		t.spent += t.found.spent
 	}
 	e, f := t.last, t.found
-	if e.LongRun, e.caveat = f.status, joinCaveats(e.caveat, f.caveat); f.status != Met || e.status(g) == Met {
+	if e.LongRun, e.caveat = f.status, e.caveat.join(f.caveat); f.status != Met || e.status(g) == Met {
 		e.Why = cmp.Or(f.why, e.Why)
+	}
+	if f.remedy == LargerBudget {
+		e.Why += " A larger --budget may decide it."
 	}
 	if f.status == Missed {
 		e.Remarks = nil // they are about the number of the runs
@@ -135,8 +138,8 @@ func (t *byRuns) look(g Goal, confidence float64) (e Estimate, err error) {
 		return e, err
 	}
 	e, err = t.estimate(g, r, o, n < 4*t.least(), confidence)
-	t.waits, e.caveat = e.waits, product.After(unfulfilled(t.search.goals, t.file.Variants[0], r.Runs, 1), run.Differences(r.Runs))
-	e.collapse = report.Collapsed(r.Variants[0].Collapse, "")
+	t.waits, e.caveat = e.waits, uncounted{work: unfulfilled(t.search.goals, t.file.Variants[0], r.Runs, 1), differences: run.Differences(r.Runs)}
+	e.collapse = r.Variants[0].Collapse
 	return e, err
 }
 

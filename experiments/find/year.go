@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -137,40 +136,27 @@ func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 		e.Remarks = append(e.Remarks, fmt.Sprintf("%s %.3g times a year. The yield does not count that.", losesData, whole.Losses))
 	}
 	if r.Unknown.What != "" {
-		e.Remarks = append(e.Remarks, r.UnknownRemark())
+		e.NotSimulated = r.UnknownRemark()
+		e.Remarks = append(e.Remarks, e.NotSimulated)
 	}
 	if e.final = r.Hopeless() && e.status(g) == Undecided; e.final {
 		e.Why = r.Advice
 	}
 	dry, stopped := t.runsDry()
 	if err = cmp.Or(err, stopped); dry {
-		e.LongRun, e.Why, e.Remarks = Missed, t.dry.why, nil
+		e.LongRun, e.Why, e.Remarks, e.NotSimulated = Missed, t.dry.why, nil, ""
 	}
 	e.caveat = t.uncounted(whole)
 	return e, err
 }
 
-// uncounted returns a Caveat on the harm of a year that the goals do not count.
-func (t *byYear) uncounted(r *year.Result) (caveat string) {
+// uncounted returns the harm of a year that the goals do not count.
+func (t *byYear) uncounted(r *year.Result) uncounted {
+	u := uncounted{losses: r.Losses, differences: r.Differences}
 	if f := r.Fulfilled; t.caveat && f != nil && worse(f.Availability.Value, r.Availability.Value) {
-		caveat = onlyFulfilled("the fulfilled share of a year", f.Availability.Value)
+		u.work = onlyFulfilled("the fulfilled share of a year", f.Availability.Value)
 	}
-	if r.Losses > 0 {
-		caveat = joinCaveats(caveat, fmt.Sprintf("%s %.3g times a year. The shares do not count that.", losesData, r.Losses))
-	}
-	return product.After(caveat, r.Differences)
-}
-
-const losesData = "Acknowledged data is lost about"
-
-// joinCaveats keeps the first remark on unfulfilled work, the first on lost data, and the last on
-// differences from real products, because the later runs are the longer ones.
-func joinCaveats(a, b string) string {
-	a, differsA := product.Cut(a)
-	b, differsB := product.Cut(b)
-	workA, _, _ := strings.Cut(a, losesData)
-	workB, _, _ := strings.Cut(b, losesData)
-	return strings.Join(strings.Fields(cmp.Or(workA, workB)+" "+cmp.Or(a[len(workA):], b[len(workB):])+" "+cmp.Or(differsB, differsA)), " ")
+	return u
 }
 
 func (t *byYear) minus(other trial) stats.Interval {
@@ -188,7 +174,7 @@ func (t *byYear) check(g Goal, confidence float64, more bool) (f finding, err er
 	}
 	_, short := errors.AsType[*year.Shortfall](err)
 	if _, refused := errors.AsType[refusal](err); refused || short {
-		f.why, f.final = fmt.Sprintf("%s cannot be judged over a year: %s.", g.Text, strings.TrimSuffix(err.Error(), ".")), true
+		f.why, f.final = fmt.Sprintf("%s cannot be judged over a year: %s.", g.Text, err), true
 		return f, nil
 	} else if err != nil {
 		return f, err
@@ -245,7 +231,8 @@ func (c *Climb) overYear(p *Probe) error {
 			if err != nil {
 				return err
 			}
-			c.done, e.LongRun, e.Why, p.Caveat = c.done+f.spent, f.status, f.why, joinCaveats(p.Caveat, f.caveat)
+			c.done, e.LongRun, e.Why = c.done+f.spent, f.status, f.why
+			p.note(f.caveat)
 			spent := f.work > c.options.Work/3 || c.done+f.work > c.options.Work*3/2+year.WorkMin
 			if f.status != Undecided || f.final || spent {
 				break

@@ -188,8 +188,6 @@ func (w *watch) endCatchUp() {
 	w.catch = catchUp{}
 }
 
-const backlogWhy = "the catching up after a backlog"
-
 // models returns the backlogs that tell best how that of an episode would be worked off. A short
 // catching up is mostly overhead, so episodes that have let far more pile up know better.
 func (e *episode) models(deepest []backlog) []backlog {

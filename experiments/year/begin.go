@@ -176,7 +176,7 @@ func (w *watch) begin(hour float64) {
 		w.thin(wait)
 		w.run(w.lag + max(w.leadIn, w.step()))
 	} else {
-		w.young = doubt{why: "the age of the values in a cache", wants: work}
+		w.young = doubt{why: youngWhy, wants: work}
 	}
 	if w.operator != nil {
 		w.during(w.operator.Forget)

@@ -218,8 +218,8 @@ type totals struct {
 	more, less float64 // that time which was not awaited or sampled may add or take away
 	untried    float64 // of rows that have some episodes; these are unlikely to hide all at once
 	unseen     float64
-	calm       bool   // that is of the time without faults
-	why        string // of the row with the most that was not awaited
+	calm       bool  // that is of the time without faults
+	why        cause // of the row with the most that was not awaited
 	wants      int64
 }
 
@@ -255,7 +255,7 @@ func (s *Study) totals(rows ...*row) (t totals) {
 		}
 	}
 	if allLacking > 10*most { // a small doubt of another sort must not lead the advice
-		t.why, t.wants = "", 0
+		t.why, t.wants = nil, 0
 	}
 	return t
 }

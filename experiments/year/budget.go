@@ -169,7 +169,7 @@ func (s *Study) deeper(r *row, work int64) (jobs []job) {
 
 // toDecide returns about how much work in all would decide a goal that is undecided, and what
 // keeps it open. The work is 0 if no budget helps.
-func (s *Study) toDecide(t totals, bad Estimate) (work int64, why string) {
+func (s *Study) toDecide(t totals, bad Estimate) (work int64, why cause) {
 	gap := max(math.Abs(s.budget()-t.value), 1e-9)
 	sampled := (bad.High - bad.Value - t.more) / gap
 	if t.value > s.budget() {
@@ -178,7 +178,7 @@ func (s *Study) toDecide(t totals, bad Estimate) (work int64, why string) {
 	// Sampling error falls with the root of the work, and what was never seen with the work itself.
 	factor := min(max(2, 1.5*sampled*sampled, 1.5*(t.unseen/gap+sampled)), 1e6)
 	if work = dist.Saturate(float64(factor * float64(s.Work()))); t.more <= gap/2 {
-		return work, ""
+		return work, nil
 	}
 	if t.wants/2 > runMax {
 		return 0, t.why
@@ -187,7 +187,28 @@ func (s *Study) toDecide(t totals, bad Estimate) (work int64, why string) {
 }
 
 // Advice says what would decide a goal, from the WorkToDecide of a result and what is unknown.
+// It recognizes only the wording of this version. [Result.ScaleWorkToDecide] needs no text.
 func Advice(work int64, why string) string {
+	if i := slices.Index(causeTexts[:], why); i >= 0 {
+		return advice(work, plainCause(i))
+	} else if why != "" {
+		return advice(work, noEpisodeWhy) // like any cause without a remedy of its own
+	}
+	return advice(work, nil)
+}
+
+// ScaleWorkToDecide makes the WorkToDecide and the Advice of a study's result those of a budget that
+// is so many times the study's own, as when variants share it.
+func (r *Result) ScaleWorkToDecide(times float64) {
+	for _, one := range []*Result{r, r.Fulfilled} {
+		if one != nil && one.WorkToDecide > 0 {
+			one.WorkToDecide = dist.Saturate(float64(one.WorkToDecide) * times)
+			one.Advice = advice(one.WorkToDecide, one.Judged().unknown)
+		}
+	}
+}
+
+func advice(work int64, why cause) string {
 	const longest = 24 * 3600 * WorkPerSecond
 	switch {
 	case why == declinedWhy:
@@ -204,7 +225,7 @@ func Advice(work int64, why string) string {
 		return "Give the pool a max-age of at most 30m, or the service balance-per: request."
 	case why == unsettledWhy:
 		return "A larger --budget waits longer for that. Or say with --watch how long it needs."
-	case why == "" && work > longest:
+	case why == nil && work > longest:
 		return "The year is too close to the goal for any budget to decide it."
 	case work == 0 || work > longest:
 		return "No budget can simulate all of that. Lower the load and the capacity alike, or shorten the timers and the repairs alike."

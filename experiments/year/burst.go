@@ -8,8 +8,6 @@ import (
 	"nines/sim"
 )
 
-const burstWhy = "the collapse that a chance burst of requests sets off"
-
 // burstDeviations is by how many standard deviations random arrivals exceed their mean once in
 // 3.5 million windows, so several times in a year of seconds.
 const burstDeviations = 5

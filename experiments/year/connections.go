@@ -13,8 +13,6 @@ import (
 // Connections that never close stay where the last fault has driven them. Over a year they gather
 // on the machines that have been up longest, but each episode begins with an even spread.
 
-const skewWhy = "the overload of machines on which lasting connections gather"
-
 // skewMax is how many times its share a machine is taken to get at most. Its share grows with its
 // time since a fault, and an exponential time is eight times its mean once in 3,000.
 const skewMax = 8
@@ -59,8 +57,6 @@ func (w *watch) skews(before []time.Duration, since sim.Time) bool {
 	return false
 }
 
-const placedWhy = "where earlier faults have left the lasting connections"
-
 // doubtPlaces allows for a risk that hits some machines of such a system, and not the others.
 // These may have all connections or none. A risk that hits all alike costs the same on average.
 func (s *Study) doubtPlaces(e *episode) {
@@ -92,11 +88,6 @@ func (s *Study) singlesOut(g experiments.Selector, system string) bool {
 	first, _, part := strings.Cut(g.Name, ".")
 	return first == system && part || first != "" && s.scenario.System(first) == nil
 }
-
-const (
-	filledWhy   = "pools that grow until a server takes no more connections"
-	orphanedWhy = "connections of crashed machines that pile up at a server"
-)
 
 // doubtRooms allows for the time in which connections that earlier bursts and crashes have left
 // fill a server. whole is the most that the year can lose.

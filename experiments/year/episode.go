@@ -71,8 +71,6 @@ func (s *Study) simulate(e *episode) error {
 	return err
 }
 
-const tooLongWhy = "episodes that are too long for the budget"
-
 // strike finds what the last incident of an episode adds to the others.
 func (s *Study) strike(e *episode) (err error) {
 	type term struct {

@@ -14,11 +14,6 @@ import (
 // A phase goes on until the work behind the answers has shown its way, too. That waiting leaves
 // no doubt about the yield.
 
-const (
-	waitingWhy  = "what becomes of the work that waits"
-	declinedWhy = "work that gets a yes, because nearly all requests are declined"
-)
-
 // gap is time that was not simulated at the full load, with what stands for it.
 type gap struct {
 	sample measure.Window

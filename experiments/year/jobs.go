@@ -122,7 +122,7 @@ func (s *Study) keep(j job) error {
 	}
 	if j.collapsed > 0 && s.remote(r) { // it does not take the year away from all other rows
 		j.collapsed = 0
-		j.add(doubt{more: seconds, why: "a collapse after a very rare meeting of faults", wants: never})
+		j.add(doubt{more: seconds, why: remoteCollapseWhy, wants: never})
 	}
 	switch {
 	case j.tooDeep(): // what was known stays

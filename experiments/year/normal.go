@@ -218,7 +218,7 @@ func (s *Study) watchCalm(e *episode) (err error) {
 		e.doubt.add(doubt{less: e.bad, why: coldWhy, wants: 4 * w.warming})
 	}
 	if unsettled {
-		e.doubt.add(doubt{more: whole - e.bad, why: "requests that may pile up without any fault", wants: 4 * e.work})
+		e.doubt.add(doubt{more: whole - e.bad, why: calmPileUpWhy, wants: 4 * e.work})
 	}
 	if s.unsettled {
 		e.doubt.add(doubt{more: whole - e.bad, less: e.bad, why: unsettledWhy, wants: never})
@@ -230,7 +230,7 @@ func (s *Study) watchCalm(e *episode) (err error) {
 		e.doubt.add(doubt{more: whole - e.bad, why: skewWhy, wants: never})
 	}
 	if i := slices.IndexFunc(s.stage.Faults, func(f experiments.Fault) bool { return judge.HarmOutlook(&f, 0).Counting }); i >= 0 && s.Watch == 0 {
-		e.doubt.add(doubt{more: whole - e.bad, why: "the harm that " + s.stage.Faults[i].Name + " builds up over a year", wants: never})
+		e.doubt.add(doubt{more: whole - e.bad, why: harmOf(s.stage.Faults[i].Name), wants: never})
 	}
 	return err
 }
@@ -258,8 +258,3 @@ func (p *phase) calm() (seen window, unsettled bool) {
 	}
 	return seen, false
 }
-
-const (
-	coldWhy      = "the filling of a cache before the first fault"
-	unsettledWhy = "what a limit, an autoscaler or a slow client does in the long run without any fault"
-)

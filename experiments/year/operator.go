@@ -15,8 +15,6 @@ import (
 // Mistakes are rare and costly, so the calendar draws them, and they get rows of their own.
 var mistaken = &experiments.Fault{Name: "a mistake"}
 
-const alertsWhy = "the time until an alert pages"
-
 // onCall is what a study knows of the operator.
 type onCall struct {
 	mistakes map[*experiments.Fault]float64 // the chance of one, for each fault that the operator can end
@@ -130,14 +128,14 @@ func (p *phase) needsAlerts() bool { return p.awaited || p.duty().Waiting > 0 }
 // attended adds the alerts to the reason why a phase must go on. They can be taken through
 // skipped time only after they have seen the steady state for long enough.
 func (p *phase) attended(r reason) reason {
-	if r.why != "" {
+	if r.why != nil {
 		p.steadyFrom = 0
 	} else if p.steadyFrom == 0 {
 		p.steadyFrom = p.now()
 	}
 	switch {
 	case !p.needsAlerts():
-	case r.why != "":
+	case r.why != nil:
 		if r.heals = true; p.mixed() { // the few requests of a thin load would make alerts fire by chance
 			r.until = 0
 		}
@@ -182,6 +180,6 @@ func (w *watch) during(do func()) {
 // would then have come sooner.
 func (w *watch) endShift() {
 	if len(w.assigned) > 0 && w.flawed && w.duty().Restless {
-		w.doubt.add(doubt{less: max(0, w.bad), why: "alerts that can fire without any fault", wants: never})
+		w.doubt.add(doubt{less: max(0, w.bad), why: falseAlertsWhy, wants: never})
 	}
 }

@@ -55,7 +55,7 @@ func (p *phase) pass() (quiet bool) {
 	for p.left > 0 && p.err == nil && !p.acted() {
 		r := p.attended(p.reason())
 		switch spent := p.events()-p.from > p.allowance(r); {
-		case r.why == "":
+		case r.why == nil:
 			return p.finish()
 		case r.forGrowth && spent:
 			p.growthSpent = true

@@ -11,7 +11,7 @@ import (
 
 // reason is why a phase must go on.
 type reason struct {
-	why                 string   // empty: there is none
+	why                 cause    // nil: there is none
 	until               sim.Time // only timers run until then, so a thin load will do; 0: it will not
 	harms, heals        bool     // what the awaited change can do
 	brief               bool     // it is over after a few windows, so these are watched beyond the allowance
@@ -21,33 +21,33 @@ type reason struct {
 // reason returns why the rest of the phase cannot be skipped yet. What needs the full load comes first.
 func (p *phase) reason() reason {
 	o, now, failing := &p.outlook, p.now(), p.fails(p.latest)
-	either := func(why string) reason { return reason{why: why, harms: true, heals: true} }
+	either := func(why cause) reason { return reason{why: why, harms: true, heals: true} }
 	fastForwarding := p.thinTo > p.changed && max(o.Until, o.ExpiresTo) > now
 	switch {
 	case p.blind() && (!p.last() || p.since < 10*p.step()):
-		return either("the time of faults, because " + p.silent + " does not say when it has settled")
+		return either(silenceOf(p.silent))
 	case o.Counting:
-		return either("what builds up for as long as a fault lasts")
+		return either(buildsUpWhy)
 	case p.catch.draining && !p.backlog.harmless:
 		return either(backlogWhy)
 	case p.queued != "" && p.latest.share() < 1:
-		return reason{why: "the requests that pile up in " + p.queued, harms: true}
+		return reason{why: pileUpIn(p.queued), harms: true}
 	case o.Cold > 2*p.cold && (failing || p.worse):
-		return reason{why: "a cache that fills again", heals: true}
+		return reason{why: refillWhy, heals: true}
 	case !fastForwarding && !p.steady(), p.grows != nil && !p.sure, now < p.changed.Add(p.Watch):
-		return either("a state that did not become steady")
+		return either(unsteadyWhy)
 	case p.mayLetGrow():
 		return reason{why: backlogWhy, forGrowth: true}
 	case o.Until > now:
-		r := either(o.Pending(judge.Reacting).String())
+		r := either(o.Pending(judge.Reacting))
 		r.until = o.Until
 		return r
 	case p.expires():
-		return reason{why: o.Pending(judge.Expiring).String(), until: o.ExpiresTo, harms: true}
+		return reason{why: o.Pending(judge.Expiring), until: o.ExpiresTo, harms: true}
 	case now < max(p.quietFrom, p.expired()).Add(p.lag+p.step()): // windows show requests that were sent earlier
-		return reason{why: "the requests after a change", brief: true, harms: true, heals: true}
+		return reason{why: afterChangeWhy, brief: true, harms: true, heals: true}
 	case p.last() && failing && (p.grows != nil || !p.moved()) && p.since-p.shrank < collapseAfter:
-		return reason{why: "requests that still fail after a fault", harms: true, collapse: true}
+		return reason{why: stillFailingWhy, harms: true, collapse: true}
 	}
 	return reason{}
 }

@@ -60,6 +60,8 @@ type Result struct {
 	Work         int64   `json:"work,omitempty"`           // that was done
 	WorkToDecide int64   `json:"workToDecide,omitempty"`   // a rough guess; 0 if the goal is decided, or no budget helps
 	Advice       string  `json:"advice,omitempty"`         // what would decide the goal
+
+	unknown cause // that Unknown.What puts in words; nil in a result that was read from JSON
 }
 
 // Judged returns the result whose numbers decide the goal: r itself, or its Fulfilled.
@@ -140,11 +142,12 @@ func (s *Study) result(confidence float64) *Result {
 	result.OmittedIsCalm, result.LossInterval = t.calm, s.lossInterval(s.rows, confidence)
 	result.Met, result.Missed = s.Goal > 0 && bad.High+t.unseen <= result.Budget, s.Goal > 0 && bad.Low > result.Budget
 	if t.more+t.less > max(bad.Value/20, result.Budget/20, 0.1) {
-		result.Unknown.What = cmp.Or(t.why, "rare faults and long repairs that got no episode")
+		result.unknown = cmp.Or[cause](t.why, noEpisodeWhy)
+		result.Unknown.What = result.unknown.String()
 	}
 	if s.Goal > 0 && !result.Met && !result.Missed {
 		work, why := s.toDecide(t, bad)
-		result.WorkToDecide, result.Advice = work, Advice(work, why)
+		result.WorkToDecide, result.Advice = work, advice(work, why)
 	}
 	for _, bands := range s.shown() {
 		row := s.risk(bands, confidence)
@@ -167,7 +170,7 @@ func (s *Study) result(confidence float64) *Result {
 // shown returns the rows that differ only in their band, for each line of a result.
 func (s *Study) shown() (all [][]*row) {
 	for _, r := range s.rows {
-		i := slices.IndexFunc(all, func(bands []*row) bool { return bands[0].String() == r.String() })
+		i := slices.IndexFunc(all, func(bands []*row) bool { return bands[0].line() == r.line() })
 		if i < 0 {
 			i, all = len(all), append(all, nil)
 		}

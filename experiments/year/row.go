@@ -47,6 +47,17 @@ func (k sort) name() string {
 	return name
 }
 
+// line returns what the sorts have in common that share a line of a result.
+func (k sort) line() sort {
+	switch {
+	case k.many:
+		return sort{many: true}
+	case k.second != nil:
+		return sort{first: k.first, second: k.second}
+	}
+	return sort{first: k.first, along: k.along}
+}
+
 // size returns how many incidents a meeting has at least.
 func (k sort) size() int {
 	if k.many {

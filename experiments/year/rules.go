@@ -40,20 +40,31 @@ type Rule struct {
 // ruleEvidence is what a run has shown of a rule.
 type ruleEvidence struct {
 	judge.Evidence
-	hidden string // why it is Unknown, and what would decide it
+	hidden obstacle // if it is Unknown
 
 	tally               // of a pooled rule: the cases that count against it
 	cases, rate float64 // of a run without faults: all cases, and how many a second has
 	all, length float64 // cases and seconds, with those of the gaps
 }
 
-// Why an episode leaves a rule unknown. Each goes on from "It is unknown in 3 of the episodes".
+// obstacle is why an episode leaves a rule unknown.
+type obstacle uint8
+
 const (
-	cutShortWhy  = "which were too long for the budget. Try a larger --budget."
-	unawaitedWhy = "where a timer, such as a delivery limit or a retention, had not run out yet. Try a larger --budget, or nines run with the fault at its full length."
-	skippedWhy   = "because it cannot be added up over time that they skip, whatever the budget. Use a goal on the yield or on a percentile, or nines run with the fault at its full length."
-	unseenWhy    = "which ended before its value could be seen. Try nines run with the fault at its full length."
+	noObstacle obstacle = iota
+	cutShortWhy
+	unawaitedWhy
+	skippedWhy
+	unseenWhy
 )
+
+// obstacleTexts go on from "It is unknown in 3 of the episodes", and say what would decide the rule.
+var obstacleTexts = [...]string{
+	cutShortWhy:  "which were too long for the budget. Try a larger --budget.",
+	unawaitedWhy: "where a timer, such as a delivery limit or a retention, had not run out yet. Try a larger --budget, or nines run with the fault at its full length.",
+	skippedWhy:   "because it cannot be added up over time that they skip, whatever the budget. Use a goal on the yield or on a percentile, or nines run with the fault at its full length.",
+	unseenWhy:    "which ended before its value could be seen. Try nines run with the fault at its full length.",
+}
 
 func (o *outcome) ruleEvidence(i int) ruleEvidence {
 	if o.rulings == nil { // the run was cut short
@@ -212,7 +223,7 @@ func (s *Study) ruleView(i int) *Study {
 
 // Hopeless tells whether the goal is undecided because of something that no budget can simulate.
 func (r *Result) Hopeless() bool {
-	return r.Advice != "" && (r.WorkToDecide == 0 || r.Unknown.What == declinedWhy)
+	return r.Advice != "" && (r.WorkToDecide == 0 || r.unknown == declinedWhy)
 }
 
 // open tells whether there is a goal that is undecided.
@@ -246,7 +257,7 @@ func (s *Study) verdict(i int, confidence float64) Rule {
 // verdictOfEpisodes is met only if every row has episodes, and all of them have kept the rule.
 func (s *Study) verdictOfEpisodes(i int) Rule {
 	x := s.Rules[i]
-	seen, untried, hidden := judge.Evidence{}, "", ""
+	seen, untried, hidden := judge.Evidence{}, "", noObstacle
 	for _, r := range s.rows {
 		if len(r.episodes) < s.leastForRules(r) && untried == "" {
 			untried = r.String()
@@ -270,7 +281,7 @@ func (s *Study) verdictOfEpisodes(i int) Rule {
 	case rule.Broken > 0:
 		rule.Why = fmt.Sprintf("It fails in %s of the episodes, and such values do not add up over a year. Use a goal on the yield or on a percentile.", words.Grouped(rule.Broken))
 	case rule.Unknown > 0:
-		rule.Why = fmt.Sprintf("It is unknown in %s of the episodes, %s", words.Grouped(rule.Unknown), hidden)
+		rule.Why = fmt.Sprintf("It is unknown in %s of the episodes, %s", words.Grouped(rule.Unknown), obstacleTexts[hidden])
 	case untried != "":
 		rule.Why = fmt.Sprintf("%q has too few episodes. A larger --budget gives it more.", untried)
 	case seen.Never() == judge.Met:

@@ -13,8 +13,6 @@ import (
 // Each episode begins with a full stock, but nothing refills that of the year. The episodes
 // without a fault tell how much of the year's demand it covers. The rest is declined.
 
-const soldOutWhy = "the time after the stock has run out"
-
 // stockUse are what some runs have taken from the stock of one system.
 type stockUse struct {
 	stock int64            // of each key

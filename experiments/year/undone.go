@@ -17,7 +17,7 @@ type undone struct {
 }
 
 // charge adds some requests, of which there may be from low to high.
-func (w *watch) charge(low, requests, high float64, why string) {
+func (w *watch) charge(low, requests, high float64, why cause) {
 	wants := 2 * w.events()
 	if why == declinedWhy {
 		wants = never
@@ -54,7 +54,7 @@ func (w *watch) chargeRun(load int) {
 		w.charge(0, 0, left+float64(w.Rescue.Seconds()*w.rates[load]), backlogWhy)
 	}
 	if w.rests[load].lasts {
-		w.charge(0, 0, seconds*w.rates[load], "work that is still not done after a fault")
+		w.charge(0, 0, seconds*w.rates[load], stillUndoneWhy)
 	}
 }
 
@@ -135,7 +135,7 @@ func (w *watch) chargeCalm(flows []*flow) {
 		case f.fates.Untested():
 			w.charge(harmed, harmed, requests, declinedWhy)
 		case f.keepsUp() || f.overloaded() || w.routines[load].overload != nil || f.offered == 0:
-			w.charge(harmed, harmed, harmed, "")
+			w.charge(harmed, harmed, harmed, nil)
 		case w.stage.Loads[load].FulfilWithin > 0:
 			w.charge(0, harmed, requests, waitingWhy)
 		default:
@@ -147,7 +147,7 @@ func (w *watch) chargeCalm(flows []*flow) {
 // chargeOverload adds what a year loses if work piles up at the peak without a fault.
 func (w *watch) chargeOverload(flows []*flow) {
 	for _, load := range w.followed {
-		f, why := flows[load], "the growth of the backlog without any fault"
+		f, why := flows[load], calmGrowthWhy
 		if !f.overloaded() {
 			w.charge(0, 0, oneIf(w.routines[load].overload != nil && !f.keepsUp())*seconds*f.rate, why)
 			continue

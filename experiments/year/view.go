@@ -77,7 +77,7 @@ func (s *Study) fulfilled() *Study {
 	covered, _ := s.scarcest()
 	return s.view(s.Goal, func(e *episode) {
 		if e.include(e.undone.tally, 1); behind > seconds/2 {
-			e.add(doubt{more: e.undone.piled, why: "backlogs that may never be worked off between the faults", wants: never})
+			e.add(doubt{more: e.undone.piled, why: neverDrainedWhy, wants: never})
 		}
 		// A somewhat longer fault would have let the backlog become too old.
 		if ripens := s.ripens.Seconds(); e.undone.piled > 0 && e.length < ripens && ripens < 4*e.length {

@@ -97,7 +97,7 @@ type outcome struct {
 // doubt is what was not seen.
 type doubt struct {
 	more, less float64
-	why        string
+	why        cause
 	wants      int64 // about how much work would have shown it
 }
 

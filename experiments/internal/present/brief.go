@@ -2,9 +2,7 @@ package present
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
-	"strings"
 
 	"nines/experiments/find"
 	"nines/experiments/internal/scenarios/product"
@@ -57,12 +55,13 @@ func SpofBrief(r *spof.Result, whole bool) Brief {
 func YearBrief(y OneYear) Brief {
 	judged, unit := judgedYears([]OneYear{y})
 	r, verdict := judged[0].Result, goalWord(y.Goal, y.Met, y.Missed)
-	b := Brief{Gist: yearShare(r, "Between"), Headline: strings.TrimPrefix(yearAnswer([]OneYear{y}), interruptedNote+" ")}
+	pending := y.Interrupted && !y.Missed
+	b := Brief{Gist: yearShare(r, "Between"), Headline: yearFindings([]OneYear{y}, !pending)}
 	if !mostlyUnobserved(r) { // a bound in nines would look worse than the estimate of a worse design
 		b.Gist, b.Facts = ninesOf(r), []string{b.Gist}
 	}
-	if y.Interrupted && !y.Missed {
-		verdict, b.Headline = "not judged yet", undecidedGoal.ReplaceAllString(b.Headline, "")
+	if pending {
+		verdict = "not judged yet"
 	}
 	if y.Goal > 0 {
 		b.Facts = append(b.Facts, "goal "+verdict)
@@ -87,8 +86,6 @@ func YearBrief(y OneYear) Brief {
 	b.Notes = append(b.Notes, slices.DeleteFunc(slices.Clone(r.Remarks), isOfStock)...)
 	return b
 }
-
-var undecidedGoal = regexp.MustCompile(` The goal of \S+( for the answers)? is undecided\.`)
 
 // ninesOf rounds down. Where no request has failed, it gives the worst that may be.
 func ninesOf(r *year.Result) string {
@@ -120,7 +117,7 @@ func MostBrief(known *find.Limit, whole bool) Brief {
 		b.Rows = []BriefRow{{at.System, resource(*at), fmt.Sprintf("busy %.0f%% of the time at %s", 100*at.Utilisation, c.value(c.Best))}}
 	}
 	if whole {
-		b.Headline, b.Notes = c.Headline(), slices.DeleteFunc(c.notes(), func(note string) bool { return note == uncounted })
+		b.Headline, b.Notes = c.Headline(), c.notes(false)
 	}
 	if c.isUnexplained() {
 		b.Headline += " " + uncounted

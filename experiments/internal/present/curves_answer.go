@@ -77,18 +77,25 @@ func few(names []string, most int) string {
 
 // answer says where a line reaches its goal, and how sure that is.
 func (v curve) answer(unit string) string {
+	first, doubt := v.sentences(unit)
+	return first + "." + doubt
+}
+
+// sentences returns the first sentence of the answer without its full stop, and the others with a space before each.
+func (v curve) sentences(unit string) (first, others string) {
 	who, goal, path := cmp.Or(v.Name, "The design"), fmt.Sprintf("%.10g%%", 100*v.goal), report.ShortPath(v.axis.Path)
 	switch {
 	case len(v.known) == 0:
-		return who + " has no estimate."
+		return who + " has no estimate", ""
 	case v.goal == 0:
-		return who + v.extremes(unit) + v.but() + "."
+		return who + v.extremes(unit) + v.but(), ""
 	case v.all(func(p YearPoint) bool { return p.Missed }):
-		return fmt.Sprintf("%s misses %s at %s %s%s.", who, goal, path, v.where(func(YearPoint) bool { return true }), v.but())
+		return fmt.Sprintf("%s misses %s at %s %s%s", who, goal, path, v.where(func(YearPoint) bool { return true }), v.but()), ""
 	case !v.some(YearPoint.reaches) && v.some(YearPoint.onlyBounded):
-		return fmt.Sprintf("Whether %s reaches %s is undecided at %s %s%s.", cmp.Or(v.Name, "the design"), goal, path, v.where(func(p YearPoint) bool { return !p.Missed }), v.but())
+		return fmt.Sprintf("Whether %s reaches %s is undecided at %s %s%s", cmp.Or(v.Name, "the design"), goal, path, v.where(func(p YearPoint) bool { return !p.Missed }), v.but()), ""
 	case !v.some(YearPoint.reaches):
-		return fmt.Sprintf("%s is estimated to miss %s%s. That is undecided at %s %s.", who, goal, v.but(), path, v.where(func(p YearPoint) bool { return !p.Missed }))
+		return fmt.Sprintf("%s is estimated to miss %s%s", who, goal, v.but()),
+			fmt.Sprintf(" That is undecided at %s %s.", path, v.where(func(p YearPoint) bool { return !p.Missed }))
 	}
 	isWide := func(p YearPoint) bool { return p.reaches() && p.bad().High > p.Budget }
 	verb, condition, doubt := "reaches", "at "+path+" "+v.where(YearPoint.reaches), ""
@@ -121,7 +128,7 @@ func (v curve) answer(unit string) string {
 	if v.some(YearPoint.onlyBounded) {
 		doubt += " Too little was simulated for an estimate at " + v.where(YearPoint.onlyBounded) + "."
 	}
-	return fmt.Sprintf("%s %s %s %s%s.%s", who, verb, goal, condition, v.but(), doubt)
+	return fmt.Sprintf("%s %s %s %s%s", who, verb, goal, condition, v.but()), doubt
 }
 
 // loose tells whether the interval is sure of the goal only far from a crossing, or nowhere.
@@ -145,7 +152,14 @@ func (v curve) hasThreshold() bool {
 
 // but adds to a sentence what the minutes do not show.
 func (v curve) but() string {
-	var faults []string
+	if faults := v.faults(); faults != nil {
+		return "; it " + words.List(faults, "and")
+	}
+	return ""
+}
+
+// faults returns that as predicates, such as "loses acknowledged data".
+func (v curve) faults() (faults []string) {
 	for _, p := range v.known {
 		for _, r := range p.Rules {
 			if r.Missed {
@@ -162,10 +176,7 @@ func (v curve) but() string {
 	if slices.ContainsFunc(v.points, func(p YearPoint) bool { return p.Refused != "" }) {
 		faults = append(faults, "has no estimate at some values")
 	}
-	if faults == nil {
-		return ""
-	}
-	return "; it " + words.List(faults, "and")
+	return faults
 }
 
 // extremes tells of the worst and the best point of a line without a goal.

@@ -102,7 +102,6 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	if lead.goal > 0 {
 		f.Y.Goal = stats.Round(1 - lead.goal)
 	}
-	f.Title, f.Caption, _ = strings.Cut(c.answer(lead)+" ", ". ")
 	labels := cmp.Or(lead.axis.Labels, new(CurveLabels))
 	title := labels.Title
 	if lead.goal == 0 || lead.axis.Path == "" {
@@ -110,13 +109,16 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	}
 	if title != "" {
 		f.Title, f.Caption = title, c.answer(lead)+" "
+	} else {
+		first, others := lead.sentences(c.unit())
+		f.Title, f.Caption = first, strings.TrimLeft(c.qualified(others)+" ", " ")
 	}
 	var points []YearPoint
 	for _, v := range lines {
 		line, more := v.plotted()
 		f.Lines, f.Annotations, points = append(f.Lines, line), append(f.Annotations, more), append(points, v.points...)
-		if but, ok := strings.CutPrefix(v.but(), "; it"); ok && v.Name != lead.Name {
-			f.Caption += v.Name + but + ". "
+		if faults := v.faults(); faults != nil && v.Name != lead.Name {
+			f.Caption += v.Name + " " + words.List(faults, "and") + ". "
 		}
 	}
 	f.Caption += "Open markers add to the interval what failures could cost that no episode has shown."

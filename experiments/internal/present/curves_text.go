@@ -45,16 +45,21 @@ func (c *Curves) Tell(p *Page) {
 	}
 }
 
+// qualified adds to some sentences the differences from real products that any point has met.
+func (c *Curves) qualified(text string) string {
+	var differences []string
+	for _, p := range c.Points {
+		if p.Result != nil {
+			differences = product.Union(differences, p.Differences)
+		}
+	}
+	return product.After(text, differences)
+}
+
 // answer is that of a line, or that of the year command if only the variants differ.
 func (c *Curves) answer(v curve) string {
 	if v.axis.Path != "" || len(v.known) == 0 {
-		var differences []string
-		for _, p := range c.Points {
-			if p.Result != nil {
-				differences = product.Union(differences, p.Differences)
-			}
-		}
-		return product.After(v.answer(c.unit()), differences)
+		return c.qualified(v.answer(c.unit()))
 	}
 	var years []OneYear
 	for k, p := range v.points {
@@ -204,7 +209,7 @@ func (c *Curves) remarks() (all []string) {
 
 func (p YearPoint) remarks() (all []string) {
 	if p.Result == nil {
-		return []string{"No estimate: " + strings.TrimSuffix(p.Refused, ".") + "."}
+		return []string{"No estimate: " + p.Refused + "."}
 	}
 	for _, r := range p.Rules {
 		if !r.Met {

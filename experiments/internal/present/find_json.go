@@ -104,6 +104,8 @@ type candidate struct {
 	Collapse string             `json:"collapse,omitempty"`
 	Remarks  []string           `json:"remarks,omitempty"`
 	Details  []detail           `json:"details,omitempty"` // one for each of Goals
+
+	NamedCollapse string `json:"namedCollapse,omitempty"`
 }
 
 // detail is what an estimate has besides its interval.
@@ -114,6 +116,9 @@ type detail struct {
 	Computed bool         `json:"computed,omitempty"`
 	LongRun  find.Status  `json:"longRun,omitempty"`
 	Why      string       `json:"why,omitempty"`
+
+	Remarks      []string `json:"remarks,omitempty"` // those of the candidate that are about this goal
+	NotSimulated string   `json:"notSimulated,omitempty"`
 }
 
 // interval can be read back.
@@ -138,10 +143,11 @@ func boundedOf(i stats.Interval) *Bounded {
 }
 
 func candidateOf(c *find.Candidate, goals []find.Goal) *candidate {
-	one := &candidate{Settings: report.NewCoordinates(c.Settings), Status: c.Status, Why: reason(c), Caveat: c.Caveat, Collapse: c.Collapse}
+	one := &candidate{Settings: report.NewCoordinates(c.Settings), Status: c.Status, Why: reason(c), Caveat: c.Caveat, Collapse: c.Collapse, NamedCollapse: c.NamedCollapse}
 	for i, e := range c.Estimates {
 		one.Goals = append(one.Goals, interval{report.InBaseUnit(e.Interval, goals[i].Expression.Unit())})
 		one.Details = append(one.Details, detail{Unseen: stats.Number(e.Unseen), Risk: e.Risk, Computed: e.Computed, LongRun: e.LongRun, Why: e.Why})
+		one.Details[i].Remarks, one.Details[i].NotSimulated = e.Remarks, e.NotSimulated
 		if hasNines(goals[i]) {
 			one.Details[i].Failing = boundedOf(e.Complement())
 		}

@@ -41,11 +41,6 @@ func (s *Search) Interrupt() {
 	}
 }
 
-// collapsedWith adds to the sentence about a collapse whose runs these were.
-func collapsedWith(who, sentence string) string {
-	return " " + strings.Replace(sentence, ":", " with "+who+":", 1)
-}
-
 // Headline is the answer in a sentence or two.
 func (s *Search) Headline() string {
 	text := findAnswer(s.Result)
@@ -56,7 +51,7 @@ func (s *Search) Headline() string {
 	}
 	for _, c := range append([]*find.Candidate{s.Result.Best, s.Result.Open, s.Result.Next}, s.Result.Candidates...) {
 		if c != nil && c.Collapse != "" {
-			text = strings.TrimSpace(text) + collapsedWith(c.String(), c.Collapse)
+			text = strings.TrimSpace(text) + " " + c.NamedCollapse
 			break
 		}
 	}
@@ -105,6 +100,7 @@ func (d *Searched) result() (r *find.Result, err error) {
 		if len(c.Goals) > 0 && len(c.Goals) != len(d.Demands) || len(c.Details) != len(c.Goals) || len(c.Settings) != len(d.Paths) {
 			return nil, errors.New("a candidate does not have one value for each goal and each path")
 		}
+		c.fromSentences(d.restore(c).String(), d.Demands)
 		r.Candidates = append(r.Candidates, d.restore(c))
 		if c.Measured != nil && c.Measured.Rival {
 			r.Rivals = append(r.Rivals, r.Candidates[len(r.Candidates)-1])
@@ -160,7 +156,7 @@ func (d *Searched) among(r *find.Result, c *candidate) *find.Candidate {
 }
 
 func (d *Searched) restore(c *candidate) *find.Candidate {
-	one := &find.Candidate{File: &experiments.File{Name: d.Scenario}, Status: c.Status, Caveat: c.Caveat, Collapse: c.Collapse}
+	one := &find.Candidate{File: &experiments.File{Name: d.Scenario}, Status: c.Status, Caveat: c.Caveat, Collapse: c.Collapse, NamedCollapse: c.NamedCollapse}
 	for _, path := range d.Paths {
 		one.Settings = append(one.Settings, experiments.Setting{Path: path, Text: c.Settings[path]})
 	}
@@ -178,9 +174,7 @@ func (d *Searched) restore(c *candidate) *find.Candidate {
 		if f := more.Failing; f != nil {
 			e.Value, e.Low, e.High = withComplementDigits(e.Value, f.Value), withComplementDigits(e.Low, f.High), withComplementDigits(e.High, f.Low)
 		}
-		if i == len(c.Details)-1 {
-			e.Remarks = c.Remarks
-		}
+		e.Remarks, e.NotSimulated = more.Remarks, more.NotSimulated
 		one.Estimates = append(one.Estimates, e)
 	}
 	return one

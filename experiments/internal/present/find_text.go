@@ -35,16 +35,22 @@ func (p *Page) designs(r *find.Result, cost string) {
 		notes = append(notes, fmt.Sprintf("%s misses the goal. %s", r.Candidates[i], r.Candidates[i].Why()))
 	}
 	shown, places := distinct(r.Goals, r.Candidates)
-	for _, e := range c.Estimates {
+	for i, e := range c.Estimates {
 		if e.Risk != "" {
 			notes = append(notes, fmt.Sprintf("The largest risk of %s is %q.", c, e.Risk))
 		}
 		if e.LongRun == find.Met {
 			notes = append(notes, e.Why)
 		}
-		notes = append(notes, e.Remarks...)
+		if slices.Contains(places, i) {
+			notes = append(notes, e.Remarks...)
+		} else {
+			notes = append(notes, e.NotSimulated)
+		}
 	}
-	notes = withoutRepeats(notes, r.Goals, places)
+	if len(shown) < len(r.Goals) {
+		notes = append(notes, judgedAlike)
+	}
 	last := "95% intervals. More: nines explain finding"
 	if cost == "" {
 		last = "The cost is the number of machines. " + last
@@ -91,16 +97,8 @@ func distinct(goals []find.Goal, candidates []*find.Candidate) (shown []find.Goa
 	return shown, places
 }
 
-// withoutRepeats replaces the notes on the goals that are not shown.
-func withoutRepeats(notes []string, goals []find.Goal, shown []int) []string {
-	for i, g := range goals {
-		if !slices.Contains(shown, i) {
-			notes = slices.DeleteFunc(notes, func(note string) bool { return strings.HasPrefix(note, g.Expression.Text) })
-			notes = words.Once(notes, "The fulfilled share was judged too, and equals the yield.")
-		}
-	}
-	return notes
-}
+// judgedAlike stands for the remarks on the goals that are not shown.
+const judgedAlike = "The fulfilled share was judged too, and equals the yield."
 
 func priced(c *find.Candidate) string { return fmt.Sprintf("%s (cost %s)", c, costOf(c)) }
 
@@ -273,8 +271,8 @@ func whyOpen(a find.Answer) string {
 		return fmt.Sprintf("%s is undecided. %s", a.Open, why)
 	}
 	for i, e := range a.Open.Estimates {
-		if unknown := slices.IndexFunc(e.Remarks, func(remark string) bool { return strings.HasPrefix(remark, year.UnknownNote) }); unknown >= 0 && a.Best != nil {
-			return fmt.Sprintf("%s is undecided. %s", a.Open, e.Remarks[unknown])
+		if e.NotSimulated != "" && a.Best != nil {
+			return fmt.Sprintf("%s is undecided. %s", a.Open, e.NotSimulated)
 		}
 		if g := a.Goals[i]; g.Yearly && e.Low > g.Value && e.Low-e.Unseen < g.Value {
 			return fmt.Sprintf("A collapse that was never seen could cost %s up to %s bad minutes a year. A larger --budget lowers that.", a.Open, rough(e.Unseen*year.Minutes))

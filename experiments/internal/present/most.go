@@ -53,6 +53,7 @@ type limit struct {
 	Guesses    []string       `json:"guesses,omitempty"`
 	Doubt      string         `json:"doubt,omitempty"`
 	Why        string         `json:"why,omitempty"`
+	Remedy     find.Remedy    `json:"remedy,omitempty"`
 	Skipped    []string       `json:"rulesSkipped,omitempty"`
 }
 
@@ -91,7 +92,7 @@ func limitOf(l *find.Limit) limit {
 	out := limit{
 		Variant: l.Variant, Goal: goalsText(l.Goals), Status: l.Status, Path: l.Path, Unit: l.Unit,
 		Tried: len(l.Probes), Demands: demandsOf(l.Goals), LeftOut: l.LeftOut, Remarks: l.Remarks,
-		Doubt: l.Doubt, Why: l.Why, Skipped: l.Skipped, Guesses: l.Guesses,
+		Doubt: l.Doubt, Why: l.Why, Remedy: l.Remedy, Skipped: l.Skipped, Guesses: l.Guesses,
 	}
 	for _, p := range l.Probes {
 		one := &probe{*candidateOf(p.Candidate, l.Goals), p.Value, p.Busy, stats.Number(p.Yield), p.Overloaded, p.Runs, stats.Number(p.Length.Seconds())}
@@ -126,6 +127,7 @@ func ReadMost(folder Folder) (*Capacity, error) {
 			return nil, damaged(MostFile, "its verdict does not agree with its candidates")
 		}
 	}
+	c.fromSentences()
 	return c, nil
 }
 
@@ -162,7 +164,7 @@ func (c *Capacity) Headline() string {
 	}
 	for _, p := range []*probe{c.Best, c.Next} {
 		if p != nil && p.Collapse != "" {
-			text += collapsedWith(c.value(p), p.Collapse)
+			text += " " + p.NamedCollapse
 			if p == c.Next && c.Best != nil {
 				text += " Longer runs may show that at " + c.value(c.Best) + " too."
 			}
@@ -256,7 +258,7 @@ func (c *Capacity) Tell(p *Page) {
 	p.Line("")
 	p.probes(&c.limit)
 	p.Line("")
-	notes := c.notes()
+	notes := c.notes(c.isUnexplained())
 	if c.Best != nil && slices.ContainsFunc(c.Candidates, func(other *probe) bool { return other.Runs > 0 && other.Seconds < c.Best.Seconds }) {
 		notes = append(notes, "Some other values had shorter runs, and can look too good.")
 	}
@@ -303,8 +305,9 @@ func (l *limit) isUnexplained() bool {
 	return l.Best != nil && l.Next != nil && l.Next.Overloaded && l.Next.At < 1.2*l.Best.At && (l.Bottleneck == nil || l.Bottleneck.Utilisation < 0.7)
 }
 
-// notes returns what the table does not say.
-func (l *limit) notes() (notes []string) {
+// notes returns what the table does not say, with or without the note on what is uncounted.
+func (l *limit) notes(withUncounted bool) (notes []string) {
+	_, shown := l.distinct()
 	if l.Why != "" {
 		notes = append(notes, l.Why)
 	}
@@ -312,22 +315,27 @@ func (l *limit) notes() (notes []string) {
 		if len(b.Busy) > 1 && b.Busy[1].Utilisation >= busyLeast {
 			notes = append(notes, "Next busiest: "+busy(b.Busy[1])+".")
 		}
-		if l.isUnexplained() {
+		if withUncounted {
 			notes = append(notes, uncounted)
 		}
-		if b.Yield < 0.99 && !strings.Contains(l.Goal, "yield(") {
+		onYield := func(x demand) bool { return strings.Contains(x.Measure, "yield(") }
+		if b.Yield < 0.99 && !slices.ContainsFunc(l.Demands, onYield) {
 			notes = append(notes, fmt.Sprintf("At %s only %s%% of the requests succeed, and a latency counts only these: add --goal 99%%.", l.value(b), percent(b.Yield)))
 		}
 		length := time.Duration(float64(b.Seconds) * 1e9)
 		notes = append(notes, fmt.Sprintf("%s had %s of %s.", l.value(b), words.Count(b.Runs, "run"), sim.FormatDuration(length.Round(time.Microsecond))))
-		for _, remark := range b.Remarks {
-			notes = words.Once(notes, remark)
+		for i, d := range b.Details {
+			for _, remark := range d.Remarks {
+				if slices.Contains(shown, i) {
+					notes = words.Once(notes, remark)
+				}
+			}
 		}
 	}
 	switch {
 	case l.Next != nil && l.Next.Why != "":
 		notes = append(notes, l.value(l.Next)+" cannot be run: "+l.Next.Why+".")
-	case l.Status == find.Undecided && l.Doubt == "" && !strings.Contains(l.Why, "--set"):
+	case l.Status == find.Undecided && l.Doubt == "" && l.Remedy != find.LongerRuns:
 		notes = append(notes, "A larger --budget may decide it.")
 	case l.Status == find.Missed:
 		notes = append(notes, "The search takes a higher value to be no better than a lower one.")
@@ -338,8 +346,10 @@ func (l *limit) notes() (notes []string) {
 	if l.Skipped != nil {
 		notes = append(notes, judge.SkippedSentence("find", l.Skipped))
 	}
-	_, shown := l.distinct()
-	return append(withoutRepeats(notes, l.restored().Goals, shown), l.Remarks...)
+	if len(shown) < len(l.Demands) {
+		notes = append(notes, judgedAlike)
+	}
+	return append(notes, l.Remarks...)
 }
 
 // Figure draws the goal that decides against the values that were tried.

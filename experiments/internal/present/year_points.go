@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"nines/experiments/report"
+	"nines/experiments/run"
 	"nines/experiments/year"
 )
 
@@ -73,8 +74,13 @@ func (c *Curves) Expectations() *report.Document {
 		name := strings.ReplaceAll(y.fullName(), ".", "-") // in JUnit, dots part packages
 		d.Variants = append(d.Variants, report.Variant{Name: name})
 		add := func(text string, met, missed bool, found, why string) {
-			status := strings.Replace(goalWord(1, met, missed), "missed", "failed", 1)
-			d.Expectations = append(d.Expectations, report.Expectation{Variant: name, Text: text, Status: status, Found: found, Why: why})
+			status := run.Undecided
+			if met {
+				status = run.Met
+			} else if missed {
+				status = run.Failed
+			}
+			d.Expectations = append(d.Expectations, report.Expectation{Variant: name, Text: text, Status: status.String(), Found: found, Why: why})
 		}
 		if y.Result == nil {
 			add("the point has a year", false, false, "refused", y.Refused)

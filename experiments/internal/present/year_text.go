@@ -125,16 +125,21 @@ func goalWord(goal float64, met, missed bool) string {
 }
 
 func yearAnswer(all []OneYear) string {
+	if bestYear(all).Interrupted {
+		return interruptedNote + " " + yearFindings(all, true)
+	}
+	return yearFindings(all, true)
+}
+
+// yearFindings is the answer, with or without the verdict on the goal.
+func yearFindings(all []OneYear, withVerdict bool) string {
 	best := bestYear(all)
 	answer := best.shares()
 	if len(all) > 1 {
 		answer += " with " + best.Variant
 	}
 	answer = ruleVerdicts(all) + answer + "."
-	if best.Interrupted {
-		answer = interruptedNote + " " + answer
-	}
-	if best.Goal > 0 {
+	if best.Goal > 0 && withVerdict {
 		of := ""
 		if best.YieldOnly && best.differs() {
 			of = " for the answers"

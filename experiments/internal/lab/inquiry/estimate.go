@@ -112,11 +112,6 @@ func YearOf(study *year.Study, times float64) present.OneYear {
 	if one.Fulfilled != nil {
 		one.FulfilledYears = study.FulfilledYears()
 	}
-	for _, r := range []*year.Result{one.Result, one.Fulfilled} {
-		if r != nil && r.WorkToDecide > 0 {
-			r.WorkToDecide = dist.Saturate(float64(r.WorkToDecide) * times)
-			r.Advice = year.Advice(r.WorkToDecide, r.Judged().Unknown.What)
-		}
-	}
+	one.ScaleWorkToDecide(times)
 	return one
 }
