@@ -255,8 +255,10 @@ func (s *Study) round(work, limit int64) error {
 	return s.extend(more, limit)
 }
 
+// deepenUntil ends, because below the limit each turn makes an episode deeper, and depths are bounded.
+// The end of a round may lie beyond the limit, where no episode begins any more.
 func (s *Study) deepenUntil(end, limit int64) (err error) {
-	for deeper := true; deeper && err == nil && s.Work() < end; {
+	for deeper := true; deeper && err == nil && s.Work() < min(end, limit); {
 		deeper, err = s.deepen(end, limit)
 	}
 	return err
