@@ -179,7 +179,7 @@ func (s *Scenario) selectorOf(m place, name string) string {
 // SelectorOf returns the selector that names a machine, as Scenario.Machines has it.
 func (w *World) SelectorOf(id nodes.ID) string {
 	name := w.Cluster.Node(id).Name()
-	if m, placed := w.places[id]; placed && !strings.Contains(m.system, ".") {
+	if m, placed := w.places[id]; placed && (!strings.Contains(m.system, ".") || w.RoleOf(id) == roleBalancer) {
 		return w.Scenario.selectorOf(m, name)
 	}
 	return name

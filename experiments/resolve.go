@@ -93,7 +93,7 @@ func (w *World) named(name string) []nodes.ID {
 	for _, id := range w.balancers {
 		n := w.Cluster.Node(id)
 		all := systemOf(n) + "." + roleBalancer
-		meant := name == all || name == all+"."+n.Site() || name == n.Name()
+		meant := slices.Contains([]string{all, all + "." + n.Site(), all + "." + n.Site() + ".1", n.Name()}, name)
 		if meant && !w.Scenario.hasSite(roleBalancer) && strings.HasPrefix(n.Name(), all+".") {
 			chosen = append(chosen, id)
 		}

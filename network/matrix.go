@@ -81,8 +81,12 @@ type Place struct {
 // taken from link. Sites of one region stay joined as they were. A region that
 // the matrix does not have panics.
 func (t *Topology) SetMatrix(m *Matrix, link Link, places ...Place) {
+	if t.regions == nil {
+		t.regions = make(map[string]string)
+	}
 	for i, a := range places {
 		t.AddSite(a.Site)
+		t.regions[a.Site] = m.regions[m.find(a.Region)].name
 		for _, b := range places[:i] {
 			if roundTrip := m.between(a.Region, b.Region); roundTrip > 0 {
 				link.Latency = dist.Constant(roundTrip / 2)
@@ -91,3 +95,7 @@ func (t *Topology) SetMatrix(m *Matrix, link Link, places ...Place) {
 		}
 	}
 }
+
+// Region returns the name, not the alias, of the region in which SetMatrix has placed a site.
+// It is empty for any other site.
+func (t *Topology) Region(site string) string { return t.regions[site] }

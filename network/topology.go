@@ -25,6 +25,8 @@ type Topology struct {
 	paths map[[2]string][]Path // likewise, where there are several
 	zones map[string]string    // by site; a zone is its own
 	named []string             // all names of paths
+
+	regions map[string]string // by site, as SetMatrix has placed it
 }
 
 // NewTopology returns a topology whose links are all Default.

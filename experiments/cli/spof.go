@@ -26,6 +26,7 @@ type spofExecution struct {
 	options  spof.Options
 	settings []string
 	variant  string
+	strict   bool
 	folder   answerFolder
 	stages   []keptFile // one for each variant
 	studies  []*spof.Study
@@ -36,11 +37,12 @@ func (a *app) spofCommand() *cobra.Command {
 	command := &cobra.Command{
 		Use:   "spof SCENARIO",
 		Short: "Find single points of failure",
-		Long: `Take out each machine, system and site in turn, and rank the losses by their harm. The
-scenario's own faults are left out.
+		Long: `Take out each machine, system, site and region in turn, and rank the losses by their harm.
+The scenario's own faults are left out.
 
 The exit code is 1 if the loss of one machine or site stops a load for good, 0 if none does,
-and 3 if that is undecided. nines explain spof tells how to read the answer.`,
+and 3 if that is undecided. With --strict, the loss of a region counts too.
+nines explain spof tells how to read the answer.`,
 		Example: `  nines spof ./mine.yaml
   nines spof three-tier --variant web-spread`,
 		Args:              exactly("a scenario"),
@@ -52,6 +54,7 @@ and 3 if that is undecided. nines explain spof tells how to read the answer.`,
 	flags.Var(nameFlag(&w.variant), "variant", "only this variant")
 	flags.Var(numberFlag(&w.options.Replications, 1, 200), "replications", "runs of each loss (default: up to 6, most where the outcome is in doubt)")
 	flags.Var(flagValue{"TIME", "", budgetFlag(&w.options.Watch).take}, "watch", "after how long a state is taken to last (default: until the systems have settled)")
+	flags.BoolVar(&w.strict, "strict", false, "exit code 1 also if the loss of one of several regions stops a load")
 	a.answerFlags(command, &w.options.Seed, &w.settings, &w.folder)
 	return command
 }
@@ -82,8 +85,9 @@ func (w *spofExecution) do(name string) error {
 		return err
 	}
 	out := &present.Weaknesses{Stamp: stamp(file), Scenario: file.Name, Hash: document.Hash(file.Tree), Seed: report.Seed(w.options.Seed), Interrupted: w.code == Interrupted}
+	out.Strict = w.strict
 	out.Take(all)
-	w.code = cmp.Or(w.code, map[spof.Status]int{spof.Found: Failed, spof.Unknown: Undecided}[out.Status])
+	w.code = cmp.Or(w.code, map[spof.Status]int{spof.Found: Failed, spof.Unknown: Undecided}[out.Verdict()])
 	var worst *experiments.Observation
 	if len(out.Losses) > 0 && !out.Interrupted {
 		worst, _ = w.studies[slices.Index(all, out.Result)].Observe(out.Losses[0].Target) // a run that is too large has no picture

@@ -92,6 +92,14 @@ type Risk struct {
 	Episodes   int64    `json:"episodes"`
 
 	LossInterval *Estimate `json:"losses,omitempty"` // as in a Result
+	Cause        Cause     `json:"cause,omitzero"`
+}
+
+// Cause names the faults of a row. It is zero for the time without any fault, and where three or more meet.
+type Cause struct {
+	Fault string `json:"fault"`
+	With  string `json:"with,omitempty"`  // another fault that meets or follows it
+	Twice bool   `json:"twice,omitempty"` // it hits two targets at once, by chance or by a common cause
 }
 
 func (s *Study) budget() float64 {
@@ -181,7 +189,7 @@ func (s *Study) shown() (all [][]*row) {
 
 func (s *Study) risk(bands []*row, confidence float64) Risk {
 	t := s.totals(bands...)
-	one, negative := Risk{Name: bands[0].String(), Meeting: bands[0].meeting(), LossInterval: s.lossInterval(bands, confidence)}, false
+	one, negative := Risk{Name: bands[0].String(), Cause: bands[0].cause(), Meeting: bands[0].meeting(), LossInterval: s.lossInterval(bands, confidence)}, false
 	for _, r := range bands {
 		var losses float64
 		for _, e := range r.episodes {

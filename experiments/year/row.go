@@ -84,6 +84,21 @@ func (k sort) String() string {
 	return k.first.Name
 }
 
+// cause returns the faults that String names.
+func (k sort) cause() Cause {
+	switch {
+	case k.many || k.first == nil:
+		return Cause{}
+	case k.second == k.first || k.along == k.first.Fault:
+		return Cause{Fault: k.first.Name, Twice: true}
+	case k.second != nil:
+		return Cause{Fault: k.first.Name, With: k.second.Name}
+	case k.along != nil:
+		return Cause{Fault: k.first.Name, With: k.along.Name}
+	}
+	return Cause{Fault: k.first.Name}
+}
+
 // row is a stratum: the incidents of one sort, of which some are simulated.
 type row struct {
 	sort

@@ -22,8 +22,12 @@ type Brief struct {
 
 // BriefRow is a loss, a risk or a bottleneck.
 type BriefRow struct {
-	Target     string // of a loss, the name of a risk, or the system of a bottleneck
 	Name, Says string
+
+	// At most one of these says what the row is about.
+	Loss   *spof.Loss
+	Cause  year.Cause
+	System string // of a bottleneck
 }
 
 // SpofBrief leaves out the losses that do no harm.
@@ -32,6 +36,8 @@ func SpofBrief(r *spof.Result, whole bool) Brief {
 	switch partly := r.Singles(spof.Degrades); {
 	case r.Status == spof.Found:
 		b.Gist = words.Agree(len(r.Points), "Single point: ", "Single points: ") + lossNames(r.Singles(spof.Stops), 4)
+	case r.Regions(spof.Stops) != nil:
+		b.Gist = "Stops without " + lossNames(r.Regions(spof.Stops), 3)
 	case !whole && r.Singles(spof.Undecided) == nil && partly == nil:
 		b.Gist = fmt.Sprintf("No single point in %d of %d losses", len(r.Losses), len(r.Losses)+len(r.Untried))
 	case r.Status == spof.Unknown:
@@ -43,7 +49,7 @@ func SpofBrief(r *spof.Result, whole bool) Brief {
 		b.Facts = []string{"can lose confirmed writes"}
 	}
 	for _, l := range spof.Shown(slices.DeleteFunc(slices.Clone(r.Losses), func(l *spof.Loss) bool { return l.Outcome == spof.Harmless && l.LostWrites == 0 })) {
-		b.Rows = append(b.Rows, BriefRow{l.Target, lossName(l), outcome(l)})
+		b.Rows = append(b.Rows, BriefRow{Name: lossName(l), Says: outcome(l), Loss: l})
 	}
 	if len(b.Rows) < len(r.Losses) {
 		b.Notes = slices.Insert(b.Notes, 0, fmt.Sprintf("The list has %d of %d losses. The command lists all.", len(b.Rows), len(r.Losses)))
@@ -75,7 +81,7 @@ func YearBrief(y OneYear) Brief {
 			says += "; " + rough(risk.PerYear) + " times a year"
 		}
 		if risk.Name != otherMeetings || risk.BadMinutes.Value > 0 { // outages that overlap cost less than their sum
-			b.Rows = append(b.Rows, BriefRow{risk.Name, risk.Name, says})
+			b.Rows = append(b.Rows, BriefRow{Name: risk.Name, Says: says, Cause: risk.Cause})
 		}
 	}
 	_, unseen := totalMinutes(r)
@@ -114,7 +120,7 @@ func MostBrief(known *find.Limit, whole bool) Brief {
 		b.Gist = "Less than " + c.value(c.Next)
 	}
 	if at := c.Bottleneck; at != nil && at.Utilisation >= busyHigh {
-		b.Rows = []BriefRow{{at.System, resource(*at), fmt.Sprintf("busy %.0f%% of the time at %s", 100*at.Utilisation, c.value(c.Best))}}
+		b.Rows = []BriefRow{{System: at.System, Name: resource(*at), Says: fmt.Sprintf("busy %.0f%% of the time at %s", 100*at.Utilisation, c.value(c.Best))}}
 	}
 	if whole {
 		b.Headline, b.Notes = c.Headline(), c.notes(false)

@@ -32,20 +32,34 @@ type Weaknesses struct {
 	Seed         report.Seed    `json:"seed"`
 	*spof.Result                // of the first variant with the worst status
 	Variants     []*spof.Result `json:"variants,omitempty"` // if there are several
+	Strict       bool           `json:"strict,omitempty"`   // a fatal region counts for the exit code
 	Interrupted  bool           `json:"interrupted,omitempty"`
 	Results      string         `json:"results,omitempty"`
 }
 
 var statuses = []spof.Status{spof.None, spof.Unknown, spof.Found}
 
-// Take sets the results of the variants.
+// Take sets the results of the variants. The worst one gives the verdict.
 func (w *Weaknesses) Take(all []*spof.Result) {
+	compare := func(a, b spof.Status) int { return slices.Index(statuses, a) - slices.Index(statuses, b) }
 	w.Result, w.Variants = slices.MaxFunc(all, func(a, b *spof.Result) int {
-		return slices.Index(statuses, a.Status) - slices.Index(statuses, b.Status)
+		bySingles, withRegions := compare(a.Status, b.Status), compare(a.StrictStatus(), b.StrictStatus())
+		if w.Strict {
+			return cmp.Or(withRegions, bySingles)
+		}
+		return cmp.Or(bySingles, withRegions)
 	}), nil
 	if len(all) > 1 {
 		w.Variants = all
 	}
+}
+
+// Verdict returns the status that decides the exit code.
+func (w *Weaknesses) Verdict() spof.Status {
+	if w.Strict {
+		return w.StrictStatus()
+	}
+	return w.Status
 }
 
 // All returns the result of each variant.
@@ -100,11 +114,17 @@ func weakness(r *spof.Result) string {
 	default:
 		text = "No single point of failure: no machine or site stopped a load for good."
 	}
-	if sites := r.Singles(spof.Unjudged); sites != nil && r.Status == spof.None {
-		text += " " + words.Capital(lossName(sites[0])) + " is not judged, because all users are there."
+	for _, sentence := range regionFindings(r) {
+		text += " " + sentence
+	}
+	if sentence := unjudgedPlaces(r); sentence != "" && r.Status == spof.None {
+		text += " " + sentence
 	}
 	if i := slices.IndexFunc(r.Losses, func(l *spof.Loss) bool { return l.Single() && l.LostWrites > 0 }); i >= 0 && r.Status == spof.None {
 		text += " Confirmed writes are lost with " + lossName(r.Losses[i]) + "."
+	}
+	if sentence := outages(r); sentence != "" && r.Status != spof.Found {
+		text += " " + sentence
 	}
 	if partly := r.Singles(spof.Degrades); partly != nil && r.Status != spof.Found {
 		text += fmt.Sprintf(" But without %s, %s for good", lossName(partly[0]), failing(partly[0]))
@@ -115,19 +135,57 @@ func weakness(r *spof.Result) string {
 	}
 	if brief := r.Singles(spof.Recovers); brief != nil && r.Status == spof.None {
 		slowest := slices.MaxFunc(brief, func(a, b *spof.Loss) int { return cmp.Compare(a.Recovered, b.Recovered) })
-		// The only pod of a deployment is replaced in the end, but its users would call that an outage.
-		if long := slices.DeleteFunc(slices.Clone(brief), func(l *spof.Loss) bool { return l.Harm.Value < 0.9 || l.Recovered < 60 }); len(long) > 0 {
-			text += " But nearly all requests fail for a minute or more without " + lossNames(long, 3) + "."
-		}
 		text += fmt.Sprintf(" The slowest recovery took %s, without %s.", roughly(slowest.Recovered), lossName(slowest))
 	}
 	return text
+}
+
+// outages warns of single losses that take a load down for long, such as that of the only pod of a
+// deployment. It is empty if there are none.
+func outages(r *spof.Result) string {
+	var losses []*spof.Loss
+	var loads []string
+	for _, l := range r.Losses {
+		if down := l.Outages(); l.Single() && down != nil {
+			losses = append(losses, l)
+			for _, h := range down {
+				loads = words.Once(loads, h.Load)
+			}
+		}
+	}
+	if losses == nil {
+		return ""
+	}
+	whose := ofLoad(loads[0])
+	if len(loads) > 1 {
+		whose = " of a load"
+	}
+	return "But nearly all requests" + whose + " fail for a minute or more without " + lossNames(losses, 3) + "."
+}
+
+// ofLoad names the load that a share is of. The only load of a scenario has no name.
+func ofLoad(name string) string {
+	if name == "" {
+		return ""
+	}
+	return " of " + name
+}
+
+// harmedLoad returns the load whose harm is shown, unless all lose the same share.
+func harmedLoad(l *spof.Loss) string {
+	worst := l.WorstLoad()
+	if slices.ContainsFunc(l.Loads, func(h spof.LoadHarm) bool { return h.Cost().Value < worst.Cost().Value }) {
+		return worst.Load
+	}
+	return ""
 }
 
 func lossName(l *spof.Loss) string {
 	switch l.Sort {
 	case spof.Site:
 		return "site " + l.Target
+	case spof.Region:
+		return "region " + l.Region
 	case spof.System:
 		return "all of " + l.Target
 	}
@@ -200,7 +258,7 @@ func outcome(l *spof.Loss) (text string) {
 		text += "; not done at " + l.Behind
 	}
 	if l.Degraded > 0 && l.Outcome != spof.Stops {
-		text += "; " + percent(l.Degraded) + "% degraded"
+		text += "; " + percent(l.Degraded) + "%" + ofLoad(l.DegradedLoad) + " degraded"
 	}
 	if l.LostWrites > 0 {
 		text += "; loses " + words.Count(int(l.LostWrites), "confirmed write")
@@ -227,9 +285,11 @@ func harm(l *spof.Loss) string {
 
 // summary is the answer for a variant in a few words.
 func summary(r *spof.Result) string {
-	switch partly := r.Singles(spof.Degrades); {
+	switch partly, fatal := r.Singles(spof.Degrades), r.Regions(spof.Stops); {
 	case r.Status == spof.Found:
 		return lossNames(r.Singles(spof.Stops), 4)
+	case fatal != nil:
+		return string(r.Status) + ", but a load stops without " + lossNames(fatal, 3)
 	case r.Status == spof.Unknown:
 		return "undecided: " + r.Why
 	case partly != nil:
@@ -251,7 +311,7 @@ func (w *Weaknesses) Tell(p *Page) {
 	}
 	shown := spof.Shown(w.Losses)
 	for _, l := range shown {
-		rows = append(rows, table.Row{lossName(l), harm(l), outcome(l)})
+		rows = append(rows, table.Row{lossName(l), harm(l) + ofLoad(harmedLoad(l)), outcome(l)})
 	}
 	if rows != nil {
 		p.Line("")
@@ -272,14 +332,21 @@ func notesOn(r *spof.Result) (notes []string) {
 	if r.Status == spof.Found && r.Why != "" {
 		notes = append(notes, "There may be more: "+r.Why+".")
 	}
-	if r.Singles(spof.Undecided) != nil {
+	if r.Status != spof.Found && r.Regions(spof.Stops) != nil {
+		notes = append(notes, "With --strict, a region whose loss stops a load gives exit code 1.")
+	}
+	if r.Singles(spof.Undecided) != nil || r.Regions(spof.Undecided) != nil {
 		notes = append(notes, "--watch says how long a run must be.")
 	}
 	if partly := r.Singles(spof.Degrades); partly != nil {
 		notes = append(notes, "Some requests fail for good without "+lossNames(partly, 3)+": the cause may be a balancer without health checks, too few machines for the load, or something with one copy that only some requests need.")
 	}
-	if r.Baseline < 0.999 && r.Horizon > 0 {
-		notes = append(notes, "Without a loss, "+percent(r.Baseline)+"% of the requests are served.")
+	worst := spof.LoadYield{Yield: r.Baseline}
+	if len(r.Baselines) > 0 {
+		worst = slices.MinFunc(r.Baselines, func(a, b spof.LoadYield) int { return cmp.Compare(a.Yield, b.Yield) })
+	}
+	if worst.Yield < 0.999 && r.Horizon > 0 {
+		notes = append(notes, "Without a loss, "+percent(worst.Yield)+"% of the requests"+ofLoad(worst.Load)+" are served.")
 	}
 	if r.Skipped != nil {
 		notes = append(notes, judge.SkippedSentence("spof", r.Skipped))

@@ -24,6 +24,9 @@ func (w *Weaknesses) Figure() figures.Drawn {
 			len(shown), len(w.Losses)),
 		Provenance: plots.Provenance{Method: "95 % intervals: ratio of sums, jackknife", Seed: uint64(w.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", w.Hash)},
 	}
+	if len(w.Baselines) > 0 {
+		f.Caption += " Each bar shows the load that loses the greatest share."
+	}
 	for _, l := range shown {
 		h := plots.Estimate{Value: 100 * float64(l.Cost().Value), Low: 100 * float64(l.Cost().Low), High: 100 * float64(l.Cost().High), N: int(l.Runs)}
 		if l.Outcome == spof.Unjudged {
@@ -63,6 +66,9 @@ func (w *Weaknesses) Page(title string, worst *experiments.Observation) ([]byte,
 		}
 		for _, l := range r.Losses {
 			n := page.Number{Variant: r.Variant, Measure: "lost in " + roughly(r.Horizon) + " without " + lossName(l), Value: percent(l.Cost().Value) + "%", N: l.Runs}
+			if load := harmedLoad(l); load != "" {
+				n.Measure += ", of " + load
+			}
 			if l.Outcome == spof.Unjudged {
 				n.Value = "not judged"
 			} else if l.Runs > 1 {

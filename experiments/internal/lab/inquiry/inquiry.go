@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"nines/experiments"
@@ -80,7 +79,7 @@ type asking struct {
 	scenario *experiments.Scenario
 	tell     func(Progress)
 	share    float64
-	plays    map[string]*Play
+	plays    map[playedRisk]*Play
 
 	products  *document.Node // that the text defines itself; may be nil
 	unreached []string       // systems, whose failures no user feels
@@ -119,7 +118,7 @@ func Ask(q Question, reg *experiments.Registry, tell func(Progress)) (Answer, er
 	s := file.Variants[i]
 	return answer(&asking{
 		Question: q, registry: reg, file: file, scenario: s, tell: tell,
-		plays: map[string]*Play{}, products: doc.Root.Get("products"), unreached: unreached(s),
+		plays: map[playedRisk]*Play{}, products: doc.Root.Get("products"), unreached: unreached(s),
 	})
 }
 
@@ -184,15 +183,15 @@ func (a *asking) spof() (Answer, error) {
 	var study *spof.Study
 	answer := func(r *spof.Result, whole bool) Answer {
 		tone := map[spof.Status]Tone{spof.None: Good, spof.Unknown: Open, spof.Found: Bad}[r.Status]
-		if tone == Good && r.Singles(spof.Degrades) != nil {
+		if tone == Good && (r.Singles(spof.Degrades) != nil || r.StrictStatus() != spof.None) {
 			tone = Open
 		}
 		out := a.answer(present.SpofBrief(r, whole), tone, a.command("spof", a.only()...), func(row present.BriefRow) *Play {
-			return a.playLoss(study, r, r.Losses[slices.IndexFunc(r.Losses, func(l *spof.Loss) bool { return l.Target == row.Target })], row.Name)
+			return a.playLoss(study, r, row.Loss, row.Name)
 		})
 		for _, outcome := range []spof.Outcome{spof.Stops, spof.Undecided, spof.Degrades} {
 			for _, l := range r.Singles(outcome) {
-				name, _, _ := strings.Cut(l.Target, ".")
+				name := cmp.Or(l.System, l.Target)
 				if !slices.ContainsFunc(out.Marks, func(m Mark) bool { return m.Name == name }) {
 					out.Marks = append(out.Marks, Mark{name, string(outcome)})
 				}
@@ -282,7 +281,7 @@ func (a *asking) most() (Answer, error) {
 		command := a.command("find", append(a.only(), "--most", path, "--goal", goal, "--without-risks")...)
 		out := a.answer(b, tone, command, func(present.BriefRow) *Play { return a.playOverload(l) })
 		for _, row := range b.Rows {
-			out.Marks = append(out.Marks, Mark{row.Target, "bottleneck"})
+			out.Marks = append(out.Marks, Mark{row.System, "bottleneck"})
 		}
 		return out
 	}

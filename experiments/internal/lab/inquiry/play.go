@@ -2,9 +2,7 @@ package inquiry
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"nines/experiments"
@@ -59,27 +57,27 @@ const (
 	riskLength = time.Minute
 )
 
-var (
-	// riskName has the forms of the rows of a year, in which one or two faults strike.
-	riskName = regexp.MustCompile(`^([^ ,]+)(?:(, two at once|, common cause)|(?: and |, then )([^ ,]+)(?: at once)?)?$`)
-	inTurn   = regexp.MustCompile(`^(?:each|rolling)\((.+)\)$`)
-)
-
 // schedule has the keys of a fault that say when it strikes.
 var schedule = []string{"at", "for", "every", "life", "repair", "until", "together", "stagger", "follows", "wait", "chance", "if"}
 
+// playedRisk is a row of a year.
+type playedRisk struct {
+	year.Cause
+	title string
+}
+
 func (a *asking) playRisk(row present.BriefRow) *Play {
-	if _, known := a.plays[row.Target]; !known {
-		a.plays[row.Target] = a.strike(row.Target)
+	key := playedRisk{row.Cause, row.Name}
+	if _, known := a.plays[key]; !known {
+		a.plays[key] = a.strike(key)
 	}
-	return a.plays[row.Target]
+	return a.plays[key]
 }
 
 // strike returns the design in which the faults of a row of its year strike, and no others that strike once.
-func (a *asking) strike(risk string) *Play {
-	found := riskName.FindStringSubmatch(risk)
+func (a *asking) strike(risk playedRisk) *Play {
 	design, err := decode.Design(a.file, a.Variant, nil, nil, a.registry)
-	if found == nil || err != nil || a.scenario.Fault(found[1]) == nil {
+	if err != nil || a.scenario.Fault(risk.Fault) == nil {
 		return nil
 	}
 	end := document.NewEntry("to", document.NewText(sim.FormatDuration(2*riskAt+riskLength)))
@@ -87,12 +85,12 @@ func (a *asking) strike(risk string) *Play {
 	for i, f := range a.scenario.Faults {
 		path := []string{"faults", f.Name}
 		switch once := yamledit.At(tree, path...); {
-		case f.Name == found[1] || f.Name == found[3]:
+		case f.Name == risk.Fault || f.Name == risk.With:
 			for _, key := range schedule {
 				once = yamledit.With(once, []string{key}, nil)
 			}
-			if among := inTurn.FindStringSubmatch(f.Target.Text); among != nil {
-				once = yamledit.With(once, []string{f.Kind.Name}, document.NewText(a.victims(among[1], found[2] != "")))
+			if f.Target.Each || f.Target.Rolling {
+				once = yamledit.With(once, []string{f.Kind.Name}, document.NewText(a.victims(f.Target.Groups[0].String(), risk.Twice)))
 			}
 			once = yamledit.With(once, []string{"at"}, document.NewText(sim.FormatDuration(riskAt)))
 			tree = yamledit.With(tree, path, yamledit.With(once, []string{"for"}, document.NewText(sim.FormatDuration(riskLength))))
@@ -100,7 +98,7 @@ func (a *asking) strike(risk string) *Play {
 			tree = yamledit.With(tree, append(path, "for"), document.NewText("0s")) // others may name it
 		}
 	}
-	play := a.play(tree, fmt.Sprintf("One minute of %q", risk), riskAt)
+	play := a.play(tree, fmt.Sprintf("One minute of %q", risk.title), riskAt)
 	if _, err := decode.File(a.Name, []byte(play.Text), nil, a.registry); err != nil {
 		return nil
 	}
@@ -112,7 +110,7 @@ func (a *asking) victims(among string, two bool) string {
 	if two {
 		return "random(2, " + among + ")"
 	}
-	if a.scenario.System(among) != nil && !strings.Contains(among, ".") {
+	if a.scenario.System(among) != nil {
 		w := a.scenario.Start(sim.Options{Seed: seed})
 		defer w.Engine.Close()
 		_ = w.Engine.Run(sim.Time(riskAt)) // a run that fails has no leader

@@ -34,8 +34,9 @@ func (s *Study) warmUp() (unseen string, err error) {
 	if s.at = whole(time.Duration(e.Now())); pending.Cause == judge.Counting && s.Watch == 0 {
 		unseen = "even without a loss, " + sim.FormatDuration(s.at) + " did not show " + pending.String() + "; --watch says how long to wait"
 	}
-	early, err := w.tally(0, e.Now(), e.Now(), nil)
-	return cmp.Or(s.setTimes(max(1, float64(e.Processed()))/s.at.Seconds(), max(1, early.sent)/s.at.Seconds()), unseen), err
+	early, err := w.tally(0, e.Now(), e.Now())
+	sent, _ := early.requests()
+	return cmp.Or(s.setTimes(max(1, float64(e.Processed()))/s.at.Seconds(), max(1, sent)/s.at.Seconds()), unseen), err
 }
 
 // setTimes takes the events and the requests of a second.
@@ -60,7 +61,8 @@ func (s *Study) steady() (flows, error) {
 	for w, at := s.baselines[0], s.at; ; at *= 2 {
 		early, _ := w.flows(sim.Time(at/2), sim.Time(at))
 		late, err := w.flows(sim.Time(at), sim.Time(at+max(at, s.horizon)))
-		improves, grows := early.sum("").excess(late.sum("")) > 0 && at <= 2*s.horizon, false
+		warmsUp := func(l experiments.Load) bool { return early.sum(l.Name).excess(late.sum(l.Name)) > 0 }
+		improves, grows := slices.ContainsFunc(s.stage.Loads, warmsUp) && at <= 2*s.horizon, false
 		for _, f := range late.all { // in any order
 			grows = grows || f.trend >= judge.Unclear || f.offered() == 0 && !f.Untested()
 		}
@@ -88,11 +90,12 @@ func (s *Study) watchBaseline(r *Result) (err error) {
 	if s.baselineEnd = sim.Never; slowToFail && s.Watch == 0 {
 		s.baselineEnd = sim.Time(s.at + s.horizon + min(s.lag, s.horizon))
 	}
-	answers, other := s.baselines[0].tally(sim.Time(s.at), sim.Time(s.at+s.horizon), min(s.baselineEnd, sim.Time(s.at+s.horizon+s.lag)), nil)
+	answers, other := s.baselines[0].tally(sim.Time(s.at), sim.Time(s.at+s.horizon), min(s.baselineEnd, sim.Time(s.at+s.horizon+s.lag)))
 	if err = cmp.Or(err, other); err != nil {
 		return err
 	}
-	r.At, r.Horizon, r.Baseline = seconds(s.at), seconds(s.horizon), share(answers.answered/answers.sent, 0)
+	sent, answered := answers.requests()
+	r.At, r.Horizon, r.Baseline = seconds(s.at), seconds(s.horizon), share(answered/sent, 0)
 	for _, p := range work.parts {
 		if why := unfit(nameParts(work.parts, []part{p})[0], work.of(p)); why != "" {
 			r.Why = why
@@ -101,6 +104,9 @@ func (s *Study) watchBaseline(r *Result) (err error) {
 		}
 	}
 	for _, l := range s.stage.Loads {
+		if t := answers[l.Name]; len(answers) > 1 && t.sent > 0 {
+			r.Baselines = append(r.Baselines, LoadYield{l.Name, share(t.answered/t.sent, 0)})
+		}
 		if work.sum(l.Name).offered() == 0 {
 			r.Why = cmp.Or(r.Why, l.Name+" sent no request in "+sim.FormatDuration(s.horizon))
 		}

@@ -1,6 +1,6 @@
 // Package spof looks for single points of failure.
 //
-// It crashes each machine, system and site in turn, for ever, and compares the requests with
+// It crashes each machine, system, site and region in turn, for ever, and compares the requests with
 // those of a baseline: the same weather without the loss.
 //
 //	          loss               horizon
@@ -9,7 +9,7 @@
 //	db.leader  |xxxxxxxxxxxxxxxxxx|xxxxxxxx..........|       recovers, slowly
 //	redis.b1   |xxxxxxxxxxxxxxxxxx|xxxxxxxxxxxxxxxxxxxxxx|   stops the load
 //
-// The harm of a loss is the share of the requests that it costs up to the horizon. Its outcome
+// The harm of a loss is the share of each load's requests that it costs up to the horizon. Its outcome
 // is read from the fates of the work after the systems have settled. A run ends as soon as
 // that is clear, with a margin while work fails or slows down. A run that cannot be made so
 // long is undecided. All allowances count events, so no result depends on the computer.

@@ -11,11 +11,12 @@ import (
 // Sort is what is taken out.
 type Sort string
 
-// A System has several machines, so it is no single point of failure.
+// A System has several machines and a Region has sites, so neither is a single point of failure.
 const (
 	Machine Sort = "machine"
 	System  Sort = "system"
 	Site    Sort = "site"
+	Region  Sort = "region"
 )
 
 // Outcome is what becomes of the loads in the end.
@@ -23,7 +24,7 @@ type Outcome string
 
 // The outcomes of a loss.
 const (
-	Unjudged  Outcome = "unjudged"  // the site has all the users, so nobody is left to miss it
+	Unjudged  Outcome = "unjudged"  // the site or region has all the users, so nobody is left to miss it
 	Harmless  Outcome = "harmless"  // no more requests failed than in the baseline
 	Recovers  Outcome = "recovers"  // requests failed for a while
 	Degrades  Outcome = "degrades"  // some requests fail for good
@@ -38,14 +39,15 @@ func (o Outcome) rank() int { return slices.Index(Outcomes, o) }
 
 // Fate is the outcome of a loss, with what shows it. Times are in seconds since the loss.
 type Fate struct {
-	Outcome   Outcome      `json:"outcome"`
-	Affected  []string     `json:"affected,omitempty"`  // loads, or parts: "users (write)"
-	Failing   stats.Number `json:"failing,omitempty"`   // the share of the first of them that still fails
-	Behind    string       `json:"behind,omitempty"`    // the system at which that work waits or is lost, although it was answered
-	Degraded  stats.Number `json:"degraded,omitempty"`  // the share of all work that is fulfilled only in part from now on
-	Recovered stats.Number `json:"recovered,omitempty"` // by when 99% of the lost requests were sent
-	Watched   stats.Number `json:"watched"`
-	Why       string       `json:"why,omitempty"` // it is undecided
+	Outcome      Outcome      `json:"outcome"`
+	Affected     []string     `json:"affected,omitempty"`     // loads, or parts: "users (write)"
+	Failing      stats.Number `json:"failing,omitempty"`      // the share of the first of them that still fails
+	Behind       string       `json:"behind,omitempty"`       // the system at which that work waits or is lost, although it was answered
+	Degraded     stats.Number `json:"degraded,omitempty"`     // the greatest share of a load's work that is fulfilled only in part from now on
+	DegradedLoad string       `json:"degradedLoad,omitempty"` // that load, if there are several
+	Recovered    stats.Number `json:"recovered,omitempty"`    // by when 99% of the lost requests of each load were sent
+	Watched      stats.Number `json:"watched"`
+	Why          string       `json:"why,omitempty"` // it is undecided
 }
 
 // Harm is a share of the requests that the baseline served, with its 95% interval. An end
@@ -58,18 +60,21 @@ type Harm struct {
 
 // Loss is one thing that was taken out, and what came of it.
 type Loss struct {
-	Target      string   `json:"target"` // the selector of the crash
-	Sort        Sort     `json:"sort"`
-	Machine     string   `json:"machine,omitempty"` // that a leader is in the first run
-	Equals      []string `json:"equals,omitempty"`  // other machines that it stands for
-	Along       []string `json:"lostWithIt,omitempty"`
-	Fate                 // of its worst run
-	Harm        Harm     `json:"harm"`                  // to the answers
-	Unfulfilled *Harm    `json:"unfulfilled,omitempty"` // the harm to the work, if that is greater
-	LostWrites  int64    `json:"lostWrites,omitempty"`  // confirmed ones, in the run with most
-	Runs        int64    `json:"runs"`
-	Showing     int64    `json:"runsWithOutcome"`
-	Command     string   `json:"command,omitempty"` // repeats its runs; left to the caller
+	Target      string     `json:"target"` // the selector of the crash
+	Sort        Sort       `json:"sort"`
+	System      string     `json:"system,omitempty"`  // of a machine
+	Region      string     `json:"region,omitempty"`  // its name, if the loss is that of a region
+	Machine     string     `json:"machine,omitempty"` // that a leader is in the first run
+	Equals      []string   `json:"equals,omitempty"`  // other machines that it stands for
+	Along       []string   `json:"lostWithIt,omitempty"`
+	Fate                   // of its worst run
+	Harm        Harm       `json:"harm"`                  // to the answers of all loads together
+	Unfulfilled *Harm      `json:"unfulfilled,omitempty"` // the harm to the work, if that is greater
+	Loads       []LoadHarm `json:"loads,omitempty"`       // if the scenario has several
+	LostWrites  int64      `json:"lostWrites,omitempty"`  // confirmed ones, in the run with most
+	Runs        int64      `json:"runs"`
+	Showing     int64      `json:"runsWithOutcome"`
+	Command     string     `json:"command,omitempty"` // repeats its runs; left to the caller
 
 	peers  int      // machines of its system
 	stores []string // the systems that may lose data with it
@@ -77,13 +82,13 @@ type Loss struct {
 }
 
 // Single tells whether the loss is that of one machine or site.
-func (l *Loss) Single() bool { return l.Sort != System }
+func (l *Loss) Single() bool { return l.Sort == Machine || l.Sort == Site }
 
 // alone tells whether the loss is that of the only machine of a system.
 func (l *Loss) alone() bool { return l.Sort == Machine && l.peers == 1 }
 
-// Cost returns the harm to the answers or to the work, whichever is greater.
-func (l *Loss) Cost() Harm { return *cmp.Or(l.Unfulfilled, &l.Harm) }
+// Cost returns the harm to the load that loses the greatest share.
+func (l *Loss) Cost() Harm { return l.WorstLoad().Cost() }
 
 // Status is the answer for a variant.
 type Status string
@@ -109,6 +114,9 @@ type Result struct {
 	Skipped  []string     `json:"skipped,omitempty"` // the expectations of the scenario
 	Remarks  []string     `json:"remarks,omitempty"`
 
+	FatalRegions []string    `json:"fatalRegions,omitempty"`   // whose loss stops a load elsewhere
+	Baselines    []LoadYield `json:"baselineYields,omitempty"` // if there are several loads
+
 	Differences []string `json:"differences,omitempty"` // from real products, that single losses have met
 }
 
@@ -122,12 +130,32 @@ func (r *Result) Singles(o Outcome) (found []*Loss) {
 	return found
 }
 
+// Regions returns the losses of a region that have an outcome.
+func (r *Result) Regions(o Outcome) (found []*Loss) {
+	for _, l := range r.Losses {
+		if l.Sort == Region && l.Outcome == o {
+			found = append(found, l)
+		}
+	}
+	return found
+}
+
+// StrictStatus returns the status if a region counts as a single point too.
+func (r *Result) StrictStatus() Status {
+	switch {
+	case r.Regions(Stops) != nil:
+		return Found
+	case r.Status == None && r.Regions(Undecided) != nil:
+		return Unknown
+	}
+	return r.Status
+}
+
 // sumUp pools the runs of a loss.
-func (l *Loss) sumUp() {
-	var answers, work []cost
+func (s *Study) sumUp(l *Loss) {
 	l.Fate, l.Runs, l.Showing = l.trials[0].Fate, int64(len(l.trials)), 0
 	for _, t := range l.trials {
-		answers, work, l.LostWrites = append(answers, t.answers), append(work, t.work), max(l.LostWrites, t.lostWrites)
+		l.LostWrites = max(l.LostWrites, t.lostWrites)
 		if cmp.Or(t.Outcome.rank()-l.Outcome.rank(), cmp.Compare(t.Recovered, l.Recovered)) > 0 {
 			l.Fate = t.Fate
 		}
@@ -137,11 +165,18 @@ func (l *Loss) sumUp() {
 			l.Showing++
 		}
 	}
-	l.Harm, l.Unfulfilled = pool(answers), nil
-	if h := pool(work); h.Value > l.Harm.Value {
-		l.Unfulfilled = &h
+	loads := s.loadsLeftBy(l)
+	all := l.harmTo(loads...)
+	l.Harm, l.Unfulfilled, l.Loads = all.Harm, all.Unfulfilled, nil
+	if len(s.stage.Loads) > 1 {
+		for _, load := range loads {
+			h := l.harmTo(load)
+			h.Load = load
+			l.Loads = append(l.Loads, h)
+		}
 	}
-	if l.Outcome == Harmless && l.Cost().Low > 0 {
+	isHarmed := func(h LoadHarm) bool { return h.Cost().Low > 0 }
+	if l.Outcome == Harmless && (isHarmed(all) || slices.ContainsFunc(l.Loads, isHarmed)) {
 		l.Fate = l.trials[0].otherwise
 	}
 }
@@ -167,7 +202,7 @@ func share(value, unknown float64) stats.Number {
 // stops a small load is not hidden by a dozen systems.
 func rank(losses []*Loss) {
 	class := func(l *Loss) int {
-		if l.Single() && l.Outcome.rank() > Recovers.rank() {
+		if l.Sort != System && l.Outcome.rank() > Recovers.rank() {
 			return l.Outcome.rank()
 		}
 		return 0
@@ -177,20 +212,21 @@ func rank(losses []*Loss) {
 	})
 }
 
-// Shown returns the losses that fit on a screen, in their order: the worst single ones, and
+// Shown returns the losses that fit on a screen, in their order: the worst machines and places, and
 // a few whole systems.
 func Shown(losses []*Loss) (shown []*Loss) {
 	const rowsMax, systemsLeast = 10, 3
 	systems := 0
 	for _, l := range losses {
-		if !l.Single() {
+		if l.Sort == System {
 			systems++
 		}
 	}
 	left := map[bool]int{true: min(len(losses)-systems, rowsMax-min(systems, systemsLeast))}
 	left[false] = rowsMax - left[true]
 	for _, l := range losses {
-		if left[l.Single()]--; left[l.Single()] >= 0 {
+		counts := l.Sort != System
+		if left[counts]--; left[counts] >= 0 {
 			shown = append(shown, l)
 		}
 	}

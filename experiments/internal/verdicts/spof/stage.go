@@ -113,14 +113,18 @@ func (s *Study) Observe(target string) (*experiments.Observation, error) {
 // crash returns the fault that takes out a target.
 func (s *Study) crash(target string, at time.Duration) experiments.Fault {
 	kind := s.Registry.Fault("crash")
+	selector := experiments.Selector{Name: target}
+	if several, err := experiments.ParseSelector(target); err == nil && several.Any != nil {
+		selector = several
+	}
 	return experiments.Fault{
 		Name: FaultName, Kind: kind, Harm: kind.New(), Schedule: experiments.Schedule{At: sim.Time(at)},
-		Target: experiments.Target{Text: target, Groups: []experiments.Selector{{Name: target}}},
+		Target: experiments.Target{Text: target, Groups: []experiments.Selector{selector}},
 	}
 }
 
 // listLosses looks at a world that has warmed up, so it knows no kind of system. It tells
-// of a member of a system that it cannot take out.
+// of a member or a balancer at a site that it cannot take out.
 func (s *Study) listLosses(w *experiments.World) (unseen string) {
 	var sites, spared, managed []string
 	for _, system := range w.Systems {
@@ -132,11 +136,13 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 		for _, group := range s.groupsOf(w, system) {
 			chosen := group[0]
 			sites = words.Once(sites, chosen.Site())
-			l := &Loss{Target: w.SelectorOf(chosen.ID()), Sort: Machine, peers: machines, stores: s.storesOn(chosen.Tenants())}
+			l := &Loss{Target: w.SelectorOf(chosen.ID()), Sort: Machine, System: system.Name, peers: machines, stores: s.storesOn(chosen.Tenants())}
 			if leads(chosen) && machines > 1 && s.hitsOne(w, system.Name+".leader") {
 				l.Target, l.Machine = system.Name+".leader", l.Target
 			} else if !s.hitsOne(w, l.Target) {
-				if spared = append(spared, l.Target); slices.Contains(system.Instance.Members(), chosen.ID()) {
+				spared = append(spared, l.Target)
+				isBalancerAtSite := w.RoleOf(chosen.ID()) == "balancer" && chosen.Site() != experiments.Internet
+				if isBalancerAtSite || slices.Contains(system.Instance.Members(), chosen.ID()) {
 					unseen = "no selector names " + l.Target + " alone"
 				}
 				continue
@@ -154,21 +160,7 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 	}
 	s.remark(managed, "A managed service fails only as a whole, which is no single point: %s.")
 	s.remark(spared, "No fault can be aimed at %s, so that is taken never to fail.")
-	for _, site := range s.stage.Sites {
-		if site.Name == "" || !slices.Contains(sites, site.Name) {
-			continue
-		}
-		l := &Loss{Target: site.Name, Sort: Site, peers: 1, stores: s.storesOn(w.Cluster.All())}
-		for _, load := range s.stage.Loads {
-			if load.Site == site.Name {
-				l.Along = append(l.Along, load.Name)
-			}
-		}
-		if !slices.ContainsFunc(s.parts, func(p part) bool { return !slices.Contains(l.Along, p.load) }) {
-			l.Outcome, l.Harm.High = Unjudged, 1
-		}
-		s.losses = append(s.losses, l)
-	}
+	s.listPlaces(w, sites)
 	return unseen
 }
 

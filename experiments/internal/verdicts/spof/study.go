@@ -130,6 +130,9 @@ func (r *Result) conclude() {
 	for _, l := range r.Singles(Stops) {
 		r.Points = append(r.Points, l.Target)
 	}
+	for _, l := range r.Regions(Stops) {
+		r.FatalRegions = append(r.FatalRegions, l.Region)
+	}
 	if open := r.Singles(Undecided); open != nil && r.Why == "" {
 		r.Why = "without " + open[0].Target + ", " + open[0].Why
 	}
@@ -165,7 +168,7 @@ func (s *Study) tryAll() error {
 	if s.Replications > 0 {
 		return s.tryEach(s.losses, int(s.Replications))
 	}
-	err := s.repeat(s.losses, 6, studyCareful, func(l *Loss) bool { return l.Single() && l.trials[0].doubtful })
+	err := s.repeat(s.losses, 6, studyCareful, func(l *Loss) bool { return l.Sort != System && l.trials[0].doubtful })
 	if err == nil {
 		err = s.repeat(s.losses, 6, 2*studyCheap, func(*Loss) bool { return true })
 	}
@@ -180,7 +183,7 @@ func (s *Study) tryAll() error {
 func (s *Study) repeat(losses []*Loss, most, events uint64, such func(*Loss) bool) error {
 	losses = slices.DeleteFunc(slices.Clone(losses), func(l *Loss) bool {
 		return l.Runs == 0 || l.Outcome == Undecided || !such(l) ||
-			l.Outcome == Stops && (l.alone() || !l.Single())
+			l.Outcome == Stops && (l.alone() || l.Sort == System)
 	})
 	round := uint64(1)
 	for _, l := range losses {
@@ -253,7 +256,7 @@ func (s *Study) work(jobs []job, total int64) error {
 	for _, j := range jobs {
 		if j.trial != nil {
 			j.loss.trials = append(j.loss.trials, *j.trial)
-			j.loss.sumUp()
+			s.sumUp(j.loss)
 		}
 	}
 	return err

@@ -126,12 +126,28 @@ type tally struct {
 	failures       []sim.Time // when those that came to harm were sent, in order
 }
 
-// tally counts the requests of all loads but some, as they are known at a later instant.
-func (w *watch) tally(from, to, known sim.Time, but []string) (t tally, err error) {
-	err = w.each(known, func(o *operation) {
-		if o.sent < from || o.sent >= to || slices.Contains(but, o.load) {
+// tallies has the tally of each load.
+type tallies map[string]*tally
+
+// requests returns how many all loads have sent, and how many of these were answered in time.
+func (all tallies) requests() (sent, answered float64) {
+	for _, t := range all { // whole numbers, so in any order
+		sent, answered = sent+t.sent, answered+t.answered
+	}
+	return sent, answered
+}
+
+// tally counts the requests of each load, as they are known at a later instant.
+func (w *watch) tally(from, to, known sim.Time) (tallies, error) {
+	all := make(tallies)
+	for _, l := range w.world.Scenario.Loads {
+		all[l.Name] = new(tally)
+	}
+	err := w.each(known, func(o *operation) {
+		if o.sent < from || o.sent >= to {
 			return
 		}
+		t := all[o.load]
 		if t.sent++; o.answered {
 			t.answered++
 		}
@@ -139,11 +155,10 @@ func (w *watch) tally(from, to, known sim.Time, but []string) (t tally, err erro
 			t.add(o)
 		}
 		if o.Fate.Harm() {
-			t.failures = append(t.failures, o.sent)
+			t.failures = append(t.failures, o.sent) // a journal is in the order of sending
 		}
 	})
-	slices.Sort(t.failures)
-	return t, err
+	return all, err
 }
 
 // nameParts tells some parts in few words: a load if all of its parts are among them.
@@ -170,7 +185,7 @@ func nameParts(known, parts []part) (names []string) {
 }
 
 // recovered returns by when 99% of the failures were sent that the baseline did not have.
-func (t tally) recovered(baseline tally) sim.Time {
+func (t *tally) recovered(baseline *tally) sim.Time {
 	before, excess := 0, len(t.failures)-len(baseline.failures)
 	for i, at := range t.failures {
 		for before < len(baseline.failures) && baseline.failures[before] <= at {

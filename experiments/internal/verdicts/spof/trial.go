@@ -17,16 +17,13 @@ import (
 // trial is one run of a loss.
 type trial struct {
 	Fate
-	answers, work cost
-	lostWrites    int64
-	differences   []string // from real products
-	events        uint64
-	doubtful      bool // other weather may well give another outcome
-	otherwise     Fate // of a Harmless run, if the runs together show harm
+	loads       []loadCost
+	lostWrites  int64
+	differences []string // from real products
+	events      uint64
+	doubtful    bool // other weather may well give another outcome
+	otherwise   Fate // of a Harmless run, if the runs together show harm
 }
-
-// cost counts requests up to the horizon: that the loss has cost, and that the baseline served.
-type cost struct{ lost, served float64 }
 
 // pair is a run and its baseline.
 type pair struct {
@@ -74,7 +71,7 @@ func (s *Study) try(l *Loss, replication int, first *trial) (t trial, err error)
 	defer p.run.close()
 	if t.Fate = p.follow(); p.err == nil {
 		p.account(&t)
-		if l.Single() && product.Possible(&stage) {
+		if l.Sort != System && product.Possible(&stage) {
 			t.differences = product.Met(p.run.world.Snapshot())
 		}
 		t.lostWrites = p.lostWrites()
@@ -145,7 +142,7 @@ func (p *pair) enough(prospect judge.Prospect) bool {
 		return p.length() >= p.Watch
 	case v.partial && p.length() < 4*p.patience, v.Outcome != Harmless && prospect.Cold > 0:
 		return p.spent(studyCareful)
-	case v.Outcome == Stops && !p.loss.Single(): // the status does not depend on it
+	case v.Outcome == Stops && p.loss.Sort == System: // the status does not depend on it
 		return true
 	case v.Outcome == Stops && p.loss.alone() && v.Failing == 1 && prospect.Silent == nil: // clients have nobody to turn to
 		return true
@@ -226,35 +223,12 @@ func (p *pair) repeats() bool {
 }
 
 // tallies counts the requests of both that were sent between two times since the loss.
-func (p *pair) tallies(from, to time.Duration) (run, baseline tally) {
+func (p *pair) tallies(from, to time.Duration) (run, baseline tallies) {
 	begin, end := sim.Time(p.at+from), sim.Time(p.at+min(to, max(p.length()-p.lag, min(p.horizon, p.length()/2))))
-	run, err := p.run.tally(begin, end, p.now(), p.loss.Along)
-	baseline, other := p.baseline.tally(begin, end, min(p.now(), p.baselineEnd), p.loss.Along)
+	run, err := p.run.tally(begin, end, p.now())
+	baseline, other := p.baseline.tally(begin, end, min(p.now(), p.baselineEnd))
 	p.err = cmp.Or(p.err, err, other)
 	return run, baseline
-}
-
-// account completes a trial whose run is over by what the loss has cost.
-func (p *pair) account(t *trial) {
-	run, baseline := p.tallies(0, p.horizon)
-	t.answers = cost{baseline.answered - run.answered, baseline.answered}
-	t.work = cost{baseline.served() - run.served(), baseline.served()}
-	barelyHarmless := t.Outcome == Harmless && (p.seen.strained || p.run.bound() != nil)
-	t.doubtful = barelyHarmless || t.Outcome == Degrades && t.Failing > 0.75
-	if t.Outcome != Harmless {
-		return
-	}
-	t.work.lost = run.failed() - baseline.failed() // what waits is only delayed
-	run, baseline = p.tallies(0, p.length())
-	t.otherwise = t.Fate
-	t.otherwise.Outcome, t.otherwise.Watched = Recovers, seconds(p.length())
-	t.otherwise.Recovered = seconds(run.recovered(baseline).Sub(sim.Time(p.at)))
-	if run.excess(baseline.count) > 0 {
-		t.Fate = t.otherwise
-	} else if run, baseline = p.tallies(p.length()-p.length()/3, p.length()); run.failed() > baseline.failed()+strayMost {
-		// Both meet the same weather, so their difference shows harm that the shares do not.
-		t.otherwise.Outcome, t.otherwise.Why = Undecided, "more requests fail than in the baseline, but too many fail there to tell for how long"
-	}
 }
 
 // lostWrites ends the run, and counts the confirmed writes that the loss has certainly cost.

@@ -24,6 +24,8 @@ type view struct {
 	strained bool // work takes longer than in the baseline, so that a queue may be growing
 	partial  bool // it Stops some parts, and others are not clear yet
 	futile   bool // a longer run would not help
+
+	failingLoads []string // of which some requests still fail, if it Degrades
 }
 
 // look compares the work of a run from an instant until now with that of the baseline.
@@ -33,13 +35,11 @@ func (p *pair) look(from sim.Time) view {
 	p.err = cmp.Or(p.err, err, other)
 	v := view{Fate: Fate{Outcome: Harmless}}
 	var stopped, harmed []part
-	var all, usually count
 	for _, of := range p.parts {
 		if slices.Contains(p.loss.Along, of.load) {
 			continue
 		}
 		is, usual := run.of(of), baseline.of(of)
-		all, usually = all.plus(is.count), usually.plus(usual.count)
 		// Closed clients fail only once in a deadline, so what they would have sent counts too.
 		load := run.sum(of.load)
 		heldBack := load.Counts[judge.Declined] == 0 && baseline.sum(of.load).served() >= 10*failedLeast
@@ -51,10 +51,7 @@ func (p *pair) look(from sim.Time) view {
 			harmed = append(harmed, of)
 		}
 	}
-	expected := float64(float64(usually.Counts[judge.Degraded]) / max(1, usually.offered()) * all.offered())
-	if more := float64(all.Counts[judge.Degraded]) - expected; more > strayMost+float64(3*math.Sqrt(expected)) {
-		v.Degraded = share(more/all.offered(), 0)
-	}
+	p.noteDegraded(&v, run, baseline)
 	if stopped == nil {
 		v.degrade(run, baseline, harmed, p.patient())
 		return v
@@ -63,6 +60,22 @@ func (p *pair) look(from sim.Time) view {
 	v.Outcome, v.Affected, v.partial, v.Why = Stops, nameParts(p.parts, stopped), v.Why != "" && !v.futile, ""
 	v.Failing, v.Behind = share(1-first.share(), 0), first.behind()
 	return v
+}
+
+// noteDegraded finds the load with the greatest share of work that the loss leaves fulfilled only in part.
+func (p *pair) noteDegraded(v *view, run, baseline flows) {
+	for _, load := range p.loadsLeftBy(p.loss) {
+		is, usual := run.sum(load), baseline.sum(load)
+		expected := float64(float64(usual.Counts[judge.Degraded]) / max(1, usual.offered()) * is.offered())
+		more := float64(is.Counts[judge.Degraded]) - expected
+		beyondChance := more > strayMost+float64(3*math.Sqrt(expected))
+		if degraded := share(more/is.offered(), 0); beyondChance && degraded > v.Degraded {
+			v.Degraded = degraded
+			if len(p.stage.Loads) > 1 {
+				v.DegradedLoad = load
+			}
+		}
+	}
 }
 
 // inSight returns the span of the baseline that stands for one of a run.
@@ -137,9 +150,10 @@ func (v *view) degrade(run, baseline flows, parts []part, late bool) {
 		if late && run.sum(p.load).excess(baseline.sum(p.load)) <= min(strayMost, run.sum(p.load).offered()/50) {
 			continue
 		}
-		if v.Affected == nil {
+		if v.failingLoads == nil {
 			v.Outcome, v.Failing, v.Behind = Degrades, share(failing(p), 0), run.of(p).behind()
 		}
-		v.Affected = words.Once(v.Affected, p.load)
+		v.failingLoads = words.Once(v.failingLoads, p.load)
 	}
+	v.Affected = v.failingLoads
 }
