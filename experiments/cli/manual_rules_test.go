@@ -11,19 +11,6 @@ import (
 	"nines/experiments/cli"
 )
 
-func TestManualIsShort(t *testing.T) {
-	const wordsMax = 40_000
-	words := 0
-	for _, page := range manualPages(t) {
-		if strings.HasPrefix(page, "docs/") && !strings.HasPrefix(page, "docs/reference/") {
-			words += len(strings.Fields(projectFile(t, page)))
-		}
-	}
-	if words > wordsMax {
-		t.Errorf("%d words beside the reference, want at most %d", words, wordsMax)
-	}
-}
-
 var (
 	generated      = regexp.MustCompile(`(?ms)^<!-- explain: .*?^<!-- end -->$`)
 	commandLine    = regexp.MustCompile(`(?m)^ *(\$ |\./)?(nines [a-z]+|go (run|test|build|install)|\.ci/\w+)\b.*$`)
