@@ -34,6 +34,7 @@ var frozenRuns = map[string]string{
 	"v0.3.0":   "1f26fa8b1a2716896c978865362977be809d06e6885d471262df201a7a801120",
 	"aaf01aa3": "b20cbfdf79848675b2500a0b43dcd1d9aa1af7d490c8860b7302e7fc03817b87",
 	"v0.17.0":  "b62f5794774bae3a31b9313522f7f3269eae164920d53b8fd6a2b2fa554232c7",
+	"084d6dbe": "e5806b907b47fc9eda8113c632624fad83a3844d038ec286426fdf5352929195",
 }
 
 // thawRuns unpacks the folders of a release, and returns where they are.

@@ -1,0 +1,253 @@
+systems:
+  web:
+    kind: service
+    machines: 2
+    threads: guess(20)
+    balancer: caller
+    check: 2s
+    calls: {db: {timeout: 200ms}}
+  db: {kind: postgres, replicas: 1}
+  spare: {kind: redis, replicas: 1}
+load: {users: {calls: web, open: 2/s, users: 2}}
+links: {default: "lognormal(1ms, 0.5)"}
+measure: {to: 63s}
+products:
+  postgres:
+    kind: primary
+    title: PostgreSQL
+    version: 15, Patroni 3.0
+    about: One server, or several under Patroni. Its etcd is outside and never fails, unless elect names a coordinator.
+    measured: Fail-overs of three machines after a kill and a pause.
+    example: "{kind: postgres, replicas: 2, settings: {ttl: 20, loop_wait: 5, retry_timeout: 5}}"
+    sections: [bootstrap, dcs, postgresql, parameters, patroni]
+    settings:
+      ttl:
+        default: 30
+        unit: s
+        min: 1
+        doc: "life of the leader's key"
+        source: patroni/config.py
+      loop_wait:
+        default: 10
+        unit: s
+        min: 1
+        doc: time between its renewals
+        source: patroni/config.py
+      retry_timeout:
+        default: 10
+        unit: s
+        min: 1
+        doc: how long a leader tries to reach etcd
+        source: patroni/config.py
+      synchronous_mode:
+        default: "off"
+        values: ["on", "off"]
+        doc: writes wait for a standby while there is one
+        source: patroni/config.py
+      synchronous_mode_strict:
+        default: "off"
+        values: ["on", "off"]
+        doc: and also while there is none
+        source: patroni/config.py
+      synchronous_node_count:
+        default: 1
+        min: 1
+        max: 100
+        doc: standbys that a write waits for
+        source: patroni/config.py
+      synchronous_commit:
+        default: "on"
+        values: ["on", "off", local, remote_write, remote_apply]
+        doc: what a commit waits for
+        source: postgresql.conf
+      synchronous_standby_names:
+        doc: "without synchronous_mode; only the number of standbys counts"
+        source: postgresql.conf
+      max_connections:
+        default: 100
+        min: 1
+        max: 262143
+        doc: connections of each server
+        source: postgresql.conf
+    keys: {ack: none, connections: {max: "${max_connections}"}, reconnect: 0s}
+    cases:
+      - {when: machines = 1, keys: {failover: false}}
+      - when: machines > 1
+        keys:
+          sees: received
+          heartbeat: "${loop_wait}"
+          detector: {timeout: "${ttl}"}
+          route: driver
+          hear: manager
+          step-down: "${loop_wait + retry_timeout}"
+          resume: with-data
+          when-full: stay
+          takeover: {probe: 2s, takes: "uniform(200ms, 1200ms)"}
+      - when: machines > 1 and given(detector.timeout)
+        keys:
+          heartbeat: "${loop_wait min key(detector.timeout) / 3}"
+          step-down: "${key(detector.timeout) * 2 / 3}"
+      - when: "machines > 1 and synchronous_mode = on and synchronous_commit != off and synchronous_commit != local"
+        keys:
+          ack: "${synchronous_node_count min machines - 1}"
+          lossless: true
+          fallback: "${key(detector.timeout) * 2}"
+      - when: "machines > 1 and synchronous_mode = off and word(synchronous_standby_names:1) != \"\" and synchronous_commit != off and synchronous_commit != local"
+        keys: {ack: one}
+      - when: "synchronous_mode = off and key(ack) = one and word(synchronous_standby_names:1) > 1"
+        keys: {ack: "${word(synchronous_standby_names:1)}"}
+      - when: "synchronous_mode = off and key(ack) = one and word(synchronous_standby_names:2) > 1"
+        keys: {ack: "${word(synchronous_standby_names:2)}"}
+      - when: "machines > 2 and synchronous_mode = off and key(ack) != none and given(ack) = false and word(synchronous_standby_names:1) != any or machines > 2 and synchronous_mode = off and key(ack) != none and given(ack) = false and word(synchronous_standby_names:3) != *"
+        warn: "synchronous_standby_names is taken as ANY of all standbys, so writes go on where a listed or first one would stall them. To wait for certain machines or sites, write the key ack, such as {B: 1}."
+      - when: given(elect) and key(lossless) = true
+        keys: {fallback: "${ttl}"}
+      - {when: synchronous_mode_strict = on, keys: {fallback: ~}}
+      - when: synchronous_commit = off
+        keys: {persist: {kind: snapshot, every: 200ms}}
+      - when: given(elect)
+        keys:
+          session: "${ttl}"
+          hear: all-reachable
+          heartbeat: ~
+          detector: ~
+          step-down: ~
+          resume: ~
+          when-full: ~
+          lossless: ~
+      - when: given(elect) and given(detector)
+        warn: with elect, the detector starts no fail-over. Set ttl, or the key session
+      - when: machines = 1 and synchronous_mode = on and synchronous_mode_strict = on
+        refuse: with synchronous_mode_strict and no standby, no write would succeed
+      - when: "machines = 1 and synchronous_mode = off and word(synchronous_standby_names:1) != \"\""
+        warn: With synchronous_standby_names and no standby, real commits wait for ever. Here they do not.
+      - when: machines > 1 and loop_wait + 2 * retry_timeout > ttl
+        warn: "Patroni wants loop_wait + 2 * retry_timeout to be at most ttl, which is ${ttl}."
+    differences:
+      - when: "sites = 2 and all-sites <= 2 and key(hear) = manager and hit(crash|amnesia|partition|one-way) > 0"
+        text: Only the side with most of etcd can have a primary. So the loss of that site stops all writes, unless etcd has a third.
+      - when: "machines > 1 and given(elect) and hit(full-disk:leader) > 0"
+        text: Patroni restarts a primary whose disk is full again and again, and does not fail over. With elect it does, so the outage is too short.
+      - when: "events(backup-reads) > 0 and key(ack) != none and synchronous_commit != remote_apply"
+        text: A synchronous standby shows a commit at once only with remote_apply. Here it always does, so too few reads are stale.
+      - when: "key(lossless) = true and hit(partition|one-way) > 0 and events(takeover) = 0"
+        text: A cut-off synchronous standby that still reaches etcd stalls writes for wal_sender_timeout, 60s. Here it is ttl.
+      - when: "key(lossless) = true and hit(stuck-disk|full-disk|dead-disk) > hit(stuck-disk|full-disk|dead-disk:leader) and events(fell-back) > events(takeover)"
+        text: Patroni keeps a synchronous standby that runs but cannot write. Here writes go on without it after twice ttl.
+      - when: given(lag) and events(takeover) > 0
+        text: A standby over 1 MB behind is not promoted, and others first replay their backlog. Real outages can be longer.
+      - when: "events(resumed) > 0 and shortest(crash|kill:leader) < 1m or machines = 1 and shortest(crash|kill) < 1m"
+        text: A server that restarts first replays its WAL. Here that takes no time, so add it to the fault.
+      - when: "given(elect) and synchronous_mode = on and hit(crash|kill|pause|amnesia|partition) + events(takeover) > 0"
+        text: With elect, any standby acknowledges and is promoted. Patroni waits for the one that it has named, so it is down for longer.
+      - when: "given(elect) and shortest(crash|kill:leader) < ttl"
+        text: A primary that restarts within ttl goes on at once. With elect it waits for its session to expire, so the outage is too long.
+      - text: If only PostgreSQL dies, Patroni restarts it, and fails over after primary_start_timeout. Here a kill hits both.
+  redis:
+    kind: primary
+    title: Redis
+    version: 7.0
+    about: One server, or a master with replicas and a Sentinel on each machine. Two machines have theirs outside, unless quorum is 1 or arbiters adds a third.
+    measured: Fail-overs of three machines after a kill and a pause.
+    example: "{kind: redis, replicas: 3, settings: {down-after-milliseconds: 5000}}"
+    sections: [sentinel, redis]
+    settings:
+      down-after-milliseconds:
+        default: 30000
+        unit: ms
+        min: 10
+        named: true
+        doc: how long a ping may go unanswered
+        source: sentinel.conf
+      failover-timeout:
+        default: 180000
+        unit: ms
+        min: 1
+        named: true
+        doc: half the wait after a failed attempt
+        source: sentinel.conf
+      quorum:
+        default: 2
+        min: 1
+        max: 1000
+        named: true
+        also: [monitor]
+        doc: Sentinels that must agree
+        source: sentinel.conf
+      min-replicas-to-write:
+        default: 0
+        min: 0
+        max: 1000
+        also: [min-slaves-to-write]
+        doc: refuse writes with fewer replicas
+        source: redis.conf
+      min-replicas-max-lag:
+        default: 10
+        unit: s
+        min: 0
+        also: [min-slaves-max-lag]
+        doc: how long a silent replica counts
+        source: redis.conf
+      appendonly:
+        default: "no"
+        values: ["yes", "no"]
+        doc: log each write
+        source: redis.conf
+      appendfsync:
+        default: everysec
+        values: [always, everysec, "no"]
+        doc: when that log is synced
+        source: redis.conf
+      save:
+        default: 3600 1 300 100 60 10000
+        doc: "pairs of seconds and changes; empty is no snapshots"
+        source: redis.conf
+    keys: {ack: none, resume: always, persist: {kind: snapshot}, reconnect: 0s}
+    cases:
+      - {when: machines = 1, keys: {failover: false}}
+      - when: machines > 1
+        keys:
+          sees: local
+          heartbeat: "${down-after-milliseconds min 1s}"
+          detector: {timeout: "${down-after-milliseconds}", since: miss}
+          route: driver
+          hear: manager
+          when-full: stay
+          takeover: {takes: "uniform(900ms, 1400ms)"}
+      - when: machines > 2 or machines = 2 and quorum = 1 or machines = 2 and sum(arbiters) > 0
+        keys: {hear: majority, votes: "${quorum}"}
+      - when: min-replicas-to-write > 0 and min-replicas-max-lag > 0s
+        keys:
+          min-backups: "${min-replicas-to-write}"
+          max-lag: "${min-replicas-max-lag + 1s}"
+      - when: given(elect)
+        keys:
+          session: "${down-after-milliseconds}"
+          hear: all-reachable
+          resume: ~
+          when-full: ~
+          votes: ~
+      - when: given(persist.every) = false and appendonly = no
+        keys: {persist: {save: "${save}"}}
+      - {when: "word(save:1) = \"\"", keys: {persist: {kind: none, save: ~}}}
+      - {when: appendonly = yes, keys: {persist: {kind: write-back, every: 1s}}}
+      - when: appendonly = yes and appendfsync = no
+        keys: {persist: {every: 30s}}
+      - {when: appendonly = yes and appendfsync = always, keys: {persist: ~}}
+    differences:
+      - when: machines = 2 and key(hear) = manager and given(hear) = false and events(takeover) > 0
+        text: "A fail-over of two needs Sentinels on other machines. With only one on each of the two there is none: say hear: majority."
+      - when: "key(hear) = majority and events(suspicion) > 0 and hit(crash|amnesia) > 0 and hit(crash|amnesia|partition) > 1 and hit(crash|amnesia|partition) * 2 >= machines and failover-timeout > 1s"
+        text: After an attempt without a majority, a Sentinel waits twice failover-timeout. Here it tries again at once, so an outage can be too short.
+      - when: key(hear) = majority and events(takeover) = 0 and events(suspicion) > 0 and machines = 2 and given(arbiters) = false and given(hear) = false
+        text: "Here the only two Sentinels fail with their servers. If most real ones stay up, they fail over: say hear: manager."
+      - when: "key(hear) = majority and machines > 2 and events(suspicion) > 0 and hit(kill|pause) * 2 >= machines or key(hear) = majority and machines > 2 and quorum >= machines and events(suspicion) > 0 and hit(kill|pause) > 0"
+        text: "Here kill and pause hit the machine's Sentinel too. If the real ones stay up, they fail over: say hear: manager."
+      - when: key(persist.kind) = snapshot and events(resumed) > 0 and hit(kill) > 0
+        text: A clean shutdown saves first and loses nothing, but kill is SIGKILL. Loading the data takes no time here.
+      - when: "hit(full-disk|dead-disk|worn-disk) > 0"
+        text: If it cannot save, it keeps its data, serves reads and refuses writes. Here the server stops and goes back to its last snapshot, so lost is too high.
+      - when: "given(elect) and hit(partition|one-way) + hit(crash|kill:leader) + events(takeover) + events(suspicion) > 0"
+        text: A real master needs no Sentinel to serve. With elect it stops without the coordinator, so fewer writes are taken or lost.
+      - text: There is no eviction, expiry, WAIT or Redis Cluster. For hits and misses in front of a store, use the kind cache.
+faults: {loss: {crash: db.1, at: 3s}}
