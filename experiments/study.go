@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nines/experiments/document"
+	"nines/experiments/internal/verdicts/caveat"
 )
 
 // File is a scenario as it was written, with what was set on the command
@@ -24,6 +25,9 @@ type File struct {
 	Mutants    []Mutant // changes that the references must notice
 	Remarks    []string // what there is to say about ranges, files of recorded values and likely mistakes
 	Warnings   []string // those Remarks that are about likely mistakes, which -q does not hide
+
+	// Caveats are the Warnings as values.
+	Caveats caveat.List
 
 	// Renamed says which measures and axes the author has named by a synonym: "availability is
 	// shown as yield". A results folder does not keep it.

@@ -10,6 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/lab/inquiry"
 	"nines/experiments/internal/present"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/results"
 	"nines/experiments/run"
@@ -42,7 +43,7 @@ func (r *running) prepareYears() error {
 		return misused("the study has no risks: no fault has a rate, so there is nothing to add up over a year\n" +
 			"give a fault life and repair, or every and for: {crash: each(db), life: exponential(90d), repair: exponential(1h)}\nor sweep without --year")
 	}
-	r.remarkOfYear(file)
+	r.remark(present.WithoutWindow(file))
 	if !*r.seeded {
 		r.seed = file.Study.Seed
 	}
@@ -176,7 +177,8 @@ func (r *running) estimateGroup(g year.Group, o year.Options) (estimates, error)
 		if y.Refused != nil {
 			one.Refused = y.Refused.Error()
 		} else if one.OneYear = inquiry.YearOf(y.Study, 1/g.Share); len(point.Scenario.Ranges) > 0 {
-			one.Remarks = append(one.Remarks, "Each range keeps its middle. nines year tries its ends too.")
+			middle := caveat.New(caveat.RangeMiddle, nil)
+			one.Remarks, one.Caveats = append(one.Remarks, middle.String()), one.Caveats.With(middle)
 		}
 		one.Variant, one.SkippedRules, one.Ranges = point.Variant, skipped, []year.Range{}
 		some[g.Points[k]] = one

@@ -143,6 +143,7 @@ func (f *searching) do(name string) error {
 	if f.code == Interrupted {
 		answer.Interrupt()
 	}
+	answer.Qualify(file)
 	out := answer.Document()
 	c, kept := present.Chosen(r)
 	record := keptFile{present.FindFile, report.Encode(out)}

@@ -120,6 +120,7 @@ func (h *hunting) do() error {
 	} else {
 		out.Undecided = result.Undecided()
 	}
+	out.Qualify(file)
 	page := newPage(h.out)
 	switch {
 	case h.json && lost != nil:
@@ -129,7 +130,7 @@ func (h *hunting) do() error {
 	case result.Found != nil:
 		page.Found(witness, path)
 	default:
-		page.Covered(&result.Coverage)
+		page.Covered(&result.Coverage, out.RankedCaveats...)
 	}
 	return cmp.Or(page.Print(), lost)
 }
@@ -143,6 +144,7 @@ func (h *hunting) witness(file *experiments.File, result *hunt.Result) (w *prese
 		World: report.Seed(f.World), Variant: f.Variant, Rule: f.Rule, Why: f.Why, Promised: f.Promised,
 		Faults: f.Faults, Operations: f.Operations, Seed: report.Seed(f.Seed), File: present.FoundFile,
 	}}
+	w.Qualify(file)
 	defer func() {
 		if thrown := recover(); thrown != nil {
 			h.say("the finding is kept without its story: panic: %v", thrown)

@@ -62,6 +62,7 @@ func (f *searching) doMost(file *experiments.File) error {
 	}
 	out := &present.Capacity{Stamp: stamp(file), Scenario: file.Name, Seed: report.Seed(f.options.Seed), Zone: f.options.Zone, Interrupted: f.code == Interrupted}
 	highest := out.Take(all)
+	out.Qualify(file)
 	if slices.ContainsFunc(all, func(l *find.Limit) bool { return l.Status == find.Undecided }) {
 		f.code = cmp.Or(f.code, Undecided)
 	} else if highest.Status == find.Missed {

@@ -79,7 +79,7 @@ func (w *spofExecution) do(name string) error {
 	if err := w.folder.choose(file, "spof"); err != nil {
 		return err
 	}
-	w.remark(file)
+	w.remark(present.WithoutWindow(file))
 	all, err := w.examine(file)
 	if err != nil {
 		return err
@@ -87,6 +87,7 @@ func (w *spofExecution) do(name string) error {
 	out := &present.Weaknesses{Stamp: stamp(file), Scenario: file.Name, Hash: document.Hash(file.Tree), Seed: report.Seed(w.options.Seed), Interrupted: w.code == Interrupted}
 	out.Strict = w.strict
 	out.Take(all)
+	out.Qualify(file)
 	w.code = cmp.Or(w.code, map[spof.Status]int{spof.Found: Failed, spof.Unknown: Undecided}[out.Verdict()])
 	var worst *experiments.Observation
 	if len(out.Losses) > 0 && !out.Interrupted {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -93,15 +92,6 @@ func (a *app) endless(name string, settings []string) (*experiments.File, error)
 	return a.decode(name, raw, append(inquiry.Ending(name, raw, a.registry), settings...))
 }
 
-// remarkOfYear is remark without what concerns only runs.
-func (a *app) remarkOfYear(file *experiments.File) {
-	// A year has the whole of each curve, however short the measured time of a run is.
-	file.Remarks = slices.DeleteFunc(file.Remarks, func(remark string) bool {
-		return strings.Contains(remark, "of its peak in the measured time") || strings.Contains(remark, "leaves out what needs each of them")
-	})
-	a.remark(file)
-}
-
 func (y *yearly) do(name string) error {
 	file, err := y.endless(name, y.settings)
 	if err != nil {
@@ -114,7 +104,7 @@ func (y *yearly) do(name string) error {
 	if err := y.folder.choose(file, "year"); err != nil {
 		return err
 	}
-	y.remarkOfYear(file)
+	y.remark(present.WithoutWindow(file))
 	all, err := y.estimateAll(variants)
 	if err != nil {
 		return err
@@ -131,6 +121,7 @@ func (y *yearly) do(name string) error {
 	for _, axis := range file.Study.Axes {
 		out.AxesLeftOut = append(out.AxesLeftOut, axis.Path)
 	}
+	out.Qualify(file)
 	figure, lost := y.folder.keep(out.Figure(), keptFile{present.ScenarioFile, document.Print(file.Tree)}, keptFile{present.YearFile, report.Encode(out)})
 	if lost == nil {
 		out.Results = y.folder.dir

@@ -5,14 +5,21 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/param"
 	"nines/experiments/policies"
 )
 
+// advise gives a file its caveats and remarks, but for those about recorded values.
+func (d *decoder) advise(f *experiments.File, more caveat.List) {
+	f.Caveats = slices.Concat(d.products.warnings, advice(f), d.idleKeys(), more, guessWarning(f))
+	f.Remarks = slices.Concat(rangeRemarks(f), f.Caveats.Warnings())
+}
+
 // advice returns what is valid in a file but has no effect, or is a likely mistake.
 // Each place gets one remark, however many variants and points it is in.
-func advice(f *experiments.File) []string {
+func advice(f *experiments.File) caveat.List {
 	a := adviser{advised: make(map[string]bool)}
 	for _, s := range f.Scenarios() {
 		a.scenario = s
@@ -22,7 +29,7 @@ func advice(f *experiments.File) []string {
 		}
 		for _, l := range s.Loads {
 			a.say("load."+l.Name+".fallback", policies.FallbackAdvice(l.Policies, l.Deadline))
-			a.say("load."+l.Name+".open", missedPeak(s, &l))
+			a.warn(caveat.MissedPeak, "load."+l.Name+".open", missedPeak(s, &l))
 		}
 		for _, fault := range s.Faults {
 			a.ask("faults."+fault.Name, fault.Harm)
@@ -40,18 +47,25 @@ func advice(f *experiments.File) []string {
 type adviser struct {
 	scenario *experiments.Scenario
 	advised  map[string]bool // by place
-	remarks  []string
+	remarks  caveat.List
 }
 
-func (a *adviser) say(where, text string) {
-	if text == "" || a.advised[where] {
+func (a *adviser) say(path, text string) { a.warn(caveat.LikelyMistake, path, text) }
+
+func (a *adviser) warn(code caveat.Code, path, text string) {
+	if text == "" || a.advised[path] {
 		return
 	}
-	a.advised[where] = true
-	if a.scenario.Name != "" {
-		where += " of variant " + a.scenario.Name
+	a.advised[path] = true
+	a.remarks = append(a.remarks, caveat.About(code, path, inVariant(path, a.scenario.Name)+": "+text))
+}
+
+// inVariant names a key, and its variant if that has a name.
+func inVariant(path, variant string) string {
+	if variant == "" {
+		return path
 	}
-	a.remarks = append(a.remarks, where+": "+text)
+	return path + " of variant " + variant
 }
 
 func (a *adviser) ask(where string, options param.Grouped) {

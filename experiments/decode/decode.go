@@ -12,6 +12,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/course"
 	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/param"
 )
 
@@ -41,6 +42,7 @@ func FileIn(folder fs.FS, name string, raw []byte, settings []string, reg *exper
 		warning := file.BaseName() + ": " + doc.Warning
 		file.Remarks, file.Warnings = append(file.Remarks, warning), append(file.Warnings, warning)
 		file.DataWarnings = append(file.DataWarnings, warning)
+		file.Caveats = file.Caveats.With(caveat.New(caveat.GuessedEncoding, nil, warning))
 	}
 	return file, err
 }
@@ -82,8 +84,7 @@ func read(folder fs.FS, name string, tree *document.Node, settings []string, reg
 			return again.Reader.Reader
 		}))
 	}
-	file.Warnings = slices.Concat(d.products.warnings, advice(file), d.idleKeys(), leftOut(file), guessWarning(file))
-	file.Remarks = slices.Concat(d.recorded.remarks, rangeRemarks(file), file.Warnings)
+	d.advise(file, leftOut(file))
 	d.recorded.tell(file)
 	file.Tree = d.withFiles(withProducts(d.withDefaults(file.Written, file), d.products.definitions()))
 	d.checkCopy(file.Tree)

@@ -6,6 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim/words"
 )
 
@@ -39,15 +40,12 @@ func guesses(s *experiments.Scenario, tree *document.Node) *document.Node {
 }
 
 // guessWarning names the guesses of a file, because no verdict is better than they are.
-func guessWarning(f *experiments.File) []string {
+func guessWarning(f *experiments.File) caveat.List {
 	var names []string
 	for _, s := range f.Variants {
 		for _, path := range s.Guesses {
 			names = words.Once(names, strings.TrimPrefix(path, "systems."))
 		}
 	}
-	if names == nil {
-		return nil
-	}
-	return []string{"what happens under overload is not known, because the scenario guesses " + words.Some(names, 3)}
+	return caveat.Of(caveat.Guessed, names)
 }

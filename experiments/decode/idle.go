@@ -4,7 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/verdicts/caveat"
 )
 
 // conditional is a key that was set, and that other settings can make meaningless.
@@ -30,7 +32,7 @@ func (c conditional) origin() origin {
 
 // idleKeys warns of the keys that were set in vain. A key that several variants share
 // is not in vain if it acts in one of them.
-func (d *decoder) idleKeys() (warnings []string) {
+func (d *decoder) idleKeys() (warnings caveat.List) {
 	acts := make(map[origin]bool)
 	for _, c := range d.conditionals {
 		if c.idle() == "" {
@@ -48,14 +50,13 @@ func (d *decoder) idleKeys() (warnings []string) {
 			continue
 		}
 		said[c.path], saidAt[c.origin()] = true, true
-		where := c.path
-		if key, inherits := strings.CutPrefix(where, "."); inherits { // a part that is like another has no path
-			where = key + " at " + c.value.Pos.String()
+		path, inherits := strings.CutPrefix(c.path, ".")
+		where := path
+		if inherits { // a part that is like another has no path
+			// Results keep the caveat, and are the same wherever the scenario lies.
+			where += " at " + (&experiments.File{Name: c.value.Pos.String()}).BaseName()
 		}
-		if c.variant != "" {
-			where += " of variant " + c.variant
-		}
-		warnings = append(warnings, where+": it has no effect, because "+c.idle())
+		warnings = append(warnings, caveat.About(caveat.NoEffect, path, inVariant(where, c.variant), c.idle()))
 	}
 	return warnings
 }

@@ -6,6 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim/words"
 )
 
@@ -21,7 +22,7 @@ func (d *decoder) weighKept(s *experiments.Scenario, n *document.Node) {
 }
 
 // leftOut says which of the usual measures long runs do not report.
-func leftOut(f *experiments.File) (remarks []string) {
+func leftOut(f *experiments.File) caveat.List {
 	var texts []string
 	for _, p := range slices.Concat(f.Bases(), f.Points) {
 		for _, text := range p.Scenario.LeftOut {
@@ -30,9 +31,5 @@ func leftOut(f *experiments.File) (remarks []string) {
 			}
 		}
 	}
-	if texts == nil {
-		return nil
-	}
-	return []string{fmt.Sprintf("a run of more than %s operations leaves out what needs each of them: %s; name that in measure.report or expect to have it",
-		words.Grouped(int64(experiments.OperationsMax)), words.List(texts, "and"))}
+	return caveat.Of(caveat.TooManyOperations, texts, words.Grouped(int64(experiments.OperationsMax)))
 }

@@ -7,6 +7,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/param"
 	"nines/sim/words"
 )
@@ -17,7 +18,7 @@ type products struct {
 	defined  []string                      // the names under products
 	used     []*product.Product            // in the order of their first use
 	ofSystem map[string][]*product.Product // in any variant
-	warnings []string
+	warnings caveat.List
 	warned   map[string]bool // by place and text, in whichever variant
 }
 
@@ -140,10 +141,8 @@ func (d *decoder) warn(s *experiments.Scenario, path, text string) {
 	if d.products.warned[path+text] {
 		return
 	}
-	if d.products.warned[path+text] = true; s.Name != "" {
-		path += " of variant " + s.Name
-	}
-	d.products.warnings = append(d.products.warnings, path+": "+text)
+	d.products.warned[path+text] = true
+	d.products.warnings = append(d.products.warnings, caveat.About(caveat.ProductSetting, path, inVariant(path, s.Name)+": "+text))
 }
 
 // ofProduct tells whether a path leads to a key that a product decides, in that system or in

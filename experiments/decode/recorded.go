@@ -12,6 +12,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/scenarios/curve"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim/dist"
 	"nines/sim/words"
 	"nines/workloads"
@@ -58,9 +59,14 @@ func (s *recorded) warn(text string) {
 	s.warnings = words.Once(s.warnings, text)
 }
 
-// tell adds the warnings about files to those of a scenario.
+// tell puts the remarks and warnings about files before those of a scenario.
 func (s *recorded) tell(file *experiments.File) {
-	file.DataWarnings, file.Warnings = s.warnings, slices.Concat(s.warnings, file.Warnings)
+	var doubts caveat.List
+	for _, warning := range s.warnings {
+		doubts = append(doubts, caveat.New(caveat.DoubtfulData, nil, warning))
+	}
+	file.Remarks, file.Caveats = slices.Concat(s.remarks, file.Remarks), slices.Concat(doubts, file.Caveats)
+	file.DataWarnings, file.Warnings = s.warnings, file.Caveats.Warnings()
 }
 
 // Open returns a file of values that came with the scenario, or lies in its

@@ -44,10 +44,8 @@ func Stored(name string, tree *document.Node, c Contents, reg *experiments.Regis
 		}
 	}
 	file.Figures = d.storedFigures(points)
-	file.Remarks = d.recorded.remarks
 	if file.Unrepeatable = d.shorten(d.stored.refused.Err()); file.Unrepeatable == nil {
-		file.Warnings = slices.Concat(d.products.warnings, advice(file), d.idleKeys())
-		file.Remarks = slices.Concat(file.Remarks, rangeRemarks(file), file.Warnings)
+		d.advise(file, nil)
 	}
 	d.recorded.tell(file)
 	return file, nil

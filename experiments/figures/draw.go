@@ -148,6 +148,11 @@ func (p *picture) heading(s sheet) (title, caption string, origin plots.Provenan
 	if p.Title != "" && len(p.File.Changed) > 0 && report.Count(p.Result).Failed > 0 { // a lesson's title may state its result
 		s.caption = append([]string{"The results differ from the original lesson's, so the title may not hold."}, s.caption...)
 	}
+	if p.Title != "" { // an author's title may state a verdict
+		if leading, _ := report.Caveats(p.Result).Split(); len(leading) > 0 {
+			s.caption = append([]string{leading[0].Statement()}, s.caption...)
+		}
+	}
 	if s.facet.label != "" {
 		title += ": " + p.rename(s.facet.label)
 	}

@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 )
@@ -58,15 +59,15 @@ func (p *Probe) limitedBeside(system string) bool {
 }
 
 // assumed says what the shortcuts of a probe take for granted.
-func (p *Probe) assumed() string {
+func (p *Probe) assumed() caveat.List {
 	var parts []string
 	for _, s := range p.shortcuts {
 		parts = append(parts, fmt.Sprintf(s.Says, s.system))
 	}
 	if parts == nil {
-		return ""
+		return nil
 	}
-	return "To show the long run, " + strings.Join(parts, ", and ") + "."
+	return caveat.List{caveat.New(caveat.Shortcut, nil, strings.Join(parts, ", and "))}
 }
 
 // again withdraws the verdict of a probe whose scenario has changed.

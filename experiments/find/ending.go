@@ -7,48 +7,51 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 )
 
 // unfinished returns a Caveat if a run of the scenario ends before its story does. No steady load
 // has the single surges and faults, the scripts or the loads that end, so nothing else would tell.
-func unfinished(s experiments.Scenario, goals []Goal, o Options) string {
+func unfinished(s experiments.Scenario, goals []Goal, o Options) caveat.List {
 	passes := slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return ends(l, &s) || l.Open != nil && l.Open.Surges != nil })
 	strikes := slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return isOnce(f, &s) })
 	episodic := passes || strikes || slices.ContainsFunc(goals, func(g Goal) bool { return g.episodic(&s) })
 	if len(s.Loads) == 0 || !episodic {
-		return ""
+		return nil
 	}
 	judge.Follow(&s)
 	w := s.Build(sim.Options{Seed: o.Seed, Interrupted: o.Interrupted})
 	defer w.Engine.Close()
 	if w.Engine.Run(s.Window.To) != nil { // the verdict rests on this very run, so this is an interruption
-		return ""
+		return nil
 	}
 	ahead := judge.Look(w, 0)
 	if w.Engine.Run(s.Window.End()) != nil {
-		return ""
+		return nil
 	}
-	const only = "But that is about runs of %s, and at the end of one %s. A longer measure.%s shows what follows."
-	length, left := sim.FormatDuration(s.Window.Length()), judge.BacklogOf(w, 0)
+	only := func(state, key string) caveat.List {
+		return caveat.List{caveat.About(caveat.Unfinished, "measure."+key, sim.FormatDuration(s.Window.Length()), state)}
+	}
+	left := judge.BacklogOf(w, 0)
 	if left.Undone() > 0.01 {
-		return fmt.Sprintf(only, length, fmt.Sprintf("%.0f%% of the work still waits in %s", 100*left.Undone(), cmp.Or(left.System, "the systems")), "drain")
+		return only(fmt.Sprintf("%.0f%% of the work still waits in %s", 100*left.Undone(), cmp.Or(left.System, "the systems")), "drain")
 	} else if (passes || strikes) && endsFailing(w.Observe()) {
-		return fmt.Sprintf(only, length, "most requests still fail", "to")
+		return only("most requests still fail", "to")
 	}
 	for i, system := range s.Systems {
 		if o := ahead.Outlooks[i]; o.Counting && o.Metered {
-			return fmt.Sprintf(only, length, system.Name+" has not settled", "to")
+			return only(system.Name+" has not settled", "to")
 		}
 		atItsEnd := func(g Goal) bool {
 			return g.Expression.Args["system"] == system.Name && g.Expression.Measure.Name == "oversold"
 		}
 		if stocked, ok := w.Systems[i].Instance.(judge.Stocked); ok && slices.ContainsFunc(goals, atItsEnd) && !soldOut(stocked) {
-			return fmt.Sprintf(only, length, system.Name+" has not sold out", "to")
+			return only(system.Name+" has not sold out", "to")
 		}
 	}
-	return ""
+	return nil
 }
 
 // soldOut tells whether the stock of some key is used up, or nothing is sold from a stock at all.

@@ -9,6 +9,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/formula"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
 	"nines/plots/digits"
@@ -129,7 +130,7 @@ func sameTarget(a, b Goal) bool {
 
 // unfulfilled returns a Caveat if no goal is about the fulfilled share, and that of a load is
 // worse than the yield. The last few operations of any run may still wait.
-func unfulfilled(goals []Goal, s *experiments.Scenario, runs []run.Run, yield float64) string {
+func unfulfilled(goals []Goal, s *experiments.Scenario, runs []run.Run, yield float64) caveat.List {
 	for i, m := range s.Measures {
 		if !judge.IsFulfilled(m) || slices.ContainsFunc(goals, Goal.follows) {
 			continue
@@ -139,12 +140,12 @@ func unfulfilled(goals []Goal, s *experiments.Scenario, runs []run.Run, yield fl
 			yield, _ = pooled(runs, own)
 		}
 		if slices.ContainsFunc(runs, func(r run.Run) bool { return r.Quantities[i].Unknown }) {
-			return "But " + m.Text + " is unknown, as it is if nearly all work is declined."
+			return caveat.List{caveat.About(caveat.Unfulfilled, m.Text, "But "+m.Text+" is unknown, as it is if nearly all work is declined.")}
 		} else if worse(share+min(open, 0.01), yield) {
 			return onlyFulfilled(m.Text, share)
 		}
 	}
-	return ""
+	return nil
 }
 
 // pooled returns a share over all runs, and the share that still waits. Both are NaN without any operation.
@@ -159,8 +160,9 @@ func pooled(runs []run.Run, column int) (share, open float64) {
 
 func worse(fulfilled, yield float64) bool { return 1-fulfilled > 1.1*(1-yield) }
 
-func onlyFulfilled(measure string, share float64) string {
-	return fmt.Sprintf("But %s is only %s: not all work that is answered gets done.", measure, percent(share))
+func onlyFulfilled(measure string, share float64) caveat.List {
+	finding := fmt.Sprintf("But %s is only %s: not all work that is answered gets done.", measure, percent(share))
+	return caveat.List{caveat.About(caveat.Unfulfilled, measure, finding)}
 }
 
 // percent shows two digits of what is missing from a share, and more if it is near a limit.

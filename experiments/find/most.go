@@ -13,6 +13,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/year"
 )
 
@@ -31,7 +32,8 @@ type Limit struct {
 
 	LeftOut []string // faults that no goal is about: those that strike once, and rare risks if all goals are mean times or WithoutRisks is set
 	Remarks []string
-	Guesses []string // the paths of the guessed values of systems, on which the limit rests
+	Caveats caveat.List // Remarks as values; each probe has its own
+	Guesses []string    // the paths of the guessed values of systems, on which the limit rests
 
 	// Doubt says why Best or Next has only the verdict of short runs. The Status is then Undecided.
 	Doubt   string
@@ -379,10 +381,10 @@ func (c *Climb) explain(l *Limit, between []*Probe) {
 		}
 	}
 	if p = l.Best; p != nil && c.steady == nil && !p.Estimates[0].Computed {
-		p.note(uncounted{work: unfinished(*p.File.Variants[0], l.Goals, c.options)})
+		p.uncounted = joinCaveats(p.uncounted, unfinished(*p.File.Variants[0], l.Goals, c.options))
 	}
-	if p = cmp.Or(l.Best, l.Next); p != nil && p.shortcuts != nil {
-		l.Remarks = append(slices.Clip(l.Remarks), p.assumed())
+	if p = cmp.Or(l.Best, l.Next); p != nil {
+		l.remark(p.assumed()...)
 	}
 }
 
@@ -398,8 +400,11 @@ func (c *Climb) result() *Limit {
 	}
 	c.explain(&l, between)
 	for _, p := range l.Probes {
+		p.gatherCaveats()
+	}
+	for _, p := range l.Probes {
 		if next != nil && p.Status == Met && p.Value > next.Value {
-			l.Remarks = append(slices.Clip(l.Remarks), p.Settings[0].Text+" meets the goal although a lower value does not, so there may be no single limit.")
+			l.remark(caveat.About(caveat.NotMonotonic, l.Path, p.Settings[0].Text))
 			break
 		}
 	}

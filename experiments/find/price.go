@@ -8,6 +8,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/experiments/year"
@@ -19,6 +20,7 @@ type Price struct {
 	stats.Interval          // at 95%; N counts runs, and is 0 while the cost is unknown
 	Remarks        []string // what the number leaves out
 
+	remarks     caveat.List    // Remarks as values
 	bounds      stats.Interval // by which it is compared
 	byRun       []float64      // each run's part in it, for paired comparisons; nil if runs have none
 	work, looks int64
@@ -82,7 +84,8 @@ func (m *byMeasures) read(confidence float64) (p Price, fresh int64, err error) 
 	}
 	p.byRun = m.parts(r)
 	if year.HasRisks(s) {
-		p.Remarks = []string{fmt.Sprintf("The cost is measured in runs of %s, not over a year. Faults that are rarer hardly count.", sim.FormatDuration(s.Window.Length()))}
+		p.remarks = caveat.List{caveat.New(caveat.ShortCostRuns, nil, sim.FormatDuration(s.Window.Length()))}
+		p.Remarks = p.remarks.Strings()
 	}
 	return p, fresh, nil
 }

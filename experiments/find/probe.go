@@ -3,7 +3,6 @@ package find
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/platform/parallel"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -127,7 +127,7 @@ func (c *Climb) plan() {
 	if newSteadyLoad(c.options, c.file, v, c.limit.Goals, c.goals) != nil {
 		beyond = "A value must also keep up with a steady load at the mean rate."
 	}
-	c.limit.Remarks = []string{fmt.Sprintf("The answer is about runs of %s, as the scenario has them. %s", sim.FormatDuration(v.Window.Length()), beyond)}
+	c.limit.remark(caveat.New(caveat.ShortRuns, nil, sim.FormatDuration(v.Window.Length()), beyond))
 }
 
 // isOnce tells whether a fault strikes once, and not for the whole run.
@@ -302,8 +302,7 @@ func (c *Climb) judge(p *Probe) error {
 	p.requests, p.Yield, p.Estimates = all.offered/float64(p.Runs), 1-all.failing(), nil
 	o := run.Options{Seed: c.options.Seed, Replications: p.Runs}
 	r := run.NewPlan(p.File, o).SumUp(runs)
-	p.uncounted = uncounted{}
-	p.note(uncounted{work: unfulfilled(c.limit.Goals, p.File.Variants[0], runs, p.Yield), differences: run.Differences(runs)})
+	p.uncounted = unfulfilled(c.limit.Goals, p.File.Variants[0], runs, p.Yield).With(caveat.Stored(caveat.Difference, run.Differences(runs)...)...)
 	collapse := r.Variants[0].Collapse
 	metastable := collapse != nil && collapse.Tipping
 	p.setCollapse(collapse, p.Settings[0].Text)
@@ -315,7 +314,7 @@ func (c *Climb) judge(p *Probe) error {
 		early := !g.own && p.Runs < 2*steadyFirst && (c.steady == nil || g.Expression.Unit() != experiments.Share)
 		e, err := t.estimate(g, r, o, early, probeConfidence)
 		if c.steady != nil && e.Unseen > 0 { // the bound is by requests, so a remark on runs would mislead
-			e.Remarks = nil
+			e.forgetRemarks()
 		}
 		if err == nil && refutes(g, t.values) {
 			e.bounds.High = min(e.bounds.High, e.Value)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -33,7 +34,6 @@ type Estimate struct {
 	Risk           string   // the row of a year that costs most; may be empty
 	Computed       bool     // as in run.Metric: more runs tell no more
 	Remarks        []string // what the number leaves out
-	NotSimulated   string   // the one of the Remarks that names time of a year which was not simulated; may be empty
 
 	// LongRun is the verdict over a year, or under a steady load, where the number is that of
 	// shorter runs. It is empty if there is none.
@@ -42,8 +42,9 @@ type Estimate struct {
 
 	bounds      stats.Interval // by which it is judged
 	work, looks int64
-	borrowed    int64 // work minus what this goal has cost
-	caveat      uncounted
+	borrowed    int64       // work minus what this goal has cost
+	remarks     caveat.List // Remarks as values
+	caveat      caveat.List // the harm that no goal counts
 	collapse    *run.Collapse
 	waits       bool // its verdict depends on work that had not ended when the runs did
 	final       bool // no further look can decide it
@@ -71,7 +72,10 @@ type Candidate struct {
 	// NamedCollapse is Collapse with the name of the candidate in it, for an answer about several.
 	NamedCollapse string
 
-	uncounted uncounted
+	// Caveats are Caveat and all Remarks as values, the most important first.
+	Caveats caveat.List
+
+	uncounted caveat.List // Caveat as values
 	trials    []trial
 	meter     meter // nil if Price is
 }
@@ -307,10 +311,10 @@ func (s *Search) look(c *Candidate, goals []Goal) error {
 			return err
 		}
 	}
-	c.Estimates, c.uncounted = estimates, uncounted{}
+	c.Estimates, c.uncounted = estimates, nil
 	var collapse *run.Collapse
 	for _, e := range estimates {
-		c.note(e.caveat)
+		c.uncounted = joinCaveats(c.uncounted, e.caveat)
 		collapse = cmp.Or(collapse, e.collapse)
 	}
 	c.setCollapse(collapse, c.String())
@@ -357,6 +361,7 @@ func (s *Search) result() *Result {
 	r := &Result{Answer: answer(ranked, s.goals), Candidates: slices.Concat(ranked, s.invalid), Work: s.done, Skipped: s.skipped}
 	for _, c := range ranked {
 		c.Status = c.judge(s.goals)
+		c.gatherCaveats()
 	}
 	others := slices.DeleteFunc(slices.Clone(ranked), func(c *Candidate) bool { return c == r.Best || c.Estimates == nil })
 	if len(others) > 0 {
@@ -368,7 +373,8 @@ func (s *Search) result() *Result {
 	}
 	inRuns := func(g Goal) bool { return !g.Yearly && !g.own }
 	if r.Best.File != nil && slices.ContainsFunc(s.goals, inRuns) && !r.Best.Estimates[0].Computed {
-		r.Best.note(uncounted{work: unfinished(*r.Best.File.Variants[0], s.goals, s.options)})
+		r.Best.uncounted = joinCaveats(r.Best.uncounted, unfinished(*r.Best.File.Variants[0], s.goals, s.options))
+		r.Best.gatherCaveats()
 	}
 	r.Rivals = s.rivals(r.Best)
 	for i, e := range r.Best.Estimates {

@@ -233,7 +233,7 @@ func (t *bySteadyLoad) whyMissed() string {
 	if !t.differs() {
 		return goal + " is missed if the load goes on at its mean rate."
 	}
-	return strings.TrimSpace(goal + " is missed once the systems have settled. " + t.probe.assumed())
+	return t.probe.assumed().After(goal + " is missed once the systems have settled.")
 }
 
 // steadyLoad returns the check of a probe whose runs are the scenario's own, or nil.

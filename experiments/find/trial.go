@@ -10,6 +10,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/compare"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -55,7 +56,7 @@ type finding struct {
 	status      Status // empty: no more than the scenario's runs
 	why         string
 	remedy      Remedy // of an undecided one
-	caveat      uncounted
+	caveat      caveat.List
 	final       bool  // more work tells no more
 	work, spent int64 // in all, and by this check
 }
@@ -96,14 +97,14 @@ func (t *checked) look(g Goal, confidence float64) (_ Estimate, err error) {
 		t.spent += t.found.spent
 	}
 	e, f := t.last, t.found
-	if e.LongRun, e.caveat = f.status, e.caveat.join(f.caveat); f.status != Met || e.status(g) == Met {
+	if e.LongRun, e.caveat = f.status, joinCaveats(e.caveat, f.caveat); f.status != Met || e.status(g) == Met {
 		e.Why = cmp.Or(f.why, e.Why)
 	}
 	if f.remedy == LargerBudget {
 		e.Why += " A larger --budget may decide it."
 	}
 	if f.status == Missed {
-		e.Remarks = nil // they are about the number of the runs
+		e.forgetRemarks() // they are about the number of the runs
 	}
 	e.final = e.final || f.final && f.status == Undecided
 	e.work, e.borrowed = e.work+f.work, f.work-t.spent
@@ -138,7 +139,7 @@ func (t *byRuns) look(g Goal, confidence float64) (e Estimate, err error) {
 		return e, err
 	}
 	e, err = t.estimate(g, r, o, n < 4*t.least(), confidence)
-	t.waits, e.caveat = e.waits, uncounted{work: unfulfilled(t.search.goals, t.file.Variants[0], r.Runs, 1), differences: run.Differences(r.Runs)}
+	t.waits, e.caveat = e.waits, unfulfilled(t.search.goals, t.file.Variants[0], r.Runs, 1).With(caveat.Stored(caveat.Difference, run.Differences(r.Runs)...)...)
 	e.collapse = r.Variants[0].Collapse
 	return e, err
 }
@@ -218,7 +219,7 @@ func (t *byRuns) estimate(g Goal, r *run.Result, o run.Options, early bool, conf
 		t.widen(&e, g, m)
 	}
 	if m.Expression.DemandBiased(s) {
-		e.Remarks = append(e.Remarks, g.Expression.Text+" is demand-biased: clients that wait hide an outage.")
+		e.remark(caveat.About(caveat.DemandBiased, g.Expression.Text))
 	}
 	return e, nil
 }
@@ -235,8 +236,7 @@ func (t *byRuns) doubt(e *Estimate, g Goal, m run.Metric, early bool, confidence
 		return
 	}
 	e.Low, e.High = e.Value, e.Value
-	e.Remarks = append(e.Remarks, fmt.Sprintf("%s was the same in all %s runs. Up to %.2g%% of runs may differ.",
-		g.Expression.Text, words.Grouped(m.Runs), 100*judge.Unseen(m.Runs, stats.Confidence)))
+	e.remark(caveat.About(caveat.NoVariation, g.Expression.Text, words.Grouped(m.Runs), fmt.Sprintf("%.2g%%", 100*judge.Unseen(m.Runs, stats.Confidence))))
 	if unit == experiments.Share && g.Value > 0 && g.Value < 1 {
 		var requests int64
 		for _, q := range t.values {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -126,37 +127,37 @@ func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 		return Estimate{}, err
 	}
 	whole, r, strict := t.study.Result(stats.Confidence), t.result(g, stats.Confidence), t.result(g, confidence).Availability
-	e := Estimate{Unseen: r.Omitted.BadMinutes / year.Minutes, Remarks: slices.Clone(whole.Remarks), work: t.work, borrowed: t.borrowed}
+	e := Estimate{Unseen: r.Omitted.BadMinutes / year.Minutes, work: t.work, borrowed: t.borrowed}
 	e.Interval = stats.Interval{Value: r.Availability.Value, Low: r.Availability.Low, High: r.Availability.High, N: whole.Episodes, Method: whole.Method}
 	e.bounds = stats.Interval{Low: strict.Low - e.Unseen, High: strict.High}
 	if worst := r.Risks[0]; worst.BadMinutes.Value > 0 {
 		e.Risk = worst.Name
 	}
-	if whole.Losses > 0 && e.status(g) != Met { // or else the caveat is shown
-		e.Remarks = append(e.Remarks, fmt.Sprintf("%s %.3g times a year. The yield does not count that.", losesData, whole.Losses))
-	}
+	e.remark(whole.Caveats.Without(caveat.Difference)...)
 	if r.Unknown.What != "" {
-		e.NotSimulated = r.UnknownRemark()
-		e.Remarks = append(e.Remarks, e.NotSimulated)
+		e.remark(caveat.New(caveat.NotSimulated, nil, r.Unknown.What))
 	}
 	if e.final = r.Hopeless() && e.status(g) == Undecided; e.final {
 		e.Why = r.Advice
 	}
 	dry, stopped := t.runsDry()
 	if err = cmp.Or(err, stopped); dry {
-		e.LongRun, e.Why, e.Remarks, e.NotSimulated = Missed, t.dry.why, nil, ""
+		e.LongRun, e.Why = Missed, t.dry.why
+		e.forgetRemarks()
 	}
 	e.caveat = t.uncounted(whole)
 	return e, err
 }
 
-// uncounted returns the harm of a year that the goals do not count.
-func (t *byYear) uncounted(r *year.Result) uncounted {
-	u := uncounted{losses: r.Losses, differences: r.Differences}
+// uncounted returns a Caveat on the harm of a year that the goals do not count.
+func (t *byYear) uncounted(r *year.Result) (harm caveat.List) {
 	if f := r.Fulfilled; t.caveat && f != nil && worse(f.Availability.Value, r.Availability.Value) {
-		u.work = onlyFulfilled("the fulfilled share of a year", f.Availability.Value)
+		harm = onlyFulfilled("the fulfilled share of a year", f.Availability.Value)
 	}
-	return u
+	if r.Losses > 0 {
+		harm = harm.With(caveat.New(caveat.DataLoss, nil, "The design", fmt.Sprintf("about %.3g", r.Losses)))
+	}
+	return harm.With(r.Caveats.Only(caveat.Difference)...)
 }
 
 func (t *byYear) minus(other trial) stats.Interval {
@@ -231,8 +232,7 @@ func (c *Climb) overYear(p *Probe) error {
 			if err != nil {
 				return err
 			}
-			c.done, e.LongRun, e.Why = c.done+f.spent, f.status, f.why
-			p.note(f.caveat)
+			c.done, e.LongRun, e.Why, p.uncounted = c.done+f.spent, f.status, f.why, joinCaveats(p.uncounted, f.caveat)
 			spent := f.work > c.options.Work/3 || c.done+f.work > c.options.Work*3/2+year.WorkMin
 			if f.status != Undecided || f.final || spent {
 				break

@@ -13,6 +13,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/figures"
 	"nines/experiments/internal/platform/tool"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/trace"
@@ -57,7 +58,8 @@ func From(s Source) (*Page, error) {
 		Expectations: expectations(r), Numbers: numbers(r), Theory: theory(r),
 		Scenario: scenario(r.File.Tree), Commands: commands(r), Warnings: slices.Clone(r.File.DataWarnings), language: s.Language,
 	}
-	p.Conclusion, p.Caveats = p.pageLanguage().Conclusion(r), report.CaveatsIn(p.pageLanguage(), r)
+	p.Conclusion = p.pageLanguage().Conclusion(r)
+	p.SetCaveats(report.SplitCaveats(r))
 	for _, d := range s.Figures {
 		figure, err := drawing(d, s.Plots)
 		if err != nil {
@@ -73,6 +75,15 @@ func From(s Source) (*Page, error) {
 	p.Story = append(report.Reasons(r), p.Story...)
 	p.translate()
 	return p, err
+}
+
+// SetCaveats sets Caveats and MoreCaveats. Those about files are left to Warnings, which has a box for each.
+func (p *Page) SetCaveats(leading, rest caveat.List) {
+	ofFiles, l := []caveat.Code{caveat.DoubtfulData, caveat.GuessedEncoding}, p.pageLanguage()
+	p.Caveats, p.MoreCaveats = leading.Without(ofFiles...).In(l.Text), nil
+	for _, c := range rest.Without(ofFiles...) {
+		p.MoreCaveats = append(p.MoreCaveats, caveat.List{c}.In(l.Text))
+	}
 }
 
 func facts(s Source) []Fact {

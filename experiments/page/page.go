@@ -17,7 +17,8 @@ import (
 type Page struct {
 	Title        string
 	Conclusion   string   // what came out, in a sentence or two
-	Caveats      string   // what the runs have not shown
+	Caveats      string   // those that could overturn the conclusion
+	MoreCaveats  []string // the rest
 	Warnings     []string // about the files that the results depend on
 	Lesson       string   // as the scenario tells it; see Passages
 	Facts        []Fact   // that identify what was run: seed, digest, hash

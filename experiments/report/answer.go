@@ -36,7 +36,8 @@ func WriteIn(l Language, w io.Writer, r *run.Result, s Style, c Closing) error {
 	if a.nameWidth > 0 {
 		a.nameWidth += 2
 	}
-	a.conclusion()
+	leading, rest := SplitCaveats(r)
+	a.conclusion(leading)
 	a.heading()
 	a.gap()
 	a.changed()
@@ -44,6 +45,9 @@ func WriteIn(l Language, w io.Writer, r *run.Result, s Style, c Closing) error {
 	a.numbers()
 	a.resolution()
 	a.valueless()
+	for _, c := range rest {
+		a.caveats(c)
+	}
 	a.theory()
 	soFar := a.Len()
 	a.overTime()

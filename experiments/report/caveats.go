@@ -3,40 +3,53 @@ package report
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
 	"nines/sim/words"
 )
 
-// caveats says what the runs have not shown, where the conclusion or a met expectation might
-// suggest that they have. Each sort is said once, so that the answer stays short.
-func caveats(r *run.Result) []string {
-	all := []string{unstruck(r), tooFew(r), partial(r), unrecovered(r), readOnly(r)}
-	advice := "For the long run, use nines year."
-	if len(r.File.Study.Axes) > 0 {
-		advice = "For the long run, use nines sweep --year."
+// Caveats returns all that qualifies the conclusion or a met expectation, the most important first. Of what
+// the runs have not shown, each sort is named once, so that the answer stays short.
+func Caveats(r *run.Result) caveat.List {
+	var names []string
+	var ofVariants []caveat.List
+	for i := range r.Variants {
+		v := &r.Variants[i]
+		own := caveat.Stored(caveat.Difference, run.Differences(r.Of(i))...)
+		if r.File.Unrepeatable == nil {
+			own = own.With(judge.Unreached(v.Scenario)...)
+		}
+		names, ofVariants = append(names, short(v)), append(ofVariants, own)
 	}
-	if all[0] != "" || all[1] != "" {
-		all = slices.Insert(all, 2, advice)
-	}
-	if rules := skipped(r); rules != nil {
-		all = append(all, "Not judged in so long a run, unless expected: "+strings.Join(rules, "; ")+".")
-	}
-	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
+	all := slices.Concat(r.Caveats(), caveat.Across(names, ofVariants), caveat.Of(caveat.LongRun, skipped(r)))
+	return slices.Concat(all, unfulfilled(r), unstruck(r), tooFew(r), partial(r), unrecovered(r), readOnly(r)).Ranked()
 }
 
-// CaveatsIn returns the paragraph that follows the conclusion, in a language. After an author's
-// own words, it begins with the work that was answered and not done.
-func CaveatsIn(l Language, r *run.Result) string {
-	all := append(product.Brief(differences(r)), caveats(r)...)
-	if authors(r) != "" {
-		all = slices.Insert(all, 0, Unfulfilled(r))
+// SplitCaveats returns the caveats that follow the conclusion, and the rest. It leaves out unfulfilled
+// work if the conclusion begins with that, as all but an author's do.
+func SplitCaveats(r *run.Result) (leading, rest caveat.List) {
+	all := Caveats(r)
+	if authors(r) == "" {
+		all = all.Without(caveat.Unfulfilled)
 	}
-	return paragraph(l, all...)
+	return all.Split()
+}
+
+// CaveatsIn returns the paragraph that follows the conclusion, in a language.
+func CaveatsIn(l Language, r *run.Result) string {
+	leading, _ := SplitCaveats(r)
+	return leading.In(l.Text)
+}
+
+// longRunCommand is the command that shows what short runs cannot.
+func longRunCommand(r *run.Result) string {
+	if len(r.File.Study.Axes) > 0 {
+		return "nines sweep --year"
+	}
+	return "nines year"
 }
 
 // differences returns those from real products that runs have met. Each names its variants, unless all have met it.
@@ -56,17 +69,6 @@ func differences(r *run.Result) []string {
 	return all
 }
 
-// paragraph translates sentences one by one, so that an unknown one keeps no other in English.
-func paragraph(l Language, sentences ...string) (text string) {
-	for _, sentence := range sentences {
-		if text != "" && sentence != "" && !strings.HasSuffix(text, "。") {
-			text += " "
-		}
-		text += l.Text(sentence)
-	}
-	return text
-}
-
 // with names a variant or a point, if there are several.
 func with(r *run.Result, v *run.Variant) string {
 	if len(r.Variants) == 1 {
@@ -76,47 +78,47 @@ func with(r *run.Result, v *run.Variant) string {
 }
 
 // unstruck names the faults that never struck, of the variant that has the most.
-func unstruck(r *run.Result) string {
+func unstruck(r *run.Result) caveat.List {
 	most := slices.MaxFunc(r.Variants, func(a, b run.Variant) int { return len(a.Unstruck) - len(b.Unstruck) })
 	counted := func(x run.Expectation) bool { return !most.Metrics[x.Metric].Computed }
 	computed := slices.ContainsFunc(most.Metrics, func(m run.Metric) bool { return m.Computed }) && !slices.ContainsFunc(most.Expectations, counted)
 	if len(most.Unstruck) == 0 || computed {
-		return ""
+		return nil
 	}
 	where := ""
 	if slices.ContainsFunc(r.Variants, func(v run.Variant) bool { return !slices.Equal(v.Unstruck, most.Unstruck) }) {
 		where = with(r, &most)
 	}
-	return fmt.Sprintf("The %s %s never struck%s.", words.Agree(len(most.Unstruck), "fault", "faults"), words.Some(most.Unstruck, namedMax), where)
+	return caveat.Of(caveat.Unstruck, most.Unstruck, where, longRunCommand(r))
 }
 
 // readOnly names the first load whose reads have hidden an outage of its writes.
-func readOnly(r *run.Result) string {
+func readOnly(r *run.Result) caveat.List {
 	for i := range r.Variants {
 		for _, one := range r.Of(i) {
 			if one.ReadOnly != nil {
-				return fmt.Sprintf("The writes of %s were down while reads went on%s, which downtime and rto do not count: measure a load with reads: 0%%.", one.ReadOnly[0], with(r, &r.Variants[i]))
+				return caveat.Of(caveat.WriteOutage, one.ReadOnly[:1], with(r, &r.Variants[i]))
 			}
 		}
 	}
-	return ""
+	return nil
 }
 
 // tooFew names the first expectation that asks for more nines than its requests can show.
-func tooFew(r *run.Result) string {
+func tooFew(r *run.Result) caveat.List {
 	for i := range r.Variants {
 		for _, x := range r.Variants[i].Expectations {
 			if n, few := r.Variants[i].TooFew(x); few && x.Status != run.Failed {
-				return fmt.Sprintf("%s cannot show %s.", words.Count(n, "request"), x.Text)
+				return caveat.List{caveat.About(caveat.TooFewRequests, x.Text, words.Count(n, "request"), longRunCommand(r))}
 			}
 		}
 	}
-	return ""
+	return nil
 }
 
 // partial names the first measure that stands for only some of the runs: one that is unknown in
 // others and decides a rule or the conclusion, or one whose expectation is met without them.
-func partial(r *run.Result) string {
+func partial(r *run.Result) caveat.List {
 	primary := (&answer{result: r}).primary().Text
 	for i := range r.Variants {
 		v := &r.Variants[i]
@@ -130,27 +132,28 @@ func partial(r *run.Result) string {
 			switch passed := slices.ContainsFunc(v.Expectations, passes); {
 			case m.Computed || m.Runs == r.Replications || judge.IsFulfilled(e) || slices.ContainsFunc(v.Expectations, explained) && !passed:
 			case m.Unknown > 0 && (passed || judge.IsLoss(e) || e.Text == primary):
-				return fmt.Sprintf("%s is unknown in %d of %s.", e.Text, m.Unknown, of)
+				return caveat.List{caveat.About(caveat.UnknownInRuns, e.Text, fmt.Sprint(m.Unknown), of)}
 			case passed && e.Unit().Repeats():
-				return fmt.Sprintf("%s has a value in %d of %s.", e.Text, m.Runs, of)
+				return caveat.List{caveat.About(caveat.ValueInRuns, e.Text, fmt.Sprint(m.Runs), of)}
 			}
 		}
 	}
-	return ""
+	return nil
 }
 
 // unrecovered counts the runs whose yield did not come back, of the variant that has the most. A
 // median would hide them.
-func unrecovered(r *run.Result) (sentence string) {
+func unrecovered(r *run.Result) (worst caveat.List) {
 	most := int64(0)
 	for i := range r.Variants {
 		for _, m := range r.Variants[i].Metrics {
 			if n := m.Open + m.Censored; n > most && m.Expression.Measure.Name == "time-to-yield" {
-				most, sentence = n, fmt.Sprintf("The yield was not back for three steps by the end in %d of %s%s.", n, words.Count(r.Replications, "run"), with(r, &r.Variants[i]))
+				of := words.Count(r.Replications, "run") + with(r, &r.Variants[i])
+				most, worst = n, caveat.List{caveat.About(caveat.Unrecovered, m.Expression.Text, fmt.Sprint(n), of)}
 			}
 		}
 	}
-	return sentence
+	return worst
 }
 
 // skipped returns the usual rules and measures that long runs have left out.

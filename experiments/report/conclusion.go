@@ -8,19 +8,27 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/run"
 	"nines/sim/words"
 )
 
 // conclusion prints what came out.
-func (a *answer) conclusion() {
+func (a *answer) conclusion(leading caveat.List) {
 	for line := range strings.SplitSeq(a.language.Wrap(a.language.Conclusion(a.result), a.style.Columns()), "\n") {
 		a.line("%s", a.style.paint(bold, strings.TrimRight(line, " ")))
 	}
-	if caveats := CaveatsIn(a.language, a.result); caveats != "" {
-		for line := range strings.SplitSeq(a.language.Wrap(caveats, a.style.Columns()), "\n") {
-			a.line("%s", line)
-		}
+	a.caveats(leading...)
+}
+
+// caveats prints some as one paragraph.
+func (a *answer) caveats(some ...caveat.Caveat) {
+	if len(some) == 0 {
+		return
+	}
+	text := caveat.List(some).In(a.language.Text)
+	for line := range strings.SplitSeq(a.language.Wrap(text, a.style.Columns()), "\n") {
+		a.line("%s", line)
 	}
 }
 
@@ -33,7 +41,7 @@ func Conclusion(r *run.Result) string { return ConclusionIn(English{}, r) }
 // ConclusionIn is like Conclusion, with each sentence translated by the Text of a language.
 func ConclusionIn(l Language, r *run.Result) string {
 	if said := authors(r); said != "" {
-		return paragraph(l, append(collapsed(r), said)...)
+		return caveat.Paragraph(l.Text, append(collapsed(r), said)...)
 	}
 	a := &answer{result: r}
 	primary := a.primary()
@@ -41,11 +49,12 @@ func ConclusionIn(l Language, r *run.Result) string {
 	if !ok {
 		said = a.compared(primary)
 	}
-	work := Unfulfilled(r)
-	if strings.HasPrefix(work, strings.TrimSuffix(said, ".")) {
+	work := unfulfilled(r)
+	saysOnlyThePrimary := !ok && len(r.Variants) == 1 && a.meanwhile(primary) == ""
+	if saysOnlyThePrimary && work != nil && work[0].Parts[0] == primary.Text { // the caveat begins with the same number
 		said = ""
 	}
-	return paragraph(l, append(collapsed(r), work, said)...)
+	return caveat.Paragraph(l.Text, append(collapsed(r), work.After(""), said)...)
 }
 
 // authors returns what the author of the scenario says; empty if there is nothing, or

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 )
@@ -23,7 +24,9 @@ type Document struct {
 	Unanswered   []Unanswered  `json:"unanswered,omitempty"`
 	Results      string        `json:"results"` // the folder
 
-	Caveats     []string `json:"caveats,omitempty"`     // work that was answered and not done, and what the runs have not shown
+	RankedCaveats caveat.List `json:"rankedCaveats,omitempty"`
+
+	Caveats     []string `json:"caveats,omitempty"`     // their sentences, but for Differences
 	Differences []string `json:"differences,omitempty"` // from real products, that runs have met
 	Skipped     []string `json:"skipped,omitempty"`     // usual rules and measures that long runs leave out
 	Strict      bool     `json:"strict,omitempty"`
@@ -130,12 +133,11 @@ type Expectation struct {
 // NewDocument collects what came out of a scenario's runs; folder is where the
 // results lie.
 func NewDocument(r *run.Result, folder string) *Document {
+	caveats := Caveats(r)
 	d := &Document{
 		Scenario: r.File.Name, Seed: Seed(r.Seed), Digest: Digest(r.Digest), Events: r.Events,
-		Results: folder, Expectations: []Expectation{}, Caveats: caveats(r), Differences: differences(r), Skipped: skipped(r), Strict: r.Strict, Collapses: collapses(r),
-	}
-	if work := Unfulfilled(r); work != "" {
-		d.Caveats = slices.Insert(d.Caveats, 0, work)
+		Results: folder, Expectations: []Expectation{}, Skipped: skipped(r), Strict: r.Strict, Collapses: collapses(r),
+		RankedCaveats: caveats, Caveats: caveats.Without(caveat.Difference).Sentences(), Differences: differences(r),
 	}
 	for i := range r.Variants {
 		v := &r.Variants[i]

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -31,17 +32,21 @@ func shortfall(v *run.Variant, work run.Metric) (yield run.Metric, gap float64) 
 
 // Unfulfilled says in a sentence where the answers hide the most work that was not done. It is
 // empty if they hide none.
-func Unfulfilled(r *run.Result) (sentence string) {
+func Unfulfilled(r *run.Result) string { return unfulfilled(r).After("") }
+
+// unfulfilled is Unfulfilled as a caveat. Its parts are the yield and the measure of the work.
+func unfulfilled(r *run.Result) (worst caveat.List) {
 	widest := 0.0
 	for i := range r.Variants {
 		v := &r.Variants[i]
 		for _, work := range v.Metrics {
 			if yield, gap := shortfall(v, work); gap > widest {
-				widest, sentence = gap, words.Capital(yield.Expression.Clause(plain(yield)))+with(r, v)+", but "+fate(work, r.Replications)+"."
+				finding := words.Capital(yield.Expression.Clause(plain(yield))) + with(r, v) + ", but " + fate(work, r.Replications) + "."
+				widest, worst = gap, caveat.Of(caveat.Unfulfilled, []string{yield.Expression.Text, work.Expression.Text}, finding)
 			}
 		}
 	}
-	return sentence
+	return worst
 }
 
 // fate says what became of the work.

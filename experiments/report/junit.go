@@ -56,6 +56,9 @@ func (d *Document) JUnit() []byte {
 		suite := junitSuite{Name: strings.TrimSuffix(name+"."+v.name, "."), Properties: []junitProperty{
 			{"seed", fmt.Sprint(uint64(d.Seed))}, {"digest", fmt.Sprintf("%016x", uint64(d.Digest))},
 		}}
+		for _, c := range d.RankedCaveats {
+			suite.Properties = append(suite.Properties, junitProperty{"caveat." + string(c.Code), c.String()})
+		}
 		for _, x := range v.expectations {
 			suite.add(x, v.verdicts)
 		}

@@ -1,12 +1,13 @@
 package results
 
 import (
+	"cmp"
 	"maps"
-	"strings"
 	"time"
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/run"
 )
@@ -31,12 +32,7 @@ type Manifest struct {
 
 // encodingWarning returns the warning that is about the scenario's own file, or "".
 func encodingWarning(file *experiments.File) string {
-	for _, warning := range file.DataWarnings {
-		if strings.HasPrefix(warning, file.BaseName()+": ") {
-			return warning
-		}
-	}
-	return ""
+	return cmp.Or(file.Caveats.Only(caveat.GuessedEncoding).Warnings()...)
 }
 
 // Request is what was asked for: all that the runs depend on.

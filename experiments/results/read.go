@@ -13,6 +13,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/internal/platform/tool"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/sim"
@@ -174,6 +175,10 @@ func (s *Stored) decode(registry *experiments.Registry) error {
 	}
 	if w := document.Printable(m.EncodingWarning); w != "" {
 		file.Remarks, file.Warnings, file.DataWarnings = append(file.Remarks, w), append(file.Warnings, w), append(file.DataWarnings, w)
+		file.Caveats = file.Caveats.With(caveat.New(caveat.GuessedEncoding, nil, w))
+	}
+	if s.summary != nil { // scenario.yaml does not tell which keys were written, nor how another version read a file
+		file.Caveats = s.summary.RankedCaveats.OfScenario()
 	}
 	file.Name = m.Scenario.Name
 	o := run.Options{Seed: uint64(m.Seed), Study: m.Study}

@@ -11,6 +11,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/platform/tool"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/run"
 )
@@ -42,6 +43,7 @@ type ShardManifest struct {
 	EncodingWarning    string         `json:"encodingWarning,omitempty"`
 	Remarks            []string       `json:"remarks,omitempty"`
 	Warnings           []string       `json:"warnings,omitempty"`
+	Caveats            caveat.List    `json:"caveats,omitempty"` // the Warnings as values
 }
 
 // Typed is how a sweep was asked for, so that a merge can say how to repeat it.
@@ -122,7 +124,7 @@ func (f *Folder) shardManifest() ShardManifest {
 	whole, file := f.manifest(new(run.Result)), f.Plan.File
 	m := ShardManifest{
 		Format: shardOfRuns, Shard: f.Shard, Sweep: whole.Request, Program: f.Program, Typed: f.Typed, Files: maps.Clone(f.files), Host: whole.Host,
-		ConclusionWithheld: whole.ConclusionWithheld, EncodingWarning: whole.EncodingWarning, Remarks: file.Remarks, Warnings: file.Warnings,
+		ConclusionWithheld: whole.ConclusionWithheld, EncodingWarning: whole.EncodingWarning, Remarks: file.Remarks, Warnings: file.Warnings, Caveats: file.Caveats,
 	}
 	if f.Year != "" {
 		m.Format = shardOfYears
@@ -154,6 +156,9 @@ func (m *ShardManifest) restore(file *experiments.File) {
 		file.Changed = append(file.Changed, document.Change{Path: c.Path, Before: node(c.Before), After: node(c.After)})
 	}
 	file.Remarks, file.Warnings = m.Remarks, m.Warnings
+	if hasOnlySentences := m.Warnings != nil && m.Caveats == nil; !hasOnlySentences {
+		file.Caveats = m.Caveats
+	}
 }
 
 // completeShard is the error of going on where a complete shard lies, or nil if there is none.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -21,6 +22,7 @@ type storedSummary struct {
 	Variants, Points []storedPoint
 	Expectations     []report.Expectation
 	Strict           bool
+	RankedCaveats    caveat.List
 
 	byName    map[string]*storedPoint
 	byVariant map[string][]*storedPoint

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim"
 	"nines/sim/words"
 )
@@ -44,6 +45,20 @@ func (r *Result) Unsent() (warnings []string) {
 		warnings = words.Once(warnings, fmt.Sprintf("no message of the kind %q was sent in the first run; %s", kind, hint))
 	}
 	return warnings
+}
+
+// Caveats returns those of the scenario, and the warnings of Unsent. Package report adds what the runs have not shown.
+func (r *Result) Caveats() caveat.List {
+	all := r.File.Caveats.Without(caveat.TooManyOperations) // report names what was left out
+	for i := range min(len(r.Variants), observedMax) {
+		if len(r.Runs) == 0 || r.Of(i)[0].Events > repeatedMax { // merged shards could not tell, and must give the same list
+			return all
+		}
+	}
+	for _, warning := range r.Unsent() {
+		all = all.With(caveat.New(caveat.UnsentMessage, nil, warning))
+	}
+	return all
 }
 
 // repeatedMax is how many events a run may have to be made again for a warning: a second or two.

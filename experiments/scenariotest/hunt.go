@@ -10,7 +10,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/hunt"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/verdicts/caveat"
 )
 
 // Hunt runs a scenario in so many worlds, each with other faults at other times, and fails if one
@@ -43,7 +43,7 @@ func Hunt(t *testing.T, registry *experiments.Registry, text string, worlds uint
 		return
 	}
 	if ran[0].Skipped != nil {
-		t.Log(judge.SkippedSentence("hunt", ran[0].Skipped))
+		t.Log(caveat.New(caveat.RulesNotHunted, ran[0].Skipped).Statement())
 	}
 	for _, r := range untested(ran) {
 		t.Errorf("%s could be judged in only %d of %d worlds: try a longer run, or more operations", r.Text, r.Judged, r.Worlds)

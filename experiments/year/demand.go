@@ -2,11 +2,13 @@ package year
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/param"
 	"nines/sim"
@@ -58,24 +60,37 @@ func (s *Study) setStage() error {
 		}
 		switch {
 		case l.Flood && !d.lasts:
-			s.remark("The flood %s is left out, because it has no rate. Write it as a surge with every.", l.Name)
+			s.remark(caveat.About(caveat.FloodWithoutRate, l.Name))
 		case s.Loads != nil && !slices.Contains(s.Loads, l.Name), s.Loads == nil && l.Flood:
 		case mean > 0:
 			d.counted, d.mean, s.rate, s.lag = true, mean, s.rate+mean, max(s.lag, l.Deadline)
 			s.remarkOnClients(l, mean)
 		default:
-			s.remark("The requests of %s are not counted, because it is not an open load that lasts.", l.Name)
+			s.remark(caveat.About(caveat.LoadNotCounted, l.Name))
 		}
 	}
 	if slices.ContainsFunc(s.scenario.Measures, func(e experiments.Expression) bool { return e.Measure.Name == "harvest" }) {
-		s.remark("The harvest is not judged: an answer that lacks optional parts counts as a success.")
+		s.remark(caveat.New(caveat.HarvestNotJudged, nil))
 	}
 	if s.rate == 0 {
 		return refuse("a year counts the requests of open loads that last for the whole run, and there is none; write one with open: 50/s")
 	}
+	s.remarkOnUnreached()
 	s.setMeasures()
 	s.sold = make([]stockUse, len(stage.Systems))
 	return nil
+}
+
+// remarkOnUnreached goes by the users who ask all year. A script that fills a store does not make it needed.
+func (s *Study) remarkOnUnreached() {
+	users := *s.scenario
+	users.Loads = nil
+	for i, l := range s.scenario.Loads {
+		if d := s.demands[i]; d.counted || d.lasts && !l.Flood {
+			users.Loads = append(users.Loads, l)
+		}
+	}
+	s.remark(judge.Unreached(&users)...)
 }
 
 // setMeasures has the episodes count losses, judge the rules, and follow the work where that matters.
@@ -87,7 +102,7 @@ func (s *Study) setMeasures() {
 		if losses := judge.Losses(&p); losses != nil {
 			s.losses, stage.Recorded = append(s.losses, losses...), append(stage.Recorded, p.Name)
 		} else if p.Kind.Judgeable() {
-			s.remark("The system %s counts as never losing data, because the kind %s has no measure lost.", p.Name, p.Kind.Kind)
+			s.remark(caveat.About(caveat.NoLossMeasure, p.Name, p.Kind.Kind))
 		}
 	}
 	stage.Measures = slices.Clone(s.losses)
@@ -118,7 +133,7 @@ func (s *Study) takeOver(load int) (mean float64) {
 		more := 1 + float64((one.Times-1)*one.For.Seconds())/one.Every.Seconds()
 		switch {
 		case one.Every == 0:
-			s.remark("A surge of %s is left out, because it has no rate (every).", l.Name)
+			s.remark(caveat.About(caveat.SurgeWithoutRate, l.Name))
 		case one.Every <= brief:
 			open.Surges, d.rate, s.beat = append(open.Surges, one), float64(d.rate*more), max(s.beat, one.Every)
 		default:
@@ -221,6 +236,6 @@ func (w *watch) turn() (d time.Duration) {
 func (s *Study) remarkOnClients(l *experiments.Load, rate float64) {
 	const seldom = 5 // seconds between two requests of a client
 	if clients := float64(cmp.Or(l.Users, 100)); clients > 1 && clients/rate >= seldom && len(s.stage.Askable(l)) > 1 {
-		s.remark("Each of the %g clients of %s asks only every %.0f s, and finds out by itself that a machine is down. To see the failover alone, give the load users: 1.", clients, l.Name, clients/rate)
+		s.remark(caveat.About(caveat.SparseClients, l.Name, fmt.Sprint(clients), fmt.Sprintf("%.0f", clients/rate)))
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 	"nines/sim/dist"
@@ -84,12 +85,12 @@ func (s *Study) probe() error {
 		silent = append(silent, fmt.Sprintf("%s (kind %s)", name, s.stage.System(name).Kind.Kind))
 	}
 	if s.silent = words.List(silent, "and"); silent != nil && s.Watch == 0 {
-		s.remark("The system %s does not say until when it can change by itself. Implement experiments.Settling, or say with --watch how long it needs.", s.silent)
+		s.remark(caveat.About(caveat.NoOutlook, s.silent))
 	} else if silent != nil {
-		s.remark("The system %s does not say until when it can change by itself. The result holds only if it needs at most %s.", s.silent, sim.FormatDuration(s.Watch))
+		s.remark(caveat.About(caveat.AssumedSettling, s.silent, sim.FormatDuration(s.Watch)))
 	}
 	if s.rate < 1 {
-		s.remark("The load has less than one request a second. If the real load is higher, write that: a thin load gives another number.")
+		s.remark(caveat.New(caveat.ThinLoad, nil))
 	}
 	o, err := w.close()
 	s.did(o.work)
@@ -106,7 +107,7 @@ func (s *Study) watchNormal() error {
 		var gentle faultFree
 		if gentle, err = s.warmOnce(min(plain.warmUp, 10*s.shortest)); gentle.normal.share() < plain.normal.share()/2 {
 			plain = gentle
-			s.remark("The system does not get going with empty caches at the full load. Episodes begin after the load has been raised slowly.")
+			s.remark(caveat.New(caveat.ColdStart, nil))
 		}
 	}
 	s.faultFree = plain

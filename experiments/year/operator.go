@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim"
 )
 
@@ -37,7 +38,7 @@ func (s *Study) findOperator(w *experiments.World) {
 			s.mistakes[f] = chance
 			s.scrapes, s.paging = operator.Times()
 		} else if can && f.IsAlways(s.scenario.Window) {
-			s.remark("The operator does not end %s, because a fault without a rate and an end is a condition of the whole year.", f.Name)
+			s.remark(caveat.About(caveat.NotRescued, f.Name))
 		}
 	}
 }

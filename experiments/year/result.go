@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/stats"
 	"nines/sim/dist"
 
@@ -56,6 +57,9 @@ type Result struct {
 
 	Differences []string `json:"differences,omitempty"` // from real products, that episodes have met
 
+	// Caveats are the Remarks and Differences as values. Fulfilled has none of its own.
+	Caveats caveat.List `json:"rankedCaveats,omitempty"`
+
 	Skipped      float64 `json:"skippedMinutes,omitempty"` // of all episodes, that were not simulated at the full load
 	Work         int64   `json:"work,omitempty"`           // that was done
 	WorkToDecide int64   `json:"workToDecide,omitempty"`   // a rough guess; 0 if the goal is decided, or no budget helps
@@ -77,7 +81,7 @@ const UnknownNote = "Not simulated: "
 
 // UnknownRemark says in a sentence what is unknown.
 func (r *Result) UnknownRemark() string {
-	return UnknownNote + r.Unknown.What + ". The interval allows for the worst in that time."
+	return caveat.New(caveat.NotSimulated, nil, r.Unknown.What).String()
 }
 
 // Risk is one row of a result. A row of faults that meet has only what the meeting adds. That
@@ -130,6 +134,8 @@ func (s *Study) Result(confidence float64) *Result {
 			r.Differences = product.Union(r.Differences, row.episodes[i].differences)
 		}
 	}
+	_, stocks := s.scarcest()
+	r.Caveats = slices.Concat(s.remarks, stocks, caveat.Stored(caveat.Difference, r.Differences...)).Ranked()
 	for i := range s.Rules {
 		r.Rules = append(r.Rules, s.verdict(i, confidence))
 	}
@@ -144,7 +150,7 @@ func (s *Study) result(confidence float64) *Result {
 	_, stocks := s.scarcest()
 	result := &Result{
 		Goal: s.Goal, Budget: s.budget(), BadMinutes: bad, Availability: Estimate{good(bad.Value), good(bad.High), good(bad.Low)},
-		Method: "stratified jackknife, t corrected for skewness", Remarks: slices.Concat(s.remarks, stocks), Work: s.Work(),
+		Method: "stratified jackknife, t corrected for skewness", Remarks: s.remarks.With(stocks...).Strings(), Work: s.Work(),
 	}
 	result.Omitted.BadMinutes, result.Unknown.BadMinutes = stats.Round(min(t.unseen, Minutes-bad.High)), stats.Round(min(t.more, Minutes-bad.Value))
 	result.OmittedIsCalm, result.LossInterval = t.calm, s.lossInterval(s.rows, confidence)

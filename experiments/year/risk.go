@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/nodes"
 	"nines/sim"
 	"nines/sim/dist"
-	"nines/sim/words"
 )
 
 // Minutes is the length of a year of 365.25 days.
@@ -94,13 +94,13 @@ func (s *Study) findRisks() error {
 				"such as {kill: each(web), life: exponential(1d), repair: 5s}", f.Name)
 		case !counts && f.IsAlways(s.scenario.Window):
 			if judge.HarmOutlook(f, 0).Counting {
-				s.remark("The fault %s begins anew in each episode, so its harm does not build up over the year. Give it a rate and an end, or say with --watch how long it needs.", f.Name)
+				s.remark(caveat.About(caveat.FaultRestarts, f.Name))
 			}
 			s.stage.Faults = append(s.stage.Faults, *f)
 		case !counts && f.Until != 0:
-			s.remark("The fault %s is left out, because it stops coming (until).", f.Name)
+			s.remark(caveat.About(caveat.FaultThatEnds, f.Name))
 		case !counts:
-			s.remark("The fault %s is left out, because it has no rate (life or every).", f.Name)
+			s.remark(caveat.About(caveat.FaultWithoutRate, f.Name))
 		case !ends && !f.Kind.Instant || math.IsInf(length, 1):
 			return refuse("the fault %s never ends, or its mean length is infinite; a year has no number without repair, such as repair: exponential(1h)", f.Name)
 		case length/1e9 > 10*seconds:
@@ -137,7 +137,7 @@ func (s *Study) remarkOnSpared(w *experiments.World) {
 		}
 	}
 	if spared != nil {
-		s.remark("Failures that begin in %s are left out, because no risk is aimed there.", words.List(spared, "and"))
+		s.remark(caveat.New(caveat.NoFailureRate, spared))
 	}
 }
 
@@ -182,16 +182,16 @@ func (s *Study) checkRisks() error {
 			return refuse("the fault %s strikes more than %d times before its first strike is over; make it shorter or rarer", r.Name, overlapMax)
 		}
 		if r.Target.Each && s.isOfPlaces(r.Target.Groups[0]) {
-			s.remark("In %s, each machine fails by itself. For the loss of a whole site, write a fault for each site, without each().", r.Name)
+			s.remark(caveat.About(caveat.IndependentFailures, r.Name))
 		}
 		if r.longTail {
-			s.remark("A few repairs of %s are extremely long. Faults that meet them may cost more than the interval says.", r.Name)
+			s.remark(caveat.About(caveat.LongRepairs, r.Name))
 		}
 		if _, disks := r.Harm.(experiments.Repaired); disks {
-			s.remark("Losses after %s are rare, so episodes may not show them. For their chance, use P(loss) with nines run.", r.Name)
+			s.remark(caveat.About(caveat.RareLosses, r.Name))
 		}
 		if r.Kind.Instant {
-			s.remark("The damage of %s may stay until much later faults. Each episode begins without it.", r.Name)
+			s.remark(caveat.About(caveat.LatentDamage, r.Name))
 		}
 		if !(r.perYear > 0 && r.perYear < math.Inf(1)) {
 			return refuse("the fault %s has no rate: it hits nobody, or the mean time between its strikes is zero or infinite", r.Name)
@@ -235,6 +235,4 @@ func newRisk(f *experiments.Fault, w *experiments.World) *risk {
 
 func span(seconds float64) time.Duration { return time.Duration(dist.Saturate(seconds * 1e9)) }
 
-func (s *Study) remark(format string, args ...any) {
-	s.remarks = words.Once(s.remarks, fmt.Sprintf(format, args...))
-}
+func (s *Study) remark(some ...caveat.Caveat) { s.remarks = s.remarks.With(some...) }

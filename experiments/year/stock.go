@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 	"nines/workloads/measure"
@@ -78,12 +79,12 @@ func (a stockUse) covered() float64 {
 
 // scarcest returns the least share of its demand that any stock covers, and a remark on each
 // stock that does not outlast the year.
-func (s *Study) scarcest() (least float64, remarks []string) {
+func (s *Study) scarcest() (least float64, remarks caveat.List) {
 	least = 1
 	for i, sold := range s.sold {
 		if covered := sold.covered(); covered < 1 {
 			least = min(least, covered)
-			remarks = append(remarks, fmt.Sprintf(judge.StockNote+"stock, but that of %s may cover only %.2g%% of a year's demand.", s.stage.Systems[i].Name, min(100*covered, 99)))
+			remarks = append(remarks, caveat.About(caveat.ScarceStock, s.stage.Systems[i].Name, fmt.Sprintf("%.2g%%", min(100*covered, 99))))
 		}
 	}
 	return least, remarks

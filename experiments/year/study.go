@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim"
 	"nines/sim/dist"
 )
@@ -51,7 +52,7 @@ type Options struct {
 type Study struct {
 	Options
 	scenario, stage *experiments.Scenario
-	remarks         []string
+	remarks         caveat.List
 
 	demands []demand            // one for each load
 	surges  []experiments.Fault // that are risks

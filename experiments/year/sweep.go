@@ -133,7 +133,7 @@ func (w *sweep) open(i int, scenario *experiments.Scenario) error {
 		w.model.remarks = slices.Clone(s.remarks[own:])
 	} else {
 		m := w.model
-		s.Options, s.faultFree, s.leadership, s.shallow, s.remarks = m.Options, m.faultFree, m.leadership, m.shallow, append(s.remarks, m.remarks...)
+		s.Options, s.faultFree, s.leadership, s.shallow, s.remarks = m.Options, m.faultFree, m.leadership, m.shallow, s.remarks.With(m.remarks...)
 		s.leaderRisks = nil
 		for _, one := range m.leaderRisks {
 			r := s.riskOf(one.risk)

@@ -12,6 +12,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
 	"nines/experiments/internal/importer/input"
+	"nines/experiments/internal/verdicts/caveat"
 )
 
 // Options say what besides the sources goes into a scenario.
@@ -96,7 +97,7 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	out.describe(m, tree.Get("systems"))
 	out.entries, out.calls = d.entries, m.Requests()
 	if out.file != nil {
-		out.Warnings = slices.DeleteFunc(slices.Clone(out.file.Warnings), func(text string) bool { return strings.Contains(text, "the scenario guesses") })
+		out.Warnings = out.file.Caveats.Without(caveat.Guessed).Warnings()
 	}
 	return out, nil
 }

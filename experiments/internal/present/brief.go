@@ -4,8 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"nines/experiments"
 	"nines/experiments/find"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/year"
 	"nines/sim/words"
@@ -18,6 +19,7 @@ type Brief struct {
 	Headline string
 	Rows     []BriefRow
 	Notes    []string
+	Caveats  caveat.List // ranked; neither Headline nor Notes has them
 }
 
 // BriefRow is a loss, a risk or a bottleneck.
@@ -32,7 +34,7 @@ type BriefRow struct {
 
 // SpofBrief leaves out the losses that do no harm.
 func SpofBrief(r *spof.Result, whole bool) Brief {
-	b := Brief{Gist: "No single point of failure", Headline: product.After(weakness(r), r.Differences), Notes: notesOn(r)}
+	b := Brief{Gist: "No single point of failure", Headline: weakness(r), Caveats: spofCaveats(r), Notes: notesOn(r)}
 	switch partly := r.Singles(spof.Degrades); {
 	case r.Status == spof.Found:
 		b.Gist = words.Agree(len(r.Points), "Single point: ", "Single points: ") + lossNames(r.Singles(spof.Stops), 4)
@@ -89,7 +91,7 @@ func YearBrief(y OneYear) Brief {
 	if !y.Interrupted {
 		b.Notes = slices.Concat(b.Notes, rangeNotes(judged[0]), yearNotes(judged[0], judged, unit))
 	}
-	b.Notes = append(b.Notes, slices.DeleteFunc(slices.Clone(r.Remarks), isOfStock)...)
+	b.Caveats = yearCaveats([]OneYear{y})
 	return b
 }
 
@@ -122,8 +124,10 @@ func MostBrief(known *find.Limit, whole bool) Brief {
 	if at := c.Bottleneck; at != nil && at.Utilisation >= busyHigh {
 		b.Rows = []BriefRow{{System: at.System, Name: resource(*at), Says: fmt.Sprintf("busy %.0f%% of the time at %s", 100*at.Utilisation, c.value(c.Best))}}
 	}
+	c.Qualify(new(experiments.File))
+	b.Caveats = c.RankedCaveats.Only(caveat.Unreached)
 	if whole {
-		b.Headline, b.Notes = c.Headline(), c.notes(false)
+		b.Headline, b.Notes, b.Caveats = c.Headline(), c.notes(false), c.RankedCaveats
 	}
 	if c.isUnexplained() {
 		b.Headline += " " + uncounted

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/stats"
 	"nines/experiments/year"
@@ -36,6 +37,8 @@ type Curves struct {
 	Axes     []CurveAxis `json:"axes"` // that tell points apart; the answer is about the first
 	Points   []YearPoint `json:"points"`
 	Results  string      `json:"results,omitempty"` // the folder; not in its own file
+
+	RankedCaveats caveat.List `json:"rankedCaveats,omitempty"` // of all points
 }
 
 // CurvesFile holds the Curves in their folder.
@@ -61,6 +64,7 @@ func NewCurves(file *experiments.File, points []YearPoint) *Curves {
 	if free == nil {
 		c.Axes = []CurveAxis{c.variantAxis(file)}
 	}
+	c.Qualify(file)
 	return c
 }
 
@@ -137,6 +141,9 @@ func ReadCurves(folder Folder) (*Curves, error) {
 	if len(c.Axes) == 0 || slices.ContainsFunc(c.Axes, func(a CurveAxis) bool { return !a.fits(c.Points) || a.Path == "" && len(c.Axes) > 1 }) {
 		return nil, damaged(CurvesFile, "its axes do not fit its points")
 	}
+	if c.RankedCaveats == nil {
+		c.Qualify(new(experiments.File))
+	}
 	return c, nil
 }
 
@@ -164,6 +171,7 @@ func (c *Curves) Only(variant string) *Curves {
 	if c.Axes[0].Path == "" {
 		only.Axes[0] = only.variantAxis(new(experiments.File))
 	}
+	only.Qualify(&experiments.File{Caveats: c.RankedCaveats.OfScenario()})
 	return &only
 }
 

@@ -111,7 +111,7 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 		f.Title, f.Caption = title, c.answer(lead)+" "
 	} else {
 		first, others := lead.sentences(c.unit())
-		f.Title, f.Caption = first, strings.TrimLeft(c.qualified(others)+" ", " ")
+		f.Title, f.Caption = first, strings.TrimLeft(others+" ", " ")
 	}
 	var points []YearPoint
 	for _, v := range lines {
@@ -120,6 +120,9 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 		if faults := v.faults(); faults != nil && v.Name != lead.Name {
 			f.Caption += v.Name + " " + words.List(faults, "and") + ". "
 		}
+	}
+	if len(c.RankedCaveats) > 0 {
+		f.Caption += c.RankedCaveats[0].Statement() + " "
 	}
 	f.Caption += "Open markers add to the interval what failures could cost that no episode has shown."
 	if slices.ContainsFunc(points, YearPoint.onlyBounded) {
@@ -231,6 +234,6 @@ func (c *Curves) heatmap(points []YearPoint) plots.Heatmap {
 		}
 		f.Cells = append(f.Cells, cell)
 	}
-	f.Caption = strings.Join(caption, " ")
+	f.Caption = withFirstCaveat(strings.Join(caption, " "), c.RankedCaveats)
 	return f
 }

@@ -8,8 +8,6 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/product"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/plots/digits"
 	"nines/sim/words"
@@ -27,7 +25,7 @@ const (
 func (c *Curves) Tell(p *Page) {
 	all := c.curves(c.Axes[0])
 	first := slices.SortedStableFunc(slices.Values(all), byInterest)[:min(len(all), curvesShown)]
-	p.Heading(p.Wrap(c.answer(first[0]), p.Style.Width))
+	p.Heading(p.Wrap(firstParagraph(c.answer(first[0]), c.RankedCaveats), p.Style.Width))
 	for _, v := range first[1:] {
 		p.Verbatim(p.Wrap(v.answer(c.unit()), p.Style.Width))
 	}
@@ -40,26 +38,13 @@ func (c *Curves) Tell(p *Page) {
 		all = first
 	}
 	p.curveTable(all, values)
-	for _, note := range notes {
-		p.Verbatim(p.Wrap(note, p.Style.Width))
-	}
-}
-
-// qualified adds to some sentences the differences from real products that any point has met.
-func (c *Curves) qualified(text string) string {
-	var differences []string
-	for _, p := range c.Points {
-		if p.Result != nil {
-			differences = product.Union(differences, p.Differences)
-		}
-	}
-	return product.After(text, differences)
+	p.notes(notes)
 }
 
 // answer is that of a line, or that of the year command if only the variants differ.
 func (c *Curves) answer(v curve) string {
 	if v.axis.Path != "" || len(v.known) == 0 {
-		return c.qualified(v.answer(c.unit()))
+		return v.answer(c.unit())
 	}
 	var years []OneYear
 	for k, p := range v.points {
@@ -158,7 +143,7 @@ func (p YearPoint) cell() string {
 // notes explain the table, and say each thing once that its numbers leave out.
 func (c *Curves) notes() []string {
 	var marks [len(standings)]string
-	var unseen, losses float64
+	var unseen float64
 	var cheapest YearPoint
 	var where string
 	for _, p := range c.Points {
@@ -168,7 +153,7 @@ func (c *Curves) notes() []string {
 		if s := p.standing(); p.Goal > 0 {
 			marks[s] = "; " + standingMarks[s] + " " + standings[s]
 		}
-		if losses = max(losses, p.Losses); p.Judged().Omitted.BadMinutes > unseen {
+		if p.Judged().Omitted.BadMinutes > unseen {
 			unseen, where = p.Judged().Omitted.BadMinutes, " ("+c.called(p)+")"
 		}
 		if missed, _ := p.Verdict(); !missed && p.Advice != "" && (cheapest.Result == nil || cmp.Or(p.WorkToDecide, math.MaxInt64) < cmp.Or(cheapest.WorkToDecide, math.MaxInt64)) {
@@ -182,10 +167,7 @@ func (c *Curves) notes() []string {
 	if sources := references(c.Points); sources != "" {
 		notes = append(notes, "ref.: "+sources+".")
 	}
-	if losses > 0 {
-		notes = append(notes, fmt.Sprintf("Acknowledged data is lost up to %s times a year. The minutes do not count that.", rough(losses)))
-	}
-	if notes = append(notes, c.remarks()...); cheapest.Result != nil {
+	if notes = slices.Concat(notes, c.remarks(), laterCaveats(c.RankedCaveats)); cheapest.Result != nil {
 		notes = append(notes, c.called(cheapest)+": "+cheapest.Advice)
 	}
 	return notes
@@ -216,13 +198,7 @@ func (p YearPoint) remarks() (all []string) {
 			all = append(all, strings.TrimSpace(fmt.Sprintf("The rule %s is %s. %s", r.Text, goalWord(1, r.Met, r.Missed), r.Why)))
 		}
 	}
-	if p.Judged().Unknown.What != "" {
-		all = append(all, p.Judged().UnknownRemark())
-	}
-	if p.SkippedRules != nil {
-		all = append(all, judge.SkippedSentence("year", p.SkippedRules))
-	}
-	return slices.Concat(all, rangeNotes(p.OneYear), p.Remarks)
+	return append(all, rangeNotes(p.OneYear)...)
 }
 
 // called names a point in short: "three at 30 days".

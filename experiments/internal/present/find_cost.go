@@ -90,5 +90,5 @@ func costNotes(r *find.Result, chosen *find.Candidate) (notes []string) {
 	if r.Open != nil && r.Open.Unpriced() {
 		notes = append(notes, "The budget did not suffice to measure the cost of every design. Any that is unknown may be the lowest.")
 	}
-	return append(notes, chosen.Price.Remarks...)
+	return notes
 }

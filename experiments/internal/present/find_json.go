@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/find"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/stats"
 )
@@ -31,6 +32,8 @@ type Searched struct {
 	Narrow      bool     `json:"withinZone"`
 	Interrupted bool     `json:"interrupted,omitempty"`
 	Skipped     []string `json:"rulesSkipped,omitempty"`
+
+	RankedCaveats caveat.List `json:"rankedCaveats,omitempty"`
 }
 
 type cheapest struct {
@@ -105,7 +108,8 @@ type candidate struct {
 	Remarks  []string           `json:"remarks,omitempty"`
 	Details  []detail           `json:"details,omitempty"` // one for each of Goals
 
-	NamedCollapse string `json:"namedCollapse,omitempty"`
+	NamedCollapse string      `json:"namedCollapse,omitempty"`
+	RankedCaveats caveat.List `json:"rankedCaveats,omitempty"` // Caveat and Remarks as values
 }
 
 // detail is what an estimate has besides its interval.
@@ -116,9 +120,6 @@ type detail struct {
 	Computed bool         `json:"computed,omitempty"`
 	LongRun  find.Status  `json:"longRun,omitempty"`
 	Why      string       `json:"why,omitempty"`
-
-	Remarks      []string `json:"remarks,omitempty"` // those of the candidate that are about this goal
-	NotSimulated string   `json:"notSimulated,omitempty"`
 }
 
 // interval can be read back.
@@ -143,11 +144,10 @@ func boundedOf(i stats.Interval) *Bounded {
 }
 
 func candidateOf(c *find.Candidate, goals []find.Goal) *candidate {
-	one := &candidate{Settings: report.NewCoordinates(c.Settings), Status: c.Status, Why: reason(c), Caveat: c.Caveat, Collapse: c.Collapse, NamedCollapse: c.NamedCollapse}
+	one := &candidate{Settings: report.NewCoordinates(c.Settings), Status: c.Status, Why: reason(c), Caveat: c.Caveat, Collapse: c.Collapse, NamedCollapse: c.NamedCollapse, RankedCaveats: c.Caveats}
 	for i, e := range c.Estimates {
 		one.Goals = append(one.Goals, interval{report.InBaseUnit(e.Interval, goals[i].Expression.Unit())})
 		one.Details = append(one.Details, detail{Unseen: stats.Number(e.Unseen), Risk: e.Risk, Computed: e.Computed, LongRun: e.LongRun, Why: e.Why})
-		one.Details[i].Remarks, one.Details[i].NotSimulated = e.Remarks, e.NotSimulated
 		if hasNines(goals[i]) {
 			one.Details[i].Failing = boundedOf(e.Complement())
 		}
@@ -166,6 +166,7 @@ func candidateOf(c *find.Candidate, goals []find.Goal) *candidate {
 func (s *Search) Document() Searched {
 	r := s.Result
 	out := Searched{Stamp: s.Stamp, Scenario: s.Scenario, Seed: report.Seed(s.Seed), Zone: s.Zone, Formula: s.Cost, Narrow: r.Narrow, Interrupted: s.Interrupted, Work: r.Work, Skipped: r.Skipped}
+	out.RankedCaveats = s.RankedCaveats
 	for _, setting := range r.Candidates[0].Settings {
 		out.Paths = append(out.Paths, setting.Path)
 	}

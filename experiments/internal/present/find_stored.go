@@ -12,6 +12,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/figures"
 	"nines/experiments/find"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/stats"
 )
 
@@ -24,6 +25,8 @@ type Search struct {
 	Cost        string // the formula; empty: the number of machines
 	Zone        float64
 	Interrupted bool
+
+	RankedCaveats caveat.List
 }
 
 // Interrupt marks a search that was stopped, and withdraws each "met".
@@ -44,9 +47,7 @@ func (s *Search) Interrupt() {
 // Headline is the answer in a sentence or two.
 func (s *Search) Headline() string {
 	text := findAnswer(s.Result)
-	if c, _ := Chosen(s.Result); c == s.Result.Best {
-		text += " " + c.Caveat
-	} else {
+	if c, _ := Chosen(s.Result); c != s.Result.Best {
 		text += " " + cmp.Or(s.Result.Open, c).Why()
 	}
 	for _, c := range append([]*find.Candidate{s.Result.Best, s.Result.Open, s.Result.Next}, s.Result.Candidates...) {
@@ -63,13 +64,15 @@ func (s *Search) Headline() string {
 
 // Tell prints what the find command prints.
 func (s *Search) Tell(p *Page) {
-	p.Heading(p.Wrap(s.Headline(), p.Style.Width))
-	p.designs(s.Result, s.Cost)
+	p.Heading(p.Wrap(firstParagraph(s.Headline(), s.RankedCaveats), p.Style.Width))
+	p.designs(s.Result, s.Cost, s.RankedCaveats)
 }
 
 // Figure draws the goal that decides against the cost.
 func (s *Search) Figure() figures.Drawn {
-	return figures.Drawn{Name: "frontier", Figure: s.Result.Figure(s.Headline(), find.Options{Cost: s.Cost, Seed: s.Seed})}
+	f := s.Result.Figure(s.Headline(), find.Options{Cost: s.Cost, Seed: s.Seed})
+	f.Title, f.Caption = carryingFirst(s.RankedCaveats, f.Title, f.Caption)
+	return figures.Drawn{Name: "frontier", Figure: f}
 }
 
 // ReadFind reads the folder of a search. The registry gives the units that format 1 lacks.
@@ -90,7 +93,11 @@ func ReadFind(folder Folder, registry *experiments.Registry) (*Search, error) {
 	if err != nil {
 		return nil, damaged(FindFile, err.Error())
 	}
-	return &Search{d.Stamp, r, d.Scenario, uint64(d.Seed), d.Formula, d.Zone, d.Interrupted}, nil
+	s := &Search{d.Stamp, r, d.Scenario, uint64(d.Seed), d.Formula, d.Zone, d.Interrupted, d.RankedCaveats}
+	if s.RankedCaveats == nil {
+		s.Qualify(new(experiments.File))
+	}
+	return s, nil
 }
 
 // result is the inverse of Search.Document.
@@ -100,7 +107,7 @@ func (d *Searched) result() (r *find.Result, err error) {
 		if len(c.Goals) > 0 && len(c.Goals) != len(d.Demands) || len(c.Details) != len(c.Goals) || len(c.Settings) != len(d.Paths) {
 			return nil, errors.New("a candidate does not have one value for each goal and each path")
 		}
-		c.fromSentences(d.restore(c).String(), d.Demands)
+		c.fromSentences(d.restore(c).String())
 		r.Candidates = append(r.Candidates, d.restore(c))
 		if c.Measured != nil && c.Measured.Rival {
 			r.Rivals = append(r.Rivals, r.Candidates[len(r.Candidates)-1])
@@ -156,7 +163,7 @@ func (d *Searched) among(r *find.Result, c *candidate) *find.Candidate {
 }
 
 func (d *Searched) restore(c *candidate) *find.Candidate {
-	one := &find.Candidate{File: &experiments.File{Name: d.Scenario}, Status: c.Status, Caveat: c.Caveat, Collapse: c.Collapse, NamedCollapse: c.NamedCollapse}
+	one := &find.Candidate{File: &experiments.File{Name: d.Scenario}, Status: c.Status, Caveat: c.Caveat, Collapse: c.Collapse, NamedCollapse: c.NamedCollapse, Caveats: c.caveats()}
 	for _, path := range d.Paths {
 		one.Settings = append(one.Settings, experiments.Setting{Path: path, Text: c.Settings[path]})
 	}
@@ -174,7 +181,9 @@ func (d *Searched) restore(c *candidate) *find.Candidate {
 		if f := more.Failing; f != nil {
 			e.Value, e.Low, e.High = withComplementDigits(e.Value, f.Value), withComplementDigits(e.Low, f.High), withComplementDigits(e.High, f.Low)
 		}
-		e.Remarks, e.NotSimulated = more.Remarks, more.NotSimulated
+		if i == len(c.Details)-1 {
+			e.Remarks = c.Remarks
+		}
 		one.Estimates = append(one.Estimates, e)
 	}
 	return one

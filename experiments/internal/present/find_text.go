@@ -11,6 +11,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/find"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/experiments/run"
@@ -22,7 +23,7 @@ import (
 )
 
 // designs prints the candidates of a search, and what else there is to know.
-func (p *Page) designs(r *find.Result, cost string) {
+func (p *Page) designs(r *find.Result, cost string, caveats caveat.List) {
 	p.Line("")
 	p.candidates(r)
 	p.Line("")
@@ -39,23 +40,16 @@ func (p *Page) designs(r *find.Result, cost string) {
 		if e.Risk != "" {
 			notes = append(notes, fmt.Sprintf("The largest risk of %s is %q.", c, e.Risk))
 		}
-		if e.LongRun == find.Met {
+		if e.LongRun == find.Met && slices.Contains(places, i) {
 			notes = append(notes, e.Why)
 		}
-		if slices.Contains(places, i) {
-			notes = append(notes, e.Remarks...)
-		} else {
-			notes = append(notes, e.NotSimulated)
-		}
 	}
-	if len(shown) < len(r.Goals) {
-		notes = append(notes, judgedAlike)
-	}
+	notes = slices.Concat(notes, laterCaveats(caveats), noteOnHidden(r.Goals, places))
 	last := "95% intervals. More: nines explain finding"
 	if cost == "" {
 		last = "The cost is the number of machines. " + last
 	}
-	notes = slices.Concat(notes, costNotes(r, c), leftOut(r), []string{judge.SkippedSentence("find", r.Skipped), zones(shown), last})
+	notes = slices.Concat(notes, costNotes(r, c), leftOut(r), []string{zones(shown), last})
 	for i, note := range notes {
 		if note != "" && !slices.Contains(notes[:i], note) {
 			p.Verbatim(p.Wrap(note, p.Style.Width))
@@ -97,8 +91,13 @@ func distinct(goals []find.Goal, candidates []*find.Candidate) (shown []find.Goa
 	return shown, places
 }
 
-// judgedAlike stands for the remarks on the goals that are not shown.
-const judgedAlike = "The fulfilled share was judged too, and equals the yield."
+// noteOnHidden says why some goals are not shown.
+func noteOnHidden(goals []find.Goal, shown []int) []string {
+	if len(shown) == len(goals) {
+		return nil
+	}
+	return []string{"The fulfilled share was judged too, and equals the yield."}
+}
 
 func priced(c *find.Candidate) string { return fmt.Sprintf("%s (cost %s)", c, costOf(c)) }
 
@@ -270,10 +269,10 @@ func whyOpen(a find.Answer) string {
 	} else if why != "" {
 		return fmt.Sprintf("%s is undecided. %s", a.Open, why)
 	}
+	if unknown := a.Open.Caveats.Only(caveat.NotSimulated); unknown != nil && a.Best != nil {
+		return fmt.Sprintf("%s is undecided. %s", a.Open, unknown[0])
+	}
 	for i, e := range a.Open.Estimates {
-		if e.NotSimulated != "" && a.Best != nil {
-			return fmt.Sprintf("%s is undecided. %s", a.Open, e.NotSimulated)
-		}
 		if g := a.Goals[i]; g.Yearly && e.Low > g.Value && e.Low-e.Unseen < g.Value {
 			return fmt.Sprintf("A collapse that was never seen could cost %s up to %s bad minutes a year. A larger --budget lowers that.", a.Open, rough(e.Unseen*year.Minutes))
 		}

@@ -1,7 +1,10 @@
 package present
 
 import (
+	"nines/experiments"
 	"nines/experiments/hunt"
+	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 )
 
@@ -12,6 +15,20 @@ type Hunted struct {
 	Found     *FoundWorld `json:"found"`               // null: no rule was broken
 	Undecided string      `json:"undecided,omitempty"` // why it is no evidence that none was
 	hunt.Coverage
+
+	RankedCaveats caveat.List `json:"rankedCaveats,omitempty"`
+}
+
+// Qualify ranks the caveats of the file and of the worlds. A finding stands whether or not other systems are reached.
+func (h *Hunted) Qualify(file *experiments.File) {
+	var names []string
+	var unreached []caveat.List
+	if h.Found == nil {
+		for _, s := range file.Variants {
+			names, unreached = append(names, s.Name), append(unreached, judge.Unreached(s))
+		}
+	}
+	h.RankedCaveats = ranked(file.Caveats, caveat.Across(names, unreached), caveat.Stored(caveat.Difference, h.Differences...), caveat.Of(caveat.RulesNotHunted, h.Skipped))
 }
 
 // FoundWorld is the world that broke a rule.

@@ -38,7 +38,11 @@ func ReadHunt(folder Folder) (*Witness, error) {
 	if stamp, err := parse[Stamp](folder, HuntFile); errors.Is(err, fs.ErrNotExist) || err == nil && stamp.Format == 0 && stamp.Tool == "" {
 		return nil, nil
 	}
-	return parse[Witness](folder, HuntFile, "found", "text")
+	w, err := parse[Witness](folder, HuntFile, "found", "text")
+	if err == nil && w.RankedCaveats == nil {
+		w.Qualify(new(experiments.File))
+	}
+	return w, err
 }
 
 // WitnessOf judges a run of a scenario that a hunt has left. failed is the error that ended it.
@@ -80,7 +84,7 @@ func (w *Witness) Record(recorded *trace.Trace, seen *experiments.Observation) {
 	w.Diagram.Title = "This run " + w.outcome()
 	w.Diagram.Provenance = plots.Provenance{Seed: uint64(w.Found.Seed), Scenario: FoundFile}
 	if w.Found.Rule != "" {
-		w.Diagram.Caption = "What went wrong: " + w.Found.Why + "."
+		w.Diagram.Caption = withFirstCaveat("What went wrong: "+w.Found.Why+".", w.RankedCaveats)
 	}
 }
 

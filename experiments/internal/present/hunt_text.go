@@ -8,8 +8,7 @@ import (
 	"strings"
 
 	"nines/experiments/hunt"
-	"nines/experiments/internal/scenarios/product"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/sim/words"
 
@@ -47,7 +46,9 @@ func (p *Page) Found(w *Witness, path string) {
 	if r.Promised {
 		p.Paragraphs("nines chose this rule. To hunt for others instead, list them under expect: checks such as linearizable(db), or counts that must be 0.")
 	}
-	p.skippedByHunt(&w.Coverage)
+	for _, text := range w.RankedCaveats.Strings() {
+		p.Paragraphs(text)
+	}
 	if path != "" {
 		p.Line("\nrun it     %s", p.program.Command("run", path))
 	}
@@ -57,12 +58,12 @@ func (p *Page) Found(w *Witness, path string) {
 }
 
 // Covered says what a hunt has tried in which no rule was broken.
-func (p *Page) Covered(c *hunt.Coverage) {
+func (p *Page) Covered(c *hunt.Coverage, caveats ...caveat.Caveat) {
 	if c.Worlds == 0 {
 		p.Paragraphs("No world was run to its end. Give the hunt a larger --budget, or make the scenario shorter.")
 		return
 	}
-	p.Heading(p.Wrap(coveredHeadline(c), p.Style.Width))
+	p.Heading(p.Wrap(firstParagraph(coveredHeadline(c), caveats), p.Style.Width))
 	least := c.Worlds
 	for _, r := range c.Rules {
 		least = min(least, cmp.Or(r.Judged, least))
@@ -70,7 +71,9 @@ func (p *Page) Covered(c *hunt.Coverage) {
 	if c.Undecided() == "" { // the upper end of a one-sided 95% interval
 		p.Paragraphs(fmt.Sprintf("That is no proof: up to %.2g%% of such worlds may break one.", 100*(1-math.Pow(0.05, 1/float64(least)))))
 	}
-	p.skippedByHunt(c)
+	for _, text := range laterCaveats(caveats) {
+		p.Paragraphs(text)
+	}
 	var rules []table.Row
 	for _, r := range c.Rules {
 		held := "held in " + words.Count(words.Grouped(r.Judged), "world")
@@ -127,16 +130,6 @@ func coveredHeadline(c *hunt.Coverage) string {
 		headline += ", but most of them could not judge " + words.List(untested, "or")
 	}
 	return headline + "."
-}
-
-// skippedByHunt names the expectations that were no rules, and the differences from real products.
-func (p *Page) skippedByHunt(c *hunt.Coverage) {
-	if c.Differences != nil {
-		p.Paragraphs(product.After("", c.Differences))
-	}
-	if c.Skipped != nil {
-		p.Paragraphs(judge.SkippedSentence("hunt", c.Skipped) + " Use nines run for that.")
-	}
 }
 
 // meetings is a table of faults and states, with as many states as fit.

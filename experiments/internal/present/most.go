@@ -10,7 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/figures"
 	"nines/experiments/find"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/stats"
 	"nines/plots"
@@ -33,6 +33,8 @@ type Capacity struct {
 	Variants    []limit     `json:"variants,omitempty"` // if there are several
 	Interrupted bool        `json:"interrupted,omitempty"`
 	Results     string      `json:"results,omitempty"`
+
+	RankedCaveats caveat.List `json:"rankedCaveats,omitempty"`
 }
 
 type limit struct {
@@ -55,6 +57,8 @@ type limit struct {
 	Why        string         `json:"why,omitempty"`
 	Remedy     find.Remedy    `json:"remedy,omitempty"`
 	Skipped    []string       `json:"rulesSkipped,omitempty"`
+
+	remarks caveat.List // Remarks as values
 }
 
 type probe struct {
@@ -92,7 +96,7 @@ func limitOf(l *find.Limit) limit {
 	out := limit{
 		Variant: l.Variant, Goal: goalsText(l.Goals), Status: l.Status, Path: l.Path, Unit: l.Unit,
 		Tried: len(l.Probes), Demands: demandsOf(l.Goals), LeftOut: l.LeftOut, Remarks: l.Remarks,
-		Doubt: l.Doubt, Why: l.Why, Remedy: l.Remedy, Skipped: l.Skipped, Guesses: l.Guesses,
+		Doubt: l.Doubt, Why: l.Why, Remedy: l.Remedy, Skipped: l.Skipped, Guesses: l.Guesses, remarks: l.Caveats,
 	}
 	for _, p := range l.Probes {
 		one := &probe{*candidateOf(p.Candidate, l.Goals), p.Value, p.Busy, stats.Number(p.Yield), p.Overloaded, p.Runs, stats.Number(p.Length.Seconds())}
@@ -128,6 +132,9 @@ func ReadMost(folder Folder) (*Capacity, error) {
 		}
 	}
 	c.fromSentences()
+	if c.RankedCaveats == nil {
+		c.Qualify(new(experiments.File))
+	}
 	return c, nil
 }
 
@@ -158,10 +165,7 @@ func (l *limit) value(p *probe) string { return p.Settings[l.Path] }
 
 // Headline is the answer in a sentence or two.
 func (c *Capacity) Headline() string {
-	text := c.answer() + c.guessed()
-	if c.Best != nil && c.Best.Caveat != "" {
-		text += " " + c.Best.Caveat
-	}
+	text := c.answer()
 	for _, p := range []*probe{c.Best, c.Next} {
 		if p != nil && p.Collapse != "" {
 			text += " " + p.NamedCollapse
@@ -205,22 +209,6 @@ func (l *limit) answer() string {
 	return fmt.Sprintf("Undecided: the highest %s that meets %s lies between %s, which meets it, and %s.", l.Path, goal, l.value(l.Best), l.value(l.Next))
 }
 
-// guessed is the sentence that stands beside an answer that rests on guesses.
-func (l *limit) guessed() string {
-	if len(l.Guesses) == 0 {
-		return ""
-	}
-	names := make([]string, len(l.Guesses))
-	for i, path := range l.Guesses {
-		names[i] = strings.TrimPrefix(path, "systems.")
-	}
-	if b := l.Bottleneck; b != nil { // its guesses matter most
-		other := func(name string) int { return len(strings.TrimPrefix(name, b.System+".")) - len(name) }
-		slices.SortStableFunc(names, func(x, y string) int { return cmp.Compare(other(x), other(y)) })
-	}
-	return fmt.Sprintf(" This is only a guess, because the capacity is guessed: %s.", some(names, 3))
-}
-
 func resource(r find.Resource) string { return r.Kind + " of " + cmp.Or(r.Machine, r.System) }
 func busy(r find.Resource) string     { return fmt.Sprintf("%s, %.0f%%", resource(r), 100*r.Utilisation) }
 
@@ -239,7 +227,7 @@ func (l *limit) bottleneck() string {
 
 // Tell prints what find --most prints.
 func (c *Capacity) Tell(p *Page) {
-	p.Heading(p.Wrap(c.Headline(), p.Style.Width))
+	p.Heading(p.Wrap(firstParagraph(c.Headline(), c.RankedCaveats), p.Style.Width))
 	var variants []table.Row
 	for _, l := range c.Variants {
 		row := table.Row{l.Variant, "none", "none", l.bottleneck()}
@@ -258,7 +246,7 @@ func (c *Capacity) Tell(p *Page) {
 	p.Line("")
 	p.probes(&c.limit)
 	p.Line("")
-	notes := c.notes(c.isUnexplained())
+	notes := append(c.notes(c.isUnexplained()), laterCaveats(c.RankedCaveats)...)
 	if c.Best != nil && slices.ContainsFunc(c.Candidates, func(other *probe) bool { return other.Runs > 0 && other.Seconds < c.Best.Seconds }) {
 		notes = append(notes, "Some other values had shorter runs, and can look too good.")
 	}
@@ -324,13 +312,6 @@ func (l *limit) notes(withUncounted bool) (notes []string) {
 		}
 		length := time.Duration(float64(b.Seconds) * 1e9)
 		notes = append(notes, fmt.Sprintf("%s had %s of %s.", l.value(b), words.Count(b.Runs, "run"), sim.FormatDuration(length.Round(time.Microsecond))))
-		for i, d := range b.Details {
-			for _, remark := range d.Remarks {
-				if slices.Contains(shown, i) {
-					notes = words.Once(notes, remark)
-				}
-			}
-		}
 	}
 	switch {
 	case l.Next != nil && l.Next.Why != "":
@@ -340,22 +321,15 @@ func (l *limit) notes(withUncounted bool) (notes []string) {
 	case l.Status == find.Missed:
 		notes = append(notes, "The search takes a higher value to be no better than a lower one.")
 	}
-	if l.LeftOut != nil {
-		notes = append(notes, "A goal that names a fault keeps the faults, as in 'yield(LOAD, during "+l.LeftOut[0]+") >= 99%'.")
-	}
-	if l.Skipped != nil {
-		notes = append(notes, judge.SkippedSentence("find", l.Skipped))
-	}
-	if len(shown) < len(l.Demands) {
-		notes = append(notes, judgedAlike)
-	}
-	return append(notes, l.Remarks...)
+	return append(notes, noteOnHidden(l.restored().Goals, shown)...)
 }
 
 // Figure draws the goal that decides against the values that were tried.
 func (c *Capacity) Figure() figures.Drawn {
 	file := experiments.File{Name: c.Scenario}
-	return figures.Drawn{Name: "capacity", Figure: c.restored().Figure(c.Headline(), plots.Provenance{Method: "95% intervals", Seed: uint64(c.Seed), Scenario: file.BaseName()})}
+	f := c.restored().Figure(c.Headline(), plots.Provenance{Method: "95% intervals", Seed: uint64(c.Seed), Scenario: file.BaseName()})
+	f.Title, f.Caption = carryingFirst(c.RankedCaveats, f.Title, f.Caption)
+	return figures.Drawn{Name: "capacity", Figure: f}
 }
 
 // mostInstead tells whoever varies a load that the cheapest design is not the question.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"nines/experiments/internal/scenarios/product"
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/report"
 	"nines/experiments/stats"
@@ -35,6 +35,8 @@ type Weaknesses struct {
 	Strict       bool           `json:"strict,omitempty"`   // a fatal region counts for the exit code
 	Interrupted  bool           `json:"interrupted,omitempty"`
 	Results      string         `json:"results,omitempty"`
+
+	RankedCaveats caveat.List `json:"rankedCaveats,omitempty"` // of all variants
 }
 
 var statuses = []spof.Status{spof.None, spof.Unknown, spof.Found}
@@ -85,7 +87,28 @@ func ReadSpof(folder Folder) (*Weaknesses, error) {
 			return nil, damaged(SpofFile, "its verdict does not agree with its losses")
 		}
 	}
+	if w.RankedCaveats == nil {
+		w.Qualify(new(experiments.File))
+	}
 	return w, nil
+}
+
+// Qualify ranks the caveats of the file and of all variants.
+func (w *Weaknesses) Qualify(file *experiments.File) {
+	var names []string
+	var lists []caveat.List
+	for _, r := range w.All() {
+		names, lists = append(names, r.Variant), append(lists, spofCaveats(r))
+	}
+	w.RankedCaveats = ranked(WithoutWindow(file).Caveats, caveat.Across(names, lists))
+}
+
+func spofCaveats(r *spof.Result) caveat.List {
+	all := r.Caveats
+	if all == nil {
+		all = storedCaveats(r.Remarks, r.Differences)
+	}
+	return ranked(all, caveat.Of(caveat.RulesNotJudged, r.Skipped, "spof"))
 }
 
 // Headline is the answer in a sentence or two.
@@ -300,7 +323,7 @@ func summary(r *spof.Result) string {
 
 // Tell prints what the spof command prints.
 func (w *Weaknesses) Tell(p *Page) {
-	p.Heading(p.Wrap(product.After(w.Headline(), w.Differences), p.Style.Width))
+	p.Heading(p.Wrap(firstParagraph(w.Headline(), w.RankedCaveats), p.Style.Width))
 	var variants, rows []table.Row
 	for _, r := range w.Variants {
 		variants = append(variants, table.Row{r.Variant, summary(r)})
@@ -321,7 +344,8 @@ func (w *Weaknesses) Tell(p *Page) {
 		p.Line("and %d more in %s", more, PageFile)
 	}
 	p.Line("")
-	p.Verbatim(p.Wrap(strings.Join(append(notesOn(w.Result), "95% intervals. More: nines explain spof"), " "), p.Style.Width))
+	notes := append(notesOn(w.Result), laterCaveats(w.RankedCaveats)...)
+	p.Verbatim(p.Wrap(strings.Join(append(notes, "95% intervals. More: nines explain spof"), " "), p.Style.Width))
 	if shown != nil {
 		p.Line("\nrepeat  %s", shown[0].Command)
 	}
@@ -348,8 +372,5 @@ func notesOn(r *spof.Result) (notes []string) {
 	if worst.Yield < 0.999 && r.Horizon > 0 {
 		notes = append(notes, "Without a loss, "+percent(worst.Yield)+"% of the requests"+ofLoad(worst.Load)+" are served.")
 	}
-	if r.Skipped != nil {
-		notes = append(notes, judge.SkippedSentence("spof", r.Skipped))
-	}
-	return append(notes, r.Remarks...)
+	return notes
 }

@@ -9,7 +9,6 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/figures"
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/page"
 	"nines/plots"
@@ -38,15 +37,17 @@ func (w *Weaknesses) Figure() figures.Drawn {
 	if shown == nil {
 		f.Caption, f.Rows = "Nothing was taken out.", []plots.Row{{Name: "any loss", Value: plots.Estimate{Value: math.NaN()}}}
 	}
+	f.Title, f.Caption = carryingFirst(w.RankedCaveats, f.Title, f.Caption)
 	return figures.Drawn{Name: "losses", Title: "What each loss costs", Alt: w.Headline(), Figure: f}
 }
 
 // Page returns the answer with all losses, as HTML. worst is a run of the first loss, or nil.
 func (w *Weaknesses) Page(title string, worst *experiments.Observation) ([]byte, error) {
 	p := &page.Page{
-		Title: "Single points of failure: " + cmp.Or(title, w.Scenario), Conclusion: w.Headline(), Caveats: product.After("", w.Differences), Warnings: w.Warnings,
+		Title: "Single points of failure: " + cmp.Or(title, w.Scenario), Conclusion: w.Headline(), Warnings: w.Warnings,
 		Facts: []page.Fact{{Name: "hash of the scenario", Value: w.Hash}, {Name: "seed", Value: strconv.FormatUint(uint64(w.Seed), 10)}, {Name: "made by", Value: w.Tool}},
 	}
+	p.SetCaveats(w.RankedCaveats.Split())
 	var wide, narrow bytes.Buffer
 	d := w.Figure()
 	if err := cmp.Or(plots.WriteSVG(&wide, d.Figure), plots.Style{Width: plots.SingleColumn}.WriteSVG(&narrow, d.Figure)); err != nil {

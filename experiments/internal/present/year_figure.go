@@ -28,6 +28,7 @@ func (y *AllYears) Figure() figures.Drawn {
 			Seed:   uint64(y.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", y.Hash),
 		},
 	}
+	f.Title, f.Caption = carryingFirst(y.RankedCaveats, f.Title, f.Caption)
 	row := func(name string, e year.Estimate) plots.Row {
 		return plots.Row{Name: name, Value: plots.Estimate{Value: e.Value, Low: e.Low, High: e.High}}
 	}

@@ -1,6 +1,7 @@
 package present
 
 import (
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/year"
 )
@@ -32,4 +33,6 @@ type AllYears struct {
 	Results  string    `json:"results,omitempty"` // the folder; not in its own year.json
 
 	AxesLeftOut []string `json:"axesLeftOut,omitempty"` // the paths of the study's axes
+
+	RankedCaveats caveat.List `json:"rankedCaveats,omitempty"` // of all variants
 }

@@ -63,7 +63,8 @@ func (c *Curves) TellPoint(p *Page, i int) {
 	if y.Result == nil {
 		p.Heading(p.Wrap("Refused: "+y.Refused+".", p.Style.Width))
 	} else {
-		p.years([]OneYear{y.OneYear})
+		one := []OneYear{y.OneYear}
+		p.years(one, ranked(c.RankedCaveats.OfScenario(), yearCaveats(one)))
 	}
 }
 

@@ -1,8 +1,7 @@
 package present
 
 import (
-	"strings"
-
+	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/year"
 )
@@ -23,6 +22,9 @@ func ReadYear(folder Folder) (*AllYears, error) {
 		if doc, err := document.Parse(ScenarioFile, raw); err == nil && len(raw) > 0 {
 			y.Hash = document.Hash(doc.Root)
 		}
+	}
+	if y.RankedCaveats == nil {
+		y.Qualify(new(experiments.File))
 	}
 	return y, nil
 }
@@ -56,12 +58,7 @@ func (y *AllYears) All() []OneYear {
 }
 
 // Tell prints what the year command prints.
-func (y *AllYears) Tell(p *Page) {
-	if p.years(y.All()); len(y.AxesLeftOut) > 0 {
-		p.Verbatim(p.Wrap("The axes of the study are left out ("+strings.Join(y.AxesLeftOut, ", ")+").", p.Style.Width))
-		p.Verbatim(p.Wrap("For the year of each point, use nines sweep --year.", p.Style.Width))
-	}
-}
+func (y *AllYears) Tell(p *Page) { p.years(y.All(), y.RankedCaveats) }
 
 // Interrupt marks a year of a command that was stopped, and withdraws each "met".
 func (y *OneYear) Interrupt() {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/year"
 	"nines/sim/words"
@@ -22,8 +23,8 @@ const (
 )
 
 // years prints the answer, a line for each variant if there are several, and the year of the best.
-func (p *Page) years(all []OneYear) {
-	p.Heading(p.Wrap(yearAnswer(all), p.Style.Width))
+func (p *Page) years(all []OneYear, caveats caveat.List) {
+	p.Heading(p.Wrap(firstParagraph(yearAnswer(all), caveats), p.Style.Width))
 	all, unit := judgedYears(all)
 	best := bestYear(all)
 	p.Line("")
@@ -46,9 +47,7 @@ func (p *Page) years(all []OneYear) {
 	}
 	p.risks(best, unit)
 	p.ranges(best, unit)
-	for _, sentence := range slices.Concat(rangeNotes(best), yearNotes(best, all, unit), slices.DeleteFunc(slices.Clone(best.Remarks), isOfStock)) {
-		p.Verbatim(p.Wrap(sentence, p.Style.Width))
-	}
+	p.notes(slices.Concat(rangeNotes(best), yearNotes(best, all, unit), laterCaveats(caveats)))
 }
 
 // fitted prints a header and rows, each a name and numbers. To fit the page it wraps the names,
@@ -153,12 +152,12 @@ func yearFindings(all []OneYear, withVerdict bool) string {
 		}
 	}
 	if deciding != nil {
-		return answer + " That depends on your guess of " + words.List(deciding, "and") + "." + caveats(all)
+		return answer + " That depends on your guess of " + words.List(deciding, "and") + "."
 	}
 	if worst := best.Judged().Risks[0]; worst.BadMinutes.Value > 0 && len(all) == 1 && !mostlyUnobserved(best.Judged()) {
 		answer += fmt.Sprintf(" The largest risk is %q.", worst.Name)
 	}
-	return answer + caveats(all)
+	return answer
 }
 
 // goalVerdicts says which variants meet a goal: "met with a and b, and missed with c".
@@ -301,9 +300,6 @@ func yearNotes(y OneYear, all []OneYear, unit string) (notes []string) {
 		}
 	}
 	notes = append(notes, ruleNotes(y)...)
-	if y.Unknown.What != "" {
-		note("%s", y.UnknownRemark())
-	}
 	if y.Goal > 0 && !y.Met && !y.Missed && !y.Interrupted {
 		note("%s", cmp.Or(y.Advice, "A larger --budget narrows the interval, and lowers what was never seen."))
 	}

@@ -3,10 +3,7 @@ package present
 import (
 	"fmt"
 	"slices"
-	"strings"
 
-	"nines/experiments/internal/scenarios/product"
-	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/year"
 	"nines/plots/digits"
 	"nines/sim/words"
@@ -88,36 +85,7 @@ func ruleVerdicts(all []OneYear) (text string) {
 	return text
 }
 
-func isOfStock(remark string) bool { return strings.HasPrefix(remark, judge.StockNote) }
-
-// caveats returns what the best year and each "met" leave out, with a space before each sentence.
-func caveats(all []OneYear) string {
-	var sentences, differences []string
-	for _, y := range all {
-		differences = product.Union(differences, y.Differences)
-		if !y.Met && y.Variant != bestYear(all).Variant {
-			continue
-		}
-		if y.Losses > 0 && y.LossInterval != nil { // a folder without the interval keeps its answer
-			who := "The design"
-			if len(all) > 1 {
-				who = y.Variant
-			}
-			sentences = append(sentences, fmt.Sprintf(" %s loses acknowledged data about %s times a year.", who, rough(y.Losses)))
-		}
-		for _, remark := range y.Remarks {
-			if isOfStock(remark) {
-				sentences = words.Once(sentences, " "+remark)
-			}
-		}
-	}
-	for _, sentence := range product.Brief(differences) {
-		sentences = append(sentences, " "+sentence)
-	}
-	return strings.Join(sentences, "")
-}
-
-// ruleNotes tells of lost data, of the evidence for the rules, and of those that were skipped.
+// ruleNotes tells of lost data, and of the evidence for the rules.
 func ruleNotes(y OneYear) (notes []string) {
 	if times := rough(y.Losses); y.Losses > 0 {
 		if y.LossInterval != nil {
@@ -140,9 +108,6 @@ func ruleNotes(y OneYear) (notes []string) {
 	}
 	if held && y.Losses == 0 && y.LossInterval != nil {
 		notes = append(notes, fmt.Sprintf("Up to %s losses a year could have gone unseen.", rough(y.LossInterval.High)))
-	}
-	if y.SkippedRules != nil {
-		notes = append(notes, judge.SkippedSentence("year", y.SkippedRules))
 	}
 	return notes
 }

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"nines/experiments"
@@ -14,6 +14,7 @@ import (
 	"nines/experiments/find"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/year"
 	"nines/sim"
@@ -81,8 +82,7 @@ type asking struct {
 	share    float64
 	plays    map[playedRisk]*Play
 
-	products  *document.Node // that the text defines itself; may be nil
-	unreached []string       // systems, whose failures no user feels
+	products *document.Node // that the text defines itself; may be nil
 }
 
 // The defaults of the commands. A worker of a browser has one thread, and about so much room for runs.
@@ -118,29 +118,8 @@ func Ask(q Question, reg *experiments.Registry, tell func(Progress)) (Answer, er
 	s := file.Variants[i]
 	return answer(&asking{
 		Question: q, registry: reg, file: file, scenario: s, tell: tell,
-		plays: map[playedRisk]*Play{}, products: doc.Root.Get("products"), unreached: unreached(s),
+		plays: map[playedRisk]*Play{}, products: doc.Root.Get("products"),
 	})
-}
-
-// unreached returns the systems to which no call leads from a load.
-func unreached(s *experiments.Scenario) (names []string) {
-	var reached []string
-	for _, l := range s.Loads {
-		reached = append(reached, l.Calls, l.Policies.Backup)
-	}
-	for i := 0; i < len(reached); i++ {
-		if p := s.System(reached[i]); p != nil {
-			for _, used := range p.Uses() {
-				reached = words.Once(reached, used)
-			}
-		}
-	}
-	for _, p := range s.Systems {
-		if !slices.Contains(reached, p.Name) {
-			names = append(names, p.Name)
-		}
-	}
-	return names
 }
 
 func canGrow(l experiments.Load) bool { return !l.Flood && (l.Open != nil || l.Closed != nil) }
@@ -165,13 +144,20 @@ func (a *asking) only() []string {
 	return []string{"--variant", a.Variant}
 }
 
-// difference begins a paragraph, because the catalog translates each one whole or not at all.
-var difference = regexp.MustCompile(` (\S+ differs from real )`)
-
 func (a *asking) answer(b present.Brief, tone Tone, command string, play func(present.BriefRow) *Play) Answer {
-	out := Answer{Gist: language.Both(b.Gist), Facts: language.AllBoth(b.Facts), Tone: tone, Headline: language.Both(difference.ReplaceAllString(b.Headline, "\n\n$1")), Notes: language.AllBoth(b.Notes), Command: command}
-	if a.unreached != nil {
-		out.Facts = append(out.Facts, language.Both("no request reaches "+words.Some(a.unreached, 3)))
+	ofFile := present.WithoutWindow(a.file).Caveats
+	if b.Caveats.Only(caveat.GuessedCapacity) != nil {
+		ofFile = ofFile.Without(caveat.Guessed)
+	}
+	leading, rest := b.Caveats.With(ofFile...).Ranked().Split()
+	// Each caveat begins a paragraph, because the catalog translates each one whole or not at all.
+	headline := strings.TrimSpace(strings.Join(append([]string{b.Headline}, leading.Strings()...), "\n\n"))
+	out := Answer{
+		Gist: language.Both(b.Gist), Facts: language.AllBoth(b.Facts), Tone: tone, Headline: language.Both(headline),
+		Notes: language.AllBoth(append(b.Notes, rest.Strings()...)), Command: command,
+	}
+	for _, c := range leading.Only(caveat.Unreached) {
+		out.Facts = append(out.Facts, language.Both("no request reaches "+words.Some(c.Parts, 3)))
 	}
 	for _, row := range b.Rows {
 		out.Findings = append(out.Findings, Finding{language.Both(row.Name), language.Both(row.Says), play(row)})

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/verdicts/caveat"
 )
 
 // witness is a scenario in which a key is tried.
@@ -120,12 +121,14 @@ func (s *Suite) judge(w *witness) verdict {
 
 // warns tells whether a warning says that a key, or a map around it, has no effect.
 func (s *Suite) warns(k *key, without, with *trial) bool {
-	return slices.ContainsFunc(with.file.Warnings, func(warning string) bool {
+	return slices.ContainsFunc(with.file.Caveats, func(c caveat.Caveat) bool {
 		for around := k; around != nil; around = around.parent {
-			if strings.HasPrefix(warning, s.root+"."+around.path+": it has no effect") {
+			if c.Code == caveat.NoEffect && c.Parts[0] == s.root+"."+around.path {
 				return true
 			}
 		}
+		// The Advice of a kind is a text, which the law reads as a user would.
+		warning := caveat.List{c}.Warnings()[0]
 		return strings.Contains(warning, k.Name+" has no effect") && (without.err != nil || !slices.Contains(without.file.Warnings, warning))
 	})
 }

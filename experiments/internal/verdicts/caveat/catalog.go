@@ -61,6 +61,7 @@ var major = []entry{
 		warning: "what happens under overload is not known, because the scenario guesses {few}",
 		remedy:  "Replace each guess(VALUE) with a measured value.",
 	},
+	{code: LongRun, text: "Not judged in so long a run, unless expected: {rules}."},
 	{code: StoredWithAnswer, text: "{1}"},
 }
 
@@ -153,12 +154,17 @@ var minor = []entry{
 		remedy: "nines year tries its ends too.",
 	},
 	{code: RulesNotJudged, text: "Not judged by {1}: {rules}."},
-	{code: LongRun, text: "Not judged in so long a run, unless expected: {rules}."},
+	{code: RulesNotHunted, text: "Not judged by hunt: {rules}.", remedy: "Use nines run for that."},
 	{
 		code:    TooManyOperations,
 		warning: "a run of more than {1} operations leaves out what needs each of them: {parts}; name that in measure.report or expect to have it",
 	},
 	{code: FaultsLeftOut, direction: Optimistic, text: "The scenario's own faults are left out: {few}."},
+	{
+		code: FaultsNotInGoal, direction: Optimistic,
+		text:   "The search leaves out the {fault|faults} {few}.",
+		remedy: "A goal that names a fault keeps the faults, as in 'yield(LOAD, during {1}) >= 99%'.",
+	},
 	{code: PinnedClients, direction: Pessimistic, text: "Pinned clients turn to no other machine: {few}."},
 	{code: ScriptsLeftOut, text: "Scripts are left out: {few}."},
 	{code: FloodsLeftOut, direction: Optimistic, text: "Floods are left out: {few}."},
@@ -194,4 +200,12 @@ func (c Code) entry() entry {
 		return catalog[i]
 	}
 	return entry{}
+}
+
+// Codes returns all codes by rank.
+func Codes() (all []Code) {
+	for _, e := range catalog {
+		all = append(all, e.code)
+	}
+	return all
 }

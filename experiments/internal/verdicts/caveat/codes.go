@@ -23,6 +23,7 @@ const (
 	Difference       Code = "product-difference"
 	NoFailureRate    Code = "no-failure-rate"
 	Guessed          Code = "guessed-value"
+	LongRun          Code = "left-out-of-long-run"
 	StoredWithAnswer Code = "stored-with-answer"
 )
 
@@ -59,9 +60,10 @@ const (
 	ShortCostRuns       Code = "cost-of-short-runs"
 	RangeMiddle         Code = "range-at-middle"
 	RulesNotJudged      Code = "rules-not-judged"
-	LongRun             Code = "left-out-of-long-run"
+	RulesNotHunted      Code = "rules-not-hunted"
 	TooManyOperations   Code = "too-many-operations"
 	FaultsLeftOut       Code = "faults-left-out"
+	FaultsNotInGoal     Code = "faults-not-in-goal"
 	PinnedClients       Code = "pinned-clients"
 	ScriptsLeftOut      Code = "scripts-left-out"
 	FloodsLeftOut       Code = "floods-left-out"

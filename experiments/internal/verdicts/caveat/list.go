@@ -32,6 +32,11 @@ func (l List) Without(codes ...Code) List {
 	return l.filter(func(c Caveat) bool { return !slices.Contains(codes, c.Code) })
 }
 
+// OfScenario returns the caveats that are known without a run: the warnings of the decoder.
+func (l List) OfScenario() List {
+	return l.filter(func(c Caveat) bool { return c.Code.entry().warning != "" && c.Code != UnsentMessage })
+}
+
 // filter returns nil if it keeps nothing.
 func (l List) filter(keep func(Caveat) bool) (kept List) {
 	for _, c := range l {

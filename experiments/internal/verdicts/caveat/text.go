@@ -94,6 +94,22 @@ func (l List) Sentences() (sentences []string) {
 	return sentences
 }
 
+// In returns a paragraph in another language. A sentence without a translation keeps no other in English.
+func (l List) In(translate func(english string) string) string {
+	return Paragraph(translate, l.Sentences()...)
+}
+
+// Paragraph translates sentences one by one, and joins them.
+func Paragraph(translate func(english string) string, sentences ...string) (text string) {
+	for _, sentence := range sentences {
+		if text != "" && sentence != "" && !strings.HasSuffix(text, "。") {
+			text += " "
+		}
+		text += translate(sentence)
+	}
+	return text
+}
+
 // After returns a paragraph that has an answer, and then the caveats.
 func (l List) After(answer string) string {
 	return strings.TrimSpace(answer + " " + strings.Join(l.Sentences(), " "))

@@ -116,14 +116,6 @@ func Skipped(s *experiments.Scenario, judged ...experiments.Expectation) (texts 
 	return texts
 }
 
-// SkippedSentence is how a command names the rules that it skipped; empty if there are none.
-func SkippedSentence(command string, rules []string) string {
-	if len(rules) == 0 {
-		return ""
-	}
-	return "Not judged by " + command + ": " + strings.Join(rules, "; ") + "."
-}
-
 // Losses returns the measures of the data that a system promises not to lose. Of a kind that
 // declares no promises it returns the measure lost, as a count to be shown and not as a rule.
 func Losses(p *experiments.Placed) (losses []experiments.Expression) {

@@ -34,6 +34,3 @@ type Stocked interface {
 	// shrunk since an instant. taken is empty if there is no limit.
 	Sales(since sim.Time) (stock int64, taken map[uint64]int64)
 }
-
-// StockNote begins each remark about a stock that a real year may use up.
-const StockNote = "Each episode begins with a full "

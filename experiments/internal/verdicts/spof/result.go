@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/stats"
 )
 
@@ -118,6 +119,8 @@ type Result struct {
 	Baselines    []LoadYield `json:"baselineYields,omitempty"` // if there are several loads
 
 	Differences []string `json:"differences,omitempty"` // from real products, that single losses have met
+
+	Caveats caveat.List `json:"rankedCaveats,omitempty"` // Remarks and Differences as values
 }
 
 // Singles returns the losses of one machine or site that have an outcome.

@@ -2,7 +2,6 @@ package spof
 
 import (
 	"errors"
-	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -12,6 +11,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/nodes"
 	"nines/sim"
@@ -61,15 +61,16 @@ func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) 
 	if len(scripts)+len(floods) == len(variant.Loads) {
 		return errors.New("spof asks what a loss does to the loads, and there is no open or closed one: write one with open: 50/s")
 	}
-	s.remark(faults, "The scenario's own faults are left out: %s.")
-	s.remark(pinned, "Pinned clients turn to no other machine: %s.")
-	s.remark(scripts, "Scripts are left out: %s.")
-	s.remark(floods, "Floods are left out: %s.")
-	s.remark(timed, "These loads run all the time, without surges, and at the peak of any curve: %s.")
+	s.remark(caveat.FaultsLeftOut, faults)
+	s.remark(caveat.PinnedClients, pinned)
+	s.remark(caveat.ScriptsLeftOut, scripts)
+	s.remark(caveat.FloodsLeftOut, floods)
+	s.remark(caveat.ConstantLoad, timed)
 	if s.file, err = decode.Design(file, variant.Name, changes, nil, s.Registry); err != nil {
 		return err
 	}
 	stage := *s.file.Variants[0]
+	s.remarks = s.remarks.With(judge.Unreached(&stage)...)
 	stage.Measures, stage.Series, stage.Loads = nil, nil, slices.Clone(stage.Loads)
 	stage.Window.To, stage.Window.Drain = sim.Never, 0
 	for i := range stage.Loads {
@@ -80,10 +81,8 @@ func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) 
 	return nil
 }
 
-func (s *Study) remark(names []string, format string) {
-	if len(names) > 0 {
-		s.remarks = append(s.remarks, fmt.Sprintf(format, words.Some(names, 4)))
-	}
+func (s *Study) remark(code caveat.Code, parts []string) {
+	s.remarks = s.remarks.With(caveat.Of(code, parts)...)
 }
 
 // Scenario returns the stage with the crash of a target, for nines run. It ends at the horizon.
@@ -158,8 +157,8 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 			s.losses = append(s.losses, &Loss{Target: system.Name, Sort: System, peers: math.MaxInt32})
 		}
 	}
-	s.remark(managed, "A managed service fails only as a whole, which is no single point: %s.")
-	s.remark(spared, "No fault can be aimed at %s, so that is taken never to fail.")
+	s.remark(caveat.Managed, managed)
+	s.remark(caveat.NeverFails, spared)
 	s.listPlaces(w, sites)
 	return unseen
 }

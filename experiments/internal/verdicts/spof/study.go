@@ -11,6 +11,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/platform/parallel"
 	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 )
@@ -53,7 +54,7 @@ type Study struct {
 	file    *experiments.File     // of the stage
 	stage   *experiments.Scenario // without an end
 	defers  bool                  // work can go on after its answer
-	remarks []string
+	remarks caveat.List
 
 	lag      time.Duration // until the outcome of a request is known
 	at       time.Duration // of the loss; the other times are since then
@@ -97,7 +98,7 @@ func (s *Study) Run() (*Result, error) {
 	if limit, ok := errors.AsType[*sim.LimitError](err); ok {
 		s.begun.Why, err = fmt.Sprintf("even without a loss, the run has more than %d %s; a lighter load needs fewer", limit.Max, limit.Limit), nil
 	} else if err == nil {
-		s.remark(s.baselines[0].bound(), "Chance decides which machines of %s have the lasting connections, so each can cost as much as the worst.")
+		s.remark(caveat.RandomConnections, s.baselines[0].bound())
 		err = s.tryAll()
 	}
 	return s.result(s.losses, err == nil), err
@@ -122,7 +123,7 @@ func (s *Study) result(losses []*Loss, whole bool) *Result {
 		r.Why = "not all runs were made"
 	}
 	r.conclude()
-	r.Remarks = s.remarks
+	r.Remarks, r.Caveats = s.remarks.Strings(), s.remarks.With(caveat.Stored(caveat.Difference, r.Differences...)...).Ranked()
 	return r
 }
 

@@ -1,0 +1,61 @@
+package present
+
+import (
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
+)
+
+// Each answer has a method Qualify, which gives it the ranked list that its text, JSON, page and figure
+// show. The folders of 1.0.0 and before lack the list, so it is made from their sentences when they are read.
+
+// ranked joins the caveats of a scenario's file with those of its results.
+func ranked(lists ...caveat.List) caveat.List { return slices.Concat(lists...).Ranked() }
+
+// onlyOfRuns are the caveats of a file that are about its measured time, which year and spof do not use.
+var onlyOfRuns = []caveat.Code{caveat.MissedPeak, caveat.TooManyOperations}
+
+// WithoutWindow returns a file without the remarks and caveats about its measured time.
+func WithoutWindow(file *experiments.File) *experiments.File {
+	kept, dropped := *file, file.Caveats.Only(onlyOfRuns...).Warnings()
+	kept.Caveats = file.Caveats.Without(onlyOfRuns...)
+	kept.Remarks = slices.DeleteFunc(slices.Clone(file.Remarks), func(remark string) bool { return slices.Contains(dropped, remark) })
+	return &kept
+}
+
+// firstParagraph is an answer with the caveats that could overturn it.
+func firstParagraph(answer string, all caveat.List) string {
+	leading, _ := all.Split()
+	return leading.After(answer)
+}
+
+// laterCaveats are those that follow the table.
+func laterCaveats(all caveat.List) []string {
+	_, rest := all.Split()
+	return rest.Strings()
+}
+
+// carryingFirst gives the first caveat to a figure whose title is an answer: to the title if the caveat
+// could overturn that, or else to the caption.
+func carryingFirst(all caveat.List, title, caption string) (string, string) {
+	if leading, _ := all.Split(); len(leading) > 0 {
+		return withFirstCaveat(title, all), caption
+	}
+	return title, withFirstCaveat(caption, all)
+}
+
+func withFirstCaveat(text string, all caveat.List) string {
+	if len(all) == 0 {
+		return text
+	}
+	return strings.TrimSpace(text + " " + all[0].Statement())
+}
+
+// notes prints each text on lines of its own.
+func (p *Page) notes(texts []string) {
+	for _, text := range texts {
+		p.Verbatim(p.Wrap(text, p.Style.Width))
+	}
+}

@@ -1,0 +1,49 @@
+package present
+
+import (
+	"slices"
+	"strings"
+
+	"nines/experiments/find"
+	"nines/experiments/internal/verdicts/caveat"
+)
+
+// storedCode recognizes the remarks of old folders that have a place of their own in an answer.
+func storedCode(remark string) caveat.Code {
+	switch {
+	case strings.HasPrefix(remark, "Each episode begins with a full "):
+		return caveat.ScarceStock
+	case strings.HasPrefix(remark, "Not simulated: "):
+		return caveat.NotSimulated
+	}
+	return caveat.StoredRemark
+}
+
+// storedCaveats returns the caveats of a folder of 1.0.0 or before, which has only their sentences.
+func storedCaveats(remarks, differences []string) caveat.List {
+	all := caveat.Stored(caveat.Difference, differences...)
+	for _, remark := range remarks {
+		all = append(all, caveat.Stored(storedCode(remark), remark)...)
+	}
+	return all
+}
+
+// caveats returns those of a candidate, from its sentences if its folder is old.
+func (c *candidate) caveats() caveat.List {
+	if c.RankedCaveats != nil {
+		return c.RankedCaveats
+	}
+	all := storedCaveats(c.Remarks, nil)
+	if c.Status == find.Met {
+		all = append(all, caveat.Stored(caveat.StoredWithAnswer, c.Caveat)...)
+	}
+	if c.Measured != nil {
+		all = append(all, caveat.Stored(caveat.StoredRemark, c.Measured.Remarks...)...)
+	}
+	return all
+}
+
+// isAbout tells whether a caveat concerns a measure. A stored remark has no parts, and begins with its measure.
+func isAbout(c caveat.Caveat, measure string) bool {
+	return slices.Contains(c.Parts, measure) || c.Code == caveat.StoredRemark && strings.HasPrefix(c.Statement(), measure)
+}

@@ -1,0 +1,62 @@
+package present
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/find"
+	"nines/experiments/internal/verdicts/caveat"
+)
+
+// Qualify ranks the caveats of the design that the answer names.
+func (s *Search) Qualify(file *experiments.File) {
+	r := s.Result
+	chosen, _ := Chosen(r)
+	_, shown := distinct(r.Goals, r.Candidates)
+	if !slices.ContainsFunc(r.Goals, func(g find.Goal) bool { return !g.Yearly }) {
+		file = WithoutWindow(file)
+	}
+	s.RankedCaveats = ranked(file.Caveats, aboutShown(chosen.Caveats, r.Goals, shown), caveat.Of(caveat.RulesNotJudged, r.Skipped, "find"))
+}
+
+// Qualify ranks the caveats of the file, and of the variant that carries most.
+func (c *Capacity) Qualify(file *experiments.File) {
+	var ofValue caveat.List
+	if p := cmp.Or(c.Best, c.Next); p != nil {
+		_, shown := c.distinct()
+		ofValue = aboutShown(p.caveats(), c.restored().Goals, shown)
+	} else if len(c.Candidates) > 0 {
+		ofValue = c.Candidates[0].caveats()
+	}
+	ofSearch := c.remarks
+	if ofSearch == nil {
+		ofSearch = storedCaveats(c.Remarks, nil)
+	}
+	c.RankedCaveats = ranked(file.Caveats.Without(caveat.Guessed), c.guessed(), ofValue, ofSearch,
+		caveat.Of(caveat.FaultsNotInGoal, c.LeftOut, cmp.Or(c.LeftOut...)), caveat.Of(caveat.RulesNotJudged, c.Skipped, "find"))
+}
+
+// guessed returns the caveat of a limit that rests on guesses. Those of the bottleneck matter most.
+func (l *limit) guessed() caveat.List {
+	var ofBottleneck, others []string
+	for _, path := range l.Guesses {
+		if name := strings.TrimPrefix(path, "systems."); l.Bottleneck != nil && strings.HasPrefix(name, l.Bottleneck.System+".") {
+			ofBottleneck = append(ofBottleneck, name)
+		} else {
+			others = append(others, name)
+		}
+	}
+	return caveat.Of(caveat.GuessedCapacity, append(ofBottleneck, others...))
+}
+
+// aboutShown leaves out the caveats on the goals that are not shown, because they repeat those on the yield.
+func aboutShown(all caveat.List, goals []find.Goal, shown []int) caveat.List {
+	for i, g := range goals {
+		if !slices.Contains(shown, i) {
+			all = slices.DeleteFunc(slices.Clone(all), func(c caveat.Caveat) bool { return isAbout(c, g.Expression.Text) })
+		}
+	}
+	return all
+}

@@ -1,0 +1,54 @@
+package language_test
+
+import (
+	"slices"
+	"testing"
+
+	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/verdicts/caveat"
+)
+
+// quoting are the codes whose sentence holds a text from elsewhere. Other tests have those.
+var quoting = []caveat.Code{
+	caveat.Unfulfilled, caveat.DoubtfulData, caveat.UnsentMessage, caveat.MissedPeak, caveat.Difference, caveat.StoredWithAnswer, caveat.NotSimulated,
+	caveat.ProductSetting, caveat.LikelyMistake, caveat.NoEffect, caveat.GuessedEncoding, caveat.Shortcut, caveat.StoredRemark,
+}
+
+// sampleValues has the codes whose values are not two numbers.
+var sampleValues = map[caveat.Code][]string{
+	caveat.DataLoss:       {"The design", "about 3"},
+	caveat.Unfinished:     {"10s", "most requests still fail"},
+	caveat.Unstruck:       {"", "nines year"},
+	caveat.TooFewRequests: {"100 requests", "nines year"},
+	caveat.UnknownInRuns:  {"2", "5 runs"},
+	caveat.ValueInRuns:    {"2", "5 runs"},
+	caveat.Unrecovered:    {"2", "5 runs"},
+	caveat.WriteOutage:    {""},
+	caveat.ShortRuns:      {"10s", "A queue may grow for longer."},
+	caveat.RulesNotJudged: {"year"},
+}
+
+var aboutMeasures = []caveat.Code{caveat.TooFewRequests, caveat.UnknownInRuns, caveat.ValueInRuns, caveat.DemandBiased, caveat.NoVariation}
+
+func TestCaveatsAreTranslated(t *testing.T) {
+	several := caveat.New(caveat.Unreached, []string{"db", "cache", "jobs"})
+	several.Where = []string{"small", "large"}
+	all := caveat.List{several}
+	for _, code := range caveat.Codes() {
+		part, values := "db", sampleValues[code]
+		if values == nil {
+			values = []string{"12", "30"}
+		}
+		if slices.Contains(aboutMeasures, code) {
+			part = "yield(users)"
+		}
+		if !slices.Contains(quoting, code) {
+			all = append(all, caveat.About(code, part, values...))
+		}
+	}
+	for _, sentence := range all.Sentences() {
+		if _, whole := language.Chinese.Lookup(sentence); !whole {
+			t.Errorf("no translation: %s", sentence)
+		}
+	}
+}

@@ -1,0 +1,67 @@
+package present
+
+import (
+	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
+)
+
+// Qualify ranks the caveats of the file and of all variants.
+func (y *AllYears) Qualify(file *experiments.File) {
+	y.RankedCaveats = ranked(WithoutWindow(file).Caveats, yearCaveats(y.All()), caveat.Of(caveat.AxesLeftOut, y.AxesLeftOut))
+}
+
+// Qualify ranks the caveats of the file and of all points.
+func (c *Curves) Qualify(file *experiments.File) {
+	var names, losing []string
+	var lists []caveat.List
+	var mostLosses float64
+	for _, p := range c.Points {
+		if p.Result == nil {
+			continue
+		}
+		names, lists = append(names, c.called(p)), append(lists, p.caveats())
+		if p.Losses > 0 {
+			losing, mostLosses = append(losing, c.called(p)), max(mostLosses, p.Losses)
+		}
+	}
+	all := caveat.Across(names, lists)
+	if losing != nil {
+		loss := caveat.New(caveat.DataLoss, nil, "The design", "up to "+rough(mostLosses))
+		if len(losing) < len(names) {
+			loss.Where = losing
+		}
+		all = all.With(loss)
+	}
+	c.RankedCaveats = ranked(WithoutWindow(file).Caveats, all)
+}
+
+// yearCaveats returns the caveats of some variants. Lost data qualifies the best one and each "met".
+func yearCaveats(all []OneYear) caveat.List {
+	var names []string
+	var lists []caveat.List
+	var losses caveat.List
+	for _, y := range all {
+		names, lists = append(names, y.Variant), append(lists, y.caveats())
+		isRecommended := y.Met || y.Variant == bestYear(all).Variant
+		if isRecommended && y.Losses > 0 && y.LossInterval != nil { // a folder without the interval keeps its answer
+			who := "The design"
+			if len(all) > 1 {
+				who = y.Variant
+			}
+			losses = append(losses, caveat.New(caveat.DataLoss, nil, who, "about "+rough(y.Losses)))
+		}
+	}
+	return ranked(losses, caveat.Across(names, lists))
+}
+
+// caveats returns all but that on lost data.
+func (y OneYear) caveats() caveat.List {
+	all := y.Caveats
+	if all == nil {
+		all = storedCaveats(y.Remarks, y.Differences)
+	}
+	if what := y.Judged().Unknown.What; what != "" {
+		all = all.With(caveat.New(caveat.NotSimulated, nil, what))
+	}
+	return all.With(caveat.Of(caveat.RulesNotJudged, y.SkippedRules, "year")...)
+}

@@ -1,0 +1,109 @@
+package judge
+
+import (
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
+	"nines/nodes/ask"
+)
+
+// Relying are the options of a system that needs others which are not among those that it uses by a key
+// of the type param.System.
+type Relying interface {
+	// ReliesOn returns the names of these systems.
+	ReliesOn() []string
+}
+
+// Unreached returns a caveat if no load leads to some systems. Their failures harm nobody, so a
+// forgotten call makes a design look safe. A scenario without loads is about its systems alone.
+func Unreached(s *experiments.Scenario) caveat.List {
+	if len(s.Loads) == 0 {
+		return nil
+	}
+	r := reach{scenario: s, seen: map[entrance]bool{}, systems: map[string]bool{}}
+	for i := range s.Loads {
+		if l := &s.Loads[i]; sendsRequests(l) {
+			r.follow(callsOf(l))
+		}
+	}
+	for _, p := range s.Systems {
+		switch p.Options.(type) {
+		case experiments.Autonomous:
+			r.visit(entrance{system: p.Name})
+		case experiments.Watching: // it needs no load, and its probes are none
+			r.systems[p.Name] = true
+		}
+	}
+	for _, p := range s.Systems {
+		if host, _, _ := strings.Cut(p.On, "."); r.systems[p.Name] { // a guest fails with its host
+			r.systems[host] = true
+		}
+	}
+	var names []string
+	for _, p := range s.Systems {
+		if !r.systems[p.Name] {
+			names = append(names, p.Name)
+		}
+	}
+	return caveat.Of(caveat.Unreached, names)
+}
+
+// sendsRequests is false for a load that a variant has switched off with a rate of zero.
+func sendsRequests(l *experiments.Load) bool {
+	return l.Open == nil || l.Open.PerSecond > 0 || l.Expected() > 0
+}
+
+// reach is a search through the calls of a scenario.
+type reach struct {
+	scenario *experiments.Scenario
+	seen     map[entrance]bool
+	systems  map[string]bool // that are reached
+}
+
+// entrance is a system with the endpoint that it is asked for. A store behind an endpoint that nobody asks
+// for is not reached.
+type entrance struct{ system, endpoint string }
+
+func (r *reach) follow(calls []Call) {
+	for _, c := range calls {
+		endpoint := ""
+		if c.Endpoint != nil {
+			endpoint = c.Endpoint.Name
+		}
+		r.visit(entrance{c.System, endpoint})
+		r.visit(entrance{c.Policies.Backup, endpoint})
+	}
+}
+
+func (r *reach) visit(e entrance) {
+	p := r.scenario.System(e.system)
+	if p == nil || r.seen[e] {
+		return
+	}
+	r.seen[e], r.systems[e.system] = true, true
+	switch o := p.Options.(type) {
+	case Calling:
+		for _, verb := range r.scenario.Verbs(e.system) {
+			r.follow(o.CallsFor(r.scenario, Request{e.system, verb, &ask.Endpoint{Name: e.endpoint}}))
+		}
+	case experiments.Routing:
+		for _, hop := range o.Hops(r.scenario, e.endpoint) {
+			r.visit(entrance{hop.System, hop.Endpoint})
+			r.visit(entrance{hop.Fallback, hop.Endpoint})
+		}
+	case Relying:
+		r.visitWhole(append(p.Uses(), o.ReliesOn()...))
+	default:
+		r.visitWhole(p.Uses())
+	}
+}
+
+// visitWhole takes all endpoints of some systems to be asked for, because their caller does not say which.
+func (r *reach) visitWhole(systems []string) {
+	for _, system := range systems {
+		for _, endpoint := range append(r.scenario.EndpointNames(system), "") {
+			r.visit(entrance{system, endpoint})
+		}
+	}
+}
