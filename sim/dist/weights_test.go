@@ -61,7 +61,12 @@ var histograms = []struct {
 	{"nothing counted", "le,count\n1,0\n+Inf,0\n", ", s", 0, "all counts are 0"},
 
 	{"samples of JMeter", "rtt,SampleCount\n10,1\n20,1\n60,1\n", inMs, 30, ""},
-	{"numbered samples", "rtt,n\n10,4\n20,1\n30,3\n100,2\n", inMs, 40, ""},
+	{"numbered samples", "n,rtt\n1,1000\n2,10\n3,30\n4,20\n", inMs, 265, ""},
+	{"numbered and sorted", "rtt,trial\n10,4\n20,1\n30,3\n100,2\n", inMs, 40, ""},
+	{"numbers or counts", "rtt,n\n10,4\n20,1\n30,3\n100,2\n", inMs, 40, `weights("n")`},
+	{"rising numbers or counts", "rtt,n\n10,1\n20,2\n60,3\n", inMs, 30, `weights("n")`},
+	{"sorted samples with ids", "rtt,request_id\n10,5120\n20,5007\n30,5300\n100,5011\n", inMs, 40, ""},
+	{"retries of each sample", "rtt,Count of retries\n20,1\n10,0\n60,3\n30,0\n", inMs, 30, "each row counts once"},
 	{"sorted samples", "rtt,bytes\n10,900\n20,90\n60,10\n", inMs, 30, ""},
 	{"hosts", "host,rtt\np1,10\np2,20\np3,60\n", inMs, 30, ""},
 	{"means over time", "time,rtt,requests\n1,20,5\n2,10,70\n3,60,9\n", inMs, 30, "each row counts once"},
@@ -122,6 +127,23 @@ var histograms = []struct {
 	{"one series", scraped + `b_bucket{le="1"} 1`, `, "a_seconds", where("path", "/")`, 20, ""},
 	{"two metrics", scraped + `b_bucket{le="1"} 1`, "", 0, "a_seconds or b"},
 	{"too coarse", scraped + "a_seconds_sum 0.02\na_seconds_count 4\n", "", 8.75, "states a mean of 5 ms"},
+
+	{"tabs", "a_seconds_bucket{le=\"0.01\"}\t3\na_seconds_bucket{le=\"+Inf\"}\t3\n", "", 5, ""},
+	{"cut bucket", scraped + `a_seconds_bucket{le="0.`, "", 8.75, "lack of a value: line 8"},
+
+	{"uniq", "    900 10\n     90 100\n     10 1000\n", ", ms", 28, ""},
+	{"uniq of BSD", "90000 10ms\n9000 0.1s\n 500 1s\n 500 1s\n", "", 28, ""},
+	{"uniq by column", "    900 10\n     90 100\n     10 1000\n", `, "column 2", ms`, 28, ""},
+	{"uniq with words", "      7 timeout\n      9 10\n      1 20\n", ", ms", 11, "lack of a value: line 1"},
+	{"uniq or thousands", "      9 100\n      1 200\n", ", ms", 110, "if it is one number"},
+	{"thousands", "9 100\n1 200\n", ", ms", 5150, ""},
+	{"aligned durations", "  10 ms\n 100 ms\n", "", 55, ""},
+	{"pairs", "900 10\n90 100\n10 1000\n", ", ms", 0, `weights("column 1")`},
+	{"named pairs", "900 10\n90 100\n10 1000\n", `, "column 2", ms, weights("column 1")`, 28, ""},
+
+	{"pivot of 1 to n", "rtt,Count of id\n10,3\n40,2\n70,1\n", inMs, 30, ""},
+	{"pivot in groups", "Row Labels,Count of rtt\n0-10,3\n10-20,1\n(blank),\nGrand Total,4\n", `, "Row Labels", ms`, 7.5, ""},
+	{"pivot by status", "Count of id,status,,\nrtt,200,500,Grand Total\n10,899,1,900\n100,90,,90\n1000,,10,10\n", inMs, 370, `weights("Grand Total")`},
 
 	{"Gatling", gatling, "", 30, ""},
 	{"Gatling, chosen", gatling, `, where("status", "OK")`, 10, ""},

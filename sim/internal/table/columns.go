@@ -225,6 +225,8 @@ func (t *reader) noColumn(at place, name string) error {
 	}
 	const byNumber = `name a column by its number, as in "column 2"`
 	switch isData := t.heading == nil || slices.ContainsFunc(t.heading, isQuantity); {
+	case isData && name == "" && t.records.cells.Comma == ' ':
+		return t.errorf(at, `%.40q has %d columns and no heading: %s; if another counts the values, add it as in weights("column 1")`, t.text(t.heading), t.width, byNumber)
 	case isData && name == "":
 		return t.errorf(at, "%.40q has %d columns and no heading: %s; if that is one number with a decimal comma, add a heading", t.text(t.heading), t.width, byNumber)
 	case isData:

@@ -48,7 +48,8 @@
 //
 // # Histograms and percentiles
 //
-// Weights are found by their heading, such as count, samples, share or 请求数. If only the shape of a
+// Weights are found by their heading, such as count, samples, share or 请求数, or a pivot table's
+// "Count of id" or "Sum of count". The output of uniq -c is known by its padding. If only the shape of a
 // table suggests them, each row counts once, with a warning. A value may be a range (<10, 10-20,
 // [20, 40), 40+), and a row may be a percentile (99%, p99, 0.99, min, max). Lifetimes take whole counts.
 //
@@ -56,7 +57,8 @@
 // spread on a logarithmic scale. What lies beyond the first or last percentile, or in +Inf, gets the
 // nearest known value. Series of Prometheus are added up, and must have the same bounds. Its text
 // needs no name if it has one histogram in _seconds. The uncorrected latencies of wrk2 are left out.
-// The reports of vegeta may be of the types hdrplot, hist and text.
+// The reports of vegeta may be of the types hdrplot, hist and text. Time-outs and failures that a
+// report counts beside its latencies get a warning.
 //
 // Memory grows only with the serial numbers, and with the rows of a histogram (at most 1,048,576).
 package table

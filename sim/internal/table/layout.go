@@ -112,6 +112,9 @@ func anyHeading([]string) bool { return true }
 // layout finds the table that has some columns. If there is none, it returns the
 // likeliest, so that an error can list its columns.
 func (s *start) layout(names []string) layout {
+	if l, ok := s.bareNumbers(names[0]); ok {
+		return l
+	}
 	if names[0] == "" {
 		return s.single()
 	}
@@ -130,6 +133,28 @@ func (s *start) layout(names []string) layout {
 		l.heading = nil
 	}
 	return l
+}
+
+// bareNumbers finds columns of numbers with blanks between them, and no heading.
+func (s start) bareNumbers(column string) (l layout, ok bool) {
+	if s.texts == nil {
+		return l, false
+	}
+	width := len(strings.Fields(s.lines[s.texts[0]]))
+	isOneColumn := position(column) < 1 // 1 234 may be one number
+	for _, i := range s.texts {
+		line, cells := s.lines[i], strings.Fields(s.lines[i])
+		hasText := slices.ContainsFunc(cells, func(cell string) bool { return !isQuantity(cell) })
+		if width < 2 || len(cells) != width || hasText || strings.ContainsAny(line, separators) {
+			return l, false
+		}
+		isOneColumn = isOneColumn && isQuantity(strings.TrimSpace(line))
+	}
+	s.separators = " "
+	if l = s.split(s.texts[0], anyHeading); position(column) >= 0 {
+		l.heading = nil
+	}
+	return l, !isOneColumn
 }
 
 // aligned finds a table with blanks between its columns. That is the last resort,

@@ -42,7 +42,7 @@ func newLines(r io.Reader, expected []string) (*lines, error) {
 		return nil, errors.New("this is an Excel workbook or a ZIP archive: save the table as CSV")
 	case strings.HasPrefix(start, "\x1f\x8b"):
 		return nil, errors.New("this file is compressed with gzip: unpack it")
-	case strings.HasPrefix(start, `{"`), strings.HasPrefix(start, "<?xml"):
+	case strings.HasPrefix(start, `{"`) && !quotedMetric.MatchString(start), strings.HasPrefix(start, "<?xml"):
 		return nil, errors.New("this is JSON or XML: export the table as CSV")
 	}
 	stream := charset.NewStream(buffered, expected)

@@ -28,6 +28,8 @@ type reportState struct {
 	skipping   bool
 	metrics    map[string]bool // the histograms of Prometheus
 	sum, count float64
+	isWrk2     bool
+	failures   failures
 }
 
 var (
@@ -35,29 +37,33 @@ var (
 	intervalLog     = regexp.MustCompile(`\d,HIST[\w+/]{12}`)
 	spectrumMean    = regexp.MustCompile(`#\[Mean\s*=\s*([\d.]+), `)
 	decimalMark     = regexp.MustCompile(`[.,]`)
-	exposed         = regexp.MustCompile(`^\s*([\w:.]+)_(bucket|sum|count)\s*(?:\{((?:\s*[\w.]+="(?:[^"\\]|\\.)*",?)*)\s*\})?\s+(\S+)`)
-	exposedLabel    = regexp.MustCompile(`([\w.]+)="((?:[^"\\]|\\.)*)"`)
 	gatlingRequest  = regexp.MustCompile(`(?:^|\t)REQUEST\t.*?([^\t]*)\t(\d{13})(?:\t\d{13})*\t(\d{13})\t(OK|KO)`)
 	vegetaBucket    = regexp.MustCompile(`^(\[\S+, +\S+\]) +(\d+) +[\d.]+%`)
 	vegetaSummary   = regexp.MustCompile(`^Latencies +\[(.*)\] +(.*)`)
-	summaryLine     = regexp.MustCompile(`^\s*(?:([\d.]+%)%?(?: in)?|(Fastest|Slowest|Average):)\s+([\d.]+ ?[a-z]+)\s*$`)
+	summaryLine     = regexp.MustCompile(`^\s*(?:([\d.]+ ?%)%?(?: in)?|(Fastest|Slowest|Average):)\s+([\d.]+ ?[a-z]+)\s*$`)
 	wrkLatency      = regexp.MustCompile(`^\s*Latency +(\d\S+) +\S+ +(\d\S+) +[\d.]+%`)
 )
 
 var reports = []report{
 	{spectrumHeading, percentiles, "TotalCount", (*reader).readSpectrum},
-	{regexp.MustCompile(`^# TYPE \S+ (?:counter|gauge|histogram|summary|untyped)\s*$|^[\w:.]+_bucket\{.*le=".*\} +\d`), buckets, "le", (*reader).readExposition},
+	{exposedSign, buckets, "le", (*reader).readExposition},
 	{regexp.MustCompile(`(?:^|\t)RUN\t(?:.*\t)?\d{13}\t|` + gatlingRequest.String()), Unweighted, "", (*reader).readGatling},
 	{vegetaBucket, Counts, "#", (*reader).readVegetaBucket},
-	{regexp.MustCompile(`^ +Latency Distribution|^Response time histogram:|` + vegetaSummary.String()), percentiles, "percentile", (*reader).readSummary},
+	{regexp.MustCompile(`^\s+Latency Distribution|^Response time histogram:|` + vegetaSummary.String()), percentiles, "percentile", (*reader).readSummary},
 }
 
 // reportOf returns the report that a file is, or nil.
 func (t *reader) reportOf(s *start) *report {
+	if t.Series || t.Failed != "" || t.Weighting == Unweighted {
+		return nil
+	}
 	for _, r := range reports {
-		if !t.Series && t.Failed == "" && t.Weighting != Unweighted && slices.ContainsFunc(s.lines, r.sign.MatchString) {
+		if slices.ContainsFunc(s.lines, r.sign.MatchString) {
 			return &r
 		}
+	}
+	if t.isUniq(s) {
+		return &uniqReport
 	}
 	return nil
 }
@@ -79,8 +85,12 @@ func (t *reader) readReport(r *report, s *start, rest *lines) error {
 		if err := r.read(t, line); err != nil {
 			return err
 		}
+		if r.weighting == percentiles {
+			t.report.failures.read(line)
+		}
 	}
 	rest.empty = 0
+	t.noticeFailures()
 	switch names := slices.Sorted(maps.Keys(t.report.metrics)); {
 	case r.weighting != buckets:
 	case names == nil:
@@ -129,6 +139,7 @@ func (t *reader) readSpectrum(line string) error {
 	s, cells := &t.report, strings.Fields(line)
 	switch {
 	case strings.Contains(line, "(HdrHistogram - "):
+		s.isWrk2 = true
 		if s.skipping = strings.Contains(line, "Uncorrected") && t.weights.entries != nil; s.skipping {
 			t.remark("the uncorrected latencies from line %d on are left out", s.line)
 		}
@@ -150,39 +161,6 @@ func (t *reader) readSpectrum(line string) error {
 			t.marks.decimal, t.marks.why = decimalMark.FindString(cells[1]), "the percentiles"
 		}
 		return t.addReported(row{cell: cells[0], rank: cells[1], count: cells[2]}, nil)
-	}
-	return nil
-}
-
-// wantedMetric returns the histogram that the query names in the place of a column, or "".
-func (t *reader) wantedMetric() string {
-	if t.Column == "le" {
-		return ""
-	}
-	return strings.TrimSuffix(t.Column, "_bucket")
-}
-
-// readExposition reads the text that Prometheus scrapes.
-func (t *reader) readExposition(line string) error {
-	s, m := &t.report, exposed.FindStringSubmatch(line)
-	if m == nil {
-		return nil
-	}
-	labels := map[string]string{}
-	for _, label := range exposedLabel.FindAllStringSubmatch(m[3], -1) {
-		labels[label[1]] = label[2]
-	}
-	if m[2] == "bucket" && labels["le"] != "" {
-		s.metrics[m[1]] = true
-	}
-	switch x, _ := strconv.ParseFloat(m[4], 64); {
-	case !s.metrics[m[1]], m[1] != t.wantedMetric() && (t.wantedMetric() != "" || len(s.metrics) > 1):
-	case m[2] == "bucket":
-		return cmp.Or(t.declareUnit(parseHeading(m[1]).note), t.addReported(row{cell: labels["le"], count: m[4]}, labels))
-	case m[2] == "sum" && t.selects(labels):
-		s.sum += x
-	case t.selects(labels):
-		s.count += x
 	}
 	return nil
 }
@@ -209,15 +187,15 @@ func (t *reader) readVegetaBucket(line string) error {
 	return nil
 }
 
-// readSummary reads the few percentiles that vegeta, wrk and hey print.
+// readSummary reads the few percentiles that vegeta, wrk, hey and their like print.
 func (t *reader) readSummary(line string) (err error) {
 	var ranks, values []string
 	if m := vegetaSummary.FindStringSubmatch(line); m != nil {
 		ranks, values = strings.Split(m[1], ", "), strings.Split(m[2], ", ")
 	} else if m := wrkLatency.FindStringSubmatch(line); m != nil {
 		ranks, values = []string{"mean", "max"}, m[1:]
-	} else if m := summaryLine.FindStringSubmatch(line); m != nil && m[1] != "0%" { // hey prints 0% for what it has too few values for
-		ranks, values = []string{m[1] + strings.NewReplacer("Fastest", "min", "Slowest", "max").Replace(m[2])}, m[3:]
+	} else if m := summaryLine.FindStringSubmatch(line); m != nil && strings.Trim(m[1], " %") != "0" { // hey prints 0% for what it has too few values for
+		ranks, values = []string{fold(m[1]) + strings.NewReplacer("Fastest", "min", "Slowest", "max").Replace(m[2])}, m[3:]
 	}
 	for i, rank := range ranks {
 		err = cmp.Or(err, t.addReported(row{cell: cellAt(values, i), rank: rank}, nil))

@@ -62,7 +62,8 @@ func classify(cell string) (is, sure bool) {
 func classifyWord(word string) (is, sure bool) {
 	switch word {
 	case "total", "totals", "subtotal", "grand total", "aggregated", "summe", "gesamt", "gesamtsumme", "gesamtergebnis", "insgesamt",
-		"zwischensumme", "total général", "sous-total", "totale", "totaal", "итого", "合计", "总计", "小计", "汇总", "总和", "总体", "合計", "總計":
+		"zwischensumme", "total général", "sous-total", "totale", "totaal", "итого", "合计", "总计", "小计", "汇总", "总和", "总体", "合計", "總計",
+		"総計", "총합계", "общий итог", "eindtotaal", "totalsumma", "suma końcowa", "celkový součet":
 		return true, true
 	case "sum", "summary", "overall", "all", "average", "avg", "mean", "median", "min", "max", "minimum", "maximum", "count", "rows", "std", "stdev", "stddev",
 		"p50", "p90", "p95", "p99", "variance", "deviation", "ergebnis", "mittelwert", "durchschnitt", "anzahl", "somme", "moyenne", "平均", "平均值", "最大值", "最小值", "求和", "计数":

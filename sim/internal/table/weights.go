@@ -30,6 +30,9 @@ const timeHeadings = "t ts time timestamp date datetime minute hour day week mon
 // These mostly describe one measurement, but may count them: pandas calls the count of a group "size".
 const ambiguousHeadings = "size length attempts retries valid invalid paid 大小"
 
+// These head a column that numbers the rows.
+const numberingHeadings = "i idx row line sample trial iteration iter step request req"
+
 // Folded headings.
 var (
 	// These count the values, or else what one measurement involved.
@@ -53,7 +56,9 @@ type weights struct {
 	sure        bool   // the scenario or the format says that the rows have weights
 	alone       bool   // the table has hardly any other column
 	timed       bool   // another column has times, as with means over intervals
-	ambiguous   bool   // the counts have one of the ambiguousHeadings
+	ambiguous   bool   // their heading mostly describes one measurement, as ambiguousHeadings do
+	pivoted     bool   // only isPivotCount takes their heading for that of counts
+	unlikely    bool   // only mayBeCountedField does
 	entries     []entry
 	valueless   tally   // rows such as "timeout,500"
 	mean        float64 // that the file states, or 0
@@ -99,6 +104,10 @@ func (t *reader) bindWeights(cells []string) (err error) {
 		slices.ContainsFunc(others, func(i int) bool { return isOneOf(cellAt(t.heading, i), timeHeadings) }) // "day" is parsed as a unit
 	rank := first(func(h heading, _ string) bool { return percentileHeading.MatchString(h.name) })
 	counts, isBound := headed(countHeading), isOneOf(parseHeading(cellAt(t.heading, t.value)).name, "le")
+	if counts < 0 {
+		counts = t.numbersHeaded(cells, isPivotCount)
+		w.pivoted = counts >= 0
+	}
 	switch w.alone = len(others) == 1; {
 	case t.Weights != "":
 		w.count, err = t.find(t.Weights)
@@ -125,10 +134,8 @@ func (t *reader) bindWeights(cells []string) (err error) {
 		w.rank = statistic
 	case slices.Contains(others, t.named("p q pct")) && t.named("p q pct") < t.value:
 		w.count = t.named("p q pct")
-	case likely < 0 && slices.Contains(others, t.named(ambiguousHeadings)):
-		w.count, w.ambiguous = t.named(ambiguousHeadings), true
 	default:
-		w.count = likely
+		t.suspectCounts(cells, likely)
 	}
 	if w.name = t.nameOf(max(w.count, w.rank)); max(w.count, w.rank) < 0 {
 		w.weighting = Unweighted
@@ -137,6 +144,24 @@ func (t *reader) bindWeights(cells []string) (err error) {
 		t.warn(`the column "le" has the bounds of buckets, so %q may be counts: name "le" to read the histogram`, t.Column)
 	}
 	return err
+}
+
+// suspectCounts chooses the column that gets a warning if the table has the shape of a histogram.
+// likely is the first one with a number and a heading of no known meaning, or -1.
+func (t *reader) suspectCounts(cells []string, likely int) {
+	w, worded := &t.weights, t.numbersHeaded(cells, mayBeCount)
+	switch {
+	case worded >= 0 && !otherHeading.MatchString(fold(t.heading[worded])):
+		w.count = worded
+	case likely >= 0:
+		w.count = likely
+	case worded >= 0:
+		w.count, w.ambiguous = worded, true
+	case slices.Contains(t.otherColumns(cells), t.named(ambiguousHeadings)):
+		w.count, w.ambiguous = t.named(ambiguousHeadings), true
+	default:
+		w.count, w.unlikely = t.numbersHeaded(cells, mayBeCountedField), true
+	}
 }
 
 // otherColumns returns those that the query does not use, first those to the right of the values.
@@ -192,11 +217,14 @@ func (t *reader) isHistogram() bool {
 		return false
 	case w.ambiguous && (!s.ordered || !s.distinct || s.rising): // larger answers take longer
 		return false
+	case w.unlikely && (!s.ordered || !s.skewed || isNumbering(counts)):
+		return false
 	case w.weighting == Detected:
-		if err != nil || len(counts) >= probeRows || isNumbering(counts) || isStatus(counts) || !s.suggestsWeights(len(counts), w.alone) {
+		if err != nil || len(counts) >= probeRows || w.numbersRows(counts, s) || isStatus(counts) || !s.suggestsWeights(len(counts), w.alone) {
 			return false
 		}
-	case err == nil && isNumbering(counts):
+	case w.pivoted && !s.ordered && !s.skewed: // a pivot table is sorted, and "Count of retries" may describe a sample
+	case err == nil && isNumbering(counts) && !w.pivoted:
 	case t.Failed == "" && thingsHeading.MatchString(fold(parseHeading(w.name).name)) && (w.timed || s.shift > 1.1 || !s.ordered && !(s.skewed && w.alone)):
 	case w.alone && (s.distinct || t.Failed != "") || s.ordered && !(w.timed && s.distinct) || s.skewed && !w.timed:
 		if s.rising && s.distinct {
@@ -269,6 +297,12 @@ func turnsOf(entries []entry) int {
 func isNumbering(numbers []float64) bool {
 	sorted := slices.Compact(slices.Sorted(slices.Values(numbers)))
 	return len(sorted) == len(numbers) && sorted[0] <= 1 && sorted[len(sorted)-1]-sorted[0] == float64(len(sorted)-1)
+}
+
+// numbersRows tells whether a column surely numbers the rows. Counts can be 1 to n by chance.
+func (w *weights) numbersRows(numbers []float64, s shape) bool {
+	inOrderOfArrival := slices.IsSorted(numbers) && (!s.ordered || len(numbers) == 2) // any two values are sorted
+	return isNumbering(numbers) && (inOrderOfArrival || !s.distinct || isOneOf(w.name, numberingHeadings))
 }
 
 // emitUnweighted passes the rows on as samples, and lets all later ones through.
