@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -10,8 +11,11 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/run"
 	"nines/sim"
+	"nines/sim/words"
 )
 
 // How far the simulation may be from the traces, and how many traces show that.
@@ -64,18 +68,24 @@ func (out *Import) Check(reg *experiments.Registry, o run.Options) error {
 	if len(entries) > entriesMax {
 		out.Notes, entries = append(out.Notes, fmt.Sprintf("Only %d of the %d entry points are compared.", entriesMax, len(entries))), entries[:entriesMax]
 	}
-	if len(entries) == 0 {
+	loads := yamledit.Entries(tree.node().Get("load"))
+	if len(loads) == 0 {
 		return nil
 	}
-	var report []*document.Node
+	var measures []string
 	var rate float64
 	for _, e := range entries {
 		rate += rateOf(e.Entry)
-		for _, text := range e.measures() {
-			report = append(report, document.NewText(text))
-		}
+		measures = append(measures, e.measures()...)
 	}
-	length := out.length(rate)
+	for _, load := range loads {
+		measures = words.Once(measures, yieldOf(load.Key.Text))
+	}
+	var report []*document.Node
+	for _, text := range measures {
+		report = append(report, document.NewText(text))
+	}
+	length := out.length(cmp.Or(rate, callgraph.RateGuessed))
 	var measure keys
 	measure.say("to", sim.FormatDuration(length))
 	measure.set("report", document.NewList(report...))
@@ -94,13 +104,12 @@ func (out *Import) Check(reg *experiments.Registry, o run.Options) error {
 		quantities[m.Text] = result.Runs[0].Quantities[i]
 	}
 	for _, e := range entries {
-		texts := e.measures()
-		fit := e.fit(length, quantities[texts[0]], quantities[texts[1]], quantities[texts[2]])
-		if failing := fit.Simulated.Errors; e.Requests > 0 {
-			out.Fit = append(out.Fit, fit)
-		} else if failing != nil && *failing > 0.01 {
-			out.Warnings = append(out.Warnings, fmt.Sprintf("%.0f%% of the requests of %s fail even without a fault: correct the guessed calls, times and load", 100**failing, e.load))
+		if texts := e.measures(); e.Requests > 0 {
+			out.Fit = append(out.Fit, e.fit(length, quantities[texts[0]], quantities[texts[1]], quantities[texts[2]]))
 		}
+	}
+	for _, load := range loads {
+		out.warnOfFailures(load.Key.Text, quantities[yieldOf(load.Key.Text)])
 	}
 	return nil
 }
@@ -112,7 +121,13 @@ func (out *Import) length(rate float64) time.Duration {
 	if out.Traces == 0 {                       // there is only to see whether it works
 		longest = 20
 	}
-	return max(time.Millisecond, time.Duration(1e9*min(requestsWanted/rate, callsMost/out.calls, longest)).Round(time.Millisecond))
+	// Guessed calls can multiply until callsMost leaves no time for one request. They are made
+	// one after another, so the simulated time bounds what they really cost.
+	shortest := time.Millisecond
+	if slices.ContainsFunc(out.entries, func(e entry) bool { return e.Requests == 0 }) {
+		shortest = tracesLeast * time.Second / callgraph.RateGuessed
+	}
+	return max(shortest, time.Duration(1e9*min(requestsWanted/rate, callsMost/out.calls, longest)).Round(time.Millisecond))
 }
 
 func (e entry) measures() []string {

@@ -3,6 +3,7 @@ package importer
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"io/fs"
 	"slices"
 	"strings"
@@ -70,6 +71,9 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	spans, spanNotes := sources.Spans.Spans()
 	workloads, manifestNotes := sources.Manifests.Workloads()
 	notes := slices.Concat(sources.Notes, spanNotes, manifestNotes)
+	if err := checkSize(len(workloads)); err != nil { // before the merge, whose time grows faster than their number
+		return nil, err
+	}
 	graph := new(callgraph.Graph)
 	if len(spans) > 0 {
 		var err error
@@ -81,6 +85,9 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	}
 	out := &Import{Traces: graph.Traces, Spans: len(spans), Fit: []Fit{}}
 	m := merge(graph, workloads)
+	if err := checkSize(len(m.Systems)); err != nil {
+		return nil, err
+	}
 	d := newDraft(m)
 	tree, err := d.correct(d.scenario(), o)
 	if err != nil {
@@ -100,6 +107,13 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 		out.Warnings = out.file.Caveats.Without(caveat.Guessed).Warnings()
 	}
 	return out, nil
+}
+
+func checkSize(systems int) error {
+	if systems > callgraph.SystemsMax {
+		return fmt.Errorf("the input has %d systems, and an import takes at most %d: export fewer namespaces or services", systems, callgraph.SystemsMax)
+	}
+	return nil
 }
 
 // describe lists the systems and their edges, without those that the corrections have removed.

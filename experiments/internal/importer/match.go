@@ -89,7 +89,10 @@ func (m *model) match(workloads []manifests.Workload) map[string]*callgraph.Syst
 			switch all := found[s]; {
 			case len(all) == 1 && (suitors[all[0]] == 1 || s.Topic):
 				if m.workloads[s], systems[all[0].Name] = all[0], cmp.Or(systems[all[0].Name], s); rank >= likenessesSure || elsewhere(s, all[0]) {
-					m.assumed[s] = strings.TrimSuffix(all[0].Name+" in "+all[0].Namespace, " in ")
+					m.assumed[s] = all[0].Name
+					if all[0].Namespace != "" {
+						m.assumed[s] += " in " + all[0].Namespace
+					}
 					unsure = append(unsure, s.Name+" is "+m.assumed[s])
 				}
 			case len(all) > 1 && all[0].Namespace != all[1].Namespace:

@@ -19,10 +19,12 @@ const (
 	// creditMax is how many bytes may exceed the ratio. It is also the most that a file can save
 	// up, so a bomb is found as quickly after a harmless start.
 	creditMax = 4 << 20
+	// readMax keeps one read far below creditMax, which a file of any ratio could otherwise exceed.
+	readMax   = 256 << 10
 	layersMax = 2 // a download may compress a compressed file again
 )
 
-var errBomb = fmt.Errorf("%w: it unpacks to more than %d times its size; if it really holds traces, unpack it with gunzip first",
+var errBomb = fmt.Errorf("%w: it unpacks to more than %d times its size; if it really holds traces or manifests, unpack it with gunzip first",
 	spans.ErrLimit, RatioMax)
 
 // unpacked is the content of a file, compressed or not.
@@ -65,7 +67,7 @@ func unpack(r io.Reader) (*unpacked, error) {
 
 func (u *unpacked) Read(p []byte) (n int, err error) {
 	if u.err == nil && !u.isCut {
-		n, err = u.content.Read(p)
+		n, err = u.content.Read(p[:min(len(p), readMax)])
 		if u.credit -= n; u.credit < 0 {
 			err = errBomb
 		}

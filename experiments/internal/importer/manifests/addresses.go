@@ -27,6 +27,7 @@ var (
 
 	// Only a value that is an address from end to end can have its host named in a note.
 	plainKey     = regexp.MustCompile(`(^|_)(host|addr|address|url|uri|endpoint)$`)
+	variableHost = regexp.MustCompile(`^(?:[a-z+:]+://(?:[^\s/]*@)?)?[\w.-]*\$[^@]*$`)
 	plainAddress = regexp.MustCompile(`^([a-z+:]+://(?:[^\s?@;=/]*@)?)?([a-z0-9][a-z0-9-]{0,62})(\.[a-z0-9.-]+)?(:\d{2,5})?(/[^@\s]*)?$`)
 )
 
@@ -51,7 +52,7 @@ func (c *cluster) lookUp(name, namespace string) []*system {
 	if parts == nil {
 		return nil
 	}
-	if parts[2] != "" {
+	if parts[2] != "" && parts[2] != ownNamespace {
 		namespace = parts[2]
 	}
 	var exact, near []*system
@@ -126,6 +127,7 @@ func (s *system) noteUnknown(v variable) {
 	}
 	parts := plainAddress.FindStringSubmatch(v.value)
 	if parts == nil {
+		s.noteIf(variableHost.MatchString(v.value), "the host in "+strings.ToUpper(v.name)+" depends on a variable that the manifests do not give, so that call is left out")
 		return
 	}
 	scheme, name, domain, port := parts[1], parts[2], parts[3], parts[4]

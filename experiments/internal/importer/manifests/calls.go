@@ -2,15 +2,9 @@ package manifests
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 )
-
-// variable is a setting that may hold addresses: a variable, the arguments, or a file.
-type variable struct{ name, value string }
-
-var expansion = regexp.MustCompile(`\$\(\w+\)`)
 
 // findCalls looks for addresses in all that the containers are given.
 func (c *cluster) findCalls() {
@@ -40,18 +34,23 @@ func (c *cluster) findCalls() {
 // share gives the users of a ConfigMap its addresses. One that lists its own users is a directory
 // of everybody, and does not tell who calls whom.
 func (c *cluster) share(m *object, users []*system) {
-	var data []variable
-	for _, key := range slices.Sorted(maps.Keys(m.Data)) {
-		data = append(data, variable{key, m.Data[key]})
-	}
-	callees := users[0].mentioned(data)
+	callees := users[0].mentioned(users[0].settingsIn(m))
 	if len(slices.DeleteFunc(slices.Clone(users), func(s *system) bool { return !callees[s] })) > 1 {
 		c.note("ConfigMap "+m.Metadata.Name, "it gives several services each other's addresses, so it does not tell who calls whom")
 		return
 	}
 	for _, s := range users {
-		s.call(s.mentioned(data))
+		s.call(s.mentioned(s.settingsIn(m)))
 	}
+}
+
+// settingsIn returns the data of a ConfigMap, with the variables of the main container expanded.
+func (s *system) settingsIn(m *object) (all []variable) {
+	env := s.environment(s.lead().main())
+	for _, key := range slices.Sorted(maps.Keys(m.Data)) {
+		all = append(all, variable{key, env.expand(m.Data[key])})
+	}
+	return all
 }
 
 func (s *system) call(callees map[*system]bool) {
@@ -62,31 +61,6 @@ func (s *system) call(callees map[*system]bool) {
 	}
 	slices.Sort(s.Calls)
 	s.Calls = slices.Compact(s.Calls)
-}
-
-// variables returns those that a container has by name, and its arguments.
-func (s *system) variables(c *container) (all []variable) {
-	known := map[string]string{}
-	expand := func(text string) string {
-		return expansion.ReplaceAllStringFunc(text, func(name string) string {
-			if value, is := known[name]; is && len(value) < 256 { // no host is longer
-				return value
-			}
-			return "$"
-		})
-	}
-	for _, e := range c.Env {
-		value, from := expand(e.Value), e.ValueFrom.ConfigMapKeyRef
-		if m := s.cluster.find("ConfigMap", s.Namespace, from.Name); m != nil {
-			value = m.Data[strings.ToLower(from.Key)]
-		}
-		if label, is := strings.CutPrefix(e.ValueFrom.FieldRef.FieldPath, "metadata.labels['"); is {
-			value = s.lead().labels()[strings.ToLower(strings.TrimSuffix(label, "']"))]
-		}
-		known["$("+e.Name+")"] = value
-		all = append(all, variable{strings.ToLower(e.Name), value})
-	}
-	return append(all, variable{"", expand(strings.Join(slices.Concat(c.Command, c.Args), " "))})
 }
 
 // configMaps returns those that pods get as a whole, and notes the settings that are out of sight.

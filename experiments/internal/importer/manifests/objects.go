@@ -1,5 +1,7 @@
 package manifests
 
+import "go.yaml.in/yaml/v4"
+
 // object has the fields that are read, of all kinds together. Keys of maps are in lower case.
 type object struct {
 	Kind     string `yaml:"-"`
@@ -25,6 +27,8 @@ type metadata struct {
 	Annotations     struct {
 		Inject    string `yaml:"sidecar.istio.io/inject"`
 		Container string `yaml:"kubectl.kubernetes.io/default-container"`
+		// Two definitions that differ only in these count as the same.
+		Others map[string]yaml.Node `yaml:",inline" json:"-"`
 	}
 	OwnerReferences []reference
 }
@@ -48,6 +52,7 @@ type controllerSpec struct {
 type podSpec struct {
 	Containers, InitContainers    []container
 	TerminationGracePeriodSeconds *count
+	ServiceAccountName            string
 	NodeSelector                  map[string]string
 	TopologySpreadConstraints     []topology
 	Tolerations                   []struct {
@@ -80,8 +85,11 @@ type container struct {
 	ReadinessProbe, LivenessProbe, StartupProbe *probe
 	Lifecycle                                   struct{ PreStop *action }
 	Resources                                   struct{ Limits, Requests resources }
-	EnvFrom                                     []struct{ ConfigMapRef, SecretRef reference }
-	Env                                         []struct {
+	EnvFrom                                     []struct {
+		ConfigMapRef, SecretRef reference
+		Prefix                  string
+	}
+	Env []struct {
 		Name, Value string
 		ValueFrom   struct {
 			ConfigMapKeyRef, SecretKeyRef reference

@@ -1,0 +1,34 @@
+package importer
+
+import (
+	"fmt"
+	"slices"
+
+	"nines/experiments"
+)
+
+// The shares of a load's requests that may fail in a run without faults before there is a warning.
+const (
+	guessedFailuresMax = 0.01
+	tracedFailuresMax  = 0.5 // below it, the fit tells whether the traces have as many
+)
+
+func yieldOf(load string) string { return "yield(" + load + ")" }
+
+// warnOfFailures tells of a load that does not work even without a fault, or that the run has not tried.
+func (out *Import) warnOfFailures(load string, yield experiments.Quantity) {
+	isTraced := slices.ContainsFunc(out.entries, func(e entry) bool { return e.load == load && e.Requests > 0 })
+	if yield.Den == 0 {
+		if !isTraced { // or its fit is undecided
+			out.Warnings = append(out.Warnings, fmt.Sprintf("%s sent no request in the trial run: use nines run to see whether its requests succeed", load))
+		}
+		return
+	}
+	allowed, remedy := guessedFailuresMax, "correct the guessed calls, times and load"
+	if isTraced {
+		allowed, remedy = tracedFailuresMax, "check the guesses, and whether the traces show a healthy system"
+	}
+	if failing := 1 - float64(yield.Num)/float64(yield.Den); failing > allowed {
+		out.Warnings = append(out.Warnings, fmt.Sprintf("%.0f%% of the requests of %s fail even without a fault: %s", 100*failing, load, remedy))
+	}
+}

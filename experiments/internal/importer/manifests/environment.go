@@ -1,0 +1,125 @@
+package manifests
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// variable is a setting that may hold addresses: a variable, the arguments, or a file.
+type variable struct{ name, value string }
+
+const (
+	// ownNamespace stands for that of a pod whose manifest names none.
+	ownNamespace = "own--namespace"
+	hostBytesMax = 255
+	// expansionsMax bounds how much one text can grow.
+	expansionsMax = 1000
+)
+
+var (
+	// Kubernetes expands $(NAME). Shells, envsubst and Spring expand $NAME, ${NAME} or ${NAME:default}.
+	expansion = regexp.MustCompile(`\$(?:\(([\w.-]+)\)|\{(\w+)(?::[^{}]*)?\}|(\w+))`)
+	// The kubelet gives a pod these for each Service of its namespace (pkg/kubelet/envvars).
+	serviceVariable = regexp.MustCompile(`^([A-Z\d_]+?)_(?:(SERVICE_HOST|PORT_\d+_(?:TCP|UDP)_ADDR)|PORT(?:_\d+_(?:TCP|UDP))?)$`)
+	keyedField      = regexp.MustCompile(`^metadata\.(labels|annotations)\['(.*)'\]$`)
+)
+
+// environment is the variables of one container.
+type environment struct {
+	system    *system
+	container *container
+	values    map[string]string // of those under env that the manifests give
+}
+
+// environment expands the variables of a container in their order, as each sees only those before it.
+func (s *system) environment(c *container) environment {
+	env := environment{s, c, map[string]string{}}
+	for _, e := range c.Env {
+		value, from := e.Value, e.ValueFrom
+		if m := s.cluster.find("ConfigMap", s.Namespace, from.ConfigMapKeyRef.Name); m != nil {
+			value = m.Data[strings.ToLower(from.ConfigMapKeyRef.Key)]
+		}
+		env.values[e.Name] = env.expand(cmp.Or(value, s.field(from.FieldRef.FieldPath)))
+	}
+	return env
+}
+
+// variables returns those that a container has by name, and its arguments.
+func (s *system) variables(c *container) (all []variable) {
+	env := s.environment(c)
+	for _, e := range c.Env {
+		all = append(all, variable{strings.ToLower(e.Name), env.values[e.Name]})
+	}
+	return append(all, variable{"", env.expand(strings.Join(slices.Concat(c.Command, c.Args), " "))})
+}
+
+// field returns a value of the downward API, or "" if only a running pod has it.
+func (s *system) field(path string) string {
+	o, keyed := s.lead(), keyedField.FindStringSubmatch(strings.ToLower(path))
+	switch {
+	case path == "metadata.namespace":
+		return cmp.Or(s.Namespace, ownNamespace)
+	case path == "metadata.name" && o.Kind == "Pod":
+		return o.Metadata.Name
+	case path == "metadata.name" && o.Kind == "StatefulSet": // its first pod stands for all
+		return o.Metadata.Name + "-0"
+	case path == "spec.serviceAccountName":
+		return cmp.Or(o.pod().ServiceAccountName, "default")
+	case keyed == nil:
+		return ""
+	case keyed[1] == "annotations":
+		return o.podMetadata().Annotations.Others[keyed[2]].Value
+	case keyed[2] == "apps.kubernetes.io/pod-index":
+		return "0"
+	}
+	return o.labels()[keyed[2]]
+}
+
+// expand puts the values of variables into a text. A $ remains of each one that is unknown.
+func (env environment) expand(text string) string {
+	left := expansionsMax
+	return expansion.ReplaceAllStringFunc(text, func(reference string) string {
+		m := expansion.FindStringSubmatch(reference)
+		if value, known := env.lookUp(m[1] + m[2] + m[3]); known && len(value) <= hostBytesMax && left > 0 {
+			left--
+			return value
+		}
+		if m[1] == "" { // its default may be an address
+			return reference
+		}
+		return "$"
+	})
+}
+
+// lookUp follows the precedence of Kubernetes: env, then the last of envFrom, then the Services.
+func (env environment) lookUp(name string) (value string, known bool) {
+	if value, known = env.values[name]; known {
+		return value, true
+	}
+	s := env.system
+	for _, from := range slices.Backward(env.container.EnvFrom) {
+		key, hasPrefix := strings.CutPrefix(name, from.Prefix)
+		if m := s.cluster.find("ConfigMap", s.Namespace, from.ConfigMapRef.Name); m != nil && hasPrefix {
+			if value, known = m.Data[strings.ToLower(key)]; known {
+				return value, true
+			}
+		}
+	}
+	return s.serviceAddress(name)
+}
+
+// serviceAddress returns the value of a variable such as CART_SERVICE_HOST, with a host name for the IP address.
+func (s *system) serviceAddress(name string) (address string, known bool) {
+	m := serviceVariable.FindStringSubmatch(name)
+	if m == nil {
+		return "", false
+	}
+	address = strings.ToLower(strings.ReplaceAll(m[1], "_", "-")) + "." + ownNamespace + ".svc"
+	known = s.cluster.lookUp(address, s.Namespace) != nil
+	if isURL := m[2] == ""; isURL {
+		address = "tcp://" + address
+	}
+	return address, known
+}
