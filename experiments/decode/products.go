@@ -68,8 +68,8 @@ func (d *decoder) withProduct(s *experiments.Scenario, placed *experiments.Place
 		return own
 	}
 	d.useProduct(placed.Name, p)
-	d.Entries(own.Get("settings"))
-	settings := p.Written(own.Get("settings"))
+	d.Entries(p.AsMap(own.Get("settings")))
+	settings := p.WithSites(p.Written(own.Get("settings")), d.Sites)
 	for _, w := range settings {
 		if w.Setting != nil && w.Value.Kind == document.List {
 			d.Report(w.Value, "a list under "+w.Setting.Name+" may hold only values, or lists of values", "write them without names, in the order of the real configuration")

@@ -69,7 +69,7 @@ func (d *decoder) overlaySettings(tree *document.Node, change document.Entry) *d
 	}
 	for _, e := range nested(steps[1:], change).Entries {
 		p, path := d.product(d.kindName(changed, e.Key.Text)), "systems."+e.Key.Text+".settings"
-		if p == nil || keys(e.Value.Get("settings")) == nil {
+		if p == nil || keys(p.AsMap(e.Value.Get("settings"))) == nil {
 			continue
 		}
 		earlier, later := p.Written(at(tree, path)), p.Written(e.Value.Get("settings"))
@@ -96,10 +96,11 @@ func (d *decoder) overlaySettings(tree *document.Node, change document.Entry) *d
 // former kind. Each of these yields to a newer value under any name. It passes to another kind only
 // if that is a product that models it. The result is nil if nothing is left.
 func (d *decoder) takeOver(settings *document.Node, kind string, former *document.Node, formerKind string) *document.Node {
+	p, was := cmp.Or(d.product(kind), new(product.Product)), cmp.Or(d.product(formerKind), new(product.Product))
+	settings = p.AsMap(settings)
 	if settings == nil || settings.Kind == document.Text || settings.Kind == document.List { // the latter two get an error
 		return settings
 	}
-	p, was := cmp.Or(d.product(kind), new(product.Product)), cmp.Or(d.product(formerKind), new(product.Product))
 	all, older := p.Written(settings), was.Written(former)
 	origin := func(w product.Written) int {
 		return slices.IndexFunc(older, func(o product.Written) bool {
@@ -149,6 +150,7 @@ func (d *decoder) settingsOf(tree *document.Node, system string, done map[string
 	if known, ok := done[system]; ok || p == nil {
 		return known
 	}
+	settings = p.AsMap(settings)
 	done[system] = nil // which ends a cycle
 	if like := own.Get("like"); like != nil && (settings == nil || settings.Kind == document.Map) {
 		former := d.settingsOf(tree, like.Text, done)

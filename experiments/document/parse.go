@@ -27,7 +27,8 @@ type Document struct {
 // The language is YAML in an encoding of package charset, without tags, directives, complex keys
 // and a second document. Aliases and merge keys are expanded. One rule is added: a plain text
 // with an open parenthesis runs to the closing one on its line, so that
-// {latency: lognormal(10ms, 0.4)} needs no quotes.
+// {latency: lognormal(10ms, 0.4)} needs no quotes. Below a key "settings", a value with a tag
+// such as !GetAtt is read as a text.
 func Parse(name string, raw []byte) (*Document, error) { return parseUpTo(name, raw, BytesMax) }
 
 // ParseStored is [Parse] for the copy of a scenario in a results folder. In a folder of
@@ -120,11 +121,12 @@ type treeBuilder struct {
 	count  int // nodes so far
 	found  []*Error
 
-	bytes     int                 // of texts so far
-	full      bool                // a limit on the size was reported
-	open      map[*yaml.Node]bool // the anchors that are being built
-	expanding *yaml.Node          // the outermost alias that is being built
-	inFiles   bool                // recorded files may hold any character
+	bytes      int                 // of texts so far
+	full       bool                // a limit on the size was reported
+	open       map[*yaml.Node]bool // the anchors that are being built
+	expanding  *yaml.Node          // the outermost alias that is being built
+	inFiles    bool                // recorded files may hold any character
+	inSettings bool                // of a product
 }
 
 // node builds a value, which may stand inside {…} or […].
@@ -151,6 +153,8 @@ func (b *treeBuilder) node(n *yaml.Node, depth int, flow bool) *Node {
 		b.exceed(n, "too much for one document: more than %d characters", bytesMax)
 	case depth > depthMax:
 		b.exceed(n, "nested more than %d levels deep", depthMax)
+	case b.isForeignCall(n):
+		return &Node{Kind: Text, Text: b.foreignCall(n), Pos: at}
 	case unread(first) != "":
 		b.failf(n, "%s", unread(first))
 	case n.Kind == yaml.AliasNode:
@@ -184,7 +188,8 @@ func (b *treeBuilder) entries(content []*yaml.Node, depth int, flow bool) (entri
 	for i := 0; i < len(content) && !b.full; i += 2 {
 		key, value := b.key(content[i], depth, flow), content[i+1]
 		if first, twice := lines[key.Text]; twice {
-			b.failf(content[i], "duplicate key %s: the first is on line %d", quoted(key.Text), first)
+			message := fmt.Sprintf("duplicate key %s: the first is on line %d", quoted(key.Text), first)
+			b.found = append(b.found, newError(key.Pos, message, b.duplicateHint()))
 			continue
 		}
 		lines[key.Text] = key.Pos.Line
@@ -202,7 +207,10 @@ func (b *treeBuilder) entries(content []*yaml.Node, depth int, flow bool) (entri
 		if depth == 0 {
 			b.inFiles = key.Text == "files" && value.Kind == yaml.MappingNode
 		}
+		outer := b.inSettings
+		b.inSettings = outer || leadsToSettings(key.Text)
 		entries = append(entries, Entry{key, b.node(value, depth+1, flow)})
+		b.inSettings = outer
 	}
 	if merged != nil {
 		return mergeAt(entries, mergedAt, merged)

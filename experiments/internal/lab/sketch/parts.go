@@ -213,6 +213,9 @@ func (c *change) setSetting() error {
 	if err != nil || p == nil {
 		return cmp.Or(err, fmt.Errorf("%s is no product, so it has no settings", c.name))
 	}
+	if written := c.part().Get("settings"); written != nil { // a path leads only through maps
+		c.put(product.Fold(p.Written(written)), c.section, c.name, "settings")
+	}
 	path := []string{c.Key}
 	if w := writtenSetting(p, c.part(), c.Key); w != nil {
 		path = w.Path

@@ -44,10 +44,11 @@ func (p *Product) Expand(r *document.Reader, system *document.Node, settings []W
 		x.values[s.Name], _ = s.parse(s.Default) // one without a default is empty
 	}
 	for _, w := range settings {
-		if !slices.ContainsFunc(settings, func(other Written) bool { return other.Overrides(w) }) {
+		if w.site == "" && !slices.ContainsFunc(settings, func(other Written) bool { return other.Overrides(w) }) {
 			x.set(w)
 		}
 	}
+	x.setSites(settings)
 	for _, c := range p.cases {
 		if x.cause = system.Get("kind"); c.when != nil && !x.compute(c.when, c.when.Text).holds() {
 			continue

@@ -27,6 +27,8 @@ type Setting struct {
 
 	outside     []string // sections in which its name means another setting
 	named       bool     // the name of what it is set for may stand before its value
+	repeats     bool     // the values of several lines add up
+	bySite      *bySite  // nil unless it may be written for each site
 	unit        time.Duration
 	least, most float64 // in the unit
 }
@@ -39,6 +41,7 @@ func readSetting(r *document.Reader, e document.Entry) Setting {
 		Source: r.String(f.Get("source")), Numeric: f.Get("min") != nil || f.Get("unit") != nil, most: math.Inf(1), outside: texts(r, f.Get("outside")),
 	}
 	s.named = r.Bool(f.Get("named"))
+	s.repeats, s.bySite = r.Bool(f.Get("repeats")), readBySite(r, f.Get("by-site"))
 	s.unit = document.Read(r, f.Get("unit"), "a unit of time", func(text string) (time.Duration, error) { return sim.ParseDuration("1" + text) })
 	if s.least = r.Float(f.Get("min"), math.Inf(-1), math.Inf(1)); f.Get("max") != nil {
 		s.most = r.Float(f.Get("max"), s.least, math.Inf(1))
@@ -57,6 +60,14 @@ func texts(r *document.Reader, list *document.Node) (all []string) {
 
 // owner matches the name before a value, as in mymaster 5000. A host and a port may follow the name, or take its place.
 var owner = regexp.MustCompile(`^((\pL\S* +)?\S*[^\d ]\S* +\d+ +|\pL\S* +)`)
+
+// constant matches a word as the code of a client has it, such as ReadPreference.SECONDARY_PREFERRED.
+var constant = regexp.MustCompile(`^(?:\pL\w*(?:\.|::))*(\pL[\w-]*)(?:\(\))?$`)
+
+func isConstantFor(word, text string) bool {
+	m := constant.FindStringSubmatch(text)
+	return m != nil && sameName(word, m[1])
+}
 
 // parse returns the value that a text from a configuration file stands for.
 func (s *Setting) parse(text string) (value, error) {
@@ -83,7 +94,7 @@ func (s *Setting) parse(text string) (value, error) {
 	case s.unit != 0 || !v.isTime && amount == math.Floor(amount):
 		return numeric(v.number, v.isTime), nil
 	}
-	if i := slices.IndexFunc(s.Values, func(word string) bool { return sameWord(word, text) }); i >= 0 {
+	if i := slices.IndexFunc(s.Values, func(word string) bool { return sameWord(word, text) || isConstantFor(word, text) }); i >= 0 {
 		return literal(s.Values[i]), nil
 	}
 	meaning := ""

@@ -13,20 +13,21 @@ type Written struct {
 	Path    []string // the keys that lead to it
 	Setting *Setting // nil: it is not modelled
 
-	byName bool // it has the Name of the setting, and none of Also
+	byName bool   // it has the Name of the setting, and none of Also
+	site   string // for which alone it counts; see WithSites
 }
 
-// Written returns the values in a map of settings. A list stands for its items with blanks between them.
+// Written returns the values in the settings of a system. A list among them stands for its items with blanks between them.
 // One that has a map in it stays a list, which no setting takes.
 func (p *Product) Written(settings *document.Node, within ...string) (all []Written) {
 	if settings == nil {
 		return nil
 	}
-	for _, e := range settings.Entries {
+	for _, e := range p.AsMap(settings).Entries {
 		path := append(slices.Clip(within), e.Key.Text)
 		w := Written{Entry: e, Path: path}
 		if w.Setting, w.byName = p.within(strings.Join(path, ".")); w.Setting == nil {
-			w.Value = fromJSON(e.Value)
+			w.Value = p.sectionAt(e, len(within))
 		}
 		if w.Value.Kind == document.Map {
 			all = append(all, p.Written(w.Value, path...)...)
@@ -54,12 +55,23 @@ func flat(n *document.Node) (text string, ok bool) {
 	return strings.Join(parts, " "), true
 }
 
-// fromJSON returns the map in a text such as the RedrivePolicy of SQS, or else the node itself. The
-// entries get the position of the text, so that errors point into the scenario.
-func fromJSON(n *document.Node) *document.Node {
-	if !strings.HasPrefix(n.Text, "{") {
-		return n
+// sectionsMax is how deep a text may stand and still be read as settings, which may hold such texts again.
+const sectionsMax = 6
+
+// sectionAt returns the map in a text such as the RedrivePolicy of SQS, or else the value itself.
+func (p *Product) sectionAt(e document.Entry, depth int) *document.Node {
+	switch {
+	case strings.HasPrefix(e.Value.Text, "{"):
+		return parsedAt(e.Value)
+	case p.isSection(e.Key.Text) && depth < sectionsMax:
+		return p.AsMap(e.Value)
 	}
+	return e.Value
+}
+
+// parsedAt returns the tree of a text in JSON or YAML, or else the node itself. The entries get
+// the position of the text, so that errors point into the scenario.
+func parsedAt(n *document.Node) *document.Node {
 	parsed, err := document.Parse("", []byte(n.Text))
 	if err != nil {
 		return n
@@ -134,5 +146,5 @@ func (p *Product) within(name string) (s *Setting, byName bool) {
 // Overrides tells whether a value wins over another of the same setting. The setting's own name is the
 // more specific one, as a topic's retention.ms is beside a broker's log.retention.ms.
 func (w Written) Overrides(other Written) bool {
-	return w.Setting == other.Setting && w.byName && !other.byName
+	return w.Setting == other.Setting && w.byName && !other.byName && other.site == ""
 }

@@ -67,7 +67,7 @@ func withoutDefaults(params []param.Param, path string, decided func(string) boo
 
 // settings rejects nothing: nines only warns of unknown names, and takes words in many spellings.
 func settings(p *product.Product) node {
-	n := node{Description: "settings of " + p.Title + ", under their real names", Type: []string{"object", "null"}, Properties: keys{}}
+	n := node{Description: "settings of " + p.Title + ", under their real names", Type: []string{"object", "array", "string", "null"}, Properties: keys{}}
 	for _, s := range p.Settings {
 		for _, name := range append([]string{s.Name}, s.Also...) {
 			n.Properties[name] = node{Examples: literals(s.Values...)}.described(s.Meaning(), s.Default)

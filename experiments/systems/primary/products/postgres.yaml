@@ -8,7 +8,7 @@ settings:
   ttl: {default: 30, unit: s, min: 1, doc: life of the leader's key, source: patroni/config.py}
   loop_wait: {default: 10, unit: s, min: 1, doc: time between its renewals, source: patroni/config.py}
   retry_timeout: {default: 10, unit: s, min: 1, doc: how long a leader tries to reach etcd, source: patroni/config.py}
-  synchronous_mode: {default: "off", values: ["on", "off"], doc: writes wait for a standby while there is one, source: patroni/config.py}
+  synchronous_mode: {default: "off", values: ["on", "off", quorum], doc: writes wait for a standby while there is one, source: patroni/config.py}
   synchronous_mode_strict: {default: "off", values: ["on", "off"], doc: and also while there is none, source: patroni/config.py}
   synchronous_node_count: {default: 1, min: 1, max: 100, doc: standbys that a write waits for, source: patroni/config.py}
   synchronous_commit: {default: "on", values: ["on", "off", local, remote_write, remote_apply], doc: what a commit waits for, source: postgresql.conf}
@@ -35,7 +35,7 @@ cases:
         takes: uniform(200ms, 1200ms) # fitted
   - when: machines > 1 and given(detector.timeout)
     keys: {heartbeat: "${loop_wait min key(detector.timeout) / 3}", step-down: "${key(detector.timeout) * 2 / 3}"} # the proportions of the defaults
-  - when: machines > 1 and synchronous_mode = on and synchronous_commit != off and synchronous_commit != local
+  - when: machines > 1 and synchronous_mode != off and synchronous_commit != off and synchronous_commit != local
     keys:
       ack: "${synchronous_node_count min machines - 1}"
       lossless: true # ha.py, is_healthiest_node
@@ -47,12 +47,14 @@ cases:
   - when: machines > 2 and synchronous_mode = off and key(ack) != none and given(ack) = false and word(synchronous_standby_names:1) != any or machines > 2 and synchronous_mode = off and key(ack) != none and given(ack) = false and word(synchronous_standby_names:3) != *
     warn: "synchronous_standby_names is taken as ANY of all standbys, so writes go on where a listed or first one would stall them. To wait for certain machines or sites, write the key ack, such as {B: 1}."
   - {when: given(elect) and key(lossless) = true, keys: {fallback: "${ttl}"}} # postgresql/sync.py: a silent standby counts until its key expires
+  - when: synchronous_mode = quorum and synchronous_node_count < machines - 1
+    keys: {lossless: null} # quorum.py of Patroni 4: any standbys acknowledge, and not only named ones
   - {when: synchronous_mode_strict = on, keys: {fallback: null}} # ha.py, process_sync_replication
   - {when: synchronous_commit = off, keys: {persist: {kind: snapshot, every: 200ms}}} # postgresql.conf, wal_writer_delay
   - when: given(elect) # the session is the lease on the leader's key
     keys: {session: "${ttl}", hear: all-reachable, heartbeat: null, detector: null, step-down: null, resume: null, when-full: null, lossless: null}
   - {when: given(elect) and given(detector), warn: "with elect, the detector starts no fail-over. Set ttl, or the key session"}
-  - {when: machines = 1 and synchronous_mode = on and synchronous_mode_strict = on, refuse: "with synchronous_mode_strict and no standby, no write would succeed"}
+  - {when: machines = 1 and synchronous_mode != off and synchronous_mode_strict = on, refuse: "with synchronous_mode_strict and no standby, no write would succeed"}
   - when: machines = 1 and synchronous_mode = off and word(synchronous_standby_names:1) != ""
     warn: "With synchronous_standby_names and no standby, real commits wait for ever. Here they do not."
   - {when: machines > 1 and loop_wait + 2 * retry_timeout > ttl, warn: "Patroni wants loop_wait + 2 * retry_timeout to be at most ttl, which is ${ttl}."}
@@ -75,4 +77,6 @@ differences:
     text: With elect, any standby acknowledges and is promoted. Patroni waits for the one that it has named, so it is down for longer.
   - when: given(elect) and shortest(crash|kill:leader) < ttl
     text: A primary that restarts within ttl goes on at once. With elect it waits for its session to expire, so the outage is too long.
+  - when: synchronous_mode = quorum and key(lossless) != true and events(takeover) > 0 and hit(crash|kill|pause|amnesia|partition|one-way) + events(fell-back) > 1
+    text: In quorum mode, Patroni promotes only if it reaches enough standbys to find the last commit. Here it does not wait, and can lose writes.
   - text: If only PostgreSQL dies, Patroni restarts it, and fails over after primary_start_timeout. Here a kill hits both.

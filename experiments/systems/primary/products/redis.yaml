@@ -12,7 +12,7 @@ settings:
   min-replicas-max-lag: {default: 10, unit: s, min: 0, also: [min-slaves-max-lag], doc: how long a silent replica counts, source: redis.conf}
   appendonly: {default: "no", values: ["yes", "no"], doc: log each write, source: redis.conf}
   appendfsync: {default: everysec, values: [always, everysec, "no"], doc: when that log is synced, source: redis.conf}
-  save: {default: 3600 1 300 100 60 10000, doc: "pairs of seconds and changes; empty is no snapshots", source: redis.conf}
+  save: {default: 3600 1 300 100 60 10000, repeats: true, doc: "pairs of seconds and changes; empty is no snapshots", source: redis.conf}
 keys:
   ack: none # redis.conf: replication is asynchronous
   resume: always # redis/redis#1297: a master that restarts in time stays the master

@@ -5,7 +5,12 @@ measured: No. The values are from its source and documentation.
 example: "{kind: cassandra, replicas: 6, settings: {consistency: QUORUM}}"
 sections: [replication, datastax-java-driver]
 settings:
-  replication_factor: {default: 3, min: 1, doc: copies of each key, source: "CREATE KEYSPACE, whose examples have 3"}
+  replication_factor:
+    default: 3
+    min: 1
+    by-site: {key: copies-at, names: '(?i)^replication\.|^(dc|datacenter)[-_]?\d+$'}
+    doc: copies of each key
+    source: "CREATE KEYSPACE, whose examples have 3"
   consistency:
     default: local-one
     values: [one, two, three, quorum, all, local-one, local-quorum, each-quorum]
@@ -30,7 +35,8 @@ keys:
   repair: blocking  # read_repair
   reconnect: 0s  # the Java driver's manual, Retries
 cases:
-  - {when: given(copies-at), keys: {copies: ~}}
+  - {when: given(copies), keys: {copies-at: ~}}
+  - {when: key(copies-at) != unset, keys: {copies: ~}}
   - {when: consistency = two, keys: {read: 2, write: 2}}
   - {when: consistency = three, keys: {read: 3, write: 3}}
   - {when: key(copies-at) = unset and consistency = local-one, keys: {read: 1, write: 1}}
