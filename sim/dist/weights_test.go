@@ -142,6 +142,7 @@ var histograms = []struct {
 	{"named pairs", "900 10\n90 100\n10 1000\n", `, "column 2", ms, weights("column 1")`, 28, ""},
 
 	{"pivot of 1 to n", "rtt,Count of id\n10,3\n40,2\n70,1\n", inMs, 30, ""},
+	{"pivot with an error", "rtt,Count of id\n10,9\n20,1\n#N/A,500\n", inMs, 11, "lack of a value: line 4"},
 	{"pivot in groups", "Row Labels,Count of rtt\n0-10,3\n10-20,1\n(blank),\nGrand Total,4\n", `, "Row Labels", ms`, 7.5, ""},
 	{"pivot by status", "Count of id,status,,\nrtt,200,500,Grand Total\n10,899,1,900\n100,90,,90\n1000,,10,10\n", inMs, 370, `weights("Grand Total")`},
 

@@ -3,6 +3,7 @@ package table
 import (
 	"encoding/csv"
 	"io"
+	"regexp"
 	"strings"
 )
 
@@ -15,6 +16,7 @@ type records struct {
 	above    int      // how many lines are passed over
 	hashed   int      // up to this line, # begins no comment
 	comments tally
+	errors   tally // those comments that may be rows, and begin with an error of a spreadsheet
 
 	line     int
 	rest     string // of that line
@@ -62,6 +64,9 @@ func (r *records) Read(p []byte) (int, error) {
 			line = ""
 		case isComment(line) && r.line > r.hashed:
 			r.comments.add(r.line, line)
+			if spreadsheetError.MatchString(line) {
+				r.errors.add(r.line, line)
+			}
 			line = ""
 		default:
 			r.inside, r.cells.LazyQuotes = true, hasOnlyInches(line, r.cells.Comma)
@@ -82,6 +87,8 @@ func (r *records) nextLine() (string, error) {
 	}
 	return r.lines.next()
 }
+
+var spreadsheetError = regexp.MustCompile(`^#(?:N/A|NV|[A-Z/0]+[!?])[,;\t|]`)
 
 func isComment(line string) bool { return strings.HasPrefix(line, "#") }
 

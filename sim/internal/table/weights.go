@@ -338,8 +338,10 @@ func (t *reader) endWeights() error {
 	if i := slices.IndexFunc(w.entries, func(e entry) bool { return e.rank == "" && isMissing(e.count) }); i >= 0 {
 		t.warn("line %d has no count, which is taken as 0", w.entries[i].at.line)
 	}
-	if w.valueless.n > 0 {
-		t.warn("left out of the histogram, for lack of a value: %v", w.valueless)
+	for _, rows := range []tally{w.valueless, t.records.errors} {
+		if rows.n > 0 {
+			t.warn("left out of the histogram, for lack of a value: %v", rows)
+		}
 	}
 	t.Values, t.Weighted = int64(len(w.entries)), true
 	return t.emitBins(bins)
