@@ -72,6 +72,7 @@ func (out *Import) Check(reg *experiments.Registry, o run.Options) error {
 	if len(loads) == 0 {
 		return nil
 	}
+	loads = loads[:min(len(loads), entriesMax)] // with three measures for each entry, a scenario takes no more
 	var measures []string
 	var rate float64
 	for _, e := range entries {

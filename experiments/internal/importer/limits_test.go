@@ -41,3 +41,14 @@ func TestAnImportThatFailsWithoutAFault(t *testing.T) {
 		}
 	}
 }
+
+func TestMoreLoadsThanARunCanMeasure(t *testing.T) {
+	var text strings.Builder
+	for i := range 110 {
+		text.WriteString(deployment(fmt.Sprint("s", i), 1, "", ""))
+	}
+	made, _ := imported(t, "", text.String())
+	if checked(t, made); !strings.Contains(fmt.Sprint(made.Notes), "Only 50 of the 110") {
+		t.Errorf("the notes are %q", made.Notes)
+	}
+}

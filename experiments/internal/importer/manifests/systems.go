@@ -63,12 +63,41 @@ func (c *cluster) controllers() (all []*object) {
 	return all
 }
 
+// labelIndex has objects by the key and value of each label of their pods. It spares a large
+// export the comparison of each Service with each controller.
+type labelIndex map[[2]string][]*object
+
+func indexByLabel(objects []*object) labelIndex {
+	index := labelIndex{}
+	for _, o := range objects {
+		for key, value := range o.labels() {
+			label := [2]string{key, value}
+			index[label] = append(index[label], o)
+		}
+	}
+	return index
+}
+
+// candidates returns the objects that have the rarest label of a selector, in their order.
+// A Service without labels selects nothing.
+func (index labelIndex) candidates(s *selector) []*object {
+	if s == nil || len(s.MatchLabels) == 0 {
+		return nil
+	}
+	var lists [][]*object
+	for key, value := range s.MatchLabels {
+		lists = append(lists, index[[2]string{key, value}])
+	}
+	return slices.MinFunc(lists, func(a, b []*object) int { return len(a) - len(b) })
+}
+
 // group makes a system of each controller, or of all that one Service selects.
 func (c *cluster) group(controllers []*object) {
 	chosen, alone, of := map[*object][]*object{}, map[*object]bool{}, map[*object]*system{}
+	labelled := indexByLabel(controllers)
 	for _, service := range c.objects["Service"] {
-		for _, o := range controllers {
-			if service.selects(o) && len(service.Spec.Selector.MatchLabels) > 0 {
+		for _, o := range labelled.candidates(service.Spec.Selector) {
+			if service.selects(o) {
 				chosen[service] = append(chosen[service], o)
 			}
 		}
