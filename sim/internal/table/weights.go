@@ -100,13 +100,11 @@ func (t *reader) bindWeights(cells []string) (err error) {
 	statistic := first(func(h heading, cell string) bool {
 		return !otherHeading.MatchString(h.name) && isStatistic(cell) && (cell == cells[0] || !beginsAsNumber(cell))
 	})
-	w.timed = first(func(h heading, _ string) bool { return isOneOf(h.name, timeHeadings) }) >= 0 ||
-		slices.ContainsFunc(others, func(i int) bool { return isOneOf(cellAt(t.heading, i), timeHeadings) }) // "day" is parsed as a unit
+	w.timed = slices.ContainsFunc(others, t.hasTimes)
 	rank := first(func(h heading, _ string) bool { return percentileHeading.MatchString(h.name) })
 	counts, isBound := headed(countHeading), isOneOf(parseHeading(cellAt(t.heading, t.value)).name, "le")
-	if counts < 0 {
-		counts = t.numbersHeaded(cells, isPivotCount)
-		w.pivoted = counts >= 0
+	if pivot := t.numbersHeaded(cells, isPivotCount); counts < 0 && pivot >= 0 {
+		counts, w.pivoted = pivot, true
 	}
 	switch w.alone = len(others) == 1; {
 	case t.Weights != "":
@@ -144,6 +142,12 @@ func (t *reader) bindWeights(cells []string) (err error) {
 		t.warn(`the column "le" has the bounds of buckets, so %q may be counts: name "le" to read the histogram`, t.Column)
 	}
 	return err
+}
+
+// hasTimes tells whether a column has one of the timeHeadings.
+func (t *reader) hasTimes(column int) bool {
+	cell := cellAt(t.heading, column)
+	return isOneOf(parseHeading(cell).name, timeHeadings) || isOneOf(cell, timeHeadings) // "day" is parsed as a unit
 }
 
 // suspectCounts chooses the column that gets a warning if the table has the shape of a histogram.
