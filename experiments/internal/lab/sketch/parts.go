@@ -213,12 +213,13 @@ func (c *change) setSetting() error {
 	if err != nil || p == nil {
 		return cmp.Or(err, fmt.Errorf("%s is no product, so it has no settings", c.name))
 	}
-	if written := c.part().Get("settings"); written != nil { // a path leads only through maps
-		c.put(product.Fold(p.Written(written)), c.section, c.name, "settings")
-	}
-	path := []string{c.Key}
+	path, settings := []string{c.Key}, c.part().Get("settings")
 	if w := writtenSetting(p, c.part(), c.Key); w != nil {
 		path = w.Path
+	}
+	// A path leads only through maps, so settings that were copied as a text must become one.
+	if parent := yamledit.At(settings, path[:len(path)-1]...); settings != nil && (parent == nil || parent.Kind != document.Map) {
+		c.put(product.Fold(p.Written(settings)), c.section, c.name, "settings")
 	}
 	if c.put(value, slices.Concat([]string{c.section, c.name, "settings"}, path)...); len(yamledit.Entries(c.part().Get("settings"))) == 0 {
 		c.put(nil, c.section, c.name, "settings")

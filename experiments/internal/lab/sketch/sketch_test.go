@@ -69,6 +69,14 @@ func apply(t *testing.T, text string, actions ...sketch.Action) sketch.Source {
 
 type act = sketch.Action
 
+func TestChangingOneOfSomeCopiedSettings(t *testing.T) {
+	const copied = "systems:\n  db:\n    kind: postgres\n    settings: |\n      ttl=40\n      loop_wait=5\nload: {users: {calls: db, rate: 5/s}}\nmeasure: {to: 1s}\n"
+	source := apply(t, copied, act{Do: "setting", Part: "systems.db", Key: "ttl", Value: "60"})
+	if look(t, source); !strings.Contains(source.Text, "ttl: 60") || !strings.Contains(source.Text, "loop_wait: 5") {
+		t.Error(source.Text)
+	}
+}
+
 func TestActions(t *testing.T) {
 	for _, c := range []struct {
 		actions []act
