@@ -2,15 +2,18 @@ package cli
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/platform/parallel"
 	"nines/experiments/internal/platform/untrusted"
 	"nines/experiments/internal/present"
 	"nines/experiments/recording"
 	"nines/experiments/report"
 	"nines/nodes/ask"
+	"nines/sim"
 	"nines/sim/words"
 	"nines/workloads/check"
 	"nines/workloads/history"
@@ -71,20 +74,41 @@ read, and 3 if it is undecided, because the search took too many steps.`,
 // judge tells the verdict on each history; the worst one makes the exit code. Without
 // the name of a rule, each history is held to the strictest one for it.
 func (a *app) judge(files []string, ruleName string, steps int64) error {
-	worst, all := check.NoViolation, []recording.Judgement{}
+	all, err := a.judgeEach(files, ruleName, steps)
+	interrupted := errors.Is(err, sim.ErrInterrupted)
+	if err != nil && (!interrupted || !a.json || len(all) == 0) {
+		return err
+	}
+	worst := check.NoViolation
+	for i := range all {
+		worst = max(worst, all[i].Status)
+	}
+	a.code = [...]int{check.NoViolation: Met, check.Undecided: Undecided, check.Violated: Failed}[worst]
+	if !a.json {
+		return nil
+	}
+	return a.document(struct {
+		Histories   []recording.Judgement `json:"histories"`
+		Interrupted bool                  `json:"interrupted,omitempty"`
+	}{all, interrupted})
+}
+
+// judgeEach prints each verdict as soon as it is known. After an error it returns those so far.
+func (a *app) judgeEach(files []string, ruleName string, steps int64) ([]recording.Judgement, error) {
+	all := []recording.Judgement{}
 	for _, name := range files {
 		if isShardFolder(name) {
-			return onlyShard(name)
+			return all, onlyShard(name)
 		}
-		histories, err := a.histories(name)
+		histories, err := parallel.Unless(a.interrupt.poll, func() ([]history.Import, error) { return a.histories(name) })
 		if err != nil {
-			return misused("%w", err)
+			return all, misused("%w", err)
 		}
 		before := len(all)
 		for i := range histories {
 			rule, err := recording.RuleFor(&histories[i], ruleName)
 			if err != nil && i == len(histories)-1 && len(all) == before {
-				return misused("%s: %w", name, err)
+				return all, misused("%s: %w", name, err)
 			} else if err != nil { // a run may have systems of both sorts
 				a.say("%s: %s is not judged: %v", name, histories[i].System, err)
 				continue
@@ -92,23 +116,22 @@ func (a *app) judge(files []string, ruleName string, steps int64) error {
 			for _, remark := range histories[i].Remarks {
 				a.say("%s: %s", untrusted.Path(name), remark)
 			}
-			j := recording.Judge(untrusted.Path(name), &histories[i], rule, steps)
-			worst, all = max(worst, j.Status), append(all, j)
+			j, err := parallel.Unless(a.interrupt.poll, func() (recording.Judgement, error) {
+				return recording.Judge(untrusted.Path(name), &histories[i], rule, steps), nil
+			})
+			if err != nil || a.interrupt.poll() {
+				return all, fmt.Errorf("%w before the verdict on %s", sim.ErrInterrupted, untrusted.Path(name))
+			}
+			all = append(all, j)
 			if a.json {
 				continue
 			}
 			if err := a.tellJudgement(&j); err != nil {
-				return err
+				return all, err
 			}
 		}
 	}
-	a.code = [...]int{check.NoViolation: Met, check.Undecided: Undecided, check.Violated: Failed}[worst]
-	if !a.json {
-		return nil
-	}
-	return a.document(struct {
-		Histories []recording.Judgement `json:"histories"`
-	}{all})
+	return all, nil
 }
 
 func (a *app) histories(name string) ([]history.Import, error) {

@@ -38,9 +38,16 @@ func Main(args []string, in io.Reader, out, err io.Writer) int {
 }
 
 // Run runs the command line with a vocabulary of one's own: a program that
-// appends a system to systems.Builtin() has all commands for it.
+// appends a system to systems.Builtin() has all commands for it. Run handles Ctrl-C and
+// SIGTERM, and ends the process if the command does not stop soon after one of them.
 func Run(registry *experiments.Registry, args []string, in io.Reader, out, err io.Writer) (code int) {
-	a := &app{registry: withoutShadowed(registry), args: args, in: in, out: out, err: err}
+	a := &app{registry: withoutShadowed(registry), args: args, in: in, out: out, err: err, interrupt: newInterruption()}
+	defer a.watchSignals()()
+	return a.invoke(registry)
+}
+
+// invoke runs the command with the vocabulary as it was given.
+func (a *app) invoke(registry *experiments.Registry) (code int) {
 	defer func() {
 		if thrown := recover(); thrown != nil {
 			code = a.fail(fmt.Errorf("panic: %v\n%s", thrown, debug.Stack()))
@@ -50,12 +57,16 @@ func Run(registry *experiments.Registry, args []string, in io.Reader, out, err i
 		return a.fail(failure{fmt.Errorf("the vocabulary of this program is wrong: %w", err), Internal})
 	}
 	root := a.rootCommand()
-	root.SetArgs(args)
-	root.SetIn(in)
-	root.SetOut(out)
-	root.SetErr(err)
+	root.SetArgs(a.args)
+	root.SetIn(a.in)
+	root.SetOut(a.out)
+	root.SetErr(a.err)
 	if err := root.Execute(); err != nil {
 		return a.fail(err)
+	}
+	// A script must stop even if the signal came too late to cut the work short.
+	if a.interrupt.raised() && !a.serving && a.code != Internal {
+		return Interrupted
 	}
 	return a.code
 }
@@ -68,6 +79,9 @@ type app struct {
 	out, err io.Writer
 	code     int          // of a command that did what it should
 	shortage atomic.Int64 // of memory: how much there was for runs that needed more
+
+	interrupt *interruption
+	serving   bool // a signal is the normal end of the command
 
 	// Flags that several commands have.
 	json    bool
@@ -111,6 +125,11 @@ func codeOf(err error) int {
 
 // fail tells an error, as JSON if that was asked for, and returns its code.
 func (a *app) fail(err error) int {
+	a.interrupt.beginReport()
+	return a.tellError(err)
+}
+
+func (a *app) tellError(err error) int {
 	code := codeOf(err)
 	if limit := a.shortage.Load(); limit > 0 && code == Interrupted {
 		code, err = Misused, fmt.Errorf("%s\n%w", outOfMemory(limit), err)
@@ -146,6 +165,7 @@ func inWords(err error) string {
 
 // document prints a value for programs.
 func (a *app) document(value any) error {
+	a.interrupt.beginReport()
 	_, err := a.out.Write(report.Encode(value))
 	return err
 }

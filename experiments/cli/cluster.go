@@ -9,11 +9,9 @@ import (
 	"io/fs"
 	"os"
 	"os/exec"
-	"os/signal"
 	"path/filepath"
 	"strconv"
 	"strings"
-	"syscall"
 
 	"nines/experiments/document"
 	"nines/experiments/figures"
@@ -205,8 +203,8 @@ func (d *clusterSweep) freeze() error {
 
 // follow waits for the cluster. Every error says how to go on.
 func (d *clusterSweep) follow() error {
-	ctx, release := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer release()
+	ctx := d.interrupt.context
+	d.interrupt.beWaitedFor()
 	err := cluster.Follow(ctx, d.scheduler, d.order)
 	var refusal *cluster.Refusal
 	switch {

@@ -95,8 +95,9 @@ func (t *task) work() error {
 	if t.workers > 0 {
 		args = append(args, "-j", strconv.FormatInt(t.workers, 10))
 	}
+	inner := &app{registry: t.registry, args: append(args, "--resume"), in: t.in, out: t.out, err: t.err, interrupt: t.interrupt}
 	// An expectation that is not met is a result. The scheduler would take it for a failure, and try again.
-	if t.code = Run(t.registry, append(args, "--resume"), t.in, t.out, t.err); t.merge && (t.code == Failed || t.code == Undecided) {
+	if t.code = inner.invoke(t.registry); t.merge && (t.code == Failed || t.code == Undecided) {
 		t.code = Met
 	}
 	return nil

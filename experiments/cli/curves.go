@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	"nines/experiments"
@@ -14,6 +15,7 @@ import (
 	"nines/experiments/report"
 	"nines/experiments/results"
 	"nines/experiments/run"
+	"nines/experiments/stats"
 	"nines/experiments/year"
 	"nines/sim"
 	"nines/sim/dist"
@@ -92,9 +94,12 @@ func (r *running) doYears(all estimates) error {
 	} else if err != nil {
 		return err
 	}
-	if err := r.estimateGroups(all); err != nil {
+	if err := r.estimateGroups(all); errors.Is(err, sim.ErrInterrupted) && r.interrupt.raised() {
+		return r.answerSoFar(all, r.unfinished(err))
+	} else if err != nil {
 		return r.unfinished(err)
 	}
+	r.interrupt.stopWaiting() // all is on disk, and many figures take long
 	if r.isShard() {
 		return r.finishShard()
 	}
@@ -129,6 +134,7 @@ func (r *running) estimateGroups(all estimates) error {
 	if len(left) < len(own) {
 		r.say("kept %d of %s", len(own)-len(left), total)
 	}
+	r.interrupt.beWaitedFor()
 	stop := r.catchInterrupts()
 	defer stop.release()
 	defer collectAsItGrows(searchGarbage)()
@@ -146,6 +152,7 @@ func (r *running) estimateGroups(all estimates) error {
 		o.Progress = func(done int64) { p.update(int64(99*(past+g.Share*min(1, float64(done)/float64(o.Work)))/whole), 100) }
 		some, err := r.estimateGroup(g, o)
 		if errors.Is(err, sim.ErrInterrupted) || stop.wanted() {
+			maps.Copy(all, some) // to be shown, but not kept: a resumed sweep must give the same bytes
 			return fmt.Errorf("%w after %d of %s", sim.ErrInterrupted, len(own)-len(left)+i, total)
 		} else if err != nil {
 			return err
@@ -176,6 +183,10 @@ func (r *running) estimateGroup(g year.Group, o year.Options) (estimates, error)
 		}
 		if y.Refused != nil {
 			one.Refused = y.Refused.Error()
+		} else if y.Study == nil { // not begun
+			continue
+		} else if o.Interrupted() {
+			one.Result = y.Study.Result(stats.Confidence)
 		} else if one.OneYear = inquiry.YearOf(y.Study, 1/g.Share); len(point.Scenario.Ranges) > 0 {
 			middle := caveat.New(caveat.RangeMiddle, nil)
 			one.Remarks, one.Caveats = append(one.Remarks, middle.String()), one.Caveats.With(middle)

@@ -153,6 +153,7 @@ func (f *searching) do(name string) error {
 
 // search runs with progress, and chooses the exit code.
 func (f *searching) search(file *experiments.File) (*find.Result, error) {
+	f.interrupt.beWaitedFor()
 	stop := f.catchInterrupts()
 	defer stop.release()
 	defer collectAsItGrows(searchGarbage)()

@@ -4,15 +4,12 @@ import (
 	"context"
 	"fmt"
 	"iter"
-	"os"
-	"os/signal"
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
 	"slices"
 	"strings"
 	"sync/atomic"
-	"syscall"
 	"time"
 
 	"nines/experiments"
@@ -112,9 +109,8 @@ func (g *grading) open(name string) (err error) {
 // all judges one file after the other, so that it is known whose runs fill the memory.
 func (g *grading) all(files iter.Seq[handin.File]) error {
 	// catchInterrupts would stop all files when one of them fills the memory.
-	stop, release := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer release()
-	context.AfterFunc(stop, release) // a second signal ends the program
+	stop := g.interrupt.context
+	g.interrupt.beWaitedFor()
 	g.memory = min(memory()/2, 4<<30)
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(g.memory / 2 * 3)) // so that liveHeap is not too old
 	all := []graded{}
@@ -142,19 +138,22 @@ func (g *grading) translate(lines []string) {
 }
 
 func (g *grading) one(stop context.Context, f handin.File) grade.Grade {
+	stopped := grade.Without(grade.Undecided, "it was not judged, because grading was stopped")
 	switch {
 	case f.Err != nil:
 		return grade.Without(grade.Invalid, f.Err.Error())
 	case stop.Err() != nil:
-		return grade.Without(grade.Undecided, "it was not judged, because grading was stopped")
+		return stopped
 	}
 	patience := min(time.Duration(g.patience), 365*24*time.Hour)
 	late := grade.Without(grade.Undecided, "the runs took more than "+sim.FormatDuration(patience)+"; --patience allows more")
 	done := make(chan grade.Grade, 1)
-	go func() { done <- g.within(stop, time.Now().Add(patience), late, f.Name, f.Raw) }()
+	go func() { done <- g.within(time.Now().Add(patience), late, f.Name, f.Raw) }()
 	select {
 	case result := <-done:
 		return result
+	case <-stop.Done():
+		return stopped
 	case <-time.After(patience + stuckAfter): // it is left to itself until the program ends
 		return late
 	}
@@ -165,12 +164,12 @@ func (g *grading) one(stop context.Context, f handin.File) grade.Grade {
 const stuckAfter = 10 * time.Second
 
 // within judges a file until a deadline, and while there is memory for it.
-func (g *grading) within(stop context.Context, deadline time.Time, late grade.Grade, name string, raw []byte) grade.Grade {
+func (g *grading) within(deadline time.Time, late grade.Grade, name string, raw []byte) grade.Grade {
 	var isLate, isLarge atomic.Bool
 	result := grade.Judge(g.file, name, raw, g.registry, run.Options{Seed: g.seed, Workers: g.workers, Interrupted: func() bool {
 		isLate.CompareAndSwap(false, !time.Now().Before(deadline))
 		isLarge.CompareAndSwap(false, liveHeap() > g.memory)
-		return isLate.Load() || isLarge.Load() || stop.Err() != nil
+		return isLate.Load() || isLarge.Load() || g.interrupt.poll()
 	}})
 	if liveHeap() > g.memory/2 {
 		runtime.GC() // or the next file would be blamed

@@ -183,6 +183,7 @@ func (h *hunting) keep(dir string, w *present.Witness) error {
 
 // search hunts with progress, and chooses the exit code.
 func (h *hunting) search(file *experiments.File) (*hunt.Result, error) {
+	h.interrupt.beWaitedFor()
 	stop := h.catchInterrupts()
 	defer stop.release()
 	defer collectFor(file.Variants[0].Memory())()
@@ -205,7 +206,7 @@ func (h *hunting) search(file *experiments.File) (*hunt.Result, error) {
 		return nil, misused("%w", err)
 	case err != nil:
 		return nil, err
-	case stop.wanted():
+	case result.Interrupted:
 		h.code = Interrupted
 		if result.Found != nil {
 			h.say("interrupted: the scenario may be larger than it needs to be")

@@ -142,7 +142,7 @@ func (m *importing) check(made *importer.Import) (refused string, err error) {
 	stop := m.catchInterrupts()
 	defer stop.release()
 	err = made.Check(m.registry, run.Options{Seed: 1, Interrupted: stop.wanted})
-	if err != nil && !errors.Is(err, sim.ErrInterrupted) {
+	if err != nil && (!errors.Is(err, sim.ErrInterrupted) || m.interrupt.raised()) {
 		m.code = Undecided
 		m.printWarnings(inWords(err))
 		return err.Error(), nil

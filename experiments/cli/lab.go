@@ -8,9 +8,6 @@ import (
 	"log"
 	"net"
 	"net/http"
-	"os"
-	"os/signal"
-	"syscall"
 	"time"
 
 	"nines/experiments/internal/lab/bundle"
@@ -67,8 +64,8 @@ func (l *labExecution) do(args []string) (err error) {
 			return err
 		}
 	}
-	ctx, release := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer release()
+	ctx := l.interrupt.context
+	l.interrupt.beWaitedFor() // a build removes its temporary files
 	if l.dir != "" {
 		return l.write(ctx)
 	}
@@ -92,6 +89,7 @@ func (l *labExecution) serve(ctx context.Context) error {
 		return err
 	}
 	l.say("open that address in a browser; Ctrl-C ends the lab")
+	l.serving = true
 	server := &http.Server{Handler: files, ReadHeaderTimeout: time.Minute, ErrorLog: log.New(io.Discard, "", 0)}
 	defer context.AfterFunc(ctx, func() { _ = server.Close() })()
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {

@@ -59,7 +59,7 @@ func (s *stopper) watchMemory(limit int64) {
 	if shrinks {
 		pause /= 4
 	}
-	for tick := time.NewTicker(pause); !s.wanted(); <-tick.C {
+	for tick := time.NewTicker(pause); !s.released.Load() && !s.stopping.Load(); <-tick.C {
 		if shrinks {
 			limit = min(free, addressable())
 		}

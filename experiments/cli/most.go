@@ -90,6 +90,7 @@ func (f *searching) searchMost(file *experiments.File) (all []*find.Limit, err e
 	if err != nil {
 		return nil, err
 	}
+	f.interrupt.beWaitedFor()
 	stop := f.catchInterrupts()
 	defer stop.release()
 	defer collectFor(0)()

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"nines/experiments/report"
+	"nines/sim"
+	"nines/sim/words"
 
 	"github.com/jedib0t/go-pretty/v6/text"
 )
@@ -54,6 +56,14 @@ func (p *progress) update(done, total int64) {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	p.done, p.total = done, total
+}
+
+// interrupted returns the error that says how far it has come, with so many things done before it began.
+func (p *progress) interrupted(before int64, thing string) error {
+	p.end()
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	return fmt.Errorf("%w after %d of %s", sim.ErrInterrupted, before+p.done, words.Count(before+p.total, thing))
 }
 
 // show draws the bar over the last one.

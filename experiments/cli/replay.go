@@ -98,12 +98,15 @@ func (r *replaying) verify() ([]replay.Divergence, error) {
 	defer stop.release()
 	p := r.newProgress("runs", int64(len(r.chosen)))
 	defer p.end()
+	r.interrupt.ifAbandoned(func() error { return p.interrupted(0, "run") })
 	parted, err := replay.Verify(r.stored, r.chosen, replay.Options{
 		Workers: r.workers, Interrupted: stop.wanted, Progress: p.update,
 	})
 	switch {
+	case errors.Is(err, sim.ErrInterrupted) && len(parted) > 0:
+		return nil, fmt.Errorf("%w\n%d of them diverged from the folder", p.interrupted(0, "run"), len(parted))
 	case errors.Is(err, sim.ErrInterrupted):
-		return nil, fmt.Errorf("%w after %d of %s", sim.ErrInterrupted, p.done, words.Count(p.total, "run"))
+		return nil, p.interrupted(0, "run")
 	case err != nil:
 		return nil, misused("%w", err)
 	}

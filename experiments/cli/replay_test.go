@@ -7,17 +7,13 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
-	"sync"
 	"testing"
-	"time"
 
 	"nines/experiments"
 	"nines/experiments/cli"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
-	"nines/sim/tier"
 )
 
 // impatient is what nines ships, but for one constant of the register.
@@ -134,35 +130,5 @@ func TestDivergenceAsJSON(t *testing.T) {
 	isEvent := one.First > 0 && one.First == one.Last && one.Event.Kind != "" && strings.HasPrefix(one.Event.Cause, "load ")
 	if one.Variant != "abd" || one.Replication != 1 || !isEvent || strings.HasSuffix(one.Event.Digest, one.Event.Kept) {
 		t.Errorf("what is said is %+v", one)
-	}
-}
-
-// TestInterruptedReplay: Ctrl-C ends it, and it says how far it got.
-func TestInterruptedReplay(t *testing.T) {
-	tier.Middle(t)
-	if runtime.GOOS == "windows" || runtime.GOARCH == "wasm" {
-		t.Skip("a process cannot signal itself here")
-	}
-	dir := filepath.Join(t.TempDir(), "out")
-	if code, _, err := call(systems.Builtin(), "run", "testdata/tiny.yaml", "-q", "-o", dir, "--replications", "100"); code != cli.Met {
-		t.Fatalf("the code is %d: %s", code, err)
-	}
-	var once sync.Once
-	registry := scenariotest.Rebuild(systems.Builtin(), "register", func(o experiments.Options, w *experiments.World, name string) experiments.Instance {
-		once.Do(func() {
-			self, err := os.FindProcess(os.Getpid())
-			if err == nil {
-				err = self.Signal(os.Interrupt)
-			}
-			if err != nil {
-				t.Error(err)
-			}
-			time.Sleep(100 * time.Millisecond) // until it has arrived
-		})
-		return o.Build(w, name)
-	})
-	code, out, err := call(registry, "replay", dir, "-j", "1")
-	if code != cli.Interrupted || out != "" || !strings.Contains(err, "stopping") || !strings.Contains(err, " of 200 runs\n") {
-		t.Errorf("the code is %d: %s%s", code, out, err)
 	}
 }

@@ -179,7 +179,9 @@ func (r *running) openFolder() (err error) {
 	if r.resume && o.Dir == "" {
 		return resumeWhat(results.Unfinished(o))
 	}
-	r.folder, err = open(o)
+	if r.folder, err = open(o); err == nil {
+		r.ifAbandoned(func() error { return sim.ErrInterrupted })
+	}
 	switch {
 	case err == nil || errors.Is(err, results.ErrComplete):
 		return err
@@ -189,6 +191,17 @@ func (r *running) openFolder() (err error) {
 		return misused("nowhere to keep the results: %w\n-o DIR keeps them in another place", err)
 	}
 	return misused("nowhere to keep the results: %w", err)
+}
+
+// ifAbandoned adds to the error of a command that does not stop in time where its results are.
+func (r *running) ifAbandoned(soFar func() error) {
+	partial, whole, resumption := r.folder.Partial(), r.folder.Path(), r.resumption()
+	r.interrupt.ifAbandoned(func() error {
+		if !isThere(partial) {
+			return fmt.Errorf("%w\nthe results are in %s", soFar(), whole)
+		}
+		return resumable(soFar(), partial, resumption)
+	})
 }
 
 // resumeWhat is the error of going on with no folder in particular.
@@ -239,6 +252,8 @@ func (r *running) execute() (result *run.Result, err error) {
 	}
 	p := r.newProgress("runs", max(0, total-kept))
 	defer p.end()
+	soFar := func() error { return p.interrupted(kept, "run") }
+	r.ifAbandoned(soFar)
 	o := r.options
 	o.Kept, o.Progress = r.folder.Kept, p.update
 	o.Interrupted = stop.wanted
@@ -261,8 +276,8 @@ func (r *running) execute() (result *run.Result, err error) {
 		return nil, misused("nothing to go on with: %w", r.lost)
 	case r.lost != nil:
 		return nil, r.unfinished(notKept(r.lost))
-	case errors.Is(err, sim.ErrInterrupted):
-		return nil, r.unfinished(fmt.Errorf("%w after %d of %s", sim.ErrInterrupted, kept+p.done, words.Count(kept+p.total, "run")))
+	case errors.Is(err, sim.ErrInterrupted), err == nil && r.interrupt.raised():
+		return nil, r.unfinished(soFar())
 	case err != nil:
 		return nil, r.unfinished(err)
 	}
@@ -280,7 +295,11 @@ func (r *running) misplaced(err error) error {
 	if r.folder.Present() != nil {
 		return fmt.Errorf("%w\nthe runs so far are not in %s any more", err, r.folder.Partial())
 	}
-	return fmt.Errorf("%w\nthe runs so far are in %s\nto go on:  %s", err, r.folder.Partial(), r.resumption())
+	return resumable(err, r.folder.Partial(), r.resumption())
+}
+
+func resumable(err error, partial, resumption string) error {
+	return fmt.Errorf("%w\nthe runs so far are in %s\nto go on:  %s", err, partial, resumption)
 }
 
 // resumption is the command that goes on with the folder.

@@ -118,6 +118,7 @@ func (w *spofExecution) examine(file *experiments.File) (all []*spof.Result, err
 	if err != nil {
 		return nil, err
 	}
+	w.interrupt.beWaitedFor()
 	stop := w.catchInterrupts()
 	defer stop.release()
 	defer collectFor(0)()

@@ -73,7 +73,7 @@ func (v *validating) do(names []string) error {
 	}
 	rows, err := v.check(tables)
 	if err != nil {
-		return err
+		return v.rowsSoFar(tables, rows, err)
 	}
 	if err := v.keep(rows, names); err != nil {
 		return err
@@ -141,6 +141,7 @@ func (v *validating) table(name string) (*validate.Table, error) {
 
 // check runs the rows and tells how far it is.
 func (v *validating) check(tables []*validate.Table) ([]validate.Row, error) {
+	v.interrupt.beWaitedFor()
 	stop := v.catchInterrupts()
 	defer stop.release()
 	total := int64(0)

@@ -139,6 +139,7 @@ func (y *yearly) do(name string) error {
 
 // estimateAll divides the budget among the variants, and chooses the exit code.
 func (y *yearly) estimateAll(variants []*experiments.Scenario) (all []present.OneYear, err error) {
+	y.interrupt.beWaitedFor()
 	stop := y.catchInterrupts()
 	defer stop.release()
 	defer collectAsItGrows(searchGarbage)()
@@ -151,6 +152,9 @@ func (y *yearly) estimateAll(variants []*experiments.Scenario) (all []present.On
 		o.Workers, o.Interrupted, o.Memory = int(y.workers), stop.wanted, memory()
 		o.Progress = func(done int64) { p.update((100*int64(i)+min(99, 100*done/work))/count, 100) }
 		one, err := o.Estimate(s)
+		if err == nil && stop.wanted() { // its last steps may have been cut short
+			err = sim.ErrInterrupted
+		}
 		if err != nil && count > 1 {
 			err = fmt.Errorf("variant %s: %w", s.Name, err)
 		}

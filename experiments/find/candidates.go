@@ -15,6 +15,7 @@ import (
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/experiments/year"
+	"nines/sim"
 )
 
 // Options say what to look for, and how long.
@@ -37,7 +38,16 @@ type Options struct {
 
 	Workers     int64                  // runs at a time; 0: one a core; changes no result
 	Progress    func(done, most int64) // hears of the work, from any goroutine; may be nil
-	Interrupted func() bool            // ends the search with sim.ErrInterrupted; may be nil
+	Interrupted func() bool            // ends the search with sim.ErrInterrupted; asked from any goroutine; may be nil
+}
+
+// stopped returns sim.ErrInterrupted if the search is to end. A finished search asks once more,
+// because its result takes a run of its own, without which a Caveat may be missing.
+func (o Options) stopped() error {
+	if o.Interrupted != nil && o.Interrupted() {
+		return sim.ErrInterrupted
+	}
+	return nil
 }
 
 const candidatesMax = 1000

@@ -18,7 +18,7 @@ func unfinished(s experiments.Scenario, goals []Goal, o Options) caveat.List {
 	passes := slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return ends(l, &s) || l.Open != nil && l.Open.Surges != nil })
 	strikes := slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return isOnce(f, &s) })
 	episodic := passes || strikes || slices.ContainsFunc(goals, func(g Goal) bool { return g.episodic(&s) })
-	if len(s.Loads) == 0 || !episodic {
+	if len(s.Loads) == 0 || !episodic || o.stopped() != nil {
 		return nil
 	}
 	judge.Follow(&s)

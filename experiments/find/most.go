@@ -201,7 +201,7 @@ func (c *Climb) Watch(tell func(*Limit)) (*Limit, error) {
 			}
 		}
 		if p == nil {
-			return c.result(), nil
+			return c.result(), c.options.stopped()
 		}
 		known := c.limit
 		known.Best, known.Next, known.Status = best, next, Undecided

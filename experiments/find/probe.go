@@ -273,7 +273,8 @@ func (c *Climb) look(p *Probe) error {
 		if c.options.Interrupted != nil && c.options.Interrupted() { // a short run ends before its engine asks
 			return sim.ErrInterrupted
 		}
-		more[i], err = takeSample(s, sim.Options{Seed: c.options.Seed, Replication: uint64(had + i), Interrupted: c.options.Interrupted})
+		o := sim.Options{Seed: c.options.Seed, Replication: uint64(had + i), Interrupted: c.options.Interrupted}
+		more[i], err = parallel.Unless(o.Interrupted, func() (sample, error) { return takeSample(s, o) })
 		return err
 	})
 	if err != nil {

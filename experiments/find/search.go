@@ -162,7 +162,7 @@ func (s *Search) Run() (*Result, error) {
 			look = func(c *Candidate) error { return s.look(c, goals) }
 		}
 		if c == nil || c.Estimates == nil && s.room() <= 0 {
-			return s.result(), s.onlyPriced()
+			return s.result(), cmp.Or(s.options.stopped(), s.onlyPriced())
 		}
 		err := look(c)
 		if short, ok := errors.AsType[*year.Shortfall](err); ok {
@@ -186,7 +186,7 @@ func (s *Search) room() int64 { return max(s.options.Work, year.WorkMin) - s.don
 // error says what a first look at each candidate needs.
 func (s *Search) shortOf(short *year.Shortfall) (*Result, error) {
 	if s.done > 0 {
-		return s.result(), s.onlyPriced()
+		return s.result(), cmp.Or(s.options.stopped(), s.onlyPriced())
 	}
 	return s.result(), &year.Shortfall{Needs: short.Needs * int64(min(len(s.valid), few))}
 }

@@ -10,6 +10,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/compare"
+	"nines/experiments/internal/platform/parallel"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
@@ -163,7 +164,7 @@ func (t *byRuns) execute(n int64) (*run.Result, run.Options, error) {
 	} else {
 		o.Progress = func(done, _ int64) { t.search.progress(done * (int64(o.Kept[0].Events) + runWork)) }
 	}
-	r, err := run.Execute(t.file, o)
+	r, err := parallel.Unless(o.Interrupted, func() (*run.Result, error) { return run.Execute(t.file, o) })
 	if err != nil {
 		return nil, o, refusing(err)
 	}

@@ -26,6 +26,8 @@ type Coverage struct {
 	States []string `json:"states"`
 	// LastNew is the last world, from 1, in which a kind of fault met a state for the first time.
 	LastNew int64 `json:"lastNew"`
+	// Interrupted tells that the search or the shrinking was stopped early.
+	Interrupted bool `json:"interrupted,omitempty"`
 	// Skipped are the expectations that were no rules, because they are meant for the scenario's own faults.
 	Skipped []string `json:"skipped,omitempty"`
 	// Differences are those from real products that a world has met. If a rule was broken, only the smallest scenario counts.
@@ -50,6 +52,9 @@ func (r Rule) Tested() bool {
 
 // Undecided says why a hunt that found nothing is no evidence; empty if it is.
 func (c *Coverage) Undecided() string {
+	if c.Interrupted {
+		return "the hunt was interrupted after " + words.Count(words.Grouped(c.Worlds), "world")
+	}
 	for _, r := range c.Rules {
 		if r.Expected && !r.Tested() {
 			return fmt.Sprintf("%s could be judged in %s of %s, and needs at least half", r.Text, words.Grouped(r.Judged), words.Count(words.Grouped(cmp.Or(r.Worlds, c.Worlds)), "world")) + c.doubts[r.Text]

@@ -101,6 +101,7 @@ func Hunt(file *experiments.File, o Options) (*Result, error) {
 	if h.err != nil {
 		return nil, h.err
 	}
+	result.Interrupted = h.interrupted()
 	return result, nil
 }
 

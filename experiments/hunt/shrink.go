@@ -119,6 +119,9 @@ func doomed(s *experiments.Scenario) bool {
 
 // try keeps a change if the rule is still broken.
 func (s *shrinker) try(change func(*plan)) bool {
+	if s.interrupted() { // even to copy a plan takes long, if it is done for each operation
+		return false
+	}
 	p := s.plan.changed(change)
 	w := s.test(&p)
 	if w != nil {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/platform/parallel"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 	"nines/sim/words"
@@ -35,6 +36,14 @@ type world struct {
 
 // run runs a world, unless stop says so, and judges it. Some of its rules may be promises of kinds.
 func run(s *experiments.Scenario, seed uint64, stop func() bool, promised ...string) *world {
+	w, err := parallel.Unless(stop, func() (*world, error) { return runAndJudge(s, seed, stop, promised), nil })
+	if err != nil {
+		return &world{scenario: s, seed: seed, err: err, seen: new(experiments.Observation), unfinished: true}
+	}
+	return w
+}
+
+func runAndJudge(s *experiments.Scenario, seed uint64, stop func() bool, promised []string) *world {
 	built := s.Build(sim.Options{Seed: seed, Interrupted: stop})
 	defer built.Engine.Close()
 	w := &world{scenario: s, seed: seed, err: built.Engine.Run(s.Window.End())}

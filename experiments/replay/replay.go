@@ -26,7 +26,7 @@ type Options struct {
 // Verify makes runs of a folder again, those with the given indices in
 // Stored.Runs or, if there are none, all of them. It returns where they part
 // from the kept ones, in the order of the runs; nothing if all are the same. On
-// an interruption the error is sim.ErrInterrupted. A folder with a file that was
+// an interruption the error is sim.ErrInterrupted, beside the divergences so far. A folder with a file that was
 // changed is an error before anything is run.
 func Verify(s *results.Stored, chosen []int, o Options) ([]Divergence, error) {
 	if err := s.Verify(); err != nil {
@@ -59,7 +59,7 @@ type verifier struct {
 func (v *verifier) all(chosen []int) (parted []Divergence, err error) {
 	var mutex sync.Mutex
 	var done int64
-	if err := parallel.Each(len(chosen), v.Workers, func(i int) error {
+	err = parallel.Each(len(chosen), v.Workers, func(i int) error {
 		if v.Interrupted != nil && v.Interrupted() {
 			return sim.ErrInterrupted
 		}
@@ -75,13 +75,11 @@ func (v *verifier) all(chosen []int) (parted []Divergence, err error) {
 			v.Progress(done, int64(len(chosen)))
 		}
 		return nil
-	}); err != nil {
-		return nil, err
-	}
+	})
 	slices.SortFunc(parted, func(a, b Divergence) int {
 		return cmp.Or(cmp.Compare(a.Run.Point, b.Run.Point), cmp.Compare(a.Run.Replication, b.Run.Replication))
 	})
-	return parted, nil
+	return parted, err
 }
 
 // again makes a run again and tells where it parts from the kept one; nil if

@@ -91,7 +91,7 @@ func (s *Study) deepen(end, limit int64) (bool, error) {
 	jobs, before := s.nextView().doubtful(end), s.Work()
 	err := s.simulateAll(jobs, limit)
 	s.deepened += s.Work() - before
-	return jobs != nil, err
+	return jobs != nil, cmp.Or(err, s.stopped())
 }
 
 // doubtful returns those episodes. They are the study's own, also if it is a view that chooses them.

@@ -43,11 +43,18 @@ func (s *Study) draw(r *risk, turn int64, at float64, draws *sim.Stream) inciden
 	return in
 }
 
+// stopsDrawing tells whether an interruption ends the drawing after n incidents. A shorter calendar
+// is a fair sample too, and the first ones are always drawn, so that the study has a result.
+func (s *Study) stopsDrawing(n int64) bool {
+	const askEvery = 2048
+	return n > 0 && n%askEvery == 0 && s.stopped() != nil
+}
+
 // drawAlone draws incidents of a risk for its own rows. What comes along by chance has a row of
 // its own, because it is rare and costly.
 func (s *Study) drawAlone(r *risk, count int64) {
 	key := s.key("year.alone", r.Name)
-	for range count {
+	for n := int64(0); n < count && !s.stopsDrawing(n); n++ {
 		draws := key.At(0, uint64(r.drawn))
 		r.drawn++
 		var at float64
@@ -147,7 +154,7 @@ func (s *Study) openCalendar(factor float64) {
 // layOut adds so many incidents to the calendar.
 func (s *Study) layOut(count int64) {
 	c := &s.calendar
-	for ; count > 0 && c.now < yearsMax*seconds; count -= 1 + int64(len(c.recent))/8 {
+	for n := int64(0); count > 0 && c.now < yearsMax*seconds && !s.stopsDrawing(n); n++ {
 		src := c.sources[0]
 		r := src.risk
 		c.now = src.next
@@ -162,5 +169,6 @@ func (s *Study) layOut(count int64) {
 		} else if c.recent = append(c.recent, in); len(c.recent) > 1 {
 			s.meet(c.recent)
 		}
+		count -= 1 + int64(len(c.recent))/8
 	}
 }

@@ -48,6 +48,14 @@ type Options struct {
 	Interrupted func() bool // ends the study with sim.ErrInterrupted; may be nil
 }
 
+// stopped returns sim.ErrInterrupted if the work is to end.
+func (o *Options) stopped() error {
+	if o.Interrupted != nil && o.Interrupted() {
+		return sim.ErrInterrupted
+	}
+	return nil
+}
+
 // Study is an estimate of one scenario's year, which gets better with work.
 type Study struct {
 	Options
@@ -240,6 +248,9 @@ func (s *Study) firstRound(limit int64) error {
 func (s *Study) round(work, limit int64) error {
 	end := s.Work() + work
 	s.lengthen(s.calendarsPart(work))
+	if err := s.stopped(); err != nil { // a round need not have an episode that would ask
+		return err
+	}
 	if err := s.deepenUntil(end, limit); err != nil {
 		return err
 	}
@@ -265,7 +276,8 @@ func (s *Study) deepenUntil(end, limit int64) (err error) {
 	return err
 }
 
-// lengthen adds incidents to the calendar.
+// lengthen adds incidents to the calendar. It always counts as some work, so the loops that give
+// round after round until their work is done come to an end, even if no row takes another episode.
 func (s *Study) lengthen(incidents int64) {
 	incidents = max(20_000, min(incidents, 10_000_000))
 	s.layOut(incidents)

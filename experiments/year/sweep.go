@@ -84,16 +84,25 @@ type sweep struct {
 
 // Sweep estimates the years of the scenarios of one Group, with o.Work for all of them together.
 // They share episodes, so their errors are not independent. Unless it is to spend all of the work,
-// it ends when the answers are clear. After an error there are no points.
+// it ends when the answers are clear. After sim.ErrInterrupted the points have what was known, and
+// those not yet begun are empty. After any other error there are no points.
 func Sweep(scenarios []*experiments.Scenario, o Options, spend bool) ([]Point, error) {
 	n := len(scenarios)
 	w := &sweep{Options: o, points: make([]Point, n), results: make([]*Result, n), paid: make([]int64, n), account: new(account), caches: make(map[string]*cache)}
+	err := w.run(scenarios, spend)
+	if err != nil && !errors.Is(err, sim.ErrInterrupted) {
+		return nil, err
+	}
+	return w.points, err
+}
+
+func (w *sweep) run(scenarios []*experiments.Scenario, spend bool) error {
 	for i, scenario := range scenarios {
 		if withoutRates(scenario) != withoutRates(scenarios[0]) {
-			return nil, errors.New("year: the scenarios of a sweep must be those of one group")
+			return errors.New("year: the scenarios of a sweep must be those of one group")
 		}
 		if err := w.note(i, w.open(i, scenario)); err != nil {
-			return nil, err
+			return err
 		}
 	}
 	// A curve needs narrow intervals first. A verdict near the goal could take all of the work.
@@ -110,14 +119,17 @@ func Sweep(scenarios []*experiments.Scenario, o Options, spend bool) ([]Point, e
 		{w.Work, forInterval, func(r *Result) float64 { return oneIf(spend || width(r) > narrow) * width(r) }},
 	} {
 		if err := w.refine(min(w.Work, w.account.done.Load()+stage.work), stage.aim, stage.need); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	return w.points, nil
+	return nil
 }
 
 // open makes the first estimate of a point. Only the first one watches the system without faults.
 func (w *sweep) open(i int, scenario *experiments.Scenario) error {
+	if err := w.stopped(); err != nil {
+		return err
+	}
 	s, err := prepare(scenario, w.Options)
 	if err != nil {
 		return err
@@ -191,6 +203,9 @@ func (w *sweep) refine(limit int64, purpose aim, need func(*Result) float64) err
 	for {
 		best, most, done := -1, 0.0, w.account.done.Load()
 		for i, p := range w.points {
+			if err := w.stopped(); err != nil {
+				return err
+			}
 			if p.Study == nil {
 				continue
 			}
@@ -208,9 +223,6 @@ func (w *sweep) refine(limit int64, purpose aim, need func(*Result) float64) err
 			if gain := need(w.results[i]) / math.Sqrt(float64(w.paid[i]+w.Work/p.Study.points/4)); gain > most {
 				best, most = i, gain
 			}
-		}
-		if w.Interrupted != nil && w.Interrupted() {
-			return sim.ErrInterrupted
 		}
 		if best < 0 || done >= limit-limit/50 {
 			return nil

@@ -17,11 +17,15 @@ type Years struct {
 	Bad     float64 `json:"p95BadMinutes"` // one year in twenty has more
 }
 
-// Years draws 100,000 years from the episodes, and for a point of a sweep at least 2,500. Rows are
-// taken to be independent.
+// Years draws 100,000 years from the episodes, and for a point of a sweep or after an interruption
+// at least 2,500. Rows are taken to be independent.
 func (s *Study) Years() Years {
-	years := make([]float64, 100_000/min(s.points*s.points, 40))
+	const most, fewest = 100_000, 2_500
+	years := make([]float64, max(most/(s.points*s.points), fewest))
 	for _, r := range s.rows {
+		if s.stopped() != nil {
+			years = years[:fewest]
+		}
 		draws, year := s.key("year.years", r.name()).At(0, 0), s.yearOf(r)
 		for i := range years {
 			years[i] += year(&draws) / 60

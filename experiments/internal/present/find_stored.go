@@ -34,13 +34,23 @@ func (s *Search) Interrupt() {
 	r := s.Result
 	s.Interrupted = true
 	for _, c := range r.Candidates {
-		if c.Status == find.Met {
-			c.Status = find.Undecided
-		}
+		withdrawMet(c)
 	}
 	if r.Best != nil {
 		r.Status, r.Open, r.Next = find.Undecided, cmp.Or(r.Open, r.Best), r.Best
 		r.Best, r.Nine, r.Narrow, r.Rivals = nil, nil, false, nil
+	}
+}
+
+// withdrawMet leaves a candidate of an interrupted search undecided, unless it has missed a goal.
+func withdrawMet(c *find.Candidate) {
+	if c.Status == find.Met {
+		c.Status = find.Undecided
+	}
+	for i := range c.Estimates {
+		if e := &c.Estimates[i]; e.LongRun == find.Met {
+			e.LongRun, e.Why = find.Undecided, ""
+		}
 	}
 }
 

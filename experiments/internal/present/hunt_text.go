@@ -59,6 +59,10 @@ func (p *Page) Found(w *Witness, path string) {
 
 // Covered says what a hunt has tried in which no rule was broken.
 func (p *Page) Covered(c *hunt.Coverage, caveats ...caveat.Caveat) {
+	if c.Worlds == 0 && c.Interrupted {
+		p.Paragraphs(coveredHeadline(c))
+		return
+	}
 	if c.Worlds == 0 {
 		p.Paragraphs("No world was run to its end. Give the hunt a larger --budget, or make the scenario shorter.")
 		return

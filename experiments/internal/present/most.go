@@ -81,8 +81,11 @@ func (c *Capacity) Take(all []*find.Limit) *find.Limit {
 	height := func(l *find.Limit) float64 { return cmp.Or(l.Best, new(find.Probe)).Value }
 	highest := slices.MaxFunc(all, func(a, b *find.Limit) int { return cmp.Compare(height(a), height(b)) })
 	for _, l := range all {
-		if c.Interrupted && l == all[len(all)-1] {
+		if c.Interrupted {
 			l.Status = find.Undecided
+			for _, p := range l.Probes {
+				withdrawMet(p.Candidate)
+			}
 		}
 		if len(all) > 1 {
 			c.Variants = append(c.Variants, limitOf(l))
@@ -127,7 +130,7 @@ func ReadMost(folder Folder) (*Capacity, error) {
 			return nil, damaged(MostFile, "a goal has no unit")
 		case len(l.Candidates) == 0 || slices.ContainsFunc(l.Candidates, wrong):
 			return nil, damaged(MostFile, "a candidate does not have one value for each goal")
-		case l.Best != nil && l.Best.Status != find.Met, l.Status == find.Met && l.Best == nil, l.Status != find.Undecided && l.Next == nil:
+		case l.Best != nil && l.Best.Status != find.Met && !c.Interrupted, l.Status == find.Met && l.Best == nil, l.Status != find.Undecided && l.Next == nil:
 			return nil, damaged(MostFile, "its verdict does not agree with its candidates")
 		}
 	}
@@ -195,6 +198,12 @@ func (l *limit) answer() string {
 		return fmt.Sprintf("The highest %s that meets %s is %s; %s misses it.", l.Path, goal, l.value(l.Best), l.value(l.Next))
 	case l.Status == find.Missed:
 		return fmt.Sprintf("No %s that was tried meets %s, not even %s.", l.Path, goal, l.value(l.Next))
+	case l.Best != nil && l.Best.Status != find.Met: // withdrawn
+		text := fmt.Sprintf("Undecided: %s of %s may meet %s", l.Path, l.value(l.Best), goal)
+		if l.Next != nil && l.Next.Status == find.Missed {
+			text += "; " + l.value(l.Next) + " misses it"
+		}
+		return text + "."
 	case l.Doubt != "" && l.Best != nil && l.Next != nil && l.Next.Status == find.Missed:
 		return fmt.Sprintf("Undecided: in short runs the highest %s that meets %s lies between %s and %s, but the long run is not known. %s", l.Path, goal, l.value(l.Best), l.value(l.Next), l.Doubt)
 	case l.Doubt != "" && l.Best != nil:
@@ -241,7 +250,11 @@ func (c *Capacity) Tell(p *Page) {
 	}
 	if variants != nil {
 		p.Line("")
-		p.Table(table.Row{"variant", "meets", "misses", ""}, variants)
+		header := table.Row{"variant", "meets", "misses", ""}
+		if c.Interrupted {
+			header[1] = "may meet"
+		}
+		p.Table(header, variants)
 	}
 	p.Line("")
 	p.probes(&c.limit)

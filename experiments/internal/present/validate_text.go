@@ -16,6 +16,24 @@ import (
 // Validation prints the rows table by table, the kill table if there is one, and
 // what they come to. pagePath is empty if no page was kept.
 func (p *Page) Validation(tables []*validate.Table, rows []validate.Row, mutants bool, pagePath, again string) {
+	p.validatedTables(tables, rows, mutants)
+	for _, sentence := range validate.Summary(rows) {
+		p.Paragraphs(sentence)
+	}
+	if pagePath != "" {
+		p.Line("page     %s", pagePath)
+	}
+	p.Line("again    %s", again)
+}
+
+// RowsSoFar prints the rows of an interrupted validation, and sums up nothing.
+func (p *Page) RowsSoFar(tables []*validate.Table, rows []validate.Row, mutants bool) {
+	p.Paragraphs(interruptedNote)
+	last := slices.IndexFunc(tables, func(t *validate.Table) bool { return t.Name == rows[len(rows)-1].Table })
+	p.validatedTables(tables[:last+1], rows, mutants)
+}
+
+func (p *Page) validatedTables(tables []*validate.Table, rows []validate.Row, mutants bool) {
 	for _, t := range tables {
 		of := slices.DeleteFunc(slices.Clone(rows), func(r validate.Row) bool { return r.Table != t.Name })
 		p.Heading(t.Name)
@@ -26,13 +44,6 @@ func (p *Page) Validation(tables []*validate.Table, rows []validate.Row, mutants
 		}
 		p.Line("")
 	}
-	for _, sentence := range validate.Summary(rows) {
-		p.Paragraphs(sentence)
-	}
-	if pagePath != "" {
-		p.Line("page     %s", pagePath)
-	}
-	p.Line("again    %s", again)
 }
 
 // verdictMarks are the signs of the verdicts, which stand beside the words.

@@ -10,6 +10,8 @@ import (
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/year"
+
+	"github.com/jedib0t/go-pretty/v6/table"
 )
 
 // CurvesDocument is the JSON of Curves. Each point repeats what it came from, so that it can
@@ -66,6 +68,17 @@ func (c *Curves) TellPoint(p *Page, i int) {
 		one := []OneYear{y.OneYear}
 		p.years(one, ranked(c.RankedCaveats.OfScenario(), yearCaveats(one)))
 	}
+}
+
+// PointsSoFar prints the points of an interrupted sweep. They make no curve, so no crossing is told.
+func (p *Page) PointsSoFar(points []YearPoint) {
+	p.Heading(p.Wrap(interruptedNote, p.Style.Width))
+	p.Line("")
+	rows := []table.Row{{"", (&Curves{Points: points}).unit() + " a year", "goal"}}
+	for _, y := range points {
+		rows = append(rows, table.Row{y.fullName(), minutes(y.bad(), limitOrNone(y.Budget)...), goalWord(y.Goal, y.Met, y.Missed)})
+	}
+	p.fitted(rows)
 }
 
 // Expectations returns the verdicts on the goal and the rules at each point. A refused point is undecided.

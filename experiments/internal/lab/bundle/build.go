@@ -14,6 +14,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"nines/experiments/internal/platform/parallel"
 )
 
 // ErrNoGo is the error of a build on a machine without the go command.
@@ -62,6 +64,13 @@ func Build(ctx context.Context, source string) (p Programs, err error) {
 	if _, err := g.run(ctx, append(args, lab+"engine", lab+"reporter")...); err != nil {
 		return p, err
 	}
+	loader := p.Loader
+	return parallel.Unless(func() bool { return ctx.Err() != nil }, func() (Programs, error) { return pack(loader, work) })
+}
+
+// pack compresses the programs in a folder, which takes seconds.
+func pack(loader []byte, work string) (p Programs, err error) {
+	p.Loader = loader
 	var both sync.WaitGroup
 	var other error
 	both.Go(func() { p.Engine, other = compress(filepath.Join(work, "engine")) })

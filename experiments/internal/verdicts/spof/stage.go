@@ -106,7 +106,7 @@ func (s *Study) Observe(target string) (*experiments.Observation, error) {
 		stage.Loads[i].To = stage.Window.To
 	}
 	stage.Cap = experiments.GatheredMax // the picture counts the calls
-	return stage.Run(sim.Options{Seed: s.Seed})
+	return stage.Run(sim.Options{Seed: s.Seed, Interrupted: s.Interrupted})
 }
 
 // crash returns the fault that takes out a target.
