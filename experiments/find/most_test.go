@@ -193,3 +193,23 @@ measure: {to: 40s}`
 		t.Errorf("%s at %+v, want nearly 20", l.Status, l.Best)
 	}
 }
+
+func TestMostSeesTheDisksOfAnArray(t *testing.T) {
+	registry := systems.Builtin()
+	file := scenariotest.Decode(t, registry, `
+systems: {store: {kind: raid, disks: 3, capacity: 256KiB, chunk: 4KiB, disk: hdd}}
+load: {users: {calls: store, open: 20/s, keys: uniform(20)}}
+measure: {to: 10s}
+`)
+	c, err := find.Most(file, file.Variants[0], "load.users.open", find.Options{Registry: registry, Goals: []string{"90%"}, Seed: 1, Work: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	l, err := c.Run()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if busy := l.Probes[0].Busy; len(busy) == 0 || busy[0].Kind != "disk" || busy[0].Utilisation == 0 {
+		t.Errorf("the busiest are %v", busy)
+	}
+}

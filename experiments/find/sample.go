@@ -104,7 +104,7 @@ func worked(w *experiments.World) (all []Resource) {
 		composed, has := w.Scenario.System(system.Name).Options.(experiments.Composed)
 		if parts, ok := system.Instance.(experiments.Assembly); ok && has {
 			for i := range composed.Components() {
-				array = max(array, busy(parts.Disk(i)))
+				array = max(array, busy(parts.Disk(i+1))) // components count from 1
 			}
 		}
 		for _, id := range system.Instance.Members() {
