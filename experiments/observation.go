@@ -33,7 +33,8 @@ type Observation struct {
 	Servers []*ServerUse // likewise
 
 	tallies  map[eventOf][]tally // of Frequent events
-	accounts map[string]any      // by system
+	facts    map[factOf]int64
+	accounts map[string]any // by system
 	End      sim.Time
 	Digest   uint64
 	Events   uint64
@@ -116,7 +117,7 @@ func (w *World) observed() *Observation {
 	o := &Observation{
 		Scenario: w.Scenario, Episodes: w.Episodes, Messages: w.Network.CountsByKind(), Traffic: w.traffic,
 		End: w.Engine.Now(), Digest: w.Engine.Digest(), Events: w.Engine.Processed(),
-		accounts: make(map[string]any), tallies: w.tallies, Meters: w.Network.Meters(),
+		accounts: make(map[string]any), tallies: w.tallies, facts: w.facts, Meters: w.Network.Meters(),
 		Replication: w.Engine.Replication(), shelves: make(map[*ask.Journal]*history.Shelf), follower: w.follower,
 	}
 	for id := range nodes.ID(w.Network.Endpoints()) {

@@ -32,6 +32,8 @@ type System struct {
 	Doc  string // what it is, in a sentence or two
 	// Differences are where it is known to behave otherwise than a product that it names.
 	Differences []Difference
+	// Facts name what its instances tell the conditions of differences; see World.NoteFact.
+	Facts []string
 	// Exceptions are where it breaks a Law on purpose.
 	Exceptions []Exception
 	// New returns the parameters of one system, with zero values.
@@ -74,6 +76,11 @@ type Difference struct {
 	// When is a condition such as "events(split-brain) > 0"; docs/extending/kinds.md has the operands. A run
 	// that fulfils it prints Text beside its answer. Empty: the difference is only listed.
 	When string
+	// ID names a difference with a condition in the JSON of an answer, so it must stay when Text changes.
+	ID string
+	// Direction is "optimistic" if the real product may do worse than the kind, "pessimistic" if it may do
+	// better, and empty if that depends on the case.
+	Direction string
 }
 
 // Judgeable tells whether checkers know what its verbs mean.

@@ -61,7 +61,8 @@ type World struct {
 	gathering *Gathering      // nil: operations are kept
 	settleAt  uint64          // the number of events at which it counts next
 	thinned   map[eventOf]int // how many of the tallies it has looked at
-	packs     bool            // histories are kept on shelves
+	facts     map[factOf]int64
+	packs     bool // histories are kept on shelves
 	shelves   map[*ask.Journal]*history.Shelf
 }
 

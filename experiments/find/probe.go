@@ -303,7 +303,7 @@ func (c *Climb) judge(p *Probe) error {
 	p.requests, p.Yield, p.Estimates = all.offered/float64(p.Runs), 1-all.failing(), nil
 	o := run.Options{Seed: c.options.Seed, Replications: p.Runs}
 	r := run.NewPlan(p.File, o).SumUp(runs)
-	p.uncounted = unfulfilled(c.limit.Goals, p.File.Variants[0], runs, p.Yield).With(caveat.Stored(caveat.Difference, run.Differences(runs)...)...)
+	p.uncounted = unfulfilled(c.limit.Goals, p.File.Variants[0], runs, p.Yield).With(run.Caveats(runs...)...)
 	collapse := r.Variants[0].Collapse
 	metastable := collapse != nil && collapse.Tipping
 	p.setCollapse(collapse, p.Settings[0].Text)

@@ -60,7 +60,7 @@ func takeSample(s *experiments.Scenario, o sim.Options) (one sample, err error) 
 		return one, err
 	}
 	seen := w.Observe()
-	one.Run = run.Run{Differences: product.Met(seen), Replication: int64(o.Replication), Digest: seen.Digest, Events: seen.Events, Courses: run.Courses(seen)}
+	one.Run = run.Run{Caveats: product.Met(seen), Replication: int64(o.Replication), Digest: seen.Digest, Events: seen.Events, Courses: run.Courses(seen)}
 	for _, m := range s.Measures {
 		one.Quantities = append(one.Quantities, s.Evaluate(m, seen))
 	}

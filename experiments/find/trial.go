@@ -140,7 +140,7 @@ func (t *byRuns) look(g Goal, confidence float64) (e Estimate, err error) {
 		return e, err
 	}
 	e, err = t.estimate(g, r, o, n < 4*t.least(), confidence)
-	t.waits, e.caveat = e.waits, unfulfilled(t.search.goals, t.file.Variants[0], r.Runs, 1).With(caveat.Stored(caveat.Difference, run.Differences(r.Runs)...)...)
+	t.waits, e.caveat = e.waits, unfulfilled(t.search.goals, t.file.Variants[0], r.Runs, 1).With(run.Caveats(r.Runs...)...)
 	e.collapse = r.Variants[0].Collapse
 	return e, err
 }

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/nodes/ask"
 	"nines/sim"
@@ -31,7 +32,8 @@ type Coverage struct {
 	// Skipped are the expectations that were no rules, because they are meant for the scenario's own faults.
 	Skipped []string `json:"skipped,omitempty"`
 	// Differences are those from real products that a world has met. If a rule was broken, only the smallest scenario counts.
-	Differences []string `json:"differences,omitempty"`
+	Differences []string    `json:"differences,omitempty"`
+	Caveats     caveat.List `json:"-"` // the same as values
 
 	doubts map[string]string // by rule: why the first world that gave a reason had no verdict
 }
@@ -99,7 +101,9 @@ func (c *Coverage) rule(text string) *Rule {
 // add counts one more world.
 func (c *Coverage) add(w *world) {
 	c.Worlds++
-	c.Differences = product.Union(c.Differences, product.Met(w.seen))
+	if met := c.Caveats.With(product.Met(w.seen)...); len(met) > len(c.Caveats) {
+		c.Caveats, c.Differences = met, met.Strings()
+	}
 	for i, judged := range w.judged {
 		r := c.rule(cmp.Or(w.quarry.patient, w.quarry.wild).Expectations[i].Text)
 		if r.Worlds++; judged {

@@ -13,6 +13,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/scenarios/yamledit"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim/words"
 )
@@ -96,7 +97,8 @@ func Hunt(file *experiments.File, o Options) (*Result, error) {
 		if o.Shrinking != nil {
 			o.Shrinking(h.first.seed)
 		}
-		result.Found, result.Differences = h.smallest()
+		result.Found, result.Caveats = h.smallest()
+		result.Differences = result.Caveats.Strings()
 	}
 	if h.err != nil {
 		return nil, h.err
@@ -181,7 +183,7 @@ const few = 3
 // smallest shrinks the first world. Shrinking can get stuck in a story that is longer than it
 // needs to be, so it then tries further worlds that break the same rule, as long as there is
 // work left.
-func (h *hunter) smallest() (found *Found, differences []string) {
+func (h *hunter) smallest() (found *Found, differences caveat.List) {
 	work := int64(workMax)
 	from := h.fewerMachines()
 	harms := harmsOf(from, h.Interrupted)

@@ -18,7 +18,7 @@ func Caveats(r *run.Result) caveat.List {
 	var ofVariants []caveat.List
 	for i := range r.Variants {
 		v := &r.Variants[i]
-		own := caveat.Stored(caveat.Difference, run.Differences(r.Of(i))...)
+		own := run.Caveats(r.Of(i)...)
 		if r.File.Unrepeatable == nil {
 			own = own.With(judge.Unreached(v.Scenario)...)
 		}
@@ -54,19 +54,12 @@ func longRunCommand(r *run.Result) string {
 
 // differences returns those from real products that runs have met. Each names its variants, unless all have met it.
 func differences(r *run.Result) []string {
-	all := run.Differences(r.Runs)
-	for i, sentence := range all {
-		var where []string
-		for k := range r.Variants {
-			if slices.Contains(run.Differences(r.Of(k)), sentence) {
-				where = append(where, short(&r.Variants[k]))
-			}
-		}
-		if len(where) < len(r.Variants) {
-			all[i] += " That concerns " + words.Some(where, namedMax) + "."
-		}
+	var names []string
+	var ofVariants []caveat.List
+	for i := range r.Variants {
+		names, ofVariants = append(names, short(&r.Variants[i])), append(ofVariants, run.Caveats(r.Of(i)...))
 	}
-	return all
+	return caveat.Across(names, ofVariants).Strings()
 }
 
 // with names a variant or a point, if there are several.

@@ -34,8 +34,10 @@ const (
 	// formatProducts, since v0.17.0, has the products in scenario.yaml, and rows of gaps.csv for
 	// the differences from them that a run has met.
 	formatProducts = 4
+	// formatCaveats, after 1.0.0, has these differences as values, and their ids and directions in scenario.yaml.
+	formatCaveats = 5
 
-	format = formatProducts // what this version writes
+	format = formatCaveats // what this version writes
 )
 
 // checkFormat refuses a folder of a format that this version does not know.

@@ -1,6 +1,7 @@
 package results
 
 import (
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strconv"
@@ -8,6 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
 )
@@ -21,7 +23,8 @@ const (
 	gapWaiting  = "waiting"   // of a measure; the detail is the number of cases
 	gapUnstruck = "unstruck"  // of a fault
 	gapReadOnly = "read-only" // of a load
-	gapDiffers  = "differs"   // of a system; the detail says from which product, and how
+	gapDiffers  = "differs"   // of a system, in formatProducts; the detail is the rest of a sentence
+	gapCaveat   = "caveat"    // of a system; the detail is the caveat in JSON
 )
 
 func (c *columns) gapHeader() []string { return append(c.identity(), "gap", "of", "detail") }
@@ -43,9 +46,9 @@ func (c *columns) gaps(r run.Run) (rows [][]string) {
 	for _, load := range r.ReadOnly {
 		rows = append(rows, append(c.who(r), gapReadOnly, load, ""))
 	}
-	for _, sentence := range r.Differences {
-		system, how, _ := strings.Cut(sentence, " ")
-		rows = append(rows, append(c.who(r), gapDiffers, system, how))
+	for _, met := range run.Caveats(r) {
+		detail, _ := json.Marshal(met) // it has nothing but texts
+		rows = append(rows, append(c.who(r), gapCaveat, strings.Join(met.Parts, " "), string(detail)))
 	}
 	return rows
 }
@@ -62,6 +65,8 @@ func (c *columns) gap(r *run.Run, row []string) (err error) {
 	switch {
 	case gap == gapDiffers:
 		r.Differences = append(r.Differences, document.Printable(of+" "+detail))
+	case gap == gapCaveat:
+		err = addCaveat(r, detail)
 	case gap == gapReadOnly:
 		r.ReadOnly = append(r.ReadOnly, document.Printable(of))
 	case gap == gapUnstruck:
@@ -77,6 +82,19 @@ func (c *columns) gap(r *run.Run, row []string) (err error) {
 		err = fmt.Errorf("%q of %q is no gap", gap, of)
 	}
 	return err
+}
+
+// addCaveat reads the detail of a gapCaveat.
+func addCaveat(r *run.Run, detail string) error {
+	var met caveat.Caveat
+	if err := json.Unmarshal([]byte(detail), &met); err != nil || met.String() == "" {
+		return fmt.Errorf("%.60q is no caveat", detail)
+	}
+	if printable := document.Printable(met.String()); printable != met.String() {
+		met = caveat.Stored(met.Code, printable)[0]
+	}
+	r.Caveats, r.Differences = append(r.Caveats, met), append(r.Differences, met.String())
+	return nil
 }
 
 // assumeGaps marks what a run of a format without gaps may not have seen: a loss without a value.

@@ -161,8 +161,9 @@ func (x *execution) execute(j job) (result outcome) {
 	}
 	result = outcome{job: j, run: Run{
 		Point: j.point, Variant: p.Variant, Replication: j.replication, Digest: observation.Digest, Events: observation.Events,
-		Trail: world.Trail, Unstruck: unstruck(observation), Courses: Courses(observation), Differences: product.Met(observation), ReadOnly: readOnly(observation),
+		Trail: world.Trail, Unstruck: unstruck(observation), Courses: Courses(observation), Caveats: product.Met(observation), ReadOnly: readOnly(observation),
 	}}
+	result.run.Differences = result.run.Caveats.Strings()
 	for _, m := range p.Scenario.Measures {
 		result.run.Quantities = append(result.run.Quantities, p.Scenario.Evaluate(m, observation))
 	}

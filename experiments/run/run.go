@@ -2,7 +2,7 @@ package run
 
 import (
 	"nines/experiments"
-	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim"
 )
 
@@ -34,7 +34,8 @@ type Run struct {
 	Series      [][]experiments.Sample // one for each of its series; nil beyond what a plan follows
 	Trail       *sim.Trail             // to hold another run against; only Options.Finished gets it
 	Unstruck    []string               // faults of the scenario that hit nobody
-	Differences []string               // from real products, that it has met
+	Caveats     caveat.List            // the differences from real products that it has met
+	Differences []string               // their sentences
 	ReadOnly    []string               // loads whose outages are measured, and whose writes were down while reads went on
 	Courses     []Course               // of its loads; a folder keeps them only if some variant has a Collapse
 }
@@ -52,12 +53,21 @@ type Result struct {
 	Strict       bool   // it was judged Strictly
 }
 
-// Differences returns the known differences from real products that some of the runs have met.
-func Differences(runs []Run) (sentences []string) {
+// Caveats returns the known differences from real products that some of the runs have met.
+func Caveats(runs ...Run) (all caveat.List) {
 	for i := range runs {
-		sentences = product.Union(sentences, runs[i].Differences)
+		met := runs[i].Caveats
+		if met == nil { // an old folder or another program has given only the sentences
+			met = caveat.Stored(caveat.Difference, runs[i].Differences...)
+		}
+		all = all.With(met...)
 	}
-	return sentences
+	return all
+}
+
+// Differences returns the sentences of Caveats.
+func Differences(runs []Run) (sentences []string) {
+	return Caveats(runs...).Strings()
 }
 
 // Of returns the runs of a variant, by its index.

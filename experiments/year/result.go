@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/stats"
 	"nines/sim/dist"
@@ -129,13 +128,15 @@ func (s *Study) Result(confidence float64) *Result {
 		}
 		r.Met, r.Missed, r.WorkToDecide, r.Advice = work.Met, work.Missed, work.WorkToDecide, work.Advice
 	}
+	var differences caveat.List
 	for _, row := range s.rows {
 		for i := range row.episodes {
-			r.Differences = product.Union(r.Differences, row.episodes[i].differences)
+			differences = differences.With(row.episodes[i].differences...)
 		}
 	}
+	r.Differences = differences.Strings()
 	_, stocks := s.scarcest()
-	r.Caveats = slices.Concat(s.remarks, stocks, caveat.Stored(caveat.Difference, r.Differences...)).Ranked()
+	r.Caveats = slices.Concat(s.remarks, stocks, differences).Ranked()
 	for i := range s.Rules {
 		r.Rules = append(r.Rules, s.verdict(i, confidence))
 	}

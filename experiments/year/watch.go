@@ -5,6 +5,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 	"nines/workloads/measure"
@@ -73,7 +74,7 @@ type outcome struct {
 	unawaited bool           // something was about to expire when the allowance ended
 	mayLose   bool           // it is unknown whether data was lost
 
-	differences []string // from real products
+	differences caveat.List // from real products
 
 	skipped float64 // seconds that were not simulated at the full load
 	sampled float64 // requests that stand for them

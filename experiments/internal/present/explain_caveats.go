@@ -10,13 +10,21 @@ import (
 func (p *Page) caveats(s *experiments.System) {
 	var differences, exceptions []table.Row
 	for _, d := range s.Differences {
-		differences = append(differences, table.Row{"  " + d.Product, d.Text})
+		differences = append(differences, table.Row{"  " + d.Product, differenceText(d)})
 	}
 	for _, e := range s.Exceptions {
 		exceptions = append(exceptions, table.Row{"  " + string(e.Law) + ": " + e.Case, e.Reason})
 	}
 	p.titled("Differences from real products:", differences)
 	p.titled("Exceptions to the laws that hold for every kind (see nines explain laws):", exceptions)
+}
+
+// differenceText describes a difference of a kind or a product.
+func differenceText(d experiments.Difference) string {
+	if d.When == "" {
+		return d.Text
+	}
+	return d.Text + " A run that meets this says so."
 }
 
 func (p *Page) titled(title string, rows []table.Row) {

@@ -114,10 +114,7 @@ func (p *Page) wholeProduct(one *product.Product) {
 	}
 	p.titled("Settings:", settings)
 	for _, d := range one.Differences {
-		if d.When != "" {
-			d.Text += " A run that meets this says so."
-		}
-		differences = append(differences, table.Row{fmt.Sprint("  ", len(differences)+1), d.Text})
+		differences = append(differences, table.Row{fmt.Sprint("  ", len(differences)+1), differenceText(d)})
 	}
 	p.titled("Differences:", differences)
 	if keys := sections(one.Text, "keys", "cases"); keys != "" {

@@ -28,7 +28,11 @@ func (h *Hunted) Qualify(file *experiments.File) {
 			names, unreached = append(names, s.Name), append(unreached, judge.Unreached(s))
 		}
 	}
-	h.RankedCaveats = ranked(file.Caveats, caveat.Across(names, unreached), caveat.Stored(caveat.Difference, h.Differences...), caveat.Of(caveat.RulesNotHunted, h.Skipped))
+	differences := h.Caveats
+	if differences == nil { // an old folder has only their sentences
+		differences = storedCaveats(nil, h.Differences)
+	}
+	h.RankedCaveats = ranked(file.Caveats, caveat.Across(names, unreached), differences, caveat.Of(caveat.RulesNotHunted, h.Skipped))
 }
 
 // FoundWorld is the world that broke a rule.

@@ -29,7 +29,11 @@ func Kind() *experiments.System {
 			"memcached. While that machine is down, another one has the key, and some reads may be stale, for at most the ttl. The cache refuses operations on several keys. A read-level applies only to reads that miss. " +
 			"With edge: true, it is a content delivery network: each site keeps its own copies for the clients there.",
 		Differences: []experiments.Difference{
-			{Product: "memcached", Text: "Applications ask the store themselves after a miss, and go to it when the cache is down. Here the cache asks the store, so nothing is served while all its machines are down."},
+			{
+				Product: "memcached", ID: "cache-aside", Direction: "pessimistic",
+				When: "hit(crash|kill|pause|amnesia) >= machines and longest(crash|kill|pause|amnesia) > 10s", // after a mere restart, the empty cache is what matters
+				Text: "Applications ask the store themselves after a miss, and go to it when the cache is down. Here the cache asks the store, so nothing is served while all its machines are down.",
+			},
 			{Product: "memcached", Text: "Its memory is counted in bytes, and it evicts within classes of sizes. Here size counts keys, and the least recently used of all is evicted."},
 			{Product: "memcached", Text: "Plain get and set let a late answer overwrite a newer write. Here leases prevent that by default: say leases: false."},
 			{Product: "content delivery networks", Text: "They can have a shield between the edge and the origin, and revalidate with conditional requests. Here every fetch is a whole read. For a shield, let the edge call a second cache."},

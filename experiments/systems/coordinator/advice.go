@@ -47,10 +47,19 @@ func (o *workerOptions) Advice(*experiments.Scenario) string {
 }
 
 func differences() []experiments.Difference {
-	var all []experiments.Difference
+	all := []experiments.Difference{
+		{
+			Product: "ZooKeeper", ID: "silent-leader", Direction: "optimistic",
+			When: "hit(crash|pause:leader) > 0 and machines > 1 and key(timing) != zookeeper and key(election) < 1s",
+			Text: "It replaces a silent leader after tickTime times syncLimit, 10s in its sample configuration, and then disconnects all clients. The default here is Raft's time-out of 150 to 300ms. Set timing: zookeeper.",
+		},
+		{
+			Product: "ZooKeeper", ID: "loading-time", Direction: "optimistic",
+			When: "events(snapshot-installed) > 0",
+			Text: "It orders writes with Zab, and a new leader first brings a majority up to date, within initLimit. Here Raft orders them, and loading the data takes no time. With much data, real elections take seconds longer.",
+		},
+	}
 	for _, text := range []string{
-		"It replaces a silent leader after tickTime times syncLimit, 10s in its sample configuration, and then disconnects all clients. The default here is Raft's time-out of 150 to 300ms. Set timing: zookeeper.",
-		"It orders writes with Zab, and a new leader first brings a majority up to date, within initLimit. Here Raft orders them, and loading the data takes no time. With much data, real elections take seconds longer.",
 		"Its connections are TCP, which resends what is lost. Here a lost request or reply ends a client's connection, and a follower gets lost entries after the next heartbeat.",
 		"A client can have many requests under way. Here it has one. Loads have no session and no open connection: they notice a server's failure only when they ask it.",
 		"It has observers and a read-only mode. Here all servers vote, and a server without a leader answers nothing.",

@@ -26,7 +26,11 @@ func Kind() *experiments.System {
 			{Product: "etcd", Text: "A member without a leader lets requests wait, unless the client requires a leader. Here it refuses them, and the client asks another member or asks again."},
 			{Product: "etcd", Text: "Its Go client spreads requests over all endpoints in turn. Here a user keeps to one member, at its own site if there is one, and leaves it when it fails. A pinned load is a client that knows only its site's members."},
 			{Product: "etcd", Text: "A member asks for one read index at a time, and reads that arrive meanwhile wait for the next. Here each read asks at once, so distant reads under load can be up to twice as fast."},
-			{Product: "etcd", Text: "A member also commits applied entries to a database on its disk. Here only the log and snapshots use the disk, and applying takes no time, so a slow disk does less harm."},
+			{
+				Product: "etcd", ID: "backend-commit", Direction: "optimistic",
+				When: "hit(slow-disk) > 0",
+				Text: "A member also commits applied entries to a database on its disk. Here only the log and snapshots use the disk, and applying takes no time, so a slow disk does less harm.",
+			},
 			{Product: "etcd", Text: "Members talk over TCP. Here a link with loss can drop a forwarded write, which then times out. session: true makes a link behave as TCP does."},
 			{Product: "etcd", Text: "A member shortens its first election time-out when it starts. Here it waits for a whole one, except the member first in a new group."},
 			{Product: "etcd", Text: "It has watches, leases, transactions, a history of revisions and a quota of space. This kind has none of them."},

@@ -50,7 +50,14 @@ func exceptions() []experiments.Exception {
 	}
 }
 
-func differences() (all []experiments.Difference) {
+func differences() []experiments.Difference {
+	all := []experiments.Difference{
+		{
+			Product: "Storj", ID: "single-broker", Direction: "pessimistic",
+			When: "hit(crash|kill|pause|amnesia:broker) > 0",
+			Text: "Its satellite is many machines and a replicated database. Here the broker is one machine, whose card carries all repairs. Its database survives all but amnesia, and does not rot.",
+		},
+	}
 	for _, text := range []string{
 		"It cuts files into segments, each with its own pieces, and encrypts them. Here a file is one segment, and all files have one size.",
 		"It repairs when the healthy pieces are at its threshold or below. Here a file is repaired below threshold, so Storj's 35 is threshold: 36.",
@@ -59,7 +66,6 @@ func differences() (all []experiments.Difference) {
 		"Whether the reads of a repair count as audits is a setting, which is off in its source. Here they always do, unless there are no audits.",
 		"It suspends a node that is online in less than 60 % of its audits, and gives a new node little data until it is vetted. Here every device that is present gets pieces alike.",
 		"It pays for downloads of clients too, holds back a part of the pay of the first months, and lets a node hand over its pieces before it leaves. None of that is modelled, and no owner reacts to a price.",
-		"Its satellite is many machines and a replicated database. Here the broker is one machine, whose card carries all repairs. Its database survives all but amnesia, and does not rot.",
 		"Its nodes offer a limited space, and their lines are slower up than down. Here space has no limit, and reads and writes share the speed in line.",
 	} {
 		all = append(all, experiments.Difference{Product: "Storj", Text: text})

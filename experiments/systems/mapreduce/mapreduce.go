@@ -32,11 +32,22 @@ func Kind() *experiments.System {
 	}
 }
 
-func differences() (all []experiments.Difference) {
+func differences() []experiments.Difference {
+	all := []experiments.Difference{
+		{
+			Product: "Hadoop MapReduce", ID: "task-timeout", Direction: "optimistic",
+			When: "elapsed > 10m and key(map-time) > 10m or elapsed > 10m and key(reduce-time) > 10m",
+			Text: "It kills an attempt that reports no progress for 10 minutes (mapreduce.task.timeout), and the job fails with the fourth. Here every task reports progress.",
+		},
+		{
+			Product: "Hadoop MapReduce", ID: "master-recovery", Direction: "pessimistic",
+			When: "hit(crash|kill|amnesia:master) > 0",
+			Text: "Each job has an application master, and a new one keeps the finished tasks. Here one master runs all jobs. After a restart it begins them anew.",
+		},
+	}
 	for _, text := range []string{
 		"It needs seconds to start a job and about one to start a task, and hands out tasks only at heartbeats. Here a job and a task begin at once. Put the start of a task into map-time and reduce-time.",
 		"YARN hands out containers by memory and cores, to maps and reduces alike, from queues with shares. Here a worker has slots for maps and slots for reduces, as in Hadoop 1, and the oldest job comes first.",
-		"Each job has an application master, and a new one keeps the finished tasks. Here one master runs all jobs. After a restart it begins them anew.",
 		"Its fair scheduler has delay scheduling off by default, and a launch does not reset its count. Here the rule is that of the capacity scheduler, but a job waits as long for a rack as for a machine.",
 		"Its input is a folder of files. Here it is one file: let small blocks stand for small files.",
 		"The output becomes files. Here it takes the time and the way of a write, but no later job can read it, it takes no space, and it is not lost with its DataNodes.",
@@ -46,8 +57,5 @@ func differences() (all []experiments.Difference) {
 	} {
 		all = append(all, experiments.Difference{Product: "Hadoop MapReduce", Text: text})
 	}
-	return append(all, experiments.Difference{
-		Product: "Hadoop MapReduce", When: "key(map-time) > 10m or key(reduce-time) > 10m",
-		Text: "It kills an attempt that reports no progress for 10 minutes (mapreduce.task.timeout), and the job fails with the fourth. Here every task reports progress.",
-	})
+	return all
 }

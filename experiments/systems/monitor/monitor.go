@@ -30,8 +30,16 @@ func Kind() *experiments.System {
 		Differences: []experiments.Difference{
 			{Product: "Prometheus", Text: "Rules are written in PromQL, and can fire once for each target. Here each alert is about one share or one event, over all targets of a system. rate() is that of version 2.42."},
 			{Product: "Prometheus", Text: "increase() extrapolates, so it can make more than five of five restarts. Here events are counted exactly, as by x - x offset 5m. A system has one counter for each event, which no crash resets."},
-			{Product: "Prometheus", Text: "It spreads the scrapes of its targets over the interval, and restores pending alerts after a restart. Here all targets are scraped together, and for begins again. The samples survive in both."},
-			{Product: "Alertmanager", Text: "It is a process of its own, and can group, inhibit and silence alerts. Here it lives and dies with the monitor, each alert is a group, and a page arrives even from a site that is cut off."},
+			{
+				Product: "Prometheus", ID: "pending-alerts", Direction: "pessimistic",
+				When: "shortest(crash|kill) >= 0s and events(firing) > 0",
+				Text: "It spreads the scrapes of its targets over the interval, and restores pending alerts after a restart. Here all targets are scraped together, and for begins again. The samples survive in both.",
+			},
+			{
+				Product: "Alertmanager", ID: "page-from-cut-site", Direction: "optimistic",
+				When: "hit(partition|one-way) > 0 and events(page) > 0",
+				Text: "It is a process of its own, and can group, inhibit and silence alerts. Here it lives and dies with the monitor, each alert is a group, and a page arrives even from a site that is cut off.",
+			},
 		},
 		Exceptions: []experiments.Exception{{Law: experiments.Effect, Case: "alerts.helper.side-effects", Reason: "The key side-effects acts only where a read of a service changes data behind it."}},
 		Events:     []*nodes.Event{firing, page, fix, mistake},

@@ -27,7 +27,11 @@ func Kind() *experiments.System {
 		Differences: []experiments.Difference{
 			{Product: "Lamport's Paxos", Text: "Its proposers, acceptors and learners can be different machines. Here each member is all three."},
 			{Product: "Lamport's Paxos", Text: "It leaves the choice of the leader open. Here members use time-outs as in Raft; proposers: any comes closer to having no leader."},
-			{Product: "Chubby", Text: "A replica that has lost its disk does not vote until it has caught up. Here it votes at once, so amnesia can lose a write, as with the kind raft."},
+			{
+				Product: "Chubby", ID: "wiped-voter",
+				When: "shortest(amnesia) >= 0s and machines > 1",
+				Text: "A replica that has lost its disk does not vote until it has caught up. Here it votes at once, so amnesia can lose a write, as with the kind raft.",
+			},
 		},
 		Exceptions: []experiments.Exception{{Law: experiments.Effect, Case: "voters", Reason: "The key voters is always refused, because the members cannot change."}},
 		Verbs:      host.Verbs,

@@ -90,6 +90,11 @@ func differences() []experiments.Difference {
 		{Product: kafka, Text: "Its controller keeps the in-sync set and can promote any member of it. Here only the primary knows that set, so a candidate needs the votes that ack requires."},
 		{Product: kafka, Text: "min.insync.replicas counts the leader: 2 is ack: one with in-sync and refuse: true. Its replicas acknowledge from memory; here they sync their disks first."},
 		{Product: mongo, Text: "It remembers the last retryable write of each session. Here deduplicate remembers a number of the latest operations of all clients."},
+		{
+			Product: mongo, ID: "priority-takeover",
+			When: "fact(preferred-follows) > 0",
+			Text: "A member with a higher priority takes over when it returns. Here prefer acts only in a fail-over.",
+		},
 		{Product: postgres, Text: "Its base backups and archived WAL are archive and archive.log, and recovery_min_apply_delay is delayed.by. A point-in-time recovery fails if the archive ends before the target. Here it stops at the end of the archive, and lost counts the rest."},
 		{Product: "HDFS", Text: "Its two name nodes keep their log on separate journal nodes, so one can take over alone. With elect, the holder of the lock still needs the votes of the other machines."},
 		{Product: "Akka", Text: "Its phi detector approximates the normal distribution by a logistic curve, and has a fixed acceptable pause, 3s in a cluster. Here the pause follows from the time-out: set detector.pause."},

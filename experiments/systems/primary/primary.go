@@ -29,6 +29,7 @@ func Kind() *experiments.System {
 		Doc: "A key–value store with one primary, which accepts all writes and sends its log to backups. If the primary falls silent, a backup is promoted. " +
 			"At the start, the first machine is the primary, unless elect is set.",
 		Differences: differences(),
+		Facts:       []string{backlogWrites, backlogSeconds, preferredFollows},
 		Verbs:       protocol.Verbs,
 		Keeps:       11,
 		Usual:       []string{"lost(%s)", "count(promotion, %s)", "count(split-brain, %s)"},

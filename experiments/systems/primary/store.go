@@ -37,8 +37,10 @@ type store struct {
 	renames  bool                                 // a new primary changes the name itself
 
 	parameters *options
-	rerouted   sim.Time // the route last changed; 0: it never did
-	lengths    []uint64 // of the members' logs, when Outlook last saw them running
+	rerouted   sim.Time    // the route last changed; 0: it never did
+	lengths    []uint64    // of the members' logs, when Outlook last saw them running
+	progress   []logLength // of the machine that was promoted last
+	nextSample sim.Time
 	restores
 }
 
@@ -98,6 +100,7 @@ func (s *store) Hear(n nodes.Notice) {
 	case n.Event == protocol.Decision:
 		if s.chosen != nil && s.chosen != n.Node {
 			s.World.Occur(s.name, replaced, 0)
+			s.noteBacklog(id)
 		}
 		s.chosen = n.Node
 	case n.Event == protocol.Promotion:
@@ -110,7 +113,10 @@ func (s *store) Hear(n nodes.Notice) {
 
 // look notes how many primaries there are now.
 func (s *store) look() {
-	s.noteReign(s.led())
+	led := s.led()
+	if s.noteReign(led); led {
+		s.noteProgress()
+	}
 	s.lookForTwo()
 	if s.exposed {
 		s.lookForDamage()
@@ -153,6 +159,7 @@ func (s *store) noteReign(led bool) {
 // promote notes who serves, and lets the name stand for it, if that is left to
 // the primary.
 func (s *store) promote(id nodes.ID, epoch protocol.Epoch) {
+	s.progress = s.progress[:0]
 	if s.promoted = id; s.operator == nil && s.emptied == 0 && s.latest != (protocol.Epoch{}) && s.member(id).BeganLog() {
 		s.emptied = s.World.Engine.Now()
 	}

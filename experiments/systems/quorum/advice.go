@@ -97,10 +97,19 @@ func differences() []experiments.Difference {
 		{Product: cassandra, Text: "A read asks at most one more replica, and none at EACH_QUORUM. Here a speculative retry works at each level, and a read also replaces each replica that refuses or times out."},
 		{Product: cassandra, Text: "Its dynamic snitch avoids a slow replica for up to 10 minutes. Here a coordinator with repair: blocking tries it again after 10s."},
 		{Product: cassandra, Text: "It finds dead machines by gossip, within some seconds, and waits 5s for a read and 2s for a write. Here a coordinator gives a replica up after one replica-timeout, 400ms by default."},
-		{Product: cassandra, Text: "By default it syncs its commit log every 10s, so a power cut can lose acknowledged writes. Here a replica syncs before it answers, as with commitlog_sync: batch."},
+		{
+			Product: cassandra, ID: "periodic-sync", Direction: "optimistic",
+			When: "hit(crash) > 0 and hit(crash) >= sum(copies) max sum(copies-at) and sum(copies) + sum(copies-at) > 0 or hit(crash) >= machines min 3 and sum(copies) + sum(copies-at) = 0",
+			Text: "By default it syncs its commit log every 10s, so a power cut can lose acknowledged writes. Here a replica syncs before it answers, as with commitlog_sync: batch.",
+		},
 		{Product: cassandra, Text: "Its drivers send a request to an owner of the key. Here a user keeps to one coordinator, so reads at one tend to see the same copy each time."},
 		{Product: cassandra, Text: "It purges tombstones during compaction, some time after gc_grace_seconds. Here they go within one probe after tombstone-grace."},
-		{Product: cassandra, Text: "It has lightweight transactions, counters and range reads, and machines can join and leave. None of these is modelled. A wiped replica serves at once, without a bootstrap."},
+		{Product: cassandra, Text: "It has lightweight transactions, counters and range reads, and machines can join and leave. None of these is modelled."},
+		{
+			Product: cassandra, ID: "bootstrap", Direction: "pessimistic",
+			When: "shortest(amnesia) >= 0s",
+			Text: "A replaced node streams its data before it serves. Here it serves at once, so more reads are stale.",
+		},
 		{Product: dynamo, Text: "It keeps concurrent writes apart with version vectors, and the application merges them. Here the latest time wins. The kind multi keeps concurrent versions."},
 		{Product: dynamo, Text: "It uses sloppy quorums and anti-entropy. Both are off by default: set hints: sloppy and anti-entropy."},
 	}

@@ -3,7 +3,11 @@ package raid
 import "nines/experiments"
 
 var differences = []experiments.Difference{
-	{Product: "Linux md", Text: "It keeps no checksums of sectors, so it returns whatever a disk returns. This kind keeps them by default; verify: false is like md."},
+	{
+		Product: "Linux md", ID: "no-checksums", Direction: "optimistic",
+		When: "hit(rot|lost-writes|misdirected-writes) > 0 and key(verify) != false",
+		Text: "It keeps no checksums of sectors, so it returns whatever a disk returns. This kind keeps them by default; verify: false is like md.",
+	},
 	{Product: "Linux md", Text: "It limits a rebuild to 200 MB/s on each disk by default (speed_limit_max). This kind has no limit by default; rebuild: 200MB/s sets one."},
 }
 

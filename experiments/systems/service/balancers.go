@@ -99,7 +99,7 @@ func (f *farm) Port() ask.Port {
 	case f.options.balancer == inCaller:
 		port.Dialer = f.dial
 	case len(f.entrances) > 1:
-		port.Dialer, port.Distance = balancer.Nearest, f.world.Scenario.Topology.MeanLatency
+		port.Dialer, port.Distance = f.dialNearest, f.world.Scenario.Topology.MeanLatency
 	}
 	return port
 }

@@ -80,15 +80,38 @@ func (o *options) overridden(has func(*endpoint) bool) func() string {
 }
 
 var differences = []experiments.Difference{
-	{Product: "Cloud load balancers", Text: "The clients of a load avoid a balancer as soon as one of them finds it silent. Real clients learn that one by one, or from DNS after health checks and its TTL, which can take a minute or more. " +
-		"A balancer takes no time, and never fails for being overloaded."},
+	{
+		Product: "DNS failover", ID: "dns-failover", Direction: "optimistic",
+		When: "fact(site-failover) > 0",
+		Text: "Users reach another site only after health checks and the TTL, which can take minutes. Here they all turn to its balancer at once.",
+	},
+	{
+		Product: "TCP connections", ID: "tcp-timeout", Direction: "pessimistic",
+		When: "hung-call > 15m",
+		Text: "Linux gives up unacknowledged data after about 15 minutes. Here a call to a silent machine hangs for ever, unless it has a time-out.",
+	},
+	{Product: "Cloud load balancers", Text: "A balancer takes no time, and never fails for being overloaded."},
 	{Product: "Envoy", Text: "proxy: envoy follows the documentation, and was not measured. Only errors in a row eject a machine, not its success rate. Retries have neither back-off nor budget."},
 	{Product: "nginx", Text: "proxy: nginx has one worker, and keeps connections to the machines open. Without a shared zone each real worker counts failures by itself. There are no weights or backup servers, and all statuses from 500 on are one failure."},
 	{Product: "nginx", Text: "Its limit_req answers 503, and can delay a burst. Here nothing is delayed; set rate-limit.status. It reads a whole request before it passes it on: set buffer: true."},
 	{Product: "Netflix concurrency-limits", Text: "Its Vegas measures the latency without load while the load goes on, and so drifts upwards. Here the limit is lowered for that."},
-	{Product: "HAProxy", Text: "proxy: haproxy has no fastinter, observe, slowstart, or queue behind maxconn. A paused process passes a TCP check for ever; a real one fails it once its listen queue is full."},
-	{Product: "Kubernetes", Text: "With deploy, each pod has a machine of its own, so the loss of a machine never takes two. The control plane never fails, and in a partition it is on the side with the most machines. " +
-		"It replaces the pods of silent machines after the toleration, however many they are; Kubernetes slows down or stops when most nodes are silent. Machines are never added, and images need no time to be pulled: put that into start."},
+	{Product: "HAProxy", Text: "proxy: haproxy has no fastinter, observe, slowstart, or queue behind maxconn."},
+	{
+		Product: "HAProxy", ID: "listen-queue", Direction: "pessimistic",
+		When: "key(proxy) = haproxy and key(check.probe) = tcp and longest(pause) > 1m",
+		Text: "A paused process passes a TCP check for ever; a real one fails it once its listen queue is full.",
+	},
+	{
+		Product: "Kubernetes", ID: "shared-nodes",
+		When: "fact(unplaced-pods) > 0",
+		Text: "Without anti-affinity, pods can share a node and are then lost together. Here each pod waits for a machine of its own.",
+	},
+	{
+		Product: "Kubernetes", ID: "control-plane-side", Direction: "optimistic",
+		When: "hit(partition) > 0 and events(replaced) > 0",
+		Text: "Its control plane can be on either side of a partition. Here it is on the side with the most machines, and replaces the other pods.",
+	},
+	{Product: "Kubernetes", Text: "With deploy, the control plane never fails. It replaces the pods of silent machines after the toleration, however many they are; Kubernetes slows down or stops when most nodes are silent. Machines are never added, and images need no time to be pulled: put that into start."},
 	{Product: "Kubernetes", Text: "The autoscaler goes by the CPU alone, never goes to zero, and has one policy of each sort. A process uses no CPU while it starts."},
 	{Product: "Argo Rollouts and Flagger", Text: "A canary has one step, and its share of the requests is its share of the pods. One failed judgement takes a version back, by the counters of its own pods; it is not compared with the old version."},
 	{Product: "gRPC and HTTP", Text: "Each request is balanced by itself unless its caller has a pool: a gRPC channel is pool: {size: 1, streams: 100}. A maximum age has no jitter. After a hang-up, calls that have begun go on until their deadline."},

@@ -96,6 +96,7 @@ func (c *cluster) probe(timeout time.Duration) nodes.Message {
 
 func (c *cluster) changed(n deployment.Census) {
 	c.counts = append(c.counts, count{c.farm.world.Engine.Now(), n})
+	c.farm.noteUnplaced(n)
 	c.reseat()
 }
 

@@ -14,8 +14,14 @@ import (
 // It spreads its users over the nearest ones. It avoids a balancer that has refused a request
 // or left one unanswered, until that answers a probe. It has the form of ask.Port.Dialer.
 func Nearest(env *nodes.Env, p ask.Port, h ask.Habits) ask.Client {
+	return WatchedNearest(env, p, h, func() {})
+}
+
+// WatchedNearest is Nearest. It calls failedOver whenever another balancer has served the client
+// between two failed probes of one. That function must not act on the simulation.
+func WatchedNearest(env *nodes.Env, p ask.Port, h ask.Habits, failedOver func()) ask.Client {
 	first := env.Key("home of "+p.Name).At(0, 0)
-	n := &nearest{env: env, first: first.Below(math.MaxUint32)}
+	n := &nearest{env: env, failedOver: failedOver, first: first.Below(math.MaxUint32)}
 	c := &direct{choice: n, codec: p.Codec, stays: h.Stays}
 	for _, m := range p.Machines {
 		e := frontend{id: m.ID}
@@ -35,6 +41,9 @@ type nearest struct {
 	frontends []frontend
 	first     uint64 // turns the users, so that user 0 has another balancer in each run
 	equal     []int  // room for the best ones
+
+	failedOver func()
+	served     sim.Time // when a request last succeeded
 }
 
 // frontend is what a caller knows of a balancer.
@@ -44,6 +53,7 @@ type frontend struct {
 	suspect  bool
 	trusted  sim.Time // it has just answered, so failures up to then lie behind it
 	next     sim.Time // no probe is sent before
+	down     sim.Time // since when its probes have failed; 0: the last one has not
 }
 
 // recheck is the time between two probes of a suspect, and how long each may take. A probe
@@ -92,6 +102,9 @@ func (n *nearest) ended(now sim.Time, i int, failure Failures) {
 	if failure&^Erred == 0 {
 		e.trusted = now.Add(trust)
 	}
+	if failure == 0 {
+		n.served, e.down = now, 0
+	}
 	e.suspect = now >= e.trusted && len(n.frontends) > 1
 	n.probe(now, e)
 }
@@ -101,9 +114,14 @@ func (n *nearest) probe(now sim.Time, e *frontend) {
 		return
 	}
 	e.next = now.Add(recheck)
+	servedElsewhere := e.down != 0 && n.served > e.down
 	n.env.Call(e.id, Probe{}, recheck, func(answer nodes.Message, _ bool) {
 		if condition, _ := answer.(Condition); condition.Serving {
-			e.suspect, e.next = false, 0
+			e.suspect, e.next, e.down = false, 0, 0
+		} else if servedElsewhere {
+			n.failedOver()
+		} else if e.down == 0 {
+			e.down = n.env.Monotonic()
 		}
 	})
 }

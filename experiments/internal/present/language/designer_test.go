@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/input"
@@ -18,6 +19,7 @@ import (
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/systems"
 	"nines/experiments/year"
 )
@@ -224,15 +226,20 @@ func TestLimitIsTranslated(t *testing.T) {
 	demandChinese(t, answered(t, "most", smallDesign))
 }
 
-// differences returns a headline for each difference of a product that a run can meet.
+// differences returns the sentence of each difference of a kind or a product that a run can meet.
 func differences() (all []string) {
-	for _, p := range product.All(systems.Builtin()) {
-		for _, d := range p.Differences {
+	add := func(known []experiments.Difference) {
+		for _, d := range known {
 			if d.When != "" {
-				sentence := squeezed("db differs from real " + d.Product + ": " + d.Text)
-				all = append(all, product.After("1 single point of failure: db.1.", []string{sentence, sentence}))
+				all = append(all, caveat.About(caveat.Difference, "db", d.Product, squeezed(d.Text)).String())
 			}
 		}
+	}
+	for _, kind := range systems.Builtin().Systems {
+		add(kind.Differences)
+	}
+	for _, p := range product.All(systems.Builtin()) {
+		add(p.Differences)
 	}
 	return all
 }

@@ -28,6 +28,8 @@ func (p *Product) check(r *document.Reader, reg *experiments.Registry) {
 			case "word":
 				name, _, _ := strings.Cut(argument, ":")
 				known = p.setting(name) != nil
+			case "fact":
+				known = i >= len(p.cases) && slices.Contains(p.Kind.Facts, argument)
 			default: // A program may leave out faults that a shipped product names.
 				known = i >= len(p.cases) && (owner != nil && function != "events" && function != "gap" || isOfRun(function, argument, p.Kind, reg))
 			}
@@ -39,7 +41,8 @@ func (p *Product) check(r *document.Reader, reg *experiments.Registry) {
 }
 
 func (p *Product) isOperand(token string) bool {
-	return slices.Contains([]string{"machines", "sites", "machines-of-sites", "all-sites", "skipped-expiry"}, token) || literal(token).isNumber || p.setting(token) != nil
+	plain := []string{"machines", "sites", "machines-of-sites", "all-sites", "skipped-expiry", "elapsed", "hung-call", "broken-writes"}
+	return slices.Contains(plain, token) || literal(token).isNumber || p.setting(token) != nil
 }
 
 // isValue tells whether a word is compared with something that can be equal to it.

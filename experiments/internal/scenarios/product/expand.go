@@ -65,7 +65,8 @@ func (p *Product) Expand(r *document.Reader, system *document.Node, settings []W
 	}
 	for i, d := range p.Differences {
 		if d.When != "" {
-			x.Differences = append(x.Differences, experiments.Difference{Product: d.Product, Text: x.text(p.conditions[i].text), When: x.bind(d.When)})
+			d.Text, d.When = x.text(p.conditions[i].text), x.bind(d.When)
+			x.Differences = append(x.Differences, d)
 		}
 	}
 	return x.Expansion

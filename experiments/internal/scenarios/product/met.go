@@ -1,20 +1,18 @@
 package product
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 	"strings"
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/sim"
-	"nines/sim/words"
 )
 
-const differsFrom = " differs from real "
-
-// Met returns a sentence for each known difference whose condition a run fulfils.
-func Met(o *experiments.Observation) []string { return Skipped{}.Met(o) }
+// Met returns a caveat for each known difference, of a kind or a product, whose condition a run fulfils.
+func Met(o *experiments.Observation) caveat.List { return Skipped{}.Met(o) }
 
 // Skipped is what a run has left out.
 type Skipped struct {
@@ -23,7 +21,7 @@ type Skipped struct {
 }
 
 // Met is the function Met for a run that has skipped time.
-func (s Skipped) Met(o *experiments.Observation) (sentences []string) {
+func (s Skipped) Met(o *experiments.Observation) (met caveat.List) {
 	for i := range o.Scenario.Systems {
 		p := &o.Scenario.Systems[i]
 		for _, d := range p.Kind.Differences {
@@ -32,51 +30,28 @@ func (s Skipped) Met(o *experiments.Observation) (sentences []string) {
 			}
 			// A condition that cannot be computed counts as fulfilled, because silence would reassure.
 			if v, err := evaluate(strings.Fields(d.When), observed{o, p, s}.operand); err != nil || v.holds() {
-				sentences = append(sentences, strings.Join(strings.Fields(p.Name+differsFrom+d.Product+": "+d.Text), " "))
+				met = append(met, caveatOf(p, d))
 			}
 		}
 	}
-	return sentences
+	return met
 }
 
-// Union returns the sentences of both lists, each once. It changes neither.
-func Union(some, more []string) []string {
-	for _, sentence := range more {
-		some = words.Once(slices.Clip(some), sentence)
+// caveatOf words a difference that a system has met. Products that 1.0.0 has stored have no ids.
+func caveatOf(p *experiments.Placed, d experiments.Difference) caveat.Caveat {
+	oneLine := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	c := caveat.About(caveat.Difference, p.Name, oneLine(d.Product), oneLine(d.Text))
+	c.Direction = caveat.Direction(d.Direction)
+	if d.ID != "" {
+		c.ID = cmp.Or(p.Product, p.Kind.Kind) + "/" + d.ID
 	}
-	return some
+	return c
 }
 
-// Brief returns as many of such sentences as fit beside an answer. A text that several systems share
-// is said once.
-func Brief(sentences []string) []string {
-	const most = 3
-	if len(sentences) <= most+1 {
-		return sentences
-	}
-	var first []string
-	for _, sentence := range sentences {
-		_, text, _ := strings.Cut(sentence, " ")
-		if len(first) < most && !slices.ContainsFunc(first, func(s string) bool { return strings.HasSuffix(s, text) }) {
-			first = append(first, sentence)
-		}
-	}
-	return append(first, fmt.Sprintf("%d more differences were met; nines explain lists those of a product.", len(sentences)-len(first)))
-}
-
-// After returns an answer with the brief sentences after it.
-func After(answer string, sentences []string) string {
-	return strings.TrimSpace(answer + " " + strings.Join(Brief(sentences), " "))
-}
-
-// Cut separates what After has joined.
-func Cut(text string) (answer, sentences string) {
-	before, _, found := strings.Cut(text, differsFrom)
-	if !found {
-		return text, ""
-	}
-	i := strings.LastIndexByte(before, ' ') + 1
-	return text[:i], text[i:]
+// MetInTheEnd is Met for a run that stands for all later time, because its faults never end.
+func MetInTheEnd(o *experiments.Observation) caveat.List {
+	const year = 365 * 24 * time.Hour
+	return Skipped{Times: map[sim.Time]time.Duration{o.End: year}}.Met(o)
 }
 
 // Possible tells whether a run of a scenario can meet a difference.

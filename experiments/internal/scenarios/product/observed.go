@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/document"
 	"nines/nodes"
 	"nines/sim"
 	"nines/sim/dist"
@@ -36,8 +37,18 @@ func (o observed) operand(token string) value {
 		return numeric(float64(o.system.Options.Places().Machines()), false)
 	case token == "skipped-expiry":
 		return truth(slices.Contains(o.skipped.ExpiredIn, o.system.Name))
+	case token == "elapsed":
+		return span(o.unskipped(o.End))
+	case token == "hung-call":
+		return span(o.hungCall())
+	case token == "broken-writes":
+		return numeric(float64(o.brokenWrites()), false)
+	case function == "fact":
+		return numeric(float64(o.Fact(o.system.Name, argument)), false)
+	case function == "sum":
+		return numeric(sum(o.key(argument)), false)
 	case function == "key":
-		v := valueOf(at(o.Scenario.Resolved.Get("systems").Get(o.system.Name), argument))
+		v := valueOf(o.key(argument))
 		if times, err := dist.ParseDuration(v.text); err == nil {
 			return numeric(times.Mean(), true)
 		}
@@ -56,6 +67,10 @@ func (o observed) operand(token string) value {
 		return span(o.struck(argument).shortest)
 	}
 	return literal(token)
+}
+
+func (o observed) key(path string) *document.Node {
+	return at(o.Scenario.Resolved.Get("systems").Get(o.system.Name), path)
 }
 
 // span returns a length of time. For sim.Never it is a word, which is neither less nor more than anything.
@@ -101,8 +116,11 @@ type faultTotals struct {
 
 // struck looks at the faults of an argument such as crash|kill:broker. A fault of a host counts for its guests.
 func (o observed) struck(argument string) faultTotals {
+	if len(o.Episodes) == 0 {
+		return faultTotals{shortest: sim.Never}
+	}
 	faults, role, _ := strings.Cut(argument, ":")
-	own, until, b := o.hosts(role), make(map[nodes.ID]sim.Time), faultTotals{shortest: sim.Never}
+	own, until, b := o.hosts(o.system.Name, role), make(map[nodes.ID]sim.Time), faultTotals{shortest: sim.Never}
 	for _, p := range o.Episodes {
 		if p.As == nil || !slices.Contains(strings.Split(faults, "|"), p.As.Kind.Name) || role == "leader" && !p.Leader {
 			continue
@@ -125,11 +143,11 @@ func (o observed) struck(argument string) faultTotals {
 	return b
 }
 
-// hosts returns those of the system's machines that have a role. Any of them can be the leader.
-func (o observed) hosts(role string) map[nodes.ID]bool {
+// hosts returns those of a system's machines that have a role. Any of them can be the leader.
+func (o observed) hosts(system, role string) map[nodes.ID]bool {
 	own := make(map[nodes.ID]bool)
 	for id, owner := range o.Owners {
-		if owner == o.system.Name && (role == "" || role == "leader" || role == o.Roles[id]) {
+		if owner == system && (role == "" || role == "leader" || role == o.Roles[id]) {
 			own[o.Homes[id].Host] = true
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/verdicts/caveat"
 )
 
 // Product is a real product as a set of keys for a kind of system.
@@ -139,7 +140,10 @@ func Read(r *document.Reader, reg *experiments.Registry, name string, n *documen
 		d := r.Map(item)
 		c := clause{when: d.Get("when"), text: d.Need("text")}
 		p.conditions = append(p.conditions, c)
-		p.Differences = append(p.Differences, experiments.Difference{Product: p.Title, Text: r.String(c.text), When: r.String(c.when)})
+		p.Differences = append(p.Differences, experiments.Difference{
+			Product: p.Title, Text: r.String(c.text), When: r.String(c.when), ID: r.String(d.Get("id")),
+			Direction: r.OneOf(d.Get("direction"), string(caveat.Optimistic), string(caveat.Pessimistic)),
+		})
 		d.Done()
 	}
 	if f.Done(); r.Reports() == before {

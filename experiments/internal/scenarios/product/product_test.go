@@ -163,7 +163,7 @@ products: {x: {title: X, kind: raft, settings: {n: {default: 2, min: 1}}, differ
 		"events(elected) > 1 and machines = 3": true, "events(handover) > 0": false,
 	} {
 		met := product.Met(scenariotest.Observe(t, systems.Builtin(), fmt.Sprintf(text, when)))
-		if slices.Equal(met, []string{"db differs from real X: It has 2."}) != want {
+		if slices.Equal(met.Strings(), []string{"db differs from real X: It has 2."}) != want {
 			t.Errorf("%s: got %q", when, met)
 		}
 	}
@@ -212,7 +212,7 @@ func TestDifferencesAreToldWhereTheyApply(t *testing.T) {
 		text := scenario("{kind: "+c.system+"}") + "faults: {" + c.faults + "}"
 		changes := []string{"measure.to=90s", "load.users.open=2/s", cmp.Or(c.change, "title=unchanged")}
 		met := product.Met(scenariotest.Observe(t, systems.Builtin(), text, changes...))
-		if c.want == "" && met != nil || c.want != "" && (len(met) != 1 || !strings.Contains(met[0], c.want)) {
+		if c.want == "" && met != nil || c.want != "" && (len(met) != 1 || !strings.Contains(met[0].String(), c.want)) {
 			t.Errorf("%s with %s: got %q, want %q", c.system, c.faults, met, c.want)
 		}
 	}

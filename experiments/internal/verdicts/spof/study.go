@@ -10,7 +10,6 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/platform/parallel"
-	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
@@ -107,9 +106,10 @@ func (s *Study) Run() (*Result, error) {
 // result returns what is known of some ranked losses.
 func (s *Study) result(losses []*Loss, whole bool) *Result {
 	r := new(s.begun)
+	var differences caveat.List
 	for _, l := range losses {
 		for _, t := range l.trials {
-			r.Differences = product.Union(r.Differences, t.differences)
+			differences = differences.With(t.differences...)
 		}
 		if l.Outcome != "" {
 			r.Losses = append(r.Losses, l)
@@ -123,7 +123,8 @@ func (s *Study) result(losses []*Loss, whole bool) *Result {
 		r.Why = "not all runs were made"
 	}
 	r.conclude()
-	r.Remarks, r.Caveats = s.remarks.Strings(), s.remarks.With(caveat.Stored(caveat.Difference, r.Differences...)...).Ranked()
+	r.Differences = differences.Strings()
+	r.Remarks, r.Caveats = s.remarks.Strings(), s.remarks.With(differences...).Ranked()
 	return r
 }
 

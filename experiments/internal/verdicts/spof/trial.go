@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/stats"
 	"nines/sim"
@@ -19,7 +20,7 @@ type trial struct {
 	Fate
 	loads       []loadCost
 	lostWrites  int64
-	differences []string // from real products
+	differences caveat.List // from real products
 	events      uint64
 	doubtful    bool // other weather may well give another outcome
 	otherwise   Fate // of a Harmless run, if the runs together show harm
@@ -72,7 +73,7 @@ func (s *Study) try(l *Loss, replication int, first *trial) (t trial, err error)
 	if t.Fate = p.follow(); p.err == nil {
 		p.account(&t)
 		if l.Sort != System && product.Possible(&stage) {
-			t.differences = product.Met(p.run.world.Snapshot())
+			t.differences = product.MetInTheEnd(p.run.world.Snapshot())
 		}
 		t.lostWrites = p.lostWrites()
 	}

@@ -20,7 +20,11 @@ cases:
     warn: "it has one machine, although the sites have ${machines-of-sites}. Say how many it has, as in machines: ${machines-of-sites}"
   - {when: exptime > 24h, warn: An exptime of more than a day is modelled as one day.}
 differences:
-  - when: hit(crash|kill|pause|amnesia) >= machines
+  - id: cache-aside
+    direction: pessimistic
+    when: hit(crash|kill|pause|amnesia) >= machines
     text: "Applications go on without it while all of it is down. Here requests fail, unless the call has a fallback, such as the store."
-  - {text: "Clients spread the keys of a dead server over all others, or do not move them. Here one machine gets them all."}
+  - id: rehashing
+    when: hit(crash|kill|pause|amnesia) > 0 and hit(crash|kill|pause|amnesia) < machines
+    text: Clients spread the keys of a dead server over all others, or do not move them. Here one machine gets them all.
   - {text: "It counts bytes, and evicts within classes of sizes. Here the key size counts items."}

@@ -26,9 +26,14 @@ cases:
   - when: maxSessionTimeout = -1 and key(session) > 20 * key(tick)
     warn: "real servers grant a session of ${key(session)} only with a higher maxSessionTimeout"
 differences:
-  - when: events(snapshot-installed) > 0
+  - id: loading-time
+    direction: optimistic
+    when: events(snapshot-installed) > 0
     text: A server loads its data within initLimit before it serves. Here that takes no time, so outages are too short.
-  - text: Its client fails a request with ConnectionLoss while no server leads. Here it tries again until its deadline, as Curator does.
+  - id: connection-loss
+    direction: optimistic
+    when: machines > 1 and hit(crash|kill|pause|amnesia:leader) > 0
+    text: Its client fails a request with ConnectionLoss while no server leads. Here it tries again until its deadline, as Curator does.
   - {text: "It orders writes with Zab. Here Raft does, with ZooKeeper's time-outs."}
   - {text: "A client can close its session and so release its locks. Here a session only expires, and loads have none."}
   - {text: "Observers, the read-only mode, transactions and reconfiguration are not modelled."}

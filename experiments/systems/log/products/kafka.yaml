@@ -66,11 +66,17 @@ cases:
     keys: {min-insync: "${key(replicas)}"}
     warn: "min.insync.replicas is ${min.insync.replicas}, but a partition has fewer replicas. Kafka then takes ${key(replicas)}, and so does nines"
 differences:
-  - when: given(replication.factor) = false and given(replicas) = false and machines > 1 and events(fenced) > 0
+  - id: default-replication
+    direction: optimistic
+    when: given(replication.factor) = false and given(replicas) = false and machines > 1 and events(fenced) > 0
     text: A topic made without a replication.factor has one copy, and stops with its broker. Here it has up to 3.
-  - when: events(offset-expired) > 0 or skipped-expiry
+  - id: segment-retention
+    direction: pessimistic
+    when: events(offset-expired) > 0 or skipped-expiry
     text: It deletes only whole segments, every 5 minutes, so records last longer and fewer may be lost.
-  - when: hit(kill:broker) = 1 and events(fenced) > 1
+  - id: clean-shutdown
+    direction: pessimistic
+    when: hit(kill:broker) = 1 and events(fenced) > 1
     text: A broker that is shut down cleanly hands over at once. Here a kill is always SIGKILL.
   - text: With latest, a new group skips what came before it joined. Here it does not.
   - text: Transactions, static members and cooperative rebalancing are left out.

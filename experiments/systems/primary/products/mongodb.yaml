@@ -46,16 +46,31 @@ cases:
   - {when: readPreference = nearest, keys: {reads: any}} # manual, Read Preference
   - {when: w = 0, warn: "w: 0 is modelled as w: 1. Real clients do not even notice the writes that fail here."}
 differences:
-  - when: events(backup-reads) > 0 and key(ack) != none
+  - id: secondary-lag
+    direction: optimistic
+    when: events(backup-reads) > 0 and key(ack) != none
     text: A secondary can lag although a majority has the write. Here all lag alike and apply at once, so too few reads are stale.
-  - when: events(takeover) > 0 and hit(pause|crash) > 0 and machines > 2 and key(ack) != none
+  - id: stall-after-failover
+    direction: optimistic
+    when: events(takeover) > 0 and hit(pause|crash) > 0 and machines > 2 and key(ack) != none
     text: After a silent primary is replaced, real majority writes can stall again for some seconds. Here they do not.
-  - when: sum(arbiters) > 0 and longest(crash|kill|pause:replica) > 10m
+  - id: arbiter-cache-pressure
+    direction: optimistic
+    when: sum(arbiters) > 0 and longest(crash|kill|pause:replica) > 10m
     text: While an arbiter makes up the majority, a real primary slows down and its cache fills. Here it does not.
-  - when: hit(amnesia) > 0 and machines > 1
+  - id: initial-sync
+    direction: optimistic
+    when: hit(amnesia) > 0 and machines > 1
     text: A member without data needs an initial sync, which can take hours. Here it copies only the writes of the run.
-  - when: key(reads) = primary-first and hit(kill) > 0 and events(takeover) > 0 or key(reads) = primary-first and hit(partition|one-way) > 0
+  - id: primary-preferred
+    direction: pessimistic
+    when: key(reads) = primary-first and hit(kill) > 0 and events(takeover) > 0 or key(reads) = primary-first and hit(partition|one-way) > 0
     text: A driver turns to a secondary when it loses the primary. Here the secondary must miss it too, so more reads fail.
   - text: A secondary can copy from another one, which shortens about one in five fail-overs of a silent primary.
-  - text: Drivers retry a write once, without a second effect. Here that needs retry on the call, and deduplicate.
-  - text: A member with a higher priority takes over when it returns. Here prefer acts only in a fail-over.
+  - id: retryable-writes
+    direction: pessimistic
+    when: events(takeover) > 0 and broken-writes > 0
+    text: Drivers retry a write once, without a second effect. Here that needs retry on the call, and deduplicate.
+  - id: priority-takeover
+    when: fact(preferred-follows) > 0
+    text: A member with a higher priority takes over when it returns. Here prefer acts only in a fail-over.

@@ -40,20 +40,36 @@ cases:
   - {when: innodb_flush_log_at_trx_commit = 2, keys: {persist: {kind: write-back, every: 1s}}} # MySQL manual, innodb_flush_log_at_timeout
   - {when: innodb_flush_log_at_trx_commit = 0, keys: {persist: {kind: snapshot, every: 1s}}} # the same
 differences:
-  - when: gap(takeover) < RecoveryPeriodBlockSeconds
+  - id: recovery-block
+    direction: optimistic
+    when: gap(takeover) < RecoveryPeriodBlockSeconds
     text: After a fail-over, Orchestrator blocks the next for RecoveryPeriodBlockSeconds. Here it does not, so that outage is too short.
-  - when: given(lag) and events(takeover) > 0
+  - id: promoted-behind
+    direction: optimistic
+    when: fact(backlog-writes) >= 1000 or fact(backlog-writes) >= 10 and fact(backlog-seconds) >= 1
     text: A replica must apply its backlog before it serves as the source. Here that takes no time.
-  - when: events(resumed) > 0 and shortest(crash|kill:leader) < 1m or machines = 1 and shortest(crash|kill) < 1m
+  - id: crash-recovery
+    direction: optimistic
+    when: events(resumed) > 0 and shortest(crash|kill:leader) < 1m or machines = 1 and shortest(crash|kill) < 1m
     text: A source that restarts needs time for recovery, and stays read-only if so configured. Here it serves at once.
-  - when: events(diverged) > 0 and events(takeover) = 0
+  - id: replicas-ahead
+    direction: optimistic
+    when: events(diverged) > 0 and events(takeover) = 0
     text: Replicas keep the writes that a restarted source has lost, and differ from it until a repair. Here they drop them.
-  - when: events(diverged) > 0 and events(takeover) > 0
+  - id: old-source-rejoins
+    direction: optimistic
+    when: events(diverged) > 0 and events(takeover) > 0
     text: A replaced source stays out until somebody repairs it. Here it drops its extra writes and rejoins.
-  - when: events(backup-reads) > 0 and key(ack) != none
+  - id: apply-after-ack
+    direction: optimistic
+    when: events(backup-reads) > 0 and key(ack) != none
     text: A semi-synchronous replica applies a write after it has acknowledged it. Here it does so before, so too few reads are stale.
-  - when: hit(full-disk) > 0
+  - id: full-disk
+    direction: pessimistic
+    when: hit(full-disk) > 0
     text: With a full disk, writes wait and reads go on. Here the server stops, so reads fail too.
-  - when: given(elect) and hit(partition|one-way) + hit(crash|kill:leader) + events(takeover) + events(suspicion) > 0
+  - id: lock-of-elect
+    direction: pessimistic
+    when: given(elect) and hit(partition|one-way) + hit(crash|kill:leader) + events(takeover) + events(suspicion) > 0
     text: A real source needs no Orchestrator to serve, and its kill is noticed sooner. With elect it holds a lock until that expires.
   - text: With a heartbeat table, Orchestrator can find a silent source before replica_net_timeout.

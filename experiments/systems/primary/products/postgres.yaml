@@ -59,24 +59,45 @@ cases:
     warn: "With synchronous_standby_names and no standby, real commits wait for ever. Here they do not."
   - {when: machines > 1 and loop_wait + 2 * retry_timeout > ttl, warn: "Patroni wants loop_wait + 2 * retry_timeout to be at most ttl, which is ${ttl}."}
 differences:
-  - when: sites = 2 and all-sites <= 2 and key(hear) = manager and hit(crash|amnesia|partition|one-way) > 0
+  - id: etcd-majority
+    direction: optimistic
+    when: sites = 2 and all-sites <= 2 and key(hear) = manager and hit(crash|amnesia|partition|one-way) > 0
     text: Only the side with most of etcd can have a primary. So the loss of that site stops all writes, unless etcd has a third.
-  - when: machines > 1 and given(elect) and hit(full-disk:leader) > 0
+  - id: full-disk
+    direction: optimistic
+    when: machines > 1 and given(elect) and hit(full-disk:leader) > 0
     text: Patroni restarts a primary whose disk is full again and again, and does not fail over. With elect it does, so the outage is too short.
-  - when: events(backup-reads) > 0 and key(ack) != none and synchronous_commit != remote_apply
+  - id: remote-apply
+    direction: optimistic
+    when: events(backup-reads) > 0 and key(ack) != none and synchronous_commit != remote_apply
     text: A synchronous standby shows a commit at once only with remote_apply. Here it always does, so too few reads are stale.
-  - when: key(lossless) = true and hit(partition|one-way) > 0 and events(takeover) = 0
+  - id: wal-sender-timeout
+    direction: optimistic
+    when: key(lossless) = true and hit(partition|one-way) > 0 and events(takeover) = 0
     text: A cut-off synchronous standby that still reaches etcd stalls writes for wal_sender_timeout, 60s. Here it is ttl.
-  - when: key(lossless) = true and hit(stuck-disk|full-disk|dead-disk) > hit(stuck-disk|full-disk|dead-disk:leader) and events(fell-back) > events(takeover)
+  - id: stuck-standby
+    direction: optimistic
+    when: key(lossless) = true and hit(stuck-disk|full-disk|dead-disk) > hit(stuck-disk|full-disk|dead-disk:leader) and events(fell-back) > events(takeover)
     text: Patroni keeps a synchronous standby that runs but cannot write. Here writes go on without it after twice ttl.
-  - when: given(lag) and events(takeover) > 0
+  - id: promoted-behind
+    direction: optimistic
+    when: fact(backlog-writes) >= 1000 or fact(backlog-writes) >= 10 and fact(backlog-seconds) >= 1 # writes have no size here
     text: A standby over 1 MB behind is not promoted, and others first replay their backlog. Real outages can be longer.
-  - when: events(resumed) > 0 and shortest(crash|kill:leader) < 1m or machines = 1 and shortest(crash|kill) < 1m
+  - id: crash-recovery
+    direction: optimistic
+    when: events(resumed) > 0 and shortest(crash|kill:leader) < 1m or machines = 1 and shortest(crash|kill) < 1m
     text: A server that restarts first replays its WAL. Here that takes no time, so add it to the fault.
-  - when: given(elect) and synchronous_mode = on and hit(crash|kill|pause|amnesia|partition) + events(takeover) > 0
+  - id: named-standby
+    direction: optimistic
+    when: given(elect) and synchronous_mode = on and hit(crash|kill|pause|amnesia|partition) + events(takeover) > 0
     text: With elect, any standby acknowledges and is promoted. Patroni waits for the one that it has named, so it is down for longer.
-  - when: given(elect) and shortest(crash|kill:leader) < ttl
+  - id: restart-within-ttl
+    direction: pessimistic
+    when: given(elect) and shortest(crash|kill:leader) < ttl
     text: A primary that restarts within ttl goes on at once. With elect it waits for its session to expire, so the outage is too long.
-  - when: synchronous_mode = quorum and key(lossless) != true and events(takeover) > 0 and hit(crash|kill|pause|amnesia|partition|one-way) + events(fell-back) > 1
+  - id: quorum-promotion
+    when: synchronous_mode = quorum and key(lossless) != true and events(takeover) > 0 and hit(crash|kill|pause|amnesia|partition|one-way) + events(fell-back) > 1
     text: In quorum mode, Patroni promotes only if it reaches enough standbys to find the last commit. Here it does not wait, and can lose writes.
-  - text: If only PostgreSQL dies, Patroni restarts it, and fails over after primary_start_timeout. Here a kill hits both.
+  - id: local-restart
+    when: hit(kill:leader) > 0 and events(takeover) > 0
+    text: If only PostgreSQL dies, Patroni restarts it, and fails over after primary_start_timeout. Here a kill hits both.

@@ -10,6 +10,7 @@ settings:
   quorum: {default: 2, min: 1, max: 1000, named: true, also: [monitor], doc: Sentinels that must agree, source: sentinel.conf}
   min-replicas-to-write: {default: 0, min: 0, max: 1000, also: [min-slaves-to-write], doc: refuse writes with fewer replicas, source: redis.conf}
   min-replicas-max-lag: {default: 10, unit: s, min: 0, also: [min-slaves-max-lag], doc: how long a silent replica counts, source: redis.conf}
+  cluster-enabled: {default: "no", values: ["yes", "no"], doc: "yes is not modelled, and gets a warning", source: redis.conf}
   appendonly: {default: "no", values: ["yes", "no"], doc: log each write, source: redis.conf}
   appendfsync: {default: everysec, values: [always, everysec, "no"], doc: when that log is synced, source: redis.conf}
   save: {default: 3600 1 300 100 60 10000, repeats: true, doc: "pairs of seconds and changes; empty is no snapshots", source: redis.conf}
@@ -40,19 +41,35 @@ cases:
   - {when: appendonly = yes, keys: {persist: {kind: write-back, every: 1s}}} # redis.conf, appendfsync everysec
   - {when: appendonly = yes and appendfsync = no, keys: {persist: {every: 30s}}} # redis.conf: up to 30 s with the defaults of Linux
   - {when: appendonly = yes and appendfsync = always, keys: {persist: null}} # redis.conf
+  - {when: cluster-enabled = yes, warn: "Redis Cluster is not modelled, so cluster-enabled has no effect."}
 differences:
-  - when: machines = 2 and key(hear) = manager and given(hear) = false and events(takeover) > 0
+  - id: sentinels-elsewhere
+    direction: optimistic
+    when: machines = 2 and key(hear) = manager and given(hear) = false and events(takeover) > 0
     text: "A fail-over of two needs Sentinels on other machines. With only one on each of the two there is none: say hear: majority."
-  - when: key(hear) = majority and events(suspicion) > 0 and hit(crash|amnesia) > 0 and hit(crash|amnesia|partition) > 1 and hit(crash|amnesia|partition) * 2 >= machines and failover-timeout > 1s
+  - id: failover-backoff
+    direction: optimistic
+    when: key(hear) = majority and events(suspicion) > 0 and hit(crash|amnesia) > 0 and hit(crash|amnesia|partition) > 1 and hit(crash|amnesia|partition) * 2 >= machines and failover-timeout > 1s
     text: After an attempt without a majority, a Sentinel waits twice failover-timeout. Here it tries again at once, so an outage can be too short.
-  - when: key(hear) = majority and events(takeover) = 0 and events(suspicion) > 0 and machines = 2 and given(arbiters) = false and given(hear) = false
+  - id: two-sentinels
+    direction: pessimistic
+    when: key(hear) = majority and events(takeover) = 0 and events(suspicion) > 0 and machines = 2 and sum(arbiters) = 0 and given(hear) = false
     text: "Here the only two Sentinels fail with their servers. If most real ones stay up, they fail over: say hear: manager."
-  - when: key(hear) = majority and machines > 2 and events(suspicion) > 0 and hit(kill|pause) * 2 >= machines or key(hear) = majority and machines > 2 and quorum >= machines and events(suspicion) > 0 and hit(kill|pause) > 0
+  - id: sentinel-survives
+    direction: pessimistic
+    when: key(hear) = majority and machines > 2 and events(suspicion) > 0 and hit(kill|pause) * 2 >= machines or key(hear) = majority and machines > 2 and quorum >= machines and events(suspicion) > 0 and hit(kill|pause) > 0
     text: "Here kill and pause hit the machine's Sentinel too. If the real ones stay up, they fail over: say hear: manager."
-  - when: key(persist.kind) = snapshot and events(resumed) > 0 and hit(kill) > 0
+  - id: clean-shutdown
+    when: key(persist.kind) = snapshot and events(resumed) > 0 and hit(kill) > 0
     text: A clean shutdown saves first and loses nothing, but kill is SIGKILL. Loading the data takes no time here.
-  - when: hit(full-disk|dead-disk|worn-disk) > 0
+  - id: full-disk
+    direction: pessimistic
+    when: hit(full-disk|dead-disk|worn-disk) > 0
     text: If it cannot save, it keeps its data, serves reads and refuses writes. Here the server stops and goes back to its last snapshot, so lost is too high.
-  - when: given(elect) and hit(partition|one-way) + hit(crash|kill:leader) + events(takeover) + events(suspicion) > 0
+  - id: lock-of-elect
+    when: given(elect) and hit(partition|one-way) + hit(crash|kill:leader) + events(takeover) + events(suspicion) > 0
     text: A real master needs no Sentinel to serve. With elect it stops without the coordinator, so fewer writes are taken or lost.
+  - id: cluster
+    when: cluster-enabled = yes and hit(crash|kill|pause|amnesia|partition|one-way) > 0
+    text: In Redis Cluster, most masters must agree to a fail-over, and a shard without a master stops all keys. Here there is one master, with Sentinels.
   - text: There is no eviction, expiry, WAIT or Redis Cluster. For hits and misses in front of a store, use the kind cache.

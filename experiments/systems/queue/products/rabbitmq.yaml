@@ -36,19 +36,32 @@ cases:
   - when: given(machines) = false and machines-of-sites > 1
     warn: "it has one machine, although the sites have ${machines-of-sites}. Say how many it has, as in machines: ${machines-of-sites}"
 differences:
-  - when: events(dropped|dead-lettered) > 0
+  - id: delivery-limit
+    when: events(dropped|dead-lettered) > 0
     text: From 4.3 on, basic.nack and consumer time-outs do not count towards the limit, so such messages circle for ever.
-  - when: events(elected) > 1 and events(redelivered) > 0
+  - id: leader-change-redelivery
+    direction: pessimistic
+    when: events(elected) > 1 and events(redelivered) > 0
     text: Consumers on other nodes keep their messages when the leader changes, so fewer are repeated.
-  - when: machines > 1 and events(elected) > 1 and hit(crash|kill|pause|partition) * 2 >= machines and hit(crash|kill|pause) < machines
+  - id: held-publications
+    when: machines > 1 and events(elected) > 1 and hit(crash|kill|pause|partition) * 2 >= machines and hit(crash|kill|pause) < machines
     text: Its nodes hold publications while there is no leader, and deliver them later. Here they fail, so fewer arrive or are doubled.
-  - when: hit(kill) >= machines
+  - id: publisher-error
+    direction: optimistic
+    when: hit(kill) >= machines
     text: "A publisher gets an error when no node is up. Here it tries again until its deadline: say reconnect: 0s."
-  - when: events(worker-gone) > 0
+  - id: dead-consumer
+    direction: pessimistic
+    when: events(worker-gone) > 0
     text: A dead consumer gets one prefetch at most. Here it gets messages until its balancer notices, so more are late.
-  - when: machines > 1 and hit(amnesia) * 2 >= machines
+  - id: majority-wiped
+    when: machines > 1 and hit(amnesia) * 2 >= machines
     text: It stays down if a majority has lost its data. Here it goes on, and may lose messages.
-  - when: events(aged-out) > 0 and key(dead-letters) = true or skipped-expiry and key(dead-letters) = true
+  - id: expired-dead-letters
+    direction: pessimistic
+    when: events(aged-out) > 0 and key(dead-letters) = true or skipped-expiry and key(dead-letters) = true
     text: Expired messages go to the dead-letter exchange. Here they are lost.
-  - when: machines > 3 and hit(crash|kill|pause|amnesia) > 1
+  - id: three-members
+    direction: optimistic
+    when: machines > 3 and hit(crash|kill|pause|amnesia) > 1
     text: By default a queue has only 3 members, so it can stop with 2 nodes.

@@ -21,14 +21,22 @@ cases:
   - {when: maxReceiveCount != none, keys: {deliveries: "${maxReceiveCount}"}}
   - {when: FifoQueue = true, keys: {ordered: true, late-acknowledgement: refused}} # the developer guide, on FIFO queues
 differences:
-  - when: machines > 1 and hit(crash|kill|pause|amnesia) > 0
+  - id: hidden-machines
+    direction: pessimistic
+    when: machines > 1 and hit(crash|kill|pause|amnesia) > 0
     text: Its machines are hidden and do not fail one by one. Here they need a majority, so leave machines out.
   - text: It has outages of its own. nines year counts none unless a fault names the queue.
-  - when: events(worker-gone) > 0
+  - id: dead-worker
+    direction: pessimistic
+    when: events(worker-gone) > 0
     text: Workers poll, so a dead one takes nothing. Here it gets messages until its balancer notices, so more are late.
-  - when: hit(amnesia) > 0
+  - id: wiped-service
+    direction: pessimistic
+    when: hit(amnesia) > 0
     text: No loss of a disk loses its messages. Here a fault has wiped the whole service.
   - text: It can deliver twice or out of order without any fault, unless it is FIFO.
-  - when: FifoQueue = true and hit(crash|kill|pause|partition) > 0
+  - id: fifo-deduplication
+    direction: pessimistic
+    when: FifoQueue = true and hit(crash|kill|pause|partition) > 0
     text: A FIFO queue drops a repeated publication for 5 minutes. Here it is handled twice.
   - text: Workers poll as fast as they like, and can extend the time-out. Here the key prefetch (10) limits each machine.

@@ -49,11 +49,17 @@ cases:
   - {when: hinted_handoff_enabled = false, keys: {hints: "off"}}
   - {when: read_repair = none, keys: {repair: "off"}}
 differences:
-  - when: commitlog_sync = periodic and hit(crash) > 0 and hit(crash|kill|pause|amnesia|partition|one-way) >= sum(copies) + sum(copies-at)
+  - id: periodic-sync
+    direction: optimistic
+    when: commitlog_sync = periodic and hit(crash) > 0 and hit(crash|kill|pause|amnesia|partition|one-way) >= sum(copies) + sum(copies-at)
     text: A power cut of all copies that are up loses up to 10s of acknowledged writes. Here each write is synced, so lost is too low.
-  - when: hit(amnesia) > 0
+  - id: bootstrap
+    direction: pessimistic
+    when: hit(amnesia) > 0
     text: A replaced node streams its data before it serves. Here it serves at once, so more reads are stale.
-  - when: key(repair) = off and hit(crash|pause|slow) > 0
+  - id: reads-without-repair
+    direction: optimistic
+    when: key(repair) = off and hit(crash|pause|slow) > 0
     text: Without read repair it still asks only as many copies as needed. Here it asks all, so reads are too fast.
   - {text: "Gossip finds a dead node, and reads wait for 5s. Here one write_request_timeout does both."}
   - {text: "Lightweight transactions, counters, compaction and nodes that join are not modelled."}

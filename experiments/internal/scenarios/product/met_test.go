@@ -1,0 +1,124 @@
+package product_test
+
+import (
+	"slices"
+	"testing"
+
+	"nines/experiments"
+	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/scenariotest"
+	"nines/experiments/systems"
+)
+
+// The differences of a kind are read here as those of a product, which checks their operands and directions.
+func TestConditionsAreWellFormed(t *testing.T) {
+	registry := systems.Builtin()
+	text := func(key, value string) document.Entry { return document.NewEntry(key, document.NewText(value)) }
+	for _, kind := range registry.Systems {
+		for _, d := range conditional(t, kind.Kind, kind.Differences) {
+			one := document.NewMap(text("when", d.When), text("text", d.Text))
+			if d.Direction != "" {
+				one.Entries = append(one.Entries, text("direction", d.Direction))
+			}
+			r := new(document.Reader)
+			tree := document.NewMap(text("kind", kind.Kind), text("title", d.Product), document.NewEntry("differences", document.NewList(one)))
+			if product.Read(r, registry, "copy", tree) == nil {
+				t.Errorf("%s/%s: %v", kind.Kind, d.ID, r.Err())
+			}
+		}
+	}
+	for _, p := range product.All(registry) {
+		conditional(t, p.Name, p.Differences)
+	}
+}
+
+// conditional returns the differences that a run can meet, and demands that each has an id of its own.
+func conditional(t *testing.T, owner string, all []experiments.Difference) (found []experiments.Difference) {
+	t.Helper()
+	for _, d := range all {
+		if d.When == "" {
+			continue
+		}
+		if d.ID == "" || slices.ContainsFunc(found, func(other experiments.Difference) bool { return other.ID == d.ID }) {
+			t.Errorf("%s: %q has the id %q", owner, d.Text, d.ID)
+		}
+		found = append(found, d)
+	}
+	return found
+}
+
+func has(met caveat.List, id string) bool {
+	return slices.ContainsFunc(met, func(c caveat.Caveat) bool { return c.ID == id })
+}
+
+const (
+	brisk   = "\nload: {users: {calls: s, open: 2/s, users: 2, reads: 0%}}\nmeasure: {to: 100s}\n"
+	hanging = "systems: {db: {kind: service}, s: {kind: service, pass-deadline: false, calls: {db: {}}}}\nfaults: {f: {crash: db, at: 5s}}"
+	longRun = "\nload: {users: {calls: s, open: 0.2/s}}\nmeasure: {to: 17m}\n"
+)
+
+// under returns a scenario with the system s, and the fault f at 5s.
+func under(fault, system string) string {
+	return "systems: {s: {kind: " + system + "}}\nfaults: {f: {at: 5s, " + fault + "}}" + brisk
+}
+
+// Each scenario meets a difference. With any one of the changes, what it is about does not happen.
+var meetings = []struct {
+	id, text string
+	changes  []string
+}{
+	{"postgres/promoted-behind", "systems: {s: {kind: postgres, replicas: 2}}\nfaults: {f: {kill: s.2, at: 5s, for: 36s}, g: {crash: s.1, at: 40s}}" + brisk,
+		[]string{"faults.f.for=5s", "load.users.reads=100%", "faults={f: ~, g: {crash: ~, partition: [s.1, s.2]}}"}},
+	{"mysql/promoted-behind", "systems: {s: {kind: mysql, replicas: 2, lag: 20s}}\nfaults: {f: {kill: s.1, at: 40s}}" + brisk,
+		[]string{"systems.s.lag=1ms", "faults.f.kill=s.2"}},
+	{"postgres/local-restart", under("kill: s.1", "postgres, replicas: 2"), []string{"faults.f={kill: ~, crash: s.1}"}},
+	{"mongodb/priority-takeover", under("kill: s.A1, for: 30s", "mongodb, prefer: A") + "sites: {A: 1, B: 2}",
+		[]string{"faults.f.for=~", "faults.f.kill=s.B1", "systems.s.prefer=~"}},
+	{"primary/priority-takeover", under("kill: s.A1, for: 30s", "primary, prefer: A") + "sites: {A: 1, B: 2}", []string{"sites.A=2"}},
+	{"mongodb/retryable-writes", "systems: {s: {kind: mongodb, replicas: 3}}\nlinks: {default: 50ms}\nfaults: {f: {kill: s.1, at: 5s}}\nload: {users: {calls: s, open: 20/s, reads: 0%, deadline: 20s}}\nmeasure: {to: 25s}",
+		[]string{"load.users.retry=1", "load.users.reads=100%"}},
+	{"redis/cluster", under("kill: s.1", "redis, settings: {cluster-enabled: yes}"), []string{"systems.s.settings=~"}},
+	{"service/shared-nodes", under("crash: s.2", "service, machines: 2, deploy: {spares: 0, toleration: 10s}"),
+		[]string{"faults.f.for=20s", "systems.s.deploy.spares=1"}},
+	{"service/control-plane-side", under("partition: [A, B]", "service, machines: {A: 1, B: 2}, deploy: {toleration: 10s}") + "sites: {A: 1, B: 2}", []string{"faults.f.for=20s"}},
+	{"service/tcp-timeout", hanging + longRun, []string{
+		"systems.s.calls.db.timeout=30s", "systems.s.pass-deadline=true", "measure.to=5m", "faults.f={crash: ~, kill: db}", "faults.g={crash: s, at: 1m}"}},
+	{"service/dns-failover", under("crash: A, for: 30s", "service, machines: 4, check: 1s") + "sites: {A: 2, B: 2}",
+		[]string{"faults.f.crash=s.A1", "faults.f.crash=all", "load.users.at=B", "systems.s.balancer=B", "systems.s.balancer=caller"}},
+	{"service/listen-queue", under("pause: s.1", "service, machines: 2, proxy: haproxy"), []string{"systems.s.check.probe=connect"}},
+	{"cache/cache-aside", under("crash: s", "cache, machines: 2, calls: {db: {}}}, db: {kind: register"), []string{"faults.f.crash=s.1"}},
+	{"memcached/rehashing", under("crash: s.1", "memcached, machines: 3"), []string{"faults.f.crash=s"}},
+	{"coordinator/silent-leader", under("crash: s.leader", "coordinator, replicas: 3"), []string{"systems.s.timing=zookeeper", "systems.s.election=uniform(2s, 3s)"}},
+	{"zookeeper/connection-loss", under("kill: s.leader", "zookeeper, replicas: 3"), []string{"faults=~"}},
+	{"etcd/backend-commit", under("slow-disk: s, factor: 10", "etcd"), []string{"faults=~"}},
+	{"paxos/wiped-voter", under("amnesia: s.1, for: 5s", "paxos, replicas: 3"), []string{"faults.f={amnesia: ~, crash: s.1}"}},
+	{"quorum/periodic-sync", under("crash: s, for: 5s", "quorum, replicas: 3"), []string{"faults.f.crash=s.1", "faults.f={crash: ~, kill: s}"}},
+	{"hdfs/client-retries", under("kill: s.namenode, for: 5s", "hdfs, copies: 1, files: 1, size: 1MB"), []string{"faults.f.kill=s.datanode1"}},
+	{"hdfs/failed-volumes", under("dead-disk: s.datanode1", "hdfs, copies: 1, files: 1, size: 1MB, disks: 2"), []string{"systems.s.disks=1"}},
+}
+
+func TestDifferencesGoByWhatHappened(t *testing.T) {
+	for _, c := range meetings {
+		t.Run(c.id, func(t *testing.T) {
+			if met := product.Met(scenariotest.Observe(t, systems.Builtin(), c.text)); !has(met, c.id) {
+				t.Errorf("it has met only %q", met)
+			}
+			for _, change := range c.changes {
+				if has(product.Met(scenariotest.Observe(t, systems.Builtin(), c.text, change)), c.id) {
+					t.Errorf("it is also met with %s", change)
+				}
+			}
+		})
+	}
+}
+
+func TestACallHangsThroughSkippedTime(t *testing.T) {
+	for change, want := range map[string]bool{"title=unchanged": true, "systems.s.calls.db.timeout=20s": false} {
+		o := scenariotest.Observe(t, systems.Builtin(), hanging+brisk, change)
+		if met := product.MetInTheEnd(o); has(met, "service/tcp-timeout") != want {
+			t.Errorf("%s: %q", change, met)
+		}
+	}
+}

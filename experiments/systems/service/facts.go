@@ -1,0 +1,34 @@
+package service
+
+import (
+	"slices"
+
+	"nines/nodes"
+	"nines/nodes/ask"
+	"nines/nodes/operations/deployment"
+	"nines/nodes/routing/balancer"
+)
+
+// The facts that known differences ask about.
+const (
+	siteFailover = "site-failover" // 1: users have left the balancer of one site for that of another
+	unplacedPods = "unplaced-pods" // that had no machine, while other machines ran pods
+)
+
+// dialNearest returns a client of several balancers, and watches it if it is that of a load.
+func (f *farm) dialNearest(env *nodes.Env, p ask.Port, h ask.Habits) ask.Client {
+	return balancer.WatchedNearest(env, p, h, func() {
+		for _, load := range f.world.Groups {
+			if slices.Contains(load.Machines(), env.ID()) {
+				f.world.NoteFact(f.name, siteFailover, 1)
+			}
+		}
+	})
+}
+
+// noteUnplaced counts the pods that Kubernetes would have put beside others.
+func (f *farm) noteUnplaced(n deployment.Census) {
+	if n.Ready > 0 {
+		f.world.NoteFact(f.name, unplacedPods, n.Pods-n.Machines)
+	}
+}
