@@ -11,7 +11,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/lab/inquiry"
 	"nines/experiments/internal/present"
-	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/experiments/results"
 	"nines/experiments/run"
@@ -188,8 +188,8 @@ func (r *running) estimateGroup(g year.Group, o year.Options) (estimates, error)
 		} else if o.Interrupted() {
 			one.Result = y.Study.Result(stats.Confidence)
 		} else if one.OneYear = inquiry.YearOf(y.Study, 1/g.Share); len(point.Scenario.Ranges) > 0 {
-			middle := caveat.New(caveat.RangeMiddle, nil)
-			one.Remarks, one.Caveats = append(one.Remarks, middle.String()), one.Caveats.With(middle)
+			middle := judge.RangesAtMiddle(point.Scenario)
+			one.Remarks, one.Caveats = append(one.Remarks, middle.Strings()...), one.Caveats.With(middle...)
 		}
 		one.Variant, one.SkippedRules, one.Ranges = point.Variant, skipped, []year.Range{}
 		some[g.Points[k]] = one

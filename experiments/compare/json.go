@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/stats"
 )
@@ -16,6 +17,8 @@ type Document struct {
 	OnlyA  []string        `json:"onlyA"`
 	OnlyB  []string        `json:"onlyB"`
 	Notes  []string        `json:"notes"`
+
+	RankedCaveats caveat.List `json:"rankedCaveats,omitempty"`
 }
 
 // SideDocument says what a side is.
@@ -56,6 +59,7 @@ func (c *Comparison) Document() *Document {
 	d := &Document{
 		A: c.A.document(), B: c.B.document(), Paired: c.Paired, Worlds: c.Worlds,
 		OnlyA: append([]string{}, c.OnlyA...), OnlyB: append([]string{}, c.OnlyB...), Notes: append(c.collapses(), c.Notes()...),
+		RankedCaveats: c.caveats(),
 	}
 	if !c.Paired {
 		d.Worlds = 0

@@ -24,7 +24,8 @@ import (
 // and how all was computed, are for those who want to know everything.
 func (c *Comparison) Write(w io.Writer, style report.Style) error {
 	var b strings.Builder
-	b.WriteString(style.Bold(text.WrapSoft(strings.Join(append(c.collapses(), c.conclusion()), " "), style.Columns())) + "\n\n")
+	leading, rest := c.caveats().Split()
+	b.WriteString(style.Bold(text.WrapSoft(leading.After(strings.Join(append(c.collapses(), c.conclusion()), " ")), style.Columns())) + "\n\n")
 	fmt.Fprintf(&b, "A  %s\nB  %s\n", c.A.title(), c.B.title())
 	changes := c.changes()
 	for _, change := range changes[:min(len(changes), changesMax)] {
@@ -52,7 +53,7 @@ func (c *Comparison) Write(w io.Writer, style report.Style) error {
 	if !style.Verbose {
 		notes = c.brief(alike)
 	}
-	for _, note := range notes {
+	for _, note := range append(notes, rest.Strings()...) {
 		b.WriteString(text.WrapSoft(note, style.Columns()) + "\n")
 	}
 	return style.Print(w, b.String())

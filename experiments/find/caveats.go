@@ -45,6 +45,9 @@ func (c *Candidate) gatherCaveats() {
 	if c.Price != nil {
 		all = append(all, c.Price.remarks...)
 	}
+	if c.File != nil {
+		all = append(all, judge.RangesAtMiddle(c.File.Variants[0])...)
+	}
 	if c.File != nil && all.Only(caveat.Unreached) == nil { // a year has looked for itself
 		all = append(all, judge.Unreached(c.File.Variants[0])...)
 	}

@@ -20,7 +20,7 @@ func Caveats(r *run.Result) caveat.List {
 		v := &r.Variants[i]
 		own := run.Caveats(r.Of(i)...)
 		if r.File.Unrepeatable == nil {
-			own = own.With(judge.Unreached(v.Scenario)...)
+			own = slices.Concat(own, judge.Unreached(v.Scenario), judge.RangesAtMiddle(v.Scenario))
 		}
 		names, ofVariants = append(names, short(v)), append(ofVariants, own)
 	}

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/stats"
 	"nines/experiments/year"
@@ -22,6 +24,7 @@ type YearSide struct {
 	Hash     string      `json:"hash"`
 	Seed     report.Seed `json:"seed"`
 	points   []YearPoint
+	caveats  caveat.List
 	chosen   string // terms that all of them have, with ", " around each
 }
 
@@ -41,6 +44,10 @@ func (c *Curves) Side(name, choice string) (YearSide, error) {
 	if s.points == nil {
 		return s, fmt.Errorf("%s has no variant or point %q; there are: %s", name, choice, cmp.Or(strings.Join(known, "; "), "none with a name"))
 	}
+	chosen := *c
+	chosen.Points = s.points
+	chosen.Qualify(&experiments.File{Caveats: c.RankedCaveats.OfScenario()})
+	s.caveats = chosen.RankedCaveats
 	return s, nil
 }
 
@@ -66,6 +73,8 @@ type YearComparison struct {
 	OnlyA  []string   `json:"onlyA"`
 	OnlyB  []string   `json:"onlyB"`
 	Notes  []string   `json:"notes"`
+
+	RankedCaveats caveat.List `json:"rankedCaveats,omitempty"`
 }
 
 type yearPair struct {
@@ -96,6 +105,7 @@ func differenceOf(measure string, a, b *year.Result) yearDifference {
 // CompareYears pairs the points of two sides.
 func CompareYears(a, b YearSide) (*YearComparison, error) {
 	c := &YearComparison{A: a, B: b, OnlyA: []string{}, OnlyB: []string{}, Notes: []string{}}
+	c.RankedCaveats = caveat.Across([]string{"A", "B"}, []caveat.List{a.caveats, b.caveats}).Ranked()
 	left := slices.Clone(b.points)
 	for _, x := range a.points {
 		key := a.key(x, b)
@@ -160,12 +170,11 @@ func (c *YearComparison) Tell(p *Page) {
 			more++
 		}
 	}
-	p.Heading(p.Wrap(c.answer(fewer, more, unit), p.Style.Width))
+	p.Heading(p.Wrap(firstParagraph(c.answer(fewer, more, unit), c.RankedCaveats), p.Style.Width))
 	p.Line("")
 	p.fitted(rows, 2, 1)
-	for _, note := range append(notes, "~ may be chance. Each interval spans the far ends of two 95% intervals.") {
-		p.Verbatim(p.Wrap(note, p.Style.Width))
-	}
+	p.notes(append(notes, "~ may be chance. Each interval spans the far ends of two 95% intervals."))
+	p.notes(laterCaveats(c.RankedCaveats))
 }
 
 func (c *YearComparison) answer(fewer, more int, unit string) string {

@@ -83,7 +83,7 @@ func (p *Page) PointsSoFar(points []YearPoint) {
 
 // Expectations returns the verdicts on the goal and the rules at each point. A refused point is undecided.
 func (c *Curves) Expectations() *report.Document {
-	d := &report.Document{Scenario: c.Scenario, Seed: c.Seed}
+	d := &report.Document{Scenario: c.Scenario, Seed: c.Seed, RankedCaveats: c.RankedCaveats}
 	for _, y := range c.Points {
 		name := strings.ReplaceAll(y.fullName(), ".", "-") // in JUnit, dots part packages
 		d.Variants = append(d.Variants, report.Variant{Name: name})

@@ -1,0 +1,94 @@
+package cli_test
+
+import (
+	"encoding/json"
+	"html"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/systems"
+	"nines/sim/tier"
+)
+
+// doubtful has an unreached system, a guess, a key without effect, and a fault that is too rare for a run.
+const doubtful = `
+systems:
+  web: {kind: service, machines: 2, balancer: caller, service: guess(20ms), choices: 3}
+  ledger: {kind: register, replicas: 1}
+load: {users: {calls: web, open: 5/s}}
+faults: {wear: {crash: each(web), life: exponential(90d), repair: exponential(1h)}}
+measure: {to: 5s}
+study: {axes: {systems.web.machines: [2, 3]}, replications: 2}
+`
+
+var markup = regexp.MustCompile(`<[^>]*>`)
+
+// visibleText returns the words of a page or a figure, on one line.
+func visibleText(t *testing.T, pattern string) string {
+	t.Helper()
+	paths, _ := filepath.Glob(pattern)
+	if paths == nil {
+		t.Fatalf("there is no %s", pattern)
+	}
+	raw, err := os.ReadFile(paths[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	return oneLine(html.UnescapeString(markup.ReplaceAllString(string(raw), " ")))
+}
+
+func TestEveryOutputHasTheSameCaveats(t *testing.T) {
+	tier.Middle(t)
+	for _, c := range []struct{ command, document, page, figure string }{
+		{"run", "summary.json", "report.html", ""},
+		{"sweep", "summary.json", "report.html", ""},
+		{"spof --replications 1", "spof.json", "report.html", "losses.svg"},
+		{"year --goal 99% --budget 300ms", "year.json", "", "risks.svg"},
+		{"sweep --year --goal 99% --budget 600ms", "curves.json", "", "*nines*.svg"},
+		{"find --goal 99% --vary systems.web.machines=2,3 --budget 600ms", "find.json", "", "frontier.svg"},
+		{"find --goal 99% --most load.users.open --budget 200ms", "most.json", "", "capacity.svg"},
+	} {
+		t.Run(c.command, func(t *testing.T) {
+			scenario, dir := filepath.Join(t.TempDir(), "s.yaml"), filepath.Join(t.TempDir(), "out")
+			write(t, scenario, doubtful)
+			_, terminal, said := call(systems.Builtin(), append(strings.Fields(c.command), scenario, "-q", "-o", dir)...)
+			var stored struct{ RankedCaveats caveat.List }
+			if err := json.Unmarshal([]byte(read(filepath.Join(dir, c.document))), &stored); err != nil {
+				t.Fatal(err, said)
+			}
+			all := stored.RankedCaveats
+			if len(all.Only(caveat.Guessed, caveat.GuessedCapacity, caveat.NoEffect)) != 2 || !slices.Equal(all[0].Parts, []string{"ledger"}) {
+				t.Fatalf("the caveats are %q", all)
+			}
+			outputs := map[string]string{"terminal": terminal}
+			if c.document == "summary.json" || c.document == "curves.json" {
+				_, outputs["compare"], _ = call(systems.Builtin(), "compare", dir, dir)
+			}
+			if c.document != "summary.json" { // of runs, explain tells the story
+				_, outputs["explain"], _ = call(systems.Builtin(), "explain", dir)
+			}
+			if c.page != "" {
+				outputs["page"] = visibleText(t, filepath.Join(dir, c.page))
+			}
+			firstParagraph, _, _ := strings.Cut(terminal, "\n\n")
+			for rank, one := range all {
+				if strings.Contains(oneLine(firstParagraph), one.Statement()) != (rank < 2) {
+					t.Errorf("%s has rank %d, and the first paragraph is:\n%s", one.Code, rank+1, firstParagraph)
+				}
+				for name, text := range outputs {
+					if !strings.Contains(oneLine(text), one.Statement()) {
+						t.Errorf("%s lacks %q", name, one.Statement())
+					}
+				}
+			}
+			if c.figure != "" && !strings.Contains(visibleText(t, filepath.Join(dir, c.figure)), all[0].Statement()) {
+				t.Errorf("the figure lacks %q", all[0].Statement())
+			}
+		})
+	}
+}
