@@ -2,6 +2,7 @@ package cli_test
 
 import (
 	"encoding/json"
+	"errors"
 	"html"
 	"os"
 	"path/filepath"
@@ -58,7 +59,8 @@ func TestEveryOutputHasTheSameCaveats(t *testing.T) {
 			write(t, scenario, doubtful)
 			_, terminal, said := call(systems.Builtin(), append(strings.Fields(c.command), scenario, "-q", "-o", dir)...)
 			var stored struct{ RankedCaveats caveat.List }
-			if err := json.Unmarshal([]byte(read(filepath.Join(dir, c.document))), &stored); err != nil {
+			raw, err := os.ReadFile(filepath.Join(dir, c.document))
+			if err := errors.Join(err, json.Unmarshal(raw, &stored)); err != nil {
 				t.Fatal(err, said)
 			}
 			all := stored.RankedCaveats

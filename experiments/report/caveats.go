@@ -15,16 +15,18 @@ import (
 // the runs have not shown, each sort is named once, so that the answer stays short.
 func Caveats(r *run.Result) caveat.List {
 	var names []string
+	var scenarios []*experiments.Scenario
 	var ofVariants []caveat.List
 	for i := range r.Variants {
 		v := &r.Variants[i]
-		own := run.Caveats(r.Of(i)...)
-		if r.File.Unrepeatable == nil {
-			own = slices.Concat(own, judge.Unreached(v.Scenario), judge.RangesAtMiddle(v.Scenario))
-		}
+		own := run.Caveats(r.Of(i)...).With(judge.RangesAtMiddle(v.Scenario)...)
+		scenarios = append(scenarios, v.Scenario)
 		names, ofVariants = append(names, short(v)), append(ofVariants, own)
 	}
 	all := slices.Concat(r.Caveats(), caveat.Across(names, ofVariants), caveat.Of(caveat.LongRun, skipped(r)))
+	if r.File.Unrepeatable == nil { // variants stand side by side here, so one may bypass a system on purpose
+		all = append(all, judge.Unreached(scenarios...)...)
+	}
 	return slices.Concat(all, unfulfilled(r), unstruck(r), tooFew(r), partial(r), unrecovered(r), readOnly(r)).Ranked()
 }
 

@@ -203,10 +203,10 @@ func (p YearPoint) remarks() (all []string) {
 
 // called names a point in short: "three at 30 days".
 func (c *Curves) called(p YearPoint) string {
-	a := c.Axes[0]
-	if a.Path == "" {
+	if len(c.Axes) == 0 || c.Axes[0].Path == "" {
 		return cmp.Or(p.Variant, "The design")
 	}
+	a := c.Axes[0]
 	return cmp.Or(p.name(paths(c.Axes[1:])), report.ShortPath(a.Path)) + " at " + a.value(slices.Index(a.Values, p.Coordinates[a.Path]))
 }
 

@@ -1,6 +1,7 @@
 package hdfs
 
 import (
+	"strings"
 	"time"
 
 	"nines/experiments"
@@ -139,6 +140,9 @@ func (h *health) Params() []param.Param {
 }
 
 func (o *options) paired() bool { return o.coordinator != "" }
+
+// ReliesOn returns the coordinator, if there is one.
+func (o *options) ReliesOn() []string { return strings.Fields(o.coordinator) }
 
 // The roles of the machines.
 const (

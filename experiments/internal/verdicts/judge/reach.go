@@ -1,26 +1,40 @@
 package judge
 
 import (
+	"maps"
+	"slices"
 	"strings"
 
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/nodes/ask"
+	"nines/sim/words"
 )
 
-// Relying are the options of a system that needs others which are not among those that it uses by a key
-// of the type param.System.
+// Relying are the options of a system that needs others without calling them for a request, such as a coordinator.
 type Relying interface {
 	// ReliesOn returns the names of these systems.
 	ReliesOn() []string
 }
 
-// Unreached returns a caveat if no load leads to some systems. Their failures harm nobody, so a
-// forgotten call makes a design look safe. A scenario without loads is about its systems alone.
-func Unreached(s *experiments.Scenario) caveat.List {
-	if len(s.Loads) == 0 {
-		return nil
+// Unreached returns a caveat on the systems that no load leads to in any of the variants. Their failures
+// harm nobody, so a forgotten call makes a design look safe. A scenario without loads is about its systems alone.
+func Unreached(variants ...*experiments.Scenario) caveat.List {
+	var names []string
+	reached := make(map[string]bool)
+	for _, s := range variants {
+		if len(s.Loads) == 0 {
+			continue
+		}
+		maps.Copy(reached, reachedIn(s))
+		for _, p := range s.Systems {
+			names = words.Once(names, p.Name)
+		}
 	}
+	return caveat.Of(caveat.Unreached, slices.DeleteFunc(names, func(name string) bool { return reached[name] }))
+}
+
+func reachedIn(s *experiments.Scenario) map[string]bool {
 	r := reach{scenario: s, seen: map[entrance]bool{}, systems: map[string]bool{}}
 	for i := range s.Loads {
 		if l := &s.Loads[i]; sendsRequests(l) {
@@ -40,13 +54,7 @@ func Unreached(s *experiments.Scenario) caveat.List {
 			r.systems[host] = true
 		}
 	}
-	var names []string
-	for _, p := range s.Systems {
-		if !r.systems[p.Name] {
-			names = append(names, p.Name)
-		}
-	}
-	return caveat.Of(caveat.Unreached, names)
+	return r.systems
 }
 
 // sendsRequests is false for a load that a variant has switched off with a rate of zero.

@@ -11,9 +11,9 @@ import (
 	"nines/experiments/systems"
 )
 
-func unreachedIn(s *experiments.Scenario) string {
+func unreachedIn(variants ...*experiments.Scenario) string {
 	var names []string
-	for _, c := range judge.Unreached(s) {
+	for _, c := range judge.Unreached(variants...) {
 		names = append(names, c.Parts...)
 	}
 	return strings.Join(names, " ")
@@ -57,10 +57,8 @@ func TestLessonsReachTheirSystems(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, s := range f.Variants {
-			if names := unreachedIn(s); names != "" {
-				t.Errorf("%s, variant %s: no load reaches %s", name, s.Name, names)
-			}
+		if names := unreachedIn(f.Variants...); names != "" {
+			t.Errorf("%s: no load reaches %s", name, names)
 		}
 	}
 }
