@@ -46,8 +46,8 @@ func visibleText(t *testing.T, pattern string) string {
 func TestEveryOutputHasTheSameCaveats(t *testing.T) {
 	tier.Middle(t)
 	for _, c := range []struct{ command, document, page, figure string }{
-		{"run", "summary.json", "report.html", ""},
-		{"sweep", "summary.json", "report.html", ""},
+		{"run", "", "report.html", ""},
+		{"sweep", "", "report.html", ""},
 		{"spof --replications 1", "spof.json", "report.html", "losses.svg"},
 		{"year --goal 99% --budget 300ms", "year.json", "", "risks.svg"},
 		{"sweep --year --goal 99% --budget 600ms", "curves.json", "", "*nines*.svg"},
@@ -60,6 +60,10 @@ func TestEveryOutputHasTheSameCaveats(t *testing.T) {
 			_, terminal, said := call(systems.Builtin(), append(strings.Fields(c.command), scenario, "-q", "-o", dir)...)
 			var stored struct{ RankedCaveats caveat.List }
 			raw, err := os.ReadFile(filepath.Join(dir, c.document))
+			if c.document == "" { // the folder of runs does not keep what --json prints
+				_, printed, _ := call(systems.Builtin(), c.command, scenario, "--json", "-o", dir+"-json")
+				raw, err = []byte(printed), nil
+			}
 			if err := errors.Join(err, json.Unmarshal(raw, &stored)); err != nil {
 				t.Fatal(err, said)
 			}
@@ -68,10 +72,10 @@ func TestEveryOutputHasTheSameCaveats(t *testing.T) {
 				t.Fatalf("the caveats are %q", all)
 			}
 			outputs := map[string]string{"terminal": terminal}
-			if c.document == "summary.json" || c.document == "curves.json" {
+			if c.document == "" || c.document == "curves.json" {
 				_, outputs["compare"], _ = call(systems.Builtin(), "compare", dir, dir)
 			}
-			if c.document != "summary.json" { // of runs, explain tells the story
+			if c.document != "" { // of runs, explain tells the story
 				_, outputs["explain"], _ = call(systems.Builtin(), "explain", dir)
 			}
 			if c.page != "" {

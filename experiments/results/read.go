@@ -172,13 +172,14 @@ func (s *Stored) decode(registry *experiments.Registry) error {
 				remarks[i] = "a new run would say: " + remark
 			}
 		}
+		file.Caveats = file.Caveats.Without(caveat.DoubtfulData)
+		for _, warning := range file.DataWarnings {
+			file.Caveats = file.Caveats.With(caveat.New(caveat.DoubtfulData, nil, warning))
+		}
 	}
 	if w := document.Printable(m.EncodingWarning); w != "" {
 		file.Remarks, file.Warnings, file.DataWarnings = append(file.Remarks, w), append(file.Warnings, w), append(file.DataWarnings, w)
 		file.Caveats = file.Caveats.With(caveat.New(caveat.GuessedEncoding, nil, w))
-	}
-	if s.summary != nil { // scenario.yaml does not tell which keys were written, nor how another version read a file
-		file.Caveats = s.summary.RankedCaveats.OfScenario()
 	}
 	file.Name = m.Scenario.Name
 	o := run.Options{Seed: uint64(m.Seed), Study: m.Study}

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"
@@ -22,7 +21,6 @@ type storedSummary struct {
 	Variants, Points []storedPoint
 	Expectations     []report.Expectation
 	Strict           bool
-	RankedCaveats    caveat.List
 
 	byName    map[string]*storedPoint
 	byVariant map[string][]*storedPoint
