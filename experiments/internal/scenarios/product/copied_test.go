@@ -75,6 +75,7 @@ func TestCopiedSettingsBecomeKeys(t *testing.T) {
 		{"mongodb", "{readPreference: ReadPreference.primaryPreferred()}", "sites={north: 1}", "db.reads", "primary-first", ""},
 		{"sqs", "\nRedrivePolicy:\n  deadLetterTargetArn: !GetAtt [Dead, Arn]\n  maxReceiveCount: 5\nQueueName: !Sub '${A}-b'", "", "db.deliveries", "5", "QueueName"},
 		{"cassandra", "{replication: {class: NetworkTopologyStrategy, main: 2}}", "", "db.copies", "2", "setting replication.class is not"},
+		{"cassandra", "{replication: {dc1: 2, dc2: 2}}", "", "db.copies", "3", `no site "dc1"`},
 		{"cassandra", "{dc1: 2}", "", "db.copies", "2", ""},
 		{"cassandra", "{east: 2, west: 1}", "", "db.copies-at.west", "1", ""},
 		{"cassandra", "{replication: {replication_factor: 2, west: 1}}", "", "db.copies-at.east", "2", ""},
@@ -98,7 +99,6 @@ func TestCopiedSettingsThatAreRefused(t *testing.T) {
 		{"redis", "[appendonly=maybe]", "7:16: appendonly must be"},
 		{"redis", "|\nsentinel monitor a h 1 2\nsentinel monitor b h 1 3", "set twice"},
 		{"sqs", "{VisibilityTimeout: !Ref Timeout}", "VisibilityTimeout must be a time"},
-		{"cassandra", "{replication: {dc1: 2, dc2: 2}}", `site "dc1"`},
 	} {
 		if _, err := decode.File("test.yaml", []byte(withSettings(c.kind, c.settings)), nil, systems.Builtin()); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%q: got %v, want %q", c.settings, err, c.want)

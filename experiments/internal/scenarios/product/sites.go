@@ -1,6 +1,7 @@
 package product
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -54,6 +55,11 @@ func (x *expander) setSites(settings []Written) {
 	if spansAllSites := len(all) == 1 && !hasSite(x.places.Sites, all[0].site); spansAllSites {
 		delete(x.given, s.Name)
 		x.set(all[0])
+		return
+	}
+	if i := slices.IndexFunc(all, func(w Written) bool { return !hasSite(x.places.Sites, w.site) }); i >= 0 {
+		// No error, because scenarios of 1.0.0 with such settings must still run.
+		x.Warnings = append(x.Warnings, fmt.Sprintf("the copies by datacenter are ignored, because there is no site %q: name the sites as the datacenters", all[i].site))
 		return
 	}
 	var values []Written // of two for one site, the later one counts
