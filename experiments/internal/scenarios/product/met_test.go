@@ -89,7 +89,7 @@ var meetings = []struct {
 		[]string{"faults.f.crash=s.A1", "faults.f.crash=all", "load.users.at=B", "systems.s.balancer=B", "systems.s.balancer=caller"}},
 	{"service/listen-queue", under("pause: s.1", "service, machines: 2, proxy: haproxy"), []string{"systems.s.check.probe=connect"}},
 	{"cache/cache-aside", under("crash: s", "cache, machines: 2, calls: {db: {}}}, db: {kind: register"), []string{"faults.f.crash=s.1"}},
-	{"memcached/rehashing", under("crash: s.1", "memcached, machines: 3"), []string{"faults.f.crash=s"}},
+	{"memcached/rehashing", under("crash: s.1", "memcached, machines: 3"), []string{"faults.f.crash=s", "systems.s.machines=2"}},
 	{"coordinator/silent-leader", under("crash: s.leader", "coordinator, replicas: 3"), []string{"systems.s.timing=zookeeper", "systems.s.election=uniform(2s, 3s)"}},
 	{"zookeeper/connection-loss", under("kill: s.leader", "zookeeper, replicas: 3"), []string{"faults=~"}},
 	{"etcd/backend-commit", under("slow-disk: s, factor: 10", "etcd"), []string{"faults=~"}},

@@ -25,6 +25,6 @@ differences:
     when: hit(crash|kill|pause|amnesia) >= machines
     text: "Applications go on without it while all of it is down. Here requests fail, unless the call has a fallback, such as the store."
   - id: rehashing
-    when: hit(crash|kill|pause|amnesia) > 0 and hit(crash|kill|pause|amnesia) < machines
+    when: hit(crash|kill|pause|amnesia) > 0 and machines - hit(crash|kill|pause|amnesia) > 1
     text: Clients spread the keys of a dead server over all others, or do not move them. Here one machine gets them all.
   - {text: "It counts bytes, and evicts within classes of sizes. Here the key size counts items."}
