@@ -9,17 +9,25 @@ import (
 	"io"
 	"net/url"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
 	"nines/experiments/internal/lab"
+	"nines/experiments/internal/lab/sketch"
 	"nines/experiments/systems"
 )
 
-// frozenLink returns a link that the lab of aaf01aa3 shared after a cut, a write and a read by
-// hand, and the digest that its page showed. The file is never recorded again.
-func frozenLink(t *testing.T) (digest, link string) {
-	raw, err := os.ReadFile("testdata/_frozen/aaf01aa3.txt")
+// The releases whose labs shared the frozen links.
+const (
+	playedIn   = "aaf01aa3" // after a cut, a write and a read by hand
+	designedIn = "084d6dbe" // from the designer, which compared one PostgreSQL with three
+)
+
+// frozenLink returns a link, and the digest that its scenario had in that release. The file is
+// never recorded again.
+func frozenLink(t *testing.T, release string) (digest, link string) {
+	raw, err := os.ReadFile("testdata/_frozen/" + release + ".txt")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -28,16 +36,21 @@ func frozenLink(t *testing.T) (digest, link string) {
 }
 
 func TestFrozenLinksOpen(t *testing.T) {
-	want, link := frozenLink(t)
+	want, link := frozenLink(t, playedIn)
 	address := serve(t)
 	b := newBrowser(t, address)
 	if b.open(address + link); b.digest() != want {
 		t.Errorf("the link gives the digest %s, and gave %s", b.digest(), want)
 	}
+	_, link = frozenLink(t, designedIn)
+	b.open(address + link)
+	b.wait(`$("#board [data-name=db]")?.checkVisibility()`)
+	if got, want := ask[string](b, `$("#text").value`), sourceIn(t, link).Text; got != want {
+		t.Errorf("the designer has\n%s\nand the link has\n%s", got, want)
+	}
 }
 
-func TestScenarioOfAFrozenLinkKeepsItsDigest(t *testing.T) {
-	want, link := frozenLink(t)
+func sourceIn(t *testing.T, link string) sketch.Source {
 	parts, err := url.ParseQuery(link[1:])
 	if err != nil {
 		t.Fatal(err)
@@ -50,11 +63,34 @@ func TestScenarioOfAFrozenLinkKeepsItsDigest(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	result, err := lab.Execute(lab.Source{Name: parts.Get("name"), Text: string(text)}, systems.Builtin(), func(lab.Progress) {})
+	return sketch.Source{Name: parts.Get("name"), Text: string(text), Variant: parts.Get("design")}
+}
+
+func TestScenarioOfAFrozenLinkKeepsItsDigest(t *testing.T) {
+	for _, release := range []string{playedIn, designedIn} {
+		want, link := frozenLink(t, release)
+		source := sourceIn(t, link)
+		result, err := lab.Execute(lab.Source{Name: source.Name, Text: source.Text}, systems.Builtin(), func(lab.Progress) {})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := fmt.Sprintf("%016x", result.Digest); got != want {
+			t.Errorf("the scenario of %s has the digest %s, and had %s", release, got, want)
+		}
+	}
+}
+
+func TestDesignOfAFrozenLinkIsShownWhole(t *testing.T) {
+	_, link := frozenLink(t, designedIn)
+	view, err := sketch.Look(sourceIn(t, link), systems.Builtin())
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := fmt.Sprintf("%016x", result.Digest); got != want {
-		t.Errorf("the scenario has the digest %s, and had %s", got, want)
+	var parts []string
+	for _, part := range view.Parts {
+		parts = append(parts, part.Name)
+	}
+	if !slices.Equal(parts, []string{"users", "web", "db"}) || len(view.Variants) != 2 || len(view.Unshown) > 0 {
+		t.Errorf("the design has the parts %v and the variants %v, and no form for %v", parts, view.Variants, view.Unshown)
 	}
 }
