@@ -18,7 +18,7 @@ import (
 	"nines/workloads/history"
 )
 
-//go:embed lessons
+//go:embed lessons references
 var files embed.FS
 
 // Kind hands out numbered tickets under a lock.
