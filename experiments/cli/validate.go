@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/kinds"
 	"nines/experiments/report"
 	"nines/experiments/results"
 	"nines/experiments/validate"
@@ -19,6 +20,8 @@ type validating struct {
 	*app
 	seed    uint64
 	mutants bool
+	quick   bool
+	kinds   []string
 	folder  string
 }
 
@@ -36,9 +39,10 @@ our own separate model, or fitted. Fitted rows are counted apart.
 
 NAME is a table, a row of one as in majority/of3-p90, or the path of a scenario
 with references of your own; without one, all tables are run, which takes about
-43 CPU minutes.
+43 CPU minutes. --quick runs a sample of every kind in about two minutes.
 --mutants breaks each row on purpose: a row that does not notice is no evidence.`,
-		Example: `  nines validate
+		Example: `  nines validate --quick
+  nines validate --kind primary
   nines validate majority skew --seed 7
   nines validate majority/of3-p90 --json
   nines validate --mutants -o out`,
@@ -47,6 +51,8 @@ with references of your own; without one, all tables are run, which takes about
 	}
 	flags := command.Flags()
 	flags.SortFlags = false
+	flags.BoolVar(&v.quick, "quick", false, "run only a few rows of each kind")
+	flags.StringSliceVar(&v.kinds, "kind", nil, "run only the rows with a system of these kinds; a product counts as its kind")
 	flags.Var(seedFlag(&v.seed), "seed", "world to run in; fresh seeds must agree as well")
 	flags.BoolVar(&v.mutants, "mutants", false, "run each row with its mutants, too, and print the kill table")
 	flags.VarP(folderFlag(&v.folder), "out", "o", "keep a page and the numbers in this folder, which must be empty or new")
@@ -64,7 +70,7 @@ func (v *validating) complete(_ *cobra.Command, args []string, word string) ([]c
 }
 
 func (v *validating) do(names []string) error {
-	tables, err := v.tables(names)
+	tables, err := v.selected(names)
 	if err != nil {
 		return err
 	}
@@ -91,11 +97,52 @@ func (v *validating) do(names []string) error {
 	return p.Print()
 }
 
-// tables finds what was named; rows of the same table become one.
-func (v *validating) tables(names []string) (tables []*validate.Table, err error) {
-	if len(names) == 0 {
+// selected returns the rows that the names and flags ask for. There is at least one for each kind of --kind.
+func (v *validating) selected(names []string) ([]*validate.Table, error) {
+	selection, err := kinds.Select(v.registry, v.kinds...)
+	switch {
+	case err != nil:
+		return nil, misused("%w", err)
+	case v.kinds != nil && len(selection) == 0:
+		return nil, misused("--kind needs a kind, such as primary")
+	case v.quick && len(names) > 0:
+		return nil, misused("--quick chooses the rows itself: leave out %s, or --quick", names[0])
+	case v.quick:
+		names = kinds.Sample(v.registry)
+	case len(names) == 0:
 		names = v.registry.Shipped(experiments.References)
 	}
+	tables, err := v.tables(names)
+	if err != nil {
+		return nil, err
+	}
+	for _, kind := range selection {
+		if len(rowsWith(kinds.Selection{kind}, tables)) == 0 {
+			return nil, misused("none of these rows has a system of the kind %s", kind)
+		}
+	}
+	return rowsWith(selection, tables), nil
+}
+
+// rowsWith limits tables to the rows that have a selected kind, and leaves out those without any.
+func rowsWith(selection kinds.Selection, tables []*validate.Table) (limited []*validate.Table) {
+	for _, t := range tables {
+		var rows []string
+		wanted := t.Rows()
+		for _, s := range t.File.Variants {
+			if slices.Contains(wanted, s.Name) && selection.Matches(s) {
+				rows = append(rows, s.Name)
+			}
+		}
+		if len(rows) > 0 {
+			limited = append(limited, &validate.Table{Name: t.Name, File: t.File, Only: rows})
+		}
+	}
+	return limited
+}
+
+// tables finds what was named; rows of the same table become one.
+func (v *validating) tables(names []string) (tables []*validate.Table, err error) {
 	for _, name := range names {
 		t, err := v.table(name)
 		if err != nil {
@@ -202,6 +249,12 @@ func (v *validating) keep(rows []validate.Row, names []string) error {
 // again is the command that repeats it.
 func (v *validating) again(names []string) string {
 	args := append([]string{"validate"}, names...)
+	if v.quick {
+		args = append(args, "--quick")
+	}
+	if len(v.kinds) > 0 {
+		args = append(args, "--kind", strings.Join(v.kinds, ","))
+	}
 	if v.mutants {
 		args = append(args, "--mutants")
 	}

@@ -19,6 +19,10 @@ type Options struct {
 	Mutants     bool  // check, too, that each row notices its mutants
 	Interrupted func() bool
 	Progress    func(done, total int64) // called after each row
+
+	// UntilNoticed ends the mutants of a row with the first that turns it red. Survives says
+	// the same, and Row.Mutants lacks the later ones.
+	UntilNoticed bool
 }
 
 // Row is a row that was checked.
@@ -143,6 +147,9 @@ func (t *Table) check(variant int, o Options) (Row, error) {
 				return row, err
 			}
 			row.Mutants = append(row.Mutants, mutant)
+			if mutant.Red && o.UntilNoticed {
+				break
+			}
 		}
 	}
 	return row, nil

@@ -6,7 +6,7 @@
 // A reference is a row of a table: an ordinary scenario, a measure of it, the
 // value that the measure must have, how far off it may be, and where that is
 // from. Nothing is special about such a scenario: the rows that are shipped are
-// files under rows, one for each table, whose variants are the rows, and anybody
+// files under references, one for each table, whose variants are the rows, and anybody
 // may write others and check them the same way.
 //
 //	references/*.yaml ──decode──▶ scenario ──run──▶ interval ──inside?──▶ agrees

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"math"
 	"os"
+	"path"
 	"slices"
 	"strings"
 	"sync"
@@ -12,6 +13,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
+	"nines/experiments/internal/testsupport/focus"
 	"nines/experiments/stats"
 	"nines/experiments/systems"
 	"nines/experiments/validate"
@@ -117,13 +119,42 @@ func TestAllRows(t *testing.T) {
 	if os.Getenv("NINES_LONG") == "" {
 		t.Skip("takes minutes: set NINES_LONG=1")
 	}
-	rows, err := validate.Check(tables(t, systems.Builtin().Shipped(experiments.References)...), validate.Options{Seed: 1, Mutants: true})
-	if err != nil {
-		t.Fatal(err)
+	for _, name := range systems.Builtin().Shipped(experiments.References) {
+		file := shippedTable(t, name).File
+		for _, s := range file.Variants {
+			t.Run(path.Join(name, s.Name), func(t *testing.T) {
+				focus.Scenarios(t, s)
+				table := &validate.Table{Name: name, File: file, Only: []string{s.Name}}
+				rows, err := validate.Check([]*validate.Table{table}, validate.Options{Seed: 1, Mutants: true, UntilNoticed: true})
+				if err != nil {
+					t.Fatal(err)
+				}
+				if r := &rows[0]; r.Verdict() != stats.Agrees || r.Survives() {
+					t.Errorf("%v %v, and %s", r, r.Verdict(), r.Noticed())
+				}
+			})
+		}
 	}
-	for i := range rows {
-		if rows[i].Verdict() != stats.Agrees || rows[i].Survives() {
-			t.Errorf("%v %v, and %s", &rows[i], rows[i].Verdict(), rows[i].Noticed())
+}
+
+func TestMutantsEndWithTheFirstThatIsNoticed(t *testing.T) {
+	const idle, harmful = "{load.users.deadline: 2s}", "{systems.store.protocol: abd}"
+	for _, c := range []struct {
+		a, b     string
+		tried    int
+		survives bool
+	}{
+		{harmful, idle, 1, false},
+		{idle, harmful, 2, false},
+		{idle, idle, 2, true},
+	} {
+		table := cost(t, "expected: 4, tolerance: 0, source: x", "a: "+c.a+", b: "+c.b)
+		rows, err := validate.Check(table, validate.Options{Mutants: true, UntilNoticed: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r := rows[0]; len(r.Mutants) != c.tried || r.Survives() != c.survives {
+			t.Errorf("%+v: %d were tried, and %s", c, len(r.Mutants), r.Noticed())
 		}
 	}
 }
