@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/hunt"
+	"nines/experiments/internal/testsupport/focus"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/nodes"
@@ -28,6 +29,7 @@ func each(t *testing.T, folder string, test func(t *testing.T, text string)) {
 			t.Fatal(err)
 		}
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".yaml"), func(t *testing.T) {
+			focus.Text(t, string(text))
 			t.Parallel()
 			test(t, string(text))
 		})
@@ -58,10 +60,13 @@ func fails(t *testing.T, text string, settings ...string) bool {
 	return !x.MetBy(x.Expression.Evaluate(o))
 }
 
+// worldsToFind is the number of worlds within which every deliberate bug must show.
+const worldsToFind = 3000
+
 // found hunts, and demands a file that fails. It must also fail beside another system and load.
 func found(t *testing.T, text string, settings ...string) *hunt.Found {
 	t.Helper()
-	f := hunted(t, text, hunt.Options{Worlds: 3000}, settings...).Found
+	f := hunted(t, text, hunt.Options{Worlds: worldsToFind}, settings...).Found
 	if f == nil {
 		t.Fatal("nothing was found")
 	}
@@ -102,6 +107,7 @@ func TestDoubleCharge(t *testing.T) {
 	if !scenariotest.Long() {
 		t.Skip("shrinking the whole lesson takes seconds: NINES_LONG=1")
 	}
+	focus.Text(t, string(raw))
 	for _, settings := range [][]string{
 		{"study.variants={two-phase: ~, saga: ~, keys: ~}"},
 		{"study.variants={calls: ~, two-phase: ~, saga: ~}", "systems.pay.idempotency=1s", "expect=[at-most-once(pay)]"},
@@ -117,6 +123,9 @@ func TestSafe(t *testing.T) {
 	worlds := tier.Size[int64](t, 2, 30)
 	if scenariotest.Long() {
 		worlds = 10_000
+		if focus.Limited() {
+			worlds = worldsToFind
+		}
 	}
 	each(t, "safe", func(t *testing.T, text string) {
 		r := hunted(t, text, hunt.Options{Worlds: worlds})

@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
+	"nines/experiments/internal/testsupport/focus"
 	"nines/experiments/run"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
@@ -186,6 +187,7 @@ func TestLessonsComeOutAlikeHoweverTheyAreKept(t *testing.T) {
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
 			raw, _ := registry.Open(experiments.Lessons, name)
+			focus.Text(t, string(raw))
 			for i, s := range decoded(t, string(raw)).Variants {
 				if i == 0 || scenariotest.Long() {
 					compareGathered(t, *s)

@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
+	"nines/experiments/internal/testsupport/focus"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/systems"
@@ -86,6 +87,7 @@ func TestLessonsComeOut(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+			focus.Scenarios(t, f.Variants...)
 			for _, seed := range seeds {
 				r, err := run.Execute(f, run.Options{Seed: seed, Replications: replications})
 				if err != nil {

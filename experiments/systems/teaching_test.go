@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
+	"nines/experiments/internal/testsupport/focus"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/scenariotest"
@@ -66,6 +67,10 @@ func TestTeachingTable(t *testing.T) {
 			f, err := decode.File(name, raw, nil, registry)
 			if err != nil {
 				t.Fatal(err)
+			}
+			focus.Scenarios(t, f.Variants...)
+			if runs := promised[name].long; runs == 0 || runs == f.Study.Replications {
+				return // TestLessonsComeOut makes the same runs, and checks the answer
 			}
 			r, err := run.Execute(f, run.Options{Seed: 1})
 			if err != nil {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/testsupport/focus"
 	"nines/experiments/systems"
 	"nines/experiments/trace"
 	"nines/nodes/ask"
@@ -158,7 +159,10 @@ func TestRequestsOfEveryLesson(t *testing.T) {
 		raw, _ := registry.Open(experiments.Lessons, name)
 		for _, s := range variants(t, name, raw) {
 			if len(s.Loads) > 0 {
-				t.Run(name+"/"+s.Name, func(t *testing.T) { sound(t, s) })
+				t.Run(name+"/"+s.Name, func(t *testing.T) {
+					focus.Scenarios(t, s)
+					sound(t, s)
+				})
 			}
 		}
 	}

@@ -9,38 +9,13 @@ import (
 	"testing"
 	"time"
 
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/testsupport/focus"
 	"nines/experiments/scenariotest"
 	"nines/experiments/stats"
 	"nines/experiments/year"
 	"nines/sim"
 	"nines/sim/tier"
 )
-
-// plainRun returns the bad minutes of a year as one long run has them, by the means of its hours.
-func plainRun(t *testing.T, text string, seed uint64, length time.Duration, of year.Subject) stats.Interval {
-	const warmUp, batches = time.Hour, 20
-	s := scenario(t, text+fmt.Sprintf("measure: {to: %v, report: []}", sim.FormatDuration(warmUp+length)))
-	s.Measures, s.Series = nil, nil
-	if of == year.Fulfilled { // the last requests get time for their work
-		s.Window.To = s.Window.To.Add(time.Hour)
-		judge.Follow(s)
-	}
-	o, err := s.Run(sim.Options{Seed: seed})
-	if err != nil {
-		t.Fatal(err)
-	}
-	bad, offered := make([]float64, batches), make([]float64, batches)
-	for n, e := range o.Load("users").Operations {
-		if at := time.Duration(e.Invoke) - warmUp; at >= 0 && at < length {
-			batch := at / (length / batches)
-			if offered[batch]++; !e.Succeeded() || of == year.Fulfilled && !o.Follower().(*judge.Work).Of(0, n).Fate.Fulfilled() {
-				bad[batch] += year.Minutes
-			}
-		}
-	}
-	return stats.RatioOfSums(bad, offered, 0.95)
-}
 
 // decided refines a study until its goal is decided, or the budget is used up.
 func decided(t *testing.T, text string, seed uint64, minutes float64, of year.Subject) *year.Result {
@@ -116,6 +91,7 @@ func differential(t *testing.T, of year.Subject, tried []design, length time.Dur
 		for _, n := range numbers {
 			kind, text := randomScenario(n, tried)
 			t.Run(fmt.Sprint(n, "-", kind), func(t *testing.T) {
+				focus.Text(t, text+"measure: {to: 1m}")
 				t.Parallel()
 				skips := compare(t, text, n, length)
 				// At these rates a backlog takes minutes to show how it grows, and the fault may be over
@@ -131,10 +107,17 @@ func differential(t *testing.T, of year.Subject, tried []design, length time.Dur
 			})
 		}
 	})
+	if len(ratios) == 0 {
+		t.Skip("no scenario is selected")
+	}
 	all, bias := len(ratios), stats.Mean(ratios, 0.95)
 	t.Logf("of %d: %d overlap, %d of %d skip time; %d of %d goals are decided; year / truth is %.3f [%.3f, %.3f]",
 		all, overlap, skipped, skippable, verdicts, 2*all, math.Exp(bias.Value), math.Exp(bias.Low), math.Exp(bias.High))
-	if 100*overlap < 93*all || 100*skipped < 80*skippable || 100*verdicts < 80*2*all {
+	inefficient := 100*skipped < 80*skippable || 100*verdicts < 80*2*all
+	if focus.Limited() { // how much can be skipped and decided depends on the kind
+		inefficient = verdicts == 0
+	}
+	if inefficient || focus.TooFew(overlap, all, 93) {
 		t.Error("too few overlap, skip time or are decided")
 	}
 	// Two wide intervals overlap even if year is biased. All scenarios together show that.

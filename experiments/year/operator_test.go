@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"nines/experiments/internal/testsupport/focus"
 	"nines/experiments/scenariotest"
 	"nines/experiments/stats"
 	"nines/experiments/year"
@@ -148,6 +149,7 @@ func TestOperatorsAgainstPlainRuns(t *testing.T) {
 	if !scenariotest.Long() {
 		t.Skip("set NINES_LONG=1")
 	}
+	focus.Text(t, watched(0)+"measure: {to: 1m}") // all have the same kinds
 	const count = 24
 	ratios, overlap := make([]float64, count), make([]bool, count)
 	t.Run("each", func(t *testing.T) {

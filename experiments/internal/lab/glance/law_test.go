@@ -16,6 +16,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/lab/glance"
+	"nines/experiments/internal/testsupport/focus"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 	"nines/sim"
@@ -94,6 +95,7 @@ func TestLookingChangesNothing(t *testing.T) {
 	}
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
+			focus.Scenarios(t, lesson(t, name).Variants...)
 			events := uint64(1 << 62)
 			for _, s := range lesson(t, name).Variants {
 				checkUnchanged(t, s, evenly(s.Window.End(), 200), events)
@@ -120,6 +122,7 @@ func TestLookingAtTheBroken(t *testing.T) {
 	}
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
+			focus.Scenarios(t, lesson(t, name).Variants...)
 			for _, s := range lesson(t, name, "faults.all-down={crash: all, at: 200ms, for: 100ms}", "faults.some-stand={pause: minority, at: 300ms, for: 100ms}").Variants {
 				w := s.Start(sim.Options{Seed: 1})
 				for _, at := range instants {

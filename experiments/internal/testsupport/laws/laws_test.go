@@ -6,6 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/testsupport/focus"
 	"nines/experiments/internal/testsupport/laws"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
@@ -42,19 +43,36 @@ func hold(t *testing.T, suite *laws.Suite, all ...experiments.Law) {
 	}
 }
 
+// inParallel lets a test run beside others, unless they all write the file of hints.
+func inParallel(t *testing.T) {
+	if !golden.Rewriting() {
+		t.Parallel()
+	}
+}
+
 func TestEveryKind(t *testing.T) {
+	inParallel(t)
 	registry := systems.Builtin()
 	held := tier.Size(t, []experiments.Law{experiments.Health}, laws.All)
 	for _, kind := range registry.Systems {
-		t.Run(kind.Kind, func(t *testing.T) { hold(t, laws.New(registry, kind, scenariotest.Long()), held...) })
+		t.Run(kind.Kind, func(t *testing.T) {
+			focus.Kind(t, kind)
+			inParallel(t)
+			hold(t, laws.New(registry, kind, scenariotest.Long()), held...)
+		})
 	}
 }
 
 func TestEveryProduct(t *testing.T) {
+	inParallel(t)
 	registry := systems.Builtin()
 	held := tier.Size(t, []experiments.Law{experiments.Health}, laws.All)
 	for _, p := range product.All(registry) {
-		t.Run(p.Name, func(t *testing.T) { hold(t, laws.OfProduct(registry, p, scenariotest.Long()), held...) })
+		t.Run(p.Name, func(t *testing.T) {
+			focus.Kind(t, p.Kind)
+			inParallel(t)
+			hold(t, laws.OfProduct(registry, p, scenariotest.Long()), held...)
+		})
 	}
 }
 

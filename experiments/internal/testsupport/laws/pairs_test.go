@@ -10,6 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/testsupport/focus"
 	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
@@ -85,7 +86,8 @@ func eachPair(t *testing.T, try func(t *testing.T, c pairCaller, kind *experimen
 			}
 			t.Run(kind.Kind+"/"+c.name, func(t *testing.T) {
 				t.Parallel()
-				if _, err := readPair(c.scenario(kind)); err == nil {
+				if f, err := readPair(c.scenario(kind)); err == nil {
+					focus.Scenarios(t, f.Variants...)
 					try(t, c, kind)
 				} else if c.name != "cache" { // only a cache needs certain operations behind it
 					t.Fatal(err)

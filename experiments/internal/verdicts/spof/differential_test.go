@@ -11,6 +11,8 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/decode"
+	"nines/experiments/internal/testsupport/focus"
+	"nines/experiments/internal/testsupport/plainrun"
 	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
@@ -117,11 +119,11 @@ func (a *architecture) withCrash(t *testing.T, text, target string, at time.Dura
 // remaining returns the share of the work that is left in the last two of ten minutes: of the
 // answers or of the new effects at the last system, whichever is less.
 func (a *architecture) remaining(t *testing.T, s *experiments.Scenario) float64 {
+	return plainrun.Run[float64]{Scenario: s, Seed: 1, Evaluate: a.remainingIn, Question: a.last}.Result(t)
+}
+
+func (a *architecture) remainingIn(o *experiments.Observation) float64 {
 	const from = sim.Time(8 * time.Minute)
-	o, err := s.Run(sim.Options{Seed: 1})
-	if err != nil {
-		t.Fatal(err)
-	}
 	var offered, answered, effects float64
 	for _, e := range o.Askings[0].Journal.Since(from) {
 		if offered++; e.Succeeded() {
@@ -211,6 +213,7 @@ func TestAgainstCrashesInLongRuns(t *testing.T) {
 			t.Run(fmt.Sprint(seed), func(t *testing.T) {
 				t.Parallel()
 				a, text := randomArchitecture(uint64(seed))
+				focus.Text(t, text)
 				if tried.Add(1); a.deferred {
 					deferred.Add(1)
 				}
@@ -222,7 +225,8 @@ func TestAgainstCrashesInLongRuns(t *testing.T) {
 		}
 	})
 	t.Logf("%d architectures, %d with deferred work, %d decided, %d single points", tried.Load(), deferred.Load(), decided.Load(), points.Load())
-	if 2*deferred.Load() < tried.Load() || 10*decided.Load() < 9*tried.Load() {
+	all := int(tried.Load())
+	if focus.TooFew(int(deferred.Load()), all, 50) || focus.TooFew(int(decided.Load()), all, 90) {
 		t.Error("at least half must defer work, and nine tenths must be decided")
 	}
 }
