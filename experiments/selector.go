@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/mistake"
 )
 
 // Target says whom a fault hits. Choices are made when an episode begins, so
@@ -95,13 +96,9 @@ func parseSelector(text string) (Selector, error) {
 	case "each", "rolling":
 		return Selector{}, fmt.Errorf("%s() can only be the whole target of a fault that hits single machines; here, write random(1, %.64s)", name, strings.TrimSpace(inside))
 	case roleLeader, "primary", "master":
-		return Selector{}, fmt.Errorf("there is no choice %q; did you mean %.64q?", name, strings.TrimSpace(inside)+"."+roleLeader)
+		return Selector{}, mistake.Unknownf(name, "there is no choice %q; did you mean %.64q?", name, strings.TrimSpace(inside)+"."+roleLeader)
 	}
-	message, hint := document.Missing("choice", name, []string{"random", "minority", "majority", "each", "rolling"})
-	if hint != "" {
-		message += "; " + hint
-	}
-	return Selector{}, fmt.Errorf("%s", message)
+	return Selector{}, mistake.Unknown("choice", name, []string{"random", "minority", "majority", "each", "rolling"})
 }
 
 func plainSelector(name string) (Selector, error) {

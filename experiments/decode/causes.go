@@ -2,9 +2,9 @@ package decode
 
 import (
 	"slices"
-	"strings"
 
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/mistake"
 )
 
 // unnamed returns the errors of parts that have no names for their entries, or nil. They are told
@@ -28,7 +28,8 @@ func unnamed(tree *document.Node) error {
 	return r.Err()
 }
 
-// isAboutWrong tells whether an error quotes the name of a system that is wrong, and that has been reported.
-func (d *decoder) isAboutWrong(err error) bool {
-	return slices.ContainsFunc(d.wrong, func(system string) bool { return strings.Contains(err.Error(), `"`+system+`"`) })
+// isAboutWrong tells whether an error, or the value at which it is, names a system that is wrong
+// and has been reported. The value may be nil.
+func (d *decoder) isAboutWrong(err error, value *document.Node) bool {
+	return slices.Contains(d.wrong, mistake.Of(err).Name) || value != nil && slices.Contains(d.wrong, value.Text)
 }

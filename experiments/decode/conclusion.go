@@ -1,12 +1,14 @@
 package decode
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/mistake"
 )
 
 // quote is a passage of the conclusion, and where it stands in it.
@@ -33,17 +35,17 @@ func (d *decoder) conclusion(n *document.Node) {
 			variant = strings.TrimSpace(measure[:max(0, colon-1)])
 			measure = strings.Repeat(" ", colon) + measure[colon:]
 		}
-		wrong := ""
+		var wrong error
 		switch {
 		case !closed:
-			wrong = "the brace is not closed"
+			wrong = errors.New("the brace is not closed")
 		case variant == "" && len(d.variants) > 0:
-			wrong = "say of which variant, as in {" + d.variants[0] + ": " + strings.TrimSpace(measure) + "}"
+			wrong = errors.New("say of which variant, as in {" + d.variants[0] + ": " + strings.TrimSpace(measure) + "}")
 		case variant != "" && !slices.Contains(d.variants, variant):
-			wrong = document.MissingText("variant", variant, d.variants)
+			wrong = mistake.Unknown("variant", variant, d.variants)
 		}
-		if wrong != "" {
-			d.Check(n, "", func(string) error { return &document.TextError{Column: column, Message: wrong} })
+		if wrong != nil {
+			d.Check(n, "", func(string) error { return atColumn(column, wrong) })
 			return
 		}
 		d.quotes = append(d.quotes, quote{experiments.Passage{Measure: measure, Variant: variant}, n, column})
@@ -58,7 +60,7 @@ func (d *decoder) quoted(s *experiments.Scenario) {
 		if q.Measure == "" || q.Variant != s.Name {
 			continue
 		}
-		e := document.Read(d.Reader.Reader, q.node, "a text", func(string) (experiments.Expression, error) {
+		e := document.Read(d.Reader.Reader, q.node, document.Text.String(), func(string) (experiments.Expression, error) {
 			return d.expression(s, strings.Repeat(" ", q.column)+q.Measure)
 		})
 		if e.Measure != nil {

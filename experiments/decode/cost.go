@@ -85,9 +85,9 @@ func (m *measuredFormula) read(d *decoder, s *experiments.Scenario, calls [][2]i
 	for _, at := range calls {
 		i, err := m.add(d, s, written[at[0]:at[1]])
 		if wrong, ok := errors.AsType[*document.TextError](err); ok {
-			return &document.TextError{Column: utf8.RuneCountInString(written[:at[0]]) + wrong.Column, Message: wrong.Message}
+			return atColumn(utf8.RuneCountInString(written[:at[0]])+wrong.Column, wrong)
 		} else if err != nil {
-			return placed(written, at[0], "%v", err)
+			return placed(written, at[0], "%w", err)
 		}
 		if strings.HasPrefix(strings.TrimLeft(written[at[1]:], " "), "(") {
 			return placed(written, at[1], "an operator is missing here")

@@ -1,6 +1,7 @@
 package decode
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -11,6 +12,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/course"
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/param"
@@ -151,6 +153,8 @@ type decoder struct {
 	preset  map[string]*document.Node // what presets give in that variant, by path
 	copies  map[*document.Node]bool   // the parts that fill has made, and may change
 
+	pointScopes []string // the scopes of errors that are points, not variants
+
 	former  *document.Node       // the systems before any change
 	renamed []string             // what the answer calls otherwise than the author
 	spelt   map[[3]string]string // the synonym that was written, by part, name and key
@@ -260,9 +264,8 @@ func (s *speller) lay(tree *document.Node, changes []document.Entry) *document.N
 		steps := strings.Split(change.Key.Text, ".")
 		what, named := map[string]string{"systems": "system", "load": "load", "faults": "fault"}[steps[0]]
 		if known := keys(tree.Get(steps[0])); named && len(steps) > 2 && !slices.Contains(known, steps[1]) {
-			message := document.MissingText(what, steps[1], known)
 			column := utf8.RuneCountInString(steps[0]) + 2
-			d.Check(change.Key, "", func(string) error { return &document.TextError{Column: column, Message: message} })
+			d.Check(change.Key, "", func(string) error { return atColumn(column, mistake.Unknown(what, steps[1], known)) })
 			continue
 		}
 		before := tree
@@ -310,16 +313,17 @@ func (d *decoder) shorten(err error) error {
 	}
 	all.List = d.recorded.once(all.List)
 	for _, one := range all.List {
-		if one.Hint == "" && quotedRange.MatchString(one.Message) {
+		cause := mistake.Of(one)
+		if one.Hint == "" && holdsRange.MatchString(cmp.Or(cause.Name, cause.Value)) {
 			one.Hint = "only the numbers of a fault may be ranges; to try several values of anything else, use study.axes"
 		}
-		if one.Column == 1 && strings.HasPrefix(one.Message, "unknown key") && strings.Contains(one.Source, ": &") {
+		if one.Column == 1 && cause.Kind == mistake.UnknownKey && strings.Contains(one.Source, ": &") {
 			one.Hint = "a part that only holds anchors needs a key that begins with x-, such as x-defaults"
 		}
 		switch n := len(one.In); {
 		case n == d.scopes:
 			one.In = nil
-		case n > 1 && strings.HasPrefix(one.In[0], pointScope):
+		case n > 1 && slices.Contains(d.pointScopes, one.In[0]):
 			one.In = append(one.In[:1:1], fmt.Sprintf("one of %d points", n))
 		case n > 3:
 			one.In = append(one.In[:2:2], fmt.Sprintf("and %d more variants", n-2))

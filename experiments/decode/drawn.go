@@ -38,7 +38,7 @@ func (d *decoder) draw(s *experiments.Scenario) {
 func (d *decoder) drawAll(s *experiments.Scenario, k *sketch, n *document.Node, names *[]string) {
 	for _, e := range d.meant(s, k, n) {
 		if err := k.add(s, e, names); err != nil {
-			d.Errorf(k.node, "%v", err)
+			d.Errorf(k.node, "%w", err)
 		}
 	}
 }

@@ -43,7 +43,7 @@ func (d *decoder) parseExpectation(s *experiments.Scenario, text string) (experi
 		x.Text = strings.Replace(x.Text, strings.TrimSpace(name), x.Expression.Measure.Name, 1)
 	}
 	if err := demand(&x, text[end:]); err != nil {
-		return experiments.Expectation{}, placed(text, end+blanks(text[end:]), "%s %v", x.Expression.Text, err)
+		return experiments.Expectation{}, placed(text, end+blanks(text[end:]), "%s %w", x.Expression.Text, err)
 	}
 	return x, nil
 }

@@ -10,6 +10,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/nodes"
 	"nines/sim"
 	"nines/sim/words"
@@ -23,7 +24,12 @@ type piece struct {
 
 // placed is an error at a byte offset of a text.
 func placed(text string, offset int, format string, values ...any) error {
-	return &document.TextError{Column: utf8.RuneCountInString(text[:offset]) + 1, Message: fmt.Sprintf(format, values...)}
+	return atColumn(utf8.RuneCountInString(text[:offset])+1, fmt.Errorf(format, values...))
+}
+
+// atColumn places an error at a character of a text, counted from 1.
+func atColumn(column int, err error) error {
+	return &document.TextError{Column: column, Message: err.Error(), Err: err}
 }
 
 func blanks(text string) int { return len(text) - len(strings.TrimLeft(text, " ")) }
@@ -37,7 +43,7 @@ func (d *decoder) expression(s *experiments.Scenario, text string) (experiments.
 	pieces := split(inside, len(head)+1)
 	m, known := d.measure(s, name, pieces)
 	if m == nil {
-		return experiments.Expression{}, placed(text, blanks(text), "%s", document.MissingText("measure", name, known))
+		return experiments.Expression{}, placed(text, blanks(text), "%w", mistake.Unknown("measure", name, known))
 	}
 	if call && !closed {
 		return experiments.Expression{}, placed(text, len(head), "the parenthesis is not closed")
@@ -53,7 +59,7 @@ func (d *decoder) expression(s *experiments.Scenario, text string) (experiments.
 	d.shownAs(name, m.Name)
 	if d.complete(s) {
 		if err := d.tolerateMeasure(s, &e, d.check(s, &e)); err != nil {
-			return experiments.Expression{}, placed(text, blanks(text), "%s: %v", e.Text, err)
+			return experiments.Expression{}, placed(text, blanks(text), "%s: %w", e.Text, err)
 		}
 		e.Event = s.Event(e.Args["event"], e.Args["system"])
 	}
@@ -158,7 +164,7 @@ func (d *decoder) arguments(e *experiments.Expression, text string, pieces []pie
 	for _, p := range pieces {
 		skip, err := d.fitting(free, p.text)
 		if err != nil {
-			return placed(text, p.offset, "%s: %v", name, err)
+			return placed(text, p.offset, "%s: %w", name, err)
 		}
 		e.Args[free[skip].Name] = p.text
 		free = free[skip+1:]
@@ -209,7 +215,11 @@ func (d *decoder) fitting(free []experiments.Arg, text string) (skip int, err er
 	case len(possible) == 0:
 		return 0, fmt.Errorf("%.64q is one argument too many", text)
 	}
-	return 0, fmt.Errorf("%.64q is not %s", text, strings.Join(possible, ", nor "))
+	wrong := mistake.Unknownf(text, "%.64q is not %s", text, strings.Join(possible, ", nor "))
+	if free[0].Type != experiments.ArgKind { // only there could it be the name of an endpoint
+		wrong.Kind = mistake.Other
+	}
+	return 0, wrong
 }
 
 // checkArg returns what is wrong with an argument; meant tells that it was
@@ -260,7 +270,7 @@ func (d *decoder) checkArg(t experiments.ArgType, text string) (meant bool, err 
 		return true, named("event", text, d.eventNames())
 	case experiments.ArgKind:
 		if kinds := append([]string{"reads", "writes"}, d.endpoints...); !slices.Contains(kinds, text) && !d.mayBeEndpoint(text) {
-			return d.endpoints != nil && !strings.Contains(text, " "), fmt.Errorf("%.64q is not %s", text, words.List(kinds, "or"))
+			return d.endpoints != nil && !strings.Contains(text, " "), mistake.Unknownf(text, "%.64q is not %s", text, words.List(kinds, "or"))
 		}
 	case experiments.ArgEndpoint:
 		if d.mayBeEndpoint(text) {
@@ -281,7 +291,7 @@ func named(what, name string, known []string) error {
 	if slices.Contains(known, name) {
 		return nil
 	}
-	return errors.New(document.MissingText(what, name, known))
+	return mistake.Unknown(what, name, known)
 }
 
 // phases are the parts of a run that a fault makes.

@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/experiments/param"
 	"nines/sim/words"
 )
@@ -44,7 +45,7 @@ func (d *decoder) faults(s *experiments.Scenario, n *document.Node) {
 		f.Done()
 		if checked, ok := fault.Harm.(experiments.Checked); ok && right {
 			if param, err := checked.Check(s); err != nil {
-				d.Errorf(cmp.Or(entry.Value.Get(param), entry.Key), "%v", err)
+				d.Errorf(cmp.Or(entry.Value.Get(param), entry.Key), "%w", err)
 			}
 		}
 		if before := expected; before <= experiments.EpisodesMax {
@@ -88,7 +89,7 @@ func (d *decoder) applies(s *experiments.Scenario, n *document.Node, harm select
 		if one.Any != nil {
 			d.applies(s, n, harm, one.Any)
 		} else if err := harm.CheckTarget(s, one.Name); err != nil && s.Knows(one.Name) {
-			d.Errorf(n, "%v", err)
+			d.Errorf(n, "%w", err)
 		}
 	}
 }
@@ -348,11 +349,11 @@ func (d *decoder) chooses(s *experiments.Scenario, n *document.Node, selector ex
 		return // what a system that is wrong would have had is not known
 	}
 	if !s.Knows(selector.Name) && !(selector.Fixed() && slices.Contains(loads, selector.Name)) {
-		message, hint := document.Missing("site, system or machine", selector.Name, s.PlaceNames())
-		if strings.HasPrefix(hint, "known here") || hint == "" && strings.ContainsAny(selector.Name, "0123456789") {
-			hint = "known here: " + words.Some(places(s), 20)
+		e := mistake.Unknown("site, system or machine", selector.Name, s.PlaceNames())
+		if e.Lists || e.Hint == "" && strings.ContainsAny(selector.Name, "0123456789") {
+			e.Hint = "known here: " + words.Some(places(s), 20)
 		}
-		d.Report(n, message, hint)
+		d.ReportError(n, e)
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/formula"
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/sim/dist"
 )
 
@@ -64,7 +65,7 @@ func (d *decoder) operand(s *experiments.Scenario, path string) (formula.Value, 
 			next = d.implied[path[:offset+len(step)]]
 		}
 		if next == nil {
-			return formula.Value{}, placed(path, offset, "%s", absent(step, keys(n)))
+			return formula.Value{}, placed(path, offset, "%w", absent(step, keys(n)))
 		}
 		n, offset = next, offset+len(step)+1
 	}
@@ -72,11 +73,11 @@ func (d *decoder) operand(s *experiments.Scenario, path string) (formula.Value, 
 }
 
 // absent says that a step of a path leads nowhere.
-func absent(step string, known []string) string {
+func absent(step string, known []string) error {
 	if i := strings.LastIndexByte(step, '-'); i > 0 && slices.Contains(known, step[:i]) {
-		return fmt.Sprintf("a minus needs blanks around it: %s - %s", step[:i], step[i+1:])
+		return fmt.Errorf("a minus needs blanks around it: %s - %s", step[:i], step[i+1:])
 	}
-	return document.MissingText("key", step, known)
+	return mistake.Unknown("key", step, known)
 }
 
 // worth returns a node as an operand. Machines by site count together.

@@ -185,7 +185,7 @@ func (g *loading) idleReads(f *document.Fields) []param.Param {
 func (g *loading) guard(f *document.Fields) {
 	if param, err := g.policies.Check(g.scenario, g.load.Calls, 1); err != nil {
 		name, _, _ := strings.Cut(param, ".")
-		g.Errorf(f.Get(name), "%v", err)
+		g.Errorf(f.Get(name), "%w", err)
 		return
 	}
 	g.policies.Within(g.load.Deadline)
@@ -437,7 +437,7 @@ func (g *loading) step(n *document.Node) workloads.Step {
 	if step.Level != nil && step.Verb != nil {
 		var err error
 		if step.Level, err = g.scenario.Level(g.load.Calls, step.Level.Name, step.Verb.Mutates); err != nil {
-			g.Errorf(f.Get("level"), "%v", err)
+			g.Errorf(f.Get("level"), "%w", err)
 		}
 	}
 	if machine := f.Get("machine"); machine != nil && !slices.Contains(g.scenario.Askable(g.load), step.Asks) {
@@ -457,7 +457,7 @@ func (g *loading) reachable(entry document.Entry) {
 	}
 	if unserved, ok := p.Options.(experiments.Unserved); ok {
 		if err := unserved.Unserved(); err != nil {
-			g.Errorf(g.calls, "nobody can call %s: %v", l.Calls, err)
+			g.Errorf(g.calls, "nobody can call %s: %w", l.Calls, err)
 			return
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/experiments/param"
 	"nines/network"
 	"nines/nodes"
@@ -214,9 +215,10 @@ func (d *decoder) region(table *network.Matrix, site string, said, matrix *docum
 	case said != nil:
 		d.Missing(said, "region", name, known)
 	default:
-		message, hint := document.Missing("region", name, known)
+		e := mistake.Unknown("region", name, known)
 		example := cmp.Or(words.Nearest(name, known), "eu")
-		d.Report(matrix, message, strings.TrimPrefix(hint+"; say where the site is: regions: {"+site+": "+example+"}", "; "))
+		e.Hint = strings.TrimPrefix(e.Hint+"; say where the site is: regions: {"+site+": "+example+"}", "; ")
+		d.ReportError(matrix, e)
 	}
 	return ""
 }

@@ -10,10 +10,10 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/sim"
 	"nines/sim/dist"
 	"nines/sim/words"
@@ -31,8 +31,8 @@ var rangeSyntax = regexp.MustCompile(`(?:^|[(,: ])(([-+]?\d[^\s,()]*?(?: [\pL%][
 // spacedCompound matches 1h 30m, of which rangeSyntax would take only a part.
 var spacedCompound = regexp.MustCompile(`\d ?\pL+ +\d`)
 
-// quotedRange matches an error about a range where none may stand.
-var quotedRange = regexp.MustCompile(`"[^" ]*[\w%]\.\.\d[^" ]*"`)
+// holdsRange matches a value with a range in it, outside the quoted name of a file.
+var holdsRange = regexp.MustCompile(`^[^"]*[\w%]\.\.\d`)
 
 // span is a range that has been read.
 type span struct {
@@ -133,7 +133,7 @@ func (s *settling) text(text, path string) (settled string, err error) {
 			err = fmt.Errorf("too many ranges: at most %d", rangesMax)
 		}
 		if err != nil {
-			return "", &document.TextError{Column: utf8.RuneCountInString(text[:at[2]]) + 1, Message: err.Error()}
+			return "", placed(text, at[2], "%w", mistake.Error{Kind: mistake.Explained, Message: err.Error()})
 		}
 		settled, done = settled+text[done:at[2]]+span.value(s.place(len(s.found))), at[3]
 		s.found = append(s.found, experiments.Range{Path: path, Text: text[at[2]:at[3]], Value: span.value})

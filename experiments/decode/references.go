@@ -10,6 +10,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/experiments/param"
 	"nines/sim/dist"
 )
@@ -74,7 +75,7 @@ func (d *decoder) closed(s *experiments.Scenario, n *document.Node, r *reference
 		closed.Expected = d.quantity(r.expected, unit, "the expected value")
 	}
 	if closed.Source == "" && r.source == nil && !math.IsNaN(closed.Expected) {
-		d.Report(n, `missing key "source"`, "only a formula that calls a named function such as erlang-c can do without")
+		d.ReportError(n, mistake.Lacks("source", "only a formula that calls a named function such as erlang-c can do without"))
 	}
 	closed.Tolerance = d.tolerance(s, r, unit, closed.Expected)
 	closed.Origin, closed.Fitted = d.origin(r)

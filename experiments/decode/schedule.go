@@ -26,7 +26,7 @@ func (g *loading) scheduleTable() []param.Param {
 // schedule makes a script of a schedule: a step for each transaction, and one that reads what they have left.
 func (g *loading) schedule(n *document.Node) {
 	l, before := g.load, g.Reports()
-	sessions := document.Read(g.Reader.Reader, n, "a text", func(text string) ([]*schedule.Session, error) { return schedule.Parse(text, l.Pace) })
+	sessions := document.Read(g.Reader.Reader, n, document.Text.String(), func(text string) ([]*schedule.Session, error) { return schedule.Parse(text, l.Pace) })
 	switch {
 	case g.Reports() > before || g.scenario.System(l.Calls) == nil:
 		return
@@ -55,7 +55,7 @@ func (g *loading) schedule(n *document.Node) {
 // transaction reads the statements of a step.
 func (d *decoder) transaction(step *workloads.Step) param.Value {
 	return param.Custom("statements", func(n *document.Node) {
-		statements := document.Read(d.Reader.Reader, n, "a text", schedule.ParseTransaction)
+		statements := document.Read(d.Reader.Reader, n, document.Text.String(), schedule.ParseTransaction)
 		step.Verb, step.Body = ask.Transact, &ask.Transaction{Statements: statements}
 	})
 }

@@ -1,7 +1,7 @@
 package decode
 
 import (
-	"strings"
+	"errors"
 
 	"nines/experiments/document"
 	"nines/sim/words"
@@ -21,7 +21,10 @@ func (d *decoder) checkCopy(tree *document.Node) {
 		if len(d.recorded.read) > 0 {
 			with = "the files that it names, " + words.List(d.recorded.read, "and")
 		}
-		reason, _, _ := strings.Cut(err.Error(), "\n") // the rest quotes a text that nobody has seen
+		reason := err.Error()
+		if all, ok := errors.AsType[*document.Errors](err); ok {
+			reason = all.List[0].Message // without the excerpt of a text that nobody has seen
+		}
 		d.Errorf(tree, "the scenario cannot be kept with %s: %s", with, reason)
 	}
 }

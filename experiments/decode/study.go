@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/experiments/param"
 )
 
@@ -53,7 +54,7 @@ func (d *decoder) file(name string, tree *document.Node) *experiments.File {
 	top := new(parts)
 	mended := d.misplaced(tree, "measure", new(window).Params())
 	if mended.Get("systems") != nil && mended.Get("measure") == nil { // Read says the same, without the advice
-		d.Report(mended, `missing key "measure"`, "say how long a run is, as in measure: {to: 60s}")
+		d.ReportError(mended, mistake.Lacks("measure", "say how long a run is, as in measure: {to: 60s}"))
 	}
 	d.Read(d.Map(mended), top.Params(), "")
 	f := &experiments.File{Name: name, Written: tree, Title: d.String(top.title), Lesson: d.String(top.lesson)}
@@ -168,9 +169,6 @@ func (d *decoder) knownVariants(lists *document.Node) {
 // is one: what is wrong at so many is probably wrong at all the others.
 const wrongPointsMax = 100
 
-// pointScope begins the scope of errors that are met at a point.
-const pointScope = "point "
-
 // points reads each variant at each point of the grid.
 func (d *decoder) points(tree *document.Node, s *draft) (points []experiments.Point) {
 	variants := s.variants
@@ -189,7 +187,8 @@ func (d *decoder) points(tree *document.Node, s *draft) (points []experiments.Po
 	wrong := 0
 	for _, at := range chosen {
 		p := experiments.Point{Variant: at.variant.Key.Text, Coordinates: s.grid.coordinates(at.cell)}
-		d.Scope = pointScope + p.String()
+		d.Scope = "point " + p.String()
+		d.pointScopes = append(d.pointScopes, d.Scope)
 		changed := d.overlay(tree, slices.Concat(at.variant.Value.Entries, s.grid.entries(at.cell))...)
 		p.Scenario = d.variant(p.Variant, changed, s.of(p.Variant))
 		points = append(points, p)

@@ -98,7 +98,7 @@ func placeMachines(s *experiments.Scenario, p *experiments.Placed, hosts []exper
 func (d *decoder) judgeAll(s *experiments.Scenario, right []*document.Node, n *document.Node) {
 	circular := s.CheckCircles(func(system, key string, err error) {
 		if i := slices.IndexFunc(right, func(name *document.Node) bool { return name.Text == system }); i >= 0 {
-			d.Errorf(cmp.Or(at(n, system+"."+key), right[i]), "%v", err)
+			d.Errorf(cmp.Or(at(n, system+"."+key), right[i]), "%w", err)
 		}
 	})
 	for _, name := range right {
@@ -112,12 +112,12 @@ func (d *decoder) judgeAll(s *experiments.Scenario, right []*document.Node, n *d
 // judge lets a system judge its parameters beside the other systems.
 func (d *decoder) judge(s *experiments.Scenario, p *experiments.Placed, name, systems *document.Node) {
 	if checked, ok := p.Options.(experiments.Checked); ok {
-		if param, err := checked.Check(s); err != nil && !d.isAboutWrong(err) {
+		if param, err := checked.Check(s); err != nil && !d.isAboutWrong(err, at(systems, p.Name+"."+param)) {
 			// The value that a product gives has the position of its setting.
 			if given := d.preset["systems."+p.Name+"."+param]; given != nil && given.Pos.Line > 0 {
 				name = given
 			}
-			d.Errorf(cmp.Or(at(systems, p.Name+"."+param), name), "%v", err)
+			d.Errorf(cmp.Or(at(systems, p.Name+"."+param), name), "%w", err)
 		}
 	}
 }

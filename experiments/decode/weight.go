@@ -41,7 +41,7 @@ func (d *decoder) weighSystems(s *experiments.Scenario, n *document.Node) {
 		p := &s.Systems[i]
 		if weighed, ok := p.Options.(experiments.Weighed); ok {
 			if param, err := weighed.Weigh(s, p); err != nil {
-				d.Errorf(cmp.Or(at(n, p.Name+"."+param), key(n, p.Name)), "%v", err)
+				d.Errorf(cmp.Or(at(n, p.Name+"."+param), key(n, p.Name)), "%w", err)
 			}
 		}
 		t := trafficOf(s, p)
@@ -100,7 +100,7 @@ func (d *decoder) weighLoads(s *experiments.Scenario, n *document.Node) {
 	for i := range s.Loads {
 		l := &s.Loads[i]
 		if err := l.Check(); err != nil {
-			d.Errorf(key(n, l.Name), "%v", err)
+			d.Errorf(key(n, l.Name), "%w", err)
 		}
 		users += l.Users
 		if l.Closed != nil {

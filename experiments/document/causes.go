@@ -1,11 +1,11 @@
 package document
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/sim/words"
 )
 
@@ -17,10 +17,10 @@ type correction struct {
 }
 
 // misspelt reports a key, and notes what was meant, if that is known.
-func (r *Reader) misspelt(key *Node, meant, message, hint string) {
-	identity := errorIdentity{key.Pos, message}
+func (r *Reader) misspelt(key *Node, meant string, e mistake.Error) {
+	identity := errorIdentity{key.Pos, e.Message}
 	isNew := r.index[identity] == nil
-	if r.Report(key, message, hint); isNew && meant != "" {
+	if r.ReportError(key, e); isNew && meant != "" {
 		r.corrections = append(r.corrections, correction{key, meant, r.index[identity]})
 	}
 }
@@ -51,8 +51,7 @@ func (r *Reader) Causes(tree *Node, again func(corrected *Node) *Reader) error {
 		found = slices.DeleteFunc(found, func(e *Error) bool { return !stays[e.location()] })
 	}
 	found = slices.DeleteFunc(found, func(e *Error) bool { // the name may be in a part that was not read
-		match := missingName.FindStringSubmatch(e.Message)
-		return match != nil && r.unread[match[1]+match[2]]
+		return e.isUnknownName() && r.unread[e.cause.Name]
 	})
 	found = withoutEchoes(found)
 	if len(found) == 0 {
@@ -84,23 +83,22 @@ func (r *Reader) corrected(n *Node) *Node {
 	return fixed
 }
 
-// missingName matches an error about a name that nothing bears.
-var missingName = regexp.MustCompile(`(?:there is no [a-z, ]+|^unknown value|^nothing to remove: unknown key) "([^"]+)"|"([^"]+)" is (?:no machine|not reads)`)
+func (e *Error) isUnknownName() bool { return e.cause.Kind == mistake.UnknownName }
 
-var suggestedPath = regexp.MustCompile(`did you mean "([^".]+\.[^"]+)"`)
+// suggestsPath tells whether what was probably meant is a dotted path.
+func (e *Error) suggestsPath() bool { return strings.Contains(e.cause.Meant, ".") }
 
 // withoutEchoes leaves out the errors that suggest a path through a name that is reported as missing.
 // That path has the mistake, and what such an error points at is right.
 func withoutEchoes(found []*Error) []*Error {
 	missing := make(map[string]bool)
 	for _, e := range found {
-		if match := missingName.FindStringSubmatch(e.Message); match != nil && !suggestedPath.MatchString(e.Message) {
-			missing[match[1]] = true
+		if e.isUnknownName() && !e.suggestsPath() {
+			missing[e.cause.Name] = true
 		}
 	}
 	return slices.DeleteFunc(found, func(e *Error) bool {
-		match := suggestedPath.FindStringSubmatch(e.Message)
-		return match != nil && slices.ContainsFunc(strings.Split(match[1], "."), func(step string) bool { return missing[step] })
+		return e.suggestsPath() && slices.ContainsFunc(strings.Split(e.cause.Meant, "."), func(step string) bool { return missing[step] })
 	})
 }
 
@@ -109,12 +107,12 @@ func withoutEchoes(found []*Error) []*Error {
 func distinct(found []*Error) (kept []*Error) {
 	taken, first, lines := make(map[location]bool), make(map[[2]string]*Error), make(map[*Error][]int)
 	for _, e := range found {
-		if taken[e.location()] && e.Line > 0 && !strings.HasPrefix(e.Message, "missing key") {
+		if taken[e.location()] && e.Line > 0 && e.cause.Kind != mistake.MissingKey {
 			continue
 		}
 		taken[e.location()] = true
-		if match := missingName.FindStringSubmatch(e.Message); match != nil {
-			name := [2]string{e.File, match[1] + match[2]}
+		if e.isUnknownName() {
+			name := [2]string{e.File, e.cause.Name}
 			if earlier := first[name]; earlier != nil {
 				lines[earlier] = append(lines[earlier], e.Line)
 				continue

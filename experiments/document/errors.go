@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"nines/experiments/internal/scenarios/mistake"
 )
 
 // errorsMax bounds how many errors are told at once; nobody reads more.
@@ -19,6 +21,8 @@ type Error struct {
 	Hint    string   `json:"hint,omitempty"`   // what to do about it, if that needs a line of its own
 	In      []string `json:"in,omitempty"`     // the scopes, such as variants, that met the error
 	Source  string   `json:"source,omitempty"` // the line of the file
+
+	cause mistake.Error
 }
 
 // Errors is everything that was found wrong, in the order of the files.
@@ -32,6 +36,7 @@ func newError(at Position, message, hint string) *Error {
 	return &Error{
 		File: at.File(), Line: at.Line, Column: at.Column,
 		Message: message, Hint: hint, Source: at.source.line(at.Line),
+		cause: mistake.Error{Message: message, Hint: hint},
 	}
 }
 
@@ -52,6 +57,9 @@ func (e *Error) Error() string {
 	}
 	return b.String()
 }
+
+// Unwrap returns the error without its position.
+func (e *Error) Unwrap() error { return e.cause }
 
 // place prints file:line:column as far as they are known.
 func (e *Error) place() string {

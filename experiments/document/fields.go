@@ -1,10 +1,10 @@
 package document
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/sim/words"
 )
 
@@ -50,7 +50,7 @@ func (f *Fields) Get(key string) *Node {
 func (f *Fields) Need(key string) *Node {
 	value := f.Get(key)
 	if value == nil && f.node != nil {
-		f.lacks(fmt.Sprintf("missing key %q", key), "", key)
+		f.lacks(mistake.Lacks(key, ""), key)
 	}
 	return value
 }
@@ -79,7 +79,8 @@ func (f *Fields) Choose(keys ...string) (string, *Node) {
 	}
 	f.declare(keys...)
 	if f.node != nil {
-		f.lacks("missing key that says what this is", "one of: "+strings.Join(keys, ", "), keys...)
+		hint := "one of: " + strings.Join(keys, ", ")
+		f.lacks(mistake.Error{Kind: mistake.MissingKey, Message: "missing key that says what this is", Hint: hint}, keys...)
 	}
 	return "", nil
 }
@@ -116,33 +117,34 @@ type lack struct {
 }
 
 // lacks reports such an error. Done takes it back if an unknown key explains it.
-func (f *Fields) lacks(message, hint string, keys ...string) {
-	f.reader.Report(f.node, message, hint)
-	f.lacking = append(f.lacking, lack{keys, f.reader.index[errorIdentity{f.node.Pos, message}]})
+func (f *Fields) lacks(e mistake.Error, keys ...string) {
+	f.reader.ReportError(f.node, e)
+	f.lacking = append(f.lacking, lack{keys, f.reader.index[errorIdentity{f.node.Pos, e.Message}]})
 }
 
 // unknown reports a key that nobody asked for, instead of the missing key that it stands for.
 func (f *Fields) unknown(key *Node) {
 	r, known := f.reader, f.known
-	meant, advice := likely(key.Text, known)
+	meant, advice := mistake.Likely(key.Text, known)
 	if near := words.Nearest(key.Text, known); near != "" && f.node.Get(meant) != nil { // a slip is more likely than a second word for a key
 		known, meant = []string{near}, near
 	}
-	message, hint := unknown("key", key.Text, known)
+	wrong := unknown("key", key.Text, known)
+	wrong.Kind = mistake.UnknownKey
 	i := slices.IndexFunc(f.lacking, func(l lack) bool { return l.explainedBy(key.Text) || slices.Contains(l.keys, meant) })
 	if i < 0 && meant == "" && advice == "" && len(f.lacking) == 1 && len(f.lacking[0].keys) <= 4 { // more would not fit into a sentence
 		i, meant = 0, f.lacking[0].keys[0]
-		message += `, and "` + strings.Join(f.lacking[0].keys, `" or "`) + `" is missing`
+		wrong.Message += `, and "` + strings.Join(f.lacking[0].keys, `" or "`) + `" is missing`
 	}
 	if i >= 0 {
 		r.found = slices.DeleteFunc(r.found, func(e *Error) bool { return e == f.lacking[i].err })
 		f.lacking = slices.Delete(f.lacking, i, i+1)
 	}
-	r.misspelt(key, meant, message, hint)
+	r.misspelt(key, meant, wrong)
 }
 
 func (l lack) explainedBy(key string) bool {
-	meant, hint := likely(key, l.keys)
+	meant, hint := mistake.Likely(key, l.keys)
 	return meant != "" || hint != "" && len(l.keys) > 1
 }
 

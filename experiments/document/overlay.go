@@ -120,12 +120,12 @@ func (r *Reader) put(m *Node, entry Entry) {
 		return
 	}
 	if !m.remove(entry.Key.Text) {
-		message, hint := unknown("key", entry.Key.Text, m.keys())
-		meant, _ := likely(entry.Key.Text, m.keys())
-		if i := m.find(meant); i >= 0 && r.Refused(m.Entries[i].Key) {
+		e := unknown("key", entry.Key.Text, m.keys())
+		if i := m.find(e.Meant); i >= 0 && r.Refused(m.Entries[i].Key) {
 			return // that key is the wrong one
 		}
-		r.misspelt(entry.Key, meant, "nothing to remove: "+message, hint)
+		e.Message = "nothing to remove: " + e.Message
+		r.misspelt(entry.Key, e.Meant, e)
 	}
 }
 

@@ -5,7 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
+
+	"nines/experiments/internal/scenarios/mistake"
 )
 
 // Reader takes typed values out of nodes and collects what is wrong with
@@ -40,30 +41,48 @@ type errorIdentity struct {
 }
 
 // Errorf reports what is wrong with a node. Without a node, or with one that
-// a program made, the error has no position.
+// a program made, the error has no position. The format is that of fmt.Errorf.
 func (r *Reader) Errorf(n *Node, format string, args ...any) {
-	r.Report(n, fmt.Sprintf(format, args...), "")
+	r.ReportError(n, fmt.Errorf(format, args...))
 }
 
 // Report is Errorf with a hint: a line below the excerpt that says what to do.
 func (r *Reader) Report(n *Node, message, hint string) {
+	r.ReportError(n, mistake.Error{Message: message, Hint: hint})
+}
+
+// ReportError is Errorf for an error that has been made already.
+func (r *Reader) ReportError(n *Node, err error) {
 	if n == nil {
 		n = &Node{}
 	}
-	r.report(n.Pos, message, cmp.Or(typoHint(n.Text), hint))
+	e, isBare := err.(mistake.Error)
+	if !isBare {
+		e = inOneLine(err)
+	}
+	e.Value, e.Hint = n.Text, cmp.Or(typoHint(n.Text), e.Hint)
+	r.report(n.Pos, e)
+}
+
+// inOneLine returns the mistake that an error wraps, with the whole text of the error as its message.
+func inOneLine(err error) mistake.Error {
+	e := mistake.Of(err)
+	e.Message, e.Hint = err.Error(), ""
+	return e
 }
 
 // report adds an error unless it is there already.
-func (r *Reader) report(at Position, message, hint string) {
+func (r *Reader) report(at Position, cause mistake.Error) {
 	r.reports++
 	if r.index == nil {
 		r.index, r.refused, r.unread = make(map[errorIdentity]*Error), make(map[Position]bool), make(map[string]bool)
 	}
 	r.refused[at] = true
-	identity := errorIdentity{at, message}
+	identity := errorIdentity{at, cause.Message}
 	err := r.index[identity]
 	if err == nil {
-		err = newError(at, message, hint)
+		err = newError(at, cause.Message, cause.Hint)
+		err.cause = cause
 		r.index[identity] = err
 		r.found = append(r.found, err)
 		if r.Scope != "" {
@@ -85,7 +104,7 @@ func (r *Reader) Add(err error) {
 	if several, ok := errors.AsType[*Errors](err); ok {
 		r.found = append(r.found, several.List...)
 	} else if err != nil {
-		r.report(Position{}, err.Error(), "")
+		r.report(Position{}, inOneLine(err))
 	}
 }
 
@@ -113,7 +132,8 @@ func (r *Reader) scalar(n *Node, expected string) (text string, ok bool) {
 // Read takes a value out of a scalar with a parser of the caller's, and puts
 // the parser's error at the scalar, or in it if the error is a *TextError. What
 // is expected ("a distribution such as exponential(20ms)") is named where the
-// node is no scalar at all.
+// node is no scalar at all. Expect Text.String() for prose, in which full-width
+// characters and commas are no typing errors.
 func Read[T any](r *Reader, n *Node, expected string, parse func(text string) (T, error)) T {
 	var zero T
 	text, ok := r.scalar(n, expected)
@@ -128,11 +148,11 @@ func Read[T any](r *Reader, n *Node, expected string, parse func(text string) (T
 	if placed, ok := errors.AsType[*TextError](err); ok {
 		at = n.within(placed.Column - 1)
 	}
-	hint := typoHint(text)
-	if expected == "a text" || strings.Contains(err.Error(), "without a comma") { // prose, or said already
-		hint = ""
+	e := inOneLine(err)
+	if isProse := expected == Text.String(); !isProse && e.Kind != mistake.Explained {
+		e.Value, e.Hint = text, typoHint(text)
 	}
-	r.report(at, err.Error(), hint)
+	r.report(at, e)
 	return zero
 }
 
@@ -141,7 +161,11 @@ func Read[T any](r *Reader, n *Node, expected string, parse func(text string) (T
 type TextError struct {
 	Column  int // from 1, in characters of the scalar
 	Message string
+	Err     error // the error that Message comes from, or nil
 }
+
+// Unwrap returns Err.
+func (e *TextError) Unwrap() error { return e.Err }
 
 // Error returns the message; the column becomes the caret.
 func (e *TextError) Error() string { return e.Message }

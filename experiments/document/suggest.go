@@ -1,15 +1,11 @@
 package document
 
-import (
-	"fmt"
-	"strings"
-)
+import "nines/experiments/internal/scenarios/mistake"
 
 // Missing reports a name that nothing bears, with the name that was probably
 // meant or else all there are. what says what was looked for: "system".
 func (r *Reader) Missing(n *Node, what, name string, known []string) {
-	message, hint := Missing(what, name, r.suggestible(known))
-	r.Report(n, message, hint)
+	r.ReportError(n, mistake.Unknown(what, name, r.suggestible(known)))
 }
 
 // suggestible returns the names among which a suggestion is looked for. Few errors are shown,
@@ -23,48 +19,20 @@ func (r *Reader) suggestible(names []string) []string {
 
 // Missing returns what Reader.Missing reports.
 func Missing(what, name string, known []string) (message, hint string) {
-	return suggest(fmt.Sprintf("there is no %s %.64q", what, name), name, known)
+	e := mistake.Unknown(what, name, known)
+	return e.Message, e.Hint
 }
 
 // MissingText is Missing in one line, for errors within a text.
 func MissingText(what, name string, known []string) string {
-	message, hint := Missing(what, name, known)
-	if hint == "" {
-		return message
-	}
-	if strings.HasSuffix(message, "?") {
-		return message + " (" + hint + ")"
-	}
-	return message + "; " + hint
+	return mistake.Unknown(what, name, known).Error()
 }
 
-// unknown builds the message for a word that is none of names.
-func unknown(what, word string, names []string) (message, hint string) {
-	message, hint = suggest("unknown "+what+" "+quoted(word), word, names)
+// unknown returns the error about a word that is none of names.
+func unknown(what, word string, names []string) mistake.Error {
+	e := mistake.Unknownf(word, "unknown %s %s", what, quoted(word)).Among(names)
 	if len(names) == 0 {
-		hint = "none is known here"
+		e.Hint = "none is known here"
 	}
-	return message, hint
-}
-
-// suggest adds to a message the name that was probably meant. Where none is
-// near, the hint lists them all.
-func suggest(message, word string, names []string) (told, hint string) {
-	meant, hint := likely(word, names)
-	if meant != "" {
-		return fmt.Sprintf("%s; did you mean %q?", message, meant), hint
-	}
-	if len(names) > 0 && hint == "" {
-		hint = "known here: " + enumerate(names)
-	}
-	return message, hint
-}
-
-// enumerate lists names, though not hundreds of them.
-func enumerate(names []string) string {
-	const most = 40 // all kinds and products fit
-	if len(names) > most {
-		return strings.Join(names[:most], ", ") + ", …"
-	}
-	return strings.Join(names, ", ")
+	return e
 }

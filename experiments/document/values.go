@@ -11,6 +11,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/sim"
 )
 
@@ -49,15 +50,14 @@ func (r *Reader) OneOf(n *Node, names ...string) string {
 	if n != nil && n.Kind == Text && slices.Contains(names, n.Text) {
 		return n.Text
 	}
-	text, ok := r.scalar(n, "one of "+enumerate(names))
+	text, ok := r.scalar(n, "one of "+mistake.Enumerate(names))
 	if !ok {
 		return text
 	}
 	if slices.Contains(names, lowerBool(text)) {
 		return lowerBool(text)
 	}
-	message, hint := unknown("value", text, r.suggestible(names))
-	r.Report(n, message, hint)
+	r.ReportError(n, unknown("value", text, r.suggestible(names)))
 	return ""
 }
 

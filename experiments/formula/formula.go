@@ -65,7 +65,8 @@ type evaluation struct {
 func (e *evaluation) fail(at token.Pos, format string, values ...any) {
 	if e.err == nil {
 		before := e.text[:min(int(at)-1, len(e.text))]
-		e.err = &document.TextError{Column: utf8.RuneCountInString(before) + 1, Message: fmt.Sprintf(format, values...)}
+		err := fmt.Errorf(format, values...)
+		e.err = &document.TextError{Column: utf8.RuneCountInString(before) + 1, Message: err.Error(), Err: err}
 	}
 }
 
@@ -123,9 +124,9 @@ func (e *evaluation) operand(n *ast.Ident) Value {
 	}
 	x, err := e.lookup(text)
 	if placed, ok := errors.AsType[*document.TextError](err); ok {
-		e.fail(n.Pos()+token.Pos(placed.Column-1), "%v", err)
+		e.fail(n.Pos()+token.Pos(placed.Column-1), "%w", err)
 	} else if err != nil {
-		e.fail(n.Pos(), "%v", err)
+		e.fail(n.Pos(), "%w", err)
 	}
 	return x
 }
@@ -134,7 +135,7 @@ func (e *evaluation) operand(n *ast.Ident) Value {
 func (e *evaluation) call(n *ast.CallExpr) Value {
 	f, err := find(e.written(n.Fun))
 	if err != nil {
-		e.fail(n.Pos(), "%v", err)
+		e.fail(n.Pos(), "%w", err)
 	} else if len(n.Args) != len(f.Parameters) {
 		e.fail(n.Pos(), "%s takes %d arguments, not %d", f.Signature(), len(f.Parameters), len(n.Args))
 	}

@@ -1,16 +1,15 @@
 package formula
 
 import (
-	"errors"
 	"math"
 	"slices"
 	"strings"
 	"time"
 
-	"nines/experiments/document"
-	"nines/sim/dist"
-
 	"gonum.org/v1/gonum/stat/distuv"
+
+	"nines/experiments/internal/scenarios/mistake"
+	"nines/sim/dist"
 )
 
 // Function is a formula with a name. Help texts and errors are made from it.
@@ -52,7 +51,7 @@ func find(name string) (Function, error) {
 		}
 		names = append(names, f.Name)
 	}
-	return Function{}, errors.New(document.MissingText("function", name, names))
+	return Function{}, mistake.Unknown("function", name, names)
 }
 
 var x = Parameter{"x", "a number"}

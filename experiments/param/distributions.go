@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"nines/experiments/document"
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/sim/dist"
 )
 
@@ -40,7 +41,11 @@ func (r *Reader) distribution(n *document.Node, expected string, want dist.Dimen
 	return document.Read(r.Reader, n, expected, func(text string) (dist.Distribution, error) {
 		value, err := parse(text, want)
 		if placed, ok := err.(*dist.ParseError); ok {
-			return nil, &document.TextError{Column: placed.Column, Message: placed.Message}
+			wrong := &document.TextError{Column: placed.Column, Message: placed.Message}
+			if placed.SplitNumber {
+				wrong.Err = mistake.Error{Kind: mistake.Explained, Message: placed.Message}
+			}
+			return nil, wrong
 		}
 		if err == nil {
 			err = check(text, value)

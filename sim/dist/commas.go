@@ -38,7 +38,7 @@ func (p Parser) checkCommas(n *node) error {
 		isSplit := right.text[0] == '0' && leadingDigits(right.text) > 1
 		mayBe := n.text == "uniform" && left.text != "0" && len(left.text) < 3 && len(right.text) == 3 && leadingDigits(right.text) == 3
 		if isSplit && !p.Lenient {
-			return faultf(right.offset-1, "%s", told)
+			return &fault{offset: right.offset - 1, message: told, splitNumber: true}
 		}
 		if (isSplit || mayBe) && p.Remark != nil {
 			p.Remark(told)

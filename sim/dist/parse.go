@@ -22,6 +22,8 @@ type ParseError struct {
 	Column  int // in characters, from 1
 	Message string
 	File    string // which is wrong, and not the text; "" if none
+
+	SplitNumber bool // a comma has split a number into two parameters
 }
 
 // Error returns "column 11: ...".
@@ -70,7 +72,7 @@ func ParseNumber(text string) (Distribution, error) { return Parser{}.Parse(text
 // is a *ParseError.
 func (p Parser) Parse(text string, want Dimension) (Distribution, error) {
 	if len(text) > textMax {
-		return nil, &ParseError{text[:textMax], 1, fmt.Sprintf("a distribution has at most %d bytes, not %d", textMax, len(text)), ""}
+		return nil, &ParseError{text[:textMax], 1, fmt.Sprintf("a distribution has at most %d bytes, not %d", textMax, len(text)), "", false}
 	}
 	tree, err := parseTree(text)
 	if err == nil {
@@ -85,7 +87,7 @@ func (p Parser) Parse(text string, want Dimension) (Distribution, error) {
 	}
 	var f *fault
 	if errors.As(err, &f) {
-		return nil, &ParseError{text, 1 + utf8.RuneCountInString(text[:f.offset]), f.message, f.file}
+		return nil, &ParseError{text, 1 + utf8.RuneCountInString(text[:f.offset]), f.message, f.file, f.splitNumber}
 	}
 	return d, err
 }
@@ -190,7 +192,7 @@ func (p Parser) loadFile(n *node, want Dimension) (Distribution, error) {
 	table.reading = reading{timed: want == Time, lenient: p.Lenient, delays: p.Delays}
 	d, err := p.readTable(table)
 	if err != nil {
-		return nil, &fault{at, err.Error(), table.File}
+		return nil, &fault{offset: at, message: err.Error(), file: table.File}
 	}
 	if p.Remark != nil {
 		for _, told := range d.(interface{ remarks() []string }).remarks() {

@@ -39,12 +39,14 @@ type fault struct {
 	offset  int
 	message string
 	file    string // that is wrong
+
+	splitNumber bool
 }
 
 func (f *fault) Error() string { return f.message }
 
 func faultf(offset int, format string, arguments ...any) error {
-	return &fault{offset, fmt.Sprintf(format, arguments...), ""}
+	return &fault{offset: offset, message: fmt.Sprintf(format, arguments...)}
 }
 
 // scanner reads nodes from text, at most depthMax+1 calls deep.

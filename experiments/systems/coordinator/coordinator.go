@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/experiments/measures"
 	"nines/experiments/param"
 	"nines/experiments/systems/internal/shared"
@@ -138,7 +139,7 @@ func Check(s *experiments.Scenario, name string) error {
 		}
 		return fmt.Errorf("expected the name of a system of kind coordinator, found %q, which has no sessions: give it the kind coordinator or zookeeper", name)
 	}
-	return fmt.Errorf("expected the name of a system of kind coordinator, found %q", name)
+	return mistake.Error{Name: name, Message: fmt.Sprintf("expected the name of a system of kind coordinator, found %q", name)}
 }
 
 // Dial opens a machine's session with a coordinator. The machine tries the servers at its

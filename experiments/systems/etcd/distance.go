@@ -1,12 +1,12 @@
 package etcd
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/experiments/measures"
 )
 
@@ -32,7 +32,7 @@ const clusters = "default, earlier, fast or fine"
 func measured(cluster string) (times []time.Duration, err error) {
 	text, err := files.ReadFile("measured/" + cluster + ".csv")
 	if err != nil {
-		return nil, fmt.Errorf("there is no measured cluster %q: choose %s", cluster, clusters)
+		return nil, mistake.Unknownf(cluster, "there is no measured cluster %q: choose %s", cluster, clusters)
 	}
 	for _, row := range strings.Fields(string(text))[1:] {
 		t, err := time.ParseDuration(strings.Split(row, ",")[1] + "ms")

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/param"
 	"nines/nodes/ask"
@@ -134,7 +135,7 @@ func (a *alert) checkSystem(s *experiments.Scenario, name string) (key string, e
 		for _, other := range s.Systems {
 			known = append(known, other.Name)
 		}
-		return ".of", fmt.Errorf("there is no system %q: choose %s", name, words.List(known, "or"))
+		return ".of", mistake.Unknownf(name, "there is no system %q: choose %s", name, words.List(known, "or"))
 	}
 	switch {
 	case a.event != "":

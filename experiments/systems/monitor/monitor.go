@@ -15,10 +15,10 @@ import (
 var files embed.FS
 
 var (
-	firing  = &nodes.Event{Name: "firing", Noun: "firing alert", Doc: "an alert fires"}
-	page    = &nodes.Event{Name: "page", Doc: "an alert pages the person on call"}
-	fix     = &nodes.Event{Name: "fix", Noun: "fix by the operator", Doc: "the operator ends a fault"}
-	mistake = &nodes.Event{Name: "mistake", Doc: "the operator has stopped the wrong machine"}
+	firing    = &nodes.Event{Name: "firing", Noun: "firing alert", Doc: "an alert fires"}
+	page      = &nodes.Event{Name: "page", Doc: "an alert pages the person on call"}
+	fix       = &nodes.Event{Name: "fix", Noun: "fix by the operator", Doc: "the operator ends a fault"}
+	wrongStop = &nodes.Event{Name: "mistake", Doc: "the operator has stopped the wrong machine"}
 )
 
 // Kind is a monitor with its alerts.
@@ -42,7 +42,7 @@ func Kind() *experiments.System {
 			},
 		},
 		Exceptions: []experiments.Exception{{Law: experiments.Effect, Case: "alerts.helper.side-effects", Reason: "The key side-effects acts only where a read of a service changes data behind it."}},
-		Events:     []*nodes.Event{firing, page, fix, mistake},
+		Events:     []*nodes.Event{firing, page, fix, wrongStop},
 		Measures:   measuresOfMonitors(),
 		Files:      files,
 		New:        func() experiments.Options { return new(options) },

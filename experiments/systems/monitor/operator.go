@@ -129,7 +129,7 @@ func (o *operator) err(t *task) {
 	}
 	draws := w.DrawsOf(t.episode, "operator.victim")
 	id := victims[draws.Below(uint64(len(victims)))]
-	t.wrong, t.mistake = w.Machine(id), w.Begin(o.name, mistake)
+	t.wrong, t.mistake = w.Machine(id), w.Begin(o.name, wrongStop)
 	t.mistake.Local, t.mistake.Machine = true, id
 	o.note("stops %s by mistake", t.wrong.Node.Name())
 	t.wrong.Kill()

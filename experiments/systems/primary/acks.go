@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/nodes"
 	protocol "nines/nodes/replication/primary"
 )
@@ -26,7 +27,7 @@ func (o *options) own(s *experiments.Scenario, text string) (names []string, err
 			return !strings.HasPrefix(name, system+".") || o.keepsCopies(system, name) || o.arbiters != nil && strings.HasPrefix(name, system+"."+roleArbiter)
 		})
 		if !s.Knows(part) || !(experiments.Selector{Name: part}).Fixed() || len(some) == 0 || part == "" && text != "" {
-			return nil, fmt.Errorf("%q is no machine of %s, and no site that has one", part, system)
+			return nil, mistake.Unknownf(part, "%q is no machine of %s, and no site that has one", part, system)
 		}
 		names = append(names, some...)
 	}

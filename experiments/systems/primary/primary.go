@@ -33,7 +33,7 @@ func Kind() *experiments.System {
 		Verbs:       protocol.Verbs,
 		Keeps:       11,
 		Usual:       []string{"lost(%s)", "count(promotion, %s)", "count(split-brain, %s)"},
-		Events: []*nodes.Event{protocol.Suspicion, mistake, protocol.Decision, protocol.Promotion, reroute, splitBrain, protocol.FellBack, protocol.Diverged,
+		Events: []*nodes.Event{protocol.Suspicion, falseSuspicion, protocol.Decision, protocol.Promotion, reroute, splitBrain, protocol.FellBack, protocol.Diverged,
 			replaced, protocol.Resumed, protocol.SteppedDown, protocol.BackupReads, damage, backup.Begun, backup.Unreadable, backup.Failed},
 		Measures: append(measuresOfFailover(), measuresOfRestores()...),
 		Files:    files,
@@ -43,10 +43,10 @@ func Kind() *experiments.System {
 
 // What a store tells of itself, besides what its machines do.
 var (
-	mistake    = &nodes.Event{Name: "mistake", Noun: "false suspicion", Doc: "a false suspicion: the primary was running (a primary that crashed and restarted does not count)"}
-	replaced   = &nodes.Event{Name: "takeover", Doc: "a backup is chosen in the place of another primary"}
-	reroute    = &nodes.Event{Name: "reroute", Noun: "route change", Doc: "DNS or the load balancer now leads to another machine"}
-	splitBrain = &nodes.Event{Name: "split-brain", Noun: "split brain", Doc: "two machines serve as primary at the same time"}
+	falseSuspicion = &nodes.Event{Name: "mistake", Noun: "false suspicion", Doc: "a false suspicion: the primary was running (a primary that crashed and restarted does not count)"}
+	replaced       = &nodes.Event{Name: "takeover", Doc: "a backup is chosen in the place of another primary"}
+	reroute        = &nodes.Event{Name: "reroute", Noun: "route change", Doc: "DNS or the load balancer now leads to another machine"}
+	splitBrain     = &nodes.Event{Name: "split-brain", Noun: "split brain", Doc: "two machines serve as primary at the same time"}
 )
 
 // options are the parameters of a store. Those that the protocol knows go

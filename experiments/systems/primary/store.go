@@ -94,7 +94,7 @@ func (s *store) Hear(n nodes.Notice) {
 			delete(s.mistakes, id)
 		}
 		if n.Phase == nodes.Began && s.led() {
-			s.mistakes[id] = s.World.Begin(s.name, mistake)
+			s.mistakes[id] = s.World.Begin(s.name, falseSuspicion)
 			s.countMistake(id)
 		}
 	case n.Event == protocol.Decision:

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/mistake"
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/nodes/consensus/host"
@@ -147,7 +148,7 @@ func (o *Options) choose(s *experiments.Scenario, text string) (chosen raft.Set,
 			}
 		}
 		if some == 0 {
-			return 0, fmt.Errorf("%q is no machine of %s, and no site that has one", part, system)
+			return 0, mistake.Unknownf(part, "%q is no machine of %s, and no site that has one", part, system)
 		}
 		chosen |= some
 	}

@@ -2,12 +2,12 @@ package grade
 
 import (
 	"errors"
-	"strings"
 
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/internal/course"
+	"nines/experiments/internal/scenarios/mistake"
 )
 
 // Check returns what is wrong with the challenge of a scenario, which must have one: goals and
@@ -27,7 +27,7 @@ func Check(file *experiments.File, reg *experiments.Registry) error {
 		_, err := decode.Tree(file.Name, c.Exam(probe), reg)
 		all, wrong := errors.AsType[*document.Errors](err)
 		for i := 0; wrong && i < len(all.List); i++ {
-			if one := all.List[i]; strings.HasPrefix(one.Message, "unknown key") {
+			if one := all.List[i]; mistake.Of(one).Kind == mistake.UnknownKey {
 				r.Report(rule.Key(), one.Message, one.Hint)
 			}
 		}

@@ -1,4 +1,4 @@
-package document
+package mistake
 
 import (
 	_ "embed"
@@ -36,9 +36,9 @@ var guesses = sync.OnceValue(func() (all []guess) {
 
 var separators = strings.NewReplacer("-", "", "_", "", " ", "")
 
-// likely returns what was probably meant by a word that is none of names, and what else helps.
+// Likely returns what was probably meant by a word that is none of names, and what else helps.
 // Both may be empty.
-func likely(word string, names []string) (meant, hint string) {
+func Likely(word string, names []string) (meant, hint string) {
 	plain, near := separators.Replace(strings.ToLower(word)), words.Nearest(word, names)
 	if near != "" && separators.Replace(near) == plain {
 		return near, ""
@@ -47,7 +47,7 @@ func likely(word string, names []string) (meant, hint string) {
 		return names[i], ""
 	}
 	if owner, part, dotted := strings.Cut(word, "."); dotted { // such as db.primary
-		if leader, _ := likely(part, []string{"leader"}); slices.Contains(names, owner+"."+leader) {
+		if leader, _ := Likely(part, []string{"leader"}); slices.Contains(names, owner+"."+leader) {
 			return owner + "." + leader, ""
 		}
 	}
