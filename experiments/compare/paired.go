@@ -37,7 +37,7 @@ func Metrics(a, b run.Metric, first, second []experiments.Quantity, paired bool)
 		c.P = 1
 	}
 	c.Adjusted, d.Low, d.High = c.P, stats.Round(d.Low-blur), stats.Round(d.High+blur)
-	d.Method += fmt.Sprintf(", of percentiles within %g%%", 100*max(a.Resolution, b.Resolution))
+	*d = d.With(d.How().Qualified(fmt.Sprintf("of percentiles within %g%%", 100*max(a.Resolution, b.Resolution))))
 	return c
 }
 

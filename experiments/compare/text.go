@@ -8,15 +8,15 @@ import (
 	"strconv"
 	"strings"
 
-	"nines/experiments"
-	"nines/experiments/document"
-	"nines/experiments/report"
-	"nines/experiments/run"
-	"nines/experiments/stats"
-	"nines/sim/words"
-
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/jedib0t/go-pretty/v6/text"
+
+	"nines/experiments"
+	"nines/experiments/document"
+	"nines/experiments/internal/verdicts/method"
+	"nines/experiments/report"
+	"nines/experiments/run"
+	"nines/sim/words"
 )
 
 // Write prints the comparison for people: what that changed in which the sides differ; then
@@ -402,15 +402,15 @@ func (c *Comparison) any(is func(Measure) bool) bool {
 
 // methods says how the intervals were found.
 func (c *Comparison) methods() string {
-	var all []string
+	var all []method.Method
 	for _, p := range c.Points {
 		for _, m := range p.Measures {
 			if !isVerdict(m) {
-				all = append(all, m.Difference.Difference.Method)
+				all = append(all, m.Difference.Difference.How())
 			}
 		}
 	}
-	return stats.Methods(all)
+	return method.Caption(all)
 }
 
 // pairing says whether runs were compared world by world, and what that was

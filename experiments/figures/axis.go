@@ -5,6 +5,7 @@ import (
 	"math"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/plots"
@@ -98,8 +99,8 @@ func (a *artist) expressions(texts []string, points []int) (found []experiments.
 }
 
 // methods says in short how the intervals were found.
-func methods(all []string) string {
-	if words := stats.Methods(all); words != "" {
+func methods(all []method.Method) string {
+	if words := method.Caption(all); words != "" {
 		return fmt.Sprintf("%g %% intervals: %s", 100*run.Confidence, words)
 	}
 	return ""

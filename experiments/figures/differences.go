@@ -112,7 +112,7 @@ func (p *picture) difference(d differing, of int) {
 	var rows []plots.Difference
 	for i, one := range d.comparisons {
 		rows = append(rows, plots.Difference{Name: d.names[i], Value: scaled(one.Difference, scale.Factor), IsSignificant: one.Significant()})
-		s.methods = append(s.methods, one.Difference.Method)
+		s.methods = append(s.methods, one.Difference.How())
 	}
 	s.caption = []string{"Under the same weather, run by run."}
 	if unit == experiments.Recovery {

@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/plots"
@@ -135,10 +136,10 @@ type sheet struct {
 	title string   // where the scenario gives none
 	lines []string // names of what is compared
 
-	caption []string // sentences
-	methods []string // of the intervals
-	runs    int64    // behind each value
-	nines   bool     // shares are drawn as nines
+	caption []string        // sentences
+	methods []method.Method // of the intervals
+	runs    int64           // behind each value
+	nines   bool            // shares are drawn as nines
 }
 
 // heading returns the title of a sheet, its caption, and where its numbers come

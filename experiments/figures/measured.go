@@ -203,7 +203,7 @@ func (p *picture) value(s *sheet, point int, m experiments.Expression) (plots.Es
 	}
 	if s.nines {
 		i := p.unavailability(point, metric)
-		s.methods = append(s.methods, i.Method)
+		s.methods = append(s.methods, i.How())
 		return estimate(i, experiments.Share, 1), true
 	}
 	if math.IsInf(metric.Interval.Value, 1) && p.Kind == experiments.FigureBars {
@@ -211,7 +211,7 @@ func (p *picture) value(s *sheet, point int, m experiments.Expression) (plots.Es
 		s.caption = append(s.caption, joined([]string{p.Result.Variants[point].Name(), m.Text}, ": ")+" is "+value+".")
 		return plots.Estimate{}, false
 	}
-	s.methods = append(s.methods, metric.Interval.Method)
+	s.methods = append(s.methods, metric.Interval.How())
 	return estimate(metric.ByRuns(), m.Unit(), factorOf(m.Unit())), true
 }
 

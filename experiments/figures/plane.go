@@ -94,13 +94,13 @@ func (p *picture) position(s *sheet, point int, yield, wrong experiments.Express
 		return at, false, false
 	}
 	at.Yield = estimate(served.Interval, experiments.Share, 1)
-	s.methods = append(s.methods, served.Interval.Method)
+	s.methods = append(s.methods, served.Interval.How())
 	told, isTold := p.artist.Variants[point].Metric(p.within(wrong, when))
 	if !isTold {
 		at.Consistency = plots.Estimate{Value: 1, Low: 1, High: 1, N: int(served.Interval.N)}
 		return at, true, served.Interval.Value == 0
 	}
 	at.Consistency = estimate(told.Interval.Complement(), experiments.Share, 1)
-	s.methods = append(s.methods, told.Interval.Method)
+	s.methods = append(s.methods, told.Interval.How())
 	return at, false, true
 }

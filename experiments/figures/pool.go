@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/plots"
@@ -71,13 +72,13 @@ const bandsFrom = 6
 
 // line returns the pool as a line of a time line, and how its intervals were
 // found.
-func (all pool) line(name string, u experiments.Unit, factor float64) (line plots.Series, methods []string) {
+func (all pool) line(name string, u experiments.Unit, factor float64) (line plots.Series, methods []method.Method) {
 	line.Name = name
 	for _, b := range all.buckets {
 		i := stats.Interval{Value: b.ratio(), Low: math.NaN(), High: math.NaN()}
 		if all.runs >= bandsFrom {
 			i = stats.RatioOfSums(b.nums, b.dens, run.Confidence)
-			methods = append(methods, i.Method)
+			methods = append(methods, i.How())
 		}
 		e := estimate(i, u, factor)
 		line.Points = append(line.Points, plots.Point{At: time.Duration(b.x), Value: e.Value})

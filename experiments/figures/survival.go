@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 	"nines/plots"
@@ -36,7 +37,7 @@ func (p *picture) survival(f facet) {
 		return
 	}
 	panel.Label = p.yLabel(panel.Label)
-	s.methods = []string{"Kaplan-Meier, log-log"}
+	s.methods = []method.Method{method.Named("Kaplan-Meier, log-log")}
 	s.caption = []string{fmt.Sprintf("Of %s cases in all runs, %s had not ended when the run did.", words.Grouped(spells), words.Grouped(censored))}
 	title, caption, origin := p.heading(s)
 	p.add(s, plots.Timeline{Title: title, Caption: caption, Provenance: origin, Axis: label(measures), Panels: []plots.Panel{panel}})

@@ -2,7 +2,6 @@ package report
 
 import (
 	"slices"
-	"strings"
 
 	"nines/experiments"
 	"nines/experiments/run"
@@ -38,12 +37,16 @@ func (a *answer) computed(shown func(experiments.Expression) bool) (notes []stri
 		default:
 			what += " of " + words.Some(variants, namedMax)
 		}
-		method, _, _ := strings.Cut(worst.Interval.Method, "; ")
-		between := ", 95% interval, "
-		if len(variants) > 1 {
-			between += "at worst "
+		how := worst.Interval.How()
+		note := what + ": " + how.Name
+		switch {
+		case exact:
+		case len(variants) > 1:
+			note += ", 95% interval, at worst " + how.Details
+		default:
+			note += ", 95% interval, " + how.Details
 		}
-		notes = append(notes, what+": "+strings.Replace(method, ", ", between, 1))
+		notes = append(notes, note)
 	}
 	return notes
 }

@@ -11,7 +11,7 @@
 //	  gaps.csv        unknown values, waiting work and faults that did not strike, if any
 //	  courses.csv     how each load was served over time, if runs have collapsed
 //	  series.csv      measures over time and distributions, for figures
-//	  summary.json    intervals, verdicts, theory, expectations
+//	  summary.json    intervals and their methods, verdicts, theory, expectations
 //	  plots/          the figures as SVG, with their numbers as CSV
 //	  report.html     all of it on one page
 //	results/latest -> cap/20260102T150405Z-4ed0054c

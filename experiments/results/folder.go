@@ -235,7 +235,7 @@ func (f *Folder) Finish(r *run.Result) error {
 	if err := f.order(r.Runs); err != nil {
 		return err
 	}
-	if err := f.write("summary.json", content(report.Encode(newSummary(r)))); err != nil {
+	if err := f.write("summary.json", content(report.Encode(withMethods(r)))); err != nil {
 		return err
 	}
 	missing, err := show(page.Source{Result: r, Tool: f.Tool, Recording: &f.Recording, Language: f.Language}, f.write)

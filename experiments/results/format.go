@@ -13,6 +13,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/platform/tool"
+	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/report"
 	"nines/experiments/run"
 )
@@ -122,4 +123,16 @@ func (s *Stored) lessonOnPage(conclusion []experiments.Passage) (changed, withhe
 		return !strings.Contains(shown, strings.Join(strings.Fields(p.Words), " "))
 	})
 	return bytes.Contains(page, []byte(`<li class="different">`)), withheld
+}
+
+// methodFromText reads from the text of a metric's method what summaries after release 1.0.0
+// keep under "methods". The phrases are those of that release.
+func methodFromText(m *run.Metric, s *experiments.Scenario) storedMethod {
+	stored := storedMethod{Method: method.FromText(m.Interval.Method)}
+	stored.Exact = strings.HasPrefix(stored.Name, "exact Markov chain")
+	stored.Computed = stored.Exact || strings.HasPrefix(stored.Name, "importance sampling")
+	if stored.Computed || strings.Contains(stored.Notes, "is counted, not computed") {
+		stored.Caveat = strings.TrimRight(strings.TrimSuffix(stored.Notes, m.Expression.Remark(s)), "; ")
+	}
+	return stored
 }

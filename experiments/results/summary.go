@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"nines/experiments"
 	"nines/experiments/report"
@@ -21,6 +20,7 @@ type storedSummary struct {
 	Variants, Points []storedPoint
 	Expectations     []report.Expectation
 	Strict           bool
+	Methods          map[string]storedMethod // nil up to release 1.0.0
 
 	byName    map[string]*storedPoint
 	byVariant map[string][]*storedPoint
@@ -124,7 +124,7 @@ func (s *Stored) Result() *run.Result {
 	r.Strict = s.summary != nil && s.summary.Strict
 	for i, p := range s.Plan.Points {
 		if r.Variants[i].Scenario = p.Scenario; s.summary != nil {
-			s.summary.at(p).restore(&r.Variants[i], r.Strict)
+			s.summary.at(p).restore(&r.Variants[i], s.summary.Methods, r.Strict)
 		}
 	}
 	return r
@@ -133,9 +133,15 @@ func (s *Stored) Result() *run.Result {
 var statuses = map[string]run.Status{run.Met.String(): run.Met, run.Failed.String(): run.Failed}
 
 // restore replaces what this version says of a point by what is stored.
-func (p *storedPoint) restore(v *run.Variant, strict bool) {
+func (p *storedPoint) restore(v *run.Variant, methods map[string]storedMethod, strict bool) {
 	for i := range v.Metrics {
-		p.Metrics[v.Metrics[i].Expression.Text].restore(&v.Metrics[i], v.Scenario)
+		m := &v.Metrics[i]
+		p.Metrics[m.Expression.Text].restore(m)
+		how, ok := methods[m.Interval.Method]
+		if !ok {
+			how = methodFromText(m, v.Scenario)
+		}
+		how.restore(m)
 	}
 	for i, x := range p.Expectations {
 		v.Restore(i, statuses[x.Status], strict)
@@ -168,8 +174,8 @@ func restoredTheory(v *run.Variant, i int, stored report.Theory) run.Theory {
 	return t
 }
 
-// restore gives a metric its stored interval, and what the method says of it.
-func (stored storedInterval) restore(m *run.Metric, s *experiments.Scenario) {
+// restore gives a metric its stored interval.
+func (stored storedInterval) restore(m *run.Metric) {
 	end := func(x *float64, now float64, side int) float64 {
 		switch {
 		case x != nil:
@@ -183,13 +189,6 @@ func (stored storedInterval) restore(m *run.Metric, s *experiments.Scenario) {
 	m.Interval = stats.Interval{
 		Value: end(stored.Value, now.Value, 1), Low: end(stored.Low, now.Low, -1), High: end(stored.High, now.High, 1),
 		N: stored.N, Method: stored.Method,
-	}
-	method, caveat, _ := strings.Cut(stored.Method, "; ")
-	if exact := strings.HasPrefix(method, "exact Markov chain"); exact || strings.HasPrefix(method, "importance sampling") {
-		m.Computed, m.Exact = true, exact
-	}
-	if m.Computed || strings.Contains(caveat, "is counted, not computed") {
-		m.Caveat = strings.TrimRight(strings.TrimSuffix(caveat, m.Expression.Remark(s)), "; ")
 	}
 }
 

@@ -2,9 +2,11 @@ package results
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -51,7 +53,7 @@ func (s *Stored) has(name string) bool {
 
 // CheckSummary demands that summary.json says what the runs come to. Where it
 // does not, the runs or the summary were changed, hashes and all, or another
-// version of the program has summed them up.
+// version of the program has summed them up. The wording may differ.
 func (s *Stored) CheckSummary() error {
 	if _, listed := s.Manifest.Files["summary.json"]; !listed {
 		return nil
@@ -59,7 +61,16 @@ func (s *Stored) CheckSummary() error {
 	if err := s.verify("summary.json"); err != nil {
 		return err
 	}
-	if s.Plan.File.Unrepeatable != nil || s.Manifest.Allows("summary.json", report.Encode(newSummary(s.sumUp()))) != nil {
+	var stored, now any
+	if err := parse(s.folder, summaryFile, &stored); err != nil {
+		return err
+	}
+	if s.Plan.File.Unrepeatable == nil {
+		if err := json.Unmarshal(report.Encode(newSummary(s.sumUp())), &now); err != nil {
+			return err
+		}
+	}
+	if !reflect.DeepEqual(withoutProse(stored), withoutProse(now)) {
 		return fmt.Errorf("%s is not what the runs of the folder come to in this version", filepath.Join(s.Dir, "summary.json"))
 	}
 	return nil
@@ -135,4 +146,25 @@ func reasons(q experiments.Quantity) string {
 		lines = append(lines, op.String())
 	}
 	return strings.Join(lines, "; ")
+}
+
+// proseKeys are the keys of summary.json that hold sentences, which any version may reword.
+var proseKeys = []string{"method", "methods", "found", "reason", "source"}
+
+// withoutProse removes the proseKeys from decoded JSON, in place.
+func withoutProse(value any) any {
+	switch value := value.(type) {
+	case []any:
+		for _, item := range value {
+			withoutProse(item)
+		}
+	case map[string]any:
+		for _, key := range proseKeys {
+			delete(value, key)
+		}
+		for _, item := range value {
+			withoutProse(item)
+		}
+	}
+	return value
 }

@@ -165,7 +165,7 @@ func (p Plan) SumUp(runs []Run) *Result {
 		m := r.Variants[i].metric(p.File.Study.Primary)
 		if p.Precision.Wanted() && m >= 0 && !r.Variants[i].Metrics[m].Computed && p.precision().Enough(r.Variants[i].Metrics[m].ByRuns()) {
 			metric := &r.Variants[i].Metrics[m]
-			metric.Interval.Method = p.precision().Stopped(metric.ByRuns()).Method
+			metric.Interval = metric.Interval.With(p.precision().Stopped(metric.ByRuns()).How())
 		}
 	}
 	return r

@@ -6,6 +6,7 @@ import (
 	"math"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/stats"
 	"nines/sim/words"
 )
@@ -37,7 +38,7 @@ func (how intervals) sumUp(m experiments.Expression, runs []Run, i int) Metric {
 	metric.Exact = m.Unit().Repeats() && same(having)
 	switch {
 	case metric.Runs == 0:
-		metric.Interval = stats.Interval{Value: math.NaN(), Low: math.NaN(), High: math.NaN(), Method: "no run has a value"}
+		metric.Interval = stats.Interval{Value: math.NaN(), Low: math.NaN(), High: math.NaN()}.With(method.None(method.Data, "no run has a value"))
 	case m.Unit() == experiments.Recovery && m.Quantile() != 0.5: // a resample never reaches beyond the sample, but a tail does
 		metric.Interval = metric.pooled(having)
 	case how.bootstrap && !m.Unit().OfRuns() && metric.Runs <= bootstrapMax:
@@ -160,7 +161,7 @@ func (m Metric) Few() bool {
 func chance(affected, of int64, confidence float64) stats.Interval {
 	i := stats.Proportion(affected, of, confidence)
 	if affected > 0 && affected < affectedMin {
-		i.Method += fmt.Sprintf(", only %d of %s affected", affected, words.Count(of, "run"))
+		i = i.With(i.How().Detailed(fmt.Sprintf("only %d of %s affected", affected, words.Count(of, "run"))))
 	}
 	return i
 }

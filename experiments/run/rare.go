@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/platform/parallel"
+	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/stats"
 	"nines/sim"
 	"nines/sim/dist"
@@ -65,7 +66,7 @@ func (r *rarities) compute(m *Metric) {
 		m.Caveat = m.Expression.Text + " is counted, not computed: " + err.Error()
 	}
 	if m.Caveat != "" {
-		m.Interval.Method += "; " + m.Caveat
+		m.Interval = m.Interval.With(m.Interval.How().Noted(m.Caveat))
 	}
 }
 
@@ -86,7 +87,7 @@ func (r *rarities) replace(m *Metric, how *experiments.Rarity, system string) (e
 		whole = func(count float64) float64 { return float64(r.scenario.Window.Length()) / (parts * count) }
 	}
 	exact = stats.Round(exact)
-	i := stats.Interval{Value: exact, Low: exact, High: exact, Method: exactChain}
+	i := stats.Interval{Value: exact, Low: exact, High: exact}.With(method.Named(exactChain))
 	if how.Exact == nil {
 		if i, err = weights.Mean(m.confidence); err != nil {
 			return err

@@ -25,7 +25,7 @@ func (m *Metric) addResolutionError(s *experiments.Scenario) {
 		m.Exact, m.Interval.Low, m.Interval.High = false, m.Interval.Value, m.Interval.Value
 	}
 	m.Interval.Low, m.Interval.High = m.resolutionBounds(m.Interval.Low, m.Interval.High)
-	m.Interval.Method += fmt.Sprintf("; gathered as the runs went, to within %g%%", 100*experiments.Resolution)
+	m.Interval = m.Interval.With(m.Interval.How().Noted(fmt.Sprintf("gathered as the runs went, to within %g%%", 100*experiments.Resolution)))
 }
 
 // resolutionBounds returns what values between two may really be.

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/stats"
 	"nines/sim"
 	"nines/sim/words"
@@ -31,7 +31,7 @@ func (m *Metric) steady(s *experiments.Scenario, runs []Run) {
 		m.batched(s.Window, runs[0].Series[series])
 		if ranks >= 0 && m.beyond(runs[0].Series[ranks]) {
 			m.Interval.High = math.Inf(1)
-			m.Interval.Method += ", too few long ones for an upper end"
+			m.Interval = m.Interval.With(m.Interval.How().Qualified("too few long ones for an upper end"))
 		}
 		return
 	}
@@ -50,7 +50,7 @@ func (m *Metric) steady(s *experiments.Scenario, runs []Run) {
 		}
 	}
 	if lost > 0 {
-		m.Interval.Method += fmt.Sprintf(", no steady state found in %d of %s", lost, words.Count(followed, "run"))
+		m.Interval = m.Interval.With(m.Interval.How().Qualified(fmt.Sprintf("no steady state found in %d of %s", lost, words.Count(followed, "run"))))
 	}
 }
 
@@ -86,11 +86,11 @@ func (m *Metric) batched(w experiments.Window, samples []experiments.Sample) {
 	byRatio := m.Expression.Unit().Ratio() && !m.takes(experiments.ArgSpan)
 	switch {
 	case w.FindWarmup && len(samples) == 0:
-		m.spread(0, math.Inf(1), math.Inf(1), "no steady state found: no interval")
+		m.spread(0, math.Inf(1), math.Inf(1), method.None(method.Samples, "no steady state found: no interval"))
 		return
 	case !byRatio && !m.takes(experiments.ArgPercentile):
 	case len(samples) < 2:
-		m.spread(len(samples), math.Inf(1), math.Inf(1), fmt.Sprintf("a value in %d of %d batches: no interval", len(samples), w.Batches))
+		m.spread(len(samples), math.Inf(1), math.Inf(1), method.None(method.Samples, fmt.Sprintf("a value in %d of %d batches: no interval", len(samples), w.Batches)))
 	case byRatio:
 		m.ratio(samples)
 	default:
@@ -114,48 +114,52 @@ func (m *Metric) ratio(samples []experiments.Sample) {
 		nums[i], dens[i] = float64(sample.Num), float64(sample.Den)
 	}
 	i := stats.BatchRatio(nums, dens, len(samples), m.confidence)
-	m.spread(len(samples), i.Value-i.Low, i.High-i.Value, inOneRun(i.Method, len(samples)))
+	m.spread(len(samples), i.Value-i.Low, i.High-i.Value, inOneRun(i, "ratio of batches, jackknife of %d batches in 1 run, Student t"))
 }
 
 // sectioned estimates how far a percentile of the run may be off by those of
 // its batches (Asmussen and Glynn, Stochastic Simulation, 2007, section III.5).
 // Their mean is no percentile of the run: in a batch the extremes are rarer.
 func (m *Metric) sectioned(samples []experiments.Sample) {
-	const doubt = "may cover less"
 	values := make([]float64, len(samples))
 	for i, sample := range samples {
 		values[i] = float64(sample.Num)
 	}
 	i := stats.BatchMeans(values, len(values), m.confidence)
 	half := max(i.High-i.Value, i.Value-i.Low)
-	method := strings.Replace(inOneRun(i.Method, len(samples)), "batch means of ", "sectioning, ", 1)
-	if !strings.Contains(method, doubt) {
-		method += ", " + doubt
+	how := inOneRun(i, "sectioning, %d batches in 1 run, Student t")
+	if !how.MayCoverLess {
+		how = how.Doubted()
 	}
-	m.spread(len(samples), half, half, method)
+	m.spread(len(samples), half, half, how)
 }
 
 // spread puts an interval around the value of the run, which is then one of
 // many that the run might have had.
-func (m *Metric) spread(batches int, below, above float64, method string) {
+func (m *Metric) spread(batches int, below, above float64, how method.Method) {
 	value := m.Interval.Value
 	m.Exact = false
-	m.Interval = stats.Interval{Value: value, Low: value - below, High: value + above, N: int64(batches), Method: method}
+	m.Interval = stats.Interval{Value: value, Low: value - below, High: value + above, N: int64(batches)}.With(how)
 	m.Interval = possible(m.Interval, m.Expression.Unit())
 }
 
-// inOneRun says what the samples of a method are: each is a batch.
-func inOneRun(method string, batches int) string {
-	return strings.NewReplacer(
-		fmt.Sprintf(", %d of 1,", batches), fmt.Sprintf(" of %d batches in 1 run,", batches),
-		fmt.Sprintf("in %d runs", batches), fmt.Sprintf("in %d batches of 1 run", batches),
-	).Replace(method)
+// inOneRun returns the method of an interval whose samples are the batches of one run. The format
+// of its name takes their number.
+func inOneRun(i stats.Interval, format string) method.Method {
+	how := i.How()
+	switch how.Lacks {
+	case "":
+		how.Name = fmt.Sprintf(format, i.N)
+	case method.Variation:
+		how.Name = fmt.Sprintf("batches as runs, no variation in %d batches of 1 run", i.N)
+	}
+	return how
 }
 
 // afterWarmup says how long the warm-up was that was found and left out.
 func (m *Metric) afterWarmup(w experiments.Window, warmup time.Duration) {
-	m.Interval.Method = "warm-up of " + sim.FormatDuration(warmup) + " dropped by MSER-5, " + m.Interval.Method
+	m.Interval = m.Interval.With(m.Interval.How().After("warm-up of " + sim.FormatDuration(warmup) + " dropped by MSER-5"))
 	if warmupsMin*warmup > w.Length() {
-		m.Interval.Method += fmt.Sprintf(", run shorter than %d warm-ups, may cover less", warmupsMin)
+		m.Interval = m.Interval.With(m.Interval.How().Qualified(fmt.Sprintf("run shorter than %d warm-ups", warmupsMin)).Doubted())
 	}
 }

@@ -163,7 +163,7 @@ func (v *Variant) sumUp(runs []Run, how intervals, rare rarities) {
 		metric := how.sumUp(m, runs, i)
 		metric.steady(v.Scenario, runs)
 		if m.DemandBiased(v.Scenario) {
-			metric.Interval.Method += ", " + DemandBiased
+			metric.Interval = metric.Interval.With(metric.Interval.How().Qualified(DemandBiased))
 		}
 		rare.compute(&metric)
 		metric.addResolutionError(v.Scenario)

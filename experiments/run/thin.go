@@ -16,11 +16,11 @@ const contactsMin = 5
 // remark adds what must be known of the i-th measure.
 func (m *Metric) remark(s *experiments.Scenario, runs []Run, i int) {
 	if remark := m.Expression.Remark(s); remark != "" {
-		m.Interval.Method += "; " + remark
+		m.Interval = m.Interval.With(m.Interval.How().Noted(remark))
 	}
 	if m.thin(s, runs, i) {
 		m.Thin = fmt.Sprintf(thinLoad, m.Expression.Args["load"])
-		m.Interval.Method += "; " + m.Thin
+		m.Interval = m.Interval.With(m.Interval.How().Noted(m.Thin))
 	}
 }
 

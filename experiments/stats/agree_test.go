@@ -35,7 +35,7 @@ func TestIgnoranceIsUndecided(t *testing.T) {
 		"no exposure":       Rate(0, 0, 0.95),
 		"no failure":        MTBF(0, 1e6, 0.95),
 		"one contributor":   RatioOfSums(make([]float64, 20), append(make([]float64, 19), 1), 0.95),
-		"unbounded":         unknown(1, 100, "nothing is known"),
+		"unbounded":         unknown(1, 100, noData("nothing is known")),
 	} {
 		if got := Agree(i, 1, 0.1); got != Undecided {
 			t.Errorf("%s: %v", name, got)

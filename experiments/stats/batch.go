@@ -48,8 +48,7 @@ func BatchRatio(numerators, denominators []float64, batches int, confidence floa
 
 // byBatch says that the replications of a method are batches.
 func byBatch(i Interval) Interval {
-	i.Method = "batches as runs, " + i.Method
-	return i
+	return i.With(i.How().After("batches as runs"))
 }
 
 // batchLength is how many values make one of so many batches.
@@ -62,7 +61,7 @@ func batchLength(values, batches int) int {
 
 // unfilled is the estimate when there are fewer values than batches.
 func unfilled(value float64, values, batches int) Interval {
-	return unknown(value, int64(values), fmt.Sprintf("%d values do not fill %d batches: %s", values, batches, noInterval))
+	return unknown(value, int64(values), noInterval(fmt.Sprintf("%d values do not fill %d batches", values, batches)))
 }
 
 // batchMeans averages a series by batches, at its end if it does not divide.
@@ -88,10 +87,10 @@ func batched(e estimate, parts []float64, length int, confidence float64, method
 	}
 	i := e.studentized(confidence, method)
 	if suspect {
-		i.Method += fmt.Sprintf(", widened for a correlation of %s", short(lean))
+		i = i.With(i.How().Qualified(fmt.Sprintf("widened for a correlation of %s", short(lean))))
 	}
 	if !i.Doubtful() {
-		i.Method += ", batches may depend on each other, " + mayCoverLess
+		i = i.warned("batches may depend on each other")
 	}
 	return i
 }

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"nines/experiments/internal/verdicts/method"
 	"nines/sim"
 	"nines/sim/dist"
 	"nines/sim/words"
@@ -35,9 +36,9 @@ func (b Bootstrap) Estimate(n int64, statistic func(rows []int64) float64, confi
 	b.Resamples = cmp.Or(b.Resamples, usualResamples)
 	switch {
 	case n == 0:
-		return unknown(math.NaN(), 0, "no replications")
+		return unknown(math.NaN(), 0, noData("no replications"))
 	case n == 1:
-		return unknown(statistic([]int64{0}), 1, "one replication: "+noInterval)
+		return unknown(statistic([]int64{0}), 1, noInterval("one replication"))
 	}
 	value := statistic(upTo(n, -1))
 	replicates := b.replicates(n, statistic)
@@ -47,7 +48,7 @@ func (b Bootstrap) Estimate(n int64, statistic func(rows []int64) float64, confi
 	skew := leaning(n, statistic)
 	bias, acceleration := biasOf(replicates, value), accelerationOf(n, skew)
 	reach := studentT(confidence, n-1) * math.Sqrt(float64(n)/float64(n-1))
-	i := Interval{Value: value, N: n, Method: b.method(int64(len(replicates)))}
+	i := Interval{Value: value, N: n}.With(method.Named(b.method(int64(len(replicates)))))
 	i.Low = min(value, ranked(replicates, bias, acceleration, -reach))
 	i.High = max(value, ranked(replicates, bias, acceleration, reach))
 	return i.doubted(skew, n, few)

@@ -3,26 +3,16 @@ package stats
 import (
 	"math"
 	"slices"
-	"strings"
 
+	"nines/experiments/internal/verdicts/method"
 	"nines/sim/dist"
-	"nines/sim/words"
 )
-
-// mayCoverLess ends the method of an interval that is known, by the coverage
-// test, to hold the truth more than a point less often than it says.
-const mayCoverLess = "may cover less"
 
 // Doubtful reports whether the method itself says that the interval promises
 // too much, or promises nothing: few or skewed samples, correlated batches,
 // runs that did not vary, no interval at all. Figures and tables mark it.
 func (i Interval) Doubtful() bool {
-	for _, sign := range []string{mayCoverLess, noVariation, noInterval} {
-		if strings.Contains(i.Method, sign) {
-			return true
-		}
-	}
-	return math.IsInf(i.Low, -1) && math.IsInf(i.High, 1)
+	return i.How().Doubtful() || math.IsInf(i.Low, -1) && math.IsInf(i.High, 1)
 }
 
 const (
@@ -74,11 +64,11 @@ func looksSkewed(skew float64, n int64) bool { return isSkewed(2*skew, n) }
 // studentized puts an interval around an estimate. It is Student's, unless the
 // parts are skewed. Then it is the skewness-adjusted one, which gets most of the
 // loss back; what is left of it the method admits.
-func (e estimate) studentized(confidence float64, method string) Interval {
+func (e estimate) studentized(confidence float64, name string) Interval {
 	if e.n < adjustable || !isSkewed(e.skew, e.n) {
-		return e.symmetric(confidence, method)
+		return e.symmetric(confidence, name)
 	}
-	i := student(e.value, e.variance, e.n, confidence, method+", adjusted for skewness, "+mayCoverLess)
+	i := student(e.value, e.variance, e.n, confidence, name).warned("adjusted for skewness")
 	return adjusted(i, math.Sqrt(e.variance), e.skew, studentT(confidence, e.n-1))
 }
 
@@ -92,24 +82,26 @@ func (i Interval) Positive() Interval {
 		return i
 	}
 	i.Low, i.High = float64(i.Value*dist.Exp(-half)), float64(i.Value*dist.Exp(half))
-	i.Method += ", log scale"
-	return i
+	return i.With(i.How().Qualified("log scale"))
 }
 
 // symmetric is Student's interval in any case, with its caveat. Differences keep
 // to it: two designs that do not differ have even differences, however skewed
 // the designs are, and the interval fits Student's test.
-func (e estimate) symmetric(confidence float64, method string) Interval {
-	return student(e.value, e.variance, e.n, confidence, method).doubted(e.skew, e.n, telling)
+func (e estimate) symmetric(confidence float64, name string) Interval {
+	return student(e.value, e.variance, e.n, confidence, name).doubted(e.skew, e.n, telling)
 }
+
+// warned says why the interval may cover less than it promises.
+func (i Interval) warned(reason string) Interval { return i.With(i.How().Detailed(reason).Doubted()) }
 
 // doubted adds the caveat of too few samples, or of ones that look skewed.
 func (i Interval) doubted(skew float64, n, enough int64) Interval {
 	switch {
 	case n < enough:
-		i.Method += ", few samples, " + mayCoverLess
+		i = i.warned("few samples")
 	case looksSkewed(skew, n):
-		i.Method += ", skewed, " + mayCoverLess
+		i = i.warned("skewed")
 	}
 	return i
 }
@@ -119,7 +111,7 @@ func (i Interval) doubted(skew float64, n, enough int64) Interval {
 func (i Interval) between(designs ...estimate) Interval {
 	isSkew := func(e estimate) bool { return looksSkewed(e.skew, e.n) }
 	if !i.Doubtful() && slices.ContainsFunc(designs, isSkew) {
-		i.Method += ", skewed designs, " + mayCoverLess
+		i = i.warned("skewed designs")
 	}
 	return i
 }
@@ -149,28 +141,11 @@ func cubeRoot(x float64) float64 {
 // each method once. That some did not vary, or are none, is to be seen; that
 // some promise too much is said. What stands behind a semicolon is no method,
 // but what else the numbers depend on: it is said once, at the end.
+// It knows the texts of release 1.0.0, and shortens no others.
 func Methods(all []string) string {
-	var different, notes []string
-	caveat := ""
-	for _, method := range all {
-		method, note, _ := strings.Cut(method, "; ")
-		if note != "" && !slices.Contains(notes, note) {
-			notes = append(notes, note)
-		}
-		if strings.Contains(method, noVariation) || strings.Contains(method, noInterval) || strings.HasPrefix(method, "no") { // no failure, nothing to divide by
-			continue
-		}
-		if strings.Contains(method, mayCoverLess) {
-			caveat = " (some may cover less)"
-		}
-		for _, remark := range []string{", few samples", ", few ended", ", inverted", ", relative error", ", no failure", ", only", ", skewed", ", adjusted for skewness", ", batches may", ", none in", ", all of"} {
-			method, _, _ = strings.Cut(method, remark)
-		}
-		different = words.Once(different, method)
+	methods := make([]method.Method, len(all))
+	for i, text := range all {
+		methods[i] = method.FromText(text)
 	}
-	text := strings.Join(different, " or ") + caveat
-	if len(notes) > 0 {
-		text += "; " + strings.Join(notes, " or ")
-	}
-	return text
+	return method.Caption(methods)
 }

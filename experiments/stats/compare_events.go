@@ -4,6 +4,8 @@ import (
 	"math"
 	"slices"
 	"sort"
+
+	"nines/experiments/internal/verdicts/method"
 )
 
 // Exposed is how often something happened while one waited for it.
@@ -25,7 +27,7 @@ func RatioOfMTBF(first, second Exposed, confidence float64) Comparison {
 	c := Comparison{VarianceRatio: 1, isUnpaired: true}
 	events := first.Events + second.Events
 	if events == 0 || !(first.Exposure > 0 && second.Exposure > 0) {
-		c.Difference = unknown(math.NaN(), events, "nothing happened: "+noInterval).Within(0, math.Inf(1))
+		c.Difference = unknown(math.NaN(), events, noInterval("nothing happened")).Within(0, math.Inf(1))
 		return c.judged(math.NaN(), confidence)
 	}
 	share := Proportion(first.Events, events, confidence)
@@ -33,8 +35,7 @@ func RatioOfMTBF(first, second Exposed, confidence float64) Comparison {
 	quotient := func(share float64) float64 { return float64(longer*share) / (1 - share) }
 	c.Difference = Interval{
 		Value: quotient(share.Value), Low: quotient(share.Low), High: quotient(share.High), N: events,
-		Method: "ratio, unpaired, binomial, " + conservative,
-	}
+	}.With(method.Named("ratio, unpaired, binomial, " + conservative))
 	even := first.Exposure / (first.Exposure + second.Exposure)
 	fewer := binomialShare(first.Events, events, even)
 	more := 1.0
@@ -55,7 +56,7 @@ func Medians(first, second *Survival, confidence float64) Comparison {
 	a, b := first.Quantile(0.5, confidence), second.Quantile(0.5, confidence)
 	n := first.N + second.N
 	if math.IsNaN(a.Value) || math.IsNaN(b.Value) || math.IsInf(a.Value, 1) || math.IsInf(b.Value, 1) {
-		c.Difference = unknown(math.NaN(), n, "a median was not reached: "+noInterval)
+		c.Difference = unknown(math.NaN(), n, noInterval("a median was not reached"))
 		return c
 	}
 	if first.clustered() || second.clustered() {
@@ -64,10 +65,9 @@ func Medians(first, second *Survival, confidence float64) Comparison {
 	value := b.Value - a.Value
 	c.Difference = Interval{
 		Value: value, Low: value - aslant(b.Value-b.Low, a.High-a.Value), High: value + aslant(b.High-b.Value, a.Value-a.Low), N: n,
-		Method: "medians, unpaired, Kaplan-Meier, " + conservative,
-	}
+	}.With(method.Named("medians, unpaired, Kaplan-Meier, " + conservative))
 	if a.Doubtful() || b.Doubtful() {
-		c.Difference.Method += ", few ended, " + mayCoverLess
+		c.Difference = c.Difference.warned("few ended")
 	}
 	return c
 }
@@ -77,7 +77,7 @@ func Medians(first, second *Survival, confidence float64) Comparison {
 func Quantiles(first, second *Survival, share, confidence float64) Comparison {
 	c := Apart(first.Quantile(share, confidence), second.Quantile(share, confidence), confidence)
 	if !math.IsNaN(c.Difference.Value) {
-		c.Difference.Method = "percentiles, unpaired, Kaplan-Meier, " + mayCoverLess
+		c.Difference = c.Difference.With(method.Named("percentiles, unpaired, Kaplan-Meier").Doubted())
 	}
 	return c
 }

@@ -80,7 +80,7 @@ func Rare(samples []float64, confidence float64) RareEvent {
 		Size:        Mean(affected, confidence),
 	}
 	if n < 5 {
-		e.Size = unknown(e.Size.Value, n, fmt.Sprintf("only %d of %d runs affected: "+noInterval, n, len(samples)))
+		e.Size = unknown(e.Size.Value, n, noInterval(fmt.Sprintf("only %d of %d runs affected", n, len(samples))))
 	}
 	return e
 }
@@ -94,11 +94,11 @@ func Steady(series []float64, batches int, confidence float64) Interval {
 	cut, ok := MSER5(series)
 	i := BatchMeans(series[cut:], batches, confidence)
 	if !ok {
-		return unknown(i.Value, i.N, fmt.Sprintf("no steady state found in %d values: %s", len(series), noInterval))
+		return unknown(i.Value, i.N, noInterval(fmt.Sprintf("no steady state found in %d values", len(series))))
 	}
-	i.Method = fmt.Sprintf("warm-up of %d of %d dropped by MSER-5, %s", cut, len(series), i.Method)
+	i = i.With(i.How().After(fmt.Sprintf("warm-up of %d of %d dropped by MSER-5", cut, len(series))))
 	if warmupsMin*cut > len(series) {
-		i.Method += fmt.Sprintf(", run shorter than %d warm-ups, %s", warmupsMin, mayCoverLess)
+		i = i.With(i.How().Qualified(fmt.Sprintf("run shorter than %d warm-ups", warmupsMin)).Doubted())
 	}
 	return i
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"nines/experiments/internal/verdicts/method"
 	"nines/sim"
 	"nines/sim/dist"
 )
@@ -300,10 +301,10 @@ func steadyMean(series []float64, batches int) Interval {
 	cut, ok := MSER5(series)
 	i := BatchMeans(series[cut:], batches, 0.95)
 	if !ok {
-		return unknown(i.Value, i.N, noInterval)
+		return unknown(i.Value, i.N, method.None(method.Samples, "no interval"))
 	}
 	if 10*cut > len(series) {
-		i.Method += ", run shorter than 10 warm-ups, " + mayCoverLess
+		i = i.warned("run shorter than 10 warm-ups")
 	}
 	return i
 }

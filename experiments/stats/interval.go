@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"math"
 	"strconv"
+
+	"nines/experiments/internal/verdicts/method"
 )
 
 // Confidence is the usual level: of a hundred intervals, ninety-five hold the
@@ -20,11 +22,28 @@ type Interval struct {
 	High   float64 // upper end, at least Value
 	N      int64   // independent samples behind it: replications, or the events of a rate
 	Method string  // how the ends were found, or why they say little
+
+	how method.Method // what Method says, as data
+}
+
+// How returns what Method says, as data for the tables and figures of nines. If a program has set
+// Method itself, that text is read as release 1.0.0 read it.
+func (i Interval) How() method.Method {
+	if i.how.String() != i.Method {
+		return method.FromText(i.Method)
+	}
+	return i.how
+}
+
+// With returns the interval with another method.
+func (i Interval) With(how method.Method) Interval {
+	i.how, i.Method = how, how.String()
+	return i
 }
 
 // unknown is an estimate without an interval.
-func unknown(value float64, n int64, method string) Interval {
-	return Interval{Value: value, Low: math.Inf(-1), High: math.Inf(1), N: n, Method: method}
+func unknown(value float64, n int64, why method.Method) Interval {
+	return Interval{Value: value, Low: math.Inf(-1), High: math.Inf(1), N: n}.With(why)
 }
 
 // Within returns the interval cut to what is possible at all: a yield lies

@@ -4,7 +4,8 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
+
+	"nines/experiments/internal/verdicts/method"
 )
 
 // Comparison sets two designs side by side that met the same weather: sample i
@@ -36,7 +37,7 @@ func (c Comparison) PairingHelped() bool { return c.VarianceRatio > 1 }
 
 // Unvaried reports whether the difference is the same in all runs, so that only
 // its sign was tested.
-func (c Comparison) Unvaried() bool { return strings.Contains(c.Difference.Method, noVariation) }
+func (c Comparison) Unvaried() bool { return c.Difference.How().Lacks == method.Variation }
 
 // String prints the difference, or "~" if it is not significant, and what
 // pairing was worth.
@@ -73,7 +74,7 @@ func Paired(first, second []float64, confidence float64) Comparison {
 		return c.unvaried(differences[0], n, McNemar(0, n), "sign test", confidence)
 	}
 	c.Difference = meanBy(estimate.symmetric, differences, confidence).between(sampleMean(first), sampleMean(second))
-	c.Difference.Method = "paired differences, " + c.Difference.Method
+	c.Difference = c.Difference.With(c.Difference.How().After("paired differences"))
 	return c.tested(sampleMean(differences).variance, confidence)
 }
 
@@ -93,7 +94,7 @@ func PairedRatios(first, second Share, confidence float64) Comparison {
 	value, n := after.Value-before.Value, after.N
 	for _, side := range []Interval{before, after} {
 		if math.IsInf(side.Low, -1) {
-			c.Difference = unknown(value, n, side.Method)
+			c.Difference = unknown(value, n, side.How())
 			return c.judged(math.NaN(), confidence)
 		}
 	}
@@ -134,7 +135,7 @@ func offered(first, second []float64) (runs int64) {
 // nothing tells how far others might lie, so that there is no interval, and its
 // probability p comes from an exact test of its sign alone.
 func (c Comparison) unvaried(value float64, n int64, p float64, test string, confidence float64) Comparison {
-	c.Difference = unknown(value, n, fmt.Sprintf(noVariation+" in %d runs, %s", n, test))
+	c.Difference = unknown(value, n, noVariation(n).Qualified(test))
 	if value == 0 {
 		p = 1
 	}

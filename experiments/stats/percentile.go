@@ -39,17 +39,17 @@ func Percentile(runs [][]Bucket, share, confidence float64) Interval {
 	}
 	_, without := ratio(below, whole, confidence)
 	if without == nil {
-		return unknown(value, int64(len(runs)), "too few values: "+noInterval)
+		return unknown(value, int64(len(runs)), noInterval("too few values"))
 	}
 	shares := jackknife(share, without).studentized(confidence, "pooled percentile, jackknife")
-	i := Interval{Value: value, High: math.Inf(1), N: shares.N, Method: shares.Method}
+	i := Interval{Value: value, High: math.Inf(1), N: shares.N}.With(shares.How())
 	if Round(shares.Low*total) > 0 {
 		i.Low = at(shares.Low)
 	}
 	if Round((1-shares.High)*total) >= 1 {
 		i.High = at(shares.High)
 	} else {
-		i.Method += ", too few long ones for an upper end"
+		i = i.With(i.How().Qualified("too few long ones for an upper end"))
 	}
 	return i
 }

@@ -70,6 +70,5 @@ func (p Precision) Next(i Interval, limit int64) int64 {
 // Stopped marks the interval of a study that stopped as soon as it was narrow
 // enough.
 func (p Precision) Stopped(i Interval) Interval {
-	i.Method += fmt.Sprintf(", stopped at %d when narrow enough, %s", i.N, mayCoverLess)
-	return i
+	return i.With(i.How().Qualified(fmt.Sprintf("stopped at %d when narrow enough", i.N)).Doubted())
 }

@@ -3,6 +3,8 @@ package stats
 import (
 	"fmt"
 	"math"
+
+	"nines/experiments/internal/verdicts/method"
 )
 
 // conservative marks an interval that covers at least as often as it says, and
@@ -21,10 +23,10 @@ func Proportion(having, of int64, confidence float64) Interval {
 		panic(fmt.Sprintf("stats: %d of %d is no proportion", having, of))
 	}
 	if of == 0 {
-		return unknown(math.NaN(), 0, "no replications").Within(0, 1)
+		return unknown(math.NaN(), 0, noData("no replications")).Within(0, 1)
 	}
 	k, n, tail := float64(having), float64(of), (1-confidence)/2
-	i := Interval{Value: k / n, Low: 0, High: 1, N: of, Method: "Clopper-Pearson, " + conservative}
+	i := Interval{Value: k / n, Low: 0, High: 1, N: of}.With(method.Named("Clopper-Pearson, " + conservative))
 	if having > 0 {
 		i.Low = beta(tail, k, n-k+1)
 	}
@@ -33,9 +35,9 @@ func Proportion(having, of int64, confidence float64) Interval {
 	}
 	switch having {
 	case 0:
-		i.Method += fmt.Sprintf(", none in %d: one-sided at most %s", of, Nine(AtMost(0, of, confidence)))
+		i = i.With(i.How().Detailed(fmt.Sprintf("none in %d: one-sided at most %s", of, Nine(AtMost(0, of, confidence)))))
 	case of:
-		i.Method += fmt.Sprintf(", all of %d: one-sided at least %s", of, Nine(1-AtMost(0, of, confidence)))
+		i = i.With(i.How().Detailed(fmt.Sprintf("all of %d: one-sided at least %s", of, Nine(1-AtMost(0, of, confidence)))))
 	}
 	return i
 }

@@ -3,6 +3,8 @@ package stats
 import (
 	"fmt"
 	"math"
+
+	"nines/experiments/internal/verdicts/method"
 )
 
 // Rate estimates how often events happen from their number during an exposure
@@ -16,15 +18,14 @@ func Rate(events int64, exposure, confidence float64) Interval {
 		panic(fmt.Sprintf("stats: %d events in an exposure of %v", events, exposure))
 	}
 	if exposure == 0 {
-		return unknown(math.NaN(), events, "no exposure").Within(0, math.Inf(1))
+		return unknown(math.NaN(), events, noData("no exposure")).Within(0, math.Inf(1))
 	}
 	tail := (1 - confidence) / 2
 	i := Interval{
-		Value:  float64(events) / exposure,
-		High:   chiSquare(1-tail, 2*events+2) / 2 / exposure,
-		N:      events,
-		Method: "chi-square, " + conservative,
-	}
+		Value: float64(events) / exposure,
+		High:  chiSquare(1-tail, 2*events+2) / 2 / exposure,
+		N:     events,
+	}.With(method.Named("chi-square, " + conservative))
 	if events > 0 {
 		i.Low = chiSquare(tail, 2*events) / 2 / exposure
 	}
@@ -36,9 +37,9 @@ func Rate(events int64, exposure, confidence float64) Interval {
 // only.
 func MTBF(failures int64, exposure, confidence float64) Interval {
 	rate := Rate(failures, exposure, confidence)
-	i := Interval{Value: inverse(rate.Value), Low: inverse(rate.High), High: inverse(rate.Low), N: failures, Method: rate.Method}
+	i := Interval{Value: inverse(rate.Value), Low: inverse(rate.High), High: inverse(rate.Low), N: failures}.With(rate.How())
 	if failures == 0 {
-		i.Method += ", no failure: a lower end only"
+		i = i.With(i.How().Detailed("no failure: a lower end only"))
 	}
 	return i
 }

@@ -32,13 +32,13 @@ func ratio(numerators, denominators []float64, confidence float64) (i Interval, 
 	}
 	switch {
 	case n == 0:
-		return unknown(math.NaN(), 0, "no replications"), nil
+		return unknown(math.NaN(), 0, noData("no replications")), nil
 	case below == 0:
-		return unknown(math.NaN(), n, "nothing to divide by"), nil
+		return unknown(math.NaN(), n, noData("nothing to divide by")), nil
 	case n == 1:
-		return unknown(above/below, 1, "one replication: "+noInterval), nil
+		return unknown(above/below, 1, noInterval("one replication")), nil
 	case contributing == 1:
-		return unknown(above/below, n, "one replication holds all: "+noInterval), nil
+		return unknown(above/below, n, noInterval("one replication holds all")), nil
 	}
 	without = make([]float64, n)
 	for i := range without {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sort"
 
+	"nines/experiments/internal/verdicts/method"
 	"nines/sim/dist"
 )
 
@@ -100,21 +101,23 @@ func (s *Survival) Ended() int64 { return s.N - s.Censored }
 func (s *Survival) At(time, confidence float64) Interval {
 	demand(confidence)
 	if s.N == 0 {
-		return unknown(math.NaN(), 0, "nothing was observed").Within(0, 1)
+		return unknown(math.NaN(), 0, noData("nothing was observed")).Within(0, 1)
 	}
 	i := Interval{Value: 1, High: 1, N: s.N}
 	step, found := s.step(time)
+	how := "log-log"
 	switch {
 	case !found:
-		i.Low, i.Method = 1-AtMost(0, max(s.atRisk(time), 1), confidence), s.method("none ended by then")
+		i.Low, how = 1-AtMost(0, max(s.atRisk(time), 1), confidence), "none ended by then"
 	case step.Survival == 0:
-		i.Value, i.High, i.Method = 0, AtMost(0, step.AtRisk, confidence), s.method("none left by then")
+		i.Value, i.High, how = 0, AtMost(0, step.AtRisk, confidence), "none left by then"
 	default:
-		i.Value, i.Method = step.Survival, s.method("log-log")
+		i.Value = step.Survival
 		i.Low, i.High = step.logLog(confidence)
 	}
+	i = i.With(s.counted(method.Named(how)))
 	if step.sofar < few || s.atRisk(time) < few {
-		i.Method += ", few ended or left by then, " + mayCoverLess
+		i = i.warned("few ended or left by then")
 	}
 	if longest := s.longest(); longest.Censored && time > longest.Span {
 		i.Low = 0
@@ -154,12 +157,12 @@ func (s *Survival) Quantile(share, confidence float64) Interval {
 		panic(fmt.Sprintf("stats: the %v quantile of %d lifetimes", share, s.N))
 	}
 	if s.N == 0 {
-		return unknown(math.NaN(), 0, "nothing was observed").Within(0, math.Inf(1))
+		return unknown(math.NaN(), 0, noData("nothing was observed")).Within(0, math.Inf(1))
 	}
 	left := Round(1 - share)
-	i := Interval{Value: math.Inf(1), Low: math.Inf(1), High: math.Inf(1), N: s.N, Method: s.method("log-log, inverted")}
+	i := Interval{Value: math.Inf(1), Low: math.Inf(1), High: math.Inf(1), N: s.N}.With(s.counted(method.Named("log-log").Detailed("inverted")))
 	if s.Ended() < few {
-		i.Method += ", few ended, " + mayCoverLess
+		i = i.warned("few ended")
 	}
 	if s.At(0, confidence).Low <= left {
 		i.Low = 0
@@ -248,7 +251,7 @@ func (s *Survival) longest() (l Lifetime) {
 	return l
 }
 
-// method names an interval and what it rests on.
-func (s *Survival) method(how string) string {
-	return fmt.Sprintf("Kaplan-Meier, %s, %d ended, %d censored", how, s.Ended(), s.Censored)
+// counted completes the method of an interval with what it rests on.
+func (s *Survival) counted(how method.Method) method.Method {
+	return how.After("Kaplan-Meier").Qualified(fmt.Sprintf("%d ended, %d censored", s.Ended(), s.Censored))
 }

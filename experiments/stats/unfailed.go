@@ -7,8 +7,5 @@ import "nines/sim/words"
 // run is unavailable for more than its whole, the mean is at most that. The
 // bound is loose, and nothing tighter is known.
 func Unfailed(n int64, confidence float64) Interval {
-	return Interval{
-		High: AtMost(0, n, confidence), N: n,
-		Method: "no failure in " + words.Count(n, "run") + ": at most 3/n",
-	}
+	return Interval{High: AtMost(0, n, confidence), N: n}.With(noData("no failure in " + words.Count(n, "run") + ": at most 3/n"))
 }

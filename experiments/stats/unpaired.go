@@ -64,7 +64,7 @@ func welch(a, b estimate, confidence float64, method string) Comparison {
 	value, variance, n := b.value-a.value, a.variance+b.variance, a.n+b.n
 	switch {
 	case math.IsNaN(variance) || math.IsInf(variance, 0):
-		c.Difference = unknown(value, n, fmt.Sprintf("replications: %d and %d: "+noInterval, a.n, b.n))
+		c.Difference = unknown(value, n, noInterval(fmt.Sprintf("replications: %d and %d", a.n, b.n)))
 		return c.judged(math.NaN(), confidence)
 	case variance == 0:
 		return c.unvaried(value, n, Fisher(a.n, a.n, 0, b.n), "Fisher", confidence)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 
+	"nines/experiments/internal/verdicts/method"
 	"nines/sim/dist"
 )
 
@@ -48,12 +49,12 @@ func (w Weights) Mean(confidence float64) (Interval, error) {
 	}
 	// Weights lean to the right, so the interval is taken on a log scale.
 	mean, factor := w.sum/float64(w.n), dist.Exp(float64(studentT(confidence, w.n-1)*w.RelativeError()))
-	method := fmt.Sprintf("importance sampling, relative error %.2g%%, effective sample size %.0f, largest weight %.2g%%",
-		100*w.RelativeError(), w.effective(), 100*largest)
+	how := method.Named("importance sampling").Detailed(fmt.Sprintf("relative error %.2g%%, effective sample size %.0f, largest weight %.2g%%",
+		100*w.RelativeError(), w.effective(), 100*largest))
 	if largest > weightMax/5 {
-		method += ", " + mayCoverLess
+		how = how.Doubted()
 	}
-	return Interval{Value: mean, Low: mean / factor, High: float64(mean * factor), N: w.n, Method: method}, nil
+	return Interval{Value: mean, Low: mean / factor, High: float64(mean * factor), N: w.n}.With(how), nil
 }
 
 // Apart compares two independent estimates of which only the intervals are known, second
@@ -65,9 +66,9 @@ func Apart(first, second Interval, confidence float64) Comparison {
 	below := both(second.Value-second.Low, first.High-first.Value)
 	above := both(second.High-second.Value, first.Value-first.Low)
 	c := Comparison{VarianceRatio: 1, isUnpaired: true}
-	c.Difference = Interval{Value: value, Low: value - below, High: value + above, N: first.N + second.N, Method: "from the intervals of computed values"}
+	c.Difference = Interval{Value: value, Low: value - below, High: value + above, N: first.N + second.N}.With(method.Named("from the intervals of computed values"))
 	if math.IsNaN(below + above) {
-		c.Difference = unknown(math.NaN(), c.Difference.N, noInterval)
+		c.Difference = unknown(math.NaN(), c.Difference.N, method.None(method.Samples, "no interval"))
 		return c.judged(math.NaN(), confidence)
 	}
 	if value == 0 {
