@@ -36,7 +36,7 @@ func (a *app) completeSubject(_ *cobra.Command, args []string, word string) ([]c
 	}
 	kinds := make(map[string][]string)
 	for _, s := range a.catalog().Subjects() {
-		kinds[s.Name] = words.Once(kinds[s.Name], s.Kind)
+		kinds[s.Name] = words.Once(kinds[s.Name], s.What())
 	}
 	var names []cobra.Completion
 	for name, of := range kinds {

@@ -74,7 +74,7 @@ func (a *app) explain(name string, c *choice) error {
 		return a.explainElse(name, c)
 	}
 	if c.isMade() {
-		return misused("--variant, --point and --replication choose runs of a results folder, and %s is %s", name, words.A(found[0].Kind))
+		return misused("--variant, --point and --replication choose runs of a results folder, and %s is %s", name, words.A(found[0].What()))
 	}
 	p := a.page()
 	p.Verbose = c.verbose
@@ -85,7 +85,7 @@ func (a *app) explain(name string, c *choice) error {
 // yieldsToFiles tells whether a subject is younger than some files and folders of its name.
 // A project may well have a folder postgres that holds no results.
 func yieldsToFiles(s present.Subject) bool {
-	if s.Kind == "product" || strings.HasPrefix(s.Kind, "synonym") {
+	if s.Kind == "product" || s.Kind == "synonym" {
 		return !isFolder(s.Name) || isThere(filepath.Join(s.Name, "manifest.json"))
 	}
 	return s.Kind == "part" && (s.Name == "question" || s.Name == "tour" || s.Name == "challenge")

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"errors"
-	"strings"
 
 	"nines/experiments"
 	"nines/experiments/results"
@@ -30,9 +29,8 @@ func (a *app) explainFolder(dir string, c *choice) error {
 		if err := p.Stored(stored, c.verbose); err != nil {
 			return err
 		}
-		why, _, _ := strings.Cut(large.Error(), "\n")
 		p.WriteString(stories.String())
-		p.Paragraphs("A story is left out, because it needs every operation of its run: " + why + ".")
+		p.Paragraphs("A story is left out, because it needs every operation of its run: " + large.why + ".")
 		return p.Print()
 	}
 	if err != nil {

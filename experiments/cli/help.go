@@ -2,13 +2,12 @@ package cli
 
 import (
 	"cmp"
-	"strings"
-
-	"nines/experiments/internal/present"
 
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"nines/experiments/internal/present"
 )
 
 // help tells how a command is used, as wide as the terminal is.
@@ -80,7 +79,7 @@ func flagRow(f *pflag.Flag) table.Row {
 	if value != "" {
 		typed += " " + value
 	}
-	if f.DefValue != "" && f.DefValue != "false" && !strings.Contains(words, "(default") {
+	if f.DefValue != "" && f.DefValue != "false" {
 		words += " (default: " + f.DefValue + ")"
 	}
 	return table.Row{typed, words}

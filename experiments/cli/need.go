@@ -6,6 +6,7 @@ import (
 	"math"
 	"runtime"
 	"strconv"
+	"strings"
 
 	"nines/experiments"
 	"nines/experiments/run"
@@ -104,23 +105,25 @@ func (n memoryNeed) fitting(most int64) int64 {
 	return 1
 }
 
-// refusal says what would fit.
-func (n memoryNeed) refusal() error {
+// refusal is the error for runs that do not fit.
+func (n memoryNeed) refusal() error { return misused("%s", strings.Join(n.shortage(), "\n")) }
+
+// shortage says in a few clauses how much memory is missing, and what would fit.
+func (n memoryNeed) shortage() []string {
 	s := n.largest
-	text := fmt.Sprintf("even one run at a time needs about %s of memory, and there are %s", inBytes(n.peak(1)), inBytes(memory()))
+	clauses := []string{fmt.Sprintf("even one run at a time needs about %s of memory, and there are %s", inBytes(n.peak(1)), inBytes(memory()))}
 	if needs := s.Ungathered(); needs != nil && s.Cap == 0 {
-		text += fmt.Sprintf("\n%s needs every operation; without such measures a run takes much less", needs[0].Text)
+		clauses = append(clauses, fmt.Sprintf("%s needs every operation; without such measures a run takes much less", needs[0].Text))
 	}
 	idle := *s
 	idle.Loads = nil
 	fixed, seconds := float64(idle.Memory())/float64(n.each), s.Window.To.Sub(sim.Start).Seconds()
 	share := (0.6*float64(memory())/float64(n.live(1)) - fixed) / (1 - fixed)
 	if !(share > 0) || s.Operations() == 0 {
-		return misused("%s\nfewer machines or less data would fit", text)
+		return append(clauses, "fewer machines or less data would fit")
 	}
-	text += fmt.Sprintf("\nwhat would fit: %s operations a second in all instead of %s, or a run of %ss instead of %s",
-		roughly(share*s.Operations()/seconds), strconv.FormatFloat(s.Operations()/seconds, 'f', 0, 64), roughly(share*seconds), sim.FormatDuration(s.Window.To.Sub(sim.Start)))
-	return misused("%s", text)
+	return append(clauses, fmt.Sprintf("what would fit: %s operations a second in all instead of %s, or a run of %ss instead of %s",
+		roughly(share*s.Operations()/seconds), strconv.FormatFloat(s.Operations()/seconds, 'f', 0, 64), roughly(share*seconds), sim.FormatDuration(s.Window.To.Sub(sim.Start))))
 }
 
 // roughly prints a positive number rounded down to two digits.
@@ -157,14 +160,16 @@ func (r *running) weigh() error {
 // weighKept refuses scenarios for a command that keeps every operation of a run, if there is no
 // memory for one run. With traced it keeps them in full.
 func weighKept(all []*experiments.Scenario, traced bool) error {
+	const keepsAll = "this command keeps every operation of a run"
 	for _, s := range all {
 		kept := *s
 		kept.Cap, kept.Traced = math.MaxInt64, traced
 		if operations := s.Operations(); operations > experiments.KeptMax {
-			return misused("this command keeps every operation of a run, and about %.3g are too many: at most %d; lower the rate or the duration", operations, int64(experiments.KeptMax))
+			why := fmt.Sprintf(keepsAll+", and about %.3g are too many: at most %d; lower the rate or the duration", operations, int64(experiments.KeptMax))
+			return tooLarge{misused("%s", why), why}
 		}
 		if n := (memoryNeed{largest: &kept, each: kept.Memory(), runs: 1}); n.fitting(1) == 0 {
-			return misused("this command keeps every operation of a run\n%w", n.refusal())
+			return tooLarge{misused(keepsAll+"\n%w", n.refusal()), keepsAll}
 		}
 	}
 	return nil

@@ -12,8 +12,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/spf13/cobra"
+
 	"nines/experiments/figures"
 	"nines/experiments/internal/platform/atomicfile"
+	"nines/experiments/internal/platform/cluster"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/verdicts/theory"
@@ -23,8 +26,6 @@ import (
 	"nines/experiments/year"
 	"nines/sim"
 	"nines/sim/words"
-
-	"github.com/spf13/cobra"
 )
 
 // running is one execution of the run or the sweep command.
@@ -299,7 +300,7 @@ func (r *running) misplaced(err error) error {
 }
 
 func resumable(err error, partial, resumption string) error {
-	return fmt.Errorf("%w\nthe runs so far are in %s\nto go on:  %s", err, partial, resumption)
+	return fmt.Errorf("%w\nthe runs so far are in %s\n%s  %s", err, partial, cluster.ResumeLabel, resumption)
 }
 
 // resumption is the command that goes on with the folder.

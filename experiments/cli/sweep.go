@@ -117,7 +117,7 @@ func (r *running) room() string {
 	need := needOf(r.plan)
 	together := need.fitting(r.together())
 	if together == 0 {
-		return "\n\nIt will be refused: " + strings.ReplaceAll(need.refusal().Error(), "\n", "; ") + "."
+		return "\n\nIt will be refused: " + strings.Join(need.shortage(), "; ") + "."
 	}
 	return "\n\nWith " + words.Count(together, "run") + " at a time it needs about " + inBytes(need.peak(together)) + " of memory."
 }

@@ -140,7 +140,10 @@ func (a *app) record(s *results.Stored, i int, o trace.Options) (*trace.Trace, *
 }
 
 // tooLarge is the refusal to make a run again with all its operations.
-type tooLarge struct{ error }
+type tooLarge struct {
+	error
+	why string // in one clause
+}
 
 func (t tooLarge) Unwrap() error { return t.error }
 
@@ -151,7 +154,7 @@ func (a *app) repeat(s *results.Stored, i int, watch func(*experiments.Scenario,
 	}
 	r := s.Runs[i]
 	if err := weighKept([]*experiments.Scenario{s.Plan.Points[r.Point].Scenario}, true); err != nil {
-		return nil, nil, tooLarge{err}
+		return nil, nil, err
 	}
 	stop := a.catchInterrupts()
 	defer stop.release()

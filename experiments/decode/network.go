@@ -112,7 +112,7 @@ func (d *decoder) linksTable(s *experiments.Scenario, r *regions) []param.Param 
 		{Name: "local", Value: param.Custom("link", func(n *document.Node) { t.Local = d.link("links.local", n) }), Doc: "links within a site; default: the same as default"},
 		{Name: "internet", Value: param.Custom("link", func(n *document.Node) { r.internet = new(d.link("links.internet", n)) }),
 			Doc: "links between the sites and what is at no site: loads without at, and controllers outside the cluster; default: the same as default"},
-		{Name: "matrix", Value: param.Node(&r.matrix, "cloud-regions", "cloud-regions"), Doc: "round trips between the sites from a table of regions"},
+		{Name: "matrix", Value: param.Node(&r.matrix, "cloud-regions", "cloud-regions").As(param.FormChoice), Doc: "round trips between the sites from a table of regions"},
 		{Name: "regions", Value: param.Node(&r.regions, "map"), Doc: "the region of each site in the matrix; default: the region with the same name"},
 		{Name: "reroute", Value: param.Duration(&t.Reroute), Doc: "time until messages take the next path after one has died; default: 0s"},
 	}, d.capacityTable(s)...)

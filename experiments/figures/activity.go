@@ -97,8 +97,8 @@ func (p *picture) routes(s sheet, e experiments.Expression, runs []firstRun) {
 	if slices.ContainsFunc(p.scenario(s.facet.points[0]).SiteNames(), func(name string) bool { return !strings.Contains(name, site) }) {
 		site = "site"
 	}
-	for reach := range plots.Reaches {
-		figure.Reaches[reach] = p.rename(strings.Replace(reach.String(), "site", site, 1))
+	for reach, name := range [plots.Reaches]string{"same machine", "same " + site, "other " + site} {
+		figure.Reaches[reach] = p.rename(name)
 	}
 	for _, r := range runs {
 		panel := plots.Traffic{Name: r.name, Places: r.places}

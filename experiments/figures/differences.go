@@ -105,7 +105,7 @@ func (p *picture) difference(d differing, of int) {
 	what := label(d.measures)
 	switch {
 	case unit.Percent() && scale.Factor != 1:
-		what += ", percentage points"
+		what += ", " + percentagePoints
 	case unit.Time():
 		what += "," + scale.Unit
 	}

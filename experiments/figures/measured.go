@@ -53,7 +53,7 @@ const year = float64(365 * 24 * time.Hour)
 func rareAxis(measures []experiments.Expression, lines []plots.Line) (axis plots.Axis, factor float64) {
 	axis, factor = plots.Axis{Label: "share of " + label(measures), Scale: plots.Logarithmic}, 1
 	if measures[0].Unit().Time() {
-		axis.Label, factor = label(measures)+", years", 1/year
+		axis.Label, factor = label(measures)+", "+inYears, 1/year
 	}
 	by := factor / factorOf(measures[0].Unit())
 	for _, line := range lines {

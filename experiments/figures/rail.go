@@ -181,10 +181,10 @@ var quantities = []struct {
 		return float64(r.DurationIn(n, math.MinInt64, math.MaxInt64))
 	}, "ns"},
 	{func(r *document.Reader, n *document.Node) float64 { return 100 * r.Percent(n) }, "%"},
-	{(*document.Reader).Rate, "per second"},
+	{(*document.Reader).Rate, perSecond},
 	{func(r *document.Reader, n *document.Node) float64 { return r.Float(n, -numberMax, numberMax) }, ""},
-	{func(r *document.Reader, n *document.Node) float64 { return float64(r.Size(n)) }, "bytes"},
-	{func(r *document.Reader, n *document.Node) float64 { return float64(r.Bandwidth(n)) }, "bytes per second"},
+	{func(r *document.Reader, n *document.Node) float64 { return float64(r.Size(n)) }, inBytes},
+	{func(r *document.Reader, n *document.Node) float64 { return float64(r.Bandwidth(n)) }, bytesPerSecond},
 }
 
 const numberMax = 1e15

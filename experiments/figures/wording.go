@@ -32,8 +32,17 @@ func (p *picture) yLabel(usual string) string {
 	return p.rename(usual)
 }
 
+// The units that are words. An axis is labelled "quantity, unit", also by the Label of a measure.
+const (
+	percentagePoints = "percentage points"
+	inYears          = "years"
+	perSecond        = "per second"
+	inBytes          = "bytes"
+	bytesPerSecond   = "bytes per second"
+)
+
 // labelUnits are the units that usual labels end with.
-var labelUnits = []string{"%", "percentage points", "ns", "µs", "ms", "s", "min", "h", "d", "days", "y", "years", "per second", "bytes", "bytes per second"}
+var labelUnits = []string{"%", percentagePoints, "ns", "µs", "ms", "s", "min", "h", "d", "days", "y", inYears, perSecond, inBytes, bytesPerSecond}
 
 // withUnit gives an author's label the unit of the usual one, unless it says it.
 func (p *picture) withUnit(own, usual string) string {

@@ -55,6 +55,7 @@ type Value struct {
 
 	places bool // it counts machines
 	shared bool // Inner is that of described
+	form   form
 	custom bool // its owner reads it, and it cannot be printed
 }
 

@@ -65,6 +65,9 @@ func Presets(into *string, all []Preset) Value {
 func Or(value Value, word string, said *bool) Value {
 	v := value
 	v.Says, v.Instead = v.Says+", or "+word, word
+	if kind, _, _ := value.Form(); kind == FormChoice || kind == FormChoices {
+		v = v.As(kind)
+	}
 	v.read = func(r *Reader, n *document.Node, path string) {
 		if *said = n.Text == word; !*said {
 			value.read(r, n, path)

@@ -51,7 +51,7 @@ func Text(into *string) Value {
 func Bool(into *bool) Value {
 	v := scalar(into, "true or false", func(r *Reader, n *document.Node) bool { return r.Bool(n) }, strconv.FormatBool)
 	v.Choices = []string{"true", "false"}
-	return v
+	return v.As(FormChoice)
 }
 
 // Duration is a span of time. Like those of Int and Number its bounds are the
@@ -60,20 +60,22 @@ func Duration(into *time.Duration, bounds ...time.Duration) Value {
 	least, most := between(bounds, math.MaxInt64)
 	return scalar(into, "time, such as 500ms"+within(bounds, formatBound), func(r *Reader, n *document.Node) time.Duration {
 		return r.DurationIn(n, least, most)
-	}, sim.FormatDuration)
+	}, sim.FormatDuration).As(FormDuration)
 }
 
 // Int is a whole number.
 func Int(into *int64, bounds ...int64) Value {
 	least, most := between(bounds, math.MaxInt64)
 	text := func(value int64) string { return strconv.FormatInt(value, 10) }
-	return scalar(into, "whole number"+within(bounds, text), func(r *Reader, n *document.Node) int64 { return r.Int(n, least, most) }, text)
+	v := scalar(into, "whole number"+within(bounds, text), func(r *Reader, n *document.Node) int64 { return r.Int(n, least, most) }, text)
+	return asNumber(v, bounds, text)
 }
 
 // Number is any number.
 func Number(into *float64, bounds ...float64) Value {
 	least, most := between(bounds, math.Inf(1))
-	return scalar(into, "number"+within(bounds, formatFloat), func(r *Reader, n *document.Node) float64 { return r.Float(n, least, most) }, formatFloat)
+	v := scalar(into, "number"+within(bounds, formatFloat), func(r *Reader, n *document.Node) float64 { return r.Float(n, least, most) }, formatFloat)
+	return asNumber(v, bounds, formatFloat)
 }
 
 // Share is a part of one, written 70% or 0.7.
@@ -130,7 +132,7 @@ func Retired(into *string, retired string, words ...string) Value {
 		return r.OneOf(n, words...)
 	}, func(word string) string { return word })
 	v.Choices, v.Instead = words, retired
-	return v
+	return v.As(FormChoice)
 }
 
 // Choice is one of several words, separated by blanks, each of which stands for
@@ -160,7 +162,7 @@ func choice[T comparable](into *T, words []string, values []T) Value {
 		return ""
 	})
 	v.Choices = words
-	return v
+	return v.As(FormChoice)
 }
 
 // Words are some of several words, in a list.
@@ -181,7 +183,7 @@ func Words(into *[]string, words ...string) Value {
 			return document.NewList(items...)
 		},
 		zero: func() bool { return *into == nil },
-	}
+	}.As(FormChoices)
 }
 
 // SomeWords is Words with at least one word, which needs no list around it.

@@ -44,7 +44,7 @@ func (h *hops) wait(x *exchange, call uint64) {
 		s.To, s.Reason = at, callerCrashed
 	}
 	if at, ended := h.patience[call]; ended {
-		s.To, s.Reason = at, "no answer"
+		s.To, s.Reason = at, ask.NoAnswer
 	}
 	for _, i := range h.replies[call] {
 		m := &h.Messages[i]
@@ -100,7 +100,7 @@ func verdict(m *Message, answer nodes.Message) (ask.Outcome, string) {
 		}
 	}
 	if m.Kind == resetKind {
-		return ask.Unknown, "connection reset"
+		return ask.Unknown, connectionReset
 	}
 	return ask.OK, ""
 }
@@ -115,6 +115,9 @@ func reasonOf(a *ask.Answer) string {
 	return a.Reason
 }
 
+// connectionReset is the reason of a call whose connection broke.
+const connectionReset = "connection reset"
+
 // tell adds what the caller's journal says of the exchange. It has read the answer in the words
 // of the protocol, and knows when the caller stopped waiting.
 func (x *exchange) tell(name string, t ask.Turn) {
@@ -126,7 +129,7 @@ func (x *exchange) tell(name string, t ask.Turn) {
 	if t.Reason == underWay || x.heard && t.Return != c.To || t.Return > c.To {
 		return
 	}
-	if c.To = t.Return; c.Reason != "connection reset" && (x.heard || c.Reason != "no answer") {
+	if c.To = t.Return; c.Reason != connectionReset && (x.heard || c.Reason != ask.NoAnswer) {
 		c.Outcome, c.Reason = t.Outcome, cmp.Or(t.Reason, c.Reason)
 	}
 	switch s := x.server; {

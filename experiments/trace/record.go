@@ -77,6 +77,9 @@ func (r *recorder) finish(seen *experiments.Observation) {
 	r.sources()
 }
 
+// atSite joins a load and a site in the name of a client machine. It is part of the trace format.
+const atSite = " at "
+
 // nodes names the machines, and who sits at them. Where a load has several, they go by their site.
 func (r *recorder) nodes(seen *experiments.Observation) {
 	for id, name := range seen.Machines {
@@ -88,7 +91,7 @@ func (r *recorder) nodes(seen *experiments.Observation) {
 			n := &r.trace.Nodes[id]
 			n.Client, n.Name = true, l.Load.Name
 			if len(l.Machines) > 1 {
-				n.Name += " at " + n.Site
+				n.Name += atSite + n.Site
 			}
 		}
 	}

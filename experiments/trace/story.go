@@ -20,8 +20,11 @@ type Sentence struct {
 	Text string
 }
 
+// Time prints when it happened: "10.412 s".
+func (s Sentence) Time() string { return instant(s.At) }
+
 // String prints the sentence with its time: "10.412 s: A1 crashes".
-func (s Sentence) String() string { return instant(s.At) + ": " + s.Text }
+func (s Sentence) String() string { return s.Time() + ": " + s.Text }
 
 // instant prints a time: "20.412 s", from an hour on "03:04:05.678", and from a
 // day on "12 d 03:04:05".
@@ -115,7 +118,7 @@ func company(all []Node) string {
 	var machines, clients, who []string
 	for _, n := range all {
 		if n.Client {
-			clients = words.Once(clients, strings.TrimSuffix(n.Name, " at "+n.Site))
+			clients = words.Once(clients, strings.TrimSuffix(n.Name, atSite+n.Site))
 		} else {
 			machines = append(machines, n.Name)
 		}
@@ -187,7 +190,7 @@ func (t *tally) String() string {
 
 // unanswered tells whether a client heard nothing at all of an operation.
 func unanswered(op *Operation) bool {
-	return op.Outcome == ask.Unknown && (op.Return == sim.Never || op.Reason == "no answer" || op.Reason == "")
+	return op.Outcome == ask.Unknown && (op.Return == sim.Never || op.Reason == ask.NoAnswer || op.Reason == "")
 }
 
 func were(n uint64) string {

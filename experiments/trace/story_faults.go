@@ -104,9 +104,9 @@ var verbs = map[string]verb{
 	"clock-drift": {"has a clock that drifts", "have clocks that drift"},
 }
 
-// of returns the form for a group of that name; a site is one.
-func (v verb) of(group string) string {
-	if strings.Contains(group, " and ") && !strings.HasSuffix(group, ")") {
+// of returns the form for one or for several.
+func (v verb) of(plural bool) string {
+	if plural {
 		return v.several
 	}
 	return v.one
@@ -114,16 +114,16 @@ func (v verb) of(group string) string {
 
 // strikes says what a fault does to whom.
 func (x *Index) strikes(f *Fault) string {
-	groups := make([]string, len(f.Targets))
+	groups, plural := make([]string, len(f.Targets)), make([]bool, len(f.Targets))
 	for i, g := range f.Targets {
-		groups[i] = x.groupName(g)
+		groups[i], plural[i] = x.groupName(g)
 	}
 	does, hasVerb := verbs[f.Kind]
 	switch {
 	case len(groups) == 0:
 		return f.Text
 	case f.Kind == "partition":
-		return strings.Join(groups, " "+verb{"is", "are"}.of(groups[0])+" cut off from ")
+		return strings.Join(groups, " "+verb{"is", "are"}.of(plural[0])+" cut off from ")
 	case f.Kind == "one-way":
 		return fmt.Sprintf("what %s sends does not reach %s", groups[0], groups[1])
 	case f.Kind == "bridge":
@@ -133,7 +133,7 @@ func (x *Index) strikes(f *Fault) string {
 	case f.Kind == "degrade":
 		return fmt.Sprintf("the links between %s and %s get worse, %s", groups[0], groups[1], f.Text)
 	case hasVerb:
-		return groups[0] + " " + does.of(groups[0])
+		return groups[0] + " " + does.of(plural[0])
 	case f.Kind == "fail":
 		return f.Text // which names components, not machines
 	}
@@ -142,8 +142,8 @@ func (x *Index) strikes(f *Fault) string {
 
 // groupName names a group of machines: a site with those at it, if it is all
 // of the site's, and otherwise all of them. Clients go without saying where
-// there are others.
-func (x *Index) groupName(group []int64) string {
+// there are others. A site takes the singular.
+func (x *Index) groupName(group []int64) (name string, plural bool) {
 	var machines, clients []string
 	site := ""
 	for _, i := range group {
@@ -161,7 +161,7 @@ func (x *Index) groupName(group []int64) string {
 		machines = append(machines, n.Name)
 	}
 	if machines == nil {
-		return list(clients)
+		return list(clients), len(clients) > 1
 	}
 	at := 0
 	for _, n := range x.Nodes {
@@ -170,9 +170,9 @@ func (x *Index) groupName(group []int64) string {
 		}
 	}
 	if at == len(machines) && at > 1 {
-		return fmt.Sprintf("%s (%s)", site, list(machines))
+		return fmt.Sprintf("%s (%s)", site, list(machines)), false
 	}
-	return list(machines)
+	return list(machines), len(machines) > 1
 }
 
 // hits tells whether a fault hit a machine while something was going on.

@@ -41,7 +41,13 @@ func (t *try) conduct(client Conductor, now sim.Time) {
 	} else if t.Until != sim.Never {
 		t.current.Alarm = c.env.After(t.Until.Sub(now), func() {
 			stop()
-			done(Answer{Reason: "no answer"})
+			done(Answer{Reason: NoAnswer})
 		})
 	}
 }
+
+// The reasons of answers that tell of silence.
+const (
+	NoAnswer      = "no answer"                  // the caller heard nothing
+	SilentBackend = "the machine did not answer" // a balancer heard nothing
+)

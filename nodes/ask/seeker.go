@@ -151,7 +151,7 @@ func (s *seeker) next(now sim.Time, a *Attempt, heard Heard, m nodes.Message) St
 			a.Reason = u.Reason
 		}
 	case Silence:
-		if a.Answer, a.silent = (Answer{Reason: "no answer"}), true; s.sessions != nil {
+		if a.Answer, a.silent = (Answer{Reason: NoAnswer}), true; s.sessions != nil {
 			s.strand(a, s.session(a))
 		}
 	}

@@ -2,7 +2,6 @@ package check
 
 import (
 	"slices"
-	"strings"
 
 	"nines/nodes/ask"
 	"nines/workloads/history"
@@ -61,6 +60,7 @@ type Dependency struct {
 type anomaly struct {
 	status  Status
 	level   level
+	name    string  // of a violation: "dirty read (G1a)"
 	reason  Reason  // without the cycle
 	cycle   []edge  // may be empty
 	parties []int32 // the transactions that show it
@@ -82,7 +82,7 @@ func (l level) judge(h history.History, budget int64) Verdict {
 		return v
 	}
 	v.Key, v.Reason = part.keys[again.keys[0]].key, again.reason
-	v.Anomaly, _, _ = strings.Cut(v.Reason.String(), ":")
+	v.Anomaly = again.name
 	for i, e := range again.cycle {
 		d := part.dependency(e)
 		closesPair := i == 1 && len(again.cycle) == 2 && d.Key == v.Cycle[0].Key
@@ -136,7 +136,7 @@ func (vs *versions) find(l level, budget int64) anomaly {
 // report adds to a cycle the readers that show the order of its appends, or that a
 // transaction without an answer has committed.
 func (vs *versions) report(at level, name Reason, cycle []edge) anomaly {
-	a := anomaly{status: Violated, level: at, reason: name, cycle: cycle}
+	a := anomaly{status: Violated, level: at, name: name.String(), reason: name, cycle: cycle}
 	for _, e := range cycle {
 		a.parties = append(a.parties, e.from)
 		if e.kind != earlier {

@@ -124,7 +124,8 @@ func (vs *versions) reportComponent(t *component, vertices int32, edges []edge) 
 	}
 	cycle := vs.cycleOf(vertices, edges, true)
 	a := anomaly{status: Violated, level: snapshots, cycle: cycle}
-	a.reason = because("write conflict (every order of the unread appends closes a cycle)")
+	a.name = "write conflict (every order of the unread appends closes a cycle)"
+	a.reason = because("%s", a.name)
 	for _, member := range t.members {
 		a.parties = append(a.parties, member)
 		vs.addProof(&a, member)

@@ -192,7 +192,7 @@ func (vs *versions) enterRead(r listRead, apart bool) {
 		case last >= 0 && r.list[last] == value:
 			r.list = r.list[:last]
 		case vs.flaw.status == NoViolation:
-			vs.flaw = vs.wrongRead(&r, absent, "internal inconsistency: T%v appended %v to %v, and then read a list that does not end with its own appends",
+			vs.flaw = vs.wrongRead(&r, absent, "internal inconsistency", "T%v appended %v to %v, and then read a list that does not end with its own appends",
 				vs.all[r.by].ID, value, keyName(k.key))
 			vs.instead = r.list[max(0, last):]
 		}
@@ -204,8 +204,8 @@ func (vs *versions) enterRead(r listRead, apart bool) {
 }
 
 // wrongRead accuses a read, and the transaction of a write if there is one.
-func (vs *versions) wrongRead(r *listRead, write int32, format string, args ...any) anomaly {
-	a := anomaly{status: Violated, reason: because(format, args...), parties: []int32{r.by}, keys: []int32{r.key}}
+func (vs *versions) wrongRead(r *listRead, write int32, name, format string, args ...any) anomaly {
+	a := anomaly{status: Violated, name: name, reason: because(name+": "+format, args...), parties: []int32{r.by}, keys: []int32{r.key}}
 	if write != absent {
 		a.parties = append(a.parties, vs.writes[write].by)
 	}
@@ -261,16 +261,16 @@ func (vs *versions) order(k *keyOrder) anomaly {
 	for place, value := range k.values {
 		write, known := k.writeOf(value)
 		if !known {
-			return vs.wrongRead(r, absent, "garbage read: T%v read %v in %v, which nobody appended", reader, value, key)
+			return vs.wrongRead(r, absent, "garbage read", "T%v read %v in %v, which nobody appended", reader, value, key)
 		}
 		w := &vs.writes[write]
 		switch writer := &vs.all[w.by]; {
 		case writer.aborted:
-			return vs.wrongRead(r, write, "dirty read (G1a): T%v read %v in %v, but T%v, which appended it, was aborted", reader, value, key, writer.ID)
+			return vs.wrongRead(r, write, "dirty read (G1a)", "T%v read %v in %v, but T%v, which appended it, was aborted", reader, value, key, writer.ID)
 		case w.place != absent:
-			return vs.wrongRead(r, write, "duplicate: T%v read %v twice in %v, but T%v appended it once", reader, value, key, writer.ID)
+			return vs.wrongRead(r, write, "duplicate", "T%v read %v twice in %v, but T%v appended it once", reader, value, key, writer.ID)
 		case w.previous != absent && vs.writes[w.previous].place == absent:
-			return vs.wrongRead(r, write, "incompatible order: T%v read %v in %v without %v before it, but T%v appended them in that order",
+			return vs.wrongRead(r, write, "incompatible order", "T%v read %v in %v without %v before it, but T%v appended them in that order",
 				reader, value, key, vs.writes[w.previous].value, writer.ID)
 		}
 		w.place, vs.all[w.by].seenOn, k.order = int32(place), w.key, append(k.order, write)
@@ -288,7 +288,7 @@ func (vs *versions) compare(r *listRead) anomaly {
 	}{{k.agreed(r.list), 0, r.list}, {0, len(r.list), vs.ownValues(r)}} {
 		for i := part.from; i < len(part.list); i++ {
 			if value, place := part.list[i], part.offset+i; value != k.values[place] {
-				a := vs.wrongRead(r, k.order[place], "incompatible order: T%v read %v in %v where T%v read %v",
+				a := vs.wrongRead(r, k.order[place], "incompatible order", "T%v read %v in %v where T%v read %v",
 					reader, value, key, vs.all[vs.reads[k.longest].by].ID, k.values[place])
 				if write, known := k.writeOf(value); known {
 					a.parties = append(a.parties, vs.writes[write].by)
@@ -304,9 +304,9 @@ func (vs *versions) compare(r *listRead) anomaly {
 	// A future read further up the list makes a cycle with the appends after it.
 	switch last := k.order[len(r.list)-1]; {
 	case vs.writes[last].by == r.by:
-		return vs.wrongRead(r, absent, "internal inconsistency: T%v read %v in %v before it appended it", reader, vs.writes[last].value, key)
+		return vs.wrongRead(r, absent, "internal inconsistency", "T%v read %v in %v before it appended it", reader, vs.writes[last].value, key)
 	case vs.writes[last].replaced:
-		return vs.wrongRead(r, last, "dirty read (G1b): T%v read %v up to %v, but T%v, which appended that, went on to append more",
+		return vs.wrongRead(r, last, "dirty read (G1b)", "T%v read %v up to %v, but T%v, which appended that, went on to append more",
 			reader, key, vs.writes[last].value, vs.all[vs.writes[last].by].ID)
 	}
 	return anomaly{}

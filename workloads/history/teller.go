@@ -118,9 +118,13 @@ func tellStatements(op *Op, key func(uint64) string, name func(ask.Value) string
 		}
 		text := [...]string{
 			"reads KEY", "locks and reads KEY", "appends NEW to KEY", "sets KEY to AMOUNT (write NEW)", "adds AMOUNT to KEY (write NEW)",
-			"sets KEY to what it read plus AMOUNT (write NEW)", "commits", "rolls back",
+			"sets KEY to what it read CHANGE (write NEW)", "commits", "rolls back",
 		}[s.Action]
-		text = strings.NewReplacer("plus AMOUNT", strings.Replace(fmt.Sprint("plus ", s.Amount), "plus -", "minus ", 1), "KEY", key(s.Key), "NEW", name(cmp.Or(s.Value, op.Arg)), "AMOUNT", fmt.Sprint(s.Amount)).Replace(text)
+		change := fmt.Sprint("plus ", s.Amount)
+		if s.Amount < 0 {
+			change = fmt.Sprint("minus ", uint64(-s.Amount))
+		}
+		text = strings.NewReplacer("CHANGE", change, "KEY", key(s.Key), "NEW", name(cmp.Or(s.Value, op.Arg)), "AMOUNT", fmt.Sprint(s.Amount)).Replace(text)
 		if s.Action.Reads() && op.hasResults() {
 			text += " → " + tellResult(op, &s, name)
 		}

@@ -40,10 +40,10 @@ func (w *writtenChallenge) Params() []param.Param {
 		{Name: "goal", Value: param.Node(&w.goal, "list or map"), Needed: true, Doc: "expectations that must all be met, written as under expect: a list, or one list for each trial"},
 		{Name: "may", Value: param.Node(&w.may, "list or map"), Needed: true, Doc: "the dotted paths that students may change, with all that is below them. In a map, each path has the word any, a list of the allowed values, " +
 			"or bounds such as {from: 100ms, to: 2s}. A path with a list or with bounds must keep a value"},
-		{Name: "machines", Value: param.Node(&w.machines, "whole number"), Doc: "how many machines all systems together may have, without load balancers; default: any number"},
+		{Name: "machines", Value: param.Node(&w.machines, "whole number").As(param.FormNumber), Doc: "how many machines all systems together may have, without load balancers; default: any number"},
 		{Name: "variant", Value: param.Node(&w.variant, "name"), Doc: "the variant that is judged; default: the scenario without the changes of any variant"},
 		{Name: "trials", Value: param.Node(&w.trials, "map"), Doc: "situations in each of which a solution is judged, written as variants are: {a-fails: {faults.cut.crash: a}, b-fails: {}}; default: one, without changes"},
-		{Name: "replications", Value: param.Node(&w.replications, "whole number"), Doc: "how many runs each trial has; default: as in the study"},
+		{Name: "replications", Value: param.Node(&w.replications, "whole number").As(param.FormNumber), Doc: "how many runs each trial has; default: as in the study"},
 	}
 }
 

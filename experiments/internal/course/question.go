@@ -45,7 +45,7 @@ func (w *writtenQuestion) Params() []param.Param {
 	return []param.Param{
 		{Name: "ask", Value: param.Node(&w.ask, "text"), Needed: true, Doc: "the question; students see only the title beside it"},
 		{Name: "choices", Value: param.Node(&w.choices, "list"), Needed: true, Doc: "from 2 to 9 answers to choose from"},
-		{Name: "answer", Value: param.Node(&w.answer, "whole number"), Needed: true, Doc: "which choice is right, counted from 1"},
+		{Name: "answer", Value: param.Node(&w.answer, "whole number").As(param.FormNumber), Needed: true, Doc: "which choice is right, counted from 1"},
 		{Name: "because", Value: param.Node(&w.because, "text"), Doc: "why it is right"},
 		{Name: "variants", Value: param.Node(&w.variants, "list or map"), Doc: "the variants that the lab shows first. A map says in a few words what each one is: {abd: asks a majority}; default: the first two that the conclusion quotes"},
 	}

@@ -30,8 +30,6 @@ type estimator struct {
 
 const estimatesMax = 8
 
-var countedThings = regexp.MustCompile(`(\d) [a-z ]+$`)
-
 // newEstimator wants the measures of the conclusion, and the primary one of the variants on screen.
 func newEstimator(file *experiments.File, shown []*experiments.Scenario) *estimator {
 	e := &estimator{file: file, runs: make(map[string][]run.Run), summed: make(map[string]*run.Variant), counts: make(map[string]int)}
@@ -76,13 +74,21 @@ func (e *estimator) of(r *run.Result) (all []Estimate) {
 	for _, p := range e.wanted {
 		for i := range r.Variants {
 			if m, ok := r.Variants[i].Metric(p.Measure); ok && r.Variants[i].Scenario.Name == p.Variant {
-				value, low, high := report.Told(m)
-				if m.Expression.Measure.Counts != "" { // the title says what it counts
-					value = countedThings.ReplaceAllString(value, "$1")
-				}
+				value, low, high := report.Told(withoutNoun(m))
 				all = append(all, Estimate{titleOf(m.Expression), p.Variant, Translated(value), low, high, m.Runs})
 			}
 		}
 	}
 	return all
+}
+
+// nouns matches units such as "messages", but no symbols such as MB/s.
+var nouns = regexp.MustCompile(`^[a-z ]+$`)
+
+// withoutNoun returns a metric that is printed without what it counts, because its title says that.
+func withoutNoun(m run.Metric) run.Metric {
+	if measure := *m.Expression.Measure; nouns.MatchString(measure.Counts) {
+		measure.Counts, m.Expression.Measure = "", &measure
+	}
+	return m
 }

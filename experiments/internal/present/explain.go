@@ -10,7 +10,6 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/formula"
-	"nines/experiments/internal/scenarios/intro"
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/nodes/ask"
@@ -40,7 +39,7 @@ func (p *Page) Explain(c Catalog, found []Subject) {
 		if i > 0 {
 			p.Line("")
 		}
-		p.Heading(name + ", " + words.A(s.Kind))
+		p.Heading(name + ", " + words.A(s.What()))
 		p.Line("")
 		s.tell(p)
 	}
@@ -51,7 +50,7 @@ func (p *Page) Explain(c Catalog, found []Subject) {
 		p.Line("")
 		p.key(name, keys)
 	}
-	if kind := intro.CutAt(found[0].Kind, " "); kind == "word" || kind == "synonym" || kind == "event" { // these do not say what to run
+	if kind := found[0].Kind; kind == "word" || kind == "synonym" || kind == "event" { // these do not say what to run
 		p.Related(c.Search(name))
 	}
 }
@@ -251,13 +250,14 @@ func (p *Page) measure(m *experiments.Measure, owners []string) {
 	if len(owners) > 0 {
 		p.Paragraphs("For systems of kind " + words.List(owners, "and") + ":")
 	}
-	unit := unitWords[m.Unit]
+	said := unitWords[m.Unit]
 	if m.Unit != (experiments.Expression{Measure: m}).Unit() {
-		unit = unitWords[experiments.Average]
+		said = unitWords[experiments.Average]
 	}
 	if m.Counts != "" {
-		unit = strings.Replace(unit, ".", " ("+m.Counts+").", 1)
+		said.result += " (" + m.Counts + ")"
 	}
+	unit := strings.TrimSpace("The result is " + said.result + ". " + said.pooling)
 	if len(m.Synonyms) > 0 {
 		unit += " The measure is also called " + words.List(m.Synonyms, "or") + "."
 	}

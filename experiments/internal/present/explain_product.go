@@ -19,7 +19,7 @@ const screenColumns, screenLines = 80, 21
 
 func (c Catalog) products() (all []Subject) {
 	for _, one := range product.All(c.Registry) {
-		all = append(all, Subject{"product", one.Name, standsFor(one), func(p *Page) {
+		all = append(all, Subject{"product", "", one.Name, standsFor(one), func(p *Page) {
 			if p.Verbose || p.markdown > 0 {
 				p.wholeProduct(one)
 			} else {

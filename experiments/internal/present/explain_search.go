@@ -23,13 +23,13 @@ func (c Catalog) searchable() (all []search.Entry) {
 		if s.Kind == "product" {
 			s.Sentence += ". " + product.Find(c.Registry, s.Name).About
 		}
-		all = append(all, search.Entry{Name: s.Name, Kind: intro.CutAt(s.Kind, " "), Summary: s.Sentence, Text: c.prose(s)})
+		all = append(all, search.Entry{Name: s.Name, Kind: s.Kind, Summary: s.Sentence, Text: c.prose(s)})
 	}
 	seen := make(map[[2]string]bool) // the policies of a call are in many places
-	c.eachKey(func(place string, p param.Param, among []param.Param) {
+	c.eachKey(func(place keyPlace, p param.Param, among []param.Param) {
 		if id := [2]string{p.Name, p.Doc}; !seen[id] {
 			seen[id] = true
-			all = append(all, search.Entry{Name: p.Name, Kind: "key", Summary: place + ": " + intro.Gist(p), Text: keyMeaning(p, among)})
+			all = append(all, search.Entry{Name: p.Name, Kind: "key", Summary: place.String() + ": " + intro.Gist(p), Text: keyMeaning(p, among)})
 		}
 	})
 	for _, one := range product.All(c.Registry) {

@@ -24,7 +24,7 @@ func glossary(others []Subject) (all []Subject) {
 	for _, row := range rows {
 		word, meaning := strings.TrimSpace(fmt.Sprint(row[0])), fmt.Sprint(row[1])
 		if !slices.ContainsFunc(others, func(s Subject) bool { return s.Name == word }) {
-			all = append(all, Subject{"word", word, meaning, func(p *Page) { p.Paragraphs(meaning) }})
+			all = append(all, Subject{"word", "", word, meaning, func(p *Page) { p.Paragraphs(meaning) }})
 		}
 	}
 	return all
@@ -37,7 +37,7 @@ func (c Catalog) operations() (all []Subject) {
 		for _, v := range s.Verbs {
 			if !slices.Contains(known, v) {
 				known = append(known, v)
-				all = append(all, Subject{"operation", v.Name, v.Does, func(p *Page) { p.operation(c, v) }})
+				all = append(all, Subject{"operation", "", v.Name, v.Does, func(p *Page) { p.operation(c, v) }})
 			}
 		}
 	}
@@ -72,7 +72,8 @@ type key struct {
 // keys returns what a word means as a key of scenarios, such as retry, or as one of the
 // values that a key may have, such as abd.
 func (c Catalog) keys(name string) (all []key) {
-	c.eachKey(func(place string, p param.Param, among []param.Param) {
+	challengeFirst := false
+	c.eachKey(func(place keyPlace, p param.Param, among []param.Param) {
 		as := "The key "
 		if slices.Contains(p.Value.Choices, name) {
 			as = "A value of the key "
@@ -85,14 +86,17 @@ func (c Catalog) keys(name string) (all []key) {
 		if p.Default != "" {
 			meaning += "; default: " + p.Default
 		}
+		if len(all) == 0 {
+			challengeFirst = place.owner == "challenge"
+		}
 		i := slices.IndexFunc(all, func(k key) bool { return k.as == as && k.meaning == meaning })
 		if i < 0 {
 			i = len(all)
 			all = append(all, key{as: as, meaning: meaning, presets: p.Value.Presets})
 		}
-		all[i].places = append(all[i].places, place)
+		all[i].places = append(all[i].places, place.String())
 	})
-	if len(all) > 1 && strings.HasSuffix(all[0].places[0], " of a challenge") { // few scenarios have one
+	if len(all) > 1 && challengeFirst { // few scenarios have one
 		all = append(all[1:], all[0])
 	}
 	all = append(all, c.settings(name)...)
@@ -124,13 +128,24 @@ func (p *Page) key(name string, all []key) {
 	}
 }
 
-// eachKey visits the keys of scenarios at any depth. A place is such as "retry.times of a load".
-func (c Catalog) eachKey(visit func(place string, p param.Param, among []param.Param)) {
+// keyPlace is where a key stands: its path within a part, a kind of system or a fault.
+type keyPlace struct{ path, owner string }
+
+// String returns such as "retry.times of a load".
+func (k keyPlace) String() string {
+	if strings.HasSuffix(k.owner, "s") { // there are many: links, clocks
+		return k.path + " of " + k.owner
+	}
+	return k.path + " of " + words.A(k.owner)
+}
+
+// eachKey visits the keys of scenarios at any depth.
+func (c Catalog) eachKey(visit func(place keyPlace, p param.Param, among []param.Param)) {
 	var look func(path, owner string, params []param.Param)
 	look = func(path, owner string, params []param.Param) {
 		for _, p := range params {
 			path := path + p.Name
-			visit(path+" of "+owner, p, params)
+			visit(keyPlace{path, owner}, p, params)
 			if p.Value.Named {
 				path += ".NAME"
 			}
@@ -138,21 +153,13 @@ func (c Catalog) eachKey(visit func(place string, p param.Param, among []param.P
 		}
 	}
 	for _, part := range decode.Parts() {
-		if strings.HasSuffix(part.Name, "s") { // there are many: links, clocks
-			look("", part.Name, part.Keys)
-		} else {
-			look("", words.A(part.Name), part.Keys)
-		}
+		look("", part.Name, part.Keys)
 	}
 	for _, s := range c.Registry.Systems {
-		owner := words.A(s.Kind)
-		if strings.HasSuffix(s.Kind, "s") {
-			owner = s.Kind
-		}
-		look("", owner, s.New().Params())
+		look("", s.Kind, s.New().Params())
 	}
 	for _, f := range c.Registry.Faults {
-		look("", words.A(f.Name), f.New().Params())
+		look("", f.Name, f.New().Params())
 	}
 }
 

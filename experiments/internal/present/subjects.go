@@ -19,9 +19,18 @@ import (
 // these from the registry.
 type Subject struct {
 	Kind     string // one of kinds, or a part of one: a key of a scenario, an event of a system
+	Owner    string // of an event or a synonym: whose it is
 	Name     string
 	Sentence string
 	tell     func(*Page)
+}
+
+// What says what the subject is: "measure", "event of raft".
+func (s Subject) What() string {
+	if s.Owner == "" {
+		return s.Kind
+	}
+	return s.Kind + " of " + s.Owner
 }
 
 // kinds are the kinds of subjects, in the order of lists.
@@ -64,36 +73,36 @@ func (c Catalog) subjects(wanted func(lesson string) bool) []Subject {
 		}
 	}
 	for _, s := range c.Registry.Systems {
-		all = append(all, Subject{"system", s.Kind, firstSentence(s.Doc), func(p *Page) { p.system(c, s) }})
+		all = append(all, Subject{"system", "", s.Kind, firstSentence(s.Doc), func(p *Page) { p.system(c, s) }})
 		for _, e := range s.Events {
-			all = append(all, Subject{"event of " + s.Kind, e.Name, firstSentence(e.Doc), func(p *Page) { p.event("Systems of kind "+s.Kind, e) }})
+			all = append(all, Subject{"event", s.Kind, e.Name, firstSentence(e.Doc), func(p *Page) { p.event("Systems of kind "+s.Kind, e) }})
 		}
 	}
 	all = append(all, c.products()...)
 	for _, e := range experiments.CallerEvents {
-		all = append(all, Subject{"event of callers", e.Name, firstSentence(e.Doc), func(p *Page) { p.event("Loads and systems that ask others", e) }})
+		all = append(all, Subject{"event", "callers", e.Name, firstSentence(e.Doc), func(p *Page) { p.event("Loads and systems that ask others", e) }})
 	}
 	full := nodes.TooManyConnections
-	all = append(all, Subject{"event of servers", full.Name, firstSentence(full.Doc), func(p *Page) { p.event("Systems with the key connections", full) }})
+	all = append(all, Subject{"event", "servers", full.Name, firstSentence(full.Doc), func(p *Page) { p.event("Systems with the key connections", full) }})
 	all = append(all, c.operations()...)
 	for _, f := range c.Registry.Faults {
-		all = append(all, Subject{"fault", f.Name, firstSentence(f.Doc), func(p *Page) { p.fault(f) }})
+		all = append(all, Subject{"fault", "", f.Name, firstSentence(f.Doc), func(p *Page) { p.fault(f) }})
 	}
 	all = append(all, c.measures()...)
 	for _, d := range dist.Descriptions() {
-		all = append(all, Subject{"distribution", d.Name, firstSentence(d.Sentence), func(p *Page) { p.distribution(d) }})
+		all = append(all, Subject{"distribution", "", d.Name, firstSentence(d.Sentence), func(p *Page) { p.distribution(d) }})
 	}
 	for _, f := range formula.Functions() {
-		all = append(all, Subject{"formula", f.Name, firstSentence(f.Doc), func(p *Page) { p.formula(f) }})
+		all = append(all, Subject{"formula", "", f.Name, firstSentence(f.Doc), func(p *Page) { p.formula(f) }})
 	}
 	for _, f := range decode.FigureKinds() {
-		all = append(all, Subject{"figure", f.Name, firstSentence(f.Doc), func(p *Page) { p.figure(f) }})
+		all = append(all, Subject{"figure", "", f.Name, firstSentence(f.Doc), func(p *Page) { p.figure(f) }})
 	}
 	for _, part := range decode.Parts() {
-		all = append(all, Subject{"part", part.Name, firstSentence(part.Doc), func(p *Page) { p.partOf(part) }})
+		all = append(all, Subject{"part", "", part.Name, firstSentence(part.Doc), func(p *Page) { p.partOf(part) }})
 	}
 	for _, t := range topics() {
-		all = append(all, Subject{"topic", t.name, t.sentence, func(p *Page) { p.topic(t) }})
+		all = append(all, Subject{"topic", "", t.name, t.sentence, func(p *Page) { p.topic(t) }})
 	}
 	return append(all, glossary(all)...)
 }
@@ -109,10 +118,10 @@ func (c Catalog) measures() (all []Subject) {
 			continue
 		}
 		tell := func(p *Page) { p.measure(m, c.owners(same)) }
-		all = append(all, Subject{"measure", m.Name, firstSentence(m.Doc), tell})
+		all = append(all, Subject{"measure", "", m.Name, firstSentence(m.Doc), tell})
 		for _, name := range m.Synonyms {
 			if c.Registry.Measure(name, nil) == nil || c.Registry.Measure(name, nil) == m {
-				all = append(all, Subject{"synonym of the measure " + m.Name, name, firstSentence(m.Doc), tell})
+				all = append(all, Subject{"synonym", "the measure " + m.Name, name, firstSentence(m.Doc), tell})
 			}
 		}
 	}
@@ -136,7 +145,7 @@ func (c Catalog) Shipped(name string) Subject {
 	if n := c.written(name).Get("title"); n != nil {
 		title = n.Text
 	}
-	return Subject{"scenario", name, title, func(p *Page) {
+	return Subject{"scenario", "", name, title, func(p *Page) {
 		raw, _ := c.Registry.Open(experiments.Lessons, name)
 		f, err := decode.File(name, raw, nil, c.Registry)
 		if err != nil {
@@ -161,17 +170,17 @@ func (c Catalog) written(name string) *document.Node {
 func firstSentence(text string) string { return intro.CutAt(text, ". ", ": ", "; ") }
 
 // unitWords says how a measure is printed and pooled.
-var unitWords = map[experiments.Unit]string{
-	experiments.Share:        "The result is a percentage. " + ofSums,
-	experiments.Count:        "The result is a count for each run. For several runs, it is their mean.",
-	experiments.Span:         "The result is a length of time. For several runs, it is their mean.",
-	experiments.PerOperation: "The result is a plain number. " + ofSums,
-	experiments.Chance:       "The result is a percentage: the share of runs in which the event happened. Its interval is exact.",
-	experiments.Between:      "The result is a length of time.",
-	experiments.Recovery:     "The result is a length of time.",
-	experiments.Average: "The result is a length of time. Without a percentile, it is the mean over all values in all runs. " +
-		"With one, it is the mean of the percentiles of the runs, or, for steady runs, the percentile of all their values together.",
-	experiments.Judgement: "The result is a judgement of each run: no violation found, violated, or undecided.",
+var unitWords = map[experiments.Unit]struct{ result, pooling string }{
+	experiments.Share:        {"a percentage", ofSums},
+	experiments.Count:        {"a count for each run", "For several runs, it is their mean."},
+	experiments.Span:         {"a length of time", "For several runs, it is their mean."},
+	experiments.PerOperation: {"a plain number", ofSums},
+	experiments.Chance:       {"a percentage: the share of runs in which the event happened", "Its interval is exact."},
+	experiments.Between:      {"a length of time", ""},
+	experiments.Recovery:     {"a length of time", ""},
+	experiments.Average: {"a length of time", "Without a percentile, it is the mean over all values in all runs. " +
+		"With one, it is the mean of the percentiles of the runs, or, for steady runs, the percentile of all their values together."},
+	experiments.Judgement: {"a judgement of each run: no violation found, violated, or undecided", ""},
 }
 
 const ofSums = "It is one number divided by another. For several runs, each of the two is added up first, and then the sums are divided."

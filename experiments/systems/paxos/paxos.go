@@ -4,7 +4,6 @@ import (
 	"embed"
 	"errors"
 	"fmt"
-	"strings"
 
 	"nines/experiments"
 	"nines/experiments/param"
@@ -86,7 +85,7 @@ func (o *options) raftParams() []param.Param {
 		case "check-quorum":
 			p.Idle, p.Doc = stable, "a leader steps down if it hears no accept-quorum for the shortest election time-out, and members that hear a leader ignore other proposers"
 		case "lease":
-			p.Doc = strings.Replace(p.Doc, "a message that a majority", "a heartbeat that an accept-quorum", 1)
+			p.Doc = "with reads: lease; how long a lease lasts after the leader sent a heartbeat that an accept-quorum answered. More than the shortest election time-out allows stale reads. Default: 90% of that time-out"
 		case "defect":
 			p.Value = param.Choice(&o.Host.Defect, "none early-ack", host.NoDefect, host.EarlyAck)
 			p.Doc = "a deliberate bug in the server around the protocol, which checks should find; early-ack: members answer before their disks have synced"

@@ -116,7 +116,7 @@ func (s *stream) finish(r *outgoing, a ask.Answer) {
 
 // giveUp ends a record. It has failed only if no leader can have appended it.
 func (s *stream) giveUp(r *outgoing) {
-	a := ask.Answer{Outcome: ask.Fail, Reason: "no answer"}
+	a := ask.Answer{Outcome: ask.Fail, Reason: ask.NoAnswer}
 	if r.unknownSends > 0 {
 		a.Outcome = ask.Unknown
 	}

@@ -69,7 +69,7 @@ func (q *Queue) patience() time.Duration {
 func (d *delivery) unheard(a *ask.Answer) bool {
 	q := d.queue
 	return q.options.WorkerTimeout > 0 && q.workers.Policies.Timeout == 0 && a.Outcome == ask.Unknown &&
-		(a.Reason == "no answer" || a.Reason == "the machine did not answer") && q.env.Monotonic().Sub(d.sent) >= q.patience()/4
+		(a.Reason == ask.NoAnswer || a.Reason == ask.SilentBackend) && q.env.Monotonic().Sub(d.sent) >= q.patience()/4
 }
 
 // latest tells whether no other delivery has taken the message since.

@@ -144,7 +144,7 @@ func (c *direct) choose(now sim.Time, a *ask.Attempt, tried []int) (int, bool) {
 // failure is the answer of a machine that refused or was silent.
 func failure(heard ask.Heard, m nodes.Message) ask.Answer {
 	if heard != ask.Refused {
-		return ask.Answer{Reason: "no answer"}
+		return ask.Answer{Reason: ask.NoAnswer}
 	}
 	if u, ok := m.(ask.Unavailable); ok {
 		return ask.Answer{Outcome: ask.Fail, Reason: u.Reason}

@@ -187,7 +187,7 @@ func (r *relay) fail(failure Failures, answer nodes.Message) {
 	} else {
 		b.end(r.target, failure)
 	}
-	why := ask.Unavailable{Reason: "the machine did not answer", Forwarded: r.forwarded || failure != Unconnected}
+	why := ask.Unavailable{Reason: ask.SilentBackend, Forwarded: r.forwarded || failure != Unconnected}
 	if refused {
 		why.Reason = "connection refused"
 	}

@@ -58,7 +58,8 @@ func fields(a Action, own *document.Node, table []param.Param, names []string) (
 			_, usual, _ := strings.Cut(p.Doc, "default: ")
 			a.Key, a.Value = name, yamledit.Spelled(value)
 			f := Field{Action: a, Label: labels[name], Help: language.Both(intro.CutAt(p.Doc, "; default: ", "; see ", ". ")), Unit: language.Both(unit)}
-			if f.Usual = language.Both(cmp.Or(p.Default, intro.CutAt(usual, "; ", ". "))); unit == strings.Join(p.Value.Choices, ", ") || unit == "true or false" {
+			f.Usual = language.Both(cmp.Or(p.Default, intro.CutAt(usual, "; ", ". ")))
+			if form, _, _ := p.Value.Form(); form == param.FormChoice {
 				f.Unit, f.Choices = "", p.Value.Choices
 			}
 			all = append(all, f)

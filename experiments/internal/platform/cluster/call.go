@@ -63,10 +63,13 @@ func shellLine(words ...string) string {
 
 const tailLines = 10
 
+// ResumeLabel begins the line on which an interrupted run prints the command that resumes it.
+const ResumeLabel = "to go on:"
+
 // tail returns the last lines of a log, without the task's advice to go on by hand.
 func tail(log string) string {
 	lines := strings.Split(strings.TrimSpace(log), "\n")
-	lines = slices.DeleteFunc(lines, func(line string) bool { return strings.HasPrefix(line, "to go on:") })
+	lines = slices.DeleteFunc(lines, func(line string) bool { return strings.HasPrefix(line, ResumeLabel) })
 	return strings.Join(lines[max(0, len(lines)-tailLines):], "\n")
 }
 

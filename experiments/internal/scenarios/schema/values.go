@@ -2,9 +2,7 @@ package schema
 
 import (
 	"encoding/json"
-	"regexp"
 	"slices"
-	"strings"
 
 	"nines/experiments/param"
 	"nines/sim/words"
@@ -59,27 +57,20 @@ func (b *builder) value(v param.Value) node {
 	return n
 }
 
-var (
-	number   = regexp.MustCompile(`^(whole )?number(?:, (?:at least|from) ([-+.\de]+)(?: to ([-+.\de]+))?)?$`)
-	duration = regexp.MustCompile(`^time, such as 500ms(, (at least|from \S+ to) \S+)?$`)
-)
-
-// plain describes a value without keys of its own. It goes by the whole of what the value says of
-// itself, so one that wraps another and takes more is left unchecked.
+// plain describes a value without keys of its own. One of no known form is left unchecked.
 func plain(v param.Value) node {
-	says, choices := strings.TrimSuffix(v.Says, ", or "+v.Instead), slices.Clone(v.Choices)
+	choices := slices.Clone(v.Choices)
 	if v.Instead != "" {
 		choices = append(choices, v.Instead)
 	}
-	listed := strings.Join(v.Choices, ", ")
-	switch bounds := number.FindStringSubmatch(v.Says); {
-	case listed != "" && (says == listed || says == strings.Join(v.Choices, " or ")):
+	switch form, least, most := v.Form(); form {
+	case param.FormChoice:
 		return oneOf(choices)
-	case listed != "" && says == "list of "+listed:
+	case param.FormChoices:
 		return node{Items: new(oneOf(choices))}
-	case bounds != nil: // a text may be a quoted number, a range or a guess
-		return node{Type: []string{"number", "string", "null"}, Pattern: `^([-+.0-9]|guess\()`, Minimum: json.Number(bounds[2]), Maximum: json.Number(bounds[3])}
-	case duration.MatchString(v.Says): // only 0 needs no unit
+	case param.FormNumber: // a text may be a quoted number, a range or a guess
+		return node{Type: []string{"number", "string", "null"}, Pattern: `^([-+.0-9]|guess\()`, Minimum: json.Number(least), Maximum: json.Number(most)}
+	case param.FormDuration: // only 0 needs no unit
 		return node{If: &node{Enum: literals("0", "null")}, Else: &node{Type: []string{"string"}}}
 	}
 	return node{Examples: literals(choices...)}

@@ -51,7 +51,9 @@ func (s *Suite) settle(u setup, name string, settings []string, allFaults bool) 
 		settings = append(settings, "load.at-A.reads=~", "load.at-B.reads=~", "load.at-C.reads=~")
 	}
 	for _, b := range s.finiteFaults(text, settings) {
-		if kind := b.entries[0].Key.Text; allFaults || kind == usualFault && b.name != "kill of "+store || s.full && kind == "crash" {
+		kind, target := b.entries[0].Key.Text, b.entries[0].Value.Text
+		killsStore := kind == "kill" && target == store
+		if allFaults || kind == usualFault && !killsStore || s.full && kind == "crash" {
 			t := s.try(text, append(slices.Clip(settings), b.setting(time.Hour), "faults.blow.at="+sim.FormatDuration(struck))...)
 			s.note(u.name("%s with %s", b.name, name), s.unsettled(t))
 		}
