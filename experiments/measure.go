@@ -199,6 +199,9 @@ func (u Unit) Repeats() bool { return u != Chance && u != Between && u != Recove
 // Percent tells whether values are shares of one, printed in per cent.
 func (u Unit) Percent() bool { return u == Share || u.OfRuns() }
 
+// Obstacle is a code for what kept a run from deciding a measure. Results folders store it.
+type Obstacle string
+
 // Quantity is the value of a measure in one run, in integers, so that it is
 // the same on every machine.
 type Quantity struct {
@@ -212,6 +215,8 @@ type Quantity struct {
 	Unknown bool
 	// Open is how many of a Share's Den still wait for their outcome. They are not in Num.
 	Open int64
+	// Obstacle is why the value is Unknown or the verdict Undecided, if that changes the advice.
+	Obstacle Obstacle
 
 	Spells []Spell // of a Recovery: all that there were in this run
 

@@ -24,7 +24,7 @@ func fulfilment() *experiments.Measure {
 func fulfilled(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 	counts := countFates(o, args)
 	if counts.Untested() {
-		return experiments.Quantity{Unit: experiments.Share, Missing: true, Unknown: true, Reason: judge.UntestedReason}
+		return experiments.Quantity{Unit: experiments.Share, Missing: true, Unknown: true, Obstacle: judge.AllDeclined, Reason: judge.UntestedReason}
 	}
 	if judge.Untraced(o) {
 		return experiments.Quantity{Unit: experiments.Share, Missing: true, Unknown: true, Reason: "a store may have lost data, and cannot say of which operations"}

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/sim"
@@ -60,6 +61,9 @@ func judgeHistory(o *experiments.Observation, rule check.Rule, of string) experi
 		q.Verdict = experiments.Violated
 	case check.Undecided:
 		q.Verdict = experiments.Undecided
+	}
+	if v.HasRemedy {
+		q.Obstacle = judge.OwnRemedy
 	}
 	return q
 }

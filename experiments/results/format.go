@@ -13,6 +13,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/platform/tool"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/report"
 	"nines/experiments/run"
@@ -36,6 +37,7 @@ const (
 	// the differences from them that a run has met.
 	formatProducts = 4
 	// formatCaveats, after 1.0.0, has these differences as values, and their ids and directions in scenario.yaml.
+	// It also has "methods" in summary.json, and the rows "obstacle" of gaps.csv.
 	formatCaveats = 5
 
 	format = formatCaveats // what this version writes
@@ -135,4 +137,17 @@ func methodFromText(m *run.Metric, s *experiments.Scenario) storedMethod {
 		stored.Caveat = strings.TrimRight(strings.TrimSuffix(stored.Notes, m.Expression.Remark(s)), "; ")
 	}
 	return stored
+}
+
+// obstacleFromText reads an obstacle from a reason in the words of the formats before formatCaveats.
+func obstacleFromText(q experiments.Quantity) experiments.Obstacle {
+	switch {
+	case q.Reason == "nearly all was declined":
+		return judge.AllDeclined
+	case q.Reason == "work still waits":
+		return judge.StillWaiting
+	case isUndecided(q) && strings.Contains(q.Reason, "; "):
+		return judge.OwnRemedy
+	}
+	return ""
 }

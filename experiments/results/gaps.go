@@ -20,6 +20,7 @@ const gapsFile = "gaps.csv"
 // The sorts of gaps.
 const (
 	gapUnknown  = "unknown"   // of a measure; the detail is the reason
+	gapObstacle = "obstacle"  // of a measure, after its gapUnknown; the detail is the code
 	gapWaiting  = "waiting"   // of a measure; the detail is the number of cases
 	gapUnstruck = "unstruck"  // of a fault
 	gapReadOnly = "read-only" // of a load
@@ -35,6 +36,9 @@ func (c *columns) gaps(r run.Run) (rows [][]string) {
 		text := c.plan.Points[r.Point].Scenario.Measures[i].Text
 		if q.Unknown || isUndecided(q) && q.Reason != "" {
 			rows = append(rows, append(c.who(r), gapUnknown, text, document.Printable(q.Reason)))
+			if q.Obstacle != "" || obstacleFromText(q) != "" { // an empty code keeps readers from guessing one
+				rows = append(rows, append(c.who(r), gapObstacle, text, string(q.Obstacle)))
+			}
 		}
 		if q.Open > 0 {
 			rows = append(rows, append(c.who(r), gapWaiting, text, strconv.FormatInt(q.Open, 10)))
@@ -71,11 +75,15 @@ func (c *columns) gap(r *run.Run, row []string) (err error) {
 		r.ReadOnly = append(r.ReadOnly, document.Printable(of))
 	case gap == gapUnstruck:
 		r.Unstruck = append(r.Unstruck, of)
-	case gap == gapUnknown && i >= 0 && isUndecided(r.Quantities[i]):
-		r.Quantities[i].Reason = detail
 	case gap == gapUnknown && i >= 0:
 		q := &r.Quantities[i]
-		q.Missing, q.Unknown, q.Reason = true, true, detail
+		if !isUndecided(*q) {
+			q.Missing, q.Unknown = true, true
+		}
+		q.Reason = detail
+		q.Obstacle = obstacleFromText(*q)
+	case gap == gapObstacle && i >= 0:
+		r.Quantities[i].Obstacle = experiments.Obstacle(detail)
 	case gap == gapWaiting && i >= 0:
 		r.Quantities[i].Open, err = strconv.ParseInt(detail, 10, 64)
 	default:

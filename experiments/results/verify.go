@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/platform/tool"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/experiments/run"
@@ -107,6 +108,9 @@ func (s *Stored) Differences(i int, now run.Run) (found []Difference) {
 		was, is := kept.Quantities[k], now.Quantities[k]
 		if s.Manifest.Format < formatGaps && !was.Defined() && judge.IsLoss(m) {
 			continue // those versions could not see the disks of machines that were down
+		}
+		if cmp.Or(s.Manifest.Tool, tool.Name) != tool.Name || s.Manifest.Format != format {
+			is.Reason = was.Reason // another version may have other words for the same witness
 		}
 		before := len(found)
 		if add(m.Text, said(was), said(is)); len(found) == before {

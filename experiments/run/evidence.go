@@ -1,7 +1,6 @@
 package run
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -17,7 +16,10 @@ import (
 // gaps notes what a run has left out of the metric.
 func (m *Metric) gaps(q experiments.Quantity) {
 	if judge.IsUnknown(m.Expression, q) {
-		m.Unknown, m.reason = m.Unknown+1, cmp.Or(m.reason, q.Reason)
+		m.Unknown++
+		if m.reason == "" {
+			m.reason, m.obstacle = q.Reason, q.Obstacle
+		}
 	}
 	if m.made++; q.Defined() {
 		m.Open, m.cases = m.Open+q.Open, m.cases+float64(q.Den)
@@ -31,7 +33,7 @@ func (m Metric) Waiting() float64 { return float64(m.Open) / max(1, m.cases) }
 func (m Metric) Applies() bool { return m.Runs+m.Unknown > 0 }
 
 // Untested tells whether the value is unknown in some runs because nearly all work was declined.
-func (m Metric) Untested() bool { return m.reason == judge.UntestedReason }
+func (m Metric) Untested() bool { return m.obstacle == judge.AllDeclined }
 
 // Bounds returns the interval of a number, widened by all that the waiting work and the runs with
 // an unknown value can come to. Such a run weighs as much as an average one.
@@ -60,7 +62,7 @@ func (m Metric) Doubt() string {
 	switch {
 	case m.Computed, m.Unknown+m.Open == 0:
 		return ""
-	case m.Unknown == 0 && judge.IsFulfilled(m.Expression), m.reason == judge.WaitingReason:
+	case m.Unknown == 0 && judge.IsFulfilled(m.Expression), m.obstacle == judge.StillWaiting:
 		return "Work still waits at the end. A longer measure.drain or a fulfil-within decides it."
 	case m.Unknown == 0:
 		return "Some of it is not over when the run ends. A longer run or measure.drain may decide it."
@@ -68,7 +70,7 @@ func (m Metric) Doubt() string {
 		return unknown + "Nearly all was declined. More stock or less load decides it."
 	case judge.IsFulfilled(m.Expression):
 		return unknown + "A store may have lost data that it cannot trace. Expect its losses to be 0 instead."
-	case m.Undecided > 0 && strings.Contains(m.reason, "; "): // what follows the semicolon is its own remedy
+	case m.obstacle == judge.OwnRemedy:
 		return words.Capital(m.reason) + "."
 	case m.Expression.Unit() == experiments.Judgement && m.Undecided > 0:
 		return "A longer measure.drain may decide it, or a larger measure.budget if a search gave up."

@@ -46,6 +46,8 @@ type Metric struct {
 	made       int64   // all runs
 	cases      float64 // the sum of the denominators
 	reason     string  // why a run is unknown, if one says so
+
+	obstacle experiments.Obstacle // of that run
 }
 
 // Status is what the runs say of an expectation.

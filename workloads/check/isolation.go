@@ -65,12 +65,14 @@ type anomaly struct {
 	cycle   []edge  // may be empty
 	parties []int32 // the transactions that show it
 	keys    []int32 // and the keys
+
+	hasRemedy bool // as in Verdict
 }
 
 func (l level) judge(h history.History, budget int64) Verdict {
 	whole := newVersions(h)
 	found := whole.find(l, budget)
-	v := Verdict{Status: found.status, Reason: found.reason, Steps: whole.steps}
+	v := Verdict{Status: found.status, Reason: found.reason, HasRemedy: found.hasRemedy, Steps: whole.steps}
 	if found.status != Violated {
 		return v
 	}

@@ -44,6 +44,8 @@ type Verdict struct {
 	Reason  Reason       // why, in a sentence; empty if no violation was found
 	Steps   int64        // work done, in operations looked at or tried
 
+	HasRemedy bool // if Undecided: Reason says what would decide it
+
 	Anomaly string       // of a rule for transactions: the name with which Reason begins
 	Cycle   []Dependency // and the cycle in the witness, if the anomaly is one
 }

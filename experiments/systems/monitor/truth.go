@@ -43,6 +43,7 @@ func missedOutages(o *experiments.Observation, args experiments.Arguments) exper
 func unknownIf(inDoubt bool, q experiments.Quantity) experiments.Quantity {
 	if inDoubt && q.Num == 0 {
 		q.Missing, q.Unknown, q.Reason = true, true, judge.WaitingReason
+		q.Obstacle = judge.StillWaiting
 	}
 	return q
 }
@@ -106,6 +107,7 @@ func pagesInTime(o *experiments.Observation, args experiments.Arguments) experim
 		}
 		if out.doubtful {
 			q.Verdict, q.Reason = experiments.Undecided, judge.WaitingReason
+			q.Obstacle = judge.StillWaiting
 			continue
 		}
 		reason := fmt.Sprintf("%s from %v on, and nobody was paged within %s", out.symptom, out.From, sim.FormatDuration(out.grace+within))

@@ -16,6 +16,14 @@ type finding struct {
 	certain bool
 	stuck   bool // it is neither wholly done nor wholly undone, as far as anybody knows
 	began   sim.Time
+
+	hasRemedy bool // the text says what would make it certain
+}
+
+// needsLedger adds the remedy for a step whose effect nobody can see.
+func (f finding) needsLedger() finding {
+	f.text, f.hasRemedy = f.text+"; only a ledger behind it could tell", true
+	return f
 }
 
 // worse returns the finding that says more.
@@ -162,9 +170,9 @@ func (a *auditor) unseen(o *protocol.Order, step protocol.Step, fate string) fin
 	case do.done && !undo.done && !undo.strays:
 		return found(true, true, "%s, but its step at %s stays done; if it changes nothing, say do: read", fate, system)
 	case (do.done || do.strays) && !undo.done:
-		return found(false, true, "%s, and its step at %s may stay done; only a ledger behind it could tell", fate, system)
+		return found(false, true, "%s, and its step at %s may stay done", fate, system).needsLedger()
 	case do.strays:
-		return found(false, false, "%s, but an attempt of its step at %s may have come after the undo; only a ledger behind it could tell", fate, system)
+		return found(false, false, "%s, but an attempt of its step at %s may have come after the undo", fate, system).needsLedger()
 	}
 	return finding{}
 }

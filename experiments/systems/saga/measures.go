@@ -68,6 +68,9 @@ func allOrNothing(o *experiments.Observation, args experiments.Arguments) experi
 		q.Verdict, q.Story = experiments.Violated, shared.Story(o, a.origin(a.Journal.Orders[i].ID))
 	} else if i = slices.IndexFunc(all, func(f finding) bool { return f.text != "" }); i >= 0 {
 		q.Verdict = experiments.Undecided
+		if all[i].hasRemedy {
+			q.Obstacle = judge.OwnRemedy
+		}
 	} else {
 		return q
 	}

@@ -70,7 +70,11 @@ func judgeHistory(o *experiments.Observation, args experiments.Arguments, rule c
 	}
 	v := rule.Judge(h, o.Scenario.Window.Budget)
 	verdict := [...]experiments.Verdict{check.NoViolation: experiments.Holds, check.Violated: experiments.Violated, check.Undecided: experiments.Undecided}[v.Status]
-	return experiments.Quantity{Unit: experiments.Judgement, Verdict: verdict, Reason: v.Reason.String(), Witness: v.Witness}
+	q := experiments.Quantity{Unit: experiments.Judgement, Verdict: verdict, Reason: v.Reason.String(), Witness: v.Witness}
+	if v.HasRemedy {
+		q.Obstacle = judge.OwnRemedy
+	}
+	return q
 }
 
 func committed(op history.Op) bool { return op.Outcome == ask.OK && !op.Mismatch }

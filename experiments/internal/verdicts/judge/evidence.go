@@ -135,6 +135,13 @@ func IsFulfilled(e experiments.Expression) bool {
 	return e.Measure != nil && e.Measure.Name == "fulfilled" && e.Measure.Follow != nil
 }
 
+// The obstacles for which an answer has special advice.
+const (
+	AllDeclined  experiments.Obstacle = "declined" // see UntestedReason
+	StillWaiting experiments.Obstacle = "waiting"  // see WaitingReason
+	OwnRemedy    experiments.Obstacle = "remedy"   // the Reason says what would decide it
+)
+
 // UntestedReason is the Reason of a share that is unknown because its Counts are Untested.
 const UntestedReason = "nearly all was declined"
 
