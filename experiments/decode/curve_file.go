@@ -28,7 +28,7 @@ func (g *loading) fromFile(v *varying, n *document.Node) curve.Table {
 	r, err := g.recorded.recording(v.file)
 	switch {
 	case err != nil:
-		g.Errorf(n, "%s", asKeys(err.Error()))
+		g.Errorf(n, "%w", err)
 	case v.peak != nil: // only the shape counts
 	case v.per == 0 && r.Per == 0:
 		g.Report(n, "the numbers of the file have no unit", "add per: 1s if they are requests a second, or per: 1min, or counter: true for a running total, or scale them with peak: 300/s")
@@ -65,7 +65,7 @@ func (s *recorded) recording(source curve.Source) (curve.Recording, error) {
 	if _, known := s.recordings[key]; !known {
 		s.recordings[key], s.failed[key] = s.readRecording(source)
 		for _, warning := range s.recordings[key].Warnings {
-			s.warn(asKeys(warning))
+			s.warn(warning)
 		}
 	}
 	return s.recordings[key], s.failed[key]
@@ -96,7 +96,7 @@ func (s *recorded) readRecording(source curve.Source) (r curve.Recording, err er
 		return r, err
 	}
 	for _, remark := range series.Remarks {
-		s.remark(asKeys(remark))
+		s.remark(remark)
 	}
 	if r, err = source.Read(series); err != nil || !isLarge {
 		return r, err
@@ -106,15 +106,4 @@ func (s *recorded) readRecording(source curve.Source) (r curve.Recording, err er
 	}
 	s.texts[key], s.read = r.Summary(), append(s.read, key)
 	return r, nil
-}
-
-var (
-	whereCall   = regexp.MustCompile(`where\(("[^"]*"), ([^)]*)\)`)
-	decimalCall = regexp.MustCompile(`decimal\(("[.,]")\)`)
-)
-
-// asKeys words advice about the parameters of empirical as advice about the keys of a curve.
-func asKeys(text string) string {
-	text = decimalCall.ReplaceAllString(whereCall.ReplaceAllString(text, "where: {$1: $2}"), "decimal: $1")
-	return strings.NewReplacer(" as a last parameter", "", "a last parameter such as ", "").Replace(text)
 }

@@ -200,3 +200,15 @@ func TestWindowsAroundSurges(t *testing.T) {
 		}
 	}
 }
+
+func TestAdviceOnACurveNamesItsKeys(t *testing.T) {
+	for table, want := range map[string]string{
+		"metric_name,requests\na,1\nb,2\n": `choose with where: {"metric_name": "a"}`,
+		"time;requests\n1;1,200\n2;7\n":    `add decimal: "." if it is 1200, or decimal: ","`,
+	} {
+		_, err := besideTable(table, "", "load.a.open={file: d.csv, column: requests, step: 1s, per: 1s}")
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: got %v, want %s", table, err, want)
+		}
+	}
+}

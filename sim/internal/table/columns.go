@@ -279,7 +279,8 @@ func (t *reader) unitIn(cells []string) float64 {
 	case unit > 0 && t.unit == 0 && t.Timed:
 		return unit
 	case t.unit > 0 && unit != t.unit:
-		t.warn("the column %q has another unit (%s), which is not used: name no unit in the scenario to use it, or choose rows with where(%[1]q, …)", t.heading[t.units], quoteLine(t.here(0).line, name))
+		t.warn("the column %q has another unit (%s), which is not used: name no unit in the scenario to use it, or choose rows with %s",
+			t.heading[t.units], quoteLine(t.here(0).line, name), t.whereOption(t.heading[t.units], "…"))
 		t.units = -1
 	}
 	return t.unit

@@ -63,11 +63,12 @@ func (t *reader) assumeMark() error {
 	case separator == ';' && !m.whole:
 		mark = ","
 	default:
-		return t.errorf(r.at, `%q is ambiguous, because the mark may part thousands or decimals: add decimal(".") as a last parameter if it is %s, or decimal(",") if it is %s`,
-			r.cell, r.number.point, r.number.comma)
+		return t.errorf(r.at, `%q is ambiguous, because the mark may part thousands or decimals: %s if it is %s, or %s if it is %s`,
+			r.cell, t.addDecimal("."), r.number.point, t.decimalOption(","), r.number.comma)
 	}
 	m.told = true
-	t.warn("%s is read as %s, but no value shows which mark parts thousands and which decimals; say so with decimal(\".\") or decimal(\",\")", quoteLine(r.at.line, r.cell), r.number.with(mark))
+	t.warn("%s is read as %s, but no value shows which mark parts thousands and which decimals; say so with %s or %s",
+		quoteLine(r.at.line, r.cell), r.number.with(mark), t.decimalOption("."), t.decimalOption(","))
 	return t.settleMark(mark, r)
 }
 

@@ -225,15 +225,15 @@ func (t *reader) checkMetric(cells []string) error {
 	if first == "" || metric == "" || metric == first {
 		return nil
 	}
-	const mixed = "rows with %.40q and %.40q in the column %q are mixed: choose with a last parameter such as where(%[3]q, %.40q)"
+	const mixed = "rows with %.40q and %.40q in the column %q are mixed: %s"
 	t.metric = -1
 	if name := t.heading[column]; fold(name) != "metricname" {
-		t.warn(mixed, first, metric, name, first)
+		t.warn(mixed, first, metric, name, t.chooseRows(name, first))
 		return nil
 	}
 	example := first
 	if isOneOf(first, "httpreqs vus datasent") {
 		example = "http_req_duration"
 	}
-	return t.doubt(t.here(column), mixed, first, metric, t.heading[column], example)
+	return t.doubt(t.here(column), mixed, first, metric, t.heading[column], t.chooseRows(t.heading[column], example))
 }

@@ -112,7 +112,7 @@ func (t *reader) begin(r io.Reader) error {
 		return fmt.Errorf("%s: %q is not a unit of time: write s, ms, us, h or d", t.File, t.Unit)
 	}
 	if t.Decimal != "" && t.Decimal != "." && t.Decimal != "," {
-		return fmt.Errorf(`%s: %q is not a decimal mark: write decimal(".") or decimal(",")`, t.File, t.Decimal)
+		return fmt.Errorf(`%s: %q is not a decimal mark: write %s or %s`, t.File, t.Decimal, t.decimalOption("."), t.decimalOption(","))
 	}
 	expected := t.names()
 	for _, f := range t.Where {
@@ -168,7 +168,7 @@ func (t *reader) open(s *start, l layout, lines *lines) {
 	}
 	isPair := func(cells []string) bool { return len(cells) == 2 && isDigits(cells[0]+cells[1]) }
 	if l.heading == nil && l.separator == ',' && position(t.Column) == 0 && t.Decimal == "" && l.all(isPair) {
-		t.warn(`%s is read as two columns; if it is one number, add decimal(",") as a last parameter`, quoteLine(l.start+1, s.lines[l.start]))
+		t.warn(`%s is read as two columns; if it is one number, %s`, quoteLine(l.start+1, s.lines[l.start]), t.addDecimal(","))
 	}
 	var titles tally
 	gaps := int64(0)

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"fmt"
 	"math"
 	"regexp"
 	"slices"
@@ -180,7 +181,8 @@ func (t *reader) endTotals() error {
 	case err != nil:
 		return err
 	case s.kept.sure:
-		return t.doubt(s.kept.at, "%.40q looks like a total among the measurements: remove such rows, or choose rows with where(%.40q, …)", s.kept.text, s.kept.column)
+		return t.doubt(s.kept.at, "%.40q looks like a total among the measurements: remove such rows, or choose rows with %s",
+			s.kept.text, t.whereOption(fmt.Sprintf("%.40s", s.kept.column), "…"))
 	case s.labelled.n > 1:
 		t.warn("%v count as measurements; remove them if they are totals, summaries or footers", s.labelled)
 	case s.kept.label != "":
