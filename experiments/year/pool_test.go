@@ -3,11 +3,10 @@ package year_test
 import (
 	"cmp"
 	"math"
-	"slices"
 	"strings"
 	"testing"
 
-	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/year"
 	"nines/sim/tier"
 )
@@ -87,7 +86,7 @@ func TestAStockMustLast(t *testing.T) {
 	} {
 		r := judged(t, year.Options{Goal: 0.99, Work: year.WorkMin / 10}, away+c.jobs, `expect=["fulfilled(users) >= 99%", "yield(users) >= 99%"];`+
 			"systems.worker.service=1ms;faults.out.for=1m;systems.items={kind: ledger, stock: 1};systems.items.stock="+c.stock+";load.users.keys="+c.keys)
-		named := slices.ContainsFunc(r.Remarks, func(s string) bool { return strings.HasPrefix(s, judge.StockNote) })
+		named := r.Caveats.Only(caveat.ScarceStock) != nil
 		if r.Met != c.met || r.Missed || named == c.lasts || strings.Contains(r.Advice, "stock") == c.met || r.Rules[0].Met != c.met || !r.Rules[1].Met {
 			t.Errorf("%+v: met %t, missed %t, rules %+v, remarks %q, advice %q", c, r.Met, r.Missed, r.Rules, r.Remarks, r.Advice)
 		}

@@ -14,7 +14,8 @@ import (
 )
 
 // Format numbers the layout of the folders of year, find, spof and hunt. Format 1 recorded no number.
-const Format = 2
+// Format 3 has ranked caveats, and the losses of regions.
+const Format = 3
 
 // The files of these folders.
 const (
