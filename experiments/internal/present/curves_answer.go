@@ -203,7 +203,8 @@ func (a CurveAxis) threshold(x Crossing) (condition, interval string) {
 	if x.ReachedAbove {
 		condition = "if " + a.Subject + " at least " + a.say(x.Value, gap, math.Ceil)
 	}
-	if strings.HasPrefix(a.Label, "mean of ") {
+	isDistribution := func(value string) bool { return strings.Contains(value, "(") }
+	if slices.ContainsFunc(a.Values, isDistribution) {
 		condition += " on average"
 	}
 	if n := len(a.Places); !a.interpolates() && (!a.counts() || a.Places[n-1]-a.Places[0] >= float64(n)) {

@@ -63,7 +63,7 @@ func (t *reader) reportOf(s *start) *report {
 		}
 	}
 	if t.isUniq(s) {
-		return &uniqReport
+		return new(uniqReport)
 	}
 	return nil
 }
