@@ -91,6 +91,8 @@ func eachPair(t *testing.T, try func(t *testing.T, c pairCaller, kind *experimen
 					try(t, c, kind)
 				} else if c.name != "cache" { // only a cache needs certain operations behind it
 					t.Fatal(err)
+				} else if focus.Limited() {
+					t.Skip("there is no such pair, so it must not count as a case that passed")
 				}
 				if t.Failed() {
 					t.Log("\n" + c.scenario(kind))
