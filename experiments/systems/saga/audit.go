@@ -20,9 +20,9 @@ type finding struct {
 	hasRemedy bool // the text says what would make it certain
 }
 
-// needsLedger adds the remedy for a step whose effect nobody can see.
-func (f finding) needsLedger() finding {
-	f.text, f.hasRemedy = f.text+"; only a ledger behind it could tell", true
+// remedied adds what would mend the finding, or make it certain.
+func (f finding) remedied(remedy string) finding {
+	f.text, f.hasRemedy = f.text+"; "+remedy, true
 	return f
 }
 
@@ -168,11 +168,11 @@ func (a *auditor) unseen(o *protocol.Order, step protocol.Step, fate string) fin
 	}
 	switch {
 	case do.done && !undo.done && !undo.strays:
-		return found(true, true, "%s, but its step at %s stays done; if it changes nothing, say do: read", fate, system)
+		return found(true, true, "%s, but its step at %s stays done", fate, system).remedied("if it changes nothing, say do: read")
 	case (do.done || do.strays) && !undo.done:
-		return found(false, true, "%s, and its step at %s may stay done", fate, system).needsLedger()
+		return found(false, true, "%s, and its step at %s may stay done", fate, system).remedied("only a ledger behind it could tell")
 	case do.strays:
-		return found(false, false, "%s, but an attempt of its step at %s may have come after the undo", fate, system).needsLedger()
+		return found(false, false, "%s, but an attempt of its step at %s may have come after the undo", fate, system).remedied("only a ledger behind it could tell")
 	}
 	return finding{}
 }

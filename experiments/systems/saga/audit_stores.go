@@ -24,9 +24,9 @@ func (a *auditor) stored(o *protocol.Order, c *protocol.Call, sending bool) (f f
 		case t.kept.Most == 0:
 			f = f.worse(found(true, true, "was completed, but its effect is missing at %s", store))
 		case t.kept.Least == 0:
-			f = f.worse(found(false, true, "was completed, but %s may have lost its effect; %s", store, t.remedy()))
+			f = f.worse(found(false, true, "was completed, but %s may have lost its effect", store).remedied(t.remedy()))
 		case t.repeats.Most > 1:
-			f = f.worse(found(false, false, "was completed, but its %s may have taken effect more than once at %s; %s", t.attempts[0].verb.Name, store, t.remedy()))
+			f = f.worse(found(false, false, "was completed, but its %s may have taken effect more than once at %s", t.attempts[0].verb.Name, store).remedied(t.remedy()))
 		case t.repeats.Most > 0 && t.busy && progressOf(o, c).strays:
 			f = f.worse(found(false, false, "was completed, but another attempt may still reach %s when the run ends", store))
 		}
@@ -67,7 +67,7 @@ func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination,
 	case do.all.Least > 0 && undo.kept.Most == 0:
 		return found(!do.busy, true, "%s, but its %s stays at %s", fate, do.attempts[0].verb.Name, store)
 	case do.all.Most > 0 && undo.kept.Least == 0:
-		return found(false, true, "%s, but its step may stay done at %s; %s", fate, store, do.remedy())
+		return found(false, true, "%s, but its step may stay done at %s", fate, store).remedied(do.remedy())
 	case undo.repeats.Most > 0:
 		return balance(do, undo, fate, store).worse(a.unmatched(do, undo, fate))
 	}
@@ -78,9 +78,9 @@ func (a *auditor) reverted(o *protocol.Order, step protocol.Step, d destination,
 // elsewhere may make up for it there, or only keep a record.
 func (a *auditor) bypassed(o *protocol.Order, step protocol.Step, store string, do trace, fate string) finding {
 	elsewhere := a.targets[step.Undo].system != a.targets[step.Do].system || len(a.onlyOfUndo(step)) > 0
-	f := found(do.all.Least > 0 && !elsewhere, true, "%s, but its undo does not change %s; let it, or make that call optional if the step may stay there", fate, store)
+	f := found(do.all.Least > 0 && !elsewhere, true, "%s, but its undo does not change %s", fate, store).remedied("let it, or make that call optional if the step may stay there")
 	if elsewhere && do.attempts[0].verb.Name == "publish" {
-		f = found(false, false, "%s, but its undo may have overtaken its message in %s; only a ledger or a store behind both could tell", fate, store)
+		f = found(false, false, "%s, but its undo may have overtaken its message in %s", fate, store).remedied("only a ledger or a store behind both could tell")
 	}
 	if !a.seen(step.Do) {
 		f = f.worse(a.unseen(o, step, fate))
@@ -116,11 +116,11 @@ func (a *auditor) unmatched(do, undo trace, fate string) finding {
 		switch i := slices.IndexFunc(undo.attempts, func(u attempt) bool { return u.Least > 0 && t.meets(u) }); {
 		case t.Most == 0 || t.optional:
 		case !slices.ContainsFunc(undo.attempts, reaches):
-			return found(false, true, "%s, but a fallback took its undo past its step at %s; only ledgers could tell whether that does harm", fate, t.system)
+			return found(false, true, "%s, but a fallback took its undo past its step at %s", fate, t.system).remedied("only ledgers could tell whether that does harm")
 		case i < 0:
-			return found(false, true, "%s, but its undo leaves a key of %s as its step wrote it; give both calls the same key", fate, t.system)
+			return found(false, true, "%s, but its undo leaves a key of %s as its step wrote it", fate, t.system).remedied("give both calls the same key")
 		case t.adds() && t.verb == undo.attempts[i].verb && a.run.Scenario.Verb(t.system, "decrement") != nil:
-			return found(false, true, "%s, but its undo repeats the %s at %s; let it do the opposite", fate, t.verb.Name, t.system)
+			return found(false, true, "%s, but its undo repeats the %s at %s", fate, t.verb.Name, t.system).remedied("let it do the opposite")
 		}
 	}
 	return finding{}
@@ -135,11 +135,11 @@ func balance(do, undo trace, fate, store string) finding {
 	case undone.Least > max(done.Most, 1):
 		return found(!do.busy, false, "%s, and its undo took effect more often than its step at %s", fate, store)
 	case done.Most == 0:
-		return found(false, false, "%s, and its undo took effect at %s although its step did not; only a ledger could tell whether that does harm", fate, store)
+		return found(false, false, "%s, and its undo took effect at %s although its step did not", fate, store).remedied("only a ledger could tell whether that does harm")
 	case done.Least != undone.Most || done.Most != undone.Least:
-		return found(false, true, "%s, but its step and its undo may not have taken effect equally often at %s; %s", fate, store, do.remedy())
+		return found(false, true, "%s, but its step and its undo may not have taken effect equally often at %s", fate, store).remedied(do.remedy())
 	case max(do.added, 1) != max(undo.added, 1):
-		return found(false, true, "%s, but its step and its undo made different numbers of changes at %s; only a ledger could tell whether they cancel", fate, store)
+		return found(false, true, "%s, but its step and its undo made different numbers of changes at %s", fate, store).remedied("only a ledger could tell whether they cancel")
 	}
 	return finding{}
 }
@@ -160,7 +160,7 @@ func overtaking(do, undo trace, fate string) (f finding) {
 		case t.Least > 0 && !slices.ContainsFunc(undos, func(u attempt) bool { return !precedes(u, t) }):
 			f = f.worse(found(!do.busy, true, "%s, but its %s took effect at %s after the undo", fate, t.verb.Name, t.system))
 		default:
-			f = f.worse(found(false, false, "%s, but an attempt of its step may have reached %s after the undo; only a ledger or a store with a log could tell", fate, t.system))
+			f = f.worse(found(false, false, "%s, but an attempt of its step may have reached %s after the undo", fate, t.system).remedied("only a ledger or a store with a log could tell"))
 		}
 	}
 	return f

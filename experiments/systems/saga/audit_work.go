@@ -44,7 +44,7 @@ func (a *auditor) handedOn(o *protocol.Order, c *protocol.Call, subject string) 
 		case s.Fate == judge.Failed:
 			f = f.worse(found(true, true, "%s failed at %s", subject, s.System))
 		default:
-			f = f.worse(found(false, true, "%s was given up at %s; only a ledger behind each part of it could tell whether it took effect", subject, s.System))
+			f = f.worse(found(false, true, "%s was given up at %s", subject, s.System).remedied("only a ledger behind each part of it could tell whether it took effect"))
 		}
 	}
 	return f
