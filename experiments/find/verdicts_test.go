@@ -48,7 +48,7 @@ func TestCheapestInTheLongRun(t *testing.T) {
 		{"a load that ends", quota, "99%", "load.users.to=8s", find.Met, ""},
 		{"a batch beside the load", queued, "99%", "load={users: {open: 5/s}, batch: {calls: front, open: 50/s, to: 2s}}", find.Met, ""},
 		{"a rule hides no backlog", queued, "lost(front) = 0", "systems.back.cores=1,4", find.Met, "cores=4"},
-		{"losses that no goal counts", stored + wiped, "fulfilled(users) >= 99%", "systems.front.replicas=1", find.Met, "data is lost about 12"},
+		{"losses that no goal counts", stored + wiped, "fulfilled(users) >= 99%", "systems.front.replicas=1", find.Met, "loses acknowledged data about 12"},
 		{"a slow consumer", logged, "99%", "systems.back.cores=4", find.Missed, "piles up"},
 		{"long jobs", "  front: {kind: queue, prefetch: 500, calls: {back: {timeout: 20s}}}\n  back: {kind: service, cores: 500}\n", "99%", "systems.back.service=8s", find.Met, ""},
 		{"a named measure", queued, "yield(users) >= 99%", "systems.back.cores=1", find.Met, "fulfilled(users) is only"},

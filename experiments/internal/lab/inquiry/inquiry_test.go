@@ -140,7 +140,8 @@ func TestHowManyNines(t *testing.T) {
 	}
 	checkOutage(t, whole.Findings[0])
 	alone, err := inquiry.Year{Options: year.Options{Seed: 1}, Budget: inquiry.YearBudget, Variants: 8}.Estimate(decoded(t, shared).Variants[0])
-	if want := present.YearBrief(alone); err != nil || want.Headline != strings.ReplaceAll(string(whole.Headline), "\n\n", " ") || want.Rows[0].Says != string(whole.Findings[0].Says) {
+	want := present.YearBrief(alone)
+	if leading, _ := want.Caveats.Split(); err != nil || leading.After(want.Headline) != strings.ReplaceAll(string(whole.Headline), "\n\n", " ") || want.Rows[0].Says != string(whole.Findings[0].Says) {
 		t.Errorf("without answers on the way: %+v, %v", want, err)
 	}
 }
