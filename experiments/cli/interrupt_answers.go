@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"nines/experiments/internal/present"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/validate"
 	"nines/sim"
@@ -23,17 +24,20 @@ func (r *running) answerSoFar(all estimates, stopped error) error {
 			points = append(points, p)
 		}
 	}
+	known := &present.Curves{Points: points}
+	known.Qualify(r.plan.File)
 	switch {
 	case points == nil:
 		return stopped
 	case r.json:
 		return r.document(struct {
-			Error  *report.Failure     `json:"error"`
-			Points []present.YearPoint `json:"points"`
-		}{report.NewFailure(Interrupted, stopped), points})
+			Error         *report.Failure     `json:"error"`
+			Points        []present.YearPoint `json:"points"`
+			RankedCaveats caveat.List         `json:"rankedCaveats,omitempty"`
+		}{report.NewFailure(Interrupted, stopped), points, known.RankedCaveats})
 	}
 	page := newPage(r.out)
-	page.PointsSoFar(points)
+	page.PointsSoFar(known)
 	return errors.Join(stopped, page.Print())
 }
 

@@ -14,20 +14,38 @@ import (
 // Caveats returns all that qualifies the conclusion or a met expectation, the most important first. Of what
 // the runs have not shown, each sort is named once, so that the answer stays short.
 func Caveats(r *run.Result) caveat.List {
-	var names []string
-	var scenarios []*experiments.Scenario
-	var ofVariants []caveat.List
-	for i := range r.Variants {
-		v := &r.Variants[i]
-		own := run.Caveats(r.Of(i)...).With(judge.RangesAtMiddle(v.Scenario)...)
-		scenarios = append(scenarios, v.Scenario)
-		names, ofVariants = append(names, short(v)), append(ofVariants, own)
-	}
-	all := slices.Concat(r.Caveats(), caveat.Across(names, ofVariants), caveat.Of(caveat.LongRun, skipped(r)))
-	if r.File.Unrepeatable == nil { // variants stand side by side here, so one may bypass a system on purpose
-		all = append(all, judge.Unreached(scenarios...)...)
-	}
+	ofVariants := acrossVariants(r, func(i int) caveat.List {
+		return run.Caveats(r.Of(i)...).With(judge.RangesAtMiddle(r.Variants[i].Scenario)...)
+	})
+	all := slices.Concat(r.Caveats(), ofVariants, unreached(r), caveat.Of(caveat.LongRun, skipped(r)))
 	return slices.Concat(all, unfulfilled(r), unstruck(r), tooFew(r), partial(r), unrecovered(r), readOnly(r)).Ranked()
+}
+
+// acrossVariants joins the caveats of each variant or point.
+func acrossVariants(r *run.Result, of func(variant int) caveat.List) caveat.List {
+	var names []string
+	var lists []caveat.List
+	for i := range r.Variants {
+		names, lists = append(names, short(&r.Variants[i])), append(lists, of(i))
+	}
+	return caveat.Across(names, lists)
+}
+
+// unreached names the systems that no load reaches. Variants stand side by side here, and one may
+// bypass a system on purpose, so that is only noted below the table.
+func unreached(r *run.Result) caveat.List {
+	if r.File.Unrepeatable != nil {
+		return nil
+	}
+	var scenarios []*experiments.Scenario
+	for _, v := range r.Variants {
+		scenarios = append(scenarios, v.Scenario)
+	}
+	everywhere := judge.Unreached(scenarios...)
+	isNamed := func(system string) bool { return slices.Contains(everywhere.Parts(), system) }
+	return everywhere.With(acrossVariants(r, func(i int) caveat.List {
+		return caveat.Of(caveat.Bypassed, slices.DeleteFunc(judge.Unreached(scenarios[i]).Parts(), isNamed))
+	})...)
 }
 
 // SplitCaveats returns the caveats that follow the conclusion, and the rest. It leaves out unfulfilled
@@ -56,12 +74,7 @@ func longRunCommand(r *run.Result) string {
 
 // differences returns those from real products that runs have met. Each names its variants, unless all have met it.
 func differences(r *run.Result) []string {
-	var names []string
-	var ofVariants []caveat.List
-	for i := range r.Variants {
-		names, ofVariants = append(names, short(&r.Variants[i])), append(ofVariants, run.Caveats(r.Of(i)...))
-	}
-	return caveat.Across(names, ofVariants).Strings()
+	return acrossVariants(r, func(i int) caveat.List { return run.Caveats(r.Of(i)...) }).Strings()
 }
 
 // with names a variant or a point, if there are several.

@@ -137,7 +137,7 @@ func NewDocument(r *run.Result, folder string) *Document {
 	d := &Document{
 		Scenario: r.File.Name, Seed: Seed(r.Seed), Digest: Digest(r.Digest), Events: r.Events,
 		Results: folder, Expectations: []Expectation{}, Skipped: skipped(r), Strict: r.Strict, Collapses: collapses(r),
-		RankedCaveats: caveats, Caveats: caveats.Without(caveat.Difference).Sentences(), Differences: differences(r),
+		RankedCaveats: caveats, Caveats: caveats.Without(caveat.Difference).Strings(), Differences: differences(r),
 	}
 	for i := range r.Variants {
 		v := &r.Variants[i]

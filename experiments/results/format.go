@@ -38,7 +38,7 @@ const (
 	formatProducts = 4
 	// formatCaveats, after 1.0.0, has these differences as values, and their ids and directions in scenario.yaml.
 	// It also has "methods" in summary.json, and the rows "obstacle" of gaps.csv.
-	formatCaveats = 5
+	formatCaveats = formatProducts + 1
 
 	format = formatCaveats // what this version writes
 )

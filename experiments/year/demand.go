@@ -81,16 +81,15 @@ func (s *Study) setStage() error {
 	return nil
 }
 
-// remarkOnUnreached goes by the users who ask all year. A script that fills a store does not make it needed.
+// remarkOnUnreached goes by the users who ask all year.
 func (s *Study) remarkOnUnreached() {
-	users := *s.scenario
-	users.Loads = nil
+	var users []experiments.Load
 	for i, l := range s.scenario.Loads {
 		if d := s.demands[i]; d.counted || d.lasts && !l.Flood {
-			users.Loads = append(users.Loads, l)
+			users = append(users, l)
 		}
 	}
-	s.remark(judge.Unreached(&users)...)
+	s.remark(judge.UnreachedBy(users, s.scenario)...)
 }
 
 // setMeasures has the episodes count losses, judge the rules, and follow the work where that matters.

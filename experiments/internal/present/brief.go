@@ -34,7 +34,7 @@ type BriefRow struct {
 
 // SpofBrief leaves out the losses that do no harm.
 func SpofBrief(r *spof.Result, whole bool) Brief {
-	b := Brief{Gist: "No single point of failure", Headline: weakness(r), Caveats: spofCaveats(r), Notes: notesOn(r)}
+	b := Brief{Gist: "No single point of failure", Headline: weakness(r), Caveats: spofCaveats(r).Given(spofVerdict(r)), Notes: notesOn(r)}
 	switch partly := r.Singles(spof.Degrades); {
 	case r.Status == spof.Found:
 		b.Gist = words.Agree(len(r.Points), "Single point: ", "Single points: ") + lossNames(r.Singles(spof.Stops), 4)

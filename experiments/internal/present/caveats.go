@@ -59,3 +59,12 @@ func (p *Page) notes(texts []string) {
 		p.Verbatim(p.Wrap(text, p.Style.Width))
 	}
 }
+
+// unanimous returns the verdict that all variants have, or else Open.
+func unanimous[T any](variants []T, verdict func(T) caveat.Verdict) caveat.Verdict {
+	first := verdict(variants[0])
+	if slices.ContainsFunc(variants, func(v T) bool { return verdict(v) != first }) {
+		return caveat.Open
+	}
+	return first
+}

@@ -25,10 +25,12 @@ const (
 func (c *Curves) Tell(p *Page) {
 	all := c.curves(c.Axes[0])
 	first := slices.SortedStableFunc(slices.Values(all), byInterest)[:min(len(all), curvesShown)]
-	p.Heading(p.Wrap(firstParagraph(c.answer(first[0]), c.RankedCaveats), p.Style.Width))
+	p.Heading(p.Wrap(c.answer(first[0]), p.Style.Width))
 	for _, v := range first[1:] {
 		p.Verbatim(p.Wrap(v.answer(c.unit()), p.Style.Width))
 	}
+	leading, _ := c.RankedCaveats.Split()
+	p.notes(leading.Strings())
 	p.Line("")
 	values, notes := shownValues(first), c.notes()
 	if len(first) < len(all) || len(values) < len(c.Axes[0].Values) {
@@ -203,7 +205,10 @@ func (p YearPoint) remarks() (all []string) {
 
 // called names a point in short: "three at 30 days".
 func (c *Curves) called(p YearPoint) string {
-	if len(c.Axes) == 0 || c.Axes[0].Path == "" {
+	if len(c.Axes) == 0 { // the points of an interrupted sweep
+		return p.fullName()
+	}
+	if c.Axes[0].Path == "" {
 		return cmp.Or(p.Variant, "The design")
 	}
 	a := c.Axes[0]

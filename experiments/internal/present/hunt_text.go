@@ -75,9 +75,6 @@ func (p *Page) Covered(c *hunt.Coverage, caveats ...caveat.Caveat) {
 	if c.Undecided() == "" { // the upper end of a one-sided 95% interval
 		p.Paragraphs(fmt.Sprintf("That is no proof: up to %.2g%% of such worlds may break one.", 100*(1-math.Pow(0.05, 1/float64(least)))))
 	}
-	for _, text := range laterCaveats(caveats) {
-		p.Paragraphs(text)
-	}
 	var rules []table.Row
 	for _, r := range c.Rules {
 		held := "held in " + words.Count(words.Grouped(r.Judged), "world")
@@ -92,6 +89,10 @@ func (p *Page) Covered(c *hunt.Coverage, caveats ...caveat.Caveat) {
 	if rules != nil {
 		p.Line("")
 		p.Table(nil, rules)
+	}
+	if later := laterCaveats(caveats); later != nil {
+		p.Line("")
+		p.notes(later)
 	}
 	if slices.ContainsFunc(c.Rules, func(r hunt.Rule) bool { return !r.Tested() }) {
 		p.Paragraphs("This hunt says little about a rule that could not be judged in most worlds. Try a longer run or measure.drain, more operations, or more worlds. nines explain with the name of the measure says when it is judged.")

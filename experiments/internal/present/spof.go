@@ -100,7 +100,12 @@ func (w *Weaknesses) Qualify(file *experiments.File) {
 	for _, r := range w.All() {
 		names, lists = append(names, r.Variant), append(lists, spofCaveats(r))
 	}
-	w.RankedCaveats = ranked(WithoutWindow(file).Caveats, caveat.Across(names, lists))
+	all := caveat.Across(names, lists).Given(unanimous(w.All(), spofVerdict))
+	w.RankedCaveats = ranked(WithoutWindow(file).Caveats, all)
+}
+
+func spofVerdict(r *spof.Result) caveat.Verdict {
+	return map[spof.Status]caveat.Verdict{spof.None: caveat.Passed, spof.Found: caveat.Failed}[r.StrictStatus()]
 }
 
 func spofCaveats(r *spof.Result) caveat.List {
@@ -137,7 +142,15 @@ func weakness(r *spof.Result) string {
 	default:
 		text = "No single point of failure: no machine or site stopped a load for good."
 	}
-	for _, sentence := range regionFindings(r) {
+	fatal := fatalRegions(r)
+	switch {
+	case fatal == "":
+	case r.Status == spof.None: // the reader must not stop at an all-clear
+		text = fatal + " No machine or site alone does that."
+	default:
+		text += " " + fatal
+	}
+	for _, sentence := range regionDoubts(r) {
 		text += " " + sentence
 	}
 	if sentence := unjudgedPlaces(r); sentence != "" && r.Status == spof.None {
@@ -156,7 +169,7 @@ func weakness(r *spof.Result) string {
 		}
 		return text + "."
 	}
-	if brief := r.Singles(spof.Recovers); brief != nil && r.Status == spof.None {
+	if brief := r.Singles(spof.Recovers); brief != nil && r.Status == spof.None && fatal == "" {
 		slowest := slices.MaxFunc(brief, func(a, b *spof.Loss) int { return cmp.Compare(a.Recovered, b.Recovered) })
 		text += fmt.Sprintf(" The slowest recovery took %s, without %s.", roughly(slowest.Recovered), lossName(slowest))
 	}

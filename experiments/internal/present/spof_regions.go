@@ -7,16 +7,23 @@ import (
 	"nines/sim/words"
 )
 
-// regionFindings returns what the first paragraph says of the losses of whole regions.
-func regionFindings(r *spof.Result) (sentences []string) {
-	if fatal := r.Regions(spof.Stops); fatal != nil {
-		sentences = append(sentences, "The loss of "+lossName(fatal[0])+" stops "+affected(fatal[0])+" for good.")
-		if len(fatal) > 1 {
-			sentences = append(sentences, "A load also stops without "+lossNames(fatal[1:], 6)+".")
-		}
+// fatalRegions names the regions whose loss stops a load. It is empty if there are none.
+func fatalRegions(r *spof.Result) string {
+	fatal := r.Regions(spof.Stops)
+	if fatal == nil {
+		return ""
 	}
-	if r.Status != spof.None { // the rest only qualifies an all-clear
-		return sentences
+	text := "The loss of " + lossName(fatal[0]) + " stops " + affected(fatal[0]) + " for good."
+	if len(fatal) > 1 {
+		text += " A load also stops without " + lossNames(fatal[1:], 6) + "."
+	}
+	return text
+}
+
+// regionDoubts returns what else qualifies an all-clear.
+func regionDoubts(r *spof.Result) (sentences []string) {
+	if r.Status != spof.None {
+		return nil
 	}
 	if open := r.Regions(spof.Undecided); open != nil {
 		sentences = append(sentences, "The loss of "+lossName(open[0])+" is undecided: "+open[0].Why+".")

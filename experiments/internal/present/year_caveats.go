@@ -3,6 +3,7 @@ package present
 import (
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/caveat"
+	"slices"
 )
 
 // Qualify ranks the caveats of the file and of all variants.
@@ -32,7 +33,26 @@ func (c *Curves) Qualify(file *experiments.File) {
 		}
 		all = all.With(loss)
 	}
+	for i := range all {
+		all[i].Where = c.byVariant(all[i].Where)
+	}
 	c.RankedCaveats = ranked(WithoutWindow(file).Caveats, all)
+}
+
+// byVariant shortens a list of points: a variant stands for all of its points.
+func (c *Curves) byVariant(points []string) (names []string) {
+	isListed := func(p YearPoint) bool { return slices.Contains(points, c.called(p)) }
+	for _, ofVariant := range groupedBy(c.Points, func(p YearPoint) string { return p.Variant }) {
+		listed := slices.DeleteFunc(slices.Clone(ofVariant), func(p YearPoint) bool { return !isListed(p) })
+		if variant := ofVariant[0].Variant; variant != "" && len(listed) == len(ofVariant) {
+			names = append(names, variant)
+			continue
+		}
+		for _, p := range listed {
+			names = append(names, c.called(p))
+		}
+	}
+	return names
 }
 
 // yearCaveats returns the caveats of some variants. Lost data qualifies the best one and each "met".
@@ -51,7 +71,17 @@ func yearCaveats(all []OneYear) caveat.List {
 			losses = append(losses, caveat.New(caveat.DataLoss, nil, who, "about "+rough(y.Losses)))
 		}
 	}
-	return ranked(losses, caveat.Across(names, lists))
+	return ranked(losses, caveat.Across(names, lists).Given(unanimous(all, yearVerdict)))
+}
+
+func yearVerdict(y OneYear) caveat.Verdict {
+	switch missed, undecided := y.Verdict(); {
+	case y.Missed:
+		return caveat.Failed
+	case y.Met && !missed && !undecided:
+		return caveat.Passed
+	}
+	return caveat.Open
 }
 
 // caveats returns all but that on lost data.

@@ -71,14 +71,15 @@ func (c *Curves) TellPoint(p *Page, i int) {
 }
 
 // PointsSoFar prints the points of an interrupted sweep. They make no curve, so no crossing is told.
-func (p *Page) PointsSoFar(points []YearPoint) {
-	p.Heading(p.Wrap(interruptedNote, p.Style.Width))
+func (p *Page) PointsSoFar(c *Curves) {
+	p.Heading(p.Wrap(firstParagraph(interruptedNote, c.RankedCaveats), p.Style.Width))
 	p.Line("")
-	rows := []table.Row{{"", (&Curves{Points: points}).unit() + " a year", "goal"}}
-	for _, y := range points {
+	rows := []table.Row{{"", c.unit() + " a year", "goal"}}
+	for _, y := range c.Points {
 		rows = append(rows, table.Row{y.fullName(), minutes(y.bad(), limitOrNone(y.Budget)...), goalWord(y.Goal, y.Met, y.Missed)})
 	}
 	p.fitted(rows)
+	p.notes(laterCaveats(c.RankedCaveats))
 }
 
 // Expectations returns the verdicts on the goal and the rules at each point. A refused point is undecided.

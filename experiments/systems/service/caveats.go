@@ -81,12 +81,12 @@ func (o *options) overridden(has func(*endpoint) bool) func() string {
 
 var differences = []experiments.Difference{
 	{
-		Product: "DNS failover", ID: "dns-failover", Direction: "optimistic",
+		Product: "services behind DNS", ID: "dns-failover", Direction: "optimistic",
 		When: "fact(site-failover) > 0",
 		Text: "Users reach another site only after health checks and the TTL, which can take minutes. Here they all turn to its balancer at once.",
 	},
 	{
-		Product: "TCP connections", ID: "tcp-timeout", Direction: "pessimistic",
+		Product: "TCP clients", ID: "tcp-timeout", Direction: "pessimistic",
 		When: "hung-call > 15m",
 		Text: "Linux gives up unacknowledged data after about 15 minutes. Here a call to a silent machine hangs for ever, unless it has a time-out.",
 	},

@@ -16,6 +16,7 @@ var quoting = []caveat.Code{
 
 // sampleValues has the codes whose values are not two numbers.
 var sampleValues = map[caveat.Code][]string{
+	caveat.Unreached:      {"load"},
 	caveat.DataLoss:       {"The design", "about 3"},
 	caveat.Unfinished:     {"10s", "most requests still fail"},
 	caveat.Unstruck:       {"", "nines year"},
@@ -31,9 +32,10 @@ var sampleValues = map[caveat.Code][]string{
 var aboutMeasures = []caveat.Code{caveat.TooFewRequests, caveat.UnknownInRuns, caveat.ValueInRuns, caveat.DemandBiased, caveat.NoVariation}
 
 func TestCaveatsAreTranslated(t *testing.T) {
-	several := caveat.New(caveat.Unreached, []string{"db", "cache", "jobs"})
+	several := caveat.New(caveat.Unreached, []string{"db", "cache", "jobs"}, "load that is counted")
 	several.Where = []string{"small", "large"}
-	all := caveat.List{several}
+	all := caveat.List{several, caveat.New(caveat.Difference, []string{"orders", "users"}, "PostgreSQL",
+		"A server that restarts first replays its WAL. Here that takes no time, so add it to the fault.")}
 	for _, code := range caveat.Codes() {
 		part, values := "db", sampleValues[code]
 		if values == nil {
@@ -46,7 +48,7 @@ func TestCaveatsAreTranslated(t *testing.T) {
 			all = append(all, caveat.About(code, part, values...))
 		}
 	}
-	for _, sentence := range all.Sentences() {
+	for _, sentence := range append(all.Sentences(), several.Statement()) {
 		if _, whole := language.Chinese.Lookup(sentence); !whole {
 			t.Errorf("no translation: %s", sentence)
 		}

@@ -16,7 +16,7 @@ type entry struct {
 var major = []entry{
 	{
 		code: Unreached, direction: Optimistic,
-		text:   "No load reaches {parts}, so {its|their} failures cost nothing here.",
+		text:   "No {1} reaches {parts}, so no request depends on {it|them} here.",
 		remedy: "Add the missing calls, or a load.",
 	},
 	{code: Unfulfilled, direction: Optimistic, text: "{1}"},
@@ -68,6 +68,8 @@ var major = []entry{
 // minor are the caveats that only delimit an answer, by rank.
 var minor = []entry{
 	{code: NotSimulated, text: "Not simulated: {1}. The interval allows for the worst in that time."},
+	{code: RareRequests, direction: Optimistic, text: "A loss that stops only the rare requests of {parts} looks harmless in the table.", remedy: "Give them a higher rate."},
+	{code: Bypassed, direction: Optimistic, text: "No load reaches {parts}."},
 	{code: NotMonotonic, text: "{1} meets the goal although a lower value does not, so there may be no single limit."},
 	{
 		code:   NoOutlook,
@@ -192,8 +194,6 @@ func (c Code) rank() int {
 	}
 	return len(catalog)
 }
-
-func (c Code) mayOverturn() bool { return c.rank() < len(major) }
 
 func (c Code) entry() entry {
 	if i := c.rank(); i < len(catalog) {

@@ -24,6 +24,9 @@ type Caveat struct {
 	Direction Direction `json:"direction,omitempty"`
 	Where     []string  `json:"where,omitempty"` // the variants or points concerned; nil: all
 
+	// Confirms tells that its error can only strengthen the verdict; see List.Given.
+	Confirms bool `json:"confirmsVerdict,omitempty"`
+
 	stored wording // that of a results folder, if the catalog would say something else
 }
 
@@ -60,6 +63,9 @@ func Stored(code Code, sentences ...string) (l List) {
 	}
 	return l
 }
+
+// mayOverturn tells whether a caveat belongs in the first paragraph.
+func (c Caveat) mayOverturn() bool { return c.Code.rank() < len(major) && !c.Confirms }
 
 // equal tells whether two caveats say the same.
 func (c Caveat) equal(other Caveat) bool {

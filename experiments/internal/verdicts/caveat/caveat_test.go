@@ -47,7 +47,7 @@ func TestOnlyTwoThatCouldOverturnLead(t *testing.T) {
 		"[] [fault-without-rate]":              {minor, minor},
 		"[guessed-value] [fault-without-rate]": {minor, guess},
 		"[unreached-system no-failure-rate] [guessed-value fault-without-rate]": {
-			minor, guess, caveat.About(caveat.NoFailureRate, "web"), caveat.About(caveat.Unreached, "db"),
+			minor, guess, caveat.About(caveat.NoFailureRate, "web"), caveat.About(caveat.Unreached, "db", "load"),
 		},
 	} {
 		leading, rest := all.Ranked().Split()
@@ -65,8 +65,33 @@ func TestOptimismRanksFirst(t *testing.T) {
 	}
 }
 
+func TestWhatConfirmsTheVerdictDoesNotLead(t *testing.T) {
+	harsh := caveat.About(caveat.Difference, "web", "X", "Harsh.")
+	harsh.Direction = caveat.Pessimistic
+	all := caveat.List{harsh, caveat.About(caveat.NoFailureRate, "web")}
+	for verdict, want := range map[caveat.Verdict]string{
+		caveat.Open:   "[product-difference no-failure-rate] []",
+		caveat.Passed: "[no-failure-rate] [product-difference]",
+		caveat.Failed: "[product-difference] [no-failure-rate]",
+	} {
+		leading, rest := all.Given(verdict).Split()
+		if got := fmt.Sprint(codesOf(leading), codesOf(rest)); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
+func TestAnUnreachedSystemHasNoDifferences(t *testing.T) {
+	all := caveat.List{
+		caveat.About(caveat.Difference, "db", "X", "So."), caveat.About(caveat.Difference, "web", "X", "So."), caveat.About(caveat.Unreached, "db", "load"),
+	}
+	if got := all.Ranked().Only(caveat.Difference).Parts(); !slices.Equal(got, []string{"web"}) {
+		t.Errorf("%v differ", got)
+	}
+}
+
 func TestAcrossNamesTheVariantsUnlessAllAreConcerned(t *testing.T) {
-	shared, own := caveat.About(caveat.Guessed, "web.service"), caveat.About(caveat.Unreached, "db")
+	shared, own := caveat.About(caveat.Guessed, "web.service"), caveat.About(caveat.Unreached, "db", "load")
 	lists := []caveat.List{{shared}, {own, shared}}
 	all := caveat.Across([]string{"with", "without"}, lists)
 	if len(all) != 2 || all[0].Where != nil || !slices.Equal(all[1].Where, []string{"without"}) || lists[1][0].Where != nil {
@@ -75,7 +100,7 @@ func TestAcrossNamesTheVariantsUnlessAllAreConcerned(t *testing.T) {
 }
 
 func TestJSON(t *testing.T) {
-	all := append(caveat.Stored(caveat.StoredRemark, "Of old."), caveat.About(caveat.Unreached, "db"))
+	all := append(caveat.Stored(caveat.StoredRemark, "Of old."), caveat.About(caveat.Unreached, "db", "load"))
 	raw, err := json.Marshal(all)
 	if err != nil {
 		t.Fatal(err)

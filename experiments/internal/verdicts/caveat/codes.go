@@ -30,6 +30,8 @@ const (
 // The other caveats.
 const (
 	NotSimulated        Code = "time-not-simulated"
+	RareRequests        Code = "requests-too-rare"
+	Bypassed            Code = "unreached-in-variant"
 	NotMonotonic        Code = "not-monotonic"
 	NoOutlook           Code = "settling-unknown"
 	AssumedSettling     Code = "settling-assumed"

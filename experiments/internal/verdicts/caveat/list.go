@@ -32,6 +32,14 @@ func (l List) Without(codes ...Code) List {
 	return l.filter(func(c Caveat) bool { return !slices.Contains(codes, c.Code) })
 }
 
+// Parts returns those of all caveats.
+func (l List) Parts() (all []string) {
+	for _, c := range l {
+		all = append(all, c.Parts...)
+	}
+	return all
+}
+
 // OfScenario returns the caveats that are known without a run: the warnings of the decoder.
 func (l List) OfScenario() List {
 	return l.filter(func(c Caveat) bool { return c.Code.entry().warning != "" && c.Code != UnsentMessage })
@@ -66,13 +74,39 @@ func Across(names []string, lists []List) (all List) {
 	return all
 }
 
+// Verdict is that of an answer, as far as the rank of its caveats depends on it.
+type Verdict int
+
+// The verdicts.
+const (
+	Open Verdict = iota // undecided, mixed, or only a number
+	Passed
+	Failed
+)
+
+// Given returns the list ranked for a verdict. A design that fails in an optimistic model fails in reality
+// too, and the reverse, so such caveats follow the table. A system that no load reaches leads in any case,
+// because the scenario is then not what its author meant.
+func (l List) Given(v Verdict) List {
+	confirming := map[Verdict]Direction{Passed: Pessimistic, Failed: Optimistic}
+	l = slices.Clone(l)
+	for i, c := range l {
+		isOfModel := c.Code == Difference || c.Code == NoFailureRate
+		l[i].Confirms = isOfModel && v != Open && c.Direction == confirming[v]
+	}
+	return l.Ranked()
+}
+
 // directions are ranked by the harm of the error: a wrong "met" is the worst.
 var directions = []Direction{Optimistic, "", Pessimistic}
 
 // Ranked returns each caveat once, the most important first. A difference from a real product that
-// several systems have met becomes one caveat.
+// several systems have met becomes one caveat, and that of a system which no load reaches is left out.
 func (l List) Ranked() (ranked List) {
 	for _, c := range List(nil).With(l...) {
+		if c.Code == Difference && l.isUnreached(c) {
+			continue
+		}
 		if i := slices.IndexFunc(ranked, c.equalButForParts); i >= 0 && c.Code == Difference {
 			ranked[i].Parts = slices.Concat(ranked[i].Parts, c.Parts)
 		} else {
@@ -82,14 +116,21 @@ func (l List) Ranked() (ranked List) {
 	slices.SortStableFunc(ranked, func(a, b Caveat) int {
 		return cmp.Or(a.Code.rank()-b.Code.rank(), slices.Index(directions, a.Direction)-slices.Index(directions, b.Direction))
 	})
-	return ranked
+	return append(ranked.filter(Caveat.mayOverturn), ranked.filter(func(c Caveat) bool { return !c.mayOverturn() })...)
+}
+
+// isUnreached tells whether a caveat is about a single system that no load reaches, wherever it applies.
+func (l List) isUnreached(c Caveat) bool {
+	return len(c.Parts) == 1 && slices.ContainsFunc(l.Only(Unreached), func(u Caveat) bool {
+		return slices.Contains(u.Parts, c.Parts[0]) && (u.Where == nil || slices.Equal(u.Where, c.Where))
+	})
 }
 
 // Split divides a ranked list into the caveats of the first paragraph, which could overturn the
 // answer, and the rest.
 func (l List) Split() (leading, rest List) {
 	n := 0
-	for n < min(len(l), leadingMax) && l[n].Code.mayOverturn() {
+	for n < min(len(l), leadingMax) && l[n].mayOverturn() {
 		n++
 	}
 	return l[:n:n], l[n:]

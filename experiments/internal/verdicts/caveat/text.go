@@ -60,14 +60,14 @@ func (c Caveat) wording() wording {
 	return wording{text, c.fill(e.remedy)}
 }
 
-// Statement says what the doubt is, and where. It has no remedy.
+// Statement says where the doubt applies, and what it is. It has no remedy.
 func (c Caveat) Statement() string { return strings.Join(c.statement(), " ") }
 
 func (c Caveat) statement() []string {
 	if c.Where == nil {
 		return []string{c.wording().Text}
 	}
-	return []string{c.wording().Text, "That concerns " + words.Some(c.Where, fewNames) + "."}
+	return []string{"For " + words.Some(c.Where, fewNames) + ":", c.wording().Text}
 }
 
 // String returns the statement and the remedy.
@@ -102,7 +102,8 @@ func (l List) In(translate func(english string) string) string {
 // Paragraph translates sentences one by one, and joins them.
 func Paragraph(translate func(english string) string, sentences ...string) (text string) {
 	for _, sentence := range sentences {
-		if text != "" && sentence != "" && !strings.HasSuffix(text, "。") {
+		endsFullWidth := strings.HasSuffix(text, "。") || strings.HasSuffix(text, "：")
+		if text != "" && sentence != "" && !endsFullWidth {
 			text += " "
 		}
 		text += translate(sentence)

@@ -31,7 +31,19 @@ func Unreached(variants ...*experiments.Scenario) caveat.List {
 			names = words.Once(names, p.Name)
 		}
 	}
-	return caveat.Of(caveat.Unreached, slices.DeleteFunc(names, func(name string) bool { return reached[name] }))
+	return caveat.Of(caveat.Unreached, slices.DeleteFunc(names, func(name string) bool { return reached[name] }), "load")
+}
+
+// UnreachedBy is Unreached for a command that counts only some of the loads. A script that fills a store
+// does not make that store needed.
+func UnreachedBy(counted []experiments.Load, s *experiments.Scenario) caveat.List {
+	narrowed := *s
+	narrowed.Loads = counted
+	unreached := Unreached(&narrowed)
+	if slices.Equal(unreached.Parts(), Unreached(s).Parts()) {
+		return unreached
+	}
+	return caveat.Of(caveat.Unreached, unreached.Parts(), "load that is counted")
 }
 
 func reachedIn(s *experiments.Scenario) map[string]bool {

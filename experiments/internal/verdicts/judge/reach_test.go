@@ -8,15 +8,12 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 )
 
 func unreachedIn(variants ...*experiments.Scenario) string {
-	var names []string
-	for _, c := range judge.Unreached(variants...) {
-		names = append(names, c.Parts...)
-	}
-	return strings.Join(names, " ")
+	return strings.Join(judge.Unreached(variants...).Parts(), " ")
 }
 
 func TestUnreached(t *testing.T) {
@@ -60,5 +57,15 @@ func TestLessonsReachTheirSystems(t *testing.T) {
 		if names := unreachedIn(f.Variants...); names != "" {
 			t.Errorf("%s: no load reaches %s", name, names)
 		}
+	}
+}
+
+func TestALoadThatIsNotCountedMakesNoSystemNeeded(t *testing.T) {
+	s := scenariotest.Decode(t, systems.Builtin(), `
+systems: {web: {kind: service}, db: {kind: primary}}
+load: {users: {calls: web, open: 5/s}, batch: {calls: db, open: 5/s, to: 1s}}
+measure: {to: 5s}`).Variants[0]
+	if got := judge.UnreachedBy(s.Loads[:1], s).After(""); !strings.HasPrefix(got, "No load that is counted reaches db,") {
+		t.Errorf("got %q", got)
 	}
 }

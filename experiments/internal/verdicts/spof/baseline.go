@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 	"nines/workloads"
@@ -50,6 +51,7 @@ func (s *Study) setTimes(events, requests float64) (unseen string) {
 		s.horizon = max(s.horizon, enough)
 	} else {
 		unseen = "some requests of " + rarest.load + " are too rare to be seen in a run"
+		s.remark(caveat.RareRequests, []string{rarest.load})
 	}
 	s.patience = max(time.Minute, 2*s.horizon, 6*s.lag, turns)
 	return unseen

@@ -70,7 +70,7 @@ func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) 
 		return err
 	}
 	stage := *s.file.Variants[0]
-	s.remarks = s.remarks.With(judge.Unreached(&stage)...)
+	s.remarks = s.remarks.With(judge.UnreachedBy(stage.Loads, variant)...)
 	stage.Measures, stage.Series, stage.Loads = nil, nil, slices.Clone(stage.Loads)
 	stage.Window.To, stage.Window.Drain = sim.Never, 0
 	for i := range stage.Loads {
