@@ -28,7 +28,7 @@ func TestPivotTables(t *testing.T) {
 		},
 		"Total Result":   {"Count - status"},
 		"Gesamtergebnis": {"Anzahl von id", "Summe von Anzahl"},
-		"Total général":  {"Nombre de id"},
+		"Total général":  {"Nombre de id", "Compter - id"},
 		"Total general":  {"Cuenta de id"},
 		"Общий итог":     {"Количество по полю id"},
 		"总计":             {"计数项:状态", "求和项：次数"},
@@ -41,6 +41,14 @@ func TestPivotTables(t *testing.T) {
 	for _, heading := range []string{"request_id", "status", "status_count", "count_rtt_ms", "Number of status", "Sum of n", "Määrä / id"} {
 		wantMean(t, fmt.Sprintf(pivot, heading, "Total"), inMs, 370, fmt.Sprintf("weights(%q)", heading))
 	}
+}
+
+func TestPivotTablesOfPandas(t *testing.T) {
+	for _, field := range []string{"user", "bytes", "thread", "time", "port", "wait_ms"} {
+		wantMean(t, "rtt,"+field+"\n10,900\n100,90\n1000,10\n", inMs, 370, fmt.Sprintf("weights(%q)", field))
+		wantMean(t, "rtt,"+field+"\n100,90\n10,900\n1000,10\n10,7\n", inMs, 280, "")
+	}
+	wantMean(t, "rtt,200,500,All\n10,899,1,900\n100,90,0,90\n1000,0,10,10\n", inMs, 370, `weights("All")`)
 }
 
 func TestSpellingsOfBuckets(t *testing.T) {
@@ -56,6 +64,18 @@ func TestSpellingsOfBuckets(t *testing.T) {
 func TestPercentilesOfGhz(t *testing.T) {
 	const report = "Summary:\n  Slowest:\t10 ms\n  Fastest:\t0 ms\nResponse time histogram:\nLatency distribution:\n  50 % in 10 ms\n  0 % in 0 ns\n"
 	wantMean(t, report, "", 7.5, "")
+	wantMean(t, strings.Replace(report, "Response time histogram:\n", "", 1), "", 7.5, "")
+	const failed = "  Average:\t400 ms\nError distribution:\n  [40]   rpc error: code = DeadlineExceeded\n"
+	wantMean(t, report+failed, "", 7.5, "includes the failed calls")
+}
+
+func TestTheMaximumOfBombardier(t *testing.T) {
+	const report = "  Latency   15.00ms   5.34ms   90.00ms%s\n  Latency Distribution\n     50%%   12.00ms\n     99%%   50.00ms\n"
+	ofWrk, _ := weighed(fmt.Sprintf(report, "   70.00%"), `empirical("d")`, false)
+	d, told := weighed(fmt.Sprintf(report, ""), `empirical("d")`, false)
+	if digestOf(d) != digestOf(ofWrk) || strings.Contains(told, "maximum") {
+		t.Errorf("the mean is %v with <%s>, but %v in the form of wrk", d.Mean(), told, ofWrk.Mean())
+	}
 }
 
 func TestFailuresBesideTheLatencies(t *testing.T) {

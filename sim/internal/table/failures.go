@@ -14,6 +14,7 @@ type failures struct {
 	unanswered int64 // requests that have no latency
 	measured   int64 // failed requests whose times are among the latencies
 
+	inMean   bool // the stated mean includes the unanswered requests, as that of ghz does
 	inErrors bool // the lines belong to a list of errors
 }
 
@@ -29,6 +30,9 @@ var (
 // endOfTest is the error by which oha counts the requests that were under way when it stopped.
 const endOfTest = "aborted due to deadline"
 
+// grpcError begins the errors that ghz lists.
+const grpcError = "rpc error:"
+
 // read adds the failures that a line counts.
 func (f *failures) read(line string) {
 	line = strings.Join(strings.Fields(line), " ")
@@ -41,6 +45,7 @@ func (f *failures) read(line string) {
 	}
 	if m := listedError.FindStringSubmatch(line); m != nil && f.inErrors && m[2] != endOfTest {
 		f.unanswered += sumOfCounts(m[1])
+		f.inMean = f.inMean || strings.HasPrefix(m[2], grpcError)
 	}
 	pattern := failedAnswers
 	if strings.HasPrefix(line, "Status Codes [code:count]") {

@@ -165,7 +165,10 @@ func (t *reader) emitBins(bins []bin) error {
 	}
 	mean := sum / total
 	t.remark("read as a histogram by %q, with a mean of %s", w.name, t.format(mean))
-	if w.mean > 0 && math.Abs(mean-w.mean) > w.mean/10 {
+	switch differs := w.mean > 0 && math.Abs(mean-w.mean) > w.mean/10; {
+	case differs && t.report.failures.inMean:
+		t.warn("the file states a mean of %s, which includes the failed calls; its percentiles give %s", t.format(w.mean), t.format(mean))
+	case differs:
 		t.warn("the file states a mean of %s, but its steps are so wide that they give %s; export finer ones, or single values", t.format(w.mean), t.format(mean))
 	}
 	return nil

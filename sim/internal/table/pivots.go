@@ -10,7 +10,7 @@ import (
 // A pivot table heads a column with a function and a field, in the language of its spreadsheet:
 // "Count of id", "Anzahl - id", "计数项:id".
 const (
-	countFunctions = `(?:distinct |unique )?count(?:a|unique)?|anzahl2?|nombre|nb(?:val)?|cuenta|recuento|contara?|conteggio|contagem|` +
+	countFunctions = `(?:distinct |unique )?count(?:a|unique)?|anzahl2?|nombre|compter|nb(?:val)?|cuenta|recuento|contara?|conteggio|contagem|` +
 		`aantal|antall?|liczba|počet|количество|计数项?|計數|(?:データの)?個数|개수`
 	sumFunctions = `sum|summe|somme|suma|somma|soma|som|summa|součet|сумма|求和项?|加總|合計|합계`
 	beforeField  = `(?:[ _](?:of|von|de|di|van|av|af|z|по полю)[ _]| - | ?: ?| / |\()`
@@ -26,7 +26,7 @@ var (
 )
 
 // grandTotals head the column that adds up the others of a pivot table.
-const grandTotals = "grandtotal totalresult gesamtergebnis totalgénéral totalgeneral 总计 總計 総計"
+const grandTotals = "grandtotal all totalresult gesamtergebnis totalgénéral totalgeneral 总计 總計 総計"
 
 func plainHeading(cell string) string { return strings.ToLower(norm.NFKC.String(cell)) }
 

@@ -41,7 +41,7 @@ var (
 	vegetaBucket    = regexp.MustCompile(`^(\[\S+, +\S+\]) +(\d+) +[\d.]+%`)
 	vegetaSummary   = regexp.MustCompile(`^Latencies +\[(.*)\] +(.*)`)
 	summaryLine     = regexp.MustCompile(`^\s*(?:([\d.]+ ?%)%?(?: in)?|(Fastest|Slowest|Average):)\s+([\d.]+ ?[a-z]+)\s*$`)
-	wrkLatency      = regexp.MustCompile(`^\s*Latency +(\d\S+) +\S+ +(\d\S+) +[\d.]+%`)
+	wrkLatency      = regexp.MustCompile(`^\s*Latency +(\d\S+) +\S+ +(\d\S+)(?: +[\d.]+%|\s*$)`) // bombardier's has no share at its end
 )
 
 var reports = []report{
@@ -49,7 +49,7 @@ var reports = []report{
 	{exposedSign, buckets, "le", (*reader).readExposition},
 	{regexp.MustCompile(`(?:^|\t)RUN\t(?:.*\t)?\d{13}\t|` + gatlingRequest.String()), Unweighted, "", (*reader).readGatling},
 	{vegetaBucket, Counts, "#", (*reader).readVegetaBucket},
-	{regexp.MustCompile(`^\s+Latency Distribution|^Response time histogram:|` + vegetaSummary.String()), percentiles, "percentile", (*reader).readSummary},
+	{regexp.MustCompile(`^\s+Latency Distribution|^(?:Response time histogram|Latency distribution):|` + vegetaSummary.String()), percentiles, "percentile", (*reader).readSummary},
 }
 
 // reportOf returns the report that a file is, or nil.

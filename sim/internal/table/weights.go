@@ -58,7 +58,7 @@ type weights struct {
 	timed       bool   // another column has times, as with means over intervals
 	ambiguous   bool   // their heading mostly describes one measurement, as ambiguousHeadings do
 	pivoted     bool   // only isPivotCount takes their heading for that of counts
-	unlikely    bool   // only mayBeCountedField does
+	unlikely    bool   // their heading means something else, unless it names a field that was counted
 	entries     []entry
 	valueless   tally   // rows such as "timeout,500"
 	mean        float64 // that the file states, or 0
@@ -163,6 +163,8 @@ func (t *reader) suspectCounts(cells []string, likely int) {
 		w.count, w.ambiguous = worded, true
 	case slices.Contains(t.otherColumns(cells), t.named(ambiguousHeadings)):
 		w.count, w.ambiguous = t.named(ambiguousHeadings), true
+	case w.alone: // pandas heads the counts with the name of any field
+		w.count, w.unlikely = t.numbersHeaded(cells, func(heading string) bool { return heading != "" }), true
 	default:
 		w.count, w.unlikely = t.numbersHeaded(cells, mayBeCountedField), true
 	}
