@@ -98,7 +98,7 @@ func TestCopiedSettingsThatAreRefused(t *testing.T) {
 		{"redis", "[appendonly, save]", "expected a map"},
 		{"redis", "[appendonly=maybe]", "7:16: appendonly must be"},
 		{"redis", "|\nsentinel monitor a h 1 2\nsentinel monitor b h 1 3", "set twice"},
-		{"sqs", "{VisibilityTimeout: !Ref Timeout}", "VisibilityTimeout must be a time"},
+		{"sqs", "{VisibilityTimeout: !Ref Timeout}", "only CloudFormation can compute"},
 	} {
 		if _, err := decode.File("test.yaml", []byte(withSettings(c.kind, c.settings)), nil, systems.Builtin()); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%q: got %v, want %q", c.settings, err, c.want)

@@ -97,6 +97,9 @@ func (s *Setting) parse(text string) (value, error) {
 	if i := slices.IndexFunc(s.Values, func(word string) bool { return sameWord(word, text) || isConstantFor(word, text) }); i >= 0 {
 		return literal(s.Values[i]), nil
 	}
+	if isTagged := strings.HasPrefix(text, "!"); isTagged {
+		return value{}, fmt.Errorf("only CloudFormation can compute %.40q: write the value of %s, which must be %s", text, s.Name, s.takes())
+	}
 	meaning := ""
 	if s.Numeric && s.Unit == "" && s.Doc != "" { // only the meaning tells what the number counts
 		meaning = " (" + s.Doc + ")"
