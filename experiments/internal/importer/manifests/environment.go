@@ -19,8 +19,8 @@ const (
 )
 
 var (
-	// Kubernetes expands $(NAME). Shells, envsubst and Spring expand $NAME, ${NAME} or ${NAME:default}.
-	expansion = regexp.MustCompile(`\$(?:\(([\w.-]+)\)|\{(\w+)(?::[^{}]*)?\}|(\w+))`)
+	// Kubernetes expands $(NAME). Shells, envsubst and Spring expand $NAME, ${NAME}, ${NAME:-default} or ${NAME:default}.
+	expansion = regexp.MustCompile(`\$(?:\(([\w.-]+)\)|\{(\w+)(?:(?::[-=]?|[-=])([^{}]*))?\}|(\w+))`)
 	// The kubelet gives a pod these for each Service of its namespace (pkg/kubelet/envvars).
 	serviceVariable = regexp.MustCompile(`^([A-Z\d_]+?)_(?:(SERVICE_HOST|PORT_\d+_(?:TCP|UDP)_ADDR)|PORT(?:_\d+_(?:TCP|UDP))?)$`)
 	keyedField      = regexp.MustCompile(`^metadata\.(labels|annotations)\['(.*)'\]$`)
@@ -82,15 +82,25 @@ func (env environment) expand(text string) string {
 	left := expansionsMax
 	return expansion.ReplaceAllStringFunc(text, func(reference string) string {
 		m := expansion.FindStringSubmatch(reference)
-		if value, known := env.lookUp(m[1] + m[2] + m[3]); known && len(value) <= hostBytesMax && left > 0 {
+		name, fallback := m[1]+m[2]+m[4], m[3]
+		if value, known := env.lookUp(name); known && len(value) <= hostBytesMax && left > 0 {
 			left--
 			return value
 		}
-		if m[1] == "" { // its default may be an address
+		if isUsableDefault(fallback) {
+			return fallback
+		}
+		if m[1] == "" {
 			return reference
 		}
 		return "$"
 	})
+}
+
+// isUsableDefault tells a default from the other forms of a shell, ${NAME:?message} and ${NAME:+other}.
+// A local address is meant for a developer's machine, so the real host is still unknown.
+func isUsableDefault(text string) bool {
+	return text != "" && !strings.ContainsAny(text[:1], "?+") && text != "localhost" && text != "127.0.0.1"
 }
 
 // lookUp follows the precedence of Kubernetes: env, then the last of envFrom, then the Services.

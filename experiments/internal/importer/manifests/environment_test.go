@@ -43,6 +43,15 @@ func TestVariablesOfServices(t *testing.T) {
 	}
 }
 
+func TestDefaultsOfVariables(t *testing.T) {
+	for _, host := range []string{"${H:-db}", "${H-db}", "${H:=db}", "${H:db}", "${DB_SERVICE_HOST:-orders}"} {
+		wantCalls(t, withVariable("A_URL=http://"+host+":${PORT:-80}"), "db")
+	}
+	for _, host := range []string{"${H:?unset}", "${H:-}", "${H:-localhost}"} {
+		wantNote(t, wantCalls(t, withVariable("A_URL=http://"+host+":80"), ""), "depends on a variable")
+	}
+}
+
 func TestVariablesInAndFromConfigMaps(t *testing.T) {
 	maps := manifest("ConfigMap", "vars", "data: {NS: bank}") + manifest("ConfigMap", "files", "data: {app.yaml: 'url: http://pay.${NS}.svc'}")
 	for _, a := range []app{
