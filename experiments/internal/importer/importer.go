@@ -36,7 +36,7 @@ type Import struct {
 	Notes    []string `json:"notes"`   // what was left out or did not match
 	Fit      []Fit    `json:"fit"`     // after Check
 
-	// Warnings are those that each command gives for the scenario, except the one that names its guesses.
+	// Warnings are those that each command gives for the scenario, except those that repeat Guesses and Notes.
 	Warnings []string `json:"warnings,omitempty"`
 
 	wrong   error // why nines refuses the scenario, which Check returns
@@ -104,7 +104,7 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	out.describe(m, tree.Get("systems"))
 	out.entries, out.calls = d.entries, m.Requests()
 	if out.file != nil {
-		out.Warnings = out.file.Caveats.Without(caveat.Guessed).Warnings()
+		out.Warnings = out.file.Caveats.Without(caveat.Guessed, caveat.MissingCall).Warnings()
 	}
 	return out, nil
 }

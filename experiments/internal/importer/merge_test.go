@@ -155,3 +155,19 @@ spec: {scaleTargetRef: {kind: Deployment, name: shop-web}, minReplicas: 3, maxRe
 	made, tree := imported(t, "title: t", traces(30, "web@1 server x 0+5"), deployment("shop-web", 3, "resources: {limits: {cpu: 1}}", "")+scaler)
 	wants(t, made, tree, "systems.web.machines = 1\nsystems.web.autoscale = {max: 6}")
 }
+
+func TestCallsThatAreLeftOutStayInTheScenario(t *testing.T) {
+	web := deployment("web", 2, `env: [
+      {name: DB_URL, value: "postgres://me:hunter2@ledger.example.com/x"}, {name: PAY_HOST, value: $(UNKNOWN)},
+      {name: CART_ADDR, value: "cart:80"}, {name: MQ_URL, valueFrom: {secretKeyRef: {name: mq, key: url}}},
+      {name: OWN_HOST, value: localhost}]`, "")
+	made, tree := imported(t, "", web)
+	wants(t, made, tree, "systems.web.missing-calls = [CART_ADDR, DB_URL, MQ_URL, PAY_HOST]")
+	if all := fmt.Sprint(made.Scenario, made.Notes, made.Warnings); strings.Contains(all, "hunter2") || strings.Contains(all, "ledger") {
+		t.Errorf("a value is kept: %s", all)
+	}
+	made, tree = imported(t, "systems.web.missing-calls: ~", web)
+	wants(t, made, tree, "systems.web.missing-calls = ~")
+	made, tree = imported(t, "", web, traces(30, plainCall))
+	wants(t, made, tree, "systems.web.missing-calls = ~")
+}

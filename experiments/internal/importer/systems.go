@@ -42,6 +42,7 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 	switch {
 	case s.Kind == callgraph.Service:
 		d.service(&k, s, machines)
+		d.missingCalls(&k, s)
 	case s.Topic:
 		if sizeKeys[kind] == "brokers" && !d.untraced[s] {
 			k.set("linger", d.explained("0s", "the producers' own times include it"))

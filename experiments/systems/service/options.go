@@ -36,7 +36,12 @@ type options struct {
 	connecting
 	overload
 	operations
+
+	missingCalls []string
 }
+
+// MissingCalls names the calls that the real service makes and the scenario lacks.
+func (o *options) MissingCalls() []string { return o.missingCalls }
 
 func (o *options) Params() []param.Param {
 	return o.conditional(slices.Concat(o.working(), o.balancingParams(), o.connectingParams(), o.protecting(), o.operating()))
@@ -66,6 +71,8 @@ func (o *options) working() []param.Param {
 			Doc: "true: calls end when the deadline of the request has passed, as with gRPC; false: only their own time-outs end them, as in most HTTP servers, so one without a timeout can hold its thread for ever; default: true"},
 		{Name: "endpoints", Value: param.Each(&o.endpoints, "endpoint"),
 			Doc: "the things that the service can be asked for, such as pages or methods. They share its threads, cores and queue. A load chooses them with asks, and a call with do. A request that names none gets the first; default: all requests are alike"},
+		{Name: "missing-calls", Value: param.Names(&o.missingCalls),
+			Doc: "names for calls that the real service makes and the scenario lacks, such as [DB_HOST]. nines import writes them. They change no run, but answers warn of them; default: none"},
 	}
 }
 

@@ -111,6 +111,7 @@ func (f *farm) Members() []nodes.ID { return f.machines }
 
 func exceptions() (all []experiments.Exception) {
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "connections.active", Reason: "A service runs no queries, and refuses connections.active."})
+	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "missing-calls", Reason: "The key missing-calls changes no run. It adds a caveat to the answers."})
 	const reason = "Beside wait: false, optional changes no run. It says whether a request is fulfilled without the call."
 	for _, beside := range []string{
 		"calls.helper.optional beside calls.helper.wait: false",

@@ -127,15 +127,17 @@ func (s *system) noteUnknown(v variable) {
 	}
 	parts := plainAddress.FindStringSubmatch(v.value)
 	if parts == nil {
-		s.noteIf(variableHost.MatchString(v.value), "the host in "+strings.ToUpper(v.name)+" depends on a variable that the manifests do not give, so that call is left out")
+		if variableHost.MatchString(v.value) {
+			s.missCall(v.name, "the host in "+strings.ToUpper(v.name)+" depends on a variable that the manifests do not give, so that call is left out")
+		}
 		return
 	}
 	scheme, name, domain, port := parts[1], parts[2], parts[3], parts[4]
 	switch {
 	case slices.Contains([]string{"localhost", "0", "127", "true", "false", "none"}, name) || otherKey.MatchString(name) || scheme == "file://" || scheme == "unix://":
 	case domain != "":
-		s.note("the host in " + strings.ToUpper(v.name) + " is not in the manifests, so that call is left out")
+		s.missCall(v.name, "the host in "+strings.ToUpper(v.name)+" is not in the manifests, so that call is left out")
 	case name[0] >= 'a' && (scheme+port != "" || strings.HasSuffix(v.name, "host")):
-		s.note("its call to " + name + " is left out, because the manifests have no pods for it")
+		s.missCall(v.name, "its call to "+name+" is left out, because the manifests have no pods for it")
 	}
 }

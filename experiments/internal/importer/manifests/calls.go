@@ -63,6 +63,15 @@ func (s *system) call(callees map[*system]bool) {
 	s.Calls = slices.Compact(s.Calls)
 }
 
+// missCall records that the address in a variable is not followed, and notes why.
+func (s *system) missCall(variable, why string) {
+	s.note(why)
+	name := strings.ToUpper(variable)
+	if i, found := slices.BinarySearch(s.MissingCalls, name); !found && token.FindString(name) == name {
+		s.MissingCalls = slices.Insert(s.MissingCalls, i, name)
+	}
+}
+
 // configMaps returns those that pods get as a whole, and notes the settings that are out of sight.
 func (s *system) configMaps(pod *podSpec) (all []*object) {
 	const hidden = "calls may be missing, because it has settings in a Secret, or in a ConfigMap that is not in the manifests"
@@ -75,7 +84,9 @@ func (s *system) configMaps(pod *podSpec) (all []*object) {
 		for _, e := range c.Env {
 			from := e.ValueFrom
 			unseen := from.SecretKeyRef.Name != "" || from.ConfigMapKeyRef.Name != "" && s.cluster.find("ConfigMap", s.Namespace, from.ConfigMapKeyRef.Name) == nil
-			s.noteIf(unseen && isAddress(strings.ToLower(e.Name)), hidden)
+			if unseen && isAddress(strings.ToLower(e.Name)) {
+				s.missCall(e.Name, hidden)
+			}
 		}
 	}
 	for _, v := range pod.Volumes {

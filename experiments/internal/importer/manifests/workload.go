@@ -22,4 +22,7 @@ type Workload struct {
 	// Guesses say in a few words why a value is a guess, by its dotted path within Keys.
 	Guesses map[string]string
 	Calls   []string // the names of the workloads that its variables and arguments mention, sorted; they may form circles
+	// MissingCalls are the names of the variables with an address that leads to no workload, sorted.
+	// Their values may be secret.
+	MissingCalls []string
 }

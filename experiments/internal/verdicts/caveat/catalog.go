@@ -19,6 +19,11 @@ var major = []entry{
 		text:   "No {1} reaches {parts}, so no request depends on {it|them} here.",
 		remedy: "Add the missing calls, or a load.",
 	},
+	{
+		code: MissingCall, direction: Optimistic,
+		warning: "the scenario lacks the calls to {few}, so failures there cost nothing here",
+		remedy:  "Add each system and its call, then remove the name from missing-calls.",
+	},
 	{code: Unfulfilled, direction: Optimistic, text: "{1}"},
 	{code: DataLoss, direction: Optimistic, text: "{1} loses acknowledged data {2} times a year."},
 	{code: GuessedCapacity, text: "This is only a guess, because the capacity is guessed: {few}."},

@@ -6,6 +6,7 @@ type Code string
 // The caveats that could overturn an answer. The catalog says what each means.
 const (
 	Unreached        Code = "unreached-system"
+	MissingCall      Code = "missing-call"
 	Unfulfilled      Code = "unfulfilled-work"
 	DataLoss         Code = "data-loss"
 	GuessedCapacity  Code = "guessed-capacity"
