@@ -75,9 +75,7 @@ func TestEveryOutputHasTheSameCaveats(t *testing.T) {
 			if c.document == "" || c.document == "curves.json" {
 				_, outputs["compare"], _ = call(systems.Builtin(), "compare", dir, dir)
 			}
-			if c.document != "" { // of runs, explain tells the story
-				_, outputs["explain"], _ = call(systems.Builtin(), "explain", dir)
-			}
+			_, outputs["explain"], _ = call(systems.Builtin(), "explain", dir)
 			if c.page != "" {
 				outputs["page"] = visibleText(t, filepath.Join(dir, c.page))
 			}
@@ -96,5 +94,22 @@ func TestEveryOutputHasTheSameCaveats(t *testing.T) {
 				t.Errorf("the figure lacks %q", all[0].Statement())
 			}
 		})
+	}
+}
+
+func TestAVariantThatBypassesASystemIsNamed(t *testing.T) {
+	tier.Middle(t)
+	scenario := filepath.Join(t.TempDir(), "s.yaml")
+	write(t, scenario, `
+systems: {web: {kind: service}, db: {kind: raft, replicas: 3}}
+load: {users: {calls: web, open: 5/s}}
+measure: {to: 5s}
+study: {variants: {wired: {systems.web.calls.db: {}}, bare: {}}}
+`)
+	for _, command := range []string{"run --replications 1", "hunt --worlds 4"} {
+		_, out, said := call(systems.Builtin(), append(strings.Fields(command), scenario, "-o", filepath.Join(t.TempDir(), "out"))...)
+		if !strings.Contains(oneLine(out), "For bare: No load reaches db") {
+			t.Errorf("%s says:\n%s%s", command, out, said)
+		}
 	}
 }

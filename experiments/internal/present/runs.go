@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/platform/tool"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/results"
 	"nines/experiments/trace"
@@ -54,6 +55,8 @@ func (p *Page) Stories(s *results.Stored, chosen []int, record Recorder) (untold
 // Stored prints the numbers and verdicts of a folder, and runs nothing.
 func (p *Page) Stored(s *results.Stored, verbose bool) error {
 	r, file, style := s.Result(), *s.Plan.File, p.Style
+	// A file that is marked unrepeatable is not searched for these.
+	file.Caveats = file.Caveats.With(report.Caveats(r).Only(caveat.Unreached, caveat.Bypassed)...)
 	r.File, file.Unrepeatable, style.Verbose = &file, ErrOtherRun, verbose
 	defer p.Line("")
 	return report.WriteIn(p.Language, p, r, style, report.Closing{})
