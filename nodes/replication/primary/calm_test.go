@@ -36,7 +36,7 @@ func calm(seed, slowest, tenths uint64) (n int64, o primary.Options, link networ
 // Without a fault and without failover the first member is elected once and
 // remains the primary, whoever suspects it.
 func TestWithoutFailoverTheFirstPrimaryRemains(t *testing.T) {
-	for seed := range seeds() {
+	eachSeed(t, func(t *testing.T, seed uint64) {
 		n, o, link := calm(seed, 400, 3)
 		o.Manual = true
 		o.Hear = []primary.Hear{primary.HearQuorum, primary.HearReachable, primary.HearNone}[seed%3]
@@ -51,14 +51,14 @@ func TestWithoutFailoverTheFirstPrimaryRemains(t *testing.T) {
 		if elected != 1 || w.leader() != 0 {
 			t.Errorf("seed %d: of %d members over links of %v, %v lost, some are elected %d times, and number %d leads in the end", seed, n, link.Latency, link.Loss, elected, w.leader())
 		}
-	}
+	})
 }
 
 // With failover a detector that errs costs a store its primary now and then, but
 // it always gets one again.
 func TestWithFailoverThereIsAPrimary(t *testing.T) {
 	tier.Middle(t)
-	for seed := range seeds() {
+	eachSeed(t, func(t *testing.T, seed uint64) {
 		n, o, link := calm(seed, 50, 1)
 		w := newWorld(t, seed, n, o, link)
 		served := false
@@ -67,14 +67,14 @@ func TestWithFailoverThereIsAPrimary(t *testing.T) {
 		if !served {
 			t.Errorf("seed %d: %d members over links of %v, %v lost, never have a primary", seed, n, link.Latency, link.Loss)
 		}
-	}
+	})
 }
 
 // Heartbeats that are always late, but come, keep a primary in office, though
 // all backups suspect it for ever.
 func TestALatePrimaryStays(t *testing.T) {
 	tier.Middle(t)
-	for seed := range seeds() {
+	eachSeed(t, func(t *testing.T, seed uint64) {
 		o := brisk
 		o.Detector = eager
 		w := newWorld(t, seed, int64(2+seed%3), o, network.Link{Latency: dist.Constant(time.Duration(1+seed%100) * ms)})
@@ -84,7 +84,7 @@ func TestALatePrimaryStays(t *testing.T) {
 		if leader < 0 || w.leader() != leader || w.member(0).Epoch() != epoch {
 			t.Errorf("seed %d: number %d led under epoch %v, then number %d under %v", seed, leader, epoch, w.leader(), w.member(0).Epoch())
 		}
-	}
+	})
 }
 
 func TestWithoutFailoverThePrimaryServesAfterItsRestart(t *testing.T) {

@@ -1,6 +1,7 @@
 package primary_test
 
 import (
+	"fmt"
 	"os"
 	"slices"
 	"testing"
@@ -24,6 +25,18 @@ func seeds() uint64 {
 		return 10_000
 	}
 	return 200
+}
+
+// eachSeed runs the seeds in subtests, because a world stays in memory until its test ends.
+func eachSeed(t *testing.T, test func(t *testing.T, seed uint64)) {
+	const perSubtest = 100
+	for first := uint64(0); first < seeds() && !t.Failed(); first += perSubtest {
+		t.Run(fmt.Sprint("from ", first), func(t *testing.T) {
+			for seed := first; seed < min(first+perSubtest, seeds()); seed++ {
+				test(t, seed)
+			}
+		})
+	}
 }
 
 // rough loses, doubles and delays, besides what the faults do.
@@ -100,7 +113,7 @@ func weather(t testing.TB, seed uint64, n int64, o primary.Options) *world {
 // off. Afterwards the store serves again; with a lease it is a register.
 func TestNoAcknowledgedWriteIsLost(t *testing.T) {
 	acknowledged, failovers := 0, 0
-	for seed := range seeds() {
+	eachSeed(t, func(t *testing.T, seed uint64) {
 		o, n := brisk, int64(3+2*(seed%2))
 		o.Ack = []primary.Ack{primary.AckOne, primary.AckAll}[seed/2%2]
 		if seed/4%2 == 0 {
@@ -131,6 +144,6 @@ func TestNoAcknowledgedWriteIsLost(t *testing.T) {
 		}
 		failovers += int(w.member(w.leader()).Epoch().Round) - 1
 		w.Engine().Close()
-	}
+	})
 	t.Logf("%d worlds, %d acknowledged writes, %d elections after the first", seeds(), acknowledged, failovers)
 }
