@@ -29,8 +29,13 @@ var settings = []string{
 	"GOFLAGS=-mod=readonly", "GOEXPERIMENT=,", "GOWASM=,", "GOFIPS140=off",
 }
 
-// cold are packages in which no run spends its time. Without inlining they take 200 kB less to download.
-var cold = []string{"go/...", "nines/experiments/decode", "nines/experiments/internal/lab/sketch", "nines/experiments/internal/lab/steer"}
+// cold are packages in which no run spends its time. Without inlining they take less to download.
+var cold = []string{
+	"go/...", "go.yaml.in/...", "github.com/jedib0t/...",
+	"nines/experiments/decode", "nines/experiments/document", "nines/experiments/param", "nines/experiments/report",
+	"nines/experiments/internal/course/...", "nines/experiments/internal/scenarios/product", "nines/experiments/internal/verdicts/caveat",
+	"nines/experiments/internal/lab/sketch", "nines/experiments/internal/lab/steer",
+}
 
 // Build compiles the programs from a folder with the source of nines. It writes nothing there.
 func Build(ctx context.Context, source string) (p Programs, err error) {
