@@ -83,3 +83,12 @@ measure: {to: 10s}`
 		}
 	}
 }
+
+// The catalog of caveats words the remark, and programs find it by this prefix.
+func TestUnknownRemarkBeginsWithUnknownNote(t *testing.T) {
+	var r year.Result
+	r.Unknown.What = "a backlog"
+	if got := r.UnknownRemark(); !strings.HasPrefix(got, year.UnknownNote+r.Unknown.What) {
+		t.Errorf("the remark is %q", got)
+	}
+}
