@@ -66,6 +66,9 @@ func (w *World) Begin(system string, event *nodes.Event) *Occurrence {
 	if w.occurrences.total == occurrencesMax {
 		panic(&sim.LimitError{Limit: "occurrences in systems", Max: occurrencesMax, At: w.Engine.Now()})
 	}
+	if !event.Frequent {
+		w.transitions++
+	}
 	return w.occurrences.add(Occurrence{System: system, Event: event.Name, From: w.Engine.Now(), To: sim.Never})
 }
 
@@ -148,6 +151,9 @@ func (w *World) hear(n nodes.Notice) {
 // watch cuts short what was going on on a machine that crashes, because the machine
 // cannot say that it is over.
 func (w *World) watch(i nodes.Incident) {
+	if i.What == nodes.Crashed || i.What == nodes.Started {
+		w.transitions++
+	}
 	if i.What != nodes.Crashed {
 		return
 	}
@@ -194,6 +200,7 @@ func (n *occurrences) add(o Occurrence) *Occurrence {
 func (w *World) Over(o *Occurrence) {
 	if o != nil && o.To == sim.Never {
 		o.To = w.Engine.Now()
+		w.transitions++
 	}
 }
 

@@ -55,6 +55,7 @@ type World struct {
 
 	wiring      wiring
 	occurrences occurrences
+	transitions int64
 	traffic     map[Flow]Volume
 	follower    Follower
 

@@ -75,3 +75,6 @@ func (t *tier) writes(from sim.Time) (n int64) {
 	}
 	return n
 }
+
+// HoldsCopies implements judge.Flushable.
+func (t *tier) HoldsCopies() bool { return len(t.options.calls) > 0 }

@@ -96,6 +96,7 @@ func (c *cluster) probe(timeout time.Duration) nodes.Message {
 
 func (c *cluster) changed(n deployment.Census) {
 	c.counts = append(c.counts, count{c.farm.world.Engine.Now(), n})
+	c.farm.world.NoteTransition()
 	c.farm.noteUnplaced(n)
 	c.reseat()
 }
@@ -128,7 +129,7 @@ func (c *cluster) outlook(changed sim.Time) experiments.Outlook {
 	w := c.farm.world
 	now, o := w.Engine.Now(), experiments.Outlook{Until: changed}
 	if d := c.farm.options.deployment(); len(c.counts) == 0 || now == changed { // the slowest reaction to any fault
-		return experiments.Outlook{Until: changed.Add(c.reaction + d.NodeGrace + d.Toleration), Metered: c.farm.options.autoscale != nil}
+		return experiments.Outlook{Until: changed.Add(c.reaction + d.NodeGrace + d.Toleration), Metered: c.FollowsLoad()}
 	}
 	prospects, round, passing := []deployment.Prospect{c.Prospect()}, time.Duration(0), true
 	for _, h := range c.hosts {
@@ -140,7 +141,11 @@ func (c *cluster) outlook(changed sim.Time) experiments.Outlook {
 	for _, p := range prospects {
 		o = o.Join(experiments.Outlook{Short: p.Short, Metered: p.Metered, Counting: p.Counting, Cycle: max(p.Looping, p.Wavering)})
 		// A noisy load keeps an autoscaler busy for ever. That is its steady state after one window.
-		o.Counting = o.Counting || p.Wavering > 0 && now < changed.Add(p.Wavering+c.reaction)
+		if c.FollowsLoad() {
+			o.Counting = o.Counting || p.Wavering > 0 && now < changed.Add(p.Wavering+c.reaction)
+		} else {
+			o.Until = max(o.Until, changed.Add(p.Wavering))
+		}
 		if p.Growing || p.Within > 0 && p.Looping == 0 {
 			o.Until = max(o.Until, now.Add(p.Within))
 		}
@@ -149,7 +154,7 @@ func (c *cluster) outlook(changed sim.Time) experiments.Outlook {
 		o.Until = max(o.Until, last)
 	}
 	below := w.Settled(changed, w.Scenario.System(c.farm.name).Uses()...)
-	if passing && o == (experiments.Outlook{Until: changed}) { // the change has not touched the cluster so far
+	if passing && !c.farm.Autoscales() && o == (experiments.Outlook{Until: changed}) { // the change has not touched the cluster so far
 		return experiments.Outlook{Until: max(below.Add(round), changed.Add(c.notice))}
 	}
 	o.Until = max(o.Until, below).Add(c.reaction)

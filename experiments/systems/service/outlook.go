@@ -133,24 +133,35 @@ func (f *farm) ejections(changed sim.Time) (o experiments.Outlook) {
 	o.Counting = f.world.Counting(changed, 3*e.Errors*f.options.Machines()*balancers, f.visitsSince)
 	const growsTo = 10 // times the first ejection
 	look, longest := cmp.Or(e.Interval, e.For/3), max(e.For, cmp.Or(e.Longest, growsTo*e.For))
-	o.Metered = f.lastRemoval > changed // each return costs a number of requests, not a share
+	ejected, out := f.ejected(changed)
+	o.Metered = ejected || out // each return costs a number of requests, not a share
 	if e.Trial {
 		longest = e.For
 	}
-	if f.lastRemoval > changed && e.Trial {
+	if ejected && e.Trial {
 		o.Cycle = longest + look + f.timeouts(0).Until.Sub(0)
 		o.Until = changed.Add(o.Cycle)
-	} else if f.lastRemoval > changed {
+	} else if ejected {
 		o.Until, o.Cycle = changed, longest+look
 		for times := range time.Duration(growsTo) {
 			o.Until = o.Until.Add(min((times+1)*e.For, longest) + look)
 		}
 	}
-	for _, id := range f.targets() {
-		if r := f.removed[id]; r != nil && r.occurrence != nil {
-			o.Until = max(o.Until, changed.Add(longest+look))
-			o.Metered = true
-		}
+	if out {
+		o.Until = max(o.Until, changed.Add(longest+look))
 	}
 	return o
+}
+
+// ejected tells whether a machine has been removed since an instant, and whether one is out now.
+// One that health checks keep out does not count, because the end of an ejection brings it no request.
+func (f *farm) ejected(since sim.Time) (lately, out bool) {
+	balancers := f.balancers()
+	for _, id := range f.targets() {
+		r := f.removed[id]
+		if r != nil && slices.ContainsFunc(balancers, func(b *balancer.Balancer) bool { return !b.KeepsOut(id) }) {
+			lately, out = lately || r.renewed > since, out || r.occurrence != nil
+		}
+	}
+	return lately, out
 }

@@ -55,8 +55,7 @@ type farm struct {
 	failures  []*failure // in force
 	injection service.Injection
 
-	lastRemoval sim.Time
-	probed      []string // the systems that a deep probe depends on
+	probed []string // the systems that a deep probe depends on
 }
 
 // Build adds the machines, and their balancers.

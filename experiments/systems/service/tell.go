@@ -6,6 +6,7 @@ import (
 	"nines/experiments"
 	"nines/nodes"
 	"nines/nodes/routing/balancer"
+	"nines/sim"
 )
 
 // removed is what services tell of, besides what their machines do. It counts once, however
@@ -16,13 +17,14 @@ var removed = &nodes.Event{Name: "removed", Noun: "removal", Doc: "a balancer di
 type opinion struct {
 	occurrence *experiments.Occurrence
 	holders    []string
+	renewed    sim.Time // a balancer last took it up
 }
 
 // hold notes that a balancer has taken up an opinion, or given it up.
 func (f *farm) hold(o *opinion, event *nodes.Event, holder string, holds bool) {
 	o.holders = slices.DeleteFunc(o.holders, func(h string) bool { return h == holder })
 	if holds {
-		o.holders = append(o.holders, holder)
+		o.holders, o.renewed = append(o.holders, holder), f.world.Engine.Now()
 	}
 	switch {
 	case holds && o.occurrence == nil:
@@ -39,9 +41,6 @@ func (f *farm) hold(o *opinion, event *nodes.Event, holder string, holds bool) {
 func (f *farm) changed(by string, machine nodes.ID, serving bool) {
 	if f.removed[machine] == nil {
 		f.removed[machine] = new(opinion)
-	}
-	if !serving {
-		f.lastRemoval = f.world.Engine.Now()
 	}
 	f.hold(f.removed[machine], removed, by, !serving)
 }

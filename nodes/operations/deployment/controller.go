@@ -221,5 +221,8 @@ func (c *Controller) count() {
 	if n != c.census && c.options.Changed != nil {
 		c.options.Changed(n)
 	}
+	if c.assumed.pods > 0 {
+		c.addUpAssumed()
+	}
 	c.census = n
 }

@@ -41,10 +41,15 @@ func (c *Controller) Prospect() (p Prospect) {
 		p.Metered = true
 		await(now.Add(o.Rollback.Interval))
 	}
-	if c.scaler != nil {
+	if c.scaler != nil && c.assumed.suspended != sim.Never {
 		memory := o.Autoscale.Memory() + 2*o.Autoscale.Sync
 		// If it has wanted fewer pods for longer than its window, a policy lets it shrink only slowly.
-		p.Metered, p.Counting = true, !c.decided || c.scaler.Wants(c.replicas) > c.replicas || now.Sub(c.lastNeeded) > memory
+		willAct := !c.decided || c.scaler.Wants(c.replicas) > c.replicas || now.Sub(c.lastNeeded) > memory
+		if c.FollowsLoad() {
+			p.Metered, p.Counting = true, willAct
+		} else if willAct {
+			await(now.Add(o.Autoscale.Sync))
+		}
 		if c.lastUnsettled > 0 && now.Sub(c.lastUnsettled) <= memory {
 			p.Wavering = memory
 		}

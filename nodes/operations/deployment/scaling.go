@@ -13,7 +13,8 @@ import (
 
 // scaling is the autoscaler of a controller.
 type scaling struct {
-	scaler *autoscaler.Autoscaler // nil: there is none
+	scaler  *autoscaler.Autoscaler // nil: there is none
+	assumed assumedWork
 
 	decided       bool     // this and the next two are for the Prospect: it has had metrics
 	lastUnsettled sim.Time // it last wanted other replicas than there were
@@ -25,7 +26,8 @@ type metric struct {
 	reading  usage
 	measured bool
 	from     sim.Time
-	used     int64 // millicores, rounded up as Kubernetes does
+	assumed  time.Duration // assumedWork.perPod at the reading
+	used     int64         // millicores, rounded up as Kubernetes does
 }
 
 // Kubernetes mistrusts the CPU of a pod that is starting.
@@ -59,9 +61,13 @@ func (c *Controller) meter() {
 				before = usage{}
 			}
 			window := u.Age - before.Age
-			p.metric = metric{reading: u, measured: window >= time.Millisecond && (before.Running || window >= youngest), from: now.Add(-window)}
+			worked, assumed := u.Worked-before.Worked, c.addUpAssumed()
+			if p.ready && before.Running {
+				worked += assumed - p.assumed
+			}
+			p.metric = metric{reading: u, assumed: assumed, measured: window >= time.Millisecond && (before.Running || window >= youngest), from: now.Add(-window)}
 			if p.measured {
-				p.used = dist.Saturate(math.Ceil(float64(u.Worked-before.Worked) * float64(o.limit()) / float64(window)))
+				p.used = dist.Saturate(math.Ceil(float64(worked) * float64(o.limit()) / float64(window)))
 			}
 		})
 	}
@@ -71,6 +77,9 @@ func (c *Controller) scale() {
 	o := c.options.Autoscale
 	pods := autoscaler.Pods{Request: o.limit() * o.Request} // in hundredths of a millicore
 	now := c.env.Monotonic()
+	if now < c.assumed.suspended {
+		return
+	}
 	for _, p := range c.pods {
 		warmingUp, neverReady := !p.ready || p.from <= p.changed, !p.ready && p.changed < p.placed.Add(firstReadiness)
 		switch young := now.Sub(p.placed) < initialisation; {

@@ -199,3 +199,8 @@ func (p *Pool) try(machines []int, tried bool) {
 func (p *Pool) Wavers() bool {
 	return slices.ContainsFunc(p.machines, func(m machine) bool { return m.streak > 0 })
 }
+
+// KeepsOut tells whether a machine gets no request, even if it is not ejected.
+func (p *Pool) KeepsOut(machine int) bool {
+	return p.machines[machine].absent || p.machines[machine].removed && !p.Panics()
+}

@@ -3,6 +3,7 @@ package balancer
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"nines/nodes"
@@ -111,6 +112,12 @@ func (b *Balancer) report(i int, passed bool) {
 
 // Wavers tells whether further checks like the latest would remove a target, or readmit one.
 func (b *Balancer) Wavers() bool { return b.pool != nil && b.pool.Wavers() }
+
+// KeepsOut tells whether a target gets no request, even if it is not ejected.
+func (b *Balancer) KeepsOut(target nodes.ID) bool {
+	i := slices.Index(b.options.Targets, target)
+	return i < 0 || b.pool != nil && b.pool.KeepsOut(i)
+}
 
 // remove takes a target out as if it had failed often enough.
 func (b *Balancer) remove(i int) {

@@ -1,0 +1,19 @@
+package judge
+
+// Autoscaled is an Instance that may have an autoscaler. Whoever thins the load tells it so, and it
+// then decides as it would at the real load. From the first such call on, its Outlook has only timers.
+type Autoscaled interface {
+	Autoscales() bool
+
+	// SuspendScaling stops all decisions until the next call of AssumeWork.
+	SuspendScaling()
+
+	// AssumeWork adds the work of so many busy machines to what it measures from now on.
+	AssumeWork(machines float64)
+}
+
+// Flushable is an Instance that has only copies of what another system keeps, as a cache does.
+type Flushable interface {
+	// HoldsCopies tells whether a restart of its machines costs nothing but misses.
+	HoldsCopies() bool
+}

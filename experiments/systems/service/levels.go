@@ -1,0 +1,97 @@
+package service
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/internal/verdicts/judge"
+	"nines/sim"
+)
+
+var (
+	_ experiments.Leveled = (*farm)(nil)
+	_ judge.Autoscaled    = (*farm)(nil)
+)
+
+// Levels returns the threads, and the permits and connections that a call may hold beyond the deadline.
+// It takes each overdue request to hold one of each.
+func (f *farm) Levels(since sim.Time, deadline time.Duration) (all []experiments.Level) {
+	const defaultPermits = 25 // of a bulkhead
+	o, stuck := f.options, f.overdue(deadline)
+	late, holds := f.lateCalls(deadline)
+	add := func(name string, each int64, utilisation float64) {
+		all = append(all, experiments.Level{Name: name, Limit: each * o.Machines(), Stuck: stuck, Utilisation: utilisation, Holds: holds})
+	}
+	if o.Threads > 0 {
+		add("threads", o.Threads, f.threadUtilisation(since, deadline))
+	}
+	if limits := f.ledger.Limits; len(limits) > 0 {
+		add("adaptive permits", limits[len(limits)-1].Requests, 0)
+	}
+	for i := range late {
+		if b := late[i].Options.Settings().Bulkhead; b != nil {
+			add("permits", cmp.Or(b.Permits, defaultPermits), 0)
+		}
+		if p := o.shared[callee(&late[i])]; p != nil {
+			add("pooled connections", max(1, p.Size)*max(1, p.Streams), 0)
+		}
+	}
+	return all
+}
+
+// lateCalls returns those that may outlast a deadline, because a service does not pass it on, and
+// the longest of their time limits.
+func (f *farm) lateCalls(deadline time.Duration) (late calls, longest time.Duration) {
+	if !slices.ContainsFunc(f.world.Systems, func(b experiments.Built) bool {
+		other, ok := b.Instance.(*farm)
+		return ok && other.options.KeepsDeadline
+	}) {
+		return nil, 0
+	}
+	all := slices.Clone(f.options.calls)
+	for i := range f.options.endpoints {
+		all = append(all, f.options.endpoints[i].Options.calls...)
+	}
+	for i := range all {
+		p := all[i].Options.Settings()
+		if limit := cmp.Or(p.Deadline, p.Timeout, experiments.Endless); limit > deadline {
+			late, longest = append(late, all[i]), max(longest, limit)
+		}
+	}
+	return late, longest
+}
+
+// overdue counts the requests that have been on a machine for longer than a deadline.
+func (f *farm) overdue(deadline time.Duration) int64 {
+	count, visits := f.ledger.Present(), f.ledger.Visits
+	for _, v := range visits[int64(len(visits))-f.visitsSince(f.world.Engine.Now()-sim.Time(deadline)):] {
+		if v.Left == sim.Never {
+			count--
+		}
+	}
+	return count
+}
+
+// threadUtilisation is that of the machines that have had requests.
+func (f *farm) threadUtilisation(since sim.Time, deadline time.Duration) float64 {
+	now, visits := f.world.Engine.Now(), f.ledger.Visits
+	var held time.Duration
+	machines := make(map[uint32]bool)
+	for _, v := range visits[int64(len(visits))-f.visitsSince(since-sim.Time(deadline)):] {
+		if from, to := max(v.Began, since), min(v.Freed, now); from < to {
+			held, machines[v.Machine] = held+to.Sub(from), true
+		}
+	}
+	return float64(held) / max(1, float64(now.Sub(since))*float64(f.options.Threads)*float64(len(machines)))
+}
+
+// Autoscales implements judge.Autoscaled.
+func (f *farm) Autoscales() bool { return f.options.autoscale != nil }
+
+// SuspendScaling implements judge.Autoscaled.
+func (f *farm) SuspendScaling() { f.cluster.Controller.SuspendScaling() }
+
+// AssumeWork implements judge.Autoscaled.
+func (f *farm) AssumeWork(machines float64) { f.cluster.Controller.AssumeWork(machines) }
