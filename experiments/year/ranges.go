@@ -58,7 +58,7 @@ type ranging struct {
 // at which it crosses the budget. It begins no further estimate after so much work. After an
 // error it returns what it has.
 func (s *Study) Ranges(work int64) ([]Range, error) {
-	inputs := s.scenario.Ranges
+	inputs := s.stage.Scenario.Ranges
 	g := &ranging{study: s, limit: work, each: work / int64(3*len(inputs)+1)}
 	all, middle := []Range{}, s.Result(stats.Confidence)
 	for _, in := range inputs {
@@ -94,18 +94,12 @@ func (g *ranging) try(in experiments.Range, place float64) Trial {
 		return none(wrong.List[0].Message)
 	}
 	o, before := g.study.Options, g.study.Work()+g.done
-	o.Rules, o.Work = nil, min(max(g.each, g.study.needs()), g.limit-g.done)
+	o.Rules, o.Work = nil, min(max(g.each, g.study.stage.Costs().Least), g.limit-g.done)
 	if o.Progress != nil {
 		o.Progress = func(done int64) { g.study.Progress(before + done) }
 	}
-	// A flip rests on the interval. A first estimate that is low by chance must not send all work
-	// to the bound on what was never seen.
-	study, err := newStudy(scenario, o, forInterval)
+	study, err := New(scenario, o)
 	if err == nil {
-		err = study.Refine(min(g.each, g.limit-g.done, WorkMin/4))
-	}
-	if err == nil {
-		study.aim = forVerdict
 		err = study.Refine(min(g.each, g.limit-g.done))
 	}
 	if _, short := errors.AsType[*Shortfall](err); short {

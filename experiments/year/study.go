@@ -9,121 +9,43 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/caveat"
-	"nines/sim"
+	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/plan"
+	"nines/experiments/internal/failure/trial"
+	"nines/experiments/stats"
 	"nines/sim/dist"
 )
-
-// WorkPerSecond is about how much work two cores do in a second. Work is counted in simulated
-// events, so that a result does not depend on the speed of the machine.
-const WorkPerSecond = 2_500_000
-
-// Options say what to estimate, and how.
-type Options struct {
-	Goal  float64  // share of the requests that must succeed, below 1; 0: there is none
-	Loads []string // whose requests count; nil: all open loads
-	Of    Subject  // what success is for the goal
-	Seed  uint64
-
-	// Rules are judged over the year, too. A share, a percentile, a mean latency or a goodput is
-	// added up like the yield. Any other rule must hold in each episode.
-	Rules []experiments.Expectation
-
-	// Work is the budget: the most that Refine will be asked for. No episode takes more than a
-	// third of it, or of WorkMin. 0 means 30 seconds, or as much as the scenario needs.
-	Work int64
-
-	// Memory is how many bytes the episodes may take; 0: any amount. It changes no result.
-	Memory int64
-
-	// Rescue is how long a collapse that was never seen would last, unless the scenario says
-	// who ends it. 0 means 30 minutes.
-	Rescue time.Duration
-	// Watch is for how long at least each change is followed at the full load. A kind that is
-	// not [experiments.Settling] is taken to have settled by then. 0: it never settles during a fault.
-	Watch time.Duration
-
-	Workers     int         // episodes at a time; 0: one a core; changes no result
-	Progress    func(int64) // hears of the work done so far, from any goroutine; may be nil
-	Interrupted func() bool // ends the study with sim.ErrInterrupted; may be nil
-}
-
-// stopped returns sim.ErrInterrupted if the work is to end.
-func (o *Options) stopped() error {
-	if o.Interrupted != nil && o.Interrupted() {
-		return sim.ErrInterrupted
-	}
-	return nil
-}
 
 // Study is an estimate of one scenario's year, which gets better with work.
 type Study struct {
 	Options
-	scenario, stage *experiments.Scenario
-	remarks         caveat.List
+	stage    *trial.Stage
+	modes    *modes.Table
+	evidence estimate.Table
+	drawn    int64 // incidents by which modes was extended
 
-	demands []demand            // one for each load
-	surges  []experiments.Fault // that are risks
-	rate    float64             // counted requests a second, on average
-	lag     time.Duration       // until the outcome of a request is known
-	opening time.Duration       // until all loads have begun, and those that do not last are over
-	day     time.Duration       // the longest period of a curve; 0 without one
-	beat    time.Duration       // the same of those that are brief
-
-	followed  []int                    // the counted loads whose work can end otherwise than their answers say
-	retention time.Duration            // the shortest of any system; Endless without one
-	ripens    time.Duration            // the same, or the shortest fulfil-within
-	losses    []experiments.Expression // that count lost data
-	sold      []stockUse               // in the episodes without a fault, by system
-
-	leadership
-	faultFree
-	onCall
-
-	shallow int64 // work that any wait may take
-
-	risks    []*risk
-	calendar calendar
-	rows     []*row
-	bySort   map[sort]*row
-
-	*account
-	points int64  // of its sweep; 1 without any
-	cache  *cache // nil without a sweep
-	aim    aim
-}
-
-// aim is what further work is for.
-type aim uint8
-
-const (
-	forVerdict  aim = iota // the interval, and what was never seen if that keeps the goal undecided
-	forInterval            // the interval alone
-	forUnseen              // both alike
-)
-
-// account counts the work of a study, or of all points of a sweep.
-type account struct {
-	done     atomic.Int64
-	deepened int64 // the part that has gone into deeper episodes
+	done   *atomic.Int64 // work, of all points of a sweep
+	points int64         // of its sweep; 1 without any
+	trials *archive
+	taken  map[lawOf]int // from the archive
 }
 
 // New makes a first, rough estimate. The error is a Refusal if the scenario has no year, and also
 // a *Shortfall if it has none within the budget. After sim.ErrInterrupted there may be a study, too.
 func New(scenario *experiments.Scenario, o Options) (*Study, error) {
-	return newStudy(scenario, o, forVerdict)
-}
-
-func newStudy(scenario *experiments.Scenario, o Options, purpose aim) (*Study, error) {
-	s, err := prepare(scenario, o)
+	s, err := prepare(scenario, o, new(atomic.Int64))
 	if err == nil {
-		s.aim = purpose
-		err = s.survey()
+		err = public(s.stage.Survey())
 	}
 	if err != nil {
 		return nil, err
 	}
-	err = s.start(s.Options.Work, max(WorkMin/2, min(s.Options.Work/8, 4*WorkPerSecond)))
+	// Where trials are cheap, even a first estimate has a dozen of each mode.
+	const cheapTrials = 12
+	if err = s.start(newArchive(false)); err == nil {
+		err = s.refine(min(WorkMin/2, cheapTrials*s.Work()), s.goal())
+	}
 	if _, refused := errors.AsType[Refusal](err); refused {
 		return nil, err
 	}
@@ -131,73 +53,48 @@ func newStudy(scenario *experiments.Scenario, o Options, purpose aim) (*Study, e
 }
 
 // prepare reads the loads and the risks of a scenario.
-func prepare(scenario *experiments.Scenario, o Options) (*Study, error) {
+func prepare(scenario *experiments.Scenario, o Options, done *atomic.Int64) (s *Study, err error) {
 	o.Rescue, o.Workers = cmp.Or(o.Rescue, 30*time.Minute), cmp.Or(o.Workers, runtime.GOMAXPROCS(0))
-	s := &Study{Options: o, scenario: scenario, bySort: make(map[sort]*row), account: new(account), points: 1}
-	if err := s.setStage(); err != nil {
-		return nil, err
-	}
-	return s, s.findRisks()
-}
-
-// survey learns what does not depend on the rates of the risks.
-func (s *Study) survey() error {
-	for _, step := range []func() error{s.probe, s.weigh, s.setBudget, s.watchNormal, s.tryJump, s.tryBursts} {
-		if err := step(); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// start simulates the first episodes of a study that has some budget, until the work reaches a limit.
-func (s *Study) start(budget, limit int64) error {
-	err := s.pilot(budget)
-	s.openCalendar(s.accelerate())
-	s.lengthen(min(s.Options.Work/40, s.Options.Work/s.points/4, 20*s.shortEpisode(), 100_000))
-	if err != nil {
-		return err
-	}
-	return s.firstRound(limit)
-}
-
-func (s *Study) key(purpose, name string) sim.Key {
-	return sim.NewKey(s.Seed, 0, purpose, sim.HashString(name))
-}
-
-// pilot learns whether requests fail without a fault, and for how long the system remembers each risk.
-func (s *Study) pilot(budget int64) error {
-	calm, count := s.row(sort{}), 1
-	for _, r := range s.risks {
-		s.drawAlone(r, 1000)
-	}
-	if s.places > 1 || s.day > 0 && !s.lags {
-		count = 12
-	}
-	if err := s.extend(map[*row]int{calm: count}, s.Work()+max(1, budget/16)); err != nil {
-		return err
-	}
-	s.fallible = s.fallible || slices.ContainsFunc(calm.episodes, func(e episode) bool {
-		return e.bad > 0 || e.lost > 0 || e.undone.bad > 0 || slices.ContainsFunc(e.rulings, func(r ruleEvidence) bool { return r.bad > 0 })
+	s = &Study{Options: o, done: done, points: 1, taken: make(map[lawOf]int)}
+	s.stage, err = trial.NewStage(scenario, trial.Options{
+		Loads: o.Loads, Rules: o.Rules, Seed: o.Seed, Rescue: o.Rescue, Watch: o.Watch,
+		Work: o.Work, Memory: o.Memory, Workers: o.Workers, Did: s.did, Interrupted: func() bool { return s.stopped() != nil },
 	})
-	s.shareAt = calm.shares()
-	more := make(map[*row]int)
-	for _, r := range s.risks {
-		r.memory = (s.reacts + s.leadIn + s.lag + s.shortest).Seconds()
-		more[s.row(sort{first: r})] = int(max(3, min(r.sources, 12)))
+	return s, public(err)
+}
+
+// start makes the first trials after the survey. These tell for how long the system remembers a
+// fault, and so which faults meet. Modes that they do not reach come first in the next round.
+func (s *Study) start(trials *archive) error {
+	const partOfBudget = 32
+	s.Options.Work, s.Workers, s.trials = s.stage.Work, s.stage.Workers, trials
+	s.modes, s.evidence = s.stage.Modes(), estimate.Table{Facts: s.stage.Facts(), Rescue: s.Rescue}
+	s.evidence.Update(s.modes.Modes)
+	limit := s.Work() + max(WorkMin/2, s.Options.Work/partOfBudget)
+	steps := s.planner(s.judged(), s.goal()).First()
+	calm := slices.Repeat(steps[:1], s.evidence.CalmNeeded())
+	err := s.execute(calm, limit)
+	if s.learn(); err == nil {
+		err = s.execute(steps[1:], max(limit, s.Work()+1))
 	}
-	err := s.extend(more, s.Work()+max(budget/8, s.needs()/2))
-	for _, r := range s.rows {
-		for _, e := range r.episodes {
-			if k := r.first; k != nil {
-				k.memory = max(k.memory, (2*e.tail + s.shortest).Seconds())
-				if e.backlog.drained > 2*s.shortest.Seconds() && e.backlog.filled > 0 {
-					k.growth = max(k.growth, min(e.backlog.drained/e.backlog.filled, 10))
-				}
-			}
+	s.learn()
+	s.extend(plan.IncidentsMin)
+	return err
+}
+
+func (s *Study) learn() {
+	for _, r := range s.evidence.Rows {
+		for i := range r.Samples {
+			s.stage.Learn(&r.Samples[i].Trial)
 		}
 	}
-	return err
+}
+
+func (s *Study) extend(incidents int64) {
+	s.modes.Extend(incidents)
+	s.evidence.Update(s.modes.Modes)
+	s.drawn += incidents
+	s.did(incidents * plan.EventsPerIncident)
 }
 
 // Work returns how much work the study has done.
@@ -211,127 +108,126 @@ func (s *Study) tell(done int64) {
 	}
 }
 
-// Refine goes on until the study has done about so much work in all. It begins no episode after
-// that. After an error the study has what its finished episodes have found.
-func (s *Study) Refine(work int64) error {
+// Refine goes on until the study has done about so much work in all. It begins no trial after
+// that. After an error the study has what its finished trials have found.
+func (s *Study) Refine(work int64) error { return s.refine(work, s.goal()) }
+
+func (s *Study) refine(work int64, goal plan.Goal) (err error) {
 	s.Options.Work = max(s.Options.Work, work)
-	for s.Work() < work-work/20 {
-		if err := s.round(min(s.Work(), work-s.Work()), work); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// firstRound gives each row a few episodes, as far as some work allows.
-func (s *Study) firstRound(limit int64) error {
-	more := make(map[*row]int)
-	for _, r := range s.rows {
-		more[r] = max(s.least(r), s.leastForRules(r)) - len(r.episodes)
-	}
-	if err := s.extend(more, limit); err != nil {
-		return err
-	}
-	if err := s.deepenUntil(limit, limit); err != nil {
-		return err
-	}
-	if t, calm := s.judged().totals(), s.row(sort{}); t.value+t.more < s.budget() && !s.lags && s.aim == forVerdict {
-		// So many that rare failures could take only a quarter of the budget.
-		enough := dist.Saturate(min(4*3*Minutes/s.budget()/(s.rate*s.baseline().Seconds()), 1000))
-		return s.extend(map[*row]int{calm: int(enough) - len(calm.episodes)}, limit)
-	}
-	return nil
-}
-
-// round lengthens the calendar, looks deeper where too much is unknown, and gives about so much
-// work to the rows that need it most.
-func (s *Study) round(work, limit int64) error {
-	end := s.Work() + work
-	s.lengthen(s.calendarsPart(work))
-	if err := s.stopped(); err != nil { // a round need not have an episode that would ask
-		return err
-	}
-	if err := s.deepenUntil(end, limit); err != nil {
-		return err
-	}
-	more := make(map[*row]int)
-	for r, count := range s.nextView().allocate(float64(end - s.Work())) {
-		more[s.row(r.sort)] = count
-	}
-	if r := s.overlooked(); r != nil {
-		more[r] = max(more[r], min(forLowerBound-len(r.episodes), int(dist.Saturate(min(float64(work)/4/s.cost(r), forLowerBound)))))
-	}
-	for _, r := range s.rows {
-		more[r] = max(more[r], s.leastForRules(r)-len(r.episodes))
-	}
-	return s.extend(more, limit)
-}
-
-// deepenUntil ends, because below the limit each turn makes an episode deeper, and depths are bounded.
-// The end of a round may lie beyond the limit, where no episode begins any more.
-func (s *Study) deepenUntil(end, limit int64) (err error) {
-	for deeper := true; deeper && err == nil && s.Work() < min(end, limit); {
-		deeper, err = s.deepen(end, limit)
+	s.stage.Work = s.Options.Work
+	for s.Work() < nearly(work) && err == nil {
+		err = s.round(goal, s.Work()/roundsPerDoubling, work)
 	}
 	return err
 }
 
-// lengthen adds incidents to the calendar. It always counts as some work, so the loops that give
-// round after round until their work is done come to an end, even if no row takes another episode.
-func (s *Study) lengthen(incidents int64) {
-	incidents = max(20_000, min(incidents, 10_000_000))
-	s.layOut(incidents)
-	for _, r := range s.risks {
-		s.drawAlone(r, min(incidents, max(incidents/4, 100_000))/int64(len(s.risks)))
+// roundsPerDoubling of the work keep the choice of trials up to date, and the workers busy.
+const roundsPerDoubling = 4
+
+// nearly returns the work from which a limit counts as reached.
+func nearly(limit int64) int64 { return limit - limit/20 }
+
+// Conclude refines the study until its verdicts are safe and its estimate is useful, or until it
+// has done its Options.Work. Useful is an interval within 25% of the estimate, or one narrower than a
+// fifth of the downtime that the goal allows. interim is called before each step, and may be nil.
+func (s *Study) Conclude(interim func()) (err error) {
+	budget := s.Options.Work
+	// A part of a second costs nobody anything, and gives a small system a far better estimate.
+	next := max(s.Work(), min(budget, WorkMin))
+	for looks := plan.Looks; looks > 0 && err == nil; looks-- {
+		if interim != nil {
+			interim()
+		}
+		if err = s.Refine(next); s.Work() >= nearly(budget) || s.concluded() {
+			break
+		}
+		// The looks that are left divide the rest of the budget in equal ratios.
+		const ratioMin = 1.1
+		ratio := dist.Exp(dist.Log(float64(budget)/float64(s.Work())) / float64(max(1, looks-1)))
+		next = min(budget, dist.Saturate(max(ratio, ratioMin)*float64(s.Work())))
 	}
-	for _, r := range s.rows {
-		r.trim()
-	}
-	s.did(incidents / 2)
+	return err
 }
 
-// calendarsPart returns how many incidents the calendar gets of some work.
-func (s *Study) calendarsPart(work int64) int64 {
-	v := s.judged()
-	var calendar float64 // variance
-	for _, r := range v.rows {
-		_, part := s.estimate(r)
-		calendar += part
+// concluded tells whether further work would change no verdict, and is not needed for the estimate.
+func (s *Study) concluded() bool {
+	e, goal := s.focus(s.goal())
+	if d := e.Unknown; d.Wants >= trial.Never && d.More > goal.Allowed && e.Minutes < goal.Allowed {
+		e.Unknown, goal.Allowed = trial.Doubt{}, 0 // no budget decides it
 	}
-	t := v.totals()
-	all := t.variance + float64((t.untried+t.more)*(t.untried+t.more))/4
-	return (work/20 + dist.Saturate(float64(work)*calendar/cmp.Or(all, 1))) / s.points
+	return goal.Reached(e)
 }
 
-// overlooked returns the meetings that could be most of the estimate and have too few episodes
-// for a lower bound; nil if there are none. The upper bound may be so far off that no work would go there.
-func (s *Study) overlooked() (found *row) {
-	most := s.judged().totals().value / 2
-	for _, r := range s.rows {
-		if r.meeting() && len(r.episodes) < forLowerBound && len(r.waiting) > 0 && s.perYear(r) > 1/yearsMax && s.exposure(r) > most {
-			found, most = r, s.exposure(r)
+// round does about so much of the work that matters most, and begins none beyond a limit. It
+// always does some, or takes a trial from the archive, so a loop over rounds ends.
+func (s *Study) round(goal plan.Goal, work, limit int64) error {
+	if err := s.stopped(); err != nil {
+		return err
+	}
+	next := s.planner(s.focus(goal)).Next(min(work, limit-s.Work()))
+	err := s.execute(next.Steps, limit)
+	if next.Incidents > 0 && err == nil {
+		s.extend(next.Incidents)
+	}
+	return err
+}
+
+func (s *Study) planner(e *estimate.Estimate, goal plan.Goal) plan.Planner {
+	return plan.Planner{Estimate: e, Goal: goal, Costs: s.stage.Costs(), Drawn: s.drawn}
+}
+
+// allowed returns the downtime that a goal allows in a year; 0 without one.
+func allowed(goal float64) float64 {
+	if goal == 0 {
+		return 0
+	}
+	return stats.Round((1 - goal) * Minutes)
+}
+
+// goalOf returns what is wanted of a share. The rates are guesses, so more precision would be idle.
+func goalOf(share float64) plan.Goal {
+	const (
+		precision = 0.25
+		width     = 0.2     // of the allowed downtime
+		fiveNines = 0.99999 // stand in for a goal
+	)
+	return plan.Goal{Allowed: allowed(share), Precision: precision, Width: float64(width * allowed(cmp.Or(share, fiveNines)))}
+}
+
+func (s *Study) goal() plan.Goal { return goalOf(s.Goal) }
+
+// judged returns the estimate that decides the goal.
+func (s *Study) judged() *estimate.Estimate {
+	if !s.evidence.Facts.Follows || s.Of == Yield {
+		return s.evidence.Estimate(estimate.Yield)
+	}
+	return s.evidence.Estimate(s.evidence.Fulfilled())
+}
+
+// focus returns what further work should serve: the goal until it is decided, then the first rule
+// that is not, and then the estimate of the goal.
+func (s *Study) focus(goal plan.Goal) (*estimate.Estimate, plan.Goal) {
+	judged := s.judged()
+	for i, pool := range s.evidence.Facts.Pools {
+		if pool.Goal == 0 {
+			rule := s.verdictOfTrials(i, judged)
+			goal.EachTrial = goal.EachTrial || !rule.Met && !rule.Missed && !rule.Final
 		}
 	}
-	return found
-}
-
-const forLowerBound = 8 // episodes
-
-// least returns how many episodes a row gets if the budget allows. A row that cannot matter for
-// the goal waits until its doubt is the largest.
-func (s *Study) least(r *row) int {
-	switch share := s.exposure(r) / s.budget(); {
-	case r.calm():
-		return int(max(3, s.variety(r)))
-	case r.alone() && r.band == 0:
-		return max(12, int(min(r.first.sources, 100)))
-	case s.remote(r), (r.many || r.unaccelerated > 0) && s.exposure(r) < s.totals().value/100:
-		return 0
-	case s.Goal == 0:
-	case share > 0.01:
-		return 5
-	case share < 0.005 && s.Work() > WorkPerSecond/2:
-		return 0
+	if !goal.Decided(judged) {
+		return judged, goal
 	}
-	return 3
+	// The goal needs the yield, too, whose interval may be the wider one by chance.
+	if s.evidence.Facts.Follows && judged.Minutes < goal.Allowed {
+		if yield := s.evidence.Estimate(estimate.Yield); !goal.Decided(yield) {
+			return yield, goal
+		}
+	}
+	for i, pool := range s.evidence.Facts.Pools {
+		if e, own := s.pooled(i), goalOf(pool.Goal); e != nil && !own.Decided(e) {
+			own.EachTrial = goal.EachTrial
+			return e, own
+		}
+	}
+	return judged, goal
 }

@@ -5,11 +5,13 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
+	"sync/atomic"
 
 	"nines/experiments"
-	"nines/experiments/stats"
+	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/plan"
+	"nines/experiments/internal/failure/trial"
 	"nines/sim"
 )
 
@@ -53,8 +55,8 @@ func withoutRates(s *experiments.Scenario) string {
 		}
 	}
 	for _, f := range s.Faults {
-		fmt.Fprintln(h, f.Name, isRisk(f), f.Off(), f.Life != nil)
-		if isRisk(f) || f.Follows != "" {
+		fmt.Fprintln(h, f.Name, modes.IsRisk(f), f.Off(), f.Life != nil)
+		if modes.IsRisk(f) || f.Follows != "" {
 			f.Life, f.Every, f.Mend, f.Lasts, f.Together, f.Chance = nil, nil, nil, false, 0, nil
 		}
 		fmt.Fprintln(h, &f)
@@ -74,12 +76,10 @@ type Point struct {
 // sweep is the work on the points of a group.
 type sweep struct {
 	Options
-	points  []Point
-	results []*Result // nil where a point has changed
-	paid    []int64   // the work of each point's own rounds
-	account *account
-	model   *Study // a point before its first episode
-	caches  map[string]*cache
+	points   []Point
+	done     atomic.Int64
+	surveyed *trial.Stage
+	archives map[string]*archive // by the setting of their stages
 }
 
 // Sweep estimates the years of the scenarios of one Group, with o.Work for all of them together.
@@ -87,8 +87,7 @@ type sweep struct {
 // it ends when the answers are clear. After sim.ErrInterrupted the points have what was known, and
 // those not yet begun are empty. After any other error there are no points.
 func Sweep(scenarios []*experiments.Scenario, o Options, spend bool) ([]Point, error) {
-	n := len(scenarios)
-	w := &sweep{Options: o, points: make([]Point, n), results: make([]*Result, n), paid: make([]int64, n), account: new(account), caches: make(map[string]*cache)}
+	w := &sweep{Options: o, points: make([]Point, len(scenarios)), archives: make(map[string]*archive)}
 	err := w.run(scenarios, spend)
 	if err != nil && !errors.Is(err, sim.ErrInterrupted) {
 		return nil, err
@@ -105,57 +104,41 @@ func (w *sweep) run(scenarios []*experiments.Scenario, spend bool) error {
 			return err
 		}
 	}
-	// A curve needs narrow intervals first. A verdict near the goal could take all of the work.
-	const narrow = 0.14
-	for _, stage := range []struct {
-		work int64
-		aim  aim
-		need func(*Result) float64
-	}{
-		{w.Work / 3 * 2, forInterval, func(r *Result) float64 { return oneIf(width(r) > narrow) * width(r) }},
-		{w.Work / 4, forInterval, widthFromZero},
-		{w.Work / 10, forUnseen, func(r *Result) float64 { return max(0, r.Judged().Omitted.BadMinutes/scale(r)-1) }},
-		{w.Work, forVerdict, w.nearVerdict},
-		{w.Work, forInterval, func(r *Result) float64 { return oneIf(spend || width(r) > narrow) * width(r) }},
-	} {
-		if err := w.refine(min(w.Work, w.account.done.Load()+stage.work), stage.aim, stage.need); err != nil {
-			return err
-		}
+	// A curve needs narrow intervals first, because a verdict near the goal could take all of the
+	// work. Far within the goal and within four nines, the width matters less.
+	const precision, fourNines, width = 0.14, 0.9999, 0.05
+	curve := plan.Goal{Precision: precision, Width: float64(width * allowed(max(w.Goal, fourNines)))}
+	verdict := curve
+	verdict.Allowed = allowed(w.Goal)
+	err := w.refine(w.Work/3*2, curve, false)
+	if err == nil {
+		err = w.refine(w.Work, verdict, false)
 	}
-	return nil
+	if err == nil && spend {
+		err = w.refine(w.Work, verdict, true)
+	}
+	return err
 }
 
-// open makes the first estimate of a point. Only the first one watches the system without faults.
+// open makes the first trials of a point. Only the first one watches the system without faults.
 func (w *sweep) open(i int, scenario *experiments.Scenario) error {
 	if err := w.stopped(); err != nil {
 		return err
 	}
-	s, err := prepare(scenario, w.Options)
+	s, err := prepare(scenario, w.Options, &w.done)
 	if err != nil {
 		return err
 	}
-	s.account, s.points = w.account, int64(len(w.points))
-	work := w.Work / s.points
-	if w.model == nil {
-		own := len(s.remarks)
-		if err := s.survey(); err != nil {
-			return err
-		}
-		w.model, w.Work, work = new(*s), s.Options.Work, s.Options.Work
-		w.model.remarks = slices.Clone(s.remarks[own:])
-	} else {
-		m := w.model
-		s.Options, s.faultFree, s.leadership, s.shallow, s.remarks = m.Options, m.faultFree, m.leadership, m.shallow, s.remarks.With(m.remarks...)
-		s.leaderRisks = nil
-		for _, one := range m.leaderRisks {
-			r := s.riskOf(one.risk)
-			s.leaderRisks = append(s.leaderRisks, leaderRisk{r, one.turn, r.perYear / float64(r.sources)})
-		}
+	if w.surveyed != nil {
+		s.stage.Adopt(w.surveyed)
+	} else if err := s.stage.Survey(); err != nil {
+		return public(err)
 	}
-	setting := s.setting()
-	w.caches[setting] = cmp.Or(w.caches[setting], newCache())
-	s.cache, s.aim, w.points[i].Study = w.caches[setting], forInterval, s
-	return s.start(work, s.Work()+min(work/8, 4*WorkPerSecond))
+	w.surveyed, w.Work = cmp.Or(w.surveyed, s.stage), s.stage.Work
+	setting := s.stage.Setting()
+	w.archives[setting] = cmp.Or(w.archives[setting], newArchive(true))
+	s.points, w.points[i].Study = int64(len(w.points)), s
+	return s.start(w.archives[setting])
 }
 
 // note keeps a refusal with its point, and returns any other error.
@@ -163,95 +146,53 @@ func (w *sweep) note(i int, err error) error {
 	if _, refused := errors.AsType[Refusal](err); refused {
 		w.points[i], err = Point{Refused: err}, nil
 	}
-	w.results[i] = nil
 	return err
 }
 
-// scale returns the bad minutes against which a doubt is measured. Far within the goal and within
-// four nines, it matters less.
-func scale(r *Result) float64 {
-	const fourNines = Minutes / 1e4
-	return max(r.Judged().BadMinutes.Value, min(cmp.Or(r.Budget, fourNines), fourNines)/3)
-}
-
-// width returns that of the interval, by the scale.
-func width(r *Result) float64 {
-	bad := r.Judged().BadMinutes
-	return max(1e-9, (bad.High-bad.Low)/scale(r))
-}
-
-// widthFromZero is the width of an interval that begins at 0 although its estimate matters, or else 0.
-func widthFromZero(r *Result) float64 {
-	bad := r.Judged().BadMinutes
-	return oneIf(bad.Low == 0 && bad.Value >= scale(r)) * width(r)
-}
-
-// nearVerdict is 0 unless the budget may decide something of a point. It is larger the less that takes.
-func (w *sweep) nearVerdict(r *Result) float64 {
-	if slices.ContainsFunc(r.Rules, func(x Rule) bool { return !x.Met && !x.Missed && !x.Final }) {
-		return 1
-	}
-	if r.WorkToDecide == 0 || r.WorkToDecide/16 > w.Work {
-		return 0
-	}
-	return float64(r.Work) / float64(r.WorkToDecide)
-}
-
-// refine gives round after round to the point with the greatest need, until none has any or the
-// work has reached a limit. A point that has had much work must need more.
-func (w *sweep) refine(limit int64, purpose aim, need func(*Result) float64) error {
+// refine gives a round to the open point that has had least work, until all have reached a goal
+// or the work a limit. With all, no point is ever done.
+func (w *sweep) refine(limit int64, goal plan.Goal, all bool) error {
+	paid, closed := make([]int64, len(w.points)), make([]bool, len(w.points))
 	for {
-		best, most, done := -1, 0.0, w.account.done.Load()
+		next, before := -1, w.done.Load()
 		for i, p := range w.points {
-			if err := w.stopped(); err != nil {
-				return err
-			}
-			if p.Study == nil {
-				continue
-			}
-			if changed, err := p.Study.adoptShared(); changed {
-				if err := w.note(i, err); err != nil {
-					return err
-				}
-			}
-			if w.points[i].Study == nil {
-				continue
-			}
-			if w.results[i] == nil {
-				w.results[i] = p.Study.interim()
-			}
-			if gain := need(w.results[i]) / math.Sqrt(float64(w.paid[i]+w.Work/p.Study.points/4)); gain > most {
-				best, most = i, gain
+			if p.Study != nil && !closed[i] && (next < 0 || paid[i] < paid[next]) {
+				next = i
 			}
 		}
-		if best < 0 || done >= limit-limit/50 {
-			return nil
+		if next < 0 || before >= nearly(limit) {
+			return w.shareAll()
 		}
-		s := w.points[best].Study
-		s.aim = purpose
-		if err := w.note(best, s.round(min(max(s.unshared()/2, 4*s.shortEpisode()), w.Work/8, max(limit-done, w.Work/32)), limit)); err != nil {
+		s := w.points[next].Study
+		if closed[next] = !all && s.isDone(goal); closed[next] {
+			continue
+		}
+		if err := w.note(next, s.round(goal, before/roundsPerDoubling, limit)); err != nil {
 			return err
 		}
-		w.paid[best] += s.Work() - done
+		paid[next] += s.Work() - before
 	}
 }
 
-// interim returns the result that guides the work. An interval that is narrow only because few
-// targets have met must not end it.
-func (s *Study) interim() *Result {
-	result, v := s.Result(stats.Confidence), s.judged()
-	for _, r := range v.rows {
-		result.Judged().BadMinutes.High += v.unexplored(r)
+// isDone tells whether a point has reached a goal, or all of it but a verdict that is beyond the budget.
+func (s *Study) isDone(goal plan.Goal) bool {
+	const beyond = 16 // times the budget, because the guess is rough
+	e, goal := s.focus(goal)
+	if work, _ := s.toDecide(e, goal.Allowed, plan.Safe); work == 0 || work/beyond > s.Options.Work {
+		goal.Allowed = 0
 	}
-	return result
+	return goal.Reached(e)
 }
 
-// unshared returns the work that the episodes of a study would have taken without other points.
-func (s *Study) unshared() (work int64) {
-	for _, r := range s.rows {
-		for i := range r.episodes {
-			work += r.episodes[i].work
+// shareAll gives each point the trials that others have made since, which cost it nothing.
+func (w *sweep) shareAll() error {
+	for _, p := range w.points {
+		if err := w.stopped(); err != nil {
+			return err
+		}
+		if p.Study != nil {
+			p.Study.takeArchived()
 		}
 	}
-	return work
+	return nil
 }

@@ -81,25 +81,19 @@ func (y Year) Estimate(s *experiments.Scenario) (present.OneYear, error) {
 	if study == nil {
 		return present.OneYear{}, err
 	}
-	var one present.OneYear
-	for _, part := range []int64{8, 6, 5, 4, 3, 2, 1} {
-		if err == nil && y.Interim != nil {
+	interim := func() {
+		if y.Interim != nil {
 			y.Interim(present.OneYear{Result: study.Result(stats.Confidence)})
 		}
-		if err == nil {
-			err = study.Refine(o.Work / part)
-		}
-		one.Result = study.Result(stats.Confidence)
-		_, undecided := one.Verdict()
-		bad, narrow := one.Judged().BadMinutes, 0.05
-		if part <= 6 { // the rates are guesses, so a verdict need not wait long for more than ±10 %
-			narrow = 0.2
-		}
-		if err != nil || !y.Spend && one.Goal > 0 && !undecided && bad.High-bad.Low <= max(narrow*bad.Value, one.Budget/500) {
-			break
-		}
 	}
-	if one = YearOf(study, float64(parts)); err == nil {
+	if err == nil && y.Spend {
+		interim()
+		err = study.Refine(o.Work)
+	} else if err == nil {
+		err = study.Conclude(interim)
+	}
+	one := YearOf(study, float64(parts))
+	if err == nil {
 		one.Ranges, err = study.Ranges(work - study.Work())
 	}
 	one.Variant, one.Work, one.SkippedRules = s.Name, study.Work(), skipped

@@ -1,0 +1,245 @@
+package estimate
+
+import (
+	"math"
+	"slices"
+
+	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/trial"
+)
+
+// So many samples have most likely met each case that can decide a mode's lasting share.
+const (
+	confirmed      = 2  // an outage of all requests is seen twice before it can miss a goal
+	samplesPerSite = 4  // a leader was at a given one of three sites in 99% of the studies
+	samplesPerWay  = 3  // a given choice of targets has come up in 95%
+	samplesPerDay  = 24 // one for each hour
+	drawnTargets   = 16 // where chance chooses several; what is rarer among these is Unseen
+)
+
+// Shares of failing requests.
+const (
+	whole   = 0.99 // from here on it is an outage, which no chance makes larger
+	differs = 0.05 // two samples of one state are hardly so far apart
+)
+
+// boundUntried takes a mode without samples as wholly bad.
+func (l *Line) boundUntried() {
+	l.Untried, l.Needed = l.minutes(l.Often.Exposure), 1
+	l.Lacking, _ = l.Groups()
+	for g := range l.Lacking {
+		l.Lacking[g] = float64(l.Lacking[g] * l.Untried)
+	}
+}
+
+// boundLengths takes as wholly bad the groups of targets without a sample, and the time by which
+// faults outlast those of the samples.
+func (l *Line) boundLengths() {
+	shares, counts := l.Groups()
+	var missing, tried float64
+	for g, share := range shares {
+		missing, tried = missing+float64(oneIf(counts[g] == 0)*share), tried+oneIf(counts[g] > 0)
+	}
+	// Groups are tried in a random order, so not all of many others can differ.
+	unlike := min(1, UnseenIn(tried)/max(missing, 1e-9))
+	l.Guessed, l.Lacking = float64(unlike*missing*max(0, l.Minutes)), make([]float64, len(shares))
+	settles, ofAll := slices.ContainsFunc(l.points, func(p point) bool { return p.Linear }), l.beyond(func(*point) bool { return true })
+	for g, share := range shares {
+		seconds := ofAll
+		if counts[g] == 0 {
+			seconds = unlike * max(0, l.Often.Exposure-l.fit.mean)
+		} else if settles && len(shares) > 1 {
+			seconds = l.beyond(func(p *point) bool { return p.group == g })
+		}
+		l.Lacking[g] = l.minutes(float64(share * seconds))
+		l.Untried += l.Lacking[g]
+	}
+}
+
+// beyond returns the mean seconds that incidents can cost by being longer than some samples. It
+// is 0 once these have shown that nothing changes any more, and how the harm grows from then on.
+func (l *Line) beyond(among func(*point) bool) float64 {
+	const spread = 1.1 // of two lengths, from which they give a slope
+	shortest, longest := math.Inf(1), new(point)
+	for i := range l.points {
+		if p := &l.points[i]; among(p) {
+			if p.Linear && l.fit.measured {
+				return 0
+			}
+			if shortest = min(shortest, p.length); p.length >= longest.length {
+				longest = p
+			}
+		}
+	}
+	if longest.Settled && (longest.length >= l.Often.Length || longest.length > spread*shortest) {
+		return 0
+	}
+	var excess float64
+	for _, d := range l.Waiting() {
+		excess += max(0, d.Length-longest.length) / float64(len(l.Waiting()))
+	}
+	return float64(max(excess, l.Often.Length-longest.length) * max(0, min(1, 1-l.fit.slope)))
+}
+
+// lasting returns the mean seconds that an incident spends in a lasting state.
+func (l *Line) lasting() float64 {
+	steady := l.mean(func(p *point) float64 { return p.Steady })
+	if steady == 0 {
+		return 0
+	}
+	return max(0, min(steady-l.mean(func(p *point) float64 { return p.longer }), l.Often.Exposure))
+}
+
+// boundFew bounds what further samples could show.
+func (t *Table) boundFew(l *Line, of Measure) {
+	n := float64(len(l.points))
+	var above, below float64 // seconds, if all further ones differed
+	switch ways, _ := l.Ways(); {
+	case l.Class == nil || l.Along != nil:
+		l.Needed = int(max(Enough, min(samplesPerWay*t.ways(l), drawnTargets)))
+		above, below = l.boundWhole()
+	case ways > 1:
+		l.Needed = max(t.variety(l), int(samplesPerWay*ways))
+		above, below = l.boundWhole()
+	default:
+		above, below = t.boundClass(l, of)
+	}
+	var sampled float64
+	for i := range l.points {
+		sampled += l.points[i].Sampled
+	}
+	// Requests that did not fail bound those that would have: in the lasting state, and before it.
+	good := max(0, l.lasting()-math.Abs(l.fit.mean))
+	if l.Class != nil {
+		good = l.lasting() * max(0, 1-l.Share)
+	}
+	l.Unsampled = l.minutes(float64(oneIf(sampled > 0) * good * UnseenIn(sampled)))
+	transient := min(l.Often.Exposure, l.mean(func(p *point) float64 { return p.Transient }))
+	coarse := transient * UnseenIn(n*transient/max(1e-9, l.mean(func(p *point) float64 { return p.Resolution })))
+	l.Above = Hypot(l.minutes(float64(above*UnseenIn(n))), Hypot(l.Unsampled, l.minutes(coarse)))
+	l.Below = l.minutes(below)
+}
+
+// boundWhole returns the bounds of a mode whose samples say nothing of each other.
+func (l *Line) boundWhole() (above, below float64) {
+	return oneIf(len(l.points) < l.Needed) * max(l.Often.Exposure-l.fit.mean, oneIf(len(l.points) < Enough)*l.fit.mean),
+		oneIf(len(l.points) < Enough) * math.Abs(l.fit.mean)
+}
+
+// ways returns about in how many the incidents of a mode can differ.
+func (t *Table) ways(l *Line) float64 {
+	const hoursAlike = 4
+	ways, _ := l.Ways()
+	if t.Facts.Daily {
+		ways *= samplesPerDay / hoursAlike
+	}
+	orders := 1 + oneIf(l.Meeting() || l.Along != nil) // in which two faults end
+	return ways * orders * float64(t.Facts.Sites)
+}
+
+// variety returns how many samples of a class meet each placement and each hour by chance.
+func (t *Table) variety(l *Line) int {
+	n := Enough
+	if l.Class.Placements != nil || l.Class.Drifts {
+		n = samplesPerSite * max(t.Facts.Sites, len(l.Class.Placements)+1)
+	}
+	if t.Facts.Daily {
+		n = max(n, samplesPerDay)
+	}
+	return n
+}
+
+// looksNeeded returns after how many samples the lasting share of a class is believed. One window
+// does where all requests succeed with room to spare, and no election had a say.
+func (l *Line) looksNeeded() int {
+	needed := 1
+	for i := range l.points {
+		switch p := &l.points[i]; {
+		case p.Ripens, p.Lasting != 0 && (p.share() < whole || !p.Linear), p.Lasting == 0 && p.Utilisation > trial.NearCapacity:
+			return Enough
+		case p.Lasting != 0:
+			needed = confirmed
+		}
+	}
+	if l.Class.Leads || needed > 1 && (l.Share < whole || l.Class.Size > 1) {
+		return Enough
+	}
+	return needed
+}
+
+// boundClass bounds the lasting state and the transients apart.
+func (t *Table) boundClass(l *Line, of Measure) (above, below float64) {
+	n, lasting, share := len(l.points), l.lasting(), max(0, min(l.Share, 1))
+	l.Needed = l.looksNeeded()
+	if t.Facts.Daily && share > 0 {
+		l.Needed = Enough
+	}
+	if n < l.Needed && !l.fit.measured {
+		return l.boundWhole()
+	}
+	best, worst, unmet := l.extremes(of)
+	unchecked := n < t.variety(l) && len(t.Unchecked(l.Row)) > 0
+	switch {
+	case n < l.Needed:
+		above, below = float64((1-share)*lasting), float64(share*lasting)
+	case unchecked:
+		above, below = float64((1-share)*lasting), float64(share*lasting*UnseenIn(float64(n)))
+	case n < t.variety(l) || unmet:
+		above, below = float64(max(0, worst-share)*lasting), float64(max(0, share-best)*lasting*UnseenIn(float64(n)))
+	}
+	transient := l.mean(func(p *point) float64 { return p.Transient })
+	harm := max(0, l.fit.mean-float64(share*lasting))
+	quiet := !slices.ContainsFunc(l.points, func(p point) bool { return p.Seconds != 0 })
+	failsUnderStress := slices.ContainsFunc(l.Stresses, func(s trial.Trial) bool { return s.Yield.Seconds > 0 })
+	if unchecked && n >= l.Needed {
+		l.Unchecked = l.minutes(float64((above + below + float64(oneIf(quiet)*transient)) * UnseenIn(float64(n))))
+	}
+	switch {
+	case quiet && (l.Class.Drifts || failsUnderStress):
+		l.Needed = t.variety(l)
+	case !quiet || l.Any(func(s *Sample) bool { return !s.Settled && l.First.Mend != nil }):
+		l.Needed = Enough
+	}
+	if n < l.Needed || quiet && unchecked { // the transients count as wholly bad, or as wholly good
+		above, below = above+max(transient-harm, harm), below+harm
+	}
+	return above, below
+}
+
+// extremes returns the least and the largest lasting share that stresses have shown. unmet
+// tells that no sample has come near the largest.
+func (l *Line) extremes(of Measure) (best, worst float64, unmet bool) {
+	best, worst = l.Share, l.Share
+	for i := range l.Stresses {
+		s := &l.Stresses[i]
+		r := of(s)
+		if r.Ripens && !slices.ContainsFunc(l.points, func(p point) bool { return p.Ripens }) || s.Yield.More > 0 && l.Unknown.More == 0 {
+			worst = 1
+		} else if r.Steady > 0 {
+			best, worst = min(best, r.share()), max(worst, r.share())
+		}
+	}
+	return max(0, best), worst, !slices.ContainsFunc(l.points, func(p point) bool { return p.share() > min(worst-differs, worst/2) && p.Lasting > 0 })
+}
+
+// boundOverlaps allows for meetings with few samples that save downtime. Two outages at once are
+// one, so a meeting can take away what its last fault would have cost alone.
+func (e *Estimate) boundOverlaps() {
+	shares := make(map[*modes.Risk]float64) // that fail while an incident lasts, on average
+	var largest float64
+	for _, l := range e.Lines {
+		if l.Alone() && l.Often.Length > 0 {
+			shares[l.First] += max(0, min(l.fit.mean/l.Often.Length, 1)) * l.Often.PerYear / l.First.PerYear
+			largest = max(largest, shares[l.First])
+		}
+	}
+	for _, l := range e.Lines {
+		if l.Meeting() && len(l.points) < Enough {
+			share := largest
+			if !l.Many {
+				share = min(shares[l.First], shares[l.Second])
+			}
+			l.Guessed += l.minutes(float64(share * l.Often.Length))
+		}
+	}
+}

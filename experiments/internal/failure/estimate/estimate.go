@@ -1,0 +1,206 @@
+package estimate
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/trial"
+)
+
+// Estimate is the year of one measure.
+type Estimate struct {
+	Downtime         // of all lines
+	Lines    []*Line // the first is the time without any fault
+	Table    *Table
+}
+
+// Line is the estimate of one mode, and of the longer bands that its trials speak for.
+type Line struct {
+	*Row
+	Often modes.Frequency
+	Downtime
+	Share float64 // of the requests that fail in its lasting state
+
+	// What further work could take away, in minutes a year.
+	Needed      int           // samples, with which the bounds for few of them go
+	Lacking     []float64     // Untried, by group
+	Doubts      []trial.Doubt // Unknown, by sample
+	Unchecked   float64       // of Above: by stresses
+	Unsampled   float64       // of Above: by more requests in the lasting state
+	Unwitnessed float64       // of Unknown: by more requests during a catching up
+	Undrawn     float64       // the standard error that a longer calendar lowers
+
+	points []point
+	fit    fit
+}
+
+// Estimate returns that of a measure.
+func (t *Table) Estimate(of Measure) *Estimate {
+	e := &Estimate{Table: t, Lines: t.lines(of)}
+	for _, l := range e.Lines {
+		switch {
+		case len(l.Samples) == 0:
+			l.boundUntried()
+		case l.Calm():
+			l.average()
+			t.boundCalm(l)
+		default:
+			l.addUnknown()
+			l.average()
+			l.boundLengths()
+			t.boundFew(l, of)
+		}
+		t.boundCollapses(l)
+	}
+	e.boundOverlaps()
+	for _, l := range e.Lines {
+		e.Downtime = e.Plus(l.Downtime)
+	}
+	return e
+}
+
+// lines reads the samples. A band of lengths without any goes into the line of the next shorter
+// one, if a longer fault would change nothing there but the time that is skipped.
+func (t *Table) lines(of Measure) (all []*Line) {
+	type family struct {
+		modes.Sort
+		*modes.Class
+	}
+	rows, openEnded := slices.Clone(t.Rows), make(map[family]*Line)
+	slices.SortStableFunc(rows, func(a, b *Row) int { return a.Band - b.Band })
+	for _, r := range rows {
+		key := family{r.Sort, r.Class}
+		key.Band = 0
+		if shorter := openEnded[key]; shorter != nil && len(r.Samples) == 0 {
+			shorter.Often = shorter.Often.Plus(r.Frequency())
+			continue
+		}
+		l := &Line{Row: r, Often: r.Frequency()}
+		for i, weight := range r.weights() {
+			s := &r.Samples[i]
+			l.points = append(l.points, point{Reading: of(&s.Trial), weight: weight, group: s.Group, length: s.Length})
+		}
+		if all, openEnded[key] = append(all, l), nil; l.isOpenEnded() {
+			openEnded[key] = l
+		}
+	}
+	return all
+}
+
+func (l *Line) isOpenEnded() bool {
+	var linear float64
+	for i := range l.points {
+		if p := &l.points[i]; p.Settled && !p.Linear {
+			return false
+		}
+		linear += float64(oneIf(l.points[i].Linear) * l.points[i].weight)
+	}
+	return l.Class != nil && 2*linear >= 1
+}
+
+// minutes turns the seconds of one incident into minutes a year.
+func (l *Line) minutes(seconds float64) float64 { return l.Often.PerYear * seconds / 60 }
+
+func (l *Line) mean(of func(*point) float64) (mean float64) {
+	for i := range l.points {
+		mean += float64(l.points[i].weight * of(&l.points[i]))
+	}
+	return mean
+}
+
+// addUnknown adds to the samples what only the row knows: how their lengths compare with the mean,
+// what their backlogs cost, and whether a collapse can hide in the time that they have skipped.
+func (l *Line) addUnknown() {
+	known, load := l.catchUps(), l.LeastLoad()
+	provocation, _ := l.Provocation()
+	for i := range l.points {
+		p, s := &l.points[i], &l.Samples[i]
+		if p.longer = p.length - l.Often.Length; l.Class != nil && l.Along == nil && !l.First.Planned() && p.Weight > 0 {
+			p.longer = float64(p.length*p.Weight) - l.Often.Length // it strikes at all hours alike
+		}
+		lacking := max(0, -p.longer)
+		backlog, guess := s.Backlog, float64(oneIf(p.CatchUp)*s.Backlog.Harm(s.Backlog.Unfilled))
+		if likely, _, _ := known.harm(backlog); p.CatchUp && l.Alone() {
+			p.Seconds, guess = p.Seconds+(likely-guess), likely
+		}
+		if p.Linear = p.Linear && guess == 0; p.Linear && backlog.Unfilled > 0 {
+			backlog.Unfilled = max(0, backlog.Unfilled-p.longer)
+		}
+		_, most, unsampled := known.harm(backlog)
+		p.Add(trial.Doubt{More: max(0, most-guess), Less: guess, Why: trial.WhyBacklog})
+		l.Unwitnessed += l.minutes(float64(p.weight * unsampled))
+		if hidden := p.Thinned; s.Load < load {
+			if load == trial.Throughout && p.Steady > 0 {
+				hidden += float64((p.Steady + lacking) * (1 - max(0, p.share())))
+			}
+			p.Add(trial.Doubt{More: min(hidden, l.Often.Exposure+max(0, p.longer)), Why: provocation.Why()})
+		}
+	}
+}
+
+// Enough samples give a variance that Student's t can be trusted with.
+const Enough = 5
+
+// average sets the estimate, its sampling error, and the doubts of its samples.
+func (l *Line) average() {
+	shares, _ := l.Groups()
+	l.fit = fitOf(l.points, len(shares))
+	l.Minutes = l.minutes(l.fit.mean)
+	if steady := l.mean(func(p *point) float64 { return p.Steady }); steady > 0 && !l.Calm() {
+		l.Share = l.mean(func(p *point) float64 { return p.Lasting }) / steady
+	}
+	var largest float64
+	for i := range l.points {
+		d := l.points[i].Times(l.minutes(l.points[i].weight)).Doubt
+		l.Doubts, l.Unknown.More, l.Unknown.Less = append(l.Doubts, d), l.Unknown.More+d.More, l.Unknown.Less+d.Less
+		if d.More+d.Less > largest {
+			largest, l.Unknown.Why, l.Unknown.Wants = d.More+d.Less, d.Why, d.Wants
+		}
+	}
+	if len(l.points) >= Enough || l.Calm() && len(l.points) >= enoughCalm {
+		l.addVariance()
+	}
+	l.Undrawn = Hypot(l.minutes(float64(l.fit.slope*l.Often.LengthError)), float64(l.Minutes*l.Often.RateError))
+	l.Variance += float64(l.Undrawn * l.Undrawn)
+}
+
+func (l *Line) addVariance() {
+	for _, e := range l.fit.errors {
+		e = l.minutes(e)
+		l.Variance, l.third = l.Variance+float64(e*e), l.third+float64(e*e*e)
+	}
+	// A few samples may agree by chance, so the variance allows for one more that costs nothing. Where
+	// chance chooses no target, that is only about the failover, and what a short fault lacks of it.
+	differs := l.Minutes
+	if l.Class != nil && l.Along == nil {
+		differs = l.minutes(float64(oneIf(l.fit.measured) * (l.fit.mean - float64(l.fit.slope*l.Often.Length))))
+	}
+	if one := differs / float64(len(l.points)+1); !l.Calm() {
+		l.Variance += float64(one * one)
+	}
+	l.vague = l.Variance * l.Variance / max(1, l.fit.freedom)
+}
+
+// Difference returns how much more downtime b has than a. Samples of the same mode and world are
+// paired, because they meet the same weather.
+func Difference(a, b *Estimate, confidence float64) Interval {
+	d := b.Plus(Downtime{
+		Minutes: -a.Minutes, Variance: a.Variance, third: -a.third, vague: a.vague, Above: a.Below, Below: a.Above,
+		Untried: a.Guessed, Guessed: a.Untried, Unknown: trial.Doubt{More: a.Unknown.Less, Less: a.Unknown.More},
+	})
+	unpaired := d.Variance
+	for _, x := range a.Lines {
+		i := slices.IndexFunc(b.Lines, func(y *Line) bool { return y.ID() == x.ID() })
+		if i < 0 || min(len(x.points), len(b.Lines[i].points)) < Enough {
+			continue
+		}
+		for k, y := 0, b.Lines[i]; k < min(len(x.points), len(y.points)); k++ {
+			d.Variance -= float64(2 * x.minutes(x.fit.errors[k]) * y.minutes(y.fit.errors[k]))
+		}
+	}
+	left := d.Variance / cmp.Or(unpaired, 1)
+	d.vague, d.third = float64(d.vague*left*left), float64(d.third*left*math.Sqrt(max(0, left)))
+	return d.Interval(confidence)
+}

@@ -1,0 +1,107 @@
+package estimate
+
+import (
+	"cmp"
+
+	"nines/experiments"
+	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/trial"
+	"nines/experiments/internal/verdicts/judge"
+)
+
+// Measure reads one share from a trial. The yield, the fulfilled work and those of rules all have
+// the same trials, estimator and bounds.
+type Measure func(*trial.Trial) Reading
+
+// Reading is the harm of a trial to one share.
+type Reading struct {
+	trial.Harm
+	trial.Course
+	CatchUp bool // the harm includes a guess for the backlog of skipped time
+	Ripens  bool // work has piled up that a longer fault may let come to harm
+}
+
+// Yield is the share of the requests that are answered in time.
+func Yield(t *trial.Trial) Reading { return Reading{Harm: t.Yield, Course: t.Course, CatchUp: true} }
+
+// withWork allows for the work that waits behind the answers of a trial.
+func (r Reading) withWork(t *trial.Trial) Reading {
+	const (
+		somewhatLonger = 4   // times a fault, which other incidents of its band may well last
+		farLonger      = 100 // which hardly any does
+	)
+	if u := &t.Undone; u.Piled > 0 {
+		r.Ripens = u.Ripens < farLonger*t.Length
+		r.Linear = r.Linear && !r.Ripens && u.Seconds == u.Lasting
+		r.Settled = r.Settled && (u.Ripens <= t.Length || u.Ripens >= somewhatLonger*t.Length)
+	}
+	return r
+}
+
+// Fulfilled returns the measure of the work that ends well, of that which is not declined.
+func (t *Table) Fulfilled() Measure {
+	judged := 1 - t.calm().Mean(func(s *Sample) float64 { return s.Undone.Declined })
+	if judged < judge.TestedMin { // all is in doubt anyway
+		judged = 1
+	}
+	var behind float64 // seconds a year in which backlogs are worked off
+	for _, r := range t.Rows {
+		if r.Alone() {
+			behind += float64(r.Frequency().PerYear * r.Mean(func(s *Sample) float64 { return s.Undone.Behind }))
+		}
+	}
+	covered, _ := t.Stocks()
+	return func(one *trial.Trial) Reading {
+		r := Yield(one).withWork(one)
+		if r.Include(one.Undone.Harm, 1); behind > modes.Year/2 {
+			r.Add(trial.Doubt{More: one.Undone.Piled, Why: trial.WhyNeverDrained, Wants: trial.Never})
+		}
+		r.Harm = r.Times(1 / judged)
+		r.Add(stockDoubt(r.Harm, covered, one.Incidents == nil))
+		return r
+	}
+}
+
+// Pooled returns the measure of rule i, which has an expression. It is nil unless the rule is
+// pooled and has cases without a fault.
+func (t *Table) Pooled(i int, x experiments.Expression) Measure {
+	rate, pool := t.casesPerSecond(i), t.Facts.Pools[i]
+	if rate == 0 {
+		return nil
+	}
+	covered, _ := t.Stocks()
+	return func(one *trial.Trial) Reading {
+		seen, calm := one.Rule(i), one.Incidents == nil
+		r := Reading{Course: one.Course}.withWork(one)
+		r.Doubt = one.Yield.Doubt
+		r.Less = min(r.Less, max(0, seen.Seconds/rate))
+		if r.Include(seen.Times(1/rate), 1); calm {
+			if !pool.Timed { // microseconds or parts of an answer are no trials of their own
+				r.Sampled = min(r.Sampled, seen.Cases)
+			}
+			r.Add(one.Undone.Doubt)
+		}
+		if ofSystem := x.Unit() == experiments.Share && x.Args["load"] == ""; judge.IsFulfilled(x) {
+			r.Add(stockDoubt(r.Harm, covered, calm))
+		} else if ofSystem && calm && covered < 1 {
+			// A no is an answer to a load, but it may count against a system's share, as of completed orders.
+			r.Add(trial.Doubt{More: float64(modes.Year * (1 - covered)), Why: trial.WhySoldOut, Wants: trial.Never})
+		}
+		return r
+	}
+}
+
+// casesPerSecond returns those of a pooled rule, over the year.
+func (t *Table) casesPerSecond(i int) float64 {
+	const leastOfUsual = 0.01 // a few samples of frequent faults can add up to less than nothing
+	pool, usual := t.Facts.Pools[i], t.calm().Mean(func(s *Sample) float64 { return s.Rule(i).Rate })
+	if usual == 0 || pool.Fixed {
+		return oneIf(usual > 0) * cmp.Or(pool.Rate, usual)
+	}
+	rate := usual
+	for _, r := range t.Rows[1:] { // an outage has fewer successes to count, and a storm more calls
+		more := r.Mean(func(s *Sample) float64 { return s.Rule(i).All - float64(usual*s.Rule(i).Length) })
+		rate += r.Frequency().PerYear * more / modes.Year
+	}
+	return max(rate, leastOfUsual*usual)
+}

@@ -1,0 +1,159 @@
+package modes
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/sim"
+)
+
+// Options describe the year of a table.
+type Options struct {
+	Drawer
+	Risks []*Risk
+	Seed  uint64
+
+	Day      time.Duration // the longest period of a load; 0 without one
+	Recovery time.Duration // that the slowest system needs after a change
+	Hidden   time.Duration // the longest that a fault can last before its harm begins
+	Ripens   time.Duration // the age at which work that waits comes to harm; Endless without one
+
+	Interrupted func() bool // ends the drawing early; may be nil
+}
+
+// Table is the failure modes of a year. More are found as it is extended.
+type Table struct {
+	Options
+	Modes []*Mode // the first is the time without any fault; none is ever removed
+
+	strata   map[Sort]*stratum
+	calendar calendar
+}
+
+// firstDraws of each risk find what comes along with one incident in a few hundred.
+const firstDraws = 1000
+
+// New returns the modes of single incidents. Extend adds the meetings.
+func New(o Options) *Table {
+	t := &Table{Options: o, strata: make(map[Sort]*stratum)}
+	t.stratum(Sort{})
+	for _, r := range t.Risks {
+		t.drawAlone(r, firstDraws)
+	}
+	t.trim()
+	return t
+}
+
+// Extend lays out so many more incidents. From its first call on, Memory and Growth of the risks must not change.
+func (t *Table) Extend(incidents int64) {
+	if t.calendar.sources == nil {
+		t.openCalendar(t.accelerate())
+	}
+	t.layOut(incidents)
+	for _, r := range t.Risks {
+		t.drawAlone(r, incidents/int64(len(t.Risks)))
+	}
+	t.trim()
+}
+
+func (t *Table) trim() {
+	for _, m := range t.Modes {
+		m.trim()
+	}
+}
+
+func (t *Table) key(purpose, name string) sim.Key {
+	return sim.NewKey(t.Seed, 0, purpose, sim.HashString(name))
+}
+
+// stratum returns that of a sort. A new one gets a mode for each class of targets, unless chance
+// chooses several targets.
+func (t *Table) stratum(k Sort) *stratum {
+	if s := t.strata[k]; s != nil {
+		return s
+	}
+	s, classes := &stratum{cut: math.MaxUint64}, []*Class{nil}
+	if k.Alone() && k.commons == 0 {
+		classes = k.First.Classes
+	}
+	t.strata[k] = s
+	for _, c := range classes {
+		t.Modes = append(t.Modes, &Mode{Sort: k, Class: c, stratum: s, table: t})
+	}
+	return s
+}
+
+// drawAlone draws incidents of a risk for its own modes. What comes along by chance has a mode of
+// its own, because it is rare and costly.
+func (t *Table) drawAlone(r *Risk, count int64) {
+	const plannedStrikes = 1000 // go through the hours of the day, and keep the times exact
+	key := t.key("year.alone", r.Name)
+	for n := int64(0); n < count && !t.stopsDrawing(n); n++ {
+		draws := key.At(0, uint64(r.drawn))
+		r.drawn++
+		var at float64
+		if r.Planned() {
+			at = float64(r.At)/1e9 + float64(float64(r.drawn%plannedStrikes)*r.Every.Mean()/1e9)
+		}
+		in := t.Draw(r, r.drawn%r.Sources, at, &draws)
+		r.repairs, r.spans = r.repairs+in.Blows[0].For.Seconds(), r.spans+(in.To-at)
+		which, length := Sort{First: r, Along: in.along()}.with([]Incident{in}), in.To-at
+		if i := slices.IndexFunc(in.Blows[1:], func(b experiments.Blow) bool { return b.Fault == which.Along }); i >= 0 {
+			b := in.Blows[1+i]
+			length = max(0, min(in.Blows[0].For-b.After, b.For).Seconds())
+		} else if which.Along == nil {
+			which.Band = t.band(r, in.Blows[0].For.Seconds())
+			r.longest = max(r.longest, which.Band)
+		}
+		t.stratum(which).offer([]Incident{in}, length, in.To-at)
+	}
+}
+
+// Each band of lengths has a mode, so that rare long repairs get their trials. Bands are narrow
+// where harm can still begin, and wide where it grows in proportion.
+const (
+	firstNarrowBand, firstWideBand = 1.5, 9 // end at so many mean lengths
+	narrowBand, wideBand           = 2, 16  // further ones end at so many times their beginning
+	outOfReach                     = 100    // mean lengths, which hardly any fault lasts
+)
+
+func (t *Table) band(r *Risk, length float64) (band int) {
+	mean, _ := r.Length()
+	mean /= 1e9
+	hidden := narrowBand * t.Hidden.Seconds()
+	if t.Ripens.Seconds() < outOfReach*mean {
+		hidden = max(hidden, narrowBand*t.Ripens.Seconds())
+	}
+	edge := firstNarrowBand * mean
+	if edge > hidden {
+		edge = firstWideBand * mean
+	}
+	for ; length > edge && edge > 0; band++ {
+		if edge > hidden {
+			edge *= wideBand
+		} else {
+			edge *= narrowBand
+		}
+	}
+	return band
+}
+
+// Adopt returns a draft of a table with other rates, with this table's own risks and faults.
+func (t *Table) Adopt(d Draft) Draft {
+	d.Incidents = slices.Clone(d.Incidents)
+	for i := range d.Incidents {
+		in := &d.Incidents[i]
+		in.Risk = t.Risks[slices.IndexFunc(t.Risks, func(r *Risk) bool { return r.Name == in.Risk.Name })]
+		in.Blows = slices.Clone(in.Blows)
+		for n := range in.Blows {
+			if b := &in.Blows[n]; b.Fault.Follows == "" {
+				b.Fault = in.Risk.Fault
+			} else {
+				b.Fault = t.Scenario.Fault(b.Fault.Name)
+			}
+		}
+	}
+	return d
+}

@@ -1,0 +1,127 @@
+package plan
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/trial"
+	"nines/experiments/stats"
+)
+
+// Round is work that can be done side by side, the most useful first.
+type Round struct {
+	Steps     []Step
+	Incidents int64 // by which to extend the table of the modes
+}
+
+// offer is some work, and the minutes of doubt that it is expected to take away.
+type offer struct {
+	Round
+	gain, cost float64
+}
+
+func (o offer) worth() float64 { return o.gain / max(1, o.cost) }
+
+// Planner chooses work. Its choice depends on nothing but its fields.
+type Planner struct {
+	*estimate.Estimate
+	Goal  Goal
+	Costs trial.Costs
+	Drawn int64 // incidents that the table has been extended by
+
+	weights      weights
+	below, above float64 // the margins of the estimate
+}
+
+// First returns the trials that give each mode of a single incident its first sample. Those come
+// first that are most likely to decide the year: the only machine of a system, and then long faults.
+func (p Planner) First() (steps []Step) {
+	lines := slices.DeleteFunc(slices.Clone(p.Lines), func(l *estimate.Line) bool { return !awaitsFirst(l) })
+	redundancy := func(l *estimate.Line) int {
+		switch {
+		case l.Calm():
+			return 0
+		case l.Class != nil && l.Class.Size == 1:
+			return 1
+		}
+		return 2
+	}
+	slices.SortStableFunc(lines, func(a, b *estimate.Line) int {
+		return cmp.Or(redundancy(a)-redundancy(b), cmp.Compare(b.Untried, a.Untried))
+	})
+	for _, l := range lines {
+		steps = append(steps, p.samples(l, 1).Steps...)
+	}
+	return steps
+}
+
+// Next returns about so many events of the work that takes away most doubt for its cost. It is never empty.
+func (p Planner) Next(work int64) (round Round) {
+	// What is worth far less than the best offer can wait, because that may end the work.
+	const farLess = 4
+	if round.Steps = p.First(); round.Steps != nil {
+		return round
+	}
+	p.weights = p.Goal.weights(p.Estimate)
+	p.below, p.above = p.Margins(stats.Confidence)
+	offers := []offer{p.calendar()}
+	for _, l := range p.Lines {
+		// One offer of each line, because it changes what the others would gain.
+		own := []offer{p.untried(l), p.further(l), p.stresses(l), p.repeats(l), p.forRules(l)}
+		if own = slices.DeleteFunc(own, func(o offer) bool { return o.Steps == nil }); len(own) > 0 {
+			offers = append(offers, slices.MaxFunc(own, func(a, b offer) int { return cmp.Compare(a.worth(), b.worth()) }))
+		}
+	}
+	slices.SortStableFunc(offers, func(a, b offer) int { return cmp.Compare(b.worth(), a.worth()) })
+	var cost float64
+	for i, o := range offers {
+		if i > 0 && (cost >= float64(work) || farLess*o.worth() < offers[0].worth()) {
+			break
+		}
+		round.Steps, round.Incidents, cost = append(round.Steps, o.Steps...), round.Incidents+o.Incidents, cost+o.cost
+	}
+	round.Incidents = min(round.Incidents, max(IncidentsMin, work/EventsPerIncident))
+	return round
+}
+
+// The extension of a table.
+const (
+	IncidentsMin      = 10_000 // tell the rate of the usual meetings to a few per cent
+	EventsPerIncident = 1      // take as long to simulate as it takes to draw
+)
+
+// calendar offers to double the incidents that were drawn. That also gives new ones to lines that have none left.
+func (p *Planner) calendar() offer {
+	const incidentsMax = 10_000_000
+	var undrawn, starved float64
+	for _, l := range p.Lines {
+		if undrawn = estimate.Hypot(undrawn, l.Undrawn); !l.Calm() && len(l.Waiting()) == 0 {
+			below, above := margins(l)
+			starved += (p.narrowing(below, above, 0.5) + float64(p.weights.above*l.Untried) + float64(p.weights.omitted*l.Unseen)) / 2
+		}
+	}
+	incidents := max(IncidentsMin, min(p.Drawn, incidentsMax))
+	gain := p.narrowing(standardErrors*undrawn, standardErrors*undrawn, 1/math.Sqrt2)
+	return offer{Round{Incidents: incidents}, gain + starved, float64(incidents * EventsPerIncident)}
+}
+
+// standardErrors are in half of an interval, about.
+const standardErrors = 2
+
+// margins returns those of a line that more samples make smaller.
+func margins(l *estimate.Line) (below, above float64) {
+	few := 1 + 2/float64(max(1, len(l.Samples))) // Student's t is so much larger
+	sampling := standardErrors * few * math.Sqrt(max(0, l.Variance-float64(l.Undrawn*l.Undrawn)))
+	return estimate.Hypot(sampling, l.Below), estimate.Hypot(sampling, l.Above)
+}
+
+// narrowing returns the gain if a share is left of two margins that add up with the others in squares.
+func (p *Planner) narrowing(below, above, left float64) float64 {
+	less := func(part, all float64) float64 {
+		all = max(all, part)
+		return all - math.Sqrt(max(0, float64(all*all)-float64(part*part*(1-float64(left*left)))))
+	}
+	return float64(p.weights.below*less(below, p.below)) + float64(p.weights.above*less(above, p.above))
+}

@@ -1,0 +1,80 @@
+package plan
+
+import (
+	"cmp"
+	"slices"
+
+	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/trial"
+	"nines/sim/dist"
+)
+
+// deepening is how many times the patience of a sample grows at least, so that all earlier
+// attempts cost less than the last.
+const deepening = 4
+
+// deeper returns the effort with which a sample would see more, if the budget has one.
+func (p *Planner) deeper(l *estimate.Line, i int) (_ trial.Effort, ok bool) {
+	s := &l.Samples[i]
+	e, wants := s.Effort, l.Doubts[i].Wants
+	switch {
+	case s.Final:
+		return e, false
+	case s.Load < l.LeastLoad():
+		last := s.Incidents[len(s.Incidents)-1]
+		e = p.against(l, e, last.To-s.Incidents[0].From)
+		e.Patience = min(e.Patience, p.Costs.Patience) // even a part of the fault may show the collapse
+		return e, true
+	case s.Load == trial.Thin:
+		e.Load = trial.Windows
+		return e, true
+	case l.Doubts[i].Why == trial.WhyThin && s.Load < trial.Transients:
+		e.Load = trial.Transients
+	case l.Doubts[i].Why == trial.WhyBacklog && s.Backlog.Share > 0: // it must grow in full, and be worked off
+		wants = max(wants, min(dist.Saturate(2*p.Costs.PerSecond*(s.Backlog.Filled+s.Backlog.Unfilled)), p.Costs.Patience))
+	case l.Doubts[i].Why == trial.WhyBacklog && wants == 0 && s.Patience >= 2*p.Costs.Growth:
+		return e, false
+	}
+	e.Patience = min(max(deepening*s.Patience, 2*p.Costs.Allowance, wants+wants/deepening), p.Costs.Patience)
+	return e, e.Patience > s.Patience && wants < deepening*p.Costs.Patience
+}
+
+// repeats offers to simulate those samples again of which most is unknown.
+func (p *Planner) repeats(l *estimate.Line) (o offer) {
+	const atOnce = 4 // so that the first ones can tell the effort for the others
+	var offers []offer
+	var deepest int64
+	var ofBacklogs float64
+	for i, d := range l.Doubts {
+		if deepest = max(deepest, l.Samples[i].Patience); d.Why == trial.WhyBacklog {
+			ofBacklogs += d.More
+		}
+	}
+	for i, d := range l.Doubts {
+		s := &l.Samples[i]
+		effort, ok := p.deeper(l, i)
+		if !ok || d.More+d.Less == 0 {
+			continue
+		}
+		one := offer{Round: Round{Steps: []Step{{Action: Repeat, Row: l.Row, Model: i, Effort: effort}}}, cost: float64(s.Events + effort.Patience/2)}
+		one.gain = float64(p.weights.above*d.More) + float64(p.weights.below*d.Less)
+		if s.Load == trial.Thin {
+			one.cost = p.cost(l, effort)
+		}
+		// One large backlog that does no harm speaks for all smaller ones, and a second adds nothing.
+		if pilot := d.Why == trial.WhyBacklog && d.Less == 0 && d.Wants == 0 && effort.Load == s.Load; pilot {
+			one.gain *= min(1, float64(effort.Patience)/2/p.Costs.PerSecond/max(1, s.Backlog.Unfilled))
+			if effort.Patience > deepest && s.Length >= l.Often.Length/2 {
+				one.gain, ofBacklogs = max(one.gain, p.weights.above*ofBacklogs/2), 0
+			}
+		}
+		offers = append(offers, one)
+	}
+	slices.SortStableFunc(offers, func(a, b offer) int { return cmp.Compare(b.worth(), a.worth()) })
+	for _, one := range offers[:min(len(offers), max(atOnce, len(offers)/atOnce))] {
+		if 2*one.worth() >= offers[0].worth() {
+			o.Steps, o.gain, o.cost = append(o.Steps, one.Steps...), o.gain+one.gain, o.cost+one.cost
+		}
+	}
+	return o
+}

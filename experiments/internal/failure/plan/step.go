@@ -1,0 +1,63 @@
+package plan
+
+import (
+	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/trial"
+)
+
+// Action is what a step does.
+type Action uint8
+
+// The actions.
+const (
+	Sample Action = iota // makes a trial of a new incident
+	Repeat               // makes that of a sample again, with more effort
+	Stress               // makes a trial of the worst case
+)
+
+// Step is one trial that is to be made.
+type Step struct {
+	Action
+	Row    *estimate.Row
+	Group  int // of a new sample
+	Model  int // the sample that is repeated, or whose incidents a stress has
+	Effort trial.Effort
+	Stress trial.Stress
+}
+
+// Draw returns the trial of a Sample, which is number n of its mode. It takes an incident from the mode.
+func (s Step) Draw(n int) trial.Spec {
+	spec := trial.Spec{Replication: s.Row.Replication(n), Effort: s.Effort}
+	if !s.Row.Calm() {
+		spec.Draft = s.Row.Take()
+	}
+	if c := s.Row.Class; c != nil {
+		turns := c.Groups[s.Group]
+		spec.Draft, spec.FromLeader = spec.Aimed(turns[n/len(c.Groups)%len(turns)]), c.Rank != ""
+	}
+	spec.Hour = s.Row.Hour(n, spec.Draft)
+	return spec
+}
+
+// Again returns the trial of a Repeat or a Stress.
+func (s Step) Again() trial.Spec {
+	spec := s.Row.Samples[s.Model].Spec
+	if spec.Effort = s.Effort; s.Action == Stress {
+		spec.Stress, spec.Length = &s.Stress, max(spec.Length, s.Row.Frequency().Length)
+	}
+	return spec
+}
+
+// Keep adds the trial of the step to its row.
+func (s Step) Keep(t trial.Trial) {
+	switch r := s.Row; {
+	case s.Action == Sample:
+		r.Samples = append(r.Samples, estimate.Sample{Trial: t, Group: s.Group})
+	case s.Action == Stress:
+		r.Stresses = append(r.Stresses, t)
+	case t.TooLarge(): // what was known stays
+		r.Samples[s.Model].Final = true
+	default:
+		r.Samples[s.Model].Trial = t
+	}
+}

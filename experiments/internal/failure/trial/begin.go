@@ -1,0 +1,83 @@
+package trial
+
+import (
+	"time"
+
+	"nines/experiments"
+	"nines/sim"
+	"nines/sim/dist"
+	"nines/workloads/measure"
+)
+
+// begin brings a new world into a state that the year has at the hour of a trial.
+func (w *watch) begin(spec *Spec) {
+	w.hour = spec.Hour
+	w.moveProcesses()
+	w.open()
+	w.placeLeaders(spec)
+	w.awaitProcesses()
+	w.scaleToLoad()
+	w.warm()
+	// The first requests have started all timers at once. A fault must not meet them in step.
+	if wait := w.part(w.stage.inStep); wait < w.leadIn+3*w.step() {
+		w.run(wait)
+	} else if work := dist.Saturate(float64(w.stage.idle * w.stage.inStep.Seconds())); work <= w.waitWork() {
+		w.thin(wait)
+		w.run(w.stage.lag + max(w.leadIn, w.step()))
+	} else {
+		w.young = Doubt{Why: youngWhy, Wants: work}
+	}
+	if w.operator != nil {
+		w.during(w.operator.Forget)
+	}
+	if own := w.run(w.part(w.step()) + w.step()); own.worse(w.stage.normal) || w.stage.normal.worse(own) {
+		w.usual = own
+	}
+	w.start = w.known()
+	w.restartGauges()
+	w.out.Yield.Seconds, w.out.flawed, w.out.Leaders = 0, w.stage.fallible || w.usual.bad > 0, w.leaders()
+}
+
+// open lets the loads run that end early, and the first elections take place.
+func (w *watch) open() {
+	if w.stage.opening > 0 {
+		w.pace(1)
+		w.advance(max(0, sim.Time(w.stage.opening).Sub(w.now())))
+	}
+	w.pace(0)
+	w.advance(1) // the machines start
+	w.suspendScaling()
+	if w.prospect(0).Metered {
+		w.pace(1) // an autoscaler would shrink a service without a load
+	}
+	w.awaitLeaders(experiments.Endless, nil)
+	// A balancer, for example, judges a machine otherwise before its first check.
+	if until := w.prospect(0).Until; w.stage.idle > 0 {
+		w.advance(max(0, min(until.Sub(w.now()), span(float64(w.stage.allowance)/2/w.stage.idle))))
+	}
+}
+
+// warm runs the load until caches are as full as in the normal run. A deep trial goes on
+// until they are warm.
+func (w *watch) warm() {
+	began, from := w.now(), w.events()
+	w.rampUp(w.stage.ramp)
+	w.run(w.stage.warmUp)
+	w.leadIn, w.cold = w.stage.leadIn, w.stage.cold
+	for w.cold > 0 && w.events()-from < min(w.effort.Patience, w.most/4) && w.err == nil {
+		w.run(w.now().Sub(began) / 4)
+		w.leadIn, w.cold = w.now().Sub(began), w.prospect(began).Cold
+	}
+	w.warming = w.events() - from
+}
+
+// rampUp raises the load to its full level, in steps of some length. The misses of an empty cache
+// may overload a store that a warm one protects all year.
+func (w *watch) rampUp(step time.Duration) {
+	for factor := 1.0 / 32; factor < 1 && step > 0; factor *= 2 {
+		w.pace(factor)
+		w.advance(span(step.Seconds() / factor))
+	}
+	w.thinned, w.thinTo = []thinSpan{{Window: measure.Window{To: w.now()}}}, w.now()
+	w.pace(1)
+}

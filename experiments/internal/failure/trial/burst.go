@@ -1,0 +1,54 @@
+package trial
+
+import (
+	"errors"
+	"math"
+	"time"
+
+	"nines/sim"
+)
+
+// burstDeviations is by how many standard deviations of random arrivals the work exceeds its mean
+// several times in a year of seconds. That is five of its own, which random service times make √2 larger.
+const burstDeviations = 7
+
+// tryBursts finds out whether chance alone can tip a system that a stall makes collapse. Trials
+// without a fault are too short to meet such a burst, and the collapse has no repair that ends it.
+func (s *Stage) tryBursts(t *Trial) error {
+	const (
+		shortest, longest, longer = 25.0, 1600, 4 // bursts, in requests
+		lengthsToHeal             = 20
+		work                      = 2_500_000
+	)
+	w := s.newWatch(0, Effort{}, min(s.trialMax(), work+s.shortTrial()))
+	w.begin(&Spec{Hour: atPeak})
+	for requests := shortest; requests <= longest && t.Provocation.Outcome != Tips && w.err == nil; requests *= longer {
+		length := span(requests / s.rate)
+		w.pace(1 + burstDeviations/math.Sqrt(requests))
+		w.run(length)
+		w.pace(1)
+		w.run(s.lag)
+		if w.staysDown(lengthsToHeal*(length+s.lag) + 2*s.reacts) {
+			t.Provocation.Outcome = Tips
+		}
+	}
+	o, err := w.close()
+	t.Events += o.Events
+	if _, spent := errors.AsType[*sim.LimitError](err); spent {
+		return nil
+	}
+	return err
+}
+
+// staysDown tells whether a third more of the requests fail than usual, for some time or for as long
+// as the work lasts.
+func (w *watch) staysDown(d time.Duration) (down bool) {
+	for began := w.now(); w.now().Sub(began) < d+2*w.prospect(began).Cycle; down = true {
+		if seen := w.run(max(w.step(), w.now().Sub(began)/8)); w.err != nil {
+			break
+		} else if seen.share() < w.stage.normal.share()+1.0/3 {
+			return false
+		}
+	}
+	return down
+}

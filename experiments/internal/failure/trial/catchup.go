@@ -1,0 +1,40 @@
+package trial
+
+import (
+	"math"
+	"slices"
+
+	"nines/nodes/ask"
+	"nines/sim"
+)
+
+// A replica that was away for hours catches up in seconds, and in a trial within milliseconds.
+// That is too short for any request to miss its deadline, so the absence of failures shows nothing.
+// But a request that is answered as fast as ever, before the catching up is over, has not waited
+// for it. The share of the others bounds the harm of the real catching up.
+
+// Brief tells whether that applies. A longer catching up may let a queue grow slowly, and has to be watched.
+func (b Backlog) Brief() bool { return b.Drained <= b.Filled/100 && b.Share == 0 }
+
+// countWitnesses counts the requests that could have been answered during a catching up.
+func (w *watch) countWitnesses() {
+	mean, variance := w.usual.meanLatency()
+	usual := span(2*mean + float64(3*math.Sqrt(variance*w.usual.offered)))
+	for i := range w.stage.demands {
+		if !w.stage.demands[i].counted {
+			continue
+		}
+		entries := w.world.Groups[i].Journal().Entries
+		for _, drain := range w.drains {
+			first, _ := slices.BinarySearchFunc(entries, drain.From, func(e ask.Entry, at sim.Time) int { return int(max(-1, min(e.Invoke-at, 1))) })
+			for _, e := range entries[first:] {
+				if e.Invoke.Add(usual) > drain.To {
+					break
+				}
+				if w.out.Backlog.Sent++; !e.Succeeded() || e.Return.Sub(e.Invoke) > usual {
+					w.out.Backlog.Delayed++
+				}
+			}
+		}
+	}
+}

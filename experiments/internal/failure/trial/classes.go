@@ -1,0 +1,153 @@
+package trial
+
+import (
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/verdicts/judge"
+	"nines/nodes"
+	"nines/sim"
+)
+
+// SystemOf returns the name of the system that a process belongs to, also if it is a balancer.
+func SystemOf(n *nodes.Node) string {
+	name, _, _ := strings.Cut(n.Name(), ".")
+	return name
+}
+
+// Leads tells whether a process is a leader now.
+func Leads(n *nodes.Node) bool {
+	l, ok := n.Protocol().(experiments.Leader)
+	return ok && l.Leader()
+}
+
+// Classes divides some machines of a world whose leaders are elected. The turns of the classes
+// are places in that list.
+func Classes(w *experiments.World, machines []*nodes.Node) (all []*modes.Class) {
+	var parts []modes.Part
+	members, turns := make(map[modes.Part][]*nodes.Node), make(map[*nodes.Node]int64)
+	for turn, n := range machines {
+		p := modes.Part{System: SystemOf(n), Role: w.RoleOf(n.ID())}
+		if members[p] == nil {
+			parts = append(parts, p)
+		}
+		members[p], turns[n] = append(members[p], n), int64(turn)
+	}
+	for _, p := range parts {
+		peers := members[p]
+		p.Size = len(peers)
+		leaders := slices.DeleteFunc(slices.Clone(peers), func(n *nodes.Node) bool { return !Leads(n) })
+		c := &modes.Class{Part: p, Leads: len(leaders) > 0 && len(peers) > 1}
+		for _, group := range judge.Equals(w, p.System, peers) {
+			var own []int64
+			for _, n := range group {
+				own = append(own, turns[n])
+			}
+			c.Groups = append(c.Groups, own)
+		}
+		if len(leaders) == 1 && len(peers) > 1 && len(c.Groups) == len(peers) {
+			all = append(all, &modes.Class{Part: p, Rank: modes.Leader, Groups: c.Groups[:1], Leads: true})
+			c.Rank, c.Groups, c.Leads = modes.Follower, c.Groups[1:], false
+		}
+		all = append(all, c)
+	}
+	return all
+}
+
+// describe fills in what a risk hits, in a world whose leaders are elected.
+func (s *Stage) describe(r *modes.Risk, w *experiments.World) {
+	r.Classes, r.Stores = s.classesOf(r, w), make([]uint64, r.Sources)
+	for turn := range r.Sources {
+		r.Stores[turn] = storesAmong(w, reach(w, r, turn))
+	}
+	parts := make([]modes.Part, r.Sources)
+	for _, c := range r.Classes {
+		var reached []nodes.ID
+		for _, turn := range slices.Concat(c.Groups...) {
+			parts[turn], reached = c.Part, append(reached, reach(w, r, turn)...)
+		}
+		c.Placements = s.placements(r, reached)
+		c.Drifts = s.drifts && !r.Target.Each && slices.ContainsFunc(r.Target.Groups, s.namesSite)
+		// In a random order, the groups that were tried are a fair sample of all.
+		order := sim.NewKey(s.Seed, 0, "year.groups", sim.HashString(r.Name)).At(0, 0)
+		for i := range c.Groups {
+			j := order.Below(uint64(i + 1))
+			c.Groups[i], c.Groups[j] = c.Groups[j], c.Groups[i]
+		}
+	}
+	if slices.ContainsFunc(parts, func(p modes.Part) bool { return p != parts[0] }) {
+		r.Parts = parts
+	}
+	if slices.ContainsFunc(r.Target.Groups, modes.Draws) {
+		r.Choices = float64(max(1, len(reach(w, r, 0))))
+		if g := r.Target.Groups[0]; r.Target.Components {
+			r.Choices = float64(w.Turns(&experiments.Fault{Target: experiments.Target{Each: true, Components: true, Groups: []experiments.Selector{{Name: g.Name}}}}))
+		}
+	}
+}
+
+func (s *Stage) namesSite(g experiments.Selector) bool {
+	return g.Name != "" && s.staged.System(g.Name) == nil || slices.ContainsFunc(g.Any, s.namesSite)
+}
+
+func (s *Stage) classesOf(r *modes.Risk, w *experiments.World) []*modes.Class {
+	var machines []*nodes.Node
+	each := &modes.Class{Leads: slices.ContainsFunc(r.Target.Groups, namesLeader)}
+	for turn := range r.Sources {
+		each.Groups = append(each.Groups, []int64{turn})
+		hit := reach(w, r, turn)
+		if one := r.Target.Each || len(hit) == 1; one && len(hit) > 0 && !r.Target.Components {
+			if n := w.Cluster.Node(hit[0]); s.staged.System(SystemOf(n)) != nil && !slices.Contains(machines, n) {
+				machines = append(machines, n)
+			}
+		}
+	}
+	switch {
+	case int64(len(machines)) != r.Sources:
+	case r.Target.Each:
+		return Classes(w, machines)
+	case len(w.System(SystemOf(machines[0])).Members()) == 1:
+		each.Part = Classes(w, machines)[0].Part
+	}
+	return []*modes.Class{each}
+}
+
+func namesLeader(g experiments.Selector) bool { return strings.HasSuffix(g.Name, ".leader") }
+
+// reach returns the processes that the incidents of one source of a risk may hit.
+func reach(w *experiments.World, r *modes.Risk, turn int64) (all []nodes.ID) {
+	var widen func([]experiments.Selector)
+	widen = func(selectors []experiments.Selector) {
+		for _, g := range selectors {
+			if widen(g.Any); g.Any == nil {
+				all = append(all, candidates(w, *r.Fault, g.Name)...)
+			}
+		}
+	}
+	switch _, load := r.Harm.(surge); {
+	case load:
+	case r.Kind.Groups || r.Kind.Path || r.Target.Components:
+		for _, built := range w.Systems {
+			all = append(all, built.Instance.Members()...)
+		}
+	case !r.Target.Each && (r.Target.Rolling || slices.ContainsFunc(r.Target.Groups, modes.Draws)):
+		widen(r.Target.Groups)
+	default:
+		all = slices.Concat(w.Targets(experiments.Blow{Fault: r.Fault, Turn: turn}, 0)...)
+	}
+	return all
+}
+
+// storesAmong has a bit for the system of each process that is not interchangeable. Systems
+// that share a bit are only taken for more dependent than they are.
+func storesAmong(w *experiments.World, ids []nodes.ID) (bits uint64) {
+	for i, built := range w.Systems {
+		_, stateless := built.Instance.(judge.Interchangeable)
+		if !stateless && slices.ContainsFunc(ids, func(id nodes.ID) bool { return SystemOf(w.Cluster.Node(id)) == built.Name }) {
+			bits |= 1 << (i % 64)
+		}
+	}
+	return bits
+}

@@ -1,0 +1,109 @@
+package trial
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"nines/experiments"
+	"nines/nodes/ask"
+	"nines/sim"
+)
+
+// Connections that never close stay where the last fault has driven them. Over a year they gather
+// on the machines that have been up longest, but each trial begins with an even spread.
+
+// skewMax is how many times its share a machine is taken to get at most. Its share grows with its
+// time since a fault, and an exponential time is eight times its mean once in 3,000.
+const skewMax = 8
+
+// lasts tells whether a connection may still be there at the next fault.
+func lasts(o ask.PoolOptions) bool {
+	return (o.MaxAge == 0 || o.MaxAge > 30*time.Minute) && o.MaxIdle >= 0
+}
+
+// holding is a system whose machines have a limited number of threads.
+type holding interface {
+	// Held returns for how long a thread has been held on average, summed over the machines.
+	Held() time.Duration
+}
+
+// busyTimes returns, for each system whose connections can gather, how long a core and a thread
+// of its fullest machine could have been busy so far.
+func (w *watch) busyTimes() (all []time.Duration) {
+	for _, name := range w.world.Bound(func(o ask.PoolOptions) bool { return lasts(o) && o.Streams > 1 }) {
+		system := w.world.System(name)
+		var cores, threads time.Duration
+		for _, id := range system.Members() {
+			cores += w.world.Cluster.Node(id).Worked()
+		}
+		if h, ok := system.(holding); ok {
+			threads = h.Held()
+		}
+		if n := time.Duration(len(system.Members())); n > 1 {
+			all = append(all, cores/n*min(n, skewMax), threads/n*min(n, skewMax))
+		}
+	}
+	return all
+}
+
+// skews tells whether such a machine would have been near its limit since busyTimes were taken.
+func (w *watch) skews(before []time.Duration, since sim.Time) bool {
+	for i, busy := range w.busyTimes()[:len(before)] {
+		if busy-before[i] > w.now().Sub(since)/10*7 {
+			return true
+		}
+	}
+	return false
+}
+
+// doubtPlaces allows for a risk that hits some machines of such a system, and not the others.
+// These may have all connections or none. A risk that hits all alike costs the same on average.
+func (s *Stage) doubtPlaces(e *Trial) {
+	r := e.Incidents[len(e.Incidents)-1].Risk
+	for _, name := range s.unrebalanced {
+		if slices.ContainsFunc(r.Target.Groups, func(g experiments.Selector) bool { return s.singlesOut(g, name) }) {
+			others := float64(s.Scenario.System(name).Options.Places().Machines() - 1)
+			for _, t := range e.harms() {
+				t.Add(Doubt{More: float64(others * max(0, t.Seconds)), Less: max(0, t.Seconds), Why: placedWhy, Wants: Never})
+			}
+			return
+		}
+	}
+}
+
+// singlesOut tells whether a selector may mean only some machines of a system.
+func (s *Stage) singlesOut(g experiments.Selector, system string) bool {
+	if g.Any != nil {
+		return slices.ContainsFunc(g.Any, func(one experiments.Selector) bool { return s.singlesOut(one, system) })
+	}
+	first, _, part := strings.Cut(g.Name, ".")
+	return first == system && part || first != "" && s.Scenario.System(first) == nil
+}
+
+// doubtRooms allows for the time in which connections that earlier bursts and crashes have left
+// fill a server. whole is the most that the year can lose.
+func (s *Stage) doubtRooms(e *Trial, whole float64) {
+	for _, room := range s.rooms {
+		if room.Kept && room.Free < 0 {
+			e.Yield.Add(Doubt{More: whole, Why: filledWhy, Wants: Never})
+		}
+		if room.Keepalive == 0 || room.Total == 0 {
+			continue
+		}
+		crashes, each := 0.0, room.Largest // within the keepalive, and what one leaves behind
+		for _, r := range s.Risks {
+			if r.Kind.Downs && r.Kind.Machinewide {
+				if crashes += r.PerYear * room.Keepalive.Seconds() / seconds; !r.Target.Each || r.Together > 0 {
+					each = room.Total
+				}
+			}
+		}
+		// Trials show what one crash does. The chance of k or more is at most crashes^k / k!.
+		chance := 1.0
+		for k := range max(2, room.Free/each+1) {
+			chance = chance * crashes / float64(k+1)
+		}
+		e.Yield.Add(Doubt{More: float64(whole * min(chance, 1)), Why: orphanedWhy, Wants: Never})
+	}
+}

@@ -1,0 +1,158 @@
+package trial
+
+import (
+	"errors"
+	"math"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/internal/verdicts/judge"
+	"nines/sim"
+)
+
+// An autoscaler lags behind a curve, so no hour can stand for itself. Trials without a fault
+// then go through a whole period, and each change of the load begins a phase.
+
+// tryDay spares the trials that period, if a harsher day does no harm.
+func (s *Stage) tryDay() error {
+	switch {
+	case !s.lags || s.unsettled:
+		return nil
+	case s.scalers != nil:
+		return s.trySteps()
+	}
+	return s.tryJump()
+}
+
+// trySteps goes through a day whose load rises in few large steps, and sooner than it really does.
+// It falls in one step. No request may fail, and no work may pile up.
+func (s *Stage) trySteps() error {
+	const (
+		partOfBudget = 6
+		rise         = 2 * time.Minute // in which an autoscaler has measured a step, and answered it
+	)
+	hours := s.steepDay()
+	w := s.newWatch(0, Effort{Patience: s.Work / partOfBudget}, s.Work/partOfBudget)
+	w.begin(&Spec{Hour: hours[0]})
+	harmless := true
+	for i := 1; i+1 < len(hours) && harmless; i++ {
+		before, left := w.offering, span(hours[i+1]-hours[i])
+		w.hour = hours[i]
+		w.noteChange()
+		w.pace(1)
+		length := rise
+		if w.offering < before {
+			length = left
+		}
+		for short := true; short && harmless && left > 0; left -= length {
+			p := &phase{watch: w, left: min(length, left)}
+			p.pass()
+			short, harmless = p.outlook.Short, w.err == nil && !p.sure && w.out.Yield.More == 0 && w.probed == 0 && !p.fails(p.all) && p.lastBad == 0
+		}
+	}
+	o, err := w.close()
+	s.Did(o.Events)
+	s.lags = !harmless || o.misled || o.Undone.Seconds+o.Undone.More > 0
+	if _, spent := errors.AsType[*sim.LimitError](err); spent {
+		return nil
+	}
+	return err
+}
+
+// steepDay returns the times of the calendar at which the load of trySteps changes, from a trough
+// to the next day's. A last one ends that.
+func (s *Stage) steepDay() (hours []float64) {
+	const step = 1.25 // several times that of a usual curve, and within the headroom of a usual autoscaler
+	var times, rates []float64
+	for at := 0.0; at < 2*s.day.Seconds(); {
+		rate, holds := 0.0, s.day
+		for i := range s.demands {
+			rate, holds = rate+float64(s.demands[i].rate*s.demands[i].level(at)), min(holds, s.demands[i].holds(at))
+		}
+		times, rates, at = append(times, at), append(rates, rate), at+holds.Seconds()
+	}
+	first := slices.Index(rates, slices.Min(rates[:(len(rates)+1)/2]))
+	end, kept := times[first]+s.day.Seconds(), 0.0
+	for i := first; i+1 < len(times) && times[i] < end; i++ {
+		if i == first || rates[i] > step*kept || rates[i] > rates[i-1] != (rates[i+1] > rates[i]) {
+			hours, kept = append(hours, times[i]), rates[i]
+		}
+	}
+	return append(hours, end, end+2*s.reacts.Seconds())
+}
+
+// tryJump spares the trials that period if nothing follows the curve after all, as an autoscaler
+// whose minimum carries the peak. It lets the load jump from its trough to its peak, which is the
+// steepest change that the day can have. Neither a system nor the requests may show a reaction.
+func (s *Stage) tryJump() error {
+	w, reacted := s.newWatch(0, Effort{}, Never), false
+	pending := func(o judge.Prospect) judge.Pending {
+		if o.Cycle == 0 && !o.Short {
+			return o.Pending(judge.Counting, judge.Reacting)
+		}
+		if reacted = w.hour == atPeak; reacted {
+			return judge.Pending{}
+		}
+		return judge.Pending{Cause: judge.Counting}
+	}
+	w.begin(&Spec{Hour: atTrough})
+	if _, settled := w.settle(s.trialMax()/4, pending); settled {
+		w.hour = atPeak
+		w.noteChange()
+		w.pace(1)
+		seen, settled := w.settle(s.trialMax()/2, pending)
+		s.lags = !settled || reacted || !seen.plus(w.run(s.lag+s.shortest)).like(s.normal)
+	}
+	o, err := w.close()
+	s.Did(o.Events)
+	return tooLarge("the time without faults", err)
+}
+
+// passDay counts the harm of a whole period.
+func (w *watch) passDay(hour float64) {
+	w.hour, w.stop, w.effort.Patience = hour, 0, max(w.effort.Patience, w.most/8)
+	w.passLevels(min(2*w.stage.reacts, 4*w.stage.day)) // the run has begun without any lag
+	w.out, w.gaps, w.start = Response{Leaders: w.out.Leaders}, nil, w.known()
+	w.usual, w.counted, w.lasts = window{}, 0, w.stage.day
+	w.passLevels(w.stage.day)
+}
+
+// peakFlows returns how the work goes at the peak of the day, which tells the capacity for all hours.
+func (w *watch) peakFlows() []*flow {
+	w.hour, w.stop = atPeak, w.known()
+	w.noteChange()
+	w.pace(1)
+	p := &phase{watch: w, left: experiments.Endless}
+	p.look(w.stage.lag + w.stage.warmUp)
+	return p.calmFlows()
+}
+
+// passLevels follows the curves for some time. Levels within a twentieth of each other are one.
+func (w *watch) passLevels(length time.Duration) {
+	for length > 0 && w.err == nil {
+		left := length
+		for i := range w.stage.demands {
+			left = min(left, w.stage.demands[i].holds(w.hour))
+		}
+		w.noteChange()
+		w.pace(1)
+		(&phase{watch: w, left: left}).pass()
+		w.hour, length = w.hour+left.Seconds(), length-left
+	}
+}
+
+// holds returns for how long a load stays at about the level that it has at a time of the calendar.
+func (d *demand) holds(at float64) time.Duration {
+	if c := d.curve; c != nil {
+		now, level := span(math.Mod(at, c.Period.Seconds())), d.level(at)
+		for _, period := range []time.Duration{0, c.Period} {
+			for _, next := range c.Levels {
+				if period+next.At > now && math.Abs(next.Share-level) > level/20 {
+					return period + next.At - now + time.Microsecond // rounding must not fall short of it
+				}
+			}
+		}
+	}
+	return math.MaxInt64
+}

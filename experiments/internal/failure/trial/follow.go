@@ -1,0 +1,184 @@
+package trial
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/internal/verdicts/judge"
+	"nines/sim"
+	"nines/workloads/measure"
+)
+
+// A phase goes on until the work behind the answers has shown its way, too. That waiting leaves
+// no doubt about the yield.
+
+// gap is time that was not simulated at the full load, with what stands for it.
+type gap struct {
+	sample measure.Window
+	flows  []*flow // by load; nil for those that are not followed, and for a thin gap
+
+	at, until    sim.Time // it was skipped; the next change came
+	length, hour float64
+	thin         bool // it went by at a thin load, so no wait is cut short
+	fails, holds bool // requests failed; work waited or came to harm
+	harms, heals bool // what a change can do that was not awaited
+}
+
+func retention(p *experiments.Placed) judge.Retention {
+	if p != nil {
+		if r, ok := p.Options.(judge.Retaining); ok {
+			return r.Retention()
+		}
+	}
+	return judge.Retention{Age: experiments.Endless}
+}
+
+// canExpire tells whether work of a load can become too old before the faults are over.
+func (p *phase) canExpire(load int) bool {
+	return min(cmp.Or(p.stage.staged.Loads[load].FulfilWithin, experiments.Endless), p.stage.retention)/2 < p.lasts+p.now().Sub(p.start)
+}
+
+// steadySince returns from when requests show the state that the phase has reached.
+func (p *phase) steadySince() sim.Time {
+	settled := min(max(p.quietFrom, p.expired()), p.known()-sim.Time(p.step()))
+	return max(p.known()-sim.Time(p.since/2), settled, p.thinTo, p.changed)
+}
+
+// await goes on at the full load until the flow of each followed load is clear, or for some work.
+func (p *phase) await(work int64, clear func(load int, f *flow) bool) (flows []*flow, sure bool) {
+	for end := min(p.events()+work, (p.events()+p.most)/2); ; p.look(p.stage.whole(max(p.step(), p.since/3))) {
+		flows, sure = make([]*flow, len(p.stage.demands)), true
+		for _, load := range p.stage.followed {
+			flows[load] = p.flowOf(load, p.steadySince())
+			sure = clear(load, flows[load]) && sure
+		}
+		spent := p.events() >= end || p.left <= 0 || p.err != nil
+		if sure || spent || p.acted() {
+			return flows, sure
+		}
+	}
+}
+
+func (w *watch) patience() int64 { return 3 * w.waitWork() }
+
+// standsForRest tells whether a flow can stand for the rest of the phase. How fast a backlog grows
+// matters only if work can become too old. It must then be large enough to show the catching up.
+func (p *phase) standsForRest(load int, f *flow) bool {
+	const some, many = 200, 2000 // requests
+	switch {
+	case f.To.Sub(f.From) < p.outlook.Cycle:
+		return false
+	case !f.showsLosses():
+		// The oldest work is tried first, so newer work fares no worse than that which is old enough.
+		if old := p.fatesOf(load, measure.Window{From: p.changed, To: p.known() - sim.Time(f.lossAge)}); !p.canExpire(load) {
+			f.atMost = min(1, float64(2*old.Harmed()+3)/float64(max(1, old.Judged())))
+		}
+		return false
+	case !p.canExpire(load):
+		return true
+	case f.grows():
+		return f.offered >= some && f.waiting() >= 8*p.stage.routines[load].level
+	}
+	return f.level() && f.offered >= some && (f.backlog.Stranded == 0 || f.offered >= many)
+}
+
+// nextGap returns what would stand for time that is skipped now, after at most so much more work.
+func (p *phase) nextGap(work int64) gap {
+	flows, sure := p.await(work, p.standsForRest)
+	g := gap{sample: measure.Window{From: p.steadySince(), To: p.known()}, flows: flows, at: p.now(), until: sim.Never, hour: p.hour, harms: !sure, heals: !sure}
+	g.fails, g.holds = p.fails(p.latest), slices.ContainsFunc(p.stage.followed, func(load int) bool {
+		return flows[load].waiting() > p.stage.routines[load].level || flows[load].backlog.Stranded > 0 || flows[load].harm() > 0
+	})
+	return g
+}
+
+// leave notes that a gap was skipped, and whether jobs may have expired meanwhile.
+func (p *phase) leave(g gap, length time.Duration) {
+	if g.length = length.Seconds(); length > 0 {
+		p.gaps = append(p.gaps, g)
+	}
+	for i := range p.stage.staged.Systems {
+		s, o := &p.stage.staged.Systems[i], &p.outlook.Outlooks[i]
+		switch r, end := retention(s), p.now().Add(p.skipped); {
+		case r.Age == experiments.Endless:
+		case r.Besides && (g.holds || p.stage.followed == nil) && o.Backlog > 0 && p.watch.start.Add(r.Age) < end, !r.Besides && o.ExpiresTo > 0 && o.ExpiresFrom < end:
+			p.mayExpire = true
+		}
+	}
+}
+
+// needsFullLoad tells whether a thin load would hide what becomes of a backlog until an instant.
+func (p *phase) needsFullLoad(until sim.Time) bool {
+	cheap := p.stage.workOf(min(p.left, until.Sub(p.changed))) < p.allowance(reason{})/2
+	return slices.ContainsFunc(p.stage.followed, func(load int) bool {
+		f := p.flowOf(load, p.steadySince())
+		return f.waiting() > p.stage.routines[load].level && (cheap || p.canExpire(load) || f.lossAge > p.stage.lag || len(p.inForce) == 0)
+	})
+}
+
+// awaitWork lets the work end that the faults have held up, once they are all over.
+func (p *phase) awaitWork() {
+	const stuckAfter = 5 * time.Minute
+	p.await(p.patience()+2*p.from, func(load int, f *flow) bool {
+		var left, moved bool
+		for sent, r := range p.answered(load) {
+			if sent < p.changed {
+				left, moved = left || r.At > p.now(), moved || r.At > f.From && r.At <= p.now()
+			}
+		}
+		usual, rest := &p.stage.routines[load], &p.rests[load]
+		rest.stands = left && !moved && usual.overload == nil
+		rest.stuck = rest.stands && p.since > stuckAfter+4*usual.takes && p.outlook.Pending(judge.Counting, judge.Reacting).Cause == judge.Settled
+		rest.lasts = f.overloaded() && !usual.strained || f.grows() && rest.stands || f.harm() > 0.05+2*p.stage.wasted
+		waits := usual.overload == nil && (left || f.waiting() > usual.level)
+		if waits && !rest.stands {
+			p.out.Tail = max(p.out.Tail, p.now().Sub(p.changed))
+		}
+		return rest.stuck || !waits && !rest.lasts
+	})
+}
+
+// rest is the state of a load's work at the end of a run.
+type rest struct {
+	stands bool // work from the time of the faults waits, and none of it ends
+	stuck  bool // and nothing can change that
+	lasts  bool // new work still comes to harm, or piles up
+}
+
+// calmFlows watches the work of a system without faults until it keeps up or piles up.
+func (p *phase) calmFlows() []*flow {
+	first := measure.Window{From: p.changed, To: p.changed.Add(max(p.stage.baseline(), 10*p.step()))}
+	flows, _ := p.await(p.patience()+2*p.stage.workOf(p.stage.baseline()), func(_ int, f *flow) bool {
+		return f.From >= first.To && (f.keepsUp() || f.overloaded() && f.offered >= 1000)
+	})
+	// Only a run that meets a slow loss, as of a poison message, stays until it sees one. So such
+	// losses count among the first requests, which all runs follow, unless later ones fare far worse.
+	for _, load := range p.stage.followed {
+		f, fates := flows[load], p.fatesOf(load, first)
+		all, lost := float64(fates.Judged()+fates[judge.Declined]), float64(fates[judge.Failed]+fates[judge.Lost])
+		if f.keepsUp() && f.lossAge > 2*max(f.longest[0], f.longest[1]) && f.harm()*all < 2*lost+10 {
+			f.lost = f.ended * lost / max(1, all)
+		}
+	}
+	return flows
+}
+
+func (f *flow) keepsUp() bool {
+	return f.level() && f.backlog.Stranded == 0 && f.showsLosses()
+}
+
+// learnRoutines learns how work goes at the peak. Trials warm up for as long as jobs take.
+func (p *phase) learnRoutines(n *faultFree) {
+	flows := p.calmFlows()
+	n.routines = slices.Clone(n.routines)
+	for _, load := range p.stage.followed {
+		f := flows[load]
+		usual := routine{takes: 2 * max(f.longest[0], f.longest[1]), level: float64(1.5*slices.Max(f.sizes[:])) + 3, strained: !f.keepsUp()}
+		if f.overloaded() {
+			usual.takes, usual.level, usual.overload = p.stage.lag, 3, f
+		}
+		n.routines[load], n.warmUp, n.wasted = usual, max(n.warmUp, usual.takes/2), max(n.wasted, f.harm())
+	}
+}

@@ -1,0 +1,38 @@
+package trial
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/sim"
+)
+
+// weigh refuses a study whose shortest trials are too large, before any is simulated. It lets
+// no more run at a time than there is memory for.
+func (s *Stage) weigh() error {
+	const span = time.Second
+	stage := *s.staged
+	stage.Loads, stage.Window.To = slices.Clone(stage.Loads), sim.Time(span)
+	for i := range stage.Loads {
+		stage.Loads[i].From, stage.Loads[i].To = 0, sim.Time(span)
+	}
+	perSecond, withLoad := stage.Operations(), float64(stage.Memory())
+	stage.Loads = nil
+	fixed := float64(stage.Memory())
+	each := (withLoad - fixed) / max(1, perSecond) // bytes
+	operations := func(work int64) float64 { return float64(float64(work) / s.busy * perSecond) }
+
+	room, least := math.Inf(1), operations(s.shortTrial())
+	if s.Memory > 0 {
+		room = float64(0.7 * float64(s.Memory)) // the rest is garbage
+	}
+	if most := min(experiments.OperationsMax, (room-fixed)/max(1, each)); least > most {
+		return refuse("an episode has about %.2g operations, and there is room for %.2g. Lower the load and the capacity alike, to %.0f requests a second or fewer",
+			least, max(0, most), max(0, math.Floor(0.8*s.rate*most/least)))
+	}
+	largest := fixed + float64(each*min(experiments.OperationsMax, max(least, operations(max(s.Work, WorkMin)/3))))
+	s.Workers = int(max(1, min(float64(s.Workers), room/max(1, largest))))
+	return nil
+}

@@ -1,0 +1,195 @@
+package trial
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/judge"
+	"nines/sim"
+	"nines/sim/dist"
+	"nines/sim/words"
+)
+
+// faultFree is what a study knows of the system without a fault.
+type faultFree struct {
+	normal    window  // how requests go at the peak of the load
+	levels    []int64 // a backlog up to this is normal; one for each of World.Outlooks
+	unsettled bool    // the warm-up ended while a limit or an autoscaler could still act
+	fallible  bool    // requests fail, or data is lost
+	queues    bool    // requests wait for their turn
+	leaks     bool    // requests can hold something beyond their deadline
+	skewed    bool    // lasting connections may overload a machine
+	lags      bool    // an autoscaler follows a curve
+
+	scalers      []int     // the systems whose autoscalers are told of a thin load
+	utilisations []float64 // by system
+
+	unrebalanced []string // systems with lasting connections
+	rooms        []experiments.Room
+
+	routines []routine // by load
+	wasted   float64   // the largest share of a load's work that comes to harm
+
+	idle, busy float64       // events a second: at a thin load, and at the peak
+	reacts     time.Duration // the slowest reaction that any fault brings about
+	horizon    time.Duration // the longest that a fault can stay hidden
+	inStep     time.Duration // as in an Outlook
+	silent     string        // names the systems that have no Outlook
+
+	opened  int64              // about the work of the opening
+	turns   time.Duration      // in which all users have asked, unless they are many
+	shareAt map[string]float64 // the most that fail with the leaders at some sites, as far as the first trials know
+
+	ramp, warmUp time.Duration // see rampUp; the time at the full load before the first fault
+	leadIn       time.Duration // in which the caches fill; 0 without any
+	cold         float64       // as in an Outlook, after the warm-up
+	shortest     time.Duration // window, at the peak
+}
+
+// measureCosts learns what a second costs and which timers there are, with very little work.
+func (s *Stage) measureCosts() error {
+	const enough = 30_000 // events
+	w := s.newWatch(0, Effort{}, WaitMax)
+	w.hour = atPeak
+	for d := time.Millisecond; w.events() < enough && w.now().Add(d) < sim.Time(s.opening) && w.err == nil; d += d / 2 {
+		w.advance(d)
+	}
+	if s.opened = dist.Saturate(float64(w.events()) * (float64(s.opening) / float64(max(1, w.now())))); s.opening > 0 && s.Work > 0 {
+		if needs := s.leastTrials() * s.opened; needs > max(s.Work, WorkMin) {
+			w.world.Engine.Close()
+			return &Shortfall{needs + needs/2}
+		}
+	}
+	s.findScalers(w.world)
+	w.open()
+	s.lags = s.day > 0 && (s.scalers != nil || w.prospect(w.now()).Metered)
+	s.findCandidates(w.world)
+	w.awaitLeaders(experiments.Endless, nil)
+	s.findLeaderRisks(w.world)
+	for _, r := range s.Risks {
+		s.describe(r, w.world)
+	}
+	rate := func() float64 {
+		began, from := w.now(), w.events()
+		for d := time.Millisecond; w.events()-from < enough && w.now().Sub(began) < 4*w.step() && w.err == nil; d += d / 2 {
+			w.advance(d)
+		}
+		return float64(w.events()-from+1) / max(1e-9, w.now().Sub(began).Seconds())
+	}
+	s.idle = rate()
+	w.pace(1)
+	rate() // the first requests are still under way
+	s.busy, s.shortest, s.turns = max(s.idle, rate()), w.step(), min(6*w.turn(), span(watchedMax/s.rate))
+	s.idle += float64((s.busy - s.idle) * s.thinness())
+	outlook := w.prospect(w.now())
+	s.reacts, s.inStep = max(outlook.Until.Sub(w.now()), s.Watch), max(outlook.InStep, s.beat)
+	s.horizon = max(s.reacts, outlook.ExpiresTo.Sub(w.now()))
+	var silent []string
+	for _, name := range outlook.Silent {
+		silent = append(silent, fmt.Sprintf("%s (kind %s)", name, s.staged.System(name).Kind.Kind))
+	}
+	if s.silent = words.List(silent, "and"); silent != nil && s.Watch == 0 {
+		s.remark(caveat.About(caveat.NoOutlook, s.silent))
+	} else if silent != nil {
+		s.remark(caveat.About(caveat.AssumedSettling, s.silent, sim.FormatDuration(s.Watch)))
+	}
+	if s.rate < 1 {
+		s.remark(caveat.New(caveat.ThinLoad, nil))
+	}
+	o, err := w.close()
+	s.Did(o.Events)
+	return tooLarge("the time without faults", err)
+}
+
+// watchNormal learns how the system does without a fault, and how long it needs to warm up.
+func (s *Stage) watchNormal() error {
+	plain, err := s.warmOnce(0)
+	if err == nil && plain.leadIn > 0 && plain.normal.share() > 0.1 {
+		var gentle faultFree
+		if gentle, err = s.warmOnce(min(plain.warmUp, 10*s.shortest)); gentle.normal.share() < plain.normal.share()/2 {
+			plain = gentle
+			s.remark(caveat.New(caveat.ColdStart, nil))
+		}
+	}
+	s.faultFree = plain
+	return tooLarge("the time without faults", err)
+}
+
+func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
+	w, n := s.newWatch(0, Effort{}, s.trialMax()), s.faultFree
+	w.hour, n.ramp = atPeak, ramp
+	w.open()
+	n.unsettled, n.shareAt = !w.scaleToLoad(), make(map[string]float64)
+	w.changed = w.now()
+	w.rampUp(ramp)
+	p := &phase{watch: w, left: experiments.Endless, from: w.events()}
+	least := max(time.Duration(s.staged.Window.From), s.lag+2*s.shortest, min(3*w.turn(), span(1000/s.rate)))
+	filling := false
+	if w.prospect(w.changed).Metered {
+		least = max(least, s.Watch)
+	}
+	for p.look(s.lag); w.err == nil; {
+		p.look(s.whole(max(s.shortest, p.since/4)))
+		o := &p.outlook
+		if filling {
+			n.leadIn = p.since
+		}
+		filling = o.Cold > 0 || o.Counting && o.InStep > 0
+		// Only a system that fails by itself has anything to react to.
+		settled := p.latest.like(p.before) && o.Pending(judge.Counting, judge.Warming).Cause == judge.Settled && (p.all.bad == 0 || p.since >= s.reacts)
+		if p.since >= least && (settled || w.events()-p.from > s.warmUpWork(o)) {
+			if filling {
+				n.leadIn = p.since
+			}
+			break
+		}
+	}
+	// The last window has shown that the one before it was normal already.
+	n.warmUp, n.cold = max(least, p.readings[max(0, len(p.readings)-2)].at, n.leadIn), p.outlook.Cold
+	if p.outlook.Counting && p.outlook.Metered && s.Watch == 0 {
+		// An autoscaler takes minutes at any load, and nothing can be decided before it is done.
+		began := w.now()
+		_, settled := w.settle(s.Work/32, func(o judge.Prospect) judge.Pending { return o.Pending(judge.Counting, judge.Reacting) })
+		if n.unsettled = !settled; settled {
+			n.warmUp = p.since + w.now().Sub(began)
+		}
+	}
+	const looks = 20
+	busy, since := w.busyTimes(), w.now()
+	w.restartGauges()
+	n.levels = make([]int64, len(w.world.Systems)+1)
+	for range looks {
+		n.normal = n.normal.plus(w.run(s.whole(s.baseline()) / looks))
+		outlooks := w.world.Outlooks(w.changed)
+		for i, size := range sizes(outlooks) {
+			n.queues = n.queues || outlooks[i].Waiting > 0
+			n.levels[i] = max(n.levels[i], 2*size+1)
+		}
+	}
+	n.fallible, n.skewed = n.normal.bad > 0, w.skews(busy, since)
+	n.leaks = slices.ContainsFunc(w.leakyLevels(), func(l experiments.Level) bool { return l.Holds > 0 })
+	n.utilisations = w.utilisations()
+	n.unrebalanced, n.rooms = w.world.Bound(lasts), w.world.Rooms()
+	p.learnRoutines(&n)
+	o, err := w.close()
+	s.Did(o.Events)
+	return n, err
+}
+
+// baseline returns for how long a trial without a fault counts requests.
+func (s *Stage) baseline() time.Duration { return max(baselineWindows*s.shortest, s.warmUp) }
+
+const baselineWindows = 10
+
+// warmUpWork returns what a warm-up may take, because each trial pays for it again. A cache that
+// is still cold leaves only a doubt about the lower bound, which a patient trial can take away.
+func (s *Stage) warmUpWork(o *judge.Prospect) int64 {
+	const forCaches = 250_000 // events
+	if o.InStep > 0 && !o.Metered || o.Cold > 0 && !o.Counting {
+		return min(s.allowance, forCaches)
+	}
+	return s.allowance
+}

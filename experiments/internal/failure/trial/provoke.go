@@ -1,0 +1,201 @@
+package trial
+
+import (
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/nodes"
+	"nines/sim"
+	"nines/sim/words"
+)
+
+// A system can be stable and still be one hiccup away from an overload that feeds itself: requests
+// time out, their retries keep the queue full, and so more time out. To wait for that hiccup would
+// take hours at the real load. So it is caused: each bottleneck stands still until all its
+// requests have timed out, caches lose their contents, and the system must recover by itself.
+
+// Provocation is what came of that.
+type Provocation struct {
+	Outcome Outcome
+	System  string   // whose stall the system did not recover from
+	Stalled []string // all that were tried
+}
+
+// Outcome is how a state has stood a provocation. A later one is worse.
+type Outcome uint8
+
+// The outcomes.
+const (
+	Unprovoked          Outcome = iota // or the work ran out
+	Recovers                           // from each stall
+	CollapsesWhileShort                // but only until the missing pods are replaced
+	Collapses
+	Tips // without any fault, a chance burst of requests is enough
+)
+
+// Why returns the cause of the doubt that a provocation leaves, unless it Recovers.
+func (p Provocation) Why() Cause {
+	switch p.Outcome {
+	case Unprovoked:
+		return WhyUnprovoked
+	case Tips:
+		return WhyBurst
+	}
+	return collapseOf(p.System)
+}
+
+// provokeWhileShort provokes the state in which pods are out of rotation and not yet replaced.
+func (p *phase) provokeWhileShort() {
+	if v := &p.out.Provocation; p.stress != nil && p.stress.Provoke && !p.cancels && v.Outcome == Unprovoked {
+		began, from := p.now(), p.events()
+		if p.provoke(); v.Outcome == Collapses {
+			v.Outcome = CollapsesWhileShort
+		}
+		p.spend(min(p.left, p.now().Sub(began)))
+		p.from += p.events() - from
+	}
+}
+
+func (w *watch) provokeLasting() {
+	if v := &w.out.Provocation; v.Outcome == CollapsesWhileShort {
+		v.Stalled, w.stalledAt = nil, nil
+	}
+	w.provoke()
+}
+
+// provoke stalls each bottleneck of the present state. The failures that this causes are no harm.
+func (w *watch) provoke() {
+	harm, v := w.out.Yield, &w.out.Provocation
+	defer func() { w.out.Yield = harm }()
+	w.run(max(0, w.thinTo.Add(w.stage.lag).Sub(w.now())))
+	before, utilisations := w.run(2*w.step()), w.utilisations()
+	if v.Outcome = max(v.Outcome, Recovers); before.share() > stopped {
+		return
+	}
+	if w.stalledAt == nil {
+		w.stalledAt = slices.Clone(w.stage.utilisations)
+	}
+	expiring := w.prospect(w.changed).ExpiresTo > w.now()
+	for _, i := range w.bottlenecks(utilisations) {
+		system := w.world.Systems[i]
+		v.Stalled, w.stalledAt[i] = words.Once(v.Stalled, system.Name), utilisations[i]
+		if w.recovers(before, w.stall(system.Instance)) {
+			continue
+		}
+		// A cache or a timer may have hidden an outage until now. That is the fault's own harm.
+		mayHaveHidden := holdsCopies(system.Instance) || expiring
+		if !mayHaveHidden || len(w.inForce) == 0 || w.isOverloaded() {
+			v.Outcome, v.System = Collapses, system.Name
+		}
+		return
+	}
+}
+
+// stopped is the share of failures above which a short window cannot tell a collapse from the state itself.
+const stopped = 0.9
+
+// bottlenecks returns the systems to stall. Without a fault these are all. A degraded state adds
+// only those that a fault has hit or made busier, and the caches in front of them.
+func (w *watch) bottlenecks(utilisations []float64) (systems []int) {
+	const busier, noise = 1.15, 0.02 // beyond what two windows of one state differ by
+	var names []string
+	for i, built := range w.world.Systems {
+		untried := !slices.Contains(w.out.Provocation.Stalled, built.Name) && (len(w.inForce) == 0 || w.isHit(built))
+		_, watches := w.stage.staged.System(built.Name).Options.(experiments.Watching)
+		if !watches && (untried || utilisations[i] > float64(busier*w.stalledAt[i])+noise) {
+			names = append(names, built.Name)
+		}
+	}
+	chosen := func(name string) bool { return slices.Contains(names, name) }
+	for i, built := range w.world.Systems {
+		if chosen(built.Name) || holdsCopies(built.Instance) && slices.ContainsFunc(w.stage.behind(built.Name), chosen) {
+			systems = append(systems, i)
+		}
+	}
+	return systems
+}
+
+func (w *watch) isHit(system experiments.Built) bool {
+	own := processes(system.Instance)
+	return slices.ContainsFunc(w.world.Episodes, func(e *experiments.Episode) bool {
+		targets := slices.Concat(e.Targets...)
+		return w.world.InForce(e) && (len(targets) == 0 || slices.ContainsFunc(targets, func(id nodes.ID) bool { return slices.Contains(own, id) }))
+	})
+}
+
+// stall pauses a system until its callers have timed out, and empties it if it is a cache. It
+// returns how long that was.
+func (w *watch) stall(system experiments.Instance) time.Duration {
+	const (
+		deadlines  = 2           // so that the queue has more than any caller still waits for
+		timeoutMax = time.Minute // a longer stall is an outage, which has its own trials
+	)
+	length := deadlines * w.stage.lag
+	for _, l := range w.leakyLevels() {
+		if l.Holds <= timeoutMax {
+			length = max(length, l.Holds+w.stage.lag)
+		}
+	}
+	running := slices.DeleteFunc(slices.Clone(processes(system)), func(id nodes.ID) bool { return !w.world.Cluster.Node(id).Up() })
+	w.each(running, (*experiments.Machine).Pause)
+	w.run(length)
+	w.each(running, (*experiments.Machine).Resume)
+	if holdsCopies(system) {
+		w.each(running, (*experiments.Machine).Kill)
+		w.each(running, (*experiments.Machine).Restart)
+	}
+	return length
+}
+
+// recovers runs the real load after a stall, until requests fare as they did before it. It gives
+// up when the timers have run out and the queues have not become shorter for long.
+func (w *watch) recovers(before window, stall time.Duration) bool {
+	const (
+		stallsToHeal = 10   // work a backlog off at a utilisation of 90%
+		runaway      = 4    // times the queue that the stall has left: no timer will undo that
+		progress     = 0.9  // of the shortest queue so far
+		tolerance    = 0.05 // of the requests may still fail, as when clients look for a new leader
+	)
+	ended, shrank := w.now(), w.now()
+	w.run(w.stage.lag)
+	first := w.inQueues(ended)
+	for low, good := first, 0; w.err == nil; {
+		seen := w.run(w.stage.whole(max(w.step(), w.now().Sub(ended)/8)))
+		if good++; seen.share() > before.share()+tolerance && seen.worse(before) {
+			good = 0
+		}
+		queued, o := w.inQueues(ended), w.prospect(ended)
+		if good >= 2 && queued <= first+seen.offered {
+			return true
+		}
+		if queued < progress*low {
+			low, shrank = queued, w.now()
+		}
+		timersOver := w.now() > min(o.Until, ended.Add(w.stage.reacts)).Add(2*o.Cycle)
+		overrun := queued > runaway*max(first, float64(w.offering*stall.Seconds())) && len(w.leading(w.stage.candidates)) >= len(w.stage.led)
+		if w.now().Sub(shrank) > stallsToHeal*max(stall, w.step()) && (timersOver || overrun) {
+			break
+		}
+	}
+	return false
+}
+
+// inQueues counts the requests in the systems, and what waits for cores, disks and links.
+func (w *watch) inQueues(changed sim.Time) float64 {
+	o := w.prospect(changed)
+	return float64(o.Queued + o.Outlooks[len(o.Outlooks)-1].Backlog)
+}
+
+// isOverloaded tells whether cores are near their capacity, or work piles up at disks or links.
+// Threads and connections do not tell, because calls of a dead system hold them too.
+func (w *watch) isOverloaded() bool {
+	since := w.mark()
+	seen := w.run(2 * w.step())
+	outlooks := w.world.Outlooks(w.changed)
+	shared := outlooks[len(outlooks)-1]
+	return float64(shared.Backlog+shared.Waiting) > seen.offered || slices.ContainsFunc(w.world.Systems, func(b experiments.Built) bool {
+		sum, squares := w.worked(b.Instance, since)
+		return squares > NearCapacity*sum*w.now().Sub(since.at).Seconds()
+	})
+}

@@ -1,0 +1,150 @@
+package trial
+
+import (
+	"math"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/internal/verdicts/judge"
+	"nines/sim"
+)
+
+// reason is why a phase must go on.
+type reason struct {
+	why                 Cause         // nil: there is none
+	until               sim.Time      // only timers run until then, so a thin load will do; 0: it will not
+	safe                time.Duration // for so long it can do no harm
+	harms, heals        bool          // what the awaited change can do
+	brief               bool          // it is over after a few windows, so these are watched beyond the allowance
+	collapse, forGrowth bool          // it is that requests still fail at the end; it is only to learn about a backlog
+}
+
+// reason returns why the rest of the phase cannot be skipped yet. What needs the full load comes first.
+func (p *phase) reason() reason {
+	o, now, failing := &p.outlook, p.now(), p.fails(p.latest)
+	either := func(why Cause) reason { return reason{why: why, harms: true, heals: true} }
+	fastForwarding := p.strode && max(o.Until, o.ExpiresTo) > now
+	filling, safe := p.fills()
+	switch {
+	case p.stage.blind() && (!p.last() || p.since < 10*p.step()):
+		return either(silenceOf(p.stage.silent))
+	case o.Counting:
+		return either(buildsUpWhy)
+	case p.catch.draining && !p.out.Backlog.Harmless:
+		return either(WhyBacklog)
+	case p.queued != "" && p.latest.share() < 1:
+		return reason{why: pileUpIn(p.queued), harms: true}
+	case filling != "":
+		return reason{why: leakIn(filling), harms: true, safe: safe}
+	case p.effort.Load == Throughout && len(p.inForce) > 0 && p.latest.share() < nearlyAll:
+		return reason{why: collapseOf(p.effort.Fragile), harms: true}
+	case o.Cold > 2*p.cold && (failing || p.worse):
+		return reason{why: refillWhy, heals: true}
+	case !fastForwarding && !p.steady(), p.grows != nil && !p.sure, now < p.changed.Add(p.stage.Watch):
+		return either(unsteadyWhy)
+	case p.mayLetGrow():
+		return reason{why: WhyBacklog, forGrowth: true}
+	case o.Until > now:
+		r := either(o.Pending(judge.Reacting))
+		r.until = o.Until
+		return r
+	case p.expires():
+		return reason{why: o.Pending(judge.Expiring), until: o.ExpiresTo, harms: true}
+	case now < max(p.quietFrom, p.expired()).Add(p.stage.lag+p.step()): // windows show requests that were sent earlier
+		return reason{why: afterChangeWhy, brief: true, harms: true, heals: true}
+	case p.last() && failing && (p.grows != nil || !p.moved()) && p.since-p.shrank < collapseAfter:
+		return reason{why: stillFailingWhy, harms: true, collapse: true}
+	}
+	return reason{}
+}
+
+// mayLetGrow tells whether a backlog grows during a fault, and the trial has work left to watch it.
+func (p *phase) mayLetGrow() bool {
+	hasWork := p.effort.Patience > 0 && !p.growthSpent && p.events()-p.from <= min(p.effort.Patience/2, p.stage.growthWorkMax())
+	return p.grows != nil && !p.last() && hasWork
+}
+
+// blind tells whether a system can change at any time, as far as is known.
+func (s *Stage) blind() bool { return s.silent != "" && s.Watch == 0 }
+
+func (p *phase) saturated() bool {
+	return p.outlook.Waiting > 3 || p.outlook.Metered || p.duty().Metered && p.needsAlerts()
+}
+
+// moved tells whether requests may fail only because the leaders are at other sites now. Trials
+// without a fault count what that costs.
+func (p *phase) moved() bool {
+	now := p.leaders()
+	share, known := p.stage.shareAt[now]
+	sitesMatter := p.stage.distant || p.stage.lopsided
+	return sitesMatter && now != p.out.Leaders && now != "" && (!known || share >= p.latest.share()/2)
+}
+
+// collapseAfter is for how long requests must still fail after all faults to count as a collapse.
+const collapseAfter = 30 * time.Minute
+
+// expired returns when something has run out; 0 if nothing has.
+func (p *phase) expired() sim.Time {
+	if p.outlook.ExpiresTo > p.now() {
+		return 0
+	}
+	return p.outlook.ExpiresTo
+}
+
+// expires tells whether something runs out before the faults of the trial are over. Skipped
+// time would put that off. What a retention takes is computed instead, where work is followed.
+func (p *phase) expires() bool {
+	o := p.outlook.Outlook
+	if p.stage.followed != nil && p.stage.retention != experiments.Endless {
+		o = experiments.Outlook{}
+		for i, other := range p.outlook.Outlooks {
+			if i == len(p.stage.staged.Systems) || retention(&p.stage.staged.Systems[i]).Age == experiments.Endless || retention(&p.stage.staged.Systems[i]).Besides {
+				o = o.Join(other)
+			}
+		}
+		for _, c := range p.inForce {
+			o = o.Join(judge.HarmOutlook(c.Fault, p.changed))
+		}
+	}
+	return !p.last() && o.ExpiresTo > p.now() && o.ExpiresFrom < p.now().Add(p.left).Add(p.later)
+}
+
+// watchedMax is how many requests are watched for the sake of many users, if none of them fails.
+const watchedMax = 3000
+
+// steady tells whether the requests themselves show no change. Kinds know their timers, but not
+// what the users and the load make of them.
+func (p *phase) steady() bool {
+	least := p.stage.lag + 3*p.step()
+	lasting := p.all.persists() && p.latest.share() > 0.8*p.all.share()
+	if !p.last() && !lasting && !p.strode {
+		// Each user may fail once before it turns elsewhere. One such failure in a sample would
+		// stand for many.
+		least = max(least, min(6*p.turn(), span(watchedMax/p.stage.rate)))
+		if p.lastBad > 0 {
+			least = max(least, min(12*p.turn(), max(5*p.lastBad/2+6*p.turn(), span(watchedMax/p.stage.rate))))
+		}
+	}
+	if p.last() && p.lastBad > 0 && !p.fails(p.latest) { // failures that die away have gaps
+		least = max(least, min(2*p.lastBad, p.lastBad+6*p.turn()))
+	}
+	return p.since >= least && p.latest.like(p.before) && (p.since >= p.wandering || p.latest.share() == 1)
+}
+
+// relaxation returns for how long a system must be watched that was slower than normal in two
+// windows. A queue that is barely overloaded looks steady for long, because it wanders more than
+// it grows. With q requests in it (Little's law), it needs many times q² arrivals to show its way.
+func (p *phase) relaxation() time.Duration {
+	a, varianceA := p.before.meanLatency()
+	b, varianceB := p.latest.meanLatency()
+	normal, _ := p.usual.meanLatency()
+	if p.fails(p.before) || min(a, b) < 2*normal || p.offering == 0 {
+		return 0
+	}
+	queue := float64(p.offering * min(a, b))
+	d := span(min(50*queue*queue, 50_000) / p.offering)
+	if math.Abs(a-b) <= max(4*math.Sqrt(varianceA+varianceB), min(a, b)/20) { // it may only be farther away
+		return min(d, 5*p.step())
+	}
+	return d
+}

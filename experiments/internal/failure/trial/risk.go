@@ -1,0 +1,178 @@
+package trial
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/judge"
+	"nines/nodes"
+	"nines/sim"
+	"nines/sim/dist"
+)
+
+// Refusal is an error that says why a scenario has no number for a year.
+type Refusal string
+
+func (r Refusal) Error() string { return string(r) }
+
+func refuse(format string, args ...any) error { return Refusal(fmt.Sprintf(format, args...)) }
+
+// findRisks sorts the faults into risks, lasting conditions and those that are left out.
+func (s *Stage) findRisks() error {
+	for _, p := range s.Scenario.Systems {
+		if r, ok := p.Options.(experiments.Restless); ok && r.Restless() != "" {
+			return refuse("no time can be skipped in %s, because %s. Simulate all of it: use nines run, with measure: {to: 1y} and a thin load or none", p.Name, r.Restless())
+		}
+	}
+	if !slices.ContainsFunc(s.Scenario.Faults, modes.IsRisk) {
+		if i := slices.IndexFunc(s.Scenario.Faults, func(f experiments.Fault) bool { return f.Off() && (f.Life != nil || f.Every != nil) }); i >= 0 {
+			return refuse("the fault %s is switched off, and no other has a rate, so there is nothing to add up over a year", s.Scenario.Faults[i].Name)
+		}
+		return refuse("no fault has a rate, so there is nothing to add up over a year. Give a fault life and repair, or every and for: " +
+			"{crash: each(db), life: exponential(90d), repair: exponential(1h)}")
+	}
+	w := s.staged.Build(sim.Options{})
+	defer w.Engine.Close()
+	s.findOperator(w)
+	for i := range s.Scenario.Faults {
+		f := &s.Scenario.Faults[i]
+		length, ends := f.Length()
+		counts := s.counts(f)
+		repaired, detailed := f.Harm.(experiments.Repaired)
+		switch {
+		case f.Off():
+		case !counts && f.IsAlways(s.Scenario.Window) && f.Kind.Gradual && f.Kind.Downs:
+			return refuse("the fault %s never ends, and its harm comes too late for an episode. Write what it does as a risk, "+
+				"such as {kill: each(web), life: exponential(1d), repair: 5s}", f.Name)
+		case !counts && f.IsAlways(s.Scenario.Window):
+			if judge.HarmOutlook(f, 0).Counting {
+				s.remark(caveat.About(caveat.FaultRestarts, f.Name))
+			}
+			s.staged.Faults = append(s.staged.Faults, *f)
+		case !counts && f.Until != 0:
+			s.remark(caveat.About(caveat.FaultThatEnds, f.Name))
+		case !counts:
+			s.remark(caveat.About(caveat.FaultWithoutRate, f.Name))
+		case !ends && !f.Kind.Instant || math.IsInf(length, 1):
+			return refuse("the fault %s never ends, or its mean length is infinite; a year has no number without repair, such as repair: exponential(1h)", f.Name)
+		case length/1e9 > 10*seconds:
+			return refuse("the fault %s lasts for more than 10 years, which is too long for an episode", f.Name)
+		case detailed && (repaired.Repair().Serial || repaired.Repair().Delivery != nil):
+			return refuse("the repairs of %s wait for each other or for spares, and year cannot lay that out; nines run computes P(loss) for it", f.Name)
+		case f.Target.Rolling && f.Stagger == 0:
+			return refuse("the fault %s rolls over its machines only once; for a weekly release write every: 7d, stagger: 1m", f.Name)
+		case f.Follows == "":
+			s.Risks = append(s.Risks, newRisk(f, w))
+		}
+	}
+	for i := range s.surges {
+		s.Risks = append(s.Risks, newRisk(&s.surges[i], w))
+	}
+	s.remarkOnSpared(w)
+	return s.checkRisks()
+}
+
+// counts tells whether a fault is a risk, or follows one.
+func (s *Stage) counts(f *experiments.Fault) bool {
+	return modes.IsRisk(*f) || f.Follows != "" && !f.Off() && modes.IsRisk(*s.Scenario.Fault(f.Follows))
+}
+
+// remarkOnSpared names the systems at which no risk is aimed, because a reader takes the answer for that of
+// the whole design. It never names one that a risk may mean.
+func (s *Stage) remarkOnSpared(w *experiments.World) {
+	var spared []string
+	for _, p := range s.Scenario.Systems {
+		if !slices.ContainsFunc(s.Scenario.Faults, func(f experiments.Fault) bool {
+			return s.counts(&f) && !modes.IsRescue(&f) && s.mayAim(w, &f, f.Target.Groups, &p)
+		}) {
+			spared = append(spared, p.Name)
+		}
+	}
+	if spared != nil {
+		s.remark(caveat.New(caveat.NoFailureRate, spared))
+	}
+}
+
+// mayAim tells whether some selectors of a fault may mean a system. The loss of a path, or of a whole site or zone, does not.
+func (s *Stage) mayAim(w *experiments.World, f *experiments.Fault, selectors []experiments.Selector, p *experiments.Placed) bool {
+	return slices.ContainsFunc(selectors, func(one experiments.Selector) bool {
+		switch asWhole := one.Fixed() && !f.Target.Each && !f.Target.Rolling; {
+		case one.Any != nil:
+			return s.mayAim(w, f, one.Any, p)
+		case strings.HasPrefix(one.Name+".", p.Name+"."):
+			return true
+		case f.Target.Components:
+			worn, _ := s.Scenario.Worn(one.Name)
+			return slices.Contains(worn, p.Name)
+		case f.Kind.Path, asWhole && s.isPlace(one) && (f.Kind.Machinewide || f.Kind.Groups):
+			return false
+		}
+		return slices.ContainsFunc(candidates(w, *f, one.Name), func(id nodes.ID) bool { return slices.Contains(w.System(p.Name).Members(), id) })
+	})
+}
+
+// candidates returns all processes that a fault may hit under a name, with those that fail with their machines.
+func candidates(w *experiments.World, f experiments.Fault, name string) []nodes.ID {
+	f.Target = experiments.Target{Groups: []experiments.Selector{{Name: name}}}
+	if named := w.Targets(experiments.Blow{Fault: &f}, 0)[0]; len(named) > 0 || !strings.Contains(name, ".") {
+		return named
+	}
+	return candidates(w, f, name[:strings.LastIndex(name, ".")]) // a leader is yet to be elected
+}
+
+// isPlace tells whether a selector names a site or a zone.
+func (s *Stage) isPlace(one experiments.Selector) bool {
+	isZone := slices.ContainsFunc(s.Scenario.Zones, func(z experiments.Zone) bool { return z.Name == one.Name })
+	return isZone || one.Name != "" && slices.Contains(s.Scenario.SiteNames(), one.Name)
+}
+
+// checkRisks refuses rates that a calendar cannot hold, and says what is only roughly known.
+func (s *Stage) checkRisks() error {
+	const overlapMax = 100 // strikes of one schedule
+	for _, r := range s.Risks {
+		if length, _ := r.Length(); r.Every != nil && length > overlapMax*r.Every.Mean() {
+			return refuse("the fault %s strikes more than %d times before its first strike is over; make it shorter or rarer", r.Name, overlapMax)
+		}
+		if r.Target.Each && s.isOfPlaces(r.Target.Groups[0]) {
+			s.remark(caveat.About(caveat.IndependentFailures, r.Name))
+		}
+		if r.LongTail {
+			s.remark(caveat.About(caveat.LongRepairs, r.Name))
+		}
+		if _, disks := r.Harm.(experiments.Repaired); disks {
+			s.remark(caveat.About(caveat.RareLosses, r.Name))
+		}
+		if r.Kind.Instant {
+			s.remark(caveat.About(caveat.LatentDamage, r.Name))
+		}
+		if !(r.PerYear > 0 && r.PerYear < math.Inf(1)) {
+			return refuse("the fault %s has no rate: it hits nobody, or the mean time between its strikes is zero or infinite", r.Name)
+		}
+	}
+	return nil
+}
+
+// isOfPlaces tells whether a selector names several sites or zones, and nothing else.
+func (s *Stage) isOfPlaces(selector experiments.Selector) bool {
+	return selector.Any != nil && !slices.ContainsFunc(selector.Any, func(one experiments.Selector) bool { return !s.isPlace(one) })
+}
+
+func newRisk(f *experiments.Fault, w *experiments.World) *modes.Risk {
+	r := modes.NewRisk(f, w.Turns(f))
+	for _, p := range w.Scenario.Systems {
+		if o, ok := p.Options.(judge.Recovering); ok && (f.Kind.Instant || f.Kind.Name == "amnesia") {
+			r.Restore = max(r.Restore, o.RestoreTime().Seconds())
+		}
+	}
+	return r
+}
+
+func span(seconds float64) time.Duration { return time.Duration(dist.Saturate(seconds * 1e9)) }
+
+func (s *Stage) remark(some ...caveat.Caveat) { s.Caveats = s.Caveats.With(some...) }

@@ -1,0 +1,135 @@
+package trial
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"runtime/debug"
+	"slices"
+	"time"
+
+	"nines/sim"
+)
+
+// Run makes a trial. If it takes too much work, all of its harm is unknown. A panic is its error,
+// because no caller can recover that of a worker.
+func (s *Stage) Run(spec Spec) (t Trial, err error) {
+	defer func() {
+		if thrown := recover(); thrown != nil {
+			err = fmt.Errorf("seed %d: panic: %v\n%s", s.Seed, thrown, debug.Stack())
+		}
+	}()
+	if s.Interrupted != nil && s.Interrupted() { // a short trial ends before its engine asks
+		return t, sim.ErrInterrupted
+	}
+	t.Spec = spec
+	if err = s.simulate(&t); err == nil && t.misled && t.Load < Transients {
+		wasted := t.Events
+		t.Load = Transients
+		err = s.simulate(&t)
+		t.Events += wasted
+	}
+	if _, large := errors.AsType[*sim.LimitError](err); large {
+		t.Response, err = s.unknown(&t), nil
+	}
+	return t, err
+}
+
+func (s *Stage) simulate(t *Trial) error {
+	switch {
+	case t.Stress != nil:
+		return s.stress(t)
+	case len(t.Incidents) == 0:
+		return s.watchCalm(t)
+	}
+	return s.strike(t)
+}
+
+// unknown returns the response of a trial that has reached a limit of runs.
+func (s *Stage) unknown(t *Trial) Response {
+	d := Doubt{More: seconds, Why: WhyTooLong, Wants: 2 * t.Events}
+	if n := len(t.Incidents); n > 0 {
+		last := &t.Incidents[n-1]
+		d.More = last.To - last.From + s.Rescue.Seconds() + last.Risk.Restore
+	}
+	return Response{Events: t.Events, MayLose: true, Yield: Harm{Doubt: d}}
+}
+
+// strike finds what the last incident f of a trial adds to the others, E. If x is the harm of a
+// run, that is x(f) − x() for a single one, and x(E, f) − x(E) − x(f) + x() for a meeting.
+func (s *Stage) strike(t *Trial) (err error) {
+	type term struct {
+		from, to int // the incidents that strike
+		sign     float64
+	}
+	n := len(t.Incidents)
+	terms := []term{{0, 0, -1}}
+	if n > 1 {
+		terms = []term{{0, n - 1, -1}, {n - 1, n, -1}, {0, 0, +1}}
+	}
+	// The other runs are shorter than the first, but some of the work is theirs.
+	t.Response, err = s.play(t, 0, n, s.trialMax()/int64(min(n, 2)))
+	if n > 1 && t.Load == Thin && t.onlyTransient() {
+		// The other runs could only move the harm within the doubt about the transients.
+		terms = nil
+		for _, h := range t.harms() {
+			h.Seconds, h.More, h.Less = 0, h.More+max(0, h.Seconds), max(0, h.Seconds)
+		}
+	}
+	for _, one := range terms {
+		if err == nil && (one.from < one.to || t.flawed) {
+			var other Response
+			other, err = s.play(t, one.from, one.to, s.trialMax()-t.Events)
+			t.include(other, one.sign)
+		}
+	}
+	s.doubtPlaces(t)
+	const cancelled = 1e-9 // seconds that rounding leaves of equal harms
+	for _, h := range t.harms() {
+		for _, x := range []*float64{&h.Seconds, &h.Lasting} {
+			if math.Abs(*x) < cancelled {
+				*x = 0
+			}
+		}
+	}
+	return err
+}
+
+func (r *Response) harms() []*Harm {
+	all := []*Harm{&r.Yield, &r.Undone.Harm}
+	for i := range r.Rules {
+		all = append(all, &r.Rules[i].Harm)
+	}
+	return all
+}
+
+func (r *Response) onlyTransient() bool {
+	return r.Lost == 0 && r.Undone.Piled == 0 && !slices.ContainsFunc(r.harms(), func(h *Harm) bool { return h.Lasting != 0 })
+}
+
+// include adds another run of the trial, or subtracts it.
+func (r *Response) include(other Response, sign float64) {
+	r.Yield.Include(other.Yield, sign)
+	r.Undone.Include(other.Undone.Harm, sign)
+	for i, seen := range other.Rules {
+		rule := &r.Rules[i]
+		rule.Include(seen.Harm, sign)
+		rule.All, rule.Length = rule.All+float64(sign*seen.All), rule.Length+float64(sign*seen.Length)
+		if seen.Broken > 0 {
+			rule.Evidence = seen.Evidence
+		}
+	}
+	r.Lost, r.Events = r.Lost+float64(sign*other.Lost), r.Events+other.Events
+	r.Collapsed, r.misled = max(r.Collapsed, other.Collapsed), r.misled || other.misled
+}
+
+// NeverHeals returns the Refusal of a trial that has Collapsed.
+func (s *Stage) NeverHeals(mode string, e *Trial) error {
+	if s.unsettled {
+		return refuse("requests began to fail long after the warm-up, which was too short to show %s. Say with --watch how long that needs, or see it with nines run", unsettledWhy)
+	}
+	counted := slices.IndexFunc(s.demands, func(d demand) bool { return d.counted })
+	return refuse("an episode of %q never heals: requests still failed %s after the fault was over. A year has no number without a repair. "+
+		"Say who steps in, with a fault such as {crash: %s, follows: %s, wait: 30m, for: 5s, if: failing}",
+		mode, sim.FormatDuration(e.Collapsed.Round(time.Second)), s.staged.Loads[counted].Calls, e.Incidents[len(e.Incidents)-1].Risk.Name)
+}

@@ -1,0 +1,211 @@
+package trial
+
+import (
+	"slices"
+	"time"
+
+	"nines/sim"
+	"nines/sim/dist"
+	"nines/workloads/measure"
+)
+
+// fastForwardSlices is how many samples stand for a wait at a thin load.
+const fastForwardSlices = 12
+
+// fastForward goes one slice of the way to an instant, if a thin load saves much. A window at the
+// full load stands for the slice. Its place is drawn, so it is right on average whatever changes.
+func (p *phase) fastForward(until sim.Time) bool {
+	lead := p.stage.lag + max(p.step(), p.leadIn)
+	length := min(p.left-lead, until.Sub(p.now()), until.Sub(p.changed)/fastForwardSlices)
+	tooShort := length < 3*(lead+p.step()) || p.now() < p.changed.Add(lead)
+	if tooShort || p.wantsRealLoad() || p.saturated() || p.needsFullLoad(until) {
+		return false
+	}
+	// Heartbeats go on, so even a thin load has its cost.
+	length = min(length, max(3*(lead+p.step()), span(float64(p.waitWork())/4/p.stage.idle)))
+	p.slice(length, lead)
+	p.since, p.lastBad, p.shrank, p.readings = 0, 0, 0, nil
+	p.read()
+	p.queued = ""
+	if p.left < 4*(lead+p.step()) || until.Sub(p.now()) < 3*(lead+p.step()) {
+		p.look(lead) // what comes next is watched at the full load
+	}
+	return true
+}
+
+// slice lets time go by at a thin load, but for one window. It returns the share that failed.
+func (p *phase) slice(length, lead time.Duration) float64 {
+	thin := length - lead - p.step()
+	first := p.part(thin)
+	p.thin(first)
+	p.run(lead)
+	seen := p.run(p.step())
+	p.gaps = append(p.gaps, gap{sample: measure.Window{From: p.known() - sim.Time(p.step()), To: p.known()}, length: thin.Seconds(), thin: true})
+	p.thin(thin - first)
+	p.assume(seen.share(), thin)
+	p.out.Thinned += p.worth(thin)
+	p.out.Resolution = max(p.out.Resolution, p.worth(thin)/max(1, seen.offered))
+	p.latest, p.strode, p.paused = seen, true, false
+	p.spend(length)
+	if p.grows != nil {
+		p.out.Backlog.Unfilled += thin.Seconds()
+	}
+	return seen.share()
+}
+
+// finish skips the rest of the phase. It measures the share that fails anew, because the windows
+// before were chosen for looking steady.
+func (p *phase) finish() (quiet bool) {
+	failing := p.fails(p.latest)
+	if p.last() {
+		if failing && p.since-p.shrank >= collapseAfter {
+			p.out.Collapsed = p.since
+		} else if failing {
+			p.out.Stranded, p.out.StrandedShare = p.leaders(), p.latest.share()
+		}
+		p.awaitWork()
+		return !failing
+	}
+	share := p.sample()
+	p.keepInStep()
+	g := p.nextGap(p.patience())
+	var skipped time.Duration
+	if p.left > 0 && !p.acted() {
+		p.out.Settled = p.out.Settled || len(p.inForce) > 0 && p.outlook.ExpiresTo <= p.now()
+		skipped = p.skip(share)
+		p.leave(g, skipped)
+	}
+	p.pile(skipped)
+	return !failing && p.catch.peaks == nil && !g.holds
+}
+
+// sample returns the share of the requests that fail in a steady state.
+func (p *phase) sample() float64 {
+	length, lead := p.stage.whole(max(p.step(), min(p.since/4, span(1000/p.stage.rate)))), p.stage.lag+max(p.step(), p.leadIn)
+	if cycle := p.outlook.Cycle; cycle > 0 && !p.probeCycle(cycle) {
+		cycle = 2*cycle + p.part(cycle)
+		fits := cycle/fastForwardSlices >= 3*(lead+p.step()) && cycle+lead < p.left
+		if fits && !p.saturated() && p.stage.followed == nil {
+			var share float64
+			for range fastForwardSlices {
+				share += p.slice(cycle/fastForwardSlices, lead) / fastForwardSlices
+				p.out.Sampled += p.latest.offered
+			}
+			p.look(lead)
+			return share
+		}
+		length = max(length, min(cycle, span(float64(p.allowance(reason{}))/p.stage.busy)))
+	}
+	utilisation := slices.Max(p.utilisations())
+	p.look(max(length, p.stage.whole(p.sampleLength(utilisation))))
+	if p.left > 0 && !p.cancels {
+		utilisation = slices.Max(p.utilisations())
+		p.out.Sampled += p.latest.offered / correlation(utilisation)
+		p.out.Utilisation = max(p.out.Utilisation, utilisation)
+	}
+	return p.latest.share()
+}
+
+// sampleLength returns how long a lasting state is measured at least.
+func (p *phase) sampleLength(utilisation float64) time.Duration {
+	const (
+		requests  = 1000 // bound a share that was not seen by 0.3%
+		deadlines = 2    // fill whatever requests hold while they wait
+	)
+	s := p.stage
+	if p.cancels || len(p.inForce) == 0 && !p.out.flawed || p.latest.share() == 1 {
+		return 0
+	}
+	work := max(p.effort.Sample, min(s.workOf(span(requests/s.rate)), s.shortTrial()/2))
+	if utilisation > NearCapacity {
+		work = max(work, s.shortTrial())
+	}
+	return min(max(deadlines*s.lag, span(float64(min(work, (p.most-p.events())/4))/s.busy)), p.left/2)
+}
+
+// correlation returns how many requests in a row tell as much as one. A queue forgets its past
+// within about 1/(1 − utilisation)² of them.
+func correlation(utilisation float64) float64 {
+	const fullFrom = 0.95 // a short window cannot tell more from that
+	if utilisation <= NearCapacity {
+		return 1
+	}
+	idle := (1 - min(utilisation, fullFrom)) / (1 - NearCapacity)
+	return 1 / (idle * idle)
+}
+
+// keepInStep leaves whole cycles to be skipped, so that the repair finds an open breaker as far
+// into its wait as it really is. Otherwise all trials may end at the same place of the cycle.
+func (p *phase) keepInStep() {
+	if o := &p.outlook; o.Cycle > 0 && !o.Metered && p.fails(p.latest) && !p.acted() && !p.needsAlerts() {
+		if odd := p.left % o.Cycle; odd >= p.step() && p.stage.workOf(odd) <= min(2*p.allowance(reason{}), (p.most-p.events())/4) {
+			sample := p.latest // a part of a cycle does not stand for the rest
+			p.look(odd)
+			p.latest = sample
+		}
+	}
+}
+
+// pile notes the backlogs that grow at the end of the phase, of which so much time is skipped.
+func (p *phase) pile(skipped time.Duration) {
+	if p.sure && !p.last() {
+		p.out.Backlog.Filled, p.out.Backlog.Unfilled = p.out.Backlog.Filled+p.seconds, p.out.Backlog.Unfilled+skipped.Seconds()
+		p.catch.expect(p.grows, sizes(p.readings[len(p.readings)-1].outlooks))
+	}
+}
+
+// giveUp skips the rest of the phase although something can still change. That time is unknown.
+func (p *phase) giveUp(r reason) {
+	share, unknown := p.latest.share(), p.left
+	d := Doubt{Why: r.why}
+	if p.out.Unawaited = p.out.Unawaited || p.expires(); p.last() {
+		defer p.awaitWork()
+	}
+	switch {
+	case r.collapse && p.since-p.shrank >= max(time.Minute, p.since/2):
+		p.out.Collapsed = p.since
+		return
+	case p.last() && p.catch.draining: // endCatchUp estimates the rest
+		return
+	case p.last() && r.until > 0:
+		unknown, share = r.until.Sub(p.now()), 0
+	case p.last() && p.fails(p.latest) && (p.shrank > p.since/2 || p.outlook.Cold > 0):
+		unknown, share = max(p.stage.Rescue, 10*p.since), 0
+	case p.last() && p.fails(p.latest):
+		unknown, share = span(seconds), 0
+	case p.last():
+		unknown, share = p.stage.Rescue, 0
+	case r.safe > 0:
+		unknown = max(0, p.left-r.safe)
+	case r.until > 0 && !r.heals && p.outlook.ExpiresFrom > p.now():
+		unknown = max(0, p.now().Add(p.left).Sub(p.outlook.ExpiresFrom))
+	}
+	// Only the first reason is named, and others may hold too.
+	r.heals = r.heals || p.outlook.Until > p.now()
+	harms := r.harms || p.last() || p.outlook.Until > p.now() || p.expires() || p.queued != ""
+	if d.Wants = 4 * (p.events() - p.from); r.until > 0 {
+		d.Wants = p.events() - p.from + dist.Saturate(float64(p.stage.idle*min(p.left, r.until.Sub(p.now())).Seconds()))
+	} else if (p.stage.blind() || p.effort.Load == Throughout) && !p.last() {
+		d.Wants = p.events() - p.from + p.stage.workOf(p.left)
+	}
+	counted := unknown
+	if unpaged := p.duty().Waiting > 0; !p.last() {
+		g := p.nextGap(0)
+		g.harms, g.heals = g.harms && !harms, g.heals || r.heals // the doubt about the answers counts, too
+		counted = p.skip(share)
+		p.leave(g, counted)
+		p.pile(counted)
+		if unpaged { // the operator may have come later, or never
+			d.More = float64(share * p.worth(p.left))
+		} else {
+			unknown = min(unknown, counted)
+		}
+	}
+	if harms { // later phases begin in a state that is not the real one
+		d.More += float64((1-share)*p.worth(unknown)) + p.worth(p.later)
+	}
+	if r.heals {
+		d.Less = float64(share * p.worth(min(unknown, counted)))
+	}
+	p.out.Yield.Doubt.Add(d)
+}

@@ -1,0 +1,103 @@
+package trial
+
+import (
+	"time"
+
+	"nines/sim"
+	"nines/workloads/measure"
+)
+
+// thinSpan is time that went by at a thin load.
+type thinSpan struct {
+	measure.Window
+	weight float64 // the bad seconds for which a failed request stands; 0: its requests do not count
+}
+
+// thinAt returns the span that holds an instant, or nil.
+func (w *watch) thinAt(t sim.Time) *thinSpan {
+	for i := len(w.thinned) - 1; i >= 0 && w.thinned[i].To > t; i-- {
+		if w.thinned[i].From <= t {
+			return &w.thinned[i]
+		}
+	}
+	return nil
+}
+
+// Requests a second of a thin load.
+const (
+	idleRate  = 0.5 // keep the timers of the systems going
+	probeRate = 5   // see an outage of a second
+	thinMax   = 0.1 // of the real load; more would save too little
+)
+
+// thinness returns the share of the load that is left where only timers matter.
+func (s *Stage) thinness() float64 { return min(thinMax, idleRate/s.rate) }
+
+// thinly runs something at a share of the load.
+func (w *watch) thinly(factor, weight float64, run func()) {
+	w.thinned = append(w.thinned, thinSpan{measure.Window{From: w.now(), To: sim.Never}, weight})
+	w.pace(factor)
+	run()
+	w.pace(1)
+	w.thinTo, w.thinned[len(w.thinned)-1].To = w.now(), w.now()
+	w.usage = w.mark()
+}
+
+// thin lets time go by whose requests do not count, because a thin load fares otherwise than the real one.
+func (w *watch) thin(d time.Duration) { w.thinly(w.stage.thinness(), 0, func() { w.advance(d) }) }
+
+// probe lets time go by at a thin load whose requests stand for the real ones. It stops early when
+// something disturbs it, and tells whether nothing has.
+func (p *phase) probe(d time.Duration, disturbed func() bool) (quiet bool) {
+	const (
+		probesMax = 2000 // of one span, so that a wait of hours costs little
+		looksMax  = 4000
+		promptly  = 50 * time.Millisecond
+	)
+	began, quiet := p.now(), true
+	factor := min(thinMax, max(idleRate, min(probeRate, probesMax/max(1, d.Seconds())))/p.stage.rate)
+	weight := 1 / (factor * p.stage.rate)
+	p.thinly(factor, weight, func() {
+		for end := began.Add(d); quiet && p.now() < end && p.err == nil; quiet = !disturbed() {
+			p.advance(min(max(promptly, d/looksMax), end.Sub(p.now())))
+			p.all = p.all.plus(p.collect())
+		}
+	})
+	d = p.now().Sub(began)
+	p.assume(0, d)
+	p.spend(d)
+	p.out.Thinned, p.out.Resolution = p.out.Thinned+p.worth(d), max(p.out.Resolution, weight)
+	return quiet
+}
+
+func (w *watch) countProbe(thin *thinSpan, succeeded bool) {
+	if thin.weight == 0 {
+		return
+	}
+	if w.probes.offered++; !succeeded {
+		w.probes.bad++
+		w.probed, w.out.Yield.Seconds = w.probed+thin.weight, w.out.Yield.Seconds+thin.weight
+	}
+}
+
+// awaitThinly lets the timers of a Thin trial run out. Probes give an estimate of that time, but no bound.
+func (p *phase) awaitThinly() {
+	if p.effort.Load != Thin || p.operator != nil || p.stage.silent != "" {
+		return
+	}
+	thinned, probed := p.out.Thinned, p.probed
+	for p.left > 0 && p.err == nil && p.events()-p.from < p.stage.timerWork()/2 {
+		o, failed := p.prospect(p.changed), p.probes.bad
+		if o.Until <= p.now() {
+			break
+		}
+		p.probe(min(p.left, max(p.stage.lag+p.step(), min(o.Until.Sub(p.now()), p.now().Sub(p.changed)/2))), func() bool { return false })
+		if o.Short && p.probes.bad == failed {
+			p.provokeWhileShort()
+		}
+	}
+	if thinned, probed = p.out.Thinned-thinned, p.probed-probed; !p.cancels && p.stress == nil {
+		p.out.Yield.Add(Doubt{More: max(0, thinned-probed), Less: probed, Why: WhyThin})
+	}
+	p.from = p.events()
+}

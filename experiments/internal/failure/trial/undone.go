@@ -1,0 +1,167 @@
+package trial
+
+import (
+	"math"
+	"slices"
+
+	"nines/experiments/internal/verdicts/judge"
+	"nines/sim"
+	"nines/workloads/measure"
+)
+
+// Undone is the work that a run has answered in time and not fulfilled, in bad seconds.
+type Undone struct {
+	Harm
+	Declined      float64 // the share of the requests, in a run without faults
+	Piled, Behind float64 // bad seconds that waited in skipped time; seconds of their catching up
+	Ripens        float64 // the age at which work that waits comes to harm, if any has piled up
+}
+
+// charge adds some requests, of which there may be from low to high.
+func (w *watch) charge(low, requests, high float64, why Cause) {
+	wants := 2 * w.events()
+	if why == WhyDeclined {
+		wants = Never
+	}
+	if w.out.Undone.Seconds += requests / w.stage.rate; high > low {
+		w.out.Undone.Add(Doubt{More: max(0, high-requests) / w.stage.rate, Less: max(0, requests-low) / w.stage.rate, Why: why, Wants: wants})
+	}
+}
+
+func within(w measure.Window, t sim.Time) bool { return w.From <= t && t < w.To }
+
+// chargeRun counts what has become of a load's work, in simulated time and in the gaps.
+func (w *watch) chargeRun(load int) {
+	var c course
+	var harmed, waiting float64
+	for sent, r := range w.answered(load) {
+		c.came, c.ended = append(c.came, sent), append(c.ended, r.At)
+		if r.At > w.start && !r.Fate.Fulfilled() && w.thinAt(sent) == nil {
+			harmed, waiting = harmed+oneIf(r.Fate.Harm()), waiting+oneIf(r.Fate == judge.Waiting && sent < w.changed)
+		}
+	}
+	slices.Sort(c.ended)
+	w.chargeRest(load, harmed, waiting)
+	var largest *gap
+	for i := range w.gaps {
+		g := &w.gaps[i]
+		if w.chargeGap(load, g); !g.thin && g.flows[load].growth() > 0 && (largest == nil || c.size(g.at) >= c.size(largest.at)) {
+			largest = g
+		}
+	}
+	if largest != nil {
+		w.chargeFluid(load, largest, c)
+	} else if left := c.size(w.known()); left > w.stage.routines[load].level && w.stage.staged.Loads[load].FulfilWithin > 0 {
+		w.charge(0, 0, left+float64(w.stage.Rescue.Seconds()*w.rates[load]), WhyBacklog)
+	}
+	if w.rests[load].lasts {
+		w.charge(0, 0, seconds*w.rates[load], stillUndoneWhy)
+	}
+}
+
+// chargeRest adds harmed requests, and those whose work still waits if that may be for ever.
+func (w *watch) chargeRest(load int, harmed, waiting float64) {
+	sure := harmed + float64(oneIf(w.rests[load].stuck)*waiting)
+	w.charge(sure, sure, harmed+float64(oneIf(w.rests[load].stands)*waiting), waitingWhy)
+}
+
+func (w *watch) chargeGap(load int, g *gap) {
+	var all, later judge.Counts // of the sample; of those that still waited at the next change
+	for sent, r := range w.answered(load) {
+		if within(g.sample, sent) {
+			if all.Add(r.Fate); r.At > g.until {
+				later.Add(r.Fate)
+			}
+		}
+	}
+	if g.thin {
+		each := g.length / g.sample.To.Sub(g.sample.From).Seconds()
+		w.chargeRest(load, float64(each*float64(all.Harmed())), each*float64(all[judge.Waiting]))
+		return
+	}
+	f := g.flows[load]
+	requests := float64(g.length * f.rate)
+	harmed, answered := float64(f.harm()*requests), float64(f.share(f.answered)*requests)
+	w.out.Undone.Lasting += harmed / w.stage.rate
+	if f.fates.Untested() {
+		w.charge(harmed, harmed, answered, WhyDeclined)
+		return
+	}
+	w.charge(float64(oneIf(!g.heals)*harmed), harmed, max(harmed, oneIf(g.harms)*f.atMost*answered), waitingWhy)
+	// What has piled up shares the fate of the simulated backlog, which a later fault may wipe.
+	piled := float64(f.growth() * requests)
+	each := piled / float64(max(1, later.Judged()))
+	if f.lost == 0 {
+		w.chargeRest(load, float64(each*float64(later[judge.Failed]+later[judge.Lost])), each*float64(later[judge.Waiting]))
+	}
+	w.out.Undone.Piled += piled / w.stage.rate
+	w.out.Undone.Ripens = w.stage.ripens.Seconds()
+}
+
+// chargeFluid adds the work that becomes too old in the backlog of skipped time.
+func (w *watch) chargeFluid(load int, largest *gap, c course) {
+	const atOnce = 1e15 // jobs a second
+	likely, limited, losing := w.stage.newFluid(load, largest.flows[load]), true, 0.0
+	if f := w.stage.routines[load].overload; f == nil {
+		likely.capacity, limited, losing = w.capacityAfter(load, largest, c)
+	} else if likely.capacity = w.stage.newFluid(load, f).capacity; likely.spare() <= 0 {
+		return // the time without faults has the doubt about all that waits
+	}
+	worst := likely
+	if w.mayExpire { // work that waits in several places names only one
+		worst.retention = w.stage.retention.Seconds()
+	}
+	if !limited || likely.spare() <= 0 {
+		likely.capacity = atOnce
+	}
+	best := likely
+	best.forfeit = false // a consumer that runs skips early, and keeps what comes after that
+	w.integrate(&best, load, c, false)
+	w.integrate(&worst, load, c, true)
+	behind := w.integrate(&likely, load, c, true)
+	lost := float64(losing * behind * w.rates[load])
+	w.out.Undone.Behind = max(w.out.Undone.Behind, behind)
+	w.charge(0, lost, lost, WhyBacklog)
+	if w.charge(best.harmed(), likely.harmed(), worst.harmed(), WhyBacklog); best.expired >= 1 {
+		w.expiredIn = append(w.expiredIn, largest.flows[load].backlog.System)
+	}
+}
+
+// chargeCalm counts the work of a year that goes as some flows without a fault.
+func (w *watch) chargeCalm(flows []*flow) {
+	for _, load := range w.stage.followed {
+		f := flows[load]
+		requests := float64(seconds * f.rate)
+		harmed := float64(f.harm() * requests)
+		w.out.Undone.Declined += f.share(float64(f.fates[judge.Declined])) * f.rate / max(w.offering, 1e-9)
+		switch {
+		case f.fates.Untested():
+			w.charge(harmed, harmed, requests, WhyDeclined)
+		case f.keepsUp() || f.overloaded() || w.stage.routines[load].overload != nil || f.offered == 0:
+			w.charge(harmed, harmed, harmed, nil)
+		case w.stage.staged.Loads[load].FulfilWithin > 0:
+			w.charge(0, harmed, requests, waitingWhy)
+		default:
+			w.charge(0, harmed, harmed+float64(min(1, f.share(2*slices.Max(f.sizes[:])))*requests), waitingWhy)
+		}
+	}
+}
+
+// chargeOverload adds what a year loses if work piles up at the peak without a fault.
+func (w *watch) chargeOverload(flows []*flow) {
+	for _, load := range w.stage.followed {
+		f, why := flows[load], calmGrowthWhy
+		if !f.overloaded() {
+			w.charge(0, 0, oneIf(w.stage.routines[load].overload != nil && !f.keepsUp())*seconds*f.rate, why)
+			continue
+		}
+		likely := w.stage.newFluid(load, f)
+		best, worst := likely, likely
+		chance := float64(2 * f.rate / math.Sqrt(f.offered))
+		best.capacity, worst.capacity = likely.capacity+chance, max(0, likely.capacity-chance)
+		if worst.spare() < 0 { // no outage is ever caught up on
+			worst.within = 0
+		}
+		w.charge(float64(seconds*best.overload()), float64(seconds*likely.overload()), float64(seconds*worst.overload()), why)
+	}
+}

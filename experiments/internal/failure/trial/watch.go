@@ -1,0 +1,211 @@
+package trial
+
+import (
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/internal/scenarios/product"
+	"nines/experiments/internal/verdicts/judge"
+	"nines/sim"
+	"nines/workloads/measure"
+)
+
+// watch follows the requests of one running world.
+type watch struct {
+	stage *Stage
+	world *experiments.World
+	err   error // that has ended the run
+	out   Response
+
+	effort Effort
+	most   int64 // events of the whole run
+
+	hour     float64  // the time of the calendar whose load is offered
+	offering float64  // counted requests a second at that time
+	inForce  []change // blows
+	changed  sim.Time // a blow last began or ended
+	draws    sim.Stream
+
+	faulty, faultyWorth float64 // seconds with a fault in force, and the same weighed by the load
+
+	stress    *Stress
+	stalledAt []float64 // the utilisation at which each system was last provoked
+	gauges
+
+	usual   window        // how requests go in this run without a fault
+	leadIn  time.Duration // of full load, after which a thin one has left no trace
+	cold    float64       // as in an Outlook, before the first fault
+	warming int64         // the work of the warm-up
+	young   Doubt         // that values in caches are younger than in the year
+	catch   catchUp
+	drains  []measure.Window // in which a backlog was worked off
+	shift
+
+	next   []int         // for each load, its first request that is not counted yet
+	failed map[user]bool // since the last change
+	thinTo sim.Time      // the load has been the real one since
+	strode bool          // it was thinned in a steady state, since the last change
+	probes window        // all that were counted
+	probed float64       // the bad seconds for which they stand
+
+	start   sim.Time      // what comes to harm from then on counts
+	stop    sim.Time      // requests from then on count for no rule; 0: all do
+	lasts   time.Duration // from the start until the last fault is over, with skipped time
+	rates   []float64     // requests a second of each load, at the hour
+	skipped time.Duration // so far
+	counted float64       // requests
+	thinned []thinSpan
+	gaps    []gap
+	rests   []rest // by load
+
+	mayExpire bool     // a job may have outlived a retention in skipped time
+	expiredIn []string // the systems in which some have
+}
+
+type user struct {
+	load   int
+	client uint32
+}
+
+func (s *Stage) newWatch(replication uint64, effort Effort, most int64) *watch {
+	world := s.staged.Start(sim.Options{Seed: s.Seed, Replication: replication, Interrupted: s.Interrupted, Limits: sim.Limits{Events: uint64(max(1, most))}})
+	w := &watch{
+		stage: s, world: world, effort: effort, most: most, usual: s.normal,
+		rates: make([]float64, len(s.demands)), rests: make([]rest, len(s.demands)),
+		next: make([]int, len(s.demands)), failed: make(map[user]bool), draws: world.Engine.Key("year.phase", sim.NoEntity).At(0, 0),
+	}
+	w.beginShift()
+	return w
+}
+
+func (w *watch) now() sim.Time { return w.world.Engine.Now() }
+
+func (w *watch) events() int64 { return int64(w.world.Engine.Processed()) }
+
+// part draws a span that is no longer than d.
+func (w *watch) part(d time.Duration) time.Duration {
+	return span(float64(w.draws.Float64() * d.Seconds()))
+}
+
+// advance lets time go by.
+func (w *watch) advance(d time.Duration) {
+	if w.err == nil {
+		w.err = w.world.Engine.Run(w.now().Add(d))
+		w.sent += float64(w.offering * w.factor * d.Seconds())
+	}
+}
+
+// run simulates a span of time at the full load. It returns the requests whose deadline has
+// passed in it.
+func (w *watch) run(d time.Duration) (seen window) {
+	w.follow(d)
+	return w.collect()
+}
+
+// collect counts the requests whose deadline has passed. It returns those of the real load.
+func (w *watch) collect() (seen window) {
+	for i := range w.stage.demands {
+		if !w.stage.demands[i].counted {
+			continue
+		}
+		for _, request := range w.world.Groups[i].Journal().Entries[w.next[i]:] {
+			if request.Invoke.Add(w.stage.lag) >= w.now() {
+				break
+			}
+			w.next[i]++
+			if thin := w.thinAt(request.Invoke); thin != nil {
+				w.countProbe(thin, request.Succeeded())
+			} else {
+				w.count(&seen, user{i, request.Client}, request.Return.Sub(request.Invoke).Seconds(), request.Succeeded())
+			}
+		}
+	}
+	w.counted += seen.offered
+	w.out.Yield.Seconds += (seen.bad - float64(w.usual.share()*seen.offered)) / w.stage.rate
+	return seen
+}
+
+func (w *watch) count(seen *window, who user, took float64, succeeded bool) {
+	seen.offered, seen.latency, seen.squares = seen.offered+1, seen.latency+took, seen.squares+float64(took*took)
+	again := w.failed[who]
+	if again {
+		seen.again++
+	}
+	if !succeeded {
+		if seen.bad, w.failed[who] = seen.bad+1, true; again {
+			seen.badAgain++
+		}
+	}
+}
+
+// assume counts time that was not simulated at the real load, as if such a share of its
+// requests had failed. It returns the bad seconds.
+func (w *watch) assume(share float64, d time.Duration) float64 {
+	bad := float64((share - w.usual.share()) * w.worth(d))
+	w.out.Yield.Seconds += bad
+	w.out.partial = w.out.partial || share > 0 && share < 1
+	return bad
+}
+
+// waitWork returns how many events a wait may take.
+func (w *watch) waitWork() int64 { return max(w.stage.allowance, w.effort.Patience) }
+
+// sumUpCourse completes the response by how the time went.
+func (w *watch) sumUpCourse() {
+	o := &w.out
+	if o.Weight = 1; w.faulty > 0 {
+		o.Weight = w.faultyWorth / w.faulty
+	}
+	o.Transient = float64(max(1, o.Weight) * w.now().Sub(w.start).Seconds())
+	o.Resolution = max(o.Resolution, 1/w.stage.rate)
+	o.Yield.Seconds += o.Backlog.Harm(o.Backlog.Unfilled)
+	o.misled = o.misled || o.Collapsed > 0 && o.Thinned > 0
+}
+
+// worth returns the bad seconds of a span in which all requests fail at the present load.
+func (w *watch) worth(d time.Duration) float64 {
+	return float64(d.Seconds() * (w.offering / w.stage.rate))
+}
+
+// fails tells whether more requests have failed than do without a fault.
+func (w *watch) fails(seen window) bool { return seen.worse(w.usual) && seen.worse(w.stage.normal) }
+
+func (w *watch) leftOut() product.Skipped {
+	s := product.Skipped{Times: make(map[sim.Time]time.Duration), ExpiredIn: w.expiredIn}
+	for _, g := range w.gaps {
+		if !g.thin {
+			s.Times[g.at] += span(g.length)
+		}
+	}
+	return s
+}
+
+// close ends the run.
+func (w *watch) close() (Response, error) {
+	const workPerMachine = 100 // of building it
+	defer w.world.Engine.Close()
+	w.out.Events = w.events() + workPerMachine*w.world.Network.Endpoints()
+	if w.err != nil {
+		return w.out, w.err
+	}
+	w.endCatchUp()
+	w.countWitnesses()
+	w.sumUpCourse()
+	for _, load := range w.stage.followed {
+		w.chargeRun(load)
+	}
+	o := w.world.Observe()
+	w.out.Differences = w.leftOut().Met(o)
+	w.out.Lost, w.out.MayLose = oneIf(w.expiredIn != nil), w.mayExpire || w.out.Unawaited
+	for _, lost := range w.stage.losses {
+		q := lost.Evaluate(o)
+		w.out.Lost, w.out.MayLose = max(w.out.Lost, oneIf(q.Defined() && q.Num > 0)), w.out.MayLose || judge.IsUnknown(lost, q)
+	}
+	for _, x := range w.stage.Rules {
+		w.out.Rules = append(w.out.Rules, w.rule(x, o))
+	}
+	if o.Ruined() { // lost data counts in events, not in minutes
+		return Response{Lost: 1, Events: w.out.Events, Course: w.out.Course, Rules: w.out.Rules, Differences: w.out.Differences}, nil
+	}
+	return w.out, nil
+}

@@ -1,0 +1,117 @@
+package year
+
+import (
+	"cmp"
+	"slices"
+
+	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/plan"
+	"nines/experiments/internal/failure/trial"
+)
+
+// archive has the trials of the points of a sweep that begin them in the same state. Rates do not
+// enter a trial. So each point draws its incidents as if it were alone, and before it simulates one,
+// it takes another point's trial of the same law if there is one. That choice never depends on an
+// outcome, and no point has a trial twice. So each has a random sample, and its bounds hold as they are.
+type archive struct {
+	shared   bool                      // otherwise it only numbers the samples
+	numbered map[string]int            // samples, by the ID of their mode
+	samples  map[lawOf][]uint64        // their worlds, in the order in which they were drawn
+	stresses map[uint64][]trial.Stress // by the world of their model
+	latest   map[worldOf]trial.Trial
+}
+
+// lawOf tells samples apart that are no equally good draws.
+type lawOf struct {
+	mode, law string
+	group     int
+}
+
+// worldOf names a trial, whatever its effort.
+type worldOf struct {
+	replication uint64
+	stressed    bool
+	stress      trial.Stress
+}
+
+func newArchive(shared bool) *archive {
+	return &archive{shared, make(map[string]int), make(map[lawOf][]uint64), make(map[uint64][]trial.Stress), make(map[worldOf]trial.Trial)}
+}
+
+func (j *job) law() lawOf { return lawOf{j.Row.ID(), j.Law(), j.Group} }
+
+func world(s *trial.Spec) worldOf {
+	return worldOf{s.Replication, s.Stress != nil, *cmp.Or(s.Stress, new(trial.Stress))}
+}
+
+// substitute gives a new sample the next trial of its law that the point has not taken.
+func (a *archive) substitute(j *job, taken map[lawOf]int) bool {
+	if !a.shared {
+		return false
+	}
+	law := j.law()
+	if taken[law] >= len(a.samples[law]) {
+		return false
+	}
+	j.Trial = a.latest[worldOf{replication: a.samples[law][taken[law]]}]
+	taken[law]++
+	return true
+}
+
+// recall completes a trial that has been made with at least its effort.
+func (a *archive) recall(t *trial.Trial) bool {
+	known, ok := a.latest[world(&t.Spec)]
+	if ok = ok && known.Load >= t.Load && known.Patience >= t.Patience; ok {
+		*t = known
+	}
+	return ok
+}
+
+func (a *archive) store(j *job) {
+	if j.Action == plan.Sample {
+		a.numbered[j.Row.ID()] = j.number + 1
+	}
+	if !a.shared || j.Action == plan.Repeat && j.TooLarge() {
+		return
+	}
+	if a.latest[world(&j.Spec)] = j.Trial; j.Action == plan.Sample {
+		a.samples[j.law()] = append(a.samples[j.law()], j.Replication)
+	} else if j.Action == plan.Stress {
+		a.stresses[j.Replication] = append(a.stresses[j.Replication], j.Step.Stress)
+	}
+}
+
+// takeArchived adds all that the archive has for the study. A group stops at its first incident
+// that nobody has simulated, because leaving that out would bias it.
+func (s *Study) takeArchived() {
+	take := func(step plan.Step) {
+		if jobs := s.jobsOf([]plan.Step{step}); jobs[0].archived {
+			s.keep(&jobs[0])
+		}
+	}
+	for _, r := range s.evidence.Rows {
+		groups, _ := r.Groups()
+		for g := range groups {
+			for s.hasArchived(r, g) {
+				take(plan.Step{Action: plan.Sample, Row: r, Group: g})
+			}
+		}
+		for i := range r.Samples {
+			take(plan.Step{Action: plan.Repeat, Row: r, Model: i, Effort: r.Samples[i].Effort})
+			for _, stress := range s.trials.stresses[r.Samples[i].Replication] {
+				same := func(t trial.Trial) bool { return t.Replication == r.Samples[i].Replication && *t.Stress == stress }
+				if !slices.ContainsFunc(r.Stresses, same) {
+					take(plan.Step{Action: plan.Stress, Row: r, Model: i, Stress: stress, Effort: trial.Effort{Load: trial.Thin}})
+				}
+			}
+		}
+	}
+}
+
+func (s *Study) hasArchived(r *estimate.Row, group int) bool {
+	law := lawOf{mode: r.ID(), group: group}
+	if len(r.Waiting()) > 0 {
+		law.law = r.Waiting()[0].Law()
+	}
+	return s.taken[law] < len(s.trials.samples[law])
+}
