@@ -17,11 +17,17 @@ import (
 	"nines/sim/tier"
 )
 
-// decided refines a study until its goal is decided, or the budget is used up.
+// smallBudget is enough for a scenario with one kind and a few requests a second.
+const smallBudget = 4 * year.WorkPerSecond
+
 func decided(t *testing.T, text string, seed uint64, minutes float64, of year.Subject) *year.Result {
-	const budget = 4 * year.WorkPerSecond
+	return decidedWithin(t, text, seed, minutes, of, smallBudget)
+}
+
+// decidedWithin refines a study until its goal is decided, or the budget is used up.
+func decidedWithin(t *testing.T, text string, seed uint64, minutes float64, of year.Subject, budget int64) *year.Result {
 	study, err := year.New(scenario(t, text+"measure: {to: 1m}"), year.Options{Goal: 1 - minutes/year.Minutes, Loads: []string{"users"}, Of: of, Seed: seed, Work: budget, Workers: 1})
-	for work := int64(budget / 8); err == nil; work *= 2 {
+	for work := budget / 8; err == nil; work *= 2 {
 		if r := study.Result(0.95); r.Met || r.Missed || work > budget {
 			if r.Work > budget*3/2 {
 				t.Errorf("%d of work, with a budget of %d", r.Work, budget)
@@ -62,30 +68,77 @@ func upTo(count uint64) (numbers []uint64) {
 	return numbers
 }
 
+// tooRough tells whether a truth cannot tell a factor of two.
+func tooRough(truth stats.Interval) bool { return truth.High-truth.Value > 0.4*truth.Value }
+
+// agreement counts how well year agrees with plain runs. Parallel tests may share it.
+type agreement struct {
+	budget       int64 // of each study
+	casesForBias int   // fewer comparisons than this cannot bound the bias
+
+	lock              sync.Mutex
+	overlap, verdicts int
+	logRatios         []float64
+}
+
+// compare judges a goal on each side of the truth, and returns the result for the generous one.
+func (a *agreement) compare(t *testing.T, text string, seed uint64, of year.Subject, truth stats.Interval) *year.Result {
+	generous := decidedWithin(t, text, seed, min(2*truth.Value, 0.99*year.Minutes), of, a.budget)
+	strict := decidedWithin(t, text, seed, truth.Value/2, of, a.budget)
+	bad := generous.BadMinutes
+	overlaps := bad.Low <= truth.High && truth.Low <= bad.High
+	t.Logf("truth %.0f [%.0f, %.0f], year %.0f [%.0f, %.0f] + %.0f, overlap %t, met %t, missed %t, work %d %s",
+		truth.Value, truth.Low, truth.High, bad.Value, bad.Low, bad.High, generous.Omitted.BadMinutes, overlaps, generous.Met, strict.Missed, generous.Work, generous.Unknown.What)
+	if generous.Missed || strict.Met {
+		t.Errorf("a verdict is wrong in %s", text)
+	} else if !overlaps || !generous.Met || !strict.Missed {
+		t.Log(text)
+	}
+	a.lock.Lock()
+	defer a.lock.Unlock()
+	a.overlap += count(overlaps)
+	a.verdicts += count(generous.Met) + count(strict.Missed)
+	a.logRatios = append(a.logRatios, math.Log(bad.Value/truth.Value))
+	return generous
+}
+
+// check applies the gates on overlap, decided goals and bias to all comparisons.
+func (a *agreement) check(t *testing.T) {
+	if len(a.logRatios) == 0 {
+		t.Skip("no scenario is selected")
+	}
+	all, bias := len(a.logRatios), stats.Mean(a.logRatios, 0.95)
+	t.Logf("of %d: %d overlap; %d of %d goals are decided; year / truth is %.3f [%.3f, %.3f]",
+		all, a.overlap, a.verdicts, 2*all, math.Exp(bias.Value), math.Exp(bias.Low), math.Exp(bias.High))
+	indecisive := 100*a.verdicts < 80*2*all
+	if focus.Limited() { // how much can be decided depends on the kind
+		indecisive = a.verdicts == 0
+	}
+	if indecisive {
+		t.Error("too few goals are decided")
+	}
+	if focus.TooFew(a.overlap, all, 93) {
+		t.Error("too few intervals overlap")
+	}
+	// Two wide intervals overlap even if year is biased. All scenarios together show that.
+	// An estimate of zero makes the bounds NaN, which must fail too.
+	unbiased := math.Exp(bias.Low) >= 0.9 && math.Exp(bias.High) <= 1.1
+	if all >= a.casesForBias && !unbiased {
+		t.Error("year may be biased by more than a tenth")
+	}
+}
+
 func differential(t *testing.T, of year.Subject, tried []design, length time.Duration, numbers ...uint64) {
+	agreed := agreement{budget: smallBudget, casesForBias: 100}
 	var lock sync.Mutex
-	var overlap, skipped, skippable, verdicts int
-	var ratios []float64
+	var skipped, skippable int
 	compare := func(t *testing.T, text string, n uint64, length time.Duration) (skips bool) {
 		truth := plainRun(t, text, n, length, of)
-		if truth.High-truth.Value > 0.4*truth.Value { // too rough to tell a factor of two
+		if tooRough(truth) {
 			truth = plainRun(t, text, n, 4*length, of)
 		}
-		generous, strict := decided(t, text, n, min(2*truth.Value, 0.99*year.Minutes), of), decided(t, text, n, truth.Value/2, of)
-		bad := generous.BadMinutes
-		overlaps := bad.Low <= truth.High && truth.Low <= bad.High
-		t.Logf("truth %.0f [%.0f, %.0f], year %.0f [%.0f, %.0f] + %.0f, overlap %t, met %t, missed %t, work %d %s",
-			truth.Value, truth.Low, truth.High, bad.Value, bad.Low, bad.High, generous.Omitted.BadMinutes, overlaps, generous.Met, strict.Missed, generous.Work, generous.Unknown.What)
-		if generous.Missed || strict.Met {
-			t.Errorf("a verdict is wrong in %s", text)
-		} else if !overlaps || !generous.Met || !strict.Missed {
-			t.Log(text)
-		}
-		lock.Lock()
-		defer lock.Unlock()
-		overlap, verdicts = overlap+count(overlaps), verdicts+count(generous.Met)+count(strict.Missed)
-		ratios = append(ratios, math.Log(bad.Value/truth.Value))
-		return generous.Skipped > float64(generous.Episodes)/6 // ten seconds an episode
+		r := agreed.compare(t, text, n, of, truth)
+		return r.Skipped > float64(r.Episodes)/6 // ten seconds an episode
 	}
 	t.Run("each", func(t *testing.T) {
 		for _, n := range numbers {
@@ -107,22 +160,10 @@ func differential(t *testing.T, of year.Subject, tried []design, length time.Dur
 			})
 		}
 	})
-	if len(ratios) == 0 {
-		t.Skip("no scenario is selected")
-	}
-	all, bias := len(ratios), stats.Mean(ratios, 0.95)
-	t.Logf("of %d: %d overlap, %d of %d skip time; %d of %d goals are decided; year / truth is %.3f [%.3f, %.3f]",
-		all, overlap, skipped, skippable, verdicts, 2*all, math.Exp(bias.Value), math.Exp(bias.Low), math.Exp(bias.High))
-	inefficient := 100*skipped < 80*skippable || 100*verdicts < 80*2*all
-	if focus.Limited() { // how much can be skipped and decided depends on the kind
-		inefficient = verdicts == 0
-	}
-	if inefficient || focus.TooFew(overlap, all, 93) {
-		t.Error("too few overlap, skip time or are decided")
-	}
-	// Two wide intervals overlap even if year is biased. All scenarios together show that.
-	if all >= 100 && (math.Exp(bias.Low) < 0.9 || math.Exp(bias.High) > 1.1) {
-		t.Error("year may be biased by more than a tenth")
+	agreed.check(t)
+	t.Logf("%d of %d skip time", skipped, skippable)
+	if !focus.Limited() && 100*skipped < 80*skippable { // how much can be skipped depends on the kind
+		t.Error("too few skip time")
 	}
 }
 
