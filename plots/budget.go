@@ -17,6 +17,7 @@ type Budget struct {
 	TotalsLabel, PartsLabel string // with the unit
 	Totals, Parts           []Row
 	Bounds                  []Row // totals of which only High is known
+	PartBounds              []Row // parts of which only High is known
 }
 
 func (b Budget) compose(width float64) *sheet {
@@ -34,15 +35,18 @@ func (b Budget) compose(width float64) *sheet {
 			totals[i].words = label(r.Value.Value)
 		}
 	}
-	for _, r := range b.Bounds {
-		bound := Axis{}.bar(r.Name, exact(r.Value.High), b.Provenance)
-		bound.words, bound.beyond = "≤ "+label(r.Value.High), -1
-		totals = append(totals, bound)
+	bounds := func(rows []Row) (all []bar) {
+		for _, r := range rows {
+			bound := Axis{}.bar(r.Name, exact(r.Value.High), b.Provenance)
+			bound.words, bound.beyond = "≤ "+label(r.Value.High), -1
+			all = append(all, bound)
+		}
+		return all
 	}
-	p.lying(Axis{Label: b.TotalsLabel, High: b.Limit}, totals, limit)
-	if len(b.Parts) > 0 {
+	p.lying(Axis{Label: b.TotalsLabel, High: b.Limit}, append(totals, bounds(b.Bounds)...), limit)
+	if parts := append(bars(b.Parts), bounds(b.PartBounds)...); len(parts) > 0 {
 		p.y += panelGap
-		p.lying(Axis{Label: b.PartsLabel}, bars(b.Parts), limit)
+		p.lying(Axis{Label: b.PartsLabel}, parts, limit)
 	}
 	return p.close(b.Caption, b.Provenance.String())
 }
@@ -84,6 +88,9 @@ func (b Budget) table() [][]string {
 	}
 	for _, r := range b.Parts {
 		rows = append(rows, slices.Concat([]string{"part", r.Name}, r.Value.cells(b.Provenance)))
+	}
+	for _, r := range b.PartBounds {
+		rows = append(rows, []string{"part-bound", r.Name, "", "", cell(r.Value.High), ""})
 	}
 	return rows
 }

@@ -40,8 +40,9 @@ func (a *app) yearCommand() *cobra.Command {
 	command := &cobra.Command{
 		Use:   "year SCENARIO",
 		Short: "Estimate the availability of a year, risk by risk",
-		Long: `Estimate which share of a year's requests succeeds, and what each risk costs. A risk is
-a fault with a rate: life and repair, or every and for. Write the real rates and the real load.
+		Long: `Estimate which share of a year's requests succeeds, and what each risk costs, by the
+machines that it hits. A risk is a fault with a rate: life and repair, or every and for.
+Write the real rates and the real load.
 Write a guess as a range, such as repair: 1h..4h, to learn whether it matters.
 The axes of a study are left out: nines sweep --year estimates each of its points.
 

@@ -29,11 +29,12 @@ type trial interface {
 
 // Estimate is what is known of one measure of a candidate.
 type Estimate struct {
-	stats.Interval          // at 95%; N counts runs or episodes
-	Unseen         float64  // the share of the requests that failures could cost which were never seen
-	Risk           string   // the row of a year that costs most; may be empty
-	Computed       bool     // as in run.Metric: more runs tell no more
-	Remarks        []string // what the number leaves out
+	stats.Interval            // at 95%; N counts runs or episodes
+	Unseen         float64    // the share of the requests that failures could cost which were never seen
+	Risk           string     // the row of a year that costs most; may be empty
+	Mode           *year.Mode // the failure mode that costs most; may be nil
+	Computed       bool       // as in run.Metric: more runs tell no more
+	Remarks        []string   // what the number leaves out
 
 	// LongRun is the verdict over a year, or under a steady load, where the number is that of
 	// shorter runs. It is empty if there is none.

@@ -133,7 +133,10 @@ func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 	if worst := r.Risks[0]; worst.BadMinutes.Value > 0 {
 		e.Risk = worst.Name
 	}
-	e.remark(whole.Caveats.Without(caveat.Difference)...)
+	if worst := r.Modes[0]; worst.BadMinutes.Value > 0 {
+		e.Mode = &worst
+	}
+	e.remark(whole.Caveats.Without(caveat.CanCollapse, caveat.Difference)...)
 	if r.Unknown.What != "" {
 		e.remark(caveat.New(caveat.NotSimulated, nil, r.Unknown.What))
 	}
@@ -157,7 +160,7 @@ func (t *byYear) uncounted(r *year.Result) (harm caveat.List) {
 	if r.Losses > 0 {
 		harm = harm.With(caveat.New(caveat.DataLoss, nil, "The design", fmt.Sprintf("about %.3g", r.Losses)))
 	}
-	return harm.With(r.Caveats.Only(caveat.Difference)...)
+	return harm.With(r.Caveats.Only(caveat.CanCollapse, caveat.Difference)...)
 }
 
 func (t *byYear) minus(other trial) stats.Interval {

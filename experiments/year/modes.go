@@ -2,11 +2,14 @@ package year
 
 import (
 	"cmp"
+	"fmt"
+	"math"
 	"slices"
 
 	"nines/experiments/internal/failure/estimate"
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/trial"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/stats"
 	"nines/sim/words"
 )
@@ -35,7 +38,11 @@ func culpritOf(l *estimate.Line) culprit {
 
 func modeOf(lines []*estimate.Line, r Risk) Mode {
 	c := culpritOf(lines[0])
-	m := Mode{Risk: r, System: c.part.System, Role: c.part.Role, Machines: c.part.Size, Rank: string(c.rank), AtOnce: c.atOnce, Tried: r.Episodes > 0}
+	m := Mode{
+		Risk: r, RiskName: r.Name, Tried: r.Episodes > 0,
+		System: c.part.System, Role: c.part.Role, Machines: c.part.Size, Rank: string(c.rank), AtOnce: c.atOnce,
+		Sole: lines[0].Class != nil && lines[0].Class.Sole,
+	}
 	var seconds, tried, failing float64 // of a year
 	for _, l := range lines {
 		own := float64(l.Often.PerYear * l.Often.Length)
@@ -43,12 +50,17 @@ func modeOf(lines []*estimate.Line, r Risk) Mode {
 			tried, failing = tried+own, failing+float64(own*l.Share)
 		}
 		for i := range l.Stresses {
-			for _, system := range l.Stresses[i].Provocation.Stalled {
+			p := l.Stresses[i].Provocation
+			if p.Outcome == trial.Unprovoked { // the work ran out before it showed anything
+				continue
+			}
+			for _, system := range p.Stalled {
 				m.Stalled = words.Once(m.Stalled, system)
 			}
 		}
-		worst, _ := l.Provocation()
-		m.Collapses = cmp.Or(m.Collapses, worst.System)
+		if worst, _ := l.Provocation(); worst.Outcome > trial.Recovers {
+			m.Collapses = cmp.Or(m.Collapses, worst.System)
+		}
 	}
 	if r.PerYear > 0 {
 		m.Seconds, m.Failing = stats.Round(seconds/r.PerYear), stats.Round(max(0, min(failing/cmp.Or(tried, 1), 1)))
@@ -56,8 +68,55 @@ func modeOf(lines []*estimate.Line, r Risk) Mode {
 	return m
 }
 
-// largestDoubt looks above the estimate, or below it.
-func largestDoubt(byMode [][]*estimate.Line, upwards bool, confidence float64) *Doubt {
+// Part returns the selector of its System and Role, such as "web.balancer". It may be empty.
+func (m Mode) Part() string {
+	if m.Role == "" {
+		return m.System
+	}
+	return m.System + "." + m.Role
+}
+
+// nameModes adds their machines to the names of the modes that share a risk.
+func nameModes(all []Mode) {
+	count := make(map[string]int)
+	for _, m := range all {
+		count[m.RiskName]++
+	}
+	for i := range all {
+		switch m := &all[i]; {
+		case count[m.RiskName] == 1:
+		case m.System == "":
+			m.Name += ": the rest"
+		case m.AtOnce > 0:
+			m.Name += fmt.Sprintf(": %d of %s", m.AtOnce, m.Part())
+		case m.Rank != "":
+			m.Name += ": " + m.Part() + " " + m.Rank
+		default:
+			m.Name += ": " + m.Part()
+		}
+	}
+}
+
+// collapses returns a caveat for each system whose stall has set one off. It names the most
+// frequent mode in which that happened.
+func collapses(all []Mode) (caveats caveat.List) {
+	frequency := func(m Mode) float64 { return cmp.Or(m.PerYear, math.Inf(1)) } // 0 is the time without faults
+	for _, m := range slices.SortedStableFunc(slices.Values(all), func(a, b Mode) int { return cmp.Compare(frequency(b), frequency(a)) }) {
+		if m.Collapses == "" || slices.Contains(caveats.Parts(), m.Collapses) {
+			continue
+		}
+		when := "without any fault"
+		if m.PerYear > 0 {
+			when = fmt.Sprintf("during %q", m.Name)
+		}
+		caveats = append(caveats, caveat.About(caveat.CanCollapse, m.Collapses, when))
+	}
+	return caveats
+}
+
+// largestDoubt looks above the estimate, or below it. If the advice is the remedy for some time that
+// was not simulated, the doubt is about such time too, because more trials would not remove it.
+func largestDoubt(byMode [][]*estimate.Line, advised trial.Cause, upwards bool, confidence float64) *Doubt {
 	var all []Doubt
 	for i, lines := range byMode {
 		d := sum(lines)
@@ -69,6 +128,9 @@ func largestDoubt(byMode [][]*estimate.Line, upwards bool, confidence float64) *
 		} else {
 			all = append(all, Doubt{i, FewTrials, "", below}, Doubt{i, NotTried, "", d.Guessed}, Doubt{i, NotSimulated, what, d.Unknown.Less})
 		}
+	}
+	if trial.Remedy(advised) != "" {
+		all = slices.DeleteFunc(all, func(d Doubt) bool { return d.Kind != NotSimulated })
 	}
 	largest := slices.MaxFunc(all, func(a, b Doubt) int { return cmp.Compare(a.Minutes, b.Minutes) })
 	largest.Minutes = stats.Round(min(largest.Minutes, Minutes))

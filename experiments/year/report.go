@@ -37,7 +37,7 @@ func (s *Study) Result(confidence float64) *Result {
 	}
 	r.Differences = differences.Strings()
 	_, stocks := s.evidence.Stocks()
-	r.Caveats = slices.Concat(s.stage.Caveats, stocks, differences).Ranked()
+	r.Caveats = slices.Concat(s.stage.Caveats, stocks, collapses(r.Modes), differences).Ranked()
 	for i := range s.Rules {
 		r.Rules = append(r.Rules, s.verdict(i, confidence))
 	}
@@ -74,9 +74,11 @@ func (s *Study) result(e *estimate.Estimate, goal, confidence float64) *Result {
 	for _, lines := range byMode {
 		r.Modes = append(r.Modes, modeOf(lines, s.risk(lines, r, confidence)))
 	}
+	nameModes(r.Modes)
+	r.Remarks = append(r.Remarks, collapses(r.Modes).Strings()...)
 	if goal > 0 && !r.Met && !r.Missed {
 		work, why := s.toDecide(e, r.Budget, confidence)
-		r.WorkToDecide, r.Advice, r.Doubt = work, advice(work, why), largestDoubt(byMode, bad.Value <= r.Budget, confidence)
+		r.WorkToDecide, r.Advice, r.Doubt = work, advice(work, why), largestDoubt(byMode, why, bad.Value <= r.Budget, confidence)
 	}
 	for _, l := range e.Lines {
 		for i := range l.Samples {

@@ -102,14 +102,17 @@ type Cause struct {
 }
 
 // Mode is the part of a risk that hits one class of machines, or a whole Risk that has no such parts.
-// Without Episodes it was not tried, and only the bounds of its BadMinutes mean anything.
+// Without Episodes it was not tried, and only the bounds of its BadMinutes mean anything. If its risk
+// has several modes, its Name tells them apart: "machines: db leader".
 type Mode struct {
 	Risk
+	RiskName string `json:"risk"` // the Name of its row in Result.Risks
 
 	System   string `json:"system,omitempty"`
 	Role     string `json:"role,omitempty"`     // in it, such as "balancer"
 	Rank     string `json:"rank,omitempty"`     // "leader" or "follower"
-	Machines int    `json:"machines,omitempty"` // that have the role
+	Machines int    `json:"machines,omitempty"` // that have the role, among the targets of the risk
+	Sole     bool   `json:"sole,omitempty"`     // no other machine of the system has the role
 	AtOnce   int    `json:"atOnce,omitempty"`   // so many of them fail together, if several do
 
 	Tried   bool    `json:"tried"`

@@ -3,6 +3,7 @@ package present
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"nines/experiments"
 	"nines/experiments/find"
@@ -22,13 +23,13 @@ type Brief struct {
 	Caveats  caveat.List // ranked; neither Headline nor Notes has them
 }
 
-// BriefRow is a loss, a risk or a bottleneck.
+// BriefRow is a loss, a failure mode or a bottleneck.
 type BriefRow struct {
 	Name, Says string
 
 	// At most one of these says what the row is about.
 	Loss   *spof.Loss
-	Cause  year.Cause
+	Mode   *year.Mode
 	System string // of a bottleneck
 }
 
@@ -64,9 +65,15 @@ func YearBrief(y OneYear) Brief {
 	judged, unit := judgedYears([]OneYear{y})
 	r, verdict := judged[0].Result, goalWord(y.Goal, y.Met, y.Missed)
 	pending := y.Interrupted && !y.Missed
-	b := Brief{Gist: yearShare(r, "Between"), Headline: yearFindings([]OneYear{y}, !pending)}
+	alone := []OneYear{y}
+	sentences := yearFindings(alone, !pending)
+	if !pending {
+		sentences = append(sentences, doubtSentences(alone)...)
+	}
+	b := Brief{Gist: yearShare(r, "Between"), Headline: strings.Join(append(sentences, culpritSentences(alone)...), " ")}
+	bad, unseen := totalMinutes(r)
 	if !mostlyUnobserved(r) { // a bound in nines would look worse than the estimate of a worse design
-		b.Gist, b.Facts = ninesOf(r), []string{b.Gist}
+		b.Gist, b.Facts = ninesOf(r), []string{b.Gist, bad + " " + unit + " a year"}
 	}
 	if pending {
 		verdict = "not judged yet"
@@ -77,16 +84,13 @@ func YearBrief(y OneYear) Brief {
 	if y.Losses > 0 {
 		b.Facts = append(b.Facts, "can lose confirmed writes")
 	}
-	for _, risk := range shownRisks(r) {
-		says := minutes(risk.BadMinutes, budgetLeft(r, 0)...) + " " + unit + " a year"
-		if risk.PerYear > 0 {
-			says += "; " + rough(risk.PerYear) + " times a year"
+	for _, row := range yearRows(r) {
+		says := row.downtime(r) + " " + unit + " a year"
+		if row.PerYear > 0 {
+			says += "; " + rough(row.PerYear) + " times a year"
 		}
-		if risk.Name != otherMeetings || risk.BadMinutes.Value > 0 { // outages that overlap cost less than their sum
-			b.Rows = append(b.Rows, BriefRow{Name: risk.Name, Says: says, Cause: risk.Cause})
-		}
+		b.Rows = append(b.Rows, BriefRow{Name: row.Name, Says: says, Mode: &row.Mode})
 	}
-	_, unseen := totalMinutes(r)
 	b.Notes = []string{fmt.Sprintf("What was never seen could add up to %s %s a year.", unseen, unit)}
 	if !y.Interrupted {
 		b.Notes = slices.Concat(b.Notes, rangeNotes(judged[0]), yearNotes(judged[0], judged, unit))

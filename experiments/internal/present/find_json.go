@@ -10,6 +10,7 @@ import (
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/stats"
+	"nines/experiments/year"
 )
 
 // Searched is what find --json prints.
@@ -117,6 +118,7 @@ type detail struct {
 	Failing  *Bounded     `json:"failing,omitempty"` // 1 minus a share, of which nine digits of the share tell little
 	Unseen   stats.Number `json:"unseen,omitempty"`
 	Risk     string       `json:"largestRisk,omitempty"`
+	Mode     *year.Mode   `json:"largestMode,omitempty"`
 	Computed bool         `json:"computed,omitempty"`
 	LongRun  find.Status  `json:"longRun,omitempty"`
 	Why      string       `json:"why,omitempty"`
@@ -147,7 +149,7 @@ func candidateOf(c *find.Candidate, goals []find.Goal) *candidate {
 	one := &candidate{Settings: report.NewCoordinates(c.Settings), Status: c.Status, Why: reason(c), Caveat: c.Caveat, Collapse: c.Collapse, NamedCollapse: c.NamedCollapse, RankedCaveats: c.Caveats}
 	for i, e := range c.Estimates {
 		one.Goals = append(one.Goals, interval{report.InBaseUnit(e.Interval, goals[i].Expression.Unit())})
-		one.Details = append(one.Details, detail{Unseen: stats.Number(e.Unseen), Risk: e.Risk, Computed: e.Computed, LongRun: e.LongRun, Why: e.Why})
+		one.Details = append(one.Details, detail{Unseen: stats.Number(e.Unseen), Risk: e.Risk, Mode: e.Mode, Computed: e.Computed, LongRun: e.LongRun, Why: e.Why})
 		if hasNines(goals[i]) {
 			one.Details[i].Failing = boundedOf(e.Complement())
 		}

@@ -187,7 +187,7 @@ func (d *Searched) restore(c *candidate) *find.Candidate {
 		one.Err = errors.New(c.Why)
 	}
 	for i, more := range c.Details {
-		e := find.Estimate{Interval: inNanoseconds(c.Goals[i].Interval, d.Demands[i].Unit), Unseen: float64(more.Unseen), Risk: more.Risk, Computed: more.Computed, LongRun: more.LongRun, Why: more.Why}
+		e := find.Estimate{Interval: inNanoseconds(c.Goals[i].Interval, d.Demands[i].Unit), Unseen: float64(more.Unseen), Risk: more.Risk, Mode: more.Mode, Computed: more.Computed, LongRun: more.LongRun, Why: more.Why}
 		if f := more.Failing; f != nil {
 			e.Value, e.Low, e.High = withComplementDigits(e.Value, f.Value), withComplementDigits(e.Low, f.High), withComplementDigits(e.High, f.Low)
 		}

@@ -37,7 +37,9 @@ func (p *Page) designs(r *find.Result, cost string, caveats caveat.List) {
 	}
 	shown, places := distinct(r.Goals, r.Candidates)
 	for i, e := range c.Estimates {
-		if e.Risk != "" {
+		if e.Mode != nil {
+			notes = append(notes, fmt.Sprintf("The top cause of downtime with %s is %s.", c, culpritAndHarm(*e.Mode)))
+		} else if e.Risk != "" {
 			notes = append(notes, fmt.Sprintf("The largest risk of %s is %q.", c, e.Risk))
 		}
 		if e.LongRun == find.Met && slices.Contains(places, i) {

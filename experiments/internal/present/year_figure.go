@@ -3,6 +3,7 @@ package present
 import (
 	"fmt"
 	"math"
+	"strings"
 
 	"nines/experiments"
 	"nines/experiments/figures"
@@ -11,7 +12,7 @@ import (
 	"nines/sim/words"
 )
 
-// Figure shows each variant against the budget, and the ranges and risks of the best one.
+// Figure shows each variant against the budget, and the ranges and failure modes of the best one.
 func (y *AllYears) Figure() figures.Drawn {
 	all, unit := judgedYears(y.All())
 	best, file := bestYear(all), experiments.File{Name: y.Scenario}
@@ -19,9 +20,17 @@ func (y *AllYears) Figure() figures.Drawn {
 	if unit != badMinutes {
 		meaning = "In an unfulfilled minute all work fails, is lost or comes too late."
 	}
+	parts, unseen := "failure mode", neverSeen
+	if len(best.Modes) == 0 { // the figure of an earlier release keeps its names
+		parts = "risk"
+	} else if best.OmittedIsCalm {
+		unseen = neverSeenCalm
+	}
+	title := strings.Join(append(yearOpening(y.All()), culpritSentences(y.All())...), " ")
+	caption := strings.Join(append(doubtSentences(y.All()), meaning), " ")
 	f := plots.Budget{
-		Title: yearAnswer(y.All()), Limit: best.Budget, TotalsLabel: unit + " a year", PartsLabel: unit + " a year, by risk",
-		Caption: meaning + " Each panel has its own scale. The dotted bar is an upper bound: it adds what a collapse " +
+		Title: title, Limit: best.Budget, TotalsLabel: unit + " a year", PartsLabel: unit + " a year, by " + parts,
+		Caption: caption + " Each panel has its own scale. A dotted bar is an upper bound. That of the total adds what failures " +
 			"could cost that no episode has shown. Faults at once count only what their meeting adds.",
 		Provenance: plots.Provenance{
 			Method: fmt.Sprintf("%s episodes; 95 %% intervals: %s", words.Grouped(best.Episodes), best.Method),
@@ -48,12 +57,16 @@ func (y *AllYears) Figure() figures.Drawn {
 			}
 		}
 	}
-	f.Bounds = []plots.Row{row(with+neverSeen, year.Estimate{High: best.BadMinutes.High + best.Omitted.BadMinutes})}
-	for _, risk := range shownRisks(best.Result) {
-		if risk.Name == otherMeetings {
-			risk.BadMinutes.Low = math.NaN() // a sum of rows has no interval
+	f.Bounds = []plots.Row{row(with+unseen, year.Estimate{High: best.BadMinutes.High + best.Omitted.BadMinutes})}
+	for _, part := range yearRows(best.Result) {
+		if part.noInterval {
+			part.BadMinutes.Low = math.NaN()
 		}
-		f.Parts = append(f.Parts, row(risk.Name, risk.BadMinutes))
+		if part.Tried {
+			f.Parts = append(f.Parts, row(part.Name, part.BadMinutes))
+		} else {
+			f.PartBounds = append(f.PartBounds, row("not tried: "+part.Name, part.BadMinutes))
+		}
 	}
 	return figures.Drawn{Name: "risks", Figure: f}
 }

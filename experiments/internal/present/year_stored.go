@@ -34,12 +34,18 @@ func (y OneYear) flaw() string {
 	switch {
 	case y.Result == nil || len(y.Risks) == 0 || len(y.Judged().Risks) == 0:
 		return "a year has no risks"
+	case lacksDoubtedMode(y.Result) || lacksDoubtedMode(y.Judged()):
+		return "its doubt is about a mode that it lacks"
 	case y.Availability == year.Estimate{} && y.BadMinutes.Value < year.Minutes/2:
 		return "a year has no availability"
 	case y.Met && (y.Missed || exceeds(y.Result) || exceeds(y.Judged())):
 		return "it calls a goal met, and its numbers do not"
 	}
 	return ""
+}
+
+func lacksDoubtedMode(r *year.Result) bool {
+	return r.Doubt != nil && (r.Doubt.Mode < 0 || r.Doubt.Mode >= len(r.Modes))
 }
 
 func exceeds(r *year.Result) bool {

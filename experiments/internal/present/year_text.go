@@ -16,15 +16,15 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 )
 
-// Names of rows that are no single risk.
+// Names of the row of what no episode has shown.
 const (
 	neverSeen     = "a collapse never seen"
-	otherMeetings = "other faults at once"
+	neverSeenCalm = "rare failures never seen"
 )
 
 // years prints the answer, a line for each variant if there are several, and the year of the best.
 func (p *Page) years(all []OneYear, caveats caveat.List) {
-	p.Heading(p.Wrap(firstParagraph(yearAnswer(all), caveats), p.Style.Width))
+	p.Heading(p.Wrap(yearAnswer(all, caveats...), p.Style.Width))
 	all, unit := judgedYears(all)
 	best := bestYear(all)
 	p.Line("")
@@ -123,41 +123,46 @@ func goalWord(goal float64, met, missed bool) string {
 	return "undecided"
 }
 
-func yearAnswer(all []OneYear) string {
+// yearAnswer is the first paragraph. The advice may also be the remedy of a caveat, and stands there once.
+func yearAnswer(all []OneYear, caveats ...caveat.Caveat) string {
+	sentences := slices.Concat(yearOpening(all), doubtSentences(all), culpritSentences(all))
+	leading, _ := caveat.List(caveats).Split()
+	further := slices.DeleteFunc(leading.Sentences(), func(s string) bool { return slices.Contains(sentences, s) })
+	return strings.Join(append(sentences, further...), " ")
+}
+
+func yearOpening(all []OneYear) []string {
 	if bestYear(all).Interrupted {
-		return interruptedNote + " " + yearFindings(all, true)
+		return slices.Insert(yearFindings(all, true), 0, interruptedNote)
 	}
 	return yearFindings(all, true)
 }
 
-// yearFindings is the answer, with or without the verdict on the goal.
-func yearFindings(all []OneYear, withVerdict bool) string {
+// yearFindings returns the sentences on the estimate, with or without the verdict on the goal.
+func yearFindings(all []OneYear, withVerdict bool) []string {
 	best := bestYear(all)
-	answer := best.shares()
-	if len(all) > 1 {
-		answer += " with " + best.Variant
-	}
-	answer = ruleVerdicts(all) + answer + "."
+	sentences := []string{ruleVerdicts(all) + best.downtimeSoFar() + best.shares() + withVariant(best, all) + "."}
 	if best.Goal > 0 && withVerdict {
 		of := ""
 		if best.YieldOnly && best.differs() {
 			of = " for the answers"
 		}
-		answer += fmt.Sprintf(" The goal of %.10g%%%s is %s.", 100*best.Goal, of, goalVerdicts(all, best.Goal))
+		sentences = append(sentences, fmt.Sprintf("The goal of %.10g%%%s is %s.", 100*best.Goal, of, goalVerdicts(all, best.Goal)))
 	}
-	var deciding []string
-	for _, r := range best.Ranges {
+	if deciding := decidingGuesses(best); deciding != nil {
+		sentences = append(sentences, "That depends on your guess of "+words.List(deciding, "and")+".")
+	}
+	return sentences
+}
+
+// decidingGuesses names the ranges within which the verdict flips.
+func decidingGuesses(y OneYear) (names []string) {
+	for _, r := range y.Ranges {
 		if r.Flip != nil {
-			deciding = words.Once(deciding, rangeName(r))
+			names = words.Once(names, rangeName(r))
 		}
 	}
-	if deciding != nil {
-		return answer + " That depends on your guess of " + words.List(deciding, "and") + "."
-	}
-	if worst := best.Judged().Risks[0]; worst.BadMinutes.Value > 0 && len(all) == 1 && !mostlyUnobserved(best.Judged()) {
-		answer += fmt.Sprintf(" The largest risk is %q.", worst.Name)
-	}
-	return answer
+	return names
 }
 
 // goalVerdicts says which variants meet a goal: "met with a and b, and missed with c".
@@ -180,23 +185,6 @@ func goalVerdicts(all []OneYear, goal float64) string {
 	return strings.Join(parts, ", and ")
 }
 
-// shownRisks returns the rows of the table and the figure. Meetings that hardly matter share one.
-func shownRisks(r *year.Result) (shown []year.Risk) {
-	var times, small float64
-	for _, risk := range r.Risks {
-		switch bad := risk.BadMinutes; {
-		case risk.Meeting && math.Abs(bad.Value) <= r.BadMinutes.Value/100 && bad.High <= r.BadMinutes.High/10:
-			times, small = times+risk.PerYear, small+bad.Value
-		case risk.PerYear > 0 || bad.Value > 0:
-			shown = append(shown, risk)
-		}
-	}
-	if times > 0 {
-		shown = append(shown, year.Risk{Name: otherMeetings, PerYear: times, BadMinutes: year.Estimate{Value: small, Low: small, High: small}})
-	}
-	return shown
-}
-
 func (p *Page) risks(y OneYear, unit string) {
 	r := y.Result
 	of := "of budget"
@@ -205,12 +193,15 @@ func (p *Page) risks(y OneYear, unit string) {
 	}
 	share := func(bad float64) string { return shareOfBudget(r, bad) }
 	rows := []table.Row{{"", "times a year", unit + " a year", of}}
-	for _, risk := range shownRisks(r) {
-		times := ""
-		if risk.PerYear > 0 {
-			times = rough(risk.PerYear)
+	for _, row := range yearRows(r) {
+		var times, part string
+		if row.PerYear > 0 {
+			times = rough(row.PerYear)
 		}
-		rows = append(rows, table.Row{risk.Name, times, minutes(risk.BadMinutes, budgetLeft(r, 0)...), share(risk.BadMinutes.Value)})
+		if row.Tried {
+			part = share(row.BadMinutes.Value)
+		}
+		rows = append(rows, table.Row{row.Name, times, row.downtime(r), part})
 	}
 	bad, omitted := totalMinutes(r)
 	rows = append(rows, table.Row{"all", "", bad, share(r.BadMinutes.Value)})
@@ -219,7 +210,7 @@ func (p *Page) risks(y OneYear, unit string) {
 	}
 	unseen := table.Row{neverSeen, "", "up to " + omitted, ""}
 	if r.OmittedIsCalm {
-		unseen[0] = "rare failures never seen"
+		unseen[0] = neverSeenCalm
 	}
 	if r.Goal > 0 {
 		unseen[3] = share(r.Omitted.BadMinutes)
@@ -299,8 +290,9 @@ func yearNotes(y OneYear, all []OneYear, unit string) (notes []string) {
 			note("The goal would be %s if %s came about %s times a year instead of %s.", other, f.Fault, at, now)
 		}
 	}
-	notes = append(notes, ruleNotes(y)...)
-	if y.Goal > 0 && !y.Met && !y.Missed && !y.Interrupted {
+	notes = slices.Concat(notes, ruleNotes(y), provocationNotes(y.Result))
+	undecided := y.Goal > 0 && !y.Met && !y.Missed && !y.Interrupted
+	if undecided && y.doubted() == nil { // otherwise the first paragraph has the advice
 		note("%s", cmp.Or(y.Advice, "A larger --budget narrows the interval, and lowers what was never seen."))
 	}
 	note("95%% intervals, from %s episodes. More: nines explain risks", words.Grouped(y.Episodes))

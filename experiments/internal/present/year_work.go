@@ -47,6 +47,15 @@ func mostlyUnobserved(r *year.Result) bool {
 	return open && 10*r.BadMinutes.Value <= r.BadMinutes.High
 }
 
+// downtimeSoFar gives the estimate where yearShare has only bounds, with a space after it.
+func (y OneYear) downtimeSoFar() string {
+	r := y.Judged()
+	if len(r.Modes) == 0 || !mostlyUnobserved(r) || r.BadMinutes.Value <= 0 {
+		return ""
+	}
+	return fmt.Sprintf("What was tried costs about %s minutes of downtime a year. ", rough(r.BadMinutes.Value, budgetLeft(r, 0)...))
+}
+
 // yearShare prints an availability. Of a vague one it prints only the bounds, with what was never seen.
 func yearShare(r *year.Result, between string) string {
 	a := r.Availability

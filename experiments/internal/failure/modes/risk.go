@@ -116,6 +116,7 @@ const (
 // Class is the targets of a risk that are alike. A fault that does not go through its targets has one.
 type Class struct {
 	Part
+	Sole bool // its system has no other machine of that role, not even beyond the targets
 	Rank Rank
 
 	// Groups are the turns of the targets, divided so that one stands for its group. With a Rank,

@@ -39,7 +39,7 @@ func Classes(w *experiments.World, machines []*nodes.Node) (all []*modes.Class) 
 		peers := members[p]
 		p.Size = len(peers)
 		leaders := slices.DeleteFunc(slices.Clone(peers), func(n *nodes.Node) bool { return !Leads(n) })
-		c := &modes.Class{Part: p, Leads: len(leaders) > 0 && len(peers) > 1}
+		c := &modes.Class{Part: p, Leads: len(leaders) > 0 && len(peers) > 1, Sole: len(peers) == 1 && isSole(w, peers[0])}
 		for _, group := range judge.Equals(w, p.System, peers) {
 			var own []int64
 			for _, n := range group {
@@ -54,6 +54,13 @@ func Classes(w *experiments.World, machines []*nodes.Node) (all []*modes.Class) 
 		all = append(all, c)
 	}
 	return all
+}
+
+// isSole tells whether no other process of its system has the role of a process.
+func isSole(w *experiments.World, n *nodes.Node) bool {
+	return !slices.ContainsFunc(w.Cluster.All(), func(other *nodes.Node) bool {
+		return other != n && SystemOf(other) == SystemOf(n) && w.RoleOf(other.ID()) == w.RoleOf(n.ID())
+	})
 }
 
 // describe fills in what a risk hits, in a world whose leaders are elected.
@@ -109,7 +116,8 @@ func (s *Stage) classesOf(r *modes.Risk, w *experiments.World) []*modes.Class {
 	case r.Target.Each:
 		return Classes(w, machines)
 	case len(w.System(SystemOf(machines[0])).Members()) == 1:
-		each.Part = Classes(w, machines)[0].Part
+		only := Classes(w, machines)[0]
+		each.Part, each.Sole = only.Part, only.Sole
 	}
 	return []*modes.Class{each}
 }

@@ -5,11 +5,11 @@
 // terminal, so a question tells what it knows on the way. No such answer says "met" or "none": the
 // page can then stop the work at any time, and keep the last one.
 //
-// The first two estimates of a year are those of --budget 400ms and --budget 1s. An import has no
+// The estimates of a year are those of one study, before each of its refinements. An import has no
 // failure rates, so the page offers to add the usual ones.
 //
-// A finding can be played. A loss is played as spof runs it. A risk strikes once, hits the leader
-// if there is one, and is repaired after a minute. A bottleneck is played at the lowest load that
+// A finding can be played. A loss is played as spof runs it. A failure mode strikes once, hits a
+// machine of its class, and is repaired after a minute. A bottleneck is played at the lowest load that
 // missed the goal.
 //
 // # The smallest program
@@ -18,6 +18,6 @@
 //
 // # Glossary
 //
-//   - finding: a loss, a risk or a bottleneck.
+//   - finding: a loss, a failure mode or a bottleneck.
 //   - mark: what a finding says of a system or a zone, for the call graph.
 package inquiry

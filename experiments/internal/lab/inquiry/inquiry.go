@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"nines/experiments"
 	"nines/experiments/decode"
@@ -17,7 +16,6 @@ import (
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/year"
-	"nines/sim"
 	"nines/sim/words"
 )
 
@@ -80,7 +78,7 @@ type asking struct {
 	scenario *experiments.Scenario
 	tell     func(Progress)
 	share    float64
-	plays    map[playedRisk]*Play
+	plays    map[string]*Play // by the name of a failure mode
 
 	products *document.Node // that the text defines itself; may be nil
 }
@@ -118,7 +116,7 @@ func Ask(q Question, reg *experiments.Registry, tell func(Progress)) (Answer, er
 	s := file.Variants[i]
 	return answer(&asking{
 		Question: q, registry: reg, file: file, scenario: s, tell: tell,
-		plays: map[playedRisk]*Play{}, products: doc.Root.Get("products"),
+		plays: map[string]*Play{}, products: doc.Root.Get("products"),
 	})
 }
 
@@ -198,11 +196,8 @@ func (a *asking) spof() (Answer, error) {
 	return answer(r, true), nil
 }
 
-// firstBudgets give estimates long before the default budget has its first one.
-var firstBudgets = []time.Duration{400 * time.Millisecond, time.Second}
-
 func (a *asking) year() (Answer, error) {
-	answer := func(one present.OneYear, flags ...string) Answer {
+	answer := func(one present.OneYear) Answer {
 		tone := Plain
 		if missed, undecided := one.Verdict(); missed {
 			tone = Bad
@@ -211,33 +206,14 @@ func (a *asking) year() (Answer, error) {
 		} else if one.Goal > 0 {
 			tone = Good
 		}
-		return a.answer(present.YearBrief(one), tone, a.command("year", flags...), a.playRisk)
-	}
-	var best int64 // the work behind the estimate that was told last
-	interim := func(one present.OneYear, flags ...string) {
-		if one.Interrupt(); one.Work > best {
-			best = one.Work
-			a.tell(Progress{a.share, new(answer(one, flags...))})
-		}
+		return a.answer(present.YearBrief(one), tone, a.command("year"), a.playRisk)
 	}
 	whole := Year{Options: year.Options{Seed: seed, Workers: workers, Memory: memory}, Budget: YearBudget, Variants: int64(len(a.file.Variants))}
-	var before, needs int64
-	for _, budget := range firstBudgets {
-		first := whole
-		if first.Budget, first.Variants, first.Spend = budget, 1, true; first.Share() < needs || 2*first.Share() > whole.Share() {
-			continue
-		}
-		first.Progress = func(done int64) { a.progress(before+done, before+whole.Share()) }
-		one, err := first.Estimate(a.scenario)
-		if short, ok := errors.AsType[*year.Shortfall](err); ok {
-			needs = short.Needs
-		} else if err == nil { // any other refusal may be one of this budget alone
-			before += one.Work
-			interim(one, append(a.only(), "--budget", sim.FormatDuration(budget))...)
-		}
+	whole.Progress = func(done int64) { a.progress(done, whole.Share()) }
+	whole.Interim = func(one present.OneYear) {
+		one.Interrupt()
+		a.tell(Progress{a.share, new(answer(one))})
 	}
-	whole.Progress = func(done int64) { a.progress(before+done, before+whole.Share()) }
-	whole.Interim = func(one present.OneYear) { interim(one) }
 	one, err := whole.Estimate(a.scenario)
 	if err != nil {
 		return Answer{}, err

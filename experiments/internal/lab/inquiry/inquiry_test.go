@@ -135,7 +135,7 @@ func TestHowManyNines(t *testing.T) {
 	shared := design + "study: {variants: {one: {}, b: {}, c: {}, d: {}, e: {}, f: {}, g: {}, h: {}}}" // the budget is divided
 	interim, whole := ask(t, "year", shared)
 	// The only database is down for one hour in 90 days and an hour: 3.33 nines.
-	if whole.Gist != "3.3 nines" || whole.Tone != inquiry.Good || whole.Command != "nines year design.yaml" || interim[0].Command != "nines year design.yaml --variant one --budget 400ms" {
+	if whole.Gist != "3.3 nines" || whole.Tone != inquiry.Good || whole.Command != "nines year design.yaml" || interim[0].Command != whole.Command {
 		t.Errorf("got %+v, and at first %+v", whole, interim[0])
 	}
 	checkOutage(t, whole.Findings[0])

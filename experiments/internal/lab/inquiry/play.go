@@ -9,6 +9,8 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/find"
+	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/scenarios/yamledit"
 	"nines/experiments/internal/verdicts/spof"
@@ -60,22 +62,16 @@ const (
 // schedule has the keys of a fault that say when it strikes.
 var schedule = []string{"at", "for", "every", "life", "repair", "until", "together", "stagger", "follows", "wait", "chance", "if"}
 
-// playedRisk is a row of a year.
-type playedRisk struct {
-	year.Cause
-	title string
-}
-
 func (a *asking) playRisk(row present.BriefRow) *Play {
-	key := playedRisk{row.Cause, row.Name}
-	if _, known := a.plays[key]; !known {
-		a.plays[key] = a.strike(key)
+	if _, known := a.plays[row.Name]; !known {
+		a.plays[row.Name] = a.strike(row.Mode)
 	}
-	return a.plays[key]
+	return a.plays[row.Name]
 }
 
 // strike returns the design in which the faults of a row of its year strike, and no others that strike once.
-func (a *asking) strike(risk playedRisk) *Play {
+func (a *asking) strike(mode *year.Mode) *Play {
+	risk := mode.Cause
 	design, err := decode.Design(a.file, a.Variant, nil, nil, a.registry)
 	if err != nil || a.scenario.Fault(risk.Fault) == nil {
 		return nil
@@ -90,7 +86,7 @@ func (a *asking) strike(risk playedRisk) *Play {
 				once = yamledit.With(once, []string{key}, nil)
 			}
 			if f.Target.Each || f.Target.Rolling {
-				once = yamledit.With(once, []string{f.Kind.Name}, document.NewText(a.victims(f.Target.Groups[0].String(), risk.Twice)))
+				once = yamledit.With(once, []string{f.Kind.Name}, document.NewText(a.victims(&f, mode)))
 			}
 			once = yamledit.With(once, []string{"at"}, document.NewText(sim.FormatDuration(riskAt)))
 			tree = yamledit.With(tree, path, yamledit.With(once, []string{"for"}, document.NewText(sim.FormatDuration(riskLength))))
@@ -98,25 +94,38 @@ func (a *asking) strike(risk playedRisk) *Play {
 			tree = yamledit.With(tree, append(path, "for"), document.NewText("0s")) // others may name it
 		}
 	}
-	play := a.play(tree, fmt.Sprintf("One minute of %q", risk.title), riskAt)
+	play := a.play(tree, fmt.Sprintf("One minute of %q", mode.Name), riskAt)
 	if _, err := decode.File(a.Name, []byte(play.Text), nil, a.registry); err != nil {
 		return nil
 	}
 	return play
 }
 
-// victims chooses among the machines of a selector. Of a single failure, that of a leader costs most.
-func (a *asking) victims(among string, two bool) string {
-	if two {
-		return "random(2, " + among + ")"
+// victims chooses the machines of a mode among the targets of a fault. Where the mode does not
+// say which, the failure of a leader costs most.
+func (a *asking) victims(f *experiments.Fault, mode *year.Mode) string {
+	among, rank := f.Target.Groups[0].String(), modes.Leader
+	if isPartOfRisk := mode.Name != mode.RiskName && mode.System != ""; isPartOfRisk && f.Name == mode.Cause.Fault {
+		among, rank = mode.Part(), modes.Rank(mode.Rank)
 	}
-	if a.scenario.System(among) != nil {
+	if mode.Cause.Twice {
+		return fmt.Sprintf("random(%d, %s)", max(2, mode.AtOnce), among)
+	}
+	system := among
+	if among == mode.Part() {
+		system = mode.System
+	}
+	if rank != "" && a.scenario.System(system) != nil {
 		w := a.scenario.Start(sim.Options{Seed: seed})
 		defer w.Engine.Close()
 		_ = w.Engine.Run(sim.Time(riskAt)) // a run that fails has no leader
-		for _, id := range w.System(among).Members() {
-			if leader, ok := w.Cluster.Node(id).Protocol().(experiments.Leader); ok && leader.Leader() {
-				return among + ".leader"
+		for _, id := range w.System(system).Members() {
+			switch n := w.Cluster.Node(id); {
+			case among != system && w.RoleOf(id) != mode.Role:
+			case rank == modes.Leader && trial.Leads(n) && among == system:
+				return system + ".leader"
+			case trial.Leads(n) == (rank == modes.Leader): // no selector says that
+				return n.Name()
 			}
 		}
 	}

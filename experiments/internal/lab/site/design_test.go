@@ -124,11 +124,12 @@ func (d *designer) compareShops(whole bool) (file string) {
 	if d.wait(`$(".year li:first-child b") && text(".year li:last-child b").includes("3.3")`); whole {
 		d.finish("year")
 		d.wait(`text(".year li:first-child .good").startsWith("5.")`)
+		d.checkCommand("year", file)
 	} else {
 		d.use(".year .stop")
 		d.wait(`$(".year .stop").hidden && $(".year li:first-child .open")`)
 	}
-	if d.checkCommand("year", file); d.actions > 20 {
+	if d.actions > 20 {
 		d.Errorf("that took %d actions", d.actions)
 	}
 	return file

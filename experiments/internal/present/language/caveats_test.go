@@ -18,6 +18,7 @@ var quoting = []caveat.Code{
 var sampleValues = map[caveat.Code][]string{
 	caveat.Unreached:      {"load"},
 	caveat.DataLoss:       {"The design", "about 3"},
+	caveat.CanCollapse:    {`during "wear"`},
 	caveat.Unfinished:     {"10s", "most requests still fail"},
 	caveat.Unstruck:       {"", "nines year"},
 	caveat.TooFewRequests: {"100 requests", "nines year"},

@@ -26,6 +26,11 @@ var major = []entry{
 	},
 	{code: Unfulfilled, direction: Optimistic, text: "{1}"},
 	{code: DataLoss, direction: Optimistic, text: "{1} loses acknowledged data {2} times a year."},
+	{
+		code: CanCollapse, direction: Optimistic,
+		text:   "The design can collapse {1}: it did not recover from a stall of {few}.",
+		remedy: "Add capacity, or let the overload end by itself: a short queue, cancel, or a budget of retries.",
+	},
 	{code: GuessedCapacity, text: "This is only a guess, because the capacity is guessed: {few}."},
 	{
 		code: Unfinished, direction: Optimistic,

@@ -9,6 +9,7 @@ const (
 	MissingCall      Code = "missing-call"
 	Unfulfilled      Code = "unfulfilled-work"
 	DataLoss         Code = "data-loss"
+	CanCollapse      Code = "can-collapse"
 	GuessedCapacity  Code = "guessed-capacity"
 	Unfinished       Code = "unfinished-run"
 	ScarceStock      Code = "scarce-stock"

@@ -1,0 +1,182 @@
+package present
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+
+	"nines/experiments/internal/failure/modes"
+	"nines/experiments/year"
+	"nines/sim/words"
+)
+
+// culprit names the risk of a mode, and the machines that it hits if they are known.
+func culprit(m year.Mode) string {
+	which := "one of its machines"
+	switch {
+	case isCalm(m):
+		return "the time without any fault"
+	case m.System == "":
+		return strconv.Quote(m.RiskName)
+	case m.Sole:
+		which = "its only machine"
+	case m.AtOnce > 1:
+		which = fmt.Sprintf("%d of its machines", m.AtOnce)
+	case m.Rank == string(modes.Leader):
+		which = "its leader"
+	case m.Rank == string(modes.Follower):
+		which = "a follower"
+	}
+	return fmt.Sprintf("%q on %s, %s", m.RiskName, m.Part(), which)
+}
+
+// culpritAndHarm adds how often, how long and how badly. The factors that it prints give about the
+// mode's downtime. So a failover, whose harm ends long before the repair, has its cost instead.
+func culpritAndHarm(m year.Mode) string {
+	const (
+		mismatchMax = 0.25  // of the downtime
+		nearlyAll   = 0.995 // would be printed as 100%
+	)
+	if m.PerYear == 0 {
+		return culprit(m)
+	}
+	often := fmt.Sprintf("%s: %s times a year", culprit(m), roughPlain(m.PerYear))
+	if roughValue(m.PerYear) == 1 {
+		often = culprit(m) + ": once a year"
+	}
+	switch each := 60 * m.BadMinutes.Value / m.PerYear; {
+	case math.Abs(float64(m.Seconds*m.Failing)-each) > mismatchMax*each:
+		return fmt.Sprintf("%s, with %s of downtime each time", often, roughTime(each))
+	case m.Failing >= nearlyAll:
+		return fmt.Sprintf("%s, for %s, all requests", often, roughTime(m.Seconds))
+	}
+	return fmt.Sprintf("%s, for %s, %s%% of the requests", often, roughTime(m.Seconds), roughPlain(100*m.Failing))
+}
+
+// roughPlain is rough for a sentence: 2 instead of 2.0.
+func roughPlain(x float64) string {
+	const decimalsMax = 5 // beyond these, rough has an exponent and no such zero
+	d := decimals(x)
+	for d > 0 && d <= decimalsMax && math.Mod(math.Round(x*math.Pow10(d)), 10) == 0 {
+		d--
+	}
+	return fixed(x, d)
+}
+
+// roughTime prints seconds in the largest unit of which they are about one or more.
+func roughTime(seconds float64) string {
+	const nearlyOne = 0.99
+	units := []struct {
+		name    string
+		seconds float64
+	}{{"d", 86400}, {"h", 3600}, {"min", 60}, {"s", 1}}
+	for _, unit := range units {
+		if seconds >= nearlyOne*unit.seconds {
+			return roughPlain(seconds/unit.seconds) + " " + unit.name
+		}
+	}
+	return roughPlain(1000*seconds) + " ms"
+}
+
+// withVariant is " with NAME" if there are several.
+func withVariant(y OneYear, all []OneYear) string {
+	if len(all) == 1 {
+		return ""
+	}
+	return " with " + y.Variant
+}
+
+// culpritSentences returns one on the costliest mode of the best variant, or none if that is not known.
+func culpritSentences(all []OneYear) []string {
+	y := bestYear(all)
+	r := y.Judged()
+	switch {
+	case mostlyUnobserved(r):
+	case len(r.Modes) > 0 && r.Modes[0].BadMinutes.Value > 0:
+		return []string{fmt.Sprintf("The top cause of downtime%s is %s.", withVariant(y, all), culpritAndHarm(r.Modes[0]))}
+	case len(all) == 1 && r.Risks[0].BadMinutes.Value > 0 && decidingGuesses(y) == nil: // of a folder without modes
+		return []string{fmt.Sprintf("The largest risk is %q.", r.Risks[0].Name)}
+	}
+	return nil
+}
+
+// doubted returns the result whose Doubt keeps the goal undecided, or nil. That may be the yield
+// although the fulfilled work is judged, because the goal needs both.
+func (y OneYear) doubted() *year.Result {
+	for _, r := range []*year.Result{y.Judged(), y.Result, y.answers} {
+		if r != nil && r.Doubt != nil && !y.Met && !y.Missed {
+			return r
+		}
+	}
+	return nil
+}
+
+// doubtSentences say why the best undecided variant is so, and what would decide it.
+func doubtSentences(all []OneYear) []string {
+	open := slices.DeleteFunc(slices.Clone(all), func(y OneYear) bool { return y.doubted() == nil })
+	if len(open) == 0 {
+		return nil
+	}
+	y := bestYear(open)
+	r, moves := y.doubted(), "add"
+	if r.BadMinutes.Value > r.Budget {
+		moves = "take away"
+	}
+	m := r.Modes[r.Doubt.Mode]
+	doubt := fmt.Sprintf("The largest doubt%s is %s: %s, which could %s %s minutes a year.",
+		withVariant(y, all), culprit(m), whyDoubted(r.Doubt, m), moves, rough(r.Doubt.Minutes))
+	if y.Interrupted || y.Advice == "" {
+		return []string{doubt}
+	}
+	return []string{doubt, y.Advice}
+}
+
+func whyDoubted(d *year.Doubt, m year.Mode) string {
+	switch {
+	case !m.Tried:
+		return "it was not tried"
+	case d.Kind == year.NotTried:
+		return "some of its targets or longer repairs were not tried"
+	case d.Kind == year.NotSimulated:
+		return "the simulation leaves out " + d.What
+	case d.Kind == year.NotProvoked:
+		return "it was not tested for a collapse"
+	case d.Kind == year.NeverSeen:
+		return "its episodes may have missed a rare failure or collapse"
+	}
+	return "it has had only " + words.Grouped(m.Episodes) + words.Agree(m.Episodes, " episode", " episodes")
+}
+
+// provocationNotes say what was done to provoke a collapse, and so what "met" assumes.
+func provocationNotes(r *year.Result) []string {
+	const namesMax = 3
+	var systems []string
+	var provoked, collapsed int
+	for _, m := range r.Modes {
+		for _, system := range m.Stalled {
+			systems = words.Once(systems, system)
+		}
+		if len(m.Stalled) > 0 {
+			provoked++
+		}
+		if m.Collapses != "" {
+			collapsed++
+		}
+	}
+	switch {
+	case len(r.Modes) == 0:
+		return nil
+	case provoked == 0:
+		return []string{"No system was stalled to test for a collapse."}
+	}
+	outcome := "no collapse in"
+	if collapsed > 0 {
+		outcome = fmt.Sprintf("a collapse in %d of", collapsed)
+	}
+	note := fmt.Sprintf("Stalling %s caused %s %s tested.", some(systems, namesMax), outcome, words.Count(provoked, "mode"))
+	if r.Met && collapsed < provoked {
+		note += ` "Met" assumes that what recovers from a stall does not collapse by itself.`
+	}
+	return []string{note}
+}

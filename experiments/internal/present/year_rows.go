@@ -1,0 +1,148 @@
+package present
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+
+	"nines/experiments/year"
+)
+
+// A table names each mode with a major share of the downtime. It names lesser ones only up to
+// namedUsually, with which an answer fits a screen of 24 lines.
+const (
+	namedUsually = 4
+	majorShare   = 0.1
+	minorShare   = 0.01
+)
+
+// yearRow is a row of the table, the figure and the designer: a mode, or the sum of several.
+type yearRow struct {
+	year.Mode
+	noInterval bool
+}
+
+// yearRows returns first what was tried, the most costly first, and then what was not.
+func yearRows(r *year.Result) (rows []yearRow) {
+	if len(r.Modes) == 0 {
+		return storedRows(r)
+	}
+	named := namedModes(r)
+	for _, tried := range []bool{true, false} {
+		var others []year.Mode
+		for i, m := range r.Modes {
+			isFlawlessCalm := isCalm(m) && m.BadMinutes.High == 0
+			switch {
+			case m.Tried != tried || isFlawlessCalm:
+			case slices.Contains(named, i):
+				rows = append(rows, yearRow{Mode: m})
+			default:
+				others = append(others, m)
+			}
+		}
+		if others != nil {
+			rows = append(rows, yearRow{Mode: folded(others, r)})
+		}
+	}
+	for i := range rows {
+		rows[i].BadMinutes = withoutTinySavings(rows[i].BadMinutes, r)
+	}
+	return rows
+}
+
+// isCalm tells whether a mode is the time without any fault.
+func isCalm(m year.Mode) bool { return m.PerYear == 0 && !m.Meeting && m.Cause == year.Cause{} }
+
+// namedModes returns the places of the modes that get a row of their own.
+func namedModes(r *year.Result) (named []int) {
+	var lesser []int
+	for i, m := range r.Modes {
+		isDoubt := r.Doubt != nil && r.Doubt.Mode == i
+		isMajor := math.Abs(m.BadMinutes.Value) > majorShare*r.BadMinutes.Value
+		switch {
+		case isDoubt || isMajor || i == 0 && m.BadMinutes.Value > 0:
+			named = append(named, i)
+		case !isMinorMeeting(m.Risk, r) && (!isCalm(m) || m.BadMinutes.High > 0):
+			lesser = append(lesser, i)
+		}
+	}
+	// A wide interval matters as far as it could use up the budget.
+	weight := func(i int) float64 {
+		bad := r.Modes[i].BadMinutes
+		return math.Abs(bad.Value)/cmp.Or(r.BadMinutes.Value, 1) + bad.High/cmp.Or(max(r.BadMinutes.High, r.Budget), 1)
+	}
+	slices.SortStableFunc(lesser, func(a, b int) int { return cmp.Compare(weight(b), weight(a)) })
+	room := max(0, namedUsually-len(named))
+	if len(lesser) > room+1 { // there will be a row of others anyway
+		lesser = slices.DeleteFunc(lesser, func(i int) bool { return weight(i) < majorShare })
+	}
+	return append(named, lesser[:min(room, len(lesser))]...)
+}
+
+func isMinorMeeting(risk year.Risk, of *year.Result) bool {
+	bad, all := risk.BadMinutes, of.BadMinutes
+	return risk.Meeting && math.Abs(bad.Value) <= minorShare*all.Value && bad.High <= majorShare*all.High
+}
+
+// folded adds up modes of which all or none were tried. Adding their bounds errs on the wide side.
+func folded(some []year.Mode, of *year.Result) year.Mode {
+	if len(some) == 1 {
+		return some[0]
+	}
+	sum := year.Mode{Tried: some[0].Tried}
+	bad, onlyMeetings := &sum.BadMinutes, true
+	for _, m := range some {
+		sum.PerYear += m.PerYear
+		bad.Value += m.BadMinutes.Value
+		bad.Low += m.BadMinutes.Low
+		bad.High += m.BadMinutes.High
+		onlyMeetings = onlyMeetings && m.Meeting
+	}
+	bad.High = max(bad.Value, min(bad.High, of.BadMinutes.High))
+	switch { // the two sums of a table never have the same name
+	case sum.Tried:
+		sum.Name = fmt.Sprintf("%d other modes", len(some))
+	case onlyMeetings:
+		sum.Name = fmt.Sprintf("%d modes of faults at once", len(some))
+	default:
+		sum.Name = fmt.Sprintf("%d more modes", len(some))
+	}
+	return sum
+}
+
+// withoutTinySavings shows negative minutes as 0, unless outages overlap so often that the rows
+// would visibly not add up without them.
+func withoutTinySavings(e year.Estimate, of *year.Result) year.Estimate {
+	const visibleMin = 0.5 // minutes
+	if e.Value < -max(minorShare*of.BadMinutes.Value, visibleMin) {
+		return e
+	}
+	return year.Estimate{Value: max(0, e.Value), Low: max(0, e.Low), High: max(0, e.High)}
+}
+
+// storedRows returns the rows that 1.0.0 and earlier releases showed. Their folders have only risks.
+func storedRows(r *year.Result) (rows []yearRow) {
+	var times, small float64
+	for _, risk := range r.Risks {
+		switch {
+		case isMinorMeeting(risk, r):
+			times, small = times+risk.PerYear, small+risk.BadMinutes.Value
+		case risk.PerYear > 0 || risk.BadMinutes.Value > 0:
+			rows = append(rows, yearRow{Mode: year.Mode{Risk: risk, Tried: true}})
+		}
+	}
+	if times > 0 {
+		sum := year.Risk{Name: "other faults at once", PerYear: times, BadMinutes: year.Estimate{Value: small, Low: small, High: small}}
+		rows = append(rows, yearRow{Mode: year.Mode{Risk: sum, Tried: true}, noInterval: true})
+	}
+	return rows
+}
+
+// downtime prints the minutes of a row.
+func (row yearRow) downtime(of *year.Result) string {
+	if !row.Tried {
+		return "not tried, up to " + rough(row.BadMinutes.High, budgetLeft(of, 0)...)
+	}
+	return minutes(row.BadMinutes, budgetLeft(of, 0)...)
+}
