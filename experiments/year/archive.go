@@ -3,6 +3,7 @@ package year
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"nines/experiments/internal/failure/estimate"
 	"nines/experiments/internal/failure/plan"
@@ -16,7 +17,8 @@ import (
 type archive struct {
 	shared   bool                      // otherwise it only numbers the samples
 	numbered map[string]int            // samples, by the ID of their mode
-	samples  map[lawOf][]uint64        // their worlds, in the order in which they were drawn
+	samples  map[lawOf][]worldOf       // their worlds, in the order in which they were drawn
+	anyLaw   map[lawOf][]worldOf       // the longest of these lists for each mode and group
 	stresses map[uint64][]trial.Stress // by the world of their model
 	latest   map[worldOf]trial.Trial
 }
@@ -30,32 +32,44 @@ type lawOf struct {
 // worldOf names a trial, whatever its effort.
 type worldOf struct {
 	replication uint64
+	lasts       time.Duration // its first fault
 	stressed    bool
 	stress      trial.Stress
 }
 
 func newArchive(shared bool) *archive {
-	return &archive{shared, make(map[string]int), make(map[lawOf][]uint64), make(map[uint64][]trial.Stress), make(map[worldOf]trial.Trial)}
+	return &archive{shared, make(map[string]int), make(map[lawOf][]worldOf), make(map[lawOf][]worldOf), make(map[uint64][]trial.Stress), make(map[worldOf]trial.Trial)}
 }
 
 func (j *job) law() lawOf { return lawOf{j.Row.ID(), j.Law(), j.Group} }
 
 func world(s *trial.Spec) worldOf {
-	return worldOf{s.Replication, s.Stress != nil, *cmp.Or(s.Stress, new(trial.Stress))}
+	w := worldOf{replication: s.Replication, stressed: s.Stress != nil, stress: *cmp.Or(s.Stress, new(trial.Stress))}
+	if len(s.Incidents) > 0 {
+		w.lasts = s.Incidents[0].Blows[0].For
+	}
+	return w
 }
 
-// substitute gives a new sample the next trial of its law that the point has not taken.
+// substitute gives a new sample the next trial of its law that the point has not taken. If there is
+// none, that of another law may do with the sample's length. A world has the same place in the
+// lists of all laws, so none has it twice.
 func (a *archive) substitute(j *job, taken map[lawOf]int) bool {
 	if !a.shared {
 		return false
 	}
 	law := j.law()
-	if taken[law] >= len(a.samples[law]) {
-		return false
+	next := taken[law]
+	if taken[law]++; next < len(a.samples[law]) {
+		j.Trial = a.latest[a.samples[law][next]]
+		return true
 	}
-	j.Trial = a.latest[worldOf{replication: a.samples[law][taken[law]]}]
-	taken[law]++
-	return true
+	if others := a.anyLaw[lawOf{mode: law.mode, group: law.group}]; j.Row.Class != nil && next < len(others) {
+		if t, ok := a.latest[others[next]].Lengthened(j.Draft); ok {
+			j.Trial, j.lengthened = t, true
+		}
+	}
+	return j.lengthened
 }
 
 // recall completes a trial that has been made with at least its effort.
@@ -68,16 +82,21 @@ func (a *archive) recall(t *trial.Trial) bool {
 }
 
 func (a *archive) store(j *job) {
-	if j.Action == plan.Sample {
+	if j.Action == plan.Sample && !j.lengthened {
 		a.numbered[j.Row.ID()] = j.number + 1
 	}
 	if !a.shared || j.Action == plan.Repeat && j.TooLarge() {
 		return
 	}
-	if a.latest[world(&j.Spec)] = j.Trial; j.Action == plan.Sample {
-		a.samples[j.law()] = append(a.samples[j.law()], j.Replication)
-	} else if j.Action == plan.Stress {
+	a.latest[world(&j.Spec)] = j.Trial
+	switch law := j.law(); j.Action {
+	case plan.Stress:
 		a.stresses[j.Replication] = append(a.stresses[j.Replication], j.Step.Stress)
+	case plan.Sample:
+		a.samples[law] = append(a.samples[law], world(&j.Spec))
+		if all := (lawOf{mode: law.mode, group: law.group}); len(a.samples[law]) > len(a.anyLaw[all]) {
+			a.anyLaw[all] = a.samples[law]
+		}
 	}
 }
 

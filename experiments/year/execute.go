@@ -18,10 +18,11 @@ import (
 type job struct {
 	plan.Step
 	trial.Trial
-	number   int  // of a new sample, among those of its mode
-	archived bool // another point has paid for it
-	over     bool
-	err      error
+	number     int  // of a new sample, among those of its mode
+	archived   bool // another point has paid for it
+	lengthened bool // with another repair time
+	over       bool
+	err        error
 }
 
 // jobsOf gives the steps their incidents and worlds.
@@ -111,8 +112,10 @@ func (s *Study) keep(j *job) {
 	if j.Step.Keep(j.Trial); j.Action == plan.Sample && s.trials.shared {
 		s.taken[j.law()]++
 	}
-	if !j.archived {
+	if !j.archived || j.lengthened {
 		s.trials.store(j)
+	}
+	if !j.archived {
 		s.done.Add(j.Events)
 	}
 }

@@ -133,29 +133,31 @@ func nearly(limit int64) int64 { return limit - limit/20 }
 func (s *Study) Conclude(interim func()) (err error) {
 	budget := s.Options.Work
 	// A part of a second costs nobody anything, and gives a small system a far better estimate.
-	next := max(s.Work(), min(budget, WorkMin))
-	for looks := plan.Looks; looks > 0 && err == nil; looks-- {
+	nextLook, looks := min(budget, WorkMin), plan.Looks
+	for s.Work() < nearly(budget) && err == nil {
+		if e, goal := s.attainable(); s.Work() >= nextLook && goal.Ready(e) {
+			if goal.Decided(e) {
+				break
+			}
+			// The looks that are left divide the rest of the budget in equal ratios.
+			ratio := dist.Exp(dist.Log(float64(budget)/float64(s.Work())) / float64(looks))
+			nextLook, looks = dist.Saturate(ratio*float64(s.Work())), looks-1
+		}
 		if interim != nil {
 			interim()
 		}
-		if err = s.Refine(next); s.Work() >= nearly(budget) || s.concluded() {
-			break
-		}
-		// The looks that are left divide the rest of the budget in equal ratios.
-		const ratioMin = 1.1
-		ratio := dist.Exp(dist.Log(float64(budget)/float64(s.Work())) / float64(max(1, looks-1)))
-		next = min(budget, dist.Saturate(max(ratio, ratioMin)*float64(s.Work())))
+		err = s.round(s.goal(), s.Work()/roundsPerDoubling, budget)
 	}
 	return err
 }
 
-// concluded tells whether further work would change no verdict, and is not needed for the estimate.
-func (s *Study) concluded() bool {
+// attainable is focus without the verdict and the doubt that no budget can settle.
+func (s *Study) attainable() (*estimate.Estimate, plan.Goal) {
 	e, goal := s.focus(s.goal())
 	if d := e.Unknown; d.Wants >= trial.Never && d.More > goal.Allowed && e.Minutes < goal.Allowed {
-		e.Unknown, goal.Allowed = trial.Doubt{}, 0 // no budget decides it
+		e.Unknown, goal.Allowed = trial.Doubt{}, 0
 	}
-	return goal.Reached(e)
+	return e, goal
 }
 
 // round does about so much of the work that matters most, and begins none beyond a limit. It

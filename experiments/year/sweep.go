@@ -107,7 +107,7 @@ func (w *sweep) run(scenarios []*experiments.Scenario, spend bool) error {
 	// A curve needs narrow intervals first, because a verdict near the goal could take all of the
 	// work. Far within the goal and within four nines, the width matters less.
 	const precision, fourNines, width = 0.14, 0.9999, 0.05
-	curve := plan.Goal{Precision: precision, Width: float64(width * allowed(max(w.Goal, fourNines)))}
+	curve := plan.Goal{Thorough: true, Precision: precision, Width: float64(width * allowed(max(w.Goal, fourNines)))}
 	verdict := curve
 	verdict.Allowed = allowed(w.Goal)
 	err := w.refine(w.Work/3*2, curve, false)
@@ -181,7 +181,7 @@ func (s *Study) isDone(goal plan.Goal) bool {
 	if work, _ := s.toDecide(e, goal.Allowed, plan.Safe); work == 0 || work/beyond > s.Options.Work {
 		goal.Allowed = 0
 	}
-	return goal.Reached(e)
+	return goal.Ready(e) && goal.Decided(e)
 }
 
 // shareAll gives each point the trials that others have made since, which cost it nothing.

@@ -246,7 +246,7 @@ func TestAHarmlessRiskCostsNothing(t *testing.T) {
 		rows := 0
 		for _, r := range studied(t, s, 1, 0).Result(0.95).Risks {
 			if strings.Contains(r.Name, "idle") {
-				if rows++; math.Abs(r.BadMinutes.Low)+math.Abs(r.BadMinutes.High) > 1e-9 {
+				if rows++; math.Abs(r.BadMinutes.Low)+math.Abs(r.BadMinutes.Value) > 1e-9 {
 					t.Errorf("with %s errors: %+v", errors, r)
 				}
 			}
@@ -321,12 +321,21 @@ func TestPlansHaveAPhase(t *testing.T) {
 	}
 }
 
+// The fault does no harm. But with retries a stall makes the server collapse, so some incident still might.
 func TestWhatWasNeverSeenKeepsTheGoalOpen(t *testing.T) {
-	s := scenario(t, single, "faults.wear={life: exponential(1d), repair: 1s}")
-	for rescue, met := range map[time.Duration]bool{time.Hour: false, time.Minute: true} {
-		study, _ := year.New(s, year.Options{Goal: 0.9995, Rescue: rescue})
-		if r := study.Result(0.95); r.Met != met || r.Missed {
-			t.Errorf("%v: %+v", rescue, r)
+	for _, c := range []struct {
+		retries string
+		rescue  time.Duration
+		met     bool
+	}{{"4", 10 * time.Hour, false}, {"4", time.Second, true}, {"0", 10 * time.Hour, true}} {
+		s := scenario(t, single, "systems={web: {service: 100ms}, idle: {kind: service}}", "faults.wear={crash: idle, life: exponential(1d), repair: 1s}",
+			"load.users={arrivals: constant, timeout: 500ms, deadline: 3s, retry: {backoff: none, times: "+c.retries+"}}")
+		study, err := year.New(s, year.Options{Goal: 0.998, Rescue: c.rescue})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r := study.Result(0.95); r.Met != c.met || r.Missed {
+			t.Errorf("%+v: %+v and %v omitted", c, r.BadMinutes, r.Omitted)
 		}
 	}
 }

@@ -29,6 +29,9 @@ func (r *Row) catchUps() (c catchUps) {
 	largest := c.deepest[0].Filled
 	c.deepest = slices.DeleteFunc(c.deepest[:min(len(c.deepest), deepestMax)], func(b trial.Backlog) bool { return 2*b.Filled < largest })
 	c.seen, c.most = float64(delayed)/float64(max(1, sent)), stats.Round(stats.AtMost(delayed, sent, stats.Confidence))
+	if sent < int64(len(r.Samples)) { // further samples would hardly bring any
+		c.seen = c.most
+	}
 	return c
 }
 

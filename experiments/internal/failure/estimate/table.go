@@ -26,6 +26,7 @@ type Row struct {
 	*modes.Mode
 	Samples  []Sample
 	Stresses []trial.Trial // worst cases, which give bounds and no estimate
+	Patience int64         // with which a repeated sample has seen all
 }
 
 // Sample is a trial of a randomly drawn incident.

@@ -98,6 +98,9 @@ func (t *Table) boundCollapses(l *Line) {
 		l.Unprovoked = rescue
 	default:
 		doubted := oneIf(count < l.ProvocationsNeeded()) * UnseenIn(float64(count))
+		if outage := l.Class != nil && l.Share >= whole; outage && count == 0 { // there is nothing to provoke
+			doubted, own.Outcome = 0, trial.Recovers
+		}
 		if l.LeastLoad() == trial.Thin {
 			unwatched := min(l.lasting()+l.mean(func(p *point) float64 { return p.Thinned }), l.Often.Exposure)
 			l.Unprovoked = float64(doubted * l.minutes(max(0, unwatched-math.Abs(l.fit.mean))))

@@ -78,3 +78,16 @@ func exposure(all []Incident) float64 {
 	}
 	return until - last.From
 }
+
+// hitsTwice tells whether some incidents may hit a store more than once.
+func hitsTwice(all []Incident) bool {
+	var hit uint64
+	for i := range all {
+		stores := all[i].stores()
+		if hit&stores != 0 || stores != 0 && len(all[i].Blows) > 1 {
+			return true
+		}
+		hit |= stores
+	}
+	return false
+}

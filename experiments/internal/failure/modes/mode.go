@@ -89,8 +89,8 @@ func (m *Mode) byArithmetic(f *Frequency) {
 	}
 }
 
-// Ways returns about in how many ways chance can choose the targets of an incident, and how many
-// of these differ in the parts that they hit.
+// Ways returns about in how many ways chance can choose the targets of an incident, apart from those
+// that are alike, and how many of these differ in the parts that they hit.
 func (m *Mode) Ways() (targets, parts float64) {
 	targets, parts = 1, 1
 	hit := make(map[*Risk]float64)
@@ -103,22 +103,35 @@ func (m *Mode) Ways() (targets, parts float64) {
 			case b.Fault != r.Fault:
 			case draws:
 				targets *= r.Choices
-			case m.Class != nil:
-			case r.Parts != nil && r.Parts[b.Turn] == m.part:
-				targets *= max(1, float64(m.part.Size)-hit[r]) / (hit[r] + 1)
-			case r.Target.Each:
-				if targets *= max(1, float64(r.Turns)-hit[r]) / (hit[r] + 1); r.Parts != nil {
-					parts *= float64(len(r.Classes))
-				}
+			case m.Class == nil && r.Target.Each:
+				machines, groups, classes := r.count(m.part, r.Parts != nil && r.Parts[b.Turn] == m.part)
+				targets, parts = targets*min(groups, max(1, machines-hit[r])/(hit[r]+1)), parts*classes
+				hit[r]++
 			}
-			hit[r]++
 		}
 	}
-	if risks := float64(len(m.table.Risks)); m.Many {
+	if risks := float64(len(m.table.Risks)); m.Many && m.repeats < m.size()+m.table.calendar.width-1 { // any risk may be among them
 		targets, parts = targets*risks*risks, parts*risks*risks
 	}
 	return max(1, targets), parts
 }
+
+// count counts the targets of a risk, their groups and their parts: all, or only those of one part.
+func (r *Risk) count(part Part, only bool) (targets, groups, parts float64) {
+	for _, c := range r.Classes {
+		if only && c.Part != part {
+			continue
+		}
+		if targets, groups = targets+float64(c.Targets()), groups+float64(len(c.Groups)); c.Rank != Follower {
+			parts++
+		}
+	}
+	return targets, groups, parts
+}
+
+// HitsTwice tells whether its incidents hit a system more than once, so that they may well take more
+// than that can spare.
+func (m *Mode) HitsTwice() bool { return m.inPart > 0 || 2*m.dependent > m.count }
 
 // unknownChoices stands for those of a follower: one machine of a usual group.
 const unknownChoices = 5

@@ -8,6 +8,7 @@ import (
 // stratum counts the incidents of one sort, and keeps a random choice of them for trials.
 type stratum struct {
 	count, lengths, squares, exposures float64 // sums over all incidents
+	dependent                          float64 // those that hit a store more than once
 
 	example Draft   // the first one
 	waiting []Draft // trim puts them in the order of their lots
@@ -22,6 +23,9 @@ const waitingMax = 512
 func (s *stratum) offer(incidents []Incident, length, exposure float64) {
 	s.count, s.exposures = s.count+1, s.exposures+exposure
 	s.lengths, s.squares = s.lengths+length, s.squares+float64(length*length)
+	if hitsTwice(incidents) {
+		s.dependent++
+	}
 	if incidents[len(incidents)-1].lot >= s.cut && len(s.waiting) >= waitingMax {
 		return
 	}

@@ -15,21 +15,22 @@ type Goal struct {
 	// if the interval is no wider than Width.
 	Precision, Width float64
 
+	Thorough  bool // even a tiny downtime is wanted to within a small factor, as for a curve of nines
 	EachTrial bool // a rule that must hold in each trial is still undecided
 }
 
-// Looks is how often a study may be asked whether it is Reached.
+// Looks is how often a study may be asked whether it is Decided.
 const Looks = 20
 
 // Safe is the confidence of a verdict that ends the work early. All looks together then err no
 // more often than the one at the end of the budget (Bonferroni).
 const Safe = 1 - (1-stats.Confidence)/Looks
 
-// Reached tells whether the work can end: each mode has had its trial, the verdict is safe, and the
+// Ready tells whether only the verdict can keep the work going: each mode has had its trial, and the
 // estimate is useful.
-func (g Goal) Reached(e *estimate.Estimate) bool {
-	return !g.EachTrial && g.Decided(e) && g.Excess(e) <= 1 && !slices.ContainsFunc(e.Lines, func(l *estimate.Line) bool {
-		return awaitsFirst(l) || g.mustProvoke(e, l)
+func (g Goal) Ready(e *estimate.Estimate) bool {
+	return !g.EachTrial && g.Excess(e) <= 1 && !slices.ContainsFunc(e.Lines, func(l *estimate.Line) bool {
+		return awaitsFirst(l) || g.Thorough && overlooked(e, l) || g.mustProvoke(e, l)
 	})
 }
 
@@ -51,10 +52,15 @@ func (g Goal) Excess(e *estimate.Estimate) float64 {
 	return min(max(above, i.Value-i.Low)/max(g.Precision*i.Value, 1e-9), (above+i.Value-i.Low)/g.Width)
 }
 
-// mustProvoke tells whether the estimate would be useless if the state of a line collapsed.
+// mustProvoke tells whether the estimate would be useless if the state of a line collapsed. A goal
+// that is missed anyway leaves out the states in which no system is busier than without a fault.
 func (g Goal) mustProvoke(e *estimate.Estimate, l *estimate.Line) bool {
-	_, count := l.Provocation()
-	return count == 0 && len(l.Samples) > 0 && (l.Calm() || l.Unprovoked > max(e.Minutes, g.Width))
+	if _, count := l.Provocation(); count > 0 || len(l.Samples) == 0 {
+		return false
+	}
+	missedAnyway := g.Allowed > 0 && e.Minutes > g.Allowed
+	suspect := !missedAnyway || l.Any(func(s *estimate.Sample) bool { return s.Busier })
+	return l.Calm() || suspect && l.Unprovoked > max(e.Minutes, g.Width)
 }
 
 // awaitsFirst tells whether a line is one of those that every estimate should have tried, and has no sample.
@@ -68,8 +74,11 @@ type weights struct{ above, below, omitted float64 }
 // aside is the weight of a doubt that keeps nothing open. It still gets work if that is very cheap.
 const aside = 0.02
 
+// farAside is that of what is omitted, which is far larger than an interval and falls faster.
+const farAside = 0.001
+
 func (g Goal) weights(e *estimate.Estimate) weights {
-	w, i := weights{1, 1, aside}, e.Interval(stats.Confidence)
+	w, i := weights{1, 1, farAside}, e.Interval(stats.Confidence)
 	useful, decided, mayMeet := g.Excess(e) <= 1, g.Decided(e), e.Minutes < g.Allowed
 	if !decided && mayMeet && e.Omitted() > (g.Allowed-min(i.High, e.Minutes+g.Width))/2 {
 		w.omitted = 1
@@ -82,4 +91,25 @@ func (g Goal) weights(e *estimate.Estimate) weights {
 		w.above = aside
 	}
 	return w
+}
+
+// Even without a goal, failures that need no fault are looked for in about 8,000 requests.
+const calmUnseenMax, calmSamplesMax = 200, 64
+
+// overlooked tells whether a line has too few samples for a lower bound, although it is much of
+// the estimate, or hits a system twice and could be.
+func overlooked(e *estimate.Estimate, l *estimate.Line) bool {
+	const (
+		much    = 0.25 // of the estimate
+		samples = 8    // so that Student's t leaves something of it
+		tiny    = 1e-4 // minutes a year: nearly ten nines
+	)
+	if l.Calm() {
+		return l.Unseen > max(e.Minutes, calmUnseenMax) && len(l.Samples) < calmSamplesMax
+	}
+	could := l.Minutes
+	if l.Class == nil && l.HitsTwice() || l.Meeting() && l.First == l.Second && !l.Many && l.First.Parts == nil {
+		could = l.Often.PerYear * l.Often.Length / 60
+	}
+	return len(l.Waiting()) > 0 && len(l.Samples) < samples && could > max(much*e.Minutes, tiny)
 }

@@ -75,15 +75,34 @@ func (p Planner) Next(work int64) (round Round) {
 		}
 	}
 	slices.SortStableFunc(offers, func(a, b offer) int { return cmp.Compare(b.worth(), a.worth()) })
+	// The upper bound may be so far off that no work would go to what makes up the estimate.
 	var cost float64
+	if o := p.overlooked(); o.Steps != nil && (p.Goal.Thorough || o.cost < trial.WorkMin/2) {
+		offers = slices.DeleteFunc(offers, func(other offer) bool { return other.Steps != nil && other.Steps[0].Row == o.Steps[0].Row })
+		if round.Steps, cost = o.Steps, o.cost; p.Goal.Excess(p.Estimate) <= 1 {
+			return round
+		}
+	}
+	lacking := p.lacking()
 	for i, o := range offers {
-		if i > 0 && (cost >= float64(work) || farLess*o.worth() < offers[0].worth()) {
+		if i > 0 && (cost >= float64(work) || lacking <= 0 || farLess*o.worth() < offers[0].worth()) {
 			break
 		}
 		round.Steps, round.Incidents, cost = append(round.Steps, o.Steps...), round.Incidents+o.Incidents, cost+o.cost
+		lacking -= o.gain
 	}
 	round.Incidents = min(round.Incidents, max(IncidentsMin, work/EventsPerIncident))
 	return round
+}
+
+// lacking returns about how many minutes of doubt keep the estimate from being useful, where that
+// is all that is missing. Otherwise it is infinite.
+func (p *Planner) lacking() float64 {
+	i, excess := p.Interval(stats.Confidence), p.Goal.Excess(p.Estimate)
+	if excess <= 1 || !p.Goal.Decided(p.Estimate) {
+		return math.Inf(1)
+	}
+	return (i.High - i.Low) * (1 - 1/excess)
 }
 
 // The extension of a table.

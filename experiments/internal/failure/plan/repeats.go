@@ -32,8 +32,10 @@ func (p *Planner) deeper(l *estimate.Line, i int) (_ trial.Effort, ok bool) {
 		e.Load = trial.Transients
 	case l.Doubts[i].Why == trial.WhyBacklog && s.Backlog.Share > 0: // it must grow in full, and be worked off
 		wants = max(wants, min(dist.Saturate(2*p.Costs.PerSecond*(s.Backlog.Filled+s.Backlog.Unfilled)), p.Costs.Patience))
-	case l.Doubts[i].Why == trial.WhyBacklog && wants == 0 && s.Patience >= 2*p.Costs.Growth:
-		return e, false
+	case l.Doubts[i].Why == trial.WhyBacklog && wants == 0: // half of the patience lets it grow
+		larger := dist.Saturate(2 * deepening * deepening * p.Costs.PerSecond * s.Backlog.Filled / float64(phases(s)))
+		e.Patience = min(max(deepening*s.Patience, larger, p.Costs.Trial), 2*p.Costs.Growth, p.Costs.Patience)
+		return e, e.Patience > s.Patience
 	}
 	e.Patience = min(max(deepening*s.Patience, 2*p.Costs.Allowance, wants+wants/deepening), p.Costs.Patience)
 	return e, e.Patience > s.Patience && wants < deepening*p.Costs.Patience
@@ -56,7 +58,7 @@ func (p *Planner) repeats(l *estimate.Line) (o offer) {
 		if !ok || d.More+d.Less == 0 {
 			continue
 		}
-		one := offer{Round: Round{Steps: []Step{{Action: Repeat, Row: l.Row, Model: i, Effort: effort}}}, cost: float64(s.Events + effort.Patience/2)}
+		one := offer{Round: Round{Steps: []Step{{Action: Repeat, Row: l.Row, Model: i, Effort: effort}}}, cost: float64(s.Events + phases(s)*int64(max(1, len(s.Incidents)))*effort.Patience/2)}
 		one.gain = float64(p.weights.above*d.More) + float64(p.weights.below*d.Less)
 		if s.Load == trial.Thin {
 			one.cost = p.cost(l, effort)
@@ -78,3 +80,6 @@ func (p *Planner) repeats(l *estimate.Line) (o offer) {
 	}
 	return o
 }
+
+// phases returns about how many of a sample have a fault in force.
+func phases(s *estimate.Sample) int64 { return int64(max(1, 2*len(s.Incidents)-1)) }

@@ -14,25 +14,27 @@ import (
 func (p *Planner) effort(l *estimate.Line) (e trial.Effort) {
 	if l.Calm() {
 		e.Sample = p.Costs.Trial / 2 // so that less goes into the warm-up
-	} else if l.Unsampled > l.Above/2 && l.Unsampled > math.Sqrt(l.Variance) {
-		e.Sample = p.Costs.Trial + p.Costs.Timers
+	} else if p.lacksRequests(l) {
+		e.Sample = longSample * (p.Costs.Trial + p.Costs.Timers)
 	}
 	if p.isCostly(l) && !l.Any(func(s *estimate.Sample) bool { return s.Load > trial.Thin }) {
 		e.Load = trial.Thin
 	}
-	var patient []int64
-	for i := range l.Samples {
-		if s := &l.Samples[i]; s.Patience > 0 && (s.Backlog.Filled == 0 || s.Backlog.Unfilled == 0 || s.Undone.Piled > 0) && l.Doubts[i].More+l.Doubts[i].Less == 0 {
-			patient = append(patient, s.Patience)
-		}
-	}
-	if patient != nil {
-		e.Patience = slices.Max(patient)
-	}
+	e.Patience = l.Patience
 	if whole := p.against(l, e, l.Often.Exposure); whole.Patience <= p.Costs.Patience {
 		return whole
 	}
 	return e
+}
+
+// longSample is how many times the rest of its trial a long sample costs.
+const longSample = 4
+
+// lacksRequests tells whether a line's doubt is mostly the share that its samples were too short to
+// see, and whether that matters.
+func (p *Planner) lacksRequests(l *estimate.Line) bool {
+	const matters = 0.25 // of the whole margin
+	return l.Unsampled > max(l.Above/2, math.Sqrt(l.Variance), l.Untried, matters*p.above)
 }
 
 // against returns the effort that shows a collapse during a fault of some seconds, if the line can have one.
@@ -144,7 +146,10 @@ func (p *Planner) further(l *estimate.Line) offer {
 	if n == 0 {
 		return offer{}
 	}
-	count := (n + 1) / 2
+	count, spent := (n+1)/2, float64(n)*l.Mean(func(s *estimate.Sample) float64 { return float64(s.Events) })
+	if p.lacksRequests(l) {
+		count = 1 + int(spent/3/p.cost(l, p.effort(l)))
+	}
 	if n < l.Needed {
 		count = min(l.Needed-n, max(estimate.Enough, 2*n+1))
 	}
@@ -154,8 +159,8 @@ func (p *Planner) further(l *estimate.Line) offer {
 	left := math.Sqrt(float64(n) / float64(then))
 	if n < l.Needed && then >= l.Needed {
 		left = leftOfBounds
-	} else if l.Calm() || l.Unsampled > l.Above/2 {
-		unseenLeft = float64(n) / float64(then) // these go by the requests
+	} else if l.Calm() || p.lacksRequests(l) { // these go by the requests
+		unseenLeft = spent / (spent + o.cost)
 	}
 	below, above := margins(l)
 	if 2*l.Above > above {
@@ -178,5 +183,16 @@ func (p *Planner) forRules(l *estimate.Line) (o offer) {
 		}
 	}
 	o.gain = max(p.Goal.Allowed, p.Minutes, p.Goal.Width) // as much as a verdict is worth
+	return o
+}
+
+// overlooked offers samples of the overlooked line that could cost most.
+func (p *Planner) overlooked() (o offer) {
+	var most float64
+	for _, l := range p.Lines {
+		if could := l.Often.PerYear * l.Often.Length; could > most && (p.Goal.Thorough || !l.Calm()) && overlooked(p.Estimate, l) {
+			o, most = p.samples(l, estimate.Enough-1), could
+		}
+	}
 	return o
 }

@@ -1,6 +1,8 @@
 package plan
 
 import (
+	"slices"
+
 	"nines/experiments/internal/failure/estimate"
 	"nines/experiments/internal/failure/trial"
 )
@@ -58,6 +60,20 @@ func (s Step) Keep(t trial.Trial) {
 	case t.TooLarge(): // what was known stays
 		r.Samples[s.Model].Final = true
 	default:
+		const enough = 0.1 // of the doubt is left
+		if doubt(&t) < enough*doubt(&r.Samples[s.Model].Trial) && t.Patience > r.Patience {
+			// Further trials need that patience too, and stresses that lacked it have missed the lasting state.
+			r.Patience, r.Stresses = t.Patience, slices.DeleteFunc(r.Stresses, func(old trial.Trial) bool { return old.Yield.More > 0 })
+		}
 		r.Samples[s.Model].Trial = t
 	}
+}
+
+// doubt returns the seconds of a trial that are not known.
+func doubt(t *trial.Trial) float64 {
+	all := t.Yield.More + t.Yield.Less + t.Undone.More + t.Undone.Less + t.Backlog.Harm(t.Backlog.Unfilled)
+	for _, r := range t.Rules {
+		all += r.More + r.Less
+	}
+	return all
 }

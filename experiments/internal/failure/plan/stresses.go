@@ -61,10 +61,7 @@ func busiest(l *estimate.Line) (found int) {
 
 // stressEffort is a thin load, unless the stress must also show that no request fails at the peak.
 func (p *Planner) stressEffort(l *estimate.Line) trial.Effort {
-	e := trial.Effort{Load: trial.Thin}
-	if l.LeastLoad() == trial.Thin {
-		e.Patience = p.effort(l).Patience
-	}
+	e := trial.Effort{Load: trial.Thin, Patience: l.Patience}
 	if p.Table.Facts.Daily && l.Class != nil && l.Minutes == 0 && l.First.Kind.Moves {
 		e.Load = trial.Windows
 	}

@@ -109,7 +109,7 @@ func (s *Stage) trialMax() int64 { return s.Work / 3 }
 // growthWorkMax returns how much work may go into letting one backlog grow. To count losses, a run keeps
 // each operation in full, which takes several times the memory.
 func (s *Stage) growthWorkMax() int64 {
-	const least, partOfBudget = 600_000, 128
+	const least, partOfBudget = 600_000, 24
 	if len(s.staged.Measures) == 0 {
 		return WaitMax
 	}

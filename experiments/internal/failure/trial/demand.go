@@ -199,7 +199,7 @@ func (w *watch) pace(factor float64) {
 
 // step returns the shortest window at the present level of the loads.
 func (w *watch) step() time.Duration {
-	const fewest, plenty = 20, 500 // requests
+	const fewest, plenty = 20, 250 // requests
 	rate := max(w.offering, w.stage.rate/20)
 	return w.stage.whole(max(span(fewest/rate), min(2*time.Second, span(plenty/rate)), 250*time.Millisecond))
 }

@@ -72,3 +72,9 @@ func (w *watch) utilisations() []float64 {
 	}
 	return all
 }
+
+// isBusier tells whether a utilisation exceeds another by more than two windows of one state differ.
+func isBusier(utilisation, than float64) bool {
+	const factor, noise = 1.15, 0.02
+	return utilisation > float64(factor*than)+noise
+}

@@ -15,16 +15,18 @@ import (
 
 // faultFree is what a study knows of the system without a fault.
 type faultFree struct {
-	normal    window  // how requests go at the peak of the load
-	levels    []int64 // a backlog up to this is normal; one for each of World.Outlooks
-	unsettled bool    // the warm-up ended while a limit or an autoscaler could still act
-	fallible  bool    // requests fail, or data is lost
-	queues    bool    // requests wait for their turn
-	leaks     bool    // requests can hold something beyond their deadline
-	skewed    bool    // lasting connections may overload a machine
-	lags      bool    // an autoscaler follows a curve
+	normal     window  // how requests go at the peak of the load
+	levels     []int64 // a backlog up to this is normal; one for each of World.Outlooks
+	unsettled  bool    // the warm-up ended while a limit or an autoscaler could still act
+	fallible   bool    // requests fail, or data is lost
+	overloaded bool    // most do in the long run, or may
+	queues     bool    // requests wait for their turn
+	leaks      bool    // requests can hold something beyond their deadline
+	skewed     bool    // lasting connections may overload a machine
+	lags       bool    // an autoscaler follows a curve
 
 	scalers      []int     // the systems whose autoscalers are told of a thin load
+	peakRate     float64   // counted requests a second
 	utilisations []float64 // by system
 
 	unrebalanced []string // systems with lasting connections
@@ -171,7 +173,7 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 	}
 	n.fallible, n.skewed = n.normal.bad > 0, w.skews(busy, since)
 	n.leaks = slices.ContainsFunc(w.leakyLevels(), func(l experiments.Level) bool { return l.Holds > 0 })
-	n.utilisations = w.utilisations()
+	n.utilisations, n.peakRate = w.utilisations(), w.offering
 	n.unrebalanced, n.rooms = w.world.Bound(lasts), w.world.Rooms()
 	p.learnRoutines(&n)
 	o, err := w.close()

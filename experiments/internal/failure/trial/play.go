@@ -56,7 +56,7 @@ func (s *Stage) play(t *Trial, from, to int, most int64) (Response, error) {
 	w.lasts = over
 	ends := make([]func(), len(changes)/2)
 	if whole := to-from == len(t.Incidents); !whole && !s.needsSameWeather(t) {
-		changes = slices.DeleteFunc(changes, func(c change) bool { return !strikes(c) })
+		changes, w.brief = slices.DeleteFunc(changes, func(c change) bool { return !strikes(c) }), true
 	}
 	for i, c := range changes {
 		w.make(c, strikes(c), &ends[c.number])

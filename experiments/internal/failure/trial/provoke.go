@@ -98,12 +98,11 @@ const stopped = 0.9
 // bottlenecks returns the systems to stall. Without a fault these are all. A degraded state adds
 // only those that a fault has hit or made busier, and the caches in front of them.
 func (w *watch) bottlenecks(utilisations []float64) (systems []int) {
-	const busier, noise = 1.15, 0.02 // beyond what two windows of one state differ by
 	var names []string
 	for i, built := range w.world.Systems {
 		untried := !slices.Contains(w.out.Provocation.Stalled, built.Name) && (len(w.inForce) == 0 || w.isHit(built))
 		_, watches := w.stage.staged.System(built.Name).Options.(experiments.Watching)
-		if !watches && (untried || utilisations[i] > float64(busier*w.stalledAt[i])+noise) {
+		if !watches && (untried || isBusier(utilisations[i], w.stalledAt[i])) {
 			names = append(names, built.Name)
 		}
 	}

@@ -60,7 +60,7 @@ func (p *phase) reason() reason {
 
 // mayLetGrow tells whether a backlog grows during a fault, and the trial has work left to watch it.
 func (p *phase) mayLetGrow() bool {
-	hasWork := p.effort.Patience > 0 && !p.growthSpent && p.events()-p.from <= min(p.effort.Patience/2, p.stage.growthWorkMax())
+	hasWork := p.effort.Patience > 0 && p.stress == nil && !p.growthSpent && p.events()-p.from <= min(p.effort.Patience/2, p.stage.growthWorkMax())
 	return p.grows != nil && !p.last() && hasWork
 }
 

@@ -46,6 +46,7 @@ type Course struct {
 	Resolution float64 // the most seconds of the Transient for which one request stands
 
 	Utilisation float64 // of the busiest resource, before time was skipped
+	Busier      bool    // some system was then, for each request, than it is without a fault
 	Settled     bool    // a fault was skipped after nothing could change any more
 	Linear      bool    // and if it had lasted longer, only the Steady time would have
 }

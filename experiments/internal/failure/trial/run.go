@@ -29,6 +29,9 @@ func (s *Stage) Run(spec Spec) (t Trial, err error) {
 		err = s.simulate(&t)
 		t.Events += wasted
 	}
+	if s.overloaded { // requests fail in the end whether there was a fault or not
+		t.Collapsed = 0
+	}
 	if _, large := errors.AsType[*sim.LimitError](err); large {
 		t.Response, err = s.unknown(&t), nil
 	}
@@ -76,6 +79,9 @@ func (s *Stage) strike(t *Trial) (err error) {
 			h.Seconds, h.More, h.Less = 0, h.More+max(0, h.Seconds), max(0, h.Seconds)
 		}
 	}
+	if n > 1 && t.harmless() { // then neither does harm alone, or the estimate errs on the safe side
+		terms = nil
+	}
 	for _, one := range terms {
 		if err == nil && (one.from < one.to || t.flawed) {
 			var other Response
@@ -101,6 +107,10 @@ func (r *Response) harms() []*Harm {
 		all = append(all, &r.Rules[i].Harm)
 	}
 	return all
+}
+
+func (r *Response) harmless() bool {
+	return r.onlyTransient() && !r.flawed && !slices.ContainsFunc(r.harms(), func(h *Harm) bool { return h.Seconds != 0 })
 }
 
 func (r *Response) onlyTransient() bool {

@@ -99,7 +99,11 @@ func (p *phase) sample() float64 {
 	utilisation := slices.Max(p.utilisations())
 	p.look(max(length, p.stage.whole(p.sampleLength(utilisation))))
 	if p.left > 0 && !p.cancels {
-		utilisation = slices.Max(p.utilisations())
+		all := p.utilisations()
+		for i, healthy := range p.stage.utilisations {
+			p.out.Busier = p.out.Busier || isBusier(all[i], healthy*p.offering/p.stage.peakRate)
+		}
+		utilisation = slices.Max(all)
 		p.out.Sampled += p.latest.offered / correlation(utilisation)
 		p.out.Utilisation = max(p.out.Utilisation, utilisation)
 	}
@@ -113,7 +117,7 @@ func (p *phase) sampleLength(utilisation float64) time.Duration {
 		deadlines = 2    // fill whatever requests hold while they wait
 	)
 	s := p.stage
-	if p.cancels || len(p.inForce) == 0 && !p.out.flawed || p.latest.share() == 1 {
+	if p.brief || p.cancels || p.repairs || len(p.inForce) == 0 && !p.out.flawed || p.latest.share() == 1 {
 		return 0
 	}
 	work := max(p.effort.Sample, min(s.workOf(span(requests/s.rate)), s.shortTrial()/2))

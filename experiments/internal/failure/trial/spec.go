@@ -1,6 +1,8 @@
 package trial
 
 import (
+	"slices"
+
 	"nines/experiments/internal/failure/modes"
 )
 
@@ -49,4 +51,27 @@ const (
 type Stress struct {
 	modes.Placement
 	Provoke bool // try to make the system collapse in that state
+}
+
+// Lengthened returns the trial as it would have gone with an incident of another length, if that
+// would have changed only the time that was skipped.
+func (t Trial) Lengthened(d modes.Draft) (_ Trial, ok bool) {
+	longer := d.Length - t.Length
+	inDoubt := t.MayLose || t.Undone.Piled > 0 || slices.ContainsFunc(t.harms(), func(h *Harm) bool { return h.More+h.Less > 0 })
+	if !t.Linear || t.Weight != 1 || inDoubt || len(d.Incidents[0].Blows) > 1 || t.Steady+longer <= 0 {
+		return t, false
+	}
+	t.Draft, t.Rules = d.Aimed(t.Incidents[0].Blows[0].Turn), slices.Clone(t.Rules)
+	for _, h := range t.harms() {
+		more := h.Lasting * longer / t.Steady
+		h.Seconds, h.Lasting = h.Seconds+more, h.Lasting+more
+	}
+	for i := range t.Rules {
+		r := &t.Rules[i]
+		r.All, r.Length = r.All+float64(r.Rate*longer), r.Length+longer
+	}
+	if t.Steady += longer; t.Backlog.Unfilled > 0 {
+		t.Backlog.Unfilled = max(0, t.Backlog.Unfilled+longer)
+	}
+	return t, true
 }

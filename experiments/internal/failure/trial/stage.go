@@ -120,6 +120,7 @@ func (s *Stage) Learn(t *Trial) {
 	if len(t.Incidents) == 0 {
 		breaksRule := slices.ContainsFunc(t.Rules, func(r RuleEvidence) bool { return r.Seconds > 0 })
 		s.fallible = s.fallible || t.Yield.Seconds > 0 || t.Lost > 0 || t.Undone.Seconds > 0 || breaksRule
+		s.overloaded = s.overloaded || t.Yield.Seconds > seconds/2 || t.Yield.Why == calmPileUpWhy
 		s.shareAt[t.Leaders] = max(s.shareAt[t.Leaders], t.Yield.Seconds/seconds)
 		return
 	}

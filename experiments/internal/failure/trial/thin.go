@@ -85,6 +85,13 @@ func (p *phase) awaitThinly() {
 	if p.effort.Load != Thin || p.operator != nil || p.stage.silent != "" {
 		return
 	}
+	if p.repairs && p.catch.peaks != nil { // only the real load shows how fast a backlog is worked off
+		first := min(p.left, p.stage.lag+p.step())
+		p.run(first)
+		if p.spend(first); p.catch.draining {
+			return
+		}
+	}
 	thinned, probed := p.out.Thinned, p.probed
 	for p.left > 0 && p.err == nil && p.events()-p.from < p.stage.timerWork()/2 {
 		o, failed := p.prospect(p.changed), p.probes.bad

@@ -18,6 +18,7 @@ type watch struct {
 	out   Response
 
 	effort Effort
+	brief  bool  // the run is only subtracted, and each of its shares is 0 or 1
 	most   int64 // events of the whole run
 
 	hour     float64  // the time of the calendar whose load is offered
