@@ -24,6 +24,8 @@ type Annotation struct {
 	Unseen, Reference []float64
 	Verdicts          []string
 	Crossings         []float64 // values of X at which the line reaches the goal
+	// Shares are further columns of the table, in per cent. All lines have the same ones, at all their points.
+	Shares []Line
 }
 
 // AvailabilityLines is how many lines of an Availability can be told apart without colours.
@@ -52,6 +54,13 @@ func (a Availability) table() [][]string {
 			n++
 			more := a.Annotations[i]
 			rows[n] = append(rows[n], cell(s.Y.Value*yearMinutes), cell(more.Unseen[k]), cell(more.Reference[k]), cell(cmp.Or(a.Y.Goal, math.NaN())), more.Verdicts[k])
+			for _, share := range more.Shares {
+				if n == 1 {
+					rows[0] = append(rows[0], share.Name+"_percent", share.Name+"_low", share.Name+"_high")
+				}
+				y := share.Points[k].Y
+				rows[n] = append(rows[n], cell(y.Value), cell(y.Low), cell(y.High))
+			}
 		}
 	}
 	return rows

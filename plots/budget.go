@@ -18,6 +18,14 @@ type Budget struct {
 	Totals, Parts           []Row
 	Bounds                  []Row // totals of which only High is known
 	PartBounds              []Row // parts of which only High is known
+	Shares                  []BudgetShare
+}
+
+// BudgetShare is a further panel of a Budget, to which the limit does not apply.
+type BudgetShare struct {
+	Name  string // the kind of its rows in the table
+	Label string // with the unit
+	Rows  []Row
 }
 
 func (b Budget) compose(width float64) *sheet {
@@ -47,6 +55,10 @@ func (b Budget) compose(width float64) *sheet {
 	if parts := append(bars(b.Parts), bounds(b.PartBounds)...); len(parts) > 0 {
 		p.y += panelGap
 		p.lying(Axis{Label: b.PartsLabel}, parts, limit)
+	}
+	for _, s := range b.Shares {
+		p.y += panelGap
+		p.lying(Axis{Label: s.Label}, bars(s.Rows), bar{})
 	}
 	return p.close(b.Caption, b.Provenance.String())
 }
@@ -91,6 +103,11 @@ func (b Budget) table() [][]string {
 	}
 	for _, r := range b.PartBounds {
 		rows = append(rows, []string{"part-bound", r.Name, "", "", cell(r.Value.High), ""})
+	}
+	for _, s := range b.Shares {
+		for _, r := range s.Rows {
+			rows = append(rows, slices.Concat([]string{s.Name, r.Name}, r.Value.cells(b.Provenance)))
+		}
 	}
 	return rows
 }

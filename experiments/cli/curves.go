@@ -174,6 +174,12 @@ func (r *running) estimateGroup(g year.Group, o year.Options) (estimates, error)
 	}
 	o, skipped := inquiry.Expected(o, scenarios[0])
 	years, err := year.Sweep(scenarios, o, r.years.spend)
+	shares := make([][]year.Share, len(years))
+	if i := slices.IndexFunc(years, func(y year.Point) bool { return y.Study != nil }); i >= 0 && err == nil {
+		progress, used := o.Progress, years[i].Study.Work()
+		o.Progress = func(done int64) { progress(used + done) }
+		shares, err = year.Shares(scenarios, o)
+	}
 	some := estimates{}
 	for k, y := range years {
 		point := r.plan.Points[g.Points[k]]
@@ -192,6 +198,9 @@ func (r *running) estimateGroup(g year.Group, o year.Options) (estimates, error)
 			one.Remarks, one.Caveats = append(one.Remarks, middle.Strings()...), one.Caveats.With(middle...)
 		}
 		one.Variant, one.SkippedRules, one.Ranges = point.Variant, skipped, []year.Range{}
+		if one.Result != nil {
+			one.Shares = shares[k]
+		}
 		some[g.Points[k]] = one
 	}
 	return some, err

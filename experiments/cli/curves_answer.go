@@ -99,7 +99,12 @@ func (r *running) answerYears(c *present.Curves, dir string) (lost error) {
 	}
 	page := newPage(r.out)
 	tellCurves(page, c, r.verbose)
-	page.Line("\nfigure  %s", filepath.Join(dir, c.Figure().FileName(figures.Kept[0])))
+	page.Line("")
+	for i, f := range c.Figures() {
+		if i == 0 || f.Name == present.ShareFigure {
+			page.Line("figure  %s", filepath.Join(dir, f.FileName(figures.Kept[0])))
+		}
+	}
 	return cmp.Or(page.Print(), lost)
 }
 

@@ -153,6 +153,9 @@ func (y *yearly) estimateAll(variants []*experiments.Scenario) (all []present.On
 		o.Workers, o.Interrupted, o.Memory = int(y.workers), stop.wanted, memory()
 		o.Progress = func(done int64) { p.update((100*int64(i)+min(99, 100*done/work))/count, 100) }
 		one, err := o.Estimate(s)
+		if err == nil {
+			one.Shares, err = y.estimateShares(s, o, one)
+		}
 		if err == nil && stop.wanted() { // its last steps may have been cut short
 			err = sim.ErrInterrupted
 		}

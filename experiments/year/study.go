@@ -24,6 +24,7 @@ type Study struct {
 	modes    *modes.Table
 	evidence estimate.Table
 	drawn    int64 // incidents by which modes was extended
+	ofShares bool  // its Rules are to be estimated, and not judged
 
 	done   *atomic.Int64 // work, of all points of a sweep
 	points int64         // of its sweep; 1 without any
@@ -209,6 +210,9 @@ func (s *Study) judged() *estimate.Estimate {
 // focus returns what further work should serve: the goal until it is decided, then the first rule
 // that is not, and then the estimate of the goal.
 func (s *Study) focus(goal plan.Goal) (*estimate.Estimate, plan.Goal) {
+	if s.ofShares {
+		return s.widestShare(goal)
+	}
 	judged := s.judged()
 	for i, pool := range s.evidence.Facts.Pools {
 		if pool.Goal == 0 {

@@ -22,7 +22,7 @@ func (c *Curves) Figure() figures.Drawn { return c.Figures()[0] }
 // Figures returns all figures, the one with the answer first.
 func (c *Curves) Figures() []figures.Drawn { return c.drawn("") }
 
-func (c *Curves) drawn(mapTitle string) (all []figures.Drawn) {
+func (c *Curves) drawn(otherTitle string) (all []figures.Drawn) {
 	count := make(map[string]int)
 	add := func(name, title string, f plots.Figure, a CurveAxis) {
 		if count[name]++; count[name] > 1 {
@@ -45,8 +45,18 @@ func (c *Curves) drawn(mapTitle string) (all []figures.Drawn) {
 	if len(c.Axes) > 1 {
 		for _, points := range groupedBy(c.Points, func(p YearPoint) string { return p.key(paths(c.Axes[2:])) }) {
 			f := c.heatmap(points)
-			f.Title = cmp.Or(mapTitle, f.Title)
+			f.Title = cmp.Or(otherTitle, f.Title)
 			add("map", f.Title, f, c.Axes[0])
+		}
+	}
+	first := c.Axes[0]
+	if l := first.Labels; l != nil { // the other words are about the availability
+		first.Labels = &CurveLabels{X: l.X, Names: l.Names}
+	}
+	for _, lines := range c.sheets(first) {
+		for _, f := range c.shareCurves(lines) {
+			f.Title = cmp.Or(otherTitle, f.Title)
+			add(ShareFigure, f.Title, f, first)
 		}
 	}
 	return all
@@ -116,6 +126,9 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	var points []YearPoint
 	for _, v := range lines {
 		line, more := v.plotted()
+		for _, s := range estimatedShares(yearsOn(lines...)) {
+			more.Shares = append(more.Shares, plots.Line{Name: s.Measure, Points: v.shareSamples(s)})
+		}
 		f.Lines, f.Annotations, points = append(f.Lines, line), append(f.Annotations, more), append(points, v.points...)
 		if faults := v.faults(); faults != nil && v.Name != lead.Name {
 			f.Caption += v.Name + " " + words.List(faults, "and") + ". "

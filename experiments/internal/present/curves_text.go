@@ -29,6 +29,7 @@ func (c *Curves) Tell(p *Page) {
 	for _, v := range first[1:] {
 		p.Verbatim(p.Wrap(v.answer(c.unit()), p.Style.Width))
 	}
+	p.notes(c.shareAnswers(all))
 	leading, _ := c.RankedCaveats.Split()
 	p.notes(leading.Strings())
 	p.Line("")
@@ -39,7 +40,11 @@ func (c *Curves) Tell(p *Page) {
 	if len(first) < len(all) {
 		all = first
 	}
+	if estimatedShares(yearsOn(all...)) != nil {
+		p.Line("%s a year:", c.unit())
+	}
 	p.curveTable(all, values)
+	p.shareTables(all, values)
 	p.notes(notes)
 }
 
@@ -200,7 +205,7 @@ func (p YearPoint) remarks() (all []string) {
 			all = append(all, strings.TrimSpace(fmt.Sprintf("The rule %s is %s. %s", r.Text, goalWord(1, r.Met, r.Missed), r.Why)))
 		}
 	}
-	return append(all, rangeNotes(p.OneYear)...)
+	return slices.Concat(all, rangeNotes(p.OneYear), shareNotes(p.OneYear))
 }
 
 // called names a point in short: "three at 30 days".

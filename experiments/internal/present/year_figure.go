@@ -68,5 +68,6 @@ func (y *AllYears) Figure() figures.Drawn {
 			f.PartBounds = append(f.PartBounds, row("not tried: "+part.Name, part.BadMinutes))
 		}
 	}
+	f.Shares = sharePanels(all)
 	return figures.Drawn{Name: "risks", Figure: f}
 }

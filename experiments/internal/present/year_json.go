@@ -17,6 +17,8 @@ type OneYear struct {
 	FulfilledYears year.Years `json:"fulfilledYears,omitzero"`
 	SkippedRules   []string   `json:"skippedRules,omitempty"` // expectations of the scenario that were not judged
 
+	Shares []year.Share `json:"shares,omitempty"` // of measure.report
+
 	Interrupted bool `json:"interrupted,omitempty"`
 
 	answers *year.Result // the yield, where judgedYears has put the fulfilled work in its place

@@ -47,6 +47,7 @@ func (p *Page) years(all []OneYear, caveats caveat.List) {
 	}
 	p.risks(best, unit)
 	p.ranges(best, unit)
+	p.reportedShares(all)
 	p.notes(slices.Concat(rangeNotes(best), yearNotes(best, all, unit), laterCaveats(caveats)))
 }
 

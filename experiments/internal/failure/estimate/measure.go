@@ -70,9 +70,14 @@ func (t *Table) Pooled(i int, x experiments.Expression) Measure {
 		return nil
 	}
 	covered, _ := t.Stocks()
+	usual := t.calm().Mean(func(s *Sample) float64 { return s.Rule(i).Seconds }) / modes.Year // bad cases a second
 	return func(one *trial.Trial) Reading {
 		seen, calm := one.Rule(i), one.Incidents == nil
 		r := Reading{Course: one.Course}.withWork(one)
+		r.Settled, r.Linear = r.Settled && !seen.Moving, r.Linear && !seen.Moving
+		if !calm && !pool.Fixed { // a run with a fault is longer than the one that is subtracted from it
+			seen.Seconds -= float64(usual * seen.Length)
+		}
 		r.Doubt = one.Yield.Doubt
 		r.Less = min(r.Less, max(0, seen.Seconds/rate))
 		if r.Include(seen.Times(1/rate), 1); calm {

@@ -27,6 +27,7 @@ func (w *watch) begin(spec *Spec) {
 	} else {
 		w.young = Doubt{Why: youngWhy, Wants: work}
 	}
+	w.ageData(spec)
 	if w.operator != nil {
 		w.during(w.operator.Forget)
 	}

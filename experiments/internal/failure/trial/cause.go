@@ -42,6 +42,7 @@ const (
 	WhyNeverDrained
 	WhyThin
 	WhyUnprovoked
+	movingShareWhy
 )
 
 var causeTexts = [...]string{
@@ -73,6 +74,7 @@ var causeTexts = [...]string{
 	WhyNeverDrained:   "backlogs that may never be worked off between the faults",
 	WhyThin:           "the real load during failovers",
 	WhyUnprovoked:     "the recovery from a stall, which is too costly to try",
+	movingShareWhy:    "the time in which the share still grows or decays",
 }
 
 func (c plainCause) String() string { return causeTexts[c] }

@@ -44,7 +44,7 @@ func (s *Stage) setStage() error {
 	stage := *s.Scenario
 	stage.Faults, stage.Measures, stage.Series, stage.Traced = nil, nil, nil, false
 	stage.Window.To, stage.Window.Drain = sim.Never, 0
-	stage.Compact, stage.Cap = true, math.MaxInt64 // it keeps each entry, and packs the histories
+	stage.Compact, stage.Cap = !s.watchesStaleness(), math.MaxInt64 // it keeps each entry; packed histories have no snapshots
 	stage.Loads, stage.Recorded = slices.Clone(stage.Loads), []string{}
 	s.staged, s.demands = &stage, make([]demand, len(stage.Loads))
 	for i := range stage.Loads {

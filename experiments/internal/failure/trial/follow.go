@@ -19,6 +19,9 @@ type gap struct {
 	sample measure.Window
 	flows  []*flow // by load; nil for those that are not followed, and for a thin gap
 
+	renewals renewals // in the sample
+	faulty   bool     // a fault was in force
+
 	at, until    sim.Time // it was skipped; the next change came
 	length, hour float64
 	thin         bool // it went by at a thin load, so no wait is cut short
@@ -91,6 +94,7 @@ func (p *phase) nextGap(work int64) gap {
 	g.fails, g.holds = p.fails(p.latest), slices.ContainsFunc(p.stage.followed, func(load int) bool {
 		return flows[load].waiting() > p.stage.routines[load].level || flows[load].backlog.Stranded > 0 || flows[load].harm() > 0
 	})
+	g.renewals, g.faulty = p.sinceReaction(), len(p.inForce) > 0
 	return g
 }
 
@@ -138,6 +142,8 @@ func (p *phase) awaitWork() {
 		}
 		return rest.stuck || !waits && !rest.lasts
 	})
+	p.awaitData()
+	p.data.atEnd = p.sinceReaction()
 }
 
 // rest is the state of a load's work at the end of a run.

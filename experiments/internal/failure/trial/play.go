@@ -131,6 +131,7 @@ func (w *watch) make(c change, strikes bool, end *func()) {
 			}
 		}
 		if *end != nil {
+			w.data.struck = true
 			w.inForce, w.out.Rescued = append(w.inForce, c), w.out.Rescued || modes.IsRescue(c.Fault)
 		}
 	})

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/workloads/measure"
 )
 
@@ -70,6 +71,28 @@ func (s *Stage) poolOf(x experiments.Expectation) (p Pool) {
 		return Pool{}
 	}
 	return p
+}
+
+// goodShares are the measures that faults lower, besides those of offered requests. They raise any other.
+var goodShares = []string{"harvest", "uptime", "succeeded", "hit-rate", "completed", "readable", "locality", "rack-locality"}
+
+// RuleOf returns a rule that makes trials count a share, and whether they can. Its limit means nothing.
+func (s *Stage) RuleOf(e experiments.Expression) (x experiments.Expectation, pooled bool) {
+	x = experiments.Expectation{Text: e.Text, Expression: e, Relation: "<=", Value: 0.5}
+	if e.Measure.Offered || slices.Contains(goodShares, e.Measure.Name) {
+		x.Relation = ">="
+	}
+	return x, s.poolOf(x).Goal > 0
+}
+
+// IsAvailability tells whether a share is the yield or the fulfilled work of exactly the counted loads.
+func (s *Stage) IsAvailability(e experiments.Expression) bool {
+	for i, d := range s.demands {
+		if d.counted != slices.Contains(e.Args.Loads(), s.staged.Loads[i].Name) {
+			return false
+		}
+	}
+	return (e.Measure.Name == "yield" || judge.IsFulfilled(e)) && e.Args["kind"] == "" && e.Args["when"] == ""
 }
 
 // meanRate returns the requests a second of some loads over the year; 0 unless all are counted.

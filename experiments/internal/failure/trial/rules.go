@@ -19,6 +19,7 @@ type RuleEvidence struct {
 	Harm                // of a pooled rule: the cases that count against it
 	Cases, Rate float64 // of a run without faults: all cases, and how many a second has
 	All, Length float64 // cases and seconds, with those of the gaps
+	Moving      bool    // time was skipped before its share had come to rest
 }
 
 // Obstacle is why a trial leaves a rule unknown.
@@ -102,6 +103,7 @@ func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r 
 	if longer > 0 {
 		r.Doubt.Add(Doubt{More: longer, Why: WhyBacklog, Wants: 2 * w.events()})
 	}
+	w.doubtMovement(&r, x, o)
 	return r
 }
 
@@ -120,6 +122,8 @@ func (w *watch) rule(x experiments.Expectation, o *experiments.Observation) (r R
 		broken, unknown = judge.IsNever(x) && slices.Contains(w.expiredIn, system), unknown || w.mayExpire
 	}
 	switch r.Hidden = EndedEarly; {
+	case slices.ContainsFunc(w.gaps, func(g gap) bool { return g.hidesStaleReads(x) }):
+		unknown = true
 	case judge.IsNever(x) && !unknown:
 	case !judge.IsNever(x) && slices.ContainsFunc(w.gaps, func(g gap) bool { return w.hides(g, x, o, q) }):
 		unknown, r.Hidden = true, SkippedTime

@@ -23,6 +23,9 @@ func (s *Stage) Run(spec Spec) (t Trial, err error) {
 		return t, sim.ErrInterrupted
 	}
 	t.Spec = spec
+	if s.watchesStaleness() { // a thin load writes fewer keys
+		t.Load = max(t.Load, Transients)
+	}
 	if err = s.simulate(&t); err == nil && t.misled && t.Load < Transients {
 		wasted := t.Events
 		t.Load = Transients
@@ -124,6 +127,7 @@ func (r *Response) include(other Response, sign float64) {
 	for i, seen := range other.Rules {
 		rule := &r.Rules[i]
 		rule.Include(seen.Harm, sign)
+		rule.Moving = rule.Moving || seen.Moving
 		rule.All, rule.Length = rule.All+float64(sign*seen.All), rule.Length+float64(sign*seen.Length)
 		if seen.Broken > 0 {
 			rule.Evidence = seen.Evidence

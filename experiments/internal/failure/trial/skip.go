@@ -67,6 +67,7 @@ func (p *phase) finish() (quiet bool) {
 		return !failing
 	}
 	share := p.sample()
+	p.awaitData()
 	p.keepInStep()
 	g := p.nextGap(p.patience())
 	var skipped time.Duration
@@ -85,7 +86,7 @@ func (p *phase) sample() float64 {
 	if cycle := p.outlook.Cycle; cycle > 0 && !p.probeCycle(cycle) {
 		cycle = 2*cycle + p.part(cycle)
 		fits := cycle/fastForwardSlices >= 3*(lead+p.step()) && cycle+lead < p.left
-		if fits && !p.saturated() && p.stage.followed == nil {
+		if fits && !p.saturated() && p.stage.followed == nil && !p.stage.watchesStaleness() {
 			var share float64
 			for range fastForwardSlices {
 				share += p.slice(cycle/fastForwardSlices, lead) / fastForwardSlices

@@ -57,7 +57,8 @@ func (p *phase) stirred() bool {
 func (p *phase) wantsRealLoad() bool {
 	const failover = 75 * time.Second
 	early := p.now().Sub(p.changed) < failover && p.fails(p.latest)
-	return early || p.effort.Load >= Transients && p.outlook.Until > p.now()
+	forStaleReads := p.effort.Patience > 0 && p.stage.watchesStaleness()
+	return early || forStaleReads || p.effort.Load >= Transients && p.outlook.Until > p.now()
 }
 
 // mayProbe tells whether probes can stand for the real load until an instant.

@@ -39,6 +39,7 @@ type watch struct {
 	warming int64         // the work of the warm-up
 	young   Doubt         // that values in caches are younger than in the year
 	catch   catchUp
+	data    staleData
 	drains  []measure.Window // in which a backlog was worked off
 	shift
 
