@@ -46,6 +46,10 @@ type Options struct {
 	Workers     int         // episodes at a time; 0: one a core; changes no result
 	Progress    func(int64) // hears of the work done so far, from any goroutine; may be nil
 	Interrupted func() bool // ends the study with sim.ErrInterrupted; may be nil
+
+	// Preview may hear of an estimate while New works, once the machines without a peer have been
+	// tried. It lacks the faults that meet, so its verdict does not count. Preview may be nil.
+	Preview func(*Result)
 }
 
 // stopped returns sim.ErrInterrupted if the work is to end.

@@ -47,6 +47,7 @@ func New(scenario *experiments.Scenario, o Options) (*Study, error) {
 	if err = s.start(newArchive(false)); err == nil {
 		err = s.refine(min(WorkMin/2, cheapTrials*s.Work()), s.goal())
 	}
+	s.Preview = nil // the studies of its ranges inherit the options
 	if _, refused := errors.AsType[Refusal](err); refused {
 		return nil, err
 	}
@@ -75,8 +76,18 @@ func (s *Study) start(trials *archive) error {
 	steps := s.planner(s.judged(), s.goal()).First()
 	calm := slices.Repeat(steps[:1], s.evidence.CalmNeeded())
 	err := s.execute(calm, limit)
-	if s.learn(); err == nil {
-		err = s.execute(steps[1:], max(limit, s.Work()+1))
+	s.learn()
+	steps, limit = steps[1:], max(limit, s.Work()+1)
+	// Single machines come first, and usually have most of the downtime.
+	isRedundant := func(step plan.Step) bool { return step.Row.Class == nil || step.Row.Class.Size != 1 }
+	if single := slices.IndexFunc(steps, isRedundant); single > 0 && err == nil {
+		err, steps = s.execute(steps[:single], limit), steps[single:]
+		if s.Preview != nil && err == nil {
+			s.Preview(s.Result(stats.Confidence))
+		}
+	}
+	if err == nil {
+		err = s.execute(steps, limit)
 	}
 	s.learn()
 	s.extend(plan.IncidentsMin)

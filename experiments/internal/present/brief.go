@@ -73,7 +73,10 @@ func YearBrief(y OneYear) Brief {
 	b := Brief{Gist: yearShare(r, "Between"), Headline: strings.Join(append(sentences, culpritSentences(alone)...), " ")}
 	bad, unseen := totalMinutes(r)
 	if !mostlyUnobserved(r) { // a bound in nines would look worse than the estimate of a worse design
-		b.Gist, b.Facts = ninesOf(r), []string{b.Gist, bad + " " + unit + " a year"}
+		b.Gist, b.Facts = ninesOf(r), []string{b.Gist}
+	}
+	if r.BadMinutes.Value > 0 {
+		b.Facts = append(b.Facts, bad+" "+unit+" a year")
 	}
 	if pending {
 		verdict = "not judged yet"

@@ -5,7 +5,7 @@
 // terminal, so a question tells what it knows on the way. No such answer says "met" or "none": the
 // page can then stop the work at any time, and keep the last one.
 //
-// The estimates of a year are those of one study, before each of its refinements. An import has no
+// The estimates of a year are those of one study, from its first trials on. An import has no
 // failure rates, so the page offers to add the usual ones.
 //
 // A finding can be played. A loss is played as spof runs it. A failure mode strikes once, hits a

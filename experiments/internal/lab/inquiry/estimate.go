@@ -25,7 +25,7 @@ type Year struct {
 	Budget   time.Duration
 	Variants int64                 // that share the budget
 	Spend    bool                  // all of it, even if the answer is clear before
-	Interim  func(present.OneYear) // hears of the estimate before each refinement; may be nil
+	Interim  func(present.OneYear) // hears of the estimates on the way; may be nil
 }
 
 // Share returns the work that the variant may take.
@@ -73,6 +73,12 @@ func (y Year) Estimate(s *experiments.Scenario) (present.OneYear, error) {
 	work, parts := y.Share(), y.Variants
 	if o.Work = work; len(s.Ranges) > 0 {
 		o.Work, parts = max(1, work/3), 3*parts
+	}
+	if y.Interim != nil {
+		o.Preview = func(r *year.Result) {
+			r.Met, r.Missed = false, false
+			y.Interim(present.OneYear{Result: r})
+		}
 	}
 	study, err := year.New(s, o)
 	if short, ok := errors.AsType[*year.Shortfall](err); ok {

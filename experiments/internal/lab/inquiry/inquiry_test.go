@@ -146,6 +146,23 @@ func TestHowManyNines(t *testing.T) {
 	}
 }
 
+func TestTheFirstEstimateHasTheOnlyMachine(t *testing.T) {
+	tier.Middle(t)
+	s := decoded(t, strings.Replace(design, "each(db)", "each(all)", 1)).Variants[0]
+	var heard []present.OneYear
+	y := inquiry.Year{Options: year.Options{Seed: 1}, Budget: inquiry.YearBudget / 100, Variants: 1}
+	unheard, err := y.Estimate(s)
+	y.Interim = func(one present.OneYear) { heard = append(heard, one) }
+	whole, other := y.Estimate(s)
+	if err != nil || other != nil || !bytes.Equal(report.Encode(whole), report.Encode(unheard)) {
+		t.Fatalf("estimates on the way change the result, or: %v, %v", err, other)
+	}
+	rows := present.YearBrief(heard[0]).Rows
+	if rows[0].Name != "wear: db" || !rows[0].Mode.Tried || rows[1].Mode.Tried {
+		t.Errorf("the first estimate has %+v", rows)
+	}
+}
+
 func TestHowMuchItCarries(t *testing.T) {
 	// A core does 10 requests of 100ms in a second, and the tenth client waits for longer than its deadline.
 	for load, want := range map[string][2]float64{"open: 2/s, arrivals: constant": {9.5, 10}, "closed: {clients: 2}": {9, 9}} {
