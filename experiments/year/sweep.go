@@ -106,7 +106,7 @@ func (w *sweep) run(scenarios []*experiments.Scenario, spend bool) error {
 	}
 	// A curve needs narrow intervals first, because a verdict near the goal could take all of the
 	// work. Far within the goal and within four nines, the width matters less.
-	const precision, fourNines, width = 0.14, 0.9999, 0.05
+	const precision, fourNines, width = 0.145, 0.9999, 0.05
 	curve := plan.Goal{Thorough: true, Precision: precision, Width: float64(width * allowed(max(w.Goal, fourNines)))}
 	verdict := curve
 	verdict.Allowed = allowed(w.Goal)

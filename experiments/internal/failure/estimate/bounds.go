@@ -116,7 +116,7 @@ func (t *Table) boundFew(l *Line, of Measure) {
 	l.Unsampled = l.minutes(float64(oneIf(sampled > 0) * good * UnseenIn(sampled)))
 	transient := min(l.Often.Exposure, l.mean(func(p *point) float64 { return p.Transient }))
 	coarse := transient * UnseenIn(n*transient/max(1e-9, l.mean(func(p *point) float64 { return p.Resolution })))
-	l.Above = Hypot(l.minutes(float64(above*UnseenIn(n))), Hypot(l.Unsampled, l.minutes(coarse)))
+	l.Above = Hypot(l.minutes(float64(above*UnseenIn(n))), l.minutes(coarse))
 	l.Below = l.minutes(below)
 }
 
@@ -195,6 +195,7 @@ func (t *Table) boundClass(l *Line, of Measure) (above, below float64) {
 		l.Unchecked = l.minutes(float64((above + below + float64(oneIf(quiet)*transient)) * UnseenIn(float64(n))))
 	}
 	switch {
+	case n < l.Needed:
 	case quiet && (l.Class.Drifts || failsUnderStress):
 		l.Needed = t.variety(l)
 	case !quiet || l.Any(func(s *Sample) bool { return !s.Settled && l.First.Mend != nil }):

@@ -23,6 +23,11 @@ type Downtime struct {
 	// Independent modes do not all hide their worst, so these add up in squares.
 	Above, Below float64
 
+	// Unsampled bounds the failures in lasting states that are too rare for the requests that were
+	// sampled. If none has failed, at most three were to be expected in all modes together. So
+	// that of several modes is the largest of theirs.
+	Unsampled float64
+
 	// The following are worst cases, and simply add up.
 	Untried float64     // targets, and lengths of faults, that no trial has had
 	Guessed float64     // by how much less these may cost than the estimate has for them
@@ -39,6 +44,7 @@ func (d Downtime) Plus(e Downtime) Downtime {
 	d.Minutes += e.Minutes
 	d.Variance, d.third, d.vague = d.Variance+e.Variance, d.third+e.third, d.vague+e.vague
 	d.Above, d.Below = Hypot(d.Above, e.Above), Hypot(d.Below, e.Below)
+	d.Unsampled = max(d.Unsampled, e.Unsampled)
 	d.Untried, d.Guessed = d.Untried+e.Untried, d.Guessed+e.Guessed
 	d.Unknown.Add(e.Unknown)
 	d.Unprovoked, d.Unseen, d.unseenMax = d.Unprovoked+e.Unprovoked, d.Unseen+e.Unseen, max(d.unseenMax, e.unseenMax)
@@ -61,7 +67,7 @@ func (d Downtime) Margins(confidence float64) (below, above float64) {
 		z := stats.Round(distuv.UnitNormal.Quantile((1 + confidence) / 2))
 		half, skew = float64(t*math.Sqrt(d.Variance)), d.third/d.Variance*(float64(2*z*z)+1)/6
 	}
-	return Hypot(half-min(0, skew), d.Below), Hypot(half+max(0, skew), d.Above)
+	return Hypot(half-min(0, skew), d.Below), Hypot(half+max(0, skew), Hypot(d.Above, d.Unsampled))
 }
 
 // Interval returns the confidence interval, widened by the worst cases.

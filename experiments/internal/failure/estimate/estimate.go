@@ -28,7 +28,6 @@ type Line struct {
 	Lacking     []float64     // Untried, by group
 	Doubts      []trial.Doubt // Unknown, by sample
 	Unchecked   float64       // of Above: by stresses
-	Unsampled   float64       // of Above: by more requests in the lasting state
 	Unwitnessed float64       // of Unknown: by more requests during a catching up
 	Undrawn     float64       // the standard error that a longer calendar lowers
 
@@ -187,7 +186,7 @@ func (l *Line) addVariance() {
 // paired, because they meet the same weather.
 func Difference(a, b *Estimate, confidence float64) Interval {
 	d := b.Plus(Downtime{
-		Minutes: -a.Minutes, Variance: a.Variance, third: -a.third, vague: a.vague, Above: a.Below, Below: a.Above,
+		Minutes: -a.Minutes, Variance: a.Variance, third: -a.third, vague: a.vague, Above: a.Below, Below: Hypot(a.Above, a.Unsampled),
 		Untried: a.Guessed, Guessed: a.Untried, Unknown: trial.Doubt{More: a.Unknown.Less, Less: a.Unknown.More},
 	})
 	unpaired := d.Variance

@@ -45,6 +45,9 @@ func (t *Table) boundCalm(l *Line) {
 	for i := range l.points {
 		sampled += l.points[i].Sampled
 	}
+	if l.Minutes != 0 { // a few failures tell their own variance poorly
+		l.Unsampled = Minutes * UnseenIn(sampled)
+	}
 	l.Unseen = max(Minutes*UnseenIn(sampled), t.unvisited())
 	l.unseenMax, l.Lacking = l.Unseen, []float64{0}
 }

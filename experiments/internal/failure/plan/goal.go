@@ -75,12 +75,17 @@ type weights struct{ above, below, omitted float64 }
 const aside = 0.02
 
 // farAside is that of what is omitted, which is far larger than an interval and falls faster.
-const farAside = 0.001
+const farAside = 0.0002
 
 func (g Goal) weights(e *estimate.Estimate) weights {
 	w, i := weights{1, 1, farAside}, e.Interval(stats.Confidence)
 	useful, decided, mayMeet := g.Excess(e) <= 1, g.Decided(e), e.Minutes < g.Allowed
 	if !decided && mayMeet && e.Omitted() > (g.Allowed-min(i.High, e.Minutes+g.Width))/2 {
+		w.omitted = 1
+	}
+	// A very narrow interval would mislead while much more could lie outside it.
+	const veryNarrow = 0.06 // of the estimate
+	if i.High-i.Low < veryNarrow*i.Value && decided {
 		w.omitted = 1
 	}
 	switch {
@@ -93,8 +98,8 @@ func (g Goal) weights(e *estimate.Estimate) weights {
 	return w
 }
 
-// Even without a goal, failures that need no fault are looked for in about 8,000 requests.
-const calmUnseenMax, calmSamplesMax = 200, 64
+// Even without a goal, failures that need no fault are looked for in about 3,000 requests.
+const calmUnseenMax, calmSamplesMax = 500, 64
 
 // overlooked tells whether a line has too few samples for a lower bound, although it is much of
 // the estimate, or hits a system twice and could be.

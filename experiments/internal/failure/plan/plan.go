@@ -133,7 +133,7 @@ const standardErrors = 2
 func margins(l *estimate.Line) (below, above float64) {
 	few := 1 + 2/float64(max(1, len(l.Samples))) // Student's t is so much larger
 	sampling := standardErrors * few * math.Sqrt(max(0, l.Variance-float64(l.Undrawn*l.Undrawn)))
-	return estimate.Hypot(sampling, l.Below), estimate.Hypot(sampling, l.Above)
+	return estimate.Hypot(sampling, l.Below), estimate.Hypot(sampling, estimate.Hypot(l.Above, l.Unsampled))
 }
 
 // narrowing returns the gain if a share is left of two margins that add up with the others in squares.

@@ -34,7 +34,7 @@ const longSample = 4
 // see, and whether that matters.
 func (p *Planner) lacksRequests(l *estimate.Line) bool {
 	const matters = 0.25 // of the whole margin
-	return l.Unsampled > max(l.Above/2, math.Sqrt(l.Variance), l.Untried, matters*p.above)
+	return l.Unsampled > max(l.Above, math.Sqrt(l.Variance), l.Untried, matters*p.above, p.Unsampled/2)
 }
 
 // against returns the effort that shows a collapse during a fault of some seconds, if the line can have one.
@@ -163,7 +163,7 @@ func (p *Planner) further(l *estimate.Line) offer {
 		unseenLeft = spent / (spent + o.cost)
 	}
 	below, above := margins(l)
-	if 2*l.Above > above {
+	if 2*max(l.Above, l.Unsampled) > above {
 		left = min(left, unseenLeft)
 	}
 	unseen := float64(p.weights.omitted*l.Unseen) + float64(p.weights.above*(l.Unwitnessed+l.Guessed))

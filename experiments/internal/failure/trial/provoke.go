@@ -45,11 +45,12 @@ func (p Provocation) Why() Cause {
 	return collapseOf(p.System)
 }
 
-// provokeWhileShort provokes the state in which pods are out of rotation and not yet replaced.
+// provokeWhileShort provokes the state in which pods are out of rotation and not yet replaced. It
+// must recover without the new ones.
 func (p *phase) provokeWhileShort() {
 	if v := &p.out.Provocation; p.stress != nil && p.stress.Provoke && !p.cancels && v.Outcome == Unprovoked {
 		began, from := p.now(), p.events()
-		if p.provoke(); v.Outcome == Collapses {
+		if p.provoke(failoverMax); v.Outcome == Collapses {
 			v.Outcome = CollapsesWhileShort
 		}
 		p.spend(min(p.left, p.now().Sub(began)))
@@ -61,11 +62,12 @@ func (w *watch) provokeLasting() {
 	if v := &w.out.Provocation; v.Outcome == CollapsesWhileShort {
 		v.Stalled, w.stalledAt = nil, nil
 	}
-	w.provoke()
+	w.provoke(w.stage.reacts)
 }
 
-// provoke stalls each bottleneck of the present state. The failures that this causes are no harm.
-func (w *watch) provoke() {
+// provoke stalls each bottleneck of the present state, and lets timers help for some time. The
+// failures that this causes are no harm.
+func (w *watch) provoke(timers time.Duration) {
 	harm, v := w.out.Yield, &w.out.Provocation
 	defer func() { w.out.Yield = harm }()
 	w.run(max(0, w.thinTo.Add(w.stage.lag).Sub(w.now())))
@@ -80,7 +82,7 @@ func (w *watch) provoke() {
 	for _, i := range w.bottlenecks(utilisations) {
 		system := w.world.Systems[i]
 		v.Stalled, w.stalledAt[i] = words.Once(v.Stalled, system.Name), utilisations[i]
-		if w.recovers(before, w.stall(system.Instance)) {
+		if w.recovers(before, w.stall(system.Instance), timers) {
 			continue
 		}
 		// A cache or a timer may have hidden an outage until now. That is the fault's own harm.
@@ -149,7 +151,7 @@ func (w *watch) stall(system experiments.Instance) time.Duration {
 
 // recovers runs the real load after a stall, until requests fare as they did before it. It gives
 // up when the timers have run out and the queues have not become shorter for long.
-func (w *watch) recovers(before window, stall time.Duration) bool {
+func (w *watch) recovers(before window, stall, timers time.Duration) bool {
 	const (
 		stallsToHeal = 10   // work a backlog off at a utilisation of 90%
 		runaway      = 4    // times the queue that the stall has left: no timer will undo that
@@ -171,7 +173,7 @@ func (w *watch) recovers(before window, stall time.Duration) bool {
 		if queued < progress*low {
 			low, shrank = queued, w.now()
 		}
-		timersOver := w.now() > min(o.Until, ended.Add(w.stage.reacts)).Add(2*o.Cycle)
+		timersOver := w.now() > min(o.Until, ended.Add(timers)).Add(min(2*o.Cycle, max(timers, failoverMax)))
 		overrun := queued > runaway*max(first, float64(w.offering*stall.Seconds())) && len(w.leading(w.stage.candidates)) >= len(w.stage.led)
 		if w.now().Sub(shrank) > stallsToHeal*max(stall, w.step()) && (timersOver || overrun) {
 			break

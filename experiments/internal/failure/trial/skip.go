@@ -98,6 +98,7 @@ func (p *phase) sample() float64 {
 		length = max(length, min(cycle, span(float64(p.allowance(reason{}))/p.stage.busy)))
 	}
 	utilisation := slices.Max(p.utilisations())
+	p.usage = p.mark()
 	p.look(max(length, p.stage.whole(p.sampleLength(utilisation))))
 	if p.left > 0 && !p.cancels {
 		all := p.utilisations()

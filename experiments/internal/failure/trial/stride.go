@@ -35,10 +35,14 @@ const NearCapacity = 0.7
 // rareFailures is the share of failures without any fault up to which probes seldom meet one.
 const rareFailures = 0.002
 
+// failoverMax is how long the usual failover of a store, or the removal of a dead pod, takes at most.
+const failoverMax = 75 * time.Second
+
 // noteWindow is called after each window at the real load.
 func (p *phase) noteWindow(failing bool) {
 	if p.stirred() {
 		p.transitions, p.realUntil = p.world.Transitions(), p.now().Add(p.step())
+		p.usage = p.mark()
 	}
 	if failing != p.wasFailing {
 		p.restartGauges()
@@ -55,8 +59,7 @@ func (p *phase) stirred() bool {
 // wantsRealLoad tells whether the effort of the trial forbids a thin load, or the first failures do.
 // Most of these end within a failover, which a few windows would measure poorly.
 func (p *phase) wantsRealLoad() bool {
-	const failover = 75 * time.Second
-	early := p.now().Sub(p.changed) < failover && p.fails(p.latest)
+	early := p.now().Sub(p.changed) < failoverMax && p.fails(p.latest)
 	forStaleReads := p.effort.Patience > 0 && p.stage.watchesStaleness()
 	return early || forStaleReads || p.effort.Load >= Transients && p.outlook.Until > p.now()
 }

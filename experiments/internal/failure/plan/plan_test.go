@@ -1,0 +1,97 @@
+package plan
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/internal/failure/estimate"
+	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/trial"
+	"nines/sim/dist"
+)
+
+// crashes returns a table without trials: so many machines that all differ, each of which is down
+// for an hour on average, twice a year.
+func crashes(machines int64) *estimate.Table {
+	f := &experiments.Fault{Name: "wear", Kind: new(experiments.FaultKind), Target: experiments.Target{Each: true}}
+	f.Life, f.Mend = dist.Exponential(4382*time.Hour), dist.Exponential(time.Hour)
+	r, class := modes.NewRisk(f, machines), &modes.Class{Part: modes.Part{System: "db", Size: int(machines)}}
+	for turn := range machines {
+		class.Groups = append(class.Groups, []int64{turn})
+	}
+	r.Classes, r.Stores = []*modes.Class{class}, make([]uint64, machines)
+	t := &estimate.Table{Facts: trial.Facts{Sites: 1}, Rescue: 30 * time.Minute}
+	t.Update(modes.New(modes.Options{Drawer: modes.Drawer{Scenario: new(experiments.Scenario)}, Risks: []*modes.Risk{r}, Ripens: experiments.Endless}).Modes)
+	return t
+}
+
+// harmless stands in for a world in which no request fails.
+func harmless(spec trial.Spec) trial.Trial {
+	t := trial.Trial{Spec: spec}
+	t.Events, t.Provocation.Outcome = 1000, trial.Recovers
+	t.Course = trial.Course{Steady: spec.Length, Weight: 1, Sampled: 1e9, Settled: true, Linear: true}
+	return t
+}
+
+// follow does what is planned until a goal of four nines is reached, and returns the steps.
+func follow(table *estimate.Table, world func(trial.Spec) trial.Trial) (steps []Step) {
+	p := Planner{Goal: Goal{Allowed: 53, Precision: 0.25, Width: 10}, Costs: trial.Costs{Trial: 1000, Allowance: 2000, Patience: 1e6, PerSecond: 10}}
+	for range 100 {
+		if p.Estimate = table.Estimate(estimate.Yield); p.Goal.Ready(p.Estimate) && p.Goal.Decided(p.Estimate) {
+			return steps
+		}
+		for _, step := range p.Next(1).Steps {
+			if steps = append(steps, step); step.Action == Sample {
+				step.Keep(world(step.Draw(len(step.Row.Samples))))
+			} else {
+				step.Keep(world(step.Again()))
+			}
+		}
+	}
+	return nil
+}
+
+// Each machine is tried once, and both states are provoked.
+func Example() {
+	for _, step := range follow(crashes(3), harmless) {
+		fmt.Println([]string{"sample", "repeat", "stress"}[step.Action], step.Row, step.Group)
+	}
+	// Output:
+	// sample without any fault 0
+	// sample wear 0
+	// stress without any fault 0
+	// stress wear 0
+	// sample wear 1
+	// sample wear 2
+}
+
+func TestAStateThatCanCollapseGetsTheRealLoadThroughout(t *testing.T) {
+	table := crashes(1)
+	steps := follow(table, func(spec trial.Spec) trial.Trial {
+		one := harmless(spec)
+		if spec.Incidents != nil {
+			one.Provocation.Outcome = trial.Collapses
+		}
+		return one
+	})
+	if steps == nil || table.Rows[1].Any(func(s *estimate.Sample) bool { return s.Load != trial.Throughout }) {
+		t.Errorf("after %d steps, the samples are %+v", len(steps), table.Rows[1].Samples)
+	}
+}
+
+func TestFurtherSamplesGetThePatienceThatOneHasNeeded(t *testing.T) {
+	const needed = 50_000
+	table := crashes(1)
+	follow(table, func(spec trial.Spec) trial.Trial {
+		one := harmless(spec)
+		if spec.Incidents != nil && spec.Patience < needed {
+			one.Yield.Doubt = trial.Doubt{More: spec.Length, Wants: needed}
+		}
+		return one
+	})
+	if got := table.Rows[1].Patience; got < needed || got > 2*needed {
+		t.Errorf("the patience is %d, want about %d", got, needed)
+	}
+}
