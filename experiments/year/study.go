@@ -202,10 +202,10 @@ func allowed(goal float64) float64 {
 func goalOf(share float64) plan.Goal {
 	const (
 		precision = 0.25
-		width     = 0.2     // of the allowed downtime
-		fiveNines = 0.99999 // stand in for a goal
+		width     = 0.2    // of the allowed downtime
+		fourNines = 0.9999 // stand in for a goal
 	)
-	return plan.Goal{Allowed: allowed(share), Precision: precision, Width: float64(width * allowed(cmp.Or(share, fiveNines)))}
+	return plan.Goal{Allowed: allowed(share), Precision: precision, Width: float64(width * allowed(cmp.Or(share, fourNines)))}
 }
 
 func (s *Study) goal() plan.Goal { return goalOf(s.Goal) }

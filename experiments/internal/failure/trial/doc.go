@@ -30,7 +30,7 @@
 //   - watch, window, gauges, levels, backlog, catchup: what a run measures.
 //   - phase, reason, thin, stride, skip: when the load is thinned, and when time is skipped.
 //   - follow, flow, fluid, undone: the work behind the answers.
-//   - rules, pool, operator, connections, stock: what else a year judges.
+//   - rules, pool, shares, renewal, operator, connections, stock: what else a year judges.
 //
 // # The work behind the answers
 //
