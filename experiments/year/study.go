@@ -144,10 +144,15 @@ func nearly(limit int64) int64 { return limit - limit/20 }
 // fifth of the downtime that the goal allows. interim is called before each step, and may be nil.
 func (s *Study) Conclude(interim func()) (err error) {
 	budget := s.Options.Work
-	// A part of a second costs nobody anything, and gives a small system a far better estimate.
+	// A second or two cost nobody anything, and give a small system a far better estimate.
+	const cheap, cheapWidth = 3 * WorkMin, 0.1
 	nextLook, looks := min(budget, WorkMin), plan.Looks
 	for s.Work() < nearly(budget) && err == nil {
-		if e, goal := s.attainable(); s.Work() >= nextLook && goal.Ready(e) {
+		wanted := s.goal()
+		if s.Work() < cheap {
+			wanted.Width = min(wanted.Width, cheapWidth)
+		}
+		if e, goal := s.attainable(wanted); s.Work() >= nextLook && goal.Ready(e) {
 			if goal.Decided(e) {
 				break
 			}
@@ -158,14 +163,14 @@ func (s *Study) Conclude(interim func()) (err error) {
 		if interim != nil {
 			interim()
 		}
-		err = s.round(s.goal(), s.Work()/roundsPerDoubling, budget)
+		err = s.round(wanted, s.Work()/roundsPerDoubling, budget)
 	}
 	return err
 }
 
 // attainable is focus without the verdict and the doubt that no budget can settle.
-func (s *Study) attainable() (*estimate.Estimate, plan.Goal) {
-	e, goal := s.focus(s.goal())
+func (s *Study) attainable(goal plan.Goal) (*estimate.Estimate, plan.Goal) {
+	e, goal := s.focus(goal)
 	if d := e.Unknown; d.Wants >= trial.Never && d.More > goal.Allowed && e.Minutes < goal.Allowed {
 		e.Unknown, goal.Allowed = trial.Doubt{}, 0
 	}
