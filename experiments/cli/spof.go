@@ -121,7 +121,7 @@ func (w *spofExecution) examine(file *experiments.File) (all []*spof.Result, err
 	w.interrupt.beWaitedFor()
 	stop := w.catchInterrupts()
 	defer stop.release()
-	defer collectFor(0)()
+	defer collectAsItGrows(searchGarbage)()
 	p := w.newProgress("steps", 100)
 	defer p.end()
 	for i, s := range variants {

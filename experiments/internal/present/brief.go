@@ -47,11 +47,13 @@ func SpofBrief(r *spof.Result, whole bool) Brief {
 		b.Gist = "Undecided"
 	case partly != nil:
 		b.Gist = "Fails in part without " + lossName(partly[0])
+	case len(r.Fragile()) > 0:
+		b.Gist = "Can collapse without " + lossName(r.Fragile()[0])
 	}
 	if slices.ContainsFunc(r.Losses, func(l *spof.Loss) bool { return l.Single() && l.LostWrites > 0 }) {
 		b.Facts = []string{"can lose confirmed writes"}
 	}
-	for _, l := range spof.Shown(slices.DeleteFunc(slices.Clone(r.Losses), func(l *spof.Loss) bool { return l.Outcome == spof.Harmless && l.LostWrites == 0 })) {
+	for _, l := range spof.Shown(slices.DeleteFunc(slices.Clone(r.Losses), func(l *spof.Loss) bool { return l.Outcome == spof.Harmless && l.LostWrites == 0 && !l.Fragile() })) {
 		b.Rows = append(b.Rows, BriefRow{Name: lossName(l), Says: outcome(l), Loss: l})
 	}
 	if len(b.Rows) < len(r.Losses) {

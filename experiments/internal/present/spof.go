@@ -150,6 +150,9 @@ func weakness(r *spof.Result) string {
 	default:
 		text += " " + fatal
 	}
+	if sentence := collapseWarning(r); sentence != "" {
+		text += " " + sentence
+	}
 	for _, sentence := range regionDoubts(r) {
 		text += " " + sentence
 	}
@@ -290,6 +293,7 @@ func outcome(l *spof.Loss) (text string) {
 	if l.Showing < l.Runs && l.Outcome != spof.Recovers {
 		text += fmt.Sprintf(", in %d of %d runs", l.Showing, l.Runs)
 	}
+	text += collapseClause(l)
 	if l.Behind != "" && l.Outcome != spof.Undecided {
 		text += "; not done at " + l.Behind
 	}
@@ -330,6 +334,8 @@ func summary(r *spof.Result) string {
 		return "undecided: " + r.Why
 	case partly != nil:
 		return "none, but without " + lossName(partly[0]) + ", " + failing(partly[0]) + " for good"
+	case len(r.Fragile()) > 0:
+		return "none, but it can collapse without " + lossNames(r.Fragile(), 3)
 	}
 	return "none"
 }
@@ -378,6 +384,7 @@ func notesOn(r *spof.Result) (notes []string) {
 	if partly := r.Singles(spof.Degrades); partly != nil {
 		notes = append(notes, "Some requests fail for good without "+lossNames(partly, 3)+": the cause may be a balancer without health checks, too few machines for the load, or something with one copy that only some requests need.")
 	}
+	notes = append(notes, collapseNotes(r)...)
 	worst := spof.LoadYield{Yield: r.Baseline}
 	if len(r.Baselines) > 0 {
 		worst = slices.MinFunc(r.Baselines, func(a, b spof.LoadYield) int { return cmp.Compare(a.Yield, b.Yield) })

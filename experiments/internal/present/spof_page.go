@@ -32,7 +32,11 @@ func (w *Weaknesses) Figure() figures.Drawn {
 			f.Rows = append(f.Rows, plots.Row{Name: lossName(l) + ": not judged", Value: plots.Estimate{Value: math.NaN()}})
 			continue
 		}
-		f.Rows, f.Provenance.N = append(f.Rows, plots.Row{Name: lossName(l) + ": " + string(l.Outcome), Value: h}), max(f.Provenance.N, int(l.Runs))
+		says := string(l.Outcome)
+		if l.Fragile() {
+			says = "can collapse"
+		}
+		f.Rows, f.Provenance.N = append(f.Rows, plots.Row{Name: lossName(l) + ": " + says, Value: h}), max(f.Provenance.N, int(l.Runs))
 	}
 	if shown == nil {
 		f.Caption, f.Rows = "Nothing was taken out.", []plots.Row{{Name: "any loss", Value: plots.Estimate{Value: math.NaN()}}}

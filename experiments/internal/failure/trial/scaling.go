@@ -63,26 +63,29 @@ func (w *watch) suspendScaling() {
 
 // scaleToLoad lets the autoscalers find their size for the load of the hour. It tells whether they have.
 func (w *watch) scaleToLoad() (settled bool) {
-	const (
-		gentle = 0.25 // of the load, which too few pods can bear, too
-		look   = 30 * time.Second
-	)
+	const look = 30 * time.Second
 	if w.stage.scalers == nil {
 		return true
 	}
 	began, most := w.now(), w.events()+w.waitWork()+w.stage.timerWork()
-	w.restartGauges()
-	w.thinly(gentle, 0, func() {
-		w.advance(span(2 * costRequests / gentle / max(w.offering, smoothRate)))
-		w.perRequest = make([]float64, len(w.world.Systems))
-		w.measureCost()
-	})
+	w.learnCost()
 	for !settled && w.err == nil && w.events() < most {
 		w.thin(look)
 		outlooks := w.world.Outlooks(began)
 		settled = !slices.ContainsFunc(w.stage.scalers, func(i int) bool { return outlooks[i].Until > w.now() })
 	}
 	return settled
+}
+
+// learnCost measures the first requests. From then on, the autoscalers are told of a thin load.
+func (w *watch) learnCost() {
+	const gentle = 0.25 // of the load, which too few pods can bear, too
+	w.restartGauges()
+	w.thinly(gentle, 0, func() {
+		w.advance(span(2 * costRequests / gentle / max(w.offering, smoothRate)))
+		w.perRequest = make([]float64, len(w.world.Systems))
+		w.measureCost()
+	})
 }
 
 func (w *watch) measureCost() {

@@ -71,6 +71,10 @@ type user struct {
 
 func (s *Stage) newWatch(replication uint64, effort Effort, most int64) *watch {
 	world := s.staged.Start(sim.Options{Seed: s.Seed, Replication: replication, Interrupted: s.Interrupted, Limits: sim.Limits{Events: uint64(max(1, most))}})
+	return s.watchOf(world, effort, most)
+}
+
+func (s *Stage) watchOf(world *experiments.World, effort Effort, most int64) *watch {
 	w := &watch{
 		stage: s, world: world, effort: effort, most: most, usual: s.normal,
 		rates: make([]float64, len(s.demands)), rests: make([]rest, len(s.demands)),

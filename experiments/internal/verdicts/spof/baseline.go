@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
@@ -19,7 +20,8 @@ func (s *Study) warmUp() (unseen string, err error) {
 	w := s.newWatch(*s.stage, 0)
 	defer w.close()
 	e := w.world.Engine
-	if err := e.Run(sim.Time(max(3*time.Second, whole(min(time.Duration(s.variant.Window.From), time.Minute))))); err != nil {
+	scaled := e.Processed()
+	if err := w.reach(w.began.Add(max(3*time.Second, whole(min(time.Duration(s.variant.Window.From), time.Minute))))); err != nil {
 		return "", err
 	}
 	wait := judge.Wait{Latest: sim.Time(cmp.Or(s.Watch, 24*time.Hour)), Events: s.ceiling(eventsUsual), For: func(p judge.Prospect) judge.Pending {
@@ -35,9 +37,35 @@ func (s *Study) warmUp() (unseen string, err error) {
 	if s.at = whole(time.Duration(e.Now())); pending.Cause == judge.Counting && s.Watch == 0 {
 		unseen = "even without a loss, " + sim.FormatDuration(s.at) + " did not show " + pending.String() + "; --watch says how long to wait"
 	}
-	early, err := w.tally(0, e.Now(), e.Now())
+	early, err := w.tally(w.began, e.Now(), e.Now())
 	sent, _ := early.requests()
-	return cmp.Or(s.setTimes(max(1, float64(e.Processed()))/s.at.Seconds(), max(1, sent)/s.at.Seconds()), unseen), err
+	loaded := (s.at - s.scaling).Seconds()
+	return cmp.Or(s.setTimes(max(1, float64(e.Processed()-scaled))/loaded, max(1, sent)/loaded), unseen), err
+}
+
+// delayLoads lets the loads begin shortly before the loss, if the systems keep no trace of earlier
+// requests. Their timers still get the whole warm-up, for which each of many losses pays again.
+func (s *Study) delayLoads() error {
+	const (
+		lead         = time.Second
+		systemsLeast = 10  // with fewer, the warm-ups cost little
+		endedLeast   = 0.8 // of the requests of the lead, so that it is several times as long as one takes
+	)
+	if len(s.stage.Systems) < systemsLeast || s.scaling > 0 || s.defers || s.variant.Window.From > 0 {
+		return nil
+	}
+	w := s.newWatch(*s.stage, 0)
+	defer w.close()
+	early, err := w.tally(0, sim.Time(lead), sim.Time(lead))
+	sent, answered := early.requests()
+	o := judge.Look(w.world, 0)
+	remembers := o.Counting || o.Cold > 0 || o.InStep > 0 || w.bound() != nil
+	if w.driver.Thins() && w.driver.Idle() && !remembers && answered >= endedLeast*sent {
+		for i := range s.stage.Loads {
+			s.stage.Loads[i].From = sim.Time(s.at - lead)
+		}
+	}
+	return err
 }
 
 // setTimes takes the events and the requests of a second.
@@ -60,9 +88,9 @@ func (s *Study) setTimes(events, requests float64) (unseen string) {
 // steady puts off the loss until the baseline does as well as it ever will, and returns its work
 // from then on. Long jobs look like a backlog that grows, until the first of them end.
 func (s *Study) steady() (flows, error) {
-	for w, at := s.baselines[0], s.at; ; at *= 2 {
-		early, _ := w.flows(sim.Time(at/2), sim.Time(at))
-		late, err := w.flows(sim.Time(at), sim.Time(at+max(at, s.horizon)))
+	for w, at := s.baselines[0], s.at-s.scaling; ; at *= 2 {
+		early, _ := w.flows(w.began.Add(at/2), w.began.Add(at))
+		late, err := w.flows(w.began.Add(at), w.began.Add(at+max(at, s.horizon)))
 		warmsUp := func(l experiments.Load) bool { return early.sum(l.Name).excess(late.sum(l.Name)) > 0 }
 		improves, grows := slices.ContainsFunc(s.stage.Loads, warmsUp) && at <= 2*s.horizon, false
 		for _, f := range late.all { // in any order
@@ -72,7 +100,7 @@ func (s *Study) steady() (flows, error) {
 			return late, err
 		}
 		if !improves && !grows {
-			s.at = at
+			s.at = s.scaling + at
 			return late, nil
 		}
 	}
@@ -80,7 +108,16 @@ func (s *Study) steady() (flows, error) {
 
 // watchBaseline finds the warm-up, what is served without a loss, and what there is to lose.
 func (s *Study) watchBaseline(r *Result) (err error) {
+	if s.bench, err = trial.NewBench(s.stage, trial.Options{Seed: s.Seed, Watch: s.Watch, Interrupted: s.Interrupted}); err != nil {
+		return err
+	}
+	if s.scaling, err = s.bench.Scaling(); err != nil {
+		return err
+	}
 	if r.Why, err = s.warmUp(); err != nil {
+		return err
+	}
+	if err := s.delayLoads(); err != nil {
 		return err
 	}
 	s.addBaseline()
@@ -118,7 +155,7 @@ func (s *Study) watchBaseline(r *Result) (err error) {
 	}
 	w := s.newWatch(*s.stage, 0)
 	defer w.close()
-	if err := w.world.Engine.Run(sim.Time(s.at)); err != nil {
+	if err := w.reach(sim.Time(s.at)); err != nil {
 		return err
 	}
 	r.Why = cmp.Or(r.Why, s.listLosses(w.world))

@@ -34,10 +34,18 @@
 // Where a backlog grows, the share by which it grows fails. Declined requests are left out. Single
 // losses with lasting harm are ranked first, and then all others by their harm.
 //
+// # What it shares with year
+//
+// The classes of machines, thin waits, levels and provocations are those of the package trial. A run
+// has the real load up to the horizon, unless all its requests fail, and whenever only some do. It goes
+// on while a level fills. Each state that survives is provoked in a run of its own, and one that
+// collapses is then watched at the real load for long.
+//
 // # Glossary
 //
 //   - stage: a variant without its faults and surges, whose loads never end.
 //   - part: the requests of a load that ask for the same thing, such as its writes.
 //   - flow: the work of a part that ends in a span of time, and the growth of its backlog.
+//   - sample: one run of a loss.
 //   - horizon: the time after the loss in which the harm is counted.
 package spof

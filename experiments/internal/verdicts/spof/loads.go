@@ -79,7 +79,7 @@ type cost struct{ lost, served float64 }
 func (c cost) plus(other cost) cost { return cost{c.lost + other.lost, c.served + other.served} }
 
 // account completes a trial whose run is over by what the loss has cost each load.
-func (p *pair) account(t *trial) {
+func (p *pair) account(t *sample) {
 	barelyHarmless := t.Outcome == Harmless && (p.seen.strained || p.run.bound() != nil)
 	t.doubtful = barelyHarmless || t.Outcome == Degrades && t.Failing > 0.75
 	runs, baselines := p.tallies(0, p.horizon)
@@ -101,13 +101,13 @@ func (p *pair) account(t *trial) {
 }
 
 // endsWell tells whether a load is known to be served as usual at the end of the run.
-func (p *pair) endsWell(t *trial, load string) bool {
+func (p *pair) endsWell(t *sample, load string) bool {
 	return t.Outcome == Harmless || t.Outcome == Degrades && !slices.Contains(p.seen.failingLoads, load)
 }
 
 // accountRecovery finds the loads that failed for a while. If there is one, a run that ends
 // Harmless becomes one that Recovers.
-func (p *pair) accountRecovery(t *trial) {
+func (p *pair) accountRecovery(t *sample) {
 	runs, baselines := p.tallies(0, p.length())
 	var certain, possible []stats.Number // times of recovery
 	for i := range t.loads {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/nodes"
 )
 
 // region is a group of sites that can be lost together.
@@ -53,6 +54,8 @@ func (s *Study) listPlaces(w *experiments.World, inhabited []string) {
 // addPlace adds the loss of some sites. The users there are lost too, so their requests do not count.
 func (s *Study) addPlace(w *experiments.World, l *Loss, sites ...string) {
 	l.peers, l.stores = 1, s.storesOn(w.Cluster.All())
+	elsewhere := func(id nodes.ID) bool { return !slices.Contains(sites, w.Cluster.Node(id).Site()) }
+	l.takesSystem = slices.ContainsFunc(w.Systems, func(b experiments.Built) bool { return !slices.ContainsFunc(b.Instance.Members(), elsewhere) })
 	for _, load := range s.stage.Loads {
 		if slices.Contains(sites, load.Site) {
 			l.Along = append(l.Along, load.Name)

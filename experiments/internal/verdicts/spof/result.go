@@ -77,16 +77,22 @@ type Loss struct {
 	Showing     int64      `json:"runsWithOutcome"`
 	Command     string     `json:"command,omitempty"` // repeats its runs; left to the caller
 
-	peers  int      // machines of its system
-	stores []string // the systems that may lose data with it
-	trials []trial
+	Collapse   *Collapse `json:"collapse,omitempty"`   // that can be provoked after it
+	Unprovoked bool      `json:"unprovoked,omitempty"` // that was too costly to try
+
+	soleBalancer bool
+	takesSystem  bool     // the site or region has all machines of one
+	effort       effort   // of its further runs
+	peers        int      // machines of its system
+	stores       []string // the systems that may lose data with it
+	trials       []sample
 }
 
 // Single tells whether the loss is that of one machine or site.
 func (l *Loss) Single() bool { return l.Sort == Machine || l.Sort == Site }
 
-// alone tells whether the loss is that of the only machine of a system.
-func (l *Loss) alone() bool { return l.Sort == Machine && l.peers == 1 }
+// alone tells whether the loss is that of the only machine of a system, or of its only balancer.
+func (l *Loss) alone() bool { return l.Sort == Machine && (l.peers == 1 || l.soleBalancer) }
 
 // Cost returns the harm to the load that loses the greatest share.
 func (l *Loss) Cost() Harm { return l.WorstLoad().Cost() }
@@ -117,6 +123,9 @@ type Result struct {
 
 	FatalRegions []string    `json:"fatalRegions,omitempty"`   // whose loss stops a load elsewhere
 	Baselines    []LoadYield `json:"baselineYields,omitempty"` // if there are several loads
+
+	CanCollapse []string  `json:"canCollapse,omitempty"`      // the targets of the Fragile losses
+	Collapse    *Collapse `json:"baselineCollapse,omitempty"` // that can be provoked without any loss
 
 	Differences []string `json:"differences,omitempty"` // from real products, that single losses have met
 
@@ -207,6 +216,9 @@ func rank(losses []*Loss) {
 	class := func(l *Loss) int {
 		if l.Sort != System && l.Outcome.rank() > Recovers.rank() {
 			return l.Outcome.rank()
+		}
+		if l.Sort != System && l.Fragile() {
+			return Recovers.rank()
 		}
 		return 0
 	}

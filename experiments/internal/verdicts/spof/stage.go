@@ -1,6 +1,7 @@
 package spof
 
 import (
+	"cmp"
 	"errors"
 	"math"
 	"slices"
@@ -11,6 +12,8 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/document"
+	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/nodes"
@@ -91,6 +94,11 @@ func (s *Study) Scenario(target string) *document.Node {
 	changes := []document.Entry{
 		document.NewEntry("expect", &document.Node{Kind: document.Null}), text("measure.to", sim.FormatDuration(s.at+s.horizon)),
 	}
+	for _, l := range s.stage.Loads {
+		if l.From > 0 {
+			changes = append(changes, text("load."+l.Name+".from", sim.FormatDuration(time.Duration(l.From))))
+		}
+	}
 	if target != "" {
 		changes = append(changes, text("faults."+FaultName+".crash", target), text("faults."+FaultName+".at", sim.FormatDuration(s.at)))
 	}
@@ -106,7 +114,15 @@ func (s *Study) Observe(target string) (*experiments.Observation, error) {
 		stage.Loads[i].To = stage.Window.To
 	}
 	stage.Cap = experiments.GatheredMax // the picture counts the calls
-	return stage.Run(sim.Options{Seed: s.Seed, Interrupted: s.Interrupted})
+	if s.scaling == 0 {
+		return stage.Run(sim.Options{Seed: s.Seed, Interrupted: s.Interrupted})
+	}
+	w := s.newWatch(stage, 0)
+	defer w.close()
+	if err := w.reach(stage.Window.To.Add(s.lag)); err != nil {
+		return nil, err
+	}
+	return w.world.Observe(), nil
 }
 
 // crash returns the fault that takes out a target.
@@ -133,10 +149,11 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 		}
 		machines := len(system.Instance.Members())
 		for _, group := range s.groupsOf(w, system) {
-			chosen := group[0]
+			chosen := group.machines[0]
 			sites = words.Once(sites, chosen.Site())
 			l := &Loss{Target: w.SelectorOf(chosen.ID()), Sort: Machine, System: system.Name, peers: machines, stores: s.storesOn(chosen.Tenants())}
-			if leads(chosen) && machines > 1 && s.hitsOne(w, system.Name+".leader") {
+			l.soleBalancer = group.Role == "balancer" && group.Size == 1
+			if trial.Leads(chosen) && machines > 1 && s.hitsOne(w, system.Name+".leader") {
 				l.Target, l.Machine = system.Name+".leader", l.Target
 			} else if !s.hitsOne(w, l.Target) {
 				spared = append(spared, l.Target)
@@ -146,7 +163,7 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 				}
 				continue
 			}
-			for _, n := range group {
+			for _, n := range group.machines {
 				if n != chosen {
 					l.Equals = append(l.Equals, w.SelectorOf(n.ID()))
 				}
@@ -163,8 +180,14 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 	return unseen
 }
 
+// group is some equal machines of a part. The first one stands for all.
+type group struct {
+	modes.Part
+	machines []*nodes.Node
+}
+
 // groupsOf returns the groups of equal machines of a system, its balancers included.
-func (s *Study) groupsOf(w *experiments.World, system experiments.Built) [][]*nodes.Node {
+func (s *Study) groupsOf(w *experiments.World, system experiments.Built) (groups []group) {
 	var machines []*nodes.Node
 	var spares []nodes.ID
 	if e, ok := system.Instance.(experiments.Elastic); ok {
@@ -185,10 +208,21 @@ func (s *Study) groupsOf(w *experiments.World, system experiments.Built) [][]*no
 		}
 		machines = append(machines, n)
 	}
-	if s.Each {
-		return slices.Collect(slices.Chunk(machines, 1))
+	for _, class := range trial.Classes(w, machines) {
+		equals := class.Groups
+		if s.Each {
+			equals = slices.Collect(slices.Chunk(slices.Concat(equals...), 1))
+		}
+		for _, turns := range equals { // all are tried, so it does not matter where the count begins
+			g := group{Part: class.Part}
+			for _, turn := range turns {
+				g.machines = append(g.machines, machines[turn])
+			}
+			groups = append(groups, g)
+		}
 	}
-	return judge.Equals(w, system.Name, machines)
+	slices.SortFunc(groups, func(a, b group) int { return cmp.Compare(a.machines[0].ID(), b.machines[0].ID()) })
+	return groups
 }
 
 // storesOn returns the systems of some nodes that promise to lose nothing.
@@ -201,11 +235,6 @@ func (s *Study) storesOn(all []*nodes.Node) (stores []string) {
 		}
 	}
 	return stores
-}
-
-func leads(n *nodes.Node) bool {
-	leader, ok := n.Protocol().(experiments.Leader)
-	return ok && leader.Leader()
 }
 
 // hitsOne tells whether a scenario can aim a fault at a name, and that is one machine now.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/platform/parallel"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
@@ -54,8 +55,10 @@ type Study struct {
 	stage   *experiments.Scenario // without an end
 	defers  bool                  // work can go on after its answer
 	remarks caveat.List
+	bench   *trial.Bench
 
 	lag      time.Duration // until the outcome of a request is known
+	scaling  time.Duration // at a thin load, in which autoscalers find their size
 	at       time.Duration // of the loss; the other times are since then
 	horizon  time.Duration
 	job      time.Duration // that the work of the slowest part takes in the baseline
@@ -135,6 +138,9 @@ func (r *Result) conclude() {
 	for _, l := range r.Regions(Stops) {
 		r.FatalRegions = append(r.FatalRegions, l.Region)
 	}
+	for _, l := range r.Fragile() {
+		r.CanCollapse = append(r.CanCollapse, l.Target)
+	}
 	if open := r.Singles(Undecided); open != nil && r.Why == "" {
 		r.Why = "without " + open[0].Target + ", " + open[0].Why
 	}
@@ -167,17 +173,28 @@ func (s *Study) tryAll() error {
 	if err := s.tryEach(s.losses, 1); err != nil {
 		return err
 	}
+	if err := s.provokeAll(); err != nil {
+		return err
+	}
 	if s.Replications > 0 {
 		return s.tryEach(s.losses, int(s.Replications))
 	}
 	err := s.repeat(s.losses, 6, studyCareful, func(l *Loss) bool { return l.Sort != System && l.trials[0].doubtful })
 	if err == nil {
-		err = s.repeat(s.losses, 6, 2*studyCheap, func(*Loss) bool { return true })
+		err = s.repeat(s.telling(), 6, 2*studyCheap, func(*Loss) bool { return true })
 	}
 	if err == nil {
 		err = s.repeat(Shown(s.losses), 3, studyCareful, func(l *Loss) bool { return l.Cost().Value < 1 })
 	}
 	return err
+}
+
+// telling returns the losses whose further runs could change the status or the table.
+func (s *Study) telling() []*Loss {
+	if slices.ContainsFunc(s.losses, func(l *Loss) bool { return l.Single() && l.Outcome == Stops }) {
+		return Shown(s.losses)
+	}
+	return s.losses
 }
 
 // repeat gives such losses as many runs as some events pay for. Two would give no
@@ -232,7 +249,7 @@ func (s *Study) tryEach(losses []*Loss, runs int) error {
 type job struct {
 	loss        *Loss
 	replication int
-	trial       *trial
+	trial       *sample
 }
 
 // work makes some runs side by side, and adds them to their losses.
@@ -242,11 +259,11 @@ func (s *Study) work(jobs []job, total int64) error {
 		if s.Interrupted != nil && s.Interrupted() { // a short run ends before its engine asks
 			return sim.ErrInterrupted
 		}
-		var first *trial
+		var first *sample
 		if j.replication > 0 {
 			first = &j.loss.trials[0]
 		}
-		t, err := s.try(j.loss, j.replication, first)
+		t, err := s.try(j.loss, j.replication, first, j.loss.effort)
 		if err != nil {
 			return fmt.Errorf("without %s, seed %d, replication %d: %w", j.loss.Target, s.Seed, j.replication, err)
 		}

@@ -91,7 +91,7 @@ func (f flows) sum(load string) (sum count) {
 
 func (w *watch) flows(from, to sim.Time) (flows, error) {
 	t := flows{all: make(map[part]*flow)}
-	err := w.each(to, func(o *operation) {
+	err := w.each(0, to, func(o *operation) {
 		if o.At <= from {
 			return
 		}
@@ -143,8 +143,8 @@ func (w *watch) tally(from, to, known sim.Time) (tallies, error) {
 	for _, l := range w.world.Scenario.Loads {
 		all[l.Name] = new(tally)
 	}
-	err := w.each(known, func(o *operation) {
-		if o.sent < from || o.sent >= to {
+	err := w.each(from, known, func(o *operation) {
+		if o.sent >= to {
 			return
 		}
 		t := all[o.load]

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
@@ -15,13 +16,16 @@ import (
 	"nines/sim/dist"
 )
 
-// trial is one run of a loss.
-type trial struct {
+// sample is one run of a loss.
+type sample struct {
 	Fate
 	loads       []loadCost
 	lostWrites  int64
 	differences caveat.List // from real products
 	events      uint64
+	down        bool // it is Undecided, and most requests failed in the end
+	thinned     bool
+	mayCollapse bool // it has survived, in a state that is worth a provocation
 	doubtful    bool // other weather may well give another outcome
 	otherwise   Fate // of a Harmless run, if the runs together show harm
 }
@@ -30,16 +34,20 @@ type trial struct {
 type pair struct {
 	*Study
 	loss          *Loss
-	first         *trial // of the loss; nil if this is it
+	first         *sample // of the loss; nil if this is it
 	run, baseline *watch
 	err           error
+	baselineEnd   sim.Time // that of the study, or where the load was first thin
+	effort
+	thinning
 
 	// Since these instants no reaction is pending, and no expiry either; sim.Never while one is.
 	reacted, expired sim.Time
 	relapses         int    // how often a reaction was pending again
 	warmUp           uint64 // events before the loss
 	queues           bool   // more requests wait for their turn than without the loss
-	seen             view   // at the last look
+	leak             trial.Leak
+	seen             view // at the last look
 }
 
 func (p *pair) now() sim.Time         { return p.run.world.Engine.Now() }
@@ -63,22 +71,36 @@ func (p *pair) patient() bool {
 }
 
 // try runs a loss once. first is its first run, or nil.
-func (s *Study) try(l *Loss, replication int, first *trial) (t trial, err error) {
+func (s *Study) try(l *Loss, replication int, first *sample, e effort) (sample, error) {
+	const longer = 2 // so that all attempts cost at most about twice the last one
+	for {
+		t, err := s.attempt(l, replication, first, e)
+		if !errors.Is(err, errMisled) {
+			return t, err
+		}
+		e.realFor = longer * span(float64(t.Watched))
+	}
+}
+
+func (s *Study) attempt(l *Loss, replication int, first *sample, e effort) (t sample, err error) {
 	stage := *s.stage
 	stage.Faults = []experiments.Fault{s.crash(l.Target, s.at)}
 	stage.Traced, stage.Recorded = l.stores != nil, l.stores
 	p := &pair{Study: s, loss: l, first: first, baseline: s.baselines[replication], reacted: sim.Never, expired: sim.Never}
-	p.run = s.newWatch(stage, replication)
+	p.run, p.effort, p.baselineEnd = s.newWatch(stage, replication), e, s.baselineEnd
 	defer p.run.close()
 	if t.Fate = p.follow(); p.err == nil {
 		p.account(&t)
+		t.down = t.Outcome == Undecided && p.isDown()
+		survived := t.Outcome != Stops && t.Outcome != Undecided
+		t.thinned, t.mayCollapse = p.thinFrom > 0, first == nil && survived && p.run.driver.MayCollapse()
 		if l.Sort != System && product.Possible(&stage) {
 			t.differences = product.MetInTheEnd(p.run.world.Snapshot())
 		}
 		t.lostWrites = p.lostWrites()
 	}
 	if limit, ok := errors.AsType[*sim.LimitError](p.err); ok {
-		t, p.err = trial{Fate: Fate{Outcome: Undecided, Why: fmt.Sprintf("the run has more than %d %s", limit.Max, limit.Limit)}}, nil
+		t, p.err = sample{Fate: Fate{Outcome: Undecided, Why: fmt.Sprintf("the run has more than %d %s", limit.Max, limit.Limit)}}, nil
 	}
 	t.Watched, t.events = seconds(p.length()), p.warmUp+p.events()
 	return t, p.err
@@ -86,12 +108,12 @@ func (s *Study) try(l *Loss, replication int, first *trial) (t trial, err error)
 
 // follow runs the world until the outcome is clear, or the allowance is used up.
 func (p *pair) follow() Fate {
-	w, changed := p.run.world, sim.Time(p.at)
-	if p.err = w.Engine.Run(changed.Add(time.Second)); p.err != nil || w.Episodes[0].Missed {
+	w, d, changed := p.run.world, p.run.driver, sim.Time(p.at)
+	if p.err = cmp.Or(d.Begin(&w.Scenario.Faults[0]), d.Advance(changed.Add(time.Second))); p.err != nil || w.Episodes[0].Missed {
 		return Fate{Outcome: Undecided, Why: "nobody was the leader at the time of the loss"}
 	}
 	p.warmUp = w.Engine.Processed()
-	wait := judge.Wait{Changed: changed, Latest: changed.Add(p.most), For: p.awaited}
+	wait := judge.Wait{Changed: changed, Latest: p.latest(), For: p.awaited, Advance: p.advance}
 	if p.Watch == 0 {
 		wait.Events = p.warmUp + p.shareOf(studyMax)
 	}
@@ -105,9 +127,13 @@ func (p *pair) follow() Fate {
 // awaited looks at the run, and returns what it has to go on for.
 func (p *pair) awaited(prospect judge.Prospect) judge.Pending {
 	reaction, expiry := p.pending(prospect)
+	if p.Watch == 0 {
+		p.leak = p.run.driver.Leak()
+	}
+	p.noteTimers(prospect, reaction)
 	requests := judge.Pending{Cause: judge.Counting}
 	open := cmp.Or(reaction, expiry)
-	hopeless := reaction.Until > sim.Time(p.at+p.most) && p.spent(studyCareful/4)
+	hopeless := reaction.Until > p.latest() && p.spent(studyCareful/4)
 	if p.queues = prospect.Waiting > 5+2*p.usuallyWaiting; p.length() < p.horizon+p.lag && !hopeless {
 		p.seen.Why, requests.Until = "the run was too costly to reach its horizon", sim.Time(p.at+p.horizon+p.lag)
 		return cmp.Or(open, requests)
@@ -123,13 +149,16 @@ func (p *pair) awaited(prospect judge.Prospect) judge.Pending {
 	}
 	if open.Cause != judge.Settled {
 		p.seen.Why = "the run ended " + sim.FormatDuration(whole(p.length())) + " after the loss, too early for " + open.String()
-		p.seen.futile = hopeless || open.Until > sim.Time(p.at+p.most) && p.spent(studyCareful)
+		p.seen.futile = hopeless || open.Until > p.latest() && p.spent(studyCareful)
 	}
-	if p.err != nil || p.enough(prospect) {
+	if p.leak.Rising && p.seen.Outcome != Stops && p.seen.Why == "" {
+		p.seen.Why = "the " + p.leak.Level + " of " + p.leak.System + " were still filling up"
+	}
+	if p.err != nil || p.enough(prospect) || p.run.driver.Loaded() >= p.most {
 		return judge.Pending{}
 	}
 	if open.Cause == judge.Settled { // a few requests may be enough now, however long it took to get here
-		requests.Until = p.now().Add(max(p.lag, p.now().Sub(p.expired)/3))
+		requests.Until = p.now().Add(max(p.lag, p.now().Sub(max(p.expired, p.run.driver.RealSince()))/3))
 	}
 	return cmp.Or(open, requests)
 }
@@ -141,6 +170,10 @@ func (p *pair) enough(prospect judge.Prospect) bool {
 		return v.futile
 	case p.Watch > 0:
 		return p.length() >= p.Watch
+	case v.Outcome != Stops && p.length() < p.vigil:
+		return false
+	case v.Outcome != Stops && p.leak.System != "" && !p.spent(studyCareful): // a slow leak may not have shown yet
+		return false
 	case v.partial && p.length() < 4*p.patience, v.Outcome != Harmless && prospect.Cold > 0:
 		return p.spent(studyCareful)
 	case v.Outcome == Stops && p.loss.Sort == System: // the status does not depend on it
@@ -201,7 +234,14 @@ func (p *pair) since(settled sim.Time, cycle time.Duration) view {
 		cycle = 0
 	}
 	from := max(min(settled, p.now()).Add(p.lag), sim.Time(p.at+p.length()/3))
-	if p.now().Sub(from) < max(time.Second, cycle, 4*p.job, p.length()/10) {
+	least := max(time.Second, 4*p.job)
+	tooSoon := p.now().Sub(from) < max(least, cycle, p.length()/10)
+	if p.thinFrom > 0 && !p.outage { // probes may cover the cycle, but only the real load shows the state
+		tooSoon = p.now().Sub(from) < cycle
+		from = max(from, p.run.driver.RealSince().Add(p.lag))
+		tooSoon = tooSoon || p.now().Sub(from) < max(least, p.horizon/2)
+	}
+	if tooSoon {
 		return view{Fate: Fate{Why: "the run ended too soon after the systems had settled"}}
 	}
 	return p.look(from)
@@ -220,7 +260,7 @@ func (p *pair) repeats() bool {
 	p.seen = p.look(sim.Time(p.at + p.length()/2))
 	v, first := &p.seen, p.first.Outcome
 	agrees := v.Outcome == first || v.Outcome == Harmless && first == Recovers
-	return v.Why == "" && !v.strained && agrees
+	return v.Why == "" && !v.strained && agrees && (v.Outcome == Stops || !p.leak.Rising)
 }
 
 // tallies counts the requests of both that were sent between two times since the loss.

@@ -79,11 +79,11 @@ func (p *pair) noteDegraded(v *view, run, baseline flows) {
 }
 
 // inSight returns the span of the baseline that stands for one of a run.
-func (s *Study) inSight(from, to sim.Time) (sim.Time, sim.Time) {
-	if to <= s.baselineEnd {
+func (p *pair) inSight(from, to sim.Time) (sim.Time, sim.Time) {
+	if to <= p.baselineEnd {
 		return from, to
 	}
-	return max(sim.Time(s.at), s.baselineEnd-(to-from)), s.baselineEnd
+	return max(sim.Time(p.at), p.baselineEnd-(to-from)), p.baselineEnd
 }
 
 // judgePart returns the outcome for one part; dead says that its whole load is stopped.

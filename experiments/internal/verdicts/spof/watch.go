@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/nodes/ask"
 	"nines/sim"
@@ -14,7 +15,9 @@ import (
 type watch struct {
 	mutex   sync.Mutex
 	world   *experiments.World
+	driver  *trial.Driver
 	results [][]judge.Result // by load and entry
+	began   sim.Time         // the real load
 	reached sim.Time
 	defers  bool // work can go on after its answer
 	err     error
@@ -26,10 +29,9 @@ type watch struct {
 
 func (s *Study) newWatch(stage experiments.Scenario, replication int) *watch {
 	world := stage.Build(sim.Options{Seed: s.Seed, Replication: uint64(replication), Interrupted: s.Interrupted, Limits: sim.Limits{Events: s.ceiling(2 * eventsMax)}})
-	if operator := world.Operator(); operator != nil { // what is lost must stay lost
-		operator.Direct()
-	}
-	return &watch{world: world, defers: s.defers, results: make([][]judge.Result, len(world.Groups))}
+	w := &watch{world: world, began: sim.Time(s.scaling), reached: sim.Time(s.scaling), defers: s.defers, results: make([][]judge.Result, len(world.Groups))}
+	w.driver, w.err = s.bench.Drive(world, s.scaling)
+	return w
 }
 
 func (s *Study) addBaseline() {
@@ -47,7 +49,7 @@ func (w *watch) reach(end sim.Time) error {
 	for w.reached < end {
 		next := max(end, w.world.Engine.Now())
 		if w.shared {
-			next = w.reached.Add(max(time.Second, time.Duration(w.reached)/16))
+			next = w.reached.Add(max(time.Second, w.reached.Sub(w.began)/16))
 		}
 		if w.err == nil {
 			w.err = w.world.Engine.Run(next)
@@ -88,8 +90,8 @@ type operation struct {
 	answered bool // in time
 }
 
-// each visits the operations that were sent before an instant, as they were known then.
-func (w *watch) each(known sim.Time, visit func(*operation)) error {
+// each visits the operations that were sent between two instants, as they were known at the second.
+func (w *watch) each(from, known sim.Time, visit func(*operation)) error {
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
 	if err := w.reach(known); err != nil {
@@ -97,8 +99,9 @@ func (w *watch) each(known sim.Time, visit func(*operation)) error {
 	}
 	var o operation
 	for load, g := range w.world.Groups {
-		for n, r := range w.results[load] {
-			e := &g.Journal().Entries[n]
+		journal := g.Journal()
+		for n := len(journal.Entries) - len(journal.Since(from)); n < len(w.results[load]); n++ {
+			e, r := &journal.Entries[n], w.results[load][n]
 			if e.Invoke >= known {
 				break
 			}

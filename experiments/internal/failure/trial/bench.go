@@ -1,0 +1,124 @@
+package trial
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/internal/failure/modes"
+	"nines/sim"
+)
+
+// Bench is a Stage for faults without rates and repairs. Its caller builds the worlds and judges
+// their requests, and gets thin waits, levels and provocations from here.
+type Bench struct {
+	stage *Stage
+	open  bool // some load goes on sending while its requests fail
+	thins bool
+}
+
+// lasting stands for the length of a fault that is never repaired.
+const lasting = 24 * time.Hour
+
+// NewBench takes a scenario without faults, whose loads are constant and never end. With a Watch,
+// its runs keep the real load.
+func NewBench(scenario *experiments.Scenario, o Options) (*Bench, error) {
+	o.Did = func(int64) {}
+	s := &Stage{Options: o, Drawer: modes.Drawer{Scenario: scenario}}
+	b := &Bench{stage: s, open: s.setStage() == nil}
+	s.losses, s.followed = nil, nil
+	s.staged.Measures, s.staged.Recorded, s.staged.NewFollower = nil, []string{}, nil
+	for _, l := range scenario.Loads {
+		s.lag = max(s.lag, l.Deadline)
+	}
+	if o.Watch > 0 || !s.gainsByProbes() {
+		return b, nil
+	}
+	measured := *s
+	if err := measured.measureCosts(); err != nil {
+		return b, unlessRefusal(err)
+	}
+	if measured.silent == "" {
+		b.stage, b.thins = &measured, true
+	}
+	return b, measured.setBudget()
+}
+
+// gainsByProbes tells whether probes can stand for the loads, and are far fewer than their requests.
+func (s *Stage) gainsByProbes() bool {
+	closed := func(d demand) bool { return !d.counted }
+	restless := func(p experiments.Placed) bool {
+		r, ok := p.Options.(experiments.Restless)
+		return ok && r.Restless() != ""
+	}
+	return s.rate >= probeRate/thinMax && !slices.ContainsFunc(s.demands, closed) && !slices.ContainsFunc(s.staged.Systems, restless)
+}
+
+func unlessRefusal(err error) error {
+	if _, refused := errors.AsType[Refusal](err); refused {
+		return nil
+	}
+	return err
+}
+
+// Scaling returns how long the autoscalers take to find their size at a thin load. It is 0 if there
+// are none, or if they need the real load.
+func (b *Bench) Scaling() (time.Duration, error) {
+	const margin = time.Minute // other replications may take longer
+	if b.stage.scalers == nil {
+		return 0, nil
+	}
+	w := b.stage.newWatch(0, Effort{}, 2*WaitMax)
+	defer w.world.Engine.Close()
+	w.open()
+	if !w.scaleToLoad() {
+		return 0, w.err
+	}
+	return time.Duration(w.now()).Truncate(time.Second) + margin, w.err
+}
+
+// Provoker provokes the states that lasting faults bring about. Any number may be provoked at a time.
+type Provoker struct{ stage *Stage } // nil if the scenario is too large
+
+// Provoker surveys the system without a fault. Each provocation may then take so many events.
+func (b *Bench) Provoker(events int64) (Provoker, error) {
+	s := *b.stage
+	if err := s.Survey(); err != nil {
+		return Provoker{}, unlessRefusal(err)
+	}
+	if s.Costs().Trial > events {
+		return Provoker{}, nil
+	}
+	s.Work = events * (s.Work / s.trialMax())
+	return Provoker{&s}, nil
+}
+
+// Provoke tries to make the system collapse under a fault, or without any if that is nil.
+func (p Provoker) Provoke(f *experiments.Fault) (Provocation, error) {
+	if p.stage == nil {
+		return Provocation{}, nil
+	}
+	spec := Spec{Effort: Effort{Load: Thin}, Stress: &Stress{Provoke: true}}
+	if f != nil {
+		spec.Length = lasting.Seconds()
+		spec.Incidents = []modes.Incident{{Risk: &modes.Risk{Fault: f}, Blows: []experiments.Blow{{Fault: f, For: lasting}}, To: spec.Length}}
+	}
+	t, err := p.stage.Run(spec)
+	return t.Provocation, err
+}
+
+// Drive takes over a new world of the scenario, and runs it for the time that Scaling has returned.
+func (b *Bench) Drive(world *experiments.World, scaling time.Duration) (*Driver, error) {
+	stage := *b.stage
+	w := stage.watchOf(world, Effort{}, Never)
+	if scaling > 0 {
+		w.open()
+		w.learnCost()
+		w.thin(max(0, sim.Time(scaling).Sub(w.now())))
+	}
+	if w.pace(1); !b.open {
+		stage.rate, w.offering = 1, 1 // levels are compared by requests, for which seconds stand then
+	}
+	return &Driver{bench: b, p: phase{watch: w}, onset: w.mark()}, w.err
+}
