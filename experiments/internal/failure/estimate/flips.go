@@ -55,6 +55,7 @@ func (e *Estimate) Together(r *modes.Risk, minutes float64) float64 {
 
 // solve returns where a polynomial rises through a value between 0 and high; 0 if it does not.
 func solve(coefficients []float64, value, high float64) (low float64) {
+	const halvings = 100 // leave less than the precision of a float64
 	above := func(x float64) bool {
 		var y float64
 		for _, c := range slices.Backward(coefficients) {
@@ -65,7 +66,7 @@ func solve(coefficients []float64, value, high float64) (low float64) {
 	if above(0) || !above(high) {
 		return 0
 	}
-	for range 100 {
+	for range halvings {
 		if middle := (low + high) / 2; above(middle) {
 			high = middle
 		} else {

@@ -59,10 +59,11 @@ func (l *Line) yearly() yearly {
 }
 
 func (y *yearly) draw(draws *sim.Stream) (minutes float64) {
+	const scaleMax = 2 // more would distort what single incidents cost
 	for at := dist.Draw(y.first, draws); at < y.drawn; at += dist.Draw(y.gap, draws) {
 		minutes += y.costs[draws.Below(uint64(len(y.costs)))]
 	}
-	if scale := y.mean / y.expected; y.rate == y.drawn && scale > 0.5 && scale < 2 { // a year without incidents stays at 0
+	if scale := y.mean / y.expected; y.rate == y.drawn && scale > 1.0/scaleMax && scale < scaleMax { // a year without incidents stays at 0
 		return float64(minutes * scale)
 	}
 	return y.mean + float64((minutes-y.expected)*math.Sqrt(y.rate/y.drawn))

@@ -62,7 +62,8 @@ func (t *Table) openCalendar(factor float64) {
 		c.usual = slices.MaxFunc(t.Risks, byPresence)
 	}
 	if c.width = 1; c.factor == 1 { // otherwise each size has its own likelihood
-		c.width += int(dist.Saturate(min(2*present, 1e6)))
+		const widthMax = 1e6 // fits into an int everywhere
+		c.width += int(dist.Saturate(min(2*present, widthMax)))
 	}
 }
 

@@ -19,7 +19,7 @@ type Sort struct {
 	inPart        int                // so many, up to countedMax
 	Many          bool               // three or more incidents meet
 	Band          int                // of the length, or of the size if many meet; the result adds the bands up
-	repeats       int                // of many incidents, so many are of second, up to countedMax
+	repeats       int                // of many incidents, so many are of Second, up to countedMax
 	unaccelerated int                // incidents of a meeting that an accelerated calendar has made no likelier
 }
 

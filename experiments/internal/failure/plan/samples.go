@@ -148,7 +148,8 @@ func (p *Planner) further(l *estimate.Line) offer {
 	}
 	count, spent := (n+1)/2, float64(n)*l.Mean(func(s *estimate.Sample) float64 { return float64(s.Events) })
 	if p.lacksRequests(l) {
-		count = 1 + int(spent/3/p.cost(l, p.effort(l)))
+		const partOfSpent = 3 // long samples are costly, so the work grows in smaller steps
+		count = 1 + int(spent/partOfSpent/p.cost(l, p.effort(l)))
 	}
 	if n < l.Needed {
 		count = min(l.Needed-n, max(estimate.Enough, 2*n+1))

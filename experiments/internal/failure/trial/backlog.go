@@ -74,7 +74,11 @@ type growth struct {
 // larger by more than chance, or if it has never become smaller. So does the work that a system
 // puts off while it is more than normal, because timers may drop some of it now and then.
 func (w *watch) growthOf(readings []reading) (g growth) {
-	const convincing = 10 // readings
+	const (
+		convincing  = 10 // readings, which seldom all rise by chance
+		grownTenths = 12 // of the earlier size: steady growth doubles it, and a large backlog that rests stays below
+		deviations  = 3  // of the difference of two Poisson counts, which chance seldom exceeds
+	)
 	later := readings[len(readings)-1]
 	half := slices.IndexFunc(readings, func(r reading) bool { return 2*r.at > later.at })
 	if half < 1 || w.stage.levels == nil {
@@ -82,11 +86,11 @@ func (w *watch) growthOf(readings []reading) (g growth) {
 	}
 	earlier := readings[half-1]
 	before, now := sizes(earlier.outlooks), sizes(later.outlooks)
-	grew := func(i int, from, to int64) bool { return to > w.stage.levels[i] && 10*to >= 12*from }
+	grew := func(i int, from, to int64) bool { return to > w.stage.levels[i] && 10*to >= grownTenths*from }
 	g.seconds = later.at.Seconds()
 	for i := range now {
 		more := now[i] - before[i]
-		plain := more*more >= 9*(now[i]+before[i])
+		plain := more*more >= deviations*deviations*(now[i]+before[i])
 		rises := grew(i, before[i], now[i]) && (plain || slices.IsSortedFunc(readings, func(a, b reading) int { return cmp.Compare(a.size(i), b.size(i)) }))
 		putOff := i < len(w.world.Systems) && len(w.inForce) > 0 && later.outlooks[i].Backlog > w.stage.levels[i] && !w.catch.draining
 		if !rises && !putOff {
@@ -113,12 +117,13 @@ func (r reading) size(i int) int64 { return r.outlooks[i].Backlog + r.outlooks[i
 
 // shrinks tells whether a backlog that is not normal has reached a new low, by more than chance.
 func (p *phase) shrinks(now []int64) (shrinks bool) {
+	const deviations = 2 // of a Poisson count; with fewer, a backlog that rests would often seem to shrink
 	if p.lows == nil || p.stage.levels == nil {
 		p.lows = now
 	}
 	for i, size := range now {
 		less := p.lows[i] - size
-		if less > 0 && (less*less >= 4*p.lows[i] || size == 0) {
+		if less > 0 && (less*less >= deviations*deviations*p.lows[i] || size == 0) {
 			shrinks, p.lows[i] = shrinks || p.lows[i] > p.stage.levels[i], size
 		} else if less < 0 && p.shrank == 0 { // it may still grow while the system reacts
 			p.lows[i] = size
@@ -140,27 +145,32 @@ func (c *catchUp) expect(grows []bool, now []int64) {
 // follow lets time go by. While a backlog waits to be worked off, it does so in small steps, to
 // see how long that takes.
 func (w *watch) follow(d time.Duration) {
+	const (
+		pieceMin = 2 * time.Millisecond // a replica may catch up within a few of these
+		pieces   = 24                   // of the time since the change, which is thus known to about 4%
+		parts    = 10                   // of a backlog; the first and the last are not watched, because they may wait for timers
+		watched  = (parts - 2.0) / parts
+	)
 	c := &w.catch
 	for ; d > 0 && c.peaks != nil && w.err == nil; d = max(0, d) {
-		piece := min(d, max(2*time.Millisecond, w.now().Sub(w.changed)/24))
+		piece := min(d, max(pieceMin, w.now().Sub(w.changed)/pieces))
 		w.advance(piece)
 		d -= piece
 		left, grown := false, int64(0)
 		for i, size := range sizes(w.world.Outlooks(w.changed)) {
 			c.peaks[i] = max(c.peaks[i], size)
-			if !c.draining && c.grown[i] && 10*size < 9*c.peaks[i] {
+			if !c.draining && c.grown[i] && parts*size < (parts-1)*c.peaks[i] {
 				c.draining, c.began, c.low, c.stalled = true, w.now().Sub(w.changed), math.MaxInt64, 0
 				w.drains = append(w.drains, measure.Window{From: w.now()})
 			}
 			if c.grown[i] {
 				grown += size
 			}
-			left = left || size > w.stage.levels[i]+(c.peaks[i]-w.stage.levels[i])/10
+			left = left || size > w.stage.levels[i]+(c.peaks[i]-w.stage.levels[i])/parts
 		}
 		// What is owed to a machine that is still down stays, and the wait for it is no catching up.
 		if c.stalled = min(c.stalled+piece, w.now().Sub(w.changed)); c.draining && (grown < c.low || len(w.inForce) == 0) {
-			// The first and the last tenth are not watched, because they may wait for timers.
-			w.out.Backlog.Drained += c.stalled.Seconds() / 0.8
+			w.out.Backlog.Drained += c.stalled.Seconds() / watched
 			if grown < c.low {
 				w.drains[len(w.drains)-1].To = w.now() - sim.Time(piece)
 			}
@@ -175,6 +185,7 @@ func (w *watch) follow(d time.Duration) {
 
 // endCatchUp estimates the rest of a catching up that the run has not awaited.
 func (w *watch) endCatchUp() {
+	const doneMin = 0.01 // keeps the estimate finite if hardly anything was worked off
 	if !w.catch.draining {
 		return
 	}
@@ -185,7 +196,7 @@ func (w *watch) endCatchUp() {
 		}
 	}
 	b := &w.out.Backlog
-	rest := float64(b.Drained * (1/max(done, 0.01) - 1))
+	rest := float64(b.Drained * (1/max(done, doneMin) - 1))
 	if w.out.Tail += span(rest); !b.Harmless {
 		w.out.Yield.Doubt.Add(Doubt{More: rest, Why: WhyBacklog, Wants: w.stage.workOf(span(rest))})
 	}

@@ -19,7 +19,7 @@ func (w *watch) begin(spec *Spec) {
 	w.scaleToLoad()
 	w.warm()
 	// The first requests have started all timers at once. A fault must not meet them in step.
-	if wait := w.part(w.stage.inStep); wait < w.leadIn+3*w.step() {
+	if wait := w.part(w.stage.inStep); wait < w.leadIn+thinWindowsMin*w.step() {
 		w.run(wait)
 	} else if work := dist.Saturate(float64(w.stage.idle * w.stage.inStep.Seconds())); work <= w.waitWork() {
 		w.thin(wait)
@@ -58,15 +58,15 @@ func (w *watch) open() {
 	}
 }
 
-// warm runs the load until caches are as full as in the normal run. A deep trial goes on
+// warm runs the load until caches are as full as in the survey. A patient trial goes on
 // until they are warm.
 func (w *watch) warm() {
 	began, from := w.now(), w.events()
 	w.rampUp(w.stage.ramp)
 	w.run(w.stage.warmUp)
 	w.leadIn, w.cold = w.stage.leadIn, w.stage.cold
-	for w.cold > 0 && w.events()-from < min(w.effort.Patience, w.most/4) && w.err == nil {
-		w.run(w.now().Sub(began) / 4)
+	for w.cold > 0 && w.events()-from < min(w.effort.Patience, w.most/extraPart) && w.err == nil {
+		w.run(w.now().Sub(began) / lookPart)
 		w.leadIn, w.cold = w.now().Sub(began), w.prospect(began).Cold
 	}
 	w.warming = w.events() - from
@@ -75,7 +75,8 @@ func (w *watch) warm() {
 // rampUp raises the load to its full level, in steps of some length. The misses of an empty cache
 // may overload a store that a warm one protects all year.
 func (w *watch) rampUp(step time.Duration) {
-	for factor := 1.0 / 32; factor < 1 && step > 0; factor *= 2 {
+	const first = 1.0 / 32 // of the load: a store gets as much behind a cache that hits 97%
+	for factor := first; factor < 1 && step > 0; factor *= 2 {
 		w.pace(factor)
 		w.advance(span(step.Seconds() / factor))
 	}

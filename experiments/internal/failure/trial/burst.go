@@ -16,9 +16,9 @@ const burstDeviations = 7
 // without a fault are too short to meet such a burst, and the collapse has no repair that ends it.
 func (s *Stage) tryBursts(t *Trial) error {
 	const (
-		shortest, longest, longer = 25.0, 1600, 4 // bursts, in requests
-		lengthsToHeal             = 20
-		work                      = 2_500_000
+		shortest, longest, longer = 25.0, 1600, 4 // bursts, in requests: from 2.4 times the load to 1.2 times
+		lengthsToHeal             = 20            // work the burst off even with little spare capacity
+		work                      = 2_500_000     // events, so that a collapse takes only a small part of the default budget
 	)
 	w := s.newWatch(0, Effort{}, min(s.trialMax(), work+s.shortTrial()))
 	w.begin(&Spec{Hour: atPeak})
@@ -28,7 +28,7 @@ func (s *Stage) tryBursts(t *Trial) error {
 		w.run(length)
 		w.pace(1)
 		w.run(s.lag)
-		if w.staysDown(lengthsToHeal*(length+s.lag) + 2*s.reacts) {
+		if w.staysDown(lengthsToHeal*(length+s.lag) + reactionsToRest*s.reacts) {
 			t.Provocation.Outcome = Tips
 		}
 	}
@@ -40,13 +40,14 @@ func (s *Stage) tryBursts(t *Trial) error {
 	return err
 }
 
-// staysDown tells whether a third more of the requests fail than usual, for some time or for as long
+// staysDown tells whether far more requests fail than usual, for some time or for as long
 // as the work lasts.
 func (w *watch) staysDown(d time.Duration) (down bool) {
-	for began := w.now(); w.now().Sub(began) < d+2*w.prospect(began).Cycle; down = true {
-		if seen := w.run(max(w.step(), w.now().Sub(began)/8)); w.err != nil {
+	const farMore = 1.0 / 3 // of the requests: a collapse fails most, and a short window seldom so many by chance
+	for began := w.now(); w.now().Sub(began) < d+cyclesWatched*w.prospect(began).Cycle; down = true {
+		if seen := w.run(max(w.step(), w.now().Sub(began)/closeLookPart)); w.err != nil {
 			break
-		} else if seen.share() < w.stage.normal.share()+1.0/3 {
+		} else if seen.share() < w.stage.normal.share()+farMore {
 			return false
 		}
 	}

@@ -31,7 +31,9 @@ func (s *Stage) watchCalm(e *Trial) (err error) {
 		length = s.day
 	}
 	// What fails now and then may be lost only much later, as a message that no worker can handle.
-	if wait := p.outlook.ExpiresTo.Sub(w.now()); wait > 0 && s.losses != nil && p.outlook.Backlog > 0 && float64(s.idle*wait.Seconds()) < float64(s.allowance) {
+	wait := p.outlook.ExpiresTo.Sub(w.now())
+	mayLoseLater := wait > 0 && s.losses != nil && p.outlook.Backlog > 0
+	if mayLoseLater && float64(s.idle*wait.Seconds()) < float64(s.allowance) {
 		w.stop = cmp.Or(w.stop, w.known())
 		w.thin(wait)
 	}
@@ -50,10 +52,10 @@ func (s *Stage) watchCalm(e *Trial) (err error) {
 	e.Undone, e.Sales = work, sales
 	e.Lost = float64(e.Lost*seconds) / length.Seconds()
 	if w.cold > 0 {
-		e.Yield.Doubt.Add(Doubt{Less: e.Yield.Seconds, Why: coldWhy, Wants: 4 * w.warming})
+		e.Yield.Doubt.Add(Doubt{Less: e.Yield.Seconds, Why: coldWhy, Wants: farMoreWork * w.warming})
 	}
 	if unsettled {
-		e.Yield.Doubt.Add(Doubt{More: whole - e.Yield.Seconds, Why: calmPileUpWhy, Wants: 4 * e.Events})
+		e.Yield.Doubt.Add(Doubt{More: whole - e.Yield.Seconds, Why: calmPileUpWhy, Wants: farMoreWork * e.Events})
 	}
 	if s.unsettled {
 		e.Yield.Doubt.Add(Doubt{More: whole - e.Yield.Seconds, Less: e.Yield.Seconds, Why: unsettledWhy, Wants: Never})
@@ -71,7 +73,10 @@ func (s *Stage) watchCalm(e *Trial) (err error) {
 // barely overloaded, and is watched for as long as relaxation says. unsettled tells that the
 // allowance has ended before.
 func (p *phase) calm() (seen window, unsettled bool) {
-	const looks = 8
+	const (
+		looks   = 8    // at the queues, because their length at one instant says little
+		lossMin = 0.01 // of the requests; fewer may be the first failures of a queue that still grows
+	)
 	for length := max(p.stage.baseline(), span(float64(p.effort.Sample)/p.stage.busy)); p.err == nil; length = p.since {
 		before, waiting := seen, 0.0
 		seen = window{}
@@ -79,9 +84,9 @@ func (p *phase) calm() (seen window, unsettled bool) {
 			p.look(p.stage.whole(length / looks))
 			seen, waiting = seen.plus(p.latest), waiting+float64(p.outlook.Waiting)/looks
 		}
-		steadyLoss := seen.share() > 0.01 && seen.like(before) && p.grows == nil
-		full := seen.share() > 0.99 || steadyLoss
-		if full || p.all.offered >= float64(50*waiting*waiting) {
+		steadyLoss := seen.share() > lossMin && seen.like(before) && p.grows == nil
+		full := seen.share() > nearlyAll || steadyLoss
+		if full || p.all.offered >= float64(relaxationArrivals*waiting*waiting) {
 			break
 		}
 		if 2*(p.events()-p.from) > p.allowance(reason{}) {

@@ -14,12 +14,16 @@ import (
 // for it. The share of the others bounds the harm of the real catching up.
 
 // Brief tells whether that applies. A longer catching up may let a queue grow slowly, and has to be watched.
-func (b Backlog) Brief() bool { return b.Drained <= b.Filled/100 && b.Share == 0 }
+func (b Backlog) Brief() bool {
+	const faster = 100 // than it has piled up, so that an hour is caught up on in 36 s
+	return b.Drained <= b.Filled/faster && b.Share == 0
+}
 
 // countWitnesses counts the requests that could have been answered during a catching up.
 func (w *watch) countWitnesses() {
+	const means, deviations = 2, 3 // of the latency, which few undisturbed requests exceed together
 	mean, variance := w.usual.meanLatency()
-	usual := span(2*mean + float64(3*math.Sqrt(variance*w.usual.offered)))
+	usual := span(means*mean + float64(deviations*math.Sqrt(variance*w.usual.offered)))
 	for i := range w.stage.demands {
 		if !w.stage.demands[i].counted {
 			continue

@@ -19,7 +19,8 @@ const skewMax = 8
 
 // lasts tells whether a connection may still be there at the next fault.
 func lasts(o ask.PoolOptions) bool {
-	return (o.MaxAge == 0 || o.MaxAge > 30*time.Minute) && o.MaxIdle >= 0
+	const shortAge = 30 * time.Minute // faults seldom follow each other sooner
+	return (o.MaxAge == 0 || o.MaxAge > shortAge) && o.MaxIdle >= 0
 }
 
 // holding is a system whose machines have a limited number of threads.
@@ -50,7 +51,7 @@ func (w *watch) busyTimes() (all []time.Duration) {
 // skews tells whether such a machine would have been near its limit since busyTimes were taken.
 func (w *watch) skews(before []time.Duration, since sim.Time) bool {
 	for i, busy := range w.busyTimes()[:len(before)] {
-		if busy-before[i] > w.now().Sub(since)/10*7 {
+		if busy-before[i] > w.now().Sub(since)/10*(10*NearCapacity) {
 			return true
 		}
 	}

@@ -103,8 +103,11 @@ func (s *Stage) timerWork() int64 {
 	return s.workOf(min(s.reacts, eventful)) + rounds*s.idleWork(s.reacts)
 }
 
-// trialMax keeps one trial from taking the whole budget.
-func (s *Stage) trialMax() int64 { return s.Work / 3 }
+// trialPart keeps one trial from taking the whole budget.
+const trialPart = 3
+
+// trialMax returns how much work one trial may take.
+func (s *Stage) trialMax() int64 { return s.Work / trialPart }
 
 // growthWorkMax returns how much work may go into letting one backlog grow. To count losses, a run keeps
 // each operation in full, which takes several times the memory.

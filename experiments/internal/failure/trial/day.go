@@ -29,7 +29,7 @@ func (s *Stage) tryDay() error {
 // It falls in one step. No request may fail, and no work may pile up.
 func (s *Stage) trySteps() error {
 	const (
-		partOfBudget = 6
+		partOfBudget = 6               // half of what one trial may take, because the attempt may be in vain
 		rise         = 2 * time.Minute // in which an autoscaler has measured a step, and answered it
 	)
 	hours := s.steepDay()
@@ -48,7 +48,9 @@ func (s *Stage) trySteps() error {
 		for short := true; short && harmless && left > 0; left -= length {
 			p := &phase{watch: w, left: min(length, left)}
 			p.pass()
-			short, harmless = p.outlook.Short, w.err == nil && !p.sure && w.out.Yield.More == 0 && w.probed == 0 && !p.fails(p.all) && p.lastBad == 0
+			seenAll := w.err == nil && w.out.Yield.More == 0
+			served := w.probed == 0 && !p.fails(p.all) && p.lastBad == 0
+			short, harmless = p.outlook.Short, seenAll && served && !p.sure
 		}
 	}
 	o, err := w.close()
@@ -79,13 +81,14 @@ func (s *Stage) steepDay() (hours []float64) {
 			hours, kept = append(hours, times[i]), rates[i]
 		}
 	}
-	return append(hours, end, end+2*s.reacts.Seconds())
+	return append(hours, end, end+reactionsToRest*s.reacts.Seconds())
 }
 
 // tryJump spares the trials that period if nothing follows the curve after all, as an autoscaler
 // whose minimum carries the peak. It lets the load jump from its trough to its peak, which is the
 // steepest change that the day can have. Neither a system nor the requests may show a reaction.
 func (s *Stage) tryJump() error {
+	const untilJump, untilEnd = 4, 2 // parts of a trial's work: half in all, because the attempt may be in vain
 	w, reacted := s.newWatch(0, Effort{}, Never), false
 	pending := func(o judge.Prospect) judge.Pending {
 		if o.Cycle == 0 && !o.Short {
@@ -97,11 +100,11 @@ func (s *Stage) tryJump() error {
 		return judge.Pending{Cause: judge.Counting}
 	}
 	w.begin(&Spec{Hour: atTrough})
-	if _, settled := w.settle(s.trialMax()/4, pending); settled {
+	if _, settled := w.settle(s.trialMax()/untilJump, pending); settled {
 		w.hour = atPeak
 		w.noteChange()
 		w.pace(1)
-		seen, settled := w.settle(s.trialMax()/2, pending)
+		seen, settled := w.settle(s.trialMax()/untilEnd, pending)
 		s.lags = !settled || reacted || !seen.plus(w.run(s.lag+s.shortest)).like(s.normal)
 	}
 	o, err := w.close()
@@ -111,8 +114,12 @@ func (s *Stage) tryJump() error {
 
 // passDay counts the harm of a whole period.
 func (w *watch) passDay(hour float64) {
-	w.hour, w.stop, w.effort.Patience = hour, 0, max(w.effort.Patience, w.most/8)
-	w.passLevels(min(2*w.stage.reacts, 4*w.stage.day)) // the run has begun without any lag
+	const (
+		partOfRun = 8 // for one wait: a day has many, and each that is given up leaves a doubt
+		daysMax   = 4 // before the counted one, so that a short period under slow timers stays affordable
+	)
+	w.hour, w.stop, w.effort.Patience = hour, 0, max(w.effort.Patience, w.most/partOfRun)
+	w.passLevels(min(reactionsToRest*w.stage.reacts, daysMax*w.stage.day)) // the run has begun without any lag
 	w.out, w.gaps, w.start = Response{Leaders: w.out.Leaders}, nil, w.known()
 	w.usual, w.counted, w.lasts = window{}, 0, w.stage.day
 	w.passLevels(w.stage.day)
@@ -128,7 +135,7 @@ func (w *watch) peakFlows() []*flow {
 	return p.calmFlows()
 }
 
-// passLevels follows the curves for some time. Levels within a twentieth of each other are one.
+// passLevels follows the curves for some time. Levels that are about the same are one.
 func (w *watch) passLevels(length time.Duration) {
 	for length > 0 && w.err == nil {
 		left := length
@@ -144,11 +151,12 @@ func (w *watch) passLevels(length time.Duration) {
 
 // holds returns for how long a load stays at about the level that it has at a time of the calendar.
 func (d *demand) holds(at float64) time.Duration {
+	const partOfLevel = 20 // a change of 5% is half the usual tolerance of an autoscaler
 	if c := d.curve; c != nil {
 		now, level := span(math.Mod(at, c.Period.Seconds())), d.level(at)
 		for _, period := range []time.Duration{0, c.Period} {
 			for _, next := range c.Levels {
-				if period+next.At > now && math.Abs(next.Share-level) > level/20 {
+				if period+next.At > now && math.Abs(next.Share-level) > level/partOfLevel {
 					return period + next.At - now + time.Microsecond // rounding must not fall short of it
 				}
 			}

@@ -197,11 +197,20 @@ func (w *watch) pace(factor float64) {
 	w.assumeWork()
 }
 
+// troughPart keeps windows and turns finite where a curve falls to nothing: they are timed for
+// at least that part of the load.
+const troughPart = 20
+
 // step returns the shortest window at the present level of the loads.
 func (w *watch) step() time.Duration {
-	const fewest, plenty = 20, 250 // requests
-	rate := max(w.offering, w.stage.rate/20)
-	return w.stage.whole(max(span(fewest/rate), min(2*time.Second, span(plenty/rate)), 250*time.Millisecond))
+	const (
+		fewest     = 20                     // requests, which tell an outage from a stray failure
+		plenty     = 250                    // requests, which tell a share to about 3%
+		longEnough = 2 * time.Second        // to wait for plenty; longer windows would blur a failover
+		shortest   = 250 * time.Millisecond // in less, even many requests show only one instant of a queue
+	)
+	rate := max(w.offering, w.stage.rate/troughPart)
+	return w.stage.whole(max(span(fewest/rate), min(longEnough, span(plenty/rate)), shortest))
 }
 
 // whole rounds a window up, so that a load which changes quickly is the same in each.
@@ -216,7 +225,7 @@ func (s *Stage) whole(d time.Duration) time.Duration {
 func (w *watch) turn() (d time.Duration) {
 	for i := range w.stage.demands {
 		if l := &w.stage.staged.Loads[i]; w.stage.demands[i].counted {
-			rate := float64(w.stage.demands[i].rate * max(w.stage.demands[i].level(w.hour), 0.05))
+			rate := float64(w.stage.demands[i].rate * max(w.stage.demands[i].level(w.hour), 1.0/troughPart))
 			d = max(d, span(float64(cmp.Or(l.Users, workloads.UsersDefault))/rate))
 		}
 	}
@@ -227,7 +236,7 @@ func (w *watch) turn() (d time.Duration) {
 // after a fault may cost more than the failover. A reader would blame the protocol.
 func (s *Stage) remarkOnClients(l *experiments.Load, rate float64) {
 	const seldom = 5 // seconds between two requests of a client
-	if clients := float64(cmp.Or(l.Users, 100)); clients > 1 && clients/rate >= seldom && len(s.staged.Askable(l)) > 1 {
+	if clients := float64(cmp.Or(l.Users, workloads.UsersDefault)); clients > 1 && clients/rate >= seldom && len(s.staged.Askable(l)) > 1 {
 		s.remark(caveat.About(caveat.SparseClients, l.Name, fmt.Sprint(clients), fmt.Sprintf("%.0f", clients/rate)))
 	}
 }

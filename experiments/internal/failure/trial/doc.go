@@ -23,13 +23,14 @@
 //
 // # Files
 //
-//   - stage, risk, demand, normal, classes, leaders, day, costs, memory: the survey.
+//   - stage, risk, demand, survey, classes, leaders, day, costs, memory: the survey.
 //   - spec, response, cause: the values that go in and come out.
 //   - run, play, calm, stress, provoke, burst: the sorts of trials.
 //   - begin, failovers, drift, scaling: a world as the year has it.
 //   - watch, window, gauges, levels, backlog, catchup: what a run measures.
 //   - phase, reason, thin, stride, skip: when the load is thinned, and when time is skipped.
 //   - follow, flow, fluid, undone: the work behind the answers.
+//   - thresholds: those that several files share.
 //   - rules, pool, shares, renewal, operator, connections, stock: what else a year judges.
 //
 // # The work behind the answers

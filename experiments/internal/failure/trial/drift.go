@@ -22,12 +22,16 @@ func drifts(w *experiments.World) bool {
 
 // moveProcesses leaves the processes where drawn earlier incidents would have. That takes no time.
 func (w *watch) moveProcesses() {
-	const drawnMax = 60
+	const (
+		fewTimes = 4  // the rarest risk comes on average, so that 98% of the trials have had it
+		drawnMax = 60 // incidents for each of these, so that a very rare risk does not make all trials costly
+	)
 	if !w.stage.drifts {
 		return
 	}
 	risks := slices.DeleteFunc(slices.Clone(w.stage.Risks), func(r *modes.Risk) bool {
-		return !r.Kind.Moves && !r.Kind.Cuts && !(r.Kind.Downs && r.Kind.Machinewide)
+		losesMachines := r.Kind.Cuts || r.Kind.Downs && r.Kind.Machinewide
+		return !r.Kind.Moves && !losesMachines
 	})
 	var all, rarest float64
 	for i, r := range risks {
@@ -39,7 +43,7 @@ func (w *watch) moveProcesses() {
 		return
 	}
 	draws := w.world.Engine.Key("year.drift", sim.NoEntity).At(0, 0)
-	for range dist.Saturate(float64(4 * min(all/rarest, drawnMax))) {
+	for range dist.Saturate(float64(fewTimes * min(all/rarest, drawnMax))) {
 		at, i := float64(draws.Float64()*all), 0
 		for ; i < len(risks)-1 && at >= risks[i].PerYear; i++ {
 			at -= risks[i].PerYear
@@ -53,7 +57,7 @@ func (w *watch) moveProcesses() {
 
 // awaitProcesses lets those come back that an earlier incident has hit besides a leader.
 func (w *watch) awaitProcesses() {
-	for began := w.now(); w.err == nil && w.now().Sub(began) < 2*w.stage.reacts && w.prospect(0).Short; {
+	for began := w.now(); w.err == nil && w.now().Sub(began) < reactionsToRest*w.stage.reacts && w.prospect(0).Short; {
 		w.advance(time.Second)
 	}
 }

@@ -134,12 +134,13 @@ func (w *watch) each(ids []nodes.ID, do func(*experiments.Machine)) {
 // awaitLeaders lets the systems with leaders react to a change, for at most some time, or until
 // they are done, if that is given.
 func (w *watch) awaitLeaders(most time.Duration, done func() bool) {
+	const election = time.Minute // outlasts the usual ones, for a system that cannot tell its own
 	changed := w.now()
 	for w.err == nil && w.stage.led != nil {
 		until, outlooks := changed, w.world.Outlooks(changed)
 		for _, i := range w.stage.led {
 			if outlooks[i].Until == sim.Never {
-				outlooks[i].Until = changed.Add(max(w.stage.Watch, time.Minute))
+				outlooks[i].Until = changed.Add(max(w.stage.Watch, election))
 			}
 			until = max(until, outlooks[i].Until)
 		}
@@ -147,6 +148,6 @@ func (w *watch) awaitLeaders(most time.Duration, done func() bool) {
 		if wait <= 0 || done != nil && done() {
 			return
 		}
-		w.advance(min(wait, max(time.Second, w.now().Sub(changed)/4)))
+		w.advance(min(wait, max(time.Second, w.now().Sub(changed)/lookPart)))
 	}
 }

@@ -32,6 +32,7 @@ type flow struct {
 	atMost    float64       // the share that can come to harm, if the span is too short to tell
 }
 
+// flowParts is how often a flow notes its backlog. Far fewer would miss its highs and lows.
 const flowParts = 32
 
 // routine is how the work of a load goes without a fault, at the peak of the day.
@@ -146,28 +147,43 @@ func (f *flow) harm() float64 {
 // level tells whether the backlog has found its level. A queue at its limit wanders by the root
 // of twice the arrivals. Many jobs that merely take long vary by the root of their number.
 func (f *flow) level() bool {
+	const (
+		wanderMargin = 10 // times spread² arrivals would have moved such a queue over four times as far
+		manyJobs     = 50 // a smaller backlog varies by about its own size, like a queue
+		deviations   = 6  // from the least to the most: three on each side
+	)
 	least := slices.Min(f.sizes[:])
 	spread := slices.Max(f.sizes[:]) - least
-	tooNarrowToWander := f.offered >= 10*spread*spread
-	longJobs := least >= 50 && spread*spread <= 36*least && f.ended >= least
+	tooNarrowToWander := f.offered >= wanderMargin*spread*spread
+	longJobs := least >= manyJobs && spread*spread <= deviations*deviations*least && f.ended >= least
 	return f.backlog.Trend() == judge.KeepsUp && (tooNarrowToWander || longJobs)
 }
 
 // overloaded tells whether work piles up because it waits for its turn. Long jobs also become
 // more at first, but ever more slowly, or without any of them ending.
 func (f *flow) overloaded() bool {
+	const (
+		deviations = 4    // of a queue that only wanders; the test is repeated, so chance gets many tries
+		keptPace   = 0.75 // of the first half's growth, which leaves room for chance
+		partOfSpan = 4    // waits grow with the backlog from one half to the next, and half of that must show
+	)
 	first, second := f.sizes[flowParts/2]-f.sizes[0], f.waiting()-f.sizes[flowParts/2]
-	return f.grows() && first+second > 4*math.Sqrt(2*f.offered) && second >= 0.75*first &&
-		f.longest[0] > 0 && (f.longest[1]-f.longest[0]).Seconds() >= f.growth()*f.To.Sub(f.From).Seconds()/4
+	steadily := first+second > deviations*math.Sqrt(2*f.offered) && second >= keptPace*first
+	waitsGrow := f.longest[0] > 0 && (f.longest[1]-f.longest[0]).Seconds() >= f.growth()*f.To.Sub(f.From).Seconds()/partOfSpan
+	return f.grows() && steadily && waitsGrow
 }
 
 // showsLosses tells whether the span is long enough for the rate of losses. They come in bursts
 // if only a part of the backlog is tried at a time.
 func (f *flow) showsLosses() bool {
+	const (
+		bursts = 5 // so that one more or less changes the rate by only a fifth
+		strays = 3 // so few losses do not show that they began only within the span
+	)
 	rounds := time.Duration(1)
 	if f.backlog.Trend() != judge.KeepsUp {
-		rounds = 5
+		rounds = bursts
 	}
-	lossesSteady := f.firstLoss <= f.From || f.lost <= 3
+	lossesSteady := f.firstLoss <= f.From || f.lost <= strays
 	return f.firstLoss == sim.Never || f.To.Sub(f.From) >= rounds*f.lossAge && lossesSteady
 }

@@ -47,7 +47,7 @@ func (f *fluid) levelBefore(ago float64) float64 {
 
 // arrived returns how much work has come in the last so many seconds.
 func (f *fluid) arrived(length float64) float64 {
-	const samples = 8
+	const samples = 8 // of the curve: one for every three hours of a day, or more
 	level := 1.0
 	if c := f.curve; c != nil && length >= c.Period.Seconds() {
 		level = meanLevel(c)
@@ -92,12 +92,14 @@ func (f *fluid) harmed() float64 { return max(f.late, f.expired) }
 func (f *fluid) spare() float64 { return f.capacity - f.arrived(seconds)/seconds }
 
 // steps is into how many parts the fluid divides a day, or the simulated time between two gaps.
+// The load changes little within a quarter of an hour.
 const steps = 96
 
 // drain works the fluid off. It returns how long that takes, or a year.
 func (f *fluid) drain() (took float64) {
-	step := min(seconds, f.size/max(f.spare(), 1e-9))
-	for length := step / steps; f.size > 1e-6 && took < seconds && step > 0; took += length {
+	const empty = 1e-6 // jobs, which rounding may leave
+	step := min(seconds, f.size/max(f.spare(), divisorMin))
+	for length := step / steps; f.size > empty && took < seconds && step > 0; took += length {
 		f.work(length)
 	}
 	return took
@@ -106,6 +108,7 @@ func (f *fluid) drain() (took float64) {
 // overload returns how many requests a second come to harm in the long run, if the capacity is
 // too small for the peak of the day. What can never be worked off waits for ever.
 func (f fluid) overload() float64 {
+	const fineSteps = 10 * steps // the peak may exceed the capacity for only some minutes
 	if f.spare() < 0 && f.within < f.retention {
 		return f.capacity - f.spare()
 	} else if f.curve == nil {
@@ -114,8 +117,8 @@ func (f fluid) overload() float64 {
 	day := f.curve.Period.Seconds()
 	for range 2 { // the first day leaves its backlog to the second
 		f.late, f.expired = 0, 0
-		for range 10 * steps {
-			f.work(day / (10 * steps))
+		for range fineSteps {
+			f.work(day / fineSteps)
 		}
 	}
 	return max(f.harmed()/day, -f.spare())
@@ -140,14 +143,14 @@ func (c course) falls(size float64, from, to sim.Time) sim.Time {
 	return to
 }
 
-// capacityAfter returns how many jobs a second were done after a gap. The first and the last
-// fifth of the backlog are left out, because they may wait for timers. limited tells that new
+// capacityAfter returns how many jobs a second were done after a gap. limited tells that new
 // work had to wait its turn. Otherwise each job may have had a timer of its own. losing is
 // the share of the new work that was lost meanwhile.
 func (w *watch) capacityAfter(load int, g *gap, c course) (capacity float64, limited bool, losing float64) {
+	const edge = 0.2 // of the backlog is left out at each end, because it may wait for timers
 	f, peak := g.flows[load], c.size(g.at)
-	from := c.falls(0.8*peak, g.at, w.known())
-	to := c.falls(0.2*peak, from, w.known())
+	from := c.falls((1-edge)*peak, g.at, w.known())
+	to := c.falls(edge*peak, from, w.known())
 	if from == w.known() {
 		return 0, false, 0
 	}
@@ -157,7 +160,7 @@ func (w *watch) capacityAfter(load int, g *gap, c course) (capacity float64, lim
 			came, held, lost = came+1, held+oneIf(r.At.Sub(sent) > w.stage.routines[load].takes), lost+oneIf(r.Fate >= judge.Failed)
 		}
 	}
-	capacity = max(1, c.size(from)-c.size(to)+float64(came*f.affected())) / max(1e-9, to.Sub(from).Seconds())
+	capacity = max(1, c.size(from)-c.size(to)+float64(came*f.affected())) / max(divisorMin, to.Sub(from).Seconds())
 	return capacity, 2*held >= came*f.affected(), max(0, lost/max(1, came)-w.stage.wasted)
 }
 

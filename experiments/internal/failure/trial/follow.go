@@ -51,7 +51,8 @@ func (p *phase) steadySince() sim.Time {
 
 // await goes on at the full load until the flow of each followed load is clear, or for some work.
 func (p *phase) await(work int64, clear func(load int, f *flow) bool) (flows []*flow, sure bool) {
-	for end := min(p.events()+work, (p.events()+p.most)/2); ; p.look(p.stage.whole(max(p.step(), p.since/3))) {
+	const flowLookPart = 3 // longer windows than those of lookPart, because each look reads all requests again
+	for end := min(p.events()+work, (p.events()+p.most)/2); ; p.look(p.stage.whole(max(p.step(), p.since/flowLookPart))) {
 		flows, sure = make([]*flow, len(p.stage.demands)), true
 		for _, load := range p.stage.followed {
 			flows[load] = p.flowOf(load, p.steadySince())
@@ -64,25 +65,34 @@ func (p *phase) await(work int64, clear func(load int, f *flow) bool) (flows []*
 	}
 }
 
-func (w *watch) patience() int64 { return 3 * w.waitWork() }
+// patience returns how many events a wait for the work behind the answers may take.
+func (w *watch) patience() int64 {
+	const waits = 3 // a backlog shows its way later than the answers do
+	return waits * w.waitWork()
+}
 
 // standsForRest tells whether a flow can stand for the rest of the phase. How fast a backlog grows
 // matters only if work can become too old. It must then be large enough to show the catching up.
 func (p *phase) standsForRest(load int, f *flow) bool {
-	const some, many = 200, 2000 // requests
+	const (
+		some           = 200  // requests, which tell a share to about 4%
+		many           = 2000 // where work is stranded, because a small share of that piles up too
+		margin, unseen = 2, 3 // bound a count: a factor for chance, and the rule of three
+		large          = 8    // times the normal backlog, so that what capacityAfter watches is all above that
+	)
 	switch {
 	case f.To.Sub(f.From) < p.outlook.Cycle:
 		return false
 	case !f.showsLosses():
 		// The oldest work is tried first, so newer work fares no worse than that which is old enough.
 		if old := p.fatesOf(load, measure.Window{From: p.changed, To: p.known() - sim.Time(f.lossAge)}); !p.canExpire(load) {
-			f.atMost = min(1, float64(2*old.Harmed()+3)/float64(max(1, old.Judged())))
+			f.atMost = min(1, float64(margin*old.Harmed()+unseen)/float64(max(1, old.Judged())))
 		}
 		return false
 	case !p.canExpire(load):
 		return true
 	case f.grows():
-		return f.offered >= some && f.waiting() >= 8*p.stage.routines[load].level
+		return f.offered >= some && f.waiting() >= large*p.stage.routines[load].level
 	}
 	return f.level() && f.offered >= some && (f.backlog.Stranded == 0 || f.offered >= many)
 }
@@ -105,9 +115,10 @@ func (p *phase) leave(g gap, length time.Duration) {
 	}
 	for i := range p.stage.staged.Systems {
 		s, o := &p.stage.staged.Systems[i], &p.outlook.Outlooks[i]
+		holdsWork := (g.holds || p.stage.followed == nil) && o.Backlog > 0
 		switch r, end := retention(s), p.now().Add(p.skipped); {
 		case r.Age == experiments.Endless:
-		case r.Besides && (g.holds || p.stage.followed == nil) && o.Backlog > 0 && p.watch.start.Add(r.Age) < end, !r.Besides && o.ExpiresTo > 0 && o.ExpiresFrom < end:
+		case r.Besides && holdsWork && p.watch.start.Add(r.Age) < end, !r.Besides && o.ExpiresTo > 0 && o.ExpiresFrom < end:
 			p.mayExpire = true
 		}
 	}
@@ -118,14 +129,20 @@ func (p *phase) needsFullLoad(until sim.Time) bool {
 	cheap := p.stage.workOf(min(p.left, until.Sub(p.changed))) < p.allowance(reason{})/2
 	return slices.ContainsFunc(p.stage.followed, func(load int) bool {
 		f := p.flowOf(load, p.steadySince())
-		return f.waiting() > p.stage.routines[load].level && (cheap || p.canExpire(load) || f.lossAge > p.stage.lag || len(p.inForce) == 0)
+		matters := p.canExpire(load) || f.lossAge > p.stage.lag || len(p.inForce) == 0
+		return f.waiting() > p.stage.routines[load].level && (cheap || matters)
 	})
 }
 
 // awaitWork lets the work end that the faults have held up, once they are all over.
 func (p *phase) awaitWork() {
-	const stuckAfter = 5 * time.Minute
-	p.await(p.patience()+2*p.from, func(load int, f *flow) bool {
+	const (
+		stuckAfter    = 5 * time.Minute // in much less, work that waits for a retry would count as lost
+		jobLengths    = 4               // on top, so that long jobs do not
+		catchingUp    = 2               // times the events so far, because a backlog may go more slowly than it came
+		noise, margin = 0.05, 2         // a share and a factor by which a short flow may exceed the usual harm
+	)
+	p.await(p.patience()+catchingUp*p.from, func(load int, f *flow) bool {
 		var left, moved bool
 		for sent, r := range p.answered(load) {
 			if sent < p.changed {
@@ -134,8 +151,9 @@ func (p *phase) awaitWork() {
 		}
 		usual, rest := &p.stage.routines[load], &p.rests[load]
 		rest.stands = left && !moved && usual.overload == nil
-		rest.stuck = rest.stands && p.since > stuckAfter+4*usual.takes && p.outlook.Pending(judge.Counting, judge.Reacting).Cause == judge.Settled
-		rest.lasts = f.overloaded() && !usual.strained || f.grows() && rest.stands || f.harm() > 0.05+2*p.stage.wasted
+		rest.stuck = rest.stands && p.since > stuckAfter+jobLengths*usual.takes && p.outlook.Pending(judge.Counting, judge.Reacting).Cause == judge.Settled
+		pilesUp := f.overloaded() && !usual.strained || f.grows() && rest.stands
+		rest.lasts = pilesUp || f.harm() > noise+float64(margin*p.stage.wasted)
 		waits := usual.overload == nil && (left || f.waiting() > usual.level)
 		if waits && !rest.stands {
 			p.out.Tail = max(p.out.Tail, p.now().Sub(p.changed))
@@ -155,16 +173,21 @@ type rest struct {
 
 // calmFlows watches the work of a system without faults until it keeps up or piles up.
 func (p *phase) calmFlows() []*flow {
-	first := measure.Window{From: p.changed, To: p.changed.Add(max(p.stage.baseline(), 10*p.step()))}
+	const (
+		telling       = 1000  // requests, which tell the capacity to about 3%
+		slow          = 2     // times the longest job, which a run does not wait for by itself
+		margin, noise = 2, 10 // a factor and a count by which later losses may exceed the first by chance
+	)
+	first := measure.Window{From: p.changed, To: p.changed.Add(max(p.stage.baseline(), baselineWindows*p.step()))}
 	flows, _ := p.await(p.patience()+2*p.stage.workOf(p.stage.baseline()), func(_ int, f *flow) bool {
-		return f.From >= first.To && (f.keepsUp() || f.overloaded() && f.offered >= 1000)
+		return f.From >= first.To && (f.keepsUp() || f.overloaded() && f.offered >= telling)
 	})
 	// Only a run that meets a slow loss, as of a poison message, stays until it sees one. So such
 	// losses count among the first requests, which all runs follow, unless later ones fare far worse.
 	for _, load := range p.stage.followed {
 		f, fates := flows[load], p.fatesOf(load, first)
 		all, lost := float64(fates.Judged()+fates[judge.Declined]), float64(fates[judge.Failed]+fates[judge.Lost])
-		if f.keepsUp() && f.lossAge > 2*max(f.longest[0], f.longest[1]) && f.harm()*all < 2*lost+10 {
+		if f.keepsUp() && f.lossAge > slow*max(f.longest[0], f.longest[1]) && f.harm()*all < float64(margin*lost)+noise {
 			f.lost = f.ended * lost / max(1, all)
 		}
 	}
@@ -175,16 +198,23 @@ func (f *flow) keepsUp() bool {
 	return f.level() && f.backlog.Stranded == 0 && f.showsLosses()
 }
 
+// takesMargin is how many times the longest job of the survey is still normal. Trials see more jobs.
+const takesMargin = 2
+
 // learnRoutines learns how work goes at the peak. Trials warm up for as long as jobs take.
 func (p *phase) learnRoutines(n *faultFree) {
+	const (
+		larger = 1.5 // than the largest backlog so far, because trials watch for longer
+		few    = 3   // jobs may wait by chance even where none was seen to
+	)
 	flows := p.calmFlows()
 	n.routines = slices.Clone(n.routines)
 	for _, load := range p.stage.followed {
 		f := flows[load]
-		usual := routine{takes: 2 * max(f.longest[0], f.longest[1]), level: float64(1.5*slices.Max(f.sizes[:])) + 3, strained: !f.keepsUp()}
+		usual := routine{takes: takesMargin * max(f.longest[0], f.longest[1]), level: float64(larger*slices.Max(f.sizes[:])) + few, strained: !f.keepsUp()}
 		if f.overloaded() {
-			usual.takes, usual.level, usual.overload = p.stage.lag, 3, f
+			usual.takes, usual.level, usual.overload = p.stage.lag, few, f
 		}
-		n.routines[load], n.warmUp, n.wasted = usual, max(n.warmUp, usual.takes/2), max(n.wasted, f.harm())
+		n.routines[load], n.warmUp, n.wasted = usual, max(n.warmUp, usual.takes/takesMargin), max(n.wasted, f.harm())
 	}
 }

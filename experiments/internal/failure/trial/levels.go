@@ -35,7 +35,9 @@ func (p *phase) readLevels() {
 // fills returns a system in which a level may reach its limit before the faults are over, and for
 // how long it surely does not.
 func (p *phase) fills() (system string, safe time.Duration) {
-	if len(p.stuck) == 0 || len(p.inForce) == 0 || p.last() || p.latest.share() >= nearlyAll || p.offering == 0 {
+	faultless := len(p.inForce) == 0 || p.last()
+	nothingToLose := p.latest.share() >= nearlyAll || p.offering == 0
+	if len(p.stuck) == 0 || faultless || nothingToLose {
 		return "", 0
 	}
 	first, now := p.stuck[0], p.stuck[len(p.stuck)-1]

@@ -12,7 +12,11 @@ import (
 // weigh refuses a study whose shortest trials are too large, before any is simulated. It lets
 // no more run at a time than there is memory for.
 func (s *Stage) weigh() error {
-	const span = time.Second
+	const (
+		span    = time.Second
+		live    = 0.7 // of the memory; the rest is garbage
+		advised = 0.8 // of the load that would just fit, so that the next attempt is not refused too
+	)
 	stage := *s.staged
 	stage.Loads, stage.Window.To = slices.Clone(stage.Loads), sim.Time(span)
 	for i := range stage.Loads {
@@ -26,13 +30,13 @@ func (s *Stage) weigh() error {
 
 	room, least := math.Inf(1), operations(s.shortTrial())
 	if s.Memory > 0 {
-		room = float64(0.7 * float64(s.Memory)) // the rest is garbage
+		room = float64(live * float64(s.Memory))
 	}
 	if most := min(experiments.OperationsMax, (room-fixed)/max(1, each)); least > most {
 		return refuse("an episode has about %.2g operations, and there is room for %.2g. Lower the load and the capacity alike, to %.0f requests a second or fewer",
-			least, max(0, most), max(0, math.Floor(0.8*s.rate*most/least)))
+			least, max(0, most), max(0, math.Floor(advised*s.rate*most/least)))
 	}
-	largest := fixed + float64(each*min(experiments.OperationsMax, max(least, operations(max(s.Work, WorkMin)/3))))
+	largest := fixed + float64(each*min(experiments.OperationsMax, max(least, operations(max(s.Work, WorkMin)/trialPart))))
 	s.Workers = int(max(1, min(float64(s.Workers), room/max(1, largest))))
 	return nil
 }

@@ -120,7 +120,7 @@ func (p *phase) attended(r reason) reason {
 		if r.heals = true; p.mixed() { // the few requests of a thin load would make alerts fire by chance
 			r.until = 0
 		}
-	case !p.extrapolate() || p.now().Sub(p.steadyFrom) < 2*p.outlook.Cycle:
+	case !p.extrapolate() || p.now().Sub(p.steadyFrom) < cyclesWatched*p.outlook.Cycle:
 		return reason{why: alertsWhy, heals: true, harms: p.mistakeDrawn || p.awaited}
 	}
 	return r

@@ -88,16 +88,13 @@ func (s *Stage) play(t *Trial, from, to int, most int64) (Response, error) {
 
 // doubtBeginning allows for caches that were not as the year has them, under faults of some length.
 func (w *watch) doubtBeginning(length time.Duration) {
-	const (
-		coldMargin = 2 // the share of the misses is itself a rough one
-		warmer     = 4 // times the work, for a warm-up that shows a difference
-	)
+	const coldMargin = 2 // the share of the misses is itself a rough one
 	y := &w.out.Yield
 	if w.stage.horizon > 0 && w.stage.inStep > 0 && !w.out.partial { // after that, all values have expired anyway
 		length = min(length, w.stage.horizon)
 	}
 	if w.cold > 0 { // a colder cache can only do worse
-		y.Add(Doubt{Less: max(0, min(y.Seconds, float64(coldMargin*w.cold*length.Seconds()))), Why: coldWhy, Wants: warmer * w.warming})
+		y.Add(Doubt{Less: max(0, min(y.Seconds, float64(coldMargin*w.cold*length.Seconds()))), Why: coldWhy, Wants: farMoreWork * w.warming})
 	}
 	if w.young.Wants > 0 {
 		w.young.More = max(0, w.lasts.Seconds()-y.Seconds)

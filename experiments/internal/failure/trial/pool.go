@@ -33,17 +33,21 @@ func hasParts(m *experiments.Measure) bool {
 func (s *Stage) poolOf(x experiments.Expectation) (p Pool) {
 	e, most := x.Expression, strings.HasPrefix(x.Relation, "<")
 	rate, name := s.meanRate(e.Args.Loads()), e.Measure.Name
+	ofOpenLoads := rate > 0
+	isGoodput := name == "goodput" && e.Args["kind"] == ""
+	isMeanLatency := name == "latency" && e.Unit() == experiments.Average
+	isPercentile := e.Unit() == experiments.Span && e.Measure.Values != nil && e.Args["percentile"] != ""
 	switch {
 	case !hasParts(e.Measure) || e.Args["when"] != "" || x.Relation == "=":
 	case name == "uptime" && e.Args["load"] != "":
 		// Users remember their last answer, so windows do not add up. But those of an open load ask
 		// whatever the answers are, and are thus down for as long as their requests would fail.
-		if rate > 0 && len(e.Args.Loads()) == 1 && !most {
+		if ofOpenLoads && len(e.Args.Loads()) == 1 && !most {
 			p = Pool{Goal: x.Value, count: failuresOf(e), Best: 1, Timed: true, Fixed: true}
 		}
-	case name == "goodput" && rate > 0 && e.Args["kind"] == "" && !most:
+	case isGoodput && ofOpenLoads && !most:
 		p = Pool{Goal: x.Value / rate, count: failuresOf(e), Best: rate, Fixed: true}
-	case name == "latency" && rate > 0 && e.Unit() == experiments.Average && most:
+	case isMeanLatency && ofOpenLoads && most:
 		// No success takes longer than the deadline, so each is bad by the part of it that it took.
 		p = Pool{Goal: 1 - x.Value/float64(s.lag), Worst: float64(s.lag), count: func(o *experiments.Observation) (bad, all float64) {
 			q := e.Evaluate(o)
@@ -59,7 +63,7 @@ func (s *Stage) poolOf(x experiments.Expectation) (p Pool) {
 			q := e.Evaluate(o)
 			return float64(q.Den - q.Num), float64(q.Den)
 		}}
-	case e.Unit() == experiments.Span && e.Measure.Values != nil && e.Args["percentile"] != "" && most:
+	case isPercentile && most:
 		p = Pool{Goal: e.Quantile(), Best: 1, count: func(o *experiments.Observation) (bad, all float64) {
 			for _, v := range e.Measure.Values(o, e.Args) {
 				bad, all = bad+oneIf(float64(v) > x.Value || x.Relation == "<" && float64(v) == x.Value), all+1
@@ -120,6 +124,7 @@ func failuresOf(e experiments.Expression) func(*experiments.Observation) (bad, a
 
 // against counts the bad cases of a window, and all its cases.
 func (w *watch) against(p Pool, o *experiments.Observation, in measure.Window) (bad, all float64) {
+	const slicesMax = 1000 // limit the cost, and still follow a day to about a minute
 	if !p.Timed {
 		return p.count(o.During(in.From, max(in.From, in.To)))
 	}
@@ -127,7 +132,7 @@ func (w *watch) against(p Pool, o *experiments.Observation, in measure.Window) (
 	var share float64
 	since := in.From // no request has told of the time from here on
 	for from := in.From; from < in.To; {
-		to := min(in.To, from.Add(max(1, w.stage.shortest, in.To.Sub(in.From)/1000)))
+		to := min(in.To, from.Add(max(1, w.stage.shortest, in.To.Sub(in.From)/slicesMax)))
 		if failed, sent := p.count(o.During(from, to)); sent > 0 {
 			share = failed / sent
 			bad, since = bad+float64(share*to.Sub(since).Seconds()), to

@@ -162,7 +162,7 @@ func (w *watch) recovers(before window, stall, timers time.Duration) bool {
 	w.run(w.stage.lag)
 	first := w.inQueues(ended)
 	for low, good := first, 0; w.err == nil; {
-		seen := w.run(w.stage.whole(max(w.step(), w.now().Sub(ended)/8)))
+		seen := w.run(w.stage.whole(max(w.step(), w.now().Sub(ended)/closeLookPart)))
 		if good++; seen.share() > before.share()+tolerance && seen.worse(before) {
 			good = 0
 		}
@@ -173,7 +173,7 @@ func (w *watch) recovers(before window, stall, timers time.Duration) bool {
 		if queued < progress*low {
 			low, shrank = queued, w.now()
 		}
-		timersOver := w.now() > min(o.Until, ended.Add(timers)).Add(min(2*o.Cycle, max(timers, failoverMax)))
+		timersOver := w.now() > min(o.Until, ended.Add(timers)).Add(min(cyclesWatched*o.Cycle, max(timers, failoverMax)))
 		overrun := queued > runaway*max(first, float64(w.offering*stall.Seconds())) && len(w.leading(w.stage.candidates)) >= len(w.stage.led)
 		if w.now().Sub(shrank) > stallsToHeal*max(stall, w.step()) && (timersOver || overrun) {
 			break

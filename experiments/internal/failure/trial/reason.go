@@ -21,12 +21,16 @@ type reason struct {
 
 // reason returns why the rest of the phase cannot be skipped yet. What needs the full load comes first.
 func (p *phase) reason() reason {
+	const (
+		blindWindows = 10 // after the last fault, because nothing else would end that wait
+		colder       = 2  // times the misses from before the fault, whose share is only a rough one
+	)
 	o, now, failing := &p.outlook, p.now(), p.fails(p.latest)
 	either := func(why Cause) reason { return reason{why: why, harms: true, heals: true} }
 	fastForwarding := p.strode && max(o.Until, o.ExpiresTo) > now
 	filling, safe := p.fills()
 	switch {
-	case p.stage.blind() && (!p.last() || p.since < 10*p.step()):
+	case p.stage.blind() && (!p.last() || p.since < blindWindows*p.step()):
 		return either(silenceOf(p.stage.silent))
 	case o.Counting:
 		return either(buildsUpWhy)
@@ -38,7 +42,7 @@ func (p *phase) reason() reason {
 		return reason{why: leakIn(filling), harms: true, safe: safe}
 	case p.effort.Load == Throughout && len(p.inForce) > 0 && p.latest.share() < nearlyAll:
 		return reason{why: collapseOf(p.effort.Fragile), harms: true}
-	case o.Cold > 2*p.cold && (failing || p.worse):
+	case o.Cold > colder*p.cold && (failing || p.worse):
 		return reason{why: refillWhy, heals: true}
 	case !fastForwarding && !p.steady(), p.grows != nil && !p.sure, now < p.changed.Add(p.stage.Watch):
 		return either(unsteadyWhy)
@@ -52,11 +56,14 @@ func (p *phase) reason() reason {
 		return reason{why: o.Pending(judge.Expiring), until: o.ExpiresTo, harms: true}
 	case now < max(p.quietFrom, p.expired()).Add(p.stage.lag+p.step()): // windows show requests that were sent earlier
 		return reason{why: afterChangeWhy, brief: true, harms: true, heals: true}
-	case p.last() && failing && (p.grows != nil || !p.moved()) && p.since-p.shrank < collapseAfter:
+	case failing && p.shouldHaveHealed() && p.since-p.shrank < collapseAfter:
 		return reason{why: stillFailingWhy, harms: true, collapse: true}
 	}
 	return reason{}
 }
+
+// shouldHaveHealed tells whether neither a fault nor the place of the leaders explains failures now.
+func (p *phase) shouldHaveHealed() bool { return p.last() && (p.grows != nil || !p.moved()) }
 
 // mayLetGrow tells whether a backlog grows during a fault, and the trial has work left to watch it.
 func (p *phase) mayLetGrow() bool {
@@ -68,7 +75,8 @@ func (p *phase) mayLetGrow() bool {
 func (s *Stage) blind() bool { return s.silent != "" && s.Watch == 0 }
 
 func (p *phase) saturated() bool {
-	return p.outlook.Waiting > 3 || p.outlook.Metered || p.duty().Metered && p.needsAlerts()
+	const few = 3 // requests wait now and then even far below the capacity
+	return p.outlook.Waiting > few || p.outlook.Metered || p.duty().Metered && p.needsAlerts()
 }
 
 // moved tells whether requests may fail only because the leaders are at other sites now. Trials
@@ -115,36 +123,51 @@ const watchedMax = 3000
 // steady tells whether the requests themselves show no change. Kinds know their timers, but not
 // what the users and the load make of them.
 func (p *phase) steady() bool {
-	least := p.stage.lag + 3*p.step()
-	lasting := p.all.persists() && p.latest.share() > 0.8*p.all.share()
+	const (
+		windows     = 3              // one with the onset, and two to compare
+		turnsMax    = 2 * turnsOfAll // failures that go on for longer are not the first ones of their users
+		quietHalves = 5              // of the time until the latest failure, because the gaps grow as failures die away
+	)
+	least := p.stage.lag + windows*p.step()
+	lasting := p.all.persists() && p.latest.share() > undiminished*p.all.share()
 	if !p.last() && !lasting && !p.strode {
 		// Each user may fail once before it turns elsewhere. One such failure in a sample would
 		// stand for many.
-		least = max(least, min(6*p.turn(), span(watchedMax/p.stage.rate)))
+		least = max(least, min(turnsOfAll*p.turn(), span(watchedMax/p.stage.rate)))
 		if p.lastBad > 0 {
-			least = max(least, min(12*p.turn(), max(5*p.lastBad/2+6*p.turn(), span(watchedMax/p.stage.rate))))
+			least = max(least, min(turnsMax*p.turn(), max(quietHalves*p.lastBad/2+turnsOfAll*p.turn(), span(watchedMax/p.stage.rate))))
 		}
 	}
 	if p.last() && p.lastBad > 0 && !p.fails(p.latest) { // failures that die away have gaps
-		least = max(least, min(2*p.lastBad, p.lastBad+6*p.turn()))
+		least = max(least, min(2*p.lastBad, p.lastBad+turnsOfAll*p.turn()))
 	}
 	return p.since >= least && p.latest.like(p.before) && (p.since >= p.wandering || p.latest.share() == 1)
 }
+
+// relaxationArrivals times q² arrivals let a queue at its limit wander by ten times its length q.
+// One that has kept its length for so long is not at its limit.
+const relaxationArrivals = 50
 
 // relaxation returns for how long a system must be watched that was slower than normal in two
 // windows. A queue that is barely overloaded looks steady for long, because it wanders more than
 // it grows. With q requests in it (Little's law), it needs many times q² arrivals to show its way.
 func (p *phase) relaxation() time.Duration {
+	const (
+		slower        = 2      // times the normal latency; a queue near its limit adds far more
+		arrivalsMax   = 50_000 // limit the cost, and still show an overload of a few per cent
+		partOfLatency = 20     // a queue that wanders seldom keeps it within 5%
+		windows       = 5      // give such a queue some more chances to show
+	)
 	a, varianceA := p.before.meanLatency()
 	b, varianceB := p.latest.meanLatency()
 	normal, _ := p.usual.meanLatency()
-	if p.fails(p.before) || min(a, b) < 2*normal || p.offering == 0 {
+	if p.fails(p.before) || min(a, b) < slower*normal || p.offering == 0 {
 		return 0
 	}
 	queue := float64(p.offering * min(a, b))
-	d := span(min(50*queue*queue, 50_000) / p.offering)
-	if math.Abs(a-b) <= max(4*math.Sqrt(varianceA+varianceB), min(a, b)/20) { // it may only be farther away
-		return min(d, 5*p.step())
+	d := span(min(relaxationArrivals*queue*queue, arrivalsMax) / p.offering)
+	if math.Abs(a-b) <= max(latencyErrors*math.Sqrt(varianceA+varianceB), min(a, b)/partOfLatency) { // it may only be farther away
+		return min(d, windows*p.step())
 	}
 	return d
 }

@@ -25,6 +25,7 @@ func refuse(format string, args ...any) error { return Refusal(fmt.Sprintf(forma
 
 // findRisks sorts the faults into risks, lasting conditions and those that are left out.
 func (s *Stage) findRisks() error {
+	const yearsMax = 10 // of a mean repair, so that long draws still fit into the 292 years of a run
 	for _, p := range s.Scenario.Systems {
 		if r, ok := p.Options.(experiments.Restless); ok && r.Restless() != "" {
 			return refuse("no time can be skipped in %s, because %s. Simulate all of it: use nines run, with measure: {to: 1y} and a thin load or none", p.Name, r.Restless())
@@ -61,7 +62,7 @@ func (s *Stage) findRisks() error {
 			s.remark(caveat.About(caveat.FaultWithoutRate, f.Name))
 		case !ends && !f.Kind.Instant || math.IsInf(length, 1):
 			return refuse("the fault %s never ends, or its mean length is infinite; a year has no number without repair, such as repair: exponential(1h)", f.Name)
-		case length/1e9 > 10*seconds:
+		case length/1e9 > yearsMax*seconds:
 			return refuse("the fault %s lasts for more than 10 years, which is too long for an episode", f.Name)
 		case detailed && (repaired.Repair().Serial || repaired.Repair().Delivery != nil):
 			return refuse("the repairs of %s wait for each other or for spares, and year cannot lay that out; nines run computes P(loss) for it", f.Name)

@@ -56,7 +56,7 @@ func (o *Response) Rule(i int) RuleEvidence {
 func (w *watch) counting() measure.Window {
 	to := cmp.Or(w.stop, w.known())
 	for _, load := range w.stage.followed {
-		to = min(to, w.known()-sim.Time(w.stage.routines[load].takes/2))
+		to = min(to, w.known()-sim.Time(w.stage.routines[load].takes/takesMargin))
 	}
 	return measure.Window{From: w.start, To: max(w.start+1, to)}
 }
@@ -85,10 +85,10 @@ func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r 
 			}
 		}
 		bad, cases := w.against(p, o, measure.Window{From: g.sample.From - age, To: g.sample.To - age})
-		times := g.length / max(1e-9, g.sample.To.Sub(g.sample.From).Seconds())
+		times := g.length / max(divisorMin, g.sample.To.Sub(g.sample.From).Seconds())
 		r.Seconds, all, length = r.Seconds+float64(bad*times), all+float64(cases*times), length+float64(oneIf(!g.thin)*g.length)
 		r.Lasting += float64(oneIf(!g.thin) * bad * times)
-		if d := (Doubt{float64(oneIf(cut || g.harms) * (cases - bad) * times), float64(oneIf(g.heals) * bad * times), waitingWhy, 2 * w.events()}); d.More+d.Less > 0 {
+		if d := (Doubt{float64(oneIf(cut || g.harms) * (cases - bad) * times), float64(oneIf(g.heals) * bad * times), waitingWhy, moreWork * w.events()}); d.More+d.Less > 0 {
 			r.Doubt.Add(d)
 		}
 	}
@@ -101,7 +101,7 @@ func (w *watch) addUp(x experiments.Expectation, o *experiments.Observation) (r 
 		longer = min(bad, b.Drained*r.Rate) * b.Unfilled / b.Filled
 	}
 	if longer > 0 {
-		r.Doubt.Add(Doubt{More: longer, Why: WhyBacklog, Wants: 2 * w.events()})
+		r.Doubt.Add(Doubt{More: longer, Why: WhyBacklog, Wants: moreWork * w.events()})
 	}
 	w.doubtMovement(&r, x, o)
 	return r

@@ -53,7 +53,7 @@ func (s *Stage) simulate(t *Trial) error {
 
 // unknown returns the response of a trial that has reached a limit of runs.
 func (s *Stage) unknown(t *Trial) Response {
-	d := Doubt{More: seconds, Why: WhyTooLong, Wants: 2 * t.Events}
+	d := Doubt{More: seconds, Why: WhyTooLong, Wants: moreWork * t.Events}
 	if n := len(t.Incidents); n > 0 {
 		last := &t.Incidents[n-1]
 		d.More = last.To - last.From + s.Rescue.Seconds() + last.Risk.Restore

@@ -137,11 +137,11 @@ func (w *watch) doubtMovement(e *RuleEvidence, x experiments.Expectation, o *exp
 		return // the phases have waited for those
 	}
 	doubt := func(more, less float64) {
-		e.Doubt.Add(Doubt{More: float64(more), Less: float64(less), Why: movingShareWhy, Wants: 2 * w.events()})
+		e.Doubt.Add(Doubt{More: float64(more), Less: float64(less), Why: movingShareWhy, Wants: moreWork * w.events()})
 	}
 	for _, g := range w.gaps {
 		bad, cases := w.against(pool, o, g.sample)
-		times := g.length / max(1e-9, g.sample.To.Sub(g.sample.From).Seconds())
+		times := g.length / max(divisorMin, g.sample.To.Sub(g.sample.From).Seconds())
 		switch r, moves := g.stillMoves(x); {
 		case moves:
 			// Keys that are still to be written fare like the renewed ones: in the gap, and after the repair.

@@ -79,12 +79,9 @@ func (p *phase) mayProbe(until sim.Time) bool {
 
 // stride goes a part of the way to an instant, and tells whether it could.
 func (p *phase) stride(until sim.Time) bool {
-	const (
-		windowsMin = 3 // a shorter stride saves nothing
-		growth     = 2 // each stride is so many times the time since the change
-	)
+	const growth = 2 // each stride is so many times the time since the change
 	s := p.stage
-	least, reserve := s.lag+windowsMin*p.step(), s.lag+p.step() // the next change meets the real load
+	least, reserve := s.lag+thinWindowsMin*p.step(), s.lag+p.step() // the next change meets the real load
 	if p.worse {
 		reserve += p.leadIn
 	}
@@ -92,7 +89,7 @@ func (p *phase) stride(until sim.Time) bool {
 	if p.paused && wait > 0 {
 		wait = max(wait, least)
 	}
-	affordable := span(float64(p.waitWork()) / 4 / s.idle) // heartbeats go on
+	affordable := span(float64(p.waitWork()) / stridesPerWait / s.idle) // heartbeats go on
 	length := min(p.left-reserve, wait, max(least, min(growth*p.now().Sub(p.changed), affordable)))
 	if length < least || !p.mayProbe(until) {
 		return false
@@ -111,7 +108,7 @@ func (p *phase) stride(until sim.Time) bool {
 		quiet = p.probe(rest, disturbed)
 	}
 	p.gaps = append(p.gaps, gap{sample: p.lastWindow, length: (p.now().Sub(began) - real).Seconds(), thin: true})
-	loaded := span((p.sent - sent) / max(p.offering, 1e-9)) // a backlog has grown as in so much time
+	loaded := span((p.sent - sent) / max(p.offering, divisorMin)) // a backlog has grown as in so much time
 	if p.since += loaded; p.grows != nil {
 		p.out.Backlog.Unfilled += (p.now().Sub(began) - loaded).Seconds()
 	}
@@ -171,7 +168,7 @@ func (p *phase) probeCycle(cycle time.Duration) bool {
 		if !p.stride(end) {
 			p.look(p.step())
 		}
-		if p.probes.bad+p.all.bad > failed || p.events()-p.from > 2*p.allowance(reason{}) {
+		if p.probes.bad+p.all.bad > failed || p.events()-p.from > cycleAllowances*p.allowance(reason{}) {
 			return false
 		}
 	}

@@ -19,7 +19,7 @@ type Undone struct {
 
 // charge adds some requests, of which there may be from low to high.
 func (w *watch) charge(low, requests, high float64, why Cause) {
-	wants := 2 * w.events()
+	wants := moreWork * w.events()
 	if why == WhyDeclined {
 		wants = Never
 	}
@@ -45,7 +45,9 @@ func (w *watch) chargeRun(load int) {
 	var largest *gap
 	for i := range w.gaps {
 		g := &w.gaps[i]
-		if w.chargeGap(load, g); !g.thin && g.flows[load].growth() > 0 && (largest == nil || c.size(g.at) >= c.size(largest.at)) {
+		w.chargeGap(load, g)
+		grows := !g.thin && g.flows[load].growth() > 0
+		if grows && (largest == nil || c.size(g.at) >= c.size(largest.at)) {
 			largest = g
 		}
 	}
@@ -129,26 +131,29 @@ func (w *watch) chargeFluid(load int, largest *gap, c course) {
 
 // chargeCalm counts the work of a year that goes as some flows without a fault.
 func (w *watch) chargeCalm(flows []*flow) {
+	const margin = 2 // times the largest backlog, because a slow growth may hide in its ups and downs
 	for _, load := range w.stage.followed {
 		f := flows[load]
 		requests := float64(seconds * f.rate)
 		harmed := float64(f.harm() * requests)
-		w.out.Undone.Declined += f.share(float64(f.fates[judge.Declined])) * f.rate / max(w.offering, 1e-9)
+		w.out.Undone.Declined += f.share(float64(f.fates[judge.Declined])) * f.rate / max(w.offering, divisorMin)
+		overloaded := f.overloaded() || w.stage.routines[load].overload != nil // chargeOverload counts that
 		switch {
 		case f.fates.Untested():
 			w.charge(harmed, harmed, requests, WhyDeclined)
-		case f.keepsUp() || f.overloaded() || w.stage.routines[load].overload != nil || f.offered == 0:
+		case f.keepsUp() || overloaded || f.offered == 0:
 			w.charge(harmed, harmed, harmed, nil)
 		case w.stage.staged.Loads[load].FulfilWithin > 0:
 			w.charge(0, harmed, requests, waitingWhy)
 		default:
-			w.charge(0, harmed, harmed+float64(min(1, f.share(2*slices.Max(f.sizes[:])))*requests), waitingWhy)
+			w.charge(0, harmed, harmed+float64(min(1, f.share(margin*slices.Max(f.sizes[:])))*requests), waitingWhy)
 		}
 	}
 }
 
 // chargeOverload adds what a year loses if work piles up at the peak without a fault.
 func (w *watch) chargeOverload(flows []*flow) {
+	const standardErrors = 2 // of the measured capacity, for about 95%
 	for _, load := range w.stage.followed {
 		f, why := flows[load], calmGrowthWhy
 		if !f.overloaded() {
@@ -157,7 +162,7 @@ func (w *watch) chargeOverload(flows []*flow) {
 		}
 		likely := w.stage.newFluid(load, f)
 		best, worst := likely, likely
-		chance := float64(2 * f.rate / math.Sqrt(f.offered))
+		chance := float64(standardErrors * f.rate / math.Sqrt(f.offered))
 		best.capacity, worst.capacity = likely.capacity+chance, max(0, likely.capacity-chance)
 		if worst.spare() < 0 { // no outage is ever caught up on
 			worst.within = 0

@@ -17,12 +17,20 @@ func (w window) plus(other window) window {
 	return window{w.offered + other.offered, w.bad + other.bad, w.latency + other.latency, w.squares + other.squares, w.again + other.again, w.badAgain + other.badAgain}
 }
 
-// worse tells whether more requests failed than in another window, by more than chance and
-// a tenth.
+// sameWithin is the share by which two windows of one state may differ on top of chance. Requests
+// are not independent, so without it large windows would hardly ever be alike.
+const sameWithin = 0.1
+
+// latencyErrors is by how many standard errors two mean latencies may differ by chance. It is more
+// than for shares, because latencies have long tails.
+const latencyErrors = 4
+
+// worse tells whether clearly more requests failed than in another window.
 func (w window) worse(other window) bool {
+	const deviations = 3 // a trial compares many windows, so chance would often exceed two
 	pooled := (w.bad + other.bad) / max(1, w.offered+other.offered)
 	deviation := math.Sqrt(pooled * (1 - pooled) * (1/max(1, w.offered) + 1/max(1, other.offered)))
-	return float64(0.9*w.share())-other.share() > 3*deviation
+	return float64((1-sameWithin)*w.share())-other.share() > deviations*deviation
 }
 
 // like tells whether nothing has changed between two windows. Latency shows a queue that
@@ -30,7 +38,7 @@ func (w window) worse(other window) bool {
 func (w window) like(other window) bool {
 	a, varianceA := w.meanLatency()
 	b, varianceB := other.meanLatency()
-	return !w.worse(other) && !other.worse(w) && math.Abs(a-b) <= float64(0.1*max(a, b))+float64(4*math.Sqrt(varianceA+varianceB))
+	return !w.worse(other) && !other.worse(w) && math.Abs(a-b) <= float64(sameWithin*max(a, b))+float64(latencyErrors*math.Sqrt(varianceA+varianceB))
 }
 
 func (w window) meanLatency() (mean, variance float64) {
@@ -39,8 +47,13 @@ func (w window) meanLatency() (mean, variance float64) {
 	return mean, max(0, w.squares/n-float64(mean*mean)) / n
 }
 
+// undiminished is how much of a share of failures must be left if they are to count as lasting.
+// The rest is room for chance.
+const undiminished = 0.8
+
 // persists tells whether users who have failed go on failing as often as others. Otherwise
 // each may fail only until it has found another machine.
 func (w window) persists() bool {
-	return w.again >= 50 && w.badAgain/w.again >= float64(0.8*w.share())
+	const enough = 50 // requests, which tell a share to about 7%
+	return w.again >= enough && w.badAgain/w.again >= float64(undiminished*w.share())
 }

@@ -53,7 +53,10 @@ type faultFree struct {
 
 // measureCosts learns what a second costs and which timers there are, with very little work.
 func (s *Stage) measureCosts() error {
-	const enough = 30_000 // events
+	const (
+		enough  = 30_000 // events for a rough rate, and a small part of WorkMin
+		windows = 4      // end the measuring where events are few
+	)
 	w := s.newWatch(0, Effort{}, WaitMax)
 	w.hour = atPeak
 	for d := time.Millisecond; w.events() < enough && w.now().Add(d) < sim.Time(s.opening) && w.err == nil; d += d / 2 {
@@ -76,15 +79,15 @@ func (s *Stage) measureCosts() error {
 	}
 	rate := func() float64 {
 		began, from := w.now(), w.events()
-		for d := time.Millisecond; w.events()-from < enough && w.now().Sub(began) < 4*w.step() && w.err == nil; d += d / 2 {
+		for d := time.Millisecond; w.events()-from < enough && w.now().Sub(began) < windows*w.step() && w.err == nil; d += d / 2 {
 			w.advance(d)
 		}
-		return float64(w.events()-from+1) / max(1e-9, w.now().Sub(began).Seconds())
+		return float64(w.events()-from+1) / max(divisorMin, w.now().Sub(began).Seconds())
 	}
 	s.idle = rate()
 	w.pace(1)
 	rate() // the first requests are still under way
-	s.busy, s.shortest, s.turns = max(s.idle, rate()), w.step(), min(6*w.turn(), span(watchedMax/s.rate))
+	s.busy, s.shortest, s.turns = max(s.idle, rate()), w.step(), min(turnsOfAll*w.turn(), span(watchedMax/s.rate))
 	s.idle += float64((s.busy - s.idle) * s.thinness())
 	outlook := w.prospect(w.now())
 	s.reacts, s.inStep = max(outlook.Until.Sub(w.now()), s.Watch), max(outlook.InStep, s.beat)
@@ -108,10 +111,14 @@ func (s *Stage) measureCosts() error {
 
 // watchNormal learns how the system does without a fault, and how long it needs to warm up.
 func (s *Stage) watchNormal() error {
+	const (
+		suspect     = 0.1 // of the requests fail: fewer are no overload that an empty cache has set off
+		rampWindows = 10  // of requests in each step at most, because each trial pays for the ramp again
+	)
 	plain, err := s.warmOnce(0)
-	if err == nil && plain.leadIn > 0 && plain.normal.share() > 0.1 {
+	if err == nil && plain.leadIn > 0 && plain.normal.share() > suspect {
 		var gentle faultFree
-		if gentle, err = s.warmOnce(min(plain.warmUp, 10*s.shortest)); gentle.normal.share() < plain.normal.share()/2 {
+		if gentle, err = s.warmOnce(min(plain.warmUp, rampWindows*s.shortest)); gentle.normal.share() < plain.normal.share()/2 {
 			plain = gentle
 			s.remark(caveat.New(caveat.ColdStart, nil))
 		}
@@ -119,6 +126,14 @@ func (s *Stage) watchNormal() error {
 	s.faultFree = plain
 	return tooLarge("the time without faults", err)
 }
+
+// The warm-up of the survey.
+const (
+	warmUpTurns    = 3    // in which 95% of the users have asked, and so found a machine
+	warmUpRequests = 1000 // at most for that, because each trial pays for them again
+	scalingPart    = 32   // of the budget at most for an autoscaler to settle, for the same reason
+	levelMargin    = 2    // times the largest backlog is still normal, because trials look far more often
+)
 
 func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 	w, n := s.newWatch(0, Effort{}, s.trialMax()), s.faultFree
@@ -128,13 +143,13 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 	w.changed = w.now()
 	w.rampUp(ramp)
 	p := &phase{watch: w, left: experiments.Endless, from: w.events()}
-	least := max(time.Duration(s.staged.Window.From), s.lag+2*s.shortest, min(3*w.turn(), span(1000/s.rate)))
+	least := max(time.Duration(s.staged.Window.From), s.lag+2*s.shortest, min(warmUpTurns*w.turn(), span(warmUpRequests/s.rate)))
 	filling := false
 	if w.prospect(w.changed).Metered {
 		least = max(least, s.Watch)
 	}
 	for p.look(s.lag); w.err == nil; {
-		p.look(s.whole(max(s.shortest, p.since/4)))
+		p.look(s.whole(max(s.shortest, p.since/lookPart)))
 		o := &p.outlook
 		if filling {
 			n.leadIn = p.since
@@ -154,12 +169,12 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 	if p.outlook.Counting && p.outlook.Metered && s.Watch == 0 {
 		// An autoscaler takes minutes at any load, and nothing can be decided before it is done.
 		began := w.now()
-		_, settled := w.settle(s.Work/32, func(o judge.Prospect) judge.Pending { return o.Pending(judge.Counting, judge.Reacting) })
+		_, settled := w.settle(s.Work/scalingPart, func(o judge.Prospect) judge.Pending { return o.Pending(judge.Counting, judge.Reacting) })
 		if n.unsettled = !settled; settled {
 			n.warmUp = p.since + w.now().Sub(began)
 		}
 	}
-	const looks = 20
+	const looks = 20 // at the backlogs, so that a further one is seldom the largest
 	busy, since := w.busyTimes(), w.now()
 	w.restartGauges()
 	n.levels = make([]int64, len(w.world.Systems)+1)
@@ -168,7 +183,7 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 		outlooks := w.world.Outlooks(w.changed)
 		for i, size := range sizes(outlooks) {
 			n.queues = n.queues || outlooks[i].Waiting > 0
-			n.levels[i] = max(n.levels[i], 2*size+1)
+			n.levels[i] = max(n.levels[i], levelMargin*size+1)
 		}
 	}
 	n.fallible, n.skewed = n.normal.bad > 0, w.skews(busy, since)
@@ -184,13 +199,14 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 // baseline returns for how long a trial without a fault counts requests.
 func (s *Stage) baseline() time.Duration { return max(baselineWindows*s.shortest, s.warmUp) }
 
+// baselineWindows make the normal state better known than any window that is compared with it.
 const baselineWindows = 10
 
 // warmUpWork returns what a warm-up may take, because each trial pays for it again. A cache that
 // is still cold leaves only a doubt about the lower bound, which a patient trial can take away.
 func (s *Stage) warmUpWork(o *judge.Prospect) int64 {
 	const forCaches = 250_000 // events
-	if o.InStep > 0 && !o.Metered || o.Cold > 0 && !o.Counting {
+	if onlyCaches := o.InStep > 0 && !o.Metered || o.Cold > 0 && !o.Counting; onlyCaches {
 		return min(s.allowance, forCaches)
 	}
 	return s.allowance
