@@ -169,6 +169,6 @@ func (m *Mode) Hour(n int, d Draft) float64 {
 		return d.Incidents[0].From
 	}
 	draws := m.table.key("year.hour", m.ID()).At(0, 0)
-	_, share := math.Modf(draws.Float64() + float64(float64(n)*math.Phi))
+	_, share := math.Modf(float64(draws.Float64()) + float64(float64(n)*math.Phi))
 	return float64(share * m.table.Day.Seconds())
 }

@@ -102,7 +102,7 @@ func (p *Planner) lacking() float64 {
 	if excess <= 1 || !p.Goal.Decided(p.Estimate) {
 		return math.Inf(1)
 	}
-	return (i.High - i.Low) * (1 - 1/excess)
+	return float64((i.High - i.Low) * (1 - 1/excess))
 }
 
 // The extension of a table.
@@ -118,7 +118,7 @@ func (p *Planner) calendar() offer {
 	for _, l := range p.Lines {
 		if undrawn = estimate.Hypot(undrawn, l.Undrawn); !l.Calm() && len(l.Waiting()) == 0 {
 			below, above := margins(l)
-			starved += (p.narrowing(below, above, 0.5) + float64(p.weights.above*l.Untried) + float64(p.weights.omitted*l.Unseen)) / 2
+			starved += float64((p.narrowing(below, above, 0.5) + float64(p.weights.above*l.Untried) + float64(p.weights.omitted*l.Unseen)) / 2)
 		}
 	}
 	incidents := max(IncidentsMin, min(p.Drawn, incidentsMax))

@@ -134,7 +134,7 @@ func (p *Planner) untried(l *estimate.Line) offer {
 	o := p.samples(l, count)
 	o.gain = removed * (float64(p.weights.above*l.Untried) + float64(p.weights.below*l.Guessed)) * float64(len(o.Steps)) / float64(count)
 	if n == 0 {
-		o.gain += p.weights.omitted * l.Unprovoked / 2
+		o.gain += float64(p.weights.omitted * l.Unprovoked / 2)
 	}
 	return o
 }
@@ -146,7 +146,7 @@ func (p *Planner) further(l *estimate.Line) offer {
 	if n == 0 {
 		return offer{}
 	}
-	count, spent := (n+1)/2, float64(n)*l.Mean(func(s *estimate.Sample) float64 { return float64(s.Events) })
+	count, spent := (n+1)/2, float64(float64(n)*l.Mean(func(s *estimate.Sample) float64 { return float64(s.Events) }))
 	if p.lacksRequests(l) {
 		const partOfSpent = 3 // long samples are costly, so the work grows in smaller steps
 		count = 1 + int(spent/partOfSpent/p.cost(l, p.effort(l)))

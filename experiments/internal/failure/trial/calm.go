@@ -82,7 +82,7 @@ func (p *phase) calm() (seen window, unsettled bool) {
 		seen = window{}
 		for range looks {
 			p.look(p.stage.whole(length / looks))
-			seen, waiting = seen.plus(p.latest), waiting+float64(p.outlook.Waiting)/looks
+			seen, waiting = seen.plus(p.latest), waiting+float64(float64(p.outlook.Waiting)/looks)
 		}
 		steadyLoss := seen.share() > lossMin && seen.like(before) && p.grows == nil
 		full := seen.share() > nearlyAll || steadyLoss

@@ -23,7 +23,7 @@ func (b Backlog) Brief() bool {
 func (w *watch) countWitnesses() {
 	const means, deviations = 2, 3 // of the latency, which few undisturbed requests exceed together
 	mean, variance := w.usual.meanLatency()
-	usual := span(means*mean + float64(deviations*math.Sqrt(variance*w.usual.offered)))
+	usual := span(float64(means*mean) + float64(deviations*math.Sqrt(variance*w.usual.offered)))
 	for i := range w.stage.demands {
 		if !w.stage.demands[i].counted {
 			continue

@@ -81,7 +81,7 @@ func (s *Stage) steepDay() (hours []float64) {
 			hours, kept = append(hours, times[i]), rates[i]
 		}
 	}
-	return append(hours, end, end+reactionsToRest*s.reacts.Seconds())
+	return append(hours, end, end+float64(reactionsToRest*s.reacts.Seconds()))
 }
 
 // tryJump spares the trials that period if nothing follows the curve after all, as an autoscaler

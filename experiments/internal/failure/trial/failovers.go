@@ -60,7 +60,7 @@ func (w *watch) moveLeaders() {
 		all, rarest = all+s.perYear(m), min(rarest, s.perYear(m))
 	}
 	draws := w.world.Engine.Key("year.earlier", sim.NoEntity).At(0, 0)
-	count := dist.Saturate(float64(min(all/rarest, drawnMax) * (fewTimes + float64(2*draws.Float64()))))
+	count := dist.Saturate(float64(min(all/rarest, drawnMax) * (fewTimes + float64(2*float64(draws.Float64())))))
 	for n, played := int64(0), 0; n < count && w.err == nil; n++ {
 		at, i := float64(draws.Float64()*all), 0
 		for ; i < len(s.leaderRisks)-1 && at >= s.perYear(s.leaderRisks[i]); i++ {

@@ -57,7 +57,7 @@ func (w *watch) chargeRun(load int) {
 		w.charge(0, 0, left+float64(w.stage.Rescue.Seconds()*w.rates[load]), WhyBacklog)
 	}
 	if w.rests[load].lasts {
-		w.charge(0, 0, seconds*w.rates[load], stillUndoneWhy)
+		w.charge(0, 0, float64(seconds*w.rates[load]), stillUndoneWhy)
 	}
 }
 
@@ -157,7 +157,7 @@ func (w *watch) chargeOverload(flows []*flow) {
 	for _, load := range w.stage.followed {
 		f, why := flows[load], calmGrowthWhy
 		if !f.overloaded() {
-			w.charge(0, 0, oneIf(w.stage.routines[load].overload != nil && !f.keepsUp())*seconds*f.rate, why)
+			w.charge(0, 0, float64(oneIf(w.stage.routines[load].overload != nil && !f.keepsUp())*seconds*f.rate), why)
 			continue
 		}
 		likely := w.stage.newFluid(load, f)
