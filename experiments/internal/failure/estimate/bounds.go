@@ -155,7 +155,7 @@ func (l *Line) looksNeeded() int {
 	needed := 1
 	for i := range l.points {
 		switch p := &l.points[i]; {
-		case p.Ripens, p.Lasting != 0 && (p.share() < whole || !p.Linear), p.Lasting == 0 && p.Utilisation > trial.NearCapacity:
+		case p.Ripens, p.Horizon > 0 && !p.Settled, p.Lasting != 0 && (p.share() < whole || !p.Linear), p.Lasting == 0 && p.Utilisation > trial.NearCapacity:
 			return Enough
 		case p.Lasting != 0:
 			needed = confirmed

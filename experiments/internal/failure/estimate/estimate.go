@@ -72,20 +72,28 @@ func (t *Table) lines(of Measure) (all []*Line) {
 	for _, r := range rows {
 		key := family{r.Sort, r.Class}
 		key.Band = 0
-		if shorter := openEnded[key]; shorter != nil && len(r.Samples) == 0 {
+		if shorter := openEnded[key]; shorter != nil && len(r.Samples) == 0 && shorter.covers(r.Longest()) {
 			shorter.Often = shorter.Often.Plus(r.Frequency())
 			continue
 		}
 		l := &Line{Row: r, Often: r.Frequency()}
 		for i, weight := range r.weights() {
 			s := &r.Samples[i]
-			l.points = append(l.points, point{Reading: of(&s.Trial), weight: weight, group: s.Group, length: s.Length})
+			p := point{Reading: of(&s.Trial), weight: weight, group: s.Group, length: s.Length}
+			if !p.Covers(r.Longest()) {
+				p.Settled, p.Linear = false, false
+			}
+			l.points = append(l.points, p)
 		}
 		if all, openEnded[key] = append(all, l), nil; l.isOpenEnded() {
 			openEnded[key] = l
 		}
 	}
 	return all
+}
+
+func (l *Line) covers(length float64) bool {
+	return !slices.ContainsFunc(l.points, func(p point) bool { return !p.Covers(length) })
 }
 
 func (l *Line) isOpenEnded() bool {

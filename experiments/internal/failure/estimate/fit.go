@@ -82,8 +82,8 @@ func fitOf(points []point, groups int) (f fit) {
 	}
 	if f.mean, f.slope = all.regress(); f.measured {
 		f.slope, _ = linear.regress()
-	} else if len(points) == 2 { // a line through two points has no error to warn of a wild slope
-		f.slope = max(0, min(f.slope, 1))
+	} else if len(points) <= 2 { // a line through these has no error to warn of a wild slope
+		f.slope = max(0, min(all.y/max(1, points[0].length-points[0].longer+all.x), 1))
 		f.mean = all.y - float64(f.slope*all.x)
 	}
 	f.errors, f.freedom = make([]float64, len(points)), float64(len(points)-1)-oneIf(!f.measured)

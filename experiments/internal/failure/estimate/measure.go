@@ -26,14 +26,13 @@ func Yield(t *trial.Trial) Reading { return Reading{Harm: t.Yield, Course: t.Cou
 
 // withWork allows for the work that waits behind the answers of a trial.
 func (r Reading) withWork(t *trial.Trial) Reading {
-	const (
-		somewhatLonger = 4   // times a fault, which other incidents of its band may well last
-		farLonger      = 100 // which hardly any does
-	)
+	const somewhatLonger = 4 // times a fault, which other incidents of its band may well last
 	if u := &t.Undone; u.Piled > 0 {
-		r.Ripens = u.Ripens < farLonger*t.Length
+		r.Ripens = u.Ripens < somewhatLonger*t.Length
 		r.Linear = r.Linear && !r.Ripens && u.Seconds == u.Lasting
-		r.Settled = r.Settled && (u.Ripens <= t.Length || u.Ripens >= somewhatLonger*t.Length)
+		if u.Ripens > t.Length {
+			r.Horizon = min(cmp.Or(r.Horizon, u.Ripens), u.Ripens)
+		}
 	}
 	return r
 }

@@ -10,6 +10,8 @@ type stratum struct {
 	count, lengths, squares, exposures float64 // sums over all incidents
 	dependent                          float64 // those that hit a store more than once
 
+	longest float64 // from the first onset to the end of the last incident
+
 	example Draft   // the first one
 	waiting []Draft // trim puts them in the order of their lots
 	cut     uint64  // no higher lot can be among them
@@ -23,6 +25,7 @@ const waitingMax = 512
 func (s *stratum) offer(incidents []Incident, length, exposure float64) {
 	s.count, s.exposures = s.count+1, s.exposures+exposure
 	s.lengths, s.squares = s.lengths+length, s.squares+float64(length*length)
+	s.longest = max(s.longest, incidents[len(incidents)-1].To-incidents[0].From)
 	if hitsTwice(incidents) {
 		s.dependent++
 	}
@@ -55,3 +58,6 @@ func (s *stratum) Take() Draft {
 	s.waiting = s.waiting[1:]
 	return first
 }
+
+// Longest returns the length of the longest incident or meeting that was drawn.
+func (s *stratum) Longest() float64 { return s.longest }

@@ -107,7 +107,7 @@ func overlooked(e *estimate.Estimate, l *estimate.Line) bool {
 	const (
 		much    = 0.25 // of the estimate
 		samples = 8    // so that Student's t leaves something of it
-		tiny    = 1e-4 // minutes a year: nearly ten nines
+		tiny    = 1e-6 // minutes a year: beyond any axis of nines
 	)
 	if l.Calm() {
 		return l.Unseen > max(e.Minutes, calmUnseenMax) && len(l.Samples) < calmSamplesMax

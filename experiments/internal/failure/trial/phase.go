@@ -146,6 +146,8 @@ func (p *phase) read() {
 	if g := p.growthOf(p.readings); g.sure || !p.sure || !p.strode {
 		g.sure = g.sure || p.sure && g.grows != nil
 		p.growth = g
+	} else {
+		p.queued = g.queued
 	}
 	if p.shrinks(sizes(now.outlooks)) {
 		p.shrank = p.since

@@ -49,7 +49,11 @@ type Course struct {
 	Busier      bool    // some system was then, for each request, than it is without a fault
 	Settled     bool    // a fault was skipped after nothing could change any more
 	Linear      bool    // and if it had lasted longer, only the Steady time would have
+	Horizon     float64 // the length of a fault up to which both hold, because then something expires; 0: any
 }
+
+// Covers tells whether Settled and Linear hold for a fault of some length.
+func (c *Course) Covers(length float64) bool { return c.Horizon == 0 || length < c.Horizon }
 
 // Harm is downtime in seconds, with what was not seen of it. Two seconds in which half of the
 // requests fail count as one.

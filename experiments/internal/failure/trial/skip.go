@@ -1,6 +1,7 @@
 package trial
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -72,12 +73,23 @@ func (p *phase) finish() (quiet bool) {
 	g := p.nextGap(p.patience())
 	var skipped time.Duration
 	if p.left > 0 && !p.acted() {
-		p.out.Settled = p.out.Settled || len(p.inForce) > 0 && p.outlook.ExpiresTo <= p.now()
+		p.noteSettled()
 		skipped = p.skip(share)
 		p.leave(g, skipped)
 	}
 	p.pile(skipped)
 	return !failing && p.catch.peaks == nil && !g.holds
+}
+
+// noteSettled notes that a fault is skipped in a state that lasts, or lasts until something expires.
+func (p *phase) noteSettled() {
+	if len(p.inForce) == 0 {
+		return
+	}
+	if p.out.Settled = true; p.outlook.ExpiresTo > p.now() {
+		horizon := max(time.Nanosecond, p.outlook.ExpiresFrom.Sub(p.changed)).Seconds()
+		p.out.Horizon = min(cmp.Or(p.out.Horizon, horizon), horizon)
+	}
 }
 
 // sample returns the share of the requests that fail in a steady state.
