@@ -23,6 +23,9 @@ const (
 	differs = 0.05 // two samples of one state are hardly so far apart
 )
 
+// divisorMin stands in for a divisor of 0.
+const divisorMin = 1e-9
+
 // boundUntried takes a mode without samples as wholly bad.
 func (l *Line) boundUntried() {
 	l.Untried, l.Needed = l.minutes(l.Often.Exposure), 1
@@ -41,7 +44,7 @@ func (l *Line) boundLengths() {
 		missing, tried = missing+float64(oneIf(counts[g] == 0)*share), tried+oneIf(counts[g] > 0)
 	}
 	// Groups are tried in a random order, so not all of many others can differ.
-	unlike := min(1, UnseenIn(tried)/max(missing, 1e-9))
+	unlike := min(1, UnseenIn(tried)/max(missing, divisorMin))
 	l.Guessed, l.Lacking = float64(unlike*missing*max(0, l.Minutes)), make([]float64, len(shares))
 	settles, ofAll := slices.ContainsFunc(l.points, func(p point) bool { return p.Linear }), l.beyond(func(*point) bool { return true })
 	for g, share := range shares {
@@ -115,7 +118,7 @@ func (t *Table) boundFew(l *Line, of Measure) {
 	}
 	l.Unsampled = l.minutes(float64(oneIf(sampled > 0) * good * UnseenIn(sampled)))
 	transient := min(l.Often.Exposure, l.mean(func(p *point) float64 { return p.Transient }))
-	coarse := transient * UnseenIn(n*transient/max(1e-9, l.mean(func(p *point) float64 { return p.Resolution })))
+	coarse := transient * UnseenIn(n*transient/max(divisorMin, l.mean(func(p *point) float64 { return p.Resolution })))
 	l.Above = Hypot(l.minutes(float64(above*UnseenIn(n))), l.minutes(coarse))
 	l.Below = l.minutes(below)
 }

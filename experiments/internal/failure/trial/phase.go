@@ -52,6 +52,11 @@ func (p *phase) spend(d time.Duration) {
 
 // pass lets the phase go by. The last one ends when the system is quiet. pass returns whether it is.
 func (p *phase) pass() (quiet bool) {
+	const (
+		briefWaits  = 5 // times the usual work, because to give up just before the end would waste all of it
+		looksPerLag = 4 // so that a brief wait overshoots little
+		windowsMin  = 2 // before giving up, so that the latest is not the one with the onset
+	)
 	p.from = p.events()
 	p.awaitThinly()
 	began := p.now()
@@ -66,13 +71,13 @@ func (p *phase) pass() (quiet bool) {
 			return p.finish()
 		case r.forGrowth && spent:
 			p.growthSpent = true
-		case r.brief && p.events()-p.from <= 5*p.waitWork()+p.stage.timerWork():
-			p.look(p.stage.whole(max(p.step(), p.stage.lag/4)))
-		case spent && p.now().Sub(began) >= p.stage.lag+2*p.step():
+		case r.brief && p.events()-p.from <= briefWaits*p.waitWork()+p.stage.timerWork():
+			p.look(p.stage.whole(max(p.step(), p.stage.lag/looksPerLag)))
+		case spent && p.now().Sub(began) >= p.stage.lag+windowsMin*p.step():
 			p.giveUp(r)
 			return false
 		case !p.stride(r.until) && !p.fastForward(r.until):
-			length := max(p.step(), p.since/4)
+			length := max(p.step(), p.since/lookPart)
 			if wait := r.until.Sub(p.now()); wait > 0 {
 				length = max(p.step(), min(length, wait))
 			}
@@ -85,12 +90,13 @@ func (p *phase) pass() (quiet bool) {
 
 // allowance returns how much work the phase may take. Some is kept for later phases.
 func (p *phase) allowance(r reason) int64 {
+	const catchUpWaits = 4 // a backlog that shrinks will end, so more work is seldom in vain
 	room := (p.most - p.from) / 2
 	switch {
 	case r.collapse:
 		return min(room, WaitMax)
 	case p.catch.draining || p.shrank > 0:
-		return min(room, 4*p.waitWork()+p.stage.timerWork())
+		return min(room, catchUpWaits*p.waitWork()+p.stage.timerWork())
 	case p.outlook.Until > p.changed:
 		return min(room, p.waitWork()+p.stage.timerWork())
 	}
@@ -99,6 +105,7 @@ func (p *phase) allowance(r reason) int64 {
 
 // look watches one more window at the full load.
 func (p *phase) look(length time.Duration) {
+	const harmlessAfter = 4 // deadlines and windows, because a queue takes time to make requests late
 	p.resume()
 	length = min(length, p.left)
 	draining := p.catch.draining
@@ -121,7 +128,7 @@ func (p *phase) look(length time.Duration) {
 		if b.Share == 0 && failing && len(p.inForce) == 0 {
 			b.Share = p.latest.share()
 		}
-		watched := p.now().Sub(p.changed)-p.catch.began-p.catch.stalled >= 4*(p.stage.lag+p.step())
+		watched := p.now().Sub(p.changed)-p.catch.began-p.catch.stalled >= harmlessAfter*(p.stage.lag+p.step())
 		apart := !p.saturated() || !p.outlook.Metered && p.latest.like(p.usual) // users do not wait behind it
 		served := b.Share == 0 && !failing && p.lastBad < p.since/2
 		steady := p.latest.like(p.before) && p.grows == nil
@@ -131,6 +138,7 @@ func (p *phase) look(length time.Duration) {
 
 // read asks the systems what can still change, and compares their backlogs with those at half the time.
 func (p *phase) read() {
+	const stoppedAfter = 8 // windows without a new low; in fewer, a slow catching up may not get beyond chance
 	before := p.outlook
 	p.outlook = p.prospect(p.changed)
 	now := reading{p.since, p.outlook.Outlooks}
@@ -152,7 +160,7 @@ func (p *phase) read() {
 	if p.shrinks(sizes(now.outlooks)) {
 		p.shrank = p.since
 	}
-	if c := &p.catch; c.draining && p.since-p.shrank > max(8*p.step(), p.since/2) { // it has come to a stop
+	if c := &p.catch; c.draining && p.since-p.shrank > max(stoppedAfter*p.step(), p.since/2) { // it has come to a stop
 		c.draining, c.peaks = false, sizes(now.outlooks)
 	}
 }

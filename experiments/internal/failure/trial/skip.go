@@ -18,17 +18,17 @@ const fastForwardSlices = 12
 func (p *phase) fastForward(until sim.Time) bool {
 	lead := p.stage.lag + max(p.step(), p.leadIn)
 	length := min(p.left-lead, until.Sub(p.now()), until.Sub(p.changed)/fastForwardSlices)
-	tooShort := length < 3*(lead+p.step()) || p.now() < p.changed.Add(lead)
+	tooShort := length < thinWindowsMin*(lead+p.step()) || p.now() < p.changed.Add(lead)
 	if tooShort || p.wantsRealLoad() || p.saturated() || p.needsFullLoad(until) {
 		return false
 	}
 	// Heartbeats go on, so even a thin load has its cost.
-	length = min(length, max(3*(lead+p.step()), span(float64(p.waitWork())/4/p.stage.idle)))
+	length = min(length, max(thinWindowsMin*(lead+p.step()), span(float64(p.waitWork())/stridesPerWait/p.stage.idle)))
 	p.slice(length, lead)
 	p.since, p.lastBad, p.shrank, p.readings = 0, 0, 0, nil
 	p.read()
 	p.queued = ""
-	if p.left < 4*(lead+p.step()) || until.Sub(p.now()) < 3*(lead+p.step()) {
+	if p.left < (thinWindowsMin+1)*(lead+p.step()) || until.Sub(p.now()) < thinWindowsMin*(lead+p.step()) {
 		p.look(lead) // what comes next is watched at the full load
 	}
 	return true
@@ -94,11 +94,12 @@ func (p *phase) noteSettled() {
 
 // sample returns the share of the requests that fail in a steady state.
 func (p *phase) sample() float64 {
-	length, lead := p.stage.whole(max(p.step(), min(p.since/4, span(1000/p.stage.rate)))), p.stage.lag+max(p.step(), p.leadIn)
+	length, lead := p.stage.whole(max(p.step(), min(p.since/lookPart, span(sampleRequests/p.stage.rate)))), p.stage.lag+max(p.step(), p.leadIn)
 	if cycle := p.outlook.Cycle; cycle > 0 && !p.probeCycle(cycle) {
-		cycle = 2*cycle + p.part(cycle)
-		fits := cycle/fastForwardSlices >= 3*(lead+p.step()) && cycle+lead < p.left
-		if fits && !p.saturated() && p.stage.followed == nil && !p.stage.watchesStaleness() {
+		cycle = cyclesWatched*cycle + p.part(cycle)
+		fits := cycle/fastForwardSlices >= thinWindowsMin*(lead+p.step()) && cycle+lead < p.left
+		onlyAnswers := p.stage.followed == nil && !p.stage.watchesStaleness()
+		if fits && onlyAnswers && !p.saturated() {
 			var share float64
 			for range fastForwardSlices {
 				share += p.slice(cycle/fastForwardSlices, lead) / fastForwardSlices
@@ -124,21 +125,23 @@ func (p *phase) sample() float64 {
 	return p.latest.share()
 }
 
+// sampleRequests bound a share that was not seen by 0.3%.
+const sampleRequests = 1000
+
 // sampleLength returns how long a lasting state is measured at least.
 func (p *phase) sampleLength(utilisation float64) time.Duration {
-	const (
-		requests  = 1000 // bound a share that was not seen by 0.3%
-		deadlines = 2    // fill whatever requests hold while they wait
-	)
+	const deadlines = 2 // fill whatever requests hold while they wait
 	s := p.stage
-	if p.brief || p.cancels || p.repairs || len(p.inForce) == 0 && !p.out.flawed || p.latest.share() == 1 {
+	secondary := p.brief || p.cancels || p.repairs
+	shareKnown := len(p.inForce) == 0 && !p.out.flawed || p.latest.share() == 1
+	if secondary || shareKnown {
 		return 0
 	}
-	work := max(p.effort.Sample, min(s.workOf(span(requests/s.rate)), s.shortTrial()/2))
+	work := max(p.effort.Sample, min(s.workOf(span(sampleRequests/s.rate)), s.shortTrial()/2))
 	if utilisation > NearCapacity {
 		work = max(work, s.shortTrial())
 	}
-	return min(max(deadlines*s.lag, span(float64(min(work, (p.most-p.events())/4))/s.busy)), p.left/2)
+	return min(max(deadlines*s.lag, span(float64(min(work, (p.most-p.events())/extraPart))/s.busy)), p.left/2)
 }
 
 // correlation returns how many requests in a row tell as much as one. A queue forgets its past
@@ -155,8 +158,10 @@ func correlation(utilisation float64) float64 {
 // keepInStep leaves whole cycles to be skipped, so that the repair finds an open breaker as far
 // into its wait as it really is. Otherwise all trials may end at the same place of the cycle.
 func (p *phase) keepInStep() {
-	if o := &p.outlook; o.Cycle > 0 && !o.Metered && p.fails(p.latest) && !p.acted() && !p.needsAlerts() {
-		if odd := p.left % o.Cycle; odd >= p.step() && p.stage.workOf(odd) <= min(2*p.allowance(reason{}), (p.most-p.events())/4) {
+	o := &p.outlook
+	failsInCycles := o.Cycle > 0 && !o.Metered && p.fails(p.latest)
+	if failsInCycles && !p.acted() && !p.needsAlerts() {
+		if odd := p.left % o.Cycle; odd >= p.step() && p.stage.workOf(odd) <= min(cycleAllowances*p.allowance(reason{}), (p.most-p.events())/extraPart) {
 			sample := p.latest // a part of a cycle does not stand for the rest
 			p.look(odd)
 			p.latest = sample
@@ -174,13 +179,17 @@ func (p *phase) pile(skipped time.Duration) {
 
 // giveUp skips the rest of the phase although something can still change. That time is unknown.
 func (p *phase) giveUp(r reason) {
+	const (
+		collapseMin = time.Minute // without progress; less may be the wait for a retry
+		slowHealing = 10          // times the time so far is allowed for a recovery that is under way, and may slow down
+	)
 	share, unknown := p.latest.share(), p.left
 	d := Doubt{Why: r.why}
 	if p.out.Unawaited = p.out.Unawaited || p.expires(); p.last() {
 		defer p.awaitWork()
 	}
 	switch {
-	case r.collapse && p.since-p.shrank >= max(time.Minute, p.since/2):
+	case r.collapse && p.since-p.shrank >= max(collapseMin, p.since/2):
 		p.out.Collapsed = p.since
 		return
 	case p.last() && p.catch.draining: // endCatchUp estimates the rest
@@ -188,7 +197,7 @@ func (p *phase) giveUp(r reason) {
 	case p.last() && r.until > 0:
 		unknown, share = r.until.Sub(p.now()), 0
 	case p.last() && p.fails(p.latest) && (p.shrank > p.since/2 || p.outlook.Cold > 0):
-		unknown, share = max(p.stage.Rescue, 10*p.since), 0
+		unknown, share = max(p.stage.Rescue, slowHealing*p.since), 0
 	case p.last() && p.fails(p.latest):
 		unknown, share = span(seconds), 0
 	case p.last():
@@ -201,7 +210,7 @@ func (p *phase) giveUp(r reason) {
 	// Only the first reason is named, and others may hold too.
 	r.heals = r.heals || p.outlook.Until > p.now()
 	harms := r.harms || p.last() || p.outlook.Until > p.now() || p.expires() || p.queued != ""
-	if d.Wants = 4 * (p.events() - p.from); r.until > 0 {
+	if d.Wants = farMoreWork * (p.events() - p.from); r.until > 0 {
 		d.Wants = p.events() - p.from + dist.Saturate(float64(p.stage.idle*min(p.left, r.until.Sub(p.now())).Seconds()))
 	} else if (p.stage.blind() || p.effort.Load == Throughout) && !p.last() {
 		d.Wants = p.events() - p.from + p.stage.workOf(p.left)
