@@ -67,6 +67,8 @@ func (a *archive) substitute(j *job, taken map[lawOf]int) bool {
 	if others := a.anyLaw[lawOf{mode: law.mode, group: law.group}]; j.Row.Class != nil && next < len(others) {
 		if t, ok := a.latest[others[next]].Lengthened(j.Draft); ok {
 			j.Trial, j.lengthened = t, true
+		} else { // a new world in its place would make such outcomes rarer than they are
+			j.Replication = t.Replication
 		}
 	}
 	return j.lengthened

@@ -88,8 +88,9 @@ func (s *Study) verdictOfTrials(i int, e *estimate.Estimate) Rule {
 	rule := Rule{Text: x.Text, Episodes: seen.All(), Broken: seen.Broken, Unknown: seen.Unknown}
 	// Invariant: a rule is final only if no further work could change its verdict.
 	neverShown := hidden == trial.SkippedTime || hidden == trial.EndedEarly || seen.Inapplicable == seen.All()
-	rule.Final = seen.Broken > 0 || untried == "" && neverShown
-	always := !e.Lines[0].Any(func(calm *estimate.Sample) bool { return calm.Rule(i).Broken == 0 })
+	calmSeen := len(e.Lines[0].Samples) >= s.evidence.NeededForRules(e.Lines[0])
+	rule.Final = seen.Broken > 0 && calmSeen || untried == "" && neverShown
+	always := calmSeen && !e.Lines[0].Any(func(calm *estimate.Sample) bool { return calm.Rule(i).Broken == 0 })
 	onceRefutes := judge.IsNever(x) || judge.IsLoss(x.Expression)
 	switch {
 	case rule.Broken > 0 && (onceRefutes || always && x.Expression.Unit() != experiments.Count):

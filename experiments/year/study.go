@@ -171,8 +171,16 @@ func (s *Study) Conclude(interim func()) (err error) {
 // attainable is focus without the verdict and the doubt that no budget can settle.
 func (s *Study) attainable(goal plan.Goal) (*estimate.Estimate, plan.Goal) {
 	e, goal := s.focus(goal)
-	if d := e.Unknown; d.Wants >= trial.Never && d.More > goal.Allowed && e.Minutes < goal.Allowed {
-		e.Unknown, goal.Allowed = trial.Doubt{}, 0
+	var hopeless, rest trial.Doubt
+	for _, l := range e.Lines {
+		if l.Unknown.Wants >= trial.Never {
+			hopeless.Add(l.Unknown)
+		} else {
+			rest.Add(l.Unknown)
+		}
+	}
+	if goal.Decided(e) || hopeless.More > goal.Allowed && e.Minutes < goal.Allowed {
+		e.Unknown, goal.Allowed = rest, 0
 	}
 	return e, goal
 }

@@ -153,6 +153,7 @@ func (w *sweep) note(i int, err error) error {
 // or the work a limit. With all, no point is ever done.
 func (w *sweep) refine(limit int64, goal plan.Goal, all bool) error {
 	paid, closed := make([]int64, len(w.points)), make([]bool, len(w.points))
+	nextLook := make([]int64, len(w.points))
 	for {
 		next, before := -1, w.done.Load()
 		for i, p := range w.points {
@@ -164,8 +165,12 @@ func (w *sweep) refine(limit int64, goal plan.Goal, all bool) error {
 			return w.shareAll()
 		}
 		s := w.points[next].Study
-		if closed[next] = !all && s.isDone(goal); closed[next] {
-			continue
+		if !all && before >= nextLook[next] {
+			if closed[next] = s.isDone(goal); closed[next] {
+				continue
+			} else if goal.Allowed > 0 { // plan.Looks of these span a factor of 86
+				nextLook[next] = before + before/roundsPerDoubling
+			}
 		}
 		if err := w.note(next, s.round(goal, before/roundsPerDoubling, limit)); err != nil {
 			return err

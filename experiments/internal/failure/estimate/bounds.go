@@ -247,3 +247,15 @@ func (e *Estimate) boundOverlaps() {
 		}
 	}
 }
+
+// boundUnlisted takes as wholly bad the rare modes that no draw has found yet. They count with the
+// first line of their risk.
+func (e *Estimate) boundUnlisted() {
+	counted := make(map[*modes.Risk]bool)
+	for _, l := range e.Lines {
+		if l.Alone() && !counted[l.First] {
+			l.Unlisted, counted[l.First] = l.Mode.Undrawn()/60, true
+			l.Untried += l.Unlisted
+		}
+	}
+}

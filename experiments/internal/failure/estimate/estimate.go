@@ -29,6 +29,7 @@ type Line struct {
 	Doubts      []trial.Doubt // Unknown, by sample
 	Unchecked   float64       // of Above: by stresses
 	Unwitnessed float64       // of Unknown: by more requests during a catching up
+	Unlisted    float64       // of Untried: by drawing more incidents
 	Undrawn     float64       // the standard error that a longer calendar lowers
 
 	points []point
@@ -54,6 +55,7 @@ func (t *Table) Estimate(of Measure) *Estimate {
 		t.boundCollapses(l)
 	}
 	e.boundOverlaps()
+	e.boundUnlisted()
 	for _, l := range e.Lines {
 		e.Downtime = e.Plus(l.Downtime)
 	}

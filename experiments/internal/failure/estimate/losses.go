@@ -36,6 +36,8 @@ func (t *Table) NeededForRules(l *Line) int {
 	switch {
 	case l.Remote():
 		return 0
+	case l.Calm():
+		return max(enoughCalm, t.CalmNeeded())
 	case l.Class == nil || l.Band > 0 || l.Along != nil:
 		return 1
 	}

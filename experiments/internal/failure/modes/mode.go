@@ -40,6 +40,9 @@ type Frequency struct {
 // because an incident that one lacks is in the other.
 func (f Frequency) Plus(g Frequency) Frequency {
 	all := f.PerYear + g.PerYear
+	if all == 0 {
+		return f
+	}
 	mean := func(a, b float64) float64 { return (float64(f.PerYear*a) + float64(g.PerYear*b)) / all }
 	return Frequency{all, mean(f.Length, g.Length), mean(f.Exposure, g.Exposure), f.RateError, f.LengthError}
 }
@@ -60,7 +63,7 @@ func (m *Mode) Frequency() Frequency {
 	f.Exposure = m.exposures/m.count + (f.Length - drawn) + m.table.Recovery.Seconds()
 	for _, r := range []*Risk{m.First, m.Second} {
 		if r != nil {
-			f.Exposure += r.Restore
+			f.Exposure = float64(r.Load*f.Exposure) + r.Restore
 		}
 	}
 	return f

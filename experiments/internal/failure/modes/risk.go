@@ -20,6 +20,8 @@ type Risk struct {
 	Stores  []uint64 // by source: a bit for each system with a state of its own that it may hit
 	Choices float64  // about how many sets of targets a strike can draw; 0 if it draws none
 
+	Load float64 // the most that its incidents meet on average, by the mean load
+
 	Restore float64 // how long after its end the data that it destroys can be missing
 	Memory  float64 // how long after its end the system can still differ
 	Growth  float64 // and how much longer for each second that it lasts
@@ -32,10 +34,11 @@ type Risk struct {
 
 // tally is what a table has drawn of a risk.
 type tally struct {
-	drawn   int64   // incidents, each alone
-	repairs float64 // the sum of their first blows
-	spans   float64 // and of their whole lengths
-	longest int     // the highest band among them
+	drawn      int64                       // incidents, each alone
+	repairs    float64                     // the sum of their first blows
+	spans      float64                     // and of their whole lengths
+	companions map[*experiments.Fault]bool // that have come along with some
+	longest    int                         // the highest band among them
 
 	accelerated  bool    // in the calendar
 	due, skipped int64   // incidents there
@@ -48,7 +51,8 @@ const longTailFrom = 10
 
 // NewRisk returns that of a fault with so many targets. The caller describes these.
 func NewRisk(f *experiments.Fault, turns int64) *Risk {
-	r := &Risk{Fault: f, Turns: turns, Sources: 1}
+	r := &Risk{Fault: f, Turns: turns, Sources: 1, Load: 1}
+	r.companions = make(map[*experiments.Fault]bool)
 	if f.Target.Each {
 		r.Sources = turns
 	}

@@ -99,6 +99,12 @@ func (t *Table) drawAlone(r *Risk, count int64) {
 		}
 		in := t.Draw(r, r.drawn%r.Sources, at, &draws)
 		r.repairs, r.spans = r.repairs+in.Blows[0].For.Seconds(), r.spans+(in.To-at)
+		for _, b := range in.Blows[1:] {
+			r.companions[b.Fault] = true
+		}
+		if in.Errs != nil {
+			r.companions[Mistake] = true
+		}
 		which, length := Sort{First: r, Along: in.along()}.with([]Incident{in}), in.To-at
 		if i := slices.IndexFunc(in.Blows[1:], func(b experiments.Blow) bool { return b.Fault == which.Along }); i >= 0 {
 			b := in.Blows[1+i]
@@ -156,4 +162,27 @@ func (t *Table) Adopt(d Draft) Draft {
 		}
 	}
 	return d
+}
+
+// Undrawn returns the seconds a year for which the risk of a single incident may bring along what is so rare that no draw
+// has had it yet, so that it has no mode.
+func (m *Mode) Undrawn() (seconds float64) {
+	t, r := m.table, m.First
+	own, _ := r.Length()
+	add := func(f *experiments.Fault, chance, length float64) {
+		if !r.companions[f] {
+			seconds += float64(r.PerYear * chance * ((own+length)/1e9 + t.Recovery.Seconds() + r.Restore))
+		}
+	}
+	if r.Turns > 1 {
+		add(r.Fault, r.Together, own)
+	}
+	add(Mistake, t.Mistakes[r.Fault], float64(t.Paging))
+	for i := range t.Scenario.Faults {
+		if f := &t.Scenario.Faults[i]; f.Follows == r.Name && f.Chance != nil && !f.Off() && !IsRescue(f) {
+			length, _ := f.Length()
+			add(f, *f.Chance, length)
+		}
+	}
+	return seconds
 }

@@ -116,6 +116,7 @@ func (p *Planner) calendar() offer {
 	const incidentsMax = 10_000_000
 	var undrawn, starved float64
 	for _, l := range p.Lines {
+		starved += p.weights.above * l.Unlisted / 2
 		if undrawn = estimate.Hypot(undrawn, l.Undrawn); !l.Calm() && len(l.Waiting()) == 0 {
 			below, above := margins(l)
 			starved += float64((p.narrowing(below, above, 0.5) + float64(p.weights.above*l.Untried) + float64(p.weights.omitted*l.Unseen)) / 2)

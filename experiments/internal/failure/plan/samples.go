@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments/internal/failure/estimate"
 	"nines/experiments/internal/failure/trial"
+	"nines/experiments/stats"
 	"nines/sim/dist"
 )
 
@@ -111,7 +112,8 @@ func (p *Planner) samples(l *estimate.Line, count int) (o offer) {
 
 // untried offers samples of the targets and lengths that a line has not had.
 func (p *Planner) untried(l *estimate.Line) offer {
-	if l.Untried == 0 {
+	untried := stats.Sum(l.Lacking)
+	if untried == 0 {
 		return offer{}
 	}
 	n, open := len(l.Samples), 0
@@ -132,7 +134,7 @@ func (p *Planner) untried(l *estimate.Line) offer {
 		removed = float64(count) / float64(open)
 	}
 	o := p.samples(l, count)
-	o.gain = removed * (float64(p.weights.above*l.Untried) + float64(p.weights.below*l.Guessed)) * float64(len(o.Steps)) / float64(count)
+	o.gain = removed * (float64(p.weights.above*untried) + float64(p.weights.below*l.Guessed)) * float64(len(o.Steps)) / float64(count)
 	if n == 0 {
 		o.gain += float64(p.weights.omitted * l.Unprovoked / 2)
 	}

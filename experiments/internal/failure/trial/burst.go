@@ -18,9 +18,8 @@ func (s *Stage) tryBursts(t *Trial) error {
 	const (
 		shortest, longest, longer = 25.0, 1600, 4 // bursts, in requests: from 2.4 times the load to 1.2 times
 		lengthsToHeal             = 20            // work the burst off even with little spare capacity
-		work                      = 2_500_000     // events, so that a collapse takes only a small part of the default budget
 	)
-	w := s.newWatch(0, Effort{}, min(s.trialMax(), work+s.shortTrial()))
+	w := s.newWatch(0, Effort{}, s.trialMax())
 	w.begin(&Spec{Hour: atPeak})
 	for requests := shortest; requests <= longest && t.Provocation.Outcome != Tips && w.err == nil; requests *= longer {
 		length := span(requests / s.rate)
@@ -35,6 +34,9 @@ func (s *Stage) tryBursts(t *Trial) error {
 	o, err := w.close()
 	t.Events += o.Events
 	if _, spent := errors.AsType[*sim.LimitError](err); spent {
+		if t.Provocation.Outcome != Tips {
+			t.Provocation.Outcome, t.Yield.Wants = Unprovoked, o.Events
+		}
 		return nil
 	}
 	return err

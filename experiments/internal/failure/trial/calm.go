@@ -37,6 +37,7 @@ func (s *Stage) watchCalm(e *Trial) (err error) {
 		w.stop = cmp.Or(w.stop, w.known())
 		w.thin(wait)
 	}
+	leak := w.leaked(max(p.since/2, deadlinesToHang*s.lag))
 	e.Response, err = w.close()
 	times := seconds / w.counting().To.Sub(w.start).Seconds()
 	if s.lags {
@@ -49,6 +50,7 @@ func (s *Stage) watchCalm(e *Trial) (err error) {
 	for i := range e.Rules {
 		e.Rules[i].Harm = e.Rules[i].Times(times)
 	}
+	e.Yield.Add(leak)
 	e.Undone, e.Sales = work, sales
 	e.Lost = float64(e.Lost*seconds) / length.Seconds()
 	if w.cold > 0 {
@@ -95,3 +97,6 @@ func (p *phase) calm() (seen window, unsettled bool) {
 	}
 	return seen, false
 }
+
+// deadlinesToHang tell a request that hangs from one that is slow.
+const deadlinesToHang = 4

@@ -100,6 +100,7 @@ func (f *fluid) drain() (took float64) {
 	const empty = 1e-6 // jobs, which rounding may leave
 	step := min(seconds, f.size/max(f.spare(), divisorMin))
 	for length := step / steps; f.size > empty && took < seconds && step > 0; took += length {
+		length = max(length, took/steps/steps) // a small backlog may grow again at a peak
 		f.work(length)
 	}
 	return took

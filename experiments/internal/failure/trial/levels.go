@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/sim"
 )
 
 // stuckReading is the scarcest level of each system that requests can hold beyond their deadline.
@@ -33,8 +34,9 @@ func (p *phase) readLevels() {
 }
 
 // fills returns a system in which a level may reach its limit before the faults are over, and for
-// how long it surely does not.
+// how long it surely does not. It notes when one that rises may be full after that.
 func (p *phase) fills() (system string, safe time.Duration) {
+	p.full = sim.Never
 	faultless := len(p.inForce) == 0 || p.last()
 	nothingToLose := p.latest.share() >= nearlyAll || p.offering == 0
 	if len(p.stuck) == 0 || faultless || nothingToLose {
@@ -48,12 +50,28 @@ func (p *phase) fills() (system string, safe time.Duration) {
 			from = first
 		}
 		watched := (now.sent-from.sent)/p.offering - p.stage.lag.Seconds()
-		ahead := min(p.left+p.later, l.Holds-span((now.sent-first.sent)/p.offering))
+		ahead := min(max(p.left+p.later, p.usualLength()), l.Holds-span((now.sent-first.sent)/p.offering))
 		if safe = TimeToLimit(l, from.levels[i].Stuck, span(watched)); safe < ahead {
+			p.full = p.now().Add(safe)
 			return p.world.Systems[i].Name, safe
+		}
+		if rises := l.Stuck > from.levels[i].Stuck; rises && safe < l.Holds {
+			p.full = min(p.full, p.now().Add(safe))
 		}
 	}
 	return "", 0
+}
+
+// usualLength returns how long most incidents of the faults in force last at most. A short one must
+// rule a leak out for these, too.
+func (w *watch) usualLength() (longest time.Duration) {
+	const means = 2 // exceed 86% of exponential repairs
+	for _, c := range w.inForce {
+		if m := c.Fault.Mend; m != nil {
+			longest = max(longest, span(means*m.Mean()/1e9))
+		}
+	}
+	return longest
 }
 
 // TimeToLimit returns for how long a level surely stays below its limit, if so many were stuck
@@ -70,17 +88,18 @@ func TimeToLimit(l experiments.Level, before int64, ago time.Duration) time.Dura
 	return span(max(0, ago.Seconds()) * float64(max(0, l.Limit-l.Stuck)) / float64(margin*rise+unseen))
 }
 
-// doubtLeaks allows for what stays stuck after all faults. Incidents would add it up until it runs out.
-func (w *watch) doubtLeaks() {
+// leaked returns the doubt about what has been stuck for some time although no fault is in force.
+// It would add up until it runs out.
+func (w *watch) leaked(since time.Duration) Doubt {
 	if !w.stage.leaks || w.err != nil || len(w.inForce) > 0 {
-		return
+		return Doubt{}
 	}
-	for i, built := range w.world.Systems {
-		for _, l := range w.world.Levels(built.Name, w.now(), max(w.stage.lag, w.now().Sub(w.changed))) {
+	for _, built := range w.world.Systems {
+		for _, l := range w.world.Levels(built.Name, w.now(), max(w.stage.lag, since)) {
 			if l.Holds == experiments.Endless && l.Stuck > 0 {
-				w.out.Yield.Add(Doubt{More: seconds * min(1, float64(l.Stuck)/float64(l.Limit)), Why: leakIn(w.world.Systems[i].Name), Wants: Never})
-				return
+				return Doubt{More: seconds, Why: leakIn(built.Name), Wants: Never}
 			}
 		}
 	}
+	return Doubt{}
 }

@@ -33,6 +33,7 @@ type phase struct {
 
 	readings []reading
 	stuck    []stuckReading
+	full     sim.Time // see fills
 	probing
 	outlook   judge.Prospect
 	quietFrom sim.Time // no system has reacted since
@@ -68,7 +69,9 @@ func (p *phase) pass() (quiet bool) {
 		r := p.attended(p.reason())
 		switch spent := p.events()-p.from > p.allowance(r); {
 		case r.why == nil:
-			return p.finish()
+			if quiet, over := p.finish(); over {
+				return quiet
+			}
 		case r.forGrowth && spent:
 			p.growthSpent = true
 		case r.brief && p.events()-p.from <= briefWaits*p.waitWork()+p.stage.timerWork():

@@ -81,7 +81,7 @@ func (s *Stage) play(t *Trial, from, to int, most int64) (Response, error) {
 	}
 	w.endShift()
 	w.doubtBeginning(over)
-	w.doubtLeaks()
+	w.out.Yield.Add(w.leaked(w.now().Sub(w.changed)))
 	w.out.Linear = w.out.Settled && len(ends) == 1 && len(w.assigned) == 0 && w.out.Backlog.Share == 0
 	return w.close()
 }

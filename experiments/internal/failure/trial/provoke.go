@@ -82,7 +82,7 @@ func (w *watch) provoke(timers time.Duration) {
 	for _, i := range w.bottlenecks(utilisations) {
 		system := w.world.Systems[i]
 		v.Stalled, w.stalledAt[i] = words.Once(v.Stalled, system.Name), utilisations[i]
-		if w.recovers(before, w.stall(system.Instance), timers) {
+		if w.withstands(system.Instance, before, timers) {
 			continue
 		}
 		// A cache or a timer may have hidden an outage until now. That is the fault's own harm.
@@ -123,6 +123,29 @@ func (w *watch) isHit(system experiments.Built) bool {
 		targets := slices.Concat(e.Targets...)
 		return w.world.InForce(e) && (len(targets) == 0 || slices.ContainsFunc(targets, func(id nodes.ID) bool { return slices.Contains(own, id) }))
 	})
+}
+
+// withstands tells whether the requests recover from a stall of a system. Health checks may take a
+// paused machine out before its queue fills. Such a system is also slowed down, which they may not notice.
+func (w *watch) withstands(system experiments.Instance, before window, timers time.Duration) bool {
+	const (
+		overload       = 4    // times the capacity: the queue then fills nearly as fast as in a pause
+		utilisationMin = 0.02 // below that, the cores would bear fifty tries of each request
+	)
+	sum, squares := w.worked(system, w.usage)
+	cores, transitions := squares/max(1e-9, sum*w.now().Sub(w.usage.at).Seconds()), w.world.Transitions()
+	length := w.stall(system)
+	noticed := w.world.Transitions() != transitions && !holdsCopies(system)
+	if recovered := w.recovers(before, length, timers); !recovered || !noticed || cores < utilisationMin {
+		return recovered
+	}
+	var ends []func()
+	w.each(processes(system), func(m *experiments.Machine) { ends = append(ends, m.Slow(overload/cores)) })
+	w.run(length)
+	for _, end := range ends {
+		w.during(end)
+	}
+	return w.recovers(before, length, timers)
 }
 
 // stall pauses a system until its callers have timed out, and empties it if it is a cache. It
@@ -176,16 +199,26 @@ func (w *watch) recovers(before window, stall, timers time.Duration) bool {
 		timersOver := w.now() > min(o.Until, ended.Add(timers)).Add(min(cyclesWatched*o.Cycle, max(timers, failoverMax)))
 		overrun := queued > runaway*max(first, float64(w.offering*stall.Seconds())) && len(w.leading(w.stage.candidates)) >= len(w.stage.led)
 		if w.now().Sub(shrank) > stallsToHeal*max(stall, w.step()) && (timersOver || overrun) {
-			break
+			return good > 1 // then what piles up does not hold requests back
 		}
 	}
 	return false
 }
 
-// inQueues counts the requests in the systems, and what waits for cores, disks and links.
+// inQueues counts the requests in the systems, and what waits for the cores, disks and links that work.
 func (w *watch) inQueues(changed sim.Time) float64 {
 	o := w.prospect(changed)
-	return float64(o.Queued + o.Outlooks[len(o.Outlooks)-1].Backlog)
+	return float64(o.Queued + w.atHardware(o.Outlooks))
+}
+
+func (w *watch) atHardware(outlooks []experiments.Outlook) int64 {
+	waiting := outlooks[len(outlooks)-1].Backlog
+	for _, n := range w.world.Cluster.All() {
+		if n.Paused() {
+			waiting -= n.Waiting()
+		}
+	}
+	return waiting
 }
 
 // isOverloaded tells whether cores are near their capacity, or work piles up at disks or links.
@@ -194,8 +227,7 @@ func (w *watch) isOverloaded() bool {
 	since := w.mark()
 	seen := w.run(2 * w.step())
 	outlooks := w.world.Outlooks(w.changed)
-	shared := outlooks[len(outlooks)-1]
-	return float64(shared.Backlog+shared.Waiting) > seen.offered || slices.ContainsFunc(w.world.Systems, func(b experiments.Built) bool {
+	return float64(w.atHardware(outlooks)) > seen.offered || slices.ContainsFunc(w.world.Systems, func(b experiments.Built) bool {
 		sum, squares := w.worked(b.Instance, since)
 		return squares > NearCapacity*sum*w.now().Sub(since.at).Seconds()
 	})

@@ -87,12 +87,19 @@ type Doubt struct {
 	Wants      int64 // about how many events would have shown it
 }
 
-// Add adds another.
+// Add adds another. The work that a negligible part wants does not keep the rest from being simulated.
 func (d *Doubt) Add(other Doubt) {
-	if other.More+other.Less > d.More+d.Less {
+	const negligible = 1e-4
+	own, added := d.More+d.Less, other.More+other.Less
+	if added > own {
 		d.Why = other.Why
 	}
-	d.More, d.Less, d.Wants = d.More+other.More, d.Less+other.Less, max(d.Wants, other.Wants)
+	if own < negligible*added {
+		d.Wants = other.Wants
+	} else if added > negligible*own {
+		d.Wants = max(d.Wants, other.Wants)
+	}
+	d.More, d.Less = d.More+other.More, d.Less+other.Less
 }
 
 // TooLarge tells whether the trial has reached a limit of runs, and so shows nothing.

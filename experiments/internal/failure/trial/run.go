@@ -32,7 +32,8 @@ func (s *Stage) Run(spec Spec) (t Trial, err error) {
 		err = s.simulate(&t)
 		t.Events += wasted
 	}
-	if s.overloaded { // requests fail in the end whether there was a fault or not
+	if s.overloaded && t.Collapsed > 0 { // requests may fail in the end whether there was a fault or not
+		t.Yield.Add(Doubt{More: seconds, Why: calmPileUpWhy, Wants: Never})
 		t.Collapsed = 0
 	}
 	if _, large := errors.AsType[*sim.LimitError](err); large {
@@ -56,7 +57,7 @@ func (s *Stage) unknown(t *Trial) Response {
 	d := Doubt{More: seconds, Why: WhyTooLong, Wants: moreWork * t.Events}
 	if n := len(t.Incidents); n > 0 {
 		last := &t.Incidents[n-1]
-		d.More = last.To - last.From + s.Rescue.Seconds() + last.Risk.Restore
+		d.More = float64(last.Risk.Load*(last.To-last.From)) + s.Rescue.Seconds() + last.Risk.Restore
 	}
 	return Response{Events: t.Events, MayLose: true, Yield: Harm{Doubt: d}}
 }

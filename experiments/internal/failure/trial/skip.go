@@ -55,8 +55,8 @@ func (p *phase) slice(length, lead time.Duration) float64 {
 }
 
 // finish skips the rest of the phase. It measures the share that fails anew, because the windows
-// before were chosen for looking steady.
-func (p *phase) finish() (quiet bool) {
+// before were chosen for looking steady. If that shows a leak, the phase is not over.
+func (p *phase) finish() (quiet, over bool) {
 	failing := p.fails(p.latest)
 	if p.last() {
 		if failing && p.since-p.shrank >= collapseAfter {
@@ -65,10 +65,13 @@ func (p *phase) finish() (quiet bool) {
 			p.out.Stranded, p.out.StrandedShare = p.leaders(), p.latest.share()
 		}
 		p.awaitWork()
-		return !failing
+		return !failing, true
 	}
 	share := p.sample()
 	p.awaitData()
+	if system, _ := p.fills(); system != "" {
+		return false, false
+	}
 	p.keepInStep()
 	g := p.nextGap(p.patience())
 	var skipped time.Duration
@@ -78,16 +81,20 @@ func (p *phase) finish() (quiet bool) {
 		p.leave(g, skipped)
 	}
 	p.pile(skipped)
-	return !failing && p.catch.peaks == nil && !g.holds
+	return !failing && p.catch.peaks == nil && !g.holds, true
 }
 
-// noteSettled notes that a fault is skipped in a state that lasts, or lasts until something expires.
+// noteSettled notes that a fault is skipped in a state that lasts, or lasts until something runs out.
 func (p *phase) noteSettled() {
 	if len(p.inForce) == 0 {
 		return
 	}
-	if p.out.Settled = true; p.outlook.ExpiresTo > p.now() {
-		horizon := max(time.Nanosecond, p.outlook.ExpiresFrom.Sub(p.changed)).Seconds()
+	until := p.full
+	if p.outlook.ExpiresTo > p.now() {
+		until = min(until, p.outlook.ExpiresFrom)
+	}
+	if p.out.Settled = true; until != sim.Never {
+		horizon := max(time.Nanosecond, until.Sub(p.changed)).Seconds()
 		p.out.Horizon = min(cmp.Or(p.out.Horizon, horizon), horizon)
 	}
 }

@@ -81,7 +81,7 @@ func (s *Stage) Survey() error {
 		}
 	}
 	s.surveyed = slices.Clone(s.Caveats[known:])
-	s.setMemories()
+	s.completeRisks()
 	return nil
 }
 
@@ -93,12 +93,18 @@ func (s *Stage) Adopt(other *Stage) {
 		same := other.Risks[i]
 		r.Classes, r.Parts, r.Stores, r.Choices = same.Classes, same.Parts, same.Stores, same.Choices
 	}
-	s.setMemories()
+	s.completeRisks()
 }
 
-func (s *Stage) setMemories() {
+func (s *Stage) completeRisks() {
 	for _, r := range s.Risks {
 		r.Memory = (s.reacts + s.leadIn + s.lag + s.shortest).Seconds()
+		if r.Planned() {
+			r.Load = max(1, s.peakRate/s.rate)
+		}
+		if one, ok := r.Harm.(surge); ok {
+			r.Load *= max(1, one.times)
+		}
 	}
 }
 

@@ -92,6 +92,7 @@ func TestProvocation(t *testing.T) {
 		{"load.users.retry.times=2", trial.Recovers, trial.Collapses},
 		{"load.users.retry.times=0", trial.Recovers, trial.Recovers},
 		{"systems.web.queue=5", trial.Recovers, trial.Recovers},
+		{"systems.web.check={interval: 200ms, timeout: 100ms}", trial.Recovers, trial.Collapses},
 		{pods, trial.Recovers, trial.CollapsesWhileShort},
 		{"load.users.open=80/s", trial.Tips, trial.Recovers}, // one machine is down anyway
 	} {
