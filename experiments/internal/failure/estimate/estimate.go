@@ -126,8 +126,11 @@ func (l *Line) addUnknown() {
 	provocation, _ := l.Provocation()
 	for i := range l.points {
 		p, s := &l.points[i], &l.Samples[i]
-		if p.longer = p.length - l.Often.Length; l.Class != nil && l.Along == nil && !l.First.Planned() && p.Weight > 0 {
-			p.longer = float64(p.length*p.Weight) - l.Often.Length // it strikes at all hours alike
+		if p.longer = p.length - l.Often.Length; l.Class != nil && l.Along == nil && p.Weight > 0 {
+			if !l.First.Planned() { // it strikes at all hours alike
+				p.heavier = float64(l.Often.Length * (p.Weight - 1))
+			}
+			p.longer = float64(p.Weight*p.longer) + p.heavier
 		}
 		lacking := max(0, -p.longer)
 		backlog, guess := s.Backlog, float64(oneIf(p.CatchUp)*s.Backlog.Harm(s.Backlog.Unfilled))
@@ -155,7 +158,7 @@ const Enough = 5
 // average sets the estimate, its sampling error, and the doubts of its samples.
 func (l *Line) average() {
 	shares, _ := l.Groups()
-	l.fit = fitOf(l.points, len(shares))
+	l.fit = fitOf(l.points, len(shares), l.Often.Length)
 	l.Minutes = l.minutes(l.fit.mean)
 	if steady := l.mean(func(p *point) float64 { return p.Steady }); steady > 0 && !l.Calm() {
 		l.Share = l.mean(func(p *point) float64 { return p.Lasting }) / steady

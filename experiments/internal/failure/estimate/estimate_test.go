@@ -119,3 +119,18 @@ func TestOnlyRequestsThatPassClearACatchingUp(t *testing.T) {
 		}
 	}
 }
+
+// At 1.5 times the mean load half of the requests fail, and at half of it none does. So 37.5% of
+// all requests fail during a crash, and not 25%.
+func TestBusyHoursWeighMore(t *testing.T) {
+	table := crashes(1)
+	for i := range 10 {
+		weight, share := 0.5+float64(i%2), 0.5*float64(i%2)
+		add(table, 0, 0, share)
+		s := &table.Rows[1].Samples[i]
+		s.Weight, s.Steady, s.Yield = weight, weight*s.Steady, s.Yield.Times(weight)
+	}
+	if got := table.Estimate(Yield).Lines[1].Minutes; math.Abs(got-0.375*120) > 0.01 {
+		t.Errorf("%v minutes, want 45", got)
+	}
+}

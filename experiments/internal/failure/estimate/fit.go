@@ -9,10 +9,11 @@ import (
 // point is a sample as the estimator sees it.
 type point struct {
 	Reading
-	weight float64
-	group  int
-	length float64 // of its incident
-	longer float64 // than the mode's mean, weighed by the load; over all incidents that is 0
+	weight  float64
+	group   int
+	length  float64 // of its incident
+	longer  float64 // than the mode's mean, weighed by the load; over all incidents that is 0
+	heavier float64 // the part of that which is due to the load of its hours; its mean is 0, too
 }
 
 // share returns that of the requests which fail in its lasting state.
@@ -56,7 +57,7 @@ func (m moments) regress() (mean, slope float64) {
 // fitOf moves each sample to the mean length by its own lasting share, if most have one. Otherwise
 // it uses a regression estimator. The errors are those of the jackknife (Cochran, Sampling
 // Techniques, chapters 5 and 7).
-func fitOf(points []point, groups int) (f fit) {
+func fitOf(points []point, groups int, length float64) (f fit) {
 	var linear moments
 	byGroup := make([]moments, groups)
 	for i := range points {
@@ -73,7 +74,8 @@ func fitOf(points []point, groups int) (f fit) {
 		if !p.Linear {
 			share, _ = cmp.Or(byGroup[p.group], linear).regress()
 		}
-		return 0, p.Seconds - float64(share*p.longer)
+		// The share may depend on the load, so only a regression over all samples can allow for that.
+		return p.heavier, p.Seconds - float64(share*(p.longer-p.heavier))
 	}
 	var all moments
 	for i := range points {
@@ -82,11 +84,13 @@ func fitOf(points []point, groups int) (f fit) {
 	}
 	if f.mean, f.slope = all.regress(); f.measured {
 		f.slope, _ = linear.regress()
-	} else if len(points) <= 2 { // a line through these has no error to warn of a wild slope
-		f.slope = max(0, min(all.y/max(1, points[0].length-points[0].longer+all.x), 1))
+	} else if len(points) <= 2 {
+		f.slope = max(0, min(all.y/max(1, length+all.x), 1))
+	}
+	if len(points) <= 2 { // a line through these has no error to warn of a wild slope
 		f.mean = all.y - float64(f.slope*all.x)
 	}
-	f.errors, f.freedom = make([]float64, len(points)), float64(len(points)-1)-oneIf(!f.measured)
+	f.errors, f.freedom = make([]float64, len(points)), float64(len(points)-1)-oneIf(all.xx > 0)
 	for i := 0; i < len(points) && len(points) > 1; i++ {
 		x, y := place(&points[i])
 		without, _ := all.with(x, y, -points[i].weight).regress()

@@ -110,9 +110,13 @@ func (s *Stage) completeRisks() {
 
 // Modes returns a new table of the failure modes.
 func (s *Stage) Modes() *modes.Table {
+	hidden := s.horizon + s.lag + baselineWindows*s.shortest
+	if s.leaks { // a level may fill at any pace
+		hidden = max(hidden, lasting)
+	}
 	return modes.New(modes.Options{
 		Drawer: s.Drawer, Risks: s.Risks, Seed: s.Seed, Interrupted: s.Interrupted,
-		Day: s.day, Recovery: s.reacts + s.lag, Hidden: s.horizon + s.lag + baselineWindows*s.shortest, Ripens: s.ripens,
+		Day: s.day, Recovery: s.reacts + s.lag, Hidden: hidden, Ripens: s.ripens,
 	})
 }
 
