@@ -27,7 +27,8 @@ type Restless interface {
 }
 
 // Restoring are the options of a system that may get its data back after the loss of all disks.
-// That changes its copies for long, so year plays no such loss before an episode.
+//
+// Deprecated: Nothing asks for it. The command year moves leaders without any loss of data.
 type Restoring interface {
 	Restores() bool
 }

@@ -20,7 +20,8 @@ const architectureCount = 40
 // Whole production systems pass the same gates as the single kinds of TestDifferential.
 func TestDifferentialOfArchitectures(t *testing.T) {
 	long(t)
-	agreed := agreement{budget: 8 * year.WorkPerSecond, casesForBias: architectureCount}
+	// Repairs take five minutes here instead of an hour, and the rescue is scaled alike.
+	agreed := agreement{budget: 8 * year.WorkPerSecond, rescue: 30 * time.Minute / 12, casesForBias: architectureCount}
 	var oneRun sync.Mutex // a plain run takes much memory
 	truthOf := func(t *testing.T, a architecture) stats.Interval {
 		oneRun.Lock()

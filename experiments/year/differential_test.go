@@ -21,12 +21,12 @@ import (
 const smallBudget = 4 * year.WorkPerSecond
 
 func decided(t *testing.T, text string, seed uint64, minutes float64, of year.Subject) *year.Result {
-	return decidedWithin(t, text, seed, minutes, of, smallBudget)
+	return decidedWithin(t, text, seed, minutes, of, smallBudget, 0)
 }
 
 // decidedWithin refines a study until its goal is decided, or the budget is used up.
-func decidedWithin(t *testing.T, text string, seed uint64, minutes float64, of year.Subject, budget int64) *year.Result {
-	study, err := year.New(scenario(t, text+"measure: {to: 1m}"), year.Options{Goal: 1 - minutes/year.Minutes, Loads: []string{"users"}, Of: of, Seed: seed, Work: budget, Workers: 1})
+func decidedWithin(t *testing.T, text string, seed uint64, minutes float64, of year.Subject, budget int64, rescue time.Duration) *year.Result {
+	study, err := year.New(scenario(t, text+"measure: {to: 1m}"), year.Options{Goal: 1 - minutes/year.Minutes, Loads: []string{"users"}, Of: of, Seed: seed, Work: budget, Rescue: rescue, Workers: 1})
 	for work := budget / 8; err == nil; work *= 2 {
 		if r := study.Result(0.95); r.Met || r.Missed || work > budget {
 			if r.Work > budget*3/2 {
@@ -73,8 +73,9 @@ func tooRough(truth stats.Interval) bool { return truth.High-truth.Value > 0.4*t
 
 // agreement counts how well year agrees with plain runs. Parallel tests may share it.
 type agreement struct {
-	budget       int64 // of each study
-	casesForBias int   // fewer comparisons than this cannot bound the bias
+	budget       int64         // of each study
+	rescue       time.Duration // 0: the default
+	casesForBias int           // fewer comparisons than this cannot bound the bias
 
 	lock              sync.Mutex
 	overlap, verdicts int
@@ -83,8 +84,8 @@ type agreement struct {
 
 // compare judges a goal on each side of the truth, and returns the result for the generous one.
 func (a *agreement) compare(t *testing.T, text string, seed uint64, of year.Subject, truth stats.Interval) *year.Result {
-	generous := decidedWithin(t, text, seed, min(2*truth.Value, 0.99*year.Minutes), of, a.budget)
-	strict := decidedWithin(t, text, seed, truth.Value/2, of, a.budget)
+	generous := decidedWithin(t, text, seed, min(2*truth.Value, 0.99*year.Minutes), of, a.budget, a.rescue)
+	strict := decidedWithin(t, text, seed, truth.Value/2, of, a.budget, a.rescue)
 	bad := generous.BadMinutes
 	overlaps := bad.Low <= truth.High && truth.Low <= bad.High
 	t.Logf("truth %.0f [%.0f, %.0f], year %.0f [%.0f, %.0f] + %.0f, overlap %t, met %t, missed %t, work %d %s",

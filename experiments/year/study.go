@@ -179,7 +179,9 @@ func (s *Study) attainable(goal plan.Goal) (*estimate.Estimate, plan.Goal) {
 			rest.Add(l.Unknown)
 		}
 	}
-	if goal.Decided(e) || hopeless.More > goal.Allowed && e.Minutes < goal.Allowed {
+	if goal.Decided(e) {
+		e.Unknown = rest
+	} else if hopeless.More > goal.Allowed && e.Minutes < goal.Allowed {
 		e.Unknown, goal.Allowed = rest, 0
 	}
 	return e, goal

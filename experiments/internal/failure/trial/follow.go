@@ -46,6 +46,9 @@ func (p *phase) canExpire(load int) bool {
 // steadySince returns from when requests show the state that the phase has reached.
 func (p *phase) steadySince() sim.Time {
 	settled := min(max(p.quietFrom, p.expired()), p.known()-sim.Time(p.step()))
+	if p.uneventful {
+		settled = 0
+	}
 	return max(p.known()-sim.Time(p.since/2), settled, p.thinTo, p.changed)
 }
 
@@ -178,6 +181,7 @@ func (p *phase) calmFlows() []*flow {
 		slow          = 2     // times the longest job, which a run does not wait for by itself
 		margin, noise = 2, 10 // a factor and a count by which later losses may exceed the first by chance
 	)
+	p.uneventful = !p.outlook.Metered && p.stage.scalers == nil
 	first := measure.Window{From: p.changed, To: p.changed.Add(max(p.stage.baseline(), baselineWindows*p.step()))}
 	flows, _ := p.await(p.patience()+2*p.stage.workOf(p.stage.baseline()), func(_ int, f *flow) bool {
 		return f.From >= first.To && (f.keepsUp() || f.overloaded() && f.offered >= telling)

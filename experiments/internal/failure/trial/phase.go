@@ -16,8 +16,9 @@ type phase struct {
 	later time.Duration // from then until the last fault of the trial is over
 	worse bool          // a further fault begins later
 
-	repairs bool // it begins with the end of a fault
-	cancels bool // it is the same in the run that is subtracted
+	repairs    bool // it begins with the end of a fault
+	uneventful bool // the timers of the systems have nothing to react to
+	cancels    bool // it is the same in the run that is subtracted
 
 	pending    func() bool // a later change still matters
 	awaited    bool        // a fault begins later that the operator can end
