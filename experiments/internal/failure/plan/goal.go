@@ -90,9 +90,11 @@ func (g Goal) weights(e *estimate.Estimate) weights {
 	}
 	switch {
 	case useful && decided:
-	case useful && mayMeet, !useful && (decided || mayMeet) && i.Value-i.Low <= g.Precision*i.Value:
+	case !decided && !mayMeet: // the verdict comes first, and needs only the lower bound
+		w.above = aside
+	case useful, i.Value-i.Low <= g.Precision*i.Value:
 		w.below = aside
-	case useful, (decided || !mayMeet) && i.High-i.Value <= g.Precision*i.Value:
+	case decided && i.High-i.Value <= g.Precision*i.Value:
 		w.above = aside
 	}
 	return w
