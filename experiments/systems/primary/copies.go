@@ -42,7 +42,6 @@ func (c *copies) params() []param.Param {
 
 func (c *copies) any() bool { return c.archive != nil || c.delayed != nil }
 
-
 // location says where a machine stands.
 type location struct{ word, site string }
 
