@@ -11,8 +11,8 @@ import (
 	"nines/sim"
 )
 
-// SystemOf returns the name of the system that a process belongs to, also if it is a balancer.
-func SystemOf(n *nodes.Node) string {
+// systemOf returns the name of the system that a process belongs to, also if it is a balancer.
+func systemOf(n *nodes.Node) string {
 	name, _, _ := strings.Cut(n.Name(), ".")
 	return name
 }
@@ -29,7 +29,7 @@ func Classes(w *experiments.World, machines []*nodes.Node) (all []*modes.Class) 
 	var parts []modes.Part
 	members, turns := make(map[modes.Part][]*nodes.Node), make(map[*nodes.Node]int64)
 	for turn, n := range machines {
-		p := modes.Part{System: SystemOf(n), Role: w.RoleOf(n.ID())}
+		p := modes.Part{System: systemOf(n), Role: w.RoleOf(n.ID())}
 		if members[p] == nil {
 			parts = append(parts, p)
 		}
@@ -59,7 +59,7 @@ func Classes(w *experiments.World, machines []*nodes.Node) (all []*modes.Class) 
 // isSole tells whether no other process of its system has the role of a process.
 func isSole(w *experiments.World, n *nodes.Node) bool {
 	return !slices.ContainsFunc(w.Cluster.All(), func(other *nodes.Node) bool {
-		return other != n && SystemOf(other) == SystemOf(n) && w.RoleOf(other.ID()) == w.RoleOf(n.ID())
+		return other != n && systemOf(other) == systemOf(n) && w.RoleOf(other.ID()) == w.RoleOf(n.ID())
 	})
 }
 
@@ -106,7 +106,7 @@ func (s *Stage) classesOf(r *modes.Risk, w *experiments.World) []*modes.Class {
 		each.Groups = append(each.Groups, []int64{turn})
 		hit := reach(w, r, turn)
 		if one := r.Target.Each || len(hit) == 1; one && len(hit) > 0 && !r.Target.Components {
-			if n := w.Cluster.Node(hit[0]); s.staged.System(SystemOf(n)) != nil && !slices.Contains(machines, n) {
+			if n := w.Cluster.Node(hit[0]); s.staged.System(systemOf(n)) != nil && !slices.Contains(machines, n) {
 				machines = append(machines, n)
 			}
 		}
@@ -115,7 +115,7 @@ func (s *Stage) classesOf(r *modes.Risk, w *experiments.World) []*modes.Class {
 	case int64(len(machines)) != r.Sources:
 	case r.Target.Each:
 		return Classes(w, machines)
-	case len(w.System(SystemOf(machines[0])).Members()) == 1:
+	case len(w.System(systemOf(machines[0])).Members()) == 1:
 		only := Classes(w, machines)[0]
 		each.Part, each.Sole = only.Part, only.Sole
 	}
@@ -153,7 +153,7 @@ func reach(w *experiments.World, r *modes.Risk, turn int64) (all []nodes.ID) {
 func storesAmong(w *experiments.World, ids []nodes.ID) (bits uint64) {
 	for i, built := range w.Systems {
 		_, stateless := built.Instance.(judge.Interchangeable)
-		if !stateless && slices.ContainsFunc(ids, func(id nodes.ID) bool { return SystemOf(w.Cluster.Node(id)) == built.Name }) {
+		if !stateless && slices.ContainsFunc(ids, func(id nodes.ID) bool { return systemOf(w.Cluster.Node(id)) == built.Name }) {
 			bits |= 1 << (i % 64)
 		}
 	}

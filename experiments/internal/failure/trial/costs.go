@@ -12,7 +12,7 @@ import (
 
 // Work is counted in simulated events.
 const (
-	WorkDefault = 75_000_000         // of a study
+	workDefault = 75_000_000         // of a study
 	WorkMin     = 1_000_000          // of a study, whatever its budget is
 	WaitMax     = 12_000_000         // of one wait: what it leaves in memory takes up to 50 bytes for each event
 	Never       = math.MaxInt64 >> 8 // that no budget buys
@@ -76,7 +76,7 @@ func (s *Stage) setBudget() error {
 		sliceWindows   = 3       // at the real load, in each slice of a wait
 	)
 	if s.Work == 0 {
-		s.Work = max(WorkDefault, ample*s.needs())
+		s.Work = max(workDefault, ample*s.needs())
 	}
 	if s.Work = max(s.Work, WorkMin); s.Work < s.needs() {
 		return &Shortfall{s.needs()}

@@ -95,7 +95,7 @@ func (d *Driver) Leak() Leak {
 				peak = max(peak, r.levels[i].Stuck)
 			}
 		}
-		if l.Stuck > peak && l.Holds > watched && TimeToLimit(l, peak, watched/2) != experiments.Endless {
+		if l.Stuck > peak && l.Holds > watched && timeToLimit(l, peak, watched/2) != experiments.Endless {
 			return Leak{System: p.world.Systems[i].Name, Level: l.Name, Rising: true}
 		}
 	}

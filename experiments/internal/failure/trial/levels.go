@@ -51,7 +51,7 @@ func (p *phase) fills() (system string, safe time.Duration) {
 		}
 		watched := (now.sent-from.sent)/p.offering - p.stage.lag.Seconds()
 		ahead := min(max(p.left+p.later, p.usualLength()), l.Holds-span((now.sent-first.sent)/p.offering))
-		if safe = TimeToLimit(l, from.levels[i].Stuck, span(watched)); safe < ahead {
+		if safe = timeToLimit(l, from.levels[i].Stuck, span(watched)); safe < ahead {
 			p.full = p.now().Add(safe)
 			return p.world.Systems[i].Name, safe
 		}
@@ -74,9 +74,9 @@ func (w *watch) usualLength() (longest time.Duration) {
 	return longest
 }
 
-// TimeToLimit returns for how long a level surely stays below its limit, if so many were stuck
+// timeToLimit returns for how long a level surely stays below its limit, if so many were stuck
 // some time ago at the real load. It is Endless for one that has come to rest at its limit.
-func TimeToLimit(l experiments.Level, before int64, ago time.Duration) time.Duration {
+func timeToLimit(l experiments.Level, before int64, ago time.Duration) time.Duration {
 	const (
 		unseen = 3 // more could have been expected, although they did not come
 		margin = 2 // for chance, and for machines that fill sooner than others
