@@ -176,14 +176,17 @@ func (c *chooser) webTier(peakPerSecond int, busyPercent uint64, deployed bool) 
 	return keys
 }
 
+// pace is how many times longer and rarer faults can be, because the plain run of a low rate covers more hours.
+func (a architecture) pace() int { return 1 + count(a.peakPerSecond < 50) }
+
+// repair is the mean length of a fault.
+func (a architecture) repair() time.Duration { return time.Duration(a.pace()) * 150 * time.Second }
+
 // faultsOf returns faults that are in force for about a fifth of the time. The main one is frequent
 // and fairly regular, because a plain run of some hours could not measure its cost otherwise.
 func (c *chooser) faultsOf(a architecture, deployed bool) []string {
-	pace := 1
-	if a.peakPerSecond < 50 { // the plain run covers more hours, so faults can be longer and rarer
-		pace = 2
-	}
-	repair := fmt.Sprintf(`repair: "<%ds|uniform(%dm, %dm)|lognormal(%ds, 0.3)>"`, 150*pace, 2*pace, 3*pace, 140*pace)
+	pace := a.pace()
+	repair := fmt.Sprintf(`repair: "<%ds|uniform(%dm, %dm)|lognormal(%ds, 0.3)>"`, a.repair()/time.Second, 2*pace, 3*pace, 140*pace)
 	faults := []string{
 		fmt.Sprintf(`main: {%s, life: "<uniform(%dm, %dm)|weibull(3, %dm)>", %s}`, a.mainFault, 10*pace, 26*pace, 20*pace, repair),
 		fmt.Sprintf("machines: {crash: each(all), mtbf: <%dh|%dh>, %s}", 16*pace, 24*pace, repair),
@@ -231,7 +234,10 @@ func (a architecture) truth(t *testing.T) stats.Interval {
 		}
 	}
 	extendTo(runs)
-	if tooRough(meanOfRuns(results)) {
+	// A run that has met no rare outage looks precise. It is not, if one of them would change it much.
+	first := meanOfRuns(results)
+	first.High = max(first.High, first.Value+year.Minutes*a.repair().Hours()/float64(hours))
+	if tooRough(first) {
 		extendTo(4 * runs)
 	}
 	truth := meanOfRuns(results)
