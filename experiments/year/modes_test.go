@@ -1,6 +1,7 @@
 package year_test
 
 import (
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -59,5 +60,18 @@ measure: {to: 1m}`
 		if got := leading.Only(caveat.CanCollapse).After(""); (got == "") != (want == "") || !strings.Contains(got, want) {
 			t.Errorf("with %q: %q", settings, got)
 		}
+	}
+}
+
+// Two floods a year stop all requests for 8 hours each, which is 972 minutes.
+func TestAnOutageThatLosesDataIsDowntimeToo(t *testing.T) {
+	tier.Middle(t)
+	r := judged(t, year.Options{Goal: 0.9999, Work: year.WorkMin / 2}, `
+systems: {store: {kind: raid, disks: 3, capacity: 256KiB, chunk: 4KiB}}
+load: {users: {calls: store, open: 2/s}}
+faults: {flood: {fail: disk1+disk2, mtbf: 180d, repair: 8h}}
+measure: {to: 1m}`, "")
+	if !r.Missed || math.Abs(r.BadMinutes.Value-972) > 5 || math.Abs(r.Losses-2) > 0.1 {
+		t.Errorf("%v minutes and %v losses", r.BadMinutes, r.Losses)
 	}
 }

@@ -137,7 +137,7 @@ func (w *watch) make(c change, strikes bool, end *func()) {
 
 // noteChange begins the time in which the systems react to something.
 func (w *watch) noteChange() {
-	w.changed, w.strode = w.now(), false
+	w.changed, w.strode, w.untilChange = w.now(), false, w.out.Yield
 	w.restartGauges()
 	clear(w.failed)
 	for i := range w.gaps {

@@ -3,6 +3,7 @@ package trial
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -88,6 +89,7 @@ func (s *Stage) Survey() error {
 // Adopt takes the survey of a stage whose risks differ only in their rates and repairs.
 func (s *Stage) Adopt(other *Stage) {
 	s.Options, s.faultFree, s.leadership, s.allowance = other.Options, other.faultFree, other.leadership, other.allowance
+	s.shareAt = maps.Clone(s.shareAt) // Learn adds to it
 	s.remark(other.surveyed...)
 	for i, r := range s.Risks {
 		same := other.Risks[i]

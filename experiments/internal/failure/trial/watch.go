@@ -27,6 +27,8 @@ type watch struct {
 	changed  sim.Time // a blow last began or ended
 	draws    sim.Stream
 
+	untilChange Harm // to the yield, when a blow last began or ended
+
 	faulty, faultyWorth float64 // seconds with a fault in force, and the same weighed by the load
 
 	stress    *Stress
@@ -210,8 +212,8 @@ func (w *watch) close() (Response, error) {
 	for _, x := range w.stage.Rules {
 		w.out.Rules = append(w.out.Rules, w.rule(x, o))
 	}
-	if o.Ruined() { // lost data counts in events, not in minutes
-		return Response{Lost: 1, Events: w.out.Events, Course: w.out.Course, Rules: w.out.Rules, Differences: w.out.Differences}, nil
+	if o.Ruined() { // no repair brings the data back, so what fails after the last one counts as a loss only
+		return Response{Yield: w.untilChange, Lost: 1, Events: w.out.Events, Course: w.out.Course, Rules: w.out.Rules, Differences: w.out.Differences}, nil
 	}
 	return w.out, nil
 }
