@@ -15,6 +15,8 @@ type Availability struct {
 	Annotations []Annotation // one for each line
 	// Names replace the legend's own entries: "goal", "reference" and "with what was never seen".
 	Names map[string]string
+	// UnseenInTable leaves the bounds with what was never seen out of the picture.
+	UnseenInTable bool
 }
 
 // Annotation is what stands beside a line.
@@ -79,7 +81,12 @@ func (d *availabilityDraw) note(sentence string) {
 }
 
 func (a Availability) compose(width float64) *sheet {
-	a.check()
+	if a.check(); a.UnseenInTable {
+		a.Annotations = slices.Clone(a.Annotations)
+		for i, more := range a.Annotations {
+			a.Annotations[i].Unseen = slices.Repeat([]float64{math.NaN()}, len(more.Unseen))
+		}
+	}
 	d := availabilityDraw{curveDraw: curveDraw{Curve: a.Curve, chart: newChart(a.Title, width, a.Provenance, a.X, a.Y, a.trails())}}
 	d.key(a.entries())
 	ticks, name := d.sides(a)
@@ -128,7 +135,9 @@ func (a Availability) entries() (all []keyEntry) {
 		add(cmp.Or(a.Names["reference"], "reference"), dashed, nil)
 	}
 	const unseen = "with what was never seen"
-	add(cmp.Or(a.Names[unseen], unseen), dotted, lineStyle.boundMarker)
+	if !a.UnseenInTable {
+		add(cmp.Or(a.Names[unseen], unseen), dotted, lineStyle.boundMarker)
+	}
 	return all
 }
 

@@ -45,3 +45,17 @@ func TestDowntimeOnTheOtherSide(t *testing.T) {
 		t.Error(said)
 	}
 }
+
+func TestUnseenOnlyInTheTable(t *testing.T) {
+	drawn := yearly(Axis{}, 1, 1e-4, 1e-6)
+	listed := drawn
+	listed.UnseenInTable = true
+	for _, ofBounds := range []string{"never seen", "3.7 days"} {
+		if strings.Contains(saying(listed), ofBounds) || !strings.Contains(saying(drawn), ofBounds) {
+			t.Errorf("%q: %s", ofBounds, saying(listed))
+		}
+	}
+	if !slices.EqualFunc(listed.table(), drawn.table(), slices.Equal) {
+		t.Error(listed.table())
+	}
+}

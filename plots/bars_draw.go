@@ -23,6 +23,7 @@ type bar struct {
 	reach
 	isDifference bool // a point, without a bar from 0
 	isOpen       bool // not significant
+	isCut        bool // a bound that goes on beyond the axis
 }
 
 // bar returns what of an estimate has a place on an axis.
@@ -155,6 +156,9 @@ func (p *page) bar(b bar, area []point, place func(v float64) point) {
 	}
 	if b.isBound() {
 		p.add(path{points: append(area, area[0]), stroke: style.colour, width: 0.8, dashes: dashes[2]})
+		if b.isCut {
+			p.add(style.pointing(place(b.at), 1, 0))
+		}
 		return
 	}
 	if !b.isDifference {

@@ -71,3 +71,10 @@ func hostileBars() map[string]Figure {
 }
 
 func TestReadableBars(t *testing.T) { assertReadable(t, hostileBars()) }
+
+func TestALargeBoundDoesNotFlattenTheTotal(t *testing.T) {
+	said := saying(Budget{Limit: 50, Totals: []Row{{Name: "all", Value: exact(300)}}, Bounds: []Row{{Name: "bound", Value: Estimate{High: 3760}}}})
+	if !strings.Contains(said, "≤ 3760") || !strings.Contains(said, "0 200 400 600") {
+		t.Error(said)
+	}
+}

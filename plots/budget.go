@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"math"
 	"slices"
 	"strconv"
 
@@ -45,8 +46,8 @@ func (b Budget) compose(width float64) *sheet {
 	}
 	bounds := func(rows []Row) (all []bar) {
 		for _, r := range rows {
-			bound := Axis{}.bar(r.Name, exact(r.Value.High), b.Provenance)
-			bound.words, bound.beyond = "≤ "+label(r.Value.High), -1
+			bound := Axis{}.bar(r.Name, exact(min(r.Value.High, b.longestBound())), b.Provenance)
+			bound.words, bound.beyond, bound.isCut = "≤ "+label(r.Value.High), -1, r.Value.High > b.longestBound()
 			all = append(all, bound)
 		}
 		return all
@@ -61,6 +62,23 @@ func (b Budget) compose(width float64) *sheet {
 		p.lying(Axis{Label: s.Label}, bars(s.Rows), bar{})
 	}
 	return p.close(b.Caption, b.Provenance.String())
+}
+
+// longestBound returns where the bar of a bound is cut off, so that it does not flatten the totals.
+func (b Budget) longestBound() float64 {
+	const timesLargest = 2
+	largest := b.Limit
+	for _, r := range b.Totals {
+		for _, v := range []float64{r.Value.Value, r.Value.High} {
+			if drawable(v) {
+				largest = max(largest, v)
+			}
+		}
+	}
+	if largest <= 0 {
+		return math.Inf(1)
+	}
+	return timesLargest * largest
 }
 
 // labels returns the limit, and what prints a total or a bound. Both are rounded, and keep their order.

@@ -215,7 +215,7 @@ func (p YearPoint) reaches() bool {
 // onlyBounded tells whether the episodes may have missed the largest risk. That counts as 0 in the
 // estimate, so only the interval is shown.
 func (p YearPoint) onlyBounded() bool {
-	const fiveNines = 1e-5 * year.Minutes // stand in for a goal
+	const fiveNines = 1e-5 * year.Minutes // less downtime hardly matters, even without a goal
 	return p.Result != nil && mostlyUnobserved(p.Judged()) && p.bad().High > cmp.Or(p.Budget, fiveNines)
 }
 

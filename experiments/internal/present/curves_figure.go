@@ -137,7 +137,11 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	if len(c.RankedCaveats) > 0 {
 		f.Caption += c.RankedCaveats[0].Statement() + " "
 	}
-	f.Caption += "Open markers add to the interval what failures could cost that no episode has shown."
+	if f.UnseenInTable = !slices.ContainsFunc(points, YearPoint.needsUnseen); f.UnseenInTable {
+		f.Caption += c.unseenSentence(points)
+	} else {
+		f.Caption += "Open markers add to the interval what failures could cost that no episode has shown."
+	}
 	if slices.ContainsFunc(points, YearPoint.onlyBounded) {
 		f.Caption += " Where one stands alone, too little was simulated for an estimate."
 	}
@@ -145,6 +149,24 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 		f.Caption += " The reference is " + sources + "."
 	}
 	return f
+}
+
+// needsUnseen tells whether the bound with what was never seen must be drawn. Without a goal no work
+// goes into lowering it, so it says more about the budget than about the design. Releases without
+// modes did not provoke collapses.
+func (p YearPoint) needsUnseen() bool {
+	return p.Result != nil && (p.Goal > 0 || p.onlyBounded() || p.bad().High == 0 || len(p.Modes) == 0)
+}
+
+// unseenSentence gives the most that was never seen at some points.
+func (c *Curves) unseenSentence(points []YearPoint) string {
+	var most float64
+	for _, p := range points {
+		if p.Result != nil {
+			most = max(most, p.Judged().Omitted.BadMinutes)
+		}
+	}
+	return fmt.Sprintf("What was never seen could add up to %s %s a year.", rough(most), c.unit())
 }
 
 func (c *Curves) provenance() plots.Provenance {
