@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"sync/atomic"
 
@@ -149,34 +150,69 @@ func (w *sweep) note(i int, err error) error {
 	return err
 }
 
-// refine gives a round to the open point that has had least work, until all have reached a goal
-// or the work a limit. With all, no point is ever done.
+// turn is where a point stands in the order of the work.
+type turn struct {
+	point          int
+	paid, nextLook int64
+	excess         float64 // as in plan.Goal, when the sweep had done the work seen
+	seen           int64
+}
+
+// refine gives rounds to the points, until all have reached a goal or the work a limit. With all, no
+// point is ever done.
 func (w *sweep) refine(limit int64, goal plan.Goal, all bool) error {
-	paid, closed := make([]int64, len(w.points)), make([]bool, len(w.points))
-	nextLook := make([]int64, len(w.points))
-	for {
-		next, before := -1, w.done.Load()
-		for i, p := range w.points {
-			if p.Study != nil && !closed[i] && (next < 0 || paid[i] < paid[next]) {
-				next = i
-			}
+	var open []*turn
+	for i, p := range w.points {
+		if p.Study != nil {
+			open = append(open, &turn{point: i, excess: math.Inf(1), seen: -1})
 		}
-		if next < 0 || before >= nearly(limit) {
-			return w.shareAll()
-		}
-		s := w.points[next].Study
-		if !all && before >= nextLook[next] {
-			if closed[next] = s.isDone(goal); closed[next] {
-				continue
-			} else if goal.Allowed > 0 { // plan.Looks of these span a factor of 86
-				nextLook[next] = before + before/roundsPerDoubling
-			}
-		}
-		if err := w.note(next, s.round(goal, before/roundsPerDoubling, limit)); err != nil {
+	}
+	for len(open) > 0 && w.done.Load() < nearly(limit) {
+		next := nextTurn(open, limit/int64(len(open)))
+		done, err := w.serve(next, limit, goal, all)
+		if err := w.note(next.point, err); err != nil {
 			return err
 		}
-		paid[next] += s.Work() - before
+		if done || w.points[next.point].Study == nil {
+			open = slices.DeleteFunc(open, func(t *turn) bool { return t == next })
+		}
 	}
+	return w.shareAll()
+}
+
+// nextTurn returns the point with the widest interval, because its trials often suffice for the
+// others. Among those that are narrow enough, or have had their fair work, the least paid comes first.
+func nextTurn(open []*turn, fair int64) *turn {
+	urgency := func(t *turn) float64 {
+		if t.paid > fair/2 {
+			return 1
+		}
+		return max(1, t.excess)
+	}
+	return slices.MinFunc(open, func(a, b *turn) int {
+		return cmp.Or(cmp.Compare(urgency(b), urgency(a)), cmp.Compare(a.paid, b.paid))
+	})
+}
+
+// serve brings a point up to date with the trials of the others. If it was, it gets a round, or is done.
+func (w *sweep) serve(t *turn, limit int64, goal plan.Goal, all bool) (done bool, err error) {
+	s, before := w.points[t.point].Study, w.done.Load()
+	if t.seen != before {
+		s.takeArchived()
+		e, own := s.focus(goal)
+		t.excess, t.seen = own.Excess(e), before
+		return false, w.stopped()
+	}
+	if !all && before >= t.nextLook {
+		if s.isDone(goal) {
+			return true, nil
+		} else if goal.Allowed > 0 { // plan.Looks of these span a factor of 86
+			t.nextLook = before + before/roundsPerDoubling
+		}
+	}
+	err = s.round(goal, before/roundsPerDoubling, limit)
+	t.paid += s.Work() - before
+	return false, err
 }
 
 // isDone tells whether a point has reached a goal, or all of it but a verdict that is beyond the budget.

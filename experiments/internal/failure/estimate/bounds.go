@@ -120,7 +120,7 @@ func (t *Table) boundFew(l *Line, of Measure) {
 	transient := min(l.Often.Exposure, l.mean(func(p *point) float64 { return p.Transient }))
 	coarse := transient * UnseenIn(n*transient/max(divisorMin, l.mean(func(p *point) float64 { return p.Resolution })))
 	l.Above = Hypot(l.minutes(float64(above*UnseenIn(n))), l.minutes(coarse))
-	l.Below = l.minutes(below)
+	l.Below = Hypot(l.Below, l.minutes(below))
 }
 
 // boundWhole returns the bounds of a mode whose samples say nothing of each other.

@@ -54,6 +54,9 @@ func (d Downtime) Plus(e Downtime) Downtime {
 // Omitted returns what could happen although no trial has shown any sign of it.
 func (d Downtime) Omitted() float64 { return d.Unprovoked + min(d.Unseen, d.unseenMax) }
 
+// StandardErrors are in half of a 95% confidence interval, about.
+const StandardErrors = 2
+
 // Interval is a value with its bounds.
 type Interval struct{ Value, Low, High float64 }
 

@@ -189,10 +189,19 @@ func (l *Line) addVariance() {
 	if l.Class != nil && l.Along == nil {
 		differs = l.minutes(float64(oneIf(l.fit.measured) * (l.fit.mean - float64(l.fit.slope*l.Often.Length))))
 	}
-	if one := differs / float64(len(l.points)+1); !l.Calm() {
+	switch one := math.Abs(differs) / float64(len(l.points)+1); {
+	case l.Calm():
+	case l.Class == nil && l.isOutage(): // other targets could only do less harm
+		l.Below = float64(StandardErrors * one)
+	default:
 		l.Variance += float64(one * one)
 	}
 	l.vague = l.Variance * l.Variance / max(1, l.fit.freedom)
+}
+
+// isOutage tells whether in each sample all requests failed for as long as the faults lasted, and no longer.
+func (l *Line) isOutage() bool {
+	return !slices.ContainsFunc(l.points, func(p point) bool { return math.Abs(p.Seconds-p.length) > (1-whole)*l.Often.Length })
 }
 
 // Difference returns how much more downtime b has than a. Samples of the same mode and world are

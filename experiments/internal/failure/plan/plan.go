@@ -20,6 +20,18 @@ type Round struct {
 type offer struct {
 	Round
 	gain, cost float64
+	divisible  bool // each step brings its part of the gain
+}
+
+// upTo returns as much of an offer as takes away some minutes. More would be of no use.
+func (o offer) upTo(minutes float64) offer {
+	const stepsMin = 2 // so that workers can share a round
+	if all := float64(len(o.Steps)); o.divisible && o.gain > minutes && all > stepsMin {
+		kept := max(stepsMin, math.Ceil(all*minutes/o.gain))
+		o.Steps, o.cost = o.Steps[:int(kept)], o.cost*kept/all
+	}
+	o.gain = min(o.gain, minutes)
+	return o
 }
 
 func (o offer) worth() float64 { return o.gain / max(1, o.cost) }
@@ -66,12 +78,13 @@ func (p Planner) Next(work int64) (round Round) {
 	}
 	p.weights = p.Goal.weights(p.Estimate)
 	p.below, p.above = p.Margins(stats.Confidence)
-	offers := []offer{p.calendar()}
+	lacking := p.lacking()
+	offers := []offer{p.calendar().upTo(lacking)}
 	for _, l := range p.Lines {
 		// One offer of each line, because it changes what the others would gain.
 		own := []offer{p.untried(l), p.further(l), p.stresses(l), p.repeats(l), p.forRules(l)}
 		if own = slices.DeleteFunc(own, func(o offer) bool { return o.Steps == nil }); len(own) > 0 {
-			offers = append(offers, slices.MaxFunc(own, func(a, b offer) int { return cmp.Compare(a.worth(), b.worth()) }))
+			offers = append(offers, slices.MaxFunc(own, func(a, b offer) int { return cmp.Compare(a.worth(), b.worth()) }).upTo(lacking))
 		}
 	}
 	slices.SortStableFunc(offers, func(a, b offer) int { return cmp.Compare(b.worth(), a.worth()) })
@@ -83,11 +96,11 @@ func (p Planner) Next(work int64) (round Round) {
 			return round
 		}
 	}
-	lacking := p.lacking()
 	for i, o := range offers {
 		if i > 0 && (cost >= float64(work) || lacking <= 0 || farLess*o.worth() < offers[0].worth()) {
 			break
 		}
+		o = o.upTo(lacking)
 		round.Steps, round.Incidents, cost = append(round.Steps, o.Steps...), round.Incidents+o.Incidents, cost+o.cost
 		lacking -= o.gain
 	}
@@ -102,7 +115,9 @@ func (p *Planner) lacking() float64 {
 	if excess <= 1 || !p.Goal.Decided(p.Estimate) {
 		return math.Inf(1)
 	}
-	return float64((i.High - i.Low) * (1 - 1/excess))
+	// Gains are guesses, and to creep up on the limit would take many rounds.
+	const leastOfWidth = 0.02
+	return float64((i.High - i.Low) * max(leastOfWidth, 1-1/excess))
 }
 
 // The extension of a table.
@@ -118,23 +133,29 @@ func (p *Planner) calendar() offer {
 	for _, l := range p.Lines {
 		starved += p.weights.above * l.Unlisted / 2
 		if undrawn = estimate.Hypot(undrawn, l.Undrawn); !l.Calm() && len(l.Waiting()) == 0 {
-			below, above := margins(l)
+			below, above := p.margins(l)
 			starved += float64((p.narrowing(below, above, 0.5) + float64(p.weights.above*l.Untried) + float64(p.weights.omitted*l.Unseen)) / 2)
 		}
 	}
 	incidents := max(IncidentsMin, min(p.Drawn, incidentsMax))
-	gain := p.narrowing(standardErrors*undrawn, standardErrors*undrawn, 1/math.Sqrt2)
-	return offer{Round{Incidents: incidents}, gain + starved, float64(incidents * EventsPerIncident)}
+	gain := p.narrowing(estimate.StandardErrors*undrawn, estimate.StandardErrors*undrawn, 1/math.Sqrt2)
+	return offer{Round: Round{Incidents: incidents}, gain: gain + starved, cost: float64(incidents * EventsPerIncident)}
 }
 
-// standardErrors are in half of an interval, about.
-const standardErrors = 2
-
 // margins returns those of a line that more samples make smaller.
-func margins(l *estimate.Line) (below, above float64) {
+func (p *Planner) margins(l *estimate.Line) (below, above float64) {
 	few := 1 + 2/float64(max(1, len(l.Samples))) // Student's t is so much larger
-	sampling := standardErrors * few * math.Sqrt(max(0, l.Variance-float64(l.Undrawn*l.Undrawn)))
-	return estimate.Hypot(sampling, l.Below), estimate.Hypot(sampling, estimate.Hypot(l.Above, l.Unsampled))
+	sampling := estimate.StandardErrors * few * math.Sqrt(max(0, l.Variance-float64(l.Undrawn*l.Undrawn)))
+	return estimate.Hypot(sampling, l.Below), estimate.Hypot(sampling, estimate.Hypot(l.Above, p.unsampled(l)))
+}
+
+// unsampled is that of a line, or 0 if another has clearly more. Only the largest is in the interval.
+func (p *Planner) unsampled(l *estimate.Line) float64 {
+	const nearLargest = 0.75 // one step of samples takes the largest down to that
+	if l.Unsampled < nearLargest*p.Unsampled {
+		return 0
+	}
+	return l.Unsampled
 }
 
 // narrowing returns the gain if a share is left of two margins that add up with the others in squares.

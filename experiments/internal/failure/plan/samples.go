@@ -16,7 +16,7 @@ func (p *Planner) effort(l *estimate.Line) (e trial.Effort) {
 	if l.Calm() {
 		e.Sample = p.Costs.Trial / 2 // so that less goes into the warm-up
 	} else if p.lacksRequests(l) {
-		e.Sample = longSample * (p.Costs.Trial + p.Costs.Timers)
+		e.Sample = max(longSample*(p.Costs.Trial+p.Costs.Timers), min(spentOn(l)/longSamplePart, trial.WorkMin))
 	}
 	if p.isCostly(l) && !l.Any(func(s *estimate.Sample) bool { return s.Load > trial.Thin }) {
 		e.Load = trial.Thin
@@ -28,14 +28,21 @@ func (p *Planner) effort(l *estimate.Line) (e trial.Effort) {
 	return e
 }
 
-// longSample is how many times the rest of its trial a long sample costs.
-const longSample = 4
+// A long sample costs so many times the rest of its trial, or a part of what its line has had so far.
+const longSample, longSamplePart = 4, 8
+
+func spentOn(l *estimate.Line) (events int64) {
+	for i := range l.Samples {
+		events += l.Samples[i].Events
+	}
+	return events
+}
 
 // lacksRequests tells whether a line's doubt is mostly the share that its samples were too short to
 // see, and whether that matters.
 func (p *Planner) lacksRequests(l *estimate.Line) bool {
 	const matters = 0.25 // of the whole margin
-	return l.Unsampled > max(l.Above, math.Sqrt(l.Variance), l.Untried, matters*p.above, p.Unsampled/2)
+	return p.unsampled(l) > max(l.Above, math.Sqrt(l.Variance), l.Untried, matters*p.above)
 }
 
 // against returns the effort that shows a collapse during a fault of some seconds, if the line can have one.
@@ -148,7 +155,7 @@ func (p *Planner) further(l *estimate.Line) offer {
 	if n == 0 {
 		return offer{}
 	}
-	count, spent := (n+1)/2, float64(float64(n)*l.Mean(func(s *estimate.Sample) float64 { return float64(s.Events) }))
+	count, spent := (n+1)/2, float64(spentOn(l))
 	if p.lacksRequests(l) {
 		const partOfSpent = 3 // long samples are costly, so the work grows in smaller steps
 		count = 1 + int(spent/partOfSpent/p.cost(l, p.effort(l)))
@@ -157,6 +164,7 @@ func (p *Planner) further(l *estimate.Line) offer {
 		count = min(l.Needed-n, max(estimate.Enough, 2*n+1))
 	}
 	o := p.samples(l, count)
+	o.divisible = n >= l.Needed
 	then := n + len(o.Steps)
 	unseenLeft := estimate.UnseenIn(float64(then)) / estimate.UnseenIn(float64(n))
 	left := math.Sqrt(float64(n) / float64(then))
@@ -165,8 +173,8 @@ func (p *Planner) further(l *estimate.Line) offer {
 	} else if l.Calm() || p.lacksRequests(l) { // these go by the requests
 		unseenLeft = spent / (spent + o.cost)
 	}
-	below, above := margins(l)
-	if 2*max(l.Above, l.Unsampled) > above {
+	below, above := p.margins(l)
+	if 2*max(l.Above, p.unsampled(l)) > above || 2*l.Below > below && n >= l.Needed {
 		left = min(left, unseenLeft)
 	}
 	unseen := float64(p.weights.omitted*l.Unseen) + float64(p.weights.above*(l.Unwitnessed+l.Guessed))
