@@ -46,8 +46,8 @@ func three(v float64) string { return significant(v, 3) }
 
 // significant prints a number with so many of its digits.
 func significant(v float64, digits int) string {
-	short, _ := strconv.ParseFloat(strconv.FormatFloat(v, 'g', digits, 64), 64) // printed just now
-	if digits > 6 {                                                             // more than readable keeps
+	short := roundedTo(v, digits)
+	if digits > 6 { // more than readable keeps
 		return exponents.Replace(strconv.FormatFloat(short, 'g', digits, 64))
 	}
 	return exponential(short)

@@ -3,9 +3,6 @@ package plots
 import (
 	"math"
 	"slices"
-	"strconv"
-
-	"nines/plots/digits"
 )
 
 // Budget shows totals against a limit, and below them the parts of one total. The parts have
@@ -90,11 +87,10 @@ func (b Budget) labels() (limit bar, label func(float64) string) {
 	for _, r := range b.Bounds {
 		values = append(values, r.Value.High)
 	}
-	format := digits.Format(func(x float64, n int) string { return strconv.FormatFloat(x, 'g', n, 64) })
-	n := format.Enough(3, values, b.Limit)
-	limits := []float64{b.Limit, format.Rounded(b.Limit, n)}
+	n := digitsBeside(b.Limit, values)
+	limits := []float64{b.Limit, roundedTo(b.Limit, n)}
 	limit.at, limit.words = b.Limit, significant(b.Limit, n)
-	return limit, func(x float64) string { return significant(x, format.Enough(3, limits, x)) }
+	return limit, func(x float64) string { return significant(x, digitsBeside(x, limits)) }
 }
 
 // budgetLine draws a limit across lying bars, with its value above the frame.

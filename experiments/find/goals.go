@@ -9,10 +9,10 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/formula"
+	"nines/experiments/internal/present/digits"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
-	"nines/plots/digits"
 	"nines/sim/words"
 )
 

@@ -13,7 +13,6 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/figures"
 	"nines/experiments/internal/platform/tool"
-	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/trace"
@@ -59,7 +58,8 @@ func From(s Source) (*Page, error) {
 		Scenario: scenario(r.File.Tree), Commands: commands(r), Warnings: slices.Clone(r.File.DataWarnings), language: s.Language,
 	}
 	p.Conclusion = p.pageLanguage().Conclusion(r)
-	p.SetCaveats(report.SplitCaveats(r))
+	leading, rest := report.SplitCaveats(r)
+	p.Caveats, p.MoreCaveats = leading.OnPage().In(p.pageLanguage().Text), rest.OnPage().EachIn(p.pageLanguage().Text)
 	for _, d := range s.Figures {
 		figure, err := drawing(d, s.Plots)
 		if err != nil {
@@ -75,15 +75,6 @@ func From(s Source) (*Page, error) {
 	p.Story = append(report.Reasons(r), p.Story...)
 	p.translate()
 	return p, err
-}
-
-// SetCaveats sets Caveats and MoreCaveats. Those about files are left to Warnings, which has a box for each.
-func (p *Page) SetCaveats(leading, rest caveat.List) {
-	ofFiles, l := []caveat.Code{caveat.DoubtfulData, caveat.GuessedEncoding}, p.pageLanguage()
-	p.Caveats, p.MoreCaveats = leading.Without(ofFiles...).In(l.Text), nil
-	for _, c := range rest.Without(ofFiles...) {
-		p.MoreCaveats = append(p.MoreCaveats, caveat.List{c}.In(l.Text))
-	}
 }
 
 func facts(s Source) []Fact {

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/present/digits"
 	"nines/experiments/run"
 	"nines/experiments/stats"
-	"nines/plots/digits"
 	"nines/sim/words"
 )
 

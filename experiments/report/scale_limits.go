@@ -3,8 +3,8 @@ package report
 import (
 	"strconv"
 
+	"nines/experiments/internal/present/digits"
 	"nines/experiments/run"
-	"nines/plots/digits"
 )
 
 // format rounds numbers as they are printed beside a value known to within half, with extra digits.

@@ -20,9 +20,9 @@ type Options struct {
 	Interrupted func() bool
 	Progress    func(done, total int64) // called after each row
 
-	// UntilNoticed ends the mutants of a row with the first that turns it red. Survives says
+	// untilNoticed ends the mutants of a row with the first that turns it red. Survives says
 	// the same, and Row.Mutants lacks the later ones.
-	UntilNoticed bool
+	untilNoticed bool
 }
 
 // Row is a row that was checked.
@@ -147,7 +147,7 @@ func (t *Table) check(variant int, o Options) (Row, error) {
 				return row, err
 			}
 			row.Mutants = append(row.Mutants, mutant)
-			if mutant.Red && o.UntilNoticed {
+			if mutant.Red && o.untilNoticed {
 				break
 			}
 		}

@@ -125,7 +125,7 @@ func TestAllRows(t *testing.T) {
 			t.Run(path.Join(name, s.Name), func(t *testing.T) {
 				focus.Scenarios(t, s)
 				table := &validate.Table{Name: name, File: file, Only: []string{s.Name}}
-				rows, err := validate.Check([]*validate.Table{table}, validate.Options{Seed: 1, Mutants: true, UntilNoticed: true})
+				rows, err := validate.Check([]*validate.Table{table}, validate.Options{Seed: 1, Mutants: true}.UntilNoticed())
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -149,7 +149,7 @@ func TestMutantsEndWithTheFirstThatIsNoticed(t *testing.T) {
 		{idle, idle, 2, true},
 	} {
 		table := cost(t, "expected: 4, tolerance: 0, source: x", "a: "+c.a+", b: "+c.b)
-		rows, err := validate.Check(table, validate.Options{Mutants: true, UntilNoticed: true})
+		rows, err := validate.Check(table, validate.Options{Mutants: true}.UntilNoticed())
 		if err != nil {
 			t.Fatal(err)
 		}

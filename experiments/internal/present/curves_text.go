@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/present/digits"
 	"nines/experiments/report"
-	"nines/plots/digits"
 	"nines/sim/words"
 
 	"github.com/jedib0t/go-pretty/v6/table"

@@ -51,7 +51,8 @@ func (w *Weaknesses) Page(title string, worst *experiments.Observation) ([]byte,
 		Title: "Single points of failure: " + cmp.Or(title, w.Scenario), Conclusion: w.Headline(), Warnings: w.Warnings,
 		Facts: []page.Fact{{Name: "hash of the scenario", Value: w.Hash}, {Name: "seed", Value: strconv.FormatUint(uint64(w.Seed), 10)}, {Name: "made by", Value: w.Tool}},
 	}
-	p.SetCaveats(w.RankedCaveats.Split())
+	leading, rest := w.RankedCaveats.Split()
+	p.Caveats, p.MoreCaveats = leading.OnPage().After(""), rest.OnPage().Strings()
 	var wide, narrow bytes.Buffer
 	d := w.Figure()
 	if err := cmp.Or(plots.WriteSVG(&wide, d.Figure), plots.Style{Width: plots.SingleColumn}.WriteSVG(&narrow, d.Figure)); err != nil {

@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"nines/experiments/internal/present/digits"
 	"nines/experiments/stats"
 	"nines/experiments/year"
-	"nines/plots/digits"
 	"nines/sim/words"
 )
 

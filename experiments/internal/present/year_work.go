@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"nines/experiments/internal/present/digits"
 	"nines/experiments/year"
-	"nines/plots/digits"
 	"nines/sim/words"
 )
 

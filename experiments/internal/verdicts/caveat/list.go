@@ -45,6 +45,9 @@ func (l List) OfScenario() List {
 	return l.filter(func(c Caveat) bool { return c.Code.entry().warning != "" && c.Code != UnsentMessage })
 }
 
+// OnPage leaves out the caveats about files, because a page has a box for each of those.
+func (l List) OnPage() List { return l.Without(DoubtfulData, GuessedEncoding) }
+
 // filter returns nil if it keeps nothing.
 func (l List) filter(keep func(Caveat) bool) (kept List) {
 	for _, c := range l {

@@ -99,6 +99,14 @@ func (l List) In(translate func(english string) string) string {
 	return Paragraph(translate, l.Sentences()...)
 }
 
+// EachIn is Strings in another language.
+func (l List) EachIn(translate func(english string) string) (texts []string) {
+	for _, c := range l {
+		texts = append(texts, List{c}.In(translate))
+	}
+	return texts
+}
+
 // Paragraph translates sentences one by one, and joins them.
 func Paragraph(translate func(english string) string, sentences ...string) (text string) {
 	for _, sentence := range sentences {

@@ -3,7 +3,7 @@ package digits_test
 import (
 	"fmt"
 
-	"nines/plots/digits"
+	"nines/experiments/internal/present/digits"
 )
 
 func Example() {
