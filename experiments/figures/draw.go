@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/document"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/report"
 	"nines/experiments/run"
@@ -48,6 +49,9 @@ func Remarks(missing []Missing) (remarks []string) {
 // results folder is the same to the byte. A figure without a kind only takes a number.
 func Draw(r *run.Result) (drawn []Drawn, missing []Missing) {
 	a := &artist{Result: r, hash: document.Hash(r.File.Tree)[:hashLength], names: make(map[string]bool), renamed: make(map[string]bool)}
+	if slices.ContainsFunc(r.File.Figures, func(f experiments.Figure) bool { return f.Title != "" }) {
+		a.caveats, _ = report.Caveats(r).Split() // only on demand, because it may repeat first runs
+	}
 	var pictures []*picture
 	for i, figure := range r.File.Figures {
 		if p := (&picture{artist: a, Figure: figure, number: i + 1}); p.Kind != "" {
@@ -70,6 +74,7 @@ type artist struct {
 	hash    string
 	names   map[string]bool // of files, taken
 	renamed map[string]bool // names that an author has replaced
+	caveats caveat.List     // that could overturn what a title says
 	drawn   []Drawn
 	missing []Missing
 }
@@ -149,10 +154,8 @@ func (p *picture) heading(s sheet) (title, caption string, origin plots.Provenan
 	if p.Title != "" && len(p.File.Changed) > 0 && report.Count(p.Result).Failed > 0 { // a lesson's title may state its result
 		s.caption = append([]string{"The results differ from the original lesson's, so the title may not hold."}, s.caption...)
 	}
-	if p.Title != "" { // an author's title may state a verdict
-		if leading, _ := report.Caveats(p.Result).Split(); len(leading) > 0 {
-			s.caption = append([]string{leading[0].Statement()}, s.caption...)
-		}
+	if p.Title != "" && len(p.caveats) > 0 { // an author's title may state a verdict
+		s.caption = append([]string{p.caveats[0].Statement()}, s.caption...)
 	}
 	if s.facet.label != "" {
 		title += ": " + p.rename(s.facet.label)
