@@ -45,7 +45,7 @@ func (r *running) prepareYears() error {
 		return misused("the study has no risks: no fault has a rate, so there is nothing to add up over a year\n" +
 			"give a fault life and repair, or every and for: {crash: each(db), life: exponential(90d), repair: exponential(1h)}\nor sweep without --year")
 	}
-	r.remark(present.WithoutWindow(file))
+	r.printRemarks(file, present.RemarksWithoutWindow(file))
 	if !*r.seeded {
 		r.seed = file.Study.Seed
 	}

@@ -50,10 +50,13 @@ func (a *app) decode(name string, raw []byte, settings []string) (*experiments.F
 	return decode.FileIn(folder.FS(), name, raw, settings, a.registry)
 }
 
-// remark says how the inputs of a scenario were understood. A warning is printed with -q
-// too, because the result may mislead without it.
-func (a *app) remark(file *experiments.File) {
-	for _, remark := range file.Remarks {
+// remark says how the inputs of a scenario were understood.
+func (a *app) remark(file *experiments.File) { a.printRemarks(file, file.Remarks) }
+
+// printRemarks prints some of those of a file. A warning is printed with -q too, because the
+// result may mislead without it.
+func (a *app) printRemarks(file *experiments.File, remarks []string) {
+	for _, remark := range remarks {
 		if !a.quiet || slices.Contains(file.Warnings, remark) {
 			a.printWarnings(remark)
 		}

@@ -79,7 +79,7 @@ func (w *spofExecution) do(name string) error {
 	if err := w.folder.choose(file, "spof"); err != nil {
 		return err
 	}
-	w.remark(present.WithoutWindow(file))
+	w.printRemarks(file, present.RemarksWithoutWindow(file))
 	all, err := w.examine(file)
 	if err != nil {
 		return err

@@ -105,7 +105,7 @@ func (y *yearly) do(name string) error {
 	if err := y.folder.choose(file, "year"); err != nil {
 		return err
 	}
-	y.remark(present.WithoutWindow(file))
+	y.printRemarks(file, present.RemarksWithoutWindow(file))
 	all, err := y.estimateAll(variants)
 	if err != nil {
 		return err

@@ -17,12 +17,15 @@ func ranked(lists ...caveat.List) caveat.List { return slices.Concat(lists...).R
 // onlyOfRuns are the caveats of a file that are about its measured time, which year and spof do not use.
 var onlyOfRuns = []caveat.Code{caveat.MissedPeak, caveat.TooManyOperations}
 
-// WithoutWindow returns a file without the remarks and caveats about its measured time.
-func WithoutWindow(file *experiments.File) *experiments.File {
-	kept, dropped := *file, file.Caveats.Only(onlyOfRuns...).Warnings()
-	kept.Caveats = file.Caveats.Without(onlyOfRuns...)
-	kept.Remarks = slices.DeleteFunc(slices.Clone(file.Remarks), func(remark string) bool { return slices.Contains(dropped, remark) })
-	return &kept
+// WithoutWindow returns the caveats of a file, but for those about its measured time.
+func WithoutWindow(file *experiments.File) caveat.List { return file.Caveats.Without(onlyOfRuns...) }
+
+// RemarksWithoutWindow does the same for the remarks of a file that has just been decoded. These begin
+// with what there is to say of recorded values and ranges, and end with the warnings of all other caveats.
+func RemarksWithoutWindow(file *experiments.File) []string {
+	others := file.Caveats.Without(caveat.DoubtfulData)
+	ofInputs := file.Remarks[:len(file.Remarks)-len(others.Warnings())]
+	return slices.Concat(ofInputs, others.Without(onlyOfRuns...).Warnings())
 }
 
 // firstParagraph is an answer with the caveats that could overturn it.

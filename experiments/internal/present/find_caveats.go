@@ -15,10 +15,11 @@ func (s *Search) Qualify(file *experiments.File) {
 	r := s.Result
 	chosen, _ := Chosen(r)
 	_, shown := distinct(r.Goals, r.Candidates)
+	ofFile := file.Caveats
 	if !slices.ContainsFunc(r.Goals, func(g find.Goal) bool { return !g.Yearly }) {
-		file = WithoutWindow(file)
+		ofFile = WithoutWindow(file)
 	}
-	s.RankedCaveats = ranked(file.Caveats, aboutShown(chosen.Caveats, r.Goals, shown), caveat.Of(caveat.RulesNotJudged, r.Skipped, "find"))
+	s.RankedCaveats = ranked(ofFile, aboutShown(chosen.Caveats, r.Goals, shown), caveat.Of(caveat.RulesNotJudged, r.Skipped, "find"))
 }
 
 // Qualify ranks the caveats of the file, and of the variant that carries most.

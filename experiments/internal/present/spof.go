@@ -101,7 +101,7 @@ func (w *Weaknesses) Qualify(file *experiments.File) {
 		names, lists = append(names, r.Variant), append(lists, spofCaveats(r))
 	}
 	all := caveat.Across(names, lists).Given(unanimous(w.All(), spofVerdict))
-	w.RankedCaveats = ranked(WithoutWindow(file).Caveats, all)
+	w.RankedCaveats = ranked(WithoutWindow(file), all)
 }
 
 func spofVerdict(r *spof.Result) caveat.Verdict {

@@ -8,7 +8,7 @@ import (
 
 // Qualify ranks the caveats of the file and of all variants.
 func (y *AllYears) Qualify(file *experiments.File) {
-	y.RankedCaveats = ranked(WithoutWindow(file).Caveats, yearCaveats(y.All()), caveat.Of(caveat.AxesLeftOut, y.AxesLeftOut))
+	y.RankedCaveats = ranked(WithoutWindow(file), yearCaveats(y.All()), caveat.Of(caveat.AxesLeftOut, y.AxesLeftOut))
 }
 
 // Qualify ranks the caveats of the file and of all points.
@@ -36,7 +36,7 @@ func (c *Curves) Qualify(file *experiments.File) {
 	for i := range all {
 		all[i].Where = c.byVariant(all[i].Where)
 	}
-	c.RankedCaveats = ranked(WithoutWindow(file).Caveats, all)
+	c.RankedCaveats = ranked(WithoutWindow(file), all)
 }
 
 // byVariant shortens a list of points: a variant stands for all of its points.

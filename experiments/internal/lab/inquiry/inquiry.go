@@ -143,7 +143,7 @@ func (a *asking) only() []string {
 }
 
 func (a *asking) answer(b present.Brief, tone Tone, command string, play func(present.BriefRow) *Play) Answer {
-	ofFile := present.WithoutWindow(a.file).Caveats
+	ofFile := present.WithoutWindow(a.file)
 	if b.Caveats.Only(caveat.GuessedCapacity) != nil {
 		ofFile = ofFile.Without(caveat.Guessed)
 	}

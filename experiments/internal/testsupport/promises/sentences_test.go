@@ -25,7 +25,7 @@ var mayReadSentences = map[string]string{
 	"experiments/internal/verdicts/method/released.go": "old folders",
 	"experiments/results/format.go":                    "old folders",
 	"experiments/internal/present/find_format1.go":     "old folders",
-	"experiments/internal/present/caveats_stored.go":   "old folders",
+	"experiments/internal/present/stored_sentences.go": "old folders",
 	"sim/internal/table/":                              "the files of users",
 	"experiments/internal/scenarios/curve/":            "the files of users",
 	"experiments/internal/importer/input/sources.go":   "the files of users",

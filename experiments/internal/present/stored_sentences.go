@@ -8,6 +8,9 @@ import (
 	"nines/experiments/internal/verdicts/caveat"
 )
 
+// Up to 1.0.0, results folders held some facts only within sentences. This file recovers them. The
+// phrases are those of these releases, and must not follow a change of today's wording.
+
 // storedCode recognizes the remarks of old folders that have a place of their own in an answer.
 func storedCode(remark string) caveat.Code {
 	switch {
@@ -46,4 +49,23 @@ func (c *candidate) caveats() caveat.List {
 // isAbout tells whether a caveat concerns a measure. A stored remark has no parts, and begins with its measure.
 func isAbout(c caveat.Caveat, measure string) bool {
 	return slices.Contains(c.Parts, measure) || c.Code == caveat.StoredRemark && strings.HasPrefix(c.Statement(), measure)
+}
+
+// fromSentences names the candidate in its collapse.
+func (c *candidate) fromSentences(name string) {
+	if c.NamedCollapse == "" {
+		c.NamedCollapse = strings.Replace(c.Collapse, ":", " with "+name+":", 1)
+	}
+}
+
+// fromSentences does the same for the probes of a limit, and finds its remedy.
+func (l *limit) fromSentences() {
+	for _, p := range append([]*probe{l.Best, l.Next}, l.Candidates...) {
+		if p != nil {
+			p.fromSentences(l.value(p))
+		}
+	}
+	if l.Remedy == "" && strings.Contains(l.Why, "--set") {
+		l.Remedy = find.LongerRuns
+	}
 }
