@@ -7,24 +7,14 @@ import (
 	"testing"
 	"time"
 
-	"nines/experiments"
-	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/modes/modestest"
 	"nines/experiments/internal/failure/trial"
-	"nines/sim/dist"
 )
 
-// crashes returns a table without trials: so many machines that all differ, each of which is down
-// for an hour on average, twice a year.
+// crashes returns a table without trials.
 func crashes(machines int64) *Table {
-	f := &experiments.Fault{Name: "wear", Kind: new(experiments.FaultKind), Target: experiments.Target{Each: true}}
-	f.Life, f.Mend = dist.Exponential(4382*time.Hour), dist.Exponential(time.Hour)
-	r, class := modes.NewRisk(f, machines), &modes.Class{Part: modes.Part{System: "db", Size: int(machines)}}
-	for turn := range machines {
-		class.Groups = append(class.Groups, []int64{turn})
-	}
-	r.Classes, r.Stores = []*modes.Class{class}, make([]uint64, machines)
 	t := &Table{Facts: trial.Facts{Sites: 1}, Rescue: 30 * time.Minute}
-	t.Update(modes.New(modes.Options{Drawer: modes.Drawer{Scenario: new(experiments.Scenario)}, Risks: []*modes.Risk{r}, Ripens: experiments.Endless}).Modes)
+	t.Update(modestest.Crashes(machines))
 	return t
 }
 

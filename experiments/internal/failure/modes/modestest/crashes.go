@@ -1,0 +1,22 @@
+package modestest
+
+import (
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/internal/failure/modes"
+	"nines/sim/dist"
+)
+
+// Crashes returns the modes of so many machines that all differ, each of which is down for an hour
+// on average, twice a year. The first mode is the time without any fault.
+func Crashes(machines int64) []*modes.Mode {
+	f := &experiments.Fault{Name: "wear", Kind: new(experiments.FaultKind), Target: experiments.Target{Each: true}}
+	f.Life, f.Mend = dist.Exponential(4382*time.Hour), dist.Exponential(time.Hour)
+	r, class := modes.NewRisk(f, machines), &modes.Class{Part: modes.Part{System: "db", Size: int(machines)}}
+	for turn := range machines {
+		class.Groups = append(class.Groups, []int64{turn})
+	}
+	r.Classes, r.Stores = []*modes.Class{class}, make([]uint64, machines)
+	return modes.New(modes.Options{Drawer: modes.Drawer{Scenario: new(experiments.Scenario)}, Risks: []*modes.Risk{r}, Ripens: experiments.Endless}).Modes
+}
