@@ -5,6 +5,7 @@ import (
 
 	"nines/experiments/internal/present/digits"
 	"nines/experiments/run"
+	"nines/experiments/stats"
 )
 
 // format rounds numbers as they are printed beside a value known to within half, with extra digits.
@@ -29,6 +30,17 @@ func (c Scale) fitted(m run.Metric) Scale {
 	}
 	c.extra = c.format(i.Value, half(m)).Enough(0, m.Limits, shown...)
 	return c
+}
+
+// fittedToTheory returns the scale with the digits that an expected value and its tolerance need
+// beside an interval, and the limits that a reader gets from them.
+func (c Scale) fittedToTheory(t run.Theory, i stats.Interval) (Scale, []float64) {
+	band, format := digits.Band{Expected: t.Expected, Tolerance: t.Tolerance}, c.format(t.Expected, t.Tolerance)
+	printed := func(extra int) digits.Band {
+		return digits.Band{Expected: format.Rounded(t.Expected, extra), Tolerance: format.Rounded(t.Tolerance, extra)}
+	}
+	c.extra = digits.Fewest(0, func(extra int) bool { return !band.Misleads(printed(extra), i.Low, i.High) })
+	return c, band.Limits(printed(c.extra), i.Low, i.High)
 }
 
 // value prints that of a metric, with the same digits as its interval.

@@ -194,7 +194,9 @@ func (t beside) row(s Style, judged bool) table.Row {
 	}
 	expected := c.Number(t.Expected, t.Tolerance)
 	if !t.unseen() { // then there is nothing to be tolerant of
-		expected += s.glyphs().plusMinus + c.beside(t.Expected, t.Tolerance, t.Tolerance)
+		fitted, limits := c.fittedToTheory(t.Theory, m.Interval)
+		m.Limits = slices.Concat(m.Limits, limits)
+		expected = fitted.Number(t.Expected, t.Tolerance) + s.glyphs().plusMinus + fitted.beside(t.Expected, t.Tolerance, t.Tolerance)
 	}
 	expected += c.Unit
 	verdict := ""

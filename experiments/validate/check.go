@@ -1,12 +1,9 @@
 package validate
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	"nines/experiments"
-	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/stats"
 )
@@ -49,33 +46,6 @@ type Claim struct {
 	experiments.Closed
 	Metric  run.Metric
 	Verdict stats.Agreement
-}
-
-// Texts prints a claim for people, both numbers in one unit: what is expected,
-// to a tenth of the tolerance, and what was simulated.
-func (c *Claim) Texts() (expected, simulated string) {
-	form := run.Metric{Expression: c.Metric.Expression, Runs: 1, Interval: stats.Interval{Value: c.Expected}}
-	scale := report.ScaleFor(c.Metric, form)
-	number := func(x, step float64) string {
-		text := scale.Number(x, step)
-		if strings.Contains(text, ".") && !strings.Contains(text, "e") {
-			text = strings.TrimRight(strings.TrimRight(text, "0"), ".")
-		}
-		return text
-	}
-	expected = number(c.Expected, c.Tolerance/10)
-	if c.Tolerance > 0 {
-		expected += "±" + number(c.Tolerance, c.Tolerance/5)
-	}
-	if c.Metric.Runs == 0 {
-		return expected + scale.Unit, "no value"
-	}
-	v := &run.Variant{Scenario: new(experiments.Scenario), Metrics: []run.Metric{c.Metric}}
-	simulated, _ = report.Beside(v, run.Theory{Closed: c.Closed})
-	if i := c.Metric.Interval; c.Tolerance > 0 && c.Metric.Exact && !c.Metric.Computed { // which says nothing of how many digits count
-		simulated = fmt.Sprintf("%s%s in all %d runs", number(i.Value, c.Tolerance/10), scale.Unit, c.Metric.Runs)
-	}
-	return expected + scale.Unit, simulated
 }
 
 // Verdict is the worst of the claims. A row without any is undecided.

@@ -3,6 +3,7 @@ package digits
 import (
 	"cmp"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -36,12 +37,16 @@ const addedMax = 17
 // Enough returns the fewest digits, from least on, with which each value stays on its side of
 // each limit. More digits need not do that: 99.9504 is above 99.95 as 100.0, but not as 99.95.
 func (f Format) Enough(least int, limits []float64, values ...float64) int {
-	for digits := least; digits <= least+addedMax && len(limits) > 0; digits++ {
-		enough := true
-		for _, x := range values {
-			enough = enough && SameSide(x, f.Rounded(x, digits), limits)
-		}
-		if enough {
+	crosses := func(x float64, digits int) bool { return len(limits) > 0 && !SameSide(x, f.Rounded(x, digits), limits) }
+	return Fewest(least, func(digits int) bool {
+		return !slices.ContainsFunc(values, func(x float64) bool { return crosses(x, digits) })
+	})
+}
+
+// Fewest returns the fewest digits, from least on, that are enough. If none are, it returns least.
+func Fewest(least int, enough func(digits int) bool) int {
+	for digits := least; digits <= least+addedMax; digits++ {
+		if enough(digits) {
 			return digits
 		}
 	}
