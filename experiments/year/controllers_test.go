@@ -2,6 +2,7 @@ package year_test
 
 import (
 	"math"
+	"slices"
 	"testing"
 
 	"nines/experiments/year"
@@ -48,5 +49,22 @@ measure: {to: 1m}`), year.Options{Seed: 1, Goal: 0.999, Work: year.WorkMin})
 	}
 	if r := s.Result(0.95); r.Met || r.BadMinutes.High < year.Minutes/10 {
 		t.Errorf("met is %t, with %+v bad minutes", r.Met, r.BadMinutes)
+	}
+}
+
+// A canary runs for ten minutes. Its analysis needs the real load only if some requests count against it.
+func TestOnlyAFlawedCanaryNeedsTheRealLoad(t *testing.T) {
+	tier.Middle(t)
+	const canary = `
+systems: {web: {kind: service, machines: 3, service: 1ms, deploy: {start: 5s, readiness: 5s, pre-stop: 5s, canary: 10m, rollback: {errors: 50%}}}}
+load: {users: {calls: web, open: 50/s, retry: 5}}
+faults: {release: {release: web, every: 7d, for: 9m}}
+measure: {to: 1m}`
+	for settings, thins := range map[string]bool{"": true, "faults.release.errors=5%": false} {
+		r := judged(t, year.Options{Work: year.WorkMin / 2}, canary, settings)
+		i := slices.IndexFunc(r.Risks, func(risk year.Risk) bool { return risk.Name == "release" })
+		if minutes := r.Skipped / float64(r.Risks[i].Episodes); minutes > 5 != thins {
+			t.Errorf("with %q, a trial skips %.1f minutes", settings, minutes)
+		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 type analysis struct {
 	judging     bool
 	passed      bool     // a judgement
+	suspect     bool     // a request has counted against the version
 	complete    sim.Time // the rollout ended
 	window      metrics.Sample
 	restarts    int64
@@ -17,7 +18,7 @@ type analysis struct {
 }
 
 func (c *Controller) analyse(judges bool) {
-	c.judging, c.passed, c.window, c.restarts = judges, false, metrics.Sample{}, 0
+	c.judging, c.passed, c.suspect, c.window, c.restarts = judges, false, false, metrics.Sample{}, 0
 	if c.scrapeTimer.Stop(); judges {
 		c.scrapeTimer.Reset(c.options.Rollback.Interval)
 	}
@@ -63,6 +64,7 @@ func (c *Controller) scrape() {
 func (c *Controller) judge(answered bool) {
 	o, w := c.options.Rollback, c.window
 	beyond := func(count int64, share float64) bool { return float64(count) > float64(share*float64(w.Requests)) }
+	c.suspect = c.suspect || w.Errors > 0 || o.Latency > 0 && w.SlowerThan(o.Latency) > 0
 	switch {
 	case !answered:
 		c.reject()

@@ -38,7 +38,8 @@ func (c *Controller) Prospect() (p Prospect) {
 		await(c.canaryEnds)
 	}
 	if c.judging {
-		p.Metered = true
+		// A version that has passed without a flaw goes on passing, however few requests it gets.
+		p.Metered = !c.passed || c.suspect
 		await(now.Add(o.Rollback.Interval))
 	}
 	if c.scaler != nil && c.assumed.suspended != sim.Never {
