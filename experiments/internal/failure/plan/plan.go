@@ -97,10 +97,9 @@ func (p Planner) Next(work int64) (round Round) {
 		}
 	}
 	for i, o := range offers {
-		if i > 0 && (cost >= float64(work) || lacking <= 0 || farLess*o.worth() < offers[0].worth()) {
+		if o = o.upTo(max(0, lacking)); i > 0 && (cost >= float64(work) || lacking <= 0 || farLess*o.worth() < offers[0].worth()) {
 			break
 		}
-		o = o.upTo(lacking)
 		round.Steps, round.Incidents, cost = append(round.Steps, o.Steps...), round.Incidents+o.Incidents, cost+o.cost
 		lacking -= o.gain
 	}
