@@ -78,36 +78,6 @@ func (b *Bench) Scaling() (time.Duration, error) {
 	return time.Duration(w.now()).Truncate(time.Second) + margin, w.err
 }
 
-// Provoker provokes the states that lasting faults bring about. Any number may be provoked at a time.
-type Provoker struct{ stage *Stage } // nil if the scenario is too large
-
-// Provoker surveys the system without a fault. Each provocation may then take so many events.
-func (b *Bench) Provoker(events int64) (Provoker, error) {
-	s := *b.stage
-	if err := s.Survey(); err != nil {
-		return Provoker{}, unlessRefusal(err)
-	}
-	if s.Costs().Trial > events {
-		return Provoker{}, nil
-	}
-	s.Work = events * (s.Work / s.trialMax())
-	return Provoker{&s}, nil
-}
-
-// Provoke tries to make the system collapse under a fault, or without any if that is nil.
-func (p Provoker) Provoke(f *experiments.Fault) (Provocation, error) {
-	if p.stage == nil {
-		return Provocation{}, nil
-	}
-	spec := Spec{Effort: Effort{Load: Thin}, Stress: &Stress{Provoke: true}}
-	if f != nil {
-		spec.Length = lasting.Seconds()
-		spec.Incidents = []modes.Incident{{Risk: &modes.Risk{Fault: f}, Blows: []experiments.Blow{{Fault: f, For: lasting}}, To: spec.Length}}
-	}
-	t, err := p.stage.Run(spec)
-	return t.Provocation, err
-}
-
 // Drive takes over a new world of the scenario, and runs it for the time that Scaling has returned.
 func (b *Bench) Drive(world *experiments.World, scaling time.Duration) (*Driver, error) {
 	stage := *b.stage

@@ -16,12 +16,20 @@ type Driver struct {
 	onset mark // of the fault; before that, of the real load
 }
 
-// Begin runs the world up to the instant of its own fault, which lasts for ever.
-func (d *Driver) Begin(f *experiments.Fault) error {
-	p := &d.p
-	p.run(max(0, f.At.Sub(p.now())))
-	p.stage.leaks = slices.ContainsFunc(p.leakyLevels(), func(l experiments.Level) bool { return l.Holds > 0 })
-	p.inForce, p.from = []change{{Blow: experiments.Blow{Fault: f}}}, p.events()
+// Begin runs the world up to an instant, at which its own faults begin. These last for ever.
+func (d *Driver) Begin(at sim.Time) error {
+	p, s := &d.p, d.p.stage
+	p.run(max(0, at.Sub(p.now())-1)) // all machines are still up
+	if !d.Thins() {                  // otherwise the bench has measured these
+		s.findCandidates(p.world)
+		s.reacts = max(p.prospect(p.now()).Until.Sub(p.now()), s.Watch)
+	}
+	p.run(max(0, at.Sub(p.now())))
+	s.leaks = slices.ContainsFunc(p.leakyLevels(), func(l experiments.Level) bool { return l.Holds > 0 })
+	for i := range p.world.Scenario.Faults {
+		p.inForce = append(p.inForce, change{Blow: experiments.Blow{Fault: &p.world.Scenario.Faults[i]}})
+	}
+	p.from = p.events()
 	p.noteChange()
 	d.onset = p.usage
 	p.readLevels()
@@ -79,27 +87,51 @@ type Leak struct {
 }
 
 // Leak returns one that rises, if any does.
-func (d *Driver) Leak() Leak {
+func (d *Driver) Leak() (leak Leak) {
+	d.p.left = lasting
+	for _, t := range d.p.levelTrends() {
+		if t.mayFill && !leak.Rising {
+			leak = Leak{System: t.system, Level: t.level.Name, Rising: t.newHigh}
+		}
+	}
+	return leak
+}
+
+// Stalls is what the provocations of a state have shown. That of a later state goes on from it, and
+// stalls only the systems that are hit or busier.
+type Stalls struct {
+	Provocation
+	healthy, stalledAt []float64 // utilisations, by system
+}
+
+// Healthy returns from where the provocations under a fault go on.
+func (s Stalls) Healthy() Stalls { return Stalls{healthy: s.healthy} }
+
+// Provoke tries to make the present state collapse. The requests from then on tell nothing of the fault.
+func (d *Driver) Provoke(earlier Stalls) (Stalls, error) {
+	return d.provoking(earlier, d.p.provokeLasting)
+}
+
+// ProvokeWhileShort sends probes until the lost pods are out of rotation, and provokes that state if
+// they are not yet replaced. It follows Begin.
+func (d *Driver) ProvokeWhileShort(earlier Stalls) (Stalls, error) {
 	p := &d.p
-	p.left = lasting
-	system, _ := p.fills()
-	if system == "" {
-		return Leak{}
-	}
-	first, now := p.stuck[0], p.stuck[len(p.stuck)-1]
-	watched := d.Loaded()
-	for i, l := range now.levels {
-		var peak int64 // in the first half, so that a level which only wavers does not count
-		for _, r := range p.stuck {
-			if 2*r.sent <= first.sent+now.sent {
-				peak = max(peak, r.levels[i].Stuck)
-			}
+	p.left, p.stress = lasting, &Stress{Provoke: true}
+	return d.provoking(earlier, func() {
+		for waits := true; waits && p.out.Provocation.Outcome == Unprovoked; {
+			waits = p.left > 0 && p.err == nil && p.probeTimers()
 		}
-		if l.Stuck > peak && l.Holds > watched && timeToLimit(l, peak, watched/2) != experiments.Endless {
-			return Leak{System: p.world.Systems[i].Name, Level: l.Name, Rising: true}
-		}
+	})
+}
+
+func (d *Driver) provoking(earlier Stalls, provoke func()) (Stalls, error) {
+	p := &d.p
+	if p.stage.utilisations = earlier.healthy; len(p.inForce) == 0 {
+		p.stage.utilisations = d.meanUtilisations()
 	}
-	return Leak{System: system}
+	p.out.Provocation, p.stalledAt = earlier.Provocation, earlier.stalledAt
+	provoke()
+	return Stalls{p.out.Provocation, p.stage.utilisations, p.stalledAt}, p.err
 }
 
 // MayCollapse tells whether the present state is worth a provocation. Closed clients send less when
@@ -114,11 +146,18 @@ func (d *Driver) Idle() bool {
 		_, stateless := b.Instance.(judge.Interchangeable)
 		return !stateless || holdsCopies(b.Instance)
 	}
-	if p.thinTo <= d.onset.at {
-		p.usage = d.onset // the gauges may have been restarted only just now
-	}
 	unmeasured := p.stage.leaks || p.stage.limitsBandwidth() || slices.ContainsFunc(p.world.Systems, stateful)
-	return !unmeasured && !p.prospect(p.changed).Metered && slices.Max(p.utilisations()) <= nearlyIdle
+	return !unmeasured && !p.prospect(p.changed).Metered && slices.Max(d.meanUtilisations()) <= nearlyIdle
+}
+
+// meanUtilisations returns those since the onset, unless the load was thin. The gauges may have
+// been restarted only just now.
+func (d *Driver) meanUtilisations() []float64 {
+	w := *d.p.watch
+	if w.thinTo <= d.onset.at {
+		w.usage = d.onset
+	}
+	return w.utilisations()
 }
 
 func (s *Stage) limitsBandwidth() bool {

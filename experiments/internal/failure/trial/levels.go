@@ -33,30 +33,53 @@ func (p *phase) readLevels() {
 	}
 }
 
-// fills returns a system in which a level may reach its limit before the faults are over, and for
-// how long it surely does not. It notes when one that rises may be full after that.
-func (p *phase) fills() (system string, safe time.Duration) {
-	p.full = sim.Never
+// levelTrend is how the leaky level of a system has moved in a phase.
+type levelTrend struct {
+	system  string
+	level   experiments.Level
+	safe    time.Duration // for which it surely stays below its limit
+	mayFill bool          // before the faults are over
+	rises   bool          // it is higher than at half the requests
+	newHigh bool          // and than at any reading before that, so it does not only waver
+}
+
+// levelTrends returns one for each system, or none if no leak could add harm.
+func (p *phase) levelTrends() (all []levelTrend) {
 	faultless := len(p.inForce) == 0 || p.last()
 	nothingToLose := p.latest.share() >= nearlyAll || p.offering == 0
 	if len(p.stuck) == 0 || faultless || nothingToLose {
-		return "", 0
+		return nil
 	}
 	first, now := p.stuck[0], p.stuck[len(p.stuck)-1]
-	half := p.stuck[max(0, slices.IndexFunc(p.stuck, func(r stuckReading) bool { return 2*r.sent > first.sent+now.sent })-1)]
+	firstHalf := p.stuck[:max(1, slices.IndexFunc(p.stuck, func(r stuckReading) bool { return 2*r.sent > first.sent+now.sent }))]
 	for i, l := range now.levels {
-		from := half
+		from := firstHalf[len(firstHalf)-1]
 		if l.Stuck == first.levels[i].Stuck {
 			from = first
 		}
 		watched := (now.sent-from.sent)/p.offering - p.stage.lag.Seconds()
 		ahead := min(max(p.left+p.later, p.usualLength()), l.Holds-span((now.sent-first.sent)/p.offering))
-		if safe = timeToLimit(l, from.levels[i].Stuck, span(watched)); safe < ahead {
-			p.full = p.now().Add(safe)
-			return p.world.Systems[i].Name, safe
+		safe := timeToLimit(l, from.levels[i].Stuck, span(watched))
+		all = append(all, levelTrend{
+			system: p.world.Systems[i].Name, level: l, safe: safe, mayFill: safe < ahead,
+			rises:   l.Stuck > from.levels[i].Stuck,
+			newHigh: !slices.ContainsFunc(firstHalf, func(r stuckReading) bool { return r.levels[i].Stuck >= l.Stuck }),
+		})
+	}
+	return all
+}
+
+// fills returns a system in which a level may reach its limit before the faults are over, and for
+// how long it surely does not. It notes when one that rises may be full after that.
+func (p *phase) fills() (system string, safe time.Duration) {
+	p.full = sim.Never
+	for _, t := range p.levelTrends() {
+		if t.mayFill {
+			p.full = p.now().Add(t.safe)
+			return t.system, t.safe
 		}
-		if rises := l.Stuck > from.levels[i].Stuck; rises && safe < l.Holds {
-			p.full = min(p.full, p.now().Add(safe))
+		if t.rises && t.safe < t.level.Holds {
+			p.full = min(p.full, p.now().Add(t.safe))
 		}
 	}
 	return "", 0

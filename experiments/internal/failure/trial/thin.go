@@ -94,17 +94,25 @@ func (p *phase) awaitThinly() {
 	}
 	thinned, probed := p.out.Thinned, p.probed
 	for p.left > 0 && p.err == nil && p.events()-p.from < p.stage.timerWork()/2 {
-		o, failed := p.prospect(p.changed), p.probes.bad
-		if o.Until <= p.now() {
+		if !p.probeTimers() {
 			break
-		}
-		p.probe(min(p.left, max(p.stage.lag+p.step(), min(o.Until.Sub(p.now()), p.now().Sub(p.changed)/2))), func() bool { return false })
-		if o.Short && p.probes.bad == failed {
-			p.provokeWhileShort()
 		}
 	}
 	if thinned, probed = p.out.Thinned-thinned, p.probed-probed; !p.cancels && p.stress == nil {
 		p.out.Yield.Add(Doubt{More: max(0, thinned-probed), Less: probed, Why: WhyThin})
 	}
 	p.from = p.events()
+}
+
+// probeTimers goes a part of the way to the end of the timers, and tells whether any was running.
+func (p *phase) probeTimers() bool {
+	o, failed := p.prospect(p.changed), p.probes.bad
+	if o.Until <= p.now() {
+		return false
+	}
+	p.probe(min(p.left, max(p.stage.lag+p.step(), min(o.Until.Sub(p.now()), p.now().Sub(p.changed)/2))), func() bool { return false })
+	if o.Short && p.probes.bad == failed {
+		p.provokeWhileShort()
+	}
+	return true
 }

@@ -13,6 +13,12 @@ import (
 	"nines/workloads"
 )
 
+// What a warm-up may spend, in events.
+const (
+	forTimers = 5000    // and for cold caches
+	forAgeing = 250_000 // of the values in caches
+)
+
 // warmUp chooses the time of the loss, and how long runs are by what a second costs. A system that
 // adapts to its load must have done so: an autoscaler may leave one machine of three. Timers and
 // cold caches get time only if that is cheap, because every run pays for it again.
@@ -25,8 +31,11 @@ func (s *Study) warmUp() (unseen string, err error) {
 		return "", err
 	}
 	wait := judge.Wait{Latest: sim.Time(cmp.Or(s.Watch, 24*time.Hour)), Events: s.ceiling(eventsUsual), For: func(p judge.Prospect) judge.Pending {
-		if s.usuallyWaiting = p.Waiting; e.Now() < sim.Time(30*time.Second) && e.Processed() < eventsUsual/300 {
+		if s.usuallyWaiting = p.Waiting; e.Now() < sim.Time(30*time.Second) && e.Processed() < forTimers {
 			return p.Pending(judge.Counting, judge.Reacting, judge.Warming)
+		}
+		if e.Processed()-scaled >= forAgeing && !slices.ContainsFunc(p.Outlooks, adapts) {
+			return judge.Pending{}
 		}
 		return p.Pending(judge.Counting)
 	}}
@@ -38,34 +47,62 @@ func (s *Study) warmUp() (unseen string, err error) {
 		unseen = "even without a loss, " + sim.FormatDuration(s.at) + " did not show " + pending.String() + "; --watch says how long to wait"
 	}
 	early, err := w.tally(w.began, e.Now(), e.Now())
+	if err == nil {
+		err = s.delayLoads(w)
+	}
 	sent, _ := early.requests()
 	loaded := (s.at - s.scaling).Seconds()
 	return cmp.Or(s.setTimes(max(1, float64(e.Processed()-scaled))/loaded, max(1, sent)/loaded), unseen), err
 }
 
-// delayLoads lets the loads begin shortly before the loss, if the systems keep no trace of earlier
-// requests. Their timers still get the whole warm-up, for which each of many losses pays again.
-func (s *Study) delayLoads() error {
+// adapts tells whether further requests change more of a system than the age of its cached values.
+// That age changes no outcome, because a run waits until all values that hide its loss have expired.
+func adapts(o experiments.Outlook) bool { return o.Counting && (o.InStep == 0 || o.Metered) }
+
+// delayLoads lets the loads begin only as long before the loss as the systems remember them. Idle
+// stateless services remember just the requests under way. Their timers still get the whole warm-up.
+func (s *Study) delayLoads(warm *watch) error {
 	const (
-		lead         = time.Second
-		systemsLeast = 10  // with fewer, the warm-ups cost little
-		endedLeast   = 0.8 // of the requests of the lead, so that it is several times as long as one takes
+		worthwhile = 2 * forTimers // events of a warm-up
+		margin     = 2             // times the slowest request
+		grain      = 100 * time.Millisecond
 	)
-	if len(s.stage.Systems) < systemsLeast || s.scaling > 0 || s.defers || s.variant.Window.From > 0 {
+	closed := slices.ContainsFunc(s.stage.Loads, func(l experiments.Load) bool { return l.Open == nil })
+	chosenByUser := s.Watch > 0 || s.variant.Window.From > 0
+	stateless := !closed && s.scaling == 0 && !s.defers && warm.bound() == nil && warm.driver.Idle()
+	if chosenByUser || !stateless || warm.world.Engine.Processed() < worthwhile {
 		return nil
 	}
+	var slowest time.Duration
+	now := warm.world.Engine.Now()
+	err := warm.each(0, now, func(o *operation) { slowest = max(slowest, min(o.At, now).Sub(o.sent)) })
+	lead := (margin * slowest).Truncate(grain) + grain
+	if err != nil || lead >= s.at {
+		return err
+	}
+	if remembers, err := s.remembersBeyond(lead); remembers || err != nil {
+		return err
+	}
+	for i := range s.stage.Loads {
+		s.stage.Loads[i].From = sim.Time(s.at - lead)
+	}
+	return nil
+}
+
+// remembersBeyond tells whether requests may still change a system after the first part of the
+// warm-up, as they fill the window of a circuit breaker.
+func (s *Study) remembersBeyond(first time.Duration) (bool, error) {
 	w := s.newWatch(*s.stage, 0)
 	defer w.close()
-	early, err := w.tally(0, sim.Time(lead), sim.Time(lead))
-	sent, answered := early.requests()
-	o := judge.Look(w.world, 0)
-	remembers := o.Counting || o.Cold > 0 || o.InStep > 0 || w.bound() != nil
-	if w.driver.Thins() && w.driver.Idle() && !remembers && answered >= endedLeast*sent {
-		for i := range s.stage.Loads {
-			s.stage.Loads[i].From = sim.Time(s.at - lead)
+	for at := first; at < s.at; at *= 2 {
+		if err := w.reach(sim.Time(at)); err != nil {
+			return false, err
+		}
+		if o := judge.Look(w.world, 0); o.InStep > 0 || o.Pending(judge.Silent, judge.Counting, judge.Warming).Cause != judge.Settled {
+			return true, nil
 		}
 	}
-	return err
+	return false, nil
 }
 
 // setTimes takes the events and the requests of a second.
@@ -115,9 +152,6 @@ func (s *Study) watchBaseline(r *Result) (err error) {
 		return err
 	}
 	if r.Why, err = s.warmUp(); err != nil {
-		return err
-	}
-	if err := s.delayLoads(); err != nil {
 		return err
 	}
 	s.addBaseline()

@@ -1,6 +1,8 @@
 package spof
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -32,33 +34,75 @@ func (r *Result) Fragile() []*Loss {
 // Fragile tells whether the system can collapse after the loss, although no run has stopped a load.
 func (l *Loss) Fragile() bool { return l.Collapse != nil && l.Outcome != Stops }
 
-// provokeAll provokes the healthy system, and the state after each loss that its first run has survived.
-func (s *Study) provokeAll() error {
-	losses := slices.DeleteFunc(slices.Clone(s.losses), func(l *Loss) bool { return l.Runs == 0 || !l.trials[0].mayCollapse })
-	if len(losses) == 0 {
-		return nil
+// provokeHealthy provokes the system without a loss.
+func (s *Study) provokeHealthy() (trial.Stalls, error) {
+	w := s.newWatch(*s.stage, 0)
+	defer w.close()
+	if err := cmp.Or(w.driver.Begin(sim.Time(s.at)), w.driver.Advance(sim.Time(s.at+s.horizon))); err != nil {
+		return trial.Stalls{}, err
 	}
-	provoker, err := s.bench.Provoker(int64(s.shareOf(studyMax) / 2))
+	stalls, _, err := s.provokeWithin(w, w.driver.Provoke, trial.Stalls{})
+	return stalls, err
+}
+
+// provoke provokes the state in which a run has ended. If pods were missing for a while, a second
+// run goes back to that time.
+func (p *pair) provoke() (trial.Provocation, error) {
+	const deadlines = 4 // that a stall and its recovery take at least
+	if p.eventRate*deadlines*p.lag.Seconds() > float64(p.provocationMax()) {
+		return trial.Provocation{}, nil
+	}
+	healthy, err := p.healthy()
 	if err != nil {
-		return err
+		return trial.Provocation{}, err
 	}
-	found := make([]trial.Provocation, len(losses)+1) // the last is of the healthy system
-	err = parallel.Each(len(found), s.Workers, func(i int) (err error) {
-		var crash *experiments.Fault
-		if i < len(losses) {
-			crash = new(s.crash(losses[i].Target, 0))
+	stalls, complete := healthy.Healthy(), true
+	if p.wasShort {
+		w := p.newWatch(p.without(p.loss), 0)
+		if err = w.driver.Begin(sim.Time(p.at)); err == nil {
+			stalls, complete, err = p.provokeWithin(w, w.driver.ProvokeWhileShort, stalls)
 		}
-		found[i], err = provoker.Provoke(crash)
-		return err
-	})
-	if err != nil {
-		return err
+		w.close()
 	}
-	s.begun.Collapse = collapseOf(found[len(losses)])
-	for i, l := range losses {
-		l.Collapse, l.Unprovoked = collapseOf(found[i]), found[i].Outcome == trial.Unprovoked
+	if err == nil && complete {
+		stalls, _, err = p.provokeWithin(p.run, p.run.driver.Provoke, stalls)
 	}
-	return s.watchFragile(slices.DeleteFunc(losses, func(l *Loss) bool { return !l.Fragile() }))
+	return stalls.Provocation, err
+}
+
+// provocationMax returns how many events the provocation of a state may take.
+func (s *Study) provocationMax() uint64 { return s.shareOf(studyMax) / 2 }
+
+// provokeWithin makes a provocation within its allowance. One that is cut short shows nothing new.
+func (s *Study) provokeWithin(w *watch, provoke func(trial.Stalls) (trial.Stalls, error), earlier trial.Stalls) (stalls trial.Stalls, complete bool, err error) {
+	w.eventsMax = w.world.Engine.Processed() + s.provocationMax()
+	stalls, err = provoke(earlier)
+	if _, large := errors.AsType[*sim.LimitError](err); large || errors.Is(err, sim.ErrInterrupted) && w.spent() {
+		if earlier.Outcome > trial.Recovers {
+			return earlier, false, nil
+		}
+		return stalls.Healthy(), false, nil
+	}
+	return stalls, true, err
+}
+
+// noteCollapses sums up the provocations of the first runs.
+func (s *Study) noteCollapses() error {
+	var fragile []*Loss
+	for _, l := range s.losses {
+		if l.Runs == 0 || l.trials[0].provocation == nil {
+			continue
+		}
+		found := *l.trials[0].provocation
+		if l.Collapse, l.Unprovoked = collapseOf(found), found.Outcome == trial.Unprovoked; l.Fragile() {
+			fragile = append(fragile, l)
+		}
+		if !l.Unprovoked {
+			healthy, _ := s.healthy() // its error would have been that of the run
+			s.begun.Collapse = collapseOf(healthy.Provocation)
+		}
+	}
+	return s.watchFragile(fragile)
 }
 
 // watchFragile runs some losses again at the real load, and for long, because chance may do what the

@@ -57,6 +57,41 @@ func TestAProvokedCollapseIsNamedButNoSinglePoint(t *testing.T) {
 	}
 }
 
+func TestOnlyWhatALossMakesBusierIsStalled(t *testing.T) {
+	tier.Middle(t)
+	pods := []string{"systems.web.deploy={start: 20s}", "systems.db={kind: primary, replicas: 3}", "systems.web.calls={db: {timeout: 500ms}}"}
+	_, r := examine(t, spof.Options{}, retrying, pods...)
+	if c := loss(t, r, "web.1").Collapse; c == nil || !c.UntilReplaced || r.Collapse != nil {
+		t.Errorf("only a single pod can collapse: %+v, %+v", c, r)
+	}
+	_, r = examine(t, spof.Options{Watch: 100 * time.Second}, retrying, append(pods, "load.users.retry.times=8", "load.users.deadline=7s")...)
+	if l := loss(t, r, "db.2"); r.Collapse == nil || l.Collapse == nil || l.Collapse.Stalled != "db" {
+		t.Errorf("any stall makes web collapse, but the loss of a backup concerns only db: %+v, %+v", r.Collapse, l.Collapse)
+	}
+}
+
+// Each failover loses the writes of about a second, and a long stall would cause one.
+func TestAProvocationAddsNoLostWrites(t *testing.T) {
+	text := alone("s: {kind: primary, replicas: 3, ack: none, lag: 1s}", "open: 20/s, reads: 0%, keys: uniform(100000), deadline: 10s")
+	_, r := examine(t, spof.Options{}, text)
+	if l := loss(t, r, "s.leader"); l.LostWrites < 5 || l.LostWrites > 35 || l.Unprovoked {
+		t.Errorf("%+v; want about 20 lost writes", l)
+	}
+	if l := loss(t, r, "s.2"); l.LostWrites != 0 || l.Unprovoked {
+		t.Errorf("%+v", l)
+	}
+}
+
+func TestTheLoadBeginsInTimeToFillABreaker(t *testing.T) {
+	for call, delayed := range map[string]bool{"": true, "breaker: {window: 100}": false} {
+		text := "a: {kind: service}, s: {kind: service, calls: {a: {timeout: 100ms, " + call + "}}}"
+		study, _ := examine(t, spof.Options{}, alone(text, "open: 1000/s"))
+		if from := study.Scenario("").Get("load").Get("users").Get("from"); (from != nil) != delayed {
+			t.Errorf("with %q, the load begins at %v", call, from)
+		}
+	}
+}
+
 func TestACollapseByChanceIsASinglePoint(t *testing.T) {
 	tier.Middle(t)
 	_, r := examine(t, spof.Options{}, retrying, "systems.web.service=exponential(20ms)", "load.users.open=30/s", "load.users.timeout=350ms")
@@ -95,7 +130,7 @@ func TestRunRepeatsALossOfManyIdleServices(t *testing.T) {
 		others, calls = append(others, fmt.Sprintf("%c: {kind: service}", name)), append(calls, fmt.Sprintf("%c: {}", name))
 	}
 	text := "s: {kind: service, machines: 2, check: 1s, calls: {" + strings.Join(calls, ", ") + "}}, " + strings.Join(others, ", ")
-	study, r := examine(t, spof.Options{}, alone(text, "open: 50/s"))
+	study, r := examine(t, spof.Options{}, alone(text, "open: 250/s"))
 	file := scenariotest.Decode(t, systems.Builtin(), string(document.Print(study.Scenario("s.1"))))
 	runs, err := run.Execute(file, run.Options{Seed: 1, Replications: 1})
 	if err != nil {

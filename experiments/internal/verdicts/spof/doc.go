@@ -38,7 +38,7 @@
 //
 // The classes of machines, thin waits, levels and provocations are those of the package trial. A run
 // has the real load up to the horizon, unless all its requests fail, and whenever only some do. It goes
-// on while a level fills. Each state that survives is provoked in a run of its own, and one that
+// on while a level fills. A first run that survives is provoked once it has been judged. A state that
 // collapses is then watched at the real load for long.
 //
 // # Glossary

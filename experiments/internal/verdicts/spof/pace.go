@@ -18,8 +18,9 @@ var errMisled = errors.New("a thin load has misled the run")
 
 // effort is how closely a run looks.
 type effort struct {
-	realFor time.Duration // after the loss, the load is not thinned
-	vigil   time.Duration // for which a state that can collapse is watched
+	realFor  time.Duration // after the loss, the load is not thinned
+	vigil    time.Duration // for which a state that can collapse is watched
+	provokes bool          // the state in which it ends
 }
 
 // thinning is what a run knows of its thin waits.
@@ -33,7 +34,7 @@ type thinning struct {
 // latest returns when the run ends at the latest. Thin waits cost little, so they may take it beyond
 // its allowance, if that covers a failover at the real load.
 func (p *pair) latest() sim.Time {
-	const failover, thinMost = 2 * time.Minute, time.Hour
+	const failover, thinMost = time.Minute, time.Hour
 	if p.run.driver.Thins() && p.most >= failover {
 		return sim.Time(p.at + max(p.most, thinMost))
 	}
@@ -62,7 +63,7 @@ func (p *pair) advance(to sim.Time) error {
 	var err error
 	horizon := sim.Time(p.at + p.horizon + p.lag)
 	// A few more probes after the horizon show that a load is stopped. Rare parts need the real load.
-	outage := began < max(p.timers, horizon.Add(p.horizon/2)) && p.isOutage()
+	outage := began < max(p.timers, horizon.Add(p.horizon)) && p.isOutage()
 	switch {
 	case outage:
 		err = d.Outage(to)
@@ -86,7 +87,8 @@ func (p *pair) isOutage() bool {
 		return false
 	}
 	seen := p.sentSince(p.run, sim.Time(p.at))
-	return seen.answered == 0 && seen.troubled >= failedLeast
+	const ended = failedLeast / 4 // if one of the others is still answered, the run is made again
+	return seen.answered == 0 && seen.sent >= failedLeast && seen.troubled >= ended
 }
 
 // isCalm tells whether no request has been in trouble lately, and none at all in the baseline.
@@ -103,7 +105,7 @@ func (p *pair) checked(err error) error {
 	if err != nil || p.thinFrom == 0 {
 		return err
 	}
-	if seen := p.sentSince(p.run, p.thinFrom); p.outage && seen.answered > 0 || !p.outage && seen.troubled > 0 {
+	if p.outage && p.sentSince(p.run, sim.Time(p.at)).answered > 0 || !p.outage && p.sentSince(p.run, p.thinFrom).troubled > 0 {
 		return errMisled
 	}
 	return nil
@@ -115,8 +117,8 @@ func (s *Study) overdue() time.Duration {
 	return s.lag + jobs*s.job
 }
 
-// census counts the requests that were answered in time, and those that came to harm or are overdue.
-type census struct{ answered, troubled int }
+// census counts requests: all, those that were answered in time, and those that came to harm or are overdue.
+type census struct{ sent, answered, troubled int }
 
 func (p *pair) sentSince(w *watch, from sim.Time) (c census) {
 	known := p.now()
@@ -127,7 +129,7 @@ func (p *pair) sentSince(w *watch, from sim.Time) (c census) {
 		if slices.Contains(p.loss.Along, o.load) {
 			return
 		}
-		if o.answered {
+		if c.sent++; o.answered {
 			c.answered++
 		}
 		if o.Fate.Harm() || o.Fate == judge.Waiting && known.Sub(o.sent) > p.overdue() {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -56,6 +57,7 @@ type Study struct {
 	defers  bool                  // work can go on after its answer
 	remarks caveat.List
 	bench   *trial.Bench
+	healthy func() (trial.Stalls, error) // provokeHealthy, once
 
 	lag      time.Duration // until the outcome of a request is known
 	scaling  time.Duration // at a thin load, in which autoscalers find their size
@@ -79,6 +81,7 @@ type Study struct {
 // New prepares the study of a variant. All its errors are the user's.
 func New(file *experiments.File, variant *experiments.Scenario, o Options) (*Study, error) {
 	s := &Study{Options: o, variant: variant}
+	s.healthy = sync.OnceValues(s.provokeHealthy)
 	if o.Registry.Fault("crash") == nil {
 		return nil, errors.New("spof needs the fault crash, and this program has none")
 	}
@@ -173,7 +176,7 @@ func (s *Study) tryAll() error {
 	if err := s.tryEach(s.losses, 1); err != nil {
 		return err
 	}
-	if err := s.provokeAll(); err != nil {
+	if err := s.noteCollapses(); err != nil {
 		return err
 	}
 	if s.Replications > 0 {
@@ -263,7 +266,9 @@ func (s *Study) work(jobs []job, total int64) error {
 		if j.replication > 0 {
 			first = &j.loss.trials[0]
 		}
-		t, err := s.try(j.loss, j.replication, first, j.loss.effort)
+		e := j.loss.effort
+		e.provokes = first == nil
+		t, err := s.try(j.loss, j.replication, first, e)
 		if err != nil {
 			return fmt.Errorf("without %s, seed %d, replication %d: %w", j.loss.Target, s.Seed, j.replication, err)
 		}

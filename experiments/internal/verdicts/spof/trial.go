@@ -25,9 +25,10 @@ type sample struct {
 	events      uint64
 	down        bool // it is Undecided, and most requests failed in the end
 	thinned     bool
-	mayCollapse bool // it has survived, in a state that is worth a provocation
 	doubtful    bool // other weather may well give another outcome
 	otherwise   Fate // of a Harmless run, if the runs together show harm
+
+	provocation *trial.Provocation // nil unless it has survived, in a state that is worth one
 }
 
 // pair is a run and its baseline.
@@ -46,6 +47,7 @@ type pair struct {
 	relapses         int    // how often a reaction was pending again
 	warmUp           uint64 // events before the loss
 	queues           bool   // more requests wait for their turn than without the loss
+	wasShort         bool   // of pods, at some look
 	leak             trial.Leak
 	seen             view // at the last look
 }
@@ -82,9 +84,15 @@ func (s *Study) try(l *Loss, replication int, first *sample, e effort) (sample, 
 	}
 }
 
-func (s *Study) attempt(l *Loss, replication int, first *sample, e effort) (t sample, err error) {
+// without returns the stage with the crash of a loss.
+func (s *Study) without(l *Loss) experiments.Scenario {
 	stage := *s.stage
 	stage.Faults = []experiments.Fault{s.crash(l.Target, s.at)}
+	return stage
+}
+
+func (s *Study) attempt(l *Loss, replication int, first *sample, e effort) (t sample, err error) {
+	stage := s.without(l)
 	stage.Traced, stage.Recorded = l.stores != nil, l.stores
 	p := &pair{Study: s, loss: l, first: first, baseline: s.baselines[replication], reacted: sim.Never, expired: sim.Never}
 	p.run, p.effort, p.baselineEnd = s.newWatch(stage, replication), e, s.baselineEnd
@@ -92,24 +100,46 @@ func (s *Study) attempt(l *Loss, replication int, first *sample, e effort) (t sa
 	if t.Fate = p.follow(); p.err == nil {
 		p.account(&t)
 		t.down = t.Outcome == Undecided && p.isDown()
-		survived := t.Outcome != Stops && t.Outcome != Undecided
-		t.thinned, t.mayCollapse = p.thinFrom > 0, first == nil && survived && p.run.driver.MayCollapse()
+		t.thinned = p.thinFrom > 0
 		if l.Sort != System && product.Possible(&stage) {
 			t.differences = product.MetInTheEnd(p.run.world.Snapshot())
 		}
-		t.lostWrites = p.lostWrites()
-	}
-	if limit, ok := errors.AsType[*sim.LimitError](p.err); ok {
-		t, p.err = sample{Fate: Fate{Outcome: Undecided, Why: fmt.Sprintf("the run has more than %d %s", limit.Max, limit.Limit)}}, nil
 	}
 	t.Watched, t.events = seconds(p.length()), p.warmUp+p.events()
+	if limit, ok := errors.AsType[*sim.LimitError](p.err); ok {
+		why := fmt.Sprintf("the run has more than %d %s", limit.Max, limit.Limit)
+		return sample{Fate: Fate{Outcome: Undecided, Why: why, Watched: t.Watched}, events: t.events}, nil
+	}
+	if p.err == nil {
+		p.err = p.finish(&t)
+	}
 	return t, p.err
+}
+
+// finish provokes a run that has been judged, and counts its lost writes, which ends it.
+func (p *pair) finish(t *sample) error {
+	survived := t.Outcome != Stops && t.Outcome != Undecided
+	if !p.provokes || !survived || !p.run.driver.MayCollapse() {
+		t.lostWrites, _ = p.lostWrites()
+		return nil
+	}
+	found, err := p.provoke()
+	if t.provocation = &found; err != nil {
+		return err
+	}
+	if lost, inDoubt := p.lostWrites(); lost == 0 && !inDoubt {
+		return nil
+	}
+	// A stall can cause a failover, too. Only the same run without it tells what the loss has cost.
+	unprovoked, err := p.attempt(p.loss, 0, nil, effort{realFor: p.realFor})
+	t.lostWrites = unprovoked.lostWrites
+	return err
 }
 
 // follow runs the world until the outcome is clear, or the allowance is used up.
 func (p *pair) follow() Fate {
 	w, d, changed := p.run.world, p.run.driver, sim.Time(p.at)
-	if p.err = cmp.Or(d.Begin(&w.Scenario.Faults[0]), d.Advance(changed.Add(time.Second))); p.err != nil || w.Episodes[0].Missed {
+	if p.err = cmp.Or(d.Begin(changed), d.Advance(changed.Add(time.Second))); p.err != nil || w.Episodes[0].Missed {
 		return Fate{Outcome: Undecided, Why: "nobody was the leader at the time of the loss"}
 	}
 	p.warmUp = w.Engine.Processed()
@@ -130,6 +160,7 @@ func (p *pair) awaited(prospect judge.Prospect) judge.Pending {
 	if p.Watch == 0 {
 		p.leak = p.run.driver.Leak()
 	}
+	p.wasShort = p.wasShort || prospect.Short
 	p.noteTimers(prospect, reaction)
 	requests := judge.Pending{Cause: judge.Counting}
 	open := cmp.Or(reaction, expiry)
@@ -273,15 +304,16 @@ func (p *pair) tallies(from, to time.Duration) (run, baseline tallies) {
 }
 
 // lostWrites ends the run, and counts the confirmed writes that the loss has certainly cost.
-func (p *pair) lostWrites() (n int64) {
+func (p *pair) lostWrites() (n int64, inDoubt bool) {
 	if p.loss.stores == nil || p.seen.Outcome == Stops {
-		return 0
+		return 0, false
 	}
 	o := p.run.world.Observe()
 	for _, system := range p.loss.stores {
-		n += int64(len(judge.LossOf(o, system).Writes))
+		loss := judge.LossOf(o, system)
+		n, inDoubt = n+int64(len(loss.Writes)), inDoubt || loss.InDoubt
 	}
-	return n
+	return n, inDoubt
 }
 
 func seconds(d time.Duration) stats.Number {

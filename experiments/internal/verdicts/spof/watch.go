@@ -22,17 +22,24 @@ type watch struct {
 	defers  bool // work can go on after its answer
 	err     error
 
+	eventsMax uint64 // the engine is interrupted after so many; 0: never
+
 	// All losses of a replication share their baseline. What it tells one must not depend on how
 	// far others have run it. So it takes fixed steps, and never revises the end of an operation.
 	shared bool
 }
 
 func (s *Study) newWatch(stage experiments.Scenario, replication int) *watch {
-	world := stage.Build(sim.Options{Seed: s.Seed, Replication: uint64(replication), Interrupted: s.Interrupted, Limits: sim.Limits{Events: s.ceiling(2 * eventsMax)}})
-	w := &watch{world: world, began: sim.Time(s.scaling), reached: sim.Time(s.scaling), defers: s.defers, results: make([][]judge.Result, len(world.Groups))}
-	w.driver, w.err = s.bench.Drive(world, s.scaling)
+	w := &watch{began: sim.Time(s.scaling), reached: sim.Time(s.scaling), defers: s.defers, results: make([][]judge.Result, len(stage.Loads))}
+	w.world = stage.Build(sim.Options{
+		Seed: s.Seed, Replication: uint64(replication), Limits: sim.Limits{Events: s.ceiling(2 * eventsMax)},
+		Interrupted: func() bool { return w.spent() || s.Interrupted != nil && s.Interrupted() },
+	})
+	w.driver, w.err = s.bench.Drive(w.world, s.scaling)
 	return w
 }
+
+func (w *watch) spent() bool { return w.eventsMax > 0 && w.world.Engine.Processed() > w.eventsMax }
 
 func (s *Study) addBaseline() {
 	w := s.newWatch(*s.stage, len(s.baselines))
