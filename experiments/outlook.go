@@ -59,6 +59,10 @@ type Outlook struct {
 	// would mislead it.
 	Metered bool
 
+	// Erratic tells that chance alone may set off a long reaction, as when a liveness probe fails now
+	// and then. A short time in that state does not stand for a long one.
+	Erratic bool
+
 	Short bool // some of its processes do not serve, although they may come back by themselves
 
 	Cold float64 // the share of the requests that fare worse because it is still warming up
@@ -71,6 +75,7 @@ func (o Outlook) Join(other Outlook) Outlook {
 	}
 	o.Until, o.ExpiresTo = max(o.Until, other.Until), max(o.ExpiresTo, other.ExpiresTo)
 	o.Counting, o.Metered, o.Short = o.Counting || other.Counting, o.Metered || other.Metered, o.Short || other.Short
+	o.Erratic = o.Erratic || other.Erratic
 	o.Cycle, o.InStep, o.Cold = max(o.Cycle, other.Cycle), max(o.InStep, other.InStep), max(o.Cold, other.Cold)
 	o.Backlog, o.Queued, o.Waiting = o.Backlog+other.Backlog, o.Queued+other.Queued, o.Waiting+other.Waiting
 	return o

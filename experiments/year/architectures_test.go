@@ -15,13 +15,16 @@ import (
 	"nines/sim"
 )
 
-const architectureCount = 40
+const (
+	architectureCount = 40
+	defaultBudget     = 30 * year.WorkPerSecond
+)
 
 // Whole production systems pass the same gates as the single kinds of TestDifferential.
 func TestDifferentialOfArchitectures(t *testing.T) {
 	long(t)
 	// Repairs take five minutes here instead of an hour, and the rescue is scaled alike.
-	agreed := agreement{budget: 8 * year.WorkPerSecond, rescue: 30 * time.Minute / 12, casesForBias: architectureCount}
+	agreed := agreement{budget: defaultBudget, rescue: 30 * time.Minute / 12, casesForBias: architectureCount}
 	var oneRun sync.Mutex // a plain run takes much memory
 	truthOf := func(t *testing.T, a architecture) stats.Interval {
 		oneRun.Lock()

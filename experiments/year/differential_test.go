@@ -27,14 +27,14 @@ func decided(t *testing.T, text string, seed uint64, minutes float64, of year.Su
 // decidedWithin refines a study until its goal is decided, or the budget is used up.
 func decidedWithin(t *testing.T, text string, seed uint64, minutes float64, of year.Subject, budget int64, rescue time.Duration) *year.Result {
 	study, err := year.New(scenario(t, text+"measure: {to: 1m}"), year.Options{Goal: 1 - minutes/year.Minutes, Loads: []string{"users"}, Of: of, Seed: seed, Work: budget, Rescue: rescue, Workers: 1})
-	for work := budget / 8; err == nil; work *= 2 {
-		if r := study.Result(0.95); r.Met || r.Missed || work > budget {
+	for work := smallBudget / int64(8); err == nil; work *= 2 {
+		if r := study.Result(0.95); r.Met || r.Missed || work >= 2*budget {
 			if r.Work > budget*3/2 {
 				t.Errorf("%d of work, with a budget of %d", r.Work, budget)
 			}
 			return r.Judged()
 		}
-		err = study.Refine(work)
+		err = study.Refine(min(work, budget))
 	}
 	t.Fatal(err, text)
 	return nil

@@ -3,6 +3,7 @@ package present
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"nines/experiments"
@@ -26,8 +27,12 @@ func (y *AllYears) Figure() figures.Drawn {
 	} else if best.OmittedIsCalm {
 		unseen = neverSeenCalm
 	}
-	title := strings.Join(append(yearOpening(y.All()), culpritSentences(y.All())...), " ")
-	caption := strings.Join(append(doubtSentences(y.All()), meaning), " ")
+	leading, further := culpritSentences(y.All()), doubtSentences(y.All())
+	if best.doubted() != nil && len(further) > 0 { // an undecided answer begins with its doubt
+		leading, further = further[:1], slices.Concat(further[1:], leading)
+	}
+	title := strings.Join(append(yearOpening(y.All()), leading...), " ")
+	caption := strings.Join(append(further, meaning), " ")
 	f := plots.Budget{
 		Title: title, Limit: best.Budget, TotalsLabel: unit + " a year", PartsLabel: unit + " a year, by " + parts,
 		Caption: caption + " Each panel has its own scale. A dotted bar is an upper bound. That of the total adds what failures " +

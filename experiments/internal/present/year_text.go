@@ -213,7 +213,7 @@ func (p *Page) risks(y OneYear, unit string) {
 	if r.OmittedIsCalm {
 		unseen[0] = neverSeenCalm
 	}
-	if r.Goal > 0 {
+	if onlyConfirms := r.Missed && len(r.Modes) > 0; r.Goal > 0 && !onlyConfirms {
 		unseen[3] = share(r.Omitted.BadMinutes)
 	}
 	p.fitted(append(rows, unseen), 3, 1)

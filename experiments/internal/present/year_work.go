@@ -100,7 +100,11 @@ func ruleNotes(y OneYear) (notes []string) {
 		if y.LossInterval != nil {
 			times = minutes(*y.LossInterval)
 		}
-		notes = append(notes, fmt.Sprintf("Acknowledged data is lost about %s times a year. The minutes do not count that.", times))
+		note := fmt.Sprintf("Acknowledged data is lost about %s times a year.", times)
+		if countsLostWork := y.answers != nil && len(y.Modes) > 0; !countsLostWork {
+			note += " The minutes do not count that."
+		}
+		notes = append(notes, note)
 	}
 	held := false
 	for _, r := range y.Rules {

@@ -154,6 +154,9 @@ func (c *cluster) outlook(changed sim.Time) experiments.Outlook {
 		o.Until = max(o.Until, last)
 	}
 	below := w.Settled(changed, w.Scenario.System(c.farm.name).Uses()...)
+	// Probes may fail for a good reason while pods come and go, or the systems below react.
+	quietFor := now.Sub(max(below, c.counts[len(c.counts)-1].at))
+	o.Erratic = slices.ContainsFunc(prospects, func(p deployment.Prospect) bool { return p.NearMiss > 0 && p.NearMiss < quietFor })
 	if passing && !c.farm.Autoscales() && o == (experiments.Outlook{Until: changed}) { // the change has not touched the cluster so far
 		return experiments.Outlook{Until: max(below.Add(round), changed.Add(c.notice))}
 	}

@@ -16,6 +16,7 @@ type Prospect struct {
 	Wavering time.Duration // the autoscaler has lately wanted other replicas, and remembers that for so long
 	Looping  time.Duration // a process restarts over and over, at this interval in the end; 0: none does
 	Growing  bool          // the intervals are still shorter
+	NearMiss time.Duration // so long ago a liveness probe of a process that still runs failed, or nearly did; 0: never
 }
 
 // Prospect returns that of the controller. Whether a machine is silent, it knows only later.
@@ -65,6 +66,9 @@ func (k *Kubelet) Prospect() (p Prospect) {
 	recovered := k.container != nil && now.Sub(k.container.began) > 2*k.lived
 	if k.backoff > backoffFirst && !k.status.Gone && !recovered {
 		p.Looping, p.Growing, p.Counting = backoffMax+k.lived, !k.slowest, k.served
+	}
+	if l := k.liveness; l != nil && k.container != nil && l.doubtful > k.container.began {
+		p.NearMiss = now.Sub(l.doubtful)
 	}
 	// Rare and short outages cannot be sampled, so time with a leak is never skipped.
 	p.Counting = p.Counting || !k.status.Gone && k.images(k.assigned.Revision).Fills != nil

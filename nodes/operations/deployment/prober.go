@@ -1,8 +1,11 @@
 package deployment
 
 import (
+	"time"
+
 	"nines/nodes"
 	"nines/nodes/routing/balancer"
+	"nines/sim"
 )
 
 // prober makes the probes of one sort. A nil one stands for no probe, and does nothing.
@@ -17,6 +20,9 @@ type prober struct {
 	waits  bool  // for an answer
 	passed bool  // the last probe
 	streak int64
+
+	asked    sim.Time // the last probe
+	doubtful sim.Time // the last that failed or nearly did; no decision depends on it
 }
 
 func (k *Kubelet) newProber(name string, settings *Probe, decided func(bool)) *prober {
@@ -65,7 +71,7 @@ func (p *prober) probe() {
 	if p.waits || tooEarly || awaitsStartup {
 		return
 	}
-	p.waits = true
+	p.waits, p.asked = true, k.env.Monotonic()
 	k.env.Call(k.node, p.message(), p.Timeout, func(answer nodes.Message, ok bool) {
 		if p.round == round {
 			p.count(ok && healthy(answer))
@@ -93,7 +99,17 @@ func healthy(answer nodes.Message) bool {
 	return true
 }
 
+// nearTimeout tells whether an answer was so slow that Failures time-outs in a row are not remote.
+// If latencies have an exponential tail, their chance is that of a few such answers in a row.
+func (p *prober) nearTimeout() bool {
+	const few = 4
+	return p.kubelet.env.Monotonic().Sub(p.asked)/time.Duration(p.Failures) > p.Timeout/few
+}
+
 func (p *prober) count(passed bool) {
+	if !passed || p.nearTimeout() {
+		p.doubtful = p.asked
+	}
 	if p.waits = false; passed != p.passed {
 		p.passed, p.streak = passed, 0
 	}

@@ -144,10 +144,14 @@ func (l *Line) addUnknown() {
 		p.Add(trial.Doubt{More: max(0, most-guess), Less: guess, Why: trial.WhyBacklog})
 		l.Unwitnessed += l.minutes(float64(p.weight * unsampled))
 		if hidden := p.Thinned; s.Load < load {
-			if load == trial.Throughout && p.Steady > 0 {
+			if load >= trial.Throughout && p.Steady > 0 {
 				hidden += float64((p.Steady + lacking) * (1 - max(0, p.share())))
 			}
-			p.Add(trial.Doubt{More: min(hidden, l.Often.Exposure+max(0, p.longer)), Why: provocation.Why()})
+			d := trial.Doubt{More: min(hidden, l.Often.Exposure+max(0, p.longer)), Why: provocation.Why()}
+			if load == trial.Always {
+				d.Less, d.Why = max(0, p.Lasting), trial.WhyErratic
+			}
+			p.Add(d)
 		}
 	}
 }

@@ -27,6 +27,7 @@ type Row struct {
 	Samples  []Sample
 	Stresses []trial.Trial // worst cases, which give bounds and no estimate
 	Patience int64         // with which a repeated sample has seen all
+	Erratic  bool          // as any of its trials has been
 }
 
 // Sample is a trial of a randomly drawn incident.
@@ -109,9 +110,11 @@ func (r *Row) Provocation() (worst trial.Provocation, count int) {
 	return worst, count
 }
 
-// LeastLoad returns the one that a sample needs to show all that a collapse can cost.
+// LeastLoad returns the one that a sample needs to show all that a collapse or an Erratic state can cost.
 func (r *Row) LeastLoad() trial.Load {
 	switch p, count := r.Provocation(); {
+	case r.Erratic && !r.Calm():
+		return trial.Always
 	case count == 0 || p.Outcome == trial.Recovers || r.Calm():
 		return trial.Thin
 	case p.Outcome == trial.CollapsesWhileShort:

@@ -48,6 +48,11 @@ func (t *Table) boundCalm(l *Line) {
 	if l.Minutes != 0 { // a few failures tell their own variance poorly
 		l.Unsampled = Minutes * UnseenIn(sampled)
 	}
+	// Samples begin healthy, and are far shorter than the outages of an erratic state.
+	const often = 0.1 // of the samples; in fewer, near misses are too rare to come in a row
+	if l.Mean(func(s *Sample) float64 { return oneIf(s.Erratic) }) > often {
+		l.Unknown.Add(trial.Doubt{More: Minutes, Why: trial.WhyErratic, Wants: trial.Never})
+	}
 	l.Unseen = max(Minutes*UnseenIn(sampled), t.unvisited())
 	l.unseenMax, l.Lacking = l.Unseen, []float64{0}
 }

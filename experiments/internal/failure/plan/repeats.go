@@ -60,6 +60,10 @@ func (p *Planner) repeats(l *estimate.Line) (o offer) {
 		}
 		one := offer{Round: Round{Steps: []Step{{Action: Repeat, Row: l.Row, Model: i, Effort: effort}}}, cost: float64(s.Events + phases(s)*int64(max(1, len(s.Incidents)))*effort.Patience/2)}
 		one.gain = float64(p.weights.above*d.More) + float64(p.weights.below*d.Less)
+		if shallow := s.Patience < l.Patience || s.Load < l.LeastLoad(); shallow {
+			// The harm that deeper samples have shown would raise the lower bound, too.
+			one.gain += float64(p.weights.below * min(d.More, max(0, l.Minutes)/float64(len(l.Samples))))
+		}
 		if s.Load == trial.Thin {
 			one.cost = p.cost(l, effort)
 		}

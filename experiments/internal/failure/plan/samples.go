@@ -53,7 +53,7 @@ func (p *Planner) against(l *estimate.Line, e trial.Effort, seconds float64) tri
 	case trial.Transients:
 		seconds = l.Mean(func(s *estimate.Sample) float64 { return s.Transient })
 		fallthrough
-	case trial.Throughout:
+	case trial.Throughout, trial.Always:
 		e.Load, e.Fragile = least, cmp.Or(provocation.System, "the system")
 		e.Patience = max(e.Patience, dist.Saturate(storm*p.Costs.PerSecond*seconds))
 	}

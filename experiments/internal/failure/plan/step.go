@@ -52,21 +52,33 @@ func (s Step) Again() trial.Spec {
 
 // Keep adds the trial of the step to its row.
 func (s Step) Keep(t trial.Trial) {
-	switch r := s.Row; {
+	r := s.Row
+	switch r.Erratic = r.Erratic || t.Erratic; {
 	case s.Action == Sample:
 		r.Samples = append(r.Samples, estimate.Sample{Trial: t, Group: s.Group})
+		if r.LeastLoad() == trial.Always && len(r.Samples) > estimate.Enough {
+			// Short samples say nothing of such a state, and there may be too many to repeat.
+			rest := slices.DeleteFunc(r.Samples[estimate.Enough:], func(one estimate.Sample) bool { return one.Load < trial.Always })
+			r.Samples = r.Samples[:estimate.Enough+len(rest)]
+		}
 	case s.Action == Stress:
 		r.Stresses = append(r.Stresses, t)
 	case t.TooLarge(): // what was known stays
 		r.Samples[s.Model].Final = true
 	default:
-		const enough = 0.1 // of the doubt is left
-		if doubt(&t) < enough*doubt(&r.Samples[s.Model].Trial) && t.Patience > r.Patience {
+		if settles(&t, &r.Samples[s.Model].Trial) && t.Patience > r.Patience {
 			// Further trials need that patience too, and stresses that lacked it have missed the lasting state.
 			r.Patience, r.Stresses = t.Patience, slices.DeleteFunc(r.Stresses, func(old trial.Trial) bool { return old.Yield.More > 0 })
 		}
 		r.Samples[s.Model].Trial = t
 	}
+}
+
+// settles tells whether a repetition has removed nearly all the doubt of a sample, or found harm in much of it.
+func settles(repeated, first *trial.Trial) bool {
+	const left, much = 0.1, 0.25 // of the doubt
+	found := repeated.Yield.Seconds + repeated.Undone.Seconds - first.Yield.Seconds - first.Undone.Seconds
+	return doubt(repeated) < left*doubt(first) || doubt(first) > 0 && found > much*doubt(first)
 }
 
 // doubt returns the seconds of a trial that are not known.

@@ -14,7 +14,7 @@ func (p *Planner) stresses(l *estimate.Line) (o offer) {
 	}
 	_, done := l.Provocation()
 	provocations := min(l.ProvocationsNeeded(), max(estimate.Enough, 2*done), len(l.Samples)) - done
-	if l.LeastLoad() > trial.Thin {
+	if done > 0 && l.LeastLoad() > trial.Thin {
 		provocations = 0
 	}
 	if provocations > 0 {

@@ -18,6 +18,7 @@ func (s *Stage) watchCalm(e *Trial) (err error) {
 	seen, unsettled := p.calm()
 	whole, flows := w.worth(span(seconds)), p.calmFlows()
 	length := p.since
+	w.out.Erratic = p.outlook.Erratic
 	sales := w.countSales()
 	w.chargeCalm(flows)
 	steady := w.out.Undone.Seconds

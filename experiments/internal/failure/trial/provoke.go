@@ -184,6 +184,7 @@ func (w *watch) recovers(before window, stall, timers time.Duration) bool {
 	ended, shrank := w.now(), w.now()
 	w.run(w.stage.lag)
 	first := w.inQueues(ended)
+	var cycles time.Duration // a breaker that has just closed no longer tells of them
 	for low, good := first, 0; w.err == nil; {
 		seen := w.run(w.stage.whole(max(w.step(), w.now().Sub(ended)/closeLookPart)))
 		if good++; seen.share() > before.share()+tolerance && seen.worse(before) {
@@ -196,7 +197,11 @@ func (w *watch) recovers(before window, stall, timers time.Duration) bool {
 		if queued < progress*low {
 			low, shrank = queued, w.now()
 		}
-		timersOver := w.now() > min(o.Until, ended.Add(timers)).Add(min(cyclesWatched*o.Cycle, max(timers, failoverMax)))
+		cycles = max(cycles, cyclesWatched*o.Cycle)
+		if overloaded := queued > seen.offered; overloaded { // otherwise requests fail only until a breaker closes
+			cycles = min(cycles, max(timers, failoverMax))
+		}
+		timersOver := w.now() > min(o.Until, ended.Add(timers)).Add(cycles)
 		overrun := queued > runaway*max(first, float64(w.offering*stall.Seconds())) && len(w.leading(w.stage.candidates)) >= len(w.stage.led)
 		if w.now().Sub(shrank) > stallsToHeal*max(stall, w.step()) && (timersOver || overrun) {
 			return good > 1 // then what piles up does not hold requests back

@@ -40,6 +40,8 @@ func (p *phase) reason() reason {
 		return reason{why: pileUpIn(p.queued), harms: true}
 	case filling != "":
 		return reason{why: leakIn(filling), harms: true, safe: safe}
+	case p.effort.Load == Always && len(p.inForce) > 0:
+		return either(WhyErratic)
 	case p.effort.Load == Throughout && len(p.inForce) > 0 && p.latest.share() < nearlyAll:
 		return reason{why: collapseOf(p.effort.Fragile), harms: true}
 	case o.Cold > colder*p.cold && (failing || p.worse):

@@ -22,6 +22,7 @@ type Response struct {
 	Unawaited   bool        // something was about to expire when the allowance ended
 	Differences caveat.List // from real products
 
+	Erratic     bool // chance can set off an outage that outlasts a sample
 	Provocation Provocation
 	Collapsed   time.Duration // for so long requests still failed after all faults; 0: they did not
 	Rescued     bool          // somebody had to step in

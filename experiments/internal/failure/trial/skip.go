@@ -67,7 +67,12 @@ func (p *phase) finish() (quiet, over bool) {
 		p.awaitWork()
 		return !failing, true
 	}
+	settled, transitions := p.latest, p.world.Transitions()
 	share := p.sample()
+	if len(p.inForce) > 0 && !p.cancels && p.left > 0 {
+		flipped := p.world.Transitions() != transitions && p.outlook.Cycle == 0 && p.differsNow(settled)
+		p.out.Erratic = p.out.Erratic || flipped || p.outlook.Erratic
+	}
 	p.awaitData()
 	if system, _ := p.fills(); system != "" {
 		return false, false
@@ -82,6 +87,18 @@ func (p *phase) finish() (quiet, over bool) {
 	}
 	p.pile(skipped)
 	return !failing && p.catch.peaks == nil && !g.holds, true
+}
+
+// differsNow tells whether the requests after a sample fare otherwise than those before it.
+func (p *phase) differsNow(before window) bool {
+	sample := p.latest
+	if sample.bad+before.bad == 0 {
+		return false
+	}
+	p.look(p.step())
+	after := p.latest
+	p.latest = sample
+	return after.worse(before) && before.bad == 0 || before.worse(after) && after.bad == 0
 }
 
 // noteSettled notes that a fault is skipped in a state that lasts, or lasts until something runs out.
@@ -184,6 +201,23 @@ func (p *phase) pile(skipped time.Duration) {
 	}
 }
 
+// wants returns about how many events would have shown the end of a wait.
+func (p *phase) wants(r reason) int64 {
+	spent := p.events() - p.from
+	switch {
+	case r.until > 0:
+		return spent + dist.Saturate(float64(p.stage.idle*min(p.left, r.until.Sub(p.now())).Seconds()))
+	case p.last():
+		return farMoreWork * spent
+	}
+	// If the whole fault is within two repetitions, the first of these would be in vain.
+	whole := spent + p.stage.workOf(p.left)
+	if p.stage.blind() || p.effort.Load >= Throughout || whole < farMoreWork*farMoreWork*spent {
+		return whole
+	}
+	return farMoreWork * spent
+}
+
 // giveUp skips the rest of the phase although something can still change. That time is unknown.
 func (p *phase) giveUp(r reason) {
 	const (
@@ -217,11 +251,7 @@ func (p *phase) giveUp(r reason) {
 	// Only the first reason is named, and others may hold too.
 	r.heals = r.heals || p.outlook.Until > p.now()
 	harms := r.harms || p.last() || p.outlook.Until > p.now() || p.expires() || p.queued != ""
-	if d.Wants = farMoreWork * (p.events() - p.from); r.until > 0 {
-		d.Wants = p.events() - p.from + dist.Saturate(float64(p.stage.idle*min(p.left, r.until.Sub(p.now())).Seconds()))
-	} else if (p.stage.blind() || p.effort.Load == Throughout) && !p.last() {
-		d.Wants = p.events() - p.from + p.stage.workOf(p.left)
-	}
+	d.Wants = p.wants(r)
 	counted := unknown
 	if unpaged := p.duty().Waiting > 0; !p.last() {
 		g := p.nextGap(0)

@@ -44,6 +44,7 @@ const (
 	Windows                    // also while requests fail or a system changes, and in windows between
 	Transients                 // also until all timers have ended
 	Throughout                 // also for as long as a fault lasts, unless all requests fail
+	Always                     // even then, because an outage of an Erratic state ends by itself
 )
 
 // Stress makes a trial the worst case of its mode. It has the peak load, and ends in the state in

@@ -29,7 +29,7 @@ func (s *Stage) stress(t *Trial) (err error) {
 		w.provokeLasting()
 	}
 	t.Response, err = w.close()
-	if err == nil && onsets == nil && t.Provocation.Outcome == Collapses && s.queues && s.Risks != nil {
+	if err == nil && onsets == nil && t.Provocation.Outcome == Collapses && s.queues {
 		err = s.tryBursts(t)
 	}
 	return err
