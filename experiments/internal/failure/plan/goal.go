@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"math"
 	"slices"
 
 	"nines/experiments/internal/failure/estimate"
@@ -40,16 +41,33 @@ func (g Goal) Decided(e *estimate.Estimate) bool {
 	return met || missed || g.Allowed == 0
 }
 
-// Excess returns how many times wider the interval is than a useful one. One that is narrow only
+// sides returns the estimate and how far its interval reaches to each side. One that is narrow only
 // because few targets have met does not count as such.
-func (g Goal) Excess(e *estimate.Estimate) float64 {
+func sides(e *estimate.Estimate) (value, below, above float64) {
 	i := e.Interval(stats.Confidence).Within(0, estimate.Minutes)
 	var unexplored float64
 	for _, l := range e.Lines {
 		unexplored = max(unexplored, e.Table.Unexplored(l))
 	}
-	above := estimate.Hypot(i.High-i.Value, unexplored)
-	return min(max(above, i.Value-i.Low)/max(g.Precision*i.Value, 1e-9), (above+i.Value-i.Low)/g.Width)
+	return i.Value, i.Value - i.Low, estimate.Hypot(i.High-i.Value, unexplored)
+}
+
+// Excess returns how many times wider the interval is than a useful one.
+func (g Goal) Excess(e *estimate.Estimate) float64 {
+	value, below, above := sides(e)
+	return min(max(below, above)/max(g.Precision*value, 1e-9), (below+above)/g.Width)
+}
+
+// lacking returns how many minutes of doubt keep the estimate from being useful, where that is all
+// that is missing. Otherwise it is infinite.
+func (g Goal) lacking(e *estimate.Estimate) float64 {
+	const leastOfWidth = 0.02 // gains are guesses, and to creep up on the limit would take many rounds
+	if g.Excess(e) <= 1 || !g.Decided(e) {
+		return math.Inf(1)
+	}
+	value, below, above := sides(e)
+	margin := float64(g.Precision * value)
+	return max(leastOfWidth*(below+above), min(max(0, below-margin)+max(0, above-margin), below+above-g.Width))
 }
 
 // mustProvoke tells whether the estimate would be useless if the state of a line collapsed. A goal

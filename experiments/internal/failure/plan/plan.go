@@ -78,7 +78,7 @@ func (p Planner) Next(work int64) (round Round) {
 	}
 	p.weights = p.Goal.weights(p.Estimate)
 	p.below, p.above = p.Margins(stats.Confidence)
-	lacking := p.lacking()
+	lacking := p.Goal.lacking(p.Estimate)
 	offers := []offer{p.calendar().upTo(lacking)}
 	for _, l := range p.Lines {
 		// One offer of each line, because it changes what the others would gain.
@@ -105,18 +105,6 @@ func (p Planner) Next(work int64) (round Round) {
 	}
 	round.Incidents = min(round.Incidents, max(IncidentsMin, work/EventsPerIncident))
 	return round
-}
-
-// lacking returns about how many minutes of doubt keep the estimate from being useful, where that
-// is all that is missing. Otherwise it is infinite.
-func (p *Planner) lacking() float64 {
-	i, excess := p.Interval(stats.Confidence), p.Goal.Excess(p.Estimate)
-	if excess <= 1 || !p.Goal.Decided(p.Estimate) {
-		return math.Inf(1)
-	}
-	// Gains are guesses, and to creep up on the limit would take many rounds.
-	const leastOfWidth = 0.02
-	return float64((i.High - i.Low) * max(leastOfWidth, 1-1/excess))
 }
 
 // The extension of a table.

@@ -47,6 +47,7 @@ func (p *Planner) repeats(l *estimate.Line) (o offer) {
 	var offers []offer
 	var deepest int64
 	var ofBacklogs float64
+	var piloted bool
 	for i, d := range l.Doubts {
 		if deepest = max(deepest, l.Samples[i].Patience); d.Why == trial.WhyBacklog {
 			ofBacklogs += d.More
@@ -71,7 +72,10 @@ func (p *Planner) repeats(l *estimate.Line) (o offer) {
 		if pilot := d.Why == trial.WhyBacklog && d.Less == 0 && d.Wants == 0 && effort.Load == s.Load; pilot {
 			one.gain *= min(1, float64(effort.Patience)/2/p.Costs.PerSecond/max(1, s.Backlog.Unfilled))
 			if effort.Patience > deepest && s.Length >= l.Often.Length/2 {
-				one.gain, ofBacklogs = max(one.gain, p.weights.above*ofBacklogs/2), 0
+				if piloted {
+					continue
+				}
+				one.gain, piloted = max(one.gain, p.weights.above*ofBacklogs/2), true
 			}
 		}
 		offers = append(offers, one)
