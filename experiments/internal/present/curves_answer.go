@@ -186,14 +186,27 @@ func (v curve) extremes(unit string) string {
 		return v.where(func(q YearPoint) bool { return order(p, q) == 0 })
 	}
 	worst, best, verb := slices.MaxFunc(v.known, order), slices.MinFunc(v.known, order), "answers"
+	for _, p := range v.known { // equal estimates share a sentence, which needs the widest interval
+		if order(p, worst) == 0 && p.bad().High > worst.bad().High && len(p.Modes) > 0 {
+			worst = p
+		}
+	}
 	if unit != badMinutes {
 		verb = "fulfils"
 	}
-	text := fmt.Sprintf(" %s %s of a year's requests at %s %s", verb, yearShare(worst.Judged(), "between"), report.ShortPath(v.axis.Path), at(worst))
+	text := fmt.Sprintf(" %s %s of a year's requests at %s %s", verb, worst.printedShare(), report.ShortPath(v.axis.Path), at(worst))
 	if order(worst, best) != 0 {
-		text += fmt.Sprintf(", and %s at %s", yearShare(best.Judged(), "between"), at(best))
+		text += fmt.Sprintf(", and %s at %s", best.printedShare(), at(best))
 	}
 	return text
+}
+
+// printedShare includes what was never seen only if the figure does, so that the lines can be compared.
+func (p YearPoint) printedShare() string {
+	if p.needsUnseen() {
+		return yearShare(p.Judged(), "between")
+	}
+	return availability(p.Judged().Availability)
 }
 
 // threshold returns a crossing as a condition, rounded to the safe side, and a sentence on its interval.
