@@ -1,11 +1,11 @@
 package experiments
 
 import (
+	"slices"
 	"time"
 
 	"nines/nodes/ask"
 	"nines/sim"
-	"nines/sim/words"
 )
 
 // guardedCall is a call with a circuit breaker or a budget of retries. Both remember earlier calls.
@@ -13,9 +13,10 @@ type guardedCall struct {
 	journal  *ask.Journal
 	machines int64 // each has a breaker and a budget of its own
 
-	calls      int64         // that a breaker judges
-	span, wait time.Duration // of these calls, and for which it stays open at most
-	retries    int64         // that use a budget up
+	calls      int64            // that a breaker judges
+	span, wait time.Duration    // of these calls, and for which it stays open at most
+	retries    int64            // that use a budget up
+	rule       thresholdBreaker // may be nil
 }
 
 // statefulBreaker is a circuit breaker that tells how long its past matters.
@@ -35,12 +36,20 @@ func (w *World) noteGuard(journal *ask.Journal, p ask.Policies, from string) {
 	if b := p.Budget; b != nil {
 		g.retries = b.Size / max(1, b.Cost, b.PerFailure)
 	}
+	var rule thresholdBreaker
 	if p.Breaker != nil {
 		if b, ok := p.Breaker(w.Engine.Now()).(statefulBreaker); ok {
 			g.calls, g.span, g.wait = b.Memory()
+			rule, _ = b.(thresholdBreaker)
 		}
 	}
-	w.guards = words.Once(w.guards, g)
+	isKnown := slices.ContainsFunc(w.guards, func(known guardedCall) bool {
+		known.rule = nil
+		return known == g
+	})
+	if g.rule = rule; !isKnown {
+		w.guards = append(w.guards, g)
+	}
 }
 
 func (w *World) guardsOutlook(changed sim.Time) (all Outlook) {

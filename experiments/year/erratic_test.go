@@ -26,6 +26,16 @@ func TestOutagesThatChanceSetsOff(t *testing.T) {
 systems: {web: {kind: service, deploy: {start: 2m, startup: {failure-threshold: 30}, liveness: {probe: deep}}}}
 load: {users: {calls: web, rate: 2/s, deadline: 5s, retry: 6}}
 `, "errors: web, share: 20%"},
+		"six errors in a row open a breaker": {`
+systems:
+  tax: {kind: service}
+  web: {kind: service, calls: {tax: {timeout: 200ms, retry: {times: 9, backoff: none}, breaker: {preset: gobreaker, wait: 5m}}}}
+load: {users: {calls: web, rate: 2/s}}
+`, "errors: tax, share: 25%"},
+		"an ejection overloads the other machine": {`
+systems: {web: {kind: service, machines: 2, cores: 1, service: 300ms, eject: {errors: 5}}}
+load: {users: {calls: web, rate: 4/s, deadline: 5s, retry: 5}}
+`, "errors: web.1, share: 20%"},
 		"the last machine fails a health check": {`
 systems: {web: {kind: service, machines: 2, cores: 1, service: exponential(100ms), check: {interval: 10s, fall: 1, rise: 5}}}
 load: {users: {calls: web, rate: 6/s, deadline: 5s}}

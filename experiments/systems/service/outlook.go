@@ -131,13 +131,9 @@ func (f *farm) ejections(changed sim.Time) (o experiments.Outlook) {
 	e := f.options.eject
 	balancers := int64(max(len(f.options.Balancers()), len(f.sidecars)))
 	o.Counting = f.world.Counting(changed, 3*e.Errors*f.options.Machines()*balancers, f.visitsSince)
-	const growsTo = 10 // times the first ejection
-	look, longest := cmp.Or(e.Interval, e.For/3), max(e.For, cmp.Or(e.Longest, growsTo*e.For))
+	look, longest := cmp.Or(e.Interval, e.For/3), f.longestEjection()
 	ejected, out := f.ejected(changed)
 	o.Metered = ejected || out // each return costs a number of requests, not a share
-	if e.Trial {
-		longest = e.For
-	}
 	if ejected && e.Trial {
 		o.Cycle = longest + look + f.timeouts(0).Until.Sub(0)
 		o.Until = changed.Add(o.Cycle)

@@ -3,6 +3,7 @@ package breaker
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"time"
 
 	"nines/sim"
@@ -248,4 +249,13 @@ func (r *Rate) Memory() (calls int64, span, wait time.Duration) {
 		wait = o.OpenWaitMax
 	}
 	return max(o.WindowCalls, o.MinimumCalls, o.HalfOpenCalls), time.Duration(o.WindowSeconds) * time.Second, wait + o.HalfOpenWait
+}
+
+// Threshold returns how many failures among how many calls open it, at a rate of calls.
+func (r *Rate) Threshold(perSecond float64) (failures, window int64) {
+	o := &r.options
+	if window = o.WindowCalls; o.WindowSeconds > 0 {
+		window = max(o.MinimumCalls, int64(min(perSecond*float64(o.WindowSeconds), math.MaxInt32)))
+	}
+	return (o.FailureRate*window + 99) / 100, window
 }

@@ -154,3 +154,8 @@ func (s *Streak) enter(state State, now sim.Time) {
 func (s *Streak) Memory() (calls int64, span, wait time.Duration) {
 	return max(s.options.Failures, s.options.Probes), 0, s.options.OpenWait
 }
+
+// Threshold returns how many failures among how many calls open it, at any rate of calls.
+func (s *Streak) Threshold(float64) (failures, window int64) {
+	return s.options.Failures, s.options.Failures
+}

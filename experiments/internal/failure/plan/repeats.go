@@ -28,6 +28,9 @@ func (p *Planner) deeper(l *estimate.Line, i int) (_ trial.Effort, ok bool) {
 	case s.Load == trial.Thin:
 		e.Load = trial.Windows
 		return e, true
+	case l.Doubts[i].Why == trial.WhyErratic && s.Load < trial.Always:
+		e.Load, e.Patience = trial.Always, max(s.Patience, min(2*wants+s.Events, p.Costs.Patience))
+		return e, wants < p.Costs.Patience
 	case l.Doubts[i].Why == trial.WhyThin && s.Load < trial.Transients:
 		e.Load = trial.Transients
 	case l.Doubts[i].Why == trial.WhyBacklog && s.Backlog.Share > 0: // it must grow in full, and be worked off

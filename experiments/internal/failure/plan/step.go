@@ -66,19 +66,23 @@ func (s Step) Keep(t trial.Trial) {
 	case t.TooLarge(): // what was known stays
 		r.Samples[s.Model].Final = true
 	default:
-		if settles(&t, &r.Samples[s.Model].Trial) && t.Patience > r.Patience {
+		const enough = 0.1 // of the doubt is left
+		first := &r.Samples[s.Model].Trial
+		if settles := doubt(&t) < enough*doubt(first) || findsHarm(&t, first); settles && t.Patience > r.Patience {
 			// Further trials need that patience too, and stresses that lacked it have missed the lasting state.
 			r.Patience, r.Stresses = t.Patience, slices.DeleteFunc(r.Stresses, func(old trial.Trial) bool { return old.Yield.More > 0 })
 		}
+		// One whole fault with an outage says that the short samples are all too low.
+		r.Erratic = r.Erratic || t.Load == trial.Always && t.Steady == 0 && findsHarm(&t, first)
 		r.Samples[s.Model].Trial = t
 	}
 }
 
-// settles tells whether a repetition has removed nearly all the doubt of a sample, or found harm in much of it.
-func settles(repeated, first *trial.Trial) bool {
-	const left, much = 0.1, 0.25 // of the doubt
-	found := repeated.Yield.Seconds + repeated.Undone.Seconds - first.Yield.Seconds - first.Undone.Seconds
-	return doubt(repeated) < left*doubt(first) || doubt(first) > 0 && found > much*doubt(first)
+// findsHarm tells whether a repetition has found harm in much of the doubt of a sample.
+func findsHarm(repeated, first *trial.Trial) bool {
+	const much = 0.25
+	known := first.Yield.Seconds + first.Undone.Seconds
+	return doubt(first) > 0 && repeated.Yield.Seconds+repeated.Undone.Seconds-known > much*max(known, doubt(first))
 }
 
 // doubt returns the seconds of a trial that are not known.

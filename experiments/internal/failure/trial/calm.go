@@ -15,7 +15,9 @@ func (s *Stage) watchCalm(e *Trial) (err error) {
 	w.changed = w.now()
 	p := &phase{watch: w, left: experiments.Endless, from: w.events()}
 	p.read()
+	before := p.beforeSample()
 	seen, unsettled := p.calm()
+	risk, _ := p.awaitTriggers(before)
 	whole, flows := w.worth(span(seconds)), p.calmFlows()
 	length := p.since
 	w.out.Erratic = p.outlook.Erratic
@@ -52,6 +54,7 @@ func (s *Stage) watchCalm(e *Trial) (err error) {
 		e.Rules[i].Harm = e.Rules[i].Times(times)
 	}
 	e.Yield.Add(leak)
+	e.Yield.Add(Doubt{More: float64(risk * (whole - e.Yield.Seconds)), Why: WhyErratic, Wants: Never})
 	e.Undone, e.Sales = work, sales
 	e.Lost = float64(e.Lost*seconds) / length.Seconds()
 	if w.cold > 0 {

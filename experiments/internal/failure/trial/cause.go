@@ -76,7 +76,7 @@ var causeTexts = [...]string{
 	WhyThin:           "the real load during failovers",
 	WhyUnprovoked:     "the recovery from a stall, which is too costly to try",
 	movingShareWhy:    "the time in which the share still grows or decays",
-	WhyErratic:        "the restarts and failovers that chance sets off",
+	WhyErratic:        "the outages that chance sets off",
 }
 
 func (c plainCause) String() string { return causeTexts[c] }
@@ -130,7 +130,7 @@ func Remedy(why Cause) string {
 	case WhyBurst:
 		return "Add capacity, or let the overload end by itself: a short queue, cancel, or a budget of retries."
 	case WhyErratic:
-		return "Give probes and health checks a longer timeout, or let them fail more often before they act."
+		return "Try a larger --budget, or let probes, health checks and circuit breakers count more failures before they act."
 	case filledWhy:
 		return "Make the pools fit connections.max together, or give them an idle time of at most 1m."
 	case orphanedWhy:

@@ -28,7 +28,7 @@
 //   - run, play, calm, stress, provoke, burst: the sorts of trials.
 //   - begin, failovers, drift, scaling: a world as the year has it.
 //   - watch, window, gauges, levels, backlog, catchup: what a run measures.
-//   - phase, reason, thin, stride, skip: when the load is thinned, and when time is skipped.
+//   - phase, reason, thin, stride, skip, erratic: when the load is thinned, and when time is skipped.
 //   - follow, flow, fluid, undone: the work behind the answers.
 //   - thresholds: those that several files share.
 //   - rules, pool, shares, renewal, operator, connections, stock: what else a year judges.

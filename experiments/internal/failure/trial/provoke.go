@@ -87,7 +87,10 @@ func (w *watch) provoke(timers time.Duration) {
 		}
 		// A cache or a timer may have hidden an outage until now. That is the fault's own harm.
 		mayHaveHidden := holdsCopies(system.Instance) || expiring
-		if !mayHaveHidden || len(w.inForce) == 0 || w.isOverloaded() {
+		// So are the errors that keep a breaker open in front of nearly idle machines.
+		const nearlyIdle = 0.1 // they would bear ten tries of each request
+		mayStayOpen := w.prospect(w.changed).Cycle > 0 && slices.Max(utilisations) < nearlyIdle
+		if !mayHaveHidden && !mayStayOpen || len(w.inForce) == 0 || w.isOverloaded() {
 			v.Outcome, v.System = Collapses, system.Name
 		}
 		return

@@ -55,7 +55,7 @@ func (p *phase) slice(length, lead time.Duration) float64 {
 }
 
 // finish skips the rest of the phase. It measures the share that fails anew, because the windows
-// before were chosen for looking steady. If that shows a leak, the phase is not over.
+// before were chosen for looking steady. If that shows a leak or a cycle, the phase is not over.
 func (p *phase) finish() (quiet, over bool) {
 	failing := p.fails(p.latest)
 	if p.last() {
@@ -67,11 +67,11 @@ func (p *phase) finish() (quiet, over bool) {
 		p.awaitWork()
 		return !failing, true
 	}
-	settled, transitions := p.latest, p.world.Transitions()
+	before := p.beforeSample()
 	share := p.sample()
-	if len(p.inForce) > 0 && !p.cancels && p.left > 0 {
-		flipped := p.world.Transitions() != transitions && p.outlook.Cycle == 0 && p.differsNow(settled)
-		p.out.Erratic = p.out.Erratic || flipped || p.outlook.Erratic
+	risk, changed := p.watchChance(before)
+	if changed {
+		return false, false
 	}
 	p.awaitData()
 	if system, _ := p.fills(); system != "" {
@@ -84,21 +84,10 @@ func (p *phase) finish() (quiet, over bool) {
 		p.noteSettled()
 		skipped = p.skip(share)
 		p.leave(g, skipped)
+		p.out.Yield.Add(Doubt{More: float64(min(risk, 1-share) * p.worth(skipped)), Why: WhyErratic, Wants: p.stage.workOf(skipped)})
 	}
 	p.pile(skipped)
 	return !failing && p.catch.peaks == nil && !g.holds, true
-}
-
-// differsNow tells whether the requests after a sample fare otherwise than those before it.
-func (p *phase) differsNow(before window) bool {
-	sample := p.latest
-	if sample.bad+before.bad == 0 {
-		return false
-	}
-	p.look(p.step())
-	after := p.latest
-	p.latest = sample
-	return after.worse(before) && before.bad == 0 || before.worse(after) && after.bad == 0
 }
 
 // noteSettled notes that a fault is skipped in a state that lasts, or lasts until something runs out.

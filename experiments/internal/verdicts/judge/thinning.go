@@ -1,5 +1,10 @@
 package judge
 
+import (
+	"nines/experiments"
+	"nines/sim"
+)
+
 // Autoscaled is an Instance that may have an autoscaler. Whoever thins the load tells it so, and it
 // then decides as it would at the real load. From the first such call on, its Outlook has only timers.
 type Autoscaled interface {
@@ -16,4 +21,11 @@ type Autoscaled interface {
 type Flushable interface {
 	// HoldsCopies tells whether a restart of its machines costs nothing but misses.
 	HoldsCopies() bool
+}
+
+// Ejecting is an Instance whose balancers may take a machine out after some errors.
+type Ejecting interface {
+	// Ejectors is like World.Breakers, with a trigger for each machine. At least the share left of the
+	// machines stays in rotation.
+	Ejectors(since sim.Time, seconds float64) (all []experiments.Trigger, left float64)
 }
