@@ -137,7 +137,7 @@ func (l *Line) addUnknown() {
 		if likely, _, _ := known.harm(backlog); p.CatchUp && l.Alone() {
 			p.Seconds, guess = p.Seconds+(likely-guess), likely
 		}
-		if p.Linear = p.Linear && guess == 0; p.Linear && backlog.Unfilled > 0 {
+		if p.Linear = p.Linear && guess == 0; p.Linear && backlog.Filled+backlog.Unfilled > 0 {
 			backlog.Unfilled = max(0, backlog.Unfilled-p.longer)
 		}
 		_, most, unsampled := known.harm(backlog)

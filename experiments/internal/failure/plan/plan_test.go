@@ -85,3 +85,15 @@ func TestFurtherSamplesGetThePatienceThatOneHasNeeded(t *testing.T) {
 		t.Errorf("the patience is %d, want about %d", got, needed)
 	}
 }
+
+func TestARepetitionWithoutHarmKeepsTheStateSettled(t *testing.T) {
+	for harm, want := range map[float64]bool{0: true, 30: false} {
+		var first, whole trial.Trial
+		first.Course, whole.Yield.Seconds = trial.Course{Steady: 200, Settled: true, Linear: true}, harm
+		row := &estimate.Row{Samples: []estimate.Sample{{Trial: first}}}
+		Step{Action: Repeat, Row: row}.Keep(whole)
+		if got := row.Samples[0]; got.Settled != want || got.Linear != want || got.Steady != 0 {
+			t.Errorf("with %v seconds of harm: %+v", harm, got.Course)
+		}
+	}
+}

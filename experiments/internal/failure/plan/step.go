@@ -74,8 +74,19 @@ func (s Step) Keep(t trial.Trial) {
 		}
 		// One whole fault with an outage says that the short samples are all too low.
 		r.Erratic = r.Erratic || t.Load == trial.Always && t.Steady == 0 && findsHarm(&t, first)
-		r.Samples[s.Model].Trial = t
+		if confirms(&t, first) {
+			t.Settled, t.Linear, t.Horizon = first.Settled, first.Linear, first.Horizon
+		}
+		*first = t
 	}
+}
+
+// confirms tells whether a repetition has let a backlog grow through the whole fault, without harm.
+// It has skipped nothing, so only the first trial knows that the state lasts.
+func confirms(repeated, first *trial.Trial) bool {
+	whole := repeated.Load == first.Load && repeated.Steady == 0 && doubt(repeated) == 0 && repeated.Backlog.Share == 0
+	onlyFailover := first.Yield.Lasting == 0 && first.Undone.Seconds+first.Undone.Piled == 0 && first.Rules == nil
+	return whole && onlyFailover && repeated.Yield.Seconds <= first.Yield.Seconds && repeated.Undone.Seconds == 0
 }
 
 // findsHarm tells whether a repetition has found harm in much of the doubt of a sample.

@@ -59,7 +59,7 @@ type Stress struct {
 func (t Trial) Lengthened(d modes.Draft) (_ Trial, ok bool) {
 	longer := d.Length - t.Length
 	inDoubt := t.MayLose || t.Undone.Piled > 0 || slices.ContainsFunc(t.harms(), func(h *Harm) bool { return h.More+h.Less > 0 })
-	if !t.Linear || !t.Covers(d.Length) || t.Weight != 1 || inDoubt || len(d.Incidents[0].Blows) > 1 || t.Steady+longer <= 0 {
+	if !t.Linear || !t.Covers(d.Length) || t.Weight != 1 || inDoubt || len(d.Incidents[0].Blows) > 1 || min(t.Steady, t.Steady+longer) <= 0 {
 		return t, false
 	}
 	t.Draft, t.Rules = d.Aimed(t.Incidents[0].Blows[0].Turn), slices.Clone(t.Rules)
