@@ -24,7 +24,7 @@ const (
 func TestDifferentialOfArchitectures(t *testing.T) {
 	long(t)
 	// Repairs take five minutes here instead of an hour, and the rescue is scaled alike.
-	agreed := agreement{budget: defaultBudget, rescue: 30 * time.Minute / 12, casesForBias: architectureCount}
+	agreed := agreement{budget: defaultBudget, rescue: 30 * time.Minute / 12, casesForBias: architectureCount, poolsRough: true}
 	var oneRun sync.Mutex // a plain run takes much memory
 	truthOf := func(t *testing.T, a architecture) stats.Interval {
 		oneRun.Lock()
@@ -231,19 +231,19 @@ func (a architecture) truth(t *testing.T) stats.Interval {
 	runs := (hours + hoursMax - 1) / hoursMax
 	length := time.Duration((hours+runs-1)/runs) * time.Hour
 	var results []stats.Interval
-	extendTo := func(total int) {
+	truthOf := func(total int) stats.Interval {
 		for i := len(results); i < total; i++ {
 			results = append(results, plainRun(t, a.text(), a.seed+uint64(i)*architectureCount, length, a.of))
 		}
+		// Runs that have met no rare outage look precise, although they could well have met one.
+		mean, oneOutage := meanOfRuns(results), year.Minutes*a.repair().Hours()/float64(hours*total/runs)
+		mean.High = max(mean.High, mean.Value+oneOutage)
+		return mean
 	}
-	extendTo(runs)
-	// A run that has met no rare outage looks precise. It is not, if one of them would change it much.
-	first := meanOfRuns(results)
-	first.High = max(first.High, first.Value+year.Minutes*a.repair().Hours()/float64(hours))
-	if tooRough(first) {
-		extendTo(4 * runs)
+	truth := truthOf(runs)
+	if tooRough(truth) {
+		truth = truthOf(4 * runs)
 	}
-	truth := meanOfRuns(results)
 	if math.IsNaN(truth.Value) || truth.Value == 0 {
 		t.Fatalf("the plain runs measure %v bad minutes in %s", truth.Value, a.text())
 	}

@@ -77,14 +77,19 @@ type agreement struct {
 	rescue       time.Duration // 0: the default
 	casesForBias int           // fewer comparisons than this cannot bound the bias
 
-	lock              sync.Mutex
-	overlap, verdicts int
-	logRatios         []float64
+	// A truth that rests on a few rare outages is mostly too low, and seldom far too high. Its
+	// logarithm is biased, but the sum of many is not. poolsRough judges them by that.
+	poolsRough bool
+
+	lock                    sync.Mutex
+	overlap, verdicts       int
+	logRatios               []float64
+	roughYears, roughTruths []float64
 }
 
 // compare judges a goal on each side of the truth, and returns the result for the generous one.
 func (a *agreement) compare(t *testing.T, text string, seed uint64, of year.Subject, truth stats.Interval) *year.Result {
-	generous := decidedWithin(t, text, seed, min(2*truth.Value, 0.99*year.Minutes), of, a.budget, a.rescue)
+	generous := decidedWithin(t, text, seed, min(max(2*truth.Value, truth.High), 0.99*year.Minutes), of, a.budget, a.rescue)
 	strict := decidedWithin(t, text, seed, truth.Value/2, of, a.budget, a.rescue)
 	bad := generous.BadMinutes
 	overlaps := bad.Low <= truth.High && truth.Low <= bad.High
@@ -99,16 +104,21 @@ func (a *agreement) compare(t *testing.T, text string, seed uint64, of year.Subj
 	defer a.lock.Unlock()
 	a.overlap += count(overlaps)
 	a.verdicts += count(generous.Met) + count(strict.Missed)
-	a.logRatios = append(a.logRatios, math.Log(bad.Value/truth.Value))
+	if a.poolsRough && tooRough(truth) {
+		a.roughYears, a.roughTruths = append(a.roughYears, bad.Value), append(a.roughTruths, truth.Value)
+	} else {
+		a.logRatios = append(a.logRatios, math.Log(bad.Value/truth.Value))
+	}
 	return generous
 }
 
 // check applies the gates on overlap, decided goals and bias to all comparisons.
 func (a *agreement) check(t *testing.T) {
-	if len(a.logRatios) == 0 {
+	all := len(a.logRatios) + len(a.roughTruths)
+	if all == 0 {
 		t.Skip("no scenario is selected")
 	}
-	all, bias := len(a.logRatios), stats.Mean(a.logRatios, 0.95)
+	bias := stats.Mean(a.logRatios, 0.95)
 	t.Logf("of %d: %d overlap; %d of %d goals are decided; year / truth is %.3f [%.3f, %.3f]",
 		all, a.overlap, a.verdicts, 2*all, math.Exp(bias.Value), math.Exp(bias.Low), math.Exp(bias.High))
 	indecisive := 100*a.verdicts < 80*2*all
@@ -126,6 +136,13 @@ func (a *agreement) check(t *testing.T) {
 	unbiased := math.Exp(bias.Low) >= 0.9 && math.Exp(bias.High) <= 1.1
 	if all >= a.casesForBias && !unbiased {
 		t.Error("year may be biased by more than a tenth")
+	}
+	if all >= a.casesForBias && a.roughTruths != nil {
+		pooled := stats.RatioOfSums(a.roughYears, a.roughTruths, 0.95)
+		t.Logf("of %d with a rough truth, year / truth is %.3f [%.3f, %.3f]", len(a.roughTruths), pooled.Value, pooled.Low, pooled.High)
+		if pooled.Low > 1 || pooled.High < 1 {
+			t.Error("year is biased where rare outages decide")
+		}
 	}
 }
 
