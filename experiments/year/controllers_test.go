@@ -68,3 +68,16 @@ measure: {to: 1m}`
 		}
 	}
 }
+
+// More requests fail after a stall than before it, but only because the rollout has gone on.
+func TestABadReleaseIsNoCollapse(t *testing.T) {
+	tier.Middle(t)
+	r := judged(t, year.Options{Goal: 0.999, Work: year.WorkMin / 2}, `
+systems: {web: {kind: service, machines: 4, service: 1ms, deploy: {start: 10s, readiness: 2s, pre-stop: 2s}}}
+load: {users: {calls: web, open: 50/s, deadline: 3s}}
+faults: {bad: {release: web, errors: 50%, every: 30d, for: 30m}}
+measure: {to: 1m}`, "")
+	if m := r.Modes[0]; m.Name != "bad" || m.Stalled == nil || m.Collapses != "" {
+		t.Errorf("%+v", m)
+	}
+}

@@ -78,19 +78,21 @@ func (w *watch) provoke(timers time.Duration) {
 	if w.stalledAt == nil {
 		w.stalledAt = slices.Clone(w.stage.utilisations)
 	}
-	expiring := w.prospect(w.changed).ExpiresTo > w.now()
+	o := w.prospect(w.changed)
+	expiring := o.ExpiresTo > w.now()
+	rollsOut := o.Until > w.now() && slices.ContainsFunc(w.inForce, func(c change) bool { return c.Fault.Kind.Moves && c.Fault.Kind.Whole })
 	for _, i := range w.bottlenecks(utilisations) {
 		system := w.world.Systems[i]
 		v.Stalled, w.stalledAt[i] = words.Once(v.Stalled, system.Name), utilisations[i]
 		if w.withstands(system.Instance, before, timers) {
 			continue
 		}
-		// A cache or a timer may have hidden an outage until now. That is the fault's own harm.
-		mayHaveHidden := holdsCopies(system.Instance) || expiring
-		// So are the errors that keep a breaker open in front of nearly idle machines.
-		const nearlyIdle = 0.1 // they would bear ten tries of each request
-		mayStayOpen := w.prospect(w.changed).Cycle > 0 && slices.Max(utilisations) < nearlyIdle
-		if !mayHaveHidden && !mayStayOpen || len(w.inForce) == 0 || w.isOverloaded() {
+		// Without an overload, further failures may be the fault's own harm: a cache or a timer has
+		// hidden them, a bad version has reached more pods, or errors keep a breaker open.
+		const nearlyIdle = 0.1 // such machines would bear ten tries of each request
+		staysOpen := w.prospect(w.changed).Cycle > 0 && slices.Max(utilisations) < nearlyIdle
+		mayBeOwnHarm := len(w.inForce) > 0 && (holdsCopies(system.Instance) || expiring || rollsOut || staysOpen)
+		if !mayBeOwnHarm || w.isOverloaded() {
 			v.Outcome, v.System = Collapses, system.Name
 		}
 		return
