@@ -190,7 +190,12 @@ func (t *Table) boundClass(l *Line, of Measure) (above, below float64) {
 	case n < t.variety(l) || unmet:
 		above, below = float64(max(0, worst-share)*lasting), float64(max(0, share-best)*lasting*UnseenIn(float64(n)))
 	}
-	transient := l.mean(func(p *point) float64 { return p.Transient })
+	transient := l.mean(func(p *point) float64 {
+		if l.First.Planned() {
+			return p.Transient
+		}
+		return p.Transient / max(1, p.Weight) // the other incidents come at all hours alike
+	})
 	harm := max(0, l.fit.mean-float64(share*lasting))
 	quiet := !slices.ContainsFunc(l.points, func(p point) bool { return p.Seconds != 0 })
 	failsUnderStress := slices.ContainsFunc(l.Stresses, func(s trial.Trial) bool { return s.Yield.Seconds > 0 })

@@ -23,14 +23,17 @@ type offer struct {
 	divisible  bool // each step brings its part of the gain
 }
 
-// upTo returns as much of an offer as takes away some minutes. More would be of no use.
+// upTo returns as much of an offer as takes away some minutes.
 func (o offer) upTo(minutes float64) offer {
-	const stepsMin = 2 // so that workers can share a round
+	const (
+		stepsMin = 2 // so that workers can share a round
+		surplus  = 4 // gains are guesses, so an offer with room to spare is more likely to be the last
+	)
 	if all := float64(len(o.Steps)); o.divisible && o.gain > minutes && all > stepsMin {
 		kept := max(stepsMin, math.Ceil(all*minutes/o.gain))
-		o.Steps, o.cost = o.Steps[:int(kept)], o.cost*kept/all
+		o.Steps, o.cost, o.gain = o.Steps[:int(kept)], o.cost*kept/all, o.gain*kept/all
 	}
-	o.gain = min(o.gain, minutes)
+	o.gain = min(o.gain, surplus*minutes)
 	return o
 }
 

@@ -77,10 +77,13 @@ func (w *watch) scaleToLoad() (settled bool) {
 	return settled
 }
 
-// learnCost measures the first requests. From then on, the autoscalers are told of a thin load.
+// learnCost measures the first requests, unless the survey has. From then on, the autoscalers are told of a thin load.
 func (w *watch) learnCost() {
 	const gentle = 0.25 // of the load, which too few pods can bear, too
-	w.restartGauges()
+	if w.restartGauges(); w.stage.perRequest != nil {
+		w.perRequest = slices.Clone(w.stage.perRequest)
+		return
+	}
 	w.thinly(gentle, 0, func() {
 		w.advance(span(2 * costRequests / gentle / max(w.offering, smoothRate)))
 		w.perRequest = make([]float64, len(w.world.Systems))

@@ -26,6 +26,7 @@ type faultFree struct {
 	lags       bool    // an autoscaler follows a curve
 
 	scalers      []int     // the systems whose autoscalers are told of a thin load
+	perRequest   []float64 // their work for one, by system; nil if that may depend on the hour
 	peakRate     float64   // counted requests a second
 	utilisations []float64 // by system
 
@@ -189,6 +190,10 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 	n.fallible, n.skewed = n.normal.bad > 0, w.skews(busy, since)
 	n.leaks = slices.ContainsFunc(w.leakyLevels(), func(l experiments.Level) bool { return l.Holds > 0 })
 	n.utilisations, n.peakRate = w.utilisations(), w.offering
+	if w.perRequest != nil && len(s.demands) == 1 {
+		w.assumeWork()
+		n.perRequest = w.perRequest
+	}
 	n.unrebalanced, n.rooms = w.world.Bound(lasts), w.world.Rooms()
 	p.learnRoutines(&n)
 	o, err := w.close()
