@@ -97,3 +97,17 @@ func TestARepetitionWithoutHarmKeepsTheStateSettled(t *testing.T) {
 		}
 	}
 }
+
+func TestAnErraticModeForgetsNoLoss(t *testing.T) {
+	row := &estimate.Row{Mode: modestest.Crashes(1)[1]}
+	for i := range 20 {
+		var one trial.Trial
+		if one.Erratic = i == 19; i == 10 {
+			one.Lost = 1
+		}
+		Step{Action: Sample, Row: row}.Keep(one)
+	}
+	if n := len(row.Samples); n != estimate.Enough+1 || row.Samples[n-1].Lost != 1 {
+		t.Errorf("%d samples are left: %+v", n, row.Samples[n-1].Response)
+	}
+}

@@ -57,8 +57,7 @@ func (s Step) Keep(t trial.Trial) {
 	case s.Action == Sample:
 		r.Samples = append(r.Samples, estimate.Sample{Trial: t, Group: s.Group})
 		if r.LeastLoad() == trial.Always && len(r.Samples) > estimate.Enough {
-			// Short samples say nothing of such a state, and there may be too many to repeat.
-			rest := slices.DeleteFunc(r.Samples[estimate.Enough:], func(one estimate.Sample) bool { return one.Load < trial.Always })
+			rest := slices.DeleteFunc(r.Samples[estimate.Enough:], isDispensable)
 			r.Samples = r.Samples[:estimate.Enough+len(rest)]
 		}
 	case s.Action == Stress:
@@ -79,6 +78,13 @@ func (s Step) Keep(t trial.Trial) {
 		}
 		*first = t
 	}
+}
+
+// isDispensable tells whether an erratic mode can do without a sample. Short ones say nothing of its
+// downtime, and there may be too many to repeat. But a loss or a broken rule must stay known.
+func isDispensable(s estimate.Sample) bool {
+	breaksRule := slices.ContainsFunc(s.Rules, func(r trial.RuleEvidence) bool { return r.Broken > 0 })
+	return s.Load < trial.Always && s.Lost == 0 && !breaksRule
 }
 
 // confirms tells whether a repetition has let a backlog grow through the whole fault, without harm.
