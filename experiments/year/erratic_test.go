@@ -105,3 +105,19 @@ faults: {f: {kill: maps, mtbf: 30d, repair: 4h}}
 		t.Errorf("missed is %t, with %v minutes", r.Missed, bad)
 	}
 }
+
+// Plain runs fail 5% of the requests during these faults, which is 6 minutes a year. The sweep ends
+// after a few trials, which may well show no failure.
+func TestLongQueuesBoundWhatAHealthCheckMayDo(t *testing.T) {
+	tier.Middle(t)
+	points := pointsOf(t, `
+systems: {web: {kind: service, machines: 2, cores: 1, service: exponential(100ms), check: {interval: 10s, fall: 1, rise: 5}}}
+load: {users: {calls: web, rate: 6/s, deadline: 5s}}
+faults: {f: {kill: each(web), mtbf: 60d, repair: 10m}}
+measure: {to: 1m}`)
+	for seed := range uint64(3) {
+		if bad := swept(t, points, year.Options{Seed: seed + 1, Work: year.WorkMin})[0].BadMinutes; bad.Low > 6 || bad.High < 6 {
+			t.Errorf("seed %d: %v minutes", seed+1, bad)
+		}
+	}
+}

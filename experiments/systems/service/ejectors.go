@@ -26,27 +26,50 @@ func (f *farm) longestEjection() time.Duration {
 
 // Ejectors implements judge.Ejecting.
 func (f *farm) Ejectors(since sim.Time, seconds float64) (all []experiments.Trigger, left float64) {
+	visits := f.ledger.Visits[int64(len(f.ledger.Visits))-f.visitsSince(since):]
+	perSecond := float64(len(visits)) / seconds
+	all, left = f.byErrors(visits, perSecond)
+	if slow, machines := f.byChecks(visits); slow != nil {
+		all, left = append(all, slow...), min(left, 1-1/machines)
+	}
+	for i := range all {
+		all[i].Affects = perSecond
+	}
+	return all, left
+}
+
+// failingMachines returns the counts of each machine at which some visits failed, and how many had any visit.
+func failingMachines(visits []service.Visit, failed func(service.Visit) bool) (all []experiments.Trigger, machines float64) {
+	byMachine := make(map[uint32]experiments.Trigger)
+	for _, v := range visits {
+		t := byMachine[v.Machine]
+		if t.Calls++; failed(v) {
+			t.Failed++
+		}
+		byMachine[v.Machine] = t
+	}
+	for _, id := range slices.Sorted(maps.Keys(byMachine)) {
+		if t := byMachine[id]; t.Failed > 0 {
+			all = append(all, t)
+		}
+	}
+	return all, float64(len(byMachine))
+}
+
+// byErrors returns the triggers of outlier ejection.
+func (f *farm) byErrors(visits []service.Visit, perSecond float64) (_ []experiments.Trigger, left float64) {
 	const mostDefault = 10 // per cent, as in balancer.Eject
 	e := f.options.eject
 	if e == nil || e.Errors == 0 || e.On != 0 && e.On&balancer.Erred == 0 {
 		return nil, 1
 	}
-	visits, byMachine := f.ledger.Visits[int64(len(f.ledger.Visits))-f.visitsSince(since):], make(map[uint32]experiments.Trigger)
-	for _, v := range visits {
-		t := byMachine[v.Machine]
-		if t.Calls++; v.Outcome >= service.Failed && v.Outcome != service.Present {
-			t.Failed++
-		}
-		byMachine[v.Machine] = t
-	}
-	machines, balancers := float64(len(byMachine)), float64(max(1, len(f.balancers())))
-	for _, id := range slices.Sorted(maps.Keys(byMachine)) {
-		if t := byMachine[id]; t.Failed > 0 {
-			t.Failures, t.Window, t.Lasts, t.Affects = e.Errors, e.Errors, f.longestEjection(), float64(len(visits))/seconds
-			if t.PerSecond = t.Affects / machines / balancers; e.Trial { // errors add up, whatever succeeds between them
-				t.Window += (e.Errors - 1) * int64(t.PerSecond*e.For.Seconds())
-			}
-			all = append(all, t)
+	all, machines := failingMachines(visits, func(v service.Visit) bool { return v.Outcome >= service.Failed && v.Outcome != service.Present })
+	balancers := float64(max(1, len(f.balancers())))
+	for i := range all {
+		t := &all[i]
+		t.Failures, t.Window, t.Lasts = e.Errors, e.Errors, f.longestEjection()
+		if t.PerSecond = perSecond / machines / balancers; e.Trial { // errors add up, whatever succeeds between them
+			t.Window += (e.Errors - 1) * int64(t.PerSecond*e.For.Seconds())
 		}
 	}
 	out := float64(cmp.Or(e.Most, mostDefault)) * max(machines, float64(f.options.Machines())) / 100
@@ -54,4 +77,24 @@ func (f *farm) Ejectors(since sim.Time, seconds float64) (all []experiments.Trig
 		return nil, 1
 	}
 	return all, 1 - min(math.Ceil(out), float64(len(all)))/machines
+}
+
+// byChecks returns the triggers of health checks that wait in the queue. They are too few to count,
+// so requests stand in for them. With an exponential tail, one wait of the whole timeout at a busy
+// machine is rarer than two of a third of it.
+func (f *farm) byChecks(visits []service.Visit) (all []experiments.Trigger, machines float64) {
+	c := f.options.check
+	if c == nil || c.rules().Connect {
+		return nil, 0
+	}
+	const partOfTimeout = 3
+	long := c.rules().Timeout / partOfTimeout
+	slow, machines := failingMachines(visits, func(v service.Visit) bool { return v.Began != sim.Never && v.Began.Sub(v.Arrived) > long })
+	for _, t := range slow {
+		if overloaded := 2*t.Failed > t.Calls; !overloaded { // then it is no matter of chance
+			t.Failures, t.Window, t.Lasts, t.PerSecond = 2*c.Fall, 2*c.Fall, c.lasts(c.Rise), 1/c.Interval.Seconds()
+			all = append(all, t)
+		}
+	}
+	return all, machines
 }

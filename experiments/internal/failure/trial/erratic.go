@@ -61,14 +61,14 @@ func (p *phase) awaitTriggers(before quietState) (risk float64, frequent bool) {
 	const (
 		negligible = 1e-4 // less than any sample can rule out
 		telling    = 1000 // failures give their share to 3%, and its high powers to a factor of two
-		overdue    = 20   // times it should have been set off, so it does not count these failures
+		overdue    = 10   // times it should have been set off, so it does not count these failures
 	)
 	for end := p.events() + min(p.waitWork(), (p.most-p.events())/extraPart); ; p.look(p.stage.whole(p.now().Sub(before.at) / 2)) {
 		var vague bool
 		risk, frequent = 0, false
 		for _, t := range p.triggers(before) {
 			chance := chanceOf(t)
-			if chance*float64(t.Calls) > overdue && p.outlook.Cycle == 0 {
+			if chance*t.PerSecond*p.now().Sub(before.at).Seconds() > overdue && p.outlook.Cycle == 0 {
 				continue
 			}
 			odds := chance * t.PerSecond * t.Lasts.Seconds() // of being set off

@@ -84,7 +84,8 @@ func (p *phase) finish() (quiet, over bool) {
 		p.noteSettled()
 		skipped = p.skip(share)
 		p.leave(g, skipped)
-		p.out.Yield.Add(Doubt{More: float64(min(risk, 1-share) * p.worth(skipped)), Why: WhyErratic, Wants: p.stage.workOf(skipped)})
+		// The simulated time counts too, because one trial may have been lucky in it.
+		p.out.Yield.Add(Doubt{More: float64(min(risk, 1-share) * p.worth(p.since+skipped)), Why: WhyErratic, Wants: p.stage.workOf(skipped)})
 	}
 	p.pile(skipped)
 	return !failing && p.catch.peaks == nil && !g.holds, true

@@ -23,7 +23,7 @@ type Flushable interface {
 	HoldsCopies() bool
 }
 
-// Ejecting is an Instance whose balancers may take a machine out after some errors.
+// Ejecting is an Instance whose balancers may take a machine out after some errors, or slow health checks.
 type Ejecting interface {
 	// Ejectors is like World.Breakers, with a trigger for each machine. At least the share left of the
 	// machines stays in rotation.
