@@ -11,6 +11,7 @@ import (
 	"nines/nodes/routing/balancer"
 	"nines/nodes/service"
 	"nines/sim"
+	"nines/sim/dist"
 )
 
 // growsTo is how many times the first ejection the longest one lasts by default.
@@ -69,7 +70,7 @@ func (f *farm) byErrors(visits []service.Visit, perSecond float64) (_ []experime
 		t := &all[i]
 		t.Failures, t.Window, t.Lasts = e.Errors, e.Errors, f.longestEjection()
 		if t.PerSecond = perSecond / machines / balancers; e.Trial { // errors add up, whatever succeeds between them
-			t.Window += (e.Errors - 1) * int64(t.PerSecond*e.For.Seconds())
+			t.Window += (e.Errors - 1) * dist.Saturate(t.PerSecond*e.For.Seconds())
 		}
 	}
 	out := float64(cmp.Or(e.Most, mostDefault)) * max(machines, float64(f.options.Machines())) / 100

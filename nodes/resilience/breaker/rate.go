@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nines/sim"
+	"nines/sim/dist"
 )
 
 // RateOptions describe a Rate breaker. The zero value is resilience4j's
@@ -255,7 +256,7 @@ func (r *Rate) Memory() (calls int64, span, wait time.Duration) {
 func (r *Rate) Threshold(perSecond float64) (failures, window int64) {
 	o := &r.options
 	if window = o.WindowCalls; o.WindowSeconds > 0 {
-		window = max(o.MinimumCalls, int64(min(perSecond*float64(o.WindowSeconds), math.MaxInt32)))
+		window = max(o.MinimumCalls, dist.Saturate(min(perSecond*float64(o.WindowSeconds), math.MaxInt32)))
 	}
 	return (o.FailureRate*window + 99) / 100, window
 }
