@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"strconv"
 )
 
 // Availability is a Curve of the unavailabilities of a year, whose Y is an axis of Nines. The other
@@ -163,8 +162,7 @@ func (d *availabilityDraw) sides(a Availability) ([]notch, string) {
 	times := slices.Clone(nines)
 	for i, t := range times {
 		times[i].label = durationName(math.Pow(10, -t.value)*yearMinutes*60e9, func(v float64) string {
-			short, _ := strconv.ParseFloat(strconv.FormatFloat(v, 'g', 2, 64), 64) // printed just now
-			return plain(short)
+			return plain(roundedTo(v, 2))
 		})
 	}
 	other := headed.shorten(a.Downtime, d.width/2)

@@ -168,7 +168,7 @@ func (w *sweep) refine(limit int64, goal plan.Goal, all bool) error {
 		}
 	}
 	for len(open) > 0 && w.done.Load() < nearly(limit) {
-		next := nextTurn(open, limit/int64(len(open)))
+		next := nextTurn(open, limit/int64(len(open))/urgentPart)
 		done, err := w.serve(next, limit, goal, all)
 		if err := w.note(next.point, err); err != nil {
 			return err
@@ -180,11 +180,15 @@ func (w *sweep) refine(limit int64, goal plan.Goal, all bool) error {
 	return w.shareAll()
 }
 
+// urgentPart limits the precedence of a point to half of its even share of the work, so that one
+// whose interval never narrows does not starve the others.
+const urgentPart = 2
+
 // nextTurn returns the point with the widest interval, because its trials often suffice for the
-// others. Among those that are narrow enough, or have had their fair work, the least paid comes first.
-func nextTurn(open []*turn, fair int64) *turn {
+// others. Among those that are narrow enough, or have paid more than urgentMax, the least paid comes first.
+func nextTurn(open []*turn, urgentMax int64) *turn {
 	urgency := func(t *turn) float64 {
-		if t.paid > fair/2 {
+		if t.paid > urgentMax {
 			return 1
 		}
 		return max(1, t.excess)

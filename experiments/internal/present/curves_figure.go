@@ -138,7 +138,8 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 		f.Caption += c.RankedCaveats[0].Statement() + " "
 	}
 	if f.UnseenInTable = !slices.ContainsFunc(points, YearPoint.needsUnseen); f.UnseenInTable {
-		f.Caption += c.unseenSentence(points)
+		unseen, _ := mostUnseen(points)
+		f.Caption += fmt.Sprintf("What was never seen could add up to %s %s a year.", rough(unseen), c.unit())
 	} else {
 		f.Caption += "Open markers add to the interval what failures could cost that no episode has shown."
 	}
@@ -158,15 +159,14 @@ func (p YearPoint) needsUnseen() bool {
 	return p.Result != nil && (p.Goal > 0 || p.onlyBounded() || p.bad().High == 0 || len(p.Modes) == 0)
 }
 
-// unseenSentence gives the most that was never seen at some points.
-func (c *Curves) unseenSentence(points []YearPoint) string {
-	var most float64
+// mostUnseen returns the largest allowance for what was never seen, and the first point that has it.
+func mostUnseen(points []YearPoint) (minutes float64, at YearPoint) {
 	for _, p := range points {
-		if p.Result != nil {
-			most = max(most, p.Judged().Omitted.BadMinutes)
+		if p.Result != nil && p.Judged().Omitted.BadMinutes > minutes {
+			minutes, at = p.Judged().Omitted.BadMinutes, p
 		}
 	}
-	return fmt.Sprintf("What was never seen could add up to %s %s a year.", rough(most), c.unit())
+	return minutes, at
 }
 
 func (c *Curves) provenance() plots.Provenance {

@@ -150,18 +150,18 @@ func (p YearPoint) cell() string {
 // notes explain the table, and say each thing once that its numbers leave out.
 func (c *Curves) notes() []string {
 	var marks [len(standings)]string
-	var unseen float64
 	var cheapest YearPoint
 	var where string
+	unseen, at := mostUnseen(c.Points)
+	if unseen > 0 {
+		where = " (" + c.called(at) + ")"
+	}
 	for _, p := range c.Points {
 		if p.Result == nil {
 			continue
 		}
 		if s := p.standing(); p.Goal > 0 {
 			marks[s] = "; " + standingMarks[s] + " " + standings[s]
-		}
-		if p.Judged().Omitted.BadMinutes > unseen {
-			unseen, where = p.Judged().Omitted.BadMinutes, " ("+c.called(p)+")"
 		}
 		if missed, _ := p.Verdict(); !missed && p.Advice != "" && (cheapest.Result == nil || cmp.Or(p.WorkToDecide, math.MaxInt64) < cmp.Or(cheapest.WorkToDecide, math.MaxInt64)) {
 			cheapest = p

@@ -102,7 +102,7 @@ func healthy(answer nodes.Message) bool {
 // nearTimeout tells whether an answer was so slow that Failures time-outs in a row are not remote.
 // If latencies have an exponential tail, their chance is that of a few such answers in a row.
 func (p *prober) nearTimeout() bool {
-	const few = 4
+	const few = 4 // if one answer in ten is so slow, one probe in 10,000 ends the process
 	return p.kubelet.env.Monotonic().Sub(p.asked)/time.Duration(p.Failures) > p.Timeout/few
 }
 

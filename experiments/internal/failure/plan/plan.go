@@ -100,7 +100,9 @@ func (p Planner) Next(work int64) (round Round) {
 		}
 	}
 	for i, o := range offers {
-		if o = o.upTo(max(0, lacking)); i > 0 && (cost >= float64(work) || lacking <= 0 || farLess*o.worth() < offers[0].worth()) {
+		o = o.upTo(max(0, lacking))
+		roundIsFull := cost >= float64(work) || lacking <= 0
+		if i > 0 && (roundIsFull || farLess*o.worth() < offers[0].worth()) {
 			break
 		}
 		round.Steps, round.Incidents, cost = append(round.Steps, o.Steps...), round.Incidents+o.Incidents, cost+o.cost

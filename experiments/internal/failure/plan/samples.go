@@ -174,7 +174,8 @@ func (p *Planner) further(l *estimate.Line) offer {
 		unseenLeft = spent / (spent + o.cost)
 	}
 	below, above := p.margins(l)
-	if 2*max(l.Above, p.unsampled(l)) > above || 2*l.Below > below && n >= l.Needed {
+	mostlyBounds := 2*max(l.Above, p.unsampled(l)) > above || 2*l.Below > below && n >= l.Needed
+	if mostlyBounds { // these fall with n, and sampling error only with its root
 		left = min(left, unseenLeft)
 	}
 	unseen := float64(p.weights.omitted*l.Unseen) + float64(p.weights.above*(l.Unwitnessed+l.Guessed))

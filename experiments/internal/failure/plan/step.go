@@ -53,7 +53,8 @@ func (s Step) Again() trial.Spec {
 // Keep adds the trial of the step to its row.
 func (s Step) Keep(t trial.Trial) {
 	r := s.Row
-	switch r.Erratic = r.Erratic || t.Erratic; {
+	r.Erratic = r.Erratic || t.Erratic
+	switch {
 	case s.Action == Sample:
 		r.Samples = append(r.Samples, estimate.Sample{Trial: t, Group: s.Group})
 		if r.LeastLoad() == trial.Always && len(r.Samples) > estimate.Enough {
@@ -97,7 +98,7 @@ func confirms(repeated, first *trial.Trial) bool {
 
 // findsHarm tells whether a repetition has found harm in much of the doubt of a sample.
 func findsHarm(repeated, first *trial.Trial) bool {
-	const much = 0.25
+	const much = 0.25 // less may be the chance difference between two runs
 	known := first.Yield.Seconds + first.Undone.Seconds
 	return doubt(first) > 0 && repeated.Yield.Seconds+repeated.Undone.Seconds-known > much*max(known, doubt(first))
 }

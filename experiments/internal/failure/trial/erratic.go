@@ -51,7 +51,8 @@ func (p *phase) differsNow(before window) bool {
 		return false
 	}
 	p.look(p.step())
-	return p.latest.worse(before) && before.bad == 0 || before.worse(p.latest) && p.latest.bad == 0
+	begun, ended := before.bad == 0 && p.latest.worse(before), p.latest.bad == 0 && before.worse(p.latest)
+	return begun || ended
 }
 
 // awaitTriggers returns the share of the requests that triggers may fail. It runs the real load while
@@ -72,7 +73,7 @@ func (p *phase) awaitTriggers(before quietState) (risk float64, frequent bool) {
 				continue
 			}
 			odds := chance * t.PerSecond * t.Lasts.Seconds() // of being set off
-			if t.Failed*t.Window >= t.Failures*t.Calls {
+			if aboveThreshold := t.Failed*t.Window >= t.Failures*t.Calls; aboveThreshold {
 				odds = 1
 			}
 			if frequent = frequent || odds >= 1; odds < 1 || !before.cycles {

@@ -80,7 +80,7 @@ func (w *watch) provoke(timers time.Duration) {
 	}
 	o := w.prospect(w.changed)
 	expiring := o.ExpiresTo > w.now()
-	rollsOut := o.Until > w.now() && slices.ContainsFunc(w.inForce, func(c change) bool { return c.Fault.Kind.Moves && c.Fault.Kind.Whole })
+	rollsOut := o.Until > w.now() && slices.ContainsFunc(w.inForce, change.isRelease)
 	for _, i := range w.bottlenecks(utilisations) {
 		system := w.world.Systems[i]
 		v.Stalled, w.stalledAt[i] = words.Once(v.Stalled, system.Name), utilisations[i]
@@ -98,6 +98,9 @@ func (w *watch) provoke(timers time.Duration) {
 		return
 	}
 }
+
+// isRelease tells whether a fault replaces all processes of a system. Maintenance only moves some.
+func (c change) isRelease() bool { return c.Fault.Kind.Moves && c.Fault.Kind.Whole }
 
 // stopped is the share of failures above which a short window cannot tell a collapse from the state itself.
 const stopped = 0.9
