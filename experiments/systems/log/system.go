@@ -19,6 +19,11 @@ type system struct {
 	options *options
 	world   *experiments.World
 	members []nodes.ID
+
+	counted struct { // see backlog
+		events  uint64
+		records int64
+	}
 }
 
 // Build adds the brokers, the controllers and the consumers.
@@ -33,7 +38,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	l.Brokers = w.AddRole(name, broker, nodes.Spec{Boot: func() nodes.Protocol { return protocol.NewBroker(&l) }, Disk: drive})
 	l.Controllers = w.AddRole(name, controller, nodes.Spec{Boot: func() nodes.Protocol { return protocol.NewController(&l) }, Disk: drive})
 	w.Cluster.SetMembers(l.Controllers)
-	s := &system{&l, o, w, slices.Concat(l.Brokers, l.Controllers)}
+	s := &system{log: &l, options: o, world: w, members: slices.Concat(l.Brokers, l.Controllers)}
 	for i, g := range o.groups {
 		s.members = append(s.members, w.AddRole(name, g.Name, nodes.Spec{Boot: func() nodes.Protocol { return protocol.NewConsumer(&l, int64(i)) }})...)
 	}
@@ -62,11 +67,19 @@ func (s *system) Waiting() (records int64) {
 	return records
 }
 
+// backlog counts the waiting records once between two events, because each caller's Outlook asks again.
+func (s *system) backlog() int64 {
+	if events := s.world.Engine.Processed(); events != s.counted.events {
+		s.counted.events, s.counted.records = events, s.Waiting()
+	}
+	return s.counted.records
+}
+
 // Outlook waits for all time-outs in a row. Records that have waited for longer may meet the poll
 // interval and the retention.
 func (s *system) Outlook(changed sim.Time) experiments.Outlook {
 	settling := s.options.settling()
-	o := experiments.Outlook{Until: changed.Add(settling), Backlog: s.Waiting()}
+	o := experiments.Outlook{Until: changed.Add(settling), Backlog: s.backlog()}
 	if waiting := s.log.Ledger.Unsettled(); len(waiting) > 0 && s.world.Engine.Now().Sub(waiting[0].Sent) > settling/2 {
 		for _, g := range s.log.Groups {
 			o.Until = max(o.Until, changed.Add(settling+g.PollInterval))
