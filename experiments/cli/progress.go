@@ -108,6 +108,9 @@ func (p *progress) line() {
 	p.timer.Reset(p.pause)
 }
 
+// ofBudget is counted by a search that ends when its answer is clear, mostly long before its budget does.
+const ofBudget = "episodes"
+
 // tell puts progress in words.
 func tell(done, total int64, what string, elapsed time.Duration) string {
 	if done == 0 {
@@ -117,6 +120,9 @@ func tell(done, total int64, what string, elapsed time.Duration) string {
 		return fmt.Sprintf("%d %s so far", done, what)
 	}
 	left := time.Duration(float64(elapsed) / float64(done) * float64(total-done))
+	if what == ofBudget {
+		return fmt.Sprintf("%d%% of the budget, up to %v to go", 100*done/total, left.Round(time.Second))
+	}
 	return fmt.Sprintf("%d of %d %s, about %v to go", done, total, what, left.Round(time.Second))
 }
 
