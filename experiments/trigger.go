@@ -1,22 +1,10 @@
 package experiments
 
 import (
-	"time"
-
+	"nines/experiments/internal/scenarios/trigger"
 	"nines/nodes/resilience/guard"
 	"nines/sim"
 )
-
-// Trigger is a rule that sets off a long reaction when too many calls fail, as a circuit breaker
-// does. If some calls fail all the time, chance alone does that now and then.
-type Trigger struct {
-	Failures, Window int64 // so many failures among so many calls in a row set it off
-	Lasts            time.Duration
-
-	Calls, Failed int64   // that all its copies have judged lately
-	PerSecond     float64 // calls of one copy, unless it is set off
-	Affects       float64 // requests a second that succeed now and can fail then, of all copies
-}
 
 // thresholdBreaker is a circuit breaker that tells what opens it.
 type thresholdBreaker interface {
@@ -25,10 +13,10 @@ type thresholdBreaker interface {
 
 // Breakers returns the circuit breakers that have seen a failure since an instant. At the full load,
 // the calls since then take so many seconds.
-func (w *World) Breakers(since sim.Time, seconds float64) (all []Trigger) {
+func (w *World) Breakers(since sim.Time, seconds float64) (all []trigger.Trigger) {
 	for _, g := range w.guards {
 		asked, admitted := g.journal.Since(since), 0.0
-		t := Trigger{Lasts: g.wait}
+		t := trigger.Trigger{Lasts: g.wait}
 		for _, e := range asked {
 			if e.Ended == guard.UnderWay || e.Attempts == 0 {
 				continue

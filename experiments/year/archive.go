@@ -21,6 +21,7 @@ type archive struct {
 	anyLaw   map[lawOf][]worldOf       // the longest of these lists for each mode and group
 	stresses map[uint64][]trial.Stress // by the world of their model
 	latest   map[worldOf]trial.Trial
+	erratic  map[string]bool // by the ID of a mode, because that holds whatever its law
 }
 
 // lawOf tells samples apart that are no equally good draws.
@@ -38,7 +39,11 @@ type worldOf struct {
 }
 
 func newArchive(shared bool) *archive {
-	return &archive{shared, make(map[string]int), make(map[lawOf][]worldOf), make(map[lawOf][]worldOf), make(map[uint64][]trial.Stress), make(map[worldOf]trial.Trial)}
+	return &archive{
+		shared: shared, numbered: make(map[string]int), erratic: make(map[string]bool),
+		samples: make(map[lawOf][]worldOf), anyLaw: make(map[lawOf][]worldOf),
+		stresses: make(map[uint64][]trial.Stress), latest: make(map[worldOf]trial.Trial),
+	}
 }
 
 func (j *job) law() lawOf { return lawOf{j.Row.ID(), j.Law(), j.Group} }
@@ -91,6 +96,9 @@ func (a *archive) store(j *job) {
 		return
 	}
 	a.latest[world(&j.Spec)] = j.Trial
+	if j.Row.Erratic {
+		a.erratic[j.Row.ID()] = true
+	}
 	switch law := j.law(); j.Action {
 	case plan.Stress:
 		a.stresses[j.Replication] = append(a.stresses[j.Replication], j.Step.Stress)
@@ -111,6 +119,7 @@ func (s *Study) takeArchived() {
 		}
 	}
 	for _, r := range s.evidence.Rows {
+		r.Erratic = r.Erratic || s.trials.erratic[r.ID()]
 		groups, _ := r.Groups()
 		for g := range groups {
 			for s.hasArchived(r, g) {

@@ -121,3 +121,17 @@ measure: {to: 1m}`)
 		}
 	}
 }
+
+// A check waits for over a second with the chance 0.65·e⁻⁷, and the machine is then out for five
+// checks. That is 0.3% of 1,000 minutes, but four of five faults have no such outage.
+func TestWholeFaultsWithoutAnOutageDoNotRuleItOut(t *testing.T) {
+	tier.Middle(t)
+	r := decided(t, `
+systems: {web: {kind: service, machines: 2, cores: 1, service: exponential(50ms), check: {interval: 10s, fall: 1, rise: 5}}}
+load: {users: {calls: web, rate: 13/s, deadline: 15s}}
+faults: {f: {kill: web.1, mtbf: 21.9d, repair: 1h}}
+`, 1, 526, year.Yield)
+	if bad := r.BadMinutes; bad.Low > 3 || bad.High < 3 {
+		t.Errorf("%v minutes", bad)
+	}
+}

@@ -75,3 +75,18 @@ measure: {to: 1m}`, "")
 		t.Errorf("%v minutes and %v losses", r.BadMinutes, r.Losses)
 	}
 }
+
+// A queue answers all requests, but no job of these 4.06 times 2 hours is done.
+func TestWorkThatWaitsForLostDataIsUnfulfilled(t *testing.T) {
+	tier.Middle(t)
+	r := judged(t, year.Options{Goal: 0.9999, Work: year.WorkMin}, `
+systems:
+  store: {kind: raid, disks: 3, capacity: 256KiB, chunk: 4KiB}
+  jobs: {kind: queue, calls: store}
+load: {users: {calls: jobs, open: 2/s, fulfil-within: 1m}}
+faults: {flood: {fail: disk1+disk2, mtbf: 90d, repair: 2h}}
+measure: {to: 1m}`, "")
+	if bad := r.Fulfilled.BadMinutes; r.Met || math.Abs(bad.Value-487) > 5 || r.BadMinutes.Value != 0 {
+		t.Errorf("%v minutes of work, and %v of answers", bad, r.BadMinutes)
+	}
+}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"nines/experiments"
+	"nines/experiments/internal/scenarios/trigger"
 	"nines/nodes/routing/balancer"
 	"nines/nodes/service"
 	"nines/sim"
@@ -26,12 +26,12 @@ func (f *farm) longestEjection() time.Duration {
 }
 
 // Ejectors implements judge.Ejecting.
-func (f *farm) Ejectors(since sim.Time, seconds float64) (all []experiments.Trigger, left float64) {
+func (f *farm) Ejectors(since sim.Time, seconds float64) (all []trigger.Trigger, left float64) {
 	visits := f.ledger.Visits[int64(len(f.ledger.Visits))-f.visitsSince(since):]
 	perSecond := float64(len(visits)) / seconds
 	all, left = f.byErrors(visits, perSecond)
 	if slow, machines := f.byChecks(visits); slow != nil {
-		all, left = append(all, slow...), min(left, 1-1/machines)
+		all, left = append(all, slow...), min(left, 1-float64(len(slow))/machines)
 	}
 	for i := range all {
 		all[i].Affects = perSecond
@@ -40,8 +40,8 @@ func (f *farm) Ejectors(since sim.Time, seconds float64) (all []experiments.Trig
 }
 
 // failingMachines returns the counts of each machine at which some visits failed, and how many had any visit.
-func failingMachines(visits []service.Visit, failed func(service.Visit) bool) (all []experiments.Trigger, machines float64) {
-	byMachine := make(map[uint32]experiments.Trigger)
+func failingMachines(visits []service.Visit, failed func(service.Visit) bool) (all []trigger.Trigger, machines float64) {
+	byMachine := make(map[uint32]trigger.Trigger)
 	for _, v := range visits {
 		t := byMachine[v.Machine]
 		if t.Calls++; failed(v) {
@@ -58,7 +58,7 @@ func failingMachines(visits []service.Visit, failed func(service.Visit) bool) (a
 }
 
 // byErrors returns the triggers of outlier ejection.
-func (f *farm) byErrors(visits []service.Visit, perSecond float64) (_ []experiments.Trigger, left float64) {
+func (f *farm) byErrors(visits []service.Visit, perSecond float64) (_ []trigger.Trigger, left float64) {
 	const mostDefault = 10 // per cent, as in balancer.Eject
 	e := f.options.eject
 	if e == nil || e.Errors == 0 || e.On != 0 && e.On&balancer.Erred == 0 {
@@ -83,7 +83,7 @@ func (f *farm) byErrors(visits []service.Visit, perSecond float64) (_ []experime
 // byChecks returns the triggers of health checks that wait in the queue. They are too few to count,
 // so requests stand in for them. With an exponential tail, one wait of the whole timeout at a busy
 // machine is rarer than two of a third of it.
-func (f *farm) byChecks(visits []service.Visit) (all []experiments.Trigger, machines float64) {
+func (f *farm) byChecks(visits []service.Visit) (all []trigger.Trigger, machines float64) {
 	c := f.options.check
 	if c == nil || c.rules().Connect {
 		return nil, 0

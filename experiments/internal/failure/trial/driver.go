@@ -97,6 +97,17 @@ func (d *Driver) Leak() (leak Leak) {
 	return leak
 }
 
+// Erratic tells whether chance may set off outages in the state that has lasted since an instant.
+func (d *Driver) Erratic(since sim.Time) bool {
+	const noticeable = 1e-3 // of the time: over a minute a day
+	p := phase{watch: d.sinceOnset(), outlook: d.p.prospect(d.p.changed)}
+	since = max(since, p.thinTo)
+	return p.outlook.Erratic || slices.ContainsFunc(p.triggers(since, p.now().Sub(since).Seconds()), func(t ownedTrigger) bool {
+		watched := t.Share() == 1 && t.cycles(p.outlook)
+		return !watched && t.Affects > 0 && t.Share() > noticeable
+	})
+}
+
 // Stalls is what the provocations of a state have shown. That of a later state goes on from it, and
 // stalls only the systems that are hit or busier.
 type Stalls struct {
@@ -127,7 +138,7 @@ func (d *Driver) ProvokeWhileShort(earlier Stalls) (Stalls, error) {
 func (d *Driver) provoking(earlier Stalls, provoke func()) (Stalls, error) {
 	p := &d.p
 	if p.stage.utilisations = earlier.healthy; len(p.inForce) == 0 {
-		p.stage.utilisations = d.meanUtilisations()
+		p.stage.utilisations = d.sinceOnset().utilisations()
 	}
 	p.out.Provocation, p.stalledAt = earlier.Provocation, earlier.stalledAt
 	provoke()
@@ -147,17 +158,17 @@ func (d *Driver) Idle() bool {
 		return !stateless || holdsCopies(b.Instance)
 	}
 	unmeasured := p.stage.leaks || p.stage.limitsBandwidth() || slices.ContainsFunc(p.world.Systems, stateful)
-	return !unmeasured && !p.prospect(p.changed).Metered && slices.Max(d.meanUtilisations()) <= nearlyIdle
+	return !unmeasured && !p.prospect(p.changed).Metered && slices.Max(d.sinceOnset().utilisations()) <= nearlyIdle
 }
 
-// meanUtilisations returns those since the onset, unless the load was thin. The gauges may have
-// been restarted only just now.
-func (d *Driver) meanUtilisations() []float64 {
+// sinceOnset returns a copy of the watch whose utilisations are those since the onset, unless the load
+// was thin. The gauges may have been restarted only just now.
+func (d *Driver) sinceOnset() *watch {
 	w := *d.p.watch
 	if w.thinTo <= d.onset.at {
 		w.usage = d.onset
 	}
-	return w.utilisations()
+	return &w
 }
 
 func (s *Stage) limitsBandwidth() bool {

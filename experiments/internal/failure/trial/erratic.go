@@ -1,12 +1,9 @@
 package trial
 
 import (
-	"math"
-
-	"nines/experiments"
+	"nines/experiments/internal/scenarios/trigger"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
-	"nines/sim/dist"
 )
 
 // A sample begins in a quiet state, and is short. So it misses most of an outage that chance sets off
@@ -22,11 +19,11 @@ type quietState struct {
 	at          sim.Time
 	sent        float64
 	transitions int64
-	cycles      bool
+	outlook     judge.Prospect
 }
 
 func (p *phase) beforeSample() quietState {
-	return quietState{p.latest, p.now(), p.sent, p.world.Transitions(), p.outlook.Cycle > 0}
+	return quietState{p.latest, p.now(), p.sent, p.world.Transitions(), p.outlook}
 }
 
 // watchChance looks for the signs after a sample. It returns the share of the requests that triggers
@@ -36,13 +33,25 @@ func (p *phase) watchChance(before quietState) (risk float64, changed bool) {
 		return 0, false
 	}
 	sample := p.latest
-	flipped := p.world.Transitions() != before.transitions && !before.cycles && p.differsNow(before.window)
-	risk, frequent := p.awaitTriggers(before)
-	if frequent && !before.cycles && p.outlook.Cycle > 0 {
+	flipped := p.world.Transitions() != before.transitions && before.outlook.Cycle == 0 && p.differsNow(before.window)
+	if risk, changed = p.awaitTriggers(before); changed {
 		return 0, true
 	}
 	p.out.Erratic, p.latest = p.out.Erratic || flipped || p.outlook.Erratic, sample
 	return risk, false
+}
+
+// noteOutageLength follows a fault that was watched in full for the outages that chance sets off.
+// Requests fail together in these, so trials without any rule out three outages, and not three requests.
+func (p *phase) noteOutageLength() {
+	if p.effort.Load != Always || len(p.inForce) == 0 {
+		return
+	}
+	longest, watched := p.stage.reacts, p.now().Sub(p.changed)
+	for _, t := range p.triggers(p.changed, watched.Seconds()) {
+		longest = max(longest, t.Lasts)
+	}
+	p.out.Resolution = max(p.out.Resolution, p.worth(min(longest, watched)))
 }
 
 // differsNow tells whether an outage has begun or ended since some window.
@@ -56,69 +65,65 @@ func (p *phase) differsNow(before window) bool {
 }
 
 // awaitTriggers returns the share of the requests that triggers may fail. It runs the real load while
-// that would tell it much better. frequent tells that one is set off more often than its reaction
-// lasts. Once that is a cycle, samples are long enough for it.
-func (p *phase) awaitTriggers(before quietState) (risk float64, frequent bool) {
+// that would tell it much better. newCycle tells that one has begun to be set off again and again.
+// Samples are long enough for it from then on.
+func (p *phase) awaitTriggers(before quietState) (risk float64, newCycle bool) {
 	const (
 		negligible = 1e-4 // less than any sample can rule out
 		telling    = 1000 // failures give their share to 3%, and its high powers to a factor of two
-		overdue    = 10   // times it should have been set off, so it does not count these failures
 	)
 	for end := p.events() + min(p.waitWork(), (p.most-p.events())/extraPart); ; p.look(p.stage.whole(p.now().Sub(before.at) / 2)) {
 		var vague bool
-		risk, frequent = 0, false
-		for _, t := range p.triggers(before) {
-			chance := chanceOf(t)
-			if chance*t.PerSecond*p.now().Sub(before.at).Seconds() > overdue && p.outlook.Cycle == 0 {
+		risk = 0
+		for _, t := range p.triggers(before.at, (p.sent-before.sent)/max(p.offering, divisorMin)) {
+			share := t.Share()
+			if sampled := share == 1 && t.cycles(before.outlook); sampled {
 				continue
 			}
-			odds := chance * t.PerSecond * t.Lasts.Seconds() // of being set off
-			if aboveThreshold := t.Failed*t.Window >= t.Failures*t.Calls; aboveThreshold {
-				odds = 1
-			}
-			if frequent = frequent || odds >= 1; odds < 1 || !before.cycles {
-				risk += float64(min(1, odds) * min(1, t.Affects/p.offering))
-				vague = vague || odds >= 1 || odds > negligible && t.Failed < telling
+			risk += float64(share * min(1, t.Affects/p.offering))
+			if t.cycles(p.outlook) {
+				newCycle = newCycle || share == 1
+			} else {
+				vague = vague || share == 1 || share > negligible && t.Failed < telling
 			}
 		}
 		spent := p.events() >= end || p.left <= p.now().Sub(before.at) || p.err != nil
-		if !vague || spent || p.outlook.Cycle > 0 || p.latest.share() >= nearlyAll || p.acted() {
-			return min(1, risk), frequent
+		if !vague || spent || newCycle || p.latest.share() >= nearlyAll || p.acted() {
+			return min(1, risk), newCycle
 		}
 	}
 }
 
-// triggers returns those that have counted a failure since a sample began. An ejection matters only
-// if the other machines could not well take the load.
-func (p *phase) triggers(before quietState) []experiments.Trigger {
-	if p.offering == 0 || p.sent <= before.sent {
+// ownedTrigger is a trigger with the place of the outlook that covers it.
+type ownedTrigger struct {
+	trigger.Trigger
+	owner int
+}
+
+// cycles tells whether it has been set off. The cycle of another system says nothing of that.
+func (t ownedTrigger) cycles(o judge.Prospect) bool { return o.Outlooks[t.owner].Cycle >= t.Lasts }
+
+// triggers returns those that have counted a failure since an instant, in so many seconds of the real
+// load. An ejection matters only if the other machines could not well take the load.
+func (p *phase) triggers(since sim.Time, loaded float64) (all []ownedTrigger) {
+	const overdue = 10 // times it should have been set off, so it does not count these failures
+	if p.offering == 0 || loaded <= 0 {
 		return nil
 	}
-	loaded := (p.sent - before.sent) / p.offering
-	all := p.world.Breakers(before.at, loaded)
+	add := func(owner int, some []trigger.Trigger) {
+		for _, t := range some {
+			if owned := (ownedTrigger{t, owner}); owned.cycles(p.outlook) || t.Rate()*p.now().Sub(since).Seconds() <= overdue {
+				all = append(all, owned)
+			}
+		}
+	}
+	add(len(p.world.Systems), p.world.Breakers(since, loaded))
 	for i, built := range p.world.Systems {
 		if e, ok := built.Instance.(judge.Ejecting); ok {
-			if own, left := e.Ejectors(before.at, loaded); own != nil && p.utilisations()[i] >= NearCapacity*left {
-				all = append(all, own...)
+			if own, left := e.Ejectors(since, loaded); own != nil && p.utilisations()[i] >= NearCapacity*left {
+				add(i, own)
 			}
 		}
 	}
 	return all
-}
-
-// chanceOf returns the chance that a call sets a trigger off, if calls fail independently.
-// Their share is taken a standard error higher than it was.
-func chanceOf(t experiments.Trigger) float64 {
-	const logNever = -700 // about the least that a float64 holds
-	seen, k, n := float64(t.Failed)/float64(t.Calls), float64(t.Failures), float64(t.Window)
-	fails := seen + math.Sqrt(seen*(1-seen)/float64(t.Calls))
-	if fails >= k/n {
-		return 1 / n
-	}
-	// A call sets it off if it fails, and k−1 of the n−1 before it have.
-	log := float64(k*dist.Log(fails)) + float64((n-k)*dist.Log(1-fails))
-	for i := 1.0; i < k; i++ {
-		log += dist.Log((n - i) / i)
-	}
-	return dist.Exp(max(logNever, log))
 }

@@ -89,6 +89,7 @@ func (p *phase) pass() (quiet bool) {
 		}
 	}
 	p.pile(0)
+	p.noteOutageLength()
 	return false
 }
 

@@ -44,7 +44,7 @@ type Course struct {
 	Weight    float64 // the load while the faults lasted, by the mean load
 
 	Sampled    float64 // independent requests that stand for the Steady time
-	Resolution float64 // the most seconds of the Transient for which one request stands
+	Resolution float64 // the most seconds of the Transient for which one request stands, or that fail together by chance
 
 	Utilisation float64 // of the busiest resource, before time was skipped
 	Busier      bool    // some system was then, for each request, than it is without a fault

@@ -212,8 +212,22 @@ func (w *watch) close() (Response, error) {
 	for _, x := range w.stage.Rules {
 		w.out.Rules = append(w.out.Rules, w.rule(x, o))
 	}
-	if o.Ruined() { // no repair brings the data back, so what fails after the last one counts as a loss only
-		return Response{Yield: w.untilChange, Lost: 1, Events: w.out.Events, Course: w.out.Course, Rules: w.out.Rules, Differences: w.out.Differences}, nil
+	if o.Ruined() {
+		return w.untilRepair(), nil
 	}
 	return w.out, nil
+}
+
+// untilRepair returns the response of a run that has destroyed data. No repair brings that back, so
+// what fails after the last one counts as a loss only.
+func (w *watch) untilRepair() Response {
+	o := &w.out
+	answered, work := max(0, w.faultyWorth-w.untilChange.Seconds), o.Undone.Harm
+	least, most := min(work.Seconds-work.Less, answered), min(work.Seconds+work.More, answered)
+	work.Seconds, work.Lasting = min(work.Seconds, answered), min(work.Lasting, answered)
+	work.Less, work.More = work.Seconds-least, most-work.Seconds
+	return Response{
+		Yield: w.untilChange, Undone: Undone{Harm: work, Piled: o.Undone.Piled, Ripens: o.Undone.Ripens}, Lost: 1,
+		Events: o.Events, Course: o.Course, Rules: o.Rules, Differences: o.Differences, Provocation: o.Provocation,
+	}
 }

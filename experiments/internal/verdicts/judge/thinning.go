@@ -1,7 +1,7 @@
 package judge
 
 import (
-	"nines/experiments"
+	"nines/experiments/internal/scenarios/trigger"
 	"nines/sim"
 )
 
@@ -27,5 +27,5 @@ type Flushable interface {
 type Ejecting interface {
 	// Ejectors is like World.Breakers, with a trigger for each machine. At least the share left of the
 	// machines stays in rotation.
-	Ejectors(since sim.Time, seconds float64) (all []experiments.Trigger, left float64)
+	Ejectors(since sim.Time, seconds float64) (all []trigger.Trigger, left float64)
 }

@@ -1,10 +1,8 @@
-package trial
+package trigger
 
 import (
 	"math"
 	"testing"
-
-	"nines/experiments"
 )
 
 func TestChanceOfATrigger(t *testing.T) {
@@ -18,7 +16,7 @@ func TestChanceOfATrigger(t *testing.T) {
 		{50, 100, 0.3, 1.3026e-5 / 2}, // half of the windows with exactly 50 failures end in one
 		{50, 100, 0.6, 0.01},          // each full window
 	} {
-		got := chanceOf(experiments.Trigger{Failures: c.failures, Window: c.window, Calls: calls, Failed: int64(c.share * calls)})
+		got := Trigger{Failures: c.failures, Window: c.window, Calls: calls, Failed: int64(c.share * calls)}.chance()
 		if math.Abs(got/c.want-1) > 1e-3 {
 			t.Errorf("%+v: %g", c, got)
 		}
