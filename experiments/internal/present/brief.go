@@ -53,7 +53,10 @@ func SpofBrief(r *spof.Result, whole bool) Brief {
 	if slices.ContainsFunc(r.Losses, func(l *spof.Loss) bool { return l.Single() && l.LostWrites > 0 }) {
 		b.Facts = []string{"can lose confirmed writes"}
 	}
-	for _, l := range spof.Shown(slices.DeleteFunc(slices.Clone(r.Losses), func(l *spof.Loss) bool { return l.Outcome == spof.Harmless && l.LostWrites == 0 && !l.Fragile() })) {
+	unremarkable := func(l *spof.Loss) bool {
+		return l.Outcome == spof.Harmless && l.LostWrites == 0 && !l.Fragile() && !l.MayFlap
+	}
+	for _, l := range spof.Shown(slices.DeleteFunc(slices.Clone(r.Losses), unremarkable)) {
 		b.Rows = append(b.Rows, BriefRow{Name: lossName(l), Says: outcome(l), Loss: l})
 	}
 	if len(b.Rows) < len(r.Losses) {

@@ -153,6 +153,9 @@ func weakness(r *spof.Result) string {
 	if sentence := collapseWarning(r); sentence != "" {
 		text += " " + sentence
 	}
+	if sentence := flappingWarning(r); sentence != "" {
+		text += " " + sentence
+	}
 	for _, sentence := range regionDoubts(r) {
 		text += " " + sentence
 	}
@@ -336,6 +339,8 @@ func summary(r *spof.Result) string {
 		return "none, but without " + lossName(partly[0]) + ", " + failing(partly[0]) + " for good"
 	case len(r.Fragile()) > 0:
 		return "none, but it can collapse without " + lossNames(r.Fragile(), 3)
+	case len(r.Flapping()) > 0:
+		return "none, but it may flap without " + lossNames(r.Flapping(), 3)
 	}
 	return "none"
 }

@@ -25,9 +25,19 @@ func collapseWarning(r *spof.Result) string {
 	return ""
 }
 
-// collapseClause is what the outcome of a loss says of a collapse.
+// flappingWarning names the losses after which chance may cause further outages. It is empty if there are none.
+func flappingWarning(r *spof.Result) string {
+	if losses := r.Flapping(); len(losses) > 0 {
+		return "Without " + lossNames(losses, 3) + ", a health check or breaker may flap and cause further outages."
+	}
+	return ""
+}
+
+// collapseClause is what the outcome of a loss says of a collapse, or of flapping.
 func collapseClause(l *spof.Loss) string {
 	switch {
+	case l.Collapse == nil && l.MayFlap:
+		return "; may flap"
 	case l.Collapse == nil:
 		return ""
 	case !l.Fragile():

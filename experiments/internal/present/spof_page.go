@@ -35,6 +35,8 @@ func (w *Weaknesses) Figure() figures.Drawn {
 		says := string(l.Outcome)
 		if l.Fragile() {
 			says = "can collapse"
+		} else if l.MayFlap {
+			says = "may flap"
 		}
 		f.Rows, f.Provenance.N = append(f.Rows, plots.Row{Name: lossName(l) + ": " + says, Value: h}), max(f.Provenance.N, int(l.Runs))
 	}

@@ -3,12 +3,9 @@ package spof
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 
-	"nines/experiments"
 	"nines/experiments/internal/failure/trial"
-	"nines/experiments/internal/platform/parallel"
 	"nines/sim"
 )
 
@@ -103,42 +100,4 @@ func (s *Study) noteCollapses() error {
 		}
 	}
 	return s.watchFragile(fragile)
-}
-
-// watchFragile runs some losses again at the real load, and for long, because chance may do what the
-// provocation did. Such a run replaces the first one if it tells more.
-func (s *Study) watchFragile(losses []*Loss) error {
-	const (
-		sharesMin = 8 // so that a single loss does not take the events of all
-		toJudge   = 4 // a run must be so many times as long as it took to collapse
-	)
-	events := studyCareful / max(sharesMin, len(losses))
-	vigil := min(s.most/toJudge, span(float64(events)/s.eventRate))
-	err := parallel.Each(len(losses), s.Workers, func(i int) error {
-		l, closely := losses[i], effort{realFor: experiments.Endless}
-		if !l.Collapse.UntilReplaced && s.Watch == 0 {
-			closely.vigil = vigil
-		} else if !l.trials[0].thinned {
-			return nil
-		}
-		t, err := s.try(l, 0, nil, closely)
-		if err != nil {
-			return fmt.Errorf("without %s, seed %d: %w", l.Target, s.Seed, err)
-		}
-		// The stray failures of a long vigil would pass for a slow recovery.
-		tellsMore := closely.vigil == 0 || t.Outcome.rank() > max(Recovers.rank(), l.Outcome.rank())
-		if t.down || t.Outcome != Undecided && tellsMore {
-			l.trials[0], l.effort = t, closely
-			s.sumUp(l)
-		}
-		return nil
-	})
-	rank(s.losses)
-	return err
-}
-
-// isDown tells whether most requests have failed in the last tenth of the run.
-func (p *pair) isDown() bool {
-	seen := p.sentSince(p.run, p.now()-sim.Time(p.lag+p.length()/10))
-	return seen.troubled > seen.answered
 }

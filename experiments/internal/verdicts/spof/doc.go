@@ -39,7 +39,8 @@
 // The classes of machines, thin waits, levels and provocations are those of the package trial. A run
 // has the real load up to the horizon, unless all its requests fail, and whenever only some do. It goes
 // on while a level fills. A first run that survives is provoked once it has been judged. A state that
-// collapses is then watched at the real load for long.
+// collapses is then watched at the real load for long. So is one in which chance may set off a
+// health check, a liveness probe, a breaker or an ejection.
 //
 // # Glossary
 //

@@ -19,7 +19,8 @@ var errMisled = errors.New("a thin load has misled the run")
 // effort is how closely a run looks.
 type effort struct {
 	realFor  time.Duration // after the loss, the load is not thinned
-	vigil    time.Duration // for which a state that can collapse is watched
+	vigil    time.Duration // for which a state that can collapse or flap is watched
+	flaps    bool          // failures come in bursts, so two spans may differ by much although nothing changes
 	provokes bool          // the state in which it ends
 }
 

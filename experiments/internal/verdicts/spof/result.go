@@ -38,6 +38,12 @@ var Outcomes = []Outcome{Unjudged, Harmless, Recovers, Degrades, Undecided, Stop
 
 func (o Outcome) rank() int { return slices.Index(Outcomes, o) }
 
+// isWell tells whether all loads are served as usual in the end.
+func (o Outcome) isWell() bool { return o == Harmless || o == Recovers }
+
+// survives tells whether no load is stopped, for certain.
+func (o Outcome) survives() bool { return o.isWell() || o == Degrades }
+
 // Fate is the outcome of a loss, with what shows it. Times are in seconds since the loss.
 type Fate struct {
 	Outcome      Outcome      `json:"outcome"`
@@ -79,6 +85,7 @@ type Loss struct {
 
 	Collapse   *Collapse `json:"collapse,omitempty"`   // that can be provoked after it
 	Unprovoked bool      `json:"unprovoked,omitempty"` // that was too costly to try
+	MayFlap    bool      `json:"mayFlap,omitempty"`    // by chance, a health check, probe or breaker may cause outages later
 
 	soleBalancer bool
 	takesSystem  bool     // the site or region has all machines of one
@@ -191,6 +198,7 @@ func (s *Study) sumUp(l *Loss) {
 	if l.Outcome == Harmless && (isHarmed(all) || slices.ContainsFunc(l.Loads, isHarmed)) {
 		l.Fate = l.trials[0].otherwise
 	}
+	l.MayFlap = l.Outcome.isWell() && l.isErratic()
 }
 
 func pool(costs []cost) Harm {
@@ -217,7 +225,7 @@ func rank(losses []*Loss) {
 		if l.Sort != System && l.Outcome.rank() > Recovers.rank() {
 			return l.Outcome.rank()
 		}
-		if l.Sort != System && l.Fragile() {
+		if l.Sort != System && l.Fragile() || l.MayFlap {
 			return Recovers.rank()
 		}
 		return 0

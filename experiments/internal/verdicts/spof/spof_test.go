@@ -37,7 +37,7 @@ func Example() {
 
 func examine(t *testing.T, o spof.Options, text string, settings ...string) (*spof.Study, *spof.Result) {
 	t.Helper()
-	o.Registry, o.Seed, o.Replications = systems.Builtin(), 1, max(1, o.Replications)
+	o.Registry, o.Seed, o.Replications = systems.Builtin(), max(1, o.Seed), max(1, o.Replications)
 	file := scenariotest.Decode(t, o.Registry, text, settings...)
 	study, err := spof.New(file, file.Variants[0], o)
 	if err != nil {

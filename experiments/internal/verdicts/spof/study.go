@@ -104,7 +104,9 @@ func (s *Study) Run() (*Result, error) {
 		s.begun.Why, err = fmt.Sprintf("even without a loss, the run has more than %d %s; a lighter load needs fewer", limit.Max, limit.Limit), nil
 	} else if err == nil {
 		s.remark(caveat.RandomConnections, s.baselines[0].bound())
-		err = s.tryAll()
+		if err = s.tryAll(); err == nil {
+			err = s.watchFlapping()
+		}
 	}
 	return s.result(s.losses, err == nil), err
 }

@@ -25,6 +25,7 @@ type sample struct {
 	events      uint64
 	down        bool // it is Undecided, and most requests failed in the end
 	thinned     bool
+	erratic     bool // chance may set off outages after its end
 	doubtful    bool // other weather may well give another outcome
 	otherwise   Fate // of a Harmless run, if the runs together show harm
 
@@ -101,6 +102,7 @@ func (s *Study) attempt(l *Loss, replication int, first *sample, e effort) (t sa
 		p.account(&t)
 		t.down = t.Outcome == Undecided && p.isDown()
 		t.thinned = p.thinFrom > 0
+		t.erratic = t.Outcome.survives() && p.run.driver.Erratic(p.steadyFrom(p.reacted))
 		if l.Sort != System && product.Possible(&stage) {
 			t.differences = product.MetInTheEnd(p.run.world.Snapshot())
 		}
@@ -118,8 +120,7 @@ func (s *Study) attempt(l *Loss, replication int, first *sample, e effort) (t sa
 
 // finish provokes a run that has been judged, and counts its lost writes, which ends it.
 func (p *pair) finish(t *sample) error {
-	survived := t.Outcome != Stops && t.Outcome != Undecided
-	if !p.provokes || !survived || !p.run.driver.MayCollapse() {
+	if !p.provokes || !t.Outcome.survives() || !p.run.driver.MayCollapse() {
 		t.lostWrites, _ = p.lostWrites()
 		return nil
 	}
@@ -258,13 +259,18 @@ func (p *pair) pending(prospect judge.Prospect) (reaction, expiry judge.Pending)
 	return reaction, expiry
 }
 
+// steadyFrom returns from when requests show a world that has settled. The first third of a run never counts.
+func (p *pair) steadyFrom(settled sim.Time) sim.Time {
+	return max(min(settled, p.now()).Add(p.lag), sim.Time(p.at+p.length()/3))
+}
+
 // since returns the view of the time after the world has settled. That has to hold a whole cycle,
-// and several jobs one after another. The first third of a run never counts.
+// and several jobs one after another.
 func (p *pair) since(settled sim.Time, cycle time.Duration) view {
 	if p.Watch > 0 {
 		cycle = 0
 	}
-	from := max(min(settled, p.now()).Add(p.lag), sim.Time(p.at+p.length()/3))
+	from := p.steadyFrom(settled)
 	least := max(time.Second, 4*p.job)
 	tooSoon := p.now().Sub(from) < max(least, cycle, p.length()/10)
 	if p.thinFrom > 0 && !p.outage { // probes may cover the cycle, but only the real load shows the state

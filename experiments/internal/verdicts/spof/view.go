@@ -114,7 +114,7 @@ func (p *pair) judgePart(v *view, of part, is, usual flow, dead bool) Outcome {
 		v.Why = "the work of " + name + " piles up, and was not yet late"
 	case slower && is.trend < judge.PilesUp && p.stage.Load(of.load).FulfilWithin > 0 && is.backlog.Saturated(usual.backlog):
 		v.Why = "the backlog of " + name + " may still be growing" // the least growth makes all work late in the end
-	case harmed && (early.excess(late) > strayMost || late.excess(early) > strayMost):
+	case harmed && !p.flaps && (early.excess(late) > strayMost || late.excess(early) > strayMost):
 		v.Why = "the share of " + name + " that fails was still changing"
 	case slower && is.trend != judge.PilesUp && late.latency()-usual.latency() > 1.25*math.Abs(early.latency()-usual.latency()):
 		v.Why = "the latency of " + name + " was still growing"
