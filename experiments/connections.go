@@ -80,6 +80,7 @@ func (w *World) PortFor(from, to string, p ask.Policies) ask.Port {
 	if w.listen(to, serves); options == nil {
 		w.wiring.unpooled = words.Once(w.wiring.unpooled, to)
 	}
+	w.wiring.noteQuery(to, p.Query)
 	port.Connect = func(env *nodes.Env) *ask.Pool {
 		if options == nil {
 			return nil
@@ -112,7 +113,7 @@ func (w *World) listen(system string, answers bool) {
 		if w.places[id].system != system {
 			continue
 		}
-		u := &ServerUse{System: system, Machine: w.MachineName(id), Max: l.Max, Active: l.Active, keepalive: l.Keepalive}
+		u := &ServerUse{System: system, Machine: w.MachineName(id), Max: l.Max, Active: l.Active, keepalive: l.Keepalive, id: id}
 		u.Open.gather(w.gathering, OpenTally(system))
 		u.Busy.gather(w.gathering, "")
 		u.Running.gather(w.gathering, "")
@@ -226,7 +227,7 @@ func (w *World) connectionsOutlook(changed sim.Time) (o Outlook) {
 			o.Until = max(o.Until, w.Settled(changed, use.To).Add(renewal))
 		}
 	}
-	return o
+	return o.Join(w.queriesOutlook(changed))
 }
 
 // refusedSince tells whether a system has had too many connections at an instant or later.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"nines/experiments/internal/scenarios/longwork"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/sim"
@@ -147,6 +148,8 @@ type ServerUse struct {
 	single, busiest  int64    // connections of calls without a pool: now, and at most
 	orphaned         sim.Time // the last connection was
 	keepalive        time.Duration
+	id               nodes.ID
+	queries          longwork.Mix
 }
 
 func (u *ServerUse) count(now sim.Time, what nodes.Usage, by int64) {

@@ -26,6 +26,12 @@ func culpritOf(l *estimate.Line) culprit {
 	c := culprit{sort: l.Line()}
 	ofOneRisk := l.First != nil && (l.Alone() || l.First == l.Second && !l.Many)
 	switch {
+	case l.Class != nil && l.Class.Hits.Size > 1:
+		c.part, c.atOnce = l.Class.Hits, l.Class.Hits.Size
+	case l.Class != nil && l.Class.Hits.Size == 1:
+		if c.part = l.Class.Hits; l.Class.Leads {
+			c.rank = modes.Leader
+		}
 	case l.Class != nil:
 		c.part, c.rank = l.Class.Part, l.Class.Rank
 	case ofOneRisk && l.First.Parts == nil && l.First.Sources > 1:
@@ -127,6 +133,11 @@ func largestDoubt(byMode [][]*estimate.Line, advised trial.Cause, upwards bool, 
 				Doubt{i, NotProvoked, "", d.Unprovoked}, Doubt{i, NeverSeen, "", d.Omitted() - d.Unprovoked})
 		} else {
 			all = append(all, Doubt{i, FewTrials, "", below}, Doubt{i, NotTried, "", d.Guessed}, Doubt{i, NotSimulated, what, d.Unknown.Less})
+		}
+	}
+	for i := 0; i < len(all) && !upwards; i++ { // only a meeting can cost less than nothing
+		if lines := byMode[all[i].Mode]; !lines[0].Meeting() {
+			all[i].Minutes = min(all[i].Minutes, max(0, sum(lines).Minutes))
 		}
 	}
 	if trial.Remedy(advised) != "" {

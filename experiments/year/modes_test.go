@@ -90,3 +90,17 @@ measure: {to: 1m}`, "")
 		t.Errorf("%v minutes of work, and %v of answers", bad, r.BadMinutes)
 	}
 }
+
+func TestAFaultWithAFixedTargetNamesItsSystem(t *testing.T) {
+	tier.Middle(t)
+	r := judged(t, year.Options{Work: year.WorkMin}, `
+systems: {web: {kind: service, machines: 3}}
+load: {users: {calls: web, rate: 5/s}}
+faults:
+  all: {errors: web, mtbf: 1y, repair: 1h}
+  one: {errors: web.1, mtbf: 1y, repair: 1h}
+measure: {to: 1m}`, "")
+	if all, one := r.Modes[0], r.Modes[1]; all.System != "web" || all.AtOnce != 3 || one.System != "web" || one.AtOnce != 0 || one.Sole {
+		t.Errorf("%+v\n%+v", all, one)
+	}
+}

@@ -2,6 +2,7 @@ package log
 
 import (
 	"slices"
+	"time"
 
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/param"
@@ -13,4 +14,14 @@ var _ judge.Retaining = (*options)(nil)
 func (o *options) Retention() judge.Retention {
 	skips := slices.ContainsFunc(o.groups, func(g param.Named[group]) bool { return g.Options.Latest })
 	return judge.Retention{Age: o.log.Retention, Forfeit: skips}
+}
+
+// CriticalBacklog implements judge.Prefetching. A group has at most one working consumer for each partition.
+func (s *system) CriticalBacklog(takes time.Duration) (records int64) {
+	for _, g := range s.log.Groups {
+		if takes > g.PollInterval/time.Duration(g.PollRecords) {
+			records = max(records, g.PollRecords*int64(len(s.log.Ledger.Books)))
+		}
+	}
+	return records
 }

@@ -24,6 +24,15 @@ func (o *options) Retention() judge.Retention {
 	return judge.Retention{Age: cmp.Or(o.retention(), experiments.Endless), Besides: o.limited()}
 }
 
+// CriticalBacklog implements judge.Prefetching. The workers may have to do all prefetched jobs one after another.
+func (b built) CriticalBacklog(takes time.Duration) int64 {
+	o := b.options
+	if len(o.calls) == 0 || o.AtMostOnce || takes <= o.Visibility/time.Duration(o.Prefetch) {
+		return 0
+	}
+	return o.totalPrefetch(b.World.Scenario)
+}
+
 // limited tells whether messages are given up after some deliveries.
 func (o *options) limited() bool { return !o.AtMostOnce && !o.Unlimited }
 

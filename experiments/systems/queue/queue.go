@@ -182,9 +182,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	settings.Ledger = protocol.NewLedger(w.Engine)
 	if len(o.calls) > 0 {
 		c := &o.calls[0]
-		if o.perMachine {
-			settings.Prefetch *= max(1, w.Scenario.System(c.Name).Options.Places().Machines())
-		}
+		settings.Prefetch = o.totalPrefetch(w.Scenario)
 		settings.Verb, settings.Endpoint = shared.Job(w.Scenario, c.Name, c.Options.verb)
 		settings.Dial = func(env *nodes.Env) *ask.Caller { return w.Caller(env, name, c.Name, c.Options.Settings()) }
 	}
@@ -240,4 +238,12 @@ func (b built) Account() any {
 		a.held[message] = a.up && q.Holds(message)
 	}
 	return a
+}
+
+// totalPrefetch returns that of all machines of the called system.
+func (o *options) totalPrefetch(s *experiments.Scenario) int64 {
+	if !o.perMachine {
+		return o.Prefetch
+	}
+	return o.Prefetch * max(1, s.System(o.calls[0].Name).Options.Places().Machines())
 }

@@ -140,6 +140,8 @@ func (c *cluster) outlook(changed sim.Time) experiments.Outlook {
 	}
 	for _, p := range prospects {
 		o = o.Join(experiments.Outlook{Short: p.Short, Metered: p.Metered, Counting: p.Counting, Cycle: max(p.Looping, p.Wavering)})
+		const regularAfter = 4 // rounds of a crash loop that serves, so that a run can also afford to sample some
+		o.Counting = o.Counting || p.Metered && now < changed.Add(regularAfter*p.Looping)
 		// A noisy load keeps an autoscaler busy for ever. That is its steady state after one window.
 		if c.FollowsLoad() {
 			o.Counting = o.Counting || p.Wavering > 0 && now < changed.Add(p.Wavering+c.reaction)
@@ -156,7 +158,10 @@ func (c *cluster) outlook(changed sim.Time) experiments.Outlook {
 	below := w.Settled(changed, w.Scenario.System(c.farm.name).Uses()...)
 	// Probes may fail for a good reason while pods come and go, or the systems below react.
 	quietFor := now.Sub(max(below, c.counts[len(c.counts)-1].at))
-	o.Erratic = slices.ContainsFunc(prospects, func(p deployment.Prospect) bool { return p.NearMiss > 0 && p.NearMiss < quietFor })
+	o.Erratic = slices.ContainsFunc(prospects, func(p deployment.Prospect) bool {
+		regular := p.Looping > 0 && !p.Growing
+		return !regular && p.NearMiss > 0 && p.NearMiss < quietFor
+	})
 	if passing && !c.farm.Autoscales() && o == (experiments.Outlook{Until: changed}) { // the change has not touched the cluster so far
 		return experiments.Outlook{Until: max(below.Add(round), changed.Add(c.notice))}
 	}

@@ -39,7 +39,7 @@ func (f *farm) Outlook(changed sim.Time) experiments.Outlook {
 	if f.cluster != nil {
 		o = o.Join(f.cluster.outlook(changed))
 	}
-	return o.Join(f.limits(changed))
+	return o.Join(f.limits(changed)).Join(f.longJobs(changed))
 }
 
 // limits is the outlook of what the machines do about overload. It all depends on how many requests

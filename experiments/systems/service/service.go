@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/longwork"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/operations/deployment"
@@ -55,7 +56,8 @@ type farm struct {
 	failures  []*failure // in force
 	injection service.Injection
 
-	probed []string // the systems that a deep probe depends on
+	jobs   *longwork.Mix // nil until an Outlook asks
+	probed []string      // the systems that a deep probe depends on
 }
 
 // Build adds the machines, and their balancers.

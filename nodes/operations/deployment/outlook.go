@@ -65,7 +65,8 @@ func (k *Kubelet) Prospect() (p Prospect) {
 	p.Within = max(0, k.due.Sub(now))
 	recovered := k.container != nil && now.Sub(k.container.began) > 2*k.lived
 	if k.backoff > backoffFirst && !k.status.Gone && !recovered {
-		p.Looping, p.Growing, p.Counting = backoffMax+k.lived, !k.slowest, k.served
+		p.Looping, p.Growing = backoffMax+k.lived, !k.slowest
+		p.Counting, p.Metered = k.served && p.Growing, k.served // the load may be what ends each process
 	}
 	if l := k.liveness; l != nil && k.container != nil && l.doubtful > k.container.began {
 		p.NearMiss = now.Sub(l.doubtful)

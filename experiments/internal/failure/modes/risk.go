@@ -123,6 +123,8 @@ type Class struct {
 	Sole bool // its system has no other machine of that role, not even beyond the targets
 	Rank Rank
 
+	Hits Part // all at once, if its risk has one fixed target in one system; only for naming it
+
 	// Groups are the turns of the targets, divided so that one stands for its group. With a Rank,
 	// the turns of the part are counted from that of the leader.
 	Groups [][]int64

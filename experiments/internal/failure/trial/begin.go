@@ -27,6 +27,10 @@ func (w *watch) begin(spec *Spec) {
 	} else {
 		w.young = Doubt{Why: youngWhy, Wants: work}
 	}
+	// Long jobs that began together end in waves, and a trial must meet each part of one.
+	if o := w.prospect(0); o.Metered && o.Cycle >= failoverMax && o.Cycle <= w.stage.warmUp {
+		w.run(w.part(o.Cycle))
+	}
 	w.ageData(spec)
 	if w.operator != nil {
 		w.during(w.operator.Forget)

@@ -131,6 +131,8 @@ func Remedy(why Cause) string {
 		return "Add capacity, or let the overload end by itself: a short queue, cancel, or a budget of retries."
 	case WhyErratic:
 		return "Try a larger --budget, or let probes, health checks and circuit breakers count more failures before they act."
+	case stillUndoneWhy:
+		return "The backlog may never be worked off: see it with nines run, and try smaller batches or longer timeouts for the consumers."
 	case filledWhy:
 		return "Make the pools fit connections.max together, or give them an idle time of at most 1m."
 	case orphanedWhy:

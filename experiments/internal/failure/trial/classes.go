@@ -119,7 +119,26 @@ func (s *Stage) classesOf(r *modes.Risk, w *experiments.World) []*modes.Class {
 		only := Classes(w, machines)[0]
 		each.Part, each.Sole = only.Part, only.Sole
 	}
+	if each.System == "" {
+		s.nameTarget(each, r, w)
+	}
 	return []*modes.Class{each}
+}
+
+// nameTarget notes the machines of one system that a risk always hits together, if it does.
+func (s *Stage) nameTarget(c *modes.Class, r *modes.Risk, w *experiments.World) {
+	ofMachines := !r.Kind.Groups && !r.Kind.Path && !r.Kind.Moves && !r.Target.Components
+	varies := r.Sources > 1 || r.Target.Rolling || slices.ContainsFunc(r.Target.Groups, modes.Draws)
+	if !ofMachines || varies || slices.ContainsFunc(r.Target.Groups, s.isPlace) {
+		return
+	}
+	hit := reach(w, r, 0)
+	for _, built := range w.Systems {
+		own, members := processes(built.Instance), len(built.Instance.Members())
+		if len(hit) > 0 && !slices.ContainsFunc(hit, func(id nodes.ID) bool { return !slices.Contains(own, id) }) {
+			c.Hits, c.Sole = modes.Part{System: built.Name, Size: min(len(hit), members)}, members == 1
+		}
+	}
 }
 
 func namesLeader(g experiments.Selector) bool { return strings.HasSuffix(g.Name, ".leader") }

@@ -51,7 +51,10 @@ func (p *phase) noteOutageLength() {
 	for _, t := range p.triggers(p.changed, watched.Seconds()) {
 		longest = max(longest, t.Lasts)
 	}
-	p.out.Resolution = max(p.out.Resolution, p.worth(min(longest, watched)))
+	const partial = 0.1 // of an outage: a trial with more harm has met one, and the variance tells of these
+	if outage := p.worth(min(longest, watched)); p.out.Yield.Seconds-p.untilChange.Seconds < partial*outage {
+		p.out.Resolution = max(p.out.Resolution, outage)
+	}
 }
 
 // differsNow tells whether an outage has begun or ended since some window.

@@ -16,6 +16,7 @@ import (
 type fluid struct {
 	*demand
 	affected          float64 // share of the requests that go through the backlog
+	spared            float64 // share of these that are not held up while it is worked off, as those of a cold partition
 	capacity          float64 // jobs a second without a fault
 	within, retention float64 // seconds
 	forfeit           bool    // see judge.Retention
@@ -81,7 +82,7 @@ func (f *fluid) pass(length, growth, simulated, exposed float64) {
 
 // work lets time go by at the full capacity.
 func (f *fluid) work(length float64) {
-	f.pass(length, f.inflow()-f.capacity, 0, f.affected)
+	f.pass(length, f.inflow()-f.capacity, 0, f.affected*(1-f.spared))
 	f.hour += length
 }
 
@@ -144,16 +145,24 @@ func (c course) falls(size float64, from, to sim.Time) sim.Time {
 	return to
 }
 
-// capacityAfter returns how many jobs a second were done after a gap. limited tells that new
-// work had to wait its turn. Otherwise each job may have had a timer of its own. losing is
-// the share of the new work that was lost meanwhile.
-func (w *watch) capacityAfter(load int, g *gap, c course) (capacity float64, limited bool, losing float64) {
-	const edge = 0.2 // of the backlog is left out at each end, because it may wait for timers
+// drain is how a part of a backlog was worked off.
+type drain struct {
+	seconds  float64
+	capacity float64 // jobs a second
+	waiting  float64 // the share of the new work that had to wait its turn, of that which the backlog affects
+	losing   float64 // the share of the new work that was lost meanwhile
+}
+
+// limited tells that new work had to wait. Otherwise each job may have had a timer of its own.
+func (d drain) limited() bool { return 2*d.waiting >= 1 }
+
+// drainAfter returns how the backlog of a gap fell from one share of its size to another.
+func (w *watch) drainAfter(load int, g *gap, c course, upper, lower float64) (d drain) {
 	f, peak := g.flows[load], c.size(g.at)
-	from := c.falls((1-edge)*peak, g.at, w.known())
-	to := c.falls(edge*peak, from, w.known())
+	from := c.falls(upper*peak, g.at, w.known())
+	to := c.falls(lower*peak, from, w.known())
 	if from == w.known() {
-		return 0, false, 0
+		return d
 	}
 	var came, held, lost float64
 	for sent, r := range w.answered(load) {
@@ -161,19 +170,23 @@ func (w *watch) capacityAfter(load int, g *gap, c course) (capacity float64, lim
 			came, held, lost = came+1, held+oneIf(r.At.Sub(sent) > w.stage.routines[load].takes), lost+oneIf(r.Fate >= judge.Failed)
 		}
 	}
-	capacity = max(1, c.size(from)-c.size(to)+float64(came*f.affected())) / max(divisorMin, to.Sub(from).Seconds())
-	return capacity, 2*held >= came*f.affected(), max(0, lost/max(1, came)-w.stage.wasted)
+	affected := float64(came * f.affected())
+	d = drain{seconds: to.Sub(from).Seconds(), waiting: 1, losing: max(0, lost/max(1, came)-w.stage.wasted)}
+	if d.capacity = max(1, c.size(from)-c.size(to)+affected) / max(divisorMin, d.seconds); held < affected {
+		d.waiting = held / affected
+	}
+	return d
 }
 
 // integrate takes a fluid through a run. Gaps that may have healed add to it only if that is asked for.
 // It returns for how long the fluid is worked off after the run.
 func (w *watch) integrate(f *fluid, load int, c course, unsure bool) (behind float64) {
-	at, normal := w.start, w.stage.routines[load].level
+	at, normal, exposed := w.start, w.stage.routines[load].level, f.affected
 	steady := func(length, simulated float64) {
 		if simulated <= normal {
 			f.work(length)
 		} else if simulated <= f.arrived(f.within) { // otherwise the run has counted that time
-			f.pass(length, 0, simulated, f.affected)
+			f.pass(length, 0, simulated, exposed)
 		}
 	}
 	simulate := func(to sim.Time) {
@@ -194,6 +207,7 @@ func (w *watch) integrate(f *fluid, load int, c course, unsure bool) (behind flo
 			f.pass(g.length, seen.growth()*seen.rate, c.size(g.at), max(0, seen.affected()-seen.harm()))
 		}
 	}
+	exposed *= 1 - f.spared
 	simulate(w.known())
 	if left := c.size(w.known()); left > normal && !w.rests[load].stands {
 		f.size += left

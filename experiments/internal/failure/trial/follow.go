@@ -81,7 +81,7 @@ func (p *phase) standsForRest(load int, f *flow) bool {
 		some           = 200  // requests, which tell a share to about 4%
 		many           = 2000 // where work is stranded, because a small share of that piles up too
 		margin, unseen = 2, 3 // bound a count: a factor for chance, and the rule of three
-		large          = 8    // times the normal backlog, so that what capacityAfter watches is all above that
+		large          = 8    // times the normal backlog, so that what drainAfter watches is all above that
 	)
 	switch {
 	case f.To.Sub(f.From) < p.outlook.Cycle:
@@ -92,12 +92,24 @@ func (p *phase) standsForRest(load int, f *flow) bool {
 			f.atMost = min(1, float64(margin*old.Harmed()+unseen)/float64(max(1, old.Judged())))
 		}
 		return false
+	case p.belowCritical(load, f):
+		return false
 	case !p.canExpire(load):
 		return true
 	case f.grows():
 		return f.offered >= some && f.waiting() >= large*p.stage.routines[load].level
 	}
 	return f.level() && f.offered >= some && (f.backlog.Stranded == 0 || f.offered >= many)
+}
+
+// belowCritical tells whether a backlog grows towards a size at which it may never be worked off.
+func (p *phase) belowCritical(load int, f *flow) bool {
+	const margin = 2 // partitions fill unevenly, and the first batch was taken when the backlog was small
+	if !f.grows() || f.backlog.System == "" {
+		return false
+	}
+	system, ok := p.world.System(f.backlog.System).(judge.Prefetching)
+	return ok && f.waiting() < float64(margin*system.CriticalBacklog(p.stage.routines[load].takes/takesMargin))
 }
 
 // nextGap returns what would stand for time that is skipped now, after at most so much more work.
@@ -132,7 +144,7 @@ func (p *phase) needsFullLoad(until sim.Time) bool {
 	cheap := p.stage.workOf(min(p.left, until.Sub(p.changed))) < p.allowance(reason{})/2
 	return slices.ContainsFunc(p.stage.followed, func(load int) bool {
 		f := p.flowOf(load, p.steadySince())
-		matters := p.canExpire(load) || f.lossAge > p.stage.lag || len(p.inForce) == 0
+		matters := p.canExpire(load) || f.lossAge > p.stage.lag || len(p.inForce) == 0 || p.belowCritical(load, f)
 		return f.waiting() > p.stage.routines[load].level && (cheap || matters)
 	})
 }

@@ -146,6 +146,7 @@ func (p *phase) read() {
 	const stoppedAfter = 8 // windows without a new low; in fewer, a slow catching up may not get beyond chance
 	before := p.outlook
 	p.outlook = p.prospect(p.changed)
+	p.longestCycle = max(p.longestCycle, p.outlook.Cycle)
 	now := reading{p.since, p.outlook.Outlooks}
 	// What was awaited at the last reading may have happened only just now.
 	for _, o := range []*judge.Prospect{&before, &p.outlook} {

@@ -70,7 +70,7 @@ func (w *watch) provokeLasting() {
 func (w *watch) provoke(timers time.Duration) {
 	harm, v := w.out.Yield, &w.out.Provocation
 	defer func() { w.out.Yield = harm }()
-	w.run(max(0, w.thinTo.Add(w.stage.lag).Sub(w.now())))
+	w.run(max(0, max(w.thinTo, w.changed).Add(w.stage.lag).Sub(w.now())))
 	before, utilisations := w.run(2*w.step()), w.utilisations()
 	if v.Outcome = max(v.Outcome, Recovers); before.share() > stopped {
 		return

@@ -34,6 +34,8 @@ func (p *phase) reason() reason {
 		return either(silenceOf(p.stage.silent))
 	case o.Counting:
 		return either(buildsUpWhy)
+	case p.inUsualWaves():
+		return reason{}
 	case p.catch.draining && !p.out.Backlog.Harmless:
 		return either(WhyBacklog)
 	case p.queued != "" && p.latest.share() < 1:
@@ -58,10 +60,21 @@ func (p *phase) reason() reason {
 		return reason{why: o.Pending(judge.Expiring), until: o.ExpiresTo, harms: true}
 	case now < max(p.quietFrom, p.expired()).Add(p.stage.lag+p.step()): // windows show requests that were sent earlier
 		return reason{why: afterChangeWhy, brief: true, harms: true, heals: true}
-	case failing && p.shouldHaveHealed() && p.since-p.shrank < collapseAfter:
+	case failing && p.shouldHaveHealed() && p.since-p.shrank < p.collapseAfter():
 		return reason{why: stillFailingWhy, harms: true, collapse: true}
 	}
 	return reason{}
+}
+
+// inUsualWaves tells whether requests fail about as they do all year, in cycles that are longer than
+// the windows. These would never look steady, and each wave would pass for a collapse.
+func (p *phase) inUsualWaves() bool {
+	const margin = 2 // a few cycles tell a share only roughly
+	cycle := p.outlook.Cycle
+	if len(p.inForce) > 0 || cycle < failoverMax || p.since < cyclesWatched*cycle || p.outlook.Until > p.now() {
+		return false
+	}
+	return p.all.bad > 0 && p.all.share() < min(stopped, margin*p.stage.shareAt[p.out.Leaders])
 }
 
 // shouldHaveHealed tells whether neither a fault nor the place of the leaders explains failures now.
@@ -90,8 +103,12 @@ func (p *phase) moved() bool {
 	return sitesMatter && now != p.out.Leaders && now != "" && (!known || share >= p.latest.share()/2)
 }
 
-// collapseAfter is for how long requests must still fail after all faults to count as a collapse.
-const collapseAfter = 30 * time.Minute
+// collapseAfter returns for how long requests must still fail after all faults to count as a collapse.
+// Long jobs that began during a fault go on for a cycle.
+func (w *watch) collapseAfter() time.Duration {
+	const least = 30 * time.Minute
+	return max(least, cyclesWatched*w.longestCycle)
+}
 
 // expired returns when something has run out; 0 if nothing has.
 func (p *phase) expired() sim.Time {

@@ -177,3 +177,8 @@ func newRisk(f *experiments.Fault, w *experiments.World) *modes.Risk {
 func span(seconds float64) time.Duration { return time.Duration(dist.Saturate(seconds * 1e9)) }
 
 func (s *Stage) remark(some ...caveat.Caveat) { s.Caveats = s.Caveats.With(some...) }
+
+// restores tells whether a system gets data back that some risk destroys.
+func (s *Stage) restores() bool {
+	return slices.ContainsFunc(s.Risks, func(r *modes.Risk) bool { return r.Restore > 0 })
+}

@@ -113,6 +113,10 @@ func (w *watch) rule(x experiments.Expectation, o *experiments.Observation) (r R
 		return w.addUp(x, o)
 	}
 	e := x.Expression
+	if w.unrestored && judge.IsLoss(e) {
+		r.Unknown, r.Hidden = 1, EndedEarly
+		return r
+	}
 	if whole := w.counting(); !e.Measure.Whole && !judge.IsNever(x) {
 		o = o.During(whole.From, whole.To)
 	}

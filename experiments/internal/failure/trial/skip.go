@@ -57,9 +57,9 @@ func (p *phase) slice(length, lead time.Duration) float64 {
 // finish skips the rest of the phase. It measures the share that fails anew, because the windows
 // before were chosen for looking steady. If that shows a leak or a cycle, the phase is not over.
 func (p *phase) finish() (quiet, over bool) {
-	failing := p.fails(p.latest)
+	failing := p.fails(p.latest) && !p.inUsualWaves()
 	if p.last() {
-		if failing && p.since-p.shrank >= collapseAfter {
+		if failing && p.since-p.shrank >= p.collapseAfter() {
 			p.out.Collapsed = p.since
 		} else if failing {
 			p.out.Stranded, p.out.StrandedShare = p.leaders(), p.latest.share()
@@ -220,13 +220,13 @@ func (p *phase) giveUp(r reason) {
 		defer p.awaitWork()
 	}
 	switch {
-	case r.collapse && p.since-p.shrank >= max(collapseMin, p.since/2):
+	case r.collapse && p.since-p.shrank >= max(collapseMin, p.since/2, p.longestCycle):
 		p.out.Collapsed = p.since
 		return
 	case p.last() && p.catch.draining: // endCatchUp estimates the rest
 		return
 	case p.last() && r.until > 0:
-		unknown, share = r.until.Sub(p.now()), 0
+		unknown, share, p.unrestored = r.until.Sub(p.now()), 0, p.stage.restores() && p.fails(p.latest)
 	case p.last() && p.fails(p.latest) && (p.shrank > p.since/2 || p.outlook.Cold > 0):
 		unknown, share = max(p.stage.Rescue, slowHealing*p.since), 0
 	case p.last() && p.fails(p.latest):

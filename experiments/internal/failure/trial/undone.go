@@ -20,7 +20,8 @@ type Undone struct {
 // charge adds some requests, of which there may be from low to high.
 func (w *watch) charge(low, requests, high float64, why Cause) {
 	wants := moreWork * w.events()
-	if why == WhyDeclined {
+	neverHeals := why == stillUndoneWhy && slices.ContainsFunc(w.rests, func(r rest) bool { return r.stuck })
+	if why == WhyDeclined || neverHeals {
 		wants = Never
 	}
 	if w.out.Undone.Seconds += requests / w.stage.rate; high > low {
@@ -102,10 +103,15 @@ func (w *watch) chargeGap(load int, g *gap) {
 
 // chargeFluid adds the work that becomes too old in the backlog of skipped time.
 func (w *watch) chargeFluid(load int, largest *gap, c course) {
-	const atOnce = 1e15 // jobs a second
-	likely, limited, losing := w.stage.newFluid(load, largest.flows[load]), true, 0.0
+	const (
+		atOnce = 1e15 // jobs a second
+		edge   = 0.2  // of the backlog is left out at each end, because it may wait for timers
+		dregs  = 0.05 // of it is left when a hot partition has shown
+	)
+	likely, middle, tail := w.stage.newFluid(load, largest.flows[load]), drain{waiting: 1}, drain{}
 	if f := w.stage.routines[load].overload; f == nil {
-		likely.capacity, limited, losing = w.capacityAfter(load, largest, c)
+		middle, tail = w.drainAfter(load, largest, c, 1-edge, edge), w.drainAfter(load, largest, c, edge, dregs)
+		likely.capacity = middle.capacity
 	} else if likely.capacity = w.stage.newFluid(load, f).capacity; likely.spare() <= 0 {
 		return // the time without faults has the doubt about all that waits
 	}
@@ -113,17 +119,24 @@ func (w *watch) chargeFluid(load int, largest *gap, c course) {
 	if w.mayExpire { // work that waits in several places names only one
 		worst.retention = w.stage.retention.Seconds()
 	}
-	if !limited || likely.spare() <= 0 {
+	if !middle.limited() || likely.spare() <= 0 {
 		likely.capacity = atOnce
 	}
+	likely.spared = 1 - middle.waiting
 	best := likely
+	best.spared = min(1, 2*likely.spared)
 	best.forfeit = false // a consumer that runs skips early, and keeps what comes after that
 	w.integrate(&best, load, c, false)
 	w.integrate(&worst, load, c, true)
 	behind := w.integrate(&likely, load, c, true)
-	lost := float64(losing * behind * w.rates[load])
+	lost := float64(middle.losing * behind * w.rates[load])
 	w.out.Undone.Behind = max(w.out.Undone.Behind, behind)
 	w.charge(0, lost, lost, WhyBacklog)
+	// A small, hot partition may take longer than all others together, and its new work is late meanwhile.
+	if tail.seconds > middle.seconds && worst.late > 0 {
+		longer := w.out.Undone.Piled * w.stage.rate / max(1, c.size(largest.at)) * edge / (edge - dregs)
+		worst.late += float64(longer * tail.seconds * tail.waiting * worst.inflow())
+	}
 	if w.charge(best.harmed(), likely.harmed(), worst.harmed(), WhyBacklog); best.expired >= 1 {
 		w.expiredIn = append(w.expiredIn, largest.flows[load].backlog.System)
 	}

@@ -27,7 +27,8 @@ type watch struct {
 	changed  sim.Time // a blow last began or ended
 	draws    sim.Stream
 
-	untilChange Harm // to the yield, when a blow last began or ended
+	longestCycle time.Duration // of any Outlook so far
+	untilChange  Harm          // to the yield, when a blow last began or ended
 
 	faulty, faultyWorth float64 // seconds with a fault in force, and the same weighed by the load
 
@@ -62,8 +63,9 @@ type watch struct {
 	gaps    []gap
 	rests   []rest // by load
 
-	mayExpire bool     // a job may have outlived a retention in skipped time
-	expiredIn []string // the systems in which some have
+	unrestored bool     // the run has ended while a restore may still have been under way
+	mayExpire  bool     // a job may have outlived a retention in skipped time
+	expiredIn  []string // the systems in which some have
 }
 
 type user struct {
@@ -208,6 +210,9 @@ func (w *watch) close() (Response, error) {
 	for _, lost := range w.stage.losses {
 		q := lost.Evaluate(o)
 		w.out.Lost, w.out.MayLose = max(w.out.Lost, oneIf(q.Defined() && q.Num > 0)), w.out.MayLose || judge.IsUnknown(lost, q)
+	}
+	if w.unrestored {
+		w.out.Lost, w.out.MayLose = oneIf(w.expiredIn != nil), true
 	}
 	for _, x := range w.stage.Rules {
 		w.out.Rules = append(w.out.Rules, w.rule(x, o))

@@ -53,7 +53,7 @@ func (c Caveat) wording() wording {
 	e := c.Code.entry()
 	text := c.fill(e.text)
 	if e.warning != "" {
-		if text = "Warning: " + c.fill(e.warning); !strings.HasSuffix(text, "?") {
+		if text = "Warning: " + c.fill(e.warning); !strings.HasSuffix(text, "?") && !strings.HasSuffix(text, ".") {
 			text += "."
 		}
 	}

@@ -1,6 +1,8 @@
 package judge
 
 import (
+	"time"
+
 	"nines/experiments/internal/scenarios/trigger"
 	"nines/sim"
 )
@@ -28,4 +30,12 @@ type Ejecting interface {
 	// Ejectors is like World.Breakers, with a trigger for each machine. At least the share left of the
 	// machines stays in rotation.
 	Ejectors(since sim.Time, seconds float64) (all []trigger.Trigger, left float64)
+}
+
+// Prefetching is an Instance whose consumers take many jobs at once, and must finish them in time.
+// A large backlog may then be delivered again and again, although a small one is worked off.
+type Prefetching interface {
+	// CriticalBacklog returns the one that gives each consumer a full batch, if a job takes so long
+	// that such a batch may be late. Otherwise it returns 0.
+	CriticalBacklog(takes time.Duration) int64
 }

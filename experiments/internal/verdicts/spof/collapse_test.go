@@ -142,3 +142,17 @@ func TestRunRepeatsALossOfManyIdleServices(t *testing.T) {
 		t.Errorf("the load begins at %v, the harm is %v, and the yield of run %v", from, harm, m.Interval.Value)
 	}
 }
+
+// Exports of 5 minutes hold 15 of 25 cores on each machine. The last one turns a quarter of the requests away.
+func TestLongJobsAreFollowedUntilTheyHaveAllCores(t *testing.T) {
+	tier.Middle(t)
+	_, r := examine(t, spof.Options{}, `
+systems:
+  be: {kind: service, machines: 2, balancer: caller, check: {interval: 2s, probe: connect}, cores: 25, queue: 0, endpoints: {get: {service: 1ms}, export: {service: 5m}}}
+  web: {kind: service, calls: {be: {do: get, timeout: 1s}, ex: {to: be, do: export, chance: 2%, optional: true, wait: false}}}
+load: {users: {calls: web, rate: 5/s, deadline: 2s}}
+measure: {to: 60s}`)
+	if l := loss(t, r, "be.1"); l.Outcome != spof.Degrades || math.Abs(float64(l.Failing)-0.25) > 0.1 {
+		t.Errorf("%+v", l.Fate)
+	}
+}
