@@ -80,7 +80,7 @@ func (w *World) PortFor(from, to string, p ask.Policies) ask.Port {
 	if w.listen(to, serves); options == nil {
 		w.wiring.unpooled = words.Once(w.wiring.unpooled, to)
 	}
-	w.wiring.noteQuery(to, p.Query)
+	w.wiring.noteQuery(from, to, p.Query)
 	port.Connect = func(env *nodes.Env) *ask.Pool {
 		if options == nil {
 			return nil

@@ -150,6 +150,7 @@ type ServerUse struct {
 	keepalive        time.Duration
 	id               nodes.ID
 	queries          longwork.Mix
+	queriedBy        []string
 }
 
 func (u *ServerUse) count(now sim.Time, what nodes.Usage, by int64) {

@@ -33,6 +33,14 @@ systems:
 load: {users: {calls: web, rate: 10/s, deadline: 6s, asks: {page: 98%, report: 2%}}}
 faults: {f: {slow: db, factor: 100, mtbf: 30d, repair: 4h}}
 `, 0.525 * faultMinutes},
+		"30 threads for 60 jobs of many calls, behind a proxy": {`
+systems:
+  step: {kind: service, cores: 1000, service: 100ms}
+  be: {kind: service, threads: 30, queue: 0, pass-deadline: false, endpoints: {get: {service: 1ms}, export: {calls: {step: {times: 20, timeout: 30s}}}}}
+  web: {kind: service, calls: be}
+load: {users: {calls: web, rate: 10/s, deadline: 5s, asks: {get: 98%, export: 2%}}}
+faults: {f: {slow: step, factor: 150, mtbf: 30d, repair: 4h}}
+`, 0.525 * faultMinutes},
 		"20 cores for 40 jobs, without any fault": {`
 systems:
   be: {kind: service, cores: 20, queue: 0, endpoints: {get: {service: 1ms}, export: {service: 1000s}}}
@@ -48,6 +56,41 @@ faults: {f: {kill: web, mtbf: 1y, repair: 1m}}
 				t.Errorf("missed is %t, with %v minutes; want %.0f", r.Missed, bad, c.minutes)
 			}
 		})
+	}
+}
+
+// The exports hold 2.5 of 48 cores, and the reports 3.6 of 100 connections. To watch them would take
+// far more than this budget.
+func TestLongJobsWithRoomToSpareAreSkipped(t *testing.T) {
+	tier.Middle(t)
+	t.Parallel()
+	r := judged(t, year.Options{Goal: 0.99, Of: year.Yield, Work: 2 * year.WorkMin}, `
+systems:
+  db: {kind: postgres, replicas: 1}
+  be: {kind: service, machines: 3, cores: 16, check: 5s, endpoints: {get: {service: 20ms}, export: {service: "lognormal(5m, 1)"}}}
+  web:
+    kind: service
+    calls:
+      be: {do: get, timeout: 2s}
+      export: {to: be, do: export, chance: 0.005%, wait: false}
+      db: {do: read, chance: 0.002%, wait: false, query: 30m}
+load: {users: {calls: web, rate: 100/s, deadline: 5s}}
+faults: {f: {kill: be.1, mtbf: 30d, repair: 1h}}
+measure: {to: 1m}`, "")
+	if !r.Met || r.Unknown.BadMinutes > 1 {
+		t.Errorf("met is %t, with %v minutes and %+v", r.Met, r.BadMinutes, r.Unknown)
+	}
+}
+
+func TestWorkBehindADeletedStoreMayWaitAllYear(t *testing.T) {
+	tier.Middle(t)
+	r := judged(t, year.Options{Goal: 0.9, Work: year.WorkMin}, `
+systems: {db: {kind: postgres, replicas: 1}, q: {kind: sqs, calls: {db: {timeout: 1s}}}}
+load: {users: {calls: q, rate: 1/s, fulfil-within: 10m}}
+faults: {f: {delete: db, every: exponential(1y)}}
+measure: {to: 1m}`, "")
+	if bad := r.Fulfilled.BadMinutes; r.Met || bad.High < year.Minutes/2 {
+		t.Errorf("met is %t, with %v minutes", r.Met, bad)
 	}
 }
 

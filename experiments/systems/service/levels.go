@@ -7,7 +7,9 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/judge"
+	"nines/experiments/param"
 	"nines/sim"
+	"nines/sim/dist"
 )
 
 var (
@@ -41,23 +43,35 @@ func (f *farm) Levels(since sim.Time, deadline time.Duration) (all []experiments
 	return all
 }
 
-// lateCalls returns those that may outlast a deadline, because a service does not pass it on, and
-// the longest of their time limits.
+// mayLackDeadline tells whether calls may go on after the deadline of their load: some service does not
+// pass it on, or calls another without waiting.
+func (f *farm) mayLackDeadline() bool {
+	if f.lacksDeadline == nil {
+		detached := func(c *param.Named[call]) bool {
+			_, toService := f.world.System(callee(c)).(*farm)
+			return c.Options.detached && toService
+		}
+		f.lacksDeadline = new(slices.ContainsFunc(f.world.Systems, func(b experiments.Built) bool {
+			other, ok := b.Instance.(*farm)
+			return ok && (other.options.KeepsDeadline || slices.ContainsFunc(slices.Collect(other.options.written()), detached))
+		}))
+	}
+	return *f.lacksDeadline
+}
+
+// lateCalls returns those that may outlast a deadline, and the longest of their time limits.
 func (f *farm) lateCalls(deadline time.Duration) (late calls, longest time.Duration) {
-	if !slices.ContainsFunc(f.world.Systems, func(b experiments.Built) bool {
-		other, ok := b.Instance.(*farm)
-		return ok && other.options.KeepsDeadline
-	}) {
+	if !f.mayLackDeadline() {
 		return nil, 0
 	}
-	all := slices.Clone(f.options.calls)
-	for i := range f.options.endpoints {
-		all = append(all, f.options.endpoints[i].Options.calls...)
-	}
-	for i := range all {
-		p := all[i].Options.Settings()
-		if limit := cmp.Or(p.Deadline, p.Timeout, experiments.Endless); limit > deadline {
-			late, longest = append(late, all[i]), max(longest, limit)
+	for c := range f.options.written() {
+		p := c.Options.Settings()
+		limit := cmp.Or(p.Deadline, p.Timeout, experiments.Endless)
+		if limit != experiments.Endless {
+			limit = time.Duration(dist.Saturate(float64(limit) * float64(c.Options.inARow())))
+		}
+		if limit > deadline {
+			late, longest = append(late, *c), max(longest, limit)
 		}
 	}
 	return late, longest

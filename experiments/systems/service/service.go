@@ -56,8 +56,9 @@ type farm struct {
 	failures  []*failure // in force
 	injection service.Injection
 
-	jobs   *longwork.Mix // nil until an Outlook asks
-	probed []string      // the systems that a deep probe depends on
+	jobs          *longwork.Mix // nil until an Outlook asks
+	lacksDeadline *bool         // likewise
+	probed        []string      // the systems that a deep probe depends on
 }
 
 // Build adds the machines, and their balancers.

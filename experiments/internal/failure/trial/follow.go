@@ -158,7 +158,7 @@ func (p *phase) awaitWork() {
 		noise, margin = 0.05, 2         // a share and a factor by which a short flow may exceed the usual harm
 	)
 	p.await(p.patience()+catchingUp*p.from, func(load int, f *flow) bool {
-		var left, moved bool
+		left, moved := f.grows() && f.ended == 0, false // a fault without a length has held up no work of its own
 		for sent, r := range p.answered(load) {
 			if sent < p.changed {
 				left, moved = left || r.At > p.now(), moved || r.At > f.From && r.At <= p.now()

@@ -45,19 +45,39 @@ func (m Mix) Holds(slowness float64, deadline time.Duration) time.Duration {
 	return min(time.Duration(dist.Saturate(float64(m.long*slowness))), longest)
 }
 
+// Querying is an Instance that can tell how many queries it keeps running at a system, on average.
+type Querying interface{ QueryDemand(system string) float64 }
+
 // Use is that of something which long jobs hold.
 type Use struct {
 	Holds, SinceChange time.Duration
 	InUse, Limit       int64 // 0: there is no limit
+
+	// Demand returns how many are in use in the long run: the rate of the jobs times their mean length.
+	// It is asked only if that matters. It may be nil, or return +Inf for unknown.
+	Demand func() float64
 }
 
-// MayFill tells whether it may reach its limit, if all that is in use has been taken since the change.
+// MayFill tells whether it may reach its limit: by its Demand, and also if all that is in use has been
+// taken since the change.
 func (u Use) MayFill() bool {
 	const margin, unseen = 2, 3 // bound a count: a factor for chance, and the rule of three
 	if u.Holds == 0 || u.Limit == 0 || u.SinceChange <= 0 {
 		return false
 	}
-	return float64(margin*u.InUse+unseen)*max(1, float64(u.Holds)/float64(u.SinceChange)) >= float64(u.Limit)
+	projected := float64(margin*u.InUse+unseen) * max(1, float64(u.Holds)/float64(u.SinceChange))
+	return projected >= float64(u.Limit) && (u.Demand == nil || !hasRoom(u.Demand(), u.Limit))
+}
+
+// hasRoom tells whether so many places are hardly ever all taken, by Erlang's loss formula.
+func hasRoom(demand float64, places int64) bool {
+	const hardlyEver = 1e-6 // of the time: half a minute a year
+	full := 1.0
+	for n := int64(1); n <= places && demand < float64(places) && full > hardlyEver; n++ {
+		lost := float64(demand * full)
+		full = lost / (float64(n) + lost)
+	}
+	return full <= hardlyEver
 }
 
 // Rising tells whether it may not have found its level yet.

@@ -35,3 +35,17 @@ func TestFlappingThatNoRunShowsIsNamed(t *testing.T) {
 		}
 	}
 }
+
+// Time-outs at the last machine come in runs, and open the breaker for about 7% of the time.
+func TestAFlappingBreakerIsLastingHarm(t *testing.T) {
+	tier.Middle(t)
+	_, r := examine(t, spof.Options{Replications: 6}, `
+systems:
+  web: {kind: service, machines: 2, balancer: caller, check: {interval: 5s, probe: connect}, cores: 1, service: exponential(100ms)}
+  fe: {kind: service, machines: 2, balancer: caller, check: {interval: 5s, probe: connect}, service: 1ms, calls: {web: {timeout: 1200ms, retry: 2, breaker: {preset: gobreaker}}}}
+load: {users: {calls: fe, rate: 5.5/s, deadline: 15s}}
+measure: {to: 60s}`)
+	if l := loss(t, r, "web.1"); l.Outcome != spof.Degrades || math.Abs(float64(l.Failing)-0.07) > 0.035 {
+		t.Errorf("%+v", l.Fate)
+	}
+}
