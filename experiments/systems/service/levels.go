@@ -2,12 +2,10 @@ package service
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/judge"
-	"nines/experiments/param"
 	"nines/sim"
 	"nines/sim/dist"
 )
@@ -44,19 +42,30 @@ func (f *farm) Levels(since sim.Time, deadline time.Duration) (all []experiments
 }
 
 // mayLackDeadline tells whether calls may go on after the deadline of their load: some service does not
-// pass it on, or calls another without waiting.
+// pass it on, or calls another without waiting. The first service that asks tells all others.
 func (f *farm) mayLackDeadline() bool {
-	if f.lacksDeadline == nil {
-		detached := func(c *param.Named[call]) bool {
-			_, toService := f.world.System(callee(c)).(*farm)
-			return c.Options.detached && toService
-		}
-		f.lacksDeadline = new(slices.ContainsFunc(f.world.Systems, func(b experiments.Built) bool {
-			other, ok := b.Instance.(*farm)
-			return ok && (other.options.KeepsDeadline || slices.ContainsFunc(slices.Collect(other.options.written()), detached))
-		}))
+	if f.lacksDeadline != nil {
+		return *f.lacksDeadline
 	}
-	return *f.lacksDeadline
+	var lacks bool
+	for _, built := range f.world.Systems {
+		if other, ok := built.Instance.(*farm); ok {
+			other.lacksDeadline, lacks = &lacks, lacks || other.options.KeepsDeadline || other.detachesService()
+		}
+	}
+	return lacks
+}
+
+func (f *farm) detachesService() bool {
+	for c := range f.options.written() {
+		if !c.Options.detached {
+			continue
+		}
+		if _, ok := f.world.System(callee(c)).(*farm); ok {
+			return true
+		}
+	}
+	return false
 }
 
 // lateCalls returns those that may outlast a deadline, and the longest of their time limits.
