@@ -81,7 +81,7 @@ func (f *farm) askedNames() []string {
 	return append(names, "")
 }
 
-// allEndpoints returns them, or one that has all from the service.
+// allEndpoints returns them, or an empty one, which inherits everything from the service.
 func (o *options) allEndpoints() (all []*endpoint) {
 	for i := range o.endpoints {
 		all = append(all, &o.endpoints[i].Options)
