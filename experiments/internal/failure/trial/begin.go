@@ -19,7 +19,10 @@ func (w *watch) begin(spec *Spec) {
 	w.scaleToLoad()
 	w.warm()
 	// The first requests have started all timers at once. A fault must not meet them in step.
-	if wait := w.part(w.stage.inStep); wait < w.leadIn+thinWindowsMin*w.step() {
+	// A thin load renews expired values late, which matters where requests are few anyway.
+	const fewEvents = 5000
+	cheap := w.stage.inStep > w.stage.beat && w.stage.workOf(w.stage.inStep) < fewEvents
+	if wait := w.part(w.stage.inStep); wait < w.leadIn+thinWindowsMin*w.step() || cheap {
 		w.run(wait)
 	} else if work := dist.Saturate(float64(w.stage.idle * w.stage.inStep.Seconds())); work <= w.waitWork() {
 		w.thin(wait)
