@@ -138,7 +138,7 @@ func (r *running) estimateGroups(all estimates) error {
 	stop := r.catchInterrupts()
 	defer stop.release()
 	defer collectAsItGrows(searchGarbage)()
-	p := r.newProgress(ofBudget, 100)
+	p := r.newBudgetProgress()
 	defer p.end()
 	var whole, past float64 // shares of the budget
 	for _, g := range left {

@@ -34,6 +34,7 @@ type progress struct {
 	shown       bool // a bar is on the terminal
 	done, total int64
 	what        string // is counted
+	ofBudget    bool   // the total is a limit, which the work seldom reaches
 }
 
 func (a *app) newProgress(what string, total int64) *progress {
@@ -48,6 +49,15 @@ func (a *app) newProgress(what string, total int64) *progress {
 	default:
 		p.timer = time.AfterFunc(lineAfter, p.line)
 	}
+	return p
+}
+
+// newBudgetProgress counts per cent of the budget of a search that ends when its answer is clear.
+func (a *app) newBudgetProgress() *progress {
+	p := a.newProgress("episodes", 100)
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	p.ofBudget = true
 	return p
 }
 
@@ -91,7 +101,7 @@ func (p *progress) bar(s report.Style, elapsed time.Duration) string {
 	columns := cmp.Or(s.Width, 80)
 	width := max(5, min(30, columns-50))
 	full := int(int64(width) * min(p.done, p.total) / max(1, p.total))
-	line := fmt.Sprintf("|%-*s| %s", width, strings.Repeat(block, full), tell(p.done, p.total, p.what, elapsed))
+	line := fmt.Sprintf("|%-*s| %s", width, strings.Repeat(block, full), p.tell(elapsed))
 	return text.Trim(line, columns-1)
 }
 
@@ -103,16 +113,14 @@ func (p *progress) line() {
 		return
 	}
 	elapsed := time.Since(p.started)
-	p.app.say("%s", tell(p.done, p.total, p.what, elapsed))
+	p.app.say("%s", p.tell(elapsed))
 	p.pause *= 2
 	p.timer.Reset(p.pause)
 }
 
-// ofBudget is counted by a search that ends when its answer is clear, mostly long before its budget does.
-const ofBudget = "episodes"
-
 // tell puts progress in words.
-func tell(done, total int64, what string, elapsed time.Duration) string {
+func (p *progress) tell(elapsed time.Duration) string {
+	done, total, what := p.done, p.total, p.what
 	if done == 0 {
 		return "the first " + what + " are under way"
 	}
@@ -120,7 +128,7 @@ func tell(done, total int64, what string, elapsed time.Duration) string {
 		return fmt.Sprintf("%d %s so far", done, what)
 	}
 	left := time.Duration(float64(elapsed) / float64(done) * float64(total-done))
-	if what == ofBudget {
+	if p.ofBudget {
 		return fmt.Sprintf("%d%% of the budget, up to %v to go", 100*done/total, left.Round(time.Second))
 	}
 	return fmt.Sprintf("%d of %d %s, about %v to go", done, total, what, left.Round(time.Second))

@@ -144,7 +144,7 @@ func (y *yearly) estimateAll(variants []*experiments.Scenario) (all []present.On
 	stop := y.catchInterrupts()
 	defer stop.release()
 	defer collectAsItGrows(searchGarbage)()
-	p := y.newProgress(ofBudget, 100)
+	p := y.newBudgetProgress()
 	defer p.end()
 	count := int64(len(variants))
 	for i, s := range variants {

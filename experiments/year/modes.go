@@ -131,14 +131,14 @@ func largestDoubt(byMode [][]*estimate.Line, advised trial.Cause, upwards bool, 
 		if upwards {
 			all = append(all, Doubt{i, FewTrials, "", above}, Doubt{i, NotTried, "", d.Untried}, Doubt{i, NotSimulated, what, d.Unknown.More},
 				Doubt{i, NotProvoked, "", d.Unprovoked}, Doubt{i, NeverSeen, "", d.Omitted() - d.Unprovoked})
-		} else {
-			all = append(all, Doubt{i, FewTrials, "", below}, Doubt{i, NotTried, "", d.Guessed}, Doubt{i, NotSimulated, what, d.Unknown.Less})
+			continue
 		}
-	}
-	for i := 0; i < len(all) && !upwards; i++ { // only a meeting can cost less than nothing
-		if lines := byMode[all[i].Mode]; !lines[0].Meeting() {
-			all[i].Minutes = min(all[i].Minutes, max(0, sum(lines).Minutes))
+		most := max(0, d.Minutes)
+		if lines[0].Meeting() { // only a meeting can cost less than nothing
+			most = math.Inf(1)
 		}
+		all = append(all, Doubt{i, FewTrials, "", min(below, most)}, Doubt{i, NotTried, "", min(d.Guessed, most)},
+			Doubt{i, NotSimulated, what, min(d.Unknown.Less, most)})
 	}
 	if trial.Remedy(advised) != "" {
 		all = slices.DeleteFunc(all, func(d Doubt) bool { return d.Kind != NotSimulated })

@@ -16,6 +16,8 @@ func (o *options) Retention() judge.Retention {
 	return judge.Retention{Age: o.log.Retention, Forfeit: skips}
 }
 
+var _ judge.Prefetching = (*system)(nil)
+
 // CriticalBacklog implements judge.Prefetching. A group has at most one working consumer for each partition.
 func (s *system) CriticalBacklog(takes time.Duration) (records int64) {
 	for _, g := range s.log.Groups {

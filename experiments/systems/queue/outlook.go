@@ -24,6 +24,8 @@ func (o *options) Retention() judge.Retention {
 	return judge.Retention{Age: cmp.Or(o.retention(), experiments.Endless), Besides: o.limited()}
 }
 
+var _ judge.Prefetching = built{}
+
 // CriticalBacklog implements judge.Prefetching. The workers may have to do all prefetched jobs one after another.
 func (b built) CriticalBacklog(takes time.Duration) int64 {
 	o := b.options

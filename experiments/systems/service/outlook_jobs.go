@@ -9,6 +9,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/internal/scenarios/longwork"
 	"nines/experiments/param"
+	"nines/experiments/systems/internal/shared"
 	"nines/sim"
 	"nines/sim/dist"
 )
@@ -146,13 +147,8 @@ func (c *call) inARow() int64 {
 	return max(1, c.times)
 }
 
-// mean returns that of some times, which may be nil. It is finite.
-func mean(times dist.Distribution) float64 {
-	if times == nil {
-		return 0
-	}
-	return min(times.Mean(), float64(experiments.Endless))
-}
+// mean returns that of some times in nanoseconds, as a float, so that sums cannot overflow.
+func mean(times dist.Distribution) float64 { return float64(shared.Mean(times)) }
 
 // serviceTimes returns those of all endpoints. Of the work before and after the calls, the longer counts.
 func (o *options) serviceTimes() *longwork.Mix {

@@ -20,7 +20,7 @@ func (w *watch) begin(spec *Spec) {
 	w.warm()
 	// The first requests have started all timers at once. A fault must not meet them in step.
 	// A thin load renews expired values late, which matters where requests are few anyway.
-	const fewEvents = 5000
+	const fewEvents = 5000 // about what the shortest trials cost anyway
 	cheap := w.stage.inStep > w.stage.beat && w.stage.workOf(w.stage.inStep) < fewEvents
 	if wait := w.part(w.stage.inStep); wait < w.leadIn+thinWindowsMin*w.step() || cheap {
 		w.run(wait)
@@ -31,7 +31,7 @@ func (w *watch) begin(spec *Spec) {
 		w.young = Doubt{Why: youngWhy, Wants: work}
 	}
 	// Long jobs that began together end in waves, and a trial must meet each part of one.
-	if o := w.prospect(0); o.Metered && o.Cycle >= failoverMax && o.Cycle <= w.stage.warmUp {
+	if o := w.prospect(0); o.Metered && o.Cycle >= longCycle && o.Cycle <= w.stage.warmUp {
 		w.run(w.part(o.Cycle))
 	}
 	w.ageData(spec)

@@ -66,12 +66,16 @@ func (p *phase) reason() reason {
 	return reason{}
 }
 
+// longCycle is the shortest that a few windows, which cover a failover, may not hold in full.
+const longCycle = failoverMax
+
 // inUsualWaves tells whether requests fail about as they do all year, in cycles that are longer than
 // the windows. These would never look steady, and each wave would pass for a collapse.
 func (p *phase) inUsualWaves() bool {
 	const margin = 2 // a few cycles tell a share only roughly
 	cycle := p.outlook.Cycle
-	if len(p.inForce) > 0 || cycle < failoverMax || p.since < cyclesWatched*cycle || p.outlook.Until > p.now() {
+	atRest := len(p.inForce) == 0 && p.outlook.Until <= p.now()
+	if sawWaves := cycle >= longCycle && p.since >= cyclesWatched*cycle; !atRest || !sawWaves {
 		return false
 	}
 	return p.all.bad > 0 && p.all.share() < min(stopped, margin*p.stage.shareAt[p.out.Leaders])

@@ -104,9 +104,10 @@ func (w *watch) chargeGap(load int, g *gap) {
 // chargeFluid adds the work that becomes too old in the backlog of skipped time.
 func (w *watch) chargeFluid(load int, largest *gap, c course) {
 	const (
-		atOnce = 1e15 // jobs a second
-		edge   = 0.2  // of the backlog is left out at each end, because it may wait for timers
-		dregs  = 0.05 // of it is left when a hot partition has shown
+		atOnce       = 1e15 // jobs a second
+		edge         = 0.2  // of the backlog is left out at each end, because it may wait for timers
+		dregs        = 0.05 // of it is left when a hot partition has shown
+		sparedMargin = 2    // the share that is spared comes from a much smaller backlog
 	)
 	likely, middle, tail := w.stage.newFluid(load, largest.flows[load]), drain{waiting: 1}, drain{}
 	if f := w.stage.routines[load].overload; f == nil {
@@ -124,7 +125,7 @@ func (w *watch) chargeFluid(load int, largest *gap, c course) {
 	}
 	likely.spared = 1 - middle.waiting
 	best := likely
-	best.spared = min(1, 2*likely.spared)
+	best.spared = min(1, sparedMargin*likely.spared)
 	best.forfeit = false // a consumer that runs skips early, and keeps what comes after that
 	w.integrate(&best, load, c, false)
 	w.integrate(&worst, load, c, true)
