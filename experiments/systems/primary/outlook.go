@@ -34,11 +34,11 @@ func (s *store) Outlook(changed sim.Time) experiments.Outlook {
 		reacts += cmp.Or(p.MaxLag, 10*time.Second)
 	}
 	if r := &p.route; r.kind == "balancer" || r.kind == "dns" && r.by == "checks" {
-		reacts += time.Duration(r.threshold+1)*r.interval + r.timeout
+		reacts += r.ChecksLast(r.Threshold + 1)
 	}
 	o := experiments.Outlook{Until: s.repaired(changed).Add(reacts)}
 	if s.record != nil && s.rerouted > 0 {
-		o.Until = max(o.Until, s.rerouted.Add(p.route.ttl))
+		o.Until = max(o.Until, s.rerouted.Add(p.route.TTL))
 	}
 	for i, id := range s.All {
 		if m := s.member(id); m != nil {

@@ -45,7 +45,7 @@ func Kind() *experiments.System {
 var (
 	falseSuspicion = &nodes.Event{Name: "mistake", Noun: "false suspicion", Doc: "a false suspicion: the primary was running (a primary that crashed and restarted does not count)"}
 	replaced       = &nodes.Event{Name: "takeover", Doc: "a backup is chosen in the place of another primary"}
-	reroute        = &nodes.Event{Name: "reroute", Noun: "route change", Doc: "DNS or the load balancer now leads to another machine"}
+	reroute        = shared.Reroute
 	splitBrain     = &nodes.Event{Name: "split-brain", Noun: "split brain", Doc: "two machines serve as primary at the same time"}
 )
 

@@ -5,6 +5,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/param"
+	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/routing/balancer"
@@ -14,22 +15,18 @@ import (
 
 // route is how clients find the primary.
 type route struct {
-	kind, by               string
-	ttl, interval, timeout time.Duration
-	threshold              int64
-	manual                 bool // the store has no fail-over
+	shared.Route
+	kind, by string
+	manual   bool // the store has no fail-over
 }
 
 func (r *route) Params() []param.Param {
-	return []param.Param{
+	return append([]param.Param{
 		{Name: "kind", Value: param.Word(&r.kind, "direct", "dns", "balancer", "driver"), Default: "direct",
 			Doc: "direct: clients ask any machine, and backups name the primary; dns: clients look up the address of the primary, and remember it; balancer: clients ask a load balancer, which knows the primary; driver: as direct, but the users of a load share what they learn, as the threads of one application do"},
-		{Name: "ttl", Value: param.Duration(&r.ttl, 0, param.Day), Default: "60s", Idle: r.withoutChanges, Doc: "dns only: how long a client remembers the address; each client looks it up at times of its own"},
+		r.TTLParam(r.withoutChanges),
 		{Name: "by", Value: param.Word(&r.by, "primary", "checks"), Default: "primary", Idle: r.withoutDNS, Doc: "dns only: what changes the address: the new primary when it is promoted, or health checks"},
-		{Name: "interval", Value: param.Duration(&r.interval, time.Millisecond, param.Day), Default: "10s", Idle: r.withoutChecks, Doc: "time between two health checks of a machine; for balancer, and for dns with by: checks"},
-		{Name: "timeout", Value: param.Duration(&r.timeout, time.Millisecond, param.Day), Default: "1s", Idle: r.withoutChecks, Doc: "time after which a health check fails"},
-		{Name: "threshold", Value: param.Int(&r.threshold, 1, 1000), Default: "3", Idle: r.withoutChecks, Doc: "how many health checks in a row must fail before a machine counts as dead"},
-	}
+	}, r.CheckParams(r.withoutChecks)...)
 }
 
 func (o *options) reconnectParam() param.Param {
@@ -66,30 +63,23 @@ func (s routed) Port() ask.Port {
 // no cut between sites keeps clients from them. A balancer is on the side of the store
 // if that is cut off as a whole.
 func (s *store) lead(r *route) experiments.Instance {
-	add := func(what string, boot func() nodes.Protocol) nodes.ID {
-		return s.World.Cluster.Add(nodes.Spec{Name: s.name + "." + what, Site: experiments.Internet, Boot: boot}).ID()
-	}
-	changed := func(nodes.ID, bool) { s.reroute() }
 	switch r.kind {
 	case "balancer":
-		id := add("balancer", func() nodes.Protocol {
-			return balancer.New(balancer.Options{Targets: s.All, Serving: s.All[:1], Changed: changed, Check: balancer.Check{Interval: r.interval, Timeout: r.timeout, Fall: r.threshold}})
-		})
+		id := s.World.Cluster.Add(nodes.Spec{Name: s.name + ".balancer", Site: experiments.Internet, Boot: func() nodes.Protocol {
+			return balancer.New(balancer.Options{
+				Targets: s.All, Serving: s.All[:1], Changed: func(nodes.ID, bool) { s.reroute() },
+				Check: balancer.Check{Interval: r.Interval, Timeout: r.Timeout, Fall: r.Threshold},
+			})
+		}}).ID()
 		s.World.Front(id)
 		return routed{s, always(id)}
 	case "dns":
 		s.record = dns.NewRecord(s.All[0], s.World.Engine.Now)
 		s.renames = r.by == "primary"
 		if !s.renames {
-			add("checker", func() nodes.Protocol {
-				return dns.NewChecker(dns.Check{
-					Record: s.record, Targets: s.All, Interval: r.interval, Timeout: r.timeout, Fall: r.threshold,
-					Changed: func(id nodes.ID) { changed(id, true) },
-				})
-			})
+			r.AddChecker(s.World, s.name, dns.Check{Record: s.record, Targets: s.All, Changed: func(nodes.ID) { s.reroute() }})
 		}
-		key := s.World.Engine.Key("dns.phase", sim.HashString(s.name))
-		return routed{s, dns.Caches{Record: s.record, TTL: r.ttl, Phases: key}}
+		return routed{s, r.Caches(s.World, s.name, s.record)}
 	}
 	return s
 }

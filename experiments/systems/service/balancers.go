@@ -63,10 +63,7 @@ func (f *farm) RoutesToDead() bool {
 func (f *farm) addBalancers() (added []nodes.ID) {
 	w := f.world
 	for _, site := range f.options.Balancers() {
-		targets := f.targets()
-		if f.options.ownSite {
-			targets = slices.DeleteFunc(slices.Clone(targets), func(id nodes.ID) bool { return w.Cluster.Node(id).Site() != site.Name })
-		}
+		targets := slices.DeleteFunc(slices.Clone(f.targets()), func(id nodes.ID) bool { return !f.options.reaches(site.Name, w.Cluster.Node(id).Site()) })
 		for number := range site.Machines {
 			name := f.name + "." + site.Name
 			if number > 0 {
@@ -125,6 +122,8 @@ func (f *farm) Port() ask.Port {
 	switch {
 	case f.options.balancer == inCaller:
 		port.Dialer = f.dial
+	case f.dns != nil:
+		port.Dialer, port.Distance = f.dialName, f.world.Scenario.Topology.MeanLatency
 	case len(f.entrances) > 1:
 		port.Dialer, port.Distance = f.dialNearest, f.world.Scenario.Topology.MeanLatency
 	}
@@ -136,7 +135,7 @@ func (f *farm) Port() ask.Port {
 func (f *farm) dial(env *nodes.Env, p ask.Port, h ask.Habits) ask.Client {
 	var targets, reserve []nodes.ID
 	for _, m := range p.Machines {
-		if targets = append(targets, m.ID); f.options.ownSite && m.Site != h.Site {
+		if targets = append(targets, m.ID); f.options.inReserve(m.Site, h.Site) {
 			reserve = append(reserve, m.ID)
 		}
 	}
@@ -156,6 +155,12 @@ func (f *farm) dial(env *nodes.Env, p ask.Port, h ask.Habits) ask.Client {
 		f.sidecars[env.ID()] = s
 	}
 	return s.Client(p.Codec, reserve)
+}
+
+// inReserve tells whether a caller that balances by itself uses a site only when others fail.
+func (o *options) inReserve(site, caller string) bool {
+	staysHome := o.reach == ownSite && !o.isPassive(caller)
+	return o.isPassive(site) || staysHome && site != caller
 }
 
 // sidecar is the balancer in one incarnation of a caller.

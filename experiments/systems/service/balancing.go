@@ -14,7 +14,7 @@ import (
 type balancing struct {
 	balance                string
 	balancer, balancerSite string // one of the words, or else a site
-	ownSite                bool
+	reach                  reach
 	balancersPerSite       int64 // 0: one
 
 	proxy   string
@@ -22,6 +22,27 @@ type balancing struct {
 	choices int64
 	check   *check
 	eject   *eject
+}
+
+// reach is which machines a balancer uses.
+type reach uint8
+
+const (
+	allSites reach = iota + 1 // 0: the scenario does not say
+	ownSite
+)
+
+// reaches tells whether a balancer at one site uses the machines of another.
+func (o *options) reaches(from, to string) bool {
+	switch {
+	case o.reach == ownSite:
+		return from == to
+	case o.reach == allSites:
+		return true
+	case o.usesDNS():
+		return o.regionOf(from) == o.regionOf(to)
+	}
+	return !o.hasPassiveSite() || o.isPassive(from) == o.isPassive(to)
 }
 
 func (o *options) balancingParams() []param.Param {
@@ -33,8 +54,8 @@ func (o *options) balancingParams() []param.Param {
 				"a site: there is one balancer, at that site; caller: each caller balances and checks by itself, as in a service mesh; default: each-site, if there are several machines"},
 		{Name: "balancers", Value: param.Int(&o.balancersPerSite, 1, 9),
 			Doc: "how many balancers a site has, if it has any. Callers spread their users over them, and avoid one that does not answer; default: 1"},
-		{Name: "cross-site", Value: param.Choice(&o.ownSite, "true false", false, true),
-			Doc: "true: a balancer uses the machines of all sites; false: only those of its own site, and callers turn to another site only while none of these is in rotation; default: true"},
+		{Name: "cross-site", Value: param.Choice(&o.reach, "true false", allSites, ownSite),
+			Doc: "true: a balancer uses the machines of all sites; false: only those of its own site, and callers turn to another site only while none of these is in rotation; default: true, but not across the sites between which prefer or route: dns fails over"},
 		{Name: "balance", Value: param.Word(&o.balance, "round-robin", "random", "least-connections", "ip-hash", "two-choices", "two-choices-with-replacement"), Default: "round-robin",
 			Doc: "how the balancer chooses a machine; two-choices draws two machines and takes the one with fewer requests; with replacement, it may draw the same one twice"},
 		{Name: "choices", Value: param.Int(&o.choices, 2, 16), Default: "2", Doc: "two-choices only: how many machines are drawn"},

@@ -84,13 +84,14 @@ var differences = []experiments.Difference{
 	{
 		Product: "services behind DNS", ID: "dns-failover", Direction: "optimistic",
 		When: "fact(site-failover) > 0",
-		Text: "Users reach another site only after health checks and the TTL, which can take minutes. Here they all turn to its balancer at once.",
+		Text: "Users reach another site only after health checks and the TTL, which can take minutes. Here they all switch at once; set route: dns.",
 	},
 	{
 		Product: "TCP clients", ID: "tcp-timeout", Direction: "pessimistic",
 		When: "hung-call > 15m",
 		Text: "Linux gives up unacknowledged data after about 15 minutes. Here a call to a silent machine hangs for ever, unless it has a time-out.",
 	},
+	{Product: "Route 53", Text: "With route: dns, the name service never fails, and every resolver keeps to the TTL. A site is healthy if any of its machines answers; Route 53 asks that more than 18% of its checkers succeed."},
 	{Product: "Cloud load balancers", Text: "A balancer takes no time, and never fails for being overloaded."},
 	{Product: "Envoy", Text: "proxy: envoy follows the documentation, and was not measured. Only errors in a row eject a machine, not its success rate. Retries have neither back-off nor budget."},
 	{Product: "nginx", Text: "proxy: nginx has one worker, and keeps connections to the machines open. Without a shared zone each real worker counts failures by itself. There are no weights or backup servers, and all statuses from 500 on are one failure."},

@@ -2,6 +2,7 @@ package service
 
 import (
 	"slices"
+	"time"
 
 	"nines/nodes"
 	"nines/nodes/ask"
@@ -19,6 +20,9 @@ const (
 func (f *farm) dialNearest(env *nodes.Env, p ask.Port, h ask.Habits) ask.Client {
 	if len(f.options.Balancers()) == 1 { // there is no other site to turn to
 		return balancer.Nearest(env, p, h)
+	}
+	if caller := h.Site; f.options.hasPassiveSite() { // the caller's own site no longer comes first
+		h.Site, p.Distance = "", func(_, site string) time.Duration { return f.rank(caller, site) }
 	}
 	return balancer.WatchedNearest(env, p, h, func() {
 		for _, load := range f.world.Groups {

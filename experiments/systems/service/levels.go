@@ -22,7 +22,7 @@ func (f *farm) Levels(since sim.Time, deadline time.Duration) (all []experiments
 	o, stuck := f.options, f.overdue(deadline)
 	late, holds := f.lateCalls(deadline)
 	add := func(name string, each int64, utilisation float64) {
-		all = append(all, experiments.Level{Name: name, Limit: each * o.Machines(), Stuck: stuck, Utilisation: utilisation, Holds: holds})
+		all = append(all, experiments.Level{Name: name, Limit: each * o.fewestServing(), Stuck: stuck, Utilisation: utilisation, Holds: holds})
 	}
 	if o.Threads > 0 {
 		add("threads", o.Threads, f.threadUtilisation(since, deadline))

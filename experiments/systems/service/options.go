@@ -31,6 +31,7 @@ type options struct {
 	offered   []*ask.Endpoint // one for each of them
 
 	balancing
+	routing
 	cores float64
 
 	connecting
@@ -44,7 +45,7 @@ type options struct {
 func (o *options) MissingCalls() []string { return o.missingCalls }
 
 func (o *options) Params() []param.Param {
-	return o.conditional(slices.Concat(o.working(), o.balancingParams(), o.connectingParams(), o.protecting(), o.operating()))
+	return o.conditional(slices.Concat(o.working(), o.balancingParams(), o.routingParams(), o.connectingParams(), o.protecting(), o.operating()))
 }
 
 // working returns the parameters of the machines.
@@ -95,6 +96,9 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 	if key, err := o.checkBalancing(); err != nil {
 		return key, err
 	}
+	if key, err := o.checkRouting(s); err != nil {
+		return key, err
+	}
 	if key, err := o.checkCalls(s); err != nil {
 		return strings.TrimSuffix(key, "."), err
 	}
@@ -106,7 +110,7 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 			return slots.name, fmt.Errorf("%d %s on each of %d machines are too many: at most %d together", slots.count, slots.name, machines, togetherMax)
 		}
 	}
-	if o.ownSite && o.balancerSite != "" && o.At(o.balancerSite) == 0 {
+	if o.reach == ownSite && o.balancerSite != "" && o.At(o.balancerSite) == 0 {
 		return "cross-site", fmt.Errorf("the balancer may use only the machines at %s, and there are none", o.balancerSite)
 	}
 	if key, err := o.checkPools(s); err != nil {

@@ -39,6 +39,9 @@ func (f *farm) Outlook(changed sim.Time) experiments.Outlook {
 	if f.cluster != nil {
 		o = o.Join(f.cluster.outlook(changed))
 	}
+	if f.dns != nil {
+		o = o.Join(f.dnsOutlook(changed, o.Until))
+	}
 	return o.Join(f.limits(changed)).Join(f.longJobs(changed))
 }
 

@@ -51,6 +51,13 @@
   keys: {check: {interval: 2s, timeout: 1s, fall: 3}}
   caution: A machine that stalls for a few seconds is then taken out of rotation.
 
+- id: quicker-dns
+  title: Shorten the DNS failover of ${system}
+  against: [zone, balancer, machine]
+  when: key(route.kind) = dns and key(route.ttl) > 10s or key(route.kind) = dns and key(route.interval) > 10s
+  keys: {route: {interval: "${key(route.interval) min 10s}", threshold: "${key(route.threshold) min 3}", ttl: "${key(route.ttl) min 10s}"}}
+  caution: Some resolvers keep an address for longer than its TTL.
+
 # A slow or paused machine still takes connections.
 - id: request-probe
   title: Check the health of ${system} with a real request

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/scenarios/longwork"
+	"nines/experiments/systems/internal/shared"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/operations/deployment"
@@ -30,7 +31,7 @@ func Kind() *experiments.System {
 		Facts:       []string{siteFailover, unplacedPods},
 		Exceptions:  exceptions(),
 		Usual:       []string{"sojourn(%s)"},
-		Events:      slices.Concat([]*nodes.Event{removed}, service.Events, []*nodes.Event{balancer.Panicking}, deployment.Events),
+		Events:      slices.Concat([]*nodes.Event{removed}, service.Events, []*nodes.Event{balancer.Panicking, shared.Reroute}, deployment.Events),
 		Measures:    append(measuresOfServices(), measuresOfPods()...),
 		Files:       files,
 		New:         func() experiments.Options { return new(options) },
@@ -52,6 +53,7 @@ type farm struct {
 	panic     opinion               // of sidecars
 
 	cluster *cluster // nil: it is not deployed
+	dns     *dnsName // nil: callers know the balancers
 
 	failures  []*failure // in force
 	injection service.Injection
@@ -79,6 +81,9 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	w.Cluster.SetMembers(f.machines)
 	if f.entrances = f.addBalancers(); f.entrances == nil {
 		f.entrances = f.targets()
+	}
+	if o.usesDNS() {
+		f.addName()
 	}
 	return f
 }
@@ -114,6 +119,7 @@ func (f *farm) Members() []nodes.ID { return f.machines }
 func exceptions() (all []experiments.Exception) {
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "connections.active", Reason: "A service runs no queries, and refuses connections.active."})
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "missing-calls", Reason: "The key missing-calls changes no run. It adds a caveat to the answers."})
+	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "route.by", Reason: "The key route.by has one value, so that a route reads as that of a primary."})
 	const reason = "Beside wait: false, optional changes no run. It says whether a request is fulfilled without the call."
 	for _, beside := range []string{
 		"calls.helper.optional beside calls.helper.wait: false",

@@ -12,6 +12,8 @@ import (
 func (f *farm) Show(v *view.View) {
 	c, id := f.cluster, v.Node.ID()
 	switch {
+	case f.dns != nil && v.Node == f.dns.checker:
+		v.Role = "health checker"
 	case c != nil && id == c.control:
 		v.Role = "controller"
 	case c != nil && strings.HasPrefix(v.Node.Name()[len(f.name):], ".kubelet."):

@@ -173,6 +173,9 @@ func (b *Balancer) Receive(env *nodes.Env, from nodes.ID, m nodes.Message) {
 	case Probe:
 		env.Reply(Condition{Serving: b.pool.Healthy() > 0})
 		return
+	case ProbeThrough:
+		b.probeThrough(env.Request())
+		return
 	case metrics.Scrape:
 		env.Reply(b.sample)
 		return

@@ -20,6 +20,11 @@ type Check struct {
 	// Changed is told when the record has changed; nil: nobody is. It must not
 	// act on the world.
 	Changed func(address nodes.ID)
+
+	// Set takes the place of Record if the targets are load balancers, several of which may serve.
+	// A target is withdrawn after Fall failures in a row, and restored after as many successes.
+	// Changed is told of both.
+	Set *RecordSet
 }
 
 // Checker is a machine that probes the targets and sets the record to one that
@@ -32,13 +37,13 @@ type Checker struct {
 
 // target is what the checker knows of one.
 type target struct {
-	failures int64 // in a row
-	healthy  bool  // the last probe succeeded
+	failures  int64 // in a row
+	successes int64 // likewise
 }
 
 // NewChecker returns the checker of one incarnation of its machine.
 func NewChecker(c Check) *Checker {
-	if c.Record == nil || len(c.Targets) == 0 || c.Interval < 0 || c.Timeout < 0 || c.Fall < 0 {
+	if (c.Record == nil) == (c.Set == nil) || len(c.Targets) == 0 || c.Interval < 0 || c.Timeout < 0 || c.Fall < 0 {
 		panic(fmt.Sprintf("dns: a check of %d targets every %v, which fail after %v and %d failures", len(c.Targets), c.Interval, c.Timeout, c.Fall))
 	}
 	c.Interval = cmp.Or(c.Interval, 30*time.Second)
@@ -56,8 +61,12 @@ func (c *Checker) Start(env *nodes.Env) {
 func (*Checker) Receive(*nodes.Env, nodes.ID, nodes.Message) {}
 
 func (c *Checker) probe(env *nodes.Env) {
+	var probe nodes.Message = balancer.Probe{}
+	if c.check.Set != nil {
+		probe = balancer.ProbeThrough{}
+	}
 	for i, address := range c.check.Targets {
-		env.Call(address, balancer.Probe{}, c.check.Timeout, func(answer nodes.Message, ok bool) {
+		env.Call(address, probe, c.check.Timeout, func(answer nodes.Message, ok bool) {
 			condition, _ := answer.(balancer.Condition)
 			c.report(env, i, ok && condition.Serving)
 		})
@@ -66,16 +75,20 @@ func (c *Checker) probe(env *nodes.Env) {
 
 // report counts a result, and looks whether the record should change.
 func (c *Checker) report(env *nodes.Env, i int, healthy bool) {
-	t := &c.targets[i]
-	t.healthy = healthy
-	if t.failures++; healthy {
-		t.failures = 0
+	if t := &c.targets[i]; healthy {
+		*t = target{successes: t.successes + 1}
+	} else {
+		*t = target{failures: t.failures + 1}
+	}
+	if c.check.Set != nil {
+		c.updateSet(env, i)
+		return
 	}
 	if !c.lost() {
 		return
 	}
 	for i, t := range c.targets {
-		if t.healthy {
+		if t.successes > 0 {
 			c.set(env, c.check.Targets[i])
 			return
 		}
@@ -101,4 +114,34 @@ func (c *Checker) set(env *nodes.Env, address nodes.ID) {
 	if c.check.Changed != nil {
 		c.check.Changed(address)
 	}
+}
+
+// contrary returns how many checks in a row speak against what the set says of a target.
+func (c *Checker) contrary(i int) int64 {
+	if c.check.Set.healthy(c.check.Targets[i]) {
+		return c.targets[i].failures
+	}
+	return c.targets[i].successes
+}
+
+func (c *Checker) updateSet(env *nodes.Env, i int) {
+	if c.contrary(i) < c.check.Fall {
+		return
+	}
+	address := c.check.Targets[i]
+	c.check.Set.flip(address)
+	env.Log("the name stands for node %d: %v", address, c.check.Set.healthy(address))
+	if c.check.Changed != nil {
+		c.check.Changed(address)
+	}
+}
+
+// Wavers tells whether further checks like the latest would change Check.Set.
+func (c *Checker) Wavers() bool {
+	for i := range c.targets {
+		if c.check.Set != nil && c.contrary(i) > 0 {
+			return true
+		}
+	}
+	return false
 }

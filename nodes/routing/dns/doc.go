@@ -18,7 +18,8 @@
 // Nothing is sent and nothing scheduled: a look-up takes no time, and is never
 // lost. Who changes the record is up to the experiment. A new primary may do so
 // itself; or a Checker does, a machine that probes the others as a health check
-// of a cloud's name service does.
+// of a cloud's name service does. For a name with several addresses, it keeps a
+// RecordSet of those that are healthy.
 //
 // # When clients are back
 //

@@ -86,7 +86,7 @@ var meetings = []struct {
 	{"service/tcp-timeout", hanging + longRun, []string{
 		"systems.s.calls.db.timeout=30s", "systems.s.pass-deadline=true", "measure.to=5m", "faults.f={crash: ~, kill: db}", "faults.g={crash: s, at: 1m}"}},
 	{"service/dns-failover", under("crash: A, for: 30s", "service, machines: 4, check: 1s") + "sites: {A: 2, B: 2}",
-		[]string{"faults.f.crash=s.A1", "faults.f.crash=all", "load.users.at=B", "systems.s.balancer=B", "systems.s.balancer=caller"}},
+		[]string{"faults.f.crash=s.A1", "faults.f.crash=all", "load.users.at=B", "systems.s.balancer=B", "systems.s.balancer=caller", "systems.s.route=dns"}},
 	{"service/listen-queue", under("pause: s.1", "service, machines: 2, proxy: haproxy"), []string{"systems.s.check.probe=connect"}},
 	{"cache/cache-aside", under("crash: s", "cache, machines: 2, calls: {db: {}}}, db: {kind: register"), []string{"faults.f.crash=s.1", "load.users={timeout: 200ms, fallback: db}"}},
 	{"memcached/rehashing", under("crash: s.1", "memcached, machines: 3"), []string{"faults.f.crash=s", "systems.s.machines=2"}},
