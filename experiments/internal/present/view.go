@@ -9,6 +9,7 @@ import (
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/present/layout"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/year"
 	"nines/sim/words"
 )
@@ -131,9 +132,6 @@ func (v yearView) causeNamed(name string, in *year.Result) string {
 	return v.say(`"{1}"`, v.Part("mode", name))
 }
 
-// balancerRole is that of the machines which nines puts in front of a service.
-const balancerRole = "balancer"
-
 // target names the machines that a mode hits. It is empty if they are not of one system.
 func (v yearView) target(m year.Mode) string {
 	switch {
@@ -143,9 +141,9 @@ func (v yearView) target(m year.Mode) string {
 		return v.say("the provider {1}", m.System)
 	case m.AtOnce > 1:
 		return v.say("{1} machines of {2}", words.Grouped(m.AtOnce), m.Part())
-	case m.Role == balancerRole && m.Sole:
+	case m.Role == judge.BalancerRole && m.Sole:
 		return v.say("the only load balancer of {1}", m.System)
-	case m.Role == balancerRole:
+	case m.Role == judge.BalancerRole:
 		return v.say("a load balancer of {1}", m.System)
 	case m.Sole:
 		return v.say("the only machine of {1}", m.Part())

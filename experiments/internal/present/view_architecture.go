@@ -8,12 +8,10 @@ import (
 	"nines/experiments/internal/present/layout"
 	"nines/experiments/internal/scenarios/rates"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/year"
 	"nines/sim/words"
 )
-
-// stoppingShare of the requests fail for as long as a single point of failure is down, as in spof.
-const stoppingShare = 0.9
 
 // architectureSection draws the design, and marks what its failure modes have shown to be weak.
 func (v yearView) architectureSection(s *experiments.Scenario) layout.Section {
@@ -52,7 +50,7 @@ func (v yearView) mark(g *architecture.Graph, n architecture.Node, stoppingSites
 			continue
 		}
 		down += m.BadMinutes.Value
-		if isSinglePoint(m) && m.Role == balancerRole {
+		if isSinglePoint(m) && m.Role == judge.BalancerRole {
 			weaknesses = words.Once(weaknesses, "◆ "+v.say("single point of failure"))
 		} else if isSinglePoint(m) {
 			weaknesses = words.Once(weaknesses, v.say("single point of failure"))
@@ -80,7 +78,7 @@ func (v yearView) markUnrated(g *architecture.Graph, system string, gaps rates.G
 		g.Mark(system, architecture.Doubtful, v.say("no failure rate"))
 	case slices.Contains(gaps.Systems, system):
 		g.Mark(system, architecture.Doubtful, v.say("no crash rate"))
-	case slices.Contains(gaps.Machines, system+"."+balancerRole):
+	case slices.Contains(gaps.Machines, system+"."+judge.BalancerRole):
 		g.Mark(system, architecture.Doubtful, "◆ "+v.say("no failure rate"))
 	}
 }
@@ -91,7 +89,7 @@ func lastingShare(m year.Mode) float64 {
 	switch {
 	case !m.Tried || !isOneFault(m):
 		return 0
-	case m.Failing == 0 && m.Sole && m.Seconds > 0 && secondsEach(m) >= stoppingShare*m.Seconds:
+	case m.Failing == 0 && m.Sole && m.Seconds > 0 && secondsEach(m) >= judge.StoppingShare*m.Seconds:
 		return 1
 	}
 	return m.Failing
@@ -101,14 +99,14 @@ func lastingShare(m year.Mode) float64 {
 // or some that no other machine can serve.
 func isSinglePoint(m year.Mode) bool {
 	share := lastingShare(m)
-	return m.System != "" && m.AtOnce == 0 && (share >= stoppingShare || m.Sole && share >= minorShare)
+	return m.System != "" && m.AtOnce == 0 && (share >= judge.StoppingShare || m.Sole && share >= minorShare)
 }
 
 // stoppingSites returns the sites and regions at which a fault stops nearly all requests.
 func (v yearView) stoppingSites(s *experiments.Scenario) (sites []string) {
 	for _, m := range v.year.Modes {
 		f := s.Fault(m.Cause.Fault)
-		if f != nil && lastingShare(m) >= stoppingShare && rates.IsPlace(s, f.Target.Text) {
+		if f != nil && lastingShare(m) >= judge.StoppingShare && rates.IsPlace(s, f.Target.Text) {
 			sites = words.Once(sites, f.Target.Text)
 		}
 	}
@@ -125,7 +123,7 @@ func (v yearView) singleMachines() (points []string) {
 		}
 	}
 	for _, target := range targets {
-		if share := shares[target]; share < stoppingShare {
+		if share := shares[target]; share < judge.StoppingShare {
 			target = v.say("{1} (for {2} of the requests)", target, roughPercent(share))
 		}
 		points = append(points, target)

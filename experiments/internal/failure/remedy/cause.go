@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/year"
 	"nines/sim/words"
 )
@@ -28,8 +29,6 @@ var symptoms = []string{
 	string(ofMachine), string(ofBalancer), string(ofZone), string(ofRelease),
 	string(ofCallee), string(ofCache), string(ofLoad), string(ofLoss),
 }
-
-const balancerRole = "balancer"
 
 // origin tells causes apart, and stays the same while the design changes.
 type origin struct {
@@ -83,7 +82,7 @@ func (d design) originOf(m year.Mode) origin {
 		o.symptom = ofLoad
 	case d.zonesOf(f) != nil && o.with == "":
 		return origin{symptom: ofZone}
-	case m.Role == balancerRole:
+	case m.Role == judge.BalancerRole:
 		o.symptom = ofBalancer
 	case f.Kind.Name == "release" || f.Kind.Name == "maintenance":
 		o.symptom = ofRelease

@@ -10,6 +10,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/scenarios/rates"
 	"nines/experiments/internal/scenarios/yamledit"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 	"nines/sim/dist"
 )
@@ -55,7 +56,7 @@ func (d design) assumesAllRates() bool {
 
 // size returns how many machines a selector such as web or web.balancer has.
 func (d design) size(part string) int64 {
-	if p := d.System(systemIn(part)); part == p.Name+"."+balancerRole {
+	if p := d.System(systemIn(part)); part == p.Name+"."+judge.BalancerRole {
 		return total(balancersOf(p))
 	}
 	return total(d.Hosts(part))
@@ -68,7 +69,7 @@ func (d design) loneTargetOf(f *experiments.Fault) (part string) {
 	if p == nil || f.Life == nil || len(f.Target.Groups) != 1 || f.Target.Groups[0].Any != nil {
 		return ""
 	}
-	parts := []string{p.Name + "." + balancerRole}
+	parts := []string{p.Name + "." + judge.BalancerRole}
 	for _, role := range p.Roles() {
 		parts = append(parts, p.Name+"."+role.Name)
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/year"
 	"nines/workloads"
 )
@@ -79,11 +80,12 @@ func (d design) only(c *cause) *experiments.Scenario {
 
 // withoutRareSurges keeps those that a fault is likely to meet.
 func withoutRareSurges(loads []experiments.Load) []experiments.Load {
+	const usualRepair = time.Hour
 	loads = slices.Clone(loads)
 	for i, l := range loads {
 		if l.Open != nil {
 			open := *l.Open
-			open.Surges = slices.DeleteFunc(slices.Clone(open.Surges), func(s workloads.Surge) bool { return s.Every > time.Hour })
+			open.Surges = slices.DeleteFunc(slices.Clone(open.Surges), func(s workloads.Surge) bool { return s.Every > usualRepair })
 			loads[i].Open = &open
 		}
 	}
@@ -106,7 +108,7 @@ func (d design) within(target experiments.Target, c *cause) experiments.Target {
 		}
 		if whole.Any == nil && whole.Name == "" {
 			if parts = append(parts, p.Name); balancersOf(p) != nil {
-				parts = append(parts, p.Name+"."+balancerRole)
+				parts = append(parts, p.Name+"."+judge.BalancerRole)
 			}
 		}
 	}

@@ -159,8 +159,9 @@ func (s *search) step() Status {
 // open returns the causes that keep the design from its goal and its rules.
 func (s *search) open() (causes []*cause) {
 	r := s.result.Judged()
+	const wellWithin = 0.5 // of the budget
 	// Such a design is undecided for lack of evidence, which no machine would give.
-	probablyMet := r.BadMinutes.High <= r.Budget || 2*r.BadMinutes.Value <= r.Budget
+	probablyMet := r.BadMinutes.High <= r.Budget || r.BadMinutes.Value <= wellWithin*r.Budget
 	for _, c := range s.design.causesOf(s.result) {
 		if !probablyMet && c.minutes.Value >= s.worth {
 			causes = append(causes, c)

@@ -8,6 +8,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/param"
 	"nines/nodes"
 )
@@ -20,10 +21,8 @@ type Helpers struct {
 	role string
 }
 
-const balancerRole = "balancer"
-
 func (p Part) hasBalancers() bool {
-	return slices.ContainsFunc(p.Helpers, func(h Helpers) bool { return h.role == balancerRole })
+	return slices.ContainsFunc(p.Helpers, func(h Helpers) bool { return h.role == judge.BalancerRole })
 }
 
 // machinesOf counts the machines that were built for a system: its main ones by site, and the others by role.
@@ -31,7 +30,7 @@ func machinesOf(w *experiments.World, system string) (places []param.Site, helpe
 	members, roles := w.System(system).Members(), w.Scenario.System(system).Roles()
 	for id := range nodes.ID(w.Network.Endpoints()) {
 		n, role := w.Cluster.Node(id), w.RoleOf(id)
-		isBalancer := role == balancerRole && strings.HasPrefix(n.Name(), system+".")
+		isBalancer := role == judge.BalancerRole && strings.HasPrefix(n.Name(), system+".")
 		hasOwnPlaces := slices.ContainsFunc(roles, func(r experiments.Role) bool { return r.Name == role && r.Places != nil })
 		switch isMember := slices.Contains(members, id); {
 		case isBalancer || isMember && hasOwnPlaces:
@@ -58,7 +57,7 @@ func roleLabel(system *document.Node, role string) language.Both {
 		return language.Both("Consumers of " + role)
 	case groups.Get(role) != nil:
 		return "Consumers"
-	case role == balancerRole:
+	case role == judge.BalancerRole:
 		return "Balancers"
 	case role == "controller":
 		return "Controllers"
@@ -76,7 +75,7 @@ func (f *file) helpersForm(p Part, system *document.Node) Group {
 			for i := range found {
 				found[i].Key = "groups." + h.role + ".consumers"
 			}
-		} else if key := h.role + "s"; h.role != balancerRole && key != placesKey(table) {
+		} else if key := h.role + "s"; h.role != judge.BalancerRole && key != placesKey(table) {
 			found = fields(set, system, table, []string{key})
 		}
 		for _, field := range found {
@@ -89,7 +88,7 @@ func (f *file) helpersForm(p Part, system *document.Node) Group {
 	}
 	for _, field := range fields(set, system, table, []string{"balancer"}) {
 		field.Help = "each-site: in each zone that has machines; a zone: only there; caller: none, and each caller balances"
-		field.Label, field.Unit, field.Usual = roleLabel(system, balancerRole), "", "each-site"
+		field.Label, field.Unit, field.Usual = roleLabel(system, judge.BalancerRole), "", "each-site"
 		if field.Value == "" && !p.hasBalancers() {
 			field.Usual = "none"
 		}

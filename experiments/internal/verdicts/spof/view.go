@@ -11,11 +11,11 @@ import (
 )
 
 const (
-	servedLeast = 0.5 // the share of a part that the baseline fulfils, for a loss to be judged by it
-	stoppedMost = 0.1 // what is left of that share if the part is stopped
-	failedLeast = 40  // requests of a part that show that it is stopped
-	seenLeast   = 3   // and that it is not
-	strayMost   = 4   // failures after a long time that are no lasting harm
+	servedLeast = 0.5                     // the share of a part that the baseline fulfils, for a loss to be judged by it
+	stoppedMost = 1 - judge.StoppingShare // what is left of that share if the part is stopped
+	failedLeast = 40                      // requests of a part that show that it is stopped
+	seenLeast   = 3                       // and that it is not
+	strayMost   = 4                       // failures after a long time that are no lasting harm
 )
 
 // view is what a span of a run shows. It has a Why if a longer run must tell.
