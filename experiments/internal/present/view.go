@@ -85,25 +85,7 @@ type yearView struct {
 
 func newYearView(one OneYear, caveats caveat.List, l language.Language) yearView {
 	judged, _ := judgedYears([]OneYear{one})
-	return yearView{wording: wording{l}, year: judged[0], whole: one, caveats: demoted(caveats, judged[0].Result)}
-}
-
-// demoted takes the differences of a product from the first paragraph if the failures of other
-// systems miss the goal by themselves. There they would read as the reason.
-func demoted(caveats caveat.List, r *year.Result) caveat.List {
-	caveats = slices.Clone(caveats)
-	for i, c := range caveats {
-		var ofOthers float64
-		for _, m := range r.Modes {
-			if isSinglePoint(m) && !slices.Contains(c.Parts, m.System) {
-				ofOthers += m.BadMinutes.Low
-			}
-		}
-		if c.Code == caveat.Difference && r.Missed && ofOthers > r.Budget {
-			caveats[i].Confirms = true
-		}
-	}
-	return caveats.Ranked()
+	return yearView{wording: wording{l}, year: judged[0], whole: one, caveats: caveats}
 }
 
 // downtime prints minutes, with enough digits to tell them from the error budget.

@@ -1,9 +1,11 @@
 package present
 
 import (
+	"slices"
+
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/caveat"
-	"slices"
+	"nines/experiments/year"
 )
 
 // Qualify ranks the caveats of the file and of all variants.
@@ -71,7 +73,11 @@ func yearCaveats(all []OneYear) caveat.List {
 			losses = append(losses, caveat.New(caveat.DataLoss, nil, who, "about "+rough(y.Losses)))
 		}
 	}
-	return ranked(losses, caveat.Across(names, lists).Given(unanimous(all, yearVerdict)))
+	caveats := caveat.Across(names, lists).Given(unanimous(all, yearVerdict))
+	if judged, _ := judgedYears(all); len(judged) == 1 {
+		caveats = demoted(caveats, judged[0].Result)
+	}
+	return ranked(losses, caveats)
 }
 
 func yearVerdict(y OneYear) caveat.Verdict {
@@ -94,4 +100,22 @@ func (y OneYear) caveats() caveat.List {
 		all = all.With(caveat.New(caveat.NotSimulated, nil, what))
 	}
 	return all.With(caveat.Of(caveat.RulesNotJudged, y.SkippedRules, "year")...)
+}
+
+// demoted takes the differences of a product from the first paragraph if the failures of other
+// systems miss the goal by themselves. There they would read as the reason.
+func demoted(caveats caveat.List, r *year.Result) caveat.List {
+	caveats = slices.Clone(caveats)
+	for i, c := range caveats {
+		var ofOthers float64
+		for _, m := range r.Modes {
+			if isSinglePoint(m) && !slices.Contains(c.Parts, m.System) {
+				ofOthers += m.BadMinutes.Low
+			}
+		}
+		if c.Code == caveat.Difference && r.Missed && ofOthers > r.Budget {
+			caveats[i].Confirms = true
+		}
+	}
+	return caveats.Ranked()
 }
