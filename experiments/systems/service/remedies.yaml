@@ -24,12 +24,18 @@
   when: zones > 1 and balancers > 0 and key(balancer) != unset and key(balancer) != each-site
   keys: {balancer: each-site}
 
-- id: second-balancer
+- &second-balancer
+  id: second-balancer
   title: Add a second load balancer for ${system}
   against: [balancer, machine]
   when: balancers = 1 and symptom = balancer or balancers = 1 and shares-machines = true
   keys: {balancers: 2}
   caution: Clients must be able to turn to the other one, as with a virtual IP address.
+
+# Otherwise the loss of a site's balancer takes a DNS failover.
+- <<: *second-balancer
+  against: [balancer]
+  when: key(route.kind) = dns and key(balancers) = unset
 
 - id: health-check
   title: Add a health check to ${system}

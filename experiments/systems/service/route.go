@@ -32,7 +32,7 @@ type route struct {
 func (o *options) routingParams() []param.Param {
 	return []param.Param{
 		{Name: "route", Value: param.MaybeGroup(&o.siteRoute, "kind"), Idle: param.Unless(o.hasSeveralFronts, "callers have no balancers at several sites to choose from"),
-			Doc: "how callers find a site that serves; default: direct"},
+			Doc: "how callers find a site that serves, such as the DNS failover of Route 53 between regions; default: direct"},
 		{Name: "prefer", Value: param.Text(&o.prefer), Idle: param.Unless(o.hasPassiveSite, "callers can turn to no other site"),
 			Doc: "the active sites of an active-passive service, such as east, a+b or a group of sites. The others are a standby, and get requests only while no active site serves; default: all sites are active"},
 	}

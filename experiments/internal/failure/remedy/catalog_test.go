@@ -43,6 +43,7 @@ func TestEachEntryApplies(t *testing.T) {
 		{"{kind: service, machines: 3, balancer: a}", zone, "balancer health-check"},
 		{"{kind: service, machines: 3, check: 1m, redispatch: false}", "kill: each(it)", "quicker-check redispatch"},
 		{"{kind: service, machines: 3, route: dns}", zone, "quicker-dns"},
+		{"{kind: service, machines: 3, route: dns}", "crash: it.balancer", "second-balancer"},
 		{"{kind: service, machines: 3}", "slow: each(it), factor: 10", "eject request-probe least-connections"},
 		{"{kind: service, machines: 3, service: 500ms, autoscale: {min: 3, max: 3}}", zone, "headroom"},
 		{pods, "release: it", "readiness pre-stop canary surge"},
