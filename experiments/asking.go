@@ -56,8 +56,19 @@ func (w *World) Port(system string) ask.Port {
 
 // Caller returns what a machine of one system asks another one with.
 func (w *World) Caller(env *nodes.Env, from, to string, p ask.Policies) *ask.Caller {
+	return w.callerAt(w.PortFor(from, to, w.pooled(env, to, p)), env, from, to, p)
+}
+
+// MachineCaller is Caller for one machine of the other system, past its balancers.
+func (w *World) MachineCaller(env *nodes.Env, from, to string, machine nodes.ID, p ask.Policies) *ask.Caller {
+	all := w.PortFor(from, to, p)
+	one := ask.Port{Name: to, Machines: ask.Machines(w.Cluster, []nodes.ID{machine}), Codec: all.Codec, Connect: all.Connect}
+	return w.callerAt(one, env, from, to, p)
+}
+
+func (w *World) callerAt(port ask.Port, env *nodes.Env, from, to string, p ask.Policies) *ask.Caller {
 	habits := ask.Habits{Site: w.Cluster.Node(env.ID()).Site()}
-	client, journal := w.PortFor(from, to, w.pooled(env, to, p)).Dial(env, habits), w.journal(from, to, false)
+	client, journal := port.Dial(env, habits), w.journal(from, to, false)
 	w.noteGuard(journal, p, from)
 	var backup *ask.Backup
 	if dial := w.backup(from, to, p); dial != nil {

@@ -25,6 +25,7 @@ type Cut struct {
 	partition Partition
 	group     []uint32 // of each endpoint, from 1; 0 for those in no group
 	word      uint64   // addresses the draws of a partial loss
+	began     sim.Time
 	held      []held
 	effect    Effect
 }
@@ -53,7 +54,7 @@ func (n *Network) Cut(p Partition) *Cut {
 	if err := n.Check(p); err != nil {
 		panic(fmt.Sprintf("network: Cut(%+v): %v", p, err))
 	}
-	c := &Cut{network: n, partition: p, group: make([]uint32, len(n.endpoints))}
+	c := &Cut{network: n, partition: p, began: n.engine.Now(), group: make([]uint32, len(n.endpoints))}
 	c.partition.Groups = nil // the caller keeps his
 	for g, ids := range p.Groups {
 		c.partition.Groups = append(c.partition.Groups, slices.Clone(ids))
@@ -119,6 +120,21 @@ func (c *Cut) Effect() Effect { return c.effect }
 // It changes nothing.
 func (n *Network) Severed(from, to ID) bool {
 	return slices.ContainsFunc(n.cuts, func(c *Cut) bool { return c.severs(from, to) })
+}
+
+// DisconnectedSince returns since when two endpoints are not Connected; sim.Never if they are. Unless
+// a cut is the reason, that is the last change of any fault of the network.
+func (n *Network) DisconnectedSince(a, b ID) sim.Time {
+	since := sim.Never
+	for _, c := range n.cuts {
+		if c.partition.loss() == 1 && (c.severs(a, b) || c.severs(b, a)) {
+			since = min(since, c.began)
+		}
+	}
+	if since == sim.Never && len(n.outages)+len(n.changes) > 0 && !n.Connected(a, b) {
+		return n.shifted
+	}
+	return since
 }
 
 // severs tells whether the cut applies to a link.

@@ -265,6 +265,7 @@ func (f *Flow) end() sim.Time {
 
 // shift notes that the faults in force have changed.
 func (n *Network) shift() {
+	n.shifted = n.engine.Now()
 	n.epoch++
 	if n.Transfers() > 0 {
 		n.flows.stale = true

@@ -31,6 +31,7 @@ type Network struct {
 	cuts      []*Cut     // active ones, in the order in which they were made
 	changes   []*Change  // likewise
 	outages   []*Outage  // likewise
+	shifted   sim.Time   // the faults in force last changed
 	epoch     uint32     // counts, from 1, how often the faults in force changed
 	observers []Observer // nil: nobody looks
 

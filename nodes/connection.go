@@ -66,7 +66,7 @@ func (n *Node) Kill() bool {
 		return false
 	}
 	n.stop()
-	n.refuses = true
+	n.refuses, n.fellSilent = true, sim.Never
 	n.reviewFlows()
 	for _, a := range n.cluster.alarms.all {
 		if a.answer != nil && a.to == n.id {

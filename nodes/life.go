@@ -58,6 +58,9 @@ func (n *Node) halt(off bool) bool {
 	if env == nil {
 		return false
 	}
+	if !n.paused {
+		n.fellSilent = n.cluster.engine.Now()
+	}
 	n.Resume() // or the disk would stay as it is
 	n.tell(Crashed, nil)
 	// The node is inert first: whatever still runs while the rest is torn

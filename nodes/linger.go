@@ -13,6 +13,12 @@ type Answering interface {
 	AnswersEveryCall()
 }
 
+// Awaiting is a Protocol whose lingering calls can outlast a pause of the called process.
+type Awaiting interface {
+	// Awaits tells whether it still waits for a peer that is paused.
+	Awaits(peer ID) bool
+}
+
 const (
 	// flightMax is how long a lingering call waits for a request or an answer that is in the network.
 	flightMax = time.Second
@@ -77,11 +83,13 @@ func (a *alarm) extend() bool {
 	l, c := a.linger, a.env.node.cluster
 	now := c.engine.Now()
 	holderStopped := l.holder != nil && (!l.holder.live || l.holder.node.paused)
-	if now >= l.until || holderStopped {
-		return false
-	}
+	caller, mayAwait := a.env.protocol.(Awaiting)
 	by := l.period
-	if l.until != sim.Never {
+	switch {
+	case mayAwait && c.Node(a.to).paused && caller.Awaits(a.to):
+	case now >= l.until || holderStopped:
+		return false
+	case l.until != sim.Never:
 		by = min(by, l.until.Sub(now))
 	}
 	a.schedule(c.kinds.timeout, by)

@@ -25,6 +25,7 @@ type Node struct {
 	members    []ID // shared
 	counts     Counts
 	began      sim.Time // when it was last switched on
+	fellSilent sim.Time // it was last paused or crashed; sim.Never after a kill
 	clock      clock
 	make       func() Protocol
 	name       string

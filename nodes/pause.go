@@ -56,6 +56,7 @@ func (n *Node) Pause() bool {
 		return false
 	}
 	n.paused, n.direct = true, false
+	n.fellSilent = n.cluster.engine.Now()
 	n.tell(Paused, nil)
 	n.cluster.engine.Cancel(n.backlog.next)
 	if n.cpu != nil {

@@ -51,7 +51,7 @@ func drained(o *experiments.Observation, args experiments.Arguments) experiments
 func (a account) stranded(healed, end sim.Time) (count int64, oldest *protocol.Entry) {
 	patience := 2*a.visibility + 2*time.Second // for slow clocks, and the pause after a refusal
 	passed := a.FoundNone
-	if a.pushes && a.idle(healed, end, patience) {
+	if a.pushes && a.idle(max(healed, a.Deserted), end, patience) {
 		passed = end
 	}
 	free := a.unblocked()

@@ -30,7 +30,7 @@ const ballot = time.Second
 
 // Advice warns of a group whose round trips and disks are too slow for its time-outs, and of workers that are unlike real ones.
 func (o *options) Advice(s *experiments.Scenario) string {
-	return strings.TrimSpace(o.slowVotes(s) + " " + o.idleWorkers(s))
+	return strings.TrimSpace(o.slowVotes(s) + " " + cmp.Or(o.idleWorkers(s), o.bypassedBalancer(s)))
 }
 
 func (o *options) slowVotes(s *experiments.Scenario) string {

@@ -45,10 +45,30 @@ func (o *options) neverGivesUp() string {
 }
 
 func (o *options) noWorkerTimeout() string {
-	if len(o.calls) > 0 && o.calls[0].Options.Settings().Timeout > 0 {
+	dropsConsumers := o.heartbeats && o.hasConsumers(o.scenario)
+	if len(o.calls) > 0 && o.calls[0].Options.Settings().Timeout > 0 && !dropsConsumers {
 		return "the timeout of the call ends each delivery"
 	}
 	return o.pulled()
+}
+
+func (o *options) noConsumers() string {
+	switch {
+	case len(o.calls) == 0:
+		return o.pulled()
+	case !o.callsService(o.scenario):
+		return "only the machines of a service are consumers"
+	case o.CountRefusals:
+		return "with count-refusals, messages are delivered whether a worker is there or not"
+	}
+	return ""
+}
+
+func (o *options) noHeartbeats() string {
+	if o.hasConsumers(o.scenario) {
+		return ""
+	}
+	return cmp.Or(o.noConsumers(), "the workers are no consumers: say dispatch: direct")
 }
 
 func (o *options) pulled() string {

@@ -6,6 +6,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/judge"
+	protocol "nines/nodes/messaging/queue"
 	"nines/sim"
 )
 
@@ -38,18 +39,26 @@ func (b built) CriticalBacklog(takes time.Duration) int64 {
 // limited tells whether messages are given up after some deliveries.
 func (o *options) limited() bool { return !o.AtMostOnce && !o.Unlimited }
 
-// Outlook tells when a group has its leader, and what becomes of the messages from then on.
+// Outlook tells when a group has its leader and silent consumers are dropped, and what becomes of the messages from then on.
 func (b built) Outlook(changed sim.Time) experiments.Outlook {
-	if !b.options.replicated() {
-		return b.messages(changed, changed)
+	var attendance protocol.Attendance
+	if q := b.serving(); q != nil {
+		attendance = q.Attendance()
 	}
-	elected := changed.Add(b.failover())
-	return b.messages(changed, elected).Join(experiments.Outlook{Until: elected})
+	var reacted sim.Time
+	if b.options.replicated() {
+		reacted = changed.Add(b.failover())
+	}
+	o := b.messages(changed, max(changed, reacted), attendance.Deserted)
+	if attendance.Settles > 0 {
+		reacted = max(reacted, b.World.Engine.Now().Add(attendance.Settles))
+	}
+	return o.Join(experiments.Outlook{Until: reacted})
 }
 
 // messages tells how many wait, and when those that fail again and again are given up. Their
-// time-outs begin anew until the queue has settled.
-func (b built) messages(changed, settled sim.Time) (o experiments.Outlook) {
+// time-outs begin anew until the queue has settled. None fails while it is deserted by all consumers.
+func (b built) messages(changed, settled sim.Time, deserted bool) (o experiments.Outlook) {
 	s, now := b.options, b.World.Engine.Now()
 	lately := changed.Add(now.Sub(changed) / 2)
 	var failures int64        // of the message that has had the most
@@ -73,7 +82,7 @@ func (b built) messages(changed, settled sim.Time) (o experiments.Outlook) {
 		o.ExpiresFrom = entries[0].Published.Add(age)
 		o.ExpiresTo = settled.Add(age + s.Visibility)
 	}
-	if failures == 0 && now > changed {
+	if (failures == 0 || deserted) && now > changed {
 		return o
 	}
 	shortest, longest := s.Visibility, s.Visibility

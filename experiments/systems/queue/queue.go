@@ -46,7 +46,6 @@ func Kind() *experiments.System {
 func differences() []experiments.Difference {
 	return []experiments.Difference{
 		{Product: "RabbitMQ", Text: "The defaults differ: it drops a message at the delivery limit, requeues at once, and takes longer to miss a leader. kind: rabbitmq has its defaults and settings."},
-		{Product: "RabbitMQ", Text: "It skips a busy consumer. Here the workers' balancer chooses the machine: give them balance: least-connections."},
 		{Product: "RabbitMQ", Text: "Any of its nodes takes a publication, and holds it while there is no leader. Here clients look for the leader, and without poll a leader that has no majority steps down."},
 		{Product: "RabbitMQ", Text: "A quorum queue delivers returned messages in the order of their return, and some versions put them at the end of the queue. Here they keep their first place. But a message that a dead worker refuses is hidden for a second, and younger ones pass it."},
 		{Product: "Amazon SQS", Text: "The defaults differ: it is replicated, has no delivery limit, and deletes messages after four days. kind: sqs has its defaults and settings."},
@@ -66,6 +65,8 @@ type options struct {
 	managed           bool
 	poll              time.Duration
 	perMachine        bool // of the workers, the prefetch is
+	dispatch          dispatch
+	heartbeats        bool
 	reconnect         shared.Reconnect
 	scenario          *experiments.Scenario
 }
@@ -81,7 +82,8 @@ func (o *options) Params() []param.Param {
 		{Name: "prefetch", Idle: o.pulled, Value: param.Int(&o.Prefetch, 1, prefetchMax), Default: "10",
 			Doc: "how many messages the called system may have at the same time, on all its machines together unless prefetch-per-machine is true; a job keeps its place until it ends, even after the visibility time-out. The throughput is at most prefetch / (round trip + service time)"},
 		{Name: "prefetch-per-machine", Idle: o.pulled, Value: param.Bool(&o.perMachine),
-			Doc: "true: prefetch is multiplied by the number of machines with which the called system starts; default: false"},
+			Doc: "true: prefetch is that of each consumer, or is multiplied by the machines behind a balancer; false: consumers have equal shares of it; default: false"},
+		o.dispatchParam(),
 		{Name: "visibility", Idle: o.pulledOnce, Value: param.Duration(&o.Visibility, time.Millisecond, param.Day), Default: "30s",
 			Doc: "visibility time-out: how long a delivered message is hidden; if it is not acknowledged by then, it is delivered again"},
 		{Name: "deliveries", Idle: o.once, Value: param.Or(param.Int(&o.Deliveries, 1, protocol.DeliveriesMax), "unlimited", &o.Unlimited), Default: "20", Doc: "delivery limit: the queue gives up on a message after this many deliveries without an acknowledgement. A worker that takes messages and fails them gets each one that often"},
@@ -92,7 +94,8 @@ func (o *options) Params() []param.Param {
 		{Name: "count-refusals", Idle: o.pulled, Value: param.Bool(&o.CountRefusals), Default: "false",
 			Doc: "true: a delivery that the called system refuses counts towards the delivery limit like a failed one, as when Lambda throttles a function behind SQS; false: it does not count, and the message is tried again after a second"},
 		{Name: "worker-timeout", Idle: o.noWorkerTimeout, Value: param.OrOff(param.Duration(&o.WorkerTimeout, time.Second, param.Day)),
-			Doc: "after how long a worker that has crashed, is paused or cut off counts as gone, at most visibility. Its deliveries then fail, and do not count towards the delivery limit; default: after visibility, and they count"},
+			Doc: "after how long a worker that has crashed, is paused or cut off counts as gone, at most visibility. Its deliveries then fail. Those of a consumer count towards the delivery limit, and others do not; default: after visibility, and they count"},
+		o.heartbeatsParam(),
 		{Name: "ordered", Idle: o.once, Value: param.Bool(&o.Ordered),
 			Doc: "true: a message waits until all older ones with its key have left the queue, as in a message group of SQS. Give the load several keys; default: false"},
 		{Name: "retention", Idle: o.unread, Value: param.OrOff(param.Duration(&o.Options.Retention, time.Millisecond, 3650*param.Day)),
@@ -182,7 +185,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	settings.Ledger = protocol.NewLedger(w.Engine)
 	if len(o.calls) > 0 {
 		c := &o.calls[0]
-		settings.Prefetch = o.totalPrefetch(w.Scenario)
+		settings.Prefetch, settings.Consumers = o.totalPrefetch(w.Scenario), o.consumers(w, name)
 		settings.Verb, settings.Endpoint = shared.Job(w.Scenario, c.Name, c.Options.verb)
 		settings.Dial = func(env *nodes.Env) *ask.Caller { return w.Caller(env, name, c.Name, c.Options.Settings()) }
 	}

@@ -47,6 +47,9 @@ func world(n uint64) (text string, settings []string) {
 	if n%5 < 2 {
 		settings = append(settings, mutation.Choose("systems.jobs={poll: <200ms|500ms>, ordered: <true|false>, worker-timeout: <1s|off>, retention: 1h}", n))
 	}
+	if n%4 == 1 {
+		settings = append(settings, mutation.Choose("systems.jobs={dispatch: direct, heartbeats: <true|true|false>, prefetch-per-machine: <true|false>}", n))
+	}
 	return text, settings
 }
 

@@ -27,7 +27,10 @@
 // place of a worker that has crashed, is paused or never got the message is free again
 // within a visibility time-out, or Options.WorkerTimeout.
 //
-// Without it workers pull: they Receive a message and Acknowledge it. A Receive also
+// With Options.Consumers the queue chooses the machine of the workers itself. Each has its own
+// prefetch, so one that is slow or silent holds up only the messages that it has.
+//
+// Without Dial workers pull: they Receive a message and Acknowledge it. A Receive also
 // acknowledges the last message that the worker got, as a Kafka consumer commits when it
 // polls. So a worker that only receives does not get its messages twice.
 //

@@ -8,7 +8,7 @@ func (q *Queue) Draw(d *view.Drawing) {
 	if q.workers != nil {
 		d.Level(view.Label{Words: "messages with the workers"}, q.busy, q.options.Prefetch)
 	}
-	d.Callers(q.workers)
+	d.Callers(q.workers.callers()...)
 }
 
 // Draw adds what the queue of the leader would. The log of the group would say little beside that.

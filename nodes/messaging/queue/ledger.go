@@ -19,6 +19,7 @@ type Ledger struct {
 	Serving   bool     // the queue is up, and has read its disk; in a group, the latest leader still leads
 	Polled    bool     // some client has asked for a message
 	FoundNone sim.Time // a client last asked for one and got none
+	Deserted  sim.Time // the queue last found that it had no consumer
 
 	engine  *sim.Engine
 	numbers map[ask.Value]int // of entries
@@ -96,6 +97,12 @@ func (l *Ledger) polled(q *Queue, found bool) {
 	l.Polled = true
 	if !found {
 		l.FoundNone = l.engine.Now()
+	}
+}
+
+func (l *Ledger) attended(q *Queue, hasConsumer bool) {
+	if !hasConsumer && l.follows(q) {
+		l.Deserted = l.engine.Now()
 	}
 }
 

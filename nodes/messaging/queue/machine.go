@@ -21,13 +21,15 @@ type Queue struct {
 	messages map[ask.Value]*message  // that are to be handled, and dead letters
 	ready    *btree.BTreeG[*message] // that may be delivered, the oldest first
 	last     uint64                  // serial number
-	workers  *ask.Caller             // nil: they come by themselves
+	workers  *workers                // nil: they come by themselves
 	busy     int64                   // messages that are with the workers
 	window   window
 	expiry   expiry
 	lines    map[uint64][]*message // by key; see admits
 	pushing  bool
 	record   []byte // that was written last; the log has copied it
+
+	dispatcher
 
 	replica *Replica // that keeps the records; nil: the disk does
 	term    uint64   // in which the replica leads
@@ -51,9 +53,7 @@ func New(o Options) *Queue {
 // Start reads back the messages that survived on the disk.
 func (q *Queue) Start(env *nodes.Env) {
 	q.env = env
-	if q.options.Dial != nil {
-		q.workers = q.options.dial(env)
-	}
+	q.attach(q.options.dial(env, env.Monotonic()))
 	env.Recover(q.replay, func() {
 		q.options.Ledger.recovered(q)
 		q.push()
@@ -81,9 +81,7 @@ func (q *Queue) replay(record []byte) {
 // Crashed tells the caller, whose breaker ends with the machine.
 func (q *Queue) Crashed() {
 	q.options.Ledger.stopped(q)
-	if q.workers != nil {
-		q.workers.Crashed()
-	}
+	q.workers.crashed()
 }
 
 // KeptCauses names those of all messages that wait.
@@ -97,9 +95,10 @@ func (q *Queue) KeptCauses(keep func(sim.Cause)) {
 			keep(m.cause)
 		}
 	}
-	if q.workers != nil {
-		q.workers.KeptCauses(keep)
+	for i := range q.consumers {
+		q.consumers[i].keptCauses(keep)
 	}
+	q.workers.keptCauses(keep)
 }
 
 // Holds tells whether the queue has a message, be it among the dead letters.

@@ -17,36 +17,69 @@ func (q *Queue) push() {
 	}
 	q.pushing = true
 	running := q.env.Cause()
-	for q.busy < q.window.size {
-		m := q.next()
-		if m == nil {
-			break
-		}
-		q.env.SetCause(m.cause)
-		q.busy++
-		q.deliver(m, nobody, (*message).send)
+	q.review()
+	for q.busy < q.window.size && q.pushNext() {
 	}
 	q.env.SetCause(running)
+	q.watchConsumers()
 	q.pushing = false
 }
 
-// delivery is one call of the workers. It holds one of the Prefetch places until the call
-// ends, which can be long after the visibility time-out.
-type delivery struct {
-	*message
-	number int64    // the message's turn when it was sent
-	late   bool     // the visibility time-out has passed
-	sent   sim.Time // by the monotonic clock
-	alarm  nodes.Alarm
+// pushNext begins a delivery, and tells whether there was a message and a place for it.
+func (q *Queue) pushNext() bool {
+	var chosen int
+	if q.direct {
+		if chosen = q.choose(); chosen < 0 {
+			return false
+		}
+	}
+	m := q.next()
+	if m == nil {
+		return false
+	}
+	d := &delivery{message: m}
+	if q.busy++; q.direct {
+		d.consumer, q.turn = &q.consumers[chosen], chosen+1
+		d.consumer.held++
+	}
+	q.env.SetCause(m.cause)
+	q.deliver(m, nobody, d.send)
+	return true
 }
 
-// send asks the workers to handle a message. Each delivery is an attempt with an
+// delivery is one call of the workers. It holds one of the Prefetch places until it has
+// ended, which can be long after the visibility time-out.
+type delivery struct {
+	*message
+	consumer *consumer // nil: the called system chooses the machine
+	number   int64     // the message's turn when it was sent
+	sent     sim.Time  // by the monotonic clock
+	alarm    nodes.Alarm
+
+	late    bool // the visibility time-out has passed
+	called  bool // the request has left the queue's machine
+	stalled bool // it has no open call, and waits until its consumer is heard or dropped
+	ended   bool // an answer no longer counts
+}
+
+// send goes on with a delivery that is on the disk.
+func (d *delivery) send(m *message) {
+	if d.number = m.turn; d.consumer != nil {
+		d.consumer.add(d)
+	}
+	if !d.stall() {
+		d.call()
+	}
+}
+
+// call asks the workers to handle a message. Each delivery is an attempt with an
 // identity of its own, because a store behind the workers may see two of them.
-func (m *message) send() {
-	q, d := m.queue, &delivery{message: m, number: m.turn, sent: m.queue.env.Monotonic()}
-	patience := q.patience()
+func (d *delivery) call() {
+	q, m := d.queue, d.message
+	d.sent, d.called = q.env.Monotonic(), true
+	caller, patience := q.callerOf(d.consumer), q.patience()
 	// A single request reports by itself that it is overdue. A call may also be between two.
-	if p := &q.workers.Policies; p.Retry != nil || p.Bulkhead != nil || p.Backup != "" || max(p.Timeout, p.Deadline) > patience || patience < q.options.Visibility {
+	if p := &caller.Policies; p.Retry != nil || p.Bulkhead != nil || p.Backup != "" || max(p.Timeout, p.Deadline) > patience || patience < q.options.Visibility {
 		d.alarm = q.env.After(q.options.Visibility, d.timeOut)
 	}
 	o := ask.Operation{
@@ -56,7 +89,7 @@ func (m *message) send() {
 	if q.options.Unlimited || q.options.WorkerTimeout > 0 {
 		most = DeliveriesMax
 	}
-	q.workers.Do(o.Attempt((m.deliveries-1)%most, most), d.sent.Add(patience), d)
+	caller.Do(o.Attempt((m.deliveries-1)%most, most), d.sent.Add(patience), d)
 }
 
 // patience returns how often the queue looks whether a worker is still there.
@@ -68,8 +101,11 @@ func (q *Queue) patience() time.Duration {
 // says so, a broken connection is noticed sooner, and a time-out of the call limits the job.
 func (d *delivery) unheard(a *ask.Answer) bool {
 	q := d.queue
-	return q.options.WorkerTimeout > 0 && q.workers.Policies.Timeout == 0 && a.Outcome == ask.Unknown &&
-		(a.Reason == ask.NoAnswer || a.Reason == ask.SilentBackend) && q.env.Monotonic().Sub(d.sent) >= q.patience()/4
+	return q.options.WorkerTimeout > 0 && q.workers.balanced.Policies.Timeout == 0 && isSilence(a) && q.env.Monotonic().Sub(d.sent) >= q.patience()/4
+}
+
+func isSilence(a *ask.Answer) bool {
+	return a.Outcome == ask.Unknown && (a.Reason == ask.NoAnswer || a.Reason == ask.SilentBackend)
 }
 
 // latest tells whether no other delivery has taken the message since.
@@ -77,8 +113,12 @@ func (d *delivery) latest() bool { return d.number == d.turn }
 
 // Overdue hears that the worker is still at the message when the queue has looked.
 func (d *delivery) Overdue() {
-	if q := d.queue; q.patience() == q.options.Visibility {
+	q := d.queue
+	if q.patience() == q.options.Visibility && !d.ended {
 		d.timeOut()
+	}
+	if c := d.consumer; c != nil && q.contact(c).Silent {
+		q.push()
 	}
 }
 
@@ -96,14 +136,39 @@ const refusedPause = time.Second
 // Answered hears from the workers.
 func (d *delivery) Answered(_ *ask.Caller, _ *ask.Operation, a *ask.Answer) {
 	q, m := d.queue, d.message
-	q.busy--
+	switch {
+	case d.ended:
+		if a.Outcome == ask.OK && !q.poison(m) {
+			q.options.Ledger.worked(m.content)
+		}
+	case isSilence(a) && d.stall():
+	case d.unheard(a):
+		if d.consumer == nil { // a real worker that is gone would not have got it
+			m.excused++
+		}
+		d.abandon()
+	default:
+		d.end(a)
+	}
+}
+
+// abandon ends a delivery whose worker is gone.
+func (d *delivery) abandon() {
+	d.queue.env.Tell(unanswered, 1)
+	d.end(&ask.Answer{Reason: ask.NoAnswer})
+}
+
+// end frees the place of a delivery, and deletes its message or brings it back.
+func (d *delivery) end(a *ask.Answer) {
+	q, m := d.queue, d.message
+	if q.busy--; d.consumer != nil {
+		d.consumer.held--
+	}
+	d.ended = true
 	d.alarm.Stop()
 	q.options.Ledger.ended(m)
 	if a.Outcome == ask.Fail {
 		q.options.Ledger.refused(m.content, q.options.CountRefusals)
-	} else if d.unheard(a) {
-		m.excused++
-		q.env.Tell(unanswered, 1)
 	}
 	if q.deposed { // the next leader delivers the message again
 		if a.Outcome == ask.OK && !q.poison(m) {
@@ -118,7 +183,7 @@ func (d *delivery) Answered(_ *ask.Caller, _ *ask.Operation, a *ask.Answer) {
 		d.done()
 	case !d.latest():
 	case refused && (m.state == kept || q.options.AtMostOnce):
-		m.takeBack()
+		m.takeBack(d.pauseAfterRefusal())
 	default:
 		d.failed()
 	}
@@ -159,11 +224,19 @@ func (d *delivery) failed() {
 	m.hide(m.show)
 }
 
+// pauseAfterRefusal returns how long the message waits. Where its consumer is skipped for now, it need not.
+func (d *delivery) pauseAfterRefusal() time.Duration {
+	if d.consumer != nil && d.consumer.refuses(d.queue.env) {
+		return 0
+	}
+	return refusedPause
+}
+
 // takeBack undoes a delivery that certainly reached no worker.
-func (m *message) takeBack() {
+func (m *message) takeBack(pause time.Duration) {
 	q := m.queue
 	m.deliveries--
-	m.hidden = q.env.Monotonic().Add(refusedPause)
+	m.hidden = q.env.Monotonic().Add(pause)
 	m.state = kept
 	q.messages[m.content] = m
 	q.ready.Delete(m)

@@ -29,7 +29,7 @@ var (
 	Redelivered  = &nodes.Event{Name: "redelivered", Unit: "redeliveries", Frequent: true, Doc: "messages were delivered again because nobody had acknowledged them"}
 	DeadLettered = &nodes.Event{Name: "dead-lettered", Unit: "dead letters", Frequent: true, Doc: "messages were put aside after too many deliveries"}
 	Dropped      = &nodes.Event{Name: "dropped", Unit: "dropped messages", Frequent: true, Doc: "messages were deleted after too many deliveries"}
-	unanswered   = &nodes.Event{Name: "worker-gone", Unit: "unanswered deliveries", Frequent: true, Doc: "deliveries ended at the worker time-out"}
+	unanswered   = &nodes.Event{Name: "worker-gone", Unit: "unanswered deliveries", Frequent: true, Doc: "deliveries ended because their worker was gone"}
 	expired      = &nodes.Event{Name: "aged-out", Unit: "expired messages", Frequent: true, Doc: "messages were deleted because they were older than the retention"}
 
 	// Events lists them. A group also tells of Elected, and of the snapshots of package host.
@@ -86,7 +86,11 @@ type Options struct {
 
 	// WorkerTimeout is after how long a silent worker counts as gone, at most Visibility. Its
 	// deliveries then fail, and do not count towards the limit. 0: after Visibility, and they count.
+	// Deliveries to Consumers always count.
 	WorkerTimeout time.Duration
+
+	// Consumers lets the queue choose the machine for each message; nil: the caller of Dial does.
+	Consumers *Consumers
 }
 
 // Late is a rule for acknowledgements that come after the visibility time-out.

@@ -45,8 +45,9 @@ type Replica struct {
 	options Options
 	group   Group
 	records records
-	workers *ask.Caller // of all terms; nil until it leads, and if workers come by themselves
-	queue   *Queue      // nil unless it leads
+	started sim.Time // by the monotonic clock
+	workers *workers // of all terms; nil until it leads, and if workers come by themselves
+	queue   *Queue   // nil unless it leads
 }
 
 // NewReplica returns a machine of a group. It panics on options that Validate refuses.
@@ -59,6 +60,7 @@ func NewReplica(o Options, g Group) *Replica {
 
 // Start reads the disk and joins the group. The first member leads a new group.
 func (r *Replica) Start(env *nodes.Env) {
+	r.started = env.Monotonic()
 	timing := host.Connected{Tick: cmp.Or(r.group.Election, ElectionDefault) / ticks, SyncLimit: ticks}
 	if timing.Poll = r.group.Poll; timing.Poll > 0 {
 		timing.Tick = r.group.Election / ticks
@@ -84,19 +86,21 @@ func (r *Replica) Queue() *Queue { return r.queue }
 // Crashed tells the caller, whose breaker ends with the machine.
 func (r *Replica) Crashed() {
 	r.depose()
-	if r.workers != nil {
-		r.workers.Crashed()
-	}
+	r.workers.crashed()
 }
+
+// Awaits implements nodes.Awaiting.
+func (r *Replica) Awaits(peer nodes.ID) bool { return r.queue != nil && r.queue.Awaits(peer) }
 
 // lead makes a queue of the committed records, as one machine does of its disk after a crash. Each
 // term gets a new queue, so nothing that an earlier term had only in memory survives.
 func (r *Replica) lead() {
-	if r.workers == nil && r.options.Dial != nil {
-		r.workers = r.options.dial(r.Env)
+	if r.workers == nil {
+		r.workers = r.options.dial(r.Env, r.started)
 	}
 	q := New(r.options)
-	q.env, q.workers, q.replica, q.term = r.Env, r.workers, r, r.Status().Term
+	q.env, q.replica, q.term = r.Env, r, r.Status().Term
+	q.attach(r.workers)
 	for _, serial := range r.records.serials() {
 		q.replay(r.records[serial])
 	}
@@ -159,7 +163,7 @@ func (s server) Lead(leads bool) {
 func (s server) KeptCauses(keep func(sim.Cause)) {
 	if r := s.replica; r.queue != nil {
 		r.queue.KeptCauses(keep)
-	} else if r.workers != nil {
-		r.workers.KeptCauses(keep)
+	} else {
+		r.workers.keptCauses(keep)
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"nines/nodes"
-	"nines/nodes/ask"
 	"nines/sim"
 )
 
@@ -53,26 +52,4 @@ func (q *Queue) probe() {
 	if w := &q.window; w.size == 0 && q.env.Monotonic().Sub(w.refused) >= probePause {
 		w.size = 1
 	}
-}
-
-// dial returns the caller of the workers.
-func (o *Options) dial(env *nodes.Env) *ask.Caller {
-	c := o.Dial(env)
-	if o.WorkerTimeout > 0 {
-		c.Client = oneRound{c.Client}
-	}
-	return c
-}
-
-// oneRound is a client that gives up when all machines have refused. That of a store would go round
-// them until the worker time-out, so the window would stay open, and a whole prefetch would spin.
-type oneRound struct{ ask.Client }
-
-func (c oneRound) Next(now sim.Time, a *ask.Attempt, heard ask.Heard, m nodes.Message) ask.Step {
-	step := c.Client.Next(now, a, heard, m)
-	wasRefused := (heard == ask.Refused || heard == ask.Answered) && a.Outcome == ask.Fail
-	if step.Message == nil && wasRefused {
-		return ask.Step{}
-	}
-	return step
 }

@@ -36,6 +36,9 @@ type process struct {
 	closed   bool
 }
 
+// AnswersEveryCall implements nodes.Answering, so that a queue waits for a long job.
+func (*process) AnswersEveryCall() {}
+
 // idlePoll is how often a process that shuts down looks whether it is done.
 const idlePoll = 100 * time.Millisecond
 
