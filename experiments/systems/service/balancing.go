@@ -117,6 +117,8 @@ func (c *check) Params() []param.Param {
 		{Name: "late", Value: param.Bool(&c.Late), Idle: param.Unless(func() bool { return c.rules().Timeout < c.Interval }, "timeout is not shorter than interval"),
 			Doc: "true: a short timeout is noticed late, up to interval / machines before the interval or forward.connect-timeout is over; default: false"},
 		{Name: "fall", Value: param.Int(&c.Fall, 1, 1000), Default: "3", Doc: "failures in a row that remove a machine"},
+		{Name: "error-removes", Value: param.Bool(&c.ErrorRemoves), Idle: param.Unless(func() bool { return !c.rules().Connect && c.Fall > 1 }, "the probe is no request, or fall is 1"),
+			Doc: "true: a probe that is answered with an error, such as 503, removes its machine at once, and fall counts only time-outs and refused connections; default: false"},
 		{Name: "rise", Value: param.Int(&c.Rise, 1, 1000), Default: "1", Doc: "successes in a row that readmit it"},
 		{Name: "probe", Value: param.Word(&c.probe, "request", "connect", "deep", "tcp"), Default: "request",
 			Doc: "request: a probe waits for a thread or core as all requests do, like an HTTP probe, so that an overloaded machine fails it, but it sees neither errors nor calls; " +

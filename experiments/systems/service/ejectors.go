@@ -30,9 +30,13 @@ func (f *farm) Ejectors(since sim.Time, seconds float64) (all []trigger.Trigger,
 	visits := f.ledger.Visits[int64(len(f.ledger.Visits))-f.visitsSince(since):]
 	perSecond := float64(len(visits)) / seconds
 	all, left = f.byErrors(visits, perSecond)
-	if slow, machines := f.byChecks(visits); slow != nil {
-		all, left = append(all, slow...), min(left, 1-float64(len(slow))/machines)
+	add := func(failing []trigger.Trigger, machines float64) {
+		if failing != nil {
+			all, left = append(all, failing...), min(left, 1-float64(len(failing))/machines)
+		}
 	}
+	add(f.byChecks(visits))
+	add(f.byProbeErrors(visits))
 	for i := range all {
 		all[i].Affects = perSecond
 	}
@@ -96,6 +100,23 @@ func (f *farm) byChecks(visits []service.Visit) (all []trigger.Trigger, machines
 			t.Failures, t.Window, t.Lasts, t.PerSecond = 2*c.Fall, 2*c.Fall, c.lasts(c.Rise), 1/c.Interval.Seconds()
 			all = append(all, t)
 		}
+	}
+	return all, machines
+}
+
+// byProbeErrors returns the triggers of health checks that remove a machine at their first error.
+// Requests stand in for them here too.
+func (f *farm) byProbeErrors(visits []service.Visit) (all []trigger.Trigger, machines float64) {
+	c := f.options.check
+	if c == nil || !c.ErrorRemoves || c.rules().Connect {
+		return nil, 0
+	}
+	all, machines = failingMachines(visits, func(v service.Visit) bool {
+		return v.Outcome == service.Rejected || v.Outcome == service.Shed || v.Outcome == service.Failed && c.probe == "deep"
+	})
+	for i := range all {
+		t := &all[i]
+		t.Failures, t.Window, t.Lasts, t.PerSecond = 1, 1, c.lasts(c.Rise), 1/c.Interval.Seconds()
 	}
 	return all, machines
 }

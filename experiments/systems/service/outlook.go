@@ -34,7 +34,7 @@ func (f *farm) Outlook(changed sim.Time) experiments.Outlook {
 		o = o.Join(f.ejections(changed))
 	}
 	if s.forward != nil {
-		o = o.Join(f.timeouts(changed))
+		o = o.Join(f.timeouts(changed)).Join(f.retries(changed))
 	}
 	if f.cluster != nil {
 		o = o.Join(f.cluster.outlook(changed))
@@ -127,6 +127,13 @@ func (f *farm) timeouts(changed sim.Time) (o experiments.Outlook) {
 		o.Until = max(o.Until, changed.Add(b.Patience()))
 	}
 	return o
+}
+
+// retries keeps the real load while balancers retry under a limit, which a thinner one would not reach.
+func (f *farm) retries(changed sim.Time) experiments.Outlook {
+	lately := f.world.Engine.Now().Sub(changed) / 2
+	retries := func(b *balancer.Balancer) bool { return b.RetriedWithin(lately) }
+	return experiments.Outlook{Metered: f.options.forward.Concurrent > 0 && slices.ContainsFunc(f.balancers(), retries)}
 }
 
 // ejections is the outlook of balancers that eject machines, each time for longer.

@@ -59,6 +59,8 @@ func (f *forward) Params() []param.Param {
 		{Name: "retries", Value: param.Maybe(&f.retries, func(into *int64) param.Value { return param.Int(into, 0, 100) }),
 			Idle: param.Unless(func() bool { return f.retried() != 0 }, "retry-on is empty"),
 			Doc:  "tries after the first. With redispatch they are balanced anew, and without it they go to the same machine; default: one for each other machine with redispatch, and none without"},
+		{Name: "concurrent-retries", Value: param.OrOff(param.Int(&f.Concurrent, 1, 1<<32)), Idle: retrying(func() bool { return true }, ""),
+			Doc: "how many requests of one balancer may be in a retry at a time, like max_retries of Envoy's circuit breaker. Others fail without a retry; default: no limit"},
 		{Name: "retry-on", Value: failureList(&f.on, failureWords[:4]), Idle: param.Unless(func() bool { return f.rules().Retries > 0 }, "there are no retries"),
 			Doc: "the failures that are retried; connect: the connection was refused or timed out; reset: it broke; timeout: no answer came within timeout; error: the answer is an error, like a status from 500 on; default: all but error"},
 		{Name: "retry-writes", Value: param.Bool(&f.Writes), Idle: retrying(func() bool { return f.retried() != balancer.Unconnected }, "only connections are retried"),

@@ -38,6 +38,10 @@ func TestProxies(t *testing.T) {
 		{"Envoy ejects none of three", "envoy", "kill: web.1", third},
 		{"Envoy ejects one of ten", "envoy, machines: 10", "errors: web.1", "yield(users) >= 98%; count(removed) = 1"},
 		{"Envoy panics", "envoy, eject: {most: 100%}", "errors: web, for: 3s", "yield(users) >= 85%; count(panic) = 1"},
+		{"Envoy removes at the first 503", "envoy, check: {probe: deep, interval: 1s, fall: 30}", "errors: web.1", "yield(users) >= 98%; count(removed) = 1"},
+		{"Envoy counts refused probes", "envoy, check: {probe: deep, interval: 1s, fall: 30}", "kill: web.1", third},
+		{"Envoy has three retries at a time", "envoy, service: 1500ms, forward: {retry-on: [connect], avoid: tried}", "kill: web.1", "yield(users) >= 77%; yield(users) <= 81%"},
+		{"or any number", "envoy, service: 1500ms, forward: {retry-on: [connect], avoid: tried, concurrent-retries: off}", "kill: web.1", "yield(users) = 100%"},
 		{"a deadline ends the retries", "envoy, forward: {deadline: 1s, retry-on: [timeout]}", "pause: web.1", third},
 	} {
 		for _, place := range []string{"each-site", "caller"} {

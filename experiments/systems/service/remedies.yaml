@@ -37,6 +37,13 @@
   against: [balancer]
   when: key(route.kind) = dns and key(balancers) = unset
 
+- id: concurrent-retries
+  title: Let the proxy of ${system} retry more requests at a time
+  against: [machine, zone]
+  when: machines > 1 and key(forward.concurrent-retries) < 100 and key(forward.retry-on) != []
+  keys: {forward: {concurrent-retries: 1000}}
+  caution: More retries can add to an overload.
+
 - id: health-check
   title: Add a health check to ${system}
   against: [machine, zone]

@@ -107,6 +107,14 @@ func (p *Pool) Report(machine int, success bool) (changed bool) {
 	return true
 }
 
+// Remove takes a machine out as if it had failed often enough.
+func (p *Pool) Remove(machine int) {
+	m := &p.machines[machine]
+	if m.streak = 0; !m.removed {
+		p.turn(machine, &m.removed)
+	}
+}
+
 // Eject takes a machine out whatever its results are, until it is asked to Return.
 func (p *Pool) Eject(machine int) {
 	if m := &p.machines[machine]; !m.ejected {

@@ -10,6 +10,7 @@ import (
 	"nines/nodes/ask"
 	"nines/nodes/operations/metrics"
 	"nines/nodes/resilience/balance"
+	"nines/sim"
 )
 
 // Options describe a balancer. Targets must be given.
@@ -94,6 +95,8 @@ type Balancer struct {
 	second   balance.Policy // for retries that avoid all tried targets
 	forward  Forward
 	patience time.Duration // see Patience
+	retrying int64         // requests that are past their first try
+	retried  sim.Time      // the last retry began, by the monotonic clock
 	sweeps   int64         // so far, with Eject.Trial
 	pool     *balance.Pool
 	targets  []target       // in the order of Options.Targets
@@ -138,7 +141,7 @@ func New(o Options) *Balancer {
 		b.targets[i].checked = true
 		if !slices.Contains(o.Serving, id) {
 			b.targets[i].unhealthy = true
-			b.remove(i)
+			b.pool.Remove(i)
 		}
 	}
 	b.panicked, b.listed = b.pool.Panics(), int64(len(o.Targets))

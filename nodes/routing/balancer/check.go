@@ -28,6 +28,9 @@ type Check struct {
 	// Late lets a short Timeout go unnoticed until the last check of any target that is due before
 	// Interval or Forward.Connect is over. HAProxy 2.6 was seen to do so.
 	Late bool
+
+	// ErrorRemoves removes a target at once that answers a probe with an error, as Envoy does.
+	ErrorRemoves bool
 }
 
 const (
@@ -73,7 +76,10 @@ func (b *Balancer) probe(i int) {
 		return
 	}
 	b.env.Call(id, Probe{}, b.probeTimeout(), func(answer nodes.Message, ok bool) {
-		condition, _ := answer.(Condition)
+		condition, answered := answer.(Condition)
+		if c.ErrorRemoves && answered && !condition.Serving && b.pool.Exists(i) {
+			b.pool.Remove(i)
+		}
 		b.report(i, ok && condition.Serving)
 	})
 }
@@ -100,7 +106,7 @@ func (b *Balancer) report(i int, passed bool) {
 		return
 	}
 	if !passed && !t.checked {
-		b.remove(i)
+		b.pool.Remove(i)
 	}
 	t.checked = true
 	b.pool.Report(i, passed)
@@ -117,10 +123,4 @@ func (b *Balancer) Wavers() bool { return b.pool != nil && b.pool.Wavers() }
 func (b *Balancer) KeepsOut(target nodes.ID) bool {
 	i := slices.Index(b.options.Targets, target)
 	return i < 0 || b.pool != nil && b.pool.KeepsOut(i)
-}
-
-// remove takes a target out as if it had failed often enough.
-func (b *Balancer) remove(i int) {
-	for !b.pool.Report(i, false) {
-	}
 }

@@ -45,10 +45,13 @@ type Forward struct {
 	Pause time.Duration
 	// Persists keeps a try open after whoever asked has hung up.
 	Persists bool
+
+	// Concurrent is how many requests may be in a retry at a time; 0: any number. Others are not retried.
+	Concurrent int64
 }
 
 func (f *Forward) validate() error {
-	if f != nil && (min(f.Connect, f.Deadline, f.Pause) < 0 || f.Retries < 0) {
+	if f != nil && (min(f.Connect, f.Deadline, f.Pause) < 0 || min(f.Retries, f.Concurrent) < 0) {
 		return fmt.Errorf("forwarding by %+v: nothing may be negative", *f)
 	}
 	return nil
@@ -77,7 +80,8 @@ func (r *relay) mayRetry(failure Failures) bool {
 	}
 	allowed := failure&f.On != 0 && tries <= f.Retries
 	repeatable := failure == Unconnected || !r.mutates || f.Writes
-	return allowed && repeatable && min(r.left(r.patience), r.left(f.Deadline)) > 0
+	hasRoom := f.Concurrent == 0 || r.retrying || b.retrying < f.Concurrent
+	return allowed && repeatable && hasRoom && min(r.left(r.patience), r.left(f.Deadline)) > 0
 }
 
 // retry makes the next try, and tells whether there is a target for it.
@@ -93,6 +97,10 @@ func (r *relay) retry(refused bool) bool {
 	case f.Avoid == AvoidLast && r.pick(r.tried[len(r.tried)-1:], b.policy):
 	case !r.pick(nil, b.policy):
 		return false
+	}
+	if b.retried = b.env.Monotonic(); !r.retrying {
+		r.retrying = true
+		b.retrying++
 	}
 	if refused && r.target == last && f.Pause > 0 {
 		wait, _ := r.bound(f.Pause)
@@ -131,3 +139,8 @@ func (r *relay) bound(wait time.Duration) (time.Duration, Failures) {
 // Patience returns the longest time-out of its own that the balancer has set so far.
 // It may take that long to notice a silent target.
 func (b *Balancer) Patience() time.Duration { return b.patience }
+
+// RetriedWithin tells whether a retry is under way, or has begun within so much time before now.
+func (b *Balancer) RetriedWithin(d time.Duration) bool {
+	return b.retrying > 0 || b.retried > 0 && b.env.Monotonic().Sub(b.retried) <= d
+}

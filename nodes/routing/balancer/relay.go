@@ -29,6 +29,7 @@ type relay struct {
 
 	tried     []int      // the target of each try that has failed
 	forwarded bool       // one of them may have taken effect
+	retrying  bool       // it counts for Forward.Concurrent
 	draws     sim.Stream // of the choice
 
 	target  int           // that has the request now
@@ -216,6 +217,10 @@ func (r *relay) pass(answer nodes.Message, failed bool) {
 func (r *relay) answer(m nodes.Message, failed bool) {
 	b := r.balancer
 	b.sample.Observe(r.age, failed)
+	if r.retrying {
+		r.retrying = false
+		b.retrying--
+	}
 	if r.done != nil {
 		r.done(m)
 		r.done, r.reserve = nil, nil

@@ -15,11 +15,13 @@ eject:
   panic: 50%            # healthy_panic_threshold
 check?:                 # only if the scenario has check, as with health_checks
   from: end             # HealthCheckerImplBase in its source
+  error-removes: true   # unhealthy_threshold; false with retriable_statuses
   panic: 50%            # healthy_panic_threshold
 forward:
   connect-timeout: 5s   # connect_timeout
   deadline: 15s         # timeout of the route; timeout is per_try_timeout
   retry-on: []          # retry_on
   retries: 1            # num_retries
+  concurrent-retries: 3 # max_retries of the circuit breaker
   retry-writes: true    # retriable_request_headers
   avoid: none           # retry_host_predicate; previous_hosts is tried
