@@ -74,7 +74,8 @@ type Placed struct {
 	Options Options
 	On      string // the selector of the machines on which it runs as a guest; empty: it has its own
 
-	ProductTitle string // of Product, as its makers write it: PostgreSQL
+	ProductTitle string      // of Product, as its makers write it: PostgreSQL
+	Unmodelled   *Unmodelled // nil unless a setting of Product selects one
 
 	named *named // nil until Freeze
 }

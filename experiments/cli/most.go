@@ -108,7 +108,7 @@ func (f *searching) searchMost(file *experiments.File) (all []*find.Limit, err e
 			return nil, usersFault(err)
 		}
 		l, err := climb.Run()
-		known := slices.ContainsFunc(l.Probes, func(p *find.Probe) bool { return p.Err == nil && p.Runs > 0 })
+		known := slices.ContainsFunc(l.Probes, func(p *find.Probe) bool { return p.Err == nil && p.Runs > 0 }) || l.Unmodelled()
 		if known {
 			all = append(all, l)
 		}

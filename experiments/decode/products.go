@@ -82,20 +82,29 @@ func (d *decoder) withProduct(s *experiments.Scenario, placed *experiments.Place
 	own = keeping(own, func(key string) bool { return key != "settings" && !isSetting(key) })
 	places := d.placesOf(p, own, table)
 	x := p.Expand(d.Reader.Reader, own, settings, places)
+	kind := *p.Kind
+	kind.Differences, placed.Kind, placed.Product = x.Differences, &kind, p.Name
+	placed.ProductTitle, placed.Unmodelled = p.Title, x.Unmodelled
+	full := d.applyPreset(s, own, x.Keys, table, path)
+	if x.Unmodelled != nil { // what single settings do in the model is then beside the point
+		return full
+	}
 	for _, text := range append(unmodelled(p, settings), x.Warnings...) {
 		d.warn(s, path, text)
 	}
-	kind := *p.Kind
-	kind.Differences, placed.Kind, placed.Product = x.Differences, &kind, p.Name
-	placed.ProductTitle = p.Title
-	full := d.applyPreset(s, own, x.Keys, table, path)
 	for i, w := range settings {
-		if w.Setting == nil || w.IsDefault() {
+		if winner, overridden := w.Winner(settings); overridden && !w.Repeats(winner) {
+			d.conditionals = append(d.conditionals, conditional{path + ".settings." + w.Name(), s.Name, w.Value, func() string {
+				return "the setting " + winner.Name() + " overrides it"
+			}})
+			continue
+		}
+		if w.Setting == nil || w.IsDefault() || slices.ContainsFunc(settings, w.Repeats) {
 			continue
 		}
 		without := p.Expand(new(document.Reader), own, slices.Delete(slices.Clone(settings), i, i+1), places)
 		changes, idle := document.Differences(d.applyPreset(nil, own, without.Keys, table, path), full), d.presetIdle
-		d.conditionals = append(d.conditionals, conditional{path + ".settings." + strings.Join(w.Path, "."), s.Name, w.Value, func() string {
+		d.conditionals = append(d.conditionals, conditional{path + ".settings." + w.Name(), s.Name, w.Value, func() string {
 			switch meant := document.Differences(without.Keys, x.Keys); {
 			case len(changes) == 0 && len(meant) > 0 && at(own, meant[0].Path) != nil:
 				return "the key " + meant[0].Path + " overrides it"

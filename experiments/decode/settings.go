@@ -82,7 +82,7 @@ func (d *decoder) overlaySettings(tree *document.Node, change document.Entry) *d
 				if strings.Join(old.Path, ".") == name {
 					w.Path = old.Path
 					break
-				} else if alone && old.Setting != nil && old.Setting == w.Setting {
+				} else if alone && w.Replaces(old, earlier) {
 					w.Path = old.Path
 				}
 			}

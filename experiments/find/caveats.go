@@ -47,9 +47,18 @@ func (c *Candidate) gatherCaveats() {
 	}
 	if c.File != nil {
 		all = append(all, judge.RangesAtMiddle(c.File.Variants[0])...)
+		all = append(all, judge.Unmodelled(c.File.Variants[0])...)
 	}
 	if c.File != nil && all.Only(caveat.Unreached) == nil { // a year has looked for itself
 		all = append(all, judge.Unreached(c.File.Variants[0])...)
 	}
 	c.Caveat, c.Caveats = c.uncounted.Ranked().After(""), all.Ranked()
+}
+
+// whyNotJudged is empty if the model stands for the candidate.
+func (c *Candidate) whyNotJudged() string {
+	if c.File == nil {
+		return ""
+	}
+	return judge.WhyNotJudged(c.File.Variants[0])
 }

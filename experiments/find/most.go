@@ -14,6 +14,7 @@ import (
 	"nines/experiments/decode"
 	"nines/experiments/document"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/year"
 )
 
@@ -42,6 +43,9 @@ type Limit struct {
 
 	Remedy Remedy // empty unless the Status is Undecided without a Doubt, which names its own
 }
+
+// Unmodelled tells that no value was tried, because a setting selects an architecture that the model lacks.
+func (l *Limit) Unmodelled() bool { return l.Caveats.Only(caveat.OtherArchitecture) != nil }
 
 // Remedy is what may decide a search.
 type Remedy string
@@ -192,6 +196,12 @@ func (c *Climb) Run() (*Limit, error) { return c.Watch(func(*Limit) {}) }
 
 // Watch is Run that tells the ends of what is known before each step. They are not confirmed yet, so their Status is Undecided.
 func (c *Climb) Watch(tell func(*Limit)) (*Limit, error) {
+	if unmodelled := judge.Unmodelled(c.variant); unmodelled != nil {
+		c.add(c.start)
+		c.limit.remark(unmodelled...)
+		c.limit.Status = Undecided
+		return &c.limit, nil
+	}
 	for {
 		p, step := c.unconfirmed(), c.confirm
 		// A costly search must not use up its work near a limit that holds only until the systems have settled.

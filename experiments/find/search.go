@@ -49,9 +49,13 @@ type Estimate struct {
 	collapse    *run.Collapse
 	waits       bool // its verdict depends on work that had not ended when the runs did
 	final       bool // no further look can decide it
+	unjudged    bool // the model does not stand for the candidate
 }
 
 func (e Estimate) status(g Goal) Status {
+	if e.unjudged {
+		return Undecided
+	}
 	if own := g.judge(e.bounds); own == Missed || e.LongRun == "" || e.LongRun == Met {
 		return own
 	}
@@ -307,6 +311,9 @@ func (s *Search) look(c *Candidate, goals []Goal) error {
 			return err
 		}
 		e.looks = before.looks + 1
+		if why := c.whyNotJudged(); why != "" {
+			e.unjudged, e.final, e.LongRun, e.Why = true, true, "", why
+		}
 		if estimates[i], s.done = e, s.done+(e.work-e.borrowed)-(before.work-before.borrowed); err != nil {
 			c.Estimates = estimates
 			return err

@@ -34,6 +34,8 @@ type Coverage struct {
 	// Differences are those from real products that a world has met. If a rule was broken, only the smallest scenario counts.
 	Differences []string    `json:"differences,omitempty"`
 	Caveats     caveat.List `json:"-"` // the same as values
+	// NotJudged says why a variant was left out: its model does not stand for it.
+	NotJudged string `json:"notJudged,omitempty"`
 
 	doubts map[string]string // by rule: why the first world that gave a reason had no verdict
 }
@@ -56,6 +58,9 @@ func (r Rule) Tested() bool {
 func (c *Coverage) Undecided() string {
 	if c.Interrupted {
 		return "the hunt was interrupted after " + words.Count(words.Grouped(c.Worlds), "world")
+	}
+	if c.NotJudged != "" {
+		return c.NotJudged
 	}
 	for _, r := range c.Rules {
 		if r.Expected && !r.Tested() {

@@ -64,6 +64,10 @@ var ErrNoRule = errors.New("the scenario has no rule that a fault could break: a
 func Hunt(file *experiments.File, o Options) (*Result, error) {
 	h, result := &hunter{Options: o}, &Result{Coverage: Coverage{Rules: []Rule{}, Struck: []Struck{}, States: []string{}}}
 	for _, s := range file.Variants {
+		if reason := judge.NotJudged(s); reason != "" {
+			result.NotJudged = reason
+			continue
+		}
 		q, err := prepare(file, s, o.Registry)
 		if err != nil {
 			return nil, err
@@ -74,6 +78,9 @@ func Hunt(file *experiments.File, o Options) (*Result, error) {
 		if len(q.wild.Expectations) > 0 {
 			h.variants = append(h.variants, q)
 		}
+	}
+	if h.variants == nil && result.NotJudged != "" {
+		return result, nil
 	}
 	if h.variants == nil {
 		return nil, ErrNoRule

@@ -15,7 +15,8 @@ import (
 // the runs have not shown, each sort is named once, so that the answer stays short.
 func Caveats(r *run.Result) caveat.List {
 	ofVariants := acrossVariants(r, func(i int) caveat.List {
-		return run.Caveats(r.Of(i)...).With(judge.RangesAtMiddle(r.Variants[i].Scenario)...)
+		s := r.Variants[i].Scenario
+		return slices.Concat(run.Caveats(r.Of(i)...), judge.RangesAtMiddle(s), judge.Unmodelled(s))
 	})
 	all := slices.Concat(r.Caveats(), ofVariants, unreached(r), caveat.Of(caveat.LongRun, skipped(r)))
 	return slices.Concat(all, unfulfilled(r), unstruck(r), tooFew(r), partial(r), unrecovered(r), readOnly(r)).Ranked()

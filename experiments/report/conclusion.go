@@ -9,6 +9,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
 	"nines/sim/words"
 )
@@ -40,6 +41,9 @@ func Conclusion(r *run.Result) string { return ConclusionIn(English{}, r) }
 
 // ConclusionIn is like Conclusion, with each sentence translated by the Text of a language.
 func ConclusionIn(l Language, r *run.Result) string {
+	if len(r.Variants) > 0 && !slices.ContainsFunc(r.Variants, isJudged) {
+		return l.Text("Undecided: " + judge.NotJudged(r.Variants[0].Scenario) + ".")
+	}
 	if said := authors(r); said != "" {
 		return caveat.Paragraph(l.Text, append(collapsed(r), said)...)
 	}
@@ -56,6 +60,8 @@ func ConclusionIn(l Language, r *run.Result) string {
 	}
 	return caveat.Paragraph(l.Text, append(collapsed(r), work.After(""), said)...)
 }
+
+func isJudged(v run.Variant) bool { return judge.Unmodelled(v.Scenario) == nil }
 
 // authors returns what the author of the scenario says; empty if there is nothing, or
 // if it may not be true of these runs.
@@ -119,7 +125,7 @@ func (a *answer) goal(primary experiments.Expression) (text string, ok bool) {
 	for i := range a.result.Variants {
 		v := &a.result.Variants[i]
 		for _, x := range v.Expectations {
-			if !a.result.Study || x.Expression.Text != primary.Text || !v.Metrics[x.Metric].Applies() {
+			if !a.result.Study || x.Expression.Text != primary.Text || !v.Metrics[x.Metric].Applies() || !isJudged(*v) {
 				continue
 			}
 			if x.Relation == "" || x.Relation == "=" || points > 0 && x.Text != expected.Text {

@@ -87,7 +87,7 @@ func (a *answer) verdicts() {
 
 // lacksEvidence tells whether an expectation may be undecided for another reason than a wide interval.
 func (a *answer) lacksEvidence(v *run.Variant, x run.Expectation) bool {
-	return x.Why != "" && (a.result.Strict || v.Metrics[x.Metric].Doubt() != "" || !a.result.HasValue(x.Expression))
+	return x.Why != "" && (a.result.Strict || !isJudged(*v) || v.Metrics[x.Metric].Doubt() != "" || !a.result.HasValue(x.Expression))
 }
 
 // finding is the line of an expectation, and why it is undecided.

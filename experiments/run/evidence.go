@@ -136,7 +136,9 @@ func (m Metric) whyUndecided(x experiments.Expectation) string {
 func (v *Variant) expect(x experiments.Expectation) Expectation {
 	judged := Expectation{Expectation: x, Metric: v.metric(x.Expression.Text)}
 	m := v.Metrics[judged.Metric]
-	if judged.Status = m.verdict(x); judged.Status == Undecided {
+	if why := judge.WhyNotJudged(v.Scenario); why != "" {
+		judged.Status, judged.Why = Undecided, why
+	} else if judged.Status = m.verdict(x); judged.Status == Undecided {
 		judged.Why = m.whyUndecided(x)
 	}
 	return judged

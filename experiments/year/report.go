@@ -8,6 +8,7 @@ import (
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/stats"
 	"nines/sim/dist"
 )
@@ -37,9 +38,12 @@ func (s *Study) Result(confidence float64) *Result {
 	}
 	r.Differences = differences.Strings()
 	_, stocks := s.evidence.Stocks()
-	r.Caveats = slices.Concat(s.stage.Caveats, stocks, collapses(r.Modes), differences).Ranked()
+	r.Caveats = slices.Concat(judge.Unmodelled(s.stage.Scenario), s.stage.Caveats, stocks, collapses(r.Modes), differences).Ranked()
 	for i := range s.Rules {
 		r.Rules = append(r.Rules, s.verdict(i, confidence))
+	}
+	if !s.judges() {
+		r.withhold(judge.WhyNotJudged(s.stage.Scenario))
 	}
 	return r
 }

@@ -43,6 +43,9 @@ type Flip struct {
 // Flips returns how far the rate of each risk may be off until the verdict changes, the nearest
 // first. Those are left out at which faults would often meet.
 func (s *Study) Flips() (flips []Flip) {
+	if !s.judges() {
+		return nil
+	}
 	e := s.judged()
 	for _, r := range s.stage.Risks {
 		if factor := e.RateFactor(r, allowed(s.Goal)); factor > 0 {

@@ -209,7 +209,7 @@ func (p YearPoint) bad() year.Estimate {
 
 // reaches tells whether the estimate is within the budget. That is less than a goal that is met.
 func (p YearPoint) reaches() bool {
-	return p.estimated() && p.Goal > 0 && !p.Missed && p.bad().Value <= p.Budget
+	return p.estimated() && !p.Unmodelled() && p.Goal > 0 && !p.Missed && p.bad().Value <= p.Budget
 }
 
 // onlyBounded tells whether the episodes may have missed the largest risk. That counts as 0 in the

@@ -117,6 +117,11 @@ func (p *Page) wholeProduct(one *product.Product) {
 		differences = append(differences, table.Row{fmt.Sprint("  ", len(differences)+1), differenceText(d)})
 	}
 	p.titled("Differences:", differences)
+	var others []table.Row
+	for _, a := range one.Architectures {
+		others = append(others, table.Row{"  " + a.Title, strings.Join(a.Settings, ", ")})
+	}
+	p.titled("Nothing is judged if settings select one of these:", others)
 	if keys := sections(one.Text, "keys", "cases"); keys != "" {
 		p.Line("")
 		p.Paragraphs("It gives these keys to the kind " + one.Kind.Kind + ". Later cases win, and your own keys win over all:")
@@ -143,6 +148,9 @@ func (c Catalog) settings(name string) (all []key) {
 	for _, one := range product.All(c.Registry) {
 		if s := one.Named(name); s != nil {
 			all = append(all, key{as: "The setting ", meaning: s.Meaning(), places: []string{"settings." + s.Name + " of " + one.Name}})
+		} else if i := slices.IndexFunc(one.Architectures, func(a product.Architecture) bool { return a.Has(name) }); i >= 0 {
+			meaning := "it can select " + one.Architectures[i].Title + ", which is not modelled; nothing is judged then"
+			all = append(all, key{as: "The setting ", meaning: meaning, places: []string{"settings." + name + " of " + one.Name}})
 		}
 	}
 	return all

@@ -39,6 +39,9 @@ func (c *Capacity) Qualify(file *experiments.File) {
 	if ofSearch == nil {
 		ofSearch = storedCaveats(c.Remarks, nil)
 	}
+	if c.Variants != nil {
+		ofSearch = ofSearch.Without(caveat.OtherArchitecture).With(c.unmodelledVariants()...)
+	}
 	for _, s := range file.Variants {
 		if s.Name == c.Variant {
 			c.Assumed = slices.DeleteFunc(rates.Assumed(s), func(a rates.Assumption) bool { return slices.Contains(c.LeftOut, a.Fault) })
@@ -46,6 +49,16 @@ func (c *Capacity) Qualify(file *experiments.File) {
 	}
 	c.RankedCaveats = ranked(rates.Caveats(c.Assumed), file.Caveats.Without(caveat.Guessed), c.guessed(), ofValue, ofSearch,
 		caveat.Of(caveat.FaultsNotInGoal, c.LeftOut, cmp.Or(c.LeftOut...)), caveat.Of(caveat.RulesNotJudged, c.Skipped, "find"))
+}
+
+// unmodelledVariants says which have no limit, because any of them may carry most.
+func (c *Capacity) unmodelledVariants() caveat.List {
+	var names []string
+	var lists []caveat.List
+	for _, l := range c.Variants {
+		names, lists = append(names, l.Variant), append(lists, l.remarks.Only(caveat.OtherArchitecture))
+	}
+	return caveat.Across(names, lists)
 }
 
 // guessed returns the caveat of a limit that rests on guesses. Those of the bottleneck matter most.

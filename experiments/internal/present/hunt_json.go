@@ -22,17 +22,19 @@ type Hunted struct {
 // Qualify ranks the caveats of the file and of the worlds. A finding stands whether or not other systems are reached.
 func (h *Hunted) Qualify(file *experiments.File) {
 	var names []string
-	var unreached []caveat.List
-	if h.Found == nil {
-		for _, s := range file.Variants {
-			names, unreached = append(names, s.Name), append(unreached, judge.Unreached(s))
+	var ofVariants []caveat.List
+	for _, s := range file.Variants {
+		own := judge.Unmodelled(s)
+		if h.Found == nil {
+			own = own.With(judge.Unreached(s)...)
 		}
+		names, ofVariants = append(names, s.Name), append(ofVariants, own)
 	}
 	differences := h.Caveats
 	if differences == nil { // an old folder has only their sentences
 		differences = storedCaveats(nil, h.Differences)
 	}
-	h.RankedCaveats = ranked(file.Caveats, caveat.Across(names, unreached), differences, caveat.Of(caveat.RulesNotHunted, h.Skipped))
+	h.RankedCaveats = ranked(file.Caveats, caveat.Across(names, ofVariants), differences, caveat.Of(caveat.RulesNotHunted, h.Skipped))
 }
 
 // FoundWorld is the world that broke a rule.

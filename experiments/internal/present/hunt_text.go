@@ -63,6 +63,10 @@ func (p *Page) Covered(c *hunt.Coverage, caveats ...caveat.Caveat) {
 		p.Paragraphs(coveredHeadline(c))
 		return
 	}
+	if c.Worlds == 0 && c.NotJudged != "" {
+		p.Paragraphs(firstParagraph(coveredHeadline(c), caveats))
+		return
+	}
 	if c.Worlds == 0 {
 		p.Paragraphs("No world was run to its end. Give the hunt a larger --budget, or make the scenario shorter.")
 		return

@@ -115,6 +115,8 @@ func (v reviewView) status() string {
 		return v.say("Nothing in the catalog of remedies helps.")
 	case status == remedy.LittleLeft && !hasRemedies:
 		return v.say("No change is recommended, because the simulations showed little downtime.")
+	case status == remedy.NotJudged:
+		return v.say("No remedy was tried, because the design is not modelled.")
 	case status == remedy.OutOfBudget:
 		return v.say("Not all remedies were simulated; a larger --budget tries more.")
 	case status == remedy.Unfinished:

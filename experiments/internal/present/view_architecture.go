@@ -138,6 +138,8 @@ func (v yearView) singlePoints(sites []string) string {
 	}
 	isUntried := func(m year.Mode) bool { return isOneFault(m) && !m.Tried }
 	switch {
+	case v.year.Unmodelled():
+		return v.say("Single points of failure are not judged.")
 	case points == nil && slices.ContainsFunc(v.year.Modes, isUntried):
 		return v.say("Some faults were not simulated, so single points of failure may be unmarked.")
 	case points == nil:

@@ -92,6 +92,8 @@ func (p *Page) fitted(rows []table.Row, spare ...int) {
 func bestYear(all []OneYear) OneYear {
 	rank := func(y OneYear) int {
 		switch {
+		case y.Unmodelled():
+			return 3
 		case !y.Met:
 			return 2
 		case y.Losses > 0:
@@ -106,7 +108,7 @@ func bestYear(all []OneYear) OneYear {
 
 // verdict is goalWord for a table. It tells if only what was never seen keeps the goal undecided.
 func (y OneYear) verdict(bad year.Estimate, met, missed bool) string {
-	if !met && !y.Interrupted && bad.High < y.Budget {
+	if !met && !y.Interrupted && !y.Unmodelled() && bad.High < y.Budget {
 		return "met if no collapse"
 	}
 	return goalWord(y.Goal, met, missed)
@@ -127,6 +129,9 @@ func goalWord(goal float64, met, missed bool) string {
 // yearAnswer is the first paragraph. The advice may also be the remedy of a caveat, and stands there once.
 func yearAnswer(all []OneYear, caveats ...caveat.Caveat) string {
 	sentences := slices.Concat(yearOpening(all), doubtSentences(all), culpritSentences(all))
+	if best := bestYear(all); best.Unmodelled() { // the reason must come before any number
+		sentences = slices.Concat(caveat.List(caveats).Only(caveat.OtherArchitecture).Sentences(), yearOpening(all))
+	}
 	leading, _ := caveat.List(caveats).Split()
 	further := slices.DeleteFunc(leading.Sentences(), func(s string) bool { return slices.Contains(sentences, s) })
 	return strings.Join(append(sentences, further...), " ")

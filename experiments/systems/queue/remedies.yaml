@@ -15,3 +15,16 @@
     - {when: product = sqs, keys: {settings: {VisibilityTimeout: 30}}}
     - {when: given(visibility) = true, keys: {visibility: 30s}}
   caution: A job that takes longer is then done twice.
+
+- id: quicker-heartbeat
+  title: Let ${system} drop a silent consumer sooner
+  against: [callee]
+  when: product = rabbitmq and key(worker-timeout) > 10s
+  keys: {settings: {heartbeat: 10}}
+  caution: A worker that stalls for 20 s may then lose its connection.
+
+- id: smaller-prefetch
+  title: Limit the prefetch of each consumer of ${system}
+  against: [callee]
+  when: product = rabbitmq and key(prefetch) > 100
+  keys: {settings: {prefetch_count: 20}}

@@ -38,9 +38,10 @@ func alike(c *course.Challenge, file *experiments.File, reg *experiments.Registr
 func moved(all []product.Written, ruled map[*product.Setting][]string) (kept []product.Written) {
 	for _, w := range all {
 		if path := ruled[w.Setting]; path != nil {
-			if w.Path = path; slices.ContainsFunc(all, func(o product.Written) bool { return o.Overrides(w) }) {
+			if slices.ContainsFunc(all, func(o product.Written) bool { return o.Overrides(w) }) {
 				continue
 			}
+			w.Path = path
 		}
 		if w.Setting != nil && w.Value.Kind == document.Text {
 			w.Value = &document.Node{Kind: document.Text, Text: w.Setting.InUnit(w.Value.Text), Pos: w.Value.Pos}

@@ -27,6 +27,7 @@ const (
 	Exhausted   Status = "exhausted"     // nothing more in the catalog helps; see the Limits
 	LittleLeft  Status = "little-left"   // the downtime that is left is small: within the goal but not proven so, or there is no goal
 	OutOfBudget Status = "out-of-budget" // further remedies fit, and were not simulated
+	NotJudged   Status = "not-judged"    // the model does not stand for the design, so no search was made
 	Unfinished  Status = "unfinished"    // it is under way, or was interrupted
 )
 

@@ -62,6 +62,8 @@ func TestEachEntryApplies(t *testing.T) {
 		{"{kind: cassandra, settings: {replication_factor: 2, consistency: ALL}}", machines, "copies majority"},
 		{"{kind: rabbitmq, machines: 1, settings: {x-queue-type: classic}}", machines, "quorum-queue"},
 		{"{kind: sqs, settings: {VisibilityTimeout: 900}, calls: [worker]}", "crash: each(worker)", "quicker-redelivery"},
+		{"{kind: rabbitmq, calls: [worker]}", "crash: each(worker)", "quicker-heartbeat smaller-prefetch"},
+		{"{kind: service, machines: 3, proxy: envoy, forward: {retry-on: [connect]}}", "kill: each(it)", "concurrent-retries"},
 		{"{kind: sharded}", machines, "replicas coordinators"},
 	} {
 		got := applicable(t, reg, fmt.Sprintf(threeZones, c.system, c.fault))

@@ -7,6 +7,7 @@ import (
 	"nines/experiments/internal/failure/remedy"
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/scenarios/rates"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/sim"
 	"nines/sim/dist"
@@ -85,6 +86,10 @@ const budgetsForRemedies = 3
 
 // Advise is the second half of Of: it adds the remedies and the capacity.
 func (r Review) Advise(s *experiments.Scenario, review *present.Review) (err error) {
+	if reason := judge.WhyNotJudged(s); reason != "" {
+		review.Advice.Status, review.NoCapacity, review.Unfinished = remedy.NotJudged, reason, false
+		return nil
+	}
 	work := dist.Saturate(budgetsForRemedies * float64(r.Share()))
 	review.Advice, err = remedy.Search(r.File, s, review.Study, remedy.Options{
 		Registry: r.Registry, Work: work,

@@ -24,7 +24,7 @@ func (p *Product) check(r *document.Reader, reg *experiments.Registry) {
 				known = p.isOperand(tokens[k]) || k > 0 && p.isValue(tokens[k-2], tokens[k-1], tokens[k])
 			case "given", "key", "sum":
 				key, _, _ := strings.Cut(argument, ".")
-				known = p.setting(argument) != nil || len(param.Only(table, key)) > 0
+				known = p.setting(argument) != nil || slices.Contains(p.sections, argument) || len(param.Only(table, key)) > 0
 			case "word":
 				name, _, _ := strings.Cut(argument, ":")
 				known = p.setting(name) != nil

@@ -16,6 +16,7 @@ type Expansion struct {
 	// or else that of the product's name, so that an error points at what the author wrote.
 	Keys        *document.Node
 	Warnings    []string
+	Unmodelled  *experiments.Unmodelled  // that the settings select; may be nil
 	Differences []experiments.Difference // their conditions depend on nothing but a run
 }
 
@@ -32,14 +33,14 @@ type expander struct {
 	system *document.Node
 	places Places
 	values map[string]value          // of all settings
-	given  map[string]*document.Node // the settings that are written
+	given  map[string]*document.Node // the settings and sections that are written
 	cause  *document.Node            // the last of these that an expression has read
 }
 
 // Expand applies the product to the map of a system.
 func (p *Product) Expand(r *document.Reader, system *document.Node, settings []Written, places Places) Expansion {
 	x := &expander{Reader: r, system: system, places: places, values: make(map[string]value), given: make(map[string]*document.Node)}
-	x.Keys = document.NewMap()
+	x.Keys, x.Unmodelled = document.NewMap(), p.Selected(settings)
 	for _, s := range p.Settings {
 		x.values[s.Name], _ = s.parse(s.Default) // one without a default is empty
 	}
@@ -49,11 +50,12 @@ func (p *Product) Expand(r *document.Reader, system *document.Node, settings []W
 		}
 	}
 	x.setSites(settings)
+	x.noteSections(p.sections, settings)
 	for _, c := range p.cases {
 		if x.cause = system.Get("kind"); c.when != nil && !x.compute(c.when, c.when.Text).holds() {
 			continue
 		}
-		if cause := x.cause; c.refuse != nil {
+		if cause := x.cause; c.refuse != nil && x.Unmodelled == nil {
 			r.Errorf(cause, "%s", x.text(c.refuse))
 		}
 		if c.warn != nil {
@@ -82,6 +84,18 @@ func (x *expander) set(w Written) {
 	}
 	if v := document.Read(x.Reader, w.Value, "one value", w.Setting.parse); x.Reports() == before {
 		x.values[name], x.given[name] = v, w.Value
+	}
+}
+
+// noteSections lets given() tell whether anything is written in a section.
+func (x *expander) noteSections(sections []string, settings []Written) {
+	for _, section := range sections {
+		for _, w := range settings {
+			isWithin := strings.Contains("."+spelling(w.Name()), "."+spelling(section)+".")
+			if isWithin && x.given[section] == nil {
+				x.given[section] = w.Value
+			}
+		}
 	}
 }
 

@@ -23,11 +23,13 @@ type Product struct {
 	Example        string // the map of a system
 	Settings       []Setting
 	Differences    []experiments.Difference
+	Architectures  []Architecture
 
 	Text string         // the shipped file, whose comments give the sources; empty if a scenario holds the product
 	Tree *document.Node // what a stored scenario keeps
 
 	sections   []string // of real files, which may stand before the name of a setting
+	scopes     scopes   // of the settings whose own do not decide
 	cases      []clause // the first one always applies
 	conditions []clause // one for each of Differences
 }
@@ -120,6 +122,10 @@ func Read(r *document.Reader, reg *experiments.Registry, name string, n *documen
 		Measured: r.String(f.Get("measured")), Example: r.String(f.Get("example")), Tree: n, cases: []clause{{keys: f.Get("keys")}},
 	}
 	p.sections = texts(r, f.Get("sections"))
+	p.scopes = readScopes(r, f.Get("specific"), f.Get("general"))
+	for _, item := range r.List(f.Get("architectures")) {
+		p.Architectures = append(p.Architectures, readArchitecture(r, item))
+	}
 	var kinds []string
 	for _, kind := range reg.Systems {
 		kinds = append(kinds, kind.Kind)

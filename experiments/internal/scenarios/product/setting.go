@@ -25,6 +25,7 @@ type Setting struct {
 	Doc     string
 	Source  string
 
+	precedence
 	outside     []string // sections in which its name means another setting
 	named       bool     // the name of what it is set for may stand before its value
 	repeats     bool     // the values of several lines add up
@@ -40,6 +41,7 @@ func readSetting(r *document.Reader, e document.Entry) Setting {
 		Name: e.Key.Text, Also: texts(r, f.Get("also")), Unit: r.String(f.Get("unit")), Values: texts(r, f.Get("values")), Doc: r.String(f.Get("doc")),
 		Source: r.String(f.Get("source")), Numeric: f.Get("min") != nil || f.Get("unit") != nil, most: math.Inf(1), outside: texts(r, f.Get("outside")),
 	}
+	s.precedence = precedence{readScopes(r, f.Get("specific"), f.Get("general")), r.Bool(f.Get("lowest")), texts(r, f.Get("yields-to"))}
 	s.named = r.Bool(f.Get("named"))
 	s.repeats, s.bySite = r.Bool(f.Get("repeats")), readBySite(r, f.Get("by-site"))
 	s.unit = document.Read(r, f.Get("unit"), "a unit of time", func(text string) (time.Duration, error) { return sim.ParseDuration("1" + text) })

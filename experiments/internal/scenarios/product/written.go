@@ -1,6 +1,7 @@
 package product
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -13,7 +14,8 @@ type Written struct {
 	Path    []string // the keys that lead to it
 	Setting *Setting // nil: it is not modelled
 
-	byName bool   // it has the Name of the setting, and none of Also
+	byName bool // it has the Name of the setting, and none of Also
+	scope  scope
 	site   string // for which alone it counts; see WithSites
 }
 
@@ -26,7 +28,10 @@ func (p *Product) Written(settings *document.Node, within ...string) (all []Writ
 	for _, e := range p.AsMap(settings).Entries {
 		path := append(slices.Clip(within), e.Key.Text)
 		w := Written{Entry: e, Path: path}
-		if w.Setting, w.byName = p.within(strings.Join(path, ".")); w.Setting == nil {
+		if s, steps := p.within(w.Name()); s != nil {
+			w.Setting, w.byName = s, sameName(steps[len(steps)-1], s.Name)
+			w.scope = cmp.Or(s.scopeOf(steps), p.scopes.scopeOf(steps))
+		} else {
 			w.Value = p.sectionAt(e, len(within))
 		}
 		if w.Value.Kind == document.Map {
@@ -120,31 +125,26 @@ func (p *Product) At(name string) *Setting {
 }
 
 // within is Named for a name that may have sections before it, as bootstrap.dcs.ttl has. Only known
-// sections are skipped, because in another the same word can be another setting.
-func (p *Product) within(name string) (s *Setting, byName bool) {
+// sections are skipped, because in another the same word can be another setting. It also returns
+// these sections, and after them the name of the setting as it is written.
+func (p *Product) within(name string) (s *Setting, steps []string) {
 	if directive := strings.Fields(name); len(directive) > 1 { // sentinel down-after-milliseconds mymaster
 		name = directive[0] + "." + directive[1]
 	}
 	if s := p.Named(name); s != nil {
-		return s, sameName(name, s.Name)
+		return s, []string{name}
 	}
 	if i := strings.LastIndexByte(name, '.'); i >= 0 { // down-after-milliseconds: {mymaster: 5000}
-		if s, byName := p.within(name[:i]); s != nil && s.named {
-			return s, byName
+		if s, steps := p.within(name[:i]); s != nil && s.named {
+			return s, steps
 		}
 	}
 	for _, section := range p.sections {
 		if rest, ok := strings.CutPrefix(spelling(name), spelling(section)+"."); ok {
-			if s, byName := p.within(rest); s != nil && !slices.Contains(s.outside, section) {
-				return s, byName
+			if s, steps := p.within(rest); s != nil && !slices.Contains(s.outside, section) {
+				return s, append([]string{section}, steps...)
 			}
 		}
 	}
-	return nil, false
-}
-
-// Overrides tells whether a value wins over another of the same setting. The setting's own name is the
-// more specific one, as a topic's retention.ms is beside a broker's log.retention.ms.
-func (w Written) Overrides(other Written) bool {
-	return w.Setting == other.Setting && w.byName && !other.byName && other.site == ""
+	return nil, nil
 }

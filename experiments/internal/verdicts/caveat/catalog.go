@@ -14,7 +14,8 @@ type entry struct {
 // major are the caveats that could overturn an answer, by rank. A flaw of the model comes first, then harm
 // that was seen and is not in the number, then gaps in the evidence, then doubts about the inputs.
 var major = []entry{
-	// Before all of these, so that no answer is ever read without it.
+	// These two come before all of those, so that no answer is ever read without them.
+	{code: OtherArchitecture, text: "The setting {1} of {parts} selects {2}, which is not modelled, so nothing is judged and no number applies to it."},
 	{code: AssumedRates, text: "This rests on assumed failure rates, which are guesses."},
 	{
 		code: Unreached, direction: Optimistic,

@@ -99,6 +99,10 @@ func (s *Study) Run() (*Result, error) {
 		}
 	}()
 	s.begun = Result{Variant: s.variant.Name, Points: []string{}, Losses: []*Loss{}, Skipped: judge.Skipped(s.variant)}
+	if s.begun.Why = judge.NotJudged(s.variant); s.begun.Why != "" {
+		s.remarks = judge.Unmodelled(s.variant)
+		return s.result(nil, true), nil
+	}
 	err := s.watchBaseline(&s.begun)
 	if limit, ok := errors.AsType[*sim.LimitError](err); ok {
 		s.begun.Why, err = fmt.Sprintf("even without a loss, the run has more than %d %s; a lighter load needs fewer", limit.Max, limit.Limit), nil

@@ -25,6 +25,9 @@ cases:
     warn: "servers grant a session of ${key(session)}, not of ${sessionTimeout}; see minSessionTimeout and maxSessionTimeout"
   - when: maxSessionTimeout = -1 and key(session) > 20 * key(tick)
     warn: "real servers grant a session of ${key(session)} only with a higher maxSessionTimeout"
+architectures:
+  - {title: an ensemble with observers, settings: [peerType, "server.*"], values: '(^|:)observer\b'}
+  - {title: a hierarchical quorum, settings: ["group.[0-9]*"]}
 differences:
   - id: loading-time
     direction: optimistic

@@ -4,6 +4,8 @@ about: One topic, with KRaft controllers, Java producers and the groups that rea
 measured: No. Its defaults are from Kafka's source.
 example: "{kind: kafka, brokers: 3, settings: {min.insync.replicas: 2}}"
 sections: [broker, server, topic, config, producer, consumer, kafka, cfg, spring, properties]
+specific: [topic, partitions, producer, consumer] # Topic Configs: they override the defaults of the server
+general: [broker, server]
 settings:
   replication.factor: {default: 3, min: 1, max: 9, also: [default.replication.factor], doc: copies of a partition, source: "the usual choice; Kafka's own default is 1"}
   min.insync.replicas: {default: 1, min: 1, max: 9, doc: copies that a commit needs, source: ServerLogConfigs}
@@ -12,8 +14,8 @@ settings:
   auto.offset.reset: {default: latest, values: [latest, earliest], doc: where to go without an offset, source: ConsumerConfig}
   offsets.topic.replication.factor: {default: 3, min: 1, max: 9, doc: copies of the offsets, source: GroupCoordinatorConfig}
   retention.ms: {default: 604800000, unit: ms, min: 1, values: ["-1"], also: [log.retention.ms], doc: how long records stay, source: LogConfig}
-  log.retention.hours: {default: 168, unit: h, min: 1, values: ["-1"], doc: the same without retention.ms, source: server.properties}
-  log.retention.minutes: {unit: m, min: 1, values: ["-1"], doc: the same; it overrides the hours, source: ServerLogConfigs}
+  log.retention.hours: {default: 168, unit: h, min: 1, values: ["-1"], yields-to: [retention.ms, log.retention.minutes], doc: the same without retention.ms, source: server.properties}
+  log.retention.minutes: {unit: m, min: 1, values: ["-1"], yields-to: [retention.ms], doc: the same; it overrides the hours, source: ServerLogConfigs}
   num.partitions: {default: 1, min: 1, max: 1000, also: [partitions], doc: of the topic, source: server.properties}
   session.timeout.ms: {default: 45000, unit: ms, min: 3, doc: until a consumer is missed, source: ConsumerConfig}
   max.poll.interval.ms: {default: 300000, unit: ms, min: 1, doc: time for one poll's records, source: ConsumerConfig}

@@ -45,6 +45,8 @@ cases:
   - {when: readPreference = secondaryPreferred, keys: {reads: backup-first}} # manual, Read Preference
   - {when: readPreference = nearest, keys: {reads: any}} # manual, Read Preference
   - {when: w = 0, warn: "w: 0 is modelled as w: 1. Real clients do not even notice the writes that fail here."}
+architectures:
+  - {title: a sharded cluster, settings: [clusterRole, shardsvr, configsvr, configDB]}
 differences:
   - id: secondary-lag
     direction: optimistic

@@ -7,6 +7,7 @@ sections: [mysqld, loose, orchestrator]
 settings:
   InstancePollSeconds: {default: 5, unit: s, min: 1, doc: time between two polls of a server, source: "Orchestrator, go/config/config.go"}
   RecoveryPeriodBlockSeconds: {default: 3600, unit: s, min: 0, doc: no further fail-over for so long, source: "Orchestrator, go/config/config.go"}
+  RecoverMasterClusterFilters: {doc: the clusters that it fails over; here it always does, source: "Orchestrator, go/config/config.go"}
   replica_net_timeout: {default: 60, unit: s, min: 1, also: [slave_net_timeout], doc: when a replica gives up a silent source, source: REPLICA_NET_TIMEOUT in its source}
   rpl_semi_sync_source_enabled: {default: "off", values: ["on", "off"], also: [rpl_semi_sync_master_enabled], doc: writes wait for replicas, source: MySQL manual}
   rpl_semi_sync_source_timeout: {default: 10000, unit: ms, min: 1, also: [rpl_semi_sync_master_timeout], doc: then the source goes on alone, source: MySQL manual}
@@ -39,6 +40,12 @@ cases:
   - {when: given(elect), keys: {session: "${replica_net_timeout}", hear: all-reachable, resume: null, when-full: null}} # the coordinator stands for Orchestrator
   - {when: innodb_flush_log_at_trx_commit = 2, keys: {persist: {kind: write-back, every: 1s}}} # MySQL manual, innodb_flush_log_at_timeout
   - {when: innodb_flush_log_at_trx_commit = 0, keys: {persist: {kind: snapshot, every: 1s}}} # the same
+architectures:
+  - {title: Galera Cluster, settings: [wsrep_on, wsrep_provider, wsrep_cluster_address], unless-off: [wsrep_on, wsrep_provider]}
+  - title: Group Replication
+    settings: [group_replication_group_name, group_replication_group_seeds, group_replication_local_address, group_replication_start_on_boot, group_replication_bootstrap_group]
+  - {title: Group Replication, settings: [group_replication_single_primary_mode], values: .}
+  - {title: NDB Cluster, settings: [ndbcluster, ndb-connectstring], unless-off: [ndbcluster]}
 differences:
   - id: recovery-block
     direction: optimistic
@@ -73,3 +80,7 @@ differences:
     when: given(elect) and hit(partition|one-way) + hit(crash|kill:leader) + events(takeover) + events(suspicion) > 0
     text: A real source needs no Orchestrator to serve, and its kill is noticed sooner. With elect it holds a lock until that expires.
   - text: With a heartbeat table, Orchestrator can find a silent source before replica_net_timeout.
+  - id: default-recovery
+    direction: optimistic
+    when: RecoverMasterClusterFilters = "" and events(takeover) > 0
+    text: By default Orchestrator promotes nobody. Here it does, as if RecoverMasterClusterFilters named the cluster.

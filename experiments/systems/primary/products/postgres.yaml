@@ -4,6 +4,7 @@ about: One server, or several under Patroni. Its etcd is outside and never fails
 measured: Fail-overs of three machines after a kill and a pause.
 example: "{kind: postgres, replicas: 2, settings: {ttl: 20, loop_wait: 5, retry_timeout: 5}}"
 sections: [bootstrap, dcs, postgresql, parameters, patroni]
+specific: [dcs] # Patroni's configuration guide: it takes its own settings and max_connections only from there
 settings:
   ttl: {default: 30, unit: s, min: 1, doc: life of the leader's key, source: patroni/config.py}
   loop_wait: {default: 10, unit: s, min: 1, doc: time between its renewals, source: patroni/config.py}
@@ -11,8 +12,8 @@ settings:
   synchronous_mode: {default: "off", values: ["on", "off", quorum], doc: writes wait for a standby while there is one, source: patroni/config.py}
   synchronous_mode_strict: {default: "off", values: ["on", "off"], doc: and also while there is none, source: patroni/config.py}
   synchronous_node_count: {default: 1, min: 1, max: 100, doc: standbys that a write waits for, source: patroni/config.py}
-  synchronous_commit: {default: "on", values: ["on", "off", local, remote_write, remote_apply], doc: what a commit waits for, source: postgresql.conf}
-  synchronous_standby_names: {doc: without synchronous_mode; only the number of standbys counts, source: postgresql.conf}
+  synchronous_commit: {default: "on", values: ["on", "off", local, remote_write, remote_apply], general: [dcs], doc: what a commit waits for, source: postgresql.conf}
+  synchronous_standby_names: {general: [dcs], doc: without synchronous_mode; only the number of standbys counts, source: postgresql.conf}
   max_connections: {default: 100, min: 1, max: 262143, doc: connections of each server, source: postgresql.conf}
 keys:
   ack: none # Patroni, docs/replication_modes.rst
@@ -58,6 +59,10 @@ cases:
   - when: machines = 1 and synchronous_mode = off and word(synchronous_standby_names:1) != ""
     warn: "With synchronous_standby_names and no standby, real commits wait for ever. Here they do not."
   - {when: machines > 1 and loop_wait + 2 * retry_timeout > ttl, warn: "Patroni wants loop_wait + 2 * retry_timeout to be at most ttl, which is ${ttl}."}
+architectures:
+  - {title: Citus, settings: ["citus.*"], values: .}
+  - {title: Citus, settings: [shared_preload_libraries], values: '\bcitus\b'}
+  - {title: a standby cluster, settings: [standby_cluster.host, standby_cluster.restore_command]}
 differences:
   - id: etcd-majority
     direction: optimistic

@@ -10,7 +10,7 @@ settings:
   quorum: {default: 2, min: 1, max: 1000, named: true, also: [monitor], doc: Sentinels that must agree, source: sentinel.conf}
   min-replicas-to-write: {default: 0, min: 0, max: 1000, also: [min-slaves-to-write], doc: refuse writes with fewer replicas, source: redis.conf}
   min-replicas-max-lag: {default: 10, unit: s, min: 0, also: [min-slaves-max-lag], doc: how long a silent replica counts, source: redis.conf}
-  cluster-enabled: {default: "no", values: ["yes", "no"], doc: "yes is not modelled, and gets a warning", source: redis.conf}
+  cluster-enabled: {default: "no", values: ["yes", "no"], doc: "yes is not modelled, so nothing is judged", source: redis.conf}
   appendonly: {default: "no", values: ["yes", "no"], doc: log each write, source: redis.conf}
   appendfsync: {default: everysec, values: [always, everysec, "no"], doc: when that log is synced, source: redis.conf}
   save: {default: 3600 1 300 100 60 10000, repeats: true, doc: "pairs of seconds and changes; empty is no snapshots", source: redis.conf}
@@ -41,7 +41,8 @@ cases:
   - {when: appendonly = yes, keys: {persist: {kind: write-back, every: 1s}}} # redis.conf, appendfsync everysec
   - {when: appendonly = yes and appendfsync = no, keys: {persist: {every: 30s}}} # redis.conf: up to 30 s with the defaults of Linux
   - {when: appendonly = yes and appendfsync = always, keys: {persist: null}} # redis.conf
-  - {when: cluster-enabled = yes, warn: "Redis Cluster is not modelled, so cluster-enabled has no effect."}
+architectures:
+  - {title: Redis Cluster, settings: [cluster-enabled]}
 differences:
   - id: sentinels-elsewhere
     direction: optimistic
@@ -69,7 +70,4 @@ differences:
   - id: lock-of-elect
     when: given(elect) and hit(partition|one-way) + hit(crash|kill:leader) + events(takeover) + events(suspicion) > 0
     text: A real master needs no Sentinel to serve. With elect it stops without the coordinator, so fewer writes are taken or lost.
-  - id: cluster
-    when: cluster-enabled = yes and hit(crash|kill|pause|amnesia|partition|one-way) > 0
-    text: In Redis Cluster, most masters must agree to a fail-over, and a shard without a master stops all keys. Here there is one master, with Sentinels.
   - text: There is no eviction, expiry, WAIT or Redis Cluster. For hits and misses in front of a store, use the kind cache.

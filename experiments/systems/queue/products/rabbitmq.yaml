@@ -1,17 +1,19 @@
 title: RabbitMQ
 version: "4.2"
 about: One quorum queue with a member on each machine. Publishers wait for confirms, and workers reject and requeue what fails.
-measured: Failovers and the delivery limit, on three nodes of 4.2.5.
+measured: Failovers and the delivery limit, on three nodes of 4.2.5. A frozen consumer, on 3.10.8.
 example: "{kind: rabbitmq, machines: 3, settings: {aten.poll_interval: 2000}}"
 sections: [arguments, definition, policy, queue, rabbit]
 settings:
-  x-queue-type: {default: quorum, values: [quorum, classic], also: [default_queue_type], doc: classic has one copy and no limit, source: "the replicated type; RabbitMQ's own default is classic"}
-  delivery-limit: {default: 20, min: -1, max: 999, also: [x-delivery-limit], doc: "redeliveries; -1: no limit", source: rabbit_quorum_queue.erl}
-  dead-letter-exchange: {also: [x-dead-letter-exchange], doc: "without one, the limit drops messages", source: the guide Quorum Queues}
-  message-ttl: {default: none, values: [none], unit: ms, min: 1, also: [x-message-ttl], doc: how long messages stay, source: rabbit_quorum_queue.erl}
+  x-queue-type: {default: quorum, values: [quorum, classic, stream], also: [default_queue_type], doc: classic has one copy and no limit, source: "the replicated type; RabbitMQ's own default is classic"}
+  delivery-limit: {default: 20, min: -1, max: 999, also: [x-delivery-limit], lowest: true, doc: "redeliveries; -1: no limit", source: rabbit_quorum_queue.erl}
+  dead-letter-exchange: {also: [x-dead-letter-exchange], specific: [x-dead-letter-exchange], doc: "without one, the limit drops messages", source: the guide Quorum Queues}
+  message-ttl: {default: none, values: [none], unit: ms, min: 1, also: [x-message-ttl], lowest: true, doc: how long messages stay, source: rabbit_quorum_queue.erl}
   prefetch_count: {default: 0, min: 0, max: 65535, also: [prefetch], doc: "for each worker; 0: 2,000", source: rabbit.app}
-  consumer_timeout: {default: 1800000, unit: ms, min: 1, max: 86400000, also: [x-consumer-timeout], doc: time for a job, source: rabbit.app}
-  heartbeat: {default: 60, unit: s, min: 0, max: 65535, doc: until a worker is missed, source: rabbit.app}
+  consumer_timeout:
+    {default: 1800000, unit: ms, min: 1, max: 86400000, also: [x-consumer-timeout], doc: time for a job, source: rabbit.app,
+    specific: [x-consumer-timeout, arguments, policy, definition, queue], lowest: true}
+  heartbeat: {default: 60, unit: s, min: 0, max: 65535, doc: a silent worker is dropped after two to three, source: rabbit.app}
   aten.poll_interval: {default: 5000, unit: ms, min: 10, also: [raft.adaptive_failure_detector.poll_interval], doc: between looks for a silent leader, source: a running node}
   net_ticktime: {default: 60, unit: s, min: 1, also: [kernel.net_ticktime], doc: until a silent node is disconnected, source: a running node}
 keys:
@@ -20,9 +22,11 @@ keys:
   requeue: 0s                         # measured: a rejected message is back at the head at once
   prefetch: "${prefetch_count}"
   prefetch-per-machine: true          # the guide Consumer Prefetch
+  dispatch: direct                    # measured: a consumer that has its prefetch is skipped
   visibility: "${consumer_timeout}"
   late-acknowledgement: refused       # the time-out closes the channel
   worker-timeout: "${heartbeat}"
+  heartbeats: true                    # rabbit_heartbeat.erl, and measured
   poll: "${aten.poll_interval}"
   election: "${net_ticktime * 1.125}" # Erlang's kernel: four to five ticks of a quarter after the last message
 cases:
@@ -35,10 +39,21 @@ cases:
     refuse: "a classic queue lives on one node: say machines: 1, or x-queue-type: quorum"
   - when: given(machines) = false and machines-of-sites > 1
     warn: "it has one machine, although the sites have ${machines-of-sites}. Say how many it has, as in machines: ${machines-of-sites}"
+architectures:
+  - {title: a stream, settings: [x-queue-type, default_queue_type], values: (?i)stream}
+  - {title: a mirrored classic queue, settings: [ha-mode]}
+  - {title: a single active consumer, settings: [x-single-active-consumer]}
 differences:
+  - id: default-queue-type
+    direction: optimistic
+    when: given(x-queue-type) = false and machines > 1 and hit(crash|kill|pause|amnesia|partition|one-way|dead-disk) + events(elected) > 1
+    text: A queue made without x-queue-type is classic, has one copy, and stops with its node. Here it is a quorum queue.
   - id: delivery-limit
     when: events(dropped|dead-lettered) > 0
     text: From 4.3 on, basic.nack and consumer time-outs do not count towards the limit, so such messages circle for ever.
+  - id: default-delivery-limit
+    when: given(x-queue-type) = false and given(delivery-limit) = false and given(deliveries) = false and events(dropped|dead-lettered) > 0
+    text: A queue made without x-queue-type is classic, and has no delivery limit. Here it is a quorum queue.
   - id: leader-change-redelivery
     direction: pessimistic
     when: events(elected) > 1 and events(redelivered) > 0
@@ -52,7 +67,7 @@ differences:
     text: "A publisher gets an error when no node is up. Here it tries again until its deadline: say reconnect: 0s."
   - id: dead-consumer
     direction: pessimistic
-    when: events(worker-gone) > 0
+    when: events(worker-gone) > 0 and key(dispatch) != direct
     text: A dead consumer gets one prefetch at most. Here it gets messages until its balancer notices, so more are late.
   - id: majority-wiped
     when: machines > 1 and hit(amnesia) * 2 >= machines

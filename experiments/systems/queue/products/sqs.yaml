@@ -6,18 +6,20 @@ example: "{kind: sqs, settings: {VisibilityTimeout: 60, maxReceiveCount: 5}}"
 sections: [Attributes, Properties, RedrivePolicy, redrive_policy]
 settings:
   VisibilityTimeout: {default: 30, unit: s, min: 0, max: 43200, also: [visibility_timeout_seconds], doc: how long a received message is hidden, source: CreateQueue}
-  maxReceiveCount: {default: none, values: [none], min: 1, max: 1000, doc: deliveries until it is a dead letter, source: "CreateQueue, RedrivePolicy"}
+  maxReceiveCount: {default: none, values: [none], min: 1, max: 1000, doc: deliveries until it is a dead letter; 10 in a RedrivePolicy without it, source: "CreateQueue, RedrivePolicy"}
   MessageRetentionPeriod: {default: 345600, unit: s, min: 60, max: 1209600, also: [message_retention_seconds], doc: how long messages stay, source: CreateQueue}
   FifoQueue: {default: "false", values: ["true", "false"], also: [fifo_queue], doc: each key is a message group, source: CreateQueue}
 keys:
   managed: true                                  # the developer guide: messages are stored in several zones
   visibility: "${VisibilityTimeout max 1ms}"
-  worker-timeout: "${VisibilityTimeout max 1s}"  # workers poll, so a dead one receives nothing
+  worker-timeout: "${VisibilityTimeout max 1s}"
+  dispatch: direct                               # workers poll, so a dead one receives nothing
   deliveries: unlimited                          # CreateQueue: there is no RedrivePolicy by default
   prefetch-per-machine: true                     # ReceiveMessage gives a worker up to 10 messages
   reconnect: 1s                                  # the SDKs make three attempts; their pauses are a guess
   retention: "${MessageRetentionPeriod}"
 cases:
+  - {when: given(RedrivePolicy) or given(redrive_policy), keys: {deliveries: 10}} # CreateQueue: the default of maxReceiveCount
   - {when: maxReceiveCount != none, keys: {deliveries: "${maxReceiveCount}"}}
   - {when: FifoQueue = true, keys: {ordered: true, late-acknowledgement: refused}} # the developer guide, on FIFO queues
 differences:
@@ -28,7 +30,7 @@ differences:
   - text: It has outages of its own. nines year counts none unless a fault names the queue.
   - id: dead-worker
     direction: pessimistic
-    when: events(worker-gone) > 0
+    when: events(worker-gone) > 0 and key(dispatch) != direct
     text: Workers poll, so a dead one takes nothing. Here it gets messages until its balancer notices, so more are late.
   - id: wiped-service
     direction: pessimistic
