@@ -25,7 +25,7 @@ func (o *options) dispatchParam() param.Param {
 		Name: "dispatch", Idle: o.noConsumers, Value: param.Choice(&o.dispatch, "auto direct balanced", whenNeeded, direct, balanced),
 		Doc: "how messages reach the machines of a service; direct: each machine is a consumer with its own prefetch. Competing consumers get messages in turn, past any balancer, and a full or dead one is skipped; " +
 			"balanced: through the service's balancer, as with a push subscription, so a dead machine can use up the whole prefetch; " +
-			"auto: balanced, and direct from when one of several machines is silent or the prefetch is used up; default: auto",
+			"auto: balanced, and direct from when one of several machines is silent or slow, or the prefetch is used up; default: auto",
 	}
 }
 
@@ -62,7 +62,7 @@ func (o *options) consumers(w *experiments.World, name string) *protocol.Consume
 	}
 	c := &o.calls[0]
 	all := &protocol.Consumers{
-		Contact: w.Cluster.Contact, Heartbeats: o.heartbeats, WhenNeeded: o.dispatch == whenNeeded,
+		Contact: w.Cluster.Contact, Heartbeats: o.heartbeats,
 		Machines: func() []nodes.ID { return allMachines(w.System(c.Name)) },
 		Dial: func(env *nodes.Env, machine nodes.ID) *ask.Caller {
 			return w.MachineCaller(env, name, c.Name, machine, c.Options.Settings())
@@ -70,6 +70,11 @@ func (o *options) consumers(w *experiments.World, name string) *protocol.Consume
 	}
 	if o.perMachine {
 		all.Prefetch = o.Prefetch
+	}
+	if o.dispatch == whenNeeded {
+		all.Needed = func(queue, machine nodes.ID) bool {
+			return w.Cluster.Contact(queue, machine).Silent || w.Cluster.Node(machine).Slowness() > 1
+		}
 	}
 	return all
 }

@@ -48,7 +48,7 @@ func TestConsumers(t *testing.T) {
 		{"a killed one is gone at once", brisk, "", "kill: worker.1", prompt},
 		{"a dead one does not poll", "kind: sqs", "service: 1ms", "crash: worker.1", prompt},
 		{"they need no balancer", brisk, "", "crash: worker.balancer", prompt},
-		{"a release loses nothing", brisk, "deploy: {start: 5s}", "release: worker", prompt + "; repeated(jobs) = 0"},
+		{"a release loses nothing", brisk, "deploy: {start: 5s, readiness: 1s}", "release: worker", prompt + "; repeated(jobs) = 0"},
 		{"a balancer shares the prefetch", "prefetch: 1, dispatch: balanced", "", "crash: worker.1", "fulfilled(users) < 25%"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -26,8 +26,9 @@ type Consumers struct {
 	// three times Options.WorkerTimeout. Otherwise consumers poll, so a silent one takes nothing.
 	Heartbeats bool
 
-	// WhenNeeded delivers through Options.Dial until a worker is silent or the prefetch is used up.
-	WhenNeeded bool
+	// Needed, unless it is nil, makes the queue deliver through Options.Dial until it holds for
+	// some machine, or the prefetch is used up.
+	Needed func(queue, machine nodes.ID) bool
 }
 
 // consumer is what one queue knows of a machine of the workers.
@@ -81,8 +82,8 @@ func (q *Queue) review() {
 func (q *Queue) beginDirect() bool {
 	o := q.options.Consumers
 	usedUp := q.busy >= q.options.Prefetch && q.ready.Len() > 0
-	isSilent := func(c consumer) bool { return q.contact(&c).Silent }
-	if q.direct = !o.WhenNeeded || usedUp || slices.ContainsFunc(q.consumers, isSilent); q.direct && o.Prefetch > 0 {
+	isNeeded := func(c consumer) bool { return o.Needed(q.env.ID(), c.machine) }
+	if q.direct = o.Needed == nil || usedUp || slices.ContainsFunc(q.consumers, isNeeded); q.direct && o.Prefetch > 0 {
 		q.options.Prefetch = o.Prefetch * int64(len(q.consumers))
 		q.window.size = q.options.Prefetch
 	}

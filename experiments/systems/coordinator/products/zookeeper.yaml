@@ -27,7 +27,7 @@ cases:
     warn: "real servers grant a session of ${key(session)} only with a higher maxSessionTimeout"
 architectures:
   - {title: an ensemble with observers, settings: [peerType, "server.*"], values: '(^|:)observer\b'}
-  - {title: a hierarchical quorum, settings: ["group.[0-9]*"]}
+  - {title: a hierarchical quorum, settings: ["group.*"], values: '^[\d:]+$'}
 differences:
   - id: loading-time
     direction: optimistic
