@@ -93,7 +93,7 @@ func (o *options) bypassedBalancer(s *experiments.Scenario) string {
 		return ""
 	}
 	name := o.calls[0].Name
-	for _, key := range []string{"proxy", "eject", "forward", "balance"} {
+	for _, key := range []string{"proxy", "eject", "forward", "prefer", "route", "balance"} {
 		n := s.Resolved.Get("systems").Get(name).Get(key)
 		if n != nil && n.Text != "off" && (key != "balance" || n.Text == "ip-hash") {
 			return fmt.Sprintf("the machines of %s are consumers, so messages can bypass its key %s. To send all through its balancer, say dispatch: balanced.", name, key)

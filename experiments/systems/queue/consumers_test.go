@@ -72,3 +72,11 @@ func TestConsumersChangeNoHealthyRun(t *testing.T) {
 		}
 	}
 }
+
+func TestABypassedBalancerGetsAWarning(t *testing.T) {
+	for keys, want := range map[string]int{"check: 1s": 0, "proxy: nginx": 1, "balance: ip-hash": 1} {
+		if got := scenariotest.Decode(t, registry(), fourWorkers, "systems.worker={"+keys+"}").Warnings; len(got) != want {
+			t.Errorf("%s: the warnings are %q, want %d", keys, got, want)
+		}
+	}
+}
