@@ -199,13 +199,22 @@ func (c *wiring) close(o *Observation) {
 	c.pools, o.Pools, o.Servers = nil, c.edges, c.servers
 }
 
+// HalfOpenFact is 1 for a system that has a call on a half-open connection at the end of the run.
+const HalfOpenFact = "half-open"
+
+func (w *World) noteHalfOpen() {
+	for _, caller := range w.Cluster.HalfOpen() {
+		w.NoteFact(w.places[caller].system, HalfOpenFact, 1)
+	}
+}
+
 // connectionsOutlook awaits the timers of connections where they can change who is served: if a
 // connection decides on the machine, or a server has no room.
 func (w *World) connectionsOutlook(changed sim.Time) (o Outlook) {
 	now := w.Engine.Now()
 	for _, u := range w.wiring.servers {
 		o = o.Join(Outlook{Waiting: u.waiting, Queued: u.waiting + u.Running.level, Metered: w.refusedSince(u.System, now.Add(-5*time.Second))})
-		if u.orphans > 0 && u.Max > 0 {
+		if u.orphans > 0 && (u.orphansMayFill() || w.refusedSince(u.System, changed)) {
 			o.Until = max(o.Until, u.orphaned.Add(u.keepalive))
 		}
 	}
@@ -214,7 +223,10 @@ func (w *World) connectionsOutlook(changed sim.Time) (o Outlook) {
 		o.Waiting, o.Queued = o.Waiting+int64(len(state.Waiting)), o.Queued+int64(len(state.Waiting))
 		o.Until = max(o.Until, changed.Add(p.Connect+p.Wait*time.Duration(min(1, len(state.Waiting)))))
 		if state.Silence > 0 {
-			o.Until = max(o.Until, now.Add(max(p.MaxSilence-state.Silence, time.Second)))
+			o.Until = max(o.Until, now.Add(max(state.SilenceLeft, time.Second)))
+		}
+		if state.Pinned {
+			o = o.Join(w.addressesOutlook(changed, p, state.Stale))
 		}
 	}
 	for _, use := range w.wiring.edges {
@@ -227,7 +239,7 @@ func (w *World) connectionsOutlook(changed sim.Time) (o Outlook) {
 			o.Until = max(o.Until, w.Settled(changed, use.To).Add(renewal))
 		}
 	}
-	return o.Join(w.queriesOutlook(changed))
+	return o.Join(w.queriesOutlook(changed)).Join(w.tcpOutlook(changed))
 }
 
 // refusedSince tells whether a system has had too many connections at an instant or later.

@@ -144,6 +144,7 @@ func (w *World) Askings() (all []Asking) {
 
 // Observe collects what the run has left behind. Call it when the run is over.
 func (w *World) Observe() *Observation {
+	w.noteHalfOpen()
 	o := w.observed()
 	w.wiring.close(o)
 	if w.follower != nil {

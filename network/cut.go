@@ -137,6 +137,18 @@ func (n *Network) DisconnectedSince(a, b ID) sim.Time {
 	return since
 }
 
+// Blocked tells whether the faults in force let no packet get from one endpoint to another.
+// It changes nothing.
+func (n *Network) Blocked(from, to ID) bool {
+	a, b := &n.endpoints[from], &n.endpoints[to]
+	return a.machine != b.machine && n.conditions(n.route(a.site, b.site), from, to).blocked()
+}
+
+func (c *conditions) blocked() bool {
+	linkDown := c.dead != nil && c.dead[c.way] != nil || c.now.Loss == 1
+	return linkDown || slices.ContainsFunc(c.cuts, func(cut *Cut) bool { return cut.partition.loss() == 1 })
+}
+
 // severs tells whether the cut applies to a link.
 func (c *Cut) severs(from, to ID) bool {
 	if int(max(from, to)) >= len(c.group) {

@@ -223,8 +223,7 @@ func (s *flows) passes(from, to ID) int64 {
 	if wire := s.wires[machines]; wire != nil {
 		n.Resize(wire, cmp.Or(c.base.BytesPerSecond, unlimited))
 	}
-	linkDown := c.dead != nil && c.dead[c.way] != nil || c.now.Loss == 1
-	if linkDown || slices.ContainsFunc(c.cuts, func(cut *Cut) bool { return cut.partition.loss() == 1 }) {
+	if c.blocked() {
 		return 0
 	}
 	rate := cmp.Or(c.base.BytesPerSecond, rateMax)

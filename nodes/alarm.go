@@ -24,6 +24,7 @@ type alarm struct {
 	more     time.Duration // for how long an answer is still heard when patience is over
 	linger   *lingering    // nil: the time-out is final
 	exchange *Exchange     // nil: it is a plain call
+	socket   *socket       // nil: nothing is sent again
 }
 
 // alarms is the cluster's store of alarms.
@@ -33,6 +34,7 @@ type alarms struct {
 	uses uint64
 
 	lingers bool // some call has; until then no message has to look for its alarm
+	sockets bool // some call has had one
 }
 
 const alarmIndexBits = 24
@@ -124,6 +126,9 @@ func (a *alarm) stop() {
 }
 
 func (a *alarm) release() {
+	if a.socket != nil {
+		a.socket.stopTimers()
+	}
 	env, s := a.env, &a.env.node.cluster.alarms
 	if a.next != nil {
 		a.next.prev = a.prev

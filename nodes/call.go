@@ -28,6 +28,15 @@ func (env *Env) Call(to ID, m Message, timeout time.Duration, done func(reply Me
 // called with ok = false after patience, and then once more, as by Call. The call ends when
 // its Alarm is stopped.
 func (env *Env) CallPatiently(to ID, m Message, patience, timeout time.Duration, done func(reply Message, ok bool)) Alarm {
+	call := env.expect(to, patience, timeout, done)
+	if env.live {
+		env.node.cluster.network.Send(network.Packet{From: env.node.id, To: to, Message: m, Call: call.id})
+	}
+	return call
+}
+
+// expect sets the alarm of a call that is about to be sent.
+func (env *Env) expect(to ID, patience, timeout time.Duration, done func(reply Message, ok bool)) Alarm {
 	if min(patience, timeout) <= 0 {
 		panic(fmt.Sprintf("nodes: %s calls with a time-out of %v: it would never hear of a lost answer", env.Name(), timeout))
 	}
@@ -36,7 +45,6 @@ func (env *Env) CallPatiently(to ID, m Message, patience, timeout time.Duration,
 	}
 	a := env.setAlarm(env.node.cluster.kinds.timeout, patience)
 	a.answer, a.to, a.more = done, to, timeout-patience
-	env.node.cluster.network.Send(network.Packet{From: env.node.id, To: to, Message: m, Call: a.id})
 	return Alarm{a, a.id}
 }
 

@@ -1,6 +1,10 @@
 package nodes
 
-import "time"
+import (
+	"time"
+
+	"nines/sim"
+)
 
 // Conn is a connection that calls can share. It opens with its first call. The two ends share one
 // value, so each learns at once when the other closes it: no message is simulated for that.
@@ -10,6 +14,9 @@ type Conn struct {
 	place  int  // among the connections of the client
 	single bool // it closes when its only call has ended
 	closed bool // by the client
+
+	aborted   bool          // by TCP, or by the server
+	keepalive time.Duration // after which the client's probes give up a silent machine; 0: it sends none
 
 	server *server // that has accepted it; nil: none has yet
 	held   int64   // calls on which the server still works
@@ -30,14 +37,42 @@ func (env *Env) Dial(to ID) *Conn {
 func (c *Conn) To() ID { return c.to }
 
 // Broken tells whether the process at the other end is known to be gone. A machine that is off
-// says nothing until it is back.
+// says nothing until it is back, so only a limit of TCP shows that sooner.
 func (c *Conn) Broken() bool {
-	if c.server == nil {
-		return false
+	if c.aborted || c.server == nil {
+		return c.aborted
 	}
 	env := c.server.env
 	wasReset := !env.live && (env.node.refuses || env.node.Up())
-	return wasReset || c.onward != nil && c.onward.Broken()
+	probedInVain := c.keepalive > 0 && env.vanished != 0 && env.node.cluster.engine.Now().Sub(env.vanished) >= c.keepalive
+	return wasReset || probedInVain || c.onward != nil && c.onward.Broken()
+}
+
+// Acknowledged tells whether the machine at the far end acknowledges what is sent now. That of a
+// paused process does.
+func (c *Conn) Acknowledged() bool {
+	return c.client.reaches(c.to) && (c.onward == nil || c.onward.Acknowledged())
+}
+
+// CloseConns closes the connections that the process has accepted, and refuses new lasting ones for
+// some time, as a server does that restarts. Calls that are under way go on.
+func (env *Env) CloseConns(refuse time.Duration) {
+	if env.server == nil {
+		return
+	}
+	env.server.listens = env.Monotonic().Add(refuse)
+	env.server.dropOrphans(sim.Never)
+	for _, n := range env.node.cluster.All() {
+		if n.env == nil {
+			continue
+		}
+		for _, c := range n.env.conns {
+			if c.server == env.server {
+				c.aborted = true
+				c.review()
+			}
+		}
+	}
 }
 
 // Close closes the connection. Its calls go on, and the server counts it until they are over.
@@ -64,7 +99,7 @@ func (c *Conn) unbind() {
 
 // review frees the place of a connection that nobody uses any more.
 func (c *Conn) review() {
-	if c.open && c.closed && c.held == 0 {
+	if c.open && (c.closed || c.aborted) && c.held == 0 {
 		c.open = false
 		c.count(-1)
 	}
@@ -79,6 +114,9 @@ func (c *Conn) count(by int64) {
 // dropConns ends what a process that has stopped had of connections. If its machine is off,
 // a server notices that only after its Keepalive.
 func (env *Env) dropConns(off bool) {
+	if off {
+		env.vanish()
+	}
 	env.server.stop()
 	for _, c := range env.conns {
 		far := c
@@ -91,11 +129,7 @@ func (env *Env) dropConns(off bool) {
 			c.Close()
 			continue
 		}
-		s.count(OrphanConns, 1)
-		s.env.After(s.Keepalive, func() {
-			s.count(OrphanConns, -1)
-			c.Close()
-		})
+		s.keepOrphan(c)
 	}
 	env.conns = nil
 }

@@ -29,6 +29,7 @@ type Env struct {
 	tagged     map[Tag]Alarm // nil until SetTimer
 	conns      []*Conn       // that it has dialled and not closed
 	server     *server       // nil until an Exchange comes
+	vanished   sim.Time      // its machine went off; 0: it has not
 }
 
 // ID returns the node's address.

@@ -1,6 +1,8 @@
 package nodes
 
 import (
+	"time"
+
 	"nines/network"
 	"nines/sim"
 	"nines/sim/deque"
@@ -13,6 +15,39 @@ type server struct {
 	usage   [usages]int64
 	held    map[uint64]*Exchange // by call
 	waiting deque.Deque[waitingQuery]
+	orphans deque.Deque[orphan] // that have no timer, the oldest first
+	listens sim.Time            // for lasting connections from then on, by its monotonic clock
+}
+
+// orphan is a connection whose client's machine went off.
+type orphan struct {
+	*Conn
+	until sim.Time // by the server's monotonic clock
+}
+
+// timedKeepaliveMax is the longest keep-alive that gets a timer. A longer one, such as that of Linux,
+// ends with the next request after it. So it changes the events of a run only if the server fills up.
+const timedKeepaliveMax = 2 * time.Hour
+
+// keepOrphan counts a connection until the keep-alive shows that its client is gone.
+func (v *server) keepOrphan(c *Conn) {
+	if v.count(OrphanConns, 1); v.Keepalive > timedKeepaliveMax {
+		v.orphans.Push(orphan{c, v.env.Monotonic().Add(v.Keepalive)})
+	} else {
+		v.env.After(v.Keepalive, func() { v.dropOrphan(c) })
+	}
+}
+
+// dropOrphans closes those without a timer that are due at an instant.
+func (v *server) dropOrphans(now sim.Time) {
+	for v.orphans.Len() > 0 && v.orphans.First().until <= now {
+		v.dropOrphan(v.orphans.Pop().Conn)
+	}
+}
+
+func (v *server) dropOrphan(c *Conn) {
+	v.count(OrphanConns, -1)
+	c.Close()
 }
 
 type waitingQuery struct {
@@ -31,18 +66,21 @@ func (env *Env) takeExchange(p *network.Packet) bool {
 	if env.server == nil {
 		env.server = &server{Listener: all.listeners[env.ID()], env: env, held: make(map[uint64]*Exchange)}
 	}
-	if x.packet = *p; env.server.accept(x.conn) {
+	closed := !x.conn.single && (x.conn.aborted || env.Monotonic() < env.server.listens)
+	if x.packet = *p; !closed && env.server.accept(x.conn) {
 		env.server.take(x)
 		return true
 	}
-	x.stage, x.turnedAway = finished, true
-	env.Tell(TooManyConnections, 1)
+	if x.stage, x.turnedAway = finished, !closed; x.turnedAway {
+		env.Tell(TooManyConnections, 1)
+	}
 	Request{From: p.From, call: p.Call, cause: env.Cause()}.Reply(env, Refusal{})
 	return true
 }
 
 // accept tells whether a connection is open, or there is room for it.
 func (v *server) accept(c *Conn) bool {
+	v.dropOrphans(v.env.Monotonic())
 	if c.server == v && c.open {
 		return true
 	}

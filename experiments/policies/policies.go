@@ -31,6 +31,7 @@ type Policies struct {
 	total                  time.Duration
 	pool                   *Pool
 	query                  *query
+	tcp                    *tcp
 	read, write            level
 }
 
@@ -59,6 +60,8 @@ func (c *Policies) Params() []param.Param {
 		{Name: "bulkhead", Value: param.MaybeGroup(&c.bulkhead, "permits"), Doc: "limits how many calls of a machine are in progress at the same time; default: no limit"},
 		{Name: "pool", Value: param.MaybeGroup(&c.pool, "size"), Yields: true,
 			Doc: "the connections that each calling machine keeps to the system, for all its calls; a load is one machine. The wait for one is part of an attempt, which fails if no machine takes it; default: each request has a connection of its own"},
+		{Name: "tcp", Value: param.MaybeGroup(&c.tcp, "retransmit"), Yields: true,
+			Doc: "when TCP gives a connection up. It acts on calls that may wait longer than one of its limits, such as those without a socket time-out. No limit applies to a paused process; default: as in Linux, without keep-alive"},
 		{Name: "query", Value: param.MaybeGroup(&c.query, "time"), Yields: true, Doc: "the time that this call takes at a store, before the store's protocol gets it; default: none"},
 		{Name: "fallback", Value: param.BoolOrFallback(&c.fallback, &c.backup),
 			Doc: "true: if the call fails, answer without it; this degraded answer counts as a success. A system: if the call fails, ask that one once, at any site, in the time that the deadline leaves; " +
@@ -103,6 +106,7 @@ func (c *Policies) Check(s *experiments.Scenario, callee string, machines int64)
 // Settings returns what a caller takes.
 func (c *Policies) Settings() ask.Policies {
 	p := ask.Policies{Timeout: c.timeout, RetryRefused: c.retryRefused, Fallback: c.fallback, Backup: c.backup, ReadLevel: c.read.found, WriteLevel: c.write.found}
+	p.TCP = c.tcp.settings()
 	if p.Deadline, p.Pool = c.total, c.pool.Settings(); c.query != nil {
 		p.Query = &c.query.Query
 	}

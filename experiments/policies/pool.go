@@ -15,7 +15,12 @@ import (
 type Pool struct {
 	options ask.PoolOptions
 	maxIdle *int64
+
+	followsLeader bool // or its system has none; see Check
 }
+
+// silenceDefault is about as long as Linux retransmits.
+const silenceDefault = 15 * time.Minute
 
 // Params returns the keys.
 func (p *Pool) Params() []param.Param {
@@ -33,10 +38,13 @@ func (p *Pool) Params() []param.Param {
 		{Name: "max-idle", Value: param.Maybe(&p.maxIdle, func(into *int64) param.Value { return param.Int(into, 0, 10_000) }),
 			Doc: "unused connections that stay open; database/sql keeps 2; default: all"},
 		{Name: "max-age", Value: param.Duration(&o.MaxAge, time.Millisecond, param.Day),
-			Doc: "an older connection finishes its requests and closes, so that its successor is balanced anew. The first connections of a run have random ages; default: no limit"},
-		{Name: "max-silence", Value: param.Duration(&o.MaxSilence, time.Millisecond, param.Day), Default: "15m",
+			Doc: "an older connection finishes its requests and closes, so that its successor is balanced anew, and looks its name up again. The first connections of a run have random ages; default: no limit"},
+		{Name: "max-silence", Value: param.Duration(&o.MaxSilence, time.Millisecond, param.Day),
 			Idle: param.Unless(func() bool { return o.Streams > 1 }, "streams is 1, so the first time-out closes a connection"),
-			Doc:  "a connection with several streams closes when its requests have had no answer for this long. The default is that of Linux's TCP; gRPC's keepalive shortens it"},
+			Doc:  "a connection with several streams closes when its requests have had no answer for this long, as with gRPC's keepalive; default: only TCP closes it, after 15m or tcp.user-timeout, and never while the other machine acknowledges"},
+		{Name: "reject-read-only", Value: param.Bool(&o.RejectReadOnly),
+			Idle: param.Unless(func() bool { return !p.followsLeader }, "no connection stays with a former primary"),
+			Doc:  "true: a connection closes when a former primary refuses a request on it, as with rejectReadOnly of Go's MySQL driver. That request fails unless it is retried; default: false"},
 	}
 }
 
@@ -49,7 +57,19 @@ func (p *Pool) Settings() *ask.PoolOptions {
 	if p.maxIdle != nil {
 		o.MaxIdle = cmp.Or(*p.maxIdle, -1)
 	}
+	if o.MaxSilence == 0 {
+		o.MaxSilence, o.NoPings = silenceDefault, true
+	}
 	return &o
+}
+
+// Check is CheckPool, and notes which keys of the pool have no effect on that system.
+func (p *Pool) Check(s *experiments.Scenario, callee string) error {
+	if system := s.System(callee); system != nil {
+		led, ok := system.Options.(interface{ BindsConnections() bool })
+		p.followsLeader = !ok || !led.BindsConnections()
+	}
+	return CheckPool(s, callee)
 }
 
 // CheckPool returns why the calls to a system cannot have a pool. Otherwise it tells that system.
@@ -60,6 +80,14 @@ func CheckPool(s *experiments.Scenario, callee string) error {
 		}
 	}
 	return connectable(s, callee)
+}
+
+// hasPool tells whether any system has one for a callee. That is known when all are checked.
+func hasPool(s *experiments.Scenario, callee string) bool {
+	return slices.ContainsFunc(s.Systems, func(p experiments.Placed) bool {
+		pooling, ok := p.Options.(experiments.Pooling)
+		return ok && pooling.Pool(callee) != nil
+	})
 }
 
 func connectable(s *experiments.Scenario, callee string) error {
@@ -94,6 +122,14 @@ func (q *query) Params() []param.Param {
 }
 
 func (c *Policies) checkConnections(s *experiments.Scenario, callee string) (key string, err error) {
+	if c.tcp != nil {
+		c.tcp.note(cmp.Or(c.timeout, c.total, c.deadline), func() bool { return c.pool != nil || hasPool(s, callee) })
+	}
+	if c.pool != nil {
+		if err := c.pool.Check(s, callee); err != nil {
+			return "pool", err
+		}
+	}
 	if p := s.System(callee); c.query != nil && p != nil {
 		if _, serves := p.Options.(experiments.Serving); serves {
 			return "query", fmt.Errorf("%s is a %s and no store: give it, or its endpoint, a service time", callee, p.Kind.Kind)
@@ -103,9 +139,6 @@ func (c *Policies) checkConnections(s *experiments.Scenario, callee string) (key
 			backup.Options.Places().NoteQuery()
 		}
 		return "query", connectable(s, callee)
-	}
-	if c.pool != nil {
-		return "pool", CheckPool(s, callee)
 	}
 	return "", nil
 }

@@ -85,7 +85,7 @@ func NewCaller(env *nodes.Env, o Options) *Caller {
 		c.most *= 1 + max(p.Hedge.Times, 1)
 	}
 	if b := o.Backup; b != nil {
-		c.backup = NewCaller(env, Options{Name: b.Name, Client: b.Client, Journal: b.Journal, Told: o.Told, Follower: b.Follower, Policies: Policies{Query: b.Query}})
+		c.backup = NewCaller(env, Options{Name: b.Name, Client: b.Client, Journal: b.Journal, Told: o.Told, Follower: b.Follower, Policies: Policies{Query: b.Query, TCP: p.TCP}})
 	}
 	if p.Bulkhead != nil {
 		c.gate = NewGate(env, *p.Bulkhead)

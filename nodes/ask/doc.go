@@ -55,6 +55,9 @@
 // chooses a machine for each request, so a pool can have its whole size in connections to each
 // machine. A bulkhead is no pool: it belongs to one call, and is held over all attempts.
 //
+// With a [Resolver], a connection keeps the address that it was opened with. A request that may wait
+// longer than TCP does is retransmitted and given up as in Linux; see [nodes.TCP].
+//
 // The pool follows Go's database/sql: its size is SetMaxOpenConns, and SetMaxIdleConns,
 // SetConnMaxIdleTime and SetConnMaxLifetime are the keys max-idle, idle and max-age. The tests run
 // both on a virtual clock. While at most one query waits, each ends at the same nanosecond in both.

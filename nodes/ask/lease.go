@@ -16,6 +16,7 @@ type Query struct {
 const (
 	PoolExhausted      = "no free connection in the pool"
 	TooManyConnections = "too many connections"
+	ConnectTimedOut    = "connection timed out"
 )
 
 // Rejoiner is a Client whose connections stay with the machine that it chose when they opened.
@@ -31,6 +32,7 @@ type connected struct {
 	Client
 	pool         *Pool // nil: each request has a connection of its own
 	rejoiner     Rejoiner
+	pinned       *pinned // nil: no connection keeps an address
 	led, readAny bool
 }
 
@@ -38,6 +40,10 @@ type connected struct {
 func (p Port) connect(env *nodes.Env, h Habits) Client {
 	c := &connected{pool: p.Connect(env), led: p.Led, readAny: p.ReadAny}
 	p.Connect = nil
+	if c.pool != nil && p.Resolver != nil && !p.Follows {
+		c.pinned = &pinned{name: p.Resolver, process: sim.HashString(env.Name())}
+		p.Resolver, c.pool.pinned = c.pinned, c.pinned
+	}
 	if c.Client = p.Dial(env, h); p.Binds {
 		c.rejoiner, _ = c.Client.(Rejoiner)
 	}
@@ -60,6 +66,7 @@ type lease struct {
 	exchange *nodes.Exchange // of the last request
 	sent     sim.Time        // that was
 	bound    bool            // it went where the connection was already
+	resolved bool            // it goes to the address of the connection
 	query    nodes.Query
 }
 
@@ -171,13 +178,14 @@ func (l *lease) next(now sim.Time, heard Heard, m nodes.Message) (step Step) {
 	}
 	full := heard != Woken && l.exchange.TurnedAway()
 	if !full || !l.led { // a leader that is full still leads, so its client stays
-		step = l.Next(now, a, heard, m)
+		step = l.choose(now, heard, m)
 	}
 	if full {
 		a.Answer, l.try.heard = Answer{Outcome: Fail, Reason: TooManyConnections}, Refused
 	}
 	if _, closing := m.(nodes.Refusal); closing && wasBound && !full && step.Message == nil {
-		step = l.Next(now, a, Nothing, nil) // a server that shuts down asks its clients to reconnect
+		l.conn.address = address{}
+		step = l.choose(now, Nothing, nil) // a server that shuts down asks its clients to reconnect
 	}
 	if l.link != nil {
 		l.review(now, l.try.heard, step.Message != nil)
@@ -201,28 +209,57 @@ func (l *lease) review(now sim.Time, heard Heard, leaves bool) {
 	switch {
 	case heard == Answered && !leaves:
 		c.answered, c.silent = true, sim.Never
-		return
+		if refused := l.refusedAsBackup(); refused || l.try.Verb.Mutates {
+			c.readOnly = refused
+		}
+		if !c.readOnly || !l.pool.RejectReadOnly {
+			return
+		}
 	case leaves:
 	case heard == Silence && l.pool.Streams > 1 && c.answered && !l.link.Broken():
-		if c.silent = min(c.silent, l.sent); now.Sub(c.silent) < l.pool.MaxSilence {
+		if l.bearsSilence(now) {
 			return
 		}
 	}
 	had := len(c.links)
 	if c.unlink(func(link *nodes.Conn) bool { return link == l.link }); len(c.links) < had {
-		c.answered, c.silent = false, sim.Never
+		c.answered, c.silent, c.readOnly = false, sim.Never, false
 	}
 }
 
-// carry puts a request that has just been sent on the connection.
-func (l *lease) carry(now sim.Time, r request) {
+// refusedAsBackup tells whether the machine that the connection stays with has answered that it cannot serve as the leader.
+func (l *lease) refusedAsBackup() bool {
+	return l.led && l.try.Outcome == Fail && l.link == l.conn.address.link
+}
+
+// bearsSilence notes that a request on a connection with several streams had no answer, and tells
+// whether the connection stays open.
+func (l *lease) bearsSilence(now sim.Time) bool {
+	c, limit, tcp := l.conn, l.pool.MaxSilence, &l.try.call.caller.Policies.TCP
+	switch acknowledged := l.link.Acknowledged(); {
+	case tcp.Off:
+	case acknowledged && l.pool.NoPings:
+		c.silent = sim.Never
+		return true
+	case acknowledged || tcp.UserTimeout == 0:
+	case l.pool.NoPings || tcp.UserTimeout < limit:
+		limit = tcp.UserTimeout
+	}
+	c.silent, c.silenceMax = min(c.silent, l.sent), limit
+	return now.Sub(c.silent) < limit
+}
+
+// linkTo returns the link for a request to a machine; nil without a pool.
+func (l *lease) linkTo(machine nodes.ID) *nodes.Conn {
 	if c := l.conn; c != nil {
 		if l.rejoiner != nil {
-			c.unlink(func(link *nodes.Conn) bool { return link.To() != r.machine })
+			c.unlink(func(link *nodes.Conn) bool { return link.To() != machine })
 		}
-		l.link = c.link(l.pool.env, r.machine)
+		if l.link = c.link(l.pool.env, machine); l.resolved {
+			c.address.link = l.link
+		}
 	}
-	l.exchange, l.sent = r.Over(l.link, l.query), now
+	return l.link
 }
 
 // release gives the connection back.

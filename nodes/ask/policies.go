@@ -3,6 +3,7 @@ package ask
 import (
 	"time"
 
+	"nines/nodes"
 	"nines/nodes/resilience/breaker"
 	"nines/nodes/resilience/bulkhead"
 	"nines/nodes/resilience/retry"
@@ -35,6 +36,7 @@ type Policies struct {
 	RetrySafe bool          // an operation that may have changed something is not retried
 	Query     *Query        // nil: an operation takes no time at a store
 	Pool      *PoolOptions  // of the pool that whoever dials the Client gives it by Port.Connect
+	TCP       nodes.TCP     // ends a request that may wait longer than its limits; not one of a Conductor, or in the Background
 }
 
 func (p *Policies) level(v *Verb) *Level {

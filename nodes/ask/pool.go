@@ -29,6 +29,13 @@ type PoolOptions struct {
 
 	// Aged gives the first Size connections a random part of MaxAge, as in a pool that has run for long.
 	Aged bool
+
+	// NoPings leaves MaxSilence to TCP: it counts only while the other machine acknowledges nothing, and
+	// the UserTimeout of a call takes its place.
+	NoPings bool
+
+	// RejectReadOnly closes a connection that keeps an address when a Led system refuses a request on it.
+	RejectReadOnly bool
 }
 
 // Order says which of those who wait gets a free connection.
@@ -60,6 +67,7 @@ type Pool struct {
 	all      []*pooled // that count towards Size
 	free     []*pooled // those of them with room for a request, in the order in which they got it
 	waiting  deque.Deque[*lease]
+	pinned   *pinned // of one of its callers; nil: no connection keeps an address
 	opened   int64
 	serving  bool // what comes free meanwhile is seen to by the loop
 }
@@ -74,6 +82,10 @@ type pooled struct {
 	answered  bool     // since it was last connected
 	expired   bool     // it takes no further request
 	age, idle nodes.Alarm
+
+	silenceMax time.Duration // the limit for silent
+	address    address
+	readOnly   bool // the machine at that address does not lead
 }
 
 // NewPool returns a pool without connections. The observer may be nil.
@@ -235,6 +247,10 @@ func (c *pooled) unlink(such func(*nodes.Conn) bool) {
 type PoolState struct {
 	Waiting []sim.Time    // since when each attempt has waited, in the time of the PoolObserver
 	Silence time.Duration // the shortest time that an unanswering connection has been so; 0: none is
+
+	SilenceLeft time.Duration // until the last of these closes
+	Pinned      bool          // connections keep the address that they were opened with
+	Stale       bool          // one of them may lead elsewhere than a new one would
 }
 
 // State changes nothing.
@@ -242,10 +258,11 @@ func (p *Pool) State() (s PoolState) {
 	for l := range p.waiting.All() {
 		s.Waiting = append(s.Waiting, (*l).since)
 	}
+	s.Pinned, s.Stale = p.pinned != nil, slices.ContainsFunc(p.all, p.isStale)
 	for _, c := range p.all {
 		if c.silent != sim.Never {
 			d := max(1, p.env.Monotonic().Sub(c.silent))
-			s.Silence = min(cmp.Or(s.Silence, d), d)
+			s.Silence, s.SilenceLeft = min(cmp.Or(s.Silence, d), d), max(s.SilenceLeft, c.silenceMax-d)
 		}
 	}
 	return s

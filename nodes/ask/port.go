@@ -61,6 +61,10 @@ type Port struct {
 
 	// Binds tells that a connection of a pool is balanced only when it opens.
 	Binds bool
+
+	// Follows tells that each request of a pool goes where the Resolver says. Otherwise a connection
+	// keeps the answer that it was opened with.
+	Follows bool
 }
 
 // Machine is one that may be asked.

@@ -91,10 +91,25 @@ func (t *try) proceed(now sim.Time, heard Heard, m nodes.Message) {
 		t.Turns++
 		k.turnTo(t)
 		c.Journal.send(k.record, &t.Attempt, k.until(k.deadline))
-		t.current = request{c.env.CallPatiently(step.To, step.Message, wait, t.Until.Sub(now), t.answered), step.To, k.until(now)}
-		if t.linger(t.current.Alarm); t.lease != nil {
-			t.lease.carry(now, t.current)
-		}
+		t.send(now, step, wait)
+	}
+}
+
+// send makes the request of a step, and waits so long before the client may turn elsewhere.
+func (t *try) send(now sim.Time, step Step, patience time.Duration) {
+	c, left := t.call.caller, t.Until.Sub(now)
+	var link *nodes.Conn
+	if t.lease != nil {
+		link = t.lease.linkTo(step.To)
+	}
+	t.current = request{machine: step.To, sent: t.call.until(now)}
+	if t.Background > 0 { // it notices a lost message or machine by itself
+		t.current.Alarm = c.env.CallPatiently(step.To, step.Message, patience, left, t.answered)
+	} else {
+		t.current.Alarm = c.env.CallTCP(&c.Policies.TCP, link, step.To, step.Message, patience, left, t.answered)
+	}
+	if t.linger(t.current.Alarm); t.lease != nil {
+		t.lease.exchange, t.lease.sent = t.current.Over(link, t.lease.query), now
 	}
 }
 
@@ -132,6 +147,8 @@ func (t *try) hear(answer nodes.Message, ok bool) {
 		}
 	case nodes.Refusal:
 		heard = Refused
+	case nodes.ConnectTimeout:
+		heard, answer = Refused, Unavailable{Reason: ConnectTimedOut}
 	case Unavailable:
 		heard = Refused
 		if a.Forwarded {

@@ -30,6 +30,7 @@ func (s *store) Outlook(changed sim.Time) experiments.Outlook {
 	if s.operator != nil {
 		reacts += protocol.EmptiedWait + 8*p.Patience
 	}
+	reacts += s.options.Demotion.Restart
 	if p.MinBackups > 0 {
 		reacts += cmp.Or(p.MaxLag, 10*time.Second)
 	}

@@ -67,6 +67,9 @@ type options struct {
 	reconnect         shared.Reconnect
 	succession
 	copies
+
+	demoted *demoted
+	pooled  bool // see NotePool
 }
 
 func (o *options) Params() []param.Param {
@@ -119,6 +122,7 @@ func (o *options) Params() []param.Param {
 				"unchecked-epochs: voters ignore that they have promised a later epoch; volatile-identities: a new primary does not know which operations are done; " +
 				"early-comparison: the primary compares values before earlier writes are done"},
 		o.ConnectionsParam(),
+		o.demotedParam(),
 		o.reconnectParam(),
 	}, o.successionParams(), o.copies.params())
 }

@@ -67,7 +67,7 @@ func (s *store) lead(r *route) experiments.Instance {
 	case "balancer":
 		id := s.World.Cluster.Add(nodes.Spec{Name: s.name + ".balancer", Site: experiments.Internet, Boot: func() nodes.Protocol {
 			return balancer.New(balancer.Options{
-				Targets: s.All, Serving: s.All[:1], Changed: func(nodes.ID, bool) { s.reroute() },
+				Targets: s.All, Serving: s.All[:1], Binds: s.parameters.BindsConnections(), Changed: func(nodes.ID, bool) { s.reroute() },
 				Check: balancer.Check{Interval: r.Interval, Timeout: r.Timeout, Fall: r.Threshold},
 			})
 		}}).ID()

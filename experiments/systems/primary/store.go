@@ -47,7 +47,7 @@ type store struct {
 // Build adds the machines, and what leads clients to the primary.
 func (o *options) Build(w *experiments.World, name string) experiments.Instance {
 	s := &store{Servers: experiments.Servers{World: w, Codec: protocol.Codec{Retryable: o.Deduplicates()}}, name: name, options: o.settings(), mistakes: make(map[nodes.ID]*experiments.Occurrence)}
-	s.options.Acts = s.look
+	s.options.Acts, s.options.Demotion = s.look, o.demotion()
 	if o.elect != "" {
 		s.options.Elect = func(env *nodes.Env, changed func(uint64)) protocol.Lock {
 			return recipes.NewLock(coordinator.DialFor(w, o.elect, env, o.session), "/"+name, changed)
@@ -76,6 +76,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 func (s *store) Port() ask.Port {
 	port := s.Servers.Port()
 	port.Led, port.ReadAny, port.GivesUp = true, s.options.ReadAny, s.givesUp()
+	port.Follows = !s.parameters.BindsConnections()
 	if p := s.parameters; p.levelled || p.readsAt > protocol.AtAny {
 		port.ReadAny, port.Dialer = true, s.dial
 	} else if p.route.kind == "driver" {

@@ -123,6 +123,7 @@ func (f *farm) Port() ask.Port {
 	case f.options.balancer == inCaller:
 		port.Dialer = f.dial
 	case f.dns != nil:
+		port.Binds = true // to the balancer, even if that chooses a machine for each request
 		port.Dialer, port.Distance = f.dialName, f.world.Scenario.Topology.MeanLatency
 	case len(f.entrances) > 1:
 		port.Dialer, port.Distance = f.dialNearest, f.world.Scenario.Topology.MeanLatency

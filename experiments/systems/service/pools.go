@@ -62,7 +62,7 @@ func (o *options) checkPools(s *experiments.Scenario) (string, error) {
 		if !slices.Contains(used, p.Name) {
 			return "pools." + p.Name, fmt.Errorf("the service does not call %s: it calls %s", p.Name, cmp.Or(words.List(slices.Compact(slices.Sorted(slices.Values(used))), "and"), "nobody"))
 		}
-		if err := policies.CheckPool(s, p.Name); err != nil {
+		if err := p.Options.Check(s, p.Name); err != nil {
 			return "pools." + p.Name, err
 		}
 		o.shared[p.Name] = p.Options.Settings()

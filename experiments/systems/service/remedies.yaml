@@ -169,6 +169,46 @@
   when: key(retry) = unset and callee-errs = true
   first: true
 
+# Unlike a time-out, these limits leave a slow call alone.
+- id: tcp-timeouts
+  title: Set TCP time-outs and keep-alive on the connections of ${system} to ${name}
+  against: [callee]
+  each: calls
+  when: passes-deadline = false and key(timeout) = unset and key(tcp) = unset and fault != pause and fault != slow
+  first: true
+  keys: {tcp: {connect-timeout: 2s, user-timeout: 10s, keepalive: {idle: 5s, interval: 5s}}}
+  caution: They do not end a call to a frozen process.
+
+# A pool is written under pools, or in a call.
+- &lifetime
+  id: connection-lifetime
+  title: Renew the connections of ${system} to ${name} every minute
+  against: [callee]
+  each: pools
+  when: callee-route = dns and key(max-age) = unset or callee-route = dns and key(max-age) > 1m
+  first: true
+  keys: {max-age: 1m}
+  caution: Each new connection costs a handshake.
+
+- <<: *lifetime
+  each: calls
+  when: callee-route = dns and key(pool.size) != unset and key(pool.max-age) = unset or callee-route = dns and key(pool.max-age) > 1m
+  keys: {pool: {max-age: 1m}}
+
+- &read-only
+  id: reject-read-only
+  title: Let ${system} close a connection to ${name} after a read-only error
+  against: [callee]
+  each: pools
+  when: callee-binds = true and key(reject-read-only) != true
+  first: true
+  keys: {reject-read-only: true}
+
+- <<: *read-only
+  each: calls
+  when: callee-binds = true and key(pool.size) != unset and key(pool.reject-read-only) != true
+  keys: {pool: {reject-read-only: true}}
+
 # Calls that hang take the threads of requests that do not need them.
 - id: breaker
   title: Put a circuit breaker on the calls of ${system} to ${name}

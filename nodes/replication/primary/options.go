@@ -128,6 +128,9 @@ type Options struct {
 	// answer to a client, and when it is deposed: whoever looks for two primaries
 	// at one time must look then. It must not act on the world; it may be nil.
 	Acts func()
+
+	// Demotion is what becomes of the connections to a former primary.
+	Demotion Demotion
 }
 
 // IntervalDefault is the time between heartbeats unless Options say otherwise.

@@ -13,7 +13,7 @@ import (
 // predecessors have left.
 func (m *Member) read(r pendingRead) {
 	at := cmp.Or(r.level.At(), m.options.Reads.At())
-	anywhere := at > AtPrimary || at == 0 && m.options.ReadAny
+	anywhere := at > AtPrimary || at == 0 && m.options.ReadAny || m.readsAsStandby(r.request)
 	switch {
 	case m.TakesOver() && anywhere && m.readable(r, at): // it is still a backup to its readers
 		r.request.Reply(m.env, m.found(r))

@@ -111,6 +111,9 @@ func (m *Member) abdicate() {
 		ended.peers[i].connection.Stop()
 	}
 	m.env.Log("is deposed")
+	if m.options.Demotion.Closes {
+		m.env.CloseConns(m.options.Demotion.Restart)
+	}
 	if ended.alone {
 		m.env.Over(FellBack)
 	}

@@ -21,13 +21,14 @@ const (
 	ofRelease  symptom = "release"  // it is released, or its machines are drained
 	ofCallee   symptom = "callee"   // a system that it calls has one of those
 	ofCache    symptom = "cache"    // the cache in front of it has
+	ofCaller   symptom = "caller"   // a system that calls it has
 	ofLoad     symptom = "load"     // requests fail without any fault, or in a surge
 	ofLoss     symptom = "loss"     // a rule forbids it to lose data
 )
 
 var symptoms = []string{
 	string(ofMachine), string(ofBalancer), string(ofZone), string(ofRelease),
-	string(ofCallee), string(ofCache), string(ofLoad), string(ofLoss),
+	string(ofCallee), string(ofCache), string(ofCaller), string(ofLoad), string(ofLoss),
 }
 
 // origin tells causes apart, and stays the same while the design changes.

@@ -121,6 +121,17 @@ func (s *subject) operandOfCall(token string) string {
 		return strconv.FormatBool(s.key("optional") != nil || s.key("fallback") != nil)
 	case "callee-machines":
 		return number(total(d.Hosts(s.name())))
+	case "callee-route":
+		if p := d.System(s.name()); p != nil {
+			return cmp.Or(yamledit.Spelled(yamledit.At(keysOf(p), "route", "kind")), unset)
+		}
+		return unset
+	case "callee-binds":
+		return strconv.FormatBool(bindsConnections(d.System(s.name())))
+	case "pooled-connections":
+		return number(d.pooledConnections(s.system.Name))
+	case "passes-deadline":
+		return strconv.FormatBool(yamledit.Spelled(s.keys.Get("pass-deadline")) != "false")
 	case "callee-errs":
 		return strconv.FormatBool(hasErrors(yamledit.At(d.tree(), "systems", s.name())))
 	case "behind-cache":
@@ -130,6 +141,25 @@ func (s *subject) operandOfCall(token string) string {
 		return unset
 	}
 	return token
+}
+
+// bindsConnections tells whether pooled connections stay with a former primary of a system, which may be nil.
+func bindsConnections(p *experiments.Placed) bool {
+	if p == nil {
+		return false
+	}
+	led, ok := p.Options.(interface{ BindsConnections() bool })
+	return ok && led.BindsConnections()
+}
+
+// pooledConnections returns how many the pools of all systems can open to one.
+func (d design) pooledConnections(callee string) (count int64) {
+	for _, p := range d.Systems {
+		if pooling, ok := p.Options.(experiments.Pooling); ok && pooling.Pool(callee) != nil {
+			count += pooling.Pool(callee).Size * p.Options.Places().Machines()
+		}
+	}
+	return count
 }
 
 // hasErrors tells whether a service or one of its endpoints fails a share of its requests.

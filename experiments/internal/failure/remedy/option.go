@@ -92,18 +92,19 @@ func (e entry) fits(s *subject) (_ rank, ok bool) {
 		return d.System(name) != nil && c.symptom != ofLoss && c.symptom != ofLoad && d.hits(c, d.System(name))
 	}
 	callees := s.system.Uses()
-	if e.each == "calls" {
+	if e.each == "calls" || e.each == "pools" {
 		callees = []string{s.name()}
 	}
 	own := slices.Contains(e.against, c.symptom) && d.hits(c, s.system)
 	callsHit := slices.Contains(e.against, ofCallee) && slices.ContainsFunc(callees, isHit)
-	cacheIsHit := slices.Contains(e.against, ofCache) && slices.ContainsFunc(d.Systems, func(p experiments.Placed) bool {
-		return isCache(&p) && isHit(p.Name) && slices.Contains(p.Uses(), s.system.Name)
+	callerIsHit := slices.ContainsFunc(d.Systems, func(p experiments.Placed) bool {
+		counts := slices.Contains(e.against, ofCaller) || slices.Contains(e.against, ofCache) && isCache(&p)
+		return counts && isHit(p.Name) && slices.Contains(p.Uses(), s.system.Name)
 	})
 	isOnEachHost := s.system.On != "" && e.count == "" && total(s.places()) == total(d.Hosts(s.system.On))
 	cannotGrow := e.machines != "" && (d.Managed(s.system.Name) || isOnEachHost || own && d.takesAll(c))
 	switch {
-	case !own && !callsHit && !cacheIsHit, cannotGrow, !s.holds(e.cases[0].when):
+	case !own && !callsHit && !callerIsHit, cannotGrow, !s.holds(e.cases[0].when):
 		return 0, false
 	case e.first:
 		return comesFirst, true

@@ -52,3 +52,10 @@
 - <<: *timeout
   when: waits-long = true and has-way-out = false
   first: false
+
+# A crashed caller leaves its connections behind, and opens as many again.
+- id: server-keepalive
+  title: Let ${system} drop the connections of vanished clients after a minute
+  against: [caller]
+  when: fault = crash and key(connections.keepalive) > 1m and 2 * pooled-connections > key(connections.max)
+  keys: {connections: {keepalive: 1m}}

@@ -92,19 +92,38 @@ func (s *Stage) doubtRooms(e *Trial, whole float64) {
 		if room.Keepalive == 0 || room.Total == 0 {
 			continue
 		}
-		crashes, each := 0.0, room.Largest // within the keepalive, and what one leaves behind
+		var single, joint float64 // crashes within the keepalive: of one machine, and of several at once
 		for _, r := range s.Risks {
-			if r.Kind.Downs && r.Kind.Machinewide {
-				if crashes += r.PerYear * room.Keepalive.Seconds() / seconds; !r.Target.Each || r.Together > 0 {
-					each = room.Total
-				}
+			switch crashes := r.PerYear * room.Keepalive.Seconds() / seconds; {
+			case !r.Kind.Downs || !r.Kind.Machinewide:
+			case r.Target.Each && r.Together == 0:
+				single += crashes
+			default:
+				joint += crashes
 			}
 		}
-		// Trials show what one crash does. The chance of k or more is at most crashes^k / k!.
-		chance := 1.0
-		for k := range max(2, room.Free/each+1) {
-			chance = chance * crashes / float64(k+1)
-		}
-		e.Yield.Add(Doubt{More: float64(whole * min(chance, 1)), Why: orphanedWhy, Wants: Never})
+		e.Yield.Add(Doubt{More: float64(whole * chanceToFill(room, single, joint)), Why: orphanedWhy, Wants: Never})
 	}
+}
+
+// chanceToFill bounds the chance that crashes leave more connections than a server has room for. A single
+// one leaves those of one caller, and a joint one those of all. Trials show what one crash does.
+func chanceToFill(room experiments.Room, single, joint float64) (chance float64) {
+	const least = 2
+	// The chance of k or more is at most mean^k / k!.
+	atLeast := func(k int64, mean float64) float64 {
+		bound := 1.0
+		for i := int64(1); i <= k && bound > 0; i++ {
+			bound = bound * mean / float64(i)
+		}
+		return min(bound, 1)
+	}
+	for joints := range max(least, room.Free/room.Total+1) + 1 {
+		singles := least - joints
+		if free := room.Free - joints*room.Total; free >= 0 {
+			singles = max(singles, free/room.Largest+1)
+		}
+		chance += float64(atLeast(joints, joint) * atLeast(singles, single))
+	}
+	return min(chance, 1)
 }

@@ -61,12 +61,12 @@ func TestCopiedSettingsAreMaps(t *testing.T) {
 func TestCopiedSettingsBecomeKeys(t *testing.T) {
 	const block = "|\nttl=40\nmax_connections=7"
 	for _, c := range []struct{ kind, settings, change, key, want, warning string }{
-		{"postgres", block, "", "db.connections.max", "7", ""},
-		{"postgres", block, "systems.db.settings.ttl=50", "db.connections.max", "7", ""},
+		{"postgres", block, "", "db.connections.max", "4", ""},
+		{"postgres", block, "systems.db.settings.ttl=50", "db.connections.max", "4", ""},
 		{"postgres", block, "systems.db.settings={TTL: 50}", "db.detector.timeout", "50s", ""},
-		{"postgres", block, "systems.db.settings=[ttl=50]", "db.connections.max", "7", ""},
-		{"postgres", block, "systems.db.kind=mysql", "db.connections.max", "7", ""},
-		{"postgres", block, "systems.b={like: db, settings: [ttl=50]}", "b.connections.max", "7", ""},
+		{"postgres", block, "systems.db.settings=[ttl=50]", "db.connections.max", "4", ""},
+		{"postgres", block, "systems.db.kind=mysql", "db.connections.max", "4", ""},
+		{"postgres", block, "systems.b={like: db, settings: [ttl=50]}", "b.connections.max", "4", ""},
 		{"postgres", "{synchronous_mode: quorum, synchronous_node_count: 2}", "", "db.ack", "2", ""},
 		{"postgres", "{synchronous_mode: quorum, synchronous_node_count: 3}", "", "db.lossless", "true", ""},
 		{"redis", "|\nport 1\nsentinel monitor m 10.0.0.1 6379 3", "", "db.votes", "3", "port is not modelled"},

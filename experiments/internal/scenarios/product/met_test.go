@@ -55,8 +55,8 @@ func has(met caveat.List, id string) bool {
 
 const (
 	brisk   = "\nload: {users: {calls: s, open: 2/s, users: 2, reads: 0%}}\nmeasure: {to: 100s}\n"
-	hanging = "systems: {db: {kind: service}, s: {kind: service, pass-deadline: false, calls: {db: {}}}}\nfaults: {f: {crash: db, at: 5s}}"
-	longRun = "\nload: {users: {calls: s, open: 0.2/s}}\nmeasure: {to: 17m}\n"
+	hanging = "systems: {db: {kind: service, service: 10s}, s: {kind: service, pass-deadline: false, calls: {db: {}}}}\nfaults: {f: {crash: db, at: 5s}}"
+	longRun = "\nload: {users: {calls: s, open: 0.25/s, arrivals: constant}}\nmeasure: {to: 17m}\n"
 )
 
 // under returns a scenario with the system s, and the fault f at 5s.
@@ -86,8 +86,8 @@ var meetings = []struct {
 	{"service/shared-nodes", under("crash: s.2", "service, machines: 2, deploy: {spares: 0, toleration: 10s}"),
 		[]string{"faults.f.for=20s", "systems.s.deploy.spares=1"}},
 	{"service/control-plane-side", under("partition: [A, B]", "service, machines: {A: 1, B: 2}, deploy: {toleration: 10s}") + "sites: {A: 1, B: 2}", []string{"faults.f.for=20s"}},
-	{"service/tcp-timeout", hanging + longRun, []string{
-		"systems.s.calls.db.timeout=30s", "systems.s.pass-deadline=true", "measure.to=5m", "faults.f={crash: ~, kill: db}", "faults.g={crash: s, at: 1m}"}},
+	{"service/tcp-keepalive", hanging + longRun, []string{
+		"systems.s.calls.db.timeout=30s", "systems.s.pass-deadline=true", "measure.to=2m", "systems.s.calls.db.tcp.keepalive=15s", "faults.f.at=0s", "faults.f={crash: ~, kill: db}", "faults.g={crash: s, at: 1m}"}},
 	{"service/dns-failover", under("crash: A, for: 30s", "service, machines: 4, check: 1s") + "sites: {A: 2, B: 2}",
 		[]string{"faults.f.crash=s.A1", "faults.f.crash=all", "load.users.at=B", "systems.s.balancer=B", "systems.s.balancer=caller", "systems.s.route=dns"}},
 	{"service/listen-queue", under("pause: s.1", "service, machines: 2, proxy: haproxy"), []string{"systems.s.check.probe=connect"}},
@@ -120,7 +120,7 @@ func TestDifferencesGoByWhatHappened(t *testing.T) {
 func TestACallHangsThroughSkippedTime(t *testing.T) {
 	for change, want := range map[string]bool{"title=unchanged": true, "systems.s.calls.db.timeout=20s": false} {
 		o := scenariotest.Observe(t, systems.Builtin(), hanging+brisk, change)
-		if met := product.MetInTheEnd(o); has(met, "service/tcp-timeout") != want {
+		if met := product.MetInTheEnd(o); has(met, "service/tcp-keepalive") != want {
 			t.Errorf("%s: %q", change, met)
 		}
 	}

@@ -46,11 +46,20 @@ func (s *Suite) settings(w *witness, more ...string) []string {
 
 func (s *Suite) ofService() bool { return s.kind != nil && s.kind.Kind == "service" }
 
+// formerPrimary leaves the connections of a pool at a primary that has been replaced.
+var formerPrimary = []string{"systems.store={route: dns, heartbeat: 20ms}", "load.users.pool={size: 2}", "faults.off={pause: store.leader, at: 200ms, for: 400ms}"}
+
 // callers returns the settings without which a key for the clients of a system has nothing to act on.
 func (s *Suite) callers(k *key) []string {
 	switch {
 	case strings.HasPrefix(k.path, "session-") && s.kind != nil && s.kind.Kind == "coordinator":
 		return []string{"systems.front={kind: primary, replicas: 3, elect: store, session: 1s}", "load.users.calls=front"}
+	case strings.HasPrefix(k.path, "demoted") && s.kind != nil && s.kind.Kind == "primary":
+		return formerPrimary
+	case k.path == "pool.reject-read-only" && s.kind == nil:
+		return append([]string{"systems.store=~", "systems.store={kind: primary, replicas: 3}"}, formerPrimary...)
+	case strings.HasPrefix(k.path, "tcp") && s.kind == nil: // calls outlast a keep-alive of Linux, and their machine vanishes
+		return []string{"systems.store=~", "systems.store={kind: service, service: 300ms}", "faults=~", "faults.off={crash: store, at: 400ms}", "load.users.deadline=3h", "measure.drain=3h"}
 	case !s.ofService() && (k.parent == nil || !k.parent.Yields): // a program may have keys of these names
 	case k.path == "connections.active":
 		return []string{"load.users.query=200ms"}

@@ -17,6 +17,7 @@ keys:
   ack: majority # manual, Write Concern
   sees: local # manual, Default Read Concerns
 cases:
+  - {when: machines > 1 and key(route.kind) = dns, keys: {demoted: follow}} # the drivers' specification Server Discovery and Monitoring
   - {when: machines = 1, keys: {failover: false}} # the only member with data elects itself when it has restarted
   - when: machines > 1
     keys:

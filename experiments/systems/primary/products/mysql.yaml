@@ -16,9 +16,10 @@ settings:
   max_connections: {default: 151, min: 1, max: 100000, doc: connections of each server, source: MAX_CONNECTIONS_DEFAULT in its source}
 keys:
   ack: none # MySQL manual: replication is asynchronous
-  connections: {max: "${max_connections}"}
+  connections: {max: "${max_connections}", keepalive: 7875s} # vio_keepalive, with the times of Linux
   reconnect: 0s # C API guide, Automatic Reconnection Control
 cases:
+  - {when: machines > 1 and key(route.kind) = dns, keys: {demoted: {connections: keep, reads: true}}} # Orchestrator only sets read_only
   - {when: machines = 1, keys: {failover: false}} # a lone server serves again when it has restarted
   - when: machines > 1
     keys:

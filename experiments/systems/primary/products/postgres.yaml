@@ -15,11 +15,22 @@ settings:
   synchronous_commit: {default: "on", values: ["on", "off", local, remote_write, remote_apply], general: [dcs], doc: what a commit waits for, source: postgresql.conf}
   synchronous_standby_names: {general: [dcs], doc: without synchronous_mode; only the number of standbys counts, source: postgresql.conf}
   max_connections: {default: 100, min: 1, max: 262143, doc: connections of each server, source: postgresql.conf}
+  superuser_reserved_connections: {default: 3, min: 0, max: 262143, doc: those of them that applications do not get, source: postgresql.conf}
+  tcp_keepalives_idle: {default: 0, unit: s, min: 0, max: 32767, doc: silence before a client is probed; 0 is 2h on Linux, source: postgresql.conf}
+  tcp_keepalives_interval: {default: 0, unit: s, min: 0, max: 32767, doc: time between these probes; 0 is 75s, source: postgresql.conf}
+  tcp_keepalives_count: {default: 0, min: 0, max: 127, doc: unanswered ones that close its connection; 0 is 9, source: postgresql.conf}
 keys:
   ack: none # Patroni, docs/replication_modes.rst
-  connections: {max: "${max_connections}"}
+  connections: {max: "${max_connections - superuser_reserved_connections max 1}", keepalive: 675s}
   reconnect: 0s # libpq tries each host once
 cases:
+  - {when: superuser_reserved_connections >= max_connections, refuse: "superuser_reserved_connections must be less than max_connections"}
+  - {when: machines > 1 and key(route.kind) = dns, keys: {demoted: {connections: close, restart: 3s, reads: true}}} # ha.py, demote: it stops, waits 2s, and starts as a hot standby
+  # The time of the probes, and then the silence before them. Each 0 stands for the default of Linux.
+  - {when: tcp_keepalives_interval > 0s, keys: {connections: {keepalive: "${tcp_keepalives_interval * 9}"}}}
+  - {when: tcp_keepalives_count > 0, keys: {connections: {keepalive: "${key(connections.keepalive) * tcp_keepalives_count / 9}"}}}
+  - {when: tcp_keepalives_idle > 0s, keys: {connections: {keepalive: "${key(connections.keepalive) + tcp_keepalives_idle min 24h}"}}}
+  - {when: tcp_keepalives_idle = 0s, keys: {connections: {keepalive: "${key(connections.keepalive) + 2h min 24h}"}}}
   - {when: machines = 1, keys: {failover: false}} # a lone server serves again when it has restarted
   - when: machines > 1
     keys:

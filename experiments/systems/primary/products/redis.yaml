@@ -20,6 +20,7 @@ keys:
   persist: {kind: snapshot} # redis.conf
   reconnect: 0s # redis-py 4 reports a refused connection at once
 cases:
+  - {when: machines > 1 and key(route.kind) = dns, keys: {demoted: {connections: close, reads: true}}} # sentinel.c, sentinelSendSlaveOf
   - {when: machines = 1, keys: {failover: false}} # there is nobody to promote
   - when: machines > 1
     keys:

@@ -1,0 +1,87 @@
+package policies
+
+import (
+	"time"
+
+	"nines/experiments/param"
+	"nines/nodes"
+)
+
+// tcp is when a caller's kernel gives a connection up.
+type tcp struct {
+	options   nodes.TCP
+	keepalive *keepalive
+	longest   time.Duration // that a call waits; 0: it is not known
+	pooled    func() bool   // the call may have a pool
+}
+
+func (t *tcp) Params() []param.Param {
+	o := &t.options
+	return []param.Param{
+		{Name: "retransmit", Value: param.Choice(&o.Off, "true false", false, true), Default: "true", Idle: t.idleOff,
+			Doc: "false: nothing is sent again or given up, so a call without a time-out waits for ever for a lost message"},
+		{Name: "connect-timeout", Value: param.Duration(&o.ConnectTimeout, time.Millisecond, nodes.HandshakeLimit), Idle: func() string { return t.idle(o.ConnectTimeout, false) },
+			Doc: "how long a new connection waits for a silent machine; default: 127s, as with tcp_syn_retries of Linux"},
+		{Name: "user-timeout", Value: param.Duration(&o.UserTimeout, time.Millisecond, param.Day), Idle: func() string { return t.idle(o.UserTimeout, true) },
+			Doc: "how long a request, a handshake or keep-alive probes may stay unacknowledged, as TCP_USER_TIMEOUT; default: a request is given up after 924.6s, as with tcp_retries2 of Linux"},
+		{Name: "keepalive", Value: param.MaybeGroup(&t.keepalive, "idle"), Idle: func() string { return t.idle(t.settings().Keepalive.Idle, true) },
+			Doc: "TCP keep-alive, as SO_KEEPALIVE. It finds a half-open connection, whose machine has vanished after it acknowledged the request; default: none, so such a call hangs until its time-out"},
+	}
+}
+
+// note records what decides whether the keys have an effect.
+func (t *tcp) note(longest time.Duration, pooled func() bool) {
+	if t.longest, t.pooled = longest, pooled; t.keepalive != nil {
+		t.keepalive.hasUserTimeout = t.options.UserTimeout > 0
+	}
+}
+
+// idle tells why a limit has no effect. One that lasts also applies between the calls on a pooled connection.
+func (t *tcp) idle(limit time.Duration, lasts bool) string {
+	if t.options.Off {
+		return "retransmit is false"
+	}
+	return t.preceded(limit, lasts)
+}
+
+// idleOff tells why there is nothing to switch off.
+func (t *tcp) idleOff() string {
+	if t.settings() != (nodes.TCP{Off: true}) {
+		return ""
+	}
+	return t.preceded(nodes.HandshakeLimit, true)
+}
+
+func (t *tcp) preceded(limit time.Duration, lasts bool) string {
+	if t.longest == 0 || limit < t.longest || lasts && t.pooled() {
+		return ""
+	}
+	return "the time-out or deadline of the call comes first"
+}
+
+// settings returns the defaults for nil.
+func (t *tcp) settings() (o nodes.TCP) {
+	if t == nil {
+		return o
+	}
+	if o = t.options; t.keepalive != nil {
+		o.Keepalive = t.keepalive.Keepalive
+	}
+	return o
+}
+
+// keepalive has the defaults of Linux.
+type keepalive struct {
+	nodes.Keepalive
+	hasUserTimeout bool
+}
+
+func (k *keepalive) Params() []param.Param {
+	const probesMax = 127 // as in Linux
+	return []param.Param{
+		{Name: "idle", Value: param.Duration(&k.Idle, time.Second, param.Day), Default: "2h", Doc: "silence before the first probe, as tcp_keepalive_time"},
+		{Name: "interval", Value: param.Duration(&k.Interval, time.Second, param.Day), Default: "75s", Doc: "time after an unanswered probe, as tcp_keepalive_intvl"},
+		{Name: "probes", Value: param.Int(&k.Probes, 1, probesMax), Default: "9", Idle: param.Unless(func() bool { return !k.hasUserTimeout }, "user-timeout takes its place"),
+			Doc: "unanswered probes that end the connection, as tcp_keepalive_probes. A user-timeout takes their place"},
+	}
+}

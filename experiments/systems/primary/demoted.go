@@ -1,0 +1,57 @@
+package primary
+
+import (
+	"time"
+
+	"nines/experiments/param"
+	protocol "nines/nodes/replication/primary"
+)
+
+// demoted is what becomes of the pooled connections to a primary that is now a backup.
+type demoted struct {
+	connections string
+	restart     time.Duration
+	reads       bool
+}
+
+func (d *demoted) Params() []param.Param {
+	return []param.Param{
+		{Name: "connections", Value: param.Word(&d.connections, "close", "keep", "follow"), Needed: true,
+			Doc: "keep: they stay, and their writes fail as read-only; close: it closes them when it steps down, but those that reopen before the route has changed stay; " +
+				"follow: each request takes the present route, as with a driver that follows the topology"},
+		{Name: "restart", Value: param.Duration(&d.restart, 0, time.Minute), Idle: param.Unless(func() bool { return d.connections == "close" }, "connections is not close"),
+			Doc: "for how long it refuses new ones after it has closed them; default: 0s"},
+		{Name: "reads", Value: param.Bool(&d.reads), Default: "false", Idle: param.Unless(func() bool { return d.connections != "follow" }, "connections is follow"),
+			Doc: "true: it answers the reads on connections that stay, as a hot standby does. They may be stale"},
+	}
+}
+
+func (o *options) demotedParam() param.Param {
+	return param.Param{
+		Name: "demoted", Value: param.MaybeGroup(&o.demoted, "connections"),
+		Idle: param.Unless(func() bool { return o.pooled && o.hasOneAddress() }, "no caller has a pool, or the route is neither dns nor balancer"),
+		Doc:  "what becomes of the pooled connections to a former primary; default: keep for the route dns, and follow for balancer",
+	}
+}
+
+// NotePool says that a caller has one for the store.
+func (o *options) NotePool() { o.pooled = true }
+
+// hasOneAddress tells whether clients know one address, and not the members.
+func (o *options) hasOneAddress() bool { return o.route.kind == "dns" || o.route.kind == "balancer" }
+
+// BindsConnections tells whether a pooled connection stays with its member when another one leads.
+func (o *options) BindsConnections() bool {
+	if o.demoted == nil {
+		return o.route.kind == "dns"
+	}
+	return o.hasOneAddress() && o.demoted.connections != "follow"
+}
+
+// demotion returns what the members do about such connections.
+func (o *options) demotion() protocol.Demotion {
+	if o.demoted == nil || !o.BindsConnections() {
+		return protocol.Demotion{}
+	}
+	return protocol.Demotion{Closes: o.demoted.connections == "close", Restart: o.demoted.restart, Reads: o.demoted.reads}
+}
