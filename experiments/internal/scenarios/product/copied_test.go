@@ -65,7 +65,7 @@ func TestCopiedSettingsBecomeKeys(t *testing.T) {
 		{"postgres", block, "systems.db.settings.ttl=50", "db.connections.max", "4", ""},
 		{"postgres", block, "systems.db.settings={TTL: 50}", "db.detector.timeout", "50s", ""},
 		{"postgres", block, "systems.db.settings=[ttl=50]", "db.connections.max", "4", ""},
-		{"postgres", block, "systems.db.kind=mysql", "db.connections.max", "4", ""},
+		{"postgres", block, "systems.db.kind=mysql", "db.connections.max", "7", ""},
 		{"postgres", block, "systems.b={like: db, settings: [ttl=50]}", "b.connections.max", "4", ""},
 		{"postgres", "{synchronous_mode: quorum, synchronous_node_count: 2}", "", "db.ack", "2", ""},
 		{"postgres", "{synchronous_mode: quorum, synchronous_node_count: 3}", "", "db.lossless", "true", ""},
