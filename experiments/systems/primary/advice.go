@@ -106,7 +106,7 @@ func differences() []experiments.Difference {
 		{
 			Product: mongo, ID: "priority-takeover",
 			When: "fact(preferred-follows) > 0",
-			Text: "A member with a higher priority takes over when it returns. Here prefer acts only in a fail-over.",
+			Text: "A member with a higher priority takes over when it returns. Here that needs the key failback.",
 		},
 		{Product: postgres, Text: "Its base backups and archived WAL are archive and archive.log, and recovery_min_apply_delay is delayed.by. A point-in-time recovery fails if the archive ends before the target. Here it stops at the end of the archive, and lost counts the rest."},
 		{Product: "HDFS", Text: "Its two name nodes keep their log on separate journal nodes, so one can take over alone. With elect, the holder of the lock still needs the votes of the other machines."},

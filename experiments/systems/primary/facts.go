@@ -2,17 +2,24 @@ package primary
 
 import (
 	"slices"
+	"strconv"
 	"time"
 
+	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/nodes"
 	"nines/sim"
 )
 
-// The facts that known differences ask about.
+// The facts that known differences and caveats ask about.
 const (
-	backlogWrites    = "backlog-writes"    // that a backup lacked when it took over
-	backlogSeconds   = "backlog-seconds"   // over which the old primary had taken them
-	preferredFollows = "preferred-follows" // 1: a preferred machine was the backup of one that is not
+	backlogWrites       = "backlog-writes"        // that a backup lacked when it took over
+	backlogSeconds      = "backlog-seconds"       // over which the old primary had taken them
+	preferredFollows    = "preferred-follows"     // 1: a preferred machine was the backup of one that is not, without failback
+	preferredPassedOver = "preferred-passed-over" // 1: a fail-over chose another machine although a preferred one was there
+	promotionRefused    = "promotion-refused"     // 1: failover-lag has kept a backup from being promoted
+	transfersOrdered    = "transfers-ordered"     // to machines that did not lead
+	transfersObeyed     = "transfers-obeyed"
 )
 
 // logLength is that of the primary's log at an instant.
@@ -44,7 +51,7 @@ func (s *store) noteProgress() {
 	follows := func(id nodes.ID) bool {
 		return s.runs(id) && s.member(id) != nil && s.member(id).Last().Epoch == last.Epoch
 	}
-	if preferred := s.options.Preferred; !slices.Contains(preferred, s.promoted) && slices.ContainsFunc(preferred, follows) {
+	if preferred := s.options.Preferred; s.options.Plan.Failback == 0 && !slices.Contains(preferred, s.promoted) && slices.ContainsFunc(preferred, follows) {
 		s.World.NoteFact(s.name, preferredFollows, 1)
 	}
 }
@@ -61,4 +68,24 @@ func (s *store) noteBacklog(successor nodes.ID) {
 		s.World.NoteFact(s.name, backlogWrites, int64(last.entries-has))
 		s.World.NoteFact(s.name, backlogSeconds, int64(last.at.Sub(first.at).Round(time.Second)/time.Second))
 	}
+}
+
+// notePreference records whether the successor of the primary was chosen over a preferred backup.
+func (s *store) notePreference(successor nodes.ID) {
+	available := func(id nodes.ID) bool { return id != s.promoted && s.hears(id, successor) }
+	intended := slices.Contains(s.options.Preferred, successor) || slices.Contains(s.awaited, successor)
+	if !intended && slices.ContainsFunc(s.options.Preferred, available) {
+		s.World.NoteFact(s.name, preferredPassedOver, 1)
+	}
+}
+
+// Caveats says why the lead did not move in a run.
+func (o *options) Caveats(run *experiments.Observation, system string) (all caveat.List) {
+	if run.Fact(system, promotionRefused) > 0 {
+		all = append(all, caveat.About(caveat.NotPromoted, system, strconv.FormatInt(o.lagWrites(), 10)))
+	}
+	if run.Fact(system, transfersObeyed) < run.Fact(system, transfersOrdered) {
+		all = append(all, caveat.About(caveat.NoSwitchover, system))
+	}
+	return all
 }

@@ -15,6 +15,7 @@ import (
 // Outlook tells when a fail-over has reached the clients, and how far the backups are behind.
 func (s *store) Outlook(changed sim.Time) experiments.Outlook {
 	p := s.parameters
+	changed = max(changed, s.switched)
 	if p.elect != "" {
 		changed = s.World.Settled(changed, p.elect).Add(p.session)
 	}
@@ -37,7 +38,7 @@ func (s *store) Outlook(changed sim.Time) experiments.Outlook {
 	if r := &p.route; r.kind == "balancer" || r.kind == "dns" && r.by == "checks" {
 		reacts += r.ChecksLast(r.Threshold + 1)
 	}
-	o := experiments.Outlook{Until: s.repaired(changed).Add(reacts)}
+	o := experiments.Outlook{Until: s.repaired(changed).Add(reacts + s.switchoverWait())}
 	if s.record != nil && s.rerouted > 0 {
 		o.Until = max(o.Until, s.rerouted.Add(p.route.TTL))
 	}

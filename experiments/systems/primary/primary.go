@@ -27,14 +27,14 @@ func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "primary",
 		Doc: "A key–value store with one primary, which accepts all writes and sends its log to backups. If the primary falls silent, a backup is promoted. " +
-			"At the start, the first machine is the primary, unless elect is set.",
+			"At the start, the first machine is the primary, unless elect or failback is set.",
 		Differences: differences(),
-		Facts:       []string{backlogWrites, backlogSeconds, preferredFollows},
+		Facts:       []string{backlogWrites, backlogSeconds, preferredFollows, preferredPassedOver, promotionRefused, transfersOrdered, transfersObeyed},
 		Verbs:       protocol.Verbs,
 		Keeps:       11,
 		Usual:       []string{"lost(%s)", "count(promotion, %s)", "count(split-brain, %s)"},
 		Events: []*nodes.Event{protocol.Suspicion, falseSuspicion, protocol.Decision, protocol.Promotion, reroute, splitBrain, protocol.FellBack, protocol.Diverged,
-			replaced, protocol.Resumed, protocol.SteppedDown, protocol.BackupReads, damage, backup.Begun, backup.Unreadable, backup.Failed},
+			replaced, protocol.Resumed, protocol.SteppedDown, protocol.Switchover, protocol.TooFarBehind, protocol.BackupReads, damage, backup.Begun, backup.Unreadable, backup.Failed},
 		Measures: append(measuresOfFailover(), measuresOfRestores()...),
 		Files:    files,
 		New:      func() experiments.Options { return new(options) },
@@ -66,6 +66,8 @@ type options struct {
 	levelled          bool // some read has a level of its own
 	reconnect         shared.Reconnect
 	succession
+	lagLimit
+	switchovers
 	copies
 
 	demoted *demoted
@@ -86,7 +88,7 @@ func (o *options) Params() []param.Param {
 			Doc: "the primary refuses writes unless so many backups have answered it within max-lag (Redis's min-replicas-to-write). A write does not wait for them. With ack: none, this limits what a primary that is cut off can lose. Default: 0"},
 		{Name: "max-lag", Value: param.Duration(&o.MaxLag, time.Millisecond, param.Day), Idle: param.Unless(func() bool { return o.MinBackups > 0 }, "min-backups is 0"), Doc: "with min-backups; how long a backup counts after it has answered a heartbeat (Redis's min-replicas-max-lag). Default: 10s"},
 		{Name: "promote", Value: param.Text(&o.promote), Idle: o.withoutFailover, Doc: "the only sites or machines, such as A or A+B1, that a fail-over may promote. The others still vote, and refuse a candidate whose log is behind theirs, so there may be no new primary. Default: all"},
-		{Name: "prefer", Value: param.Text(&o.prefer), Idle: o.withoutFailover, Doc: "a site or machines, such as B or A2+A3, that get a head start in a fail-over. Another backup is promoted if they are down, or if its log is ahead. Default: all have the same chance"},
+		{Name: "prefer", Value: param.Text(&o.prefer), Idle: o.withoutFailover, Doc: "a site or machines, such as B or A2+A3, that get a head start in a fail-over. Another backup is promoted if they are down, or if its log is ahead, and stays the primary unless failback is set. Default: all have the same chance"},
 		{Name: "fallback", Value: param.Duration(&o.Fallback, 0, param.Day), Default: "0s", Idle: o.withoutWaiting,
 			Doc: "how long the primary waits for its backups. Then it goes on without them, until they have caught up. 0s: it never goes on without them; 10s: as in MySQL. Writes that are acknowledged without backups can be lost"},
 		{Name: "lag", Value: param.Times(&o.lag), Default: "0s", Idle: o.alone, Doc: "how long the primary keeps a write before it sends it to the backups; the order stays the same"},
@@ -124,7 +126,7 @@ func (o *options) Params() []param.Param {
 		o.ConnectionsParam(),
 		o.demotedParam(),
 		o.reconnectParam(),
-	}, o.successionParams(), o.copies.params())
+	}, o.successionParams(), o.lagParams(), o.switchoverParams(), o.copies.params())
 }
 
 // Deduplicates tells whether attempts of one operation are one to the store.

@@ -65,16 +65,17 @@ func (s routed) Port() ask.Port {
 func (s *store) lead(r *route) experiments.Instance {
 	switch r.kind {
 	case "balancer":
+		first := []nodes.ID{s.promoted}
 		id := s.World.Cluster.Add(nodes.Spec{Name: s.name + ".balancer", Site: experiments.Internet, Boot: func() nodes.Protocol {
 			return balancer.New(balancer.Options{
-				Targets: s.All, Serving: s.All[:1], Binds: s.parameters.BindsConnections(), Changed: func(nodes.ID, bool) { s.reroute() },
+				Targets: s.All, Serving: first, Binds: s.parameters.BindsConnections(), Changed: func(nodes.ID, bool) { s.reroute() },
 				Check: balancer.Check{Interval: r.Interval, Timeout: r.Timeout, Fall: r.Threshold},
 			})
 		}}).ID()
 		s.World.Front(id)
 		return routed{s, always(id)}
 	case "dns":
-		s.record = dns.NewRecord(s.All[0], s.World.Engine.Now)
+		s.record = dns.NewRecord(s.promoted, s.World.Engine.Now)
 		s.renames = r.by == "primary"
 		if !s.renames {
 			r.AddChecker(s.World, s.name, dns.Check{Record: s.record, Targets: s.All, Changed: func(nodes.ID) { s.reroute() }})

@@ -41,6 +41,8 @@ type store struct {
 	lengths    []uint64    // of the members' logs, when Outlook last saw them running
 	progress   []logLength // of the machine that was promoted last
 	nextSample sim.Time
+	omitted    omittedWrites
+	transfers
 	restores
 }
 
@@ -65,6 +67,8 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 	w.Cluster.SetMembers(s.voters)
 	s.options.Manager = s.manager()
 	o.name(w, s.All, &s.options)
+	s.limitLag()
+	s.planSwitchovers()
 	w.Cluster.Watch(s.watch)
 	s.addCopies()
 	s.forgetRepairs()
@@ -102,8 +106,14 @@ func (s *store) Hear(n nodes.Notice) {
 		if s.chosen != nil && s.chosen != n.Node {
 			s.World.Occur(s.name, replaced, 0)
 			s.noteBacklog(id)
+			s.notePreference(id)
 		}
 		s.chosen = n.Node
+		s.noteObeyed(id)
+	case n.Event == protocol.Switchover:
+		s.switched = s.World.Engine.Now()
+	case n.Event == protocol.TooFarBehind:
+		s.World.NoteFact(s.name, promotionRefused, 1)
 	case n.Event == protocol.Promotion:
 		s.promote(id, s.member(id).Epoch())
 	case n.Event == backup.Begun || n.Event == backup.Failed:

@@ -117,6 +117,8 @@ func (o *options) checkSuccession() (string, error) {
 	switch {
 	case o.hear == "majority" && o.votes > o.voters():
 		return "votes", fmt.Errorf("nobody can get %d votes: only %d can be given", o.votes, o.voters())
+	case o.writeSize != nil && *o.writeSize == 0:
+		return "write-size", fmt.Errorf("a write takes at least 1B")
 	case o.hear == "manager" && o.elect != "":
 		return "hear", fmt.Errorf("with elect, the coordinator is the manager: set hear: all-reachable")
 	}

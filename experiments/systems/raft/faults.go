@@ -26,9 +26,7 @@ func Faults() []*experiments.FaultKind {
 		kind("leave", "{leave: A1, at: 10s, for: 20s}",
 			"Machines leave their consensus group, one at a time, if a working majority remains. They keep running, and join again when the fault ends.",
 			&membership{func(p *host.Plan, s raft.Set) { p.Voters &^= s }}),
-		kind("transfer", "{transfer: B, at: 10s, for: 1s}",
-			"The leader of a consensus group hands its leadership to one of these machines. So does every other leader while the fault lasts.",
-			new(action(func(p *host.Plan, s raft.Set) { p.Leaders = s }))),
+		transferKind(),
 	}
 }
 
@@ -50,7 +48,7 @@ func (action) Params() []param.Param { return nil }
 // CheckTarget refuses a name that stands for no machine of a consensus group.
 func (action) CheckTarget(s *experiments.Scenario, name string) error {
 	if groupsNamed(s, name) == nil {
-		return fmt.Errorf("%q names no machine of a consensus group: this fault needs the kind raft, etcd or coordinator, or paxos for a transfer", cmp.Or(name, "all"))
+		return fmt.Errorf("%q names no machine of a consensus group: this fault needs the kind raft, etcd or coordinator, or paxos or primary for a transfer", cmp.Or(name, "all"))
 	}
 	return nil
 }
@@ -67,13 +65,16 @@ func (m membership) CheckTarget(s *experiments.Scenario, name string) error {
 // groupsNamed returns the consensus groups that have a machine for which a name stands.
 func groupsNamed(s *experiments.Scenario, name string) (groups []experiments.Placed) {
 	for _, system := range s.Systems {
-		_, group := system.Options.(grouping)
-		prefix := system.Name + "."
-		if group && (name == "" || name == system.Name || s.Knows(prefix+strings.TrimPrefix(name, prefix))) {
+		if _, group := system.Options.(grouping); group && namesMachineOf(s, name, system.Name) {
 			groups = append(groups, system)
 		}
 	}
 	return groups
+}
+
+func namesMachineOf(s *experiments.Scenario, name, system string) bool {
+	prefix := system + "."
+	return name == "" || name == system || s.Knows(prefix+strings.TrimPrefix(name, prefix))
 }
 
 // grouping are the options of all kinds that embed Options.

@@ -35,6 +35,9 @@ type backup struct {
 // told so: that is the fence. Without it, a backup takes what anybody ships, and
 // nobody says a word.
 func (m *Member) heeds(e Epoch) bool {
+	if e == m.mandate { // it was sent before the resignation
+		return false
+	}
 	if m.votedForLoser(e) {
 		m.promised = e
 	}
@@ -197,6 +200,7 @@ func (m *Member) review() {
 func (m *Member) trust() {
 	m.suspicion.Stop()
 	m.standing.Stop()
+	m.heldBack = false
 	if m.suspects {
 		m.suspects = false
 		m.env.Over(Suspicion)

@@ -70,6 +70,14 @@
 // goes and what it may see. The promises above need Synced persistence, committed reads at the
 // primary, and Options.Votes only where a write waits for a majority.
 //
+// A LagLimit leaves the store without a primary rather than promote a backup that is far behind.
+//
+// # Switchovers
+//
+// A Plan moves the lead on purpose: for an operator, or back to a preferred member. The primary
+// lets the successor catch up, refuses writes until that has the whole log, and steps down. The
+// successor is then elected as usual, but nobody waits for a time-out or a lease.
+//
 // # Comparing, appending, and asking twice
 //
 // Whether a compare-and-set finds the value that it expects is decided where its

@@ -17,6 +17,8 @@ type candidate struct {
 	votes     []nodes.ID    // granted, its own excluded
 	refused   bool          // somebody is more advanced
 	seen      uint64        // the latest round that others have promised
+	heldBack  bool          // by the LagLimit, since it last heard a primary
+	mandate   Epoch         // of a primary that has resigned in its favour
 
 	backed sim.Time // when a majority or the manager last heard it as the primary
 
@@ -46,7 +48,7 @@ func (m *Member) mayStand() bool { return m.eligible() && (m.lock == nil || m.ho
 
 func (m *Member) eligible() bool {
 	if m.options.Manual {
-		return m.env.ID() == m.members[0]
+		return m.env.ID() == m.firstPrimary()
 	}
 	return !m.arbiter && (m.options.Candidates == nil || slices.Contains(m.options.Candidates, m.env.ID()))
 }
@@ -81,7 +83,7 @@ const patienceTrips = 4
 // it asks for the same as before, the votes that it has still count: over slow
 // links they come long after it has asked again.
 func (m *Member) stand() {
-	if wait := m.bound.Sub(m.env.Monotonic()); wait > 0 {
+	if wait := m.bound.Sub(m.env.Monotonic()); wait > 0 && !m.hasMandate() {
 		m.standing.Reset(wait + m.deference() + m.hesitation())
 		return
 	}
@@ -90,7 +92,7 @@ func (m *Member) stand() {
 		m.standing.Reset(m.patience() + m.hesitation())
 		return
 	}
-	if m.role == isCandidate && m.options.Hear == HearReachable && !m.refused && m.qualified() {
+	if m.role == isCandidate && m.options.Hear == HearReachable && !m.refused && m.qualified() && m.passesLagLimit() {
 		m.win()
 		return
 	}
@@ -98,22 +100,39 @@ func (m *Member) stand() {
 		m.seen = max(m.seen, g.latest.Round)
 	}
 	m.role = isCandidate
-	if c := (canvass{Epoch{max(m.promised.Round, m.seen) + 1, m.env.ID()}, m.last()}); c != m.campaign {
+	round := max(m.promised.Round, m.seen) + 1
+	if m.hasMandate() {
+		round = m.mandate.Round + 1
+	}
+	if c := (canvass{Epoch{round, m.env.ID()}, m.last()}); c != m.campaign {
 		m.campaign, m.votes = c, nil
 	}
 	m.refused, m.canvassed = false, m.env.Monotonic()
-	if m.options.Hear == HearNone || len(m.members) == 1 {
+	if m.options.Hear == HearNone && m.passesLagLimit() || len(m.members) == 1 {
 		m.win()
 		return
 	}
-	m.send(m.campaign)
-	m.standing.Reset(m.patience() + m.hesitation())
+	m.askForVotes()
+}
+
+// askForVotes sends the canvass, and sets the time at which the candidate stands again.
+func (m *Member) askForVotes() {
+	if m.hasMandate() {
+		m.send(mandatedCanvass{m.campaign})
+	} else {
+		m.send(m.campaign)
+	}
+	wait := m.patience()
+	if m.heldBack { // that can last for hours
+		wait = max(wait, m.options.Interval)
+	}
+	m.standing.Reset(wait + m.hesitation())
 }
 
 // consider grants a candidate a vote, and remembers it, or says why not.
-func (m *Member) consider(from nodes.ID, c canvass) {
+func (m *Member) consider(from nodes.ID, c canvass, mandated bool) {
 	m.seen = max(m.seen, c.epoch.Round-1)
-	if !m.supports(c) {
+	if !m.supports(c, mandated) {
 		m.env.Send(from, vote{c, false, m.promised})
 		if m.mayStand() && m.role == isBackup && (m.suspects || m.reelects() && !m.isContent() && m.promised.Owner == m.env.ID()) && m.compareCandidate(c) < 0 {
 			m.stand() // there is a better one
@@ -130,12 +149,12 @@ func (m *Member) consider(from nodes.ID, c canvass) {
 }
 
 // supports tells whether this member would have the candidate for its primary.
-func (m *Member) supports(c canvass) bool {
+func (m *Member) supports(c canvass, mandated bool) bool {
 	isLate := c.epoch.Round <= m.promised.Round && c.epoch != m.promised // it may ask twice
 	isBehind := m.compareCandidate(c) < 0
 	isRival := m.role == isCandidate && m.compareCandidate(c) == 0 && c.epoch.Owner > m.env.ID()
 	isOwn := m.reelects() && m.role == isBackup && m.heard == m.promised && m.heard.Round > 0 && m.heard.Owner == c.epoch.Owner
-	return (isOwn || !m.isContent()) &&
+	return (isOwn || mandated || !m.isContent()) &&
 		(!isLate || m.options.Defects.UncheckedEpochs) &&
 		(!isBehind || m.options.Defects.AnyBackup) &&
 		!isRival
@@ -146,12 +165,17 @@ func (m *Member) supports(c canvass) bool {
 func (m *Member) isContent() bool {
 	switch {
 	case m.role == isPrimary:
-		span := max(m.options.Lease, timeoutIntervals*m.options.Interval, m.patience())
+		span := m.answerSpan()
 		return m.env.Monotonic() < m.canvassed.Add(span) || m.hasMajority(span)
 	case m.env.Monotonic() < m.bound:
 		return true
 	}
 	return m.lock == nil && m.heard == m.promised && m.heard != Epoch{} && !m.suspects
+}
+
+// answerSpan returns for how long a primary counts on a backup that has answered.
+func (m *Member) answerSpan() time.Duration {
+	return max(m.options.Lease, timeoutIntervals*m.options.Interval, m.patience())
 }
 
 // obeyCandidate promises the epoch of a candidate, whose victory is expected.
@@ -174,14 +198,14 @@ func (m *Member) count(from nodes.ID, v vote) {
 		return
 	}
 	if !v.granted {
-		m.refused = true
+		m.refused, m.mandate = true, Epoch{}
 		return
 	}
 	if !slices.Contains(m.votes, from) {
 		m.votes = append(m.votes, from)
 	}
 	heard := append(m.votes, m.env.ID())
-	if m.options.Hear == HearQuorum && m.options.Elects(heard, m.members) || len(heard) == len(m.members) {
+	if len(heard) == len(m.members) || m.options.Hear == HearQuorum && m.options.Elects(heard, m.members) && m.passesLagLimit() {
 		m.win()
 	}
 }
@@ -194,7 +218,7 @@ func (m *Member) win() {
 		return
 	}
 	if !m.claim(won) {
-		m.role = isBackup
+		m.role, m.mandate = isBackup, Epoch{}
 		m.standing.Reset(m.patience() + m.hesitation())
 		return
 	}

@@ -50,6 +50,11 @@ func (m *Member) checkHealth() {
 		m.awaitHealth()
 		return
 	}
+	m.requeue()
+}
+
+// requeue goes to the end of the queue for the lock.
+func (m *Member) requeue() {
 	m.lock.Release()
 	m.lock.Acquire()
 }

@@ -47,7 +47,7 @@ func (m *Member) permitted() bool {
 	if !g.decides() {
 		return true
 	}
-	holderIsGone := m.broken && g.latest == m.connected || g.Now() >= g.reported.Add(g.Timeout)
+	holderIsGone := g.latest == m.mandate || m.broken && g.latest == m.connected || g.Now() >= g.reported.Add(g.Timeout)
 	return (!heldByOther || holderIsGone) && g.Reaches(m.env.ID())
 }
 

@@ -91,7 +91,7 @@ func (m *Member) awake() {
 		m.seen = uint64(time.Duration(m.env.Monotonic()).Milliseconds())
 		return
 	}
-	if m.env.ID() == m.members[0] && m.lock == nil && (!restarted || m.options.Manual) {
+	if m.env.ID() == m.firstPrimary() && m.lock == nil && (!restarted || m.options.Manual) {
 		m.stand()
 	}
 }
@@ -122,7 +122,11 @@ func (m *Member) hear(from nodes.ID, message nodes.Message) {
 	case heartbeat:
 		m.hearBeat(v)
 	case canvass:
-		m.consider(from, v)
+		m.consider(from, v, false)
+	case mandatedCanvass:
+		m.consider(from, v.canvass, true)
+	case resignation:
+		m.hearResignation(v)
 	case vote:
 		m.count(from, v)
 	case shipped, missing, heartbeatHeard:

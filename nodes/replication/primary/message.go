@@ -87,6 +87,15 @@ type canvass struct {
 	last  Position // of the candidate's log
 }
 
+// resignation says that the primary of a log has stepped down for a successor, which has all of it.
+type resignation struct {
+	last      Position
+	successor nodes.ID
+}
+
+// mandatedCanvass is the canvass of that successor.
+type mandatedCanvass struct{ canvass }
+
 // vote answers a canvass, as it was asked: a candidate that has crashed may
 // have less to offer when it asks for the same epoch again. A refusal says what
 // was promised instead.

@@ -70,7 +70,9 @@ type Options struct {
 	Stages Stages
 	// StepDown is how long a primary stays one without a majority, or without a Manager that decides; 0 is for ever.
 	StepDown time.Duration
-	Manager  *Manager // nil: none
+	Manager  *Manager  // nil: none
+	LagLimit *LagLimit // nil: a backup is promoted however far it is behind
+	Plan     *Plan     // nil: there are no switchovers
 
 	Persistence  Persistence
 	PersistEvery time.Duration // between two write-backs or snapshots; 0 is 1 s
@@ -169,6 +171,9 @@ func (o Options) Validate() error {
 		if span.value < 0 {
 			return fmt.Errorf("%s = %v is negative", span.name, span.value)
 		}
+	}
+	if o.Plan != nil && o.Plan.Timeout <= 0 {
+		return fmt.Errorf("a switchover with a time-out of %v", o.Plan.Timeout)
 	}
 	if o.Deduplicate < 0 {
 		return fmt.Errorf("a memory of %d operations", o.Deduplicate)

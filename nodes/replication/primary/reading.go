@@ -109,7 +109,7 @@ func (s *state) foundMany(keys []uint64) nodes.Message {
 func (m *Member) refuse(r nodes.Request) {
 	reason := "not the primary"
 	switch {
-	case m.TakesOver():
+	case m.TakesOver(), m.role == isPrimary && m.successor != nil:
 		reason = ask.TakingOver
 	case m.role == isPrimary:
 		reason = "no lease"

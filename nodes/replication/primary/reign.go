@@ -29,6 +29,7 @@ type reign struct {
 	entered []sim.Time     // when it took each entry, from the opening one; only with InSync
 
 	restoring uint64 // index of the last entry of its latest restore
+	switchover
 }
 
 // peer is a backup as the primary sees it.
@@ -42,6 +43,7 @@ type peer struct {
 	arbiter     bool
 	inSyncUntil sim.Time
 	standby
+	readiness
 }
 
 type pendingWrite struct {
@@ -107,6 +109,7 @@ func (m *Member) abdicate() {
 	}
 	m.beats.Stop()
 	m.degrading.Stop()
+	ended.deadline.Stop()
 	for i := range ended.peers {
 		ended.peers[i].connection.Stop()
 	}
@@ -174,6 +177,7 @@ func (m *Member) sendBeat() {
 	m.beats.Reset(m.options.Interval - max(0, late))
 	m.mark = m.durable
 	m.report(m.epoch)
+	m.recordPosition()
 	m.acts()
 	if m.state.damage != 0 {
 		m.callOperator()
@@ -279,6 +283,9 @@ func (m *Member) hearBackup(from nodes.ID, message nodes.Message) {
 			m.feed(p)
 		}
 		m.reach(p, v.match)
+	}
+	if m.options.Plan != nil {
+		m.followPlan(p)
 	}
 }
 

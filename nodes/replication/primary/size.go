@@ -11,6 +11,7 @@ func (heartbeat) Size() int64      { return nodes.WireSize(9) }
 func (heartbeatHeard) Size() int64 { return nodes.WireSize(4) }
 func (fenced) Size() int64         { return nodes.WireSize(2) }
 func (canvass) Size() int64        { return nodes.WireSize(5) }
+func (resignation) Size() int64    { return nodes.WireSize(4) }
 func (vote) Size() int64           { return nodes.WireSize(8) }
 
 func (m shipment) Size() int64 {

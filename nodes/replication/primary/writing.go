@@ -10,7 +10,7 @@ import (
 // What comes of it is known when the log is acknowledged up to there: then all that was
 // before it is done, and whoever is the primary finds the same.
 func (m *Member) change(r nodes.Request, e entry) {
-	if m.role != isPrimary || !m.open || !m.mayServe() {
+	if m.role != isPrimary || !m.open || m.successor != nil || !m.mayServe() {
 		m.refuse(r)
 		return
 	}

@@ -150,6 +150,7 @@ func (p *phase) skip(share float64) (skipped time.Duration) {
 	p.out.Yield.Lasting += p.assume(share, skipped)
 	p.out.Steady, p.skipped = p.out.Steady+p.worth(skipped), time.Duration(sim.Time(p.skipped).Add(skipped))
 	p.spend(skipped)
+	p.assumeTraffic(skipped, 0)
 	return skipped
 }
 

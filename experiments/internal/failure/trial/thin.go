@@ -3,6 +3,7 @@ package trial
 import (
 	"time"
 
+	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
 	"nines/workloads/measure"
 )
@@ -41,6 +42,16 @@ func (w *watch) thinly(factor, weight float64, run func()) {
 	w.pace(1)
 	w.thinTo, w.thinned[len(w.thinned)-1].To = w.now(), w.now()
 	w.usage = w.mark()
+}
+
+// assumeTraffic tells the systems that some time has gone by at a share of the load.
+func (w *watch) assumeTraffic(d time.Duration, factor float64) {
+	all := float64(w.offering * d.Seconds())
+	for _, built := range w.world.Systems {
+		if system, ok := built.Instance.(judge.Replicating); ok {
+			system.AssumeTraffic(judge.Traffic{Sent: all * factor, Omitted: all * max(0, 1-factor), PerSecond: w.offering})
+		}
+	}
 }
 
 // thin lets time go by whose requests do not count, because a thin load fares otherwise than the real one.

@@ -102,6 +102,7 @@ func (w *watch) advance(d time.Duration) {
 	if w.err == nil {
 		w.err = w.world.Engine.Run(w.now().Add(d))
 		w.sent += float64(w.offering * w.factor * d.Seconds())
+		w.assumeTraffic(d, w.factor)
 	}
 }
 

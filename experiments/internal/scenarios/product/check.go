@@ -41,7 +41,7 @@ func (p *Product) check(r *document.Reader, reg *experiments.Registry) {
 }
 
 func (p *Product) isOperand(token string) bool {
-	plain := []string{"machines", "sites", "machines-of-sites", "all-sites", "skipped-expiry", "elapsed", "hung-call", "broken-writes", "failed-calls"}
+	plain := []string{"machines", "sites", "machines-of-sites", "all-sites", "regions", "all-regions", "skipped-expiry", "elapsed", "hung-call", "broken-writes", "failed-calls"}
 	return slices.Contains(plain, token) || literal(token).isNumber || p.setting(token) != nil
 }
 

@@ -14,6 +14,11 @@ import (
 // Met returns a caveat for each known difference, of a kind or a product, whose condition a run fulfils.
 func Met(o *experiments.Observation) caveat.List { return Skipped{}.Met(o) }
 
+// Explaining are the options of a system whose runs can have caveats that are no differences. Met returns these too.
+type Explaining interface {
+	Caveats(o *experiments.Observation, system string) caveat.List
+}
+
 // Skipped is what a run has left out.
 type Skipped struct {
 	Times     map[sim.Time]time.Duration // by the instant at which they were skipped
@@ -24,6 +29,9 @@ type Skipped struct {
 func (s Skipped) Met(o *experiments.Observation) (met caveat.List) {
 	for i := range o.Scenario.Systems {
 		p := &o.Scenario.Systems[i]
+		if kind, ok := p.Options.(Explaining); ok {
+			met = append(met, kind.Caveats(o, p.Name)...)
+		}
 		for _, d := range p.Kind.Differences {
 			if d.When == "" {
 				continue

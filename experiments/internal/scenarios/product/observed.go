@@ -35,6 +35,10 @@ func (o observed) operand(token string) value {
 	switch {
 	case token == "machines":
 		return numeric(float64(o.system.Options.Places().Machines()), false)
+	case token == "regions":
+		return numeric(float64(countRegions(o.Scenario, o.system.Options.Places().Replicas)), false)
+	case token == "all-regions":
+		return numeric(float64(countRegions(o.Scenario, o.Scenario.Sites)), false)
 	case token == "skipped-expiry":
 		return truth(slices.Contains(o.skipped.ExpiredIn, o.system.Name))
 	case token == "elapsed":

@@ -64,6 +64,16 @@ var major = []entry{
 	{code: DoubtfulData, warning: "{1}"},
 	{code: UnsentMessage, warning: "{1}"},
 	{code: MissedPeak, direction: Optimistic, warning: "{1}"},
+	{
+		code: NotPromoted, direction: Pessimistic,
+		text:   "A standby of {parts} was not promoted, because it was more than {1} writes behind.",
+		remedy: "That is failover-lag (Patroni's maximum_lag_on_failover) divided by write-size. A higher limit loses the writes instead.",
+	},
+	{
+		code:   NoSwitchover,
+		text:   "A transfer did not move the primary of {parts}.",
+		remedy: "Its target must be up, able to catch up, and allowed to lead: in Patroni's synchronous mode, only a synchronous standby is.",
+	},
 	{code: Difference, text: "{parts} {differs|differ} from real {1}: {2}"},
 	{
 		code: NoFailureRate, direction: Optimistic,

@@ -24,6 +24,7 @@ const (
 	DoubtfulData      Code = "doubtful-data"
 	UnsentMessage     Code = "unsent-message"
 	MissedPeak        Code = "missed-peak"
+	NotPromoted       Code = "too-far-behind"
 	Difference        Code = "product-difference"
 	NoFailureRate     Code = "no-failure-rate"
 	Guessed           Code = "guessed-value"
@@ -35,6 +36,7 @@ const (
 const (
 	NotSimulated        Code = "time-not-simulated"
 	RareRequests        Code = "requests-too-rare"
+	NoSwitchover        Code = "no-switchover"
 	Bypassed            Code = "unreached-in-variant"
 	NotMonotonic        Code = "not-monotonic"
 	NoOutlook           Code = "settling-unknown"

@@ -39,3 +39,16 @@ type Prefetching interface {
 	// that such a batch may be late. Otherwise it returns 0.
 	CriticalBacklog(takes time.Duration) int64
 }
+
+// Replicating is an Instance whose failover depends on how many writes a replica has missed.
+// Whoever thins the load or skips time tells it so, and it then counts as it would at the real load.
+type Replicating interface {
+	// AssumeTraffic is called after each span of time. It schedules and draws nothing.
+	AssumeTraffic(Traffic)
+}
+
+// Traffic is the requests of all loads in a span of time.
+type Traffic struct {
+	Sent, Omitted float64
+	PerSecond     float64 // at the real load
+}

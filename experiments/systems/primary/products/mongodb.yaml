@@ -1,6 +1,6 @@
 title: MongoDB
 version: "8.3"
-about: "One replica set, in which all members vote. Add arbiters: 1 for a member without data."
+about: "One replica set, in which all members vote. Add arbiters: 1 for a member without data. prefer names the members with a higher priority."
 measured: Fail-overs of three machines after a kill and a pause.
 example: "{kind: mongodb, replicas: 2, arbiters: 1, settings: {w: majority}}"
 sections: [settings, replication]
@@ -34,6 +34,7 @@ cases:
         takes: "uniform(0s, ${heartbeatIntervalMillis * 0.3 + 400ms})" # fitted
         # A fetch waits half the election time-out and 5 s, and its one retry 2 s and 5 s.
         linger: "${key(detector.timeout) / 2 + 12s + heartbeatIntervalMillis * 0.7}" # oplog_fetcher.cpp, repl_server_parameters.idl; the last term is fitted
+  - {when: machines > 1 and given(prefer), keys: {failback: "${key(detector.timeout)}"}} # repl_set_config.cpp, getPriorityTakeoverDelay
   - {when: w > 1, keys: {ack: "${w - 1}"}}
   - when: w <= 1 or given(w) = false and sum(arbiters) > 0 and machines <= sum(arbiters) + 2
     keys: {ack: none} # manual, Implicit Default Write Concern
@@ -74,6 +75,4 @@ differences:
     direction: pessimistic
     when: events(takeover) > 0 and broken-writes > 0
     text: Drivers retry a write once, without a second effect. Here that needs retry on the call, and deduplicate.
-  - id: priority-takeover
-    when: fact(preferred-follows) > 0
-    text: A member with a higher priority takes over when it returns. Here prefer acts only in a fail-over.
+  - text: A priority takeover needs a member within 2s of the primary, which takes writes until the election. Here it is a switchover.

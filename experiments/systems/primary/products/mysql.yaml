@@ -30,6 +30,7 @@ cases:
         timeout: "${replica_net_timeout}"
         since: message # any event from the source restarts that time-out
         killed: "${InstancePollSeconds}" # replicas notice at once, and Orchestrator by its next poll
+      switchover-timeout: 20s # Orchestrator, ReasonableMaintenanceReplicationLagSeconds
       resume: with-data # nobody changes the topology before a recovery
       when-full: stay # MySQL manual, How MySQL Handles a Full Disk
       takeover: {takes: "uniform(2s, ${InstancePollSeconds + 2s})"} # fitted to the logs in openark/orchestrator#648
@@ -56,6 +57,9 @@ differences:
     direction: optimistic
     when: fact(backlog-writes) >= 1000 or fact(backlog-writes) >= 10 and fact(backlog-seconds) >= 1
     text: A replica must apply its backlog before it serves as the source. Here that takes no time.
+  - id: promotion-rule
+    when: fact(preferred-passed-over) > 0
+    text: Orchestrator lets a preferred replica catch up and promotes it. Here the replica with the longest log stays the source.
   - id: crash-recovery
     direction: optimistic
     when: events(resumed) > 0 and shortest(crash|kill:leader) < 1m or machines = 1 and shortest(crash|kill) < 1m
@@ -80,6 +84,7 @@ differences:
     direction: pessimistic
     when: given(elect) and hit(partition|one-way) + hit(crash|kill:leader) + events(takeover) + events(suspicion) > 0
     text: A real source needs no Orchestrator to serve, and its kill is noticed sooner. With elect it holds a lock until that expires.
+  - text: A replica is promoted however far it is behind, as with Orchestrator's default of 0 for FailMasterPromotionOnLagMinutes.
   - text: With a heartbeat table, Orchestrator can find a silent source before replica_net_timeout.
   - id: default-recovery
     direction: optimistic

@@ -9,6 +9,7 @@ settings:
   ttl: {default: 30, unit: s, min: 1, doc: life of the leader's key, source: patroni/config.py}
   loop_wait: {default: 10, unit: s, min: 1, doc: time between its renewals, source: patroni/config.py}
   retry_timeout: {default: 10, unit: s, min: 1, doc: how long a leader tries to reach etcd, source: patroni/config.py}
+  maximum_lag_on_failover: {default: 1048576, min: 0, max: 1000000000000000, doc: bytes that a standby may lack to be promoted; see the key write-size, source: patroni/config.py}
   synchronous_mode: {default: "off", values: ["on", "off", quorum], doc: writes wait for a standby while there is one, source: patroni/config.py}
   synchronous_mode_strict: {default: "off", values: ["on", "off"], doc: and also while there is none, source: patroni/config.py}
   synchronous_node_count: {default: 1, min: 1, max: 100, doc: standbys that a write waits for, source: patroni/config.py}
@@ -40,6 +41,8 @@ cases:
       route: driver # libpq's target_session_attrs, or a proxy that asks Patroni
       hear: manager # patroni/ha.py: the holder of the key in etcd leads
       step-down: "${loop_wait + retry_timeout}" # ha.py, _handle_dcs_error
+      failover-lag: "${maximum_lag_on_failover}B" # ha.py, is_lagging
+      switchover-timeout: 60s # postgresql.conf, wal_sender_timeout: a shutdown waits for the standbys
       resume: with-data # ha.py, recover
       when-full: stay # patroni/patroni#1663 and #2997: it is restarted again and again
       takeover:
@@ -77,7 +80,7 @@ architectures:
 differences:
   - id: etcd-majority
     direction: optimistic
-    when: sites = 2 and all-sites <= 2 and key(hear) = manager and hit(crash|amnesia|partition|one-way) > 0
+    when: sites = 2 and all-sites <= 2 and key(hear) = manager and hit(crash|amnesia|partition|one-way) > 0 or regions = 2 and all-regions <= 2 and key(hear) = manager and hit(crash|amnesia|partition|one-way) * 2 >= machines
     text: Only the side with most of etcd can have a primary. So the loss of that site stops all writes, unless etcd has a third.
   - id: full-disk
     direction: optimistic
@@ -97,8 +100,16 @@ differences:
     text: Patroni keeps a synchronous standby that runs but cannot write. Here writes go on without it after twice ttl.
   - id: promoted-behind
     direction: optimistic
-    when: fact(backlog-writes) >= 1000 or fact(backlog-writes) >= 10 and fact(backlog-seconds) >= 1 # writes have no size here
-    text: A standby over 1 MB behind is not promoted, and others first replay their backlog. Real outages can be longer.
+    when: fact(backlog-writes) >= 1000 or fact(backlog-writes) >= 10 and fact(backlog-seconds) >= 1
+    text: A standby that was behind was promoted. With larger writes it would exceed maximum_lag_on_failover, so check write-size.
+  - id: forced-failover
+    direction: optimistic
+    when: events(too-far-behind) > 0 and fact(backlog-writes) > 0 and hit(amnesia|dead-disk|worn-disk) > 0
+    text: If the primary's data is gone, an operator must promote a standby that is too far behind. Here that happens once all machines are up.
+  - id: minimum-ttl
+    direction: optimistic
+    when: ttl < 20s and events(takeover) > events(switchover)
+    text: From version 3.2, Patroni raises a ttl below 20s to 20s, so its fail-over takes longer. This is version 3.0.
   - id: crash-recovery
     direction: optimistic
     when: events(resumed) > 0 and shortest(crash|kill:leader) < 1m or machines = 1 and shortest(crash|kill) < 1m

@@ -61,6 +61,18 @@ differences:
     direction: pessimistic
     when: key(hear) = majority and machines > 2 and events(suspicion) > 0 and hit(kill|pause) * 2 >= machines or key(hear) = majority and machines > 2 and quorum >= machines and events(suspicion) > 0 and hit(kill|pause) > 0
     text: "Here kill and pause hit the machine's Sentinel too. If the real ones stay up, they fail over: say hear: manager."
+  - id: stale-replica
+    direction: optimistic
+    when: fact(backlog-seconds) * 1s > down-after-milliseconds * 10 or fact(backlog-seconds) > 1 and longest(partition|one-way) > down-after-milliseconds * 10
+    text: Sentinel does not promote a replica that reports its link as down for ten times down-after-milliseconds. Here it does, so the outage can be too short.
+  - id: replica-priority
+    direction: optimistic
+    when: fact(preferred-passed-over) > 0
+    text: Sentinel puts replica-priority before the length of the log. Here the longest log wins, so fewer writes are lost.
+  - id: sentinel-failover
+    direction: optimistic
+    when: events(switchover) > 0
+    text: SENTINEL FAILOVER does not stop the old master first, and can lose writes. Here a switchover loses none, like the command FAILOVER.
   - id: clean-shutdown
     when: key(persist.kind) = snapshot and events(resumed) > 0 and hit(kill) > 0
     text: A clean shutdown saves first and loses nothing, but kill is SIGKILL. Loading the data takes no time here.

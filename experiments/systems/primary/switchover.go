@@ -1,0 +1,138 @@
+package primary
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"time"
+
+	"nines/experiments"
+	"nines/experiments/param"
+	"nines/experiments/systems/internal/shared"
+	"nines/nodes"
+	protocol "nines/nodes/replication/primary"
+	"nines/sim"
+)
+
+const (
+	switchoverTimeoutDefault = 10 * time.Second
+	transferMin              = time.Second // a shorter fault could end before its target has answered
+)
+
+var (
+	_ shared.Switchable        = (*store)(nil)
+	_ shared.SwitchableOptions = (*options)(nil)
+)
+
+// switchovers says when the lead moves without a failure.
+type switchovers struct {
+	failback, switchoverTimeout time.Duration
+}
+
+func (o *options) switchoverParams() []param.Param {
+	return []param.Param{
+		{Name: "failback", Value: param.OrOff(param.Duration(&o.failback, time.Millisecond, param.Day)), Idle: o.withoutPreference,
+			Doc: "with prefer; a preferred machine is the first primary, and takes the lead back in a switchover when it has been back for so long (MongoDB's priority takeover). Default: off"},
+		{Name: "switchover-timeout", Value: param.Duration(&o.switchoverTimeout, time.Millisecond, param.Day), Idle: o.alone,
+			Doc: "for the fault transfer and for failback; a backup that needs longer to catch up does not take over. The primary refuses writes for at most so long while it waits. Default: 10s"},
+	}
+}
+
+func (o *options) withoutPreference() string {
+	if o.prefer == "" {
+		return "prefer is not set"
+	}
+	return o.withoutFailover()
+}
+
+// CheckTransfer refuses a store of one machine.
+func (o *options) CheckTransfer() error {
+	if o.Machines() == 1 {
+		return errors.New("a switchover needs a backup: set replicas to 2 or more")
+	}
+	return nil
+}
+
+// transfer is an operator's order that one of some machines is to lead.
+type transfer struct {
+	to    []nodes.ID
+	until sim.Time
+}
+
+// transfers are the orders that a store has got.
+type transfers struct {
+	orders          []*transfer // that may be in force; the latest of these counts
+	awaited         []nodes.ID  // the targets of the latest order, until one of them leads
+	ordered, obeyed int64
+	switched        sim.Time // a primary last stepped down for a successor
+}
+
+// planSwitchovers gives the protocol its plan, and chooses the first primary.
+func (s *store) planSwitchovers() {
+	p := s.parameters
+	plan := &protocol.Plan{Wanted: s.wanted, Timeout: cmp.Or(p.switchoverTimeout, switchoverTimeoutDefault)}
+	if i := slices.IndexFunc(s.options.Preferred, s.mayLead); i >= 0 && p.failback > 0 && p.failover {
+		plan.Failback, s.promoted = p.failback, s.options.Preferred[i]
+	}
+	plan.Primary, s.options.Plan = s.promoted, plan
+}
+
+func (s *store) mayLead(id nodes.ID) bool {
+	return s.options.Candidates == nil || slices.Contains(s.options.Candidates, id)
+}
+
+// wanted returns the targets of the transfer that counts now, or nil.
+func (s *store) wanted() []nodes.ID {
+	for _, order := range slices.Backward(s.orders) {
+		if s.World.Engine.Now() < order.until {
+			return order.to
+		}
+	}
+	return nil
+}
+
+// Transfer orders a switchover.
+func (s *store) Transfer(f *experiments.Fault, to []nodes.ID) experiments.Strike {
+	own := slices.DeleteFunc(slices.Clone(s.All), func(id nodes.ID) bool { return !slices.Contains(to, id) })
+	if anyBackup := len(own) == len(s.All) || f.Target.Groups[0].Name == s.name+".leader"; anyBackup {
+		own = slices.DeleteFunc(slices.Clone(s.All), func(id nodes.ID) bool { return id == s.promoted })
+	}
+	if len(own) == 0 {
+		return experiments.Missed()
+	}
+	began, order := s.World.Engine.Now(), &transfer{own, sim.Never}
+	s.orders = append(slices.DeleteFunc(s.orders, func(old *transfer) bool { return old.until <= began }), order)
+	if !slices.Contains(own, s.promoted) {
+		s.awaited = own
+		s.ordered++
+		s.World.NoteFact(s.name, transfersOrdered, s.ordered)
+	}
+	if m := s.member(s.promoted); m != nil {
+		m.Replan()
+	}
+	return experiments.Strike{End: func() { order.until = max(s.World.Engine.Now(), began.Add(transferMin)) }}
+}
+
+// noteObeyed counts the latest transfer as done if a new primary is one of its targets.
+func (s *store) noteObeyed(primary nodes.ID) {
+	if slices.Contains(s.awaited, primary) {
+		s.awaited = nil
+		s.obeyed++
+		s.World.NoteFact(s.name, transfersObeyed, s.obeyed)
+	}
+}
+
+// switchoverWait returns how long a switchover may still take after all else has settled; 0 if none is due.
+func (s *store) switchoverWait() time.Duration {
+	const catchUps = 3 // one that is too slow after an absence, one while writes go on, and one without them
+	plan, wanted := s.options.Plan, s.wanted()
+	if wanted == nil && plan.Failback > 0 {
+		wanted = s.options.Preferred
+	}
+	follows := func(id nodes.ID) bool { return s.hears(id, s.promoted) }
+	due := !slices.Contains(wanted, s.promoted) && slices.ContainsFunc(wanted, follows)
+	if due || s.led() && s.member(s.promoted).SwitchesOver() {
+		return plan.Failback + catchUps*plan.Timeout
+	}
+	return 0
+}

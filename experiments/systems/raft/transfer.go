@@ -1,0 +1,64 @@
+package raft
+
+import (
+	"slices"
+
+	"nines/experiments"
+	"nines/experiments/param"
+	"nines/experiments/systems/internal/shared"
+	"nines/nodes"
+	"nines/nodes/consensus/host"
+	"nines/nodes/consensus/raft"
+)
+
+func transferKind() *experiments.FaultKind {
+	return &experiments.FaultKind{
+		Name: "transfer", Example: "{transfer: B, at: 10s, for: 1s}", Target: "machines of a consensus group, or of a store with a primary",
+		Doc: "The leader hands its leadership to one of these machines. So does every other leader while the fault lasts. " +
+			"In a store with a primary this is a planned switchover, which loses no acknowledged write; the store's name or its leader stands for any of its backups. " +
+			"A site with machines of a consensus group stands only for these.",
+		New: func() param.Grouped { return &transfer{func(p *host.Plan, s raft.Set) { p.Leaders = s }} },
+	}
+}
+
+// transfer is the action that other systems with a leader obey too.
+type transfer struct{ action }
+
+// CheckTarget accepts a name if the lead of any system can move there.
+func (t transfer) CheckTarget(s *experiments.Scenario, name string) error {
+	err := t.action.CheckTarget(s, name)
+	for _, system := range s.Systems {
+		if o, ok := system.Options.(shared.SwitchableOptions); ok && err != nil && namesMachineOf(s, name, system.Name) {
+			err = o.CheckTransfer()
+		}
+	}
+	return err
+}
+
+func (t transfer) Strike(w *experiments.World, f *experiments.Fault, targets [][]nodes.ID) experiments.Strike {
+	all := t.action.Strike(w, f, targets)
+	for _, built := range w.Systems {
+		system, ok := built.Instance.(shared.Switchable)
+		if !ok || !isMeant(w.Scenario, f.Target.Groups, built.Name) {
+			continue
+		}
+		if one := system.Transfer(f, targets[0]); !one.Missed {
+			endOthers := all.End
+			all.Missed, all.End = false, func() {
+				endOthers()
+				one.End()
+			}
+		}
+	}
+	return all
+}
+
+// isMeant tells whether one of some selectors names a machine of a system, and none of a consensus group.
+func isMeant(s *experiments.Scenario, selectors []experiments.Selector, system string) bool {
+	return slices.ContainsFunc(selectors, func(one experiments.Selector) bool {
+		if one.Any != nil {
+			return isMeant(s, one.Any, system)
+		}
+		return namesMachineOf(s, one.Name, system) && groupsNamed(s, one.Name) == nil
+	})
+}
