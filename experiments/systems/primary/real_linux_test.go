@@ -65,20 +65,26 @@ func (r rig) simulatedGap(product, settings, fault string) float64 {
 	return gap.Interval.Value / float64(time.Second)
 }
 
-func TestRealFailovers(t *testing.T) {
+// needRealServers skips a test without them, and returns what tells of an interrupt.
+func needRealServers(t *testing.T) context.Context {
 	if os.Getenv("NINES_FAILOVERS") == "" {
 		t.Skip("needs Redis, Patroni, PostgreSQL and etcd: see .ci/long failovers")
 	}
 	interrupt, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	t.Cleanup(stop)
 	signal.Ignore(syscall.SIGPIPE) // The servers must be stopped even if nobody reads the output.
+	return interrupt
+}
+
+func TestRealFailovers(t *testing.T) {
+	interrupt := needRealServers(t)
 	etcd := newRig(interrupt, t).etcd()
 	for _, s := range realSetups {
 		start := func(r rig) realCluster {
 			if s.product == "redis" {
 				return r.redis(s.settings)
 			}
-			return r.patroni(etcd, s.settings)
+			return r.patroni(etcd, s.settings).realCluster
 		}
 		for _, fault := range realFaults {
 			t.Run(s.product+"-"+fault.name, func(t *testing.T) {

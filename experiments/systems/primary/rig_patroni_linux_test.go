@@ -43,8 +43,15 @@ postgresql:
   parameters: {unix_socket_directories: "", shared_buffers: 8MB, dynamic_shared_memory_type: mmap}
 `
 
+// patroniCluster names each member by the port of its PostgreSQL. The first one leads.
+type patroniCluster struct {
+	realCluster
+	members, apis []string
+	awaitRenewal  func() // of the first member's lease, with which it records its position
+}
+
 // patroni starts three servers of PostgreSQL. Settings are "NAME=VALUE ...", with loop_wait.
-func (r rig) patroni(etcd, settings string) realCluster {
+func (r rig) patroni(etcd, settings string) patroniCluster {
 	servers, apis := r.threePorts(), r.threePorts()
 	rounds := func() int { return strings.Count(r.file(servers[0], "log"), "the leader with the lock") }
 	for i, port := range servers {
@@ -60,9 +67,12 @@ func (r rig) patroni(etcd, settings string) realCluster {
 	_, rest, _ := strings.Cut(settings, "loop_wait=")
 	period, err := time.ParseDuration(strings.Fields(rest)[0] + "s")
 	r.must(err)
-	before := rounds()
-	r.await("a renewal of the lease", func() bool { return rounds() > before })
-	return realCluster{servers[0], ask, "INSERT INTO numbers VALUES (%d)", "SELECT n FROM numbers", period}
+	awaitRenewal := func() {
+		before := rounds()
+		r.await("a renewal of the lease", func() bool { return rounds() > before })
+	}
+	awaitRenewal()
+	return patroniCluster{realCluster{servers[0], ask, "INSERT INTO numbers VALUES (%d)", "SELECT n FROM numbers", period}, servers, apis, awaitRenewal}
 }
 
 func settingsYAML(settings string) string {
