@@ -13,7 +13,8 @@ import (
 )
 
 // writeSizeDefault is about the WAL of a commit that inserts one row of 100 bytes with a primary key.
-const writeSizeDefault = 256
+// PostgreSQL 15 writes 317 bytes for it in TestRealStandbysFarBehind.
+const writeSizeDefault = 320
 
 // lagLimit says how far a backup may be behind to be promoted, in bytes.
 type lagLimit struct {
@@ -26,7 +27,7 @@ func (o *options) lagParams() []param.Param {
 			Doc: "a backup that lacks more of the log than this is not promoted (Patroni's maximum_lag_on_failover), unless all machines are up and none has more. " +
 				"Writes since the primary's last heartbeat do not count. Default: off"},
 		{Name: "write-size", Value: param.Maybe(&o.writeSize, param.Size), Idle: param.Unless(func() bool { return o.failoverLag != nil }, "failover-lag is off"),
-			Doc: "with failover-lag; how much one write adds to the log. Default: 256B"},
+			Doc: "with failover-lag; how much one write adds to the log. Default: 320B, as for one small row in PostgreSQL"},
 	}
 }
 

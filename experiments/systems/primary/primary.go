@@ -5,6 +5,7 @@ import (
 	"embed"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"nines/experiments"
@@ -87,7 +88,7 @@ func (o *options) Params() []param.Param {
 		{Name: "min-backups", Value: param.Int(&o.MinBackups, 0, param.MachinesMax),
 			Doc: "the primary refuses writes unless so many backups have answered it within max-lag (Redis's min-replicas-to-write). A write does not wait for them. With ack: none, this limits what a primary that is cut off can lose. Default: 0"},
 		{Name: "max-lag", Value: param.Duration(&o.MaxLag, time.Millisecond, param.Day), Idle: param.Unless(func() bool { return o.MinBackups > 0 }, "min-backups is 0"), Doc: "with min-backups; how long a backup counts after it has answered a heartbeat (Redis's min-replicas-max-lag). Default: 10s"},
-		{Name: "promote", Value: param.Text(&o.promote), Idle: o.withoutFailover, Doc: "the only sites or machines, such as A or A+B1, that a fail-over may promote. The others still vote, and refuse a candidate whose log is behind theirs, so there may be no new primary. Default: all"},
+		{Name: "promote", Value: param.Text(&o.promote), Idle: o.withoutPromotions, Doc: "the only sites or machines, such as A or A+B1, that a fail-over may promote. The others still vote, and refuse a candidate whose log is behind theirs, so there may be no new primary. Default: all"},
 		{Name: "prefer", Value: param.Text(&o.prefer), Idle: o.withoutFailover, Doc: "a site or machines, such as B or A2+A3, that get a head start in a fail-over. Another backup is promoted if they are down, or if its log is ahead, and stays the primary unless failback is set. Default: all have the same chance"},
 		{Name: "fallback", Value: param.Duration(&o.Fallback, 0, param.Day), Default: "0s", Idle: o.withoutWaiting,
 			Doc: "how long the primary waits for its backups. Then it goes on without them, until they have caught up. 0s: it never goes on without them; 10s: as in MySQL. Writes that are acknowledged without backups can be lost"},
@@ -131,6 +132,9 @@ func (o *options) Params() []param.Param {
 
 // Deduplicates tells whether attempts of one operation are one to the store.
 func (o *options) Deduplicates() bool { return o.Deduplicate > 0 }
+
+// ReliesOn returns the coordinator, if there is one.
+func (o *options) ReliesOn() []string { return strings.Fields(o.elect) }
 
 // settings are the protocol's.
 func (o *options) settings() protocol.Options {

@@ -87,7 +87,7 @@ func TestRealStandbysFarBehind(t *testing.T) {
 				holds(t, fmt.Sprintf(`
 systems: {db: {kind: postgres, replicas: 3}}
 load:
-  u: {calls: db, open: %d/s, arrivals: constant, reads: 0%%, from: 10s, to: 40s}
+  u: {calls: db, open: %d/s, arrivals: constant, reads: 0%%, from: 10s, to: 40000500us} # just after the last write
   late: {like: u, open: 1/s, from: 160s, to: 170s}
 faults: {away: {kill: db.2+db.3, at: 5s, for: 56s}, death: {kill: db.1, at: 60s, for: 90s}}
 measure: {to: 170s}`, commits/30), fmt.Sprintf("count(takeover) = %d; lost(db) = %d; yield(late) = 100%%", takeovers, lost))

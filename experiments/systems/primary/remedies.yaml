@@ -56,6 +56,13 @@
   when: machines = 2 and key(hear) = manager and key(ack) != none and lasting > 20
   machines: 3
 
+- id: promote-behind
+  title: Let ${system} promote a standby however far it is behind
+  against: [machine, zone]
+  when: key(failover-lag) != unset and key(failover-lag) != off and key(ack) = none and given(lag) = true and lasting > 20
+  keys: {failover-lag: "off"}
+  caution: A failover then loses all the writes that the standby lacks.
+
 - id: majority
   title: Let ${system} wait for a majority instead of all replicas
   against: [machine, zone]

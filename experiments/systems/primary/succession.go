@@ -38,7 +38,7 @@ func (o *options) successionParams() []param.Param {
 		{Name: "votes", Value: param.Int(&o.votes, 1, param.MachinesMax), Idle: hearing("majority"), Doc: "with hear: majority; the votes that a candidate needs, its own included, if that is more than a majority. Default: a majority"},
 		{Name: "lossless", Value: param.Bool(&o.lossless), Idle: hearing("manager"),
 			Doc: "with hear: manager; true: writes wait for standbys that the primary names, as many as ack asks for while so many live. Only these are promoted, and only with all acknowledged writes, unless all machines vote for another. The primary replaces a dead one, or with fallback goes on without any, only while it reaches the manager. Default: false"},
-		{Name: "takeover", Value: param.Group(&o.takeover, "takes"), Default: "0s", Idle: o.withoutFailover, Doc: "the waits of a fail-over after the suspicion. A wait for the old primary ends at once if its process was killed"},
+		{Name: "takeover", Value: param.Group(&o.takeover, "takes"), Default: "0s", Idle: o.withoutPromotions, Doc: "the waits of a fail-over after the suspicion. A wait for the old primary ends at once if its process was killed"},
 		{Name: "step-down", Value: param.Duration(&o.StepDown, 0, param.Day), Idle: o.alone,
 			Doc: "the primary becomes a backup when no majority has answered it for so long or, with hear: manager, when it has not reached the manager; 0s: never. Default: 0s"},
 		{Name: "resume", Value: param.Choice(&o.resume, "never with-data always", "", "with-data", "always"),

@@ -27,15 +27,30 @@ var (
 // switchovers says when the lead moves without a failure.
 type switchovers struct {
 	failback, switchoverTimeout time.Duration
+	transferred                 bool // the scenario has the fault transfer
 }
 
 func (o *options) switchoverParams() []param.Param {
 	return []param.Param{
 		{Name: "failback", Value: param.OrOff(param.Duration(&o.failback, time.Millisecond, param.Day)), Idle: o.withoutPreference,
 			Doc: "with prefer; a preferred machine is the first primary, and takes the lead back in a switchover when it has been back for so long (MongoDB's priority takeover). Default: off"},
-		{Name: "switchover-timeout", Value: param.Duration(&o.switchoverTimeout, time.Millisecond, param.Day), Idle: o.alone,
+		{Name: "switchover-timeout", Value: param.Duration(&o.switchoverTimeout, time.Millisecond, param.Day), Idle: o.withoutSwitchovers,
 			Doc: "for the fault transfer and for failback; a backup that needs longer to catch up does not take over. The primary refuses writes for at most so long while it waits. Default: 10s"},
 	}
+}
+
+func (o *options) withoutPromotions() string {
+	if o.transferred {
+		return ""
+	}
+	return o.withoutFailover()
+}
+
+func (o *options) withoutSwitchovers() string {
+	if !o.transferred && o.failback == 0 {
+		return "there is neither a transfer nor a failback"
+	}
+	return o.alone()
 }
 
 func (o *options) withoutPreference() string {
@@ -45,11 +60,12 @@ func (o *options) withoutPreference() string {
 	return o.withoutFailover()
 }
 
-// CheckTransfer refuses a store of one machine.
-func (o *options) CheckTransfer() error {
+// AcceptTransfer refuses a store of one machine.
+func (o *options) AcceptTransfer() error {
 	if o.Machines() == 1 {
 		return errors.New("a switchover needs a backup: set replicas to 2 or more")
 	}
+	o.transferred, o.route.manual = true, false
 	return nil
 }
 

@@ -26,13 +26,15 @@ type transfer struct{ action }
 
 // CheckTarget accepts a name if the lead of any system can move there.
 func (t transfer) CheckTarget(s *experiments.Scenario, name string) error {
-	err := t.action.CheckTarget(s, name)
+	refusal := t.action.CheckTarget(s, name)
 	for _, system := range s.Systems {
-		if o, ok := system.Options.(shared.SwitchableOptions); ok && err != nil && namesMachineOf(s, name, system.Name) {
-			err = o.CheckTransfer()
+		if o, ok := system.Options.(shared.SwitchableOptions); ok && isMeant(s, []experiments.Selector{{Name: name}}, system.Name) {
+			if err := o.AcceptTransfer(); refusal != nil {
+				refusal = err
+			}
 		}
 	}
-	return err
+	return refusal
 }
 
 func (t transfer) Strike(w *experiments.World, f *experiments.Fault, targets [][]nodes.ID) experiments.Strike {

@@ -55,6 +55,7 @@ func TestEachEntryApplies(t *testing.T) {
 		{"{kind: service, pass-deadline: false, pools: {db: 9}, calls: [db]}\n  db: {kind: mysql, replicas: 2, route: dns}", "crash: each(db)", "tcp-timeouts connection-lifetime reject-read-only"},
 		{"{kind: service, calls: {db: {pool: 9}}}\n  db: {kind: mysql, replicas: 2, route: dns}", "crash: each(db)", "connection-lifetime reject-read-only"},
 		{"{kind: service, calls: {db: {pool: 60}}}\n  db: {kind: postgres}", machines, "server-keepalive"},
+		{"{kind: postgres, replicas: 3, lag: 5s}", machines, "quicker-failover promote-behind synchronous"},
 		{"{kind: redis, replicas: 3}", machines, "quicker-failover"},
 		{"{kind: mongodb, replicas: 2, settings: {w: 1}}", machines, "replicas quicker-failover synchronous"},
 		{"{kind: primary, ack: all, heartbeat: 1m, route: dns}", machines, "majority quicker-heartbeat shorter-ttl"},

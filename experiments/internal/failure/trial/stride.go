@@ -25,6 +25,7 @@ type probing struct {
 	paused      bool     // the latest windows are from before a stride
 	distrusted  bool     // requests have failed in a window between probes that did not
 	wasFailing  bool
+	lateOnset   sim.Time       // requests first began to fail after a stride, as in a failback; 0: they have not
 	lastWindow  measure.Window // at the real load
 }
 
@@ -47,6 +48,9 @@ func (p *phase) noteWindow(failing bool) {
 	if failing != p.wasFailing {
 		p.restartGauges()
 	}
+	if failing && !p.wasFailing && p.strode && p.lateOnset == 0 {
+		p.lateOnset = p.now()
+	}
 	p.wasFailing = failing
 }
 
@@ -59,7 +63,7 @@ func (p *phase) stirred() bool {
 // wantsRealLoad tells whether the effort of the trial forbids a thin load, or the first failures do.
 // Most of these end within a failover, which a few windows would measure poorly.
 func (p *phase) wantsRealLoad() bool {
-	early := p.now().Sub(p.changed) < failoverMax && p.fails(p.latest)
+	early := p.now().Sub(max(p.changed, p.lateOnset)) < failoverMax && p.fails(p.latest)
 	forStaleReads := p.effort.Patience > 0 && p.stage.watchesStaleness()
 	return early || forStaleReads || p.effort.Load >= Transients && p.outlook.Until > p.now()
 }

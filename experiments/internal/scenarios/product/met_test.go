@@ -64,6 +64,11 @@ func under(fault, system string) string {
 	return "systems: {s: {kind: " + system + "}}\nfaults: {f: {at: 5s, " + fault + "}}" + brisk
 }
 
+// behind returns a scenario in which s.2 is cut off until just after the fault g.
+func behind(system, fault string) string {
+	return "systems: {s: {kind: " + system + "}}\nfaults: {f: {partition: [s.2], at: 5s, for: 36s}, g: {at: 40s, " + fault + "}}" + brisk
+}
+
 // Each scenario meets a difference. With any one of the changes, what it is about does not happen.
 var meetings = []struct {
 	id, text string
@@ -74,9 +79,19 @@ var meetings = []struct {
 	{"mysql/promoted-behind", "systems: {s: {kind: mysql, replicas: 2, lag: 20s}}\nfaults: {f: {kill: s.1, at: 40s}}" + brisk,
 		[]string{"systems.s.lag=1ms", "faults.f.kill=s.2"}},
 	{"postgres/local-restart", under("kill: s.1", "postgres, replicas: 2"), []string{"faults.f={kill: ~, crash: s.1}"}},
-	{"mongodb/priority-takeover", under("kill: s.A1, for: 30s", "mongodb, prefer: A") + "sites: {A: 1, B: 2}",
-		[]string{"faults.f.for=~", "faults.f.kill=s.B1", "systems.s.prefer=~"}},
-	{"primary/priority-takeover", under("kill: s.A1, for: 30s", "primary, prefer: A") + "sites: {A: 1, B: 2}", []string{"sites.A=2"}},
+	{"postgres/etcd-majority", under("crash: east", "postgres, replicas: 4") + "sites: {east: {a: 1, b: 1}, west: {c: 1, d: 1}}",
+		[]string{"faults.f.crash=a", "sites.north=1"}},
+	{"postgres/etcd-majority", under("crash: a+b", "postgres") + "sites: {a: 1, b: 1, c: 1, d: 1}\nlinks: {default: 30ms, a/b: 1ms, c/d: 1ms}",
+		[]string{"links.default=1ms"}},
+	{"postgres/minimum-ttl", under("crash: s.1", "postgres, replicas: 2, settings: {ttl: 10, loop_wait: 2, retry_timeout: 3}"),
+		[]string{"systems.s.settings.ttl=20", "faults.f={crash: ~, transfer: s.2}"}},
+	{"postgres/forced-failover", behind("postgres, replicas: 2, write-size: 1MB", "amnesia: s.1, for: 40s"), []string{"faults.g={amnesia: ~, crash: s.1}", "faults.g.for=~"}},
+	{"redis/stale-replica", behind("redis, replicas: 2, settings: {down-after-milliseconds: 2000}", "crash: s.1"),
+		[]string{"faults.f={at: 30s, for: 11s}", "faults.f.for=30s"}},
+	{"redis/replica-priority", behind("redis, replicas: 3, prefer: s.2", "crash: s.1"), []string{"faults.f.for=~", "faults.f.for=5s"}},
+	{"mysql/promotion-rule", behind("mysql, replicas: 3, prefer: s.2", "kill: s.1"), []string{"systems.s.prefer=s.3"}},
+	{"redis/sentinel-failover", under("transfer: s.2", "redis, replicas: 3"), []string{"faults.f.transfer=s.1"}},
+	{"primary/priority-takeover", under("kill: s.A1, for: 30s", "primary, prefer: A") + "sites: {A: 1, B: 2}", []string{"sites.A=2", "systems.s.failback=1s"}},
 	{"mongodb/retryable-writes", "systems: {s: {kind: mongodb, replicas: 3}}\nlinks: {default: 50ms}\nfaults: {f: {kill: s.1, at: 5s}}\nload: {users: {calls: s, open: 20/s, reads: 0%, deadline: 20s}}\nmeasure: {to: 25s}",
 		[]string{"load.users.retry=1", "load.users.reads=100%"}},
 	{"rabbitmq/default-queue-type", under("crash: s.2", "rabbitmq, machines: 3"), []string{"systems.s.settings.x-queue-type=quorum", "faults=~"}},

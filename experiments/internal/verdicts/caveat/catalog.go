@@ -69,11 +69,6 @@ var major = []entry{
 		text:   "A standby of {parts} was not promoted, because it was more than {1} writes behind.",
 		remedy: "That is failover-lag (Patroni's maximum_lag_on_failover) divided by write-size. A higher limit loses the writes instead.",
 	},
-	{
-		code:   NoSwitchover,
-		text:   "A transfer did not move the primary of {parts}.",
-		remedy: "Its target must be up, able to catch up, and allowed to lead: in Patroni's synchronous mode, only a synchronous standby is.",
-	},
 	{code: Difference, text: "{parts} {differs|differ} from real {1}: {2}"},
 	{
 		code: NoFailureRate, direction: Optimistic,
@@ -93,6 +88,11 @@ var major = []entry{
 var minor = []entry{
 	{code: NotSimulated, text: "Not simulated: {1}. The interval allows for the worst in that time."},
 	{code: RareRequests, direction: Optimistic, text: "A loss that stops only the rare requests of {parts} looks harmless in the table.", remedy: "Give them a higher rate."},
+	{
+		code:   NoSwitchover,
+		text:   "A transfer did not move the primary of {parts}.",
+		remedy: "Its target must be up, able to catch up, and allowed to lead: in Patroni's synchronous mode, only a synchronous standby is.",
+	},
 	{code: Bypassed, direction: Optimistic, text: "No load reaches {parts}."},
 	{code: NotMonotonic, text: "{1} meets the goal although a lower value does not, so there may be no single limit."},
 	{

@@ -13,6 +13,6 @@ type Switchable interface {
 
 // SwitchableOptions are the options that build a Switchable.
 type SwitchableOptions interface {
-	// CheckTransfer returns why the lead cannot move, or nil.
-	CheckTransfer() error
+	// AcceptTransfer notes that the scenario has such a fault. It returns why the lead cannot move, or nil.
+	AcceptTransfer() error
 }

@@ -56,7 +56,7 @@ differences:
     text: A secondary can lag although a majority has the write. Here all lag alike and apply at once, so too few reads are stale.
   - id: stall-after-failover
     direction: optimistic
-    when: events(takeover) > 0 and hit(pause|crash) > 0 and machines > 2 and key(ack) != none
+    when: events(takeover) > events(switchover) and hit(pause|crash) > 0 and machines > 2 and key(ack) != none
     text: After a silent primary is replaced, real majority writes can stall again for some seconds. Here they do not.
   - id: arbiter-cache-pressure
     direction: optimistic
@@ -68,7 +68,7 @@ differences:
     text: A member without data needs an initial sync, which can take hours. Here it copies only the writes of the run.
   - id: primary-preferred
     direction: pessimistic
-    when: key(reads) = primary-first and hit(kill) > 0 and events(takeover) > 0 or key(reads) = primary-first and hit(partition|one-way) > 0
+    when: key(reads) = primary-first and hit(kill) > 0 and events(takeover) > events(switchover) or key(reads) = primary-first and hit(partition|one-way) > 0
     text: A driver turns to a secondary when it loses the primary. Here the secondary must miss it too, so more reads fail.
   - text: A secondary can copy from another one, which shortens about one in five fail-overs of a silent primary.
   - id: retryable-writes

@@ -51,7 +51,7 @@ architectures:
 differences:
   - id: recovery-block
     direction: optimistic
-    when: gap(takeover) < RecoveryPeriodBlockSeconds
+    when: gap(takeover) < RecoveryPeriodBlockSeconds and events(takeover) > events(switchover)
     text: After a fail-over, Orchestrator blocks the next for RecoveryPeriodBlockSeconds. Here it does not, so that outage is too short.
   - id: promoted-behind
     direction: optimistic

@@ -123,8 +123,8 @@ differences:
     when: given(elect) and shortest(crash|kill:leader) < ttl
     text: A primary that restarts within ttl goes on at once. With elect it waits for its session to expire, so the outage is too long.
   - id: quorum-promotion
-    when: synchronous_mode = quorum and key(lossless) != true and events(takeover) > 0 and hit(crash|kill|pause|amnesia|partition|one-way) + events(fell-back) > 1
+    when: synchronous_mode = quorum and key(lossless) != true and events(takeover) > events(switchover) and hit(crash|kill|pause|amnesia|partition|one-way) + events(fell-back) > 1
     text: In quorum mode, Patroni promotes only if it reaches enough standbys to find the last commit. Here it does not wait, and can lose writes.
   - id: local-restart
-    when: hit(kill:leader) > 0 and events(takeover) > 0
+    when: hit(kill:leader) > 0 and events(takeover) > events(switchover)
     text: If only PostgreSQL dies, Patroni restarts it, and fails over after primary_start_timeout. Here a kill hits both.

@@ -47,7 +47,7 @@ architectures:
 differences:
   - id: sentinels-elsewhere
     direction: optimistic
-    when: machines = 2 and key(hear) = manager and given(hear) = false and events(takeover) > 0
+    when: machines = 2 and key(hear) = manager and given(hear) = false and events(takeover) > events(switchover)
     text: "A fail-over of two needs Sentinels on other machines. With only one on each of the two there is none: say hear: majority."
   - id: failover-backoff
     direction: optimistic
