@@ -28,9 +28,9 @@ func TestLagAndFailbackCountAtTheRealLoad(t *testing.T) {
 		{mongodb + ", failback: 10m", death, 50, 5},
 	} {
 		text := "systems: {db: {kind: " + c.db + "}}\nload: {u: {calls: db, open: 20/s, reads: 50%}}\nfaults: {" + c.faults + "}\nmeasure: {to: 1m}"
-		r := studied(t, scenario(t, text), 1, 300_000).Result()
-		const month = 30 * 24 * 3600
-		if got := (1 - r.Availability.Value) * month; math.Abs(got-c.seconds) > c.within {
+		r := studied(t, scenario(t, text), 1, 300_000).Result(0.95)
+		const incidents = 365.25 / 30
+		if got := r.BadMinutes.Value * 60 / incidents; math.Abs(got-c.seconds) > c.within {
 			t.Errorf("%s: %.0f s of downtime each time, want %.0f", c.db, got, c.seconds)
 		}
 	}

@@ -40,6 +40,7 @@ func TestAStandbyFarBehind(t *testing.T) {
 
 		{"postgres, replicas: 2", standbyAway + death, loses},
 		{"postgres, replicas: 2, settings: {maximum_lag_on_failover: 10000}", standbyAway + death, refused + stands},
+		{"postgres, replicas: 2, lag: 1m", death, loses},
 		{largeWrites + ", failover-lag: off", standbyAway + death, loses},
 		{largeWrites, "away: {kill: db.2, at: 5s, for: 30s}, " + death, moves + keeps + serves},
 		{"postgres, replicas: 3, write-size: 16KiB", standbyAway + death, moves + keeps + serves},
@@ -74,18 +75,22 @@ func TestSwitchovers(t *testing.T) {
 		{"primary, replicas: 3, route: {kind: dns, ttl: 5s}", switchover, clean + "6s"},
 		{"primary, replicas: 3, route: {kind: dns, by: checks, interval: 1s, ttl: 5s}", switchover, clean + "9s"},
 		{"primary, replicas: 3, route: {kind: balancer, interval: 1s}", switchover, clean + "4s"},
-		{"postgres, replicas: 3", switchover, clean + "2s"},
-		{"postgres, replicas: 4" + withZooKeeper, "move: {transfer: db.leader, at: 20s}", moves + keeps + "downtime(u) < 2s"},
-		{named + "}", switchover, clean + "2s"},
+		{"postgres, replicas: 3", switchover, clean + "2.5s"},
+		{"postgres, replicas: 4" + withZooKeeper, "move: {transfer: db.leader, at: 20s}", moves + keeps + "downtime(u) < 2.5s"},
+		{named + "}", switchover, clean + "2.5s"},
 		{"redis, replicas: 3", switchover, clean + "2s"},
 		{"mongodb, replicas: 3", switchover, clean + "1s"},
 		{"mysql, replicas: 2, lag: 5s", switchover, clean + "13s"},
-		{"postgres, replicas: 3", switchover + ", f: {crash: db.3, at: 19s}", clean + "2s"},
+		{"postgres, replicas: 3", switchover + ", f: {crash: db.3, at: 19s}", clean + "2.5s"},
 		{"postgres, replicas: 3", "move: {transfer: db, at: 10s, every: 10s, for: 1ms, until: 55s}", keeps + "count(takeover, db) = 5"},
+
+		// The target is cut off while the old primary shuts down.
+		{"primary, replicas: 2, failover: false, switchover-takes: 2s", switchover + ", f: {partition: [db.2], at: 21s, for: 5s}", moves + keeps + serves},
+		{"postgres, replicas: 2", switchover + ", f: {partition: [db.2], at: 20.5s}", stays + keeps + "downtime(u) < 3s"},
 
 		// The target cannot take over, or only later.
 		{"postgres, replicas: 3", switchover + ", f: {crash: db.2, at: 19s, for: 10s}", undisturbed},
-		{"postgres, replicas: 3", "move: {transfer: db.2, at: 20s}, f: {crash: db.2, at: 19s, for: 10s}", clean + "2s"},
+		{"postgres, replicas: 3", "move: {transfer: db.2, at: 20s}, f: {crash: db.2, at: 19s, for: 10s}", clean + "2.5s"},
 		{"mysql, replicas: 2, lag: 30s", "move: {transfer: db.2, at: 20s}", undisturbed},
 		{"postgres, replicas: 3, promote: db.1+db.3", switchover, undisturbed},
 		{named + "}", "move: {transfer: db.3, at: 20s}", undisturbed},

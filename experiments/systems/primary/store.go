@@ -19,7 +19,7 @@ import (
 )
 
 // store is a store with a primary that has been built. It listens to what its
-// machines tell and makes occurrences of it; it never acts on them.
+// machines tell and makes occurrences of it; it acts on them only as an operator would.
 type store struct {
 	experiments.Servers
 	name    string
@@ -112,6 +112,7 @@ func (s *store) Hear(n nodes.Notice) {
 		s.noteObeyed(id)
 	case n.Event == protocol.Switchover:
 		s.switched = s.World.Engine.Now()
+		s.replan(s.options.Plan.Primary)
 	case n.Event == protocol.TooFarBehind:
 		s.World.NoteFact(s.name, promotionRefused, 1)
 	case n.Event == protocol.Promotion:

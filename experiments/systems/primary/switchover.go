@@ -26,8 +26,8 @@ var (
 
 // switchovers says when the lead moves without a failure.
 type switchovers struct {
-	failback, switchoverTimeout time.Duration
-	transferred                 bool // the scenario has the fault transfer
+	failback, switchoverTimeout, shutdown time.Duration
+	transferred                           bool // the scenario has the fault transfer
 }
 
 func (o *options) switchoverParams() []param.Param {
@@ -36,6 +36,8 @@ func (o *options) switchoverParams() []param.Param {
 			Doc: "with prefer; a preferred machine is the first primary, and takes the lead back in a switchover when it has been back for so long (MongoDB's priority takeover). Default: off"},
 		{Name: "switchover-timeout", Value: param.Duration(&o.switchoverTimeout, time.Millisecond, param.Day), Idle: o.withoutSwitchovers,
 			Doc: "for the fault transfer and for failback; a backup that needs longer to catch up does not take over. The primary refuses writes for at most so long while it waits. Default: 10s"},
+		{Name: "switchover-takes", Value: param.Duration(&o.shutdown, 0, param.Day), Idle: o.withoutSwitchovers,
+			Doc: "how long the old primary needs to shut down in a switchover. The new one then needs takeover.takes. Default: 0s"},
 	}
 }
 
@@ -86,7 +88,7 @@ type transfers struct {
 // planSwitchovers gives the protocol its plan, and chooses the first primary.
 func (s *store) planSwitchovers() {
 	p := s.parameters
-	plan := &protocol.Plan{Wanted: s.wanted, Timeout: cmp.Or(p.switchoverTimeout, switchoverTimeoutDefault)}
+	plan := &protocol.Plan{Wanted: s.wanted, Shutdown: p.shutdown, Timeout: cmp.Or(p.switchoverTimeout, switchoverTimeoutDefault)}
 	if i := slices.IndexFunc(s.options.Preferred, s.mayLead); i >= 0 && p.failback > 0 && p.failover {
 		plan.Failback, s.promoted = p.failback, s.options.Preferred[i]
 	}
@@ -123,10 +125,14 @@ func (s *store) Transfer(f *experiments.Fault, to []nodes.ID) experiments.Strike
 		s.ordered++
 		s.World.NoteFact(s.name, transfersOrdered, s.ordered)
 	}
-	if m := s.member(s.promoted); m != nil {
+	s.replan(s.promoted)
+	return experiments.Strike{End: func() { order.until = max(s.World.Engine.Now(), began.Add(transferMin)) }}
+}
+
+func (s *store) replan(id nodes.ID) {
+	if m := s.member(id); m != nil {
 		m.Replan()
 	}
-	return experiments.Strike{End: func() { order.until = max(s.World.Engine.Now(), began.Add(transferMin)) }}
 }
 
 // noteObeyed counts the latest transfer as done if a new primary is one of its targets.
@@ -148,7 +154,7 @@ func (s *store) switchoverWait() time.Duration {
 	follows := func(id nodes.ID) bool { return s.hears(id, s.promoted) }
 	due := !slices.Contains(wanted, s.promoted) && slices.ContainsFunc(wanted, follows)
 	if due || s.led() && s.member(s.promoted).SwitchesOver() {
-		return plan.Failback + catchUps*plan.Timeout
+		return plan.Failback + catchUps*plan.Timeout + plan.Shutdown
 	}
 	return 0
 }

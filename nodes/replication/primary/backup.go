@@ -14,6 +14,7 @@ type backup struct {
 	verified uint64 // index up to which its log is as that primary's
 	asked    uint64 // index after which it has asked for what is missing, plus one
 	informed bool   // it has been told how far the log is acknowledged
+	unfed    bool   // its primary has shipped nothing yet, because the run is younger than Options.Lag
 
 	detector  detection.Detector
 	heard     Epoch // of the primary whose heartbeats the detector knows
@@ -149,6 +150,7 @@ func (m *Member) hearBeat(h heartbeat) {
 	if m.pulse != nil {
 		m.recordBeat(h)
 	}
+	m.unfed = m.options.Lag != nil && h.last.Index == 0
 	m.noteBeat(h)
 	m.review()
 	m.bind(max(m.options.Lease, m.options.Interval))

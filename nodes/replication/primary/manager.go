@@ -60,7 +60,7 @@ func (m *Member) qualified() bool {
 	if g.Lossless {
 		return m.isPromotable(m.env.ID(), m.last())
 	}
-	return m.entries.len() > 0 || m.isEmptied()
+	return m.entries.len() > 0 || m.unfed || m.isEmptied()
 }
 
 // claim records an epoch at the manager, and tells whether that has accepted it. The rounds that it

@@ -129,9 +129,11 @@ func (m *Member) abdicate() {
 	}
 }
 
-// mayServe tells whether the primary may answer clients: without a lease,
-// always; with one, while a majority was heard within it.
-func (m *Member) mayServe() bool { return m.options.Lease == 0 || m.hasMajority(m.ownLease()) }
+// mayServe tells whether the primary may answer clients: without a lease, until it
+// shuts down; with one, only while a majority was heard within it.
+func (m *Member) mayServe() bool {
+	return !m.shutsDown && (m.options.Lease == 0 || m.hasMajority(m.ownLease()))
+}
 
 // ownLease returns how long the lease is for the primary.
 func (m *Member) ownLease() time.Duration { return m.options.Lease - m.options.Lease/driftAllowance }

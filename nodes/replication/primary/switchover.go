@@ -24,12 +24,16 @@ type Plan struct {
 
 	// Timeout is how long a successor may need to catch up. It must be positive.
 	Timeout time.Duration
+
+	// Shutdown is how long the primary then serves nothing, before it hands over.
+	Shutdown time.Duration
 }
 
 // switchover is the state of a primary that has stopped taking writes for a successor.
 type switchover struct {
-	successor *peer // nil: it takes writes
-	deadline  nodes.Alarm
+	successor *peer       // nil: it takes writes
+	deadline  nodes.Alarm // of the catching up, and then of the shutdown
+	shutsDown bool
 }
 
 // readiness tells whether a backup could take over soon. It must first catch up once within the
@@ -48,9 +52,12 @@ func (m *Member) firstPrimary() nodes.ID {
 	return m.members[0]
 }
 
-// Replan tells a member that Plan.Wanted has changed. A primary then asks its backups at once how
-// far they are, and not with its next heartbeat.
+// Replan tells a member that the Plan has changed. A primary then asks its backups at once how far
+// they are. A backup that has only now become a candidate acts on a suspicion that it already has.
 func (m *Member) Replan() {
+	if m.suspects {
+		m.suspicion.Reset(0)
+	}
 	if m.role != isPrimary {
 		return
 	}
@@ -87,7 +94,7 @@ func (m *Member) followPlan(p *peer) {
 		m.stopWrites(p)
 	}
 	if next := m.successor; next != nil && min(next.match, m.commit) == m.last().Index && m.canSucceed(next) {
-		m.resign()
+		m.shutDown()
 	}
 }
 
@@ -132,6 +139,12 @@ func (m *Member) stopWrites(p *peer) {
 		r.successor, p.goal = nil, 0
 		m.env.Log("gives up the switchover")
 	})
+}
+
+// shutDown goes on sending heartbeats, so that nobody else stands meanwhile.
+func (m *Member) shutDown() {
+	m.deadline.Stop()
+	m.shutsDown, m.deadline = true, m.env.After(m.options.Plan.Shutdown, m.resign)
 }
 
 // resign ends the reign before the successor hears of it, so the two never serve at one time.

@@ -1,7 +1,7 @@
 title: PostgreSQL
 version: "15, Patroni 3.0"
 about: One server, or several under Patroni. Its etcd is outside and never fails, unless elect names a coordinator.
-measured: Fail-overs of three machines after a kill and a pause.
+measured: Fail-overs of three machines after a kill and a pause, standbys far behind, and switchovers.
 example: "{kind: postgres, replicas: 2, settings: {ttl: 20, loop_wait: 5, retry_timeout: 5}}"
 sections: [bootstrap, dcs, postgresql, parameters, patroni]
 specific: [dcs] # Patroni's configuration guide: it takes its own settings and max_connections only from there
@@ -43,6 +43,7 @@ cases:
       step-down: "${loop_wait + retry_timeout}" # ha.py, _handle_dcs_error
       failover-lag: "${maximum_lag_on_failover}B" # ha.py, is_lagging
       switchover-timeout: 60s # postgresql.conf, wal_sender_timeout: a shutdown waits for the standbys
+      switchover-takes: 800ms # fitted
       resume: with-data # ha.py, recover
       when-full: stay # patroni/patroni#1663 and #2997: it is restarted again and again
       takeover:
