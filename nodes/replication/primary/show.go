@@ -17,7 +17,7 @@ func (m *Member) Show(v *view.View) {
 	at := m.position(m.applied)
 	v.Version = [3]int64{int64(at.Epoch.Round), int64(at.Epoch.Owner), int64(at.Index)}
 	switch {
-	case m.role == isPrimary && !m.mayServe():
+	case m.role == isPrimary && !m.shutsDown && !m.mayServe():
 		v.Note = "no lease"
 	case m.role == isBackup && m.suspects:
 		v.Note = "suspicious"
