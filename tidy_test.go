@@ -76,7 +76,7 @@ var mayImport = map[string][]string{
 	"experiments/faults":                  without(experimentsImport, "experiments/...", "experiments", "experiments/param"),
 	"experiments/measures":                without(experimentsImport, "experiments/...", "experiments", "experiments/internal/verdicts/judge"),
 	"experiments/internal/verdicts/judge": without(experimentsImport, "experiments/...", "experiments", "experiments/internal/scenarios/trigger", "experiments/stats", "experiments/internal/verdicts/caveat"),
-	"experiments/systems/...":             without(experimentsImport, "experiments/...", "experiments", "experiments/param", "experiments/policies", "experiments/faults", "experiments/measures", "experiments/systems/...", "experiments/internal/scenarios/schedule", "experiments/internal/verdicts/judge", "experiments/internal/scenarios/circles", "experiments/internal/scenarios/trigger", "experiments/internal/scenarios/longwork", "experiments/internal/scenarios/mistake"),
+	"experiments/systems/...":             without(experimentsImport, "experiments/...", "experiments", "experiments/param", "experiments/policies", "experiments/faults", "experiments/measures", "experiments/systems/...", "experiments/internal/scenarios/schedule", "experiments/internal/verdicts/judge", "experiments/internal/verdicts/caveat", "experiments/internal/scenarios/circles", "experiments/internal/scenarios/trigger", "experiments/internal/scenarios/longwork", "experiments/internal/scenarios/mistake"),
 	"experiments/...":                     experimentsImport,
 	"experiments/cli":                     append(slices.Clip(experimentsImport), "github.com/spf13/pflag", "github.com/spf13/cobra/..."),
 	// Manifests have several documents and tags, which a scenario may not have.
