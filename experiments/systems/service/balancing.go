@@ -71,6 +71,9 @@ func (o *options) checkBalancing() (string, error) {
 	if o.forward != nil {
 		o.forward.service = o
 	}
+	if o.check != nil {
+		o.check.service = o
+	}
 	if e := o.eject; e != nil {
 		if e.service = o; e.on != nil && len(*e.on) == 0 {
 			return "eject.on", errors.New("no failure would eject a machine: name one, or write eject: off")
@@ -84,7 +87,20 @@ type check struct {
 	balancer.Check
 	panic   float64
 	probe   string
-	follows bool // the time-out is the interval
+	follows bool     // the time-out is the interval
+	service *options // once it has been checked
+}
+
+// errorsAreAlike says why an error of a probe needs no rule of its own, or returns "".
+func (c *check) errorsAreAlike() string {
+	turnsAway := c.service.queue != nil || c.service.ShedAfter > 0
+	switch {
+	case c.Fall == 1:
+		return "any failure removes a machine, with fall: 1"
+	case c.probe != "deep" && (c.probe != "request" || !turnsAway):
+		return "no probe is answered with an error: say probe: deep"
+	}
+	return ""
 }
 
 // rules returns the settings as a balancer takes them.
@@ -117,7 +133,7 @@ func (c *check) Params() []param.Param {
 		{Name: "late", Value: param.Bool(&c.Late), Idle: param.Unless(func() bool { return c.rules().Timeout < c.Interval }, "timeout is not shorter than interval"),
 			Doc: "true: a short timeout is noticed late, up to interval / machines before the interval or forward.connect-timeout is over; default: false"},
 		{Name: "fall", Value: param.Int(&c.Fall, 1, 1000), Default: "3", Doc: "failures in a row that remove a machine"},
-		{Name: "error-removes", Value: param.Bool(&c.ErrorRemoves), Idle: param.Unless(func() bool { return !c.rules().Connect && c.Fall > 1 }, "the probe is no request, or fall is 1"),
+		{Name: "error-removes", Value: param.Bool(&c.ErrorRemoves), Idle: c.errorsAreAlike,
 			Doc: "true: a probe that is answered with an error, such as 503, removes its machine at once, and fall counts only time-outs and refused connections; default: false"},
 		{Name: "rise", Value: param.Int(&c.Rise, 1, 1000), Default: "1", Doc: "successes in a row that readmit it"},
 		{Name: "probe", Value: param.Word(&c.probe, "request", "connect", "deep", "tcp"), Default: "request",

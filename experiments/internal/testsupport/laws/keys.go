@@ -166,7 +166,7 @@ func takesAnyText(p param.Param) bool {
 	return p.Value.Inner == nil && len(readable(p, helper)) > 0
 }
 
-var documentedDefault = regexp.MustCompile(`[Dd]efault: ([0-9][^ ,;]*|true|false)$`)
+var documentedDefault = regexp.MustCompile(`[Dd]efault: ([0-9][^ ,;]*|true|false|auto)$`)
 
 // documented returns the default that only the Doc of a key states, or "".
 func (k *key) documented() string {

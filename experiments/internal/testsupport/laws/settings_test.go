@@ -52,11 +52,11 @@ func (s *Suite) others(setting product.Setting) (changes []string) {
 	return changes
 }
 
-// meaning returns all that the settings of a trial have led to: keys, and differences that runs look for.
+// meaning returns all that the settings of a trial have led to: keys, differences that runs look for, and another architecture.
 func (t *trial) meaning() string {
 	v := t.file.Variants[0]
 	keys := new(document.Reader).Apply(v.Resolved.Get("systems").Get(store), document.NewEntry("settings", new(document.Node)))
-	return fmt.Sprint(keys, v.System(store).Kind.Differences)
+	return fmt.Sprint(keys, v.System(store).Kind.Differences, v.System(store).Unmodelled)
 }
 
 // effectOfSettings demands that each value of a setting changes the meaning or gets a warning, and
