@@ -3,6 +3,7 @@ package queue
 import (
 	"fmt"
 	"slices"
+	"sync"
 
 	"nines/experiments"
 	"nines/experiments/param"
@@ -25,7 +26,7 @@ func (o *options) dispatchParam() param.Param {
 		Name: "dispatch", Idle: o.noConsumers, Value: param.Choice(&o.dispatch, "auto direct balanced", whenNeeded, direct, balanced),
 		Doc: "how messages reach the machines of a service; direct: each machine is a consumer with its own prefetch. Competing consumers get messages in turn, past any balancer, and a full or dead one is skipped; " +
 			"balanced: through the service's balancer, as with a push subscription, so a dead machine can use up the whole prefetch; " +
-			"auto: balanced, and direct from when one of several machines is silent or slow, or the prefetch is used up; default: auto",
+			"auto: balanced, and direct from when one of several machines is silent or slow, the balancer fails, or the prefetch is used up; default: auto",
 	}
 }
 
@@ -41,9 +42,13 @@ func (o *options) hasConsumers(s *experiments.Scenario) bool {
 	if !o.callsService(s) || o.CountRefusals || o.dispatch == balanced {
 		return false
 	}
+	return o.dispatch == direct || o.perMachine || o.workersAreBalanced(s)
+}
+
+func (o *options) workersAreBalanced(s *experiments.Scenario) bool {
 	workers := s.System(o.calls[0].Name).Options
 	fronted, ok := workers.(experiments.Balanced)
-	return o.dispatch == direct || workers.Places().Machines() > 1 || ok && fronted.Balanced()
+	return workers.Places().Machines() > 1 || ok && fronted.Balanced()
 }
 
 // callsService tells whether any machine of the called system can handle any message.
@@ -71,12 +76,26 @@ func (o *options) consumers(w *experiments.World, name string) *protocol.Consume
 	if o.perMachine {
 		all.Prefetch = o.Prefetch
 	}
-	if o.dispatch == whenNeeded {
-		all.Needed = func(queue, machine nodes.ID) bool {
-			return w.Cluster.Contact(queue, machine).Silent || w.Cluster.Node(machine).Slowness() > 1
-		}
+	if o.dispatch == whenNeeded && o.workersAreBalanced(w.Scenario) {
+		all.Needed = directIsNeeded(w, c.Name)
 	}
 	return all
+}
+
+// directIsNeeded returns whether a balancer would no longer deal messages as a queue does: it goes on
+// using a silent or slow machine, and can fail although real consumers have none.
+func directIsNeeded(w *experiments.World, workers string) func(queue nodes.ID) bool {
+	machines := sync.OnceValue(func() []nodes.ID { return allMachines(w.System(workers)) }) // they may not be built yet
+	entrances := sync.OnceValue(func() []ask.Machine { return w.Port(workers).Machines })
+	return func(queue nodes.ID) bool {
+		lags := func(id nodes.ID) bool {
+			return w.Cluster.Contact(queue, id).Silent || w.Cluster.Node(id).Slowness() > 1
+		}
+		isLostBalancer := func(m ask.Machine) bool {
+			return !w.Cluster.Contact(queue, m.ID).Heard() && !slices.Contains(machines(), m.ID)
+		}
+		return slices.ContainsFunc(machines(), lags) || slices.ContainsFunc(entrances(), isLostBalancer)
+	}
 }
 
 // allMachines returns the members of a system, and those that may join it.

@@ -31,6 +31,7 @@ func TestOneConsumerDoesNotStarveTheOthers(t *testing.T) {
 func TestConsumers(t *testing.T) {
 	const (
 		brisk   = "settings: {heartbeat: 10, prefetch: 3}"
+		direct  = brisk + ", dispatch: direct"
 		dropped = "amount(redelivered) = 3; sojourn(jobs, p100) > 19s; sojourn(jobs, p100) < 32s"
 		prompt  = "sojourn(jobs, p100) < 1s"
 	)
@@ -39,7 +40,7 @@ func TestConsumers(t *testing.T) {
 		{"a crashed one is dropped", brisk, "check: 1s", "crash: worker.1", dropped},
 		{"one that is cut off is dropped", brisk, "balancer: caller", "partition: worker.1", dropped},
 		{"a time-out of jobs does not drop it", brisk + ", calls: {worker: {timeout: 1s}}", "", "pause: worker.1", dropped},
-		{"a short pause repeats nothing", brisk, "service: 900ms", "pause: worker.1, for: 18s", "amount(redelivered) = 0; sojourn(jobs, p100) > 18s"},
+		{"a short pause repeats nothing", direct, "service: 900ms", "pause: worker.1, for: 18s", "amount(redelivered) = 0; sojourn(jobs, p100) > 18s"},
 		{"a short cut only delays", brisk, "service: 1ms", "partition: worker.1, for: 4s", "amount(redelivered) = 0; sojourn(jobs, p100) < 5s"},
 		{"a restart returns its messages", brisk, "", "crash: worker.1, for: 4s", "amount(redelivered) = 3; sojourn(jobs, p100) < 6s"},
 		{"dropped ones come back", brisk, "", "pause: worker, for: 35s", "drains(jobs); lost(jobs) = 0"},
@@ -47,8 +48,12 @@ func TestConsumers(t *testing.T) {
 		{"a drop uses up a delivery", brisk + ", deliveries: 1", "", "crash: worker.1", "lost(jobs) = 3"},
 		{"a killed one is gone at once", brisk, "", "kill: worker.1", prompt},
 		{"a dead one does not poll", "kind: sqs", "service: 1ms", "crash: worker.1", prompt},
-		{"they need no balancer", brisk, "", "crash: worker.balancer", prompt},
-		{"a release loses nothing", brisk, "deploy: {start: 5s, readiness: 1s}", "release: worker", prompt + "; repeated(jobs) = 0"},
+		{"they need no balancer", direct, "", "crash: worker.balancer", prompt},
+		{"a release loses nothing", direct, "deploy: {start: 5s, readiness: 1s}", "release: worker", prompt + "; repeated(jobs) = 0"},
+		{"a job that came through the balancer is kept as long", "settings: {heartbeat: 10, prefetch: 1}", "service: 900ms", "pause: worker.1", "count(redelivered) = 1; sojourn(jobs, p100) > 19s"},
+		{"a pause repeats only that job", brisk, "service: 900ms", "pause: worker.1, for: 18s", "amount(redelivered) <= 1"},
+		{"a dead balancer is bypassed", brisk, "", "crash: worker.balancer", "amount(redelivered) <= 1; sojourn(jobs, p99) < 1s"},
+		{"a release repeats nothing", brisk, "deploy: {start: 5s, readiness: 1s}", "release: worker", "fulfilled(users) = 100%; repeated(jobs) = 0"},
 		{"a balancer shares the prefetch", "prefetch: 1, dispatch: balanced", "", "crash: worker.1", "fulfilled(users) < 25%"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -63,9 +68,9 @@ func TestAPodKeepsALongJob(t *testing.T) {
 		"systems.worker={service: 200s, deploy: {start: 5s}}", "load.users.to=1s", "measure.to=250s")
 }
 
-// Where no balancer stands between queue and workers, or none of them fails, a run stays as it is.
+// While no worker fails or falls behind, a run stays as it is.
 func TestConsumersChangeNoHealthyRun(t *testing.T) {
-	for _, change := range []string{"systems.jobs.kind=queue", "systems.worker.machines=1", "systems.worker={balancer: caller, check: 5s}"} {
+	for _, change := range []string{"systems.jobs.kind=queue", "systems.jobs.kind=sqs", "systems.jobs.machines=3", "systems.worker.machines=1", "systems.worker={balancer: caller, check: 5s}"} {
 		usual := scenariotest.Observe(t, registry(), fourWorkers, change)
 		if balanced := scenariotest.Observe(t, registry(), fourWorkers, change, "systems.jobs.dispatch=balanced"); usual.Digest != balanced.Digest {
 			t.Errorf("%s: the digests differ", change)

@@ -26,9 +26,9 @@ type Consumers struct {
 	// three times Options.WorkerTimeout. Otherwise consumers poll, so a silent one takes nothing.
 	Heartbeats bool
 
-	// Needed, unless it is nil, makes the queue deliver through Options.Dial until it holds for
-	// some machine, or the prefetch is used up.
-	Needed func(queue, machine nodes.ID) bool
+	// Needed, unless it is nil, makes the queue deliver through Options.Dial until it holds, or the
+	// prefetch is used up.
+	Needed func(queue nodes.ID) bool
 }
 
 // consumer is what one queue knows of a machine of the workers.
@@ -82,8 +82,7 @@ func (q *Queue) review() {
 func (q *Queue) beginDirect() bool {
 	o := q.options.Consumers
 	usedUp := q.busy >= q.options.Prefetch && q.ready.Len() > 0
-	isNeeded := func(c consumer) bool { return o.Needed(q.env.ID(), c.machine) }
-	if q.direct = o.Needed == nil || usedUp || slices.ContainsFunc(q.consumers, isNeeded); q.direct && o.Prefetch > 0 {
+	if q.direct = o.Needed == nil || usedUp || o.Needed(q.env.ID()); q.direct && o.Prefetch > 0 {
 		q.options.Prefetch = o.Prefetch * int64(len(q.consumers))
 		q.window.size = q.options.Prefetch
 	}
@@ -96,7 +95,7 @@ func (q *Queue) contact(c *consumer) nodes.Contact {
 
 func (q *Queue) reviewConsumer(c *consumer) {
 	before := c.contact
-	if c.contact = q.contact(c); c.contact.Incarnation != before.Incarnation {
+	if c.contact = q.contact(c); before.Incarnation != 0 && c.contact.Incarnation != before.Incarnation {
 		c.giveBack()
 	}
 	switch {
@@ -168,6 +167,18 @@ func (d *delivery) stall() bool {
 	d.stalled, c.stalled = true, true
 	q.watchConsumers()
 	return true
+}
+
+// adopt gives an unanswered delivery that went through the balancer to a silent consumer, which must have had it.
+func (q *Queue) adopt(d *delivery) {
+	if d.consumer != nil || q.consumers == nil || !q.direct && !q.beginDirect() {
+		return
+	}
+	if i := slices.IndexFunc(q.consumers, func(c consumer) bool { return q.grace(&c, q.contact(&c)) > 0 }); i >= 0 {
+		d.consumer = &q.consumers[i]
+		d.consumer.held++
+		d.consumer.add(d)
+	}
 }
 
 // add notes a delivery. Those that have ended are removed only now and then, because a prefetch can be large.

@@ -136,6 +136,9 @@ const refusedPause = time.Second
 // Answered hears from the workers.
 func (d *delivery) Answered(_ *ask.Caller, _ *ask.Operation, a *ask.Answer) {
 	q, m := d.queue, d.message
+	if isSilence(a) {
+		q.adopt(d)
+	}
 	switch {
 	case d.ended:
 		if a.Outcome == ask.OK && !q.poison(m) {

@@ -22,7 +22,6 @@ keys:
   requeue: 0s                         # measured: a rejected message is back at the head at once
   prefetch: "${prefetch_count}"
   prefetch-per-machine: true          # the guide Consumer Prefetch
-  dispatch: direct                    # measured: a consumer that has its prefetch is skipped
   visibility: "${consumer_timeout}"
   late-acknowledgement: refused       # the time-out closes the channel
   worker-timeout: "${heartbeat}"
@@ -67,7 +66,7 @@ differences:
     text: "A publisher gets an error when no node is up. Here it tries again until its deadline: say reconnect: 0s."
   - id: dead-consumer
     direction: pessimistic
-    when: events(worker-gone) > 0 and key(dispatch) != direct
+    when: events(worker-gone) > 0 and key(dispatch) = balanced
     text: A dead consumer gets one prefetch at most. Here it gets messages until its balancer notices, so more are late.
   - id: majority-wiped
     when: machines > 1 and hit(amnesia) * 2 >= machines

@@ -12,8 +12,7 @@ settings:
 keys:
   managed: true                                  # the developer guide: messages are stored in several zones
   visibility: "${VisibilityTimeout max 1ms}"
-  worker-timeout: "${VisibilityTimeout max 1s}"
-  dispatch: direct                               # workers poll, so a dead one receives nothing
+  worker-timeout: "${VisibilityTimeout max 1s}"  # workers poll, so a dead one receives nothing
   deliveries: unlimited                          # CreateQueue: there is no RedrivePolicy by default
   prefetch-per-machine: true                     # ReceiveMessage gives a worker up to 10 messages
   reconnect: 1s                                  # the SDKs make three attempts; their pauses are a guess
@@ -30,7 +29,7 @@ differences:
   - text: It has outages of its own. nines year counts none unless a fault names the queue.
   - id: dead-worker
     direction: pessimistic
-    when: events(worker-gone) > 0 and key(dispatch) != direct
+    when: events(worker-gone) > 0 and key(dispatch) = balanced
     text: Workers poll, so a dead one takes nothing. Here it gets messages until its balancer notices, so more are late.
   - id: wiped-service
     direction: pessimistic
