@@ -44,3 +44,16 @@ func (u *ServerUse) orphansMayFill() bool {
 	const margin = 2 // they may open more than they had
 	return u.Max > 0 && u.Open.level+margin*u.orphans >= u.Max
 }
+
+// StalePool names a pool that has connections to an address which is out of date.
+type StalePool struct{ From, To string }
+
+// StalePool returns one, or the zero value.
+func (w *World) StalePool() StalePool {
+	for _, p := range w.wiring.pools {
+		if p.State().Stale {
+			return StalePool{p.use.From, p.use.To}
+		}
+	}
+	return StalePool{}
+}

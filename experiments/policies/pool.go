@@ -38,10 +38,10 @@ func (p *Pool) Params() []param.Param {
 		{Name: "max-idle", Value: param.Maybe(&p.maxIdle, func(into *int64) param.Value { return param.Int(into, 0, 10_000) }),
 			Doc: "unused connections that stay open; database/sql keeps 2; default: all"},
 		{Name: "max-age", Value: param.Duration(&o.MaxAge, time.Millisecond, param.Day),
-			Doc: "an older connection finishes its requests and closes, so that its successor is balanced anew, and looks its name up again. The first connections of a run have random ages; default: no limit"},
-		{Name: "max-silence", Value: param.Duration(&o.MaxSilence, time.Millisecond, param.Day),
+			Doc: "the connection lifetime, as SetConnMaxLifetime or HikariCP's maxLifetime: an older connection finishes its requests and closes, so that its successor is balanced anew, and looks its name up again. The first connections of a run have random ages; default: no limit"},
+		{Name: "max-silence", Value: param.Duration(&o.MaxSilence, time.Millisecond, param.Day), Default: "15m",
 			Idle: param.Unless(func() bool { return o.Streams > 1 }, "streams is 1, so the first time-out closes a connection"),
-			Doc:  "a connection with several streams closes when its requests have had no answer for this long, as with gRPC's keepalive; default: only TCP closes it, after 15m or tcp.user-timeout, and never while the other machine acknowledges"},
+			Doc:  "a connection with several streams closes when its requests have had no answer for this long, as with gRPC's keepalive. 15m stands for the limit of TCP, which tcp.user-timeout changes, and which a paused process never meets"},
 		{Name: "reject-read-only", Value: param.Bool(&o.RejectReadOnly),
 			Idle: param.Unless(func() bool { return !p.followsLeader }, "no connection stays with a former primary"),
 			Doc:  "true: a connection closes when a former primary refuses a request on it, as with rejectReadOnly of Go's MySQL driver. That request fails unless it is retried; default: false"},
@@ -57,9 +57,7 @@ func (p *Pool) Settings() *ask.PoolOptions {
 	if p.maxIdle != nil {
 		o.MaxIdle = cmp.Or(*p.maxIdle, -1)
 	}
-	if o.MaxSilence == 0 {
-		o.MaxSilence, o.NoPings = silenceDefault, true
-	}
+	o.NoPings = o.MaxSilence == silenceDefault
 	return &o
 }
 

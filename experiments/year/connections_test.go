@@ -58,3 +58,19 @@ faults: {f: {crash: web, life: exponential(3m), repair: 1ms}}`,
 		}
 	}
 }
+
+// Each of ten failovers a year hangs the pool until TCP gives its connections up.
+func TestAYearAwaitsTCP(t *testing.T) {
+	tier.Middle(t)
+	const text = `
+systems:
+  db:  {kind: mysql, replicas: 2, route: {kind: dns, ttl: 5s}}
+  app: {kind: service, threads: 200, pass-deadline: false, pools: {db: {size: 1, wait: 1s}}, calls: {db: {}}}
+load: {users: {calls: app, open: 5/s, deadline: 2s}}
+faults: {death: {crash: db.leader, mtbf: 36.5d, repair: 1h}}
+measure: {to: 30s}`
+	const exact = 10 * 924.6 / 60
+	if r := studied(t, scenario(t, text), 1, 3*year.WorkPerSecond).Result(0.9999); r.BadMinutes.Low > exact || r.BadMinutes.High < exact || !r.Missed {
+		t.Errorf("%+v bad minutes, missed: %v; want %.1f", r.BadMinutes, r.Missed, exact)
+	}
+}

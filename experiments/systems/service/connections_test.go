@@ -49,6 +49,7 @@ func TestAConnectionStaysWithAFormerPrimary(t *testing.T) {
 	const balanced = "faults.x.for=20s; systems.db={kind: primary, route: {kind: balancer, ttl: ~, interval: 1s}}; "
 	expectOutcomes(t, formerPrimary, []outcome{
 		{"MySQL keeps it", "", readOnly},
+		{"also in a switchover", "faults.x={pause: ~, for: ~, transfer: db.2}", readOnly},
 		{"a lifetime", "systems.app.pools.db.max-age=1m", healed},
 		{"a read-only error closes it", "systems.app.pools.db.reject-read-only=true", healed},
 		{"a time-out closes it", "systems.app.calls.db.timeout=1s", healed},
