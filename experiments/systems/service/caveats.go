@@ -89,7 +89,7 @@ var differences = []experiments.Difference{
 	{
 		Product: "TCP clients", ID: "tcp-keepalive", Direction: "pessimistic",
 		When: "fact(half-open) > 0 and hung-call > 3m",
-		Text: "Go and libpq switch TCP keep-alive on. Here a call whose machine vanishes after it got the request hangs for ever, unless it has tcp.keepalive or a time-out.",
+		Text: "Many clients switch TCP keep-alive on. Here a call whose machine vanishes after it got the request hangs for ever, unless it has tcp.keepalive or a time-out.",
 	},
 	{Product: "Route 53", Text: "With route: dns, the name service never fails, and every resolver keeps to the TTL. A site is healthy if any of its machines answers; Route 53 asks that more than 18% of its checkers succeed."},
 	{Product: "Cloud load balancers", Text: "A balancer takes no time, and never fails for being overloaded."},
