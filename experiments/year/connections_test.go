@@ -70,7 +70,7 @@ load: {users: {calls: app, open: 5/s, deadline: 2s}}
 faults: {death: {crash: db.leader, mtbf: 36.5d, repair: 1h}}
 measure: {to: 30s}`
 	const exact = 10 * 924.6 / 60
-	if r := studied(t, scenario(t, text), 1, 3*year.WorkPerSecond).Result(0.9999); r.BadMinutes.Low > exact || r.BadMinutes.High < exact || !r.Missed {
-		t.Errorf("%+v bad minutes, missed: %v; want %.1f", r.BadMinutes, r.Missed, exact)
+	if r := studied(t, scenario(t, text), 1, year.WorkPerSecond).Result(0.99); r.BadMinutes.Low > exact || r.BadMinutes.High < exact || r.BadMinutes.High > 1.1*exact {
+		t.Errorf("%+v bad minutes, want %.1f", r.BadMinutes, exact)
 	}
 }

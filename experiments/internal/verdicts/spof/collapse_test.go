@@ -21,10 +21,11 @@ import (
 func TestALeakIsFollowedToItsLimit(t *testing.T) {
 	tier.Middle(t)
 	for call, want := range map[string]spof.Outcome{
-		"":                       spof.Stops,
-		"timeout: 30m":           spof.Stops,
-		"timeout: 20s":           spof.Degrades,
-		"bulkhead: {permits: 5}": spof.Degrades,
+		"":                         spof.Degrades, // TCP gives up after 127 s, when 13 hang
+		"tcp: false":               spof.Stops,
+		"tcp: false, timeout: 30m": spof.Stops,
+		"timeout: 20s":             spof.Degrades,
+		"bulkhead: {permits: 5}":   spof.Degrades,
 	} {
 		text := "tax: {kind: service}, s: {kind: service, threads: 60, pass-deadline: false, calls: {tax: {chance: 1%, " + call + "}}}"
 		_, r := examine(t, spof.Options{}, alone(text, "open: 10/s"))
