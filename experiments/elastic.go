@@ -17,10 +17,14 @@ type Elastic interface {
 	Spares() []nodes.ID
 }
 
-// holders replaces members of elastic systems by the machines that stand for them.
-func (w *World) holders(members []nodes.ID) []nodes.ID {
+// holders replaces members of elastic systems by the machines that stand for them. Where
+// machines are meant, a shared node stands for itself.
+func (w *World) holders(members []nodes.ID, machines bool) []nodes.ID {
 	all := slices.Clone(members)
 	for i, id := range all {
+		if machines && w.sharedNodes[id] {
+			continue
+		}
 		if m, placed := w.places[id]; placed && w.Scenario.hasSystem(m.system) {
 			if e, ok := w.System(m.system).(Elastic); ok {
 				all[i] = e.Holder(id)
@@ -31,12 +35,26 @@ func (w *World) holders(members []nodes.ID) []nodes.ID {
 }
 
 // reached returns the machines that a fault hits when one part of its selector has chosen some members.
-func (w *World) reached(s Selector, members []nodes.ID) []nodes.ID {
-	meant, known := w.Scenario.place(s.Name)
-	if !s.plain() || !known || meant.machine > 0 || meant.role != "" {
-		return w.holders(members)
+func (w *World) reached(s Selector, members []nodes.ID, kind *FaultKind) []nodes.ID {
+	meant, whole := w.wholePlace(s)
+	if !whole {
+		return w.holders(members, kind.hitsMachines())
 	}
 	return append(members, w.spares(meant)...)
+}
+
+// wholePlace returns the system or site of a selector, if that means all of it.
+func (w *World) wholePlace(s Selector) (meant place, whole bool) {
+	meant, known := w.Scenario.place(s.Name)
+	return meant, s.plain() && known && meant.machine == 0 && meant.role == ""
+}
+
+// sparesOf returns those that a selector means.
+func (w *World) sparesOf(s Selector) []nodes.ID {
+	if meant, whole := w.wholePlace(s); whole {
+		return w.spares(meant)
+	}
+	return nil
 }
 
 // spares returns those that lie within a place.
@@ -55,6 +73,9 @@ func (w *World) spares(p place) (all []nodes.ID) {
 
 // inTurn returns whom each() and rolling() hit one by one, before holders replaces them.
 func (w *World) inTurn(f *Fault, draw ticket) []nodes.ID {
+	if w.sharedNodes != nil && f.Kind.hitsMachines() {
+		return w.gather(f.Target.Groups[0], draw, nil, f.Kind, w.nodesWithin)
+	}
 	return w.gather(f.Target.Groups[0], draw, nil, f.Kind, func(_ Selector, members []nodes.ID) []nodes.ID { return members })
 }
 
@@ -68,7 +89,8 @@ func (w *World) side(groups [][]nodes.ID, taken map[nodes.ID]bool) {
 	if len(w.arbiters) == 0 {
 		return
 	}
-	members := w.holders(w.named(""))
+	isGuest := func(id nodes.ID) bool { return w.isOnSharedNode(id) && !w.sharedNodes[id] }
+	members := slices.DeleteFunc(w.holders(w.named(""), true), isGuest) // a shared node counts once
 	largest, most := -1, len(without(slices.Clone(members), taken))
 	for i, group := range groups {
 		size := 0

@@ -227,8 +227,13 @@ func (j *injector) length(n uint64) (length time.Duration, ends bool) {
 // targets resolves whom episode n hits; more is false where a rolling fault
 // has been everywhere.
 func (j *injector) targets(n, turn uint64) (targets [][]nodes.ID, more bool) {
-	if targets, more = j.aims(n, turn); more && j.fault.Kind.Machinewide {
+	targets, more = j.aims(n, turn)
+	switch k := j.fault.Kind; {
+	case !more:
+	case k.Machinewide:
 		targets[0] = j.world.tenants(targets[0])
+	case k.Downs && !k.Gradual && len(targets) == 1: // a node of a pool freezes or dies with its pods
+		targets[0] = j.world.withPoolTenants(targets[0])
 	}
 	return targets, more
 }
@@ -238,7 +243,7 @@ func (j *injector) aims(n, turn uint64) (targets [][]nodes.ID, more bool) {
 	w, t := j.world, &j.fault.Target
 	switch {
 	case j.only != nil:
-		return [][]nodes.ID{w.holders(j.only)}, true
+		return [][]nodes.ID{w.holders(j.only, j.fault.Kind.hitsMachines())}, true
 	case j.fault.Kind.Path:
 		return nil, true
 	case t.Components:
@@ -250,7 +255,7 @@ func (j *injector) aims(n, turn uint64) (targets [][]nodes.ID, more bool) {
 		if turn >= uint64(len(all)) {
 			return nil, false
 		}
-		return [][]nodes.ID{w.holders(all[turn : turn+1])}, true
+		return [][]nodes.ID{w.holders(all[turn:turn+1], j.fault.Kind.hitsMachines())}, true
 	}
 	return [][]nodes.ID{w.resolve(t.Groups[0], j.ticket(n), nil, j.fault.Kind)}, true
 }

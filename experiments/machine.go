@@ -15,13 +15,14 @@ type Machine struct {
 	Node *nodes.Node
 	host *Machine // has the cores and the clock; itself, unless it is a guest
 
-	downs     int64 // crashes in force
-	pauses    int64
-	slow      layers[float64] // factors
-	drift     int64           // of its clock without faults, in ppb
-	drifts    layers[int64]   // what is added to it
-	disk      map[string]*layers[disk.Condition]
-	processes []Process
+	downs      int64 // crashes in force
+	pauses     int64
+	slow       layers[float64] // factors
+	slowGuests layers[slowProcess]
+	drift      int64         // of its clock without faults, in ppb
+	drifts     layers[int64] // what is added to it
+	disk       map[string]*layers[disk.Condition]
+	processes  []Process
 
 	supervised bool
 }
@@ -129,6 +130,19 @@ func (m *Machine) Slow(factor float64) (end func()) {
 	return func() { m.slow.take(layer); m.limp() }
 }
 
+// slowProcess is one that is slower than its machine.
+type slowProcess struct {
+	node   *nodes.Node
+	factor float64
+}
+
+// SlowProcess is Slow without the other processes on the machine. Its episodes must not overlap.
+func (m *Machine) SlowProcess(factor float64) (end func()) {
+	layer := m.host.slowGuests.put(slowProcess{m.Node, factor})
+	m.host.limp()
+	return func() { m.host.slowGuests.take(layer); m.host.limp() }
+}
+
 // limp slows the machine by all factors in force.
 func (m *Machine) limp() {
 	factor := 1.0
@@ -136,6 +150,9 @@ func (m *Machine) limp() {
 		factor = min(float64(factor*(*f)), slowMax)
 	}
 	m.Node.Slow(factor)
+	for _, p := range m.slowGuests.list {
+		p.node.SlowProcess(min(factor*p.factor, slowMax))
+	}
 }
 
 // Drift lets the machine's clock gain so much, in parts per billion, until end.

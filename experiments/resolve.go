@@ -18,7 +18,7 @@ type ticket func(nodes.ID) uint64
 // identity, without those that taken holds. Where sites have residents, their
 // clients belong to them: that is so for faults of groups.
 func (w *World) resolve(s Selector, draw ticket, taken map[nodes.ID]bool, kind *FaultKind) []nodes.ID {
-	return w.gather(s, draw, taken, kind, w.reached)
+	return w.gather(s, draw, taken, kind, func(s Selector, members []nodes.ID) []nodes.ID { return w.reached(s, members, kind) })
 }
 
 // gather is resolve, where reach turns the members that a part of the selector has chosen into machines.
@@ -47,6 +47,9 @@ func (w *World) choose(s Selector, draw ticket, taken map[nodes.ID]bool, whole b
 		return nil
 	}
 	chosen := w.named(s.Name)
+	if whole && !s.plain() {
+		chosen = append(chosen, w.spareNodes(s.Name)...)
+	}
 	if whole {
 		chosen = w.onePerMachine(chosen)
 	}
@@ -166,6 +169,7 @@ func (w *World) parted(selectors []Selector, draw ticket, kind *FaultKind, rest 
 	}
 	if rest {
 		everybody := slices.Concat(w.named(""), w.at("", w.balancers), w.residents(""), w.spares(place{}), w.managed())
+		everybody = w.withTenantsOf(everybody, func(nodes.ID) bool { return true })
 		take(without(everybody, taken))
 	}
 	w.side(groups, taken)

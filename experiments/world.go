@@ -33,6 +33,8 @@ type World struct {
 	hosts  map[string][]nodes.ID // by the system that runs on them
 	shared bool                  // some machine has a guest
 
+	sharedNodes map[nodes.ID]bool // their hosts
+
 	unrepaired int64               // episodes that are in force and will end
 	undo       map[*Episode]func() // Strike.End of those in force
 

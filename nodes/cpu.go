@@ -113,7 +113,7 @@ func (c *processor) work(d time.Duration, done func()) {
 // submit lets a job begin on an idle core, or queues it.
 func (c *processor) submit(j job) {
 	j.cause = c.node.cluster.engine.Cause()
-	if m := c.node.machine; m != nil {
+	if m := c.sharedMachine(); m != nil {
 		m.jobs++
 		j.number = m.jobs
 	}
@@ -135,7 +135,7 @@ func (c *processor) begin(j job) {
 	k := &c.cores[i]
 	k.job, k.busy, k.left = j, true, c.slowed(&j)
 	c.worked += k.left
-	if m := c.node.machine; m != nil {
+	if m := c.sharedMachine(); m != nil {
 		m.busy++
 	}
 	c.run(i)
@@ -222,7 +222,7 @@ func (c *processor) next() job {
 
 // leave makes a busy core idle.
 func (c *processor) leave(i uint32) {
-	if m := c.node.machine; c.cores[i].parked {
+	if m := c.sharedMachine(); c.cores[i].parked {
 		c.parked--
 	} else if m != nil {
 		m.busy--
@@ -247,7 +247,7 @@ func (c *processor) pause() {
 	for i := range c.cores {
 		if k := &c.cores[i]; k.busy && !k.parked {
 			c.interrupt(k)
-			if m := c.node.machine; m != nil {
+			if m := c.sharedMachine(); m != nil {
 				k.parked = true
 				c.parked++
 				m.busy--

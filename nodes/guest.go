@@ -27,10 +27,20 @@ func (n *Node) join(host *Node) {
 
 func (m *machine) add(n *Node) {
 	m.tenants, m.cores = append(m.tenants, n), max(m.cores, 1)
-	if n.cpu != nil {
+	if n.sharesCores() {
 		m.cores = max(m.cores, n.cpu.spec.Cores)
 		m.busy += n.cpu.spec.Cores - int64(len(n.cpu.idle))
 	}
+}
+
+func (n *Node) sharesCores() bool { return n.cpu != nil && !n.cpu.spec.Reserved }
+
+// sharedMachine returns the one for whose cores the processor competes, or nil.
+func (c *processor) sharedMachine() *machine {
+	if c.spec.Reserved {
+		return nil
+	}
+	return c.node.machine
 }
 
 // Tenants returns all nodes on the node's machine, the host first. The list must not be changed.
@@ -55,7 +65,7 @@ func (m *machine) dispatch() {
 		return
 	}
 	for _, n := range m.tenants {
-		if n.cpu != nil && !n.paused {
+		if n.sharesCores() && !n.paused {
 			n.cpu.unpark()
 		}
 	}
@@ -63,7 +73,7 @@ func (m *machine) dispatch() {
 		var oldest *processor
 		for _, n := range m.tenants {
 			c := n.cpu
-			runnable := c != nil && !n.paused && len(c.idle) > 0 && c.queue.Len() > 0
+			runnable := n.sharesCores() && !n.paused && len(c.idle) > 0 && c.queue.Len() > 0
 			if runnable && (oldest == nil || c.queue.First().number < oldest.queue.First().number) {
 				oldest = c
 			}
@@ -77,7 +87,7 @@ func (m *machine) dispatch() {
 
 // unpark lets the jobs that a pause has interrupted go on, as far as there are cores.
 func (c *processor) unpark() {
-	m := c.node.machine
+	m := c.sharedMachine()
 	for i := 0; c.parked > 0 && m.busy < m.cores; i++ {
 		if k := &c.cores[i]; k.parked {
 			k.parked = false
@@ -90,13 +100,13 @@ func (c *processor) unpark() {
 
 // free tells whether a job of the node could begin now.
 func (c *processor) free() bool {
-	m := c.node.machine
+	m := c.sharedMachine()
 	return len(c.idle) > 0 && (m == nil || m.busy < m.cores)
 }
 
 // proceed lets waiting jobs have the cores that have become free.
 func (c *processor) proceed() {
-	if m := c.node.machine; m != nil {
+	if m := c.sharedMachine(); m != nil {
 		m.dispatch()
 	} else if c.queue.Len() > 0 && len(c.idle) > 0 {
 		c.begin(c.next())

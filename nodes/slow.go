@@ -11,17 +11,22 @@ import (
 // is a grey failure: timers are on time and heartbeats go out, so to whoever
 // only looks at those the node seems well.
 func (n *Node) Slow(factor float64) {
+	for _, t := range n.Tenants() {
+		t.SlowProcess(factor)
+	}
+}
+
+// SlowProcess is Slow without the other nodes on the machine.
+func (n *Node) SlowProcess(factor float64) {
 	if !(factor > 0) {
 		panic(fmt.Sprintf("nodes: %s cannot be slowed by the factor %v", n.name, factor))
 	}
-	for _, t := range n.Tenants() {
-		if t.cpu == nil {
-			t.cpu = newProcessor(t, CPU{})
-		}
-		t.slow = factor
-		t.tell(Slowed, nil)
-		t.redirect()
+	if n.cpu == nil {
+		n.cpu = newProcessor(n, CPU{})
 	}
+	n.slow = factor
+	n.tell(Slowed, nil)
+	n.redirect()
 }
 
 // Slowed returns how long some work takes on the node at present.

@@ -51,6 +51,9 @@ type CPU struct {
 	// Fraction, below 1, makes a CPU limit as that of a container: in each 100 ms all cores together
 	// work as long as Cores-1+Fraction cores could. 0 is no limit.
 	Fraction float64
+
+	// Reserved cores are the node's own, even on a machine that it shares.
+	Reserved bool
 }
 
 // NoHandling, as the Handling of a CPU, is for a protocol that queues its own
@@ -101,5 +104,5 @@ func checkDrift(node string, ppb int64) {
 
 // isZero tells whether messages take no time and nothing else was said.
 func (c *CPU) isZero() bool {
-	return c.Cores == 0 && c.Service == nil && len(c.Kinds) == 0 && c.Queue == 0 && c.Handling == 0 && c.Fraction == 0
+	return c.Cores == 0 && c.Service == nil && len(c.Kinds) == 0 && c.Queue == 0 && c.Handling == 0 && c.Fraction == 0 && !c.Reserved
 }

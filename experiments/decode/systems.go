@@ -53,6 +53,9 @@ func (d *decoder) systems(s *experiments.Scenario, n *document.Node) {
 		if !sound {
 			d.wrong = append(d.wrong, p.Name)
 		}
+		if scheduled, ok := p.Options.(experiments.Scheduled); ok {
+			scheduled.OfferHosts(hosts)
+		}
 		if special, ok := p.Options.(experiments.Specialized); ok && sound {
 			p.Kind = special.Specialize(*p.Kind)
 		}

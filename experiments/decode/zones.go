@@ -153,6 +153,9 @@ func (d *decoder) hosts(s *experiments.Scenario, p *experiments.Placed, f *docum
 func (d *decoder) fits(s *experiments.Scenario, p *experiments.Placed, hosts []experiments.Site, n *document.Node) {
 	room := experiments.Placement{Replicas: hosts}
 	for _, site := range s.Sites {
+		if p.Scheduled() && room.At(site.Name) > 0 { // pods can share a host
+			continue
+		}
 		if need := p.Options.Places().At(site.Name); need > room.At(site.Name) {
 			where := ""
 			if site.Name != "" {

@@ -51,6 +51,7 @@ func Builtin() *experiments.Registry {
 			saga.Kind(),
 			ledger.Kind(),
 			service.Kind(),
+			service.NodePool(),
 			cache.Kind(),
 			queue.Kind(),
 			log.Kind(),

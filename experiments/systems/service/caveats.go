@@ -106,7 +106,17 @@ var differences = []experiments.Difference{
 	{
 		Product: "Kubernetes", ID: "shared-nodes",
 		When: "fact(unplaced-pods) > 0",
-		Text: "Without anti-affinity, pods can share a node and are then lost together. Here each pod waits for a machine of its own.",
+		Text: "By default, pods can share a node and are then lost together. Here each waits for a machine of its own, as with required anti-affinity: set deploy.pods-per-machine, or use a node-pool.",
+	},
+	{
+		Product: "Kubernetes", ID: "overcommitted-node", Direction: "optimistic",
+		When: "fact(overcommitted) > 0",
+		Text: "Pods compete for the CPU of a node that has fewer cores than their limits together. Here each pod always gets its cores.",
+	},
+	{
+		Product: "Kubernetes", ID: "undrained-guests", Direction: "optimistic",
+		When: "fact(undrained-guests) > 0",
+		Text: "A drain evicts all pods of a node. Here a system without deploy keeps running on it: restart that with kill.",
 	},
 	{
 		Product: "Kubernetes", ID: "control-plane-side", Direction: "optimistic",

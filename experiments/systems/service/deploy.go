@@ -3,6 +3,7 @@ package service
 import (
 	"time"
 
+	"nines/experiments"
 	"nines/experiments/param"
 	"nines/nodes/operations/deployment"
 )
@@ -12,6 +13,7 @@ type operations struct {
 	deploy     *deploy
 	autoscale  *autoscale
 	redispatch *bool
+	hosts      []experiments.Site // that its key on names; nil without it
 }
 
 func (o *options) operating() []param.Param {
@@ -19,7 +21,7 @@ func (o *options) operating() []param.Param {
 		{Name: "redispatch", Value: param.Maybe(&o.redispatch, param.Bool), Idle: param.Unless(func() bool { return o.Machines() > 1 || o.deployed() }, "there is one machine"),
 			Doc: "true: the balancer sends a request that a machine refuses, or a read that it breaks off, to another one, as nginx does; false: the request fails, as with kube-proxy. With forward, it only says where the retries go; default: true, but false with deploy or autoscale"},
 		{Name: "deploy", Value: param.MaybeGroup(&o.deploy, "start"),
-			Doc: "the service is a Kubernetes deployment with one pod on each machine. Its processes are probed, restarted and replaced, and the faults release and maintenance apply; default: nobody looks after it"},
+			Doc: "the service is a Kubernetes deployment, and machines counts its pods. Its processes are probed, restarted and replaced, and the faults release and maintenance apply; default: nobody looks after it"},
 		{Name: "autoscale", Value: param.MaybeGroup(&o.autoscale, "max"),
 			Doc: "a horizontal pod autoscaler adds and removes pods by their use of the CPU; machines is then the number at the start; it implies deploy; default: the number stays"},
 	}
@@ -44,13 +46,14 @@ type deploy struct {
 	rollback          *rollback
 	budget            *budget
 	spares            []param.Site // nil: enough
+	scheduling
 }
 
 func quota(q *deployment.Quota) param.Value { return param.IntOrPercent(&q.Value, &q.Percent) }
 
 func (d *deploy) Params() []param.Param {
 	span := func(into *time.Duration) param.Value { return param.Duration(into, 0, param.Day) }
-	return []param.Param{
+	return append([]param.Param{
 		{Name: "start", Value: param.Times(&d.Start), Doc: "time from the start of a process until it listens; the first pods are running already; default: no time"},
 		{Name: "readiness", Value: param.MaybeGroup(&d.readiness, "period"), Doc: "a pod gets requests only while it passes this probe; default: from the start of its process, even if that does not listen yet"},
 		{Name: "liveness", Value: param.MaybeGroup(&d.liveness, "period"), Doc: "a process that fails this probe is ended and restarted; default: only one that has died is restarted"},
@@ -72,7 +75,7 @@ func (d *deploy) Params() []param.Param {
 		{Name: "node-grace", Value: param.Duration(&d.NodeGrace, time.Second, param.Day), Default: "50s", Doc: "time after which the pod of a silent machine is no longer ready; before Kubernetes 1.32 it was 40s"},
 		{Name: "toleration", Value: span(&d.Toleration), Default: "5m", Doc: "time from then until the pod is replaced on another machine"},
 		{Name: "spares", Value: param.Places(&d.spares), Doc: "empty machines on which new pods can run; a pod that finds none waits; default: as many as are ever needed, at the sites that have machines"},
-	}
+	}, d.schedulingParams()...)
 }
 
 // probe is a liveness or a startup probe.
@@ -84,8 +87,8 @@ func (p *probe) Params() []param.Param {
 		{Name: "timeout", Value: param.Duration(&p.Timeout, time.Millisecond, param.Day), Default: "1s", Doc: "time after which a probe fails"},
 		{Name: "failure-threshold", Value: param.Int(&p.Failures, 1, 1000), Default: "3", Doc: "failures in a row that count"},
 		{Name: "initial-delay", Value: param.Duration(&p.InitialDelay, 0, param.Day), Default: "0s", Doc: "a process that is younger is not probed"},
-		{Name: "probe", Value: param.Choice(&p.Depth, "request connect deep", deployment.Handled, deployment.Connected, deployment.Deep), Default: "request",
-			Doc: "request: a probe waits for a thread or core, as httpGet does; connect: it only opens a connection, as tcpSocket does; deep: it is a read with its service time and all its calls, so it fails with a dependency"},
+		{Name: "probe", Value: param.Choice(&p.Depth, "request connect tcp deep", deployment.Handled, deployment.Connected, deployment.Accepted, deployment.Deep), Default: "request",
+			Doc: "request: a probe waits for a thread or core, as httpGet does; connect: the process only has to accept a connection; tcp: the kernel does, as with tcpSocket, so a frozen process passes; deep: it is a read with its service time and all its calls, so it fails with a dependency"},
 	}
 }
 

@@ -23,9 +23,7 @@ func (o *options) checkOperations(s *experiments.Scenario) (string, error) {
 	if !o.deployed() {
 		return "", nil
 	}
-	switch a, p := o.autoscale, s.System(s.NameOf(o)); {
-	case p != nil && p.On != "":
-		return "on", errors.New("a deployed service has machines of its own, because its pods move: leave out on, or deploy and autoscale")
+	switch a := o.autoscale; {
 	case o.Machines() > podsMax:
 		return "machines", fmt.Errorf("%d pods are too many: at most %d", o.Machines(), podsMax)
 	case o.check != nil && o.check.probe == "deep":
@@ -39,6 +37,9 @@ func (o *options) checkOperations(s *experiments.Scenario) (string, error) {
 		return "autoscale.max", fmt.Errorf("at most %d pods, but the service begins with %d machines", a.Max, o.Machines())
 	case !o.works():
 		return "autoscale", errors.New("the autoscaler goes by the use of the CPU, and the service has no service time")
+	}
+	if key, err := o.checkScheduling(s); err != nil {
+		return key, err
 	}
 	key, err := o.deployment().check(o, s)
 	return "deploy." + key, err
@@ -118,7 +119,7 @@ func (o *options) deployAdvice() string {
 			return fmt.Sprintf("a process needs %s to start, and its probes restart it after %s: add a startup probe with a higher failure-threshold", sim.FormatDuration(shared.Mean(d.Start)), sim.FormatDuration(patience))
 		}
 	}
-	if d.spares != nil && !slices.ContainsFunc(d.spares, func(s param.Site) bool { return s.Machines > 0 }) && d.Surge.Value > 0 && d.Unavailable.Down(o.Machines()) == 0 {
+	if d.spares != nil && !o.sharesNodes() && !slices.ContainsFunc(d.spares, func(s param.Site) bool { return s.Machines > 0 }) && d.Surge.Value > 0 && d.Unavailable.Down(o.Machines()) == 0 {
 		return "no release can replace a pod, because there is no spare machine and none may be unavailable: raise spares or max-unavailable"
 	}
 	return o.autoscale.advice()
@@ -128,6 +129,11 @@ func (o *options) deployAdvice() string {
 func (o *options) Specialize(kind experiments.System) *experiments.System {
 	if !o.deployed() {
 		kind.Events = slices.DeleteFunc(slices.Clone(kind.Events), func(e *nodes.Event) bool { return slices.Contains(deployment.Events, e) })
+	}
+	if o.sharesNodes() {
+		kind.Usual = append(slices.Clip(kind.Usual), "most-pods(%s, pending)")
+	} else {
+		kind.Events = slices.DeleteFunc(slices.Clone(kind.Events), func(e *nodes.Event) bool { return e == deployment.Unschedulable })
 	}
 	if o.autoscale != nil {
 		kind.Usual = append(slices.Clip(kind.Usual), "machine-hours(%s)")

@@ -37,36 +37,42 @@ func (f *farm) deploy(settings service.Options) {
 	// The controller starts first, because kubelets and balancers begin with what it knows.
 	c.control = w.Cluster.Add(nodes.Spec{Name: f.name + ".controller", Site: experiments.Internet, Boot: func() nodes.Protocol { return c.Controller }}).ID()
 	w.Arbiter(c.control)
-	for _, site := range slices.Concat(o.Replicas, o.spares()) {
-		for range site.Machines {
-			plan.Hosts = append(plan.Hosts, c.addHost(site.Name, settings, d.shutdown))
-		}
+	for _, at := range f.planSlots(&plan) {
+		host := c.addHost(at, settings, d.shutdown)
+		plan.Hosts = append(plan.Hosts, host)
 	}
-	for i, h := range c.hosts {
-		if int64(i) < o.Machines() {
-			f.machines, c.seats = append(f.machines, h.node.ID()), append(c.seats, i)
-		} else {
-			h.Kill()
-		}
+	for i, h := range c.hosts[:o.Machines()] {
+		f.machines, c.seats = append(f.machines, h.node.ID()), append(c.seats, i)
 	}
 	plan.Replicas, plan.Autoscale, plan.Request, plan.Changed = o.Machines(), o.autoscale.settings(settings.CPU()), c.probe, c.changed
 	c.Controller, c.reaction, c.notice, f.cluster = deployment.New(plan), plan.Reaction(), plan.Notice(), c
+	c.runHeldPods()
 }
 
-func (c *cluster) addHost(site string, settings service.Options, shutdown deployment.Shutdown) deployment.Host {
+func (c *cluster) addHost(at slot, settings service.Options, shutdown deployment.Shutdown) deployment.Host {
 	w, h, number := c.farm.world, new(host), len(c.hosts)
-	id := w.AddMachine(c.farm.name, site, nodes.Spec{CPU: settings.CPU(), Boot: func() nodes.Protocol {
+	spec := nodes.Spec{CPU: settings.CPU(), Boot: func() nodes.Protocol {
 		return deployment.Contain(service.New(versioned(settings, h.version)), shutdown, h.Crashed)
-	}})
+	}}
+	if at.node != nil {
+		spec.Host, spec.CPU.Reserved = at.node.host, true
+	}
+	id := w.AddMachine(c.farm.name, at.site, spec)
 	h.node = w.Cluster.Node(id)
-	h.agent = w.Cluster.Node(w.AddMachine(c.farm.name+".kubelet", site, nodes.Spec{
+	h.agent = w.Cluster.Node(w.AddMachine(c.farm.name+".kubelet", at.site, nodes.Spec{
 		Host: h.node, CPU: nodes.CPU{Handling: nodes.NoHandling}, Boot: func() nodes.Protocol { return c.Kubelet(number, h) },
 	}))
-	h.machine = w.Machine(id)
-	h.start, h.kill = h.machine.Supervise()
-	h.machine.Host(h)
+	machine := w.Machine(id)
+	h.start, h.kill = machine.Supervise()
+	h.slow = machine.Slow
+	machine.Host(h)
+	if at.node != nil {
+		h.slow = machine.SlowProcess
+		at.node.host = h.node.Host() // a machine of the service's own begins with its first slot
+		w.ShareNode(at.node.host.ID())
+	}
 	c.hosts = append(c.hosts, h)
-	return deployment.Host{Pod: id, Kubelet: h.agent.ID(), Site: site}
+	return deployment.Host{Pod: id, Kubelet: h.agent.ID(), Site: at.site, Node: at.index}
 }
 
 // versioned adds the errors of a version to those of the service.
@@ -98,6 +104,7 @@ func (c *cluster) changed(n deployment.Census) {
 	c.counts = append(c.counts, count{c.farm.world.Engine.Now(), n})
 	c.farm.world.NoteTransition()
 	c.farm.noteUnplaced(n)
+	c.farm.noteOvercommitted()
 	c.reseat()
 }
 
@@ -192,7 +199,7 @@ func (f *farm) Holder(member nodes.ID) nodes.ID {
 
 // Drifts implements experiments.Drifting.
 func (f *farm) Drifts() bool {
-	return f.cluster != nil && slices.ContainsFunc(f.cluster.hosts, func(h *host) bool { return h.node.Site() != f.cluster.hosts[0].node.Site() })
+	return f.cluster != nil && !f.options.sharesNodes() && slices.ContainsFunc(f.cluster.hosts, func(h *host) bool { return h.node.Site() != f.cluster.hosts[0].node.Site() })
 }
 
 // Rehearse implements experiments.Drifting.
@@ -202,6 +209,11 @@ func (f *farm) Rehearse(machines []nodes.ID, silent time.Duration) {
 		return
 	}
 	c.Controller.Rehearse(machines, silent > 0)
+	c.runHeldPods()
+}
+
+// runHeldPods lets a process run on exactly those hosts that have a pod, before the world begins.
+func (c *cluster) runHeldPods() {
 	c.reseat()
 	for i, h := range c.hosts {
 		if !c.Holds(i) {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"time"
 
-	"nines/experiments"
 	"nines/nodes"
 	"nines/nodes/operations/deployment"
 )
@@ -13,8 +12,8 @@ import (
 // end its process.
 type host struct {
 	node, agent *nodes.Node
-	machine     *experiments.Machine
 	start, kill func()
+	slow        func(factor float64) (end func())
 	version     deployment.Version
 	recover     func() // ends the slowness of the version
 }
@@ -27,7 +26,7 @@ func (h *host) kubelet() *deployment.Kubelet {
 func (h *host) Run(v deployment.Version) {
 	h.Kill()
 	if h.version = v; cmp.Or(v.Slowdown, 1) != 1 {
-		h.recover = h.machine.Slow(v.Slowdown)
+		h.recover = h.slow(v.Slowdown)
 	}
 	h.start()
 }

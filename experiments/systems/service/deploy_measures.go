@@ -22,12 +22,13 @@ var states = map[string]func(deployment.Census) int64{
 	"old":         func(n deployment.Census) int64 { return n.Pods - n.Updated },
 	"desired":     func(n deployment.Census) int64 { return n.Desired },
 	"terminating": func(n deployment.Census) int64 { return n.Terminating },
+	"pending":     func(n deployment.Census) int64 { return n.Pending },
 	"placed":      func(n deployment.Census) int64 { return n.Machines },
 }
 
 func measuresOfPods() []*experiments.Measure {
-	const ofStates = " The state is all (those that are not terminating), ready, new (of the latest release), old, desired, terminating, or placed (on a machine, terminating or not). The numbers are those that the controller knows."
-	args := []experiments.Arg{measures.System, {Name: "state", Type: experiments.ArgText, Doc: "all, ready, new, old, desired, terminating or placed"}, measures.When}
+	const ofStates = " The state is all (those that are not terminating), ready, new (of the latest release), old, desired, pending (it fits on no node), terminating, or placed (on a machine, terminating or not). The numbers are those that the controller knows."
+	args := []experiments.Arg{measures.System, {Name: "state", Type: experiments.ArgText, Doc: "all, ready, new, old, desired, pending, terminating or placed"}, measures.When}
 	return []*experiments.Measure{
 		{Name: "pods", Args: args, Unit: experiments.PerOperation, Counts: "pods", Check: checkPods, Evaluate: meanPods,
 			Clause: "the mean number of STATE pods of SYSTEM WHEN was VALUE", Label: "STATE pods of SYSTEM WHEN", Example: "pods(web, ready)",
@@ -40,7 +41,7 @@ func measuresOfPods() []*experiments.Measure {
 			Doc: "The highest number of pods that a deployed service had at any time." + ofStates},
 		{Name: "machine-hours", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "machine-hours", Whole: true, Evaluate: machineHours,
 			Clause: "the number of machine-hours of SYSTEM WHEN was VALUE", Label: "machine-hours of SYSTEM WHEN", Example: "machine-hours(web)",
-			Doc: "The machines of a service times the hours for which it had them. Of a deployed service, a machine counts while it holds a pod, even one that starts or terminates. Spares and balancers do not count. It can be the cost of nines find."},
+			Doc: "The machines of a service times the hours for which it had them. Of a deployed service, a machine counts while it holds a pod, even one that starts or terminates; on shared nodes each pod counts. Spares and balancers do not count. It can be the cost of nines find."},
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/param"
 	"nines/nodes/operations/deployment"
+	"nines/nodes/operations/scheduler"
 )
 
 // deployment returns the one that is written, or that which an autoscaler implies.
@@ -49,6 +50,9 @@ func (o *options) spares() []experiments.Site {
 
 // room returns the machines at each site, with the spares.
 func (o *options) room() []experiments.Site {
+	if o.Scheduled() {
+		return o.hosts
+	}
 	all := slices.Clone(o.Replicas)
 	for _, spare := range o.spares() {
 		if i := slices.IndexFunc(all, func(s experiments.Site) bool { return s.Name == spare.Name }); i >= 0 {
@@ -63,6 +67,7 @@ func (o *options) room() []experiments.Site {
 // settings returns those of the controller, but for what a run adds.
 func (d *deploy) settings() deployment.Options {
 	o := d.Options
+	o.OnePerSite = d.rule() == scheduler.OnePerZone
 	if d.readiness != nil {
 		o.Readiness = &d.readiness.Probe
 	}

@@ -288,7 +288,7 @@ func (o *options) Weigh(s *experiments.Scenario, _ *experiments.Placed) (string,
 
 // Advice warns of endpoints that never write, which is rarely meant if a store is behind them.
 func (o *options) Advice(s *experiments.Scenario) string {
-	if advice := cmp.Or(o.storesAdvice(s), o.sharesAdvice(), o.deployAdvice()); advice != "" {
+	if advice := cmp.Or(o.storesAdvice(s), o.sharesAdvice(), o.schedulingAdvice(s), o.deployAdvice()); advice != "" {
 		return advice
 	}
 	for i, e := range o.Endpoints(s) {

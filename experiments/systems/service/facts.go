@@ -7,6 +7,7 @@ import (
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/operations/deployment"
+	"nines/nodes/operations/scheduler"
 	"nines/nodes/routing/balancer"
 )
 
@@ -14,6 +15,9 @@ import (
 const (
 	siteFailover = "site-failover" // 1: users have left the balancer of one site for that of another
 	unplacedPods = "unplaced-pods" // that had no machine, while other machines ran pods
+
+	overcommitted   = "overcommitted"    // 1: the pods on a node had more cores together than the node
+	undrainedGuests = "undrained-guests" // 1: a drained node ran a system that is not deployed
 )
 
 // dialNearest returns a client of several balancers, and watches it if it is that of a load.
@@ -35,7 +39,9 @@ func (f *farm) dialNearest(env *nodes.Env, p ask.Port, h ask.Habits) ask.Client 
 
 // noteUnplaced counts the pods that Kubernetes would have put beside others.
 func (f *farm) noteUnplaced(n deployment.Census) {
-	if n.Ready > 0 {
+	d := f.options.deploy
+	isChosen := d != nil && d.rule() != scheduler.Preferred
+	if n.Ready > 0 && !f.options.sharesNodes() && !isChosen {
 		f.world.NoteFact(f.name, unplacedPods, n.Pods-n.Machines)
 	}
 }

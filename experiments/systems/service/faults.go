@@ -20,9 +20,9 @@ func Faults() []*experiments.FaultKind {
 			Example: "{release: web, errors: 20%, at: 10s, for: 10m}",
 			Doc: "A new version of a deployed service is rolled out. It is sound unless a parameter gives it a flaw. " +
 				"When the fault ends, somebody takes a version with a flaw back, and that is another rollout. A sound one stays."},
-		{Name: "maintenance", Moves: true, New: func() param.Grouped { return new(maintenance) }, Target: "a deployed service or some of its machines, such as web, web.A or rolling(web)",
+		{Name: "maintenance", Moves: true, New: func() param.Grouped { return new(maintenance) }, Target: "a deployed service, a node pool or some of their machines, such as web, web.A or rolling(web)",
 			Example: "{maintenance: web, at: 10s, for: 10m}",
-			Doc: "Machines are drained, all at once, as by kubectl drain. Their pods are evicted as fast as the disruption budget allows, and replaced on spare machines. " +
+			Doc: "Machines are drained, all at once, as by kubectl drain. Their pods are evicted as fast as the disruption budget allows, and replaced on other machines. A shared node loses the pods of all deployments, each by its own budget. " +
 				"What has not been evicted when the fault ends stays where it is."},
 		errorsFault(),
 	}
@@ -46,16 +46,31 @@ func deployedService(s *experiments.Scenario, name string) error {
 
 // controllers returns those of the services to which some machines belong.
 func controllers(w *experiments.World, machines []nodes.ID) (all []*deployment.Controller) {
-	for _, built := range w.Systems {
-		f, ok := built.Instance.(*farm)
-		if ok && f.cluster != nil && slices.ContainsFunc(f.targets(), func(id nodes.ID) bool { return slices.Contains(machines, id) }) {
+	for _, f := range deployedIn(w) {
+		if f.runsOn(machines) {
 			all = append(all, f.cluster.Controller)
 		}
 	}
 	return all
 }
 
+func deployedIn(w *experiments.World) (all []*farm) {
+	for _, built := range w.Systems {
+		if f, ok := built.Instance.(*farm); ok && f.cluster != nil {
+			all = append(all, f)
+		}
+	}
+	return all
+}
+
+func (f *farm) runsOn(machines []nodes.ID) bool {
+	return slices.ContainsFunc(f.targets(), func(id nodes.ID) bool { return slices.Contains(machines, id) })
+}
+
 type release struct{ deployment.Version }
+
+// Released returns the version.
+func (r *release) Released() deployment.Version { return r.Version }
 
 func (r *release) Params() []param.Param {
 	return []param.Param{
@@ -89,15 +104,22 @@ func (m *maintenance) Params() []param.Param {
 	return []param.Param{{Name: "takes", Value: param.Duration(&m.takes, time.Millisecond, 30*param.Day), Default: "2m", Doc: "time from when a machine is empty until it can have a pod again"}}
 }
 
+// Takes returns for how long a machine stays empty.
+func (m *maintenance) Takes() time.Duration { return m.takes }
+
 func (m *maintenance) CheckTarget(s *experiments.Scenario, name string) error {
+	if _, pool := poolOf(s, name); pool != nil {
+		return nil
+	}
 	return deployedService(s, name)
 }
 
 func (m *maintenance) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nodes.ID) experiments.Strike {
 	var ends []func()
 	var counts []func() int64
-	for _, c := range controllers(w, targets[0]) {
-		end, left := c.Drain(targets[0], m.takes)
+	drained := drainedWith(w, targets[0])
+	for _, c := range controllers(w, drained) {
+		end, left := c.Drain(drained, m.takes)
 		ends, counts = append(ends, end), append(counts, left)
 	}
 	return experiments.Strike{End: func() { callAll(ends) }, Effect: func() string {

@@ -18,6 +18,7 @@ type Controller struct {
 	env      *nodes.Env
 	replicas int64
 	hosts    []host
+	machines []machine
 	byNode   map[nodes.ID]*host // of its kubelet
 	weights  map[string]int64   // how many pods each site has at first
 	pods     []*pod             // that are not terminating, oldest first
@@ -31,17 +32,31 @@ type Controller struct {
 	directory *balancer.Directory
 }
 
-// host is a machine as the controller knows it. It has at most one pod, and stays taken until its
-// kubelet reports that pod gone. So a silent machine never gets a second one.
+// machine is one as the controller knows it.
+type machine struct {
+	slots  []*host // several only on a shared node
+	heard  sim.Time
+	lost   sim.Time // it was found silent; 0: it is not
+	drains []*drain // no pod is put on it during these
+}
+
+func (m *machine) schedulable() bool { return m.lost == 0 && len(m.drains) == 0 }
+
+// host is a Host as the controller knows it. It has at most one pod, and stays taken until its
+// kubelet reports that pod gone. So a silent host never gets a second one.
 type host struct {
 	Host
+	*machine
 	pod    *pod
 	status status
 	booted bool
-	heard  sim.Time
-	lost   sim.Time // it was found silent; 0: it is not
-	freed  int64    // how many pods had been created when its last one was gone
-	drains []*drain // no pod is put on it during these
+	freed  int64 // how many pods had been created when its last one was gone
+}
+
+// adopt gives the host a pod that has been ready for long.
+func (h *host) adopt(p *pod) {
+	h.pod, p.host = p, h
+	p.ready, p.placed, p.changed = true, longAgo, longAgo
 }
 
 type pod struct {
@@ -68,17 +83,21 @@ func New(o Options) *Controller {
 	c := &Controller{options: o, replicas: o.Replicas, byNode: make(map[nodes.ID]*host), weights: make(map[string]int64), versions: []Version{{}}}
 	c.target = &replicaSet{size: o.Replicas}
 	c.sets, c.newest = []*replicaSet{c.target}, new(replicaSet)
-	c.hosts = make([]host, len(o.Hosts))
+	c.hosts, c.machines = make([]host, len(o.Hosts)), make([]machine, len(o.Hosts))
 	for i, h := range o.Hosts {
-		c.hosts[i].Host, c.byNode[h.Kubelet] = h, &c.hosts[i]
-		if int64(i) < o.Replicas {
-			p := c.create(c.target)
-			p.host, p.ready, p.placed, p.changed, c.hosts[i].pod = &c.hosts[i], true, longAgo, longAgo, p
+		m := &c.machines[i]
+		if c.sharesNodes() {
+			m = &c.machines[h.Node]
+		}
+		c.hosts[i] = host{Host: h, machine: m}
+		c.byNode[h.Kubelet], m.slots = &c.hosts[i], append(m.slots, &c.hosts[i])
+		if int64(i) < o.Replicas && !c.sharesNodes() {
+			c.hosts[i].adopt(c.create(c.target))
 			c.weights[h.Site]++
 		}
 	}
-	c.listed = c.readyNodes()
-	c.directory = balancer.NewDirectory(c.listed)
+	c.createOn(o.FirstNodes)
+	c.listAtOnce()
 	return c
 }
 
@@ -86,6 +105,9 @@ func New(o Options) *Controller {
 func (c *Controller) Start(env *nodes.Env) {
 	c.env = env
 	env.Every("node monitor", monitorPeriod, c.monitor)
+	if c.sharesNodes() {
+		c.options.Workload.Freed = func() { env.After(0, c.reconcile) }
+	}
 	c.startRollouts()
 	c.startScaling()
 	c.count()
@@ -111,6 +133,9 @@ func (c *Controller) Receive(env *nodes.Env, from nodes.ID, message nodes.Messag
 			c.reconcile()
 		}
 		env.Reply(h.assignment())
+		if h.sendsHeartbeats() {
+			c.poll(h.machine)
+		}
 	case balancer.Watch:
 		c.directory.Answer(env, m)
 	default:
@@ -134,6 +159,9 @@ func (c *Controller) hear(h *host, s status) (news bool) {
 		return news
 	case s.Pod == p.number && s.Gone:
 		h.pod, h.freed = nil, c.created
+		if c.sharesNodes() {
+			c.options.Workload.Release(h.Node)
+		}
 		return true
 	default:
 		return c.setReady(p, s.Pod == p.number && s.Ready) || news
@@ -217,6 +245,14 @@ func (c *Controller) count() {
 		if h.pod != nil && h.pod.terminating {
 			n.Terminating++
 		}
+	}
+	for _, p := range c.pods {
+		if p.host == nil {
+			n.Pending++
+		}
+	}
+	if c.sharesNodes() {
+		c.notePending(n.Pending)
 	}
 	if n != c.census && c.options.Changed != nil {
 		c.options.Changed(n)

@@ -14,6 +14,9 @@
 // its heartbeats have been missing for NodeGrace. A pod that is told to end may still get requests,
 // because the balancers hear of it later.
 //
+// With a Workload, pods share nodes with those of other controllers, and the package scheduler
+// places them.
+//
 // The smallest program has a controller, and a kubelet beside each pod:
 //
 //	c := deployment.New(deployment.Options{Hosts: hosts, Replicas: 3, Surge: deployment.Quota{Value: 1}, …})

@@ -17,17 +17,19 @@ type drain struct {
 // Drain empties the machines of some pods as fast as the disruption budget allows. Each takes no
 // pod until it has been empty for a time. If all machines are named, the spares are left out, as if
 // they were new. end calls off what is left. left counts the pods that
-// have not been evicted.
+// have not been evicted. Of a shared node, all slots must be named, and none is a spare.
 func (c *Controller) Drain(pods []nodes.ID, takes time.Duration) (end func(), left func() int64) {
 	var ends []func()
 	var leaving []*pod
-	all := !slices.ContainsFunc(c.options.Hosts, func(h Host) bool { return !slices.Contains(pods, h.Pod) })
+	all := !c.sharesNodes() && !slices.ContainsFunc(c.options.Hosts, func(h Host) bool { return !slices.Contains(pods, h.Pod) })
 	for i := range c.hosts {
 		h, d := &c.hosts[i], &drain{takes: takes}
 		if !slices.Contains(pods, h.Pod) || all && !c.Holds(i) {
 			continue
 		}
-		h.drains, ends = append(h.drains, d), append(ends, func() { h.uncordon(d) })
+		if h == h.slots[0] {
+			h.drains, ends = append(h.drains, d), append(ends, func() { h.uncordon(d) })
+		}
 		if c.Holds(i) {
 			leaving = append(leaving, h.pod)
 		}
@@ -88,7 +90,7 @@ func (c *Controller) reboot() {
 	for i := range c.hosts {
 		h := &c.hosts[i]
 		for _, d := range h.drains {
-			if h.pod == nil && d.over == 0 {
+			if c.isEmpty(h) && d.over == 0 {
 				d.over = c.env.Monotonic().Add(d.takes)
 				c.env.After(d.takes, func() { h.uncordon(d); c.reconcile() })
 			}

@@ -25,6 +25,7 @@ type Kubelet struct {
 	node    nodes.ID // of the pod
 	runtime Runtime
 	env     *nodes.Env
+	polled  bool // another kubelet sends the heartbeats of its machine
 
 	assigned  assignment
 	status    status
@@ -65,7 +66,7 @@ const heartbeats = 5
 // running, if the host begins with a pod. The controller must have started.
 func (c *Controller) Kubelet(number int, r Runtime) *Kubelet {
 	h := &c.hosts[number]
-	k := &Kubelet{options: &c.options, images: c.image, control: c.env.ID(), node: h.Pod, runtime: r}
+	k := &Kubelet{options: &c.options, images: c.image, control: c.env.ID(), node: h.Pod, runtime: r, polled: !h.sendsHeartbeats()}
 	if !h.booted {
 		k.assigned = h.assignment()
 	}
@@ -82,7 +83,9 @@ func (k *Kubelet) Start(env *nodes.Env) {
 	k.startup = k.newProber("startup probe", o.Startup, k.startupDecided)
 	k.listenTimer, k.oomTimer, k.restartTimer = env.NewTimer("start", k.listen), env.NewTimer("full memory", k.exit), env.NewTimer("back-off", k.restart)
 	k.sigtermTimer, k.sigkillTimer = env.NewTimer("SIGTERM", k.signal), env.NewTimer("SIGKILL", k.exit)
-	env.Every("heartbeat", o.NodeGrace/heartbeats, k.report)
+	if !k.polled {
+		env.Every("heartbeat", o.NodeGrace/heartbeats, k.report)
+	}
 	if k.assigned.Pod != 0 {
 		k.container, k.status.Ready = &container{listening: true, started: true, adopted: true}, true
 		k.readiness.adopt()
@@ -90,7 +93,9 @@ func (k *Kubelet) Start(env *nodes.Env) {
 	} else { // a machine that is back from a crash refuses connections until its pod listens
 		k.runtime.Kill()
 	}
-	k.report()
+	if !k.polled {
+		k.report()
+	}
 }
 
 // Receive takes an assignment, or the question for the usage.
@@ -98,6 +103,9 @@ func (k *Kubelet) Receive(env *nodes.Env, from nodes.ID, message nodes.Message) 
 	switch m := message.(type) {
 	case assignment:
 		k.assign(m)
+		if k.polled {
+			k.report()
+		}
 	case meter:
 		var u usage
 		if c := k.container; c != nil {

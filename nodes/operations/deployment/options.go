@@ -5,6 +5,7 @@ import (
 
 	"nines/nodes"
 	"nines/nodes/operations/autoscaler"
+	"nines/nodes/operations/scheduler"
 	"nines/sim/dist"
 )
 
@@ -12,6 +13,12 @@ import (
 type Options struct {
 	Hosts    []Host // the first Replicas of them begin with a ready pod
 	Replicas int64
+
+	// Workload lets pods share nodes, each of which needs a host at least. The first pods are then
+	// on FirstNodes, and the caller has bound them. nil: each host is a machine.
+	Workload   *scheduler.Workload
+	FirstNodes []int
+	OnePerSite bool // without a Workload: no two pods share a site
 
 	Start                        dist.Distribution // until a new process listens; nil: no time
 	Readiness, Liveness, Startup *Probe            // nil: none
@@ -40,10 +47,11 @@ type Options struct {
 	Changed func(Census)
 }
 
-// Host is a machine that can run one pod. Its kubelet is a guest of the pod's node.
+// Host can run one pod: it is a machine, or a slot on a shared node. Its kubelet is on the same machine.
 type Host struct {
 	Pod, Kubelet nodes.ID
 	Site         string
+	Node         int // its index in Workload.Nodes, if there is a workload
 }
 
 // Quota is a number of pods, or a percentage of the replicas.
@@ -83,6 +91,7 @@ const (
 	Handled   Depth = iota // the process has a thread or core for it in time
 	Connected              // the process listens
 	Deep                   // it serves a request, with all the calls that this takes
+	Accepted               // the kernel accepts a connection, as it also does for a frozen process
 )
 
 // Canary describes the trial of a new version.
@@ -120,6 +129,9 @@ type Version struct {
 	Defect   Defect
 }
 
+// Fails tells whether some or all requests fail because of the version.
+func (v Version) Fails() bool { return v.Errors > 0 || v.Fills != nil || v.Defect != NoDefect }
+
 // Defect keeps a version from ever listening.
 type Defect uint8
 
@@ -138,6 +150,7 @@ type Census struct {
 	Updated     int64 // of the same: those of the version that was released last
 	Machines    int64 // that hold a pod, with terminating ones as long as the machine is heard
 	Terminating int64
+	Pending     int64 // of Pods: those without a machine
 }
 
 // The events of deployments.
@@ -152,6 +165,9 @@ var (
 	scaledUp   = &nodes.Event{Name: "scaled-up", Noun: "step up", Unit: "added pods", Doc: "the autoscaler added pods"}
 	scaledDown = &nodes.Event{Name: "scaled-down", Noun: "step down", Unit: "removed pods", Doc: "the autoscaler removed pods"}
 
-	// Events lists them.
+	// Unschedulable is an event only on shared nodes.
+	Unschedulable = &nodes.Event{Name: "unschedulable", Noun: "wait for a node", Doc: "a pod was pending, because it fitted on no node"}
+
+	// Events lists those of any deployment.
 	Events = []*nodes.Event{rolling, stalled, rolledBack, restarted, backingOff, replaced, drained, scaledUp, scaledDown}
 )

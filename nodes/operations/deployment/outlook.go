@@ -27,6 +27,8 @@ func (c *Controller) Prospect() (p Prospect) {
 		h := &c.hosts[i]
 		if late := now.Sub(h.heard) > o.NodeGrace/heartbeats+time.Second; late && c.Holds(i) {
 			await(h.heard.Add(o.NodeGrace + o.Toleration + 2*monitorPeriod))
+		} else if late && h.lost == 0 && c.sharesNodes() { // until then, the empty node would get pods
+			await(h.heard.Add(o.NodeGrace + monitorPeriod))
 		}
 		if c.Holds(i) && h.pod.ready && !c.available(h.pod) {
 			await(h.pod.changed.Add(o.MinReady))

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"nines/nodes"
-	"nines/nodes/routing/balancer"
 )
 
 // syncPods gives each replica set as many pods as it should have.
@@ -38,7 +37,7 @@ func (c *Controller) terminate(p *pod) {
 }
 
 // leastUseful returns the pod of a set that goes first: one without a machine, one that is not
-// ready, or else the newest of the most crowded site.
+// ready, or else the newest of the most crowded site or shared node.
 func (c *Controller) leastUseful(set *replicaSet) *pod {
 	spread := c.spread(nil)
 	use := func(p *pod) (state, room int64) {
@@ -49,6 +48,8 @@ func (c *Controller) leastUseful(set *replicaSet) *pod {
 			return 1, 0
 		case !c.available(p):
 			return 2, 0
+		case c.sharesNodes():
+			return 3, -p.host.pods()
 		}
 		return 3, -c.crowding(p.host.Site, spread[p.host.Site])
 	}
@@ -80,7 +81,13 @@ func (c *Controller) crowding(site string, pods int64) int64 {
 }
 
 func (c *Controller) schedule(p *pod) {
-	if h := c.bestHost(p, func(h *host) bool { return h.lost == 0 && len(h.drains) == 0 }); h != nil {
+	var h *host
+	if c.sharesNodes() {
+		h = c.claimSlot(p)
+	} else {
+		h = c.bestHost(p, (*host).schedulable)
+	}
+	if h != nil {
 		h.pod, p.host, p.placed = p, h, c.env.Monotonic()
 		c.env.Send(h.Kubelet, h.assignment())
 	}
@@ -92,7 +99,7 @@ func (c *Controller) bestHost(p *pod, usable func(*host) bool) (best *host) {
 	spread := c.spread(p.set)
 	for i := range c.hosts {
 		h := &c.hosts[i]
-		if h.pod != nil || !usable(h) {
+		if h.pod != nil || !usable(h) || c.options.OnePerSite && c.hasPodAt(h.Site) {
 			continue
 		}
 		if best == nil || cmp.Or(cmp.Compare(c.crowding(h.Site, spread[h.Site]+1), c.crowding(best.Site, spread[best.Site]+1)), cmp.Compare(h.freed, best.freed)) < 0 {
@@ -100,6 +107,10 @@ func (c *Controller) bestHost(p *pod, usable func(*host) bool) (best *host) {
 		}
 	}
 	return best
+}
+
+func (c *Controller) hasPodAt(site string) bool {
+	return slices.ContainsFunc(c.hosts, func(h host) bool { return h.pod != nil && h.Site == site })
 }
 
 // Rehearse moves the pods of some machines at once, as some earlier incident has left them. No pod
@@ -116,6 +127,5 @@ func (c *Controller) Rehearse(machines []nodes.ID, closed bool) {
 		p.host = cmp.Or(c.bestHost(p, func(h *host) bool { return !closed || !slices.Contains(machines, h.Pod) }), homes[i])
 		p.host.pod = p
 	}
-	c.listed = c.readyNodes()
-	c.directory = balancer.NewDirectory(c.listed)
+	c.listAtOnce()
 }

@@ -83,6 +83,8 @@ func (p *prober) message() nodes.Message {
 	switch p.Depth {
 	case Connected:
 		return nodes.Connect{}
+	case Accepted:
+		return nodes.Connect{Kernel: true}
 	case Deep:
 		return p.kubelet.options.Request(p.Timeout)
 	}

@@ -55,8 +55,7 @@ func (c *Controller) Release(v Version) (undo func()) {
 	c.rollTo(set, true)
 	return func() {
 		slowStart := v.Start != nil && (c.options.Start == nil || v.Start.Mean() > c.options.Start.Mean())
-		fails := v.Errors > 0 || v.Fills != nil || v.Defect != NoDefect
-		if fails || v.Slowdown > 1 || slowStart {
+		if v.Fails() || v.Slowdown > 1 || slowStart {
 			c.withdraw(set)
 		}
 	}

@@ -38,7 +38,9 @@ func (s *system) probe(deploy *keys, name string, p *probe) {
 	}
 	k.time("initial-delay", p.InitialDelaySeconds.seconds(), 0, day)
 	exec := p.Action.Exec
-	if bool(p.Action.TCPSocket) || exec != nil && !asks.MatchString(strings.Join(exec.Command, " ")) {
+	if p.Action.TCPSocket {
+		k.text("probe", "tcp", "")
+	} else if exec != nil && !asks.MatchString(strings.Join(exec.Command, " ")) {
 		k.text("probe", "connect", "")
 	}
 	if exec != nil {

@@ -1,0 +1,158 @@
+package service
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"nines/experiments"
+	"nines/experiments/param"
+	"nines/nodes/operations/scheduler"
+	"nines/sim/words"
+)
+
+// scheduling are the parameters of a deployment that decide on which nodes its pods run.
+type scheduling struct {
+	podsPerMachine int64 // 0 is 1
+	antiAffinity   *scheduler.AntiAffinity
+	requests       *requests
+
+	onPool bool // known after the check
+}
+
+func (d *deploy) schedulingParams() []param.Param {
+	rule := func(into *scheduler.AntiAffinity) param.Value {
+		return param.Choice(into, "preferred node zone", scheduler.Preferred, scheduler.OnePerNode, scheduler.OnePerZone)
+	}
+	ruleActs := func() bool { return d.onPool || d.sharesOwnMachines() || d.rule() != scheduler.Preferred }
+	return []param.Param{
+		{Name: "pods-per-machine", Value: param.Int(&d.podsPerMachine, 1, podsMax),
+			Idle: param.Unless(func() bool { return d.spares != nil }, "spares is not set, so each pod finds an empty machine"),
+			Doc:  "pods that each of the service's own machines and spares can hold; Kubernetes allows 110. To share nodes with other services, run it on a node-pool instead; default: 1"},
+		{Name: "anti-affinity", Value: param.Maybe(&d.antiAffinity, rule),
+			Idle: param.Unless(ruleActs, "each pod has a machine of its own, without a node-pool or pods-per-machine"),
+			Doc: "preferred: pods are spread over nodes and zones where there is room, as Kubernetes does by default, and can gather on one node; node, zone: two pods never share one, " +
+				"as with required podAntiAffinity, and a pod that fits nowhere is pending; default: preferred on a node-pool or with pods-per-machine, and otherwise node"},
+		{Name: "requests", Value: param.MaybeGroup(&d.requests, "cpu"), Idle: param.Unless(func() bool { return d.onPool }, "the service runs on no node-pool"),
+			Doc: "what a pod takes of the capacity of its node in a node-pool; only the scheduler goes by it"},
+	}
+}
+
+type requests struct {
+	cores *float64
+	bytes int64
+}
+
+func (r *requests) Params() []param.Param {
+	cores := func(into *float64) param.Value { return param.Number(into, 0, slotsMax) }
+	return []param.Param{
+		{Name: "cpu", Value: param.Maybe(&r.cores, cores), Doc: "in cores; default: the cores of the service if they are set, times autoscale.request"},
+		{Name: "memory", Value: param.Size(&r.bytes), Doc: "in bytes; default: none"},
+	}
+}
+
+func (d *deploy) sharesOwnMachines() bool { return d.podsPerMachine > 1 && d.spares != nil }
+
+// rule returns the anti-affinity on shared nodes.
+func (s *scheduling) rule() scheduler.AntiAffinity {
+	if s.antiAffinity == nil {
+		return scheduler.Preferred
+	}
+	return *s.antiAffinity
+}
+
+// OfferHosts implements experiments.Scheduled.
+func (o *options) OfferHosts(hosts []experiments.Site) { o.hosts = hosts }
+
+// Scheduled implements experiments.Scheduled.
+func (o *options) Scheduled() bool { return o.deployed() && o.hosts != nil }
+
+func (o *options) sharesNodes() bool {
+	return o.Scheduled() || o.deploy != nil && o.deploy.sharesOwnMachines()
+}
+
+// request returns that of a pod. As in Kubernetes, it is the limit unless it is given.
+func (o *options) request() scheduler.Resources {
+	r := resources{cores: o.cores}
+	if o.autoscale != nil {
+		r.cores = o.cores * float64(o.autoscale.Request) / 100
+	}
+	if given := o.deployment().requests; given != nil {
+		if r.bytes = given.bytes; given.cores != nil {
+			r.cores = *given.cores
+		}
+	}
+	return r.forPods(1)
+}
+
+// poolOf returns the node pool that a selector names. Its options are nil if that is another system.
+func poolOf(s *experiments.Scenario, selector string) (name string, o *poolOptions) {
+	name, _, _ = strings.Cut(selector, ".")
+	if p := s.System(name); p != nil {
+		o, _ = p.Options.(*poolOptions)
+	}
+	return name, o
+}
+
+// checkScheduling returns what is wrong with the nodes of a deployment, and where.
+func (o *options) checkScheduling(s *experiments.Scenario) (string, error) {
+	d, p := o.deployment(), s.System(s.NameOf(o))
+	if d.onPool = o.Scheduled(); d.onPool {
+		switch name, pool := poolOf(s, p.On); {
+		case pool == nil:
+			return "on", fmt.Errorf("pods move, so a deployed service can run only on a system of kind node-pool, and %s is none", name)
+		case d.spares != nil:
+			return "deploy.spares", fmt.Errorf("its pods run on the nodes of %s: give that more machines instead", name)
+		case d.podsPerMachine > 0:
+			return "deploy.pods-per-machine", fmt.Errorf("its pods run on the nodes of %s: set pods-per-machine there", name)
+		}
+	}
+	if !o.sharesNodes() {
+		hasSeveral := func(site experiments.Site) bool { return site.Machines > 1 }
+		if d.rule() == scheduler.OnePerZone && slices.ContainsFunc(o.Replicas, hasSeveral) {
+			return "deploy.anti-affinity", errors.New("a zone may have only one pod, but machines puts several into one")
+		}
+		return "", nil
+	}
+	all := o.eligibleNodes(s, o.emptyPool(s))
+	if each := o.slotsPerNode(all); each*int64(len(all)) > podSlotsMax {
+		return "machines", fmt.Errorf("up to %d pods on each of %d nodes are too many: at most %d together; lower pods-per-machine", each, len(all), podSlotsMax)
+	}
+	return "", nil
+}
+
+// emptyPool returns the nodes of the service's pool, or nil.
+func (o *options) emptyPool(s *experiments.Scenario) []*node {
+	name, pool := poolOf(s, s.System(s.NameOf(o)).On)
+	if pool == nil {
+		return nil
+	}
+	return pool.emptyNodes(s, name)
+}
+
+// schedulingAdvice warns of pods that fit nowhere from the start, and of rollouts that cannot begin.
+func (o *options) schedulingAdvice(s *experiments.Scenario) string {
+	if !o.sharesNodes() {
+		return ""
+	}
+	own, pool := firstPods{}, o.emptyPool(s)
+	name, _ := poolOf(s, s.System(s.NameOf(o)).On)
+	for _, p := range s.Systems {
+		other, isService := p.Options.(*options)
+		if on, _ := poolOf(s, p.On); other == o {
+			own = o.placeFirstPods(s, pool)
+		} else if isService && other.Scheduled() && on == name {
+			other.placeFirstPods(s, pool)
+		}
+	}
+	pending := slices.DeleteFunc(own.pods, func(node int) bool { return node != scheduler.Pending })
+	if len(pending) > 0 {
+		return fmt.Sprintf("it begins with %s, because no node has room or anti-affinity forbids it: add nodes", words.Count(len(pending), "pending pod"))
+	}
+	d, isFull := o.deployment(), own.Choose(nil, anyNode) == scheduler.Pending
+	if isFull && d.Surge.Value > 0 && d.Unavailable.Down(o.Machines()) == 0 {
+		return "no release can replace a pod, because a further one fits on no node and none may be unavailable: add a node, or raise max-unavailable"
+	}
+	return ""
+}
