@@ -127,14 +127,20 @@ func (w *World) Rehearse(b Blow, number uint64) {
 	case b.Fault.Target.Components || silent == 0 || !k.Cuts && !(k.Downs && k.Machinewide):
 		return
 	}
-	all := w.Targets(b, number)
-	groups := slices.DeleteFunc(slices.Clone(all), func(group []nodes.ID) bool { return len(w.arbiters) > 0 && slices.Contains(group, w.arbiters[0]) })
-	if k.Cuts && len(groups) == len(all) { // the controllers are on no side, and hear everybody
-		return
-	}
+	affected := w.Affected(b, number)
 	for _, built := range w.Systems {
 		if d, ok := built.Instance.(Drifting); ok && d.Drifts() {
-			d.Rehearse(slices.Concat(groups...), silent)
+			d.Rehearse(affected, silent)
 		}
 	}
+}
+
+// Affected returns the targets of a blow. Of a partition, these are the sides without the control plane.
+func (w *World) Affected(b Blow, number uint64) []nodes.ID {
+	all := w.Targets(b, number)
+	groups := slices.DeleteFunc(slices.Clone(all), func(group []nodes.ID) bool { return len(w.arbiters) > 0 && slices.Contains(group, w.arbiters[0]) })
+	if b.Fault.Kind.Cuts && len(groups) == len(all) { // the controllers are on no side, and hear everybody
+		return nil
+	}
+	return slices.Concat(groups...)
 }

@@ -93,7 +93,7 @@ func (w *spofExecution) do(name string) error {
 	w.code = cmp.Or(w.code, map[spof.Status]int{spof.Found: Failed, spof.Unknown: Undecided}[out.Verdict()])
 	var worst *experiments.Observation
 	if len(out.Losses) > 0 && !out.Interrupted {
-		worst, _ = w.studies[slices.Index(all, out.Result)].Observe(out.Losses[0].Target) // a run that is too large has no picture
+		worst, _ = w.studies[slices.Index(all, out.Result)].Observe(out.Losses[0]) // a run that is too large has no picture
 	}
 	html := out.Page(file, worst)
 	_, lost := w.folder.keep(out.Figure(), append(w.stages, keptFile{present.PageFile, html}, keptFile{present.SpofFile, report.Encode(out)})...)
@@ -153,8 +153,12 @@ func (w *spofExecution) repeatable(study *spof.Study, r *spof.Result, several bo
 	}
 	for _, l := range r.Losses {
 		args := []string{"run", filepath.Join(w.folder.dir, name), "--set", "faults." + spof.FaultName + ".crash=" + l.Target}
-		if late := l.Cost().Value < l.Failing/2; late || l.Outcome == spof.Recovers && l.Recovered > r.Horizon {
-			args = append(args, "--set", fmt.Sprintf("measure.to=%.0fs", float64(r.At+l.Watched)))
+		prelude, delay := study.Prelude(l)
+		for _, change := range prelude {
+			args = append(args, "--set", change.Key.Text+"="+change.Value.String())
+		}
+		if late := l.Cost().Value < l.Failing/2; late || delay > 0 || l.Outcome == spof.Recovers && l.Recovered > r.Horizon {
+			args = append(args, "--set", fmt.Sprintf("measure.to=%.0fs", float64(r.At+l.Watched)+delay.Seconds()))
 		}
 		if w.options.Seed != 1 {
 			args = append(args, "--seed", strconv.FormatUint(w.options.Seed, 10))

@@ -20,10 +20,14 @@ type culprit struct {
 	part   modes.Part
 	rank   modes.Rank
 	atOnce int
+	pods   modes.PodLoss
 }
 
 func culpritOf(l *estimate.Line) culprit {
 	c := culprit{sort: l.Line()}
+	if l.Class != nil && l.Class.Pods.Extent != modes.SomePods {
+		c.pods = l.Class.Pods
+	}
 	ofOneRisk := l.First != nil && (l.Alone() || l.First == l.Second && !l.Many)
 	switch {
 	case l.Class != nil && l.Class.Hits.Size > 1:
@@ -48,6 +52,7 @@ func modeOf(lines []*estimate.Line, r Risk) Mode {
 		Risk: r, RiskName: r.Name, Tried: r.Episodes > 0,
 		System: c.part.System, Role: c.part.Role, Machines: c.part.Size, Rank: string(c.rank), AtOnce: c.atOnce,
 		Sole: lines[0].Class != nil && lines[0].Class.Sole,
+		Pods: string(c.pods.Extent), Deployment: c.pods.Deployment,
 	}
 	var seconds, tried, failing float64 // of a year
 	for _, l := range lines {
@@ -94,7 +99,7 @@ func nameModes(all []Mode) {
 	}
 	for i := range all {
 		switch m := &all[i]; {
-		case count[m.RiskName] == 1:
+		case count[m.RiskName] == 1, m.System == "" && m.Pods != "":
 		case m.System == "":
 			m.Name += ": the rest"
 		case m.AtOnce > 0:
@@ -104,7 +109,23 @@ func nameModes(all []Mode) {
 		default:
 			m.Name += ": " + m.Part()
 		}
+		all[i].Name += all[i].PodsClause()
 	}
+}
+
+// PodsClause says its Pods after the name of what fails, as in ", with all pods of web". It may be empty.
+func (m Mode) PodsClause() string {
+	switch modes.Extent(m.Pods) {
+	case modes.NoPods:
+		return ", without pods"
+	case modes.CrowdedPods:
+		return ", with extra pods"
+	case modes.OnlyPod:
+		return ", with the only pod of " + m.Deployment
+	case modes.GatheredPods:
+		return ", with all pods of " + m.Deployment
+	}
+	return ""
 }
 
 // collapses returns a caveat for each system whose stall has set one off. It names the most

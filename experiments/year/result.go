@@ -115,6 +115,11 @@ type Mode struct {
 	Sole     bool   `json:"sole,omitempty"`     // no other machine of the system has the role
 	AtOnce   int    `json:"atOnce,omitempty"`   // so many of them fail together, if several do
 
+	// Pods says what it takes of the pods on shared nodes: "none", "crowded" (more than with an even
+	// spread), or all of a Deployment, which are "gathered" or its "only" one. Otherwise it is empty.
+	Pods       string `json:"pods,omitempty"`
+	Deployment string `json:"deployment,omitempty"`
+
 	Tried   bool    `json:"tried"`
 	Seconds float64 `json:"seconds"` // that its faults last, on average
 	Failing float64 `json:"failing"` // the share of the requests, once the systems have reacted; 0 for a meeting

@@ -157,11 +157,13 @@ func findings(r *spof.Result) []string {
 		if first.Behind != "" {
 			all = append(all, "The requests are answered, but their work is not done at "+first.Behind+".")
 		}
-		return append(all, defaultBalancers(r), fatal)
+		return append(all, defaultBalancers(r), fatal, gatheredPods(r))
 	case r.Status == spof.Unknown:
-		return []string{"Undecided whether there is a single point of failure: " + r.Why + ".", fatal}
+		return []string{"Undecided whether there is a single point of failure: " + r.Why + ".", fatal, gatheredPods(r)}
 	case fatal != "": // the reader must not stop at an all-clear
-		return []string{fatal, "No machine or site alone does that."}
+		return []string{fatal, "No machine or site alone does that.", gatheredPods(r)}
+	case gatheredPods(r) != "":
+		return []string{gatheredPods(r), "No machine or site stopped a load for good."}
 	}
 	return []string{"No single point of failure: no machine or site stopped a load for good."}
 }
@@ -188,7 +190,7 @@ func outages(r *spof.Result) string {
 	var losses []*spof.Loss
 	var loads []string
 	for _, l := range r.Losses {
-		if down := l.Outages(); l.Single() && down != nil {
+		if down := l.Outages(); l.Single() && down != nil && l.Gathered == nil {
 			losses = append(losses, l)
 			for _, h := range down {
 				loads = words.Once(loads, h.Load)
@@ -223,6 +225,13 @@ func harmedLoad(l *spof.Loss) string {
 }
 
 func lossName(l *spof.Loss) string {
+	if l.Gathered != nil {
+		return targetName(l) + " with all pods of " + some(l.Gathered.Deployments, 2)
+	}
+	return targetName(l)
+}
+
+func targetName(l *spof.Loss) string {
 	switch l.Sort {
 	case spof.Site:
 		return "site " + l.Target
@@ -335,6 +344,8 @@ func summary(r *spof.Result) string {
 		return string(r.Status) + ", but a load stops without " + lossNames(fatal, 3)
 	case r.Status == spof.Unknown:
 		return "undecided: " + r.Why
+	case len(r.GatheredOutages()) > 0:
+		return "none, but pods can gather on " + targetName(r.GatheredOutages()[0])
 	case partly != nil:
 		return "none, but without " + lossName(partly[0]) + ", " + failing(partly[0]) + " for good"
 	case len(r.Fragile()) > 0:

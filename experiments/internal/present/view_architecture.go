@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/present/architecture"
 	"nines/experiments/internal/present/layout"
 	"nines/experiments/internal/scenarios/rates"
@@ -140,6 +141,8 @@ func (v yearView) singlePoints(sites []string) string {
 	switch {
 	case v.year.Unmodelled():
 		return v.say("Single points of failure are not judged.")
+	case points == nil && v.gathered() != nil:
+		return v.say("All pods of {1} can gather on one node or in one zone. They are then lost together, until they are replaced.", v.list(v.gathered()))
 	case points == nil && slices.ContainsFunc(v.year.Modes, isUntried):
 		return v.say("Some faults were not simulated, so single points of failure may be unmarked.")
 	case points == nil:
@@ -148,6 +151,16 @@ func (v yearView) singlePoints(sites []string) string {
 		return v.say("Single point of failure: {1}.", points[0])
 	}
 	return v.say("Single points of failure: {1}.", v.list(points))
+}
+
+// gathered returns the deployments whose pods cause downtime by being lost together.
+func (v yearView) gathered() (deployments []string) {
+	for _, m := range v.year.Modes {
+		if m.Pods == string(modes.GatheredPods) && m.BadMinutes.Value > 0 {
+			deployments = words.Once(deployments, m.Deployment)
+		}
+	}
+	return deployments
 }
 
 // balancers explains them, because a scenario has them without asking for any.

@@ -18,7 +18,7 @@ func culprit(m year.Mode) string {
 	case isCalm(m):
 		return "the time without any fault"
 	case m.System == "":
-		return strconv.Quote(m.RiskName)
+		return strconv.Quote(m.RiskName) + m.PodsClause()
 	case m.Sole:
 		which = "its only machine"
 	case m.AtOnce > 1:
@@ -28,7 +28,7 @@ func culprit(m year.Mode) string {
 	case m.Rank == string(modes.Follower):
 		which = "a follower"
 	}
-	return fmt.Sprintf("%q on %s, %s", m.RiskName, m.Part(), which)
+	return fmt.Sprintf("%q on %s, %s", m.RiskName, m.Part(), which) + m.PodsClause()
 }
 
 // culpritAndHarm adds how often, how long and how badly. The factors that it prints give about the

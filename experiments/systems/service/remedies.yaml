@@ -11,6 +11,27 @@
     - {when: zones = 1 and balancers = 0 and key(balancer) != caller, keys: {balancers: 2}}
   caution: Its machines must keep no state of their own.
 
+# Without a further node or zone, a rollout must end an old pod first.
+- id: anti-affinity
+  title: Require the pods of ${system} to run on different nodes
+  against: [machine, release]
+  when: gathers = true and machines <= host-machines
+  first: true
+  keys: {deploy: {anti-affinity: node}}
+  cases:
+    - {when: machines = host-machines, keys: {deploy: {max-unavailable: 1}}}
+  caution: A pod that finds no node of its own stays pending, so the others must carry its load.
+
+- id: zone-anti-affinity
+  title: Require the pods of ${system} to run in different zones
+  against: [zone]
+  when: gathers = true and machines <= zones
+  first: true
+  keys: {deploy: {anti-affinity: zone}}
+  cases:
+    - {when: machines = zones, keys: {deploy: {max-unavailable: 1}}}
+  caution: A pod that finds no zone of its own stays pending, so the others must carry its load.
+
 # Each zone that gets machines gets a balancer.
 - id: spread-balancers
   title: Spread ${system} over ${zones min machines} zones

@@ -120,6 +120,9 @@ func exceptions() (all []experiments.Exception) {
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "connections.active", Reason: "A service runs no queries, and refuses connections.active."})
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "missing-calls", Reason: "The key missing-calls changes no run. It adds a caveat to the answers."})
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "route.by", Reason: "The key route.by has one value, so that a route reads as that of a primary."})
+	for _, key := range []string{"deploy.requests", "deploy.requests.cpu", "deploy.requests.memory"} {
+		all = append(all, experiments.Exception{Law: experiments.Effect, Case: key, Reason: "Requests act only where the nodes of a node-pool run out of cores or memory."})
+	}
 	const reason = "Beside wait: false, optional changes no run. It says whether a request is fulfilled without the call."
 	for _, beside := range []string{
 		"calls.helper.optional beside calls.helper.wait: false",

@@ -164,7 +164,8 @@ func (l *Line) looksNeeded() int {
 			needed = confirmed
 		}
 	}
-	if l.Class.Leads || needed > 1 && (l.Share < whole || l.Class.Size > 1) {
+	podsDiffer := l.Class.Cases != nil && l.Class.Pods.Extent != modes.NoPods
+	if l.Class.Leads || podsDiffer || needed > 1 && (l.Share < whole || l.Class.Size > 1) {
 		return Enough
 	}
 	return needed

@@ -180,6 +180,10 @@ func (l *Line) average() {
 	}
 	l.Undrawn = Hypot(l.minutes(float64(l.fit.slope*l.Often.LengthError)), float64(l.Minutes*l.Often.RateError))
 	l.Variance += float64(l.Undrawn * l.Undrawn)
+	if l.Class != nil {
+		ofLayouts := float64(l.Minutes * l.Class.ShareError)
+		l.Variance += float64(ofLayouts * ofLayouts)
+	}
 }
 
 func (l *Line) addVariance() {

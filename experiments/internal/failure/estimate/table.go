@@ -54,6 +54,9 @@ func (r *Row) Groups() (shares []float64, samples []int) {
 		for i, targets := 0, float64(c.Targets()); i < len(shares); i++ {
 			shares[i] = float64(len(c.Groups[i])) / targets
 		}
+		for i, share := range c.Shares {
+			shares[i] = share / c.Share()
+		}
 	}
 	samples = make([]int, len(shares))
 	for i := range r.Samples {

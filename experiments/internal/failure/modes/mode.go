@@ -19,10 +19,14 @@ type Mode struct {
 
 // ID tells the mode from all others. It is the same in a table with other rates.
 func (m *Mode) ID() string {
-	if c := m.Class; c != nil && len(m.First.Classes) > 1 {
-		return fmt.Sprint(m.Sort.ID(), " of ", c.System, ".", c.Role, ".", c.Rank)
+	id, c := m.Sort.ID(), m.Class
+	if c != nil && len(m.First.Classes) > 1 {
+		id += fmt.Sprint(" of ", c.System, ".", c.Role, ".", c.Rank)
 	}
-	return m.Sort.ID()
+	if c != nil && c.Cases != nil {
+		id += fmt.Sprint(" with ", c.Pods)
+	}
+	return id
 }
 
 // Frequency is how often a mode comes, and for how long.
@@ -76,7 +80,9 @@ func (m *Mode) byArithmetic(f *Frequency) {
 	share := m.count / float64(r.drawn)
 	f.PerYear = float64(r.PerYear * share * (1 - float64(r.skipped)/float64(max(1, r.due))))
 	f.RateError = float64(f.RateError * math.Sqrt(1-share))
-	if m.Class != nil {
+	if m.Class != nil && m.Class.Cases != nil {
+		f.PerYear = float64(f.PerYear * m.Class.Share())
+	} else if m.Class != nil {
 		f.PerYear = f.PerYear * float64(m.Class.Targets()) / float64(r.Sources)
 	}
 	if m.Along != nil || r.Mend == nil || r.repairs == 0 {

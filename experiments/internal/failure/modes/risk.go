@@ -16,6 +16,7 @@ type Risk struct {
 	PerYear float64 // of all sources
 
 	Classes []*Class // divide the sources
+	Divided []*Class // the same, divided further by where the pods are; nil without shared nodes
 	Parts   []Part   // by source; nil if all have one role in one system
 	Stores  []uint64 // by source: a bit for each system with a state of its own that it may hit
 	Choices float64  // about how many sets of targets a strike can draw; 0 if it draws none
@@ -132,6 +133,8 @@ type Class struct {
 	Leads      bool        // it hits a leader each time
 	Drifts     bool        // earlier faults decide how many processes it hits
 	Placements []Placement // of the leaders, under which its harm may differ
+
+	ByLayout
 }
 
 // Targets counts them.

@@ -76,7 +76,9 @@ func (t *Table) stratum(k Sort) *stratum {
 	}
 	s, classes := &stratum{cut: math.MaxUint64}, []*Class{nil}
 	if k.Alone() && k.commons == 0 {
-		classes = k.First.Classes
+		if classes = k.First.Divided; classes == nil {
+			classes = k.First.Classes
+		}
 	}
 	t.strata[k] = s
 	for _, c := range classes {

@@ -33,7 +33,10 @@ func (s Step) Draw(n int) trial.Spec {
 	if !s.Row.Calm() {
 		spec.Draft = s.Row.Take()
 	}
-	if c := s.Row.Class; c != nil {
+	if c := s.Row.Class; c != nil && c.Cases != nil {
+		drawn := c.Cases[s.Group][n%len(c.Cases[s.Group])]
+		spec.Draft, spec.Layout = spec.Aimed(drawn.Turn), drawn.Layout
+	} else if c != nil {
 		turns := c.Groups[s.Group]
 		spec.Draft, spec.FromLeader = spec.Aimed(turns[n/len(c.Groups)%len(turns)]), c.Rank != ""
 	}

@@ -29,6 +29,7 @@ func TestEachEntryApplies(t *testing.T) {
 	const (
 		machines, zone = "crash: each(it)", "crash: a"
 		pods           = "{kind: service, machines: 3, deploy: {start: 20s, max-unavailable: 100%}}"
+		pool           = "{kind: node-pool}\n  pods: {kind: service, on: it, machines: 2, deploy: {}}"
 	)
 	reg, seen := systems.Builtin(), make(map[string]bool)
 	for _, c := range []struct{ system, fault, want string }{
@@ -47,6 +48,8 @@ func TestEachEntryApplies(t *testing.T) {
 		{"{kind: service, machines: 3}", "slow: each(it), factor: 10", "eject request-probe least-connections"},
 		{"{kind: service, machines: 3, service: 500ms, autoscale: {min: 3, max: 3}}", zone, "headroom"},
 		{pods, "release: it", "readiness pre-stop canary surge"},
+		{pool, machines, "node anti-affinity"},
+		{pool, zone, "zone-anti-affinity"},
 		{pods, "maintenance: it", "disruption-budget"},
 		{"{kind: service, threads: 9, endpoints: {x: {calls: [worker]}, y: {calls: {again: {to: worker}}}}}", "crash: each(worker)", "timeout retry breaker"},
 		{"{kind: service, calls: [cache]}\n  cache: {kind: cache, calls: [worker]}", "crash: each(cache)", "replicas bypass-cache double"},
@@ -97,6 +100,7 @@ func applicable(t *testing.T, reg *experiments.Registry, text string) (ids []str
 		t.Fatal(err)
 	}
 	mode := year.Mode{Risk: year.Risk{Cause: year.Cause{Fault: "trouble"}, PerYear: 1, BadMinutes: year.Estimate{Value: 1}}, Seconds: 60, Failing: 0.3}
+	mode.Pods, mode.Deployment = "gathered", "pods"
 	_, mode.Role, _ = strings.Cut(d.Faults[0].Target.Text, ".")
 	for _, c := range append(d.causesOf(&year.Result{Modes: []year.Mode{mode}}), &cause{origin: origin{symptom: ofLoss, system: "it"}}) {
 		for _, p := range d.Systems {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/year"
 	"nines/sim/words"
@@ -153,14 +154,16 @@ func (d design) systemsOf(fault string) (systems []string) {
 func (d design) hits(c *cause, p *experiments.Placed) bool {
 	switch {
 	case c.symptom == ofZone:
-		return d.lostAtOnce(c, slices.Concat(d.Hosts(p.Name), balancersOf(p))) > 0
+		return c.gathers(p.Name) || d.lostAtOnce(c, slices.Concat(d.Hosts(p.Name), balancersOf(p))) > 0
 	case c.system != "" && c.symptom == ofMachine:
 		return d.hostOf(p) == d.hostOf(d.System(c.system))
+	case c.symptom == ofRelease && p.Scheduled() && d.hostOf(p).Name == c.system: // its nodes are drained
+		return true
 	case c.system != "":
 		return p.Name == c.system
 	}
 	named := slices.Concat(d.systemsOf(c.fault), d.systemsOf(c.with))
-	return named == nil || slices.Contains(named, p.Name)
+	return named == nil || slices.Contains(named, p.Name) || p.Scheduled() && slices.Contains(named, d.hostOf(p).Name)
 }
 
 // lostAtOnce returns how many of some machines a cause takes at most.
@@ -175,6 +178,13 @@ func (d design) lostAtOnce(c *cause, places []experiments.Site) (most int64) {
 		most += int64(max(1, c.modes[0].AtOnce))
 	}
 	return min(most, total(places))
+}
+
+// gathers tells whether some of its downtime comes of the pods of a deployment that have gathered.
+func (c *cause) gathers(deployment string) bool {
+	return slices.ContainsFunc(c.modes, func(m year.Mode) bool {
+		return m.Pods == string(modes.GatheredPods) && m.Deployment == deployment
+	})
 }
 
 // lasting returns the share of the downtime that goes on after the systems have reacted.

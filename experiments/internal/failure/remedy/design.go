@@ -96,6 +96,11 @@ func (d design) hostOf(p *experiments.Placed) *experiments.Placed {
 	return p
 }
 
+// runsPods tells whether a system is the node pool of some deployment.
+func (d design) runsPods(system string) bool {
+	return slices.ContainsFunc(d.Systems, func(p experiments.Placed) bool { return p.Scheduled() && systemIn(p.On) == system })
+}
+
 // systemIn returns the first part of a selector such as db.leader.
 func systemIn(selector string) string {
 	system, _, _ := strings.Cut(selector, ".")

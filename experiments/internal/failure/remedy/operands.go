@@ -78,7 +78,13 @@ func (s *subject) operand(token string) string {
 		return cmp.Or(s.system.Product, unset)
 	case "shares-machines":
 		shares := func(p experiments.Placed) bool { return systemIn(p.On) == s.system.Name }
-		return strconv.FormatBool(s.system.On != "" || slices.ContainsFunc(d.Systems, shares))
+		return strconv.FormatBool(s.system.On != "" && !s.system.Scheduled() || slices.ContainsFunc(d.Systems, shares))
+	case "runs-pods":
+		return strconv.FormatBool(d.runsPods(s.system.Name))
+	case "on-pool":
+		return strconv.FormatBool(s.system.Scheduled())
+	case "gathers":
+		return strconv.FormatBool(s.cause.gathers(s.system.Name))
 	case "zones":
 		return strconv.Itoa(len(d.ownSites()))
 	case "machines":

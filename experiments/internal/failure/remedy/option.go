@@ -101,7 +101,7 @@ func (e entry) fits(s *subject) (_ rank, ok bool) {
 		counts := slices.Contains(e.against, ofCaller) || slices.Contains(e.against, ofCache) && isCache(&p)
 		return counts && isHit(p.Name) && slices.Contains(p.Uses(), s.system.Name)
 	})
-	isOnEachHost := s.system.On != "" && e.count == "" && total(s.places()) == total(d.Hosts(s.system.On))
+	isOnEachHost := s.system.On != "" && !s.system.Scheduled() && e.count == "" && total(s.places()) == total(d.Hosts(s.system.On))
 	cannotGrow := e.machines != "" && (d.Managed(s.system.Name) || isOnEachHost || own && d.takesAll(c))
 	switch {
 	case !own && !callsHit && !callerIsHit, cannotGrow, !s.holds(e.cases[0].when):

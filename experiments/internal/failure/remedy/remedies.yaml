@@ -10,8 +10,14 @@
 - id: guests
   title: Run ${system} on each host
   against: [machine, zone]
-  when: machines < host-machines
+  when: machines < host-machines and on-pool = false
   machines: host-machines
+
+- id: node
+  title: Add a node to ${system}
+  against: [machine, zone, release]
+  when: runs-pods = true
+  machines: machines + 1
 
 - id: replicas
   title: Replicate ${system} over ${zones min 3} zones

@@ -58,6 +58,7 @@ func (d design) only(c *cause) *experiments.Scenario {
 	narrow.Ranges, narrow.Faults = nil, nil
 	for _, f := range d.Faults {
 		isConcerned := slices.Contains(c.faults, f.Name) || c.symptom == ofZone && d.zonesOf(&f) != nil
+		isConcerned = isConcerned || c.dependsOnLayout() && d.mayMovePods(&f)
 		if f.Target.Each && c.system != "" && !f.Target.Components {
 			f.Target = d.within(f.Target, c)
 		}
@@ -76,6 +77,17 @@ func (d design) only(c *cause) *experiments.Scenario {
 		narrow.Loads = withoutRareSurges(d.Loads)
 	}
 	return &narrow
+}
+
+// dependsOnLayout tells whether earlier faults decide how many pods a cause takes.
+func (c *cause) dependsOnLayout() bool {
+	return slices.ContainsFunc(c.modes, func(m year.Mode) bool { return m.Pods != "" })
+}
+
+// mayMovePods tells whether a fault can gather pods or spread them.
+func (d design) mayMovePods(f *experiments.Fault) bool {
+	hasPods := func(system string) bool { return d.runsPods(system) || keysOf(d.System(system)).Get("deploy") != nil }
+	return f.Kind.Moves || slices.ContainsFunc(d.systemsOf(f.Name), hasPods)
 }
 
 // withoutRareSurges keeps those that a fault is likely to meet.

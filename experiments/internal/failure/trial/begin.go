@@ -12,6 +12,7 @@ import (
 // begin brings a new world into a state that the year has at the hour of a trial.
 func (w *watch) begin(spec *Spec) {
 	w.hour = spec.Hour
+	w.arrangePods(spec.Layout)
 	w.moveProcesses()
 	w.open()
 	w.placeLeaders(spec)

@@ -26,7 +26,7 @@
 //   - stage, risk, demand, survey, classes, leaders, day, costs, memory: the survey.
 //   - spec, response, cause: the values that go in and come out.
 //   - run, play, calm, stress, provoke, burst: the sorts of trials.
-//   - begin, failovers, drift, scaling: a world as the year has it.
+//   - begin, failovers, drift, layouts, scaling: a world as the year has it.
 //   - watch, window, gauges, levels, backlog, catchup: what a run measures.
 //   - phase, reason, thin, stride, skip, erratic: when the load is thinned, and when time is skipped.
 //   - follow, flow, fluid, undone: the work behind the answers.

@@ -8,6 +8,7 @@ import (
 
 	"nines/experiments"
 	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/placement"
 	"nines/nodes"
 	"nines/sim/words"
 )
@@ -24,6 +25,9 @@ type leadership struct {
 	distant  bool     // requests fare otherwise from one of these to another
 	lopsided bool     // they do not all have the same number of a system's candidates
 	uneven   []string // the risks whose harm depends on who leads
+
+	sharesNodes bool
+	cluster     *placement.Cluster // nil without shared nodes
 }
 
 // leaderRisk is a source of incidents that can move a leader.
@@ -73,6 +77,7 @@ func (s *Stage) findLeaderRisks(w *experiments.World) {
 	if s.sites = 1; s.leaderRisks != nil {
 		s.sites = len(s.leaderSites)
 	}
+	s.sharesNodes = placement.SharesNodes(w)
 	if s.drifts = drifts(w); s.drifts {
 		s.sites = max(s.sites, len(s.staged.Sites))
 	}

@@ -17,7 +17,8 @@ type Spec struct {
 	modes.Draft
 	Hour        float64 // the time of the calendar at which the first incident begins
 	Replication uint64
-	FromLeader  bool // the turn of its target is counted from the leader of its part
+	FromLeader  bool         // the turn of its target is counted from the leader of its part
+	Layout      modes.Layout // of the pods on shared nodes; nil: that of a random instant
 	Effort
 
 	Stress *Stress // nil: it is a fair sample of its mode

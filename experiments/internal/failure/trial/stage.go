@@ -59,8 +59,9 @@ type Stage struct {
 
 	leadership
 	faultFree
-	allowance int64       // events that any wait may take
-	surveyed  caveat.List // those of the Caveats that the survey has found
+	layouts   []modes.Layout // of the pods on shared nodes, at random instants
+	allowance int64          // events that any wait may take
+	surveyed  caveat.List    // those of the Caveats that the survey has found
 }
 
 // NewStage reads the loads and the risks of a scenario. Its error is a Refusal.
@@ -76,7 +77,7 @@ func NewStage(scenario *experiments.Scenario, o Options) (*Stage, error) {
 // Its error may be a Refusal or a *Shortfall.
 func (s *Stage) Survey() error {
 	known := len(s.Caveats)
-	for _, step := range []func() error{s.measureCosts, s.weigh, s.setBudget, s.watchNormal, s.tryDay} {
+	for _, step := range []func() error{s.measureCosts, s.weigh, s.setBudget, s.watchNormal, s.tryDay, s.surveyNodes} {
 		if err := step(); err != nil {
 			return err
 		}
@@ -99,6 +100,7 @@ func (s *Stage) Adopt(other *Stage) {
 }
 
 func (s *Stage) completeRisks() {
+	s.findLayouts()
 	for _, r := range s.Risks {
 		r.Memory = (s.reacts + s.leadIn + s.lag + s.shortest).Seconds()
 		if r.Planned() {
@@ -191,6 +193,9 @@ func (s *Stage) Setting() string {
 		if length, _ := r.Length(); s.drifts || moves && (s.distant || s.uneven != nil) {
 			first = cmp.Or(first, r.PerYear)
 			fmt.Fprintln(&text, class(r.PerYear/first), class(1+min(length, classesPerE*float64(s.reacts))))
+		}
+		if s.sharesNodes { // the classes themselves depend on the rates
+			fmt.Fprintln(&text, r.Gaps(), r.For, r.Mend, r.Together)
 		}
 		if !r.Random() && (len(plans) > 1 || r.Sources > 1 || s.day > 0) {
 			fmt.Fprintln(&text, r.Name, r.Gaps())

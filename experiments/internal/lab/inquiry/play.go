@@ -41,8 +41,10 @@ func (a *asking) playLoss(study *spof.Study, r *spof.Result, l *spof.Loss, name 
 	if l.Outcome != spof.Recovers && l.Cost().Value < l.Failing/2 { // the harm comes late
 		watched = l.Watched
 	}
-	end := document.NewText(sim.FormatDuration(time.Duration(r.At+watched+1) * time.Second))
-	return a.play(yamledit.With(study.Scenario(l.Target), []string{"measure", "to"}, end), "Without "+name, time.Duration(float64(r.At)*float64(time.Second)))
+	prelude, delay := study.Prelude(l)
+	tree := new(document.Reader).Apply(study.Scenario(l.Target), prelude...)
+	end := document.NewText(sim.FormatDuration(delay + time.Duration(r.At+watched+1)*time.Second))
+	return a.play(yamledit.With(tree, []string{"measure", "to"}, end), "Without "+name, delay+time.Duration(float64(r.At)*float64(time.Second)))
 }
 
 // playOverload is the design at the lowest load that misses the goal.

@@ -99,7 +99,9 @@ var meetings = []struct {
 	{"cassandra/default-replication", under("kill: s.1", "cassandra, replicas: 3"), []string{"systems.s.settings.replication_factor=3"}},
 	{"mysql/default-recovery", under("kill: s.1", "mysql, replicas: 3"), []string{`systems.s.settings.RecoverMasterClusterFilters=["*"]`, "faults.f.kill=s.2"}},
 	{"service/shared-nodes", under("crash: s.2", "service, machines: 2, deploy: {spares: 0, toleration: 10s}"),
-		[]string{"faults.f.for=20s", "systems.s.deploy.spares=1"}},
+		[]string{"faults.f.for=20s", "systems.s.deploy.spares=1", "systems.s.deploy.pods-per-machine=2", "systems.s.deploy.anti-affinity=node"}},
+	{"service/overcommitted-node", drainedPool, []string{"systems.pool.cores=4"}},
+	{"service/undrained-guests", drainedPool, []string{"systems.db.on=~"}},
 	{"service/control-plane-side", under("partition: [A, B]", "service, machines: {A: 1, B: 2}, deploy: {toleration: 10s}") + "sites: {A: 1, B: 2}", []string{"faults.f.for=20s"}},
 	{"service/tcp-keepalive", hanging + longRun, []string{
 		"systems.s.calls.db.timeout=30s", "systems.s.pass-deadline=true", "measure.to=2m", "systems.s.calls.db.tcp.keepalive=15s", "faults.f.at=0s", "faults.f={crash: ~, kill: db}", "faults.g={crash: s, at: 1m}"}},
@@ -140,3 +142,12 @@ func TestACallHangsThroughSkippedTime(t *testing.T) {
 		}
 	}
 }
+
+const drainedPool = `
+systems:
+  pool: {kind: node-pool, machines: 2, cores: 2}
+  db: {kind: service, on: pool}
+  s: {kind: service, on: pool, machines: 2, cores: 2, service: 1ms, calls: [db], deploy: {requests: 0.5}}
+load: {users: {calls: s, open: 5/s}}
+faults: {f: {maintenance: pool.1, at: 5s}}
+measure: {to: 20s}`

@@ -55,7 +55,7 @@ func (p *pair) provoke() (trial.Provocation, error) {
 	}
 	stalls, complete := healthy.Healthy(), true
 	if p.wasShort {
-		w := p.newWatch(p.without(p.loss), 0)
+		w := p.newWatchFrom(p.loss.layout(), p.without(p.loss), 0)
 		if err = w.driver.Begin(sim.Time(p.at)); err == nil {
 			stalls, complete, err = p.provokeWithin(w, w.driver.ProvokeWhileShort, stalls)
 		}

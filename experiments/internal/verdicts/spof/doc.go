@@ -25,6 +25,9 @@
 // one site are, except with ip-hash, pinned clients or a guest. Systems of one machine and sites
 // come first, so an interrupted study has them.
 //
+// Pods on a node pool are lost with their nodes. A node or site on which all pods of a deployment
+// can gather is tried once more, with the pods there.
+//
 // Each loss gets one run. It gets up to six if its outcome is in doubt or runs are cheap, and three
 // if the table shows a harm below 100%, as far as the cost allows. A loss is undecided if its run
 // needs more than 20 million events or 500,000 requests; more than 20 losses share 400 million

@@ -85,6 +85,8 @@ type Loss struct {
 	Showing     int64      `json:"runsWithOutcome"`
 	Command     string     `json:"command,omitempty"` // repeats its runs; left to the caller
 
+	Gathered *Gathered `json:"gathered,omitempty"`
+
 	Collapse   *Collapse `json:"collapse,omitempty"`   // that can be provoked after it
 	Unprovoked bool      `json:"unprovoked,omitempty"` // that was too costly to try
 	MayFlap    bool      `json:"mayFlap,omitempty"`    // by chance, a health check, probe or breaker may cause outages later

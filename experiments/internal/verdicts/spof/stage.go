@@ -105,19 +105,19 @@ func (s *Study) Scenario(target string) *document.Node {
 	return new(document.Reader).Apply(s.file.Written, changes...)
 }
 
-// Observe runs the first replication without a target up to the horizon, for a picture.
-func (s *Study) Observe(target string) (*experiments.Observation, error) {
+// Observe runs the first replication of a loss up to the horizon, for a picture.
+func (s *Study) Observe(l *Loss) (*experiments.Observation, error) {
 	stage := *s.stage
-	stage.Faults, stage.Loads = []experiments.Fault{s.crash(target, s.at)}, slices.Clone(stage.Loads)
+	stage.Faults, stage.Loads = []experiments.Fault{s.crash(l.Target, s.at)}, slices.Clone(stage.Loads)
 	stage.Window.From, stage.Window.To, stage.Window.Drain = sim.Time(s.at), sim.Time(s.at+s.horizon), s.lag
 	for i := range stage.Loads {
 		stage.Loads[i].To = stage.Window.To
 	}
 	stage.Cap = experiments.GatheredMax // the picture counts the calls
-	if s.scaling == 0 {
+	if s.scaling == 0 && l.Gathered == nil {
 		return stage.Run(sim.Options{Seed: s.Seed, Interrupted: s.Interrupted})
 	}
-	w := s.newWatch(stage, 0)
+	w := s.newWatchFrom(l.layout(), stage, 0)
 	defer w.close()
 	if err := w.reach(stage.Window.To.Add(s.lag)); err != nil {
 		return nil, err
@@ -171,13 +171,14 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 			}
 			s.losses = append(s.losses, l)
 		}
-		if machines > 1 {
+		if machines > 1 && !s.stage.System(system.Name).Scheduled() { // or else it is the loss of its pool
 			s.losses = append(s.losses, &Loss{Target: system.Name, Sort: System, peers: math.MaxInt32})
 		}
 	}
 	s.remark(caveat.Managed, managed)
 	s.remark(caveat.NeverFails, spared)
 	s.listPlaces(w, sites)
+	s.listGatherings(w)
 	return unseen
 }
 
@@ -204,7 +205,8 @@ func (s *Study) groupsOf(w *experiments.World, system experiments.Built) (groups
 		if clients[n.ID()] || slices.Contains(spares, n.ID()) || !strings.HasPrefix(n.Name(), system.Name+".") {
 			continue
 		}
-		if host := n.Host(); host != n && strings.HasPrefix(host.Name(), system.Name+".") { // it crashes with that one
+		isPod := s.stage.System(system.Name).Scheduled()
+		if host := n.Host(); host != n && (isPod || strings.HasPrefix(host.Name(), system.Name+".")) { // it crashes with that one
 			continue
 		}
 		machines = append(machines, n)

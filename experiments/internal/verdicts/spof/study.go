@@ -15,6 +15,7 @@ import (
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/sim"
+	"nines/sim/words"
 )
 
 // Options say how a study is run.
@@ -142,13 +143,13 @@ func (s *Study) result(losses []*Loss, whole bool) *Result {
 
 func (r *Result) conclude() {
 	for _, l := range r.Singles(Stops) {
-		r.Points = append(r.Points, l.Target)
+		r.Points = words.Once(r.Points, l.Target)
 	}
 	for _, l := range r.Regions(Stops) {
 		r.FatalRegions = append(r.FatalRegions, l.Region)
 	}
 	for _, l := range r.Fragile() {
-		r.CanCollapse = append(r.CanCollapse, l.Target)
+		r.CanCollapse = words.Once(r.CanCollapse, l.Target)
 	}
 	if open := r.Singles(Undecided); open != nil && r.Why == "" {
 		r.Why = "without " + open[0].Target + ", " + open[0].Why

@@ -96,7 +96,7 @@ func (s *Study) attempt(l *Loss, replication int, first *sample, e effort) (t sa
 	stage := s.without(l)
 	stage.Traced, stage.Recorded = l.stores != nil, l.stores
 	p := &pair{Study: s, loss: l, first: first, baseline: s.baselines[replication], reacted: sim.Never, expired: sim.Never}
-	p.run, p.effort, p.baselineEnd = s.newWatch(stage, replication), e, s.baselineEnd
+	p.run, p.effort, p.baselineEnd = s.newWatchFrom(l.layout(), stage, replication), e, s.baselineEnd
 	defer p.run.close()
 	if t.Fate = p.follow(); p.err == nil {
 		p.account(&t)

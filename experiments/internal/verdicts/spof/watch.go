@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/failure/modes"
+	"nines/experiments/internal/failure/placement"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/nodes/ask"
@@ -30,11 +32,17 @@ type watch struct {
 }
 
 func (s *Study) newWatch(stage experiments.Scenario, replication int) *watch {
+	return s.newWatchFrom(nil, stage, replication)
+}
+
+// newWatchFrom begins with the pods in a layout, unless that is nil.
+func (s *Study) newWatchFrom(layout modes.Layout, stage experiments.Scenario, replication int) *watch {
 	w := &watch{began: sim.Time(s.scaling), reached: sim.Time(s.scaling), defers: s.defers, results: make([][]judge.Result, len(stage.Loads))}
 	w.world = stage.Build(sim.Options{
 		Seed: s.Seed, Replication: uint64(replication), Limits: sim.Limits{Events: s.ceiling(2 * eventsMax)},
 		Interrupted: func() bool { return w.spent() || s.Interrupted != nil && s.Interrupted() },
 	})
+	placement.Arrange(w.world, layout)
 	w.driver, w.err = s.bench.Drive(w.world, s.scaling)
 	return w
 }
