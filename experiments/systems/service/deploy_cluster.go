@@ -72,7 +72,7 @@ func (c *cluster) addHost(at slot, settings service.Options, shutdown deployment
 		w.ShareNode(at.node.host.ID())
 	}
 	c.hosts = append(c.hosts, h)
-	return deployment.Host{Pod: id, Kubelet: h.agent.ID(), Site: at.site, Node: at.index}
+	return deployment.Host{Pod: id, Kubelet: h.agent.ID(), Site: at.site, Node: int64(at.index)}
 }
 
 // versioned adds the errors of a version to those of the service.

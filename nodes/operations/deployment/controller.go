@@ -160,7 +160,7 @@ func (c *Controller) hear(h *host, s status) (news bool) {
 	case s.Pod == p.number && s.Gone:
 		h.pod, h.freed = nil, c.created
 		if c.sharesNodes() {
-			c.options.Workload.Release(h.Node)
+			c.options.Workload.Release(int(h.Node))
 		}
 		return true
 	default:

@@ -51,7 +51,7 @@ type Options struct {
 type Host struct {
 	Pod, Kubelet nodes.ID
 	Site         string
-	Node         int // its index in Workload.Nodes, if there is a workload
+	Node         int64 // its index in Workload.Nodes, if there is a workload
 }
 
 // Quota is a number of pods, or a percentage of the replicas.

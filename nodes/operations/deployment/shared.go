@@ -56,7 +56,7 @@ func (c *Controller) nodesOf(set *replicaSet) (all []int) {
 		case p.host == nil:
 			all = append(all, scheduler.Pending)
 		default:
-			all = append(all, p.host.Node)
+			all = append(all, int(p.host.Node))
 		}
 	}
 	return all
@@ -96,7 +96,7 @@ func (c *Controller) Arrange(nodes []int) {
 	for _, p := range c.pods {
 		if p.host != nil {
 			p.host.pod = nil
-			c.options.Workload.Release(p.host.Node)
+			c.options.Workload.Release(int(p.host.Node))
 		}
 	}
 	c.pods, c.replicas = nil, int64(len(nodes))

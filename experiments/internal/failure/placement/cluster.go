@@ -115,7 +115,7 @@ func Survey(w *experiments.World, faults []experiments.Fault) *Cluster {
 func (c *Cluster) addService(w *experiments.World, name string, system scheduled) {
 	s := service{Placement: *system.Placement(), name: name}
 	for index, shared := range s.Nodes {
-		slot := s.Hosts[slices.IndexFunc(s.Hosts, func(h deployment.Host) bool { return h.Node == index })]
+		slot := s.Hosts[slices.IndexFunc(s.Hosts, func(h deployment.Host) bool { return int(h.Node) == index })]
 		host := w.Cluster.Node(slot.Pod).Host().ID()
 		known := slices.IndexFunc(c.nodes, func(n node) bool { return n.host == host })
 		if known < 0 {
