@@ -95,7 +95,9 @@ func (m Mode) Part() string {
 func nameModes(all []Mode) {
 	count := make(map[string]int)
 	for _, m := range all {
-		count[m.RiskName]++
+		if m.System != "" || m.Pods == "" { // or else its pods tell it apart
+			count[m.RiskName]++
+		}
 	}
 	for i := range all {
 		switch m := &all[i]; {

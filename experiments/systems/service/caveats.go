@@ -109,6 +109,11 @@ var differences = []experiments.Difference{
 		Text: "By default, pods can share a node and are then lost together. Here each waits for a machine of its own, as with required anti-affinity: set deploy.pods-per-machine, or use a node-pool.",
 	},
 	{
+		Product: "Kubernetes", ID: "pending-pods", Direction: "pessimistic",
+		When: "events(unschedulable) > 0",
+		Text: "A cluster autoscaler could add a node. Here pods were pending, because no node had room or their anti-affinity forbade it.",
+	},
+	{
 		Product: "Kubernetes", ID: "overcommitted-node", Direction: "optimistic",
 		When: "fact(overcommitted) > 0",
 		Text: "Pods compete for the CPU of a node that has fewer cores than their limits together. Here each pod always gets its cores.",

@@ -100,6 +100,8 @@ var meetings = []struct {
 	{"mysql/default-recovery", under("kill: s.1", "mysql, replicas: 3"), []string{`systems.s.settings.RecoverMasterClusterFilters=["*"]`, "faults.f.kill=s.2"}},
 	{"service/shared-nodes", under("crash: s.2", "service, machines: 2, deploy: {spares: 0, toleration: 10s}"),
 		[]string{"faults.f.for=20s", "systems.s.deploy.spares=1", "systems.s.deploy.pods-per-machine=2", "systems.s.deploy.anti-affinity=node"}},
+	{"service/pending-pods", under("crash: s.2", "service, machines: 2, deploy: {spares: 0, toleration: 10s, pods-per-machine: 2, anti-affinity: node}"),
+		[]string{"systems.s.deploy.anti-affinity=preferred"}},
 	{"service/overcommitted-node", drainedPool, []string{"systems.pool.cores=4"}},
 	{"service/undrained-guests", drainedPool, []string{"systems.db.on=~"}},
 	{"service/control-plane-side", under("partition: [A, B]", "service, machines: {A: 1, B: 2}, deploy: {toleration: 10s}") + "sites: {A: 1, B: 2}", []string{"faults.f.for=20s"}},
