@@ -139,7 +139,10 @@ func (c *cluster) outlook(changed sim.Time) experiments.Outlook {
 		return experiments.Outlook{Until: changed.Add(c.reaction + d.NodeGrace + d.Toleration), Metered: c.FollowsLoad()}
 	}
 	prospects, round, passing := []deployment.Prospect{c.Prospect()}, time.Duration(0), true
-	for _, h := range c.hosts {
+	for i, h := range c.hosts {
+		if c.Dormant(i) {
+			continue
+		}
 		if k := h.kubelet(); k != nil {
 			d, passes := k.Passing()
 			prospects, round, passing = append(prospects, k.Prospect()), max(round, d), passing && passes

@@ -24,6 +24,9 @@ func (c *Controller) Prospect() (p Prospect) {
 	o, now := &c.options, c.env.Monotonic()
 	await := func(t sim.Time) { p.Within = max(p.Within, t.Sub(now)) }
 	for i := range c.hosts {
+		if c.Dormant(i) {
+			continue
+		}
 		h := &c.hosts[i]
 		if late := now.Sub(h.heard) > o.NodeGrace/heartbeats+time.Second; late && c.Holds(i) {
 			await(h.heard.Add(o.NodeGrace + o.Toleration + 2*monitorPeriod))

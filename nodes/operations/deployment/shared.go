@@ -16,6 +16,12 @@ func (c *Controller) sharesNodes() bool { return c.options.Workload != nil }
 
 func (h *host) sendsHeartbeats() bool { return h == h.slots[0] }
 
+// Dormant tells whether a host is an empty slot that does nothing until it gets a pod.
+func (c *Controller) Dormant(number int) bool {
+	h := &c.hosts[number]
+	return h.pod == nil && !h.sendsHeartbeats()
+}
+
 // poll asks the further pods of a machine for their status. That also repeats lost assignments.
 func (c *Controller) poll(m *machine) {
 	for _, h := range m.slots[1:] {
