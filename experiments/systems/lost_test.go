@@ -18,6 +18,7 @@ import (
 
 // keepsNothing has the kinds without the measure "lost", with the reason.
 var keepsNothing = map[string]string{
+	"node-pool": "it only lends its machines to other systems",
 	"service":   "it holds a request only until it answers",
 	"cache":     "it confirms a write when the system behind it has",
 	"workers":   "their locks are at the coordinator, and their counter is an instrument that no fault erases",
