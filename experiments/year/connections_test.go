@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/year"
 	"nines/sim/tier"
 )
@@ -72,5 +73,20 @@ measure: {to: 30s}`
 	const exact = 10 * 924.6 / 60
 	if r := studied(t, scenario(t, text), 1, year.WorkPerSecond).Result(0.99); r.BadMinutes.Low > exact || r.BadMinutes.High < exact || r.BadMinutes.High > 1.1*exact {
 		t.Errorf("%+v bad minutes, want %.1f", r.BadMinutes, exact)
+	}
+}
+
+// After each of ten switchovers a year, all writes fail until the rescue of 30 minutes.
+func TestAStalePoolFailsUntilTheRescue(t *testing.T) {
+	tier.Middle(t)
+	const text = `
+systems: {db: {kind: mysql, replicas: 2, route: {kind: dns, ttl: 5s}}}
+load: {users: {calls: db, open: 5/s, reads: 0%, pool: 1}}
+faults: {upgrade: {transfer: db, every: exponential(36.5d), for: 5s}}
+measure: {to: 30s}`
+	r := studied(t, scenario(t, text), 1, year.WorkMin).Result(0.95)
+	const untilRescue, halfAYear = 10 * 30, 365 * 24 * 30
+	if bad := r.BadMinutes; math.Abs(bad.Value-untilRescue) > 0.05*untilRescue || bad.High < halfAYear || r.Caveats.Only(caveat.StalePool) == nil {
+		t.Errorf("%+v bad minutes with the caveats %q, want %d and no upper bound", bad, r.Caveats.Strings(), untilRescue)
 	}
 }

@@ -163,5 +163,7 @@ func causeOf(k modes.Sort) Cause {
 // Difference returns how many more bad minutes a year b has than a. Trials of the same mode and
 // number are paired: with one seed they meet the same weather.
 func Difference(a, b *Study, confidence float64) Estimate {
-	return Estimate(estimate.Difference(a.judged(), b.judged(), confidence))
+	d := Estimate(estimate.Difference(a.judged(), b.judged(), confidence))
+	d.Low, d.High = max(d.Low, -Minutes), min(d.High, Minutes)
+	return d
 }

@@ -342,12 +342,7 @@ func TestWhatWasNeverSeenKeepsTheGoalOpen(t *testing.T) {
 
 func TestRefusals(t *testing.T) {
 	for want, s := range map[string]*experiments.Scenario{
-		"never heals": scenario(t, metastable, "faults.restart=~", "faults.trigger.repair=1m", "systems.server.service=100ms", "load.users={open: 4/s, users: 5}"),
-		"max-age: 1m": scenario(t, `
-systems: {db: {kind: mysql, replicas: 2, route: dns}}
-load: {users: {calls: db, open: 2/s, pool: 1}}
-faults: {f: {kill: db.leader, mtbf: 30d, repair: 15s}}
-measure: {to: 30s}`),
+		"never heals":         scenario(t, metastable, "faults.restart=~", "faults.trigger.repair=1m", "systems.server.service=100ms", "load.users={open: 4/s, users: 5}"),
 		"no fault has a rate": scenario(t, single, "faults.wear={life: ~, at: 1s}"),
 		"never ends":          scenario(t, single, "faults.wear.repair=~"),
 		"sleep at night":      scenario(t, single, "systems.pool={kind: lent, machines: 3, night: 2h}"),

@@ -21,6 +21,7 @@ const (
 	placedWhy
 	filledWhy
 	orphanedWhy
+	stalePoolWhy
 	WhyTooLong
 	waitingWhy
 	WhyDeclined
@@ -54,6 +55,7 @@ var causeTexts = [...]string{
 	placedWhy:         "where earlier faults have left the lasting connections",
 	filledWhy:         "pools that grow until a server takes no more connections",
 	orphanedWhy:       "connections of crashed machines that pile up at a server",
+	stalePoolWhy:      "the time until somebody restarts a pool that stays with a former primary",
 	WhyTooLong:        "episodes that are too long for the budget",
 	waitingWhy:        "what becomes of the work that waits",
 	WhyDeclined:       "work that gets a yes, because nearly all requests are declined",
@@ -135,6 +137,8 @@ func Remedy(why Cause) string {
 		return "The backlog may never be worked off: see it with nines run, and try smaller batches or longer timeouts for the consumers."
 	case filledWhy:
 		return "Make the pools fit connections.max together, or give them an idle time of at most 1m."
+	case stalePoolWhy:
+		return "Give the pool a max-age, or reject-read-only: true."
 	case orphanedWhy:
 		return "Shorten connections.keepalive, or leave more room below connections.max."
 	case skewWhy, placedWhy:

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/nodes/ask"
 	"nines/sim"
 )
@@ -109,7 +110,10 @@ func (s *Stage) doubtRooms(e *Trial, whole float64) {
 // chanceToFill bounds the chance that crashes leave more connections than a server has room for. A single
 // one leaves those of one caller, and a joint one those of all. Trials show what one crash does.
 func chanceToFill(room experiments.Room, single, joint float64) (chance float64) {
-	const least = 2
+	const (
+		least      = 2
+		negligible = 1e-10 // some milliseconds a year
+	)
 	// The chance of k or more is at most mean^k / k!.
 	atLeast := func(k int64, mean float64) float64 {
 		bound := 1.0
@@ -125,5 +129,23 @@ func chanceToFill(room experiments.Room, single, joint float64) (chance float64)
 		}
 		chance += float64(atLeast(joints, joint) * atLeast(singles, single))
 	}
+	if chance < negligible {
+		return 0
+	}
 	return min(chance, 1)
+}
+
+// noteNoRecovery ends a phase whose requests go on failing after all faults. That is a collapse, unless
+// a pool has stayed with a former primary. A restart is sure to cure that, so it is charged until the
+// rescue. The scenario names nobody who comes, so it may also last all year.
+func (p *phase) noteNoRecovery() {
+	pool := p.world.StalePool()
+	if pool.From == "" {
+		p.out.Collapsed = p.since
+		return
+	}
+	share := p.latest.share()
+	p.out.Yield.Seconds += float64(share * (p.worth(p.stage.Rescue) - p.worth(p.since)))
+	p.out.Yield.Add(Doubt{More: float64(share * seconds), Why: stalePoolWhy, Wants: Never})
+	p.out.Differences = p.out.Differences.With(caveat.About(caveat.StalePool, pool.From, pool.To, sim.FormatDuration(p.stage.Rescue)))
 }

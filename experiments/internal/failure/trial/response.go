@@ -3,7 +3,6 @@ package trial
 import (
 	"time"
 
-	"nines/experiments"
 	"nines/experiments/internal/verdicts/caveat"
 )
 
@@ -26,10 +25,9 @@ type Response struct {
 
 	Erratic     bool // chance can set off an outage that outlasts a sample
 	Provocation Provocation
-	Collapsed   time.Duration         // for so long requests still failed after all faults; 0: they did not
-	stale       experiments.StalePool // that may be the reason
-	Rescued     bool                  // somebody had to step in
-	Tail        time.Duration         // the longest time from the end of all faults until the system was quiet
+	Collapsed   time.Duration // for so long requests still failed after all faults; 0: they did not
+	Rescued     bool          // somebody had to step in
+	Tail        time.Duration // the longest time from the end of all faults until the system was quiet
 
 	Leaders, Stranded string // the sites of the leaders: at first, and at the end if requests fail there
 	StrandedShare     float64

@@ -1,7 +1,6 @@
 package trial
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -137,7 +136,6 @@ func (r *Response) include(other Response, sign float64) {
 	}
 	r.Lost, r.Events = r.Lost+float64(sign*other.Lost), r.Events+other.Events
 	r.LostIn = slices.Concat(r.LostIn, other.LostIn)
-	r.stale = cmp.Or(r.stale, other.stale)
 	r.Collapsed, r.misled = max(r.Collapsed, other.Collapsed), r.misled || other.misled
 }
 
@@ -145,11 +143,6 @@ func (r *Response) include(other Response, sign float64) {
 func (s *Stage) NeverHeals(mode string, e *Trial) error {
 	if s.unsettled {
 		return refuse("requests began to fail long after the warm-up, which was too short to show %s. Say with --watch how long that needs, or see it with nines run", unsettledWhy)
-	}
-	if p := e.stale; p.From != "" {
-		return refuse("an episode of %q never heals: the pool of %s keeps its connections to a former primary of %s. "+
-			"Give that pool a lifetime, such as max-age: 1m, or reject-read-only: true. Or say who steps in, with a fault such as {kill: %[3]s, follows: %s, wait: 30m, for: 5s, if: failing}",
-			mode, p.From, p.To, e.Incidents[len(e.Incidents)-1].Risk.Name)
 	}
 	counted := slices.IndexFunc(s.demands, func(d demand) bool { return d.counted })
 	return refuse("an episode of %q never heals: requests still failed %s after the fault was over. A year has no number without a repair. "+

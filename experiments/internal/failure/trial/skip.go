@@ -60,7 +60,7 @@ func (p *phase) finish() (quiet, over bool) {
 	failing := p.fails(p.latest) && !p.inUsualWaves()
 	if p.last() {
 		if failing && p.since-p.shrank >= p.collapseAfter() {
-			p.out.Collapsed, p.out.stale = p.since, p.world.StalePool()
+			p.noteNoRecovery()
 		} else if failing {
 			p.out.Stranded, p.out.StrandedShare = p.leaders(), p.latest.share()
 		}
@@ -221,7 +221,7 @@ func (p *phase) giveUp(r reason) {
 	}
 	switch {
 	case r.collapse && p.since-p.shrank >= max(collapseMin, p.since/2, p.longestCycle):
-		p.out.Collapsed, p.out.stale = p.since, p.world.StalePool()
+		p.noteNoRecovery()
 		return
 	case p.last() && p.catch.draining: // endCatchUp estimates the rest
 		return

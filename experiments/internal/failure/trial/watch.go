@@ -206,7 +206,7 @@ func (w *watch) close() (Response, error) {
 		w.chargeRun(load)
 	}
 	o := w.world.Observe()
-	w.out.Differences = w.leftOut().Met(o)
+	w.out.Differences = w.out.Differences.With(w.leftOut().Met(o)...)
 	w.out.Lost, w.out.MayLose = oneIf(w.expiredIn != nil), w.mayExpire || w.out.Unawaited
 	for _, lost := range w.stage.losses {
 		q := lost.Evaluate(o)

@@ -65,6 +65,11 @@ var major = []entry{
 	{code: UnsentMessage, warning: "{1}"},
 	{code: MissedPeak, direction: Optimistic, warning: "{1}"},
 	{
+		code:   StalePool,
+		text:   "After a failover, the pool of {parts} stays with the former primary of {1}. The estimate assumes a restart {2} after the repair (--rescue).",
+		remedy: "Give the pool a max-age, or reject-read-only: true.",
+	},
+	{
 		code: NotPromoted, direction: Pessimistic,
 		text:   "A standby of {parts} was not promoted, because it was more than {1} writes behind.",
 		remedy: "That is failover-lag (Patroni's maximum_lag_on_failover) divided by write-size. A higher limit loses the writes instead.",

@@ -24,6 +24,7 @@ const (
 	DoubtfulData      Code = "doubtful-data"
 	UnsentMessage     Code = "unsent-message"
 	MissedPeak        Code = "missed-peak"
+	StalePool         Code = "stale-pool"
 	NotPromoted       Code = "too-far-behind"
 	Difference        Code = "product-difference"
 	NoFailureRate     Code = "no-failure-rate"
