@@ -178,7 +178,27 @@ func (w *World) parted(selectors []Selector, draw ticket, kind *FaultKind, rest 
 			groups[at-1] = append(groups[at-1], id)
 		}
 	}
+	w.sideWithOutside(groups, rest)
 	return groups
+}
+
+// checkedFromOutside is an Instance whose health is checked from the internet.
+type checkedFromOutside interface{ OutsideCheckers() []nodes.ID }
+
+// sideWithOutside puts such health checkers with the rest of the world, or else with the users who are at no site.
+func (w *World) sideWithOutside(groups [][]nodes.ID, rest bool) {
+	outside := len(groups) - 1
+	if !rest {
+		users := w.residents(Internet)
+		outside = slices.IndexFunc(groups, func(group []nodes.ID) bool {
+			return slices.ContainsFunc(users, func(id nodes.ID) bool { return slices.Contains(group, id) })
+		})
+	}
+	for _, built := range w.Systems {
+		if system, ok := built.Instance.(checkedFromOutside); ok && outside >= 0 {
+			groups[outside] = append(groups[outside], system.OutsideCheckers()...)
+		}
+	}
 }
 
 // behind returns the side on which all machines behind a balancer are; 0 if there is none.

@@ -39,6 +39,14 @@ func (f *farm) addName() {
 	}})
 }
 
+// OutsideCheckers returns the health checker of the name, which loses a site that is cut off from the world.
+func (f *farm) OutsideCheckers() []nodes.ID {
+	if f.dns == nil {
+		return nil
+	}
+	return []nodes.ID{f.dns.checker.ID()}
+}
+
 // dnsOutlook tells when the name and all caches have followed the regions, given when these come to rest.
 func (f *farm) dnsOutlook(changed, settled sim.Time) experiments.Outlook {
 	r := f.options.siteRoute

@@ -39,6 +39,8 @@ func TestFailoverBetweenSites(t *testing.T) {
 		"a second balancer is left":        {atOnce + "; latency(users, p1) = 82ms", []string{"systems.web.balancers=2", "faults.out.crash=web.balancer.east1"}},
 		"the standby dies":                 {"yield(users) = 100%", []string{"faults.out.crash=west"}},
 		"the checks do not see a cut":      {"yield(users, during out) = 0%", []string{"faults.out={crash: ~, partition: [home, east]}"}},
+		"a site is cut off from the world": {byDNS + east, []string{"faults.out={crash: ~, partition: [east]}"}},
+		"a site is cut off from its users": {byDNS, []string{"load.users.at=~", "faults.out={crash: ~, partition: [east, users]}"}},
 		"no site is healthy":               {"yield(users, during out) = 0%; yield(users, after out) = 100%", []string{"faults.out.crash=east+west"}},
 		"both are active":                  {byDNS + "; latency(users, p100, before out) = 22ms", []string{"systems.web.prefer=~", "faults.out.crash=west"}},
 		"both are active and equally near": {"yield(users, during out) = 87% ± 3%", []string{"systems.web.prefer=~", "load.users.at=~"}},
