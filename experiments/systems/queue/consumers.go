@@ -83,7 +83,7 @@ func (o *options) consumers(w *experiments.World, name string) *protocol.Consume
 }
 
 // directIsNeeded returns whether a balancer would no longer deal messages as a queue does: it goes on
-// using a silent or slow machine, and can fail although real consumers have none.
+// using a silent or slow machine, takes messages when no machine is left, and can fail although real consumers have none.
 func directIsNeeded(w *experiments.World, workers string) func(queue nodes.ID) bool {
 	machines := sync.OnceValue(func() []nodes.ID { return allMachines(w.System(workers)) }) // they may not be built yet
 	entrances := sync.OnceValue(func() []ask.Machine { return w.Port(workers).Machines })
@@ -91,10 +91,11 @@ func directIsNeeded(w *experiments.World, workers string) func(queue nodes.ID) b
 		lags := func(id nodes.ID) bool {
 			return w.Cluster.Contact(queue, id).Silent || w.Cluster.Node(id).Slowness() > 1
 		}
+		isHeard := func(id nodes.ID) bool { return w.Cluster.Contact(queue, id).Heard() }
 		isLostBalancer := func(m ask.Machine) bool {
-			return !w.Cluster.Contact(queue, m.ID).Heard() && !slices.Contains(machines(), m.ID)
+			return !isHeard(m.ID) && !slices.Contains(machines(), m.ID)
 		}
-		return slices.ContainsFunc(machines(), lags) || slices.ContainsFunc(entrances(), isLostBalancer)
+		return slices.ContainsFunc(machines(), lags) || !slices.ContainsFunc(machines(), isHeard) || slices.ContainsFunc(entrances(), isLostBalancer)
 	}
 }
 

@@ -47,6 +47,7 @@ func TestConsumers(t *testing.T) {
 		{"without heartbeats the consumer time-out ends it", "settings: {heartbeat: 0, prefetch: 3, consumer_timeout: 25s}", "", "pause: worker.1", dropped},
 		{"a drop uses up a delivery", brisk + ", deliveries: 1", "", "crash: worker.1", "lost(jobs) = 3"},
 		{"a killed one is gone at once", brisk, "", "kill: worker.1", prompt},
+		{"nothing is delivered while all are killed", brisk, "", "kill: worker, for: 20s", "amount(redelivered) <= 1"},
 		{"a dead one does not poll", "kind: sqs", "service: 1ms", "crash: worker.1", prompt},
 		{"they need no balancer", direct, "", "crash: worker.balancer", prompt},
 		{"a release loses nothing", direct, "deploy: {start: 5s, readiness: 1s}", "release: worker", prompt + "; repeated(jobs) = 0"},
