@@ -8,6 +8,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/scenarios/yamledit"
+	"nines/experiments/param"
 )
 
 // Expansion is what a product means for one system.
@@ -30,6 +31,7 @@ type Places struct {
 type expander struct {
 	*document.Reader
 	Expansion
+	kind   *experiments.System
 	system *document.Node
 	places Places
 	values map[string]value          // of all settings
@@ -39,7 +41,7 @@ type expander struct {
 
 // Expand applies the product to the map of a system.
 func (p *Product) Expand(r *document.Reader, system *document.Node, settings []Written, places Places) Expansion {
-	x := &expander{Reader: r, system: system, places: places, values: make(map[string]value), given: make(map[string]*document.Node)}
+	x := &expander{Reader: r, kind: p.Kind, system: system, places: places, values: make(map[string]value), given: make(map[string]*document.Node)}
 	x.Keys, x.Unmodelled = document.NewMap(), p.Selected(settings)
 	for _, s := range p.Settings {
 		x.values[s.Name], _ = s.parse(s.Default) // one without a default is empty
@@ -122,9 +124,20 @@ func (x *expander) operand(token string) value {
 		x.cause = cmp.Or(x.given[name], x.cause)
 		return word(x.values[name].text, literal(place).number)
 	case function == "key":
-		return valueOf(cmp.Or(at(x.system, argument), at(x.Keys, argument)))
+		return valueOf(cmp.Or(x.written(argument), at(x.Keys, argument)))
 	}
 	return literal(token)
+}
+
+// written returns the scenario's own value of a key, also in its short form: route: dns is route.kind.
+func (x *expander) written(path string) *document.Node {
+	outer, inner, nested := strings.Cut(path, ".")
+	if n := x.system.Get(outer); nested && n != nil && n.Kind == document.Text {
+		if takes := param.Find(x.kind.New().Params(), outer).Value; takes.Shorthand == inner {
+			return n
+		}
+	}
+	return at(x.system, path)
 }
 
 func sitesWithMachines(sites []experiments.Site) value {

@@ -92,6 +92,7 @@ var meetings = []struct {
 	{"mysql/promotion-rule", behind("mysql, replicas: 3, prefer: s.2", "kill: s.1"), []string{"systems.s.prefer=s.3"}},
 	{"redis/sentinel-failover", under("transfer: s.2", "redis, replicas: 3"), []string{"faults.f.transfer=s.1"}},
 	{"primary/priority-takeover", under("kill: s.A1, for: 30s", "primary, prefer: A") + "sites: {A: 1, B: 2}", []string{"sites.A=2", "systems.s.failback=1s"}},
+	{"mongodb/lagging-takeover", under("kill: s.1, for: 20s", "mongodb, replicas: 3, prefer: s.1, lag: 3s, settings: {w: 1}"), []string{"systems.s.lag=~"}},
 	{"mongodb/retryable-writes", "systems: {s: {kind: mongodb, replicas: 3}}\nlinks: {default: 50ms}\nfaults: {f: {kill: s.1, at: 5s}}\nload: {users: {calls: s, open: 20/s, reads: 0%, deadline: 20s}}\nmeasure: {to: 25s}",
 		[]string{"load.users.retry=1", "load.users.reads=100%"}},
 	{"rabbitmq/default-queue-type", under("crash: s.2", "rabbitmq, machines: 3"), []string{"systems.s.settings.x-queue-type=quorum", "faults=~"}},

@@ -27,6 +27,8 @@ settings:
   delivery.timeout.ms: {default: 120000, unit: ms, min: 1, doc: how long a producer tries, source: ProducerConfig}
   replica.lag.time.max.ms: {default: 30000, unit: ms, min: 1, doc: until a follower is out of sync, source: ReplicationConfigs}
   broker.session.timeout.ms: {default: 9000, unit: ms, min: 3, doc: until a broker is fenced, source: KRaftConfigs}
+architectures:
+  - {title: ZooKeeper mode, settings: [zookeeper.connect]}
 keys:
   partitions: "${num.partitions}"
   replicas: "${replication.factor min machines}"                      # a small cluster cannot have more

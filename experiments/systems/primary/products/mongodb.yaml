@@ -75,4 +75,6 @@ differences:
     direction: pessimistic
     when: events(takeover) > 0 and broken-writes > 0
     text: Drivers retry a write once, without a second effect. Here that needs retry on the call, and deduplicate.
-  - text: A priority takeover needs a member within 2s of the primary, which takes writes until the election. Here it is a switchover.
+  - id: lagging-takeover
+    when: given(prefer) and given(lag) and events(switchover) > 0
+    text: A priority takeover needs a member within 2s of the primary, which takes writes until the election. Here it is a switchover.

@@ -88,5 +88,5 @@ differences:
   - text: With a heartbeat table, Orchestrator can find a silent source before replica_net_timeout.
   - id: default-recovery
     direction: optimistic
-    when: RecoverMasterClusterFilters = "" and events(takeover) > 0
+    when: RecoverMasterClusterFilters = "" and events(takeover) > events(switchover)
     text: By default Orchestrator promotes nobody. Here it does, as if RecoverMasterClusterFilters named the cluster.

@@ -77,6 +77,7 @@ cases:
 architectures:
   - {title: Citus, settings: ["citus.*"], values: .}
   - {title: Citus, settings: [shared_preload_libraries], values: '\bcitus\b'}
+  - {title: multi-primary replication, settings: [shared_preload_libraries], values: '\b(bdr|spock|pgactive|multimaster)\b'}
   - {title: a standby cluster, settings: [standby_cluster.host, standby_cluster.restore_command]}
 differences:
   - id: etcd-majority

@@ -44,6 +44,7 @@ cases:
   - {when: appendonly = yes and appendfsync = always, keys: {persist: null}} # redis.conf
 architectures:
   - {title: Redis Cluster, settings: [cluster-enabled]}
+  - {title: multi-primary replication, settings: [active-replica, multi-master]} # KeyDB
 differences:
   - id: sentinels-elsewhere
     direction: optimistic
