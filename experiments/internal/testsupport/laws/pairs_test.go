@@ -52,6 +52,7 @@ var smallest = map[string]string{
 	"log":       "{kind: log, delivery-timeout: 40s}", // a producer saves the records of that time
 	"mapreduce": "{kind: mapreduce, reads: fs, reduces: 0, heartbeat: 100ms}, fs: {kind: hdfs, copies: 1, files: 10, size: 10kB}",
 	"monitor":   "{kind: monitor, alerts: {gone: {of: web, signal: down}}}, web: {kind: service}",
+	"node-pool": "{kind: node-pool, machines: 1}",
 	"tickets":   "{kind: tickets, clerks: 1}",
 	"workers":   "{kind: workers, coordinator: zk, recipe: election}, zk: {kind: coordinator}",
 }
