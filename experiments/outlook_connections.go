@@ -45,13 +45,13 @@ func (u *ServerUse) orphansMayFill() bool {
 	return u.Max > 0 && u.Open.level+margin*u.orphans >= u.Max
 }
 
-// StalePool names a pool that has connections to an address which is out of date.
+// StalePool names a pool that keeps connections to an outdated address until it restarts.
 type StalePool struct{ From, To string }
 
 // StalePool returns one, or the zero value.
 func (w *World) StalePool() StalePool {
 	for _, p := range w.wiring.pools {
-		if p.State().Stale {
+		if p.State().Stranded {
 			return StalePool{p.use.From, p.use.To}
 		}
 	}

@@ -90,3 +90,20 @@ measure: {to: 30s}`
 		t.Errorf("%+v bad minutes with the caveats %q, want %d and no upper bound", bad, r.Caveats.Strings(), untilRescue)
 	}
 }
+
+func TestRareWritesDoNotHideAStalePool(t *testing.T) {
+	tier.Middle(t)
+	const text = `
+systems: {db: {kind: mysql, replicas: 2, route: {kind: dns, ttl: 5s}}}
+load: {users: {calls: db, open: 5/s, reads: 99.8%, pool: 5}}
+faults: {f: {transfer: db, every: 30d, for: 1s}}
+measure: {to: 30s}`
+	const allWrites = 0.002 * year.Minutes
+	for change, stays := range map[string]bool{
+		"load.users.pool=1": true, "load.users.pool={size: 5, max-age: 1m}": false, "faults.f={transfer: ~, crash: db.leader, for: 1h}": false,
+	} {
+		if bad := within(t, scenario(t, text, change), 1, year.WorkMin).BadMinutes; bad.High > allWrites != stays {
+			t.Errorf("%s: %+v bad minutes, and all writes are %.0f", change, bad, allWrites)
+		}
+	}
+}

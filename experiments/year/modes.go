@@ -42,9 +42,9 @@ func culpritOf(l *estimate.Line) culprit {
 		c.part, c.atOnce = l.First.Classes[0].Part, 2
 	case ofOneRisk:
 		c.part, c.atOnce = l.Shared()
-		if l.First.Kind.Name == "transfer" { // its targets are candidates, and none of them fails
-			c.atOnce = 0
-		}
+	}
+	if c.atOnce > 0 && l.First.Kind.Name == "transfer" { // its targets are candidates, and none of them fails
+		c.atOnce = 0
 	}
 	return c
 }

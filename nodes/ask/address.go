@@ -50,3 +50,8 @@ func (l *lease) choose(now sim.Time, heard Heard, m nodes.Message) Step {
 func (p *Pool) isStale(c *pooled) bool {
 	return c.hasAddress() && (c.readOnly || c.address.machine != p.pinned.lookUp(p.env.Monotonic()))
 }
+
+// isStranded tells whether a stale connection is in order, and no setting of the pool will ever close it.
+func (p *Pool) isStranded(c *pooled) bool {
+	return p.MaxAge == 0 && !p.RejectReadOnly && p.isStale(c) && !c.address.link.Broken()
+}

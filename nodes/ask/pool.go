@@ -251,6 +251,7 @@ type PoolState struct {
 	SilenceLeft time.Duration // until the last of these closes
 	Pinned      bool          // connections keep the address that they were opened with
 	Stale       bool          // one of them may lead elsewhere than a new one would
+	Stranded    bool          // and stays there until a process restarts
 }
 
 // State changes nothing.
@@ -259,6 +260,7 @@ func (p *Pool) State() (s PoolState) {
 		s.Waiting = append(s.Waiting, (*l).since)
 	}
 	s.Pinned, s.Stale = p.pinned != nil, slices.ContainsFunc(p.all, p.isStale)
+	s.Stranded = slices.ContainsFunc(p.all, p.isStranded)
 	for _, c := range p.all {
 		if c.silent != sim.Never {
 			d := max(1, p.env.Monotonic().Sub(c.silent))

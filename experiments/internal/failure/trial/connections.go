@@ -146,6 +146,6 @@ func (p *phase) noteNoRecovery() {
 	}
 	share := p.latest.share()
 	p.out.Yield.Seconds += float64(share * (p.worth(p.stage.Rescue) - p.worth(p.since)))
-	p.out.Yield.Add(Doubt{More: float64(share * seconds), Why: stalePoolWhy, Wants: Never})
+	p.out.Yield.Add(Doubt{More: seconds, Why: stalePoolWhy, Wants: Never})
 	p.out.Differences = p.out.Differences.With(caveat.About(caveat.StalePool, pool.From, pool.To, sim.FormatDuration(p.stage.Rescue)))
 }
