@@ -26,7 +26,7 @@ func (o *options) dispatchParam() param.Param {
 		Name: "dispatch", Idle: o.noConsumers, Value: param.Choice(&o.dispatch, "auto direct balanced", whenNeeded, direct, balanced),
 		Doc: "how messages reach the machines of a service; direct: each machine is a consumer with its own prefetch. Competing consumers get messages in turn, past any balancer, and a full or dead one is skipped; " +
 			"balanced: through the service's balancer, as with a push subscription, so a dead machine can use up the whole prefetch; " +
-			"auto: balanced, and direct from when one of several machines is silent or slow, the balancer fails, or the prefetch is used up; default: auto",
+			"auto: balanced, and direct from when one of several machines is silent, slow or failing, all are down, the balancer fails, or the prefetch is used up; default: auto",
 	}
 }
 
@@ -82,12 +82,18 @@ func (o *options) consumers(w *experiments.World, name string) *protocol.Consume
 	return all
 }
 
+// shielding are workers whose balancer may avoid a failing machine, which as a consumer would go on polling.
+type shielding interface{ ShieldsErrors() bool }
+
 // directIsNeeded returns whether a balancer would no longer deal messages as a queue does: it goes on
 // using a silent or slow machine, takes messages when no machine is left, and can fail although real consumers have none.
 func directIsNeeded(w *experiments.World, workers string) func(queue nodes.ID) bool {
 	machines := sync.OnceValue(func() []nodes.ID { return allMachines(w.System(workers)) }) // they may not be built yet
 	entrances := sync.OnceValue(func() []ask.Machine { return w.Port(workers).Machines })
 	return func(queue nodes.ID) bool {
+		if s, ok := w.System(workers).(shielding); ok && s.ShieldsErrors() {
+			return true
+		}
 		lags := func(id nodes.ID) bool {
 			return w.Cluster.Contact(queue, id).Silent || w.Cluster.Node(id).Slowness() > 1
 		}

@@ -48,6 +48,7 @@ func TestConsumers(t *testing.T) {
 		{"a drop uses up a delivery", brisk + ", deliveries: 1", "", "crash: worker.1", "lost(jobs) = 3"},
 		{"a killed one is gone at once", brisk, "", "kill: worker.1", prompt},
 		{"nothing is delivered while all are killed", brisk, "", "kill: worker, for: 20s", "amount(redelivered) <= 1"},
+		{"an unready one still polls", "kind: sqs, deliveries: 1", "deploy: {readiness: {period: 1s, probe: deep}}", "errors: worker.1", "fulfilled(users) < 80%"},
 		{"a dead one does not poll", "kind: sqs", "service: 1ms", "crash: worker.1", prompt},
 		{"they need no balancer", direct, "", "crash: worker.balancer", prompt},
 		{"a release loses nothing", direct, "deploy: {start: 5s, readiness: 1s}", "release: worker", prompt + "; repeated(jobs) = 0"},

@@ -59,6 +59,12 @@ func (f *farm) RoutesToDead() bool {
 	})
 }
 
+// ShieldsErrors tells whether a fault makes machines fail that probes or ejections may take out of rotation.
+func (f *farm) ShieldsErrors() bool {
+	o := f.options
+	return len(f.failures) > 0 && (o.check != nil || o.eject != nil || o.deployed())
+}
+
 // addBalancers puts the balancers in front of the machines.
 func (f *farm) addBalancers() (added []nodes.ID) {
 	w := f.world
