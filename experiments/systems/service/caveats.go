@@ -91,6 +91,11 @@ var differences = []experiments.Difference{
 		When: "fact(half-open) > 0 and hung-call > 3m",
 		Text: "Many clients switch TCP keep-alive on. Here a call whose machine vanishes after it got the request hangs for ever, unless it has tcp.keepalive or a time-out.",
 	},
+	{
+		Product: "TCP clients", ID: "unseen-half-open", Direction: "optimistic",
+		When: "fact(unbounded-call) > 0 and fact(half-open) = 0 and hung-call > 2m",
+		Text: "A call hangs for ever if its machine vanishes after it got the request. A few runs can miss that, so set tcp.keepalive or a time-out.",
+	},
 	{Product: "Route 53", Text: "With route: dns, the name service never fails, and every resolver keeps to the TTL. A site is healthy if any of its machines answers; Route 53 asks that more than 18% of its checkers succeed."},
 	{Product: "Cloud load balancers", Text: "A balancer takes no time, and never fails for being overloaded."},
 	{Product: "Envoy", Text: "proxy: envoy follows the documentation, and was not measured. Only errors in a row eject a machine, not its success rate. Retries have neither back-off nor budget."},

@@ -13,8 +13,9 @@ import (
 
 // The facts that known differences ask about.
 const (
-	siteFailover = "site-failover" // 1: users have left the balancer of one site for that of another
-	unplacedPods = "unplaced-pods" // that had no machine, while other machines ran pods
+	unboundedCall = "unbounded-call" // 1: some call has neither a time limit nor TCP keep-alive
+	siteFailover  = "site-failover"  // 1: users have left the balancer of one site for that of another
+	unplacedPods  = "unplaced-pods"  // that had no machine, while other machines ran pods
 
 	overcommitted   = "overcommitted"    // 1: the pods on a node had more cores together than the node
 	undrainedGuests = "undrained-guests" // 1: a drained node ran a system that is not deployed
@@ -43,5 +44,16 @@ func (f *farm) noteUnplaced(n deployment.Census) {
 	isChosen := d != nil && d.rule() != scheduler.Preferred
 	if n.Ready > 0 && !f.options.sharesNodes() && !isChosen {
 		f.world.NoteFact(f.name, unplacedPods, n.Pods-n.Machines)
+	}
+}
+
+func (f *farm) noteUnboundedCalls() {
+	if !f.options.KeepsDeadline {
+		return
+	}
+	for c := range f.options.written() {
+		if p := c.Options.Settings(); p.Timeout == 0 && p.Deadline == 0 && p.TCP.Keepalive.Idle == 0 && !p.TCP.Off {
+			f.world.NoteFact(f.name, unboundedCall, 1)
+		}
 	}
 }

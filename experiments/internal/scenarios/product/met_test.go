@@ -108,6 +108,11 @@ var meetings = []struct {
 	{"service/control-plane-side", under("partition: [A, B]", "service, machines: {A: 1, B: 2}, deploy: {toleration: 10s}") + "sites: {A: 1, B: 2}", []string{"faults.f.for=20s"}},
 	{"service/tcp-keepalive", hanging + longRun, []string{
 		"systems.s.calls.db.timeout=30s", "systems.s.pass-deadline=true", "measure.to=2m", "systems.s.calls.db.tcp.keepalive=15s", "faults.f.at=0s", "faults.f={crash: ~, kill: db}", "faults.g={crash: s, at: 1m}"}},
+	{"service/unseen-half-open", `
+systems: {db: {kind: service}, s: {kind: service, pass-deadline: false, calls: {db: {}}}}
+load: {users: {calls: s, open: 1/s}}
+faults: {f: {crash: db, at: 5s}}
+measure: {to: 3m}`, []string{"systems.s.calls.db.timeout=30s", "systems.s.calls.db.tcp.keepalive=15s"}},
 	{"service/dns-failover", under("crash: A, for: 30s", "service, machines: 4, check: 1s") + "sites: {A: 2, B: 2}",
 		[]string{"faults.f.crash=s.A1", "faults.f.crash=all", "load.users.at=B", "systems.s.balancer=B", "systems.s.balancer=caller", "systems.s.route=dns"}},
 	{"service/listen-queue", under("pause: s.1", "service, machines: 2, proxy: haproxy"), []string{"systems.s.check.probe=connect"}},
