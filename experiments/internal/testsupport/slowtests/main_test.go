@@ -61,7 +61,7 @@ func TestEveryKindHasItsFolderAndAProtocol(t *testing.T) {
 	t.Chdir("../../../..")
 	for _, kind := range systems.Builtin().Systems {
 		folders, err := foldersOf(kinds.Selection{kind.Kind})
-		want := "experiments/systems/" + strings.Replace(kind.Kind, "workers", "coordinator", 1)
+		want := "experiments/systems/" + strings.NewReplacer("workers", "coordinator", "node-pool", "service").Replace(kind.Kind)
 		if err != nil || len(folders) < 2 || !slices.Contains(folders, want) {
 			t.Errorf("%s has the folders %v: %v", kind.Kind, folders, err)
 		}
