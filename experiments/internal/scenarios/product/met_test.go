@@ -97,8 +97,6 @@ var meetings = []struct {
 		[]string{"load.users.retry=1", "load.users.reads=100%"}},
 	{"rabbitmq/default-queue-type", under("crash: s.2", "rabbitmq, machines: 3"), []string{"systems.s.settings.x-queue-type=quorum", "faults=~"}},
 	{"rabbitmq/default-delivery-limit", under("errors: w, for: 5s", "rabbitmq, calls: w}, w: {kind: service"), []string{"systems.s.settings.delivery-limit=5"}},
-	{"cassandra/default-replication", under("kill: s.1", "cassandra, replicas: 3"), []string{"systems.s.settings.replication_factor=3"}},
-	{"mysql/default-recovery", under("kill: s.1", "mysql, replicas: 3"), []string{`systems.s.settings.RecoverMasterClusterFilters=["*"]`, "faults.f.kill=s.2"}},
 	{"service/shared-nodes", under("crash: s.2", "service, machines: 2, deploy: {spares: 0, toleration: 10s}"),
 		[]string{"faults.f.for=20s", "systems.s.deploy.spares=1", "systems.s.deploy.pods-per-machine=2", "systems.s.deploy.anti-affinity=node"}},
 	{"service/pending-pods", under("crash: s.2", "service, machines: 2, deploy: {spares: 0, toleration: 10s, pods-per-machine: 2, anti-affinity: node}"),

@@ -190,7 +190,7 @@ func TestMemcachedWithoutAStore(t *testing.T) {
 func TestDifferencesAreToldWhereTheyApply(t *testing.T) {
 	const (
 		three, rings = "postgres, replicas: 3", "cassandra, copies-at: {A: 3, B: 3}"
-		semi, psa    = "mysql, replicas: 3, settings: {RecoveryPeriodBlockSeconds: 40, RecoverMasterClusterFilters: db}", "mongodb, replicas: 2, arbiters: 1, heartbeat: 5s"
+		semi, psa    = "mysql, replicas: 3, settings: {RecoveryPeriodBlockSeconds: 40}", "mongodb, replicas: 2, arbiters: 1, heartbeat: 5s"
 	)
 	for _, c := range []struct{ system, faults, change, want string }{
 		{three + ", elect: zk", "a: {full-disk: db.leader, at: 5s}", "systems.zk={kind: coordinator}", "disk is full"},
@@ -204,7 +204,7 @@ func TestDifferencesAreToldWhereTheyApply(t *testing.T) {
 		{semi, "a: {kill: db.leader, at: 5s}, b: {kill: db.leader, at: 65s}", "", ""},
 		{psa, "a: {crash: db.2, at: 5s}", "measure.to=11m", "an arbiter makes up"},
 		{psa, "a: {crash: db.arbiter, at: 5s}", "measure.to=11m", ""},
-		{"cassandra, replicas: 3, copies: 3", "a: {kill: db.3, at: 5s}, b: {crash: db.1+db.2, at: 20s, for: 5s}", "", "power cut"},
+		{"cassandra, replicas: 3", "a: {kill: db.3, at: 5s}, b: {crash: db.1+db.2, at: 20s, for: 5s}", "", "power cut"},
 		{rings, "a: {crash: db.A1+db.B1, at: 5s}", "sites={A: 3, B: 3}", ""},
 		{"kafka, brokers: 3, replicas: 3", "a: {kill: db.broker1, at: 5s, for: 15s}, b: {kill: db.broker2, at: 40s}", "", "shut down cleanly"},
 		{"kafka, brokers: 3, replicas: 3", "a: {kill: db.controller1, at: 1s, for: 1s}, b: {crash: db.broker2+db.broker3, at: 20s}", "", ""},

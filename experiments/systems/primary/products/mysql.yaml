@@ -7,7 +7,6 @@ sections: [mysqld, loose, orchestrator]
 settings:
   InstancePollSeconds: {default: 5, unit: s, min: 1, doc: time between two polls of a server, source: "Orchestrator, go/config/config.go"}
   RecoveryPeriodBlockSeconds: {default: 3600, unit: s, min: 0, doc: no further fail-over for so long, source: "Orchestrator, go/config/config.go"}
-  RecoverMasterClusterFilters: {doc: the clusters that it fails over; here it always does, source: "Orchestrator, go/config/config.go"}
   replica_net_timeout: {default: 60, unit: s, min: 1, also: [slave_net_timeout], doc: when a replica gives up a silent source, source: REPLICA_NET_TIMEOUT in its source}
   rpl_semi_sync_source_enabled: {default: "off", values: ["on", "off"], also: [rpl_semi_sync_master_enabled], doc: writes wait for replicas, source: MySQL manual}
   rpl_semi_sync_source_timeout: {default: 10000, unit: ms, min: 1, also: [rpl_semi_sync_master_timeout], doc: then the source goes on alone, source: MySQL manual}
@@ -86,7 +85,4 @@ differences:
     text: A real source needs no Orchestrator to serve, and its kill is noticed sooner. With elect it holds a lock until that expires.
   - text: A replica is promoted however far it is behind, as with Orchestrator's default of 0 for FailMasterPromotionOnLagMinutes.
   - text: With a heartbeat table, Orchestrator can find a silent source before replica_net_timeout.
-  - id: default-recovery
-    direction: optimistic
-    when: RecoverMasterClusterFilters = "" and events(takeover) > events(switchover)
-    text: By default Orchestrator promotes nobody. Here it does, as if RecoverMasterClusterFilters named the cluster.
+  - text: By default Orchestrator promotes nobody. Here it does, as if RecoverMasterClusterFilters named the cluster.

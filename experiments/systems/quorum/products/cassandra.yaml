@@ -61,9 +61,6 @@ differences:
     direction: optimistic
     when: key(repair) = off and hit(crash|pause|slow) > 0
     text: Without read repair it still asks only as many copies as needed. Here it asks all, so reads are too fast.
-  - id: default-replication
-    direction: optimistic
-    when: given(replication_factor) = false and given(copies) = false and key(copies-at) = unset and machines > 1 and hit(crash|kill|pause|amnesia|partition) > 0
-    text: A keyspace made without a replication_factor has one copy. Here it has up to 3.
+  - text: A keyspace made without a replication_factor has one copy. Here it has up to 3.
   - {text: "Gossip finds a dead node, and reads wait for 5s. Here one write_request_timeout does both."}
   - {text: "Lightweight transactions, counters, compaction and nodes that join are not modelled."}
