@@ -227,7 +227,7 @@ func (d *delivery) failed() {
 	m.hide(m.show)
 }
 
-// pauseAfterRefusal returns how long the message waits. Where its consumer is skipped for now, it need not.
+// pauseAfterRefusal returns how long the message waits: not at all if the queue skips the consumer that refused it.
 func (d *delivery) pauseAfterRefusal() time.Duration {
 	if d.consumer != nil && d.consumer.refuses(d.queue.env) {
 		return 0
