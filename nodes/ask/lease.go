@@ -34,11 +34,12 @@ type connected struct {
 	rejoiner     Rejoiner
 	pinned       *pinned // nil: no connection keeps an address
 	led, readAny bool
+	proxies      bool
 }
 
 // connect wraps the client of a port with Connect.
 func (p Port) connect(env *nodes.Env, h Habits) Client {
-	c := &connected{pool: p.Connect(env), led: p.Led, readAny: p.ReadAny}
+	c := &connected{pool: p.Connect(env), led: p.Led, readAny: p.ReadAny, proxies: p.Proxies}
 	p.Connect = nil
 	if c.pool != nil && p.Resolver != nil && !p.Follows {
 		c.pinned = &pinned{name: p.Resolver, process: sim.HashString(env.Name())}
@@ -86,6 +87,7 @@ func (t *try) acquire(now sim.Time) {
 		t.start(now)
 		return
 	}
+	p.writes = p.writes || t.Verb.Mutates
 	if p.observer != nil {
 		l.since = p.observer.Now()
 	}
@@ -188,7 +190,7 @@ func (l *lease) next(now sim.Time, heard Heard, m nodes.Message) (step Step) {
 		step = l.choose(now, Nothing, nil) // a server that shuts down asks its clients to reconnect
 	}
 	if l.link != nil {
-		l.review(now, l.try.heard, step.Message != nil)
+		l.review(now, l.heardOnLink(m), step.Message != nil)
 	}
 	if step.Message == nil && (full || l.pool != nil) {
 		return Step{} // a driver reports that it cannot connect, and does not go round again
@@ -201,6 +203,16 @@ func (l *lease) next(now sim.Time, heard Heard, m nodes.Message) (step Step) {
 		step.For += l.query.Time
 	}
 	return step
+}
+
+// heardOnLink returns what the other end of the connection has done, whatever has happened behind it.
+func (l *lease) heardOnLink(m nodes.Message) Heard {
+	_, isBadGateway := m.(Relayed)
+	u, isUnavailable := m.(Unavailable)
+	if isErrorPage := isBadGateway || isUnavailable && u.Reason != ConnectTimedOut; isErrorPage && l.proxies {
+		return Answered
+	}
+	return l.try.heard
 }
 
 // review closes the link of the last request unless it is fit for another one.

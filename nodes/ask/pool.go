@@ -69,6 +69,7 @@ type Pool struct {
 	waiting  deque.Deque[*lease]
 	pinned   *pinned // of one of its callers; nil: no connection keeps an address
 	opened   int64
+	writes   bool // it has been asked to carry one
 	serving  bool // what comes free meanwhile is seen to by the loop
 }
 
@@ -252,6 +253,7 @@ type PoolState struct {
 	Pinned      bool          // connections keep the address that they were opened with
 	Stale       bool          // one of them may lead elsewhere than a new one would
 	Stranded    bool          // and stays there until a process restarts
+	Writes      bool          // it has been asked to carry one
 }
 
 // State changes nothing.
@@ -260,7 +262,7 @@ func (p *Pool) State() (s PoolState) {
 		s.Waiting = append(s.Waiting, (*l).since)
 	}
 	s.Pinned, s.Stale = p.pinned != nil, slices.ContainsFunc(p.all, p.isStale)
-	s.Stranded = slices.ContainsFunc(p.all, p.isStranded)
+	s.Stranded, s.Writes = slices.ContainsFunc(p.all, p.isStranded), p.writes
 	for _, c := range p.all {
 		if c.silent != sim.Never {
 			d := max(1, p.env.Monotonic().Sub(c.silent))

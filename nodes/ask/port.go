@@ -62,6 +62,10 @@ type Port struct {
 	// Binds tells that a connection of a pool is balanced only when it opens.
 	Binds bool
 
+	// Proxies tells that the machines are HTTP proxies. They keep a connection open when they
+	// answer that no backend has.
+	Proxies bool
+
 	// Follows tells that each request of a pool goes where the Resolver says. Otherwise a connection
 	// keeps the answer that it was opened with.
 	Follows bool

@@ -130,6 +130,7 @@ func (f *farm) Port() ask.Port {
 		port.Dialer = f.dial
 	case f.dns != nil:
 		port.Binds = true // to the balancer, even if that chooses a machine for each request
+		port.Proxies = f.options.perRequest
 		port.Dialer, port.Distance = f.dialName, f.world.Scenario.Topology.MeanLatency
 	case len(f.entrances) > 1:
 		port.Dialer, port.Distance = f.dialNearest, f.world.Scenario.Topology.MeanLatency

@@ -33,7 +33,7 @@ func (o *options) routingParams() []param.Param {
 	return []param.Param{
 		{Name: "route", Value: param.MaybeGroup(&o.siteRoute, "kind"), Idle: param.Unless(o.hasSeveralFronts, "callers have no balancers at several sites to choose from"),
 			Doc: "how callers find a site that serves, such as the DNS failover of Route 53 between regions; default: direct"},
-		{Name: "prefer", Value: param.Text(&o.prefer), Idle: param.Unless(o.hasPassiveSite, "callers can turn to no other site"),
+		{Name: "prefer", Value: param.Text(&o.prefer), Idle: param.Unless(o.HasPassiveSite, "callers can turn to no other site"),
 			Doc: "the active sites of an active-passive service, such as east, a+b or a group of sites. The others are a standby, and get requests only while no active site serves; default: all sites are active"},
 	}
 }
@@ -110,14 +110,14 @@ func (o *options) isPassive(site string) bool {
 	return o.active != nil && !slices.Contains(o.active, site)
 }
 
-func (o *options) hasPassiveSite() bool {
+func (o *options) HasPassiveSite() bool {
 	return o.balancerSite == "" && slices.ContainsFunc(o.room(), func(site experiments.Site) bool { return site.Machines > 0 && o.isPassive(site.Name) })
 }
 
 // fewestServing returns how many machines have all requests among them, before or after a failover.
 func (o *options) fewestServing() int64 {
 	active := o.machinesAt(o.active)
-	if !o.hasPassiveSite() || o.reach == allSites || active == o.Machines() {
+	if !o.HasPassiveSite() || o.reach == allSites || active == o.Machines() {
 		return o.Machines()
 	}
 	return min(active, o.Machines()-active)

@@ -54,6 +54,24 @@ func TestFailoverBetweenSites(t *testing.T) {
 	}
 }
 
+// nginx 1.22 and HAProxy 2.6 keep a connection open after a 502 or 503. A balancer of TCP closes it.
+func TestAPoolStaysWithAProxyWithoutBackends(t *testing.T) {
+	const stays, leaves = "yield(users, during out) = 0%; yield(users, after out) > 80%", "yield(users, during out) > 50%"
+	for _, c := range []struct{ web, pool, want string }{
+		{"{proxy: nginx}", "1", stays},
+		{"{proxy: haproxy}", "{size: 1, streams: 100}", stays},
+		{"{proxy: nginx, balancers: 2}", "1", stays},
+		{"{balance-per: request, check: 1s}", "1", stays},
+		{"{proxy: nginx}", "{size: 1, max-age: 2s}", leaves},
+		{"{check: 1s}", "1", leaves},
+	} {
+		t.Run(c.web+c.pool, func(t *testing.T) {
+			scenariotest.Expect(t, systems.Builtin(), activePassive, c.want,
+				"systems.web="+c.web, "load.users={open: 2/s, deadline: 10s, pool: "+c.pool+"}", "faults.out={crash: ~, kill: web.east}")
+		})
+	}
+}
+
 func TestAGroupOfSitesFailsOverAsOne(t *testing.T) {
 	const regions = `
 sites: {east: {racks: 2, machines: 1}, west: {racks: 2, machines: 1}}
