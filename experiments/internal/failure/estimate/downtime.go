@@ -37,11 +37,15 @@ type Downtime struct {
 	Unprovoked float64 // the time in states that may collapse, as far as is known
 	Unseen     float64 // collapses after a fault, or failures without one, that are too rare for the trials
 	unseenMax  float64 // if no mode has shown any, at most three were to be expected in all together
+
+	// clear leaves out the modes that cannot save downtime, but whose intervals reach below 0. Its
+	// lower bound holds for all modes. It is nil if there is no such mode, and in a sum.
+	clear *Downtime
 }
 
 // Plus returns the downtime of two sets of modes.
 func (d Downtime) Plus(e Downtime) Downtime {
-	d.Minutes += e.Minutes
+	d.Minutes, d.clear = d.Minutes+e.Minutes, nil
 	d.Variance, d.third, d.vague = d.Variance+e.Variance, d.third+e.third, d.vague+e.vague
 	d.Above, d.Below = Hypot(d.Above, e.Above), Hypot(d.Below, e.Below)
 	d.Unsampled = max(d.Unsampled, e.Unsampled)
@@ -76,11 +80,15 @@ func (d Downtime) Margins(confidence float64) (below, above float64) {
 // Interval returns the confidence interval, widened by the worst cases.
 func (d Downtime) Interval(confidence float64) Interval {
 	below, above := d.Margins(confidence)
-	return Interval{
+	i := Interval{
 		Value: stats.Round(d.Minutes),
 		Low:   stats.Round(d.Minutes - below - d.Guessed - d.Unknown.Less),
 		High:  stats.Round(d.Minutes + above + d.Untried + d.Unknown.More),
 	}
+	if d.clear != nil {
+		i.Low = max(i.Low, min(d.clear.Interval(confidence).Low, i.Value))
+	}
+	return i
 }
 
 // Within returns the interval cut to a range.

@@ -7,6 +7,7 @@ import (
 
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/trial"
+	"nines/experiments/stats"
 )
 
 // Estimate is the year of one measure.
@@ -56,10 +57,36 @@ func (t *Table) Estimate(of Measure) *Estimate {
 	}
 	e.boundOverlaps()
 	e.boundUnlisted()
+	e.addUp()
+	return e
+}
+
+func (e *Estimate) addUp() {
 	for _, l := range e.Lines {
 		e.Downtime = e.Plus(l.Downtime)
 	}
-	return e
+	e.clear = e.withoutVague()
+}
+
+// withoutVague returns Downtime.clear. Where nothing fails without a fault, no fault alone saves
+// downtime, so the doubt about one cannot excuse the others.
+func (e *Estimate) withoutVague() *Downtime {
+	if e.Lines[0].Minutes > 0 {
+		return nil
+	}
+	var sum Downtime
+	var leftOut bool
+	for _, l := range e.Lines {
+		if l.Alone() && l.Minutes > 0 && l.Interval(stats.Confidence).Low < 0 {
+			leftOut = true
+		} else {
+			sum = sum.Plus(l.Downtime)
+		}
+	}
+	if !leftOut {
+		return nil
+	}
+	return &sum
 }
 
 // lines reads the samples. A band of lengths without any goes into the line of the next shorter
