@@ -32,12 +32,13 @@ type Observation struct {
 	Pools   []*PoolUse   // nil in a Snapshot
 	Servers []*ServerUse // likewise
 
-	tallies  map[eventOf][]tally // of Frequent events
-	facts    map[factOf]int64
-	accounts map[string]any // by system
-	End      sim.Time
-	Digest   uint64
-	Events   uint64
+	tallies   map[eventOf][]tally // of Frequent events
+	facts     map[factOf]int64
+	stalePool StalePool
+	accounts  map[string]any // by system
+	End       sim.Time
+	Digest    uint64
+	Events    uint64
 
 	Replication uint64 // which of the runs of its seed it is, from 0
 
@@ -114,9 +115,10 @@ func (w *World) Snapshot() *Observation {
 
 // observed returns what can be read without ending the run.
 func (w *World) observed() *Observation {
+	w.noteHalfOpen()
 	o := &Observation{
 		Scenario: w.Scenario, Episodes: w.Episodes, Messages: w.Network.CountsByKind(), Traffic: w.traffic,
-		End: w.Engine.Now(), Digest: w.Engine.Digest(), Events: w.Engine.Processed(),
+		End: w.Engine.Now(), Digest: w.Engine.Digest(), Events: w.Engine.Processed(), stalePool: w.StalePool(),
 		accounts: make(map[string]any), tallies: w.tallies, facts: w.facts, Meters: w.Network.Meters(),
 		Replication: w.Engine.Replication(), shelves: make(map[*ask.Journal]*history.Shelf), follower: w.follower,
 	}
@@ -144,7 +146,6 @@ func (w *World) Askings() (all []Asking) {
 
 // Observe collects what the run has left behind. Call it when the run is over.
 func (w *World) Observe() *Observation {
-	w.noteHalfOpen()
 	o := w.observed()
 	w.wiring.close(o)
 	if w.follower != nil {

@@ -46,14 +46,20 @@ func (u *ServerUse) orphansMayFill() bool {
 }
 
 // StalePool names a pool that keeps connections to an outdated address until it restarts.
-type StalePool struct{ From, To string }
+type StalePool struct {
+	From, To string
+	Writes   bool // it has carried one
+}
 
 // StalePool returns one, or the zero value.
 func (w *World) StalePool() StalePool {
 	for _, p := range w.wiring.pools {
-		if p.State().Stranded {
-			return StalePool{p.use.From, p.use.To}
+		if state := p.State(); state.Stranded {
+			return StalePool{p.use.From, p.use.To, state.Writes}
 		}
 	}
 	return StalePool{}
 }
+
+// StalePool returns one that was left at the end of the run, or the zero value.
+func (o *Observation) StalePool() StalePool { return o.stalePool }

@@ -33,8 +33,9 @@ type alarms struct {
 	free *alarm
 	uses uint64
 
-	lingers bool // some call has; until then no message has to look for its alarm
-	sockets bool // some call has had one
+	lingers   bool                 // some call has; until then no message has to look for its alarm
+	sockets   bool                 // some call has had one
+	unguarded map[ID]time.Duration // see Cluster.Unguarded; of the calls that were answered
 }
 
 const alarmIndexBits = 24

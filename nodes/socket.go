@@ -112,6 +112,7 @@ func (s *socket) resend(r *retransmission, p network.Packet) {
 func (s *socket) observeReply(p network.Passage) {
 	switch r := &s.reply; {
 	case p.Step == network.Arrived: // a paused caller finds it later
+		s.env.node.cluster.alarms.unguarded[s.env.ID()] += s.unguardedFor()
 		s.stopTimers()
 		s.call.socket = nil
 	case isLoss(p.Step) && r.lost == nil:
@@ -154,6 +155,18 @@ func (s *socket) loseDelayedAck(at sim.Time) {
 	if s.arrived && !s.handshake && at.Sub(s.arrival) < delayedAck {
 		s.probe.Stop()
 		s.backOff(&s.request, s.retryRequest)
+	}
+}
+
+// unguardedFor returns since how long no timer of TCP would notice that the other machine is gone.
+func (s *socket) unguardedFor() time.Duration {
+	switch waited := s.now().Sub(s.arrival); {
+	case !s.arrived || s.Keepalive.Idle > 0:
+		return 0
+	case s.handshake:
+		return waited
+	default:
+		return max(0, waited-delayedAck)
 	}
 }
 

@@ -2,6 +2,7 @@ package nodes
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"nines/network"
@@ -92,7 +93,7 @@ type kernels struct{ alarms *alarms }
 
 func (c *Cluster) watchPackets() {
 	if !c.alarms.sockets {
-		c.alarms.sockets = true
+		c.alarms.sockets, c.alarms.unguarded = true, make(map[ID]time.Duration)
 		c.network.Observe(kernels{&c.alarms})
 	}
 }
@@ -150,6 +151,20 @@ func (c *Cluster) HalfOpen() (callers []ID) {
 		}
 	}
 	return callers
+}
+
+// Unguarded counts the calls of some machines that would be left half-open if the other end vanished
+// now. It also returns the time that all their calls have spent in that state.
+func (c *Cluster) Unguarded(callers []ID) (calls int64, total time.Duration) {
+	for _, id := range callers {
+		total += c.alarms.unguarded[id]
+	}
+	for _, s := range c.sockets() {
+		if d := s.unguardedFor(); d > 0 && slices.Contains(callers, s.env.ID()) {
+			calls, total = calls+1, total+d
+		}
+	}
+	return calls, total
 }
 
 func (c *Cluster) sockets() (all []*socket) {

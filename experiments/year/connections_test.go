@@ -107,3 +107,60 @@ measure: {to: 30s}`
 		}
 	}
 }
+
+func TestAStalePoolThatOnlyReadsDoesNoHarm(t *testing.T) {
+	tier.Middle(t)
+	const text = `
+systems: {db: {kind: mysql, replicas: 2, route: {kind: dns, ttl: 5s}}}
+load: {users: {calls: db, open: 5/s, reads: 100%, pool: 5}}
+faults: {f: {transfer: db, every: 30d, for: 1s}}
+measure: {to: 30s}`
+	if bad := within(t, scenario(t, text), 1, year.WorkMin).BadMinutes; bad.High > 10 {
+		t.Errorf("%+v bad minutes, want about none", bad)
+	}
+}
+
+// Four crashes a year each leave the calls under way hanging: 0.36 on average, or 0.005 of the short ones.
+func TestHalfOpenConnectionsAddUpOverAYear(t *testing.T) {
+	tier.Middle(t)
+	const text = `
+systems:
+  db: {kind: primary, replicas: 3}
+  web: {kind: service, pass-deadline: false, pools: {db: {size: 1, wait: 1s}}, calls: {db: {query: 400ms}}}
+load: {users: {calls: web, open: 1/s, deadline: 2s}}
+faults: {f: {crash: db.leader, mtbf: 90d, repair: 30m}}
+measure: {to: 30s}`
+	const day = 24 * 60
+	for change, mayRunOut := range map[string]bool{
+		"systems.web.pools.db.size=1":                               true,
+		"systems.web.pools.db.size=4":                               true,
+		"systems.web.calls.db.query=45ms":                           true,
+		"systems.web.pools.db.size=40":                              false,
+		"systems.web.calls.db.query=5ms":                            false,
+		"systems.web.calls.db={query: 45ms, tcp: {keepalive: 15s}}": false,
+	} {
+		if bad := within(t, scenario(t, text, change), 1, year.WorkMin).BadMinutes; bad.High > day != mayRunOut {
+			t.Errorf("%s: %+v bad minutes", change, bad)
+		}
+	}
+}
+
+// After each outage of the east, the connection stays in the west. It then meets at least half of the
+// west's twelve outages of four hours.
+func TestAPoolMayHaveStayedAtThePassiveSite(t *testing.T) {
+	tier.Middle(t)
+	const text = `
+sites: {east: 1, west: 1}
+systems: {web: {kind: service, machines: 2, proxy: nginx, prefer: east, route: {kind: dns, interval: 1s, ttl: 5s}}}
+load: {users: {calls: web, pool: 1, open: 2/s}}
+faults:
+  region: {crash: east, mtbf: 30d, repair: 10m}
+  standby: {kill: web.west, mtbf: 30d, repair: 4h}
+measure: {to: 30s}`
+	const half = 6 * 240
+	for change, stays := range map[string]bool{"load.users.pool=1": true, "load.users.pool={size: 1, max-age: 1m}": false} {
+		if bad := within(t, scenario(t, text, change), 1, year.WorkMin).BadMinutes; bad.High > half != stays {
+			t.Errorf("%s: %+v bad minutes", change, bad)
+		}
+	}
+}

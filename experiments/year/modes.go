@@ -10,6 +10,7 @@ import (
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/trial"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/param"
 	"nines/experiments/stats"
 	"nines/sim/words"
 )
@@ -43,10 +44,16 @@ func culpritOf(l *estimate.Line) culprit {
 	case ofOneRisk:
 		c.part, c.atOnce = l.Shared()
 	}
-	if c.atOnce > 0 && l.First.Kind.Name == "transfer" { // its targets are candidates, and none of them fails
+	if c.atOnce > 0 && hasCandidates(l.First.Harm) {
 		c.atOnce = 0
 	}
 	return c
+}
+
+// hasCandidates tells whether a fault chooses one of its targets, and none of them fails.
+func hasCandidates(harm param.Grouped) bool {
+	_, chooses := harm.(interface{ TargetsAreCandidates() })
+	return chooses
 }
 
 func modeOf(lines []*estimate.Line, r Risk) Mode {

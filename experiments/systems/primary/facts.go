@@ -79,13 +79,16 @@ func (s *store) notePreference(successor nodes.ID) {
 	}
 }
 
-// Caveats says why the lead did not move in a run.
+// Caveats says why the lead did not move in a run, or why clients did not follow it.
 func (o *options) Caveats(run *experiments.Observation, system string) (all caveat.List) {
 	if run.Fact(system, promotionRefused) > 0 {
 		all = append(all, caveat.About(caveat.NotPromoted, system, strconv.FormatInt(o.lagWrites(), 10)))
 	}
 	if run.Fact(system, transfersObeyed) < run.Fact(system, transfersOrdered) {
 		all = append(all, caveat.About(caveat.NoSwitchover, system))
+	}
+	if pool := run.StalePool(); pool.To == system && pool.Writes {
+		all = append(all, caveat.About(caveat.StalePool, pool.From, system))
 	}
 	return all
 }

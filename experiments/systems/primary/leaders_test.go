@@ -135,3 +135,13 @@ func TestImpossibleSwitchoversAndSizes(t *testing.T) {
 		}
 	}
 }
+
+func TestARunNamesAPoolThatStaysWithTheFormerPrimary(t *testing.T) {
+	text := storeUnder("mysql, replicas: 2, route: {kind: dns, ttl: 5s}", "f: {transfer: db, at: 10s, for: 1s}")
+	for load, stays := range map[string]bool{"{pool: 1}": true, "{pool: {size: 1, max-age: 20s}}": false, "{pool: 1, reads: 100%}": false} {
+		met := product.Met(scenariotest.Observe(t, systems.Builtin(), text, "load.u="+load))
+		if met.Only(caveat.StalePool) != nil != stays {
+			t.Errorf("with %s: %q", load, met.Strings())
+		}
+	}
+}

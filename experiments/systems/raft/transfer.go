@@ -24,6 +24,9 @@ func transferKind() *experiments.FaultKind {
 // transfer is the action that other systems with a leader obey too.
 type transfer struct{ action }
 
+// TargetsAreCandidates marks a fault that harms none of its targets.
+func (transfer) TargetsAreCandidates() {}
+
 // CheckTarget accepts a name if the lead of any system can move there.
 func (t transfer) CheckTarget(s *experiments.Scenario, name string) error {
 	refusal := t.action.CheckTarget(s, name)

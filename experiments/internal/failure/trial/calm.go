@@ -70,6 +70,7 @@ func (s *Stage) watchCalm(e *Trial) (err error) {
 	if s.unsettled {
 		e.Yield.Doubt.Add(Doubt{More: whole - e.Yield.Seconds, Less: e.Yield.Seconds, Why: unsettledWhy, Wants: Never})
 	}
+	s.doubtHalfOpen(e, whole-e.Yield.Seconds)
 	if s.doubtRooms(e, whole-e.Yield.Seconds); s.skewed {
 		e.Yield.Doubt.Add(Doubt{More: whole - e.Yield.Seconds, Why: skewWhy, Wants: Never})
 	}

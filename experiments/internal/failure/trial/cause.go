@@ -22,6 +22,7 @@ const (
 	filledWhy
 	orphanedWhy
 	stalePoolWhy
+	halfOpenWhy
 	WhyTooLong
 	waitingWhy
 	WhyDeclined
@@ -55,6 +56,7 @@ var causeTexts = [...]string{
 	placedWhy:         "where earlier faults have left the lasting connections",
 	filledWhy:         "pools that grow until a server takes no more connections",
 	orphanedWhy:       "connections of crashed machines that pile up at a server",
+	halfOpenWhy:       "calls that hang on half-open connections until somebody restarts their caller",
 	stalePoolWhy:      "the time until somebody restarts a pool that stays with a former primary",
 	WhyTooLong:        "episodes that are too long for the budget",
 	waitingWhy:        "what becomes of the work that waits",
@@ -139,6 +141,8 @@ func Remedy(why Cause) string {
 		return "Make the pools fit connections.max together, or give them an idle time of at most 1m."
 	case stalePoolWhy:
 		return "Give the pool a max-age, or reject-read-only: true."
+	case halfOpenWhy:
+		return "Give each call a timeout, or tcp.keepalive."
 	case orphanedWhy:
 		return "Shorten connections.keepalive, or leave more room below connections.max."
 	case skewWhy, placedWhy:

@@ -62,8 +62,15 @@ func (w *watch) skews(before []time.Duration, since sim.Time) bool {
 // doubtPlaces allows for a risk that hits some machines of such a system, and not the others.
 // These may have all connections or none. A risk that hits all alike costs the same on average.
 func (s *Stage) doubtPlaces(e *Trial) {
-	r := e.Incidents[len(e.Incidents)-1].Risk
+	last := e.Incidents[len(e.Incidents)-1]
+	r := last.Risk
 	for _, name := range s.unrebalanced {
+		// An earlier failover may have left them all at a passive site, where a trial has none. They leave
+		// a site that dies as a whole, but not one whose balancer lives.
+		isPart := func(g experiments.Selector) bool { return strings.HasPrefix(g.Name, name+".") }
+		if len(s.Risks) > 1 && s.hasPassiveSite(name) && e.Yield.Seconds == 0 && slices.ContainsFunc(r.Target.Groups, isPart) {
+			e.Yield.Add(Doubt{More: last.To - last.From, Why: placedWhy, Wants: Never})
+		}
 		if slices.ContainsFunc(r.Target.Groups, func(g experiments.Selector) bool { return s.singlesOut(g, name) }) {
 			others := float64(s.Scenario.System(name).Options.Places().Machines() - 1)
 			for _, t := range e.harms() {
@@ -72,6 +79,11 @@ func (s *Stage) doubtPlaces(e *Trial) {
 			return
 		}
 	}
+}
+
+func (s *Stage) hasPassiveSite(system string) bool {
+	o, ok := s.Scenario.System(system).Options.(interface{ HasPassiveSite() bool })
+	return ok && o.HasPassiveSite()
 }
 
 // singlesOut tells whether a selector may mean only some machines of a system.
@@ -107,13 +119,13 @@ func (s *Stage) doubtRooms(e *Trial, whole float64) {
 	}
 }
 
+// negligibleChance of losing a whole year costs some milliseconds.
+const negligibleChance = 1e-10
+
 // chanceToFill bounds the chance that crashes leave more connections than a server has room for. A single
 // one leaves those of one caller, and a joint one those of all. Trials show what one crash does.
 func chanceToFill(room experiments.Room, single, joint float64) (chance float64) {
-	const (
-		least      = 2
-		negligible = 1e-10 // some milliseconds a year
-	)
+	const least = 2
 	// The chance of k or more is at most mean^k / k!.
 	atLeast := func(k int64, mean float64) float64 {
 		bound := 1.0
@@ -129,23 +141,36 @@ func chanceToFill(room experiments.Room, single, joint float64) (chance float64)
 		}
 		chance += float64(atLeast(joints, joint) * atLeast(singles, single))
 	}
-	if chance < negligible {
+	if chance < negligibleChance {
 		return 0
 	}
 	return min(chance, 1)
 }
 
 // noteNoRecovery ends a phase whose requests go on failing after all faults. That is a collapse, unless
-// a pool has stayed with a former primary. A restart is sure to cure that, so it is charged until the
-// rescue. The scenario names nobody who comes, so it may also last all year.
+// connections have stayed with a former primary or are half-open. A restart is sure to cure these, so they
+// are charged until the rescue. The scenario names nobody who comes, so they may also last all year.
 func (p *phase) noteNoRecovery() {
-	pool := p.world.StalePool()
-	if pool.From == "" {
+	switch pool, caller := p.world.StalePool(), p.halfOpenCaller(); {
+	case pool.From != "":
+		p.out.Differences = p.out.Differences.With(caveat.About(caveat.StalePool, pool.From, pool.To))
+		p.chargeUntilRestart(pool.From, stalePoolWhy)
+	case caller != "":
+		p.chargeUntilRestart(caller, halfOpenWhy)
+	default:
 		p.out.Collapsed = p.since
-		return
 	}
-	share := p.latest.share()
-	p.out.Yield.Seconds += float64(share * (p.worth(p.stage.Rescue) - p.worth(p.since)))
-	p.out.Yield.Add(Doubt{More: seconds, Why: stalePoolWhy, Wants: Never})
-	p.out.Differences = p.out.Differences.With(caveat.About(caveat.StalePool, pool.From, pool.To, sim.FormatDuration(p.stage.Rescue)))
+}
+
+func (p *phase) chargeUntilRestart(caller string, why Cause) {
+	p.out.Yield.Seconds += float64(p.latest.share() * (p.worth(p.stage.Rescue) - p.worth(p.since)))
+	p.out.Yield.Add(Doubt{More: seconds, Why: why, Wants: Never})
+	p.out.Differences = p.out.Differences.With(caveat.About(caveat.AssumedRestart, caller, sim.FormatDuration(p.stage.Rescue)))
+}
+
+// hidesFailedWrites tells whether a stale pool refuses writes, which may be too rare for a window to show them.
+func (p *phase) hidesFailedWrites() bool {
+	pool := p.world.StalePool()
+	mayWrite := func(l experiments.Load) bool { return l.Reads < 1 || l.Asks != nil || l.Script != nil }
+	return pool.From != "" && (pool.Writes || slices.ContainsFunc(p.stage.staged.Loads, mayWrite))
 }

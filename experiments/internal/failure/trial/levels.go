@@ -119,7 +119,7 @@ func (w *watch) leaked(since time.Duration) Doubt {
 	}
 	for _, built := range w.world.Systems {
 		for _, l := range w.world.Levels(built.Name, w.now(), max(w.stage.lag, since)) {
-			if l.Holds == experiments.Endless && l.Stuck > 0 {
+			if l.Holds == experiments.Endless && l.Stuck > 0 && !w.isForeseenLeak(built.Name, l.Stuck) {
 				return Doubt{More: seconds, Why: leakIn(built.Name), Wants: Never}
 			}
 		}

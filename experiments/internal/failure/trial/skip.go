@@ -59,8 +59,7 @@ func (p *phase) slice(length, lead time.Duration) float64 {
 func (p *phase) finish() (quiet, over bool) {
 	failing := p.fails(p.latest) && !p.inUsualWaves()
 	if p.last() {
-		hidesFailures := p.world.StalePool().From != "" // writes may be too rare for a window to show them
-		if hidesFailures || failing && p.since-p.shrank >= p.collapseAfter() {
+		if p.hidesFailedWrites() || failing && p.since-p.shrank >= p.collapseAfter() {
 			p.noteNoRecovery()
 		} else if failing {
 			p.out.Stranded, p.out.StrandedShare = p.leaders(), p.latest.share()

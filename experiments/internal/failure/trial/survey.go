@@ -33,6 +33,7 @@ type faultFree struct {
 
 	unrebalanced []string // systems with lasting connections
 	rooms        []experiments.Room
+	unguarded    []unguarded // on average
 
 	routines []routine // by load
 	wasted   float64   // the largest share of a load's work that comes to harm
@@ -177,7 +178,7 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 		}
 	}
 	const looks = 20 // at the backlogs, so that a further one is seldom the largest
-	busy, since := w.busyTimes(), w.now()
+	busy, unguarded, since := w.busyTimes(), unguardedIn(w.world, s.lag), w.now()
 	w.restartGauges()
 	n.levels = make([]int64, len(w.world.Systems)+1)
 	for range looks {
@@ -200,6 +201,7 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 		n.perRequest = w.perRequest
 	}
 	n.unrebalanced, n.rooms = w.world.Bound(lasts), w.world.Rooms()
+	n.unguarded = w.meanUnguarded(unguarded, since)
 	p.learnRoutines(&n)
 	o, err := w.close()
 	s.Did(o.Events)

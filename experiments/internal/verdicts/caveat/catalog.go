@@ -1,6 +1,8 @@
 package caveat
 
-import "slices"
+import (
+	"slices"
+)
 
 // entry says how a code is worded. Caveat.fill explains the placeholders.
 type entry struct {
@@ -66,9 +68,10 @@ var major = []entry{
 	{code: MissedPeak, direction: Optimistic, warning: "{1}"},
 	{
 		code:   StalePool,
-		text:   "After a failover, the pool of {parts} stays with the former primary of {1}. The estimate assumes a restart {2} after the repair (--rescue).",
+		text:   "After a failover, the pool of {parts} stays with the former primary of {1}.",
 		remedy: "Give the pool a max-age, or reject-read-only: true.",
 	},
+	{code: AssumedRestart, text: "The estimate assumes that {parts} is restarted {1} after the repair (--rescue), to close its connections."},
 	{
 		code: NotPromoted, direction: Pessimistic,
 		text:   "A standby of {parts} was not promoted, because it was more than {1} writes behind.",

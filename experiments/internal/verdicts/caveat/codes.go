@@ -25,6 +25,7 @@ const (
 	UnsentMessage     Code = "unsent-message"
 	MissedPeak        Code = "missed-peak"
 	StalePool         Code = "stale-pool"
+	AssumedRestart    Code = "assumed-restart"
 	NotPromoted       Code = "too-far-behind"
 	Difference        Code = "product-difference"
 	NoFailureRate     Code = "no-failure-rate"

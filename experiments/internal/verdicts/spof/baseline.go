@@ -143,6 +143,31 @@ func (s *Study) steady() (flows, error) {
 	}
 }
 
+// awaitWorstInstant puts off the loss until the calls under way would leave the most connections
+// half-open, so that the first run of a loss does not survive by luck.
+func (s *Study) awaitWorstInstant() error {
+	const (
+		looks   = 1000 // most likely find a state that one crash in 100 meets
+		grain   = 100 * time.Millisecond
+		harmful = 0.1 // of a level: a smaller leak is not worth a longer warm-up
+	)
+	if _, possible := trial.HalfOpenStake(s.baselines[0].world, s.lag); !possible {
+		return nil
+	}
+	w := s.newWatch(*s.stage, 0)
+	defer w.close()
+	worst, end := harmful, s.at+min(looks*grain, s.usual/10)
+	for at := s.at; at < end && worst < 1; at += grain {
+		if err := w.reach(sim.Time(at)); err != nil {
+			return err
+		}
+		if stake, _ := trial.HalfOpenStake(w.world, s.lag); stake > worst {
+			worst, s.at = stake, at
+		}
+	}
+	return nil
+}
+
 // watchBaseline finds the warm-up, what is served without a loss, and what there is to lose.
 func (s *Study) watchBaseline(r *Result) (err error) {
 	if s.bench, err = trial.NewBench(s.stage, trial.Options{Seed: s.Seed, Watch: s.Watch, Interrupted: s.Interrupted}); err != nil {
@@ -156,6 +181,9 @@ func (s *Study) watchBaseline(r *Result) (err error) {
 	}
 	s.addBaseline()
 	work, err := s.steady()
+	if err == nil {
+		err = s.awaitWorstInstant()
+	}
 	// Where a few deadlines cost more than a whole run should, or closed clients each wait for theirs,
 	// runs are long only because failures are slow. A baseline that has settled need not go along.
 	closed := s.lag > time.Second && !slices.ContainsFunc(s.stage.Loads, func(l experiments.Load) bool { return l.Open != nil })

@@ -201,6 +201,11 @@ func (s *Study) groupsOf(w *experiments.World, system experiments.Built) (groups
 			clients[id] = true
 		}
 	}
+	if named, ok := system.Instance.(interface{ OutsideCheckers() []nodes.ID }); ok {
+		for _, id := range named.OutsideCheckers() { // they belong to the provider of the name
+			clients[id] = true
+		}
+	}
 	for _, n := range w.Cluster.All() {
 		if clients[n.ID()] || slices.Contains(spares, n.ID()) || !strings.HasPrefix(n.Name(), system.Name+".") {
 			continue
