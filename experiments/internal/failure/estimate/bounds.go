@@ -178,6 +178,9 @@ func (t *Table) boundClass(l *Line, of Measure) (above, below float64) {
 	if t.Facts.Daily && share > 0 {
 		l.Needed = Enough
 	}
+	if t.mayHitLonePod(l.Class) {
+		l.Needed = samplesPerDay
+	}
 	if n < l.Needed && !l.fit.measured {
 		return l.boundWhole()
 	}
@@ -214,6 +217,10 @@ func (t *Table) boundClass(l *Line, of Measure) (above, below float64) {
 		above, below = above+max(transient-harm, harm), below+harm
 	}
 	return above, below
+}
+
+func (t *Table) mayHitLonePod(c *modes.Class) bool {
+	return t.Facts.LonePods != nil && (c.Part.System == "" || slices.Contains(t.Facts.LonePods, c.Part.System))
 }
 
 // extremes returns the least and the largest lasting share that stresses have shown. unmet

@@ -19,6 +19,7 @@ func (w *watch) begin(spec *Spec) {
 	w.awaitProcesses()
 	w.scaleToLoad()
 	w.warm()
+	w.awaitScaling()
 	// The first requests have started all timers at once. A fault must not meet them in step.
 	// A thin load renews expired values late, which matters where requests are few anyway.
 	const fewEvents = 5000 // about what the shortest trials cost anyway

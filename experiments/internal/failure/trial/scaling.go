@@ -2,6 +2,7 @@ package trial
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"nines/experiments"
@@ -75,6 +76,40 @@ func (w *watch) scaleToLoad() (settled bool) {
 		settled = !slices.ContainsFunc(w.stage.scalers, func(i int) bool { return outlooks[i].Until > w.now() })
 	}
 	return settled
+}
+
+// awaitScaling is scaleToLoad for autoscalers that cannot be told of a thin load. The warm-up was
+// measured at the peak, where they may have had nothing to remove.
+func (w *watch) awaitScaling() {
+	if !w.stage.rescales || w.stage.scalers != nil || w.hour == atPeak {
+		return
+	}
+	pending := func(o judge.Prospect) judge.Pending { return o.Pending(judge.Counting, judge.Reacting) }
+	work := w.events() + w.waitWork()
+	if _, settled := w.settle(work, pending); !settled {
+		w.young = Doubt{Why: unsettledWhy, Wants: farMoreWork * work}
+	}
+}
+
+// shrinking is a system whose autoscaler may remove pods.
+type shrinking interface {
+	// FewestPods returns how many it keeps in any case; 0 without an autoscaler.
+	FewestPods() int64
+}
+
+// findRescaling notes what the trough of a daily load may leave of the pods.
+func (s *Stage) findRescaling(w *experiments.World) {
+	for _, built := range w.Systems {
+		system, ok := built.Instance.(shrinking)
+		if !ok || s.day == 0 || system.FewestPods() == 0 {
+			continue
+		}
+		placed := s.staged.System(built.Name)
+		s.rescales = s.rescales || system.FewestPods() < placed.Options.Places().Machines()
+		if host, _, _ := strings.Cut(placed.On, "."); system.FewestPods() == 1 {
+			s.lonePods = append(s.lonePods, built.Name, host)
+		}
+	}
 }
 
 // learnCost measures the first requests, unless the survey has. From then on, the autoscalers are told of a thin load.

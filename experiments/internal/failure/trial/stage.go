@@ -151,6 +151,10 @@ type Facts struct {
 	WholeDays bool    // so much that a trial without faults goes through a whole day
 	PeakShare float64 // of the requests that fail at the peak without a fault
 
+	// LonePods names the services that an autoscaler may shrink to one pod, and their node pools. For
+	// a fault of these the peak is not the worst hour.
+	LonePods []string
+
 	Sites       int  // at which earlier faults can leave leaders or pods
 	SitesMatter bool // even without a fault
 
@@ -163,7 +167,7 @@ type Facts struct {
 // Facts returns them.
 func (s *Stage) Facts() Facts {
 	f := Facts{
-		Daily: s.day > 0, WholeDays: s.lags, PeakShare: s.normal.share(), Sites: s.sites, SitesMatter: s.distant,
+		Daily: s.day > 0, WholeDays: s.lags, LonePods: s.lonePods, PeakShare: s.normal.share(), Sites: s.sites, SitesMatter: s.distant,
 		Follows: s.followed != nil, KeepsData: s.losses != nil,
 	}
 	for _, p := range s.staged.Systems {

@@ -24,6 +24,7 @@ type faultFree struct {
 	leaks      bool    // requests can hold something beyond their deadline
 	skewed     bool    // lasting connections may overload a machine
 	lags       bool    // an autoscaler follows a curve
+	rescales   bool    // and may leave fewer pods than a world begins with
 
 	scalers      []int              // the systems whose autoscalers are told of a thin load
 	perRequest   []float64          // their work for one, by system; nil if that may depend on the hour
@@ -31,6 +32,7 @@ type faultFree struct {
 	utilisations []float64          // by system
 	bySystem     map[string]float64 // the same, by name
 
+	lonePods     []string // see Facts
 	unrebalanced []string // systems with lasting connections
 	rooms        []experiments.Room
 	unguarded    []unguarded // on average
@@ -72,6 +74,7 @@ func (s *Stage) measureCosts() error {
 		}
 	}
 	s.findScalers(w.world)
+	s.findRescaling(w.world)
 	w.open()
 	s.lags = s.day > 0 && (s.scalers != nil || w.prospect(w.now()).Metered)
 	s.findCandidates(w.world)
