@@ -119,7 +119,7 @@ func (p *Page) wholeProduct(one *product.Product) {
 	p.titled("Differences:", differences)
 	var others []table.Row
 	for _, a := range one.Architectures {
-		others = append(others, table.Row{"  " + a.Title, strings.Join(a.Settings, ", ")})
+		others = append(others, table.Row{"  " + a.Title, a.Condition()})
 	}
 	p.titled("Nothing is judged if settings select one of these:", others)
 	if keys := sections(one.Text, "keys", "cases"); keys != "" {
@@ -149,7 +149,8 @@ func (c Catalog) settings(name string) (all []key) {
 		if s := one.Named(name); s != nil {
 			all = append(all, key{as: "The setting ", meaning: s.Meaning(), places: []string{"settings." + s.Name + " of " + one.Name}})
 		} else if i := slices.IndexFunc(one.Architectures, func(a product.Architecture) bool { return a.Has(name) }); i >= 0 {
-			meaning := "it can select " + one.Architectures[i].Title + ", which is not modelled; nothing is judged then"
+			a := one.Architectures[i]
+			meaning := "it can select " + a.Title + ", which is not modelled; nothing is judged if " + a.Condition()
 			all = append(all, key{as: "The setting ", meaning: meaning, places: []string{"settings." + name + " of " + one.Name}})
 		}
 	}

@@ -5,7 +5,9 @@ import (
 	"testing"
 
 	"nines/experiments/internal/present/language"
+	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/systems"
 )
 
 // quoting are the codes whose sentence holds a text from elsewhere. Other tests have those.
@@ -28,6 +30,8 @@ var sampleValues = map[caveat.Code][]string{
 	caveat.WriteOutage:    {""},
 	caveat.ShortRuns:      {"10s", "A queue may grow for longer."},
 	caveat.RulesNotJudged: {"year"},
+
+	caveat.OtherArchitecture: {"cluster-enabled", "Redis Cluster"},
 }
 
 var aboutMeasures = []caveat.Code{caveat.TooFewRequests, caveat.UnknownInRuns, caveat.ValueInRuns, caveat.DemandBiased, caveat.NoVariation}
@@ -47,6 +51,11 @@ func TestCaveatsAreTranslated(t *testing.T) {
 		}
 		if !slices.Contains(quoting, code) {
 			all = append(all, caveat.About(code, part, values...))
+		}
+	}
+	for _, p := range product.All(systems.Builtin()) {
+		for _, a := range p.Architectures {
+			all = append(all, caveat.About(caveat.OtherArchitecture, "db", "mode", a.Title))
 		}
 	}
 	for _, sentence := range append(all.Sentences(), several.Statement()) {

@@ -1,6 +1,7 @@
 package product
 
 import (
+	"cmp"
 	"path"
 	"regexp"
 	"slices"
@@ -12,24 +13,39 @@ import (
 
 // Architecture is another way to run a product, for which its model does not stand.
 type Architecture struct {
-	Title    string
-	Settings []string // the names of those that select it; * stands for any text
+	Title string
 
-	values *regexp.Regexp // that select it; nil: all that do not switch it off
-	unless []string       // settings that overrule the others if they are off
+	settings  []string       // the names of those that select it; * stands for any text
+	values    *regexp.Regexp // that select it; nil: all that do not switch it off
+	described string         // the same in words
+	unless    []string       // settings that overrule the others if they are off
 }
 
 func readArchitecture(r *document.Reader, n *document.Node) Architecture {
 	f := r.Map(n)
 	defer f.Done()
 	return Architecture{
-		Title: r.String(f.Need("title")), Settings: texts(r, f.Need("settings")),
+		Title: r.String(f.Need("title")), settings: texts(r, f.Need("settings")),
 		values: document.Read(r, f.Get("values"), "a regular expression", regexp.Compile), unless: texts(r, f.Get("unless-off")),
+		described: r.String(f.Get("described")),
 	}
 }
 
-// Selected returns the first such architecture that settings select, or nil.
-func (p *Product) Selected(settings []Written) *experiments.Unmodelled {
+// Condition says which settings select it, and with which values.
+func (a Architecture) Condition() string {
+	values := "anything but off"
+	if a.values != nil {
+		values = cmp.Or(a.described, a.values.String())
+	}
+	text := strings.Join(a.settings, " or ") + " is " + values
+	if a.unless != nil {
+		text += ", unless " + strings.Join(a.unless, " or ") + " is off"
+	}
+	return text
+}
+
+// selected returns the first such architecture that settings select, or nil.
+func (p *Product) selected(settings []Written) *experiments.Unmodelled {
 	for _, a := range p.Architectures {
 		if slices.ContainsFunc(settings, func(w Written) bool { return w.isOff() && endsIn(w.Name(), a.unless) }) {
 			continue
@@ -51,7 +67,7 @@ func (a Architecture) isSelectedBy(w Written) bool {
 }
 
 // Has tells whether a name is that of one of its settings.
-func (a Architecture) Has(name string) bool { return endsIn(name, a.Settings) }
+func (a Architecture) Has(name string) bool { return endsIn(name, a.settings) }
 
 func (w Written) isOff() bool {
 	text := w.Value.Text

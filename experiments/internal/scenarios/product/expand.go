@@ -42,7 +42,7 @@ type expander struct {
 // Expand applies the product to the map of a system.
 func (p *Product) Expand(r *document.Reader, system *document.Node, settings []Written, places Places) Expansion {
 	x := &expander{Reader: r, kind: p.Kind, system: system, places: places, values: make(map[string]value), given: make(map[string]*document.Node)}
-	x.Keys, x.Unmodelled = document.NewMap(), p.Selected(settings)
+	x.Keys, x.Unmodelled = document.NewMap(), p.selected(settings)
 	for _, s := range p.Settings {
 		x.values[s.Name], _ = s.parse(s.Default) // one without a default is empty
 	}

@@ -26,8 +26,8 @@ cases:
   - when: maxSessionTimeout = -1 and key(session) > 20 * key(tick)
     warn: "real servers grant a session of ${key(session)} only with a higher maxSessionTimeout"
 architectures:
-  - {title: an ensemble with observers, settings: [peerType, "server.*"], values: '(^|:)observer\b'}
-  - {title: a hierarchical quorum, settings: ["group.*"], values: '^[\d:]+$'}
+  - {title: an ensemble with observers, settings: [peerType, "server.*"], values: '(^|:)observer\b', described: marked as observer}
+  - {title: a hierarchical quorum, settings: ["group.*"], values: '^[\d:]+$', described: a list of servers}
 differences:
   - id: loading-time
     direction: optimistic

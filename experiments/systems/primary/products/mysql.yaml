@@ -45,7 +45,7 @@ architectures:
   - {title: Galera Cluster, settings: [wsrep_on, wsrep_provider, wsrep_cluster_address], unless-off: [wsrep_on, wsrep_provider]}
   - title: Group Replication
     settings: [group_replication_group_name, group_replication_group_seeds, group_replication_local_address, group_replication_start_on_boot, group_replication_bootstrap_group]
-  - {title: Group Replication, settings: [group_replication_single_primary_mode], values: .}
+  - {title: Group Replication, settings: [group_replication_single_primary_mode], values: ., described: given}
   - {title: NDB Cluster, settings: [ndbcluster, ndb-connectstring], unless-off: [ndbcluster]}
 differences:
   - id: recovery-block

@@ -75,9 +75,9 @@ cases:
     warn: "With synchronous_standby_names and no standby, real commits wait for ever. Here they do not."
   - {when: machines > 1 and loop_wait + 2 * retry_timeout > ttl, warn: "Patroni wants loop_wait + 2 * retry_timeout to be at most ttl, which is ${ttl}."}
 architectures:
-  - {title: Citus, settings: ["citus.*"], values: .}
-  - {title: Citus, settings: [shared_preload_libraries], values: '\bcitus\b'}
-  - {title: multi-primary replication, settings: [shared_preload_libraries], values: '\b(bdr|spock|pgactive|multimaster)\b'}
+  - {title: Citus, settings: ["citus.*"], values: ., described: given}
+  - {title: Citus, settings: [shared_preload_libraries], values: '\bcitus\b', described: a list with citus}
+  - {title: multi-primary replication, settings: [shared_preload_libraries], values: '\b(bdr|spock|pgactive|multimaster)\b', described: "a list with bdr, spock, pgactive or multimaster"}
   - {title: a standby cluster, settings: [standby_cluster.host, standby_cluster.restore_command]}
 differences:
   - id: etcd-majority

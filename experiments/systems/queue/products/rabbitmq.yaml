@@ -39,7 +39,7 @@ cases:
   - when: given(machines) = false and machines-of-sites > 1
     warn: "it has one machine, although the sites have ${machines-of-sites}. Say how many it has, as in machines: ${machines-of-sites}"
 architectures:
-  - {title: a stream, settings: [x-queue-type, default_queue_type], values: (?i)stream}
+  - {title: a stream, settings: [x-queue-type, default_queue_type], values: (?i)stream, described: stream}
   - {title: a mirrored classic queue, settings: [ha-mode]}
   - {title: a single active consumer, settings: [x-single-active-consumer]}
 differences:
