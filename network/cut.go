@@ -137,6 +137,9 @@ func (n *Network) DisconnectedSince(a, b ID) sim.Time {
 	return since
 }
 
+// Changes grows whenever the faults in force change.
+func (n *Network) Changes() uint64 { return uint64(n.epoch) }
+
 // Blocked tells whether the faults in force let no packet get from one endpoint to another.
 // It changes nothing.
 func (n *Network) Blocked(from, to ID) bool {

@@ -13,6 +13,7 @@ type Cluster struct {
 	network   *network.Network
 	nodes     []*Node // by ID; nil where an endpoint is not a node
 	members   int64
+	changes   uint64 // of the states of its nodes
 	kinds     kinds
 	alarms    alarms
 	exchanges exchanges

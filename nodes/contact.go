@@ -31,3 +31,7 @@ func (c *Cluster) Contact(listener, peer ID) Contact {
 	}
 	return contact
 }
+
+// Changes grows whenever a node starts, ends, pauses, resumes or changes its speed, and with the faults
+// of the network. In between, only the Silence of a Contact changes.
+func (c *Cluster) Changes() uint64 { return c.changes + c.network.Changes() }

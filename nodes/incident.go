@@ -42,6 +42,9 @@ func (c *Cluster) Watch(f func(Incident)) { c.watch = append(c.watch, f) }
 // tell reports an incident to whoever watches.
 func (n *Node) tell(what What, p *network.Packet) {
 	c := n.cluster
+	if p == nil {
+		c.changes++
+	}
 	for _, watch := range c.watch {
 		watch(Incident{c.engine.Now(), n, c.engine.Cause(), what, p})
 	}

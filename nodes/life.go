@@ -5,6 +5,7 @@ import "nines/sim"
 // boot makes a new incarnation, which starts with the node's next start event.
 func (n *Node) boot() {
 	n.starts++
+	n.cluster.changes++
 	n.began = n.cluster.engine.Now()
 	n.env = &Env{node: n, live: true}
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"nines/nodes"
+	"nines/nodes/ask"
 	"nines/nodes/internal/grow"
 	"nines/sim"
 )
@@ -27,6 +28,8 @@ type Ledger struct {
 	waiting int64    // those of them whose turn has not come
 	over    int      // visits before this one have left
 	area    uint64   // present, integrated over time; modulo 2^64, as any sum of sojourns is
+
+	watchers []func(nodes.ID, ask.ID, *ask.Answer)
 
 	// After Pass, Visits has those that are present, and places that are free.
 	pass      func(*Visit)
@@ -61,6 +64,27 @@ func NewLedger(e *sim.Engine) *Ledger {
 // Pass has the ledger hand over each visit when it is over or the ledger is closed, and each limit,
 // instead of keeping them. Call it before any request arrives.
 func (l *Ledger) Pass(visit func(*Visit), limit func(Limit)) { l.pass, l.passLimit = visit, limit }
+
+// WatchJobs tells a function of each operation that a machine takes, with a nil answer, and of each that
+// it answers. The function must not act on the world.
+func (l *Ledger) WatchJobs(watch func(machine nodes.ID, job ask.ID, answer *ask.Answer)) {
+	l.watchers = append(l.watchers, watch)
+}
+
+// report tells the watchers of a job; its response is nil when it arrives.
+func (l *Ledger) report(machine nodes.ID, job ask.ID, response nodes.Message) {
+	if l == nil || l.watchers == nil {
+		return
+	}
+	var answer *ask.Answer
+	if response != nil {
+		a := Codec{}.Answer(nil, response)
+		answer = &a
+	}
+	for _, watch := range l.watchers {
+		watch(machine, job, answer)
+	}
+}
 
 // retire passes a visit on if nothing can happen to it any more.
 func (l *Ledger) retire(visit int) {

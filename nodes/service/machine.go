@@ -185,6 +185,7 @@ func (m *Machine) visit(request nodes.Request, r ask.Request) *visit {
 		v.asked.Priority = v.handler.Priority
 	}
 	v.record = m.ledger.arrived(m.env.ID(), route)
+	m.ledger.report(m.env.ID(), r.ID, nil)
 	return v
 }
 
@@ -291,7 +292,9 @@ func (v *visit) end(outcome Outcome) {
 		m.admission.left(v, outcome)
 	}
 	if v.request.Called() {
-		v.request.Reply(m.env, m.message(Response{told, v.answer.Degraded || v.unasked(), v.answer.Mismatch, v.answer.Result, v.answer.List, v.declined, v.parts.Harvest()}))
+		response := m.message(Response{told, v.answer.Degraded || v.unasked(), v.answer.Mismatch, v.answer.Result, v.answer.List, v.declined, v.parts.Harvest()})
+		m.ledger.report(m.env.ID(), v.asked.ID, response)
+		v.request.Reply(m.env, response)
 	}
 	v.release()
 	v.request = nodes.Request{}

@@ -3,7 +3,6 @@ package queue
 import (
 	"fmt"
 	"slices"
-	"sync"
 
 	"nines/experiments"
 	"nines/experiments/param"
@@ -26,7 +25,7 @@ func (o *options) dispatchParam() param.Param {
 		Name: "dispatch", Idle: o.noConsumers, Value: param.Choice(&o.dispatch, "auto direct balanced", whenNeeded, direct, balanced),
 		Doc: "how messages reach the machines of a service; direct: each machine is a consumer with its own prefetch. Competing consumers get messages in turn, past any balancer, and a full or dead one is skipped; " +
 			"balanced: through the service's balancer, as with a push subscription, so a dead machine can use up the whole prefetch; " +
-			"auto: balanced, and direct from when one of several machines is silent, slow or failing, all are down, the balancer fails, or the prefetch is used up; default: auto",
+			"auto: as direct, but through the balancer until that would first make a difference; default: auto",
 	}
 }
 
@@ -67,7 +66,7 @@ func (o *options) consumers(w *experiments.World, name string) *protocol.Consume
 	}
 	c := &o.calls[0]
 	all := &protocol.Consumers{
-		Contact: w.Cluster.Contact, Heartbeats: o.heartbeats,
+		Contact: w.Cluster.Contact, Changes: w.Cluster.Changes, Heartbeats: o.heartbeats,
 		Machines: func() []nodes.ID { return allMachines(w.System(c.Name)) },
 		Dial: func(env *nodes.Env, machine nodes.ID) *ask.Caller {
 			return w.MachineCaller(env, name, c.Name, machine, c.Options.Settings())
@@ -77,32 +76,56 @@ func (o *options) consumers(w *experiments.World, name string) *protocol.Consume
 		all.Prefetch = o.Prefetch
 	}
 	if o.dispatch == whenNeeded && o.workersAreBalanced(w.Scenario) {
-		all.Needed = directIsNeeded(w, c.Name)
+		all.Balancer = &balancer{world: w, system: c.Name}
 	}
 	return all
 }
 
-// shielding are workers whose balancer may avoid a failing machine, which as a consumer would go on polling.
-type shielding interface{ ShieldsErrors() bool }
+// watchable are workers that show what their balancers do.
+type watchable interface {
+	WatchJobs(func(machine nodes.ID, job ask.ID, answer *ask.Answer))
+	BalancesInTurn() bool
+	BalancesNeutrally(caller nodes.ID) bool
+	Changes() uint64 // grows whenever that may change
+}
 
-// directIsNeeded returns whether a balancer would no longer deal messages as a queue does: it goes on
-// using a silent or slow machine, takes messages when no machine is left, and can fail although real consumers have none.
-func directIsNeeded(w *experiments.World, workers string) func(queue nodes.ID) bool {
-	machines := sync.OnceValue(func() []nodes.ID { return allMachines(w.System(workers)) }) // they may not be built yet
-	entrances := sync.OnceValue(func() []ask.Machine { return w.Port(workers).Machines })
-	return func(queue nodes.ID) bool {
-		if s, ok := w.System(workers).(shielding); ok && s.ShieldsErrors() {
-			return true
-		}
-		lags := func(id nodes.ID) bool {
-			return w.Cluster.Contact(queue, id).Silent || w.Cluster.Node(id).Slowness() > 1
-		}
-		isHeard := func(id nodes.ID) bool { return w.Cluster.Contact(queue, id).Heard() }
-		isLostBalancer := func(m ask.Machine) bool {
-			return !isHeard(m.ID) && !slices.Contains(machines(), m.ID)
-		}
-		return slices.ContainsFunc(machines(), lags) || !slices.ContainsFunc(machines(), isHeard) || slices.ContainsFunc(entrances(), isLostBalancer)
+// balancer implements protocol.Balancer for all incarnations and leaders of a queue.
+type balancer struct {
+	world   *experiments.World
+	system  string
+	workers watchable // nil until the queue starts, because they may be built after it
+	watch   func(nodes.ID, ask.ID, *ask.Answer)
+
+	neutralAt uint64 // the workers' Changes when it was last found neutral
+	biased    bool   // it does not go in turn, and a job has failed: a machine that fails fast may attract the others
+}
+
+func (b *balancer) Watch(watch func(nodes.ID, ask.ID, *ask.Answer)) {
+	b.watch, b.neutralAt = watch, 0
+	if workers, ok := b.world.System(b.system).(watchable); ok && b.workers == nil {
+		b.workers = workers
+		workers.WatchJobs(b.see)
 	}
+}
+
+func (b *balancer) see(machine nodes.ID, job ask.ID, answer *ask.Answer) {
+	if answer != nil && answer.Outcome != ask.OK && !b.workers.BalancesInTurn() {
+		b.biased = true
+	}
+	b.watch(machine, job, answer)
+}
+
+// IsNeutral looks at the machines only after a change.
+func (b *balancer) IsNeutral(queue nodes.ID) bool {
+	if b.workers == nil || b.biased {
+		return false
+	}
+	changes := b.workers.Changes()
+	if changes != b.neutralAt && !b.workers.BalancesNeutrally(queue) {
+		return false
+	}
+	b.neutralAt = changes
+	return true
 }
 
 // allMachines returns the members of a system, and those that may join it.

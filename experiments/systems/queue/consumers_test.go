@@ -31,7 +31,6 @@ func TestOneConsumerDoesNotStarveTheOthers(t *testing.T) {
 func TestConsumers(t *testing.T) {
 	const (
 		brisk   = "settings: {heartbeat: 10, prefetch: 3}"
-		direct  = brisk + ", dispatch: direct"
 		dropped = "amount(redelivered) = 3; sojourn(jobs, p100) > 19s; sojourn(jobs, p100) < 32s"
 		prompt  = "sojourn(jobs, p100) < 1s"
 	)
@@ -40,7 +39,7 @@ func TestConsumers(t *testing.T) {
 		{"a crashed one is dropped", brisk, "check: 1s", "crash: worker.1", dropped},
 		{"one that is cut off is dropped", brisk, "balancer: caller", "partition: worker.1", dropped},
 		{"a time-out of jobs does not drop it", brisk + ", calls: {worker: {timeout: 1s}}", "", "pause: worker.1", dropped},
-		{"a short pause repeats nothing", direct, "service: 900ms", "pause: worker.1, for: 18s", "amount(redelivered) = 0; sojourn(jobs, p100) > 18s"},
+		{"a short pause repeats nothing", brisk, "service: 900ms", "pause: worker.1, for: 18s", "amount(redelivered) = 0; sojourn(jobs, p100) > 18s"},
 		{"a short cut only delays", brisk, "service: 1ms", "partition: worker.1, for: 4s", "amount(redelivered) = 0; sojourn(jobs, p100) < 5s"},
 		{"a restart returns its messages", brisk, "", "crash: worker.1, for: 4s", "amount(redelivered) = 3; sojourn(jobs, p100) < 6s"},
 		{"dropped ones come back", brisk, "", "pause: worker, for: 35s", "drains(jobs); lost(jobs) = 0"},
@@ -50,12 +49,9 @@ func TestConsumers(t *testing.T) {
 		{"nothing is delivered while all are killed", brisk, "", "kill: worker, for: 20s", "amount(redelivered) <= 1"},
 		{"an unready one still polls", "kind: sqs, deliveries: 1", "deploy: {readiness: {period: 1s, probe: deep}}", "errors: worker.1", "fulfilled(users) < 80%"},
 		{"a dead one does not poll", "kind: sqs", "service: 1ms", "crash: worker.1", prompt},
-		{"they need no balancer", direct, "", "crash: worker.balancer", prompt},
-		{"a release loses nothing", direct, "deploy: {start: 5s, readiness: 1s}", "release: worker", prompt + "; repeated(jobs) = 0"},
+		{"they need no balancer", brisk, "", "crash: worker.balancer", prompt + "; amount(redelivered) = 0"},
+		{"a release loses nothing", brisk, "deploy: {start: 5s, readiness: 1s}", "release: worker", prompt + "; repeated(jobs) = 0"},
 		{"a job that came through the balancer is kept as long", "settings: {heartbeat: 10, prefetch: 1}", "service: 900ms", "pause: worker.1", "count(redelivered) = 1; sojourn(jobs, p100) > 19s"},
-		{"a pause repeats only that job", brisk, "service: 900ms", "pause: worker.1, for: 18s", "amount(redelivered) <= 1"},
-		{"a dead balancer is bypassed", brisk, "", "crash: worker.balancer", "amount(redelivered) <= 1; sojourn(jobs, p99) < 1s"},
-		{"a release repeats nothing", brisk, "deploy: {start: 5s, readiness: 1s}", "release: worker", "fulfilled(users) = 100%; repeated(jobs) = 0"},
 		{"a balancer shares the prefetch", "prefetch: 1, dispatch: balanced", "", "crash: worker.1", "fulfilled(users) < 25%"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -47,7 +47,7 @@ type outcome struct {
 	longest     float64 // seconds from a publication until its work was done
 }
 
-// simulate returns the outcomes of 50 runs.
+// simulate returns the outcomes of 50 runs. The scenario has only what the real broker is told.
 func (f freeze) simulate(t *testing.T) (all []outcome) {
 	s := scenariotest.Decode(t, registry(), fmt.Sprintf(`
 systems:

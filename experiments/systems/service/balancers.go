@@ -59,12 +59,6 @@ func (f *farm) RoutesToDead() bool {
 	})
 }
 
-// ShieldsErrors tells whether a fault makes machines fail that probes or ejections may take out of rotation.
-func (f *farm) ShieldsErrors() bool {
-	o := f.options
-	return len(f.failures) > 0 && (o.check != nil || o.eject != nil || o.deployed())
-}
-
 // addBalancers puts the balancers in front of the machines.
 func (f *farm) addBalancers() (added []nodes.ID) {
 	w := f.world
@@ -92,7 +86,7 @@ func (f *farm) balancing(name string, targets []nodes.ID) balancer.Options {
 	}
 	settings := balancer.Options{Targets: targets, Policy: o.policy, Changed: func(machine nodes.ID, serving bool) { f.changed(name, machine, serving) }}
 	if settings.Once = !o.redispatches(); f.cluster != nil {
-		settings.Discovery = &balancer.Discovery{Directory: f.cluster.control, Listing: f.cluster.Listing()}
+		settings.Discovery = &balancer.Discovery{Directory: f.cluster.control, Listing: f.cluster.Listing(), Listed: func() { f.rotations++ }}
 	}
 	settings.Binds, settings.Connected = o.binds(), o.SeesHangUps() || o.Listener() != nil
 	if o.eject != nil {

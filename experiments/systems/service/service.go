@@ -50,6 +50,7 @@ type farm struct {
 	beside    uint64                // identities that calls have taken
 	sidecars  map[nodes.ID]sidecar  // by caller
 	removed   map[nodes.ID]*opinion // that a machine is out of rotation
+	rotations uint64                // how often a balancer has changed its rotation
 	panic     opinion               // of sidecars
 
 	cluster *cluster // nil: it is not deployed

@@ -42,6 +42,7 @@ func (f *farm) changed(by string, machine nodes.ID, serving bool) {
 	if f.removed[machine] == nil {
 		f.removed[machine] = new(opinion)
 	}
+	f.rotations++
 	f.hold(f.removed[machine], removed, by, !serving)
 }
 

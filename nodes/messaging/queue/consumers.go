@@ -18,6 +18,8 @@ type Consumers struct {
 	Dial func(env *nodes.Env, machine nodes.ID) *ask.Caller
 	// Contact stands for their heartbeats or polls; see [nodes.Cluster.Contact].
 	Contact func(queue, machine nodes.ID) nodes.Contact
+	// Changes grows whenever a contact changes; see [nodes.Cluster.Changes].
+	Changes func() uint64
 
 	// Prefetch is that of each; 0: they have equal shares of Options.Prefetch.
 	Prefetch int64
@@ -26,9 +28,8 @@ type Consumers struct {
 	// three times Options.WorkerTimeout. Otherwise consumers poll, so a silent one takes nothing.
 	Heartbeats bool
 
-	// Needed, unless it is nil, makes the queue deliver through Options.Dial until it holds, or the
-	// prefetch is used up.
-	Needed func(queue nodes.ID) bool
+	// Balancer stands behind Options.Dial; nil: the queue chooses the consumers from the start.
+	Balancer Balancer
 }
 
 // consumer is what one queue knows of a machine of the workers.
@@ -44,10 +45,13 @@ type consumer struct {
 // dispatcher is the state of a queue that chooses the consumers itself.
 type dispatcher struct {
 	consumers  []consumer
-	direct     bool  // it does so by now
-	turn       int   // the consumer that is offered the next message first
-	subscribed int64 // at the last review
+	direct     bool   // it does so by now
+	turn       int    // the consumer that is offered the next message first
+	subscribed int64  // at the last review
+	settled    bool   // that review left nothing that changes with time
+	changes    uint64 // Consumers.Changes at the last look
 	watch      nodes.Alarm
+	relays     relays
 }
 
 // reviewPause is the time between two reviews while messages wait for a consumer that is away.
@@ -61,32 +65,54 @@ func (q *Queue) attach(w *workers) {
 	for i := range w.connections {
 		q.consumers = append(q.consumers, consumer{connection: &w.connections[i], subscribed: true})
 	}
+	if o := q.options.Consumers; o != nil && o.Balancer != nil {
+		q.watchBalancer(o.Balancer)
+	}
 }
 
 // review finds out which consumers may get messages.
 func (q *Queue) review() {
-	if q.consumers == nil || !q.direct && !q.beginDirect() {
+	if !q.choosesConsumers() {
 		return
 	}
-	q.subscribed = 0
-	for i := range q.consumers {
-		c := &q.consumers[i]
-		if q.reviewConsumer(c); c.subscribed {
-			q.subscribed++
+	if q.contactsChanged() || !q.settled {
+		q.subscribed, q.settled = 0, true
+		for i := range q.consumers {
+			c := &q.consumers[i]
+			if q.reviewConsumer(c); c.subscribed {
+				q.subscribed++
+				q.settled = q.settled && c.contact.Heard()
+			}
 		}
 	}
 	q.options.Ledger.attended(q, q.subscribed > 0)
 }
 
-// beginDirect tells whether the queue chooses the consumers from now on.
-func (q *Queue) beginDirect() bool {
-	o := q.options.Consumers
-	usedUp := q.busy >= q.options.Prefetch && q.ready.Len() > 0
-	if q.direct = o.Needed == nil || usedUp || o.Needed(q.env.ID()); q.direct && o.Prefetch > 0 {
-		q.options.Prefetch = o.Prefetch * int64(len(q.consumers))
+// contactsChanged tells whether any may have changed since the last call.
+func (q *Queue) contactsChanged() bool {
+	before := q.changes
+	q.changes = q.options.Consumers.Changes()
+	return q.changes != before
+}
+
+// choosesConsumers tells whether the queue does so, and begins it if that is due.
+func (q *Queue) choosesConsumers() bool {
+	if q.consumers == nil || q.direct {
+		return q.direct
+	}
+	if q.keepsBalancer() {
+		return false
+	}
+	q.direct = true
+	if each := q.options.Consumers.Prefetch; each > 0 {
+		q.options.Prefetch = each * int64(len(q.consumers))
 		q.window.size = q.options.Prefetch
 	}
-	return q.direct
+	defer q.env.SetCause(q.env.Cause())
+	for i := range q.consumers {
+		q.consumers[i].eachOpen((*delivery).detach)
+	}
+	return true
 }
 
 func (q *Queue) contact(c *consumer) nodes.Contact {
@@ -161,24 +187,12 @@ func (q *Queue) watchConsumers() {
 // stall keeps a delivery for a silent consumer, as its connection would, and tells whether it did.
 func (d *delivery) stall() bool {
 	q, c := d.queue, d.consumer
-	if c == nil || q.deposed || q.grace(c, q.contact(c)) == 0 {
+	if c == nil || q.deposed || q.grace(c, q.contact(c)) == 0 || !q.choosesConsumers() {
 		return false
 	}
 	d.stalled, c.stalled = true, true
 	q.watchConsumers()
 	return true
-}
-
-// adopt gives an unanswered delivery that went through the balancer to a silent consumer, which must have had it.
-func (q *Queue) adopt(d *delivery) {
-	if d.consumer != nil || q.consumers == nil || !q.direct && !q.beginDirect() {
-		return
-	}
-	if i := slices.IndexFunc(q.consumers, func(c consumer) bool { return q.grace(&c, q.contact(&c)) > 0 }); i >= 0 {
-		d.consumer = &q.consumers[i]
-		d.consumer.held++
-		d.consumer.add(d)
-	}
 }
 
 // add notes a delivery. Those that have ended are removed only now and then, because a prefetch can be large.
@@ -213,8 +227,8 @@ func (c *consumer) giveBack() {
 	c.deliveries, c.stalled = nil, false
 }
 
-// eachOpen visits the deliveries that have not ended, each in its own cause. It runs only within
-// push, which restores the cause, and adds no delivery meanwhile.
+// eachOpen visits the deliveries that have not ended, each in its own cause. Its caller
+// restores the cause, and adds no delivery meanwhile.
 func (c *consumer) eachOpen(visit func(*delivery)) {
 	for _, d := range c.deliveries {
 		if !d.ended {

@@ -51,7 +51,7 @@ func (q *Queue) pushNext() bool {
 // ended, which can be long after the visibility time-out.
 type delivery struct {
 	*message
-	consumer *consumer // nil: the called system chooses the machine
+	consumer *consumer // nil: the called system chooses the machine, and which one is not known
 	number   int64     // the message's turn when it was sent
 	sent     sim.Time  // by the monotonic clock
 	alarm    nodes.Alarm
@@ -60,12 +60,16 @@ type delivery struct {
 	called  bool // the request has left the queue's machine
 	stalled bool // it has no open call, and waits until its consumer is heard or dropped
 	ended   bool // an answer no longer counts
+
+	relay
 }
 
 // send goes on with a delivery that is on the disk.
 func (d *delivery) send(m *message) {
 	if d.number = m.turn; d.consumer != nil {
 		d.consumer.add(d)
+	} else if d.queue.consumers != nil {
+		d.queue.relays.add(d)
 	}
 	if !d.stall() {
 		d.call()
@@ -135,10 +139,13 @@ const refusedPause = time.Second
 
 // Answered hears from the workers.
 func (d *delivery) Answered(_ *ask.Caller, _ *ask.Operation, a *ask.Answer) {
-	q, m := d.queue, d.message
-	if isSilence(a) {
-		q.adopt(d)
+	if !d.relayed || !d.ignoresBalancer(a) {
+		d.hear(a)
 	}
+}
+
+func (d *delivery) hear(a *ask.Answer) {
+	q, m := d.queue, d.message
 	switch {
 	case d.ended:
 		if a.Outcome == ask.OK && !q.poison(m) {
@@ -167,7 +174,9 @@ func (d *delivery) end(a *ask.Answer) {
 	if q.busy--; d.consumer != nil {
 		d.consumer.held--
 	}
-	d.ended = true
+	if d.ended = true; d.relayed {
+		q.relays.remove(d)
+	}
 	d.alarm.Stop()
 	q.options.Ledger.ended(m)
 	if a.Outcome == ask.Fail {
@@ -227,9 +236,10 @@ func (d *delivery) failed() {
 	m.hide(m.show)
 }
 
-// pauseAfterRefusal returns how long the message waits: not at all if the queue skips the consumer that refused it.
+// pauseAfterRefusal returns how long the message waits: not at all if the queue skips the consumer or balancer that refused it.
 func (d *delivery) pauseAfterRefusal() time.Duration {
-	if d.consumer != nil && d.consumer.refuses(d.queue.env) {
+	byBalancer := d.consumer == nil && d.queue.relays.diverged
+	if byBalancer || d.consumer != nil && d.consumer.refuses(d.queue.env) {
 		return 0
 	}
 	return refusedPause

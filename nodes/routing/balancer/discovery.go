@@ -14,6 +14,7 @@ import (
 type Discovery struct {
 	Directory nodes.ID // answers a Watch
 	Listing   Listing  // at the start
+	Listed    func()   // is told of each listing; it may be nil, and must not act on the world
 }
 
 // Listing is the targets that exist.
@@ -65,6 +66,19 @@ func (b *Balancer) list(l Listing) {
 	for i := range b.targets {
 		b.review(i, "listing")
 	}
+	if listed := b.options.Discovery.Listed; listed != nil {
+		listed()
+	}
+}
+
+// Rotation returns the targets that exist and count as healthy, in the order of Options.Targets.
+func (b *Balancer) Rotation() (all []nodes.ID) {
+	for i, id := range b.options.Targets {
+		if b.pool.Exists(i) && !b.targets[i].unhealthy {
+			all = append(all, id)
+		}
+	}
+	return all
 }
 
 // Directory is the other side of a Discovery. It is a part of some protocol.
