@@ -44,6 +44,9 @@ func (r *Review) Opening(l language.Language) string {
 // opening is the verdict with its numbers and leading caveats.
 func (v yearView) opening() string {
 	text := paragraph(v.headline(), v.numbersInWords(), v.qualification(), v.doubt())
+	if v.year.Unmodelled() { // the numbers are those of another design
+		text = paragraph(v.headline(), v.qualification())
+	}
 	if v.year.Variant == "" {
 		return text
 	}

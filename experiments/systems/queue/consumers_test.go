@@ -66,9 +66,14 @@ func TestAPodKeepsALongJob(t *testing.T) {
 		"systems.worker={service: 200s, deploy: {start: 5s}}", "load.users.to=1s", "measure.to=250s")
 }
 
-// While no worker fails or falls behind, a run stays as it is.
+// While the balancer makes no difference, a run stays as it is.
 func TestConsumersChangeNoHealthyRun(t *testing.T) {
-	for _, change := range []string{"systems.jobs.kind=queue", "systems.jobs.kind=sqs", "systems.jobs.machines=3", "systems.worker.machines=1", "systems.worker={balancer: caller, check: 5s}"} {
+	for _, change := range []string{
+		"systems.jobs.kind=queue", "systems.jobs.kind=sqs", "systems.jobs.machines=3", "systems.worker.machines=1",
+		"systems.worker={balancer: caller, check: 5s}", "systems.worker={deploy: {start: 5s, readiness: 1s}}", "systems.worker={balancer: caller, deploy: {start: 5s}}",
+		"systems.worker={proxy: nginx}", "systems.worker={balance: random}", "systems.worker={errors: 10%}", "sites={a: 0, b: 0}",
+		"systems.jobs.calls={worker: {timeout: 1s, retry: {times: 2}}}", "faults.f={crash: jobs, at: 5050ms, for: 2s}",
+	} {
 		usual := scenariotest.Observe(t, registry(), fourWorkers, change)
 		if balanced := scenariotest.Observe(t, registry(), fourWorkers, change, "systems.jobs.dispatch=balanced"); usual.Digest != balanced.Digest {
 			t.Errorf("%s: the digests differ", change)

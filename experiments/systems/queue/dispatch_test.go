@@ -82,14 +82,14 @@ func compareDispatch(t *testing.T, settings ...string) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, m := range s.Measures[:4] {
+		for _, m := range s.Measures {
 			count, _ := m.Evaluate(o).Parts()
 			counts[i] = append(counts[i], count)
 		}
 	}
 	for i := range counts[0] {
 		if math.Abs(counts[0][i]-counts[1][i]) >= round {
-			t.Errorf("%q: fulfilled, lost, redelivered and repeated are %v with auto, and %v with direct", settings, counts[0], counts[1])
+			t.Errorf("%q: fulfilled, lost, redelivered, repeated and accepted are %v with auto, and %v with direct", settings, counts[0], counts[1])
 			return
 		}
 	}

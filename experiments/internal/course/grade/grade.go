@@ -3,11 +3,13 @@ package grade
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/course"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/sim"
@@ -128,6 +130,9 @@ func execute(c *course.Challenge, exam *experiments.File, o run.Options) Grade {
 			if doubt := v.Metrics[x.Metric].Doubt(); x.Status == run.Undecided && doubt != "" { // the value alone would look like a pass
 				g.Reasons = append(g.Reasons, line(doubt))
 			}
+		}
+		if why := line(judge.WhyNotJudged(v.Scenario)); why != "" && !slices.Contains(g.Reasons, why) {
+			g.Reasons = append(g.Reasons, why)
 		}
 	}
 	return g

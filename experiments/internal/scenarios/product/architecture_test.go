@@ -18,6 +18,7 @@ func TestSettingsSelectAnArchitecture(t *testing.T) {
 		{"mysql", "{loose-group_replication_group_name: a, group_replication_start_on_boot: off}", "Group Replication"},
 		{"mysql", "{group_replication_consistency: EVENTUAL}", ""},
 		{"mysql", "mysqld --ndbcluster --port 3306", "NDB Cluster"},
+		{"mysql", `"[mysqld]\nndbcluster\n"`, "NDB Cluster"},
 		{"mongodb", "{sharding: {clusterRole: shardsvr}}", "a sharded cluster"},
 		{"mongodb", "mongod --configsvr --replSet a", "a sharded cluster"},
 		{"postgres", "{citus: {group: 0}}", "Citus"},

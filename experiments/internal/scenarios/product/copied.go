@@ -34,7 +34,7 @@ type copied struct {
 	product  *Product
 	all      []Written
 	section  []string // the last heading such as [mysqld], if there was one
-	hasValue bool     // bare words alone are no settings
+	hasValue bool     // bare words alone are no settings, except under a heading
 }
 
 // read tells whether all of a node has the form of settings.
@@ -91,7 +91,7 @@ func (c *copied) addAll(pairs []pair, at document.Position) bool {
 		if p.words == nil { // a switch, such as skip-name-resolve
 			value = "on"
 		}
-		c.hasValue = c.hasValue || p.words != nil
+		c.hasValue = c.hasValue || p.words != nil || c.section != nil
 		c.add(textAt(p.name, at), textAt(unquoted(value), at))
 	}
 	return pairs != nil

@@ -14,8 +14,8 @@ import (
 // Met returns a caveat for each known difference, of a kind or a product, whose condition a run fulfils.
 func Met(o *experiments.Observation) caveat.List { return Skipped{}.Met(o) }
 
-// explaining are the options of a system whose runs can have caveats that are no differences. Met returns these too.
-type explaining interface {
+// Explaining are the options of a system whose runs can have caveats that are no differences. Met returns these too.
+type Explaining interface {
 	Caveats(o *experiments.Observation, system string) caveat.List
 }
 
@@ -29,7 +29,10 @@ type Skipped struct {
 func (s Skipped) Met(o *experiments.Observation) (met caveat.List) {
 	for i := range o.Scenario.Systems {
 		p := &o.Scenario.Systems[i]
-		if kind, ok := p.Options.(explaining); ok {
+		if p.Unmodelled != nil { // its differences are those of another architecture
+			continue
+		}
+		if kind, ok := p.Options.(Explaining); ok {
 			met = append(met, kind.Caveats(o, p.Name)...)
 		}
 		for _, d := range p.Kind.Differences {
