@@ -14,6 +14,7 @@ import (
 	"nines/experiments/internal/present"
 	"nines/experiments/internal/present/language"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/internal/verdicts/spof"
 	"nines/sim/words"
 )
@@ -115,10 +116,14 @@ func Ask(q Question, reg *experiments.Registry, tell func(Progress)) (Answer, er
 		return Answer{}, errNoUsers
 	}
 	s := file.Variants[i]
-	return answer(&asking{
+	a := &asking{
 		Question: q, registry: reg, file: file, scenario: s, tell: tell,
 		plays: map[string]*Play{}, products: doc.Root.Get("products"),
-	})
+	}
+	if reasons := judge.Unmodelled(s); reasons != nil { // any number or mark would be that of another design
+		return a.answer(present.Brief{Gist: "Undecided", Caveats: reasons}, Open, a.command("review", a.only()...), nil), nil
+	}
+	return answer(a)
 }
 
 func canGrow(l experiments.Load) bool { return !l.Flood && (l.Open != nil || l.Closed != nil) }

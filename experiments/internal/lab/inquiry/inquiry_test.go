@@ -255,13 +255,11 @@ func TestImport(t *testing.T) {
 }
 
 func TestAnotherArchitectureGetsNoVerdict(t *testing.T) {
-	tier.Middle(t)
 	text := strings.Replace(design, "kind: postgres", "kind: redis, settings: {cluster-enabled: yes}", 1)
 	for _, sort := range []string{"spof", "review", "most"} {
 		question := inquiry.Question{Sort: sort, Name: "design", Text: text, Variant: decoded(t, text).Variants[0].Name}
 		a, err := inquiry.Ask(question, registry, func(inquiry.Progress) {})
-		t.Log(a.Tone, a.Gist, a.Facts, a.Headline, a.Notes, a.Marks)
-		if err != nil || a.Tone == inquiry.Good || a.Tone == inquiry.Bad || !strings.Contains(fmt.Sprint(a.Gist, a.Facts, a.Headline), "Redis Cluster") {
+		if err != nil || a.Tone != inquiry.Open || a.Gist != "Undecided" || !strings.Contains(string(a.Headline), "Redis Cluster") {
 			t.Errorf("%s: %+v, %v", sort, a, err)
 		}
 	}
