@@ -76,7 +76,8 @@ func (o *options) consumers(w *experiments.World, name string) *protocol.Consume
 		all.Prefetch = o.Prefetch
 	}
 	if o.dispatch == whenNeeded && o.workersAreBalanced(w.Scenario) {
-		all.Balancer = &balancer{world: w, system: c.Name}
+		p := c.Options.Settings()
+		all.Balancer = &balancer{world: w, system: c.Name, callSteers: p.Retry != nil || p.Hedge != nil || p.Breaker != nil || p.Pool != nil}
 	}
 	return all
 }
@@ -96,8 +97,9 @@ type balancer struct {
 	workers watchable // nil until the queue starts, because they may be built after it
 	watch   func(nodes.ID, ask.ID, *ask.Answer)
 
-	neutralAt uint64 // the workers' Changes when it was last found neutral
-	biased    bool   // it does not go in turn, and a job has failed: a machine that fails fast may attract the others
+	neutralAt  uint64 // the workers' Changes when it was last found neutral
+	callSteers bool   // a policy of the call affects which machine gets a job
+	biased     bool   // a job has failed, and jobs do not go in turn, so a failing machine may get too many or too few
 }
 
 func (b *balancer) Watch(watch func(nodes.ID, ask.ID, *ask.Answer)) {
@@ -109,7 +111,7 @@ func (b *balancer) Watch(watch func(nodes.ID, ask.ID, *ask.Answer)) {
 }
 
 func (b *balancer) see(machine nodes.ID, job ask.ID, answer *ask.Answer) {
-	if answer != nil && answer.Outcome != ask.OK && !b.workers.BalancesInTurn() {
+	if answer != nil && answer.Outcome != ask.OK && (b.callSteers || !b.workers.BalancesInTurn()) {
 		b.biased = true
 	}
 	b.watch(machine, job, answer)

@@ -72,6 +72,15 @@ func TestAutoDispatchAgreesWithDirect(t *testing.T) {
 	}
 }
 
+func TestAFailingConsumerGetsItsShare(t *testing.T) {
+	for _, steering := range []string{
+		"systems.jobs.calls={worker: {retry: {times: 2}}}", "systems.jobs.calls={worker: {pool: 8}}",
+		"systems.worker.balancers=2", "systems.worker.balance=least-connections",
+	} {
+		compareDispatch(t, steering, "faults.f={errors: worker.b1, fast: true, at: 5100ms}")
+	}
+}
+
 func compareDispatch(t *testing.T, settings ...string) {
 	// A balancer may begin its round at another machine, so a count can differ by less than one round.
 	const round = 4

@@ -17,7 +17,7 @@ func (f *farm) WatchJobs(watch func(machine nodes.ID, job ask.ID, answer *ask.An
 // BalancesInTurn tells whether the balancers choose as a queue does.
 func (f *farm) BalancesInTurn() bool {
 	_, inTurn := f.options.policy().(*balance.RoundRobin)
-	return inTurn
+	return inTurn && f.options.balancersPerSite <= 1
 }
 
 // Changes grows whenever BalancesNeutrally may change.
