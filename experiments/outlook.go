@@ -84,6 +84,7 @@ func (o Outlook) Join(other Outlook) Outlook {
 // Outlooks returns the outlook of each system, in order. A last one is of what they share:
 // the policies of callers, the machines and the network.
 func (w *World) Outlooks(changed sim.Time) []Outlook {
+	defer w.cacheOutlooks()()
 	all := make([]Outlook, 0, len(w.Systems)+1)
 	for _, built := range w.Systems {
 		all = append(all, w.outlookOf(built.Name, changed))
@@ -91,7 +92,35 @@ func (w *World) Outlooks(changed sim.Time) []Outlook {
 	return append(all, w.guardsOutlook(changed).Join(w.hardwareOutlook(changed)).Join(w.connectionsOutlook(changed)))
 }
 
-func (w *World) outlookOf(system string, changed sim.Time) (o Outlook) {
+type outlookKey struct {
+	system  string
+	changed sim.Time
+}
+
+// cacheOutlooks keeps each outlook until the outermost caller is done. A system asks for those of
+// all systems below it, so a chain of n would otherwise cost 2^n.
+func (w *World) cacheOutlooks() (done func()) {
+	if w.outlooks != nil {
+		return func() {}
+	}
+	w.outlooks = make(map[outlookKey]Outlook)
+	return func() { w.outlooks = nil }
+}
+
+func (w *World) outlookOf(system string, changed sim.Time) Outlook {
+	if w.settling != nil { // it differs between the rounds of a circle
+		return w.askOutlook(system, changed)
+	}
+	key := outlookKey{system, changed}
+	o, known := w.outlooks[key]
+	if !known {
+		o = w.askOutlook(system, changed)
+		w.outlooks[key] = o
+	}
+	return o
+}
+
+func (w *World) askOutlook(system string, changed sim.Time) (o Outlook) {
 	instance := w.System(system)
 	if s, ok := instance.(Settling); ok {
 		return s.Outlook(changed)
@@ -121,6 +150,7 @@ func (w *World) Settled(changed sim.Time, systems ...string) sim.Time {
 	if w.settling != nil {
 		return max(changed, *w.settling)
 	}
+	defer w.cacheOutlooks()()
 	settled := changed
 	await := func(system string) {
 		if o := w.outlookOf(system, changed); o.Until != sim.Never {

@@ -45,7 +45,8 @@ type World struct {
 	uses map[string][]string // the same of Placed.Uses, which is slow
 
 	unrolled unrolled
-	settling *sim.Time // what Settled answers while it goes round a circle
+	settling *sim.Time              // what Settled answers while it goes round a circle
+	outlooks map[outlookKey]Outlook // nil except during a call of Outlooks or Settled
 
 	asked   []Asking                    // by machines, in the order in which they first asked
 	open    map[*ask.Caller]*Occurrence // circuit breakers that are not closed
