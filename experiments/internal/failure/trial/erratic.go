@@ -37,8 +37,13 @@ func (p *phase) watchChance(before quietState) (risk float64, changed bool) {
 	if risk, changed = p.awaitTriggers(before); changed {
 		return 0, true
 	}
-	p.out.Erratic, p.latest = p.out.Erratic || flipped || p.outlook.Erratic, sample
+	p.out.Erratic, p.latest = p.out.Erratic || flipped || p.hasNearMiss(), sample
 	return risk, false
+}
+
+// hasNearMiss tells whether a kind reports one. A probe that a provocation has failed is none.
+func (p *phase) hasNearMiss() bool {
+	return p.outlook.Erratic && (p.stalledTo <= p.changed || p.prospect(p.stalledTo).Erratic)
 }
 
 // noteOutageLength follows a fault that was watched in full for the outages that chance sets off.

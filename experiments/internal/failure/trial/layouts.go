@@ -1,6 +1,8 @@
 package trial
 
 import (
+	"strings"
+
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/placement"
 	"nines/sim"
@@ -41,4 +43,15 @@ func (w *watch) arrangePods(l modes.Layout) {
 		l = all[draws.Below(uint64(len(all)))]
 	}
 	placement.Arrange(w.world, l)
+}
+
+// isNodePool tells whether a system has the nodes of some deployment. It is no bottleneck, because
+// all queues are those of its guests.
+func (s *Stage) isNodePool(system string) bool {
+	for _, p := range s.staged.Systems {
+		if pool, _, _ := strings.Cut(p.On, "."); pool == system && p.Scheduled() {
+			return true
+		}
+	}
+	return false
 }

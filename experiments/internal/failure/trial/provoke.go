@@ -69,7 +69,7 @@ func (w *watch) provokeLasting() {
 // failures that this causes are no harm.
 func (w *watch) provoke(timers time.Duration) {
 	harm, v := w.out.Yield, &w.out.Provocation
-	defer func() { w.out.Yield = harm }()
+	defer func() { w.out.Yield, w.stalledTo = harm, w.now() }()
 	w.run(max(0, max(w.thinTo, w.changed).Add(w.stage.lag).Sub(w.now())))
 	before, utilisations := w.run(2*w.step()), w.utilisations()
 	if v.Outcome = max(v.Outcome, Recovers); before.share() > stopped {
@@ -112,7 +112,7 @@ func (w *watch) bottlenecks(utilisations []float64) (systems []int) {
 	for i, built := range w.world.Systems {
 		untried := !slices.Contains(w.out.Provocation.Stalled, built.Name) && (len(w.inForce) == 0 || w.isHit(built))
 		_, watches := w.stage.staged.System(built.Name).Options.(experiments.Watching)
-		if !watches && (untried || isBusier(utilisations[i], w.stalledAt[i])) {
+		if !watches && !w.stage.isNodePool(built.Name) && (untried || isBusier(utilisations[i], w.stalledAt[i])) {
 			names = append(names, built.Name)
 		}
 	}
@@ -148,12 +148,23 @@ func (w *watch) withstands(system experiments.Instance, before window, timers ti
 		return recovered
 	}
 	var ends []func()
-	w.each(processes(system), func(m *experiments.Machine) { ends = append(ends, m.Slow(overload/cores)) })
+	w.each(w.hostsOf(system), func(m *experiments.Machine) { ends = append(ends, m.Slow(overload/cores)) })
 	w.run(length)
 	for _, end := range ends {
 		w.during(end)
 	}
 	return w.recovers(before, length, timers)
+}
+
+// hostsOf returns each machine of a system once. Slowness is that of a machine, so it would multiply
+// for the pods on a shared node.
+func (w *watch) hostsOf(system experiments.Instance) (hosts []nodes.ID) {
+	for _, id := range processes(system) {
+		if host := w.world.Cluster.Node(id).Host().ID(); !slices.Contains(hosts, host) {
+			hosts = append(hosts, host)
+		}
+	}
+	return hosts
 }
 
 // stall pauses a system until its callers have timed out, and empties it if it is a cache. It

@@ -34,6 +34,7 @@ type watch struct {
 
 	stress    *Stress
 	stalledAt []float64 // the utilisation at which each system was last provoked
+	stalledTo sim.Time  // the end of the last provocation
 	gauges
 
 	usual   window        // how requests go in this run without a fault
