@@ -161,7 +161,11 @@ func (d *decoder) fits(s *experiments.Scenario, p *experiments.Placed, hosts []e
 			if site.Name != "" {
 				where = " at " + site.Name
 			}
-			d.Errorf(n, "%s has %s%s, but %s has only %d", p.Name, words.Count(need, "machine"), where, p.On, room.At(site.Name))
+			hint := ""
+			if _, canDeploy := p.Options.(experiments.Scheduled); canDeploy && !p.Scheduled() {
+				hint = "only the pods of a service with deploy can share a node of a node-pool"
+			}
+			d.Report(n, fmt.Sprintf("%s has %s%s, but %s has only %d", p.Name, words.Count(need, "machine"), where, p.On, room.At(site.Name)), hint)
 			return
 		}
 	}

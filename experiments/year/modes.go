@@ -121,23 +121,8 @@ func nameModes(all []Mode) {
 		default:
 			m.Name += ": " + m.Part()
 		}
-		all[i].Name += all[i].PodsClause()
+		all[i].Name += modes.Extent(all[i].Pods).Clause(all[i].Deployment)
 	}
-}
-
-// PodsClause says its Pods after the name of what fails, as in ", with all pods of web". It may be empty.
-func (m Mode) PodsClause() string {
-	switch modes.Extent(m.Pods) {
-	case modes.NoPods:
-		return ", without pods"
-	case modes.CrowdedPods:
-		return ", with extra pods"
-	case modes.OnlyPod:
-		return ", with the only pod of " + m.Deployment
-	case modes.GatheredPods:
-		return ", with all pods of " + m.Deployment
-	}
-	return ""
 }
 
 // collapses returns a caveat for each system whose stall has set one off. It names the most

@@ -41,8 +41,9 @@ func SpofBrief(r *spof.Result, whole bool) Brief {
 		b.Gist = words.Agree(len(r.Points), "Single point: ", "Single points: ") + lossNames(r.Singles(spof.Stops), 4)
 	case r.Regions(spof.Stops) != nil:
 		b.Gist = "Stops without " + lossNames(r.Regions(spof.Stops), 3)
-	case len(r.GatheredOutages()) > 0:
-		b.Gist = "Pods can gather on " + targetName(r.GatheredOutages()[0])
+	case r.PodLosses() != nil && partly == nil && r.Singles(spof.Undecided) == nil:
+		l := r.PodLosses()[0]
+		b.Gist = "Loses every pod of " + some(l.AllPodsOf, 2) + " with " + targetName(l)
 	case !whole && r.Singles(spof.Undecided) == nil && partly == nil:
 		b.Gist = fmt.Sprintf("No single point in %d of %d losses", len(r.Losses), len(r.Losses)+len(r.Untried))
 	case r.Status == spof.Unknown:

@@ -157,13 +157,13 @@ func findings(r *spof.Result) []string {
 		if first.Behind != "" {
 			all = append(all, "The requests are answered, but their work is not done at "+first.Behind+".")
 		}
-		return append(all, defaultBalancers(r), fatal, gatheredPods(r))
+		return slices.Concat(all, []string{defaultBalancers(r), fatal}, gatherings(r))
 	case r.Status == spof.Unknown:
-		return []string{"Undecided whether there is a single point of failure: " + r.Why + ".", fatal, gatheredPods(r)}
+		return append([]string{"Undecided whether there is a single point of failure: " + r.Why + ".", fatal}, gatherings(r)...)
 	case fatal != "": // the reader must not stop at an all-clear
-		return []string{fatal, "No machine or site alone does that.", gatheredPods(r)}
-	case gatheredPods(r) != "":
-		return []string{gatheredPods(r), "No machine or site stopped a load for good."}
+		return append([]string{fatal, "No machine or site alone does that."}, podFindings(r.PodLosses())...)
+	case r.PodLosses() != nil:
+		return append(podFindings(r.PodLosses()), "No machine or site stopped a load for good.")
 	}
 	return []string{"No single point of failure: no machine or site stopped a load for good."}
 }
@@ -171,26 +171,32 @@ func findings(r *spof.Result) []string {
 // lesserHarm tells of the worst single loss that stops no load. It may be empty.
 func lesserHarm(r *spof.Result) string {
 	if partly := r.Singles(spof.Degrades); partly != nil {
-		text := fmt.Sprintf("But without %s, %s for good.", lossName(partly[0]), failing(partly[0]))
+		conjunction := "But"
+		if outages(r) != "" { // which has begun with that word
+			conjunction = "And"
+		}
+		text := fmt.Sprintf("%s without %s, %s for good.", conjunction, lossName(partly[0]), failing(partly[0]))
 		if len(partly) > 1 {
 			text += " Some also do without " + lossNames(partly[1:], 2) + "."
 		}
 		return text
 	}
-	if brief := r.Singles(spof.Recovers); brief != nil && r.Status == spof.None && r.Regions(spof.Stops) == nil {
+	isAllClear := r.Status == spof.None && r.Regions(spof.Stops) == nil && r.PodLosses() == nil
+	if brief := r.Singles(spof.Recovers); brief != nil && isAllClear {
 		slowest := slices.MaxFunc(brief, func(a, b *spof.Loss) int { return cmp.Compare(a.Recovered, b.Recovered) })
 		return fmt.Sprintf("The slowest recovery took %s, without %s.", roughly(slowest.Recovered), lossName(slowest))
 	}
 	return ""
 }
 
-// outages warns of single losses that take a load down for long, such as that of the only pod of a
-// deployment. It is empty if there are none.
+// outages warns of single losses that take a load down for long, unless findings has told of
+// their pods. It is empty if there are none.
 func outages(r *spof.Result) string {
 	var losses []*spof.Loss
 	var loads []string
 	for _, l := range r.Losses {
-		if down := l.Outages(); l.Single() && down != nil && l.Gathered == nil {
+		isTold := l.AllPodsOf != nil && l.Outcome == spof.Recovers && (l.Gathered != nil || r.Status == spof.None)
+		if down := l.Outages(); l.Single() && down != nil && !isTold {
 			losses = append(losses, l)
 			for _, h := range down {
 				loads = words.Once(loads, h.Load)
@@ -225,10 +231,13 @@ func harmedLoad(l *spof.Loss) string {
 }
 
 func lossName(l *spof.Loss) string {
-	if l.Gathered != nil {
-		return targetName(l) + " with all pods of " + some(l.Gathered.Deployments, 2)
+	if l.Gathered == nil {
+		return targetName(l)
 	}
-	return targetName(l)
+	if c := l.Gathered.Crowding; c != nil {
+		return fmt.Sprintf("%s with %d of %d pods of %s", targetName(l), c.Pods, c.Of, c.Deployment)
+	}
+	return targetName(l) + " with all pods of " + some(l.AllPodsOf, 2)
 }
 
 func targetName(l *spof.Loss) string {
@@ -344,10 +353,11 @@ func summary(r *spof.Result) string {
 		return string(r.Status) + ", but a load stops without " + lossNames(fatal, 3)
 	case r.Status == spof.Unknown:
 		return "undecided: " + r.Why
-	case len(r.GatheredOutages()) > 0:
-		return "none, but pods can gather on " + targetName(r.GatheredOutages()[0])
 	case partly != nil:
 		return "none, but without " + lossName(partly[0]) + ", " + failing(partly[0]) + " for good"
+	case r.PodLosses() != nil:
+		l := r.PodLosses()[0]
+		return "none, but it loses every pod of " + some(l.AllPodsOf, 2) + " with " + targetName(l)
 	case len(r.Fragile()) > 0:
 		return "none, but it can collapse without " + lossNames(r.Fragile(), 3)
 	case len(r.Flapping()) > 0:

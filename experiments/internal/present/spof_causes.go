@@ -1,7 +1,6 @@
 package present
 
 import (
-	"fmt"
 	"slices"
 
 	"nines/experiments/internal/verdicts/spof"
@@ -59,15 +58,4 @@ func reviewNotes(r *spof.Result) []string {
 		return nil
 	}
 	return []string{"To simulate remedies and see what each saves, use nines review."}
-}
-
-// gatheredPods tells of the worst outage that comes of pods on one node or at one site. It may be empty.
-func gatheredPods(r *spof.Result) string {
-	all := r.GatheredOutages()
-	if len(all) == 0 {
-		return ""
-	}
-	l := all[0]
-	return fmt.Sprintf("All pods of %s gather on %s after an outage of %s, and its loss then takes a load down for %s.",
-		some(l.Gathered.Deployments, 3), targetName(l), some(l.Gathered.After, 3), roughly(l.Recovered))
 }

@@ -116,21 +116,11 @@ func (v yearView) causeNamed(name string, in *year.Result) string {
 
 // target names the machines that a mode hits. It is empty if they are not of one system.
 func (v yearView) target(m year.Mode) string {
-	return strings.TrimSpace(v.machinesHit(m) + " " + v.podsHit(m))
-}
-
-func (v yearView) podsHit(m year.Mode) string {
-	switch modes.Extent(m.Pods) {
-	case modes.NoPods:
-		return v.say("without pods")
-	case modes.CrowdedPods:
-		return v.say("with extra pods")
-	case modes.OnlyPod:
-		return v.say("with the only pod of {1}", m.Deployment)
-	case modes.GatheredPods:
-		return v.say("with all pods of {1}", m.Deployment)
+	pods := modes.Extent(m.Pods).Template()
+	if pods == "" {
+		return v.machinesHit(m)
 	}
-	return ""
+	return strings.TrimSpace(v.machinesHit(m) + " " + v.say(pods, m.Deployment))
 }
 
 func (v yearView) machinesHit(m year.Mode) string {

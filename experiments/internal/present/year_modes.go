@@ -13,12 +13,12 @@ import (
 
 // culprit names the risk of a mode, and the machines that it hits if they are known.
 func culprit(m year.Mode) string {
-	which := "one of its machines"
+	which, pods := "one of its machines", modes.Extent(m.Pods).Clause(m.Deployment)
 	switch {
 	case isCalm(m):
 		return "the time without any fault"
 	case m.System == "":
-		return strconv.Quote(m.RiskName) + m.PodsClause()
+		return strconv.Quote(m.RiskName) + pods
 	case m.Sole:
 		which = "its only machine"
 	case m.AtOnce > 1:
@@ -28,7 +28,7 @@ func culprit(m year.Mode) string {
 	case m.Rank == string(modes.Follower):
 		which = "a follower"
 	}
-	return fmt.Sprintf("%q on %s, %s", m.RiskName, m.Part(), which) + m.PodsClause()
+	return fmt.Sprintf("%q on %s, %s", m.RiskName, m.Part(), which) + pods
 }
 
 // culpritAndHarm adds how often, how long and how badly. The factors that it prints give about the

@@ -116,7 +116,12 @@ var differences = []experiments.Difference{
 	{
 		Product: "Kubernetes", ID: "pending-pods", Direction: "pessimistic",
 		When: "events(unschedulable) > 0",
-		Text: "A cluster autoscaler could add a node. Here pods were pending, because no node had room or their anti-affinity forbade it.",
+		Text: "Pods were pending, because no node had room or their anti-affinity forbade it. Here no cluster autoscaler adds nodes.",
+	},
+	{
+		Product: "Kubernetes", ID: "blocked-drain", Direction: "optimistic",
+		When: "fact(blocked-drain) > 0",
+		Text: "A drain waits for as long as the disruption budget blocks it. Here the maintenance ended with pods still on the node, so it was never done.",
 	},
 	{
 		Product: "Kubernetes", ID: "overcommitted-node", Direction: "optimistic",
@@ -124,9 +129,9 @@ var differences = []experiments.Difference{
 		Text: "Pods compete for the CPU of a node that has fewer cores than their limits together. Here each pod always gets its cores.",
 	},
 	{
-		Product: "Kubernetes", ID: "undrained-guests", Direction: "optimistic",
-		When: "fact(undrained-guests) > 0",
-		Text: "A drain evicts all pods of a node. Here a system without deploy keeps running on it: restart that with kill.",
+		Product: "Kubernetes", ID: "uncut-users", Direction: "optimistic",
+		When: "fact(uncut-users) > 0 and hit(partition) > 0",
+		Text: "Users cannot reach the pods on a node that is cut off. Here a load at no site is outside every partition: place it with at, or give the service a balancer.",
 	},
 	{
 		Product: "Kubernetes", ID: "control-plane-side", Direction: "optimistic",

@@ -42,13 +42,19 @@ func (d *deploy) schedulingParams() []param.Param {
 type requests struct {
 	cores *float64
 	bytes int64
+
+	pool *poolOptions // known after the check; nil: there is none
 }
 
 func (r *requests) Params() []param.Param {
 	cores := func(into *float64) param.Value { return param.Number(into, 0, slotsMax) }
 	return []param.Param{
-		{Name: "cpu", Value: param.Maybe(&r.cores, cores), Doc: "in cores; default: the cores of the service if they are set, times autoscale.request"},
-		{Name: "memory", Value: param.Size(&r.bytes), Doc: "in bytes; default: none"},
+		{Name: "cpu", Value: param.Maybe(&r.cores, cores),
+			Idle: param.Unless(func() bool { return r.pool == nil || r.pool.cores > 0 }, "the node-pool sets no cores, so its nodes have no limit"),
+			Doc:  "in cores, so 500m is 0.5; 0: none; default: the cores of the service if they are set, times autoscale.request"},
+		{Name: "memory", Value: param.Size(&r.bytes),
+			Idle: param.Unless(func() bool { return r.pool == nil || r.pool.memory != nil }, "the node-pool sets no memory, so its nodes have no limit"),
+			Doc:  "in bytes; default: none"},
 	}
 }
 
@@ -99,13 +105,18 @@ func poolOf(s *experiments.Scenario, selector string) (name string, o *poolOptio
 func (o *options) checkScheduling(s *experiments.Scenario) (string, error) {
 	d, p := o.deployment(), s.System(s.NameOf(o))
 	if d.onPool = o.Scheduled(); d.onPool {
-		switch name, pool := poolOf(s, p.On); {
+		name, pool := poolOf(s, p.On)
+		switch {
 		case pool == nil:
 			return "on", fmt.Errorf("pods move, so a deployed service can run only on a system of kind node-pool, and %s is none", name)
 		case d.spares != nil:
 			return "deploy.spares", fmt.Errorf("its pods run on the nodes of %s: give that more machines instead", name)
 		case d.podsPerMachine > 0:
 			return "deploy.pods-per-machine", fmt.Errorf("its pods run on the nodes of %s: set pods-per-machine there", name)
+		}
+		pool.noteRequest(o.request())
+		if d.requests != nil {
+			d.requests.pool = pool
 		}
 	}
 	if !o.sharesNodes() {
@@ -148,11 +159,29 @@ func (o *options) schedulingAdvice(s *experiments.Scenario) string {
 	}
 	pending := slices.DeleteFunc(own.pods, func(node int) bool { return node != scheduler.Pending })
 	if len(pending) > 0 {
-		return fmt.Sprintf("it begins with %s, because no node has room or anti-affinity forbids it: add nodes", words.Count(len(pending), "pending pod"))
+		return fmt.Sprintf("it begins with %s, because %s", words.Count(len(pending), "pending pod"), own.whyPending())
 	}
-	d, isFull := o.deployment(), own.Choose(nil, anyNode) == scheduler.Pending
+	d, isFull := o.deployment(), own.Choose(nil, anyNode, nil) == scheduler.Pending
 	if isFull && d.Surge.Value > 0 && d.Unavailable.Down(o.Machines()) == 0 {
-		return "no release can replace a pod, because a further one fits on no node and none may be unavailable: add a node, or raise max-unavailable"
+		return "no release can replace a pod unless you raise max-unavailable. A further pod would be pending, because " + own.whyPending()
 	}
 	return ""
+}
+
+// whyPending says why a further pod fits on no node, and what would help.
+func (f firstPods) whyPending() string {
+	empty := scheduler.Node{Capacity: f.nodes[0].Capacity}
+	isAllowed := false
+	for i := range f.nodes {
+		isAllowed = isAllowed || f.Allows(i)
+	}
+	switch {
+	case empty.Room(f.Request) == 0:
+		return "a pod requests more than a whole node has: lower the requests, or use larger nodes"
+	case isAllowed:
+		return "no node has room: add nodes"
+	case f.AntiAffinity == scheduler.OnePerZone:
+		return "anti-affinity allows one pod in each zone: add zones, or set anti-affinity: node"
+	}
+	return "anti-affinity allows one pod on each node: add nodes"
 }

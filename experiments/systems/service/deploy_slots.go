@@ -2,7 +2,6 @@ package service
 
 import (
 	"slices"
-	"strings"
 
 	"nines/experiments"
 	"nines/nodes"
@@ -52,7 +51,8 @@ type firstPods struct {
 
 func anyNode(int) bool { return true }
 
-// placeFirstPods puts each pod at the site that machines says, or else wherever it fits.
+// placeFirstPods puts each pod at the site that machines says, or else wherever it fits. It draws
+// nothing, so that a scenario can name the node of a first pod.
 func (o *options) placeFirstPods(s *experiments.Scenario, pool []*node) firstPods {
 	f := firstPods{nodes: o.eligibleNodes(s, pool)}
 	var all []*scheduler.Node
@@ -62,10 +62,10 @@ func (o *options) placeFirstPods(s *experiments.Scenario, pool []*node) firstPod
 	f.Workload = scheduler.NewWorkload(all, o.request(), o.deployment().rule())
 	for _, site := range o.Replicas {
 		for range site.Machines {
-			chosen := f.Choose(f.pods, func(i int) bool { return all[i].Zone == site.Name })
+			chosen := f.Choose(f.pods, func(i int) bool { return all[i].Zone == site.Name }, nil)
 			home := chosen
 			if chosen == scheduler.Pending {
-				chosen = f.Choose(f.pods, anyNode)
+				chosen = f.Choose(f.pods, anyNode, nil)
 				home = slices.IndexFunc(f.nodes, func(n *node) bool { return n.Zone == site.Name })
 			}
 			if chosen != scheduler.Pending {
@@ -137,31 +137,8 @@ func (f *farm) noteOvercommitted() {
 		}
 	}
 	for _, id := range f.cluster.running() {
-		if limits[f.world.Cluster.Node(id).Host()] > pool.forPods(0).Millicores {
+		if limits[f.world.Cluster.Node(id).Host()] > pool.capacity().Millicores {
 			f.world.NoteFact(f.name, overcommitted, 1)
 		}
 	}
-}
-
-// drainedWith returns all processes on the machines of some, and notes those that no drain evicts.
-func drainedWith(w *experiments.World, targets []nodes.ID) (all []nodes.ID) {
-	hasFixedGuest := false
-	for _, id := range targets {
-		if slices.Contains(all, id) {
-			continue
-		}
-		for _, n := range w.Cluster.Node(id).Tenants() {
-			all = append(all, n.ID())
-			system, _, _ := strings.Cut(n.Name(), ".")
-			if p := w.Scenario.System(system); p != nil && p.On != "" && !p.Scheduled() {
-				hasFixedGuest = true
-			}
-		}
-	}
-	for _, f := range deployedIn(w) {
-		if hasFixedGuest && f.runsOn(all) {
-			w.NoteFact(f.name, undrainedGuests, 1)
-		}
-	}
-	return all
 }

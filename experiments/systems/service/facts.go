@@ -1,9 +1,11 @@
 package service
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
+	"nines/experiments"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/operations/deployment"
@@ -17,8 +19,10 @@ const (
 	siteFailover  = "site-failover"  // 1: users have left the balancer of one site for that of another
 	unplacedPods  = "unplaced-pods"  // that had no machine, while other machines ran pods
 
-	overcommitted   = "overcommitted"    // 1: the pods on a node had more cores together than the node
-	undrainedGuests = "undrained-guests" // 1: a drained node ran a system that is not deployed
+	overcommitted = "overcommitted"  // 1: the pods on a node had more cores together than the node
+	drainedGuests = "drained-guests" // 1: a drained node ran a system that is not deployed
+	blockedDrain  = "blocked-drain"  // 1: a maintenance ended before the budget let all its pods go
+	uncutUsers    = "uncut-users"    // 1: a load that no partition cuts off calls pods on shared nodes directly
 )
 
 // dialNearest returns a client of several balancers, and watches it if it is that of a load.
@@ -44,6 +48,15 @@ func (f *farm) noteUnplaced(n deployment.Census) {
 	isChosen := d != nil && d.rule() != scheduler.Preferred
 	if n.Ready > 0 && !f.options.sharesNodes() && !isChosen {
 		f.world.NoteFact(f.name, unplacedPods, n.Pods-n.Machines)
+	}
+}
+
+func (f *farm) noteUncutUsers() {
+	isUncut := func(l experiments.Load) bool {
+		return l.Calls == f.name && cmp.Or(l.Site, experiments.Internet) == experiments.Internet
+	}
+	if f.options.sharesNodes() && !f.options.Balanced() && slices.ContainsFunc(f.world.Scenario.Loads, isUncut) {
+		f.world.NoteFact(f.name, uncutUsers, 1)
 	}
 }
 

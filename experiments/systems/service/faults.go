@@ -10,6 +10,7 @@ import (
 	"nines/experiments/param"
 	"nines/nodes"
 	"nines/nodes/operations/deployment"
+	"nines/sim"
 	"nines/sim/words"
 )
 
@@ -44,14 +45,9 @@ func deployedService(s *experiments.Scenario, name string) error {
 	return nil
 }
 
-// controllers returns those of the services to which some machines belong.
-func controllers(w *experiments.World, machines []nodes.ID) (all []*deployment.Controller) {
-	for _, f := range deployedIn(w) {
-		if f.runsOn(machines) {
-			all = append(all, f.cluster.Controller)
-		}
-	}
-	return all
+// deployedOn returns the deployed services to which some machines belong.
+func deployedOn(w *experiments.World, machines []nodes.ID) []*farm {
+	return slices.DeleteFunc(deployedIn(w), func(f *farm) bool { return !f.runsOn(machines) })
 }
 
 func deployedIn(w *experiments.World) (all []*farm) {
@@ -92,20 +88,34 @@ func (r *release) CheckTarget(s *experiments.Scenario, name string) error {
 
 func (r *release) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nodes.ID) experiments.Strike {
 	var undo []func()
-	for _, c := range controllers(w, targets[0]) {
-		undo = append(undo, c.Release(r.Version))
+	for _, f := range deployedOn(w, targets[0]) {
+		undo = append(undo, f.cluster.Release(r.Version))
 	}
 	return experiments.Strike{End: func() { callAll(undo) }}
 }
 
+// usualTakes is about the time of a reboot.
+const usualTakes = 2 * time.Minute
+
 type maintenance struct{ takes time.Duration }
 
 func (m *maintenance) Params() []param.Param {
-	return []param.Param{{Name: "takes", Value: param.Duration(&m.takes, time.Millisecond, 30*param.Day), Default: "2m", Doc: "time from when a machine is empty until it can have a pod again"}}
+	return []param.Param{{Name: "takes", Value: param.Duration(&m.takes, time.Millisecond, 30*param.Day), Default: sim.FormatDuration(usualTakes), Doc: "time from when a machine is empty until it can have a pod again, unless the fault ends before"}}
 }
 
 // Takes returns for how long a machine stays empty.
 func (m *maintenance) Takes() time.Duration { return m.takes }
+
+// Advice warns of a fault that ends before the work that it asks for.
+func (m *maintenance) Advice(s *experiments.Scenario) string {
+	for _, f := range s.Faults {
+		endsEarly := f.Lasts && f.Mend == nil && f.For < m.takes
+		if f.Harm == param.Grouped(m) && endsEarly && m.takes != usualTakes {
+			return fmt.Sprintf("its machines are back when it ends after %s, although it takes %s: raise for", sim.FormatDuration(f.For), sim.FormatDuration(m.takes))
+		}
+	}
+	return ""
+}
 
 func (m *maintenance) CheckTarget(s *experiments.Scenario, name string) error {
 	if _, pool := poolOf(s, name); pool != nil {
@@ -115,12 +125,18 @@ func (m *maintenance) CheckTarget(s *experiments.Scenario, name string) error {
 }
 
 func (m *maintenance) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nodes.ID) experiments.Strike {
-	var ends []func()
 	var counts []func() int64
 	drained := drainedWith(w, targets[0])
-	for _, c := range controllers(w, drained) {
-		end, left := c.Drain(drained, m.takes)
-		ends, counts = append(ends, end), append(counts, left)
+	ends := evictGuests(w, drained, m.takes)
+	for _, f := range deployedOn(w, drained) {
+		end, left := f.cluster.Drain(drained, m.takes)
+		counts = append(counts, left)
+		ends = append(ends, func() {
+			end()
+			if left() > 0 {
+				w.NoteFact(f.name, blockedDrain, 1)
+			}
+		})
 	}
 	return experiments.Strike{End: func() { callAll(ends) }, Effect: func() string {
 		var left int64

@@ -15,12 +15,6 @@ import (
 
 // NodePool is the kind of the Kubernetes nodes that deployed services share.
 func NodePool() *experiments.System {
-	var exceptions []experiments.Exception
-	for _, key := range []string{"pods-per-machine", "cores", "memory"} {
-		exceptions = append(exceptions, experiments.Exception{
-			Law: experiments.Effect, Case: key, Reason: "The capacity of a node acts only on the deployed services that run on the pool.",
-		})
-	}
 	return &experiments.System{
 		Kind: "node-pool",
 		Doc: "Kubernetes nodes that the pods of several deployments share. A deployed service runs on them with on: POOL, or with a node selector such as on: POOL.ZONE. " +
@@ -29,17 +23,25 @@ func NodePool() *experiments.System {
 		Differences: []experiments.Difference{
 			{Product: "Kubernetes", Text: "Its scheduler weighs the spread against free resources, so it may put two pods on one node although another has room. Here the spread comes first."},
 			{Product: "Kubernetes", Text: "There is no cluster autoscaler, descheduler or preemption here, and no affinity between different deployments."},
+			{
+				Product: "Kubernetes", ID: "drained-guests", Direction: "pessimistic",
+				When: "fact(drained-guests) > 0",
+				Text: "A pod can hand over before it is evicted, and may have a disruption budget. Here a drain kills a system without deploy at once, and restarts it on the same node.",
+			},
 		},
-		Exceptions: exceptions,
-		New:        func() experiments.Options { return new(poolOptions) },
+		Facts: []string{drainedGuests},
+		New:   func() experiments.Options { return new(poolOptions) },
 	}
 }
 
 // poolOptions are the parameters of a node pool.
 type poolOptions struct {
 	experiments.Placement
-	pods int64
-	resources
+	pods   int64
+	cores  float64
+	memory *int64
+
+	requested scheduler.Resources // the most that a pod on it asks for; known after the check
 }
 
 // resources are those of a node, or the requests of a pod.
@@ -56,16 +58,31 @@ func (o *poolOptions) Params() []param.Param {
 	return []param.Param{
 		{Name: "machines", Value: param.Places(&o.Replicas), Default: "3", Doc: "number of nodes, which are all alike"},
 		{Name: "pods-per-machine", Synonyms: []param.Synonym{{Name: "max-pods"}}, Value: param.Int(&o.pods, 1, podsMax), Default: "110",
-			Doc: "pods that a node can hold, of all deployments together: maxPods"},
-		{Name: "cores", Synonyms: []param.Synonym{{Name: "cpu"}}, Value: param.Number(&o.cores, 0.01, slotsMax), Doc: "allocatable CPU of a node, from which pods take their requests; default: no limit"},
-		{Name: "memory", Value: param.Size(&o.bytes), Doc: "allocatable memory of a node; default: no limit"},
+			Idle: param.Unless(func() bool { return o.requested.Pods > 0 }, "no deployed service runs on the pool"),
+			Doc:  "pods that a node can hold, of all deployments together: maxPods"},
+		{Name: "cores", Synonyms: []param.Synonym{{Name: "cpu"}}, Value: param.Number(&o.cores, 0.01, slotsMax),
+			Idle: param.Unless(func() bool { return o.requested.Millicores > 0 }, "no pod on the pool requests cpu"),
+			Doc:  "allocatable CPU of a node, from which pods take their requests; default: no limit"},
+		{Name: "memory", Value: param.Maybe(&o.memory, param.Size),
+			Idle: param.Unless(func() bool { return o.requested.Bytes > 0 }, "no pod on the pool requests memory"),
+			Doc:  "allocatable memory of a node; default: no limit"},
 	}
+}
+
+// capacity returns that of each node.
+func (o *poolOptions) capacity() scheduler.Resources {
+	r := resources{cores: o.cores}
+	if o.memory != nil {
+		r.bytes = *o.memory
+	}
+	return r.forPods(o.pods)
 }
 
 // nodePool is one that has been built.
 type nodePool struct {
 	experiments.Servers
-	nodes []*node
+	nodes    []*node
+	restarts []sim.Time // of the guests that the drains in force have evicted
 }
 
 // node is a shared one.
@@ -77,7 +94,7 @@ type node struct {
 
 // emptyNodes returns those of the pool.
 func (o *poolOptions) emptyNodes(s *experiments.Scenario, pool string) []*node {
-	all := nodesAt(s.Hosts(pool), o.forPods(o.pods))
+	all := nodesAt(s.Hosts(pool), o.capacity())
 	for i, name := range s.Machines(experiments.Selector{Name: pool}) {
 		all[i].name = name
 	}
@@ -104,16 +121,22 @@ func (o *poolOptions) Build(w *experiments.World, name string) experiments.Insta
 	return p
 }
 
-// Check refuses a pool on the machines of another system.
+// Check refuses a pool on the machines of another system, and nodes without memory.
 func (o *poolOptions) Check(s *experiments.Scenario) (string, error) {
 	if p := s.System(s.NameOf(o)); p != nil && p.On != "" {
 		return "on", errors.New("a node pool has machines of its own: leave out on")
 	}
+	if o.memory != nil && *o.memory == 0 {
+		return "memory", errors.New("a node needs some memory: for no limit, leave out memory")
+	}
 	return "", nil
 }
 
-// Outlook says that nothing can change, because all timers belong to the deployments.
-func (*nodePool) Outlook(sim.Time) experiments.Outlook { return experiments.Outlook{} }
+// noteRequest notes that of a deployment on the pool.
+func (o *poolOptions) noteRequest(r scheduler.Resources) {
+	most := &o.requested
+	most.Pods, most.Millicores, most.Bytes = max(most.Pods, r.Pods), max(most.Millicores, r.Millicores), max(most.Bytes, r.Bytes)
+}
 
 // Interchangeable returns all nodes. They differ only in what runs on them.
 func (p *nodePool) Interchangeable() []nodes.ID { return p.All }

@@ -1,13 +1,15 @@
 package service_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
+	"time"
 
-	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
+	"nines/sim"
 )
 
 // twoOnAPool has a pod of each service on each node. Those of a silent node are replaced within 30 s.
@@ -74,6 +76,14 @@ func TestADrainRespectsEachBudget(t *testing.T) {
 	onPool(t, "one keeps the nodes from emptying", "fewest-pods(web, ready) = 2; yield(apps) <= 10%", drain, "systems.web.deploy.budget=0", "systems.api.deploy.budget=2")
 }
 
+func TestADrainStopsGuestsWithoutDeploy(t *testing.T) {
+	guest := []string{"systems.db={kind: service, on: pool}", "load.apps.calls=db", "faults.f={maintenance: pool.1, takes: 30s, at: 5s, for: 1m}"}
+	onPool(t, "until the node is back", "yield(apps) = 80% ± 1%", guest...)
+	onPool(t, "or the fault ends", "yield(apps) = 90% ± 1%", append(guest, "faults.f.for=15s")...)
+	onPool(t, "a crash outlasts it", "yield(apps) = 50% ± 1%", append(guest, "faults.g={crash: pool.1, at: 20s, for: 1m}")...)
+	onPool(t, "another node", "yield(apps) = 100%", append(guest, "faults.f.maintenance=pool.2")...)
+}
+
 func TestRolloutsAndAutoscalingOnAPool(t *testing.T) {
 	const release, required = "faults.f={release: web, at: 5s}", "systems.web.deploy.anti-affinity=node"
 	onPool(t, "a rollout", "yield(users) = 100%; most-pods(web, new) = 2", release)
@@ -107,6 +117,8 @@ func TestAFrozenPodPassesTCPProbes(t *testing.T) {
 
 func TestMistakesWithPools(t *testing.T) {
 	for setting, want := range map[string]string{
+		"systems.pool.memory=0B":                                "needs some memory",
+		"systems.web={deploy: ~, machines: 3}":                  "a service with deploy can share",
 		"systems.api.on=web":                                    "only on a system of kind node-pool",
 		"systems.web.deploy.spares=1":                           "more machines instead",
 		"systems.web.deploy.pods-per-machine=3":                 "set pods-per-machine there",
@@ -118,10 +130,50 @@ func TestMistakesWithPools(t *testing.T) {
 			t.Errorf("%s: got %v, want %q", setting, err, want)
 		}
 	}
-	for pods, want := range map[string]string{"1": "2 pending pods", "2": "no release can replace a pod"} {
-		s := scenariotest.Decode(t, systems.Builtin(), twoOnAPool, "systems.pool.max-pods="+pods).Variants[0]
-		if got := s.System("api").Options.(experiments.Advising).Advice(s); !strings.Contains(got, want) {
-			t.Errorf("%s pods a node: got %q, want %q", pods, got, want)
+}
+
+func TestWarningsAboutPools(t *testing.T) {
+	for setting, want := range map[string]string{
+		"pool: {max-pods: 1}":                            "2 pending pods, because no node has room",
+		"pool: {max-pods: 2}":                            "no release can replace a pod",
+		"pool: {cores: 1}, web: {deploy: {requests: 2}}": "more than a whole node",
+		"web: {deploy: {anti-affinity: zone}}":           "add zones",
+		"web: {deploy: {anti-affinity: node}}":           "one pod on each node",
+		"pool: {cores: 1}":                               "no pod on the pool requests cpu",
+		"pool: {memory: 1GB}":                            "no pod on the pool requests memory",
+		"pool: {max-pods: 5}, web: {on: ~}":              "no deployed service runs on the pool",
+		"web: {deploy: {requests: {cpu: 1}}}":            "sets no cores",
+		"web: {deploy: {requests: {memory: 1GB}}}":       "sets no memory",
+	} {
+		file := scenariotest.Decode(t, systems.Builtin(), twoOnAPool, "systems={"+setting+"}")
+		if got := strings.Join(file.Warnings, "\n"); !strings.Contains(got, want) {
+			t.Errorf("%s: got %q, want %q", setting, got, want)
 		}
+	}
+}
+
+func TestMaintenanceThatEndsEarly(t *testing.T) {
+	for length, warns := range map[string]bool{"10m": true, "6h": false} {
+		file := scenariotest.Decode(t, systems.Builtin(), twoOnAPool, "faults.f={maintenance: pool.1, takes: 6h, at: 5s, for: "+length+"}")
+		if got := strings.Join(file.Warnings, "\n"); strings.Contains(got, "raise for") != warns {
+			t.Errorf("for %s: got %q", length, got)
+		}
+	}
+}
+
+// Each deployment asks for the outlooks of all below it. Without a cache, this test would never end.
+func TestOutlooksOfALongChain(t *testing.T) {
+	const length = 40
+	chain := []string{"systems.s0={like: web}"}
+	for i := 1; i < length; i++ {
+		chain = append(chain, fmt.Sprintf("systems.s%d={like: web, calls: [s%d]}", i, i-1))
+	}
+	w := scenariotest.Decode(t, systems.Builtin(), twoOnAPool, chain...).Variants[0].Build(sim.Options{})
+	defer w.Engine.Close()
+	if err := w.Engine.Run(sim.Time(time.Second)); err != nil {
+		t.Fatal(err)
+	}
+	if first, last := w.Settled(0, "s0"), w.Settled(0, fmt.Sprint("s", length-1)); last <= first {
+		t.Errorf("the top of the chain settles at %v, and its bottom at %v", last, first)
 	}
 }

@@ -28,7 +28,7 @@ func Kind() *experiments.System {
 			"makes the calls that it needs, and then answers. Each call can have policies around it: fallback ( bulkhead ( deadline ( retry ( breaker ( time-out ( attempt )))))). " +
 			"The first one is the outermost. Deadlines are passed on with the requests.",
 		Differences: differences,
-		Facts:       []string{experiments.HalfOpenFact, unboundedCall, siteFailover, unplacedPods, overcommitted, undrainedGuests},
+		Facts:       []string{experiments.HalfOpenFact, unboundedCall, siteFailover, unplacedPods, overcommitted, blockedDrain, uncutUsers},
 		Exceptions:  exceptions(),
 		Usual:       []string{"sojourn(%s)"},
 		Events:      slices.Concat([]*nodes.Event{removed}, service.Events, []*nodes.Event{balancer.Panicking, shared.Reroute}, deployment.Events, []*nodes.Event{deployment.Unschedulable}),
@@ -87,6 +87,7 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 		f.addName()
 	}
 	f.noteUnboundedCalls()
+	f.noteUncutUsers()
 	return f
 }
 
@@ -121,10 +122,6 @@ func (f *farm) Members() []nodes.ID { return f.machines }
 func exceptions() (all []experiments.Exception) {
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "connections.active", Reason: "A service runs no queries, and refuses connections.active."})
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "missing-calls", Reason: "The key missing-calls changes no run. It adds a caveat to the answers."})
-	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "route.by", Reason: "The key route.by has one value, so that a route reads as that of a primary."})
-	for _, key := range []string{"deploy.requests", "deploy.requests.cpu", "deploy.requests.memory"} {
-		all = append(all, experiments.Exception{Law: experiments.Effect, Case: key, Reason: "Requests act only where the nodes of a node-pool run out of cores or memory."})
-	}
 	const reason = "Beside wait: false, optional changes no run. It says whether a request is fulfilled without the call."
 	for _, beside := range []string{
 		"calls.helper.optional beside calls.helper.wait: false",

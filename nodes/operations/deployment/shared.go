@@ -43,10 +43,11 @@ func (m *machine) freeSlot() (best *host) {
 
 // claimSlot binds a pod to the node that the scheduler chooses. It returns nil if there is none.
 func (c *Controller) claimSlot(p *pod) *host {
+	draws := c.env.Draw("node")
 	node := c.options.Workload.Choose(c.nodesOf(p.set), func(node int) bool {
 		m := &c.machines[node]
 		return m.schedulable() && m.freeSlot() != nil
-	})
+	}, &draws)
 	if node == scheduler.Pending {
 		return nil
 	}

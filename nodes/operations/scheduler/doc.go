@@ -8,7 +8,7 @@
 // The smallest program is
 //
 //	web := scheduler.NewWorkload(pool, scheduler.Resources{Pods: 1}, scheduler.Preferred)
-//	if node := web.Choose(peers, isReady); node != scheduler.Pending {
+//	if node := web.Choose(peers, isReady, &draws); node != scheduler.Pending {
 //		web.Bind(node)
 //	}
 //
@@ -21,6 +21,5 @@
 // # Sources
 //
 // The plugins PodTopologySpread, with its system defaults, InterPodAffinity and NodeResourcesFit of
-// kube-scheduler. That adds up their scores and draws among equal nodes. Here the spread comes
-// first, and the first of equal nodes wins.
+// kube-scheduler. That adds up their scores. Here the spread comes first. Both draw among equal nodes.
 package scheduler

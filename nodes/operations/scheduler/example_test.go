@@ -13,7 +13,7 @@ func Example() {
 		web := scheduler.NewWorkload(pool, scheduler.Resources{Pods: 1}, rule)
 		var pods []int
 		for range 4 {
-			node := web.Choose(pods, func(int) bool { return true })
+			node := web.Choose(pods, func(int) bool { return true }, nil)
 			if node != scheduler.Pending {
 				web.Bind(node)
 			}

@@ -1,9 +1,11 @@
 package scheduler
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
+	"nines/sim"
 	"nines/sim/dist"
 )
 
@@ -108,19 +110,22 @@ func (w *Workload) add(node int, pods int64) {
 	w.inZone[w.zones[node]] += pods
 }
 
-func (w *Workload) fits(node int) bool {
-	switch {
-	case w.AntiAffinity == OnePerNode && w.onNode[node] > 0:
-		return false
-	case w.AntiAffinity == OnePerZone && w.inZone[w.zones[node]] > 0:
-		return false
+// Allows tells whether the anti-affinity lets a further pod run on a node.
+func (w *Workload) Allows(node int) bool {
+	switch w.AntiAffinity {
+	case OnePerNode:
+		return w.onNode[node] == 0
+	case OnePerZone:
+		return w.inZone[w.zones[node]] == 0
 	}
-	return w.Nodes[node].Room(w.Request) > 0
+	return true
 }
 
+func (w *Workload) fits(node int) bool { return w.Allows(node) && w.Nodes[node].Room(w.Request) > 0 }
+
 // Choose returns the best usable node for a new pod, or Pending. peers has the node of each of the
-// pod's peers, which may be Pending too.
-func (w *Workload) Choose(peers []int, usable func(node int) bool) int {
+// pod's peers, which may be Pending too. It draws among equal nodes; with nil draws, the first wins.
+func (w *Workload) Choose(peers []int, usable func(node int) bool, draws *sim.Stream) int {
 	type tally struct {
 		onNode, inZone float64 // peers
 		fits, zoneFits bool
@@ -145,14 +150,24 @@ func (w *Workload) Choose(peers []int, usable func(node int) bool) int {
 		}
 	}
 	nodeWeight, zoneWeight := dist.Log(nodes+2), dist.Log(zones+2) // as in PodTopologySpread
-	best, least := Pending, math.Inf(1)
+	best, least, equals := Pending, math.Inf(1), uint64(0)
 	for node, t := range tallies {
 		if !t.fits {
 			continue
 		}
 		crowding := float64(t.onNode*nodeWeight) + float64(tallies[w.zones[node]].inZone*zoneWeight)
-		if crowding < least || crowding == least && w.Nodes[node].allocated() < w.Nodes[best].allocated() {
-			best, least = node, crowding
+		order := cmp.Compare(crowding, least)
+		if order == 0 {
+			order = cmp.Compare(w.Nodes[node].allocated(), w.Nodes[best].allocated())
+		}
+		switch {
+		case order < 0:
+			best, least, equals = node, crowding, 1
+		case order == 0 && draws != nil:
+			equals++
+			if draws.Below(equals) == 0 {
+				best = node
+			}
 		}
 	}
 	return best

@@ -1,5 +1,7 @@
 package modes
 
+import "strings"
+
 // Layout has the shared node of each pod, by deployment. It is never changed.
 type Layout [][]int
 
@@ -25,6 +27,29 @@ const (
 type PodLoss struct {
 	Extent
 	Deployment string // that loses all its pods, if one does
+}
+
+// Template returns the words that follow the name of what fails, with {1} for the deployment. It may be empty.
+func (e Extent) Template() string {
+	switch e {
+	case NoPods:
+		return "without pods"
+	case CrowdedPods:
+		return "with more than its share of pods"
+	case OnlyPod:
+		return "with the only pod of {1}"
+	case GatheredPods:
+		return "with all pods of {1}"
+	}
+	return ""
+}
+
+// Clause fills in the Template in English, as in ", with all pods of web". It may be empty.
+func (e Extent) Clause(deployment string) string {
+	if e.Template() == "" {
+		return ""
+	}
+	return ", " + strings.ReplaceAll(e.Template(), "{1}", deployment)
 }
 
 // ByLayout is the part of a class's incidents that have one PodLoss. The zero value is all of them.

@@ -25,13 +25,18 @@ func (r *replay) blow(b experiments.Blow, h hit) {
 	}
 }
 
+// releaseVersion rolls a service out. After a few rollouts its pods are spread, and a further one only
+// draws their nodes anew. So ever more of these are left out, and daily ones cost little until the
+// next fault. Chance chooses which, because a pod may alternate between two nodes.
 func (r *replay) releaseVersion(service int, v deployment.Version) {
-	const spreadAfter = 2 // rollouts, so that daily ones cost little until the next fault
-	staysPartial := v.Defect != deployment.NoDefect || v.Fails() && r.services[service].RollsBack
-	if staysPartial || r.present != unsettled && r.rollouts[service] >= spreadAfter {
+	const spreadAfter = 3 // rollouts
+	if staysPartial := v.Defect != deployment.NoDefect || v.Fails() && r.services[service].RollsBack; staysPartial {
 		return
 	}
 	r.rollouts[service]++
+	if r.present != unsettled && r.draws.Below(uint64(r.rollouts[service])) >= spreadAfter {
+		return
+	}
 	r.rollOut(service)
 	r.settle()
 }
@@ -39,7 +44,19 @@ func (r *replay) releaseVersion(service int, v deployment.Version) {
 func (r *replay) reopen(nodes ...int) {
 	r.open(nodes...)
 	clear(r.rollouts)
+	r.scheduleAll()
+	for service, stalled := range r.stalled {
+		if stalled {
+			r.rollOut(service)
+		}
+	}
 	r.settle()
+}
+
+// about returns the seconds of a wait and up to one more, within a limit. Controllers act at their
+// own phases, so the order of the deployments or nodes must not decide which comes first.
+func (r *replay) about(wait, limit time.Duration) float64 {
+	return min(wait.Seconds()+r.draws.Float64(), limit.Seconds())
 }
 
 // silence takes some nodes away. Their pods cannot terminate until they are back.
@@ -49,7 +66,7 @@ func (r *replay) silence(nodes []int, length time.Duration) {
 	terminating := make([][]int, len(r.services))
 	for i := range r.services {
 		if wait := r.services[i].Eviction; wait < length {
-			r.after(wait.Seconds(), func() { terminating[i] = r.evict(i, nodes, 0) })
+			r.after(r.about(wait, length), func() { terminating[i] = r.evict(i, nodes, 0) })
 		}
 	}
 	r.after(length.Seconds(), func() {
@@ -100,7 +117,7 @@ func (r *replay) continueDrains() {
 			waits = max(waits, time.Duration(int64(len(evicted)-1)/atOnce)*s.Start)
 		}
 		if d.emptied = r.shared[d.node].Empty(); d.emptied {
-			r.after((waits + d.takes).Seconds(), func() { r.endDrain(d) })
+			r.after(r.about(waits+d.takes, experiments.Endless), func() { r.endDrain(d) })
 		}
 	}
 }

@@ -194,20 +194,23 @@ func (c *Cluster) first() (l modes.Layout) {
 	return l
 }
 
-// extent returns how much of a service the loss of some nodes takes.
-func (s *service) extent(pods, lost []int) modes.Extent {
-	var placed, taken, nodesTaken int
+// podsOn counts the pods of a service on some nodes of the cluster.
+func (s *service) podsOn(pods, nodes []int) (count int) {
 	for _, index := range pods {
-		if index == scheduler.Pending {
-			continue
-		}
-		if placed++; slices.Contains(lost, s.nodes[index]) {
-			taken++
+		if index != scheduler.Pending && slices.Contains(nodes, s.nodes[index]) {
+			count++
 		}
 	}
+	return count
+}
+
+// extent returns how much of a service the loss of some nodes takes.
+func (s *service) extent(pods, lost []int) modes.Extent {
+	taken := s.podsOn(pods, lost)
 	if taken == 0 {
 		return modes.NoPods
 	}
+	placed, nodesTaken := int(running(pods)), 0
 	for _, n := range s.nodes {
 		if slices.Contains(lost, n) {
 			nodesTaken++

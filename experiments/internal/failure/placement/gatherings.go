@@ -7,14 +7,23 @@ import (
 	"nines/experiments/internal/failure/modes"
 )
 
-// Gathering is a layout in which one node or zone has all pods of some deployments.
+// Gathering is a layout in which one node or zone has all pods of some deployments, or more than
+// its share of those of one.
 type Gathering struct {
-	Deployments []string
-	On          string // the selector of the node or zone
+	Deployments []string  // of which it has all pods
+	Crowding    *Crowding // if there are none of these
+	On          string    // the selector of the node or zone
 	IsZone      bool
 	After       []string      // the nodes and zones that have been away, one after another
 	Away        time.Duration // is long enough for each of these
 	Layout      modes.Layout
+}
+
+// Crowding is a part of the pods of a deployment.
+type Crowding struct {
+	Deployment string `json:"deployment"`
+	Pods       int    `json:"pods"`
+	Of         int    `json:"of"`
 }
 
 // domain is a node or a zone.
@@ -38,39 +47,72 @@ func (c *Cluster) domains(canName func(string) bool) []domain {
 	return slices.DeleteFunc(append(nodes, zones...), func(d domain) bool { return d.name == "" || !canName(d.name) })
 }
 
-// Gatherings searches, breadth first, the layouts that are left when nodes and zones are away one
-// at a time. For each deployment it returns the first gathering on a node and the first in a zone,
-// unless the deployment begins like that.
+// Gatherings returns for each deployment the most pods that outages can leave on a node, and the most
+// in a zone, if that is more than an even spread has and more than the deployment begins with.
 func (c *Cluster) Gatherings(canName func(selector string) bool) (found []Gathering) {
-	const layoutsMax = 2000
-	type finding struct {
-		service int
-		isZone  bool
+	domains := c.domains(canName)
+	reachable := c.reachable(domains)
+	for _, isZone := range []bool{false, true} {
+		ofSort := slices.DeleteFunc(slices.Clone(domains), func(d domain) bool { return d.isZone != isZone })
+		for service := range c.services {
+			if g := c.fullest(service, reachable, ofSort); g.After != nil {
+				found = merge(found, g)
+			}
+		}
 	}
-	domains, reported := c.domains(canName), make(map[finding]bool)
-	queue, seen := []Gathering{{Layout: c.first(), Away: c.longAbsence()}}, map[string]bool{keyOf(c.first()): true}
-	for next := 0; next < len(queue); next++ {
+	return found
+}
+
+// merge adds a gathering, unless the loss of the same place in the same layout is there already.
+func merge(all []Gathering, g Gathering) []Gathering {
+	i := slices.IndexFunc(all, func(known Gathering) bool { return known.On == g.On && slices.Equal(known.After, g.After) })
+	if i < 0 {
+		return append(all, g)
+	}
+	if g.Deployments != nil {
+		all[i].Deployments, all[i].Crowding = append(all[i].Deployments, g.Deployments...), nil
+	}
+	return all
+}
+
+// fullest returns the first layout in which some domain has the most pods of a service. It is zero
+// if none has more than its share.
+func (c *Cluster) fullest(service int, reachable []Gathering, domains []domain) (found Gathering) {
+	s, most := &c.services[service], 0
+	for _, g := range reachable {
+		pods := g.Layout[service]
 		for _, d := range domains {
-			g := queue[next]
-			g.On, g.IsZone = d.name, d.isZone
-			for i := range c.services {
-				if key := (finding{i, d.isZone}); !reported[key] && c.services[i].extent(g.Layout[i], d.nodes) == modes.GatheredPods {
-					reported[key], g.Deployments = true, append(g.Deployments, c.services[i].name)
-				}
-			}
-			if g.Deployments != nil && g.After != nil {
-				found = append(found, g)
-			}
-			if len(queue) == layoutsMax {
+			extent, taken := s.extent(pods, d.nodes), s.podsOn(pods, d.nodes)
+			if isUneven := extent == modes.GatheredPods || extent == modes.CrowdedPods; !isUneven || taken <= most {
 				continue
 			}
+			found, most = g, taken
+			found.On, found.IsZone = d.name, d.isZone
+			if extent == modes.GatheredPods {
+				found.Deployments = []string{s.name}
+				return found
+			}
+			found.Crowding = &Crowding{Deployment: s.name, Pods: taken, Of: len(pods)}
+		}
+	}
+	return found
+}
+
+// reachable searches, breadth first, the layouts that are left when domains are away one at a time.
+// The first is that of the surveyed world.
+func (c *Cluster) reachable(domains []domain) []Gathering {
+	const layoutsMax = 2000
+	queue, seen := []Gathering{{Layout: c.first(), Away: c.longAbsence()}}, map[string]bool{keyOf(c.first()): true}
+	for next := 0; next < len(queue) && len(queue) < layoutsMax; next++ {
+		g := queue[next]
+		for _, d := range domains {
 			if left := c.afterAbsence(g.Layout, d.nodes); !seen[keyOf(left)] {
 				seen[keyOf(left)] = true
 				queue = append(queue, Gathering{Layout: left, Away: g.Away, After: append(slices.Clip(g.After), d.name)})
 			}
 		}
 	}
-	return found
+	return queue
 }
 
 // longAbsence returns a time in which all pods of a silent node have been replaced.

@@ -65,11 +65,18 @@ type event struct {
 	do func()
 }
 
-// Replay lets some risks strike for many years.
-func (c *Cluster) Replay(drawer *modes.Drawer, risks []*modes.Risk, seed uint64) *History {
+func (c *Cluster) newReplay(drawer *modes.Drawer, seed uint64) *replay {
 	h := &History{Cluster: c, onsets: make(map[*modes.Risk][]visit), draws: sim.NewKey(seed, 0, "year.layouts", sim.NoEntity).At(0, 0)}
 	r := &replay{state: c.stateOf(c.first()), history: h, drawer: drawer, known: make(map[string]int), rollouts: make([]int, len(c.services))}
+	r.draws = &h.draws
 	r.settle()
+	return r
+}
+
+// Replay lets some risks strike for many years.
+func (c *Cluster) Replay(drawer *modes.Drawer, risks []*modes.Risk, seed uint64) *History {
+	r := c.newReplay(drawer, seed)
+	h := r.history
 	risks = slices.DeleteFunc(slices.Clone(risks), func(risk *modes.Risk) bool { return !c.concerns(drawer.Scenario, risk) })
 	for _, risk := range risks {
 		for turn := range risk.Sources {

@@ -52,23 +52,38 @@ func TestShareOfCrashesThatTakeAllPods(t *testing.T) {
 		"anti-affinity":        {0, []string{"systems.web.deploy.anti-affinity=node"}},
 		"its own machines":     {0.5, []string{"systems.web={on: ~, deploy: {spares: 0, pods-per-machine: 2}}", "faults.nodes.crash=each(web)"}},
 	} {
-		s := scenariotest.Decode(t, systems.Builtin(), twoNodes, c.settings...).Variants[0]
-		stage, err := trial.NewStage(s, trial.Options{Seed: 1, Workers: 1, Did: func(int64) {}})
-		if err != nil {
-			t.Fatal(err)
+		t.Run(name, func(t *testing.T) { expectShare(t, modes.GatheredPods, c.want, c.settings...) })
+	}
+}
+
+// Releases take a pod to each of some equal nodes alike, wherever these stand in the list.
+func TestALonePodVisitsAllNodes(t *testing.T) {
+	tier.Middle(t)
+	for nodes := 2; nodes <= 4; nodes++ {
+		expectShare(t, modes.OnlyPod, 1/float64(nodes), "systems.web.machines=1", "faults.r={release: web, every: 1d, for: 1m}",
+			fmt.Sprint("systems.pool.machines=", nodes), fmt.Sprint("faults.nodes.crash=pool.", nodes))
+	}
+}
+
+// expectShare checks the share of the crashes in twoNodes that have an extent.
+func expectShare(t *testing.T, extent modes.Extent, want float64, settings ...string) {
+	t.Helper()
+	s := scenariotest.Decode(t, systems.Builtin(), twoNodes, settings...).Variants[0]
+	stage, err := trial.NewStage(s, trial.Options{Seed: 1, Workers: 1, Did: func(int64) {}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := stage.Survey(); err != nil {
+		t.Fatal(err)
+	}
+	var got, all float64
+	for _, class := range stage.Risks[0].Divided {
+		if all += class.Share(); class.Pods.Extent == extent {
+			got += class.Share()
 		}
-		if err := stage.Survey(); err != nil {
-			t.Fatal(err)
-		}
-		var gathered, all float64
-		for _, class := range stage.Risks[0].Divided {
-			if all += class.Share(); class.Pods.Extent == modes.GatheredPods {
-				gathered += class.Share()
-			}
-		}
-		if math.Abs(gathered-c.want) > 0.07*c.want || math.Abs(all-1) > 1e-9 { // three standard errors
-			t.Errorf("%s: %.4f of %.4f, want %.4f of 1", name, gathered, all, c.want)
-		}
+	}
+	if math.Abs(got-want) > 0.07*want || math.Abs(all-1) > 1e-9 { // three standard errors
+		t.Errorf("%.4f of %.4f, want %.4f of 1", got, all, want)
 	}
 }
 

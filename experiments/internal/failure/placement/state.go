@@ -6,16 +6,21 @@ import (
 
 	"nines/experiments/internal/failure/modes"
 	"nines/nodes/operations/scheduler"
+	"nines/sim"
 )
 
 // state is a cluster at one moment. Its methods do what the controllers would, at once.
 type state struct {
 	*Cluster
 	pods      modes.Layout // unlike any other, it changes
+	born      [][]int      // by service and pod: the evictions so far when it was created
+	evictions int
+	stalled   []bool // by service: its rollout waits for a node
 	shared    []*scheduler.Node
 	workloads []*scheduler.Workload
-	closed    []int // by node: the faults in force that keep pods from it
-	work      int   // in units of about one look at a node
+	closed    []int       // by node: the faults in force that keep pods from it
+	work      int         // in units of about one look at a node
+	draws     *sim.Stream // among equal nodes; nil: the first wins
 }
 
 func (c *Cluster) stateOf(l modes.Layout) *state {
@@ -33,6 +38,7 @@ func (c *Cluster) stateOf(l modes.Layout) *state {
 			w.Bind(index)
 		}
 		s.workloads = append(s.workloads, w)
+		s.born, s.stalled = append(s.born, make([]int, len(l[i]))), append(s.stalled, false)
 	}
 	return s
 }
@@ -80,7 +86,7 @@ func (s *state) schedule(service int, pods []int) {
 			continue
 		}
 		s.work += overhead + len(nodes)
-		pods[i] = w.Choose(pods, func(index int) bool { return s.closed[nodes[index]] == 0 })
+		pods[i] = w.Choose(pods, func(index int) bool { return s.closed[nodes[index]] == 0 }, s.draws)
 		if pods[i] == scheduler.Pending {
 			return
 		}
@@ -120,6 +126,8 @@ func (s *state) evict(service int, nodes []int, budget int64) (terminating []int
 		isThere := index != scheduler.Pending && slices.Contains(nodes, s.services[service].nodes[index])
 		if isThere && running(pods) > budget {
 			terminating, pods[i] = append(terminating, index), scheduler.Pending
+			s.evictions++
+			s.born[service][i] = s.evictions
 			s.schedule(service, pods)
 		}
 	}
@@ -128,23 +136,43 @@ func (s *state) evict(service int, nodes []int, budget int64) (terminating []int
 
 // rollOut replaces all pods of a service. If it stalls, the remaining old pods stay.
 func (s *state) rollOut(service int) {
-	rules, old := &s.services[service], placed(s.pods[service])
+	rules, old := &s.services[service], placed(s.oldestFirst(service))
 	replicas := len(s.pods[service])
-	var fresh []int
-	grow := func() {
+	var fresh, terminating []int
+	// New pods start in waves, and become available one by one. Old ones keep their room until the next wave.
+	for available, started := int64(0), int64(0); available <= started; available++ {
+		for len(old) > 0 && available+int64(len(old)) > rules.LeastAvailable {
+			leaving := mostCrowded(old, fresh)
+			terminating = append(terminating, old[leaving])
+			old = slices.Delete(old, leaving, leaving+1)
+		}
 		for len(fresh) < replicas && int64(len(fresh)+len(old)) < rules.MostPods {
 			fresh = append(fresh, scheduler.Pending)
 		}
 		s.schedule(service, fresh)
-	}
-	for grow(); len(old) > 0 && running(fresh)+int64(len(old)) > rules.LeastAvailable; grow() {
-		leaving := mostCrowded(old, fresh)
-		terminating := old[leaving]
-		old = slices.Delete(old, leaving, leaving+1)
-		grow() // the next pod is placed while that one still has its room
-		s.workloads[service].Release(terminating)
+		if available == started {
+			s.release(service, terminating)
+			s.schedule(service, fresh)
+			terminating, started = nil, running(fresh)
+		}
 	}
 	s.pods[service] = slices.Concat(old, fresh)[:replicas] // any beyond these are pending
+	s.stalled[service] = len(old) > 0
+	clear(s.born[service])
+}
+
+// oldestFirst returns the pods of a service in that order.
+func (s *state) oldestFirst(service int) (pods []int) {
+	born := s.born[service]
+	numbers := make([]int, len(born))
+	for i := range numbers {
+		numbers[i] = i
+	}
+	slices.SortStableFunc(numbers, func(a, b int) int { return born[a] - born[b] })
+	for _, i := range numbers {
+		pods = append(pods, s.pods[service][i])
+	}
+	return pods
 }
 
 // mostCrowded returns the newest of the old pods that have the most neighbours.

@@ -10,14 +10,15 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/placement"
+	"nines/nodes"
 	"nines/sim"
 )
 
 // Gathered says that a loss comes after earlier ones, which have been repaired, but have left all
-// pods of some deployments on its target.
+// pods of some deployments on its target, or more than its share.
 type Gathered struct {
-	Deployments []string `json:"deployments"`
-	After       []string `json:"after"` // the nodes and sites that were away, one after another
+	After    []string            `json:"after"`              // the nodes and sites that were away, one after another
+	Crowding *placement.Crowding `json:"crowding,omitempty"` // unless the target has all pods of a deployment
 
 	layout modes.Layout
 	away   time.Duration // each of them, and as long again until the next
@@ -26,7 +27,7 @@ type Gathered struct {
 // listGatherings adds the losses of the nodes and sites on which pods can gather.
 func (s *Study) listGatherings(w *experiments.World) {
 	for _, g := range placement.Survey(w, nil).Gatherings(s.stage.Knows) {
-		l := &Loss{Target: g.On, Gathered: &Gathered{g.Deployments, g.After, g.Layout, g.Away}}
+		l := &Loss{Target: g.On, AllPodsOf: g.Deployments, Gathered: &Gathered{g.After, g.Crowding, g.Layout, g.Away}}
 		if g.IsZone {
 			l.Sort = Site
 			s.addPlace(w, l, g.On)
@@ -46,9 +47,43 @@ func (l *Loss) layout() modes.Layout {
 	return l.Gathered.layout
 }
 
-// GatheredOutages returns the losses of gathered pods that take a load down until they are replaced.
-func (r *Result) GatheredOutages() []*Loss {
-	return slices.DeleteFunc(slices.Clone(r.Losses), func(l *Loss) bool { return l.Gathered == nil || l.Outages() == nil })
+// noteAllPods marks the single losses that take every pod of a deployment, where the pods are now.
+func (s *Study) noteAllPods(w *experiments.World) {
+	for _, l := range s.losses {
+		if !l.Single() {
+			continue
+		}
+		crash := s.crash(l.Target, 0)
+		lost := w.Affected(experiments.Blow{Fault: &crash}, 0)
+		for _, system := range w.Systems {
+			if losesAllPods(w, system.Instance, lost) {
+				l.AllPodsOf = append(l.AllPodsOf, system.Name)
+			}
+		}
+	}
+}
+
+// losesAllPods tells whether a system runs only in some processes, and could also run elsewhere.
+func losesAllPods(w *experiments.World, system experiments.Instance, lost []nodes.ID) bool {
+	elastic, ok := system.(experiments.Elastic)
+	if !ok {
+		return false
+	}
+	isUp := func(id nodes.ID) bool { return w.Cluster.Node(id).Up() }
+	slots := slices.Concat(system.Members(), elastic.Spares())
+	left := slices.DeleteFunc(slices.Clone(slots), func(id nodes.ID) bool { return slices.Contains(lost, id) })
+	return slices.ContainsFunc(slots, isUp) && len(left) > 0 && !slices.ContainsFunc(left, isUp)
+}
+
+// PodLosses returns those that take every pod of a deployment, and stop no load for good. So they
+// are no single points of failure, whether the pods have gathered or there is only one.
+func (r *Result) PodLosses() (found []*Loss) {
+	for _, l := range r.Losses {
+		if l.AllPodsOf != nil && l.Outcome.survives() {
+			found = append(found, l)
+		}
+	}
+	return found
 }
 
 // Prelude returns the changes of Scenario that let the pods gather before a loss in a plain run,

@@ -85,7 +85,8 @@ type Loss struct {
 	Showing     int64      `json:"runsWithOutcome"`
 	Command     string     `json:"command,omitempty"` // repeats its runs; left to the caller
 
-	Gathered *Gathered `json:"gathered,omitempty"`
+	AllPodsOf []string  `json:"allPodsOf,omitempty"` // the deployments of which a single loss leaves no pod
+	Gathered  *Gathered `json:"gathered,omitempty"`
 
 	Collapse   *Collapse `json:"collapse,omitempty"`   // that can be provoked after it
 	Unprovoked bool      `json:"unprovoked,omitempty"` // that was too costly to try
@@ -136,6 +137,8 @@ type Result struct {
 
 	FatalRegions []string    `json:"fatalRegions,omitempty"`   // whose loss stops a load elsewhere
 	Baselines    []LoadYield `json:"baselineYields,omitempty"` // if there are several loads
+
+	HoldAllPods []string `json:"holdAllPods,omitempty"` // the targets of the PodLosses
 
 	CanCollapse []string  `json:"canCollapse,omitempty"`      // the targets of the Fragile losses
 	Collapse    *Collapse `json:"baselineCollapse,omitempty"` // that can be provoked without any loss

@@ -178,6 +178,7 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 	s.remark(caveat.Managed, managed)
 	s.remark(caveat.NeverFails, spared)
 	s.listPlaces(w, sites)
+	s.noteAllPods(w)
 	s.listGatherings(w)
 	return unseen
 }

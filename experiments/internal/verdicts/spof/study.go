@@ -148,6 +148,9 @@ func (r *Result) conclude() {
 	for _, l := range r.Regions(Stops) {
 		r.FatalRegions = append(r.FatalRegions, l.Region)
 	}
+	for _, l := range r.PodLosses() {
+		r.HoldAllPods = words.Once(r.HoldAllPods, l.Target)
+	}
 	for _, l := range r.Fragile() {
 		r.CanCollapse = words.Once(r.CanCollapse, l.Target)
 	}

@@ -48,6 +48,7 @@ type pair struct {
 	relapses         int    // how often a reaction was pending again
 	warmUp           uint64 // events before the loss
 	queues           bool   // more requests wait for their turn than without the loss
+	waiting          int64  // requests that did so at the last look
 	wasShort         bool   // of pods, at some look
 	leak             trial.Leak
 	seen             view // at the last look
@@ -232,6 +233,9 @@ func (p *pair) pending(prospect judge.Prospect) (reaction, expiry judge.Pending)
 		p.look(sim.Time(p.at+p.length()/3)).Outcome == Stops {
 		reaction = judge.Pending{} // a crash loop never ends, and it has served nobody in many rounds
 	}
+	if p.catchesUp(prospect.Waiting) && reaction.Cause == judge.Settled {
+		reaction = judge.Pending{Cause: judge.Counting}
+	}
 	for _, system := range prospect.Silent {
 		if until := w.Settled(sim.Time(p.at), system).Add(guess(p.stage, system)); until > now {
 			reaction = judge.Pending{Cause: judge.Silent, System: system, Until: until}
@@ -260,6 +264,18 @@ func (p *pair) pending(prospect judge.Prospect) (reaction, expiry judge.Pending)
 		p.expired = sim.Never
 	}
 	return reaction, expiry
+}
+
+// catchesUp tells whether a long queue has become shorter since the last look. Requests that miss
+// their deadline in it do not fail for good.
+func (p *pair) catchesUp(waiting int64) bool {
+	const (
+		long     = 100 // requests, far beyond the chance queue of a machine that keeps up
+		progress = 0.98
+	)
+	before := p.waiting
+	p.waiting = waiting
+	return before > long+2*p.usuallyWaiting && float64(waiting) < progress*float64(before) && !p.spent(studyCareful)
 }
 
 // steadyFrom returns from when requests show a world that has settled. The first third of a run never counts.

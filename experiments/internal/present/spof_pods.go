@@ -1,0 +1,70 @@
+package present
+
+import (
+	"fmt"
+	"slices"
+
+	"nines/experiments/internal/verdicts/spof"
+	"nines/sim/words"
+)
+
+// podFindings tells of the worst of some losses that take all pods of a deployment, and how to
+// prevent it. Some of its sentences may be empty, but not the first.
+func podFindings(losses []*spof.Loss) []string {
+	if len(losses) == 0 {
+		return nil
+	}
+	worst := losses[0]
+	return []string{podsPlace(worst), podsHarm(worst), otherDeployments(losses), podsRemedy(worst)}
+}
+
+// gatherings is podFindings beside a graver finding. It leaves out what the scenario itself shows.
+func gatherings(r *spof.Result) []string {
+	return podFindings(slices.DeleteFunc(r.PodLosses(), func(l *spof.Loss) bool { return l.Gathered == nil }))
+}
+
+func podsPlace(l *spof.Loss) string {
+	if l.Gathered == nil {
+		return fmt.Sprintf("Every pod of %s runs on %s.", some(l.AllPodsOf, 3), targetName(l))
+	}
+	return fmt.Sprintf("All pods of %s gather on %s after an outage of %s.", some(l.AllPodsOf, 3), targetName(l), some(l.Gathered.After, 3))
+}
+
+// podsHarm is empty if the harm lasts, because lesserHarm tells of that.
+func podsHarm(l *spof.Loss) string {
+	switch {
+	case l.Outcome == spof.Degrades:
+		return ""
+	case l.Outcome == spof.Harmless:
+		return "Its loss failed no request."
+	case l.Outages() != nil:
+		return "Its loss takes a load down for " + roughly(l.Recovered) + "."
+	}
+	return "Its loss fails requests for " + roughly(l.Recovered) + "."
+}
+
+// otherDeployments names those that the first of some losses spares. It may be empty.
+func otherDeployments(losses []*spof.Loss) string {
+	var others []string
+	for _, l := range losses {
+		for _, name := range l.AllPodsOf {
+			if !slices.Contains(losses[0].AllPodsOf, name) {
+				others = words.Once(others, name)
+			}
+		}
+	}
+	if others == nil {
+		return ""
+	}
+	return "One loss can also take every pod of " + some(others, 3) + "."
+}
+
+func podsRemedy(l *spof.Loss) string {
+	switch {
+	case l.Gathered == nil:
+		return "Run at least two pods, and keep them apart."
+	case l.Sort == spof.Site:
+		return "To keep them apart, set deploy.anti-affinity to zone."
+	}
+	return "To keep them apart, set deploy.anti-affinity to node."
+}
