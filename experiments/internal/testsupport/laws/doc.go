@@ -1,7 +1,8 @@
 // Package laws holds a kind of system to what every user takes for granted: the seven
 // values of experiments.Law. Tests reach it through scenariotest.Laws.
 //
-// It knows only the kind service by name, which makes the calls that keys of connections need.
+// It knows a few kinds by name: service makes the calls that keys of connections need, and
+// node-pool has the nodes that keys of the scheduler need.
 // All else is made of what the registry says:
 //
 //	parameters ──▶ keys, and values to try ──┐

@@ -94,7 +94,7 @@ func (w *witness) switches() []choice {
 func (s *Suite) effect() {
 	for _, k := range s.keys {
 		switch w := s.witness(k); {
-		case len(k.values) == 0 && (k.Value.Inner != nil || s.required(k)), s.excused(k):
+		case len(k.values) == 0 && (k.Value.Inner != nil || s.required(k) || k.hasOneValue()), s.excused(k):
 		case w == nil && k.ofCall() && !k.passed: // a caller may refuse a policy
 		case w == nil && s.actsInLesson(k):
 			s.note(k.path, "")

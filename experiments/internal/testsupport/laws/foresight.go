@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"nines/experiments"
@@ -25,8 +26,7 @@ func (s *Suite) foresight() {
 		base := s.smallSetup(u)
 		s.settle(u, "the defaults", base, s.full)
 		for _, k := range s.keys {
-			// Helpers differ in their own timers, so one is enough for those of the kind.
-			if !slices.Contains(k.values, "300ms") || len(readable(k.Param, slowTimer)) == 0 || !slices.Equal(u, s.setups[len(s.setups)-1]) && u.helper() != "" {
+			if !slices.Contains(k.values, "300ms") || len(readable(k.Param, slowTimer)) == 0 || !s.triesTimer(u, k) {
 				continue
 			}
 			settings := slices.Concat(base, s.opening(k))
@@ -40,6 +40,15 @@ func (s *Suite) foresight() {
 			}
 		}
 	}
+}
+
+// triesTimer tells whether a timer is tried in a setup. Helpers differ in their own timers, so one
+// is enough for those of the kind. A node pool changes what the timers of a deployment do.
+func (s *Suite) triesTimer(u setup, k *key) bool {
+	if u.isPooled() {
+		return s.full && strings.HasPrefix(k.path, "deploy.")
+	}
+	return u.helper() == "" || slices.Equal(u, s.setups[len(s.setups)-1])
 }
 
 func (s *Suite) settle(u setup, name string, settings []string, allFaults bool) {

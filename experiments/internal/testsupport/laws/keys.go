@@ -30,7 +30,7 @@ func (s *Suite) findKeys(table []param.Param, parent *key) (keys []*key) {
 			k.path = parent.inside() + "." + p.Name
 		}
 		k.values = slices.DeleteFunc(s.values(p), func(v string) bool { return v == p.Default || v == k.documented() })
-		if k.ofCall() || p.Yields {
+		if k.ofCall() || p.Yields || k.ofRequests() {
 			k.values = append(k.values, s.variations(p.Value.Inner)...)
 		}
 		if s.required(k) {
@@ -185,6 +185,9 @@ var aboveZero = regexp.MustCompile(`^[0-9.]*[1-9]|^[a-z]+\(`)
 func (k *key) tuning() bool {
 	return k.Value.Choices == nil && aboveZero.MatchString(k.Default+k.documented())
 }
+
+// hasOneValue tells whether a key takes only its default, which the law of defaults tries.
+func (k *key) hasOneValue() bool { return slices.Equal(k.Value.Choices, []string{k.Default}) }
 
 // within tells whether a key is another one or stands inside it.
 func (k *key) within(other *key) bool {

@@ -11,11 +11,14 @@ import (
 // setup are settings that make a valid system of the kind.
 type setup []string
 
-// findSetups returns the kind alone, and with each key that can name another system.
+// findSetups returns the kind alone, on a node pool, and with each key that can name another system.
 func (s *Suite) findSetups() (setups []setup) {
 	alone := setup{system(store, s.name)}
 	if s.try(plain, alone...).err == nil {
 		setups = append(setups, alone)
+	}
+	if s.ofService() && s.registry.System(nodePool) != nil {
+		setups = append(setups, s.pooledSetup())
 	}
 	for _, p := range s.kind.New().Params() {
 		uses := fmt.Sprintf("%s.%s=%s", s.root, p.Name, helper)

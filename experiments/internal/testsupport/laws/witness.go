@@ -41,7 +41,7 @@ func (s *Suite) settings(w *witness, more ...string) []string {
 	if slices.ContainsFunc(operated, func(o weather) bool { return o.name == w.weather.name }) && w.key.path != "deploy" {
 		systems = append(systems, s.root+".deploy={}") // its faults need that
 	}
-	return slices.Concat(s.under(w.weather, systems), s.callers(w.key), own, more)
+	return slices.Concat(s.under(w.weather, systems), s.callers(w.key), s.scheduling(w.key), own, more)
 }
 
 func (s *Suite) ofService() bool { return s.kind != nil && s.kind.Kind == "service" }
