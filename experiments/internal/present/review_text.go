@@ -113,7 +113,7 @@ func (v yearView) largestModes(most int) layout.Table {
 	for _, m := range v.year.Modes {
 		if len(t.Rows) < most && m.Tried && m.BadMinutes.Value > minorShare*v.year.BadMinutes.Value {
 			name := v.Part("mode", m.RiskName)
-			if m.System != "" {
+			if v.target(m) != "" {
 				name = v.say("{1}: {2}", name, v.target(m))
 			}
 			t.Rows = append(t.Rows, []layout.Cell{{Text: name}, {Text: v.withInterval(v.downtime(withoutTinySavings(m.BadMinutes, v.year.Result)))}})

@@ -32,9 +32,10 @@ func (w *Weaknesses) Page(file *experiments.File, worst *experiments.Observation
 	return d.HTML()
 }
 
-// tone agrees with the exit code, but is good only if no loss does lasting harm or may do so.
+// tone agrees with the exit code, but is good only if no loss takes every pod of a deployment, does
+// lasting harm or may do so.
 func (w *Weaknesses) tone() layout.Tone {
-	doubtful := slices.Concat(w.Singles(spof.Degrades), w.Regions(spof.Degrades), w.Fragile(), w.Flapping())
+	doubtful := slices.Concat(w.Singles(spof.Degrades), w.Regions(spof.Degrades), w.Fragile(), w.Flapping(), w.PodLosses())
 	isSound := w.StrictStatus() == spof.None && len(doubtful) == 0 && w.Collapse == nil && outages(w.Result) == ""
 	return toneOf(isSound && !w.Interrupted, w.Verdict() == spof.Found)
 }

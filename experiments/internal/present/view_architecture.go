@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"nines/experiments"
-	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/present/architecture"
 	"nines/experiments/internal/present/layout"
 	"nines/experiments/internal/scenarios/rates"
@@ -142,7 +141,7 @@ func (v yearView) singlePoints(sites []string) string {
 	case v.year.Unmodelled():
 		return v.say("Single points of failure are not judged.")
 	case points == nil && v.gathered() != nil:
-		return v.say("All pods of {1} can gather on one node or in one zone. They are then lost together, until they are replaced.", v.list(v.gathered()))
+		return v.say("One node or zone can have every pod of {1}. Its loss is an outage until they are replaced. Run at least two pods, and keep them apart with anti-affinity.", v.list(v.gathered()))
 	case points == nil && slices.ContainsFunc(v.year.Modes, isUntried):
 		return v.say("Some faults were not simulated, so single points of failure may be unmarked.")
 	case points == nil:
@@ -153,10 +152,10 @@ func (v yearView) singlePoints(sites []string) string {
 	return v.say("Single points of failure: {1}.", v.list(points))
 }
 
-// gathered returns the deployments whose pods cause downtime by being lost together.
+// gathered returns the deployments whose pods cause downtime by being lost together, even if there is only one.
 func (v yearView) gathered() (deployments []string) {
 	for _, m := range v.year.Modes {
-		if m.Pods == string(modes.GatheredPods) && m.BadMinutes.Value > 0 {
+		if m.Deployment != "" && m.BadMinutes.Value > 0 {
 			deployments = words.Once(deployments, m.Deployment)
 		}
 	}

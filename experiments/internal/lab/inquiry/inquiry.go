@@ -175,7 +175,7 @@ func (a *asking) spof() (Answer, error) {
 	var study *spof.Study
 	answer := func(r *spof.Result, whole bool) Answer {
 		tone := map[spof.Status]Tone{spof.None: Good, spof.Unknown: Open, spof.Found: Bad}[r.Status]
-		if tone == Good && (r.Singles(spof.Degrades) != nil || r.StrictStatus() != spof.None) {
+		if tone == Good && (r.Singles(spof.Degrades) != nil || r.PodLosses() != nil || r.StrictStatus() != spof.None) {
 			tone = Open
 		}
 		out := a.answer(present.SpofBrief(r, whole), tone, a.command("spof", a.only()...), func(row present.BriefRow) *Play {

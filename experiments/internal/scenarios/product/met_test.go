@@ -2,6 +2,7 @@ package product_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"nines/experiments"

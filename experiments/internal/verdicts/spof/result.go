@@ -234,7 +234,8 @@ func rank(losses []*Loss) {
 		if l.Sort != System && l.Outcome.rank() > Recovers.rank() {
 			return l.Outcome.rank()
 		}
-		if l.Sort != System && l.Fragile() || l.MayFlap {
+		awaitsPods := l.AllPodsOf != nil && l.Outcome == Recovers
+		if l.Sort != System && l.Fragile() || l.MayFlap || awaitsPods {
 			return Recovers.rank()
 		}
 		return 0
