@@ -1,6 +1,7 @@
 package service
 
 import (
+	"slices"
 	"time"
 
 	"nines/experiments"
@@ -84,7 +85,8 @@ type probe struct{ deployment.Probe }
 func (p *probe) Params() []param.Param {
 	return []param.Param{
 		{Name: "period", Value: param.Duration(&p.Period, 100*time.Millisecond, param.Day), Default: "10s", Doc: "time between two probes"},
-		{Name: "timeout", Value: param.Duration(&p.Timeout, time.Millisecond, param.Day), Default: "1s", Doc: "time after which a probe fails"},
+		{Name: "timeout", Value: param.Duration(&p.Timeout, time.Millisecond, param.Day), Default: "1s", Doc: "time after which a probe fails",
+			Idle: param.Unless(p.needsProcess, "the kernel of the same machine answers a tcp probe at once")},
 		{Name: "failure-threshold", Value: param.Int(&p.Failures, 1, 1000), Default: "3", Doc: "failures in a row that count"},
 		{Name: "initial-delay", Value: param.Duration(&p.InitialDelay, 0, param.Day), Default: "0s", Doc: "a process that is younger is not probed"},
 		{Name: "probe", Value: param.Choice(&p.Depth, "request connect tcp deep", deployment.Handled, deployment.Connected, deployment.Accepted, deployment.Deep), Default: "request",
@@ -92,11 +94,17 @@ func (p *probe) Params() []param.Param {
 	}
 }
 
+// needsProcess tells whether the process answers the probe, and not the kernel.
+func (p *probe) needsProcess() bool { return p.Depth != deployment.Accepted }
+
 // readiness is the one probe that can need several successes.
 type readiness struct{ probe }
 
 func (r *readiness) Params() []param.Param {
-	return append(r.probe.Params(), param.Param{Name: "success-threshold", Value: param.Int(&r.Successes, 1, 1000), Default: "1", Doc: "successes in a row that make a pod ready"})
+	table := r.probe.Params()
+	threshold := slices.IndexFunc(table, func(p param.Param) bool { return p.Name == "failure-threshold" })
+	table[threshold].Idle = param.Unless(r.needsProcess, "a ready pod passes a tcp probe until its process ends, and is then unready at once")
+	return append(table, param.Param{Name: "success-threshold", Value: param.Int(&r.Successes, 1, 1000), Default: "1", Doc: "successes in a row that make a pod ready"})
 }
 
 type canary struct {

@@ -31,8 +31,12 @@ func (s *system) probe(deploy *keys, name string, p *probe) {
 	}
 	k := s.keys()
 	k.time("period", cmp.Or(p.PeriodSeconds, 10).seconds(), 10*time.Second, day)
-	k.time("timeout", cmp.Or(p.TimeoutSeconds, 1).seconds(), time.Second, day)
-	k.number("failure-threshold", p.FailureThreshold, 3, 1000)
+	if !p.Action.TCPSocket { // which is answered at once
+		k.time("timeout", cmp.Or(p.TimeoutSeconds, 1).seconds(), time.Second, day)
+	}
+	if neverFails := p.Action.TCPSocket && name == "readiness"; !neverFails {
+		k.number("failure-threshold", p.FailureThreshold, 3, 1000)
+	}
 	if name == "readiness" {
 		k.number("success-threshold", p.SuccessThreshold, 1, 1000)
 	}

@@ -32,8 +32,8 @@ var keyCases = []struct{ name, text, want, note string }{
 	{"request alone", app{container: "resources: {requests: {cpu: 2.5}}"}.String(), "1 cores: 3, deploy: {}", ""},
 	{"sidecar first", manifest("Pod", "web", "spec: {containers: [{name: cloud-sql-proxy, resources: {limits: {cpu: 2}}}, {name: app, "+half+"}]}"), "1 cores: 0.5, deploy: {}", "single Pod"},
 	{"probes", app{container: "readinessProbe: {grpc: {port: 1}, successThreshold: 2, initialDelaySeconds: 90}, livenessProbe: {tcpSocket: {port: 1}, timeoutSeconds: 3}, " +
-		"startupProbe: {exec: {command: [cat, /up]}, failureThreshold: 30, periodSeconds: 2}"}.String(),
-		"1 deploy: {readiness: {success-threshold: 2, initial-delay: 90s}, liveness: {timeout: 3s, probe: tcp}, startup: {period: 2s, failure-threshold: 30, probe: connect}}", ""},
+		"startupProbe: {exec: {command: [cat, /up]}, failureThreshold: 30, periodSeconds: 2, timeoutSeconds: 2}"}.String(),
+		"1 deploy: {readiness: {success-threshold: 2, initial-delay: 90s}, liveness: {probe: tcp}, startup: {period: 2s, timeout: 2s, failure-threshold: 30, probe: connect}}", ""},
 	{"rollout", app{spec: "replicas: 4, minReadySeconds: 3, progressDeadlineSeconds: 60, strategy: {rollingUpdate: {maxSurge: 2, maxUnavailable: 0}}"}.String(),
 		"4 deploy: {max-surge: 2, max-unavailable: 0, min-ready: 3s, progress-deadline: 1m}", ""},
 	{"wide rollout", app{spec: "progressDeadlineSeconds: 2147483647, strategy: {rollingUpdate: {maxSurge: 200%}}"}.String(), "1 deploy: {max-surge: 100%, progress-deadline: 1d}", "max-surge is beyond"},

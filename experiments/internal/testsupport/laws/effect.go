@@ -177,7 +177,10 @@ func (c choice) presets(other choice) bool {
 	return slices.ContainsFunc(c.key.Value.Presets, func(p param.Preset) bool {
 		n := p.Values
 		for step := range strings.SplitSeq(other.key.path, ".") {
-			n = n.Get(step)
+			optional := n.Get(step + "?") // a map that the preset fills in only if the scenario has it
+			if n = n.Get(step); n == nil && step != other.key.Name {
+				n = optional
+			}
 		}
 		return p.Name == c.value && n != nil && (n.String() == other.value || other.value == "{}")
 	})

@@ -30,7 +30,7 @@ func (s *Suite) scheduling(k *key) []string {
 	case s.ofService() && (k.ofRequests() || k.path == "deploy.anti-affinity"):
 		return []string{
 			s.root + "=~", // the pool must stand above the service
-			"systems.nodes={kind: node-pool, machines: 3, cores: 1, memory: 8KiB}", s.root + "={kind: service, on: nodes, machines: 6}",
+			"systems.nodes={kind: node-pool, machines: 3, cores: 0.5, memory: 8KiB}", s.root + "={kind: service, on: nodes, machines: 6}",
 		}
 	}
 	return nil
