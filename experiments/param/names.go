@@ -49,7 +49,7 @@ func Each[T any, P pointer[T]](into *[]Named[T], what string) Value {
 // EachShort is Each where a plain value in the place of a map is that of one parameter.
 func EachShort[T any, P pointer[T]](into *[]Named[T], what, shorthand string) Value {
 	v := Systems[T, P](into)
-	v.Says, v.Listed = "map of maps, by "+what, false
+	v.Says, v.Listed, v.EachShorthand = "map of maps, by "+what, false, shorthand
 	v.read = func(r *Reader, n *document.Node, path string) {
 		*into = make([]Named[T], 0, len(n.Entries)) // each stays in its place, to which its Idle is bound
 		for _, entry := range r.Named(n) {

@@ -46,6 +46,8 @@ type Value struct {
 	Instead   string   // a word that may stand in its place; see Or
 	Presets   []Preset // that its choices stand for
 
+	EachShorthand string // of a Named map: the Shorthand of each entry
+
 	read func(r *Reader, n *document.Node, path string)
 	node func() *document.Node // from which the same value is read
 	zero func() bool

@@ -27,13 +27,15 @@ func (s *search) confirm(made *candidate) {
 		}
 	}
 	breaksRule := slices.ContainsFunc(r.Drawbacks, func(d Drawback) bool { return d.Kind == BrokenRule })
+	// What the present design costs may be in doubt for the very reason that the candidate removes.
+	reachesGoal := result.Met && s.result.Judged().BadMinutes.Value > s.result.Judged().Budget
 	switch {
 	case s.err != nil:
 	case breaksRule, s.result.Met && result.Missed:
 		s.bar(made, r, Harmful)
 	case r.Restores == nil && r.Saves.Value < s.worth/2:
 		s.bar(made, r, SavesLittle)
-	case r.Restores == nil && r.Saves.Low <= 0 && made.saves.Low <= 0:
+	case r.Restores == nil && r.Saves.Low <= 0 && made.saves.Low <= 0 && !reachesGoal:
 		s.bar(made, r, Unproven)
 	default:
 		s.adopt(made.design, study, result)

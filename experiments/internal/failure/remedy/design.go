@@ -152,7 +152,7 @@ func (d design) editsTo(other design) (edits []Edit) {
 			edits = append(edits, Edit{path, yamledit.Spelled(before), yamledit.Spelled(after)})
 		}
 	}
-	for _, section := range []string{"sites", "systems", "faults"} {
+	for _, section := range []string{"sites", "systems", "load", "faults"} {
 		compare(section, d.tree().Get(section), other.tree().Get(section))
 	}
 	return edits

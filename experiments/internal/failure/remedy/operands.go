@@ -128,10 +128,7 @@ func (s *subject) operandOfCall(token string) string {
 	case "callee-machines":
 		return number(total(d.Hosts(s.name())))
 	case "callee-route":
-		if p := d.System(s.name()); p != nil {
-			return cmp.Or(yamledit.Spelled(yamledit.At(keysOf(p), "route", "kind")), unset)
-		}
-		return unset
+		return routeOf(d.System(s.name()))
 	case "callee-binds":
 		return strconv.FormatBool(bindsConnections(d.System(s.name())))
 	case "pooled-connections":
@@ -147,6 +144,14 @@ func (s *subject) operandOfCall(token string) string {
 		return unset
 	}
 	return token
+}
+
+// routeOf returns the kind of the route to a system, which may be nil.
+func routeOf(p *experiments.Placed) string {
+	if p == nil {
+		return unset
+	}
+	return cmp.Or(yamledit.Spelled(yamledit.At(keysOf(p), "route", "kind")), unset)
 }
 
 // bindsConnections tells whether pooled connections stay with a former primary of a system, which may be nil.

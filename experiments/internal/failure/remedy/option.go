@@ -54,7 +54,7 @@ func (s *search) options(d design, c *cause) (all []option) {
 			all = append(all, options...)
 		}
 	}
-	all = slices.Concat(d.moreSites(c), all, d.oneAtATime(c))
+	all = slices.Concat(d.moreSites(c), d.renewedPools(c), all, d.oneAtATime(c))
 	slices.SortStableFunc(all, func(a, b option) int { return cmp.Compare(a.rank, b.rank) })
 	return slices.DeleteFunc(all, func(o option) bool { return s.barred[o.key] })
 }
@@ -145,7 +145,7 @@ func (e entry) overlay(s *subject) (overlay []document.Entry) {
 	path := strings.Join(slices.Concat([]string{"systems", s.system.Name}, s.path), ".")
 	for _, c := range e.cases {
 		if c.keys != nil && s.holds(c.when) {
-			overlay = append(overlay, document.NewEntry(path, s.filled(c.keys)))
+			overlay = append(overlay, document.NewEntry(path, s.keepingShortForms(s.filled(c.keys))))
 		}
 	}
 	return overlay

@@ -7,7 +7,7 @@ import (
 	"nines/experiments/document"
 )
 
-// Redesign returns the text in which a variant has the sites, systems and faults of a design. As
+// Redesign returns the text in which a variant has the sites, systems, loads and faults of a design. As
 // after an action, its comments and its other variants stay.
 func Redesign(source Source, design *document.Node, reg *experiments.Registry) (string, error) {
 	f, err := open(source, reg)
@@ -16,7 +16,7 @@ func Redesign(source Source, design *document.Node, reg *experiments.Registry) (
 	}
 	f.unchanged, f.designs = f.designs, maps.Clone(f.designs)
 	c := &change{file: f, design: unfold(f.designs[f.Variant])}
-	for _, section := range []string{"sites", "systems", "faults"} {
+	for _, section := range []string{"sites", "systems", "load", "faults"} {
 		c.put(design.Get(section), section)
 	}
 	c.commit()
