@@ -178,7 +178,7 @@ func (w *World) parted(selectors []Selector, draw ticket, kind *FaultKind, rest 
 			groups[at-1] = append(groups[at-1], id)
 		}
 	}
-	w.sideWithOutside(groups, rest)
+	w.sideWithOutside(groups, taken, rest)
 	return groups
 }
 
@@ -186,7 +186,8 @@ func (w *World) parted(selectors []Selector, draw ticket, kind *FaultKind, rest 
 type checkedFromOutside interface{ OutsideCheckers() []nodes.ID }
 
 // sideWithOutside puts such health checkers with the rest of the world, or else with the users who are at no site.
-func (w *World) sideWithOutside(groups [][]nodes.ID, rest bool) {
+// The rest includes such users of the system, because they come the same way.
+func (w *World) sideWithOutside(groups [][]nodes.ID, taken map[nodes.ID]bool, rest bool) {
 	outside := len(groups) - 1
 	if !rest {
 		users := w.residents(Internet)
@@ -195,8 +196,15 @@ func (w *World) sideWithOutside(groups [][]nodes.ID, rest bool) {
 		})
 	}
 	for _, built := range w.Systems {
-		if system, ok := built.Instance.(checkedFromOutside); ok && outside >= 0 {
-			groups[outside] = append(groups[outside], system.OutsideCheckers()...)
+		system, ok := built.Instance.(checkedFromOutside)
+		if !ok || outside < 0 || system.OutsideCheckers() == nil {
+			continue
+		}
+		groups[outside] = append(groups[outside], system.OutsideCheckers()...)
+		for i, load := range w.Groups {
+			if rest && w.Scenario.Loads[i].Calls == built.Name {
+				groups[outside] = append(groups[outside], without(w.at(Internet, load.Machines()), taken)...)
+			}
 		}
 	}
 }
