@@ -145,3 +145,10 @@ func TestARunNamesAPoolThatStaysWithTheFormerPrimary(t *testing.T) {
 		}
 	}
 }
+
+func TestAFormerPrimaryBehindABalancerServesReads(t *testing.T) {
+	for _, kind := range []string{"mysql", "postgres", "redis"} {
+		text := storeUnder(kind+", replicas: 2, route: balancer, demoted: keep", "f: {transfer: db, at: 10s, for: 1s}")
+		scenariotest.Expect(t, systems.Builtin(), text, "yield(u) = 100%", "load.u={pool: 1, reads: 100%}", "measure.from=30s")
+	}
+}

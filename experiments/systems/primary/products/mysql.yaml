@@ -19,6 +19,7 @@ keys:
   reconnect: 0s # C API guide, Automatic Reconnection Control
 cases:
   - {when: machines > 1 and key(route.kind) = dns, keys: {demoted: {connections: keep, reads: true}}} # Orchestrator only sets read_only
+  - {when: key(demoted.connections) = keep or key(demoted.connections) = close, keys: {demoted: {reads: true}}} # a replica serves reads
   - {when: machines = 1, keys: {failover: false}} # a lone server serves again when it has restarted
   - when: machines > 1
     keys:

@@ -27,6 +27,7 @@ keys:
 cases:
   - {when: superuser_reserved_connections >= max_connections, refuse: "superuser_reserved_connections must be less than max_connections"}
   - {when: machines > 1 and key(route.kind) = dns, keys: {demoted: {connections: close, restart: 3s, reads: true}}} # ha.py, demote: it stops, waits 2s, and starts as a hot standby
+  - {when: key(demoted.connections) = keep or key(demoted.connections) = close, keys: {demoted: {reads: true}}} # a replica serves reads
   # The time of the probes, and then the silence before them. Each 0 stands for the default of Linux.
   - {when: tcp_keepalives_interval > 0s, keys: {connections: {keepalive: "${tcp_keepalives_interval * 9}"}}}
   - {when: tcp_keepalives_count > 0, keys: {connections: {keepalive: "${key(connections.keepalive) * tcp_keepalives_count / 9}"}}}

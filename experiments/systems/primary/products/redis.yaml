@@ -21,6 +21,7 @@ keys:
   reconnect: 0s # redis-py 4 reports a refused connection at once
 cases:
   - {when: machines > 1 and key(route.kind) = dns, keys: {demoted: {connections: close, reads: true}}} # sentinel.c, sentinelSendSlaveOf
+  - {when: key(demoted.connections) = keep or key(demoted.connections) = close, keys: {demoted: {reads: true}}} # a replica serves reads
   - {when: machines = 1, keys: {failover: false}} # there is nobody to promote
   - when: machines > 1
     keys:
