@@ -2,6 +2,7 @@ package experiments
 
 import (
 	"nines/nodes"
+	"nines/nodes/ask"
 	"nines/sim"
 )
 
@@ -63,3 +64,30 @@ func (w *World) StalePool() StalePool {
 
 // StalePool returns one that was left at the end of the run, or the zero value.
 func (o *Observation) StalePool() StalePool { return o.stalePool }
+
+// StickyPools returns those that a failover could leave stale.
+func (w *World) StickyPools() (all []StalePool) {
+	for _, p := range w.wiring.pools {
+		if state := p.State(); state.Sticky {
+			all = append(all, StalePool{p.use.From, p.use.To, state.Writes})
+		}
+	}
+	return all
+}
+
+// RenewPools lets all pools forget their connections. Call it in an event.
+func (w *World) RenewPools() {
+	for _, p := range w.wiring.pools {
+		p.Renew()
+	}
+}
+
+// PinnedPools returns those whose connections keep the address of a store.
+func (w *World) PinnedPools() (all []*ask.Pool) {
+	for _, p := range w.wiring.pools {
+		if p.State().Pinned {
+			all = append(all, p.Pool)
+		}
+	}
+	return all
+}

@@ -30,6 +30,8 @@ func (p *Pool) Params() []param.Param {
 		{Name: "size", Value: param.Int(&o.Size, 1, 10_000), Default: "10", Doc: "connections at most. They open when they are needed"},
 		{Name: "streams", Value: param.Int(&o.Streams, 1, slotsMax), Default: "1",
 			Doc: "requests that a connection carries at the same time; 1: as with SQL or HTTP/1.1, and the one that was used last is used next; more: as with gRPC, and all connections take turns"},
+		{Name: "eager", Value: param.Bool(&o.Eager), Idle: param.Unless(func() bool { return o.Size > 1 && o.Streams <= 1 }, "size is 1, or connections with streams take turns anyway"),
+			Doc: "true: each request opens a further connection until all are open, so that the pool is full, as that of HikariCP is by default; default: false"},
 		{Name: "order", Value: param.Choice(&o.Order, "fifo lifo random", ask.OldestFirst, ask.NewestFirst, ask.Random), Default: "fifo",
 			Doc: "who gets a free connection: the one who has waited longest, the newest, or anyone, as in Go's database/sql"},
 		{Name: "wait", Value: param.Duration(&o.Wait, 1, param.Day), Doc: "how long an attempt may wait for a connection; default: until its time-out"},

@@ -164,3 +164,66 @@ measure: {to: 30s}`
 		}
 	}
 }
+
+// One repair in 300 ends before the name has changed.
+func TestAQuickRebootMayLeaveAPoolStale(t *testing.T) {
+	tier.Middle(t)
+	const text = `
+systems: {db: {kind: postgres, replicas: 2, route: {kind: dns, ttl: 60s}}}
+load: {users: {calls: db, open: 3/s, reads: 0%, pool: 2}}
+faults: {f: {crash: db.leader, mtbf: 90d, repair: exponential(8h)}}
+measure: {to: 30s}`
+	const day = 24 * 60
+	for change, mayStay := range map[string]bool{
+		"load.users.pool=2": true, "load.users.pool={size: 2, reject-read-only: true}": false, "faults.f.repair=uniform(1h, 2h)": false,
+	} {
+		if bad := within(t, scenario(t, text, change), 1, year.WorkMin).BadMinutes; bad.High > day != mayStay {
+			t.Errorf("%s: %+v bad minutes", change, bad)
+		}
+	}
+}
+
+// The connection opens at the failover, 1.1 minutes after the crash, and is renewed every 10 minutes. The
+// failback comes 67 minutes after the crash, so writes fail for the failover and 4.1 minutes more.
+func TestAFailbackMeetsAConnectionOfItsTrueAge(t *testing.T) {
+	tier.Middle(t)
+	const text = `
+systems:
+  db: {kind: mysql, replicas: 2, route: {kind: dns, ttl: 5s}, prefer: db.1, failback: 2m}
+  web: {kind: service, pools: {db: {size: 1, max-age: 10m}}, calls: [db]}
+load: {users: {calls: web, open: 2/s, reads: 0%}}
+faults: {f: {crash: db.1, mtbf: 36.5d, repair: 65m}}
+measure: {to: 30s}`
+	const least, most = 45, 60
+	for _, change := range []string{"systems.web.machines=1", "systems.web={service: 1ms, autoscale: {max: 1}}"} {
+		if bad := within(t, scenario(t, text, change), 1, year.WorkPerSecond).BadMinutes; bad.Value < least || bad.Value > most {
+			t.Errorf("%s: %+v bad minutes, want %d to %d", change, bad, least, most)
+		}
+	}
+	const untilRescue = 10 * 30
+	bad := within(t, scenario(t, text, "systems.web.pools.db.max-age=~", "systems.db.failback=1h"), 1, year.WorkPerSecond).BadMinutes
+	if math.Abs(bad.Value-untilRescue) > 0.05*untilRescue {
+		t.Errorf("without a lifetime: %+v bad minutes, want %d", bad, untilRescue)
+	}
+	bad = within(t, scenario(t, text, "systems.web.pools.db.max-age=~", "systems.db.failback=12h"), 1, year.WorkMin).BadMinutes
+	if bad.High < year.Minutes/2 {
+		t.Errorf("with a failback that no trial awaits: %+v bad minutes, want no upper bound", bad)
+	}
+}
+
+// A new connection gives up after 127 s, and an open one after 924.6 s.
+func TestAFullPoolHangsLonger(t *testing.T) {
+	tier.Middle(t)
+	const text = `
+systems:
+  db:  {kind: mysql, replicas: 2, route: {kind: dns, ttl: 5s}}
+  app: {kind: service, pass-deadline: false, pools: {db: {size: 5, wait: 1s}}, calls: [db]}
+load: {users: {calls: app, open: 3/s, deadline: 2s}}
+faults: {death: {crash: db.leader, mtbf: 36.5d, repair: 1h}}
+measure: {to: 30s}`
+	for eager, want := range map[string]float64{"false": 10 * 127.0 / 60, "true": 10 * 924.6 / 60} {
+		if bad := within(t, scenario(t, text, "systems.app.pools.db.eager="+eager), 1, year.WorkPerSecond).BadMinutes; bad.Low > want || bad.High < want || bad.High > 1.1*want {
+			t.Errorf("with eager: %s, %+v bad minutes, want %.1f", eager, bad, want)
+		}
+	}
+}

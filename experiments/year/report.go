@@ -30,12 +30,7 @@ func (s *Study) Result(confidence float64) *Result {
 		}
 		r.Met, r.Missed, r.WorkToDecide, r.Advice = work.Met, work.Missed, work.WorkToDecide, work.Advice
 	}
-	var differences caveat.List
-	for _, row := range s.evidence.Rows {
-		for i := range row.Samples {
-			differences = differences.With(row.Samples[i].Differences...)
-		}
-	}
+	differences := s.differences(r)
 	r.Differences = differences.Strings()
 	_, stocks := s.evidence.Stocks()
 	r.Caveats = slices.Concat(judge.Unmodelled(s.stage.Scenario), s.stage.Caveats, stocks, collapses(r.Modes), differences).Ranked()
@@ -105,6 +100,29 @@ func gather[Key comparable](lines []*estimate.Line, key func(*estimate.Line) Key
 		all[places[key(l)]] = append(all[places[key(l)]], l)
 	}
 	slices.SortStableFunc(all, func(a, b []*estimate.Line) int { return cmp.Compare(sum(b).Minutes, sum(a).Minutes) })
+	return all
+}
+
+// differences returns those that the trials have met. That a standby was not promoted is left out where
+// it takes several faults, and such modes cost little.
+func (s *Study) differences(r *Result) (all caveat.List) {
+	const little = 0.1 // of the downtime
+	var ofMeetings float64
+	for _, m := range r.Modes {
+		if m.Meeting {
+			ofMeetings += m.BadMinutes.Value
+		}
+	}
+	for _, row := range s.evidence.Rows {
+		isMinor := row.Meeting() && ofMeetings < little*r.BadMinutes.Value
+		for i := range row.Samples {
+			for _, c := range row.Samples[i].Differences {
+				if c.Code != caveat.NotPromoted || !isMinor {
+					all = all.With(c)
+				}
+			}
+		}
+	}
 	return all
 }
 

@@ -51,7 +51,7 @@ func (p *Pool) isStale(c *pooled) bool {
 	return c.hasAddress() && (c.readOnly || c.address.machine != p.pinned.lookUp(p.env.Monotonic()))
 }
 
-// isStranded tells whether a stale connection is in order, and no setting of the pool will ever close it.
+// isStranded tells whether a stale connection is in order, so that nothing makes it close.
 func (p *Pool) isStranded(c *pooled) bool {
-	return p.MaxAge == 0 && !p.RejectReadOnly && p.isStale(c) && !c.address.link.Broken()
+	return p.isStale(c) && !c.address.link.Broken()
 }

@@ -30,6 +30,9 @@ type PoolOptions struct {
 	// Aged gives the first Size connections a random part of MaxAge, as in a pool that has run for long.
 	Aged bool
 
+	// Eager opens a further connection for each request until there are Size, even if one is free.
+	Eager bool
+
 	// NoPings leaves MaxSilence to TCP: it counts only while the other machine acknowledges nothing, and
 	// the UserTimeout of a call takes its place.
 	NoPings bool
@@ -83,6 +86,7 @@ type pooled struct {
 	answered  bool     // since it was last connected
 	expired   bool     // it takes no further request
 	age, idle nodes.Alarm
+	expires   sim.Time // age rings
 
 	silenceMax time.Duration // the limit for silent
 	address    address
@@ -101,7 +105,7 @@ func (p *Pool) take() *pooled {
 	for {
 		var c *pooled
 		switch last := len(p.free) - 1; {
-		case int64(len(p.all)) < p.Size && (last < 0 || p.Streams > 1):
+		case int64(len(p.all)) < p.Size && (last < 0 || p.Streams > 1 || p.Eager):
 			c = p.open()
 		case last < 0:
 			return nil
@@ -133,11 +137,28 @@ func (p *Pool) open() *pooled {
 		draws := p.env.Draw("age of a connection")
 		age = time.Duration(draws.Below(uint64(age)))
 	}
-	c.age = p.env.After(p.Connect+age, func() {
+	p.expireIn(c, p.Connect+age)
+	return c
+}
+
+func (p *Pool) expireIn(c *pooled, left time.Duration) {
+	c.age.Stop()
+	c.expires = p.env.Monotonic().Add(left)
+	c.age = p.env.After(left, func() {
 		p.expire(c)
 		p.serve(nil)
 	})
-	return c
+}
+
+// Age gives each connection the age that it or its successor would have after some time in which no
+// address changes. It is for observers that skip such time.
+func (p *Pool) Age(skipped time.Duration) {
+	for _, c := range p.all {
+		if c.age.IsSet() {
+			left := c.expires.Sub(p.env.Monotonic()) - skipped%p.MaxAge
+			p.expireIn(c, (left+p.MaxAge)%p.MaxAge)
+		}
+	}
 }
 
 // expire closes a connection as soon as its requests are over. One with several streams makes
@@ -153,6 +174,15 @@ func (p *Pool) expire(c *pooled) {
 	if c.streams == 0 {
 		c.unlink(func(*nodes.Conn) bool { return true })
 	}
+}
+
+// Renew makes the pool as it was at first. Connections that are in use no longer count towards its size.
+func (p *Pool) Renew() {
+	for _, c := range slices.Clone(p.all) {
+		p.expire(c)
+	}
+	p.all, p.opened = nil, 0
+	p.serve(nil)
 }
 
 // put takes a connection back. won is the call that has just succeeded with it, or nil. Each take
@@ -250,7 +280,8 @@ type PoolState struct {
 	Silence time.Duration // the shortest time that an unanswering connection has been so; 0: none is
 
 	SilenceLeft time.Duration // until the last of these closes
-	Pinned      bool          // connections keep the address that they were opened with
+	Pinned      bool          // it has opened connections, and these keep their addresses
+	Sticky      bool          // no setting of the pool ever closes them
 	Stale       bool          // one of them may lead elsewhere than a new one would
 	Stranded    bool          // and stays there until a process restarts
 	Writes      bool          // it has been asked to carry one
@@ -261,8 +292,9 @@ func (p *Pool) State() (s PoolState) {
 	for l := range p.waiting.All() {
 		s.Waiting = append(s.Waiting, (*l).since)
 	}
-	s.Pinned, s.Stale = p.pinned != nil, slices.ContainsFunc(p.all, p.isStale)
-	s.Stranded, s.Writes = slices.ContainsFunc(p.all, p.isStranded), p.writes
+	s.Pinned, s.Stale = p.pinned != nil && p.opened > 0, slices.ContainsFunc(p.all, p.isStale)
+	s.Sticky, s.Writes = s.Pinned && p.MaxAge == 0 && p.MaxIdle >= 0 && !p.RejectReadOnly, p.writes
+	s.Stranded = s.Sticky && slices.ContainsFunc(p.all, p.isStranded)
 	for _, c := range p.all {
 		if c.silent != sim.Never {
 			d := max(1, p.env.Monotonic().Sub(c.silent))

@@ -146,7 +146,7 @@ func Remedy(why Cause) string {
 	case orphanedWhy:
 		return "Shorten connections.keepalive, or leave more room below connections.max."
 	case skewWhy, placedWhy:
-		return "Give the pool a max-age of at most 30m, or the service balance-per: request."
+		return "Give the pool a max-age of at most 30m. Without DNS, balance-per: request at the service does as well."
 	case unsettledWhy:
 		return "A larger --budget waits longer for that. Or say with --watch how long it needs."
 	}

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/internal/verdicts/caveat"
 	"nines/nodes/ask"
 	"nines/sim"
 )
@@ -73,6 +72,9 @@ func (s *Stage) doubtPlaces(e *Trial) {
 		}
 		if slices.ContainsFunc(r.Target.Groups, func(g experiments.Selector) bool { return s.singlesOut(g, name) }) {
 			others := float64(s.Scenario.System(name).Options.Places().Machines() - 1)
+			if s.hasPassiveSite(name) && !slices.ContainsFunc(r.Target.Groups, isPart) {
+				others = 1 // the active site has all of them already, and the passive one may get them
+			}
 			for _, t := range e.harms() {
 				t.Add(Doubt{More: float64(others * max(0, t.Seconds)), Less: max(0, t.Seconds), Why: placedWhy, Wants: Never})
 			}
@@ -145,32 +147,4 @@ func chanceToFill(room experiments.Room, single, joint float64) (chance float64)
 		return 0
 	}
 	return min(chance, 1)
-}
-
-// noteNoRecovery ends a phase whose requests go on failing after all faults. That is a collapse, unless
-// connections have stayed with a former primary or are half-open. A restart is sure to cure these, so they
-// are charged until the rescue. The scenario names nobody who comes, so they may also last all year.
-func (p *phase) noteNoRecovery() {
-	switch pool, caller := p.world.StalePool(), p.halfOpenCaller(); {
-	case pool.From != "":
-		p.out.Differences = p.out.Differences.With(caveat.About(caveat.StalePool, pool.From, pool.To))
-		p.chargeUntilRestart(pool.From, stalePoolWhy)
-	case caller != "":
-		p.chargeUntilRestart(caller, halfOpenWhy)
-	default:
-		p.out.Collapsed = p.since
-	}
-}
-
-func (p *phase) chargeUntilRestart(caller string, why Cause) {
-	p.out.Yield.Seconds += float64(p.latest.share() * (p.worth(p.stage.Rescue) - p.worth(p.since)))
-	p.out.Yield.Add(Doubt{More: seconds, Why: why, Wants: Never})
-	p.out.Differences = p.out.Differences.With(caveat.About(caveat.AssumedRestart, caller, sim.FormatDuration(p.stage.Rescue)))
-}
-
-// hidesFailedWrites tells whether a stale pool refuses writes, which may be too rare for a window to show them.
-func (p *phase) hidesFailedWrites() bool {
-	pool := p.world.StalePool()
-	mayWrite := func(l experiments.Load) bool { return l.Reads < 1 || l.Asks != nil || l.Script != nil }
-	return pool.From != "" && (pool.Writes || slices.ContainsFunc(p.stage.staged.Loads, mayWrite))
 }

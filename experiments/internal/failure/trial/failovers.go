@@ -12,7 +12,8 @@ import (
 	"nines/sim/dist"
 )
 
-// placeLeaders leaves them where the year would have, or where a stress wants them. There is no load yet.
+// placeLeaders leaves them where the year would have, or where a stress wants them. There is no load yet,
+// unless an autoscaler needs it.
 func (w *watch) placeLeaders(spec *Spec) {
 	s, began := w.stage, w.now()
 	switch {
@@ -21,8 +22,12 @@ func (w *watch) placeLeaders(spec *Spec) {
 	case s.distant || slices.ContainsFunc(spec.Incidents, func(in modes.Incident) bool { return slices.Contains(s.uneven, in.Risk.Name) }):
 		w.moveLeaders()
 	}
-	if w.now() > began {
-		w.awaitLeaders(experiments.Endless, nil)
+	if w.now() == began {
+		return
+	}
+	w.awaitLeaders(experiments.Endless, nil)
+	if w.factor > 0 { // these failovers stand for ones long ago, so no connection may remember them
+		w.during(w.world.RenewPools)
 	}
 }
 

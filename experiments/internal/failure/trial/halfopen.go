@@ -102,23 +102,26 @@ func (w *watch) isForeseenLeak(system string, stuck int64) bool {
 
 // maySilence tells whether a risk can make a machine of some systems vanish without a reset.
 func (s *Stage) maySilence(r *modes.Risk, systems []string) bool {
+	if r.Kind.Downs && r.Kind.Machinewide {
+		return s.mayHit(r.Target.Groups, systems)
+	}
+	// After a shorter cut the server still sends its answer.
+	isShort := r.Mend != nil && dist.Deviation(r.Mend) == 0 && r.Mend.Mean() < float64(nodes.RetransmitLimit)
+	return (r.Kind.Groups || r.Kind.Path) && !isShort
+}
+
+// mayHit tells whether some selectors can mean a machine of some systems.
+func (s *Stage) mayHit(selectors []experiments.Selector, systems []string) bool {
 	hasGuest := slices.ContainsFunc(systems, func(name string) bool { return s.Scenario.System(name).On != "" })
-	var mayHit func(experiments.Selector) bool
-	mayHit = func(g experiments.Selector) bool {
+	return slices.ContainsFunc(selectors, func(g experiments.Selector) bool {
 		if g.Any != nil {
-			return slices.ContainsFunc(g.Any, mayHit)
+			return s.mayHit(g.Any, systems)
 		}
 		name, _, _ := strings.Cut(g.Name, ".")
 		named := s.Scenario.System(name)
 		hasOwnMachines := named != nil && named.On == "" && !hasGuest
 		return !hasOwnMachines || slices.Contains(systems, name)
-	}
-	if r.Kind.Downs && r.Kind.Machinewide {
-		return slices.ContainsFunc(r.Target.Groups, mayHit)
-	}
-	// After a shorter cut the server still sends its answer.
-	isShort := r.Mend != nil && dist.Deviation(r.Mend) == 0 && r.Mend.Mean() < float64(nodes.RetransmitLimit)
-	return (r.Kind.Groups || r.Kind.Path) && !isShort
+	})
 }
 
 // chanceToLeak bounds the chance that a year leaves at least so many calls hanging. The number of

@@ -151,6 +151,7 @@ func (p *phase) skip(share float64) (skipped time.Duration) {
 	p.out.Steady, p.skipped = p.out.Steady+p.worth(skipped), time.Duration(sim.Time(p.skipped).Add(skipped))
 	p.spend(skipped)
 	p.assumeTraffic(skipped, 0)
+	p.ageConnections(skipped)
 	return skipped
 }
 

@@ -94,6 +94,7 @@ func (s *Stage) strike(t *Trial) (err error) {
 		}
 	}
 	s.doubtPlaces(t)
+	s.doubtQuickReturn(t)
 	const cancelled = 1e-9 // seconds that rounding leaves of equal harms
 	for _, h := range t.harms() {
 		for _, x := range []*float64{&h.Seconds, &h.Lasting} {

@@ -220,9 +220,11 @@ func (p *phase) giveUp(r reason) {
 		defer p.awaitWork()
 	}
 	switch {
-	case r.collapse && p.since-p.shrank >= max(collapseMin, p.since/2, p.longestCycle):
+	case r.collapse && p.since-p.shrank >= max(collapseMin, p.since/2, p.longestCycle), p.last() && p.hidesFailedWrites():
 		p.noteNoRecovery()
 		return
+	case p.last() && p.mayLeavePoolStale():
+		unknown, share = span(seconds), 0
 	case p.last() && p.catch.draining: // endCatchUp estimates the rest
 		return
 	case p.last() && r.until > 0:

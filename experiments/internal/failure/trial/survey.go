@@ -36,6 +36,7 @@ type faultFree struct {
 	unrebalanced []string // systems with lasting connections
 	rooms        []experiments.Room
 	unguarded    []unguarded // on average
+	quickReturns map[string]float64
 
 	routines []routine // by load
 	wasted   float64   // the largest share of a load's work that comes to harm
@@ -204,7 +205,7 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 		n.perRequest = w.perRequest
 	}
 	n.unrebalanced, n.rooms = w.world.Bound(lasts), w.world.Rooms()
-	n.unguarded = w.meanUnguarded(unguarded, since)
+	n.unguarded, n.quickReturns = w.meanUnguarded(unguarded, since), w.quickReturns()
 	p.learnRoutines(&n)
 	o, err := w.close()
 	s.Did(o.Events)
