@@ -114,7 +114,7 @@ func (v reviewView) status() string {
 	case status == remedy.Exhausted:
 		return v.say("Nothing in the catalog of remedies helps.")
 	case status == remedy.LittleLeft && !hasRemedies:
-		return v.say("No change is recommended, because the simulations showed little downtime.")
+		return v.say("No remedy was tried, because the simulations showed little downtime.")
 	case status == remedy.NotJudged:
 		return v.say("No remedy was tried, because the design is not modelled.")
 	case status == remedy.OutOfBudget:

@@ -96,6 +96,21 @@ var differences = []experiments.Difference{
 		When: "fact(unbounded-call) > 0 and fact(half-open) = 0 and hung-call > 2m",
 		Text: "A call hangs for ever if its machine vanishes after it got the request. A few runs can miss that, so set tcp.keepalive or a time-out.",
 	},
+	{
+		Product: "HTTP load balancers", ID: "tcp-balancer", Direction: "optimistic",
+		When: "fact(empty-balancer) > 0",
+		Text: "They keep a connection when all backends are dead, so a pool ignores DNS. Here the balancer closes it, as one for TCP does; set balance-per: request.",
+	},
+	{
+		Product: "HTTP load balancers", ID: "lasting-keep-alive", Direction: "pessimistic",
+		When: "fact(empty-proxy) > 0",
+		Text: "Some limit a connection, as nginx does to 1,000 requests. Here a pool stays with a site whose backends are dead, whatever DNS says, until its max-age.",
+	},
+	{
+		Product: "TCP clients", ID: "lazy-pool", Direction: "optimistic",
+		When: "fact(lazy-pool) > 0 and hung-call > 2m",
+		Text: "A pool that is fully open can hang for 15 minutes. Here its unused connections are new, and give up after 127s; for a full pool, set eager: true.",
+	},
 	{Product: "Route 53", Text: "With route: dns, the name service never fails, and every resolver keeps to the TTL. A site is healthy if any of its machines answers; Route 53 asks that more than 18% of its checkers succeed."},
 	{Product: "Cloud load balancers", Text: "A balancer takes no time, and never fails for being overloaded."},
 	{Product: "Envoy", Text: "proxy: envoy follows the documentation, and was not measured. Only errors in a row eject a machine, not its success rate. Retries have neither back-off nor budget."},

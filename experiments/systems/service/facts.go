@@ -16,6 +16,9 @@ import (
 // The facts that known differences ask about.
 const (
 	unboundedCall = "unbounded-call" // 1: some call has neither a time limit nor TCP keep-alive
+	lazyPool      = "lazy-pool"      // 1: a call without any time limit has a pool that opens connections only as it needs them
+	emptyProxy    = "empty-proxy"    // 1: an HTTP proxy behind DNS had no backend while a caller has a pool
+	emptyBalancer = "empty-balancer" // 1: a balancer of connections had none
 	siteFailover  = "site-failover"  // 1: users have left the balancer of one site for that of another
 	unplacedPods  = "unplaced-pods"  // that had no machine, while other machines ran pods
 
@@ -65,8 +68,27 @@ func (f *farm) noteUnboundedCalls() {
 		return
 	}
 	for c := range f.options.written() {
-		if p := c.Options.Settings(); p.Timeout == 0 && p.Deadline == 0 && p.TCP.Keepalive.Idle == 0 && !p.TCP.Off {
+		p, pool := c.Options.Settings(), f.options.shared[callee(c)]
+		if p.Timeout > 0 || p.Deadline > 0 || p.TCP.Off {
+			continue
+		}
+		if p.TCP.Keepalive.Idle == 0 {
 			f.world.NoteFact(f.name, unboundedCall, 1)
 		}
+		isLazy := pool != nil && pool.Size > 1 && pool.Streams <= 1 && !pool.Eager
+		if isLazy && max(p.TCP.ConnectTimeout, p.TCP.UserTimeout) == 0 {
+			f.world.NoteFact(f.name, lazyPool, 1)
+		}
+	}
+}
+
+// noteNoBackend records that DNS has withdrawn a balancer that lives.
+func (f *farm) noteNoBackend() {
+	switch {
+	case !f.options.pooled:
+	case f.options.perRequest:
+		f.world.NoteFact(f.name, emptyProxy, 1)
+	default:
+		f.world.NoteFact(f.name, emptyBalancer, 1)
 	}
 }

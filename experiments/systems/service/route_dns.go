@@ -36,6 +36,10 @@ func (f *farm) addName() {
 	f.dns.checker = r.AddChecker(w, f.name, dns.Check{Set: f.dns.records, Targets: f.entrances, Changed: func(address nodes.ID) {
 		f.dns.changes = append(f.dns.changes, dnsChange{w.Engine.Now(), address})
 		w.Occur(f.name, shared.Reroute, 0)
+		isWithdrawn := !f.dns.records.HealthyAt(address, w.Engine.Now())
+		if isWithdrawn && w.Cluster.Contact(f.dns.checker.ID(), address).Heard() {
+			f.noteNoBackend()
+		}
 	}})
 }
 

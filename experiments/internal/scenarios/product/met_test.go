@@ -114,6 +114,13 @@ systems: {db: {kind: service}, s: {kind: service, pass-deadline: false, calls: {
 load: {users: {calls: s, open: 1/s}}
 faults: {f: {crash: db, at: 5s}}
 measure: {to: 3m}`, []string{"systems.s.calls.db.timeout=30s", "systems.s.calls.db.tcp.keepalive=15s"}},
+	{"service/lazy-pool", `
+systems: {db: {kind: service}, s: {kind: service, pass-deadline: false, calls: {db: {pool: 5}}}}
+load: {users: {calls: s, open: 1/s}}
+faults: {f: {crash: db, at: 5s}}
+measure: {to: 3m}`, []string{"systems.s.calls.db.pool=1", "systems.s.calls.db.pool={size: 5, eager: true}"}},
+	{"service/tcp-balancer", poolBehindDNS("connection"), []string{"systems.s.balance-per=request", "faults.f.kill=A", "load.users.pool=~"}},
+	{"service/lasting-keep-alive", poolBehindDNS("request"), []string{"systems.s.balance-per=connection", "faults.f={kill: ~, pause: A}"}},
 	{"service/dns-failover", under("crash: A, for: 30s", "service, machines: 4, check: 1s") + "sites: {A: 2, B: 2}",
 		[]string{"faults.f.crash=s.A1", "faults.f.crash=all", "load.users.at=B", "systems.s.balancer=B", "systems.s.balancer=caller", "systems.s.route=dns"}},
 	{"service/listen-queue", under("pause: s.1", "service, machines: 2, proxy: haproxy"), []string{"systems.s.check.probe=connect"}},
@@ -160,3 +167,12 @@ systems:
 load: {users: {calls: s, open: 5/s}}
 faults: {f: {maintenance: pool.1, at: 5s}}
 measure: {to: 20s}`
+
+func poolBehindDNS(balancePer string) string {
+	return `
+sites: {A: 1, B: 1}
+systems: {s: {kind: service, machines: 2, prefer: A, route: {kind: dns, interval: 1s}, balance-per: ` + balancePer + `}}
+load: {users: {calls: s, open: 1/s, pool: 1}}
+faults: {f: {kill: s.A, at: 5s}}
+measure: {to: 30s}`
+}
