@@ -21,7 +21,7 @@ func withShortForms(keys, written *document.Node, takes param.Value) *document.N
 		return keys
 	}
 	var entries []document.Entry
-	isShort := written.Kind == document.Text && takes.Shorthand != "" && !slices.Contains([]string{"true", "false", takes.Instead}, written.Text)
+	isShort := written.Kind == document.Text && takes.Shorthand != "" && written.Text != takes.Instead
 	if isShort && keys.Get(takes.Shorthand) == nil {
 		entries = append(entries, document.NewEntry(takes.Shorthand, written))
 	}

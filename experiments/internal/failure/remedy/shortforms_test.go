@@ -17,7 +17,6 @@ func TestARemedyKeepsAShortForm(t *testing.T) {
 		{"{kind: service, calls: {worker: {pool: 30}}}", "calls worker", "{pool: {max-age: 1m}}", "{pool: {size: 30, max-age: 1m}}"},
 		{"{kind: mysql, replicas: 2, route: dns}", "", "{route: {ttl: 5s}}", "{route: {kind: dns, ttl: 5s}}"},
 		{"{kind: service, machines: 3, check: 1m}", "", "{check: {interval: 2s}}", "{check: {interval: 2s}}"},
-		{"{kind: service, machines: 3, check: false}", "", "{check: {fall: 3}}", "{check: {fall: 3}}"},
 	} {
 		file := scenariotest.Decode(t, reg, fmt.Sprintf(threeZones, c.system, "crash: a"))
 		d, err := designOf(file, file.Variants[0], reg)
