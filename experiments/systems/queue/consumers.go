@@ -144,6 +144,9 @@ func (o *options) bypassedBalancer(s *experiments.Scenario) string {
 		return ""
 	}
 	name := o.calls[0].Name
+	if o.dispatch == whenNeeded && o.calls[0].Options.Settings().Pool != nil && o.workersAreBalanced(s) {
+		return fmt.Sprintf("its pool binds messages to some machines of %s until the first fault, which real consumers do not. Say dispatch: direct, or dispatch: balanced for a push subscription.", name)
+	}
 	for _, key := range []string{"proxy", "eject", "forward", "prefer", "route", "balance"} {
 		n := s.Resolved.Get("systems").Get(name).Get(key)
 		if n != nil && n.Text != "off" && (key != "balance" || n.Text == "ip-hash") {

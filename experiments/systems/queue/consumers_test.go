@@ -1,8 +1,10 @@
 package queue_test
 
 import (
+	"strings"
 	"testing"
 
+	"nines/experiments"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems"
 )
@@ -85,6 +87,18 @@ func TestABypassedBalancerGetsAWarning(t *testing.T) {
 	for keys, want := range map[string]int{"check: 1s": 0, "proxy: nginx": 1, "balance: ip-hash": 1} {
 		if got := scenariotest.Decode(t, registry(), fourWorkers, "systems.worker={"+keys+"}").Warnings; len(got) != want {
 			t.Errorf("%s: the warnings are %q, want %d", keys, got, want)
+		}
+	}
+}
+
+func TestAPoolAsksForAChoiceOfDispatch(t *testing.T) {
+	for dispatch, warns := range map[string]bool{"auto": true, "direct": false, "balanced": false} {
+		s := scenariotest.Decode(t, systems.Builtin(), fourWorkers, "systems.jobs={calls: {worker: {pool: 2}}, dispatch: "+dispatch+"}").Variants[0]
+		advice := s.System("jobs").Options.(interface {
+			Advice(*experiments.Scenario) string
+		}).Advice(s)
+		if strings.Contains(advice, "its pool") != warns {
+			t.Errorf("with dispatch: %s, the advice is %q", dispatch, advice)
 		}
 	}
 }
