@@ -69,9 +69,7 @@ func merge(all []Gathering, g Gathering) []Gathering {
 	if i < 0 {
 		return append(all, g)
 	}
-	if g.Deployments != nil {
-		all[i].Deployments, all[i].Crowding = append(all[i].Deployments, g.Deployments...), nil
-	}
+	all[i].Deployments = append(all[i].Deployments, g.Deployments...)
 	return all
 }
 
@@ -85,6 +83,9 @@ func (c *Cluster) fullest(service int, reachable []Gathering, domains []domain) 
 			extent, taken := s.extent(pods, d.nodes), s.podsOn(pods, d.nodes)
 			if isUneven := extent == modes.GatheredPods || extent == modes.CrowdedPods; !isUneven || taken <= most {
 				continue
+			}
+			if extent == modes.CrowdedPods && c.lossesOf(g.Layout, [][]int{d.nodes})[0].Deployment != "" {
+				continue // the outage of that other deployment would hide its harm
 			}
 			found, most = g, taken
 			found.On, found.IsZone = d.name, d.isZone
