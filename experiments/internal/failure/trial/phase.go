@@ -42,6 +42,8 @@ type phase struct {
 	growthSpent bool          // the allowance is used up for letting them grow
 	lows        []int64       // of the backlogs
 	shrank      time.Duration // one of them last reached a new low
+
+	trend queueTrend
 }
 
 func (p *phase) last() bool { return p.left == experiments.Endless }

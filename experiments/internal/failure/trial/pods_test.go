@@ -1,6 +1,7 @@
 package trial_test
 
 import (
+	"math"
 	"slices"
 	"testing"
 
@@ -27,5 +28,19 @@ faults: {wear: {crash: web.1, mtbf: 30d, repair: 1h}}`)
 		if p := got.Provocation; p.Outcome != trial.Recovers || got.Erratic || !slices.Equal(p.Stalled, []string{"web"}) {
 			t.Errorf("%s: %+v, erratic: %t", name, p, got.Erratic)
 		}
+	}
+}
+
+// One of two pods is left with 1.5 times its capacity for 300 s, and then needs 600 s for its queue, in
+// which its half of the requests fails. With 25 s before the crash is noticed, that makes about 625 s.
+func TestAShrinkingQueueIsNoLastingHarm(t *testing.T) {
+	tier.Middle(t)
+	stage, spec := staged(`
+systems: {web: {kind: service, machines: 2, cores: 1, service: 200ms, deploy: {start: 1s, readiness: {period: 1s, probe: tcp}}}}
+load: {users: {calls: web, open: 7.5/s, arrivals: constant, deadline: 2s}}
+faults: {wear: {crash: each(web), mtbf: 30d, repair: 4h}}`)
+	spec.Patience = trial.WaitMax
+	if got := must(stage.Run(spec)).Yield; math.Abs(got.Seconds-625) > 40 {
+		t.Errorf("%+v", got)
 	}
 }

@@ -29,6 +29,7 @@ func (p *phase) reason() reason {
 	either := func(why Cause) reason { return reason{why: why, harms: true, heals: true} }
 	fastForwarding := p.strode && max(o.Until, o.ExpiresTo) > now
 	filling, safe := p.fills()
+	shrinks := p.queueShrinks()
 	switch {
 	case p.stage.blind() && (!p.last() || p.since < blindWindows*p.step()):
 		return either(silenceOf(p.stage.silent))
@@ -60,6 +61,8 @@ func (p *phase) reason() reason {
 		return reason{why: o.Pending(judge.Expiring), until: o.ExpiresTo, harms: true}
 	case now < max(p.quietFrom, p.expired()).Add(p.stage.lag+p.step()): // windows show requests that were sent earlier
 		return reason{why: afterChangeWhy, brief: true, harms: true, heals: true}
+	case failing && shrinks && len(p.inForce) > 0:
+		return reason{why: unsteadyWhy, heals: true}
 	case failing && p.shouldHaveHealed() && p.since-p.shrank < p.collapseAfter():
 		return reason{why: stillFailingWhy, harms: true, collapse: true}
 	}
