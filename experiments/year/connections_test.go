@@ -227,3 +227,20 @@ measure: {to: 30s}`
 		}
 	}
 }
+
+// Ten outages of two hours each cost all of that, or half a lifetime.
+func TestAPoolAtTheActiveSiteCostsWhatAPencilSays(t *testing.T) {
+	tier.Middle(t)
+	const text = `
+sites: {east: 1, west: 1}
+systems: {web: {kind: service, machines: 2, proxy: nginx, prefer: east, route: {kind: dns, interval: 1s, ttl: 5s}}}
+load: {users: {calls: web, open: 1/s}}
+faults: {f: {kill: web.east, mtbf: 36.5d, repair: 2h}}
+measure: {to: 30s}`
+	for pool, want := range map[string]float64{"1": 1200, "{size: 1, max-age: 40m}": 200} {
+		bad := within(t, scenario(t, text, "load.users.pool="+pool), 1, 2*year.WorkPerSecond).BadMinutes
+		if bad.Low > 1.01*want || bad.High < 0.99*want || bad.Low < want/2 {
+			t.Errorf("with the pool %s: %+v bad minutes, want %.0f", pool, bad, want)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package trial
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -61,26 +62,50 @@ func (w *watch) skews(before []time.Duration, since sim.Time) bool {
 // doubtPlaces allows for a risk that hits some machines of such a system, and not the others.
 // These may have all connections or none. A risk that hits all alike costs the same on average.
 func (s *Stage) doubtPlaces(e *Trial) {
-	last := e.Incidents[len(e.Incidents)-1]
-	r := last.Risk
+	r := e.Incidents[len(e.Incidents)-1].Risk
 	for _, name := range s.unrebalanced {
-		// An earlier failover may have left them all at a passive site, where a trial has none. They leave
-		// a site that dies as a whole, but not one whose balancer lives.
-		isPart := func(g experiments.Selector) bool { return strings.HasPrefix(g.Name, name+".") }
-		if len(s.Risks) > 1 && s.hasPassiveSite(name) && e.Yield.Seconds == 0 && slices.ContainsFunc(r.Target.Groups, isPart) {
-			e.Yield.Add(Doubt{More: last.To - last.From, Why: placedWhy, Wants: Never})
+		if !slices.ContainsFunc(r.Target.Groups, func(g experiments.Selector) bool { return s.singlesOut(g, name) }) {
+			continue
 		}
-		if slices.ContainsFunc(r.Target.Groups, func(g experiments.Selector) bool { return s.singlesOut(g, name) }) {
-			others := float64(s.Scenario.System(name).Options.Places().Machines() - 1)
-			if s.hasPassiveSite(name) && !slices.ContainsFunc(r.Target.Groups, isPart) {
+		moved, others := 1.0, float64(s.Scenario.System(name).Options.Places().Machines()-1)
+		if s.hasPassiveSite(name) {
+			moved = s.chanceOfFailedOver(e)
+			isPart := func(g experiments.Selector) bool { return strings.HasPrefix(g.Name, name+".") }
+			switch {
+			case !slices.ContainsFunc(r.Target.Groups, isPart):
 				others = 1 // the active site has all of them already, and the passive one may get them
+			case len(s.Risks) > 1 && e.Yield.Seconds == 0:
+				// A trial has none at the passive site, and they do not leave one whose balancer lives.
+				e.Yield.Add(Doubt{More: float64(moved * e.Length), Why: placedWhy, Wants: Never})
 			}
-			for _, t := range e.harms() {
-				t.Add(Doubt{More: float64(others * max(0, t.Seconds)), Less: max(0, t.Seconds), Why: placedWhy, Wants: Never})
-			}
-			return
 		}
+		for _, t := range e.harms() {
+			harm := float64(moved * max(0, t.Seconds))
+			t.Add(Doubt{More: float64(others * harm), Less: harm, Why: placedWhy, Wants: Never})
+		}
+		return
 	}
+}
+
+// chanceOfFailedOver bounds the chance that an earlier fault has left connections at a passive site.
+func (s *Stage) chanceOfFailedOver(e *Trial) float64 {
+	if neverLeave := len(s.Risks) == 1 && e.Steady > 0 && e.Yield.Lasting >= nearlyAll*e.Steady; neverLeave {
+		return 0
+	}
+	var perYear float64
+	for _, r := range s.Risks {
+		perYear += r.PerYear
+	}
+	return min(1, perYear*s.lifetime.Seconds()/seconds)
+}
+
+// longestLifetime returns that of the connections that are bound to machines.
+func longestLifetime(w *experiments.World) (longest time.Duration) {
+	w.Bound(func(o ask.PoolOptions) bool {
+		longest = max(longest, cmp.Or(o.MaxAge, experiments.Endless))
+		return false
+	})
+	return longest
 }
 
 func (s *Stage) hasPassiveSite(system string) bool {

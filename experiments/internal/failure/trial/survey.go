@@ -32,8 +32,9 @@ type faultFree struct {
 	utilisations []float64          // by system
 	bySystem     map[string]float64 // the same, by name
 
-	lonePods     []string // see Facts
-	unrebalanced []string // systems with lasting connections
+	lonePods     []string      // see Facts
+	unrebalanced []string      // systems with lasting connections
+	lifetime     time.Duration // of these, at most
 	rooms        []experiments.Room
 	unguarded    []unguarded // on average
 	quickReturns map[string]float64
@@ -204,7 +205,7 @@ func (s *Stage) warmOnce(ramp time.Duration) (faultFree, error) {
 		w.assumeWork()
 		n.perRequest = w.perRequest
 	}
-	n.unrebalanced, n.rooms = w.world.Bound(lasts), w.world.Rooms()
+	n.unrebalanced, n.lifetime, n.rooms = w.world.Bound(lasts), longestLifetime(w.world), w.world.Rooms()
 	n.unguarded, n.quickReturns = w.meanUnguarded(unguarded, since), w.quickReturns()
 	p.learnRoutines(&n)
 	o, err := w.close()
