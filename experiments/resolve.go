@@ -182,8 +182,11 @@ func (w *World) parted(selectors []Selector, draw ticket, kind *FaultKind, rest 
 	return groups
 }
 
-// checkedFromOutside is an Instance whose health is checked from the internet.
-type checkedFromOutside interface{ OutsideCheckers() []nodes.ID }
+// checkedFromOutside is an Instance that is checked or used from the internet.
+type checkedFromOutside interface {
+	OutsideCheckers() []nodes.ID
+	IsolatesFromUsers() bool
+}
 
 // sideWithOutside puts such health checkers with the rest of the world, or else with the users who are at no site.
 // The rest includes such users of the system, because they come the same way.
@@ -197,7 +200,7 @@ func (w *World) sideWithOutside(groups [][]nodes.ID, taken map[nodes.ID]bool, re
 	}
 	for _, built := range w.Systems {
 		system, ok := built.Instance.(checkedFromOutside)
-		if !ok || outside < 0 || system.OutsideCheckers() == nil {
+		if !ok || outside < 0 || !system.IsolatesFromUsers() {
 			continue
 		}
 		groups[outside] = append(groups[outside], system.OutsideCheckers()...)

@@ -144,11 +144,6 @@ var differences = []experiments.Difference{
 		Text: "Pods compete for the CPU of a node that has fewer cores than their limits together. Here each pod always gets its cores.",
 	},
 	{
-		Product: "Kubernetes", ID: "uncut-users", Direction: "optimistic",
-		When: "fact(uncut-users) > 0 and hit(partition) > 0",
-		Text: "Users cannot reach the pods on a node that is cut off. Here a load at no site is outside every partition: place it with at, or give the service a balancer.",
-	},
-	{
 		Product: "Kubernetes", ID: "control-plane-side", Direction: "optimistic",
 		When: "hit(partition) > 0 and events(replaced) > 0",
 		Text: "Its control plane can be on either side of a partition. Here it is on the side with the most machines, and replaces the other pods.",

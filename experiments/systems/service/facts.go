@@ -1,11 +1,9 @@
 package service
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
-	"nines/experiments"
 	"nines/nodes"
 	"nines/nodes/ask"
 	"nines/nodes/operations/deployment"
@@ -25,7 +23,6 @@ const (
 	overcommitted = "overcommitted"  // 1: the pods on a node had more cores together than the node
 	drainedGuests = "drained-guests" // 1: a drained node ran a system that is not deployed
 	blockedDrain  = "blocked-drain"  // 1: a maintenance ended before the budget let all its pods go
-	uncutUsers    = "uncut-users"    // 1: a load that no partition cuts off calls pods on shared nodes directly
 )
 
 // dialNearest returns a client of several balancers, and watches it if it is that of a load.
@@ -51,15 +48,6 @@ func (f *farm) noteUnplaced(n deployment.Census) {
 	isChosen := d != nil && d.rule() != scheduler.Preferred
 	if n.Ready > 0 && !f.options.sharesNodes() && !isChosen {
 		f.world.NoteFact(f.name, unplacedPods, n.Pods-n.Machines)
-	}
-}
-
-func (f *farm) noteUncutUsers() {
-	isUncut := func(l experiments.Load) bool {
-		return l.Calls == f.name && cmp.Or(l.Site, experiments.Internet) == experiments.Internet
-	}
-	if f.options.sharesNodes() && !f.options.Balanced() && slices.ContainsFunc(f.world.Scenario.Loads, isUncut) {
-		f.world.NoteFact(f.name, uncutUsers, 1)
 	}
 }
 

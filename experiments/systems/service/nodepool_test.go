@@ -177,3 +177,14 @@ func TestOutlooksOfALongChain(t *testing.T) {
 		t.Errorf("the top of the chain settles at %v, and its bottom at %v", last, first)
 	}
 }
+
+func TestUsersCannotReachAnIsolatedNode(t *testing.T) {
+	const text = `
+systems:
+  pool: {kind: node-pool, machines: 3}
+  web: {kind: service, on: pool, machines: 3, deploy: {}, balancer: caller}
+load: {users: {calls: web, open: 20/s, reads: 0%}}
+faults: {f: {partition: [pool.3], at: 5s, for: 30s}}
+measure: {to: 40s}`
+	scenariotest.Expect(t, systems.Builtin(), text, "yield(users, during f) = 66.7% ± 2%")
+}

@@ -51,6 +51,10 @@ func (f *farm) OutsideCheckers() []nodes.ID {
 	return []nodes.ID{f.dns.checker.ID()}
 }
 
+// IsolatesFromUsers tells whether a site or node that is cut off from everybody loses the users at no site too.
+// Other services keep the general rule, which stored scenarios rely on.
+func (f *farm) IsolatesFromUsers() bool { return f.dns != nil || f.options.sharesNodes() }
+
 // dnsOutlook tells when the name and all caches have followed the regions, given when these come to rest.
 func (f *farm) dnsOutlook(changed, settled sim.Time) experiments.Outlook {
 	r := f.options.siteRoute

@@ -28,7 +28,7 @@ func Kind() *experiments.System {
 			"makes the calls that it needs, and then answers. Each call can have policies around it: fallback ( bulkhead ( deadline ( retry ( breaker ( time-out ( attempt )))))). " +
 			"The first one is the outermost. Deadlines are passed on with the requests.",
 		Differences: differences,
-		Facts:       []string{experiments.HalfOpenFact, unboundedCall, lazyPool, emptyProxy, emptyBalancer, siteFailover, unplacedPods, overcommitted, blockedDrain, uncutUsers},
+		Facts:       []string{experiments.HalfOpenFact, unboundedCall, lazyPool, emptyProxy, emptyBalancer, siteFailover, unplacedPods, overcommitted, blockedDrain},
 		Exceptions:  exceptions(),
 		Usual:       []string{"sojourn(%s)"},
 		Events:      slices.Concat([]*nodes.Event{removed}, service.Events, []*nodes.Event{balancer.Panicking, shared.Reroute}, deployment.Events, []*nodes.Event{deployment.Unschedulable}),
@@ -87,7 +87,6 @@ func (o *options) Build(w *experiments.World, name string) experiments.Instance 
 		f.addName()
 	}
 	f.noteUnboundedCalls()
-	f.noteUncutUsers()
 	return f
 }
 

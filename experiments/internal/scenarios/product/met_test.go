@@ -104,7 +104,6 @@ var meetings = []struct {
 		[]string{"systems.s.deploy.anti-affinity=preferred"}},
 	{"service/overcommitted-node", drainedPool, []string{"systems.pool.cores=4"}},
 	{"service/blocked-drain", strings.NewReplacer("0.5}", "0.5, budget: 0}", "at: 5s", "at: 5s, for: 10s").Replace(drainedPool), []string{"systems.s.deploy.budget=1"}},
-	{"service/uncut-users", strings.NewReplacer("calls: [db]", "balancer: caller", "maintenance: pool.1", "partition: [pool.1]").Replace(drainedPool), []string{"systems.s.balancer=~", "faults=~"}},
 	{"node-pool/drained-guests", drainedPool, []string{"systems.db.on=~"}},
 	{"service/control-plane-side", under("partition: [A, B]", "service, machines: {A: 1, B: 2}, deploy: {toleration: 10s}") + "sites: {A: 1, B: 2}", []string{"faults.f.for=20s"}},
 	{"service/tcp-keepalive", hanging + longRun, []string{
