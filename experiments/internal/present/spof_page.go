@@ -88,6 +88,9 @@ func weakPartsSection(r *spof.Result, s *experiments.Scenario, seen *experiments
 		caption += " ◆ is a load balancer."
 	}
 	if seen != nil {
+		for _, system := range r.Losses[0].AllPodsOf {
+			g.HitAll(system)
+		}
 		caption += " This is one run without " + lossName(r.Losses[0]) + ": hollow marks are down, and calls failed along thick arrows."
 	}
 	section.Add(layout.Picture{Wide: g.Wide(), Narrow: g.Narrow(), Alt: g.String(), Caption: caption})

@@ -106,3 +106,11 @@ measure: {to: 1s}`), nil)
 		t.Errorf("%d arrows up and %d down in %d lanes, want 2, 2 and 3", up, down, lanes)
 	}
 }
+
+func TestHitAllSparesTheBalancer(t *testing.T) {
+	g := Of(scenario(shop), nil)
+	g.HitAll("web")
+	if text := g.String(); !strings.Contains(text, "2 machines and 1 balancer at a, 2 hit") || strings.Count(text, " hit") != 1 {
+		t.Error(text)
+	}
+}

@@ -27,6 +27,16 @@ func (g *Graph) Mark(system string, severity Severity, text string) {
 	}
 }
 
+// HitAll shows all machines of a system as hit. The graph has pods where they begin, and not where a fault met them.
+func (g *Graph) HitAll(system string) {
+	for _, b := range g.boxes {
+		for i := 0; b.name == system && i < len(b.sites); i++ {
+			counts := &b.sites[i].counts
+			counts[machine], counts[hitMachine] = 0, counts[hitMachine]+counts[machine]
+		}
+	}
+}
+
 // DescribeLoad replaces the words beside the name of a load.
 func (g *Graph) DescribeLoad(load, text string) {
 	for _, b := range g.boxes {
