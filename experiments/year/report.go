@@ -103,8 +103,8 @@ func gather[Key comparable](lines []*estimate.Line, key func(*estimate.Line) Key
 	return all
 }
 
-// differences returns those that the trials have met. That a standby was not promoted is left out where
-// it takes several faults, and such modes cost little.
+// differences returns those that the trials have met. A pessimistic one is left out where it takes
+// several faults, and such modes cost too little for it to matter.
 func (s *Study) differences(r *Result) (all caveat.List) {
 	const little = 0.1 // of the downtime
 	var ofMeetings float64
@@ -117,7 +117,7 @@ func (s *Study) differences(r *Result) (all caveat.List) {
 		isMinor := row.Meeting() && ofMeetings < little*r.BadMinutes.Value
 		for i := range row.Samples {
 			for _, c := range row.Samples[i].Differences {
-				if c.Code != caveat.NotPromoted || !isMinor {
+				if c.Direction != caveat.Pessimistic || !isMinor {
 					all = all.With(c)
 				}
 			}
