@@ -74,7 +74,7 @@ sites: {east: 1, west: 1}
 systems: {api: {kind: service, machines: 2, prefer: east, check: {interval: 1s}, route: {kind: dns, interval: 1s, ttl: 5s}, cross-site: false}}
 links: {default: 50ms, local: 1ms}
 load: {users: {at: east, calls: api, open: 2/s, arrivals: constant, pool: {size: 1}}}
-faults: {x: {kill: api.east1, at: 5s, for: 20s}}
+faults: {x: {kill: api.east1+api.balancer.east, at: 5s, for: 20s}}
 measure: {from: 60s, to: 70s}`
 	for _, per := range []string{"systems.api.balance-per=connection", "systems.api.balance-per=request"} {
 		expectOutcomes(t, regions, []outcome{
