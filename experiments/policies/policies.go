@@ -60,7 +60,7 @@ func (c *Policies) Params() []param.Param {
 		{Name: "bulkhead", Value: param.MaybeGroup(&c.bulkhead, "permits"), Doc: "limits how many calls of a machine are in progress at the same time; default: no limit"},
 		{Name: "pool", Value: param.MaybeGroup(&c.pool, "size"), Yields: true,
 			Doc: "the connections that each calling machine keeps to the system, for all its calls; a load is one machine. The wait for one is part of an attempt, which fails if no machine takes it; default: each request has a connection of its own"},
-		{Name: "tcp", Value: param.MaybeGroup(&c.tcp, "retransmit"), Yields: true,
+		{Name: "tcp", Value: param.MaybeGroup(&c.tcp, "retransmit"), Yields: true, Idle: c.idleTCP,
 			Doc: "when TCP gives a connection up. It acts on calls that may wait longer than one of its limits, such as those without a socket time-out. No limit applies to a paused process; default: as in Linux, without keep-alive"},
 		{Name: "query", Value: param.MaybeGroup(&c.query, "time"), Yields: true, Doc: "the time that this call takes at a store, before the store's protocol gets it; default: none"},
 		{Name: "fallback", Value: param.BoolOrFallback(&c.fallback, &c.backup),

@@ -9,10 +9,11 @@ import (
 
 // tcp is when a caller's kernel gives a connection up.
 type tcp struct {
-	options   nodes.TCP
-	keepalive *keepalive
-	longest   time.Duration // that a call waits; 0: it is not known
-	pooled    func() bool   // the call may have a pool
+	options    nodes.TCP
+	keepalive  *keepalive
+	longest    time.Duration // that a call waits; 0: it is not known
+	pooled     func() bool   // the call may have a pool
+	background bool          // nobody waits for the call
 }
 
 func (t *tcp) Params() []param.Param {
@@ -34,6 +35,20 @@ func (t *tcp) note(longest time.Duration, pooled func() bool) {
 	if t.longest, t.pooled = longest, pooled; t.keepalive != nil {
 		t.keepalive.hasUserTimeout = t.options.UserTimeout > 0
 	}
+}
+
+// NoteBackground says that nobody waits for the calls, as for the jobs of a queue.
+func (c *Policies) NoteBackground() {
+	if c.tcp != nil {
+		c.tcp.background = true
+	}
+}
+
+func (c *Policies) idleTCP() string {
+	if t := c.tcp; t != nil && t.background && t.longest == 0 && t.pooled != nil && !t.pooled() {
+		return "a background call without a timeout notices a lost machine by itself"
+	}
+	return ""
 }
 
 // idle tells why a limit has no effect. One that lasts also applies between the calls on a pooled connection.

@@ -75,6 +75,7 @@ func (g *group) check(s *experiments.Scenario, name string) (string, error) {
 		return "", nil
 	}
 	c, path := &g.calls[0], ".calls."+g.calls[0].Name+"."
+	c.Options.NoteBackground()
 	if key, err := c.Options.Check(s, c.Name, count(g.places)); err != nil {
 		return path + key, err
 	}

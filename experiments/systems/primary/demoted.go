@@ -12,6 +12,7 @@ type demoted struct {
 	connections string
 	restart     time.Duration
 	reads       bool
+	store       *options // known after the check
 }
 
 func (d *demoted) Params() []param.Param {
@@ -19,11 +20,31 @@ func (d *demoted) Params() []param.Param {
 		{Name: "connections", Value: param.Word(&d.connections, "close", "keep", "follow"), Needed: true,
 			Doc: "keep: they stay, and their writes fail as read-only; close: it closes them when it steps down, but those that reopen before the route has changed stay; " +
 				"follow: each request takes the present route, as with a driver that follows the topology"},
-		{Name: "restart", Value: param.Duration(&d.restart, 0, time.Minute), Idle: param.Unless(func() bool { return d.connections == "close" }, "connections is not close"),
+		{Name: "restart", Value: param.Duration(&d.restart, 0, time.Minute), Idle: d.idleRestart,
 			Doc: "for how long it refuses new ones after it has closed them; default: 0s"},
-		{Name: "reads", Value: param.Bool(&d.reads), Default: "false", Idle: param.Unless(func() bool { return d.connections != "follow" }, "connections is follow"),
+		{Name: "reads", Value: param.Bool(&d.reads), Default: "false", Idle: d.idleReads,
 			Doc: "true: it answers the reads on connections that stay, as a hot standby does. They may be stale"},
 	}
+}
+
+func (d *demoted) idleRestart() string {
+	if d.connections != "close" {
+		return "connections is not close"
+	}
+	if d.store == nil {
+		return ""
+	}
+	return d.store.withoutPromotions()
+}
+
+func (d *demoted) idleReads() string {
+	if d.connections == "follow" {
+		return "connections is follow"
+	}
+	if d.store != nil && d.store.readsAt != protocol.AtPrimary {
+		return "the store's key reads lets backups answer anyway"
+	}
+	return ""
 }
 
 func (o *options) demotedParam() param.Param {

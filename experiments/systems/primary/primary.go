@@ -161,6 +161,9 @@ func (o *options) settings() protocol.Options {
 // Check returns what is wrong with the parameters together.
 func (o *options) Check(s *experiments.Scenario) (string, error) {
 	o.route.manual = !o.failover
+	if o.demoted != nil {
+		o.demoted.store = o
+	}
 	if o.Machines() < 1 {
 		return "replicas", fmt.Errorf("a primary needs a machine")
 	}

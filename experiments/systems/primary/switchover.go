@@ -52,6 +52,9 @@ func (o *options) withoutSwitchovers() string {
 	if !o.transferred && o.failback == 0 {
 		return "there is neither a transfer nor a failback"
 	}
+	if !o.transferred {
+		return o.withoutPreference()
+	}
 	return o.alone()
 }
 

@@ -143,6 +143,7 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 		return "", nil
 	}
 	c, path := &o.calls[0], "calls."+o.calls[0].Name+"."
+	c.Options.NoteBackground()
 	if param, err := c.Options.Check(s, c.Name, 1); err != nil {
 		return path + param, err
 	}

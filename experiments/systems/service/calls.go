@@ -163,6 +163,9 @@ func (all calls) check(s *experiments.Scenario, machines int64, endpoints []stri
 }
 
 func (c *call) check(s *experiments.Scenario, system string, machines int64, endpoints []string) (string, error) {
+	if c.detached {
+		c.NoteBackground()
+	}
 	if key, err := c.Policies.Check(s, system, machines); err != nil {
 		return key, err
 	}
