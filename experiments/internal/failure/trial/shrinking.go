@@ -16,8 +16,8 @@ func (p *phase) queueShrinks() bool {
 	const (
 		long       = 100 // requests
 		noise      = 20  // requests, by which a full queue wanders
-		partOfPeak = 50
-		windows    = 5
+		partOfPeak = 50  // a longer queue wanders more
+		windows    = 5   // without a new low, after which it counts as steady
 	)
 	t, waiting := &p.trend, p.outlook.Waiting
 	if waiting > t.peak {

@@ -57,7 +57,7 @@ func (s *Stage) mayWrite(pool experiments.StalePool) bool {
 // quickReturns returns, by risk, the chance that a former primary is back while its name is out of date,
 // so that a pool reconnects to it for good. Trials seldom draw so short a repair.
 func (w *watch) quickReturns() map[string]float64 {
-	const repairs = 100_000
+	const repairs = 100_000 // are drawn; a chance that these miss adds a few minutes to an incident
 	s, chances := w.stage, make(map[string]float64)
 	for _, pool := range w.world.StickyPools() {
 		if !s.mayWrite(pool) || len(w.world.System(pool.To).Members()) < 2 {

@@ -36,8 +36,8 @@ type faultFree struct {
 	unrebalanced []string      // systems with lasting connections
 	lifetime     time.Duration // of these, at most
 	rooms        []experiments.Room
-	unguarded    []unguarded // on average
-	quickReturns map[string]float64
+	unguarded    []unguarded        // on average
+	quickReturns map[string]float64 // by risk
 
 	routines []routine // by load
 	wasted   float64   // the largest share of a load's work that comes to harm

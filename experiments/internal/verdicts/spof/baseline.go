@@ -147,16 +147,17 @@ func (s *Study) steady() (flows, error) {
 // half-open, so that the first run of a loss does not survive by luck.
 func (s *Study) awaitWorstInstant() error {
 	const (
-		looks   = 1000 // most likely find a state that one crash in 100 meets
-		grain   = 100 * time.Millisecond
-		harmful = 0.1 // of a level: a smaller leak is not worth a longer warm-up
+		looks     = 1000 // most likely find a state that one crash in 100 meets
+		grain     = 100 * time.Millisecond
+		harmful   = 0.1 // of a level: a smaller leak is not worth a longer warm-up
+		partOfRun = 10  // at most, because each run pays for the delay again
 	)
 	if _, possible := trial.HalfOpenStake(s.baselines[0].world, s.lag); !possible {
 		return nil
 	}
 	w := s.newWatch(*s.stage, 0)
 	defer w.close()
-	worst, end := harmful, s.at+min(looks*grain, s.usual/10)
+	worst, end := harmful, s.at+min(looks*grain, s.usual/partOfRun)
 	for at := s.at; at < end && worst < 1; at += grain {
 		if err := w.reach(sim.Time(at)); err != nil {
 			return err
