@@ -7,7 +7,6 @@ import (
 
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
-	"nines/sim"
 )
 
 func (d *draft) calls(e *callgraph.Endpoint) *document.Node {
@@ -122,32 +121,4 @@ func (d *draft) call(k *keys, c callgraph.Call) {
 	if w := d.workloads[c.To.System]; w != nil {
 		d.mesh(k, w.Policy, c)
 	}
-}
-
-// mesh adds the policy of the sidecar. It acts beside that of the program, which the traces have shown.
-func (d *draft) mesh(k *keys, policy []document.Entry, c callgraph.Call) {
-	for _, e := range policy {
-		limit, _ := sim.ParseDuration(e.Value.Text) // only that of a time-out is used
-		switch {
-		case e.Key.Text == "timeout" && c.Timeout > 0 && c.Timeout < limit:
-		case e.Key.Text == "retry" && c.Retries > 0:
-			d.note("Calls of %s have the retries that the traces show, and not those of its route.", c.To.System.Name)
-		default:
-			k.set(e.Key.Text, e.Value)
-		}
-	}
-}
-
-// missingCalls records the addresses that the manifests give a service and that lead to no system.
-// A service with spans of its own has none, because these show its calls.
-func (d *draft) missingCalls(k *keys, s *callgraph.System) {
-	w, hasSpans := d.workloads[s], !d.untraced[s] && !s.Untraced
-	if w == nil || w.MissingCalls == nil || hasSpans {
-		return
-	}
-	var names []*document.Node
-	for _, name := range w.MissingCalls {
-		names = append(names, document.NewText(name))
-	}
-	k.set("missing-calls", document.NewList(names...))
 }

@@ -120,37 +120,6 @@ func (d *draft) links() *document.Node {
 	return links.node()
 }
 
-// findSites returns the zones that the sources name. Manifests may spread pods over zones without naming any.
-func (d *draft) findSites() *document.Node {
-	var sites keys
-	spread := false
-	for _, s := range d.Systems {
-		for zone := range s.Zones {
-			d.zones = append(d.zones, zone)
-		}
-		if w := d.workloads[s]; w != nil {
-			d.zones, spread = append(d.zones, w.ZoneNames...), spread || w.Zones
-		}
-	}
-	slices.Sort(d.zones)
-	d.zones = slices.Compact(d.zones)
-	unnamed := spread && len(d.zones) < 2
-	for _, name := range []string{"zone-a", "zone-b", "zone-c"}[min(3, len(d.zones)):] {
-		if unnamed {
-			d.zones = words.Once(d.zones, name)
-		}
-	}
-	for _, zone := range d.zones {
-		d.sites[zone] = d.names.Take(zone, "zone-"+zone)
-		sites.say(d.sites[zone], "0")
-	}
-	n := sites.node()
-	if unnamed {
-		d.comments[n] = comment{"the manifests do not say how many zones there are", true}
-	}
-	return n
-}
-
 // loads returns one for each system at which requests arrive. The busiest is called users.
 func (d *draft) loads() (loads keys) {
 	var systems []*callgraph.System

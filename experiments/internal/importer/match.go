@@ -7,7 +7,7 @@ import (
 	"unicode"
 
 	"nines/experiments/internal/importer/callgraph"
-	"nines/experiments/internal/importer/manifests"
+	"nines/experiments/internal/importer/workload"
 	"nines/sim/words"
 )
 
@@ -26,18 +26,18 @@ func key(name string) string {
 }
 
 // likenesses tell whether a system is a workload, the surest first. Those from likenessesSure on are noted.
-var likenesses = []func(s *callgraph.System, w *manifests.Workload) bool{
-	func(s *callgraph.System, w *manifests.Workload) bool {
+var likenesses = []func(s *callgraph.System, w *workload.Workload) bool{
+	func(s *callgraph.System, w *workload.Workload) bool {
 		return slices.Contains(s.Aliases, w.Name) && (s.Kind == w.Product || w.Product == "" || s.Kind != callgraph.Service || s.Untraced)
 	},
-	func(s *callgraph.System, w *manifests.Workload) bool {
+	func(s *callgraph.System, w *workload.Workload) bool {
 		return s.Namespace == w.Namespace && sameName(s, w)
 	},
 	sameName,
-	func(s *callgraph.System, w *manifests.Workload) bool { // Helm puts the name of the release first
+	func(s *callgraph.System, w *workload.Workload) bool { // Helm puts the name of the release first
 		return sameSort(s, w) && !external(s) && slices.ContainsFunc(s.Aliases, func(name string) bool { return strings.HasSuffix(w.Name, "-"+name) })
 	},
-	func(s *callgraph.System, w *manifests.Workload) bool {
+	func(s *callgraph.System, w *workload.Workload) bool {
 		return !external(s) && (s.Kind == w.Product || s.Kind == w.Name)
 	},
 }
@@ -50,18 +50,18 @@ func external(s *callgraph.System) bool {
 }
 
 // elsewhere tells whether the traces name another namespace than the manifests.
-func elsewhere(s *callgraph.System, w *manifests.Workload) bool {
+func elsewhere(s *callgraph.System, w *workload.Workload) bool {
 	return w.Namespace != "" && (s.Namespace != "" && s.Namespace != w.Namespace || slices.ContainsFunc(s.Aliases, func(name string) bool {
 		_, namespace, has := strings.Cut(name, ".")
 		return has && !s.Topic && namespace != w.Namespace
 	}))
 }
 
-func sameSort(s *callgraph.System, w *manifests.Workload) bool {
+func sameSort(s *callgraph.System, w *workload.Workload) bool {
 	return s.Kind == cmp.Or(w.Product, callgraph.Service) || s.Kind == "primary" || s.Untraced
 }
 
-func sameName(s *callgraph.System, w *manifests.Workload) bool {
+func sameName(s *callgraph.System, w *workload.Workload) bool {
 	return sameSort(s, w) && slices.ContainsFunc(s.Aliases, func(name string) bool {
 		name, namespace, has := strings.Cut(name, ".")
 		if has && namespace != cmp.Or(w.Namespace, namespace) {
@@ -73,11 +73,11 @@ func sameName(s *callgraph.System, w *manifests.Workload) bool {
 
 // match returns the traced system of each workload that has one. Where two are like one, none is taken,
 // except that a broker has many topics.
-func (m *model) match(workloads []manifests.Workload) map[string]*callgraph.System {
+func (m *model) match(workloads []workload.Workload) map[string]*callgraph.System {
 	systems := map[string]*callgraph.System{}
 	var unsure, ambiguous []string
 	for rank, like := range likenesses {
-		found, suitors := map[*callgraph.System][]*manifests.Workload{}, map[*manifests.Workload]int{}
+		found, suitors := map[*callgraph.System][]*workload.Workload{}, map[*workload.Workload]int{}
 		for _, s := range m.Systems {
 			for i := range workloads {
 				if w := &workloads[i]; m.workloads[s] == nil && systems[w.Name] == nil && like(s, w) {

@@ -7,15 +7,15 @@ import (
 	"slices"
 
 	"nines/experiments/internal/importer/callgraph"
-	"nines/experiments/internal/importer/manifests"
 	"nines/experiments/internal/importer/spans"
+	"nines/experiments/internal/importer/workload"
 	"nines/sim/words"
 )
 
 // model is the graph of the traces, with the systems that only manifests have.
 type model struct {
 	*callgraph.Graph
-	workloads map[*callgraph.System]*manifests.Workload
+	workloads map[*callgraph.System]*workload.Workload
 	untraced  map[*callgraph.System]bool   // only manifests have it
 	assumed   map[*callgraph.System]string // the workload of a system, if the match is not sure
 	names     callgraph.Names              // of systems, loads and sites
@@ -28,8 +28,8 @@ func (m *model) note(format string, args ...any) {
 
 // merge joins workloads and traced systems by their names. A system keeps the name that the
 // traces give it, so that corrections still apply when manifests are added.
-func merge(g *callgraph.Graph, workloads []manifests.Workload) *model {
-	m := &model{Graph: g, workloads: map[*callgraph.System]*manifests.Workload{}, untraced: map[*callgraph.System]bool{}, names: callgraph.Reserved()}
+func merge(g *callgraph.Graph, workloads []workload.Workload) *model {
+	m := &model{Graph: g, workloads: map[*callgraph.System]*workload.Workload{}, untraced: map[*callgraph.System]bool{}, names: callgraph.Reserved()}
 	m.assumed = map[*callgraph.System]string{}
 	for _, s := range g.Systems {
 		m.names[s.Name] = true
@@ -64,7 +64,7 @@ func merge(g *callgraph.Graph, workloads []manifests.Workload) *model {
 }
 
 // add makes the system of a workload that no trace shows.
-func (m *model) add(w *manifests.Workload) *callgraph.System {
+func (m *model) add(w *workload.Workload) *callgraph.System {
 	s := &callgraph.System{Name: m.names.Take(w.Name), Kind: cmp.Or(w.Product, callgraph.Service), Topic: w.Product == "kafka" || w.Product == "rabbitmq"}
 	s.Endpoints = []*callgraph.Endpoint{{System: s, Write: w.Product != ""}}
 	m.Systems, m.workloads[s], m.untraced[s] = append(m.Systems, s), w, true

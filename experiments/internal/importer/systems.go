@@ -57,76 +57,6 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 	return k.node()
 }
 
-// place sets the machines of a system, and returns their number.
-func (d *draft) place(k *keys, s *callgraph.System, key string) int64 {
-	w, count := d.workloads[s], s.Machines
-	if s.Kind == "sqs" && key == "replicas" { // its provider runs it
-		return 1
-	} else if w != nil {
-		count = w.Machines
-	}
-	if d.assumed[s] != "" && s.Kind == callgraph.Service { // a wrong match must hide no single point of failure
-		count = min(count, max(1, s.Instances))
-	}
-	n := document.NewText(number(count))
-	switch {
-	case d.assumed[s] != "":
-		n = d.guess(n.Text, "it is taken for "+d.assumed[s]+" of the manifests")
-	case w != nil && w.Guesses["machines"] != "":
-		n = d.capacity(n.Text, w.Guesses["machines"])
-	case count > 1 && s.Kind != callgraph.Service:
-		n = d.guess(n.Text, "its pods are taken for one cluster")
-	case w == nil && s.Doubt != "":
-		n = d.capacity(n.Text, s.Doubt)
-	case count == 0 && s.Kind == callgraph.Service && !s.Untraced:
-		n = d.capacity("1", "the spans name no instance")
-	case count == 0 && s.Unnamed:
-		n = d.guess("1", "its callers name no host, so it may even be several stores")
-	case count == 0:
-		n = d.guess("1", "traces do not show its machines")
-	}
-	if zones := d.zonesOf(s); zones != nil {
-		var at keys
-		for i, zone := range zones {
-			share := (max(count, 1) + int64(len(zones)-1-i)) / int64(len(zones))
-			if s.Zones != nil && count == s.Machines && len(zones) > 1 {
-				share = s.Zones[zone]
-			}
-			if share > 0 {
-				at.say(d.sites[zone], number(share))
-			}
-		}
-		reason := d.comments[n]
-		if len(at) == 1 && strings.HasPrefix(n.Text, "guess(") {
-			at[0].Value.Text = n.Text
-		}
-		if spread := w != nil && (w.Zones || w.ZoneNames != nil); s.Zones == nil && !spread && reason.text == "" {
-			reason = comment{"no source tells its zones", true}
-		}
-		n = at.node()
-		d.comments[n] = reason
-	}
-	if n.Text != "1" || s.Kind != callgraph.Service || d.comments[n].guess {
-		k.set(key, n)
-	}
-	return max(count, 1)
-}
-
-// zonesOf returns nil if the scenario has no sites. What nothing spreads is in the first.
-func (d *draft) zonesOf(s *callgraph.System) []string {
-	switch w := d.workloads[s]; {
-	case s.Zones != nil:
-		return slices.DeleteFunc(slices.Clone(d.zones), func(zone string) bool { return s.Zones[zone] == 0 })
-	case w != nil && w.ZoneNames != nil && w.Zones:
-		return w.ZoneNames
-	case w != nil && w.ZoneNames != nil:
-		return w.ZoneNames[:1]
-	case w != nil && w.Zones:
-		return d.zones
-	}
-	return d.zones[:min(1, len(d.zones))]
-}
-
 // busy returns the mean number of requests that a system has, and of those that it works on itself.
 func busy(s *callgraph.System) (requests, working float64) {
 	for _, e := range s.Endpoints {
@@ -240,62 +170,6 @@ func (d *draft) endpoint(k *keys, e *callgraph.Endpoint) {
 	}
 	if !e.After.IsZero() {
 		k.say("service-after", e.After.String())
-	}
-}
-
-// consumers lets each service that reads a topic keep up with it.
-func (d *draft) consumers(k *keys, s *callgraph.System, kind string) {
-	var groups keys
-	names, partitions := callgraph.Names{"broker": true, "controller": true, "partition": true, "offsets": true, "leader": true, "balancer": true}, int64(1)
-	for _, e := range s.Consumers {
-		var call, calls, group keys
-		if hasEndpoints(e.System) {
-			call.say("do", e.Name)
-		}
-		calls.set(e.System.Name, call.node())
-		needed := int64(math.Ceil(3 * s.Endpoints[0].Rate * d.handling(e)))
-		if kind != "kafka" && kind != "log" {
-			if k.set("calls", calls.node()); kind != "rabbitmq" {
-				k.set("prefetch", d.capacity(number(int64(min(roundUp(float64(max(100, 2*needed))), 100_000))), "traces show no limit"))
-			}
-			return
-		}
-		count := document.NewText(number(max(e.System.Machines, 1)))
-		if needed > max(e.System.Machines, 1) {
-			count = d.capacity(number(min(needed, 200)), "enough for the load")
-		}
-		if partitions = max(partitions, e.System.Machines, min(needed, 200)); count.Text != "1" {
-			group.set("consumers", count)
-		}
-		if group.set("calls", calls.node()); e.Errors > 0 {
-			group.set("on-failure", d.guess("skip", "traces do not show what becomes of a message that fails"))
-		}
-		groups.set(groupName(names, e.System.Name), group.node())
-	}
-	if partitions > 1 {
-		k.set("partitions", d.capacity(number(partitions), "one for each consumer"))
-	}
-	if groups != nil {
-		k.set("groups", groups.node())
-	}
-}
-
-// handling returns the seconds that a consumer needs for a message in the scenario, where it makes all calls of its batch.
-func (d *draft) handling(e *callgraph.Endpoint) float64 {
-	trip, calls := 2*d.Link.Mean()/1e9, 0.0
-	for _, c := range e.Calls {
-		calls += c.Chance * (trip + c.To.Latency.Seconds())
-	}
-	return trip + e.Latency.Seconds() + calls
-}
-
-// groupName ends in no digit, because a selector would take that for the number of a consumer.
-func groupName(names callgraph.Names, service string) string {
-	for name := service; ; name += "-group" {
-		if last := name[len(name)-1]; !names[name] && (last < '0' || last > '9') {
-			names[name] = true
-			return name
-		}
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"nines/experiments/document"
+	"nines/experiments/internal/importer/workload"
 	"nines/experiments/scenariotest"
 	"nines/experiments/systems/service"
 )
@@ -61,7 +62,7 @@ func destination(policy string) string {
 	return manifest("DestinationRule", "web", "spec: {host: web.shop.svc.cluster.local, trafficPolicy: {"+policy+"}}")
 }
 
-func read(t *testing.T, texts ...string) ([]Workload, string) {
+func read(t *testing.T, texts ...string) ([]workload.Workload, string) {
 	t.Helper()
 	var s Set
 	for _, text := range texts {
@@ -82,7 +83,7 @@ func flow(entries []document.Entry) string {
 }
 
 // show prints all of some workloads.
-func show(all []Workload) (text string) {
+func show(all []workload.Workload) (text string) {
 	for _, w := range all {
 		keys, policy := flow(w.Keys), flow(w.Policy)
 		w.Keys, w.Policy = nil, nil
@@ -94,7 +95,7 @@ func show(all []Workload) (text string) {
 var registry = scenariotest.Registry(service.Kind())
 
 // accept fails unless nines takes the keys of a workload, and all of them have an effect.
-func accept(t *testing.T, w Workload) {
+func accept(t *testing.T, w workload.Workload) {
 	t.Helper()
 	text := fmt.Sprintf("systems:\n  web: {kind: service, service: 1ms, calls: {it: {%s}}}\n  it: {kind: service, service: 1ms, machines: %d, %s}\n"+
 		"load: {users: {calls: web, open: 1/s}}\nmeasure: {to: 1s}", flow(w.Policy), w.Machines, flow(w.Keys))

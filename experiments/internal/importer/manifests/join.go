@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/importer/workload"
 	"nines/sim/words"
 )
 
@@ -23,7 +24,7 @@ type cluster struct {
 
 // Workloads returns the workloads by name, and notes on what a scenario cannot say. Neither
 // depends on the order in which files and documents were read.
-func (s *Set) Workloads() (all []Workload, notes []string) {
+func (s *Set) Workloads() (all []workload.Workload, notes []string) {
 	c := &cluster{objects: map[string][]*object{}, named: map[[2]string][]*object{}, selected: map[*object][]*system{},
 		hosts: map[string][]host{}, subjects: map[string][]string{}, unread: map[string]int{}}
 	for _, kind := range s.unread {

@@ -5,11 +5,13 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"nines/experiments/internal/importer/workload"
 )
 
 // system is a workload with the objects that it is made of.
 type system struct {
-	Workload
+	workload.Workload
 	cluster     *cluster
 	members     []*object // Deployments and their like; the one with the most pods is first
 	services    []*object

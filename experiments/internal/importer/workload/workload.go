@@ -1,8 +1,8 @@
-package manifests
+package workload
 
 import "nines/experiments/document"
 
-// Workload is what the manifests tell of one system. Deployments that one Service selects are one workload.
+// Workload is what manifests or Compose files tell of one system. Deployments that one Service selects are one workload.
 type Workload struct {
 	Name      string   // unique in the set; that of its Service if deployments share one, or only add a version to its name
 	Namespace string   // "" if the manifests name none
@@ -12,8 +12,11 @@ type Workload struct {
 	// Zones tells that its pods are spread over zones. ZoneNames has those that the manifests name.
 	Zones     bool
 	ZoneNames []string
-	Exposed   bool // requests reach it from outside the cluster
-	// Keys are its keys in a scenario, apart from kind, machines and calls. A product has none.
+	Pool      *Pool // the machines that it shares with others; nil if each replica has one of its own
+	// Failover tells that the files show who promotes a replica of a store, such as an operator.
+	Failover bool
+	Exposed  bool // requests reach it from outside the cluster
+	// Keys are its keys in a scenario, apart from kind, machines and calls.
 	Keys []document.Entry
 	// Policy has the keys of each call to it, such as timeout and retry.
 	Policy []document.Entry
@@ -25,4 +28,11 @@ type Workload struct {
 	// MissingCalls are the names of the variables with an address that leads to no workload, sorted.
 	// Their values may be secret.
 	MissingCalls []string
+}
+
+// Pool is a group of nodes, or the host of a Compose project. Its workloads share one value.
+type Pool struct {
+	Name     string // a wish, which yields to the name of a system
+	Machines int64
+	Guess    string // why Machines is a guess; "" if the files tell it
 }
