@@ -135,7 +135,7 @@ func (d *draft) loads() (loads keys) {
 	for i, s := range systems {
 		name := "users"
 		if i > 0 {
-			name = d.names.Take(s.Name + "-users")
+			name = d.names.Take(s.Name + loadSuffix)
 		}
 		d.names[name] = true
 		loads.set(name, d.load(name, at(s)))
@@ -159,7 +159,7 @@ func (d *draft) load(name string, entries []*callgraph.Entry) *document.Node {
 		}
 	}
 	var load keys
-	if load.say("calls", s.Name); traced == 0 && (d.workloads[s] == nil || !d.workloads[s].Exposed) {
+	if load.say("calls", s.Name); traced == 0 && !d.isExposed(s) && !d.isPublished(s) {
 		load.set("calls", d.guess(s.Name, "no source shows where requests come in"))
 	}
 	switch open := strconv.FormatFloat(callgraph.Round(rate, 0.01), 'f', -1, 64) + "/s"; {

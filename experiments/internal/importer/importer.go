@@ -36,6 +36,8 @@ type Import struct {
 	Notes    []string `json:"notes"`   // what was left out or did not match
 	Fit      []Fit    `json:"fit"`     // after Check
 
+	Questions []Question `json:"questions"` // that are open, the most important first
+
 	// Warnings are those that each command gives for the scenario, except those that repeat Guesses and Notes.
 	Warnings []string `json:"warnings,omitempty"`
 
@@ -84,16 +86,18 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 		return nil, errors.New(strings.Join(append([]string{"the input has no span and no workload"}, notes...), "\n"))
 	}
 	out := &Import{Traces: graph.Traces, Spans: len(spans), Fit: []Fit{}}
-	m := merge(graph, workloads)
+	m := merge(graph, workloads, listCorrections(o.Corrections))
 	if err := checkSize(len(m.Systems)); err != nil {
 		return nil, err
 	}
 	d := newDraft(m)
-	tree, err := d.correct(d.scenario(), o)
+	drafted := m.corrected.withClosedGaps(d.scenario())
+	tree, err := d.correct(drafted, o)
 	if err != nil {
 		return nil, err
 	}
-	out.Scenario = d.print(tree)
+	tree = d.listMissingCalls(drafted, tree)
+	out.Scenario, out.Questions = d.print(tree), d.questions(tree)
 	if o.Corrections != nil { // which is not written if it is wrong, so errors must not name its file
 		o.Name = "the corrected scenario"
 	}
@@ -123,7 +127,7 @@ func (out *Import) describe(m *model, kept *document.Node) {
 		if kept.Get(s.Name) == nil {
 			continue
 		}
-		out.Systems = append(out.Systems, System{s.Name, s.Kind, !m.untraced[s], m.workloads[s] != nil})
+		out.Systems = append(out.Systems, System{s.Name, s.Kind, !m.untraced[s], m.workloads[s] != nil && m.outside[s] == ""})
 		for _, to := range callees(s) {
 			if kept.Get(to.Name) != nil {
 				out.Edges = append(out.Edges, Edge{s.Name, to.Name})

@@ -38,7 +38,7 @@ var likenesses = []func(s *callgraph.System, w *workload.Workload) bool{
 		return sameSort(s, w) && !external(s) && slices.ContainsFunc(s.Aliases, func(name string) bool { return strings.HasSuffix(w.Name, "-"+name) })
 	},
 	func(s *callgraph.System, w *workload.Workload) bool {
-		return !external(s) && (s.Kind == w.Product || s.Kind == w.Name)
+		return !external(s) && (s.Kind == w.Product && s.Kind != workload.OtherStore || s.Kind == w.Name)
 	},
 }
 

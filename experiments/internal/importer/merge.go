@@ -3,11 +3,9 @@ package importer
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 
 	"nines/experiments/internal/importer/callgraph"
-	"nines/experiments/internal/importer/spans"
 	"nines/experiments/internal/importer/workload"
 	"nines/sim/words"
 )
@@ -20,6 +18,13 @@ type model struct {
 	assumed   map[*callgraph.System]string // the workload of a system, if the match is not sure
 	names     callgraph.Names              // of systems, loads and sites
 	notes     []string
+
+	systems   map[string]*callgraph.System // by the name of the workload
+	outside   map[*callgraph.System]string // the setting with the address of a store that no file describes
+	played    map[string]bool              // the workloads that a load generator calls
+	handovers []handover
+	gaps      []gap
+	corrected corrected
 }
 
 func (m *model) note(format string, args ...any) {
@@ -28,24 +33,23 @@ func (m *model) note(format string, args ...any) {
 
 // merge joins workloads and traced systems by their names. A system keeps the name that the
 // traces give it, so that corrections still apply when manifests are added.
-func merge(g *callgraph.Graph, workloads []workload.Workload) *model {
+func merge(g *callgraph.Graph, workloads []workload.Workload, c corrected) *model {
 	m := &model{Graph: g, workloads: map[*callgraph.System]*workload.Workload{}, untraced: map[*callgraph.System]bool{}, names: callgraph.Reserved()}
-	m.assumed = map[*callgraph.System]string{}
+	m.assumed, m.outside, m.played, m.corrected = map[*callgraph.System]string{}, map[*callgraph.System]string{}, map[string]bool{}, c
+	workloads, m.notes = workload.JoinClusters(workloads)
 	for _, s := range g.Systems {
 		m.names[s.Name] = true
 	}
-	systems := m.match(workloads)
+	m.systems = m.match(workloads)
 	var onlyTraced, onlyDeclared []string
 	for _, s := range g.Systems {
 		if m.workloads[s] == nil {
 			onlyTraced = append(onlyTraced, s.Name)
 		}
 	}
-	for i := range workloads {
-		if w := &workloads[i]; systems[w.Name] == nil {
-			systems[w.Name] = m.add(w)
-			onlyDeclared = append(onlyDeclared, systems[w.Name].Name)
-		}
+	for _, w := range m.unmatched(workloads) {
+		m.systems[w.Name] = m.add(w)
+		onlyDeclared = append(onlyDeclared, m.systems[w.Name].Name)
 	}
 	if g.Traces > 0 && workloads != nil && onlyTraced != nil {
 		m.note("In the traces, but in no manifest: %s.", words.List(onlyTraced, "and"))
@@ -53,71 +57,52 @@ func merge(g *callgraph.Graph, workloads []workload.Workload) *model {
 	if g.Traces > 0 && onlyDeclared != nil {
 		m.note("In the manifests, but in no trace: %s.", words.List(onlyDeclared, "and"))
 	}
+	m.addOutsideStores()
 	slices.SortFunc(g.Systems, byName)
-	m.connect(systems)
+	m.connect()
 	if len(g.Entries) == 0 {
 		m.guessEntries()
 	}
-	g.Spread()
+	m.feedWorkers()
+	m.findGaps()
 	m.noteUnreached()
 	return m
 }
 
+// auxiliaries name the roles of the programs that are left out.
+var auxiliaries = map[workload.Role]string{
+	workload.Generator: "load generator", workload.Job: "job", workload.Tool: "admin tool", workload.Telemetry: "telemetry",
+}
+
+// unmatched returns the workloads that no trace shows, without those on which no request depends.
+func (m *model) unmatched(workloads []workload.Workload) (kept []*workload.Workload) {
+	hasApplication := m.Traces > 0 || slices.ContainsFunc(workloads, func(w workload.Workload) bool { return !w.Role.IsAuxiliary() })
+	var left []string
+	for i := range workloads {
+		w := &workloads[i]
+		for _, name := range w.Calls {
+			m.played[name] = m.played[name] || w.Role == workload.Generator
+		}
+		switch {
+		case m.systems[w.Name] != nil:
+		case w.Role.IsAuxiliary() && hasApplication && !m.corrected.names(callgraph.Plain(w.Name)):
+			left = append(left, w.Name+" ("+auxiliaries[w.Role]+")")
+		default:
+			kept = append(kept, w)
+		}
+	}
+	if left != nil {
+		m.note("Left out, because no user's request needs %s: %s.", words.Agree(len(left), "it", "them"), words.List(left, "and"))
+	}
+	return kept
+}
+
 // add makes the system of a workload that no trace shows.
 func (m *model) add(w *workload.Workload) *callgraph.System {
-	s := &callgraph.System{Name: m.names.Take(w.Name), Kind: cmp.Or(w.Product, callgraph.Service), Topic: w.Product == "kafka" || w.Product == "rabbitmq"}
+	s := &callgraph.System{Name: m.names.Take(w.Name), Kind: cmp.Or(w.Product, callgraph.Service), Topic: workload.IsBroker(w.Product)}
 	s.Endpoints = []*callgraph.Endpoint{{System: s, Write: w.Product != ""}}
 	m.Systems, m.workloads[s], m.untraced[s] = append(m.Systems, s), w, true
 	return s
-}
-
-// connect gives the untraced services the calls that their variables suggest. Traced ones keep those of their traces.
-func (m *model) connect(systems map[string]*callgraph.System) {
-	var unseen, circular []string
-	for _, s := range m.entriesFirst(systems) {
-		for _, name := range m.workloads[s].Calls {
-			switch to := systems[name]; {
-			case to == nil || to == s || s.Kind != callgraph.Service:
-			case !m.untraced[s] && !s.Untraced:
-				if !slices.ContainsFunc(callees(s), func(c *callgraph.System) bool { return m.workloads[c] == m.workloads[to] }) {
-					unseen = append(unseen, s.Name+" to "+to.Name)
-				}
-			case s.Untraced: // the time that its callers saw includes its calls
-				unseen = append(unseen, s.Name+" to "+to.Name)
-			case leadsTo(to, s, map[*callgraph.System]bool{}):
-				circular = append(circular, s.Name+" to "+to.Name)
-			default:
-				s.Endpoints[0].Calls = append(s.Endpoints[0].Calls, callgraph.Call{To: to.Endpoints[0], Times: 1, Chance: 1})
-			}
-		}
-	}
-	if unseen != nil {
-		m.note("The manifests suggest calls that no trace shows, and these are left out: %s.", words.List(unseen, "and"))
-	}
-	if circular != nil {
-		m.note("Calls that would close a circle are left out: %s.", words.List(circular, "and"))
-	}
-}
-
-// entriesFirst returns the systems that have a workload, those near the outside first. So a circle is cut at the call that goes back.
-func (m *model) entriesFirst(systems map[string]*callgraph.System) (order []*callgraph.System) {
-	var walk func(s *callgraph.System)
-	walk = func(s *callgraph.System) {
-		if s != nil && m.workloads[s] != nil && !slices.Contains(order, s) {
-			order = append(order, s)
-			for _, name := range m.workloads[s].Calls {
-				walk(systems[name])
-			}
-		}
-	}
-	for _, exposed := range []bool{true, false} {
-		for _, s := range m.Systems {
-			if w := m.workloads[s]; w != nil && w.Exposed == exposed {
-				walk(s)
-			}
-		}
-	}
-	return order
 }
 
 func leadsTo(from, to *callgraph.System, seen map[*callgraph.System]bool) bool {
@@ -126,42 +111,6 @@ func leadsTo(from, to *callgraph.System, seen map[*callgraph.System]bool) bool {
 	}
 	seen[from] = true
 	return slices.ContainsFunc(callees(from), func(next *callgraph.System) bool { return leadsTo(next, to, seen) })
-}
-
-// generator matches the names of programs that only play users.
-var generator = regexp.MustCompile(`load-?(gen|test)|locust`)
-
-// guessEntries takes the services that are exposed, and those that begin calls which these do not lead to.
-// If none is exposed, it takes all that nobody calls.
-func (m *model) guessEntries() {
-	called, exposed := map[*callgraph.System]bool{}, map[*callgraph.System]bool{}
-	services := slices.DeleteFunc(slices.Clone(m.Systems), func(s *callgraph.System) bool { return s.Kind != callgraph.Service })
-	for _, s := range m.Systems {
-		if w := m.workloads[s]; w != nil && w.Exposed && s.Kind == callgraph.Service {
-			exposed[s] = true
-		}
-		for _, to := range callees(s) {
-			if called[to] = called[to] || to != s; generator.MatchString(s.Name) {
-				exposed[to] = true
-			}
-		}
-	}
-	entries := slices.DeleteFunc(slices.Clone(services), func(s *callgraph.System) bool {
-		begins := len(exposed) == 0 || slices.ContainsFunc(callees(s), func(to *callgraph.System) bool { return !exposed[to] })
-		return !exposed[s] && (called[s] || !begins)
-	})
-	for _, otherwise := range [][]*callgraph.System{services, m.Systems} {
-		if len(entries) == 0 {
-			entries = slices.Clone(otherwise)
-		}
-	}
-	slices.SortStableFunc(entries, func(a, b *callgraph.System) int {
-		calls, other := len(callees(a)), len(callees(b))
-		return cmp.Or(spans.CompareBool(calls == 0, other == 0), spans.CompareBool(!exposed[a], !exposed[b]), other-calls)
-	})
-	for _, s := range entries {
-		m.Entries = append(m.Entries, &callgraph.Entry{To: s.Endpoints[0]})
-	}
 }
 
 // noteUnreached names the systems that a run would never ask, because no verdict is about them.

@@ -1,20 +1,174 @@
 package importer
 
 import (
+	"regexp"
+	"slices"
+
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/workload"
+	"nines/experiments/internal/scenarios/yamledit"
 )
 
-// missingCalls records the addresses that the manifests give a service and that lead to no system.
-// A service with spans of its own has none, because these show its calls.
+const missingKey = "missing-calls"
+
+// gap is a call that the scenario may lack. While one is open, no command gives an all-clear.
+type gap struct {
+	workload.MissingCall
+	caller *callgraph.System
+	target *callgraph.System // the likely one; may be nil
+	// isUncalled tells that the target is known and the caller is a guess. Otherwise it is the other way round.
+	isUncalled bool
+	command    string // that renders what could not be read; may be ""
+}
+
+func (m *model) findGaps() {
+	for _, s := range m.Systems {
+		w := m.workloads[s]
+		switch {
+		case w == nil || s.Kind != callgraph.Service || w.Role == workload.Scheduler && !reached(s):
+		case m.untraced[s] || s.Untraced:
+			for _, call := range w.MissingCalls {
+				m.gaps = append(m.gaps, gap{MissingCall: call, caller: s, target: m.systems[call.Likely]})
+			}
+		}
+		if w != nil && s.Kind == callgraph.Service && !m.untraced[s] {
+			m.findUntracedStores(s)
+		}
+	}
+	if m.Traces == 0 {
+		m.findUncalled()
+	}
+}
+
+// findUntracedStores asks about the stores of a service that its spans do not show. Many database drivers write none.
+func (m *model) findUntracedStores(s *callgraph.System) {
+	isTraced := func(kind string) bool {
+		return slices.ContainsFunc(callees(s), func(to *callgraph.System) bool {
+			return to.Kind == kind || kind == workload.OtherStore && to.Kind != callgraph.Service
+		})
+	}
+	for _, to := range m.stated(s) {
+		if to.Kind != callgraph.Service && m.untraced[to] && !isTraced(to.Kind) {
+			call := workload.MissingCall{Name: to.Name, Why: s.Name + " has its address, but no trace shows a call"}
+			m.gaps = append(m.gaps, gap{MissingCall: call, caller: s, target: to, isUncalled: true})
+		}
+	}
+	for _, store := range m.workloads[s].Outside {
+		if !isTraced(store.Product) {
+			call := workload.MissingCall{Name: callgraph.Plain(store.Setting), Kind: store.Product, Why: "no trace shows a call to the store in " + store.Setting}
+			m.gaps = append(m.gaps, gap{MissingCall: call, caller: s})
+		}
+	}
+}
+
+// findUncalled asks about the systems that nobody is known to call. Their addresses are probably in the code.
+func (m *model) findUncalled() {
+	needed := only(m.Systems, func(s *callgraph.System) bool {
+		return reached(s) || m.role(s) != workload.Scheduler && !m.role(s).IsAuxiliary() && !m.isCoordinator(s)
+	})
+	for _, s := range roots(needed) {
+		hasUsers := s == m.Entries[0].To.System || m.isExposed(s) || m.isPublished(s) || m.corrected.changesLoad(s.Name+loadSuffix)
+		if hasUsers {
+			continue
+		}
+		if caller := m.likelyCaller(s); caller != nil {
+			call := workload.MissingCall{Name: s.Name, Why: "no service has its address"}
+			m.gaps = append(m.gaps, gap{MissingCall: call, caller: caller, target: s, isUncalled: true})
+		}
+	}
+}
+
+// isCoordinator tells whether a system is the ZooKeeper of a Kafka, whose model has controllers of its own.
+func (m *model) isCoordinator(s *callgraph.System) bool {
+	return s.Kind == "zookeeper" && slices.ContainsFunc(m.Systems, func(other *callgraph.System) bool { return other.Kind == "kafka" })
+}
+
+var backName = regexp.MustCompile(`api|backend|server`)
+
+// likelyCaller returns the main entry point for a service, so that no answers close a circle together.
+// For a store it prefers a service of a like name, and then a back end. It returns nil if there is no service.
+func (m *model) likelyCaller(of *callgraph.System) *callgraph.System {
+	if of.Kind == callgraph.Service {
+		return m.mainService()
+	}
+	for _, fits := range []func(*callgraph.System) bool{
+		func(s *callgraph.System) bool { return workload.Subject(s.Name) == workload.Subject(of.Name) },
+		func(s *callgraph.System) bool { return backName.MatchString(s.Name) },
+		func(s *callgraph.System) bool { return m.role(s) == workload.Server && !frontName.MatchString(s.Name) },
+	} {
+		if found := only(only(m.Systems, m.serves), fits); len(found) > 0 {
+			return found[0]
+		}
+	}
+	return m.mainService()
+}
+
+// mainService returns the first that has a load, or else any, or nil.
+func (m *model) mainService() *callgraph.System {
+	var all []*callgraph.System
+	for _, e := range m.Entries {
+		all = append(all, e.To.System)
+	}
+	for _, s := range append(all, m.Systems...) {
+		if s.Kind == callgraph.Service {
+			return s
+		}
+	}
+	return nil
+}
+
+// missingCalls writes the gaps of a service as a map, so that a correction can remove each by its name.
 func (d *draft) missingCalls(k *keys, s *callgraph.System) {
-	w, hasSpans := d.workloads[s], !d.untraced[s] && !s.Untraced
-	if w == nil || w.MissingCalls == nil || hasSpans {
-		return
+	var names keys
+	for _, g := range d.gaps {
+		if g.caller == s {
+			names.say(g.Name, "open")
+		}
 	}
-	var names []*document.Node
-	for _, name := range w.MissingCalls {
-		names = append(names, document.NewText(name))
+	if names != nil {
+		k.set(missingKey, names.node())
 	}
-	k.set("missing-calls", document.NewList(names...))
+}
+
+// listMissingCalls turns what the corrections have left of these maps into the lists that a scenario has.
+// The question of who calls a system is also answered by a new call to it, and by its removal.
+func (d *draft) listMissingCalls(before, after *document.Node) *document.Node {
+	for _, e := range yamledit.Entries(after.Get("systems")) {
+		open := e.Value.Get(missingKey)
+		if open == nil || open.Kind != document.Map {
+			continue
+		}
+		var names []*document.Node
+		for _, entry := range open.Entries {
+			name := entry.Key.Text
+			isUncalled := slices.ContainsFunc(d.gaps, func(g gap) bool { return g.isUncalled && g.Name == name })
+			isAnswered := isUncalled && (yamledit.At(after, "systems", name) == nil || callsOf(name, after) > callsOf(name, before))
+			if !isAnswered {
+				names = append(names, document.NewText(name))
+			}
+		}
+		var list *document.Node
+		if names != nil {
+			list = document.NewList(names...)
+		}
+		after = yamledit.With(after, []string{"systems", e.Key.Text, missingKey}, list)
+	}
+	return after
+}
+
+// callsOf counts the calls and loads in a tree that lead to a system.
+func callsOf(system string, n *document.Node) (count int) {
+	for _, e := range n.Entries {
+		names := e.Value.Text == system || e.Value.Get(system) != nil || hasItem(e.Value, system)
+		if names && slices.Contains([]string{"calls", "to", "fallback"}, e.Key.Text) {
+			count++
+		}
+		count += callsOf(system, e.Value)
+	}
+	return count
+}
+
+func hasItem(list *document.Node, text string) bool {
+	return list != nil && slices.ContainsFunc(list.Items, func(item *document.Node) bool { return item.Text == text })
 }

@@ -6,14 +6,19 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/workload"
 	"nines/experiments/internal/scenarios/yamledit"
+	"nines/sim"
 )
 
 // sizeKeys are the keys for the number of machines, where that is not replicas.
-var sizeKeys = map[string]string{callgraph.Service: "machines", "kafka": "brokers", "log": "brokers", "rabbitmq": "machines", "queue": "machines", "memcached": "machines"}
+var sizeKeys = map[string]string{callgraph.Service: "machines", "kafka": "brokers", "log": "brokers", "rabbitmq": "machines", "queue": "machines", "memcached": "machines", "node-pool": "machines"}
+
+func sizeKey(kind string) string { return cmp.Or(sizeKeys[kind], "replicas") }
 
 // hasEndpoints tells whether the scenario names those of a system.
 func hasEndpoints(s *callgraph.System) bool {
@@ -33,12 +38,16 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 		k.set("kind", d.explained(kind, "no load reaches it"))
 	case s.Untraced:
 		k.set("kind", d.explained(kind, "only its callers have spans"))
-	case kind == "primary":
+	case d.outside[s] != "":
+		k.set("kind", d.guess(kind, "an outside host in "+d.outside[s]))
+	case d.untraced[s] && kind != callgraph.Service && d.workloads[s].Sign != "":
+		k.set("kind", d.guess(kind, "by "+d.workloads[s].Sign))
+	case kind == workload.OtherStore || kind == workload.OtherBroker && d.untraced[s]:
 		k.set("kind", d.guess(kind, "nines has no model of this product"))
 	default:
 		k.say("kind", kind)
 	}
-	machines := d.place(&k, s, cmp.Or(sizeKeys[kind], "replicas"))
+	machines := d.place(&k, s, sizeKey(kind))
 	switch {
 	case s.Kind == callgraph.Service:
 		d.service(&k, s, machines)
@@ -49,10 +58,14 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 		}
 		d.consumers(&k, s, kind)
 	default:
-		if machines > 1 && slices.Contains([]string{"postgres", "mysql", "redis", "mongodb", "primary"}, kind) {
+		failsOver := d.workloads[s] != nil && d.workloads[s].Failover
+		if machines > 1 && !failsOver && slices.Contains([]string{"postgres", "mysql", "redis", "mongodb", "primary"}, kind) {
 			k.set("failover", d.guess("false", "manifests do not show whether a replica takes over"))
 		}
 		d.connections(&k, s)
+	}
+	if w := d.workloads[s]; w != nil && w.Product == kind {
+		d.deployment(&k, s, 0, 0)
 	}
 	return k.node()
 }
@@ -155,7 +168,7 @@ func (d *draft) deployment(k *keys, s *callgraph.System, threads int64, working 
 
 func (d *draft) endpoint(k *keys, e *callgraph.Endpoint) {
 	if d.untraced[e.System] {
-		k.set("service", d.capacity("1ms", "manifests have no times"))
+		k.set("service", d.capacity(d.guessTime(e), "the files have no times"))
 	} else if !e.Before.IsZero() {
 		k.say("service", e.Before.String())
 	}
@@ -166,6 +179,11 @@ func (d *draft) endpoint(k *keys, e *callgraph.Endpoint) {
 		calls := d.calls(e)
 		if k.set("calls", calls); d.untraced[e.System] {
 			d.comments[calls] = comment{"once each and in this order", true}
+		}
+		for _, h := range d.handovers {
+			if h.producer == e.System {
+				d.comments[calls.Get(h.worker.Name)] = comment{"stands for jobs that go through " + h.store.Name, true}
+			}
 		}
 	}
 	if !e.After.IsZero() {
@@ -188,4 +206,23 @@ func (d *draft) connections(k *keys, s *callgraph.System) {
 	if open > 30 && s.Kind != "zookeeper" {
 		k.set("connections", d.capacity(number(int64(min(roundUp(5*open), 1e6))), "enough for the load"))
 	}
+}
+
+// A guessed service time must not be the cause of an overload, even on the last machine that is up.
+const (
+	guessedTime           = time.Millisecond
+	guessedUtilisationMax = 0.1
+)
+
+// guessTime returns a service time for an endpoint without traces.
+func (d *draft) guessTime(e *callgraph.Endpoint) string {
+	cores := 1.0
+	if limit := document.NewMap(d.workloads[e.System].Keys...).Get("cores"); limit != nil {
+		cores, _ = strconv.ParseFloat(limit.Text, 64) // a reader has written it
+	}
+	rate, length := max(e.Rate, callgraph.RateGuessed), guessedTime // an answer may yet bring it requests
+	for length > time.Microsecond && rate*length.Seconds() > guessedUtilisationMax*cores {
+		length /= 10
+	}
+	return sim.FormatDuration(length)
 }

@@ -5,10 +5,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-)
 
-// variable is a setting that may hold addresses: a variable, the arguments, or a file.
-type variable struct{ name, value string }
+	"nines/experiments/internal/importer/workload"
+)
 
 const (
 	// ownNamespace stands for that of a pod whose manifest names none.
@@ -40,6 +39,8 @@ func (s *system) environment(c *container) environment {
 		value, from := e.Value, e.ValueFrom
 		if m := s.cluster.find("ConfigMap", s.Namespace, from.ConfigMapKeyRef.Name); m != nil {
 			value = m.Data[strings.ToLower(from.ConfigMapKeyRef.Key)]
+		} else if from.ConfigMapKeyRef.Name != "" || from.SecretKeyRef.Name != "" {
+			value = workload.Unknown
 		}
 		env.values[e.Name] = env.expand(cmp.Or(value, s.field(from.FieldRef.FieldPath)))
 	}
@@ -47,12 +48,12 @@ func (s *system) environment(c *container) environment {
 }
 
 // variables returns those that a container has by name, and its arguments.
-func (s *system) variables(c *container) (all []variable) {
+func (s *system) variables(c *container) (all []workload.Setting) {
 	env := s.environment(c)
 	for _, e := range c.Env {
-		all = append(all, variable{strings.ToLower(e.Name), env.values[e.Name]})
+		all = append(all, workload.Setting{Name: strings.ToLower(e.Name), Value: env.values[e.Name]})
 	}
-	return append(all, variable{"", env.expand(strings.Join(slices.Concat(c.Command, c.Args), " "))})
+	return append(all, workload.Setting{Value: env.expand(strings.Join(slices.Concat(c.Command, c.Args), " "))})
 }
 
 // field returns a value of the downward API, or "" if only a running pod has it.

@@ -2,27 +2,13 @@ package manifests
 
 import (
 	"cmp"
-	"path"
 	"regexp"
 	"slices"
-	"strings"
+
+	"nines/experiments/internal/importer/workload"
 )
 
-// products are the kinds of nines, by the last part of the name of an image.
-var products = map[string]string{
-	"postgres": "postgres", "postgresql": "postgres", "postgis": "postgres", "pgvector": "postgres", "timescaledb": "postgres", "postgresql-repmgr": "postgres",
-	"mysql": "mysql", "mysql-server": "mysql", "mariadb": "mysql", "mariadb-galera": "mysql", "percona-server": "mysql",
-	"redis": "redis", "valkey": "redis", "redis-stack": "redis", "redis-stack-server": "redis", "redis-cluster": "redis",
-	"mongo": "mongodb", "mongodb": "mongodb", "mongodb-community-server": "mongodb", "percona-server-mongodb": "mongodb",
-	"kafka": "kafka", "cp-kafka": "kafka", "kafka-native": "kafka", "zookeeper": "zookeeper", "cp-zookeeper": "zookeeper",
-	"cassandra": "cassandra", "rabbitmq": "rabbitmq", "memcached": "memcached", "etcd": "etcd",
-}
-
-var (
-	telemetry = regexp.MustCompile(`(^|/)(jaegertracing/(all-in-one|jaeger.*)|openzipkin/zipkin.*|datadog/agent|grafana/(loki|tempo|alloy|promtail|agent)|grafana|prometheus|alertmanager|` +
-		`kube-state-metrics|fluentd.*|fluent-bit|filebeat|opentelemetry-collector.*|(node|redis|mysqld|postgres|mongodb|kafka|rabbitmq|memcached|jmx|statsd|blackbox|prometheus)[-_]exporter)$`)
-	helper = regexp.MustCompile(`sidecar|proxy$|exporter|envoy|-agent$|reloader|^daprd$|^metrics$`)
-)
+var helper = regexp.MustCompile(`sidecar|proxy$|exporter|envoy|-agent$|reloader|^daprd$|^metrics$|sentinel`)
 
 // pod returns what the pods of an object are made from.
 func (o *object) pod() *podSpec {
@@ -65,20 +51,14 @@ func (o *object) main() *container {
 	)-1)]
 }
 
-// repository is the name of the image without its tag and digest.
-func (c *container) repository() string {
-	image, _, _ := strings.Cut(c.Image, "@")
-	folder, name := path.Split(image)
-	name, _, _ = strings.Cut(name, ":")
-	return folder + name
-}
-
-// product also knows one repository with a tag for each program, as in demo:2.1-kafka.
-func (c *container) product() string {
-	if _, tag, _ := strings.Cut(path.Base(c.Image), ":"); products[c.Name] != "" && strings.HasSuffix(tag, "-"+c.Name) {
-		return products[c.Name]
+func (c *container) signs() workload.Container {
+	signs := workload.Container{Name: c.Name, Image: c.Image, Command: slices.Concat(c.Command, c.Args)}
+	for _, e := range c.Env {
+		signs.Settings = append(signs.Settings, workload.Setting{Name: e.Name, Value: e.Value})
 	}
-	return products[path.Base(c.repository())]
+	return signs
 }
 
-func (c *container) observes() bool { return telemetry.MatchString(c.repository()) }
+func (c *container) product() string { return workload.Identify(c.signs()).Product }
+
+func (c *container) observes() bool { return workload.RoleOf(c.Image) == workload.Telemetry }

@@ -180,9 +180,9 @@ func (c *cluster) name() {
 
 func (s *system) aliases() (all []string) {
 	for _, v := range s.variables(s.lead().main()) {
-		if v.name == "otel_service_name" {
-			all = append(all, v.value)
-		} else if _, rest, has := strings.Cut(","+v.value, ",service.name="); has && v.name == "otel_resource_attributes" {
+		if v.Name == "otel_service_name" {
+			all = append(all, v.Value)
+		} else if _, rest, has := strings.Cut(","+v.Value, ",service.name="); has && v.Name == "otel_resource_attributes" {
 			all = append(all, strings.Split(rest, ",")[0])
 		}
 	}

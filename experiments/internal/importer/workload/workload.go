@@ -7,8 +7,8 @@ type Workload struct {
 	Name      string   // unique in the set; that of its Service if deployments share one, or only add a version to its name
 	Namespace string   // "" if the manifests name none
 	Aliases   []string // further names that traces may have for it, best first: OTEL_SERVICE_NAME, Services, the label app
-	Product   string   // the kind of nines that its image is, such as postgres; "" for a service
-	Machines  int64    // at least 1
+	Program
+	Machines int64 // at least 1
 	// Zones tells that its pods are spread over zones. ZoneNames has those that the manifests name.
 	Zones     bool
 	ZoneNames []string
@@ -23,11 +23,20 @@ type Workload struct {
 	// Gateway has the same for requests from outside the cluster.
 	Gateway []document.Entry
 	// Guesses say in a few words why a value is a guess, by its dotted path within Keys.
-	Guesses map[string]string
-	Calls   []string // the names of the workloads that its variables and arguments mention, sorted; they may form circles
-	// MissingCalls are the names of the variables with an address that leads to no workload, sorted.
-	// Their values may be secret.
-	MissingCalls []string
+	Guesses      map[string]string
+	Calls        []string // the names of the workloads that its variables and arguments mention, sorted; they may form circles
+	Outside      []OutsideStore
+	MissingCalls []MissingCall // sorted by name
+	Sentinels    int64         // that run beside the servers of Redis
+
+	// These are only of Compose.
+	Image     string   // or what it is built from
+	DependsOn []string // the workloads that start before it
+	Published bool     // it has a port on the host, which may be only for debugging
+
+	knowsOwnAddress bool
+	isAddressed     bool   // another has its address, and does not only wait for its start
+	spokenTo        *store // whose protocol its callers speak
 }
 
 // Pool is a group of nodes, or the host of a Compose project. Its workloads share one value.

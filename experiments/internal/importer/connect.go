@@ -1,0 +1,107 @@
+package importer
+
+import (
+	"crypto/sha256"
+	"slices"
+
+	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/workload"
+	"nines/sim/words"
+)
+
+// addOutsideStores makes a system of each host outside the files at which an untraced service has a store.
+func (m *model) addOutsideStores() {
+	type identity struct {
+		host    [sha256.Size]byte
+		product string
+	}
+	known := map[identity]*workload.Workload{}
+	for _, s := range slices.Clone(m.Systems) {
+		if !m.untraced[s] {
+			continue
+		}
+		caller := m.workloads[s]
+		for _, store := range caller.Outside {
+			id := identity{store.Host, store.Product}
+			if known[id] == nil && len(m.Systems) >= callgraph.SystemsMax {
+				caller.Miss(workload.MissingCall{Name: store.Setting, Why: "the scenario has no room for the store in " + store.Setting})
+				continue
+			}
+			if known[id] == nil {
+				w := &workload.Workload{Name: workload.OutsideName(store.Setting), Program: store.Program, Machines: 1}
+				if m.names[w.Name] {
+					w.Name += "-of-" + s.Name
+				}
+				added := m.add(w)
+				w.Name = added.Name
+				known[id], m.systems[w.Name], m.outside[added] = w, added, store.Setting+" of "+s.Name
+			}
+			caller.Call(known[id])
+		}
+	}
+}
+
+// connect gives the untraced services the calls that their settings suggest. Traced ones keep those of their traces.
+func (m *model) connect() {
+	var unseen, circular []string
+	for _, s := range m.entriesFirst() {
+		for _, to := range m.stated(s) {
+			switch {
+			case s.Kind != callgraph.Service:
+			case !m.untraced[s] && !s.Untraced:
+				if !slices.ContainsFunc(callees(s), func(c *callgraph.System) bool { return m.workloads[c] == m.workloads[to] }) {
+					unseen = append(unseen, s.Name+" to "+to.Name)
+				}
+			case s.Untraced: // the time that its callers saw includes its calls
+				unseen = append(unseen, s.Name+" to "+to.Name)
+			case leadsTo(to, s, map[*callgraph.System]bool{}):
+				circular = append(circular, s.Name+" to "+to.Name)
+			default:
+				addCall(s, to, callgraph.Policy{})
+			}
+		}
+	}
+	if unseen != nil {
+		m.note("The manifests suggest calls that no trace shows, and these are left out: %s.", words.List(unseen, "and"))
+	}
+	m.noteCircles(circular)
+}
+
+func addCall(from, to *callgraph.System, p callgraph.Policy) {
+	from.Endpoints[0].Calls = append(from.Endpoints[0].Calls, callgraph.Call{To: to.Endpoints[0], Times: 1, Chance: 1, Policy: p})
+}
+
+func (m *model) noteCircles(calls []string) {
+	if calls != nil {
+		m.note("Calls that would close a circle are left out: %s.", words.List(calls, "and"))
+	}
+}
+
+// stated returns the systems whose addresses a system has.
+func (m *model) stated(s *callgraph.System) (all []*callgraph.System) {
+	if w := m.workloads[s]; w != nil {
+		for _, name := range w.Calls {
+			if to := m.systems[name]; to != nil && to != s {
+				all = append(all, to)
+			}
+		}
+	}
+	return all
+}
+
+// entriesFirst returns the systems that have a workload, those near the outside first. So a circle is cut at the call that goes back.
+func (m *model) entriesFirst() (order []*callgraph.System) {
+	var walk func(s *callgraph.System)
+	walk = func(s *callgraph.System) {
+		if m.workloads[s] != nil && !slices.Contains(order, s) {
+			order = append(order, s)
+			for _, to := range m.stated(s) {
+				walk(to)
+			}
+		}
+	}
+	for _, s := range slices.SortedStableFunc(slices.Values(m.Systems), m.compareAsEntries) {
+		walk(s)
+	}
+	return order
+}

@@ -1,0 +1,196 @@
+package importer
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"nines/experiments/document"
+	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/workload"
+	"nines/experiments/internal/scenarios/yamledit"
+	"nines/sim/words"
+)
+
+// Question is one that the sources leave open.
+type Question struct {
+	Text string `json:"text"`
+	// Answer is a likely one, as lines for a file of corrections. Those of all questions are valid together.
+	Answer []string `json:"answer"`
+	// Blocks tells that it is about a missing call, so that no command gives an all-clear until it is answered.
+	Blocks bool `json:"blocksAllClear"`
+}
+
+// questions returns those that the corrections have not answered, the most important first.
+func (d *draft) questions(tree *document.Node) []Question {
+	return append([]Question{}, slices.Concat(d.gapQuestions(tree), d.redundancyQuestions(tree), d.workerQuestions(tree), d.loadQuestions(tree))...)
+}
+
+// isGuess tells whether a tree still has a guess at a path.
+func (d *draft) isGuess(tree *document.Node, path ...string) bool {
+	return d.comments[yamledit.At(tree, path...)].guess
+}
+
+// gapQuestions asks once for all gaps that probably have one answer.
+func (d *draft) gapQuestions(tree *document.Node) (all []Question) {
+	open := slices.DeleteFunc(slices.Clone(d.gaps), func(g gap) bool { return !hasItem(yamledit.At(tree, "systems", g.caller.Name, missingKey), g.Name) })
+	slices.SortStableFunc(open, func(a, b gap) int { return cmp.Compare(a.rank(), b.rank()) })
+	var subjects []string
+	alike := map[string][]gap{}
+	for _, g := range open {
+		subjects, alike[g.subject()] = words.Once(subjects, g.subject()), append(alike[g.subject()], g)
+	}
+	for _, subject := range subjects {
+		q := d.gapQuestion(alike[subject], tree)
+		q.Blocks = true
+		all = append(all, q)
+	}
+	return all
+}
+
+// rank puts first what would change the findings most: a part that the scenario lacks, and of these a store.
+func (g gap) rank() int {
+	return slices.Index([]bool{
+		g.command != "",
+		g.isUncalled && g.target.Kind != callgraph.Service,
+		g.target == nil && g.Kind != "" && g.Kind != callgraph.Service,
+		g.isUncalled,
+		g.target == nil && g.Kind == "",
+		true,
+	}, true)
+}
+
+func (g gap) subject() string {
+	if g.target != nil {
+		return fmt.Sprint(g.isUncalled, " ", g.target.Name)
+	}
+	return g.Kind + " " + workload.OutsideName(g.Name)
+}
+
+func (d *draft) gapQuestion(alike []gap, tree *document.Node) (q Question) {
+	var callers, closing []string
+	for _, g := range alike {
+		callers = words.Once(callers, g.caller.Name)
+		closing = words.Once(closing, fmt.Sprintf("systems.%s.%s.%s: ~", g.caller.Name, missingKey, g.Name))
+	}
+	g := alike[0]
+	who, why := words.Agree(len(callers), "does ", "do ")+words.Some(callers, namesShown), words.Capital(g.Why)
+	switch {
+	case g.command != "":
+		return Question{Text: fmt.Sprintf("Is this all of the system? %s. Run: %s. If it changes nothing:", why, g.command), Answer: closing}
+	case g.isUncalled:
+		return d.callerQuestion(alike, tree)
+	case g.target != nil && d.untraced[g.caller]:
+		return Question{Text: fmt.Sprintf("%s call %s? %s, so that is a guess. If it is right:", words.Capital(who), g.target.Name, why), Answer: closing}
+	case g.Kind == "":
+		return Question{Text: fmt.Sprintf("What else %s call? %s. If nothing:", who, why), Answer: closing}
+	}
+	name := d.names.Take(workload.OutsideName(g.Name))
+	q.Text = fmt.Sprintf("What %s call at %s? %s. If requests do not need it, take only the %s with ~. Otherwise:", who, g.Name, why, words.Agree(len(closing), "line", "lines"))
+	q.Answer = []string{fmt.Sprintf("systems.%s: %s", name, smallest(g.Kind))}
+	for _, g := range alike {
+		q.Answer = words.Once(q.Answer, callLine(g.caller, name, alike[0].Kind))
+	}
+	q.Answer = append(q.Answer, closing...)
+	return q
+}
+
+// namesShown is how many systems a sentence names.
+const namesShown = 3
+
+func (d *draft) callerQuestion(alike []gap, tree *document.Node) (q Question) {
+	g := alike[0]
+	q.Text = fmt.Sprintf("Who calls %s? %s. ", g.Name, words.Capital(g.Why))
+	closing := fmt.Sprintf("systems.%s.%s.%s: ~", g.caller.Name, missingKey, g.Name)
+	if d.role(g.target) == workload.Worker || leadsTo(g.target, g.caller, map[*callgraph.System]bool{}) {
+		return Question{Text: q.Text + "If no request needs it:", Answer: []string{closing}}
+	}
+	q.Text += fmt.Sprintf("If no request needs it, write %q. Probably:", closing)
+	for _, g := range alike {
+		q.Answer = words.Once(q.Answer, callLine(g.caller, g.Name, g.target.Kind))
+	}
+	if load := g.Name + loadSuffix; d.isGuess(tree, "load", load, "calls") {
+		q.Answer = append(q.Answer, "load."+load+": ~")
+	}
+	return q
+}
+
+// smallest returns a system of one machine.
+func smallest(kind string) string {
+	if kind == "sqs" {
+		return "{kind: sqs}"
+	}
+	return fmt.Sprintf("{kind: %s, %s: 1}", kind, sizeKey(kind))
+}
+
+// callLine returns the correction that adds a call, to the busiest endpoint if there are several.
+func callLine(from *callgraph.System, to, kind string) string {
+	path, keys := "systems."+from.Name, "{do: write}"
+	if hasEndpoints(from) {
+		path += ".endpoints." + from.Endpoints[0].Name
+	}
+	if workload.IsBroker(kind) {
+		keys = "{do: publish}"
+	} else if kind == callgraph.Service {
+		keys = "{}"
+	}
+	return path + ".calls." + to + ": " + keys
+}
+
+// redundancyQuestions asks about the guesses that err towards danger, and so may raise a false alarm.
+func (d *draft) redundancyQuestions(tree *document.Node) (all []Question) {
+	for _, e := range yamledit.Entries(tree.Get("systems")) {
+		name, kind := e.Key.Text, e.Value.Get("kind")
+		if kind == nil {
+			continue
+		}
+		i := slices.IndexFunc(d.Systems, func(s *callgraph.System) bool { return s.Name == name })
+		isUndescribed := i >= 0 && kind.Text != callgraph.Service && (d.workloads[d.Systems[i]] == nil || d.outside[d.Systems[i]] != "")
+		switch size := sizeKey(kind.Text); {
+		case isUndescribed && d.isGuess(e.Value, size):
+			all = append(all, Question{
+				Text:   fmt.Sprintf("Is %s replicated? No file describes it, so it has one machine. If it has three, with failover:", name),
+				Answer: []string{fmt.Sprintf("systems.%s.%s: 3", name, size)},
+			})
+		case d.isGuess(e.Value, "failover"):
+			all = append(all, Question{
+				Text:   fmt.Sprintf("Does %s fail over by itself? The files show nothing that promotes a replica. If it does:", name),
+				Answer: []string{fmt.Sprintf("systems.%s.failover: true", name)},
+			})
+		case kind.Text == "node-pool" && d.isGuess(e.Value, size):
+			all = append(all, Question{
+				Text:   fmt.Sprintf("How many nodes does %s have? The guess is:", name),
+				Answer: []string{fmt.Sprintf("systems.%s.%s: %s", name, size, e.Value.Get(size))},
+			})
+		}
+	}
+	return all
+}
+
+func (d *draft) workerQuestions(tree *document.Node) (all []Question) {
+	for _, h := range d.handovers {
+		if d.isGuess(tree, "systems", h.producer.Name, "calls", h.worker.Name) {
+			all = append(all, Question{
+				Text:   fmt.Sprintf("May jobs wait in %s while %s is down? Until you say so, that counts as downtime:", h.store.Name, h.worker.Name),
+				Answer: []string{fmt.Sprintf("systems.%s.calls.%s.optional: true", h.producer.Name, h.worker.Name)},
+			})
+		}
+	}
+	return all
+}
+
+func (d *draft) loadQuestions(tree *document.Node) (all []Question) {
+	for _, ask := range []struct{ key, text string }{
+		{"open", "How many requests arrive? The guess is:"},
+		{"deadline", "How long do users wait for an answer? The guess is:"},
+	} {
+		if path := []string{"load", "users", ask.key}; d.isGuess(tree, path...) {
+			all = append(all, Question{Text: ask.text, Answer: []string{strings.Join(path, ".") + ": " + yamledit.At(tree, path...).String()}})
+		}
+	}
+	if tree.Get("expect") == nil && yamledit.At(tree, "load", "users") != nil {
+		all = append(all, Question{Text: "What is the availability goal? For example:", Answer: []string{"expect: [fulfilled(users) >= 99.9%]"}})
+	}
+	return all
+}

@@ -1,0 +1,125 @@
+package workload
+
+import (
+	"slices"
+	"strings"
+
+	"nines/sim/words"
+)
+
+// memberWords tell the members of one cluster apart.
+const memberWords = "master primary leader " + replicaWords
+
+const replicaWords = "replica replicas slave follower secondary standby read"
+
+// VotersLeast is the smallest number of voters, such as Sentinels, whose majority survives the loss of one.
+const VotersLeast = 3
+
+// JoinClusters makes one workload of those that are one store, such as a primary, its replicas and
+// their Sentinels. Calls to any of them lead to the whole.
+func JoinClusters(all []Workload) (joined []Workload, notes []string) {
+	clusters := clustersOf(all)
+	headOf := map[string]string{}
+	for _, members := range clusters {
+		var names []string
+		for _, w := range members {
+			headOf[w.Name], names = members[0].Name, append(names, w.Name)
+		}
+		if joined = append(joined, join(members)); len(members) > 1 {
+			notes = append(notes, words.List(names, "and")+" are taken for one cluster, "+names[0]+".")
+		}
+	}
+	for i := range joined {
+		w := &joined[i]
+		var calls []string
+		for _, name := range w.Calls {
+			if head := headOf[name]; head != w.Name && head != "" {
+				calls = append(calls, head)
+			}
+		}
+		slices.Sort(calls)
+		w.Calls = slices.Compact(calls)
+	}
+	return joined, notes
+}
+
+// clustersOf returns the connected components under areOneStore, each with its primary first.
+func clustersOf(all []Workload) (clusters [][]*Workload) {
+	taken := make([]bool, len(all))
+	for first := range all {
+		if taken[first] {
+			continue
+		}
+		members := []*Workload{&all[first]}
+		taken[first] = true
+		for next := 0; next < len(members); next++ {
+			for i := range all {
+				if w := &all[i]; !taken[i] && (areOneStore(members[next], w) || areOneStore(w, members[next])) {
+					members, taken[i] = append(members, w), true
+				}
+			}
+		}
+		slices.SortStableFunc(members, func(a, b *Workload) int { return a.rank() - b.rank() })
+		clusters = append(clusters, members)
+	}
+	return clusters
+}
+
+// rank puts a primary before its replicas, and these before Sentinels.
+func (w *Workload) rank() int {
+	switch {
+	case w.Role == Sentinel:
+		return 2
+	case anyListed(replicaWords, wordsOf(w.Name)):
+		return 1
+	}
+	return 0
+}
+
+func areOneStore(member, head *Workload) bool {
+	isWatched := member.Role == Sentinel && head.Product == "redis"
+	isAlike := member.Product != "" && member.Product == head.Product && member.store == head.store
+	if !isWatched && !isAlike || member.Namespace != head.Namespace {
+		return false
+	}
+	knows, hasSameStem := slices.Contains(member.Calls, head.Name), stem(member.Name) == stem(head.Name)
+	switch {
+	case isWatched:
+		return knows || len(member.Calls) == 0 && (hasSameStem || stem(member.Name) == "")
+	case member.rank() > head.rank():
+		return knows || hasSameStem
+	}
+	// Two databases may know each other only because they share a file of variables.
+	sharesCoordinator := member.Product == "kafka" && len(member.Calls) > 0 && slices.Equal(member.Calls, head.Calls)
+	isPeer := listed("kafka zookeeper etcd cassandra rabbitmq", member.Product) || !head.knowsOwnAddress
+	return hasSameStem && (knows && isPeer || sharesCoordinator || member.store != nil && member.Failover && head.Failover)
+}
+
+// stem returns a name without what tells the members of a cluster apart.
+func stem(name string) string {
+	var kept []string
+	for _, word := range wordsOf(name) {
+		if word = strings.TrimRight(word, "0123456789"); word != "" && !listed(memberWords+" sentinel", word) {
+			kept = append(kept, word)
+		}
+	}
+	return strings.Join(kept, "-")
+}
+
+func join(members []*Workload) Workload {
+	whole, sentinels := *members[0], members[0].Sentinels
+	for _, w := range members[1:] {
+		whole.Aliases = slices.Concat(whole.Aliases, []string{w.Name}, w.Aliases)
+		whole.Calls = slices.Concat(whole.Calls, w.Calls)
+		if w.Role == Sentinel {
+			sentinels += w.Machines
+		} else {
+			whole.Machines, sentinels = whole.Machines+w.Machines, sentinels+w.Sentinels
+		}
+	}
+	if whole.Role == Sentinel { // nothing else is known of its Redis, which may be in the same container
+		whole.Program = Program{Product: "redis", Sign: "its Sentinel"}
+	}
+	whole.Failover = whole.Failover || sentinels >= VotersLeast
+	return whole
+}

@@ -1,0 +1,215 @@
+package workload
+
+import (
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Role is the part that a program plays in the handling of requests.
+type Role int
+
+const (
+	Server    Role = iota // also a store, and whatever is not known
+	Proxy                 // passes requests or queries on
+	Worker                // takes its work from a broker or a store
+	Scheduler             // works by the clock
+	Sentinel              // promotes a replica of Redis
+	Generator             // plays users
+	Job                   // runs once, such as a migration
+	Tool                  // serves operators, such as a console for a database
+	Telemetry
+)
+
+// IsAuxiliary tells that no request of a user depends on a program.
+func (r Role) IsAuxiliary() bool { return r == Generator || r == Job || r == Tool || r == Telemetry }
+
+// Container has the signs by which a program is known.
+type Container struct {
+	Name     string
+	Image    string
+	Command  []string
+	Ports    []string // on which it listens
+	Volumes  []string // the paths at which they are mounted
+	Settings []Setting
+}
+
+// Program is what a container runs.
+type Program struct {
+	Product string // its kind in nines, such as postgres; "" for a service
+	Role    Role
+	// Sign is what the product or role was guessed from, such as "its port". It is "" if the image tells it.
+	Sign string
+
+	store *store
+}
+
+// imageRoles go by the name of an image without its tag.
+var imageRoles = []struct {
+	role    Role
+	pattern *regexp.Regexp
+}{
+	{Telemetry, imageAmong(`jaegertracing/(all-in-one|jaeger.*)|openzipkin/zipkin.*|datadog/agent|grafana/(loki|tempo|alloy|promtail|agent)|` +
+		`grafana|prometheus|alertmanager|kube-state-metrics|fluentd.*|fluent-bit|filebeat|opentelemetry-collector.*|` +
+		`(node|redis|mysqld|postgres|mongodb|kafka|rabbitmq|memcached|jmx|statsd|blackbox|prometheus)[-_]exporter`)},
+	{Tool, imageAmong(`adminer|phpmyadmin|pgadmin4?|pgweb|pghero|mongo-express|redis-commander|redisinsight|kafka-ui|kafdrop|akhq|flower|` +
+		`redpandadata/console|cp-enterprise-control-center|kibana|opensearch-dashboards|swagger-ui|portainer(-ce)?|dozzle|watchtower|autoheal|` +
+		`certbot|acme-companion|letsencrypt-nginx-proxy-companion|docker-socket-proxy|cadvisor|grafana-(oss|enterprise)|postgres-backup.*`)},
+	{Job, imageAmong(`flyway|liquibase|migrate/migrate|minio/mc`)},
+	{Generator, imageAmong(`locust|k6|jmeter|gatling|vegeta|artillery|wrk2?|siege`)},
+	{Sentinel, imageAmong(`(redis|valkey)-sentinel`)},
+	{Proxy, imageAmong(`nginx|nginx-unprivileged|nginx-proxy|openresty|haproxy|traefik|caddy|caddy-docker-proxy|envoy|varnish|cloudflared|` +
+		`.*pgbouncer|pgpool|pgcat|proxysql|mysql-router|maxscale|twemproxy|cloud-sql-proxy|gce-proxy`)},
+}
+
+// namedRoles go by the name of a container, or by its command.
+var namedRoles = []struct {
+	role          Role
+	name, command *regexp.Regexp
+}{
+	{Generator, regexp.MustCompile(`load[-_]?(gen|test)|locust|traffic[-_]?gen|^(load|k6)$`), wordAmong(`locust|k6 run|fortio load|while .*do (curl|wget)`)},
+	{Tool, wordAmong(`flower`), wordAmong(`celery.* flower`)},
+	{Worker, wordAmong(`\w*workers?|consumers?|subscriber|sidekiq|horizon`), wordAmong(`(celery|rq).* worker|rqworker|sidekiq|queue:work|messenger:consume`)},
+	{Scheduler, wordAmong(`cron|crond|cronjobs?|scheduler|beat|celerybeat`), wordAmong(`celery.* beat|schedule:work`)},
+}
+
+var (
+	// A server often migrates before it listens, so a command is no sign of a job.
+	jobName = regexp.MustCompile(`(^|[-_])(init|setup|seed|seeder|migrate|migrations?|migrator|backups?|tests?)$|^(init|setup|migrate)[-_]`)
+	// clientCommand is one for which people borrow the image of a store.
+	clientCommand   = wordAmong(`psql|pg_dump|pg_dumpall|mysqldump|redis-cli|mongosh|mongoimport|mongorestore|mongo --host|kafka-topics|kafka-console|cqlsh`)
+	serverCommand   = wordAmong(`entrypoint|mongod|mysqld|redis-server|kafka-server-start|docker/run|run\.sh`)
+	sentinelCommand = regexp.MustCompile(`--sentinel($|\s)|(^|[\s/])(redis|valkey)-sentinel\s+\S+\.conf|start-sentinel`)
+	consumerSetting = regexp.MustCompile(`consumer[_.-]?group|kafka.*group[_.-]?id`)
+	versionSuffix   = regexp.MustCompile(`-\d.*$`)
+)
+
+func imageAmong(names string) *regexp.Regexp { return regexp.MustCompile(`(^|/)(` + names + `)$`) }
+func wordAmong(words string) *regexp.Regexp {
+	return regexp.MustCompile(`(^|[^a-z])(` + words + `)($|[^a-z])`)
+}
+
+// repository returns the name of an image, and its tag.
+func repository(image string) (name, tag string) {
+	image, _, _ = strings.Cut(strings.ToLower(image), "@")
+	folder, name := path.Split(image)
+	name, tag, _ = strings.Cut(name, ":")
+	return folder + name, tag
+}
+
+// RoleOf returns the role that the name of an image tells, or Server.
+func RoleOf(image string) Role {
+	name, _ := repository(image)
+	for _, known := range imageRoles {
+		if known.pattern.MatchString(name) {
+			return known.role
+		}
+	}
+	return Server
+}
+
+// Identify tells which program a container runs.
+func Identify(c Container) Program {
+	c.Name = strings.ToLower(c.Name)
+	if role := RoleOf(c.Image); role != Server {
+		return Program{Role: role}
+	}
+	found, sign := c.storeOfImage(), ""
+	if found == nil {
+		found, sign = c.storeOfSigns()
+	}
+	command := c.commandLine()
+	isRedis := found != nil && found.kind == "redis"
+	isClient := found != nil && clientCommand.MatchString(command) && !serverCommand.MatchString(command)
+	switch {
+	case isRedis && (strings.Contains(c.Name, "sentinel") || sentinelCommand.MatchString(command)) && !slices.Contains(c.Ports, "6379"):
+		return Program{Role: Sentinel}
+	case len(c.Ports) == 0 && (isClient || jobName.MatchString(c.Name)):
+		return Program{Role: Job, Sign: "its name or command", store: found}
+	case found != nil:
+		return Program{Product: found.kind, Sign: sign, store: found}
+	}
+	for _, known := range namedRoles {
+		if known.name.MatchString(c.Name) || known.command.MatchString(command) {
+			return Program{Role: known.role, Sign: "its name or command"}
+		}
+	}
+	if slices.ContainsFunc(c.Settings, func(s Setting) bool { return consumerSetting.MatchString(s.key()) }) {
+		return Program{Role: Worker, Sign: "its consumer group"}
+	}
+	return Program{}
+}
+
+func (c Container) commandLine() string {
+	return strings.ToLower(strings.Join(strings.Fields(strings.Join(c.Command, " ")), " "))
+}
+
+// storeOfImage also knows one repository with a tag for each program, as in demo:2.1-kafka.
+func (c Container) storeOfImage() *store {
+	name, tag := repository(c.Image)
+	names := []string{versionSuffix.ReplaceAllString(path.Base(strings.TrimSuffix(name, "/server")), "")}
+	if strings.HasSuffix(tag, "-"+c.Name) {
+		names = append(names, c.Name)
+	}
+	return findStore(stores, func(s *store) bool { return anyListed(s.images, names) })
+}
+
+// storeOfSigns knows a store under an image of its own, and returns what shows it.
+func (c Container) storeOfSigns() (*store, string) {
+	for _, s := range stores {
+		if sign := c.signOf(s); sign != "" {
+			return s, sign
+		}
+	}
+	return nil, ""
+}
+
+// webPorts show an application, even if it has a database in the same image.
+const webPorts = "80 443 3000 5000 8000 8080"
+
+// ambiguousPorts are also common among applications, for metrics or as the next free number.
+const ambiguousPorts = "9092 9200"
+
+func (c Container) signOf(s *store) string {
+	image, _ := repository(c.Image)
+	program, _, _ := strings.Cut(c.commandLine(), " ")
+	names := wordsOf(c.Name + " " + path.Base(image))
+	hasProductName, hasDatabaseName := anyListed(s.words, names), anyListed("db database", names)
+	hasVariable := slices.ContainsFunc(c.Settings, func(v Setting) bool { return listed(s.variables, v.key()) })
+	// Clients are often named after their store, and share its variables. But they also have its address.
+	hasAddress := slices.ContainsFunc(c.Settings, func(v Setting) bool { return isAddress(v.key()) && storeOfKey(v.key()) != nil })
+	switch {
+	case listed(s.commands, path.Base(program)):
+		return "its command"
+	case listed(s.images, c.Name) && (len(c.Ports) == 0 || !anyListed(webPorts, c.Ports)):
+		return "its name"
+	case anyListed(webPorts, c.Ports):
+		return ""
+	case anyListed(s.ports, c.Ports) && (!anyListed(ambiguousPorts, c.Ports) || hasVariable || hasProductName && !hasAddress):
+		return "its port"
+	case anyListed(s.volumes, c.Volumes):
+		return "its volume"
+	case len(c.Ports) > 0:
+		return ""
+	case hasVariable && (hasDatabaseName || hasProductName && !hasAddress):
+		return "its name and variables"
+	case !hasAddress && endsInProduct(path.Base(image), s):
+		return "the name of its image"
+	}
+	return ""
+}
+
+// endsInProduct knows shop-postgres and redis-replica, but not mongo-express.
+func endsInProduct(image string, s *store) bool {
+	words := slices.DeleteFunc(wordsOf(image), func(word string) bool { return listed(memberWords+" db server custom", word) })
+	return len(words) > 0 && listed(s.images, words[len(words)-1])
+}
+
+var electing = regexp.MustCompile(`--replset|replsetname|replica_set_(name|mode)|patroni|spilo`)
+
+// Elects tells whether the replicas of a store in such containers choose a new primary by themselves.
+func (c Container) Elects() bool {
+	return electing.MatchString(c.Image+" "+c.commandLine()) ||
+		slices.ContainsFunc(c.Settings, func(s Setting) bool { return electing.MatchString(s.key()) })
+}
