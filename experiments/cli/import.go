@@ -84,7 +84,9 @@ func (m *importing) do(paths []string) error {
 	if err != nil {
 		return err
 	}
-	return m.tell(present.NewImported("nines "+version(), m.output, refused, made))
+	answer := present.NewImported("nines "+version(), m.output, refused, made)
+	m.writeQuestions(answer, paths)
+	return m.tell(answer)
 }
 
 // options checks all that can be wrong before the long read.
@@ -100,7 +102,7 @@ func (m *importing) options(paths []string) (importer.Options, error) {
 		return o, misused("--with needs a file")
 	}
 	raw, err := readFile(m.with)
-	if err != nil {
+	if err != nil || isOnlyComments(raw) {
 		return o, err
 	}
 	corrections, err := document.Parse(untrusted.Path(m.with), raw)
@@ -160,7 +162,7 @@ func (m *importing) tell(answer *present.Imported) error {
 		if _, err := m.out.Write([]byte(answer.Scenario)); err != nil {
 			return err
 		} else if m.quiet {
-			m.printWarnings(answer.Notes...)
+			m.printWarnings(append(answer.OpenQuestions(), answer.Notes...)...)
 			return nil
 		}
 		page = newPage(m.err)
@@ -168,7 +170,10 @@ func (m *importing) tell(answer *present.Imported) error {
 	}
 	if answer.Tell(page); m.output != "" {
 		page.Line("\nscenario  %s", untrusted.Path(m.output))
-		page.Line("next      %s", commandLine("spof", m.output))
+		if answer.QuestionsFile != "" {
+			page.Line("questions %s", m.questionsLine(answer))
+		}
+		page.Line("next      %s", commandLine("review", m.output))
 	}
 	return page.Print()
 }

@@ -77,13 +77,20 @@ func (m *model) noteCircles(calls []string) {
 	}
 }
 
-// stated returns the systems whose addresses a system has.
+// stated returns the systems whose addresses a system has, and then the likely targets of its missing
+// calls. These stay open all the same, because the real target may be weaker.
 func (m *model) stated(s *callgraph.System) (all []*callgraph.System) {
-	if w := m.workloads[s]; w != nil {
-		for _, name := range w.Calls {
-			if to := m.systems[name]; to != nil && to != s {
-				all = append(all, to)
-			}
+	w := m.workloads[s]
+	if w == nil {
+		return nil
+	}
+	names := slices.Clone(w.Calls)
+	for _, call := range w.MissingCalls {
+		names = append(names, call.Likely)
+	}
+	for _, name := range names {
+		if to := m.systems[name]; to != nil && to != s {
+			all = words.Once(all, to)
 		}
 	}
 	return all

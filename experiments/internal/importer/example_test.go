@@ -35,7 +35,7 @@ spec:
 	//     cores: 0.5
 	//     deploy: {}
 	//     balancer: caller
-	//     service: guess(1ms)  # manifests have no times
+	//     service: guess(1ms)  # the files have no times
 	// load:
 	//   users:
 	//     calls: web  # guess: no source shows where requests come in

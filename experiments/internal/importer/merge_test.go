@@ -131,7 +131,7 @@ func TestNamesThatDiffer(t *testing.T) {
 func TestEntriesOfManifests(t *testing.T) {
 	exposed := strings.Replace(deployment("admin", 1, "", ""), "spec: {selector", "spec: {type: NodePort, selector", 1)
 	made, tree := imported(t, "", exposed+deployment("web", 1, address("api"), "")+deployment("api", 1, "", "")+deployment("loadgenerator", 1, address("web"), "")+deployment("idle", 1, "", ""))
-	wants(t, made, tree, "load.users.calls = web\nload.admin-users.calls = admin\nNo load reaches idle, loadgenerator")
+	wants(t, made, tree, "load.users.calls = web\nload.admin-users.calls = admin\nNo load reaches idle,\nloadgenerator (load generator)")
 
 	made, _ = imported(t, "load.users.open: 2000/s", deployment("web", 1, "", ""))
 	if checked(t, made); !strings.Contains(fmt.Sprint(made.Warnings), "fail even without a fault") {
@@ -162,12 +162,12 @@ func TestCallsThatAreLeftOutStayInTheScenario(t *testing.T) {
       {name: CART_ADDR, value: "cart:80"}, {name: MQ_URL, valueFrom: {secretKeyRef: {name: mq, key: url}}},
       {name: OWN_HOST, value: localhost}]`, "")
 	made, tree := imported(t, "", web)
-	wants(t, made, tree, "systems.web.missing-calls = [CART_ADDR, DB_URL, MQ_URL, PAY_HOST]")
+	wants(t, made, tree, "systems.web.missing-calls = [CART_ADDR, MQ_URL, PAY_HOST]\nsystems.outside-db.kind = postgres")
 	if all := fmt.Sprint(made.Scenario, made.Notes, made.Warnings); strings.Contains(all, "hunter2") || strings.Contains(all, "ledger") {
 		t.Errorf("a value is kept: %s", all)
 	}
 	made, tree = imported(t, "systems.web.missing-calls: ~", web)
 	wants(t, made, tree, "systems.web.missing-calls = ~")
 	made, tree = imported(t, "", web, traces(30, plainCall))
-	wants(t, made, tree, "systems.web.missing-calls = ~")
+	wants(t, made, tree, "systems.web.missing-calls = [DB_URL]") // its driver may write no spans
 }

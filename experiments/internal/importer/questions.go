@@ -15,7 +15,8 @@ import (
 
 // Question is one that the sources leave open.
 type Question struct {
-	Text string `json:"text"`
+	Text   string `json:"text"`
+	Advice string `json:"advice"` // when the answer applies
 	// Answer is a likely one, as lines for a file of corrections. Those of all questions are valid together.
 	Answer []string `json:"answer"`
 	// Blocks tells that it is about a missing call, so that no command gives an all-clear until it is answered.
@@ -78,16 +79,17 @@ func (d *draft) gapQuestion(alike []gap, tree *document.Node) (q Question) {
 	who, why := words.Agree(len(callers), "does ", "do ")+words.Some(callers, namesShown), words.Capital(g.Why)
 	switch {
 	case g.command != "":
-		return Question{Text: fmt.Sprintf("Is this all of the system? %s. Run: %s. If it changes nothing:", why, g.command), Answer: closing}
+		return Question{Text: fmt.Sprintf("Is this all of the system? %s. Run: %s.", why, g.command), Advice: "If it changes nothing:", Answer: closing}
 	case g.isUncalled:
 		return d.callerQuestion(alike, tree)
 	case g.target != nil && d.untraced[g.caller]:
-		return Question{Text: fmt.Sprintf("%s call %s? %s, so that is a guess. If it is right:", words.Capital(who), g.target.Name, why), Answer: closing}
+		return Question{Text: fmt.Sprintf("%s call %s? %s, so that is a guess.", words.Capital(who), g.target.Name, why), Advice: "If it is right:", Answer: closing}
 	case g.Kind == "":
-		return Question{Text: fmt.Sprintf("What else %s call? %s. If nothing:", who, why), Answer: closing}
+		return Question{Text: fmt.Sprintf("What else %s call? %s.", who, why), Advice: "If nothing:", Answer: closing}
 	}
 	name := d.names.Take(workload.OutsideName(g.Name))
-	q.Text = fmt.Sprintf("What %s call at %s? %s. If requests do not need it, take only the %s with ~. Otherwise:", who, g.Name, why, words.Agree(len(closing), "line", "lines"))
+	q.Text = fmt.Sprintf("What %s call at %s? %s.", who, g.Name, why)
+	q.Advice = fmt.Sprintf("If requests do not need it, take only the %s with ~.", words.Agree(len(closing), "line", "lines"))
 	q.Answer = []string{fmt.Sprintf("systems.%s: %s", name, smallest(g.Kind))}
 	for _, g := range alike {
 		q.Answer = words.Once(q.Answer, callLine(g.caller, name, alike[0].Kind))
@@ -101,12 +103,12 @@ const namesShown = 3
 
 func (d *draft) callerQuestion(alike []gap, tree *document.Node) (q Question) {
 	g := alike[0]
-	q.Text = fmt.Sprintf("Who calls %s? %s. ", g.Name, words.Capital(g.Why))
+	q.Text = fmt.Sprintf("Who calls %s? %s.", g.Name, words.Capital(g.Why))
 	closing := fmt.Sprintf("systems.%s.%s.%s: ~", g.caller.Name, missingKey, g.Name)
 	if d.role(g.target) == workload.Worker || leadsTo(g.target, g.caller, map[*callgraph.System]bool{}) {
-		return Question{Text: q.Text + "If no request needs it:", Answer: []string{closing}}
+		return Question{Text: q.Text, Advice: "If no request needs it:", Answer: []string{closing}}
 	}
-	q.Text += fmt.Sprintf("If no request needs it, write %q. Probably:", closing)
+	q.Advice = fmt.Sprintf("If no request needs it, write %q. Probably:", closing)
 	for _, g := range alike {
 		q.Answer = words.Once(q.Answer, callLine(g.caller, g.Name, g.target.Kind))
 	}
@@ -150,17 +152,20 @@ func (d *draft) redundancyQuestions(tree *document.Node) (all []Question) {
 		switch size := sizeKey(kind.Text); {
 		case isUndescribed && d.isGuess(e.Value, size):
 			all = append(all, Question{
-				Text:   fmt.Sprintf("Is %s replicated? No file describes it, so it has one machine. If it has three, with failover:", name),
+				Text:   fmt.Sprintf("Is %s replicated? No file describes it, so it has one machine.", name),
+				Advice: "If it has three, with failover:",
 				Answer: []string{fmt.Sprintf("systems.%s.%s: 3", name, size)},
 			})
 		case d.isGuess(e.Value, "failover"):
 			all = append(all, Question{
-				Text:   fmt.Sprintf("Does %s fail over by itself? The files show nothing that promotes a replica. If it does:", name),
+				Text:   fmt.Sprintf("Does %s fail over by itself? The files show nothing that promotes a replica.", name),
+				Advice: "If it does:",
 				Answer: []string{fmt.Sprintf("systems.%s.failover: true", name)},
 			})
 		case kind.Text == "node-pool" && d.isGuess(e.Value, size):
 			all = append(all, Question{
-				Text:   fmt.Sprintf("How many nodes does %s have? The guess is:", name),
+				Text:   fmt.Sprintf("How many nodes does %s have?", name),
+				Advice: "The guess is:",
 				Answer: []string{fmt.Sprintf("systems.%s.%s: %s", name, size, e.Value.Get(size))},
 			})
 		}
@@ -172,7 +177,8 @@ func (d *draft) workerQuestions(tree *document.Node) (all []Question) {
 	for _, h := range d.handovers {
 		if d.isGuess(tree, "systems", h.producer.Name, "calls", h.worker.Name) {
 			all = append(all, Question{
-				Text:   fmt.Sprintf("May jobs wait in %s while %s is down? Until you say so, that counts as downtime:", h.store.Name, h.worker.Name),
+				Text:   fmt.Sprintf("May jobs wait in %s while %s is down?", h.store.Name, h.worker.Name),
+				Advice: "Until you say so, that counts as downtime:",
 				Answer: []string{fmt.Sprintf("systems.%s.calls.%s.optional: true", h.producer.Name, h.worker.Name)},
 			})
 		}
@@ -182,15 +188,15 @@ func (d *draft) workerQuestions(tree *document.Node) (all []Question) {
 
 func (d *draft) loadQuestions(tree *document.Node) (all []Question) {
 	for _, ask := range []struct{ key, text string }{
-		{"open", "How many requests arrive? The guess is:"},
-		{"deadline", "How long do users wait for an answer? The guess is:"},
+		{"open", "How many requests arrive?"},
+		{"deadline", "How long do users wait for an answer?"},
 	} {
 		if path := []string{"load", "users", ask.key}; d.isGuess(tree, path...) {
-			all = append(all, Question{Text: ask.text, Answer: []string{strings.Join(path, ".") + ": " + yamledit.At(tree, path...).String()}})
+			all = append(all, Question{Text: ask.text, Advice: "The guess is:", Answer: []string{strings.Join(path, ".") + ": " + yamledit.At(tree, path...).String()}})
 		}
 	}
 	if tree.Get("expect") == nil && yamledit.At(tree, "load", "users") != nil {
-		all = append(all, Question{Text: "What is the availability goal? For example:", Answer: []string{"expect: [fulfilled(users) >= 99.9%]"}})
+		all = append(all, Question{Text: "What is the availability goal?", Advice: "For example:", Answer: []string{"expect: [fulfilled(users) >= 99.9%]"}})
 	}
 	return all
 }

@@ -25,12 +25,15 @@ type Imported struct {
 	Output  string `json:"output,omitempty"`  // the file that has the scenario
 	Status  string `json:"status"`            // of the fit as a whole
 	Refused string `json:"refused,omitempty"` // why the scenario could not be run
+	// QuestionsFile is the file for --with beside Output. If it was there before, it is kept as it is.
+	QuestionsFile string `json:"questionsFile,omitempty"`
+	QuestionsKept bool   `json:"questionsKept,omitempty"`
 	*importer.Import
 }
 
 // NewImported judges the fit as a whole. Entry points with too few traces count only if they have a tenth of them.
 func NewImported(tool, output, refused string, made *importer.Import) *Imported {
-	out, requests := &Imported{tool, output, importer.Undecided, refused, made}, map[string]int{}
+	out, requests := &Imported{Tool: tool, Output: output, Status: importer.Undecided, Refused: refused, Import: made}, map[string]int{}
 	for _, f := range made.Fit {
 		requests[f.Status] += f.Requests
 	}
@@ -86,6 +89,11 @@ func (m *Imported) Tell(p *Page) {
 	const shown = 12
 	say := func(sentences string) { p.Verbatim(p.Wrap(sentences, p.Style.Width)) }
 	p.Heading(p.Wrap(m.Headline(), p.Style.Width))
+	if open := m.OpenQuestions(); open != nil {
+		p.Line("")
+		say(open[0])
+		bullets(p, open[1:])
+	}
 	var rows []table.Row
 	last, more := "", 0
 	for i, f := range m.Fit {
@@ -118,7 +126,11 @@ func (m *Imported) Tell(p *Page) {
 	if len(m.Notes) > 0 {
 		p.Line("")
 	}
-	for _, note := range m.Notes {
+	bullets(p, m.Notes)
+}
+
+func bullets(p *Page, notes []string) {
+	for _, note := range notes {
 		p.Verbatim("- " + strings.ReplaceAll(p.Wrap(note, cmp.Or(p.Style.Width, 80)-2), "\n", "\n  "))
 	}
 }

@@ -20,6 +20,12 @@ func wantCalls(t *testing.T, text, want string) (notes string) {
 	if got := strings.Join(all[len(all)-1].Calls, " "); got != want {
 		t.Errorf("got calls to %q, want %q, with %s", got, want, text)
 	}
+	for _, call := range all[len(all)-1].MissingCalls {
+		notes += "\n" + call.Why
+	}
+	for _, store := range all[len(all)-1].Outside {
+		notes += "\nan outside " + store.Product
+	}
 	return notes
 }
 
@@ -56,13 +62,13 @@ func TestArgumentsAndConfigMaps(t *testing.T) {
 func TestDirectoryIsNoCall(t *testing.T) {
 	const from = "envFrom: [{configMapRef: {name: all}}]"
 	text := served(app{name: "x", container: from}) + served(app{name: "y", container: from}) + manifest("ConfigMap", "all", "data: {X: 'x:80', Y: 'y:80'}")
-	wantNote(t, wantCalls(t, text, ""), "ConfigMap all: it gives several services each other's addresses")
+	wantNote(t, wantCalls(t, text, ""), "several services get each other's addresses")
 }
 
 func TestUnknownCallees(t *testing.T) {
 	for setting, want := range map[string]string{
-		"MAIL_ADDR=mail:25": "its call to mail is left out", "DB_URL=mysql://u:pw@store/x": "its call to store is left out",
-		"PAY_URL=https://pay.example.com": "is not in the manifests, so that call", "DB_HOST=10.1.2.3": "is not in the manifests, so that call",
+		"MAIL_ADDR=mail:25": "MAIL_ADDR is not in the files", "DB_URL=mysql://u:pw@store/x": "DB_URL is not in the files",
+		"PAY_URL=https://pay.example.com": "PAY_URL is not in the files", "DB_HOST=10.1.2.3": "an outside primary",
 	} {
 		wantNote(t, wantCalls(t, withVariable(setting), ""), want)
 	}
@@ -85,5 +91,5 @@ func TestValuesStayInside(t *testing.T) {
 			t.Errorf("%s gives\n%s%s", text, show(all), notes)
 		}
 	}
-	wantNote(t, wantCalls(t, texts[0], ""), "web: calls may be missing")
+	wantNote(t, wantCalls(t, texts[0], ""), "DB_URL depends on a variable or secret")
 }

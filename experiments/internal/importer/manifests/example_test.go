@@ -42,5 +42,4 @@ spec: {template: {spec: {containers: [{name: redis, image: "redis:7"}]}}}
 	// cart "redis" 1 {} []
 	// web "" 3 {cores: 0.5, deploy: {readiness: 5s}} [cart]
 	// cart: of a database or broker, only the replicas and zones are read
-	// web: its call to mail is left out, because the manifests have no pods for it
 }

@@ -16,7 +16,7 @@ const replicaWords = "replica replicas slave follower secondary standby read"
 const VotersLeast = 3
 
 // JoinClusters makes one workload of those that are one store, such as a primary, its replicas and
-// their Sentinels. Calls to any of them lead to the whole.
+// their Sentinels. Calls to any of them lead to the whole. Only then can it set [MissingCall.Likely].
 func JoinClusters(all []Workload) (joined []Workload, notes []string) {
 	clusters := clustersOf(all)
 	headOf := map[string]string{}
@@ -39,6 +39,7 @@ func JoinClusters(all []Workload) (joined []Workload, notes []string) {
 		}
 		slices.Sort(calls)
 		w.Calls = slices.Compact(calls)
+		w.guessTargets(joined)
 	}
 	return joined, notes
 }

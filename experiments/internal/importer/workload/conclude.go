@@ -26,7 +26,6 @@ func Conclude(all []*Workload) {
 	}
 	for _, w := range all {
 		w.dropExplainedHints(named)
-		w.guessTargets(all)
 	}
 }
 
@@ -114,18 +113,21 @@ func (w *Workload) storesBehind(named map[string]*Workload) (all []Program) {
 	return all
 }
 
-// guessTargets adds the call that a missing one probably is, if a single workload fits. The question
-// stays open, because the real target may be weaker.
-func (w *Workload) guessTargets(all []*Workload) {
+// guessTargets tells where a missing call probably leads, if a single workload fits.
+func (w *Workload) guessTargets(all []Workload) {
 	for i := range w.MissingCalls {
 		m := &w.MissingCalls[i]
-		fitting := slices.DeleteFunc(slices.Clone(all), func(to *Workload) bool { return to == w || !m.couldLeadTo(to) })
+		var fitting []string
+		for j := range all {
+			if to := &all[j]; to != w && m.couldLeadTo(to) {
+				fitting = append(fitting, to.Name)
+			}
+		}
 		if len(fitting) > 1 { // each service may have a database of its own
-			fitting = slices.DeleteFunc(fitting, func(to *Workload) bool { return Subject(to.Name) != Subject(w.Name) })
+			fitting = slices.DeleteFunc(fitting, func(name string) bool { return Subject(name) != Subject(w.Name) })
 		}
 		if len(fitting) == 1 {
-			m.Likely = fitting[0].Name
-			w.Call(fitting[0])
+			m.Likely = fitting[0]
 		}
 	}
 }
