@@ -71,7 +71,7 @@ type Guess struct {
 // scenario still gets its text, because the user can shorten that.
 func New(sources *input.Sources, o Options) (*Import, error) {
 	spans, spanNotes := sources.Spans.Spans()
-	workloads, manifestNotes := sources.Manifests.Workloads()
+	workloads, manifestNotes := sources.Workloads()
 	notes := slices.Concat(sources.Notes, spanNotes, manifestNotes)
 	if err := checkSize(len(workloads)); err != nil { // before the merge, whose time grows faster than their number
 		return nil, err

@@ -11,6 +11,7 @@ import (
 
 	"nines/experiments/internal/importer/manifests"
 	"nines/experiments/internal/importer/spans"
+	"nines/experiments/internal/importer/workload"
 	"nines/sim/charset"
 )
 
@@ -22,7 +23,25 @@ type Sources struct {
 	Spans     spans.Set
 	Manifests manifests.Set
 	Notes     []string // on whole files, sorted; each set has its own notes on their content
+	Choices   []Choice // first the description that was read, then its alternatives; none if there is only one
+	Gaps      []Gap
 }
+
+// Choice is a sentence on one of several descriptions of a system.
+type Choice struct {
+	Text    string `json:"text"`
+	Command string `json:"command,omitempty"` // imports it instead; it must be printed on one line
+}
+
+// Gap is a part of the system's description that was not read, so that an all-clear could be false.
+type Gap struct {
+	Name    string `json:"name"` // a plain word, which no other gap has
+	Text    string `json:"text"`
+	Command string `json:"command,omitempty"` // imports what is missing; it must be printed on one line
+}
+
+// Workloads returns the workloads by name, and notes on what a scenario cannot say.
+func (s *Sources) Workloads() ([]workload.Workload, []string) { return s.Manifests.Workloads() }
 
 // foreign is the error for a file that shows no sign of being traces or manifests.
 type foreign struct{ error }
