@@ -208,6 +208,8 @@ func (w *World) AddRole(system, role string, spec nodes.Spec) (added []nodes.ID)
 			spec.Host = w.Cluster.Node(w.byRank[place{system: system, role: beside, rank: m.rank}])
 		case m.machine > 0:
 			spec.Host = w.hostOf(m)
+		case p.On != "":
+			spec.Host = w.onlyNode(p, m.site)
 		}
 		added = append(added, w.add(m, spec))
 		w.byRank[place{system: system, role: role, rank: m.rank}] = added[len(added)-1]
@@ -241,7 +243,8 @@ func (w *World) hostOf(m place) *nodes.Node {
 	if w.hosts[m.system] == nil {
 		w.hosts[m.system] = w.named(p.On)
 	}
-	return w.Cluster.Node(w.at(m.site, w.hosts[m.system])[m.machine-1])
+	hosts := w.at(m.site, w.hosts[m.system])
+	return w.Cluster.Node(hosts[int(m.machine-1)%len(hosts)])
 }
 
 // tenants returns all nodes on the machines of some nodes, in order of identity.

@@ -2,6 +2,7 @@ package experiments
 
 import (
 	"slices"
+	"strings"
 
 	"nines/nodes"
 )
@@ -21,6 +22,28 @@ type Scheduled interface {
 func (p *Placed) Scheduled() bool {
 	o, ok := p.Options.(Scheduled)
 	return ok && o.Scheduled()
+}
+
+// OnPool tells whether a system runs on a node pool. A node can hold several of its machines.
+func (s *Scenario) OnPool(p *Placed) bool {
+	name, _, _ := strings.Cut(p.On, ".")
+	host := s.System(name)
+	if host == nil {
+		return false
+	}
+	_, isPool := host.Options.(interface{ SharedNodes() })
+	return isPool
+}
+
+// onlyNode returns the node of a system that runs on a single one of a pool, at a site; or else nil.
+func (w *World) onlyNode(p *Placed, site string) *nodes.Node {
+	if !w.Scenario.OnPool(p) {
+		return nil
+	}
+	if hosts := w.named(p.On); len(hosts) == 1 && w.places[hosts[0]].site == site {
+		return w.Cluster.Node(hosts[0])
+	}
+	return nil
 }
 
 // ShareNode notes that a machine is a shared node. It is given by its host: a member of a pool, or a

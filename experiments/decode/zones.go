@@ -153,7 +153,7 @@ func (d *decoder) hosts(s *experiments.Scenario, p *experiments.Placed, f *docum
 func (d *decoder) fits(s *experiments.Scenario, p *experiments.Placed, hosts []experiments.Site, n *document.Node) {
 	room := experiments.Placement{Replicas: hosts}
 	for _, site := range s.Sites {
-		if p.Scheduled() && room.At(site.Name) > 0 { // pods can share a host
+		if (p.Scheduled() || s.OnPool(p)) && room.At(site.Name) > 0 { // pods can share a host
 			continue
 		}
 		if need := p.Options.Places().At(site.Name); need > room.At(site.Name) {
@@ -162,8 +162,8 @@ func (d *decoder) fits(s *experiments.Scenario, p *experiments.Placed, hosts []e
 				where = " at " + site.Name
 			}
 			hint := ""
-			if _, canDeploy := p.Options.(experiments.Scheduled); canDeploy && !p.Scheduled() {
-				hint = "only the pods of a service with deploy can share a node of a node-pool"
+			if !s.OnPool(p) {
+				hint = "only on a node-pool can several share a host"
 			}
 			d.Report(n, fmt.Sprintf("%s has %s%s, but %s has only %d", p.Name, words.Count(need, "machine"), where, p.On, room.At(site.Name)), hint)
 			return

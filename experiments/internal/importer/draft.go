@@ -20,6 +20,7 @@ type draft struct {
 	comments   map[*document.Node]comment
 	sites      map[string]string // by the name of the zone
 	zones      []string          // sorted
+	pools      []*pool
 	entries    []entry
 	nearMisses []addition // of the corrections, whose names are nearly those of others
 }
@@ -80,6 +81,10 @@ func (d *draft) scenario() *document.Node {
 	}
 	if d.Traces > 0 {
 		top.set("links", d.links())
+	}
+	d.findPools()
+	for _, p := range d.pools {
+		systems.set(p.name, d.pool(p))
 	}
 	for _, s := range d.fromTheOutside() {
 		systems.set(s.Name, d.system(s))

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -26,7 +27,7 @@ func (d *draft) place(k *keys, s *callgraph.System, key string) int64 {
 		n = d.guess(n.Text, "it is taken for "+d.assumed[s]+" of the manifests")
 	case w != nil && w.Guesses["machines"] != "":
 		n = d.capacity(n.Text, w.Guesses["machines"])
-	case count > 1 && s.Kind != callgraph.Service:
+	case count > 1 && s.Kind != callgraph.Service && (w == nil || !w.Failover):
 		n = d.guess(n.Text, "its pods are taken for one cluster")
 	case w == nil && s.Doubt != "":
 		n = d.capacity(n.Text, s.Doubt)
@@ -37,31 +38,66 @@ func (d *draft) place(k *keys, s *callgraph.System, key string) int64 {
 	case count == 0:
 		n = d.guess("1", "traces do not show its machines")
 	}
-	if zones := d.zonesOf(s); zones != nil {
-		var at keys
-		for i, zone := range zones {
-			share := (max(count, 1) + int64(len(zones)-1-i)) / int64(len(zones))
-			if s.Zones != nil && count == s.Machines && len(zones) > 1 {
-				share = s.Zones[zone]
-			}
-			if share > 0 {
-				at.say(d.sites[zone], number(share))
-			}
-		}
-		reason := d.comments[n]
-		if len(at) == 1 && strings.HasPrefix(n.Text, "guess(") {
-			at[0].Value.Text = n.Text
-		}
-		if spread := w != nil && (w.Zones || w.ZoneNames != nil); s.Zones == nil && !spread && reason.text == "" {
-			reason = comment{"no source tells its zones", true}
-		}
-		n = at.node()
-		d.comments[n] = reason
+	if p := d.poolOf(s); p != nil {
+		k.say("on", p.name)
 	}
-	if n.Text != "1" || s.Kind != callgraph.Service || d.comments[n].guess {
+	if d.zones != nil {
+		n = d.bySite(n, d.machinesByZone(s, max(count, 1)))
+		if doubt := d.doubtOfZones(s); doubt != "" && d.comments[n].text == "" {
+			d.comments[n] = comment{doubt, true}
+		}
+	}
+	if n.Text != "1" || s.Kind != callgraph.Service || d.comments[n].guess || d.poolOf(s) != nil {
 		k.set(key, n)
 	}
 	return max(count, 1)
+}
+
+// bySite turns a number of machines into a map of sites, with the same comment.
+func (d *draft) bySite(total *document.Node, byZone map[string]int64) *document.Node {
+	var at keys
+	for _, zone := range d.zones {
+		if byZone[zone] > 0 {
+			at.say(d.sites[zone], number(byZone[zone]))
+		}
+	}
+	if len(at) == 1 && strings.HasPrefix(total.Text, "guess(") {
+		at[0].Value.Text = total.Text
+	}
+	n := at.node()
+	d.comments[n] = d.comments[total]
+	return n
+}
+
+func (d *draft) machinesByZone(s *callgraph.System, count int64) map[string]int64 {
+	if p := d.poolOf(s); p != nil {
+		return deal(count, p.zones)
+	}
+	zones := d.zonesOf(s)
+	if s.Zones != nil && count == s.Machines && len(zones) > 1 {
+		return s.Zones
+	}
+	return deal(count, zones)
+}
+
+// deal gives machines to zones in turn.
+func deal(count int64, zones []string) map[string]int64 {
+	byZone := map[string]int64{}
+	for i := range int(count) {
+		byZone[zones[i%len(zones)]]++
+	}
+	return byZone
+}
+
+// doubtOfZones returns why the zones of a system are a guess, or "".
+func (d *draft) doubtOfZones(s *callgraph.System) string {
+	switch w := d.workloads[s]; {
+	case s.Zones != nil || w != nil && (w.Zones || w.ZoneNames != nil):
+		return ""
+	case d.poolOf(s) != nil && len(d.machinesByZone(s, w.Machines)) > 1:
+		return "the scheduler prefers different zones, but nothing requires them"
+	}
+	return "no source tells its zones"
 }
 
 // zonesOf returns nil if the scenario has no sites. What nothing spreads is in the first.
@@ -89,6 +125,9 @@ func (d *draft) findSites() *document.Node {
 		}
 		if w := d.workloads[s]; w != nil {
 			d.zones, spread = append(d.zones, w.ZoneNames...), spread || w.Zones
+			if w.Pool != nil {
+				d.zones = slices.AppendSeq(d.zones, maps.Keys(w.Pool.Zones))
+			}
 		}
 	}
 	slices.Sort(d.zones)

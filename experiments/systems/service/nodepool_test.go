@@ -118,7 +118,6 @@ func TestAFrozenPodPassesTCPProbes(t *testing.T) {
 func TestMistakesWithPools(t *testing.T) {
 	for setting, want := range map[string]string{
 		"systems.pool.memory=0B":                                "needs some memory",
-		"systems.web={deploy: ~, machines: 3}":                  "a service with deploy can share",
 		"systems.api.on=web":                                    "only on a system of kind node-pool",
 		"systems.web.deploy.spares=1":                           "more machines instead",
 		"systems.web.deploy.pods-per-machine=3":                 "set pods-per-machine there",
@@ -187,4 +186,12 @@ load: {users: {calls: web, open: 20/s, reads: 0%}}
 faults: {f: {partition: [pool.3], at: 5s, for: 30s}}
 measure: {to: 40s}`
 	scenariotest.Expect(t, systems.Builtin(), text, "yield(users, during f) = 66.7% ± 2%")
+}
+
+func TestReplicasShareTooFewNodes(t *testing.T) {
+	store := []string{"systems.db={kind: etcd, on: pool, replicas: 3}", "load.apps.calls=db", "measure={from: 20s, to: 30s}"}
+	onPool(t, "the node with two of three", "yield(apps) = 0%", append(store, "faults.f={crash: pool.1, at: 5s}")...)
+	onPool(t, "the node with one", "yield(apps) > 50%", append(store, "faults.f={crash: pool.2, at: 5s}")...)
+	onPool(t, "a controller is on the only node", "yield(users) = 0%", "systems.pool.machines=1",
+		"systems.events={kind: kafka, on: pool, brokers: 3}", "faults.f={crash: events.controller2, at: 5s}", "measure={from: 6s, to: 9s}")
 }

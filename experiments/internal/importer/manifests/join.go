@@ -18,6 +18,7 @@ type cluster struct {
 	systems  []*system
 	selected map[*object][]*system // by a Service
 	hosts    map[string][]host
+	secrets  map[string][]host   // that operators make for their stores
 	subjects map[string][]string // of each note
 	unread   map[string]int      // by kind
 }
@@ -26,7 +27,7 @@ type cluster struct {
 // depends on the order in which files and documents were read.
 func (s *Set) Workloads() (all []workload.Workload, notes []string) {
 	c := &cluster{objects: map[string][]*object{}, named: map[[2]string][]*object{}, selected: map[*object][]*system{},
-		hosts: map[string][]host{}, subjects: map[string][]string{}, unread: map[string]int{}}
+		hosts: map[string][]host{}, secrets: map[string][]host{}, subjects: map[string][]string{}, unread: map[string]int{}}
 	for _, kind := range s.unread {
 		c.unread[kind]++
 	}

@@ -4,11 +4,12 @@ import "go.yaml.in/yaml/v4"
 
 // object has the fields that are read, of all kinds together. Keys of maps are in lower case.
 type object struct {
-	Kind     string `yaml:"-"`
-	Metadata metadata
-	Data     map[string]string // of a ConfigMap
-	Status   struct{ DesiredNumberScheduled count }
-	Spec     struct {
+	Kind       string `yaml:"-"`
+	Metadata   metadata
+	Data       map[string]string // of a ConfigMap
+	SecretKeys []string          `yaml:"-"` // of a Secret, sorted; its values are not read
+	Status     struct{ DesiredNumberScheduled count }
+	Spec       struct {
 		Selector   *selector
 		Controller controllerSpec `yaml:",inline"`
 		Pod        podSpec        `yaml:",inline"`
@@ -85,6 +86,8 @@ type container struct {
 	ReadinessProbe, LivenessProbe, StartupProbe *probe
 	Lifecycle                                   struct{ PreStop *action }
 	Resources                                   struct{ Limits, Requests resources }
+	Ports                                       lenientList[struct{ ContainerPort portNumber }]
+	VolumeMounts                                lenientList[struct{ MountPath string }]
 	EnvFrom                                     []struct {
 		ConfigMapRef, SecretRef reference
 		Prefix                  string
@@ -117,7 +120,11 @@ type probe struct {
 
 type serviceSpec struct {
 	Type, SessionAffinity string
-	Ports                 []struct{ Name, AppProtocol string }
+	Ports                 []struct {
+		Name, AppProtocol string
+		Port, TargetPort  portNumber
+	}
+	ExternalName, ClusterIP lenientText
 }
 
 // routesSpec is that of an Ingress, or of a route of the Gateway API.

@@ -194,6 +194,11 @@ func (r *reader) one(n *yaml.Node, h header) *problem {
 	if kind, is := strings.CutSuffix(h.Kind, "List"); is && h.Items.Kind != 0 {
 		return r.all(h.Items.Content, header{APIVersion: h.APIVersion, Kind: kind})
 	}
+	if h.APIVersion == "v1" && h.Kind == "Secret" { // it still counts as not read
+		if o := readSecret(n); objectName.MatchString(o.Metadata.Name) {
+			r.objects = append(r.objects, o)
+		}
+	}
 	if group, _, _ := strings.Cut(h.APIVersion, "/"); !slices.Contains(kinds[group], h.Kind) {
 		r.unread = append(r.unread, h.Kind)
 		return nil

@@ -43,5 +43,7 @@ type Workload struct {
 type Pool struct {
 	Name     string // a wish, which yields to the name of a system
 	Machines int64
-	Guess    string // why Machines is a guess; "" if the files tell it
+	Guess    string           // why Machines is a guess; "" if the files tell it
+	Zones    map[string]int64 // its machines in each zone; nil if the files do not tell
+	Spread   bool             // some of its pods keep apart, so it is taken to span the zones that they may use
 }

@@ -1,0 +1,86 @@
+package importer
+
+import (
+	"slices"
+
+	"nines/experiments/document"
+	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/workload"
+)
+
+// pool is a node pool of the scenario.
+type pool struct {
+	*workload.Pool
+	name   string
+	guests []*callgraph.System
+	zones  []string // that its nodes are in, in turn; nil if the scenario has no sites
+}
+
+// findPools needs the sites.
+func (d *draft) findPools() {
+	known := map[*workload.Pool]*pool{}
+	for _, s := range d.Systems {
+		w := d.workloads[s]
+		if w == nil || w.Pool == nil || s.Kind == "sqs" {
+			continue
+		}
+		if s.Zones != nil && w.Pool.Machines > 1 { // traces show where it really runs
+			continue
+		}
+		if known[w.Pool] == nil {
+			known[w.Pool] = &pool{Pool: w.Pool, name: d.names.Take(w.Pool.Name)}
+			d.pools = append(d.pools, known[w.Pool])
+		}
+		known[w.Pool].guests = append(known[w.Pool].guests, s)
+	}
+	for _, p := range d.pools {
+		p.zones = d.zonesOfNodes(p)
+	}
+}
+
+// poolOf returns nil if a system has machines of its own.
+func (d *draft) poolOf(s *callgraph.System) *pool {
+	for _, p := range d.pools {
+		if slices.Contains(p.guests, s) {
+			return p
+		}
+	}
+	return nil
+}
+
+// zonesOfNodes alternates between the zones, so that the first pods of a guest are in different ones.
+func (d *draft) zonesOfNodes(p *pool) (zones []string) {
+	if p.Zones != nil {
+		for round := range p.Machines {
+			for _, zone := range d.zones {
+				if p.Zones[zone] > round {
+					zones = append(zones, zone)
+				}
+			}
+		}
+		return zones
+	}
+	for _, s := range p.guests {
+		if p.Spread && s.Zones == nil && d.workloads[s].ZoneNames == nil {
+			zones = append(zones, d.zones...)
+		}
+		zones = append(zones, d.zonesOf(s)...)
+	}
+	slices.Sort(zones)
+	zones = slices.Compact(zones)
+	return zones[:min(len(zones), int(p.Machines))]
+}
+
+func (d *draft) pool(p *pool) *document.Node {
+	machines := document.NewText(number(p.Machines))
+	if p.Guess != "" {
+		machines = d.capacity(machines.Text, p.Guess)
+	}
+	if p.zones != nil {
+		machines = d.bySite(machines, deal(p.Machines, p.zones))
+	}
+	var k keys
+	k.say("kind", "node-pool")
+	k.set("machines", machines)
+	return k.node()
+}
