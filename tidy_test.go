@@ -81,6 +81,8 @@ var mayImport = map[string][]string{
 	"experiments/cli":                     append(slices.Clip(experimentsImport), "github.com/spf13/pflag", "github.com/spf13/cobra/..."),
 	// Manifests have several documents and tags, which a scenario may not have.
 	"experiments/internal/importer/manifests": append(slices.Clip(experimentsImport), "go.yaml.in/yaml/v4"),
+	"experiments/internal/importer/yamltree":  append(slices.Clip(experimentsImport), "go.yaml.in/yaml/v4"),
+	"experiments/internal/importer/compose":   append(slices.Clip(experimentsImport), "go.yaml.in/yaml/v4"),
 	"experiments/document":                    append(slices.Clip(experimentsImport), "github.com/rivo/uniseg", "go.yaml.in/yaml/v4"),
 }
 

@@ -1,22 +1,20 @@
 package manifests
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"regexp"
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/importer/yamltree"
+
 	"go.yaml.in/yaml/v4"
 )
 
-// BytesMax is the size of the largest text that is read. Its tree takes many times as much memory.
-const BytesMax = 16 << 20
-
-const depthMax = 200
+// BytesMax is the size of the largest text that is read.
+const BytesMax = yamltree.BytesMax
 
 // ErrNoManifest tells that a text holds no Kubernetes object.
 var ErrNoManifest = errors.New("it holds no Kubernetes object")
@@ -43,9 +41,6 @@ var kinds = map[string][]string{
 var (
 	helmAction = regexp.MustCompile(`\{\{[^}\n]*(\.Values|\.Release|\.Chart|include "|template ")`)
 	versionKey = regexp.MustCompile(`apiVersion["']?\s*:`)
-	startsJSON = regexp.MustCompile(`^[\s[]*\{\s*"`)
-	nextJSON   = regexp.MustCompile(`(\}\s*\n)\{`)
-	surrogate  = regexp.MustCompile(`\\u[dD][89a-fA-F]`)
 	objectName = regexp.MustCompile(`^\w[\w.-]{0,252}$`)
 )
 
@@ -55,7 +50,7 @@ func (s *Set) Read(name string, raw []byte) error {
 	if len(raw) > BytesMax {
 		return fmt.Errorf("%s: a file of manifests may have at most %d MiB: split it, or export fewer kinds of objects", name, BytesMax>>20)
 	}
-	r := reader{left: 2*len(raw) + 1<<20}
+	var r reader
 	p := r.documents(raw)
 	if p == nil && r.found {
 		s.objects, s.unread = append(s.objects, r.objects...), append(s.unread, r.unread...)
@@ -65,7 +60,7 @@ func (s *Set) Read(name string, raw []byte) error {
 		return fmt.Errorf("%s: %w", name, ErrNoManifest)
 	}
 	if at := helmAction.FindIndex(raw); at != nil {
-		p = &problem{lineAt(raw, at[0]), unrendered}
+		p = &problem{yamltree.LineAt(raw, at[0]), unrendered}
 	}
 	return fmt.Errorf("%s:%d: %s", name, max(p.line, 1), p.text)
 }
@@ -81,71 +76,27 @@ type problem struct {
 // reader reads one text.
 type reader struct {
 	Set
-	left  int // how much the text may still hold, with its aliases written out
 	found bool
 }
 
 func (r *reader) documents(raw []byte) *problem {
-	// kubectl and jq print one JSON object after another, and YAML refuses the escapes of an emoji.
-	if startsJSON.Match(raw) {
-		raw = surrogate.ReplaceAll(nextJSON.ReplaceAll(raw, []byte("$1--- {")), []byte(`\u25`))
-	}
-	loader, _ := yaml.NewLoader(bytes.NewReader(raw)) // only an option could be wrong
-	for {
-		var root yaml.Node
-		if err := loader.Load(&root); errors.Is(err, io.EOF) {
-			return nil
-		} else if err != nil {
-			return &problem{lineOf(err, raw), "this is not valid YAML: " + advice(raw)}
+	for root, wrong := range yamltree.Documents(raw) {
+		if wrong != nil {
+			return &problem{wrong.Line, wrong.Text}
 		}
-		if p := r.prepare(&root, 0); p != nil {
+		if p := lowerKeys(root); p != nil {
 			return p
 		}
 		if p := r.all(root.Content, header{}); p != nil {
 			return p
 		}
 	}
+	return nil
 }
 
-// advice names a likely cause of a syntax error that is hard to see, or comes from pasting.
-func advice(raw []byte) string {
-	for _, cause := range [][2]string{{"\n```", "remove the fences of Markdown"}, {"\u00a0", "replace the no-break spaces"}, {"\n\t", "indent with spaces, not with tabs"}} {
-		if bytes.Contains(raw, []byte(cause[0])) && !startsJSON.Match(raw) {
-			return "check this line, and " + cause[1]
-		}
-	}
-	return "check the indentation, quotes and brackets here and in the lines above"
-}
-
-// lineOf takes only the line from an error of the library, because its message may quote a value.
-func lineOf(err error, raw []byte) int {
-	one, is := errors.AsType[*yaml.LoadError](err)
-	if !is {
-		return 0
-	}
-	if one.Stage == yaml.ReaderStage { // it counts only bytes
-		return lineAt(raw, one.Mark.Index)
-	}
-	return one.Mark.Line
-}
-
-func lineAt(raw []byte, offset int) int {
-	return 1 + bytes.Count(raw[:min(offset, len(raw))], []byte("\n"))
-}
-
-// prepare bounds a tree and resolves its aliases. It also puts all keys into lower case, which
-// is how the library spells the fields of a struct.
-func (r *reader) prepare(n *yaml.Node, depth int) *problem {
-	if r.left -= 1 + len(n.Value); r.left < 0 {
-		return &problem{n.Line, "aliases repeat this so often that the file becomes too large"}
-	}
-	if depth > depthMax {
-		return &problem{n.Line, fmt.Sprintf("this is nested more than %d levels deep", depthMax)}
-	}
+// lowerKeys puts all keys into lower case, which is how the library spells the fields of a struct.
+func lowerKeys(n *yaml.Node) *problem {
 	for i, child := range n.Content {
-		if child.Alias != nil {
-			child = child.Alias
-		}
 		if n.Kind == yaml.MappingNode && i%2 == 0 {
 			if child.Kind != yaml.ScalarNode { // {{ x }} is a map whose key is a map
 				return &problem{child.Line, unrendered}
@@ -154,7 +105,7 @@ func (r *reader) prepare(n *yaml.Node, depth int) *problem {
 			key.Value, child = strings.ToLower(key.Value), &key
 		}
 		n.Content[i] = child
-		if p := r.prepare(child, depth+1); p != nil {
+		if p := lowerKeys(child); p != nil {
 			return p
 		}
 	}
@@ -209,7 +160,7 @@ func (r *reader) one(n *yaml.Node, h header) *problem {
 func (r *reader) object(n *yaml.Node, kind string) *problem {
 	o := &object{Kind: kind}
 	if err := load(n, o); err != nil {
-		return &problem{cmp.Or(lineOf(err, nil), n.Line), "Kubernetes does not accept such a value in this field of the " + kind}
+		return &problem{cmp.Or(yamltree.LineOf(err, nil), n.Line), "Kubernetes does not accept such a value in this field of the " + kind}
 	}
 	if m := o.Metadata; !objectName.MatchString(m.Name) || !objectName.MatchString(cmp.Or(m.Namespace, m.Name)) {
 		return &problem{n.Line, "this " + kind + " needs a metadata.name; that and its namespace may have only letters, digits, dots and dashes"}
