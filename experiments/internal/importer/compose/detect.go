@@ -1,0 +1,108 @@
+package compose
+
+import (
+	"bytes"
+	"iter"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v4"
+
+	"nines/experiments/internal/importer/yamltree"
+)
+
+var (
+	topKeys = strings.Fields("version name include services jobs networks volumes configs secrets models")
+	// legacyKeys are those of a service in the first format, which has its services at the top.
+	legacyKeys = strings.Fields(`build cap_add cap_drop command container_name cpu_quota cpu_shares cpuset devices dns dns_search
+		dockerfile domainname entrypoint env_file environment expose extends external_links extra_hosts hostname image ipc labels
+		links log_driver log_opt mem_limit memswap_limit net pid ports privileged read_only restart security_opt shm_size
+		stdin_open stop_signal tty ulimits user volume_driver volumes volumes_from working_dir <<`)
+	serviceKeys = slices.Concat(legacyKeys, strings.Fields(`configs cpus depends_on deploy develop healthcheck init logging
+		network_mode networks platform profiles pull_policy scale secrets stop_grace_period sysctls tmpfs`))
+
+	servicesLine = regexp.MustCompile(`(?m)^services:[ \t\r]*(#.*)?$`)
+	imageLine    = regexp.MustCompile(`(?m)^[ \t\x{a0}]+(image|build):`)
+)
+
+// Is tells whether a text is a Compose file, or an override of one. It also holds for one that is no valid
+// YAML, so that Load can name the line.
+func Is(text []byte) bool {
+	mentions := func(word string) bool { return bytes.Contains(text, []byte(word)) }
+	if !slices.ContainsFunc([]string{"services", "include", "image:", "build:"}, mentions) {
+		return false
+	}
+	if len(text) > yamltree.BytesMax {
+		return resembles(text)
+	}
+	for root, problem := range yamltree.Documents(text) {
+		if problem != nil {
+			return resembles(text)
+		}
+		if len(root.Content) == 1 && root.Content[0].ShortTag() != "!!null" {
+			return isCurrent(root.Content[0]) || isLegacy(root.Content[0])
+		}
+	}
+	return false
+}
+
+func resembles(text []byte) bool { return servicesLine.Match(text) && imageLine.Match(text) }
+
+// entries yields those of a mapping without extensions, and nothing for another node.
+func entries(n *yaml.Node) iter.Seq2[string, *yaml.Node] {
+	return func(yield func(string, *yaml.Node) bool) {
+		for i := 0; n.Kind == yaml.MappingNode && i < len(n.Content); i += 2 {
+			if key := n.Content[i].Value; !strings.HasPrefix(key, "x-") && !yield(key, n.Content[i+1]) {
+				return
+			}
+		}
+	}
+}
+
+// isCurrent is strict about the keys at the top, because pipelines and charts have services with images too.
+func isCurrent(top *yaml.Node) (found bool) {
+	for key, value := range entries(top) {
+		switch {
+		case key == "services":
+			found = found || slices.ContainsFunc(value.Content, isService) && value.Kind == yaml.MappingNode
+		case key == "include":
+			found = found || slices.ContainsFunc(value.Content, isInclude) && value.Kind == yaml.SequenceNode
+		case !slices.Contains(topKeys, key) && value.Anchor == "":
+			return false
+		}
+	}
+	return found
+}
+
+func isService(n *yaml.Node) bool {
+	for key := range entries(n) {
+		if slices.Contains(serviceKeys, key) {
+			return true
+		}
+	}
+	return n.Tag == "!reset"
+}
+
+func isInclude(n *yaml.Node) bool {
+	return maps.Collect(entries(n))["path"] != nil || strings.HasSuffix(n.Value, ".yaml") || strings.HasSuffix(n.Value, ".yml")
+}
+
+// isLegacy asks for links or ports, because little else tells this format from the values of a chart.
+func isLegacy(top *yaml.Node) (connected bool) {
+	for name, service := range entries(top) {
+		runs := false
+		for key, value := range entries(service) {
+			if !slices.Contains(legacyKeys, key) {
+				return false
+			}
+			runs = runs || key == "extends" || key == "<<" || (key == "image" || key == "build") && value.Kind == yaml.ScalarNode
+			connected = connected || (key == "links" || key == "ports") && value.Kind == yaml.SequenceNode
+		}
+		if !runs || name == "services" {
+			return false
+		}
+	}
+	return connected
+}

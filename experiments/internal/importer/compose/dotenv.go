@@ -1,0 +1,138 @@
+package compose
+
+import (
+	"maps"
+	"path"
+	"regexp"
+	"strings"
+	"unicode"
+)
+
+var (
+	assignment = regexp.MustCompile(`^(?:export[ \t]+)?([\pL\pN_.\[\]-]+)[ \t\x{a0}]*(?:([=:])[ \t\x{a0}]*|(?m:$))`)
+	lineEnds   = strings.NewReplacer("\r\n", "\n", "\r", "\n")
+	escapes    = strings.NewReplacer(`\\`, `\`, `\"`, `"`, `\$`, "$$", `\n`, "\n", `\r`, "\r", `\t`, "\t")
+)
+
+// examplesOf returns the usual names of a file that people copy to make an environment file.
+func examplesOf(file string) (all []string) {
+	dir, name := path.Split(file)
+	stem, hasSuffix := strings.CutSuffix(name, ".env")
+	for _, word := range []string{"example", "sample", "template", "dist", "default"} {
+		all = append(all, file+"."+word, file+"-"+word, file+"_"+word)
+		if hasSuffix {
+			all = append(all, dir+stem+"."+word+".env")
+		}
+		if name == ".env" {
+			all = append(all, dir+word+".env", dir+"env."+word, dir+"env-"+word)
+		}
+	}
+	return all
+}
+
+// envFile returns the variables of a file, or else those of an example of it. It is whole if the file itself
+// was read and understood.
+func (l *loader) envFile(file string, vars variables, raw bool) (values map[string]string, whole bool) {
+	if f, found := l.read(file); found {
+		return l.dotenv(f, vars, raw)
+	}
+	for _, example := range examplesOf(file) {
+		if f, found := l.read(example); found {
+			l.note("%s is absent, so its variables are taken from %s.", file, path.Base(example))
+			values, _ = l.dotenv(f, vars, raw)
+			maps.DeleteFunc(values, func(_, value string) bool { return value == "" }) // blanks to fill in
+			return values, false
+		}
+	}
+	return nil, false
+}
+
+// dotenv skips a line that Compose would refuse, because examples are often not valid as they stand.
+func (l *loader) dotenv(f File, vars variables, raw bool) (values map[string]string, whole bool) {
+	p := envParser{loader: l, at: position{f.Path, 1}, values: map[string]string{}, raw: raw}
+	if !l.spend(p.at, len(f.Text)) {
+		return nil, false
+	}
+	p.rest, p.vars = lineEnds.Replace(strings.TrimPrefix(string(f.Text), "\ufeff")), vars.then(p.values)
+	whole = true
+	for p.skipSpace(); p.rest != "" && l.spend(p.at, nodeBytes); p.skipSpace() {
+		if at := p.at; !p.statement() && whole {
+			l.note("%v is no valid NAME=value. Such lines are left out.", at)
+			whole = false
+		}
+	}
+	return p.values, whole
+}
+
+type envParser struct {
+	loader *loader
+	rest   string
+	at     position
+	values map[string]string
+	vars   variables
+	raw    bool // quotes and dollar signs mean nothing
+}
+
+func (p *envParser) take(length int) (taken string) {
+	taken, p.rest = p.rest[:length], p.rest[length:]
+	p.at.line += strings.Count(taken, "\n")
+	return taken
+}
+
+func (p *envParser) skipSpace() {
+	p.take(len(p.rest) - len(strings.TrimLeftFunc(p.rest, unicode.IsSpace)))
+}
+
+func (p *envParser) takeLine() string {
+	line, _, _ := strings.Cut(p.rest, "\n")
+	return p.take(len(line))
+}
+
+// statement reads a comment, a name or an assignment.
+func (p *envParser) statement() (valid bool) {
+	m := assignment.FindStringSubmatch(p.rest)
+	if m == nil {
+		return strings.HasPrefix(p.takeLine(), "#")
+	}
+	p.take(len(m[0]))
+	name, hasValue := m[1], m[2] != ""
+	value, valid := p.vars.passed(name), true
+	if hasValue {
+		value, valid = p.value()
+	}
+	if valid {
+		p.values[name] = value
+	}
+	return valid
+}
+
+func (p *envParser) value() (value string, valid bool) {
+	switch {
+	case p.raw:
+		return p.takeLine(), true
+	case strings.HasPrefix(p.rest, "'"):
+		value, valid = p.quoted()
+		return strings.ReplaceAll(value, `\'`, "'"), valid
+	case strings.HasPrefix(p.rest, `"`):
+		if value, valid = p.quoted(); !valid {
+			return "", false
+		}
+		return p.loader.interpolate(p.at, escapes.Replace(value), p.vars)
+	}
+	value, _, _ = strings.Cut(p.takeLine(), " #")
+	return p.loader.interpolate(p.at, strings.TrimSpace(value), p.vars)
+}
+
+// quoted reads up to the closing quote, which may be on a later line.
+func (p *envParser) quoted() (inner string, closed bool) {
+	for i := 1; i < len(p.rest); i++ {
+		switch p.rest[i] {
+		case '\\':
+			i++
+		case p.rest[0]:
+			return p.take(i + 1)[1:i], true
+		}
+	}
+	p.takeLine()
+	return "", false
+}

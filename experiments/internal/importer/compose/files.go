@@ -1,0 +1,139 @@
+package compose
+
+import (
+	"bytes"
+	"cmp"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+const (
+	mountedBytesMax = 128 << 10
+	// mountedFilesMax is the most files of a directory of configuration. One with more holds code or data.
+	mountedFilesMax = 32
+)
+
+var (
+	// configuration matches the files of a mounted directory that are read.
+	configuration = regexp.MustCompile(`(?i)(\.(conf|cfg|cnf|config|ini|properties|toml|ya?ml|json|xml|hcl|vcl|template|tmpl)|Caddyfile|/sites-\w+/[^/]+)$`)
+	secretName    = regexp.MustCompile(`(?i)secret|passw|credential|\.(key|pem|crt|sock)$|id_(rsa|ecdsa|ed25519)`)
+	// sourceRoot matches a file that shows its directory to be a program or the project itself.
+	sourceRoot = regexp.MustCompile(`(^|/)((docker-)?compose[^/]*\.ya?ml|package\.json|composer\.json|pyproject\.toml|pom\.xml|Cargo\.toml)$`)
+)
+
+// envFileReaders counts the running services that name each env_file.
+func (l *loader) envFileReaders(services *node) map[string]int {
+	readers := map[string]int{}
+	for _, s := range l.project.Services {
+		for _, entry := range l.envFiles(services.get(s.Name)) {
+			readers[pathOf(entry).text]++
+		}
+	}
+	return readers
+}
+
+func pathOf(entry *node) *node { return cmp.Or(entry.get("path"), entry) }
+
+// envFiles returns the entries of env_file. A file that is named again keeps its first place.
+func (l *loader) envFiles(service *node) (entries []*node) {
+	places := map[string]int{}
+	for _, entry := range l.items(service.get("env_file")) {
+		file := pathOf(entry).text
+		if i, again := places[file]; again {
+			entries[i] = entry
+		} else {
+			places[file], entries = len(entries), append(entries, entry)
+		}
+	}
+	return entries
+}
+
+// environment lets later files beat earlier ones, and the key environment beat all.
+func (l *loader) environment(s *Service, n *node, readers map[string]int) {
+	s.Environment, s.Shared = map[string]string{}, map[string]bool{}
+	own := l.pairs(n.get("environment"))
+	for _, entry := range l.envFiles(n) {
+		file := pathOf(entry)
+		values, whole := l.envFile(file.text, l.scopes[file].then(own).then(s.Environment), l.text(entry.get("format")) == "raw")
+		if !whole {
+			s.UnreadEnvFiles = append(s.UnreadEnvFiles, file.written)
+		}
+		for name, value := range values {
+			s.Environment[name], s.Shared[name] = value, readers[file.text] > 1
+		}
+	}
+	for name, value := range own {
+		s.Environment[name], s.Shared[name] = value, false
+	}
+	maps.DeleteFunc(s.Shared, func(_ string, shared bool) bool { return !shared })
+}
+
+func (l *loader) secretFiles(model *node) map[string]bool {
+	files := map[string]bool{}
+	for _, name := range model.get("secrets").keys() {
+		files[l.text(model.get("secrets", name, "file"))] = true
+	}
+	return files
+}
+
+// mounted returns the texts that a container finds in its bind mounts and configs.
+func (l *loader) mounted(service, configs *node, secrets map[string]bool) (all []File) {
+	sources := map[string]string{} // by target
+	for _, target := range l.keys(service.get("volumes")) {
+		if source := l.text(service.get("volumes", target)); source != "" {
+			maps.Copy(sources, l.bound(source, target))
+		}
+	}
+	for _, target := range l.keys(service.get("configs")) {
+		config := configs.get(l.text(service.get("configs", target)))
+		sources[target] = l.text(config.get("file"))
+		if content := []byte(l.text(config.get("content"))); isSmallText(content) {
+			all = append(all, File{target, content})
+		}
+	}
+	for target, source := range sources {
+		if source == "" || secrets[source] || secretName.MatchString(target) || secretName.MatchString(path.Base(source)) {
+			continue
+		}
+		if f, _ := l.read(source); len(f.Text) > mountedBytesMax {
+			l.files[source] = nil // a dump of a database is not worth keeping
+		} else if isSmallText(f.Text) && l.spend(service.at, len(f.Text)) {
+			all = append(all, File{target, f.Text})
+		}
+	}
+	slices.SortFunc(all, func(a, b File) int { return cmp.Compare(a.Path, b.Path) })
+	return all
+}
+
+// bound returns the files of a bind mount that may be configuration, by their paths in the container.
+func (l *loader) bound(source, target string) map[string]string {
+	files, seen := l.listings[source]
+	if !seen && l.options.List != nil && !elsewhere.MatchString(source) {
+		files = configurationAmong(l.options.List(source))
+		l.listings[source] = files
+	}
+	sources := map[string]string{target: source}
+	for _, file := range files {
+		sources[path.Join(target, strings.TrimPrefix(file, source+"/"))] = file
+	}
+	return sources
+}
+
+func configurationAmong(files []string) (found []string) {
+	for _, file := range files {
+		if configuration.MatchString(file) {
+			found = append(found, file)
+		}
+		if len(found) > mountedFilesMax || sourceRoot.MatchString(file) {
+			return nil
+		}
+	}
+	return found
+}
+
+func isSmallText(text []byte) bool {
+	return len(text) > 0 && len(text) <= mountedBytesMax && !bytes.Contains(text, []byte{0})
+}

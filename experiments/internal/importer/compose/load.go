@@ -1,0 +1,189 @@
+package compose
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"nines/experiments/internal/importer/yamltree"
+)
+
+const (
+	// workMax bounds the bytes that a project expands to, with its variables, aliases, includes and extends.
+	workMax = 16 * yamltree.BytesMax
+	// servicesMax includes those that do not run. The importer has a lower limit for the others.
+	servicesMax = 5000
+)
+
+// loader reads one project. It keeps the first error, and does little after that.
+type loader struct {
+	options  Options
+	project  Project
+	err      error
+	work     int
+	files    map[string]*File    // nil for one that cannot be read
+	listings map[string][]string // the files of configuration in each mounted directory
+	scopes   map[*node]variables // for the path of each env_file, the variables of the project that names it
+	required map[string]bool     // the variables that must be set, and are not
+	open     []string            // the includes and extends that are being followed
+}
+
+// scope is what the paths and variables of a file refer to.
+type scope struct {
+	dir  string
+	vars variables
+}
+
+// Load reads a project. Later files override earlier ones, and paths are relative to the first.
+func Load(files []File, o Options) (*Project, error) {
+	if len(files) == 0 {
+		return nil, errors.New("there is no Compose file")
+	}
+	l := loader{options: o, files: map[string]*File{}, listings: map[string][]string{}, scopes: map[*node]variables{}, required: map[string]bool{}}
+	in := scope{dir: path.Dir(files[0].Path)}
+	values, _ := l.envFile(path.Join(in.dir, ".env"), nil, false)
+	in.vars = variables{values, {"PWD": "."}} // people run Compose in the project's directory
+	l.services(l.model(files, in), values["COMPOSE_PROFILES"])
+	if l.err != nil {
+		return nil, l.err
+	}
+	if len(l.required) > 0 {
+		l.note("Compose demands a value for %s. The files give none, so it counts as unknown.", listed(slices.Collect(maps.Keys(l.required))))
+	}
+	project := l.project // a copy, which lets the trees go
+	return &project, nil
+}
+
+func (l *loader) fail(at position, format string, args ...any) {
+	if l.err == nil {
+		l.err = fmt.Errorf("%v: %s", at, fmt.Sprintf(format, args...))
+	}
+}
+
+func (l *loader) note(format string, args ...any) {
+	l.project.notes = append(l.project.notes, fmt.Sprintf(format, args...))
+}
+
+// spend counts work, and tells whether to go on.
+func (l *loader) spend(at position, bytes int) bool {
+	if l.work += bytes; l.work > workMax {
+		l.fail(at, "the project becomes too large with its variables, aliases, includes and extends written out")
+	}
+	return l.err == nil
+}
+
+// enter begins to follow a reference, unless that leads in a circle. If it does so, leave must follow.
+func (l *loader) enter(at position, target string) bool {
+	if slices.Contains(l.open, target) {
+		l.fail(at, "this include or extends leads in a circle")
+	} else if len(l.open) >= yamltree.DepthMax {
+		l.fail(at, "includes and extends are nested more than %d levels deep", yamltree.DepthMax)
+	}
+	if l.err == nil {
+		l.open = append(l.open, target)
+	}
+	return l.err == nil
+}
+
+func (l *loader) leave() { l.open = l.open[:len(l.open)-1] }
+
+// elsewhere matches a URL, and a path in a home directory or below an unknown one.
+var elsewhere = regexp.MustCompile(`^([~$]|git@|\w\w+://)`)
+
+var absolute = regexp.MustCompile(`^([A-Za-z]:)?/`)
+
+func (in scope) resolve(file string) string {
+	file = strings.ReplaceAll(file, `\`, "/")
+	if elsewhere.MatchString(file) || absolute.MatchString(file) {
+		return file
+	}
+	return path.Join(in.dir, file)
+}
+
+func (l *loader) read(file string) (File, bool) {
+	f, tried := l.files[file]
+	if !tried && l.err == nil && l.options.Read != nil && !elsewhere.MatchString(file) {
+		if text, err := l.options.Read(file); err == nil {
+			f = &File{file, text}
+		}
+		l.files[file] = f
+		l.work += nodeBytes + len(file)
+	}
+	if f == nil {
+		return File{}, false
+	}
+	return *f, true
+}
+
+// model merges files, each with what it includes and extends.
+func (l *loader) model(files []File, in scope) (merged *node) {
+	for _, f := range files {
+		for _, root := range l.documents(f, in) {
+			for _, entry := range l.items(root.get("include")) {
+				merged = l.merge(merged, l.include(entry, in))
+			}
+			own := &source{services: root.get("services"), earlier: merged.get("services"), scope: in, others: map[string]*source{}}
+			for _, name := range own.services.keys() {
+				l.extend(own, name)
+			}
+			merged = l.merge(merged, root)
+		}
+	}
+	return merged
+}
+
+func (l *loader) documents(f File, in scope) []*node {
+	all := l.parse(f, in.vars)
+	for _, root := range all {
+		l.normalize(root, in)
+	}
+	return all
+}
+
+// referred reads the file that an include or extends names.
+func (l *loader) referred(name *node, in scope) (File, bool) {
+	f, found := l.read(in.resolve(l.text(name)))
+	if !found {
+		l.note("%v names a file that is absent or outside the given paths. Import a directory that holds it, or the output of docker compose config.", name.at)
+	}
+	return f, found
+}
+
+// include returns the model of another project, which has its own directory and .env.
+func (l *loader) include(entry *node, outer scope) *node {
+	var files []File
+	for _, name := range l.items(pathOf(entry)) {
+		f, found := l.referred(name, outer)
+		if !found {
+			l.project.unreadInclude = true
+			break
+		}
+		files = append(files, f)
+	}
+	if files == nil || !l.enter(entry.at, files[0].Path) {
+		return nil
+	}
+	defer l.leave()
+	in := scope{dir: path.Dir(files[0].Path)}
+	if dir := entry.get("project_directory"); dir != nil {
+		in.dir = outer.resolve(l.text(dir))
+	}
+	var envFiles []string
+	for _, name := range l.texts(entry.get("env_file")) {
+		envFiles = append(envFiles, outer.resolve(name))
+	}
+	if envFiles == nil {
+		envFiles = []string{in.resolve(".env")}
+	}
+	own := map[string]string{}
+	in.vars = outer.vars.then(own)
+	for _, file := range envFiles {
+		values, _ := l.envFile(file, in.vars, false)
+		maps.Copy(own, values)
+	}
+	return l.model(files, in)
+}

@@ -1,0 +1,115 @@
+package compose
+
+import "time"
+
+// Unknown stands in a value for each part that the files do not give: a variable that is unset and has no
+// default, or one that is passed from the environment. A literal dollar sign looks the same.
+const Unknown = "$"
+
+// File is a text in UTF-8. Its path has forward slashes.
+type File struct {
+	Path string
+	Text []byte
+}
+
+// Options say which services run, and how to reach the files that a project refers to.
+type Options struct {
+	Profiles []string // replace COMPOSE_PROFILES of .env; "*" is all
+	// Read returns a text in UTF-8. It refuses what is outside the given paths or too large. Nil refuses all.
+	Read func(path string) ([]byte, error)
+	// List returns the paths of the files in a mounted directory. It may be nil.
+	List func(directory string) []string
+}
+
+// Project is what docker compose up would start. Its values may be passwords.
+type Project struct {
+	Services []Service // by name
+	Stopped  []Service // by name: those of inactive profiles, and those with no replica
+
+	notes         []string
+	unreadInclude bool
+}
+
+// Service is one after all merging and interpolation.
+type Service struct {
+	Name                string
+	Image               string
+	Build               Build
+	Command, Entrypoint []string // a string is split into words
+	Profiles            []string
+
+	Environment map[string]string // with the variables of env_file
+	// Shared has the variables whose values come from an env_file that another service reads too.
+	Shared map[string]bool
+	// UnreadEnvFiles are named as they are written. An example may have stood in for one.
+	UnreadEnvFiles []string
+
+	DependsOn   []Dependency // by name; it may name a service that is stopped or absent
+	Links       []Link       // with external_links
+	HostNames   []string     // its name, and then container_name, hostname, and its aliases and fixed addresses in networks
+	NetworkMode string       // such as host or service:vpn
+	Ports       []Port
+	Expose      []int             // the first port of each range
+	Labels      map[string]string // with those of deploy
+
+	Volumes []string // the paths in the container
+	Secrets []string // only their names
+	Mounted []File   // the small texts of bind mounts and configs, by their paths in the container
+
+	Replicas    int64
+	Placement   Placement
+	Restart     Restart
+	Healthcheck *Healthcheck // nil if the files have none, or disable it
+	CPUs        float64      // the limit; 0 is none
+
+	unknownReplicas bool
+	unreadBase      bool // it extends a service of a file that could not be read
+}
+
+// Build says where an image is built. It is zero for one that is only pulled.
+type Build struct {
+	Context    string // a path like that of a File, or a URL
+	Dockerfile string // within Context; "" is the default
+}
+
+// Dependency is an entry of depends_on.
+type Dependency struct {
+	Service   string
+	Condition string // service_started, service_healthy or service_completed_successfully
+	Required  bool
+}
+
+// Link gives a service a host name within one container.
+type Link struct {
+	Service, Alias string // equal if the link names no alias
+}
+
+// Port is published on the host. A range counts as its first port.
+type Port struct {
+	HostIP    string // "" is every address
+	Published int    // 0 if Docker chooses it, or it is unknown
+	Target    int    // 0 if it is unknown
+}
+
+// Placement is what only Swarm heeds.
+type Placement struct {
+	Global      bool     // one replica on each node
+	PerNodeMax  int64    // 0 is no limit
+	Constraints []string // without spaces, such as node.role==manager
+	Spread      bool     // it has preferences
+}
+
+// Restart is what follows the exit of a container.
+type Restart struct {
+	Policy      string         // no, always, unless-stopped or on-failure; "" if the files give none
+	AttemptsMax int64          // 0 is no limit
+	Delay       *time.Duration // only Swarm heeds it; nil if the files give none
+	InDeploy    bool           // it is deploy.restart_policy, which beats restart
+}
+
+// Healthcheck has Docker's defaults where the files give no value.
+type Healthcheck struct {
+	Test                           []string // without CMD or CMD-SHELL; nil if it is the image's
+	Interval, Timeout, StartPeriod time.Duration
+	Retries                        int64
+}

@@ -1,0 +1,171 @@
+package compose
+
+import (
+	"cmp"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+)
+
+var kindNames = map[kind]string{scalar: "a single value", list: "a list", mapping: "keys with values"}
+
+// expect tells whether n is there and of a kind. Another kind is an error.
+func (l *loader) expect(n *node, k kind) bool {
+	if !n.absent() && !n.is(k) {
+		l.fail(n.at, "Compose expects %s here, not %s", kindNames[k], kindNames[n.kind])
+	}
+	return n.is(k)
+}
+
+func (l *loader) text(n *node) string {
+	if !l.expect(n, scalar) || !l.spend(n.at, len(n.text)) {
+		return ""
+	}
+	return n.text
+}
+
+// items takes a single value for a list of one.
+func (l *loader) items(n *node) []*node {
+	if n.is(scalar) {
+		return []*node{n}
+	}
+	if !l.expect(n, list) || !l.spend(n.at, nodeBytes*len(n.items)) {
+		return nil
+	}
+	return n.items
+}
+
+func (l *loader) keys(n *node) []string {
+	if !l.expect(n, mapping) || !l.spend(n.at, nodeBytes*len(n.fields)) {
+		return nil
+	}
+	return n.keys()
+}
+
+func (l *loader) texts(n *node) (all []string) {
+	for _, item := range l.items(n) {
+		all = append(all, l.text(item))
+	}
+	return all
+}
+
+func (l *loader) pairs(n *node) map[string]string {
+	all := map[string]string{}
+	for _, key := range l.keys(n) {
+		all[key] = l.text(n.get(key))
+	}
+	return all
+}
+
+func isKnown(text string) bool { return text != "" && !strings.Contains(text, Unknown) }
+
+// quantity parses a value that is not negative. One that is absent or unknown is the usual one.
+func quantity[T ~int64 | float64](l *loader, n *node, usual T, what string, parse func(string) (T, error)) T {
+	text := l.text(n)
+	if !isKnown(text) {
+		return usual
+	}
+	if value, err := parse(text); err == nil && value >= 0 {
+		return value
+	}
+	l.fail(n.at, "Compose expects %s here", what)
+	return usual
+}
+
+func (l *loader) count(n *node, usual int64) int64 {
+	return quantity(l, n, usual, "a whole number from 0 on", func(text string) (int64, error) {
+		return strconv.ParseInt(strings.TrimSuffix(text, ".0"), 10, 64)
+	})
+}
+
+func (l *loader) number(n *node) float64 {
+	return quantity(l, n, 0, "a number such as 0.5", func(text string) (float64, error) { return strconv.ParseFloat(text, 64) })
+}
+
+func (l *loader) duration(n *node) time.Duration {
+	return quantity(l, n, 0, "a duration such as 1m30s", parseDuration)
+}
+
+const day = 24 * time.Hour
+
+var weeksAndDays = regexp.MustCompile(`(?s)^(?:(\d{1,3})w)?(?:(\d{1,4})d)?(.*)`)
+
+func parseDuration(text string) (time.Duration, error) {
+	m := weeksAndDays.FindStringSubmatch(text)
+	rest, err := time.ParseDuration(cmp.Or(m[3], "0"))
+	return time.Duration(7*digits(m[1])+digits(m[2]))*day + rest, err
+}
+
+// digits returns 0 for what is no number.
+func digits(text string) int {
+	n, err := strconv.ParseUint(text, 10, 31)
+	if err != nil {
+		return 0
+	}
+	return int(n)
+}
+
+func (l *loader) flag(n *node, usual bool) bool {
+	switch text := strings.ToLower(l.text(n)); text {
+	case "true", "yes", "y", "on":
+		return true
+	case "false", "no", "n", "off":
+		return false
+	default:
+		if isKnown(text) {
+			l.fail(n.at, "Compose expects true or false here")
+		}
+		return usual
+	}
+}
+
+func (l *loader) command(n *node) []string {
+	if n.is(scalar) {
+		return splitWords(l.text(n))
+	}
+	return l.texts(n)
+}
+
+// splitWords heeds quotes and backslashes as a shell does.
+func splitWords(line string) (all []string) {
+	var word strings.Builder
+	var quote rune
+	begun, escaped := false, false
+	for _, c := range line {
+		switch {
+		case escaped:
+			word.WriteRune(c)
+			escaped = false
+		case c == '\\' && quote != '\'':
+			begun, escaped = true, true
+		case quote == 0 && (c == '"' || c == '\''):
+			begun, quote = true, c
+		case c == quote:
+			quote = 0
+		case quote != 0 || !unicode.IsSpace(c):
+			word.WriteRune(c)
+			begun = true
+		case begun:
+			all, begun = append(all, word.String()), false
+			word.Reset()
+		}
+	}
+	if begun {
+		all = append(all, word.String())
+	}
+	return all
+}
+
+// unique keeps the first of equal values, and drops the zero value.
+func unique[T comparable](values []T) (kept []T) {
+	var zero T
+	seen := map[T]bool{zero: true}
+	for _, v := range values {
+		if !seen[v] {
+			seen[v], kept = true, append(kept, v)
+		}
+	}
+	return kept
+}
