@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"slices"
 
+	"nines/experiments/internal/importer/compose"
 	"nines/experiments/internal/importer/manifests"
 	"nines/experiments/internal/importer/spans"
 	"nines/experiments/internal/importer/workload"
@@ -25,6 +26,9 @@ type Sources struct {
 	Notes     []string // on whole files, sorted; each set has its own notes on their content
 	Choices   []Choice // first the description that was read, then its alternatives; none if there is only one
 	Gaps      []Gap
+
+	composeFiles []compose.File
+	project      *compose.Project
 }
 
 // Choice is a sentence on one of several descriptions of a system.
@@ -41,7 +45,12 @@ type Gap struct {
 }
 
 // Workloads returns the workloads by name, and notes on what a scenario cannot say.
-func (s *Sources) Workloads() ([]workload.Workload, []string) { return s.Manifests.Workloads() }
+func (s *Sources) Workloads() ([]workload.Workload, []string) {
+	if s.project != nil {
+		return s.project.Workloads()
+	}
+	return s.Manifests.Workloads()
+}
 
 // foreign is the error for a file that shows no sign of being traces or manifests.
 type foreign struct{ error }
@@ -149,6 +158,11 @@ func (s *Sources) readManifests(name string, r io.Reader, file *unpacked) error 
 		return s.Manifests.Read(name, raw)
 	}
 	text, _ := charset.Decode(string(raw)) // names in Kubernetes are ASCII, so a wrong guess does no harm
+	if compose.Is([]byte(text)) {
+		s.composeFiles = append(s.composeFiles, compose.File{Path: name, Text: []byte(text)})
+		s.project, err = compose.Load(s.composeFiles, compose.Options{})
+		return err
+	}
 	return s.Manifests.Read(name, []byte(text))
 }
 
