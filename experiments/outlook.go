@@ -92,6 +92,14 @@ func (w *World) Outlooks(changed sim.Time) []Outlook {
 	return append(all, w.guardsOutlook(changed).Join(w.hardwareOutlook(changed)).Join(w.connectionsOutlook(changed)))
 }
 
+// AwaitEvictionsUpTo lets outlooks take a pod with a longer toleration to stay on its silent machine for ever.
+func (w *World) AwaitEvictionsUpTo(toleration time.Duration) { w.tolerationMax = toleration }
+
+// AwaitsEviction tells whether an outlook covers the replacement of a pod with some toleration.
+func (w *World) AwaitsEviction(toleration time.Duration) bool {
+	return w.tolerationMax == 0 || toleration <= w.tolerationMax
+}
+
 type outlookKey struct {
 	system  string
 	changed sim.Time

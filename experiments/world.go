@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"nines/network"
 	"nines/nodes"
@@ -45,7 +46,10 @@ type World struct {
 	uses map[string][]string // the same of Placed.Uses, which is slow
 
 	unrolled unrolled
-	settling *sim.Time              // what Settled answers while it goes round a circle
+	settling *sim.Time // what Settled answers while it goes round a circle
+
+	tolerationMax time.Duration // that outlooks await; 0: any
+
 	outlooks map[outlookKey]Outlook // nil except during a call of Outlooks or Settled
 
 	asked   []Asking                    // by machines, in the order in which they first asked

@@ -13,7 +13,7 @@ import (
 
 // advise gives a file its caveats and remarks, but for those about recorded values.
 func (d *decoder) advise(f *experiments.File, more caveat.List) {
-	f.Caveats = slices.Concat(d.products.warnings, advice(f), d.idleKeys(), more, missingCalls(f), guessWarning(f))
+	f.Caveats = slices.Concat(d.products.warnings, advice(f), d.idleKeys(), more, judge.MissingCalls(f.Variants...), guessWarning(f))
 	f.Remarks = slices.Concat(rangeRemarks(f), f.Caveats.Warnings())
 }
 

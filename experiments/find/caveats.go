@@ -1,6 +1,7 @@
 package find
 
 import (
+	"cmp"
 	"slices"
 
 	"nines/experiments/internal/verdicts/caveat"
@@ -47,6 +48,7 @@ func (c *Candidate) gatherCaveats() {
 	}
 	if c.File != nil {
 		all = append(all, judge.RangesAtMiddle(c.File.Variants[0])...)
+		all = append(all, judge.MissingCalls(c.File.Variants[0])...)
 		all = append(all, judge.Unmodelled(c.File.Variants[0])...)
 	}
 	if c.File != nil && all.Only(caveat.Unreached) == nil { // a year has looked for itself
@@ -55,10 +57,14 @@ func (c *Candidate) gatherCaveats() {
 	c.Caveat, c.Caveats = c.uncounted.Ranked().After(""), all.Ranked()
 }
 
-// whyNotJudged is empty if the model stands for the candidate.
-func (c *Candidate) whyNotJudged() string {
+// whyWithheld is empty if the candidate may get a verdict.
+func (c *Candidate) whyWithheld(verdict Status) string {
 	if c.File == nil {
 		return ""
 	}
-	return judge.WhyNotJudged(c.File.Variants[0])
+	s := c.File.Variants[0]
+	if verdict == Met {
+		return cmp.Or(judge.WhyNotJudged(s), judge.WhyNoAllClear(s))
+	}
+	return judge.WhyNotJudged(s)
 }

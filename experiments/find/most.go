@@ -413,6 +413,9 @@ func (c *Climb) result() *Limit {
 		l.Status = Missed
 	}
 	c.explain(&l, between)
+	if l.Status == Met && judge.NoAllClear(c.variant) != "" {
+		l.Status = Undecided
+	}
 	for _, p := range l.Probes {
 		p.gatherCaveats()
 	}

@@ -49,7 +49,7 @@ type Estimate struct {
 	collapse    *run.Collapse
 	waits       bool // its verdict depends on work that had not ended when the runs did
 	final       bool // no further look can decide it
-	unjudged    bool // the model does not stand for the candidate
+	unjudged    bool // its verdict is withheld
 }
 
 func (e Estimate) status(g Goal) Status {
@@ -311,7 +311,7 @@ func (s *Search) look(c *Candidate, goals []Goal) error {
 			return err
 		}
 		e.looks = before.looks + 1
-		if why := c.whyNotJudged(); why != "" {
+		if why := c.whyWithheld(e.status(s.goals[i])); why != "" {
 			e.unjudged, e.final, e.LongRun, e.Why = true, true, "", why
 		}
 		if estimates[i], s.done = e, s.done+(e.work-e.borrowed)-(before.work-before.borrowed); err != nil {

@@ -65,7 +65,7 @@ func (s *Study) Ranges(work int64) ([]Range, error) {
 		all = append(all, Range{Path: in.Path, Text: in.Text, Low: g.try(in, 0), Middle: trialOf(in, 0.5, middle), High: g.try(in, 1)})
 	}
 	for i, r := range all {
-		if s.Goal > 0 && s.judges() {
+		if s.Goal > 0 && s.canPass() {
 			all[i].Flip = g.cross(inputs[i], []Trial{r.Low, r.Middle, r.High}, middle.Budget)
 		}
 	}

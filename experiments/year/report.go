@@ -39,6 +39,8 @@ func (s *Study) Result(confidence float64) *Result {
 	}
 	if !s.judges() {
 		r.withhold(judge.WhyNotJudged(s.stage.Scenario))
+	} else if !s.canPass() {
+		r.withholdMet(s.stage.Scenario)
 	}
 	return r
 }

@@ -36,6 +36,10 @@ type Result struct {
 	Met    bool `json:"met"`
 	Missed bool `json:"missed"`
 
+	// NoAllClear says in a clause why neither the goal nor a rule can be met, whatever the numbers
+	// are: the scenario has missing-calls. They can still be missed.
+	NoAllClear string `json:"noAllClear,omitempty"`
+
 	// Fulfilled has the same numbers for the work that ends well, and its own verdict. It is nil if
 	// that cannot differ from the answers. Met and Missed above follow it, unless the goal is YieldOnly.
 	Fulfilled *Result `json:"fulfilled,omitempty"`

@@ -249,7 +249,7 @@ func (s *Study) focus(goal plan.Goal) (*estimate.Estimate, plan.Goal) {
 			goal.EachTrial = goal.EachTrial || !rule.Met && !rule.Missed && !rule.Final
 		}
 	}
-	if !goal.Decided(judged) {
+	if goal = s.pursued(goal, judged); !goal.Decided(judged) {
 		return judged, goal
 	}
 	// The goal needs the yield, too, whose interval may be the wider one by chance.
@@ -259,7 +259,7 @@ func (s *Study) focus(goal plan.Goal) (*estimate.Estimate, plan.Goal) {
 		}
 	}
 	for i, pool := range s.evidence.Facts.Pools {
-		if e, own := s.pooled(i), goalOf(pool.Goal); e != nil && !own.Decided(e) {
+		if e, own := s.pooled(i), goalOf(pool.Goal); e != nil && !s.pursued(own, e).Decided(e) {
 			own.EachTrial = goal.EachTrial
 			return e, own
 		}

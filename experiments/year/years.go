@@ -43,7 +43,7 @@ type Flip struct {
 // Flips returns how far the rate of each risk may be off until the verdict changes, the nearest
 // first. Those are left out at which faults would often meet.
 func (s *Study) Flips() (flips []Flip) {
-	if !s.judges() {
+	if !s.canPass() {
 		return nil
 	}
 	e := s.judged()

@@ -97,6 +97,9 @@ func YearBrief(y OneYear) Brief {
 	if y.Goal > 0 {
 		b.Facts = append(b.Facts, "goal "+verdict)
 	}
+	if y.NoAllClear != "" {
+		b.Facts = append(b.Facts, "calls may be missing")
+	}
 	if y.Losses > 0 {
 		b.Facts = append(b.Facts, "can lose confirmed writes")
 	}

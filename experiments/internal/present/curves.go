@@ -193,7 +193,7 @@ func (p YearPoint) standing() standing {
 		return standsMissed
 	case !undecided:
 		return standsMet
-	case p.Interrupted, max(p.BadMinutes.High, p.bad().High) > p.Budget, slices.ContainsFunc(p.Rules, func(r year.Rule) bool { return !r.Met }):
+	case p.Interrupted, p.NoAllClear != "", max(p.BadMinutes.High, p.bad().High) > p.Budget, slices.ContainsFunc(p.Rules, func(r year.Rule) bool { return !r.Met }):
 		return standsUndecided
 	}
 	return standsMetIfSeen
@@ -209,8 +209,11 @@ func (p YearPoint) bad() year.Estimate {
 
 // reaches tells whether the estimate is within the budget. That is less than a goal that is met.
 func (p YearPoint) reaches() bool {
-	return p.estimated() && !p.Unmodelled() && p.Goal > 0 && !p.Missed && p.bad().Value <= p.Budget
+	return p.estimated() && !p.cannotPass() && p.Goal > 0 && !p.Missed && p.bad().Value <= p.Budget
 }
+
+// cannotPass tells whether no numbers could show the goal to be met.
+func (p YearPoint) cannotPass() bool { return p.Unmodelled() || p.NoAllClear != "" }
 
 // onlyBounded tells whether the episodes may have missed the largest risk. That counts as 0 in the
 // estimate, so only the interval is shown.

@@ -91,7 +91,7 @@ func (v curve) sentences(unit string) (first, others string) {
 		return who + v.extremes(unit) + v.but(), ""
 	case v.all(func(p YearPoint) bool { return p.Missed }):
 		return fmt.Sprintf("%s misses %s at %s %s%s", who, goal, path, v.where(func(YearPoint) bool { return true }), v.but()), ""
-	case !v.some(YearPoint.reaches) && v.some(YearPoint.onlyBounded), v.all(YearPoint.Unmodelled):
+	case !v.some(YearPoint.reaches) && v.some(YearPoint.onlyBounded), !v.some(YearPoint.reaches) && v.some(YearPoint.cannotPass):
 		return fmt.Sprintf("Whether %s reaches %s is undecided at %s %s%s", cmp.Or(v.Name, "the design"), goal, path, v.where(func(p YearPoint) bool { return !p.Missed }), v.but()), ""
 	case !v.some(YearPoint.reaches):
 		return fmt.Sprintf("%s is estimated to miss %s%s", who, goal, v.but()),
@@ -99,7 +99,7 @@ func (v curve) sentences(unit string) (first, others string) {
 	}
 	isWide := func(p YearPoint) bool { return p.reaches() && p.bad().High > p.Budget }
 	verb, condition, doubt := "reaches", "at "+path+" "+v.where(YearPoint.reaches), ""
-	if !v.all(YearPoint.reaches) && !v.some(YearPoint.onlyBounded) && !v.some(YearPoint.Unmodelled) {
+	if !v.all(YearPoint.reaches) && !v.some(YearPoint.onlyBounded) && !v.some(YearPoint.cannotPass) {
 		condition = "only " + condition
 	}
 	if v.hasThreshold() {

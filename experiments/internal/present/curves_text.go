@@ -51,7 +51,7 @@ func (c *Curves) Tell(p *Page) {
 // answer is that of a line, or that of the year command if only the variants differ.
 func (c *Curves) answer(v curve) string {
 	if v.axis.Path != "" || len(v.known) == 0 {
-		return v.answer(c.unit())
+		return paragraph(v.withheld(), v.answer(c.unit()))
 	}
 	var years []OneYear
 	for k, p := range v.points {
@@ -63,6 +63,14 @@ func (c *Curves) answer(v curve) string {
 		return "Only " + years[0].Variant + " has an estimate. " + yearAnswer(years)
 	}
 	return yearAnswer(years)
+}
+
+// withheld is that of the first point of a line that has one.
+func (v curve) withheld() (sentence string) {
+	for _, p := range v.known {
+		sentence = cmp.Or(sentence, p.withheld())
+	}
+	return sentence
 }
 
 // shownValues chooses the ends of the axis, the neighbours of crossings, and others at equal steps.
@@ -163,7 +171,7 @@ func (c *Curves) notes() []string {
 		if s := p.standing(); p.Goal > 0 {
 			marks[s] = "; " + standingMarks[s] + " " + standings[s]
 		}
-		if missed, _ := p.Verdict(); !missed && p.Advice != "" && (cheapest.Result == nil || cmp.Or(p.WorkToDecide, math.MaxInt64) < cmp.Or(cheapest.WorkToDecide, math.MaxInt64)) {
+		if missed, _ := p.Verdict(); !missed && p.Advice != "" && !p.adviceIsSaid() && (cheapest.Result == nil || cmp.Or(p.WorkToDecide, math.MaxInt64) < cmp.Or(cheapest.WorkToDecide, math.MaxInt64)) {
 			cheapest = p
 		}
 	}

@@ -122,6 +122,9 @@ func findAnswer(r *find.Result) string {
 	case r.Best != nil && r.Open.Unpriced():
 		return fmt.Sprintf("Undecided: %s meets %s but %s was not tried, and may cost less.", priced(r.Best), goal, r.Open)
 	case r.Best == nil:
+		if withheld := undecidedBecause(judge.NoAllClearWith(r.Open.Caveats)); withheld != "" {
+			return fmt.Sprintf("%s The cheapest design that may meet %s is %s.", withheld, goal, priced(r.Open))
+		}
 		return fmt.Sprintf("Undecided: no design is known to meet %s. The cheapest that may is %s.", goal, priced(r.Open))
 	}
 	return fmt.Sprintf("Undecided: %s meets %s but the cheaper %s may meet it too.", priced(r.Best), goal, priced(r.Open))

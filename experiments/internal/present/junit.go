@@ -75,6 +75,9 @@ func (y OneYear) testCases() (cases []report.Expectation) {
 	for _, r := range y.Rules {
 		cases = append(cases, report.Expectation{Text: r.Text, Status: caseStatus(r.Met, r.Missed), Found: ruleEvidence(r), Why: r.Why})
 	}
+	if cases == nil && y.withheld() != "" {
+		cases = append(cases, report.Expectation{Text: "no call is missing", Status: run.Undecided.String(), Found: y.shares() + ".", Why: y.withheld()})
+	}
 	if y.Interrupted {
 		for i := range cases {
 			cases[i].Why = interruptedNote

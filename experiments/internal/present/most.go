@@ -12,6 +12,7 @@ import (
 	"nines/experiments/find"
 	"nines/experiments/internal/scenarios/rates"
 	"nines/experiments/internal/verdicts/caveat"
+	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/report"
 	"nines/experiments/stats"
 	"nines/plots"
@@ -201,6 +202,8 @@ func (l *limit) answer() string {
 		return fmt.Sprintf("The highest %s that meets %s is %s; %s misses it.", l.Path, goal, l.value(l.Best), l.value(l.Next))
 	case l.Status == find.Missed:
 		return fmt.Sprintf("No %s that was tried meets %s, not even %s.", l.Path, goal, l.value(l.Next))
+	case l.withheld() != "":
+		return fmt.Sprintf("%s Without these calls, %s can reach %s.", l.withheld(), l.Path, l.value(l.Best))
 	case l.Best != nil && l.Best.Status != find.Met: // withdrawn
 		text := fmt.Sprintf("Undecided: %s of %s may meet %s", l.Path, l.value(l.Best), goal)
 		if l.Next != nil && l.Next.Status == find.Missed {
@@ -219,6 +222,14 @@ func (l *limit) answer() string {
 		return fmt.Sprintf("No limit found: %s of %s still meets %s, and no higher value is known to miss it.", l.Path, l.value(l.Best), goal)
 	}
 	return fmt.Sprintf("Undecided: the highest %s that meets %s lies between %s, which meets it, and %s.", l.Path, goal, l.value(l.Best), l.value(l.Next))
+}
+
+// withheld is empty unless the best value has passed without calls that may be missing.
+func (l *limit) withheld() string {
+	if l.Best == nil {
+		return ""
+	}
+	return undecidedBecause(judge.NoAllClearWith(l.Best.caveats()))
 }
 
 func resource(r find.Resource) string { return r.Kind + " of " + cmp.Or(r.Machine, r.System) }
@@ -332,7 +343,7 @@ func (l *limit) notes(withUncounted bool) (notes []string) {
 	switch {
 	case l.Next != nil && l.Next.Why != "":
 		notes = append(notes, l.value(l.Next)+" cannot be run: "+l.Next.Why+".")
-	case l.Status == find.Undecided && l.Doubt == "" && l.Remedy != find.LongerRuns:
+	case l.Status == find.Undecided && l.Doubt == "" && l.Remedy != find.LongerRuns && l.withheld() == "":
 		notes = append(notes, "A larger --budget may decide it.")
 	case l.Status == find.Missed:
 		notes = append(notes, "The search takes a higher value to be no better than a lower one.")

@@ -133,7 +133,7 @@ func weakness(r *spof.Result) string { return strings.Join(weaknessSentences(r),
 // weaknessSentences returns the verdict on a variant, and then what qualifies it.
 func weaknessSentences(r *spof.Result) []string {
 	all := slices.Concat(findings(r), []string{collapseWarning(r), flappingWarning(r)}, regionDoubts(r))
-	if r.Status == spof.None {
+	if r.SurvivesAll() {
 		all = append(all, unjudgedPlaces(r))
 		if i := slices.IndexFunc(r.Losses, func(l *spof.Loss) bool { return l.Single() && l.LostWrites > 0 }); i >= 0 {
 			all = append(all, "Confirmed writes are lost with "+lossName(r.Losses[i])+".")
@@ -159,7 +159,11 @@ func findings(r *spof.Result) []string {
 		}
 		return slices.Concat(all, []string{defaultBalancers(r), fatal}, gatherings(r))
 	case r.Status == spof.Unknown:
-		return append([]string{"Undecided whether there is a single point of failure: " + r.Why + ".", fatal}, gatherings(r)...)
+		pods := gatherings(r)
+		if r.Withheld {
+			pods = podFindings(r.PodLosses())
+		}
+		return append([]string{"Undecided whether there is a single point of failure: " + r.Why + ".", fatal}, pods...)
 	case fatal != "": // the reader must not stop at an all-clear
 		return append([]string{fatal, "No machine or site alone does that."}, podFindings(r.PodLosses())...)
 	case r.PodLosses() != nil:
@@ -195,7 +199,7 @@ func outages(r *spof.Result) string {
 	var losses []*spof.Loss
 	var loads []string
 	for _, l := range r.Losses {
-		isTold := l.AllPodsOf != nil && l.Outcome == spof.Recovers && (l.Gathered != nil || r.Status == spof.None)
+		isTold := l.AllPodsOf != nil && l.Outcome == spof.Recovers && (l.Gathered != nil || r.SurvivesAll())
 		if down := l.Outages(); l.Single() && down != nil && !isTold {
 			losses = append(losses, l)
 			for _, h := range down {

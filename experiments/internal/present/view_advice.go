@@ -89,6 +89,8 @@ func (v reviewView) improvement() string {
 		return paragraph(text, v.say("That still misses the goal."))
 	case a.Improved.Met:
 		return paragraph(text, v.say("That meets the goal."))
+	case r.BadMinutes.Value <= r.Budget && r.NoAllClear != "":
+		return paragraph(text, v.say("The goal stays undecided while calls may be missing."))
 	case r.BadMinutes.Value <= r.Budget:
 		return paragraph(text, v.say("That is within the error budget, but not yet proven to meet the goal."))
 	}

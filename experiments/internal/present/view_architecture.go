@@ -142,6 +142,8 @@ func (v yearView) singlePoints(sites []string) string {
 		return v.say("Single points of failure are not judged.")
 	case points == nil && v.gathered() != nil:
 		return v.say("One node or zone can have every pod of {1}. Its loss is an outage until they are replaced. Run at least two pods, and keep them apart with anti-affinity.", v.list(v.gathered()))
+	case points == nil && v.year.NoAllClear != "":
+		return v.say("There may be single points of failure behind the missing calls.")
 	case points == nil && slices.ContainsFunc(v.year.Modes, isUntried):
 		return v.say("Some faults were not simulated, so single points of failure may be unmarked.")
 	case points == nil:

@@ -38,6 +38,8 @@ func (v yearView) headline() string {
 	y, goal := v.year, exactPercent(v.year.Goal)
 	var text string
 	switch {
+	case y.withheld() != "":
+		return v.Text(y.withheld())
 	case y.Goal == 0:
 		text = v.say("No availability goal was set.")
 	case y.Missed:
@@ -188,6 +190,9 @@ func isOneFault(m year.Mode) bool {
 
 // doubt says what keeps the goal undecided, and what would decide it.
 func (v yearView) doubt() string {
+	if v.whole.adviceIsSaid() {
+		return ""
+	}
 	r, advice := v.whole.doubted(), v.Text(v.year.Advice)
 	leading, _ := v.caveats.Split()
 	if v.year.Interrupted || slices.Contains(leading.Sentences(), v.year.Advice) {
@@ -235,7 +240,7 @@ func (v yearView) verdictCell() layout.Cell {
 		return layout.Cell{}
 	case tone == layout.Bad && !y.Missed:
 		return layout.Cell{Text: v.say("rule broken"), Tone: tone}
-	case tone == layout.Open && (y.Met || y.Goal == 0):
+	case tone == layout.Open && (y.Met || y.Goal == 0) && y.NoAllClear == "":
 		return layout.Cell{Text: v.say("rule undecided"), Tone: tone}
 	}
 	return v.outcome(v.tone() == layout.Good, v.tone() == layout.Bad)

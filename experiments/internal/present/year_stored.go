@@ -43,7 +43,7 @@ func (y OneYear) flaw() string {
 		return "its doubt is about a mode that it lacks"
 	case y.Availability == year.Estimate{} && y.BadMinutes.Value < year.Minutes/2:
 		return "a year has no availability"
-	case y.Met && (y.Missed || exceeds(y.Result) || exceeds(y.Judged())):
+	case y.Met && (y.Missed || y.NoAllClear != "" || exceeds(y.Result) || exceeds(y.Judged())):
 		return "it calls a goal met, and its numbers do not"
 	}
 	return ""

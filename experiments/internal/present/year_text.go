@@ -108,7 +108,7 @@ func bestYear(all []OneYear) OneYear {
 
 // verdict is goalWord for a table. It tells if only what was never seen keeps the goal undecided.
 func (y OneYear) verdict(bad year.Estimate, met, missed bool) string {
-	if !met && !y.Interrupted && !y.Unmodelled() && bad.High < y.Budget {
+	if !met && !y.Interrupted && !y.Unmodelled() && y.NoAllClear == "" && bad.High < y.Budget {
 		return "met if no collapse"
 	}
 	return goalWord(y.Goal, met, missed)
@@ -148,6 +148,9 @@ func yearOpening(all []OneYear) []string {
 func yearFindings(all []OneYear, withVerdict bool) []string {
 	best := bestYear(all)
 	sentences := []string{ruleVerdicts(all) + best.downtimeSoFar() + best.shares() + withVariant(best, all) + "."}
+	if best.withheld() != "" {
+		sentences = slices.Insert(sentences, 0, best.withheld())
+	}
 	if best.Goal > 0 && withVerdict {
 		of := ""
 		if best.YieldOnly && best.differs() {
@@ -273,7 +276,7 @@ func yearNotes(y OneYear, all []OneYear, unit string) (notes []string) {
 	if y.Unknown.What != "" { // the estimate may be far off, and so may all that follows from it
 		y.Years.Bad, y.Flips = 0, nil
 	}
-	if y.Goal > 0 && y.Unknown.What != "" {
+	if y.Goal > 0 && (y.Unknown.What != "" || y.NoAllClear != "") {
 		note("The budget is %s %s.", printedBudget(y.Budget, all), unit)
 	} else if y.Goal > 0 {
 		note("The budget is %s %s. %g%% of the years stay within it.", printedBudget(y.Budget, all), unit, math.Floor(1000*y.Years.Meeting)/10)
@@ -299,7 +302,7 @@ func yearNotes(y OneYear, all []OneYear, unit string) (notes []string) {
 	}
 	notes = slices.Concat(notes, ruleNotes(y), provocationNotes(y.Result))
 	undecided := y.Goal > 0 && !y.Met && !y.Missed && !y.Interrupted
-	if undecided && y.doubted() == nil { // otherwise the first paragraph has the advice
+	if undecided && y.doubted() == nil && !y.adviceIsSaid() { // otherwise the first paragraph has the advice
 		note("%s", cmp.Or(y.Advice, "A larger --budget narrows the interval, and lowers what was never seen."))
 	}
 	note("95%% intervals, from %s episodes. More: nines explain risks", words.Grouped(y.Episodes))

@@ -73,8 +73,28 @@ func (y OneYear) Verdict() (missed, undecided bool) {
 	for _, r := range y.Rules {
 		missed, undecided = missed || r.Missed, undecided || !r.Met && !r.Missed
 	}
-	return missed, undecided
+	return missed, undecided || y.NoAllClear != "" && !missed
 }
+
+// withheld returns the sentence that an answer begins with if it has found nothing missed, and calls
+// may be missing. Otherwise it is empty.
+func (y OneYear) withheld() string {
+	if missed, _ := y.Verdict(); missed {
+		return ""
+	}
+	return undecidedBecause(y.NoAllClear)
+}
+
+// undecidedBecause is empty without a reason.
+func undecidedBecause(reason string) string {
+	if reason == "" {
+		return ""
+	}
+	return "Undecided: " + reason + "."
+}
+
+// adviceIsSaid tells whether the advice only repeats that calls may be missing.
+func (y OneYear) adviceIsSaid() bool { return y.NoAllClear != "" && y.doubted() == nil }
 
 // ruleVerdicts returns a sentence for each rule that is not met, with a space after it.
 func ruleVerdicts(all []OneYear) (text string) {

@@ -136,9 +136,9 @@ func (c *cluster) outlook(changed sim.Time) experiments.Outlook {
 	w := c.farm.world
 	now, o := w.Engine.Now(), experiments.Outlook{Until: changed}
 	if d := c.farm.options.deployment(); len(c.counts) == 0 || now == changed { // the slowest reaction to any fault
-		return experiments.Outlook{Until: changed.Add(c.reaction + d.NodeGrace + d.Toleration), Metered: c.FollowsLoad()}
+		return experiments.Outlook{Until: changed.Add(c.reaction + d.NodeGrace + c.awaitedToleration()), Metered: c.FollowsLoad()}
 	}
-	prospects, round, passing := []deployment.Prospect{c.Prospect()}, time.Duration(0), true
+	prospects, round, passing := []deployment.Prospect{c.ProspectWith(c.awaitedToleration())}, time.Duration(0), true
 	for i, h := range c.hosts {
 		if c.Dormant(i) {
 			continue
@@ -177,6 +177,14 @@ func (c *cluster) outlook(changed sim.Time) experiments.Outlook {
 	}
 	o.Until = max(o.Until, below).Add(c.reaction)
 	return o
+}
+
+// awaitedToleration is 0 if it is too long for whoever watches the world.
+func (c *cluster) awaitedToleration() time.Duration {
+	if toleration := c.farm.options.deployment().Toleration; c.farm.world.AwaitsEviction(toleration) {
+		return toleration
+	}
+	return 0
 }
 
 // targets returns all machines that can ever get a request.

@@ -73,7 +73,7 @@ func (o *options) working() []param.Param {
 		{Name: "endpoints", Value: param.Each(&o.endpoints, "endpoint"),
 			Doc: "the things that the service can be asked for, such as pages or methods. They share its threads, cores and queue. A load chooses them with asks, and a call with do. A request that names none gets the first; default: all requests are alike"},
 		{Name: "missing-calls", Value: param.Names(&o.missingCalls),
-			Doc: "names for calls that the real service makes and the scenario lacks, such as [DB_HOST]. nines import writes them. They change no run, but answers warn of them; default: none"},
+			Doc: "names for calls that the real service may make and the scenario lacks, such as [DB_HOST]. nines import writes them. They change no run, but spof, year, review and find give no all-clear; default: none"},
 	}
 }
 

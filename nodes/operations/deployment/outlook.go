@@ -20,7 +20,10 @@ type Prospect struct {
 }
 
 // Prospect returns that of the controller. Whether a machine is silent, it knows only later.
-func (c *Controller) Prospect() (p Prospect) {
+func (c *Controller) Prospect() Prospect { return c.ProspectWith(c.options.Toleration) }
+
+// ProspectWith is Prospect for somebody who awaits only so much of the toleration.
+func (c *Controller) ProspectWith(toleration time.Duration) (p Prospect) {
 	o, now := &c.options, c.env.Monotonic()
 	await := func(t sim.Time) { p.Within = max(p.Within, t.Sub(now)) }
 	for i := range c.hosts {
@@ -29,7 +32,7 @@ func (c *Controller) Prospect() (p Prospect) {
 		}
 		h := &c.hosts[i]
 		if late := now.Sub(h.heard) > o.NodeGrace/heartbeats+time.Second; late && c.Holds(i) {
-			await(h.heard.Add(o.NodeGrace + o.Toleration + 2*monitorPeriod))
+			await(h.heard.Add(o.NodeGrace + toleration + 2*monitorPeriod))
 		} else if late && h.lost == 0 && c.sharesNodes() { // until then, the empty node would get pods
 			await(h.heard.Add(o.NodeGrace + monitorPeriod))
 		}

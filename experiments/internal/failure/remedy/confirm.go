@@ -22,7 +22,9 @@ func (s *search) confirm(made *candidate) {
 	r.Leaves, r.Rough = result.Judged().BadMinutes, false
 	r.Drawbacks = s.drawbacks(made, result)
 	for i, rule := range result.Rules {
-		if s.result.Rules[i].Missed && rule.Met {
+		isPooled := rule.Share != nil || rule.Mean != nil
+		alwaysHeld := !isPooled && rule.Episodes > 0 && rule.Broken+rule.Unknown == 0
+		if s.result.Rules[i].Missed && (rule.Met || alwaysHeld && result.NoAllClear != "") {
 			r.Restores = append(r.Restores, rule.Text)
 		}
 	}

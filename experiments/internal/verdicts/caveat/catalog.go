@@ -20,14 +20,14 @@ var major = []entry{
 	{code: OtherArchitecture, text: "The setting {1} of {parts} selects {2}, which is not modelled, so nothing is judged and no number applies to it."},
 	{code: AssumedRates, text: "This rests on assumed failure rates, which are guesses."},
 	{
+		code: MissingCall, direction: Optimistic,
+		warning: "failures behind missing-calls ({few}) are not counted",
+		remedy:  "See the import's .questions.yaml beside the scenario, or add the calls and remove that key.",
+	},
+	{
 		code: Unreached, direction: Optimistic,
 		text:   "No {1} reaches {parts}, so no request depends on {it|them} here.",
 		remedy: "Add the missing calls, or a load.",
-	},
-	{
-		code: MissingCall, direction: Optimistic,
-		warning: "the scenario lacks the calls to {few}, so failures there cost nothing here",
-		remedy:  "Add each system and its call, then remove the name from missing-calls.",
 	},
 	{code: Unfulfilled, direction: Optimistic, text: "{1}"},
 	{code: DataLoss, direction: Optimistic, text: "{1} loses acknowledged data {2} times a year."},

@@ -25,6 +25,9 @@
 // number, and [Evidence] a rule that one run refutes. A run to which a measure does not apply
 // is left out. One that could not see its value is not.
 //
+// A scenario that the model does not stand for is [NotJudged]. One that may lack calls can fail,
+// but gets [NoAllClear].
+//
 // # Settling
 //
 // [Look] asks every system what can still change by itself, and [Settle] runs a world until

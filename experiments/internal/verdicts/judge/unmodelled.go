@@ -3,7 +3,6 @@ package judge
 import (
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/caveat"
-	"nines/sim/words"
 )
 
 // Unmodelled names the systems whose settings select an architecture that their model lacks. Runs are
@@ -28,9 +27,4 @@ func NotJudged(s *experiments.Scenario) string {
 }
 
 // WhyNotJudged is NotJudged as a sentence.
-func WhyNotJudged(s *experiments.Scenario) string {
-	if reason := NotJudged(s); reason != "" {
-		return words.Capital(reason) + "."
-	}
-	return ""
-}
+func WhyNotJudged(s *experiments.Scenario) string { return sentence(NotJudged(s)) }

@@ -135,6 +135,8 @@ type Result struct {
 	Skipped  []string     `json:"skipped,omitempty"` // the expectations of the scenario
 	Remarks  []string     `json:"remarks,omitempty"`
 
+	Withheld bool `json:"withheld,omitempty"` // the status is undecided only because calls may be missing
+
 	FatalRegions []string    `json:"fatalRegions,omitempty"`   // whose loss stops a load elsewhere
 	Baselines    []LoadYield `json:"baselineYields,omitempty"` // if there are several loads
 
@@ -147,6 +149,9 @@ type Result struct {
 
 	Caveats caveat.List `json:"rankedCaveats,omitempty"` // Remarks and Differences as values
 }
+
+// SurvivesAll tells whether the scenario, as it is written, has survived each single loss.
+func (r *Result) SurvivesAll() bool { return r.Status == None || r.Withheld }
 
 // Singles returns the losses of one machine or site that have an outcome.
 func (r *Result) Singles(o Outcome) (found []*Loss) {

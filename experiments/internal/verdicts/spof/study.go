@@ -135,13 +135,13 @@ func (s *Study) result(losses []*Loss, whole bool) *Result {
 	} else if !whole {
 		r.Why = "not all runs were made"
 	}
-	r.conclude()
+	r.conclude(judge.NoAllClear(s.variant))
 	r.Differences = differences.Strings()
 	r.Remarks, r.Caveats = s.remarks.Strings(), s.remarks.With(differences...).Ranked()
 	return r
 }
 
-func (r *Result) conclude() {
+func (r *Result) conclude(noAllClear string) {
 	for _, l := range r.Singles(Stops) {
 		r.Points = words.Once(r.Points, l.Target)
 	}
@@ -162,6 +162,8 @@ func (r *Result) conclude() {
 		r.Status = Found
 	case r.Why != "":
 		r.Status = Unknown
+	case noAllClear != "":
+		r.Status, r.Why, r.Withheld = Unknown, noAllClear, true
 	default:
 		r.Status = None
 	}

@@ -13,6 +13,10 @@ import (
 	"nines/sim"
 )
 
+// tolerationMax is the longest wait for the replacement of a pod that counts as a recovery. Somebody
+// steps in before a longer one ends, as they must for the pod of a StatefulSet.
+const tolerationMax = time.Hour
+
 // watch is a world that runs as far as it is asked about, with the fates of its operations.
 type watch struct {
 	mutex   sync.Mutex
@@ -42,6 +46,7 @@ func (s *Study) newWatchFrom(layout modes.Layout, stage experiments.Scenario, re
 		Seed: s.Seed, Replication: uint64(replication), Limits: sim.Limits{Events: s.ceiling(2 * eventsMax)},
 		Interrupted: func() bool { return w.spent() || s.Interrupted != nil && s.Interrupted() },
 	})
+	w.world.AwaitEvictionsUpTo(tolerationMax)
 	placement.Arrange(w.world, layout)
 	w.driver, w.err = s.bench.Drive(w.world, s.scaling)
 	return w
