@@ -90,6 +90,7 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	if err := checkSize(len(m.Systems)); err != nil {
 		return nil, err
 	}
+	m.addUnread(sources.Gaps)
 	d := newDraft(m)
 	drafted := m.corrected.withClosedGaps(d.scenario())
 	tree, err := d.correct(drafted, o)

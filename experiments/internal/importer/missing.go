@@ -3,9 +3,11 @@ package importer
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/input"
 	"nines/experiments/internal/importer/workload"
 	"nines/experiments/internal/scenarios/yamledit"
 )
@@ -19,7 +21,8 @@ type gap struct {
 	target *callgraph.System // the likely one; may be nil
 	// isUncalled tells that the target is known and the caller is a guess. Otherwise it is the other way round.
 	isUncalled bool
-	command    string // that renders what could not be read; may be ""
+	isUnread   bool   // it is a part of the files, such as a chart
+	command    string // that imports that part; may be ""
 }
 
 func (m *model) findGaps() {
@@ -171,4 +174,14 @@ func callsOf(system string, n *document.Node) (count int) {
 
 func hasItem(list *document.Node, text string) bool {
 	return list != nil && slices.ContainsFunc(list.Items, func(item *document.Node) bool { return item.Text == text })
+}
+
+// addUnread lets the main service carry the parts of the files that were not read.
+func (m *model) addUnread(unread []input.Gap) {
+	for _, part := range unread {
+		if caller := m.mainService(); caller != nil {
+			call := workload.MissingCall{Name: part.Name, Why: strings.TrimSuffix(part.Text, ".")}
+			m.gaps = append(m.gaps, gap{MissingCall: call, caller: caller, isUnread: true, command: part.Command})
+		}
+	}
 }

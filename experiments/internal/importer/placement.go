@@ -25,6 +25,8 @@ func (d *draft) place(k *keys, s *callgraph.System, key string) int64 {
 	switch {
 	case d.assumed[s] != "":
 		n = d.guess(n.Text, "it is taken for "+d.assumed[s]+" of the manifests")
+	case d.outside[s] != "":
+		n = d.guess(n.Text, "no file describes it")
 	case w != nil && w.Guesses["machines"] != "":
 		n = d.capacity(n.Text, w.Guesses["machines"])
 	case count > 1 && s.Kind != callgraph.Service && (w == nil || !w.Failover):

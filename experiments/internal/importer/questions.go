@@ -15,8 +15,9 @@ import (
 
 // Question is one that the sources leave open.
 type Question struct {
-	Text   string `json:"text"`
-	Advice string `json:"advice"` // when the answer applies
+	Text    string `json:"text"`
+	Advice  string `json:"advice"`            // when the answer applies
+	Command string `json:"command,omitempty"` // that imports what was not read
 	// Answer is a likely one, as lines for a file of corrections. Those of all questions are valid together.
 	Answer []string `json:"answer"`
 	// Blocks tells that it is about a missing call, so that no command gives an all-clear until it is answered.
@@ -53,7 +54,7 @@ func (d *draft) gapQuestions(tree *document.Node) (all []Question) {
 // rank puts first what would change the findings most: a part that the scenario lacks, and of these a store.
 func (g gap) rank() int {
 	return slices.Index([]bool{
-		g.command != "",
+		g.isUnread,
 		g.isUncalled && g.target.Kind != callgraph.Service,
 		g.target == nil && g.Kind != "" && g.Kind != callgraph.Service,
 		g.isUncalled,
@@ -78,8 +79,8 @@ func (d *draft) gapQuestion(alike []gap, tree *document.Node) (q Question) {
 	g := alike[0]
 	who, why := words.Agree(len(callers), "does ", "do ")+words.Some(callers, namesShown), words.Capital(g.Why)
 	switch {
-	case g.command != "":
-		return Question{Text: fmt.Sprintf("Is this all of the system? %s. Run: %s.", why, g.command), Advice: "If it changes nothing:", Answer: closing}
+	case g.isUnread:
+		return Question{Text: "Is this the whole system? " + g.Why + ".", Command: g.command, Advice: "If it changes nothing:", Answer: closing}
 	case g.isUncalled:
 		return d.callerQuestion(alike, tree)
 	case g.target != nil && d.untraced[g.caller]:

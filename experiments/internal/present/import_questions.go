@@ -26,8 +26,13 @@ func (m *Imported) QuestionsText(command, corrections string) string {
 	if open := len(m.blocking()); open > 0 {
 		fmt.Fprintf(&b, "## There is no all-clear until %s answered.\n", words.Agree(open, "question 1 is", fmt.Sprintf("questions 1 to %d are", open)))
 	}
+	wrap := func(text string) string { return new(Page).Wrap(text, questionColumns) }
 	for i, q := range m.Questions {
-		text := new(Page).Wrap(fmt.Sprintf("%d. %s %s", i+1, q.Text, q.Advice), questionColumns)
+		text := wrap(fmt.Sprintf("%d. %s", i+1, q.Text)) + "\n"
+		if q.Command != "" {
+			text += q.Command + "\n"
+		}
+		text += wrap(q.Advice)
 		for line := range strings.Lines(text) {
 			b.WriteString("\n## " + strings.TrimSpace(line))
 		}

@@ -1,20 +1,148 @@
 package compose
 
 import (
+	"cmp"
+	"maps"
+	"path"
 	"slices"
+	"strconv"
+	"strings"
 
 	"nines/experiments/internal/importer/workload"
 )
 
+// wiring finds the workloads of a project by the addresses that its containers use.
+type wiring struct {
+	hosts map[string][]*workload.Workload // by name, in lower case
+	ports map[string][]*workload.Workload // by the port on the host
+}
+
 // findCalls sets what each workload is and whom it calls. all[i] belongs to p.Services[i].
-func (p *Project) findCalls(all []workload.Workload) (notes []string) {
+func (p *Project) findCalls(all []workload.Workload) {
+	net := wiring{map[string][]*workload.Workload{}, map[string][]*workload.Workload{}}
+	var running []*workload.Workload
 	for i, s := range p.Services {
-		all[i].Exposed = len(s.Ports) > 0
-		for _, d := range s.DependsOn {
-			if slices.ContainsFunc(p.Services, func(other Service) bool { return other.Name == d.Service }) {
-				all[i].Calls = append(all[i].Calls, d.Service)
+		p.identify(&all[i], s)
+		net.add(&all[i], s)
+		running = append(running, &all[i])
+	}
+	for i, s := range p.Services {
+		w := &all[i]
+		w.Follow(s.settings(), net.resolver(s))
+		for _, name := range s.UnreadEnvFiles {
+			w.Miss(workload.MissingCall{Name: "env_file", Why: "the file " + path.Base(name) + " could not be read, and may hold addresses"})
+		}
+		p.route(all, s, w)
+	}
+	workload.Conclude(running)
+}
+
+func (p *Project) identify(w *workload.Workload, s Service) {
+	c := s.signs()
+	w.Program, w.Image, w.Published = workload.Identify(c), cmp.Or(s.Image, s.Build.Context), len(s.Ports) > 0
+	w.Failover = w.Product != "" && c.Elects()
+	w.Aliases = unique([]string{s.Environment["OTEL_SERVICE_NAME"]})
+	w.Aliases = append(w.Aliases, s.HostNames[1:]...)
+	if p.runsToItsEnd(s) {
+		w.Program = workload.Program{Role: workload.Job}
+	}
+	for _, d := range s.DependsOn {
+		w.DependsOn = append(w.DependsOn, d.Service)
+	}
+	for _, link := range s.Links {
+		w.DependsOn = append(w.DependsOn, link.Service)
+	}
+}
+
+// runsToItsEnd tells whether another service waits until this one has exited.
+func (p *Project) runsToItsEnd(s Service) bool {
+	awaitsExit := func(d Dependency) bool { return d.Service == s.Name && d.Condition == "service_completed_successfully" }
+	return slices.ContainsFunc(p.Services, func(other Service) bool { return slices.ContainsFunc(other.DependsOn, awaitsExit) })
+}
+
+func (s Service) signs() workload.Container {
+	c := workload.Container{Name: s.Name, Image: s.Image, Command: slices.Concat(s.Entrypoint, s.Command), Volumes: s.Volumes, Settings: s.settings()}
+	for _, port := range s.Ports {
+		c.Ports = append(c.Ports, strconv.Itoa(port.Target))
+	}
+	for _, port := range s.Expose {
+		c.Ports = append(c.Ports, strconv.Itoa(port))
+	}
+	if s.Healthcheck != nil {
+		c.Probe = s.Healthcheck.Test
+	}
+	return c
+}
+
+// settings returns the variables, the arguments and the mounted files.
+func (s Service) settings() (all []workload.Setting) {
+	for _, name := range slices.Sorted(maps.Keys(s.Environment)) {
+		all = append(all, workload.Setting{Name: name, Value: s.Environment[name]})
+	}
+	lookUp := func(name string) (string, bool) {
+		value, known := s.Environment[name]
+		return value, known
+	}
+	all = append(all, workload.Setting{Value: workload.Expand(strings.Join(slices.Concat(s.Entrypoint, s.Command), " "), lookUp)})
+	for _, f := range s.Mounted {
+		all = append(all, workload.Setting{Name: path.Base(f.Path), Value: workload.Expand(string(f.Text), lookUp)})
+	}
+	return all
+}
+
+func (net wiring) add(w *workload.Workload, s Service) {
+	for _, name := range append(slices.Clip(s.HostNames), "tasks."+s.Name) { // Swarm's name for all replicas
+		name = strings.ToLower(name)
+		net.hosts[name] = append(net.hosts[name], w)
+	}
+	for _, port := range s.Ports {
+		number := strconv.Itoa(port.Published)
+		net.ports[number] = append(net.ports[number], w)
+	}
+}
+
+func (net wiring) resolver(caller Service) workload.Resolver {
+	return func(a workload.Address) ([]*workload.Workload, string) {
+		// A front end hands such an address to the browser, which then calls the published port.
+		if onHost := a.IsLocal() || a.Host == "host.docker.internal"; onHost && a.IsOfBackend() {
+			return net.ports[a.Port], ""
+		}
+		for _, link := range caller.Links {
+			if strings.EqualFold(link.Alias, a.Host) {
+				a.Host = strings.ToLower(link.Service)
 			}
 		}
+		return net.hosts[a.Host], ""
 	}
-	return nil
+}
+
+// router returns a part of the image of the proxy that finds a service by its labels or variables, or "".
+func (s Service) router() string {
+	for _, label := range slices.Sorted(maps.Keys(s.Labels)) {
+		switch {
+		case strings.HasPrefix(label, "traefik.") && s.Labels["traefik.enable"] != "false":
+			return "traefik"
+		case strings.HasPrefix(label, "caddy"):
+			return "caddy"
+		}
+	}
+	if s.Environment["VIRTUAL_HOST"] != "" {
+		return "nginx-proxy"
+	}
+	return ""
+}
+
+// route adds the call from such a proxy. If that belongs to another project, users arrive at the service itself.
+func (p *Project) route(all []workload.Workload, s Service, w *workload.Workload) {
+	router := s.router()
+	if router == "" {
+		return
+	}
+	for i, proxy := range p.Services {
+		if proxy.Name == router || all[i].Role == workload.Proxy && strings.Contains(proxy.Image, router) {
+			all[i].Call(w)
+			return
+		}
+	}
+	w.Exposed = true
 }

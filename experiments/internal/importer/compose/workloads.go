@@ -1,8 +1,6 @@
 package compose
 
 import (
-	"slices"
-
 	"nines/experiments/internal/importer/workload"
 )
 
@@ -13,5 +11,6 @@ func (p *Project) Workloads() ([]workload.Workload, []string) {
 	for i, s := range p.Services {
 		all[i] = workload.Workload{Name: s.Name, Machines: s.Replicas, Pool: host, Guesses: map[string]string{}}
 	}
-	return all, unique(slices.Concat(p.notes, p.findCalls(all)))
+	p.findCalls(all)
+	return all, unique(p.notes)
 }

@@ -1,6 +1,7 @@
 package manifests
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -61,10 +62,36 @@ func (s *system) reach(a workload.Address) (found []*workload.Workload, alias st
 	if a.IsLocal() && s.hasStoreInPod() {
 		return []*workload.Workload{&s.Workload}, ""
 	}
+	if secret, is := strings.CutPrefix(a.Host, operatorHost); is {
+		secret, _, _ = strings.Cut(secret, ".") // a namespace may follow
+		if store := s.cluster.storeOfSecret(s.Namespace, secret); store != nil {
+			return []*workload.Workload{&store.Workload}, ""
+		}
+	}
 	for _, callee := range s.cluster.resolve(a.Host, s.Namespace) {
 		found = append(found, &callee.Workload)
 	}
-	return found, ""
+	if found != nil {
+		return found, ""
+	}
+	return s.beyondService(a.Host)
+}
+
+// beyondService follows a Service that selects no pods. It names another host, or has Endpoints of its own.
+func (s *system) beyondService(name string) (found []*workload.Workload, alias string) {
+	parts := inner.FindStringSubmatch(name)
+	if parts == nil {
+		return nil, ""
+	}
+	service := s.cluster.find("Service", cmp.Or(parts[2], s.Namespace), parts[1])
+	if service == nil || service.Spec.Selector != nil {
+		return nil, ""
+	}
+	alias = cmp.Or(strings.ToLower(string(service.Spec.Service.ExternalName)), parts[1]+".endpoints")
+	for _, callee := range s.cluster.resolve(alias, s.Namespace) {
+		found = append(found, &callee.Workload)
+	}
+	return found, alias
 }
 
 func (s *system) hasStoreInPod() bool {

@@ -1,9 +1,11 @@
 package manifests
 
 import (
+	"cmp"
 	"maps"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"nines/experiments/internal/importer/workload"
@@ -27,6 +29,13 @@ func (c *cluster) findCalls() {
 // identify adds the signs that only the whole system has, such as the name of its Deployment.
 func (s *system) identify() {
 	main := s.lead().main().signs()
+	for _, service := range s.services {
+		for _, port := range service.Spec.Service.Ports {
+			if len(s.lead().main().Ports) == 0 {
+				main.Ports = append(main.Ports, strconv.Itoa(int(cmp.Or(port.TargetPort, port.Port))))
+			}
+		}
+	}
 	if s.Program = workload.Identify(main); s.Product == "" && s.Role == workload.Server {
 		main.Name = s.Name
 		s.Program = workload.Identify(main)
@@ -44,6 +53,9 @@ func (s *system) settings(pod *podSpec) (all []workload.Setting) {
 	for _, c := range pod.Containers {
 		if c.Name == "istio-proxy" || c.observes() {
 			continue
+		}
+		for _, e := range c.Env {
+			s.callStoreOf(e.ValueFrom.SecretKeyRef.Name)
 		}
 		own := s.variables(&c)
 		all = append(all, own...)
@@ -84,7 +96,17 @@ func (s *system) configMap(name string) (all []workload.Setting) {
 
 // secret returns the names of a Secret's keys. Their values are never read.
 func (s *system) secret(name string) (all []workload.Setting) {
-	s.missSource("Secret", name)
+	if s.callStoreOf(name) {
+		return nil
+	}
+	secret := s.cluster.find("Secret", s.Namespace, name)
+	if secret == nil {
+		s.missSource("Secret", name)
+		return nil
+	}
+	for _, key := range secret.SecretKeys {
+		all = append(all, workload.Setting{Name: key, Value: workload.Unknown})
+	}
 	return all
 }
 
@@ -92,4 +114,13 @@ func (s *system) missSource(kind, name string) {
 	if name != "" && !certificates.MatchString(name) {
 		s.Miss(workload.MissingCall{Name: kind + "-" + name, Why: "the " + kind + " " + name + " is not in the files, and may hold addresses"})
 	}
+}
+
+// callStoreOf adds the call to an operator's store whose credentials are in a Secret, and tells whether there is one.
+func (s *system) callStoreOf(secret string) bool {
+	store := s.cluster.storeOfSecret(s.Namespace, secret)
+	if store != nil {
+		s.Call(&store.Workload)
+	}
+	return store != nil
 }

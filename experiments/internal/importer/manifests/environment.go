@@ -9,17 +9,13 @@ import (
 	"nines/experiments/internal/importer/workload"
 )
 
-const (
-	// ownNamespace stands for that of a pod whose manifest names none.
-	ownNamespace = "own--namespace"
-	hostBytesMax = 255
-	// expansionsMax bounds how much one text can grow.
-	expansionsMax = 1000
-)
+// ownNamespace stands for that of a pod whose manifest names none.
+const ownNamespace = "own--namespace"
+
+// operatorHost, with the name of an operator's Secret, stands for the address in it.
+const operatorHost = "host--in--"
 
 var (
-	// Kubernetes expands $(NAME). Shells, envsubst and Spring expand $NAME, ${NAME}, ${NAME:-default} or ${NAME:default}.
-	expansion = regexp.MustCompile(`\$(?:\(([\w.-]+)\)|\{(\w+)(?:(?::[-=]?|[-=])([^{}]*))?\}|(\w+))`)
 	// The kubelet gives a pod these for each Service of its namespace (pkg/kubelet/envvars).
 	serviceVariable = regexp.MustCompile(`^([A-Z\d_]+?)_(?:(SERVICE_HOST|PORT_\d+_(?:TCP|UDP)_ADDR)|PORT(?:_\d+_(?:TCP|UDP))?)$`)
 	keyedField      = regexp.MustCompile(`^metadata\.(labels|annotations)\['(.*)'\]$`)
@@ -39,6 +35,8 @@ func (s *system) environment(c *container) environment {
 		value, from := e.Value, e.ValueFrom
 		if m := s.cluster.find("ConfigMap", s.Namespace, from.ConfigMapKeyRef.Name); m != nil {
 			value = m.Data[strings.ToLower(from.ConfigMapKeyRef.Key)]
+		} else if s.cluster.storeOfSecret(s.Namespace, from.SecretKeyRef.Name) != nil {
+			value = operatorHost + from.SecretKeyRef.Name
 		} else if from.ConfigMapKeyRef.Name != "" || from.SecretKeyRef.Name != "" {
 			value = workload.Unknown
 		}
@@ -78,31 +76,7 @@ func (s *system) field(path string) string {
 	return o.labels()[keyed[2]]
 }
 
-// expand puts the values of variables into a text. A $ remains of each one that is unknown.
-func (env environment) expand(text string) string {
-	left := expansionsMax
-	return expansion.ReplaceAllStringFunc(text, func(reference string) string {
-		m := expansion.FindStringSubmatch(reference)
-		name, fallback := m[1]+m[2]+m[4], m[3]
-		if value, known := env.lookUp(name); known && len(value) <= hostBytesMax && left > 0 {
-			left--
-			return value
-		}
-		if isUsableDefault(fallback) {
-			return fallback
-		}
-		if m[1] == "" {
-			return reference
-		}
-		return "$"
-	})
-}
-
-// isUsableDefault tells a default from the other forms of a shell, ${NAME:?message} and ${NAME:+other}.
-// A local address is meant for a developer's machine, so the real host is still unknown.
-func isUsableDefault(text string) bool {
-	return text != "" && !strings.ContainsAny(text[:1], "?+") && text != "localhost" && text != "127.0.0.1"
-}
+func (env environment) expand(text string) string { return workload.Expand(text, env.lookUp) }
 
 // lookUp follows the precedence of Kubernetes: env, then the last of envFrom, then the Services.
 func (env environment) lookUp(name string) (value string, known bool) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strconv"
 
 	"nines/experiments/internal/importer/workload"
 )
@@ -55,6 +56,15 @@ func (c *container) signs() workload.Container {
 	signs := workload.Container{Name: c.Name, Image: c.Image, Command: slices.Concat(c.Command, c.Args)}
 	for _, e := range c.Env {
 		signs.Settings = append(signs.Settings, workload.Setting{Name: e.Name, Value: e.Value})
+	}
+	for _, port := range c.Ports {
+		signs.Ports = append(signs.Ports, strconv.Itoa(int(port.ContainerPort)))
+	}
+	for _, mount := range c.VolumeMounts {
+		signs.Volumes = append(signs.Volumes, mount.MountPath)
+	}
+	if p := cmp.Or(c.LivenessProbe, c.ReadinessProbe); p != nil && p.Action.Exec != nil {
+		signs.Probe = p.Action.Exec.Command
 	}
 	return signs
 }

@@ -30,6 +30,7 @@ type Container struct {
 	Name     string
 	Image    string
 	Command  []string
+	Probe    []string // the command of its health check
 	Ports    []string // on which it listens
 	Volumes  []string // the paths at which they are mounted
 	Settings []Setting
@@ -69,7 +70,8 @@ var namedRoles = []struct {
 	name, command *regexp.Regexp
 }{
 	{Generator, regexp.MustCompile(`load[-_]?(gen|test)|locust|traffic[-_]?gen|^(load|k6)$`), wordAmong(`locust|k6 run|fortio load|while .*do (curl|wget)`)},
-	{Tool, wordAmong(`flower`), wordAmong(`celery.* flower`)},
+	{Proxy, regexp.MustCompile(`^(nginx|traefik|caddy|haproxy|pgbouncer)$`), regexp.MustCompile(`^(nginx|haproxy|pgbouncer) `)},
+	{Tool, regexp.MustCompile(`(^|[-_])flower$`), wordAmong(`celery.* flower`)},
 	{Worker, wordAmong(`\w*workers?|consumers?|subscriber|sidekiq|horizon`), wordAmong(`(celery|rq).* worker|rqworker|sidekiq|queue:work|messenger:consume`)},
 	{Scheduler, wordAmong(`cron|crond|cronjobs?|scheduler|beat|celerybeat`), wordAmong(`celery.* beat|schedule:work`)},
 }
@@ -182,16 +184,18 @@ func (c Container) signOf(s *store) string {
 	switch {
 	case listed(s.commands, path.Base(program)):
 		return "its command"
-	case listed(s.images, c.Name) && (len(c.Ports) == 0 || !anyListed(webPorts, c.Ports)):
+	case listed(s.images, c.Name) && !anyListed(webPorts, c.Ports):
 		return "its name"
 	case anyListed(webPorts, c.Ports):
 		return ""
 	case anyListed(s.ports, c.Ports) && (!anyListed(ambiguousPorts, c.Ports) || hasVariable || hasProductName && !hasAddress):
 		return "its port"
-	case anyListed(s.volumes, c.Volumes):
+	case slices.ContainsFunc(c.Volumes, func(v string) bool { return listed(s.volumes, path.Clean(v)) }):
 		return "its volume"
 	case len(c.Ports) > 0:
 		return ""
+	case !hasAddress && anyListed(s.probes, strings.Fields(strings.Join(c.Probe, " "))):
+		return "its health check"
 	case hasVariable && (hasDatabaseName || hasProductName && !hasAddress):
 		return "its name and variables"
 	case !hasAddress && endsInProduct(path.Base(image), s):

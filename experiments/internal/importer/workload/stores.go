@@ -24,6 +24,7 @@ type store struct {
 	words     string // in names of settings, images and hosts, and as schemes of URLs
 	ports     string // that no common web server has
 	commands  string
+	probes    string // the commands of health checks
 	variables string // that configure the server
 	volumes   string
 }
@@ -38,26 +39,26 @@ func anyListed(list string, words []string) bool {
 
 var stores = []*store{
 	{
-		kind: "postgres", ports: "5432", commands: "postgres patroni",
+		kind: "postgres", ports: "5432", commands: "postgres patroni", probes: "pg_isready",
 		images:    "postgres postgresql postgis pgvector pgvecto-rs pgautoupgrade timescaledb timescaledb-ha postgresql-repmgr patroni spilo",
 		words:     "postgres postgresql postgis pgsql pg pghost pguser pgpassword timescale",
 		variables: "pgdata postgres_password postgres_password_file postgres_db postgres_host_auth_method postgresql_password",
 		volumes:   "/var/lib/postgresql /var/lib/postgresql/data /var/lib/pgsql/data /bitnami/postgresql",
 	},
 	{
-		kind: "mysql", ports: "3306", commands: "mysqld mariadbd",
+		kind: "mysql", ports: "3306", commands: "mysqld mariadbd", probes: "mysqladmin mariadb-admin",
 		images:    "mysql mysql-server mariadb mariadb-galera percona percona-server",
 		words:     "mysql mysql2 mariadb",
 		variables: "mysql_root_password mysql_root_password_file mysql_random_root_password mysql_allow_empty_password mariadb_root_password",
 		volumes:   "/var/lib/mysql /bitnami/mysql /bitnami/mariadb",
 	},
 	{
-		kind: "redis", ports: "6379 6380 26379", commands: "redis-server valkey-server",
+		kind: "redis", ports: "6379 6380 26379", commands: "redis-server valkey-server", probes: "redis-cli valkey-cli",
 		images: "redis valkey keydb dragonfly redis-stack redis-stack-server redis-cluster",
 		words:  "redis rediss valkey",
 	},
 	{
-		kind: "mongodb", ports: "27017", commands: "mongod",
+		kind: "mongodb", ports: "27017", commands: "mongod", probes: "mongosh",
 		images: "mongo mongodb mongodb-community-server percona-server-mongodb",
 		words:  "mongo mongodb", variables: "mongo_initdb_root_username mongo_initdb_database",
 	},
