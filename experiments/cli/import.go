@@ -162,7 +162,7 @@ func (m *importing) tell(answer *present.Imported) error {
 		if _, err := m.out.Write([]byte(answer.Scenario)); err != nil {
 			return err
 		} else if m.quiet {
-			m.printWarnings(append(answer.OpenQuestions(), answer.Notes...)...)
+			m.printWarnings(append(answer.DoubtLines(), answer.Notes...)...)
 			return nil
 		}
 		page = newPage(m.err)

@@ -36,7 +36,8 @@ type Import struct {
 	Notes    []string `json:"notes"`   // what was left out or did not match
 	Fit      []Fit    `json:"fit"`     // after Check
 
-	Questions []Question `json:"questions"` // that are open, the most important first
+	Choices   []input.Choice `json:"choices,omitempty"` // which description was read, and its alternatives
+	Questions []Question     `json:"questions"`         // that are open, the most important first
 
 	// Warnings are those that each command gives for the scenario, except those that repeat Guesses and Notes.
 	Warnings []string `json:"warnings,omitempty"`
@@ -85,7 +86,7 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	} else if len(workloads) == 0 {
 		return nil, errors.New(strings.Join(append([]string{"the input has no span and no workload"}, notes...), "\n"))
 	}
-	out := &Import{Traces: graph.Traces, Spans: len(spans), Fit: []Fit{}}
+	out := &Import{Traces: graph.Traces, Spans: len(spans), Fit: []Fit{}, Choices: sources.Choices}
 	m := merge(graph, workloads, listCorrections(o.Corrections))
 	if err := checkSize(len(m.Systems)); err != nil {
 		return nil, err

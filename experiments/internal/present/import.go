@@ -89,11 +89,7 @@ func (m *Imported) Tell(p *Page) {
 	const shown = 12
 	say := func(sentences string) { p.Verbatim(p.Wrap(sentences, p.Style.Width)) }
 	p.Heading(p.Wrap(m.Headline(), p.Style.Width))
-	if open := m.OpenQuestions(); open != nil {
-		p.Line("")
-		say(open[0])
-		bullets(p, open[1:])
-	}
+	m.tellDoubts(p)
 	var rows []table.Row
 	last, more := "", 0
 	for i, f := range m.Fit {
@@ -126,10 +122,10 @@ func (m *Imported) Tell(p *Page) {
 	if len(m.Notes) > 0 {
 		p.Line("")
 	}
-	bullets(p, m.Notes)
+	bullets(p, m.Notes...)
 }
 
-func bullets(p *Page, notes []string) {
+func bullets(p *Page, notes ...string) {
 	for _, note := range notes {
 		p.Verbatim("- " + strings.ReplaceAll(p.Wrap(note, cmp.Or(p.Style.Width, 80)-2), "\n", "\n  "))
 	}

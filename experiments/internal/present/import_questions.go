@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nines/experiments/internal/importer"
+	"nines/experiments/internal/importer/input"
 	"nines/sim/words"
 )
 
@@ -45,16 +46,45 @@ func (m *Imported) blocking() []importer.Question {
 	return slices.DeleteFunc(slices.Clone(m.Questions), func(q importer.Question) bool { return !q.Blocks })
 }
 
-// OpenQuestions returns the first of those that withhold an all-clear, below a sentence that says so.
-func (m *Imported) OpenQuestions() (lines []string) {
-	const shown = 5
-	open := m.blocking()
-	if len(open) == 0 {
-		return nil
+// questionsShown is how many the report has. Their file has all.
+const questionsShown = 5
+
+// Doubts returns what a reader must know before any answer: which description was read, and which questions
+// withhold an all-clear. Each is a heading with its items.
+func (m *Imported) Doubts() (lists [][]input.Choice) {
+	if m.Choices != nil {
+		lists = append(lists, m.Choices)
 	}
-	lines = []string{"No all-clear is possible with " + words.Count(len(open), "open question") + "."}
-	for _, q := range open[:min(shown, len(open))] {
-		lines = append(lines, q.Text)
+	if open := m.blocking(); len(open) > 0 {
+		list := []input.Choice{{Text: "No all-clear is possible with " + words.Count(len(open), "open question") + "."}}
+		for _, q := range open[:min(questionsShown, len(open))] {
+			list = append(list, input.Choice{Text: q.Text, Command: q.Command})
+		}
+		lists = append(lists, list)
+	}
+	return lists
+}
+
+// DoubtLines returns the doubts for a place without layout.
+func (m *Imported) DoubtLines() (lines []string) {
+	for _, doubt := range slices.Concat(m.Doubts()...) {
+		lines = append(lines, strings.TrimSpace(doubt.Text+" "+doubt.Command))
 	}
 	return lines
+}
+
+func (m *Imported) tellDoubts(p *Page) {
+	for _, list := range m.Doubts() {
+		p.Line("")
+		for i, doubt := range list {
+			if i == 0 {
+				p.Verbatim(p.Wrap(doubt.Text, p.Style.Width))
+			} else {
+				bullets(p, doubt.Text)
+			}
+			if doubt.Command != "" { // on one line, to be copied
+				p.Verbatim("    " + doubt.Command)
+			}
+		}
+	}
 }

@@ -1,0 +1,153 @@
+package importer_test
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"nines/experiments/internal/importer"
+)
+
+// project returns a Compose file with a service on each line.
+func project(services string) string { return "services:" + strings.ReplaceAll(services, "\t", " ") }
+
+func edgesOf(made *importer.Import) string {
+	var all []string
+	for _, e := range made.Edges {
+		all = append(all, e.From+">"+e.To)
+	}
+	return strings.Join(all, " ")
+}
+
+var wirings = []struct{ name, services, edges, want string }{
+	{"ports for debugging", `
+		edge: {image: nginx, ports: ["80:80"], depends_on: [api]}
+		api: {image: a, ports: ["81:80"], links: ["db:store"], environment: {DB_HOST: store}, depends_on: {prepare: {condition: service_completed_successfully}}}
+		prepare: {image: a, depends_on: [db]}
+		console: {image: adminer, ports: ["82:80"], depends_on: [db]}
+		db: {image: postgres, ports: ["5432:5432"]}`,
+		"api>db edge>api", "load.users.calls = edge\nload.api-users = ~\nsystems.edge.missing-calls = ~\nconsole (admin tool) and prepare (job)"},
+	{"the browser calls the back end", `
+		ui: {image: a, ports: ["3000:80"], environment: {API_URL: "http://localhost:8000"}}
+		api: {image: b, ports: ["8000:80"], environment: {FRONTEND_URL: "http://localhost:3000"}}`,
+		"ui>api", "load.users.calls = ui"},
+	{"labels of a proxy", `
+		gate: {image: traefik, ports: ["80:80"]}
+		shop: {image: a, labels: [traefik.enable=true]}`,
+		"gate>shop", "load.users.calls = gate"},
+	{"a load generator", `
+		shop: {image: a}
+		bench: {image: locustio/locust, ports: ["8089:8089"], command: "--host http://shop"}`,
+		"", "load.users.calls = shop\nsystems.bench = ~"},
+	{"consumers", `
+		web: {image: a, ports: ["80:80"], environment: {BROKERS: "bus:9092"}}
+		billing: {image: b, environment: {BROKERS: "bus:9092", DB_HOST: db}}
+		mailer: {image: c, depends_on: [bus]}
+		bus: {image: apache/kafka, environment: {KAFKA_ZOOKEEPER_CONNECT: "keeper:2181"}}
+		keeper: {image: zookeeper}
+		db: {image: mysql}`,
+		"billing>db bus>billing bus>mailer web>bus", "load.billing-users = ~\nsystems.web.missing-calls = ~"},
+	{"jobs in Redis", `
+		web: {image: a, ports: ["80:80"], depends_on: [jobs, worker]}
+		worker: {image: a, depends_on: [jobs, web]}
+		cron: {image: a, depends_on: [jobs]}
+		jobs: {image: redis}`,
+		"cron>jobs web>jobs web>worker worker>jobs", "systems.web.calls.worker = {wait: false}\nsystems.web.missing-calls = ~"},
+	{"Sentinels", `
+		web: {image: a, ports: ["80:80"], environment: {REDIS_SENTINELS: "sentinel:26379"}}
+		redis-primary: {image: redis}
+		redis-replica: {image: redis, scale: 2, command: redis-server --replicaof redis-primary 6379}
+		sentinel: {image: bitnami/redis-sentinel, scale: 3, environment: {REDIS_MASTER_HOST: redis-primary}}`,
+		"web>redis-primary", "systems.redis-primary.replicas = 3\nsystems.redis-primary.failover = ~"},
+	{"a replica without Sentinels", `
+		web: {image: a, ports: ["80:80"], depends_on: [redis]}
+		redis: {image: redis}
+		redis-replica: {image: redis}`,
+		"web>redis", "systems.redis.replicas = 2\nsystems.redis.failover = false"},
+	{"two databases are no cluster", `
+		web: {image: a, ports: ["80:80"], environment: &all {A_HOST: db1, B_HOST: db2}}
+		db1: {image: postgres, environment: *all}
+		db2: {image: postgres, environment: *all}`,
+		"web>db1 web>db2", "systems.db1.replicas = 1"},
+	{"a managed database", `
+		web: {image: a, ports: ["80:80"], depends_on: [api], environment: &db {DATABASE_URL: "postgres://me:hush@db.example.com/x"}}
+		api: {image: b, environment: *db}`,
+		"api>outside-database web>api web>outside-database", "systems.outside-database = {kind: postgres, replicas: 1}"},
+	{"addresses in the code", `
+		web: {image: a, ports: ["80:80"], env_file: absent.env, environment: {PAY_URL: "https://pay.example.com", AMQP_URL: "${MQ}"}}
+		orders: {image: b, environment: {REDIS_PASSWORD: hush, PAY_URL: "https://pay.example.com"}}
+		orders-db: {image: mongo}
+		cache: {image: redis}`,
+		"orders>cache", "systems.web.missing-calls = [AMQP_URL, PAY_URL, env_file, orders]\nsystems.orders.missing-calls = [PAY_URL, REDIS_PASSWORD, orders-db]"},
+	{"nothing is exposed", `
+		frontend: {image: a}
+		backend: {image: b}`,
+		"", "load.users.calls = frontend\nsystems.frontend.missing-calls = [backend]"},
+}
+
+func TestWiring(t *testing.T) {
+	for _, c := range wirings {
+		t.Run(c.name, func(t *testing.T) {
+			made, tree := imported(t, "", project(c.services))
+			if got := edgesOf(made); got != c.edges {
+				t.Errorf("got the edges %q, want %q", got, c.edges)
+			}
+			checked(t, made)
+			wants(t, made, tree, c.want)
+		})
+	}
+}
+
+// Each answer closes its own question and no other that blocks, and all of them together leave none.
+func TestAnswersCloseTheirQuestions(t *testing.T) {
+	for _, c := range wirings {
+		t.Run(c.name, func(t *testing.T) {
+			made, _ := imported(t, "", project(c.services))
+			var all []string
+			for i, q := range made.Questions {
+				after, _ := imported(t, strings.Join(q.Answer, "\n"), project(c.services))
+				if want := slices.Delete(slices.Clone(made.Questions), i, i+1); !reflect.DeepEqual(after.Questions, want) {
+					t.Errorf("after %q the questions are\n%v, want\n%v", q.Answer, after.Questions, want)
+				}
+				all = append(all, q.Answer...)
+			}
+			made, _ = imported(t, strings.Join(all, "\n"), project(c.services))
+			if checked(t, made); len(made.Questions)+len(made.Warnings) > 0 || strings.Contains(made.Scenario, "missing-calls") {
+				t.Errorf("still open: %v %q\n%s", made.Questions, made.Warnings, made.Scenario)
+			}
+		})
+	}
+}
+
+func TestCorrectionsKeepWhatTheyName(t *testing.T) {
+	file := project(`
+		web: {image: a, ports: ["80:80"]}
+		sweeper: {image: b}
+		console: {image: adminer}`)
+	for corrections, want := range map[string]string{
+		"systems.console.machines: 2":        "systems.console.kind = service",
+		"systems.console: ~":                 "systems.console = ~",
+		"load.sweeper-users.open: 1/s":       "load.sweeper-users.calls = sweeper\nsystems.web.missing-calls = ~",
+		"systems.sweeper: ~":                 "systems.web.missing-calls = ~",
+		"systems: {web: {calls: [sweeper]}}": "systems.web.missing-calls = ~",
+		"systems.web.missing-calls.GONE: ~":  "systems.web.missing-calls = [sweeper]",
+	} {
+		made, tree := imported(t, corrections, file)
+		wants(t, made, tree, want)
+	}
+}
+
+func TestAGuessedTimeOverloadsNoSmallPod(t *testing.T) {
+	made, tree := imported(t, "", deployment("web", 1, "resources: {limits: {cpu: 10m}}", ""))
+	checked(t, made)
+	wants(t, made, tree, "systems.web.service = guess(100us)")
+}
+
+func TestSentinelsBesideRedis(t *testing.T) {
+	for pods, failover := range map[int]string{2: "false", 3: "~"} { // two Sentinels have no majority without one
+		cache := deployment("cache", pods, "image: redis}, {name: sentinel, image: redis", "")
+		made, tree := imported(t, "", deployment("web", 2, address("cache"), "")+strings.Replace(cache, "Deployment", "StatefulSet", 1))
+		wants(t, made, tree, "systems.cache.failover = "+failover)
+	}
+}
