@@ -208,8 +208,8 @@ func (w *World) AddRole(system, role string, spec nodes.Spec) (added []nodes.ID)
 			spec.Host = w.Cluster.Node(w.byRank[place{system: system, role: beside, rank: m.rank}])
 		case m.machine > 0:
 			spec.Host = w.hostOf(m)
-		case p.On != "":
-			spec.Host = w.onlyNode(p, m.site)
+		case w.Scenario.OnPool(p):
+			spec.Host = w.nodeOfRole(p, m)
 		}
 		added = append(added, w.add(m, spec))
 		w.byRank[place{system: system, role: role, rank: m.rank}] = added[len(added)-1]

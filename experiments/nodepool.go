@@ -35,15 +35,13 @@ func (s *Scenario) OnPool(p *Placed) bool {
 	return isPool
 }
 
-// onlyNode returns the node of a system that runs on a single one of a pool, at a site; or else nil.
-func (w *World) onlyNode(p *Placed, site string) *nodes.Node {
-	if !w.Scenario.OnPool(p) {
+// nodeOfRole returns the node of a pool for a machine with a role of its own, or nil if its site has none.
+func (w *World) nodeOfRole(p *Placed, m place) *nodes.Node {
+	hosts := w.at(m.site, w.named(p.On))
+	if len(hosts) == 0 {
 		return nil
 	}
-	if hosts := w.named(p.On); len(hosts) == 1 && w.places[hosts[0]].site == site {
-		return w.Cluster.Node(hosts[0])
-	}
-	return nil
+	return w.Cluster.Node(hosts[int(m.rank-1+m.member)%len(hosts)])
 }
 
 // ShareNode notes that a machine is a shared node. It is given by its host: a member of a pool, or a

@@ -86,6 +86,9 @@ func (c *Policies) Check(s *experiments.Scenario, callee string, machines int64)
 	if key, err := c.checkConnections(s, callee); err != nil {
 		return key, err
 	}
+	if p := s.System(callee); p != nil && c.retry != nil {
+		c.retry.callee, _ = p.Options.(balanced)
+	}
 	switch {
 	case c.budget != nil && c.retry == nil && c.hedge == nil:
 		return "budget", fmt.Errorf("a budget of retries, but there are none: say retry or hedge, too")
@@ -112,6 +115,7 @@ func (c *Policies) Settings() ask.Policies {
 	}
 	if c.retry != nil {
 		p.RetryOn, p.RetrySafe = c.retry.failures(), c.retry.safe
+		p.RetryElsewhere = c.retry.avoids && c.retry.canAvoid()
 		p.Retry = &retry.Policy{Attempts: 1 + c.retry.times, Backoff: c.retry.Backoff}
 	}
 	if h := c.hedge; h != nil {
@@ -150,10 +154,16 @@ const noRetries = "retry.times is 0"
 // retries are attempts after a failed one.
 type retries struct {
 	retry.Backoff
-	times int64
-	on    []string
-	safe  bool
+	times  int64
+	on     []string
+	safe   bool
+	avoids bool
+
+	callee balanced // known after the check; nil if it is no service
 }
+
+// balanced are the options of a system whose callers may choose the machine of each attempt.
+type balanced interface{ BalancesInCaller() bool }
 
 // failureWords name the bits of ask.Failures, the lowest first.
 var failureWords = []string{"connect", "rejected", "reset", "timeout", "error"}
@@ -166,6 +176,8 @@ func (r *retries) failures() (set ask.Failures) {
 	}
 	return set
 }
+
+func (r *retries) canAvoid() bool { return r.callee != nil && r.callee.BalancesInCaller() }
 
 func (r *retries) Params() []param.Param {
 	return []param.Param{
@@ -183,6 +195,9 @@ func (r *retries) Params() []param.Param {
 				return r.times > 0 && (r.on == nil || r.failures()&^(ask.NoConnection|ask.Rejection) != 0)
 			}, "no failure is retried that may have had an effect"),
 			Doc: "false: an operation that changes something is retried only if it certainly had no effect; default: true"},
+		{Name: "avoid", Value: param.Choice(&r.avoids, "none tried", false, true),
+			Idle: param.Unless(func() bool { return r.times > 0 && r.canAvoid() }, "only a retry to a service with several machines and balancer: caller can choose another"),
+			Doc:  "tried: a retry passes over the machines that have had the request while there are others, as in Istio. The service needs balancer: caller; default: none"},
 	}
 }
 

@@ -215,12 +215,20 @@ func (k *call) do(now sim.Time, step guard.Step) {
 	case guard.Send:
 		k.limit, k.hedged = step.At, 0
 		k.arm(now)
-		k.first.begin(k, now, step.At, nil)
+		k.first.begin(k, now, step.At, k.tried())
 	case guard.Wait:
 		c.env.After(step.At.Sub(now), k.resumed)
 	case guard.Return:
 		k.end(step.Result, true)
 	}
+}
+
+// tried returns the machines that the next attempt avoids.
+func (k *call) tried() []nodes.ID {
+	if last := &k.first; k.caller.Policies.RetryElsewhere && last.Turns > 0 {
+		return append(last.Avoid, last.Machine)
+	}
+	return k.first.Avoid
 }
 
 func (k *call) resume() {

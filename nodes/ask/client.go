@@ -25,7 +25,7 @@ type Attempt struct {
 	Turns   int64    // how many were asked
 	Until   sim.Time // the attempt is over then, by the clock of Next
 
-	// Avoid is set for a hedge: the machines that its other attempts have asked last. A client
+	// Avoid is set for a hedge, or by RetryElsewhere: the machines that its other attempts have asked last. A client
 	// asks another one if that can answer as well.
 	Avoid []nodes.ID
 

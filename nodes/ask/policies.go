@@ -31,12 +31,13 @@ type Policies struct {
 	// operation that mutates counts as a write.
 	ReadLevel, WriteLevel *Level
 
-	Deadline  time.Duration // for all attempts together; 0: that of the asker alone
-	RetryOn   Failures      // that may be retried; 0: all
-	RetrySafe bool          // an operation that may have changed something is not retried
-	Query     *Query        // nil: an operation takes no time at a store
-	Pool      *PoolOptions  // of the pool that whoever dials the Client gives it by Port.Connect
-	TCP       nodes.TCP     // ends a request that may wait longer than its limits; not one of a Conductor, or in the Background
+	Deadline       time.Duration // for all attempts together; 0: that of the asker alone
+	RetryOn        Failures      // that may be retried; 0: all
+	RetrySafe      bool          // an operation that may have changed something is not retried
+	RetryElsewhere bool          // a retry avoids the machines of the earlier attempts, as a hedge does
+	Query          *Query        // nil: an operation takes no time at a store
+	Pool           *PoolOptions  // of the pool that whoever dials the Client gives it by Port.Connect
+	TCP            nodes.TCP     // ends a request that may wait longer than its limits; not one of a Conductor, or in the Background
 }
 
 func (p *Policies) level(v *Verb) *Level {

@@ -40,7 +40,9 @@ func (d *draft) calls(e *callgraph.Endpoint) *document.Node {
 		} else {
 			head = name
 		}
-		if d.call(&k, c); standsIn(e, c) {
+		d.call(&k, c)
+		d.mesh(&k, e.System, c)
+		if standsIn(e, c) {
 			k.say("fallback", c.Fallbacks[0].System.Name)
 		} else if c.Fallbacks != nil {
 			d.note("%s calls %s when %s has failed. No fallback can say that, so the failure counts here.", e.System.Name, c.Fallbacks[0].System.Name, to.Name)
@@ -117,8 +119,5 @@ func (d *draft) call(k *keys, c callgraph.Call) {
 		guessed := retry.node()
 		d.comments[guessed] = comment{"the most that were seen", true}
 		k.set("retry", guessed)
-	}
-	if w := d.workloads[c.To.System]; w != nil {
-		d.mesh(k, w.Policy, c)
 	}
 }

@@ -25,6 +25,10 @@ spec: {selector: {app: %[1]s}}
 `, name, replicas, container, pod)
 }
 
+func stateful(manifests string) string {
+	return strings.Replace(manifests, "Deployment", "StatefulSet", 1)
+}
+
 func address(of string) string { return fmt.Sprintf("env: [{name: NEXT_ADDR, value: '%s:80'}]", of) }
 
 func TestTracesAndManifestsAreMergedByName(t *testing.T) {
@@ -37,7 +41,7 @@ spec: {hosts: [api-service], http: [{route: [{destination: {host: api-service}}]
 	files := []string{
 		traces(30, plainCall+"\n web client GET 20+2 db.system=redis\n web client GET 23+2 server.address=pay.example"),
 		deployment("web", 3, "resources: {limits: {cpu: 2}}, "+address("jobs"), "") + deployment("api-service", 2, "resources: {limits: {cpu: 10m}}", ""),
-		deployment("cache", 2, "image: redis:7", "") + deployment("jobs", 1, address("api-service"), "") + route,
+		stateful(deployment("cache", 2, "image: redis:7", "")) + deployment("jobs", 1, address("api-service"), "") + route,
 	}
 	made, tree := imported(t, "", files...)
 	wants(t, made, tree, `
@@ -120,7 +124,7 @@ func TestRoutesActWhereIstioAppliesThem(t *testing.T) {
 }
 
 func TestNamesThatDiffer(t *testing.T) {
-	made, tree := imported(t, "", traces(3, queries(1)), deployment("shop-web", 2, "", "")+deployment("shop-postgresql", 3, "image: postgres:16", ""))
+	made, tree := imported(t, "", traces(3, queries(1)), deployment("shop-web", 2, "", "")+stateful(deployment("shop-postgresql", 3, "image: postgres:16", "")))
 	wants(t, made, tree, `
 		systems.web.machines = 1
 		systems.web.deploy = {}

@@ -23,6 +23,8 @@ func (d *draft) place(k *keys, s *callgraph.System, key string) int64 {
 	}
 	n := document.NewText(number(count))
 	switch {
+	case hasOneCopy(w):
+		count, n = 1, d.guess("1", "of "+number(count)+", because the files show no replicated queue")
 	case d.assumed[s] != "":
 		n = d.guess(n.Text, "it is taken for "+d.assumed[s]+" of the manifests")
 	case d.outside[s] != "":

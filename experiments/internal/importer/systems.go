@@ -66,6 +66,7 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 	}
 	if w := d.workloads[s]; w != nil && w.Product == kind {
 		d.deployment(&k, s, 0, 0)
+		d.replication(&k, s, machines)
 	}
 	return k.node()
 }
@@ -100,6 +101,7 @@ func (d *draft) service(k *keys, s *callgraph.System, machines int64) {
 	}
 	if d.workloads[s] != nil {
 		d.deployment(k, s, threads, working/float64(machines))
+		d.dropSidecarKeys(k, s)
 	}
 	if (machines > 1 || k.node().Get("deploy") != nil) && k.node().Get("balancer") == nil {
 		if k.say("balancer", "caller"); d.workloads[s] == nil {

@@ -22,6 +22,7 @@ func (s *system) deploy() *keys {
 	s.rollout(k)
 	s.budget(k)
 	s.toleration(k)
+	s.antiAffinity(k)
 	return k
 }
 

@@ -56,27 +56,6 @@ func (o *object) precision() int {
 	return math.MaxInt
 }
 
-// injected tells whether the pods get Istio's sidecar.
-func (s *system) injected() bool {
-	o, space := s.lead(), map[string]string(nil)
-	for _, n := range s.cluster.objects["Namespace"] {
-		if n.Metadata.Name == s.Namespace || s.Namespace == "" && len(s.cluster.objects["Namespace"]) == 1 {
-			space = n.Metadata.Labels
-		}
-	}
-	if o.hasSidecar() || slices.ContainsFunc(s.cluster.objects["Pod"], func(pod *object) bool { return o.selects(pod) && pod.hasSidecar() }) {
-		return true
-	}
-	asked := cmp.Or(o.labels()["sidecar.istio.io/inject"], o.podMetadata().Annotations.Inject)
-	return asked != "false" && space["istio-injection"] != "disabled" &&
-		(asked == "true" || space["istio-injection"] == "enabled" || space["istio.io/rev"]+o.labels()["istio.io/rev"] != "")
-}
-
-func (o *object) hasSidecar() bool {
-	is := func(c container) bool { return c.Name == "istio-proxy" }
-	return slices.ContainsFunc(o.pod().Containers, is) || slices.ContainsFunc(o.pod().InitContainers, is)
-}
-
 // mesh writes what the sidecars of its callers do. It does not use proxy: envoy, because Istio
 // turns off Envoy's time-out of a route, its ejection and its panic.
 func (s *system) mesh(k, policy *keys) {

@@ -18,7 +18,6 @@ type cluster struct {
 	systems  []*system
 	selected map[*object][]*system // by a Service
 	hosts    map[string][]host
-	secrets  map[string][]host   // that operators make for their stores
 	subjects map[string][]string // of each note
 	unread   map[string]int      // by kind
 }
@@ -27,7 +26,7 @@ type cluster struct {
 // depends on the order in which files and documents were read.
 func (s *Set) Workloads() (all []workload.Workload, notes []string) {
 	c := &cluster{objects: map[string][]*object{}, named: map[[2]string][]*object{}, selected: map[*object][]*system{},
-		hosts: map[string][]host{}, secrets: map[string][]host{}, subjects: map[string][]string{}, unread: map[string]int{}}
+		hosts: map[string][]host{}, subjects: map[string][]string{}, unread: map[string]int{}}
 	for _, kind := range s.unread {
 		c.unread[kind]++
 	}
@@ -39,11 +38,22 @@ func (s *Set) Workloads() (all []workload.Workload, notes []string) {
 	c.findBudgets()
 	c.findRules()
 	c.findCalls()
+	c.findOperators()
+	c.missUnread()
+	c.findSidecars()
+	var kept []*system
 	for _, s := range c.systems {
 		if s.lead().main().observes() {
 			s.note("left out, because requests do not depend on telemetry")
 			continue
 		}
+		s.countMachines()
+		s.dropStrangers()
+		s.findZones()
+		kept = append(kept, s)
+	}
+	c.findPools(kept)
+	for _, s := range kept {
 		s.describe()
 		all = append(all, s.Workload)
 	}
@@ -106,10 +116,10 @@ func (c *cluster) expose() {
 			s.noteIf(o.Spec.Service.SessionAffinity == "ClientIP", noKey+"sessionAffinity")
 		}
 	}
-	for _, kind := range slices.Concat(kinds["networking.k8s.io"], kinds["gateway.networking.k8s.io"]) {
+	for _, kind := range slices.Concat(kinds["networking.k8s.io"], kinds["gateway.networking.k8s.io"], []string{"Route"}) {
 		for _, o := range c.objects[kind] {
 			// A route whose parents are Services is one within a mesh.
-			outer := kind == "Ingress" || slices.ContainsFunc(o.Spec.Routes.ParentRefs, func(r reference) bool { return r.Kind != "Service" })
+			outer := kind == "Ingress" || kind == "Route" || slices.ContainsFunc(o.Spec.Routes.ParentRefs, func(r reference) bool { return r.Kind != "Service" })
 			for _, to := range c.backends(o) {
 				for _, s := range c.resolve(to.Name, cmp.Or(to.Namespace, o.Metadata.Namespace)) {
 					s.Exposed = s.Exposed || outer
@@ -155,7 +165,8 @@ func (c *cluster) notes() (all []string) {
 	slices.Sort(all)
 	var counts []string
 	for _, kind := range slices.Sorted(maps.Keys(c.unread)) {
-		counts = append(counts, words.Count(c.unread[kind], kind))
+		noun, _, _ := strings.Cut(kind, " of ")
+		counts = append(counts, words.Count(c.unread[kind], noun)+kind[len(noun):])
 	}
 	if counts != nil {
 		all = append(all, "not read: "+words.List(counts, "and"))

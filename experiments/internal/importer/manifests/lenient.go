@@ -12,8 +12,13 @@ import (
 type lenient[T any] struct{ Value T }
 
 func (l *lenient[T]) UnmarshalYAML(n *yaml.Node) error {
-	_ = load(n, &l.Value) // the library goes on after a wrong field
+	l.Value = partsOf[T](n)
 	return nil
+}
+
+func partsOf[T any](n *yaml.Node) (value T) {
+	_ = load(n, &value) // the library goes on after a wrong field
+	return value
 }
 
 type lenientList[T any] []T

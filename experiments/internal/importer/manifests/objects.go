@@ -1,6 +1,10 @@
 package manifests
 
-import "go.yaml.in/yaml/v4"
+import (
+	"go.yaml.in/yaml/v4"
+
+	"nines/experiments/internal/importer/workload"
+)
 
 // object has the fields that are read, of all kinds together. Keys of maps are in lower case.
 type object struct {
@@ -20,6 +24,13 @@ type object struct {
 		// These are of a PodDisruptionBudget.
 		MinAvailable, MaxUnavailable *quota
 	}
+
+	// Translators set these.
+	Operated    *operated            `yaml:"-"` // nil unless an operator makes its pods
+	Replication workload.Replication `yaml:"-"`
+	Taints      []taint              `yaml:"-"` // of a Node
+	AccessModes []string             `yaml:"-"` // of a claim
+	Group       string               `yaml:"-"` // of an unread resource
 }
 
 type metadata struct {
@@ -42,13 +53,18 @@ type controllerSpec struct {
 	WorkloadRef                              reference // of a Rollout
 	Strategy, UpdateStrategy                 struct {
 		Type                             string
-		RollingUpdate, Canary, BlueGreen *struct{ MaxSurge, MaxUnavailable *quota }
+		RollingUpdate, Canary, BlueGreen *rollingUpdate
 	}
 	Template struct {
 		Metadata metadata
 		Spec     podSpec
 	}
+	VolumeClaimTemplates lenientList[claimTemplate]
 }
+
+type rollingUpdate struct{ MaxSurge, MaxUnavailable *quota }
+
+type claimTemplate struct{ Metadata reference }
 
 type podSpec struct {
 	Containers, InitContainers    []container
@@ -56,29 +72,23 @@ type podSpec struct {
 	ServiceAccountName            string
 	NodeSelector                  map[string]string
 	TopologySpreadConstraints     []topology
-	Tolerations                   []struct {
-		Key, Operator, Effect string
-		TolerationSeconds     *int64
-	}
-	Affinity struct {
-		PodAffinity  present
-		NodeAffinity struct {
-			Required struct{ NodeSelectorTerms []selector } `yaml:"requiredduringschedulingignoredduringexecution"`
-		}
-		PodAntiAffinity struct {
-			Required  []topology                           `yaml:"requiredduringschedulingignoredduringexecution"`
-			Preferred []struct{ PodAffinityTerm topology } `yaml:"preferredduringschedulingignoredduringexecution"`
-		}
+	Tolerations                   []toleration
+	NodeName                      lenientText
+	Resources                     lenient[struct{ Requests resources }]
+	Affinity                      struct {
+		NodeAffinity    nodeAffinity
+		PodAffinity     lenient[podAffinity]
+		PodAntiAffinity podAffinity
 	}
 	Volumes []struct {
-		ConfigMap reference
-		Projected struct {
+		Name                  lenientText
+		PersistentVolumeClaim lenient[struct{ ClaimName string }]
+		ConfigMap             reference
+		Projected             struct {
 			Sources []struct{ ConfigMap reference }
 		}
 	}
 }
-
-type topology struct{ TopologyKey string }
 
 type container struct {
 	Name, Image                                 string
@@ -92,12 +102,15 @@ type container struct {
 		ConfigMapRef, SecretRef reference
 		Prefix                  string
 	}
-	Env []struct {
-		Name, Value string
-		ValueFrom   struct {
-			ConfigMapKeyRef, SecretKeyRef reference
-			FieldRef                      struct{ FieldPath string }
-		}
+	Env           []envVar
+	RestartPolicy lenientText
+}
+
+type envVar struct {
+	Name, Value string
+	ValueFrom   struct {
+		ConfigMapKeyRef, SecretKeyRef reference
+		FieldRef                      struct{ FieldPath string }
 	}
 }
 
@@ -131,11 +144,13 @@ type serviceSpec struct {
 type routesSpec struct {
 	Backend, DefaultBackend backend
 	ParentRefs              []reference
-	Rules                   []struct {
-		HTTP            struct{ Paths []struct{ Backend backend } }
-		BackendRefs     []reference
-		Timeouts, Retry present
-	}
+	Rules                   []routeRule
+}
+
+type routeRule struct {
+	HTTP            struct{ Paths []struct{ Backend backend } }
+	BackendRefs     []reference
+	Timeouts, Retry present
 }
 
 type backend struct {
@@ -151,6 +166,7 @@ type autoscalerSpec struct {
 }
 
 type metric struct {
+	Container                lenientText
 	Name                     string
 	TargetAverageUtilization count // before autoscaling/v2beta2
 	Target                   struct {
@@ -189,9 +205,10 @@ type route struct {
 }
 
 type retries struct {
-	Attempts               count
-	PerTryTimeout, Backoff duration
-	RetryOn                string
+	Attempts                 count
+	PerTryTimeout, Backoff   duration
+	RetryIgnorePreviousHosts lenientText
+	RetryOn                  string
 }
 
 type trafficPolicy struct {

@@ -75,6 +75,9 @@ func (s *system) retry(policy *keys, r retries, on []string, traffic trafficPoli
 	if strings.Join(on, " ") != failures["5xx"] {
 		k.list("on", on...)
 	}
+	if s.most() > 1 && cmp.Or(string(r.RetryIgnorePreviousHosts), fmt.Sprint(!traffic.LoadBalancer.ConsistentHash)) == "true" {
+		k.text("avoid", "tried", "")
+	}
 	policy.group("retry", "times", k)
 	if b := traffic.RetryBudget; b != nil {
 		s.note("Istio's retryBudget limits the retries in progress, so budget is only roughly the same")
@@ -98,16 +101,4 @@ func (s *system) bulkhead(policy *keys, traffic trafficPolicy) {
 	k.number("permits", permits, 0, 100_000)
 	k.number("queue", queue, 0, 100_000)
 	policy.group("bulkhead", "permits", k)
-}
-
-// multiplexes tells whether a port is declared to speak HTTP/2.
-func (s *system) multiplexes() bool {
-	for _, o := range s.services {
-		for _, port := range o.Spec.Service.Ports {
-			if protocol, _, _ := strings.Cut(cmp.Or(port.AppProtocol, port.Name), "-"); protocol == "grpc" || protocol == "http2" {
-				return true
-			}
-		}
-	}
-	return false
 }

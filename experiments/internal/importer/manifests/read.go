@@ -151,7 +151,7 @@ func (r *reader) one(n *yaml.Node, h header) *problem {
 		}
 	}
 	if group, _, _ := strings.Cut(h.APIVersion, "/"); !slices.Contains(kinds[group], h.Kind) {
-		r.unread = append(r.unread, h.Kind)
+		r.other(n, groupKind{group, h.Kind})
 		return nil
 	}
 	return r.object(n, h.Kind)

@@ -58,6 +58,9 @@ func (s *system) most() count {
 func (s *system) countMachines() {
 	_, start, _ := s.pods()
 	s.noteIf(start == 0, "it has 0 replicas, and gets 1 machine")
+	if start == 0 && s.Operated {
+		s.guess("machines", "the manifests give no number")
+	}
 	s.Machines = int64(within(s, "machines", max(start, 1), 1, podsMax))
 	if o := s.lead(); o.Kind == "DaemonSet" && o.Status.DesiredNumberScheduled == 0 {
 		s.guess("machines", "a DaemonSet has a pod on each node")
@@ -65,9 +68,29 @@ func (s *system) countMachines() {
 }
 
 // request returns the CPU request, for which Kubernetes takes the limit if there is none.
-func (s *system) request() float64 {
-	r := s.lead().main().Resources
-	return float64(cmp.Or(r.Requests.CPU, r.Limits.CPU))
+func (c *container) request() float64 {
+	return float64(cmp.Or(c.Resources.Requests.CPU, c.Resources.Limits.CPU))
+}
+
+func (s *system) request() float64 { return s.lead().main().request() }
+
+// podRequest returns what an autoscaler takes for 100%: the requests of all containers that keep
+// running. It is 0 if one has none, because the autoscaler then does nothing.
+func (s *system) podRequest() (sum float64) {
+	pod := s.lead().pod()
+	if whole := pod.Resources.Value.Requests.CPU; whole > 0 {
+		return float64(whole)
+	}
+	sidecars := slices.DeleteFunc(slices.Clone(pod.InitContainers), func(c container) bool { return c.RestartPolicy != "Always" })
+	for _, c := range slices.Concat(pod.Containers, sidecars) {
+		if c.request() == 0 {
+			return 0
+		}
+		sum += c.request()
+	}
+	s.noteIf(sum > s.request(), "its autoscaler counts the CPU requests of all containers, and the sidecars are taken to be idle")
+	s.noteIf(s.injected() && !s.lead().hasSidecar(), "its autoscaler also counts the CPU request of Istio's sidecar, which the manifests do not show")
+	return sum
 }
 
 // limit returns the CPU limit, or else the whole cores that the request needs.
@@ -107,13 +130,22 @@ func (s *system) target() (used float64) {
 		return 0
 	}
 	if len(a.Metrics) == 0 {
-		return float64(cmp.Or(a.TargetCPUUtilizationPercentage, 80)) / 100 * s.request()
+		return float64(cmp.Or(a.TargetCPUUtilizationPercentage, 80)) / 100 * s.podRequest()
 	}
-	for _, m := range a.Metrics {
-		if m := cmp.Or(m.Resource, m.ContainerResource); m.Name == "cpu" && used == 0 {
-			used = cmp.Or(float64(m.Target.AverageValue), float64(cmp.Or(m.Target.AverageUtilization, m.TargetAverageUtilization))/100*s.request())
-		} else {
+	for _, both := range a.Metrics {
+		m := cmp.Or(both.Resource, both.ContainerResource)
+		share := float64(cmp.Or(m.Target.AverageUtilization, m.TargetAverageUtilization)) / 100
+		switch {
+		case m.Name != "cpu" || used > 0:
 			s.note(noKey + "autoscaling by anything but the CPU")
+		case m.Container != "" && string(m.Container) != s.lead().main().Name:
+			s.note(noKey + "autoscaling by the CPU of a sidecar")
+		case m.Target.AverageValue > 0:
+			used = float64(m.Target.AverageValue)
+		case m.Container != "":
+			used = share * s.request()
+		default:
+			used = share * s.podRequest()
 		}
 	}
 	return used
@@ -122,7 +154,7 @@ func (s *system) target() (used float64) {
 func (s *system) autoscale(outer *keys) {
 	a := s.autoscaler()
 	if s.target() == 0 {
-		s.noteIf(a != nil, "its autoscaler is left out, because it has no target for the CPU, or the pods have no CPU request")
+		s.noteIf(a != nil, "its autoscaler is left out, because it has no target for the CPU, or a container has no CPU request")
 		return
 	}
 	k := s.keys()

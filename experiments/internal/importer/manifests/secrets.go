@@ -2,6 +2,7 @@ package manifests
 
 import (
 	"maps"
+	"path"
 	"slices"
 
 	"go.yaml.in/yaml/v4"
@@ -21,9 +22,14 @@ func readSecret(n *yaml.Node) *object {
 
 // storeOfSecret returns the operator's store whose credentials a Secret holds, or nil.
 func (c *cluster) storeOfSecret(namespace, name string) (found *system) {
-	for _, h := range c.secrets[name] {
-		if h.namespace == namespace || found == nil && fits(h.namespace, namespace) {
-			found = h.system
+	matches := func(pattern string) bool {
+		is, _ := path.Match(pattern, name) // a wrong pattern matches nothing
+		return is
+	}
+	for _, s := range c.systems {
+		isNearer := s.Namespace == namespace || found == nil && fits(s.Namespace, namespace)
+		if s.Operated && isNearer && slices.ContainsFunc(s.lead().Operated.Secrets, matches) {
+			found = s
 		}
 	}
 	return found

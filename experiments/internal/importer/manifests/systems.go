@@ -20,6 +20,8 @@ type system struct {
 	routes      []route // those of Istio's sidecars that lead to it
 	outerRoutes []route // and those of its gateways
 	rule        *object // its DestinationRule
+	nodes       selection
+	sharesNodes bool
 }
 
 func (s *system) lead() *object    { return s.members[0] }
@@ -38,10 +40,14 @@ func (s *system) guess(path, why string) {
 	s.Guesses[path] = why
 }
 
+// controllerKinds has each owner before what it makes.
+var controllerKinds = []string{"Rollout", "Deployment", "DeploymentConfig", "StatefulSet", "DaemonSet", "ReplicationController", "ReplicaSet", "Pod"}
+
 // controllers returns the objects that run pods, without those that another one has made.
 func (c *cluster) controllers() (all []*object) {
 	taken := map[*object]bool{}
-	for _, kind := range []string{"Rollout", "Deployment", "StatefulSet", "DaemonSet", "ReplicationController", "ReplicaSet", "Pod"} {
+	makers := slices.Concat(c.operatedObjects(), c.objects["DeploymentConfig"])
+	for _, kind := range slices.Concat(operatedKinds, controllerKinds) {
 		for _, o := range c.objects[kind] {
 			ref := o.Spec.Controller.WorkloadRef
 			if source := c.find(ref.Kind, o.Metadata.Namespace, ref.Name); source != nil && kind == "Rollout" {
@@ -50,7 +56,7 @@ func (c *cluster) controllers() (all []*object) {
 				o, taken[source] = &rollout, true
 			}
 			switch {
-			case taken[o]:
+			case taken[o], slices.ContainsFunc(makers, func(maker *object) bool { return maker.makes(o) }):
 			case (kind == "Pod" || kind == "ReplicaSet") && len(o.Metadata.OwnerReferences) > 0:
 				if !slices.ContainsFunc(all, func(owner *object) bool { return owner.selects(o) }) {
 					c.unread[kind]++
@@ -130,7 +136,18 @@ func (c *cluster) group(controllers []*object) {
 			add(o.Metadata.Name, o)
 		}
 	}
+	c.attachServices(chosen, of)
+}
+
+// attachServices gives each Service the systems of the controllers that it has chosen, or else that of an operator.
+func (c *cluster) attachServices(chosen map[*object][]*object, of map[*object]*system) {
+	resources := c.operatedObjects()
 	for _, service := range c.objects["Service"] {
+		for _, o := range resources {
+			if chosen[service] == nil && of[o] != nil && o.isBehind(service) {
+				chosen[service] = []*object{o}
+			}
+		}
 		for _, o := range chosen[service] {
 			if s := of[o]; !slices.Contains(s.services, service) {
 				s.services, c.selected[service] = append(s.services, service), append(c.selected[service], s)
@@ -153,8 +170,10 @@ func (c *cluster) name() {
 				s.Name = name
 			}
 		}
-		// An export may lack the Services, which are mostly named as their Deployments are.
-		if s.services == nil && c.find("Service", s.Namespace, s.Name) == nil {
+		if s.lead().Operated != nil {
+			s.operate()
+		} else if s.services == nil && c.find("Service", s.Namespace, s.Name) == nil {
+			// An export may lack the Services, which are mostly named as their Deployments are.
 			c.hosts[s.Name] = append(c.hosts[s.Name], host{s.Namespace, s})
 		}
 		uses[s.Name]++
@@ -191,20 +210,22 @@ func (s *system) aliases() (all []string) {
 			all = append(all, o.Metadata.Name)
 		}
 	}
+	if s.Operated {
+		all = append(all, s.lead().Operated.Services...)
+	}
 	return append(all, s.lead().labels()["app"], s.lead().labels()["app.kubernetes.io/name"])
 }
 
 // describe fills in what is left of the workload, once all objects have found their systems.
 func (s *system) describe() {
-	s.countMachines()
-	s.findZones()
 	if s.Product != "" {
-		s.note("of a database or broker, only the replicas and zones are read")
+		s.describeStore()
 		return
 	}
 	k, policy := s.keys(), s.keys()
 	s.cpu(k)
 	s.mesh(k, policy)
+	s.findChannels()
 	k.group("deploy", "", s.deploy())
 	s.autoscale(k)
 	s.Keys, s.Policy = k.entries, policy.entries

@@ -25,8 +25,11 @@ type count int64
 
 func (c *count) UnmarshalYAML(n *yaml.Node) error {
 	number, err := strconv.ParseFloat(n.Value, 64)
-	*c = count(min(number, math.MaxInt32))
-	return refuse(n, err == nil && number >= 0 && math.Mod(number, 1) == 0)
+	isCount := err == nil && number >= 0 && math.Mod(number, 1) == 0
+	if isCount {
+		*c = count(min(number, math.MaxInt32))
+	}
+	return refuse(n, isCount)
 }
 
 func (c count) seconds() time.Duration { return time.Duration(c) * time.Second }
@@ -60,9 +63,12 @@ func (c *cores) UnmarshalYAML(n *yaml.Node) error {
 		return refuse(n, false)
 	}
 	number, err := strconv.ParseFloat(parts[1], 64)
+	if isQuantity := err == nil && number >= 0; !isQuantity {
+		return refuse(n, false)
+	}
 	// Larger units belong to metrics of memory, whose size does not matter here.
 	*c = cores(min(number*cmp.Or(factors[parts[2]], 1e3), 1e9))
-	return refuse(n, err == nil && number >= 0)
+	return nil
 }
 
 // duration is a time as Istio writes it.
@@ -84,16 +90,22 @@ func (p *present) UnmarshalYAML(n *yaml.Node) error {
 // selector chooses pods by their labels.
 type selector struct {
 	MatchLabels      map[string]string
-	MatchExpressions []struct {
-		Key, Operator string
-		Values        []string
-	}
+	MatchExpressions []expression
+	MatchFields      lenientList[expression] // of nodes
+}
+
+type expression struct {
+	Key, Operator string
+	Values        []string
 }
 
 // UnmarshalYAML also takes the selector of a Service, which has only the labels.
 func (s *selector) UnmarshalYAML(n *yaml.Node) error {
 	type fields selector
-	if slices.ContainsFunc(n.Content, func(key *yaml.Node) bool { return key.Value == "matchlabels" || key.Value == "matchexpressions" }) {
+	isField := func(key *yaml.Node) bool {
+		return slices.Contains([]string{"matchlabels", "matchexpressions", "matchfields"}, key.Value)
+	}
+	if slices.ContainsFunc(n.Content, isField) {
 		return load(n, (*fields)(s))
 	}
 	return load(n, &s.MatchLabels)

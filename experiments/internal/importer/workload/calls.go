@@ -63,6 +63,9 @@ var (
 
 // Follow adds what the addresses in some settings tell: calls, outside stores and missing calls.
 func (w *Workload) Follow(settings []Setting, resolve Resolver) {
+	if w.Product != "" {
+		w.Replication.Read(settings)
+	}
 	for _, s := range settings {
 		var unknown []Address
 		isExplained := false

@@ -80,7 +80,7 @@ func (w *Workload) rank() int {
 func areOneStore(member, head *Workload) bool {
 	isWatched := member.Role == Sentinel && head.Product == "redis"
 	isAlike := member.Product != "" && member.Product == head.Product && member.store == head.store
-	if !isWatched && !isAlike || member.Namespace != head.Namespace {
+	if !isWatched && !isAlike || member.Namespace != head.Namespace || member.Operated || head.Operated {
 		return false
 	}
 	knows, hasSameStem := slices.Contains(member.Calls, head.Name), stem(member.Name) == stem(head.Name)
@@ -122,5 +122,6 @@ func join(members []*Workload) Workload {
 		whole.Program = Program{Product: "redis", Sign: "its Sentinel"}
 	}
 	whole.Failover = whole.Failover || sentinels >= VotersLeast
+	whole.Pool = joinPools(members)
 	return whole
 }

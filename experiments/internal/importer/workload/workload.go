@@ -29,6 +29,13 @@ type Workload struct {
 	MissingCalls []MissingCall // sorted by name
 	Sentinels    int64         // that run beside the servers of Redis
 
+	Replication Replication
+
+	// These are only of manifests.
+	Operated      bool // an operator's resource describes all of it
+	Egress        Egress
+	BindsChannels bool // it speaks gRPC, and its Service balances only connections
+
 	// These are only of Compose.
 	Image     string   // or what it is built from
 	DependsOn []string // the workloads that start before it
@@ -38,6 +45,15 @@ type Workload struct {
 	isAddressed     bool   // another has its address, and does not only wait for its start
 	spokenTo        *store // whose protocol its callers speak
 }
+
+// Egress is how the calls of a workload reach their callees.
+type Egress int
+
+const (
+	ThroughIstio     Egress = iota // under the Policy of each callee; also if it is not known
+	ThroughOtherMesh               // which balances each request
+	Direct
+)
 
 // Pool is a group of nodes, or the host of a Compose project. Its workloads share one value.
 type Pool struct {

@@ -1,0 +1,142 @@
+package manifests
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+const hostLabel = "kubernetes.io/hostname"
+
+// commonLabel matches those that all nodes of a zone usually share.
+var commonLabel = regexp.MustCompile(`kubernetes\.io/(os|arch|zone|region)$`)
+
+// selection is the nodes on which some pods may run. Equal ones are one pool.
+type selection struct {
+	name  string // for the pool
+	terms string // that tell it from others; "" for all nodes
+	hosts string // their sorted names with blanks between them; "" if the manifests do not tell them
+}
+
+func hostsNamed(names []string) selection {
+	slices.Sort(names)
+	if names = slices.Compact(names); len(names) == 1 {
+		return selection{name: names[0], hosts: names[0]}
+	}
+	return selection{name: "nodes", hosts: strings.Join(names, " ")}
+}
+
+// size returns 0 if the number of nodes is unknown.
+func (n selection) size() int64 { return int64(len(strings.Fields(n.hosts))) }
+
+// selection returns the nodes that the selectors of a system allow.
+func (s *system) selection() selection {
+	var names []string
+	for _, o := range s.members {
+		own := s.cluster.hostsOf(o.pod())
+		if own == nil {
+			return o.pod().labelledNodes()
+		}
+		names = append(names, own...)
+	}
+	return hostsNamed(names)
+}
+
+// nodeTerms returns alternatives, of which a node must match one.
+func (p *podSpec) nodeTerms() (terms []selector) {
+	if p.NodeName != "" { // which bypasses the scheduler
+		return []selector{{MatchExpressions: []expression{{hostLabel, "In", []string{string(p.NodeName)}}}}}
+	}
+	var common []expression
+	for _, label := range slices.Sorted(maps.Keys(p.NodeSelector)) {
+		common = append(common, expression{label, "In", []string{p.NodeSelector[label]}})
+	}
+	for _, term := range p.Affinity.NodeAffinity.Required.NodeSelectorTerms {
+		all := slices.Concat(common, term.MatchExpressions)
+		for _, name := range term.MatchFields { // the only field is metadata.name
+			all = append(all, expression{hostLabel, name.Operator, name.Values})
+		}
+		terms = append(terms, selector{MatchExpressions: all})
+	}
+	if terms == nil {
+		return []selector{{MatchExpressions: common}}
+	}
+	return terms
+}
+
+// hostsOf returns the names of the nodes that can take a pod, or nil if they are unknown.
+func (c *cluster) hostsOf(p *podSpec) (names []string) {
+	terms := p.nodeTerms()
+	for _, node := range c.objects["Node"] {
+		if p.tolerates(node) && slices.ContainsFunc(terms, func(t selector) bool { return t.matches(node.Metadata.Labels) }) {
+			names = append(names, node.Metadata.Name)
+		}
+	}
+	if names != nil {
+		return names
+	}
+	for _, term := range terms {
+		i := slices.IndexFunc(term.MatchExpressions, func(e expression) bool { return e.Key == hostLabel && e.Operator == "In" })
+		if i < 0 {
+			return nil
+		}
+		for _, name := range term.MatchExpressions[i].Values {
+			if !objectName.MatchString(name) { // a placeholder still stands for one host
+				name = "node"
+			}
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+func (p *podSpec) tolerates(node *object) bool {
+	for _, t := range node.Taints {
+		isTolerated := slices.ContainsFunc(p.Tolerations, func(own toleration) bool {
+			fitsKey := own.Key == t.Key && string(own.Value) == t.Value || own.Operator == "Exists" && cmp.Or(own.Key, t.Key) == t.Key
+			return fitsKey && cmp.Or(own.Effect, t.Effect) == t.Effect
+		})
+		if !isTolerated && t.Effect != "PreferNoSchedule" {
+			return false
+		}
+	}
+	return true
+}
+
+// labelledNodes goes by the labels that a pod asks for. To exclude some nodes says little about the rest.
+func (p *podSpec) labelledNodes() selection {
+	name, asked := "nodes", []string(nil)
+	for _, term := range p.nodeTerms() {
+		for _, e := range term.MatchExpressions {
+			if commonLabel.MatchString(e.Key) || e.Operator != "In" && e.Operator != "Exists" {
+				continue
+			}
+			asked = append(asked, fmt.Sprint(strings.ToLower(e.Key), slices.Sorted(slices.Values(e.Values))))
+			if len(e.Values) == 1 && e.Values[0] != "true" && objectName.MatchString(e.Values[0]) {
+				name = e.Values[0] + "-nodes"
+			}
+		}
+	}
+	slices.Sort(asked)
+	return selection{name: name, terms: strings.Join(slices.Compact(asked), " ")}
+}
+
+// nodesByZone returns nil unless Node objects tell the zone of each host.
+func (c *cluster) nodesByZone(n selection) map[string]int64 {
+	if n.hosts == "" {
+		return nil
+	}
+	zones := map[string]int64{}
+	for name := range strings.FieldsSeq(n.hosts) {
+		labels := given(c.find("Node", "", name), object{}).Metadata.Labels
+		zone := cmp.Or(labels[zoneLabel], labels[oldZoneLabel])
+		if !objectName.MatchString(zone) {
+			return nil
+		}
+		zones[zone]++
+	}
+	return zones
+}

@@ -1,0 +1,104 @@
+package manifests
+
+import (
+	"cmp"
+	"slices"
+
+	"go.yaml.in/yaml/v4"
+
+	"nines/experiments/internal/importer/workload"
+)
+
+const strimziCluster = "strimzi.io/cluster"
+
+// strimziPart has the fields of Kafka's brokers, a KafkaNodePool and a KafkaTopic.
+type strimziPart struct {
+	Replicas  count
+	Roles     []string
+	Template  struct{ Pod podSpec }
+	Listeners []reference
+	Config    struct {
+		Copies       count `yaml:"default.replication.factor"`
+		InSync       count `yaml:"min.insync.replicas"`
+		OffsetCopies count `yaml:"offsets.topic.replication.factor"`
+	}
+}
+
+func readKafka(n *yaml.Node, o *object) []*object {
+	spec := specOf[struct{ Kafka, ZooKeeper strimziPart }](n)
+	config := spec.Kafka.Config
+	o.runs("kafka", spec.Kafka.Replicas, spec.Kafka.Template.Pod)
+	o.Replication = workload.Replication{
+		Copies: int64(config.Copies), InSync: int64(config.InSync), OffsetCopies: int64(config.OffsetCopies), Voters: int64(spec.ZooKeeper.Replicas),
+	}
+	o.Operated = &operated{Services: o.suffixed("-kafka-bootstrap", "-kafka-brokers"), Label: strimziCluster, Failover: true}
+	for _, listener := range spec.Kafka.Listeners {
+		o.Operated.Services = append(o.Operated.Services, o.Metadata.Name+"-kafka-"+listener.Name+"-bootstrap")
+	}
+	return nil
+}
+
+// readKafkaNodePool counts only brokers as replicas.
+func readKafkaNodePool(n *yaml.Node, o *object) []*object {
+	spec := specOf[strimziPart](n)
+	if slices.Contains(spec.Roles, "controller") {
+		o.Replication.Voters = int64(spec.Replicas)
+	}
+	if !slices.Contains(spec.Roles, "broker") {
+		spec.Replicas = 0
+	}
+	o.runs("kafka", spec.Replicas, spec.Template.Pod)
+	return nil
+}
+
+func readKafkaTopic(n *yaml.Node, o *object) []*object {
+	spec := specOf[strimziPart](n)
+	o.Replication = workload.Replication{Copies: int64(spec.Replicas), InSync: int64(spec.Config.InSync)}
+	return nil
+}
+
+// ofKafka returns the objects of a kind that belong to a Kafka.
+func (c *cluster) ofKafka(kafka *object, kind string) []*object {
+	return slices.DeleteFunc(slices.Clone(c.objects[kind]), func(o *object) bool {
+		return o.Metadata.Labels[strimziCluster] != kafka.Metadata.Name || !fits(o.Metadata.Namespace, kafka.Metadata.Namespace)
+	})
+}
+
+// completeKafka adds its node pools and topics to a system. The pools replace its own brokers.
+func (s *system) completeKafka() {
+	kafka := s.lead()
+	var brokers []*object
+	for _, pool := range s.cluster.ofKafka(kafka, "KafkaNodePool") {
+		s.Replication.Voters += pool.Replication.Voters
+		if pool.replicas() == 0 {
+			continue
+		}
+		member := *kafka
+		member.Spec.Controller.Replicas = pool.Spec.Controller.Replicas
+		if pool.pod().hasPlacement() {
+			*member.pod() = *pool.pod()
+		}
+		brokers = append(brokers, &member)
+	}
+	if brokers != nil {
+		s.members = brokers
+	}
+	s.takeWeakestTopic(s.cluster.ofKafka(kafka, "KafkaTopic"))
+}
+
+// takeWeakestTopic takes the one that survives the fewest losses, because a scenario has one topic.
+func (s *system) takeWeakestTopic(topics []*object) {
+	var all []workload.Replication
+	for _, topic := range topics {
+		r := s.Replication
+		r.Copies, r.InSync = cmp.Or(topic.Replication.Copies, r.Copies, 1), cmp.Or(topic.Replication.InSync, r.InSync, 1)
+		all = append(all, r)
+	}
+	if all == nil {
+		return
+	}
+	s.Replication = slices.MinFunc(all, func(a, b workload.Replication) int {
+		return cmp.Or(cmp.Compare(a.Copies-a.InSync, b.Copies-b.InSync), cmp.Compare(a.Copies, b.Copies))
+	})
+	s.noteIf(len(slices.Compact(all)) > 1, "its topics differ in their replicas, and the scenario has the weakest")
+}

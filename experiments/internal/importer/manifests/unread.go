@@ -1,0 +1,76 @@
+package manifests
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v4"
+
+	"nines/experiments/internal/importer/workload"
+)
+
+// These tell by its group and kind whether requests may depend on a custom resource.
+var (
+	auxiliaryGroup = regexp.MustCompile(`monitoring|grafana|telemetry|jaeger|victoriametrics|logging|fluent|kibana|beat\.|cert-manager|secret|istio|tekton|` +
+		`karpenter|chaos|k6\.io|kyverno|velero|(build|image)\.openshift|barmancloud`)
+	auxiliaryKind = regexp.MustCompile(`(Backup|Restore|Schedule|User|Role|Grant|Permission|Policy|Binding|Class|Catalog|Config|Configuration|Job|` +
+		`Rebalance|Issuer|SubnetGroup|ParameterGroup)$`)
+	serverKind = regexp.MustCompile(`(?i)sql|postgres|maria|mongo|redis|valkey|dragonfly|memcache|kafka|rabbit|nats|pulsar|redpanda|cassandra|scylla|` +
+		`search|etcd|zookeeper|clickhouse|couch|minio|db|database|cache|queue|broker|bucket|keycloak|` +
+		`(cluster|instance|server|deployment|function|HelmRelease|HelmChart) |^Component dapr|^Template `)
+)
+
+// partsOfStores configure a store that another object describes.
+var partsOfStores = []groupKind{
+	{"postgresql.cnpg.io", "Database"}, {"postgresql.cnpg.io", "Publication"}, {"postgresql.cnpg.io", "Subscription"},
+	{"rabbitmq.com", "Queue"}, {"rabbitmq.com", "Exchange"}, {"rabbitmq.com", "Vhost"}, {"kafka.strimzi.io", "KafkaTopic"},
+}
+
+func (k groupKind) isCustom() bool {
+	return strings.Contains(k.group, ".") && !strings.HasSuffix(k.group, ".k8s.io") && objectName.MatchString(k.group)
+}
+
+func (k groupKind) String() string {
+	if k.isCustom() {
+		return k.kind + " of " + k.group
+	}
+	return k.kind
+}
+
+// mayServe tells whether an object may well be a store or a workload.
+func (k groupKind) mayServe(n *yaml.Node) bool {
+	isAuxiliary := auxiliaryGroup.MatchString(k.group) || auxiliaryKind.MatchString(k.kind) && translators[k] == nil
+	if !k.isCustom() || isAuxiliary || slices.Contains(partsOfStores, k) {
+		return false
+	}
+	spec := specOf[struct {
+		Replicas, Instances, Members, Size, Image, Storage present
+		Template                                           struct{ Spec struct{ Containers present } }
+		Source                                             struct{ Chart present } // of Argo CD
+	}](n)
+	hasPods := spec.Replicas || spec.Instances || spec.Members || spec.Size || spec.Image || spec.Storage || spec.Template.Spec.Containers
+	return bool(hasPods || spec.Source.Chart) || serverKind.MatchString(k.kind+" "+k.group)
+}
+
+const unreadKind = "unread resource"
+
+// unreadServer stands for an object that mayServe.
+func unreadServer(k groupKind, name string) *object {
+	if !objectName.MatchString(name) {
+		name = "unnamed"
+	}
+	return &object{Kind: unreadKind, Metadata: metadata{Name: k.kind + " " + name}, Group: k.group}
+}
+
+// missUnread keeps verdicts from an all-clear while a part of the application may be absent.
+func (c *cluster) missUnread() {
+	services := slices.DeleteFunc(slices.Clone(c.systems), func(s *system) bool { return s.Product != "" || s.Role.IsAuxiliary() })
+	if len(services) == 0 {
+		return
+	}
+	entry := services[max(0, slices.IndexFunc(services, func(s *system) bool { return s.Exposed }))]
+	for _, o := range c.objects[unreadKind] {
+		entry.Miss(workload.MissingCall{Name: o.Metadata.Name, Why: "the " + o.Metadata.Name + " of " + o.Group + " is not read, and may be a store or a service"})
+	}
+}

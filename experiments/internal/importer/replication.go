@@ -1,0 +1,74 @@
+package importer
+
+import (
+	"cmp"
+	"slices"
+
+	"nines/experiments/document"
+	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/workload"
+)
+
+// The products of nines are replicated by default. The real ones are not, so a scenario must say what the files show.
+
+// kafkaCopiesMax is the range of the kind log, for replicas and for controllers.
+const kafkaCopiesMax = 9
+
+// hasOneCopy tells that a queue lives on one of several brokers.
+func hasOneCopy(w *workload.Workload) bool {
+	return w != nil && w.Machines > 1 && (w.Product == "rabbitmq" && !w.Replication.QuorumQueues || w.Product == workload.OtherBroker)
+}
+
+// replication adds the settings of a store with several machines.
+func (d *draft) replication(k *keys, s *callgraph.System, machines int64) {
+	w := d.workloads[s]
+	var settings keys
+	switch {
+	case machines == 1:
+	case w.Product == "kafka":
+		settings = d.topicCopies(w.Replication, min(machines, kafkaCopiesMax))
+		if voters := d.votersOf(w); voters > 0 {
+			d.controllers(k, s, min(voters, kafkaCopiesMax))
+		}
+	case w.Product == "rabbitmq":
+		settings.say("x-queue-type", "quorum")
+	case w.Product == "cassandra":
+		settings.set("replication_factor", d.guess("1", "the files do not show its keyspaces"))
+	}
+	if settings != nil {
+		k.set("settings", settings.node())
+	}
+}
+
+func (d *draft) topicCopies(r workload.Replication, most int64) (settings keys) {
+	copies := min(cmp.Or(r.Copies, 1), most)
+	if settings.say("replication.factor", number(copies)); r.Copies == 0 {
+		settings.set("replication.factor", d.guess("1", "Kafka's default, unless a topic is made with more"))
+	}
+	if inSync := min(r.InSync, copies); inSync > 1 {
+		settings.say("min.insync.replicas", number(inSync))
+	}
+	if r.OffsetCopies > 0 && r.OffsetCopies < min(most, workload.VotersLeast) {
+		settings.say("offsets.topic.replication.factor", number(r.OffsetCopies))
+	}
+	return settings
+}
+
+// votersOf returns how many machines choose the leaders of a Kafka, or 0. Controllers stand for a ZooKeeper.
+func (d *draft) votersOf(kafka *workload.Workload) int64 {
+	for _, s := range d.Systems {
+		if w := d.workloads[s]; w != nil && w.Product == "zookeeper" && slices.Contains(kafka.Calls, w.Name) {
+			return w.Machines
+		}
+	}
+	return kafka.Replication.Voters
+}
+
+// controllers puts them into the zones of the brokers.
+func (d *draft) controllers(k *keys, s *callgraph.System, count int64) {
+	n := document.NewText(number(count))
+	if d.zones != nil {
+		n = d.bySite(n, d.machinesByZone(s, count))
+	}
+	k.set("controllers", n)
+}

@@ -1,0 +1,77 @@
+package workload
+
+import (
+	"regexp"
+	"strings"
+)
+
+// Replication is what the files show of the copies that a store keeps. A number is 0 if they do not tell it.
+type Replication struct {
+	Copies, InSync int64 // of a topic of Kafka, and those that a write needs
+	OffsetCopies   int64
+	Voters         int64 // Kafka's controllers, or the servers of its ZooKeeper
+	QuorumQueues   bool  // are RabbitMQ's default
+	HasPeers       bool  // a setting is about other members
+}
+
+// These match a variable, an argument or a line of a file.
+var (
+	copiesSetting  = digitSetting(`default[._]replication[._]factor`)
+	inSyncSetting  = digitSetting(`min[._]insync[._]replicas`)
+	offsetsSetting = digitSetting(`offsets[._]topic[._]replication[._]factor`)
+	votersSetting  = regexp.MustCompile(`controller[._]quorum[._]voters\s*=\s*(\S+)`)
+	quorumSetting  = regexp.MustCompile(`default_queue_type\W+quorum`)
+	peersSetting   = regexp.MustCompile(`replica|slaveof|cluster|seed|peer|quorum|zoo_servers|zookeeper[._](connect|servers)`)
+	commentLine    = regexp.MustCompile(`(?m)^\s*#.*`)
+)
+
+func digitSetting(name string) *regexp.Regexp {
+	return regexp.MustCompile(name + `\s*[=:]\s*["']?([1-9])\b`)
+}
+
+// Read adds what the settings of a store tell.
+func (r *Replication) Read(settings []Setting) {
+	numbers := map[*regexp.Regexp]*int64{copiesSetting: &r.Copies, inSyncSetting: &r.InSync, offsetsSetting: &r.OffsetCopies}
+	for _, s := range settings {
+		text := strings.ToLower(s.Name + "=" + commentLine.ReplaceAllString(s.Value, ""))
+		for pattern, number := range numbers {
+			if m := pattern.FindStringSubmatch(text); m != nil {
+				*number = int64(m[1][0] - '0')
+			}
+		}
+		if m := votersSetting.FindStringSubmatch(text); m != nil {
+			r.Voters = int64(strings.Count(m[1], "@"))
+		}
+		r.QuorumQueues = r.QuorumQueues || quorumSetting.MatchString(text)
+		r.HasPeers = r.HasPeers || peersSetting.MatchString(text)
+	}
+}
+
+// KnowsPeers tells whether anything suggests that the replicas of a store are members of a cluster.
+func (w *Workload) KnowsPeers() bool {
+	return w.Replication.HasPeers || w.Failover || w.Sentinels > 0 || w.Calls != nil || w.rank() > 0
+}
+
+// joinPools returns the pool of a cluster whose members may each have their own. It is nil if no two need share a machine.
+func joinPools(members []*Workload) *Pool {
+	var replicas, machines int64
+	pools := map[*Pool]int64{} // the replicas on each
+	for _, w := range members {
+		if w.Role != Sentinel {
+			pools[w.Pool] += w.Machines
+		}
+	}
+	for pool, count := range pools {
+		if replicas += count; pool != nil {
+			count = min(count, pool.Machines)
+		}
+		machines += count
+	}
+	switch {
+	case len(pools) <= 1:
+		return members[0].Pool
+	case machines == replicas:
+		return nil
+	}
+	return &Pool{Name: members[0].Name + "-nodes", Machines: machines}
+}
