@@ -24,7 +24,8 @@ type Machine struct {
 	disk       map[string]*layers[disk.Condition]
 	processes  []Process
 
-	supervised bool
+	supervised  bool         // by a kubelet; see Supervise
+	supervision *supervision // nil unless its system has a Supervisor
 }
 
 // Process is something on a machine that its crashes end, such as a leak of

@@ -82,14 +82,15 @@ func (o Outlook) Join(other Outlook) Outlook {
 }
 
 // Outlooks returns the outlook of each system, in order. A last one is of what they share:
-// the policies of callers, the machines and the network.
+// the policies of callers, the machines, their supervisors and the network.
 func (w *World) Outlooks(changed sim.Time) []Outlook {
 	defer w.cacheOutlooks()()
+	supervisors, changed := w.supervisorsOutlook(changed)
 	all := make([]Outlook, 0, len(w.Systems)+1)
 	for _, built := range w.Systems {
 		all = append(all, w.outlookOf(built.Name, changed))
 	}
-	return append(all, w.guardsOutlook(changed).Join(w.hardwareOutlook(changed)).Join(w.connectionsOutlook(changed)))
+	return append(all, w.guardsOutlook(changed).Join(w.hardwareOutlook(changed)).Join(w.connectionsOutlook(changed)).Join(supervisors))
 }
 
 // AwaitEvictionsUpTo lets outlooks take a pod with a longer toleration to stay on its silent machine for ever.

@@ -74,6 +74,8 @@ type Placed struct {
 	Options Options
 	On      string // the selector of the machines on which it runs as a guest; empty: it has its own
 
+	Supervisor *Supervisor // nil: it has none
+
 	ProductTitle string      // of Product, as its makers write it: PostgreSQL
 	Unmodelled   *Unmodelled // nil unless a setting of Product selects one
 

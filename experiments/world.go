@@ -34,7 +34,8 @@ type World struct {
 	hosts  map[string][]nodes.ID // by the system that runs on them
 	shared bool                  // some machine has a guest
 
-	sharedNodes map[nodes.ID]bool // their hosts
+	supervisions []*supervision
+	sharedNodes  map[nodes.ID]bool // their hosts
 
 	unrepaired int64               // episodes that are in force and will end
 	undo       map[*Episode]func() // Strike.End of those in force
@@ -112,6 +113,7 @@ func (w *World) build(o sim.Options) *World {
 		p := &s.Systems[i]
 		w.Systems = append(w.Systems, Built{p.Name, p.Options.Build(w, p.Name)})
 	}
+	w.supervise()
 	for i := range s.Loads {
 		w.Groups = append(w.Groups, w.startLoad(uint64(i), &s.Loads[i]))
 	}

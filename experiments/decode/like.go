@@ -101,6 +101,7 @@ func (d *decoder) kindName(tree *document.Node, name string) string {
 func takes(kind *experiments.System, key string) bool { return inTable(kind.New().Params(), key) }
 
 func inTable(table []param.Param, key string) bool {
+	table = slices.Concat(table, new(experiments.Placed).CommonParams())
 	return key == hostKey || slices.ContainsFunc(table, func(p param.Param) bool { return p.Name == key })
 }
 

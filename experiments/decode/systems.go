@@ -30,7 +30,7 @@ func (d *decoder) systems(s *experiments.Scenario, n *document.Node) {
 			continue
 		}
 		p := experiments.Placed{Name: entry.Key.Text, Kind: kind, Options: kind.New()}
-		table := p.Options.Params()
+		table := slices.Concat(p.Options.Params(), p.CommonParams())
 		d.leftBehind(s, entry, table)
 		sites, hosts := d.Sites, d.hosts(s, &p, f)
 		if hosts != nil {

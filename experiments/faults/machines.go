@@ -12,16 +12,16 @@ import (
 // machineFaults returns the faults of single machines.
 func machineFaults() []*experiments.FaultKind {
 	kinds := []*experiments.FaultKind{
-		{Name: "kill", Downs: true, New: func() param.Grouped { return crash{(*experiments.Machine).Kill} },
+		{Name: "kill", Downs: true, New: func() param.Grouped { return crash{(*experiments.Machine).Die} },
 			Example: "{kill: A1, at: 10s, for: 5s}",
 			Doc: "The process dies, but its machine stays up. Memory is lost; the disk keeps what was synced. Callers know at once, because " +
-				"connections are refused. The process restarts when the fault ends; that of a deployed service is restarted by its kubelet instead. " +
+				"connections are refused. The process restarts when the fault ends; that of a deployed service is restarted by its kubelet instead, and that of a system with the key supervisor by that. " +
 				"For a rolling restart, as in planned maintenance, use the target rolling(SYSTEM) and the key \"every\"."},
-		{Name: "crash", Machinewide: true, Downs: true, New: func() param.Grouped { return crash{(*experiments.Machine).Crash} },
+		{Name: "crash", Machinewide: true, Downs: true, New: func() param.Grouped { return untilRestart((*experiments.Machine).Crash) },
 			Example: "{crash: A1, at: 10s, for: 5s}",
 			Doc: "The whole machine stops, as in a power cut. Memory is lost; the disk keeps what was synced. Callers get no answer, and wait until they time out. " +
 				"The machine restarts when the fault ends."},
-		{Name: "amnesia", Machinewide: true, Downs: true, New: func() param.Grouped { return crash{(*experiments.Machine).Amnesia} },
+		{Name: "amnesia", Machinewide: true, Downs: true, New: func() param.Grouped { return untilRestart((*experiments.Machine).Amnesia) },
 			Example: "{amnesia: random(1), at: 10s, for: 5s}",
 			Doc:     "The machine crashes and loses its disk. It restarts empty when the fault ends."},
 		{Name: "pause", Downs: true, New: func() param.Grouped { return pause{} },
@@ -78,16 +78,22 @@ func callAll(functions []func()) {
 }
 
 // crash is a fault that ends with a restart.
-type crash struct{ stop func(*experiments.Machine) }
+type crash struct {
+	stop func(*experiments.Machine) (end func())
+}
+
+func untilRestart(stop func(*experiments.Machine)) crash {
+	return crash{func(m *experiments.Machine) func() {
+		stop(m)
+		return m.Restart
+	}}
+}
 
 func (crash) Params() []param.Param { return nil }
 
 func (c crash) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nodes.ID) experiments.Strike {
 	before := lost(w, targets)
-	strike := each(w, targets, func(m *experiments.Machine) func() {
-		c.stop(m)
-		return m.Restart
-	})
+	strike := each(w, targets, c.stop)
 	// What comes later, after the restart, is no longer the crash's doing.
 	over, restart := false, strike.End
 	var total uint64
@@ -117,10 +123,7 @@ type pause struct{}
 func (pause) Params() []param.Param { return nil }
 
 func (pause) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nodes.ID) experiments.Strike {
-	return each(w, targets, func(m *experiments.Machine) func() {
-		m.Pause()
-		return m.Resume
-	})
+	return each(w, targets, (*experiments.Machine).Hang)
 }
 
 type slow struct{ factor float64 }

@@ -155,6 +155,7 @@ func (c Catalog) eachKey(visit func(place keyPlace, p param.Param, among []param
 	for _, part := range decode.Parts() {
 		look("", part.Name, part.Keys)
 	}
+	look("", "system", new(experiments.Placed).CommonParams())
 	for _, s := range c.Registry.Systems {
 		look("", s.Kind, s.New().Params())
 	}

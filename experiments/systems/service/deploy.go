@@ -30,6 +30,9 @@ func (o *options) operating() []param.Param {
 
 func (o *operations) deployed() bool { return o.deploy != nil || o.autoscale != nil }
 
+// HasKubelets tells that the key supervisor has no effect.
+func (o *operations) HasKubelets() bool { return o.deployed() }
+
 func (o *operations) redispatches() bool {
 	if o.redispatch == nil {
 		return !o.deployed()

@@ -17,7 +17,7 @@ import (
 func NodePool() *experiments.System {
 	return &experiments.System{
 		Kind: "node-pool",
-		Doc: "Kubernetes nodes that the pods of several deployments share. A deployed service runs on them with on: POOL, or with a node selector such as on: POOL.ZONE. " +
+		Doc: "Kubernetes nodes that the pods of several deployments share, or the hosts of Docker containers. A deployed service runs on them with on: POOL, or with a node selector such as on: POOL.ZONE. " +
 			"The scheduler spreads pods as their anti-affinity says, leaves those pending that fit nowhere, and never rebalances. " +
 			"A crash, pause, partition or drain of a node hits all its pods. A load that calls the pool only pings its nodes.",
 		Differences: []experiments.Difference{

@@ -1,6 +1,7 @@
 package trial
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -76,7 +77,7 @@ func (s *Stage) findRisks() error {
 	}
 	s.remarkOnSpared(w)
 	s.remark(rates.Caveats(rates.Assumed(s.Scenario))...)
-	return s.checkRisks()
+	return cmp.Or(s.checkSupervisors(w), s.checkRisks())
 }
 
 // counts tells whether a fault is a risk, or follows one.

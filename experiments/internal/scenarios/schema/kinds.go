@@ -43,7 +43,8 @@ func (b *builder) system() (system, union node) {
 
 // ofKind returns the keys of a system. decided tells where a product replaces the kind's default.
 func (b *builder) ofKind(kind *experiments.System, doc string, decided func(path string) bool) node {
-	n := b.table(append(withoutDefaults(kind.New().Params(), "", decided),
+	own := withoutDefaults(kind.New().Params(), "", decided)
+	n := b.table(append(slices.Concat(own, new(experiments.Placed).CommonParams()),
 		param.Param{Name: "like", Yields: true, Value: param.Value{Says: "system"}, Doc: "another system; all values that are not set here are taken from it"},
 		param.Param{Name: "on", Yields: true, Value: param.Value{Says: "system"}, Doc: "a system above this one, on whose machines it runs"},
 	), nil)

@@ -1,0 +1,57 @@
+package faults_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"nines/experiments/scenariotest"
+	"nines/experiments/systems"
+)
+
+const supervised = `
+systems:
+  host: {kind: node-pool, machines: 1}
+  app: {kind: %s, on: host, supervisor: %s}
+load: {users: {calls: app, open: 50/s, deadline: 50ms}}
+faults: {%s}
+measure: {from: 0s, to: 100s}`
+
+// The run lasts 100s, so each second without the process costs a point of the yield.
+func TestSupervisor(t *testing.T) {
+	const kill, pause = "a: {kill: app, at: 10s, for: 60s}", "a: {pause: app, at: 10s, for: 60s}"
+	for _, c := range []struct {
+		name, kind, supervisor, faults string
+		down                           float64
+	}{
+		{"at once", "service", "{}", kill, 0.1},
+		{"delay and start", "service", "{delay: 2s, start: 3s}", kill, 5},
+		{"a database", "postgres", "{delay: 5s}", kill, 5},
+		{"a short fault", "service", "{delay: 5s}", "a: {kill: app, at: 10s, for: 1s}", 5},
+		{"back-off", "service", "{delay: 4s, max-delay: 10s}", kill + ", b: {kill: app, at: 15s}, c: {kill: app, at: 25s}", 4 + 8 + 10},
+		{"a stable run", "service", "{delay: 4s}", kill + ", b: {kill: app, at: 25s}", 4 + 4},
+		{"no process to kill", "service", "{delay: 4s}", kill + ", b: {kill: app, at: 12s}", 4},
+		{"attempts", "service", "{delay: 2s, attempts: 1}", kill + ", b: {kill: app, at: 30s, for: 20s}, c: {kill: app, at: 80s}", 2 + 20 + 2},
+		{"a crash meanwhile", "service", "{delay: 5s}", kill + ", b: {crash: host, at: 12s, for: 18s}", 20},
+		{"a killed host", "service", "{}", "a: {kill: host, at: 10s, for: 20s}", 20},
+		{"a pause", "service", "{}", pause, 60},
+		{"a kill ends a pause", "service", "{delay: 2s}", pause + ", b: {kill: app, at: 20s}", 12},
+		{"hung", "service", "{delay: 2s, hung-after: 8s}", pause, 10},
+		{"not hung for long", "service", "{delay: 9s, hung-after: 8s}", "a: {pause: app, at: 10s, for: 5s}", 5},
+		{"a paused host", "service", "{hung-after: 8s}", "a: {pause: host, at: 10s, for: 20s}", 20},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			want := fmt.Sprintf("yield(users) >= %g%%; yield(users) <= %g%%", 99-c.down, min(100, 101-c.down))
+			scenariotest.Expect(t, systems.Builtin(), fmt.Sprintf(supervised, c.kind, c.supervisor, c.faults), want)
+		})
+	}
+}
+
+func TestSupervisorYieldsToKubelets(t *testing.T) {
+	text := fmt.Sprintf(supervised, "service, deploy: {}", "50s", "a: {kill: app, at: 10s}")
+	scenariotest.Expect(t, systems.Builtin(), text, "yield(users) > 95%")
+	warnings := strings.Join(scenariotest.Decode(t, systems.Builtin(), text).Caveats.Warnings(), "\n")
+	if !strings.Contains(warnings, "kubelets restart") {
+		t.Errorf("the idle key gets no warning: %q", warnings)
+	}
+}
