@@ -30,16 +30,23 @@ func examplesOf(file string) (all []string) {
 	return all
 }
 
+// envOptions say how the values of an environment file are interpolated.
+type envOptions struct {
+	outer   variables         // beat the file's own
+	earlier map[string]string // those of the files before it, which its own beat
+	raw     bool              // quotes and dollar signs mean nothing
+}
+
 // envFile returns the variables of a file, or else those of an example of it. It is whole if the file itself
 // was read and understood.
-func (l *loader) envFile(file string, vars variables, raw bool) (values map[string]string, whole bool) {
+func (l *loader) envFile(file string, o envOptions) (values map[string]string, whole bool) {
 	if f, found := l.read(file); found {
-		return l.dotenv(f, vars, raw)
+		return l.dotenv(f, o)
 	}
 	for _, example := range examplesOf(file) {
 		if f, found := l.read(example); found {
 			l.note("%s is absent, so its variables are taken from %s.", file, path.Base(example))
-			values, _ = l.dotenv(f, vars, raw)
+			values, _ = l.dotenv(f, o)
 			maps.DeleteFunc(values, func(_, value string) bool { return value == "" }) // blanks to fill in
 			return values, false
 		}
@@ -48,12 +55,12 @@ func (l *loader) envFile(file string, vars variables, raw bool) (values map[stri
 }
 
 // dotenv skips a line that Compose would refuse, because examples are often not valid as they stand.
-func (l *loader) dotenv(f File, vars variables, raw bool) (values map[string]string, whole bool) {
-	p := envParser{loader: l, at: position{f.Path, 1}, values: map[string]string{}, raw: raw}
+func (l *loader) dotenv(f File, o envOptions) (values map[string]string, whole bool) {
+	p := envParser{loader: l, at: position{f.Path, 1}, values: map[string]string{}, raw: o.raw}
 	if !l.spend(p.at, len(f.Text)) {
 		return nil, false
 	}
-	p.rest, p.vars = lineEnds.Replace(strings.TrimPrefix(string(f.Text), "\ufeff")), vars.then(p.values)
+	p.rest, p.vars = lineEnds.Replace(strings.TrimPrefix(string(f.Text), "\ufeff")), o.outer.then(p.values).then(o.earlier)
 	whole = true
 	for p.skipSpace(); p.rest != "" && l.spend(p.at, nodeBytes); p.skipSpace() {
 		if at := p.at; !p.statement() && whole {
@@ -70,7 +77,7 @@ type envParser struct {
 	at     position
 	values map[string]string
 	vars   variables
-	raw    bool // quotes and dollar signs mean nothing
+	raw    bool
 }
 
 func (p *envParser) take(length int) (taken string) {

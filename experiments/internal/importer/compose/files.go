@@ -57,7 +57,8 @@ func (l *loader) environment(s *Service, n *node, readers map[string]int) {
 	own := l.pairs(n.get("environment"))
 	for _, entry := range l.envFiles(n) {
 		file := pathOf(entry)
-		values, whole := l.envFile(file.text, l.scopes[file].then(own).then(s.Environment), l.text(entry.get("format")) == "raw")
+		o := envOptions{outer: l.scopes[file].then(own), earlier: s.Environment, raw: l.text(entry.get("format")) == "raw"}
+		values, whole := l.envFile(file.text, o)
 		if !whole {
 			s.UnreadEnvFiles = append(s.UnreadEnvFiles, file.written)
 		}

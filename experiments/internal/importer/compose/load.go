@@ -24,6 +24,7 @@ type loader struct {
 	options  Options
 	project  Project
 	err      error
+	legacy   bool // a file has its services at the top, and so have those that override it or that it extends
 	work     int
 	files    map[string]*File    // nil for one that cannot be read
 	listings map[string][]string // the files of configuration in each mounted directory
@@ -45,7 +46,7 @@ func Load(files []File, o Options) (*Project, error) {
 	}
 	l := loader{options: o, files: map[string]*File{}, listings: map[string][]string{}, scopes: map[*node]variables{}, required: map[string]bool{}}
 	in := scope{dir: path.Dir(files[0].Path)}
-	values, _ := l.envFile(path.Join(in.dir, ".env"), nil, false)
+	values, _ := l.envFile(path.Join(in.dir, ".env"), envOptions{})
 	in.vars = variables{values, {"PWD": "."}} // people run Compose in the project's directory
 	l.services(l.model(files, in), values["COMPOSE_PROFILES"])
 	if l.err != nil {
@@ -182,7 +183,7 @@ func (l *loader) include(entry *node, outer scope) *node {
 	own := map[string]string{}
 	in.vars = outer.vars.then(own)
 	for _, file := range envFiles {
-		values, _ := l.envFile(file, in.vars, false)
+		values, _ := l.envFile(file, envOptions{outer: outer.vars, earlier: own})
 		maps.Copy(own, values)
 	}
 	return l.model(files, in)

@@ -95,7 +95,7 @@ type Port struct {
 type Placement struct {
 	Global      bool     // one replica on each node
 	PerNodeMax  int64    // 0 is no limit
-	Constraints []string // without spaces, such as node.role==manager
+	Constraints []string // in lower case and without spaces, such as node.role==manager
 	Spread      bool     // it has preferences
 }
 

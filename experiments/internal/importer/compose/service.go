@@ -124,7 +124,7 @@ func (l *loader) placement(deploy *node) Placement {
 		Spread:     len(l.items(deploy.get("placement", "preferences"))) > 0,
 	}
 	for _, constraint := range l.texts(deploy.get("placement", "constraints")) {
-		p.Constraints = append(p.Constraints, strings.Join(strings.Fields(constraint), ""))
+		p.Constraints = append(p.Constraints, strings.ToLower(strings.Join(strings.Fields(constraint), "")))
 	}
 	p.Constraints = unique(p.Constraints)
 	return p

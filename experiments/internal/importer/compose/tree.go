@@ -90,7 +90,7 @@ func (l *loader) parse(f File, vars variables) (documents []*node) {
 		}
 		for _, top := range root.Content {
 			n := l.convert(top, f.Path, vars)
-			if isLegacy(top) {
+			if l.legacy = l.legacy || isLegacy(top); l.legacy && n.is(mapping) && n.get("services") == nil {
 				n = n.newMapping(map[string]*node{"services": n})
 			}
 			if l.expect(n, mapping) {

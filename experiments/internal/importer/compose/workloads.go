@@ -1,16 +1,63 @@
 package compose
 
 import (
+	"fmt"
+	"slices"
+
 	"nines/experiments/internal/importer/workload"
 )
 
 // Workloads returns one for each service that runs, and notes on what they leave out.
 func (p *Project) Workloads() ([]workload.Workload, []string) {
 	all := make([]workload.Workload, len(p.Services))
-	host := &workload.Pool{Name: "host", Machines: 1}
+	pools, swarm := p.pools(), p.isSwarm()
 	for i, s := range p.Services {
-		all[i] = workload.Workload{Name: s.Name, Machines: s.Replicas, Pool: host, Guesses: map[string]string{}}
+		machines, guess := s.machinesOn(pools[s.Name])
+		all[i] = workload.Workload{Name: s.Name, Machines: machines, Pool: pools[s.Name], Guesses: map[string]string{}}
+		p.addUnread(&all[i], s)
+		if guess != "" {
+			all[i].Guesses["machines"] = guess
+		}
 	}
 	p.findCalls(all)
-	return all, unique(p.notes)
+	for i, s := range p.Services {
+		s.setKeys(&all[i], swarm)
+	}
+	return all, unique(slices.Concat(p.notes, p.notesOnRestarts(all)))
+}
+
+// addUnread prevents an all-clear while a part of the project is unknown.
+func (p *Project) addUnread(w *workload.Workload, s Service) {
+	if s.unreadBase {
+		w.Miss(workload.MissingCall{Name: "extends", Why: "the service that it extends could not be read"})
+	}
+	if p.unreadInclude {
+		w.Miss(workload.MissingCall{Name: "include", Why: "an included Compose file could not be read"})
+	}
+}
+
+// notesOnRestarts say what Docker does not do for a container, and what the scenario does not do like Docker.
+func (p *Project) notesOnRestarts(all []workload.Workload) (notes []string) {
+	swarm := p.isSwarm()
+	note := func(format string, concerns func(Service) bool) {
+		var names []string
+		for i, s := range p.Services {
+			if concerns(s) && !all[i].Role.IsAuxiliary() {
+				names = append(names, s.Name)
+			}
+		}
+		if names != nil {
+			notes = append(notes, fmt.Sprintf(format, listed(names)))
+		}
+	}
+	note("No restart policy brings back %s, not even after a reboot. The length of a fault must include the time until somebody does.",
+		func(s Service) bool { return !s.restarts(swarm) })
+	note("With on-failure, Docker does not promise to start %s after a reboot. The scenario does so.",
+		func(s Service) bool { return !swarm && s.Restart.Policy == "on-failure" })
+	note("Health checks change nothing for %s: without Swarm, Docker neither restarts an unhealthy container nor keeps requests from it.",
+		func(s Service) bool { return !swarm && s.Healthcheck != nil })
+	if swarm {
+		notes = append(notes, "The files place services, so they are taken for a Swarm stack. They do not show its managers, so no task moves from a lost node to another.")
+	}
+	return notes
 }

@@ -1,0 +1,96 @@
+package compose
+
+import (
+	"cmp"
+	"strconv"
+	"time"
+
+	"nines/experiments/document"
+	"nines/experiments/internal/importer/workload"
+	"nines/sim"
+)
+
+const (
+	// startGuess stands for the time until a new process listens, which no file tells.
+	startGuess = time.Second
+
+	// Defaults of Swarm and of Docker.
+	swarmDelay     = 5 * time.Second
+	swarmHeartbeat = 5 * time.Second // a node is down when it has missed three
+	stopGrace      = 10 * time.Second
+	startInterval  = 5 * time.Second // between the health checks of the start period
+
+	// The ranges of the keys of a scenario.
+	coresMin, coresMax = 0.01, 100_000
+	attemptsMax        = 1_000_000
+)
+
+func textKey(key, value string) document.Entry {
+	return document.NewEntry(key, document.NewText(value))
+}
+
+func timeKey(key string, d time.Duration) document.Entry {
+	return textKey(key, sim.FormatDuration(min(d, day)))
+}
+
+func mapKey(key string, entries ...document.Entry) document.Entry {
+	return document.NewEntry(key, document.NewMap(entries...))
+}
+
+// setKeys needs to know whether the workload is a product.
+func (s Service) setKeys(w *workload.Workload, swarm bool) {
+	if s.restarts(swarm) {
+		w.Keys = append(w.Keys, mapKey("supervisor", s.supervisor(swarm)...))
+		w.Guesses["supervisor.start"] = "no file tells how long it takes to start"
+	}
+	if w.Product != "" {
+		return
+	}
+	if s.CPUs > 0 {
+		w.Keys = append(w.Keys, textKey("cores", strconv.FormatFloat(max(coresMin, min(s.CPUs, coresMax)), 'f', -1, 64)))
+	}
+	if w.Pool.Machines > 1 && w.Machines > 1 {
+		w.Keys = append(w.Keys, mapKey("check", timeKey("interval", swarmHeartbeat), textKey("probe", "tcp")))
+		w.Guesses["check"] = "stands for Swarm's heartbeats of nodes"
+	}
+}
+
+// restarts tells whether a container that has died comes back. In Swarm only restart_policy can prevent that.
+func (s Service) restarts(swarm bool) bool {
+	if swarm {
+		return s.Restart.Policy != "no" || !s.Restart.InDeploy
+	}
+	return s.Restart.Policy != "no" && s.Restart.Policy != ""
+}
+
+func (s Service) supervisor(swarm bool) []document.Entry {
+	keys, r := []document.Entry{timeKey("start", startGuess)}, s.Restart
+	if h := s.Healthcheck; swarm && h != nil {
+		keys = []document.Entry{timeKey("start", max(startGuess, h.firstCheck())), timeKey("hung-after", h.verdict()+stopGrace)}
+	}
+	if swarm || r.Delay != nil { // a delay is meant for Swarm, which does not back off
+		delay := *cmp.Or(r.Delay, new(swarmDelay))
+		keys = append(keys, timeKey("delay", delay))
+		if delay > 0 {
+			keys = append(keys, timeKey("max-delay", delay))
+		}
+	}
+	if r.AttemptsMax > 0 {
+		keys = append(keys, textKey("attempts", strconv.FormatInt(min(r.AttemptsMax, attemptsMax), 10)))
+	}
+	return keys
+}
+
+// firstCheck returns when a new container can be healthy. Swarm sends it nothing before.
+func (h *Healthcheck) firstCheck() time.Duration {
+	if h.StartPeriod > 0 {
+		return startInterval
+	}
+	return h.Interval
+}
+
+// verdict returns the longest time until a frozen container is unhealthy. An interval counts from the end of a check.
+func (h *Healthcheck) verdict() time.Duration {
+	round := min(h.Interval, day) + min(h.Timeout, day)
+	return min(time.Duration(h.Retries), day/round+1) * round
+}

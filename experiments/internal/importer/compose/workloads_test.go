@@ -1,0 +1,67 @@
+package compose
+
+import (
+	"fmt"
+	"testing"
+
+	"nines/experiments/document"
+)
+
+func TestHosts(t *testing.T) {
+	const apart = "replicas: 3, placement: {max_replicas_per_node: 1}"
+	on := func(constraint string) string { return "replicas: 2, placement: {constraints: [" + constraint + "]}" }
+	for _, c := range []struct{ a, b, want string }{
+		{"replicas: 3", "", "[3 on 1 host 1 on 1 host]"},
+		{"mode: global", "", "[1 on 1 host 1 on 1 host]"},
+		{"mode: global", apart, "[3 on 3 host 3 on 3 host]"},
+		{"replicas: 5, placement: {max_replicas_per_node: 2}", "", "[5 on 3 host 1 on 3 host]"},
+		{apart, on("node.role == manager"), "[3 on 3 a-host 2 on 1 b-host]"},
+		{on("node.hostname == x"), on("node.hostname==y"), "[2 on 1 a-host 2 on 1 b-host]"},
+		{on("node.role != manager"), on("node.role == manager"), "[2 on 1 a-host 2 on 1 b-host]"},
+		{on("node.labels.ssd == true"), on("node.role == manager"), "[2 on 1 host 2 on 1 host]"},
+		{on("node.hostname == x"), on("node.hostname == $Y"), "[2 on 1 host 2 on 1 host]"},
+		{"replicas: 3, placement: {max_replicas_per_node: 1, constraints: [node.id==x]}", "", "[1 on 1 host 1 on 1 host]"},
+	} {
+		all, _ := folder{"compose.yaml": fmt.Sprintf("services: {a: {image: x, deploy: {%s}}, b: {image: x, deploy: {%s}}}", c.a, c.b)}.load(t).Workloads()
+		var got []string
+		for _, w := range all {
+			got = append(got, fmt.Sprintf("%d on %d %s", w.Machines, w.Pool.Machines, w.Pool.Name))
+		}
+		wantPrinted(t, got, c.want)
+	}
+}
+
+func flatten(entries []document.Entry) (words []string) {
+	for _, e := range entries {
+		words = append(append(words, e.Key.Text+":"+e.Value.Text), flatten(e.Value.Entries)...)
+	}
+	return words
+}
+
+func TestKeys(t *testing.T) {
+	const check = "healthcheck: {test: ping, interval: 10s, timeout: 2s}"
+	for _, c := range []struct{ service, keys, note string }{
+		{"cpus: 0.5", "[cores:0.5]", "No restart policy brings back a,"},
+		{"restart: unless-stopped, " + check, "[supervisor: start:1s]", "Health checks change nothing for a:"},
+		{"restart: 'on-failure:3'", "[supervisor: start:1s attempts:3]", "With on-failure"},
+		{"restart: always, deploy: {restart_policy: {condition: none}}", "[]", "No restart policy"},
+		{"deploy: {mode: global}, " + check, "[supervisor: start:10s hung-after:46s delay:5s max-delay:5s]", "Swarm stack"},
+		{"deploy: {mode: global, restart_policy: {condition: none}}", "[]", "No restart policy"},
+	} {
+		p := folder{"compose.yaml": "services: {a: {image: x, " + c.service + "}}"}.load(t)
+		all, _ := p.Workloads()
+		wantPrinted(t, flatten(all[0].Keys), c.keys)
+		wantNote(t, p, c.note)
+	}
+}
+
+func TestUnreadFilesAreMissingCalls(t *testing.T) {
+	p := folder{"compose.yaml": "include: [../other.yaml]\nservices: {a: {extends: b}, b: {extends: {file: gone.yaml, service: c}}}"}.load(t)
+	all, _ := p.Workloads()
+	var names []string
+	for _, call := range all[0].MissingCalls {
+		names = append(names, call.Name)
+	}
+	wantPrinted(t, names, "[extends include]")
+	wantNote(t, p, "compose.yaml:2 names a file that is absent")
+}
