@@ -7,7 +7,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/document"
 	"nines/experiments/internal/course"
-	"nines/experiments/internal/present"
+	"nines/experiments/internal/platform/shell"
 	"nines/experiments/internal/scenarios/intro"
 	"nines/experiments/internal/scenarios/product"
 	"nines/experiments/param"
@@ -169,7 +169,7 @@ func (s settable) values() []string {
 	switch {
 	case s.choices != nil:
 		return s.choices
-	case s.now != "" && !strings.HasPrefix(present.ShellQuote(s.now), "'"):
+	case s.now != "" && !strings.HasPrefix(shell.QuotePOSIX(s.now), "'"):
 		return []string{s.now}
 	}
 	return nil

@@ -1,6 +1,10 @@
 package present
 
-import "testing"
+import (
+	"testing"
+
+	"nines/experiments/internal/platform/shell"
+)
 
 func TestCommandsForCmd(t *testing.T) {
 	for word, want := range map[string]string{
@@ -12,7 +16,7 @@ func TestCommandsForCmd(t *testing.T) {
 		``:                       `""`,
 		`empirical("a & b.csv")`: `"empirical("\^""a & b.csv"\^"")"`,
 	} {
-		if got := cmdQuote(word); got != want {
+		if got := shell.QuoteCmd(word); got != want {
 			t.Errorf("%s: got %s, want %s", word, got, want)
 		}
 	}

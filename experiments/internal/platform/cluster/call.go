@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"nines/experiments/internal/present"
+	"nines/experiments/internal/platform/shell"
 )
 
 // Call is one execution of a scheduler's program. No shell is involved.
@@ -56,7 +56,7 @@ func (call Caller) output(ctx context.Context, c Call) (string, error) {
 func shellLine(words ...string) string {
 	quoted := make([]string, len(words))
 	for i, word := range words {
-		quoted[i] = present.ShellQuote(word)
+		quoted[i] = shell.QuotePOSIX(word)
 	}
 	return strings.Join(quoted, " ")
 }
