@@ -23,6 +23,7 @@ import (
 type importing struct {
 	*app
 	output, with string
+	profiles     []string
 	force        bool
 }
 
@@ -30,18 +31,27 @@ func (a *app) importCommand() *cobra.Command {
 	m := &importing{app: a}
 	command := &cobra.Command{
 		Use:   "import FILE|DIR|-...",
-		Short: "Make a scenario of traces and Kubernetes manifests",
-		Long: `Make a scenario of traces (OTLP JSON, Tempo, Jaeger, Zipkin) and of Kubernetes
-and Istio manifests. Each format is known by its content, gzipped or not. Only
-files are read. The scenario is run and held against the traces, and what they
-cannot tell is listed. Without -o, the scenario is printed, and that report goes
-to standard error.`,
-		Example: `  nines import traces.jsonl.gz -o shop.yaml
+		Short: "Make a scenario of traces, Kubernetes manifests or Compose files",
+		Long: `Make a scenario of traces (OTLP JSON, Tempo, Jaeger, Zipkin), and of Kubernetes
+and Istio manifests or Compose files. Each format is known by its content,
+gzipped or not. The scenario is run and held against the traces, and what the
+files cannot tell is listed. Without -o, the scenario is printed, and that
+report goes to standard error.
+
+In a directory, import finds what describes the system. Of several alternatives
+it takes one, production if it can, and prints the commands for the others. It
+runs neither helm nor kustomize, but prints their commands too.
+
+Named Compose files merge in their order, as with docker compose -f. Only they
+and their .env are read. If they refer to other files, name the directory too.`,
+		Example: `  nines import . -o shop.yaml
+  nines import traces.jsonl.gz -o shop.yaml
+  nines import compose.yaml compose.prod.yaml . --profile workers
   nines import traces/ k8s/ --with known.yaml -o shop.yaml --force
   kubectl get deploy,sts,svc,hpa,pdb -o yaml | nines import -`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return misused("import needs files or folders with traces or manifests, or - for standard input")
+				return misused("import needs files or folders with traces, manifests or Compose files, or - for standard input")
 			}
 			return nil
 		},
@@ -50,6 +60,7 @@ to standard error.`,
 	flags := command.Flags()
 	flags.VarP(fileFlag(&m.output), "output", "o", "write the scenario to this file")
 	flags.Var(textFlag(&m.with, "FILE", "", "the name of a file"), "with", "lay the corrections in this file over the scenario")
+	flags.Var(namesFlag(&m.profiles), "profile", "start this profile of Compose too (repeatable)")
 	flags.BoolVar(&m.force, "force", false, "replace the file of -o if it exists")
 	flags.BoolVar(&a.json, "json", false, "print one JSON document and nothing else")
 	flags.BoolVarP(&a.quiet, "quiet", "q", false, "no progress and no report on standard error, only warnings")
@@ -61,7 +72,7 @@ func (m *importing) do(paths []string) error {
 	if err != nil {
 		return err
 	}
-	var sources input.Sources
+	sources := input.Sources{Profiles: m.profiles}
 	p := m.newProgress("megabytes", 0)
 	err = sources.ReadPaths(paths, m.in, func(done, total int64) { p.update(done>>20, total>>20) })
 	if p.end(); err != nil {

@@ -1,9 +1,18 @@
-// Package input turns the files that a user names into spans and manifests.
+// Package input turns the files that a user names into spans and workloads.
 //
-//	files, directories, stdin → gunzip → UTF-8 → traces (package spans) or manifests (package manifests)
+//	files, directories, stdin → gunzip → UTF-8 ─┬─▶ traces (package spans)
+//	                                            └─▶ descriptions (package layout) → manifests or Compose
 //
-// It knows each file by its content, and says what to do with one that it cannot use. It reads
-// only what it is given, and contacts nothing. [Sources.Read] needs no operating system.
+// It knows each file by its content, and says what to do with one that it cannot use. A named file must be
+// usable. Of a directory it takes all traces and the best description. The others become choices, and what may
+// belong to the system but cannot be read becomes a gap.
+//
+// A directory is searched in tiers, each only if those before it gave nothing: its ordinary files; tests, examples
+// and documentation; code and other projects; and last the traces and manifests behind links that lead outside.
+// Hidden entries are ignored, except .k8s, .kubernetes, .deploy and .helm.
+//
+// What a file refers to is read only within the given paths, with the .env of a named Compose file. The package
+// contacts nothing. [Sources.Read] and [Sources.ReadFiles] need no operating system.
 //
 // The first bytes of each binary format follow its specification, such as RFC 1952 for gzip and RFC 8878 for zstd.
 package input

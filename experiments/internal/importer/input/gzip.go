@@ -22,6 +22,7 @@ const (
 	// readMax keeps one read far below creditMax, which a file of any ratio could otherwise exceed.
 	readMax   = 256 << 10
 	layersMax = 2 // a download may compress a compressed file again
+	gzipMagic = "\x1f\x8b"
 )
 
 var errBomb = fmt.Errorf("%w: it unpacks to more than %d times its size; if it really holds traces or manifests, unpack it with gunzip first",
@@ -53,7 +54,7 @@ func unpack(r io.Reader) (*unpacked, error) {
 	for range layersMax {
 		in := bufio.NewReader(u.content)
 		magic, err := in.Peek(2)
-		if u.content = in; string(magic) != "\x1f\x8b" {
+		if u.content = in; string(magic) != gzipMagic {
 			u.fail(err)
 			break
 		}

@@ -141,7 +141,7 @@ func TestABombIsFoundEarly(t *testing.T) {
 	}
 }
 
-func tree(t *testing.T, files map[string]string) {
+func tree(t testing.TB, files map[string]string) {
 	t.Chdir(t.TempDir())
 	for name, text := range files {
 		if err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o777), os.WriteFile(name, []byte(text), 0o666)); err != nil {
@@ -154,12 +154,12 @@ func TestDirectories(t *testing.T) {
 	tree(t, map[string]string{"d/a.json": lines(1, 2), "d/in/b": packed(lines(3, 3)), "d/k.yaml": deployment, "d/.git/c.json": lines(4, 4),
 		"d/README.md": "Try this:\n\n\tapiVersion: [\n", "d/logo.png": "\x00" + strings.Repeat("x", 1<<20), "e/package.json": "{}"})
 	_ = os.Symlink("..", "d/in/loop") // not every system has links
-	want := filepath.FromSlash("skipped 3 files without traces or manifests that can be read: d/README.md, d/logo.png, e/package.json")
+	want := "skipped 3 files without traces or manifests that can be read: d/README.md, d/logo.png, e/package.json"
 	for _, paths := range [][]string{{"d", "e"}, {"e", "d/a.json", "d/in", "d"}} {
 		var s Sources
 		var done, total int64
 		err := s.ReadPaths(paths, nil, func(d, t int64) { done, total = d, t })
-		if all, notes := s.Spans.Spans(); err != nil || len(all) != 3 || notes != nil || !slices.Equal(s.Notes, []string{want}) || done != total || done < 1<<20 {
+		if all, notes := s.Spans.Spans(); err != nil || len(all) != 3 || notes != nil || !slices.Equal(s.Notes, []string{want}) || done != total || done < int64(len(lines(1, 2)+deployment)) {
 			t.Errorf("%q: got %d spans, %q, %q, %d of %d bytes and %v", paths, len(all), notes, s.Notes, done, total, err)
 		}
 	}

@@ -26,36 +26,39 @@ func importFiles(all []dropped, reg *experiments.Registry, tell func(lab.Progres
 	var progress lab.Progress
 	for i, d := range all {
 		progress.Total += d.Size
-		files = append(files, input.File{Path: d.Path, Named: d.Named, Reader: &pieces{file: i, size: d.Size, count: func(n int64) {
-			progress.Done += n
+		file := &pieces{file: i, count: func(n int64) {
+			progress.Done = min(progress.Done+n, progress.Total) // a file may be read twice
 			tell(progress)
-		}}})
+		}}
+		files = append(files, input.File{Path: d.Path, Named: d.Named, Reader: io.NewSectionReader(file, 0, d.Size)})
 	}
 	return inquiry.Import(files, reg)
 }
 
 // pieces reads a file by the script's function piece(file, from), which gives null if it cannot.
 type pieces struct {
-	file       int
-	size, from int64
-	rest       []byte
-	count      func(int64)
+	file  int
+	from  int64 // where rest begins
+	rest  []byte
+	count func(int64)
 }
 
-func (p *pieces) Read(into []byte) (int, error) {
-	if len(p.rest) == 0 {
-		if p.from >= p.size {
-			return 0, io.EOF
-		}
-		piece := js.Global().Call("piece", p.file, p.from)
-		if piece.IsNull() || piece.Length() == 0 {
-			return 0, errors.New("the browser cannot read it")
-		}
-		p.rest = make([]byte, piece.Length())
-		p.from += int64(js.CopyBytesToGo(p.rest, piece))
-		p.count(int64(len(p.rest)))
+func (p *pieces) ReadAt(into []byte, from int64) (done int, err error) {
+	if from != p.from {
+		p.from, p.rest = from, nil
 	}
-	n := copy(into, p.rest)
-	p.rest = p.rest[n:]
-	return n, nil
+	for done < len(into) {
+		if len(p.rest) == 0 {
+			piece := js.Global().Call("piece", p.file, p.from)
+			if piece.IsNull() || piece.Length() == 0 {
+				return done, errors.New("the browser cannot read it")
+			}
+			p.rest = make([]byte, piece.Length())
+			p.count(int64(js.CopyBytesToGo(p.rest, piece)))
+		}
+		n := copy(into[done:], p.rest)
+		p.from, p.rest = p.from+int64(n), p.rest[n:]
+		done += n
+	}
+	return done, nil
 }

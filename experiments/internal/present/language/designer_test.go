@@ -1,7 +1,9 @@
 package language_test
 
 import (
+	"bytes"
 	"errors"
+	"io/fs"
 	"os"
 	"reflect"
 	"regexp"
@@ -264,12 +266,11 @@ func TestDifferencesAreTranslated(t *testing.T) { demandChinese(t, differences()
 
 // imported returns what is said of the traces of the shop, and of a file that has none.
 func imported(t *testing.T) []string {
-	traces, err := project.Open("docs/shop-traces.jsonl.gz")
+	traces, err := fs.ReadFile(project, "docs/shop-traces.jsonl.gz")
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer traces.Close()
-	made, err := inquiry.Import([]input.File{{Reader: traces, Path: "shop.jsonl.gz", Named: true}}, systems.Builtin())
+	made, err := inquiry.Import([]input.File{{Reader: bytes.NewReader(traces), Path: "shop.jsonl.gz", Named: true}}, systems.Builtin())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,0 +1,153 @@
+package input
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"strings"
+)
+
+// entry is a file or a directory.
+type entry struct {
+	path      string      // with forward slashes
+	real      string      // the same for all ways to it
+	mode      fs.FileMode // the type of what it leads to
+	size      int64       // if it was given
+	link      string      // the real path of the link itself, if it is one
+	isOutside bool        // a link leads out of the given paths
+}
+
+// volume holds the files: a disk, or what was dropped on a page.
+type volume interface {
+	// find returns an entry within the given paths.
+	find(path string) (entry, error)
+	// entries returns those of a directory, by name.
+	entries(dir entry) ([]entry, error)
+	open(file entry) (io.ReadSeekCloser, error)
+	// allow adds a file to the given paths. If it is a link, its target is not added.
+	allow(path string)
+}
+
+var errOutside = errors.New("it lies outside the given paths")
+
+// disk is the file system, as far as some paths reach.
+type disk struct {
+	given   []entry         // in their order, each once
+	working string          // the directory, without links
+	allowed map[string]bool // absolute paths, both as they were given and without links
+}
+
+func newDisk(paths []string) (*disk, error) {
+	d := &disk{allowed: map[string]bool{}}
+	if dir, err := os.Getwd(); err == nil {
+		d.working = d.resolve(dir)
+	}
+	seen := map[string]bool{}
+	for _, name := range paths {
+		e, err := d.admit(name)
+		if err != nil {
+			return nil, err
+		}
+		if !seen[e.real] {
+			seen[e.real], d.given = true, append(d.given, e)
+		}
+	}
+	return d, nil
+}
+
+func (d *disk) admit(name string) (entry, error) {
+	if name == "-" {
+		return entry{path: name, mode: fs.ModeNamedPipe}, nil
+	}
+	info, err := os.Stat(name)
+	switch {
+	case err != nil && strings.Contains(name, "://"):
+		return entry{}, errors.New("an import reads only files and contacts nothing; download what the URL names, and give the file")
+	case err != nil:
+		return entry{}, plain(name, err)
+	}
+	e := entry{path: filepath.ToSlash(name), real: d.resolve(name), mode: info.Mode().Type(), size: info.Size()}
+	if clean := path.Clean(e.path); clean != "-" && d.resolve(clean) == e.real {
+		e.path = clean
+	} else if info.IsDir() {
+		e.path = filepath.ToSlash(e.real)
+	}
+	d.allowed[d.absolute(e.path)], d.allowed[e.real] = true, true
+	return e, nil
+}
+
+func (d *disk) absolute(name string) string {
+	if filepath.IsAbs(name) {
+		return filepath.Clean(name)
+	}
+	return filepath.Join(d.working, name)
+}
+
+func (d *disk) resolve(name string) string {
+	if target, err := filepath.EvalSymlinks(name); err == nil {
+		name = target
+	}
+	return d.absolute(name)
+}
+
+func (d *disk) allow(name string) {
+	d.allowed[d.absolute(name)] = true
+	d.allowed[filepath.Join(d.resolve(path.Dir(name)), path.Base(name))] = true
+}
+
+func (d *disk) holds(absolute string) bool {
+	for !d.allowed[absolute] && absolute != filepath.Dir(absolute) {
+		absolute = filepath.Dir(absolute)
+	}
+	return d.allowed[absolute]
+}
+
+func (d *disk) find(name string) (entry, error) {
+	if !d.holds(d.absolute(name)) { // it does not even ask whether that exists
+		return entry{}, fs.ErrNotExist
+	}
+	e, err := d.follow(name)
+	if e.isOutside {
+		return entry{}, errOutside
+	}
+	return e, err
+}
+
+func (d *disk) follow(name string) (entry, error) {
+	e := entry{path: name, real: d.resolve(name), mode: fs.ModeIrregular}
+	info, err := os.Stat(name)
+	if err == nil {
+		e.mode, e.isOutside = info.Mode().Type(), !d.holds(e.real)
+	}
+	return e, err
+}
+
+// entries makes no system call for a file, unless it is a link.
+func (d *disk) entries(dir entry) ([]entry, error) {
+	listed, err := os.ReadDir(dir.path)
+	prefix := strings.TrimPrefix(strings.TrimSuffix(dir.path, "/")+"/", "./")
+	all := make([]entry, len(listed))
+	for i, e := range listed {
+		all[i] = entry{path: prefix + e.Name(), real: dir.real + string(filepath.Separator) + e.Name(), mode: e.Type()}
+		if e.Type()&(fs.ModeSymlink|fs.ModeIrregular) != 0 { // a junction of Windows is irregular
+			target, _ := d.follow(all[i].path) // one that leads nowhere stays irregular
+			target.link = all[i].real
+			all[i] = target
+		}
+	}
+	return all, err
+}
+
+func (d *disk) open(file entry) (io.ReadSeekCloser, error) { return os.Open(file.path) }
+
+// plain leaves the name of the system call out of an error.
+func plain(path string, err error) error {
+	if inner, ok := errors.AsType[*fs.PathError](err); ok {
+		err = inner.Err
+	}
+	return fmt.Errorf("%s: %w", path, err)
+}

@@ -1,0 +1,141 @@
+package input
+
+import (
+	"cmp"
+	"errors"
+	"io"
+	"io/fs"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"nines/experiments/internal/importer/layout"
+)
+
+// scan reads what a directory has of one tier. It follows links last, so that a file is known by its own path.
+func (s *search) scan(r *root, t tier) {
+	known := len(r.files)
+	var promising []entry
+	for len(r.waiting[t]) > 0 {
+		batch := r.waiting[t]
+		r.waiting[t] = nil
+		for _, e := range batch {
+			promising = s.visit(r, e, t, promising)
+		}
+	}
+	for _, e := range promising {
+		if s.err == nil && !s.seen[e.real] {
+			s.readFound(r, e, t)
+		}
+	}
+	if len(r.files) > known {
+		r.Found = layout.Survey(r.path, r.files, s)
+		if s.named.chosen != nil && isCompose(s.named.chosen) { // the directory only holds what the named files refer to
+			r.Found = layout.Found{Readable: slices.DeleteFunc(r.Readable, isCompose)}
+		} else {
+			s.choose(r)
+		}
+	}
+}
+
+// visit appends the promising files at or below an entry. It opens no pipe, which could wait forever.
+func (s *search) visit(r *root, e entry, t tier, promising []entry) []entry {
+	switch {
+	case s.isRepeated(e, t):
+	case e.mode.IsDir():
+		for _, inner := range s.enter(r, e) {
+			if own := max(t, inner.tier()); own > t || inner.link != "" {
+				r.waiting[own] = append(r.waiting[own], inner)
+			} else {
+				promising = s.visit(r, inner, t, promising)
+			}
+		}
+	case e.mode == fs.ModeIrregular && suggestsSystem(e.path):
+		s.unopened = append(s.unopened, e.path)
+	case e.mode.IsRegular() && s.isPromising(e):
+		promising = append(promising, e)
+	default:
+		s.skipped = append(s.skipped, e.path)
+	}
+	return promising
+}
+
+// isRepeated lets each link lead into a directory again, unless that is a circle, because environments share files so.
+func (s *search) isRepeated(e entry, t tier) bool {
+	if !e.mode.IsDir() || t > likely {
+		return s.seen[e.real]
+	}
+	return s.seen[e.link] || strings.HasPrefix(e.link, e.real+string(filepath.Separator))
+}
+
+func (e entry) tier() tier {
+	if e.isOutside {
+		return outside
+	}
+	return tierOf(e.path, e.mode.IsDir())
+}
+
+func (s *search) enter(r *root, dir entry) []entry {
+	s.seen[dir.real], s.seen[cmp.Or(dir.link, dir.real)] = true, true
+	all, err := s.volume.entries(dir)
+	if err != nil && dir.path == r.path {
+		s.fail(plain(dir.path, err))
+	} else if err != nil {
+		s.unopened = append(s.unopened, dir.path)
+	}
+	return slices.DeleteFunc(all, func(e entry) bool {
+		isGiven := e.mode.IsDir() && slices.ContainsFunc(s.dirs, func(other *root) bool { return other.path == e.path })
+		return isGiven || isHidden(path.Base(e.path))
+	})
+}
+
+func (s *search) isPromising(e entry) bool {
+	file, err := s.volume.open(e)
+	if err != nil {
+		return dataEndings[ending(e.path)] // so that the error is told
+	}
+	defer file.Close()
+	if !s.sniffer.isPromising(e.path, file) {
+		return false
+	}
+	e.size, _ = file.Seek(0, io.SeekEnd)
+	s.meter.expect(e)
+	return true
+}
+
+// readFound reads a file of a directory. Its damage does not end the search.
+func (s *search) readFound(r *root, e entry, t tier) {
+	f, err := s.readEntry(e)
+	isDamaged := err != nil || f != nil && f.Problem != nil
+	mayOnlyQuote := !dataEndings[ending(e.path)] && !templateEndings[ending(e.path)]
+	switch {
+	case isForeign(err), isDamaged && mayOnlyQuote, f != nil && f.Form == layout.Compose && t == outside:
+		s.skipped = append(s.skipped, e.path)
+	case f != nil:
+		r.files = append(r.files, f)
+	case err != nil:
+		s.damaged = append(s.damaged, err)
+	default:
+		s.seen[e.real], s.traces = true, append(s.traces, e.path)
+	}
+}
+
+// readEntry makes the failure to read a file of YAML its problem.
+func (s *search) readEntry(e entry) (f *layout.File, err error) {
+	if f := s.parsed[e.path]; f != nil {
+		return f, nil
+	}
+	if file, failure := s.volume.open(e); failure != nil {
+		err = plain(e.path, failure)
+	} else {
+		defer file.Close()
+		f, err = s.read(e.path, counted{file, s.meter.count})
+	}
+	_, hasTraces := errors.AsType[damagedTraces](err)
+	if err != nil && !isForeign(err) && !hasTraces && yamlEndings[ending(strings.TrimSuffix(e.path, ".gz"))] {
+		f, err = &layout.File{Path: e.path, Form: layout.FormByName(e.path), Problem: err}, nil
+	}
+	s.parsed[e.path] = f
+	return f, err
+}

@@ -1,0 +1,137 @@
+package input
+
+import (
+	"cmp"
+	"errors"
+	"io"
+	"path"
+	"slices"
+
+	"nines/experiments/internal/importer/layout"
+)
+
+const stdinName = "standard input"
+
+// search is one reading of some paths.
+type search struct {
+	*Sources
+	volume  volume
+	sniffer sniffer
+	meter   meter
+
+	named       root // the files that were given by themselves
+	dirs        []*root
+	isUnordered bool // the order of the named files means nothing
+
+	seen     map[string]bool         // the real paths of directories, named files and traces
+	parsed   map[string]*layout.File // by path
+	refused  map[string]error        // named files of no known form, by path
+	referred map[string]bool         // the paths that were read because a file names them
+	loaded   map[*layout.Description]loaded
+	traces   []string
+	skipped  []string // files of no known form
+	damaged  []error  // of traces
+	unopened []string // directories and links that cannot be read
+	err      error    // ends the search
+}
+
+// root is a directory that was given, or all named files.
+type root struct {
+	path    string // "" for the named files
+	waiting [tiers][]entry
+	files   []*layout.File
+	layout.Found
+	chosen *layout.Description   // has workloads; may be nil
+	passed []*layout.Description // were preferred to it, but have none that can be read
+}
+
+func newSearch(s *Sources, v volume) *search {
+	return &search{Sources: s, volume: v, seen: map[string]bool{}, parsed: map[string]*layout.File{},
+		refused: map[string]error{}, referred: map[string]bool{}, loaded: map[*layout.Description]loaded{}}
+}
+
+// add reads a given file. A directory waits, so that a file that is in it too counts as named.
+func (s *search) add(given entry) {
+	if given.mode.IsDir() {
+		s.dirs = append(s.dirs, &root{path: given.path, waiting: [tiers][]entry{{given}}})
+		return
+	}
+	s.seen[given.real] = true
+	file, err := s.volume.open(given)
+	if err != nil {
+		s.fail(plain(given.path, err))
+		return
+	}
+	defer file.Close()
+	s.addNamed(given.path, counted{file, s.meter.count})
+}
+
+func (s *search) addNamed(name string, r io.Reader) {
+	if s.err != nil {
+		return
+	}
+	switch f, err := s.read(name, r); {
+	case isForeign(err):
+		s.refused[name] = err
+	case err != nil:
+		s.fail(err)
+	case f == nil:
+		s.traces = append(s.traces, name)
+	default:
+		s.fail(f.Problem)
+		s.parsed[name], s.named.files = f, append(s.named.files, f)
+		if f.Form == layout.Compose && name != stdinName {
+			s.volume.allow(path.Join(path.Dir(name), ".env"))
+		}
+	}
+}
+
+func (s *search) fail(err error) { s.err = cmp.Or(s.err, err) }
+
+func isForeign(err error) bool {
+	_, is := errors.AsType[foreign](err)
+	return is
+}
+
+// run searches tier by tier, until it has found a system.
+func (s *search) run() error {
+	slices.SortFunc(s.dirs, func(a, b *root) int { return cmp.Compare(a.path, b.path) })
+	s.chooseNamed()
+	for t := likely; t < tiers && s.err == nil; t++ {
+		for _, r := range s.dirs {
+			s.scan(r, t)
+		}
+		if s.isAnyChosen() || s.traces != nil || s.isBlocked() {
+			break
+		}
+	}
+	if s.err == nil {
+		s.conclude()
+	}
+	return s.err
+}
+
+// meter tells how much has been read.
+type meter struct {
+	tell        func(done, total int64) // may be nil
+	done, total int64
+	isOpen      bool // a pipe is among the files, so their size is not known
+}
+
+func (m *meter) expect(e entry) {
+	if !e.mode.IsDir() {
+		m.total += e.size
+		m.isOpen = m.isOpen || !e.mode.IsRegular()
+	}
+}
+
+func (m *meter) count(n int) {
+	m.done += int64(n)
+	switch {
+	case m.tell == nil || n == 0:
+	case m.isOpen:
+		m.tell(m.done, 0)
+	default:
+		m.tell(m.done, max(m.total, m.done)) // a collector may still be writing
+	}
+}

@@ -1,0 +1,118 @@
+package input
+
+import (
+	"bytes"
+	"compress/gzip"
+	"io"
+	"slices"
+	"unicode/utf8"
+
+	"nines/experiments/internal/importer/layout"
+	"nines/experiments/internal/importer/manifests"
+)
+
+// marks are the sorts of keys that a text has.
+type marks uint8
+
+const (
+	ofTraces marks = 1 << iota
+	ofVersion
+	ofKind
+	ofServices
+	ofContainer
+	ofDocument // a key at the start of a line that suffices by itself
+)
+
+func (m marks) suffice() bool {
+	has := func(all marks) bool { return m&all == all }
+	return has(ofTraces) || has(ofDocument) || has(ofVersion|ofKind) || has(ofServices|ofContainer)
+}
+
+// sniffer tells quickly whether a file is worth parsing. Nearly all files of a repository are not.
+type sniffer struct {
+	head, unpacked [headSize]byte
+	gzip           gzip.Reader
+}
+
+func (s *sniffer) isPromising(name string, r io.Reader) bool {
+	n, err := r.Read(s.head[:]) // a regular file gives all at once
+	head := s.head[:n]
+	switch {
+	case err != nil && err != io.EOF || layout.FormByName(name) != layout.Manifests:
+		return true
+	case bytes.HasPrefix(head, []byte(gzipMagic)):
+		return s.isPromisingPacked(io.MultiReader(bytes.NewReader(head), r))
+	}
+	if n == headSize && yamlEndings[ending(name)] { // objects may follow long comments or data
+		rest, _ := io.ReadAll(io.LimitReader(r, manifests.BytesMax))
+		head = append(head, rest...)
+	}
+	return marksOf(head).suffice()
+}
+
+// isPromisingPacked leaves it to the reader to say what is wrong with a damaged file.
+func (s *sniffer) isPromisingPacked(r io.Reader) bool {
+	if s.gzip.Reset(r) != nil {
+		return true
+	}
+	n, err := 0, error(nil)
+	for n < headSize && err == nil {
+		var more int
+		more, err = s.gzip.Read(s.unpacked[n:])
+		n += more
+	}
+	head := s.unpacked[:n]
+	return err != nil && err != io.EOF || bytes.HasPrefix(head, []byte(gzipMagic)) || marksOf(head).suffice()
+}
+
+// marksOf looks only at the words before colons. It may overwrite the text.
+func marksOf(text []byte) (found marks) {
+	if bytes.IndexByte(text[:min(len(text), 4)], 0) >= 0 { // without its zeros, UTF-16 or UTF-32 has the keys in ASCII
+		text = slices.DeleteFunc(text, func(b byte) bool { return b == 0 })
+	}
+	for !found.suffice() {
+		colon := bytes.IndexByte(text, ':')
+		if colon < 0 {
+			break
+		}
+		found |= markOfKey(text[:colon])
+		text = text[colon+1:]
+	}
+	return found
+}
+
+// markOfKey judges the word at the end of a text.
+func markOfKey(text []byte) marks {
+	end := len(text)
+	for end > 0 && text[end-1] <= '\'' { // white space and quotes
+		end--
+	}
+	start := end
+	for start > 0 && 'A' <= text[start-1] && text[start-1] <= 'z' {
+		start--
+	}
+	isQuoted := end < len(text) && text[end] == '"'
+	beginsLine := start == 0 || text[start-1] == '\n' || text[start-1] >= utf8.RuneSelf // or follows a byte order mark
+	switch string(text[start:end]) {
+	case "traceId", "traceID", "traceid", "trace_id", "resourceSpans", "resource_spans", "batches", "resourceMetrics", "resourceLogs":
+		return ofTraces.when(isQuoted)
+	case "apiVersion":
+		return ofVersion | ofDocument.when(beginsLine)
+	case "kind", "metadata":
+		return ofKind
+	case "include":
+		return ofDocument.when(beginsLine)
+	case "services":
+		return ofServices.when(beginsLine || isQuoted)
+	case "image", "build", "extends", "deploy", "environment", "restart", "ports":
+		return ofContainer
+	}
+	return 0
+}
+
+func (m marks) when(holds bool) marks {
+	if holds {
+		return m
+	}
+	return 0
+}

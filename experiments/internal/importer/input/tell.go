@@ -1,0 +1,151 @@
+package input
+
+import (
+	"fmt"
+	"path"
+	"slices"
+
+	"nines/experiments/internal/importer/layout"
+	"nines/sim/words"
+)
+
+const (
+	choicesMax  = 6 // alternatives with a command
+	problemsMax = 3 // that are told in full
+	tracesMax   = 3 // files that a command names one by one
+)
+
+var formNames = map[layout.Form]string{layout.Manifests: "the manifests", layout.Compose: "the Compose project", layout.Chart: "the Helm chart"}
+
+func title(d *layout.Description) string { return formNames[d.Form] + " in " + shown(d.Places) }
+
+// command imports a description in the place of what was taken of one root.
+func (s *search) command(r *root, d *layout.Description, parts map[*root]*layout.Description) string {
+	all := &layout.Description{}
+	for _, other := range s.roots() {
+		if part := parts[other]; other != r && part != nil && !isCompose(part) && !isCompose(d) {
+			all.Add(part)
+		}
+	}
+	all.Add(d)
+	paths := s.tracePaths()
+	if r.path != "" && isCompose(d) && s.needsDirectory(d) {
+		paths = append(paths, r.path)
+	}
+	return all.Command(paths)
+}
+
+// needsDirectory tells whether a project reads files that are out of reach if only its own are named.
+func (s *search) needsDirectory(d *layout.Description) bool {
+	referred := s.referred
+	s.referred = map[string]bool{}
+	defer func() { s.referred = referred }()
+	_, err := s.loadOnce(d)
+	delete(s.referred, path.Join(path.Dir(d.Files[0].Path), ".env"))
+	return err == nil && len(d.Projects) == 1 && len(s.referred) > 0
+}
+
+// tracePaths names many files of traces by their directories, if these hold nothing else.
+func (s *search) tracePaths() (paths []string) {
+	mixed := map[string]bool{".": true}
+	for name, f := range s.parsed {
+		for dir := path.Dir(name); f != nil && !mixed[dir]; dir = path.Dir(dir) {
+			mixed[dir] = true
+		}
+	}
+	for _, name := range s.traces {
+		if _, err := s.volume.find(path.Dir(name)); err == nil && len(s.traces) > tracesMax && !mixed[path.Dir(name)] {
+			name = path.Dir(name)
+		}
+		if name != stdinName {
+			paths = append(paths, name)
+		}
+	}
+	slices.Sort(paths)
+	return slices.Compact(paths)
+}
+
+func (s *search) tellChoices(taken *layout.Description, parts map[*root]*layout.Description) {
+	var others []Choice
+	var more []string
+	for _, r := range s.roots() {
+		for _, d := range r.alternatives(parts[r]) {
+			if len(others) < choicesMax {
+				others = append(others, Choice{"Not read: " + title(d) + ".", s.command(r, d, parts)})
+			} else {
+				more = append(more, d.Places[len(d.Places)-1])
+			}
+		}
+	}
+	if more != nil {
+		others = append(others, Choice{Text: "Further alternatives: " + shown(more) + "."})
+	}
+	if s.isAnyChosen() && (others != nil || s.named.chosen == nil) {
+		s.Choices = append([]Choice{{Text: "Read " + title(taken) + "."}}, others...)
+	}
+	if s.Profiles != nil && !isCompose(taken) {
+		s.note("--profile has no effect, because no Compose file was read")
+	}
+}
+
+// alternatives returns the descriptions beside the one that was taken. The best of another form comes first.
+func (r *root) alternatives(taken *layout.Description) []*layout.Description {
+	all := slices.DeleteFunc(slices.Clone(r.Readable), func(d *layout.Description) bool { return d == taken || slices.Contains(r.passed, d) })
+	if i := slices.IndexFunc(all, func(d *layout.Description) bool { return taken != nil && d.Form != taken.Form }); i > 0 {
+		all = slices.Concat(all[i:i+1], all[:i], all[i+1:])
+	}
+	if len(r.Charts) > 1 { // the first is a gap
+		all = append(all, r.Charts[1:]...)
+	}
+	return all
+}
+
+// tellSkipped names what was not read in a few notes.
+func (s *search) tellSkipped() {
+	var asides, links, unlisted []string
+	for _, r := range s.dirs {
+		unlisted = append(unlisted, r.Unlisted...)
+		for t, entries := range r.waiting {
+			for _, e := range entries {
+				switch {
+				case tier(t) == outside:
+					links = append(links, e.path)
+				case tier(t) == aside || e.mode.IsDir():
+					asides = append(asides, e.path)
+				case !s.seen[e.real]:
+					s.skipped = append(s.skipped, e.path)
+				}
+			}
+		}
+	}
+	s.skipped = slices.DeleteFunc(s.skipped, func(name string) bool { return s.referred[name] })
+	s.notePaths(fmt.Sprintf("skipped %s without traces or manifests that can be read", words.Count(words.Grouped(len(s.skipped)), "file")), s.skipped)
+	s.notePaths("skipped as tests, examples, documentation or other projects, unless you name them", asides)
+	s.notePaths("skipped links that lead outside the given paths", links)
+	s.notePaths("skipped manifests that no kustomization lists", unlisted)
+	s.notePaths("skipped what cannot be opened", s.unopened)
+	for _, err := range s.damaged[:min(len(s.damaged), problemsMax)] {
+		s.note("skipped " + err.Error())
+	}
+	if unread := slices.DeleteFunc(append(links, s.unopened...), func(name string) bool { return !suggestsSystem(name) }); len(unread) > 0 {
+		s.gap(Gap{Name: "unopened", Text: "A part of the system may be in what cannot be opened or lies outside the given paths: " + shown(unread) + "."})
+	}
+}
+
+// notePaths names files of YAML first, because a user would miss those.
+func (s *search) notePaths(text string, paths []string) {
+	var first, rest []string
+	slices.Sort(paths)
+	for _, name := range paths {
+		switch {
+		case s.referred[name]:
+		case yamlEndings[ending(name)]:
+			first = append(first, name)
+		default:
+			rest = append(rest, name)
+		}
+	}
+	if all := append(first, rest...); len(all) > 0 {
+		s.note(text + ": " + shown(all))
+	}
+}

@@ -1,0 +1,128 @@
+package layout
+
+import (
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"nines/sim/words"
+
+	"go.yaml.in/yaml/v4"
+)
+
+var (
+	listingKeys = []string{"resources", "bases", "components"}
+	idleKeys    = []string{"apiVersion", "kind", "metadata", "sortOptions", "buildMetadata", "generatorOptions"}
+)
+
+// overlay is a kustomization while its resources are followed.
+type overlay struct {
+	*survey
+	top       *File
+	seen      map[*File]bool
+	resources []*File
+	flags     []string // that kubectl needs
+	isCircle  bool
+	changes   bool
+	matters   bool // a scenario may depend on the changes
+}
+
+// kustomizations returns those that no other one refers to, and claims the files of all.
+func (s *survey) kustomizations() (tops []piece) {
+	var all []*overlay
+	for _, f := range s.unclaimed(Kustomization) {
+		s.kustomized[f.dir()] = true
+		all = append(all, s.overlay(f))
+	}
+	for _, o := range all {
+		if !s.claimed[o.top.Path] || o.isCircle {
+			tops = append(tops, o.piece())
+		}
+	}
+	return tops
+}
+
+func (s *survey) overlay(top *File) *overlay {
+	o := &overlay{survey: s, top: top, seen: map[*File]bool{top: true}}
+	o.follow(top)
+	return o
+}
+
+func (o *overlay) follow(f *File) {
+	keys, isValid := decode[map[string]yaml.Node](f.Text)
+	if !isValid || f.Problem != nil {
+		o.change(true)
+	}
+	if keys["kind"].Value == "Component" { // it is an option, and no system
+		o.claimed[f.Path] = true
+	}
+	for _, key := range slices.Sorted(maps.Keys(keys)) {
+		values := slices.DeleteFunc(scalars(keys[key]), func(value string) bool { return value == "" })
+		switch {
+		case len(values) == 0 || slices.Contains(idleKeys, key):
+		case slices.Contains(listingKeys, key):
+			for _, name := range values {
+				o.add(f.dir(), name)
+			}
+		default:
+			o.transform(f, key, values)
+		}
+	}
+}
+
+func (o *overlay) change(matters bool) { o.changes, o.matters = true, o.matters || matters }
+
+func (o *overlay) transform(f *File, key string, values []string) {
+	setsOnlyTags := key == "images" && !slices.Contains(values, "newName")
+	movesAll := key == "namespace" && f == o.top
+	o.change(!setsOnlyTags && !movesAll)
+	if key == "helmCharts" {
+		o.flags = words.Once(o.flags, "--enable-helm")
+	}
+	for _, value := range values { // any may be the file of a patch
+		o.claimed[path.Join(f.dir(), value)] = true
+	}
+}
+
+// add takes a file of manifests, or the directory of another kustomization.
+func (o *overlay) add(dir, name string) {
+	target := path.Join(dir, name)
+	f := o.Open(target)
+	if _, isBelow := below(dir, target); f != nil && !isBelow {
+		o.flags = words.Once(o.flags, "--load-restrictor LoadRestrictionsNone")
+	}
+	for _, name := range kustomizationNames {
+		if f == nil {
+			f = o.Open(path.Join(target, name))
+		}
+	}
+	if f == nil || o.seen[f] { // it is remote, outside the given paths, or deployed twice
+		o.isCircle = o.isCircle || f == o.top
+		o.change(true)
+		return
+	}
+	o.seen[f], o.claimed[f.Path] = true, true
+	if f.Form == Kustomization {
+		o.follow(f)
+	} else {
+		o.resources = append(o.resources, f)
+	}
+}
+
+func (o *overlay) piece() piece {
+	dir := o.top.dir()
+	d := Plain(o.resources...)
+	d.Places = []string{dir}
+	if o.changes {
+		command := strings.Join(append([]string{"kubectl kustomize", argument(dir)}, o.flags...), " ")
+		d.paths, d.Renderers = nil, []Renderer{{Dir: dir, Matters: o.matters, command: command}}
+	}
+	p := leaf(o.top.Path, d)
+	for f := range o.seen {
+		if _, isBelow := below(dir, f.Path); !isBelow {
+			p.isPartial = true
+		}
+	}
+	return p
+}

@@ -1,0 +1,98 @@
+package layout
+
+import (
+	"cmp"
+	"path"
+	"regexp"
+	"slices"
+
+	"go.yaml.in/yaml/v4"
+)
+
+// outline is what tells how a Compose file relates to others.
+type outline struct {
+	Include  yaml.Node
+	Services map[string]struct {
+		Image, Build, Extends, Environment, Command yaml.Node
+		EnvFile                                     yaml.Node `yaml:"env_file"`
+		DependsOn                                   yaml.Node `yaml:"depends_on"`
+	}
+	Networks map[string]struct {
+		Name     string
+		External yaml.Node
+	}
+}
+
+func (s *survey) outline(f *File) outline {
+	o, known := s.outlines[f]
+	if !known {
+		o, _ = decode[outline](f.Text) // package compose says what is wrong with it
+		s.outlines[f] = o
+	}
+	return o
+}
+
+// references returns paths among which are those that a file includes or extends.
+func (o outline) references(dir string) []string {
+	all := scalars(o.Include)
+	for _, service := range o.Services {
+		all = append(all, scalars(service.Extends)...)
+	}
+	for i, name := range all {
+		all[i] = path.Join(dir, name)
+	}
+	return all
+}
+
+// isComplete tells that Compose would know what to run for each service.
+func (o outline) isComplete() bool {
+	for _, service := range o.Services {
+		if service.Image.IsZero() && service.Build.IsZero() && service.Extends.IsZero() {
+			return !o.Include.IsZero()
+		}
+	}
+	return true
+}
+
+// hostPattern matches a word where an address has its host, and not its scheme.
+var hostPattern = regexp.MustCompile(`(?:^|//|[@=, ])([\w.-]+)(?:$|:\d|/)`)
+
+// needs tells whether a file is meant to be laid over another. One that is complete by itself is so if it
+// mentions a service that only the other defines, or if it has only some services and connects none.
+func (o outline) needs(base outline) bool {
+	isConnected := false
+	for _, service := range o.Services {
+		values := slices.Concat(scalars(service.DependsOn), scalars(service.Environment), scalars(service.Command))
+		for _, value := range values {
+			if o.lacksHost(value, base) {
+				return true
+			}
+			isConnected = isConnected || looksLikeAddress.MatchString(value)
+		}
+		isConnected = isConnected || !service.DependsOn.IsZero() || !service.EnvFile.IsZero()
+	}
+	return !o.isComplete() || !isConnected && len(o.Services) < len(base.Services)
+}
+
+var looksLikeAddress = regexp.MustCompile(`://|_(HOST|URL|URI|ADDR)\b`)
+
+func (o outline) lacksHost(value string, base outline) bool {
+	return slices.ContainsFunc(hostPattern.FindAllStringSubmatch(value, -1), func(match []string) bool {
+		return base.defines(match[1]) && !o.defines(match[1])
+	})
+}
+
+func (o outline) defines(service string) bool {
+	_, found := o.Services[service]
+	return found
+}
+
+// sharedNetworks returns the names by which other projects can join its networks.
+func (o outline) sharedNetworks() (names []string) {
+	for key, network := range o.Networks {
+		if network.Name != "" || network.External.Value == "true" {
+			names = append(names, cmp.Or(network.Name, key))
+		}
+	}
+	return names
+}

@@ -1,0 +1,157 @@
+package layout
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"strings"
+
+	"nines/sim/words"
+)
+
+// docker compose takes the first of each list that a directory has.
+var (
+	defaultNames  = []string{"compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"}
+	overrideNames = []string{"compose.override.yml", "compose.override.yaml", "docker-compose.override.yml", "docker-compose.override.yaml"}
+)
+
+// projects returns the ways to run the Compose files, the best first.
+func (s *survey) projects() (all []*Description) {
+	for _, f := range s.unclaimed(Compose) {
+		s.composeFiles[f.dir()] = append(s.composeFiles[f.dir()], f)
+		s.claimReferences(f)
+	}
+	for _, f := range s.unclaimed(Compose) {
+		for _, stack := range s.stacks(f) {
+			all = append(all, s.project(stack))
+		}
+	}
+	slices.SortStableFunc(all, func(a, b *Description) int { return slices.Compare(s.rank(a), s.rank(b)) })
+	return s.joinByNetworks(all)
+}
+
+// claimReferences claims what a file includes or extends. The main file stays a project, even if tests build on it.
+func (s *survey) claimReferences(f *File) {
+	for _, target := range s.outline(f).references(f.dir()) {
+		_, isAbove := below(path.Dir(target), f.Path)
+		isMain := isAbove && slices.Contains(defaultNames, path.Base(target))
+		s.claimed[target] = s.claimed[target] || target != f.Path && !isMain
+	}
+}
+
+// stacks returns the lists of files in which one may be meant to run, the likeliest first.
+func (s *survey) stacks(f *File) [][]*File {
+	o, base, override := s.outline(f), baseAmong(s.composeFiles[f.dir()]), firstNamed(s.composeFiles[f.dir()], overrideNames)
+	for dir := f.dir(); (base == nil || base == f) && !o.isComplete() && dir != path.Dir(dir); {
+		dir = path.Dir(dir)
+		base = cmp.Or(baseAmong(s.composeFiles[dir]), base)
+	}
+	switch {
+	case base == nil && !o.isComplete() && FormByName(f.Path) != Compose:
+		return nil // the settings of some other program
+	case f == base && override != nil:
+		return [][]*File{{f, override}}
+	case f == base || base == nil || slices.Contains(o.references(f.dir()), base.Path):
+		return [][]*File{{f}}
+	case f == override && f.dir() == base.dir():
+		return nil
+	case !o.isComplete():
+		return [][]*File{{base, f}}
+	case slices.Contains(defaultNames, path.Base(f.Path)) || !o.Include.IsZero():
+		return [][]*File{{f}}
+	case o.needs(s.outline(base)) || isShared(base):
+		return [][]*File{{base, f}}
+	case environmentOf(path.Base(f.Path)) == production:
+		return [][]*File{{f}, {base, f}}
+	}
+	return [][]*File{{f}}
+}
+
+func firstNamed(files []*File, names []string) *File {
+	for _, name := range names {
+		if i := slices.IndexFunc(files, func(f *File) bool { return path.Base(f.Path) == name }); i >= 0 {
+			return files[i]
+		}
+	}
+	return nil
+}
+
+// baseAmong returns the file of a directory over which others are laid, or nil.
+func baseAmong(files []*File) *File {
+	base := firstNamed(files, defaultNames)
+	if i := slices.IndexFunc(files, isShared); base == nil && i >= 0 {
+		return files[i]
+	}
+	return base
+}
+
+func isShared(f *File) bool {
+	return slices.ContainsFunc(wordsOf(path.Base(f.Path)), func(word string) bool { return slices.Contains(sharedNames, word) })
+}
+
+func (s *survey) project(files []*File) *Description {
+	d := Plain(files...)
+	d.Form, d.Projects = Compose, [][]*File{files}
+	last, _ := below(s.root, files[len(files)-1].Path)
+	d.environment = environmentOf(last)
+	for _, f := range files {
+		for name := range s.outline(f).Services {
+			d.defineWorkload(name)
+		}
+	}
+	return d
+}
+
+// rank prefers a project that is for no lesser environment, then one of the whole repository to one of a
+// service or tool, then production, and then what docker compose takes by default.
+func (s *survey) rank(d *Description) []int {
+	last := d.Files[len(d.Files)-1]
+	rest, _ := below(s.root, last.dir())
+	dirs := strings.FieldsFunc(rest, func(r rune) bool { return r == '/' })
+	detours := 0
+	for _, name := range dirs {
+		if !IsForDeployment(name) && environmentOf(name) == unmarked {
+			detours++
+		}
+	}
+	name := path.Base(last.Path)
+	oddness, services := len(wordsOf(name)), len(s.outline(last).Services)
+	if first := d.Files[0]; first == firstNamed(s.composeFiles[first.dir()], defaultNames) && (first == last || slices.Contains(overrideNames, name)) {
+		oddness, services = 0, d.workloads
+	}
+	return []int{int(max(d.environment, unmarked)), detours, int(d.environment), len(dirs), oddness, -services}
+}
+
+// joinByNetworks adds to the best project those of other directories that share a network with it.
+func (s *survey) joinByNetworks(all []*Description) []*Description {
+	for i := 1; i < len(all); i++ {
+		best, d := all[0], all[i]
+		isBeside := func(f *File) bool { return f.dir() == d.Files[0].dir() }
+		isLesser := d.environment > max(best.environment, unmarked)
+		switch {
+		case isLesser || slices.ContainsFunc(best.Files, isBeside) || !s.shareNetwork(best, d):
+		case d.Overlaps(best):
+			if d.overlap(best).added > 0 {
+				best.Doubtful = words.Once(best.Doubtful, d.Places[0])
+			}
+		default:
+			best.Add(d)
+			best.paths = nil // several named files would be one project
+			for _, files := range best.Projects {
+				best.paths = append(best.paths, files[0].dir())
+			}
+			all, i = slices.Delete(all, i, i+1), 0 // it may bring further networks
+		}
+	}
+	return all
+}
+
+func (s *survey) shareNetwork(a, b *Description) bool {
+	networks := func(d *Description) (names []string) {
+		for _, f := range d.Files {
+			names = append(names, s.outline(f).sharedNetworks()...)
+		}
+		return names
+	}
+	return slices.ContainsFunc(networks(b), func(name string) bool { return slices.Contains(networks(a), name) })
+}

@@ -1,0 +1,114 @@
+package layout
+
+import (
+	"cmp"
+	"slices"
+
+	"nines/sim/words"
+)
+
+// Tree gives the files that others refer to.
+type Tree interface {
+	// Open returns nil for a file that is absent, out of reach or of no known form.
+	Open(path string) *File
+	// List returns the sorted paths of all files below a directory.
+	List(dir string) []string
+}
+
+// Found is what some files describe.
+type Found struct {
+	Readable []*Description // of manifests and of Compose, the best first
+	Charts   []*Description // the best first
+	Unlisted []string       // manifests beside a kustomization that does not deploy them
+}
+
+// survey sorts the files below one directory.
+type survey struct {
+	Tree
+	root         string
+	files        []*File
+	claimed      map[string]bool    // the paths of files that are part of another
+	kustomized   map[string]bool    // directories
+	composeFiles map[string][]*File // by directory
+	outlines     map[*File]outline
+}
+
+func newSurvey(root string, files []*File, tree Tree) *survey {
+	return &survey{Tree: tree, root: root, files: files, claimed: map[string]bool{}, kustomized: map[string]bool{},
+		composeFiles: map[string][]*File{}, outlines: map[*File]outline{}}
+}
+
+func (s *survey) unclaimed(form Form) []*File {
+	return slices.DeleteFunc(slices.Clone(s.files), func(f *File) bool { return f.Form != form || s.claimed[f.Path] })
+}
+
+// Survey finds the descriptions among the files below a directory.
+func Survey(root string, files []*File, tree Tree) (found Found) {
+	s := newSurvey(root, slices.SortedFunc(slices.Values(files), func(a, b *File) int { return cmp.Compare(a.Path, b.Path) }), tree)
+	found.Charts = alternatives(root, s.charts())
+	leaves := s.kustomizations()
+	for _, f := range s.unclaimed(Manifests) {
+		if s.kustomized[f.dir()] {
+			found.Unlisted = append(found.Unlisted, f.Path)
+			continue
+		}
+		d := Plain(f)
+		d.environment = namespaceEnvironment(f)
+		leaves = append(leaves, leaf(f.Path, d))
+	}
+	clusters, projects := alternatives(root, leaves), s.projects()
+	found.Readable = slices.Concat(clusters, projects)
+	if clusters != nil && projects != nil && beats(projects[0], clusters[0]) {
+		found.Readable = slices.Concat(projects, clusters)
+	}
+	return found
+}
+
+// namespaceEnvironment returns the environment that the namespaces of all objects of a file tell.
+func namespaceEnvironment(f *File) environment {
+	var all []environment
+	for _, o := range f.Objects.Identities() {
+		if o.Namespace != "" {
+			all = words.Once(all, environmentOf(o.Namespace))
+		}
+	}
+	if len(all) != 1 {
+		return unmarked
+	}
+	return all[0]
+}
+
+// beats tells the exceptions to the rule that a team with both runs Kubernetes in production.
+func beats(project, cluster *Description) bool {
+	if project.environment == production && cluster.environment > unmarked {
+		return true
+	}
+	isStray := cluster.workloads == 1 && project.workloads > 2 && !cluster.Overlaps(project)
+	return isStray && cluster.Renderers == nil && project.environment <= cluster.environment
+}
+
+// Named describes files that a user has chosen, so that all of one form belong together.
+// Compose files merge in their order.
+func Named(files []*File, tree Tree) (found Found) {
+	s := newSurvey(".", files, tree)
+	if plain := s.unclaimed(Manifests); len(plain)+len(s.unclaimed(Kustomization)) > 0 {
+		d := Plain(plain...)
+		for _, p := range s.kustomizations() {
+			d.Renderers = append(d.Renderers, p.Renderers...)
+		}
+		if d.Renderers != nil {
+			d.paths = Plain(s.unclaimed(Manifests)...).paths
+		}
+		found.Readable = append(found.Readable, d)
+	}
+	if stack := s.unclaimed(Compose); len(stack) > 0 {
+		found.Readable = append(found.Readable, s.project(stack))
+	}
+	if charts := s.charts(); charts != nil {
+		found.Charts = []*Description{{}}
+		for _, p := range charts {
+			found.Charts[0].Add(p.Description)
+		}
+	}
+	return found
+}
