@@ -82,6 +82,9 @@ func (v *visit) skips(d *Dependency) bool {
 	if d.Exclusive {
 		return !v.isRoutedTo(d)
 	}
+	if d.When != nil && !v.takesAny(d.When) {
+		return true
+	}
 	if d.Skipped == 0 {
 		return false
 	}

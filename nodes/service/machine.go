@@ -150,6 +150,7 @@ type visit struct {
 	open     int        // calls under way
 	outcome  Outcome    // so far
 	lot      float64    // see isRoutedTo
+	lots     []float64  // see lotOf
 	work     func()     // the method worked, bound once
 
 	parts  ask.Parts // of the answer
@@ -179,7 +180,7 @@ func (m *Machine) visit(request nodes.Request, r ask.Request) *visit {
 		v.deadline = v.came.Add(r.Remaining)
 	}
 	route := m.route(r.Endpoint)
-	v.handler, v.made = &m.handlers[route], v.made[:0]
+	v.handler, v.made, v.lots = &m.handlers[route], v.made[:0], v.lots[:0]
 	v.parts, v.met = ask.Parts{}, 0
 	if v.asked.Priority == 0 {
 		v.asked.Priority = v.handler.Priority

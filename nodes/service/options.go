@@ -110,6 +110,9 @@ type Dependency struct {
 	Detached     bool    // nobody waits for its answer, so no deadline ends it
 	Optional     bool    // the answer can do without it: it may fail, and Degrade leaves it out
 
+	// When has the branches of which a request must take one for it to be asked; nil: all requests ask it.
+	When []Branch
+
 	// Beside is how far the identities of its operations are from those that the
 	// machine is asked for. No two ways to a store may have the same.
 	Beside uint64

@@ -33,6 +33,9 @@ type call struct {
 	detached    bool
 	optional    bool
 	together    bool // all calls of its list are made at once
+
+	when     []string         // nil: it is made in all branches
+	branches []service.Branch // those of when; nil until Check
 }
 
 func (c *call) Params() []param.Param {
@@ -48,6 +51,8 @@ func (c *call) Params() []param.Param {
 		{Name: "chance", Value: param.Maybe(&c.chance, param.Share), Doc: "share of the requests for which the call is made; default: 100%"},
 		{Name: "share", Value: param.Maybe(&c.share, param.Share),
 			Doc: "share of the requests that are routed here, as by a gateway. A request makes only one of the calls that have a share, and all calls without one; default: no routing"},
+		{Name: "when", Value: param.Names(&c.when),
+			Doc: "some of the service's branches: the call is made only for requests that take one of them. A chance is then a share of these requests; default: all requests"},
 		{Name: "pass-answer", Value: param.Choice(&c.keepsAnswer, "true false", false, true),
 			Idle: param.Unless(func() bool { return c.verb == "" && c.plain() }, "the call has do, is not made exactly once, or is not waited for"),
 			Doc:  "false: the service waits for the call, but does not pass back the value that it returns. So reads and writes can go on to a second store; default: true"},
@@ -66,11 +71,19 @@ func callee(c *param.Named[call]) string { return cmp.Or(c.Options.to, c.Name) }
 
 // plain tells whether the call is made exactly once for each request, and waited for.
 func (c *call) plain() bool {
-	return c.times <= 1 && c.awaited()
+	return c.times <= 1 && c.when == nil && c.awaited()
 }
 
 // probability returns the share of the requests that make the call.
-func (c *call) probability() float64 { return *cmp.Or(c.chance, c.share, new(1.0)) }
+func (c *call) probability() float64 {
+	if c.branches == nil {
+		return c.inBranches()
+	}
+	return float64(c.inBranches() * shareTaking(c.branches))
+}
+
+// inBranches is probability among the requests that take one of the call's branches.
+func (c *call) inBranches() float64 { return *cmp.Or(c.chance, c.share, new(1.0)) }
 
 // awaited tells whether every request makes the call, and waits for it.
 func (c *call) awaited() bool { return c.probability() == 1 && !c.detached }
@@ -119,11 +132,20 @@ func (o *options) sharesAdvice() string {
 
 // need tells whether a request fails whenever a system does not answer.
 func (all calls) need(system string) bool {
-	return slices.ContainsFunc(all, func(c param.Named[call]) bool {
+	var needing []service.Branch
+	for i := range all {
+		c := &all[i]
 		p := c.Options.Settings()
 		dispensable := c.Options.optional || p.Fallback || p.Backup != ""
-		return callee(&c) == system && c.Options.awaited() && !dispensable
-	})
+		if callee(c) != system || dispensable || c.Options.detached || c.Options.inBranches() < 1 {
+			continue
+		}
+		if c.Options.when == nil {
+			return true
+		}
+		needing = append(needing, c.Options.branches...)
+	}
+	return shareTaking(needing) == 1
 }
 
 // asks returns what a call asks for; nil: for what the service was asked for. Those are the
@@ -204,7 +226,7 @@ func (f *farm) dependencies(all calls, incoming []*ask.Verb) []service.Dependenc
 			Times: max(c.times, 1), Apart: w.CallWays(system, c.Settings()), AtOnce: c.atOnce, WithPrevious: c.with != "", Detached: c.detached, Optional: c.optional,
 		}
 		d.Verb, d.Endpoint = asks(w.Scenario, &all[i], incoming)
-		d.Skipped, d.Exclusive = 1-c.probability(), c.share != nil
+		d.Skipped, d.Exclusive, d.When = 1-c.inBranches(), c.share != nil, c.branches
 		if !d.Answers {
 			d.Beside = f.beside
 			f.beside += uint64(d.Times) * d.Apart

@@ -27,6 +27,7 @@ type options struct {
 	queue *int64 // nil: no bound
 	calls []param.Named[call]
 
+	branches  choices
 	endpoints []param.Named[endpoint]
 	offered   []*ask.Endpoint // one for each of them
 
@@ -67,6 +68,7 @@ func (o *options) working() []param.Param {
 		{Name: "calls", Value: param.Systems(&o.calls),
 			Doc: "the systems that are called for each request, after its service time and in the order in which they are written. Each call can have policies, from the outside to the inside: " +
 				"fallback, bulkhead, deadline, retry, breaker, time-out"},
+		o.choicesParam(),
 		{Name: "parallel", Value: param.Bool(&o.Parallel), Default: "false", Doc: "true: call all of these systems at once, and wait for all; false: call one after another"},
 		{Name: "pass-deadline", Value: param.Choice(&o.KeepsDeadline, "true false", false, true),
 			Doc: "true: calls end when the deadline of the request has passed, as with gRPC; false: only their own time-outs end them, as in most HTTP servers, so one without a timeout can hold its thread for ever; default: true"},
@@ -97,6 +99,9 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 		return key, err
 	}
 	if key, err := o.checkRouting(s); err != nil {
+		return key, err
+	}
+	if key, err := o.checkChoices(); err != nil {
 		return key, err
 	}
 	if key, err := o.checkCalls(s); err != nil {

@@ -112,7 +112,7 @@ func (known requestTimes) of(f *farm, asked string) (usual, longest float64) {
 		if c.detached {
 			continue
 		}
-		if takes := float64(known.ofAttempt(f.world, &all[i], asked) * float64(c.inARow())); c.chance != nil || c.share != nil {
+		if takes := float64(known.ofAttempt(f.world, &all[i], asked) * float64(c.inARow())); c.chance != nil || c.share != nil || c.when != nil {
 			rare += takes
 		} else {
 			usual += takes
