@@ -86,13 +86,16 @@ func askedFor(e *callgraph.Endpoint) string {
 }
 
 func (d *draft) call(k *keys, c callgraph.Call) {
+	if c.When != nil {
+		k.set("when", d.when(c))
+	}
 	for _, key := range []struct {
 		name, value string
 		given       bool
 	}{
 		{"times", number(c.Times), c.Times > 1},
 		{"parallel", "true", c.Parallel},
-		{"chance", callgraph.Percent(c.Chance), c.Chance < 0.995},
+		{"chance", callgraph.Percent(c.ChanceInBranches()), c.ChanceInBranches() < 0.995},
 		{"wait", "false", c.Detached},
 		{"query", c.Query.String(), !c.Query.IsZero() && c.To.System.Kind != "zookeeper"},
 		{"timeout", callgraph.Duration(float64(c.Timeout)), c.Timeout > 0},

@@ -37,7 +37,7 @@ func (d *draft) correct(tree *document.Node, o Options) (*document.Node, error) 
 	for _, e := range tree.Get("systems").Entries {
 		name, now := e.Key.Text, yamledit.At(corrected, "systems", e.Key.Text)
 		if now != nil && now != e.Value {
-			now = keepShorthands(e.Value, now, service)
+			now = keepShorthands(e.Value, withoutOverruledBranches(e.Value, now), service)
 			if endpoints := now.Get("endpoints"); endpoints != nil { // the short keys stand above them
 				now = yamledit.With(yamledit.With(now, []string{"endpoints"}, nil), []string{"endpoints"}, endpoints)
 			}

@@ -22,7 +22,8 @@ type draft struct {
 	zones      []string          // sorted
 	pools      []*pool
 	entries    []entry
-	nearMisses []addition // of the corrections, whose names are nearly those of others
+	branches   map[*callgraph.Branch]string // their names
+	nearMisses []addition                   // of the corrections, whose names are nearly those of others
 }
 
 type comment struct {
@@ -52,7 +53,7 @@ func (k keys) node() *document.Node   { return document.NewMap(k...) }
 func number(n int64) string           { return strconv.FormatInt(n, 10) }
 
 func newDraft(m *model) *draft {
-	return &draft{model: m, comments: map[*document.Node]comment{}, sites: map[string]string{}}
+	return &draft{model: m, comments: map[*document.Node]comment{}, sites: map[string]string{}, branches: map[*callgraph.Branch]string{}}
 }
 
 // guess returns a value that no source gives.
@@ -117,7 +118,7 @@ func (d *draft) fromTheOutside() (order []*callgraph.System) {
 func (d *draft) links() *document.Node {
 	var links keys
 	if d.Link.IsZero() {
-		links.set("default", d.guess("100us", "no call has both its spans"))
+		links.set("default", d.guess(callgraph.Duration(callgraph.LinkGuessed), "no call has both its spans"))
 	} else {
 		links.say("default", d.Link.String())
 	}
@@ -170,6 +171,10 @@ func (d *draft) load(name string, entries []*callgraph.Entry) *document.Node {
 	switch open := strconv.FormatFloat(callgraph.Round(rate, 0.01), 'f', -1, 64) + "/s"; {
 	case entries[0].Rate == 0:
 		load.set("open", d.guess(open, "no source tells the load"))
+	case traced < tracesLeast && slices.ContainsFunc(entries, isUnscaled):
+		load.set("open", d.guess(open, "from only "+words.Count(traced, "trace")+", and without regard to sampling"))
+	case slices.ContainsFunc(entries, isUnscaled):
+		load.set("open", d.guess(open, "the spans state no sampling; if 10% were sampled, it is ten times this"))
 	case traced < tracesLeast:
 		load.set("open", d.guess(open, "from only "+words.Count(traced, "trace")))
 	default:
@@ -196,19 +201,17 @@ func (d *draft) load(name string, entries []*callgraph.Entry) *document.Node {
 	return load.node()
 }
 
-// shares returns round ones that come to 100%. The first entry is the busiest, and takes the rest.
+// shares returns those of some entries, of which the first is the busiest.
 func shares(entries []*callgraph.Entry) *document.Node {
-	var asks keys
-	asks.say(entries[0].To.Name, "")
-	rest := 100.0
-	for _, e := range entries[1:] {
-		percent := max(1e-4, callgraph.Round(100*rateOf(e)/rateOf(entries...), 0.01))
-		asks.say(e.To.Name, strconv.FormatFloat(percent, 'f', -1, 64)+"%")
-		rest -= percent
+	var names []string
+	var parts []float64
+	for _, e := range entries {
+		names, parts = append(names, e.To.Name), append(parts, rateOf(e)/rateOf(entries...))
 	}
-	asks.say(entries[0].To.Name, strconv.FormatFloat(callgraph.Round(rest, 1e-10), 'f', -1, 64)+"%")
-	return asks.node()
+	return percentages(names, parts)
 }
+
+func isUnscaled(e *callgraph.Entry) bool { return e.Unscaled }
 
 // roundUp returns the next of 1, 2, 5, 10, 20 and so on.
 func roundUp(x float64) float64 {

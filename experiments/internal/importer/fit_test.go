@@ -1,7 +1,9 @@
 package importer_test
 
 import (
+	"compress/gzip"
 	"fmt"
+	"io"
 	"math"
 	"os"
 	"path/filepath"
@@ -12,8 +14,10 @@ import (
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/internal/importer"
+	"nines/experiments/internal/verdicts/spof"
 	"nines/experiments/run"
 	"nines/experiments/systems"
+	"nines/sim/tier"
 )
 
 func checked(t *testing.T, made *importer.Import) []importer.Fit {
@@ -75,6 +79,26 @@ func fitsTheShop(t *testing.T, traces string) {
 }
 
 func TestTheSampleOfTheShop(t *testing.T) { fitsTheShop(t, textOf(t, sample)) }
+
+// Without their routes, the three pages are branches of one endpoint. Nearly all requests need the database.
+func TestTheShopWithOneRoute(t *testing.T) {
+	tier.Middle(t)
+	unpacked, err := gzip.NewReader(strings.NewReader(textOf(t, sample)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	otlp, err := io.ReadAll(unpacked)
+	if err != nil {
+		t.Fatal(err)
+	}
+	oneRoute := strings.NewReplacer("/item/", "/home/", "/checkout/", "/home/", "POST", "GET")
+	made, tree := imported(t, "", oneRoute.Replace(string(otlp)))
+	wants(t, made, tree, "systems.web.endpoints = ~")
+	fit, outcomes := checked(t, made)[0], outcomesOfLosses(t, made)
+	if fit.Status != importer.Fits || outcomes["postgres"] != spof.Stops || outcomes["redis"] != spof.Degrades {
+		t.Errorf("it misses %v, and the losses are %v", fit.Misses, outcomes)
+	}
+}
 
 // predictsTheShop lays the shop's configuration and the what-ifs of validate over its traces.
 func predictsTheShop(t *testing.T, traces string) {

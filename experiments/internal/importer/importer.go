@@ -13,6 +13,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
 	"nines/experiments/internal/importer/input"
+	"nines/experiments/internal/importer/spans"
 	"nines/experiments/internal/verdicts/caveat"
 )
 
@@ -22,6 +23,7 @@ type Options struct {
 	Corrections *document.Node // laid over the scenario; may be nil
 	Name        string         // of the scenario in errors
 	Folder      fs.FS          // has the files of recorded values that the corrections name; may be nil
+	Environment string         // whose traces are taken; empty: production, or else the busiest
 }
 
 // Import is a scenario with all that is known about it.
@@ -71,22 +73,25 @@ type Guess struct {
 // New makes the scenario. All its errors are about the input. A system that is beyond the limits of a
 // scenario still gets its text, because the user can shorten that.
 func New(sources *input.Sources, o Options) (*Import, error) {
-	spans, spanNotes := sources.Spans.Spans()
+	traced, spanNotes := sources.Spans.Spans()
+	traced, environmentNotes, err := spans.OneEnvironment(traced, o.Environment)
+	if err != nil {
+		return nil, err
+	}
 	workloads, manifestNotes := sources.Workloads()
-	notes := slices.Concat(sources.Notes, spanNotes, manifestNotes)
+	notes := slices.Concat(sources.Notes, environmentNotes, spanNotes, manifestNotes)
 	if err := checkSize(len(workloads)); err != nil { // before the merge, whose time grows faster than their number
 		return nil, err
 	}
 	graph := new(callgraph.Graph)
-	if len(spans) > 0 {
-		var err error
-		if graph, err = callgraph.Infer(spans); err != nil {
+	if len(traced) > 0 {
+		if graph, err = callgraph.Infer(traced); err != nil {
 			return nil, err
 		}
 	} else if len(workloads) == 0 {
 		return nil, errors.New(strings.Join(append([]string{"the input has no span and no workload"}, notes...), "\n"))
 	}
-	out := &Import{Traces: graph.Traces, Spans: len(spans), Fit: []Fit{}, Choices: sources.Choices}
+	out := &Import{Traces: graph.Traces, Spans: len(traced), Fit: []Fit{}, Choices: sources.Choices}
 	m := merge(graph, workloads, listCorrections(o.Corrections))
 	if err := checkSize(len(m.Systems)); err != nil {
 		return nil, err

@@ -143,5 +143,8 @@ func (m *model) unknown() []string {
 	if len(m.workloads) == 0 {
 		all = append(all, "health checks")
 	}
+	if slices.ContainsFunc(m.Entries, isUnscaled) {
+		all = append(all, "how many requests sampling has left out")
+	}
 	return append(all, "how often things fail")
 }

@@ -117,6 +117,7 @@ func (d *draft) service(k *keys, s *callgraph.System, machines int64) {
 	if pools != nil {
 		k.set("pools", pools.node())
 	}
+	d.choices(k, s)
 	if !hasEndpoints(s) {
 		d.endpoint(k, s.Endpoints[0])
 		return

@@ -140,6 +140,13 @@ var traceCases = map[string]struct{ otlp, want string }{
 		systems.worker.calls = {mysql: {do: write, query: 5ms}}
 		systems.worker.service = 15ms
 		load.users.open = 2/s`},
+	"three queries for two messages": {traces(30, `
+		worker consumer process 0+40 messaging.system=kafka messaging.destination.name=jobs messaging.batch.message_count=2
+		 worker client INSERT 10+5 db.system=mysql
+		 worker client INSERT 20+5 db.system=mysql
+		 worker client INSERT 35+5 db.system=mysql`), `
+		systems.worker.calls.mysql = {do: write, query: 5ms}
+		systems.worker.calls.mysql-2.chance = 50%`},
 	"workers on one host": {traces(10, "web@1@a@box server GET+/ 0+5", "web@2@a@box server GET+/ 0+5"), "systems.web.machines = {a: guess(1)}"},
 	"a refusal is an error of the callee": {traces(10, plainCall, plainCall, plainCall, "web server GET+/home 0+6 fail\n web client GET 5+1 fail"), `
 		systems.api.errors = 25%

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"math"
 	"slices"
+
+	"nines/experiments/internal/importer/spans"
 )
 
 const (
@@ -13,7 +15,7 @@ const (
 )
 
 type slot struct {
-	to       *Endpoint
+	use
 	nth      int     // among the slots of its endpoint
 	counts   []int64 // of the visits that have it
 	usual    int64   // its count in the visits that have all slots of its endpoint
@@ -31,7 +33,7 @@ func (p pair) waits() bool { return p.both > 0 && 10*p.serial >= 9*p.both }
 
 // sequence is the work of finding the calls of an endpoint.
 type sequence struct {
-	policies map[*Endpoint]Policy
+	policyOf func(*Endpoint) Policy
 	runs     [][]run // by visit
 	slots    map[*Endpoint][]*slot
 	pairs    map[[2]*slot]pair
@@ -39,39 +41,37 @@ type sequence struct {
 }
 
 // findCalls goes by the visits that succeeded, because a failure cuts the calls short.
-func (e *Endpoint) findCalls() {
-	s := &sequence{policies: e.policies(), slots: map[*Endpoint][]*slot{}, pairs: map[[2]*slot]pair{}, votes: map[choice]int{}}
-	known, failures := map[*Endpoint]bool{}, 0
+func (e *Endpoint) findCalls(needs []need) {
+	s := &sequence{policyOf: e.policyOf, slots: map[*Endpoint][]*slot{}, pairs: map[[2]*slot]pair{}, votes: map[choice]int{}}
+	known := map[*Endpoint]bool{}
 	for _, v := range e.visits {
 		if !v.failed {
 			s.runs = append(s.runs, s.runsOf(v))
 			for _, c := range v.calls {
-				known[c.to.endpoint] = true
+				known[c.to.endpoint.whole()] = true
 			}
 		}
 	}
 	for _, v := range e.visits {
-		if v.failed && slices.ContainsFunc(v.calls, func(c call) bool { return !known[c.to.endpoint] }) {
+		if v.failed && slices.ContainsFunc(v.calls, func(c call) bool { return !known[c.to.endpoint.whole()] }) {
 			s.runs = append(s.runs, s.runsOf(v))
 		}
-		caused := slices.ContainsFunc(v.calls, func(c call) bool { p := s.policies[c.to.endpoint]; return c.failed && !p.Optional && !p.Detached })
-		if v.failed && !v.abandoned && !caused {
-			failures++
-		}
 	}
-	e.Errors = float64(failures+e.refused) / float64(max(1, len(e.visits)+e.refused))
 	s.assign()
 	var stage []*slot
-	for _, next := range s.ordered() {
-		together := s.overlaps(stage, next)
-		if detached := s.policies[next.to].Detached; !together || detached {
-			stage, together = nil, false
+	order := s.ordered()
+	for i, next := range order {
+		policy := e.policyOf(next.to)
+		together := !policy.Detached && s.continues(stage, order[i:])
+		if !together {
+			stage = nil
 		}
-		if !s.policies[next.to].Detached {
+		if !policy.Detached {
 			stage = append(stage, next)
 		}
-		e.Calls = append(e.Calls, next.calls(Call{To: next.to, Together: together, Policy: s.policies[next.to]}, len(s.runs))...)
+		e.Calls = append(e.Calls, next.calls(Call{To: next.to, Together: together, Policy: policy, slot: next}, len(s.runs))...)
 	}
+	e.findChoices(order, len(s.runs), needs)
 }
 
 // assign gives each run its slot. An endpoint has as many slots as visits have runs to it.
@@ -79,7 +79,7 @@ func (s *sequence) assign() {
 	most := s.mostRuns()
 	for to, n := range most {
 		for nth := range n {
-			s.slots[to] = append(s.slots[to], &slot{to: to, nth: nth})
+			s.slots[to] = append(s.slots[to], &slot{use: use{to: to}, nth: nth})
 		}
 	}
 	var incomplete []int
@@ -109,8 +109,9 @@ func (s *sequence) assign() {
 		clear(s.pairs)
 		s.countPairs()
 	}
-	for _, runs := range s.runs {
+	for i, runs := range s.runs {
 		for j, r := range runs {
+			r.slot.visits = append(r.slot.visits, i)
 			r.slot.counts, r.slot.position = append(r.slot.counts, r.count), r.slot.position+float64(j)
 			if r.count > 1 && r.end > r.start && !r.split {
 				r.slot.repeated, r.slot.lanes = r.slot.repeated+1, r.slot.lanes+float64(r.busy)/float64(r.end-r.start)
@@ -187,7 +188,8 @@ func (s *sequence) countPairs() {
 	}
 }
 
-// ordered puts next the slot that the fewest of the others usually precede.
+// ordered puts next the slot that the fewest of the others usually precede. Of the slots of
+// different branches, one that overlaps the last comes first.
 func (s *sequence) ordered() (order []*slot) {
 	var left []*slot
 	for _, slots := range s.slots {
@@ -200,9 +202,10 @@ func (s *sequence) ordered() (order []*slot) {
 		}
 	}
 	place := func(a *slot) float64 { return a.position / float64(len(a.counts)) }
+	beside := func(a *slot) bool { return s.overlaps(order[max(0, len(order)-1):], a) }
 	for len(left) > 0 {
 		next := slices.MinFunc(left, func(a, b *slot) int {
-			return cmp.Or(cmp.Compare(precede[a], precede[b]), cmp.Compare(place(a), place(b)),
+			return cmp.Or(cmp.Compare(precede[a], precede[b]), spans.CompareBool(beside(b), beside(a)), cmp.Compare(place(a), place(b)),
 				cmp.Compare(a.to.System.Name, b.to.System.Name), cmp.Compare(a.to.Name, b.to.Name), cmp.Compare(a.nth, b.nth))
 		})
 		order, left = append(order, next), slices.DeleteFunc(left, func(a *slot) bool { return a == next })
@@ -215,12 +218,22 @@ func (s *sequence) ordered() (order []*slot) {
 	return order
 }
 
+// continues tells whether the first of some slots belongs to a stage. One of another branch does if the stage goes on after it.
+func (s *sequence) continues(stage, rest []*slot) bool {
+	for i, next := range rest {
+		if slices.ContainsFunc(stage, func(member *slot) bool { return s.pairs[[2]*slot{member, next}].both > 0 }) {
+			return s.overlaps(slices.Concat(stage, rest[:i]), next)
+		}
+	}
+	return false
+}
+
 // overlaps tells whether a slot begins with those of a stage. It does not if it nearly always waits for one of them.
 func (s *sequence) overlaps(stage []*slot, next *slot) bool {
 	met := false
 	for _, member := range stage {
 		p := s.pairs[[2]*slot{member, next}]
-		if p.waits() {
+		if p.serial += s.pairs[[2]*slot{next, member}].serial; p.waits() { // in either order
 			return false
 		}
 		met = met || p.both > 0

@@ -11,5 +11,9 @@
 //   - Route: what a visit was asked for, as its spans say. Several routes may be one endpoint.
 //   - Run: the calls of one visit to one endpoint that follow or overlap each other.
 //   - Slot: the runs of all visits that are the same call in the program.
+//   - Choice: slots that only some visits have, and that depend on each other. Each traced
+//     combination of them is a branch.
+//   - Need: the share of an endpoint's requests that cannot do without a system. Choices keep it
+//     within an endpoint. Where it depends on the caller, the endpoint is split.
 //   - Own time: the duration of a visit without the time in which it waited for calls.
 package callgraph

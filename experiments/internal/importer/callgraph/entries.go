@@ -174,8 +174,11 @@ func (in *inference) perSecond(starts []int64) float64 {
 func entryOf(to *Endpoint, arrivals []arrival, perSecond float64) *Entry {
 	e := &Entry{To: to, Requests: len(arrivals)}
 	var latencies []time.Duration
+	scaled := 0
 	for _, a := range arrivals {
-		e.Rate += a.weight * perSecond
+		if e.Rate += a.weight * perSecond; a.scaled {
+			scaled++
+		}
 		switch {
 		case to.System.Topic:
 		case a.failed:
@@ -184,6 +187,7 @@ func entryOf(to *Endpoint, arrivals []arrival, perSecond float64) *Entry {
 			latencies = append(latencies, time.Duration(a.duration()))
 		}
 	}
+	e.Unscaled = 2*scaled < len(arrivals)
 	if slices.Sort(latencies); latencies != nil {
 		e.P50, e.P99, e.Slowest = quantile(latencies, 0.5), quantile(latencies, 0.99), quantile(latencies, 1)
 	}
@@ -241,11 +245,7 @@ func (in *inference) leafOf(e *Endpoint) *Endpoint {
 		in.note("Messages of %s lead to further ones without an end. The call that closes this circle is left out.", s.Name)
 		return nil
 	}
-	names := Names{}
-	for _, other := range s.Endpoints {
-		names[other.Name] = true
-	}
-	leaf := &Endpoint{System: s, Name: names.Take(e.Name + "-last"), Write: e.Write, Before: e.Before, After: e.After, Errors: e.Errors, Latency: e.Latency}
+	leaf := &Endpoint{System: s, Name: s.freeName(e.Name + "-last"), Write: e.Write, Before: e.Before, After: e.After, Errors: e.Errors, Latency: e.Latency}
 	s.Endpoints = append(s.Endpoints, leaf)
 	in.note("Calls of %s lead back to its endpoint %s. The circle ends at a copy without calls, %s.", s.Name, e.Name, leaf.Name)
 	return leaf

@@ -54,9 +54,10 @@ type System struct {
 	Topic     bool
 	Consumers []*Endpoint // of a topic
 
-	id      identity
-	private bool     // its name is that of a host in a cluster
-	routes  []*route // that are traced, the busiest first; nil until they are needed
+	id        identity
+	anonymous bool     // its name is the default of a tracer
+	private   bool     // its name is that of a host in a cluster
+	routes    []*route // that are traced, the busiest first; nil until they are needed
 }
 
 // Endpoint is one thing that a system is asked for.
@@ -67,24 +68,30 @@ type Endpoint struct {
 	Before, After    Times   // the own time, before the last awaited call has ended and after that
 	Errors           float64 // the share of requests that fail although their calls do not
 	Calls            []Call
+	Choices          []Choice
 	Latency, Waiting time.Duration // the mean time of a request, and the part in which it waits for calls
 	Rate             float64       // requests a second, from the entries and the calls on the way
 
 	visits  []*visit
-	refused int // calls that failed without a failure in a span of its own
+	refused int                  // calls that failed without a failure in a span of its own
+	policy  map[*Endpoint]Policy // see policyOf
+	demand  *demand              // nil until it is needed
+	origin  *Endpoint            // from which it was split
 }
 
 // Call is a step of an endpoint.
 type Call struct {
 	To       *Endpoint
 	Times    int64
-	Chance   float64
-	Parallel bool  // its times are made at once
-	Together bool  // it begins with the call before it
-	Workers  int64 // this call and the next ones stand for so many workers that share the calls to one endpoint; else 0
+	Chance   float64   // among all requests
+	When     []*Branch // of one choice; nil: it is made in all
+	Parallel bool      // its times are made at once
+	Together bool      // it begins with the call before it
+	Workers  int64     // this call and the next ones stand for so many workers that share the calls to one endpoint; else 0
 	Policy
 
 	share float64 // of its time that falls to one message of a batch; 0 is all
+	slot  *slot
 }
 
 // Policy is what an endpoint does around its calls to another.
@@ -104,6 +111,7 @@ type Entry struct {
 	To       *Endpoint
 	Requests int     // that were traced
 	Rate     float64 // a second, corrected for sampling; 0: the traces do not tell
+	Unscaled bool    // most of its traces do not say how they were sampled, so Rate may be too low
 	Errors   float64
 	// P50, P99 and Slowest are of the successes. They are 0 for a topic, whose producers have no spans.
 	P50, P99, Slowest time.Duration
@@ -124,6 +132,7 @@ type inference struct {
 
 	visits        []*visit
 	arrivals      []arrival
+	needs         []need // one for each system
 	subscriptions map[subscription]bool
 	uneven        bool // round trips differ by callee, so what exceeds the link counts as its time
 	unanswered    int  // client spans that name nobody
@@ -137,18 +146,16 @@ func Infer(all []spans.Span) (*Graph, error) {
 	in.probes = map[string]bool{}
 	in.survey(all)
 	var t tree
-	for len(all) > 0 && in.err == nil {
-		end := 1
-		for end < len(all) && all[end].Trace == all[0].Trace {
-			end++
-		}
-		if err := t.build(all[:end], in.service); err != nil {
+	for trace := range spans.Traces(all) {
+		if err := t.build(trace, in.service); err != nil {
 			return nil, err
 		}
 		if weight := in.weigh(&t); weight > 0 {
 			in.walk(&t, weight)
 		}
-		all, in.Traces = all[end:], in.Traces+1
+		if in.Traces++; in.err != nil {
+			return nil, in.err
+		}
 	}
 	if in.resolve(); in.err != nil {
 		return nil, in.err
@@ -158,8 +165,16 @@ func Infer(all []spans.Span) (*Graph, error) {
 	in.dropFragments()
 	in.makeEndpoints()
 	in.findEntries()
-	in.fitLink()
 	in.countRefusals()
+	for _, e := range in.endpoints() {
+		e.policy = e.policies()
+		e.countErrors()
+	}
+	in.fitLink()
+	in.splitEndpoints()
+	for _, s := range in.Systems {
+		in.needs = append(in.needs, newNeed(s))
+	}
 	for _, s := range in.Systems {
 		in.describe(s)
 	}
@@ -175,7 +190,7 @@ func (in *inference) describe(s *System) {
 	}
 	in.countMachines(s)
 	for _, e := range s.Endpoints {
-		e.findCalls()
+		e.findCalls(in.needs)
 		if e.perMessage() {
 			in.note("%s handles messages in batches. Each message gets its share of the own times and queries, and makes each call of its batch, so a called service may get too many.", s.Name)
 		}
@@ -184,6 +199,16 @@ func (in *inference) describe(s *System) {
 		}
 	}
 	in.fitTimes(s)
+}
+
+// endpoints returns those of all services.
+func (in *inference) endpoints() (all []*Endpoint) {
+	for _, s := range in.Systems {
+		if s.Kind == Service {
+			all = append(all, s.Endpoints...)
+		}
+	}
+	return all
 }
 
 func (in *inference) note(format string, args ...any) {

@@ -44,6 +44,11 @@ func (in *inference) countMachines(s *System) {
 			hosts[host] = max(hosts[host], l.zone)
 		}
 	}
+	if len(hosts) > 1 && s.anonymous {
+		s.Machines, s.Instances, s.Doubt = 1, int64(count), "its instances may be different programs"
+		in.note("%s is the default name of a service, so its %d instances may be different programs. They count as one machine. Give each program a service.name.", s.Name, count)
+		return
+	}
 	zones := map[string]int64{}
 	for _, zone := range hosts {
 		zones[zone]++

@@ -1,7 +1,6 @@
 package callgraph
 
 import (
-	"math"
 	"slices"
 
 	"nines/experiments/internal/importer/spans"
@@ -96,17 +95,24 @@ func (e *Endpoint) perMessage() bool {
 	var calls []Call
 	for i := 0; i < len(e.Calls); {
 		c, mean := e.Calls[i], 0.0
-		for ; i < len(e.Calls) && e.Calls[i].To == c.To; i++ { // a count that varies with the batch
+		for ; i < len(e.Calls) && e.Calls[i].slot == c.slot; i++ { // a count that varies with the batch
 			mean += float64(e.Calls[i].Times) * e.Calls[i].Chance / batch
 		}
-		c.Times, c.Workers = int64(math.Ceil(0.98*mean/c.Chance)), 0
-		if c.Times > 1 {
-			c.Chance = min(1, mean/float64(c.Times))
-		} else {
-			c.share = min(1, mean/c.Chance)
-		}
-		calls = append(calls, c.repeated(c.Parallel))
+		calls = append(calls, c.withMean(mean/c.Chance)...)
 	}
 	e.Calls = calls
 	return true
+}
+
+// withMean returns calls with a mean count for the requests that make one. Each of these makes at least one.
+func (c Call) withMean(count float64) []Call {
+	const rounding = 0.02
+	c.Times, c.Workers, c.share = max(1, int64(count*(1+rounding))), 0, min(1, count)
+	rest := count - float64(c.Times)
+	if rest <= rounding*count {
+		return []Call{c.repeated(c.Parallel)}
+	}
+	extra := c
+	extra.Times, extra.Chance, extra.Together = 1, rest*c.Chance, c.Parallel
+	return []Call{c.repeated(c.Parallel), extra.repeated(false)}
 }

@@ -39,6 +39,15 @@ func (taken Names) Take(wishes ...string) string {
 	}
 }
 
+// freeName returns one for a further endpoint.
+func (s *System) freeName(wish string) string {
+	names := Names{}
+	for _, e := range s.Endpoints {
+		names[e.Name] = true
+	}
+	return names.Take(wish)
+}
+
 // Plain returns a text as a name of a scenario: a letter, then letters, digits, - and _.
 func Plain(text string) string {
 	const most = 48 // which leaves room for a number or a suffix

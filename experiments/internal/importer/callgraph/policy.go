@@ -176,6 +176,33 @@ func (e *Endpoint) policies() map[*Endpoint]Policy {
 	return policies
 }
 
+// policyOf returns that of the calls to an endpoint. The parts of a split one share it.
+func (e *Endpoint) policyOf(to *Endpoint) Policy { return e.policy[to.whole()] }
+
+func (e *Endpoint) fallsBackTo(to *Endpoint) bool {
+	for _, p := range e.policy {
+		if slices.Contains(p.Fallbacks, to) {
+			return true
+		}
+	}
+	return false
+}
+
+// countErrors finds the share of the requests whose failure begins at the endpoint.
+func (e *Endpoint) countErrors() {
+	isFatal := func(c call) bool {
+		p := e.policyOf(c.to.endpoint)
+		return c.failed && !p.Optional && !p.Detached
+	}
+	failures := e.refused
+	for _, v := range e.visits {
+		if v.failed && !v.abandoned && !slices.ContainsFunc(v.calls, isFatal) {
+			failures++
+		}
+	}
+	e.Errors = float64(failures) / float64(max(1, len(e.visits)+e.refused))
+}
+
 func (seen *evidence) policy() Policy {
 	// An awaited call never outlives its visit. One that is not awaited often ends in time by chance.
 	p := Policy{Detached: 5*seen.outlived > seen.calls, Retries: min(seen.retries, 100)}

@@ -20,7 +20,7 @@ type run struct {
 func (s *sequence) runsOf(v *visit) (runs []run) {
 	calls := make([]run, len(v.calls))
 	for i, c := range v.calls {
-		if calls[i] = (run{to: c.to.endpoint, start: c.start, end: c.end, count: 1}); s.policies[c.to.endpoint].Detached {
+		if calls[i] = (run{to: c.to.endpoint, start: c.start, end: c.end, count: 1}); s.policyOf(c.to.endpoint).Detached {
 			calls[i].end = c.start
 		}
 		calls[i].busy, calls[i].last, calls[i].firstEnd = calls[i].end-c.start, c.start, calls[i].end

@@ -57,6 +57,7 @@ func (in *inference) service(s *spans.Span) *System {
 	}
 	service := in.system(Service, name)
 	if in.services[s.Process] == nil {
+		service.anonymous = s.Process.IsUnnamed()
 		service.Namespace = max(service.Namespace, s.Process.Namespace)
 		if s.Process.Workload != "" && len(service.Aliases) < 8 {
 			service.Aliases = words.Once(service.Aliases, s.Process.Workload)

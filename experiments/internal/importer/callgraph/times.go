@@ -42,6 +42,11 @@ func (in *inference) fitLink() {
 	if in.uneven = requests > 0 && off > max(requests*in.scale()/20, mean*float64(len(all))/4); in.uneven {
 		all = nearest
 	}
+	if all != nil { // a caller must have room for the trips of its calls that lack a client's span
+		if tightest, excess := in.tightestTrips(stat.Mean(all, nil)); excess > requests*in.scale()/20 {
+			all, in.uneven = tightest, true
+		}
+	}
 	in.Link = fit(all, in.scale()).halved()
 }
 
@@ -109,6 +114,7 @@ func (in *inference) ownTimes(e *Endpoint) []sojourn {
 		if one.time = max(0, float64(v.duration())-waited-one.after); v.process != nil {
 			one.instance = v.process.Instance
 		}
+		one.time, one.after = in.withoutHiddenTrips(e, v, one.time, one.after)
 		one.time, one.after = one.time/float64(max(1, v.batch)), one.after/float64(max(1, v.batch))
 		stays = append(stays, one)
 	}

@@ -29,6 +29,7 @@ func (v *visit) duration() int64 { return v.end - v.start }
 type call struct {
 	to         *route           // nil: the server's span is missing, and resolve has not run
 	operation  *spans.Operation // of the client's span
+	callee     *visit           // nil: it has no span
 	start, end int64            // on the caller's clock
 
 	failed, timedOut bool
@@ -41,6 +42,7 @@ type arrival struct {
 	*visit
 	weight float64 // the requests that it stands for
 	orphan bool    // its parent is missing
+	scaled bool    // its trace says how it was sampled
 	topic  *System // from which it came, if it is a message
 }
 
@@ -56,6 +58,7 @@ func (in *inference) walk(t *tree, weight float64) {
 		in.note("nines trace chooses failed and slow requests, so rates, errors and times are not the usual ones. " +
 			"Where one machine had a request twice at a time, it may have given a call to the wrong one.")
 	}
+	earlier := len(in.arrivals)
 	for _, top := range t.tops {
 		orphan := t.orphans[top]
 		fetch := slices.IndexFunc(top.children, (*node).consumes)
@@ -78,6 +81,9 @@ func (in *inference) walk(t *tree, weight float64) {
 			}
 			in.arrivals = append(in.arrivals, arrival{visit: v, weight: weight, orphan: orphan})
 		}
+	}
+	for i := earlier; i < len(in.arrivals); i++ {
+		in.arrivals[i].scaled = t.sampled > 0
 	}
 }
 
@@ -140,6 +146,7 @@ func (in *inference) ask(v *visit, n *node) {
 	}
 	callee := in.serve(servers, v, labelOf(server))
 	c, trip := callOf(n, callee.route), n.End-n.Start-callee.duration()
+	c.callee = callee
 	// Only durations are compared. A client that fails before its server has ended has given up.
 	c.timedOut = c.failed && (c.timedOut || trip < 0)
 	c.failed, c.follows = c.failed || callee.failed && !callee.partial && trip >= 0, c.follows || server.Follows
@@ -186,7 +193,7 @@ func ofService(n *node) func([]*node) bool {
 // there, it counts as awaited.
 func (in *inference) callWithoutClient(v *visit, tops []*node, asked label) {
 	callee := in.serve(tops, v, asked)
-	c := call{to: callee.route, start: callee.start, end: callee.end, failed: callee.failed, follows: tops[0].Follows}
+	c := call{to: callee.route, callee: callee, start: callee.start, end: callee.end, failed: callee.failed, follows: tops[0].Follows}
 	if callee.duration() <= v.duration() {
 		shift := max(v.start-c.start, min(0, v.end-c.end))
 		c.start, c.end = c.start+shift, c.end+shift

@@ -35,6 +35,7 @@ type link struct {
 
 // add makes a span of a draft. A parent that cannot be read makes it unusable, because it would pass for load.
 func (r *reader) add(d *draft) {
+	d.translate()
 	self, ok := d.ref()
 	parent, parentOK := decodeSpanID(d.text[parentID])
 	span := Span{Trace: self.Trace, ID: self.ID, Parent: parent, Shared: d.text[shared] == "true", Sampled: d.sampled()}
@@ -78,7 +79,11 @@ func (s *Span) refer(links []link) bool {
 func (r *reader) assign(first int, resourceOf func(key string) resource) {
 	for _, w := range r.waiting[first:] {
 		from, span := resourceOf(w.sketch.key), r.set.at(w.index)
-		span.Process = r.set.processes.one(from.or(w.sketch.Process).or(Process{Instance: from.host}))
+		p := from.or(w.sketch.Process).or(Process{Instance: from.host})
+		if p.IsUnnamed() {
+			p.Service = cmp.Or(p.Workload, p.Service)
+		}
+		span.Process = r.set.processes.one(p)
 		if from.isProxy {
 			proxied := *span.Operation
 			proxied.Proxy = true
@@ -94,5 +99,6 @@ func (p Process) or(q Process) Process {
 		p.Service = ""
 	}
 	return Process{cmp.Or(p.Service, q.Service, unknown), cmp.Or(p.Namespace, q.Namespace),
-		cmp.Or(p.Workload, q.Workload), cmp.Or(p.Instance, q.Instance), cmp.Or(p.Host, q.Host), cmp.Or(p.Zone, q.Zone), p.Simulated || q.Simulated}
+		cmp.Or(p.Workload, q.Workload), cmp.Or(p.Instance, q.Instance), cmp.Or(p.Host, q.Host), cmp.Or(p.Zone, q.Zone), p.Simulated || q.Simulated,
+		cmp.Or(p.Environment, q.Environment)}
 }

@@ -11,6 +11,9 @@
 // of OpenTelemetry, or those of OpenTracing. Queries, statements, keys and identifiers are removed
 // while reading, so later steps cannot show them. The order of spans and files changes nothing.
 //
+// The tags of Spring, and of Zipkin's clients for Cassandra, MongoDB and Redis, are read too.
+// [OneEnvironment] keeps staging and production apart.
+//
 // The sources are the JSON encoding of OTLP and the semantic conventions (opentelemetry.io/docs/specs),
 // the JSON of Jaeger's query service, and Zipkin's API (zipkin.io/zipkin-api).
 package spans

@@ -66,6 +66,16 @@ const (
 	nodeName
 	hostName
 	processID
+	environment
+	springMethod
+	springURI
+	springStatus
+	springOutcome
+	springException
+	cassandraQuery
+	cassandraKeyspace
+	mongoCommand
+	redisCommand
 	factCount
 )
 
@@ -91,7 +101,7 @@ var conventions = [factCount]string{
 	envoyFlags:   "response_flags",
 	dbSystem:     "db.system.name db.system db.type",
 	dbVerb:       "db.operation.name db.operation",
-	dbStatement:  "db.query.text db.statement sql.query",
+	dbStatement:  "db.query.text db.statement sql.query jdbc.query[0]",
 	broker:       "messaging.system",
 	topic:        "messaging.destination.template messaging.destination.name messaging.destination messaging.source.name message_bus.destination",
 	kafkaTopic:   "kafka.topic",
@@ -104,7 +114,7 @@ var conventions = [factCount]string{
 	sampleRate:   "SampleRate sampleRate",
 	service:      "service.name",
 	namespace:    "k8s.namespace.name istio.namespace service.namespace",
-	workload:     "k8s.deployment.name k8s.statefulset.name",
+	workload:     "k8s.deployment.name k8s.statefulset.name k8s.daemonset.name",
 	// The pod comes first, because each worker and each restart within it may have a new instance id.
 	instance:  "k8s.pod.name service.instance.id container.id",
 	envoyNode: "node_id",
@@ -114,6 +124,19 @@ var conventions = [factCount]string{
 	// Jaeger's client-uuid is the last resort, because it is new for each tracer within a process.
 	hostName:  "host.name hostname ip client-uuid",
 	processID: "process.pid",
+
+	environment: "deployment.environment.name deployment.environment",
+
+	// See dialects.go.
+	springMethod:      "method",
+	springURI:         "uri",
+	springStatus:      "status",
+	springOutcome:     "outcome",
+	springException:   "exception",
+	cassandraQuery:    "cassandra.query",
+	cassandraKeyspace: "cassandra.keyspace",
+	mongoCommand:      "mongodb.command",
+	redisCommand:      "redis.command redis.args",
 }
 
 // attribute gives a fact. Its rank is its place in the conventions, or 0 for a field of the format, which counts first.
@@ -152,6 +175,7 @@ func (f *facts) isProxy() bool { return f.text[component] == "proxy" }
 func (f *facts) process() Process {
 	p := Process{Service: clip(f.text[service]), Namespace: clip(f.text[namespace]), Workload: clip(f.text[workload]), Instance: clip(f.text[instance])}
 	p.Zone, p.Simulated = clip(f.text[zone]), f.text[seed] != ""
+	p.Environment = environmentName(f.text[environment])
 	if isPod := f.rank[instance] == 1 || f.text[envoyNode] != ""; !isPod && (p.Instance != "" || f.text[processID] != "") {
 		p.Host = clip(f.text[hostName])
 	}

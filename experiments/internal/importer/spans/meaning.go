@@ -156,6 +156,9 @@ func (f *facts) sampled() float32 {
 	if rate := whole(f.text[sampleRate]); p == 0 && rate > 0 {
 		p = 1 / float64(rate)
 	}
+	if p == 0 && f.text[samplerType] == "const" { // it keeps all traces or none
+		p = 1
+	}
 	if p > 0 && p <= 1 {
 		return float32(p)
 	}

@@ -129,7 +129,7 @@ func TestProcesses(t *testing.T) {
 	}{
 		{"", "ip=10.0.0.1", Process{Service: "unknown"}},
 		{"service.name=a service.instance.id=i k8s.pod.name=p service.namespace=n k8s.namespace.name=k k8s.deployment.name=d cloud.availability_zone=z",
-			"", Process{"a", "k", "d", "p", "", "z", false}},
+			"", Process{"a", "k", "d", "p", "", "z", false, ""}},
 		{"service.name=a host.name=h container.id=c", "", Process{Service: "a", Instance: "c", Host: "h"}},
 		{"service.name=a host.name=h process.pid=7", "", Process{Service: "a", Instance: "h/7", Host: "h"}},
 		{"service.name=a client-uuid=u ip=1 hostname=h", "", Process{Service: "a", Instance: "h"}},

@@ -1,5 +1,7 @@
 package spans
 
+import "strings"
+
 // Span is one span of any format, with only what a model needs.
 type Span struct {
 	Trace      [16]byte
@@ -38,6 +40,13 @@ type Process struct {
 	Host      string // the machine of the instance; "" if it is not known
 	Zone      string // cloud.availability_zone
 	Simulated bool   // nines trace has written the span
+
+	Environment string // deployment.environment.name, in lower case
+}
+
+// IsUnnamed tells whether the service has no name but the default, which different programs may share.
+func (p Process) IsUnnamed() bool {
+	return p.Service == unknown || strings.HasPrefix(p.Service, "unknown_service")
 }
 
 // Kind is the role of a span in a call.

@@ -1,0 +1,84 @@
+package importer
+
+import (
+	"slices"
+	"strconv"
+
+	"nines/experiments/document"
+	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/scenarios/yamledit"
+)
+
+// choices adds those of all endpoints of a service, and names their branches.
+func (d *draft) choices(k *keys, s *callgraph.System) {
+	var choices keys
+	choiceNames, branchNames := callgraph.Names{}, callgraph.Names{}
+	for _, e := range s.Endpoints {
+		for _, choice := range e.Choices {
+			var names []string
+			var shares []float64
+			for _, b := range choice {
+				d.branches[b] = branchNames.Take(nameOfBranch(e, b))
+				names, shares = append(names, d.branches[b]), append(shares, b.Share)
+			}
+			choices.set(choiceNames.Take(e.Name), percentages(names, shares))
+		}
+	}
+	if choices != nil {
+		k.set("branches", choices.node())
+	}
+}
+
+// nameOfBranch goes by those of its calls that the fewest other branches have.
+func nameOfBranch(e *callgraph.Endpoint, b *callgraph.Branch) string {
+	calls := slices.DeleteFunc(slices.Clone(e.Calls), func(c callgraph.Call) bool { return !slices.Contains(c.When, b) })
+	if len(calls) == 0 {
+		return "no-call"
+	}
+	to := slices.MinFunc(calls, func(x, y callgraph.Call) int { return len(x.When) - len(y.When) }).To
+	if len(to.System.Endpoints) > 1 {
+		return to.System.Name + "-" + to.Name
+	}
+	return to.System.Name
+}
+
+// percentages returns round shares that come to 100%. The first is the greatest, and takes the rest.
+func percentages(names []string, shares []float64) *document.Node {
+	var all keys
+	all.say(names[0], "")
+	rest := 100.0
+	within := min(0.01, shares[0]/20) // so that the errors of all others are small beside the first
+	for i, share := range shares[1:] {
+		percent := max(1e-4, callgraph.Round(100*share, within))
+		all.say(names[i+1], strconv.FormatFloat(percent, 'f', -1, 64)+"%")
+		rest -= percent
+	}
+	all.say(names[0], strconv.FormatFloat(callgraph.Round(rest, 1e-10), 'f', -1, 64)+"%")
+	return all.node()
+}
+
+// when returns the names of the branches of a call.
+func (d *draft) when(c callgraph.Call) *document.Node {
+	var names []*document.Node
+	for _, b := range c.When {
+		names = append(names, document.NewText(d.branches[b]))
+	}
+	return document.NewList(names...)
+}
+
+// withoutOverruledBranches takes a call out of its branches if a correction says how often it is made, and does not name any.
+func withoutOverruledBranches(before, after *document.Node) *document.Node {
+	if before == nil || before == after {
+		return after
+	}
+	isSet := func(key string) bool { return after.Get(key) != nil && after.Get(key) != before.Get(key) }
+	if when := before.Get("when"); when != nil && when.Kind == document.List && !isSet("when") && (isSet("chance") || isSet("share")) {
+		return yamledit.With(after, []string{"when"}, nil)
+	}
+	for _, e := range after.Entries {
+		if inner := withoutOverruledBranches(before.Get(e.Key.Text), e.Value); inner != e.Value {
+			after = yamledit.With(after, []string{e.Key.Text}, inner)
+		}
+	}
+	return after
+}

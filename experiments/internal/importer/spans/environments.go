@@ -1,0 +1,118 @@
+package spans
+
+import (
+	"cmp"
+	"fmt"
+	"iter"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"nines/sim/words"
+)
+
+// noEnvironment is that of a trace which names none, although its service does elsewhere.
+const noEnvironment = "none"
+
+// These match the names of environments.
+var (
+	production = regexp.MustCompile(`(^|[^a-z])(prod|production|prd|live)($|[^a-z])`)
+	rehearsal  = regexp.MustCompile(`(^|[^a-z])((pre|non).?prod|preview|stag|stg|test|dev|qa|uat|sandbox|local)`)
+)
+
+// environmentName gives the spellings of one environment one name.
+func environmentName(text string) string {
+	name := strings.ToLower(clip(text))
+	if name == "prod" || name == "prd" {
+		return "production"
+	}
+	return name
+}
+
+// OneEnvironment returns the traces of one deployment environment, because a machine in staging is no
+// spare for production. If none is wanted, it takes production, or else the one with most traces.
+// The spans are in the order of [Set.Spans].
+func OneEnvironment(all []Span, wanted string) (kept []Span, notes []string, err error) {
+	labelled := map[string]bool{}
+	for i := range all {
+		if p := all[i].Process; p.Environment != "" {
+			labelled[p.Service] = true
+		}
+	}
+	counts := map[string]int{}
+	for trace := range Traces(all) {
+		counts[environmentOf(trace, labelled)]++
+	}
+	delete(counts, "")
+	names, wanted := byPreference(counts), environmentName(wanted)
+	if wanted != "" && counts[wanted] == 0 {
+		return nil, nil, fmt.Errorf("no trace is of the environment %s: the spans name %s", wanted, cmp.Or(words.Some(names, notesMax), "no environment"))
+	}
+	if len(names) < 2 {
+		return all, nil, nil
+	}
+	taken := cmp.Or(wanted, names[0])
+	for trace := range Traces(all) {
+		if cmp.Or(environmentOf(trace, labelled), taken) == taken {
+			kept = append(kept, trace...)
+		}
+	}
+	others := slices.DeleteFunc(names, func(name string) bool { return name == taken })
+	note := fmt.Sprintf("Only the traces of the environment %s are taken, and not those of %s. Choose another with --environment NAME.", taken, words.Some(others, notesMax))
+	if lost := servicesLost(labelled, kept); len(lost) > 0 {
+		note += " That leaves out " + words.Some(lost, notesMax) + "."
+	}
+	return kept, []string{note}, nil
+}
+
+// environmentOf goes by where a trace begins, so that it keeps its calls to services that environments share.
+// It returns "" for a trace that belongs to any. labelled has the services that name an environment somewhere.
+func environmentOf(trace []Span, labelled map[string]bool) string {
+	var first *Span
+	for i := range trace {
+		s := &trace[i]
+		if s.Process.Environment != "" && (first == nil || s.Parent == 0 || first.Parent != 0 && s.Start < first.Start) {
+			first = s
+		}
+	}
+	if first != nil {
+		return first.Process.Environment
+	}
+	if slices.ContainsFunc(trace, func(s Span) bool { return labelled[s.Process.Service] }) {
+		return noEnvironment
+	}
+	return ""
+}
+
+func byPreference(traces map[string]int) []string {
+	return slices.SortedFunc(maps.Keys(traces), func(a, b string) int {
+		return cmp.Or(
+			CompareBool(rehearsal.MatchString(a), rehearsal.MatchString(b)),
+			CompareBool(production.MatchString(b), production.MatchString(a)),
+			cmp.Compare(traces[b], traces[a]),
+			cmp.Compare(a, b))
+	})
+}
+
+func servicesLost(services map[string]bool, kept []Span) []string {
+	lost := maps.Clone(services)
+	for i := range kept {
+		delete(lost, kept[i].Process.Service)
+	}
+	return slices.Sorted(maps.Keys(lost))
+}
+
+// Traces returns the spans of each trace, of spans that are in the order of [Set.Spans].
+func Traces(all []Span) iter.Seq[[]Span] {
+	return func(yield func([]Span) bool) {
+		for from, to := 0, 0; from < len(all); from = to {
+			for to < len(all) && all[to].Trace == all[from].Trace {
+				to++
+			}
+			if !yield(all[from:to]) {
+				return
+			}
+		}
+	}
+}
