@@ -31,6 +31,9 @@ func (m *importing) writeQuestions(answer *present.Imported, paths []string) {
 		return
 	}
 	again := slices.Concat([]string{"import"}, paths, []string{"--with", cmp.Or(m.with, name), "-o", m.output, "--force"})
+	for _, profile := range m.profiles {
+		again = append(again, "--profile", profile)
+	}
 	if err := atomicfile.Write(name, []byte(answer.QuestionsText(commandLine(again...), m.with))); err != nil {
 		m.printWarnings("the questions were not written: " + inWords(err))
 		return

@@ -40,7 +40,7 @@ func (m *model) isPublished(s *callgraph.System) bool {
 func (m *model) compareAsEntries(a, b *callgraph.System) int {
 	for _, sign := range []func(*callgraph.System) bool{
 		m.isExposed, m.isPublished, m.serves,
-		func(s *callgraph.System) bool { return len(m.stated(s)) > 0 },
+		func(s *callgraph.System) bool { return len(m.stated(s)) > 0 || frontName.MatchString(s.Name) },
 		func(s *callgraph.System) bool { return m.role(s) == workload.Proxy },
 		func(s *callgraph.System) bool { return frontName.MatchString(s.Name) },
 	} {

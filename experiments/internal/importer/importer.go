@@ -104,7 +104,7 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 		return nil, err
 	}
 	tree = d.listMissingCalls(drafted, tree)
-	out.Scenario, out.Questions = d.print(tree), d.questions(tree)
+	out.Scenario, out.Questions = d.print(tree, sources.IsCompose()), d.questions(tree)
 	if o.Corrections != nil { // which is not written if it is wrong, so errors must not name its file
 		o.Name = "the corrected scenario"
 	}

@@ -13,9 +13,13 @@ import (
 const lineMax = 120
 
 // print returns the text of a tree with its comments.
-func (d *draft) print(tree *document.Node) string {
+func (d *draft) print(tree *document.Node, isCompose bool) string {
 	var b strings.Builder
-	from := []string{words.Count(d.Traces, "trace"), "manifests"}
+	description := "manifests"
+	if isCompose {
+		description = "Compose files"
+	}
+	from := []string{words.Count(d.Traces, "trace"), description}
 	if len(d.workloads) == 0 {
 		from = from[:1]
 	} else if d.Traces == 0 {

@@ -34,6 +34,8 @@ func (d *draft) system(s *callgraph.System) *document.Node {
 	switch {
 	case kind != s.Kind:
 		k.set("kind", d.explained(kind, "stands for "+s.Kind+", because several services get each message"))
+	case !reached(s) && d.isCoordinator(s):
+		k.set("kind", d.explained(kind, "Kafka's own controllers stand in for it"))
 	case !reached(s):
 		k.set("kind", d.explained(kind, "no load reaches it"))
 	case s.Untraced:

@@ -28,6 +28,11 @@ var wirings = []struct{ name, services, edges, want string }{
 		console: {image: adminer, ports: ["82:80"], depends_on: [db]}
 		db: {image: postgres, ports: ["5432:5432"]}`,
 		"api>db edge>api", "load.users.calls = edge\nload.api-users = ~\nsystems.edge.missing-calls = ~\nconsole (admin tool) and prepare (job)"},
+	{"a store behind a migration", `
+		web: {image: a, ports: ["80:80"], depends_on: [migrate]}
+		migrate: {image: a, depends_on: [db]}
+		db: {image: mysql}`,
+		"web>db", "systems.web.missing-calls = ~"},
 	{"the browser calls the back end", `
 		ui: {image: a, ports: ["3000:80"], environment: {API_URL: "http://localhost:8000"}}
 		api: {image: b, ports: ["8000:80"], environment: {FRONTEND_URL: "http://localhost:3000"}}`,

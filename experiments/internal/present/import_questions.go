@@ -29,11 +29,11 @@ func (m *Imported) QuestionsText(command, corrections string) string {
 	}
 	wrap := func(text string) string { return new(Page).Wrap(text, questionColumns) }
 	for i, q := range m.Questions {
-		text := wrap(fmt.Sprintf("%d. %s", i+1, q.Text)) + "\n"
+		question := fmt.Sprintf("%d. %s", i+1, q.Text)
+		text := wrap(question + " " + q.Advice)
 		if q.Command != "" {
-			text += q.Command + "\n"
+			text = wrap(question) + "\n" + q.Command + "\n" + wrap(q.Advice)
 		}
-		text += wrap(q.Advice)
 		for line := range strings.Lines(text) {
 			b.WriteString("\n## " + strings.TrimSpace(line))
 		}

@@ -50,6 +50,12 @@ func (s *search) Open(name string) *layout.File {
 	return s.parsed[name]
 }
 
+// Text implements [layout.Tree].
+func (s *search) Text(name string) string {
+	text, _ := s.text(name) // what cannot be read is absent
+	return string(text)
+}
+
 // List implements [layout.Tree]. Of a large directory it returns the upper levels.
 func (s *search) List(dir string) (files []string) {
 	top, err := s.volume.find(dir)

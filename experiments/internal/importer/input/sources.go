@@ -106,3 +106,6 @@ func (s *Sources) gap(g Gap) {
 		s.Gaps = append(s.Gaps, g)
 	}
 }
+
+// IsCompose tells whether the workloads are those of a Compose project.
+func (s *Sources) IsCompose() bool { return s.project != nil }

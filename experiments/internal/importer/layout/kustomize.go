@@ -22,7 +22,8 @@ type overlay struct {
 	top       *File
 	seen      map[*File]bool
 	resources []*File
-	flags     []string // that kubectl needs
+	generated map[string]map[string]string // the data of ConfigMaps, by name
+	flags     []string                     // that kubectl needs
 	isCircle  bool
 	changes   bool
 	matters   bool // a scenario may depend on the changes
@@ -44,7 +45,7 @@ func (s *survey) kustomizations() (tops []piece) {
 }
 
 func (s *survey) overlay(top *File) *overlay {
-	o := &overlay{survey: s, top: top, seen: map[*File]bool{top: true}}
+	o := &overlay{survey: s, top: top, seen: map[*File]bool{top: true}, generated: map[string]map[string]string{}}
 	o.follow(top)
 	return o
 }
@@ -69,6 +70,7 @@ func (o *overlay) follow(f *File) {
 			o.transform(f, key, values)
 		}
 	}
+	o.generate(f)
 }
 
 func (o *overlay) change(matters bool) { o.changes, o.matters = true, o.matters || matters }
@@ -114,6 +116,9 @@ func (o *overlay) piece() piece {
 	dir := o.top.dir()
 	d := Plain(o.resources...)
 	d.Places = []string{dir}
+	if len(o.generated) > 0 {
+		d.Files = append(d.Files, o.generatedFile())
+	}
 	if o.changes {
 		command := strings.Join(append([]string{"kubectl kustomize", argument(dir)}, o.flags...), " ")
 		d.paths, d.Renderers = nil, []Renderer{{Dir: dir, Matters: o.matters, command: command}}

@@ -9,6 +9,8 @@ import (
 
 // Tree gives the files that others refer to.
 type Tree interface {
+	// Text returns that of any file within the given paths, or "".
+	Text(name string) string
 	// Open returns nil for a file that is absent, out of reach or of no known form.
 	Open(path string) *File
 	// List returns the sorted paths of all files below a directory.

@@ -74,7 +74,31 @@ func (s *system) reach(a workload.Address) (found []*workload.Workload, alias st
 	if found != nil {
 		return found, ""
 	}
+	if behind := s.cluster.behindIngress(a.Host); behind != nil {
+		isOwnLink := slices.Contains(behind, &s.Workload) && !a.IsOfBackend()
+		if isOwnLink || a.IsLink() {
+			return []*workload.Workload{&s.Workload}, ""
+		}
+		return behind, ""
+	}
 	return s.beyondService(a.Host)
+}
+
+// behindIngress returns the workloads that serve a public host.
+func (c *cluster) behindIngress(name string) (found []*workload.Workload) {
+	for _, o := range c.objects["Ingress"] {
+		for _, rule := range o.Spec.Routes.Rules {
+			if string(rule.Host) != name {
+				continue
+			}
+			for _, path := range rule.HTTP.Paths {
+				for _, s := range c.resolve(cmp.Or(path.Backend.Service.Name, path.Backend.ServiceName), o.Metadata.Namespace) {
+					found = append(found, &s.Workload)
+				}
+			}
+		}
+	}
+	return found
 }
 
 // beyondService follows a Service that selects no pods. It names another host, or has Endpoints of its own.

@@ -21,9 +21,19 @@ func (c *cluster) findCalls() {
 	for _, s := range c.systems {
 		for _, o := range s.members {
 			s.Follow(s.settings(o.pod()), s.reach)
+			s.followInit(o.pod())
 		}
 	}
 	workload.Conclude(all)
+}
+
+// followInit finds what init containers wait for, or migrate. Their other addresses matter only at the start.
+func (s *system) followInit(pod *podSpec) {
+	job := workload.Workload{Program: workload.Program{Role: workload.Job}}
+	for _, c := range pod.InitContainers {
+		job.Follow(s.variables(&c), s.reach)
+	}
+	s.DependsOn = append(s.DependsOn, job.Calls...)
 }
 
 // identify adds the signs that only the whole system has, such as the name of its Deployment.
@@ -70,6 +80,7 @@ func (s *system) settings(pod *podSpec) (all []workload.Setting) {
 	}
 	for _, v := range pod.Volumes {
 		all = append(all, s.configMap(v.ConfigMap.Name)...)
+		all = append(all, s.mountedSecret(v.Secret.Value.SecretName)...)
 		for _, source := range v.Projected.Sources {
 			all = append(all, s.configMap(source.ConfigMap.Name)...)
 		}
@@ -108,6 +119,18 @@ func (s *system) secret(name string) (all []workload.Setting) {
 		all = append(all, workload.Setting{Name: key, Value: workload.Unknown})
 	}
 	return all
+}
+
+// configuration matches the keys of a Secret that hold more than credentials.
+var configuration = regexp.MustCompile(`conf|settings|(^|[-.])env$|\.(ya?ml|toml|ini|properties)$`)
+
+// mountedSecret is secret for a volume, where a key may be a whole file of settings.
+func (s *system) mountedSecret(name string) []workload.Setting {
+	files := s.secret(name)
+	if slices.ContainsFunc(files, func(f workload.Setting) bool { return configuration.MatchString(f.Name) }) {
+		s.Miss(workload.MissingCall{Name: "Secret-" + name, Why: "the Secret " + name + " has a file of settings, and Secrets are not read"})
+	}
+	return files
 }
 
 func (s *system) missSource(kind, name string) {

@@ -53,7 +53,8 @@ func TestArgumentsAndConfigMaps(t *testing.T) {
 		{container: "env: [{name: A_HOST, valueFrom: {configMapKeyRef: {name: vars, key: where}}}]"}: "orders",
 		{pod: "volumes: [{configMap: {name: files}}]"}:                                               "db orders",
 		{pod: "volumes: [{projected: {sources: [{configMap: {name: json}}]}}]"}:                      "db",
-		{pod: "initContainers: [{args: ['db:80']}]"}:                                                 "",
+		{pod: "initContainers: [{args: ['db:80']}]"}:                                                 "db",
+		{pod: "initContainers: [{args: ['until nc -z db 5432; do sleep 1; done']}]"}:                 "db",
 	} {
 		wantCalls(t, a.String()+settings, want)
 	}
@@ -67,7 +68,7 @@ func TestDirectoryIsNoCall(t *testing.T) {
 
 func TestUnknownCallees(t *testing.T) {
 	for setting, want := range map[string]string{
-		"MAIL_ADDR=mail:25": "MAIL_ADDR is not in the files", "DB_URL=mysql://u:pw@store/x": "DB_URL is not in the files",
+		"MAIL_ADDR=mail:25": "MAIL_ADDR is not in the files", "DB_URL=mysql://u:pw@store/x": "an outside mysql",
 		"PAY_URL=https://pay.example.com": "PAY_URL is not in the files", "DB_HOST=10.1.2.3": "an outside primary",
 	} {
 		wantNote(t, wantCalls(t, withVariable(setting), ""), want)
@@ -92,4 +93,36 @@ func TestValuesStayInside(t *testing.T) {
 		}
 	}
 	wantNote(t, wantCalls(t, texts[0], ""), "DB_URL depends on a variable or secret")
+}
+
+func TestIndirectAddresses(t *testing.T) {
+	alias := func(host string) string {
+		return manifest("Service", "far", "spec: {type: ExternalName, externalName: "+host+"}")
+	}
+	wantCalls(t, withVariable("A=far:80")+alias("pay.bank.svc.cluster.local"), "pay")
+	wantNote(t, wantCalls(t, withVariable("DB_HOST=far")+alias("x.mysql.example.com"), ""), "an outside mysql")
+
+	ingress := manifest("Ingress", "in", "spec: {rules: [{host: shop.example.com, http: {paths: [{backend: {service: {name: orders}}}]}}]}")
+	wantCalls(t, withVariable("API_URL=https://shop.example.com")+ingress, "orders")
+	wantCalls(t, withVariable("SITE_URL=https://shop.example.com")+ingress, "")
+}
+
+func TestTheKeysOfASecretTellWhetherToAsk(t *testing.T) {
+	whole, mounted := app{container: "envFrom: [{secretRef: {name: s}}]"}.String(), app{pod: "volumes: [{secret: {secretName: s}}]"}.String()
+	secret := func(key string) string {
+		return "--- {apiVersion: v1, kind: Secret, metadata: {name: s}, data: {" + key + ": x}}"
+	}
+	for text, want := range map[string]string{
+		whole: "Secret-s", whole + secret("DB_URL"): "DB_URL", whole + secret("API_KEY"): "",
+		mounted + secret("app.yaml"): "Secret-s", mounted + secret("tls.key"): "",
+	} {
+		all, _ := read(t, text)
+		got := ""
+		for _, call := range all[0].MissingCalls {
+			got += call.Name
+		}
+		if got != want {
+			t.Errorf("got the missing calls %q, want %q, with %s", got, want, text)
+		}
+	}
 }

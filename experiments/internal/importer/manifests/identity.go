@@ -1,5 +1,11 @@
 package manifests
 
+import (
+	"maps"
+	"slices"
+	"strings"
+)
+
 // Identity tells one object from the others of a cluster.
 type Identity struct {
 	Kind, Namespace, Name string
@@ -30,4 +36,13 @@ func (a Identity) Repeats(b Identity) bool {
 // Add adds all that another set has read.
 func (s *Set) Add(other *Set) {
 	s.objects, s.unread = append(s.objects, other.objects...), append(s.unread, other.unread...)
+}
+
+// AddConfigMap adds one that no file has as an object.
+func (s *Set) AddConfigMap(name string, data map[string]string) {
+	o := &object{Kind: "ConfigMap", Metadata: metadata{Name: name}, Data: map[string]string{}}
+	for _, key := range slices.Sorted(maps.Keys(data)) {
+		o.Data[strings.ToLower(key)] = data[key]
+	}
+	s.objects = append(s.objects, o)
 }

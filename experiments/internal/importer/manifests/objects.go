@@ -84,6 +84,7 @@ type podSpec struct {
 		Name                  lenientText
 		PersistentVolumeClaim lenient[struct{ ClaimName string }]
 		ConfigMap             reference
+		Secret                lenient[struct{ SecretName string }]
 		Projected             struct {
 			Sources []struct{ ConfigMap reference }
 		}
@@ -148,6 +149,7 @@ type routesSpec struct {
 }
 
 type routeRule struct {
+	Host            lenientText
 	HTTP            struct{ Paths []struct{ Backend backend } }
 	BackendRefs     []reference
 	Timeouts, Retry present

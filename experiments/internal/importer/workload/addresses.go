@@ -31,9 +31,9 @@ var (
 	addressKey = regexp.MustCompile(`(host(_?name)?|addr(ess(es)?)?|ur[li]|endpoint|server|broker|[_.-]node|seed|upstream|backend|target|service|dsn|` +
 		`conn(ection)?[_.-]?str(ing)?|connectionstrings__\w+|contact[_.-]?point|sentinel|^source|^-h|^--(replica|slave)of)s?$`)
 	otherKey = regexp.MustCompile(`otlp|jaeger|zipkin|tracing|telemetry|statsd|sentry_(\w+_)?dsn|no_proxy|allowed|trusted|redirect|advertise|vhost|` +
-		`(^|[_.-])(d?otel|dd|cors|csrf|origins?|public|listen|listeners|bind|virtual|letsencrypt)([_.-]|addr|$)|(image|password|passwd|pwd|secret|token)$`)
+		`(^|[_.-])(d?otel|dd|apm|cors|csrf|origins?|public|listen|listeners|bind|virtual|letsencrypt)([_.-]|addr|$)|(image|password|passwd|pwd|secret|token)$`)
 	// directive is a key that only a blank separates from its host, as in the files of nginx, Caddy and Redis.
-	directive = regexp.MustCompile(`(^|[\s{;])(server|reverse_proxy|replicaof|slaveof|monitor \S+)\s+$`)
+	directive = regexp.MustCompile(`(^|[\s{;])(server|reverse_proxy|replicaof|slaveof|nslookup|nc( -\w+( \d+)?)+|monitor \S+)\s+$`)
 
 	token = regexp.MustCompile(`[\w.$-]+`)
 	port  = regexp.MustCompile(`^:(?:\$|(\d{2,5})(?:$|[^\w@.-]))`)
@@ -119,6 +119,9 @@ var backendKey = wordAmong(`api|backend|gateway|graphql|service`)
 
 // IsOfBackend tells an address to which requests go from one that is only shown, such as a link to the application itself.
 func (a Address) IsOfBackend() bool { return backendKey.MatchString(a.key) || a.store() != nil }
+
+// IsLink tells by its key that an application shows an address or listens on it, and does not call it.
+func (a Address) IsLink() bool { return linkKey.MatchString(a.key) }
 
 // protocol returns the store whose protocol an address speaks, or nil.
 func (a Address) protocol() *store {

@@ -116,7 +116,7 @@ func (s Setting) isDependency(a Address) bool {
 		return a.store() != nil
 	case strings.Contains(a.Host, ".svc"):
 		return true
-	case isWholeValue && linkKey.MatchString(a.key):
+	case isWholeValue && a.IsLink():
 		return false
 	case strings.Contains(a.Host, Unknown):
 		return plainKey.MatchString(a.key) || isWholeValue && isAddress(a.key) && a.store() != nil
@@ -158,7 +158,7 @@ func (w *Workload) followUnknown(s Setting, a Address, others []Setting) {
 		return
 	case strings.Contains(a.Host, Unknown):
 		call.Why = "the host in " + s.title() + " depends on a variable or secret that the files do not give"
-	case about != nil && dottedHost.MatchString(a.Host):
+	case about != nil && (dottedHost.MatchString(a.Host) || a.protocol() != nil):
 		outside := OutsideStore{s.title(), Program{Product: about.kind, store: about}, sha256.Sum256([]byte(a.Host))}
 		if !slices.Contains(w.Outside, outside) && len(w.Outside) < outsideMax {
 			w.Outside = append(w.Outside, outside)

@@ -49,7 +49,8 @@ func TestFollow(t *testing.T) {
 
 		"PAY_URL=https://hush.example.com/hush": "PAY_URL?service",
 		"SMTP_HOST=hush":                        "SMTP_HOST?service",
-		"REDIS_URL=redis://:hush@cache":         "REDIS_URL?redis",
+		"REDIS_URL=redis://:hush@cache":         "outside:redis",
+		"REDIS_HOST=cache":                      "REDIS_HOST?redis",
 		"DATABASE_URL=$":                        "DATABASE_URL?primary",
 		"MYSQL_PASSWORD=hush | MYSQL_USER=hush": "MYSQL_PASSWORD?mysql",
 		"REDIS_HOST=localhost":                  "REDIS_HOST?redis",

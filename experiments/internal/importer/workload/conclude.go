@@ -18,11 +18,7 @@ func Conclude(all []*Workload) {
 			w.MissingCalls, w.Outside = nil, nil
 			continue
 		}
-		for _, to := range w.DependsOn {
-			if callee := named[to]; callee != nil && w.uses(callee) {
-				w.Call(callee)
-			}
-		}
+		w.callDependencies(named)
 	}
 	for _, w := range all {
 		w.dropExplainedHints(named)
@@ -41,6 +37,24 @@ func (w *Workload) reviseProgram() {
 	// One that calls others may be a connection pooler.
 	if w.spokenTo != nil && w.Product == "" && w.Role == Server && w.Calls == nil && w.Outside == nil {
 		w.Program = Program{Product: w.spokenTo.kind, Sign: "the address by which it is called", store: w.spokenTo}
+	}
+}
+
+// callDependencies adds the calls that the order of the start suggests. Who waits for a job, such
+// as a migration, needs the stores that it prepares.
+func (w *Workload) callDependencies(named map[string]*Workload) {
+	for _, name := range w.DependsOn {
+		switch to := named[name]; {
+		case to == nil:
+		case to.Role == Job:
+			for _, prepared := range slices.Concat(to.DependsOn, to.Calls) {
+				if store := named[prepared]; store != nil && store.Product != "" {
+					w.Call(store)
+				}
+			}
+		case w.uses(to):
+			w.Call(to)
+		}
 	}
 }
 

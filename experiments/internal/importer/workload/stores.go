@@ -78,7 +78,7 @@ var stores = []*store{
 	{kind: "sqs", words: "sqs"},
 	{kind: OtherStore, ports: "1433", images: "mssql mssql-server-linux azure-sql-edge", words: "mssql sqlserver", volumes: "/var/opt/mssql"},
 	{kind: OtherStore, ports: "1521", images: "oracle-xe oracle-free", words: "oracledb"},
-	{kind: OtherStore, ports: "9200", images: "elasticsearch elasticsearch-oss opensearch", words: "elasticsearch opensearch"},
+	{kind: OtherStore, ports: "9200", images: "elasticsearch elasticsearch-oss opensearch", words: "elasticsearch elastic opensearch"},
 	{kind: OtherStore, images: "clickhouse clickhouse-server", words: "clickhouse", volumes: "/var/lib/clickhouse"},
 	{kind: OtherStore, ports: "7687", images: "neo4j memgraph", words: "neo4j"},
 	{kind: OtherStore, ports: "5984", images: "couchdb", words: "couchdb"},

@@ -25,6 +25,7 @@ type Workload struct {
 	// Guesses say in a few words why a value is a guess, by its dotted path within Keys.
 	Guesses      map[string]string
 	Calls        []string // the names of the workloads that its variables and arguments mention, sorted; they may form circles
+	DependsOn    []string // the workloads for which it waits when it starts
 	Outside      []OutsideStore
 	MissingCalls []MissingCall // sorted by name
 	Sentinels    int64         // that run beside the servers of Redis
@@ -37,9 +38,8 @@ type Workload struct {
 	BindsChannels bool // it speaks gRPC, and its Service balances only connections
 
 	// These are only of Compose.
-	Image     string   // or what it is built from
-	DependsOn []string // the workloads that start before it
-	Published bool     // it has a port on the host, which may be only for debugging
+	Image     string // or what it is built from
+	Published bool   // it has a port on the host, which may be only for debugging
 
 	knowsOwnAddress bool
 	isAddressed     bool   // another has its address, and does not only wait for its start
