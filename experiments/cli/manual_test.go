@@ -109,7 +109,8 @@ func TestManualScenariosDecode(t *testing.T) {
 			if b.language == "go" || len(required.FindAllString(b.text, -1)) < 2 && b.fileName() == "" {
 				continue
 			}
-			if b.fileName() != "" && strings.Contains(projectFile(t, page), "--with "+b.fileName()) { // TestManualCommands imports with it
+			imports := regexp.MustCompile("(--with|nines import) " + regexp.QuoteMeta(b.fileName()))
+			if b.fileName() != "" && imports.MatchString(projectFile(t, page)) { // TestManualCommands imports with it
 				continue
 			}
 			found++
