@@ -8,6 +8,7 @@
 //
 //	files ──Read──▶ objects ──Workloads──▶ Deployments, joined by their Services
 //	                                         ├─ autoscalers, budgets  ─▶ Keys
+//	                                         ├─ selectors, affinity   ─▶ Pool
 //	                                         ├─ Istio's rules         ─▶ Keys, Policy
 //	                                         └─ variables, arguments  ─▶ Calls
 //
@@ -17,12 +18,22 @@
 //
 // An object that names no namespace fits every namespace, because that is chosen when it is applied.
 //
+// # Operators
+//
+// A translator turns a custom resource into the pods, Services and Secrets that its operator would
+// make. It takes a wrong value as not given. Any other resource that may be a store or a workload
+// becomes a missing call.
+//
+// # Nodes
+//
+// Workloads that select the same nodes share a pool. Pools whose nodes overlap count as separate. A
+// workload that says nothing of nodes has a machine for each pod, unless the set has Node objects.
+//
 // # Privacy
 //
-// Of a Secret only the kind is read. Variables, arguments and ConfigMaps are searched for the
-// names of the set's Services, and nothing else of them leaves the package. The one exception is a
-// host without dots in a variable such as CART_ADDR, which a note names if the set lacks it. Errors
-// name a file and a line, and quote nothing.
+// Of a Secret only its name and the names of its keys are read. Variables, arguments and ConfigMaps
+// are searched for addresses and for a store's number of copies. Nothing else of their values leaves
+// the package. Errors name a file and a line, and quote nothing.
 //
 // # Sources
 //

@@ -97,6 +97,9 @@ var registry = scenariotest.Registry(service.Kind())
 // accept fails unless nines takes the keys of a workload, and all of them have an effect.
 func accept(t *testing.T, w workload.Workload) {
 	t.Helper()
+	if w.Product != "" { // its keys are those of another kind
+		return
+	}
 	text := fmt.Sprintf("systems:\n  web: {kind: service, service: 1ms, calls: {it: {%s}}}\n  it: {kind: service, service: 1ms, machines: %d, %s}\n"+
 		"load: {users: {calls: web, open: 1/s}}\nmeasure: {to: 1s}", flow(w.Policy), w.Machines, flow(w.Keys))
 	for _, remark := range scenariotest.Decode(t, registry, text).Remarks {

@@ -92,6 +92,11 @@ func FuzzRead(f *testing.F) {
 	}
 	f.Add(callees + withVariable("DB_URL=postgres://u:p@db-0.db:5432/x"))
 	f.Add(item)
+	for k := range translators {
+		for _, spec := range []string{"", "x", "[~]", "{instances: [~, x], replicas: -1, users: [~], proxy: {pgBouncer: x}, template: {spec: {containers: [{}]}}}"} {
+			f.Add(callees + "--- {apiVersion: " + k.group + "/v1, kind: " + k.kind + ", metadata: {name: db}, spec: " + spec + "}")
+		}
+	}
 	f.Fuzz(check)
 }
 

@@ -33,6 +33,12 @@ var failures = weather{
 	faults:   []string{"{kill: store, at: 2s, every: 50ms, for: 1ms}"},
 }
 
+// mesh lets a load choose among machines that often fail.
+var mesh = weather{
+	name:     "mesh",
+	settings: []string{"measure.to=1s", "load.users.open=50/s", "systems.store={machines: 3, balancer: caller, balance: random, errors: 50%}"},
+}
+
 var weathers = []weather{
 	{
 		name:     "storm", // short faults of all sorts
@@ -123,7 +129,7 @@ func (s *Suite) fitting() []weather {
 		return s.weathers
 	}
 	if s.kind == nil {
-		s.weathers = append(s.weathers, outage(store), failures)
+		s.weathers = append(s.weathers, outage(store), failures, mesh)
 	}
 	part := ""
 	if s.kind != nil && s.kind.Component != nil {
