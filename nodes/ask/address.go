@@ -43,7 +43,7 @@ func (l *lease) choose(now sim.Time, heard Heard, m nodes.Message) Step {
 		l.pinned.asking, l.resolved = l, false
 		defer func() { l.pinned.asking = nil }()
 	}
-	return l.Next(now, &l.try.Attempt, heard, m)
+	return l.Next(now, &l.try.Attempt, heard, forClient(m))
 }
 
 // isStale tells whether a connection may lead elsewhere than a new one would.

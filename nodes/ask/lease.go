@@ -208,8 +208,8 @@ func (l *lease) next(now sim.Time, heard Heard, m nodes.Message) (step Step) {
 // heardOnLink returns what the other end of the connection has done, whatever has happened behind it.
 func (l *lease) heardOnLink(m nodes.Message) Heard {
 	_, isBadGateway := m.(Relayed)
-	u, isUnavailable := m.(Unavailable)
-	if isErrorPage := isBadGateway || isUnavailable && u.Reason != ConnectTimedOut; isErrorPage && l.proxies {
+	_, isUnavailable := m.(Unavailable)
+	if isErrorPage := isBadGateway || isUnavailable; isErrorPage && l.proxies {
 		return Answered
 	}
 	return l.try.heard

@@ -70,7 +70,7 @@ func (t *try) proceed(now sim.Time, heard Heard, m nodes.Message) {
 	}
 	var step Step
 	if t.lease == nil {
-		step = c.Client.Next(now, &t.Attempt, heard, m)
+		step = c.Client.Next(now, &t.Attempt, heard, forClient(m))
 	} else {
 		step = t.lease.next(now, heard, m)
 	}
@@ -145,10 +145,8 @@ func (t *try) hear(answer nodes.Message, ok bool) {
 		if t.current.IsSet() {
 			t.silent = append(t.silent, t.current)
 		}
-	case nodes.Refusal:
+	case nodes.Refusal, nodes.ConnectTimeout:
 		heard = Refused
-	case nodes.ConnectTimeout:
-		heard, answer = Refused, Unavailable{Reason: ConnectTimedOut}
 	case Unavailable:
 		heard = Refused
 		if a.Forwarded {
@@ -159,6 +157,14 @@ func (t *try) hear(answer nodes.Message, ok bool) {
 		t.lookBehind(answer)
 	}
 	t.proceed(t.call.caller.env.Monotonic(), heard, answer)
+}
+
+// forClient returns a message as a Client knows it, which has no connections.
+func forClient(m nodes.Message) nodes.Message {
+	if _, timedOut := m.(nodes.ConnectTimeout); timedOut {
+		return Unavailable{Reason: ConnectTimedOut}
+	}
+	return m
 }
 
 // late takes the answer of a machine that was silent for too long, if it is a good one.
