@@ -118,7 +118,7 @@ func (w *World) observed() *Observation {
 	w.noteHalfOpen()
 	o := &Observation{
 		Scenario: w.Scenario, Episodes: w.Episodes, Messages: w.Network.CountsByKind(), Traffic: w.traffic,
-		End: w.Engine.Now(), Digest: w.Engine.Digest(), Events: w.Engine.Processed(), stalePool: w.StalePool(),
+		End: w.Engine.Now(), Digest: w.Engine.Digest(), Events: w.Engine.Processed(), stalePool: FirstStale(w.Pools()),
 		accounts: make(map[string]any), tallies: w.tallies, facts: w.facts, Meters: w.Network.Meters(),
 		Replication: w.Engine.Replication(), shelves: make(map[*ask.Journal]*history.Shelf), follower: w.follower,
 	}

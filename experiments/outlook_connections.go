@@ -46,17 +46,33 @@ func (u *ServerUse) orphansMayFill() bool {
 	return u.Max > 0 && u.Open.level+margin*u.orphans >= u.Max
 }
 
+// Pool is that of one machine, as it was when Pools returned it.
+type Pool struct {
+	*ask.Pool
+	ask.PoolState
+	Use *PoolUse
+}
+
+// Pools returns those of the machines that are up. Change one only in an event.
+func (w *World) Pools() []Pool {
+	all := make([]Pool, len(w.wiring.pools))
+	for i, p := range w.wiring.pools {
+		all[i] = Pool{p.Pool, p.State(), p.use}
+	}
+	return all
+}
+
 // StalePool names a pool that keeps connections to an outdated address until it restarts.
 type StalePool struct {
 	From, To string
 	Writes   bool // it has carried one
 }
 
-// StalePool returns one, or the zero value.
-func (w *World) StalePool() StalePool {
-	for _, p := range w.wiring.pools {
-		if state := p.State(); state.Stranded {
-			return StalePool{p.use.From, p.use.To, state.Writes}
+// FirstStale returns the first such pool of some, or the zero value.
+func FirstStale(pools []Pool) StalePool {
+	for _, p := range pools {
+		if p.Stranded {
+			return StalePool{p.Use.From, p.Use.To, p.Writes}
 		}
 	}
 	return StalePool{}
@@ -64,30 +80,3 @@ func (w *World) StalePool() StalePool {
 
 // StalePool returns one that was left at the end of the run, or the zero value.
 func (o *Observation) StalePool() StalePool { return o.stalePool }
-
-// StickyPools returns those that a failover could leave stale.
-func (w *World) StickyPools() (all []StalePool) {
-	for _, p := range w.wiring.pools {
-		if state := p.State(); state.Sticky {
-			all = append(all, StalePool{p.use.From, p.use.To, state.Writes})
-		}
-	}
-	return all
-}
-
-// RenewPools lets all pools forget their connections. Call it in an event.
-func (w *World) RenewPools() {
-	for _, p := range w.wiring.pools {
-		p.Renew()
-	}
-}
-
-// PinnedPools returns those whose connections keep the address of a store.
-func (w *World) PinnedPools() (all []*ask.Pool) {
-	for _, p := range w.wiring.pools {
-		if p.State().Pinned {
-			all = append(all, p.Pool)
-		}
-	}
-	return all
-}

@@ -101,10 +101,11 @@ func (s *Stage) chanceOfFailedOver(e *Trial) float64 {
 
 // longestLifetime returns that of the connections that are bound to machines.
 func longestLifetime(w *experiments.World) (longest time.Duration) {
-	w.Bound(func(o ask.PoolOptions) bool {
-		longest = max(longest, cmp.Or(o.MaxAge, experiments.Endless))
-		return false
-	})
+	for _, pool := range w.Pools() {
+		if pool.Use.Bound {
+			longest = max(longest, cmp.Or(pool.Use.Options.MaxAge, experiments.Endless))
+		}
+	}
 	return longest
 }
 

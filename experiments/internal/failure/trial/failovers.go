@@ -27,7 +27,7 @@ func (w *watch) placeLeaders(spec *Spec) {
 	}
 	w.awaitLeaders(experiments.Endless, nil)
 	if w.factor > 0 { // these failovers stand for ones long ago, so no connection may remember them
-		w.during(w.world.RenewPools)
+		w.during(w.renewPools)
 	}
 }
 

@@ -16,7 +16,7 @@ import (
 // connections have stayed with a former primary or are half-open. A restart is sure to cure these, so they
 // are charged until the rescue. The scenario names nobody who comes, so they may also last all year.
 func (p *phase) noteNoRecovery() {
-	switch pool, caller := p.world.StalePool(), p.halfOpenCaller(); {
+	switch pool, caller := experiments.FirstStale(p.world.Pools()), p.halfOpenCaller(); {
 	case pool.From != "":
 		p.out.Differences = p.out.Differences.With(caveat.About(caveat.StalePool, pool.From, pool.To))
 		p.chargeUntilRestart(pool.From, stalePoolWhy)
@@ -38,20 +38,25 @@ func (p *phase) chargeUntilRestart(caller string, why Cause) {
 
 // hidesFailedWrites tells whether a stale pool refuses writes, which may be too rare for a window to show them.
 func (p *phase) hidesFailedWrites() bool {
-	pool := p.world.StalePool()
-	return pool.From != "" && p.stage.mayWrite(pool)
+	pool := experiments.FirstStale(p.world.Pools())
+	return pool.From != "" && (pool.Writes || p.stage.mayWrite())
 }
 
 // mayLeavePoolStale tells whether the lead of a store may still move away from a pool that would not follow.
 func (p *phase) mayLeavePoolStale() bool {
-	return slices.ContainsFunc(p.world.StickyPools(), func(pool experiments.StalePool) bool {
-		return p.stage.mayWrite(pool) && p.world.Settled(p.changed, pool.To) > p.now()
+	return slices.ContainsFunc(p.world.Pools(), func(pool experiments.Pool) bool {
+		return p.stage.mayStrandWrites(pool) && p.world.Settled(p.changed, pool.Use.To) > p.now()
 	})
 }
 
-func (s *Stage) mayWrite(pool experiments.StalePool) bool {
+// mayStrandWrites tells whether a failover could leave a pool stale that carries writes.
+func (s *Stage) mayStrandWrites(pool experiments.Pool) bool {
+	return pool.Sticky && (pool.Writes || s.mayWrite())
+}
+
+func (s *Stage) mayWrite() bool {
 	writes := func(l experiments.Load) bool { return l.Reads < 1 || l.Asks != nil || l.Script != nil }
-	return pool.Writes || slices.ContainsFunc(s.staged.Loads, writes)
+	return slices.ContainsFunc(s.staged.Loads, writes)
 }
 
 // quickReturns returns, by risk, the chance that a former primary is back while its name is out of date,
@@ -59,14 +64,14 @@ func (s *Stage) mayWrite(pool experiments.StalePool) bool {
 func (w *watch) quickReturns() map[string]float64 {
 	const repairs = 100_000 // are drawn; a chance that these miss adds a few minutes to an incident
 	s, chances := w.stage, make(map[string]float64)
-	for _, pool := range w.world.StickyPools() {
-		if !s.mayWrite(pool) || len(w.world.System(pool.To).Members()) < 2 {
+	for _, pool := range w.world.Pools() {
+		if !s.mayStrandWrites(pool) || len(w.world.System(pool.Use.To).Members()) < 2 {
 			continue
 		}
-		stale := w.world.Settled(w.now(), pool.To).Sub(w.now())
+		stale := w.world.Settled(w.now(), pool.Use.To).Sub(w.now())
 		for _, r := range s.Risks {
 			varies, unseats := r.Mend != nil && dist.Deviation(r.Mend) > 0, r.Kind.Downs || r.Kind.Groups
-			if chances[r.Name] > 0 || !varies || !unseats || !s.mayHit(r.Target.Groups, []string{pool.To}) {
+			if chances[r.Name] > 0 || !varies || !unseats || !s.mayHit(r.Target.Groups, []string{pool.Use.To}) {
 				continue
 			}
 			draws := w.world.Engine.Key("year.repairs", sim.NoEntity).At(0, 0)
@@ -87,10 +92,17 @@ func (s *Stage) doubtQuickReturn(t *Trial) {
 	}
 }
 
+// renewPools lets all pools forget their connections. Call it in an event.
+func (w *watch) renewPools() {
+	for _, pool := range w.world.Pools() {
+		pool.Renew()
+	}
+}
+
 // ageConnections follows skipped time, because their age at a failback decides how long they stay stale.
 func (w *watch) ageConnections(skipped time.Duration) {
-	for _, pool := range w.world.PinnedPools() {
-		if pool.MaxAge > 0 {
+	for _, pool := range w.world.Pools() {
+		if pool.Pinned && pool.MaxAge > 0 {
 			w.during(func() { pool.Age(skipped) })
 		}
 	}
