@@ -82,7 +82,7 @@ type Built struct {
 }
 
 // Internet is the site of clients that are at no site of the scenario: no
-// partition names it, so they reach every machine that is up.
+// partition names it. See sideWithOutside for when one cuts them off all the same.
 const Internet = "internet"
 
 // Build makes the world of one run, ready for Engine.Run: machines, loads and

@@ -63,7 +63,7 @@ func (g *loading) Params() []param.Param {
 	l := g.load
 	return append([]param.Param{
 		{Name: "calls", Value: param.Custom("system", g.callee), Needed: true, Doc: "the system that the clients ask"},
-		{Name: "at", Value: param.Custom("site", func(n *document.Node) { l.Site = g.Site(n) }), Doc: "the site of the clients; default: no site, so that a partition cuts them off only if it names the load"},
+		{Name: "at", Value: param.Custom("site", func(n *document.Node) { l.Site = g.Site(n) }), Doc: "the site of the clients; default: no site, so that a partition cuts them off only if it names the load, or if they call a service behind DNS or on shared nodes"},
 		{Name: "pinned", Value: param.Bool(&l.Pinned), Doc: "true: the clients ask only machines at their own site; false: they turn to any other machine when one fails"},
 		{Name: "open", Synonyms: []param.Synonym{{Name: "rate"}}, Value: param.Custom("rate, or a curve", g.open), Doc: "operations arrive at this rate, whether or not they are served: 80/s; see open. A map lets the rate follow a day or a file; see daily"},
 		{Name: "closed", Value: param.Custom("map", g.closed), Doc: "clients wait for an answer before they ask again; see closed"},

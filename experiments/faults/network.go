@@ -31,7 +31,7 @@ func partitions() []*experiments.FaultKind {
 	}
 	return []*experiments.FaultKind{
 		shape("partition", network.Split, 2, 0, "{partition: [A, B], at: 10s, for: 20s}",
-			"The groups cannot reach each other. Machines in the same group still can. If you name only one group, it is cut off from everybody else, except from a load that is at no site."),
+			"The groups cannot reach each other. Machines in the same group still can. If you name only one group, it is cut off from everybody else. A load at no site still gets through, unless it calls a service behind DNS or on shared nodes."),
 		shape("one-way", network.OneWay, 2, 2, "{one-way: [A, B], at: 10s, for: 20s}",
 			"Messages from the first group do not reach the second. The other direction works. If you name only one group, its messages reach nobody else."),
 		shape("bridge", network.Bridge, 3, 0, "{bridge: [B1, A, B2+B3], at: 10s, for: 20s}",
