@@ -42,3 +42,13 @@ func TestWrongChoices(t *testing.T) {
 		}
 	}
 }
+
+func TestBranchesThatNoCallNames(t *testing.T) {
+	file, err := decode.File("routed", []byte(routed), branching[:1], systems.Builtin())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(fmt.Sprint(file.Warnings), "no call has when") {
+		t.Errorf("the warnings are %q", file.Warnings)
+	}
+}

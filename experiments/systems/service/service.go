@@ -121,12 +121,10 @@ func (f *farm) Members() []nodes.ID { return f.machines }
 func exceptions() (all []experiments.Exception) {
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "connections.active", Reason: "A service runs no queries, and refuses connections.active."})
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "missing-calls", Reason: "The key missing-calls changes no run. It adds a caveat to the answers."})
-	const reason = "Beside wait: false, optional changes no run. It says whether a request is fulfilled without the call."
-	for _, beside := range []string{
-		"calls.helper.optional beside calls.helper.wait: false",
-		"endpoints.helper.calls.helper.optional beside endpoints.helper.calls.helper.wait: false",
-	} {
-		all = append(all, experiments.Exception{Law: experiments.Effect, Case: beside, Reason: reason})
+	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "calls.helper.optional beside calls.helper.wait: false",
+		Reason: "Beside wait: false, optional changes no run. It says whether a request is fulfilled without the call."})
+	for _, key := range []string{"branches", "calls.helper.when", "endpoints.helper.calls.helper.when"} {
+		all = append(all, experiments.Exception{Law: experiments.Effect, Case: key, Reason: "The keys branches and when act only together."})
 	}
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "eject.longest beside proxy: envoy",
 		Reason: "Envoy ends ejections only every 10 s, so a limit on their growth shows only in long runs."})
