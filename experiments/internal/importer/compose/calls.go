@@ -39,7 +39,8 @@ func (p *Project) findCalls(all []workload.Workload) {
 
 func (p *Project) identify(w *workload.Workload, s Service) {
 	c := s.signs()
-	w.Program, w.Image, w.Published = workload.Identify(c), cmp.Or(s.Image, s.Build.Context), len(s.Ports) > 0
+	w.Program, w.Image = workload.Identify(c), cmp.Or(s.Image, path.Join(s.Build.Context, s.Build.Dockerfile))
+	w.Published = len(s.Ports) > 0 || s.NetworkMode == "host"
 	w.Failover = w.Product != "" && c.Elects()
 	w.Aliases = unique([]string{s.Environment["OTEL_SERVICE_NAME"]})
 	w.Aliases = append(w.Aliases, s.HostNames[1:]...)

@@ -24,17 +24,6 @@ var (
 	sourceRoot = regexp.MustCompile(`(^|/)((docker-)?compose[^/]*\.ya?ml|package\.json|composer\.json|pyproject\.toml|pom\.xml|Cargo\.toml)$`)
 )
 
-// envFileReaders counts the running services that name each env_file.
-func (l *loader) envFileReaders(services *node) map[string]int {
-	readers := map[string]int{}
-	for _, s := range l.project.Services {
-		for _, entry := range l.envFiles(services.get(s.Name)) {
-			readers[pathOf(entry).text]++
-		}
-	}
-	return readers
-}
-
 func pathOf(entry *node) *node { return cmp.Or(entry.get("path"), entry) }
 
 // envFiles returns the entries of env_file. A file that is named again keeps its first place.
@@ -52,8 +41,8 @@ func (l *loader) envFiles(service *node) (entries []*node) {
 }
 
 // environment lets later files beat earlier ones, and the key environment beat all.
-func (l *loader) environment(s *Service, n *node, readers map[string]int) {
-	s.Environment, s.Shared = map[string]string{}, map[string]bool{}
+func (l *loader) environment(s *Service, n *node) {
+	s.Environment = map[string]string{}
 	own := l.pairs(n.get("environment"))
 	for _, entry := range l.envFiles(n) {
 		file := pathOf(entry)
@@ -62,14 +51,9 @@ func (l *loader) environment(s *Service, n *node, readers map[string]int) {
 		if !whole {
 			s.UnreadEnvFiles = append(s.UnreadEnvFiles, file.written)
 		}
-		for name, value := range values {
-			s.Environment[name], s.Shared[name] = value, readers[file.text] > 1
-		}
+		maps.Copy(s.Environment, values)
 	}
-	for name, value := range own {
-		s.Environment[name], s.Shared[name] = value, false
-	}
-	maps.DeleteFunc(s.Shared, func(_ string, shared bool) bool { return !shared })
+	maps.Copy(s.Environment, own)
 }
 
 func (l *loader) secretFiles(model *node) map[string]bool {

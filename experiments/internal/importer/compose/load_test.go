@@ -49,7 +49,6 @@ func TestEnvFiles(t *testing.T) {
 	}.load(t)
 	wantPrinted(t, p.Services[0].Image, "a")
 	wantPrinted(t, p.Services[0].Environment, "map[A:a B:own C:c D:d]")
-	wantPrinted(t, p.Services[0].Shared, "map[A:true]")
 	wantPrinted(t, p.Services[0].UnreadEnvFiles, "[.env $A.env b.env]")
 	wantNote(t, p, "taken from example.env")
 	wantNote(t, p, "b.env:2 is no valid")

@@ -20,14 +20,14 @@ func (l *loader) services(model *node, envProfiles string) {
 		all = append(all, l.service(name, defined.fields[name]))
 	}
 	l.choose(all, l.activeProfiles(all, envProfiles))
-	readers, secrets := l.envFileReaders(defined), l.secretFiles(model)
+	secrets := l.secretFiles(model)
 	for i := range l.project.Services {
 		s := &l.project.Services[i]
 		n := defined.fields[s.Name]
 		if cmp.Or(n.get("image"), n.get("build"), n.get("provider"), n.get("extends")) == nil && !l.project.unreadInclude {
 			l.fail(n.at, "the service %s has neither an image nor a build: if this file overrides another, name both", s.Name)
 		}
-		l.environment(s, n, readers)
+		l.environment(s, n)
 		s.Mounted = l.mounted(n, model.get("configs"), secrets)
 	}
 }
@@ -54,7 +54,7 @@ func (l *loader) activeProfiles(all []Service, envProfiles string) map[string]bo
 	return active
 }
 
-// choose divides the services into those that run and the others.
+// choose keeps the services that run, and notes the others.
 func (l *loader) choose(all []Service, active map[string]bool) {
 	var inactive, profiles, empty []string
 	isActive := func(profile string) bool { return active[profile] || active["*"] }
@@ -66,9 +66,7 @@ func (l *loader) choose(all []Service, active map[string]bool) {
 			empty = append(empty, s.Name)
 		default:
 			l.project.Services = append(l.project.Services, s)
-			continue
 		}
-		l.project.Stopped = append(l.project.Stopped, s)
 	}
 	if inactive != nil {
 		l.note("Left out, because no active profile starts them: %s. With --profile, choose from %s.", listed(inactive), listed(profiles))

@@ -24,7 +24,6 @@ type Options struct {
 // Project is what docker compose up would start. Its values may be passwords.
 type Project struct {
 	Services []Service // by name
-	Stopped  []Service // by name: those of inactive profiles, and those with no replica
 
 	notes         []string
 	unreadInclude bool
@@ -39,8 +38,6 @@ type Service struct {
 	Profiles            []string
 
 	Environment map[string]string // with the variables of env_file
-	// Shared has the variables whose values come from an env_file that another service reads too.
-	Shared map[string]bool
 	// UnreadEnvFiles are named as they are written. An example may have stood in for one.
 	UnreadEnvFiles []string
 
@@ -53,7 +50,6 @@ type Service struct {
 	Labels      map[string]string // with those of deploy
 
 	Volumes []string // the paths in the container
-	Secrets []string // only their names
 	Mounted []File   // the small texts of bind mounts and configs, by their paths in the container
 
 	Replicas    int64

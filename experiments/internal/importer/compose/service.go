@@ -50,10 +50,7 @@ func (l *loader) service(name string, n *node) Service {
 	for _, port := range l.texts(n.get("expose")) {
 		s.Expose = append(s.Expose, firstPort(port))
 	}
-	for _, secret := range l.items(n.get("secrets")) {
-		s.Secrets = append(s.Secrets, l.text(cmp.Or(secret.get("source"), secret)))
-	}
-	s.Expose, s.Secrets = unique(s.Expose), unique(s.Secrets)
+	s.Expose = unique(s.Expose)
 	return s
 }
 

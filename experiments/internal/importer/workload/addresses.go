@@ -48,6 +48,9 @@ func isAddress(key string) bool { return addressKey.MatchString(key) && !otherKe
 // addresses returns those of a setting, in lower case.
 func (s Setting) addresses() (all []Address) {
 	key := s.key()
+	if bare, isPath := strings.CutSuffix(key, "_file"); isPath && isAddress(bare) && s.Value != "" { // as with Docker's secrets
+		return []Address{{Host: Unknown, key: bare}}
+	}
 	if otherKey.MatchString(key) && !s.isFile() {
 		return nil
 	}

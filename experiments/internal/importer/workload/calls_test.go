@@ -51,6 +51,7 @@ func TestFollow(t *testing.T) {
 		"SMTP_HOST=hush":                        "SMTP_HOST?service",
 		"REDIS_URL=redis://:hush@cache":         "outside:redis",
 		"REDIS_HOST=cache":                      "REDIS_HOST?redis",
+		"DB_URL_FILE=/run/secrets/hush":         "DB_URL_FILE?primary",
 		"DATABASE_URL=$":                        "DATABASE_URL?primary",
 		"MYSQL_PASSWORD=hush | MYSQL_USER=hush": "MYSQL_PASSWORD?mysql",
 		"REDIS_HOST=localhost":                  "REDIS_HOST?redis",
