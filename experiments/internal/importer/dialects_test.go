@@ -56,11 +56,11 @@ func TestWhatIsNoRedundancy(t *testing.T) {
 		one + "prod-eu are taken":                              {servedIn("prod-eu", "web@1"), servedIn("pre-prod", "web@2"), servedIn("pre-prod", "web@3")},
 		one + "none are taken":                                 {"web@1 server x 0+9", servedIn("dev", "web@2"), servedIn("dev", "web@3")},
 		"systems.web.machines = 2":                             {servedIn("Prod", "web@1"), servedIn("production", "web@2")},
-		one + "systems.jobs.kind = service":                      {servedIn("dev", "web@1"), "jobs@1 server x 0+9"},
+		one + "systems.jobs.kind = service":                    {servedIn("dev", "web@1"), "jobs@1 server x 0+9"},
 		"systems.web.calls = {auth: {}}\nleaves out tool":      {servedIn("live", "web@1") + "\n " + servedIn("shared", "auth"), servedIn("qa", "tool")},
 
 		"systems.unknown_service-java.machines = guess(1)\nmay be different programs": {"unknown_service:java@1 server x 0+9", "unknown_service:java@2 server y 0+9"},
-		one + "systems.cart.kind = service":                                             {"unknown_service:java@1 server x 0+9 k8s.deployment.name=web", "unknown_service:java@2 server x 0+9 k8s.deployment.name=cart"},
+		one + "systems.cart.kind = service":                                           {"unknown_service:java@1 server x 0+9 k8s.deployment.name=web", "unknown_service:java@2 server x 0+9 k8s.deployment.name=cart"},
 	} {
 		made, tree := imported(t, "", traces(20, outlines...))
 		wants(t, made, tree, want)
