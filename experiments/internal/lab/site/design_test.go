@@ -219,6 +219,33 @@ func TestTracesAreDroppedAndBoutiqueIsRead(t *testing.T) {
 	d.wait(`$("#text").value.includes("calls: {stock: {do: level}}") && !text("#imported").includes("fits")`)
 }
 
+func TestComposeIsDropped(t *testing.T) {
+	const project = "services:\n  web: {image: shop, ports: ['80:80'], depends_on: [db], scale: '${N:-1}'}\n  db: {image: postgres}\n"
+	d := newDesigner(t, "")
+	file := fmt.Sprintf(`new File([%q], "stack.yml")`, project)
+	d.drop("[" + file + "]")
+	d.wait(`$("#board [data-name=db]")`)
+	d.drop("[" + file + `, new File(["N=7"], ".env")]`)
+	d.wait(`$("#text").value.includes("machines: 7")`)
+
+	folder := filepath.Join(t.TempDir(), "shop")
+	err := os.CopyFS(folder, fstest.MapFS{
+		"compose.yaml":     {Data: []byte(project)},
+		"compose.dev.yaml": {Data: []byte("services: {web: {scale: 1}}")},
+		".env":             {Data: []byte("N=3")},
+		"README.md":        {Data: []byte("A shop.")},
+	})
+	want, other := exec.Command(program(t), "import", folder).Output()
+	if err != nil || other != nil {
+		t.Fatal(err, other)
+	}
+	d.dropFolder(folder)
+	if d.waitFor("#imported", "Read the Compose project in shop/compose.yaml."); d.text() != string(want) {
+		t.Errorf("the page imports\n%s", d.text())
+	}
+	d.lookEverywhere("imported-compose")
+}
+
 // randomAction presses a button of the designer, or types into a field, as two numbers choose.
 const randomAction = `((a, b) => {
 	const sorts = ["#palette button", "#board button, #whole", "#form input, #form select", "#form input", "#form button, #compare"];

@@ -1,4 +1,4 @@
-// Files that are dropped on the page or chosen: a scenario is opened, and traces and manifests are imported. None leaves the browser.
+// Files that are dropped on the page or chosen: a scenario is opened, and traces, manifests and Compose files are imported. None leaves the browser.
 import { byId } from "./dom.js";
 import { Engine } from "./engine.js";
 import { plainName, readFile } from "./link.js";
@@ -13,6 +13,12 @@ const filesMax = 5000;
 
 // The importer knows its formats by these marks, too.
 const foreign = /(^|[{,-])\s*["']?apiVersion["']?\s*:|"(trace_?id|resource_?spans|batches)"\s*:/im;
+const compose = /^\W{0,2}(services|include)["']?\s*:|"services"\s*:\s*\{/m;
+const composeName = /^(docker-)?compose\b.*\.ya?ml$/;
+// Of a repository, these would only fill the limits.
+const otherFolder = /^(node_modules|__pycache__|venv)$/;
+const otherFile = /\.(go|java|cs|rs|py|rb|php|[jt]sx?|css|png|jpe?g|gif|svg|mp4|class|jar)$/;
+const hidden = /^\.(?!env|(k8s|kubernetes|deploy|helm)$|.*\.env$)/;
 // A scenario with mistakes belongs in the editor, so any of its usual keys will do.
 const ours = /(^|\{)[^\S\n]*["']?(systems|title|sites|load|faults|measure)["']?\s*[:：]/im;
 
@@ -20,15 +26,18 @@ const ours = /(^|\{)[^\S\n]*["']?(systems|title|sites|load|faults|measure)["']?\
 async function isForImport(file) {
   const head = await file.slice(0, 64 << 10).text();
   const isPacked = /\.(zip|tar|gz|zst|jsonl|ndjson)$/i.test(file.name) || head.startsWith("\x1f"); // as gzip does
-  return isPacked || (foreign.test(head.replaceAll("\0", "")) && !/^systems:/m.test(head)); // UTF-16 has zeros
+  const text = head.replaceAll("\0", ""); // UTF-16 has zeros
+  const isCompose = composeName.test(file.name) || (compose.test(text) && !/^(title|load|faults):/m.test(text));
+  return isPacked || ((isCompose || foreign.test(text)) && !/^systems:/m.test(text));
 }
 
 /**
- * gather adds a file, or all that is in a folder and not hidden.
+ * gather adds a file, or all in a folder that an import may need.
  * @param {FileSystemEntry} entry @param {Found[]} found
  */
 async function gather(entry, found, named = true) {
-  if (found.length > filesMax || (!named && entry.name.startsWith("."))) return;
+  const isOther = hidden.test(entry.name) || (entry.isFile ? otherFile : otherFolder).test(entry.name);
+  if (found.length > filesMax || (!named && isOther)) return;
   if (entry.isFile) {
     /** @type {File} */
     const file = await new Promise((resolve, reject) => /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject));
