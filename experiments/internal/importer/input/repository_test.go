@@ -157,9 +157,11 @@ func TestManifestsAreNotMixed(t *testing.T) {
 		"within each service": {files: files{"a/dev/a.yaml": pods("a=1"), "a/prod/a.yaml": pods("a=3"), "b/dev/b.yaml": pods("b=1"), "b/prod/b.yaml": pods("b=3")},
 			want: "a=3 b=3", others: []string{"a=1 b=1"}},
 		"a service without production": {files: files{"a/prod/a.yaml": pods("a=3"), "b/dev/b.yaml": pods("b=1")}, want: "a=3 ?alternative", others: []string{"b=1"}},
-		"namespaces":                   {files: files{"a.yaml": inNamespace("shop-dev", pods("web=1")), "b.yaml": inNamespace("shop", pods("web=3"))}, want: "web=3", others: []string{"web=1"}},
-		"renamed copy":                 {files: files{"web-dev.yaml": pods("web-dev=1"), "web.yaml": pods("web=3")}, want: "web=3", others: []string{"web-dev=1"}},
-		"all in one":                   {files: files{"all.yaml": pods("a=2 b=2"), "a.yaml": pods("a=1"), "b.yaml": pods("b=1")}, want: "a=2 b=2", others: []string{"a=1 b=1"}},
+		"an addition": {files: files{"a/a-prod.yaml": pods("a=3"), "b/b.yaml": pods("b=1"), "b/port-dev.yaml": "{apiVersion: v1, kind: Service, metadata: {name: b}}",
+			"issuer-staging.yaml": "apiVersion: cert-manager.io/v1\nkind: Issuer"}, want: "a=3 b=1"},
+		"namespaces":   {files: files{"a.yaml": inNamespace("shop-dev", pods("web=1")), "b.yaml": inNamespace("shop", pods("web=3"))}, want: "web=3", others: []string{"web=1"}},
+		"renamed copy": {files: files{"web-dev.yaml": pods("web-dev=1"), "web.yaml": pods("web=3")}, want: "web=3", others: []string{"web-dev=1"}},
+		"all in one":   {files: files{"all.yaml": pods("a=2 b=2"), "a.yaml": pods("a=1"), "b.yaml": pods("b=1")}, want: "a=2 b=2", others: []string{"a=1 b=1"}},
 		"clouds": {files: files{"aws/a.yaml": pods("a=2 b=2 c=2"), "gcp/a.yaml": pods("a=1 b=1"), "gcp/d.yaml": pods("d=1")},
 			want: "a=2 b=2 c=2 ?alternative", others: []string{"a=1 b=1 d=1"}},
 		"a base":                  {files: files{"base/a.yaml": pods("a=1"), "base/b.yaml": pods("b=1"), "prod/a.yaml": pods("a=3")}, want: "a=3 b=1", others: []string{"a=1 b=1"}},
@@ -211,4 +213,18 @@ func TestComposeProjects(t *testing.T) {
 		"JSON":                 {files: files{"stack.json": `{"name": "a", "services": {"web": {"image": "web"}}}`}, want: "web=1"},
 		"with marks of others": {files: files{"compose.yaml": base + "x-a:\n  apiVersion: 1\n  log: '{\"traceId\": 1}'\n"}, want: "api=1 web=1"},
 	})
+}
+
+func TestALargeRepositoryIsSearchedByGlances(t *testing.T) {
+	all := files{"z/late": strings.Repeat("# licence\n", 200) + pods("late=1")}
+	for i := range thoroughMax {
+		all[fmt.Sprint(i, ".json")] = "{}"
+	}
+	if got := drop(t, all, "shop/").summary(); got != "late=1" {
+		t.Errorf("the last resort gives %q", got)
+	}
+	all["z/late.yaml"], all["z/a"], all["z/b.gz"] = all["z/late"], wide(pods("a=1")), packed(pods("b=1"))
+	if got := drop(t, all, "shop/").summary(); got != "a=1 b=1 late=1" {
+		t.Errorf("got %q", got)
+	}
 }

@@ -53,8 +53,10 @@ func (s *search) visit(r *root, e entry, t tier, promising []entry) []entry {
 		}
 	case e.mode == fs.ModeIrregular && suggestsSystem(e.path):
 		s.unopened = append(s.unopened, e.path)
-	case e.mode.IsRegular() && s.isPromising(e):
+	case e.mode.IsRegular() && s.isPromising(e, t):
 		promising = append(promising, e)
+	case s.sniffer.files > thoroughMax && t < unlikely: // a glance may have missed something
+		r.waiting[unlikely] = append(r.waiting[unlikely], e)
 	default:
 		s.skipped = append(s.skipped, e.path)
 	}
@@ -90,13 +92,13 @@ func (s *search) enter(r *root, dir entry) []entry {
 	})
 }
 
-func (s *search) isPromising(e entry) bool {
+func (s *search) isPromising(e entry, t tier) bool {
 	file, err := s.volume.open(e)
 	if err != nil {
 		return dataEndings[ending(e.path)] // so that the error is told
 	}
 	defer file.Close()
-	if !s.sniffer.isPromising(e.path, file) {
+	if t < unlikely && s.sniffer.looksForeign(e.path, file) || !s.sniffer.isPromising(e.path, file) {
 		return false
 	}
 	e.size, _ = file.Seek(0, io.SeekEnd)

@@ -11,6 +11,12 @@ import (
 	"nines/experiments/internal/importer/manifests"
 )
 
+const (
+	// thoroughMax is how many files are searched in full. Of further ones, glanceSize bytes decide whether that is done.
+	thoroughMax = 2000
+	glanceSize  = 1 << 10
+)
+
 // marks are the sorts of keys that a text has.
 type marks uint8
 
@@ -20,6 +26,7 @@ const (
 	ofKind
 	ofServices
 	ofContainer
+	ofHint     // a key that may come long before those that count
 	ofDocument // a key at the start of a line that suffices by itself
 )
 
@@ -32,6 +39,26 @@ func (m marks) suffice() bool {
 type sniffer struct {
 	head, unpacked [headSize]byte
 	gzip           gzip.Reader
+	files          int
+}
+
+// looksForeign glances at the start of a file, once the repository has turned out to be large.
+func (s *sniffer) looksForeign(name string, r io.ReadSeeker) bool {
+	if s.files++; s.files <= thoroughMax || layout.FormByName(name) != layout.Manifests {
+		return false
+	}
+	n, _ := r.Read(s.head[:glanceSize])
+	head := s.head[:n]
+	hidesKeys := bytes.HasPrefix(head, []byte(gzipMagic)) || n == glanceSize && yamlEndings[ending(name)] && isMostlyComments(head)
+	if !hidesKeys && marksOf(head) == 0 {
+		return true
+	}
+	_, err := r.Seek(0, io.SeekStart)
+	return err != nil
+}
+
+func isMostlyComments(text []byte) bool {
+	return 2*(bytes.Count(text, []byte("\n#"))+1) > bytes.Count(text, []byte("\n"))
 }
 
 func (s *sniffer) isPromising(name string, r io.Reader) bool {
@@ -106,6 +133,8 @@ func markOfKey(text []byte) marks {
 		return ofServices.when(beginsLine || isQuoted)
 	case "image", "build", "extends", "deploy", "environment", "restart", "ports":
 		return ofContainer
+	case "processes", "spanId", "spanID", "localEndpoint", "annotations", "spec":
+		return ofHint
 	}
 	return 0
 }

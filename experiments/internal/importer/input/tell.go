@@ -125,7 +125,7 @@ func (s *search) tellSkipped() {
 	s.notePaths("skipped manifests that no kustomization lists", unlisted)
 	s.notePaths("skipped what cannot be opened", s.unopened)
 	for _, err := range s.damaged[:min(len(s.damaged), problemsMax)] {
-		s.note("skipped " + err.Error())
+		s.note("skipped a damaged file: " + err.Error())
 	}
 	if unread := slices.DeleteFunc(append(links, s.unopened...), func(name string) bool { return !suggestsSystem(name) }); len(unread) > 0 {
 		s.gap(Gap{Name: "unopened", Text: "A part of the system may be in what cannot be opened or lies outside the given paths: " + shown(unread) + "."})

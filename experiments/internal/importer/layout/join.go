@@ -83,6 +83,9 @@ func (j joiner) join(dir string, leaves []piece) piece {
 		joined.isPartial = joined.isPartial || p.isPartial
 		joined.isWanted = joined.isWanted || p.isWanted
 	}
+	if first := entries[0]; first.environment == unmarked && first.workloads > 0 {
+		joined.environment = min(joined.environment, unmarked) // an addition for developers does not make all of it theirs
+	}
 	if !joined.isPartial && dir != j.root && (len(entries) > 1 || entries[0].isLeaf()) {
 		joined.Places, joined.paths = []string{dir}, []string{dir}
 	}
@@ -119,6 +122,10 @@ func (j joiner) entries(dir string, leaves []piece) (entries []piece) {
 
 // ownEnvironment is the one that its name tells. A workload such as dev-portal or preview gives its file none.
 func (p piece) ownEnvironment() environment {
+	isDamaged := slices.ContainsFunc(p.Files, func(f *File) bool { return f.Problem != nil })
+	if len(p.objects) == 0 && p.Renderers == nil && !isDamaged { // such as the issuers of certificates
+		return unmarked
+	}
 	name := path.Base(p.at)
 	for workload := range p.objects {
 		first, rest, _ := strings.Cut(workload, "-")
