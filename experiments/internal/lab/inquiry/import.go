@@ -17,7 +17,14 @@ type Imported struct {
 	Text     string          `json:"text"`
 	Headline language.Both   `json:"headline"`
 	Cautions []language.Both `json:"cautions"` // why it cannot be run, and files that were not read whole
+	Doubts   []Doubt         `json:"doubts"`
 	Notes    []language.Both `json:"notes"`
+}
+
+// Doubt says which description was read, or which question is open.
+type Doubt struct {
+	Text    language.Both `json:"text"`
+	Command string        `json:"command"`
 }
 
 // Import does what nines import does with some files.
@@ -37,5 +44,9 @@ func Import(files []input.File, reg *experiments.Registry) (Imported, error) {
 	answer := present.NewImported("", "", refused, made)
 	cautions := slices.DeleteFunc(append(sources.Notes, strings.TrimSpace(refused)), func(note string) bool { return note == "" })
 	notes := slices.DeleteFunc(slices.Concat(made.Warnings, answer.Gaps(), made.Notes), func(note string) bool { return slices.Contains(cautions, note) })
-	return Imported{made.Scenario, language.Both(answer.Headline()), language.AllBoth(cautions), language.AllBoth(notes)}, nil
+	var doubts []Doubt
+	for _, d := range slices.Concat(answer.Doubts()...) {
+		doubts = append(doubts, Doubt{language.Both(d.Text), d.Command})
+	}
+	return Imported{made.Scenario, language.Both(answer.Headline()), language.AllBoth(cautions), doubts, language.AllBoth(notes)}, nil
 }

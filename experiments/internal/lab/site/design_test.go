@@ -3,6 +3,7 @@
 package site_test
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
@@ -13,7 +14,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 
+	protocol "github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
@@ -217,6 +221,17 @@ func TestTracesAreDroppedAndBoutiqueIsRead(t *testing.T) {
 	d.lookEverywhere("imported")
 	d.drag("recs", "stock")
 	d.wait(`$("#text").value.includes("calls: {stock: {do: level}}") && !text("#imported").includes("fits")`)
+}
+
+// dropFolder goes through the browser, because a script cannot make the entry of a folder.
+func (d *designer) dropFolder(path string) {
+	data := &input.DragData{Items: []*input.DragDataItem{}, Files: []string{path}, DragOperationsMask: 1}
+	for _, event := range []input.DispatchDragEventType{"dragEnter", "dragOver", "drop"} {
+		d.do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
+			_, err := protocol.Call(ctx, target, input.DispatchDragEvent, input.DispatchDragEventParams{Type: event, X: 100, Y: 100, Data: data})
+			return err
+		}))
+	}
 }
 
 func TestComposeIsDropped(t *testing.T) {

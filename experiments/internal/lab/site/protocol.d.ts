@@ -105,7 +105,7 @@ export type Answer = {
 export type Remedy = { title: string; saves: string; machines: string; drawbacks: List<string>; cautions: List<string> };
 export type ReviewWords = { verdict: string; qualification: string; remedies: List<Remedy>; outlook: string[]; capacity: string; page: string };
 export type Review = { step: "availability" | "remedies" | "capacity" | ""; assumed: boolean; nextGoal: string; improved: List<string>; words: Record<Language, ReviewWords> };
-export type Imported = { text: string; headline: Text; cautions: List<Text>; notes: List<Text> };
+export type Imported = { text: string; headline: Text; cautions: List<Text>; doubts: List<{ text: Text; command: string }>; notes: List<Text> };
 
 type Call<Request, Answer, Told = never> = { request: Request; answer: Answer; told: Told };
 export type Calls = {

@@ -184,8 +184,10 @@ export class Sketching {
     this.questions.render(current);
     const imported = opened === this.#imported?.text ? this.#imported : null;
     const headline = imported?.text === text && pick(imported.headline); // a design that has changed may not fit its traces
-    fill(byId("imported"), [headline, imported?.notes, imported?.cautions], () => (imported ? [
-      ...(imported.cautions ?? []).map((caution) => element("p.trouble", pick(caution))), element("p", headline), element("details", element("summary", say("importNotes")), ...(imported.notes ?? []).map((note) => element("p", pick(note)))),
+    fill(byId("imported"), [headline, imported?.notes, imported?.cautions, imported?.doubts], () => (imported ? [
+      ...(imported.cautions ?? []).map((caution) => element("p.trouble", pick(caution))), element("p", headline),
+      ...(imported.doubts ?? []).map((doubt) => element("p", pick(doubt.text), doubt.command && element("code.command", doubt.command))),
+      element("details", element("summary", say("importNotes")), ...(imported.notes ?? []).map((note) => element("p", pick(note)))),
     ] : []));
   }
 }
