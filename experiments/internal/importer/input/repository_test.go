@@ -144,7 +144,7 @@ func TestDamageIsAGap(t *testing.T) {
 		"of production":  {files: files{"prod/web.yaml": template, "dev/web.yaml": pods("web=1")}, want: "web=1 ?unreadable ?alternative"},
 		"of development": {files: files{"dev/web.yaml": template, "dev/a.yaml": pods("a=1"), "prod/web.yaml": pods("web=3")}, want: "web=3", others: []string{"a=1 ?unreadable"}},
 		"of Compose":     {files: files{"compose.prod.yaml": "services: [", "compose.yaml": containers("web=1")}, want: "web=1 ?unreadable"},
-		"beside traces":  {files: files{"compose.yaml": "services: [", "a.json": lines(1, 2)}, want: "?unreadable"},
+		"beside traces":  {files: files{"compose.yaml": "services: [", "a.json": lines(1, 2), "log.j2": `{"traceId": {{ id }}}`}, want: "?unreadable"},
 	})
 }
 

@@ -29,6 +29,9 @@ func (s *search) scan(r *root, t tier) {
 			s.readFound(r, e, t)
 		}
 	}
+	if t == outside && promising != nil {
+		s.note("followed links that lead outside the given paths, because nothing was found within them")
+	}
 	if len(r.files) > known {
 		r.Found = layout.Survey(r.path, r.files, s)
 		if s.named.chosen != nil && isCompose(s.named.chosen) { // the directory only holds what the named files refer to
@@ -110,7 +113,7 @@ func (s *search) isPromising(e entry, t tier) bool {
 func (s *search) readFound(r *root, e entry, t tier) {
 	f, err := s.readEntry(e)
 	isDamaged := err != nil || f != nil && f.Problem != nil
-	mayOnlyQuote := !dataEndings[ending(e.path)] && !templateEndings[ending(e.path)]
+	mayOnlyQuote := !dataEndings[ending(e.path)] && (f == nil || !templateEndings[ending(e.path)])
 	switch {
 	case isForeign(err), isDamaged && mayOnlyQuote, f != nil && f.Form == layout.Compose && t == outside:
 		s.skipped = append(s.skipped, e.path)
