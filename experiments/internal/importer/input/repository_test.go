@@ -129,7 +129,9 @@ func TestClutterIsSkipped(t *testing.T) {
 		"services with such names": {files: files{"k8s/docs/a.yaml": pods("docs=1"), "k8s/vendor/a.yaml": pods("vendor=1"),
 			"k8s/web-prod.yaml": pods("web=2"), "k8s/dev-portal.yaml": pods("dev-portal=1")}, want: "dev-portal=1 docs=1 vendor=1 web=2"},
 		"only examples": {files: files{"examples/a/a.yaml": pods("a=1 b=1"), "examples/c/c.yaml": pods("c=1")}, want: "a=1 b=1 ?alternative", others: []string{"c=1"}},
-		"only in code":  {files: files{"vendor/web.md": pods("web=2")}, want: "web=2"},
+		"a test of Helm": {files: files{"all.yaml": pods("web=1") + "---\napiVersion: v1\nkind: Pod\n" +
+			"metadata: {name: a, annotations: {helm.sh/hook: test}}\nspec: {containers: [{name: a}]}"}, want: "web=1"},
+		"only in code": {files: files{"vendor/web.md": pods("web=2")}, want: "web=2"},
 		"odd files": {files: files{"a": pods("a=1"), "b.txt": wide(pods("b=1")), "c.gz": packed(pods("c=1")), ".k8s/e.yaml": pods("e=1"),
 			"d.yaml": strings.Repeat("# licence\n", 7000) + pods("d=1")}, want: "a=1 b=1 c=1 d=1 e=1"},
 	})

@@ -54,9 +54,6 @@ func (s *survey) chart(f *File) *Description {
 	if values := productionValues(dir, files); values != "" {
 		r.command += " -f " + argument(values)
 	}
-	if hasPrefix(files, path.Join(dir, "templates/tests")) {
-		r.command += " --skip-tests"
-	}
 	if c.lacksDependency(dir, files) {
 		r.prepare = "helm dependency build " + argument(dir)
 	}
@@ -79,15 +76,13 @@ func productionValues(dir string, files []string) string {
 }
 
 func (c chart) lacksDependency(dir string, files []string) bool {
-	has := func(name string) bool { return hasPrefix(files, path.Join(dir, name)) }
+	has := func(name string) bool {
+		return slices.ContainsFunc(files, func(file string) bool { return strings.HasPrefix(file, path.Join(dir, name)) })
+	}
 	for _, dependency := range c.Dependencies {
 		if !has("charts/" + dependency.Name) {
 			return true
 		}
 	}
 	return has("requirements.yaml") && !has("charts") // which is where older charts list them
-}
-
-func hasPrefix(files []string, prefix string) bool {
-	return slices.ContainsFunc(files, func(file string) bool { return strings.HasPrefix(file, prefix) })
 }

@@ -39,6 +39,7 @@ type metadata struct {
 	Annotations     struct {
 		Inject    string `yaml:"sidecar.istio.io/inject"`
 		Container string `yaml:"kubectl.kubernetes.io/default-container"`
+		Hook      string `yaml:"helm.sh/hook"`
 		// Two definitions that differ only in these count as the same.
 		Others map[string]yaml.Node `yaml:",inline" json:"-"`
 	}

@@ -61,6 +61,8 @@ func (c *cluster) controllers() (all []*object) {
 				if !slices.ContainsFunc(all, func(owner *object) bool { return owner.selects(o) }) {
 					c.unread[kind]++
 				}
+			case kind == "Pod" && o.Metadata.Annotations.Hook != "": // it may have the labels of a service, but is no replica
+				c.note(kind+" "+o.Metadata.Name, "left out, because it is a test or hook of Helm")
 			case len(o.pod().Containers) == 0:
 				c.note(kind+" "+o.Metadata.Name, "left out, because it has no containers")
 			default:
