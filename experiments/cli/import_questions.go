@@ -34,6 +34,9 @@ func (m *importing) writeQuestions(answer *present.Imported, paths []string) {
 	for _, profile := range m.profiles {
 		again = append(again, "--profile", profile)
 	}
+	if m.environment != "" {
+		again = append(again, "--environment", m.environment)
+	}
 	if err := atomicfile.Write(name, []byte(answer.QuestionsText(commandLine(again...), m.with))); err != nil {
 		m.printWarnings("the questions were not written: " + inWords(err))
 		return

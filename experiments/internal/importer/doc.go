@@ -1,11 +1,13 @@
-// Package importer makes a scenario of traces and manifests, and says how far to trust it.
+// Package importer makes a scenario of traces, manifests and Compose files, and says how far to trust it.
 //
 //	files ──input──▶ spans ──callgraph──▶ graph ─┐
-//	          └────▶ manifests ──▶ workloads ────┴─merge─▶ draft ──corrections──▶ scenario ──run──▶ fit
+//	          ├────▶ manifests ─┬▶ workloads ────┴─merge─▶ draft ──corrections─┬▶ scenario ──run──▶ fit
+//	          └────▶ compose ───┘                                              └▶ questions
 //
 // What the sources cannot tell is a guess with a comment. A guess about faults errs towards danger:
 // one machine, and no health check. A guess about capacity is written guess(VALUE), so that
-// commands can name it.
+// commands can name it. What the scenario may lack altogether is a gap: it becomes an entry of
+// missing-calls, which withholds every all-clear, and a [Question].
 //
 // The text depends on the set of spans and objects alone, not on their order or on the files' names. Times
 // are fitted in floating point and then rounded, so another processor may differ in a last digit.
@@ -18,6 +20,7 @@
 //     such key.
 //   - the order of calls, with, times, chance: the requests that succeeded. A count that varies
 //     becomes several calls with its mean and spread.
+//   - branches, when: calls that come together more or less often than by chance.
 //   - wait: false: calls that outlive their request.
 //   - retry: a call that follows a failed one to the same endpoint. It does not count in times.
 //   - timeout: failed calls that end at one length, before their server does.
@@ -45,8 +48,8 @@
 //
 // # What manifests give
 //
-//   - Deployments behind one Service, StatefulSets and DaemonSets: one system, with machines. A
-//     known image makes it a product.
+//   - Deployments behind one Service, StatefulSets and DaemonSets: one system, with machines.
+//     Package workload tells which are products, workers or no part of the application.
 //   - CPU limit and request: cores, and autoscale.request. A limit that the traced times would
 //     nearly fill is left out.
 //   - Probes, strategy, preStop, disruption budgets and autoscalers: deploy and autoscale.
@@ -67,7 +70,7 @@
 //
 //	spans                                         5,000,000
 //	a file of traces, unpacked                    16 GiB, and 250 times its packed size
-//	a file of manifests                           16 MiB
+//	a file of manifests or of Compose             16 MiB
 //	services, stores and topics                   500
 //	endpoints of a service                        20, and rarer ones joined by what they call
 //	calls to stores that one request can lead to  4,095

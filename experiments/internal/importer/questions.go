@@ -86,7 +86,7 @@ func (d *draft) gapQuestion(alike []gap, tree *document.Node) (q Question) {
 	case g.target != nil && d.untraced[g.caller]:
 		return Question{Text: fmt.Sprintf("%s call %s? %s, so that is a guess.", words.Capital(who), g.target.Name, why), Advice: "If it is right:", Answer: closing}
 	case g.Kind == "":
-		return Question{Text: fmt.Sprintf("What else %s call? %s.", who, why), Advice: "If nothing:", Answer: closing}
+		return Question{Text: fmt.Sprintf("What else %s depend on? %s.", who, why), Advice: "If nothing:", Answer: closing}
 	}
 	name := d.names.Take(workload.OutsideName(g.Name))
 	q.Text = fmt.Sprintf("What %s call at %s? %s.", who, g.Name, why)

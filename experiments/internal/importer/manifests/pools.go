@@ -59,7 +59,8 @@ func (s *system) followClaims() {
 		switch {
 		case slices.ContainsFunc(s.members, func(o *object) bool { return !slices.Contains(o.claims(), name) }):
 		case claim == nil:
-			s.note("its pods share a claim that is not in the manifests; if that is ReadWriteOnce, they are all on one node")
+			why := "the claim " + name + " is not in the files; if it is ReadWriteOnce, all pods that share it are on one node"
+			s.Miss(workload.MissingCall{Name: "claim-" + name, Why: why})
 		case !slices.ContainsFunc(claim.AccessModes, func(mode string) bool { return strings.HasSuffix(mode, "Many") }):
 			s.note("its pods share a ReadWriteOnce claim, so they are on one node, and the volume is taken to stay there")
 			s.confine(name)
