@@ -7,6 +7,9 @@ import (
 	"nines/experiments/internal/importer/callgraph"
 )
 
+// consumersMax bounds the machines that a group adds to a scenario.
+const consumersMax = 200
+
 // consumers lets each service that reads a topic keep up with it.
 func (d *draft) consumers(k *keys, s *callgraph.System, kind string) {
 	var groups keys
@@ -26,9 +29,12 @@ func (d *draft) consumers(k *keys, s *callgraph.System, kind string) {
 		}
 		count := document.NewText(number(max(e.System.Machines, 1)))
 		if needed > max(e.System.Machines, 1) {
-			count = d.capacity(number(min(needed, 200)), "enough for the load")
+			count = d.capacity(number(min(needed, consumersMax)), "enough for the load")
 		}
-		if partitions = max(partitions, e.System.Machines, min(needed, 200)); count.Text != "1" {
+		if d.untraced[e.System] { // a single one would count the failure of the service a second time
+			count = d.explained(number(min(max(2, d.workloads[e.System].Machines), consumersMax)), "they only fetch for "+e.System.Name+", which fails by itself")
+		}
+		if partitions = max(partitions, e.System.Machines, min(needed, consumersMax)); count.Text != "1" {
 			group.set("consumers", count)
 		}
 		if group.set("calls", calls.node()); e.Errors > 0 {

@@ -52,7 +52,7 @@ var wirings = []struct{ name, services, edges, want string }{
 		bus: {image: apache/kafka, environment: {KAFKA_ZOOKEEPER_CONNECT: "keeper:2181"}}
 		keeper: {image: zookeeper}
 		db: {image: mysql}`,
-		"billing>db bus>billing bus>mailer web>bus", "load.billing-users = ~\nsystems.web.missing-calls = ~"},
+		"billing>db bus>billing bus>mailer web>bus", "systems.bus.groups.billing.consumers = 2\nload.billing-users = ~\nsystems.web.missing-calls = ~"},
 	{"jobs in Redis", `
 		web: {image: a, ports: ["80:80"], depends_on: [jobs, worker]}
 		worker: {image: a, depends_on: [jobs, web]}

@@ -50,6 +50,7 @@ func (s *system) identify() {
 		main.Name = s.Name
 		s.Program = workload.Identify(main)
 	}
+	s.Image = main.Image
 	s.Failover = s.Failover || s.Product != "" && main.Elects()
 	for _, o := range s.members {
 		if slices.ContainsFunc(o.pod().Containers, func(c container) bool { return workload.Identify(c.signs()).Role == workload.Sentinel }) {

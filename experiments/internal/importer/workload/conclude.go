@@ -27,8 +27,8 @@ func Conclude(all []*Workload) {
 
 // reviseProgram believes the callers of a workload more than its name.
 func (w *Workload) reviseProgram() {
-	isWanted := w.isAddressed || w.Exposed && w.Role == Job
-	if isWanted && w.Sign != "" && w.Role.IsAuxiliary() && w.Role != Generator {
+	isWanted := w.isAddressed || w.Exposed
+	if isWanted && w.Sign != "" && w.Role == Job {
 		w.Role, w.Sign = Server, ""
 		if w.store != nil {
 			w.Product = w.store.kind
@@ -76,6 +76,10 @@ func dropDirectories(all []*Workload, named map[string]*Workload) {
 	hasDirectory := func(w *Workload) bool { return w.knowsOwnAddress && w.Product == "" }
 	kept := map[*Workload][]string{}
 	for _, w := range all {
+		// A worker runs the code of its web server, and gets that one's address with its settings.
+		w.Calls = slices.DeleteFunc(w.Calls, func(name string) bool {
+			return w.isBackground() && w.Image != "" && w.Image == named[name].Image && hasDirectory(named[name])
+		})
 		kept[w] = slices.DeleteFunc(slices.Clone(w.Calls), func(name string) bool {
 			to := named[name]
 			leadsInward := (w.Exposed || w.Published) && !to.Exposed && !to.Published

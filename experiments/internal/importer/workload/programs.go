@@ -54,7 +54,7 @@ var imageRoles = []struct {
 	{Telemetry, imageAmong(`jaegertracing/(all-in-one|jaeger.*)|openzipkin/zipkin.*|datadog/agent|grafana/(loki|tempo|alloy|promtail|agent)|` +
 		`grafana|prometheus|alertmanager|kube-state-metrics|fluentd.*|fluent-bit|filebeat|opentelemetry-collector.*|` +
 		`(node|redis|mysqld|postgres|mongodb|kafka|rabbitmq|memcached|jmx|statsd|blackbox|prometheus)[-_]exporter`)},
-	{Tool, imageAmong(`adminer|phpmyadmin|pgadmin4?|pgweb|pghero|mongo-express|redis-commander|redisinsight|kafka-ui|kafdrop|akhq|flower|` +
+	{Tool, imageAmong(`adminer|phpmyadmin|pgadmin4?|pgweb|pghero|mongo-express|redis-commander|redisinsight|kafka-ui|kafka-magic|temporalio/ui|kafdrop|akhq|flower|` +
 		`redpandadata/console|cp-enterprise-control-center|kibana|opensearch-dashboards|swagger-ui|portainer(-ce)?|dozzle|watchtower|autoheal|` +
 		`certbot|acme-companion|letsencrypt-nginx-proxy-companion|docker-socket-proxy|cadvisor|grafana-(oss|enterprise)|postgres-backup.*`)},
 	{Job, imageAmong(`flyway|liquibase|migrate/migrate|minio/mc`)},
@@ -71,7 +71,7 @@ var namedRoles = []struct {
 }{
 	{Generator, regexp.MustCompile(`load[-_]?(gen|test)|locust|traffic[-_]?gen|^(load|k6)$`), wordAmong(`locust|k6 run|fortio load|while .*do (curl|wget)`)},
 	{Proxy, regexp.MustCompile(`^(nginx|traefik|caddy|haproxy|pgbouncer)$`), regexp.MustCompile(`^(nginx|haproxy|pgbouncer) `)},
-	{Tool, regexp.MustCompile(`(^|[-_])flower$`), wordAmong(`celery.* flower`)},
+	{Tool, wordAmong(`celery.flower`), wordAmong(`celery.* flower`)},
 	{Worker, wordAmong(`\w*workers?|consumers?|subscriber|sidekiq|horizon`), wordAmong(`(celery|rq).* worker|rqworker|sidekiq|queue:work|messenger:consume`)},
 	{Scheduler, wordAmong(`cron|crond|cronjobs?|scheduler|beat|celerybeat`), wordAmong(`celery.* beat|schedule:work`)},
 }

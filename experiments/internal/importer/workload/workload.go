@@ -37,9 +37,8 @@ type Workload struct {
 	Egress        Egress
 	BindsChannels bool // it speaks gRPC, and its Service balances only connections
 
-	// These are only of Compose.
 	Image     string // or what it is built from
-	Published bool   // it has a port on the host, which may be only for debugging
+	Published bool   // it has a port on the host of Compose, which may be only for debugging
 
 	knowsOwnAddress bool
 	isAddressed     bool   // another has its address, and does not only wait for its start

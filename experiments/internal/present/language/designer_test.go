@@ -282,5 +282,5 @@ func TestImportIsTranslated(t *testing.T) { demandChinese(t, imported(t)) }
 
 // designed returns all texts of the designer that these tests know.
 func designed(t *testing.T) []string {
-	return slices.Concat(sketched(t), acted(t), quickAnswers(t), differences(), imported(t), searched(t))
+	return slices.Concat(sketched(t), acted(t), quickAnswers(t), differences(), imported(t), searched(t), asked(t))
 }

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"nines/experiments/internal/importer/input"
+	"nines/experiments/internal/lab/inquiry"
+	"nines/experiments/systems"
 )
 
 // searched returns what is said of the files of some dropped repositories.
@@ -46,3 +48,22 @@ func searched(t *testing.T) (all []string) {
 }
 
 func TestTheSearchOfARepositoryIsTranslated(t *testing.T) { demandChinese(t, searched(t)) }
+
+// asked returns all that is said of Compose files with each sort of question.
+func asked(t *testing.T) (all []string) {
+	for _, services := range []string{
+		`web: {image: a, ports: [80], restart: always, healthcheck: {test: x}}, db: {image: postgres}, console: {image: adminer}`,
+		`web: &web {image: a, ports: [80], env_file: x.env, environment: {PAY_URL: "http://pay", DB_URL: $DB}}, api: *web, db: {image: mysql}`,
+		`web: {image: a, env_file: x.env, environment: {PAY_URL: "http://pay", DB_USER: me}}, db: {image: mysql}, x: {image: x, profiles: [x]}`,
+	} {
+		file := input.File{Reader: strings.NewReader("services: {" + services + "}"), Path: "compose.yaml", Named: true}
+		made, err := inquiry.Import([]input.File{file}, systems.Builtin())
+		if err != nil {
+			t.Fatal(err)
+		}
+		all = append(all, told(made, nil)...)
+	}
+	return append(all, "Is this the whole system? What a kustomization changes or adds was not read: prod.")
+}
+
+func TestTheQuestionsOfAnImportAreTranslated(t *testing.T) { demandChinese(t, asked(t)) }
