@@ -54,6 +54,7 @@ func (s *Stage) play(t *Trial, from, to int, most int64) (Response, error) {
 	over := span(slices.MaxFunc(t.Incidents, func(a, b modes.Incident) int { return cmp.Compare(a.To, b.To) }).To - t.Incidents[0].From)
 	lastOnset := span(t.Incidents[len(t.Incidents)-1].From - t.Incidents[0].From)
 	w.lasts = over
+	w.world.AwaitEvictionsUpTo(max(tolerationMax, over))
 	ends := make([]func(), len(changes)/2)
 	if whole := to-from == len(t.Incidents); !whole && !s.needsSameWeather(t) {
 		changes, w.brief = slices.DeleteFunc(changes, func(c change) bool { return !strikes(c) }), true

@@ -74,8 +74,13 @@ type user struct {
 	client uint32
 }
 
+// tolerationMax is the longest that counts among the timers of a system, unless a fault lasts about
+// as long. The day that stands for a StatefulSet would otherwise make all faults of a day meet.
+const tolerationMax = 12 * time.Hour
+
 func (s *Stage) newWatch(replication uint64, effort Effort, most int64) *watch {
 	world := s.staged.Start(sim.Options{Seed: s.Seed, Replication: replication, Interrupted: s.Interrupted, Limits: sim.Limits{Events: uint64(max(1, most))}})
+	world.AwaitEvictionsUpTo(tolerationMax)
 	return s.watchOf(world, effort, most)
 }
 
