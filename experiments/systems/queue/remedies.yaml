@@ -7,6 +7,13 @@
   machines: 3
   keys: {settings: {x-queue-type: quorum}}
 
+# It has got its machines together with its host.
+- id: quorum-queue
+  title: Make ${system} a quorum queue on 3 machines
+  against: [machine, zone]
+  when: product = rabbitmq and machines = 3 and shares-machines = true and key(deliveries) = unlimited
+  keys: {settings: {x-queue-type: quorum}}
+
 - id: quicker-redelivery
   title: Let ${system} redeliver the jobs of a failed worker sooner
   against: [callee]

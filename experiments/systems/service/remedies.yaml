@@ -11,6 +11,15 @@
     - {when: zones = 1 and balancers = 0 and key(balancer) != caller, keys: {balancers: 2}}
   caution: Its machines must keep no state of their own.
 
+# Containers find each other by name. A pair of balancers for each would outnumber the hosts.
+- id: guests
+  title: Run ${system} on each host
+  against: [machine, zone]
+  when: machines < host-machines and on-pool = false
+  machines: host-machines
+  cases:
+    - {when: has-users = false and balancers = 0 and key(balancer) = unset, keys: {balancer: caller}}
+
 # Without a further node or zone, a rollout must end an old pod first.
 - id: anti-affinity
   title: Require the pods of ${system} to run on different nodes

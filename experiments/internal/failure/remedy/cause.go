@@ -37,6 +37,7 @@ type origin struct {
 	symptom     symptom
 	fault, with string // both are empty for zones, because one remedy is against the outage of any
 	system      string // empty: whoever the fault hits
+	loneKind    string // in place of a system: that of many with one machine each
 	rule        string // that is broken, with ofLoss
 }
 
@@ -49,8 +50,9 @@ type cause struct {
 }
 
 // causesOf returns those of the downtime of a design, the most costly first.
-func (d design) causesOf(r *year.Result) (all []*cause) {
-	for _, m := range r.Judged().Modes {
+func (d design) causesOf(r *year.Result) []*cause {
+	all, rest := d.loneGroups(r.Judged().Modes)
+	for _, m := range rest {
 		o := d.originOf(m)
 		i := slices.IndexFunc(all, func(c *cause) bool { return c.origin == o })
 		if i < 0 {
@@ -155,6 +157,8 @@ func (d design) hits(c *cause, p *experiments.Placed) bool {
 	switch {
 	case c.symptom == ofZone:
 		return c.gathers(p.Name) || d.lostAtOnce(c, slices.Concat(d.Hosts(p.Name), balancersOf(p))) > 0
+	case c.loneKind != "":
+		return slices.ContainsFunc(c.modes, func(m year.Mode) bool { return m.System == p.Name })
 	case c.system != "" && c.symptom == ofMachine:
 		return d.hostOf(p) == d.hostOf(d.System(c.system))
 	case c.symptom == ofRelease && p.Scheduled() && d.hostOf(p).Name == c.system: // its nodes are drained
@@ -206,6 +210,9 @@ func (d design) limitOf(c *cause, tried bool) Limit {
 		return Limit{Reason: DataLoss, Mode: c.rule, System: c.system}
 	}
 	l := Limit{Reason: NoneFits, Mode: c.modes[0].Name, Fault: c.modes[0].Cause.Fault, System: c.system, Minutes: c.minutes}
+	if c.loneKind != "" {
+		l.Mode = c.fault
+	}
 	if c.symptom == ofZone {
 		l.Mode = strings.Join(c.faults, ", ")
 		if hit := d.systemsOf(l.Fault); len(hit) == 1 && d.isProvider(d.System(hit[0])) {

@@ -85,7 +85,10 @@ func (r Remedy) includes(other Remedy) bool {
 
 // bar rejects a candidate for good. Each step of a search bars or applies an option, so it ends.
 func (s *search) bar(made *candidate, r Remedy, why Rejection) {
-	s.barred[made.options[0].key] = true
+	like := s.design.like(made.cause, made.options[0].key)
+	for _, key := range made.keys() {
+		s.barred[key] = s.barred[key] || like(key)
+	}
 	if s.err == nil {
 		s.reject(r, why)
 	}

@@ -35,7 +35,7 @@ func (s *search) cure(c *cause) *candidate {
 	for _, made := range t.tried {
 		switch {
 		case s.mustStop(): // it may have helped together with one that was not tried
-		case made == t.best, len(made.options) > 1 && t.best != nil:
+		case made == t.best, !t.isOneIdea(made) && t.best != nil:
 		case t.share(made) > usefulShare:
 			s.reject(s.describe(made), Outdone)
 		default:
@@ -75,11 +75,14 @@ func (t *contest) try(wanted func(optionKey) bool) *candidate {
 
 // tryAlone tries each option of a rank, until one cures the cause.
 func (t *contest) tryAlone(options []option, of rank) (cured bool) {
+	var seen []optionKey
 	for _, o := range options {
-		if o.rank != of {
+		like := t.design.like(t.cause, o.key)
+		if o.rank != of || slices.ContainsFunc(seen, like) {
 			continue
 		}
-		if alone := t.try(among(o.key)); t.isBetter(alone) {
+		seen = append(seen, o.key)
+		if alone := t.try(like); t.isBetter(alone) {
 			t.best = alone
 		}
 		if t.share(t.best) >= curedShare {
@@ -100,7 +103,7 @@ func (t *contest) tryTogether(options []option, upTo rank) (cured bool) {
 	together = t.prune(together)
 	var apart float64
 	for _, made := range t.tried {
-		if len(made.options) == 1 && slices.Contains(together.keys(), made.options[0].key) {
+		if t.isOneIdea(made) && slices.Contains(together.keys(), made.options[0].key) {
 			apart += t.share(made)
 		}
 	}
@@ -115,8 +118,10 @@ func (t *contest) tryTogether(options []option, upTo rank) (cured bool) {
 func (t *contest) prune(whole *candidate) *candidate {
 	const aboutAsMuch = 0.9
 	kept := whole
-	for _, key := range slices.Backward(whole.keys()) {
-		rest := slices.DeleteFunc(kept.keys(), func(other optionKey) bool { return other == key })
+	for left := whole.keys(); len(left) > 0; {
+		like := t.design.like(t.cause, left[len(left)-1])
+		left = slices.DeleteFunc(left, like)
+		rest := slices.DeleteFunc(kept.keys(), like)
 		if fewer := t.try(among(rest...)); t.share(fewer) >= aboutAsMuch*t.share(whole) {
 			kept = fewer
 		}

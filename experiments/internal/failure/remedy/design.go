@@ -96,6 +96,16 @@ func (d design) hostOf(p *experiments.Placed) *experiments.Placed {
 	return p
 }
 
+// sharesMachines tells whether a system is the host of another, or is bound to the machines of one.
+func (d design) sharesMachines(p *experiments.Placed) bool {
+	isGuest := func(other experiments.Placed) bool { return systemIn(other.On) == p.Name }
+	return p.On != "" && !p.Scheduled() || slices.ContainsFunc(d.Systems, isGuest)
+}
+
+func (d design) hasUsers(p *experiments.Placed) bool {
+	return slices.ContainsFunc(d.Loads, func(l experiments.Load) bool { return l.Calls == p.Name })
+}
+
 // runsPods tells whether a system is the node pool of some deployment.
 func (d design) runsPods(system string) bool {
 	return slices.ContainsFunc(d.Systems, func(p experiments.Placed) bool { return p.Scheduled() && systemIn(p.On) == system })

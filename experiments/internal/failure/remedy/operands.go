@@ -77,8 +77,9 @@ func (s *subject) operand(token string) string {
 	case "product":
 		return cmp.Or(s.system.Product, unset)
 	case "shares-machines":
-		shares := func(p experiments.Placed) bool { return systemIn(p.On) == s.system.Name }
-		return strconv.FormatBool(s.system.On != "" && !s.system.Scheduled() || slices.ContainsFunc(d.Systems, shares))
+		return strconv.FormatBool(d.sharesMachines(s.system))
+	case "has-users":
+		return strconv.FormatBool(d.hasUsers(s.system))
 	case "runs-pods":
 		return strconv.FormatBool(d.runsPods(s.system.Name))
 	case "on-pool":

@@ -55,12 +55,11 @@ func (d design) isProvider(p *experiments.Placed) bool {
 // mayBeProvider tells whether a system is a service at the end of the calls, of which the scenario
 // says nothing that only its operator would know. Users ask no provider, and none is a queue's worker.
 func (d design) mayBeProvider(p *experiments.Placed) bool {
-	isCalledByUsers := slices.ContainsFunc(d.Loads, func(l experiments.Load) bool { return l.Calls == p.Name })
 	isWorker := slices.ContainsFunc(d.Systems, func(caller experiments.Placed) bool {
 		return caller.Kind.Kind == "queue" && slices.Contains(caller.Uses(), p.Name)
 	})
 	isOperated := slices.ContainsFunc([]string{"deploy", "autoscale", "check", "proxy"}, func(key string) bool {
 		return d.Resolved.Get("systems").Get(p.Name).Get(key) != nil
 	})
-	return p.Kind.Kind == "service" && len(p.Uses()) == 0 && !isCalledByUsers && !isWorker && !isOperated
+	return p.Kind.Kind == "service" && len(p.Uses()) == 0 && !d.hasUsers(p) && !isWorker && !isOperated
 }

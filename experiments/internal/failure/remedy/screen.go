@@ -21,9 +21,7 @@ func (s *search) screening(c *cause) func(*candidate) bool {
 		done := -1
 		after, _ := s.rough(made.only(c), nil, func(r *year.Result) bool {
 			done++
-			return done >= rounds && !slices.ContainsFunc(r.Modes, func(m year.Mode) bool {
-				return !m.Tried && m.BadMinutes.High > usefulShare*c.minutes.Value
-			})
+			return done >= rounds && !slices.ContainsFunc(r.Modes, func(m year.Mode) bool { return s.design.mayHide(m, c) })
 		})
 		if before == nil || after == nil {
 			if s.err == nil {
@@ -34,6 +32,17 @@ func (s *search) screening(c *cause) func(*candidate) bool {
 		made.saves, _ = s.difference(before, after, c)
 		return true
 	}
+}
+
+// mayHide tells whether much of a cause may be left in a mode of a rough estimate. Hosts differ in
+// their guests, so the loss of one says little about the others.
+func (d design) mayHide(m year.Mode, c *cause) bool {
+	if !m.Tried {
+		return m.BadMinutes.High > usefulShare*c.minutes.Value
+	}
+	p := d.System(m.System)
+	hasFixedGuests := p != nil && !m.Meeting && m.Pods == "" && d.sharesMachines(p)
+	return hasFixedGuests && m.BadMinutes.High-m.BadMinutes.Value > curedShare*c.minutes.Value
 }
 
 // rough makes a first estimate of a scenario, and refines it a few times until it is good enough.
@@ -59,7 +68,7 @@ func (d design) only(c *cause) *experiments.Scenario {
 	for _, f := range d.Faults {
 		isConcerned := slices.Contains(c.faults, f.Name) || c.symptom == ofZone && d.zonesOf(&f) != nil
 		isConcerned = isConcerned || c.dependsOnLayout() && d.mayMovePods(&f)
-		if f.Target.Each && c.system != "" && !f.Target.Components {
+		if f.Target.Each && (c.system != "" || c.loneKind != "") && !f.Target.Components {
 			f.Target = d.within(f.Target, c)
 		}
 		if isConcerned || c.symptom == ofLoad || f.Life == nil && f.Every == nil && f.Follows == "" {
