@@ -1,6 +1,9 @@
 package nodes
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // machine is what nodes share that run on one host. A node that is alone has none.
 type machine struct {
@@ -57,6 +60,19 @@ func (n *Node) Host() *Node {
 		return n
 	}
 	return n.machine.tenants[0]
+}
+
+// TenantsWorked is Worked for the cores that the tenants of a host share. It is 0 for any other node.
+func (n *Node) TenantsWorked() (worked time.Duration) {
+	if n.machine == nil || n.Host() != n {
+		return 0
+	}
+	for _, tenant := range n.machine.tenants {
+		if tenant.sharesCores() && tenant.cpu.quota == nil { // Worked is relative to a quota
+			worked += scale(tenant.Worked(), float64(tenant.cpu.spec.Cores)/float64(n.machine.cores))
+		}
+	}
+	return worked
 }
 
 // dispatch gives the free cores to the jobs that have waited longest.

@@ -109,7 +109,8 @@ func worked(w *experiments.World) (all []Resource) {
 		}
 		for _, id := range system.Instance.Members() {
 			n := w.Cluster.Node(id)
-			all = append(all, Resource{system.Name, "cores", n.Name(), n.Worked().Seconds()}, Resource{system.Name, "disk", n.Name(), max(array, busy(n.Disk())).Seconds()})
+			cores := cmp.Or(n.Worked(), n.TenantsWorked()) // a bare host is as busy as its guests together
+			all = append(all, Resource{system.Name, "cores", n.Name(), cores.Seconds()}, Resource{system.Name, "disk", n.Name(), max(array, busy(n.Disk())).Seconds()})
 		}
 	}
 	return all

@@ -93,6 +93,15 @@ func modeOf(lines []*estimate.Line, r Risk) Mode {
 	return m
 }
 
+// takesOnlyPod tells whether a mode is about a deployment of one pod on a machine of its own. That
+// is not Sole, because spare machines stand by.
+func (s *Study) takesOnlyPod(m Mode) bool {
+	keys := s.stage.Scenario.Resolved.Get("systems").Get(m.System)
+	isFixedDeployment := keys.Get("deploy") != nil && keys.Get("autoscale") == nil
+	isOneMachine := m.Machines == 1 && m.Role == "" && m.Pods == "" && !m.Meeting
+	return isFixedDeployment && isOneMachine && s.stage.Scenario.System(m.System).Options.Places().Machines() == 1
+}
+
 // Part returns the selector of its System and Role, such as "web.balancer". It may be empty.
 func (m Mode) Part() string {
 	if m.Role == "" {

@@ -73,7 +73,11 @@ func (s *Study) result(e *estimate.Estimate, goal, confidence float64) *Result {
 	}
 	byMode := gather(e.Lines, culpritOf)
 	for _, lines := range byMode {
-		r.Modes = append(r.Modes, modeOf(lines, s.risk(lines, r, confidence)))
+		m := modeOf(lines, s.risk(lines, r, confidence))
+		if s.takesOnlyPod(m) {
+			m.Deployment = m.System
+		}
+		r.Modes = append(r.Modes, m)
 	}
 	nameModes(r.Modes)
 	r.Remarks = append(r.Remarks, collapses(r.Modes).Strings()...)

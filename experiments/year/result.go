@@ -120,7 +120,8 @@ type Mode struct {
 	AtOnce   int    `json:"atOnce,omitempty"`   // so many of them fail together, if several do
 
 	// Pods says what it takes of the pods on shared nodes: "none", "crowded" (more than with an even
-	// spread), or all of a Deployment, which are "gathered" or its "only" one. Otherwise it is empty.
+	// spread), or all of a Deployment, which are "gathered" or its "only" one. Otherwise it is empty,
+	// and Deployment is set only for a single pod on a machine of its own.
 	Pods       string `json:"pods,omitempty"`
 	Deployment string `json:"deployment,omitempty"`
 

@@ -59,7 +59,7 @@ func withdrawMet(c *find.Candidate) {
 // Headline is the answer in a sentence or two.
 func (s *Search) Headline() string {
 	text := findAnswer(s.Result)
-	if c, _ := Chosen(s.Result); c != s.Result.Best {
+	if c, _ := Chosen(s.Result); c != s.Result.Best && withheldSearch(s.Result) == "" {
 		text += " " + cmp.Or(s.Result.Open, c).Why()
 	}
 	for _, c := range append([]*find.Candidate{s.Result.Best, s.Result.Open, s.Result.Next}, s.Result.Candidates...) {

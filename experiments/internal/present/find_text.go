@@ -121,13 +121,20 @@ func findAnswer(r *find.Result) string {
 		return fmt.Sprintf("No design meets %s. The nearest is %s.", goal, priced(r.Next))
 	case r.Best != nil && r.Open.Unpriced():
 		return fmt.Sprintf("Undecided: %s meets %s but %s was not tried, and may cost less.", priced(r.Best), goal, r.Open)
+	case withheldSearch(r) != "":
+		return fmt.Sprintf("%s The cheapest design that may meet %s is %s.", withheldSearch(r), goal, priced(r.Open))
 	case r.Best == nil:
-		if withheld := undecidedBecause(judge.NoAllClearWith(r.Open.Caveats)); withheld != "" {
-			return fmt.Sprintf("%s The cheapest design that may meet %s is %s.", withheld, goal, priced(r.Open))
-		}
 		return fmt.Sprintf("Undecided: no design is known to meet %s. The cheapest that may is %s.", goal, priced(r.Open))
 	}
 	return fmt.Sprintf("Undecided: %s meets %s but the cheaper %s may meet it too.", priced(r.Best), goal, priced(r.Open))
+}
+
+// withheldSearch is empty unless no design has passed, and the cheapest open one may lack calls.
+func withheldSearch(r *find.Result) string {
+	if r.Best != nil || r.Open == nil {
+		return ""
+	}
+	return undecidedBecause(judge.NoAllClearWith(r.Open.Caveats))
 }
 
 // candidatesShown is how many rows stand around the answer.
@@ -272,7 +279,7 @@ func oneNineMore(r *find.Result) string {
 
 // whyOpen explains a verdict that the table alone may not bear out.
 func whyOpen(a find.Answer) string {
-	if why := a.Open.Why(); why != "" && a.Best == nil { // the headline has it
+	if why := a.Open.Why(); a.Best == nil && (why != "" || a.Open.Caveats.Only(caveat.MissingCall) != nil) { // the headline has it
 		return ""
 	} else if why != "" {
 		return fmt.Sprintf("%s is undecided. %s", a.Open, why)

@@ -89,7 +89,7 @@ func (p *Page) review(r *Review, d fullness) {
 		differs = v.say("The real products may differ; see the page.")
 	}
 	limits := advice.Limits[:min(d.limits, len(advice.Limits))]
-	p.notes([]string{paragraph(more, advice.Summary, differs, points, paragraph(limits...)), v.capacity()})
+	p.notes([]string{paragraph(more, advice.Summary, differs, points, paragraph(limits...)), v.capacityOnScreen()})
 	p.notes(v.caveats.Only(caveat.RulesNotJudged).EachIn(v.Text))
 }
 

@@ -31,6 +31,15 @@ func (w wording) list(names []string) string {
 	return w.say("{1}, {2}", names[0], w.list(names[1:]))
 }
 
+// few is list for names that may be too many to read.
+func (w wording) few(names []string) string {
+	const shown = 3
+	if len(names) <= shown+1 {
+		return w.list(names)
+	}
+	return w.list(append(names[:shown:shown], w.say("{1} more", words.Grouped(len(names)-shown))))
+}
+
 // span prints the ends of an interval. It is empty if they look the same.
 func (w wording) span(low, high string) string {
 	if low == high {
@@ -135,6 +144,8 @@ func (v yearView) machinesHit(m year.Mode) string {
 		return v.say("the only load balancer of {1}", m.System)
 	case m.Role == judge.BalancerRole:
 		return v.say("a load balancer of {1}", m.System)
+	case isOnlyPod(m):
+		return v.say("the only pod of {1}", m.System)
 	case m.Sole:
 		return v.say("the only machine of {1}", m.Part())
 	case m.Rank == string(modes.Leader):

@@ -162,18 +162,35 @@ func (v reviewView) remedy(r remedy.Remedy) RemedyText {
 	if r.Rejection == remedy.SavesLittle && r.Saves.Value <= 0 {
 		text.Rejection = v.say("It saves nothing.")
 	}
-	var titles []string
 	for _, c := range r.Changes {
-		titles = append(titles, v.Text(c.Title))
 		if c.Caution != "" {
 			text.Cautions = words.Once(text.Cautions, v.Text(c.Caution))
 		}
 	}
-	text.Title = strings.Join(titles, " + ")
+	text.Title = strings.Join(v.titles(r.Changes), " + ")
 	for _, d := range r.Drawbacks {
 		text.Drawbacks = append(text.Drawbacks, v.drawback(d))
 	}
 	return text
+}
+
+// titles has one for each change, or for the same change to many systems.
+func (v reviewView) titles(changes []remedy.Change) (titles []string) {
+	const spelledMax = 2
+	withoutSystem := func(c remedy.Change) string {
+		return strings.Join(slices.DeleteFunc(strings.Fields(c.Title), func(word string) bool { return word == c.System }), " ")
+	}
+	for _, alike := range groupedBy(changes, withoutSystem) {
+		var own, systems []string
+		for _, c := range alike {
+			own, systems = append(own, v.Text(c.Title)), append(systems, c.System)
+		}
+		if len(alike) > spelledMax {
+			own = []string{v.say("{1} (likewise {2})", own[0], v.few(systems[1:]))}
+		}
+		titles = append(titles, own...)
+	}
+	return titles
 }
 
 // gain is what a remedy is for. One that restores a rule may save no downtime.
@@ -309,7 +326,7 @@ func (v reviewView) adviceSection() layout.Section {
 func (v reviewView) remedyCard(number int, r remedy.Remedy) layout.Card {
 	text := v.remedy(r)
 	effect := paragraph(text.Saves, text.Machines)
-	if len(r.Changes) > 1 {
+	if len(v.titles(r.Changes)) > 1 {
 		effect = paragraph(effect, v.say("These changes help only together."))
 	}
 	var diff layout.Diff

@@ -54,6 +54,8 @@ func (v yearView) mark(g *architecture.Graph, n architecture.Node, stoppingSites
 			weaknesses = words.Once(weaknesses, "◆ "+v.say("single point of failure"))
 		} else if isSinglePoint(m) {
 			weaknesses = words.Once(weaknesses, v.say("single point of failure"))
+		} else if isOnlyPod(m) && m.BadMinutes.Value > 0 {
+			weaknesses = words.Once(weaknesses, v.say("only one pod"))
 		}
 	}
 	if len(n.Places) == 1 && slices.Contains(stoppingSites, n.Places[0].Name) {
@@ -98,9 +100,12 @@ func lastingShare(m year.Mode) float64 {
 // isSinglePoint tells whether a mode is about one machine without which nearly all requests fail,
 // or some that no other machine can serve.
 func isSinglePoint(m year.Mode) bool {
-	share := lastingShare(m)
-	return m.System != "" && m.AtOnce == 0 && (share >= judge.StoppingShare || m.Sole && share >= minorShare)
+	share, isAlone := lastingShare(m), m.Sole || isOnlyPod(m)
+	return m.System != "" && m.AtOnce == 0 && (share >= judge.StoppingShare || isAlone && share >= minorShare)
 }
+
+// isOnlyPod tells whether a mode takes the single pod of a deployment with a machine of its own.
+func isOnlyPod(m year.Mode) bool { return m.Deployment != "" && m.Pods == "" }
 
 // stoppingSites returns the sites and regions at which a fault stops nearly all requests.
 func (v yearView) stoppingSites(s *experiments.Scenario) (sites []string) {
@@ -141,23 +146,52 @@ func (v yearView) singlePoints(sites []string) string {
 	case v.year.Unmodelled():
 		return v.say("Single points of failure are not judged.")
 	case points == nil && v.gathered() != nil:
-		return v.say("One node or zone can have every pod of {1}. Its loss is an outage until they are replaced. Run at least two pods, and keep them apart with anti-affinity.", v.list(v.gathered()))
+		return v.podOutages()
 	case points == nil && v.year.NoAllClear != "":
 		return v.say("There may be single points of failure behind the missing calls.")
 	case points == nil && slices.ContainsFunc(v.year.Modes, isUntried):
 		return v.say("Some faults were not simulated, so single points of failure may be unmarked.")
 	case points == nil:
 		return v.say("The simulated faults showed no single point of failure. nines spof also tries the machines and sites that have no failure rate.")
-	case len(points) == 1:
+	}
+	return paragraph(v.pointsSentence(points, v.list), v.podOutages())
+}
+
+// pointsSentence is empty if there are none.
+func (v yearView) pointsSentence(points []string, join func([]string) string) string {
+	switch len(points) {
+	case 0:
+		return ""
+	case 1:
 		return v.say("Single point of failure: {1}.", points[0])
 	}
-	return v.say("Single points of failure: {1}.", v.list(points))
+	return v.say("Single points of failure: {1}.", join(points))
+}
+
+// podOutages is empty unless one loss takes every pod of a deployment.
+func (v yearView) podOutages() string {
+	if v.gathered() == nil {
+		return ""
+	}
+	return v.say("One node or zone can have every pod of {1}. Its loss is an outage until they are replaced. Run at least two pods, and keep them apart with anti-affinity.", v.list(v.gathered()))
+}
+
+// worstFinding stands in a headline that has no verdict. It may be empty.
+func (v yearView) worstFinding() string {
+	switch points := v.singleMachines(); {
+	case v.year.Unmodelled():
+		return ""
+	case points == nil && v.gathered() != nil:
+		return v.say("One failure can take every pod of {1}.", v.few(v.gathered()))
+	default:
+		return v.pointsSentence(points, v.few)
+	}
 }
 
 // gathered returns the deployments whose pods cause downtime by being lost together, even if there is only one.
 func (v yearView) gathered() (deployments []string) {
 	for _, m := range v.year.Modes {
-		if m.Deployment != "" && m.BadMinutes.Value > 0 {
+		if m.Deployment != "" && m.BadMinutes.Value > 0 && !isSinglePoint(m) {
 			deployments = words.Once(deployments, m.Deployment)
 		}
 	}

@@ -31,7 +31,7 @@ func (v reviewView) capacity() string {
 	default:
 		text = v.say("The capacity is at least {1}; today's load is {2}.", c.value(c.Best), today)
 	}
-	if c.Next != nil && c.Next.Status == find.Missed && c.Next.At <= v.review.Load {
+	if v.isOverloaded() {
 		text = paragraph(text, v.say("So requests fail even without any fault."))
 	}
 	const incredible = 100 // times today's load
@@ -41,7 +41,33 @@ func (v reviewView) capacity() string {
 	if c.Best != nil && (c.Doubt != "" || c.Interrupted) {
 		text = paragraph(text, v.say("Only short runs show that."))
 	}
-	return paragraph(text, v.bottleneck(), c.RankedCaveats.Only(caveat.GuessedCapacity).In(v.Text))
+	if v.unmeasured() != "" {
+		text = paragraph(v.unmeasured(), v.say("With the guessed values:"), text)
+	}
+	return paragraph(text, v.bottleneck())
+}
+
+// unmeasured is empty unless the capacity rests on guesses.
+func (v reviewView) unmeasured() string {
+	c := v.review.Capacity
+	if c == nil || c.RankedCaveats.Only(caveat.GuessedCapacity) == nil {
+		return ""
+	}
+	return v.say("The real capacity is unknown until you measure {1}.", v.few(c.RankedCaveats.Only(caveat.GuessedCapacity).Parts()))
+}
+
+// isOverloaded tells whether today's load is known to exceed the capacity.
+func (v reviewView) isOverloaded() bool {
+	c := v.review.Capacity
+	return c != nil && c.Next != nil && c.Next.Status == find.Missed && c.Next.At <= v.review.Load
+}
+
+// capacityOnScreen leaves a guessed number to the page, unless it explains the downtime.
+func (v reviewView) capacityOnScreen() string {
+	if v.unmeasured() != "" && !v.isOverloaded() {
+		return v.unmeasured()
+	}
+	return v.capacity()
 }
 
 func (v reviewView) bottleneck() string {

@@ -39,9 +39,9 @@ func (v yearView) headline() string {
 	var text string
 	switch {
 	case y.withheld() != "":
-		return v.Text(y.withheld())
+		return paragraph(v.Text(y.withheld()), v.worstFinding())
 	case y.Goal == 0:
-		text = v.say("No availability goal was set.")
+		text = paragraph(v.worstFinding(), v.say("No availability goal was set."))
 	case y.Missed:
 		text = v.say("The design misses its goal of {1}.", goal)
 	case y.Met:
