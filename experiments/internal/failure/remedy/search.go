@@ -81,10 +81,12 @@ func (s *search) adopt(d design, study *year.Study, result *year.Result) {
 	}
 }
 
+// fourNines is the error budget that stands in for a goal.
+const fourNines = 1e-4 * year.Minutes
+
 // worth returns the least saving that is worth a change.
 func worth(r *year.Result) float64 {
 	const (
-		fourNines  = 1e-4 * year.Minutes // stand in for a goal
 		ofBudget   = 0.1
 		ofDowntime = 0.02 // less is lost in the error of the estimate
 	)
@@ -162,8 +164,9 @@ func (s *search) open() (causes []*cause) {
 	const wellWithin = 0.5 // of the budget
 	// Such a design is undecided for lack of evidence, which no machine would give.
 	probablyMet := r.BadMinutes.High <= r.Budget || r.BadMinutes.Value <= wellWithin*r.Budget
+	isMended := r.Goal == 0 && len(s.advice.Remedies) > 0 && r.BadMinutes.Value <= wellWithin*fourNines
 	for _, c := range s.design.causesOf(s.result) {
-		if !probablyMet && c.minutes.Value >= s.worth {
+		if !probablyMet && !isMended && c.minutes.Value >= s.worth {
 			causes = append(causes, c)
 		}
 	}
