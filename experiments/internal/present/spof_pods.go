@@ -38,7 +38,7 @@ func podsHarm(l *spof.Loss) string {
 	case l.Outcome == spof.Harmless:
 		return "Its loss failed no request."
 	case l.Outages() != nil:
-		return "Its loss takes a load down for " + roughly(l.Recovered) + "."
+		return "Its loss fails nearly all requests of a load for " + roughly(l.Recovered) + "."
 	}
 	return "Its loss fails requests for " + roughly(l.Recovered) + "."
 }
