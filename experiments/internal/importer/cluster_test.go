@@ -103,7 +103,7 @@ func TestPodsShareNodes(t *testing.T) {
 		{"a store on one host", webCalling("db") + podsOf{kind: "StatefulSet", name: "db", image: "etcd", pod: "nodeName: big"}.String(), "db.on = big; db.replicas = 3"},
 		{"ReadWriteOnce", web(mounts) + claim("ReadWriteOnce"), "web.on = files-node; files-node.machines = 1"},
 		{"ReadWriteMany", web(mounts) + claim("ReadWriteMany"), "web.on = ~"},
-		{"an unknown claim", web(mounts), "if that is ReadWriteOnce"},
+		{"an unknown claim", web(mounts), "web.missing-calls = [claim-files]"},
 		{"affinity to itself", web(required("podAffinity", byHost, "web")), "web-node.machines = 1"},
 		{"affinity to one pod", web(required("podAffinity", byHost, "api")) + podsOf{name: "api", replicas: 1}.String(), "web.on = api-node; api.on = api-node"},
 		{"affinity to several", web(required("podAffinity", byHost, "api")) + podsOf{name: "api", pod: onSSD}.String(), "web.on = ssd-nodes"},

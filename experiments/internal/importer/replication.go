@@ -19,6 +19,11 @@ func hasOneCopy(w *workload.Workload) bool {
 	return w != nil && w.Machines > 1 && (w.Product == "rabbitmq" && !w.Replication.QuorumQueues || w.Product == workload.OtherBroker)
 }
 
+// losesPartitions tells that the loss of one of several brokers stops the writes to its partitions.
+func losesPartitions(w *workload.Workload) bool {
+	return w.Product == "kafka" && w.Machines > 1 && w.Replication.Copies <= max(1, w.Replication.InSync)
+}
+
 // replication adds the settings of a store with several machines.
 func (d *draft) replication(k *keys, s *callgraph.System, machines int64) {
 	w := d.workloads[s]

@@ -180,7 +180,7 @@ func (d *draft) endpoint(k *keys, e *callgraph.Endpoint) {
 	if e.Errors > 0 {
 		k.say("errors", callgraph.Percent(e.Errors))
 	}
-	if e.Calls != nil {
+	if len(e.Calls) > 0 {
 		calls := d.calls(e)
 		if k.set("calls", calls); d.untraced[e.System] {
 			d.comments[calls] = comment{"once each and in this order", true}

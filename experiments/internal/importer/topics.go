@@ -32,7 +32,8 @@ func (d *draft) consumers(k *keys, s *callgraph.System, kind string) {
 			count = d.capacity(number(min(needed, consumersMax)), "enough for the load")
 		}
 		if d.untraced[e.System] { // a single one would count the failure of the service a second time
-			count = d.explained(number(min(max(2, d.workloads[e.System].Machines), consumersMax)), "they only fetch for "+e.System.Name+", which fails by itself")
+			needed = min(max(2, d.workloads[e.System].Machines), consumersMax)
+			count = d.explained(number(needed), "they only fetch for "+e.System.Name+", which fails by itself")
 		}
 		if partitions = max(partitions, e.System.Machines, min(needed, consumersMax)); count.Text != "1" {
 			group.set("consumers", count)
@@ -41,6 +42,9 @@ func (d *draft) consumers(k *keys, s *callgraph.System, kind string) {
 			group.set("on-failure", d.guess("skip", "traces do not show what becomes of a message that fails"))
 		}
 		groups.set(groupName(names, e.System.Name), group.node())
+	}
+	if d.untraced[s] && losesPartitions(d.workloads[s]) { // guessed ones would turn its outage into a partial one
+		partitions = 1
 	}
 	if partitions > 1 {
 		k.set("partitions", d.capacity(number(partitions), "one for each consumer"))

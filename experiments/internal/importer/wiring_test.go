@@ -156,3 +156,13 @@ func TestSentinelsBesideRedis(t *testing.T) {
 		wants(t, made, tree, "systems.cache.failover = "+failover)
 	}
 }
+
+func TestGuessedPartitionsHideNoUnreplicatedTopic(t *testing.T) {
+	_, tree := imported(t, "", project(`
+		web: {image: a, ports: ["80:80"], depends_on: [bus]}
+		worker: {image: b, scale: 3, depends_on: [bus]}
+		bus: {image: apache/kafka, scale: 3}`))
+	if bus := tree.Get("systems").Get("bus"); bus.Get("partitions") != nil || bus.Get("groups") == nil {
+		t.Errorf("got %v, want a group and one partition", bus)
+	}
+}
