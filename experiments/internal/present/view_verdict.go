@@ -38,6 +38,8 @@ func (v yearView) headline() string {
 	y, goal := v.year, exactPercent(v.year.Goal)
 	var text string
 	switch {
+	case y.withheld() != "" && y.Goal == 0 && v.singleMachines() != nil && !y.Unmodelled(): // the first caveats name the calls
+		return paragraph(v.worstFinding(), v.say("There may be more, because calls may be missing."))
 	case y.withheld() != "":
 		return paragraph(v.Text(y.withheld()), v.worstFinding())
 	case y.Goal == 0:

@@ -151,6 +151,9 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 		for _, group := range s.groupsOf(w, system) {
 			chosen := group.machines[0]
 			sites = words.Once(sites, chosen.Site())
+			if s.isLostAsItsNode(w, system, chosen) {
+				continue
+			}
 			l := &Loss{Target: w.SelectorOf(chosen.ID()), Sort: Machine, System: system.Name, peers: machines, stores: s.storesOn(chosen.Tenants())}
 			l.soleBalancer = group.Role == "balancer" && group.Size == 1
 			l.DefaultBalancer = group.Role == "balancer" && hasDefaultBalancers(system)
@@ -171,7 +174,7 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 			}
 			s.losses = append(s.losses, l)
 		}
-		if machines > 1 && !s.stage.System(system.Name).Scheduled() { // or else it is the loss of its pool
+		if p := s.stage.System(system.Name); machines > 1 && !p.Scheduled() && !s.stage.OnPool(p) { // or else it is the loss of its pool
 			s.losses = append(s.losses, &Loss{Target: system.Name, Sort: System, peers: math.MaxInt32})
 		}
 	}
@@ -181,6 +184,20 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 	s.noteAllPods(w)
 	s.listGatherings(w)
 	return unseen
+}
+
+// isLostAsItsNode tells that the crash of a process is that of a node of a pool, which is tried itself.
+// Another row would blame the process for what its neighbours cause. It keeps one only if requests
+// reach it and it has no peer, or leads peers on other nodes.
+func (s *Study) isLostAsItsNode(w *experiments.World, system experiments.Built, n *nodes.Node) bool {
+	if n.Host() == n || !s.stage.OnPool(s.stage.System(system.Name)) {
+		return false
+	}
+	members := system.Instance.Members()
+	isNeeded := slices.Contains(members, n.ID()) && !slices.Contains(s.remarks.Only(caveat.Unreached).Parts(), system.Name)
+	isSpread := slices.ContainsFunc(members, func(id nodes.ID) bool { return w.Cluster.Node(id).Host() != n.Host() })
+	standsOut := len(members) == 1 || isSpread && trial.Leads(n)
+	return !isNeeded || !standsOut
 }
 
 // group is some equal machines of a part. The first one stands for all.
