@@ -29,9 +29,7 @@ func (p *Project) findCalls(all []workload.Workload) {
 	for i, s := range p.Services {
 		w := &all[i]
 		w.Follow(s.settings(), net.resolver(s))
-		for _, name := range s.UnreadEnvFiles {
-			w.Miss(workload.MissingCall{Name: "env_file", Why: "the file " + path.Base(name) + " could not be read, and may hold addresses"})
-		}
+		net.missLinks(w, s)
 		p.route(all, s, w)
 	}
 	workload.Conclude(running)
@@ -99,6 +97,15 @@ func (net wiring) add(w *workload.Workload, s Service) {
 	for _, port := range s.Ports {
 		number := strconv.Itoa(port.Published)
 		net.ports[number] = append(net.ports[number], w)
+	}
+}
+
+// missLinks asks about the containers of other projects to which a service is linked.
+func (net wiring) missLinks(w *workload.Workload, s Service) {
+	for _, link := range s.Links {
+		if net.hosts[strings.ToLower(link.Service)] == nil {
+			w.Miss(workload.MissingCall{Name: "links", Why: "it is linked to a container that the files do not start"})
+		}
 	}
 }
 

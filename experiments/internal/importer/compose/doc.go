@@ -13,7 +13,8 @@
 //
 //   - The environment of the process is not read. An unset variable without a default is [Unknown], not
 //     empty, and ${NAME:?} is a note. PWD is the project's directory.
-//   - An example such as .env.example stands in for an absent file. Invalid lines of either are skipped.
+//   - If no profile is chosen, that of production is active.
+//   - .env.production, or else an example, stands in for an absent file. Invalid lines of either are skipped.
 //   - An env_file, include or extends that cannot be read becomes a missing call.
 //   - Keys that the import does not use are not checked. Numbers stay as they are written.
 //   - The first format, without the key services, is read too.

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -14,11 +15,11 @@ var (
 	escapes    = strings.NewReplacer(`\\`, `\`, `\"`, `"`, `\$`, "$$", `\n`, "\n", `\r`, "\r", `\t`, "\t")
 )
 
-// examplesOf returns the usual names of a file that people copy to make an environment file.
+// examplesOf returns the usual names of a file that people copy to make an environment file, those of production first.
 func examplesOf(file string) (all []string) {
 	dir, name := path.Split(file)
 	stem, hasSuffix := strings.CutSuffix(name, ".env")
-	for _, word := range []string{"example", "sample", "template", "dist", "default"} {
+	for _, word := range slices.Concat(productionNames, []string{"example", "sample", "template", "dist", "default"}) {
 		all = append(all, file+"."+word, file+"-"+word, file+"_"+word)
 		if hasSuffix {
 			all = append(all, dir+stem+"."+word+".env")

@@ -64,8 +64,8 @@ func (l *loader) secretFiles(model *node) map[string]bool {
 	return files
 }
 
-// mounted returns the texts that a container finds in its bind mounts and configs.
-func (l *loader) mounted(service, configs *node, secrets map[string]bool) (all []File) {
+// mounted returns the texts that a container finds in its bind mounts and configs, and whether some configuration is unknown.
+func (l *loader) mounted(service, configs *node, secrets map[string]bool) (all []File, unread bool) {
 	sources := map[string]string{} // by target
 	for _, target := range l.keys(service.get("volumes")) {
 		if source := l.text(service.get("volumes", target)); source != "" {
@@ -77,20 +77,32 @@ func (l *loader) mounted(service, configs *node, secrets map[string]bool) (all [
 		sources[target] = l.text(config.get("file"))
 		if content := []byte(l.text(config.get("content"))); isSmallText(content) {
 			all = append(all, File{target, content})
+		} else if sources[target] == "" && !secretName.MatchString(target) {
+			unread = true // Swarm or the environment has it
 		}
 	}
 	for target, source := range sources {
 		if source == "" || secrets[source] || secretName.MatchString(target) || secretName.MatchString(path.Base(source)) {
 			continue
 		}
-		if f, _ := l.read(source); len(f.Text) > mountedBytesMax {
+		f, found := l.read(source)
+		if !found || len(f.Text) > mountedBytesMax {
+			unread = unread || isConfiguration(target)
+		}
+		if len(f.Text) > mountedBytesMax {
 			l.files[source] = nil // a dump of a database is not worth keeping
 		} else if isSmallText(f.Text) && l.spend(service.at, len(f.Text)) {
 			all = append(all, File{target, f.Text})
 		}
 	}
 	slices.SortFunc(all, func(a, b File) int { return cmp.Compare(a.Path, b.Path) })
-	return all
+	return all, unread
+}
+
+// isConfiguration tells whether a path in a container is that of a file which may hold addresses.
+func isConfiguration(target string) bool {
+	isOther := sourceRoot.MatchString(target) || slices.Contains([]string{".config", "resolv.conf", "package-lock.json"}, path.Base(target))
+	return path.Ext(target) == ".env" || configuration.MatchString(target) && !isOther
 }
 
 // bound returns the files of a bind mount that may be configuration, by their paths in the container.

@@ -60,6 +60,7 @@ func loadByOracle(dir string, f folder) (*types.Project, error) {
 // canonical prints what both readers know, in one order.
 func canonical(s Service) string {
 	check, delay := s.Healthcheck, s.Restart.Delay
+	s.unreadMount = false
 	s.UnreadEnvFiles, s.Mounted, s.Healthcheck, s.Restart.Delay = nil, nil, nil, nil
 	s.Build.Dockerfile = cmp.Or(s.Build.Dockerfile, "Dockerfile")
 	s.DependsOn = slices.DeleteFunc(s.DependsOn, func(d Dependency) bool { // compose-go adds one for each link

@@ -28,7 +28,7 @@ func (l *loader) services(model *node, envProfiles string) {
 			l.fail(n.at, "the service %s has neither an image nor a build: if this file overrides another, name both", s.Name)
 		}
 		l.environment(s, n)
-		s.Mounted = l.mounted(n, model.get("configs"), secrets)
+		s.Mounted, s.unreadMount = l.mounted(n, model.get("configs"), secrets)
 	}
 }
 
@@ -51,8 +51,16 @@ func (l *loader) activeProfiles(all []Service, envProfiles string) map[string]bo
 			l.err = fmt.Errorf("no service has the profile %q: the Compose files have %s", name, cmp.Or(listed(known), "none"))
 		}
 	}
+	if i := slices.IndexFunc(known, isProduction); i >= 0 && len(l.options.Profiles) == 0 && envProfiles == "" {
+		active[known[i]] = true
+		l.note("No profile was chosen, so %s is taken.", known[i])
+	}
 	return active
 }
+
+var productionNames = []string{"production", "prod"}
+
+func isProduction(profile string) bool { return slices.Contains(productionNames, profile) }
 
 // choose keeps the services that run, and notes the others.
 func (l *loader) choose(all []Service, active map[string]bool) {
@@ -68,6 +76,7 @@ func (l *loader) choose(all []Service, active map[string]bool) {
 			l.project.Services = append(l.project.Services, s)
 		}
 	}
+	l.project.Inactive = inactive
 	if inactive != nil {
 		l.note("Left out, because no active profile starts them: %s. With --profile, choose from %s.", listed(inactive), listed(profiles))
 	}

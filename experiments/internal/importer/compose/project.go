@@ -24,6 +24,7 @@ type Options struct {
 // Project is what docker compose up would start. Its values may be passwords.
 type Project struct {
 	Services []Service // by name
+	Inactive []string  // the services that no active profile starts
 
 	notes         []string
 	unreadInclude bool
@@ -59,6 +60,7 @@ type Service struct {
 	CPUs        float64      // the limit; 0 is none
 
 	unknownReplicas bool
+	unreadMount     bool // a file of configuration could not be read
 	unreadBase      bool // it extends a service of a file that could not be read
 }
 

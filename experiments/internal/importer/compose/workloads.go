@@ -2,6 +2,8 @@ package compose
 
 import (
 	"fmt"
+	"path"
+	"regexp"
 	"slices"
 
 	"nines/experiments/internal/importer/workload"
@@ -26,8 +28,21 @@ func (p *Project) Workloads() ([]workload.Workload, []string) {
 	return all, unique(slices.Concat(p.notes, p.notesOnRestarts(all)))
 }
 
+// envFileName matches what is safe to quote. People also write variables under env_file by mistake.
+var envFileName = regexp.MustCompile(`^[\w./-]*env[\w./-]*$`)
+
 // addUnread prevents an all-clear while a part of the project is unknown.
 func (p *Project) addUnread(w *workload.Workload, s Service) {
+	for _, name := range s.UnreadEnvFiles {
+		why := "an env_file could not be read, and may hold addresses"
+		if envFileName.MatchString(name) {
+			why = "the file " + path.Base(name) + " could not be read, and may hold addresses"
+		}
+		w.Miss(workload.MissingCall{Name: "env_file", Why: why})
+	}
+	if s.unreadMount {
+		w.Miss(workload.MissingCall{Name: "configuration", Why: "a mounted configuration file could not be read, and may hold addresses"})
+	}
 	if s.unreadBase {
 		w.Miss(workload.MissingCall{Name: "extends", Why: "the service that it extends could not be read"})
 	}

@@ -2,6 +2,7 @@ package compose
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"nines/experiments/document"
@@ -64,4 +65,26 @@ func TestUnreadFilesAreMissingCalls(t *testing.T) {
 	}
 	wantPrinted(t, names, "[extends include]")
 	wantNote(t, p, "compose.yaml:2 names a file that is absent")
+}
+
+func TestWhatIsUnreadIsAskedAndNotQuoted(t *testing.T) {
+	for keys, want := range map[string]string{
+		`env_file: ["DB_PASSWORD=a/HUNTER2.env"]`:  "[env_file]",
+		`env_file: ["${F:-HUNTER2}"]`:              "[env_file]",
+		`external_links: ["$P:db"]`:                "[links]",
+		`volumes: ["/etc/$P.conf:/etc/$P.conf"]`:   "[configuration]",
+		`configs: [outer]`:                         "[configuration]",
+		`volumes: ["./data:/data", "./a:/a.conf"]`: "[]",
+	} {
+		text := "configs: {outer: {external: true}}\nservices: {web: {build: ., " + keys + "}}"
+		all, notes := folder{".env": "P=HUNTER2", "a": "", "compose.yaml": text}.load(t).Workloads()
+		var names []string
+		for _, call := range all[0].MissingCalls {
+			names, notes = append(names, call.Name), append(notes, call.Why)
+		}
+		wantPrinted(t, names, want)
+		if strings.Contains(strings.Join(notes, ""), "HUNTER2") {
+			t.Errorf("%s is quoted: %q", keys, notes)
+		}
+	}
 }

@@ -49,13 +49,32 @@ func (s *search) choose(r *root) {
 		_, err := s.load(candidates[0])
 		s.fail(err)
 	}
-	for _, d := range candidates {
+	for i, d := range candidates {
 		if len(s.workloadsOf(d)) > 0 {
-			r.chosen = d
+			r.chosen = s.preferApplication(d, candidates[i+1:])
 			return
 		}
 		r.passed = append(r.passed, d)
 	}
+}
+
+// preferApplication passes over a Compose project that has only the stores and consoles for developers.
+func (s *search) preferApplication(best *layout.Description, others []*layout.Description) *layout.Description {
+	if !isCompose(best) || best.IsForProduction() || s.hasApplication(best) {
+		return best
+	}
+	for _, d := range others {
+		if !d.IsForTests() && s.hasApplication(d) {
+			return d
+		}
+	}
+	return best
+}
+
+func (s *search) hasApplication(d *layout.Description) bool {
+	return slices.ContainsFunc(s.workloadsOf(d), func(w workload.Workload) bool {
+		return w.Product == "" && (w.Role == workload.Server || w.Role == workload.Worker)
+	})
 }
 
 func (s *search) workloadsOf(d *layout.Description) (all []workload.Workload) {
@@ -86,6 +105,7 @@ func (s *search) conclude() {
 		}
 	}
 	s.tellChoices(taken, parts)
+	s.tellNamespaces(taken)
 	s.tellGaps(taken, parts)
 	s.tellSkipped()
 	s.fail(s.failure())
@@ -143,7 +163,8 @@ func (s *search) failure() error {
 	reasons := s.damaged[:min(len(s.damaged), 1)]
 	if s.traces == nil {
 		for _, g := range s.Gaps {
-			reasons = append(reasons, errors.New(strings.TrimSpace(g.Text+"\n  "+g.Command)))
+			text := strings.TrimPrefix(g.Text, unreadableLead) // it is the whole system, and no part
+			reasons = append(reasons, errors.New(strings.TrimSpace(text+"\n  "+g.Command)))
 		}
 	}
 	return errors.Join(reasons...)

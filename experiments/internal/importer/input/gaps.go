@@ -8,15 +8,13 @@ import (
 	"nines/sim/words"
 )
 
+const unreadableLead = "A part of the system may be in a file that cannot be read: "
+
 // tellGaps records what may belong to the system and was not read.
 func (s *search) tellGaps(taken *layout.Description, parts map[*root]*layout.Description) {
 	for _, r := range s.roots() {
 		if len(r.Charts) > 0 {
-			text := "A part of the system may be in a Helm chart, which must be rendered first: " + shown(r.Charts[0].Places) + "."
-			if r.chosen != nil && !isCompose(r.chosen) {
-				text += " If it adds to the manifests, name them too."
-			}
-			s.gap(Gap{"chart", text, s.command(r, r.Charts[0], parts)})
+			s.tellChart(r, parts)
 		}
 		for _, d := range append(slices.Clip(r.passed[:min(len(r.passed), problemsMax)]), parts[r]) {
 			if d != nil {
@@ -24,9 +22,12 @@ func (s *search) tellGaps(taken *layout.Description, parts map[*root]*layout.Des
 				s.tellDamage(d)
 			}
 		}
-		if i := slices.IndexFunc(r.Readable, isCompose); i >= 0 && !isCompose(taken) && s.isAnyChosen() && s.traces == nil {
-			s.tellStores(taken, r.Readable[i], s.command(r, r.Readable[i], parts))
+		if s.isAnyChosen() && s.traces == nil {
+			s.tellStores(r, taken, parts)
 		}
+	}
+	if s.project != nil && s.project.Inactive != nil && s.Profiles == nil && !s.hasApplication(taken) {
+		s.gap(Gap{Name: "profiles", Text: "A part of the system may be in services that only --profile starts: " + shown(s.project.Inactive) + "."})
 	}
 	if taken.Doubtful != nil {
 		s.gap(Gap{Name: "alternative", Text: "A part of the system may be in what was left out as an alternative: " + shown(taken.Doubtful) + "."})
@@ -34,6 +35,20 @@ func (s *search) tellGaps(taken *layout.Description, parts map[*root]*layout.Des
 	if s.damaged != nil && s.traces != nil {
 		s.gap(Gap{Name: "traces", Text: "Some traces cannot be read: " + s.damaged[0].Error() + "."})
 	}
+}
+
+func (s *search) tellChart(r *root, parts map[*root]*layout.Description) {
+	chart, all := r.Charts[0], &layout.Description{}
+	text := "A part of the system may be in a Helm chart, which must be rendered first: " + shown(chart.Places) + "."
+	switch {
+	case r.chosen == nil || isCompose(r.chosen):
+	case chart.AddsTo(r.chosen, s):
+		all.Add(r.chosen)
+	default:
+		text += " If it adds to the manifests, name them too."
+	}
+	all.Add(chart)
+	s.gap(Gap{"chart", text, s.command(r, all, parts)})
 }
 
 // tellChanges makes no gap of kustomizations that set only a namespace or the tags of images.
@@ -70,15 +85,29 @@ func (s *search) tellDamage(d *layout.Description) {
 	if first == nil {
 		return
 	}
-	text := "A part of the system may be in a file that cannot be read: " + first.Error() + "."
+	text := unreadableLead + first.Error() + "."
 	if len(damaged) > 1 {
 		text += " Nor can these: " + shown(damaged[1:]) + "."
 	}
 	s.gap(Gap{Name: "unreadable", Text: text})
 }
 
-// tellStores finds the stores that developers run with Compose, and of which the manifests show nothing.
-func (s *search) tellStores(taken, project *layout.Description, command string) {
+// tellStores finds the stores that developers run, and of which the taken description shows nothing.
+func (s *search) tellStores(r *root, taken *layout.Description, parts map[*root]*layout.Description) {
+	firstProject := slices.IndexFunc(r.Readable, isCompose)
+	for i, d := range r.Readable {
+		isOtherEnvironment := !isCompose(d) && d.Overlaps(taken)
+		if d == parts[r] || i != firstProject && !isOtherEnvironment {
+			continue
+		}
+		if lacking := s.storesOnlyIn(d, taken); lacking != nil {
+			s.gap(Gap{"stores", "Only an alternative that was not read has these stores: " + shown(lacking) + ".", s.command(r, d, parts)})
+			return
+		}
+	}
+}
+
+func (s *search) storesOnlyIn(other, taken *layout.Description) (lacking []string) {
 	known := map[string]bool{"": true}
 	for _, w := range s.workloadsOf(taken) {
 		known[w.Product] = true
@@ -86,13 +115,10 @@ func (s *search) tellStores(taken, project *layout.Description, command string) 
 			known[store.Product] = true
 		}
 	}
-	var lacking []string
-	for _, w := range s.workloadsOf(project) {
+	for _, w := range s.workloadsOf(other) {
 		if !known[w.Product] {
 			lacking = append(lacking, w.Name)
 		}
 	}
-	if lacking != nil {
-		s.gap(Gap{"stores", "The Compose project has stores that the manifests lack: " + shown(lacking) + ".", command})
-	}
+	return lacking
 }

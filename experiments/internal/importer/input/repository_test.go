@@ -191,7 +191,9 @@ func TestWhatMustBeRendered(t *testing.T) {
 			want: "c=1 web=3 ?kustomization"},
 		"a chart": {files: files{"k8s/a.yaml": pods("a=1"), "c/Chart.yaml": chartFile + "dependencies: [{name: db}]", "c/values-prod.yaml": "",
 			"c/templates/web.yaml": template, "c/templates/b.yaml": pods("b=1")},
-			want: "a=1 ?chart", told: "helm dependency build c && helm template shop c -f c/values-prod.yaml | nines import -}"},
+			want: "a=1 ?chart", told: "helm dependency build c && helm template shop c -f c/values-prod.yaml | nines import - k8s}"},
+		"the same as a chart": {files: files{"k8s/a.yaml": pods("web=1"), "c/Chart.yaml": chartFile, "values-prod.yaml": "", "a-prod.yaml": "", "c/templates/a.yaml": template},
+			want: "web=1 ?chart", told: "helm template shop c -f values-prod.yaml | nines import -}"},
 		"a chart of plain files": {files: files{"Chart.yaml": chartFile, "templates/b.yaml": pods("b=1")}, want: "b=1 ?fragments ?chart"},
 	})
 }
@@ -228,5 +230,31 @@ func TestALargeRepositoryIsSearchedByGlances(t *testing.T) {
 	all["z/late.yaml"], all["z/a"], all["z/b.gz"] = all["z/late"], wide(pods("a=1")), packed(pods("b=1"))
 	if got := drop(t, all, "shop/").summary(); got != "a=1 b=1 late=1" {
 		t.Errorf("got %q", got)
+	}
+}
+
+func TestProductionAndTheApplicationComeFirst(t *testing.T) {
+	checkRepositories(t, map[string]repository{
+		"variables":       {files: files{"compose.yaml": containers("web=$N"), ".env.example": "N=1", ".env.production": "N=3"}, want: "web=3"},
+		"a profile":       {files: files{"compose.yaml": containers("redis=1 web=2") + "    profiles: [prod]"}, want: "redis=1 web=2"},
+		"another profile": {files: files{"compose.yaml": containers("redis=1 web=2") + "    profiles: [app]"}, want: "redis=1 ?profiles"},
+		"only stores": {files: files{"compose.yaml": containers("adminer=1 redis=1"), "quickstart/compose.yaml": containers("redis=1 web=2")},
+			want: "redis=1 web=2", others: []string{"adminer=1 redis=1"}},
+		"a store of developers": {files: files{"dev/a.yaml": pods("redis=1 web=1"), "prod/a.yaml": pods("web=3")},
+			want: "web=3 ?stores", others: []string{"redis=1 web=1"}},
+	})
+}
+
+func TestMixedNamespacesAreTold(t *testing.T) {
+	s := drop(t, files{"a.yaml": inNamespace("prod", pods("web=3")) + inNamespace("staging", pods("web=1"))}, "")
+	if !strings.Contains(s.told(), "mixes them: prod") {
+		t.Error(s.told())
+	}
+}
+
+func TestTheErrorBeginsWithTheOnlyFile(t *testing.T) {
+	tree(t, files{"compose.yaml": "services: ["})
+	if err := new(Sources).ReadPaths([]string{"."}, nil, nil); !strings.HasPrefix(fmt.Sprint(err), "compose.yaml:") {
+		t.Error(err)
 	}
 }

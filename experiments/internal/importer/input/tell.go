@@ -88,6 +88,14 @@ func (s *search) tellChoices(taken *layout.Description, parts map[*root]*layout.
 	}
 }
 
+// tellNamespaces warns of environments that share a file. All are kept, because corrections may name their systems.
+func (s *search) tellNamespaces(taken *layout.Description) {
+	if mixed := taken.MixedNamespaces(); mixed != nil {
+		text := "These namespaces look like environments of one system, and the scenario mixes them: " + shown(mixed) + ". Import the manifests of only one."
+		s.Choices = append(s.Choices, Choice{Text: text})
+	}
+}
+
 // alternatives returns the descriptions beside the one that was taken. The best of another form comes first.
 func (r *root) alternatives(taken *layout.Description) []*layout.Description {
 	all := slices.DeleteFunc(slices.Clone(r.Readable), func(d *layout.Description) bool { return d == taken || slices.Contains(r.passed, d) })

@@ -51,7 +51,7 @@ func (s *survey) chart(f *File) *Description {
 	}
 	r := Renderer{Dir: dir, Matters: true, command: "helm template " + release + " " + argument(dir)}
 	files := s.List(dir)
-	if values := productionValues(dir, files); values != "" {
+	if values := cmp.Or(productionValues(dir, files), s.valuesBeside(dir)); values != "" {
 		r.command += " -f " + argument(values)
 	}
 	if c.lacksDependency(dir, files) {
@@ -73,6 +73,30 @@ func productionValues(dir string, files []string) string {
 		}
 	}
 	return ""
+}
+
+// valuesBeside returns the values for production in the directory above a chart, or "".
+func (s *survey) valuesBeside(dir string) string {
+	parent := path.Dir(dir)
+	return productionValues(parent, slices.DeleteFunc(s.List(parent), func(file string) bool {
+		rest, _ := below(parent, file)
+		return !strings.Contains(rest, "values")
+	}))
+}
+
+var objectName = regexp.MustCompile(`[\w-]+`)
+
+// AddsTo tells that charts mention no workload of some manifests, so that they are no other form of them.
+func (d *Description) AddsTo(other *Description, tree Tree) bool {
+	isWorkload := func(name string) bool { return slices.ContainsFunc(other.objects[name], runs) }
+	for _, r := range d.Renderers {
+		for _, file := range tree.List(r.Dir) {
+			if slices.ContainsFunc(objectName.FindAllString(path.Base(file)+" "+tree.Text(file), -1), isWorkload) {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 func (c chart) lacksDependency(dir string, files []string) bool {

@@ -150,3 +150,27 @@ func Plain(files ...*File) *Description {
 	}
 	return d
 }
+
+// IsForProduction tells that its path or its namespace says so.
+func (d *Description) IsForProduction() bool { return d.environment == production }
+
+// IsForTests tells that its path or its namespace says so.
+func (d *Description) IsForTests() bool { return d.environment == trial }
+
+// MixedNamespaces returns those of different environments that have a workload of the same name, sorted.
+func (d *Description) MixedNamespaces() (mixed []string) {
+	for _, named := range d.objects {
+		var namespaces []string
+		seen := map[environment]bool{}
+		for _, o := range named {
+			if o.Runs && o.Namespace != "" {
+				namespaces, seen[environmentOf(o.Namespace)] = append(namespaces, o.Namespace), true
+			}
+		}
+		if len(seen) > 1 {
+			mixed = append(mixed, namespaces...)
+		}
+	}
+	slices.Sort(mixed)
+	return slices.Compact(mixed)
+}

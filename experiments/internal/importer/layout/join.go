@@ -176,9 +176,10 @@ func (p piece) isForOtherEnvironment(d *Description) bool {
 	return d.environment != unmarked || isExtra || p.copies(d)
 }
 
+func runs(o manifests.Identity) bool { return o.Runs }
+
 // copies tells that most of its workloads are in another description too, apart from namespaces and words such as dev.
 func (d *Description) copies(other *Description) bool {
-	runs := func(o manifests.Identity) bool { return o.Runs }
 	copies := 0
 	for name, named := range d.objects {
 		stem := slices.DeleteFunc(wordsOf(name), func(word string) bool { return environments[word] != unmarked })
