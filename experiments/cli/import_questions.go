@@ -37,7 +37,11 @@ func (m *importing) writeQuestions(answer *present.Imported, paths []string) {
 	if m.environment != "" {
 		again = append(again, "--environment", m.environment)
 	}
-	if err := atomicfile.Write(name, []byte(answer.QuestionsText(commandLine(again...), m.with))); err != nil {
+	command := commandLine(again...)
+	if slices.Contains(paths, stdin) {
+		command = "(the same input) | " + command
+	}
+	if err := atomicfile.Write(name, []byte(answer.QuestionsText(command, m.with))); err != nil {
 		m.printWarnings("the questions were not written: " + inWords(err))
 		return
 	}

@@ -45,6 +45,7 @@ func (m *model) addOutsideStores() {
 func (m *model) connect() {
 	var unseen, circular []string
 	for _, s := range m.entriesFirst() {
+		safe := map[*callgraph.System]bool{} // they do not lead back to s, and its new calls cannot change that
 		for _, to := range m.stated(s) {
 			switch {
 			case s.Kind != callgraph.Service:
@@ -54,7 +55,7 @@ func (m *model) connect() {
 				}
 			case s.Untraced: // the time that its callers saw includes its calls
 				unseen = append(unseen, s.Name+" to "+to.Name)
-			case leadsTo(to, s, map[*callgraph.System]bool{}):
+			case leadsTo(to, s, safe):
 				circular = append(circular, s.Name+" to "+to.Name)
 			default:
 				addCall(s, to, callgraph.Policy{})

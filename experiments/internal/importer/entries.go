@@ -85,15 +85,20 @@ func (m *model) guessEntries() {
 	slices.SortStableFunc(entries, func(a, b *callgraph.System) int {
 		return cmp.Or(m.compareAsEntries(a, b), len(callees(b))-len(callees(a)))
 	})
-	for _, s := range m.Systems {
-		if m.corrected.changesLoad(s.Name + loadSuffix) {
-			entries = words.Once(entries, s)
-		}
-	}
-	for _, s := range entries {
+	for _, s := range m.withCorrectedLoads(entries, uncalled) {
 		m.Entries = append(m.Entries, &callgraph.Entry{To: s.Endpoints[0]})
 	}
 }
 
 // loadSuffix follows the name of its system in that of each load but the first.
 const loadSuffix = "-users"
+
+// withCorrectedLoads adds the entries whose loads the corrections name. None of them can be the first, whose load is users.
+func (m *model) withCorrectedLoads(entries, uncalled []*callgraph.System) (all []*callgraph.System) {
+	isNamed := func(s *callgraph.System) bool { return m.corrected.changesLoad(s.Name + loadSuffix) }
+	others := slices.DeleteFunc(slices.Concat(entries, uncalled), isNamed)
+	for _, s := range slices.Concat(others[:min(1, len(others))], entries, only(m.Systems, isNamed)) {
+		all = words.Once(all, s)
+	}
+	return all
+}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"iter"
 	"slices"
 	"strings"
 
@@ -98,7 +99,7 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	}
 	m.addUnread(sources.Gaps)
 	d := newDraft(m)
-	drafted := m.corrected.withClosedGaps(d.scenario())
+	drafted := m.corrected.withRemovedKeys(d.scenario())
 	tree, err := d.correct(drafted, o)
 	if err != nil {
 		return nil, err
@@ -144,17 +145,26 @@ func (out *Import) describe(m *model, kept *document.Node) {
 }
 
 // callees returns the systems that one calls, by name.
-func callees(s *callgraph.System) (all []*callgraph.System) {
-	for _, e := range s.Endpoints {
-		for _, c := range e.Calls {
-			all = append(all, c.To.System)
+func callees(s *callgraph.System) []*callgraph.System {
+	return slices.Compact(slices.SortedFunc(calledBy(s), byName))
+}
+
+// calledBy is callees in any order, and with repeats.
+func calledBy(s *callgraph.System) iter.Seq[*callgraph.System] {
+	return func(yield func(*callgraph.System) bool) {
+		for _, e := range s.Endpoints {
+			for i := range e.Calls {
+				if !yield(e.Calls[i].To.System) {
+					return
+				}
+			}
+		}
+		for _, e := range s.Consumers {
+			if !yield(e.System) {
+				return
+			}
 		}
 	}
-	for _, e := range s.Consumers {
-		all = append(all, e.System)
-	}
-	slices.SortFunc(all, byName)
-	return slices.Compact(all)
 }
 
 func byName(a, b *callgraph.System) int { return cmp.Compare(a.Name, b.Name) }

@@ -36,6 +36,9 @@ func (m *model) note(format string, args ...any) {
 func merge(g *callgraph.Graph, workloads []workload.Workload, c corrected) *model {
 	m := &model{Graph: g, workloads: map[*callgraph.System]*workload.Workload{}, untraced: map[*callgraph.System]bool{}, names: callgraph.Reserved()}
 	m.assumed, m.outside, m.played, m.corrected = map[*callgraph.System]string{}, map[*callgraph.System]string{}, map[string]bool{}, c
+	for i := range workloads {
+		c.overrule(&workloads[i])
+	}
 	workloads, m.notes = workload.JoinClusters(workloads)
 	for _, s := range g.Systems {
 		m.names[s.Name] = true
@@ -77,11 +80,15 @@ var auxiliaries = map[workload.Role]string{
 // unmatched returns the workloads that no trace shows, without those on which no request depends.
 func (m *model) unmatched(workloads []workload.Workload) (kept []*workload.Workload) {
 	hasApplication := m.Traces > 0 || slices.ContainsFunc(workloads, func(w workload.Workload) bool { return !w.Role.IsAuxiliary() })
+	hasService := m.Traces > 0 || slices.ContainsFunc(workloads, func(w workload.Workload) bool { return !w.Role.IsAuxiliary() && w.Product == "" })
 	var left []string
 	for i := range workloads {
 		w := &workloads[i]
 		for _, name := range w.Calls {
 			m.played[name] = m.played[name] || w.Role == workload.Generator
+		}
+		if w.Role == workload.Telemetry && !hasService { // then it is the application
+			w.Role = workload.Server
 		}
 		switch {
 		case m.systems[w.Name] != nil:
@@ -105,12 +112,19 @@ func (m *model) add(w *workload.Workload) *callgraph.System {
 	return s
 }
 
+// leadsTo leaves in seen only systems that do not lead there, so a further search for the same target can use it.
 func leadsTo(from, to *callgraph.System, seen map[*callgraph.System]bool) bool {
 	if from == to || seen[from] {
 		return from == to
 	}
 	seen[from] = true
-	return slices.ContainsFunc(callees(from), func(next *callgraph.System) bool { return leadsTo(next, to, seen) })
+	for next := range calledBy(from) {
+		if leadsTo(next, to, seen) {
+			delete(seen, from)
+			return true
+		}
+	}
+	return false
 }
 
 // noteUnreached names the systems that a run would never ask, because no verdict is about them.

@@ -26,22 +26,38 @@ type gap struct {
 }
 
 func (m *model) findGaps() {
-	for _, s := range m.Systems {
-		w := m.workloads[s]
-		switch {
-		case w == nil || s.Kind != callgraph.Service || w.Role == workload.Scheduler && !reached(s):
-		case m.untraced[s] || s.Untraced:
-			for _, call := range w.MissingCalls {
-				m.gaps = append(m.gaps, gap{MissingCall: call, caller: s, target: m.systems[call.Likely]})
-			}
-		}
-		if w != nil && s.Kind == callgraph.Service && !m.untraced[s] {
-			m.findUntracedStores(s)
-		}
-	}
 	if m.Traces == 0 {
 		m.findUncalled()
 	}
+	for _, s := range slices.Clone(m.Systems) {
+		w := m.workloads[s]
+		if w == nil {
+			continue
+		}
+		isService := s.Kind == callgraph.Service
+		if isService && !m.untraced[s] {
+			m.findUntracedStores(s)
+		}
+		if hasSpans := !m.untraced[s] && !s.Untraced; hasSpans || w.Role == workload.Scheduler && !reached(s) {
+			continue
+		}
+		for _, call := range w.MissingCalls {
+			g := gap{MissingCall: call, caller: s, target: m.systems[call.Likely]}
+			if !isService {
+				g.caller = m.carrier()
+			}
+			m.gaps = append(m.gaps, g)
+		}
+	}
+}
+
+// carrier returns the service for gaps that belong to none. Only a service has missing-calls, so
+// a scenario of stores alone gets one that stands for the application.
+func (m *model) carrier() *callgraph.System {
+	if s := m.mainService(); s != nil {
+		return s
+	}
+	return m.add(&workload.Workload{Name: "application", Machines: 1})
 }
 
 // findUntracedStores asks about the stores of a service that its spans do not show. Many database drivers write none.
@@ -176,12 +192,10 @@ func hasItem(list *document.Node, text string) bool {
 	return list != nil && slices.ContainsFunc(list.Items, func(item *document.Node) bool { return item.Text == text })
 }
 
-// addUnread lets the main service carry the parts of the files that were not read.
+// addUnread records the parts of the files that were not read.
 func (m *model) addUnread(unread []input.Gap) {
 	for _, part := range unread {
-		if caller := m.mainService(); caller != nil {
-			call := workload.MissingCall{Name: part.Name, Why: strings.TrimSuffix(part.Text, ".")}
-			m.gaps = append(m.gaps, gap{MissingCall: call, caller: caller, isUnread: true, command: part.Command})
-		}
+		call := workload.MissingCall{Name: part.Name, Why: strings.TrimSuffix(part.Text, ".")}
+		m.gaps = append(m.gaps, gap{MissingCall: call, caller: m.carrier(), isUnread: true, command: part.Command})
 	}
 }

@@ -41,7 +41,11 @@ func (d *draft) gapQuestions(tree *document.Node) (all []Question) {
 	var subjects []string
 	alike := map[string][]gap{}
 	for _, g := range open {
-		subjects, alike[g.subject()] = words.Once(subjects, g.subject()), append(alike[g.subject()], g)
+		subject := g.subject()
+		if alike[subject] == nil {
+			subjects = append(subjects, subject)
+		}
+		alike[subject] = append(alike[subject], g)
 	}
 	for _, subject := range subjects {
 		q := d.gapQuestion(alike[subject], tree)
@@ -93,7 +97,7 @@ func (d *draft) gapQuestion(alike []gap, tree *document.Node) (q Question) {
 	q.Advice = fmt.Sprintf("If requests do not need it, take only the %s with ~.", words.Agree(len(closing), "line", "lines"))
 	q.Answer = []string{fmt.Sprintf("systems.%s: %s", name, smallest(g.Kind))}
 	for _, g := range alike {
-		q.Answer = words.Once(q.Answer, callLine(g.caller, name, alike[0].Kind))
+		q.Answer = words.Once(q.Answer, callLine(g.caller, name, keysOfCall(alike[0].Kind)))
 	}
 	q.Answer = append(q.Answer, closing...)
 	return q
@@ -106,12 +110,16 @@ func (d *draft) callerQuestion(alike []gap, tree *document.Node) (q Question) {
 	g := alike[0]
 	q.Text = fmt.Sprintf("Who calls %s? %s.", g.Name, words.Capital(g.Why))
 	closing := fmt.Sprintf("systems.%s.%s.%s: ~", g.caller.Name, missingKey, g.Name)
-	if d.role(g.target) == workload.Worker || leadsTo(g.target, g.caller, map[*callgraph.System]bool{}) {
+	if leadsTo(g.target, g.caller, map[*callgraph.System]bool{}) {
 		return Question{Text: q.Text, Advice: "If no request needs it:", Answer: []string{closing}}
 	}
 	q.Advice = fmt.Sprintf("If no request needs it, write %q. Probably:", closing)
 	for _, g := range alike {
-		q.Answer = words.Once(q.Answer, callLine(g.caller, g.Name, g.target.Kind))
+		keys := keysOfCall(g.target.Kind)
+		if d.role(g.target) == workload.Worker {
+			keys = "{wait: false}"
+		}
+		q.Answer = words.Once(q.Answer, callLine(g.caller, g.Name, keys))
 	}
 	if load := g.Name + loadSuffix; d.isGuess(tree, "load", load, "calls") {
 		q.Answer = append(q.Answer, "load."+load+": ~")
@@ -128,17 +136,22 @@ func smallest(kind string) string {
 }
 
 // callLine returns the correction that adds a call, to the busiest endpoint if there are several.
-func callLine(from *callgraph.System, to, kind string) string {
-	path, keys := "systems."+from.Name, "{do: write}"
+func callLine(from *callgraph.System, to, keys string) string {
+	path := "systems." + from.Name
 	if hasEndpoints(from) {
 		path += ".endpoints." + from.Endpoints[0].Name
 	}
-	if workload.IsBroker(kind) {
-		keys = "{do: publish}"
-	} else if kind == callgraph.Service {
-		keys = "{}"
-	}
 	return path + ".calls." + to + ": " + keys
+}
+
+func keysOfCall(kind string) string {
+	switch {
+	case workload.IsBroker(kind):
+		return "{do: publish}"
+	case kind == callgraph.Service:
+		return "{}"
+	}
+	return "{do: write}"
 }
 
 // redundancyQuestions asks about the guesses that err towards danger, and so may raise a false alarm.

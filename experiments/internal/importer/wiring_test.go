@@ -84,7 +84,7 @@ var wirings = []struct{ name, services, edges, want string }{
 		orders: {image: b, environment: {REDIS_PASSWORD: hush, PAY_URL: "https://pay.example.com"}}
 		orders-db: {image: mongo}
 		cache: {image: redis}`,
-		"orders>cache", "systems.web.missing-calls = [AMQP_URL, PAY_URL, env_file, orders]\nsystems.orders.missing-calls = [PAY_URL, REDIS_PASSWORD, orders-db]"},
+		"orders>cache", "systems.web.missing-calls = [orders, AMQP_URL, PAY_URL, env_file]\nsystems.orders.missing-calls = [orders-db, PAY_URL, REDIS_PASSWORD]"},
 	{"nothing is exposed", `
 		frontend: {image: a}
 		backend: {image: b}`,

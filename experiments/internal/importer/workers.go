@@ -37,7 +37,9 @@ func (m *model) feedWorkers() {
 
 // subscribe turns a service's call of a broker around, and tells whether there was one.
 func (m *model) subscribe(s *callgraph.System) bool {
-	brokers := only(callees(s), func(to *callgraph.System) bool { return to.Topic && m.untraced[to] && reached(to) })
+	brokers := only(callees(s), func(to *callgraph.System) bool {
+		return to.Topic && m.untraced[to] && reached(to) && !m.corrected.touches("systems", s.Name, "calls", to.Name)
+	})
 	if len(brokers) == 0 || !m.mayConsume(s) {
 		return false
 	}

@@ -60,6 +60,9 @@ func (m *Imported) Doubts() (lists [][]input.Choice) {
 		for _, q := range open[:min(questionsShown, len(open))] {
 			list = append(list, input.Choice{Text: q.Text, Command: q.Command})
 		}
+		if more := len(open) - questionsShown; more > 0 {
+			list = append(list, input.Choice{Text: fmt.Sprintf("and %d more", more)})
+		}
 		lists = append(lists, list)
 	}
 	return lists

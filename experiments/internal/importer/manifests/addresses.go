@@ -111,6 +111,7 @@ func (s *system) beyondService(name string) (found []*workload.Workload, alias s
 	if service == nil || service.Spec.Selector != nil {
 		return nil, ""
 	}
+	s.cluster.followed[service] = true
 	alias = cmp.Or(strings.ToLower(string(service.Spec.Service.ExternalName)), parts[1]+".endpoints")
 	for _, callee := range s.cluster.resolve(alias, s.Namespace) {
 		found = append(found, &callee.Workload)

@@ -22,6 +22,7 @@ func (c *cluster) findCalls() {
 		for _, o := range s.members {
 			s.Follow(s.settings(o.pod()), s.reach)
 			s.followInit(o.pod())
+			s.missInjected(o)
 		}
 	}
 	workload.Conclude(all)
@@ -34,6 +35,7 @@ func (s *system) followInit(pod *podSpec) {
 		job.Follow(s.variables(&c), s.reach)
 	}
 	s.DependsOn = append(s.DependsOn, job.Calls...)
+	s.Outside = append(s.Outside, job.Outside...)
 }
 
 // identify adds the signs that only the whole system has, such as the name of its Deployment.
@@ -78,6 +80,9 @@ func (s *system) settings(pod *podSpec) (all []workload.Setting) {
 				}
 			}
 		}
+	}
+	if s.cluster.find("ConfigMap", s.Namespace, s.Name) != nil { // Spring Cloud reads it through the API
+		all = append(all, slices.DeleteFunc(s.configMap(s.Name), func(v workload.Setting) bool { return !strings.HasPrefix(v.Name, "application") })...)
 	}
 	for _, v := range pod.Volumes {
 		all = append(all, s.configMap(v.ConfigMap.Name)...)

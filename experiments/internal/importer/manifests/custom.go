@@ -18,6 +18,9 @@ type groupKind struct{ group, kind string }
 var translators = map[groupKind]translator{
 	{"v1", "Node"}:                            readNode,
 	{"v1", "PersistentVolumeClaim"}:           readClaim,
+	{"v1", "PersistentVolume"}:                readClaim,
+	{"bitnami.com", "SealedSecret"}:           readSecretSource,
+	{"external-secrets.io", "ExternalSecret"}: readSecretSource,
 	{"serving.knative.dev", "Service"}:        readKnative,
 	{"apps.openshift.io", "DeploymentConfig"}: readDeploymentConfig,
 	{"v1", "DeploymentConfig"}:                readDeploymentConfig,
@@ -65,6 +68,7 @@ func readNode(n *yaml.Node, o *object) []*object {
 
 func readClaim(n *yaml.Node, o *object) []*object {
 	o.AccessModes = specOf[struct{ AccessModes []string }](n).AccessModes
+	o.Storage = specOf[storage](n)
 	return nil
 }
 

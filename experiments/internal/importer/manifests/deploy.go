@@ -156,7 +156,7 @@ func (s *system) toleration(k *keys) {
 			break
 		}
 	}
-	if kind := s.lead().Kind; wait == day || kind == "StatefulSet" || kind == "DaemonSet" {
+	if kind := s.lead().Kind; wait == day || s.keepsDataOnNode() || kind == "StatefulSet" || kind == "DaemonSet" {
 		wait = day
 		s.guess("deploy.toleration", "its pods stay on a silent machine until somebody steps in")
 	}

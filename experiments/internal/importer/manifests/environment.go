@@ -18,6 +18,7 @@ const operatorHost = "host--in--"
 var (
 	// The kubelet gives a pod these for each Service of its namespace (pkg/kubelet/envvars).
 	serviceVariable = regexp.MustCompile(`^([A-Z\d_]+?)_(?:(SERVICE_HOST|PORT_\d+_(?:TCP|UDP)_ADDR)|PORT(?:_\d+_(?:TCP|UDP))?)$`)
+	addressKey      = regexp.MustCompile(`(?i)(host|ur[li]|dsn|connection.?string)$`) // of a Secret or ConfigMap
 	keyedField      = regexp.MustCompile(`^metadata\.(labels|annotations)\['(.*)'\]$`)
 )
 
@@ -49,7 +50,11 @@ func (s *system) environment(c *container) environment {
 func (s *system) variables(c *container) (all []workload.Setting) {
 	env := s.environment(c)
 	for _, e := range c.Env {
-		all = append(all, workload.Setting{Name: strings.ToLower(e.Name), Value: env.values[e.Name]})
+		value, key := env.values[e.Name], e.ValueFrom.SecretKeyRef.Key+e.ValueFrom.ConfigMapKeyRef.Key
+		if value == workload.Unknown && addressKey.MatchString(key) {
+			value = workload.UnknownAddress
+		}
+		all = append(all, workload.Setting{Name: strings.ToLower(e.Name), Value: value})
 	}
 	return append(all, workload.Setting{Value: env.expand(strings.Join(slices.Concat(c.Command, c.Args), " "))})
 }

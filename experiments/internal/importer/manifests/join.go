@@ -20,13 +20,16 @@ type cluster struct {
 	hosts    map[string][]host
 	subjects map[string][]string // of each note
 	unread   map[string]int      // by kind
+
+	followed       map[*object]bool // the Services without pods whose address a workload has
+	absentBackends []string         // of routes
 }
 
 // Workloads returns the workloads by name, and notes on what a scenario cannot say. Neither
 // depends on the order in which files and documents were read.
 func (s *Set) Workloads() (all []workload.Workload, notes []string) {
 	c := &cluster{objects: map[string][]*object{}, named: map[[2]string][]*object{}, selected: map[*object][]*system{},
-		hosts: map[string][]host{}, subjects: map[string][]string{}, unread: map[string]int{}}
+		hosts: map[string][]host{}, subjects: map[string][]string{}, unread: map[string]int{}, followed: map[*object]bool{}}
 	for _, kind := range s.unread {
 		c.unread[kind]++
 	}
@@ -121,7 +124,11 @@ func (c *cluster) expose() {
 			// A route whose parents are Services is one within a mesh.
 			outer := kind == "Ingress" || kind == "Route" || slices.ContainsFunc(o.Spec.Routes.ParentRefs, func(r reference) bool { return r.Kind != "Service" })
 			for _, to := range c.backends(o) {
-				for _, s := range c.resolve(to.Name, cmp.Or(to.Namespace, o.Metadata.Namespace)) {
+				behind := c.resolve(to.Name, cmp.Or(to.Namespace, o.Metadata.Namespace))
+				if behind == nil && objectName.MatchString(to.Name) {
+					c.absentBackends = append(c.absentBackends, to.Name)
+				}
+				for _, s := range behind {
 					s.Exposed = s.Exposed || outer
 				}
 			}

@@ -12,6 +12,7 @@ type object struct {
 	Metadata   metadata
 	Data       map[string]string // of a ConfigMap
 	SecretKeys []string          `yaml:"-"` // of a Secret, sorted; its values are not read
+	Storage    storage           `yaml:"-"` // of a claim or a volume
 	Status     struct{ DesiredNumberScheduled count }
 	Spec       struct {
 		Selector   *selector
@@ -85,6 +86,9 @@ type podSpec struct {
 		Name                  lenientText
 		PersistentVolumeClaim lenient[struct{ ClaimName string }]
 		ConfigMap             reference
+		HostPath              lenient[struct{ Path string }]
+		CSI                   lenient[struct{ Driver string }]
+		NFS                   present
 		Secret                lenient[struct{ SecretName string }]
 		Projected             struct {
 			Sources []struct{ ConfigMap reference }

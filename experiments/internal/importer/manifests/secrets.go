@@ -1,9 +1,11 @@
 package manifests
 
 import (
+	"cmp"
 	"maps"
 	"path"
 	"slices"
+	"strings"
 
 	"go.yaml.in/yaml/v4"
 )
@@ -33,4 +35,27 @@ func (c *cluster) storeOfSecret(namespace, name string) (found *system) {
 		}
 	}
 	return found
+}
+
+// readSecretSource returns the Secret that a SealedSecret or an ExternalSecret becomes, if all its keys are listed.
+func readSecretSource(n *yaml.Node, o *object) []*object {
+	spec := specOf[struct {
+		EncryptedData map[string]present
+		Data          []struct{ SecretKey string }
+		DataFrom      present
+		Target        struct {
+			Name     string
+			Template present
+		}
+	}](n)
+	keys := slices.Collect(maps.Keys(spec.EncryptedData))
+	for _, entry := range spec.Data {
+		keys = append(keys, strings.ToLower(entry.SecretKey))
+	}
+	if spec.DataFrom || spec.Target.Template || keys == nil {
+		return nil
+	}
+	slices.Sort(keys)
+	name := cmp.Or(spec.Target.Name, o.Metadata.Name)
+	return []*object{{Kind: "Secret", Metadata: metadata{Name: name, Namespace: o.Metadata.Namespace}, SecretKeys: keys}}
 }

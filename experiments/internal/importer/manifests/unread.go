@@ -40,6 +40,9 @@ func (k groupKind) String() string {
 
 // mayServe tells whether an object may well be a store or a workload.
 func (k groupKind) mayServe(n *yaml.Node) bool {
+	if k.kind == "ServiceEntry" { // Istio's way to an outside host
+		return true
+	}
 	isAuxiliary := auxiliaryGroup.MatchString(k.group) || auxiliaryKind.MatchString(k.kind) && translators[k] == nil
 	if !k.isCustom() || isAuxiliary || slices.Contains(partsOfStores, k) {
 		return false
@@ -66,11 +69,23 @@ func unreadServer(k groupKind, name string) *object {
 // missUnread keeps verdicts from an all-clear while a part of the application may be absent.
 func (c *cluster) missUnread() {
 	services := slices.DeleteFunc(slices.Clone(c.systems), func(s *system) bool { return s.Product != "" || s.Role.IsAuxiliary() })
+	if len(services) == 0 { // the importer finds a service for them
+		services = slices.DeleteFunc(slices.Clone(c.systems), func(s *system) bool { return s.Role == workload.Telemetry })
+	}
 	if len(services) == 0 {
 		return
 	}
 	entry := services[max(0, slices.IndexFunc(services, func(s *system) bool { return s.Exposed }))]
 	for _, o := range c.objects[unreadKind] {
 		entry.Miss(workload.MissingCall{Name: o.Metadata.Name, Why: "the " + o.Metadata.Name + " of " + o.Group + " is not read, and may be a store or a service"})
+	}
+	for _, name := range c.absentBackends {
+		entry.Miss(workload.MissingCall{Name: "route-" + name, Why: "a route leads to " + name + ", whose pods are not in the files"})
+	}
+	for _, o := range c.objects["Service"] {
+		leadsOutside := o.Spec.Selector == nil && c.selected[o] == nil && o.Metadata.Name != "kubernetes"
+		if leadsOutside && !c.followed[o] {
+			entry.Miss(workload.MissingCall{Name: "Service-" + o.Metadata.Name, Why: "the Service " + o.Metadata.Name + " leads outside, and no setting shows who calls it"})
+		}
 	}
 }

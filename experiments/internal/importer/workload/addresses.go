@@ -9,6 +9,9 @@ import (
 // Unknown stands for a value, or a part of one, that the files do not give.
 const Unknown = "$"
 
+// UnknownAddress is such a value, of which something else than its name shows that it is an address.
+const UnknownAddress = Unknown + ":" + Unknown
+
 // Setting may hold addresses. It is a variable, a file, or the arguments, which have no name.
 type Setting struct{ Name, Value string }
 
@@ -24,16 +27,21 @@ type Address struct {
 	Host, Port string
 	key        string // the name of the variable, or the nearest key within the value
 	scheme     string
+	isSure     bool // its place or its domain shows that it is called, whatever its key is
 }
 
 var (
 	// These two tell by the name of a setting that its value is an address, or is none that requests go to.
 	addressKey = regexp.MustCompile(`(host(_?name)?|addr(ess(es)?)?|ur[li]|endpoint|server|broker|[_.-]node|seed|upstream|backend|target|service|dsn|` +
-		`conn(ection)?[_.-]?str(ing)?|connectionstrings__\w+|contact[_.-]?point|sentinel|^source|^-h|^--(replica|slave)of)s?$`)
+		`conn(ection)?[_.-]?str(ing)?|_conn|connectionstrings__\w+|contact[_.-]?point|sentinel|cached?_location|^source|^-h|^--(replica|slave)of)s?$`)
 	otherKey = regexp.MustCompile(`otlp|jaeger|zipkin|tracing|telemetry|statsd|sentry_(\w+_)?dsn|no_proxy|allowed|trusted|redirect|advertise|vhost|` +
+		`app(lication)?insights|new_?relic|posthog|audience|(slack|discord|teams)_webhook|` +
 		`(^|[_.-])(d?otel|dd|apm|cors|csrf|origins?|public|listen|listeners|bind|virtual|letsencrypt)([_.-]|addr|$)|(image|password|passwd|pwd|secret|token)$`)
 	// directive is a key that only a blank separates from its host, as in the files of nginx, Caddy and Redis.
 	directive = regexp.MustCompile(`(^|[\s{;])(server|reverse_proxy|replicaof|slaveof|nslookup|nc( -\w+( \d+)?)+|monitor \S+)\s+$`)
+
+	// providerHost matches the domains of managed stores.
+	providerHost = regexp.MustCompile(`\.((rds|cache|docdb)\.amazonaws\.com|(database|cache)\.(azure\.com|windows\.net)|mongodb\.net)$`)
 
 	token = regexp.MustCompile(`[\w.$-]+`)
 	port  = regexp.MustCompile(`^:(?:\$|(\d{2,5})(?:$|[^\w@.-]))`)
@@ -82,12 +90,16 @@ func addressesIn(line, key string) (all []Address, next string) {
 		}
 		isPort := strings.HasSuffix(before, ":") && strings.Trim(word, "0123456789$") == ""
 		isScheme := strings.HasPrefix(after, "://") || strings.HasPrefix(after, "+") || word == "jdbc" || word == "tcp"
+		isConstant := strings.HasPrefix(rest, ",") && strings.HasSuffix(word, "_host") // as in PHP's define
+		isKey := word[0] == '-' || strings.HasPrefix(rest, "=") || strings.HasPrefix(rest, ":") || isConstant
 		switch {
 		case word == "-" || isScheme: // the mark of a list
-		case !inURL && !hasPort && (word[0] == '-' || strings.HasPrefix(rest, "=") || strings.HasPrefix(rest, ":")):
+		case !inURL && !hasPort && isKey:
 			key = word
 		default:
-			isMarked := hasPort || strings.Contains(word, ".svc") || addressKey.MatchString(key) || directive.MatchString(before)
+			followsDirective := strings.HasSuffix(before, " ") && directive.MatchString(before)
+			a.isSure = followsDirective && hasPort || strings.Contains(word, ".svc") || providerHost.MatchString(word)
+			isMarked := a.isSure || hasPort || followsDirective || addressKey.MatchString(key)
 			if plausible := inURL || isMarked && !isPort && !strings.HasSuffix(before, "/"); plausible && !otherKey.MatchString(key) {
 				all = append(all, a)
 			}

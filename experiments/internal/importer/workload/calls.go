@@ -40,62 +40,60 @@ func (w *Workload) Call(to *Workload) {
 
 var notInName = regexp.MustCompile(`[^\w-]+`)
 
+// missingMax is how many missing calls of a workload are named.
+const missingMax = 50
+
 // Miss adds a missing call, once. Its name becomes fit for a dotted path.
 func (w *Workload) Miss(call MissingCall) {
 	call.Name = cmp.Or(strings.Trim(notInName.ReplaceAllString(call.Name, "-"), "-"), "settings")
+	if len(w.MissingCalls) >= missingMax {
+		call = MissingCall{Name: "further-addresses", Why: "it has too many unknown addresses to list them all"}
+	}
 	i, found := slices.BinarySearchFunc(w.MissingCalls, call.Name, func(m MissingCall, name string) int { return cmp.Compare(m.Name, name) })
 	if !found {
 		w.MissingCalls = slices.Insert(w.MissingCalls, i, call)
 	}
 }
 
-var (
-	// plainKey is surely that of an address, unlike EMAIL_BACKEND or LOG_TARGET.
-	plainKey = regexp.MustCompile(`(host|hostname|addr|address|ur[li]|endpoint|dsn|servers|brokers|conn(ection)?_?str(ing)?|connectionstrings__\w+)s?$`)
-	// linkKey is that of an address which an application shows or listens on, and does not call.
-	linkKey = regexp.MustCompile(`^((app|server|http|web|base|pod|node|nextauth|aspnetcore)[_.-])*(host|hostname|addr|address|urls?)$|` +
-		`(^|[_.-])(site|root|frontend|client|external|callback|home|docs|support|terms|privacy|logo|from|sender|static|media|metrics)([_.-]base)?[_.-](ur[li]|address)$|` +
-		`mail[_.-]address$|xmlns|schemalocation|^href$`)
-	credentialKey = regexp.MustCompile(`(password|pass|user|username|name|port)(_file)?$`)
-	dottedHost    = regexp.MustCompile(`^(([\w-]+\.)+[a-z][\w-]*|\d+(\.\d+){3})$`)
-	settingName   = regexp.MustCompile(`^[\w.-]{1,100}$`)
-)
-
 // Follow adds what the addresses in some settings tell: calls, outside stores and missing calls.
 func (w *Workload) Follow(settings []Setting, resolve Resolver) {
-	if w.Product != "" {
+	if w.Product != "" || w.Role == Sentinel {
 		w.Replication.Read(settings)
 	}
+	database := databaseIn(settings)
 	for _, s := range settings {
-		var unknown []Address
+		w.knowsSentinels = w.knowsSentinels || strings.Contains(strings.ToLower(s.Name+s.Value), "sentinel")
+		var last *Address // that led nowhere
 		isExplained := false
 		for _, a := range s.addresses() {
 			found, alias := resolve(a)
 			for _, to := range found {
-				w.follow(a, to)
+				w.follow(s, a, to)
 			}
 			if a.Host = cmp.Or(alias, a.Host); found == nil && s.isDependency(a) {
-				unknown = append(unknown, a)
+				// Several hosts of one key are the members of one cluster.
+				if isMember := last != nil && a.key == last.key && a.scheme == "" && !s.isFile(); !isMember {
+					w.followUnknown(s, a, database)
+				}
+				last = &a
 			}
-			isExplained = isExplained || found != nil
+			isExplained = isExplained || found != nil || last != nil
 		}
-		for i, a := range unknown {
-			// Several hosts of one key are the members of one cluster.
-			isMember := i > 0 && a.key == unknown[i-1].key && a.scheme == "" && !s.isFile()
-			if !isMember {
-				w.followUnknown(s, a, settings)
-			}
-		}
-		if about := storeOfKey(s.key()); about != nil && credentialKey.MatchString(s.key()) && s.Value != "" && !isExplained {
-			w.hint(s, about)
+		if !isExplained {
+			w.followName(s)
 		}
 	}
 }
 
-func (w *Workload) follow(a Address, to *Workload) {
-	if to == w {
+func (w *Workload) follow(s Setting, a Address, to *Workload) {
+	switch {
+	case to == w:
 		w.knowsOwnAddress = w.knowsOwnAddress || !a.IsLocal()
 		return
+	case to.Role == Telemetry && a.IsOfBackend() && !s.isFile():
+		w.Miss(MissingCall{Name: s.title(), Kind: "service", Why: "it leads to " + to.Name + ", which is left out as telemetry"})
+	case s.namesOnePod(a, to):
+		w.Miss(MissingCall{Name: s.title(), Why: s.title() + " names one pod of " + to.Name + ", but in the scenario the others can stand in for it"})
 	}
 	w.Call(to)
 	if !w.Role.IsAuxiliary() {
@@ -103,95 +101,11 @@ func (w *Workload) follow(a Address, to *Workload) {
 	}
 }
 
-// isDependency tells whether an address that leads to no workload is one that requests may need.
-func (s Setting) isDependency(a Address) bool {
-	isWholeValue := a.key == s.key() && s.Name != ""
-	isNoHost := listed("true false none null", a.Host) || strings.Trim(a.Host, "0123456789") == ""
-	switch {
-	case isNoHost || anyListed("file unix sqlite sqlite3", wordsOf(a.scheme)) || otherKey.MatchString(a.Host):
-		return false
-	case a.protocol() != nil:
-		return true
-	case a.IsLocal():
-		return a.store() != nil
-	case strings.Contains(a.Host, ".svc"):
-		return true
-	case isWholeValue && a.IsLink():
-		return false
-	case strings.Contains(a.Host, Unknown):
-		return plainKey.MatchString(a.key) || isWholeValue && isAddress(a.key) && a.store() != nil
-	case strings.Contains(s.Value, "upstream "+a.Host): // a name within the file of nginx
-		return false
-	case a.scheme != "":
-		return isAddress(a.key) || strings.Contains(s.Value, "_pass "+a.scheme+"://"+a.Host) || !dottedHost.MatchString(a.Host) || a.IsOfBackend()
-	case a.Port != "":
-		return isAddress(a.key) || isWholeValue && a.IsOfBackend()
-	case dottedHost.MatchString(a.Host):
-		return plainKey.MatchString(a.key) || strings.HasSuffix(a.key, "server")
-	}
-	return isWholeValue && strings.Contains(a.key, "host")
+// namesOnePod tells whether a setting knows only the first pod of a StatefulSet. The clients of
+// Kafka and its like learn of the others.
+func (s Setting) namesOnePod(a Address, to *Workload) bool {
+	isFixed := to.Product == "" || listed("postgres mysql redis rabbitmq", to.Product)
+	return isFixed && strings.HasPrefix(a.Host, to.Name+"-0.") && !strings.Contains(s.Value, to.Name+"-1.") && a.Port != sentinelPort
 }
 
-// title is what answers call a setting. A key within a value could be part of a secret, so it is never used.
-func (s Setting) title() string {
-	switch {
-	case !settingName.MatchString(s.Name):
-		return "arguments"
-	case s.isFile():
-		return s.Name
-	}
-	return strings.ToUpper(s.Name)
-}
-
-func (w *Workload) followUnknown(s Setting, a Address, others []Setting) {
-	about := a.store()
-	if about == nil && !a.isWeb() && !s.isFile() {
-		about = storeOfKey(s.key())
-	}
-	if about == someDatabase {
-		about = cmp.Or(databaseIn(others), about)
-	}
-	call := MissingCall{Name: s.title(), Kind: "service", store: about}
-	switch {
-	case a.IsLocal():
-		w.hint(s, about)
-		return
-	case strings.Contains(a.Host, Unknown):
-		call.Why = "the host in " + s.title() + " depends on a variable or secret that the files do not give"
-	case about != nil && (dottedHost.MatchString(a.Host) || a.protocol() != nil):
-		outside := OutsideStore{s.title(), Program{Product: about.kind, store: about}, sha256.Sum256([]byte(a.Host))}
-		if !slices.Contains(w.Outside, outside) && len(w.Outside) < outsideMax {
-			w.Outside = append(w.Outside, outside)
-		}
-		return
-	default:
-		call.Why = "the host in " + s.title() + " is not in the files"
-	}
-	if about != nil {
-		call.Kind = about.kind
-	}
-	w.Miss(call)
-}
-
-// outsideMax bounds the outside stores of a workload. More are a list of hosts, and not what each request needs.
-const outsideMax = 10
-
-// databaseIn returns the product that a setting such as DB_PORT or DB_DRIVER tells, or nil.
-func databaseIn(settings []Setting) *store {
-	for _, s := range settings {
-		if driverKey.MatchString(s.Name) {
-			if found := cmp.Or(storeAtPort(s.Value), storeNamed(stores, s.Value)); found != nil {
-				return found
-			}
-		}
-	}
-	return nil
-}
-
-var driverKey = regexp.MustCompile(`(?i)(db|database|sql)_(port|driver|type|engine|dialect|adapter|vendor|client|connection)$`)
-
-func (w *Workload) hint(s Setting, about *store) {
-	if w.Role != Proxy && !strings.Contains(s.Value, "sqlite") { // a proxy gets such settings only from a file that all share
-		w.Miss(MissingCall{Name: s.title(), Why: s.title() + " is about a store whose address is not in the files", Kind: about.kind, store: about, isHint: true})
-	}
-}
+const sentinelPort = "26379"

@@ -19,6 +19,9 @@ const VotersLeast = 3
 // their Sentinels. Calls to any of them lead to the whole. Only then can it set [MissingCall.Likely].
 func JoinClusters(all []Workload) (joined []Workload, notes []string) {
 	clusters := clustersOf(all)
+	for _, members := range clusters {
+		missSentinels(all, members)
+	}
 	headOf := map[string]string{}
 	for _, members := range clusters {
 		var names []string
@@ -42,6 +45,19 @@ func JoinClusters(all []Workload) (joined []Workload, notes []string) {
 		w.guessTargets(joined)
 	}
 	return joined, notes
+}
+
+// missSentinels asks about the callers that know a fixed primary, but not the Sentinels that replace it.
+func missSentinels(all []Workload, members []*Workload) {
+	primary := members[0]
+	if len(members) < 2 || members[len(members)-1].Role != Sentinel {
+		return
+	}
+	for i := range all {
+		if w := &all[i]; w.Product == "" && w.Role != Sentinel && w.Role != Proxy && !w.knowsSentinels && slices.Contains(w.Calls, primary.Name) {
+			w.Miss(MissingCall{Name: "sentinels", Why: "it has the address of " + primary.Name + " but not of its Sentinels, so it may not follow a failover"})
+		}
+	}
 }
 
 // clustersOf returns the connected components under areOneStore, each with its primary first.
@@ -111,6 +127,7 @@ func join(members []*Workload) Workload {
 	whole, sentinels := *members[0], members[0].Sentinels
 	for _, w := range members[1:] {
 		whole.Aliases = slices.Concat(whole.Aliases, []string{w.Name}, w.Aliases)
+		whole.Replication.Quorum = max(whole.Replication.Quorum, w.Replication.Quorum)
 		whole.Calls = slices.Concat(whole.Calls, w.Calls)
 		if w.Role == Sentinel {
 			sentinels += w.Machines
@@ -121,7 +138,7 @@ func join(members []*Workload) Workload {
 	if whole.Role == Sentinel { // nothing else is known of its Redis, which may be in the same container
 		whole.Program = Program{Product: "redis", Sign: "its Sentinel"}
 	}
-	whole.Failover = whole.Failover || sentinels >= VotersLeast
+	whole.Failover = whole.Failover || sentinels >= VotersLeast && sentinels > whole.Replication.Quorum
 	whole.Pool = joinPools(members)
 	return whole
 }

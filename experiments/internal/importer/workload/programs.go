@@ -210,7 +210,7 @@ func endsInProduct(image string, s *store) bool {
 	return len(words) > 0 && listed(s.images, words[len(words)-1])
 }
 
-var electing = regexp.MustCompile(`--replset|replsetname|replica_set_(name|mode)|patroni|spilo`)
+var electing = regexp.MustCompile(`--replset|replsetname|replica_set_(name|mode)|patroni|spilo|repmgr`)
 
 // Elects tells whether the replicas of a store in such containers choose a new primary by themselves.
 func (c Container) Elects() bool {

@@ -10,19 +10,21 @@ type Replication struct {
 	Copies, InSync int64 // of a topic of Kafka, and those that a write needs
 	OffsetCopies   int64
 	Voters         int64 // Kafka's controllers, or the servers of its ZooKeeper
+	Quorum         int64 // of Sentinels
 	QuorumQueues   bool  // are RabbitMQ's default
 	HasPeers       bool  // a setting is about other members
 }
 
 // These match a variable, an argument or a line of a file.
 var (
-	copiesSetting  = digitSetting(`default[._]replication[._]factor`)
-	inSyncSetting  = digitSetting(`min[._]insync[._]replicas`)
-	offsetsSetting = digitSetting(`offsets[._]topic[._]replication[._]factor`)
-	votersSetting  = regexp.MustCompile(`controller[._]quorum[._]voters\s*=\s*(\S+)`)
-	quorumSetting  = regexp.MustCompile(`default_queue_type\W+quorum`)
-	peersSetting   = regexp.MustCompile(`replica|slaveof|cluster|seed|peer|quorum|zoo_servers|zookeeper[._](connect|servers)`)
-	commentLine    = regexp.MustCompile(`(?m)^\s*#.*`)
+	copiesSetting    = digitSetting(`default[._]replication[._]factor`)
+	inSyncSetting    = digitSetting(`min[._]insync[._]replicas`)
+	offsetsSetting   = digitSetting(`offsets[._]topic[._]replication[._]factor`)
+	sentinelsSetting = regexp.MustCompile(`(?:sentinel_quorum=|sentinel monitor \S+ \S+ \S+ )([1-9])\b`)
+	votersSetting    = regexp.MustCompile(`controller[._]quorum[._]voters\s*=\s*(\S+)`)
+	quorumSetting    = regexp.MustCompile(`default_queue_type\W+quorum`)
+	peersSetting     = regexp.MustCompile(`replica|slaveof|cluster|seed|peer|quorum|zoo_servers|zookeeper[._](connect|servers)`)
+	commentLine      = regexp.MustCompile(`(?m)^\s*#.*`)
 )
 
 func digitSetting(name string) *regexp.Regexp {
@@ -31,7 +33,7 @@ func digitSetting(name string) *regexp.Regexp {
 
 // Read adds what the settings of a store tell.
 func (r *Replication) Read(settings []Setting) {
-	numbers := map[*regexp.Regexp]*int64{copiesSetting: &r.Copies, inSyncSetting: &r.InSync, offsetsSetting: &r.OffsetCopies}
+	numbers := map[*regexp.Regexp]*int64{copiesSetting: &r.Copies, inSyncSetting: &r.InSync, offsetsSetting: &r.OffsetCopies, sentinelsSetting: &r.Quorum}
 	for _, s := range settings {
 		text := strings.ToLower(s.Name + "=" + commentLine.ReplaceAllString(s.Value, ""))
 		for pattern, number := range numbers {

@@ -17,7 +17,7 @@ func IsBroker(kind string) bool {
 	return kind == "kafka" || kind == "rabbitmq" || kind == "sqs" || kind == OtherBroker
 }
 
-// store has the signs by which a product is known. Each field but kind is a list with blanks between.
+// store has the signs by which a product is known. Each text but kind is a list with blanks between.
 type store struct {
 	kind      string
 	images    string // the last part of their names
@@ -27,6 +27,8 @@ type store struct {
 	probes    string // the commands of health checks
 	variables string // that configure the server
 	volumes   string
+	// isHosted tells that its provider replicates one at an outside host, so that one machine would be a poor guess.
+	isHosted bool
 }
 
 func listed(list, word string) bool {
@@ -83,9 +85,10 @@ var stores = []*store{
 	{kind: OtherStore, ports: "7687", images: "neo4j memgraph", words: "neo4j"},
 	{kind: OtherStore, ports: "5984", images: "couchdb", words: "couchdb"},
 	{kind: OtherStore, ports: "26257", images: "cockroach", words: "cockroachdb"},
-	{kind: OtherStore, images: "minio", words: "minio"},
+	{kind: OtherStore, images: "minio", words: "minio s3", isHosted: true},
+	{kind: OtherStore, images: "dynamodb-local", words: "dynamodb", isHosted: true},
 	{kind: OtherStore, images: "influxdb", words: "influxdb"},
-	{kind: OtherStore, images: "arangodb azurite chroma couchbase dynamodb-local eventstore meilisearch milvus qdrant questdb " +
+	{kind: OtherStore, images: "arangodb azurite chroma couchbase eventstore meilisearch milvus qdrant questdb " +
 		"rethinkdb seaweedfs solr surrealdb typesense weaviate yugabyte"},
 	{kind: OtherBroker, ports: "4222", images: "nats nats-streaming", words: "nats"},
 	{kind: OtherBroker, ports: "1883", images: "eclipse-mosquitto emqx", words: "mqtt"},
@@ -95,9 +98,9 @@ var stores = []*store{
 
 // A setting such as DB_HOST tells only the sort of a store.
 var (
-	someDatabase = &store{kind: OtherStore, words: "db database datasource jdbc sql dbhost dbuser dbpass rds connectionstrings"}
+	someDatabase = &store{kind: OtherStore, words: "db database datasource jdbc sql dbhost dbuser dbpass rds cloudsql connectionstrings"}
 	someCache    = &store{kind: "redis", words: "cache"}
-	someBroker   = &store{kind: OtherBroker, words: "broker brokers mq"}
+	someBroker   = &store{kind: OtherBroker, words: "broker brokers mq celery"}
 	sorts        = []*store{someCache, someBroker, someDatabase}
 )
 

@@ -41,6 +41,7 @@ type Workload struct {
 	Published bool   // it has a port on the host of Compose, which may be only for debugging
 
 	knowsOwnAddress bool
+	knowsSentinels  bool
 	isAddressed     bool   // another has its address, and does not only wait for its start
 	spokenTo        *store // whose protocol its callers speak
 }

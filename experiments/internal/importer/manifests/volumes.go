@@ -1,0 +1,55 @@
+package manifests
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"nines/experiments/internal/importer/workload"
+)
+
+// storage tells which volume a claim gets, and where that is.
+type storage struct {
+	VolumeName, StorageClassName string
+	Local, HostPath              present
+}
+
+// systemPath matches what each node has.
+var systemPath = regexp.MustCompile(`^/(etc|usr|lib|dev|proc|sys|run|tmp|var/(run|log))(/|$)`)
+
+// keepsDataOnNode tells whether a pod has data that would not follow it to another node.
+func (s *system) keepsDataOnNode() bool {
+	for _, v := range s.lead().pod().Volumes {
+		if path := v.HostPath.Value.Path; path != "" && !systemPath.MatchString(path) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(s.lead().claims(), func(name string) bool {
+		claim := s.cluster.find("PersistentVolumeClaim", s.Namespace, name)
+		return claim != nil && s.cluster.isLocal(claim.Storage)
+	})
+}
+
+func (c *cluster) isLocal(claim storage) bool {
+	return strings.HasPrefix(claim.StorageClassName, "local") || slices.ContainsFunc(c.objects["PersistentVolume"], func(v *object) bool {
+		mayBind := claim.VolumeName == v.Metadata.Name || claim.VolumeName == "" && claim.StorageClassName == v.Storage.StorageClassName
+		return mayBind && bool(v.Storage.Local || v.Storage.HostPath)
+	})
+}
+
+// missInjected asks about what pods get from outside the manifests by other ways than variables.
+func (s *system) missInjected(o *object) {
+	hasSecrets := false
+	for name := range o.podMetadata().Annotations.Others {
+		hasSecrets = hasSecrets || strings.HasPrefix(name, "vault.hashicorp.com/agent-inject-secret")
+	}
+	for _, v := range o.pod().Volumes {
+		hasSecrets = hasSecrets || strings.HasPrefix(v.CSI.Value.Driver, "secrets-store")
+		if v.NFS {
+			s.Miss(workload.MissingCall{Name: "nfs", Kind: workload.OtherStore, Why: "its pods mount an NFS server"})
+		}
+	}
+	if hasSecrets {
+		s.Miss(workload.MissingCall{Name: "injected-secrets", Why: "secrets are injected when a pod starts, and may hold addresses"})
+	}
+}

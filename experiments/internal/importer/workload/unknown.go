@@ -1,0 +1,146 @@
+package workload
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+var (
+	// plainKey is surely that of an address, unlike EMAIL_BACKEND or LOG_TARGET.
+	plainKey = regexp.MustCompile(`(host|hostname|addr|address|ur[li]|endpoint|dsn|servers|brokers|contact[_.-]?points|cached?_location|^source|_conn|conn(ection)?_?str(ing)?|connectionstrings__\w+)s?$`)
+	// linkKey is that of an address which an application shows or listens on, and does not call.
+	linkKey = regexp.MustCompile(`^((app|server|http|web|base|pod|node|nextauth|aspnetcore)[_.-])*(host|hostname|addr|address|urls?)$|` +
+		`(^|[_.-])(site|root|frontend|client|external|callback|home|docs|support|terms|privacy|logo|from|sender|static|media|metrics|assets?|cdn)([_.-]base)?[_.-](ur[li]|address)$|(assets?|cdn)_host$|` +
+		`mail[_.-]address$|xmlns|schemalocation|^href$`)
+	credentialKey = regexp.MustCompile(`(password|pass|user|username|name|port|table|keyspace|bucket)(_file)?$`)
+	dottedHost    = regexp.MustCompile(`^(([\w-]+\.)+[a-z][\w-]*|\d+(\.\d+){3})$`)
+	// sourceKey is that of a setting which holds or names further ones.
+	sourceKey = regexp.MustCompile(`^(spring_(application_json|config_import)|instance_connection_name)$`)
+	// noAddress matches the values that switch something off, or keep it in the process.
+	noAddress = regexp.MustCompile(`(?i)^(true|false|none|null|\d+)$|sqlite|memory|locmem|:h2:|^file:|\.db\b`)
+	// placeholder matches a value that a pipeline or a manager of secrets replaces.
+	placeholder = regexp.MustCompile(`^(vault:|ssm:|[#<{%]|__)|@azurekeyvault`)
+	settingName = regexp.MustCompile(`^[\w.-]{1,100}$`)
+)
+
+// isDependency tells whether an address that leads to no workload is one that requests may need.
+func (s Setting) isDependency(a Address) bool {
+	isWholeValue := a.key == s.key() && s.Name != ""
+	isNoHost := listed("true false none null", a.Host) || strings.Trim(a.Host, "0123456789") == "" || strings.HasSuffix(a.Host, ".db") && a.Port == "" && a.scheme == ""
+	switch {
+	case isNoHost || anyListed("file unix sqlite sqlite3", wordsOf(a.scheme)) || otherKey.MatchString(a.Host):
+		return false
+	case a.protocol() != nil:
+		return true
+	case a.IsLocal():
+		return a.store() != nil
+	case a.isSure && !strings.Contains(a.Host, Unknown):
+		return true
+	case isWholeValue && a.IsLink():
+		return false
+	case strings.Contains(a.Host, Unknown):
+		return plainKey.MatchString(a.key) || isWholeValue && (isAddress(a.key) && a.store() != nil || s.Value == UnknownAddress)
+	case strings.Contains(s.Value, "upstream "+a.Host): // a name within the file of nginx
+		return false
+	case a.scheme != "":
+		isProxied := strings.Contains(s.Value, "_pass "+a.scheme+"://"+a.Host)
+		isInternal := !dottedHost.MatchString(a.Host) || isWholeValue && a.scheme == "http"
+		return isAddress(a.key) || isProxied || isInternal || a.IsOfBackend()
+	case a.Port != "":
+		return isAddress(a.key) || (isWholeValue || strings.HasPrefix(a.key, "--")) && (a.IsOfBackend() || isUsualPort(a.Port))
+	case dottedHost.MatchString(a.Host):
+		return plainKey.MatchString(a.key) || strings.HasSuffix(a.key, "server")
+	}
+	return isWholeValue && strings.Contains(a.key, "host") || a.key == "host"
+}
+
+// isUsualPort tells a port from the version of an image, as in node:20.
+func isUsualPort(port string) bool { return len(port) >= len("1024") || listed(webPorts, port) }
+
+// title is what answers call a setting. A key within a value could be part of a secret, so it is never used.
+func (s Setting) title() string {
+	switch {
+	case !settingName.MatchString(s.Name):
+		return "arguments"
+	case s.isFile():
+		return s.Name
+	}
+	return strings.ToUpper(s.Name)
+}
+
+func (w *Workload) followUnknown(s Setting, a Address, database *store) {
+	about := a.store()
+	if about == nil && !a.isWeb() {
+		about = storeOfKey(s.key())
+	}
+	if about == someDatabase {
+		about = cmp.Or(database, about)
+	}
+	call := MissingCall{Name: s.title(), Kind: "service", store: about}
+	switch {
+	case a.IsLocal():
+		w.hint(s, about)
+		return
+	case strings.Contains(a.Host, Unknown):
+		call.Why = "the host in " + s.title() + " depends on a variable or secret that the files do not give"
+	case about != nil && !about.isHosted && (dottedHost.MatchString(a.Host) || a.protocol() != nil):
+		outside := OutsideStore{s.title(), Program{Product: about.kind, store: about}, sha256.Sum256([]byte(a.Host))}
+		if !slices.Contains(w.Outside, outside) && len(w.Outside) < outsideMax {
+			w.Outside = append(w.Outside, outside)
+		}
+		return
+	default:
+		call.Why = "the host in " + s.title() + " is not in the files"
+	}
+	if about != nil {
+		call.Kind = about.kind
+	}
+	w.Miss(call)
+}
+
+// outsideMax bounds the outside stores of a workload. More are a list of hosts, and not what each request needs.
+const outsideMax = 10
+
+// databaseIn returns the product that a setting such as DB_PORT or DB_DRIVER tells, or nil.
+func databaseIn(settings []Setting) *store {
+	for _, s := range settings {
+		if driverKey.MatchString(s.Name) {
+			if found := cmp.Or(storeAtPort(s.Value), storeNamed(stores, s.Value)); found != nil {
+				return found
+			}
+		}
+	}
+	return nil
+}
+
+var driverKey = regexp.MustCompile(`(?i)(db|database|sql)_(port|driver|type|engine|dialect|adapter|vendor|client|connection)$`)
+
+func (w *Workload) hint(s Setting, about *store) {
+	if w.Role != Proxy { // a proxy gets such settings only from a file that all share
+		w.Miss(MissingCall{Name: s.title(), Why: s.title() + " is about a store whose address is not in the files", Kind: about.kind, store: about, isHint: true})
+	}
+}
+
+// followName asks about a setting whose value shows no address, although its name suggests one.
+func (w *Workload) followName(s Setting) {
+	key, about := s.key(), storeOfKey(s.key())
+	isAddressed := plainKey.MatchString(key) && !otherKey.MatchString(key) && !linkKey.MatchString(key)
+	unclear := MissingCall{Name: s.title(), Kind: "service", Why: "the host in " + s.title() + " is not in the files"}
+	switch {
+	case s.isFile() || noAddress.MatchString(s.Value):
+	case sourceKey.MatchString(key) && !strings.HasPrefix(s.Value, "{"):
+		w.Miss(MissingCall{Name: s.title(), Why: s.title() + " refers to something that is not in the files"})
+	case about == nil:
+		if isAddressed && placeholder.MatchString(s.Value) {
+			w.Miss(unclear)
+		}
+	case isAddressed && s.Value != "":
+		unclear.Kind, unclear.store = about.kind, about
+		w.Miss(unclear)
+	case isAddressed && about == someDatabase, s.Value == Unknown, credentialKey.MatchString(key) && s.Value != "":
+		w.hint(s, about)
+	}
+}
