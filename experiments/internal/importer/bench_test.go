@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"strings"
 	"testing"
 	"time"
 
@@ -98,5 +99,17 @@ func BenchmarkImport(b *testing.B) {
 			b.ReportMetric(float64(importing)/float64(b.N*spans), "ns/span")
 			b.ReportMetric(float64(memory.Sys)/1e6, "MB")
 		})
+	}
+}
+
+func BenchmarkManyVariables(b *testing.B) {
+	var file strings.Builder
+	file.WriteString("services:\n web:\n  image: a\n  environment:\n")
+	for i := range 10_000 {
+		fmt.Fprintf(&file, "   V%d_URL: http://h%[1]d.example\n", i)
+	}
+	b.ReportAllocs()
+	for b.Loop() {
+		imported(b, "", file.String())
 	}
 }

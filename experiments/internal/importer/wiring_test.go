@@ -1,6 +1,7 @@
 package importer_test
 
 import (
+	"fmt"
 	"reflect"
 	"slices"
 	"strings"
@@ -165,4 +166,46 @@ func TestGuessedPartitionsHideNoUnreplicatedTopic(t *testing.T) {
 	if bus := tree.Get("systems").Get("bus"); bus.Get("partitions") != nil || bus.Get("groups") == nil {
 		t.Errorf("got %v, want a group and one partition", bus)
 	}
+}
+
+func TestCorrectionsOverruleAGuess(t *testing.T) {
+	files := deployment("web", 2, "env: [{name: A, value: 'index:9200,bus:9092'}]", "") + deployment("index", 1, "image: elasticsearch", "") +
+		deployment("bus", 1, "image: apache/kafka", "") + deployment("worker", 1, address("bus"), "")
+	for corrections, want := range map[string]string{
+		"systems.index.threads: 4":                            "systems.index.kind = service",
+		"systems.index: {kind: mysql, deploy: ~, service: ~}": "systems.index = {kind: mysql, replicas: 1}",
+		"systems.worker.calls.bus.timeout: 1s":                "systems.bus.groups = ~",
+		"load.web-users.open: 5/s":                            "load.web-users.calls = web\nload.users.calls = worker",
+	} {
+		made, tree := imported(t, corrections, files)
+		wants(t, made, tree, want)
+	}
+}
+
+func TestWhatManifestsOnlyHintAt(t *testing.T) {
+	object := func(version, kind, spec string) string {
+		return fmt.Sprintf("--- {apiVersion: %s, kind: %s, metadata: {name: x}, spec: {%s}}\n", version, kind, spec)
+	}
+	web := deployment("web", 1, "", "")
+	for _, c := range []struct{ files, want string }{
+		{web + object("networking.k8s.io/v1", "Ingress", "backend: {serviceName: api}"), "web.missing-calls = [route-api]"},
+		{web + object("v1", "Service", "externalName: db.example.com"), "web.missing-calls = [Service-x]"},
+		{deployment("web", 1, "", "volumes: [{nfs: {server: a}}, {csi: {driver: secrets-store.csi.k8s.io}}]"), "web.missing-calls = [injected-secrets, nfs]"},
+		{deployment("web", 1, address("api-0.api"), "") + deployment("api", 3, "", ""), "web.missing-calls = [NEXT_ADDR]"},
+		{deployment("web", 1, "", "volumes: [{hostPath: {path: /data}}]"), "web.deploy.toleration = 1d"},
+		{deployment("web", 1, "", "volumes: [{hostPath: {path: /etc/localtime}}]"), "web.deploy.toleration = ~"},
+		{deployment("web", 1, "envFrom: [{secretRef: {name: x}}]", "") + object("bitnami.com/v1", "SealedSecret", "encryptedData: {KEY: a}"), "web.missing-calls = ~"},
+		{deployment("db", 1, "image: mysql", "") + object("helm.toolkit.fluxcd.io/v2", "HelmRelease", ""), "application.missing-calls = [HelmRelease-x]"},
+	} {
+		made, tree := imported(t, "", c.files)
+		wants(t, made, tree, "systems."+c.want)
+	}
+}
+
+func TestSentinelsThatCannotHelp(t *testing.T) {
+	made, tree := imported(t, "", project(`
+		web: {image: a, ports: ["80:80"], environment: {REDIS_HOST: redis}}
+		redis: {image: redis, scale: 3}
+		sentinel: {image: bitnami/redis-sentinel, scale: 3, environment: {REDIS_SENTINEL_QUORUM: 3}}`))
+	wants(t, made, tree, "systems.redis.failover = false\nsystems.web.missing-calls = [sentinels]")
 }

@@ -69,6 +69,8 @@ func (s *system) field(path string) string {
 		return o.Metadata.Name
 	case path == "metadata.name" && o.Kind == "StatefulSet": // its first pod stands for all
 		return o.Metadata.Name + "-0"
+	case path == "status.hostIP":
+		return workload.Unknown
 	case path == "spec.serviceAccountName":
 		return cmp.Or(o.pod().ServiceAccountName, "default")
 	case keyed == nil:

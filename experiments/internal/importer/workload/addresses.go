@@ -16,9 +16,9 @@ const UnknownAddress = Unknown + ":" + Unknown
 type Setting struct{ Name, Value string }
 
 // browserPrefix marks the variables that a framework hands to the browser. They are not about a public address.
-var browserPrefix = regexp.MustCompile(`^(next|nuxt|expo)_public_`)
+var browserPrefix = regexp.MustCompile(`^(?:(?:next|nuxt|expo)_public_|public_(api|backend))`)
 
-func (s Setting) key() string { return browserPrefix.ReplaceAllString(strings.ToLower(s.Name), "") }
+func (s Setting) key() string { return browserPrefix.ReplaceAllString(strings.ToLower(s.Name), "$1") }
 
 func (s Setting) isFile() bool { return strings.Contains(strings.TrimSpace(s.Value), "\n") }
 
@@ -33,7 +33,7 @@ type Address struct {
 var (
 	// These two tell by the name of a setting that its value is an address, or is none that requests go to.
 	addressKey = regexp.MustCompile(`(host(_?name)?|addr(ess(es)?)?|ur[li]|endpoint|server|broker|[_.-]node|seed|upstream|backend|target|service|dsn|` +
-		`conn(ection)?[_.-]?str(ing)?|_conn|connectionstrings__\w+|contact[_.-]?point|sentinel|cached?_location|^source|^-h|^--(replica|slave)of)s?$`)
+		`conn(ection)?[_.-]?str(ing)?|_conn|connectionstrings__\w+|contact[_.-]?point|sentinel|cached?_location|(rds|db|sql)_proxy|^source|^-h|^--(replica|slave)of)s?$`)
 	otherKey = regexp.MustCompile(`otlp|jaeger|zipkin|tracing|telemetry|statsd|sentry_(\w+_)?dsn|no_proxy|allowed|trusted|redirect|advertise|vhost|` +
 		`app(lication)?insights|new_?relic|posthog|audience|(slack|discord|teams)_webhook|` +
 		`(^|[_.-])(d?otel|dd|apm|cors|csrf|origins?|public|listen|listeners|bind|virtual|letsencrypt)([_.-]|addr|$)|(image|password|passwd|pwd|secret|token)$`)

@@ -55,13 +55,19 @@ func (w *Workload) Miss(call MissingCall) {
 	}
 }
 
+// settingsMax bounds the time for one container. Real ones have a few hundred settings at most.
+const settingsMax = 10_000
+
 // Follow adds what the addresses in some settings tell: calls, outside stores and missing calls.
 func (w *Workload) Follow(settings []Setting, resolve Resolver) {
 	if w.Product != "" || w.Role == Sentinel {
 		w.Replication.Read(settings)
 	}
+	if len(settings) > settingsMax {
+		w.Miss(MissingCall{Name: "further-settings", Why: "it has too many settings to search them all"})
+	}
 	database := databaseIn(settings)
-	for _, s := range settings {
+	for _, s := range settings[:min(len(settings), settingsMax)] {
 		w.knowsSentinels = w.knowsSentinels || strings.Contains(strings.ToLower(s.Name+s.Value), "sentinel")
 		var last *Address // that led nowhere
 		isExplained := false

@@ -159,8 +159,14 @@ func (c Container) storeOfImage() *store {
 
 // storeOfSigns knows a store under an image of its own, and returns what shows it.
 func (c Container) storeOfSigns() (*store, string) {
+	var keys []string
+	for _, v := range c.Settings {
+		keys = append(keys, v.key())
+	}
+	// Clients are often named after their store, and share its variables. But they also have its address.
+	hasAddress := slices.ContainsFunc(keys, func(key string) bool { return storeOfKey(key) != nil && isAddress(key) })
 	for _, s := range stores {
-		if sign := c.signOf(s); sign != "" {
+		if sign := c.signOf(s, anyListed(s.variables, keys), hasAddress); sign != "" {
 			return s, sign
 		}
 	}
@@ -173,14 +179,11 @@ const webPorts = "80 443 3000 5000 8000 8080"
 // ambiguousPorts are also common among applications, for metrics or as the next free number.
 const ambiguousPorts = "9092 9200"
 
-func (c Container) signOf(s *store) string {
+func (c Container) signOf(s *store, hasVariable, hasAddress bool) string {
 	image, _ := repository(c.Image)
 	program, _, _ := strings.Cut(c.commandLine(), " ")
 	names := wordsOf(c.Name + " " + path.Base(image))
 	hasProductName, hasDatabaseName := anyListed(s.words, names), anyListed("db database", names)
-	hasVariable := slices.ContainsFunc(c.Settings, func(v Setting) bool { return listed(s.variables, v.key()) })
-	// Clients are often named after their store, and share its variables. But they also have its address.
-	hasAddress := slices.ContainsFunc(c.Settings, func(v Setting) bool { return isAddress(v.key()) && storeOfKey(v.key()) != nil })
 	switch {
 	case listed(s.commands, path.Base(program)):
 		return "its command"

@@ -32,7 +32,7 @@ type store struct {
 }
 
 func listed(list, word string) bool {
-	return word != "" && strings.Contains(" "+list+" ", " "+word+" ")
+	return strings.Contains(list, word) && slices.Contains(strings.Fields(list), word) // the first is only quicker
 }
 
 func anyListed(list string, words []string) bool {

@@ -10,9 +10,9 @@ import (
 
 var (
 	// plainKey is surely that of an address, unlike EMAIL_BACKEND or LOG_TARGET.
-	plainKey = regexp.MustCompile(`(host|hostname|addr|address|ur[li]|endpoint|dsn|servers|brokers|contact[_.-]?points|cached?_location|^source|_conn|conn(ection)?_?str(ing)?|connectionstrings__\w+)s?$`)
+	plainKey = regexp.MustCompile(`(host|hostname|addr|address|ur[li]|endpoint|dsn|servers|brokers|contact[_.-]?points|cached?_location|(rds|db|sql)_proxy|^source|_conn|conn(ection)?_?str(ing)?|connectionstrings__\w+)s?$`)
 	// linkKey is that of an address which an application shows or listens on, and does not call.
-	linkKey = regexp.MustCompile(`^((app|server|http|web|base|pod|node|nextauth|aspnetcore)[_.-])*(host|hostname|addr|address|urls?)$|` +
+	linkKey = regexp.MustCompile(`^((app|server|http|web|base|pod|node|agent|nextauth|aspnetcore)[_.-])*(host|hostname|addr|address|urls?)$|` +
 		`(^|[_.-])(site|root|frontend|client|external|callback|home|docs|support|terms|privacy|logo|from|sender|static|media|metrics|assets?|cdn)([_.-]base)?[_.-](ur[li]|address)$|(assets?|cdn)_host$|` +
 		`mail[_.-]address$|xmlns|schemalocation|^href$`)
 	credentialKey = regexp.MustCompile(`(password|pass|user|username|name|port|table|keyspace|bucket)(_file)?$`)
@@ -54,7 +54,7 @@ func (s Setting) isDependency(a Address) bool {
 	case dottedHost.MatchString(a.Host):
 		return plainKey.MatchString(a.key) || strings.HasSuffix(a.key, "server")
 	}
-	return isWholeValue && strings.Contains(a.key, "host") || a.key == "host"
+	return isWholeValue && (strings.Contains(a.key, "host") || strings.HasSuffix(a.key, "_service")) || a.key == "host"
 }
 
 // isUsualPort tells a port from the version of an image, as in node:20.
