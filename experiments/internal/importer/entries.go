@@ -73,8 +73,7 @@ func (m *model) guessEntries() {
 	entries := only(m.Systems, func(s *callgraph.System) bool { return m.isExposed(s) || slices.Contains(outermost, s) })
 	uncalled := roots(m.Systems)
 	for _, otherwise := range [][]*callgraph.System{
-		only(uncalled, func(s *callgraph.System) bool { return m.serves(s) && !m.mayConsume(s) }),
-		only(uncalled, m.serves),
+		m.withoutConsumers(only(uncalled, m.serves)),
 		only(uncalled, func(s *callgraph.System) bool { return s.Kind == callgraph.Service }),
 		only(m.Systems, func(s *callgraph.System) bool { return !m.isCoordinator(s) }),
 	} {
@@ -101,4 +100,20 @@ func (m *model) withCorrectedLoads(entries, uncalled []*callgraph.System) (all [
 		all = words.Once(all, s)
 	}
 	return all
+}
+
+// withoutConsumers leaves out the services that can get their work from a broker. Each broker keeps one that publishes.
+func (m *model) withoutConsumers(services []*callgraph.System) (kept []*callgraph.System) {
+	behind := map[*callgraph.System]bool{}
+	isFed := func(to *callgraph.System) bool { return to.Topic && behind[to] }
+	slices.SortStableFunc(services, func(a, b *callgraph.System) int {
+		return cmp.Or(spans.CompareBool(m.mayConsume(a), m.mayConsume(b)), len(callees(b))-len(callees(a)))
+	})
+	for _, s := range services {
+		if !m.mayConsume(s) || !slices.ContainsFunc(callees(s), isFed) {
+			kept = append(kept, s)
+			leadsTo(s, nil, behind)
+		}
+	}
+	return kept
 }

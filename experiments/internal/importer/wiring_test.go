@@ -86,6 +86,13 @@ var wirings = []struct{ name, services, edges, want string }{
 		orders-db: {image: mongo}
 		cache: {image: redis}`,
 		"orders>cache", "systems.web.missing-calls = [orders, AMQP_URL, PAY_URL, env_file]\nsystems.orders.missing-calls = [orders-db, PAY_URL, REDIS_PASSWORD]"},
+	{"a broker keeps a producer", `
+		login: {image: a}
+		checkout: {image: b, depends_on: [bus, db]}
+		billing: {image: c, depends_on: [bus]}
+		bus: {image: rabbitmq}
+		db: {image: mysql}`,
+		"bus>billing checkout>bus checkout>db", "load.users.calls = checkout"},
 	{"nothing is exposed", `
 		frontend: {image: a}
 		backend: {image: b}`,

@@ -55,7 +55,7 @@ var imageRoles = []struct {
 		`grafana|prometheus|alertmanager|kube-state-metrics|fluentd.*|fluent-bit|filebeat|opentelemetry-collector.*|` +
 		`(node|redis|mysqld|postgres|mongodb|kafka|rabbitmq|memcached|jmx|statsd|blackbox|prometheus)[-_]exporter`)},
 	{Tool, imageAmong(`adminer|phpmyadmin|pgadmin4?|pgweb|pghero|mongo-express|redis-commander|redisinsight|kafka-ui|kafka-magic|temporalio/ui|kafdrop|akhq|flower|` +
-		`redpandadata/console|cp-enterprise-control-center|kibana|opensearch-dashboards|swagger-ui|portainer(-ce)?|dozzle|watchtower|autoheal|` +
+		`(redpandadata|vectorized)/console|cp-enterprise-control-center|kibana|opensearch-dashboards|swagger-ui|portainer(-ce)?|dozzle|watchtower|autoheal|` +
 		`certbot|acme-companion|letsencrypt-nginx-proxy-companion|docker-socket-proxy|cadvisor|grafana-(oss|enterprise)|postgres-backup.*`)},
 	{Job, imageAmong(`flyway|liquibase|migrate/migrate|minio/mc`)},
 	{Generator, imageAmong(`locust|k6|jmeter|gatling|vegeta|artillery|wrk2?|siege`)},
