@@ -202,6 +202,7 @@ func TestWhatManifestsOnlyHintAt(t *testing.T) {
 		{deployment("web", 1, "", "volumes: [{hostPath: {path: /data}}]"), "web.deploy.toleration = 1d"},
 		{deployment("web", 1, "", "volumes: [{hostPath: {path: /etc/localtime}}]"), "web.deploy.toleration = ~"},
 		{deployment("web", 1, "envFrom: [{secretRef: {name: x}}]", "") + object("bitnami.com/v1", "SealedSecret", "encryptedData: {KEY: a}"), "web.missing-calls = ~"},
+		{deployment("web", 1, "", "volumes: [{projected: {sources: [{secret: {name: x}}]}}]"), "web.missing-calls = [Secret-x]"},
 		{deployment("db", 1, "image: mysql", "") + object("helm.toolkit.fluxcd.io/v2", "HelmRelease", ""), "application.missing-calls = [HelmRelease-x]"},
 	} {
 		made, tree := imported(t, "", c.files)

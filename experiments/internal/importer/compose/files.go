@@ -87,7 +87,8 @@ func (l *loader) mounted(service, configs *node, secrets map[string]bool) (all [
 		}
 		f, found := l.read(source)
 		if !found || len(f.Text) > mountedBytesMax {
-			unread = unread || isConfiguration(target)
+			isUnreadDirectory := l.listings[source] == nil && configurationDirectory.MatchString(target)
+			unread = unread || isConfiguration(target) || isUnreadDirectory
 		}
 		if len(f.Text) > mountedBytesMax {
 			l.files[source] = nil // a dump of a database is not worth keeping
@@ -98,6 +99,8 @@ func (l *loader) mounted(service, configs *node, secrets map[string]bool) (all [
 	slices.SortFunc(all, func(a, b File) int { return cmp.Compare(a.Path, b.Path) })
 	return all, unread
 }
+
+var configurationDirectory = regexp.MustCompile(`/(conf|config|conf\.d|sites-enabled|etc/(nginx|haproxy|caddy))/?$`)
 
 // isConfiguration tells whether a path in a container is that of a file which may hold addresses.
 func isConfiguration(target string) bool {

@@ -73,6 +73,7 @@ func TestWhatIsUnreadIsAskedAndNotQuoted(t *testing.T) {
 		`env_file: ["${F:-HUNTER2}"]`:              "[env_file]",
 		`external_links: ["$P:db"]`:                "[links]",
 		`volumes: ["/etc/$P.conf:/etc/$P.conf"]`:   "[configuration]",
+		`volumes: ["/srv/x:/etc/nginx/conf.d"]`:    "[configuration]",
 		`configs: [outer]`:                         "[configuration]",
 		`volumes: ["./data:/data", "./a:/a.conf"]`: "[]",
 	} {

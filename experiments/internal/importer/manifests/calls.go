@@ -28,7 +28,7 @@ func (c *cluster) findCalls() {
 	workload.Conclude(all)
 }
 
-// followInit finds what init containers wait for, or migrate. Their other addresses matter only at the start.
+// followInit finds what init containers wait for, or migrate.
 func (s *system) followInit(pod *podSpec) {
 	job := workload.Workload{Program: workload.Program{Role: workload.Job}}
 	for _, c := range pod.InitContainers {
@@ -36,6 +36,11 @@ func (s *system) followInit(pod *podSpec) {
 	}
 	s.DependsOn = append(s.DependsOn, job.Calls...)
 	s.Outside = append(s.Outside, job.Outside...)
+	if len(s.Calls)+len(s.DependsOn)+len(s.Outside) == 0 { // or else it is probably about one of these
+		for _, call := range job.MissingCalls {
+			s.Miss(call)
+		}
+	}
 }
 
 // identify adds the signs that only the whole system has, such as the name of its Deployment.
@@ -88,14 +93,14 @@ func (s *system) settings(pod *podSpec) (all []workload.Setting) {
 		all = append(all, s.configMap(v.ConfigMap.Name)...)
 		all = append(all, s.mountedSecret(v.Secret.Value.SecretName)...)
 		for _, source := range v.Projected.Sources {
-			all = append(all, s.configMap(source.ConfigMap.Name)...)
+			all = slices.Concat(all, s.configMap(source.ConfigMap.Name), s.mountedSecret(source.Secret.Value.Name))
 		}
 	}
 	return all
 }
 
-// certificates matches the names of ConfigMaps that hold no settings, such as kube-root-ca.crt.
-var certificates = regexp.MustCompile(`(^|[-.])(ca|certs?|crt|tls)($|[-.])`)
+// certificates matches the names of ConfigMaps and Secrets that hold no settings, such as kube-root-ca.crt.
+var certificates = regexp.MustCompile(`(^|[-.])(ca|certs?|crt|tls|ssl|keystore|truststore|signing)($|[-.])`)
 
 // configMap returns the data of one, with the variables of the main container expanded.
 func (s *system) configMap(name string) (all []workload.Setting) {

@@ -125,7 +125,8 @@ func (c *cluster) expose() {
 			outer := kind == "Ingress" || kind == "Route" || slices.ContainsFunc(o.Spec.Routes.ParentRefs, func(r reference) bool { return r.Kind != "Service" })
 			for _, to := range c.backends(o) {
 				behind := c.resolve(to.Name, cmp.Or(to.Namespace, o.Metadata.Namespace))
-				if behind == nil && objectName.MatchString(to.Name) {
+				_, isAction := o.Metadata.Annotations.Others["alb.ingress.kubernetes.io/actions."+to.Name] // such as a redirect
+				if behind == nil && !isAction && objectName.MatchString(to.Name) {
 					c.absentBackends = append(c.absentBackends, to.Name)
 				}
 				for _, s := range behind {

@@ -91,7 +91,10 @@ type podSpec struct {
 		NFS                   present
 		Secret                lenient[struct{ SecretName string }]
 		Projected             struct {
-			Sources []struct{ ConfigMap reference }
+			Sources []struct {
+				ConfigMap reference
+				Secret    lenient[reference]
+			}
 		}
 	}
 }

@@ -16,7 +16,7 @@ const UnknownAddress = Unknown + ":" + Unknown
 type Setting struct{ Name, Value string }
 
 // browserPrefix marks the variables that a framework hands to the browser. They are not about a public address.
-var browserPrefix = regexp.MustCompile(`^(?:(?:next|nuxt|expo)_public_|public_(api|backend))`)
+var browserPrefix = regexp.MustCompile(`^(?:next|nuxt|expo)_public_|public_(api|backend)`)
 
 func (s Setting) key() string { return browserPrefix.ReplaceAllString(strings.ToLower(s.Name), "$1") }
 
@@ -35,10 +35,10 @@ var (
 	addressKey = regexp.MustCompile(`(host(_?name)?|addr(ess(es)?)?|ur[li]|endpoint|server|broker|[_.-]node|seed|upstream|backend|target|service|dsn|` +
 		`conn(ection)?[_.-]?str(ing)?|_conn|connectionstrings__\w+|contact[_.-]?point|sentinel|cached?_location|(rds|db|sql)_proxy|^source|^-h|^--(replica|slave)of)s?$`)
 	otherKey = regexp.MustCompile(`otlp|jaeger|zipkin|tracing|telemetry|statsd|sentry_(\w+_)?dsn|no_proxy|allowed|trusted|redirect|advertise|vhost|` +
-		`app(lication)?insights|new_?relic|posthog|audience|(slack|discord|teams)_webhook|` +
+		`app(lication)?insights|new_?relic|posthog|pushgateway|kube-dns|audience|(slack|discord|teams)_webhook|` +
 		`(^|[_.-])(d?otel|dd|apm|cors|csrf|origins?|public|listen|listeners|bind|virtual|letsencrypt)([_.-]|addr|$)|(image|password|passwd|pwd|secret|token)$`)
 	// directive is a key that only a blank separates from its host, as in the files of nginx, Caddy and Redis.
-	directive = regexp.MustCompile(`(^|[\s{;])(server|reverse_proxy|replicaof|slaveof|nslookup|nc( -\w+( \d+)?)+|monitor \S+)\s+$`)
+	directive = regexp.MustCompile(`(^|[\s{;])(server|\w+_pass|reverse_proxy|replicaof|slaveof|nslookup|nc( -\w+( \d+)?)+|monitor \S+)\s+$`)
 
 	// providerHost matches the domains of managed stores.
 	providerHost = regexp.MustCompile(`\.((rds|cache|docdb)\.amazonaws\.com|(database|cache)\.(azure\.com|windows\.net)|mongodb\.net)$`)

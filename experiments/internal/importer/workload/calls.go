@@ -66,9 +66,9 @@ func (w *Workload) Follow(settings []Setting, resolve Resolver) {
 	if len(settings) > settingsMax {
 		w.Miss(MissingCall{Name: "further-settings", Why: "it has too many settings to search them all"})
 	}
+	w.knowsSentinels = w.knowsSentinels || slices.ContainsFunc(settings, Setting.mentionsSentinels)
 	database := databaseIn(settings)
 	for _, s := range settings[:min(len(settings), settingsMax)] {
-		w.knowsSentinels = w.knowsSentinels || strings.Contains(strings.ToLower(s.Name+s.Value), "sentinel")
 		var last *Address // that led nowhere
 		isExplained := false
 		for _, a := range s.addresses() {
@@ -96,10 +96,12 @@ func (w *Workload) follow(s Setting, a Address, to *Workload) {
 	case to == w:
 		w.knowsOwnAddress = w.knowsOwnAddress || !a.IsLocal()
 		return
-	case to.Role == Telemetry && a.IsOfBackend() && !s.isFile():
+	case to.Role == Telemetry && a.IsOfBackend() && !s.isFile() && !strings.Contains(a.key, "collector"):
 		w.Miss(MissingCall{Name: s.title(), Kind: "service", Why: "it leads to " + to.Name + ", which is left out as telemetry"})
 	case s.namesOnePod(a, to):
 		w.Miss(MissingCall{Name: s.title(), Why: s.title() + " names one pod of " + to.Name + ", but in the scenario the others can stand in for it"})
+	case to.Sentinels > 0 && a.protocol() != nil && !to.Operated: // they are in its pods, so a host alone may mean them
+		w.missSentinelsOf(to)
 	}
 	w.Call(to)
 	if !w.Role.IsAuxiliary() {
@@ -113,5 +115,3 @@ func (s Setting) namesOnePod(a Address, to *Workload) bool {
 	isFixed := to.Product == "" || listed("postgres mysql redis rabbitmq", to.Product)
 	return isFixed && strings.HasPrefix(a.Host, to.Name+"-0.") && !strings.Contains(s.Value, to.Name+"-1.") && a.Port != sentinelPort
 }
-
-const sentinelPort = "26379"

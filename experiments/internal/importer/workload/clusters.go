@@ -54,9 +54,22 @@ func missSentinels(all []Workload, members []*Workload) {
 		return
 	}
 	for i := range all {
-		if w := &all[i]; w.Product == "" && w.Role != Sentinel && w.Role != Proxy && !w.knowsSentinels && slices.Contains(w.Calls, primary.Name) {
-			w.Miss(MissingCall{Name: "sentinels", Why: "it has the address of " + primary.Name + " but not of its Sentinels, so it may not follow a failover"})
+		if slices.Contains(all[i].Calls, primary.Name) {
+			all[i].missSentinelsOf(primary)
 		}
+	}
+}
+
+const sentinelPort = "26379"
+
+func (s Setting) mentionsSentinels() bool {
+	return strings.Contains(strings.ToLower(s.Name+s.Value), "sentinel") || strings.Contains(s.Value, sentinelPort)
+}
+
+func (w *Workload) missSentinelsOf(redis *Workload) {
+	// A proxy finds the primary by its own health checks.
+	if isClient := w.Product == "" && w.Role != Sentinel && w.Role != Proxy; isClient && !w.knowsSentinels {
+		w.Miss(MissingCall{Name: "sentinels", Why: "it has the address of " + redis.Name + " but not of its Sentinels, so it may not follow a failover"})
 	}
 }
 

@@ -56,7 +56,7 @@ var imageRoles = []struct {
 		`(node|redis|mysqld|postgres|mongodb|kafka|rabbitmq|memcached|jmx|statsd|blackbox|prometheus)[-_]exporter`)},
 	{Tool, imageAmong(`adminer|phpmyadmin|pgadmin4?|pgweb|pghero|mongo-express|redis-commander|redisinsight|kafka-ui|kafka-magic|temporalio/ui|kafdrop|akhq|flower|` +
 		`(redpandadata|vectorized)/console|cp-enterprise-control-center|kibana|opensearch-dashboards|swagger-ui|portainer(-ce)?|dozzle|watchtower|autoheal|` +
-		`certbot|acme-companion|letsencrypt-nginx-proxy-companion|docker-socket-proxy|cadvisor|grafana-(oss|enterprise)|postgres-backup.*`)},
+		`certbot|acme-companion|letsencrypt-nginx-proxy-companion|docker-socket-proxy|cadvisor|pushgateway|grafana-(oss|enterprise)|postgres-backup.*`)},
 	{Job, imageAmong(`flyway|liquibase|migrate/migrate|minio/mc`)},
 	{Generator, imageAmong(`locust|k6|jmeter|gatling|vegeta|artillery|wrk2?|siege`)},
 	{Sentinel, imageAmong(`(redis|valkey)-sentinel`)},

@@ -19,6 +19,8 @@ var (
 	dottedHost    = regexp.MustCompile(`^(([\w-]+\.)+[a-z][\w-]*|\d+(\.\d+){3})$`)
 	// sourceKey is that of a setting which holds or names further ones.
 	sourceKey = regexp.MustCompile(`^(spring_(application_json|config_import)|instance_connection_name)$`)
+	// providerValue names a managed store without its host: a socket of Cloud SQL, or an account of Azure Storage.
+	providerValue = regexp.MustCompile(`/cloudsql/|AccountName=`)
 	// noAddress matches the values that switch something off, or keep it in the process.
 	noAddress = regexp.MustCompile(`(?i)^(true|false|none|null|\d+)$|sqlite|memory|locmem|:h2:|^file:|\.db\b`)
 	// placeholder matches a value that a pipeline or a manager of secrets replaces.
@@ -131,7 +133,7 @@ func (w *Workload) followName(s Setting) {
 	unclear := MissingCall{Name: s.title(), Kind: "service", Why: "the host in " + s.title() + " is not in the files"}
 	switch {
 	case s.isFile() || noAddress.MatchString(s.Value):
-	case sourceKey.MatchString(key) && !strings.HasPrefix(s.Value, "{"):
+	case sourceKey.MatchString(key) && !strings.HasPrefix(s.Value, "{"), providerValue.MatchString(s.Value):
 		w.Miss(MissingCall{Name: s.title(), Why: s.title() + " refers to something that is not in the files"})
 	case about == nil:
 		if isAddressed && placeholder.MatchString(s.Value) {
@@ -140,7 +142,7 @@ func (w *Workload) followName(s Setting) {
 	case isAddressed && s.Value != "":
 		unclear.Kind, unclear.store = about.kind, about
 		w.Miss(unclear)
-	case isAddressed && about == someDatabase, s.Value == Unknown, credentialKey.MatchString(key) && s.Value != "":
+	case isAddressed && someDatabase.couldBe(Program{Product: about.kind, store: about}), s.Value == Unknown, credentialKey.MatchString(key) && s.Value != "":
 		w.hint(s, about)
 	}
 }
