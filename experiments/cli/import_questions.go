@@ -64,7 +64,7 @@ func (m *importing) questionsLine(answer *present.Imported) string {
 func isOnlyComments(raw []byte) bool {
 	text, _ := charset.Decode(string(raw)) // a wrong guess changes only comments
 	for line := range strings.Lines(text) {
-		if line = strings.TrimSpace(strings.TrimPrefix(line, "\uFEFF")); line != "" && line[0] != '#' {
+		if line = strings.TrimSpace(strings.TrimPrefix(line, "\uFEFF")); line != "" && line != "---" && line != "..." && line[0] != '#' {
 			return false
 		}
 	}

@@ -57,7 +57,7 @@ func addBranches(branches map[string]service.Branch, choice int, shares []param.
 		if _, taken := branches[share.Name]; taken {
 			return fmt.Errorf("another choice has a branch %s too: give each branch a name of its own", share.Name)
 		}
-		branches[share.Name] = service.Branch{Choice: choice, From: before / total, To: (before + share.Options) / total}
+		branches[share.Name] = service.Branch{Choice: int64(choice), From: before / total, To: (before + share.Options) / total}
 		before += share.Options
 	}
 	return nil
@@ -92,7 +92,7 @@ func shareTaking(branches []service.Branch) float64 {
 	const sumRounding = 1e-9
 	var byChoice []float64
 	for i, b := range branches {
-		for len(byChoice) <= b.Choice {
+		for int64(len(byChoice)) <= b.Choice {
 			byChoice = append(byChoice, 0)
 		}
 		if !slices.Contains(branches[:i], b) {
