@@ -203,6 +203,9 @@ func TestWhatManifestsOnlyHintAt(t *testing.T) {
 		{deployment("web", 1, "", "volumes: [{hostPath: {path: /etc/localtime}}]"), "web.deploy.toleration = ~"},
 		{deployment("web", 1, "envFrom: [{secretRef: {name: x}}]", "") + object("bitnami.com/v1", "SealedSecret", "encryptedData: {KEY: a}"), "web.missing-calls = ~"},
 		{deployment("web", 1, "", "volumes: [{projected: {sources: [{secret: {name: x}}]}}]"), "web.missing-calls = [Secret-x]"},
+		{web + object("batch/v1", "Job", "template: {spec: {containers: [{args: ['mysql://db.example.com']}]}}"), "web.missing-calls = [Job-x]"},
+		{project(" {web: {image: a, extra_hosts: ['db:10.1.1.1']}}"), "web.missing-calls = [extra_hosts]"},
+		{project(" {web: {image: a, extra_hosts: {host.docker.internal: host-gateway}}}"), "web.missing-calls = ~"},
 		{deployment("db", 1, "image: mysql", "") + object("helm.toolkit.fluxcd.io/v2", "HelmRelease", ""), "application.missing-calls = [HelmRelease-x]"},
 	} {
 		made, tree := imported(t, "", c.files)

@@ -60,6 +60,7 @@ type Service struct {
 	CPUs        float64      // the limit; 0 is none
 
 	unknownReplicas bool
+	hasExtraHosts   bool // that lead to other machines
 	unreadMount     bool // a file of configuration could not be read
 	unreadBase      bool // it extends a service of a file that could not be read
 }

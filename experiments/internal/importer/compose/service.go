@@ -2,6 +2,7 @@ package compose
 
 import (
 	"cmp"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -45,6 +46,7 @@ func (l *loader) service(name string, n *node) Service {
 		CPUs:        l.number(cmp.Or(n.get("deploy", "resources", "limits", "cpus"), n.get("cpus"))),
 
 		unknownReplicas: replicas != nil && !isKnown(replicas.text),
+		hasExtraHosts:   leadsOffHost(n.get("extra_hosts")),
 		unreadBase:      n.get("extends") != nil,
 	}
 	for _, port := range l.texts(n.get("expose")) {
@@ -166,4 +168,14 @@ func (l *loader) healthcheck(n *node) *Healthcheck {
 		StartPeriod: l.duration(n.get("start_period")),
 		Retries:     cmp.Or(l.count(n.get("retries"), 0), checkRetries),
 	}
+}
+
+var ownHost = regexp.MustCompile(`(host-gateway|127\.0\.0\.1)$`)
+
+// leadsOffHost tells whether extra_hosts, as a list or a mapping, has the address of another machine.
+func leadsOffHost(n *node) bool {
+	if n.absent() || n.is(scalar) {
+		return n.is(scalar) && !ownHost.MatchString(n.text)
+	}
+	return slices.ContainsFunc(slices.Concat(n.items, slices.Collect(maps.Values(n.fields))), leadsOffHost)
 }

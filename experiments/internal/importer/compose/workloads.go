@@ -43,6 +43,9 @@ func (p *Project) addUnread(w *workload.Workload, s Service) {
 	if s.unreadMount {
 		w.Miss(workload.MissingCall{Name: "configuration", Why: "a mounted configuration file could not be read, and may hold addresses"})
 	}
+	if s.hasExtraHosts {
+		w.Miss(workload.MissingCall{Name: "extra_hosts", Why: "its extra_hosts name another machine"})
+	}
 	if s.unreadBase {
 		w.Miss(workload.MissingCall{Name: "extends", Why: "the service that it extends could not be read"})
 	}

@@ -52,6 +52,10 @@ func (r *reader) other(n *yaml.Node, k groupKind) {
 		return
 	}
 	r.unread = append(r.unread, k.String())
+	if k.kind == "Job" && objectName.MatchString(o.Metadata.Name) { // it is no workload, but may migrate a store
+		o.Spec.Controller = specOf[controllerSpec](n)
+		r.objects = append(r.objects, o)
+	}
 	if k.mayServe(n) && o.Metadata.OwnerReferences == nil {
 		r.objects = append(r.objects, unreadServer(k, o.Metadata.Name))
 	}

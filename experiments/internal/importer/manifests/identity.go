@@ -17,6 +17,9 @@ type Identity struct {
 // Identities returns those of the objects that were read.
 func (s *Set) Identities() (all []Identity) {
 	for _, o := range s.objects {
+		if o.Kind == "Job" { // it is no workload, so it does not tell descriptions apart
+			continue
+		}
 		all = append(all, Identity{o.Kind, o.Metadata.Namespace, o.Metadata.Name, len(o.pod().Containers) > 0, o})
 	}
 	return all

@@ -79,6 +79,11 @@ func (c *cluster) missUnread() {
 	for _, o := range c.objects[unreadKind] {
 		entry.Miss(workload.MissingCall{Name: o.Metadata.Name, Why: "the " + o.Metadata.Name + " of " + o.Group + " is not read, and may be a store or a service"})
 	}
+	for _, o := range c.objects["Job"] {
+		if c.knowsFurtherStore(o) {
+			entry.Miss(workload.MissingCall{Name: "Job-" + o.Metadata.Name, Why: "only the Job " + o.Metadata.Name + " has the address of an outside store"})
+		}
+	}
 	for _, name := range c.absentBackends {
 		entry.Miss(workload.MissingCall{Name: "route-" + name, Why: "a route leads to " + name + ", whose pods are not in the files"})
 	}
@@ -88,4 +93,19 @@ func (c *cluster) missUnread() {
 			entry.Miss(workload.MissingCall{Name: "Service-" + o.Metadata.Name, Why: "the Service " + o.Metadata.Name + " leads outside, and no setting shows who calls it"})
 		}
 	}
+}
+
+// knowsFurtherStore tells whether a Job has the address of an outside store that no system calls.
+func (c *cluster) knowsFurtherStore(o *object) bool {
+	job := &system{cluster: c, members: []*object{o}}
+	job.Namespace, job.Role = o.Metadata.Namespace, workload.Job
+	for _, box := range o.pod().Containers {
+		job.Follow(job.variables(&box), job.reach)
+	}
+	for _, s := range c.systems {
+		for _, known := range s.Outside {
+			job.Outside = slices.DeleteFunc(job.Outside, func(store workload.OutsideStore) bool { return store.Host == known.Host })
+		}
+	}
+	return len(job.Outside) > 0
 }
