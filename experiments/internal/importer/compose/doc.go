@@ -11,7 +11,7 @@
 //
 // A repository lacks some of what a running host has, so these differences are intended:
 //
-//   - The environment of the process is not read. An unset variable without a default is [Unknown], not
+//   - The environment of the process is not read. An unset variable without a default is [workload.Unknown], not
 //     empty, and ${NAME:?} is a note. PWD is the project's directory.
 //   - If no profile is chosen, that of production is active.
 //   - .env.production, or else an example, stands in for an absent file. Invalid lines of either are skipped.

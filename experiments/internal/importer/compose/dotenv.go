@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"nines/experiments/internal/importer/environment"
 )
 
 var (
@@ -19,7 +21,7 @@ var (
 func examplesOf(file string) (all []string) {
 	dir, name := path.Split(file)
 	stem, hasSuffix := strings.CutSuffix(name, ".env")
-	for _, word := range slices.Concat(productionNames, []string{"example", "sample", "template", "dist", "default"}) {
+	for _, word := range slices.Concat(environment.ProductionNames, []string{"example", "sample", "template", "dist", "default"}) {
 		all = append(all, file+"."+word, file+"-"+word, file+"_"+word)
 		if hasSuffix {
 			all = append(all, dir+stem+"."+word+".env")

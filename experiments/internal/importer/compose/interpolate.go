@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/importer/workload"
 	"nines/experiments/internal/importer/yamltree"
 )
 
@@ -25,7 +26,7 @@ func (v variables) passed(name string) string {
 	if value, set := v.lookUp(name); set {
 		return value
 	}
-	return Unknown
+	return workload.Unknown
 }
 
 func (v variables) then(values map[string]string) variables { return append(slices.Clip(v), values) }
@@ -115,9 +116,9 @@ func (e *expansion) braced(text string, depth int) string {
 		return e.expand(argument, depth+1)
 	case op == "?" && !set:
 		e.loader.required[name] = true
-		return Unknown
+		return workload.Unknown
 	case op == "" && !set:
-		return Unknown
+		return workload.Unknown
 	}
 	return value
 }

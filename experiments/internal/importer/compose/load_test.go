@@ -36,7 +36,7 @@ func TestUnknownValues(t *testing.T) {
 	t.Setenv("HOST", "of-the-process")
 	p := folder{"compose.yaml": `services: {a: {image: x, scale: $N, ports: ["$P:80"], environment: [HOST, "URL=db://${HOST}/x", "KEY=${KEY:?set it}"]}}`}.load(t)
 	wantPrinted(t, p.Services[0].Environment, "map[HOST:$ KEY:$ URL:db://$/x]")
-	wantPrinted(t, p.Services[0].Ports, "[{ 0 80}]")
+	wantPrinted(t, p.Services[0].Ports, "[{0 80}]")
 	wantPrinted(t, p.Services[0].Replicas, "1")
 	wantNote(t, p, "demands a value for KEY.")
 }

@@ -91,7 +91,7 @@ func (l *loader) assignment(item *node) (string, *node) {
 const started = "service_started"
 
 func (l *loader) dependency(item *node) (string, *node) {
-	return l.text(item), item.newMapping(map[string]*node{"condition": item.newText(started), "required": item.newText("true")})
+	return l.text(item), item.newMapping(map[string]*node{"condition": item.newText(started)})
 }
 
 var shortVolume = regexp.MustCompile(`^((?:[A-Za-z]:[/\\])?[^:]*):([^:]+)`)

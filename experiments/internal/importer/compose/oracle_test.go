@@ -12,6 +12,8 @@ import (
 	"strings"
 	"time"
 
+	"nines/experiments/internal/importer/workload"
+
 	"github.com/compose-spec/compose-go/v2/cli"
 	"github.com/compose-spec/compose-go/v2/types"
 	"pgregory.net/rapid"
@@ -81,10 +83,10 @@ func fromOracle(c types.ServiceConfig) Service {
 		s.Build = Build{filepath.ToSlash(c.Build.Context), c.Build.Dockerfile}
 	}
 	for name, value := range c.Environment {
-		s.Environment[name] = *cmp.Or(value, new(Unknown))
+		s.Environment[name] = *cmp.Or(value, new(workload.Unknown))
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.DependsOn)) {
-		s.DependsOn = append(s.DependsOn, Dependency{name, c.DependsOn[name].Condition, c.DependsOn[name].Required})
+		s.DependsOn = append(s.DependsOn, Dependency{name, c.DependsOn[name].Condition})
 	}
 	for _, v := range c.Volumes {
 		s.Volumes = append(s.Volumes, v.Target)
@@ -104,7 +106,7 @@ func networkFromOracle(s *Service, c types.ServiceConfig) {
 		}
 	}
 	for _, p := range c.Ports {
-		s.Ports = append(s.Ports, Port{p.HostIP, digits(p.Published), int(p.Target)})
+		s.Ports = append(s.Ports, Port{digits(p.Published), int(p.Target)})
 	}
 	for _, port := range c.Expose {
 		s.Expose = append(s.Expose, digits(port))

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"nines/experiments/internal/importer/environment"
 )
 
 // services decodes those of a model, and reads the files of those that run.
@@ -58,9 +60,7 @@ func (l *loader) activeProfiles(all []Service, envProfiles string) map[string]bo
 	return active
 }
 
-var productionNames = []string{"production", "prod"}
-
-func isProduction(profile string) bool { return slices.Contains(productionNames, profile) }
+func isProduction(profile string) bool { return slices.Contains(environment.ProductionNames, profile) }
 
 // choose keeps the services that run, and notes the others.
 func (l *loader) choose(all []Service, active map[string]bool) {

@@ -2,10 +2,6 @@ package compose
 
 import "time"
 
-// Unknown stands in a value for each part that the files do not give: a variable that is unset and has no
-// default, or one that is passed from the environment. A literal dollar sign looks the same.
-const Unknown = "$"
-
 // File is a text in UTF-8. Its path has forward slashes.
 type File struct {
 	Path string
@@ -75,7 +71,6 @@ type Build struct {
 type Dependency struct {
 	Service   string
 	Condition string // service_started, service_healthy or service_completed_successfully
-	Required  bool
 }
 
 // Link gives a service a host name within one container.
@@ -85,9 +80,8 @@ type Link struct {
 
 // Port is published on the host. A range counts as its first port.
 type Port struct {
-	HostIP    string // "" is every address
-	Published int    // 0 if Docker chooses it, or it is unknown
-	Target    int    // 0 if it is unknown
+	Published int // 0 if Docker chooses it, or it is unknown
+	Target    int // 0 if it is unknown
 }
 
 // Placement is what only Swarm heeds.

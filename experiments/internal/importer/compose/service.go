@@ -69,7 +69,7 @@ func (l *loader) build(service *node) Build {
 
 func (l *loader) dependencies(n *node) (all []Dependency) {
 	for _, name := range l.keys(n) {
-		all = append(all, Dependency{name, cmp.Or(l.text(n.get(name, "condition")), started), l.flag(n.get(name, "required"), true)})
+		all = append(all, Dependency{name, cmp.Or(l.text(n.get(name, "condition")), started)})
 	}
 	return all
 }
@@ -92,17 +92,17 @@ func (l *loader) hostNames(name string, service *node) []string {
 	return unique(all)
 }
 
-var shortPort = regexp.MustCompile(`(?s)^(?:(?:(.*):)?([^:]*):)?([^:]*)$`)
+var shortPort = regexp.MustCompile(`(?s)^(?:(?:.*:)?([^:]*):)?([^:]*)$`)
 
 func (l *loader) ports(n *node) (all []Port) {
 	seen := map[Port]bool{}
 	for _, item := range l.items(n) {
-		host, published, target := l.text(item.get("host_ip")), l.text(item.get("published")), l.text(item.get("target"))
+		published, target := l.text(item.get("published")), l.text(item.get("target"))
 		if !item.is(mapping) {
 			m := shortPort.FindStringSubmatch(l.text(item))
-			host, published, target = strings.Trim(m[1], "[]"), m[2], m[3]
+			published, target = m[1], m[2]
 		}
-		if p := (Port{host, firstPort(published), firstPort(target)}); !seen[p] {
+		if p := (Port{firstPort(published), firstPort(target)}); !seen[p] {
 			seen[p], all = true, append(all, p)
 		}
 	}
@@ -151,7 +151,7 @@ func (l *loader) restart(service *node) Restart {
 }
 
 func (l *loader) healthcheck(n *node) *Healthcheck {
-	if !l.expect(n, mapping) || l.flag(n.get("disable"), false) {
+	if !l.expect(n, mapping) || l.flag(n.get("disable")) {
 		return nil
 	}
 	test := l.texts(n.get("test"))

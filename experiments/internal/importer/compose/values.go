@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 	"unicode"
+
+	"nines/experiments/internal/importer/workload"
 )
 
 var kindNames = map[kind]string{scalar: "a single value", list: "a list", mapping: "keys with values"}
@@ -59,7 +61,7 @@ func (l *loader) pairs(n *node) map[string]string {
 	return all
 }
 
-func isKnown(text string) bool { return text != "" && !strings.Contains(text, Unknown) }
+func isKnown(text string) bool { return text != "" && !strings.Contains(text, workload.Unknown) }
 
 // quantity parses a value that is not negative. One that is absent or unknown is the usual one.
 func quantity[T ~int64 | float64](l *loader, n *node, usual T, what string, parse func(string) (T, error)) T {
@@ -107,7 +109,8 @@ func digits(text string) int {
 	return int(n)
 }
 
-func (l *loader) flag(n *node, usual bool) bool {
+// flag is false for a value that is absent or unknown.
+func (l *loader) flag(n *node) bool {
 	switch text := strings.ToLower(l.text(n)); text {
 	case "true", "yes", "y", "on":
 		return true
@@ -117,7 +120,7 @@ func (l *loader) flag(n *node, usual bool) bool {
 		if isKnown(text) {
 			l.fail(n.at, "Compose expects true or false here")
 		}
-		return usual
+		return false
 	}
 }
 

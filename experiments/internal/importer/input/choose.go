@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/importer/layout"
+	"nines/experiments/internal/importer/discovery"
 	"nines/experiments/internal/importer/spans"
 	"nines/experiments/internal/importer/workload"
 )
@@ -19,19 +19,19 @@ func (s *search) isAnyChosen() bool {
 
 // isBlocked tells that the system's own manifests are damaged or unrendered, so that no example should stand in.
 func (s *search) isBlocked() bool {
-	blocks := func(f *layout.File) bool { return f.Problem != nil && f.Matters() && dataEndings[ending(f.Path)] }
+	blocks := func(f *discovery.File) bool { return f.Problem != nil && f.Matters() && dataEndings[ending(f.Path)] }
 	return slices.ContainsFunc(s.dirs, func(r *root) bool { return slices.ContainsFunc(r.files, blocks) })
 }
 
-func isCompose(d *layout.Description) bool { return d.Form == layout.Compose }
+func isCompose(d *discovery.Description) bool { return d.Form == discovery.Compose }
 
 // chooseNamed demands that each named file can be used.
 func (s *search) chooseNamed() {
 	r := &s.named
-	r.Found = layout.Named(r.files, s)
+	r.Found = discovery.Named(r.files, s)
 	if i := slices.IndexFunc(r.Readable, isCompose); i >= 0 {
 		if s.isUnordered {
-			if projects := layout.Survey(".", r.Readable[i].Files, s).Readable; len(projects) > 0 {
+			if projects := discovery.Survey(".", r.Readable[i].Files, s).Readable; len(projects) > 0 {
 				r.Readable = append(r.Readable[:i], projects...)
 			}
 		}
@@ -59,7 +59,7 @@ func (s *search) choose(r *root) {
 }
 
 // preferApplication passes over a Compose project that has only the stores and consoles for developers.
-func (s *search) preferApplication(best *layout.Description, others []*layout.Description) *layout.Description {
+func (s *search) preferApplication(best *discovery.Description, others []*discovery.Description) *discovery.Description {
 	if !isCompose(best) || best.IsForProduction() || s.hasApplication(best) {
 		return best
 	}
@@ -71,13 +71,13 @@ func (s *search) preferApplication(best *layout.Description, others []*layout.De
 	return best
 }
 
-func (s *search) hasApplication(d *layout.Description) bool {
+func (s *search) hasApplication(d *discovery.Description) bool {
 	return slices.ContainsFunc(s.workloadsOf(d), func(w workload.Workload) bool {
 		return w.Product == "" && (w.Role == workload.Server || w.Role == workload.Worker)
 	})
 }
 
-func (s *search) workloadsOf(d *layout.Description) (all []workload.Workload) {
+func (s *search) workloadsOf(d *discovery.Description) (all []workload.Workload) {
 	if !isCompose(d) {
 		all, _ = d.Objects().Workloads()
 	} else if project, err := s.load(d); err == nil {
@@ -114,7 +114,7 @@ func (s *search) conclude() {
 // chooseAll is the last resort: the workloads are only in files that a chart or kustomization has claimed or left out.
 func (s *search) chooseAll() {
 	for _, r := range s.dirs {
-		all := layout.Plain(slices.DeleteFunc(slices.Clone(r.files), func(f *layout.File) bool { return f.Form != layout.Manifests })...)
+		all := discovery.Plain(slices.DeleteFunc(slices.Clone(r.files), func(f *discovery.File) bool { return f.Form != discovery.Manifests })...)
 		if len(s.workloadsOf(all)) > 0 {
 			r.chosen, r.Unlisted = all, nil
 			s.gap(Gap{Name: "fragments", Text: "These files were read, although they may be only parts of a system: " + shown(all.Places) + "."})
@@ -123,8 +123,8 @@ func (s *search) chooseAll() {
 }
 
 // join returns what is taken of all given paths together, and of each. It has one form.
-func (s *search) join() (taken *layout.Description, parts map[*root]*layout.Description) {
-	taken, parts = &layout.Description{Form: s.form()}, map[*root]*layout.Description{}
+func (s *search) join() (taken *discovery.Description, parts map[*root]*discovery.Description) {
+	taken, parts = &discovery.Description{Form: s.form()}, map[*root]*discovery.Description{}
 	for _, r := range s.roots() {
 		d := r.chosen
 		if d == nil && len(r.Readable) > 0 && !isCompose(r.Readable[0]) {
@@ -139,15 +139,15 @@ func (s *search) join() (taken *layout.Description, parts map[*root]*layout.Desc
 }
 
 // form is that of the named files, or else that of manifests if a directory has some.
-func (s *search) form() layout.Form {
+func (s *search) form() discovery.Form {
 	if s.named.chosen != nil {
 		return s.named.chosen.Form
 	}
 	hasManifests := slices.ContainsFunc(s.dirs, func(r *root) bool { return r.chosen != nil && !isCompose(r.chosen) })
 	if hasManifests || !s.isAnyChosen() {
-		return layout.Manifests
+		return discovery.Manifests
 	}
-	return layout.Compose
+	return discovery.Compose
 }
 
 // failure returns why nothing can be imported, if that is known. Traces alone are taken whole or not at all.

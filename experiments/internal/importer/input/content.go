@@ -8,7 +8,7 @@ import (
 	"io"
 	"regexp"
 
-	"nines/experiments/internal/importer/layout"
+	"nines/experiments/internal/importer/discovery"
 	"nines/experiments/internal/importer/manifests"
 	"nines/experiments/internal/importer/spans"
 	"nines/sim/charset"
@@ -54,7 +54,7 @@ type damagedTraces struct{ error }
 func (d damagedTraces) Unwrap() error { return d.error }
 
 // read adds the spans of a file, or else returns it. It may be compressed with gzip.
-func (s *Sources) read(name string, r io.Reader) (f *layout.File, err error) {
+func (s *Sources) read(name string, r io.Reader) (f *discovery.File, err error) {
 	file, err := unpack(r)
 	if err == nil {
 		f, err = s.readPlain(name, file)
@@ -70,7 +70,7 @@ func (s *Sources) read(name string, r io.Reader) (f *layout.File, err error) {
 	return f, err
 }
 
-func (s *Sources) readPlain(name string, file *unpacked) (*layout.File, error) {
+func (s *Sources) readPlain(name string, file *unpacked) (*discovery.File, error) {
 	raw := bufio.NewReaderSize(file, headSize)
 	start, _ := raw.Peek(512) // the file keeps its error
 	if err := refuse(name, start, binarySigns); err != nil {
@@ -124,7 +124,7 @@ func refuse(name string, head []byte, signs []sign) error {
 	return nil
 }
 
-func parse(name string, r io.Reader, file *unpacked) (*layout.File, error) {
+func parse(name string, r io.Reader, file *unpacked) (*discovery.File, error) {
 	text, err := readText(r)
 	switch {
 	case err != nil:
@@ -132,7 +132,7 @@ func parse(name string, r io.Reader, file *unpacked) (*layout.File, error) {
 	case file.isCut: // YAML that is cut off may still be valid
 		return nil, io.ErrUnexpectedEOF
 	}
-	return layout.Parse(name, text), nil
+	return discovery.Parse(name, text), nil
 }
 
 // readText returns UTF-8. A text that is too large stays so, because decoding could make it fit without its end.

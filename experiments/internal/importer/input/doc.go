@@ -1,7 +1,7 @@
 // Package input turns the files that a user names into spans and workloads.
 //
 //	files, directories, stdin → gunzip → UTF-8 ─┬─▶ traces (package spans)
-//	                                            └─▶ descriptions (package layout) → manifests or Compose
+//	                                            └─▶ descriptions (package discovery) → manifests or Compose
 //
 // It knows each file by its content, and says what to do with one that it cannot use. A named file must be
 // usable. Of a directory it takes all traces and the best description. The others become choices, and what may

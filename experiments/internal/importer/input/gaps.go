@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"slices"
 
-	"nines/experiments/internal/importer/layout"
+	"nines/experiments/internal/importer/discovery"
 	"nines/sim/words"
 )
 
 const unreadableLead = "A part of the system may be in a file that cannot be read: "
 
 // tellGaps records what may belong to the system and was not read.
-func (s *search) tellGaps(taken *layout.Description, parts map[*root]*layout.Description) {
+func (s *search) tellGaps(taken *discovery.Description, parts map[*root]*discovery.Description) {
 	for _, r := range s.roots() {
 		if len(r.Charts) > 0 {
 			s.tellChart(r, parts)
@@ -37,8 +37,8 @@ func (s *search) tellGaps(taken *layout.Description, parts map[*root]*layout.Des
 	}
 }
 
-func (s *search) tellChart(r *root, parts map[*root]*layout.Description) {
-	chart, all := r.Charts[0], &layout.Description{}
+func (s *search) tellChart(r *root, parts map[*root]*discovery.Description) {
+	chart, all := r.Charts[0], &discovery.Description{}
 	text := "A part of the system may be in a Helm chart, which must be rendered first: " + shown(chart.Places) + "."
 	switch {
 	case r.chosen == nil || isCompose(r.chosen):
@@ -52,7 +52,7 @@ func (s *search) tellChart(r *root, parts map[*root]*layout.Description) {
 }
 
 // tellChanges makes no gap of kustomizations that set only a namespace or the tags of images.
-func (s *search) tellChanges(r *root, d *layout.Description, parts map[*root]*layout.Description) {
+func (s *search) tellChanges(r *root, d *discovery.Description, parts map[*root]*discovery.Description) {
 	var dirs []string
 	matters := false
 	for _, renderer := range d.Renderers {
@@ -66,7 +66,7 @@ func (s *search) tellChanges(r *root, d *layout.Description, parts map[*root]*la
 	}
 }
 
-func (s *search) tellDamage(d *layout.Description) {
+func (s *search) tellDamage(d *discovery.Description) {
 	var first error
 	var damaged, idle []string
 	for _, f := range d.Files {
@@ -93,7 +93,7 @@ func (s *search) tellDamage(d *layout.Description) {
 }
 
 // tellStores finds the stores that developers run, and of which the taken description shows nothing.
-func (s *search) tellStores(r *root, taken *layout.Description, parts map[*root]*layout.Description) {
+func (s *search) tellStores(r *root, taken *discovery.Description, parts map[*root]*discovery.Description) {
 	firstProject := slices.IndexFunc(r.Readable, isCompose)
 	for i, d := range r.Readable {
 		isOtherEnvironment := !isCompose(d) && d.Overlaps(taken)
@@ -107,7 +107,7 @@ func (s *search) tellStores(r *root, taken *layout.Description, parts map[*root]
 	}
 }
 
-func (s *search) storesOnlyIn(other, taken *layout.Description) (lacking []string) {
+func (s *search) storesOnlyIn(other, taken *discovery.Description) (lacking []string) {
 	known := map[string]bool{"": true}
 	for _, w := range s.workloadsOf(taken) {
 		known[w.Product] = true

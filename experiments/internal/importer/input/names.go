@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/importer/layout"
+	"nines/experiments/internal/importer/discovery"
 	"nines/experiments/internal/platform/untrusted"
 	"nines/sim/words"
 )
@@ -49,9 +49,9 @@ func tierOf(file string, isDir bool) tier {
 		return tierOfFile(path.Base(file))
 	}
 	switch {
-	case vendorNames[path.Base(file)], path.Base(file) == "vendor" && !layout.MayBeService(file):
+	case vendorNames[path.Base(file)], path.Base(file) == "vendor" && !discovery.MayBeService(file):
 		return unlikely
-	case layout.IsAside(file):
+	case discovery.IsAside(file):
 		return aside
 	}
 	return likely
@@ -74,7 +74,7 @@ func isHidden(name string) bool { return strings.HasPrefix(name, ".") && !hidden
 
 // suggestsSystem tells by its name alone that an entry may hold a part of the system.
 func suggestsSystem(file string) bool {
-	isInDeployment := layout.IsForDeployment(path.Base(file)) || layout.IsForDeployment(path.Base(path.Dir(file)))
+	isInDeployment := discovery.IsForDeployment(path.Base(file)) || discovery.IsForDeployment(path.Base(path.Dir(file)))
 	return yamlEndings[ending(file)] || isInDeployment && ending(file) == ""
 }
 

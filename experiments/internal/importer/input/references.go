@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"nines/experiments/internal/importer/compose"
-	"nines/experiments/internal/importer/layout"
+	"nines/experiments/internal/importer/discovery"
 	"nines/experiments/internal/importer/manifests"
 )
 
@@ -40,23 +40,23 @@ func (s *search) text(name string) ([]byte, error) {
 	return text, err
 }
 
-// Open implements [layout.Tree].
-func (s *search) Open(name string) *layout.File {
+// Open implements [discovery.Tree].
+func (s *search) Open(name string) *discovery.File {
 	if s.parsed[name] == nil {
 		if text, err := s.text(name); err == nil {
-			s.parsed[name] = layout.Parse(name, text)
+			s.parsed[name] = discovery.Parse(name, text)
 		}
 	}
 	return s.parsed[name]
 }
 
-// Text implements [layout.Tree].
+// Text implements [discovery.Tree].
 func (s *search) Text(name string) string {
 	text, _ := s.text(name) // what cannot be read is absent
 	return string(text)
 }
 
-// List implements [layout.Tree]. Of a large directory it returns the upper levels.
+// List implements [discovery.Tree]. Of a large directory it returns the upper levels.
 func (s *search) List(dir string) (files []string) {
 	top, err := s.volume.find(dir)
 	if err != nil || !top.mode.IsDir() {
@@ -85,7 +85,7 @@ type loaded struct {
 	err     error
 }
 
-func (s *search) load(d *layout.Description) (*compose.Project, error) {
+func (s *search) load(d *discovery.Description) (*compose.Project, error) {
 	l, known := s.loaded[d]
 	if !known {
 		l.project, l.err = s.loadOnce(d)
@@ -94,7 +94,7 @@ func (s *search) load(d *layout.Description) (*compose.Project, error) {
 	return l.project, l.err
 }
 
-func (s *search) loadOnce(d *layout.Description) (*compose.Project, error) {
+func (s *search) loadOnce(d *discovery.Description) (*compose.Project, error) {
 	var files []compose.File
 	for _, f := range d.Files {
 		if f.Problem != nil {
@@ -113,7 +113,7 @@ func (s *search) loadOnce(d *layout.Description) (*compose.Project, error) {
 }
 
 // including returns a file that includes several projects, so that each keeps its directory and its .env.
-func including(projects [][]*layout.File) compose.File {
+func including(projects [][]*discovery.File) compose.File {
 	text := "include:\n"
 	for _, files := range projects {
 		var paths []string

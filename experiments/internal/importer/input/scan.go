@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/importer/layout"
+	"nines/experiments/internal/importer/discovery"
 )
 
 // scan reads what a directory has of one tier. It follows links last, so that a file is known by its own path.
@@ -33,9 +33,9 @@ func (s *search) scan(r *root, t tier) {
 		s.note("followed links that lead outside the given paths, because nothing was found within them")
 	}
 	if len(r.files) > known {
-		r.Found = layout.Survey(r.path, r.files, s)
+		r.Found = discovery.Survey(r.path, r.files, s)
 		if s.named.chosen != nil && isCompose(s.named.chosen) { // the directory only holds what the named files refer to
-			r.Found = layout.Found{Readable: slices.DeleteFunc(r.Readable, isCompose)}
+			r.Found = discovery.Found{Readable: slices.DeleteFunc(r.Readable, isCompose)}
 		} else {
 			s.choose(r)
 		}
@@ -115,7 +115,7 @@ func (s *search) readFound(r *root, e entry, t tier) {
 	isDamaged := err != nil || f != nil && f.Problem != nil
 	mayOnlyQuote := !dataEndings[ending(e.path)] && (f == nil || !templateEndings[ending(e.path)])
 	switch {
-	case isForeign(err), isDamaged && mayOnlyQuote, f != nil && f.Form == layout.Compose && t == outside:
+	case isForeign(err), isDamaged && mayOnlyQuote, f != nil && f.Form == discovery.Compose && t == outside:
 		s.skipped = append(s.skipped, e.path)
 	case f != nil:
 		r.files = append(r.files, f)
@@ -127,7 +127,7 @@ func (s *search) readFound(r *root, e entry, t tier) {
 }
 
 // readEntry makes the failure to read a file of YAML its problem.
-func (s *search) readEntry(e entry) (f *layout.File, err error) {
+func (s *search) readEntry(e entry) (f *discovery.File, err error) {
 	if f := s.parsed[e.path]; f != nil {
 		return f, nil
 	}
@@ -139,7 +139,7 @@ func (s *search) readEntry(e entry) (f *layout.File, err error) {
 	}
 	_, hasTraces := errors.AsType[damagedTraces](err)
 	if err != nil && !isForeign(err) && !hasTraces && yamlEndings[ending(strings.TrimSuffix(e.path, ".gz"))] {
-		f, err = &layout.File{Path: e.path, Form: layout.FormByName(e.path), Problem: err}, nil
+		f, err = &discovery.File{Path: e.path, Form: discovery.FormByName(e.path), Problem: err}, nil
 	}
 	s.parsed[e.path] = f
 	return f, err

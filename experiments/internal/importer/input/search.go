@@ -7,7 +7,7 @@ import (
 	"path"
 	"slices"
 
-	"nines/experiments/internal/importer/layout"
+	"nines/experiments/internal/importer/discovery"
 )
 
 const stdinName = "standard input"
@@ -23,11 +23,11 @@ type search struct {
 	dirs        []*root
 	isUnordered bool // the order of the named files means nothing
 
-	seen     map[string]bool         // the real paths of directories, named files and traces
-	parsed   map[string]*layout.File // by path
-	refused  map[string]error        // named files of no known form, by path
-	referred map[string]bool         // the paths that were read because a file names them
-	loaded   map[*layout.Description]loaded
+	seen     map[string]bool            // the real paths of directories, named files and traces
+	parsed   map[string]*discovery.File // by path
+	refused  map[string]error           // named files of no known form, by path
+	referred map[string]bool            // the paths that were read because a file names them
+	loaded   map[*discovery.Description]loaded
 	traces   []string
 	skipped  []string // files of no known form
 	damaged  []error  // of traces
@@ -39,15 +39,15 @@ type search struct {
 type root struct {
 	path    string // "" for the named files
 	waiting [tiers][]entry
-	files   []*layout.File
-	layout.Found
-	chosen *layout.Description   // has workloads; may be nil
-	passed []*layout.Description // were preferred to it, but have none that can be read
+	files   []*discovery.File
+	discovery.Found
+	chosen *discovery.Description   // has workloads; may be nil
+	passed []*discovery.Description // were preferred to it, but have none that can be read
 }
 
 func newSearch(s *Sources, v volume) *search {
-	return &search{Sources: s, volume: v, seen: map[string]bool{}, parsed: map[string]*layout.File{},
-		refused: map[string]error{}, referred: map[string]bool{}, loaded: map[*layout.Description]loaded{}}
+	return &search{Sources: s, volume: v, seen: map[string]bool{}, parsed: map[string]*discovery.File{},
+		refused: map[string]error{}, referred: map[string]bool{}, loaded: map[*discovery.Description]loaded{}}
 }
 
 // add reads a given file. A directory waits, so that a file that is in it too counts as named.
@@ -80,7 +80,7 @@ func (s *search) addNamed(name string, r io.Reader) {
 	default:
 		s.fail(f.Problem)
 		s.parsed[name], s.named.files = f, append(s.named.files, f)
-		if f.Form == layout.Compose && name != stdinName {
+		if f.Form == discovery.Compose && name != stdinName {
 			s.volume.allow(path.Join(path.Dir(name), ".env"))
 		}
 	}

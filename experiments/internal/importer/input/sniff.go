@@ -7,7 +7,7 @@ import (
 	"slices"
 	"unicode/utf8"
 
-	"nines/experiments/internal/importer/layout"
+	"nines/experiments/internal/importer/discovery"
 	"nines/experiments/internal/importer/manifests"
 )
 
@@ -44,7 +44,7 @@ type sniffer struct {
 
 // looksForeign glances at the start of a file, once the repository has turned out to be large.
 func (s *sniffer) looksForeign(name string, r io.ReadSeeker) bool {
-	if s.files++; s.files <= thoroughMax || layout.FormByName(name) != layout.Manifests {
+	if s.files++; s.files <= thoroughMax || discovery.FormByName(name) != discovery.Manifests {
 		return false
 	}
 	n, _ := r.Read(s.head[:glanceSize])
@@ -65,7 +65,7 @@ func (s *sniffer) isPromising(name string, r io.Reader) bool {
 	n, err := r.Read(s.head[:]) // a regular file gives all at once
 	head := s.head[:n]
 	switch {
-	case err != nil && err != io.EOF || layout.FormByName(name) != layout.Manifests:
+	case err != nil && err != io.EOF || discovery.FormByName(name) != discovery.Manifests:
 		return true
 	case bytes.HasPrefix(head, []byte(gzipMagic)):
 		return s.isPromisingPacked(io.MultiReader(bytes.NewReader(head), r))

@@ -5,7 +5,7 @@ import (
 	"path"
 	"slices"
 
-	"nines/experiments/internal/importer/layout"
+	"nines/experiments/internal/importer/discovery"
 	"nines/sim/words"
 )
 
@@ -15,13 +15,13 @@ const (
 	tracesMax   = 3 // files that a command names one by one
 )
 
-var formNames = map[layout.Form]string{layout.Manifests: "the manifests", layout.Compose: "the Compose project", layout.Chart: "the Helm chart"}
+var formNames = map[discovery.Form]string{discovery.Manifests: "the manifests", discovery.Compose: "the Compose project", discovery.Chart: "the Helm chart"}
 
-func title(d *layout.Description) string { return formNames[d.Form] + " in " + shown(d.Places) }
+func title(d *discovery.Description) string { return formNames[d.Form] + " in " + shown(d.Places) }
 
 // command imports a description in the place of what was taken of one root.
-func (s *search) command(r *root, d *layout.Description, parts map[*root]*layout.Description) string {
-	all := &layout.Description{}
+func (s *search) command(r *root, d *discovery.Description, parts map[*root]*discovery.Description) string {
+	all := &discovery.Description{}
 	for _, other := range s.roots() {
 		if part := parts[other]; other != r && part != nil && !isCompose(part) && !isCompose(d) {
 			all.Add(part)
@@ -36,7 +36,7 @@ func (s *search) command(r *root, d *layout.Description, parts map[*root]*layout
 }
 
 // needsDirectory tells whether a project reads files that are out of reach if only its own are named.
-func (s *search) needsDirectory(d *layout.Description) bool {
+func (s *search) needsDirectory(d *discovery.Description) bool {
 	referred := s.referred
 	s.referred = map[string]bool{}
 	defer func() { s.referred = referred }()
@@ -65,7 +65,7 @@ func (s *search) tracePaths() (paths []string) {
 	return slices.Compact(paths)
 }
 
-func (s *search) tellChoices(taken *layout.Description, parts map[*root]*layout.Description) {
+func (s *search) tellChoices(taken *discovery.Description, parts map[*root]*discovery.Description) {
 	var others []Choice
 	var more []string
 	for _, r := range s.roots() {
@@ -89,7 +89,7 @@ func (s *search) tellChoices(taken *layout.Description, parts map[*root]*layout.
 }
 
 // tellNamespaces warns of environments that share a file. All are kept, because corrections may name their systems.
-func (s *search) tellNamespaces(taken *layout.Description) {
+func (s *search) tellNamespaces(taken *discovery.Description) {
 	if mixed := taken.MixedNamespaces(); mixed != nil {
 		text := "These namespaces look like environments of one system, and the scenario mixes them: " + shown(mixed) + ". Import the manifests of only one."
 		s.Choices = append(s.Choices, Choice{Text: text})
@@ -97,9 +97,9 @@ func (s *search) tellNamespaces(taken *layout.Description) {
 }
 
 // alternatives returns the descriptions beside the one that was taken. The best of another form comes first.
-func (r *root) alternatives(taken *layout.Description) []*layout.Description {
-	all := slices.DeleteFunc(slices.Clone(r.Readable), func(d *layout.Description) bool { return d == taken || slices.Contains(r.passed, d) })
-	if i := slices.IndexFunc(all, func(d *layout.Description) bool { return taken != nil && d.Form != taken.Form }); i > 0 {
+func (r *root) alternatives(taken *discovery.Description) []*discovery.Description {
+	all := slices.DeleteFunc(slices.Clone(r.Readable), func(d *discovery.Description) bool { return d == taken || slices.Contains(r.passed, d) })
+	if i := slices.IndexFunc(all, func(d *discovery.Description) bool { return taken != nil && d.Form != taken.Form }); i > 0 {
 		all = slices.Concat(all[i:i+1], all[:i], all[i+1:])
 	}
 	if len(r.Charts) > 1 { // the first is a gap

@@ -5,30 +5,16 @@ import (
 	"fmt"
 	"iter"
 	"maps"
-	"regexp"
 	"slices"
-	"strings"
 
+	"nines/experiments/internal/importer/environment"
 	"nines/sim/words"
 )
 
 // noEnvironment is that of a trace which names none, although its service does elsewhere.
 const noEnvironment = "none"
 
-// These match the names of environments.
-var (
-	production = regexp.MustCompile(`(^|[^a-z])(prod|production|prd|live)($|[^a-z])`)
-	rehearsal  = regexp.MustCompile(`(^|[^a-z])((pre|non).?prod|preview|stag|stg|test|dev|qa|uat|sandbox|local)`)
-)
-
-// environmentName gives the spellings of one environment one name.
-func environmentName(text string) string {
-	name := strings.ToLower(clip(text))
-	if name == "prod" || name == "prd" {
-		return "production"
-	}
-	return name
-}
+func environmentName(text string) string { return environment.Canonical(clip(text)) }
 
 // OneEnvironment returns the traces of one deployment environment, because a machine in staging is no
 // spare for production. If none is wanted, it takes production, or else the one with most traces.
@@ -85,13 +71,14 @@ func environmentOf(trace []Span, labelled map[string]bool) string {
 	return ""
 }
 
+// byPreference ranks all stages from staging on alike, so that the busiest of them comes first.
 func byPreference(traces map[string]int) []string {
+	ranks := map[string]environment.Stage{}
+	for name := range traces {
+		ranks[name] = min(environment.OfLabel(name), environment.Staging)
+	}
 	return slices.SortedFunc(maps.Keys(traces), func(a, b string) int {
-		return cmp.Or(
-			CompareBool(rehearsal.MatchString(a), rehearsal.MatchString(b)),
-			CompareBool(production.MatchString(b), production.MatchString(a)),
-			cmp.Compare(traces[b], traces[a]),
-			cmp.Compare(a, b))
+		return cmp.Or(cmp.Compare(ranks[a], ranks[b]), cmp.Compare(traces[b], traces[a]), cmp.Compare(a, b))
 	})
 }
 

@@ -1,9 +1,10 @@
-package layout
+package discovery
 
 import (
 	"cmp"
 	"slices"
 
+	"nines/experiments/internal/importer/environment"
 	"nines/sim/words"
 )
 
@@ -55,7 +56,7 @@ func Survey(root string, files []*File, tree Tree) (found Found) {
 			continue
 		}
 		d := Plain(f)
-		d.environment = namespaceEnvironment(f)
+		d.stage = namespaceStage(f)
 		leaves = append(leaves, leaf(f.Path, d))
 	}
 	clusters, projects := alternatives(root, leaves), s.projects()
@@ -66,27 +67,27 @@ func Survey(root string, files []*File, tree Tree) (found Found) {
 	return found
 }
 
-// namespaceEnvironment returns the environment that the namespaces of all objects of a file tell.
-func namespaceEnvironment(f *File) environment {
-	var all []environment
+// namespaceStage returns the environment that the namespaces of all objects of a file tell.
+func namespaceStage(f *File) environment.Stage {
+	var all []environment.Stage
 	for _, o := range f.Objects.Identities() {
 		if o.Namespace != "" {
-			all = words.Once(all, environmentOf(o.Namespace))
+			all = words.Once(all, environment.Of(o.Namespace))
 		}
 	}
 	if len(all) != 1 {
-		return unmarked
+		return environment.Unmarked
 	}
 	return all[0]
 }
 
 // beats tells the exceptions to the rule that a team with both runs Kubernetes in production.
 func beats(project, cluster *Description) bool {
-	if project.environment == production && cluster.environment > unmarked {
+	if project.stage == environment.Production && cluster.stage > environment.Unmarked {
 		return true
 	}
 	isStray := cluster.workloads == 1 && project.workloads > 2 && !cluster.Overlaps(project)
-	return isStray && cluster.Renderers == nil && project.environment <= cluster.environment
+	return isStray && cluster.Renderers == nil && project.stage <= cluster.stage
 }
 
 // Named describes files that a user has chosen, so that all of one form belong together.

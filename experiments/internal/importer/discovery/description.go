@@ -1,9 +1,10 @@
-package layout
+package discovery
 
 import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/importer/environment"
 	"nines/experiments/internal/importer/manifests"
 	"nines/experiments/internal/platform/shell"
 	"nines/experiments/internal/platform/untrusted"
@@ -19,10 +20,10 @@ type Description struct {
 	// Doubtful are the places that were left out as alternatives, although they may add to it.
 	Doubtful []string
 
-	paths       []string // import it, together with what the renderers print
-	environment environment
-	objects     map[string][]manifests.Identity // by name
-	workloads   int
+	paths     []string // import it, together with what the renderers print
+	stage     environment.Stage
+	objects   map[string][]manifests.Identity // by name
+	workloads int
 }
 
 // Renderer makes manifests of a kustomization or a chart.
@@ -76,8 +77,8 @@ func (d *Description) Add(other *Description) {
 	d.Renderers = append(d.Renderers, other.Renderers...)
 	d.Doubtful = append(d.Doubtful, other.Doubtful...)
 	d.paths = append(d.paths, other.paths...)
-	if d.environment == unmarked {
-		d.environment = other.environment
+	if d.stage == environment.Unmarked {
+		d.stage = other.stage
 	}
 	for _, named := range other.objects {
 		d.define(named...)
@@ -152,19 +153,19 @@ func Plain(files ...*File) *Description {
 }
 
 // IsForProduction tells that its path or its namespace says so.
-func (d *Description) IsForProduction() bool { return d.environment == production }
+func (d *Description) IsForProduction() bool { return d.stage == environment.Production }
 
 // IsForTests tells that its path or its namespace says so.
-func (d *Description) IsForTests() bool { return d.environment == trial }
+func (d *Description) IsForTests() bool { return d.stage == environment.Test }
 
 // MixedNamespaces returns those of different environments that have a workload of the same name, sorted.
 func (d *Description) MixedNamespaces() (mixed []string) {
 	for _, named := range d.objects {
 		var namespaces []string
-		seen := map[environment]bool{}
+		seen := map[environment.Stage]bool{}
 		for _, o := range named {
 			if o.Runs && o.Namespace != "" {
-				namespaces, seen[environmentOf(o.Namespace)] = append(namespaces, o.Namespace), true
+				namespaces, seen[environment.Of(o.Namespace)] = append(namespaces, o.Namespace), true
 			}
 		}
 		if len(seen) > 1 {

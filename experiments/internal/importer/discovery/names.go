@@ -1,33 +1,12 @@
-package layout
+package discovery
 
 import (
 	"path"
 	"slices"
 	"strings"
-	"unicode"
+
+	"nines/experiments/internal/importer/environment"
 )
-
-// environment is what a description is meant for. An earlier one is preferred.
-type environment int
-
-const (
-	production environment = iota - 1
-	unmarked
-	staging
-	acceptance
-	development
-	local
-	trial
-)
-
-var environments = map[string]environment{
-	"prod": production, "production": production, "prd": production, "live": production,
-	"staging": staging, "stage": staging, "stg": staging, "preprod": staging, "nonprod": staging,
-	"qa": acceptance, "uat": acceptance, "sandbox": acceptance, "preview": acceptance,
-	"dev": development, "develop": development, "development": development, "debug": development,
-	"local": local, "minikube": local, "kind": local,
-	"test": trial, "tests": trial, "testing": trial, "ci": trial, "e2e": trial,
-}
 
 // These are names of directories.
 var (
@@ -50,7 +29,7 @@ func IsForDeployment(name string) bool {
 // MayBeService tells that a directory lies where each service has one.
 func MayBeService(dir string) bool {
 	parent := path.Base(path.Dir(dir))
-	return IsForDeployment(parent) || slices.Contains(serviceListNames, parent) || environments[parent] != unmarked
+	return IsForDeployment(parent) || slices.Contains(serviceListNames, parent) || environment.OfWord(parent) != environment.Unmarked
 }
 
 // IsAside tells that a directory holds tests, examples or documentation, and not the system itself.
@@ -60,22 +39,6 @@ func IsAside(dir string) bool {
 		return !MayBeService(dir)
 	}
 	return slices.Contains(exampleNames, name) || slices.Contains(testNames, name) || slices.Contains(retiredNames, name)
-}
-
-func wordsOf(name string) []string {
-	return strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
-}
-
-var joinPrefixes = strings.NewReplacer("pre-prod", "preprod-", "non-prod", "nonprod-")
-
-// environmentOf returns the last environment that a name or a path mentions.
-func environmentOf(name string) environment {
-	for _, word := range slices.Backward(wordsOf(joinPrefixes.Replace(name))) {
-		if e, found := environments[strings.TrimRight(word, "0123456789")]; found {
-			return e
-		}
-	}
-	return unmarked
 }
 
 // below returns a path without a directory that holds it.

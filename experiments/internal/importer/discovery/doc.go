@@ -1,4 +1,4 @@
-// Package layout finds the descriptions of a system among the files of a repository, and keeps them apart.
+// Package discovery finds the descriptions of a system among the files of a repository, and keeps them apart.
 //
 //	files ─┬─ manifests and kustomizations ─┐
 //	       ├─ Compose projects ─────────────┼─▶ descriptions, the best first
@@ -12,4 +12,4 @@
 // kubectl and helm that do so. The default names of Compose files, and their order, are those of docker compose.
 //
 // Paths have forward slashes. The package opens no file.
-package layout
+package discovery

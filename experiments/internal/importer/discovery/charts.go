@@ -1,4 +1,4 @@
-package layout
+package discovery
 
 import (
 	"cmp"
@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"nines/experiments/internal/importer/environment"
 )
 
 // chart is what Chart.yaml says.
@@ -45,7 +47,7 @@ func (s *survey) charts() (tops []piece) {
 
 func (s *survey) chart(f *File) *Description {
 	c, _ := decode[chart](f.Text)
-	dir, release := f.dir(), strings.Join(wordsOf(c.Name), "-")
+	dir, release := f.dir(), strings.Join(environment.Words(c.Name), "-")
 	if !releaseName.MatchString(release) {
 		release = "app"
 	}
@@ -68,7 +70,7 @@ var valuesName = regexp.MustCompile(`^((values|envs?|environments)/.*|[^/]*)\.ya
 func productionValues(dir string, files []string) string {
 	for _, file := range files {
 		rest, _ := below(dir, file)
-		if valuesName.MatchString(rest) && environmentOf(rest) == production && !strings.Contains(rest, "secret") {
+		if valuesName.MatchString(rest) && environment.Of(rest) == environment.Production && !strings.Contains(rest, "secret") {
 			return file
 		}
 	}

@@ -1,4 +1,4 @@
-package layout
+package discovery
 
 import (
 	"cmp"
@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/importer/environment"
 	"nines/experiments/internal/importer/manifests"
 )
 
@@ -32,7 +33,7 @@ func (p piece) isLeaf() bool { return p.Description == p.leaves[0] }
 type joiner struct {
 	root      string
 	wanted    *Description // a leaf that must be in it; may be nil
-	favourite environment
+	favourite environment.Stage
 }
 
 // alternatives returns the best description, and then others until each leaf is in one.
@@ -46,21 +47,21 @@ func alternatives(root string, leaves []piece) (all []*Description) {
 		}
 	}
 	if len(leaves) > 0 {
-		add(joiner{root: root, favourite: production})
+		add(joiner{root: root, favourite: environment.Production})
 	}
-	for e := production; e <= trial; e++ {
+	for e := environment.Production; e <= environment.Test; e++ {
 		for _, p := range leaves {
-			if !used[p.Description] && len(all) < alternativesMax && p.environmentBelow(root) == e {
-				add(joiner{root, p.Description, cmp.Or(e, production)})
+			if !used[p.Description] && len(all) < alternativesMax && p.stageBelow(root) == e {
+				add(joiner{root, p.Description, cmp.Or(e, environment.Production)})
 			}
 		}
 	}
 	return all
 }
 
-func (p piece) environmentBelow(dir string) environment {
+func (p piece) stageBelow(dir string) environment.Stage {
 	rest, _ := below(dir, p.at)
-	return cmp.Or(environmentOf(rest), p.environment)
+	return cmp.Or(environment.Of(rest), p.stage)
 }
 
 // join takes the entries of a directory by preference, and leaves out each that contradicts those before it.
@@ -83,8 +84,8 @@ func (j joiner) join(dir string, leaves []piece) piece {
 		joined.isPartial = joined.isPartial || p.isPartial
 		joined.isWanted = joined.isWanted || p.isWanted
 	}
-	if first := entries[0]; first.environment == unmarked && first.workloads > 0 {
-		joined.environment = min(joined.environment, unmarked) // an addition for developers does not make all of it theirs
+	if first := entries[0]; first.stage == environment.Unmarked && first.workloads > 0 {
+		joined.stage = min(joined.stage, environment.Unmarked) // an addition for developers does not make all of it theirs
 	}
 	if !joined.isPartial && dir != j.root && (len(entries) > 1 || entries[0].isLeaf()) {
 		joined.Places, joined.paths = []string{dir}, []string{dir}
@@ -115,30 +116,27 @@ func (j joiner) entries(dir string, leaves []piece) (entries []piece) {
 		}
 	}
 	for _, p := range entries {
-		p.environment = cmp.Or(p.ownEnvironment(), p.environment)
+		p.stage = cmp.Or(p.ownStage(), p.stage)
 	}
 	return entries
 }
 
-// ownEnvironment is the one that its name tells. A workload such as dev-portal or preview gives its file none.
-func (p piece) ownEnvironment() environment {
+// ownStage is the one that its name tells. A workload such as dev-portal or preview gives its file none.
+func (p piece) ownStage() environment.Stage {
 	isDamaged := slices.ContainsFunc(p.Files, func(f *File) bool { return f.Problem != nil })
 	if len(p.objects) == 0 && p.Renderers == nil && !isDamaged { // such as the issuers of certificates
-		return unmarked
+		return environment.Unmarked
 	}
 	name := path.Base(p.at)
 	for workload := range p.objects {
 		first, rest, _ := strings.Cut(workload, "-")
-		isOrdinary := environments[first] != unmarked && environmentOf(rest) == unmarked && !slices.Contains(prefixes, first)
+		isOrdinary := environment.OfWord(first) != environment.Unmarked && environment.Of(rest) == environment.Unmarked && !environment.IsUnambiguous(first)
 		if isOrdinary && p.workloads > 0 && strings.HasPrefix(name, workload) && p.objects[workload][0].Kind != "Namespace" {
-			return environmentOf(strings.TrimPrefix(name, first))
+			return environment.Of(strings.TrimPrefix(name, first))
 		}
 	}
-	return environmentOf(name)
+	return environment.Of(name)
 }
-
-// prefixes tell an environment even at the start of a workload's name.
-var prefixes = []string{"prod", "production", "staging"}
 
 func (j joiner) compare(a, b piece) int { return slices.Compare(j.rank(a), j.rank(b)) }
 
@@ -148,12 +146,12 @@ func (j joiner) rank(p piece) []int {
 	switch size := p.size(); {
 	case p.isWanted:
 		return nil
-	case p.environment == j.favourite:
+	case p.stage == j.favourite:
 		return []int{0, -2 * p.workloads, 0, -len(p.Renderers), -size}
-	case p.environment == unmarked:
+	case p.stage == environment.Unmarked:
 		return []int{0, -p.workloads, 1, -len(p.Renderers), -size}
 	default:
-		return []int{1, int(p.environment), -p.workloads, -size}
+		return []int{1, int(p.stage), -p.workloads, -size}
 	}
 }
 
@@ -166,14 +164,14 @@ func (p piece) size() (bytes int) {
 
 // isForOtherEnvironment also holds for a copy such as web-dev, and for a small directory of what only developers run.
 func (p piece) isForOtherEnvironment(d *Description) bool {
-	switch p.environment {
-	case d.environment:
+	switch p.stage {
+	case d.stage:
 		return false
-	case unmarked:
+	case environment.Unmarked:
 		return d.copies(p.Description)
 	}
-	isExtra := p.ownEnvironment() >= development && !p.isLeaf() && p.workloads < d.workloads
-	return d.environment != unmarked || isExtra || p.copies(d)
+	isExtra := p.ownStage() >= environment.Development && !p.isLeaf() && p.workloads < d.workloads
+	return d.stage != environment.Unmarked || isExtra || p.copies(d)
 }
 
 func runs(o manifests.Identity) bool { return o.Runs }
@@ -182,8 +180,7 @@ func runs(o manifests.Identity) bool { return o.Runs }
 func (d *Description) copies(other *Description) bool {
 	copies := 0
 	for name, named := range d.objects {
-		stem := slices.DeleteFunc(wordsOf(name), func(word string) bool { return environments[word] != unmarked })
-		if slices.ContainsFunc(named, runs) && slices.ContainsFunc(other.objects[strings.Join(stem, "-")], runs) {
+		if slices.ContainsFunc(named, runs) && slices.ContainsFunc(other.objects[environment.Stem(name)], runs) {
 			copies++
 		}
 	}
@@ -200,11 +197,11 @@ func (p piece) contradicts(d *Description) bool {
 
 // mayAddTo tells whether it could be wrong to leave a piece out.
 func (p piece) mayAddTo(d *Description) bool {
-	if p.environment == production && d.environment != production {
+	if p.stage == environment.Production && d.stage != environment.Production {
 		return true
 	}
 	shared := p.overlap(d).shared
-	hasCounterpart := d.environment != unmarked && (p.ownEnvironment() != unmarked || p.isLeaf())
-	isReplaced := p.environment > unmarked && (hasCounterpart || shared > 0 || p.copies(d))
+	hasCounterpart := d.stage != environment.Unmarked && (p.ownStage() != environment.Unmarked || p.isLeaf())
+	isReplaced := p.stage > environment.Unmarked && (hasCounterpart || shared > 0 || p.copies(d))
 	return !isReplaced && shared < p.workloads
 }

@@ -1,4 +1,4 @@
-package layout
+package discovery
 
 import (
 	"cmp"
@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/importer/environment"
 	"nines/sim/words"
 )
 
@@ -61,7 +62,7 @@ func (s *survey) stacks(f *File) [][]*File {
 		return [][]*File{{f}}
 	case o.needs(s.outline(base)) || isShared(base):
 		return [][]*File{{base, f}}
-	case environmentOf(path.Base(f.Path)) == production:
+	case environment.Of(path.Base(f.Path)) == environment.Production:
 		return [][]*File{{f}, {base, f}}
 	}
 	return [][]*File{{f}}
@@ -86,14 +87,14 @@ func baseAmong(files []*File) *File {
 }
 
 func isShared(f *File) bool {
-	return slices.ContainsFunc(wordsOf(path.Base(f.Path)), func(word string) bool { return slices.Contains(sharedNames, word) })
+	return slices.ContainsFunc(environment.Words(path.Base(f.Path)), func(word string) bool { return slices.Contains(sharedNames, word) })
 }
 
 func (s *survey) project(files []*File) *Description {
 	d := Plain(files...)
 	d.Form, d.Projects = Compose, [][]*File{files}
 	last, _ := below(s.root, files[len(files)-1].Path)
-	d.environment = environmentOf(last)
+	d.stage = environment.Of(last)
 	for _, f := range files {
 		for name := range s.outline(f).Services {
 			d.defineWorkload(name)
@@ -110,16 +111,16 @@ func (s *survey) rank(d *Description) []int {
 	dirs := strings.FieldsFunc(rest, func(r rune) bool { return r == '/' })
 	detours := 0
 	for _, name := range dirs {
-		if !IsForDeployment(name) && environmentOf(name) == unmarked {
+		if !IsForDeployment(name) && environment.Of(name) == environment.Unmarked {
 			detours++
 		}
 	}
 	name := path.Base(last.Path)
-	oddness, services := len(wordsOf(name)), len(s.outline(last).Services)
+	oddness, services := len(environment.Words(name)), len(s.outline(last).Services)
 	if first := d.Files[0]; first == firstNamed(s.composeFiles[first.dir()], defaultNames) && (first == last || slices.Contains(overrideNames, name)) {
 		oddness, services = 0, d.workloads
 	}
-	return []int{int(max(d.environment, unmarked)), detours, int(d.environment), len(dirs), oddness, -services}
+	return []int{int(max(d.stage, environment.Unmarked)), detours, int(d.stage), len(dirs), oddness, -services}
 }
 
 // joinByNetworks adds to the best project those of other directories that share a network with it.
@@ -127,7 +128,7 @@ func (s *survey) joinByNetworks(all []*Description) []*Description {
 	for i := 1; i < len(all); i++ {
 		best, d := all[0], all[i]
 		isBeside := func(f *File) bool { return f.dir() == d.Files[0].dir() }
-		isLesser := d.environment > max(best.environment, unmarked)
+		isLesser := d.stage > max(best.stage, environment.Unmarked)
 		switch {
 		case isLesser || slices.ContainsFunc(best.Files, isBeside) || !s.shareNetwork(best, d):
 		case d.Overlaps(best):
