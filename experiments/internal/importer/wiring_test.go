@@ -46,6 +46,29 @@ var wirings = []struct{ name, services, edges, want string }{
 		shop: {image: a}
 		bench: {image: locustio/locust, ports: ["8089:8089"], command: "--host http://shop"}`,
 		"", "load.users.calls = shop\nsystems.bench = ~"},
+	{"a mail catcher", `
+		gate: {image: traefik, ports: ["80:80"]}
+		web: {image: a, labels: [traefik.enable=true], environment: {SMTP_HOST: mail}}
+		mail: {image: axllent/mailpit, ports: ["8025:8025"], labels: [traefik.enable=true]}`,
+		"gate>web web>mail", "load.users.calls = gate\nload.mail-users = ~"},
+	{"only a mail catcher has a port", `
+		shop: {image: a, depends_on: [mail]}
+		mail: {image: maildev/maildev, ports: ["1080:1080"], labels: [traefik.enable=true]}`,
+		"shop>mail", "load.users.calls = shop\nload.mail-users = ~"},
+	{"a mail catcher without senders", `
+		web: {image: a, ports: ["80:80"]}
+		mail: {image: mailhog/mailhog, ports: ["8025:8025"]}`,
+		"", "load.mail-users = ~\nsystems.web.missing-calls = ~\nmail (admin tool)"},
+	{"a service with the name of a tool", `
+		web: {image: a, ports: ["80:80"], environment: {CATALOG_URL: "http://flower"}}
+		flower: {image: florist/flower}`,
+		"", "systems.web.missing-calls = [CATALOG_URL]"},
+	{"shards are no replicas", `
+		web: {image: a, ports: ["80:80"], depends_on: [db1, db2, db3]}
+		db1: {image: mongo, command: "--replSet east"}
+		db2: {image: mongo, command: "--replSet=east"}
+		db3: {image: mongo, command: "--replSet west"}`,
+		"web>db1 web>db3", "systems.db1.replicas = 2"},
 	{"consumers", `
 		web: {image: a, ports: ["80:80"], environment: {BROKERS: "bus:9092"}}
 		billing: {image: b, environment: {BROKERS: "bus:9092", DB_HOST: db}}

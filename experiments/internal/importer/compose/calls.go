@@ -39,7 +39,7 @@ func (p *Project) identify(w *workload.Workload, s Service) {
 	c := s.signs()
 	w.Program, w.Image = workload.Identify(c), cmp.Or(s.Image, path.Join(s.Build.Context, s.Build.Dockerfile))
 	w.Published = len(s.Ports) > 0 || s.NetworkMode == "host"
-	w.Failover = w.Product != "" && c.Elects()
+	w.Failover = c.Elects(w.Product)
 	w.Aliases = unique([]string{s.Environment["OTEL_SERVICE_NAME"]})
 	w.Aliases = append(w.Aliases, s.HostNames[1:]...)
 	if p.runsToItsEnd(s) {

@@ -58,7 +58,7 @@ func (s *system) identify() {
 		s.Program = workload.Identify(main)
 	}
 	s.Image = main.Image
-	s.Failover = s.Failover || s.Product != "" && main.Elects()
+	s.Failover = s.Failover || main.Elects(s.Product)
 	for _, o := range s.members {
 		if slices.ContainsFunc(o.pod().Containers, func(c container) bool { return workload.Identify(c.signs()).Role == workload.Sentinel }) {
 			s.Sentinels += int64(o.replicas())

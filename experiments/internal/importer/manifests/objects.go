@@ -71,6 +71,7 @@ type claimTemplate struct{ Metadata reference }
 type podSpec struct {
 	Containers, InitContainers    []container
 	TerminationGracePeriodSeconds *count
+	HostNetwork                   lenient[bool]
 	ServiceAccountName            string
 	NodeSelector                  map[string]string
 	TopologySpreadConstraints     []topology

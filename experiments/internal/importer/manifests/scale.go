@@ -89,7 +89,7 @@ func (s *system) podRequest() (sum float64) {
 		sum += c.request()
 	}
 	s.noteIf(sum > s.request(), "its autoscaler counts the CPU requests of all containers, and the sidecars are taken to be idle")
-	s.noteIf(s.injected() && !s.lead().hasSidecar(), "its autoscaler also counts the CPU request of Istio's sidecar, which the manifests do not show")
+	s.noteIf(s.injected() && !s.lead().hasContainer("istio-proxy"), "its autoscaler also counts the CPU request of Istio's sidecar, which the manifests do not show")
 	return sum
 }
 

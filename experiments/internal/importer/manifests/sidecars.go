@@ -17,42 +17,101 @@ func (s *system) namespace() metadata {
 	return given(s.cluster.find("Namespace", "", s.Namespace), object{}).Metadata
 }
 
-// injection returns "true" or "false" if the pods say whether they want Istio's sidecar.
-func (o *object) injection() string {
-	return cmp.Or(o.labels()["sidecar.istio.io/inject"], o.podMetadata().Annotations.Inject)
+// The labels and their precedence follow Istio's webhook and its manual of the ambient mode, and Linkerd's injector.
+const (
+	injectLabel       = "sidecar.istio.io/inject"
+	revisionLabel     = "istio.io/rev"
+	ambientLabel      = "istio.io/dataplane-mode"
+	waypointLabel     = "istio.io/use-waypoint"
+	linkerdAnnotation = "linkerd.io/inject"
+)
+
+// refusesSidecar tells that Istio leaves the pods alone, whatever their namespace says.
+func (o *object) refusesSidecar() bool {
+	wish := strings.ToLower(cmp.Or(o.labels()[injectLabel], o.podMetadata().Annotations.Inject))
+	return o.pod().HostNetwork.Value || !slices.Contains([]string{"", "true", "yes", "y", "on"}, wish)
 }
 
 // injected tells whether the manifests show that the pods get Istio's sidecar.
 func (s *system) injected() bool {
-	o, space := s.lead(), s.namespace().Labels
-	if o.hasSidecar() || slices.ContainsFunc(s.cluster.objects["Pod"], func(pod *object) bool { return o.selects(pod) && pod.hasSidecar() }) {
+	o, space := s.lead(), s.namespace()
+	switch policy := space.Labels["istio-injection"]; {
+	case s.hasContainer("istio-proxy"):
 		return true
+	case o.refusesSidecar():
+		return false
+	case policy != "":
+		return policy == "enabled"
 	}
-	return o.injection() != "false" && space["istio-injection"] != "disabled" &&
-		(o.injection() == "true" || space["istio-injection"] == "enabled" || space["istio.io/rev"]+o.labels()["istio.io/rev"] != "")
+	// The webhook selects by labels. So the annotation only suggests that an unknown namespace has one.
+	isSuggested := space.Name == "" && o.podMetadata().Annotations.Inject == "true"
+	return isSuggested || o.labels()[injectLabel] == "true" || space.Labels[revisionLabel]+o.labels()[revisionLabel] != ""
 }
 
-func (o *object) hasSidecar() bool {
-	is := func(c container) bool { return c.Name == "istio-proxy" }
+func (o *object) hasContainer(name string) bool {
+	is := func(c container) bool { return c.Name == name }
 	return slices.ContainsFunc(o.pod().Containers, is) || slices.ContainsFunc(o.pod().InitContainers, is)
+}
+
+// hasContainer also looks at exported pods, which show what was injected.
+func (s *system) hasContainer(name string) bool {
+	o := s.lead()
+	return o.hasContainer(name) || slices.ContainsFunc(s.cluster.objects["Pod"], func(pod *object) bool { return o.selects(pod) && pod.hasContainer(name) })
+}
+
+func (s *system) hasLinkerd() bool {
+	o := s.lead()
+	wish := cmp.Or(o.podMetadata().Annotations.Others[linkerdAnnotation].Value, s.namespace().Annotations.Others[linkerdAnnotation].Value)
+	return s.hasContainer("linkerd-proxy") || (wish == "enabled" || wish == "ingress") && !o.pod().HostNetwork.Value
+}
+
+// dataplaneMode returns "ambient" or "none" if the manifests tell.
+func (s *system) dataplaneMode() string {
+	return cmp.Or(s.lead().labels()[ambientLabel], s.namespace().Labels[ambientLabel])
+}
+
+// hasWaypoint tells whether calls from the ambient mesh to a system pass a proxy that applies Istio's rules.
+func (s *system) hasWaypoint() bool {
+	return slices.ContainsFunc(s.services, func(o *object) bool {
+		name := cmp.Or(o.Metadata.Labels[waypointLabel], s.namespace().Labels[waypointLabel])
+		return name != "" && name != "none"
+	})
+}
+
+// followWaypoints is for a caller in the ambient mesh. It has one Egress, so the rules count only if
+// they do for all its callees. If these are unknown, they are taken to be like itself.
+func (s *system) followWaypoints() {
+	callees := slices.DeleteFunc(slices.Clone(s.cluster.systems), func(to *system) bool { return !slices.Contains(s.Calls, to.Name) })
+	if slices.ContainsFunc(callees, (*system).hasWaypoint) && s.Product == "" {
+		s.Miss(workload.MissingCall{Name: "waypoint", Why: "its calls pass a waypoint of Istio, which has one pod unless it is scaled"})
+	}
+	if len(callees) == 0 {
+		callees = []*system{s}
+	}
+	if slices.ContainsFunc(callees, func(to *system) bool { return to.Product == "" && !to.hasWaypoint() }) {
+		s.Egress = workload.Direct
+	}
 }
 
 // findSidecars tells which systems make their calls through a mesh. A namespace is often labelled by hand. So
 // where Istio has rules, pods are in its mesh unless they, their Namespace or their neighbours show otherwise.
 func (c *cluster) findSidecars() {
 	hasRules := len(c.objects["VirtualService"])+len(c.objects["DestinationRule"]) > 0
+	hasWaypoints := slices.ContainsFunc(c.systems, (*system).hasWaypoint)
 	showsInjection := map[string]bool{} // by namespace
 	for _, s := range c.systems {
 		showsInjection[s.Namespace] = showsInjection[s.Namespace] || s.injected()
 	}
 	for _, s := range c.systems {
-		const linkerd = "linkerd.io/inject"
-		space := s.namespace()
+		mode := s.dataplaneMode()
+		isUntold := s.namespace().Name == "" && mode == "" && !showsInjection[s.Namespace]
 		switch {
-		case s.injected() || space.Labels["istio.io/use-waypoint"] != "":
-		case cmp.Or(s.lead().podMetadata().Annotations.Others[linkerd].Value, space.Annotations.Others[linkerd].Value) == "enabled":
+		case s.injected():
+		case s.hasLinkerd():
 			s.Egress = workload.ThroughOtherMesh
-		case !hasRules || s.lead().injection() == "false" || space.Name != "" || showsInjection[s.Namespace]:
+		case mode == "ambient" || isUntold && hasWaypoints:
+			s.followWaypoints()
+		case !hasRules || !isUntold || s.lead().refusesSidecar():
 			s.Egress = workload.Direct
 		}
 	}

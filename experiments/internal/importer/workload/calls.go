@@ -98,6 +98,8 @@ func (w *Workload) follow(s Setting, a Address, to *Workload) {
 		return
 	case to.Role == Telemetry && a.IsOfBackend() && !s.isFile() && !strings.Contains(a.key, "collector"):
 		w.Miss(MissingCall{Name: s.title(), Kind: "service", Why: "it leads to " + to.Name + ", which is left out as telemetry"})
+	case w.mayNeedTool(a, to) && !s.isFile():
+		w.Miss(MissingCall{Name: s.title(), Kind: "service", Why: "it leads to " + to.Name + ", which is taken for a tool"})
 	case s.namesOnePod(a, to):
 		w.Miss(MissingCall{Name: s.title(), Why: s.title() + " names one pod of " + to.Name + ", but in the scenario the others can stand in for it"})
 	case to.Sentinels > 0 && a.protocol() != nil && !to.Operated: // they are in its pods, so a host alone may mean them
@@ -107,6 +109,12 @@ func (w *Workload) follow(s Setting, a Address, to *Workload) {
 	if !w.Role.IsAuxiliary() {
 		to.isAddressed, to.spokenTo = true, cmp.Or(to.spokenTo, a.protocol())
 	}
+}
+
+// mayNeedTool tells that a service has the address of something that is left out.
+// That may be a service which only has the name of a tool.
+func (w *Workload) mayNeedTool(a Address, to *Workload) bool {
+	return (to.Role == Tool || to.Role == Generator) && (w.Role == Server || w.Role == Worker) && !a.IsLink()
 }
 
 // namesOnePod tells whether a setting knows only the first pod of a StatefulSet. The clients of

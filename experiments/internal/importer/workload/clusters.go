@@ -108,7 +108,7 @@ func (w *Workload) rank() int {
 
 func areOneStore(member, head *Workload) bool {
 	isWatched := member.Role == Sentinel && head.Product == "redis"
-	isAlike := member.Product != "" && member.Product == head.Product && member.store == head.store
+	isAlike := member.Product != "" && member.Product == head.Product && member.store == head.store && !member.Replication.namesOtherSet(head.Replication)
 	if !isWatched && !isAlike || member.Namespace != head.Namespace || member.Operated || head.Operated {
 		return false
 	}
@@ -151,7 +151,8 @@ func join(members []*Workload) Workload {
 	if whole.Role == Sentinel { // nothing else is known of its Redis, which may be in the same container
 		whole.Program = Program{Product: "redis", Sign: "its Sentinel"}
 	}
-	whole.Failover = whole.Failover || sentinels >= VotersLeast && sentinels > whole.Replication.Quorum
+	isManual := slices.ContainsFunc(members, func(w *Workload) bool { return w.Replication.isManual })
+	whole.Failover = whole.Failover && !isManual || sentinels >= VotersLeast && sentinels > whole.Replication.Quorum
 	whole.Pool = joinPools(members)
 	return whole
 }

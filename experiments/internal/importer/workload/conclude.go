@@ -22,6 +22,9 @@ func Conclude(all []*Workload) {
 	}
 	for _, w := range all {
 		w.dropExplainedHints(named)
+		if w.Role == MailCatcher {
+			w.reviseMailCatcher(all)
+		}
 	}
 }
 
@@ -37,6 +40,22 @@ func (w *Workload) reviseProgram() {
 	// One that calls others may be a connection pooler.
 	if w.spokenTo != nil && w.Product == "" && w.Role == Server && w.Calls == nil && w.Outside == nil {
 		w.Program = Program{Product: w.spokenTo.kind, Sign: "the address by which it is called", store: w.spokenTo}
+	}
+}
+
+// reviseMailCatcher keeps one to which a service sends mail, because requests may need the real server.
+// Its ports and the routes of proxies lead to its page for developers.
+func (w *Workload) reviseMailCatcher(all []*Workload) {
+	w.Exposed, w.Published = false, false
+	hasSender := false
+	for _, caller := range all {
+		if caller.Role == Proxy || caller.Role.IsAuxiliary() {
+			caller.Calls = slices.DeleteFunc(caller.Calls, func(name string) bool { return name == w.Name })
+		}
+		hasSender = hasSender || slices.Contains(caller.Calls, w.Name)
+	}
+	if !hasSender {
+		w.Role = Tool
 	}
 }
 

@@ -20,6 +20,7 @@ const (
 	Job                   // runs once, such as a migration
 	Tool                  // serves operators, such as a console for a database
 	Telemetry
+	MailCatcher // stands in for a mail server, and shows the mail to developers
 )
 
 // IsAuxiliary tells that no request of a user depends on a program.
@@ -46,17 +47,22 @@ type Program struct {
 	store *store
 }
 
-// imageRoles go by the name of an image without its tag.
+const mailCatchers = `mailpit|mailhog|maildev|mailcatcher|smtp4dev`
+
+// imageRoles go by the name of an image without its tag. The names are from their makers' manuals and Compose files, or in common use.
+// A gateway with a database of its own, such as Kong, is no Proxy, because hints at a store are ignored in a proxy.
 var imageRoles = []struct {
 	role    Role
 	pattern *regexp.Regexp
 }{
-	{Telemetry, imageAmong(`jaegertracing/(all-in-one|jaeger.*)|openzipkin/zipkin.*|datadog/agent|grafana/(loki|tempo|alloy|promtail|agent)|` +
+	{Telemetry, imageAmong(`jaegertracing/(all-in-one|jaeger.*)|openzipkin/zipkin.*|datadog(hq)?/agent|grafana/(loki|tempo|alloy|promtail|agent|otel-lgtm)|` +
 		`grafana|prometheus|alertmanager|kube-state-metrics|fluentd.*|fluent-bit|filebeat|opentelemetry-collector.*|` +
 		`(node|redis|mysqld|postgres|mongodb|kafka|rabbitmq|memcached|jmx|statsd|blackbox|prometheus)[-_]exporter`)},
-	{Tool, imageAmong(`adminer|phpmyadmin|pgadmin4?|pgweb|pghero|mongo-express|redis-commander|redisinsight|kafka-ui|kafka-magic|temporalio/ui|kafdrop|akhq|flower|` +
+	{Tool, imageAmong(`adminer|phpmyadmin|pgadmin4?|pgweb|pghero|mongo-express|redis-commander|redisinsight|kafka-ui|kafka-magic|` +
+		`temporalio/(ui|web|admin-tools)|cp-ksqldb-cli|kafdrop|akhq|flower|` +
 		`(redpandadata|vectorized)/console|cp-enterprise-control-center|kibana|opensearch-dashboards|swagger-ui|portainer(-ce)?|dozzle|watchtower|autoheal|` +
 		`certbot|acme-companion|letsencrypt-nginx-proxy-companion|docker-socket-proxy|cadvisor|pushgateway|grafana-(oss|enterprise)|postgres-backup.*`)},
+	{MailCatcher, imageAmong(mailCatchers)},
 	{Job, imageAmong(`flyway|liquibase|migrate/migrate|minio/mc`)},
 	{Generator, imageAmong(`locust|k6|jmeter|gatling|vegeta|artillery|wrk2?|siege`)},
 	{Sentinel, imageAmong(`(redis|valkey)-sentinel`)},
@@ -64,13 +70,14 @@ var imageRoles = []struct {
 		`.*pgbouncer|pgpool|pgcat|proxysql|mysql-router|maxscale|twemproxy|cloud-sql-proxy|gce-proxy`)},
 }
 
-// namedRoles go by the name of a container, or by its command.
+// namedRoles go by the name of a container, or by its command. These are habits, so a match is only a guess.
 var namedRoles = []struct {
 	role          Role
 	name, command *regexp.Regexp
 }{
-	{Generator, regexp.MustCompile(`load[-_]?(gen|test)|locust|traffic[-_]?gen|^(load|k6)$`), wordAmong(`locust|k6 run|fortio load|while .*do (curl|wget)`)},
-	{Proxy, regexp.MustCompile(`^(nginx|traefik|caddy|haproxy|pgbouncer)$`), regexp.MustCompile(`^(nginx|haproxy|pgbouncer) `)},
+	{Generator, regexp.MustCompile(`(^|[^a-z])load[-_]?(gen|test)|locust|traffic[-_]?gen|^(load|k6)$`), generatorCommand},
+	{Proxy, regexp.MustCompile(`^(nginx|traefik|caddy|haproxy|pgbouncer)$`), proxyCommand},
+	{MailCatcher, wordAmong(mailCatchers), regexp.MustCompile(`^(` + mailCatchers + `)( |$)`)},
 	{Tool, wordAmong(`celery.flower`), wordAmong(`celery.* flower`)},
 	{Worker, wordAmong(`\w*workers?|consumers?|subscriber|sidekiq|horizon`), wordAmong(`(celery|rq).* worker|rqworker|sidekiq|queue:work|messenger:consume`)},
 	{Scheduler, wordAmong(`cron|crond|cronjobs?|scheduler|beat|celerybeat`), wordAmong(`celery.* beat|schedule:work`)},
@@ -81,10 +88,14 @@ var (
 	jobName = regexp.MustCompile(`(^|[-_])(init|setup|seed|seeder|migrate|migrations?|migrator|backups?|tests?)$|^(init|setup|migrate)[-_]`)
 	// clientCommand is one for which people borrow the image of a store.
 	clientCommand   = wordAmong(`psql|pg_dump|pg_dumpall|mysqldump|redis-cli|mongosh|mongoimport|mongorestore|mongo --host|kafka-topics|kafka-console|cqlsh`)
-	serverCommand   = wordAmong(`entrypoint|mongod|mysqld|redis-server|kafka-server-start|docker/run|run\.sh`)
+	serverCommand   = wordAmong(`entrypoint|mongod|mysqld|mariadbd|exec postgres|(redis|valkey)-server|kafka-server-start|docker/run|run\.sh`)
 	sentinelCommand = regexp.MustCompile(`--sentinel($|\s)|(^|[\s/])(redis|valkey)-sentinel\s+\S+\.conf|start-sentinel`)
 	consumerSetting = regexp.MustCompile(`consumer[_.-]?group|kafka.*group[_.-]?id`)
-	versionSuffix   = regexp.MustCompile(`-\d.*$`)
+	proxyCommand    = regexp.MustCompile(`^(nginx|haproxy|pgbouncer)( |$)`)
+	// A loop with something after it only waits for a dependency.
+	generatorCommand = wordAmong(`locust|k6 run|fortio load|while .*do (curl|wget).*done\W*$`)
+	serverSuffix     = regexp.MustCompile(`/(community-)?server$`)
+	versionSuffix    = regexp.MustCompile(`-\d.*$`)
 )
 
 func imageAmong(names string) *regexp.Regexp { return regexp.MustCompile(`(^|/)(` + names + `)$`) }
@@ -117,10 +128,7 @@ func Identify(c Container) Program {
 	if role := RoleOf(c.Image); role != Server {
 		return Program{Role: role}
 	}
-	found, sign := c.storeOfImage(), ""
-	if found == nil {
-		found, sign = c.storeOfSigns()
-	}
+	found, sign := c.store()
 	command := c.commandLine()
 	isRedis := found != nil && found.kind == "redis"
 	isClient := found != nil && clientCommand.MatchString(command) && !serverCommand.MatchString(command)
@@ -147,10 +155,26 @@ func (c Container) commandLine() string {
 	return strings.ToLower(strings.Join(strings.Fields(strings.Join(c.Command, " ")), " "))
 }
 
+// store believes the command more than the image. That of Patroni also runs etcd and HAProxy.
+func (c Container) store() (found *store, sign string) {
+	program, _, _ := strings.Cut(c.commandLine(), " ")
+	program = path.Base(program)
+	ofImage, ofCommand := c.storeOfImage(), findStore(stores, func(s *store) bool { return listed(s.commands, program) })
+	switch {
+	case proxyCommand.MatchString(program):
+		return nil, ""
+	case ofCommand != nil && ofCommand != ofImage:
+		return ofCommand, "its command"
+	case ofImage != nil:
+		return ofImage, ""
+	}
+	return c.storeOfSigns()
+}
+
 // storeOfImage also knows one repository with a tag for each program, as in demo:2.1-kafka.
 func (c Container) storeOfImage() *store {
 	name, tag := repository(c.Image)
-	names := []string{versionSuffix.ReplaceAllString(path.Base(strings.TrimSuffix(name, "/server")), "")}
+	names := []string{versionSuffix.ReplaceAllString(path.Base(serverSuffix.ReplaceAllString(name, "")), "")}
 	if strings.HasSuffix(tag, "-"+c.Name) {
 		names = append(names, c.Name)
 	}
@@ -181,12 +205,9 @@ const ambiguousPorts = "9092 9200"
 
 func (c Container) signOf(s *store, hasVariable, hasAddress bool) string {
 	image, _ := repository(c.Image)
-	program, _, _ := strings.Cut(c.commandLine(), " ")
 	names := wordsOf(c.Name + " " + path.Base(image))
 	hasProductName, hasDatabaseName := anyListed(s.words, names), anyListed("db database", names)
 	switch {
-	case listed(s.commands, path.Base(program)):
-		return "its command"
 	case listed(s.images, c.Name) && !anyListed(webPorts, c.Ports):
 		return "its name"
 	case anyListed(webPorts, c.Ports):
@@ -211,12 +232,4 @@ func (c Container) signOf(s *store, hasVariable, hasAddress bool) string {
 func endsInProduct(image string, s *store) bool {
 	words := slices.DeleteFunc(wordsOf(image), func(word string) bool { return listed(memberWords+" db server custom", word) })
 	return len(words) > 0 && listed(s.images, words[len(words)-1])
-}
-
-var electing = regexp.MustCompile(`--replset|replsetname|replica_set_(name|mode)|patroni|spilo|repmgr`)
-
-// Elects tells whether the replicas of a store in such containers choose a new primary by themselves.
-func (c Container) Elects() bool {
-	return electing.MatchString(c.Image+" "+c.commandLine()) ||
-		slices.ContainsFunc(c.Settings, func(s Setting) bool { return electing.MatchString(s.key()) })
 }

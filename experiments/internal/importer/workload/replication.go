@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"crypto/sha256"
 	"regexp"
 	"strings"
 )
@@ -13,6 +14,9 @@ type Replication struct {
 	Quorum         int64 // of Sentinels
 	QuorumQueues   bool  // are RabbitMQ's default
 	HasPeers       bool  // a setting is about other members
+
+	isManual bool              // a setting keeps this member from being promoted
+	set      [sha256.Size]byte // a digest of the name of its replica set, or of its scope in Patroni
 }
 
 // These match a variable, an argument or a line of a file.
@@ -24,6 +28,8 @@ var (
 	votersSetting    = regexp.MustCompile(`controller[._]quorum[._]voters\s*=\s*(\S+)`)
 	quorumSetting    = regexp.MustCompile(`default_queue_type\W+quorum`)
 	peersSetting     = regexp.MustCompile(`replica|slaveof|cluster|seed|peer|quorum|zoo_servers|zookeeper[._](connect|servers)`)
+	manualSetting    = regexp.MustCompile(`failover\W+manual|nofailover\W+true|repmgr_node_priority=0|^repmgr_failover=` + regexp.QuoteMeta(Unknown))
+	setSetting       = regexp.MustCompile(`(?:--replset|^mongodb_replica_set_name|^patroni_scope)[\s="']+([\w.-]+)`)
 	commentLine      = regexp.MustCompile(`(?m)^\s*#.*`)
 )
 
@@ -44,9 +50,19 @@ func (r *Replication) Read(settings []Setting) {
 		if m := votersSetting.FindStringSubmatch(text); m != nil {
 			r.Voters = int64(strings.Count(m[1], "@"))
 		}
+		if m := setSetting.FindStringSubmatch(text); m != nil {
+			r.set = sha256.Sum256([]byte(m[1]))
+		}
+		r.isManual = r.isManual || manualSetting.MatchString(text)
 		r.QuorumQueues = r.QuorumQueues || quorumSetting.MatchString(text)
 		r.HasPeers = r.HasPeers || peersSetting.MatchString(text)
 	}
+}
+
+// namesOtherSet tells that two stores name different replica sets, as shards do.
+func (r Replication) namesOtherSet(other Replication) bool {
+	var unnamed [sha256.Size]byte
+	return r.set != other.set && r.set != unnamed && other.set != unnamed
 }
 
 // KnowsPeers tells whether anything suggests that the replicas of a store are members of a cluster.

@@ -39,30 +39,33 @@ func anyListed(list string, words []string) bool {
 	return slices.ContainsFunc(words, func(word string) bool { return listed(list, word) })
 }
 
+// The signs of stores follow the Dockerfiles and manuals of their official images and of Bitnami's.
+// Rarer names of images are those in common use.
 var stores = []*store{
 	{
 		kind: "postgres", ports: "5432", commands: "postgres patroni", probes: "pg_isready",
-		images:    "postgres postgresql postgis pgvector pgvecto-rs pgautoupgrade timescaledb timescaledb-ha postgresql-repmgr patroni spilo",
+		images:    "postgres postgresql postgis pgvector pgvecto-rs pgautoupgrade timescaledb timescaledb-ha postgresql-repmgr patroni spilo citus",
 		words:     "postgres postgresql postgis pgsql pg pghost pguser pgpassword timescale",
 		variables: "pgdata postgres_password postgres_password_file postgres_db postgres_host_auth_method postgresql_password",
 		volumes:   "/var/lib/postgresql /var/lib/postgresql/data /var/lib/pgsql/data /bitnami/postgresql",
 	},
 	{
 		kind: "mysql", ports: "3306", commands: "mysqld mariadbd", probes: "mysqladmin mariadb-admin",
-		images:    "mysql mysql-server mariadb mariadb-galera percona percona-server",
+		images:    "mysql mysql-server mariadb mariadb-galera mariadb-aria percona percona-server percona-xtradb-cluster",
 		words:     "mysql mysql2 mariadb",
 		variables: "mysql_root_password mysql_root_password_file mysql_random_root_password mysql_allow_empty_password mariadb_root_password",
 		volumes:   "/var/lib/mysql /bitnami/mysql /bitnami/mariadb",
 	},
 	{
 		kind: "redis", ports: "6379 6380 26379", commands: "redis-server valkey-server", probes: "redis-cli valkey-cli",
-		images: "redis valkey keydb dragonfly redis-stack redis-stack-server redis-cluster",
+		images: "redis valkey keydb dragonfly redis-stack redis-stack-server redis-cluster valkey-cluster",
 		words:  "redis rediss valkey",
 	},
 	{
 		kind: "mongodb", ports: "27017", commands: "mongod", probes: "mongosh",
 		images: "mongo mongodb mongodb-community-server percona-server-mongodb",
 		words:  "mongo mongodb", variables: "mongo_initdb_root_username mongo_initdb_database",
+		volumes: "/data/configdb /bitnami/mongodb", // applications also use /data/db
 	},
 	{
 		kind: "kafka", ports: "9092 29092", commands: "kafka-server-start.sh",
@@ -70,7 +73,7 @@ var stores = []*store{
 		words:  "kafka", variables: "kafka_advertised_listeners kafka_cfg_advertised_listeners",
 	},
 	{
-		kind: "rabbitmq", ports: "5672 5671", commands: "rabbitmq-server", images: "rabbitmq",
+		kind: "rabbitmq", ports: "5672 5671", commands: "rabbitmq-server", probes: "rabbitmq-diagnostics", images: "rabbitmq",
 		words: "rabbitmq rabbit amqp amqps pyamqp", variables: "rabbitmq_default_user rabbitmq_erlang_cookie", volumes: "/var/lib/rabbitmq",
 	},
 	{kind: "zookeeper", ports: "2181", images: "zookeeper cp-zookeeper", words: "zookeeper zk"},
@@ -79,11 +82,14 @@ var stores = []*store{
 	{kind: "etcd", ports: "2379", commands: "etcd", images: "etcd", words: "etcd"},
 	{kind: "sqs", words: "sqs"},
 	{kind: OtherStore, ports: "1433", images: "mssql mssql-server-linux azure-sql-edge", words: "mssql sqlserver", volumes: "/var/opt/mssql"},
-	{kind: OtherStore, ports: "1521", images: "oracle-xe oracle-free", words: "oracledb"},
-	{kind: OtherStore, ports: "9200", images: "elasticsearch elasticsearch-oss opensearch", words: "elasticsearch elastic opensearch"},
+	{kind: OtherStore, ports: "1521", images: "oracle-xe oracle-free", words: "oracledb", volumes: "/opt/oracle/oradata"},
+	{
+		kind: OtherStore, ports: "9200", images: "elasticsearch elasticsearch-oss opensearch",
+		words: "elasticsearch elastic opensearch", volumes: "/usr/share/elasticsearch/data",
+	},
 	{kind: OtherStore, images: "clickhouse clickhouse-server", words: "clickhouse", volumes: "/var/lib/clickhouse"},
 	{kind: OtherStore, ports: "7687", images: "neo4j memgraph", words: "neo4j"},
-	{kind: OtherStore, ports: "5984", images: "couchdb", words: "couchdb"},
+	{kind: OtherStore, ports: "5984", images: "couchdb", words: "couchdb", volumes: "/opt/couchdb/data"},
 	{kind: OtherStore, ports: "26257", images: "cockroach", words: "cockroachdb"},
 	{kind: OtherStore, images: "minio", words: "minio s3", isHosted: true},
 	{kind: OtherStore, images: "dynamodb-local", words: "dynamodb", isHosted: true},
@@ -91,7 +97,7 @@ var stores = []*store{
 	{kind: OtherStore, images: "arangodb azurite chroma couchbase eventstore meilisearch milvus qdrant questdb " +
 		"rethinkdb seaweedfs solr surrealdb typesense weaviate yugabyte"},
 	{kind: OtherBroker, ports: "4222", images: "nats nats-streaming", words: "nats"},
-	{kind: OtherBroker, ports: "1883", images: "eclipse-mosquitto emqx", words: "mqtt"},
+	{kind: OtherBroker, ports: "1883", images: "eclipse-mosquitto emqx", words: "mqtt", volumes: "/mosquitto/data"},
 	{kind: OtherBroker, ports: "61616", images: "activemq activemq-classic activemq-artemis", words: "activemq"},
 	{kind: OtherBroker, images: "beanstalkd pulsar redpanda"},
 }

@@ -1,0 +1,43 @@
+package workload
+
+import (
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// electing has the signs of automatic failover, by product. They are from the manuals of MongoDB, Patroni,
+// Spilo and repmgr, and from Bitnami's scripts.
+var electing = map[string]struct {
+	program    *regexp.Regexp // in the name of the image, or the command
+	setting    *regexp.Regexp
+	plainImage string // the official one, which ignores such settings
+}{
+	"postgres": {
+		// The command repmgr only registers and clones. It takes its daemon to promote.
+		program:    regexp.MustCompile(`^\S*(patroni|spilo|repmgr)|[\s/](patroni|repmgrd)($|[\s;"'])`),
+		setting:    regexp.MustCompile(`^(patroni_(scope|name|configuration)|patroni[\w-]*\.ya?ml|spilo_configuration|repmgr_partner_nodes)=`),
+		plainImage: "postgres",
+	},
+	"mongodb": {
+		program: regexp.MustCompile(`--replset|replsetname`),
+		// The name of a set starts none. Bitnami's chart sets the mode in a script, so only the first primary's host shows.
+		setting:    regexp.MustCompile(`^mongodb_(replica_set_mode|initial_primary_host)=.`),
+		plainImage: "mongo",
+	},
+}
+
+// Elects tells whether the replicas of a product in such containers choose a new primary by themselves.
+func (c Container) Elects(product string) bool {
+	signs, canElect := electing[product]
+	if !canElect {
+		return false
+	}
+	if signs.program.MatchString(path.Base(c.Image) + " " + c.commandLine()) {
+		return true
+	}
+	image, _ := repository(c.Image)
+	isPlain := image == signs.plainImage || strings.HasSuffix(image, "library/"+signs.plainImage)
+	return !isPlain && slices.ContainsFunc(c.Settings, func(s Setting) bool { return signs.setting.MatchString(s.key() + "=" + s.Value) })
+}
