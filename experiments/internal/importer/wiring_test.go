@@ -63,6 +63,12 @@ var wirings = []struct{ name, services, edges, want string }{
 		web: {image: a, ports: ["80:80"], environment: {CATALOG_URL: "http://flower"}}
 		flower: {image: florist/flower}`,
 		"", "systems.web.missing-calls = [CATALOG_URL]"},
+	{"the address of one member", `
+		web: {image: a, ports: ["80:80"], environment: {DB_HOST: db1}}
+		api: {image: b, ports: ["81:80"], environment: {DB_HOST: "db1,db2"}}
+		db1: {image: patroni}
+		db2: {image: patroni}`,
+		"api>db1 web>db1", "systems.web.missing-calls = [new-primary]\nsystems.api.missing-calls = ~"},
 	{"shards are no replicas", `
 		web: {image: a, ports: ["80:80"], depends_on: [db1, db2, db3]}
 		db1: {image: mongo, command: "--replSet east"}

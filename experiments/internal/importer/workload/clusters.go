@@ -21,6 +21,7 @@ func JoinClusters(all []Workload) (joined []Workload, notes []string) {
 	clusters := clustersOf(all)
 	for _, members := range clusters {
 		missSentinels(all, members)
+		missOtherMembers(all, members)
 	}
 	headOf := map[string]string{}
 	for _, members := range clusters {

@@ -41,3 +41,17 @@ func (c Container) Elects(product string) bool {
 	isPlain := image == signs.plainImage || strings.HasSuffix(image, "library/"+signs.plainImage)
 	return !isPlain && slices.ContainsFunc(c.Settings, func(s Setting) bool { return signs.setting.MatchString(s.key() + "=" + s.Value) })
 }
+
+// missOtherMembers asks about the callers that know only one member of a PostgreSQL that fails over.
+func missOtherMembers(all []Workload, members []*Workload) {
+	if len(members) < 2 || members[0].Product != "postgres" || !members[0].Failover {
+		return
+	}
+	for i := range all {
+		caller := &all[i]
+		known := slices.DeleteFunc(slices.Clone(members), func(w *Workload) bool { return !slices.Contains(caller.Calls, w.Name) })
+		if len(known) == 1 && caller.Product == "" {
+			caller.Miss(MissingCall{Name: "new-primary", Why: "it has the address of " + known[0].Name + " alone, so it may not follow a failover"})
+		}
+	}
+}
