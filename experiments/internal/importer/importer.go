@@ -14,7 +14,6 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
 	"nines/experiments/internal/importer/input"
-	"nines/experiments/internal/importer/spans"
 	"nines/experiments/internal/verdicts/caveat"
 )
 
@@ -24,7 +23,7 @@ type Options struct {
 	Corrections *document.Node // laid over the scenario; may be nil
 	Name        string         // of the scenario in errors
 	Folder      fs.FS          // has the files of recorded values that the corrections name; may be nil
-	Environment string         // whose traces are taken; empty: production, or else the busiest
+	Environment string         // whose traces and namespaces are taken; empty: production, or else the busiest
 }
 
 // Import is a scenario with all that is known about it.
@@ -74,30 +73,28 @@ type Guess struct {
 // New makes the scenario. All its errors are about the input. A system that is beyond the limits of a
 // scenario still gets its text, because the user can shorten that.
 func New(sources *input.Sources, o Options) (*Import, error) {
-	traced, spanNotes := sources.Spans.Spans()
-	traced, environmentNotes, err := spans.OneEnvironment(traced, o.Environment)
+	corrections := listCorrections(o.Corrections)
+	taken, err := selectEnvironment(sources, o.Environment, corrections)
 	if err != nil {
 		return nil, err
 	}
-	workloads, manifestNotes := sources.Workloads()
-	notes := slices.Concat(sources.Notes, environmentNotes, spanNotes, manifestNotes)
-	if err := checkSize(len(workloads)); err != nil { // before the merge, whose time grows faster than their number
+	notes := slices.Concat(sources.Notes, taken.traceNotes, taken.workloadNotes)
+	if err := checkSize(len(taken.workloads)); err != nil { // before the merge, whose time grows faster than their number
 		return nil, err
 	}
-	graph := new(callgraph.Graph)
-	if len(traced) > 0 {
-		if graph, err = callgraph.Infer(traced); err != nil {
-			return nil, err
-		}
-	} else if len(workloads) == 0 {
+	if len(taken.traced)+len(taken.workloads) == 0 {
 		return nil, errors.New(strings.Join(append([]string{"the input has no span and no workload"}, notes...), "\n"))
 	}
-	out := &Import{Traces: graph.Traces, Spans: len(traced), Fit: []Fit{}, Choices: sources.Choices}
-	m := merge(graph, workloads, listCorrections(o.Corrections))
+	graph, err := taken.graph()
+	if err != nil {
+		return nil, err
+	}
+	out := &Import{Traces: graph.Traces, Spans: len(taken.traced), Fit: []Fit{}, Choices: taken.choices}
+	m := merge(graph, taken.workloads, corrections)
 	if err := checkSize(len(m.Systems)); err != nil {
 		return nil, err
 	}
-	m.addUnread(sources.Gaps)
+	m.addUnread(taken.gaps)
 	d := newDraft(m)
 	drafted := m.corrected.withRemovedKeys(d.scenario())
 	tree, err := d.correct(drafted, o)

@@ -13,7 +13,7 @@
 //
 //   - The environment of the process is not read. An unset variable without a default is [workload.Unknown], not
 //     empty, and ${NAME:?} is a note. PWD is the project's directory.
-//   - If no profile is chosen, that of production is active.
+//   - If no profile is chosen, that of production is active, or else one without which no application would run.
 //   - .env.production, or else an example, stands in for an absent file. Invalid lines of either are skipped.
 //   - An env_file, include or extends that cannot be read becomes a missing call.
 //   - Keys that the import does not use are not checked. Numbers stay as they are written.

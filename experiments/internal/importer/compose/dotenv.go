@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode"
 
-	"nines/experiments/internal/importer/environment"
+	"nines/experiments/internal/importer/environments"
 )
 
 var (
@@ -21,7 +21,7 @@ var (
 func examplesOf(file string) (all []string) {
 	dir, name := path.Split(file)
 	stem, hasSuffix := strings.CutSuffix(name, ".env")
-	for _, word := range slices.Concat(environment.ProductionNames, []string{"example", "sample", "template", "dist", "default"}) {
+	for _, word := range slices.Concat(environments.ProductionNames, []string{"example", "sample", "template", "dist", "default"}) {
 		all = append(all, file+"."+word, file+"-"+word, file+"_"+word)
 		if hasSuffix {
 			all = append(all, dir+stem+"."+word+".env")

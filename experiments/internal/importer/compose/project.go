@@ -10,7 +10,7 @@ type File struct {
 
 // Options say which services run, and how to reach the files that a project refers to.
 type Options struct {
-	Profiles []string // replace COMPOSE_PROFILES of .env; "*" is all
+	Profiles []string // replace COMPOSE_PROFILES of .env
 	// Read returns a text in UTF-8. It refuses what is outside the given paths or too large. Nil refuses all.
 	Read func(path string) ([]byte, error)
 	// List returns the paths of the files in a mounted directory. It may be nil.
@@ -20,7 +20,9 @@ type Options struct {
 // Project is what docker compose up would start. Its values may be passwords.
 type Project struct {
 	Services []Service // by name
-	Inactive []string  // the services that no active profile starts
+	Inactive []string  // the services that no active profile starts, without tools and the like
+	// IsProfileGuessed tells that one was taken only because it has the application.
+	IsProfileGuessed bool
 
 	notes         []string
 	unreadInclude bool

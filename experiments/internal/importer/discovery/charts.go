@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/importer/environment"
+	"nines/experiments/internal/importer/environments"
 )
 
 // chart is what Chart.yaml says.
@@ -47,7 +47,7 @@ func (s *survey) charts() (tops []piece) {
 
 func (s *survey) chart(f *File) *Description {
 	c, _ := decode[chart](f.Text)
-	dir, release := f.dir(), strings.Join(environment.Words(c.Name), "-")
+	dir, release := f.dir(), strings.Join(environments.Words(c.Name), "-")
 	if !releaseName.MatchString(release) {
 		release = "app"
 	}
@@ -70,7 +70,7 @@ var valuesName = regexp.MustCompile(`^((values|envs?|environments)/.*|[^/]*)\.ya
 func productionValues(dir string, files []string) string {
 	for _, file := range files {
 		rest, _ := below(dir, file)
-		if valuesName.MatchString(rest) && environment.Of(rest) == environment.Production && !strings.Contains(rest, "secret") {
+		if valuesName.MatchString(rest) && environments.Of(rest) == environments.Production && !strings.Contains(rest, "secret") {
 			return file
 		}
 	}
@@ -101,12 +101,22 @@ func (d *Description) AddsTo(other *Description, tree Tree) bool {
 	return true
 }
 
+// afterChartName matches the rest of the path of a subchart's file or archive. That of redis-cluster is none of redis.
+var afterChartName = regexp.MustCompile(`^(/|-v?\d|\.tgz$)`)
+
+func hasSubchart(files []string, at string) bool {
+	return slices.ContainsFunc(files, func(file string) bool {
+		rest, found := strings.CutPrefix(file, at)
+		return found && afterChartName.MatchString(rest)
+	})
+}
+
 func (c chart) lacksDependency(dir string, files []string) bool {
 	has := func(name string) bool {
 		return slices.ContainsFunc(files, func(file string) bool { return strings.HasPrefix(file, path.Join(dir, name)) })
 	}
 	for _, dependency := range c.Dependencies {
-		if !has("charts/" + dependency.Name) {
+		if !hasSubchart(files, path.Join(dir, "charts", dependency.Name)) {
 			return true
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/importer/environment"
+	"nines/experiments/internal/importer/environments"
 	"nines/experiments/internal/importer/manifests"
 	"nines/experiments/internal/platform/shell"
 	"nines/experiments/internal/platform/untrusted"
@@ -21,7 +21,7 @@ type Description struct {
 	Doubtful []string
 
 	paths     []string // import it, together with what the renderers print
-	stage     environment.Stage
+	stage     environments.Stage
 	objects   map[string][]manifests.Identity // by name
 	workloads int
 }
@@ -77,7 +77,7 @@ func (d *Description) Add(other *Description) {
 	d.Renderers = append(d.Renderers, other.Renderers...)
 	d.Doubtful = append(d.Doubtful, other.Doubtful...)
 	d.paths = append(d.paths, other.paths...)
-	if d.stage == environment.Unmarked {
+	if d.stage == environments.Unmarked {
 		d.stage = other.stage
 	}
 	for _, named := range other.objects {
@@ -153,25 +153,7 @@ func Plain(files ...*File) *Description {
 }
 
 // IsForProduction tells that its path or its namespace says so.
-func (d *Description) IsForProduction() bool { return d.stage == environment.Production }
+func (d *Description) IsForProduction() bool { return d.stage == environments.Production }
 
 // IsForTests tells that its path or its namespace says so.
-func (d *Description) IsForTests() bool { return d.stage == environment.Test }
-
-// MixedNamespaces returns those of different environments that have a workload of the same name, sorted.
-func (d *Description) MixedNamespaces() (mixed []string) {
-	for _, named := range d.objects {
-		var namespaces []string
-		seen := map[environment.Stage]bool{}
-		for _, o := range named {
-			if o.Runs && o.Namespace != "" {
-				namespaces, seen[environment.Of(o.Namespace)] = append(namespaces, o.Namespace), true
-			}
-		}
-		if len(seen) > 1 {
-			mixed = append(mixed, namespaces...)
-		}
-	}
-	slices.Sort(mixed)
-	return slices.Compact(mixed)
-}
+func (d *Description) IsForTests() bool { return d.stage == environments.Test }

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/importer/environment"
+	"nines/experiments/internal/importer/environments"
 	"nines/experiments/internal/importer/manifests"
 )
 
@@ -33,7 +33,7 @@ func (p piece) isLeaf() bool { return p.Description == p.leaves[0] }
 type joiner struct {
 	root      string
 	wanted    *Description // a leaf that must be in it; may be nil
-	favourite environment.Stage
+	favourite environments.Stage
 }
 
 // alternatives returns the best description, and then others until each leaf is in one.
@@ -47,21 +47,21 @@ func alternatives(root string, leaves []piece) (all []*Description) {
 		}
 	}
 	if len(leaves) > 0 {
-		add(joiner{root: root, favourite: environment.Production})
+		add(joiner{root: root, favourite: environments.Production})
 	}
-	for e := environment.Production; e <= environment.Test; e++ {
+	for e := environments.Production; e <= environments.Test; e++ {
 		for _, p := range leaves {
 			if !used[p.Description] && len(all) < alternativesMax && p.stageBelow(root) == e {
-				add(joiner{root, p.Description, cmp.Or(e, environment.Production)})
+				add(joiner{root, p.Description, cmp.Or(e, environments.Production)})
 			}
 		}
 	}
 	return all
 }
 
-func (p piece) stageBelow(dir string) environment.Stage {
+func (p piece) stageBelow(dir string) environments.Stage {
 	rest, _ := below(dir, p.at)
-	return cmp.Or(environment.Of(rest), p.stage)
+	return cmp.Or(environments.Of(rest), p.stage)
 }
 
 // join takes the entries of a directory by preference, and leaves out each that contradicts those before it.
@@ -84,8 +84,8 @@ func (j joiner) join(dir string, leaves []piece) piece {
 		joined.isPartial = joined.isPartial || p.isPartial
 		joined.isWanted = joined.isWanted || p.isWanted
 	}
-	if first := entries[0]; first.stage == environment.Unmarked && first.workloads > 0 {
-		joined.stage = min(joined.stage, environment.Unmarked) // an addition for developers does not make all of it theirs
+	if first := entries[0]; first.stage == environments.Unmarked && first.workloads > 0 {
+		joined.stage = min(joined.stage, environments.Unmarked) // an addition for developers does not make all of it theirs
 	}
 	if !joined.isPartial && dir != j.root && (len(entries) > 1 || entries[0].isLeaf()) {
 		joined.Places, joined.paths = []string{dir}, []string{dir}
@@ -122,37 +122,62 @@ func (j joiner) entries(dir string, leaves []piece) (entries []piece) {
 }
 
 // ownStage is the one that its name tells. A workload such as dev-portal or preview gives its file none.
-func (p piece) ownStage() environment.Stage {
+func (p piece) ownStage() environments.Stage {
 	isDamaged := slices.ContainsFunc(p.Files, func(f *File) bool { return f.Problem != nil })
 	if len(p.objects) == 0 && p.Renderers == nil && !isDamaged { // such as the issuers of certificates
-		return environment.Unmarked
+		return environments.Unmarked
 	}
 	name := path.Base(p.at)
-	for workload := range p.objects {
+	for _, workload := range slices.Sorted(maps.Keys(p.objects)) {
 		first, rest, _ := strings.Cut(workload, "-")
-		isOrdinary := environment.OfWord(first) != environment.Unmarked && environment.Of(rest) == environment.Unmarked && !environment.IsUnambiguous(first)
+		isOrdinary := environments.OfWord(first) != environments.Unmarked && environments.Of(rest) == environments.Unmarked && !environments.IsUnambiguous(first)
 		if isOrdinary && p.workloads > 0 && strings.HasPrefix(name, workload) && p.objects[workload][0].Kind != "Namespace" {
-			return environment.Of(strings.TrimPrefix(name, first))
+			return environments.Of(strings.TrimPrefix(name, first))
 		}
 	}
-	return environment.Of(name)
+	return environments.Of(name)
 }
 
-func (j joiner) compare(a, b piece) int { return slices.Compare(j.rank(a), j.rank(b)) }
+// compare puts first the wanted piece, then those of the favourite stage or of none, and then the others by their stages.
+func (j joiner) compare(a, b piece) int {
+	return cmp.Or(
+		trueFirst(a.isWanted, b.isWanted),
+		trueFirst(j.suits(a), j.suits(b)),
+		j.compareAlike(a, b),
+		cmp.Compare(b.size(), a.size()))
+}
 
-// rank puts the larger piece first. That of the favourite environment needs only half of the workloads,
-// because it may have its stores elsewhere.
-func (j joiner) rank(p piece) []int {
-	switch size := p.size(); {
-	case p.isWanted:
-		return nil
-	case p.stage == j.favourite:
-		return []int{0, -2 * p.workloads, 0, -len(p.Renderers), -size}
-	case p.stage == environment.Unmarked:
-		return []int{0, -p.workloads, 1, -len(p.Renderers), -size}
-	default:
-		return []int{1, int(p.stage), -p.workloads, -size}
+func (j joiner) suits(p piece) bool {
+	return p.stage == j.favourite || p.stage == environments.Unmarked
+}
+
+// compareAlike orders two pieces of which both or neither suit.
+func (j joiner) compareAlike(a, b piece) int {
+	if !j.suits(a) {
+		return cmp.Or(cmp.Compare(a.stage, b.stage), cmp.Compare(b.workloads, a.workloads))
 	}
+	return cmp.Or(
+		cmp.Compare(j.weight(b), j.weight(a)),
+		trueFirst(a.stage == j.favourite, b.stage == j.favourite),
+		cmp.Compare(len(b.Renderers), len(a.Renderers)))
+}
+
+// weight lets the favourite stage win with half of the workloads, because it may have its stores elsewhere.
+func (j joiner) weight(p piece) int {
+	if p.stage == j.favourite {
+		return 2 * p.workloads
+	}
+	return p.workloads
+}
+
+func trueFirst(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return -1
+	}
+	return 1
 }
 
 func (p piece) size() (bytes int) {
@@ -167,11 +192,11 @@ func (p piece) isForOtherEnvironment(d *Description) bool {
 	switch p.stage {
 	case d.stage:
 		return false
-	case environment.Unmarked:
+	case environments.Unmarked:
 		return d.copies(p.Description)
 	}
-	isExtra := p.ownStage() >= environment.Development && !p.isLeaf() && p.workloads < d.workloads
-	return d.stage != environment.Unmarked || isExtra || p.copies(d)
+	isExtra := p.ownStage() >= environments.Development && !p.isLeaf() && p.workloads < d.workloads
+	return d.stage != environments.Unmarked || isExtra || p.copies(d)
 }
 
 func runs(o manifests.Identity) bool { return o.Runs }
@@ -180,7 +205,7 @@ func runs(o manifests.Identity) bool { return o.Runs }
 func (d *Description) copies(other *Description) bool {
 	copies := 0
 	for name, named := range d.objects {
-		if slices.ContainsFunc(named, runs) && slices.ContainsFunc(other.objects[environment.Stem(name)], runs) {
+		if slices.ContainsFunc(named, runs) && slices.ContainsFunc(other.objects[environments.Stem(name)], runs) {
 			copies++
 		}
 	}
@@ -197,11 +222,11 @@ func (p piece) contradicts(d *Description) bool {
 
 // mayAddTo tells whether it could be wrong to leave a piece out.
 func (p piece) mayAddTo(d *Description) bool {
-	if p.stage == environment.Production && d.stage != environment.Production {
+	if p.stage == environments.Production && d.stage != environments.Production {
 		return true
 	}
 	shared := p.overlap(d).shared
-	hasCounterpart := d.stage != environment.Unmarked && (p.ownStage() != environment.Unmarked || p.isLeaf())
-	isReplaced := p.stage > environment.Unmarked && (hasCounterpart || shared > 0 || p.copies(d))
+	hasCounterpart := d.stage != environments.Unmarked && (p.ownStage() != environments.Unmarked || p.isLeaf())
+	isReplaced := p.stage > environments.Unmarked && (hasCounterpart || shared > 0 || p.copies(d))
 	return !isReplaced && shared < p.workloads
 }

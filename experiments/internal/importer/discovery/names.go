@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/importer/environment"
+	"nines/experiments/internal/importer/environments"
 )
 
 // These are names of directories.
@@ -29,7 +29,7 @@ func IsForDeployment(name string) bool {
 // MayBeService tells that a directory lies where each service has one.
 func MayBeService(dir string) bool {
 	parent := path.Base(path.Dir(dir))
-	return IsForDeployment(parent) || slices.Contains(serviceListNames, parent) || environment.OfWord(parent) != environment.Unmarked
+	return IsForDeployment(parent) || slices.Contains(serviceListNames, parent) || environments.OfWord(parent) != environments.Unmarked
 }
 
 // IsAside tells that a directory holds tests, examples or documentation, and not the system itself.

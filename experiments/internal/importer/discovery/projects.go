@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"nines/experiments/internal/importer/environment"
+	"nines/experiments/internal/importer/environments"
 	"nines/sim/words"
 )
 
@@ -42,7 +42,8 @@ func (s *survey) claimReferences(f *File) {
 
 // stacks returns the lists of files in which one may be meant to run, the likeliest first.
 func (s *survey) stacks(f *File) [][]*File {
-	o, base, override := s.outline(f), baseAmong(s.composeFiles[f.dir()]), firstNamed(s.composeFiles[f.dir()], overrideNames)
+	o, siblings := s.outline(f), s.composeFiles[f.dir()]
+	base, override := baseAmong(siblings), firstNamed(siblings, overrideNames)
 	for dir := f.dir(); (base == nil || base == f) && !o.isComplete() && dir != path.Dir(dir); {
 		dir = path.Dir(dir)
 		base = cmp.Or(baseAmong(s.composeFiles[dir]), base)
@@ -62,7 +63,7 @@ func (s *survey) stacks(f *File) [][]*File {
 		return [][]*File{{f}}
 	case o.needs(s.outline(base)) || isShared(base):
 		return [][]*File{{base, f}}
-	case environment.Of(path.Base(f.Path)) == environment.Production:
+	case environments.Of(path.Base(f.Path)) == environments.Production:
 		return [][]*File{{f}, {base, f}}
 	}
 	return [][]*File{{f}}
@@ -87,14 +88,14 @@ func baseAmong(files []*File) *File {
 }
 
 func isShared(f *File) bool {
-	return slices.ContainsFunc(environment.Words(path.Base(f.Path)), func(word string) bool { return slices.Contains(sharedNames, word) })
+	return slices.ContainsFunc(environments.Words(path.Base(f.Path)), func(word string) bool { return slices.Contains(sharedNames, word) })
 }
 
 func (s *survey) project(files []*File) *Description {
 	d := Plain(files...)
 	d.Form, d.Projects = Compose, [][]*File{files}
 	last, _ := below(s.root, files[len(files)-1].Path)
-	d.stage = environment.Of(last)
+	d.stage = environments.Of(last)
 	for _, f := range files {
 		for name := range s.outline(f).Services {
 			d.defineWorkload(name)
@@ -111,16 +112,22 @@ func (s *survey) rank(d *Description) []int {
 	dirs := strings.FieldsFunc(rest, func(r rune) bool { return r == '/' })
 	detours := 0
 	for _, name := range dirs {
-		if !IsForDeployment(name) && environment.Of(name) == environment.Unmarked {
+		if !IsForDeployment(name) && environments.Of(name) == environments.Unmarked {
 			detours++
 		}
 	}
-	name := path.Base(last.Path)
-	oddness, services := len(environment.Words(name)), len(s.outline(last).Services)
-	if first := d.Files[0]; first == firstNamed(s.composeFiles[first.dir()], defaultNames) && (first == last || slices.Contains(overrideNames, name)) {
+	oddness, services := len(environments.Words(path.Base(last.Path))), len(s.outline(last).Services)
+	if s.isDefault(d.Files) {
 		oddness, services = 0, d.workloads
 	}
-	return []int{int(max(d.stage, environment.Unmarked)), detours, int(d.stage), len(dirs), oddness, -services}
+	return []int{int(max(d.stage, environments.Unmarked)), detours, int(d.stage), len(dirs), oddness, -services}
+}
+
+// isDefault tells that docker compose takes these files when none is named.
+func (s *survey) isDefault(stack []*File) bool {
+	first, last := stack[0], stack[len(stack)-1]
+	hasNoOther := first == last || slices.Contains(overrideNames, path.Base(last.Path))
+	return hasNoOther && first == firstNamed(s.composeFiles[first.dir()], defaultNames)
 }
 
 // joinByNetworks adds to the best project those of other directories that share a network with it.
@@ -128,7 +135,7 @@ func (s *survey) joinByNetworks(all []*Description) []*Description {
 	for i := 1; i < len(all); i++ {
 		best, d := all[0], all[i]
 		isBeside := func(f *File) bool { return f.dir() == d.Files[0].dir() }
-		isLesser := d.stage > max(best.stage, environment.Unmarked)
+		isLesser := d.stage > max(best.stage, environments.Unmarked)
 		switch {
 		case isLesser || slices.ContainsFunc(best.Files, isBeside) || !s.shareNetwork(best, d):
 		case d.Overlaps(best):

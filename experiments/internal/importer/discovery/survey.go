@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"nines/experiments/internal/importer/environment"
+	"nines/experiments/internal/importer/environments"
 	"nines/sim/words"
 )
 
@@ -47,7 +47,8 @@ func (s *survey) unclaimed(form Form) []*File {
 
 // Survey finds the descriptions among the files below a directory.
 func Survey(root string, files []*File, tree Tree) (found Found) {
-	s := newSurvey(root, slices.SortedFunc(slices.Values(files), func(a, b *File) int { return cmp.Compare(a.Path, b.Path) }), tree)
+	files = slices.SortedFunc(slices.Values(files), func(a, b *File) int { return cmp.Compare(a.Path, b.Path) })
+	s := newSurvey(root, files, tree)
 	found.Charts = alternatives(root, s.charts())
 	leaves := s.kustomizations()
 	for _, f := range s.unclaimed(Manifests) {
@@ -68,25 +69,28 @@ func Survey(root string, files []*File, tree Tree) (found Found) {
 }
 
 // namespaceStage returns the environment that the namespaces of all objects of a file tell.
-func namespaceStage(f *File) environment.Stage {
-	var all []environment.Stage
+func namespaceStage(f *File) environments.Stage {
+	var all []environments.Stage
 	for _, o := range f.Objects.Identities() {
 		if o.Namespace != "" {
-			all = words.Once(all, environment.Of(o.Namespace))
+			all = words.Once(all, environments.Of(o.Namespace))
 		}
 	}
 	if len(all) != 1 {
-		return environment.Unmarked
+		return environments.Unmarked
 	}
 	return all[0]
 }
 
+// wholeSystemMin is the number of services beside which a single, different workload of Kubernetes is a stray.
+const wholeSystemMin = 3
+
 // beats tells the exceptions to the rule that a team with both runs Kubernetes in production.
 func beats(project, cluster *Description) bool {
-	if project.stage == environment.Production && cluster.stage > environment.Unmarked {
+	if project.stage == environments.Production && cluster.stage > environments.Unmarked {
 		return true
 	}
-	isStray := cluster.workloads == 1 && project.workloads > 2 && !cluster.Overlaps(project)
+	isStray := cluster.workloads == 1 && project.workloads >= wholeSystemMin && !cluster.Overlaps(project)
 	return isStray && cluster.Renderers == nil && project.stage <= cluster.stage
 }
 

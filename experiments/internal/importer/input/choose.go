@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/importer/compose"
 	"nines/experiments/internal/importer/discovery"
 	"nines/experiments/internal/importer/spans"
-	"nines/experiments/internal/importer/workload"
 )
 
 func (s *search) roots() []*root { return append([]*root{&s.named}, s.dirs...) }
@@ -35,8 +35,7 @@ func (s *search) chooseNamed() {
 				r.Readable = append(r.Readable[:i], projects...)
 			}
 		}
-		_, err := s.load(r.Readable[i])
-		s.fail(err)
+		s.fail(s.readingOf(r.Readable[i]).err)
 	}
 	s.choose(r)
 }
@@ -44,13 +43,12 @@ func (s *search) chooseNamed() {
 // choose takes the first description that has workloads. Profiles ask for one of Compose.
 func (s *search) choose(r *root) {
 	candidates := r.Readable
-	if i := slices.IndexFunc(candidates, isCompose); i >= 0 && s.Profiles != nil {
-		candidates = candidates[i : i+1]
-		_, err := s.load(candidates[0])
-		s.fail(err)
+	if s.Profiles != nil && slices.ContainsFunc(candidates, isCompose) {
+		candidates = s.withProfiles(candidates)
+		s.fail(s.readingOf(candidates[0]).err)
 	}
 	for i, d := range candidates {
-		if len(s.workloadsOf(d)) > 0 {
+		if len(s.readingOf(d).workloads) > 0 {
 			r.chosen = s.preferApplication(d, candidates[i+1:])
 			return
 		}
@@ -58,32 +56,27 @@ func (s *search) choose(r *root) {
 	}
 }
 
+// withProfiles returns the Compose projects that have the wanted profiles, or else the best one.
+func (s *search) withProfiles(all []*discovery.Description) []*discovery.Description {
+	projects := slices.DeleteFunc(slices.Clone(all), func(d *discovery.Description) bool { return !isCompose(d) })
+	lacksProfile := func(d *discovery.Description) bool { return errors.Is(s.readingOf(d).err, compose.ErrNoProfile) }
+	if having := slices.DeleteFunc(slices.Clone(projects), lacksProfile); len(having) > 0 {
+		return having
+	}
+	return projects[:1]
+}
+
 // preferApplication passes over a Compose project that has only the stores and consoles for developers.
 func (s *search) preferApplication(best *discovery.Description, others []*discovery.Description) *discovery.Description {
-	if !isCompose(best) || best.IsForProduction() || s.hasApplication(best) {
+	if !isCompose(best) || best.IsForProduction() || s.readingOf(best).startsApplication() {
 		return best
 	}
 	for _, d := range others {
-		if !d.IsForTests() && s.hasApplication(d) {
+		if !d.IsForTests() && s.readingOf(d).startsApplication() {
 			return d
 		}
 	}
 	return best
-}
-
-func (s *search) hasApplication(d *discovery.Description) bool {
-	return slices.ContainsFunc(s.workloadsOf(d), func(w workload.Workload) bool {
-		return w.Product == "" && (w.Role == workload.Server || w.Role == workload.Worker)
-	})
-}
-
-func (s *search) workloadsOf(d *discovery.Description) (all []workload.Workload) {
-	if !isCompose(d) {
-		all, _ = d.Objects().Workloads()
-	} else if project, err := s.load(d); err == nil {
-		all, _ = project.Workloads()
-	}
-	return all
 }
 
 // conclude fills the sources with what was chosen, and tells of the rest.
@@ -91,22 +84,15 @@ func (s *search) conclude() {
 	if !s.isAnyChosen() && s.traces == nil && !s.isBlocked() {
 		s.chooseAll()
 	}
-	taken, parts := s.join()
-	if isCompose(taken) {
-		project, err := s.load(taken)
-		s.project = project
-		s.fail(err)
-	} else {
-		s.Manifests.Add(taken.Objects())
-	}
+	taken := s.join()
+	s.take(taken)
 	for _, name := range slices.Sorted(maps.Keys(s.refused)) {
 		if !s.referred[name] {
 			s.fail(s.refused[name])
 		}
 	}
-	s.tellChoices(taken, parts)
-	s.tellNamespaces(taken)
-	s.tellGaps(taken, parts)
+	s.tellChoices(taken)
+	s.tellGaps(taken)
 	s.tellSkipped()
 	s.fail(s.failure())
 }
@@ -114,28 +100,48 @@ func (s *search) conclude() {
 // chooseAll is the last resort: the workloads are only in files that a chart or kustomization has claimed or left out.
 func (s *search) chooseAll() {
 	for _, r := range s.dirs {
-		all := discovery.Plain(slices.DeleteFunc(slices.Clone(r.files), func(f *discovery.File) bool { return f.Form != discovery.Manifests })...)
-		if len(s.workloadsOf(all)) > 0 {
+		plain := slices.DeleteFunc(slices.Clone(r.files), func(f *discovery.File) bool { return f.Form != discovery.Manifests })
+		all := discovery.Plain(plain...)
+		if len(s.readingOf(all).workloads) > 0 {
 			r.chosen, r.Unlisted = all, nil
 			s.gap(Gap{Name: "fragments", Text: "These files were read, although they may be only parts of a system: " + shown(all.Places) + "."})
 		}
 	}
 }
 
-// join returns what is taken of all given paths together, and of each. It has one form.
-func (s *search) join() (taken *discovery.Description, parts map[*root]*discovery.Description) {
-	taken, parts = &discovery.Description{Form: s.form()}, map[*root]*discovery.Description{}
+// join returns what is taken of all given paths together. It has one form.
+func (s *search) join() *discovery.Description {
+	all := &discovery.Description{Form: s.form()}
+	var parts []*discovery.Description
 	for _, r := range s.roots() {
 		d := r.chosen
 		if d == nil && len(r.Readable) > 0 && !isCompose(r.Readable[0]) {
 			d = r.Readable[0] // Services and the like, for the workloads of another path
 		}
-		if d != nil && d.Form == taken.Form && (!isCompose(d) || !d.Overlaps(taken)) {
-			taken.Add(d)
-			parts[r] = d
+		if d != nil && d.Form == all.Form && (!isCompose(d) || !d.Overlaps(all)) {
+			all.Add(d)
+			r.taken, parts = d, append(parts, d)
 		}
 	}
-	return taken, parts
+	if len(parts) == 1 {
+		return parts[0] // which has been read
+	}
+	return all
+}
+
+// take adds a description to the sources, which may hold what earlier searches found.
+func (s *search) take(d *discovery.Description) {
+	s.ready = nil
+	if isCompose(d) {
+		s.ready = s.readingOf(d)
+		s.project = s.ready.project
+		s.fail(s.ready.err)
+		return
+	}
+	if s.project == nil && s.Manifests.IsEmpty() {
+		s.ready = s.readingOf(d)
+	}
+	s.Manifests.Add(d.Objects())
 }
 
 // form is that of the named files, or else that of manifests if a directory has some.

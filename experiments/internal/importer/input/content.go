@@ -14,8 +14,10 @@ import (
 	"nines/sim/charset"
 )
 
-// headSize is how much of a file decides what it is.
-const headSize = 64 << 10
+const (
+	headSize       = 64 << 10 // how much of a file decides what it is
+	binaryHeadSize = 512      // the header of a tar archive, which has the latest of the binarySigns
+)
 
 // foreign is the error for a file that shows no sign of being traces or manifests.
 type foreign struct{ error }
@@ -72,7 +74,7 @@ func (s *Sources) read(name string, r io.Reader) (f *discovery.File, err error) 
 
 func (s *Sources) readPlain(name string, file *unpacked) (*discovery.File, error) {
 	raw := bufio.NewReaderSize(file, headSize)
-	start, _ := raw.Peek(512) // the file keeps its error
+	start, _ := raw.Peek(binaryHeadSize) // the file keeps its error
 	if err := refuse(name, start, binarySigns); err != nil {
 		return nil, err
 	}

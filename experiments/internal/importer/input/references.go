@@ -2,13 +2,10 @@ package input
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"path"
 	"slices"
-	"strings"
 
-	"nines/experiments/internal/importer/compose"
 	"nines/experiments/internal/importer/discovery"
 	"nines/experiments/internal/importer/manifests"
 )
@@ -77,51 +74,4 @@ func (s *search) List(dir string) (files []string) {
 	}
 	slices.Sort(files)
 	return files
-}
-
-// loaded is the outcome of reading a description of Compose.
-type loaded struct {
-	project *compose.Project
-	err     error
-}
-
-func (s *search) load(d *discovery.Description) (*compose.Project, error) {
-	l, known := s.loaded[d]
-	if !known {
-		l.project, l.err = s.loadOnce(d)
-		s.loaded[d] = l
-	}
-	return l.project, l.err
-}
-
-func (s *search) loadOnce(d *discovery.Description) (*compose.Project, error) {
-	var files []compose.File
-	for _, f := range d.Files {
-		if f.Problem != nil {
-			return nil, f.Problem
-		}
-		files = append(files, compose.File{Path: f.Path, Text: f.Text})
-	}
-	o := compose.Options{Profiles: s.Profiles}
-	if files[0].Path != stdinName { // which has no directory
-		o.Read, o.List = s.text, s.List
-	}
-	if len(d.Projects) > 1 {
-		files = []compose.File{including(d.Projects)}
-	}
-	return compose.Load(files, o)
-}
-
-// including returns a file that includes several projects, so that each keeps its directory and its .env.
-func including(projects [][]*discovery.File) compose.File {
-	text := "include:\n"
-	for _, files := range projects {
-		var paths []string
-		for _, f := range files {
-			paths = append(paths, strings.ReplaceAll(f.Path, "$", "$$"))
-		}
-		list, _ := json.Marshal(paths) // strings cannot fail
-		text += "  - path: " + string(list) + "\n"
-	}
-	return compose.File{Path: "the joined projects", Text: []byte(text)}
 }

@@ -3,6 +3,7 @@ package input
 import (
 	"fmt"
 	"os"
+	"path"
 	"strings"
 	"testing"
 )
@@ -74,10 +75,16 @@ func FuzzRepository(f *testing.F) {
 	f.Add("compose.yaml", containers("web=1")+network, "a/compose.prod.yaml", scaled(2))
 	f.Add("Chart.yaml", chartFile, "templates/a.yaml", template)
 	f.Fuzz(func(t *testing.T, a, first, b, second string) {
-		for _, named := range []bool{false, true} {
+		outcome := func(files ...File) string {
 			var s Sources
-			if s.ReadFiles([]File{{strings.NewReader(first), a, named}, {strings.NewReader(second), b, named}}) == nil {
-				s.Workloads()
+			err := s.ReadFiles(files)
+			return fmt.Sprint(err, s.summary(), s.told())
+		}
+		isOneFile := path.Join(".", a) == path.Join(".", b)
+		for _, named := range []bool{false, true} {
+			one, other := File{strings.NewReader(first), a, named}, File{strings.NewReader(second), b, named}
+			if got, reversed := outcome(one, other), outcome(other, one); got != reversed && !isOneFile {
+				t.Errorf("got %s, and in the other order %s", got, reversed)
 			}
 		}
 	})

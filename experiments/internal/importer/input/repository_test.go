@@ -190,7 +190,7 @@ func TestWhatMustBeRendered(t *testing.T) {
 		"a circle": {files: files{"a/kustomization.yaml": "resources: [../b, web.yaml]", "a/web.yaml": pods("web=3"), "b/kustomization.yaml": "resources: [../a]", "c.yaml": pods("c=1")},
 			want: "c=1 web=3 ?kustomization"},
 		"a chart": {files: files{"k8s/a.yaml": pods("a=1"), "c/Chart.yaml": chartFile + "dependencies: [{name: db}]", "c/values-prod.yaml": "",
-			"c/templates/web.yaml": template, "c/templates/b.yaml": pods("b=1")},
+			"c/charts/db-proxy-1.0.0.tgz": "", "c/templates/web.yaml": template, "c/templates/b.yaml": pods("b=1")},
 			want: "a=1 ?chart", told: "helm dependency build c && helm template shop c -f c/values-prod.yaml | nines import - k8s}"},
 		"the same as a chart": {files: files{"k8s/a.yaml": pods("web=1"), "c/Chart.yaml": chartFile, "values-prod.yaml": "", "a-prod.yaml": "", "c/templates/a.yaml": template},
 			want: "web=1 ?chart", told: "helm template shop c -f values-prod.yaml | nines import -}"},
@@ -237,7 +237,13 @@ func TestProductionAndTheApplicationComeFirst(t *testing.T) {
 	checkRepositories(t, map[string]repository{
 		"variables":       {files: files{"compose.yaml": containers("web=$N"), ".env.example": "N=1", ".env.production": "N=3"}, want: "web=3"},
 		"a profile":       {files: files{"compose.yaml": containers("redis=1 web=2") + "    profiles: [prod]"}, want: "redis=1 web=2"},
-		"another profile": {files: files{"compose.yaml": containers("redis=1 web=2") + "    profiles: [app]"}, want: "redis=1 ?profiles"},
+		"another profile": {files: files{"compose.yaml": containers("redis=1 web=2") + "    profiles: [app]"}, want: "redis=1 web=2"},
+		"several profiles": {files: files{"compose.yaml": `services: {a: {image: a, profiles: [x, y]}, b: {image: b, profiles: [y]}, c: {image: c, profiles: [z]}}`},
+			want: "a=1 b=1 ?profiles", told: "starts: c. nines import compose.yaml --profile '*'"},
+		"a profile of tests": {files: files{"compose.yaml": containers("redis=1 web=2") + "    profiles: [e2e]"}, want: "redis=1 ?profiles"},
+		"an optional part":   {files: files{"compose.yaml": containers("api=1 web=2") + "    profiles: [app]"}, want: "api=1"},
+		"backing services": {files: files{"compose.yaml": containers("keycloak=1 mailhog=1"), "quickstart/compose.yaml": containers("web=2")},
+			want: "web=2", others: []string{"keycloak=1 mailhog=1"}},
 		"only stores": {files: files{"compose.yaml": containers("adminer=1 redis=1"), "quickstart/compose.yaml": containers("redis=1 web=2")},
 			want: "redis=1 web=2", others: []string{"adminer=1 redis=1"}},
 		"a store of developers": {files: files{"dev/a.yaml": pods("redis=1 web=1"), "prod/a.yaml": pods("web=3")},
@@ -245,16 +251,29 @@ func TestProductionAndTheApplicationComeFirst(t *testing.T) {
 	})
 }
 
-func TestMixedNamespacesAreTold(t *testing.T) {
-	s := drop(t, files{"a.yaml": inNamespace("prod", pods("web=3")) + inNamespace("staging", pods("web=1"))}, "")
-	if !strings.Contains(s.told(), "mixes them: prod") {
-		t.Error(s.told())
-	}
-}
-
 func TestTheErrorBeginsWithTheOnlyFile(t *testing.T) {
 	tree(t, files{"compose.yaml": "services: ["})
 	if err := new(Sources).ReadPaths([]string{"."}, nil, nil); !strings.HasPrefix(fmt.Sprint(err), "compose.yaml:") {
+		t.Error(err)
+	}
+}
+
+func TestAProfileKeepsToTheApplication(t *testing.T) {
+	tree(t, files{
+		"compose.yaml":            containers("mysql=1 redis=1") + "    profiles: [cache]",
+		"quickstart/compose.yaml": containers("web=1 redis=2") + "    profiles: [cache, own]",
+	})
+	for _, profile := range []string{"cache", "own"} {
+		s := Sources{Profiles: []string{profile}}
+		if err := s.ReadPaths([]string{"."}, nil, nil); err != nil || !strings.HasPrefix(s.summary(), "redis=2 web=1") {
+			t.Errorf("%s: got %q and %v", profile, s.summary(), err)
+		}
+	}
+}
+
+func TestAProjectThatStartsNothingGetsItsCommand(t *testing.T) {
+	tree(t, files{"compose.yaml": containers("web=1") + "    profiles: [test]"})
+	if err := new(Sources).ReadPaths([]string{"."}, nil, nil); !strings.Contains(fmt.Sprint(err), "nines import compose.yaml --profile") {
 		t.Error(err)
 	}
 }

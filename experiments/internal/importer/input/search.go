@@ -27,7 +27,7 @@ type search struct {
 	parsed   map[string]*discovery.File // by path
 	refused  map[string]error           // named files of no known form, by path
 	referred map[string]bool            // the paths that were read because a file names them
-	loaded   map[*discovery.Description]loaded
+	readings map[*discovery.Description]*reading
 	traces   []string
 	skipped  []string // files of no known form
 	damaged  []error  // of traces
@@ -42,12 +42,13 @@ type root struct {
 	files   []*discovery.File
 	discovery.Found
 	chosen *discovery.Description   // has workloads; may be nil
+	taken  *discovery.Description   // what the import has of it in the end; may be nil
 	passed []*discovery.Description // were preferred to it, but have none that can be read
 }
 
 func newSearch(s *Sources, v volume) *search {
 	return &search{Sources: s, volume: v, seen: map[string]bool{}, parsed: map[string]*discovery.File{},
-		refused: map[string]error{}, referred: map[string]bool{}, loaded: map[*discovery.Description]loaded{}}
+		refused: map[string]error{}, referred: map[string]bool{}, readings: map[*discovery.Description]*reading{}}
 }
 
 // add reads a given file. A directory waits, so that a file that is in it too counts as named.

@@ -15,6 +15,8 @@ const (
 	// thoroughMax is how many files are searched in full. Of further ones, glanceSize bytes decide whether that is done.
 	thoroughMax = 2000
 	glanceSize  = 1 << 10
+	// wideHeadSize bytes of UTF-16 or UTF-32 hold a zero, even with a byte order mark.
+	wideHeadSize = 4
 )
 
 // marks are the sorts of keys that a text has.
@@ -94,7 +96,7 @@ func (s *sniffer) isPromisingPacked(r io.Reader) bool {
 
 // marksOf looks only at the words before colons. It may overwrite the text.
 func marksOf(text []byte) (found marks) {
-	if bytes.IndexByte(text[:min(len(text), 4)], 0) >= 0 { // without its zeros, UTF-16 or UTF-32 has the keys in ASCII
+	if bytes.IndexByte(text[:min(len(text), wideHeadSize)], 0) >= 0 { // without its zeros, UTF-16 or UTF-32 has the keys in ASCII
 		text = slices.DeleteFunc(text, func(b byte) bool { return b == 0 })
 	}
 	for !found.suffice() {

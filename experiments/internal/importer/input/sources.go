@@ -22,6 +22,7 @@ type Sources struct {
 	Gaps      []Gap
 
 	project *compose.Project
+	ready   *reading // of all that was read, until a caller gets it; may be nil
 }
 
 // Choice is a sentence on one of several descriptions of a system.
@@ -38,7 +39,12 @@ type Gap struct {
 }
 
 // Workloads returns the workloads by name, and notes on what a scenario cannot say.
+// The caller may change them, so only the first gets those that the search has made.
 func (s *Sources) Workloads() ([]workload.Workload, []string) {
+	if r := s.ready; r != nil {
+		s.ready = nil
+		return r.workloads, r.notes
+	}
 	if s.project != nil {
 		return s.project.Workloads()
 	}

@@ -1,10 +1,11 @@
 package input
 
 import (
-	"fmt"
+	"errors"
 	"path"
 	"slices"
 
+	"nines/experiments/internal/importer/compose"
 	"nines/experiments/internal/importer/discovery"
 	"nines/sim/words"
 )
@@ -15,15 +16,19 @@ const (
 	tracesMax   = 3 // files that a command names one by one
 )
 
-var formNames = map[discovery.Form]string{discovery.Manifests: "the manifests", discovery.Compose: "the Compose project", discovery.Chart: "the Helm chart"}
+var formNames = map[discovery.Form]string{
+	discovery.Manifests: "the manifests",
+	discovery.Compose:   "the Compose project",
+	discovery.Chart:     "the Helm chart",
+}
 
 func title(d *discovery.Description) string { return formNames[d.Form] + " in " + shown(d.Places) }
 
 // command imports a description in the place of what was taken of one root.
-func (s *search) command(r *root, d *discovery.Description, parts map[*root]*discovery.Description) string {
+func (s *search) command(r *root, d *discovery.Description) string {
 	all := &discovery.Description{}
 	for _, other := range s.roots() {
-		if part := parts[other]; other != r && part != nil && !isCompose(part) && !isCompose(d) {
+		if part := other.taken; other != r && part != nil && !isCompose(part) && !isCompose(d) {
 			all.Add(part)
 		}
 	}
@@ -40,7 +45,10 @@ func (s *search) needsDirectory(d *discovery.Description) bool {
 	referred := s.referred
 	s.referred = map[string]bool{}
 	defer func() { s.referred = referred }()
-	_, err := s.loadOnce(d)
+	_, err := s.loadProject(d)
+	if errors.Is(err, compose.ErrNoProfile) { // its files were not followed, and the directory does no harm
+		return len(d.Projects) == 1
+	}
 	delete(s.referred, path.Join(path.Dir(d.Files[0].Path), ".env"))
 	return err == nil && len(d.Projects) == 1 && len(s.referred) > 0
 }
@@ -65,13 +73,13 @@ func (s *search) tracePaths() (paths []string) {
 	return slices.Compact(paths)
 }
 
-func (s *search) tellChoices(taken *discovery.Description, parts map[*root]*discovery.Description) {
+func (s *search) tellChoices(taken *discovery.Description) {
 	var others []Choice
 	var more []string
 	for _, r := range s.roots() {
-		for _, d := range r.alternatives(parts[r]) {
+		for _, d := range r.alternatives() {
 			if len(others) < choicesMax {
-				others = append(others, Choice{"Not read: " + title(d) + ".", s.command(r, d, parts)})
+				others = append(others, Choice{"Not read: " + title(d) + ".", s.command(r, d)})
 			} else {
 				more = append(more, d.Places[len(d.Places)-1])
 			}
@@ -88,18 +96,12 @@ func (s *search) tellChoices(taken *discovery.Description, parts map[*root]*disc
 	}
 }
 
-// tellNamespaces warns of environments that share a file. All are kept, because corrections may name their systems.
-func (s *search) tellNamespaces(taken *discovery.Description) {
-	if mixed := taken.MixedNamespaces(); mixed != nil {
-		text := "These namespaces look like environments of one system, and the scenario mixes them: " + shown(mixed) + ". Import the manifests of only one."
-		s.Choices = append(s.Choices, Choice{Text: text})
-	}
-}
-
 // alternatives returns the descriptions beside the one that was taken. The best of another form comes first.
-func (r *root) alternatives(taken *discovery.Description) []*discovery.Description {
-	all := slices.DeleteFunc(slices.Clone(r.Readable), func(d *discovery.Description) bool { return d == taken || slices.Contains(r.passed, d) })
-	if i := slices.IndexFunc(all, func(d *discovery.Description) bool { return taken != nil && d.Form != taken.Form }); i > 0 {
+func (r *root) alternatives() []*discovery.Description {
+	isConsidered := func(d *discovery.Description) bool { return d == r.taken || slices.Contains(r.passed, d) }
+	hasOtherForm := func(d *discovery.Description) bool { return r.taken != nil && d.Form != r.taken.Form }
+	all := slices.DeleteFunc(slices.Clone(r.Readable), isConsidered)
+	if i := slices.IndexFunc(all, hasOtherForm); i > 0 {
 		all = slices.Concat(all[i:i+1], all[:i], all[i+1:])
 	}
 	if len(r.Charts) > 1 { // the first is a gap
@@ -127,7 +129,8 @@ func (s *search) tellSkipped() {
 		}
 	}
 	s.skipped = slices.DeleteFunc(s.skipped, func(name string) bool { return s.referred[name] })
-	s.notePaths(fmt.Sprintf("skipped %s without traces or manifests that can be read", words.Count(words.Grouped(len(s.skipped)), "file")), s.skipped)
+	count := words.Count(words.Grouped(len(s.skipped)), "file")
+	s.notePaths("skipped "+count+" without traces or manifests that can be read", s.skipped)
 	s.notePaths("skipped as tests, examples, documentation or other projects, unless you name them", asides)
 	s.notePaths("skipped links that lead outside the given paths", links)
 	s.notePaths("skipped manifests that no kustomization lists", unlisted)
@@ -135,7 +138,8 @@ func (s *search) tellSkipped() {
 	for _, err := range s.damaged[:min(len(s.damaged), problemsMax)] {
 		s.note("skipped a damaged file: " + err.Error())
 	}
-	if unread := slices.DeleteFunc(append(links, s.unopened...), func(name string) bool { return !suggestsSystem(name) }); len(unread) > 0 {
+	unread := slices.DeleteFunc(slices.Concat(links, s.unopened), func(name string) bool { return !suggestsSystem(name) })
+	if len(unread) > 0 {
 		s.gap(Gap{Name: "unopened", Text: "A part of the system may be in what cannot be opened or lies outside the given paths: " + shown(unread) + "."})
 	}
 }

@@ -41,6 +41,9 @@ func (s *Set) Add(other *Set) {
 	s.objects, s.unread = append(s.objects, other.objects...), append(s.unread, other.unread...)
 }
 
+// IsEmpty tells that nothing was read.
+func (s *Set) IsEmpty() bool { return len(s.objects)+len(s.unread) == 0 }
+
 // AddConfigMap adds one that no file has as an object.
 func (s *Set) AddConfigMap(name string, data map[string]string) {
 	o := &object{Kind: "ConfigMap", Metadata: metadata{Name: name}, Data: map[string]string{}}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"nines/experiments/internal/importer/environments"
 	"nines/experiments/internal/importer/workload"
 	"nines/sim/words"
 )
@@ -27,7 +28,12 @@ type cluster struct {
 
 // Workloads returns the workloads by name, and notes on what a scenario cannot say. Neither
 // depends on the order in which files and documents were read.
-func (s *Set) Workloads() (all []workload.Workload, notes []string) {
+func (s *Set) Workloads() ([]workload.Workload, []string) {
+	return s.WorkloadsIn(environments.Choice{})
+}
+
+// WorkloadsIn is Workloads without what only the environments that are left out need.
+func (s *Set) WorkloadsIn(choice environments.Choice) (all []workload.Workload, notes []string) {
 	c := &cluster{objects: map[string][]*object{}, named: map[[2]string][]*object{}, selected: map[*object][]*system{},
 		hosts: map[string][]host{}, subjects: map[string][]string{}, unread: map[string]int{}, followed: map[*object]bool{}}
 	for _, kind := range s.unread {
@@ -42,6 +48,7 @@ func (s *Set) Workloads() (all []workload.Workload, notes []string) {
 	c.findRules()
 	c.findCalls()
 	c.findOperators()
+	c.keepEnvironment(choice)
 	c.missUnread()
 	c.findSidecars()
 	var kept []*system

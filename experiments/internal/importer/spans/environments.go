@@ -7,19 +7,26 @@ import (
 	"maps"
 	"slices"
 
-	"nines/experiments/internal/importer/environment"
+	"nines/experiments/internal/importer/environments"
 	"nines/sim/words"
 )
 
 // noEnvironment is that of a trace which names none, although its service does elsewhere.
 const noEnvironment = "none"
 
-func environmentName(text string) string { return environment.Canonical(clip(text)) }
+func environmentName(text string) string { return environments.Canonical(clip(text)) }
+
+// Environment is the traces of one.
+type Environment struct {
+	Name  string // "" if no span names any, whichever was wanted
+	Spans []Span
+	Notes []string
+}
 
 // OneEnvironment returns the traces of one deployment environment, because a machine in staging is no
 // spare for production. If none is wanted, it takes production, or else the one with most traces.
 // The spans are in the order of [Set.Spans].
-func OneEnvironment(all []Span, wanted string) (kept []Span, notes []string, err error) {
+func OneEnvironment(all []Span, wanted string) (Environment, error) {
 	labelled := map[string]bool{}
 	for i := range all {
 		if p := all[i].Process; p.Environment != "" {
@@ -31,14 +38,18 @@ func OneEnvironment(all []Span, wanted string) (kept []Span, notes []string, err
 		counts[environmentOf(trace, labelled)]++
 	}
 	delete(counts, "")
+	if len(counts) == 0 {
+		return Environment{Spans: all}, nil
+	}
 	names, wanted := byPreference(counts), environmentName(wanted)
 	if wanted != "" && counts[wanted] == 0 {
-		return nil, nil, fmt.Errorf("no trace is of the environment %s: the spans name %s", wanted, cmp.Or(words.Some(names, notesMax), "no environment"))
-	}
-	if len(names) < 2 {
-		return all, nil, nil
+		return Environment{}, fmt.Errorf("no trace is of the environment %s: the spans name %s", wanted, words.Some(names, notesMax))
 	}
 	taken := cmp.Or(wanted, names[0])
+	if len(names) == 1 {
+		return Environment{Name: taken, Spans: all}, nil
+	}
+	var kept []Span
 	for trace := range Traces(all) {
 		if cmp.Or(environmentOf(trace, labelled), taken) == taken {
 			kept = append(kept, trace...)
@@ -49,7 +60,7 @@ func OneEnvironment(all []Span, wanted string) (kept []Span, notes []string, err
 	if lost := servicesLost(labelled, kept); len(lost) > 0 {
 		note += " That leaves out " + words.Some(lost, notesMax) + "."
 	}
-	return kept, []string{note}, nil
+	return Environment{taken, kept, []string{note}}, nil
 }
 
 // environmentOf goes by where a trace begins, so that it keeps its calls to services that environments share.
@@ -73,9 +84,9 @@ func environmentOf(trace []Span, labelled map[string]bool) string {
 
 // byPreference ranks all stages from staging on alike, so that the busiest of them comes first.
 func byPreference(traces map[string]int) []string {
-	ranks := map[string]environment.Stage{}
+	ranks := map[string]environments.Stage{}
 	for name := range traces {
-		ranks[name] = min(environment.OfLabel(name), environment.Staging)
+		ranks[name] = min(environments.OfLabel(name), environments.Staging)
 	}
 	return slices.SortedFunc(maps.Keys(traces), func(a, b string) int {
 		return cmp.Or(cmp.Compare(ranks[a], ranks[b]), cmp.Compare(traces[b], traces[a]), cmp.Compare(a, b))

@@ -66,7 +66,7 @@ const (
 	nodeName
 	hostName
 	processID
-	environmentLabel
+	environment
 	springMethod
 	springURI
 	springStatus
@@ -125,7 +125,7 @@ var conventions = [factCount]string{
 	hostName:  "host.name hostname ip client-uuid",
 	processID: "process.pid",
 
-	environmentLabel: "deployment.environment.name deployment.environment",
+	environment: "deployment.environment.name deployment.environment",
 
 	// See dialects.go.
 	springMethod:      "method",
@@ -175,7 +175,7 @@ func (f *facts) isProxy() bool { return f.text[component] == "proxy" }
 func (f *facts) process() Process {
 	p := Process{Service: clip(f.text[service]), Namespace: clip(f.text[namespace]), Workload: clip(f.text[workload]), Instance: clip(f.text[instance])}
 	p.Zone, p.Simulated = clip(f.text[zone]), f.text[seed] != ""
-	p.Environment = environmentName(f.text[environmentLabel])
+	p.Environment = environmentName(f.text[environment])
 	if isPod := f.rank[instance] == 1 || f.text[envoyNode] != ""; !isPod && (p.Instance != "" || f.text[processID] != "") {
 		p.Host = clip(f.text[hostName])
 	}

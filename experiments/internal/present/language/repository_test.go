@@ -63,7 +63,9 @@ func asked(t *testing.T) (all []string) {
 		}
 		all = append(all, told(made, nil)...)
 	}
-	return append(all, "Is this the whole system? What a kustomization changes or adds was not read: prod.")
+	return append(all, "Of the namespaces that are environments, the import takes prod, and not dev, qa. Choose one with --environment NAME.",
+		"Kept of another environment, because a call leads there: auth.",
+		"Is this the whole system? What a kustomization changes or adds was not read: prod.")
 }
 
 func TestTheQuestionsOfAnImportAreTranslated(t *testing.T) { demandChinese(t, asked(t)) }

@@ -1,0 +1,168 @@
+package importer
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+
+	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/environments"
+	"nines/experiments/internal/importer/input"
+	"nines/experiments/internal/importer/spans"
+	"nines/experiments/internal/importer/workload"
+	"nines/sim/words"
+)
+
+const howToChoose = "Choose one with --environment NAME."
+
+// selection is what an import takes of its sources: the traces and the workloads of one environment.
+type selection struct {
+	sources   *input.Sources
+	traced    []spans.Span
+	workloads []workload.Workload
+	choices   []input.Choice
+	gaps      []input.Gap
+
+	traceNotes, workloadNotes []string
+}
+
+func selectEnvironment(sources *input.Sources, wanted string, c corrected) (*selection, error) {
+	all, spanNotes := sources.Spans.Spans()
+	traces, err := spans.OneEnvironment(all, wanted)
+	if err != nil {
+		return nil, err
+	}
+	s := &selection{sources: sources, traced: traces.Spans, choices: slices.Clip(sources.Choices), gaps: sources.Gaps}
+	s.traceNotes = slices.Concat(traces.Notes, spanNotes)
+	s.workloads, s.workloadNotes = sources.Workloads()
+	if wanted != "" && traces.Name == "" {
+		if err := checkNamespace(wanted, s.workloads); err != nil {
+			return nil, err
+		}
+	}
+	wish := environments.Wish{Name: cmp.Or(wanted, traces.Name), Traced: tracedNamespaces(s.traced)}
+	choice := environments.Choose(s.workloads, wish)
+	if choice.Left == nil {
+		return s, nil
+	}
+	if name := s.neededByCorrections(choice, c); name != "" && wanted == "" {
+		both := slices.Concat(choice.Taken, choice.Left)
+		s.tell("The namespaces %s are environments of one system. All are taken, because the corrections name %s. "+howToChoose,
+			words.Some(both, namesShown), name)
+	} else {
+		s.keep(choice)
+	}
+	return s, nil
+}
+
+// checkNamespace refuses an environment that no workload is in, because a misspelt one would give production.
+func checkNamespace(wanted string, workloads []workload.Workload) error {
+	known := map[string]bool{}
+	for _, w := range workloads {
+		if environments.Means(wanted, environments.Namespace(w.Namespace)) {
+			return nil
+		}
+		known[w.Namespace] = true
+	}
+	delete(known, "")
+	names := cmp.Or(words.Some(slices.Sorted(maps.Keys(known)), namesShown), "no namespace")
+	return fmt.Errorf("no trace or namespace is of the environment %q: the files that were read name %s\n"+
+		"if it has files of its own, import those", wanted, names)
+}
+
+func tracedNamespaces(traced []spans.Span) map[string]bool {
+	all := map[string]bool{}
+	for i := range traced {
+		all[traced[i].Process.Namespace] = true
+	}
+	return all
+}
+
+func (s *selection) tell(format string, args ...any) {
+	s.choices = append(s.choices, input.Choice{Text: fmt.Sprintf(format, args...)})
+}
+
+func (s *selection) keep(choice environments.Choice) {
+	all := s.workloads
+	s.workloads, s.workloadNotes = s.sources.Manifests.WorkloadsIn(choice)
+	s.tell("Of the namespaces that are environments, the import takes %s, and not %s. "+howToChoose,
+		words.Some(choice.Taken, namesShown), words.Some(choice.Left, namesShown))
+	var called []string
+	for _, w := range s.workloads {
+		if slices.Contains(choice.Left, environments.Namespace(w.Namespace)) {
+			called = append(called, w.Name)
+		}
+	}
+	if called != nil {
+		s.tell("Kept of another environment, because a call leads there: %s.", words.Some(called, namesShown))
+	}
+	if gap, found := input.StoresOnlyIn(all, s.workloads); found && len(s.traced) == 0 {
+		gap.Name = "other-environment"
+		s.gaps = append(slices.Clip(s.gaps), gap)
+	}
+}
+
+// neededByCorrections returns a name that they use and that only a scenario of all environments has, or "".
+// Such corrections were written for that scenario, and would fail or change their meaning with another.
+func (s *selection) neededByCorrections(choice environments.Choice, c corrected) string {
+	if c == nil || len(s.workloads) > callgraph.SystemsMax {
+		return ""
+	}
+	ofAll, ofChoice := s.names(environments.Choice{}), s.names(choice)
+	for _, name := range c.words() {
+		if ofAll[name] && !ofChoice[name] {
+			return name
+		}
+	}
+	return ""
+}
+
+// names returns those of the systems, loads and sites that corrections could refer to after a choice.
+func (s *selection) names(choice environments.Choice) callgraph.Names {
+	graph, err := s.graph()
+	if err != nil {
+		return nil // the import ends with it
+	}
+	workloads, _ := s.sources.Manifests.WorkloadsIn(choice)
+	d := newDraft(merge(graph, slices.Clone(workloads), nil))
+	d.scenario()
+	for _, w := range workloads {
+		name := callgraph.Plain(w.Name)
+		system := d.systems[w.Name]
+		if system != nil && !d.untraced[system] {
+			continue // it has the name that the traces give it
+		}
+		d.names[name] = true // also of a tool, which a correction brings back
+		// The first load is users. Among several environments, corrections can make that of another the first.
+		hasFirstLoad := choice.Left != nil && len(d.Entries) > 0 && system == d.Entries[0].To.System
+		if !hasFirstLoad {
+			d.names[name+loadSuffix] = true
+		}
+	}
+	for system := range d.outside { // an answer may give this name to a store of the taken environment
+		delete(d.names, system.Name)
+	}
+	return d.names
+}
+
+func (s *selection) graph() (*callgraph.Graph, error) {
+	if len(s.traced) == 0 {
+		return new(callgraph.Graph), nil
+	}
+	return callgraph.Infer(s.traced)
+}
+
+var nameInText = regexp.MustCompile(`[\pL\pN_-]+`)
+
+// words returns all that could be names, also within lists and expressions such as each(web).
+func (c corrected) words() (all []string) {
+	for _, one := range c {
+		all = append(all, one.path...)
+		if one.path[len(one.path)-1] != "kind" {
+			all = append(all, nameInText.FindAllString(one.value.String(), -1)...)
+		}
+	}
+	return all
+}

@@ -1,0 +1,136 @@
+package environments
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"nines/experiments/internal/importer/workload"
+)
+
+// Namespace returns that of an object, as kubectl chooses it by default.
+func Namespace(written string) string { return cmp.Or(written, defaultNamespace) }
+
+const defaultNamespace = "default"
+
+// namespace has the workloads of one by the stems of their names.
+type namespace struct {
+	name     string
+	stage    Stage
+	stem     string // of its name; "" for prod and for default
+	stores   map[string]bool
+	services map[string]bool
+}
+
+// StemOf returns the name that a workload shares with its copies. One that several namespaces have ends in its own.
+func StemOf(w workload.Workload) string { return Stem(strings.TrimSuffix(w.Name, "-"+w.Namespace)) }
+
+func namespacesOf(workloads []workload.Workload) []*namespace {
+	all := map[string]*namespace{}
+	for _, w := range workloads {
+		name := Namespace(w.Namespace)
+		if all[name] == nil {
+			all[name] = &namespace{name, Of(name), Stem(name), map[string]bool{}, map[string]bool{}}
+		}
+		switch stem := StemOf(w); {
+		case w.Product != "":
+			all[name].stores[stem] = true
+		case !w.Role.IsAuxiliary():
+			all[name].services[stem] = true
+		}
+	}
+	if n := all[defaultNamespace]; n != nil {
+		n.stem = ""
+	}
+	return slices.Collect(maps.Values(all))
+}
+
+// areCopies tells whether two namespaces run the same system. A store in common shows that only if
+// their names agree too, because different applications each have a redis.
+func areCopies(a, b *namespace) bool {
+	if cmp.Or(cmp.Compare(a.stage, b.stage), len(b.services)-len(a.services)) > 0 {
+		a, b = b, a // b is the copy, which may have only a part of the system
+	}
+	services, stores := countShared(a.services, b.services), countShared(a.stores, b.stores)
+	isNamedAsCopy := a.stem == b.stem && b.stage != Unmarked
+	areOnlyStores := len(a.services)+len(b.services) == 0
+	isMostlyShared := 2*services > len(b.services)
+	return isMostlyShared || isNamedAsCopy && (services > 0 || areOnlyStores && stores > 0)
+}
+
+func countShared(a, b map[string]bool) (n int) {
+	for name := range a {
+		if b[name] {
+			n++
+		}
+	}
+	return n
+}
+
+// Wish says which environment to take. The zero value asks for production.
+type Wish struct {
+	Name   string          // of a namespace, or of a stage
+	Traced map[string]bool // the namespaces that traces show, which all stay
+}
+
+// fit is how well a namespace meets a wish. An earlier one is better.
+type fit int
+
+const (
+	byName fit = iota
+	byWord
+	byTraces
+	byStage
+	noFit
+)
+
+func (w Wish) fit(n *namespace) fit {
+	name := Canonical(w.Name)
+	isStage := Of(name) != Unmarked && Stem(name) == ""
+	switch {
+	case Canonical(n.name) == name:
+		return byName
+	case isStage && slices.Contains(Words(n.name), name):
+		return byWord
+	case w.Traced[n.name]:
+		return byTraces
+	case n.stage != Unmarked && n.stage == Of(name):
+		return byStage
+	}
+	return noFit
+}
+
+// excludes tells that only one of two namespaces can be taken. Regions and tenants run side by side,
+// unless one of them is asked for.
+func (w Wish) excludes(taken, other *namespace) bool {
+	runSideBySide := taken.stage == other.stage && taken.stage <= Unmarked
+	isSingledOut := w.fit(taken) == byName && taken.stem != ""
+	return (!runSideBySide || isSingledOut) && !w.Traced[other.name] && areCopies(taken, other)
+}
+
+// Choice has the sorted namespaces that are environments. Those of shared databases and the like are in neither list.
+type Choice struct{ Taken, Left []string }
+
+// Choose takes one of the namespaces that run the same system.
+func Choose(workloads []workload.Workload, wish Wish) Choice {
+	all := namespacesOf(workloads)
+	slices.SortFunc(all, func(a, b *namespace) int {
+		return cmp.Or(cmp.Compare(wish.fit(a), wish.fit(b)), cmp.Compare(a.stage, b.stage), cmp.Compare(a.name, b.name))
+	})
+	taken, left := map[string]bool{}, map[string]bool{}
+	for i, n := range all {
+		for _, better := range all[:i] {
+			if !left[better.name] && wish.excludes(better, n) {
+				taken[better.name], left[n.name] = true, true
+			}
+		}
+	}
+	return Choice{slices.Sorted(maps.Keys(taken)), slices.Sorted(maps.Keys(left))}
+}
+
+// Means tells whether what a user has asked for is a namespace, or its stage.
+func Means(wanted, namespace string) bool {
+	isItsStage := Stem(wanted) == "" && Of(wanted) != Unmarked && Of(wanted) == Of(namespace)
+	return isItsStage || strings.EqualFold(wanted, namespace)
+}

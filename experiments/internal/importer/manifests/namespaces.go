@@ -1,0 +1,65 @@
+package manifests
+
+import (
+	"maps"
+	"slices"
+
+	"nines/experiments/internal/importer/environments"
+)
+
+func isAmong(namespaces []string, namespace string) bool {
+	return slices.Contains(namespaces, environments.Namespace(namespace))
+}
+
+// keepEnvironment drops what only the other environments need. The systems have their names by now,
+// so those do not depend on the choice.
+func (c *cluster) keepEnvironment(choice environments.Choice) {
+	if choice.Left == nil {
+		return
+	}
+	dropped := c.unneeded(choice)
+	isDropped := func(name string) bool { return dropped[name] != nil }
+	c.systems = slices.DeleteFunc(c.systems, func(s *system) bool { return isDropped(s.Name) })
+	for _, s := range c.systems {
+		s.Calls, s.DependsOn = slices.DeleteFunc(s.Calls, isDropped), slices.DeleteFunc(s.DependsOn, isDropped)
+		s.Exposed = s.Exposed && !isAmong(choice.Left, s.Namespace)
+	}
+	for kind, objects := range c.objects {
+		c.objects[kind] = slices.DeleteFunc(objects, func(o *object) bool { return slices.Contains(choice.Left, o.Metadata.Namespace) })
+	}
+	for text, subjects := range c.subjects {
+		c.subjects[text] = slices.DeleteFunc(subjects, isDropped)
+	}
+	maps.DeleteFunc(c.subjects, func(_ string, subjects []string) bool { return len(subjects) == 0 })
+}
+
+// unneeded returns the systems of the other environments to which no call leads, by name.
+func (c *cluster) unneeded(choice environments.Choice) map[string]*system {
+	others := map[string]*system{}
+	var needed []*system
+	for _, s := range c.systems {
+		if isAmong(choice.Left, s.Namespace) {
+			others[s.Name] = s
+		} else if !s.Role.IsAuxiliary() {
+			needed = append(needed, s)
+		}
+	}
+	for ; len(needed) > 0; needed = needed[1:] {
+		for _, name := range needed[0].Calls {
+			if callee := others[name]; callee != nil && !needed[0].servesBoth(callee, choice) {
+				needed = append(needed, callee)
+				delete(others, name)
+			}
+		}
+	}
+	return others
+}
+
+// servesBoth tells that a shared system, such as a gateway, also calls the callee's copy in the taken environment.
+func (s *system) servesBoth(callee *system, choice environments.Choice) bool {
+	isCalledCopy := func(other *system) bool {
+		return isAmong(choice.Taken, other.Namespace) && slices.Contains(s.Calls, other.Name) &&
+			environments.StemOf(other.Workload) == environments.StemOf(callee.Workload)
+	}
+	return !isAmong(choice.Taken, s.Namespace) && slices.ContainsFunc(s.cluster.systems, isCalledCopy)
+}
