@@ -123,12 +123,18 @@ func (s *search) tellStores(r *root, taken *discovery.Description) {
 		if d == r.taken || i != firstProject && !isOtherEnvironment {
 			continue
 		}
-		if gap, found := StoresOnlyIn(s.readingOf(d).workloads, s.readingOf(taken).workloads); found {
+		others := slices.DeleteFunc(slices.Clone(s.readingOf(d).workloads), func(w workload.Workload) bool { return s.isOptional(w.Name, d) })
+		if gap, found := StoresOnlyIn(others, s.readingOf(taken).workloads); found {
 			gap.Command = s.command(r, d)
 			s.gap(gap)
 			return
 		}
 	}
+}
+
+// isOptional tells that the taken project has a service behind a profile, and another may run it only by a guess at one.
+func (s *search) isOptional(service string, other *discovery.Description) bool {
+	return s.project != nil && slices.Contains(s.project.Inactive, service) && s.readingOf(other).isGuess()
 }
 
 // StoresOnlyIn returns the gap for the products that an alternative runs, and of which the taken workloads show nothing.

@@ -33,10 +33,11 @@ func (s *search) readingOf(d *discovery.Description) *reading {
 	return r
 }
 
+func (r *reading) isGuess() bool { return r.project != nil && r.project.IsProfileGuessed }
+
 // startsApplication tells that it has more than stores and consoles, without a guess at a profile.
 func (r *reading) startsApplication() bool {
-	isGuess := r.project != nil && r.project.IsProfileGuessed
-	return !isGuess && slices.ContainsFunc(r.workloads, workload.Workload.IsApplication)
+	return !r.isGuess() && slices.ContainsFunc(r.workloads, workload.Workload.IsApplication)
 }
 
 func (s *search) loadProject(d *discovery.Description) (*compose.Project, error) {

@@ -242,6 +242,8 @@ func TestProductionAndTheApplicationComeFirst(t *testing.T) {
 			want: "a=1 b=1 ?profiles", told: "starts: c. nines import compose.yaml --profile '*'"},
 		"a profile of tests": {files: files{"compose.yaml": containers("redis=1 web=2") + "    profiles: [e2e]"}, want: "redis=1 ?profiles"},
 		"an optional part":   {files: files{"compose.yaml": containers("api=1 web=2") + "    profiles: [app]"}, want: "api=1"},
+		"an optional store": {files: files{"compose.yaml": "services: {a: {image: a, profiles: [x]}, redis: {image: redis, profiles: [x]}}",
+			"quickstart/compose.yaml": containers("web=2 redis=1") + "    profiles: [x]"}, want: "web=2", others: []string{"a=1 redis=1"}},
 		"backing services": {files: files{"compose.yaml": containers("keycloak=1 mailhog=1"), "quickstart/compose.yaml": containers("web=2")},
 			want: "web=2", others: []string{"keycloak=1 mailhog=1"}},
 		"only stores": {files: files{"compose.yaml": containers("adminer=1 redis=1"), "quickstart/compose.yaml": containers("redis=1 web=2")},
