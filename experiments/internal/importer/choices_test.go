@@ -67,6 +67,17 @@ func TestCallsThatDependOnEachOther(t *testing.T) {
 	}
 }
 
+// Three in four requests need cart, and none twice. Independent draws would give 58%, and a p99 of 220 ms.
+func TestSlowCallsOfTwoServicesThatExcludeEachOther(t *testing.T) {
+	const byWeb = "web server GET+/home 0+120\n api server x 5+10\n cart server x 15+100"
+	const byAPI = "web server GET+/home 0+120\n api server x 5+110\n  cart server x 10+100"
+	made, tree := imported(t, "", traces(100, byWeb, byWeb, byAPI, "web server GET+/home 0+10"))
+	wants(t, made, tree, "systems.api.endpoints.x-with-cart.calls = {cart: {}}")
+	if fit := checked(t, made)[0]; fit.Status != importer.Fits {
+		t.Errorf("misses %v\n%s", fit.Misses, made.Scenario)
+	}
+}
+
 func TestACorrectedShareReplacesTheBranches(t *testing.T) {
 	made, tree := imported(t, "systems.web.calls: {a: {chance: 10%}, b: {share: 20%}, c: {timeout: 1s}}", traces(30, page("a"), page("b"), page("c")))
 	wants(t, made, tree, "systems.web.calls = {a: {chance: 10%}, b: {share: 20%}, c: {when: [c], timeout: 1s}}")
@@ -198,7 +209,11 @@ func TestWhatEveryTracedRequestNeedsStopsTheLoad(t *testing.T) {
 	tier.Middle(t)
 	t.Parallel()
 	const programs, requests = 30, 400
+	seeds := []uint64{144} // its callee is slow only in the requests that make no further call
 	for seed := range uint64(programs) {
+		seeds = append(seeds, seed)
+	}
+	for _, seed := range seeds {
 		random := newRandom(seed)
 		first := randomProgram(random)
 		var latencies []float64

@@ -8,7 +8,8 @@ import (
 
 const (
 	vitalLeast    = 0.8  // of an entry's requests; a system that fewer need is far from stopping them
-	misjudgedMost = 0.05 // of an entry's requests, by which a scenario may miss the share that need a system
+	misjudgedMost = 0.05 // of an entry's requests, by which a scenario may miss the share that need a vital system
+	distortedMost = 0.1  // the same for any other system
 	unlikely      = 4.6  // the surprise at what chance gives once in a hundred
 
 	splitEndpointsMax = 3 * EndpointsMax // of a service
@@ -31,7 +32,8 @@ func (in *inference) splitEndpoints() {
 	}
 }
 
-// misjudges tells whether a scenario could be wrong on whether the loss of the system stops an endpoint.
+// misjudges tells whether a scenario would be wrong on how many requests of an endpoint need the system.
+// It then also combines calls that no request makes together, which lengthens the tail of the latency.
 func (n need) misjudges(e *Endpoint) bool {
 	if !n.varies(e) || !slices.ContainsFunc(e.demand.uses, func(u use) bool { return n.varies(u.to) }) {
 		return false
@@ -43,7 +45,11 @@ func (n need) misjudges(e *Endpoint) bool {
 		}
 	}
 	traced, drawn := needing/float64(e.demand.visits), n.of(e)
-	if max(traced, drawn) < vitalLeast || math.Abs(traced-drawn) <= misjudgedMost {
+	tolerated := distortedMost
+	if max(traced, drawn) >= vitalLeast {
+		tolerated = misjudgedMost
+	}
+	if math.Abs(traced-drawn) <= tolerated {
 		return false
 	}
 	evidence := surprise(traced, drawn, e.demand.visits)
