@@ -71,8 +71,8 @@ func withoutOverruledBranches(before, after *document.Node) *document.Node {
 	if before == nil || before == after {
 		return after
 	}
-	isSet := func(key string) bool { return after.Get(key) != nil && after.Get(key) != before.Get(key) }
-	if when := before.Get("when"); when != nil && when.Kind == document.List && !isSet("when") && (isSet("chance") || isSet("share")) {
+	isChanged := func(key string) bool { return after.Get(key) != before.Get(key) }
+	if when := before.Get("when"); when != nil && when.Kind == document.List && !isChanged("when") && (isChanged("chance") || isChanged("share")) {
 		return yamledit.With(after, []string{"when"}, nil)
 	}
 	for _, e := range after.Entries {

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -17,25 +18,68 @@ type corrected []correction
 type correction struct {
 	path  []string
 	value *document.Node // no map, unless it is empty
+	names []string       // that may be those of systems or loads
 }
 
 func listCorrections(n *document.Node, above ...string) (all corrected) {
 	for _, e := range yamledit.Entries(n) {
 		path := slices.Concat(above, strings.Split(e.Key.Text, "."))
 		if len(e.Value.Entries) == 0 {
-			all = append(all, correction{path, e.Value})
+			all = append(all, newCorrection(path, e.Value))
 		}
 		all = append(all, listCorrections(e.Value, path...)...)
 	}
 	return all
 }
 
-// names tells whether a correction is about a system or its load, or calls it.
-func (c corrected) names(system string) bool {
-	return slices.ContainsFunc(c, func(one correction) bool {
-		return slices.Contains(one.path, system) && one.path[0] == "systems" || slices.Contains(one.path, system+loadSuffix) || one.value.Text == system
-	})
+// namelessKeys have prose or the names of products, which may be those of systems by chance.
+var namelessKeys = []string{"title", "lesson", "conclusion", "question", "products", "files", "kind", "proxy", "settings", missingKey}
+
+func newCorrection(path []string, value *document.Node) correction {
+	c := correction{path: path, value: value}
+	for i, step := range path {
+		if i > 0 && slices.Contains([]string{"systems", "load", "calls", "pools"}, path[i-1]) {
+			c.names = append(c.names, step)
+		} else if slices.Contains(namelessKeys, step) {
+			return c
+		}
+	}
+	c.names = append(c.names, namesIn(value)...)
+	return c
 }
+
+var namePattern = regexp.MustCompile(`[\pL\pN_-]+`)
+
+// namesIn returns the words of a value, such as db in each(db) or db.2.
+func namesIn(value *document.Node) []string {
+	return namePattern.FindAllString(yamledit.Spelled(value), -1)
+}
+
+// mentions tells whether a correction changes, calls, breaks or measures a system or load.
+func (c corrected) mentions(name string) bool {
+	return slices.ContainsFunc(c, func(one correction) bool { return slices.Contains(one.names, name) })
+}
+
+// names tells whether the corrections mention a workload or its load.
+func (c corrected) names(w *workload.Workload) bool {
+	return c.mentions(callgraph.Plain(w.Name)) || c.namesLoadOf(w.Name)
+}
+
+func (c corrected) namesLoadOf(system string) bool {
+	return c.mentions(callgraph.Plain(system) + loadSuffix)
+}
+
+// removes tells whether the last word on a system is its removal.
+func (c corrected) removes(system string) bool {
+	for _, one := range slices.Backward(c) {
+		if one.isBelow("systems", system) {
+			return one.isRemoval() && len(one.path) == 2
+		}
+	}
+	return false
+}
+
+func (c correction) isRemoval() bool { return c.value.Kind == document.Null }
 
 // touches tells whether a correction is at a path, or below it.
 func (c corrected) touches(path ...string) bool {
@@ -61,27 +105,14 @@ func (c corrected) overrule(w *workload.Workload) {
 	name := callgraph.Plain(w.Name)
 	isGuess := w.Sign != "" || w.Product == workload.OtherStore || w.Product == workload.OtherBroker
 	for _, one := range c {
+		dropsKey := one.isRemoval() && (len(one.path) <= 3 || one.path[2] == missingKey)
+		makesCall := one.isBelow("systems", name, "calls") && !workload.IsBroker(w.Product)
 		switch {
-		case w.Product == "" || !one.isBelow("systems", name) || one.value.Kind == document.Null:
-		case one.isBelow("systems", name, "kind") && one.value.Text == callgraph.Service, isGuess && one.isOfService():
+		case w.Product == "" || !one.isBelow("systems", name) || dropsKey:
+		case one.isBelow("systems", name, "kind") && one.value.Text == callgraph.Service, isGuess && (one.isOfService() || makesCall):
 			w.Program, w.Keys = workload.Program{}, nil
 		case one.isBelow("systems", name, "kind") && one.value.Text != w.Product && w.Operated:
 			w.Product, w.Keys = one.value.Text, nil
 		}
 	}
-}
-
-// withRemovedKeys returns a tree that has each missing call and other key of a service which a correction removes.
-// So an answer stays valid when the import comes to know it by itself.
-func (c corrected) withRemovedKeys(tree *document.Node) *document.Node {
-	for _, one := range c {
-		if !one.isOfService() || one.value.Kind != document.Null {
-			continue
-		}
-		isWholeKey := len(one.path) == 3 || one.path[2] == missingKey
-		if isWholeKey && yamledit.At(tree, one.path[:2]...) != nil && yamledit.At(tree, one.path...) == nil {
-			tree = yamledit.With(tree, one.path, document.NewMap())
-		}
-	}
-	return tree
 }

@@ -94,12 +94,22 @@ const loadSuffix = "-users"
 
 // withCorrectedLoads adds the entries whose loads the corrections name. None of them can be the first, whose load is users.
 func (m *model) withCorrectedLoads(entries, uncalled []*callgraph.System) (all []*callgraph.System) {
-	isNamed := func(s *callgraph.System) bool { return m.corrected.changesLoad(s.Name + loadSuffix) }
+	isNamed := func(s *callgraph.System) bool { return m.corrected.namesLoadOf(s.Name) }
 	others := slices.DeleteFunc(slices.Concat(entries, uncalled), isNamed)
 	for _, s := range slices.Concat(others[:min(1, len(others))], entries, only(m.Systems, isNamed)) {
 		all = words.Once(all, s)
 	}
 	return all
+}
+
+// namesAllLoads tells that the corrections leave no service of the application for the load users.
+// Then they were written for a scenario in which that load calls a tool.
+func (c corrected) namesAllLoads(all []workload.Workload) bool {
+	services := slices.DeleteFunc(slices.Clone(all), func(w workload.Workload) bool { return w.Product != "" || w.Role.IsAuxiliary() })
+	entries := slices.DeleteFunc(slices.Clone(services), func(w workload.Workload) bool {
+		return !w.Exposed && slices.ContainsFunc(services, func(caller workload.Workload) bool { return slices.Contains(caller.Calls, w.Name) })
+	})
+	return len(entries) > 0 && !slices.ContainsFunc(entries, func(w workload.Workload) bool { return !c.namesLoadOf(w.Name) })
 }
 
 // withoutConsumers leaves out the services that can get their work from a broker. Each broker keeps one that publishes.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 
 	"nines/experiments/internal/importer/callgraph"
@@ -121,7 +120,7 @@ func (s *selection) neededByCorrections(choice environments.Choice, c corrected)
 
 // names returns those of the systems, loads and sites that corrections could refer to after a choice.
 func (s *selection) names(choice environments.Choice) callgraph.Names {
-	graph, err := s.graph()
+	graph, err := s.graph(nil)
 	if err != nil {
 		return nil // the import ends with it
 	}
@@ -147,21 +146,19 @@ func (s *selection) names(choice environments.Choice) callgraph.Names {
 	return d.names
 }
 
-func (s *selection) graph() (*callgraph.Graph, error) {
+func (s *selection) graph(c corrected) (*callgraph.Graph, error) {
 	if len(s.traced) == 0 {
 		return new(callgraph.Graph), nil
 	}
-	return callgraph.Infer(s.traced)
+	return c.infer(s.traced)
 }
-
-var nameInText = regexp.MustCompile(`[\pL\pN_-]+`)
 
 // words returns all that could be names, also within lists and expressions such as each(web).
 func (c corrected) words() (all []string) {
 	for _, one := range c {
 		all = append(all, one.path...)
 		if one.path[len(one.path)-1] != "kind" {
-			all = append(all, nameInText.FindAllString(one.value.String(), -1)...)
+			all = append(all, namesIn(one.value)...)
 		}
 	}
 	return all

@@ -85,7 +85,7 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	if len(taken.traced)+len(taken.workloads) == 0 {
 		return nil, errors.New(strings.Join(append([]string{"the input has no span and no workload"}, notes...), "\n"))
 	}
-	graph, err := taken.graph()
+	graph, err := taken.graph(corrections)
 	if err != nil {
 		return nil, err
 	}
@@ -99,7 +99,7 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 	drafted := m.corrected.withRemovedKeys(d.scenario())
 	tree, err := d.correct(drafted, o)
 	if err != nil {
-		return nil, err
+		return nil, d.withHints(err, drafted)
 	}
 	tree = d.listMissingCalls(drafted, tree)
 	out.Scenario, out.Questions = d.print(tree, sources.IsCompose()), d.questions(tree)
@@ -107,7 +107,7 @@ func New(sources *input.Sources, o Options) (*Import, error) {
 		o.Name = "the corrected scenario"
 	}
 	if out.file, out.wrong = decode.FileIn(o.Folder, o.Name, []byte(out.Scenario), nil, o.Registry); out.wrong != nil && o.Corrections != nil {
-		return nil, d.blame(tree, o, out.wrong)
+		return nil, d.withHints(d.blame(tree, o, out.wrong), drafted)
 	}
 	out.Notes, out.Guesses, out.Unknown = append([]string{}, slices.Concat(notes, graph.Notes, m.notes)...), d.guessesIn(tree), m.unknown()
 	out.describe(m, tree.Get("systems"))

@@ -39,7 +39,7 @@ func merge(g *callgraph.Graph, workloads []workload.Workload, c corrected) *mode
 	for i := range workloads {
 		c.overrule(&workloads[i])
 	}
-	workloads, m.notes = workload.JoinClusters(workloads)
+	workloads, m.notes = workload.JoinClusters(workloads, c.names)
 	for _, s := range g.Systems {
 		m.names[s.Name] = true
 	}
@@ -68,6 +68,8 @@ func merge(g *callgraph.Graph, workloads []workload.Workload, c corrected) *mode
 	}
 	m.feedWorkers()
 	m.findGaps()
+	m.findUnsplit()
+	m.dropCallsToRemoved()
 	m.noteUnreached()
 	return m
 }
@@ -81,6 +83,7 @@ var auxiliaries = map[workload.Role]string{
 func (m *model) unmatched(workloads []workload.Workload) (kept []*workload.Workload) {
 	hasApplication := m.Traces > 0 || slices.ContainsFunc(workloads, func(w workload.Workload) bool { return !w.Role.IsAuxiliary() })
 	hasService := m.Traces > 0 || slices.ContainsFunc(workloads, func(w workload.Workload) bool { return !w.Role.IsAuxiliary() && w.Product == "" })
+	lacksUsers := m.Traces == 0 && m.corrected.namesAllLoads(workloads)
 	var left []string
 	for i := range workloads {
 		w := &workloads[i]
@@ -92,7 +95,7 @@ func (m *model) unmatched(workloads []workload.Workload) (kept []*workload.Workl
 		}
 		switch {
 		case m.systems[w.Name] != nil:
-		case w.Role.IsAuxiliary() && hasApplication && !m.corrected.names(callgraph.Plain(w.Name)):
+		case w.Role.IsAuxiliary() && hasApplication && !lacksUsers && !m.corrected.names(w):
 			left = append(left, w.Name+" ("+auxiliaries[w.Role]+")")
 		default:
 			kept = append(kept, w)

@@ -119,6 +119,8 @@ func (d *draft) zonesOf(s *callgraph.System) []string {
 	return d.zones[:min(1, len(d.zones))]
 }
 
+var guessedZones = []string{"zone-a", "zone-b", "zone-c"}
+
 // findSites returns the zones that the sources name. Manifests may spread pods over zones without naming any.
 func (d *draft) findSites() *document.Node {
 	var sites keys
@@ -137,7 +139,7 @@ func (d *draft) findSites() *document.Node {
 	slices.Sort(d.zones)
 	d.zones = slices.Compact(d.zones)
 	unnamed := spread && len(d.zones) < 2
-	for _, name := range []string{"zone-a", "zone-b", "zone-c"}[min(3, len(d.zones)):] {
+	for _, name := range guessedZones[min(len(guessedZones), len(d.zones)):] {
 		if unnamed {
 			d.zones = words.Once(d.zones, name)
 		}

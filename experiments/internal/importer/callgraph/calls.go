@@ -48,12 +48,12 @@ func (e *Endpoint) findCalls(needs []need) {
 		if !v.failed {
 			s.runs = append(s.runs, s.runsOf(v))
 			for _, c := range v.calls {
-				known[c.to.endpoint.whole()] = true
+				known[c.to.endpoint.Whole()] = true
 			}
 		}
 	}
 	for _, v := range e.visits {
-		if v.failed && slices.ContainsFunc(v.calls, func(c call) bool { return !known[c.to.endpoint.whole()] }) {
+		if v.failed && slices.ContainsFunc(v.calls, func(c call) bool { return !known[c.to.endpoint.Whole()] }) {
 			s.runs = append(s.runs, s.runsOf(v))
 		}
 	}

@@ -32,7 +32,13 @@ type Graph struct {
 	Link    Times     // one way; zero if no call has both its spans
 	Traces  int
 	Notes   []string
+
+	Parts   []*Endpoint // that were split from others
+	Unsplit []Unsplit
 }
+
+// Unsplit says that the caller decides whether a service needs a system, but that the graph leaves it to chance.
+type Unsplit struct{ Service, Needed *System }
 
 // System is a service, a store, or a topic of a broker.
 type System struct {
@@ -140,7 +146,13 @@ type inference struct {
 }
 
 // Infer returns the graph of spans that are in the order of spans.Set.Spans.
-func Infer(all []spans.Span) (*Graph, error) {
+func Infer(all []spans.Span) (*Graph, error) { return infer(all, splitEndpointsMax) }
+
+// InferWhole is like [Infer], but splits no endpoint.
+func InferWhole(all []spans.Span) (*Graph, error) { return infer(all, 0) }
+
+// infer splits no endpoint of a service that has so many.
+func infer(all []spans.Span, endpointsMax int) (*Graph, error) {
 	in := &inference{systems: map[identity]*System{}, services: map[*spans.Process]*System{}, routes: map[routeKey]*route{}}
 	in.subscriptions = map[subscription]bool{}
 	in.probes = map[string]bool{}
@@ -171,7 +183,7 @@ func Infer(all []spans.Span) (*Graph, error) {
 		e.countErrors()
 	}
 	in.fitLink()
-	in.splitEndpoints()
+	in.splitEndpoints(endpointsMax)
 	for _, s := range in.Systems {
 		in.needs = append(in.needs, newNeed(s))
 	}

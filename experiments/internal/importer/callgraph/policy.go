@@ -177,7 +177,7 @@ func (e *Endpoint) policies() map[*Endpoint]Policy {
 }
 
 // policyOf returns that of the calls to an endpoint. The parts of a split one share it.
-func (e *Endpoint) policyOf(to *Endpoint) Policy { return e.policy[to.whole()] }
+func (e *Endpoint) policyOf(to *Endpoint) Policy { return e.policy[to.Whole()] }
 
 func (e *Endpoint) fallsBackTo(to *Endpoint) bool {
 	for _, p := range e.policy {

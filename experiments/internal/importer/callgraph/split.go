@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"math"
 	"slices"
+
+	"nines/sim/words"
 )
 
 const (
@@ -18,7 +20,7 @@ const (
 // splitEndpoints keeps what an entry needs if that is decided across services. A gateway may have one
 // route for all pages, and send each checkout to one service. So its visits that lead there become an
 // endpoint of their own, which the checkout calls.
-func (in *inference) splitEndpoints() {
+func (in *inference) splitEndpoints(endpointsMax int) {
 	for _, s := range in.Systems {
 		n, mixed := newNeed(s), map[*Endpoint]bool{}
 		for _, entry := range in.Entries {
@@ -27,7 +29,7 @@ func (in *inference) splitEndpoints() {
 			}
 		}
 		if len(mixed) > 0 {
-			in.split(n, mixed)
+			in.split(n, mixed, endpointsMax)
 		}
 	}
 }
@@ -67,7 +69,7 @@ func (n need) addVarying(e *Endpoint, found map[*Endpoint]bool) {
 }
 
 // split gives the visits of some endpoints that need a system to new endpoints, and sends their callers there.
-func (in *inference) split(n need, mixed map[*Endpoint]bool) {
+func (in *inference) split(n need, mixed map[*Endpoint]bool, endpointsMax int) {
 	parts, moved := map[*Endpoint]*route{}, map[*visit]bool{}
 	for _, e := range in.endpoints() {
 		if !mixed[e] {
@@ -77,12 +79,14 @@ func (in *inference) split(n need, mixed map[*Endpoint]bool) {
 		if len(needing) == 0 || len(needing) == len(e.visits) {
 			continue
 		}
-		if len(e.System.Endpoints) >= splitEndpointsMax || in.isFallback(e.System) {
+		if len(e.System.Endpoints) >= endpointsMax || in.isFallback(e.System) {
 			in.note("Whether %s needs %s depends on the request that has led to it. The scenario leaves that to chance, so it may hide a single point of failure.", e.System.Name, n.system.Name)
+			in.Unsplit = words.Once(in.Unsplit, Unsplit{e.System, n.system})
 			continue
 		}
 		in.note("What %s calls depends on the request that has led to it, so some of its endpoints are split, with names that end in what they need.", e.System.Name)
 		parts[e] = &route{routeKey: needing[0].route.routeKey, endpoint: e.addPart(n.system, needing)}
+		in.Parts = append(in.Parts, parts[e].endpoint)
 		for _, v := range needing {
 			moved[v] = true
 		}
@@ -98,7 +102,7 @@ func (in *inference) split(n need, mixed map[*Endpoint]bool) {
 // addPart returns a new endpoint for some visits of one.
 func (e *Endpoint) addPart(needed *System, visits []*visit) *Endpoint {
 	part := *e
-	part.Name, part.visits, part.origin = e.System.freeName(e.whole().Name+"-with-"+needed.Name), visits, e.whole()
+	part.Name, part.visits, part.origin = e.System.freeName(e.Whole().Name+"-with-"+needed.Name), visits, e.Whole()
 	e.System.Endpoints = append(e.System.Endpoints, &part)
 	return &part
 }
@@ -115,8 +119,8 @@ func (e *Endpoint) redirect(parts map[*Endpoint]*route, moved map[*visit]bool) {
 	}
 }
 
-// whole returns the endpoint that one was split from, or itself.
-func (e *Endpoint) whole() *Endpoint { return cmp.Or(e.origin, e) }
+// Whole returns the endpoint that one was split from, or itself.
+func (e *Endpoint) Whole() *Endpoint { return cmp.Or(e.origin, e) }
 
 // isFallback tells whether some call falls back to a system. It could not if that had several endpoints.
 func (in *inference) isFallback(s *System) bool {

@@ -17,7 +17,8 @@ const VotersLeast = 3
 
 // JoinClusters makes one workload of those that are one store, such as a primary, its replicas and
 // their Sentinels. Calls to any of them lead to the whole. Only then can it set [MissingCall.Likely].
-func JoinClusters(all []Workload) (joined []Workload, notes []string) {
+// A cluster stays apart if it would lose a name that is in use.
+func JoinClusters(all []Workload, isInUse func(*Workload) bool) (joined []Workload, notes []string) {
 	clusters := clustersOf(all)
 	for _, members := range clusters {
 		missSentinels(all, members)
@@ -25,6 +26,13 @@ func JoinClusters(all []Workload) (joined []Workload, notes []string) {
 	}
 	headOf := map[string]string{}
 	for _, members := range clusters {
+		if i := slices.IndexFunc(members[1:], isInUse); i >= 0 {
+			for _, w := range members {
+				headOf[w.Name], joined = w.Name, append(joined, w.apart())
+			}
+			notes = append(notes, members[1+i].Name+" seems to be one cluster with "+members[0].Name+", but the corrections name it. So the members stay apart, and none stands in for another.")
+			continue
+		}
 		var names []string
 		for _, w := range members {
 			headOf[w.Name], names = members[0].Name, append(names, w.Name)
@@ -135,6 +143,15 @@ func stem(name string) string {
 		}
 	}
 	return strings.Join(kept, "-")
+}
+
+// apart returns a member as a system of its own. An image with only a Sentinel holds no data, so that stays a service.
+func (w *Workload) apart() Workload {
+	alone := *w
+	if w.Role == Sentinel && RoleOf(w.Image) != Sentinel {
+		alone.Program, alone.Keys = Program{Product: "redis", Sign: "its Sentinel"}, nil
+	}
+	return alone
 }
 
 func join(members []*Workload) Workload {

@@ -1,0 +1,75 @@
+package importer
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"nines/experiments/document"
+	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/scenarios/yamledit"
+	"nines/sim/words"
+)
+
+// withHints adds to the errors of corrections what the import has made of the names in their lines.
+// They may have been right for an earlier import.
+func (d *draft) withHints(err error, drafted *document.Node) error {
+	placed, ok := errors.AsType[*document.Errors](err)
+	if !ok {
+		return err
+	}
+	for _, e := range placed.List {
+		hints := []string{e.Hint, d.hintOfZones(e)}
+		for _, s := range d.Systems {
+			hints = append(hints, d.hintOfKind(e, s), hintOfMachines(e, s, drafted))
+		}
+		e.Hint = strings.Join(slices.DeleteFunc(hints, func(hint string) bool { return hint == "" }), "; ")
+	}
+	return err
+}
+
+// hintOfKind is for a store that the corrections take for a service.
+func (d *draft) hintOfKind(e *document.Error, s *callgraph.System) string {
+	if s.Kind == callgraph.Service || !d.untraced[s] {
+		return ""
+	}
+	inLine := namePattern.FindAllString(e.Source, -1)
+	hasServiceKey := slices.ContainsFunc(d.corrected, func(c correction) bool {
+		return c.isBelow("systems", s.Name) && (c.isOfService() || c.isBelow("systems", s.Name, "calls")) && slices.Contains(inLine, c.path[2])
+	})
+	if !hasServiceKey && !strings.Contains(e.Message, " "+s.Name+" is a ") {
+		return ""
+	}
+	return fmt.Sprintf("the import gives %[1]s the kind %[2]s: if it is a service, write systems.%[1]s.kind: service", s.Name, s.Kind)
+}
+
+var machineName = regexp.MustCompile(`"([\w-]+)\.\d+"`)
+
+// hintOfMachines is for a machine that a system does not have.
+func hintOfMachines(e *document.Error, s *callgraph.System, drafted *document.Node) string {
+	if found := machineName.FindStringSubmatch(e.Message); found == nil || found[1] != s.Name {
+		return ""
+	}
+	counted := "that hold copies of the same data"
+	if s.Kind == callgraph.Service {
+		counted = "in one environment"
+	}
+	key := sizeKey(yamledit.At(drafted, "systems", s.Name, "kind").Text)
+	return fmt.Sprintf("the import counts only the machines of %[1]s %[2]s: if there are more, set systems.%[1]s.%[3]s", s.Name, counted, key)
+}
+
+// hintOfZones is for a guessed zone that has given way to a real one.
+func (d *draft) hintOfZones(e *document.Error) string {
+	var sites []string
+	for _, zone := range d.zones {
+		sites = append(sites, d.sites[zone])
+	}
+	for _, name := range guessedZones {
+		if sites != nil && !slices.Contains(sites, name) && strings.Contains(e.Message, `"`+name+`"`) {
+			return name + " only stands in for a zone that no source names, and the sites are now " + words.List(sites, "and")
+		}
+	}
+	return ""
+}

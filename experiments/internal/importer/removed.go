@@ -1,0 +1,75 @@
+package importer
+
+import (
+	"slices"
+
+	"nines/experiments/document"
+	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/scenarios/yamledit"
+)
+
+// passingKeys are those that one import may write and the next may not, besides serviceKeys.
+var passingKeys = []string{
+	"failover", "balance", "redispatch", "eject", "service-after", "calls", // of a system
+	"chance", "with", "timeout", "deadline", "retry", "budget", "bulkhead", // of a call
+	"keys", // of a load
+}
+
+// withRemovedKeys returns a tree that has what the corrections remove, unless that looks like a slip.
+// So a correction stays valid when the import comes to know it by itself.
+func (c corrected) withRemovedKeys(tree *document.Node) *document.Node {
+	filled := tree
+	for _, one := range c {
+		if one.isRemoval() && yamledit.At(filled, one.path...) == nil && couldHave(tree, one.path) {
+			filled = yamledit.With(filled, one.path, document.NewMap())
+		}
+	}
+	return filled
+}
+
+// couldHave tells whether an import could have written a path that a tree lacks.
+func couldHave(tree *document.Node, path []string) bool {
+	parent, depth := tree, 0
+	for parent.Get(path[depth]) != nil {
+		parent, depth = parent.Get(path[depth]), depth+1
+	}
+	const depthOfKeys = 2 // of a system or a load
+	switch key, last := path[depth], len(path)-1; {
+	case depth < depthOfKeys || parent.Kind != document.Map:
+		return false
+	case path[depthOfKeys] == missingKey, depth == depthOfKeys && slices.Contains(serviceKeys, key):
+		return true
+	case key == "machines": // in a store it is a synonym
+		return yamledit.Spelled(parent.Get("kind")) == callgraph.Service
+	case parent.Get("endpoints") != nil && slices.Contains(endpointKeys, key):
+		return false
+	case path[last-1] == "calls": // without traces, a service has no endpoints and its calls are guesses
+		return last-1 == depthOfKeys && yamledit.At(tree, "systems", path[last]) != nil
+	default:
+		return slices.Contains(passingKeys, key) && (key != "calls" || depth == last)
+	}
+}
+
+// dropCallsToRemoved lets the guessed calls and loads of a system go with it. Whoever removed it may not have known of them.
+func (m *model) dropCallsToRemoved() {
+	for _, s := range only(m.Systems, func(s *callgraph.System) bool { return m.untraced[s] && !m.corrected.removes(s.Name) }) {
+		drops := func(to *callgraph.Endpoint) bool {
+			name := to.System.Name
+			if !m.corrected.removes(name) || m.corrected.touches("systems", s.Name, "calls", name) || m.corrected.touches("systems", s.Name, "groups", name) {
+				return false
+			}
+			m.note("The files suggest that %s calls %s, but the corrections remove that system.", s.Name, name)
+			return true
+		}
+		e := s.Endpoints[0]
+		e.Calls = slices.DeleteFunc(e.Calls, func(c callgraph.Call) bool { return drops(c.To) })
+		s.Consumers = slices.DeleteFunc(s.Consumers, drops)
+	}
+	m.handovers = slices.DeleteFunc(m.handovers, func(h handover) bool { return m.corrected.removes(h.worker.Name) })
+	if len(m.Entries) > 1 && m.Traces == 0 {
+		first := m.Entries[0] // whose load the measures name
+		m.Entries = slices.DeleteFunc(m.Entries, func(e *callgraph.Entry) bool {
+			return e != first && m.corrected.removes(e.To.System.Name) && !m.corrected.namesLoadOf(e.To.System.Name)
+		})
+	}
+}

@@ -1,0 +1,106 @@
+package importer
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"nines/experiments/document"
+	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/importer/spans"
+	"nines/experiments/internal/importer/workload"
+	"nines/experiments/internal/scenarios/yamledit"
+)
+
+// infer returns the graph of some spans. Its endpoints stay whole if the corrections are written for
+// that, because they would otherwise reach only a part of the requests.
+func (c corrected) infer(traced []spans.Span) (*callgraph.Graph, error) {
+	split, err := callgraph.Infer(traced)
+	if err != nil || len(c) == 0 || len(split.Parts) == 0 || c.namesOneOf(split.Parts) {
+		return split, err
+	}
+	whole, err := callgraph.InferWhole(traced)
+	if err != nil {
+		return nil, err
+	}
+	s := splitting{treeOf(whole), treeOf(split)}
+	if slices.ContainsFunc(c, s.isAssumedBy) {
+		return split, nil
+	}
+	for _, part := range split.Parts {
+		if i := slices.IndexFunc(c, func(one correction) bool { return s.changesMeaning(one, part) }); i >= 0 {
+			const note = "No endpoint is split, because the correction of %s is about a whole one. To have them split, correct each part, such as systems.%s.endpoints.%s."
+			whole.Notes = append(whole.Notes, fmt.Sprintf(note, strings.Join(c[i].path, "."), part.System.Name, part.Name))
+			return whole, nil
+		}
+	}
+	return split, nil
+}
+
+// namesOneOf also finds the calls and branches that are named after a part.
+func (c corrected) namesOneOf(parts []*callgraph.Endpoint) bool {
+	return slices.ContainsFunc(c, func(one correction) bool {
+		text := strings.Join(slices.Concat(one.path, one.names), " ")
+		return slices.ContainsFunc(parts, func(part *callgraph.Endpoint) bool { return strings.Contains(text, part.Name) })
+	})
+}
+
+func treeOf(g *callgraph.Graph) *document.Node { return newDraft(merge(g, nil, nil)).scenario() }
+
+// splitting has a scenario before and after its endpoints are split.
+type splitting struct{ before, after *document.Node }
+
+// isAssumedBy tells whether a correction is about an endpoint, call or branch that only the split makes.
+func (s splitting) isAssumedBy(c correction) bool {
+	for i := 1; i < len(c.path); i++ {
+		isNamed := slices.Contains([]string{"endpoints", "calls", "branches"}, c.path[i-1])
+		if way := c.path[:i+1]; isNamed && yamledit.At(s.before, way...) == nil && yamledit.At(s.after, way...) != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// endpointKeys move below endpoints when a service gets a second one.
+var endpointKeys = []string{"service", "service-after", "errors", "calls"}
+
+// changesMeaning tells whether a correction is about the endpoint that a part is taken from, or about a call that it divides.
+func (s splitting) changesMeaning(c correction, part *callgraph.Endpoint) bool {
+	service := part.System.Name
+	hadEndpoints := yamledit.At(s.before, "systems", service, "endpoints") != nil
+	isMoved := slices.ContainsFunc(endpointKeys, func(key string) bool { return c.isBelow("systems", service, key) })
+	if isMoved && !hadEndpoints || c.isBelow("systems", service, "endpoints", part.Whole().Name) {
+		return true
+	}
+	i := slices.Index(c.path, "calls")
+	if i < 0 {
+		return false
+	}
+	if leadsThere := slices.Contains(namesIn(c.value), service); leadsThere || i == len(c.path)-1 {
+		return leadsThere
+	}
+	calls, name := c.path[:i+1], c.path[i+1]
+	before, after := callsTo(service, yamledit.At(s.before, calls...)), callsTo(service, yamledit.At(s.after, calls...))
+	if slices.Contains(before, name) {
+		return !slices.Equal(before, after) || c.path[len(c.path)-1] == "do"
+	}
+	return name == service // a new call
+}
+
+// callsTo returns the names of those of some calls that lead to a service.
+func callsTo(service string, calls *document.Node) (names []string) {
+	for _, e := range yamledit.Entries(calls) {
+		if e.Key.Text == service || yamledit.Spelled(e.Value.Get("to")) == service {
+			names = append(names, e.Key.Text)
+		}
+	}
+	return names
+}
+
+// findUnsplit withholds the all-clear where an endpoint that stays whole may hide a single point of failure.
+func (m *model) findUnsplit() {
+	for _, u := range m.Unsplit {
+		call := workload.MissingCall{Name: u.Needed.Name, Why: "some kinds of request may always need " + u.Needed.Name + ", but the scenario leaves that to chance"}
+		m.gaps = append(m.gaps, gap{MissingCall: call, caller: u.Service})
+	}
+}
