@@ -43,6 +43,7 @@ func (m *model) compareAsEntries(a, b *callgraph.System) int {
 		func(s *callgraph.System) bool { return len(m.stated(s)) > 0 || frontName.MatchString(s.Name) },
 		func(s *callgraph.System) bool { return m.role(s) == workload.Proxy },
 		func(s *callgraph.System) bool { return frontName.MatchString(s.Name) },
+		func(s *callgraph.System) bool { return backName.MatchString(s.Name) },
 	} {
 		if order := spans.CompareBool(sign(b), sign(a)); order != 0 {
 			return order

@@ -98,9 +98,11 @@ func (m *model) findUncalled() {
 	}
 }
 
-// isCoordinator tells whether a system is the ZooKeeper of a Kafka, whose model has controllers of its own.
+// isCoordinator tells whether a system is the ZooKeeper or the controllers of a Kafka, whose model has its own.
 func (m *model) isCoordinator(s *callgraph.System) bool {
-	return s.Kind == "zookeeper" && slices.ContainsFunc(m.Systems, func(other *callgraph.System) bool { return other.Kind == "kafka" })
+	coordinates := func(s *callgraph.System) bool { return m.workloads[s] != nil && m.workloads[s].IsCoordinator() }
+	hasBrokers := func(other *callgraph.System) bool { return other.Kind == "kafka" && !coordinates(other) }
+	return coordinates(s) && slices.ContainsFunc(m.Systems, hasBrokers)
 }
 
 var backName = regexp.MustCompile(`api|backend|server`)

@@ -62,8 +62,8 @@ func (d *draft) topicCopies(r workload.Replication, most int64) (settings keys) 
 // votersOf returns how many machines choose the leaders of a Kafka, or 0. Controllers stand for a ZooKeeper.
 func (d *draft) votersOf(kafka *workload.Workload) int64 {
 	for _, s := range d.Systems {
-		if w := d.workloads[s]; w != nil && w.Product == "zookeeper" && slices.Contains(kafka.Calls, w.Name) {
-			return w.Machines
+		if w := d.workloads[s]; w != nil && w.IsCoordinator() && slices.Contains(kafka.Calls, w.Name) {
+			return min(w.Machines, cmp.Or(kafka.Replication.Voters, w.Machines))
 		}
 	}
 	return kafka.Replication.Voters
@@ -72,6 +72,9 @@ func (d *draft) votersOf(kafka *workload.Workload) int64 {
 // controllers puts them into the zones of the brokers.
 func (d *draft) controllers(k *keys, s *callgraph.System, count int64) {
 	n := document.NewText(number(count))
+	if count < workload.VotersLeast {
+		d.note("%s has fewer than three controllers or ZooKeeper servers. While one is down, no partition can get a new leader.", s.Name)
+	}
 	if d.zones != nil {
 		n = d.bySite(n, d.machinesByZone(s, count))
 	}

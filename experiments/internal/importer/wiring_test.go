@@ -122,6 +122,14 @@ var wirings = []struct{ name, services, edges, want string }{
 		bus: {image: rabbitmq}
 		db: {image: mysql}`,
 		"bus>billing checkout>bus checkout>db", "load.users.calls = checkout"},
+	{"a public address that no browser knows", `
+		edge: {image: nginx, ports: ["80:80"], depends_on: [api]}
+		api: {image: a, environment: {PUBLIC_URL: "http://edge", FILES_PUBLIC_URL: "https://files.example.com"}}
+		cron: {image: b, environment: {PUBLIC_URL: "http://edge"}}`,
+		"cron>edge edge>api", "systems.api.missing-calls = ~"},
+	{"a bucket", `
+		web: {image: a, environment: {AWS_BUCKET_NAME: photos}}`,
+		"", "systems.web.missing-calls = [AWS_BUCKET_NAME]"},
 	{"nothing is exposed", `
 		frontend: {image: a}
 		backend: {image: b}`,

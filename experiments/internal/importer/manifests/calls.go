@@ -25,6 +25,9 @@ func (c *cluster) findCalls() {
 			s.missInjected(o)
 		}
 	}
+	for _, s := range c.systems {
+		s.missNamesakes()
+	}
 	workload.Conclude(all)
 }
 
@@ -155,6 +158,7 @@ func (s *system) callStoreOf(secret string) bool {
 	store := s.cluster.storeOfSecret(s.Namespace, secret)
 	if store != nil {
 		s.Call(&store.Workload)
+		s.mention(store, s.Namespace)
 	}
 	return store != nil
 }

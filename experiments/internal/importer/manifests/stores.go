@@ -2,6 +2,7 @@ package manifests
 
 import (
 	"cmp"
+	"slices"
 
 	"go.yaml.in/yaml/v4"
 
@@ -65,7 +66,7 @@ func readOpsTreeRedis(n *yaml.Node, o *object) []*object {
 	return nil
 }
 
-// dropStrangers counts the pods of a store as one if nothing joins them. A Deployment's pods have no
+// dropStrangers counts the pods that hold data as one if nothing joins them. A Deployment's pods have no
 // names by which to find each other, so each would hold data of its own.
 func (s *system) dropStrangers() {
 	hasStableNames := s.Operated || s.lead().Kind == "StatefulSet"
@@ -74,4 +75,18 @@ func (s *system) dropStrangers() {
 		s.note("nothing joins its pods to a cluster, so none can stand in for another, and they count as one")
 		s.Machines = 1
 	}
+	if s.hasOwnDatabase() {
+		s.note("each pod has a database of its own, so none can stand in for another, and they count as one")
+		s.Machines = 1
+		clear(s.autoscalers)
+	}
+}
+
+// hasOwnDatabase tells whether each pod of an application has a database beside it, whose data no other pod has.
+// A cache there does no harm, and a pooler listens on a database's port, so only the image counts.
+func (s *system) hasOwnDatabase() bool {
+	return s.Product == "" && slices.ContainsFunc(s.lead().pod().Containers, func(c container) bool {
+		program := workload.Identify(c.signs())
+		return program.IsDatabase() && program.Sign == "" && !c.signs().Elects(program.Product)
+	})
 }

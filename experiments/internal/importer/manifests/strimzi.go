@@ -3,6 +3,7 @@ package manifests
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"go.yaml.in/yaml/v4"
 
@@ -41,7 +42,8 @@ func readKafka(n *yaml.Node, o *object) []*object {
 // readKafkaNodePool counts only brokers as replicas.
 func readKafkaNodePool(n *yaml.Node, o *object) []*object {
 	spec := specOf[strimziPart](n)
-	if slices.Contains(spec.Roles, "controller") {
+	o.Replication.Roles = workload.KafkaRolesOf(strings.Join(spec.Roles, ","))
+	if o.Replication.Roles != workload.OnlyBrokers {
 		o.Replication.Voters = int64(spec.Replicas)
 	}
 	if !slices.Contains(spec.Roles, "broker") {
@@ -73,6 +75,7 @@ func (s *system) completeKafka() {
 		if pool.replicas() == 0 {
 			continue
 		}
+		s.Replication.Roles = max(s.Replication.Roles, pool.Replication.Roles)
 		member := *kafka
 		member.Spec.Controller.Replicas = pool.Spec.Controller.Replicas
 		if pool.pod().hasPlacement() {

@@ -22,6 +22,7 @@ type system struct {
 	rule        *object // its DestinationRule
 	nodes       selection
 	sharesNodes bool
+	mentions    []mention // if it names no namespace
 }
 
 func (s *system) lead() *object    { return s.members[0] }

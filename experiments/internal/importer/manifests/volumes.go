@@ -19,6 +19,9 @@ var systemPath = regexp.MustCompile(`^/(etc|usr|lib|dev|proc|sys|run|tmp|var/(ru
 
 // keepsDataOnNode tells whether a pod has data that would not follow it to another node.
 func (s *system) keepsDataOnNode() bool {
+	if s.hasOwnDatabase() {
+		return true // as a database in a pod of its own, which is not replaced either
+	}
 	for _, v := range s.lead().pod().Volumes {
 		if path := v.HostPath.Value.Path; path != "" && !systemPath.MatchString(path) {
 			return true

@@ -30,13 +30,20 @@ type Address struct {
 	isSure     bool // its place or its domain shows that it is called, whatever its key is
 }
 
+const addressEndings = `host(_?name)?|addr(ess(es)?)?|ur[li]|endpoint|dsn|servers|brokers|contact[_.-]?point|cached?_location|` +
+	`conn(ection)?[_.-]?str(ing)?|_conn|connectionstrings__\w+|(rds|db|sql)_proxy|^source`
+
 var (
-	// These two tell by the name of a setting that its value is an address, or is none that requests go to.
-	addressKey = regexp.MustCompile(`(host(_?name)?|addr(ess(es)?)?|ur[li]|endpoint|server|broker|[_.-]node|seed|upstream|backend|target|service|dsn|` +
-		`conn(ection)?[_.-]?str(ing)?|_conn|connectionstrings__\w+|contact[_.-]?point|sentinel|cached?_location|(rds|db|sql)_proxy|^source|^-h|^--(replica|slave)of)s?$`)
+	// plainKey is surely that of an address.
+	plainKey = regexp.MustCompile(`(` + addressEndings + `)s?$`)
+	// addressKey may be one. It also matches EMAIL_BACKEND and LOG_TARGET.
+	addressKey = regexp.MustCompile(`(` + addressEndings + `|server|broker|[_.-]node|seed|upstream|backend|target|service|sentinel|^-h|^--(replica|slave)of)s?$`)
+	// publicKey is that of an address for browsers. It is called only if it has a host that browsers do not know.
+	publicKey = wordAmong(`public`)
+	// otherKey is that of an address to which no request goes.
 	otherKey = regexp.MustCompile(`otlp|jaeger|zipkin|tracing|telemetry|statsd|sentry_(\w+_)?dsn|no_proxy|allowed|trusted|redirect|advertise|vhost|` +
 		`app(lication)?insights|new_?relic|posthog|pushgateway|kube-dns|audience|(slack|discord|teams)_webhook|` +
-		`(^|[_.-])(d?otel|dd|apm|cors|csrf|origins?|public|listen|listeners|bind|virtual|letsencrypt)([_.-]|addr|$)|(image|password|passwd|pwd|secret|token)$`)
+		`(^|[_.-])(d?otel|dd|apm|cors|csrf|origins?|listen|listeners|bind|virtual|letsencrypt)([_.-]|addr|$)|(image|password|passwd|pwd|secret|token)$`)
 	// directive is a key that only a blank separates from its host, as in the files of nginx, Caddy and Redis.
 	directive = regexp.MustCompile(`(^|[\s{;])(server|\w+_pass|reverse_proxy|replicaof|slaveof|nslookup|nc( -\w+( \d+)?)+|monitor \S+)\s+$`)
 
@@ -51,7 +58,9 @@ var (
 	reference   = regexp.MustCompile(`\$\{[^{}]*\}`)
 )
 
-func isAddress(key string) bool { return addressKey.MatchString(key) && !otherKey.MatchString(key) }
+func isAddress(key string) bool {
+	return addressKey.MatchString(key) && !otherKey.MatchString(key) && !publicKey.MatchString(key)
+}
 
 // addresses returns those of a setting, in lower case.
 func (s Setting) addresses() (all []Address) {
@@ -100,7 +109,8 @@ func addressesIn(line, key string) (all []Address, next string) {
 			followsDirective := strings.HasSuffix(before, " ") && directive.MatchString(before)
 			a.isSure = followsDirective && hasPort || strings.Contains(word, ".svc") || providerHost.MatchString(word)
 			isMarked := a.isSure || hasPort || followsDirective || addressKey.MatchString(key)
-			if plausible := inURL || isMarked && !isPort && !strings.HasSuffix(before, "/"); plausible && !otherKey.MatchString(key) {
+			isPlausible := inURL || isMarked && !isPort && !strings.HasSuffix(before, "/")
+			if isPlausible && !otherKey.MatchString(key) && !a.isForBrowsers() {
 				all = append(all, a)
 			}
 			if !hasPort && !strings.HasPrefix(rest, ",") && !(strings.HasPrefix(line, "- ") && rest == "") {
@@ -128,6 +138,11 @@ func schemeOf(before string) string {
 // IsLocal tells whether an address leads to the caller's own machine.
 func (a Address) IsLocal() bool {
 	return listed("localhost 127.0.0.1 0.0.0.0", a.Host) || strings.HasSuffix(a.Host, ".localhost")
+}
+
+func (a Address) isForBrowsers() bool {
+	isInternal := a.scheme != "" && !a.IsLocal() && !strings.ContainsAny(a.Host, "."+Unknown)
+	return publicKey.MatchString(a.key) && !isInternal
 }
 
 var backendKey = wordAmong(`api|backend|gateway|graphql|service`)

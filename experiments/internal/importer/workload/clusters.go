@@ -117,7 +117,8 @@ func (w *Workload) rank() int {
 
 func areOneStore(member, head *Workload) bool {
 	isWatched := member.Role == Sentinel && head.Product == "redis"
-	isAlike := member.Product != "" && member.Product == head.Product && member.store == head.store && !member.Replication.namesOtherSet(head.Replication)
+	hasSameProduct := member.Product != "" && member.Product == head.Product && member.store == head.store
+	isAlike := hasSameProduct && member.IsCoordinator() == head.IsCoordinator() && !member.Replication.namesOtherSet(head.Replication)
 	if !isWatched && !isAlike || member.Namespace != head.Namespace || member.Operated || head.Operated {
 		return false
 	}
@@ -159,6 +160,7 @@ func join(members []*Workload) Workload {
 	for _, w := range members[1:] {
 		whole.Aliases = slices.Concat(whole.Aliases, []string{w.Name}, w.Aliases)
 		whole.Replication.Quorum = max(whole.Replication.Quorum, w.Replication.Quorum)
+		whole.Replication.Roles = max(whole.Replication.Roles, w.Replication.Roles)
 		whole.Calls = slices.Concat(whole.Calls, w.Calls)
 		if w.Role == Sentinel {
 			sentinels += w.Machines
@@ -172,5 +174,6 @@ func join(members []*Workload) Workload {
 	isManual := slices.ContainsFunc(members, func(w *Workload) bool { return w.Replication.isManual })
 	whole.Failover = whole.Failover && !isManual || sentinels >= VotersLeast && sentinels > whole.Replication.Quorum
 	whole.Pool = joinPools(members)
+	whole.shareControllerNodes()
 	return whole
 }

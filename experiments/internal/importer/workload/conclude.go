@@ -79,7 +79,7 @@ func (w *Workload) callDependencies(named map[string]*Workload) {
 
 // uses tells a dependency for requests from one that only orders the start.
 func (w *Workload) uses(dependency *Workload) bool {
-	callsBack := dependency.Product == "" && slices.Contains(dependency.Calls, w.Name)
+	callsBack := w.Role != Proxy && dependency.Product == "" && slices.Contains(dependency.Calls, w.Name)
 	// A worker waits for the web server because that migrates the database.
 	isBetweenPeers := dependency.Product == "" && (w.isBackground() && w.Image == dependency.Image || dependency.isBackground())
 	return !callsBack && !isBetweenPeers

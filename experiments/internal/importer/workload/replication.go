@@ -11,12 +11,33 @@ type Replication struct {
 	Copies, InSync int64 // of a topic of Kafka, and those that a write needs
 	OffsetCopies   int64
 	Voters         int64 // Kafka's controllers, or the servers of its ZooKeeper
+	Roles          KafkaRoles
 	Quorum         int64 // of Sentinels
 	QuorumQueues   bool  // are RabbitMQ's default
 	HasPeers       bool  // a setting is about other members
 
 	isManual bool              // a setting keeps this member from being promoted
 	set      [sha256.Size]byte // a digest of the name of its replica set, or of its scope in Patroni
+}
+
+// KafkaRoles tells where the controllers of a Kafka run.
+type KafkaRoles int
+
+const (
+	OnlyBrokers KafkaRoles = iota // also if the files do not tell
+	OnlyControllers
+	Combined // a process is both
+)
+
+// KafkaRolesOf reads the value of process.roles.
+func KafkaRolesOf(roles string) KafkaRoles {
+	switch {
+	case !strings.Contains(roles, "controller"):
+		return OnlyBrokers
+	case strings.Contains(roles, "broker"):
+		return Combined
+	}
+	return OnlyControllers
 }
 
 // These match a variable, an argument or a line of a file.
@@ -26,6 +47,7 @@ var (
 	offsetsSetting   = digitSetting(`offsets[._]topic[._]replication[._]factor`)
 	sentinelsSetting = regexp.MustCompile(`(?:sentinel_quorum=|sentinel monitor \S+ \S+ \S+ )([1-9])\b`)
 	votersSetting    = regexp.MustCompile(`controller[._]quorum[._]voters\s*=\s*(\S+)`)
+	rolesSetting     = regexp.MustCompile(`process[._]roles\s*=[\s"']*((?:broker|controller|[, ])+)`)
 	quorumSetting    = regexp.MustCompile(`default_queue_type\W+quorum`)
 	peersSetting     = regexp.MustCompile(`replica|slaveof|cluster|seed|peer|quorum|zoo_servers|zookeeper[._](connect|servers)`)
 	manualSetting    = regexp.MustCompile(`failover\W+manual|nofailover\W+true|repmgr_node_priority=0|^repmgr_failover=` + regexp.QuoteMeta(Unknown))
@@ -54,6 +76,9 @@ func (r *Replication) Read(settings []Setting) {
 			r.set = sha256.Sum256([]byte(m[1]))
 		}
 		r.isManual = r.isManual || manualSetting.MatchString(text)
+		for _, m := range rolesSetting.FindAllStringSubmatch(text, -1) { // a script may choose among several
+			r.Roles = max(r.Roles, KafkaRolesOf(m[1]))
+		}
 		r.QuorumQueues = r.QuorumQueues || quorumSetting.MatchString(text)
 		r.HasPeers = r.HasPeers || peersSetting.MatchString(text)
 	}
@@ -92,4 +117,18 @@ func joinPools(members []*Workload) *Pool {
 		return nil
 	}
 	return &Pool{Name: members[0].Name + "-nodes", Machines: machines}
+}
+
+// shareControllerNodes puts the controllers of a Kafka on the machines of its brokers, where the loss of one
+// then takes a broker and the majority that would replace it. With more voters, separate machines do alike.
+func (w *Workload) shareControllerNodes() {
+	hasFewVoters := w.Replication.Voters > 0 && w.Replication.Voters < VotersLeast
+	if w.Replication.Roles == Combined && hasFewVoters && w.Machines > 1 && w.Pool == nil {
+		w.Pool = &Pool{Name: w.Name + "-nodes", Machines: w.Machines}
+	}
+}
+
+// IsCoordinator tells whether a workload can be what chooses the leaders of a Kafka.
+func (w *Workload) IsCoordinator() bool {
+	return w.Product == "zookeeper" || w.Product == "kafka" && w.Replication.Roles == OnlyControllers
 }

@@ -9,13 +9,12 @@ import (
 )
 
 var (
-	// plainKey is surely that of an address, unlike EMAIL_BACKEND or LOG_TARGET.
-	plainKey = regexp.MustCompile(`(host|hostname|addr|address|ur[li]|endpoint|dsn|servers|brokers|contact[_.-]?points|cached?_location|(rds|db|sql)_proxy|^source|_conn|conn(ection)?_?str(ing)?|connectionstrings__\w+)s?$`)
 	// linkKey is that of an address which an application shows or listens on, and does not call.
 	linkKey = regexp.MustCompile(`^((app|server|http|web|base|pod|node|agent|nextauth|aspnetcore)[_.-])*(host|hostname|addr|address|urls?)$|` +
 		`(^|[_.-])(site|root|frontend|client|external|callback|home|docs|support|terms|privacy|logo|from|sender|static|media|metrics|assets?|cdn)([_.-]base)?[_.-](ur[li]|address)$|(assets?|cdn)_host$|` +
 		`mail[_.-]address$|xmlns|schemalocation|^href$`)
 	credentialKey = regexp.MustCompile(`(password|pass|user|username|name|port|table|keyspace|bucket)(_file)?$`)
+	bucketKey     = regexp.MustCompile(`(^|_)bucket(_name)?$`)
 	dottedHost    = regexp.MustCompile(`^(([\w-]+\.)+[a-z][\w-]*|\d+(\.\d+){3})$`)
 	// sourceKey is that of a setting which holds or names further ones.
 	sourceKey = regexp.MustCompile(`^(spring_(application_json|config_import)|instance_connection_name)$`)
@@ -129,12 +128,14 @@ func (w *Workload) hint(s Setting, about *store) {
 // followName asks about a setting whose value shows no address, although its name suggests one.
 func (w *Workload) followName(s Setting) {
 	key, about := s.key(), storeOfKey(s.key())
-	isAddressed := plainKey.MatchString(key) && !otherKey.MatchString(key) && !linkKey.MatchString(key)
+	isAddressed := plainKey.MatchString(key) && isAddress(key) && !linkKey.MatchString(key)
 	unclear := MissingCall{Name: s.title(), Kind: "service", Why: "the host in " + s.title() + " is not in the files"}
 	switch {
 	case s.isFile() || noAddress.MatchString(s.Value):
 	case sourceKey.MatchString(key) && !strings.HasPrefix(s.Value, "{"), providerValue.MatchString(s.Value):
 		w.Miss(MissingCall{Name: s.title(), Why: s.title() + " refers to something that is not in the files"})
+	case about == nil && bucketKey.MatchString(key) && s.Value != "":
+		w.hint(s, storeNamed(stores, "s3"))
 	case about == nil:
 		if isAddressed && placeholder.MatchString(s.Value) {
 			w.Miss(unclear)

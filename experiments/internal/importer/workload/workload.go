@@ -63,3 +63,6 @@ type Pool struct {
 	Zones    map[string]int64 // its machines in each zone; nil if the files do not tell
 	Spread   bool             // some of its pods keep apart, so it is taken to span the zones that they may use
 }
+
+// IsDatabase tells a program that keeps an application's records from a cache, an index and a broker.
+func (p Program) IsDatabase() bool { return p.Product != "" && someDatabase.couldBe(p) }

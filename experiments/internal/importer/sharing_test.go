@@ -1,0 +1,48 @@
+package importer_test
+
+import (
+	"testing"
+
+	"nines/experiments/scenariotest"
+	"nines/experiments/systems"
+)
+
+func TestANamesakeInAnotherNamespaceIsAskedAbout(t *testing.T) {
+	db := podsOf{name: "db", image: "postgres"}.String()
+	api := func(host string) string { return podsOf{name: "api", env: addressOf(host)}.String() }
+	tryClusters(t, []clusterCase{
+		{"one spelling", webCalling("db.shop.svc") + db, callsDB + "it names no namespace"},
+		{"the default", webCalling("db,db.default.svc") + db, callsDB},
+		{"two callers", webCalling("api,db.shop.svc") + api("db") + db, callsDB},
+		{"one caller with two", webCalling("db,db.reports.svc") + db, "web.missing-calls = [another-db]"},
+		{"two namespaces", webCalling("api,db.shop") + api("db-1.db.reports") + db, "web.missing-calls = [another-db]; api.missing-calls = [another-db]"},
+	})
+}
+
+func TestPodsWithADatabaseInsideAreNoReplicas(t *testing.T) {
+	beside := func(container string) string { return podsOf{sidecar: "{name: store, " + container + "}"}.String() }
+	autoscaler := resource("autoscaling/v2 HorizontalPodAutoscaler web", "scaleTargetRef: {kind: Deployment, name: web}, minReplicas: 2, maxReplicas: 9")
+	tryClusters(t, []clusterCase{
+		{"a database", beside("image: postgres") + autoscaler, "web.machines = ~; web.deploy.toleration = 1d; each pod has a database"},
+		{"a cache", beside("image: redis"), "web.machines = 3"},
+		{"a pooler", beside("image: shop/pool, ports: [{containerPort: 5432}]"), "web.machines = 3"},
+	})
+}
+
+func TestKafkasOnlyControllerFailsWithItsBroker(t *testing.T) {
+	kafka := func(name, roles, voter string, replicas int) string {
+		env := "{name: KAFKA_PROCESS_ROLES, value: '" + roles + "'}, {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: '1@" + voter + ":9093'}, " +
+			"{name: KAFKA_DEFAULT_REPLICATION_FACTOR, value: '3'}"
+		return podsOf{kind: "StatefulSet", name: name, image: "kafka", replicas: replicas, env: env}.String()
+	}
+	combined := webCalling("bus") + kafka("bus", "broker,controller", "bus-0.bus", 3)
+	dedicated := webCalling("bus") + kafka("bus", "broker", "bus-1", 3) + kafka("bus-1", "controller", "bus-1", 1)
+	tryClusters(t, []clusterCase{
+		{"combined", combined, "bus.on = bus-nodes; bus.controllers = 1; no partition can get a new leader"},
+		{"dedicated", dedicated, "bus.on = ~; bus.brokers = 3; bus.controllers = 1; web.missing-calls = ~"},
+	})
+	for manifests, want := range map[string]string{combined: "yield(users) = 0%", dedicated: "yield(users) = 100%"} {
+		made, _ := imported(t, "", manifests)
+		scenariotest.Expect(t, systems.Builtin(), made.Scenario, want, "faults.f={crash: bus.controller1, at: 10s}", "measure.from=100s", "measure.to=120s")
+	}
+}
