@@ -46,8 +46,13 @@ func UnreachedBy(counted []experiments.Load, s *experiments.Scenario) caveat.Lis
 	return caveat.Of(caveat.Unreached, unreached.Parts(), "load that is counted")
 }
 
-func reachedIn(s *experiments.Scenario) map[string]bool {
-	r := reach{scenario: s, seen: map[entrance]bool{}, systems: map[string]bool{}}
+func reachedIn(s *experiments.Scenario) map[string]bool { return reach{}.search(s) }
+
+// Needed returns the systems that a load reaches by calls which it cannot do without.
+func Needed(s *experiments.Scenario) map[string]bool { return reach{onlyNeeded: true}.search(s) }
+
+func (r reach) search(s *experiments.Scenario) map[string]bool {
+	r.scenario, r.seen, r.systems = s, map[entrance]bool{}, map[string]bool{}
 	for i := range s.Loads {
 		if l := &s.Loads[i]; sendsRequests(l) {
 			r.follow(callsOf(l))
@@ -79,6 +84,8 @@ type reach struct {
 	scenario *experiments.Scenario
 	seen     map[entrance]bool
 	systems  map[string]bool // that are reached
+
+	onlyNeeded bool
 }
 
 // entrance is a system with the endpoint that it is asked for. A store behind an endpoint that nobody asks
@@ -87,6 +94,9 @@ type entrance struct{ system, endpoint string }
 
 func (r *reach) follow(calls []Call) {
 	for _, c := range calls {
+		if r.onlyNeeded && isDispensable(r.scenario, c) {
+			continue
+		}
 		endpoint := ""
 		if c.Endpoint != nil {
 			endpoint = c.Endpoint.Name
@@ -94,6 +104,10 @@ func (r *reach) follow(calls []Call) {
 		r.visit(entrance{c.System, endpoint})
 		r.visit(entrance{c.Policies.Backup, endpoint})
 	}
+}
+
+func isDispensable(s *experiments.Scenario, c Call) bool {
+	return c.Optional || c.Verb != nil && hasFallback(&c.Policies) && standIn(s, c) != Lost
 }
 
 func (r *reach) visit(e entrance) {

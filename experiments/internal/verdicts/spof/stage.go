@@ -151,7 +151,7 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 		for _, group := range s.groupsOf(w, system) {
 			chosen := group.machines[0]
 			sites = words.Once(sites, chosen.Site())
-			if s.isLostAsItsNode(w, system, chosen) {
+			if s.isLostAsItsNode(w, system, group) {
 				continue
 			}
 			l := &Loss{Target: w.SelectorOf(chosen.ID()), Sort: Machine, System: system.Name, peers: machines, stores: s.storesOn(chosen.Tenants())}
@@ -188,15 +188,17 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 
 // isLostAsItsNode tells that the crash of a process is that of a node of a pool, which is tried itself.
 // Another row would blame the process for what its neighbours cause. It keeps one only if requests
-// reach it and it has no peer, or leads peers on other nodes.
-func (s *Study) isLostAsItsNode(w *experiments.World, system experiments.Built, n *nodes.Node) bool {
+// need it and it has no peer, or leads peers on other nodes.
+func (s *Study) isLostAsItsNode(w *experiments.World, system experiments.Built, g group) bool {
+	n := g.machines[0]
 	if n.Host() == n || !s.stage.OnPool(s.stage.System(system.Name)) {
 		return false
 	}
 	members := system.Instance.Members()
-	isNeeded := slices.Contains(members, n.ID()) && !slices.Contains(s.remarks.Only(caveat.Unreached).Parts(), system.Name)
+	isNeeded := slices.Contains(members, n.ID()) && judge.Needed(s.stage)[system.Name]
 	isSpread := slices.ContainsFunc(members, func(id nodes.ID) bool { return w.Cluster.Node(id).Host() != n.Host() })
-	standsOut := len(members) == 1 || isSpread && trial.Leads(n)
+	isOnlyReplica := g.Size == 1 && slices.Index(members, n.ID()) == 0 // further members have other roles, such as controller
+	standsOut := isOnlyReplica || isSpread && trial.Leads(n)
 	return !isNeeded || !standsOut
 }
 
