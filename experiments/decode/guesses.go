@@ -10,20 +10,24 @@ import (
 	"nines/sim/words"
 )
 
-// guesses returns the tree of a variant in which each guess(VALUE) of a system is its value, and
-// notes where they were. The file keeps the marks, so a guess ends wherever its value is replaced.
+// guesses returns the tree of a variant in which each guess(VALUE) of a system, and each guessed rate of a load,
+// is its value, and notes where they were. The file keeps the marks, so a guess ends wherever its value is replaced.
 func guesses(s *experiments.Scenario, tree *document.Node) *document.Node {
 	var unmark func(n *document.Node, path []string) *document.Node
 	unmark = func(n *document.Node, path []string) *document.Node {
-		if value, ok := strings.CutPrefix(n.Text, "guess("); ok && strings.HasSuffix(value, ")") {
-			s.Guesses = append(s.Guesses, strings.Join(path, "."))
+		if value, ok := strings.CutPrefix(n.Text, "guess("); ok && strings.HasSuffix(value, ")") && mayBeGuessed(path) {
+			if path[0] == "load" {
+				s.GuessedLoads = append(s.GuessedLoads, path[1])
+			} else {
+				s.Guesses = append(s.Guesses, strings.Join(path, "."))
+			}
 			n = withText(n, strings.TrimSpace(value[:len(value)-1]))
 			n.Pos.Column += len("guess(")
 			return n
 		}
 		result := n
 		for i, e := range n.Entries {
-			if len(path) == 0 && e.Key.Text != "systems" {
+			if len(path) == 0 && e.Key.Text != "systems" && e.Key.Text != "load" {
 				continue
 			}
 			if value := unmark(e.Value, append(path, e.Key.Text)); value != e.Value {
@@ -37,6 +41,11 @@ func guesses(s *experiments.Scenario, tree *document.Node) *document.Node {
 		return result
 	}
 	return unmark(tree, make([]string, 0, 8))
+}
+
+func mayBeGuessed(path []string) bool {
+	isRate := len(path) == 3 && path[2] == "open"
+	return len(path) > 0 && (path[0] == "systems" || isRate)
 }
 
 // guessWarning names the guesses of a file, because no verdict is better than they are.

@@ -169,6 +169,8 @@ func (d *draft) load(name string, entries []*callgraph.Entry) *document.Node {
 		load.set("calls", d.guess(s.Name, "no source shows where requests come in"))
 	}
 	switch open := strconv.FormatFloat(callgraph.Round(rate, 0.01), 'f', -1, 64) + "/s"; {
+	case entries[0].Rate == 0 && name != "users": // its weight beside the others is invented, which year must know
+		load.set("open", d.capacity(open, "no source tells the load"))
 	case entries[0].Rate == 0:
 		load.set("open", d.guess(open, "no source tells the load"))
 	case traced < tracesLeast && slices.ContainsFunc(entries, isUnscaled):

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"nines/experiments/document"
 	"nines/experiments/internal/importer/callgraph"
@@ -180,7 +179,7 @@ func (d *draft) redundancyQuestions(tree *document.Node) (all []Question) {
 			all = append(all, Question{
 				Text:   fmt.Sprintf("How many nodes does %s have?", name),
 				Advice: "The guess is:",
-				Answer: []string{fmt.Sprintf("systems.%s.%s: %s", name, size, e.Value.Get(size))},
+				Answer: []string{fmt.Sprintf("systems.%s.%s: %s", name, size, unmarked(e.Value.Get(size)))},
 			})
 		}
 	}
@@ -196,21 +195,6 @@ func (d *draft) workerQuestions(tree *document.Node) (all []Question) {
 				Answer: []string{fmt.Sprintf("systems.%s.calls.%s.optional: true", h.producer.Name, h.worker.Name)},
 			})
 		}
-	}
-	return all
-}
-
-func (d *draft) loadQuestions(tree *document.Node) (all []Question) {
-	for _, ask := range []struct{ key, text string }{
-		{"open", "How many requests arrive?"},
-		{"deadline", "How long do users wait for an answer?"},
-	} {
-		if path := []string{"load", "users", ask.key}; d.isGuess(tree, path...) {
-			all = append(all, Question{Text: ask.text, Advice: "The guess is:", Answer: []string{strings.Join(path, ".") + ": " + yamledit.At(tree, path...).String()}})
-		}
-	}
-	if tree.Get("expect") == nil && yamledit.At(tree, "load", "users") != nil {
-		all = append(all, Question{Text: "What is the availability goal?", Advice: "For example:", Answer: []string{"expect: [fulfilled(users) >= 99.9%]"}})
 	}
 	return all
 }

@@ -76,6 +76,7 @@ func (s *Stage) setStage() error {
 		return refuse("a year counts the requests of open loads that last for the whole run, and there is none; write one with open: 50/s")
 	}
 	s.remarkOnUnreached()
+	s.remarkOnMix()
 	s.setMeasures()
 	return nil
 }
@@ -89,6 +90,21 @@ func (s *Stage) remarkOnUnreached() {
 		}
 	}
 	s.remark(judge.UnreachedBy(users, s.Scenario)...)
+}
+
+// remarkOnMix warns if guessed rates weigh the loads: the requests of one dilute the outages of another.
+func (s *Stage) remarkOnMix() {
+	var counted []string
+	isGuessed := false
+	for i, l := range s.Scenario.Loads {
+		if s.demands[i].counted {
+			counted = append(counted, l.Name)
+			isGuessed = isGuessed || slices.Contains(s.Scenario.GuessedLoads, l.Name)
+		}
+	}
+	if isGuessed && len(counted) > 1 {
+		s.remark(caveat.Of(caveat.GuessedMix, counted)...)
+	}
 }
 
 // setMeasures has the trials count losses, judge the rules, and follow the work where that matters.

@@ -29,6 +29,11 @@ var major = []entry{
 		text:   "No {1} reaches {parts}, so no request depends on {it|them} here.",
 		remedy: "Add the missing calls, or a load.",
 	},
+	{
+		code:   GuessedMix,
+		text:   "Availability is an average over {few} at guessed rates, so one of these loads may be much worse.",
+		remedy: "Give each its real rate, or a goal of its own.",
+	},
 	{code: Unfulfilled, direction: Optimistic, text: "{1}"},
 	{code: DataLoss, direction: Optimistic, text: "{1} loses acknowledged data {2} times a year."},
 	{

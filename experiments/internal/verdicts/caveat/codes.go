@@ -9,6 +9,7 @@ const (
 	AssumedRates      Code = "assumed-rates"
 	Unreached         Code = "unreached-system"
 	MissingCall       Code = "missing-call"
+	GuessedMix        Code = "guessed-mix"
 	Unfulfilled       Code = "unfulfilled-work"
 	DataLoss          Code = "data-loss"
 	CanCollapse       Code = "can-collapse"

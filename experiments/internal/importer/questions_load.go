@@ -1,0 +1,61 @@
+package importer
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"nines/experiments/document"
+	"nines/experiments/internal/importer/callgraph"
+	"nines/experiments/internal/scenarios/yamledit"
+	"nines/sim/words"
+)
+
+func (d *draft) loadQuestions(tree *document.Node) (all []Question) {
+	loads := d.loadsByReach(tree)
+	for _, ask := range []struct{ key, text string }{
+		{"open", "How many requests arrive?"},
+		{"deadline", "How long do users wait for an answer?"},
+	} {
+		q := Question{Text: ask.text, Advice: "The guess is:"}
+		for _, load := range loads {
+			if path := []string{"load", load, ask.key}; d.isGuess(tree, path...) {
+				q.Answer = append(q.Answer, strings.Join(path, ".")+": "+unmarked(yamledit.At(tree, path...)))
+			}
+		}
+		if q.Answer != nil {
+			all = append(all, q)
+		}
+	}
+	var goals []string
+	for _, load := range loads {
+		goals = append(goals, "fulfilled("+load+") >= 99.9%")
+	}
+	if tree.Get("expect") == nil && goals != nil {
+		all = append(all, Question{Text: "What is the availability goal?", Advice: "For example:", Answer: []string{"expect: [" + strings.Join(goals, ", ") + "]"}})
+	}
+	return all
+}
+
+// loadsByReach puts first the load that depends on the most systems, because the first goal is the one that year explains.
+// It leaves out those whose system may have callers instead, because that answer removes them.
+func (d *draft) loadsByReach(tree *document.Node) (loads []string) {
+	reach := map[string]int{}
+	for _, e := range d.entries {
+		isInDoubt := slices.ContainsFunc(d.gaps, func(g gap) bool { return g.isUncalled && g.target == e.To.System })
+		if yamledit.At(tree, "load", e.load) != nil && !isInDoubt {
+			behind := map[*callgraph.System]bool{}
+			leadsTo(e.To.System, nil, behind)
+			loads, reach[e.load] = words.Once(loads, e.load), len(behind)
+		}
+	}
+	slices.SortStableFunc(loads, func(a, b string) int { return reach[b] - reach[a] })
+	return loads
+}
+
+// unmarked returns a value without guess(), because an answer is no guess.
+func unmarked(n *document.Node) string {
+	return guessMark.ReplaceAllString(n.String(), "$1")
+}
+
+var guessMark = regexp.MustCompile(`guess\(([^()]*)\)`)
