@@ -38,10 +38,14 @@ func (m *model) findGaps() {
 		if isService && !m.untraced[s] {
 			m.findUntracedStores(s)
 		}
-		if hasSpans := !m.untraced[s] && !s.Untraced; hasSpans || w.Role == workload.Scheduler && !reached(s) {
+		if w.Role == workload.Scheduler && !reached(s) {
 			continue
 		}
+		hasSpans := !m.untraced[s] && !s.Untraced
 		for _, call := range w.MissingCalls {
+			if hasSpans && !call.OfRedundancy {
+				continue
+			}
 			g := gap{MissingCall: call, caller: s, target: m.systems[call.Likely]}
 			if !isService {
 				g.caller = m.carrier()

@@ -88,6 +88,8 @@ func (d *draft) gapQuestion(alike []gap, tree *document.Node) (q Question) {
 		return d.callerQuestion(alike, tree)
 	case g.target != nil && d.untraced[g.caller]:
 		return Question{Text: fmt.Sprintf("%s call %s? %s, so that is a guess.", words.Capital(who), g.target.Name, why), Advice: "If it is right:", Answer: closing}
+	case g.OfRedundancy:
+		return Question{Text: fmt.Sprintf("Can one failure stop %s? %s.", words.Some(callers, namesShown), why), Advice: "If not:", Answer: closing}
 	case g.Kind == "":
 		return Question{Text: fmt.Sprintf("What else %s depend on? %s.", who, why), Advice: "If nothing:", Answer: closing}
 	}

@@ -11,8 +11,8 @@ import (
 
 // The products of nines are replicated by default. The real ones are not, so a scenario must say what the files show.
 
-// kafkaCopiesMax is the range of the kind log, for replicas and for controllers.
-const kafkaCopiesMax = 9
+// These are the ranges of the kind log.
+const kafkaCopiesMax, votersMax = 9, 9
 
 // hasOneCopy tells that a queue lives on one of several brokers.
 func hasOneCopy(w *workload.Workload) bool {
@@ -33,8 +33,13 @@ func (d *draft) replication(k *keys, s *callgraph.System, machines int64) {
 	case w.Product == "kafka":
 		settings = d.topicCopies(w.Replication, min(machines, kafkaCopiesMax))
 		if voters := d.votersOf(w); voters > 0 {
-			d.controllers(k, s, min(voters, kafkaCopiesMax))
+			k.set("controllers", d.voters(s, voters))
+			if voters < workload.VotersLeast {
+				d.note("%s has fewer than three controllers or ZooKeeper servers. While one is down, no partition can get a new leader.", s.Name)
+			}
 		}
+	case w.Replication.Arbiters > 0 && w.Failover:
+		k.set("arbiters", d.voters(s, w.Replication.Arbiters))
 	case w.Product == "rabbitmq":
 		settings.say("x-queue-type", "quorum")
 	case w.Product == "cassandra":
@@ -69,14 +74,12 @@ func (d *draft) votersOf(kafka *workload.Workload) int64 {
 	return kafka.Replication.Voters
 }
 
-// controllers puts them into the zones of the brokers.
-func (d *draft) controllers(k *keys, s *callgraph.System, count int64) {
+// voters puts further machines of a store into the zones of its first replicas.
+func (d *draft) voters(s *callgraph.System, count int64) *document.Node {
+	count = min(count, votersMax)
 	n := document.NewText(number(count))
-	if count < workload.VotersLeast {
-		d.note("%s has fewer than three controllers or ZooKeeper servers. While one is down, no partition can get a new leader.", s.Name)
-	}
 	if d.zones != nil {
 		n = d.bySite(n, d.machinesByZone(s, count))
 	}
-	k.set("controllers", n)
+	return n
 }

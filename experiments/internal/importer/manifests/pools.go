@@ -60,7 +60,7 @@ func (s *system) followClaims() {
 		case slices.ContainsFunc(s.members, func(o *object) bool { return !slices.Contains(o.claims(), name) }):
 		case claim == nil:
 			why := "the claim " + name + " is not in the files; if it is ReadWriteOnce, all pods that share it are on one node"
-			s.Miss(workload.MissingCall{Name: "claim-" + name, Why: why})
+			s.DoubtRedundancy("claim-"+name, why)
 		case !slices.ContainsFunc(claim.AccessModes, func(mode string) bool { return strings.HasSuffix(mode, "Many") }):
 			s.note("its pods share a ReadWriteOnce claim, so they are on one node, and the volume is taken to stay there")
 			s.confine(name)

@@ -83,7 +83,7 @@ func (s *system) hasWaypoint() bool {
 func (s *system) followWaypoints() {
 	callees := slices.DeleteFunc(slices.Clone(s.cluster.systems), func(to *system) bool { return !slices.Contains(s.Calls, to.Name) })
 	if slices.ContainsFunc(callees, (*system).hasWaypoint) && s.Product == "" {
-		s.Miss(workload.MissingCall{Name: "waypoint", Why: "its calls pass a waypoint of Istio, which has one pod unless it is scaled"})
+		s.DoubtRedundancy("waypoint", "its calls pass a waypoint of Istio, which has one pod unless it is scaled")
 	}
 	if len(callees) == 0 {
 		callees = []*system{s}

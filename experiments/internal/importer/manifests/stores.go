@@ -42,9 +42,7 @@ func readMongoDB(n *yaml.Node, o *object) []*object {
 		usual := o.Metadata.Name + "-" + cmp.Or(user.DB, "admin") + "-" + user.Name
 		o.Operated.Secrets = append(o.Operated.Secrets, cmp.Or(user.ConnectionStringSecretName, usual))
 	}
-	if spec.Arbiters > 0 {
-		o.Operated.Note = "its arbiters are not read: see the key arbiters"
-	}
+	o.Replication.Arbiters = int64(spec.Arbiters)
 	return nil
 }
 

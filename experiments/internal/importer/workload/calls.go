@@ -16,6 +16,8 @@ type MissingCall struct {
 	Kind string
 	// Likely is the workload to which it probably leads, or "".
 	Likely string
+	// OfRedundancy tells that the target is known, but may survive less than the scenario says. No trace answers that.
+	OfRedundancy bool
 
 	store  *store
 	isHint bool // no address, but a sign of a store, which any call to such a store explains
@@ -53,6 +55,11 @@ func (w *Workload) Miss(call MissingCall) {
 	if !found {
 		w.MissingCalls = slices.Insert(w.MissingCalls, i, call)
 	}
+}
+
+// DoubtRedundancy adds a missing call that is OfRedundancy.
+func (w *Workload) DoubtRedundancy(name, why string) {
+	w.Miss(MissingCall{Name: name, Why: why, OfRedundancy: true})
 }
 
 // settingsMax bounds the time for one container. Real ones have a few hundred settings at most.
@@ -101,7 +108,7 @@ func (w *Workload) follow(s Setting, a Address, to *Workload) {
 	case w.mayNeedTool(a, to) && !s.isFile():
 		w.Miss(MissingCall{Name: s.title(), Kind: "service", Why: "it leads to " + to.Name + ", which is taken for a tool"})
 	case s.namesOnePod(a, to):
-		w.Miss(MissingCall{Name: s.title(), Why: s.title() + " names one pod of " + to.Name + ", but in the scenario the others can stand in for it"})
+		w.DoubtRedundancy(s.title(), s.title()+" names one pod of "+to.Name+", but in the scenario the others can stand in for it")
 	case to.Sentinels > 0 && a.protocol() != nil && !to.Operated: // they are in its pods, so a host alone may mean them
 		w.missSentinelsOf(to)
 	}

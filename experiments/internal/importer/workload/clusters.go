@@ -8,7 +8,7 @@ import (
 )
 
 // memberWords tell the members of one cluster apart.
-const memberWords = "master primary leader " + replicaWords
+const memberWords = "master primary leader arbiter " + replicaWords
 
 const replicaWords = "replica replicas slave follower secondary standby read"
 
@@ -78,7 +78,7 @@ func (s Setting) mentionsSentinels() bool {
 func (w *Workload) missSentinelsOf(redis *Workload) {
 	// A proxy finds the primary by its own health checks.
 	if isClient := w.Product == "" && w.Role != Sentinel && w.Role != Proxy; isClient && !w.knowsSentinels {
-		w.Miss(MissingCall{Name: "sentinels", Why: "it has the address of " + redis.Name + " but not of its Sentinels, so it may not follow a failover"})
+		w.DoubtRedundancy("sentinels", "it has the address of "+redis.Name+" but not of its Sentinels, so it may not follow a failover")
 	}
 }
 
@@ -104,10 +104,10 @@ func clustersOf(all []Workload) (clusters [][]*Workload) {
 	return clusters
 }
 
-// rank puts a primary before its replicas, and these before Sentinels.
+// rank puts a primary before its replicas, and these before Sentinels and arbiters.
 func (w *Workload) rank() int {
 	switch {
-	case w.Role == Sentinel:
+	case w.Role == Sentinel || w.isArbiter():
 		return 2
 	case anyListed(replicaWords, wordsOf(w.Name)):
 		return 1
@@ -162,9 +162,12 @@ func join(members []*Workload) Workload {
 		whole.Replication.Quorum = max(whole.Replication.Quorum, w.Replication.Quorum)
 		whole.Replication.Roles = max(whole.Replication.Roles, w.Replication.Roles)
 		whole.Calls = slices.Concat(whole.Calls, w.Calls)
-		if w.Role == Sentinel {
+		switch {
+		case w.Role == Sentinel:
 			sentinels += w.Machines
-		} else {
+		case w.isArbiter():
+			whole.Replication.Arbiters += w.Machines
+		default:
 			whole.Machines, sentinels = whole.Machines+w.Machines, sentinels+w.Sentinels
 		}
 	}

@@ -14,8 +14,8 @@ func Conclude(all []*Workload) {
 	}
 	dropDirectories(all, named)
 	for _, w := range all {
-		if w.Product != "" { // its own credentials are no sign of another store
-			w.MissingCalls, w.Outside = nil, nil
+		if w.Product != "" {
+			w.keepOnlyCoordinator()
 			continue
 		}
 		w.callDependencies(named)

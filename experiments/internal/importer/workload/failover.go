@@ -51,7 +51,24 @@ func missOtherMembers(all []Workload, members []*Workload) {
 		caller := &all[i]
 		known := slices.DeleteFunc(slices.Clone(members), func(w *Workload) bool { return !slices.Contains(caller.Calls, w.Name) })
 		if len(known) == 1 && caller.Product == "" {
-			caller.Miss(MissingCall{Name: "new-primary", Why: "it has the address of " + known[0].Name + " alone, so it may not follow a failover"})
+			caller.DoubtRedundancy("new-primary", "it has the address of "+known[0].Name+" alone, so it may not follow a failover")
 		}
 	}
+}
+
+// keepOnlyCoordinator drops the unknown addresses of a store, whose own credentials are no sign of another.
+// But Patroni demotes its primary when it loses the store of its leader lock.
+func (w *Workload) keepOnlyCoordinator() {
+	const coordinators = "etcd zookeeper"
+	isOutside := slices.ContainsFunc(w.Outside, func(s OutsideStore) bool { return listed(coordinators, s.Product) })
+	isUnknown := slices.ContainsFunc(w.MissingCalls, func(m MissingCall) bool { return listed(coordinators, m.Kind) && !m.isHint })
+	w.MissingCalls, w.Outside = nil, nil
+	if w.Product == "postgres" && w.Failover && (isOutside || isUnknown) {
+		w.DoubtRedundancy(w.Name+"-coordinator", "the primary of "+w.Name+" needs an etcd or ZooKeeper that is not in the files")
+	}
+}
+
+// isArbiter tells whether a member of a replica set votes, but keeps no data.
+func (w *Workload) isArbiter() bool {
+	return w.Product == "mongodb" && (w.Replication.onlyVotes || slices.Contains(wordsOf(w.Name), "arbiter"))
 }

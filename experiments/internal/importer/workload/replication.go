@@ -13,11 +13,13 @@ type Replication struct {
 	Voters         int64 // Kafka's controllers, or the servers of its ZooKeeper
 	Roles          KafkaRoles
 	Quorum         int64 // of Sentinels
+	Arbiters       int64 // of MongoDB, beside its Machines
 	QuorumQueues   bool  // are RabbitMQ's default
 	HasPeers       bool  // a setting is about other members
 
-	isManual bool              // a setting keeps this member from being promoted
-	set      [sha256.Size]byte // a digest of the name of its replica set, or of its scope in Patroni
+	onlyVotes bool
+	isManual  bool              // a setting keeps this member from being promoted
+	set       [sha256.Size]byte // a digest of the name of its replica set, or of its scope in Patroni
 }
 
 // KafkaRoles tells where the controllers of a Kafka run.
@@ -75,6 +77,7 @@ func (r *Replication) Read(settings []Setting) {
 		if m := setSetting.FindStringSubmatch(text); m != nil {
 			r.set = sha256.Sum256([]byte(m[1]))
 		}
+		r.onlyVotes = r.onlyVotes || text == "mongodb_replica_set_mode=arbiter"
 		r.isManual = r.isManual || manualSetting.MatchString(text)
 		for _, m := range rolesSetting.FindAllStringSubmatch(text, -1) { // a script may choose among several
 			r.Roles = max(r.Roles, KafkaRolesOf(m[1]))

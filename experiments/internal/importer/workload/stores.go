@@ -79,7 +79,7 @@ var stores = []*store{
 	{kind: "zookeeper", ports: "2181", images: "zookeeper cp-zookeeper", words: "zookeeper zk"},
 	{kind: "cassandra", ports: "9042", images: "cassandra scylla", words: "cassandra scylla", volumes: "/var/lib/cassandra"},
 	{kind: "memcached", ports: "11211", commands: "memcached", images: "memcached", words: "memcached memcache"},
-	{kind: "etcd", ports: "2379", commands: "etcd", images: "etcd", words: "etcd"},
+	{kind: "etcd", ports: "2379", commands: "etcd", images: "etcd", words: "etcd etcd3"},
 	{kind: "sqs", words: "sqs"},
 	{kind: OtherStore, ports: "1433", images: "mssql mssql-server-linux azure-sql-edge", words: "mssql sqlserver", volumes: "/var/opt/mssql"},
 	{kind: OtherStore, ports: "1521", images: "oracle-xe oracle-free", words: "oracledb", volumes: "/opt/oracle/oradata"},

@@ -46,3 +46,20 @@ func TestKafkasOnlyControllerFailsWithItsBroker(t *testing.T) {
 		scenariotest.Expect(t, systems.Builtin(), made.Scenario, want, "faults.f={crash: bus.controller1, at: 10s}", "measure.from=100s", "measure.to=120s")
 	}
 }
+
+func TestVotersAreNoReplicas(t *testing.T) {
+	member := func(name, mode string) string {
+		return podsOf{kind: "StatefulSet", name: name, image: "bitnami/mongodb", replicas: 1, env: "{name: MONGODB_REPLICA_SET_MODE, value: " + mode + "}"}.String()
+	}
+	patroni := podsOf{kind: "StatefulSet", name: "db", image: "patroni", env: "{name: PATRONI_ETCD3_HOSTS, value: locks.example.com}"}.String()
+	tryClusters(t, []clusterCase{
+		{"an arbiter", webCalling("db2") + member("db1", "arbiter") + member("db2", "primary") + member("db3", "secondary"), "db2.replicas = 2; db2.arbiters = 1"},
+		{"of an operator", webCalling("db-svc") + resource("mongodbcommunity.mongodb.com/v1 MongoDBCommunity db", "members: 2, arbiters: 1"), "db.replicas = 2; db.arbiters = 1"},
+		{"an outside etcd", webCalling("db") + patroni, "web.missing-calls = [db-coordinator]"},
+	})
+}
+
+func TestTracesAnswerNoDoubtOfRedundancy(t *testing.T) {
+	made, tree := imported(t, "", traces(30, plainCall), webCalling("api-0.api")+podsOf{kind: "StatefulSet", name: "api"}.String())
+	wants(t, made, tree, "systems.web.missing-calls = [BACKEND_HOST]")
+}
