@@ -43,7 +43,7 @@ func (m *model) addOutsideStores() {
 
 // connect gives the untraced services the calls that their settings suggest. Traced ones keep those of their traces.
 func (m *model) connect() {
-	var unseen, circular []string
+	var unseen []string
 	for _, s := range m.entriesFirst() {
 		safe := map[*callgraph.System]bool{} // they do not lead back to s, and its new calls cannot change that
 		for _, to := range m.stated(s) {
@@ -56,7 +56,7 @@ func (m *model) connect() {
 			case s.Untraced: // the time that its callers saw includes its calls
 				unseen = append(unseen, s.Name+" to "+to.Name)
 			case leadsTo(to, s, safe):
-				circular = append(circular, s.Name+" to "+to.Name)
+				m.circular = append(m.circular, s.Name+" to "+to.Name)
 			default:
 				addCall(s, to, callgraph.Policy{})
 			}
@@ -65,17 +65,10 @@ func (m *model) connect() {
 	if unseen != nil {
 		m.note("The manifests suggest calls that no trace shows, and these are left out: %s.", words.List(unseen, "and"))
 	}
-	m.noteCircles(circular)
 }
 
 func addCall(from, to *callgraph.System, p callgraph.Policy) {
 	from.Endpoints[0].Calls = append(from.Endpoints[0].Calls, callgraph.Call{To: to.Endpoints[0], Times: 1, Chance: 1, Policy: p})
-}
-
-func (m *model) noteCircles(calls []string) {
-	if calls != nil {
-		m.note("Calls that would close a circle are left out: %s.", words.List(calls, "and"))
-	}
 }
 
 // stated returns the systems whose addresses a system has, and then the likely targets of its missing

@@ -22,6 +22,7 @@ type model struct {
 	systems   map[string]*callgraph.System // by the name of the workload
 	outside   map[*callgraph.System]string // the setting with the address of a store that no file describes
 	played    map[string]bool              // the workloads that a load generator calls
+	circular  []string                     // the calls that are left out
 	handovers []handover
 	gaps      []gap
 	corrected corrected
@@ -67,6 +68,9 @@ func merge(g *callgraph.Graph, workloads []workload.Workload, c corrected) *mode
 		m.guessEntries()
 	}
 	m.feedWorkers()
+	if m.circular != nil {
+		m.note("Calls that would close a circle are left out: %s.", words.List(m.circular, "and"))
+	}
 	m.findGaps()
 	m.findUnsplit()
 	m.dropCallsToRemoved()

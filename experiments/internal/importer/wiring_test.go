@@ -233,6 +233,7 @@ func TestWhatManifestsOnlyHintAt(t *testing.T) {
 	web := deployment("web", 1, "", "")
 	for _, c := range []struct{ files, want string }{
 		{web + object("networking.k8s.io/v1", "Ingress", "backend: {serviceName: api}"), "web.missing-calls = [route-api]"},
+		{object("v1", "Pod", "containers: [{name: a}]"), "x.deploy.toleration = 1d"},
 		{web + object("v1", "Service", "externalName: db.example.com"), "web.missing-calls = [Service-x]"},
 		{deployment("web", 1, "", "volumes: [{nfs: {server: a}}, {csi: {driver: secrets-store.csi.k8s.io}}]"), "web.missing-calls = [injected-secrets, nfs]"},
 		{deployment("web", 1, address("api-0.api"), "") + deployment("api", 3, "", ""), "web.missing-calls = [NEXT_ADDR]"},

@@ -44,15 +44,13 @@ func (m *model) subscribe(s *callgraph.System) bool {
 		return false
 	}
 	broker, e := brokers[0], s.Endpoints[0]
-	var circular []string
 	e.Calls = slices.DeleteFunc(e.Calls, func(c callgraph.Call) bool {
 		leadsBack := leadsTo(c.To.System, broker, map[*callgraph.System]bool{})
 		if leadsBack && c.To.System != broker {
-			circular = append(circular, s.Name+" to "+c.To.System.Name)
+			m.circular = append(m.circular, s.Name+" to "+c.To.System.Name)
 		}
 		return leadsBack
 	})
-	m.noteCircles(circular)
 	broker.Consumers = append(broker.Consumers, e)
 	return true
 }

@@ -96,7 +96,6 @@ func (s *system) rollout(k *keys) {
 		surge, unavailable = quota{100, "%"}, quota{}
 	}
 	s.noteIf(s.lead().Kind == "Rollout", "the steps and analyses of a Rollout are not read: see deploy.canary")
-	s.noteIf(s.lead().Kind == "Pod", "a single Pod is taken as a Deployment, although nothing would replace it")
 	if r := cmp.Or(spec.Strategy.RollingUpdate, spec.Strategy.Canary, spec.UpdateStrategy.RollingUpdate); r != nil {
 		surge, unavailable = given(r.MaxSurge, surge), given(r.MaxUnavailable, unavailable)
 	}
@@ -156,7 +155,8 @@ func (s *system) toleration(k *keys) {
 			break
 		}
 	}
-	if kind := s.lead().Kind; wait == day || s.keepsDataOnNode() || kind == "StatefulSet" || kind == "DaemonSet" {
+	staysPut := slices.Contains([]string{"StatefulSet", "DaemonSet", "Pod"}, s.lead().Kind)
+	if wait == day || staysPut || s.keepsDataOnNode() {
 		wait = day
 		s.guess("deploy.toleration", "its pods stay on a silent machine until somebody steps in")
 	}

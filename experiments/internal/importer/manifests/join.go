@@ -3,6 +3,7 @@ package manifests
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -180,8 +181,7 @@ func (c *cluster) notes() (all []string) {
 	slices.Sort(all)
 	var counts []string
 	for _, kind := range slices.Sorted(maps.Keys(c.unread)) {
-		noun, _, _ := strings.Cut(kind, " of ")
-		counts = append(counts, words.Count(c.unread[kind], noun)+kind[len(noun):])
+		counts = append(counts, fmt.Sprint(c.unread[kind], " ", words.Agree(c.unread[kind], kind, words.Plural(kind))))
 	}
 	if counts != nil {
 		all = append(all, "not read: "+words.List(counts, "and"))

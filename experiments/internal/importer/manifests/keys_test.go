@@ -30,7 +30,7 @@ var keyCases = []struct{ name, text, want, note string }{
 	{"whole cores", app{container: "resources: {limits: {cpu: '1', memory: 1Gi}}"}.String(), "1 cores: 1, deploy: {}", "memory"},
 	{"tiny cores", app{container: "resources: {limits: {cpu: 1m}}"}.String(), "1 cores: 0.01, deploy: {}", "cores is beyond"},
 	{"request alone", app{container: "resources: {requests: {cpu: 2.5}}"}.String(), "1 cores: 3, deploy: {}", ""},
-	{"sidecar first", manifest("Pod", "web", "spec: {containers: [{name: cloud-sql-proxy, resources: {limits: {cpu: 2}}}, {name: app, "+half+"}]}"), "1 cores: 0.5, deploy: {}", "single Pod"},
+	{"sidecar first", manifest("Pod", "web", "spec: {containers: [{name: cloud-sql-proxy, resources: {limits: {cpu: 2}}}, {name: app, "+half+"}]}"), "1 cores: 0.5, deploy: {toleration: 1d}", ""},
 	{"probes", app{container: "readinessProbe: {grpc: {port: 1}, successThreshold: 2, initialDelaySeconds: 90}, livenessProbe: {tcpSocket: {port: 1}, timeoutSeconds: 3}, " +
 		"startupProbe: {exec: {command: [cat, /up]}, failureThreshold: 30, periodSeconds: 2, timeoutSeconds: 2}"}.String(),
 		"1 deploy: {readiness: {success-threshold: 2, initial-delay: 90s}, liveness: {probe: tcp}, startup: {period: 2s, timeout: 2s, failure-threshold: 30, probe: connect}}", ""},

@@ -2,7 +2,7 @@ package workload
 
 // backingImage matches the servers that developers run beside their stores, while their own code runs outside.
 var backingImage = imageAmong(`confluentinc/.*|debezium/.*|.*schema-registry|kafka-connect|keycloak|dexidp/dex|vault|consul|temporalio/.*|` +
-	`mailhog|mailpit|maildev|mailcatcher|smtp4dev|localstack|azurite|fake-gcs-server|wiremock|mockserver|stripe-mock|selenium/.*`)
+	`localstack|azurite|fake-gcs-server|wiremock|mockserver|stripe-mock|selenium/.*`)
 
 // IsApplication tells whether a workload may run a team's own code.
 func (w Workload) IsApplication() bool {

@@ -49,23 +49,34 @@ func searched(t *testing.T) (all []string) {
 
 func TestTheSearchOfARepositoryIsTranslated(t *testing.T) { demandChinese(t, searched(t)) }
 
-// asked returns all that is said of Compose files with each sort of question.
+const doubtfulManifests = `
+--- {apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{envFrom: [{secretRef: {name: x}}], resources: {limits: {memory: 1Gi}}}]}}
+--- {apiVersion: v1, kind: Pod, metadata: {name: charts}, spec: {containers: [{image: grafana}]}}
+--- {apiVersion: apps/v1, kind: Deployment, metadata: {name: db}, spec: {replicas: 2, template: {spec: {containers: [{image: mysql}]}}}}
+--- {apiVersion: dapr.io/v1, kind: Component, metadata: {name: state}}
+`
+
+// asked returns all that is said of files with each sort of question.
 func asked(t *testing.T) (all []string) {
+	texts := []string{doubtfulManifests}
 	for _, services := range []string{
 		`web: {image: a, ports: [80], restart: always, healthcheck: {test: x}}, db: {image: postgres}, console: {image: adminer}`,
 		`web: &web {image: a, ports: [80], env_file: x.env, environment: {PAY_URL: "http://pay", DB_URL: $DB}}, api: *web, db: {image: mysql}`,
 		`web: {image: a, env_file: x.env, environment: {PAY_URL: "http://pay", DB_USER: me}}, db: {image: mysql}, x: {image: x, profiles: [x]}`,
+		`web: {image: a, restart: on-failure, environment: {REDIS_HOST: redis, SPRING_CONFIG_IMPORT: x}}, redis: {image: redis}, sentinel: {image: redis}`,
+		`web: {image: a, command: "http://api"}, api: {image: b, command: "http://web"}, a: {image: k6}, b: {image: adminer}, c: {image: mysql}, d: {image: redis}`,
 	} {
-		file := input.File{Reader: strings.NewReader("services: {" + services + "}"), Path: "compose.yaml", Named: true}
+		texts = append(texts, "services: {"+services+"}")
+	}
+	for _, text := range texts {
+		file := input.File{Reader: strings.NewReader(text), Path: "shop.yaml", Named: true}
 		made, err := inquiry.Import([]input.File{file}, systems.Builtin())
 		if err != nil {
 			t.Fatal(err)
 		}
 		all = append(all, told(made, nil)...)
 	}
-	return append(all, "Of the namespaces that are environments, the import takes prod, and not dev, qa. Choose one with --environment NAME.",
-		"Kept of another environment, because a call leads there: auth.",
-		"Is this the whole system? What a kustomization changes or adds was not read: prod.")
+	return append(all, "Is this the whole system? What a kustomization changes or adds was not read: prod.")
 }
 
 func TestTheQuestionsOfAnImportAreTranslated(t *testing.T) { demandChinese(t, asked(t)) }
