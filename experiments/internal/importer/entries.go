@@ -33,13 +33,18 @@ func (m *model) isExposed(s *callgraph.System) bool {
 }
 
 func (m *model) isPublished(s *callgraph.System) bool {
-	return m.workloads[s] != nil && m.workloads[s].Published && m.serves(s)
+	return m.workloads[s] != nil && m.workloads[s].Published && m.serves(s) && !m.isBacking(s)
+}
+
+func (m *model) isBacking(s *callgraph.System) bool {
+	return m.workloads[s] != nil && m.workloads[s].IsBacking()
 }
 
 // compareAsEntries puts first the system at which users most likely arrive.
 func (m *model) compareAsEntries(a, b *callgraph.System) int {
 	for _, sign := range []func(*callgraph.System) bool{
 		m.isExposed, m.isPublished, m.serves,
+		func(s *callgraph.System) bool { return !m.isBacking(s) },
 		func(s *callgraph.System) bool { return len(m.stated(s)) > 0 || frontName.MatchString(s.Name) },
 		func(s *callgraph.System) bool { return m.role(s) == workload.Proxy },
 		func(s *callgraph.System) bool { return frontName.MatchString(s.Name) },

@@ -98,7 +98,7 @@ func (m *model) unmatched(workloads []workload.Workload) (kept []*workload.Workl
 			w.Role = workload.Server
 		}
 		switch {
-		case m.systems[w.Name] != nil:
+		case m.systems[w.Name] != nil, w.IsAbsorbed && !m.corrected.names(w):
 		case w.Role.IsAuxiliary() && hasApplication && !lacksUsers && !m.corrected.names(w):
 			left = append(left, w.Name+" ("+auxiliaries[w.Role]+")")
 		default:

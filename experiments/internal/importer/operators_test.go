@@ -15,8 +15,10 @@ func TestOperatorsOfDatabases(t *testing.T) {
 	tryClusters(t, []clusterCase{
 		{"one instance", webCalling("db-rw") + cnpg("instances: 1"), callsDB + "db = {kind: postgres, replicas: 1}"},
 		{"its Secret", webWithSecret("db-app") + cnpg("instances: 3, failoverDelay: 10"), callsDB + "db.failover = ~; db.settings = {ttl: 60}"},
-		{"synchronous", webCalling("db-ro") + cnpg("instances: 2, postgresql: {synchronous: {method: any, number: 1}}"),
+		{"synchronous", webCalling("db-rw") + cnpg("instances: 2, postgresql: {synchronous: {method: any, number: 1}}"),
 			callsDB + "db.settings = {synchronous_mode: quorum, synchronous_mode_strict: on, ttl: 50}"},
+		{"two standbys", webCalling("db-ro") + cnpg("instances: 3"), callsDB},
+		{"the only standby", webCalling("db-ro") + cnpg("instances: 2"), "web.missing-calls = [standby-of-db]"},
 		{"self-healing", webCalling("db-r") + cnpg("instances: 3, maxSyncReplicas: 2"), "db.settings.synchronous_node_count = 2; db.settings.synchronous_mode_strict = ~"},
 		{"one host", webCalling("db-rw") + cnpg("instances: 3, affinity: {nodeSelector: {"+byHost+": big}}"), "db.on = big"},
 		{"a placeholder", webCalling("db-rw") + cnpg("instances: $N, postgresql: {parameters: {max_connections: '50'}}"), "db.replicas = guess(1); db.settings = {max_connections: 50}"},

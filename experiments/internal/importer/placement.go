@@ -131,6 +131,9 @@ func (d *draft) findSites() *document.Node {
 		}
 		if w := d.workloads[s]; w != nil {
 			d.zones, spread = append(d.zones, w.ZoneNames...), spread || w.Zones
+			if zone := w.Replication.ArbiterZone; zone != "" {
+				d.zones = append(d.zones, zone)
+			}
 			if w.Pool != nil {
 				d.zones = slices.AppendSeq(d.zones, maps.Keys(w.Pool.Zones))
 			}

@@ -39,7 +39,7 @@ func TestKafkasOnlyControllerFailsWithItsBroker(t *testing.T) {
 	dedicated := webCalling("bus") + kafka("bus", "broker", "bus-1", 3) + kafka("bus-1", "controller", "bus-1", 1)
 	tryClusters(t, []clusterCase{
 		{"combined", combined, "bus.on = bus-nodes; bus.controllers = 1; no partition can get a new leader"},
-		{"dedicated", dedicated, "bus.on = ~; bus.brokers = 3; bus.controllers = 1; web.missing-calls = ~"},
+		{"dedicated", dedicated, "bus.on = ~; bus.brokers = 3; bus.controllers = 1; bus-1 = ~; web.missing-calls = ~"},
 	})
 	for manifests, want := range map[string]string{combined: "yield(users) = 0%", dedicated: "yield(users) = 100%"} {
 		made, _ := imported(t, "", manifests)
@@ -51,9 +51,14 @@ func TestVotersAreNoReplicas(t *testing.T) {
 	member := func(name, mode string) string {
 		return podsOf{kind: "StatefulSet", name: name, image: "bitnami/mongodb", replicas: 1, env: "{name: MONGODB_REPLICA_SET_MODE, value: " + mode + "}"}.String()
 	}
+	inZone := func(name, zone string, replicas int) string {
+		return podsOf{kind: "StatefulSet", name: name, image: "mongo", replicas: replicas, container: "args: [--replSet, a]", pod: "nodeSelector: {" + byZone + ": " + zone + "}"}.String()
+	}
 	patroni := podsOf{kind: "StatefulSet", name: "db", image: "patroni", env: "{name: PATRONI_ETCD3_HOSTS, value: locks.example.com}"}.String()
 	tryClusters(t, []clusterCase{
 		{"an arbiter", webCalling("db2") + member("db1", "arbiter") + member("db2", "primary") + member("db3", "secondary"), "db2.replicas = 2; db2.arbiters = 1"},
+		{"majority writes", webCalling("mongodb://db2/?w=majority") + member("db1", "arbiter") + member("db2", "primary") + member("db3", "secondary"), "db2.settings = {w: majority}"},
+		{"a zone of its own", webCalling("db") + inZone("db", "east", 2) + inZone("db-arbiter", "west", 1), "db.replicas = {east: 2}; db.arbiters = {west: 1}"},
 		{"of an operator", webCalling("db-svc") + resource("mongodbcommunity.mongodb.com/v1 MongoDBCommunity db", "members: 2, arbiters: 1"), "db.replicas = 2; db.arbiters = 1"},
 		{"an outside etcd", webCalling("db") + patroni, "web.missing-calls = [db-coordinator]"},
 	})

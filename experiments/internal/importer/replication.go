@@ -32,14 +32,17 @@ func (d *draft) replication(k *keys, s *callgraph.System, machines int64) {
 	case machines == 1:
 	case w.Product == "kafka":
 		settings = d.topicCopies(w.Replication, min(machines, kafkaCopiesMax))
-		if voters := d.votersOf(w); voters > 0 {
+		if voters := w.Replication.Voters; voters > 0 {
 			k.set("controllers", d.voters(s, voters))
 			if voters < workload.VotersLeast {
 				d.note("%s has fewer than three controllers or ZooKeeper servers. While one is down, no partition can get a new leader.", s.Name)
 			}
 		}
 	case w.Replication.Arbiters > 0 && w.Failover:
-		k.set("arbiters", d.voters(s, w.Replication.Arbiters))
+		k.set("arbiters", d.arbiters(s, w.Replication))
+		if w.Replication.MajorityWrites { // which is not the default with an arbiter
+			settings.say("w", "majority")
+		}
 	case w.Product == "rabbitmq":
 		settings.say("x-queue-type", "quorum")
 	case w.Product == "cassandra":
@@ -64,22 +67,24 @@ func (d *draft) topicCopies(r workload.Replication, most int64) (settings keys) 
 	return settings
 }
 
-// votersOf returns how many machines choose the leaders of a Kafka, or 0. Controllers stand for a ZooKeeper.
-func (d *draft) votersOf(kafka *workload.Workload) int64 {
-	for _, s := range d.Systems {
-		if w := d.workloads[s]; w != nil && w.IsCoordinator() && slices.Contains(kafka.Calls, w.Name) {
-			return min(w.Machines, cmp.Or(kafka.Replication.Voters, w.Machines))
-		}
-	}
-	return kafka.Replication.Voters
-}
-
 // voters puts further machines of a store into the zones of its first replicas.
 func (d *draft) voters(s *callgraph.System, count int64) *document.Node {
 	count = min(count, votersMax)
 	n := document.NewText(number(count))
 	if d.zones != nil {
 		n = d.bySite(n, d.machinesByZone(s, count))
+	}
+	return n
+}
+
+func (d *draft) arbiters(s *callgraph.System, r workload.Replication) *document.Node {
+	count, p := min(r.Arbiters, votersMax), d.poolOf(s)
+	if r.ArbiterZone != "" && (p == nil || slices.Contains(p.zones, r.ArbiterZone)) {
+		return d.bySite(document.NewText(number(count)), map[string]int64{r.ArbiterZone: count})
+	}
+	n := d.voters(s, count)
+	if d.zones != nil {
+		d.comments[n] = comment{"nothing keeps an arbiter from the zone of a replica", true}
 	}
 	return n
 }

@@ -100,7 +100,7 @@ func callsTo(service string, calls *document.Node) (names []string) {
 // findUnsplit withholds the all-clear where an endpoint that stays whole may hide a single point of failure.
 func (m *model) findUnsplit() {
 	for _, u := range m.Unsplit {
-		call := workload.MissingCall{Name: u.Needed.Name, Why: "some kinds of request may always need " + u.Needed.Name + ", but the scenario leaves that to chance"}
+		call := workload.MissingCall{Name: u.Needed.Name, Why: "some kinds of request may always need " + u.Needed.Name + ", but the scenario leaves that to chance", OfRedundancy: true}
 		m.gaps = append(m.gaps, gap{MissingCall: call, caller: u.Service})
 	}
 }

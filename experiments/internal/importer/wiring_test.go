@@ -127,6 +127,14 @@ var wirings = []struct{ name, services, edges, want string }{
 		api: {image: a, environment: {PUBLIC_URL: "http://edge", FILES_PUBLIC_URL: "https://files.example.com"}}
 		cron: {image: b, environment: {PUBLIC_URL: "http://edge"}}`,
 		"cron>edge edge>api", "systems.api.missing-calls = ~"},
+	{"helpers of developers", `
+		web: {image: a, ports: ["80:80"], depends_on: [bus, chrome], environment: {XDEBUG_CONFIG: client_host=host.docker.internal}}
+		css: {image: a, command: "yarn build:css --watch"}
+		assets: {image: a, command: bin/vite dev, ports: ["3036:3036"]}
+		chrome: {image: selenium/standalone-chrome, ports: ["4444:4444"]}
+		schemas: {image: confluentinc/cp-schema-registry, ports: ["8081:8081"], depends_on: [bus]}
+		bus: {image: apache/kafka}`,
+		"schemas>bus web>bus", "systems.web.missing-calls = [schemas]\nload.schemas-users = ~\nsystems.assets = ~"},
 	{"a bucket", `
 		web: {image: a, environment: {AWS_BUCKET_NAME: photos}}`,
 		"", "systems.web.missing-calls = [AWS_BUCKET_NAME]"},
@@ -231,9 +239,16 @@ func TestWhatManifestsOnlyHintAt(t *testing.T) {
 		return fmt.Sprintf("--- {apiVersion: %s, kind: %s, metadata: {name: x}, spec: {%s}}\n", version, kind, spec)
 	}
 	web := deployment("web", 1, "", "")
+	const secretMigration = "template: {spec: {containers: [{env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: a, key: b}}}]}]}}"
+	guarded := resource("networking.k8s.io/v1 Ingress x, annotations: {nginx.ingress.kubernetes.io/auth-url: 'http://login/check'}", "backend: {serviceName: web}")
 	for _, c := range []struct{ files, want string }{
 		{web + object("networking.k8s.io/v1", "Ingress", "backend: {serviceName: api}"), "web.missing-calls = [route-api]"},
 		{object("v1", "Pod", "containers: [{name: a}]"), "x.deploy.toleration = 1d"},
+		{web + object("batch/v1", "Job", secretMigration), "web.missing-calls = [Job-x]"},
+		{deployment("web", 1, address("db"), "") + deployment("db", 1, "image: mysql", "") + object("batch/v1", "Job", secretMigration), "web.missing-calls = ~"},
+		{web + guarded, "web.missing-calls = [AUTH-URL]"},
+		{web + guarded + deployment("login", 1, "", ""), "web.calls = {login: {}}"},
+		{deployment("web", 1, `env: [{name: FILE, value: "s3:\n  bucket: up"}, {name: PUBSUB_TOPIC, value: a}]`, ""), "web.missing-calls = [PUBSUB_TOPIC, file]"},
 		{web + object("v1", "Service", "externalName: db.example.com"), "web.missing-calls = [Service-x]"},
 		{deployment("web", 1, "", "volumes: [{nfs: {server: a}}, {csi: {driver: secrets-store.csi.k8s.io}}]"), "web.missing-calls = [injected-secrets, nfs]"},
 		{deployment("web", 1, address("api-0.api"), "") + deployment("api", 3, "", ""), "web.missing-calls = [NEXT_ADDR]"},

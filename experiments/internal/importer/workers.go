@@ -18,7 +18,7 @@ var producerName = regexp.MustCompile(`producer|publisher|(^|[-_])api($|[-_])`)
 func (m *model) mayConsume(s *callgraph.System) bool {
 	hasBroker := slices.ContainsFunc(callees(s), func(to *callgraph.System) bool { return to.Topic })
 	isFront := frontName.MatchString(s.Name) || producerName.MatchString(s.Name)
-	return hasBroker && (m.role(s) == workload.Worker || m.role(s) == workload.Server && !isFront)
+	return hasBroker && !m.isBacking(s) && (m.role(s) == workload.Worker || m.role(s) == workload.Server && !isFront)
 }
 
 // feedWorkers gives work to the services that no request reaches, from the brokers and stores that one does reach.

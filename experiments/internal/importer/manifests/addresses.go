@@ -69,6 +69,7 @@ func (s *system) reach(a workload.Address) (found []*workload.Workload, alias st
 		}
 	}
 	for _, callee := range s.cluster.resolve(a.Host, s.Namespace) {
+		s.doubtOnlyStandby(callee, a.Host)
 		s.mention(callee, s.namespaceOf(a.Host))
 		found = append(found, &callee.Workload)
 	}

@@ -13,10 +13,8 @@ import (
 
 // findCalls looks for addresses in all that the containers are given.
 func (c *cluster) findCalls() {
-	var all []*workload.Workload
 	for _, s := range c.systems {
 		s.identify()
-		all = append(all, &s.Workload)
 	}
 	for _, s := range c.systems {
 		for _, o := range s.members {
@@ -24,11 +22,19 @@ func (c *cluster) findCalls() {
 			s.followInit(o.pod())
 			s.missInjected(o)
 		}
+		s.Follow(s.gatekeepers, s.reach)
 	}
 	for _, s := range c.systems {
 		s.missNamesakes()
 	}
-	workload.Conclude(all)
+	workload.Conclude(c.workloads())
+}
+
+func (c *cluster) workloads() (all []*workload.Workload) {
+	for _, s := range c.systems {
+		all = append(all, &s.Workload)
+	}
+	return all
 }
 
 // followInit finds what init containers wait for, or migrate.

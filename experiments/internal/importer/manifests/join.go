@@ -139,10 +139,19 @@ func (c *cluster) expose() {
 				}
 				for _, s := range behind {
 					s.Exposed = s.Exposed || outer
+					s.gatekeepers = append(s.gatekeepers, o.gatekeepers()...)
 				}
 			}
 		}
 	}
+}
+
+func (o *object) gatekeepers() []workload.Setting {
+	address, has := o.Metadata.Annotations.Others["nginx.ingress.kubernetes.io/auth-url"]
+	if !has {
+		return nil
+	}
+	return []workload.Setting{{Name: "auth-url", Value: address.Value}}
 }
 
 func (c *cluster) backends(o *object) (all []reference) {

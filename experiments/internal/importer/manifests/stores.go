@@ -2,7 +2,9 @@ package manifests
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
+	"strings"
 
 	"go.yaml.in/yaml/v4"
 
@@ -87,4 +89,15 @@ func (s *system) hasOwnDatabase() bool {
 		program := workload.Identify(c.signs())
 		return program.IsDatabase() && program.Sign == "" && !c.signs().Elects(program.Product)
 	})
+}
+
+// standbyService matches what operators add to the name of a store for the Service that leaves out its primary.
+var standbyService = regexp.MustCompile(`^-(ro|repl|replicas?)($|\.)`)
+
+// doubtOnlyStandby asks about the address of a pair's standby. It leads nowhere after the loss of either.
+func (s *system) doubtOnlyStandby(store *system, host string) {
+	const pair = 2
+	if store.Operated && store.lead().replicas() == pair && standbyService.MatchString(strings.TrimPrefix(host, store.lead().Metadata.Name)) {
+		s.DoubtRedundancy("standby-of-"+store.Name, "it has the address of the standbys of "+store.Name+", and the loss of one machine leaves none")
+	}
 }

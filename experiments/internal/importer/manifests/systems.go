@@ -22,7 +22,8 @@ type system struct {
 	rule        *object // its DestinationRule
 	nodes       selection
 	sharesNodes bool
-	mentions    []mention // if it names no namespace
+	gatekeepers []workload.Setting // the addresses that an Ingress asks before each request to it
+	mentions    []mention          // if it names no namespace
 }
 
 func (s *system) lead() *object    { return s.members[0] }

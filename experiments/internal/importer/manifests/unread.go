@@ -102,10 +102,5 @@ func (c *cluster) knowsFurtherStore(o *object) bool {
 	for _, box := range o.pod().Containers {
 		job.Follow(job.variables(&box), job.reach)
 	}
-	for _, s := range c.systems {
-		for _, known := range s.Outside {
-			job.Outside = slices.DeleteFunc(job.Outside, func(store workload.OutsideStore) bool { return store.Host == known.Host })
-		}
-	}
-	return len(job.Outside) > 0
+	return job.KnowsFurtherStore(c.workloads())
 }

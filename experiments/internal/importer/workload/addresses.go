@@ -41,7 +41,7 @@ var (
 	// publicKey is that of an address for browsers. It is called only if it has a host that browsers do not know.
 	publicKey = wordAmong(`public`)
 	// otherKey is that of an address to which no request goes.
-	otherKey = regexp.MustCompile(`otlp|jaeger|zipkin|tracing|telemetry|statsd|sentry_(\w+_)?dsn|no_proxy|allowed|trusted|redirect|advertise|vhost|` +
+	otherKey = regexp.MustCompile(`xdebug|otlp|jaeger|zipkin|tracing|telemetry|statsd|sentry_(\w+_)?dsn|no_proxy|allowed|trusted|redirect|advertise|vhost|` +
 		`app(lication)?insights|new_?relic|posthog|pushgateway|kube-dns|audience|(slack|discord|teams)_webhook|` +
 		`(^|[_.-])(d?otel|dd|apm|cors|csrf|origins?|listen|listeners|bind|virtual|letsencrypt)([_.-]|addr|$)|(image|password|passwd|pwd|secret|token)$`)
 	// directive is a key that only a blank separates from its host, as in the files of nginx, Caddy and Redis.

@@ -95,6 +95,7 @@ func (w *Workload) Follow(settings []Setting, resolve Resolver) {
 		if !isExplained {
 			w.followName(s)
 		}
+		w.followBucket(s)
 	}
 }
 
@@ -113,6 +114,7 @@ func (w *Workload) follow(s Setting, a Address, to *Workload) {
 		w.missSentinelsOf(to)
 	}
 	w.Call(to)
+	to.Replication.MajorityWrites = to.Replication.MajorityWrites || strings.Contains(s.Value, "w=majority")
 	if !w.Role.IsAuxiliary() {
 		to.isAddressed, to.spokenTo = true, cmp.Or(to.spokenTo, a.protocol())
 	}

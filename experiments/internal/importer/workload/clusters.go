@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -52,6 +53,7 @@ func JoinClusters(all []Workload, isInUse func(*Workload) bool) (joined []Worklo
 		slices.Sort(calls)
 		w.Calls = slices.Compact(calls)
 		w.guessTargets(joined)
+		w.countVoters(joined)
 	}
 	return joined, notes
 }
@@ -161,12 +163,14 @@ func join(members []*Workload) Workload {
 		whole.Aliases = slices.Concat(whole.Aliases, []string{w.Name}, w.Aliases)
 		whole.Replication.Quorum = max(whole.Replication.Quorum, w.Replication.Quorum)
 		whole.Replication.Roles = max(whole.Replication.Roles, w.Replication.Roles)
+		whole.Replication.MajorityWrites = whole.Replication.MajorityWrites || w.Replication.MajorityWrites
 		whole.Calls = slices.Concat(whole.Calls, w.Calls)
 		switch {
 		case w.Role == Sentinel:
 			sentinels += w.Machines
 		case w.isArbiter():
 			whole.Replication.Arbiters += w.Machines
+			whole.Replication.ArbiterZone = cmp.Or(w.ZoneNames...)
 		default:
 			whole.Machines, sentinels = whole.Machines+w.Machines, sentinels+w.Sentinels
 		}

@@ -171,7 +171,7 @@ func (w *Workload) guessTargets(all []Workload) {
 
 func (m MissingCall) couldLeadTo(to *Workload) bool {
 	if m.store != nil {
-		return m.store.couldBe(to.Program)
+		return m.store.couldBe(to.Program) && to.Replication.Roles != OnlyControllers
 	}
 	return m.Kind != "" && !to.Role.IsAuxiliary() && Subject(m.Name) != "" && Subject(m.Name) == Subject(to.Name)
 }
@@ -189,4 +189,21 @@ func Subject(name string) string {
 // OutsideName returns a name for the system to which a setting leads: "outside-db" for DB_HOST.
 func OutsideName(setting string) string {
 	return strings.Join(slices.DeleteFunc(wordsOf("outside "+setting), func(word string) bool { return listed(addressWords, word) }), "-")
+}
+
+// KnowsFurtherStore tells whether a job has the address of a store that none of some workloads is, or calls.
+func (w *Workload) KnowsFurtherStore(all []*Workload) bool {
+	outside := slices.Clone(w.Outside)
+	unknown := slices.DeleteFunc(slices.Clone(w.MissingCalls), func(m MissingCall) bool { return m.store == nil || m.store.isHosted || m.isHint })
+	for _, other := range all {
+		unknown = slices.DeleteFunc(unknown, func(m MissingCall) bool {
+			isAsked := slices.ContainsFunc(other.MissingCalls, func(asked MissingCall) bool { return asked.store == m.store })
+			return isAsked || m.store.couldBe(other.Program)
+		})
+		for _, known := range other.Outside {
+			outside = slices.DeleteFunc(outside, func(s OutsideStore) bool { return s.Host == known.Host })
+			unknown = slices.DeleteFunc(unknown, func(m MissingCall) bool { return m.store.couldBe(known.Program) })
+		}
+	}
+	return len(outside)+len(unknown) > 0
 }

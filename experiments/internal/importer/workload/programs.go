@@ -59,7 +59,7 @@ var imageRoles = []struct {
 		`grafana|prometheus|alertmanager|kube-state-metrics|fluentd.*|fluent-bit|filebeat|opentelemetry-collector.*|` +
 		`(node|redis|mysqld|postgres|mongodb|kafka|rabbitmq|memcached|jmx|statsd|blackbox|prometheus)[-_]exporter`)},
 	{Tool, imageAmong(`adminer|phpmyadmin|pgadmin4?|pgweb|pghero|mongo-express|redis-commander|redisinsight|kafka-ui|kafka-magic|` +
-		`temporalio/(ui|web|admin-tools)|cp-ksqldb-cli|kafdrop|akhq|flower|` +
+		`selenium/.*|temporalio/(ui|web|admin-tools)|cp-ksqldb-cli|kafdrop|akhq|flower|` +
 		`(redpandadata|vectorized)/console|cp-enterprise-control-center|kibana|opensearch-dashboards|swagger-ui|portainer(-ce)?|dozzle|watchtower|autoheal|` +
 		`certbot|acme-companion|letsencrypt-nginx-proxy-companion|docker-socket-proxy|cadvisor|pushgateway|grafana-(oss|enterprise)|postgres-backup.*`)},
 	{MailCatcher, imageAmong(mailCatchers)},
@@ -70,6 +70,9 @@ var imageRoles = []struct {
 		`.*pgbouncer|pgpool|pgcat|proxysql|mysql-router|maxscale|twemproxy|cloud-sql-proxy|gce-proxy`)},
 }
 
+// assetWatchers rebuild styles and scripts beside a web server. A plain vite may be the front end itself.
+const assetWatchers = `^(yarn|npm run|pnpm) build\S*( --)? --watch|^\S*( rails)? ?tailwindcss.*watch|^(\./)?bin/(vite dev|\w+-dev-server)`
+
 // namedRoles go by the name of a container, or by its command. These are habits, so a match is only a guess.
 var namedRoles = []struct {
 	role          Role
@@ -78,7 +81,7 @@ var namedRoles = []struct {
 	{Generator, regexp.MustCompile(`(^|[^a-z])load[-_]?(gen|test)|locust|traffic[-_]?gen|^(load|k6)$`), generatorCommand},
 	{Proxy, regexp.MustCompile(`^(nginx|traefik|caddy|haproxy|pgbouncer)$`), proxyCommand},
 	{MailCatcher, wordAmong(mailCatchers), regexp.MustCompile(`^(` + mailCatchers + `)( |$)`)},
-	{Tool, wordAmong(`celery.flower`), wordAmong(`celery.* flower`)},
+	{Tool, wordAmong(`celery.flower`), wordAmong(`celery.* flower|` + assetWatchers)},
 	{Worker, wordAmong(`\w*workers?|consumers?|subscriber|sidekiq|horizon`), wordAmong(`(celery|rq).* worker|rqworker|sidekiq|queue:work|messenger:consume`)},
 	{Scheduler, wordAmong(`cron|crond|cronjobs?|scheduler|beat|celerybeat`), wordAmong(`celery.* beat|schedule:work`)},
 }

@@ -12,34 +12,16 @@ type Replication struct {
 	OffsetCopies   int64
 	Voters         int64 // Kafka's controllers, or the servers of its ZooKeeper
 	Roles          KafkaRoles
-	Quorum         int64 // of Sentinels
-	Arbiters       int64 // of MongoDB, beside its Machines
-	QuorumQueues   bool  // are RabbitMQ's default
-	HasPeers       bool  // a setting is about other members
+	Quorum         int64  // of Sentinels
+	Arbiters       int64  // of MongoDB, beside its Machines
+	ArbiterZone    string // "" if the files do not tell
+	MajorityWrites bool   // a caller of MongoDB asks for them
+	QuorumQueues   bool   // are RabbitMQ's default
+	HasPeers       bool   // a setting is about other members
 
 	onlyVotes bool
 	isManual  bool              // a setting keeps this member from being promoted
 	set       [sha256.Size]byte // a digest of the name of its replica set, or of its scope in Patroni
-}
-
-// KafkaRoles tells where the controllers of a Kafka run.
-type KafkaRoles int
-
-const (
-	OnlyBrokers KafkaRoles = iota // also if the files do not tell
-	OnlyControllers
-	Combined // a process is both
-)
-
-// KafkaRolesOf reads the value of process.roles.
-func KafkaRolesOf(roles string) KafkaRoles {
-	switch {
-	case !strings.Contains(roles, "controller"):
-		return OnlyBrokers
-	case strings.Contains(roles, "broker"):
-		return Combined
-	}
-	return OnlyControllers
 }
 
 // These match a variable, an argument or a line of a file.
@@ -120,18 +102,4 @@ func joinPools(members []*Workload) *Pool {
 		return nil
 	}
 	return &Pool{Name: members[0].Name + "-nodes", Machines: machines}
-}
-
-// shareControllerNodes puts the controllers of a Kafka on the machines of its brokers, where the loss of one
-// then takes a broker and the majority that would replace it. With more voters, separate machines do alike.
-func (w *Workload) shareControllerNodes() {
-	hasFewVoters := w.Replication.Voters > 0 && w.Replication.Voters < VotersLeast
-	if w.Replication.Roles == Combined && hasFewVoters && w.Machines > 1 && w.Pool == nil {
-		w.Pool = &Pool{Name: w.Name + "-nodes", Machines: w.Machines}
-	}
-}
-
-// IsCoordinator tells whether a workload can be what chooses the leaders of a Kafka.
-func (w *Workload) IsCoordinator() bool {
-	return w.Product == "zookeeper" || w.Product == "kafka" && w.Replication.Roles == OnlyControllers
 }

@@ -14,10 +14,11 @@ var (
 		`(^|[_.-])(site|root|frontend|client|external|callback|home|docs|support|terms|privacy|logo|from|sender|static|media|metrics|assets?|cdn)([_.-]base)?[_.-](ur[li]|address)$|(assets?|cdn)_host$|` +
 		`mail[_.-]address$|xmlns|schemalocation|^href$`)
 	credentialKey = regexp.MustCompile(`(password|pass|user|username|name|port|table|keyspace|bucket)(_file)?$`)
-	bucketKey     = regexp.MustCompile(`(^|_)bucket(_name)?$`)
+	// bucketSetting matches a variable, or a line of a file, that names an object store without its host.
+	bucketSetting = regexp.MustCompile(`(?im)^[\w. -]*(bucket|storage[_.-]?account)([_-]?name)? *[:=] *["']?[a-z$]`)
 	dottedHost    = regexp.MustCompile(`^(([\w-]+\.)+[a-z][\w-]*|\d+(\.\d+){3})$`)
 	// sourceKey is that of a setting which holds or names further ones.
-	sourceKey = regexp.MustCompile(`^(spring_(application_json|config_import)|instance_connection_name)$`)
+	sourceKey = regexp.MustCompile(`^(spring_(application_json|config_import)|instance_connection_name)$|(spanner|bigtable)_instance(_id)?$|pubsub_(topic|subscription)`)
 	// providerValue names a managed store without its host: a socket of Cloud SQL, or an account of Azure Storage.
 	providerValue = regexp.MustCompile(`/cloudsql/|AccountName=`)
 	// noAddress matches the values that switch something off, or keep it in the process.
@@ -134,8 +135,6 @@ func (w *Workload) followName(s Setting) {
 	case s.isFile() || noAddress.MatchString(s.Value):
 	case sourceKey.MatchString(key) && !strings.HasPrefix(s.Value, "{"), providerValue.MatchString(s.Value):
 		w.Miss(MissingCall{Name: s.title(), Why: s.title() + " refers to something that is not in the files"})
-	case about == nil && bucketKey.MatchString(key) && s.Value != "":
-		w.hint(s, storeNamed(stores, "s3"))
 	case about == nil:
 		if isAddressed && placeholder.MatchString(s.Value) {
 			w.Miss(unclear)
@@ -145,5 +144,13 @@ func (w *Workload) followName(s Setting) {
 		w.Miss(unclear)
 	case isAddressed && someDatabase.couldBe(Program{Product: about.kind, store: about}), s.Value == Unknown, credentialKey.MatchString(key) && s.Value != "":
 		w.hint(s, about)
+	}
+}
+
+// followBucket asks about an object store. Some databases have buckets too.
+func (w *Workload) followBucket(s Setting) {
+	isVariable := storeOfKey(s.key()) == nil && !noAddress.MatchString(s.Value) && bucketSetting.MatchString(s.Name+"="+s.Value)
+	if isVariable || s.isFile() && bucketSetting.MatchString(s.Value) {
+		w.hint(s, storeNamed(stores, "s3"))
 	}
 }

@@ -31,6 +31,7 @@ type Workload struct {
 	Sentinels    int64         // that run beside the servers of Redis
 
 	Replication Replication
+	IsAbsorbed  bool // it is the controllers of a Kafka, whose Replication counts them
 
 	// These are only of manifests.
 	Operated      bool // an operator's resource describes all of it
