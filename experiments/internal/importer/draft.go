@@ -232,6 +232,9 @@ func (d *draft) measure() *document.Node {
 	seconds := min(max(60, requestsLeast/rateOf(d.Entries...)), 3600, math.Ceil(callsMost/d.Requests()))
 	var measure keys
 	measure.say("to", fmt.Sprintf("%.0fs", callgraph.Round(seconds, 0.2)))
+	if d.Traces == 0 && len(d.Entries) > 1 { // the default report has each load that the corrections leave
+		return measure.node()
+	}
 	var report []*document.Node
 	for _, text := range []string{"yield(users)", "latency(users, p50)", "latency(users, p99)"} {
 		report = append(report, document.NewText(text))

@@ -35,6 +35,8 @@ func couldHave(tree *document.Node, path []string) bool {
 	}
 	const depthOfKeys = 2 // of a system or a load
 	switch key, last := path[depth], len(path)-1; {
+	case slices.Equal(path, []string{"measure", "report"}):
+		return true
 	case depth < depthOfKeys || parent.Kind != document.Map:
 		return false
 	case path[depthOfKeys] == missingKey, depth == depthOfKeys && slices.Contains(serviceKeys, key):

@@ -10,6 +10,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/failure/placement"
+	"nines/experiments/internal/verdicts/caveat"
 	"nines/nodes"
 	"nines/sim"
 )
@@ -48,7 +49,9 @@ func (l *Loss) layout() modes.Layout {
 }
 
 // noteAllPods marks the single losses that take every pod of a deployment, where the pods are now.
+// One that no load reaches is left out: a scheduler must often run only once.
 func (s *Study) noteAllPods(w *experiments.World) {
+	unreached := s.remarks.Only(caveat.Unreached).Parts()
 	for _, l := range s.losses {
 		if !l.Single() {
 			continue
@@ -56,7 +59,7 @@ func (s *Study) noteAllPods(w *experiments.World) {
 		crash := s.crash(l.Target, 0)
 		lost := w.Affected(experiments.Blow{Fault: &crash}, 0)
 		for _, system := range w.Systems {
-			if losesAllPods(w, system.Instance, lost) {
+			if losesAllPods(w, system.Instance, lost) && !slices.Contains(unreached, system.Name) {
 				l.AllPodsOf = append(l.AllPodsOf, system.Name)
 			}
 		}
