@@ -84,6 +84,7 @@ var mayImport = map[string][]string{
 	"experiments/internal/importer/yamltree":  append(slices.Clip(experimentsImport), "go.yaml.in/yaml/v4"),
 	"experiments/internal/importer/compose":   append(slices.Clip(experimentsImport), "go.yaml.in/yaml/v4"),
 	"experiments/internal/importer/discovery": append(slices.Clip(experimentsImport), "go.yaml.in/yaml/v4"),
+	"experiments/internal/importer/appconfig": append(slices.Clip(experimentsImport), "go.yaml.in/yaml/v4"),
 	"experiments/document":                    append(slices.Clip(experimentsImport), "github.com/rivo/uniseg", "go.yaml.in/yaml/v4"),
 }
 

@@ -62,7 +62,7 @@ and their .env are read. If they refer to other files, name the directory too.`,
 	flags.VarP(fileFlag(&m.output), "output", "o", "write the scenario to this file")
 	flags.Var(textFlag(&m.with, "FILE", "", "the name of a file"), "with", "lay the corrections in this file over the scenario")
 	flags.Var(namesFlag(&m.profiles), "profile", "start this profile of Compose too (repeatable)")
-	flags.Var(textFlag(&m.environment, "NAME", "", "the name of an environment"), "environment", "take the traces and namespaces of this environment, not production")
+	flags.Var(textFlag(&m.environment, "NAME", "", "the name of an environment"), "environment", "take the traces, files and namespaces of this environment, not production")
 	flags.BoolVar(&m.force, "force", false, "replace the file of -o if it exists")
 	flags.BoolVar(&a.json, "json", false, "print one JSON document and nothing else")
 	flags.BoolVarP(&a.quiet, "quiet", "q", false, "no progress and no report on standard error, only warnings")
@@ -74,7 +74,7 @@ func (m *importing) do(paths []string) error {
 	if err != nil {
 		return err
 	}
-	sources := input.Sources{Profiles: m.profiles}
+	sources := input.Sources{Profiles: m.profiles, Environment: m.environment}
 	p := m.newProgress("megabytes", 0)
 	err = sources.ReadPaths(paths, m.in, func(done, total int64) { p.update(done>>20, total>>20) })
 	if p.end(); err != nil {

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"nines/experiments/internal/importer/appconfig"
 	"nines/experiments/internal/importer/callgraph"
 	"nines/experiments/internal/importer/environments"
 	"nines/experiments/internal/importer/input"
@@ -36,45 +37,52 @@ func selectEnvironment(sources *input.Sources, wanted string, c corrected) (*sel
 	s := &selection{sources: sources, traced: traces.Spans, choices: slices.Clip(sources.Choices), gaps: sources.Gaps}
 	s.traceNotes = slices.Concat(traces.Notes, spanNotes)
 	s.workloads, s.workloadNotes = sources.Workloads()
-	if wanted != "" && traces.Name == "" {
+	if wanted != "" && traces.Name == "" && !sources.HasEnvironment {
 		if err := checkNamespace(wanted, s.workloads); err != nil {
 			return nil, err
 		}
 	}
-	wish := environments.Wish{Name: cmp.Or(wanted, traces.Name), Traced: tracedNamespaces(s.traced)}
-	choice := environments.Choose(s.workloads, wish)
+	if !sources.IsCompose() {
+		s.chooseNamespaces(wanted, traces.Name, c)
+	}
+	appconfig.Ask(sources.Configs, s.workloads, wanted)
+	return s, nil
+}
+
+func (s *selection) chooseNamespaces(wanted, traced string, c corrected) {
+	choice := environments.Choose(s.workloads, environments.Wish{Name: cmp.Or(wanted, traced), Traced: s.tracedNamespaces()})
 	if choice.Left == nil {
-		return s, nil
+		return
 	}
 	if name := s.neededByCorrections(choice, c); name != "" && wanted == "" {
 		both := slices.Concat(choice.Taken, choice.Left)
-		s.tell("The namespaces %s are environments of one system. All are taken, because the corrections name %s. "+howToChoose,
+		s.tell("The manifests have the environments %s. All are taken, because the corrections name %s. "+howToChoose,
 			words.Some(both, namesShown), name)
 	} else {
 		s.keep(choice)
 	}
-	return s, nil
 }
 
 // checkNamespace refuses an environment that no workload is in, because a misspelt one would give production.
 func checkNamespace(wanted string, workloads []workload.Workload) error {
-	known := map[string]bool{}
+	known, groups := map[string]bool{}, environments.GroupsOf(workloads)
 	for _, w := range workloads {
-		if environments.Means(wanted, environments.Namespace(w.Namespace)) {
+		if environments.Means(wanted, environments.Namespace(w.Namespace)) || environments.Means(wanted, groups.Of(w)) {
 			return nil
 		}
-		known[w.Namespace] = true
+		known[cmp.Or(groups[w.Name], w.Namespace)] = true
 	}
 	delete(known, "")
 	names := cmp.Or(words.Some(slices.Sorted(maps.Keys(known)), namesShown), "no namespace")
-	return fmt.Errorf("no trace or namespace is of the environment %q: the files that were read name %s\n"+
+	return fmt.Errorf("no trace, path or namespace is of the environment %q: the files that were read name %s\n"+
 		"if it has files of its own, import those", wanted, names)
 }
 
-func tracedNamespaces(traced []spans.Span) map[string]bool {
-	all := map[string]bool{}
-	for i := range traced {
-		all[traced[i].Process.Namespace] = true
+func (s *selection) tracedNamespaces() map[string]bool {
+	all, groups := map[string]bool{}, environments.GroupsOf(s.workloads)
+	for i := range s.traced {
+		p := s.traced[i].Process
+		all[cmp.Or(groups[p.Service], p.Namespace)] = true
 	}
 	return all
 }
@@ -86,11 +94,11 @@ func (s *selection) tell(format string, args ...any) {
 func (s *selection) keep(choice environments.Choice) {
 	all := s.workloads
 	s.workloads, s.workloadNotes = s.sources.Manifests.WorkloadsIn(choice)
-	s.tell("Of the namespaces that are environments, the import takes %s, and not %s. "+howToChoose,
+	s.tell("Of the environments in the manifests, the import takes %s, and not %s. "+howToChoose,
 		words.Some(choice.Taken, namesShown), words.Some(choice.Left, namesShown))
 	var called []string
 	for _, w := range s.workloads {
-		if slices.Contains(choice.Left, environments.Namespace(w.Namespace)) {
+		if choice.Leaves(w) {
 			called = append(called, w.Name)
 		}
 	}

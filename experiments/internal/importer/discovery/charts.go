@@ -53,7 +53,7 @@ func (s *survey) chart(f *File) *Description {
 	}
 	r := Renderer{Dir: dir, Matters: true, command: "helm template " + release + " " + argument(dir)}
 	files := s.List(dir)
-	if values := cmp.Or(productionValues(dir, files), s.valuesBeside(dir)); values != "" {
+	if values := cmp.Or(s.values(dir, files), s.valuesBeside(dir)); values != "" {
 		r.command += " -f " + argument(values)
 	}
 	if c.lacksDependency(dir, files) {
@@ -67,20 +67,20 @@ func (s *survey) chart(f *File) *Description {
 // valuesName matches the files of values in a chart, and none of its templates or subcharts.
 var valuesName = regexp.MustCompile(`^((values|envs?|environments)/.*|[^/]*)\.ya?ml$`)
 
-func productionValues(dir string, files []string) string {
+func (s *survey) values(dir string, files []string) string {
 	for _, file := range files {
 		rest, _ := below(dir, file)
-		if valuesName.MatchString(rest) && environments.Of(rest) == environments.Production && !strings.Contains(rest, "secret") {
+		if valuesName.MatchString(rest) && environments.Of(rest) == s.favourite() && !strings.Contains(rest, "secret") {
 			return file
 		}
 	}
 	return ""
 }
 
-// valuesBeside returns the values for production in the directory above a chart, or "".
+// valuesBeside returns the values for the environment in the directory above a chart, or "".
 func (s *survey) valuesBeside(dir string) string {
 	parent := path.Dir(dir)
-	return productionValues(parent, slices.DeleteFunc(s.List(parent), func(file string) bool {
+	return s.values(parent, slices.DeleteFunc(s.List(parent), func(file string) bool {
 		rest, _ := below(parent, file)
 		return !strings.Contains(rest, "values")
 	}))

@@ -19,6 +19,8 @@ type Description struct {
 	Renderers []Renderer
 	// Doubtful are the places that were left out as alternatives, although they may add to it.
 	Doubtful []string
+	// IsAskedFor tells that it comes first because the user has named its environment.
+	IsAskedFor bool
 
 	paths     []string // import it, together with what the renderers print
 	stage     environments.Stage

@@ -7,6 +7,7 @@
 // Manifests are joined from the leaves of the tree upwards. Two entries of a directory are alternatives if their
 // names tell different environments, or if they define mostly the same workloads. Otherwise they complement each
 // other. Production is preferred to what names no environment, that to staging, and that to development.
+// An environment that the user names comes before all.
 //
 // A kustomization stands for the files that it lists. Nothing is rendered: a description has the commands of
 // kubectl and helm that do so. The default names of Compose files, and their order, are those of docker compose.

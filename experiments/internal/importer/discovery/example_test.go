@@ -5,7 +5,7 @@ import "fmt"
 func Example() {
 	const text = "services: {web: {image: shop}}"
 	files := []*File{Parse("compose.dev.yaml", []byte(text)), Parse("compose.prod.yaml", []byte(text))}
-	for _, d := range Survey(".", files, nil).Readable {
+	for _, d := range Survey(".", "", files, nil).Readable {
 		fmt.Println(d.Command(nil))
 	}
 	// Output:

@@ -32,27 +32,28 @@ func (p piece) isLeaf() bool { return p.Description == p.leaves[0] }
 // joiner makes one description of the pieces below a root.
 type joiner struct {
 	root      string
-	wanted    *Description // a leaf that must be in it; may be nil
+	wanted    map[*Description]bool // the leaves that come first
 	favourite environments.Stage
+	isAsked   bool // the user has named the environment, so production is not missed
 }
 
 // alternatives returns the best description, and then others until each leaf is in one.
-func alternatives(root string, leaves []piece) (all []*Description) {
+func (s *survey) alternatives(leaves []piece) (all []*Description) {
 	used := map[*Description]bool{}
-	add := func(j joiner) {
-		joined := j.join(root, leaves)
+	add := func(joined piece) {
 		all = append(all, joined.Description)
 		for _, d := range joined.leaves {
 			used[d] = true
 		}
 	}
 	if len(leaves) > 0 {
-		add(joiner{root: root, favourite: environments.Production})
+		add(s.best(leaves))
 	}
 	for e := environments.Production; e <= environments.Test; e++ {
 		for _, p := range leaves {
-			if !used[p.Description] && len(all) < alternativesMax && p.stageBelow(root) == e {
-				add(joiner{root, p.Description, cmp.Or(e, environments.Production)})
+			if !used[p.Description] && len(all) < alternativesMax && p.stageBelow(s.root) == e {
+				j := joiner{root: s.root, wanted: map[*Description]bool{p.Description: true}, favourite: cmp.Or(e, environments.Production)}
+				add(j.join(s.root, leaves))
 			}
 		}
 	}
@@ -74,7 +75,8 @@ func (j joiner) join(dir string, leaves []piece) piece {
 		isOtherExample := holdsExamples && i > 0 && !p.isLeaf()
 		if isOtherExample || p.contradicts(joined.Description) {
 			joined.isPartial = true
-			if p.mayAddTo(joined.Description) {
+			isDeclined := j.isAsked && joined.isWanted && p.stage == environments.Production && (p.ownStage() == p.stage || p.isLeaf())
+			if !isDeclined && p.mayAddTo(joined.Description) {
 				joined.Doubtful = append(joined.Doubtful, p.Places...)
 			}
 			continue
@@ -104,7 +106,7 @@ func (j joiner) entries(dir string, leaves []piece) (entries []piece) {
 		if name, _, isDeeper := strings.Cut(rest, "/"); isDeeper {
 			inner[name] = append(inner[name], p)
 		} else {
-			p.isWanted = p.Description == j.wanted
+			p.isWanted = j.wanted[p.Description]
 			entries = append(entries, p)
 		}
 	}

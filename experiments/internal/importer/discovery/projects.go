@@ -28,6 +28,8 @@ func (s *survey) projects() (all []*Description) {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b *Description) int { return slices.Compare(s.rank(a), s.rank(b)) })
+	s.markProjects(all)
+	slices.SortStableFunc(all, askedFirst)
 	return s.joinByNetworks(all)
 }
 

@@ -29,6 +29,7 @@ type Found struct {
 type survey struct {
 	Tree
 	root         string
+	environment  string // that the user asks for; may be ""
 	files        []*File
 	claimed      map[string]bool    // the paths of files that are part of another
 	kustomized   map[string]bool    // directories
@@ -45,11 +46,12 @@ func (s *survey) unclaimed(form Form) []*File {
 	return slices.DeleteFunc(slices.Clone(s.files), func(f *File) bool { return f.Form != form || s.claimed[f.Path] })
 }
 
-// Survey finds the descriptions among the files below a directory.
-func Survey(root string, files []*File, tree Tree) (found Found) {
+// Survey finds the descriptions among the files below a directory. Those of an environment come first, unless that is "".
+func Survey(root, environment string, files []*File, tree Tree) (found Found) {
 	files = slices.SortedFunc(slices.Values(files), func(a, b *File) int { return cmp.Compare(a.Path, b.Path) })
 	s := newSurvey(root, files, tree)
-	found.Charts = alternatives(root, s.charts())
+	s.environment = environment
+	found.Charts = s.alternatives(s.charts())
 	leaves := s.kustomizations()
 	for _, f := range s.unclaimed(Manifests) {
 		if s.kustomized[f.dir()] {
@@ -60,11 +62,12 @@ func Survey(root string, files []*File, tree Tree) (found Found) {
 		d.stage = namespaceStage(f)
 		leaves = append(leaves, leaf(f.Path, d))
 	}
-	clusters, projects := alternatives(root, leaves), s.projects()
+	clusters, projects := s.alternatives(leaves), s.projects()
 	found.Readable = slices.Concat(clusters, projects)
 	if clusters != nil && projects != nil && beats(projects[0], clusters[0]) {
 		found.Readable = slices.Concat(projects, clusters)
 	}
+	slices.SortStableFunc(found.Readable, askedFirst)
 	return found
 }
 

@@ -17,6 +17,7 @@ const defaultNamespace = "default"
 // namespace has the workloads of one by the stems of their names.
 type namespace struct {
 	name     string
+	home     string // the real namespace, if it is one of the Groups; or else its name
 	stage    Stage
 	stem     string // of its name; "" for prod and for default
 	stores   map[string]bool
@@ -26,12 +27,12 @@ type namespace struct {
 // StemOf returns the name that a workload shares with its copies. One that several namespaces have ends in its own.
 func StemOf(w workload.Workload) string { return Stem(strings.TrimSuffix(w.Name, "-"+w.Namespace)) }
 
-func namespacesOf(workloads []workload.Workload) []*namespace {
+func namespacesOf(workloads []workload.Workload, groups Groups) []*namespace {
 	all := map[string]*namespace{}
 	for _, w := range workloads {
-		name := Namespace(w.Namespace)
+		name := groups.Of(w)
 		if all[name] == nil {
-			all[name] = &namespace{name, Of(name), Stem(name), map[string]bool{}, map[string]bool{}}
+			all[name] = &namespace{name, Namespace(w.Namespace), stageOfNamespace(name), Stem(name), map[string]bool{}, map[string]bool{}}
 		}
 		switch stem := StemOf(w); {
 		case w.Product != "":
@@ -104,17 +105,30 @@ func (w Wish) fit(n *namespace) fit {
 // excludes tells that only one of two namespaces can be taken. Regions and tenants run side by side,
 // unless one of them is asked for.
 func (w Wish) excludes(taken, other *namespace) bool {
+	if taken.home == other.home && max(taken.stage, other.stage) <= Unmarked {
+		return false // what has no word beside web-prod may be shared
+	}
 	runSideBySide := taken.stage == other.stage && taken.stage <= Unmarked
 	isSingledOut := w.fit(taken) == byName && taken.stem != ""
 	return (!runSideBySide || isSingledOut) && !w.Traced[other.name] && areCopies(taken, other)
 }
 
 // Choice has the sorted namespaces that are environments. Those of shared databases and the like are in neither list.
-type Choice struct{ Taken, Left []string }
+type Choice struct {
+	Taken, Left []string
+	Groups
+}
+
+// Takes tells that a workload is of a taken environment.
+func (c Choice) Takes(w workload.Workload) bool { return slices.Contains(c.Taken, c.Of(w)) }
+
+// Leaves tells that a workload is of another environment.
+func (c Choice) Leaves(w workload.Workload) bool { return slices.Contains(c.Left, c.Of(w)) }
 
 // Choose takes one of the namespaces that run the same system.
 func Choose(workloads []workload.Workload, wish Wish) Choice {
-	all := namespacesOf(workloads)
+	groups := GroupsOf(workloads)
+	all := namespacesOf(workloads, groups)
 	slices.SortFunc(all, func(a, b *namespace) int {
 		return cmp.Or(cmp.Compare(wish.fit(a), wish.fit(b)), cmp.Compare(a.stage, b.stage), cmp.Compare(a.name, b.name))
 	})
@@ -126,7 +140,7 @@ func Choose(workloads []workload.Workload, wish Wish) Choice {
 			}
 		}
 	}
-	return Choice{slices.Sorted(maps.Keys(taken)), slices.Sorted(maps.Keys(left))}
+	return Choice{slices.Sorted(maps.Keys(taken)), slices.Sorted(maps.Keys(left)), groups}
 }
 
 // Means tells whether what a user has asked for is a namespace, or its stage.

@@ -3,11 +3,13 @@ package input
 import (
 	"errors"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 
 	"nines/experiments/internal/importer/compose"
 	"nines/experiments/internal/importer/discovery"
+	"nines/experiments/internal/importer/environments"
 	"nines/experiments/internal/importer/spans"
 )
 
@@ -31,7 +33,7 @@ func (s *search) chooseNamed() {
 	r.Found = discovery.Named(r.files, s)
 	if i := slices.IndexFunc(r.Readable, isCompose); i >= 0 {
 		if s.isUnordered {
-			if projects := discovery.Survey(".", r.Readable[i].Files, s).Readable; len(projects) > 0 {
+			if projects := discovery.Survey(".", s.Environment, r.Readable[i].Files, s).Readable; len(projects) > 0 {
 				r.Readable = append(r.Readable[:i], projects...)
 			}
 		}
@@ -68,7 +70,7 @@ func (s *search) withProfiles(all []*discovery.Description) []*discovery.Descrip
 
 // preferApplication passes over a Compose project that has only the stores and consoles for developers.
 func (s *search) preferApplication(best *discovery.Description, others []*discovery.Description) *discovery.Description {
-	if !isCompose(best) || best.IsForProduction() || s.readingOf(best).startsApplication() {
+	if !isCompose(best) || best.IsForProduction() || best.IsAskedFor || s.readingOf(best).startsApplication() {
 		return best
 	}
 	for _, d := range others {
@@ -93,8 +95,24 @@ func (s *search) conclude() {
 	}
 	s.tellChoices(taken)
 	s.tellGaps(taken)
+	s.HasEnvironment = s.HasEnvironment || slices.ContainsFunc(s.roots(), s.isOfEnvironment)
+	if s.traces == nil {
+		for _, r := range s.dirs {
+			s.readConfigs(r)
+		}
+	}
 	s.tellSkipped()
 	s.fail(s.failure())
+}
+
+// isOfEnvironment tells that what was taken of a root is of the wanted one.
+func (s *search) isOfEnvironment(r *root) bool {
+	if r.taken == nil {
+		return false
+	}
+	means := func(name string) bool { return environments.Means(s.Environment, name) }
+	isGiven := means(path.Base(r.path)) || r == &s.named && slices.ContainsFunc(r.taken.Places, means)
+	return r.taken.IsAskedFor || isGiven || r.taken.IsForProduction() && means("production")
 }
 
 // chooseAll is the last resort: the workloads are only in files that a chart or kustomization has claimed or left out.

@@ -10,7 +10,7 @@
 // A directory is searched in tiers, each only if those before it gave nothing: its ordinary files; tests, examples
 // and documentation; code and other projects; and last the traces and manifests behind links that lead outside.
 // Hidden entries are ignored, except .k8s, .kubernetes, .deploy and .helm. After 2,000 files, one whose first
-// kilobyte has no known key counts as code.
+// kilobyte has no known key counts as code. The files of package appconfig, hidden or not, are known by their names.
 //
 // What a file refers to is read only within the given paths, with the .env of a named Compose file. The package
 // contacts nothing. [Sources.Read] and [Sources.ReadFiles] need no operating system.

@@ -33,7 +33,7 @@ func (s *search) scan(r *root, t tier) {
 		s.note("followed links that lead outside the given paths, because nothing was found within them")
 	}
 	if len(r.files) > known {
-		r.Found = discovery.Survey(r.path, r.files, s)
+		r.Found = discovery.Survey(r.path, s.Environment, r.files, s)
 		if s.named.chosen != nil && isCompose(s.named.chosen) { // the directory only holds what the named files refer to
 			r.Found = discovery.Found{Readable: slices.DeleteFunc(r.Readable, isCompose)}
 		} else {
@@ -47,7 +47,7 @@ func (s *search) visit(r *root, e entry, t tier, promising []entry) []entry {
 	switch {
 	case s.isRepeated(e, t):
 	case e.mode.IsDir():
-		for _, inner := range s.enter(r, e) {
+		for _, inner := range s.enter(r, e, t) {
 			if own := max(t, inner.tier()); own > t || inner.link != "" {
 				r.waiting[own] = append(r.waiting[own], inner)
 			} else {
@@ -81,13 +81,18 @@ func (e entry) tier() tier {
 	return tierOf(e.path, e.mode.IsDir())
 }
 
-func (s *search) enter(r *root, dir entry) []entry {
+func (s *search) enter(r *root, dir entry, t tier) []entry {
 	s.seen[dir.real], s.seen[cmp.Or(dir.link, dir.real)] = true, true
 	all, err := s.volume.entries(dir)
 	if err != nil && dir.path == r.path {
 		s.fail(plain(dir.path, err))
 	} else if err != nil {
 		s.unopened = append(s.unopened, dir.path)
+	}
+	for _, e := range all {
+		if t == likely && e.isConfig() {
+			r.configs = append(r.configs, e.path)
+		}
 	}
 	return slices.DeleteFunc(all, func(e entry) bool {
 		isGiven := e.mode.IsDir() && slices.ContainsFunc(s.dirs, func(other *root) bool { return other.path == e.path })

@@ -40,6 +40,7 @@ type root struct {
 	path    string // "" for the named files
 	waiting [tiers][]entry
 	files   []*discovery.File
+	configs []string // the paths of the applications' own configuration
 	discovery.Found
 	chosen *discovery.Description   // has workloads; may be nil
 	taken  *discovery.Description   // what the import has of it in the end; may be nil

@@ -5,6 +5,7 @@ import (
 	"io"
 	"slices"
 
+	"nines/experiments/internal/importer/appconfig"
 	"nines/experiments/internal/importer/compose"
 	"nines/experiments/internal/importer/manifests"
 	"nines/experiments/internal/importer/spans"
@@ -13,13 +14,17 @@ import (
 
 // Sources is all that was read. The zero value is ready to use.
 type Sources struct {
-	Profiles []string // of Compose; set them before reading
+	Profiles    []string // of Compose; set them before reading
+	Environment string   // whose files are preferred to those of production; set it before reading
 
 	Spans     spans.Set
 	Manifests manifests.Set
 	Notes     []string // on whole files, sorted; each set has its own notes on their content
 	Choices   []Choice // first the description that was read, then its alternatives; none if the user named it and there is no other
 	Gaps      []Gap
+	Configs   []appconfig.File // none beside traces
+
+	HasEnvironment bool // the files that were taken are those of Environment
 
 	project *compose.Project
 	ready   *reading // of all that was read, until a caller gets it; may be nil

@@ -7,10 +7,6 @@ import (
 	"nines/experiments/internal/importer/environments"
 )
 
-func isAmong(namespaces []string, namespace string) bool {
-	return slices.Contains(namespaces, environments.Namespace(namespace))
-}
-
 // keepEnvironment drops what only the other environments need. The systems have their names by now,
 // so those do not depend on the choice.
 func (c *cluster) keepEnvironment(choice environments.Choice) {
@@ -22,10 +18,14 @@ func (c *cluster) keepEnvironment(choice environments.Choice) {
 	c.systems = slices.DeleteFunc(c.systems, func(s *system) bool { return isDropped(s.Name) })
 	for _, s := range c.systems {
 		s.Calls, s.DependsOn = slices.DeleteFunc(s.Calls, isDropped), slices.DeleteFunc(s.DependsOn, isDropped)
-		s.Exposed = s.Exposed && !isAmong(choice.Left, s.Namespace)
+		s.Exposed = s.Exposed && !choice.Leaves(s.Workload)
 	}
+	isShared := func(namespace string) bool {
+		return slices.ContainsFunc(c.systems, func(s *system) bool { return s.Namespace == namespace && choice.Takes(s.Workload) })
+	}
+	left := slices.DeleteFunc(slices.Clone(choice.Left), isShared)
 	for kind, objects := range c.objects {
-		c.objects[kind] = slices.DeleteFunc(objects, func(o *object) bool { return slices.Contains(choice.Left, o.Metadata.Namespace) })
+		c.objects[kind] = slices.DeleteFunc(objects, func(o *object) bool { return slices.Contains(left, o.Metadata.Namespace) })
 	}
 	for text, subjects := range c.subjects {
 		c.subjects[text] = slices.DeleteFunc(subjects, isDropped)
@@ -38,7 +38,7 @@ func (c *cluster) unneeded(choice environments.Choice) map[string]*system {
 	others := map[string]*system{}
 	var needed []*system
 	for _, s := range c.systems {
-		if isAmong(choice.Left, s.Namespace) {
+		if choice.Leaves(s.Workload) {
 			others[s.Name] = s
 		} else if !s.Role.IsAuxiliary() {
 			needed = append(needed, s)
@@ -58,8 +58,8 @@ func (c *cluster) unneeded(choice environments.Choice) map[string]*system {
 // servesBoth tells that a shared system, such as a gateway, also calls the callee's copy in the taken environment.
 func (s *system) servesBoth(callee *system, choice environments.Choice) bool {
 	isCalledCopy := func(other *system) bool {
-		return isAmong(choice.Taken, other.Namespace) && slices.Contains(s.Calls, other.Name) &&
+		return choice.Takes(other.Workload) && slices.Contains(s.Calls, other.Name) &&
 			environments.StemOf(other.Workload) == environments.StemOf(callee.Workload)
 	}
-	return !isAmong(choice.Taken, s.Namespace) && slices.ContainsFunc(s.cluster.systems, isCalledCopy)
+	return !choice.Takes(s.Workload) && slices.ContainsFunc(s.cluster.systems, isCalledCopy)
 }

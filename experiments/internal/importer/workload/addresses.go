@@ -15,6 +15,12 @@ const UnknownAddress = Unknown + ":" + Unknown
 // Setting may hold addresses. It is a variable, a file, or the arguments, which have no name.
 type Setting struct{ Name, Value string }
 
+// Settings may hold passwords.
+type Settings []Setting
+
+// String keeps them out of whatever prints a workload.
+func (Settings) String() string { return "(settings)" }
+
 // browserPrefix marks the variables that a framework hands to the browser. They are not about a public address.
 var browserPrefix = regexp.MustCompile(`^(?:next|nuxt|expo)_public_|public_(api|backend)`)
 

@@ -74,6 +74,7 @@ func (w *Workload) Follow(settings []Setting, resolve Resolver) {
 		w.Miss(MissingCall{Name: "further-settings", Why: "it has too many settings to search them all"})
 	}
 	w.knowsSentinels = w.knowsSentinels || slices.ContainsFunc(settings, Setting.mentionsSentinels)
+	w.Settings = append(w.Settings, settings[:min(len(settings), settingsMax)]...)
 	database := databaseIn(settings)
 	for _, s := range settings[:min(len(settings), settingsMax)] {
 		var last *Address // that led nowhere

@@ -31,7 +31,8 @@ type Workload struct {
 	Sentinels    int64         // that run beside the servers of Redis
 
 	Replication Replication
-	IsAbsorbed  bool // it is the controllers of a Kafka, whose Replication counts them
+	Settings    Settings `json:"-"` // all that it has followed
+	IsAbsorbed  bool     // it is the controllers of a Kafka, whose Replication counts them
 
 	// These are only of manifests.
 	Operated      bool // an operator's resource describes all of it

@@ -1,0 +1,82 @@
+package discovery
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"nines/experiments/internal/importer/environments"
+)
+
+// wanted returns the pieces of the environment that the user asks for. Its stage counts only if none has
+// its name, so that qa and uat stay apart. Production needs no such help.
+func (s *survey) wanted(all []piece) map[*Description]bool {
+	if s.environment == "" || environments.Means(s.environment, "production") {
+		return nil
+	}
+	byName, byStage := map[*Description]bool{}, map[*Description]bool{}
+	for _, p := range all {
+		for _, label := range s.labels(p) {
+			if !environments.Means(s.environment, label) {
+				continue
+			}
+			byStage[p.Description] = true
+			if slices.Contains(environments.Words(label), strings.ToLower(s.environment)) {
+				byName[p.Description] = true
+			}
+		}
+	}
+	if len(byName) > 0 {
+		return byName
+	}
+	return byStage
+}
+
+// labels returns the names that may tell the environment of a piece: its namespaces, and the parts of its path.
+func (s *survey) labels(p piece) (all []string) {
+	for _, named := range p.objects {
+		for _, o := range named {
+			all = append(all, o.Namespace)
+		}
+	}
+	if isEmpty := all == nil && p.Renderers == nil; isEmpty || !s.admits(p.stageBelow(s.root)) {
+		return all
+	}
+	rest, _ := below(s.root, p.at)
+	return append(all, strings.FieldsFunc(rest, func(r rune) bool { return r == '/' || r == '.' })...)
+}
+
+// admits tells that a stage does not contradict the wanted environment.
+func (s *survey) admits(stage environments.Stage) bool {
+	wanted := environments.Of(s.environment)
+	return stage == wanted || stage == environments.Unmarked || wanted == environments.Unmarked
+}
+
+func (s *survey) favourite() environments.Stage {
+	return cmp.Or(environments.Of(s.environment), environments.Production)
+}
+
+// best joins the leaves of the wanted environment, or else those of production.
+func (s *survey) best(leaves []piece) piece {
+	if wanted := s.wanted(leaves); len(wanted) > 0 {
+		j := joiner{root: s.root, wanted: wanted, favourite: s.favourite(), isAsked: true}
+		if joined := j.join(s.root, leaves); s.admits(joined.stage) {
+			joined.IsAskedFor = true
+			return joined
+		}
+	}
+	return joiner{root: s.root, favourite: environments.Production}.join(s.root, leaves)
+}
+
+// markProjects finds those of the wanted environment by their last files.
+func (s *survey) markProjects(all []*Description) {
+	var pieces []piece
+	for _, d := range all {
+		pieces = append(pieces, leaf(d.Files[len(d.Files)-1].Path, d))
+	}
+	for d := range s.wanted(pieces) {
+		d.IsAskedFor = true
+	}
+}
+
+func askedFirst(a, b *Description) int { return trueFirst(a.IsAskedFor, b.IsAskedFor) }

@@ -1,0 +1,80 @@
+package environments
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"nines/experiments/internal/importer/workload"
+)
+
+// Groups has the environments that share a namespace, by the names of their workloads. Each is
+// written as a pattern, such as shop/*-staging, and counts as a namespace of its own.
+type Groups map[string]string
+
+// Of returns the group of a workload, or else its namespace.
+func (g Groups) Of(w workload.Workload) string { return cmp.Or(g[w.Name], Namespace(w.Namespace)) }
+
+// GroupsOf takes a word for an environment if a workload with it has a twin, as web-staging has in web or web-prod.
+func GroupsOf(workloads []workload.Workload) Groups {
+	twins := map[[2]string][]affix{}
+	for _, w := range workloads {
+		if stageOfNamespace(w.Namespace) <= Unmarked && !w.Role.IsAuxiliary() {
+			id := [2]string{Namespace(w.Namespace), StemOf(w)}
+			twins[id] = append(twins[id], affixOf(w))
+		}
+	}
+	proven := map[string]bool{}
+	for _, affixes := range twins {
+		if slices.ContainsFunc(affixes, func(a affix) bool { return a.isSure }) && len(affixes) > 1 {
+			for _, a := range affixes {
+				proven[a.pattern] = true
+			}
+		}
+	}
+	groups := Groups{}
+	for _, w := range workloads {
+		if a := affixOf(w); a.pattern != "" && proven[a.pattern] {
+			groups[w.Name] = a.pattern
+		}
+	}
+	return groups
+}
+
+// affix is the word of a stage at one end of a name. The zero value is that of a name without one.
+type affix struct {
+	pattern string
+	isSure  bool // unlike those of link-preview and dev-portal
+}
+
+var sureSuffixes = []string{"stg", "preprod", "qa", "uat", "dev"}
+
+func affixOf(w workload.Workload) affix {
+	words := Words(strings.TrimSuffix(w.Name, "-"+w.Namespace))
+	if len(words) < 2 {
+		return affix{}
+	}
+	place := strings.TrimPrefix(Namespace(w.Namespace)+"/", defaultNamespace+"/")
+	switch first, last := words[0], words[len(words)-1]; {
+	case OfWord(last) != Unmarked && !IsUnambiguous(first):
+		return affix{place + "*-" + last, IsUnambiguous(last) || slices.Contains(sureSuffixes, last)}
+	case OfWord(first) != Unmarked:
+		return affix{place + first + "-*", IsUnambiguous(first)}
+	}
+	return affix{}
+}
+
+var (
+	// previewName is that of a namespace for one pull request or branch.
+	previewName = regexp.MustCompile(`(^|-)[pm]r-?\d+(-|$)|^(pr|mr|review|feature|feat)-`)
+	// ordinaryName only looks like one.
+	ordinaryName = regexp.MustCompile(`^(review|feature)-(service|api|system|store|flags?|toggles?)($|-)|-(prod|production|prd|staging)$`)
+)
+
+func stageOfNamespace(name string) Stage {
+	if previewName.MatchString(name) && !ordinaryName.MatchString(name) {
+		return Test
+	}
+	return Of(name)
+}
