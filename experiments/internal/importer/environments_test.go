@@ -109,3 +109,12 @@ func TestQuestionsOutliveAnEnvironment(t *testing.T) {
 	made, tree := imported(t, "", inNamespaces("dev/web dev/mysql prod/web")+fmt.Sprintf(outside+outside, "pay", "prod", "mock", "dev"))
 	wants(t, made, tree, "systems.web-prod.missing-calls = [Service-pay, other-environment]")
 }
+
+func TestNamesakesWithOtherImagesAreNoCopies(t *testing.T) {
+	for image, want := range map[string]string{"portal": "web-dev-portal web-shop", "dev.example.com:5000/web:2": "web-shop"} {
+		other := strings.Replace(inNamespaces("dev-portal/web"), "image: web", "image: '"+image+"'", 1)
+		if made, _ := imported(t, "", inNamespaces("shop/web")+other); systemNames(made) != want {
+			t.Errorf("with %s: got %s, want %s", image, systemNames(made), want)
+		}
+	}
+}

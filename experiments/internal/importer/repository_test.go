@@ -80,7 +80,12 @@ var configurations = []struct {
 	{"primary", "", folder{"appsettings.Production.json": dotnetURL}},
 	{"mysql", "", folder{"config/database.yml": railsHosts}},
 	{"mysql", "", folder{"config/database.yml": "default: &d {url: 'mysql2://hidden'}\nproduction: *d"}},
+	{"primary", "", folder{"appsettings.json": `{"ConnectionStrings": {"A": "Server=HIDDEN01;Database=a"}}`}},
+	{"primary", "ConnectionStrings__Main: Host=db", folder{"src/Acme.Orders.Api/appsettings.json": dotnetURL}},
+	{"kafka redis", "", folder{"application-k8s.properties": "kafka.servers=\\\n  hidden:9092\na.b=hidden2\nredis.host=${a.b}"}},
+	{"redis", "", folder{"web/.env": dotenvURL + "REDIS_URL=redis://hidden"}},
 
+	{"", "", folder{"target/test-classes/application.yml": springURL, "src/Migrator/appsettings.json": dotnetURL, "tools/a/.env.prod": dotenvURL}},
 	{"", "", folder{"application-dev.yml": springURL, "application-aws.yml": springURL, "staging/application.yml": springURL}},
 	{"", "", folder{"src/test/application.yml": springURL, "Web.Tests/appsettings.json": dotnetURL, "web/.env.example": dotenvURL}},
 	{"", "", folder{"application.yml": "a: b\n---\nspring.config.activate.on-profile: dev\n" + springURL}},
@@ -112,6 +117,18 @@ func TestStoresInAnApplicationsConfiguration(t *testing.T) {
 		}
 		if strings.Join(kinds, " ") != c.want || strings.Contains(fmt.Sprint(made), "hidden") {
 			t.Errorf("case %d: want %q, got %v", i, c.want, made.Questions)
+		}
+	}
+}
+
+func TestCallsInAnApplicationsConfiguration(t *testing.T) {
+	for dir, want := range map[string]string{"preview": "preview>postgres", "src": ""} {
+		made, err := folder{"k8s/a.yaml": inNamespaces("/web /preview /postgres"), dir + "/application.yml": "url: jdbc:postgresql://postgres/a"}.imported("")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := edgesOf(made); got != want {
+			t.Errorf("in %s: got the edges %q, want %q", dir, got, want)
 		}
 	}
 }

@@ -6,6 +6,6 @@
 //	config/database.yml, and those of other stores    Rails, with a section for each profile
 //
 // A profile overrides what names none, and the deployment overrides both. Keys are compared without their
-// case and signs. Nothing proves that a file is in an image, so a store becomes a question and not a system.
+// case and signs. Nothing proves that a file is in an image, so an unknown store becomes a question and not a system.
 // The question names the file and the kind of store, but no key and no value.
 package appconfig

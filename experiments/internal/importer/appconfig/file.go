@@ -62,7 +62,8 @@ func (f File) sections() (all []section) {
 }
 
 var (
-	assignment = regexp.MustCompile(`(?m)^[ \t]*(?:export +|%prod\.)?([\w.\[\]-]+)[ \t]*[=:][ \t]*(.*?)(?: #.*)?$`)
+	assignment   = regexp.MustCompile(`(?m)^[ \t]*(?:export +|%prod\.)?([\w.\[\]-]+)[ \t]*[=:][ \t]*(.*?)(?: #.*)?$`)
+	continuation = regexp.MustCompile(`\\\r?\n[ \t]*`)
 	// These match what is no YAML. Their first group stays.
 	jsonComment   = regexp.MustCompile(`("(?:[^"\\]|\\.)*")|//.*|/\*(?s:.*?)\*/`)
 	mavenProperty = regexp.MustCompile(`(\s)@[\w.-]+@`)
@@ -95,7 +96,7 @@ func (f File) asText() []workload.Setting {
 }
 
 func assignments(text string) (all []workload.Setting) {
-	for _, m := range assignment.FindAllStringSubmatch(text, -1) {
+	for _, m := range assignment.FindAllStringSubmatch(continuation.ReplaceAllString(text, ""), -1) {
 		all = append(all, workload.Setting{Name: m[1], Value: strings.ReplaceAll(strings.Trim(m[2], "\"' \r"), `\:`, ":")})
 	}
 	return all

@@ -76,6 +76,9 @@ func activeProfiles(all []section, given values, environment string) (active []s
 		}
 	}
 	named := slices.DeleteFunc(append(given.profiles(), environment), func(name string) bool { return name == "" })
+	if given.profiles() == nil { // the image may choose one
+		active = append(active, "k8s", "kubernetes")
+	}
 	if !slices.ContainsFunc(named, hasStage) {
 		active = append(active, "production")
 	}

@@ -3,6 +3,7 @@ package environments
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -22,23 +23,31 @@ type namespace struct {
 	stem     string // of its name; "" for prod and for default
 	stores   map[string]bool
 	services map[string]bool
+	programs map[string]bool // the services, each with its image
 }
 
 // StemOf returns the name that a workload shares with its copies. One that several namespaces have ends in its own.
 func StemOf(w workload.Workload) string { return Stem(strings.TrimSuffix(w.Name, "-"+w.Namespace)) }
+
+// registryAndTag matches the parts of an image that differ between environments.
+var registryAndTag = regexp.MustCompile(`^[^/]*[.:][^/]*/|[:@].*`)
 
 func namespacesOf(workloads []workload.Workload, groups Groups) []*namespace {
 	all := map[string]*namespace{}
 	for _, w := range workloads {
 		name := groups.Of(w)
 		if all[name] == nil {
-			all[name] = &namespace{name, Namespace(w.Namespace), stageOfNamespace(name), Stem(name), map[string]bool{}, map[string]bool{}}
+			all[name] = &namespace{
+				name: name, home: Namespace(w.Namespace), stage: stageOfNamespace(name), stem: Stem(name),
+				stores: map[string]bool{}, services: map[string]bool{}, programs: map[string]bool{},
+			}
 		}
 		switch stem := StemOf(w); {
 		case w.Product != "":
 			all[name].stores[stem] = true
 		case !w.Role.IsAuxiliary():
 			all[name].services[stem] = true
+			all[name].programs[stem+" "+Stem(registryAndTag.ReplaceAllString(w.Image, ""))] = true
 		}
 	}
 	if n := all[defaultNamespace]; n != nil {
@@ -47,8 +56,8 @@ func namespacesOf(workloads []workload.Workload, groups Groups) []*namespace {
 	return slices.Collect(maps.Values(all))
 }
 
-// areCopies tells whether two namespaces run the same system. A store in common shows that only if
-// their names agree too, because different applications each have a redis.
+// areCopies tells whether two namespaces run the same system. A name in common shows that only if
+// their own names agree too, because different applications each have a frontend and a redis.
 func areCopies(a, b *namespace) bool {
 	if cmp.Or(cmp.Compare(a.stage, b.stage), len(b.services)-len(a.services)) > 0 {
 		a, b = b, a // b is the copy, which may have only a part of the system
@@ -56,7 +65,7 @@ func areCopies(a, b *namespace) bool {
 	services, stores := countShared(a.services, b.services), countShared(a.stores, b.stores)
 	isNamedAsCopy := a.stem == b.stem && b.stage != Unmarked
 	areOnlyStores := len(a.services)+len(b.services) == 0
-	isMostlyShared := 2*services > len(b.services)
+	isMostlyShared := 2*countShared(a.programs, b.programs) > len(b.services)
 	return isMostlyShared || isNamedAsCopy && (services > 0 || areOnlyStores && stores > 0)
 }
 

@@ -30,6 +30,9 @@ type OutsideStore struct {
 	Host [sha256.Size]byte // a digest, which only tells whether two are the same
 }
 
+// CouldBe tells whether a program is of the same sort.
+func (s OutsideStore) CouldBe(p Program) bool { return s.store.couldBe(p) }
+
 // Resolver returns the workloads to which an address leads. For an alias of an outside host it returns that host.
 type Resolver func(Address) (found []*Workload, alias string)
 

@@ -10,6 +10,6 @@
 //
 // # Privacy
 //
-// A [Workload] holds no part of the value of a setting, not even a host. It has the names of
-// settings, and those of other workloads.
+// Only the [Settings] of a [Workload] hold values, and they do not print. Its other fields have the names of
+// settings and of other workloads, but not even a host.
 package workload

@@ -12,7 +12,7 @@ const (
 )
 
 // Kubernetes expands $(NAME). Shells, envsubst and Spring expand $NAME, ${NAME}, ${NAME:-default} or ${NAME:default}.
-var expansion = regexp.MustCompile(`\$(?:\(([\w.-]+)\)|\{(\w+)(?:(?::[-=]?|[-=])([^{}]*))?\}|(\w+))`)
+var expansion = regexp.MustCompile(`\$(?:\(([\w.-]+)\)|\{([\w.]+)(?:(?::[-=]?|[-=])([^{}]*))?\}|(\w+))`)
 
 // Expand puts the values of variables into a text. A $ remains of each one that is unknown.
 func Expand(text string, lookUp func(name string) (value string, known bool)) string {

@@ -1,0 +1,81 @@
+package appconfig
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"nines/experiments/internal/importer/workload"
+	"nines/sim/words"
+)
+
+// hosts are those that the scenario accounts for, and those of a developer's own machine, with the workloads that have that name.
+type hosts map[string][]*workload.Workload
+
+func hostsOf(workloads []workload.Workload) hosts {
+	known := hosts{"host.docker.internal": nil}
+	for i := range workloads {
+		w := &workloads[i]
+		if w.Role.IsAuxiliary() {
+			continue
+		}
+		for _, name := range append([]string{w.Name}, w.Aliases...) {
+			for _, host := range []string{name, name + "." + w.Namespace} {
+				known[host] = words.Once(known[host], w)
+			}
+		}
+		new(workload.Workload).Follow(w.Settings, func(a workload.Address) ([]*workload.Workload, string) {
+			if _, has := known[a.Host]; !has {
+				known[a.Host] = nil
+			}
+			return nil, ""
+		})
+	}
+	return known
+}
+
+// clusterHost has the Service and the namespace as its groups.
+var clusterHost = regexp.MustCompile(`^(?:[\w-]+-\d+\.)?([\w-]+)(?:\.([\w-]+)(?:\.svc(?:\..*)?)?)?$`)
+
+func (h hosts) lookUp(host string) (found []*workload.Workload, isKnown bool) {
+	spellings := []string{host}
+	if m := clusterHost.FindStringSubmatch(host); m != nil {
+		spellings = []string{strings.TrimSuffix(m[1]+"."+m[2], "."), m[1] + ".", host}
+	}
+	for _, spelling := range spellings {
+		if found, isKnown = h[spelling]; isKnown {
+			break
+		}
+	}
+	return found, isKnown
+}
+
+// hostSetting matches a host without a domain, as a whole value or within a connection string.
+var hostSetting = regexp.MustCompile(`(?:host|[=;] *(?:server|data\s+source))=([a-z][\w-]*)(?:$|[,;\\])`)
+
+var noHosts = []string{"true", "false", "none", "null"}
+
+// follow returns the workloads to which some settings lead, and the stores at other hosts.
+func (h hosts) follow(settings []workload.Setting) (callees []*workload.Workload, lacking []workload.OutsideStore) {
+	isHost := map[string]bool{}
+	for _, s := range settings {
+		for _, m := range hostSetting.FindAllStringSubmatch(strings.ToLower(s.Name+"="+s.Value), -1) {
+			isHost[m[1]] = !slices.Contains(noHosts, m[1])
+		}
+	}
+	var probe workload.Workload
+	probe.Follow(settings, func(a workload.Address) ([]*workload.Workload, string) {
+		found, isKnown := h.lookUp(a.Host)
+		if len(found) == 1 && a.IsOfBackend() {
+			callees = append(callees, found...)
+		}
+		if a.IsLocal() || isKnown {
+			return []*workload.Workload{&probe}, ""
+		}
+		if !strings.Contains(a.Host, ".") && (a.Port != "" || isHost[a.Host]) {
+			return nil, a.Host + ".internal" // without a domain, Follow would take it for no outside store
+		}
+		return nil, ""
+	})
+	return callees, probe.Outside
+}

@@ -1,0 +1,73 @@
+package appconfig
+
+import (
+	"cmp"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"nines/experiments/internal/importer/environments"
+	"nines/experiments/internal/importer/workload"
+)
+
+// asideName matches the directories of tests, of build output, and of programs that serve no request.
+var asideName = regexp.MustCompile(`([._-]t|T)ests?$|^(it|target|build|dist|out|bin|obj|scripts|tools)$|[mM]igrat(or|ions?)$`)
+
+// isOfOther tells that a directory is for another purpose or environment.
+func isOfOther(dir, environment string) bool {
+	stage := environments.OfWord(strings.ToLower(dir))
+	isOtherStage := stage != environments.Unmarked && stage != cmp.Or(environments.Of(environment), environments.Production)
+	return isOtherStage || asideName.MatchString(dir)
+}
+
+// servicesOf returns the workloads that may read such files, the likeliest first.
+func servicesOf(workloads []workload.Workload) []*workload.Workload {
+	var withProfile, servers, others []*workload.Workload
+	for i := range workloads {
+		switch w := &workloads[i]; {
+		case w.Product != "" || w.Role.IsAuxiliary() || w.Role == workload.Scheduler:
+		case !w.IsApplication() || w.Role != workload.Server:
+			others = append(others, w)
+		case deployed(w).profiles() != nil:
+			withProfile = append(withProfile, w)
+		default:
+			servers = append(servers, w)
+		}
+	}
+	return slices.Concat(withProfile, servers, others)
+}
+
+// layoutNames are those of directories within one application.
+var layoutNames = []string{"src", "main", "resources", "config"}
+
+// ownersOf returns the services after which the nearest directory is named, or else all.
+func ownersOf(f File, services []*workload.Workload) []*workload.Workload {
+	for _, dir := range slices.Backward(f.Dirs) {
+		if owners := namedAfter(dir, services); owners != nil && !slices.Contains(layoutNames, dir) {
+			return owners
+		}
+	}
+	return services
+}
+
+// namedAfter returns the services whose name or image a directory has. A company may come first, as in Acme.Orders.Api.
+func namedAfter(dir string, services []*workload.Workload) (found []*workload.Workload) {
+	for ; dir != "" && found == nil; _, dir, _ = strings.Cut(dir, ".") {
+		isLike := func(name string) bool {
+			return keyOf(name) != "" && (subject(dir) == subject(name) || keyOf(dir) == keyOf(name))
+		}
+		for _, w := range services {
+			image, _, _ := strings.Cut(path.Base(strings.TrimSuffix(w.Image, "/Dockerfile")), ":")
+			if isLike(w.Name) || isLike(environments.StemOf(*w)) || isLike(image) {
+				found = append(found, w)
+			}
+		}
+	}
+	return found
+}
+
+// subject gives Orders.API, OrderService and orders one spelling.
+func subject(name string) string {
+	return strings.TrimSuffix(strings.TrimSuffix(keyOf(cmp.Or(workload.Subject(name), name)), "service"), "s")
+}
