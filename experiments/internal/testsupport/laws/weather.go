@@ -33,10 +33,14 @@ var failures = weather{
 	faults:   []string{"{kill: store, at: 2s, every: 50ms, for: 1ms}"},
 }
 
-// mesh lets a load choose among machines that often fail.
+// mesh lets a load choose among machines that often fail, in each way that it can retry.
 var mesh = weather{
-	name:     "mesh",
-	settings: []string{"measure.to=1s", "load.users.open=50/s", "systems.store={machines: 3, balancer: caller, balance: random, errors: 50%}"},
+	name: "mesh",
+	settings: []string{
+		"measure.to=3s", "load.users.open=100/s", "load.users.timeout=40ms",
+		"systems.store={machines: 3, balancer: caller, balance: random, errors: 50%, service: exponential(20ms), threads: 1, queue: 1}",
+	},
+	faults: []string{"{kill: store, at: 1s, every: 100ms, for: 30ms}"},
 }
 
 var weathers = []weather{
