@@ -31,7 +31,7 @@ var major = []entry{
 	},
 	{
 		code:   GuessedMix,
-		text:   "Availability is an average over {few} at guessed rates, so one of these loads may be much worse.",
+		text:   "Availability is an average over loads with guessed rates ({few}), so one of them may be much worse.",
 		remedy: "Give each its real rate, or a goal of its own.",
 	},
 	{code: Unfulfilled, direction: Optimistic, text: "{1}"},
