@@ -77,6 +77,16 @@ func Some(names []string, most int) string {
 	return strings.Join(names, ", ")
 }
 
+// Quoted puts each name in double quotes, as %q does. A sentence quotes the names that a user chose,
+// so that a variant called one cannot be read as a word of the sentence.
+func Quoted(names []string) []string {
+	quoted := make([]string, len(names))
+	for i, name := range names {
+		quoted[i] = strconv.Quote(name)
+	}
+	return quoted
+}
+
 // Once appends a name, or whatever it is, unless the list has it.
 func Once[T comparable](list []T, name T) []T {
 	if slices.Contains(list, name) {

@@ -15,7 +15,7 @@
 // make an entry a pattern. A digit tells two places of one sort apart, as in {name2}.
 //
 //	{number}   a number, with its unit if it has one: 12, 99.9%, 1.5 ms
-//	{name}     a word that stays as it is: left, store.A1, db.replicas=3
+//	{name}     a word that stays as it is, quoted or not: "left", store.A1, db.replicas=3
 //	{names}    a list of such words: a, b and c
 //	{code}     a measure or an expectation: yield(left, during cut) >= 99%
 //	{any}      anything, such as a value from a file; it stays as it is

@@ -38,7 +38,9 @@ func sortOf(place string) string { return strings.Trim(place, "{}0123456789") }
 
 const (
 	number = `[-+−<>≤≥]?(?:\d+(?:[,.]\d+)*(?:e[-+]?\d+)?(?: ?(?:%|[nµum]?s|min|[mhdy]|[kMGT]?i?B(?:/s)?|/s))?)+`
-	name   = `[\pL\pN_](?:[\pL\pN_.+=/%#-]*[\pL\pN_%])?`
+	bare   = `[\pL\pN_](?:[\pL\pN_.+=/%#-]*[\pL\pN_%])?`
+	quoted = `"[^"]+"`
+	name   = `(?:` + bare + `|` + quoted + `)`
 )
 
 // sorts say what a place takes as it is.
@@ -50,8 +52,24 @@ var sorts = map[string]*regexp.Regexp{
 	"any":    regexp.MustCompile(``),
 }
 
-// listed joins names as Chinese does.
-var listed = strings.NewReplacer(", ", "、", " and ", " 和 ")
+// listPart finds what differs between an English and a Chinese list of names.
+var listPart = regexp.MustCompile(quoted + `|, | and `)
+
+// chineseListPart translates a match of listPart. A name in Latin letters stands out in a Chinese
+// sentence without quotation marks, so only a Chinese name keeps them.
+func chineseListPart(part string) string {
+	switch part {
+	case ", ":
+		return "、"
+	case " and ":
+		return " 和 "
+	}
+	name := strings.Trim(part, `"`)
+	if strings.ContainsFunc(name, isWide) {
+		return "“" + name + "”"
+	}
+	return name
+}
 
 // Anybody can write a text that fits patterns in very many ways. It stays English if it
 // takes more steps than this, or has more bytes.
@@ -157,8 +175,8 @@ func (s *search) value(place, english string) (string, bool) {
 		return s.phrase(phrase{sort, english})
 	case !sorts[sort].MatchString(english):
 		return "", false
-	case sort == "names":
-		return listed.Replace(english), true
+	case sort == "name" || sort == "names":
+		return listPart.ReplaceAllStringFunc(english, chineseListPart), true
 	}
 	return english, true
 }
