@@ -139,8 +139,10 @@ func (e Expression) Label() string {
 // also fills AN-EVENT, EVENTS and UNITS.
 func (e Expression) fill(text string, pairs ...string) string {
 	for _, a := range e.Measure.Args {
-		word := words.List(strings.Split(e.Args[a.Name], "+"), "and")
+		word := e.argWords(a)
 		switch {
+		case word == "" && a.Type == ArgKind && e.Args["load"] != "":
+			word = "requests"
 		case word == "" && a.Type == ArgKind:
 			word = "operations"
 		case word != "" && a.Type == ArgKind && e.Args.Endpoint() != "":
@@ -164,14 +166,50 @@ func (e Expression) fill(text string, pairs ...string) string {
 	return strings.ReplaceAll(filled, " ,", ",") // what stood before the comma was left out
 }
 
+// argWords returns an argument as it appears in a sentence. Names that the user chose are quoted,
+// so that a workload called "one" is not read as a word.
+func (e Expression) argWords(a Arg) string {
+	text := e.Args[a.Name]
+	if phase, fault, ok := strings.Cut(text, " "); ok && a.Type == ArgWhen && phase != "each" {
+		return phase + " " + quotedNames(fault)
+	}
+	if e.isName(a) {
+		return quotedNames(text)
+	}
+	return words.List(strings.Split(text, "+"), "and")
+}
+
+// namingTexts are the arguments of type ArgText that hold names.
+var namingTexts = []string{"alert", "group", "of"}
+
+// isName reports whether an argument holds names that the user chose, rather than a keyword or a number.
+func (e Expression) isName(a Arg) bool {
+	switch a.Type {
+	case ArgLoads, ArgSystem, ArgPart, ArgFault, ArgEndpoint:
+		return true
+	case ArgKind:
+		return e.Args[a.Name] == e.Args.Endpoint()
+	}
+	return a.Type == ArgText && slices.Contains(namingTexts, a.Name)
+}
+
+// quotedNames turns left+right into `"left" and "right"`. A text with a space is not a name but a
+// description, such as "each workload" in a figure, and is returned unchanged.
+func quotedNames(text string) string {
+	if text == "" || strings.Contains(text, " ") {
+		return text
+	}
+	return words.List(words.Quoted(strings.Split(text, "+")), "and")
+}
+
 // eventWords returns the noun for one occurrence of an event, and what its amounts count.
 func (e Expression) eventWords(name string) (noun, units string) {
 	if name == "" {
-		return "outage of " + words.List(e.Args.Loads(), "and"), ""
+		return "outage of " + quotedNames(e.Args["load"]), ""
 	}
 	event, where := cmp.Or(e.Event, &nodes.Event{}), ""
 	if e.Args["system"] != "" {
-		where = " in " + e.Args["system"]
+		where = " in " + quotedNames(e.Args["system"])
 	}
 	noun = cmp.Or(event.Noun, name)
 	units = cmp.Or(event.Unit, "cases of "+name)

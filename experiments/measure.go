@@ -25,6 +25,9 @@ type Measure struct {
 	// Label says what the values are, beside the axis of a figure: "KIND of LOAD answered
 	// in time WHEN". Shares and times have their unit added.
 	Label string
+	// Title is a short form of Label that does not say which system, workload or period is measured:
+	// "PERCENTILE latency of KIND". If it is empty, Label is used.
+	Title string
 	// Counts is the unit of a plain number, if the name does not say it: "MB/s", "writes".
 	Counts string
 	// Check returns what is wrong with the arguments in a scenario; nil:

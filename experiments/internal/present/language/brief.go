@@ -52,7 +52,7 @@ func says(label string, arg experiments.Arg) bool {
 var circumstances = regexp.MustCompile(` (?:of|in|at|that) (?:SYSTEM|LOAD|CALLER|OF)\b| (?:CALLEE|ENDPOINT|GROUP|WHEN)\b`)
 
 func briefLabel(e experiments.Expression) string {
-	return cmp.Or(briefLabels[e.Measure.Label], briefLabels[e.Measure.Name], circumstances.ReplaceAllString(e.Measure.Label, ""))
+	return cmp.Or(e.Measure.Title, briefLabels[e.Measure.Label], briefLabels[e.Measure.Name], circumstances.ReplaceAllString(e.Measure.Label, ""))
 }
 
 // withPlainWords fills the places where Expression.Label would read badly in a title.
