@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"strings"
 
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
@@ -72,6 +73,10 @@ func tellFlags(p *present.Page, command *cobra.Command) {
 // flagRow is a flag as it is typed, and what it does.
 func flagRow(f *pflag.Flag) table.Row {
 	value, words := pflag.UnquoteUsage(f)
+	if value != strings.ToUpper(value) { // pflag takes any text in backticks for a placeholder such as `N`
+		value, _ = pflag.UnquoteUsage(&pflag.Flag{Value: f.Value})
+		words = f.Usage
+	}
 	typed := "      --" + f.Name
 	if f.Shorthand != "" {
 		typed = "  -" + f.Shorthand + ", --" + f.Name

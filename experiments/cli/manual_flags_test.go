@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"nines/experiments/internal/scenarios/intro"
 	"nines/experiments/systems"
 	"nines/sim/golden"
 )
@@ -37,14 +38,11 @@ func TestManualHasAllFlags(t *testing.T) {
 	golden.Equal(t, page, before+start+list+sections+"\n"+end+after)
 }
 
-var (
-	markdownSigns = strings.NewReplacer(`\`, `\\`, "*", `\*`, "_", `\_`, "<", `\<`, "~", `\~`, "|", `\|`, "`", "\\`", "$", `\$`)
-	pageOfManual  = regexp.MustCompile(`docs/([a-z/-]+\.md)`)
-)
+var pageOfManual = regexp.MustCompile("`?(docs/([a-z/-]+\\.md))`?")
 
 // asMarkdown returns plain text as one line, in which the pages of the manual are links.
 func asMarkdown(text string) string {
-	return pageOfManual.ReplaceAllString(markdownSigns.Replace(strings.Join(strings.Fields(text), " ")), "[$0](../$1)")
+	return pageOfManual.ReplaceAllString(intro.MarkdownCell(text), "[$1](../$2)")
 }
 
 func commandSection(command *cobra.Command) string {

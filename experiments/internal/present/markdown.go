@@ -5,10 +5,12 @@ import (
 	"regexp"
 	"strings"
 
+	"nines/experiments/internal/scenarios/intro"
+
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
-// Markdown returns what explain tells about a subject, for the manual. Its headings have
+// Markdown returns the output of explain for a subject, for the manual. Its headings have
 // the given level, which is at least 1.
 func (s Subject) Markdown(level int) string {
 	p := &Page{markdown: level}
@@ -16,39 +18,41 @@ func (s Subject) Markdown(level int) string {
 	return strings.Trim(emptyLines.ReplaceAllString(p.String(), "\n\n"), "\n") + "\n"
 }
 
-var (
-	emptyLines = regexp.MustCompile(`\n{3,}`)
-	markup     = strings.NewReplacer(`\`, `\\`, "*", `\*`, "_", `\_`, "<", `\<`, "~", `\~`, "|", `\|`, "`", "\\`", "$", `\$`)
-)
+var emptyLines = regexp.MustCompile(`\n{3,}`)
 
-// escaped returns plain text as one line of Markdown.
-func escaped(words string) string { return markup.Replace(strings.Join(strings.Fields(words), " ")) }
+// escaped returns text as one line of Markdown, in which only backticks are markup.
+func escaped(text string) string { return intro.Markdown(text) }
 
-// markdownTable prints a table. Terms with their meanings become a list, because a table
-// in Markdown needs a header.
+// markdownTable prints a table. Rows without a header are terms with their definitions. They
+// become a list, because a table in Markdown needs a header.
 func (p *Page) markdownTable(header table.Row, rows []table.Row) {
 	p.Line("")
 	if header != nil {
 		p.Line("| %s |\n%s|", strings.Join(escapedCells(header), " | "), strings.Repeat("|---", len(header)))
 	}
 	for _, row := range rows {
-		if cells := escapedCells(row); header != nil {
-			p.Line("| %s |", strings.Join(cells, " | "))
-		} else {
-			p.Line("- **%s**: %s", cells[0], strings.Join(cells[1:], "; "))
+		if header != nil {
+			p.Line("| %s |", strings.Join(escapedCells(row), " | "))
+			continue
 		}
+		var definition []string
+		for _, cell := range row[1:] {
+			definition = append(definition, escaped(fmt.Sprint(cell)))
+		}
+		p.Line("- **%s**: %s", escaped(fmt.Sprint(row[0])), strings.Join(definition, "; "))
 	}
 	p.Line("")
 }
 
 func escapedCells(row table.Row) (cells []string) {
 	for _, cell := range row {
-		cells = append(cells, escaped(fmt.Sprint(cell)))
+		cells = append(cells, intro.MarkdownCell(fmt.Sprint(cell)))
 	}
 	return cells
 }
 
-// code prints lines that are indented by two blanks, and must stay as they are.
+// code prints lines without wrapping them. Callers indent them by two spaces for the terminal;
+// in Markdown, a fenced block replaces that indentation.
 func (p *Page) code(lines ...string) {
 	if p.markdown == 0 {
 		p.Verbatim(strings.Join(lines, "\n"))

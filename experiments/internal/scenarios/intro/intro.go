@@ -65,25 +65,15 @@ func Plain(s *experiments.System) Introduction {
 // Gist says in a few words what a key is for.
 func Gist(k param.Param) string {
 	first := CutAt(k.Doc, ". ", "; ")
-	if strings.HasPrefix(first, "with ") && len(k.Doc) > len(first)+2 { // that only says when it applies
+	isPrecondition := strings.HasPrefix(strings.TrimPrefix(first, "only "), "with ") // "with `reads: lease`"
+	if isPrecondition && len(k.Doc) > len(first)+2 {
 		return first + "; " + CutAt(k.Doc[len(first)+2:], ". ", "; ")
 	}
 	if len(k.Value.Choices) == 0 || slices.Contains(k.Value.Choices, "true") {
 		return first
 	}
-	if first = CutAt(first, ": "); slices.Contains(k.Value.Choices, first) {
+	if first = CutAt(first, ": "); slices.Contains(k.Value.Choices, strings.Trim(first, "`")) {
 		return k.Value.Says // the description only goes through the choices
 	}
 	return first + ": " + k.Value.Says
-}
-
-// CutAt returns a text up to the first of some stops, without a full stop.
-func CutAt(text string, stops ...string) string {
-	end := len(text)
-	for _, stop := range stops {
-		if i := strings.Index(text, stop); i >= 0 {
-			end = min(end, i)
-		}
-	}
-	return strings.TrimSuffix(text[:end], ".")
 }

@@ -48,7 +48,7 @@ func (b *builder) ofKind(kind *experiments.System, doc string, decided func(path
 		param.Param{Name: "like", Yields: true, Value: param.Value{Says: "system"}, Doc: "another system; all values that are not set here are taken from it"},
 		param.Param{Name: "on", Yields: true, Value: param.Value{Says: "system"}, Doc: "a system above this one, on whose machines it runs"},
 	), nil)
-	n.Properties["kind"] = node{Description: doc}
+	n.Properties["kind"] = node{}.described(doc, "")
 	return n
 }
 

@@ -4,6 +4,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"strings"
+
+	"nines/experiments/internal/scenarios/intro"
 )
 
 // node is a schema. The zero value accepts everything.
@@ -12,6 +15,7 @@ type node struct {
 	Ref         string          `json:"$ref,omitempty"`
 	Title       string          `json:"title,omitempty"`
 	Description string          `json:"description,omitempty"`
+	Markdown    string          `json:"markdownDescription,omitempty"` // editors prefer it to Description, which they show as plain text
 	Default     json.RawMessage `json:"default,omitempty"`
 
 	Type     []string          `json:"type,omitempty"`
@@ -69,6 +73,9 @@ func literals(words ...string) (all []json.RawMessage) {
 func (n node) described(text, usual string) node {
 	if n.Ref != "" { // draft 7 ignores what stands beside a reference
 		n = node{AllOf: []node{n}}
+	}
+	if n.Markdown = ""; strings.Contains(text, "`") {
+		n.Markdown = intro.Markdown(text)
 	}
 	if n.Description = text; usual != "" {
 		n.Default = literals(usual)[0]
