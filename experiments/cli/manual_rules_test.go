@@ -136,3 +136,17 @@ func TestManualPicturesTheFolders(t *testing.T) {
 		t.Errorf("the picture lacks one of %v: put a new internal package under what it serves", strays)
 	}
 }
+
+func TestManualMapsTheFilesOfTheRootPackage(t *testing.T) {
+	section := captured(t, "(?s)## The files of `experiments`(.*?)\n## ", projectFile(t, "docs/architecture.md"))
+	var mapped []string
+	for _, name := range regexp.MustCompile(`\w+\.go`).FindAllString(section, -1) {
+		mapped = append(mapped, "experiments/"+name)
+	}
+	slices.Sort(mapped)
+	files, _ := fs.Glob(project, "experiments/*.go") // the pattern is well formed
+	files = slices.DeleteFunc(files, func(name string) bool { return strings.HasSuffix(name, "_test.go") })
+	if !slices.Equal(mapped, files) {
+		t.Errorf("docs/architecture.md maps\n%v\nbut the files are\n%v", mapped, files)
+	}
+}
