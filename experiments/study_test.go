@@ -83,7 +83,7 @@ func TestStudiesThatAreTooLarge(t *testing.T) {
 		"more than 10000 points are too many": "study: {axes: {faults.cut.at: " + values(200) + ", faults.cut.for: " + values(51) + "}}",
 		"at most 16 MB in all": "lesson: |\n" + strings.Repeat("  A lesson that goes on and on.\n", 500) +
 			"study: {axes: {faults.cut.at: " + values(100) + ", faults.cut.for: " + values(90) + "}}",
-		"900 points with 2000 replications each are 1800000 runs: at most 1000000": "study: {replications: 2000, axes: {faults.cut.at: " +
+		"900 configurations with 2000 runs each make 1800000 runs: the limit is 1000000": "study: {replications: 2000, axes: {faults.cut.at: " +
 			values(10) + ", faults.cut.for: " + values(90) + "}}",
 		"301 series are too many: at most 200":                   "load:\n  left: {calls: store, open: 1/s}\n" + loads + "figures: [{y: yield}]",
 		"11 measures in one figure are too many: at most 10":     "figures: [{y: [yield" + strings.Repeat(", yield", 10) + "]}]",

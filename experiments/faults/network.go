@@ -101,7 +101,7 @@ func describe(e network.Effect) string {
 		verb  string
 		count uint64
 	}{
-		{"stopped", e.Killed}, {"held", e.Held}, {"slowed", e.Slowed},
+		{"dropped", e.Killed}, {"held", e.Held}, {"slowed", e.Slowed},
 		{"duplicated", e.Duplicated}, {"reordered", e.Reordered}, {"damaged", e.Damaged}, {"set back", e.Retried},
 	} {
 		if done.count > 0 {

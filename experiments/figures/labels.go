@@ -61,7 +61,7 @@ func common(measures []experiments.Expression) experiments.Expression {
 		case differs && arg.Optional:
 			args[arg.Name] = ""
 		case differs:
-			args[arg.Name] = "each " + arg.Name
+			args[arg.Name] = "each " + strings.Replace(arg.Name, "load", "workload", 1)
 		}
 	}
 	m.Args = args

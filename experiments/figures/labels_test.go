@@ -50,8 +50,8 @@ func TestLabels(t *testing.T) {
 		measures    []experiments.Expression
 		label, line string
 	}{
-		{[]experiments.Expression{right}, "operations of right answered in time during cut", "abd"},
-		{[]experiments.Expression{left, right}, "operations of each load answered in time", "abd: left"},
+		{[]experiments.Expression{right}, "availability for requests from \"right\" during \"cut\"", "abd"},
+		{[]experiments.Expression{left, right}, "availability for requests from each workload", "abd: left"},
 		{[]experiments.Expression{suspicion, promotion}, "time from crash to each step in db", "abd: suspicion"},
 		{[]experiments.Expression{suspicion, promotion, rto}, "time", "abd: failover suspicion"},
 		{[]experiments.Expression{rto, suspicion}, "time", "abd: rto"},

@@ -115,7 +115,7 @@ figures: [{kind: differences, y: [yield(left), yield(right)], baseline: abd}]
 	if c := compare.Paired(experiments.Expression{}, p.quantities(0, "yield(left)"), p.quantities(2, "yield(left)")); d.Rows[2].Value.Value != 100*c.Difference.Value {
 		t.Errorf("%v is drawn of %v", d.Rows[2].Value, c)
 	}
-	if !strings.Contains(d.Caption, "adjusted for 4 comparisons") || d.Label != "operations of each load answered in time, percentage points" {
+	if !strings.Contains(d.Caption, "adjusted for 4 comparisons") || d.Label != "availability for requests from each workload, percentage points" {
 		t.Errorf("%q is labelled %q", d.Caption, d.Label)
 	}
 }

@@ -111,7 +111,7 @@ func TestTablesHoldWhatTheySay(t *testing.T) {
 		m, _ := r.Variants[variant].Metric(measure)
 		return m.Interval.Value
 	}
-	const yield, latency = "operations of left answered in time", "ns"
+	const yield, latency = "availability for requests from \"left\"", "ns"
 	share, median, answered := of(0, "yield(left)"), of(0, "latency(left, p50)"), 0.0
 	for _, one := range r.Of(0) {
 		answered += float64(one.Quantities[0].Num)

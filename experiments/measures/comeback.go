@@ -22,8 +22,8 @@ func timeToYield() *experiments.Measure {
 			{Name: "level", Type: experiments.ArgShare, Optional: true, Default: "90%", Doc: "the yield that counts as back"}, Percentile, kindArg,
 			{Name: "step", Type: experiments.ArgSpan, Optional: true, Doc: "the time over which each yield is taken; default: 1s"},
 			{Name: "when", Type: experiments.ArgWhen, Doc: "after a fault or a surge; if it comes several times, after the last"}},
-		Clause:  "the PERCENTILE time WHEN until LEVEL of the KIND of LOAD were answered again was VALUE",
-		Label:   "PERCENTILE time WHEN until LEVEL of the KIND of LOAD are answered",
+		Clause:  "the PERCENTILE time WHEN until LEVEL of KIND from LOAD succeeded again was VALUE",
+		Label:   "PERCENTILE time WHEN until LEVEL of KIND from LOAD succeed",
 		Example: "time-to-yield(left, 90%, after cut)",
 		Doc: "The time from the end of a fault or a surge until the yield is back: the mean of all runs, or a percentile of them. " +
 			"It counts whole steps up to the first of three in a row that reach the level. An operation counts when it was sent, and a step without any is passed over. " +

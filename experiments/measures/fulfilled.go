@@ -11,8 +11,8 @@ func fulfilment() *experiments.Measure {
 	return &experiments.Measure{
 		Name: "fulfilled", Args: []experiments.Arg{loadsArg, kindArg, When}, Unit: experiments.Share, Offered: true,
 		Evaluate: fulfilled, Gather: gatherFates, Follow: judge.NewWork,
-		Clause:  "VALUE of the KIND of LOAD were fulfilled WHEN",
-		Label:   "KIND of LOAD fulfilled WHEN",
+		Clause:  "VALUE of KIND from LOAD were completed (including asynchronous work) WHEN",
+		Label:   "completed KIND from LOAD WHEN",
 		Example: "fulfilled(left, writes)",
 		Doc: "Share of the operations that were answered in time, and whose work was then done to its end: through queues, logs, sagas and calls that nobody waits for. " +
 			"A dead letter, an undone order, a write that a fallback threw away or a store lost, and work beyond the load's fulfil-within are not fulfilled. A fallback for a read, and a missing optional call, do no harm. " +

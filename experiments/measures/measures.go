@@ -37,8 +37,8 @@ func All() []*experiments.Measure {
 func availability() []*experiments.Measure {
 	return []*experiments.Measure{
 		{Name: "yield", Synonyms: []string{"availability"}, Args: []experiments.Arg{loadsArg, kindArg, When}, Unit: experiments.Share, Offered: true, Evaluate: yield, Gather: gatherYield, Contacts: contacts,
-			Clause:  "VALUE of the KIND of LOAD were answered in time WHEN",
-			Label:   "KIND of LOAD answered in time WHEN",
+			Clause:  "VALUE of KIND from LOAD succeeded within the deadline WHEN",
+			Label:   "availability for KIND from LOAD WHEN",
 			Example: "yield(left+right, reads, during cut)",
 			Doc: "Share of all operations that were answered in time (Fox and Brewer, 1999). Errors and unknown outcomes are failures. In the place of reads or writes an endpoint may stand, as in yield(users, home). " +
 				"For a part of the run, an operation counts only if it was sent in that part, and if its deadline was in that part, too. " +
@@ -46,14 +46,14 @@ func availability() []*experiments.Measure {
 				"If most failures are a client's first request after a fault, the share depends on how often clients ask, and the report says so."},
 		fulfilment(),
 		{Name: "harvest", Args: []experiments.Arg{loadsArg, kindArg, When}, Unit: experiments.Share, Evaluate: harvest, Gather: harvests.gather,
-			Clause:  "the answers to the KIND of LOAD had VALUE of their data WHEN",
-			Label:   "data in the answers to the KIND of LOAD WHEN",
+			Clause:  "responses to KIND from LOAD were VALUE complete WHEN",
+			Label:   "completeness of responses to KIND from LOAD WHEN",
 			Example: "harvest(left, during cut)",
 			Doc: "How complete the successful answers were, on average (Fox and Brewer, 1999). The answer of a service has one equal part for each call that it waits for, and each part counts with its own harvest. " +
 				"A part is missing if fallback: true stood in for it, or if an optional call failed or was left out. Failed requests lower the yield, not the harvest."},
 		{Name: "latency", Args: []experiments.Arg{loadsArg, Percentile, kindArg, When}, Unit: experiments.Span, Evaluate: Either(latencies, waits.sum), Values: latencies, Summed: waits.sum, Gather: waits.gather,
-			Clause:  "the PERCENTILE latency of the KIND of LOAD WHEN was VALUE",
-			Label:   "PERCENTILE latency of the KIND of LOAD WHEN",
+			Clause:  "the PERCENTILE latency of KIND from LOAD WHEN was VALUE",
+			Label:   "PERCENTILE latency of KIND from LOAD WHEN",
 			Example: "latency(left, p99.9, writes)",
 			Doc:     "How long successful operations took: the mean, or a percentile, of all, of reads, of writes or of an endpoint. A percentile is always one of the measured values, never a value between two of them."},
 		{Name: "uptime", Args: []experiments.Arg{loadsArg, When}, Unit: experiments.Share, Evaluate: uptime, Gather: KeepLoads,
@@ -80,14 +80,14 @@ func availability() []*experiments.Measure {
 			Doc:     "The total length of all outages. An outage lasts from its first failure to the next success. It counts if it is at least tau long, and if at least k operations were sent in it."},
 		{Name: "rto", Args: []experiments.Arg{loadsArg, {Name: "fault", Type: experiments.ArgFault}, Percentile}, Unit: experiments.Recovery, Whole: true,
 			Evaluate: recoveryTimes, Values: recoveredTimes, Gather: gatherRecoveries,
-			Clause:  "the PERCENTILE time from FAULT until the clients of LOAD were served again was VALUE",
+			Clause:  "the PERCENTILE time from fault FAULT until the clients of LOAD were served again was VALUE",
 			Label:   "PERCENTILE recovery time of LOAD after FAULT",
 			Example: "rto(left, cut)",
 			Doc: "The recovery time: the median time from a fault until a client is served again, or another percentile, over all clients and runs. Only operations that were sent after the fault count. " +
 				"A client who is not served again counts as taking longer than was observed (Kaplan and Meier, 1958). An RTO, a recovery time objective, is a limit for it."},
 		{Name: "goodput", Synonyms: []string{"throughput"}, Args: []experiments.Arg{loadsArg, kindArg, When}, Unit: experiments.PerOperation, Counts: "operations/s", Evaluate: goodput, Gather: successes.gather,
-			Clause:  "VALUE KIND of LOAD per second were answered in time WHEN",
-			Label:   "KIND of LOAD answered in time WHEN, per second",
+			Clause:  "VALUE KIND per second from LOAD succeeded within the deadline WHEN",
+			Label:   "successful KIND from LOAD WHEN, per second",
 			Example: "goodput(left, after cut)",
 			Doc:     "Operations per second that succeeded in time. An operation counts at the time at which it was sent."},
 	}

@@ -39,7 +39,7 @@ func occurrenceMeasures() []*experiments.Measure {
 	ofEvent := []experiments.Arg{eventArg, optionalSystem, When}
 	return []*experiments.Measure{
 		{Name: "P", Args: ofEvent, Unit: experiments.Chance, Whole: true, Check: checkEvent, Evaluate: happened, Gather: gatherAmounts,
-			Clause:  "the chance of AN-EVENT in a run WHEN was VALUE",
+			Clause:  "the probability of AN-EVENT in a run WHEN was VALUE",
 			Label:   "runs with AN-EVENT WHEN",
 			Example: "P(loss)",
 			Doc: "The chance that an event happens in a run at least once. It is the share of runs in which it did, with the interval of Clopper and Pearson (1934). " +

@@ -18,20 +18,20 @@ import (
 func staleness() []*experiments.Measure {
 	return []*experiments.Measure{
 		{Name: "stale", Args: []experiments.Arg{loadsArg, When}, Unit: experiments.Share, Histories: true, Check: checkStale, Evaluate: stale,
-			Clause:  "VALUE of the reads of LOAD returned an old value WHEN",
-			Label:   "reads of LOAD that returned an old value WHEN",
+			Clause:  "VALUE of reads from LOAD were stale WHEN",
+			Label:   "stale reads from LOAD WHEN",
 			Example: "stale(left, during cut)",
 			Doc: "Share of answered reads that returned an old value. A value is old if a later write had been acknowledged before the read was sent. " +
 				"This is judged by real time, never by the store's own timestamps."},
 		{Name: "versions-behind", Args: []experiments.Arg{loadsArg, When}, Unit: experiments.PerOperation, Counts: "versions", Histories: true, Check: checkStale, Evaluate: versionsBehind,
-			Clause:  "the reads of LOAD WHEN were VALUE versions behind on average",
-			Label:   "versions that a read of LOAD was behind WHEN",
+			Clause:  "reads from LOAD WHEN were VALUE versions behind on average",
+			Label:   "versions behind per read from LOAD WHEN",
 			Example: "versions-behind(left, during cut)",
 			Doc: "Staleness in versions: how many newer writes of its key had been acknowledged before a read was sent. " +
 				"It is the mean over all answered reads. A fresh read counts as 0."},
 		{Name: "staleness", Args: []experiments.Arg{loadsArg, Percentile, When}, Unit: experiments.Span, Histories: true, Check: checkStale, Evaluate: Times(timesBehind), Values: timesBehind,
-			Clause:  "the PERCENTILE staleness of the reads of LOAD WHEN was VALUE",
-			Label:   "PERCENTILE staleness of the reads of LOAD WHEN",
+			Clause:  "the PERCENTILE staleness of reads from LOAD WHEN was VALUE",
+			Label:   "PERCENTILE staleness of reads from LOAD WHEN",
 			Example: "staleness(left, p99, during cut)",
 			Doc: "Staleness in time: how long a value had been out of date when a read of it was sent. The time begins when the first newer write is acknowledged. " +
 				"It is the mean or a percentile over all answered reads. A fresh read counts as 0."},

@@ -13,6 +13,7 @@ import (
 	"nines/experiments/document"
 	"nines/experiments/figures"
 	"nines/experiments/internal/platform/tool"
+	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/report"
 	"nines/experiments/run"
 	"nines/experiments/trace"
@@ -125,7 +126,7 @@ func numbers(r *run.Result) (all []Number) {
 	for i := range r.Variants {
 		v := &r.Variants[i]
 		for _, m := range v.Metrics {
-			n := Number{Variant: v.Name(), Measure: m.Expression.Text, N: m.Samples(), Method: m.Interval.Method}
+			n := Number{Variant: v.Name(), Measure: m.Expression.Text, N: m.Samples(), Method: method.Display(m.Interval.Method)}
 			n.Value, n.Low, n.High = report.Told(m)
 			if m.Expression.Unit() == experiments.Judgement {
 				n.Value, n.N = report.Judged(m), m.Interval.N

@@ -53,12 +53,30 @@ func WriteIn(l Language, w io.Writer, r *run.Result, s Style, c Closing) error {
 	a.overTime()
 	over := a.String()[soFar:]
 	a.counterexamples()
+	examples := a.String()[soFar+len(over):]
 	a.closing(c)
-	answer := a.String()
-	if t := Count(r); strings.Count(answer, "\n") > screen && (t.Met == t.All() || collapsed(r) != nil) && !s.Verbose {
-		answer = answer[:soFar] + answer[soFar+len(over):] // the page has it, too
+	head, closing := a.String()[:soFar], a.String()[soFar+len(over)+len(examples):]
+	if s.Verbose {
+		return s.Print(w, a.String())
+	}
+	answer, fits := fitScreen(head, over, examples, closing)
+	if t := Count(r); !fits && (t.Met == t.All() || collapsed(r) != nil) {
+		answer, _ = fitScreen(head, examples, closing) // the report has the timeline, too
 	}
 	return s.Print(w, answer)
+}
+
+// fitScreen joins the sections of an answer. It drops blank lines between them, from the
+// last one up, if that makes the answer fit on one screen.
+func fitScreen(sections ...string) (answer string, fits bool) {
+	spacious := strings.Join(sections, "")
+	for i := len(sections) - 1; i >= 0; i-- {
+		if answer = strings.Join(sections, ""); strings.Count(answer, "\n") <= screen {
+			return answer, true
+		}
+		sections[i] = strings.TrimPrefix(sections[i], "\n")
+	}
+	return spacious, false
 }
 
 // resolution says how precise percentiles are, where they are not exact.
@@ -133,7 +151,7 @@ func (a *answer) heading() {
 	r := a.result
 	size, what := words.Count(r.Replications, "run"), "variant"
 	if r.Study {
-		what = "point"
+		what = "configuration"
 	}
 	if n := int64(len(r.Variants)); n > 1 {
 		size = words.Count(n, what) + ", " + size + " each"
@@ -170,10 +188,10 @@ func (a *answer) closing(c Closing) {
 	}
 	// A path or a command that is broken in two cannot be copied.
 	if c.Page != "" {
-		a.whole(label("page") + c.Page)
+		a.whole(label("report") + c.Page)
 	}
 	if c.Again != "" {
-		a.whole(label("again") + c.Again)
+		a.whole(label("rerun") + c.Again)
 	}
 	size := words.Count(len(a.result.Runs), "run")
 	if t := Count(a.result); t.All() > 0 {

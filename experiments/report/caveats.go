@@ -83,7 +83,7 @@ func with(r *run.Result, v *run.Variant) string {
 	if len(r.Variants) == 1 {
 		return ""
 	}
-	return " with " + short(v)
+	return " with " + subject(v)
 }
 
 // unstruck names the faults that never struck, of the variant that has the most.

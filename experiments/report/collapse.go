@@ -59,9 +59,9 @@ func Collapsed(c *run.Collapse, where string) string {
 	case int64(n) == c.Runs:
 		return fmt.Sprintf("All %d runs collapsed%s, at different times: %s fell from %s to %s.", n, where, metric, high, low)
 	case c.Tipping:
-		return fmt.Sprintf("A tipping point%s: %d of %d runs collapsed, with %s at %s, while the rest held %s.", where, n, c.Runs, metric, low, high)
+		return fmt.Sprintf("A tipping point%s: %d of %d runs collapsed, with %s at %s, while the other runs stayed at %s.", where, n, c.Runs, metric, low, high)
 	case c.OtherFaults:
-		return fmt.Sprintf("Faults struck the runs differently%s: %s fell to %s in %d of %d runs, at a time when it was %s in the rest.", where, metric, low, n, c.Runs, high)
+		return fmt.Sprintf("Faults differed between the runs%s: %s fell to %s in %d of %d runs, at a time when it was %s in the rest.", where, metric, low, n, c.Runs, high)
 	}
 	return fmt.Sprintf("The runs differ%s: %s fell to %s in %d of %d runs, at a time when it was %s in the rest.", where, metric, low, n, c.Runs, high)
 }
@@ -96,7 +96,7 @@ func collapsed(r *run.Result) (sentences []string) {
 	var others []string
 	for _, v := range tipping {
 		if v != told {
-			others = append(others, short(v))
+			others = append(others, quoted(v))
 		}
 	}
 	if sentences = []string{Collapsed(told.Collapse, with(r, told))}; others != nil {

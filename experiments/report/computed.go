@@ -23,7 +23,7 @@ func (a *answer) computed(shown func(experiments.Expression) bool) (notes []stri
 				if measures == nil || spread(m) > spread(worst) {
 					worst = m
 				}
-				measures, variants = words.Once(measures, m.Expression.Text), append(variants, short(&v))
+				measures, variants = words.Once(measures, m.Expression.Text), append(variants, quoted(&v))
 			}
 		}
 		if measures == nil {
@@ -33,7 +33,7 @@ func (a *answer) computed(shown func(experiments.Expression) bool) (notes []stri
 		switch variants = slices.Compact(variants); {
 		case len(variants) == len(a.result.Variants):
 		case a.result.Study:
-			what += " at " + words.Count(len(variants), "point")
+			what += " in " + words.Count(len(variants), "configuration")
 		default:
 			what += " of " + words.Some(variants, namedMax)
 		}
@@ -42,9 +42,9 @@ func (a *answer) computed(shown func(experiments.Expression) bool) (notes []stri
 		switch {
 		case exact:
 		case len(variants) > 1:
-			note += ", 95% interval, at worst " + how.Details
+			note += ", 95% CI, at worst " + how.Details
 		default:
-			note += ", 95% interval, " + how.Details
+			note += ", 95% CI, " + how.Details
 		}
 		notes = append(notes, note)
 	}

@@ -152,15 +152,15 @@ func (a *answer) goal(primary experiments.Expression) (text string, ok bool) {
 		return "", false
 	case len(met) == 0:
 		m, _ := nearest.Metric(primary.Text)
-		return fmt.Sprintf("No point certainly has %s. The nearest is %s, with %s.", expected.Text, short(nearest), plain(m)), true
+		return fmt.Sprintf("No configuration is shown to meet %s. The nearest is %s, with %s.", expected.Text, quoted(nearest), plain(m)), true
 	case len(met) == points:
-		return fmt.Sprintf("All %d points have %s.", len(met), expected.Text), true
+		return fmt.Sprintf("All %d configurations meet %s.", len(met), expected.Text), true
 	}
 	var names []string
 	for _, v := range met {
-		names = append(names, short(v))
+		names = append(names, quoted(v))
 	}
-	return fmt.Sprintf("%d of %s %s %s: %s.", len(met), words.Count(points, "point"), words.Agree(len(met), "has", "have"),
+	return fmt.Sprintf("%d of %s %s %s: %s.", len(met), words.Count(points, "configuration"), words.Agree(len(met), "meets", "meet"),
 		expected.Text, words.Some(names, namedMax)), true
 }
 
@@ -179,7 +179,7 @@ func (a *answer) meanwhile(primary experiments.Expression) string {
 		same := m.Expression.Measure == primary.Measure && distance(primary, m.Expression) == 1 && m.Expression.Args["load"] == primary.Args["load"]
 		other := m.Interval.High < overall.Interval.Value || m.Interval.Low > overall.Interval.Value
 		if same && m.Runs > 0 && strings.HasPrefix(when, "during ") && other {
-			return ", and " + plain(m) + " " + when
+			return ", and " + plain(m) + " during " + strconv.Quote(judge.FaultIn(m.Expression))
 		}
 	}
 	return ""
@@ -188,7 +188,7 @@ func (a *answer) meanwhile(primary experiments.Expression) string {
 // plural is what the parts of a result are.
 func (a *answer) plural() string {
 	if a.result.Study {
-		return "points"
+		return "configurations"
 	}
 	return "variants"
 }
@@ -219,7 +219,7 @@ func (a *answer) compared(primary experiments.Expression) string {
 		if k < 0 {
 			k, groups = len(groups), append(groups, level{value: value, text: text})
 		}
-		groups[k].names = append(groups[k].names, short(v))
+		groups[k].names = append(groups[k].names, quoted(v))
 	}
 	if len(groups) == 0 {
 		return "No run has a value of " + primary.Text + "."
@@ -228,7 +228,7 @@ func (a *answer) compared(primary experiments.Expression) string {
 	if between := len(groups) - 2; len(groups) > namedMax || a.result.Study && between > 0 {
 		order := func(x, y level) int { return cmp.Compare(x.value, y.value) }
 		groups = []level{slices.MinFunc(groups, order), slices.MaxFunc(groups, order)}
-		rest = fmt.Sprintf("; %s between", words.Count(between, "value")+" "+words.Agree(between, "lies", "lie"))
+		rest = fmt.Sprintf("; %s in between", words.Count(between, "other value")+" "+words.Agree(between, "lies", "lie"))
 	}
 	var parts []string
 	for i, g := range groups {
@@ -236,15 +236,15 @@ func (a *answer) compared(primary experiments.Expression) string {
 		if i == 0 {
 			said = primary.Clause(g.text)
 		}
-		names := words.List(g.names, "and")
+		where := " in " + words.Agree(len(g.names), "variant ", "variants ") + words.List(g.names, "and")
 		switch {
 		case len(groups) == 1 && len(g.names) > namedMax:
-			names = fmt.Sprintf("all %d %s", len(g.names), a.plural())
+			where = fmt.Sprintf(" in all %d %s", len(g.names), a.plural())
 		case a.result.Study:
-			names = words.Some(g.names, 1)
+			where = " with " + words.Some(g.names, 1)
 		}
-		if names != "" && len(a.result.Variants) > 1 {
-			said += " with " + names
+		if g.names[0] != "" && len(a.result.Variants) > 1 {
+			said += where
 		}
 		parts = append(parts, said)
 	}

@@ -22,7 +22,7 @@ study:   {variants: {down: {}, up: {faults.down.for: 0s}}, replications: 2, prim
 // nothing is said, the primary measure is put into words.
 func TestConclusions(t *testing.T) {
 	const said = `conclusion: "Of {up: yield(users)} nothing was left but {down: yield(users, during down)}."` + "\n"
-	const primary = "0% of the operations of users were answered in time during down with down."
+	const primary = "0% of requests from \"users\" succeeded within the deadline during \"down\" with down."
 	for name, c := range map[string]struct {
 		text  string
 		study bool
@@ -31,8 +31,8 @@ func TestConclusions(t *testing.T) {
 		"said":            {said, false, "Of 100% nothing was left but 0%."},
 		"said in vain":    {said + "expect: {down: [yield(users) = 100%]}\n", false, primary},
 		"nothing said":    {"", false, primary},
-		"goal missed":     {"expect: [\"yield(users, during down) >= 50%\"]\n", true, "No point certainly has yield(users, during down) >= 50%. The nearest is down (store.replicas=1), with 0%."},
-		"goal met by all": {"expect: [\"yield(users, during down) <= 50%\"]\n", true, "All 2 points have yield(users, during down) <= 50%."},
+		"goal missed":     {"expect: [\"yield(users, during down) >= 50%\"]\n", true, "No configuration is shown to meet yield(users, during down) >= 50%. The nearest is down (store.replicas=1), with 0%."},
+		"goal met by all": {"expect: [\"yield(users, during down) <= 50%\"]\n", true, "All 2 configurations meet yield(users, during down) <= 50%."},
 	} {
 		text := concluded + c.text
 		if c.study {

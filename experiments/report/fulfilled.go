@@ -55,13 +55,13 @@ func fate(work run.Metric, runs int64) string {
 	case work.Untested():
 		return fmt.Sprintf("nearly all were declined in %d of %s", work.Unknown, words.Count(runs, "run"))
 	case work.Unknown > 0:
-		return fmt.Sprintf("it is unknown in %d of %s how many were fulfilled", work.Unknown, words.Count(runs, "run"))
+		return fmt.Sprintf("it is unknown in %d of %s how many were completed", work.Unknown, words.Count(runs, "run"))
 	case work.Open == 0:
-		return plain(work) + " were fulfilled"
+		return plain(work) + " were completed"
 	}
 	share := work.Waiting()
 	waiting := run.Metric{Expression: work.Expression, Runs: 1, Exact: true, Interval: stats.Interval{Value: share, Low: share, High: share}}
-	return plain(work) + " were fulfilled, and " + plain(waiting) + " still wait"
+	return plain(work) + " were completed, and " + plain(waiting) + " are still pending"
 }
 
 // isRedundant tells whether a measure is only there to find a shortfall, and has found none.

@@ -51,7 +51,8 @@ const pointsShown = 40
 func (a *answer) points() {
 	primary := a.primary()
 	block := a.pointsTable(primary, false)
-	if text.LongestLineLen(block) > a.style.Columns() {
+	narrow := text.LongestLineLen(block) > a.style.Columns()
+	if narrow {
 		block = a.pointsTable(primary, true)
 	}
 	a.lines(block)
@@ -59,7 +60,7 @@ func (a *answer) points() {
 		m, ok := v.Metric(primary.Text)
 		return ok && explained(m) && m.Interval.Doubtful()
 	}
-	a.pointsNote(slices.ContainsFunc(a.result.Variants, doubtful))
+	a.pointsNote(slices.ContainsFunc(a.result.Variants, doubtful), narrow)
 	a.remarks(func(e experiments.Expression) bool { return e.Text == primary.Text })
 }
 
@@ -77,7 +78,7 @@ func (a *answer) pointsTable(primary experiments.Expression, narrow bool) string
 	}
 	texts := len(head)
 	if head = append(head, primary.Text); !narrow {
-		head = append(head, "95% interval", "n")
+		head = append(head, "95% CI", "n")
 	}
 	t.AppendHeader(head)
 	for i := range a.result.Variants[:min(len(a.result.Variants), pointsShown)] {
@@ -137,22 +138,30 @@ func (a *answer) point(v *run.Variant, m run.Metric, narrow bool) table.Row {
 }
 
 // pointsNote says what the numbers are, and how many were left out.
-func (a *answer) pointsNote(doubtful bool) {
+func (a *answer) pointsNote(doubtful, narrow bool) {
+	legend := "CI: confidence interval; n: sample size"
+	if narrow {
+		legend = a.style.glyphs().plusMinus + " and [ ]: 95% CI"
+	}
+	if gloss, ok := glosses[a.primary().Measure.Name]; ok {
+		legend = gloss + "; " + legend
+	}
+	a.wrapped(legend)
 	var notes []string
 	open := func(v run.Variant) bool {
 		return a.kept(&v) == a.style.mark(run.Undecided) && !slices.ContainsFunc(v.Expectations, func(x run.Expectation) bool { return a.lacksEvidence(&v, x) })
 	}
 	if slices.ContainsFunc(a.result.Variants, open) {
-		notes = append(notes, a.style.glyphs().undecided+": undecided, more replications may tell")
+		notes = append(notes, a.style.glyphs().undecided+": undecided, more runs may decide it")
 	}
 	if doubtful {
-		notes = append(notes, "some intervals may cover less than 95%")
+		notes = append(notes, "some CIs may be too narrow")
 	}
 	if p := a.result.File.Study.Precision; p.Wanted() && a.result.Replications >= p.AtMost {
-		notes = append(notes, "some may be wider than asked for: the replications are as many as allowed")
+		notes = append(notes, "some CIs may be wider than requested: the limit on runs was reached")
 	}
 	if left := len(a.result.Variants) - pointsShown; left > 0 {
-		notes = append(notes, words.Count(left, "more point")+": -v, or runs.csv")
+		notes = append(notes, words.Count(left, "more configuration")+": see -v or runs.csv")
 	}
 	a.wrapped(strings.Join(notes, "; "))
 }

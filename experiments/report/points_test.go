@@ -66,9 +66,9 @@ func TestClosedFormsThatAreOpenDoNotDiffer(t *testing.T) {
 		agree, differ, all int
 		want               string
 	}{
-		{3, 0, 3, "3 of 3 closed forms agree"},
-		{1, 0, 3, "1 of 3 closed forms agrees, 2 undecided"},
-		{1, 1, 3, "1 of 3 closed forms agrees, 1 differs, 1 undecided"},
+		{3, 0, 3, "3 of 3 formulas agree"},
+		{1, 0, 3, "1 of 3 formulas agrees, 2 undecided"},
+		{1, 1, 3, "1 of 3 formulas agrees, 1 differs, 1 undecided"},
 	} {
 		if got := tally(c.agree, c.differ, make([]beside, c.all)); got != c.want {
 			t.Errorf("%q, want %q", got, c.want)

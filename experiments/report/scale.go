@@ -326,7 +326,7 @@ func (c Scale) long(m run.Metric) string {
 		text += " in all " + strconv.FormatInt(m.Runs, 10) + " runs"
 	}
 	if m.Censored > 0 {
-		text += fmt.Sprintf(", %d of %d not over", m.Censored, m.Spells)
+		text += fmt.Sprintf(", %d of %d unfinished", m.Censored, m.Spells)
 	}
 	return text
 }

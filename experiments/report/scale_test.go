@@ -49,8 +49,8 @@ func TestHappeningsInWords(t *testing.T) {
 		{metricOf(experiments.Chance, times(30, one)...), "100% [88, 100]", "100 [88, 100]"},
 		{metricOf(experiments.Between, times(10, experiments.Quantity{Num: 10 * hour, Den: 4})...), "2.5 h [1.8, 3.5]", "2.5 [1.8, 3.5]"},
 		{metricOf(experiments.Between, times(10, experiments.Quantity{Num: 10 * hour})...), "more than 27.1 h", ">27.1"},
-		{metricOf(experiments.Recovery, spell(1, true), spell(2, true), spell(3, true), spell(4, false)), "2 s, 1 of 4 not over", "2"},
-		{metricOf(experiments.Recovery, times(40, spell(5, false))...), "more than 5 s, 40 of 40 not over", ">5"},
+		{metricOf(experiments.Recovery, spell(1, true), spell(2, true), spell(3, true), spell(4, false)), "2 s, 1 of 4 unfinished", "2"},
+		{metricOf(experiments.Recovery, times(40, spell(5, false))...), "more than 5 s, 40 of 40 unfinished", ">5"},
 		{metricOf(experiments.Recovery, none, none), "no value", "–"},
 	} {
 		scale := ScaleFor(c.metric)

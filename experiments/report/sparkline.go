@@ -4,6 +4,7 @@ import (
 	"math"
 	"math/bits"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -49,9 +50,9 @@ func (a *answer) overTime() {
 		v := &variants[i]
 		name := ""
 		if v.Name() != "" {
-			name = " of " + v.Name()
+			name = " of " + quoted(v)
 		}
-		a.timeline(v.First, "yield"+name+" in its first run", loadTracks(v.First))
+		a.timeline(v.First, "availability"+name+" in the first run", loadTracks(v.First))
 	}
 }
 
@@ -75,7 +76,7 @@ func (a *answer) contrast(variants []run.Variant) {
 			}
 		}
 	}
-	a.timeline(first, "yield of "+load+" in the first runs", tracks)
+	a.timeline(first, "availability of "+strconv.Quote(load)+", first run of each variant", tracks)
 }
 
 // againMax is how many events a run may have to be made again to be drawn: a
@@ -274,5 +275,5 @@ func effect(episodes []*experiments.Episode) string {
 	if len(episodes) == 1 {
 		return episodes[0].Effect()
 	}
-	return words.Count(len(episodes), "strike")
+	return words.Count(len(episodes), "occurrence")
 }

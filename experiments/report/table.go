@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/verdicts/method"
 	"nines/experiments/run"
 	"nines/sim/words"
 
@@ -179,25 +180,19 @@ func (a *answer) footnote(shown []column, left int) {
 				samples = max(samples, m.Interval.N) // of a single run its batches
 			}
 			if m.Few() {
-				few = append(few, strings.TrimSuffix(m.Expression.Text+" of "+a.result.Variants[i].Name(), " of "))
+				few = append(few, strings.TrimSuffix(m.Expression.Text+" of "+quoted(&a.result.Variants[i]), " of "))
 			}
 		}
 	}
+	a.wrapped(a.legend(shown))
 	notes := a.biased(shown)
-	if faults := faultsOf(shown); len(faults) == 1 {
-		what := "fault: "
-		if slices.Contains(a.result.Variants[0].Scenario.SurgeNames(), faults[0]) {
-			what = "time: "
-		}
-		notes = append(notes, what+faults[0])
-	}
 	repeats := func(c column) bool { return c.expression.Unit().Repeats() }
 	if signs := a.signs(shown); intervals && signs == "" {
-		notes = append(notes, fmt.Sprintf("n = %d", samples))
+		notes = append(notes, "from "+a.sampleSize(samples))
 	} else if intervals {
-		note := fmt.Sprintf("%s: 95%% interval, n = %d", signs, samples)
+		note := fmt.Sprintf("%s: 95%% CI from %s", signs, a.sampleSize(samples))
 		if doubtful {
-			note += ", may cover less"
+			note += " (may be too narrow)"
 		}
 		notes = append(notes, note)
 	} else if a.result.Replications > 1 && slices.ContainsFunc(shown, repeats) && !computed {
@@ -207,7 +202,7 @@ func (a *answer) footnote(shown []column, left int) {
 		notes = append(notes, "seen in fewer than five runs: "+strings.Join(few, ", "))
 	}
 	if left > 0 {
-		notes = append(notes, "-v adds "+words.Count(left, "measure"))
+		notes = append(notes, "-v shows "+words.Count(left, "more measure"))
 	}
 	a.wrapped(strings.Join(notes, "; "))
 	a.remarks(func(e experiments.Expression) bool {
@@ -261,7 +256,7 @@ func (a *answer) biased(shown []column) (notes []string) {
 		for i := range a.result.Variants {
 			v := &a.result.Variants[i] // it may lack the load of another variant's measure
 			if _, measured := v.Metric(c.expression.Text); measured && c.expression.DemandBiased(v.Scenario) {
-				return []string{c.expression.Text + " is " + run.DemandBiased + ": closed clients offer less while they wait, which hides outages"}
+				return []string{c.expression.Text + " is " + run.DemandBiased + ": closed-loop clients send fewer requests while they wait, which hides outages"}
 			}
 		}
 	}
@@ -285,7 +280,7 @@ func (a *answer) allNumbers() {
 		v := &a.result.Variants[i]
 		for _, m := range v.Metrics {
 			if u := m.Expression.Unit(); u != experiments.Judgement && m.Runs > 0 {
-				t.AppendRow(table.Row{v.Name(), m.Expression.Text, ScaleFor(m).long(m), m.Interval.Method})
+				t.AppendRow(table.Row{v.Name(), m.Expression.Text, ScaleFor(m).long(m), method.Display(m.Interval.Method)})
 			}
 		}
 	}

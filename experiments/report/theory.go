@@ -85,9 +85,9 @@ func (a *answer) theory() {
 		notes = append(notes, tally(agree, differ, all))
 	case short != "":
 	case a.result.Replications < 10:
-		notes = append(notes, "no judgement below 10 runs")
+		notes = append(notes, "a verdict needs at least 10 runs")
 	default:
-		notes = append(notes, "undecided: the runs do not tell to within the tolerance")
+		notes = append(notes, "undecided: the confidence interval is too wide for the tolerance")
 	}
 	if short != "" {
 		notes = append(notes, short)
@@ -111,12 +111,12 @@ func tooShort(all []beside) string {
 		return ""
 	}
 	c := ScaleOf(experiments.Expression{Measure: &experiments.Measure{Unit: experiments.Span}}, settling)
-	return "run too short to tell: the queue takes about " + c.Number(settling, settling/10) + c.Unit + " to settle"
+	return "run too short to tell: the queue takes about " + c.Number(settling, settling/10) + c.Unit + " to reach a steady state"
 }
 
 // tally counts verdicts: who does not agree need not differ.
 func tally(agree, differ int, rows []beside) string {
-	all, noun, fitted := len(rows), "closed form", 0
+	all, noun, fitted := len(rows), "formula", 0
 	for _, b := range rows {
 		if b.Origin != "" && b.Origin != "closed-form" {
 			noun = "expected value"

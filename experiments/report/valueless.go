@@ -2,6 +2,7 @@ package report
 
 import (
 	"slices"
+	"strconv"
 
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/judge"
@@ -39,7 +40,7 @@ func (a *answer) valueless() {
 		}
 	}
 	if len(idle) > 0 {
-		a.line("%s never asked for anything in the measured time", words.List(idle, "and"))
+		a.line("%s sent no requests in the measured period", words.List(words.Quoted(idle), "and"))
 	}
 	for _, reason := range reasons {
 		a.line("no run has a value of %s%s", a.fit(none[reason], len("no run has a value of ")), reason)
@@ -71,13 +72,13 @@ func whyNone(r *run.Result, e experiments.Expression) string {
 	case isUnknown(r, e):
 		return "it is unknown"
 	case isIdle(e):
-		return e.Args["load"] + " never asked for anything in the measured time"
+		return strconv.Quote(e.Args["load"]) + " sent no requests in the measured period"
 	case e.Measure.Offered:
-		return "no request of " + words.List(e.Args.Loads(), "and") + " began and reached its deadline " + e.Args["when"]
+		return "no request from " + words.List(words.Quoted(e.Args.Loads()), "and") + " both began and reached its deadline " + e.Args["when"]
 	case slices.ContainsFunc(e.Measure.Args, isEvent) || slices.ContainsFunc(r.Variants, isAsked):
 		return "there was nothing to measure"
 	case slices.ContainsFunc(r.Variants, hasLoad):
-		return "nobody asks " + e.Args["system"]
+		return "nothing calls " + strconv.Quote(e.Args["system"])
 	}
-	return "nobody asks " + e.Args["system"] + ", because the scenario has no load"
+	return "nothing calls " + strconv.Quote(e.Args["system"]) + ", because the scenario has no workload"
 }

@@ -96,11 +96,11 @@ type finding struct{ text, why string }
 // against says what was found where an expectation was not met.
 func (a *answer) against(claim run.Claim) string {
 	if len(claim.Against) == 0 {
-		return "no value at any point"
+		return "no value in any configuration"
 	}
 	text := newExpectation(&a.result.Variants[claim.At], claim.Text, claim.Status).Found
 	if more := len(claim.Against) - 1; more > 0 {
-		text += ", and at " + words.Count(more, "more point")
+		text += ", and in " + words.Count(more, "more configuration")
 	}
 	return text
 }
@@ -200,7 +200,7 @@ func found(x run.Expectation, m run.Metric) string {
 func Judged(m run.Metric) string {
 	m.Undecided = max(m.Undecided, m.Unknown)
 	if !m.Applies() {
-		return "nothing to judge"
+		return "nothing to check"
 	}
 	var parts []string
 	for _, part := range []struct {

@@ -60,7 +60,7 @@ func reasons(r *run.Result, verdict experiments.Verdict) (all []string) {
 			if verdict == experiments.Undecided {
 				what = strings.TrimPrefix(v.Name()+": "+m.Expression.Text+" is undecided", ": ")
 			} else if v.Name() != "" {
-				what = "Variant " + v.Name() + " breaks " + m.Expression.Text
+				what = fmt.Sprintf("Variant %q violates %s", v.Name(), m.Expression.Text)
 			}
 			all = append(all, fmt.Sprintf("%s in run %d: %s.", what, runs[k].Replication, runs[k].Quantities[j].Reason))
 		}
@@ -126,9 +126,9 @@ const storyMax = 8
 // story tells a counterexample, a line an operation.
 func (a *answer) story(e evidence) {
 	a.gap()
-	what := "not " + e.expression.Text
+	what := e.expression.Text + " is violated"
 	if name := e.variant.Name(); name != "" {
-		what = name + " is " + what
+		what = fmt.Sprintf("Variant %q violates %s", name, e.expression.Text)
 	}
 	a.say("%s, for example in run %d:", what, e.run.Replication)
 	if slices.ContainsFunc(e.Witness, func(op history.Op) bool { return op.Transaction != nil }) {

@@ -58,26 +58,26 @@ func (m Metric) Bounds() (low, high float64) {
 // Doubt says what the runs have left out of the metric, and what would bring it in. It is empty if
 // they have left out nothing.
 func (m Metric) Doubt() string {
-	unknown := fmt.Sprintf("It is unknown in %d of %s. ", m.Unknown, words.Count(m.made, "run"))
+	unknown := fmt.Sprintf("The value is unknown in %d of %s. ", m.Unknown, words.Count(m.made, "run"))
 	switch {
 	case m.Computed, m.Unknown+m.Open == 0:
 		return ""
 	case m.Unknown == 0 && judge.IsFulfilled(m.Expression), m.obstacle == judge.StillWaiting:
-		return "Work still waits at the end. A longer measure.drain or a fulfil-within decides it."
+		return "Asynchronous work is still pending when the run ends. To get a verdict, increase measure.drain or set fulfil-within."
 	case m.Unknown == 0:
-		return "Some of it is not over when the run ends. A longer run or measure.drain may decide it."
+		return "Some measured durations are unfinished when the run ends. A longer run or measure.drain may decide it."
 	case m.Untested():
-		return unknown + "Nearly all was declined. More stock or less load decides it."
+		return unknown + "Nearly all requests were declined. To get a verdict, add stock or reduce the load."
 	case judge.IsFulfilled(m.Expression):
-		return unknown + "A store may have lost data that it cannot trace. Expect its losses to be 0 instead."
+		return unknown + "A store may have lost data that cannot be traced to requests. Instead, add an expectation that it loses nothing."
 	case m.obstacle == judge.OwnRemedy:
 		return words.Capital(m.reason) + "."
 	case m.Expression.Unit() == experiments.Judgement && m.Undecided > 0:
-		return "A longer measure.drain may decide it, or a larger measure.budget if a search gave up."
+		return "A longer measure.drain may decide it, or a larger measure.budget if the consistency check hit its search limit."
 	case m.reason != "":
 		unknown += words.Capital(m.reason) + ". "
 	}
-	return unknown + "Let the faults end, and give the system a measure.drain to recover in."
+	return unknown + "Let the faults end, and set measure.drain to give the system time to recover."
 }
 
 var statuses = [...]Status{judge.Undecided: Undecided, judge.Met: Met, judge.Missed: Failed}
@@ -117,19 +117,19 @@ func (m Metric) whyUndecided(x experiments.Expectation) string {
 	case doubt != "":
 		return doubt
 	case m.Runs == 0 && m.Expression.Measure.Offered && judge.FaultIn(m.Expression) != "":
-		return "No request lay in that time with its whole deadline. A longer time or a shorter deadline decides it."
+		return "No request both began and reached its deadline in that period. Use a longer period or a shorter deadline."
 	case m.Runs == 0:
 		return "No run has a value. See what it needs: nines explain " + m.Expression.Measure.Name
 	case x.Not:
 		return "More --replications or nines hunt may find a violation."
 	case m.Computed:
-		return "The limit is within the error of the computation. Only another limit decides it."
+		return "The threshold is within the error of the computed value. More runs will not help: choose another threshold."
 	case m.Censored > 0:
-		return "Some of it is not over when the run ends. A longer run or measure.drain may decide it."
+		return "Some measured durations are unfinished when the run ends. A longer run or measure.drain may decide it."
 	case x.Relation == "=" && x.Tolerance == 0 && !m.Expression.Unit().Repeats():
-		return "No number of runs shows an exact value. Give a limit or a tolerance."
+		return "No number of runs can prove an exact value. Use an inequality or add a tolerance."
 	}
-	return "The interval includes the limit. More --replications may decide it."
+	return "The 95% CI includes the threshold. More --replications may decide it."
 }
 
 // expect judges an expectation, once the metrics are summed up.
@@ -183,7 +183,7 @@ func (v *Variant) strictly(x Expectation) Expectation {
 	switch _, few := v.TooFew(x); {
 	case x.Status != Met || x.Not || v.Metrics[x.Metric].Computed:
 	case len(v.Unstruck) > 0:
-		x.Status, x.Why = Undecided, "A fault never struck. Longer runs or nines year may decide it."
+		x.Status, x.Why = Undecided, "A fault never occurred. Longer runs or nines year may decide it."
 	case few:
 		x.Status, x.Why = Undecided, "There are too few requests. Longer runs or nines year may decide it."
 	}

@@ -54,7 +54,7 @@ func (p Plan) Axes() (paths []string) {
 // Check returns an error if the plan asks for more runs than can be summed up.
 func (p Plan) Check() error {
 	if runs := p.Most() * int64(len(p.Points)); runs > experiments.RunsMax {
-		return fmt.Errorf("%d points with %d replications each are %d runs: at most %d", len(p.Points), p.Most(), runs, int64(experiments.RunsMax))
+		return fmt.Errorf("%d configurations with %d runs each make %d runs: the limit is %d", len(p.Points), p.Most(), runs, int64(experiments.RunsMax))
 	}
 	return nil
 }

@@ -21,9 +21,9 @@ func (s Shard) String() string { return fmt.Sprintf("%d/%d", s.Index, s.Count) }
 func (s Shard) Check(p Plan) error {
 	switch {
 	case s.Index < 1 || s.Index > s.Count:
-		return fmt.Errorf("there is no shard %v: they are counted from 1 to their number", s)
+		return fmt.Errorf("there is no shard %v: shards are numbered from 1 to the number of shards", s)
 	case p.Precision.Wanted():
-		return errors.New("a study with a precision cannot be made in shards: whether more replications are needed depends on all earlier runs, and a shard has only its own")
+		return errors.New("a study with a precision cannot be split into shards: whether more runs are needed depends on all earlier runs, and a shard has only its own")
 	}
 	return nil
 }

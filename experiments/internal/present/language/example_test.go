@@ -9,7 +9,7 @@ import (
 func Example() {
 	zh, _ := language.Parse("zh-CN")
 	fmt.Println(zh.Text("Two primaries, and what keeps them apart"))
-	fmt.Println(zh.Text("All 4 points have yield(users) >= 99%."))
+	fmt.Println(zh.Text("All 4 configurations meet yield(users) >= 99%."))
 	fmt.Println(zh.Text("A title of my own"))
 	// Output:
 	// 脑裂：如何防止出现两个主节点

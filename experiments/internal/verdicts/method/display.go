@@ -1,0 +1,18 @@
+package method
+
+import "strings"
+
+// displayed maps the stored wording of methods to that of the manual.
+var displayed = strings.NewReplacer(
+	"may cover less", "may be too narrow",
+	"one replication holds all", "all data is from one run",
+	"replication", "run",
+	"no interval", "no confidence interval",
+	"too few long ones for an upper end", "too few tail samples for an upper bound",
+	"a lower end only", "a lower bound only",
+	"gathered as the runs went", "aggregated during the runs",
+)
+
+// Display words the description of a method for a reader. The stored description keeps its
+// wording, because programs match it in JSON and FromText parses it in older results folders.
+func Display(description string) string { return displayed.Replace(description) }
