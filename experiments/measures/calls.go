@@ -17,25 +17,26 @@ import (
 func calls() []*experiments.Measure {
 	caller := experiments.Arg{Name: "caller", Type: experiments.ArgPart}
 	callee := experiments.Arg{Name: "callee", Type: experiments.ArgSystem, Optional: true, Doc: "only the calls to this system"}
-	endpoint := experiments.Arg{Name: "endpoint", Type: experiments.ArgEndpoint, Optional: true, Doc: "only the calls that ask for this endpoint of the callee"}
+	endpoint := experiments.Arg{Name: "endpoint", Type: experiments.ArgEndpoint, Optional: true, Doc: "only the calls to this endpoint of the callee"}
 	plain := []experiments.Arg{caller, callee, endpoint, When}
 	return []*experiments.Measure{
 		{Name: "amplification", Args: plain, Unit: experiments.PerOperation, Counts: "attempts", Check: checkIsCaller, Evaluate: amplification, Gather: callCounter(attempts).gather,
 			Clause:  "a call from CALLER CALLEE ENDPOINT took VALUE attempts on average WHEN",
 			Label:   "attempts per call from CALLER CALLEE ENDPOINT WHEN",
 			Example: "amplification(left)",
-			Doc:     "How many attempts a load or a system makes for one call, on average. Retries and hedges are further attempts of the same call; asking a fallback is not. It is 1 without them, and 0 if a circuit breaker refuses all calls. For one call of a service, name where it goes: amplification(web, catalog, get)."},
+			Doc: "The mean number of attempts that a workload or system makes per call (retry amplification). Retries and hedged requests count as attempts; a request to a fallback does not. " +
+				"The value is 1 without retries or hedging, and 0 if a circuit breaker refuses every call. To measure one dependency of a service, name the callee and its endpoint: `amplification(web, catalog, get)`."},
 		{Name: "succeeded", Args: plain, Unit: experiments.Share, Check: checkIsCaller, Evaluate: succeeded, Gather: callCounter(endings).gather,
 			Clause:  "VALUE of calls from CALLER CALLEE ENDPOINT succeeded WHEN",
 			Label:   "calls from CALLER CALLEE ENDPOINT that succeeded WHEN",
 			Example: "succeeded(left)",
-			Doc:     "Share of the calls by a load or a system that succeeded. A success after retries counts. An answer from a fallback does not."},
+			Doc:     "The share of calls from a workload or system that succeeded. A call that succeeds after retries counts as a success. A call that is served by a fallback does not."},
 		{Name: "calls", Args: []experiments.Arg{caller, {Name: "result", Type: experiments.ArgText, Doc: "one of the results above"}, callee, endpoint, When}, Unit: experiments.Count, Check: checkResult, Evaluate: results, Gather: callCounter(endings).gather,
 			Clause:  "VALUE calls from CALLER CALLEE ENDPOINT had the result \"RESULT\" WHEN",
 			Label:   "calls from CALLER CALLEE ENDPOINT WHEN, RESULT",
 			Example: "calls(left, refused)",
-			Doc: "How many calls by a load or a system ended with a given result. The results are succeeded, failed (the last attempt failed), too late (there was no time left for another attempt), " +
-				"over budget (the retry budget allowed no further attempt), refused (by the circuit breaker) and crowded (too many calls were in progress)."},
+			Doc: "The number of calls from a workload or system that ended with a given result. The results are `succeeded`, `failed` (the last attempt failed), `too late` (no time was left for another attempt), " +
+				"`over budget` (the retry budget allowed no further attempt), `refused` (by the circuit breaker) and `crowded` (too many concurrent calls)."},
 	}
 }
 
@@ -44,14 +45,14 @@ func checkIsCaller(s *experiments.Scenario, args experiments.Arguments) error {
 	caller, callee, endpoint, called := args["caller"], args["callee"], args.Endpoint(), callees(s, args)
 	switch {
 	case s.System(caller) != nil && len(s.System(caller).Uses()) == 0:
-		return fmt.Errorf("%s calls nobody", caller)
+		return fmt.Errorf("%q makes no calls", caller)
 	case callee != "" && len(called) == 0:
-		return fmt.Errorf("%s does not call %s", caller, callee)
+		return fmt.Errorf("%q does not call %q", caller, callee)
 	case endpoint == "":
 	case len(called) != 1:
-		return fmt.Errorf("an endpoint is that of a callee: write %s before it", words.List(called, "or"))
+		return fmt.Errorf("an endpoint needs its callee: write %s before it", words.List(called, "or"))
 	case s.Endpoint(called[0], endpoint) == nil:
-		return fmt.Errorf("%s has no endpoint %s", called[0], endpoint)
+		return fmt.Errorf("system %q has no endpoint %q", called[0], endpoint)
 	}
 	return nil
 }
@@ -84,7 +85,7 @@ func checkResult(s *experiments.Scenario, args experiments.Arguments) error {
 		known = append(known, r.String())
 	}
 	if !slices.Contains(known, args["result"]) {
-		return fmt.Errorf("calls end in one of these ways: %q", known)
+		return fmt.Errorf("the result of a call must be one of: %q", known)
 	}
 	return checkIsCaller(s, args)
 }

@@ -19,23 +19,23 @@ func timeToYield() *experiments.Measure {
 	return &experiments.Measure{
 		Name: "time-to-yield", Unit: experiments.Span, Whole: true, Once: true, Check: CheckAfter, Evaluate: timeUntilBack, Gather: gatherComeback,
 		Args: []experiments.Arg{loadsArg,
-			{Name: "level", Type: experiments.ArgShare, Optional: true, Default: "90%", Doc: "the yield that counts as back"}, Percentile, kindArg,
-			{Name: "step", Type: experiments.ArgSpan, Optional: true, Doc: "the time over which each yield is taken; default: 1s"},
-			{Name: "when", Type: experiments.ArgWhen, Doc: "after a fault or a surge; if it comes several times, after the last"}},
+			{Name: "level", Type: experiments.ArgShare, Optional: true, Default: "90%", Doc: "the availability at which the workload counts as recovered"}, Percentile, kindArg,
+			{Name: "step", Type: experiments.ArgSpan, Optional: true, Doc: "the length of the steps in which availability is measured; default: 1s"},
+			{Name: "when", Type: experiments.ArgWhen, Doc: "after a fault or a surge; if it repeats, after its last occurrence"}},
 		Clause:  "the PERCENTILE time WHEN until LEVEL of KIND from LOAD succeeded again was VALUE",
 		Label:   "PERCENTILE time WHEN until LEVEL of KIND from LOAD succeed",
 		Example: "time-to-yield(left, 90%, after cut)",
-		Doc: "The time from the end of a fault or a surge until the yield is back: the mean of all runs, or a percentile of them. " +
-			"It counts whole steps up to the first of three in a row that reach the level. An operation counts when it was sent, and a step without any is passed over. " +
-			"A run has not recovered if it has no such steps, or if its last three miss the level without a new fault or surge. " +
-			"It then counts with the time that was observed: the mean is a lower bound, and meets no upper limit. In a percentile, it counts as taking longer (Kaplan and Meier, 1958).",
+		Doc: "The time from the end of a fault or surge until availability (`yield`) recovers. The value is the mean over all runs, or a percentile. " +
+			"Availability is measured in steps of length `step`, and has recovered at the first of three consecutive steps that reach `level`. A request belongs to the step in which it was sent; steps without requests are skipped. " +
+			"A run has not recovered if it has no three such steps, or if its last three steps are below `level` without a new fault or surge. " +
+			"Such a run contributes the time observed so far, so the mean is only a lower bound and cannot meet an expectation such as `< 10s`. For a percentile, the run counts as taking longer than was observed (Kaplan and Meier, 1958).",
 	}
 }
 
 // CheckAfter is the Check of a measure that counts from the end of a fault or a surge.
 func CheckAfter(_ *experiments.Scenario, args experiments.Arguments) error {
 	if phase, name, given := strings.Cut(args["when"], " "); given && phase != "after" {
-		return fmt.Errorf("counts from the end of a fault or a surge: say after %s", name)
+		return fmt.Errorf("is measured from the end of a fault or a surge: write after %s", name)
 	}
 	return nil
 }

@@ -20,12 +20,12 @@ func connectionMeasures() []*experiments.Measure {
 			Clause:  "the PERCENTILE wait of CALLER for a connection to CALLEE WHEN was VALUE",
 			Label:   "PERCENTILE wait of CALLER for a connection to CALLEE WHEN",
 			Example: "pool-wait(left, store, p99)",
-			Doc:     "How long attempts waited for a connection of a pool, or until they gave up. It is the mean, or a percentile, and undefined without a pool. " + judge.WaitedDoc},
+			Doc:     "How long attempts waited for a pooled connection, until they got one or gave up. The value is the mean or a percentile, and is undefined without a connection pool. " + judge.WaitedDoc},
 		{Name: "pool-utilisation", Args: []experiments.Arg{caller, callee, When}, Unit: experiments.Share, Check: checkPool, Evaluate: poolUtilisation, Gather: gatherPool("pools", "busy"),
 			Clause:  "the connection pools from CALLER to CALLEE were VALUE full WHEN",
 			Label:   "utilisation of connection pools from CALLER to CALLEE WHEN",
 			Example: "pool-utilisation(left, store)",
-			Doc:     "The requests that pools carry, as a share of their size times their streams. It is an average over time, and undefined without a pool."},
+			Doc:     "The utilisation of connection pools, averaged over time. It is the number of requests in flight, divided by the pool size times the streams per connection. It is undefined without a pool."},
 		{Name: "connections", Args: []experiments.Arg{System, When}, Unit: experiments.PerOperation, Counts: "connections", Evaluate: openConnections,
 			Gather: func(g *experiments.Gathering, args experiments.Arguments) {
 				g.Tally(experiments.OpenTally(args["system"]), false, 0)
@@ -33,7 +33,7 @@ func connectionMeasures() []*experiments.Measure {
 			Clause:  "on average, SYSTEM had VALUE open connections WHEN",
 			Label:   "open connections at SYSTEM WHEN",
 			Example: "connections(store)",
-			Doc:     "The mean number of connections of clients on all machines of a system together, idle ones included. Unless the system has the key connections, only calls with a pool or a query count."},
+			Doc:     "The mean number of open client connections, summed over all machines of a system. Idle connections count too. Unless the system sets `connections`, only calls that have a `pool` or a `query` are counted."},
 	}
 }
 
@@ -42,7 +42,7 @@ func checkPool(s *experiments.Scenario, args experiments.Arguments) error {
 	if p := s.System(from); p != nil && slices.Contains(p.Uses(), to) || slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return l.Name == from && l.Calls == to }) {
 		return nil
 	}
-	return fmt.Errorf("%s does not call %s", from, to)
+	return fmt.Errorf("%q does not call %q", from, to)
 }
 
 // poolOf returns the books of the pools that the arguments name. They are empty if there is none.

@@ -14,10 +14,10 @@ func fulfilment() *experiments.Measure {
 		Clause:  "VALUE of KIND from LOAD were completed (including asynchronous work) WHEN",
 		Label:   "completed KIND from LOAD WHEN",
 		Example: "fulfilled(left, writes)",
-		Doc: "Share of the operations that were answered in time, and whose work was then done to its end: through queues, logs, sagas and calls that nobody waits for. " +
-			"A dead letter, an undone order, a write that a fallback threw away or a store lost, and work beyond the load's fulfil-within are not fulfilled. A fallback for a read, and a missing optional call, do no harm. " +
-			"A no, such as sold out, is left out; if that is more than nine tenths, the share is unknown. " +
-			"Work that still waits when the run ends is not fulfilled yet: an expectation that depends on it is undecided, and a longer measure.drain or a fulfil-within decides it.",
+		Doc: "The share of requests that were completed, including asynchronous work. A request must succeed within its deadline, and all work that it starts in queues, logs, sagas and asynchronous calls must finish. " +
+			"A request is not completed if its message is dead-lettered, its order is compensated, its write is discarded by a fallback or lost by a store, or its work takes longer than the workload's `fulfil-within`. A read served by a fallback, or a missing optional call, does not lower the share. " +
+			"Declined requests, such as orders for a sold-out item, are excluded; if more than 90% are declined, the share is unknown. " +
+			"Work that is still pending when the run ends does not count as completed yet. An expectation that depends on that work is undecided: increase `measure.drain` or set `fulfil-within`.",
 	}
 }
 

@@ -28,8 +28,8 @@ func rules() (all []*experiments.Measure) {
 			Evaluate: func(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 				return judgeHistory(o, rule, args["of"])
 			},
-			Example: rule.Name + "(store)", Doc: rule.Doc + " If you name a system, all operations on it are checked, whoever sent them. If you name a load, " +
-				"nines checks what its clients saw. Services and caches in between can change that. A run without a violation is no proof.",
+			Example: rule.Name + "(store)", Doc: rule.Doc + " If you name a system, all operations on it are checked, whoever sent them. If you name a workload, " +
+				"nines checks the responses that its clients saw, which services and caches in between can change. A run without a violation does not prove that the guarantee always holds.",
 		})
 	}
 	return all
@@ -130,34 +130,34 @@ func told(h history.History, load string) history.History {
 // checkJudged refuses to judge what is no history of values, or not all of it.
 func checkJudged(s *experiments.Scenario, rule check.Rule, of string) error {
 	if p := judged(s, of); p != nil && p.Kind.Verbs != nil && !p.Kind.Judgeable() {
-		return fmt.Errorf("a %s has operations of its own, and no model that says which answers are right", p.Kind.Kind)
+		return fmt.Errorf("kind %s has its own operations, and no model that defines their correct responses", p.Kind.Kind)
 	}
 	if p := judged(s, of); p != nil && s.Transacts(p.Name) {
-		return fmt.Errorf("this rule is about single operations, and %s is asked for transactions: judge strict-serializable(%[1]s) or a weaker level", p.Name)
+		return fmt.Errorf("this check is for single operations, but system %q receives transactions: use strict-serializable(%[1]s) or a weaker level", p.Name)
 	}
 	if p := judged(s, of); p != nil && p.Kind.Model != nil && rule.Name != "linearizable" {
-		return fmt.Errorf("this rule is about read and write, and %s has other operations: judge linearizable(%s)", p.Name, of)
+		return fmt.Errorf("this check is for read and write, but system %q has other operations: use linearizable(%s)", p.Name, of)
 	}
 	for _, l := range s.Loads {
 		if p := judged(s, of); p != nil && !rule.JudgesDeletes() && slices.Contains(s.Joined(p.Name), s.Store(l.Calls)) && deletes(l) {
-			return fmt.Errorf("the load %s deletes keys, and a read that finds nothing does not show which delete it saw: judge linearizable or read-your-writes", l.Name)
+			return fmt.Errorf("workload %q deletes keys, and a read that finds nothing does not show which delete it saw: use linearizable or read-your-writes", l.Name)
 		}
 	}
 	if p := s.System(of); p != nil {
 		switch {
 		case !s.Called(of):
-			return fmt.Errorf("nobody calls %s: there is nothing to judge", of)
+			return fmt.Errorf("nothing calls system %q, so there is nothing to check", of)
 		case p.Kind.Verbs == nil:
-			return fmt.Errorf("a %s keeps no values itself: judge a load that calls it, or the store behind it", p.Kind.Kind)
+			return fmt.Errorf("a %s stores no values itself: check a workload that calls it, or the store behind it", p.Kind.Kind)
 		}
 		return nil
 	}
 	store := s.Store(s.Load(of).Calls)
 	if store == "" {
-		return fmt.Errorf("what %s asks for leads to no store: there is nothing to judge", of)
+		return fmt.Errorf("requests from %q reach no store, so there is nothing to check", of)
 	}
 	if other := s.Writer(store); other != "" {
-		return fmt.Errorf("%s asks %s for operations of its own, of which %s knows nothing: judge %s", other, store, of, store)
+		return fmt.Errorf("%q also sends %q operations, which the history of %q does not include: check %s", other, store, of, store)
 	}
 	return nil
 }
@@ -169,7 +169,7 @@ func deletes(l experiments.Load) bool {
 
 func checkCAP(s *experiments.Scenario, args experiments.Arguments) error {
 	if f := s.Fault(args["fault"]); !f.Kind.Groups {
-		return fmt.Errorf("the theorem speaks of partitions, and %s is a %s", f.Name, f.Kind.Name)
+		return fmt.Errorf("the CAP theorem is about network partitions, but fault %q is a %s", f.Name, f.Kind.Name)
 	}
 	return nil
 }

@@ -18,10 +18,10 @@ const failuresLeast = 5
 func recovers() *experiments.Measure {
 	return &experiments.Measure{
 		Name: "recovers", Unit: experiments.Judgement, Whole: true, Evaluate: recovered, Gather: gatherProgress, Example: "recovers(left, 5s)",
-		Args: []experiments.Arg{loadsArg, {Name: "grace", Type: experiments.ArgSpan, Doc: "how long the system may take after the last fault has ended"}},
-		Doc: "Progress after healing, also called liveness: clients are served again when all faults are over and the grace period has passed. " +
-			"It is violated if all operations of one kind, such as all writes or all of one endpoint, fail from then on. At least five operations must fail. " +
-			"A run is not judged if a fault never ends, or if an array has lost more disks than it can survive.",
+		Args: []experiments.Arg{loadsArg, {Name: "grace", Type: experiments.ArgSpan, Doc: "how long the system may take to recover after the last fault has ended"}},
+		Doc: "A liveness check that clients are served again once all faults have ended and the grace period has passed. " +
+			"It is violated if, from then on, all requests of one kind fail, such as all writes or all requests to one endpoint. At least five requests must fail. " +
+			"A run is not checked if a fault never ends, or if a disk array has lost more disks than it tolerates.",
 	}
 }
 

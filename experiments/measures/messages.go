@@ -11,8 +11,8 @@ import (
 // traffic returns the measures of what operations cost on the network.
 func traffic() []*experiments.Measure {
 	args := []experiments.Arg{
-		{Name: "of", Type: experiments.ArgText, Doc: "a system, or all loads joined by +"},
-		{Name: "kinds", Type: experiments.ArgText, Optional: true, Doc: "kinds of message as nines trace shows them, joined by +; default: all"},
+		{Name: "of", Type: experiments.ArgText, Doc: "a system, or all workloads joined by +"},
+		{Name: "kinds", Type: experiments.ArgText, Optional: true, Doc: "kinds of message as `nines trace` shows them, joined by +; default: all"},
 	}
 	return []*experiments.Measure{
 		{Name: "messages", Args: args, Unit: experiments.PerOperation, Whole: true, Traffic: true, Check: checkTraffic,
@@ -20,18 +20,18 @@ func traffic() []*experiments.Measure {
 			Clause:   "the operations of OF took VALUE KINDS messages each",
 			Label:    "KINDS messages per operation of OF",
 			Example:  "messages(store)",
-			Doc: "How many messages were sent for each operation, in the whole run with its drain. Background work such as heartbeats counts too. " +
-				"For a system, these are the messages between its machines, without the requests of its clients and their answers. " +
-				"For loads, these are all messages on the network, so all loads must be named. " +
+			Doc: "The number of messages sent per operation, over the whole run including `measure.drain`. Background traffic such as heartbeats counts too. " +
+				"For a system, it counts the messages between the system's machines, and excludes client requests and responses. " +
+				"For workloads, it counts all messages on the network, so you must name every workload. " +
 				"Messages that a machine sends to itself do not count, nor do a link's duplicates and retransmissions."},
 		{Name: "bytes", Args: args, Unit: experiments.PerOperation, Whole: true, Traffic: true, Check: checkTraffic,
 			Evaluate: perOperation(func(v experiments.Volume) int64 { return v.Bytes }),
 			Clause:   "the operations of OF took VALUE bytes of KINDS messages each",
 			Label:    "bytes of KINDS messages per operation of OF",
 			Example:  "bytes(store)",
-			Doc: "How many bytes were sent for each operation. It counts the same messages as the measure messages. " +
+			Doc: "The number of bytes sent per operation. It counts the same messages as the measure `messages`. " +
 				"Within a replicated store or a cache, a message has 64 bytes of headers, and 8 bytes for each key, value or other number. Real values are often larger. " +
-				"A message that does not tell its size counts as 128 bytes."},
+				"A message that does not declare its size counts as 128 bytes."},
 	}
 }
 
@@ -42,12 +42,12 @@ func checkTraffic(s *experiments.Scenario, args experiments.Arguments) error {
 	loads := strings.Split(args["of"], "+")
 	for _, name := range loads {
 		if !slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return l.Name == name }) {
-			return fmt.Errorf("expected one system, or all loads joined by +, found %q", name)
+			return fmt.Errorf("expected one system, or all workloads joined by +, found %q", name)
 		}
 	}
 	for _, l := range s.Loads {
 		if !slices.Contains(loads, l.Name) {
-			return fmt.Errorf("a message does not tell whose it is: name all loads, %s too", l.Name)
+			return fmt.Errorf("messages cannot be attributed to one workload: name all workloads, including %q", l.Name)
 		}
 	}
 	return nil

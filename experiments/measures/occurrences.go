@@ -29,8 +29,8 @@ var (
 
 const (
 	ofEvents  = " Events of all systems count, unless one system is named."
-	ofRare    = " Rare losses of a raid are computed instead: see the topic \"rare\"."
-	ofOutages = " Name either an event or a load. The events of a load are its outages: times in which its clients were not served."
+	ofRare    = " For a `raid`, rare data losses are computed instead of counted: see the topic \"rare\"."
+	ofOutages = " Name either an event or a workload. For a workload, the events are its outages: periods in which its clients were not served."
 )
 
 // occurrenceMeasures returns the measures of what happens in systems, and of
@@ -42,8 +42,8 @@ func occurrenceMeasures() []*experiments.Measure {
 			Clause:  "the probability of AN-EVENT in a run WHEN was VALUE",
 			Label:   "runs with AN-EVENT WHEN",
 			Example: "P(loss)",
-			Doc: "The chance that an event happens in a run at least once. It is the share of runs in which it did, with the interval of Clopper and Pearson (1934). " +
-				"If it happened in none of n runs, the chance is below about 3/n, and the runs say nothing else." + ofRare + ofEvents},
+			Doc: "The probability that an event occurs at least once in a run. It is the share of runs with the event, with a Clopper-Pearson (1934) confidence interval. " +
+				"If the event occurred in none of n runs, all that is known is that the probability is below about 3/n." + ofRare + ofEvents},
 		{Name: "count", Args: ofEvent, Unit: experiments.Count, Counts: "times", Check: checkEvent, Evaluate: countEvents, Gather: gatherAmounts,
 			Clause:  "the number of EVENTS WHEN was VALUE",
 			Label:   "EVENTS WHEN",
@@ -53,25 +53,25 @@ func occurrenceMeasures() []*experiments.Measure {
 			Clause:  "the number of UNITS WHEN was VALUE",
 			Label:   "UNITS WHEN",
 			Example: "amount(loss)",
-			Doc:     "The sum of the amounts of all events of a kind, in the event's own unit. An amount is, for example, the number of writes that were lost." + ofEvents},
+			Doc:     "The total amount reported by all occurrences of an event, in the event's own unit. For example, an event that reports lost writes has the number of writes as its amount." + ofEvents},
 		{Name: "duration", Args: []experiments.Arg{eventArg, Percentile, optionalSystem, When}, Unit: experiments.Span, Check: checkEvent,
 			Evaluate: duration, Values: ended,
 			Clause:  "the PERCENTILE duration of AN-EVENT WHEN was VALUE",
 			Label:   "PERCENTILE duration of AN-EVENT WHEN",
 			Example: "duration(repair, p50)",
-			Doc: "How long an event lasted: the mean, or a percentile. A percentile is taken in each run, and then averaged. Only events that came to their own end in the run count. " +
-				"If the value depends on events that go on, and these have outlasted all others or are most of those above it, it meets no upper limit. Then, or if a run has few events, use the measure \"recovery\"." + ofEvents},
+			Doc: "The duration of an event, as a mean or a percentile. A percentile is computed for each run, and then averaged. Only events that ended by themselves during the run count. " +
+				"Unfinished events can make the value too low. If the value depends on them, and they have outlasted all finished events or are most of the events above the value, an expectation such as `< 10s` cannot be met. In that case, or if a run has few events, use the measure `recovery`." + ofEvents},
 		{Name: "mtbf", Args: eventOrOutage, Unit: experiments.Between, Whole: true, Check: checkEventOrOutage, Evaluate: timeBetween, Gather: gatherHappenings,
 			Clause:  "the mean time from one EVENT to the next WHEN was VALUE",
 			Label:   "time from one EVENT to the next WHEN",
 			Example: "mtbf(probe)",
-			Doc: "Mean time between failures. It is the length of all runs together, divided by the number of events. The interval (chi-squared) assumes that events are equally likely at all times. " +
+			Doc: "Mean time between failures. It is the total duration of all runs, divided by the number of events. The confidence interval (chi-squared) assumes a constant event rate. " +
 				"If there was no event, only a lower bound is known." + ofRare + ofOutages + ofEvents},
 		{Name: "recovery", Args: slices.Concat(eventOrOutage[:2], []experiments.Arg{Percentile}, eventOrOutage[2:]), Unit: experiments.Recovery, Whole: true, Check: checkEventOrOutage, Evaluate: recoveries, Gather: gatherHappenings,
 			Clause:  "the PERCENTILE EVENT WHEN lasted VALUE",
 			Label:   "PERCENTILE duration of AN-EVENT WHEN",
 			Example: "recovery(probe, 1s, 3)",
-			Doc: "The median time from the beginning of an event to its end, or another percentile, in all runs together. An event that was not over at the end of its run counts as " +
+			Doc: "The median duration of an event, or another percentile, pooled over all runs. An event that is unfinished when its run ends counts as " +
 				"lasting longer than was observed (Kaplan and Meier, 1958)." + ofOutages + ofEvents},
 	}
 }
@@ -80,11 +80,11 @@ func occurrenceMeasures() []*experiments.Measure {
 func checkEvent(s *experiments.Scenario, args experiments.Arguments) error {
 	if system := args["system"]; len(s.Tellers(args["event"], system)) == 0 {
 		if system == "" {
-			system = "no system here tells"
+			system = "no system in this scenario reports"
 		} else {
-			system += " does not tell"
+			system = fmt.Sprintf("system %q does not report", system)
 		}
-		return fmt.Errorf("%s of %s", system, args["event"])
+		return fmt.Errorf("%s the event %s", system, args["event"])
 	}
 	return nil
 }
@@ -94,15 +94,15 @@ func checkEventOrOutage(s *experiments.Scenario, args experiments.Arguments) err
 	load, event := args["load"] != "", args["event"] != ""
 	switch {
 	case load == event:
-		return fmt.Errorf("needs a load, for its outages, or an event of a system: one of both")
+		return fmt.Errorf("needs either a workload (to measure its outages) or an event of a system, but not both")
 	case s.Window.FindWarmup:
-		return fmt.Errorf("what happens is too rare to find a warm-up by: say how long it is, as in warmup: 60s")
+		return fmt.Errorf("events are too rare to detect the warm-up automatically: set its length, as in warmup: 60s")
 	case load && args["system"] != "":
-		return fmt.Errorf("outages are those of the load, whatever %s does: leave out the system", args["system"])
+		return fmt.Errorf("outages belong to the workload, not to system %q: remove the system", args["system"])
 	case load:
 		return nil
 	case args["tau"] != "" || args["k"] != "":
-		return fmt.Errorf("tau and k tell what an outage is: leave them out with an event")
+		return fmt.Errorf("tau and k define an outage: remove them when you measure an event")
 	}
 	return checkEvent(s, args)
 }

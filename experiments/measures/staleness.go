@@ -21,20 +21,20 @@ func staleness() []*experiments.Measure {
 			Clause:  "VALUE of reads from LOAD were stale WHEN",
 			Label:   "stale reads from LOAD WHEN",
 			Example: "stale(left, during cut)",
-			Doc: "Share of answered reads that returned an old value. A value is old if a later write had been acknowledged before the read was sent. " +
-				"This is judged by real time, never by the store's own timestamps."},
+			Doc: "The share of successful reads that returned a stale value. A value is stale if a later write had been acknowledged before the read was sent. " +
+				"The order is taken from the simulation's clock, never from the store's own timestamps."},
 		{Name: "versions-behind", Args: []experiments.Arg{loadsArg, When}, Unit: experiments.PerOperation, Counts: "versions", Histories: true, Check: checkStale, Evaluate: versionsBehind,
 			Clause:  "reads from LOAD WHEN were VALUE versions behind on average",
 			Label:   "versions behind per read from LOAD WHEN",
 			Example: "versions-behind(left, during cut)",
-			Doc: "Staleness in versions: how many newer writes of its key had been acknowledged before a read was sent. " +
-				"It is the mean over all answered reads. A fresh read counts as 0."},
+			Doc: "Staleness in versions: how many newer writes to the same key had been acknowledged before a read was sent. " +
+				"It is the mean over all successful reads. A fresh read counts as 0."},
 		{Name: "staleness", Args: []experiments.Arg{loadsArg, Percentile, When}, Unit: experiments.Span, Histories: true, Check: checkStale, Evaluate: Times(timesBehind), Values: timesBehind,
 			Clause:  "the PERCENTILE staleness of reads from LOAD WHEN was VALUE",
 			Label:   "PERCENTILE staleness of reads from LOAD WHEN",
 			Example: "staleness(left, p99, during cut)",
 			Doc: "Staleness in time: how long a value had been out of date when a read of it was sent. The time begins when the first newer write is acknowledged. " +
-				"It is the mean or a percentile over all answered reads. A fresh read counts as 0."},
+				"It is the mean or a percentile over all successful reads. A fresh read counts as 0."},
 	}
 }
 
@@ -109,10 +109,10 @@ func ages(o *experiments.Observation, store string) map[string][]check.ReadAge {
 func checkStale(s *experiments.Scenario, args experiments.Arguments) error {
 	for _, name := range args.Loads() {
 		if s.Store(s.Load(name).Calls) == "" {
-			return fmt.Errorf("what %s asks for leads to no store: nothing can be stale", name)
+			return fmt.Errorf("requests from %q reach no store, so nothing can be stale", name)
 		}
 		if p := judged(s, name); !slices.Contains(p.Kind.Verbs, ask.Read) {
-			return fmt.Errorf("only the operation read can be stale, and %s does not have it", p.Name)
+			return fmt.Errorf("only reads can be stale, and system %q has no read operation", p.Name)
 		}
 	}
 	return nil

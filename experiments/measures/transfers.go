@@ -10,13 +10,13 @@ import (
 
 func transferred() *experiments.Measure {
 	return &experiments.Measure{
-		Name: "transferred", Args: []experiments.Arg{{Name: "part", Type: experiments.ArgText, Doc: "cards, uplinks, core, or a site or zone"}, When},
+		Name: "transferred", Args: []experiments.Arg{{Name: "part", Type: experiments.ArgText, Doc: "`cards`, `uplinks`, `core`, or a site or zone"}, When},
 		Unit: experiments.PerOperation, Counts: "MB", Meter: "part", Check: checkPart, Evaluate: megabytes,
 		Clause:  "bulk transfers sent VALUE MB through PART WHEN",
 		Label:   "MB sent through PART WHEN",
 		Example: "transferred(uplinks)",
-		Doc: "Megabytes (10^6 bytes) that bulk transfers, such as those of hdfs, have sent through a part of the network. cards: from one machine to another. uplinks: out of a site. " +
-			"core: into another site, also from roaming clients. A site or zone: out of that one. Bytes that a machine passes on count again. Messages do not count: see the measure \"bytes\".",
+		Doc: "The megabytes (10^6 bytes) that bulk transfers, such as those of `hdfs`, sent through a part of the network. `cards` counts traffic from one machine to another, and `uplinks` traffic that leaves a site. " +
+			"`core` counts traffic that enters another site, including traffic from roaming clients. The name of a site or zone counts traffic that leaves it. Bytes that a machine forwards count again. Ordinary messages do not count: see the measure `bytes`.",
 	}
 }
 
@@ -26,7 +26,7 @@ func checkPart(s *experiments.Scenario, args experiments.Arguments) error {
 		known = append(known, z.Name)
 	}
 	if !slices.Contains(known, args["part"]) {
-		return fmt.Errorf("%q is no part of the network: say cards, uplinks, core, or the name of a site or zone", args["part"])
+		return fmt.Errorf("%q is not a part of the network: write cards, uplinks, core, or the name of a site or zone", args["part"])
 	}
 	return nil
 }

@@ -58,12 +58,12 @@ func (r *rarities) compute(m *Metric) {
 	case len(tellers) > 1:
 		err = errors.New("name one system, as in P(" + args["event"] + ", " + p.Name + ")")
 	case unit == experiments.Between && !how.Counts:
-		err = errors.New("only the probability of the first " + args["event"] + " can be computed")
+		err = errors.New("only the chance of the first " + args["event"] + " is known here")
 	default:
 		m.Caveat, err = how.Caveat, r.replace(m, how, p.Name)
 	}
 	if err != nil {
-		m.Caveat = m.Expression.Text + " is counted from the runs, not computed: " + err.Error()
+		m.Caveat = m.Expression.Text + " is counted, not computed: " + err.Error()
 	}
 	if m.Caveat != "" {
 		m.Interval = m.Interval.With(m.Interval.How().Noted(m.Caveat))

@@ -7,8 +7,8 @@ import (
 )
 
 // thinLoad is said with a share that depends on how often the clients of a load ask.
-const thinLoad = "most failures of %s are a client's first request after a fault, so the share depends on the request rate per client: " +
-	"compare with a probe (users: 1, open: 1/s)"
+const thinLoad = "most failures of %s are a client's first request after a fault, so the share depends on how often clients ask: " +
+	"compare a probe (users: 1, open: 1/s)"
 
 // contactsMin is how many first requests must have failed before anything is said.
 const contactsMin = 5
