@@ -125,7 +125,7 @@ func placeless(n int) string {
 	if n == 0 {
 		return ""
 	}
-	return fmt.Sprintf("Values without a place on the axes: %d.", n)
+	return fmt.Sprintf("Values that cannot be shown on these axes: %d.", n)
 }
 
 // exact is a value on an axis that is none of a measure.

@@ -68,7 +68,7 @@ func (c Curve) compose(width float64) *sheet {
 func (d *curveDraw) end() *sheet {
 	apart := ""
 	if d.isCrowded {
-		apart = "Points at one value are set side by side."
+		apart = "Points with the same x value are drawn side by side."
 	}
 	return d.close(d.Caption, apart, d.bounds(), d.openings(d.X, d.Y), d.remarks(), d.Provenance.String())
 }
@@ -227,8 +227,8 @@ func (d *curveDraw) bounds() string {
 	case d.Y.Scale != Nines:
 		return bounding
 	case counts[0] == 0 || slices.Min(counts) != slices.Max(counts):
-		return "Open triangles: no failure in any replication. They mark a limit for the chance that a run has one."
+		return "Open triangles: no failure in any run. They mark a bound on the probability that a run has a failure."
 	default:
-		return "Open triangles: no failure in " + plural(counts[0], "replication") + ". They mark a limit for the chance that a run has one."
+		return "Open triangles: no failure in " + plural(counts[0], "run") + ". They mark a bound on the probability that a run has a failure."
 	}
 }

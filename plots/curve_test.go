@@ -176,8 +176,8 @@ func TestNoFailure(t *testing.T) {
 		says      string
 	}{
 		{one(Estimate{Value: 0.1}, Estimate{High: 0.01}), 1, "no failure in 300 replications"},
-		{one(Estimate{High: 0.1, N: 30}, Estimate{High: 0.01}), 2, "no failure in any replication"},
-		{one(Estimate{Value: 0.1}, Estimate{}), 0, "Values without a place on the axes: 1."},
+		{one(Estimate{High: 0.1, N: 30}, Estimate{High: 0.01}), 2, "no failure in any run"},
+		{one(Estimate{Value: 0.1}, Estimate{}), 0, "Values that cannot be shown on these axes: 1."},
 	} {
 		if got := saying(c.figure); open(c.figure) != c.triangles || !strings.Contains(got, c.says) {
 			t.Errorf("%d open triangles, want %d with %q: %s", open(c.figure), c.triangles, c.says, got)

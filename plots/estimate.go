@@ -57,7 +57,7 @@ func (p Provenance) note(all ...Estimate) string {
 	case bounded:
 		where = ":"
 	}
-	return fmt.Sprintf("No intervals%s there are fewer than %d replications.", where, replicationsMin)
+	return fmt.Sprintf("No confidence intervals%s there are fewer than %d runs.", where, replicationsMin)
 }
 
 // reach is an estimate in the coordinates of an axis.
@@ -146,7 +146,7 @@ func (p Provenance) String() string {
 	}
 	var parts []string
 	if p.N > 0 {
-		parts = append(parts, plural(p.N, "replication"))
+		parts = append(parts, plural(p.N, "run"))
 	}
 	if p.Method != "" && !p.tooFew() {
 		parts = append(parts, p.Method)

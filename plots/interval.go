@@ -18,9 +18,9 @@ func (r reach) isOpen() bool {
 // openEnds explains the arrows of open intervals on an axis.
 func (a Axis) openEnds() string {
 	if a.Scale == Nines {
-		return "An arrow is an interval that reaches 100 %."
+		return "An arrow is a confidence interval that reaches 100 %."
 	}
-	return "An arrow is an interval that does not end on the axis."
+	return "An arrow is a confidence interval that extends beyond the axis."
 }
 
 // whisker draws an interval as a bar, upright or level. An end is a cap, or an arrow's head

@@ -78,14 +78,14 @@ type planeDraw struct {
 
 func (p Plane) compose(width float64) *sheet {
 	d := planeDraw{Plane: p, page: newPage(p.Title, width)}
-	d.paragraph(headed, cmp.Or(d.Heading, d.say("answers that are not "+d.Wrong+", %")))
+	d.paragraph(headed, cmp.Or(d.Heading, d.say("responses that are not "+d.Wrong+", %")))
 	xTicks := d.axes()
 	d.names(d.frame, d.endings(), len(p.Arrows))
 	for i := range p.Arrows {
 		d.arrow(i)
 	}
 	d.foot(d.frame, notches(xTicks, d.x), "")
-	d.corners("", "answered, but "+d.Wrong)
+	d.corners("", "available, but "+d.Wrong)
 	d.axisName(d.frame, d.Yield+", %")
 	note := ""
 	if len(p.Arrows) > 0 {
@@ -106,7 +106,7 @@ func (p Plane) say(english string) string {
 func (d *planeDraw) axes() []tick {
 	ticks := valueTicks(0, 100, 5)
 	d.frame = frame{left: margin + labelsWidth(ticks) + 6, right: d.right() - namesWidth(d.endings())}
-	d.corners("not answered", "answered, and not "+d.Wrong)
+	d.corners("not available", "available, and not "+d.Wrong)
 	d.frame.top = d.page.y + 3
 	d.frame.bottom = d.frame.top + max(planeHeight, namesHeight(len(d.Arrows))) + 2*planePadding
 	d.x = scale{0, 100, d.frame.left + planePadding, d.frame.right - planePadding}

@@ -17,7 +17,7 @@ type SpaceTime struct {
 	Title      string
 	Caption    string // wrapped
 	Provenance Provenance
-	Axis       string // what the time axes are called; "" is "virtual time"
+	Axis       string // what the time axes are called; "" is "simulated time"
 	// Zero is the instant that the axes call 0: "ms after the cut" is easier
 	// to read than the seconds of a whole run.
 	Zero   time.Duration

@@ -303,7 +303,7 @@ func (d *spaceDraw) axis() {
 	}
 	d.add(path{points: []point{{d.x.low, d.y}, {d.x.high, d.y}}, stroke: edge, width: 0.7})
 	d.y += 1 + ticked.line()
-	name := cmp.Or(d.lay.Axis, "virtual time") + ", " + unit
+	name := cmp.Or(d.lay.Axis, "simulated time") + ", " + unit
 	d.write(ticked, ticked.shorten(name, d.x.high-d.x.low), (d.x.low+d.x.high)/2, d.y+ticked.ascent(), 0.5)
 	d.y += ticked.line() + 8
 }

@@ -15,7 +15,7 @@ import (
 type Tasks struct {
 	Title, Caption string
 	Provenance     Provenance
-	Axis           string   // what the time axis is called; "" is "virtual time"; the unit is added
+	Axis           string   // what the time axis is called; "" is "simulated time"; the unit is added
 	Phases         []string // the sorts of tasks; each has a colour
 	Backup, Wasted string   // what the legend calls such tasks; "" is "backup" and "wasted"
 	Panels         []Schedule
@@ -97,7 +97,7 @@ func (t Tasks) compose(width float64) *sheet {
 	for _, s := range t.Panels {
 		p.schedule(s, x, notches(ticks, x.scale), inUnit(s.End(), unit))
 	}
-	p.foot(frame{x.low, p.y, x.high, p.y}, notches(ticks, x.scale), cmp.Or(t.Axis, "virtual time")+", "+unit)
+	p.foot(frame{x.low, p.y, x.high, p.y}, notches(ticks, x.scale), cmp.Or(t.Axis, "simulated time")+", "+unit)
 	return p.close(t.Caption, t.Provenance.String())
 }
 

@@ -14,7 +14,7 @@ type Timeline struct {
 	// Provenance ends the caption. With fewer than six replications no
 	// intervals are drawn, and the caption says so.
 	Provenance Provenance
-	// Axis is what the time axis is called; "" is "virtual time". The unit is
+	// Axis is what the time axis is called; "" is "simulated time". The unit is
 	// added.
 	Axis string
 	// From and To are instants that the time axis reaches at least. It grows

@@ -51,7 +51,7 @@ func (t Timeline) compose(width float64) *sheet {
 	d.timeAxis()
 	bars := ""
 	if d.barred {
-		bars = "Bars are the intervals at the markers."
+		bars = "Error bars show confidence intervals at the markers."
 	}
 	return d.close(t.Caption, bars, placeless(d.hidden), t.Provenance.note(d.values...), t.Provenance.String())
 }
@@ -302,5 +302,5 @@ func (d *timelineDraw) endings(g graph, y scale) (all []ending) {
 func (d *timelineDraw) timeAxis() {
 	from, to := d.span()
 	unit, ticks := timeTicks(from, to, 7)
-	d.foot(frame{d.x.low, d.y, d.x.high, d.y}, notches(ticks, d.x.scale), cmp.Or(d.Axis, "virtual time")+", "+unit)
+	d.foot(frame{d.x.low, d.y, d.x.high, d.y}, notches(ticks, d.x.scale), cmp.Or(d.Axis, "simulated time")+", "+unit)
 }

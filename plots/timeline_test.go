@@ -247,7 +247,7 @@ func TestFewReplications(t *testing.T) {
 	for _, n := range []int{1, 5, 6} {
 		curve.Provenance.N, line.Provenance.N = n, n
 		for name, f := range map[string]Figure{"curve": curve, "line": line} {
-			says := strings.Contains(saying(f), "No intervals: there are fewer than 6 replications.")
+			says := strings.Contains(saying(f), "No confidence intervals: there are fewer than 6 runs.")
 			if drawn := areas(f) > 0; drawn != (n >= 6) || says == drawn || drawn != strings.Contains(saying(f), origin.Method) {
 				t.Errorf("%s of %d replications: bands %t, caption %q", name, n, drawn, saying(f))
 			}
@@ -255,7 +255,7 @@ func TestFewReplications(t *testing.T) {
 	}
 	curve.Provenance.N, curve.Lines = 30, []Line{measured("mixed", 1, 1, 2, 3, 4)}
 	curve.Lines[0].Points[3].Y.N = 5
-	if got := saying(curve); !strings.Contains(got, "No intervals where there are fewer than 6 replications.") {
+	if got := saying(curve); !strings.Contains(got, "No confidence intervals where there are fewer than 6 runs.") {
 		t.Errorf("nothing is said about the last point: %s", got)
 	}
 }

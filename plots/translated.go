@@ -62,7 +62,7 @@ func (t Translated) labelled(figure Figure) Figure {
 		say(&f.Title, &f.X.Label, &f.Y.Label)
 		return f
 	case Timeline:
-		f.Axis, f.Panels = cmp.Or(f.Axis, "virtual time"), slices.Clone(f.Panels)
+		f.Axis, f.Panels = cmp.Or(f.Axis, "simulated time"), slices.Clone(f.Panels)
 		say(&f.Title, &f.Axis)
 		for i := range f.Panels {
 			say(&f.Panels[i].Label)
@@ -90,7 +90,7 @@ func (t Translated) labelled(figure Figure) Figure {
 		say(&f.Title, &f.Yield, &f.Heading)
 		return f
 	case Tasks:
-		f.Axis = cmp.Or(f.Axis, "virtual time")
+		f.Axis = cmp.Or(f.Axis, "simulated time")
 		say(&f.Title, &f.Axis)
 		return f
 	case Routes:

@@ -88,12 +88,12 @@ func TestForgedResultsAreFound(t *testing.T) {
 	}
 	forge(t, dir, "summary.json", `"holds"`, `"violated"`)
 	code, out, err := call(systems.Builtin(), "replay", dir)
-	if code != cli.Diverged || !strings.Contains(out, "✓ 4 runs agree") || !strings.Contains(out, "summary.json is not what the runs of the folder come to in this version") {
+	if code != cli.Diverged || !strings.Contains(out, "✓ 4 runs agree") || !strings.Contains(out, "summary.json differs from the summary that this version computes from the stored runs") {
 		t.Errorf("a forged summary: the code is %d: %s%s", code, out, err)
 	}
 	forge(t, dir, "runs.csv", ",violated\n", ",holds\n")
 	code, out, err = call(systems.Builtin(), "replay", dir)
-	if code != cli.Diverged || !strings.Contains(strings.Join(strings.Fields(out), " "), "but linearizable(store) is violated, where the folder says holds") {
+	if code != cli.Diverged || !strings.Contains(strings.Join(strings.Fields(out), " "), "but linearizable(store) is violated, but the stored value is holds") {
 		t.Errorf("a forged verdict: the code is %d: %s%s", code, out, err)
 	}
 	code, out, err = call(systems.Builtin(), "replay", dir, "--json")

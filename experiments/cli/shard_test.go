@@ -123,7 +123,7 @@ func TestReorderedScenarioIsAnotherSweep(t *testing.T) {
 	slices.Sort(odd)
 	slices.Sort(dirs)
 	_, said := endsWith(t, cli.Misused, registry, "merge", odd[0], dirs[1], dirs[2], "-o", filepath.Join(dir, "out"))
-	if !strings.Contains(said, odd[0]+" is of another sweep than "+dirs[1]+": the scenario has its keys in another order") {
+	if !strings.Contains(said, odd[0]+" belongs to a different sweep than "+dirs[1]+": the scenario has its keys in another order") {
 		t.Errorf("merge: %s", said)
 	}
 	if err := os.Rename(odd[1], odd[1]+".partial"); err != nil {

@@ -87,7 +87,7 @@ func Compare(a, b Side) (*Comparison, error) {
 	c := &Comparison{A: a, B: b, Paired: a.Result.Seed == b.Result.Seed, Worlds: min(a.Result.Replications, b.Result.Replications)}
 	c.match()
 	if len(c.Points) == 0 {
-		return nil, fmt.Errorf("%s and %s have no point in common; to compare two variants, or two points, name one of each, as in DIR:VARIANT\n%s has: %s\n%s has: %s",
+		return nil, fmt.Errorf("%s and %s have no configuration in common; to compare two variants or configurations, name one of each, as in DIR:VARIANT\n%s has: %s\n%s has: %s",
 			a.Name, b.Name, a.Name, strings.Join(c.OnlyA, "; "), b.Name, strings.Join(c.OnlyB, "; "))
 	}
 	for i := range c.Points {

@@ -48,5 +48,5 @@ study:   {variants: {abd: {}, one: {systems.store.protocol: lww}}, replications:
 	fmt.Println(comparison.Notes()[0])
 	// Output:
 	// yield(users): +31.9 points, significant: true
-	// Paired, n = 6: each run of A is compared with the run of B that met the same delays and faults.
+	// Paired, n = 6: each run of A is compared with the run of B that had the same random delays and faults.
 }

@@ -66,7 +66,7 @@ func (c *Comparison) collapses() (sentences []string) {
 		where := ""
 		for _, p := range c.Points {
 			if found := side.Result.Variants[[]int{p.a, p.b}[i]].Collapse; found != nil && (told == nil || found.Tipping && !told.Tipping) {
-				told, where = found, strings.TrimSuffix(" in "+"AB"[i:i+1]+" with "+p.Name, " with ")
+				told, where = found, strings.TrimSuffix(" in "+"AB"[i:i+1]+" with "+strconv.Quote(p.Name), ` with ""`)
 			}
 		}
 		if told != nil {
@@ -95,16 +95,16 @@ func (c *Comparison) brief(alike []string) (notes []string) {
 		}
 	}
 	if len(alike) > 0 && alike[0] != "" {
-		names := strings.Join(alike[:min(len(alike), namesMax)], "; ") // which may have commas
+		names := strings.Join(words.Quoted(alike[:min(len(alike), namesMax)]), "; ") // which may have commas
 		if more := len(alike) - namesMax; more > 0 {
 			names += fmt.Sprintf("; %d more", more)
 		}
-		notes = append(notes, "No difference: "+names+".")
+		notes = append(notes, "No difference found in "+names+".")
 	}
 	if hidden > 0 {
-		notes = append(notes, words.Count(hidden, "more measure")+" "+words.Agree(hidden, "does", "do")+" not differ: -v.")
+		notes = append(notes, words.Count(hidden, "more measure")+" "+words.Agree(hidden, "does", "do")+" not differ: see -v.")
 	}
-	notes = append(notes, c.paired()+" ~ means that the difference may be chance.")
+	notes = append(notes, c.paired()+" ~ means not statistically significant.")
 	notes = append(notes, c.resolution()...)
 	notes = append(notes, c.unconfirmed()...)
 	return append(notes, c.strangers()...)
@@ -115,7 +115,7 @@ func (c *Comparison) resolution() []string {
 	if !c.any(func(m Measure) bool { return blurOf(m.A, m.B) > 0 }) {
 		return nil
 	}
-	return []string{fmt.Sprintf("Long runs know their percentiles to within %g%%: a difference which that may explain does not count.", 100*experiments.Resolution)}
+	return []string{fmt.Sprintf("In long runs, percentiles are accurate to within %g%%: differences within that error are ignored.", 100*experiments.Resolution)}
 }
 
 // conclusion says what became of the first measure, the primary one if there is one.
@@ -130,7 +130,7 @@ func (c *Comparison) conclusion() string {
 		told = m.Expression.Clause(a) + " in A and in B"
 	}
 	if p.Name != "" {
-		told = p.Name + ": " + told
+		told = fmt.Sprintf("With %q, %s", p.Name, told)
 	} else if !strings.HasPrefix(told, m.Expression.Text) { // a name stays as it is
 		told = words.Capital(told)
 	}
@@ -140,7 +140,7 @@ func (c *Comparison) conclusion() string {
 	case m.differs() && c.Paired:
 		return told + ", in each of " + words.Count(c.Worlds, "run") + ". " + c.confirmation(m)
 	}
-	return told + ". That may be chance."
+	return told + ". The difference is not statistically significant."
 }
 
 // isUnanimous tells whether all pairs of runs differ alike, but are too few for the sign test.
@@ -158,7 +158,7 @@ func (c *Comparison) confirmation(m Measure) string {
 	for p := float64(family); p >= 1-run.Confidence; p /= 2 {
 		runs++
 	}
-	return fmt.Sprintf("With %d such runs, the test would confirm it.", max(runs, c.Worlds+1))
+	return fmt.Sprintf("With %d such runs, the difference would be statistically significant.", max(runs, c.Worlds+1))
 }
 
 // unconfirmed explains inEachRun, if a table says it of another measure than the conclusion's.
@@ -239,7 +239,7 @@ func (c *Comparison) table(p Point, style report.Style) string {
 // columns renders the first columns of the table.
 func (c *Comparison) columns(p Point, columns int) string {
 	t := report.NewTable()
-	t.AppendHeader(table.Row{"", "A", "B", "B − A", "95% interval", "p"}[:columns])
+	t.AppendHeader(table.Row{"", "A", "B", "B − A", "95% CI", "p"}[:columns])
 	for _, m := range p.Measures {
 		row := table.Row{m.Expression.Text, m.value(m.A), m.value(m.B)}
 		if m.IsPrimary {
@@ -335,11 +335,11 @@ func (c *Comparison) Notes() (notes []string) {
 	notes = append(notes, c.pairing()...)
 	primary := "* is the primary measure"
 	if len(c.Points) > 1 {
-		primary += ", held against itself at the other points (Holm)"
+		primary += ", whose p is adjusted only for the number of configurations (Holm)"
 	}
 	judged := fmt.Sprintf("p is adjusted for %d comparisons (Holm)", c.Family)
 	if c.Family < 2 {
-		judged = "p is that of a single comparison"
+		judged = "p is not adjusted, because there is only one comparison"
 	}
 	switch {
 	case c.primary() == "" && c.A.Result.File.Study.Primary != c.B.Result.File.Study.Primary:
@@ -348,17 +348,17 @@ func (c *Comparison) Notes() (notes []string) {
 	case c.primary() == "":
 		notes = append(notes, judged+".")
 	default:
-		notes = append(notes, primary+"; of the others, "+judged+".")
+		notes = append(notes, primary+"; for the other measures, "+judged+".")
 	}
-	notes = append(notes, "~ means that the difference may well be chance, not that there is none.")
+	notes = append(notes, "~ means not statistically significant; there may still be a difference.")
 	notes = append(notes, c.resolution()...)
 	notes = append(notes, c.unconfirmed()...)
 	notes = append(notes, c.tests()...)
 	if how := c.methods(); how != "" {
-		notes = append(notes, "Intervals of differences: "+how+".")
+		notes = append(notes, "Confidence intervals of differences: "+method.Display(how)+".")
 	}
 	if a, b := c.A.Hash(), c.B.Hash(); a != b {
-		notes = append(notes, fmt.Sprintf("The scenarios are different ones: A %.8s, B %.8s.", a, b))
+		notes = append(notes, fmt.Sprintf("The scenarios differ: their hashes are A %.8s, B %.8s.", a, b))
 	}
 	return append(notes, c.strangers()...)
 }
@@ -371,19 +371,19 @@ func (c *Comparison) tests() (notes []string) {
 	}
 	isEven := func(m Measure) bool { return !m.Expression.Unit().OfRuns() && m.Difference.Unvaried() }
 	if c.any(isEven) {
-		notes = append(notes, "Differences without variation have no interval: their p is that of "+even+".")
+		notes = append(notes, "A difference that is the same in every run has no confidence interval: its p comes from "+even+".")
 	}
 	if c.any(isVerdict) {
 		notes = append(notes, "Verdicts are compared by "+verdicts+".")
 	}
 	if c.any(hasUnit(experiments.Chance)) {
-		notes = append(notes, "Chances are compared by "+verdicts+".")
+		notes = append(notes, "Probabilities are compared by "+verdicts+".")
 	}
 	if c.any(hasUnit(experiments.Between)) {
-		notes = append(notes, "Times between failures are compared by their quotient, B over A, all runs together: the interval and p are exact for rates that do not change (binomial), and make nothing of pairing.")
+		notes = append(notes, "Times between failures are compared by the ratio B/A, pooled over all runs and unpaired. The confidence interval and p are exact (binomial) if failure rates are constant.")
 	}
 	if c.any(hasUnit(experiments.Recovery)) {
-		notes = append(notes, "Recoveries are compared by their medians, all runs together; p is that of the log-rank test. Both make nothing of pairing. For another percentile, p comes from the two intervals. If a run has several recoveries, p is at least what the intervals give.")
+		notes = append(notes, "Recovery times are compared by their medians, pooled over all runs and unpaired; p comes from the log-rank test. For another percentile, p comes from the two confidence intervals. If a run has several recoveries, p is never smaller than those intervals imply.")
 	}
 	return notes
 }
@@ -434,7 +434,7 @@ func (c *Comparison) pairing() (notes []string) {
 		}
 	}
 	if len(helped) > 0 {
-		notes = append(notes, "Unpaired, it would take more runs: "+words.Some(helped, namesMax)+".")
+		notes = append(notes, "Without pairing, the same precision would need more runs: "+words.Some(helped, namesMax)+".")
 	}
 	if len(idle) > 0 {
 		notes = append(notes, "Pairing did not help: "+words.Some(idle, namesMax)+".")
@@ -445,10 +445,10 @@ func (c *Comparison) pairing() (notes []string) {
 // paired says whether the runs of both sides met the same delays and faults.
 func (c *Comparison) paired() string {
 	if !c.Paired {
-		return fmt.Sprintf("Unpaired, n = %d and %d: the seeds differ, and so do delays and faults. With one seed, fewer runs tell more.",
+		return fmt.Sprintf("Unpaired, n = %d and %d: the seeds differ, and so do delays and faults. Use the same seed for both to detect a difference with fewer runs.",
 			c.A.Result.Replications, c.B.Result.Replications)
 	}
-	return fmt.Sprintf("Paired, n = %d: each run of A is compared with the run of B that met the same delays and faults.", c.Worlds)
+	return fmt.Sprintf("Paired, n = %d: each run of A is compared with the run of B that had the same random delays and faults.", c.Worlds)
 }
 
 // called names a measure among those of all points.
@@ -465,7 +465,7 @@ const namesMax = 4
 // strangers says what the sides do not have in common.
 func (c *Comparison) strangers() (notes []string) {
 	if c.Paired && c.A.Result.Replications != c.B.Result.Replications {
-		notes = append(notes, fmt.Sprintf("A has %s, B %d: the values are of all, the differences of those that both have.", words.Count(c.A.Result.Replications, "run"), c.B.Result.Replications))
+		notes = append(notes, fmt.Sprintf("A has %s, B %d: the values use all runs, and the differences only the runs that both have.", words.Count(c.A.Result.Replications, "run"), c.B.Result.Replications))
 	}
 	for _, only := range []struct {
 		side  string

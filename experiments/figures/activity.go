@@ -56,7 +56,7 @@ func (p *picture) firstRun(point int, series string) firstRun {
 
 // tasks draws one sheet of tasks over time.
 func (p *picture) tasks(s sheet, e experiments.Expression, runs []firstRun) {
-	figure := plots.Tasks{Axis: p.xLabel("virtual time"), Backup: p.rename("backup"), Wasted: p.rename("wasted"), Phases: slices.Clone(e.Measure.Phases)}
+	figure := plots.Tasks{Axis: p.xLabel("simulated time"), Backup: p.rename("backup"), Wasted: p.rename("wasted"), Phases: slices.Clone(e.Measure.Phases)}
 	for _, r := range runs {
 		panel := plots.Schedule{Name: r.name, Places: r.places}
 		for _, t := range r.Tasks {
@@ -112,7 +112,7 @@ func (p *picture) routes(s sheet, e experiments.Expression, runs []firstRun) {
 		figure.Panels, s.lines = append(figure.Panels, panel), append(s.lines, joined([]string{r.name, "(" + strings.Join(shares, "; ") + ")"}, " "))
 	}
 	s.title = "Where the bytes went: " + e.Label()
-	s.caption = append(s.caption, "Ribbons lead from senders to receivers. Their width is their bytes"+words.Agree(len(runs), ".", ", on one scale in all panels."))
+	s.caption = append(s.caption, "Ribbons lead from senders to receivers. Their width shows the bytes sent"+words.Agree(len(runs), ".", ", on one scale in all panels."))
 	s.caption = append(s.caption, notes(runs, func(r activity.Record) string { return folded(r, site) })...)
 	figure.Title, figure.Caption, figure.Provenance = p.heading(s)
 	p.add(s, figure)

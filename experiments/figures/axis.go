@@ -101,7 +101,7 @@ func (a *artist) expressions(texts []string, points []int) (found []experiments.
 // methods says in short how the intervals were found.
 func methods(all []method.Method) string {
 	if words := method.Caption(all); words != "" {
-		return fmt.Sprintf("%g %% intervals: %s", 100*run.Confidence, words)
+		return fmt.Sprintf("%g%% confidence intervals: %s", 100*run.Confidence, method.Display(words))
 	}
 	return ""
 }

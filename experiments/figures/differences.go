@@ -23,8 +23,8 @@ type differing struct {
 
 // incomparable says what has no difference that can be drawn.
 var incomparable = map[experiments.Unit]string{
-	experiments.Judgement: "a judgement, which is no number; bars show how often it was violated",
-	experiments.Between:   "times between failures, which are compared by their quotient; nines compare tells it",
+	experiments.Judgement: "a check, which has no numeric value; a figure of kind bars shows how often it was violated",
+	experiments.Between:   "times between failures, which are compared by their ratio; use nines compare",
 }
 
 // differences draws how variants differ from one of them. All differences, of
@@ -37,7 +37,7 @@ func (p *picture) differences() {
 			measures = slices.DeleteFunc(measures, func(m experiments.Expression) bool {
 				why := incomparable[m.Unit()]
 				if why != "" {
-					p.miss("not drawn of " + why)
+					p.miss("not drawn for " + why)
 				}
 				return why != ""
 			})
@@ -94,7 +94,7 @@ func (p *picture) compared(f facet, measures []experiments.Expression) differing
 func (p *picture) difference(d differing, of int) {
 	s := sheet{
 		facet: d.facet, what: short(d.measures), lines: d.names, runs: p.Replications,
-		title: headline(d.measures) + " compared with " + p.Baseline,
+		title: headline(d.measures) + fmt.Sprintf(" compared with %q", p.Baseline),
 	}
 	largest := 0.0
 	for _, c := range d.comparisons {
@@ -114,9 +114,9 @@ func (p *picture) difference(d differing, of int) {
 		rows = append(rows, plots.Difference{Name: d.names[i], Value: scaled(one.Difference, scale.Factor), IsSignificant: one.Significant()})
 		s.methods = append(s.methods, one.Difference.How())
 	}
-	s.caption = []string{"Under the same weather, run by run."}
+	s.caption = []string{"Runs are compared in pairs with the same random delays and faults."}
 	if unit == experiments.Recovery {
-		s.caption = []string{"Percentiles of all runs together."}
+		s.caption = []string{"Percentiles are pooled over all runs."}
 	}
 	if of > 1 {
 		s.caption = append(s.caption, fmt.Sprintf("Significance is adjusted for %d comparisons (Holm).", of))

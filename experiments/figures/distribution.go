@@ -60,7 +60,7 @@ func (p *picture) distribution(f facet) {
 		measures[i].Args["percentile"] = " " // all of them are drawn
 	}
 	s.title = "Distribution of " + strings.Join(short(measures), ", ") + p.byAxis()
-	s.caption = []string{words.Grouped(values) + " values, of all runs together."}
+	s.caption = []string{words.Grouped(values) + " values, pooled over all runs."}
 	title, caption, origin := p.heading(s)
 	p.add(s, plots.Distribution{Title: title, Caption: caption, Provenance: origin, Label: label(measures), Tallies: tallies})
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -129,7 +130,7 @@ func (p *picture) undrawable() string {
 		}
 	}
 	if p.Kind == experiments.FigureDifferences && len(p.values(p.all(), byVariant)) < 2 {
-		return "not drawn, because there is nothing to compare " + p.Baseline + " with"
+		return "not drawn, because there is nothing to compare " + strconv.Quote(p.Baseline) + " with"
 	}
 	return ""
 }
@@ -170,7 +171,7 @@ func (p *picture) add(s sheet, figure plots.Figure) {
 	title, caption, _ := p.heading(s)
 	alt := s.title
 	if named := joined(s.lines, ", "); named != "" {
-		alt += ", of " + named
+		alt += ". Series: " + named
 	}
 	figure, p.isDrawn = Captioned(p.worded(figure), p.Labels), true
 	p.drawn = append(p.drawn, Drawn{Name: p.fileName(s), Title: title, Alt: strings.TrimSpace(alt + ". " + caption), Figure: figure})

@@ -62,5 +62,5 @@ func ExampleParseFormats() {
 	fmt.Println(err)
 	// Output:
 	// [svg pdf] <nil>
-	// "gif" is no format of figures; there are svg, csv, pdf, png
+	// "gif" is not a figure format; the formats are svg, csv, pdf, png
 }

@@ -42,7 +42,7 @@ func (p *picture) frontier(f facet, x, y experiments.Expression) {
 		return
 	}
 	if p.Along != "" {
-		s.caption = []string{"Each point is a value of " + report.ShortPath(p.Along) + ", which stands beside it where there is room."}
+		s.caption = []string{"Each point is a value of " + report.ShortPath(p.Along) + ", and is labelled where there is room."}
 	}
 	axis := func(m experiments.Expression, all []plots.Estimate) plots.Axis {
 		return axisOf([]experiments.Expression{m}, all)

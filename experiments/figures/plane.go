@@ -3,10 +3,12 @@ package figures
 import (
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"nines/experiments"
 	"nines/plots"
+	"nines/sim/words"
 )
 
 // phase is a part of a run, as the arguments of measures name it.
@@ -52,7 +54,7 @@ func (p *picture) within(m experiments.Expression, when phase) string {
 // plane draws one sheet.
 func (p *picture) plane(f facet, yield, wrong experiments.Expression) {
 	what := short([]experiments.Expression{yield, wrong})
-	s := sheet{facet: f, what: what, runs: p.Replications, title: "What " + p.Fault + " does to " + strings.Join(what, " and ") + p.byAxis()}
+	s := sheet{facet: f, what: what, runs: p.Replications, title: "Effect of fault " + strconv.Quote(p.Fault) + " on " + strings.Join(what, " and ") + p.byAxis()}
 	var arrows []plots.Arrow
 	var silent, spared []string
 	for _, point := range f.points {
@@ -72,10 +74,10 @@ func (p *picture) plane(f facet, yield, wrong experiments.Expression) {
 		return
 	}
 	if len(silent) > 0 {
-		s.caption = append(s.caption, strings.Join(silent, ", ")+" told nobody anything, and so nothing wrong.")
+		s.caption = append(s.caption, strings.Join(words.Quoted(silent), ", ")+" returned no responses, so none was wrong.")
 	}
 	if len(spared) > 0 {
-		s.caption = append(s.caption, "Nothing was measured during "+p.Fault+" in "+strings.Join(spared, ", ")+".")
+		s.caption = append(s.caption, "Nothing was measured during "+strconv.Quote(p.Fault)+" in "+strings.Join(words.Quoted(spared), ", ")+".")
 	}
 	title, caption, origin := p.heading(s)
 	p.add(s, plots.Plane{

@@ -54,7 +54,7 @@ func studyAxisOf(of experiments.Axis, texts []string) studyAxis {
 	}
 	byMeans, err := averaged(name, texts, of)
 	if err != nil {
-		r.caption = "The distributions stand side by side, because " + err.Error() + "."
+		r.caption = "The distributions are evenly spaced, because " + err.Error() + "."
 		return r
 	}
 	return byMeans
@@ -106,7 +106,7 @@ func averaged(name string, texts []string, of experiments.Axis) (studyAxis, erro
 		axis.Settings[mean] = texts[i]
 	}
 	r := sized(axis, texts, ticks, means)
-	r.name, r.caption = "the "+r.name, strings.TrimSpace("Each distribution stands at its mean, from "+r.texts[0]+" to "+r.texts[len(texts)-1]+". "+r.caption)
+	r.name, r.caption = "the "+r.name, strings.TrimSpace("Each distribution is plotted at its mean, from "+r.texts[0]+" to "+r.texts[len(texts)-1]+". "+r.caption)
 	return r, nil
 }
 
@@ -153,7 +153,7 @@ func sized(axis plots.Axis, texts, ticks []string, sizes []float64) studyAxis {
 	}
 	slices.SortFunc(r.texts, func(a, b string) int { return cmp.Compare(r.place[a], r.place[b]) })
 	if byFactors(slices.Sorted(slices.Values(sizes))) {
-		r.axis.Scale, r.caption = plots.Logarithmic, "The lower axis is logarithmic."
+		r.axis.Scale, r.caption = plots.Logarithmic, "The horizontal axis is logarithmic."
 	}
 	return r
 }

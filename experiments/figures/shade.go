@@ -62,15 +62,15 @@ func (p *picture) shade(points []int) (s shade) {
 func shadeCaption(unshaded []string, absent []struck) string {
 	var sentences []string
 	if unshaded != nil {
-		sentences = append(sentences, "Each run has its own times of "+words.List(unshaded, "and")+", which are not shaded.")
+		sentences = append(sentences, "The timing of "+words.List(words.Quoted(unshaded), "and")+" differs between runs, so it is not shaded.")
 	}
-	where := func(s struck) string { return strings.Join(s.who, ", ") }
+	where := func(s struck) string { return strings.Join(words.Quoted(s.who), ", ") }
 	for _, alike := range grouped(absent, where) {
 		var faults []string
 		for _, one := range alike {
 			faults = append(faults, one.fault)
 		}
-		sentences = append(sentences, "There is no "+words.List(faults, "or")+" in "+where(alike[0])+".")
+		sentences = append(sentences, "There is no fault "+words.List(words.Quoted(faults), "or")+" in "+where(alike[0])+".")
 	}
 	return strings.Join(sentences, " ")
 }

@@ -20,8 +20,8 @@ func (p *picture) survival(f facet) {
 	if len(measures) == 0 {
 		return
 	}
-	s := sheet{facet: f, what: short(measures), runs: p.Replications, title: headline(measures) + ": what takes longer than a time" + p.byAxis()}
-	panel := plots.Panel{Label: "not over after this time, %", High: 100}
+	s := sheet{facet: f, what: short(measures), runs: p.Replications, title: headline(measures) + ": share that lasts longer than a given time" + p.byAxis()}
+	panel := plots.Panel{Label: "still ongoing after this time, %", High: 100}
 	var spells, censored int64
 	for _, point := range f.points {
 		for _, m := range measures {
@@ -38,7 +38,7 @@ func (p *picture) survival(f facet) {
 	}
 	panel.Label = p.yLabel(panel.Label)
 	s.methods = []method.Method{method.Named("Kaplan-Meier, log-log")}
-	s.caption = []string{fmt.Sprintf("Of %s cases in all runs, %s had not ended when the run did.", words.Grouped(spells), words.Grouped(censored))}
+	s.caption = []string{fmt.Sprintf("Of %s cases in all runs, %s were still ongoing when their run ended.", words.Grouped(spells), words.Grouped(censored))}
 	title, caption, origin := p.heading(s)
 	p.add(s, plots.Timeline{Title: title, Caption: caption, Provenance: origin, Axis: label(measures), Panels: []plots.Panel{panel}})
 }

@@ -170,7 +170,7 @@ func (p *picture) timeline(f facet, series []experiments.Series) {
 	bucket, shade := series[0].Bucket, p.shade(f.points)
 	s.caption = []string{steps(bucket, s.runs), shade.caption}
 	if s.runs < p.Replications {
-		s.caption = append(s.caption, fmt.Sprintf("These are the first %d of %d replications.", s.runs, p.Replications))
+		s.caption = append(s.caption, fmt.Sprintf("These are the first %d of %d runs.", s.runs, p.Replications))
 	}
 	window := p.scenario(f.points[0]).Window
 	title, caption, origin := p.heading(s)
@@ -216,12 +216,12 @@ func scaleFor(tracks []track) plots.Scale {
 
 // steps says what a value of a time line is.
 func steps(bucket time.Duration, runs int64) string {
-	text := "Each step is " + sim.FormatDuration(bucket) + " of virtual time"
+	text := "Each step is " + sim.FormatDuration(bucket) + " of simulated time"
 	switch {
 	case runs == 1:
-		return text + ", in one run: no intervals."
+		return text + ", in one run: no confidence intervals."
 	case runs < bandsFrom:
-		return text + fmt.Sprintf(", pooled over the runs. No intervals: there are fewer than %d replications.", bandsFrom)
+		return text + fmt.Sprintf(", pooled over the runs. No confidence intervals: there are fewer than %d runs.", bandsFrom)
 	}
 	return text + ", pooled over the runs."
 }

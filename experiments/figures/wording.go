@@ -120,7 +120,7 @@ func (p *picture) worded(figure plots.Figure) plots.Figure {
 		}
 		return f
 	case plots.Timeline:
-		f.Axis = p.xLabel(cmp.Or(f.Axis, "virtual time"))
+		f.Axis = p.xLabel(cmp.Or(f.Axis, "simulated time"))
 		renameAll(p, f.Bands, func(b *plots.Band) *string { return &b.Name })
 		for _, panel := range f.Panels {
 			renameAll(p, panel.Series, func(s *plots.Series) *string { return &s.Name })
@@ -143,7 +143,7 @@ func (p *picture) worded(figure plots.Figure) plots.Figure {
 		return f
 	case plots.Plane: // the labels go by where the axes are: y is drawn to the right
 		f.Yield = strings.TrimSuffix(p.xLabel(f.Yield+", %"), ", %")
-		if heading := p.yLabel("answers that are not " + f.Wrong + ", %"); len(p.labelled) <= len(p.Labels.Y) {
+		if heading := p.yLabel("responses that are not " + f.Wrong + ", %"); len(p.labelled) <= len(p.Labels.Y) {
 			f.Heading = heading
 		}
 		renameAll(p, f.Arrows, func(a *plots.Arrow) *string { return &a.Name })
@@ -192,6 +192,6 @@ func (p *picture) unused() {
 	}
 	isUsed := func(name string) bool { return p.renamed[name] || slices.Contains(plots.OwnWords(), name) }
 	if names := slices.DeleteFunc(slices.Sorted(maps.Keys(p.Labels.Names)), isUsed); len(names) > 0 {
-		p.miss("nothing that is drawn is called " + words.List(names, "or") + ", so it is not renamed")
+		p.miss("nothing that is drawn is called " + words.List(words.Quoted(names), "or") + ", so it is not renamed")
 	}
 }

@@ -33,7 +33,7 @@ func ParseFormats(text string) (all []Format, err error) {
 	for name := range strings.SplitSeq(text, ",") {
 		format := Format(strings.TrimSpace(name))
 		if !slices.Contains(Formats(), format) {
-			return nil, fmt.Errorf("%q is no format of figures; there are svg, csv, pdf, png", name)
+			return nil, fmt.Errorf("%q is not a figure format; the formats are svg, csv, pdf, png", name)
 		}
 		all = words.Once(all, format)
 	}

@@ -21,11 +21,11 @@ func Architecture(s *experiments.Scenario, seen *experiments.Observation, of str
 	}
 	title += ". " + legend(g.Balancers())
 	if g.Hits() {
-		title += "; a fault hit the hollow ones"
+		title += "; hollow symbols were hit by a fault"
 	}
 	switch {
 	case g.Failures():
-		title += ". Calls failed along the thick arrows. The caller's box has their share, after retries, over the whole measured time of this one run"
+		title += ". Calls failed along the thick arrows. The caller's box shows the share of calls that failed after retries, over the measured period of this run"
 	case seen != nil:
 		title += ". No call failed in the measured time of this run"
 	}
@@ -62,5 +62,5 @@ func (p *Page) survey(r *run.Result, v *run.Variant, one run.Run, seen *experime
 		return
 	}
 	p.Architecture = Architecture(v.Scenario, nil, v.Name())
-	p.Architecture.Title += " Failed calls are not marked, because the run is too long or cannot be made again."
+	p.Architecture.Title += " Failed calls are not marked, because the run is too long or cannot be reproduced."
 }

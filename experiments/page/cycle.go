@@ -38,7 +38,7 @@ func newCycle(rule string, q experiments.Quantity) *cycle {
 		return nil
 	}
 	verdict, teller := report.Rejudge(rule, q), history.Teller{Key: "key"}
-	c := &cycle{Caption: fmt.Sprintf("Why this run is not %s: %s.", rule, q.Reason)}
+	c := &cycle{Caption: fmt.Sprintf("Why this run violates %s: %s.", rule, q.Reason)}
 	all := make([]transaction, len(verdict.Witness))
 	for i := range all {
 		op := &verdict.Witness[i]
@@ -47,7 +47,7 @@ func newCycle(rule string, q experiments.Quantity) *cycle {
 	for _, d := range verdict.Cycle {
 		all[d.From].Kind, all[d.From].Why = d.Kind, d.Reason.String()
 		c.Ring = append(c.Ring, all[d.From])
-		c.Caption = fmt.Sprintf("Why this run is not %s: %s. An arrow leads to a transaction that must come later, so no order fits them all.", rule, verdict.Anomaly)
+		c.Caption = fmt.Sprintf("Why this run violates %s: %s. Each arrow points to a transaction that must come later. The arrows form a cycle, so no serial order exists.", rule, verdict.Anomaly)
 	}
 	c.Others = slices.DeleteFunc(all, func(t transaction) bool { return t.Kind != "" })
 	if len(c.Others) > othersMax {

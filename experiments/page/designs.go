@@ -60,10 +60,10 @@ func (p *Page) compareDesigns(r *run.Result) {
 	}
 	d.Caption = []string{"Who calls whom.", legend(hasBalancers) + "."}
 	if hasAxes {
-		d.Caption = append(d.Caption, "Each variant is drawn at its first point.")
+		d.Caption = append(d.Caption, "Each variant is drawn in its first configuration.")
 	}
 	if leftOut != nil {
-		d.Caption = append(d.Caption, "There is no room to draw "+words.List(leftOut, "and")+".")
+		d.Caption = append(d.Caption, "There is no room to draw "+words.List(words.Quoted(leftOut), "and")+".")
 	}
 	p.designs = &d
 }

@@ -83,13 +83,13 @@ func facts(s Source) []Fact {
 	r := s.Result
 	size := strconv.FormatInt(r.Replications, 10) + " of each variant"
 	if r.Study {
-		size = fmt.Sprintf("%d of each of %s", r.Replications, words.Count(len(r.Variants), "point"))
+		size = fmt.Sprintf("%d of each of %s", r.Replications, words.Count(len(r.Variants), "configuration"))
 	}
 	return []Fact{
 		{"scenario", r.File.BaseName()},
 		{"hash of the scenario", document.Hash(r.File.Tree)},
 		{"seed", strconv.FormatUint(r.Seed, 10)},
-		{"replications", size},
+		{"runs", size},
 		{"digest of all runs", report.Digest(r.Digest).String()},
 		{"events", strconv.FormatUint(r.Events, 10)},
 		{"made by", s.Tool},
@@ -103,10 +103,10 @@ func commands(r *run.Result) []Command {
 		again = fmt.Sprintf("nines sweep scenario.yaml --seed %d", r.Seed)
 	}
 	return []Command{
-		{"Make every run again, in the results folder, and compare it event by event", "nines replay ."},
-		{"Tell what happened in a run", "nines explain ."},
+		{"In the results folder, repeat every run and compare it with the stored run, event by event", "nines replay ."},
+		{"Show the timeline of a run", "nines explain ."},
 		{"Draw the figures again, from the numbers in the folder", "nines plot ."},
-		{"Run the scenario afresh, to change it", again},
+		{"Run the scenario again, for example after editing it", again},
 	}
 }
 
@@ -178,20 +178,20 @@ func (p *Page) tell(s Source) error {
 	} else {
 		p.cycle, s.Recording = cycleOf(v, one, rule), nil // which lacks what a diagram needs
 	}
-	p.Told = "replication " + strconv.FormatInt(one.Replication, 10)
+	p.Told = "run " + strconv.FormatInt(one.Replication, 10)
 	if name := v.Name(); name != "" {
 		p.Told = name + ", " + p.Told
 	}
 	if one.Events > toldMax {
 		p.survey(r, v, one, nil)
 		p.follow(r, v, one, nil)
-		p.Story = []string{fmt.Sprintf("This run has %d events, too many to tell here; the command below tells it.", one.Events)}
+		p.Story = []string{fmt.Sprintf("This run has %d events, too many to show here; nines explain prints its timeline.", one.Events)}
 		return nil
 	}
 	t, seen, err := s.again(v, one)
 	p.survey(r, v, one, seen)
 	if err != nil && s.Stored {
-		p.Story = []string{"This version cannot make the same run again, so it has no story: " + tool.Both(s.Tool) + ". The numbers are those of the stored runs, and the folder's own report.html has the story."}
+		p.Story = []string{"This version cannot reproduce the run, so there is no timeline: " + tool.Both(s.Tool) + ". The numbers are those of the stored runs, and the folder's own report.html has the timeline."}
 		return nil
 	}
 	if err != nil {
@@ -251,7 +251,7 @@ func (p *Page) draw(t *trace.Trace, v trace.Violation) error {
 	if err := diagram.WriteInteractiveSVG(&b, "diagram"); err != nil {
 		return err
 	}
-	title := fmt.Sprintf("Why this run is not %s: the operations that show it, and all messages that they set off.", v.Rule)
+	title := fmt.Sprintf("Why this run violates %s: the operations of the counterexample, and all messages that they caused.", v.Rule)
 	p.Diagram = &Diagram{Script: plots.SpaceTimeScript, Figure: Figure{Title: title, Alt: "Space-time diagram. " + v.Reason, SVG: b.String()}}
 	return nil
 }

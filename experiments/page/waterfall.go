@@ -211,7 +211,7 @@ func note(s, inner *trace.Span, losses []trace.Loss) string {
 		}
 	}
 	if fault != "" {
-		parts = append(parts, "during the fault "+fault)
+		parts = append(parts, fmt.Sprintf("during the fault %q", fault))
 	}
 	return strings.Join(parts, " · ")
 }

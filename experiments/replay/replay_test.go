@@ -244,9 +244,9 @@ figures: [{y: yield, bucket: 100ms}]
 // share or sample is found, though all hashes are those of the files.
 func TestForgedMeasuresAreFound(t *testing.T) {
 	for name, forged := range map[string]struct{ file, old, new, want string }{
-		"verdict": {"runs.csv", ",violated,", ",holds,", "replication 0 is the same to the last event, but linearizable(store) is violated, where the folder says holds"},
-		"reason":  {"witnesses.csv", " returned ", " guessed ", "replication 0 is the same to the last event, but why linearizable(store) is violated is "},
-		"sample":  {"series.csv", ",0.1,", ",0.15,", "replication 0 is the same to the last event, but the series "},
+		"verdict": {"runs.csv", ",violated,", ",holds,", "replication 0 has the same events as the stored run, but linearizable(store) is violated, but the stored value is holds"},
+		"reason":  {"witnesses.csv", " returned ", " guessed ", "replication 0 has the same events as the stored run, but why linearizable(store) is violated is "},
+		"sample":  {"series.csv", ",0.1,", ",0.15,", "replication 0 has the same events as the stored run, but the series "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := keepText(t, judged, systems.Builtin())
@@ -272,7 +272,7 @@ func TestAllThatIsForgedIsSaid(t *testing.T) {
 		t.Fatalf("%+v, %v", parted, err)
 	}
 	said := parted[0].String() + "\n" + parted[0].Evidence()
-	for _, part := range []string{"replication 1 is the same to the last event, but events is ", "\nyield(left) is 1 (39 of 39), where the folder says 0.974358974 (38 of 39)"} {
+	for _, part := range []string{"replication 1 has the same events as the stored run, but events is ", "\nyield(left) is 1 (39 of 39), but the stored value is 0.974358974 (38 of 39)"} {
 		if !strings.Contains(said, part) {
 			t.Errorf("nothing is said of %q: %s", part, said)
 		}
@@ -361,15 +361,15 @@ func TestWords(t *testing.T) {
 	for want, d := range map[string]replay.Divergence{
 		"abd, replication 2 differs first at event 1,000 of 12,345": {
 			Parting: &sim.DivergenceError{First: 1000, Last: 1000, Recorded: 12345, Event: event}},
-		"abd, replication 2 goes on beyond event 12,345, the last of the kept one": {
+		"abd, replication 2 continues after event 12,345, where the stored run ended": {
 			Parting: &sim.DivergenceError{First: 12346, Last: 12346, Recorded: 12345, Event: event}},
 		"abd, replication 2 differs first at one of the events 8,193 to 12,288 of 12,345, from 1.200 s to 1.500 s": {
 			Parting: &sim.DivergenceError{First: 8193, Last: 12288, Recorded: 12345, Since: 1_200_000_000, Event: sim.Record{At: 1_500_000_000}}},
-		"abd, replication 2 ends after event 11; the kept one had 12,345": {
+		"abd, replication 2 ends after event 11; the stored run had 12,345": {
 			Parting: &sim.DivergenceError{First: 12, Last: 12, Recorded: 12345, Missing: true}},
-		"abd, replication 2 ends after event 9,000 and differs at one of the events 8,193 to 9,001; the kept one had 12,345": {
+		"abd, replication 2 ends after event 9,000 and differs at one of the events 8,193 to 9,001; the stored run had 12,345": {
 			Parting: &sim.DivergenceError{First: 8193, Last: 9001, Recorded: 12345, Missing: true}},
-		"abd, replication 2 has the digest 00000000000000cd, the kept one 00000000000000ab; no trail of it tells where they part": {Digest: 0xcd},
+		"abd, replication 2 has the digest 00000000000000cd, the kept one 00000000000000ab; no event digests are stored to show where they diverge": {Digest: 0xcd},
 	} {
 		d.Point, d.Run = point, kept
 		if got := d.String(); got != want {
@@ -380,7 +380,7 @@ func TestWords(t *testing.T) {
 	if got, want := d.What(), "a time-out of A1 at 1.500000001 s, because of load left #17"; got != want {
 		t.Errorf("the event is %s, want %s", got, want)
 	}
-	for kind, want := range map[string]string{"leak": "a leak of memory at A1", "arrival": "a request of a client", "disk sync": "a disk sync", "store": `"store" reaching A1`} {
+	for kind, want := range map[string]string{"leak": "a memory leak at A1", "arrival": "a request of a client", "disk sync": "a disk sync", "store": `"store" reaching A1`} {
 		d.Parting.Event.Kind = kind
 		if got := d.What(); !strings.HasPrefix(got, want) {
 			t.Errorf("a %s is %s", kind, got)

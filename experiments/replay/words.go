@@ -10,27 +10,27 @@ import (
 
 // String tells in a sentence where the runs part.
 func (d *Divergence) String() string {
-	who := fmt.Sprintf("replication %d", d.Run.Replication)
+	who := fmt.Sprintf("run %d", d.Run.Replication)
 	if name := d.Point.String(); name != "" {
-		who = name + ", " + who
+		who = fmt.Sprintf("%s of %q", who, name)
 	}
 	switch e := d.Parting; {
 	case d.Failure != nil:
-		return fmt.Sprintf("%s ends after %s of %s events, as it did not when it was kept: %v", who, words.Grouped(d.Events), words.Grouped(d.Run.Events), d.Failure)
+		return fmt.Sprintf("%s ends after %s of %s events, with an error that the stored run did not have: %v", who, words.Grouped(d.Events), words.Grouped(d.Run.Events), d.Failure)
 	case d.Measures != nil:
-		return fmt.Sprintf("%s is the same to the last event, but %s", who, measured(d.Measures[0]))
+		return fmt.Sprintf("%s has the same events as the stored run, but %s", who, measured(d.Measures[0]))
 	case e == nil:
-		return fmt.Sprintf("%s has the digest %016x, the kept one %016x; no trail of it tells where they part", who, d.Digest, d.Run.Digest)
+		return fmt.Sprintf("%s has the digest %016x, but the stored run has %016x; no event digests are stored to show where they diverge", who, d.Digest, d.Run.Digest)
 	case e.Missing && e.First == e.Last:
-		return fmt.Sprintf("%s ends after event %s; the kept one had %s", who, words.Grouped(e.First-1), words.Grouped(e.Recorded))
+		return fmt.Sprintf("%s ends after event %s; the stored run had %s", who, words.Grouped(e.First-1), words.Grouped(e.Recorded))
 	case e.Missing:
-		return fmt.Sprintf("%s ends after event %s and differs at one of the events %s to %s; the kept one had %s",
+		return fmt.Sprintf("%s ends after event %s and differs at one of the events %s to %s; the stored run had %s",
 			who, words.Grouped(e.Last-1), words.Grouped(e.First), words.Grouped(e.Last), words.Grouped(e.Recorded))
 	case e.First != e.Last:
 		return fmt.Sprintf("%s differs first at one of the events %s to %s of %s, from %v to %v",
 			who, words.Grouped(e.First), words.Grouped(e.Last), words.Grouped(e.Recorded), e.Since, e.Event.At)
 	case e.First > e.Recorded:
-		return fmt.Sprintf("%s goes on beyond event %s, the last of the kept one", who, words.Grouped(e.Recorded))
+		return fmt.Sprintf("%s continues after event %s, where the stored run ended", who, words.Grouped(e.Recorded))
 	default:
 		return fmt.Sprintf("%s differs first at event %s of %s", who, words.Grouped(e.First), words.Grouped(e.Recorded))
 	}
@@ -51,13 +51,13 @@ func (d *Divergence) What() string {
 // it is one's.
 var occurrences = map[string]string{
 	"timer":        "a timer of ",
-	"time-out":     "a time-out of ",
+	"time-out":     "a timeout of ",
 	"start":        "the start of ",
 	"cpu":          "the end of work on the processor of ",
-	"backlog":      "work on what had waited at ",
+	"backlog":      "work on the backlog of ",
 	"retransmit":   "another attempt to reach ",
 	"arrival":      "a request of a client",
-	"leak":         "a leak of memory at ",
+	"leak":         "a memory leak at ",
 	"fault begins": "the beginning of a fault",
 	"fault ends":   "the end of a fault",
 	"process":      "a step of a process",
@@ -80,9 +80,9 @@ func occurrence(kind, machine string) string {
 // measured tells in words what is measured otherwise.
 func measured(d results.Difference) string {
 	if d.Kept == d.Is {
-		return d.What + " is another one than the folder keeps"
+		return d.What + " differs from the stored one"
 	}
-	return fmt.Sprintf("%s is %s, where the folder says %s", d.What, d.Is, d.Kept)
+	return fmt.Sprintf("%s is %s, but the stored value is %s", d.What, d.Is, d.Kept)
 }
 
 // Evidence tells what makes the event another: the bits of the digest that are
@@ -99,5 +99,5 @@ func (d *Divergence) Evidence() string {
 	if !d.Known {
 		return ""
 	}
-	return fmt.Sprintf("the digest after it ends in %04x, in the trail in %04x", d.Is, d.Kept)
+	return fmt.Sprintf("the digest after this event ends in %04x, but the stored digest ends in %04x", d.Is, d.Kept)
 }

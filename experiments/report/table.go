@@ -220,7 +220,7 @@ func (a *answer) remarks(shown func(experiments.Expression) bool) {
 				notes = words.Once(notes, m.Caveat)
 			}
 			if m.Thin != "" && shown(m.Expression) {
-				notes = words.Once(notes, m.Thin)
+				notes = words.Once(notes, method.Display(m.Thin))
 			}
 		}
 	}

@@ -75,7 +75,7 @@ func newCensus(dirs []string) *census {
 	}
 	for _, p := range c.parts {
 		if p.Shard.Count > 0 && p.sweep() != c.model.sweep() {
-			p.fault, p.why = foreign, fmt.Sprintf("%s is of another sweep than %s: %s", p.dir, c.model.dir, p.against(c.model))
+			p.fault, p.why = foreign, fmt.Sprintf("%s belongs to a different sweep than %s: %s", p.dir, c.model.dir, p.against(c.model))
 		}
 	}
 	c.compareTexts()
@@ -96,7 +96,7 @@ func (c *census) compareTexts() {
 	model := slices.MaxFunc(parts, func(a, b *part) int { return votes[a.text] - votes[b.text] })
 	for _, p := range parts {
 		if p.text != model.text {
-			p.fault, p.why = foreign, fmt.Sprintf("%s is of another sweep than %s: %s", p.dir, model.dir, cmp.Or(otherKeys(p, model), otherOrder))
+			p.fault, p.why = foreign, fmt.Sprintf("%s belongs to a different sweep than %s: %s", p.dir, model.dir, cmp.Or(otherKeys(p, model), otherOrder))
 		}
 	}
 }
@@ -120,7 +120,7 @@ func identify(dir string) *part {
 	case errors.Is(err, fs.ErrNotExist):
 		return &part{dir: dir, fault: missing, why: "there is no folder " + dir}
 	case errors.Is(err, fs.ErrPermission):
-		return &part{dir: dir, fault: unreadable, why: p.dir + " may not be read"}
+		return &part{dir: dir, fault: unreadable, why: p.dir + " cannot be read: permission denied"}
 	case err != nil:
 		return &part{dir: dir, fault: foreign, why: err.Error()}
 	}
@@ -132,7 +132,7 @@ func identify(dir string) *part {
 	}
 	switch m, err := readShard(folder); {
 	case p.Shard.Count > 0 && (has(planFile) || p.dir != dir):
-		p.fault, p.why = unfinished, fmt.Sprintf("%s (shard %v) was interrupted, or is still at work", p.dir, p.Shard)
+		p.fault, p.why = unfinished, fmt.Sprintf("%s (shard %v) was interrupted, or is still running", p.dir, p.Shard)
 	case err == nil:
 		if p.manifest = m; m.stored(folder).isIntact("scenario.yaml") {
 			p.text = m.Files["scenario.yaml"]
@@ -140,7 +140,7 @@ func identify(dir string) *part {
 	case errors.Is(err, errNewerShard):
 		p.fault, p.why = foreign, err.Error()
 	case errors.Is(err, fs.ErrPermission):
-		p.fault, p.why = unreadable, filepath.Join(p.dir, ShardFile)+" may not be read"
+		p.fault, p.why = unreadable, filepath.Join(p.dir, ShardFile)+" cannot be read: permission denied"
 	case !errors.Is(err, fs.ErrNotExist):
 		p.fault, p.why = damaged, err.Error()
 	case has("manifest.json") || has(RequestFile) || has(planFile):
@@ -150,7 +150,7 @@ func identify(dir string) *part {
 	case has("runs.csv") || has(groupsDir):
 		p.fault, p.why = damaged, p.dir+" has no "+ShardFile
 	default:
-		p.fault, p.why = foreign, p.dir+" is no shard: it has no "+ShardFile
+		p.fault, p.why = foreign, p.dir+" is not a shard: it has no "+ShardFile
 	}
 	return p
 }
@@ -168,12 +168,12 @@ func (p *part) against(model *part) string {
 	}
 	differ("the seed", fmt.Sprint(uint64(p.Seed)), fmt.Sprint(uint64(model.Seed)))
 	if differ("the sweep", p.command(), model.command()); p.Year == model.Year {
-		differ("the number of replications", fmt.Sprint(p.Replications), fmt.Sprint(model.Replications))
+		differ("the number of runs", fmt.Sprint(p.Replications), fmt.Sprint(model.Replications))
 	}
 	differ("the number of shards", fmt.Sprint(p.Shard.Count), fmt.Sprint(model.Shard.Count))
 	differ("the version", tool.Describe(p.Tool), tool.Describe(model.Tool))
 	differ("the format of the tables", fmt.Sprint(p.Format), fmt.Sprint(model.Format))
-	return cmp.Or(strings.Join(what, "; "), "it was asked for in another way")
+	return cmp.Or(strings.Join(what, "; "), "it was started with different options")
 }
 
 // otherScenario names the keys in which two scenarios differ, unless they are different ones.
@@ -238,18 +238,18 @@ func (c *census) err() error {
 	if absent != nil {
 		text := fmt.Sprintf("%s %s of %d", words.Agree(len(absent), "shard", "shards"), spans(absent), c.model.Shard.Count)
 		if slices.ContainsFunc(c.parts, func(p *part) bool { return p.Shard.Count == 0 && p.fault != missing && p.fault != foreign }) {
-			text += ", unless a folder below that does not tell its number is meant"
+			text += ", unless among the folders below whose shard number is unknown"
 		}
 		found[missing] = slices.Insert(found[missing], 0, text)
 	}
 	var lines, advice []string
 	for _, kind := range []struct{ fault, advice string }{
-		{missing, "make what is missing with the sweep's command and --shard I/N -o DIR"},
-		{unfinished, "go on with an unfinished shard with its command and --resume"},
+		{missing, "run the missing shards with the sweep's command and --shard I/N -o DIR"},
+		{unfinished, "continue an unfinished shard with its command and --resume"},
 		{repeated, "name each shard once"},
 		{unreadable, "give this user the permission to read the shards"},
-		{damaged, "copy a damaged shard again, or remove it and make it again"},
-		{foreign, "leave out what is foreign"},
+		{damaged, "copy a damaged shard again, or remove it and run it again"},
+		{foreign, "omit the folders that are not shards of this sweep"},
 	} {
 		for _, why := range found[kind.fault] {
 			lines, advice = append(lines, fmt.Sprintf("  %-11s %s", kind.fault+":", why)), words.Once(advice, kind.advice)

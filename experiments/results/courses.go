@@ -43,7 +43,7 @@ func (c *columns) course(r *run.Run, row []string) error {
 	course := run.Course{Load: cells[0], Fulfilled: fulfilled, Faults: number(cells[2], 16, 64), Crowded: number(cells[3], 16, 64)}
 	parts := strings.Fields(cells[4])
 	if len(parts) != len(course.Parts) {
-		return fmt.Errorf("a course has %d parts, not %d", len(course.Parts), len(parts))
+		return fmt.Errorf("a run's timeline has %d parts, not %d", len(course.Parts), len(parts))
 	}
 	for i, part := range parts {
 		served, offered, _ := strings.Cut(part, "/")

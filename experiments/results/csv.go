@@ -181,7 +181,7 @@ func quantity(unit experiments.Unit, cells []string) (q experiments.Quantity, er
 	case unit == experiments.Judgement:
 		verdict := slices.IndexFunc(verdicts, func(v experiments.Verdict) bool { return report.Status(v) == cells[0] })
 		if verdict < 0 {
-			return q, fmt.Errorf("%q is no verdict", cells[0])
+			return q, fmt.Errorf("%q is not a verdict", cells[0])
 		}
 		q.Verdict = verdicts[verdict]
 	case unit.Quotient():

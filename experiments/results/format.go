@@ -87,7 +87,7 @@ func (s *Stored) formatRemarks() (remarks []string) {
 		return slices.ContainsFunc(p.Scenario.Measures, func(e experiments.Expression) bool { return e.Unit() == experiments.Recovery })
 	}
 	if isUncounted(s.header) && slices.ContainsFunc(s.Plan.Points, hasRecoveries) {
-		remarks = append(remarks, "the stored intervals of recovery times take the clients of a run as independent, and may be too narrow; compare judges by wider ones")
+		remarks = append(remarks, "the stored confidence intervals of recovery times treat the clients of a run as independent, and may be too narrow; nines compare uses wider ones")
 	}
 	hasFailed := func(x report.Expectation) bool { return x.Status == run.Failed.String() }
 	if !s.isIntact(PageFile) && slices.ContainsFunc(s.summary.Expectations, hasFailed) {

@@ -87,7 +87,7 @@ func (c *columns) gap(r *run.Run, row []string) (err error) {
 	case gap == gapWaiting && i >= 0:
 		r.Quantities[i].Open, err = strconv.ParseInt(detail, 10, 64)
 	default:
-		err = fmt.Errorf("%q of %q is no gap", gap, of)
+		err = fmt.Errorf("%q of %q is not a known kind of gap", gap, of)
 	}
 	return err
 }
@@ -96,7 +96,7 @@ func (c *columns) gap(r *run.Run, row []string) (err error) {
 func addCaveat(r *run.Run, detail string) error {
 	var met caveat.Caveat
 	if err := json.Unmarshal([]byte(detail), &met); err != nil || met.String() == "" {
-		return fmt.Errorf("%.60q is no caveat", detail)
+		return fmt.Errorf("%.60q is not a caveat", detail)
 	}
 	if printable := document.Printable(met.String()); printable != met.String() {
 		met = caveat.Stored(met.Code, printable)[0]

@@ -78,7 +78,7 @@ func (s *Shards) begin(m *ShardManifest, stored *Stored, registry *experiments.R
 		err = errors.Join(stored.Plan.File.Unrepeatable, stored.Plan.Check())
 	}
 	if err != nil {
-		return scenarioError{fmt.Errorf("%w\nthis program cannot sum up the scenario of %s: %s; merge with the program that made the shards", err, stored.Dir, tool.Both(m.Sweep.Tool))}
+		return scenarioError{fmt.Errorf("%w\nthis program cannot summarize the scenario of %s: %s; merge with the program that made the shards", err, stored.Dir, tool.Both(m.Sweep.Tool))}
 	}
 	m.restore(stored.Plan.File)
 	s.First, s.Plan = *m, stored.Plan
@@ -151,7 +151,7 @@ func (f *Folder) readShard(folder *os.Root, m *ShardManifest) ([]run.Run, error)
 		}
 		r.Trail = trails[keyOf(*r)]
 		if f.Plan.Trail(r.Point, r.Replication) != nil && (r.Trail == nil || r.Trail.Events() != r.Events) {
-			return nil, fmt.Errorf("%s has no trail of %s", f.trails.name, runName(f.Plan, *r))
+			return nil, fmt.Errorf("%s has no event digests for %s", f.trails.name, runName(f.Plan, *r))
 		}
 	}
 	if want := m.Shard.Runs(f.Plan); int64(len(runs)) != want {

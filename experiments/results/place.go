@@ -44,7 +44,7 @@ func (f *Folder) reserve() error {
 	}
 	err := f.take()
 	if errors.Is(err, fs.ErrExist) {
-		return fmt.Errorf("%s is there already: an interrupted run left it, or one is at work; go on with it (--resume), remove it or choose another folder", f.Partial())
+		return fmt.Errorf("%s already exists: it belongs to a run that was interrupted or is still running; continue it (--resume), remove it or choose another folder", f.Partial())
 	}
 	return err
 }

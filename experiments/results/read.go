@@ -87,14 +87,14 @@ func Read(dir string, registry *experiments.Registry) (*Stored, error) {
 	}
 	for _, l := range tables.ledgers() {
 		if l.torn {
-			s.Plan.File.Remarks = append(s.Plan.File.Remarks, filepath.Join(dir, l.name)+" has a row that cannot be read: it and all later rows are left out")
+			s.Plan.File.Remarks = append(s.Plan.File.Remarks, filepath.Join(dir, l.name)+" has a row that cannot be read: it and all later rows are ignored")
 		}
 	}
 	s.Plan.File.Remarks = append(s.Plan.File.Remarks, s.formatRemarks()...)
 	if s.summary != nil {
 		err = s.summary.check(s.Plan.Points)
 	} else if _, listed := s.Manifest.Files[summaryFile]; listed {
-		s.Plan.File.Remarks = append(s.Plan.File.Remarks, filepath.Join(dir, summaryFile)+" is gone or was changed: intervals, verdicts and theory are this version's, from the stored runs")
+		s.Plan.File.Remarks = append(s.Plan.File.Remarks, filepath.Join(dir, summaryFile)+" is gone or was changed: this version recomputed confidence intervals, verdicts and theory from the stored runs")
 	}
 	return s, err
 }
@@ -233,7 +233,7 @@ func (s *Stored) check(dir string) error {
 func (s *Stored) RunName(i int) string { return runName(s.Plan, s.Runs[i]) }
 
 func runName(plan run.Plan, r run.Run) string {
-	text := "replication " + strconv.FormatInt(r.Replication, 10)
+	text := "run " + strconv.FormatInt(r.Replication, 10)
 	if point := plan.Points[r.Point].String(); point != "" {
 		text = point + ", " + text
 	}

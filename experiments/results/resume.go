@@ -187,15 +187,15 @@ func (f *Folder) differs(there intent, dir string) error {
 	var what []string
 	differ := func(name string, there, here any) {
 		if there != here {
-			what = append(what, fmt.Sprintf("%s is %v there and %v here", name, there, here))
+			what = append(what, fmt.Sprintf("%s is %v in the folder and %v in this command", name, there, here))
 		}
 	}
 	differ("the hash of the scenario", there.Scenario.Hash, r.Scenario.Hash)
 	differ("the seed", uint64(there.Seed), uint64(r.Seed))
 	differ("a sweep over the whole study", there.Study, r.Study)
 	if differ("the sweep", there.command(), r.command()); there.Year == r.Year {
-		differ("the number of replications", there.Replications, r.Replications)
-		differ("the most replications", there.AtMost, r.AtMost)
+		differ("the number of runs", there.Replications, r.Replications)
+		differ("the maximum number of runs", there.AtMost, r.AtMost)
 	}
 	differ("the shard", shardName(there.Shard), shardName(f.Shard))
 	if there.Tool == r.Tool && f.isReordered(dir) { // another version may write its defaults in another order

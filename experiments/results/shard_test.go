@@ -96,11 +96,11 @@ func TestAllThatIsWrongWithShardsIsNamed(t *testing.T) {
 		"damaged:    6 (shard 6/9): digests.csv has a row that cannot be read",
 		"damaged:    the shard.json of index describes no shard",
 		"foreign:    " + root + " is no shard",
-		"foreign:    seed is of another sweep than 1: the seed is 2, not 1",
-		"foreign:    more is of another sweep than 1: the number of replications is 4, not 3",
-		"foreign:    count is of another sweep than 1: the number of shards is 8, not 9",
-		"foreign:    tool is of another sweep than 1: the version is nines v9.0.0",
-		"foreign:    hash is of another sweep than 1: the scenario has another hash",
+		"foreign:    seed belongs to a different sweep than 1: the seed is 2, not 1",
+		"foreign:    more belongs to a different sweep than 1: the number of runs is 4, not 3",
+		"foreign:    count belongs to a different sweep than 1: the number of shards is 8, not 9",
+		"foreign:    tool belongs to a different sweep than 1: the version is nines v9.0.0",
+		"foreign:    hash belongs to a different sweep than 1: the scenario has another hash",
 		"foreign:    newer is a shard of the format 3",
 	} {
 		if !strings.Contains(said, want) {

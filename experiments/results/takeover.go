@@ -12,7 +12,7 @@ import (
 
 // ErrOtherRuns says that this program makes a run differently from the program that
 // began a folder. The folder was not changed.
-var ErrOtherRuns = errors.New("runs of two programs are not one result")
+var ErrOtherRuns = errors.New("runs from builds that behave differently cannot be combined")
 
 // takeover continues a folder that another build has begun. A correction may change only
 // one run in a thousand, or only a measure. So every finished run is made again, and
@@ -55,7 +55,7 @@ func (f *Folder) takeOver(there Request) error {
 func (f *Folder) confirm(r run.Run) error {
 	t := f.takeover
 	if stored, ok := t.pending[keyOf(r)]; ok && stored != report.Digest(r.Digest) {
-		return fmt.Errorf("%s has the digest %v here, and %v in %s: %w\n%s\nnothing was changed: go on with the version and build that began it, or choose another folder",
+		return fmt.Errorf("%s has the digest %v here, and %v in %s: %w\n%s\nnothing was changed: continue with the version and build that started it, or choose another folder",
 			runName(f.Plan, r), report.Digest(r.Digest), stored, f.Partial(), ErrOtherRuns, tool.Both(t.tool))
 	}
 	delete(t.pending, keyOf(r))

@@ -94,9 +94,9 @@ func (s *Stored) Trails() ([]*sim.Trail, error) {
 	for i, r := range s.Runs {
 		trails[i] = found[keyOf(r)]
 		if trails[i] == nil && s.Plan.Trail(r.Point, r.Replication) != nil {
-			what := "has no trail of " + s.RunName(i)
+			what := "has no event digests for " + s.RunName(i)
 			if f.trails.torn {
-				what = "is damaged: it cannot be read from the trail of " + s.RunName(i) + " on"
+				what = "is damaged: it cannot be read from the event digests of " + s.RunName(i) + " on"
 			}
 			return nil, fmt.Errorf("%s %s", filepath.Join(s.Dir, f.trails.name), what)
 		}

@@ -72,7 +72,7 @@ func (s *Stored) CheckSummary() error {
 		}
 	}
 	if !reflect.DeepEqual(withoutProse(stored), withoutProse(now)) {
-		return fmt.Errorf("%s is not what the runs of the folder come to in this version", filepath.Join(s.Dir, "summary.json"))
+		return fmt.Errorf("%s differs from the summary that this version computes from the stored runs", filepath.Join(s.Dir, "summary.json"))
 	}
 	return nil
 }

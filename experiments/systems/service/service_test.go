@@ -82,9 +82,9 @@ func TestWrongServices(t *testing.T) {
 		{"systems.front.calls={front: {}}", "front calls itself, front → front: such calls have no end"},
 		{"systems.pay.calls={front: {}}", "pay calls itself, pay → front → pay: such calls have no end"},
 		{"systems.front.calls={front: {}, pay: {}}", "front calls itself"},
-		{"measure.report=[amplification(pay)]", "pay calls nobody"},
-		{"measure.report=[\"calls(front, lost)\"]", "calls end in one of these ways"},
-		{"measure.report=[linearizable(front)]", "a service keeps no values itself: judge a load that calls it"},
+		{"measure.report=[amplification(pay)]", "\"pay\" makes no calls"},
+		{"measure.report=[\"calls(front, lost)\"]", "the result of a call must be one of"},
+		{"measure.report=[linearizable(front)]", "a service stores no values itself: check a workload that calls it"},
 	} {
 		_, err := decode.File("test.yaml", []byte(bare), []string{row.setting}, systems.Builtin())
 		switch {

@@ -6,7 +6,10 @@ import "strings"
 var displayed = strings.NewReplacer(
 	"may cover less", "may be too narrow",
 	"one replication holds all", "all data is from one run",
-	"replication", "run",
+	"how often clients ask: compare a probe", "the request rate per client: compare with a probe",
+	"one replication", "one run",
+	"no replications", "no runs",
+	"replications: ", "runs: ",
 	"no interval", "no confidence interval",
 	"too few long ones for an upper end", "too few tail samples for an upper bound",
 	"a lower end only", "a lower bound only",
