@@ -45,11 +45,11 @@ func (a *answer) followFigure(variants []run.Variant) bool {
 		}
 		tracks = append(tracks, track{c.name, sparkMax, func(x axis, top int64) []int64 { return c.heights(x, top, largest) }})
 	}
-	scale, what, runs := ScaleOf(e, largest), e.Text, "first run of each"
+	scale, what, runs := ScaleOf(e, largest), e.Text, "first run of each variant"
 	if len(variants) == 1 {
 		what, runs = e.Measure.Name, "first run"
 	}
-	a.timeline(curves[0].run, fmt.Sprintf("%s, scale 0 to %s, %s", what, scale.with(scale.Number(largest, 0)), runs), tracks)
+	a.timeline(curves[0].run, fmt.Sprintf("%s, 0 to %s, %s", what, scale.with(scale.Number(largest, 0)), runs), tracks)
 	return true
 }
 
