@@ -26,7 +26,7 @@ measure: {to: 10s, drain: 5s}`
 		scenariotest.Expect(t, systems.Builtin(), asking("sound"), "fulfilled(users) = 100%")
 		scenariotest.Expect(t, systems.Builtin(), asking("broken"), "fulfilled(users) = 0%")
 		scenariotest.Expect(t, systems.Builtin(), asking("write"), "fulfilled(users) = 0%") // the operation, at the first endpoint
-		for name, want := range map[string]string{"sund": "worker has no endpoint sund", "again": "jobs"} {
+		for name, want := range map[string]string{"sund": `"worker" has no endpoint "sund"`, "again": "jobs"} {
 			if _, err := decode.File("jobs", []byte(asking(name)), nil, systems.Builtin()); err == nil || !strings.Contains(err.Error(), want) {
 				t.Errorf("%s with %s: %v, want %q", jobs, name, err, want)
 			}

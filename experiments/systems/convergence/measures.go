@@ -24,37 +24,42 @@ type Account struct {
 // Measures returns the measures of a kind of system that leaves an Account.
 func Measures() []*experiments.Measure {
 	fault := experiments.Arg{Name: "fault", Type: experiments.ArgFault}
-	grace := experiments.Arg{Name: "grace", Type: experiments.ArgSpan, Doc: "how long the copies may take to agree"}
+	grace := experiments.Arg{Name: "grace", Type: experiments.ArgSpan, Doc: "how long the replicas may take to converge"}
 	return []*experiments.Measure{
 		{Name: "divergent", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "keys", Evaluate: divergent,
-			Clause:  "on average, VALUE keys of SYSTEM had copies that differed WHEN",
-			Label:   "keys of SYSTEM whose copies differ WHEN",
+			Clause:  "on average, VALUE keys of SYSTEM differed between replicas WHEN",
+			Label:   "keys of SYSTEM whose replicas differ WHEN",
 			Example: "divergent(store, after cut)",
-			Doc:     "The mean number of keys whose copies differ, over time. A write that is still on its way counts, too. A machine that is down counts with what it held before."},
+			Doc: "The number of keys whose replicas differ, averaged over time. A key also counts while a write to it is still being " +
+				"replicated. For a machine that is down, the data that it last held is compared."},
 		{Name: "unrepaired", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "keys", Whole: true, Evaluate: unrepaired,
-			Clause:  "at the end, VALUE keys of SYSTEM had copies that differed",
-			Label:   "keys of SYSTEM whose copies differ at the end",
+			Clause:  "at the end, VALUE keys of SYSTEM differed between replicas",
+			Label:   "keys of SYSTEM whose replicas differ at the end",
 			Example: "unrepaired(store)",
-			Doc:     "How many keys have copies that differ at the end of the run."},
+			Doc:     "How many keys differ between replicas at the end of the run."},
 		{Name: "convergence", Args: []experiments.Arg{measures.System, fault}, Unit: experiments.Recovery, Whole: true, Evaluate: convergence, Values: convergenceTimes,
-			Clause:  "the copies of SYSTEM agreed VALUE after the end of FAULT",
-			Label:   "time from the end of FAULT until the copies of SYSTEM agree",
+			Clause:  "the replicas of SYSTEM converged VALUE after the end of fault FAULT",
+			Label:   "time from the end of FAULT until the replicas of SYSTEM converge",
 			Example: "convergence(store, cut)",
-			Doc: "The median time from the end of a fault until each key that was divergent then has had equal copies. A key that is written without a pause may never have them. " +
-				"If the run ends or the fault strikes again before that, the time counts as longer than was observed (Kaplan and Meier, 1958)."},
+			Doc: "The median time from the end of a fault until the replicas have converged. They have converged when each key that " +
+				"differed at the end of the fault has been equal on all its replicas at least once. A key that is written continuously may never " +
+				"converge. If the run ends or the fault occurs again first, the time is treated as a lower bound (censored; Kaplan and Meier, 1958)."},
 		{Name: "converges", Args: []experiments.Arg{measures.System, grace}, Unit: experiments.Judgement, Whole: true, Evaluate: converges,
 			Example: "converges(store, 5s)",
-			Doc: "Eventual consistency with a time limit. It is violated if the copies of a key still differ when the grace period has passed since both the last fault and the key's last write. " +
-				"A new write hides an old difference, so use many keys. A run is not judged if it ends less than the grace period after its last fault, or with a machine down."},
-		judge.LostMeasure("writes", "A write is lost if no machine holds it or a write that wins over it. Writing its key again afterwards does not bring it back."),
+			Doc: "Eventual consistency with a time limit. The check is violated if the replicas of a key still differ when the grace " +
+				"period has passed since both the last fault and the key's last write. A new write can hide an earlier divergence, so use many keys. A " +
+				"run is not checked if it ends less than the grace period after its last fault, or with a machine down."},
+		judge.LostMeasure("writes", "A write is lost if no machine holds either that write or one that supersedes it. Writing the same "+
+			"key after the loss does not undo the loss."),
 		{Name: "discarded", Args: []experiments.Arg{measures.System}, Unit: experiments.Count, Counts: "writes", Whole: true, Histories: true, ByKeys: true, Evaluate: discarded,
 			Clause:  "the system SYSTEM discarded VALUE acknowledged writes in conflicts",
 			Label:   "acknowledged writes that SYSTEM discarded",
 			Example: "discarded(store)",
-			Doc: "How many acknowledged writes were discarded to resolve a conflict. Such a write loses to one that was accepted without knowing of it. " +
-				"If the last writer wins, this happens when both sides of a partition write a key, or when a wrong clock lets an older write win. " +
-				"A write that its own side had already replaced does not count. In a quorum store, neither does one that a concurrent write overtook before it was acknowledged. " +
-				"Siblings, counters and sets discard nothing."},
+			Doc: "How many acknowledged writes were discarded to resolve a conflict. A write is discarded when it loses to another write " +
+				"that was accepted without knowledge of it. With last-writer-wins, this happens when both sides of a network partition write the same " +
+				"key, or when clock skew lets an older write win. A write does not count if it had already been overwritten on its own side of the " +
+				"partition. In a `quorum` store, it also does not count if a concurrent write superseded it before it was acknowledged. Siblings, " +
+				"counters and sets discard nothing."},
 	}
 }
 
@@ -118,7 +123,7 @@ func converges(o *experiments.Observation, args experiments.Arguments) experimen
 	for _, s := range accountOf(o, args).Spells {
 		if quiet := max(healed, s.Written); min(s.To, o.End).Sub(quiet) > grace {
 			return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Violated,
-				Reason: fmt.Sprintf("the copies of key %d still differed at %v, with no fault and no new value since %v", s.Key, quiet.Add(grace), quiet)}
+				Reason: fmt.Sprintf("the replicas of key %d still differed at %v, with no fault and no new value since %v", s.Key, quiet.Add(grace), quiet)}
 		}
 	}
 	return experiments.Quantity{Unit: experiments.Judgement, Verdict: experiments.Holds}

@@ -17,7 +17,7 @@ func (o *options) timing() host.Connected {
 // Advice warns of time-outs that are too short for a client or for the distances.
 func (o *options) Advice(s *experiments.Scenario) string {
 	if o.asked > 0 && o.grant(o.asked) != o.asked {
-		return fmt.Sprintf("a primary asks for a session of %v, but gets one of %v. The limits are ZooKeeper's minSessionTimeout and maxSessionTimeout.", o.asked, o.grant(o.asked))
+		return fmt.Sprintf("a primary requests a session timeout of %v, but is granted %v. The limits are ZooKeeper's minSessionTimeout and maxSessionTimeout.", o.asked, o.grant(o.asked))
 	}
 	trip, t := s.LongestTrip(o.Replicas, o.Replicas), o.timing()
 	const far = "a round trip between the farthest servers takes %v on average, but "
@@ -33,7 +33,7 @@ func (o *options) Advice(s *experiments.Scenario) string {
 		return advice + " Or set timing: zookeeper."
 	}
 	if trip >= t.Tick {
-		return fmt.Sprintf(far+"tick is %v. A follower refuses its clients if the leader does not answer within a tick. Set tick to a few round trips.", trip, t.Tick)
+		return fmt.Sprintf(far+"tick is %v. A follower refuses its clients if the leader does not respond within a tick. Set tick to a few round trips.", trip, t.Tick)
 	}
 	return ""
 }
@@ -43,7 +43,7 @@ func (o *workerOptions) Advice(*experiments.Scenario) string {
 	if o.worker.Job.Mean() >= float64(time.Millisecond) {
 		return ""
 	}
-	return "a job takes at least 1ms, although job is shorter."
+	return "a job takes at least 1ms, although the key job is set to less."
 }
 
 func differences() []experiments.Difference {
@@ -51,22 +51,28 @@ func differences() []experiments.Difference {
 		{
 			Product: "ZooKeeper", ID: "silent-leader", Direction: "optimistic",
 			When: "hit(crash|pause:leader) > 0 and machines > 1 and key(timing) != zookeeper and key(election) < 1s",
-			Text: "It replaces a silent leader after tickTime times syncLimit, 10s in its sample configuration, and then disconnects all clients. The default here is Raft's time-out of 150 to 300ms. Set timing: zookeeper.",
+			Text: "ZooKeeper replaces an unresponsive leader after tickTime × syncLimit (10s in its sample configuration), and " +
+				"disconnects all clients. The model defaults to Raft's 150 to 300ms. Set `timing: zookeeper`.",
 		},
 		{
 			Product: "ZooKeeper", ID: "loading-time", Direction: "optimistic",
 			When: "events(snapshot-installed) > 0",
-			Text: "It orders writes with Zab, and a new leader first brings a majority up to date, within initLimit. Here Raft orders them, and loading the data takes no time. With much data, real elections take seconds longer.",
+			Text: "ZooKeeper uses Zab, in which a new leader first brings a majority up to date, within initLimit. The model uses Raft, " +
+				"and loads data instantly. With a large data set, real elections take seconds longer.",
 		},
 	}
 	for _, text := range []string{
-		"Its connections are TCP, which resends what is lost. Here a lost request or reply ends a client's connection, and a follower gets lost entries after the next heartbeat.",
-		"A client can have many requests under way. Here it has one. Loads have no session and no open connection: they notice a server's failure only when they ask it.",
-		"It has observers and a read-only mode. Here all servers vote, and a server without a leader answers nothing.",
-		"Its sync asks only the leader, which does not check that it still leads. Here reads: sync and reconnections go through the log, which is slower and linearizable.",
-		"A client can close its session, which releases its locks at once. Here a session ends only by expiry.",
-		"It clamps a session time-out to between 2 and 20 ticks. Here another value is an error; kind: zookeeper clamps it.",
-		"It has conditional writes, transactions, access rights and reconfiguration. None of these is modelled.",
+		"Connections use TCP, which retransmits lost packets. In the model a lost request or response closes the client's connection, " +
+			"and a follower gets lost entries after the next heartbeat.",
+		"A client can have many requests in flight; in the model it has one. Workloads have no session and no open connection, so they " +
+			"notice that a server has failed only when they send it a request.",
+		"ZooKeeper has observers and a read-only mode. In the model all servers vote, and a server without a leader serves no requests.",
+		"ZooKeeper's sync contacts only the leader, which does not check that it is still the leader. In the model, `reads: sync` and " +
+			"reconnections go through the log, which is slower but linearizable.",
+		"A client can close its session, which releases its locks at once. In the model a session ends only by expiring.",
+		"ZooKeeper clamps a session timeout to between 2 and 20 ticks. With `kind: coordinator` a value outside that range is an error; " +
+			"`kind: zookeeper` clamps it.",
+		"Conditional writes, transactions, access control lists and reconfiguration are not modelled.",
 	} {
 		all = append(all, experiments.Difference{Product: "ZooKeeper", Text: text})
 	}

@@ -27,8 +27,9 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "coordinator",
-		Doc: "A coordination service after ZooKeeper (Hunt et al., 2010), on Raft. It has sessions that expire, ephemeral and sequential nodes, and watches. " +
-			"The kind workers uses it for locks, elections and membership, and the kind primary with elect. Loads read and write its nodes at any server.",
+		Doc: "A coordination service like ZooKeeper (Hunt et al., 2010), replicated with Raft. It has sessions that expire, ephemeral " +
+			"and sequential nodes (znodes), and watches. Systems of kind `workers` use it for locks, leader election and group membership. A system " +
+			"of kind `primary` uses it for leader election if `elect` is set. Workloads can read and write its nodes through any server.",
 		Differences: differences(),
 		Verbs:       protocol.Verbs,
 		Weak:        true,
@@ -37,8 +38,8 @@ func Kind() *experiments.System {
 		Events:      append(raft.Events(), protocol.Expired, protocol.Notified),
 		Measures: append(raft.Measures(), &experiments.Measure{
 			Name: "expiry", Args: []experiments.Arg{measures.System, {Name: "fault", Type: experiments.ArgFault}}, Unit: experiments.Span, Whole: true, Evaluate: expiry,
-			Clause: "a session of SYSTEM expired VALUE after FAULT", Label: "time from FAULT to the expiry of a session in SYSTEM", Example: "expiry(zk, crash)",
-			Doc: "The time from the first strike of a fault to the next expiry of any session. It is unknown if none expires.",
+			Clause: "a session of SYSTEM expired VALUE after fault FAULT", Label: "time from FAULT to the expiry of a session in SYSTEM", Example: "expiry(zk, crash)",
+			Doc: "The time from the first occurrence of a fault until the next expiry of any session. It is unknown if no session expires.",
 		}),
 		Files: files,
 		New: func() experiments.Options {
@@ -62,29 +63,40 @@ type options struct {
 }
 
 func (o *options) Params() []param.Param {
-	s, unasked := &o.server, param.Unless(func() bool { return o.asked > 0 }, "no primary asks for a session of its own")
+	s, unasked := &o.server, param.Unless(func() bool { return o.asked > 0 }, "no primary requests its own session timeout")
 	return append(o.raftParams(), []param.Param{
 		{Name: "session", Value: param.Duration(&o.session, time.Millisecond, param.Day), Default: "10s", Idle: o.withoutSessions,
-			Doc: "the session time-out, from 2 to 20 ticks. A client pings after a third of it, and is disconnected after two thirds without a reply. A new leader starts it again for all sessions"},
+			Doc: "the session timeout, from 2 to 20 ticks. A client pings after a third of the timeout, and disconnects after two thirds " +
+				"without a response. A new leader restarts the timeouts of all sessions"},
 		{Name: "session-min", Value: param.Duration(&o.sessionMin, time.Millisecond, param.Day), Idle: unasked,
-			Doc: "the shortest session that a primary gets which asks for its own (ZooKeeper's minSessionTimeout). Default: no limit"},
+			Doc: "the shortest session timeout granted to a system of kind `primary` that sets its own `session` (ZooKeeper's " +
+				"minSessionTimeout). Default: no limit"},
 		{Name: "session-max", Value: param.Duration(&o.sessionMax, time.Millisecond, param.Day), Idle: unasked,
-			Doc: "the longest session that a primary gets which asks for its own (ZooKeeper's maxSessionTimeout). Default: no limit"},
-		{Name: "tick", Value: param.Duration(&s.Tick, time.Millisecond, param.Day), Default: "2s", Doc: "how often the leader expires silent sessions (ZooKeeper's tickTime). Followers report live sessions twice as often. With timing: zookeeper, the leader also sends two heartbeats in a tick"},
+			Doc: "the longest session timeout granted to a system of kind `primary` that sets its own `session` (ZooKeeper's " +
+				"maxSessionTimeout). Default: no limit"},
+		{Name: "tick", Value: param.Duration(&s.Tick, time.Millisecond, param.Day), Default: "2s", Doc: "how often the leader checks for expired " +
+			"sessions (ZooKeeper's tickTime). Followers report live sessions twice per tick. With `timing: zookeeper`, the leader also sends two " +
+			"heartbeats per tick"},
 		{Name: "timing", Value: param.Choice(&s.Connected, "raft zookeeper", false, true),
-			Doc: "how the kind coordinator notices a dead leader; raft: by the time-out in election; zookeeper: a silent leader after tick times sync-limit, and a killed one at once by its broken connections. " +
-				"An election then takes 200ms and three round trips. A server that loses its leader disconnects its clients, whose sessions go on. Default: raft"},
+			Doc: "how the servers detect a failed leader; `raft`: by the timeout in `election`; `zookeeper`: after `tick` × `sync-limit` " +
+				"if the leader is unresponsive, and at once if it is killed, because its connections close. With `zookeeper`, an election takes 200ms " +
+				"plus three round trips, and a server that loses its leader disconnects its clients, whose sessions stay valid. Default: raft"},
 		{Name: "sync-limit", Value: param.Int(&o.syncLimit, 1, 1000), Idle: o.withoutSyncLimit,
-			Doc: "with timing: zookeeper; after how many ticks of silence a follower gives its leader up, and a leader its followers (ZooKeeper's syncLimit). Default: 5, as in ZooKeeper's sample configuration"},
+			Doc: "with `timing: zookeeper`; the number of ticks without contact after which a follower drops its leader, and a leader " +
+				"drops its followers (ZooKeeper's syncLimit). Default: 5, as in ZooKeeper's sample configuration"},
 		{Name: "reads", Value: param.Choice(&o.read, "local sync", protocol.Get, protocol.SyncGet), Default: "local",
-			Doc: "how loads read; local: from their server's copy, which may be out of date but is never older than what the user has seen; sync: after a round through the log, which is linearizable"},
+			Doc: "how reads from workloads are served; `local`: from the data of the contacted server, which may be stale but is never " +
+				"older than what that user has already seen; `sync`: through the replicated log, which is linearizable"},
 		{Name: "read-cost", Value: param.Duration(&s.ReadCost, 0, time.Minute), Default: "0s", Idle: o.withoutLocalReads, Doc: "CPU time of a local read on its server"},
 		{Name: "write-cost", Value: param.Duration(&s.WriteCost, 0, time.Minute), Default: "0s", Doc: "CPU time of a write on the leader"},
-		{Name: "copy-cost", Value: param.Duration(&s.CopyCost, 0, time.Minute), Default: "0s", Idle: o.alone, Doc: "what each follower adds to write-cost"},
+		{Name: "copy-cost", Value: param.Duration(&s.CopyCost, 0, time.Minute), Default: "0s", Idle: o.alone, Doc: "additional CPU time of a write on the leader " +
+			"for each follower, on top of `write-cost`"},
 		{Name: "defect", Value: param.Choice(&s.Defect, "none kept-clocks any-server late-notices", protocol.NoDefect, protocol.KeptClocks, protocol.AnyServer, protocol.LateNotices), Default: "none",
-			Idle: param.Unless(func() bool { return s.Defect != protocol.AnyServer || o.read != protocol.SyncGet || o.dialled }, "reads is sync, so no server answers from its own copy"),
-			Doc: "a deliberate bug, which checks should find; kept-clocks: a new leader does not restart the time-outs of sessions; " +
-				"any-server: a server answers a client that has seen newer data; late-notices: a client may read a change before its watch fires"},
+			Idle: param.Unless(func() bool { return s.Defect != protocol.AnyServer || o.read != protocol.SyncGet || o.dialled }, "reads is sync, so no server serves reads from "+
+				"its local data"),
+			Doc: "a deliberate bug, which the consistency checks should find; `kept-clocks`: a new leader does not restart the session " +
+				"timeouts; `any-server`: a server serves a client that has already seen newer data; `late-notices`: a client may read a change before " +
+				"its watch fires"},
 	}...)
 }
 
@@ -92,7 +104,7 @@ func (o *options) Params() []param.Param {
 func (o *options) Check(s *experiments.Scenario) (string, error) {
 	// A product has a setting for the upper limit.
 	if tick := o.server.Tick; o.session < 2*tick || o.session > 20*tick && !shared.IsProduct(s, o) {
-		return "session", fmt.Errorf("a session lasts from 2 to 20 ticks, which is %v to %v; change session or tick", 2*tick, 20*tick)
+		return "session", fmt.Errorf("the session timeout must be from 2 to 20 ticks, which is %v to %v; change session or tick", 2*tick, 20*tick)
 	}
 	o.findClients(s)
 	return o.Options.Check(s)

@@ -73,7 +73,7 @@ func (o *options) withoutSessions() string {
 		return ""
 	}
 	if o.dialled {
-		return "the store that elects here has a session of its own, such as Patroni's ttl"
+		return "the store that uses this coordinator sets its own session timeout, such as Patroni's ttl"
 	}
 	return "only workers, and a primary with elect, open sessions"
 }

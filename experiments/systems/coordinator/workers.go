@@ -14,28 +14,33 @@ import (
 	"nines/sim/dist"
 )
 
-var twoHolders = &nodes.Event{Name: "two-holders", Noun: "period with two holders", Doc: "two workers believe that they hold the lock, or lead; a paused worker keeps its belief"}
+var twoHolders = &nodes.Event{Name: "two-holders", Noun: "period with two holders", Doc: "two workers both believe that they hold the " +
+	"lock or are the leader; a worker that was paused while holding the lock still counts"}
 
 // Workers is the kind of system that runs the recipes.
 func Workers() *experiments.System {
 	return &experiments.System{
 		Kind: "workers",
-		Doc: "Machines that share a lock, elect a leader or follow their group through a coordinator. The holder of the lock serves loads and does jobs; faults find it as the leader. " +
-			"A job reads a counter and later writes it plus one. The counter is on a storage machine at the workers' first site.",
+		Doc: "Machines that use a coordinator for a distributed lock, leader election or group membership. Use this kind to see when two " +
+			"machines believe that they hold the same lock, and how fencing tokens prevent lost updates. The lock holder serves requests and runs " +
+			"jobs; faults target it as SYSTEM.leader. A job reads a counter and later writes back the value plus one. The counter is on a storage " +
+			"machine at the workers' first site.",
 		Verbs:  []*ask.Verb{protocol.Serve},
 		Weak:   true,
 		Usual:  []string{"count(two-holders, %s)", "count(lost-update, %s)"},
 		Events: []*nodes.Event{protocol.Holding, twoHolders, protocol.Updated, protocol.Overwritten, protocol.Fenced, protocol.Viewed, protocol.Missed},
 		Exceptions: []experiments.Exception{
 			{Law: experiments.Health, Case: "over regions", Reason: movingLock},
-			{Law: experiments.Symmetry, Case: "over regions", Reason: "As for health: how many requests miss their deadline depends on the distances between the regions that are left."},
+			{Law: experiments.Symmetry, Case: "over regions", Reason: "Requests wait while the lock passes between regions, so how many " +
+				"miss their deadline depends on the distances between the surviving regions."},
 		},
 		New: func() experiments.Options { return new(workerOptions) },
 	}
 }
 
-const movingLock = "With recipe: lock, the lock moves on after each job, and nobody serves until the next holder has it. " +
-	"Over regions this takes so long that requests miss their deadline. With recipe: election the holder stays."
+const movingLock = "With `recipe: lock`, the lock passes to another worker after each job, and no requests are served during the " +
+	"handoff. Between regions the handoff takes so long that requests miss their deadline. With `recipe: election` the holder keeps the " +
+	"lock."
 
 type workerOptions struct {
 	experiments.Placement
@@ -50,14 +55,20 @@ func (o *workerOptions) Params() []param.Param {
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines, by site; default: all machines of all sites"},
 		{Name: "coordinator", Value: param.Text(&o.coordinator), Doc: "the name of a system of kind coordinator; required"},
 		{Name: "recipe", Value: param.Choice(&w.Recipe, "lock election membership", protocol.Locking, protocol.Electing, protocol.Joining), Default: "lock",
-			Doc: "lock: workers take turns, one job each; election: the holder keeps the lock; membership: each worker registers, watches the list of members, and serves while it is connected"},
-		{Name: "job", Value: param.Times(&w.Job), Default: "1s", Doc: "time between the read and the write of a job, at least 1ms; with membership, between two checks for missed changes"},
-		{Name: "fencing", Value: param.Bool(&o.storage.Fencing), Default: "true", Idle: param.Unless(func() bool { return w.Recipe != protocol.Joining }, "the recipe membership has no lock and no storage"), Doc: "the storage refuses a fencing token below the highest that it has seen; false: it trusts the lock"},
+			Doc: "what the workers use the coordinator for; `lock`: they take turns holding a lock, for one job each; `election`: the " +
+				"holder keeps the lock as the leader; `membership`: each worker registers, watches the list of members, and serves requests while it is " +
+				"connected"},
+		{Name: "job", Value: param.Times(&w.Job), Default: "1s", Doc: "time between the read and the write of a job, at least 1ms; with " +
+			"`recipe: membership`, the time between two checks for missed membership changes"},
+		{Name: "fencing", Value: param.Bool(&o.storage.Fencing), Default: "true", Idle: param.Unless(func() bool { return w.Recipe != protocol.Joining }, "the recipe membership has no lock and no storage"), Doc: "whether the storage rejects a fencing token " +
+			"lower than the highest that it has seen. With `false`, it accepts requests from any worker that believes it holds the lock"},
 		{Name: "defect", Value: param.Choice(&w.Defect, "none until-expired trusted-watch unmarked-node herd blind-release late-watch owner-by-name",
 			protocol.NoDefect, protocol.UntilExpired, protocol.TrustedWatch, protocol.UnmarkedNode, protocol.Herd, protocol.BlindRelease, protocol.LateWatch, protocol.OwnerByName), Default: "none",
-			Doc: "a deliberate bug, which checks should find; until-expired: a holder goes on while it is disconnected; trusted-watch: a candidate takes the lock when the one before it is gone; " +
-				"unmarked-node: a candidate cannot find its node after a lost reply; herd: all candidates watch the holder; blind-release: a release frees the lock, whoever holds it; late-watch: a member reads first and watches later; " +
-				"owner-by-name: a restarted worker relies on the node of its old session, which will expire"},
+			Doc: "a deliberate bug, which the consistency checks should find; `until-expired`: the lock holder keeps working while it is " +
+				"disconnected; `trusted-watch`: a waiting worker takes the lock as soon as its predecessor in the queue is gone; `unmarked-node`: a " +
+				"worker cannot find its lock node after a lost response; `herd`: all waiting workers watch the holder (thundering herd); " +
+				"`blind-release`: a release frees the lock even if another worker holds it; `late-watch`: a worker reads the member list before it sets " +
+				"its watch; `owner-by-name`: a restarted worker relies on the node of its old session, which will expire"},
 	}
 }
 

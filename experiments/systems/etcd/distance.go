@@ -14,11 +14,13 @@ func failoverDistance() *experiments.Measure {
 	return &experiments.Measure{
 		Name: "failover-distance", Args: []experiments.Arg{measures.System, {Name: "cluster", Type: experiments.ArgText, Doc: clusters}},
 		Unit: experiments.PerOperation, Whole: true, Evaluate: compareFailovers, Example: "failover-distance(store, default)",
-		Clause: "the failovers of SYSTEM had a distance of VALUE from those of the real cluster CLUSTER",
+		Clause: "the failover times of SYSTEM had a Kolmogorov–Smirnov distance of VALUE from those of the real cluster CLUSTER",
 		Label:  "distance of SYSTEM from the real cluster CLUSTER",
-		Doc: "How much the times without a leader differ from those of a real etcd 3.4 with three members, whose leader was killed again and again. " +
-			"It is the largest gap between the two distribution functions, from 0 to 1 (Kolmogorov and Smirnov). Chance adds to it, so a run needs hundreds of failovers. " +
-			"The clusters default and earlier had heartbeat: 100ms, election: 1s and no pre-vote. The cluster fast had 80ms, 400ms and pre-vote, and fine had 40ms, 600ms and none.",
+		Doc: "How much the simulated failover times differ from those measured on a real etcd cluster. The real cluster ran etcd 3.4 " +
+			"with three members, and its leader was killed repeatedly. The value is the Kolmogorov–Smirnov distance between the two distributions of " +
+			"leaderless periods, from 0 (identical) to 1. Sampling noise inflates it, so a run needs hundreds of failovers. The clusters `default` " +
+			"and `earlier` had a 100ms heartbeat, a 1s election timeout and no pre-vote. `fast` had 80ms and 400ms with pre-vote, and `fine` had " +
+			"40ms and 600ms without pre-vote.",
 		Check: func(_ *experiments.Scenario, args experiments.Arguments) error {
 			_, err := measured(args["cluster"])
 			return err

@@ -20,20 +20,30 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "etcd",
-		Doc: "A key–value store on go.etcd.io/raft/v3, the consensus library of etcd. The library runs unmodified; the server around it is that of the kind raft, but its followers forward requests. " +
-			"The faults join, leave and transfer change the members and the leader. Members change one at a time; joint consensus is not used. The topic \"libraries\" tells you how to bring a library of your own.",
+		Doc: "A key–value store that runs etcd's real consensus library, go.etcd.io/raft/v3. Use it to see how an etcd cluster behaves " +
+			"in failovers and network partitions. The library runs unmodified inside the simulated server of the kind `raft`, but followers forward " +
+			"requests to the leader. The faults `join` and `leave` change the membership, one member at a time (joint consensus is not used), and " +
+			"`transfer` moves the leadership. To simulate a library of your own, see `nines explain libraries`.",
 		Differences: []experiments.Difference{
-			{Product: "etcd", Text: "A member without a leader lets requests wait, unless the client requires a leader. Here it refuses them, and the client asks another member or asks again."},
-			{Product: "etcd", Text: "Its Go client spreads requests over all endpoints in turn. Here a user keeps to one member, at its own site if there is one, and leaves it when it fails. A pinned load is a client that knows only its site's members."},
-			{Product: "etcd", Text: "A member asks for one read index at a time, and reads that arrive meanwhile wait for the next. Here each read asks at once, so distant reads under load can be up to twice as fast."},
+			{Product: "etcd", Text: "A member without a leader lets requests wait, unless the client requires a leader. In the model the " +
+				"member rejects them, and the client retries on the same or another member."},
+			{Product: "etcd", Text: "The Go client balances requests over all endpoints by round robin. In the model each user sticks to " +
+				"one member, at its own site if possible, until that member fails. A workload with `pinned` represents a client that knows only the " +
+				"members at its own site."},
+			{Product: "etcd", Text: "A member has one ReadIndex request in flight at a time, and reads that arrive meanwhile wait for " +
+				"the next one. In the model each read sends its own request at once, so under load, reads far from the leader can be up to twice as " +
+				"fast."},
 			{
 				Product: "etcd", ID: "backend-commit", Direction: "optimistic",
 				When: "hit(slow-disk) > 0",
-				Text: "A member also commits applied entries to a database on its disk. Here only the log and snapshots use the disk, and applying takes no time, so a slow disk does less harm.",
+				Text: "A member also writes applied entries to its backend database. In the model only the log and snapshots use the " +
+					"disk, and applying takes no time, so a slow disk has less impact.",
 			},
-			{Product: "etcd", Text: "Members talk over TCP. Here a link with loss can drop a forwarded write, which then times out. session: true makes a link behave as TCP does."},
-			{Product: "etcd", Text: "A member shortens its first election time-out when it starts. Here it waits for a whole one, except the member first in a new group."},
-			{Product: "etcd", Text: "It has watches, leases, transactions, a history of revisions and a quota of space. This kind has none of them."},
+			{Product: "etcd", Text: "Members communicate over TCP. In the model a lossy link can drop a forwarded write, which then " +
+				"times out. Set `session: true` on the link to make it behave like TCP."},
+			{Product: "etcd", Text: "A member shortens its first election timeout when it starts. In the model it waits for a full " +
+				"timeout, except for the member that `first` names in a new group."},
+			{Product: "etcd", Text: "Watches, leases, transactions, the revision history and the storage quota are not modelled."},
 		},
 		Verbs:    host.Verbs,
 		Usual:    raft.Kind().Usual,
@@ -53,27 +63,32 @@ func (o *options) Params() (params []param.Param) {
 		case "connections", "replicas", "voters", "first", "prefer", "pre-vote", "linger", "snapshots", "deduplicate", "disk":
 		case "election":
 			p.Value, p.Default = param.Duration(&o.Host.MinTimeout, 2*time.Millisecond, param.Day), "1s"
-			p.Doc = "the shortest election time-out, as etcd's --election-timeout. The library draws a whole number of ticks, from this to just below twice this"
+			p.Doc = "the minimum election timeout, like etcd's --election-timeout. The library draws each timeout as a whole number of " +
+				"ticks, from this value to just under twice this value"
 		case "heartbeat":
-			p.Default, p.Doc = "100ms", "the length of a tick, as etcd's --heartbeat-interval. The leader sends a heartbeat at each tick"
+			p.Default, p.Doc = "100ms", "the heartbeat interval, like etcd's --heartbeat-interval. It is also the length of a tick, the library's unit of time"
 		case "check-quorum":
-			p.Doc = "a leader checks once per election time-out whether it has heard a majority, and steps down if not. Members that hear a leader ignore candidates"
+			p.Doc = "whether a leader checks once per election timeout that it has heard from a majority, and steps down if not. Members " +
+				"that are in contact with a leader then also ignore candidates"
 		case "reads":
-			p.Doc = "index: the leader answers after a round of heartbeats (ReadOnlySafe); log: after it has committed an entry; " +
-				"lease: at once (ReadOnlyLeaseBased), so a leader that is cut off serves stale reads until it steps down; local: every member answers from its own data, which may be out of date"
+			p.Doc = "how reads are served; `index`: after a round of heartbeats confirms the leader (ReadOnlySafe); `log`: after the " +
+				"leader has committed a log entry; `lease`: without confirming the leader (ReadOnlyLeaseBased), so a leader isolated by a network " +
+				"partition serves stale reads until it steps down; `local`: by any member from its own data, which may be stale"
 		case "pipeline":
 			p.Default = "512"
 		case "defect":
 			p.Value = param.Choice(&o.Host.Defect, "none volatile-votes early-ack", host.NoDefect, host.VolatileVotes, host.EarlyAck)
-			p.Doc = "a deliberate bug in the server around the library, which checks should find; volatile-votes: a crash erases votes; early-ack: members answer before their disks have synced"
+			p.Doc = "a deliberate bug in the server around the library, which the consistency checks should find; `volatile-votes`: a " +
+				"crash erases a member's votes; `early-ack`: members respond before their disks have synced"
 		default:
 			continue
 		}
 		params = append(params, p)
 	}
 	return append(params, param.Param{Name: "forward", Value: param.Bool(&o.Host.Forward), Default: "true",
-		Doc: "every voter serves its own clients, as in etcd: it forwards to the leader, and answers when it has applied the entry itself. " +
-			"A write that is lost on the way times out after 5 s and two election time-outs. false: followers refuse and name the leader, as in the kind raft"})
+		Doc: "whether followers forward requests to the leader, as in etcd. Every voter then serves clients, and responds once it has " +
+			"applied the entry itself. A forwarded write that is lost times out after 5s plus two election timeouts. With `false`, followers " +
+			"redirect clients to the leader, as in the kind `raft`"})
 }
 
 // Check returns what is wrong with the parameters together.

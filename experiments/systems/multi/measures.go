@@ -13,27 +13,32 @@ func ownMeasures() []*experiments.Measure {
 	wrong := judgement(func(a *account) string { return a.wrong })
 	all := []*experiments.Measure{
 		{Name: "siblings", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "values", Check: only(isSiblings), Evaluate: siblings,
-			Clause: "an answer of SYSTEM had VALUE values on average WHEN",
-			Label:  "values in an answer of SYSTEM WHEN",
-			Doc:    "The mean number of values in the answer to a get or a put. It is 1 without conflicts. The client has to merge the values. Answers without a value do not count."},
+			Clause: "a response from SYSTEM had VALUE values on average WHEN",
+			Label:  "values per response from SYSTEM WHEN",
+			Doc: "The mean number of concurrent values (siblings) in the response to a `get` or a `put`. It is 1 if there are no " +
+				"conflicts; otherwise the client has to merge the values. Responses without a value do not count."},
 		{Name: "oversold", Unit: experiments.Count, Counts: "items", Check: only(isStock), Evaluate: oversold,
 			Clause: "the system SYSTEM sold VALUE items that it did not have",
 			Label:  "items that SYSTEM sold and did not have",
-			Doc:    "How many acknowledged sales went beyond the stock, summed over the keys."},
+			Doc:    "How many more items were sold than were in stock. Only acknowledged sales count, summed over all keys."},
 		{Name: "turned-away", Unit: experiments.Count, Counts: "buyers", Check: only(isStock), Evaluate: turnedAway,
 			Clause: "the system SYSTEM turned away VALUE buyers while items were left",
 			Label:  "buyers that SYSTEM turned away while items were left",
-			Doc:    "How many buyers were told \"sold out\" while items were still unsold. This is the price of escrow. \"Sold out\" is an answer, so it does not lower the yield."},
+			Doc: "How many buyers were told \"sold out\" while items were still unsold. This is the cost of `escrow`: one primary can " +
+				"run out while another still has stock. \"Sold out\" is a valid response, so it does not lower availability (`yield`)."},
 		{Name: "strong-convergence", Unit: experiments.Judgement, Evaluate: judgement(func(a *account) string { return a.diverged }),
-			Doc: "Copies that have received the same updates have the same state (Shapiro et al., 2011). This is checked after every merge, against all earlier states of all copies. " +
-				"Together with converges, it is strong eventual consistency."},
+			Doc: "Whether replicas that have received the same updates have the same state (Shapiro et al., 2011). This is checked after " +
+				"every merge, against all earlier states of all replicas. Together with `converges`, it amounts to strong eventual consistency."},
 		{Name: "exact-counts", Unit: experiments.Judgement, Check: only(protocol.Data.Counts), Evaluate: wrong,
-			Doc: "At every instant, each copy of a counter counts each operation that has reached it exactly once. A retry is the same operation. " +
-				"An increment can still be destroyed with a disk before it is sent, so check lost as well."},
+			Doc: "Whether each replica of a counter always counts each operation that it has received exactly once. A retry counts as " +
+				"the same operation. A disk failure can still destroy an increment before it is replicated, so check `lost` as well."},
 		{Name: "add-wins", Unit: experiments.Judgement, Check: only(isSet), Evaluate: wrong,
-			Doc: "At every instant, a copy of the set has a key if, and only if, it has received an add that none of the removes it has received had seen."},
+			Doc: "Whether an add always wins over a concurrent remove in a replicated set. A remove cancels only the adds that it has " +
+				"observed. At all times, a replica must contain a key if and only if it has received an add of that key and no remove that cancels this " +
+				"add."},
 		{Name: "exact-siblings", Unit: experiments.Judgement, Check: only(isSiblings), Evaluate: wrong,
-			Doc: "At every instant, a copy holds exactly those values that no later writer had seen. A missing value is a silent overwrite. An extra value is a false conflict."},
+			Doc: "Whether each replica always holds exactly the concurrent values (siblings) of a key. These are the values that no " +
+				"later writer had seen. A missing value is a silent overwrite, and an extra value is a false conflict."},
 	}
 	for _, m := range all {
 		m.Example, m.Histories = m.Name+"(store)", true

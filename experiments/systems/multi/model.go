@@ -21,7 +21,7 @@ func (o *options) model() *check.Model {
 		Depends: func(op *history.Op) bool {
 			return !op.Verb.Mutates || soldOut(op)
 		},
-		Violation: "a single copy could not have given these answers",
+		Violation: "a single replica could not have given these responses",
 		Step: func(state any, op *history.Op) (any, bool) {
 			v := state.(ask.Value)
 			switch op.Verb {

@@ -25,8 +25,10 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "multi",
-		Doc: "A store with several primaries (active-active). Each holds all keys, answers when an update is on its own disk, and tells the others afterwards. " +
-			"The type of data decides what clients can ask for and how conflicts end: the last writer wins, all values stay as siblings, or a conflict-free replicated data type (CRDT) merges them.",
+		Doc: "A store with several primaries (active-active). Each primary holds all keys, acknowledges an update once it is on its own " +
+			"disk, and replicates it asynchronously. The store therefore stays available during a network partition, but updates can conflict. The " +
+			"key `data` sets which operations clients can use and how conflicts are resolved: the last writer wins, all concurrent values are kept " +
+			"as siblings, or a conflict-free replicated data type (CRDT) merges them.",
 		Verbs: []*ask.Verb{ask.Read, ask.Write, ask.Delete, protocol.Get, protocol.Put, protocol.Increment, protocol.Decrement, protocol.Total,
 			protocol.Add, protocol.Remove, protocol.Contains, protocol.Buy},
 		Weak:     true,
@@ -34,7 +36,8 @@ func Kind() *experiments.System {
 		Usual:    []string{"divergent(%s)", "lost(%s)", "strong-convergence(%s)"},
 		Measures: append(convergence.Measures(), ownMeasures()...),
 		Differences: []experiments.Difference{
-			{Product: "Riak", Text: "It spreads the keys over a ring, and a request waits for a quorum of a key's copies. Here each primary holds all keys and answers alone; for quorums, use the kind quorum."},
+			{Product: "Riak", Text: "Riak spreads keys over a hash ring, and a request waits for a quorum of the key's replicas. In the " +
+				"model each primary holds all keys and responds without waiting for the others. For quorums, use the kind `quorum`."},
 		},
 		Files: files,
 		New:   func() experiments.Options { return new(options) },
@@ -65,28 +68,36 @@ func (o *options) Params() []param.Param {
 	return []param.Param{
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "the primaries, by site; default: all machines of all sites"},
 		{Name: "data", Value: enumerated(&o.Data, dataNames), Default: "lww",
-			Doc: "what the store holds; lww (write, read, delete): an LWW-map, in which the last writer of a key wins, by the primaries' clocks; " +
-				"siblings (put, get): a put replaces the values in its client's last answer and keeps the others, by dotted version vectors, and is refused if more than 100 would stay; " +
-				"g-counter (increment, total) and pn-counter (also decrement): a counter for each key; or-set (add, remove, contains): a set of keys, in which an add wins over a concurrent remove; " +
-				"stock (buy): a primary sells until it knows that all items of the key are sold"},
+			Doc: "the data type; each is listed with its operations. `lww` (write, read, delete): a map in which the last writer of a " +
+				"key wins, according to the primaries' clocks. `siblings` (put, get): a put replaces the values that its client last received and keeps " +
+				"concurrent ones, using dotted version vectors; it is rejected if more than 100 values would remain. `g-counter` (increment, total) and " +
+				"`pn-counter` (also decrement): a counter for each key. `or-set` (add, remove, contains): a set of keys in which an add wins over a " +
+				"concurrent remove. `stock` (buy): an inventory, from which a primary sells until it knows that all items of the key are sold"},
 		{Name: "send", Value: param.Choice(&o.FullState, "delta state", false, true), Default: "delta",
-			Doc: "what a primary sends to the others; delta: each change at once, and everything after a restart; state: everything, in each round of anti-entropy"},
+			Doc: "what a primary sends to the other primaries; `delta`: each change at once, and its full state after a restart; " +
+				"`state`: its full state in each round of anti-entropy"},
 		{Name: "anti-entropy", Value: param.Duration(&o.Interval, time.Millisecond, 365*param.Day), Default: "1s",
-			Doc: "how often a primary sends its state; with deltas, how often it repeats unacknowledged ones and passes on those of others"},
+			Doc: "how often a primary synchronizes with the others. With `send: state` it sends its full state. With `send: delta` it " +
+				"resends unacknowledged changes and forwards those of other primaries"},
 		{Name: "replica-timeout", Value: param.Duration(&o.Timeout, time.Millisecond, param.Day), Default: "1s",
 			Idle: param.Unless(func() bool { return !o.FullState }, "send is state, and only deltas are acknowledged"),
 			Doc:  "how long a primary waits for the acknowledgement of a delta; keep it above the round trip"},
 		{Name: "deduplicate", Value: param.Bool(&o.Deduplicate), Default: "false",
-			Doc: "a counter remembers every operation, so a retry counts once, even at another primary; its state grows with each operation, and thousands on one key make a run slow"},
-		{Name: "stock", Value: param.Int(&o.Stock, 0), Default: "0", Doc: "items of each key that are for sale, with \"data: stock\""},
+			Doc: "whether a counter remembers every operation, so that a retry counts only once, even at another primary. The counter's " +
+				"state then grows with each operation, and thousands of operations on one key slow the simulation down"},
+		{Name: "stock", Value: param.Int(&o.Stock, 0), Default: "0", Doc: "with `data: stock`; how many items of each key are for sale"},
 		{Name: "escrow", Value: param.Bool(&o.Escrow), Default: "false",
-			Doc: "the stock is divided evenly beforehand, and each primary sells only its share; shares never move, and a primary that loses its disk loses the rest of its share"},
+			Doc: "whether the stock is divided evenly among the primaries in advance, so that each sells only its own share. Shares are " +
+				"never rebalanced, and a primary that loses its disk loses the rest of its share"},
 		{Name: "defect", Value: enumerated(&o.Bug, bugNames), Default: "none",
-			Doc: "a deliberate bug; old-identity: a primary that lost its disk counts from 0 under its old name; ties-by-arrival: of two writes with the same time, the first to arrive wins; " +
-				"server-vectors: a put replaces all earlier puts at its primary; no-dots: a put replaces all siblings or none; client-vectors: clients number their puts from their last answer; " +
-				"pruned-vectors: a client's vector keeps one entry; merge-by-sum: copies of a counter are added up; one-vector: increments and decrements are sent as one number; " +
-				"remove-unseen: a remove also takes adds that it never saw; bare-operations: operations are sent once and applied as they arrive"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of a machine's disk takes; a write takes 20us more, unless this is 0s"},
+			Doc: "a deliberate bug; `old-identity`: a primary that lost its disk numbers its updates from 0 again under its old replica " +
+				"ID; `ties-by-arrival`: of two writes with the same timestamp, the first to arrive wins; `server-vectors`: a put replaces all earlier " +
+				"puts at its primary; `no-dots`: a put replaces all siblings or none; `client-vectors`: clients derive the version of a put from the " +
+				"last response they received; `pruned-vectors`: a client's version vector keeps only one entry; `merge-by-sum`: replicas of a counter " +
+				"are merged by adding them up; `one-vector`: increments and decrements are sent as one number; `remove-unseen`: a remove also cancels " +
+				"adds that it never observed; `bare-operations`: operations are sent once and applied as they arrive"},
+		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes; a disk write takes " +
+			"another 20us, unless this is 0s"},
 		o.ConnectionsParam(),
 	}
 }

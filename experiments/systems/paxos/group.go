@@ -65,19 +65,23 @@ func kindMeasures() []*experiments.Measure {
 		switch m.Name {
 		case "invariants":
 			m.Clause, m.Label = "the system SYSTEM kept the invariants of Paxos", "invariants of Paxos in SYSTEM"
-			m.Doc = "The guarantees of Paxos, checked at every change of every disk. At most one value is chosen for a slot. A member applies only chosen values. " +
-				"A ballot proposes at most one value for a slot. A new leader finds all that is chosen. A value counts as chosen once an accept-quorum has had it on disk in one ballot, even if no member knows that."
+			m.Doc = "Whether the safety properties of Paxos held, checked at every change of every disk. At most one value is chosen for " +
+				"a log slot. A member applies only chosen values. A ballot proposes at most one value for a slot. A new leader learns all chosen " +
+				"values. A value counts as chosen once `accept-quorum` members have had it on disk in the same ballot, even if no member knows that yet."
 		case "lost":
 			m.Doc = judge.LostMeasure("writes", "A write is lost if, at the end of the run, it is neither in the latest snapshot nor the value with the highest ballot in its slot.").Doc
 		case "terms":
 			m.Counts, m.Clause, m.Label = "rounds", "the ballots of SYSTEM went through VALUE rounds", "rounds of ballots in SYSTEM"
-			m.Doc = "The round of the highest ballot that any member has promised. A proposer takes the round after the highest that it knows, so an undisturbed group stays in round 1."
+			m.Doc = "The round number of the highest ballot that any member has promised. A proposer uses the round after the highest " +
+				"that it has seen, so a group that keeps its first leader stays in round 1."
 		}
 	}
 	return append(all, &experiments.Measure{
 		Name: "forced-writes", Args: []experiments.Arg{measures.System}, Unit: experiments.PerOperation, Counts: "syncs", Whole: true, Evaluate: forcedWrites,
 		Clause: "the disks of SYSTEM did VALUE syncs for each operation", Label: "syncs per operation of SYSTEM", Example: "forced-writes(store)",
-		Doc: "How often the disks of all members were synced for each operation, in the whole run with its drain. Elections and snapshots count too, but not the sync that opens the log at each start. Writes in a batch share one sync.",
+		Doc: "Disk syncs per operation, summed over all members. It covers the whole run, including the drain period after the " +
+			"measurement. Syncs for elections and snapshots count too, but not the sync that opens the log when a member starts. Writes in a batch " +
+			"share one sync.",
 	})
 }
 

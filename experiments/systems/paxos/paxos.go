@@ -20,25 +20,30 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "paxos",
-		Doc: "A key–value store on Multi-Paxos (Lamport, 2001). A member becomes the leader by running phase 1 once for all slots of the log. It answers a write when a quorum has accepted it on disk. " +
-			"The two quorums can have different sizes (Flexible Paxos; Howard et al., 2016). It has the keys, events and measures of the kind raft: read ballot for term, and slot for entry. " +
-			"Votes never split, because the higher ballot wins. The fault transfer changes the leader; the members cannot change.",
+		Doc: "A key–value store replicated with the Multi-Paxos consensus algorithm (Lamport, 2001). A member becomes the leader by " +
+			"running phase 1 once for all slots of the log. It acknowledges a write once a quorum has accepted it on disk (phase 2). The quorums of " +
+			"the two phases can have different sizes (Flexible Paxos; Howard et al., 2016). This kind shares the keys, events and measures of the " +
+			"kind `raft`: a term there is a ballot here, and a log entry is a slot. There are no split votes, because the higher ballot wins. The " +
+			"fault `transfer` moves the leadership, but the membership cannot change.",
 		Differences: []experiments.Difference{
-			{Product: "Lamport's Paxos", Text: "Its proposers, acceptors and learners can be different machines. Here each member is all three."},
-			{Product: "Lamport's Paxos", Text: "It leaves the choice of the leader open. Here members use time-outs as in Raft; proposers: any comes closer to having no leader."},
+			{Product: "Lamport's Paxos", Text: "Proposers, acceptors and learners can be different machines. In the model each member has all three roles."},
+			{Product: "Lamport's Paxos", Text: "The algorithm does not specify how the leader is chosen. The model uses election " +
+				"timeouts, as Raft does; `proposers: any` comes closer to leaderless Paxos."},
 			{
 				Product: "Chubby", ID: "wiped-voter",
 				When: "shortest(amnesia) >= 0s and machines > 1",
-				Text: "A replica that has lost its disk does not vote until it has caught up. Here it votes at once, so amnesia can lose a write, as with the kind raft.",
+				Text: "A replica that has lost its disk does not vote until it has caught up. In the model it votes at once, so " +
+					"`amnesia` can lose a write, as with the kind `raft`.",
 			},
 		},
-		Exceptions: []experiments.Exception{{Law: experiments.Effect, Case: "voters", Reason: "The key voters is always refused, because the members cannot change."}},
-		Verbs:      host.Verbs,
-		Keeps:      90,
-		Usual:      raft.Kind().Usual,
-		Events:     append(raft.Events(), paxos.Preempted),
-		Measures:   kindMeasures(),
-		Files:      files,
+		Exceptions: []experiments.Exception{{Law: experiments.Effect, Case: "voters", Reason: "Setting `voters` is always an error, because " +
+			"the membership cannot change."}},
+		Verbs:    host.Verbs,
+		Keeps:    90,
+		Usual:    raft.Kind().Usual,
+		Events:   append(raft.Events(), paxos.Preempted),
+		Measures: kindMeasures(),
+		Files:    files,
 		New: func() experiments.Options {
 			o := new(options)
 			o.Host.OwnFormat, o.Fixed = true, true
@@ -60,35 +65,44 @@ func (o *options) Params() []param.Param {
 	p, most := &o.protocol, int64(63)
 	return append(o.raftParams(), []param.Param{
 		{Name: "prepare-quorum", Value: param.Int(&p.PrepareQuorum, 1, most),
-			Doc: "how many members must promise in phase 1, the new leader among them. The sum of the two quorums must exceed the number of replicas, or writes can be lost. Default: a majority, or more if accept-quorum needs that"},
+			Doc: "how many members must promise in phase 1, including the new leader. `prepare-quorum` plus `accept-quorum` must exceed " +
+				"the number of replicas, or writes can be lost. Default: a majority, or more if needed to intersect every accept quorum"},
 		{Name: "accept-quorum", Value: param.Int(&p.AcceptQuorum, 1, most),
-			Doc: "how many members must accept a write in phase 2, or confirm a read. A smaller one is faster, but needs a larger prepare-quorum. Default: a majority, or more if prepare-quorum needs that"},
+			Doc: "how many members must accept a write in phase 2, or confirm the leader for a read. A smaller quorum is faster, but " +
+				"needs a larger `prepare-quorum`. Default: a majority, or more if needed to intersect every prepare quorum"},
 		{Name: "thrifty", Value: param.Bool(&p.Thrifty), Default: "false", Idle: param.Unless(o.spares, "a quorum needs all members"),
-			Doc: "the leader sends a write only to the quorum that answered its last heartbeat first. The others get it with the next heartbeat. If one of that quorum fails, writes wait for that heartbeat"},
+			Doc: "whether the leader sends a write only to a quorum: the members that responded first to its last heartbeat. The other " +
+				"members get the write with the next heartbeat. If a member of the quorum fails, writes wait for that heartbeat"},
 		{Name: "announce", Value: param.Bool(&p.Announce), Default: "false",
-			Doc: "the leader tells the others at once what is chosen, in a message of its own; false: they learn it with its next message"},
+			Doc: "whether the leader announces each chosen value at once, in a separate message. With `false`, the other members learn " +
+				"of it with the leader's next message"},
 		{Name: "proposers", Value: param.Choice(&o.rivals, "leader any", false, true), Default: "leader",
-			Doc: "leader: the others refuse requests and name the leader; any: each member that gets a request takes the lead with a higher ballot, so that proposers compete"},
+			Doc: "which members propose values; `leader`: only the leader, to which the other members redirect clients; `any`: each " +
+				"member that receives a request tries to become the leader with a higher ballot (duelling proposers)"},
 		{Name: "back-off", Value: param.Times(&o.backOff), Default: "uniform(0s, 100ms)", Idle: param.Unless(func() bool { return o.rivals }, "proposers is leader"),
-			Doc: "with proposers: any; how long a proposer waits after a higher ballot has preempted it. It is drawn anew each time"},
+			Doc: "with `proposers: any`; how long a proposer waits after a higher ballot has preempted it. A new value is drawn each time"},
 	}...)
 }
 
 func (o *options) raftParams() []param.Param {
-	params, stable := o.Options.Params(), param.Unless(func() bool { return !o.rivals }, "proposers is any, so nobody defers to a leader")
+	params, stable := o.Options.Params(), param.Unless(func() bool { return !o.rivals }, "proposers is any, so no member defers to a leader")
 	for i := range params {
 		switch p := &params[i]; p.Name {
 		case "voters":
-			p.Value, p.Doc = param.Text(&o.voters), "refused, because all replicas are acceptors for the whole run"
+			p.Value, p.Doc = param.Text(&o.voters), "not supported: setting it is an error, because all replicas are acceptors for the whole run"
 		case "pre-vote":
-			p.Idle, p.Doc = stable, "a member starts phase 1 only if both quorums would be reached by members that miss a leader; false: a member that was cut off deposes the leader when it returns"
+			p.Idle, p.Doc = stable, "whether a member starts phase 1 only if enough members for both quorums have lost contact with the "+
+				"leader. With `false`, a member that returns from a network partition deposes the leader"
 		case "check-quorum":
-			p.Idle, p.Doc = stable, "a leader steps down if it hears no accept-quorum for the shortest election time-out, and members that hear a leader ignore other proposers"
+			p.Idle, p.Doc = stable, "whether a leader steps down after the minimum election timeout without contact with an accept "+
+				"quorum. Members that are in contact with a leader then also ignore other proposers"
 		case "lease":
-			p.Doc = "with reads: lease; how long a lease lasts after the leader sent a heartbeat that an accept-quorum answered. More than the shortest election time-out allows stale reads. Default: 90% of that time-out"
+			p.Doc = "with `reads: lease`; how long the leader's lease lasts, counted from when it sent a heartbeat that an accept quorum " +
+				"acknowledged. A lease longer than the minimum election timeout allows stale reads. Default: 90% of that timeout"
 		case "defect":
 			p.Value = param.Choice(&o.Host.Defect, "none early-ack", host.NoDefect, host.EarlyAck)
-			p.Doc = "a deliberate bug in the server around the protocol, which checks should find; early-ack: members answer before their disks have synced"
+			p.Doc = "a deliberate bug in the server around the protocol, which the consistency checks should find; `early-ack`: members " +
+				"respond before their disks have synced"
 		}
 	}
 	return params
@@ -111,7 +125,7 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 	if name, err := o.Options.Check(s); err != nil {
 		return name, err
 	}
-	const tooMany = "a quorum of %d is more than all replicas, which are %d"
+	const tooMany = "a quorum of %d exceeds the number of replicas (%d)"
 	switch p, n := o.protocol, o.Machines(); {
 	case o.voters != "":
 		return "voters", errors.New("the kind paxos cannot change its members, so all replicas vote; use replicas, or the kind raft")
@@ -120,7 +134,7 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 	case p.AcceptQuorum > n:
 		return "accept-quorum", fmt.Errorf(tooMany, p.AcceptQuorum, n)
 	case o.rivals && o.Host.Reads == host.ReadLease:
-		return "reads", errors.New("a lease keeps other proposers away, so it needs proposers: leader")
+		return "reads", errors.New("a lease blocks other proposers, so it needs proposers: leader")
 	}
 	return "", nil
 }

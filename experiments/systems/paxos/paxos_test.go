@@ -73,14 +73,14 @@ func TestBehaviours(t *testing.T) {
 
 func TestWrongOptions(t *testing.T) {
 	for setting, want := range map[string]string{
-		"systems.store.heartbeat=1s":                   "the shortest time-out is 150ms",
+		"systems.store.heartbeat=1s":                   "the minimum election timeout (150ms)",
 		"systems.store.voters=A+B":                     "cannot change its members",
 		"systems.store.defect=any-log":                 "early-ack",
-		"systems.store.accept-quorum=4":                "a quorum of 4 is more than all replicas, which are 3",
-		"systems.store.prepare-quorum=4":               "a quorum of 4 is more than all replicas, which are 3",
+		"systems.store.accept-quorum=4":                "a quorum of 4 exceeds the number of replicas (3)",
+		"systems.store.prepare-quorum=4":               "a quorum of 4 exceeds the number of replicas (3)",
 		"systems.store={proposers: any, reads: lease}": "needs proposers: leader",
-		"faults.f={leave: A1, at: 1s}":                 "the members of store cannot change",
-		"faults.f={join: store, at: 1s}":               "the members of store cannot change",
+		"faults.f={leave: A1, at: 1s}":                 `the members of system "store" cannot change`,
+		"faults.f={join: store, at: 1s}":               `the members of system "store" cannot change`,
 	} {
 		_, err := decode.File("test", []byte(threeSites), []string{setting}, systems.Builtin())
 		if err == nil || !strings.Contains(err.Error(), want) {

@@ -27,7 +27,7 @@ func (o *options) own(s *experiments.Scenario, text string) (names []string, err
 			return !strings.HasPrefix(name, system+".") || o.keepsCopies(system, name) || o.arbiters != nil && strings.HasPrefix(name, system+"."+roleArbiter)
 		})
 		if !s.Knows(part) || !(experiments.Selector{Name: part}).Fixed() || len(some) == 0 || part == "" && text != "" {
-			return nil, mistake.Unknownf(part, "%q is no machine of %s, and no site that has one", part, system)
+			return nil, mistake.Unknownf(part, "%q is neither a machine of system %q nor a site where that system has a machine", part, system)
 		}
 		names = append(names, some...)
 	}
@@ -40,7 +40,7 @@ func (o *options) checkAcks(s *experiments.Scenario) (string, error) {
 	for _, g := range o.acks {
 		names, err := o.own(s, g.Name)
 		if most := min(int64(len(names)), o.Machines()-1); err == nil && g.Options > most {
-			err = fmt.Errorf("a write cannot wait for %d backups: at most %d can acknowledge it", g.Options, most)
+			err = fmt.Errorf("a write cannot wait for %d standbys: at most %d can acknowledge it", g.Options, most)
 		}
 		if err != nil {
 			return "ack", err
@@ -53,17 +53,19 @@ func (o *options) checkAcks(s *experiments.Scenario) (string, error) {
 	case err != nil:
 		return "prefer", err
 	case o.InSync > 0 && o.InSync < 2*o.Interval:
-		return "in-sync", fmt.Errorf("healthy backups would drop out: allow at least two heartbeats, %v", 2*o.Interval)
+		return "in-sync", fmt.Errorf("healthy standbys would drop out of the in-sync set: allow at least two heartbeat intervals (%v)", 2*o.Interval)
 	case o.MinBackups >= o.Machines():
 		return "min-backups", fmt.Errorf("all writes would be refused: min-backups must be below the number of machines, %d", o.Machines())
 	case o.MinBackups > 0 && cmp.Or(o.MaxLag, maxLagDefault) < 2*o.Interval:
-		return "max-lag", fmt.Errorf("healthy backups would not count: allow at least two heartbeats, %v", 2*o.Interval)
+		return "max-lag", fmt.Errorf("healthy standbys would not count towards min-backups: allow at least two heartbeat intervals (%v)", 2*o.Interval)
 	case o.Refuse && (o.InSync == 0 || o.Fallback > 0):
-		return "refuse", fmt.Errorf("refuse needs in-sync, and cannot be combined with fallback")
+		return "refuse", fmt.Errorf("the key refuse needs in-sync, and cannot be combined with fallback")
 	case o.Refuse && o.acks == nil && o.Ack == protocol.AckNone:
-		return "refuse", fmt.Errorf("with ack: none a write needs no backup, so none would be refused; min-backups refuses writes that do not wait")
+		return "refuse", fmt.Errorf("with ack: none a write needs no standby, so no write would be refused; to refuse writes with " +
+			"asynchronous replication, use min-backups")
 	case o.InSync > 0 && o.Fallback > 0 && o.Fallback <= o.InSync+o.Interval:
-		return "fallback", fmt.Errorf("one dead backup would make the primary give up all of them: allow more than in-sync and a heartbeat, %v", o.InSync+o.Interval)
+		return "fallback", fmt.Errorf("one failed standby would make the primary stop waiting for all standbys: allow more than in-sync "+
+			"plus one heartbeat interval (%v)", o.InSync+o.Interval)
 	}
 	return "", nil
 }

@@ -112,9 +112,9 @@ func TestOnlyWhoMayBePromotedIs(t *testing.T) {
 
 func TestWrongAcknowledgers(t *testing.T) {
 	for settings, want := range map[string]string{
-		"ack: 4": "at most 3", "ack: {B: 2}": "at most 1", "ack: {C: 1}": `"C" is no machine`, "ack: {}": "expected", "ack: too": "one",
-		"promote: C": "is no machine", "prefer: db.leader": "is no machine", "refuse: true": "needs in-sync", "in-sync: 100ms": "two heartbeats",
-		"ack: {B+: 1}": "is no machine", "ack: none, in-sync: 1s, refuse: true": "needs no backup", "in-sync: 3s, fallback: 1s": "give up all",
+		"ack: 4": "at most 3", "ack: {B: 2}": "at most 1", "ack: {C: 1}": `"C" is neither a machine`, "ack: {}": "expected", "ack: too": "one",
+		"promote: C": "is neither a machine", "prefer: db.leader": "is neither a machine", "refuse: true": "needs in-sync", "in-sync: 100ms": "two heartbeat intervals",
+		"ack: {B+: 1}": "is neither a machine", "ack: none, in-sync: 1s, refuse: true": "needs no standby", "in-sync: 3s, fallback: 1s": "stop waiting for all",
 	} {
 		if _, err := decode.File("a.yaml", []byte(farBackup), []string{"systems.db={" + settings + "}"}, systems.Builtin()); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", settings, err)

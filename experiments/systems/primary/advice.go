@@ -35,8 +35,8 @@ func (o *options) electingPair() string {
 	if o.elect == "" || o.voters() != 2 || o.hears() != protocol.HearQuorum {
 		return ""
 	}
-	return "the holder of the lock also needs the votes of a majority, so one of two machines cannot take over. " +
-		"Add a third, or set hear: all-reachable and fallback: 1s, which can lose writes."
+	return "the lock holder also needs the votes of a majority, so a system of two machines cannot fail over. Add a third machine, or " +
+		"set hear: all-reachable and fallback: 1s, which can lose writes."
 }
 
 // tooShort warns of a time that ends before the answer to the next heartbeat is back.
@@ -51,7 +51,8 @@ func (o *options) tooShort(s *experiments.Scenario) string {
 		{"max-lag", "the primary may refuse writes", o.MaxLag},
 	} {
 		if limit.span > 0 && o.Machines() > 1 && limit.span <= trip+o.Interval {
-			return fmt.Sprintf("%s is %v, but a heartbeat and a round trip to the farthest backup take %v, so %s without any fault. Set %[1]s to a few times that.",
+			return fmt.Sprintf("%s is %v, but a heartbeat interval plus a round trip to the farthest standby takes %v, so %s without any "+
+				"fault. Set %[1]s to a few times that.",
 				limit.name, limit.span, trip+o.Interval, limit.harm)
 		}
 	}
@@ -76,11 +77,11 @@ func (o *options) noSuccessor() string {
 	for _, site := range sites {
 		switch left := all - site.Machines; {
 		case 2*left == all:
-			return fmt.Sprintf("if site %s fails with the primary, no backup is promoted, because half of the machines are no majority. "+
-				"Add a machine at another site, or set hear: all-reachable, which allows two primaries.", site.Name)
+			return fmt.Sprintf("if the primary is at site %q and that site fails, no standby is promoted, because half of the machines "+
+				"are not a majority. Add a machine at another site, or set hear: all-reachable, which allows split brain.", site.Name)
 		case 2*left > all && left < votes:
-			return fmt.Sprintf("if site %s fails with the primary, no backup is promoted, because an acknowledged write may be only at that site. "+
-				"Set ack: %d, which stops writes while fewer backups are up, or set hear: all-reachable, which can lose writes.", site.Name, largestMinority(sites, all))
+			return fmt.Sprintf("if the primary is at site %q and that site fails, no standby is promoted, because an acknowledged write "+
+				"may exist only there. Set ack: %d, which blocks writes while fewer standbys are up, or set hear: all-reachable, which can lose writes.", site.Name, largestMinority(sites, all))
 		}
 	}
 	return ""
@@ -100,16 +101,23 @@ func largestMinority(sites []experiments.Site, all int64) (machines int64) {
 func differences() []experiments.Difference {
 	const kafka, mongo, postgres = "Kafka", "MongoDB", "PostgreSQL"
 	return []experiments.Difference{
-		{Product: kafka, Text: "Its controller keeps the in-sync set and can promote any member of it. Here only the primary knows that set, so a candidate needs the votes that ack requires."},
-		{Product: kafka, Text: "min.insync.replicas counts the leader: 2 is ack: one with in-sync and refuse: true. Its replicas acknowledge from memory; here they sync their disks first."},
-		{Product: mongo, Text: "It remembers the last retryable write of each session. Here deduplicate remembers a number of the latest operations of all clients."},
+		{Product: kafka, Text: "Kafka's controller tracks the in-sync replica set and can promote any member of it. In the model only " +
+			"the primary knows that set, so a candidate needs enough votes to find every write that was acknowledged under `ack`."},
+		{Product: kafka, Text: "Kafka's min.insync.replicas counts the leader, so a value of 2 corresponds to `ack: one` with `in-sync` " +
+			"and `refuse: true`. Kafka's replicas acknowledge from memory; in the model they sync to disk first."},
+		{Product: mongo, Text: "MongoDB remembers the last retryable write of each session. In the model, `deduplicate` remembers a " +
+			"fixed number of recent operations across all clients."},
 		{
 			Product: mongo, ID: "priority-takeover",
 			When: "fact(preferred-follows) > 0",
-			Text: "A member with a higher priority takes over when it returns. Here that needs the key failback.",
+			Text: "A member with a higher priority takes over when it returns. The model does so only if `failback` is set.",
 		},
-		{Product: postgres, Text: "Its base backups and archived WAL are archive and archive.log, and recovery_min_apply_delay is delayed.by. A point-in-time recovery fails if the archive ends before the target. Here it stops at the end of the archive, and lost counts the rest."},
-		{Product: "HDFS", Text: "Its two name nodes keep their log on separate journal nodes, so one can take over alone. With elect, the holder of the lock still needs the votes of the other machines."},
-		{Product: "Akka", Text: "Its phi detector approximates the normal distribution by a logistic curve, and has a fixed acceptable pause, 3s in a cluster. Here the pause follows from the time-out: set detector.pause."},
+		{Product: postgres, Text: "Base backups correspond to `archive`, WAL archiving to `archive.log`, and recovery_min_apply_delay to " +
+			"`delayed.by`. A real point-in-time recovery fails if the archive ends before the recovery target. In the model it stops at the end of " +
+			"the archive, and the measure `lost` counts the missing writes."},
+		{Product: "HDFS", Text: "The two NameNodes keep their log on separate JournalNodes, so either can take over alone. In the model, " +
+			"with `elect`, the lock holder still needs the votes of the other machines."},
+		{Product: "Akka", Text: "Akka's phi accrual detector approximates the normal distribution by a logistic curve, and has a fixed " +
+			"acceptable heartbeat pause (3s in a cluster). In the model the pause is derived from the timeout, unless you set `detector.pause`."},
 	}
 }

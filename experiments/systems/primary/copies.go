@@ -32,11 +32,15 @@ type copies struct {
 func (c *copies) params() []param.Param {
 	return []param.Param{
 		{Name: "archive", Value: param.MaybeGroup(&c.archive, "every"),
-			Doc: "a machine, SYSTEM.archive, that takes snapshots of the data and can keep the log. Data is restored from it after the fault delete, or after all replicas have lost their disks. SYSTEM.replica then names the other machines. Default: none"},
+			Doc: "adds a backup server, SYSTEM.archive, that takes snapshots and can archive the log. Data is restored from it after a " +
+				"`delete` fault, or after all replicas have lost their disks. To target only the primary and its standbys with a fault, use " +
+				"SYSTEM.replica. Default: none"},
 		{Name: "delayed", Value: param.MaybeGroup(&c.delayed, "by"),
-			Doc: "a replica, SYSTEM.delayed, that receives the log once in each heartbeat and applies it late. Until it has applied a deletion, the data is restored from it without a download. It does not vote, acknowledge or serve. Default: none"},
+			Doc: "adds a delayed replica, SYSTEM.delayed, that receives the log once per heartbeat interval and applies it after a " +
+				"delay. If it has not yet applied an accidental deletion, the data is restored from it without downloading a snapshot. It does not vote, " +
+				"acknowledge writes or serve clients. Default: none"},
 		{Name: "restore", Value: param.MaybeGroup(&c.restore, "after"), Idle: param.Unless(c.any, "there is neither an archive nor a delayed replica"),
-			Doc: "how data is restored from the archive or the delayed replica; default: as the defaults of its keys say"},
+			Doc: "how data is restored from the archive or the delayed replica; default: as given for each of its keys"},
 	}
 }
 
@@ -46,7 +50,8 @@ func (c *copies) any() bool { return c.archive != nil || c.delayed != nil }
 type location struct{ word, site string }
 
 func (s *location) param() param.Param {
-	return param.Param{Name: "at", Value: param.WordOrSite(&s.word, &s.site, "apart"), Default: "apart", Doc: "its site; apart: the last of the sites with the fewest replicas"}
+	return param.Param{Name: "at", Value: param.WordOrSite(&s.word, &s.site, "apart"), Default: "apart", Doc: "the site of this machine; `apart` picks the " +
+		"site with the fewest replicas (the last such site if there is a tie)"}
 }
 
 type archive struct {
@@ -58,12 +63,16 @@ type archive struct {
 func (a *archive) Params() []param.Param {
 	const year = 365 * param.Day
 	return []param.Param{
-		{Name: "every", Value: param.Duration(&a.Every, 100*time.Millisecond, year), Default: "24h", Doc: "time from the beginning of a snapshot to that of the next; the hour is drawn for each run"},
-		{Name: "takes", Value: param.Duration(&a.Takes, 0, year), Default: "0s", Doc: "time from the beginning of a snapshot until it can be used. It has the data of its beginning. A deletion or the loss of the store during this time spoils it"},
-		{Name: "keep", Value: param.Duration(&a.Keep, 100*time.Millisecond, 10*year), Default: "7d", Doc: "how long a complete snapshot is kept"},
-		{Name: "unreadable", Value: param.Share(&a.Unreadable), Default: "0%", Doc: "share of the snapshots that cannot be read. That shows only after the download; then the one before is tried"},
+		{Name: "every", Value: param.Duration(&a.Every, 100*time.Millisecond, year), Default: "24h", Doc: "time between the starts of two snapshots; the " +
+			"schedule has a random offset in each run"},
+		{Name: "takes", Value: param.Duration(&a.Takes, 0, year), Default: "0s", Doc: "time from the start of a snapshot until it can be " +
+			"used. A snapshot holds the data as of its start. It is unusable if data is deleted or the store is lost while it is being taken"},
+		{Name: "keep", Value: param.Duration(&a.Keep, 100*time.Millisecond, 10*year), Default: "7d", Doc: "retention period of a completed snapshot"},
+		{Name: "unreadable", Value: param.Share(&a.Unreadable), Default: "0%", Doc: "share of snapshots that are corrupt. A restore " +
+			"finds this out only after the download, and then tries the previous snapshot"},
 		{Name: "log", Value: param.Duration(&a.Log, time.Millisecond, year),
-			Doc: "time between two shipments of the log to the archive. A restore replays the log from a snapshot up to the point just before the deletion. Default: the log is not kept"},
+			Doc: "how often the log is shipped to the archive, for point-in-time recovery. A restore then replays the log from a " +
+				"snapshot up to just before the deletion. Default: the log is not archived"},
 		{Name: "size", Value: param.Size(&a.size), Default: "100GB", Doc: "size of a snapshot"},
 		{Name: "bandwidth", Value: param.Bandwidth(&a.bandwidth), Default: "100MB/s", Doc: "speed at which a snapshot is downloaded and loaded"},
 		a.param(),
@@ -82,7 +91,8 @@ type delayed struct {
 
 func (d *delayed) Params() []param.Param {
 	return []param.Param{
-		{Name: "by", Value: param.Duration(&d.by, time.Millisecond, 365*param.Day), Default: "1h", Doc: "how long it keeps an entry of the log before it applies it"},
+		{Name: "by", Value: param.Duration(&d.by, time.Millisecond, 365*param.Day), Default: "1h", Doc: "how long the delayed replica waits before it " +
+			"applies a log entry"},
 		d.param(),
 	}
 }
@@ -92,10 +102,13 @@ type restore struct{ backup.OperatorOptions }
 func (r *restore) Params() []param.Param {
 	return []param.Param{
 		{Name: "after", Value: param.Times(&r.After), Default: "15m",
-			Doc: "time until people have noticed the damage and begin the restore. It counts from the deletion, or from the election of a primary that has no data"},
-		{Name: "replay", Value: param.Share(&r.Replay), Default: "5%", Doc: "time to replay the log, as a share of the time in which it was written; with 5%, the log of an hour takes 3 minutes"},
+			Doc: "time until an operator notices the missing data and starts the restore. It counts from the deletion, or from the " +
+				"election of a primary that has no data"},
+		{Name: "replay", Value: param.Share(&r.Replay), Default: "5%", Doc: "time to replay the log, as a share of the period that the " +
+			"log covers; with 5%, replaying one hour of log takes 3 minutes"},
 		{Name: "keys", Value: param.Choice(&r.Scope, "all deleted", protocol.Everything, protocol.Deleted), Default: "all",
-			Doc: "all: the whole store goes back in time, and writes since the deletion are lost; deleted: only the deleted keys are copied back, and later writes stay"},
+			Doc: "which keys are restored; `all`: the whole store is rolled back, so writes since the deletion are lost; `deleted`: only " +
+				"the deleted keys are copied back, and later writes are kept"},
 	}
 }
 
@@ -135,9 +148,9 @@ func (c *copies) check() (key string, err error) {
 	case a.Keep < a.Every && a.Keep == 7*param.Day: // the default, which has no place in the file
 		return "archive.every", fmt.Errorf("a snapshot would be erased after 7d, before the next one is complete: set keep to at least %s", text(a.Every))
 	case a.Keep < a.Every:
-		return "archive.keep", fmt.Errorf("a snapshot would be erased before the next one is complete: keep it for at least %s, the value of every", text(a.Every))
+		return "archive.keep", fmt.Errorf("a snapshot would be erased before the next one is complete: keep it for at least %s, the value of archive.every", text(a.Every))
 	case a.Takes > overlapMax*a.Every:
-		return "archive.takes", fmt.Errorf("more than %d snapshots would be under way at one time: every must be at least %s", overlapMax, text(a.Takes/overlapMax))
+		return "archive.takes", fmt.Errorf("more than %d snapshots would be in progress at once: archive.every must be at least %s", overlapMax, text(a.Takes/overlapMax))
 	case a.Log >= a.Every:
 		return "archive.log", fmt.Errorf("the log must be shipped more often than snapshots are taken, which is every %s", text(a.Every))
 	case a.bandwidth <= 0 || a.download() > 365*param.Day:
@@ -199,7 +212,8 @@ func (o *options) sharedFate(s *experiments.Scenario) string {
 		}
 		for _, g := range f.Target.Groups {
 			if p := s.System(g.Name); p != nil && p.Options.Places() == &o.Placement && g.Fixed() {
-				return fmt.Sprintf("the fault %s also erases the archive and the delayed replica, because they belong to %s. To spare them, aim it at %[2]s.replica.", f.Name, g.Name)
+				return fmt.Sprintf("fault %q also erases the archive and the delayed replica, because they belong to system %q. To spare "+
+					"them, target %[2]s.replica.", f.Name, g.Name)
 			}
 		}
 	}

@@ -18,12 +18,13 @@ type demoted struct {
 func (d *demoted) Params() []param.Param {
 	return []param.Param{
 		{Name: "connections", Value: param.Word(&d.connections, "close", "keep", "follow"), Needed: true,
-			Doc: "keep: they stay, and their writes fail as read-only; close: it closes them when it steps down, but those that reopen before the route has changed stay; " +
-				"follow: each request takes the present route, as with a driver that follows the topology"},
+			Doc: "what the former primary does with open connections; `keep`: they stay open, and writes on them fail with a read-only " +
+				"error; `close`: it closes them when it steps down, but a client that reconnects before the route has changed stays connected to the " +
+				"former primary; `follow`: each request uses the current route, as with a topology-aware driver"},
 		{Name: "restart", Value: param.Duration(&d.restart, 0, time.Minute), Idle: d.idleRestart,
-			Doc: "for how long it refuses new ones after it has closed them; default: 0s"},
+			Doc: "how long the former primary refuses new connections after it has closed the old ones; default: 0s"},
 		{Name: "reads", Value: param.Bool(&d.reads), Default: "false", Idle: d.idleReads,
-			Doc: "true: it answers the reads on connections that stay, as a hot standby does. They may be stale"},
+			Doc: "whether the former primary serves reads on connections that stay open, as a hot standby does. These reads may be stale"},
 	}
 }
 
@@ -42,7 +43,7 @@ func (d *demoted) idleReads() string {
 		return "connections is follow"
 	}
 	if d.store != nil && d.store.readsAt != protocol.AtPrimary {
-		return "the store's key reads lets backups answer anyway"
+		return "the store's key reads already lets standbys serve reads"
 	}
 	return ""
 }
@@ -51,7 +52,8 @@ func (o *options) demotedParam() param.Param {
 	return param.Param{
 		Name: "demoted", Value: param.MaybeGroup(&o.demoted, "connections"),
 		Idle: param.Unless(func() bool { return o.pooled && o.hasOneAddress() }, "no caller has a pool, or the route is neither dns nor balancer"),
-		Doc:  "what becomes of the pooled connections to a former primary; default: keep for the route dns, and follow for balancer",
+		Doc: "what happens to pooled connections to a primary that has been demoted to a standby; default: `keep` with `route: dns`, " +
+			"and `follow` with `route: balancer`",
 	}
 }
 

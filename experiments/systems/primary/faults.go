@@ -15,8 +15,8 @@ func Faults() []*experiments.FaultKind {
 	return []*experiments.FaultKind{{
 		Name: "delete", Instant: true, Target: "a system of kind primary", Example: "{delete: store, share: 30%, at: 10s}",
 		New: func() param.Grouped { return new(deletion) },
-		Doc: "Somebody deletes data by mistake. The primary obeys, and replication copies the deletion to all backups. " +
-			"Only an archive or a delayed replica brings the data back. The fault hits nobody if there is no primary at that time.",
+		Doc: "Data is deleted by mistake. The primary executes the deletion, and replicates it to all standbys. Only a backup " +
+			"(`archive`) or a delayed replica (`delayed`) can bring the data back. The fault does nothing if there is no primary at that time.",
 	}}
 }
 
@@ -27,9 +27,10 @@ type deletion struct {
 
 func (d *deletion) Params() []param.Param {
 	return []param.Param{
-		{Name: "share", Value: param.Share(&d.share), Default: "100%", Doc: "the chance of each key to be deleted"},
+		{Name: "share", Value: param.Share(&d.share), Default: "100%", Doc: "the probability that each key is deleted"},
 		{Name: "silent", Value: param.Bool(&d.silent), Default: "false",
-			Doc: "false: operations on deleted keys fail until the restore, as after DROP TABLE; true: they succeed and find the keys empty, as after DELETE without WHERE"},
+			Doc: "whether the deletion causes no errors; `false`: operations on deleted keys fail until the restore, as after DROP " +
+				"TABLE; `true`: they succeed and find the keys empty, as after DELETE without WHERE"},
 	}
 }
 
@@ -48,7 +49,7 @@ func (*deletion) CheckTarget(s *experiments.Scenario, name string) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("%q is no system of kind primary: a deletion hits the data of a whole store", cmp.Or(name, "all"))
+	return fmt.Errorf("%q is not a system of kind primary: the fault delete must target a whole store", cmp.Or(name, "all"))
 }
 
 func (d *deletion) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nodes.ID) experiments.Strike {

@@ -9,21 +9,21 @@ import (
 
 func (o *options) alone() string {
 	if o.Machines() == 1 {
-		return "there is no backup"
+		return "there is no standby"
 	}
 	return ""
 }
 
 func (o *options) withoutFailover() string {
 	if !o.failover {
-		return "failover is false, so no backup is promoted"
+		return "failover is false, so no standby is promoted"
 	}
 	return o.alone()
 }
 
 func (o *options) withoutWaiting() string {
 	if o.Ack == protocol.AckNone && o.acks == nil && o.InSync == 0 {
-		return "ack is none, so no write waits for a backup"
+		return "ack is none, so no write waits for a standby"
 	}
 	return o.alone()
 }
@@ -35,7 +35,7 @@ func (o *options) harmless() string {
 	case !d.VolatileVotes && !d.AnyBackup && !d.UncheckedEpochs:
 		return ""
 	case o.hear == "none":
-		return "hear is none, so nobody votes"
+		return "hear is none, so no machine votes"
 	}
 	return o.alone()
 }
@@ -72,5 +72,5 @@ func (r *route) withoutChecks() string {
 	if r.kind == "balancer" || r.kind == "dns" && r.by == "checks" {
 		return ""
 	}
-	return "only the route balancer, and dns with by: checks, have health checks"
+	return "health checks are used only with route: balancer, or with route: dns and by: checks"
 }

@@ -24,10 +24,11 @@ type lagLimit struct {
 func (o *options) lagParams() []param.Param {
 	return []param.Param{
 		{Name: "failover-lag", Value: param.OrOff(param.Maybe(&o.failoverLag, param.Size)), Idle: o.withoutFailover,
-			Doc: "a backup that lacks more of the log than this is not promoted (Patroni's maximum_lag_on_failover), unless all machines are up and none has more. " +
-				"Writes since the primary's last heartbeat do not count. Default: off"},
+			Doc: "the largest replication lag, in bytes of log, at which a standby may still be promoted (Patroni's " +
+				"maximum_lag_on_failover). The limit is waived if all machines are up and none has a longer log. Writes since the primary's last " +
+				"heartbeat do not count as lag. Default: off"},
 		{Name: "write-size", Value: param.Maybe(&o.writeSize, param.Size), Idle: param.Unless(func() bool { return o.failoverLag != nil }, "failover-lag is off"),
-			Doc: "with failover-lag; how much one write adds to the log. Default: 320B, as for one small row in PostgreSQL"},
+			Doc: "with `failover-lag`; how many bytes one write adds to the log. Default: 320B, as for one small row in PostgreSQL"},
 	}
 }
 

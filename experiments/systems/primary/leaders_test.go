@@ -127,7 +127,7 @@ func TestARunSaysWhyTheLeadDidNotMove(t *testing.T) {
 
 func TestImpossibleSwitchoversAndSizes(t *testing.T) {
 	for text, want := range map[string]string{
-		storeUnder("postgres, replicas: 1", "move: {transfer: db, at: 1s}"): "needs a backup",
+		storeUnder("postgres, replicas: 1", "move: {transfer: db, at: 1s}"): "needs a standby",
 		storeUnder("postgres, replicas: 2, write-size: 0B", death):          "at least 1B",
 	} {
 		if _, err := decode.File("s.yaml", []byte(text), nil, systems.Builtin()); err == nil || !strings.Contains(err.Error(), want) {

@@ -23,7 +23,7 @@ var levels = map[string]protocol.Level{
 // Level reads where a read goes, what it may see, or both, as in backup+local.
 func (o *options) Level(name string, write bool) (int64, error) {
 	if write {
-		return 0, fmt.Errorf("all writes to a store with a primary have the same level: set its ack")
+		return 0, fmt.Errorf("all writes to a store with a primary have the same consistency level: set the store's key ack instead")
 	}
 	var level protocol.Level
 	for word := range strings.SplitSeq(name, "+") {
@@ -31,10 +31,11 @@ func (o *options) Level(name string, write bool) (int64, error) {
 		part := levels[word]
 		twoPlaces, twoViews := part.At() != 0 && level.At() != 0, part.Sees() != 0 && level.Sees() != 0
 		if part == 0 || twoPlaces || twoViews {
-			return 0, fmt.Errorf("%q is no level: say where a read goes (primary, primary-first, backup, backup-first or any), what it sees (committed, local or received), or both, as in backup+local", name)
+			return 0, fmt.Errorf("%q is not a read level: say where a read goes (primary, primary-first, backup, backup-first or any), "+
+				"what it sees (committed, local or received), or both, as in backup+local", name)
 		}
 		if word == "majority" && !o.acksMajority() {
-			return 0, fmt.Errorf("a read can ask for a majority only if writes wait for one: set ack: majority")
+			return 0, fmt.Errorf("majority reads require that writes wait for a majority: set ack: majority")
 		}
 		level |= part
 	}
@@ -53,7 +54,7 @@ func (o *options) acksMajority() bool {
 
 func (o *options) checkPlace(at protocol.Level) error {
 	if at == protocol.AtBackup && o.Machines() == 1 {
-		return fmt.Errorf("there is no backup to read from: add a machine, or say backup-first")
+		return fmt.Errorf("there is no standby to read from: add a machine, or use backup-first")
 	}
 	return nil
 }

@@ -17,31 +17,35 @@ func measuresOfFailover() []*experiments.Measure {
 	return []*experiments.Measure{
 		lostWrites(),
 		{Name: "rpo", Args: []experiments.Arg{measures.System, fault, measures.Percentile}, Unit: experiments.Span, Whole: true, Once: true, Histories: true, ByKeys: true, Evaluate: recoveryPoint, Values: recoveryPoints,
-			Clause:  "the PERCENTILE span of the writes that FAULT cost SYSTEM was VALUE",
-			Label:   "PERCENTILE age of the oldest lost write when FAULT struck SYSTEM",
+			Clause:  "fault FAULT lost VALUE of writes to SYSTEM (PERCENTILE RPO)",
+			Label:   "PERCENTILE data loss window (RPO) of SYSTEM for FAULT",
 			Example: "rpo(store, crash)",
-			Doc: "How old the oldest lost write was when a fault struck. Its age is measured from its acknowledgement. An RPO, a recovery point objective, is a limit for it. " +
-				"It is 0s if the fault lost no writes. If the fault struck several times, the worst one counts. A percentile is over the runs. " +
-				"If a restore also drops writes from after the fault, the time up to the last of them is added. There is no value if data is still missing at the end: see restored."},
+			Doc: "The data loss window of a fault, which a recovery point objective (RPO) limits. It is the time from the " +
+				"acknowledgement of the oldest lost write to the fault, or 0s if the fault lost no writes. If the fault occurs several times in a run, " +
+				"the worst occurrence counts. A percentile is taken over the runs. If a restore also discards writes made after the fault, the window " +
+				"extends to the last of those writes. There is no value if data is still missing at the end of the run: see `restored`."},
 		{Name: "failover", Args: []experiments.Arg{measures.System, fault, {Name: "step", Type: experiments.ArgText, Doc: "suspicion, decision, promotion or reroute"}}, Unit: experiments.Recovery, Whole: true,
 			Check: checkFailover, Evaluate: failoverSteps, Values: failoverTimes,
-			Clause:  "in SYSTEM, it took VALUE from FAULT to STEP",
+			Clause:  "the failover of SYSTEM took VALUE from fault FAULT to STEP",
 			Label:   "time from FAULT to STEP in SYSTEM",
 			Example: "failover(store, crash, promotion)",
-			Doc: "The median time from a fault that hits the primary to a step of the fail-over. " +
-				"A step that has not happened by the end of the run counts as taking longer than was observed (Kaplan and Meier, 1958)."},
+			Doc: "The median time from a fault on the primary to a given step of the failover. The steps are `suspicion` (a standby " +
+				"detects the failure), `decision` (a new primary is chosen), `promotion` (it starts serving) and `reroute` (DNS or the load balancer " +
+				"changes its target). If the run ends before the step, the time is treated as a lower bound (censored; Kaplan and Meier, 1958)."},
 		{Name: "accuracy", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.Share, Whole: true,
 			Evaluate: queryAccuracy,
-			Clause:   "VALUE of the time was free of false suspicions in SYSTEM WHEN",
-			Label:    "time without a wrong suspicion in SYSTEM WHEN",
+			Clause:   "the failure detectors of SYSTEM had no false suspicion for VALUE of the time WHEN",
+			Label:    "time without a false suspicion in SYSTEM WHEN",
 			Example:  "accuracy(store)",
-			Doc:      "Share of the time without a false suspicion of the primary, over all backups. Only time with a running primary counts. This is Chen's query accuracy probability."},
+			Doc: "The share of time in which a standby's failure detector correctly considers the primary alive. It is averaged " +
+				"over all standbys, and only time with a running primary counts. This is Chen's query accuracy probability."},
 		{Name: "mistaken", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "s", Whole: true,
 			Evaluate: mistakeLength,
 			Clause:   "a false suspicion in SYSTEM lasted VALUE s on average WHEN",
-			Label:    "length of a wrong suspicion in SYSTEM WHEN, s",
+			Label:    "length of a false suspicion in SYSTEM WHEN, s",
 			Example:  "mistaken(store)",
-			Doc:      "The mean length of a false suspicion, in seconds. During that time a backup believes that the primary is dead, although it is alive. This is Chen's mistake duration."},
+			Doc: "The mean duration of a false suspicion, in seconds. During a false suspicion, a standby's failure detector " +
+				"reports the primary as failed although it is running. This is Chen's mistake duration."},
 	}
 }
 
@@ -49,7 +53,7 @@ var failoverOrder = []string{"suspicion", "decision", "promotion", "reroute"}
 
 func checkFailover(s *experiments.Scenario, args experiments.Arguments) error {
 	if !slices.Contains(failoverOrder, args["step"]) {
-		return fmt.Errorf("a fail-over has no step %q: its steps are suspicion, decision, promotion and reroute", args["step"])
+		return fmt.Errorf("a failover has no step %q: its steps are suspicion, decision, promotion and reroute", args["step"])
 	}
 	return nil
 }

@@ -27,8 +27,10 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "primary",
-		Doc: "A key–value store with one primary, which accepts all writes and sends its log to backups. If the primary falls silent, a backup is promoted. " +
-			"At the start, the first machine is the primary, unless elect or failback is set.",
+		Doc: "A key–value store with one primary, which accepts all writes and replicates them to standbys. If the primary stops sending " +
+			"heartbeats, a standby is promoted. Use it to study failover time, data loss and split brain in databases such as PostgreSQL, MySQL, " +
+			"Redis and MongoDB. The first machine starts as the primary, unless `elect` or `failback` is set. In keys and values such as " +
+			"`min-backups` and `reads: backup`, the word backup means a standby.",
 		Differences: differences(),
 		Facts:       []string{backlogWrites, backlogSeconds, preferredFollows, preferredPassedOver, promotionRefused, transfersOrdered, transfersObeyed},
 		Verbs:       protocol.Verbs,
@@ -44,10 +46,11 @@ func Kind() *experiments.System {
 
 // What a store tells of itself, besides what its machines do.
 var (
-	falseSuspicion = &nodes.Event{Name: "mistake", Noun: "false suspicion", Doc: "a false suspicion: the primary was running (a primary that crashed and restarted does not count)"}
-	replaced       = &nodes.Event{Name: "takeover", Doc: "a backup is chosen in the place of another primary"}
-	reroute        = shared.Reroute
-	splitBrain     = &nodes.Event{Name: "split-brain", Noun: "split brain", Doc: "two machines serve as primary at the same time"}
+	falseSuspicion = &nodes.Event{Name: "mistake", Noun: "false suspicion", Doc: "a standby suspects a primary that is in fact running " +
+		"(a primary that crashed and restarted does not count)"}
+	replaced   = &nodes.Event{Name: "takeover", Doc: "a standby is chosen to replace the primary"}
+	reroute    = shared.Reroute
+	splitBrain = &nodes.Event{Name: "split-brain", Noun: "split brain", Doc: "two machines serve as primary at the same time"}
 )
 
 // options are the parameters of a store. Those that the protocol knows go
@@ -80,50 +83,82 @@ func (o *options) Params() []param.Param {
 	return slices.Concat([]param.Param{
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines, by site; default: all machines of all sites"},
 		{Name: "ack", Value: param.OrCounts(param.Choice(&o.Ack, "none one all majority", protocol.AckNone, protocol.AckOne, protocol.AckAll, ackMajority), &o.acks), Default: "one", Idle: o.alone,
-			Doc: "how many backups must have a write on disk before the client gets its answer: none (asynchronous), one (semi-synchronous) or all (synchronous); majority: enough for a majority of the voters, or all if arbiters leave too few. " +
-				"{B: 1} waits for one backup at site B, and {A2+B1: 1} for one of these two machines. The primary does not count: if that leaves too few, a write waits for those that are left, and always for at least one backup somewhere"},
+			Doc: "how many standbys must have a write on disk before it is acknowledged: `none` (asynchronous replication), `one` " +
+				"(semi-synchronous) or `all` (synchronous). `majority` waits until a majority of the voters have the write, or for all standbys if too " +
+				"many voters are arbiters for that. `{B: 1}` waits for one standby at site B, and `{A2+B1: 1}` for one of these two machines. The " +
+				"primary does not count towards such a group: if that leaves the group too small, a write waits for its remaining machines, and always " +
+				"for at least one standby somewhere"},
 		{Name: "in-sync", Value: param.Duration(&o.InSync, time.Millisecond, param.Day), Idle: o.alone,
-			Doc: "a write also waits for every backup that was up to date within this time, as in Kafka. A slow or dead backup drops out of this in-sync set, and returns when it has caught up. ack is then the minimum. Default: no such set"},
-		{Name: "refuse", Value: param.Bool(&o.Refuse), Doc: "with in-sync; true: refuse writes while too few backups are in sync, so that clients know that nothing was written; default: writes wait"},
+			Doc: "makes a write also wait for every standby that was up to date within this time, like Kafka's in-sync replica set. A " +
+				"slow or failed standby drops out of the set, and rejoins when it has caught up. `ack` is then the minimum number of acknowledgements. " +
+				"Default: no in-sync set"},
+		{Name: "refuse", Value: param.Bool(&o.Refuse), Doc: "with `in-sync`; whether the primary rejects writes while too few standbys " +
+			"are in sync, so that clients know that nothing was written; default: writes wait"},
 		{Name: "min-backups", Value: param.Int(&o.MinBackups, 0, param.MachinesMax),
-			Doc: "the primary refuses writes unless so many backups have answered it within max-lag (Redis's min-replicas-to-write). A write does not wait for them. With ack: none, this limits what a primary that is cut off can lose. Default: 0"},
-		{Name: "max-lag", Value: param.Duration(&o.MaxLag, time.Millisecond, param.Day), Idle: param.Unless(func() bool { return o.MinBackups > 0 }, "min-backups is 0"), Doc: "with min-backups; how long a backup counts after it has answered a heartbeat (Redis's min-replicas-max-lag). Default: 10s"},
-		{Name: "promote", Value: param.Text(&o.promote), Idle: o.withoutPromotions, Doc: "the only sites or machines, such as A or A+B1, that a fail-over may promote. The others still vote, and refuse a candidate whose log is behind theirs, so there may be no new primary. Default: all"},
-		{Name: "prefer", Value: param.Text(&o.prefer), Idle: o.withoutFailover, Doc: "a site or machines, such as B or A2+A3, that get a head start in a fail-over. Another backup is promoted if they are down, or if its log is ahead, and stays the primary unless failback is set. Default: all have the same chance"},
+			Doc: "the primary rejects writes unless this many standbys have responded within `max-lag` (Redis's min-replicas-to-write). " +
+				"A write does not wait for these standbys. With `ack: none`, this limits how many writes a primary can lose in a network partition. " +
+				"Default: 0"},
+		{Name: "max-lag", Value: param.Duration(&o.MaxLag, time.Millisecond, param.Day), Idle: param.Unless(func() bool { return o.MinBackups > 0 }, "min-backups is 0"), Doc: "with `min-backups`; how long a standby counts " +
+			"as connected after it has responded to a heartbeat (Redis's min-replicas-max-lag). Default: 10s"},
+		{Name: "promote", Value: param.Text(&o.promote), Idle: o.withoutPromotions, Doc: "the only sites or machines, such as `A` or " +
+			"`A+B1`, that a failover may promote. The other machines still vote, and reject a candidate whose log is behind theirs, so a failover " +
+			"may find no new primary. Default: all"},
+		{Name: "prefer", Value: param.Text(&o.prefer), Idle: o.withoutFailover, Doc: "a site or machines, such as `B` or `A2+A3`, that " +
+			"get a head start in the election of a new primary. Another standby is promoted if they are down or if its log is ahead of theirs. That " +
+			"standby then stays the primary unless `failback` is set. Default: no preference"},
 		{Name: "fallback", Value: param.Duration(&o.Fallback, 0, param.Day), Default: "0s", Idle: o.withoutWaiting,
-			Doc: "how long the primary waits for its backups. Then it goes on without them, until they have caught up. 0s: it never goes on without them; 10s: as in MySQL. Writes that are acknowledged without backups can be lost"},
-		{Name: "lag", Value: param.Times(&o.lag), Default: "0s", Idle: o.alone, Doc: "how long the primary keeps a write before it sends it to the backups; the order stays the same"},
+			Doc: "how long the primary waits for standbys before it falls back to asynchronous replication. It waits for them again once " +
+				"they have caught up. Writes that are acknowledged in between can be lost. 0s: never fall back; MySQL uses 10s"},
+		{Name: "lag", Value: param.Times(&o.lag), Default: "0s", Idle: o.alone, Doc: "replication lag: how long the primary delays each " +
+			"write before sending it to the standbys; writes stay in order"},
 		{Name: "reads", Value: param.Choice(&o.readsAt, "primary any backup backup-first primary-first", protocol.AtPrimary, protocol.AtAny, protocol.AtBackup, protocol.AtBackupFirst, protocol.AtPrimaryFirst), Default: "primary",
-			Doc: "who answers a read, unless its read-level says otherwise; primary: only the primary; any: every machine, from its own data, which may be out of date; backup: only backups; backup-first: also the primary, once no backup has answered two heartbeats; primary-first: the primary, or a backup that has missed its heartbeat"},
+			Doc: "which machines serve reads, unless the caller sets `read-level`; `primary`: only the primary; `any`: every machine, " +
+				"from its own data, which may be stale; `backup`: only standbys; `backup-first`: standbys, or the primary once no standby has responded " +
+				"for two heartbeats; `primary-first`: the primary, or a standby that has missed the primary's heartbeat"},
 		{Name: "sees", Value: param.Choice(&o.sees, "committed local received", 0, protocol.SeesLocal, protocol.SeesReceived),
-			Doc: "what a read may see, unless its read-level says otherwise; committed: writes that the machine knows to be acknowledged; local: all that it has, even a write that timed out or will be rolled back; received: committed at the primary, and local at a backup. Default: committed"},
+			Doc: "which writes are visible to a read, unless the caller sets `read-level`; `committed`: writes that the serving machine " +
+				"knows to be acknowledged; `local`: all writes that the machine has, even one that timed out or will be rolled back; `received`: like " +
+				"`committed` on the primary, and like `local` on a standby. Default: committed"},
 		{Name: "heartbeat", Value: param.Duration(&o.Interval, time.Millisecond, param.Day), Default: "100ms", Doc: "time between two heartbeats of the primary"},
-		{Name: "detector", Value: param.Group(&o.detector, "kind"), Default: "fixed", Doc: "how a backup decides that a silent primary is dead"},
-		{Name: "failover", Value: param.Bool(&o.failover), Default: "true", Doc: "promote a backup when the primary is suspected; false: suspect the primary, but promote nobody. The primary serves again after a restart, unless it has lost its log"},
+		{Name: "detector", Value: param.Group(&o.detector, "kind"), Default: "fixed", Doc: "the failure detector: how a standby decides " +
+			"that the primary has failed"},
+		{Name: "failover", Value: param.Bool(&o.failover), Default: "true", Doc: "whether a standby is promoted automatically when the " +
+			"primary seems to have failed. With `false`, standbys still suspect the primary but none is promoted, and the primary serves again after " +
+			"a restart unless it has lost its log"},
 		{Name: "elect", Value: param.Text(&o.elect),
-			Doc: "the name of a system of kind coordinator. Only the holder of a lock there may be the primary, also at the start, so a fail-over waits for a session to expire and not for the detector. " +
-				"The holder still needs the votes that hear asks for, and steps down and passes the lock on without them. It steps down when it is disconnected from the coordinator. Default: no coordinator"},
+			Doc: "the name of a system of kind `coordinator` to use for leader election. Only the machine that holds a lock in the " +
+				"coordinator may be the primary, even at the start of a run. A failover therefore waits for the old primary's session to expire, not for " +
+				"`detector`. The lock holder still needs the votes that `hear` requires; without them it steps down and releases the lock. It also " +
+				"steps down when it is disconnected from the coordinator. Default: no coordinator"},
 		{Name: "session", Value: param.Duration(&o.session, time.Millisecond, param.Day), Idle: param.Unless(func() bool { return o.elect != "" }, "elect is not set"),
-			Doc: "with elect; the session time-out that the machines ask for. Default: the coordinator's session"},
+			Doc: "with `elect`; the session timeout that the machines request from the coordinator. Default: the coordinator's `session`"},
 		{Name: "patience", Value: param.Duration(&o.Patience, time.Millisecond, param.Day), Default: "100ms",
-			Doc: "how long a candidate waits for votes before it asks again; it waits longer if answers take longer. A backup also waits for up to this time before it becomes a candidate"},
+			Doc: "the vote timeout: how long a candidate for primary waits for votes before it requests them again. The timeout grows if " +
+				"responses take longer. A standby also waits for up to this time before it becomes a candidate"},
 		{Name: "hear", Value: param.Word(&o.hear, "quorum", "all-reachable", "none", "majority", "manager"), Default: "quorum", Idle: o.alone,
-			Doc: "whose votes a candidate needs; quorum: those of a majority, and of enough machines to find every acknowledged write; all-reachable: those of all machines that answer; none: nobody's; majority: those of a majority, whatever ack says; " +
-				"manager: as all-reachable, and a manager outside the store must miss the primary too. The manager never fails, but the smaller side of a cut cannot reach it"},
-		{Name: "fencing", Value: param.Bool(&o.fencing), Default: "true", Idle: o.withoutFailover, Doc: "backups refuse writes from an old primary, that is, from the primary of an earlier epoch; false: an old primary can overwrite the log of the new one"},
+			Doc: "which votes a standby needs to become the primary; `quorum`: votes from a majority, and from enough machines to find " +
+				"every acknowledged write; `majority`: votes from a majority, regardless of `ack`; `all-reachable`: votes from all machines that " +
+				"respond; `none`: no votes; `manager`: like `all-reachable`, and an external failover manager (such as Orchestrator) must have lost " +
+				"contact with the primary too. The manager never fails, but the minority side of a network partition cannot reach it"},
+		{Name: "fencing", Value: param.Bool(&o.fencing), Default: "true", Idle: o.withoutFailover, Doc: "whether standbys reject writes from a deposed " +
+			"primary (one of an earlier epoch). With `false`, a deposed primary can overwrite the log of the new one"},
 		{Name: "lease", Value: param.Duration(&o.Lease, 0, param.Day), Default: "0s",
-			Doc: "how long the primary may serve after a majority has answered it; this majority promotes nobody else in that time; 0s: no lease"},
+			Doc: "the leader lease: how long the primary may serve after a majority has responded to it. That majority promotes no other " +
+				"machine during the lease. 0s: no lease"},
 		{Name: "deduplicate", Value: param.Int(&o.Deduplicate, 0, 1_000_000), Default: "0",
-			Doc: "how many of the latest operations the store remembers, as with the retryable writes of MongoDB. A retry of one of these gets its answer and has no second effect. " +
-				"A retry that comes later is treated as a new operation. 0: none, so that every retry may write again"},
+			Doc: "how many recent operations the store remembers in order to deduplicate retries, like MongoDB's retryable writes. A " +
+				"retry of a remembered operation gets the original response and is not applied again. A retry of an older operation is treated as new. " +
+				"0: no deduplication, so every retry may write again"},
 		{Name: "route", Value: param.Group(&o.route, "kind"), Default: "direct", Doc: "how clients find the primary"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of a machine's disk takes; a write takes 20us more, unless this is 0s"},
+		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes; a disk write takes " +
+			"another 20us, unless this is 0s"},
 		{Name: "defect", Value: param.Choice(d, "none volatile-votes any-backup unchecked-epochs volatile-identities early-comparison",
 			protocol.Defects{}, protocol.Defects{VolatileVotes: true}, protocol.Defects{AnyBackup: true}, protocol.Defects{UncheckedEpochs: true},
 			protocol.Defects{VolatileIdentities: true}, protocol.Defects{EarlyComparison: true}), Default: "none", Idle: o.harmless,
-			Doc: "a deliberate bug, which checks should find; volatile-votes: a crash erases votes; any-backup: voters accept a candidate whose log is behind theirs; " +
-				"unchecked-epochs: voters ignore that they have promised a later epoch; volatile-identities: a new primary does not know which operations are done; " +
-				"early-comparison: the primary compares values before earlier writes are done"},
+			Doc: "a deliberate bug, which the consistency checks should find; `volatile-votes`: a crash erases a machine's votes; " +
+				"`any-backup`: voters accept a candidate whose log is behind theirs; `unchecked-epochs`: voters ignore that they have already voted in a " +
+				"later epoch; `volatile-identities`: a new primary does not know which operations were applied, so it cannot deduplicate them; " +
+				"`early-comparison`: the primary evaluates a compare-and-set before earlier writes have completed"},
 		o.ConnectionsParam(),
 		o.demotedParam(),
 		o.reconnectParam(),
@@ -204,18 +239,29 @@ type detector struct {
 func (d *detector) Params() []param.Param {
 	return []param.Param{
 		{Name: "kind", Value: param.Word(&d.kind, "fixed", "nfd-s", "phi"), Default: "fixed",
-			Doc: "fixed: a time-out after the last heartbeat arrived; nfd-s: a time-out after each heartbeat was due (Chen), which needs clocks that agree; phi: learns the usual time between heartbeats (Hayashibara)"},
+			Doc: "the failure detection algorithm; `fixed`: a timeout after the last heartbeat arrived; `nfd-s`: a timeout after each " +
+				"heartbeat was due (Chen), which needs synchronized clocks; `phi`: the phi accrual detector (Hayashibara), which learns the usual time " +
+				"between heartbeats"},
 		{Name: "timeout", Value: param.Duration(&d.timeout, time.Millisecond, param.Day), Idle: d.overridden,
-			Doc: "how long a silence must be before the primary is suspected; default: the time of four heartbeats. fixed counts from the last arrival; nfd-s counts from the time at which the heartbeat was sent; phi adds an allowance for variation"},
+			Doc: "how long a standby waits for a heartbeat before it suspects the primary; default: four heartbeat intervals. `fixed` " +
+				"counts from the arrival of the last heartbeat; `nfd-s` counts from the time when it was sent; `phi` adds an allowance for jitter"},
 		{Name: "since", Value: param.Choice(&d.since, "heartbeat message miss", protocol.SinceHeartbeat, protocol.SinceMessage, protocol.SinceMiss), Idle: d.only("fixed"),
-			Doc: "fixed only: from when the time-out counts; heartbeat: the last heartbeat; message: the last heartbeat or replicated write; miss: the first heartbeat that is missed, or the kill of the primary's process. Default: heartbeat"},
+			Doc: "with `kind: fixed`; when the timeout starts; `heartbeat`: at the last heartbeat; `message`: at the last heartbeat or " +
+				"replicated write; `miss`: at the first missed heartbeat, or when the primary's process is killed. Default: heartbeat"},
 		{Name: "killed", Value: param.Duration(&d.killed, time.Millisecond, param.Day),
-			Doc: "a shorter time-out for a primary whose process is killed, which breaks its connections; default: a kill is noticed like any silence"},
-		{Name: "margin", Value: param.Duration(&d.margin, 1, param.Day), Idle: d.only("nfd-s"), Doc: "nfd-s only: how long a heartbeat may take to arrive (δ); default: the time-out minus the time between two heartbeats"},
-		{Name: "threshold", Value: param.Number(&d.threshold, 0.5, 300), Default: "8", Idle: d.only("phi"), Doc: "phi only: how unlikely a silence must be before the primary is suspected; 8 means a chance of 10^-8"},
-		{Name: "window", Value: param.Int(&d.window, 2, 65536), Default: "1000", Idle: d.only("phi"), Doc: "phi only: from how many of the last times between heartbeats it learns"},
-		{Name: "floor", Value: param.Duration(&d.floor, 1, param.Day), Default: "100ms", Idle: d.only("phi"), Doc: "phi only: the smallest standard deviation of the times between heartbeats that it assumes; without it, a primary with regular heartbeats is suspected at its first short delay"},
-		{Name: "pause", Value: param.Maybe(&d.pause, func(into *time.Duration) param.Value { return param.Duration(into, 0, param.Day) }), Idle: d.only("phi"), Doc: "phi only: how much longer than the mean time between heartbeats a silence may be before it looks suspicious; default: the time-out minus the time between two heartbeats"},
+			Doc: "a shorter timeout that applies when the primary's process is killed, because a kill closes its connections; default: " +
+				"the same timeout as for any other failure"},
+		{Name: "margin", Value: param.Duration(&d.margin, 1, param.Day), Idle: d.only("nfd-s"), Doc: "with `kind: nfd-s`; how long a heartbeat may " +
+			"take to arrive (δ); default: `timeout` minus the heartbeat interval"},
+		{Name: "threshold", Value: param.Number(&d.threshold, 0.5, 300), Default: "8", Idle: d.only("phi"), Doc: "with `kind: phi`; how unlikely a gap between " +
+			"heartbeats must be before the primary is suspected; 8 means a probability of 10^-8"},
+		{Name: "window", Value: param.Int(&d.window, 2, 65536), Default: "1000", Idle: d.only("phi"), Doc: "with `kind: phi`; how many recent gaps " +
+			"between heartbeats the detector learns from"},
+		{Name: "floor", Value: param.Duration(&d.floor, 1, param.Day), Default: "100ms", Idle: d.only("phi"), Doc: "with `kind: phi`; the minimum standard " +
+			"deviation that the detector assumes for the gaps between heartbeats. Without a minimum, a primary with very regular heartbeats would be " +
+			"suspected at its first short delay"},
+		{Name: "pause", Value: param.Maybe(&d.pause, func(into *time.Duration) param.Value { return param.Duration(into, 0, param.Day) }), Idle: d.only("phi"), Doc: "with `kind: phi`; the acceptable pause: how " +
+			"much longer than average a gap between heartbeats may be before it counts as late; default: `timeout` minus the heartbeat interval"},
 	}
 }
 

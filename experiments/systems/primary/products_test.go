@@ -209,9 +209,9 @@ measure: {from: 60s, to: 30m}`, expected)
 
 func TestWrongLevelsAndVotes(t *testing.T) {
 	for _, c := range [][3]string{
-		{"", "read-level: quorum", "is no level"}, {"", "read-level: primary+backup", "is no level"}, {"", "write-level: majority", "set its ack"},
-		{"", "read-level: majority", "ack: majority"}, {"replicas: 1", "read-level: backup", "no backup"}, {"hear: majority, votes: 5", "", "only 4"},
-		{"arbiters: 1, prefer: db.arbiter", "", "is no machine"},
+		{"", "read-level: quorum", "is not a read level"}, {"", "read-level: primary+backup", "is not a read level"}, {"", "write-level: majority", "set the store's key ack"},
+		{"", "read-level: majority", "ack: majority"}, {"replicas: 1", "read-level: backup", "no standby"}, {"hear: majority, votes: 5", "", "voters is 4"},
+		{"arbiters: 1, prefer: db.arbiter", "", "is neither a machine"},
 	} {
 		_, err := decode.File("a.yaml", []byte(farBackup), []string{"systems.db={" + c[0] + "}", "load.app={" + c[1] + "}"}, systems.Builtin())
 		if err == nil || !strings.Contains(err.Error(), c[2]) {

@@ -18,18 +18,20 @@ func measuresOfRestores() []*experiments.Measure {
 	return []*experiments.Measure{
 		{Name: "restored", Args: []experiments.Arg{measures.System}, Unit: experiments.Judgement, Whole: true, Evaluate: restored,
 			Example: "restored(store)",
-			Doc: "Whether the store got its data back after each deletion, and after each loss of all disks. It is violated if there was no readable copy, or if a fault without an end keeps the copies out of reach. " +
-				"It is undecided if the restore is not over at the end of the run, or if no primary can be elected then. How much the restore left out is told by lost and rpo."},
+			Doc: "Whether the store got its data back after each deletion, and after each loss of all disks. The check is violated if " +
+				"there was no readable backup, or if a permanent fault makes the backups unreachable. It is undecided if the run ends before the restore " +
+				"has finished, or while no primary can be elected. The measures `lost` and `rpo` tell how much data the restore did not recover."},
 		{Name: "restore-time", Args: []experiments.Arg{measures.System, {Name: "fault", Type: experiments.ArgFault}}, Unit: experiments.Recovery, Whole: true,
 			Evaluate: restoreSpells,
 			Values: func(o *experiments.Observation, args experiments.Arguments) []time.Duration {
 				return measures.Ended(restoreSpells(o, args))
 			},
-			Clause:  "the data of SYSTEM was back VALUE after FAULT",
-			Label:   "time from FAULT until SYSTEM has its data back",
+			Clause:  "the data of SYSTEM was restored VALUE after fault FAULT",
+			Label:   "time from FAULT until the data of SYSTEM is restored",
 			Example: "restore-time(store, oops)",
-			Doc: "The median time from a fault that destroys data until the store serves the restored data: detection, download and replay. " +
-				"Unlike rto, it does not end when clients are served from other keys or from empty ones. Data that is not back at the end counts as taking longer than was observed."},
+			Doc: "The median time from a fault that destroys data until the store serves the restored data. It includes detection, " +
+				"download and log replay. It can be longer than `rto`, which ends once requests succeed, even if they use other keys or find the deleted " +
+				"keys empty. If the run ends before the data is back, the time is treated as a lower bound (censored)."},
 	}
 }
 
@@ -43,9 +45,9 @@ func restored(o *experiments.Observation, args experiments.Arguments) experiment
 		q.Verdict = experiments.Holds
 	case !left.damaged || last < 0:
 	case left.repairs[last].failed:
-		q.Verdict, q.Reason = experiments.Violated, fmt.Sprintf("%s has lacked data since %s, and no readable copy from before that was left", system, roughly(left.repairs[last].from))
+		q.Verdict, q.Reason = experiments.Violated, fmt.Sprintf("system %q has been missing data since %s, and no readable backup from before then was left", system, roughly(left.repairs[last].from))
 	case left.stranded:
-		q.Verdict, q.Reason = experiments.Violated, fmt.Sprintf("%s has lacked data since %s, and its copies are down or cut off from it for good", system, roughly(left.repairs[last].from))
+		q.Verdict, q.Reason = experiments.Violated, fmt.Sprintf("system %q has been missing data since %s, and its backups are permanently down or unreachable", system, roughly(left.repairs[last].from))
 	case !o.Scenario.System(system).Options.(*options).any():
 		q.Verdict, q.Reason = experiments.Violated, uncopied(system, left.repairs[last].from)
 	}
@@ -53,7 +55,7 @@ func restored(o *experiments.Observation, args experiments.Arguments) experiment
 }
 
 func uncopied(system string, since sim.Time) string {
-	return fmt.Sprintf("%s has lacked data since %s, and has neither an archive nor a delayed replica", system, roughly(since))
+	return fmt.Sprintf("system %q has been missing data since %s, and has neither an archive nor a delayed replica", system, roughly(since))
 }
 
 // roughly prints a time in whole seconds.

@@ -117,12 +117,12 @@ func TestFailedRestoresAreNotLeftOut(t *testing.T) {
 func TestContradictoryCopies(t *testing.T) {
 	for setting, want := range map[string]string{
 		"systems.db.archive.keep=1s":     "erased before the next",
-		"systems.db.archive.takes=1h":    "under way at one time",
+		"systems.db.archive.takes=1h":    "in progress at once",
 		"systems.db.archive.log=5s":      "more often than snapshots",
 		"systems.db.archive.size=9000TB": "more than a year",
 		"systems.db.archive.at=D":        "apart",
-		"systems.db.ack={C: 1}":          "no machine of db",
-		"faults.oops.delete=A":           "no system of kind primary",
+		"systems.db.ack={C: 1}":          `neither a machine of system "db"`,
+		"faults.oops.delete=A":           "not a system of kind primary",
 		"faults.oops.share=0%":           "deletes nothing",
 	} {
 		if _, err := decode.File("a.yaml", []byte(archived), []string{setting}, systems.Builtin()); err == nil || !strings.Contains(err.Error(), want) {

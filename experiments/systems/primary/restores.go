@@ -12,7 +12,8 @@ import (
 	"nines/sim"
 )
 
-var damage = &nodes.Event{Name: "damage", Noun: "period with missing data", Doc: "the store lacks data, after a deletion or the loss of all disks; it lasts until the data is restored"}
+var damage = &nodes.Event{Name: "damage", Noun: "period with missing data", Doc: "the store is missing data after a deletion or the loss " +
+	"of all disks; the event lasts until the data is restored"}
 
 // restores is what a store knows of its copies, and of the damage to its data.
 type restores struct {

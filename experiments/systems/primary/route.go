@@ -23,15 +23,20 @@ type route struct {
 func (r *route) Params() []param.Param {
 	return append([]param.Param{
 		{Name: "kind", Value: param.Word(&r.kind, "direct", "dns", "balancer", "driver"), Default: "direct",
-			Doc: "direct: clients ask any machine, and backups name the primary; dns: clients look up the address of the primary, and remember it; balancer: clients ask a load balancer, which knows the primary; driver: as direct, but the users of a load share what they learn, as the threads of one application do"},
+			Doc: "how requests reach the primary; `direct`: clients contact any machine, and standbys redirect them to the primary; " +
+				"`dns`: clients look up the primary's address and cache it; `balancer`: clients call a load balancer, which forwards to the primary; " +
+				"`driver`: like `direct`, but all users of a workload share their knowledge of which machine is the primary, like the threads of one " +
+				"application"},
 		r.TTLParam(r.withoutChanges),
-		{Name: "by", Value: param.Word(&r.by, "primary", "checks"), Default: "primary", Idle: r.withoutDNS, Doc: "dns only: what changes the address: the new primary when it is promoted, or health checks"},
+		{Name: "by", Value: param.Word(&r.by, "primary", "checks"), Default: "primary", Idle: r.withoutDNS, Doc: "with `kind: dns`; what updates the DNS " +
+			"record; `primary`: the new primary, when it is promoted; `checks`: health checks"},
 	}, r.CheckParams(r.withoutChecks)...)
 }
 
 func (o *options) reconnectParam() param.Param {
 	p := o.reconnect.Param()
-	p.Idle = param.Unless(func() bool { return o.route.kind != "dns" && o.route.kind != "balancer" }, "the route names one machine, whose refusal is final")
+	p.Idle = param.Unless(func() bool { return o.route.kind != "dns" && o.route.kind != "balancer" }, "the route gives clients only one address, so "+
+		"a refused request fails at once")
 	return p
 }
 

@@ -33,11 +33,13 @@ type switchovers struct {
 func (o *options) switchoverParams() []param.Param {
 	return []param.Param{
 		{Name: "failback", Value: param.OrOff(param.Duration(&o.failback, time.Millisecond, param.Day)), Idle: o.withoutPreference,
-			Doc: "with prefer; a preferred machine is the first primary, and takes the lead back in a switchover when it has been back for so long (MongoDB's priority takeover). Default: off"},
+			Doc: "with `prefer`; how long a preferred machine must be back before a switchover makes it the primary again (MongoDB's " +
+				"priority takeover). With this key, a preferred machine also starts as the primary. Default: off"},
 		{Name: "switchover-timeout", Value: param.Duration(&o.switchoverTimeout, time.Millisecond, param.Day), Idle: o.withoutSwitchovers,
-			Doc: "for the fault transfer and for failback; a backup that needs longer to catch up does not take over. The primary refuses writes for at most so long while it waits. Default: 10s"},
+			Doc: "how long a standby may take to catch up in a planned switchover (the `transfer` fault, or `failback`). If it needs " +
+				"longer, it does not take over. The primary rejects writes for at most this long while it waits. Default: 10s"},
 		{Name: "switchover-takes", Value: param.Duration(&o.shutdown, 0, param.Day), Idle: o.withoutSwitchovers,
-			Doc: "how long the old primary needs to shut down in a switchover. The new one then needs takeover.takes. Default: 0s"},
+			Doc: "how long the old primary takes to shut down in a switchover. Promoting the new primary then takes `takeover.takes`. Default: 0s"},
 	}
 }
 
@@ -68,7 +70,7 @@ func (o *options) withoutPreference() string {
 // AcceptTransfer refuses a store of one machine.
 func (o *options) AcceptTransfer() error {
 	if o.Machines() == 1 {
-		return errors.New("a switchover needs a backup: set replicas to 2 or more")
+		return errors.New("a switchover needs a standby: set replicas to 2 or more")
 	}
 	o.transferred, o.route.manual = true, false
 	return nil

@@ -55,9 +55,9 @@ func (o *options) withoutHints() string {
 func (o *options) withoutSpeculation() string {
 	switch {
 	case o.Repair != protocol.RepairBlocking:
-		return "repair is not blocking, so each read asks all copies at once"
+		return "repair is not blocking, so each read queries all replicas at once"
 	case o.Fanout() == 1 && o.Hints != protocol.HintsSloppy:
-		return "a key has only one copy"
+		return "a key has only one replica"
 	}
 	return ""
 }
@@ -68,7 +68,8 @@ func (o *options) Advice(s *experiments.Scenario) string {
 	if trip < o.Timeout {
 		return o.impatient(s, trip)
 	}
-	return fmt.Sprintf("a round trip to the farthest replica takes %v on average, but replica-timeout is %v. Coordinators will believe that it is down. Set replica-timeout to a few round trips.", trip, o.Timeout)
+	return fmt.Sprintf("a round trip to the farthest replica takes %v on average, but replica-timeout is %v. Coordinators will mark that "+
+		"replica as down. Set replica-timeout to a few round trips.", trip, o.Timeout)
 }
 
 // impatient warns of a load that leaves its coordinator before a read from the farthest replica
@@ -82,8 +83,8 @@ func (o *options) impatient(s *experiments.Scenario, trip time.Duration) string 
 		if callee == nil || callee.Options.Places() != &o.Placement || l.Patience > 0 || l.Pinned || l.Script != nil || trip < patience {
 			continue
 		}
-		return fmt.Sprintf("a round trip to the farthest replica takes %v on average, but the load %s leaves a machine after %v, a third of its deadline. "+
-			"Requests can fail when a read needs that replica. Set the load's patience above the round trip.", trip, l.Name, patience.Round(time.Millisecond))
+		return fmt.Sprintf("a round trip to the farthest replica takes %v on average, but workload %q tries another machine after %v, a "+
+			"third of its deadline. Requests can fail when a read needs that replica. Set the workload's key patience above the round trip.", trip, l.Name, patience.Round(time.Millisecond))
 	}
 	return ""
 }
@@ -91,26 +92,36 @@ func (o *options) impatient(s *experiments.Scenario, trip time.Duration) string 
 func differences() []experiments.Difference {
 	const cassandra, dynamo = "Cassandra", "Dynamo"
 	return []experiments.Difference{
-		{Product: cassandra, Text: "Its read repair is blocking since version 4. The default here is async, which asks and repairs all copies, also at read: one. Set repair: blocking."},
-		{Product: cassandra, Text: "With read_repair NONE it asks only as many copies as the level needs. With repair: off a read asks all of them and takes the first answers."},
-		{Product: cassandra, Text: "It reads one value and digests of the others, and reads again if they differ. Here each copy sends its value, so a read that repairs takes one round trip less."},
-		{Product: cassandra, Text: "A read asks at most one more replica, and none at EACH_QUORUM. Here a speculative retry works at each level, and a read also replaces each replica that refuses or times out."},
-		{Product: cassandra, Text: "Its dynamic snitch avoids a slow replica for up to 10 minutes. Here a coordinator with repair: blocking tries it again after 10s."},
-		{Product: cassandra, Text: "It finds dead machines by gossip, within some seconds, and waits 5s for a read and 2s for a write. Here a coordinator gives a replica up after one replica-timeout, 400ms by default."},
+		{Product: cassandra, Text: "Read repair has been blocking since Cassandra 4. The model's default is `repair: async`, which " +
+			"queries and repairs all replicas, even with `read: one`. To match Cassandra, set `repair: blocking`."},
+		{Product: cassandra, Text: "With read_repair NONE, Cassandra queries only as many replicas as the consistency level needs. With " +
+			"`repair: off`, the model queries all replicas and uses the first responses."},
+		{Product: cassandra, Text: "Cassandra reads the value from one replica and digests from the others, and reads again if they " +
+			"differ. In the model every replica sends its value, so a read that triggers a repair takes one round trip less."},
+		{Product: cassandra, Text: "A speculative retry queries at most one more replica, and none at EACH_QUORUM. In the model it works " +
+			"at every consistency level, and a read also tries another replica for each one that refuses or times out."},
+		{Product: cassandra, Text: "The dynamic snitch avoids a slow replica for up to 10 minutes. In the model, a coordinator with " +
+			"`repair: blocking` tries that replica again after 10s."},
+		{Product: cassandra, Text: "Cassandra detects failed machines by gossip within seconds, and has timeouts of 5s for reads and 2s " +
+			"for writes. In the model, a coordinator marks a replica as down after one `replica-timeout` (400ms by default)."},
 		{
 			Product: cassandra, ID: "periodic-sync", Direction: "optimistic",
 			When: "hit(crash) > 0 and hit(crash) >= sum(copies) max sum(copies-at) and sum(copies) + sum(copies-at) > 0 or hit(crash) >= machines min 3 and sum(copies) + sum(copies-at) = 0",
-			Text: "By default it syncs its commit log every 10s, so a power cut can lose acknowledged writes. Here a replica syncs before it answers, as with commitlog_sync: batch.",
+			Text: "By default the commit log is synced every 10s, so a power failure can lose acknowledged writes. The model syncs every " +
+				"write first, like commitlog_sync: batch.",
 		},
-		{Product: cassandra, Text: "Its drivers send a request to an owner of the key. Here a user keeps to one coordinator, so reads at one tend to see the same copy each time."},
-		{Product: cassandra, Text: "It purges tombstones during compaction, some time after gc_grace_seconds. Here they go within one probe after tombstone-grace."},
-		{Product: cassandra, Text: "It has lightweight transactions, counters and range reads, and machines can join and leave. None of these is modelled."},
+		{Product: cassandra, Text: "Token-aware drivers send each request to a replica of its key. In the model each user sticks to one " +
+			"coordinator, so reads at level `one` tend to go to the same replica each time."},
+		{Product: cassandra, Text: "Cassandra purges tombstones during compaction, some time after gc_grace_seconds. The model purges " +
+			"them at most one `probe` interval after `tombstone-grace`."},
+		{Product: cassandra, Text: "Lightweight transactions, counters, range reads, and machines that join or leave the ring are not modelled."},
 		{
 			Product: cassandra, ID: "bootstrap", Direction: "pessimistic",
 			When: "shortest(amnesia) >= 0s",
-			Text: "A replaced node streams its data before it serves. Here it serves at once, so more reads are stale.",
+			Text: "A replacement node streams its data before it serves. In the model it serves at once, so more reads are stale.",
 		},
-		{Product: dynamo, Text: "It keeps concurrent writes apart with version vectors, and the application merges them. Here the latest time wins. The kind multi keeps concurrent versions."},
-		{Product: dynamo, Text: "It uses sloppy quorums and anti-entropy. Both are off by default: set hints: sloppy and anti-entropy."},
+		{Product: dynamo, Text: "Dynamo tracks concurrent writes with version vectors, and the application merges them. In the model the " +
+			"latest timestamp wins. To keep concurrent versions, use the kind `multi`."},
+		{Product: dynamo, Text: "Dynamo uses sloppy quorums and anti-entropy. In the model both are off by default: set `hints: sloppy` and `anti-entropy`."},
 	}
 }

@@ -12,8 +12,9 @@ var _ judge.Promising = (*options)(nil)
 func (*options) Promises() []string { return []string{judge.NoLoss, "invariants(%s)"} }
 
 func invariants() *experiments.Measure {
-	const doc = "What the levels promise, checked against the disks whenever a machine confirms something. A replica has what it confirms, and never goes back to an older value. " +
-		"An acknowledged write has the copies that its level asks for. A read returns the newest value of as many replicas as its level asks for, and with blocking repair as many have that value. " +
-		"A hint is kept until it is delivered or expires."
+	const doc = "Whether the store kept the guarantees of its consistency levels. They are checked against the disks whenever a machine " +
+		"sends an acknowledgement. A replica has every write that it acknowledges, and never reverts to an older value. An acknowledged write is " +
+		"on as many replicas as its level requires. A read returns the newest value among as many replicas as its level requires; with blocking " +
+		"read repair, that many replicas then have the value. A hint is kept until it is delivered or expires."
 	return shared.Invariants(doc, func(a account) experiments.Quantity { return a.invariants })
 }

@@ -27,13 +27,16 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "quorum",
-		Doc: "A key–value store without a leader, like Dynamo or Cassandra. Each key has several copies, and you choose how many must answer. " +
-			"The machine that serves a client is the coordinator. A write gets the time of its clock, and the latest time wins. Hints, read repair and anti-entropy bring old copies up to date. " +
-			"A delete writes a tombstone, which is a marker that wins over older values.",
+		Doc: "A leaderless key–value store with tunable consistency, like Dynamo or Cassandra. Each key is stored on several replicas, " +
+			"and you choose how many must respond to a read and to a write. Use it to weigh availability and latency against stale reads and lost " +
+			"writes. The machine that receives a request is its coordinator. The coordinator timestamps each write with its own clock, and the " +
+			"latest timestamp wins. Hinted handoff, read repair and anti-entropy bring stale replicas up to date. A delete writes a tombstone, a " +
+			"marker that overrides older values.",
 		Differences: differences(),
 		Exceptions: []experiments.Exception{{
 			Law: experiments.Healing, Case: "amnesia of A",
-			Reason: "A replica that has lost its disk gets a key back only when the key is read or written, as in Cassandra until somebody runs a repair. Set anti-entropy to restore the others.",
+			Reason: "A replica that has lost its disk gets a key back only when the key is read or written, as in Cassandra until an " +
+				"operator runs a repair. Set `anti-entropy` to restore the remaining keys.",
 		}},
 		Verbs:    []*ask.Verb{ask.Read, ask.Write, ask.Delete},
 		Keeps:    100,
@@ -61,32 +64,45 @@ func (o *options) Params() []param.Param {
 	return []param.Param{
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines that hold data, by site; default: all machines of all sites"},
 		{Name: "coordinators", Value: param.Places(&o.Coordinators), Doc: "machines that serve clients but own no keys, by site; if there are any, only these serve clients"},
-		{Name: "copies", Value: param.Int(&o.copies, 1), Doc: "replicas that hold each key (N), spread evenly over the sites; default: 3, or all if there are fewer"},
-		{Name: "copies-at", Value: param.Places(&o.bySite), Doc: "replicas that hold each key at each site, instead of \"copies\""},
-		{Name: "tokens", Value: param.Int(&o.tokens, 1, 256), Default: "16", Idle: o.withoutChoice, Doc: "virtual nodes: the places of each replica on the ring; more spread the keys more evenly"},
+		{Name: "copies", Value: param.Int(&o.copies, 1), Doc: "the replication factor (N): how many replicas hold each key, spread " +
+			"evenly over the sites; default: 3, or all if there are fewer"},
+		{Name: "copies-at", Value: param.Places(&o.bySite), Doc: "the replication factor for each site, such as `{east: 3, west: 3}`; use it instead of `copies`"},
+		{Name: "tokens", Value: param.Int(&o.tokens, 1, 256), Default: "16", Idle: o.withoutChoice, Doc: "virtual nodes: how many positions each " +
+			"replica has on the hash ring; more tokens spread the keys more evenly"},
 		{Name: "read", Value: levelParam(&o.read, levelNames), Default: "quorum",
-			Doc: "copies that a read waits for (R), unless its sender sets read-level; quorum: a majority; local-one: one at the coordinator's site; local-quorum: a majority at the coordinator's site; each-quorum: a majority at each site"},
-		{Name: "write", Value: levelParam(&o.write, "any, "+levelNames), Default: "quorum", Doc: "copies that a write waits for (W), unless its sender sets write-level; any: even a hint is enough"},
+			Doc: "how many replicas a read waits for (R), unless the caller sets `read-level`; `quorum`: a majority; `local-one`: one at " +
+				"the coordinator's site; `local-quorum`: a majority at the coordinator's site; `each-quorum`: a majority at each site"},
+		{Name: "write", Value: levelParam(&o.write, "any, "+levelNames), Default: "quorum", Doc: "how many replicas a write waits for (W), " +
+			"unless the caller sets `write-level`; the levels are those of `read`, plus `any`, for which a stored hint is enough"},
 		{Name: "hints", Value: param.Choice(&o.Hints, "off coordinator sloppy", protocol.HintsOff, protocol.HintsCoordinator, protocol.HintsSloppy), Default: "coordinator", Idle: o.alone,
-			Doc: "who keeps a write for a replica that does not answer, and delivers it later; coordinator: as in Cassandra, the hint counts only for \"write: any\"; " +
-				"sloppy: as in Dynamo, another replica stands in and counts, so a read can miss an acknowledged write"},
+			Doc: "where writes for an unreachable replica are kept until it returns (hinted handoff); `coordinator`: on the coordinator, " +
+				"as in Cassandra, and the hint counts as an acknowledgement only with `write: any`; `sloppy`: on a substitute replica that counts " +
+				"towards the quorum, as in Dynamo, so a read can miss an acknowledged write"},
 		{Name: "hint-window", Value: param.Duration(&o.HintWindow, 0, 365*param.Day), Default: "3h", Idle: o.withoutHints,
-			Doc: "a coordinator keeps no further hints for a replica that it has believed to be down for this long (Cassandra's max_hint_window); stand-ins have no such limit"},
+			Doc: "a coordinator stops storing hints for a replica that it has considered down for this long (Cassandra's " +
+				"max_hint_window); the substitute replicas of `hints: sloppy` have no such limit"},
 		{Name: "tombstone-grace", Value: param.Duration(&o.Grace, 0, 365*param.Day), Default: "10d",
-			Doc: "how long tombstones and hints are kept (Cassandra's gc_grace_seconds); a replica that misses a delete for longer brings the value back: see zombies"},
+			Doc: "how long tombstones and hints are kept (Cassandra's gc_grace_seconds). A replica that has not learned of a delete by " +
+				"then brings the deleted value back: see the measure `zombies`"},
 		{Name: "repair", Value: param.Choice(&o.Repair, "off async blocking blocking-all", protocol.RepairOff, protocol.RepairAsync, protocol.RepairBlocking, protocol.RepairBlockingAll), Default: "async", Idle: o.alone,
-			Doc: "read repair; async: a read compares all copies in the background and updates the old ones; " +
-				"blocking: as in Cassandra 4, a read asks only as many copies as its level needs, the nearest first, and updates these before it answers, so a read at one repairs nothing; " +
-				"blocking-all: as async, but a read updates the copies that it counted before it answers"},
+			Doc: "read repair; `async`: a read compares all replicas in the background and updates the stale ones; `blocking`: as in " +
+				"Cassandra 4, a read queries only as many replicas as its consistency level needs, nearest first, and updates them before it responds, " +
+				"so a read at level `one` repairs nothing; `blocking-all`: like `async`, but the replicas that counted towards the level are updated " +
+				"before the read responds"},
 		{Name: "speculative-retry", Value: levelParam(&o.speculation, speculationForms), Idle: o.withoutSpeculation,
-			Doc: "with repair: blocking; when a read that still waits asks one more replica: after a percentile of the coordinator's recent reads, or after a fixed time. " +
-				"off: never, so reads fail at a dead replica until the coordinator believes that it is down. Default: p99, as in Cassandra"},
+			Doc: "with `repair: blocking`; how long a read waits before it queries one more replica: a percentile of the coordinator's " +
+				"recent read latencies, or a fixed time. With `off`, reads that go to a failed replica fail until the coordinator marks it as down. " +
+				"Default: p99, as in Cassandra"},
 		{Name: "anti-entropy", Value: param.Duration(&o.AntiEntropy, 0, 365*param.Day), Default: "0s", Idle: o.alone, Doc: "how often each replica compares its Merkle tree with one other replica, each in turn; 0s: never"},
-		{Name: "replica-timeout", Value: param.Duration(&o.Timeout, time.Millisecond, param.Day), Default: "400ms", Doc: "how long a coordinator waits for a replica before it believes the replica is down; keep it above the round trip"},
-		{Name: "probe", Value: param.Duration(&o.Probe, time.Millisecond, param.Day), Default: "1s", Doc: "how often a machine checks whether such replicas are back, delivers its hints and purges old tombstones"},
+		{Name: "replica-timeout", Value: param.Duration(&o.Timeout, time.Millisecond, param.Day), Default: "400ms", Doc: "how long a coordinator waits for a replica " +
+			"before it marks the replica as down; keep it above the round-trip time"},
+		{Name: "probe", Value: param.Duration(&o.Probe, time.Millisecond, param.Day), Default: "1s", Doc: "how often a machine probes the replicas that " +
+			"it has marked as down, delivers its hints and purges expired tombstones"},
 		{Name: "ties", Value: param.Choice(&o.TiesByArrival, "value arrival", false, true), Default: "value",
-			Doc: "which of two writes with the same time wins; value: a delete, or else the greater value; arrival: the first to arrive, which is a deliberate bug"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of a machine's disk takes; a write takes 20us more, unless this is 0s"},
+			Doc: "which of two writes with the same timestamp wins; `value`: a delete, or else the greater value; `arrival`: the first " +
+				"to arrive, which is a deliberate bug"},
+		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes; a disk write takes " +
+			"another 20us, unless this is 0s"},
 		o.ConnectionsParam(),
 		o.reconnect.Param(),
 	}
@@ -112,7 +128,7 @@ func (o *options) Level(text string, write bool) (int64, error) {
 	if write {
 		names = "any, " + names
 	} else if l == protocol.Any {
-		return 0, errors.New("the level any is only for writes: use one")
+		return 0, errors.New("the consistency level \"any\" is only for writes: use \"one\"")
 	}
 	if l == protocol.Any && !o.hintsSuffice { // runs share the options, so only the first call may write
 		o.hintsSuffice = true
@@ -126,7 +142,7 @@ func (o *options) Level(text string, write bool) (int64, error) {
 	}
 	for _, site := range o.Asked() {
 		if (l == protocol.LocalQuorum || l == protocol.LocalOne) && site.Machines > 0 && !o.hasAllKeys(site.Name) {
-			return 0, fmt.Errorf("%s needs a copy of each key at the site %s: set copies-at", text, site.Name)
+			return 0, fmt.Errorf("%s needs a replica of each key at site %q: set copies-at", text, site.Name)
 		}
 	}
 	return int64(l), nil
@@ -158,7 +174,7 @@ const machinesMax = 200
 func (o *options) Check(*experiments.Scenario) (string, error) {
 	for _, site := range o.bySite {
 		if have := counts(o.Replicas)[site.Name]; site.Machines > have {
-			return "copies-at", fmt.Errorf("the site %s has more copies (%d) than replicas (%d)", site.Name, site.Machines, have)
+			return "copies-at", fmt.Errorf("site %q has more copies of each key (%d) than machines to hold them (%d)", site.Name, site.Machines, have)
 		}
 	}
 	switch {
@@ -169,7 +185,7 @@ func (o *options) Check(*experiments.Scenario) (string, error) {
 	case o.bySite != nil && total(o.bySite) == 0:
 		return "copies-at", errors.New("a key needs at least 1 copy")
 	case o.copies > o.Machines():
-		return "copies", fmt.Errorf("there are more copies (%d) than replicas (%d)", o.copies, o.Machines())
+		return "copies", fmt.Errorf("there are more copies of each key (%d) than machines to hold them (%d)", o.copies, o.Machines())
 	}
 	if _, err := speculation(o.speculation); err != nil {
 		return "speculative-retry", err

@@ -109,12 +109,12 @@ func TestImpossibleSettings(t *testing.T) {
 		"read: any":                             "only for writes",
 		"write: 3":                              "a number from 1 to 2",
 		"read: most":                            "expected one, quorum",
-		"copies: 3":                             "more copies (3) than replicas (2)",
-		"copies-at: {A: 2}":                     "the site A has more copies",
+		"copies: 3":                             "more copies of each key (3) than machines to hold them (2)",
+		"copies-at: {A: 2}":                     `site "A" has more copies`,
 		"copies-at: {A: 0}":                     "at least 1 copy",
 		"copies: 1, copies-at: {A: 1}":          "either",
-		"copies: 1, read: local-quorum":         "at the site A",
-		"copies-at: {A: 1}, read: local-quorum": "at the site B",
+		"copies: 1, read: local-quorum":         `at site "A"`,
+		"copies-at: {A: 1}, read: local-quorum": `at site "B"`,
 	} {
 		_, err := decode.File("x", []byte(wiped), []string{"systems.store={" + setting + "}"}, registry())
 		if err == nil || !strings.Contains(err.Error(), want) {
@@ -190,7 +190,7 @@ func TestTheFirstLevelOnTheWayCounts(t *testing.T) {
 
 func TestWrongLevels(t *testing.T) {
 	for _, c := range [][]string{ // the error, and replacements
-		{"x:6:40: the level any is only for writes", "deadline: 5s", "read-level: any"},
+		{"x:6:40: the consistency level \"any\" is only for writes", "deadline: 5s", "read-level: any"},
 		{"x:5:53: expected any, one, quorum", "store: {}", "store: {write-level: most}"},
 		{"x:6:77: expected any, one", "write: 0", "write: 0, level: 3"},
 		{"x:6:40: store is a register", "deadline: 5s", "read-level: one", "quorum", "register"},

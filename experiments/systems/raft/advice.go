@@ -16,12 +16,14 @@ func (o *Options) Advice(s *experiments.Scenario) string {
 	h, _, _ := o.settings(s)
 	trip := o.longestTrip(s)
 	if trip >= h.MinTimeout {
-		return fmt.Sprintf("a round trip between the farthest members takes %v on average, but election time-outs start at %v. The group may fail to keep a leader. Set election to about ten round trips.",
+		return fmt.Sprintf("a round trip between the farthest members takes %v on average, but election timeouts start at %v. The group "+
+			"may fail to keep a leader. Set election to about ten round trips.",
 			trip.Round(time.Millisecond), h.MinTimeout)
 	}
 	// The candidate writes its vote before it asks, and each voter before it answers.
 	if vote := trip + 2*mean(o.disk); o.Machines() > 1 && vote >= h.MinTimeout {
-		return fmt.Sprintf("a vote needs a round trip and two syncs of a disk, which take %v on average, but election time-outs start at %v. The group may fail to elect a leader. Set election to about ten times that.",
+		return fmt.Sprintf("a vote needs a round trip and two syncs of a disk, which take %v on average, but election timeouts start at "+
+			"%v. The group may fail to elect a leader. Set election to about ten times that.",
 			vote.Round(time.Millisecond), h.MinTimeout)
 	}
 	return ""

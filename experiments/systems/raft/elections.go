@@ -8,16 +8,17 @@ import (
 
 var electionTime = &experiments.Measure{
 	Name: "election-time", Args: []experiments.Arg{measures.System, measures.Percentile}, Unit: experiments.Span, Whole: true, Once: true, Evaluate: settling,
-	Clause: "the PERCENTILE time until SYSTEM had a lasting leader was VALUE", Label: "PERCENTILE time until SYSTEM has a lasting leader", Example: "election-time(store, p99)",
-	Doc: "The time from the first measured moment without a leader to the last one: the mean of all runs, or a percentile of them. It is meant for runs with one failure. " +
-		"Unlike leaderless, it includes leaders that are deposed at once. In the mean, an election that is not over counts until the end of the measurement. " +
-		"In a percentile, it counts as lasting longer (Kaplan and Meier, 1958).",
+	Clause: "the PERCENTILE time until SYSTEM had a stable leader was VALUE", Label: "PERCENTILE time until SYSTEM has a stable leader", Example: "election-time(store, p99)",
+	Doc: "The time that a group needs to elect a stable leader, as the mean or a percentile over all runs. It spans from the first to " +
+		"the last leaderless moment of the measurement, so it is meant for runs with a single failure. Unlike `leaderless`, it includes the time " +
+		"under leaders that are quickly deposed. In the mean, an unfinished election counts until the end of the measurement. In a percentile, " +
+		"that time is treated as a lower bound (censored; Kaplan and Meier, 1958).",
 }
 
 var slowElection = &experiments.Measure{
 	Name: "slow-election", Args: []experiments.Arg{measures.System, {Name: "limit", Type: experiments.ArgSpan}}, Unit: experiments.Chance, Whole: true, Evaluate: slow,
-	Clause: "the system SYSTEM took more than LIMIT to elect a lasting leader in VALUE of the runs", Label: "elections in SYSTEM that take more than LIMIT", Example: "slow-election(store, 1s)",
-	Doc: "The chance that election-time is longer than a limit. The measurement must go on beyond the limit.",
+	Clause: "the system SYSTEM took more than LIMIT to elect a stable leader in VALUE of the runs", Label: "elections in SYSTEM that take more than LIMIT", Example: "slow-election(store, 1s)",
+	Doc: "The probability that `election-time` exceeds a limit. The measurement must continue for longer than that limit after the failure.",
 }
 
 func slow(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {

@@ -21,7 +21,8 @@ func Faults() []*experiments.FaultKind {
 	}
 	return []*experiments.FaultKind{
 		kind("join", "{join: B1, at: 10s}",
-			"Machines join their consensus group, one at a time. Each gets its vote when it has caught up. They leave when the fault ends.",
+			"Machines join their consensus group, one at a time. Each becomes a voter once it has caught up with the log. They leave the "+
+				"group when the fault ends.",
 			&membership{func(p *host.Plan, s raft.Set) { p.Voters |= s }}),
 		kind("leave", "{leave: A1, at: 10s, for: 20s}",
 			"Machines leave their consensus group, one at a time, if a working majority remains. They keep running, and join again when the fault ends.",
@@ -57,7 +58,7 @@ func (action) CheckTarget(s *experiments.Scenario, name string) error {
 func (m membership) CheckTarget(s *experiments.Scenario, name string) error {
 	groups := groupsNamed(s, name)
 	if groups != nil && !slices.ContainsFunc(groups, func(p experiments.Placed) bool { return !p.Options.(grouping).consensus().Fixed }) {
-		return fmt.Errorf("the members of %s cannot change, because its kind is %s: this fault needs the kind raft, etcd or coordinator", groups[0].Name, groups[0].Kind.Kind)
+		return fmt.Errorf("the members of system %q cannot change, because its kind is %s: this fault needs the kind raft, etcd or coordinator", groups[0].Name, groups[0].Kind.Kind)
 	}
 	return m.action.CheckTarget(s, name)
 }

@@ -14,11 +14,12 @@ import (
 
 // What only somebody who sees all members can tell.
 var (
-	election  = &nodes.Event{Name: "election", Doc: "the first candidate of a new term asked for votes"}
+	election  = &nodes.Event{Name: "election", Doc: "the first candidate of a new term requested votes"}
 	elected   = &nodes.Event{Name: "elected", Noun: "successful election", Doc: "a candidate won its election and became the leader"}
 	splitVote = &nodes.Event{Name: "split-vote", Noun: "split vote", Doc: "a term had several candidates, and none had won when the next term began"}
 	overwrite = &nodes.Event{Name: "overwrite", Unit: "overwritten entries", Doc: "a member replaced entries of its log by those of a later leader; the amount counts each entry once"}
-	noLeader  = &nodes.Event{Name: "no-leader", Noun: "period without a leader", Doc: "nobody leads; the latest leader is down, is paused or has stepped down. A leader that is cut off counts as leading until it steps down"}
+	noLeader  = &nodes.Event{Name: "no-leader", Noun: "period without a leader", Doc: "the group has no leader; the latest leader is " +
+		"down, is paused or has stepped down. A leader that is isolated by a network partition counts as the leader until it steps down"}
 )
 
 // Events are what a Group tells of itself.

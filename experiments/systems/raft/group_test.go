@@ -82,9 +82,9 @@ func TestBehaviours(t *testing.T) {
 
 func TestWrongOptions(t *testing.T) {
 	for options, want := range map[string]string{
-		"heartbeat: 1s":       "the shortest time-out is 150ms",
+		"heartbeat: 1s":       "the minimum election timeout (150ms)",
 		"lease: 1s":           "without reads: lease",
-		"prefer: A2":          `"A2" is no machine of store`,
+		"prefer: A2":          `"A2" is neither a machine of system "store"`,
 		"voters: A, first: B": "not among the voters",
 		"replicas: {A: 64}":   "between 1 and 63",
 	} {
@@ -121,7 +121,7 @@ func TestAdviceCountsJitterAndDisks(t *testing.T) {
 func TestEventsInSentences(t *testing.T) {
 	for measure, want := range map[string]string{
 		"count(elected)":          "the number of successful elections was X",
-		"count(no-leader, store)": "the number of periods without a leader in store was X",
+		"count(no-leader, store)": "the number of periods without a leader in \"store\" was X",
 		"count(snapshot)":         "the number of bursts of snapshots was X",
 		"amount(overwrite)":       "the number of overwritten entries was X",
 		"P(election)":             "the chance of an election in a run was X",

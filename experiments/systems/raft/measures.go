@@ -16,16 +16,19 @@ func Measures() []*experiments.Measure {
 	return []*experiments.Measure{
 		{Name: "invariants", Args: system, Unit: experiments.Judgement, Whole: true, Evaluate: invariants,
 			Clause: "the system SYSTEM kept the invariants of Raft", Label: "invariants of Raft in SYSTEM", Example: "invariants(store)",
-			Doc: "The guarantees of Raft, checked at every change of every member. A term has at most one leader. Logs that share an entry are equal up to it. " +
-				"A leader has all entries that were committed in earlier terms. The committed part of the log only grows."},
-		judge.LostMeasure("writes", "A write is lost if it is not in the leader's log or its snapshot at the end of the run; without a leader, if no member has it."),
+			Doc: "Whether the safety properties of Raft held, checked at every state change of every member. A term has at most one " +
+				"leader. Logs that share an entry are identical up to that entry. A leader has all entries that were committed in earlier terms. The " +
+				"committed part of the log only grows."},
+		judge.LostMeasure("writes", "A write is lost if it is in neither the leader's log nor its snapshot at the end of the run. If "+
+			"there is no leader, a write is lost if no member has it."),
 		{Name: "leaderless", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.Span, Whole: true, Evaluate: leaderless, Values: vacancies,
 			Clause: "the system SYSTEM had no leader for VALUE WHEN", Label: "time without a leader in SYSTEM WHEN", Example: "leaderless(store)",
-			Doc: "The total time in which nobody led, including the time before the first election. A leader that is cut off counts as leading until it steps down."},
+			Doc: "The total time without a leader, including the time before the first election. A leader that is isolated by a network " +
+				"partition counts as the leader until it steps down."},
 		electionTime, slowElection,
 		{Name: "terms", Args: system, Unit: experiments.Count, Counts: "terms", Whole: true, Evaluate: terms,
 			Clause: "the system SYSTEM went through VALUE terms", Label: "terms of SYSTEM", Example: "terms(store)",
-			Doc: "The highest term that any member has reached. Each election begins a term, so an undisturbed group stays in term 1."},
+			Doc: "The highest term that any member has reached. Each election starts a new term, so a group that keeps its first leader stays in term 1."},
 	}
 }
 

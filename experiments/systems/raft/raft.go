@@ -25,12 +25,17 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "raft",
-		Doc: "A key–value store on the consensus algorithm Raft (Ongaro and Ousterhout, 2014). The members elect a leader, which answers a write when a majority has it on disk. Followers tell clients who leads. " +
-			"The faults join, leave and transfer change the members and the leader. Members change one at a time; there is no joint consensus.",
+		Doc: "A key–value store replicated with the Raft consensus algorithm (Ongaro and Ousterhout, 2014). The members elect a leader, " +
+			"which acknowledges a write once a majority has it on disk. Followers redirect clients to the leader. Use it to study elections, commit " +
+			"latency and the loss of quorum. The faults `join` and `leave` change the membership, one member at a time (there is no joint " +
+			"consensus), and `transfer` moves the leadership.",
 		Differences: []experiments.Difference{
-			{Product: "Ongaro's Raft", Text: "It gives each client a session, so that a retry never writes twice. Here a retry writes again, unless deduplicate remembers the first attempt."},
-			{Product: "Ongaro's Raft", Text: "It can change several members at once, by joint consensus, and sends a snapshot in chunks. Here members change one at a time, and a snapshot is one message."},
-			{Product: "Consul", Text: "Its followers forward requests to the leader. Here they name the leader, so a client that cannot reach the leader is not served. The kind etcd forwards."},
+			{Product: "Ongaro's Raft", Text: "Each client has a session, so a retry is never applied twice. In the model a retry is " +
+				"applied again, unless `deduplicate` remembers the first attempt."},
+			{Product: "Ongaro's Raft", Text: "Joint consensus can change several members at once, and snapshots are sent in chunks. In " +
+				"the model, members change one at a time, and a snapshot is one message."},
+			{Product: "Consul", Text: "Consul's followers forward requests to the leader. In the model they redirect the client, so a " +
+				"client that cannot reach the leader is not served. For forwarding, use the kind `etcd`."},
 		},
 		Verbs:    host.Verbs,
 		Keeps:    100,
@@ -59,30 +64,45 @@ func (o *Options) Params() []param.Param {
 	h := &o.Host
 	return []param.Param{
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines, by site; default: all machines of all sites"},
-		{Name: "voters", Value: param.Text(&o.voters), Doc: "the sites or machines, such as A+B1, that are members at the start. The others wait for the fault join. Default: all"},
-		{Name: "first", Value: param.Text(&o.first), Doc: "the site or machine that starts an election at once, and so becomes the first leader; none: all wait for their time-outs; default: a preferred machine, or else the first voter"},
+		{Name: "voters", Value: param.Text(&o.voters), Doc: "the sites or machines, such as `A+B1`, that are members at the start. The " +
+			"other machines become members only through a `join` fault. Default: all"},
+		{Name: "first", Value: param.Text(&o.first), Doc: "the site or machine that starts an election as soon as the run begins, and so " +
+			"becomes the first leader; `none`: all members wait for their election timeouts; default: a machine in `prefer`, or else the first " +
+			"voter"},
 		{Name: "prefer", Value: param.Text(&o.prefer), Doc: "sites or machines, such as B or A2+A3, that should lead. Any other leader transfers its leadership to one of them that has caught up. Default: no preference"},
 		{Name: "election", Value: param.Times(&h.Election), Default: "uniform(150ms, 300ms)",
-			Doc: "the election time-out: how long a member waits for a leader before it starts an election. It is drawn anew for each wait. The shortest of 1,000 trial draws counts as the shortest time-out"},
+			Doc: "the election timeout: how long a member waits to hear from a leader before it starts an election. A new value is drawn " +
+				"for each wait. The minimum election timeout, which other keys refer to, is estimated as the smallest of 1,000 samples"},
 		{Name: "heartbeat", Value: param.Duration(&h.Heartbeat, time.Millisecond, param.Day), Default: "50ms", Doc: "time between two heartbeats of the leader"},
-		{Name: "pre-vote", Value: param.Bool(&h.PreVote), Default: "true", Doc: "a member starts an election only if a majority would vote for it; false: a member that was cut off deposes the leader when it returns"},
-		{Name: "check-quorum", Value: param.Bool(&h.CheckQuorum), Default: "true", Doc: "a leader steps down if it hears no majority for the shortest election time-out, and members that hear a leader ignore candidates"},
+		{Name: "pre-vote", Value: param.Bool(&h.PreVote), Default: "true", Doc: "whether a member checks that a majority would vote for " +
+			"it before it starts an election. With `false`, a member that returns from a network partition deposes the leader"},
+		{Name: "check-quorum", Value: param.Bool(&h.CheckQuorum), Default: "true", Doc: "whether a leader steps down after the minimum " +
+			"election timeout without contact with a majority. Members that are in contact with a leader then also ignore candidates"},
 		{Name: "reads", Value: param.Choice(&h.Reads, "index log lease local", host.ReadIndex, host.ReadLog, host.ReadLease, host.ReadLocal), Default: "index",
-			Doc: "index: the leader answers after a round of heartbeats; log: after it has committed an entry; lease: at once while its lease lasts, which trusts the speed of clocks; local: every member answers from its own data, which may be out of date"},
+			Doc: "how reads are served; `index`: by the leader, after a round of heartbeats confirms its leadership (ReadIndex); `log`: " +
+				"by the leader, after it has committed a log entry; `lease`: by the leader, at once while its lease lasts, which assumes bounded clock " +
+				"drift; `local`: by any member from its own data, which may be stale"},
 		{Name: "lease", Value: param.Duration(&h.Lease, time.Millisecond, param.Day),
 			Idle: param.Unless(func() bool { return h.Defect != host.UnconfirmedReads }, "with the defect unconfirmed-reads, a leader's lease never ends"),
-			Doc:  "with reads: lease; how long a lease lasts after the leader sent a message that a majority answered. More than the shortest election time-out allows stale reads. Default: 90% of that time-out"},
-		{Name: "batch", Value: param.Int(&h.Batch, 1, 1_000_000), Default: "256", Doc: "the most entries in one message. Writes form a batch while the leader's disk is busy or the pipeline is full"},
+			Doc: "with `reads: lease`; how long the leader's lease lasts, counted from when it sent a message that a majority " +
+				"acknowledged. A lease longer than the minimum election timeout allows stale reads. Default: 90% of that timeout"},
+		{Name: "batch", Value: param.Int(&h.Batch, 1, 1_000_000), Default: "256", Doc: "the maximum number of log entries in one " +
+			"message. Writes are batched while the leader's disk is busy or the pipeline is full"},
 		{Name: "linger", Value: param.Duration(&h.Linger, 0, param.Day), Default: "0s", Doc: "the longest time that a write waits for others to join its batch"},
-		{Name: "pipeline", Value: param.Int(&h.Pipeline, 1, 10_000), Default: "256", Doc: "how many batches the leader sends to a follower without waiting for an answer; 1: no pipelining"},
-		{Name: "snapshots", Value: param.Int(&h.Snapshots, 0, 1_000_000_000), Default: "10000", Doc: "after how many entries a member takes a snapshot. Its disk then keeps only the snapshot and later entries, and a restart reads only those. Its memory keeps the entries since the previous snapshot, for slow followers. 0: never"},
+		{Name: "pipeline", Value: param.Int(&h.Pipeline, 1, 10_000), Default: "256", Doc: "how many batches the leader sends to a " +
+			"follower without waiting for a response; 1: no pipelining"},
+		{Name: "snapshots", Value: param.Int(&h.Snapshots, 0, 1_000_000_000), Default: "10000", Doc: "the number of log entries between a member's " +
+			"snapshots. After a snapshot, the member's disk keeps only the snapshot and later entries, and a restart reads only those. The entries " +
+			"since the previous snapshot stay in memory for slow followers. 0: no snapshots"},
 		{Name: "deduplicate", Value: param.Int(&h.Deduplicate, 0, 1_000_000), Default: "0",
-			Doc: "how many of the latest writes the group remembers. A retry of one of these gets its answer and has no second effect. " +
-				"A later retry counts as a new write and takes effect again, without an error: there are no client sessions that could expire. 0: none, so that every retry may write again"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of a machine's disk takes"},
+			Doc: "how many recent writes the group remembers in order to deduplicate retries. A retry of a remembered write gets the " +
+				"original response and is not applied again. A retry of an older write is applied again without an error, because there are no client " +
+				"sessions that could expire. 0: no deduplication, so every retry may write again"},
+		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes"},
 		{Name: "defect", Value: param.Choice(&h.Defect, "none volatile-votes early-ack any-log unconfirmed-reads", host.NoDefect, host.VolatileVotes, host.EarlyAck, host.AnyLog, host.UnconfirmedReads), Default: "none",
-			Doc: "a deliberate bug, which checks should find; volatile-votes: a crash erases votes; early-ack: members answer before their disks have synced; " +
-				"any-log: voters accept a candidate whose log is behind theirs; unconfirmed-reads: a leader answers reads without checking that it still leads"},
+			Doc: "a deliberate bug, which the consistency checks should find; `volatile-votes`: a crash erases a member's votes; " +
+				"`early-ack`: members respond before their disks have synced; `any-log`: voters accept a candidate whose log is behind theirs; " +
+				"`unconfirmed-reads`: a leader serves reads without checking that it is still the leader"},
 		o.ConnectionsParam(),
 	}
 }
@@ -111,7 +131,7 @@ func (o *Options) settings(s *experiments.Scenario) (h host.Options, name string
 	case o.Machines() < 1 || o.Machines() > int64(raft.MaxID):
 		return h, "replicas", fmt.Errorf("a group needs between 1 and %d machines", raft.MaxID)
 	case h.MinTimeout <= h.Heartbeat:
-		return h, "election", fmt.Errorf("followers would time out between two heartbeats: the shortest time-out is %v, and must be longer than heartbeat, %v", h.MinTimeout, h.Heartbeat)
+		return h, "election", fmt.Errorf("followers would time out between two heartbeats: the minimum election timeout (%v) must be longer than heartbeat (%v)", h.MinTimeout, h.Heartbeat)
 	case h.Reads == host.ReadLease:
 		h.Lease = cmp.Or(h.Lease, h.MinTimeout/10*9)
 	case h.Lease > 0:
@@ -129,7 +149,7 @@ func (o *Options) settings(s *experiments.Scenario) (h host.Options, name string
 	}
 	first, err := o.choose(s, o.first)
 	if first &= h.Voters; err == nil && first == 0 {
-		err = fmt.Errorf("%s is not among the voters", o.first)
+		err = fmt.Errorf("%q is not among the voters", o.first)
 	}
 	h.First = cmp.Or(first&h.Plan.Leaders, first).First()
 	return h, "first", err
@@ -148,7 +168,7 @@ func (o *Options) choose(s *experiments.Scenario, text string) (chosen raft.Set,
 			}
 		}
 		if some == 0 {
-			return 0, mistake.Unknownf(part, "%q is no machine of %s, and no site that has one", part, system)
+			return 0, mistake.Unknownf(part, "%q is neither a machine of system %q nor a site where that system has a machine", part, system)
 		}
 		chosen |= some
 	}

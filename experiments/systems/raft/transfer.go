@@ -14,9 +14,10 @@ import (
 func transferKind() *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: "transfer", Example: "{transfer: B, at: 10s, for: 1s}", Target: "machines of a consensus group, or of a store with a primary",
-		Doc: "The leader hands its leadership to one of these machines. So does every other leader while the fault lasts. " +
-			"In a store with a primary this is a planned switchover, which loses no acknowledged write; the store's name or its leader stands for any of its backups. " +
-			"A site with machines of a consensus group stands only for these.",
+		Doc: "The leader transfers its leadership to one of the target machines. While the fault lasts, any later leader outside the " +
+			"targets does the same. In a system of kind `primary` this is a planned switchover, which loses no acknowledged write; target the system " +
+			"or its leader to switch over to any standby. If the target is a site with members of a consensus group, the fault applies only to " +
+			"consensus groups.",
 		New: func() param.Grouped { return &transfer{func(p *host.Plan, s raft.Set) { p.Leaders = s }} },
 	}
 }

@@ -23,15 +23,19 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "register",
-		Doc: "A key–value store that is replicated on several machines. It has two protocols. abd (Attiya, Bar-Noy and Dolev) asks a majority, orders writes by logical counters, and writes back what it reads: " +
-			"it is linearizable. With lww (last writer wins), each write gets the time of the machine that serves the client, and the latest write wins. For a store like Dynamo or Cassandra, use the kind quorum.",
+		Doc: "A minimal replicated key–value store that shows the trade-off between consistency and availability. It has two protocols. " +
+			"`abd` (Attiya, Bar-Noy and Dolev) is linearizable: every operation waits for a majority, writes are ordered by logical counters, and a " +
+			"read writes its result back to the replicas. With `lww` (last writer wins), the machine that serves the client timestamps each write, " +
+			"and the latest timestamp wins. For a store like Dynamo or Cassandra, use the kind `quorum`.",
 		Verbs: protocol.Verbs,
 		Differences: []experiments.Difference{
-			{Product: "Dynamo, Cassandra", Text: "They keep hints for replicas that are down, and compare replicas in the background. A register does neither, so a replica that missed a write gets it only by read repair. The kind quorum has both."},
+			{Product: "Dynamo, Cassandra", Text: "Both have hinted handoff and anti-entropy. The kind `register` has neither, so a " +
+				"replica that missed a write gets it only by read repair. To model them, use the kind `quorum`."},
 		},
-		Measures: []*experiments.Measure{judge.LostMeasure("writes", "A write is lost if no machine holds it or a write that wins over it. Writing its key again afterwards does not bring it back.")},
-		Files:    files,
-		New:      func() experiments.Options { return new(options) },
+		Measures: []*experiments.Measure{judge.LostMeasure("writes", "A write is lost if no machine holds either that write or one that "+
+			"supersedes it. Writing the same key after the loss does not undo the loss.")},
+		Files: files,
+		New:   func() experiments.Options { return new(options) },
 	}
 }
 
@@ -52,7 +56,7 @@ type options struct {
 func (o *options) Params() []param.Param {
 	return []param.Param{
 		{Name: "protocol", Value: param.Retired(&o.protocol, "quorum", "abd", "lww"), Default: "abd",
-			Doc: "abd: linearizable, needs a majority; lww: the latest write wins, and one replica is enough"},
+			Doc: "the replication protocol; `abd`: linearizable, and needs a majority of the replicas; `lww`: the last writer wins, and one replica is enough"},
 		{Name: "replicas", Value: param.Places(&o.Replicas), Doc: "machines that hold data, by site; default: all machines of all sites"},
 		{Name: "coordinators", Value: param.Places(&o.Coordinators), Doc: "machines that serve clients but hold no data, by site; if there are any, only these serve clients"},
 		{Name: "copies", Value: param.Int(&o.copies, 1), Doc: "replicas that hold each key (N); default: all"},
@@ -60,15 +64,21 @@ func (o *options) Params() []param.Param {
 		{Name: "write", Value: param.Int(&o.write, 1), Doc: "replicas a write waits for (W); default: a majority for abd, 1 for lww"},
 		{Name: "repair", Value: param.Maybe(&o.repair, func(into *protocol.Repair) param.Value {
 			return param.Choice(into, "off async blocking", protocol.RepairOff, protocol.RepairAsync, protocol.RepairBlocking)
-		}), Doc: "what a read does about stale replicas; off: nothing; async: it sends them the newest version; blocking: it also waits until they have it; default: blocking for abd, which writes back to a majority, and off for lww"},
+		}), Doc: "what a read does about stale replicas; `off`: nothing; `async`: it sends them the newest version; `blocking`: it also " +
+			"waits until they have that version; default: `blocking` for `abd`, which writes back to a majority, and `off` for `lww`"},
 		{Name: "versions", Value: param.Maybe(&o.versions, func(into *protocol.Versions) param.Value {
 			return param.Choice(into, "counters clocks", protocol.Counters, protocol.Clocks)
-		}), Doc: "how writes are ordered; counters: by a counter; before each write, the store asks a quorum for the highest one; clocks: by the clock of the coordinator, which is the machine that serves the client; default: counters for abd, clocks for lww"},
+		}), Doc: "how writes are ordered; `counters`: by a logical counter, whose highest value is read from a quorum before each write; " +
+			"`clocks`: by the clock of the coordinator, which is the machine that serves the client; default: `counters` for `abd`, `clocks` for " +
+			"`lww`"},
 		{Name: "ties", Value: param.Choice(&o.ties, "operation node", protocol.TiesByOperation, protocol.TiesByNode), Default: "operation",
-			Doc: "how versions with the same counter are told apart; operation: by the id of the write; node: by the coordinator, which is a deliberate bug"},
-		{Name: "sync", Value: param.Bool(&o.sync), Default: "true", Doc: "acknowledge a write when the disk has synced it; false: acknowledge it earlier, and a crash can lose it"},
+			Doc: "the tie-breaker for versions with the same counter; `operation`: the ID of the write; `node`: the ID of the " +
+				"coordinator, which is a deliberate bug"},
+		{Name: "sync", Value: param.Bool(&o.sync), Default: "true", Doc: "whether a replica syncs a write to disk before acknowledging " +
+			"it. With `false`, a crash can lose acknowledged writes"},
 		{Name: "quorum-timeout", Value: param.Duration(&o.timeout, time.Microsecond, param.Day), Default: "500ms", Doc: "how long a coordinator waits for replicas; keep it below the clients' deadline"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of a replica's disk takes; a write takes 20us more, unless this is 0s"},
+		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes; a disk write takes " +
+			"another 20us, unless this is 0s"},
 		o.ConnectionsParam(),
 	}
 }

@@ -25,8 +25,9 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "tickets",
-		Doc: "Numbered tickets, handed out under a lock that has a deliberate bug. The first machine, the keeper, has the lock and the last number. " +
-			"The others are clerks, which serve the clients. No two clients may get the same ticket.",
+		Doc: "A teaching example that issues numbered tickets under a distributed lock with a deliberate bug. No two clients may get the " +
+			"same ticket. The first machine, the keeper, manages the lock and stores the last ticket number. The other machines, the clerks, take " +
+			"the lock to serve clients. Without `fencing`, a clerk whose lease has expired can issue a duplicate ticket.",
 		Verbs:  []*ask.Verb{protocol.Take},
 		Model:  &model,
 		Events: []*nodes.Event{protocol.Expired},
@@ -36,10 +37,12 @@ func Kind() *experiments.System {
 			Label:   "tickets that SYSTEM handed out a second time",
 			Example: "duplicates(office)",
 			Doc:     "How many clients got a ticket that another client already had.",
-		}, judge.LostMeasure("tickets", "A ticket is lost if the keeper's disk has forgotten that it was handed out.")},
+		}, judge.LostMeasure("tickets", "A ticket is lost if the disk of the lock server (`keeper`) no longer records that it was issued.")},
 		Exceptions: []experiments.Exception{
-			{Law: experiments.Health, Case: "over regions", Reason: "The keeper refuses a clerk while another one holds the lock, and has no queue. A distant clerk holds the lock for a whole round trip, so even a light load meets refusals."},
-			{Law: experiments.Proportion, Case: "at ten times the load", Reason: "When a fault makes the lock slow, more load finds it taken. Each refused client then asks again until its deadline."},
+			{Law: experiments.Health, Case: "over regions", Reason: "The keeper does not queue lock requests: it rejects a clerk while " +
+				"another clerk holds the lock. A distant clerk holds the lock for a whole round trip, so requests are rejected even under light load."},
+			{Law: experiments.Proportion, Case: "at ten times the load", Reason: "When a fault slows the lock down, a higher load makes " +
+				"more requests find the lock taken. Each rejected client then retries until its deadline."},
 			{Law: experiments.Symmetry, Case: "in three zones", Reason: oneKeeper},
 			{Law: experiments.Symmetry, Case: "over regions", Reason: oneKeeper},
 		},
@@ -48,7 +51,8 @@ func Kind() *experiments.System {
 	}
 }
 
-const oneKeeper = "There is one keeper, so that the protocol fits into a lesson. Nobody gets a ticket while its site is lost. For a replicated lock, use the kind workers."
+const oneKeeper = "There is only one keeper, to keep the protocol simple enough for a lesson. No tickets are issued while its site is " +
+	"down. For a replicated lock, use the kind `workers`."
 
 // model hands out each ticket once. Its state is whether a ticket is taken.
 var model = check.Model{
@@ -76,10 +80,11 @@ type options struct {
 
 func (o *options) Params() []param.Param {
 	return []param.Param{
-		{Name: "keeper", Value: param.Place(&o.Replicas), Default: "1", Doc: "the keeper is always 1 machine"},
+		{Name: "keeper", Value: param.Place(&o.Replicas), Default: "1", Doc: "the lock server, which is always 1 machine"},
 		{Name: "clerks", Value: param.Places(&o.Coordinators), Default: "2", Doc: "machines that serve clients, by site"},
 		{Name: "lease", Value: param.Duration(&o.Lease, time.Millisecond, param.Day), Default: "200ms", Doc: "how long a clerk may hold the lock"},
-		{Name: "fencing", Value: param.Bool(&o.Fencing), Default: "false", Doc: "the keeper refuses a clerk whose lock has been given to another clerk; this fixes the bug"},
+		{Name: "fencing", Value: param.Bool(&o.Fencing), Default: "false", Doc: "whether the keeper rejects a clerk whose lock has since " +
+			"been granted to another clerk; `true` fixes the bug"},
 	}
 }
 

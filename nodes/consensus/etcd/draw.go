@@ -26,5 +26,5 @@ func (c *core) Draw(d *view.Drawing) {
 	tick, ticks := c.member.Options.Heartbeat, max(c.jitter.timeout, c.jitter.shortest)
 	next, _ := c.ticker.Left()
 	more := max(0, int64(ticks)-1-privateField(c.node, "electionElapsed").Int())
-	d.Gauges = append(d.Gauges, view.Countdown("election time-out", next+time.Duration(more)*tick, time.Duration(ticks)*tick))
+	d.Gauges = append(d.Gauges, view.Countdown("election timeout", next+time.Duration(more)*tick, time.Duration(ticks)*tick))
 }

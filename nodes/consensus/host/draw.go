@@ -32,6 +32,6 @@ func (d *driver) draw(to *view.Drawing, election *nodes.Timer) {
 	to.Rows = append(to.Rows, log.Row(logrow.Words{Certain: "committed", Uncertain: "not committed", Mark: "commit index"}))
 	if s.Role != raft.Leader && s.Config.Voters.Has(d.member.ID) && election.Armed() {
 		left, whole := election.Left()
-		to.Gauges = append(to.Gauges, view.Countdown("election time-out", left, whole))
+		to.Gauges = append(to.Gauges, view.Countdown("election timeout", left, whole))
 	}
 }

@@ -15,7 +15,7 @@ type Plan struct {
 
 // The steps of a plan.
 var (
-	Reconfigured = &nodes.Event{Name: "reconfiguration", Doc: "the leader proposed to add a learner, to give it a vote, or to remove a member"}
+	Reconfigured = &nodes.Event{Name: "reconfiguration", Doc: "the leader proposed to add a learner, to promote a learner to voter, or to remove a member"}
 	Transferred  = &nodes.Event{Name: "handover", Doc: "the leader began to transfer its leadership"}
 )
 

@@ -13,6 +13,6 @@ func (d *driver) Draw(to *view.Drawing) {
 	to.Rows = append(to.Rows, slots.Row(logrow.Words{Certain: "chosen", Uncertain: "only accepted", Mark: "chosen up to here"}))
 	if d.role != raft.Leader && d.election.Armed() {
 		left, whole := d.election.Left()
-		to.Gauges = append(to.Gauges, view.Countdown("election time-out", left, whole))
+		to.Gauges = append(to.Gauges, view.Countdown("election timeout", left, whole))
 	}
 }

@@ -30,7 +30,7 @@ type Options struct {
 
 // What servers tell of themselves.
 var (
-	Expired  = &nodes.Event{Name: "session-expired", Noun: "expired session", Doc: "the coordinator ended a silent session and deleted its ephemeral nodes"}
+	Expired  = &nodes.Event{Name: "session-expired", Noun: "expired session", Doc: "the coordinator ended a session that had timed out, and deleted its ephemeral nodes"}
 	Notified = &nodes.Event{Name: "watch-fired", Unit: "fired watches", Frequent: true, Doc: "servers told clients of changes that they were watching for"}
 )
 

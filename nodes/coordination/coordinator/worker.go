@@ -26,7 +26,7 @@ var Serve = &ask.Verb{Name: "serve", Noun: "request for KEY", Does: "asks for KE
 
 // What workers and their storage tell of themselves.
 var (
-	Holding     = &nodes.Event{Name: "holding", Noun: "turn with the lock", Doc: "a worker believes that it holds the lock, or leads"}
+	Holding     = &nodes.Event{Name: "holding", Noun: "turn with the lock", Doc: "a worker believes that it holds the lock or is the leader"}
 	Updated     = &nodes.Event{Name: "job-done", Unit: "finished jobs", Frequent: true, Doc: "the storage accepted the writes of jobs"}
 	Overwritten = &nodes.Event{Name: "lost-update", Noun: "stale write", Unit: "lost updates", Doc: "the storage accepted a write that was based on an old read; the amount is how many updates came in between"}
 	Fenced      = &nodes.Event{Name: "fenced", Noun: "fenced request", Doc: "the storage refused a worker, because it had seen a higher fencing token"}

@@ -13,7 +13,7 @@ import (
 var Take = &ask.Verb{Name: "take", Mutates: true, Returns: true, Noun: "request for a ticket", Does: "takes a ticket"}
 
 // Expired is told by the keeper.
-var Expired = &nodes.Event{Name: "expired", Noun: "expired lease", Doc: "a lease had run out, and the lock was given again"}
+var Expired = &nodes.Event{Name: "expired", Noun: "expired lease", Doc: "a lease expired, and the lock was granted again"}
 
 // A clerk sends acquire and gets a grant. Then it sends store, which also releases the lock.
 type (

@@ -50,5 +50,5 @@ const timeout = 5 * time.Second
 var (
 	Begun      = &nodes.Event{Name: "restore-begun", Noun: "restore", Doc: "the operator has noticed that data is missing, and begins to restore it"}
 	Unreadable = &nodes.Event{Name: "unreadable", Noun: "unreadable snapshot", Doc: "a snapshot was downloaded and could not be read"}
-	Failed     = &nodes.Event{Name: "restore-failed", Noun: "failed restore", Doc: "there is no readable copy from before the damage, so the data is gone for good"}
+	Failed     = &nodes.Event{Name: "restore-failed", Noun: "failed restore", Doc: "there is no readable backup from before the data loss, so the loss is permanent"}
 )

@@ -94,7 +94,7 @@ func (a *auditor) checkCopies(t *tenure, p *logPrefix, quota []Group) {
 			}
 		}
 		if copies < g.Backups {
-			a.Accuse(t.epoch.Owner, "acknowledged %v when %d of the backups %s had it; the settings ask for %d", p, copies, a.Names(g.Members...), g.Backups)
+			a.Accuse(t.epoch.Owner, "acknowledged %v when %d of the standbys %s had it; the settings require %d", p, copies, a.Names(g.Members...), g.Backups)
 		}
 	}
 }

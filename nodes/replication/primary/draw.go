@@ -31,7 +31,7 @@ func (m *Member) Draw(d *view.Drawing) {
 		if m.heard != (Epoch{}) {
 			whole = left + m.env.Monotonic().Sub(m.lastBeat)
 		}
-		g := view.Countdown("heartbeat time-out", left, whole)
+		g := view.Countdown("heartbeat timeout", left, whole)
 		if g.Bad = m.suspects; g.Bad { // a paused backup does not suspect yet
 			g.Value = 0
 		}

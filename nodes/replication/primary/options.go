@@ -179,7 +179,7 @@ func (o Options) Validate() error {
 		return fmt.Errorf("a memory of %d operations", o.Deduplicate)
 	}
 	if o.Lease > 0 && o.Hear != HearQuorum {
-		return fmt.Errorf("a lease of %v binds nobody where a candidate need not hear a quorum", o.Lease)
+		return fmt.Errorf("a lease of %v cannot prevent a second primary unless a candidate needs the votes of a quorum", o.Lease)
 	}
 	return nil
 }

@@ -15,14 +15,14 @@ import (
 
 // What members tell of themselves.
 var (
-	hinted    = &nodes.Event{Name: "hinted", Unit: "stored hints", Frequent: true, Doc: "writes were kept as hints for machines that did not answer"}
+	hinted    = &nodes.Event{Name: "hinted", Unit: "stored hints", Frequent: true, Doc: "writes were stored as hints for replicas that did not respond"}
 	handedOff = &nodes.Event{Name: "handed-off", Unit: "delivered hints", Frequent: true, Doc: "hints were delivered"}
-	repaired  = &nodes.Event{Name: "read-repair", Unit: "read repairs", Frequent: true, Doc: "reads sent newer values to machines that had old ones"}
+	repaired  = &nodes.Event{Name: "read-repair", Unit: "read repairs", Frequent: true, Doc: "reads sent newer values to stale replicas"}
 	exchanged = &nodes.Event{Name: "exchanged", Unit: "exchanged values", Frequent: true, Doc: "anti-entropy sent values to other machines"}
 	unhinted  = &nodes.Event{Name: "unhinted", Unit: "dropped hints", Frequent: true, Doc: "hints were not kept, because the hint window or the grace period had passed"}
 	purged    = &nodes.Event{Name: "tombstone-purged", Unit: "purged tombstones", Frequent: true, Doc: "tombstones were dropped after their grace period"}
 
-	speculated = &nodes.Event{Name: "speculative-retry", Unit: "speculative retries", Frequent: true, Doc: "reads asked one more replica, because the first ones were slow"}
+	speculated = &nodes.Event{Name: "speculative-retry", Unit: "speculative retries", Frequent: true, Doc: "reads queried one more replica, because the first ones were slow"}
 
 	// Events lists them.
 	Events = []*nodes.Event{hinted, handedOff, unhinted, repaired, exchanged, purged, speculated}

@@ -148,7 +148,7 @@ func TestLogsAndElectionTimersAgreeWithTheMembers(t *testing.T) {
 				if exact && last != int64(s.Last) || row.Mark != min(last, int64(s.Commit)) {
 					t.Fatalf("%s at %v: %+v for %+v", kind, r.Engine.Now(), row, s)
 				}
-				if g, has := r.gauge(id, "election time-out"); has == m.Leader() {
+				if g, has := r.gauge(id, "election timeout"); has == m.Leader() {
 					t.Fatalf("%s at %v: a %v has a timer: %v", kind, r.Engine.Now(), s.Role, has)
 				} else if has {
 					next = min(next, r.Engine.Now().Add(time.Duration(g.Value)))
@@ -172,7 +172,7 @@ func TestHeartbeatsShowEveryMistake(t *testing.T) {
 		r := watchReplicas(t, lesson(t, "heartbeat", "links.default.loss=10%", "faults.crash.at=600s", "measure.from=0s", "measure.to=620s", "measure.report=[count(mistake)]"), detector)
 		backup, seen, was := r.ids[1], int64(0), view.Gauge{}
 		r.each(10*time.Millisecond, 620*time.Second, func() {
-			g, _ := r.gauge(backup, "heartbeat time-out")
+			g, _ := r.gauge(backup, "heartbeat timeout")
 			if suspects := glance.At(r.World, backup, 0).Note == "thinks primary dead"; g.Bad != suspects || g.Bad != (g.Value == 0) {
 				t.Fatalf("%s at %v: %+v, but suspects: %v", detector, r.Engine.Now(), g, suspects)
 			}

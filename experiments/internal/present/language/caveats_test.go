@@ -40,7 +40,7 @@ func TestCaveatsAreTranslated(t *testing.T) {
 	several := caveat.New(caveat.Unreached, []string{"db", "cache", "jobs"}, "load that is counted")
 	several.Where = []string{"small", "large"}
 	all := caveat.List{several, caveat.New(caveat.Difference, []string{"orders", "users"}, "PostgreSQL",
-		"A server that restarts first replays its WAL. Here that takes no time, so add it to the fault.")}
+		"A restarted server first replays its WAL. In the model that takes no time, so add it to the fault's duration.")}
 	for _, code := range caveat.Codes() {
 		part, values := "db", sampleValues[code]
 		if values == nil {

@@ -34,7 +34,7 @@ func (p *Product) check(r *document.Reader, reg *experiments.Registry) {
 				known = i >= len(p.cases) && (owner != nil && function != "events" && function != "gap" || isOfRun(function, argument, p.Kind, reg))
 			}
 			if !known {
-				r.Errorf(c.when, "%s means nothing in this condition", tokens[k])
+				r.Errorf(c.when, "%s is not defined in this condition", tokens[k])
 			}
 		}
 	}

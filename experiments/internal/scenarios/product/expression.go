@@ -96,7 +96,7 @@ func evaluate(tokens []string, operand func(token string) value) (value, error) 
 			return apply(left, operator, right)
 		}
 	}
-	return value{}, fmt.Errorf("%q is no expression: an operator needs blanks around it", strings.Join(tokens, " "))
+	return value{}, fmt.Errorf("%q is not an expression: an operator needs spaces around it", strings.Join(tokens, " "))
 }
 
 // apply computes one operation. A word is neither less nor more than anything.
@@ -125,7 +125,7 @@ func apply(left value, operator string, right value) (value, error) {
 		a, isTime = a/b, left.isTime && !right.isTime
 	}
 	if !numbers || math.IsNaN(a) || math.IsInf(a, 0) {
-		return value{}, fmt.Errorf("%s %s %s is no number", left.text, operator, right.text)
+		return value{}, fmt.Errorf("%s %s %s is not a number", left.text, operator, right.text)
 	}
 	return numeric(a, isTime), nil
 }

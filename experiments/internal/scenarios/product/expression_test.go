@@ -10,8 +10,8 @@ func TestExpressions(t *testing.T) {
 		"10s - 2s - 1s": "7s", "1s + 2 * 500ms": "2s", "10s * 1.15": "11.5s", "5 / 2": "2", "1m / 20s": "3",
 		"1s max 2 * 2s min 3s": "3s", "60s = 1m": "true", "ON = yes": "true", "LOCAL_ONE != local-one": "false",
 		"majority > 1": "false", "1 < 2 or 2 < 1 and 3 < 1": "true", "2 <= 2 and 2 >= 3": "false",
-		"false and word + 1": "false", "word + 1": "word + 1 is no number", "1 / 0": "1 / 0 is no number",
-		"1 +1": `"1 +1" is no expression: an operator needs blanks around it`,
+		"false and word + 1": "false", "word + 1": "word + 1 is not a number", "1 / 0": "1 / 0 is not a number",
+		"1 +1": `"1 +1" is not an expression: an operator needs spaces around it`,
 	} {
 		v, err := evaluate(strings.Fields(expression), literal)
 		if err != nil {

@@ -59,7 +59,8 @@ func (x *expander) setSites(settings []Written) {
 	}
 	if i := slices.IndexFunc(all, func(w Written) bool { return !hasSite(x.places.Sites, w.site) }); i >= 0 {
 		// No error, because scenarios of 1.0.0 with such settings must still run.
-		x.Warnings = append(x.Warnings, fmt.Sprintf("the copies by datacenter are ignored, because there is no site %q: name the sites as the datacenters", all[i].site))
+		x.Warnings = append(x.Warnings, fmt.Sprintf("the replication factors by datacenter are ignored, because there is no site %q: "+
+			"give the sites the names of the datacenters", all[i].site))
 		return
 	}
 	var values []Written // of two for one site, the later one counts

@@ -1,17 +1,17 @@
 title: ZooKeeper
 version: "3.8"
-about: An ensemble in which all servers vote. Loads read and write its nodes; the kind workers takes its locks.
+about: An ensemble in which all servers vote. Workloads read and write its znodes, and systems of kind `workers` use it for locks.
 measured: No. The values are from its source and documentation.
 example: "{kind: zookeeper, replicas: 3, settings: {tickTime: 2000, syncLimit: 5}}"
 sections: [zoo, zookeeper]
 settings:
-  tickTime: {default: 2000, unit: ms, min: 1, doc: the unit of its time-outs, source: zoo_sample.cfg}
-  syncLimit: {default: 5, min: 1, max: 1000, doc: ticks of silence after which a leader is given up, source: zoo_sample.cfg}
+  tickTime: {default: 2000, unit: ms, min: 1, doc: "length of a tick, the unit of ZooKeeper's timeouts", source: zoo_sample.cfg}
+  syncLimit: {default: 5, min: 1, max: 1000, doc: ticks without contact after which a follower drops its leader, source: zoo_sample.cfg}
   sessionTimeout:
     {default: 30000, unit: ms, min: 1, also: [sessionTimeoutMs, zookeeper.session.timeout, zookeeper.session.timeout.ms],
-    doc: the session time-out that clients ask for, source: ZooKeeperMain.java}
-  minSessionTimeout: {default: -1, values: [-1], unit: ms, min: 1, doc: the shortest that servers grant; -1 is 2 ticks, source: Administrator's Guide}
-  maxSessionTimeout: {default: -1, values: [-1], unit: ms, min: 1, doc: the longest that servers grant; -1 is 20 ticks, source: Administrator's Guide}
+    doc: the session timeout that clients request, source: ZooKeeperMain.java}
+  minSessionTimeout: {default: -1, values: [-1], unit: ms, min: 1, doc: the shortest session timeout that servers grant; -1 means 2 ticks, source: Administrator's Guide}
+  maxSessionTimeout: {default: -1, values: [-1], unit: ms, min: 1, doc: the longest session timeout that servers grant; -1 means 20 ticks, source: Administrator's Guide}
 keys:
   timing: zookeeper  # QuorumPeer.java and FastLeaderElection.java
   tick: "${tickTime}"
@@ -32,11 +32,11 @@ differences:
   - id: loading-time
     direction: optimistic
     when: events(snapshot-installed) > 0
-    text: A server loads its data within initLimit before it serves. Here that takes no time, so outages are too short.
+    text: A server loads its data within initLimit before it serves. In the model that takes no time, so outages are too short.
   - id: connection-loss
     direction: optimistic
     when: machines > 1 and hit(crash|kill|pause|amnesia:leader) > 0
-    text: Its client fails a request with ConnectionLoss while no server leads. Here it tries again until its deadline, as Curator does.
-  - {text: "It orders writes with Zab. Here Raft does, with ZooKeeper's time-outs."}
-  - {text: "A client can close its session and so release its locks. Here a session only expires, and loads have none."}
+    text: Without a leader, requests fail with ConnectionLoss. In the model the client retries until its deadline, as Curator does.
+  - {text: "ZooKeeper orders writes with Zab. The model uses Raft with ZooKeeper's timeouts."}
+  - {text: "A client can close its session to release its locks. In the model sessions only expire, and workloads have no sessions."}
   - {text: "Observers, the read-only mode, transactions and reconfiguration are not modelled."}

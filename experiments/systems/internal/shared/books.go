@@ -34,7 +34,7 @@ func (b Books) Narrate(name string, order ask.ID) (all []experiments.Moment) {
 		text := fmt.Sprintf("the %s takes effect at %s", Noun(e), name)
 		switch units := e.Units(); {
 		case e.Replayed:
-			text = fmt.Sprintf("%s knows the idempotency key of the %s, and repeats its answer", name, Noun(e))
+			text = fmt.Sprintf("%s knows the idempotency key of the %s, and repeats its response", name, Noun(e))
 		case e.Verb == ledger.Commit && e.Result == ledger.Nothing:
 		case units == 0:
 			text = fmt.Sprintf("the %s has no effect at %s: %v", Noun(e), name, e.Result)

@@ -41,12 +41,13 @@ type Logged struct {
 // Around returns its parameters, with those of the kind in their middle.
 func (l *Logged) Around(own ...param.Param) []param.Param {
 	all := append([]param.Param{{Name: "machines", Value: param.Places(&l.Replicas), Default: "1",
-		Doc: "number of machines. Several are a Raft group: its leader serves, and the first machine leads at first"}}, own...)
+		Doc: "number of machines. Two or more form a Raft group, whose leader serves all requests; the first machine starts as the leader"}}, own...)
 	return append(all,
-		param.Param{Name: "disk", Value: param.Times(&l.Disk), Default: "100us", Doc: "how long one sync of the log takes. Records that wait for the disk together share a sync"},
+		param.Param{Name: "disk", Value: param.Times(&l.Disk), Default: "100us", Doc: "how long one disk sync (fsync) of the log takes. " +
+			"Records that are waiting at the same time share one sync (group commit)"},
 		param.Param{Name: "election", Value: param.Duration(&l.Election, 3*time.Millisecond, param.Day), Default: "150ms",
 			Idle: param.Unless(func() bool { return l.Machines() > 1 }, "there is one machine"),
-			Doc:  "the shortest election time-out of the group. The longest is twice that, and heartbeats are a third of it apart"},
+			Doc:  "the minimum election timeout of the Raft group. The maximum is twice this value, and the heartbeat interval is a third of it"},
 		l.ConnectionsParam())
 }
 
@@ -84,7 +85,8 @@ func SlowVotes(vote, election time.Duration) string {
 	if vote < election {
 		return ""
 	}
-	return fmt.Sprintf("a vote in a Raft group takes %v on average, but election time-outs start at %v. The group may fail to keep a leader. Set election to about ten times that.",
+	return fmt.Sprintf("a vote in a Raft group takes %v on average, but election timeouts start at %v. The group may fail to keep a "+
+		"leader. Set election to about ten times that.",
 		vote.Round(time.Millisecond), election)
 }
 

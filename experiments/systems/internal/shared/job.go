@@ -29,7 +29,7 @@ func CheckJob(s *experiments.Scenario, system, do string) error {
 	} else if verb, _ := Job(s, system, do); verb != nil {
 		return nil
 	} else if offered := s.EndpointNames(system); offered != nil {
-		return fmt.Errorf("%s has no endpoint %s, only %s", system, do, words.List(offered, "and"))
+		return fmt.Errorf("system %q has no endpoint %q, only %s", system, do, words.List(words.Quoted(offered), "and"))
 	}
 	return s.CannotDo(system, do)
 }

@@ -13,7 +13,8 @@ type Reconnect struct{ limit *time.Duration }
 func (r *Reconnect) Param() param.Param {
 	return param.Param{
 		Name: "reconnect", Value: param.Maybe(&r.limit, func(into *time.Duration) param.Value { return param.Duration(into, 0, param.Day) }),
-		Doc: "how long a client goes on trying when every machine has refused a request; 0s: the request fails at once, as with most drivers. Default: until its time-out",
+		Doc: "how long a client keeps trying after every machine has refused its request; 0s: the request fails at once, as with most " +
+			"drivers. Default: until the request times out",
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 )
 
 // Reroute is the event of a change in a Route.
-var Reroute = &nodes.Event{Name: "reroute", Noun: "route change", Doc: "DNS or the load balancer now leads to another machine"}
+var Reroute = &nodes.Event{Name: "reroute", Noun: "route change", Doc: "DNS or the load balancer now routes requests to another machine"}
 
 // Route is how soon clients are led away from an address that has failed.
 type Route struct {
@@ -22,7 +22,7 @@ type Route struct {
 // TTLParam returns the key ttl. idle is its param.Param.Idle.
 func (r *Route) TTLParam(idle func() string) param.Param {
 	return param.Param{Name: "ttl", Value: param.Duration(&r.TTL, 0, param.Day), Default: "60s", Idle: idle,
-		Doc: "dns only: how long a client remembers the address; each client looks it up at times of its own"}
+		Doc: "with DNS routing; how long a client caches the address. The clients' caches expire at different times"}
 }
 
 // CheckParams returns the keys of the health checks.
@@ -30,7 +30,8 @@ func (r *Route) CheckParams(idle func() string) []param.Param {
 	return []param.Param{
 		{Name: "interval", Value: param.Duration(&r.Interval, time.Millisecond, param.Day), Default: "10s", Idle: idle, Doc: "time between two health checks of a machine"},
 		{Name: "timeout", Value: param.Duration(&r.Timeout, time.Millisecond, param.Day), Default: "1s", Idle: idle, Doc: "time after which a health check fails"},
-		{Name: "threshold", Value: param.Int(&r.Threshold, 1, 1000), Default: "3", Idle: idle, Doc: "how many health checks in a row must fail before a machine counts as dead"},
+		{Name: "threshold", Value: param.Int(&r.Threshold, 1, 1000), Default: "3", Idle: idle, Doc: "how many consecutive health checks must fail " +
+			"before a machine is marked as down"},
 	}
 }
 

@@ -1,16 +1,16 @@
 title: MongoDB
 version: "8.3"
-about: "One replica set, in which all members vote. Add arbiters: 1 for a member without data. prefer names the members with a higher priority."
-measured: Fail-overs of three machines after a kill and a pause.
+about: "One replica set, in which all members vote. Add `arbiters: 1` for a member without data. Use `prefer` to name the members with a higher priority."
+measured: Failovers of a real three-machine cluster whose primary was killed or paused.
 example: "{kind: mongodb, replicas: 2, arbiters: 1, settings: {w: majority}}"
 sections: [settings, replication]
 settings:
-  electionTimeoutMillis: {default: 10000, unit: ms, min: 10, doc: silence before an election or a step-down, source: repl_set_config.idl}
+  electionTimeoutMillis: {default: 10000, unit: ms, min: 10, doc: time without contact before an election starts or the primary steps down, source: repl_set_config.idl}
   heartbeatIntervalMillis: {default: 2000, unit: ms, min: 1, doc: time between heartbeats, source: repl_set_config.idl}
-  w: {default: majority, values: [majority], min: 0, also: [writeConcern.w, writeConcern], doc: members that must have a write; 1 in a small set with an arbiter, source: "manual, Write Concern"}
-  j: {default: "false", values: ["true", "false"], also: [writeConcern.j, journal], doc: with a number for w; wait for the journal, source: "manual, Write Concern"}
-  readConcern: {default: local, values: [local, available, majority], also: [readConcern.level, readConcernLevel], doc: what a read may see, source: "manual, Default Read Concerns"}
-  readPreference: {default: primary, values: [primary, primaryPreferred, secondary, secondaryPreferred, nearest], also: [readPreference.mode], doc: where a read goes, source: "manual, Read Preference"}
+  w: {default: majority, values: [majority], min: 0, also: [writeConcern.w, writeConcern], doc: how many members must have a write; defaults to 1 in a small replica set with an arbiter, source: "manual, Write Concern"}
+  j: {default: "false", values: ["true", "false"], also: [writeConcern.j, journal], doc: whether a write waits for the journal when w is a number, source: "manual, Write Concern"}
+  readConcern: {default: local, values: [local, available, majority], also: [readConcern.level, readConcernLevel], doc: which writes are visible to a read, source: "manual, Default Read Concerns"}
+  readPreference: {default: primary, values: [primary, primaryPreferred, secondary, secondaryPreferred, nearest], also: [readPreference.mode], doc: which members serve reads, source: "manual, Read Preference"}
   serverSelectionTimeoutMS: {default: 30000, unit: ms, min: 0, max: 86400000, doc: how long a driver waits for a primary, source: "manual, Connection String Options"}
 keys:
   reconnect: "${serverSelectionTimeoutMS}"
@@ -41,40 +41,40 @@ cases:
   - {when: j = false and w >= 1 or j = false and key(ack) = none, keys: {persist: {kind: snapshot, every: 100ms}}} # manual, Journaling
   - {when: readConcern = majority, keys: {sees: committed}} # manual, Read Concern
   - when: readConcern = majority and machines > 1 and key(ack) = none or readConcern = majority and w <= machines / 2
-    warn: "readConcern: majority is modelled only where writes wait for a majority. Here a read sees every acknowledged write."
+    warn: "readConcern: majority is modelled only where writes wait for a majority. In the model a read sees every acknowledged write."
   - {when: readPreference = primaryPreferred, keys: {reads: primary-first}} # manual, Read Preference
   - {when: readPreference = secondary, keys: {reads: backup}} # manual, Read Preference
   - {when: readPreference = secondaryPreferred, keys: {reads: backup-first}} # manual, Read Preference
   - {when: readPreference = nearest, keys: {reads: any}} # manual, Read Preference
-  - {when: w = 0, warn: "w: 0 is modelled as w: 1. Real clients do not even notice the writes that fail here."}
+  - {when: w = 0, warn: "w: 0 is modelled as w: 1. Real clients do not even notice the writes that fail in the model."}
 architectures:
   - {title: a sharded cluster, settings: [clusterRole, shardsvr, configsvr, configDB]}
 differences:
   - id: secondary-lag
     direction: optimistic
     when: events(backup-reads) > 0 and key(ack) != none
-    text: A secondary can lag although a majority has the write. Here all lag alike and apply at once, so too few reads are stale.
+    text: One secondary can lag behind the majority. In the model all lag equally and apply writes at once, so too few reads are stale.
   - id: stall-after-failover
     direction: optimistic
     when: events(takeover) > events(switchover) and hit(pause|crash) > 0 and machines > 2 and key(ack) != none
-    text: After a silent primary is replaced, real majority writes can stall again for some seconds. Here they do not.
+    text: After an unresponsive primary is replaced, majority writes can stall again for some seconds. In the model they do not.
   - id: arbiter-cache-pressure
     direction: optimistic
     when: sum(arbiters) > 0 and longest(crash|kill|pause:replica) > 10m
-    text: While an arbiter makes up the majority, a real primary slows down and its cache fills. Here it does not.
+    text: While the majority depends on an arbiter, a real primary slows down and its cache fills. This is not modelled.
   - id: initial-sync
     direction: optimistic
     when: hit(amnesia) > 0 and machines > 1
-    text: A member without data needs an initial sync, which can take hours. Here it copies only the writes of the run.
+    text: A member without data needs an initial sync, which can take hours. In the model it copies only the writes of the run.
   - id: primary-preferred
     direction: pessimistic
     when: key(reads) = primary-first and hit(kill) > 0 and events(takeover) > events(switchover) or key(reads) = primary-first and hit(partition|one-way) > 0
-    text: A driver turns to a secondary when it loses the primary. Here the secondary must miss it too, so more reads fail.
-  - text: A secondary can copy from another one, which shortens about one in five fail-overs of a silent primary.
+    text: A driver reads from a secondary once it loses the primary. In the model the secondary must lose it too, so more reads fail.
+  - text: Chained replication is not modelled. It shortens about one in five real failovers of an unresponsive primary.
   - id: retryable-writes
     direction: pessimistic
     when: events(takeover) > 0 and broken-writes > 0
-    text: Drivers retry a write once, without a second effect. Here that needs retry on the call, and deduplicate.
+    text: Drivers retry a write once, and it is not applied twice. To model this, set `retry` on the call and `deduplicate` on the store.
   - id: lagging-takeover
     when: given(prefer) and given(lag) and events(switchover) > 0
-    text: A priority takeover needs a member within 2s of the primary, which takes writes until the election. Here it is a switchover.
+    text: In a priority takeover, the member must be within 2s of the primary, which accepts writes until the election. The model does a switchover instead.

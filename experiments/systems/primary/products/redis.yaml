@@ -1,19 +1,19 @@
 title: Redis
 version: "7.0"
-about: One server, or a master with replicas and a Sentinel on each machine. Two machines have theirs outside, unless quorum is 1 or arbiters adds a third.
-measured: Fail-overs of three machines after a kill and a pause.
+about: A single server, or a master with replicas and a Sentinel on each machine. With two machines the Sentinels are external, unless `quorum` is 1 or `arbiters` adds a third.
+measured: Failovers of a real three-machine cluster whose master was killed or paused.
 example: "{kind: redis, replicas: 3, settings: {down-after-milliseconds: 5000}}"
 sections: [sentinel, redis]
 settings:
   down-after-milliseconds: {default: 30000, unit: ms, min: 10, named: true, doc: how long a ping may go unanswered, source: sentinel.conf}
-  failover-timeout: {default: 180000, unit: ms, min: 1, named: true, doc: half the wait after a failed attempt, source: sentinel.conf}
-  quorum: {default: 2, min: 1, max: 1000, named: true, also: [monitor], doc: Sentinels that must agree, source: sentinel.conf}
-  min-replicas-to-write: {default: 0, min: 0, max: 1000, also: [min-slaves-to-write], doc: refuse writes with fewer replicas, source: redis.conf}
-  min-replicas-max-lag: {default: 10, unit: s, min: 0, also: [min-slaves-max-lag], doc: how long a silent replica counts, source: redis.conf}
-  cluster-enabled: {default: "no", values: ["yes", "no"], doc: "yes is not modelled, so nothing is judged", source: redis.conf}
-  appendonly: {default: "no", values: ["yes", "no"], doc: log each write, source: redis.conf}
-  appendfsync: {default: everysec, values: [always, everysec, "no"], doc: when that log is synced, source: redis.conf}
-  save: {default: 3600 1 300 100 60 10000, repeats: true, doc: "pairs of seconds and changes; empty is no snapshots", source: redis.conf}
+  failover-timeout: {default: 180000, unit: ms, min: 1, named: true, doc: a failed failover is retried after twice this time, source: sentinel.conf}
+  quorum: {default: 2, min: 1, max: 1000, named: true, also: [monitor], doc: how many Sentinels must agree that the master is down, source: sentinel.conf}
+  min-replicas-to-write: {default: 0, min: 0, max: 1000, also: [min-slaves-to-write], doc: the master rejects writes with fewer connected replicas than this, source: redis.conf}
+  min-replicas-max-lag: {default: 10, unit: s, min: 0, also: [min-slaves-max-lag], doc: how long an unresponsive replica still counts as connected, source: redis.conf}
+  cluster-enabled: {default: "no", values: ["yes", "no"], doc: "Redis Cluster is not modelled, so with `yes` nines gives no verdict", source: redis.conf}
+  appendonly: {default: "no", values: ["yes", "no"], doc: whether each write is logged to the append-only file, source: redis.conf}
+  appendfsync: {default: everysec, values: [always, everysec, "no"], doc: when the append-only file is synced, source: redis.conf}
+  save: {default: 3600 1 300 100 60 10000, repeats: true, doc: "when to take a snapshot, as pairs of seconds and changes; empty disables snapshots", source: redis.conf}
 keys:
   ack: none # redis.conf: replication is asynchronous
   resume: always # redis/redis#1297: a master that restarts in time stays the master
@@ -50,39 +50,39 @@ differences:
   - id: sentinels-elsewhere
     direction: optimistic
     when: machines = 2 and key(hear) = manager and given(hear) = false and events(takeover) > events(switchover)
-    text: "A fail-over of two needs Sentinels on other machines. With only one on each of the two there is none: say hear: majority."
+    text: "The model assumes Sentinels on other machines. If yours run only on the two servers, they cannot fail over: set `hear: majority`."
   - id: failover-backoff
     direction: optimistic
     when: key(hear) = majority and events(suspicion) > 0 and hit(crash|amnesia) > 0 and hit(crash|amnesia|partition) > 1 and hit(crash|amnesia|partition) * 2 >= machines and failover-timeout > 1s
-    text: After an attempt without a majority, a Sentinel waits twice failover-timeout. Here it tries again at once, so an outage can be too short.
+    text: A Sentinel that finds no majority retries after twice failover-timeout. The model retries at once, so an outage can be too short.
   - id: two-sentinels
     direction: pessimistic
     when: key(hear) = majority and events(takeover) = 0 and events(suspicion) > 0 and machines = 2 and sum(arbiters) = 0 and given(hear) = false
-    text: "Here the only two Sentinels fail with their servers. If most real ones stay up, they fail over: say hear: manager."
+    text: "In the model the only two Sentinels fail with their servers. If most of yours stay up, they fail over: set `hear: manager`."
   - id: sentinel-survives
     direction: pessimistic
     when: key(hear) = majority and machines > 2 and events(suspicion) > 0 and hit(kill|pause) * 2 >= machines or key(hear) = majority and machines > 2 and quorum >= machines and events(suspicion) > 0 and hit(kill|pause) > 0
-    text: "Here kill and pause hit the machine's Sentinel too. If the real ones stay up, they fail over: say hear: manager."
+    text: "In the model, `kill` and `pause` also stop the machine's Sentinel. If yours stay up, they fail over: set `hear: manager`."
   - id: stale-replica
     direction: optimistic
     when: fact(backlog-seconds) * 1s > down-after-milliseconds * 10 or fact(backlog-seconds) > 1 and longest(partition|one-way) > down-after-milliseconds * 10
-    text: Sentinel does not promote a replica that reports its link as down for ten times down-after-milliseconds. Here it does, so the outage can be too short.
+    text: Sentinel does not promote a replica that reports its link as down for ten times down-after-milliseconds. The model does, so the outage can be too short.
   - id: replica-priority
     direction: optimistic
     when: fact(preferred-passed-over) > 0
-    text: Sentinel puts replica-priority before the length of the log. Here the longest log wins, so fewer writes are lost.
+    text: Sentinel ranks replicas by replica-priority first. In the model the longest log wins, so fewer writes are lost.
   - id: sentinel-failover
     direction: optimistic
     when: events(switchover) > 0
-    text: SENTINEL FAILOVER does not stop the old master first, and can lose writes. Here a switchover loses none, like the command FAILOVER.
+    text: SENTINEL FAILOVER does not stop the old master first, and can lose writes. In the model a switchover loses none, like the command FAILOVER.
   - id: clean-shutdown
     when: key(persist.kind) = snapshot and events(resumed) > 0 and hit(kill) > 0
-    text: A clean shutdown saves first and loses nothing, but kill is SIGKILL. Loading the data takes no time here.
+    text: A clean shutdown saves first and loses nothing, but the fault `kill` is SIGKILL. The model also reloads data instantly.
   - id: full-disk
     direction: pessimistic
     when: hit(full-disk|dead-disk|worn-disk) > 0
-    text: If it cannot save, it keeps its data, serves reads and refuses writes. Here the server stops and goes back to its last snapshot, so lost is too high.
+    text: If Redis cannot save, it keeps its data, serves reads and rejects writes. The model stops and reverts to its last snapshot, so `lost` is too high.
   - id: lock-of-elect
     when: given(elect) and hit(partition|one-way) + hit(crash|kill:leader) + events(takeover) + events(suspicion) > 0
-    text: A real master needs no Sentinel to serve. With elect it stops without the coordinator, so fewer writes are taken or lost.
-  - text: There is no eviction, expiry, WAIT or Redis Cluster. For hits and misses in front of a store, use the kind cache.
+    text: A real master serves without Sentinel. With `elect` it stops without the coordinator, so fewer writes are accepted or lost.
+  - text: Eviction, expiry, WAIT and Redis Cluster are not modelled. For a cache with hits and misses, use the kind `cache`.

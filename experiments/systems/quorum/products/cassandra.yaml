@@ -1,6 +1,6 @@
 title: Cassandra
 version: "4.1"
-about: One table. Sites are racks of one datacenter; with the key copies-at, each site is a datacenter.
+about: One table. Sites are racks of one datacenter; if `copies-at` is set, each site is a datacenter.
 measured: No. The values are from its source and documentation.
 example: "{kind: cassandra, replicas: 6, settings: {consistency: QUORUM}}"
 sections: [replication, datastax-java-driver]
@@ -9,21 +9,21 @@ settings:
     default: 3
     min: 1
     by-site: {key: copies-at, names: '(?i)^replication\.|^(dc|datacenter)[-_]?\d+$'}
-    doc: copies of each key
+    doc: number of replicas of each key
     source: "CREATE KEYSPACE, whose examples have 3"
   consistency:
     default: local-one
     values: [one, two, three, quorum, all, local-one, local-quorum, each-quorum]
     also: [basic.request.consistency, consistency_level]
-    doc: the level of reads and writes; the keys read and write set them apart
+    doc: "consistency level of reads and writes; to set them separately, use the keys read and write"
     source: reference.conf of the Java driver 4
-  hinted_handoff_enabled: {default: true, values: [true, false], doc: coordinators keep writes for dead replicas, source: Config.java}
-  max_hint_window: {default: 3h, unit: ms, also: [max_hint_window_in_ms], doc: for how long they do, source: Config.java}
+  hinted_handoff_enabled: {default: true, values: [true, false], doc: whether coordinators store hints for replicas that are down, source: Config.java}
+  max_hint_window: {default: 3h, unit: ms, also: [max_hint_window_in_ms], doc: how long a replica may be down before no more hints are stored for it, source: Config.java}
   gc_grace_seconds: {default: 864000, unit: s, doc: how long tombstones and hints are kept, source: TableParams.java}
-  read_repair: {default: blocking, values: [blocking, none], doc: whether a read updates the old copies that it meets, source: TableParams.java}
+  read_repair: {default: blocking, values: [blocking, none], doc: whether a read updates the stale replicas that it finds, source: TableParams.java}
   write_request_timeout: {default: 2000, unit: ms, min: 1, also: [write_request_timeout_in_ms], doc: how long a coordinator waits for a replica, source: Config.java}
-  commitlog_sync: {default: periodic, values: [periodic, batch, group], doc: periodic acknowledges before the sync; see the differences, source: cassandra.yaml}
-  num_tokens: {default: 16, min: 1, max: 256, doc: places of a machine on the ring, source: cassandra.yaml}
+  commitlog_sync: {default: periodic, values: [periodic, batch, group], doc: when the commit log is synced; periodic acknowledges writes before the sync (see the differences), source: cassandra.yaml}
+  num_tokens: {default: 16, min: 1, max: 256, doc: number of positions of each machine on the hash ring, source: cassandra.yaml}
 keys:
   copies: "${replication_factor min machines}"
   read: "${consistency}"
@@ -52,15 +52,15 @@ differences:
   - id: periodic-sync
     direction: optimistic
     when: commitlog_sync = periodic and hit(crash) > 0 and hit(crash|kill|pause|amnesia|partition|one-way) >= sum(copies) + sum(copies-at)
-    text: A power cut of all copies that are up loses up to 10s of acknowledged writes. Here each write is synced, so lost is too low.
+    text: A power failure of all live replicas loses up to 10s of acknowledged writes. The model syncs each write, so `lost` is too low.
   - id: bootstrap
     direction: pessimistic
     when: hit(amnesia) > 0
-    text: A replaced node streams its data before it serves. Here it serves at once, so more reads are stale.
+    text: A replacement node streams its data before it serves. In the model it serves at once, so more reads are stale.
   - id: reads-without-repair
     direction: optimistic
     when: key(repair) = off and hit(crash|pause|slow) > 0
-    text: Without read repair it still asks only as many copies as needed. Here it asks all, so reads are too fast.
-  - text: A keyspace made without a replication_factor has one copy. Here it has up to 3.
-  - {text: "Gossip finds a dead node, and reads wait for 5s. Here one write_request_timeout does both."}
+    text: Without read repair, Cassandra still queries only as many replicas as needed. The model queries all, so reads are too fast.
+  - text: A keyspace created without a replication_factor has one replica. In the model it has up to 3.
+  - {text: "Gossip detects failed nodes, and reads time out after 5s. The model uses write_request_timeout for both."}
   - {text: "Lightweight transactions, counters, compaction and nodes that join are not modelled."}
