@@ -111,9 +111,9 @@ func (n memoryNeed) refusal() error { return misused("%s", strings.Join(n.shorta
 // shortage says in a few clauses how much memory is missing, and what would fit.
 func (n memoryNeed) shortage() []string {
 	s := n.largest
-	clauses := []string{fmt.Sprintf("even one run at a time needs about %s of memory, and there are %s", inBytes(n.peak(1)), inBytes(memory()))}
+	clauses := []string{fmt.Sprintf("even one run at a time needs about %s of memory, but only %s is available", inBytes(n.peak(1)), inBytes(memory()))}
 	if needs := s.Ungathered(); needs != nil && s.Cap == 0 {
-		clauses = append(clauses, fmt.Sprintf("%s needs every operation; without such measures a run takes much less", needs[0].Text))
+		clauses = append(clauses, fmt.Sprintf("%s needs every operation to be recorded; without such measures a run takes much less memory", needs[0].Text))
 	}
 	idle := *s
 	idle.Loads = nil
@@ -122,7 +122,7 @@ func (n memoryNeed) shortage() []string {
 	if !(share > 0) || s.Operations() == 0 {
 		return append(clauses, "fewer machines or less data would fit")
 	}
-	return append(clauses, fmt.Sprintf("what would fit: %s operations a second in all instead of %s, or a run of %ss instead of %s",
+	return append(clauses, fmt.Sprintf("what would fit: %s operations a second in total instead of %s, or a run of %ss instead of %s",
 		roughly(share*s.Operations()/seconds), strconv.FormatFloat(s.Operations()/seconds, 'f', 0, 64), roughly(share*seconds), sim.FormatDuration(s.Window.To.Sub(sim.Start))))
 }
 
@@ -151,7 +151,7 @@ func (r *running) weigh() error {
 	case together == 0:
 		return n.refusal()
 	case together < wanted:
-		r.say("%s at a time would need %s of memory, and there are %s: going on with -j %d", words.Count(wanted, "run"), inBytes(n.peak(wanted)), inBytes(memory()), together)
+		r.say("%s at a time would need %s of memory, but only %s is available: continuing with -j %d", words.Count(wanted, "run"), inBytes(n.peak(wanted)), inBytes(memory()), together)
 		r.workers, r.options.Workers = together, together
 	}
 	return nil
@@ -165,7 +165,7 @@ func weighKept(all []*experiments.Scenario, traced bool) error {
 		kept := *s
 		kept.Cap, kept.Traced = math.MaxInt64, traced
 		if operations := s.Operations(); operations > experiments.KeptMax {
-			why := fmt.Sprintf(keepsAll+", and about %.3g are too many: at most %d; lower the rate or the duration", operations, int64(experiments.KeptMax))
+			why := fmt.Sprintf(keepsAll+", and about %.3g operations exceed the limit of %d; lower the rate or the duration", operations, int64(experiments.KeptMax))
 			return tooLarge{misused("%s", why), why}
 		}
 		if n := (memoryNeed{largest: &kept, each: kept.Memory(), runs: 1}); n.fitting(1) == 0 {

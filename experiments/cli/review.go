@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"strconv"
 
 	"nines/experiments"
 	"nines/experiments/internal/lab/inquiry"
@@ -26,14 +27,15 @@ func (a *app) reviewCommand() *cobra.Command {
 	command := &cobra.Command{
 		Use:   "review SCENARIO",
 		Short: "Review a design: its availability, and what to change first",
-		Long: `Write one page for a design review: the availability over a year, the weak parts,
+		Long: `Write a design review report: the availability over a year, the weak points,
 what to change first, the failure modes, the capacity, and every assumption.
-Each change is simulated before it is recommended. improved.yaml in the folder has
-the recommended ones; the scenario itself is never changed.
-If no fault of the scenario has a rate, typical failure rates are assumed.
+Each change is simulated before it is recommended. improved.yaml in the results
+folder has the recommended changes applied; your scenario file is never modified.
+If no fault of the scenario has a failure rate, typical failure rates are assumed.
 
 The exit code is that of nines year for the unchanged design: 0 if the goal and the
-rules on losses are met, 1 if one of them is missed, and 3 if that is undecided.`,
+data-loss expectations, such as lost(db) = 0, are met, 1 if one of them is missed,
+and 3 if that is undecided.`,
 		Example: `  nines review ./mine.yaml --goal 99.95%
   nines review ./mine.yaml --goal 99.95% --markdown --junit review.xml`,
 		Args:              exactly("a scenario"),
@@ -44,7 +46,7 @@ rules on losses are met, 1 if one of them is missed, and 3 if that is undecided.
 		},
 	}
 	r.declareFlags(command)
-	command.Flags().Lookup("budget").Usage = "about how long two cores may work on the verdict; remedies and capacity take more"
+	command.Flags().Lookup("budget").Usage = "simulation limit for the verdict, as approximate time on two cores; remedies and capacity take extra time"
 	command.Flags().BoolVar(&r.markdown, "markdown", false, "print a summary in Markdown, for a pull request")
 	return command
 }
@@ -139,7 +141,7 @@ func (r *reviewing) advise(how inquiry.Review, variants []*experiments.Scenario,
 func (r *reviewing) progressOf(s *experiments.Scenario) func(inquiry.Step, float64) {
 	of := ""
 	if s.Name != "" {
-		of = " of " + s.Name
+		of = " of variant " + strconv.Quote(s.Name)
 	}
 	return func(step inquiry.Step, share float64) { r.progress.advance(string(step)+of, share) }
 }

@@ -32,14 +32,14 @@ func (r *reviewing) answer(file *experiments.File, each []*present.Review) error
 	case r.markdown:
 		_, err := r.out.Write(out.Markdown(source))
 		if out.Results != "" {
-			r.say("the page is %s", filepath.Join(out.Results, present.PageFile))
+			r.say("the report is %s", filepath.Join(out.Results, present.PageFile))
 		}
 		return cmp.Or(err, lost)
 	}
 	page := r.page()
 	out.Tell(page)
 	if out.Results != "" {
-		page.Line("\npage      %s\nimproved  %s", filepath.Join(out.Results, present.PageFile), r.improvedPaths(out))
+		page.Line("\nreport    %s\nimproved  %s", filepath.Join(out.Results, present.PageFile), r.improvedPaths(out))
 	}
 	return cmp.Or(page.Print(), lost)
 }

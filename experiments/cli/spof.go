@@ -38,11 +38,11 @@ func (a *app) spofCommand() *cobra.Command {
 	command := &cobra.Command{
 		Use:   "spof SCENARIO",
 		Short: "Find single points of failure",
-		Long: `Take out each machine, system, site and region in turn, and rank the losses by their harm.
-The scenario's own faults are left out.
+		Long: `Crash each machine, system, site and region in turn, without repair, and rank these
+failures by their impact on requests. The scenario's own faults are ignored.
 
-The exit code is 1 if the loss of one machine or site stops a load for good, 0 if none does,
-and 3 if that is undecided. With --strict, the loss of a region counts too.
+The exit code is 1 if the failure of one machine or site causes a lasting outage, 0 if
+none does, and 3 if that is undecided. With --strict, region failures count too.
 nines explain spof tells how to read the answer.`,
 		Example: `  nines spof ./mine.yaml
   nines spof three-tier --variant web-spread`,
@@ -53,9 +53,9 @@ nines explain spof tells how to read the answer.`,
 	flags := command.Flags()
 	flags.SortFlags = false
 	flags.Var(nameFlag(&w.variant), "variant", "only this variant")
-	flags.Var(numberFlag(&w.options.Replications, 1, 200), "replications", "runs of each loss (default: up to 6, most where the outcome is in doubt)")
-	flags.Var(flagValue{"TIME", "", budgetFlag(&w.options.Watch).take}, "watch", "after how long a state is taken to last (default: until the systems have settled)")
-	flags.BoolVar(&w.strict, "strict", false, "exit code 1 also if the loss of one of several regions stops a load")
+	flags.Var(numberFlag(&w.options.Replications, 1, 200), "replications", "runs per failure (default: 1 to 6, more where the outcome is uncertain)")
+	flags.Var(flagValue{"TIME", "", budgetFlag(&w.options.Watch).take}, "watch", "simulated time to observe each failure (default: until the systems reach a steady state)")
+	flags.BoolVar(&w.strict, "strict", false, "also exit with code 1 if the failure of one of several regions causes a lasting outage")
 	w.junit.declare(flags, "the verdict on each variant")
 	a.answerFlags(command, &w.options.Seed, &w.settings, &w.folder)
 	return command
@@ -107,7 +107,7 @@ func (w *spofExecution) do(name string) error {
 	page := newPage(w.out)
 	out.Tell(page)
 	if out.Results != "" {
-		page.Line("page    %s", filepath.Join(w.folder.dir, present.PageFile))
+		page.Line("report  %s", filepath.Join(w.folder.dir, present.PageFile))
 	}
 	return cmp.Or(page.Print(), lost)
 }

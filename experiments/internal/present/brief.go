@@ -38,35 +38,35 @@ func SpofBrief(r *spof.Result, whole bool) Brief {
 	b := Brief{Gist: "No single point of failure", Headline: weakness(r), Caveats: spofCaveats(r).Given(spofVerdict(r)), Notes: notesOn(r)}
 	switch partly := r.Singles(spof.Degrades); {
 	case r.Status == spof.Found:
-		b.Gist = words.Agree(len(r.Points), "Single point: ", "Single points: ") + lossNames(r.Singles(spof.Stops), 4)
+		b.Gist = words.Agree(len(r.Points), "Single point of failure: ", "Single points of failure: ") + lossLabels(r.Singles(spof.Stops))
 	case r.Regions(spof.Stops) != nil:
-		b.Gist = "Stops without " + lossNames(r.Regions(spof.Stops), 3)
+		b.Gist = "Lasting outage after losing " + anyLoss(r.Regions(spof.Stops), namesInSentence)
 	case r.PodLosses() != nil && partly == nil && r.Singles(spof.Undecided) == nil:
 		l := r.PodLosses()[0]
-		b.Gist = "Loses every pod of " + some(l.AllPodsOf, 2) + " with " + targetName(l)
+		b.Gist = "Loses every pod of " + some(words.Quoted(l.AllPodsOf), namesInAside) + " along with " + targetName(l)
 	case !whole && r.Singles(spof.Undecided) == nil && partly == nil:
-		b.Gist = fmt.Sprintf("No single point in %d of %d losses", len(r.Losses), len(r.Losses)+len(r.Untried))
+		b.Gist = fmt.Sprintf("No lasting outage in the first %d of %d failures", len(r.Losses), len(r.Losses)+len(r.Untried))
 	case r.Status == spof.Unknown:
 		b.Gist = "Undecided"
 	case partly != nil:
-		b.Gist = "Fails in part without " + lossName(partly[0])
+		b.Gist = "Lasting errors after losing " + lossName(partly[0])
 	case len(r.Fragile()) > 0:
-		b.Gist = "Can collapse without " + lossName(r.Fragile()[0])
+		b.Gist = "Risks overload collapse after losing " + lossName(r.Fragile()[0])
 	}
 	if slices.ContainsFunc(r.Losses, func(l *spof.Loss) bool { return l.Single() && l.LostWrites > 0 }) {
-		b.Facts = []string{"can lose confirmed writes"}
+		b.Facts = []string{"can lose acknowledged writes"}
 	}
 	if !whole && r.Status == spof.Found {
-		b.Facts = append(b.Facts, fmt.Sprintf("losses simulated: %d of %d", len(r.Losses), len(r.Losses)+len(r.Untried)))
+		b.Facts = append(b.Facts, fmt.Sprintf("failures simulated: %d of %d", len(r.Losses), len(r.Losses)+len(r.Untried)))
 	}
 	unremarkable := func(l *spof.Loss) bool {
 		return l.Outcome == spof.Harmless && l.LostWrites == 0 && !l.Fragile() && !l.MayFlap
 	}
 	for _, l := range spof.Shown(slices.DeleteFunc(slices.Clone(r.Losses), unremarkable)) {
-		b.Rows = append(b.Rows, BriefRow{Name: lossName(l), Says: outcome(l), Loss: l})
+		b.Rows = append(b.Rows, BriefRow{Name: lossLabel(l), Says: outcome(l), Loss: l})
 	}
 	if len(b.Rows) < len(r.Losses) {
-		b.Notes = slices.Insert(b.Notes, 0, fmt.Sprintf("The list has %d of %d losses. The command lists all.", len(b.Rows), len(r.Losses)))
+		b.Notes = slices.Insert(b.Notes, 0, fmt.Sprintf("This list shows %d of %d failures. Run the command for a report with all of them.", len(b.Rows), len(r.Losses)))
 	}
 	return b
 }
@@ -92,7 +92,7 @@ func YearBrief(y OneYear) Brief {
 		b.Facts = append(b.Facts, bad+" "+unit+" a year")
 	}
 	if pending {
-		verdict = "not judged yet"
+		verdict = "not evaluated yet"
 	}
 	if y.Goal > 0 {
 		b.Facts = append(b.Facts, "goal "+verdict)
@@ -101,7 +101,7 @@ func YearBrief(y OneYear) Brief {
 		b.Facts = append(b.Facts, "calls may be missing")
 	}
 	if y.Losses > 0 {
-		b.Facts = append(b.Facts, "can lose confirmed writes")
+		b.Facts = append(b.Facts, "can lose acknowledged writes")
 	}
 	for _, row := range yearRows(r) {
 		says := row.downtime(r) + " " + unit + " a year"
@@ -110,7 +110,7 @@ func YearBrief(y OneYear) Brief {
 		}
 		b.Rows = append(b.Rows, BriefRow{Name: row.Name, Says: says, Mode: &row.Mode})
 	}
-	b.Notes = []string{fmt.Sprintf("What was never seen could add up to %s %s a year.", unseen, unit)}
+	b.Notes = []string{fmt.Sprintf("Failures too rare to appear in the simulations could add up to %s %s a year.", unseen, unit)}
 	if !y.Interrupted {
 		b.Notes = slices.Concat(b.Notes, rangeNotes(judged[0]), yearNotes(judged[0], judged, unit))
 	}

@@ -104,15 +104,15 @@ func TestThePageOfAReviewAnswersInOrder(t *testing.T) {
 	r, src := shopReview(t)
 	page := visible(r.Page(src))
 	demandInOrder(t, page,
-		"misses its goal of 99.99%", "99.943%", "300 min", "Error budget 53 min", "incidents in db",
-		"Crashes of the only machine of db: 240", "Outages of site a: 60", "First step Replicate",
+		"misses its goal of 99.99%", "99.943%", "300 min", "Error budget 53 min", `incidents in "db"`,
+		`Crashes of the only machine of "db": 240`, `Outages of site "a": 60`, "First step Replicate",
 		"Architecture", "◆ no failure rate", "PostgreSQL", "single point of failure", "can lose data", "only at site a", "no failure rate",
-		"nines added those of web", "the only machine of db and site a.",
-		"What to change first", "290 minutes a year (261 to 319)", "Adds 1 machine", "false failover", "+ systems.db.replicas: {a: 1, b: 1}",
+		`nines added the load balancers of "web"`, `the only machine of "db" and site "a".`,
+		"What to change first", "290 minutes a year (261 to 319)", "Adds 1 machine", "unnecessary failover", "+ systems.db.replicas: {a: 1, b: 1}",
 		"99.9981%", "That meets the goal", "Grow", "saves nothing",
 		"Failure modes", "all requests fail for 2 h", "none seen", "not simulated at most 3.0 not simulated",
 		"Capacity", "between 150/s and 200/s; today's load is 50/s", "cores of web, 80%",
-		"Assumptions", "every 180 days", "given in the scenario", "every 360 days", "every 2 years", "a guess", "web.balancer and site b",
+		"Assumptions", "every 180 days", "given in the scenario", "every 360 days", "every 2 years", "a guess", `web.balancer and site "b"`,
 		"within 1s", "Failures that begin in pay", "kind: postgres",
 	)
 	if jargon := regexp.MustCompile(`bad minute|episode`).FindString(page); jargon != "" {
@@ -129,15 +129,15 @@ func TestAdviceSaysWhyItEnds(t *testing.T) {
 	provider := []remedy.Limit{{Reason: remedy.Provider, System: "pay", Minutes: around(100)}}
 	restoring := []remedy.Remedy{{Changes: []remedy.Change{{Title: "Wait"}}, Restores: []string{"lost(db) = 0"}}}
 	for want, advice := range map[string]remedy.Advice{
-		"broke the rule lost(db) = 0":   {Status: remedy.LittleLeft, Remedies: restoring},
-		"lost(db) = 0 stays broken":     {Status: remedy.Exhausted, Limits: []remedy.Limit{{Reason: remedy.DataLoss, Mode: "lost(db) = 0"}}},
-		"The provider pay is the limit": {Status: remedy.Exhausted, Limits: provider},
-		"Nothing in the catalog":        {Status: remedy.Exhausted},
-		"a larger --budget tries more":  {Status: remedy.OutOfBudget},
-		"is not finished":               {Status: remedy.Unfinished},
-		"That still misses the goal":    {Status: remedy.Exhausted, Improved: fourNines(100)},
-		"probably still misses":         {Status: remedy.Exhausted, Improved: fourNines(55)},
-		"not yet proven":                {Status: remedy.LittleLeft, Improved: fourNines(50)},
+		"violated lost(db) = 0":          {Status: remedy.LittleLeft, Remedies: restoring},
+		"lost(db) = 0 is still violated": {Status: remedy.Exhausted, Limits: []remedy.Limit{{Reason: remedy.DataLoss, Mode: "lost(db) = 0"}}},
+		`The provider "pay" limits`:      {Status: remedy.Exhausted, Limits: provider},
+		"Nothing in the catalog":         {Status: remedy.Exhausted},
+		"a larger --budget tries more":   {Status: remedy.OutOfBudget},
+		"is not finished":                {Status: remedy.Unfinished},
+		"That still misses the goal":     {Status: remedy.Exhausted, Improved: fourNines(100)},
+		"probably still misses":          {Status: remedy.Exhausted, Improved: fourNines(55)},
+		"not yet proven":                 {Status: remedy.LittleLeft, Improved: fourNines(50)},
 	} {
 		r, src := shopReview(t)
 		r.Advice = advice
@@ -157,14 +157,14 @@ func TestADesignThatMeetsItsGoalKeepsItsSinglePoints(t *testing.T) {
 	r, src := shopReview(t)
 	r.Goal, r.Budget, r.Met, r.Missed, r.Advice = 0.99, 5259.6, true, false, remedy.Advice{Status: remedy.NotNeeded}
 	for _, text := range [][]byte{r.Page(src), []byte(onScreen(r))} {
-		demandInOrder(t, visible(text), "meets its goal of 99%", "Nothing needs to change", "of failure: the only machine of db")
+		demandInOrder(t, visible(text), "meets its goal of 99%", "Nothing needs to change", `of failure: the only machine of "db"`)
 	}
 }
 
 func TestALossWithoutARateIsNotDenied(t *testing.T) {
 	r, src := shopReview(t)
 	r.Losses, r.Modes[1].Losses = 0, 0
-	demandInOrder(t, visible(r.Page(src)), "Data loss seen in db")
+	demandInOrder(t, visible(r.Page(src)), `Data loss seen in "db"`)
 }
 
 func TestAReviewFitsAScreen(t *testing.T) {
@@ -179,7 +179,7 @@ func TestAReviewFitsAScreen(t *testing.T) {
 		if strings.Count(text, "\n") > reviewLines || regexp.MustCompile(`.{81}`).MatchString(text) {
 			t.Errorf("too large:\n%s", text)
 		}
-		demandInOrder(t, text, "misses its goal", "1. Replicate", "The page has", "The capacity", "linearizable(db)")
+		demandInOrder(t, text, "misses its goal", "1. Replicate", "The report has", "The capacity", "linearizable(db)")
 	}
 }
 

@@ -50,7 +50,7 @@ func (v yearView) opening() string {
 	if v.year.Variant == "" {
 		return text
 	}
-	return v.say("Variant {1}: {2}", v.year.Variant, text)
+	return v.say("Variant {1}: {2}", v.name(v.year.Variant), text)
 }
 
 // NoImprovedFile says why a folder has none.
@@ -80,13 +80,13 @@ func (p *Page) review(r *Review, d fullness) {
 	}
 	var more, differs, points string
 	if hidden := len(advice.Remedies) - len(shown); hidden > 0 {
-		more = v.say("The page has {1} more.", strconv.Itoa(hidden))
+		more = v.say("The report has {1} more.", strconv.Itoa(hidden))
 	}
 	if best.Met && v.singleMachines() != nil { // no remedy or limit names them then
 		points = v.singlePoints(nil)
 	}
 	if v.newDifferences() != nil {
-		differs = v.say("The real products may differ; see the page.")
+		differs = v.say("The real products may behave differently; see the report.")
 	}
 	limits := advice.Limits[:min(d.limits, len(advice.Limits))]
 	p.notes([]string{paragraph(more, advice.Summary, differs, points, paragraph(limits...)), v.capacityOnScreen()})

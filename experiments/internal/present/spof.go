@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -81,10 +82,10 @@ func ReadSpof(folder Folder) (*Weaknesses, error) {
 	for _, r := range append(w.All(), w.Result) {
 		switch {
 		case r == nil || slices.ContainsFunc(r.Losses, func(l *spof.Loss) bool { return l == nil || !slices.Contains(spof.Outcomes, l.Outcome) }):
-			return nil, damaged(SpofFile, "a loss has no outcome")
+			return nil, damaged(SpofFile, "an entry of `losses` has no valid outcome")
 		case !slices.Contains(statuses, r.Status), (r.Status == spof.Found) != (r.Singles(spof.Stops) != nil),
 			r.Status == spof.None && r.Singles(spof.Undecided) != nil:
-			return nil, damaged(SpofFile, "its verdict does not agree with its losses")
+			return nil, damaged(SpofFile, "its status contradicts the outcomes in `losses`")
 		}
 	}
 	if w.RankedCaveats == nil {
@@ -120,7 +121,7 @@ func spofCaveats(r *spof.Result) caveat.List {
 func (w *Weaknesses) Headline() string {
 	text := weakness(w.Result)
 	if w.Variant != "" {
-		text = "Variant " + w.Variant + ". " + text
+		text = "Variant " + strconv.Quote(w.Variant) + ". " + text
 	}
 	if w.Interrupted {
 		return interruptedNote + " " + text
@@ -136,7 +137,7 @@ func weaknessSentences(r *spof.Result) []string {
 	if r.SurvivesAll() {
 		all = append(all, unjudgedPlaces(r))
 		if i := slices.IndexFunc(r.Losses, func(l *spof.Loss) bool { return l.Single() && l.LostWrites > 0 }); i >= 0 {
-			all = append(all, "Confirmed writes are lost with "+lossName(r.Losses[i])+".")
+			all = append(all, "Acknowledged writes are lost if "+lossName(r.Losses[i])+" fails.")
 		}
 	}
 	if r.Status != spof.Found {
@@ -151,11 +152,11 @@ func findings(r *spof.Result) []string {
 	case r.Status == spof.Found:
 		first := points[0]
 		all := []string{
-			words.Capital(words.Count(len(points), "single point")) + " of failure: " + lossNames(points, 6) + ".",
-			fmt.Sprintf("Without %s, service to %s stops for good.", lossName(first), affected(first)),
+			words.Capital(words.Count(len(points), "single point")) + " of failure: " + lossNames(points, namesInVerdict) + ".",
+			fmt.Sprintf("If %s fails, requests from %s fail until it is repaired.", lossName(first), affectedWorkloads(first)),
 		}
 		if first.Behind != "" {
-			all = append(all, "The requests are answered, but their work is not done at "+first.Behind+".")
+			all = append(all, "The requests get a response, but their asynchronous work does not complete in "+strconv.Quote(first.Behind)+".")
 		}
 		return slices.Concat(all, []string{defaultBalancers(r), fatal}, gatherings(r))
 	case r.Status == spof.Unknown:
@@ -165,11 +166,11 @@ func findings(r *spof.Result) []string {
 		}
 		return append([]string{"Undecided whether there is a single point of failure: " + r.Why + ".", fatal}, pods...)
 	case fatal != "": // the reader must not stop at an all-clear
-		return append([]string{fatal, "No machine or site alone does that."}, podFindings(r.PodLosses())...)
+		return append([]string{fatal, "No single machine or site causes such an outage."}, podFindings(r.PodLosses())...)
 	case r.PodLosses() != nil:
-		return append(podFindings(r.PodLosses()), "No machine or site stopped a load for good.")
+		return append(podFindings(r.PodLosses()), "No machine or site failure caused a lasting outage.")
 	}
-	return []string{"No single point of failure: no machine or site stopped a load for good."}
+	return []string{"No single point of failure: no machine or site failure caused a lasting outage."}
 }
 
 // lesserHarm tells of the worst single loss that stops no load. It may be empty.
@@ -179,16 +180,16 @@ func lesserHarm(r *spof.Result) string {
 		if outages(r) != "" { // which has begun with that word
 			conjunction = "And"
 		}
-		text := fmt.Sprintf("%s without %s, %s for good.", conjunction, lossName(partly[0]), failing(partly[0]))
+		text := fmt.Sprintf("%s if %s fails, %s.", conjunction, lossName(partly[0]), lastingErrors(partly[0]))
 		if len(partly) > 1 {
-			text += " Some also do without " + lossNames(partly[1:], 2) + "."
+			text += " Some requests also keep failing if " + anyLoss(partly[1:], namesInAside) + " fails."
 		}
 		return text
 	}
 	isAllClear := r.Status == spof.None && r.Regions(spof.Stops) == nil && r.PodLosses() == nil
 	if brief := r.Singles(spof.Recovers); brief != nil && isAllClear {
 		slowest := slices.MaxFunc(brief, func(a, b *spof.Loss) int { return cmp.Compare(a.Recovered, b.Recovered) })
-		return fmt.Sprintf("The slowest recovery took %s, without %s.", roughly(slowest.Recovered), lossName(slowest))
+		return fmt.Sprintf("The slowest recovery took %s, after %s failed.", roughly(slowest.Recovered), lossName(slowest))
 	}
 	return ""
 }
@@ -212,17 +213,9 @@ func outages(r *spof.Result) string {
 	}
 	whose := ofLoad(loads[0])
 	if len(loads) > 1 {
-		whose = " of a load"
+		whose = " of a workload"
 	}
-	return "But nearly all requests" + whose + " fail for a minute or more without " + lossNames(losses, 3) + "."
-}
-
-// ofLoad names the load that a share is of. The only load of a scenario has no name.
-func ofLoad(name string) string {
-	if name == "" {
-		return ""
-	}
-	return " of " + name
+	return "But nearly all requests" + whose + " fail for a minute or more if " + anyLoss(losses, namesInSentence) + " fails."
 }
 
 // harmedLoad returns the load whose harm is shown, unless all lose the same share.
@@ -234,48 +227,12 @@ func harmedLoad(l *spof.Loss) string {
 	return ""
 }
 
-func lossName(l *spof.Loss) string {
-	if l.Gathered == nil {
-		return targetName(l)
-	}
-	if c := l.Gathered.Crowding; c != nil {
-		return fmt.Sprintf("%s with %d of %d pods of %s", targetName(l), c.Pods, c.Of, c.Deployment)
-	}
-	return targetName(l) + " with all pods of " + some(l.AllPodsOf, 2)
-}
-
-func targetName(l *spof.Loss) string {
-	switch l.Sort {
-	case spof.Site:
-		return "site " + l.Target
-	case spof.Region:
-		return "region " + l.Region
-	case spof.System:
-		return "all of " + l.Target
-	}
-	return l.Target
-}
-
-func lossNames(losses []*spof.Loss, most int) string {
-	var names []string
-	for _, l := range losses {
-		names = append(names, lossName(l))
-	}
-	return some(names, most)
-}
-
 // some lists names, but not more than so many.
 func some(names []string, most int) string {
 	if len(names) <= most {
 		return words.List(names, "and")
 	}
 	return words.Some(names, most)
-}
-
-func affected(l *spof.Loss) string { return some(l.Affected, 3) }
-
-func failing(l *spof.Loss) string {
-	return percent(l.Failing) + "% of the requests of " + strings.Join(l.Affected[:min(1, len(l.Affected))], "") + " fail"
 }
 
 // percent prints a share, and does not round it to all or nothing.
@@ -303,36 +260,36 @@ func roughly(seconds stats.Number) string {
 func outcome(l *spof.Loss) (text string) {
 	switch l.Outcome {
 	case spof.Stops:
-		text = "stops " + affected(l)
+		text = "lasting outage for " + affectedWorkloads(l)
 	case spof.Degrades:
-		text = failing(l) + " for good"
+		text = lastingErrors(l)
 	case spof.Recovers:
 		text = "recovers within " + roughly(l.Recovered)
 	case spof.Undecided:
 		text = "undecided after " + roughly(l.Watched)
 	case spof.Unjudged:
-		text = "not judged"
+		text = "not evaluated"
 	default:
-		text = "no more failures than without it"
+		text = "no additional failed requests"
 	}
 	if l.Showing < l.Runs && l.Outcome != spof.Recovers {
 		text += fmt.Sprintf(", in %d of %d runs", l.Showing, l.Runs)
 	}
 	text += collapseClause(l)
 	if l.Behind != "" && l.Outcome != spof.Undecided {
-		text += "; not done at " + l.Behind
+		text += "; asynchronous work incomplete in " + strconv.Quote(l.Behind)
 	}
 	if l.Degraded > 0 && l.Outcome != spof.Stops {
 		text += "; " + percent(l.Degraded) + "%" + ofLoad(l.DegradedLoad) + " degraded"
 	}
 	if l.LostWrites > 0 {
-		text += "; loses " + words.Count(int(l.LostWrites), "confirmed write")
+		text += "; loses " + words.Count(int(l.LostWrites), "acknowledged write")
 	}
 	if l.Equals != nil && l.Outcome == spof.Stops {
-		text += "; the same without " + some(l.Equals, 2)
+		text += "; likewise for " + some(l.Equals, namesInAside)
 	}
 	if l.Along != nil {
-		text += "; takes " + words.Some(l.Along, 2) + " along"
+		text += "; excludes " + words.Some(words.Quoted(l.Along), namesInAside) + " (located there)"
 	}
 	return text
 }
@@ -352,20 +309,20 @@ func harm(l *spof.Loss) string {
 func summary(r *spof.Result) string {
 	switch partly, fatal := r.Singles(spof.Degrades), r.Regions(spof.Stops); {
 	case r.Status == spof.Found:
-		return lossNames(r.Singles(spof.Stops), 4)
+		return lossLabels(r.Singles(spof.Stops))
 	case fatal != nil:
-		return string(r.Status) + ", but a load stops without " + lossNames(fatal, 3)
+		return string(r.Status) + ", but a lasting outage if " + anyLoss(fatal, namesInSentence) + " fails"
 	case r.Status == spof.Unknown:
 		return "undecided: " + r.Why
 	case partly != nil:
-		return "none, but without " + lossName(partly[0]) + ", " + failing(partly[0]) + " for good"
+		return "none, but if " + lossName(partly[0]) + " fails, " + lastingErrors(partly[0])
 	case r.PodLosses() != nil:
 		l := r.PodLosses()[0]
-		return "none, but it loses every pod of " + some(l.AllPodsOf, 2) + " with " + targetName(l)
+		return "none, but every pod of " + some(words.Quoted(l.AllPodsOf), namesInAside) + " is lost if " + targetName(l) + " fails"
 	case len(r.Fragile()) > 0:
-		return "none, but it can collapse without " + lossNames(r.Fragile(), 3)
+		return "none, but a risk of overload collapse if " + anyLoss(r.Fragile(), namesInSentence) + " fails"
 	case len(r.Flapping()) > 0:
-		return "none, but it may flap without " + lossNames(r.Flapping(), 3)
+		return "none, but a health check or circuit breaker may flap if " + anyLoss(r.Flapping(), namesInSentence) + " fails"
 	}
 	return "none"
 }
@@ -379,22 +336,22 @@ func (w *Weaknesses) Tell(p *Page) {
 	}
 	if variants != nil {
 		p.Line("")
-		p.Table(table.Row{"variant", "single points of failure (--variant shows the losses of one)"}, variants)
+		p.Table(table.Row{"variant", "single points of failure (details: --variant NAME)"}, variants)
 	}
 	shown := spof.Shown(w.Losses)
 	for _, l := range shown {
-		rows = append(rows, table.Row{lossName(l), harm(l) + ofLoad(harmedLoad(l)), outcome(l)})
+		rows = append(rows, table.Row{lossLabel(l), harm(l) + ofLoad(harmedLoad(l)), outcome(l)})
 	}
 	if rows != nil {
 		p.Line("")
-		p.Table(table.Row{"loss", "lost in " + roughly(w.Horizon), "outcome"}, rows)
+		p.Table(table.Row{"what fails", "requests lost in " + roughly(w.Horizon), "outcome"}, rows)
 	}
 	if more := len(w.Losses) - len(shown); more > 0 {
 		p.Line("and %d more in %s", more, PageFile)
 	}
 	p.Line("")
 	notes := slices.Concat(notesOn(w.Result), reviewNotes(w.Result), laterCaveats(w.RankedCaveats))
-	p.Verbatim(p.Wrap(strings.Join(append(notes, "95% intervals. More: nines explain spof"), " "), p.Style.Width))
+	p.Verbatim(p.Wrap(strings.Join(append(notes, "Brackets are 95% confidence intervals. More: nines explain spof"), " "), p.Style.Width))
 	if shown != nil {
 		p.Line("\nrepeat  %s", shown[0].Command)
 	}
@@ -406,10 +363,10 @@ func notesOn(r *spof.Result) (notes []string) {
 		notes = append(notes, "There may be more: "+r.Why+".")
 	}
 	if r.Status != spof.Found && r.Regions(spof.Stops) != nil {
-		notes = append(notes, "With --strict, a region whose loss stops a load gives exit code 1.")
+		notes = append(notes, "With --strict, a lasting outage after a region failure gives exit code 1.")
 	}
 	if r.Singles(spof.Undecided) != nil || r.Regions(spof.Undecided) != nil {
-		notes = append(notes, "--watch says how long a run must be.")
+		notes = append(notes, "Use --watch to set how long each failure is observed.")
 	}
 	notes = slices.Concat(notes, causeNotes(r), collapseNotes(r))
 	worst := spof.LoadYield{Yield: r.Baseline}
@@ -417,7 +374,7 @@ func notesOn(r *spof.Result) (notes []string) {
 		worst = slices.MinFunc(r.Baselines, func(a, b spof.LoadYield) int { return cmp.Compare(a.Yield, b.Yield) })
 	}
 	if worst.Yield < 0.999 && r.Horizon > 0 {
-		notes = append(notes, "Without a loss, "+percent(worst.Yield)+"% of the requests"+ofLoad(worst.Load)+" are served.")
+		notes = append(notes, "Even with no failure, only "+percent(worst.Yield)+"% of the requests"+ofLoad(worst.Load)+" succeed.")
 	}
 	return notes
 }

@@ -2,6 +2,7 @@ package present
 
 import (
 	"slices"
+	"strconv"
 
 	"nines/experiments/internal/verdicts/spof"
 	"nines/sim/words"
@@ -14,16 +15,16 @@ func defaultBalancers(r *spof.Result) string {
 	case 0:
 		return ""
 	case 1:
-		return "The machine " + blamed[0].Target + " is the load balancer that nines puts in front of " + blamed[0].System + " by default."
+		return "The machine " + blamed[0].Target + " is the load balancer that nines puts in front of " + strconv.Quote(blamed[0].System) + " by default."
 	}
-	return "The machines " + lossNames(blamed, 3) + " are load balancers that nines puts in front of their services by default."
+	return "The machines " + lossNames(blamed, namesInSentence) + " are load balancers that nines puts in front of their services by default."
 }
 
 // causeNotes says why single losses do lasting harm, as far as that is known.
 func causeNotes(r *spof.Result) (notes []string) {
 	partly := r.Singles(spof.Degrades)
 	if slices.ContainsFunc(slices.Concat(r.Singles(spof.Stops), partly), func(l *spof.Loss) bool { return l.DefaultBalancer }) {
-		notes = append(notes, "By default, each site of a service has one balancer. For a pair, write balancers: 2. If callers choose the machine themselves, write balancer: caller.")
+		notes = append(notes, "By default, a service has one load balancer per site. For a redundant pair, set `balancers: 2`. For client-side load balancing, set `balancer: caller`.")
 	}
 	// A site also takes machines that no request needs. So a system is blamed only if the loss of
 	// one of its machines does harm by itself.
@@ -42,12 +43,12 @@ func causeNotes(r *spof.Result) (notes []string) {
 		}
 	}
 	if explained != nil {
-		notes = append(notes, "Some requests fail for good without "+lossNames(explained, 3)+": there is no health check for "+some(systems, 3)+
-			", so a dead machine still gets requests. To add one, write check: 5s.")
+		notes = append(notes, "Some requests keep failing if "+anyLoss(explained, namesInSentence)+" fails: there is no health check for "+some(words.Quoted(systems), namesInSentence)+
+			", so a crashed machine still receives requests. To add a health check, set `check: 5s`.")
 	}
 	if unexplained != nil {
-		notes = append(notes, "Some requests fail for good without "+lossNames(unexplained, 3)+
-			": the cause may be a balancer without health checks, too few machines for the load, or something with one copy that only some requests need.")
+		notes = append(notes, "Some requests keep failing if "+anyLoss(unexplained, namesInSentence)+
+			" fails: the cause may be a load balancer without health checks, too little remaining capacity, or an unreplicated dependency that only some requests need.")
 	}
 	return notes
 }
@@ -57,5 +58,5 @@ func reviewNotes(r *spof.Result) []string {
 	if r.StrictStatus() != spof.Found && r.Singles(spof.Degrades) == nil {
 		return nil
 	}
-	return []string{"To simulate remedies and see what each saves, use nines review."}
+	return []string{"To simulate remedies and see how much downtime each saves, use nines review."}
 }

@@ -2,6 +2,7 @@ package present
 
 import (
 	"slices"
+	"strconv"
 
 	"nines/experiments/internal/verdicts/spof"
 )
@@ -10,15 +11,15 @@ import (
 func collapseWarning(r *spof.Result) string {
 	switch fragile := r.Fragile(); {
 	case r.Collapse != nil:
-		text := "Even without a loss, the system can collapse: it did not recover from a brief stall of " + r.Collapse.Stalled + "."
+		text := "Even with no failure, the system risks overload collapse: it did not recover from a stress test that briefly paused " + strconv.Quote(r.Collapse.Stalled) + "."
 		if len(fragile) > 0 {
-			text += " It can also collapse without " + lossNames(fragile, 3) + "."
+			text += " The same risk exists if " + anyLoss(fragile, namesInSentence) + " fails."
 		}
 		return text
 	case len(fragile) > 0:
-		text := "Without " + lossName(fragile[0]) + ", the system can collapse: it did not recover from a brief stall of " + fragile[0].Collapse.Stalled + "."
+		text := "If " + lossName(fragile[0]) + " fails, the system risks overload collapse: it did not recover from a stress test that briefly paused " + strconv.Quote(fragile[0].Collapse.Stalled) + "."
 		if len(fragile) > 1 {
-			text += " It can also collapse without " + lossNames(fragile[1:], 3) + "."
+			text += " The same risk exists if " + anyLoss(fragile[1:], namesInSentence) + " fails."
 		}
 		return text
 	}
@@ -28,7 +29,7 @@ func collapseWarning(r *spof.Result) string {
 // flappingWarning names the losses after which chance may cause further outages. It is empty if there are none.
 func flappingWarning(r *spof.Result) string {
 	if losses := r.Flapping(); len(losses) > 0 {
-		return "Without " + lossNames(losses, 3) + ", a health check or breaker may flap and cause further outages."
+		return "If " + anyLoss(losses, namesInSentence) + " fails, a health check or circuit breaker may flap and cause further outages."
 	}
 	return ""
 }
@@ -41,20 +42,20 @@ func collapseClause(l *spof.Loss) string {
 	case l.Collapse == nil:
 		return ""
 	case !l.Fragile():
-		return "; collapsed by itself"
+		return "; overload collapse occurred"
 	case l.Collapse.UntilReplaced:
-		return "; can collapse until pods are replaced"
+		return "; risks overload collapse until pods are replaced"
 	}
-	return "; can collapse"
+	return "; risks overload collapse"
 }
 
 // collapseNotes explains a collapse, and names the losses that were not provoked.
 func collapseNotes(r *spof.Result) (notes []string) {
 	if r.Collapse != nil || slices.ContainsFunc(r.Losses, func(l *spof.Loss) bool { return l.Collapse != nil }) {
-		notes = append(notes, "A collapse is an overload that feeds itself: try fewer retries, shorter queues or more machines.")
+		notes = append(notes, "An overload collapse (metastable failure) sustains itself after its trigger has ended: try fewer retries, shorter queues or more machines.")
 	}
 	if untried := slices.DeleteFunc(slices.Clone(r.Losses), func(l *spof.Loss) bool { return !l.Unprovoked }); len(untried) > 0 {
-		notes = append(notes, "It was too costly to try whether the system can collapse without "+lossNames(untried, 3)+".")
+		notes = append(notes, "The stress test did not fit the simulation limit, so overload collapse is not ruled out if "+anyLoss(untried, namesInSentence)+" fails.")
 	}
 	return notes
 }

@@ -15,17 +15,17 @@ func (w *Weaknesses) Figure() figures.Drawn {
 	file, shown := experiments.File{Name: w.Scenario}, spof.Shown(w.Losses)
 	f := plots.Bars{
 		Title: w.Headline(), Axis: plots.Axis{Label: "requests lost in the " + roughly(w.Horizon) + " after the loss, %", High: 100},
-		Caption: fmt.Sprintf("The worst losses, %d of %d, each against the same requests without it. The loss of all machines of a system is no single point of failure.",
+		Caption: fmt.Sprintf("The worst %d of %d failures, each compared with a fault-free run of the same requests. Losing all machines of a system at once does not count as a single point of failure.",
 			len(shown), len(w.Losses)),
 		Provenance: plots.Provenance{Method: "95 % intervals: ratio of sums, jackknife", Seed: uint64(w.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", w.Hash)},
 	}
 	if len(w.Baselines) > 0 {
-		f.Caption += " Each bar shows the load that loses the greatest share."
+		f.Caption += " Each bar shows the worst-affected workload."
 	}
 	for _, l := range shown {
 		h := plots.Estimate{Value: 100 * float64(l.Cost().Value), Low: 100 * float64(l.Cost().Low), High: 100 * float64(l.Cost().High), N: int(l.Runs)}
 		if l.Outcome == spof.Unjudged {
-			f.Rows = append(f.Rows, plots.Row{Name: lossName(l) + ": not judged", Value: plots.Estimate{Value: math.NaN()}})
+			f.Rows = append(f.Rows, plots.Row{Name: lossLabel(l) + ": not judged", Value: plots.Estimate{Value: math.NaN()}})
 			continue
 		}
 		says := string(l.Outcome)
@@ -34,11 +34,11 @@ func (w *Weaknesses) Figure() figures.Drawn {
 		} else if l.MayFlap {
 			says = "may flap"
 		}
-		f.Rows, f.Provenance.N = append(f.Rows, plots.Row{Name: lossName(l) + ": " + says, Value: h}), max(f.Provenance.N, int(l.Runs))
+		f.Rows, f.Provenance.N = append(f.Rows, plots.Row{Name: lossLabel(l) + ": " + says, Value: h}), max(f.Provenance.N, int(l.Runs))
 	}
 	if shown == nil {
-		f.Caption, f.Rows = "Nothing was taken out.", []plots.Row{{Name: "any loss", Value: plots.Estimate{Value: math.NaN()}}}
+		f.Caption, f.Rows = "No failure was simulated.", []plots.Row{{Name: "any loss", Value: plots.Estimate{Value: math.NaN()}}}
 	}
 	f.Title, f.Caption = carryingFirst(w.RankedCaveats, f.Title, f.Caption)
-	return figures.Drawn{Name: "losses", Title: "What each loss costs", Alt: w.Headline(), Figure: f}
+	return figures.Drawn{Name: "losses", Title: "Impact of each failure", Alt: w.Headline(), Figure: f}
 }

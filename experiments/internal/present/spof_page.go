@@ -80,7 +80,7 @@ func weakPartsSection(r *spof.Result, s *experiments.Scenario, seen *experiments
 			g.Mark(system.Name, architecture.Weak, "has a single point of failure")
 		}
 		if slices.ContainsFunc(r.Singles(spof.Degrades), isPart) {
-			g.Mark(system.Name, architecture.Doubtful, "a crash does lasting harm")
+			g.Mark(system.Name, architecture.Doubtful, "a crash causes lasting errors")
 		}
 	}
 	caption := "Who calls whom. ■ is a machine."
@@ -91,7 +91,7 @@ func weakPartsSection(r *spof.Result, s *experiments.Scenario, seen *experiments
 		for _, system := range r.Losses[0].AllPodsOf {
 			g.HitAll(system)
 		}
-		caption += " This is one run without " + lossName(r.Losses[0]) + ": hollow marks are down, and calls failed along thick arrows."
+		caption += " The diagram shows one run in which " + lossName(r.Losses[0]) + " fails: hollow symbols are machines that are down, and thick arrows mark failed calls."
 	}
 	section.Add(layout.Picture{Wide: g.Wide(), Narrow: g.Narrow(), Alt: g.String(), Caption: caption})
 	return section
@@ -99,22 +99,22 @@ func weakPartsSection(r *spof.Result, s *experiments.Scenario, seen *experiments
 
 // lossesSection has each loss with the command that repeats it, and the remaining caveats.
 func (w *Weaknesses) lossesSection() layout.Section {
-	s := layout.Section{Title: "What each loss costs"}
-	t := layout.Table{Columns: []string{"Loss", "Requests lost in " + roughly(w.Horizon), "Outcome", "Runs"}}
-	commands := layout.Folded{Title: "Commands that repeat each loss"}
+	s := layout.Section{Title: "Impact of each failure"}
+	t := layout.Table{Columns: []string{"What fails", "Requests lost in " + roughly(w.Horizon), "Outcome", "Runs"}}
+	commands := layout.Folded{Title: "Commands to reproduce each failure"}
 	for _, l := range w.Losses {
 		fate := layout.Cell{Text: outcome(l)}
 		if l.Sort != spof.System {
 			fate.Tone = map[spof.Outcome]layout.Tone{spof.Stops: layout.Bad, spof.Degrades: layout.Open, spof.Undecided: layout.Open}[l.Outcome]
 		}
-		t.Rows = append(t.Rows, []layout.Cell{{Text: lossName(l)}, harmCell(l), fate, {Text: words.Grouped(l.Runs)}})
-		commands.Blocks = append(commands.Blocks, layout.Note("Without "+lossName(l)), layout.Code(l.Command))
+		t.Rows = append(t.Rows, []layout.Cell{{Text: lossLabel(l)}, harmCell(l), fate, {Text: words.Grouped(l.Runs)}})
+		commands.Blocks = append(commands.Blocks, layout.Note("Failure of "+lossName(l)), layout.Code(l.Command))
 	}
 	if t.Rows == nil {
-		s.Add(layout.Paragraph("Nothing was taken out."))
+		s.Add(layout.Paragraph("No failure was simulated."))
 	} else {
-		s.Add(t, layout.Note("Each loss is compared with the same requests without it. Ranges are 95% confidence intervals. "+
-			"The loss of all machines of a system is no single point of failure."), commands)
+		s.Add(t, layout.Note("Each failure is compared with a fault-free run of the same requests. Ranges are 95% confidence intervals. "+
+			"Losing all machines of a system at once does not count as a single point of failure."), commands)
 	}
 	s.Add(layout.List(laterCaveats(w.RankedCaveats)))
 	return s

@@ -3,6 +3,8 @@ package present
 import (
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 
 	"nines/experiments/internal/verdicts/spof"
 	"nines/sim/words"
@@ -25,9 +27,16 @@ func gatherings(r *spof.Result) []string {
 
 func podsPlace(l *spof.Loss) string {
 	if l.Gathered == nil {
-		return fmt.Sprintf("Every pod of %s runs on %s.", some(l.AllPodsOf, 3), targetName(l))
+		return fmt.Sprintf("Every pod of %s runs on %s.", some(words.Quoted(l.AllPodsOf), namesInSentence), targetName(l))
 	}
-	return fmt.Sprintf("All pods of %s gather on %s after an outage of %s.", some(l.AllPodsOf, 3), targetName(l), some(l.Gathered.After, 3))
+	var earlier []string
+	for _, name := range l.Gathered.After {
+		if isMachine := strings.Contains(name, "."); !isMachine {
+			name = "site " + strconv.Quote(name)
+		}
+		earlier = append(earlier, name)
+	}
+	return fmt.Sprintf("All pods of %s end up on %s after an outage of %s.", some(words.Quoted(l.AllPodsOf), namesInSentence), targetName(l), some(earlier, namesInSentence))
 }
 
 // podsHarm is empty if the harm lasts, because lesserHarm tells of that.
@@ -36,11 +45,11 @@ func podsHarm(l *spof.Loss) string {
 	case l.Outcome == spof.Degrades:
 		return ""
 	case l.Outcome == spof.Harmless:
-		return "Its loss failed no request."
+		return "No request failed when those pods were lost."
 	case l.Outages() != nil:
-		return "Its loss fails nearly all requests of a load for " + roughly(l.Recovered) + "."
+		return "If those pods are lost, nearly all requests of a workload fail for " + roughly(l.Recovered) + "."
 	}
-	return "Its loss fails requests for " + roughly(l.Recovered) + "."
+	return "If those pods are lost, requests fail for " + roughly(l.Recovered) + "."
 }
 
 // otherDeployments names those that the first of some losses spares. It may be empty.
@@ -56,7 +65,7 @@ func otherDeployments(losses []*spof.Loss) string {
 	if others == nil {
 		return ""
 	}
-	return "One loss can also take every pod of " + some(others, 3) + "."
+	return "A single failure can also take down every pod of " + some(words.Quoted(others), namesInSentence) + "."
 }
 
 func podsRemedy(l *spof.Loss) string {

@@ -16,7 +16,7 @@ func TestANodeWithAllPodsIsNoAllClear(t *testing.T) {
 	for _, outcome := range []spof.Outcome{spof.Harmless, spof.Recovers, spof.Degrades} {
 		for _, gathered := range []*spof.Gathered{nil, {After: []string{"pool.2"}}} {
 			got := spofHeadline(&spof.Loss{Target: "pool.1", Sort: spof.Machine, Fate: spof.Fate{Outcome: outcome}, AllPodsOf: []string{"web"}, Gathered: gathered})
-			if first, _, _ := strings.Cut(got, ". "); !strings.Contains(first, "of web") || strings.Contains(got, "No single point") {
+			if first, _, _ := strings.Cut(got, ". "); !strings.Contains(first, `of "web"`) || strings.Contains(got, "No single point") {
 				t.Errorf("%s: %s", outcome, got)
 			}
 		}

@@ -13,9 +13,9 @@ func fatalRegions(r *spof.Result) string {
 	if fatal == nil {
 		return ""
 	}
-	text := "The loss of " + lossName(fatal[0]) + " stops " + affected(fatal[0]) + " for good."
+	text := "If " + lossName(fatal[0]) + " fails, requests from " + affectedWorkloads(fatal[0]) + " fail until it is restored."
 	if len(fatal) > 1 {
-		text += " A load also stops without " + lossNames(fatal[1:], 6) + "."
+		text += " There is also a lasting outage if " + anyLoss(fatal[1:], namesInVerdict) + " fails."
 	}
 	return text
 }
@@ -26,10 +26,10 @@ func regionDoubts(r *spof.Result) (sentences []string) {
 		return nil
 	}
 	if open := r.Regions(spof.Undecided); open != nil {
-		sentences = append(sentences, "The loss of "+lossName(open[0])+" is undecided: "+open[0].Why+".")
+		sentences = append(sentences, "The impact of losing "+lossName(open[0])+" is undecided: "+open[0].Why+".")
 	}
 	if partly := r.Regions(spof.Degrades); partly != nil {
-		sentences = append(sentences, "Without "+lossName(partly[0])+", "+failing(partly[0])+" for good.")
+		sentences = append(sentences, "If "+lossName(partly[0])+" fails, "+lastingErrors(partly[0])+".")
 	}
 	return sentences
 }
@@ -40,5 +40,5 @@ func unjudgedPlaces(r *spof.Result) string {
 	if len(places) == 0 {
 		return ""
 	}
-	return words.Capital(lossNames(places, 3)) + words.Agree(len(places), " is", " are") + " not judged, because all users are there."
+	return words.Capital(lossNames(places, namesInSentence)) + words.Agree(len(places), " is", " are") + " not evaluated, because all clients are located there."
 }

@@ -80,10 +80,10 @@ func (c Catalog) subjects(wanted func(lesson string) bool) []Subject {
 	}
 	all = append(all, c.products()...)
 	for _, e := range experiments.CallerEvents {
-		all = append(all, Subject{"event", "callers", e.Name, firstSentence(e.Doc), func(p *Page) { p.event("Loads and systems that ask others", e) }})
+		all = append(all, Subject{"event", "callers", e.Name, firstSentence(e.Doc), func(p *Page) { p.event("Workloads and systems that call other systems", e) }})
 	}
 	full := nodes.TooManyConnections
-	all = append(all, Subject{"event", "servers", full.Name, firstSentence(full.Doc), func(p *Page) { p.event("Systems with the key connections", full) }})
+	all = append(all, Subject{"event", "servers", full.Name, firstSentence(full.Doc), func(p *Page) { p.event("Systems with the key `connections`", full) }})
 	all = append(all, c.operations()...)
 	for _, f := range c.Registry.Faults {
 		all = append(all, Subject{"fault", "", f.Name, firstSentence(f.Doc), func(p *Page) { p.fault(f) }})
@@ -175,15 +175,15 @@ var unitWords = map[experiments.Unit]struct{ result, pooling string }{
 	experiments.Count:        {"a count for each run", "For several runs, it is their mean."},
 	experiments.Span:         {"a length of time", "For several runs, it is their mean."},
 	experiments.PerOperation: {"a plain number", ofSums},
-	experiments.Chance:       {"a percentage: the share of runs in which the event happened", "Its interval is exact."},
+	experiments.Chance:       {"a percentage: the share of runs in which the event happened", "Its confidence interval is an exact binomial interval."},
 	experiments.Between:      {"a length of time", ""},
 	experiments.Recovery:     {"a length of time", ""},
 	experiments.Average: {"a length of time", "Without a percentile, it is the mean over all values in all runs. " +
-		"With one, it is the mean of the percentiles of the runs, or, for steady runs, the percentile of all their values together."},
-	experiments.Judgement: {"a judgement of each run: no violation found, violated, or undecided", ""},
+		"With a percentile, it is computed for each run and then averaged; for steady-state runs, it is computed over the values of all runs together."},
+	experiments.Judgement: {"a verdict for each run: no violation found, violated, or undecided", ""},
 }
 
-const ofSums = "It is one number divided by another. For several runs, each of the two is added up first, and then the sums are divided."
+const ofSums = "It is a ratio. For several runs, the sum of the numerators is divided by the sum of the denominators."
 
 // topic is something worth explaining that no registry knows of.
 type topic struct{ name, sentence, text string }

@@ -3,7 +3,9 @@ package present
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
+	"unicode"
 
 	"nines/experiments/internal/failure/modes"
 	"nines/experiments/internal/present/language"
@@ -19,6 +21,28 @@ type wording struct{ language.Language }
 
 // say takes a literal format, so that a test can find each one in the catalog.
 func (w wording) say(format string, values ...string) string { return w.Format(format, values...) }
+
+// name sets off a name that the user chose, so that it cannot be read as a word of the sentence.
+// Dotted names such as db.leader need no quotation marks, nor do Latin letters within Chinese text.
+func (w wording) name(name string) string {
+	switch {
+	case strings.Contains(name, "."):
+		return name
+	case w.Language != language.Chinese:
+		return strconv.Quote(name)
+	case strings.ContainsFunc(name, func(r rune) bool { return unicode.Is(unicode.Han, r) }):
+		return "“" + name + "”"
+	}
+	return name
+}
+
+// names applies name to each element.
+func (w wording) names(names []string) (quoted []string) {
+	for _, name := range names {
+		quoted = append(quoted, w.name(name))
+	}
+	return quoted
+}
 
 // list joins names: a, b and c.
 func (w wording) list(names []string) string {
@@ -107,7 +131,7 @@ func (v yearView) cause(m year.Mode) string {
 	risk := v.Part("mode", m.RiskName)
 	switch {
 	case isCalm(m):
-		return v.say("the time without any fault")
+		return v.say("fault-free operation")
 	case m.System == "":
 		return v.say(`the fault "{1}"`, risk)
 	}
@@ -129,7 +153,7 @@ func (v yearView) target(m year.Mode) string {
 	if pods == "" {
 		return v.machinesHit(m)
 	}
-	return strings.TrimSpace(v.machinesHit(m) + " " + v.say(pods, m.Deployment))
+	return strings.TrimSpace(v.machinesHit(m) + " " + v.say(pods, v.name(m.Deployment)))
 }
 
 func (v yearView) machinesHit(m year.Mode) string {
@@ -137,21 +161,21 @@ func (v yearView) machinesHit(m year.Mode) string {
 	case m.System == "":
 		return ""
 	case slices.Contains(v.providers, m.System):
-		return v.say("the provider {1}", m.System)
+		return v.say("the provider {1}", v.name(m.System))
 	case m.AtOnce > 1:
-		return v.say("{1} machines of {2}", words.Grouped(m.AtOnce), m.Part())
+		return v.say("{1} machines of {2}", words.Grouped(m.AtOnce), v.name(m.Part()))
 	case m.Role == judge.BalancerRole && m.Sole:
-		return v.say("the only load balancer of {1}", m.System)
+		return v.say("the only load balancer of {1}", v.name(m.System))
 	case m.Role == judge.BalancerRole:
-		return v.say("a load balancer of {1}", m.System)
+		return v.say("a load balancer of {1}", v.name(m.System))
 	case isOnlyPod(m):
-		return v.say("the only pod of {1}", m.System)
+		return v.say("the only pod of {1}", v.name(m.System))
 	case m.Sole:
-		return v.say("the only machine of {1}", m.Part())
+		return v.say("the only machine of {1}", v.name(m.Part()))
 	case m.Rank == string(modes.Leader):
-		return v.say("the leader of {1}", m.Part())
+		return v.say("the leader of {1}", v.name(m.Part()))
 	case m.Rank == string(modes.Follower):
-		return v.say("a follower of {1}", m.Part())
+		return v.say("a follower of {1}", v.name(m.Part()))
 	}
-	return v.say("a machine of {1}", m.Part())
+	return v.say("a machine of {1}", v.name(m.Part()))
 }

@@ -78,7 +78,7 @@ func (v reviewView) improvement() string {
 		changes = v.say("these {1} changes", strconv.Itoa(len(a.Remedies)))
 	}
 	share, _ := v.availability(r)
-	text := v.say("With {1}, availability is {2}, and downtime {3}.", changes, share, v.minutesAYear(r.BadMinutes))
+	text := v.say("With {1}, availability is {2} and downtime is {3}.", changes, share, v.minutesAYear(r.BadMinutes))
 	if hasOnlyBounds(r) { // these allow for more than the interval of the downtime does
 		text = v.say("With {1}, downtime is {2}.", changes, v.minutesAYear(r.BadMinutes))
 	}
@@ -90,7 +90,7 @@ func (v reviewView) improvement() string {
 	case a.Improved.Met:
 		return paragraph(text, v.say("That meets the goal."))
 	case r.BadMinutes.Value <= r.Budget && r.NoAllClear != "":
-		return paragraph(text, v.say("The goal stays undecided while calls may be missing."))
+		return paragraph(text, v.say("The goal stays undecided, because the scenario may be missing calls between services."))
 	case r.BadMinutes.Value <= r.Budget:
 		return paragraph(text, v.say("That is within the error budget, but not yet proven to meet the goal."))
 	}
@@ -108,9 +108,9 @@ func (v reviewView) status() string {
 	switch status := v.review.Advice.Status; {
 	case status == remedy.NotNeeded && v.review.Advice.Limits != nil: // they say what is missed
 	case status == remedy.NotNeeded:
-		return v.say("Nothing needs to change for this goal. A higher --goal shows what would come next.")
+		return v.say("Nothing needs to change for this goal. Set a higher --goal to see what to improve next.")
 	case status == remedy.Exhausted && v.refused() != "":
-		return v.say("No further remedy in the catalog helps without doing harm.")
+		return v.say("No further remedy in the catalog helps without a harmful side effect.")
 	case status == remedy.Exhausted && hasRemedies:
 		return v.say("Nothing else in the catalog of remedies helps.")
 	case status == remedy.Exhausted:
@@ -118,7 +118,7 @@ func (v reviewView) status() string {
 	case status == remedy.LittleLeft && !hasRemedies:
 		return v.say("No remedy was tried, because the simulations showed little downtime.")
 	case status == remedy.NotJudged:
-		return v.say("No remedy was tried, because the design is not modelled.")
+		return v.say("No remedy was tried, because nines does not model this architecture.")
 	case status == remedy.OutOfBudget:
 		return v.say("Not all remedies were simulated; a larger --budget tries more.")
 	case status == remedy.Unfinished:
@@ -178,12 +178,12 @@ func (v reviewView) remedy(r remedy.Remedy) RemedyText {
 func (v reviewView) titles(changes []remedy.Change) (titles []string) {
 	const spelledMax = 2
 	withoutSystem := func(c remedy.Change) string {
-		return strings.Join(slices.DeleteFunc(strings.Fields(c.Title), func(word string) bool { return word == c.System }), " ")
+		return strings.Join(slices.DeleteFunc(strings.Fields(c.Title), func(word string) bool { return strings.Trim(word, `"`) == c.System }), " ")
 	}
 	for _, alike := range groupedBy(changes, withoutSystem) {
 		var own, systems []string
 		for _, c := range alike {
-			own, systems = append(own, v.Text(c.Title)), append(systems, c.System)
+			own, systems = append(own, v.Text(c.Title)), append(systems, v.name(c.System))
 		}
 		if len(alike) > spelledMax {
 			own = []string{v.say("{1} (likewise {2})", own[0], v.few(systems[1:]))}
@@ -197,7 +197,7 @@ func (v reviewView) titles(changes []remedy.Change) (titles []string) {
 func (v reviewView) gain(r remedy.Remedy) string {
 	var sentences []string
 	for _, rule := range r.Restores {
-		sentences = append(sentences, v.say("No simulation then broke the rule {1}.", rule))
+		sentences = append(sentences, v.say("With this change, no simulation violated {1}.", rule))
 	}
 	if sentences == nil || r.Saves.Low > 0 {
 		sentences = append(sentences, v.say("Saves {1}.", v.minutesAYear(r.Saves)))
@@ -228,21 +228,21 @@ func (v reviewView) drawback(d remedy.Drawback) string {
 		return v.say("Acknowledged writes are lost about {1} times a year instead of {2}.", roughPlain(d.After), roughPlain(d.Before))
 	case remedy.FalseFailovers:
 		if d.Before == 0 {
-			return v.say("A stall of {1} in {2} then causes a false failover.", roughTime(d.After), d.Of)
+			return v.say("A pause of {1} in {2} then triggers an unnecessary failover.", roughTime(d.After), v.name(d.Of))
 		}
-		return v.say("A stall of {1} in {2} causes a false failover; before, that took {3}.", roughTime(d.After), d.Of, roughTime(d.Before))
+		return v.say("A pause of {1} in {2} then triggers an unnecessary failover; without the change, it takes a pause of {3}.", roughTime(d.After), v.name(d.Of), roughTime(d.Before))
 	case remedy.Latency:
-		return v.say("The mean latency of {1} rises from {2} to {3}.", d.Of, roughTime(d.Before), roughTime(d.After))
+		return v.say("The mean latency of {1} rises from {2} to {3}.", v.name(d.Of), roughTime(d.Before), roughTime(d.After))
 	case remedy.MoreDowntime:
 		return v.say(`The downtime from "{1}" rises from {2} to {3} minutes a year.`, v.Part("mode", d.Of), roughPlain(d.Before), roughPlain(d.After))
 	case remedy.CanCollapse:
-		return v.say("The design can then collapse if {1} stalls.", d.Of)
+		return v.say("The design then risks overload collapse if {1} pauses.", v.name(d.Of))
 	case remedy.UnratedSite:
-		return v.say("The saving assumes that site {1} never fails.", d.Of)
+		return v.say("The saving assumes that site {1} never fails.", v.name(d.Of))
 	case remedy.BrokenRule:
-		return v.say("It breaks the rule {1}.", d.Of)
+		return v.say("It violates the expectation {1}.", d.Of)
 	case remedy.UndecidedRule:
-		return v.say("The rule {1} is no longer shown to hold.", d.Of)
+		return v.say("The expectation {1} becomes undecided.", d.Of)
 	}
 	return string(d.Kind) // of a later version
 }
@@ -252,9 +252,9 @@ func (v reviewView) rejection(why remedy.Rejection) string {
 	case remedy.SavesLittle:
 		return v.say("It saves too little.")
 	case remedy.Harmful:
-		return v.say("It does harm.")
+		return v.say("It has a harmful side effect.")
 	case remedy.Outdone:
-		return v.say("Another change saves at least about as much.")
+		return v.say("Another change saves about as much downtime or more.")
 	case remedy.Unproven:
 		return v.say("The simulations could not show a saving.")
 	}
@@ -263,20 +263,20 @@ func (v reviewView) rejection(why remedy.Rejection) string {
 
 func (v reviewView) limit(l remedy.Limit) string {
 	down, _ := v.downtime(l.Minutes)
-	costs := v.capital(v.say("{1} costs {2} minutes a year.", v.causeNamed(l.Mode, cmp.Or(v.review.Advice.Improved, v.whole.Result)), down))
+	costs := v.capital(v.say("{1} accounts for {2} minutes of downtime a year.", v.causeNamed(l.Mode, cmp.Or(v.review.Advice.Improved, v.whole.Result)), down))
 	switch l.Reason {
 	case remedy.Provider:
-		return v.say("The provider {1} is the limit: its outages cost {2} minutes a year, whatever machines you add. Doing better takes a higher SLA, a second provider, or a way to do without it.", l.System, down)
+		return v.say("The provider {1} limits availability: its outages cost {2} minutes a year, however many machines you add. To improve on that, you need a higher SLA, a second provider, or a fallback.", v.name(l.System), down)
 	case remedy.DataLoss:
-		return v.say("The rule {1} stays broken.", l.Mode)
+		return v.say("The expectation {1} is still violated.", l.Mode)
 	case remedy.OtherGoal:
-		return v.say("The goal {1} is missed. For its remedies, put it first under expect.", l.Mode)
+		return v.say("The goal {1} is missed. To get remedies for that goal, list it first under `expect`.", l.Mode)
 	case remedy.WholeSystem:
-		return paragraph(costs, v.say("It takes all of {1} at once, so more machines do not help. If {1} is a provider, that is the limit; if its machines fail separately, write each({1}).", l.System))
+		return paragraph(costs, v.say("This fault takes down all of {1} at once, so more machines do not help. If {1} is an external provider, it limits your availability; if its machines fail independently, make the fault target each({2}).", v.name(l.System), l.System))
 	case remedy.BadRelease:
-		return paragraph(costs, v.say("More machines do not help against a bad release of {1}: it must be rarer, or be rolled back sooner.", l.System))
+		return paragraph(costs, v.say("More machines do not help against a bad release of {1}: make bad releases rarer, or roll them back sooner.", v.name(l.System)))
 	case remedy.NoneHelps:
-		return paragraph(costs, v.say("The remedies that fit it were simulated and rejected."))
+		return paragraph(costs, v.say("The applicable remedies were simulated and rejected."))
 	}
 	return paragraph(costs, v.say("The catalog has no remedy for it."))
 }
@@ -288,7 +288,7 @@ func (v reviewView) firstStep() layout.Term {
 		first := a.Remedies[0]
 		title := v.remedy(first).Title
 		saved, _ := v.downtime(first.Saves)
-		text = v.say("{1}, to save {2} minutes a year.", title, saved)
+		text = v.say("{1}, to save {2} minutes of downtime a year.", title, saved)
 		if len(first.Restores) > 0 {
 			text = paragraph(v.say("{1}.", title), v.gain(first))
 		}
@@ -311,9 +311,9 @@ func (v reviewView) adviceSection() layout.Section {
 	s.Add(layout.Paragraph(text.Summary), layout.List(text.Limits))
 	if text.Remedies != nil {
 		note := v.say("Each change was simulated against the same faults, on top of those before it.")
-		note = paragraph(note, v.say("A change may remove several causes, and downtime that two causes share counts for the later change."))
+		note = paragraph(note, v.say("One change may remove several causes of downtime. A saving that needs two changes is credited to the later one."))
 		if file := v.review.ImprovedFile; file != "" {
-			note = paragraph(note, v.say("{1} is the scenario with all of them.", file))
+			note = paragraph(note, v.say("{1} is the scenario with all changes applied.", file))
 		}
 		s.Add(layout.Note(note))
 	}
@@ -341,7 +341,7 @@ func (v reviewView) remedyCard(number int, r remedy.Remedy) layout.Card {
 	}
 	terms := layout.Terms{
 		{Label: v.say("Effect"), Text: effect},
-		{Label: v.say("Makes worse"), Text: cmp.Or(paragraph(text.Drawbacks...), v.say("Nothing that the simulations showed."))},
+		{Label: v.say("Side effects"), Text: cmp.Or(paragraph(text.Drawbacks...), v.say("None observed in the simulations."))},
 		{Label: v.say("Keep in mind"), Text: paragraph(text.Cautions...)},
 	}
 	return layout.Card{Title: strconv.Itoa(number) + ". " + text.Title, Blocks: []layout.Block{terms, diff}}

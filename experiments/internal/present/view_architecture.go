@@ -44,7 +44,7 @@ func (v yearView) mark(g *architecture.Graph, n architecture.Node, stoppingSites
 			weaknesses = words.Once(weaknesses, v.say("can lose data"))
 		}
 		if m.Collapses == n.Name {
-			weaknesses = words.Once(weaknesses, v.say("can collapse"))
+			weaknesses = words.Once(weaknesses, v.say("risks overload collapse"))
 		}
 		if m.System != n.Name {
 			continue
@@ -139,16 +139,16 @@ func (v yearView) singleMachines() (points []string) {
 func (v yearView) singlePoints(sites []string) string {
 	points := v.singleMachines()
 	for _, site := range sites {
-		points = append(points, v.say("site {1}", site))
+		points = append(points, v.say("site {1}", v.name(site)))
 	}
 	isUntried := func(m year.Mode) bool { return isOneFault(m) && !m.Tried }
 	switch {
 	case v.year.Unmodelled():
-		return v.say("Single points of failure are not judged.")
+		return v.say("Single points of failure are not evaluated.")
 	case points == nil && v.gathered() != nil:
 		return v.podOutages()
 	case points == nil && v.year.NoAllClear != "":
-		return v.say("There may be single points of failure behind the missing calls.")
+		return v.say("Calls that are missing from the scenario may hide single points of failure.")
 	case points == nil && slices.ContainsFunc(v.year.Modes, isUntried):
 		return v.say("Some faults were not simulated, so single points of failure may be unmarked.")
 	case points == nil:
@@ -173,7 +173,7 @@ func (v yearView) podOutages() string {
 	if v.gathered() == nil {
 		return ""
 	}
-	return v.say("One node or zone can have every pod of {1}. Its loss is an outage until they are replaced. Run at least two pods, and keep them apart with anti-affinity.", v.list(v.gathered()))
+	return v.say("Every pod of {1} can end up on one node or in one zone. If that node or zone fails, there is an outage until the pods are replaced. Run at least two pods, and keep them apart with anti-affinity.", v.list(v.names(v.gathered())))
 }
 
 // worstFinding stands in a headline that has no verdict. It may be empty.
@@ -182,7 +182,7 @@ func (v yearView) worstFinding() string {
 	case v.year.Unmodelled():
 		return ""
 	case points == nil && v.gathered() != nil:
-		return v.say("One failure can take every pod of {1}.", v.few(v.gathered()))
+		return v.say("One failure can take down every pod of {1}.", v.few(v.names(v.gathered())))
 	default:
 		return v.pointsSentence(points, v.few)
 	}
@@ -209,7 +209,7 @@ func (v yearView) balancers(g *architecture.Graph, s *experiments.Scenario) stri
 	}
 	switch {
 	case implicit != nil:
-		return v.say("◆ is a load balancer. nines added those of {1}: by default, a service with several machines has a balancer at each of its sites, which can fail like any machine.", v.list(implicit))
+		return v.say("◆ is a load balancer. nines added the load balancers of {1}: by default, a service with several machines has a balancer at each of its sites, which can fail like any machine.", v.list(v.names(implicit)))
 	case g.Balancers():
 		return v.say("◆ is a load balancer.")
 	}

@@ -20,7 +20,7 @@ import (
 func (v yearView) assumptionsSection(s *experiments.Scenario) layout.Section {
 	section := layout.Section{Title: v.say("Assumptions")}
 	section.Add(layout.Heading(v.say("Failure rates")), v.faultsTable(s), layout.Note(v.ratesNote()), layout.Paragraph(v.unrated(s)), v.guessesTable())
-	section.Add(layout.Heading(v.say("Load")), v.loads(s))
+	section.Add(layout.Heading(v.say("Workloads")), v.loads(s))
 	_, later := v.caveats.Split()
 	section.Add(layout.Heading(v.say("Limits of the simulation")), layout.List(append(later.EachIn(v.Text), v.method()...)))
 	return section
@@ -28,7 +28,7 @@ func (v yearView) assumptionsSection(s *experiments.Scenario) layout.Section {
 
 // faultsTable has those that count in a year. Caveats name the others.
 func (v yearView) faultsTable(s *experiments.Scenario) layout.Table {
-	t := layout.Table{Columns: []string{v.say("Fault"), v.say("How often"), v.say("Lasts"), v.say("Source"), v.say("The verdict flips at")}}
+	t := layout.Table{Columns: []string{v.say("Fault"), v.say("How often"), v.say("Lasts"), v.say("Source"), v.say("Break-even rate")}}
 	for _, f := range s.Faults {
 		followsRisk := f.Follows != "" && !f.Off() && modes.IsRisk(*s.Fault(f.Follows))
 		if !modes.IsRisk(f) && !followsRisk {
@@ -60,7 +60,7 @@ func (w wording) meanTime(nanoseconds float64) string {
 func (v yearView) frequency(f experiments.Fault) (c layout.Cell) {
 	switch {
 	case f.Follows != "":
-		c.Text = v.say("after {1}", f.Follows)
+		c.Text = v.say("after {1}", v.name(f.Follows))
 		if f.Chance != nil {
 			c.Detail = v.say("in {1} of the cases", exactPercent(*f.Chance))
 		}
@@ -71,7 +71,7 @@ func (v yearView) frequency(f experiments.Fault) (c layout.Cell) {
 		c.Text = v.say("every {1}", v.meanTime(f.Every.Mean()))
 	}
 	if f.Together > 0 {
-		c.Detail = v.say("for each target; {1} take a second one along", exactPercent(f.Together))
+		c.Detail = v.say("for each target; {1} of failures also hit a second target", exactPercent(f.Together))
 	} else if f.Target.Each {
 		c.Detail = v.say("for each target")
 	}
@@ -104,7 +104,7 @@ func (v yearView) flip(f experiments.Fault) (c layout.Cell) {
 		switch {
 		case flip.Fault != f.Name || !v.knowsFlips():
 		case flip.Input == "together":
-			details = append(details, v.say("{1} that take a second one along", roughPercent(flip.At)))
+			details = append(details, v.say("{1} of failures also hitting a second target", roughPercent(flip.At)))
 		default:
 			factor := flip.At / flip.Now
 			c.Text = v.say("every {1}", v.meanTime(gapAt(f, factor)))
@@ -130,15 +130,15 @@ func (v yearView) ratesNote() string {
 	var flips string
 	switch y := v.year; {
 	case y.Goal == 0:
-		flips = v.say("With --goal, this table also shows at which rate the verdict flips.")
+		flips = v.say("With --goal, this table also shows the failure rate at which the verdict would change.")
 	case !v.knowsFlips():
-		flips = v.say("The estimate is too rough to tell at which rate the verdict flips.")
+		flips = v.say("The estimate is too rough to tell at which failure rate the verdict would change.")
 	case len(y.Flips) > 0:
-		flips = v.say("The verdict flips where the estimated downtime equals the error budget, with all other rates unchanged. An empty cell means that no such rate was found.")
+		flips = v.say("The break-even rate is the failure rate at which the estimated downtime equals the error budget, with all other rates unchanged. An empty cell means that no such rate was found.")
 	case y.BadMinutes.Value > y.Budget:
-		flips = v.say("No single rate flips the verdict: without any one of these faults, the downtime still exceeds the error budget.")
+		flips = v.say("No single failure rate changes the verdict: whichever fault is removed, the downtime still exceeds the error budget.")
 	default:
-		flips = v.say("No single rate flips the verdict, as long as faults seldom overlap.")
+		flips = v.say("No single failure rate changes the verdict, as long as faults seldom overlap.")
 	}
 	return paragraph(v.say("The times are averages (MTBF and MTTR)."), flips)
 }
@@ -148,9 +148,9 @@ func (v yearView) commonFlip() string {
 	switch factor := v.year.AssumedFactor; {
 	case len(v.year.Assumed) == 0 || !v.knowsFlips():
 	case factor > 1:
-		return v.say("The downtime would exceed the error budget if all assumed failures came {1} times as often.", rough(factor, 1))
+		return v.say("The downtime would exceed the error budget if all assumed failures occurred {1} times as often.", rough(factor, 1))
 	case factor > 0:
-		return v.say("The downtime would fit the error budget if all assumed failures came {1} times as often.", rough(factor, 1))
+		return v.say("The downtime would fit the error budget if all assumed failures occurred {1} times as often.", rough(factor, 1))
 	case v.year.Missed:
 		return v.say("Lower assumed rates would not meet the goal either.")
 	}
@@ -165,11 +165,11 @@ func (v yearView) unrated(s *experiments.Scenario) string {
 		if selector == allMachines {
 			parts = append(parts, v.say("single machines"))
 		} else if !slices.Contains(said, selector) {
-			parts = append(parts, selector)
+			parts = append(parts, v.name(selector))
 		}
 	}
 	for _, site := range gaps.Sites {
-		parts = append(parts, v.say("site {1}", site))
+		parts = append(parts, v.say("site {1}", v.name(site)))
 	}
 	if parts == nil {
 		return ""
@@ -226,9 +226,9 @@ func (v yearView) loads(s *experiments.Scenario) (all layout.List) {
 		if l.Open == nil {
 			continue
 		}
-		sentences := []string{v.say("{1}: {2} to {3}. A request fails unless it succeeds within {4}.", l.Name, v.rateOf(l), l.Calls, sim.FormatDuration(l.Deadline))}
+		sentences := []string{v.say("Workload {1} sends {2} to {3}. A request fails unless it succeeds within {4}.", v.name(l.Name), v.rateOf(l), v.name(l.Calls), sim.FormatDuration(l.Deadline))}
 		if l.FulfilWithin > 0 {
-			sentences = append(sentences, v.say("Its work must be done within {1}.", sim.FormatDuration(l.FulfilWithin)))
+			sentences = append(sentences, v.say("Its asynchronous work must complete within {1}.", sim.FormatDuration(l.FulfilWithin)))
 		}
 		for _, surge := range l.Open.Surges {
 			if surge.Every > 0 {
@@ -245,7 +245,7 @@ func (v yearView) loads(s *experiments.Scenario) (all layout.List) {
 func (v yearView) method() []string {
 	y := v.year
 	_, unseen := totalMinutes(y.Result)
-	collapses := []string{v.say("A collapse is an overload that outlasts its cause.")}
+	collapses := []string{v.say("An overload collapse (metastable failure) is an overload that continues after its trigger has ended.")}
 	for _, note := range provocationNotes(y.Result) {
 		collapses = append(collapses, v.Text(note))
 	}
@@ -262,5 +262,5 @@ func (v yearView) method() []string {
 }
 
 func (w wording) unseenAllowance(minutes string) string {
-	return w.say("Collapses and rare failures that no simulation showed could add up to {1} minutes a year, if a person ends each collapse (--rescue, by default after 30 minutes). A goal counts as met only if it also allows for these.", minutes)
+	return w.say("Overload collapses and failures too rare to appear in the simulations could add up to {1} minutes of downtime a year. This assumes that an operator ends each collapse (--rescue, by default after 30 minutes). A goal counts as met only if the error budget also covers this allowance.", minutes)
 }

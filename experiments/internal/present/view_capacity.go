@@ -36,10 +36,10 @@ func (v reviewView) capacity() string {
 	}
 	const incredible = 100 // times today's load
 	if c.Best != nil && c.Best.At > incredible*v.review.Load {
-		text = paragraph(text, v.say("The real limit may be far lower, because only the times in the scenario count."))
+		text = paragraph(text, v.say("The real limit may be far lower, because only the processing times given in the scenario are modelled."))
 	}
 	if c.Best != nil && (c.Doubt != "" || c.Interrupted) {
-		text = paragraph(text, v.say("Only short runs show that."))
+		text = paragraph(text, v.say("This estimate is based on short runs only."))
 	}
 	if v.unmeasured() != "" {
 		text = paragraph(v.unmeasured(), v.say("With the guessed values:"), text)
@@ -78,7 +78,7 @@ func (v reviewView) bottleneck() string {
 	name, busy := v.Part("resource", resource(*c.Bottleneck)), roughPercent(c.Bottleneck.Utilisation)
 	const full = 0.8
 	if c.Bottleneck.Utilisation < full && c.Next != nil && c.Next.BacklogIn != "" {
-		return v.say("Bottleneck: the work behind {1}, whose backlog grows at {2}.", c.Next.BacklogIn, c.value(c.Next))
+		return v.say("Bottleneck: the asynchronous work of {1}, whose backlog grows at {2}.", v.name(c.Next.BacklogIn), c.value(c.Next))
 	}
 	if c.Bottleneck.Utilisation < busyHigh {
 		return v.say("Nothing is near its limit at {1}; busiest: the {2}, at {3}.", c.value(c.Best), name, busy)
@@ -92,7 +92,7 @@ func (v reviewView) capacitySection() layout.Section {
 	if c == nil {
 		return s
 	}
-	notes := []string{v.say("That is the highest steady {1} that meets {2}, in the unchanged design and while nothing fails. Yield is the share of requests that are answered in time.", c.Path, v.Part("codes", c.Goal)), v.Text(c.Doubt)}
+	notes := []string{v.say("Capacity is the highest sustained value of {1} that meets {2}, in the unchanged design and with no faults. `yield` is availability: the share of requests that succeed within the deadline.", c.Path, v.Part("codes", c.Goal)), v.Text(c.Doubt)}
 	if c.isUnexplained() {
 		notes = append(notes, v.Text(uncounted))
 	}

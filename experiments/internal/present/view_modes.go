@@ -18,7 +18,7 @@ func (v yearView) modesSection() layout.Section {
 	s := layout.Section{Title: v.say("Failure modes")}
 	s.Add(v.modesTable(modesOnPage), layout.Paragraph(v.singleYears()), layout.Note(paragraph(
 		v.say("Downtime is weighted by requests: 10 minutes in which half of them fail count as 5."),
-		v.say("Ranges are 95% confidence intervals. Faults that overlap count only what their overlap adds."),
+		v.say("Ranges are 95% confidence intervals. A row for overlapping faults shows only the additional downtime that the overlap causes."),
 	)), v.rulesTable(), v.sharesTable())
 	for _, note := range shareNotes(v.year) {
 		s.Add(layout.Note(v.Text(note)))
@@ -27,7 +27,7 @@ func (v yearView) modesSection() layout.Section {
 }
 
 func (v yearView) modesTable(named int) layout.Table {
-	t := layout.Table{Columns: []string{v.say("Fault"), v.say("Times a year"), v.say("Each time"), v.say("Downtime, min a year"), v.say("Data loss")}}
+	t := layout.Table{Columns: []string{v.say("Fault"), v.say("Times a year"), v.say("Impact each time"), v.say("Downtime, min a year"), v.say("Data loss")}}
 	rows := v.modeRows(named)
 	var most float64
 	for _, m := range rows {
@@ -133,7 +133,7 @@ func (v yearView) effect(m year.Mode) (c layout.Cell) {
 		c.Text = v.say("{1} of the requests fail for {2}", roughPercent(m.Failing), roughTime(m.Seconds))
 	}
 	if m.Collapses != "" {
-		c.Detail = v.say("can collapse if {1} stalls", m.Collapses)
+		c.Detail = v.say("risks overload collapse if {1} pauses", v.name(m.Collapses))
 	}
 	return c
 }
@@ -144,10 +144,10 @@ func (v yearView) dataLoss(m year.Mode) (c layout.Cell) {
 	case m.Losses > 0:
 		c.Text, c.Tone = v.say("{1} a year", roughPlain(m.Losses)), layout.Bad
 		if m.LostIn != nil {
-			c.Detail = v.say("incidents in {1}", v.list(m.LostIn))
+			c.Detail = v.say("incidents in {1}", v.list(v.names(m.LostIn)))
 		}
 	case m.LostIn != nil: // of faults that meet, whose rate counts only what the meeting adds
-		c = layout.Cell{Text: v.say("seen"), Detail: v.say("in {1}; no rate is known", v.list(m.LostIn)), Tone: layout.Bad}
+		c = layout.Cell{Text: v.say("seen"), Detail: v.say("in {1}; no rate is known", v.list(v.names(m.LostIn))), Tone: layout.Bad}
 	case v.year.LossInterval == nil:
 	case !m.Tried:
 		c.Text = v.say("not simulated")
@@ -172,16 +172,16 @@ func (v yearView) singleYears() string {
 }
 
 func (v yearView) rulesTable() layout.Table {
-	t := layout.Table{Columns: []string{v.say("Rule of the scenario"), v.say("Verdict"), v.say("Evidence")}}
+	t := layout.Table{Columns: []string{v.say("Expectation of the scenario"), v.say("Verdict"), v.say("Evidence")}}
 	for _, r := range v.year.Rules {
 		evidence := layout.Cell{Detail: v.Text(r.Why)}
 		switch {
 		case r.Share != nil:
 			evidence.Text = availability(*r.Share, limitOrNone(r.Limit)...)
 		case r.Mean != nil:
-			evidence.Text = v.say("the mean of the year")
+			evidence.Text = v.say("the average over the year")
 		default:
-			evidence.Text = v.say("broken in {1} of {2} simulations", words.Grouped(r.Broken), words.Grouped(r.Episodes))
+			evidence.Text = v.say("violated in {1} of {2} simulations", words.Grouped(r.Broken), words.Grouped(r.Episodes))
 		}
 		t.Rows = append(t.Rows, []layout.Cell{{Text: r.Text}, v.outcome(r.Met, r.Missed), evidence})
 	}

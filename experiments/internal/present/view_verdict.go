@@ -39,7 +39,7 @@ func (v yearView) headline() string {
 	var text string
 	switch {
 	case y.withheld() != "" && y.Goal == 0 && v.singleMachines() != nil && !y.Unmodelled(): // the first caveats name the calls
-		return paragraph(v.worstFinding(), v.say("There may be more, because calls may be missing."))
+		return paragraph(v.worstFinding(), v.say("There may be more, because calls may be missing from the scenario."))
 	case y.withheld() != "":
 		return paragraph(v.Text(y.withheld()), v.worstFinding())
 	case y.Goal == 0:
@@ -53,9 +53,9 @@ func (v yearView) headline() string {
 	}
 	for _, r := range y.Rules {
 		if r.Missed {
-			text = paragraph(text, v.say("It breaks the rule {1}.", r.Text))
+			text = paragraph(text, v.say("It violates the expectation {1}.", r.Text))
 		} else if !r.Met {
-			text = paragraph(text, v.say("The rule {1} is undecided.", r.Text))
+			text = paragraph(text, v.say("The expectation {1} is undecided.", r.Text))
 		}
 	}
 	return text
@@ -70,23 +70,23 @@ func (v yearView) qualification() string {
 		sentences = append(sentences, v.say("Interrupted: the verdict is final, but the rest is incomplete."))
 	}
 	if len(v.year.Loads) > 0 {
-		sentences = append(sentences, v.say("Only the requests of {1} count.", v.list(v.year.Loads)))
+		sentences = append(sentences, v.say("Only the requests of {1} count.", v.list(v.names(v.year.Loads))))
 	}
 	if deciding := decidingGuesses(v.year); deciding != nil {
-		sentences = append(sentences, v.say("The verdict depends on the guess of {1}.", v.list(deciding)))
+		sentences = append(sentences, v.say("The verdict depends on the guessed value of {1}.", v.list(deciding)))
 	}
 	if v.whole.differs() && v.whole.YieldOnly {
 		fulfilled, _ := v.availability(v.whole.Fulfilled)
-		sentences = append(sentences, v.say("The goal counts only answers; {1} of the requests also get their work done.", fulfilled))
+		sentences = append(sentences, v.say("The goal counts only responses; including asynchronous work, {1} of the requests complete.", fulfilled))
 	} else if v.whole.differs() {
 		answered, _ := v.availability(v.whole.Result)
-		sentences = append(sentences, v.say("Late or lost work counts as downtime; {1} of the requests are answered in time.", answered))
+		sentences = append(sentences, v.say("Late or lost asynchronous work counts as downtime; {1} of the requests get a successful response within the deadline.", answered))
 	}
 	leading, _ := v.caveats.Split()
 	said := leading.Only(caveat.NoFailureRate).Parts()
 	unsaid := slices.DeleteFunc(slices.Clone(v.neverCrash), func(part string) bool { return slices.Contains(said, part) })
 	if len(unsaid) > 0 && !v.year.Missed {
-		sentences = append(sentences, v.say("Assumed never to crash: {1}. --assume-rates gives them typical rates.", v.list(unsaid)))
+		sentences = append(sentences, v.say("Assumed never to crash: {1}. --assume-rates gives them typical rates.", v.list(v.names(unsaid))))
 	}
 	return paragraph(append(sentences, leading.In(v.Text))...)
 }
@@ -146,7 +146,7 @@ func (v yearView) numbersInWords() string {
 	if v.year.Goal == 0 {
 		return v.say("Availability is {1}: {2} minutes of downtime a year.", share, down)
 	}
-	return v.say("Availability is {1}: {2} minutes of downtime a year, with an error budget of {3}.", share, down, v.errorBudget())
+	return v.say("Availability is {1}: {2} minutes of downtime a year, with an error budget of {3} minutes.", share, down, v.errorBudget())
 }
 
 func (w wording) withInterval(value, interval string) string {
@@ -176,9 +176,9 @@ func (v yearView) event(m year.Mode, s *experiments.Scenario) string {
 	f := s.Fault(m.Cause.Fault)
 	switch isCrash := f != nil && f.Kind.Name == "crash" && !f.Periodic() && isOneFault(m); {
 	case isCrash && rates.IsPlace(s, f.Target.Text):
-		return v.say("outages of site {1}", f.Target.Text)
+		return v.say("outages of site {1}", v.name(f.Target.Text))
 	case isCrash && m.System != "" && f.Target.Text == m.System && !f.Target.Each:
-		return v.say("outages of {1}", m.System)
+		return v.say("outages of {1}", v.name(m.System))
 	case isCrash && m.System != "":
 		return v.say("crashes of {1}", v.target(m))
 	}
@@ -204,7 +204,7 @@ func (v yearView) doubt() string {
 		return cmp.Or(advice, v.ruleDoubt())
 	}
 	m := r.Modes[r.Doubt.Mode]
-	doubt := v.say("The largest doubt, of {1} minutes a year, is {2}: {3}.", rough(r.Doubt.Minutes), v.cause(m), v.whyDoubted(r.Doubt, m))
+	doubt := v.say("The largest uncertainty, {1} minutes of downtime a year, comes from {2}: {3}.", rough(r.Doubt.Minutes), v.cause(m), v.whyDoubted(r.Doubt, m))
 	return paragraph(doubt, advice)
 }
 
@@ -223,7 +223,7 @@ func (v yearView) whyDoubted(d *year.Doubt, m year.Mode) string {
 	case !m.Tried:
 		return v.say("it was not simulated")
 	case d.Kind == year.NeverSeen:
-		return v.say("its simulations may have missed a rare failure or collapse")
+		return v.say("its simulations may have missed a rare failure or overload collapse")
 	case d.Kind == year.FewTrials:
 		return v.say("it has had too few simulations")
 	}
@@ -241,9 +241,9 @@ func (v yearView) verdictCell() layout.Cell {
 	case tone == "":
 		return layout.Cell{}
 	case tone == layout.Bad && !y.Missed:
-		return layout.Cell{Text: v.say("rule broken"), Tone: tone}
+		return layout.Cell{Text: v.say("expectation violated"), Tone: tone}
 	case tone == layout.Open && (y.Met || y.Goal == 0) && y.NoAllClear == "":
-		return layout.Cell{Text: v.say("rule undecided"), Tone: tone}
+		return layout.Cell{Text: v.say("expectation undecided"), Tone: tone}
 	}
 	return v.outcome(v.tone() == layout.Good, v.tone() == layout.Bad)
 }

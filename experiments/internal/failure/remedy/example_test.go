@@ -31,6 +31,6 @@ measure: {to: 1m}`), nil, registry)
 	}
 	fmt.Println(advice.Status, err)
 	// Output:
-	// Add a health check to web: saves 4 hours a year
+	// Add a health check to "web": saves 4 hours a year
 	// reaches-goal <nil>
 }

@@ -126,8 +126,8 @@ func (d design) moreSites(c *cause) []option {
 		}
 	}
 	change := Change{
-		ID: "sites", Title: fmt.Sprintf("Run in %d zones or hosts like %s", wanted, model),
-		Caution: "They are taken to fail as often as that one, and independently of it.",
+		ID: "sites", Title: fmt.Sprintf("Run in %d zones or hosts like %q", wanted, model),
+		Caution: "The new zones or hosts are assumed to fail as often as the existing one, and independently of it.",
 	}
 	return []option{{Change: change, key: optionKey{id: change.ID}, rank: addsRedundancy, apply: func() (design, error) { return d.with(tree) }}}
 }
@@ -154,7 +154,7 @@ func (d design) oneAtATime(c *cause) []option {
 	stagger := document.NewText(sim.FormatDuration(time.Duration(dist.Saturate(length)) + timeToRejoin))
 	tree := yamledit.With(retarget(d.tree(), f, "rolling("+p.Name+")"), []string{"faults", f.Name, "stagger"}, stagger)
 	change := Change{
-		ID: "rolling-restart", System: p.Name, Title: fmt.Sprintf("Restart the machines of %s one at a time", p.Name),
+		ID: "rolling-restart", System: p.Name, Title: fmt.Sprintf("Restart the machines of %q one at a time", p.Name),
 		Caution: "Two versions then run side by side for a while.",
 	}
 	return []option{{Change: change, key: optionKey{change.ID, p.Name, f.Name}, apply: func() (design, error) { return d.with(tree) }}}

@@ -19,7 +19,7 @@ func (d design) renewedPools(c *cause) (all []option) {
 			continue
 		}
 		change := Change{
-			ID: "connection-lifetime", System: l.Calls, Title: fmt.Sprintf("Renew the connections of %s to %s every minute", l.Name, l.Calls),
+			ID: "connection-lifetime", System: l.Calls, Title: fmt.Sprintf("Renew the connections of %q to %q every minute", l.Name, l.Calls),
 			Caution: "Each new connection costs a handshake.",
 		}
 		maxAge := document.NewEntry("max-age", document.NewText(sim.FormatDuration(lifetime)))

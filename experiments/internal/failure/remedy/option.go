@@ -3,6 +3,7 @@ package remedy
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -49,7 +50,7 @@ func (s *search) options(d design, c *cause) (all []option) {
 		for _, e := range s.catalog[p.Kind.Kind] {
 			options, err := e.optionsFor(of)
 			if err != nil {
-				s.fail(fmt.Errorf("the remedy %s of the kind %s: %w", e.id, p.Kind.Kind, err))
+				s.fail(fmt.Errorf("remedy %q of kind %q: %w", e.id, p.Kind.Kind, err))
 			}
 			all = append(all, options...)
 		}
@@ -73,7 +74,7 @@ func (e entry) optionsFor(of subject) (options []option, err error) {
 			name, tree := one.name(), e.resize(&one)
 			if _, known := overlays[name]; !known {
 				options = append(options, option{
-					Change: Change{ID: e.id, System: of.system.Name, Title: one.fill(e.title), Caution: one.fill(e.caution)},
+					Change: Change{ID: e.id, System: of.system.Name, Title: one.fill(quoteNames(e.title)), Caution: one.fill(e.caution)},
 					key:    optionKey{e.id, of.system.Name, name}, detection: e.detection, rank: rank,
 					apply: func() (design, error) { return of.design.with(tree, overlays[name]...) },
 				})
@@ -150,3 +151,9 @@ func (e entry) overlay(s *subject) (overlay []document.Entry) {
 	}
 	return overlay
 }
+
+// namePlaceholder matches the placeholders that stand for a name that the user chose.
+var namePlaceholder = regexp.MustCompile(`"?(\$\{(?:system|name|behind-cache)\})"?`)
+
+// quoteNames puts the names in the title of a remedy in double quotes, whether or not its catalog does.
+func quoteNames(title string) string { return namePlaceholder.ReplaceAllString(title, `"$1"`) }

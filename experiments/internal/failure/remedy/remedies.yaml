@@ -1,11 +1,11 @@
 # The remedies for every kind. A kind's own remedies.yaml adds to them; see docs/extending/kinds.md.
 
 - id: hosts
-  title: Run ${system} and all that shares its machine on 3 hosts
+  title: Run ${system} and everything that shares its machine on 3 hosts
   against: [machine, zone]
   when: host-machines = 1 and shares-machines = true
   machines: 3
-  caution: Each store on them becomes a replicated one.
+  caution: Every data store on these hosts becomes replicated.
 
 - id: guests
   title: Run ${system} on each host
@@ -47,13 +47,13 @@
 # The caller could do without the answer, if it did not wait for it.
 - &timeout
   id: timeout
-  title: Give the calls of ${system} to ${name} a time-out of ${time-left / 4}
+  title: Give calls from ${system} to ${name} a timeout of ${time-left / 4}
   against: [callee]
   each: calls
   when: waits-long = true and has-way-out = true
   first: true
   keys: {timeout: "${time-left / 4}"}
-  caution: A call that is only slow then fails.
+  caution: A slow call that would have succeeded then fails.
 
 - <<: *timeout
   when: waits-long = true and has-way-out = false
@@ -61,7 +61,7 @@
 
 # A crashed caller leaves its connections behind, and opens as many again.
 - id: server-keepalive
-  title: Let ${system} drop the connections of vanished clients after a minute
+  title: Let ${system} close the connections of crashed clients after a minute
   against: [caller]
   when: fault = crash and key(connections.keepalive) > 1m and 2 * pooled-connections > key(connections.max)
   keys: {connections: {keepalive: 1m}}

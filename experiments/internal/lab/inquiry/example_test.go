@@ -16,5 +16,5 @@ load: {users: {calls: web, open: 20/s}}
 `
 	answer, err := inquiry.Ask(inquiry.Question{Sort: "spof", Name: "design", Text: design}, systems.Builtin(), func(inquiry.Progress) {})
 	fmt.Println(answer.Gist, answer.Marks, answer.Command, err)
-	// Output: Single point: db.1 [{db stops}] nines spof design.yaml <nil>
+	// Output: Single point of failure: db.1 [{db stops}] nines spof design.yaml <nil>
 }

@@ -92,7 +92,7 @@ const (
 	memory  = 1 << 30
 )
 
-var errNoUsers = errors.New("the questions are about users, and this design has none")
+var errNoUsers = errors.New("this design has no workload: add users, because each question is about their requests")
 
 // Ask answers a question. An error says why there is no answer.
 func Ask(q Question, reg *experiments.Registry, tell func(Progress)) (Answer, error) {
@@ -111,7 +111,7 @@ func Ask(q Question, reg *experiments.Registry, tell func(Progress)) (Answer, er
 	answer := map[string]func(*asking) (Answer, error){"spof": (*asking).spof, "review": (*asking).review, "most": (*asking).most}[q.Sort]
 	switch {
 	case i < 0 || answer == nil:
-		return Answer{}, fmt.Errorf("there is no question %q of a variant %q", q.Sort, q.Variant)
+		return Answer{}, fmt.Errorf("unknown question %q or variant %q", q.Sort, q.Variant)
 	case !slices.ContainsFunc(file.Variants[i].Loads, canGrow):
 		return Answer{}, errNoUsers
 	}
@@ -163,7 +163,7 @@ func (a *asking) answer(b present.Brief, tone Tone, command string, play func(pr
 		Notes: language.AllBoth(append(b.Notes, rest.Strings()...)), Command: command,
 	}
 	for _, c := range leading.Only(caveat.Unreached) {
-		out.Facts = append(out.Facts, language.Both("no request reaches "+words.Some(c.Parts, 3)))
+		out.Facts = append(out.Facts, language.Both("no request reaches "+words.Some(words.Quoted(c.Parts), 3)))
 	}
 	for _, row := range b.Rows {
 		out.Findings = append(out.Findings, Finding{language.Both(row.Name), language.Both(row.Says), play(row)})
@@ -228,7 +228,7 @@ func (a *asking) most() (Answer, error) {
 	if err != nil {
 		return Answer{}, err
 	} else if !slices.ContainsFunc(l.Probes, func(p *find.Probe) bool { return p.Err == nil && p.Runs > 0 }) {
-		return Answer{}, fmt.Errorf("no value can be judged. With %s, %w", l.Probes[0], l.Probes[0].Err)
+		return Answer{}, fmt.Errorf("no value could be evaluated. With %s, %w", l.Probes[0], l.Probes[0].Err)
 	}
 	return answer(l, true), nil
 }

@@ -57,7 +57,7 @@ func ask(t *testing.T, sort, text string) (interim []inquiry.Answer, whole inqui
 			if a.Tone != whole.Tone || a.Gist != whole.Gist {
 				t.Errorf("the verdict changes from %s to %s", a.Gist, whole.Gist)
 			}
-		} else if a.Tone == inquiry.Good || strings.Contains(string(a.Headline), " is met") || strings.Contains(string(a.Gist), "of failure") {
+		} else if a.Tone == inquiry.Good || strings.Contains(string(a.Headline), " is met") || strings.Contains(string(a.Gist), "No single point") {
 			t.Errorf("an answer on the way reassures: %+v", a)
 		}
 	}
@@ -112,7 +112,7 @@ func TestWhatStopsIt(t *testing.T) {
 }
 
 func TestAnswersNameWhatNoRequestReaches(t *testing.T) {
-	if _, whole := ask(t, "spof", strings.Replace(design, ", calls: {db: {}}", "", 1)); !slices.Contains(whole.Facts, "no request reaches db") {
+	if _, whole := ask(t, "spof", strings.Replace(design, ", calls: {db: {}}", "", 1)); !slices.Contains(whole.Facts, `no request reaches "db"`) {
 		t.Errorf("got %+v", whole)
 	}
 }
@@ -228,8 +228,8 @@ measure: {to: 20s}`)
 
 func TestQuestionsWithoutAnswers(t *testing.T) {
 	for text, want := range map[string]string{
-		"title: Empty":                    "this design has none",
-		"systems: {web: {kind: service}}": "this design has none",
+		"title: Empty":                    "this design has no workload",
+		"systems: {web: {kind: service}}": "this design has no workload",
 	} {
 		if _, err := inquiry.Ask(inquiry.Question{Sort: "review", Text: text}, registry, func(inquiry.Progress) {}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)

@@ -50,7 +50,7 @@ func TestARemedyIsAppliedAndUndone(t *testing.T) {
 
 	d.use(".remedies li:last-child .apply")
 	d.wait(`text("#remark").startsWith("✓") && !$(".apply, .sign")`)
-	if !strings.Contains(page, "Replicate db") || strings.Contains(d.text(), "replicas: 1}") {
+	if !strings.Contains(page, "Replicate &#34;db&#34;") || strings.Contains(d.text(), "replicas: 1}") {
 		t.Errorf("the remedy is not in\n%s\nor not in\n%s", page, d.text())
 	} else if whole {
 		d.checkReport(file, page, d.text())

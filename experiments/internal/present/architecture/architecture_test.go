@@ -39,11 +39,11 @@ func Example() {
 	seen, _ := s.Run(sim.Options{Seed: 1})
 	fmt.Println(Of(s, seen))
 	// Output:
-	// users: load at a; calls web (25% failed).
+	// users: workload at a; calls web (25% failed).
 	// web: service; 2 machines and 1 balancer at a; calls ads (100% fell back); calls 订单 (25% failed).
 	// ads: service; 1 machine at a.
 	// 订单: service; 1 machine at a; calls db (25% failed).
-	// db: register; 1 machine at b, 1 hit.
+	// db: register; 1 machine at b, 1 hit by a fault.
 }
 
 func TestBothPicturesHaveEveryBoxAndCall(t *testing.T) {

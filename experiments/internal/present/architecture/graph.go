@@ -73,7 +73,7 @@ func OfWorld(w *experiments.World, seen *experiments.Observation) *Graph {
 	s, g, hit := w.Scenario, new(Graph), hitIn(seen)
 	for i := range s.Loads {
 		l := &s.Loads[i]
-		b := &box{name: l.Name, kind: "load", load: true}
+		b := &box{name: l.Name, kind: "workload", load: true}
 		if l.Site != "" {
 			b.kind += " at " + l.Site
 		}
@@ -280,7 +280,7 @@ func (s site) String() string {
 		text += " at " + s.name
 	}
 	if n := s.counts[hitMachine] + s.counts[hitBalancer]; n > 0 {
-		text += fmt.Sprintf(", %d hit", n)
+		text += fmt.Sprintf(", %d hit by a fault", n)
 	}
 	return text
 }

@@ -3,6 +3,7 @@ package spof
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"time"
 
 	"nines/experiments"
@@ -44,7 +45,7 @@ func (s *Study) warmUp() (unseen string, err error) {
 		return "", err
 	}
 	if s.at = whole(time.Duration(e.Now())); pending.Cause == judge.Counting && s.Watch == 0 {
-		unseen = "even without a loss, " + sim.FormatDuration(s.at) + " did not show " + pending.String() + "; --watch says how long to wait"
+		unseen = "even with no failure, a warm-up of " + sim.FormatDuration(s.at) + " was too short to observe " + pending.String() + "; set the observation time with --watch"
 	}
 	early, err := w.tally(w.began, e.Now(), e.Now())
 	if err == nil {
@@ -115,7 +116,7 @@ func (s *Study) setTimes(events, requests float64) (unseen string) {
 	if enough := whole(span(15 / rarest.perSecond)); enough <= s.most {
 		s.horizon = max(s.horizon, enough)
 	} else {
-		unseen = "some requests of " + rarest.load + " are too rare to be seen in a run"
+		unseen = "some request types of workload " + strconv.Quote(rarest.load) + " are too rare to appear in a run"
 		s.remark(caveat.RareRequests, []string{rarest.load})
 	}
 	s.patience = max(time.Minute, 2*s.horizon, 6*s.lag, turns)
@@ -199,7 +200,7 @@ func (s *Study) watchBaseline(r *Result) (err error) {
 	sent, answered := answers.requests()
 	r.At, r.Horizon, r.Baseline = seconds(s.at), seconds(s.horizon), share(answered/sent, 0)
 	for _, p := range work.parts {
-		if why := unfit(nameParts(work.parts, []part{p})[0], work.of(p)); why != "" {
+		if why := unfit(QuoteAffected(nameParts(work.parts, []part{p})[0]), work.of(p)); why != "" {
 			r.Why = why
 		} else {
 			s.parts, s.job = append(s.parts, p), max(s.job, span(work.of(p).latency()))
@@ -210,7 +211,7 @@ func (s *Study) watchBaseline(r *Result) (err error) {
 			r.Baselines = append(r.Baselines, LoadYield{l.Name, share(t.answered/t.sent, 0)})
 		}
 		if work.sum(l.Name).offered() == 0 {
-			r.Why = cmp.Or(r.Why, l.Name+" sent no request in "+sim.FormatDuration(s.horizon))
+			r.Why = cmp.Or(r.Why, "workload "+strconv.Quote(l.Name)+" sent no request in "+sim.FormatDuration(s.horizon))
 		}
 	}
 	if s.parts == nil {

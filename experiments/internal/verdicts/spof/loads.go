@@ -132,7 +132,7 @@ func (p *pair) accountRecovery(t *sample) {
 	runs, baselines = p.tallies(p.length()-p.length()/3, p.length())
 	stillFails := func(c loadCost) bool { return runs[c.load].failed() > baselines[c.load].failed()+strayMost }
 	if slices.ContainsFunc(t.loads, stillFails) {
-		t.otherwise.Outcome, t.otherwise.Why = Undecided, "more requests fail than in the baseline, but too many fail there to tell for how long"
+		t.otherwise.Outcome, t.otherwise.Why = Undecided, "more requests fail than in the fault-free baseline, but the baseline has too many errors to tell for how long"
 	}
 }
 

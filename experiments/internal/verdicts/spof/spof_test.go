@@ -141,8 +141,8 @@ func TestACacheHidesALossForAWhile(t *testing.T) {
 
 func TestWhatIsNotSeenIsUndecided(t *testing.T) {
 	for why, text := range map[string]string{
-		"even without a loss": alone("s: {kind: service, service: 2s, cores: 100}", "open: 10/s"),
-		"too rare":            alone("s: {kind: register, replicas: 3}", "open: 10/s, reads: 99.9999%"),
+		"even with no failure": alone("s: {kind: service, service: 2s, cores: 100}", "open: 10/s"),
+		"too rare":             alone("s: {kind: register, replicas: 3}", "open: 10/s, reads: 99.9999%"),
 	} {
 		if _, r := examine(t, spof.Options{}, text); r.Status != spof.Unknown || !strings.Contains(r.Why, why) {
 			t.Errorf("%s: %s, %s", why, r.Status, r.Why)

@@ -62,7 +62,7 @@ func (s *Study) setStage(file *experiments.File, variant *experiments.Scenario) 
 		}
 	}
 	if len(scripts)+len(floods) == len(variant.Loads) {
-		return errors.New("spof asks what a loss does to the loads, and there is no open or closed one: write one with open: 50/s")
+		return errors.New("spof measures how failures affect requests, but the scenario has no open-loop or closed-loop workload: add one under `load`, for example with `open: 50/s`")
 	}
 	s.remark(caveat.FaultsLeftOut, faults)
 	s.remark(caveat.PinnedClients, pinned)
@@ -164,7 +164,7 @@ func (s *Study) listLosses(w *experiments.World) (unseen string) {
 				spared = append(spared, l.Target)
 				isBalancerAtSite := w.RoleOf(chosen.ID()) == "balancer" && chosen.Site() != experiments.Internet
 				if isBalancerAtSite || slices.Contains(system.Instance.Members(), chosen.ID()) {
-					unseen = "no selector names " + l.Target + " alone"
+					unseen = "" + l.Target + " was not tested, because no fault can target that machine alone"
 				}
 				continue
 			}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -84,7 +85,7 @@ func New(file *experiments.File, variant *experiments.Scenario, o Options) (*Stu
 	s := &Study{Options: o, variant: variant}
 	s.healthy = sync.OnceValues(s.provokeHealthy)
 	if o.Registry.Fault("crash") == nil {
-		return nil, errors.New("spof needs the fault crash, and this program has none")
+		return nil, errors.New("spof needs the fault kind `crash`, which this program has not registered")
 	}
 	if err := s.setStage(file, variant); err != nil {
 		return nil, err
@@ -106,7 +107,7 @@ func (s *Study) Run() (*Result, error) {
 	}
 	err := s.watchBaseline(&s.begun)
 	if limit, ok := errors.AsType[*sim.LimitError](err); ok {
-		s.begun.Why, err = fmt.Sprintf("even without a loss, the run has more than %d %s; a lighter load needs fewer", limit.Max, limit.Limit), nil
+		s.begun.Why, err = fmt.Sprintf("even with no failure, the run exceeds the simulation limit of %d %s; reduce the load", limit.Max, limit.Limit), nil
 	} else if err == nil {
 		s.remark(caveat.RandomConnections, s.baselines[0].bound())
 		if err = s.tryAll(); err == nil {
@@ -131,9 +132,9 @@ func (s *Study) result(losses []*Loss, whole bool) *Result {
 		}
 	}
 	if r.Untried != nil {
-		r.Why = fmt.Sprintf("only %d of %d losses were tried", len(r.Losses), len(s.losses))
+		r.Why = fmt.Sprintf("only %d of %d failures were simulated", len(r.Losses), len(s.losses))
 	} else if !whole {
-		r.Why = "not all runs were made"
+		r.Why = "not all runs have finished"
 	}
 	r.conclude(judge.NoAllClear(s.variant))
 	r.Differences = differences.Strings()
@@ -155,7 +156,11 @@ func (r *Result) conclude(noAllClear string) {
 		r.CanCollapse = words.Once(r.CanCollapse, l.Target)
 	}
 	if open := r.Singles(Undecided); open != nil && r.Why == "" {
-		r.Why = "without " + open[0].Target + ", " + open[0].Why
+		target := open[0].Target
+		if open[0].Sort == Site {
+			target = "site " + strconv.Quote(target)
+		}
+		r.Why = "after " + target + " failed, " + open[0].Why
 	}
 	switch {
 	case len(r.Points) > 0:
@@ -282,7 +287,7 @@ func (s *Study) work(jobs []job, total int64) error {
 		e.provokes = first == nil
 		t, err := s.try(j.loss, j.replication, first, e)
 		if err != nil {
-			return fmt.Errorf("without %s, seed %d, replication %d: %w", j.loss.Target, s.Seed, j.replication, err)
+			return fmt.Errorf("simulating the failure of %s, seed %d, run %d: %w", j.loss.Target, s.Seed, j.replication, err)
 		}
 		if j.trial = &t; s.Progress != nil {
 			s.Progress(s.done.Add(1), max(total, int64(len(s.losses))*cmp.Or(s.Replications, 1)+min(50, 5*int64(len(s.losses)))))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 
 	"nines/experiments/internal/verdicts/judge"
@@ -196,4 +197,13 @@ func (t *tally) recovered(baseline *tally) sim.Time {
 		}
 	}
 	return 0
+}
+
+// QuoteAffected formats an entry of Fate.Affected for a sentence, by quoting the name of its
+// workload: users (write) becomes "users" (write).
+func QuoteAffected(name string) string {
+	if workload, requests, ok := strings.Cut(name, " ("); ok {
+		return strconv.Quote(workload) + " (" + requests
+	}
+	return strconv.Quote(name)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"strconv"
 	"time"
 
 	"nines/experiments"
@@ -113,7 +114,7 @@ func (s *Study) attempt(l *Loss, replication int, first *sample, e effort) (t sa
 	}
 	t.Watched, t.events = seconds(p.length()), p.warmUp+p.events()
 	if limit, ok := errors.AsType[*sim.LimitError](p.err); ok {
-		why := fmt.Sprintf("the run has more than %d %s", limit.Max, limit.Limit)
+		why := fmt.Sprintf("the run exceeds the simulation limit of %d %s", limit.Max, limit.Limit)
 		return sample{Fate: Fate{Outcome: Undecided, Why: why, Watched: t.Watched}, events: t.events}, nil
 	}
 	if p.err == nil {
@@ -145,7 +146,7 @@ func (p *pair) finish(t *sample) error {
 func (p *pair) follow() Fate {
 	w, d, changed := p.run.world, p.run.driver, sim.Time(p.at)
 	if p.err = cmp.Or(d.Begin(changed), d.Advance(changed.Add(time.Second))); p.err != nil || w.Episodes[0].Missed {
-		return Fate{Outcome: Undecided, Why: "nobody was the leader at the time of the loss"}
+		return Fate{Outcome: Undecided, Why: "there was no leader to crash at the time of the failure"}
 	}
 	p.warmUp = w.Engine.Processed()
 	wait := judge.Wait{Changed: changed, Latest: p.latest(), For: p.awaited, Advance: p.advance}
@@ -171,7 +172,7 @@ func (p *pair) awaited(prospect judge.Prospect) judge.Pending {
 	open := cmp.Or(reaction, expiry)
 	hopeless := reaction.Until > p.latest() && p.spent(studyCareful/4)
 	if p.queues = prospect.Waiting > 5+2*p.usuallyWaiting; p.length() < p.horizon+p.lag && !hopeless {
-		p.seen.Why, requests.Until = "the run was too costly to reach its horizon", sim.Time(p.at+p.horizon+p.lag)
+		p.seen.Why, requests.Until = "the run reached the simulation limit before the end of the measurement window", sim.Time(p.at+p.horizon+p.lag)
 		return cmp.Or(open, requests)
 	}
 	if p.repeats() {
@@ -184,11 +185,11 @@ func (p *pair) awaited(prospect judge.Prospect) judge.Pending {
 		p.seen = p.since(p.expired, prospect.Cycle)
 	}
 	if open.Cause != judge.Settled {
-		p.seen.Why = "the run ended " + sim.FormatDuration(whole(p.length())) + " after the loss, too early for " + open.String()
+		p.seen.Why = "the run ended " + sim.FormatDuration(whole(p.length())) + " after the failure, too early to observe " + open.String()
 		p.seen.futile = hopeless || open.Until > p.latest() && p.spent(studyCareful)
 	}
 	if p.leak.Rising && p.seen.Outcome != Stops && p.seen.Why == "" {
-		p.seen.Why = "the " + p.leak.Level + " of " + p.leak.System + " were still filling up"
+		p.seen.Why = "the " + p.leak.Level + " of " + strconv.Quote(p.leak.System) + " were still filling up"
 	}
 	if p.err != nil || p.enough(prospect) || p.run.driver.Loaded() >= p.most {
 		return judge.Pending{}
@@ -298,7 +299,7 @@ func (p *pair) since(settled sim.Time, cycle time.Duration) view {
 		tooSoon = tooSoon || p.now().Sub(from) < max(least, p.horizon/2)
 	}
 	if tooSoon {
-		return view{Fate: Fate{Why: "the run ended too soon after the systems had settled"}}
+		return view{Fate: Fate{Why: "the run ended too soon after the systems reached a steady state"}}
 	}
 	return p.look(from)
 }

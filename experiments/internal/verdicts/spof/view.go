@@ -89,7 +89,7 @@ func (p *pair) inSight(from, to sim.Time) (sim.Time, sim.Time) {
 // judgePart returns the outcome for one part; dead says that its whole load is stopped.
 // If that is Undecided, the view says why.
 func (p *pair) judgePart(v *view, of part, is, usual flow, dead bool) Outcome {
-	name, harmed := nameParts(p.parts, []part{of})[0], is.excess(usual.count) > 0
+	name, harmed := QuoteAffected(nameParts(p.parts, []part{of})[0]), is.excess(usual.count) > 0
 	limit := float64(stoppedMost * usual.share() * is.offered())
 	above := (is.served() - limit) / math.Sqrt((1-stoppedMost)*limit) // in standard deviations
 	early, late := is.halves[0], is.halves[1]
@@ -99,7 +99,7 @@ func (p *pair) judgePart(v *view, of part, is, usual flow, dead bool) Outcome {
 	case unfit(name, usual) != "":
 		v.Why, v.futile = unfit(name, usual), usual.backlog.Arrived >= 10*failedLeast && usual.trend < judge.PilesUp
 	case harmed && is.trend == judge.WorkedOff:
-		v.Why = "the backlog of " + name + " was still being worked off"
+		v.Why = "the backlog of " + name + " was still draining"
 	case above < -2 && is.failed() >= failedLeast, dead && is.failed() >= seenLeast:
 		return Stops
 	case is.Untested():
@@ -107,15 +107,15 @@ func (p *pair) judgePart(v *view, of part, is, usual flow, dead bool) Outcome {
 	case is.served() < seenLeast:
 		v.Why = "too few requests of " + name + " were seen"
 	case above < 3:
-		v.Why = "the share of " + name + " that fails is too near nine tenths"
+		v.Why = "the error rate of " + name + " is too close to 90%, the threshold for an outage"
 	case is.trend == judge.Unclear:
 		v.Why = "the backlog of " + name + " may still be growing"
 	case is.trend == judge.PilesUp && p.stage.Load(of.load).FulfilWithin > 0 && late.latency() > 1.25*early.latency():
-		v.Why = "the work of " + name + " piles up, and was not yet late"
+		v.Why = "the backlog of " + name + " is growing, but no work had exceeded `fulfil-within` yet"
 	case slower && is.trend < judge.PilesUp && p.stage.Load(of.load).FulfilWithin > 0 && is.backlog.Saturated(usual.backlog):
 		v.Why = "the backlog of " + name + " may still be growing" // the least growth makes all work late in the end
 	case harmed && !p.flaps && (early.excess(late) > strayMost || late.excess(early) > strayMost):
-		v.Why = "the share of " + name + " that fails was still changing"
+		v.Why = "the error rate of " + name + " was still changing"
 	case slower && is.trend != judge.PilesUp && late.latency()-usual.latency() > 1.25*math.Abs(early.latency()-usual.latency()):
 		v.Why = "the latency of " + name + " was still growing"
 	case harmed:
@@ -130,13 +130,13 @@ func (p *pair) judgePart(v *view, of part, is, usual flow, dead bool) Outcome {
 func unfit(name string, f flow) string {
 	switch {
 	case f.Untested():
-		return "even without a loss, nearly all requests of " + name + " are declined; more stock would test the systems behind"
+		return "even with no failure, nearly all requests of " + name + " are declined; add stock so that requests reach the downstream systems"
 	case f.trend >= judge.PilesUp:
-		return "even without a loss, the work of " + name + " piles up; it needs more workers or less load"
+		return "even with no failure, the backlog of " + name + " keeps growing; add workers or reduce the load"
 	case f.offered() == 0:
 		return "too few requests of " + name + " were seen"
 	case f.share() < servedLeast:
-		return "even without a loss, most requests of " + name + " fail"
+		return "even with no failure, most requests of " + name + " fail"
 	}
 	return ""
 }

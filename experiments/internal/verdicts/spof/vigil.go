@@ -71,7 +71,7 @@ func (s *Study) watchClosely(l *Loss, closely effort) (sample, error) {
 	closely.realFor = experiments.Endless
 	t, err := s.try(l, 0, nil, closely)
 	if err != nil {
-		return t, fmt.Errorf("without %s, seed %d: %w", l.Target, s.Seed, err)
+		return t, fmt.Errorf("simulating the failure of %s, seed %d: %w", l.Target, s.Seed, err)
 	}
 	// The stray failures of a long vigil would pass for a slow recovery.
 	tellsMore := closely.vigil == 0 || t.Outcome.rank() > max(Recovers.rank(), l.Outcome.rank())

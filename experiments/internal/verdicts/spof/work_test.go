@@ -68,8 +68,8 @@ func TestWorkIsJudgedToItsEnd(t *testing.T) {
 func TestABaselineThatTestsNothing(t *testing.T) {
 	tier.Middle(t)
 	for why, text := range map[string]string{
-		"piles up":     alone(twoWorkers, "open: 25/s"),
-		"are declined": alone("s: {kind: saga, steps: {items: {do: reserve, undo: release}}}, items: {kind: ledger, stock: 1}", "open: 10/s"),
+		"keeps growing": alone(twoWorkers, "open: 25/s"),
+		"are declined":  alone("s: {kind: saga, steps: {items: {do: reserve, undo: release}}}, items: {kind: ledger, stock: 1}", "open: 10/s"),
 	} {
 		if _, r := examine(t, spof.Options{}, text); r.Status != spof.Unknown || !strings.Contains(r.Why, why) {
 			t.Errorf("%s: %s, %s", why, r.Status, r.Why)
