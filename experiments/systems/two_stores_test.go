@@ -22,7 +22,7 @@ load: {users: {calls: web, open: 10/s}}
 measure: {to: 5s, report: [linearizable(db), linearizable(users), linearizable(audit)]}
 `
 	both := strings.Replace(scenario, "SECOND", "audit: {}", 1)
-	if w := scenariotest.Decode(t, systems.Builtin(), both).Warnings; len(w) != 1 || !strings.Contains(w[0], "goes to both db and audit, and gets the answer of audit") {
+	if w := scenariotest.Decode(t, systems.Builtin(), both).Warnings; len(w) != 1 || !strings.Contains(w[0], "goes to both \"db\" and \"audit\", and returns the result from \"audit\"") {
 		t.Errorf("warnings: %q", w)
 	}
 	scenariotest.Expect(t, systems.Builtin(), both, "linearizable(db); linearizable(users); linearizable(audit); yield(users) = 100%")
@@ -33,7 +33,7 @@ measure: {to: 5s, report: [linearizable(db), linearizable(users), linearizable(a
 		t.Errorf("beside a queue, %s answers", s.Store("web"))
 	}
 	_, err := decode.File("web.yaml", []byte(both), []string{"systems.audit={kind: cache, calls: db}"}, systems.Builtin())
-	const want = "db and audit both lead to a store, but only one answer can be passed back: say what audit is to do, as in audit: {do: write}"
+	const want = "calls \"db\" and \"audit\" both lead to a store, but only one result can be returned: name the operation to call on \"audit\", as in audit: {do: write}"
 	if err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("%v", err)
 	}

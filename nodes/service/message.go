@@ -57,17 +57,17 @@ const (
 // Events are what machines tell their users: requests that they turned away, and calls that they
 // left out.
 var Events = []*nodes.Event{
-	{Name: "rejected", Unit: "rejected requests", Frequent: true, Doc: "requests found the queue full"},
+	{Name: "rejected", Unit: "rejected requests", Frequent: true, Doc: "requests were rejected because the queue was full"},
 	{Name: "shed", Unit: "shed requests", Frequent: true, Doc: "requests were dropped from the queue because they had waited too long"},
-	{Name: "expired", Unit: "expired requests", Frequent: true, Doc: "requests were dropped because their sender no longer waited"},
-	{Name: "rate-limited", Unit: "rate-limited requests", Frequent: true, Doc: "requests were above the rate limit"},
-	{Name: "throttled", Unit: "throttled requests", Frequent: true, Doc: "requests were above the adaptive limit"},
-	{Name: "displaced", Unit: "displaced requests", Frequent: true, Doc: "requests were turned away because of their priority"},
-	{Name: "header-timed-out", Unit: "header time-outs", Frequent: true, Doc: "clients were too slow to send their requests"},
+	{Name: "expired", Unit: "expired requests", Frequent: true, Doc: "requests were dropped because their caller had stopped waiting"},
+	{Name: "rate-limited", Unit: "rate-limited requests", Frequent: true, Doc: "requests were rejected by the rate limit"},
+	{Name: "throttled", Unit: "throttled requests", Frequent: true, Doc: "requests were rejected by the adaptive concurrency limit"},
+	{Name: "displaced", Unit: "displaced requests", Frequent: true, Doc: "lower-priority requests were rejected to shed load"},
+	{Name: "header-timed-out", Unit: "header timeouts", Frequent: true, Doc: "clients were too slow to send their requests"},
 	leftOut,
 }
 
-var leftOut = &nodes.Event{Name: "left-out", Unit: "calls left out", Frequent: true, Doc: "optional calls were left out because of overload"}
+var leftOut = &nodes.Event{Name: "left-out", Unit: "skipped calls", Frequent: true, Doc: "optional calls were skipped because of overload"}
 
 // event returns what is told of a request that was turned away.
 func (o Outcome) event() *nodes.Event {

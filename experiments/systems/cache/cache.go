@@ -24,19 +24,23 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "cache",
-		Doc: "A cache in front of another system. It answers reads from memory if it can. Otherwise it asks the store, and keeps the answer. Writes go to the store, and then " +
-			"the key is removed from memory. When the memory is full, the least recently used key is evicted. A crash empties the memory. Each key belongs to one of the machines, as with clients of " +
-			"memcached. While that machine is down, another one has the key, and some reads may be stale, for at most the ttl. The cache refuses operations on several keys. A read-level applies only to reads that miss. " +
-			"With edge: true, it is a content delivery network: each site keeps its own copies for the clients there.",
+		Doc: "A read-through cache in front of another system. A hit is served from memory. On a miss, the cache reads from the backing store and keeps the value. " +
+			"A write goes to the store, and by default then invalidates the cached key. A full cache evicts the least recently used key, and a crash empties it.\n\n" +
+			"Keys are sharded across the machines, as memcached clients do. " +
+			"While a machine is down, another machine takes over its keys, so some reads may be stale, for at most `ttl`. Multi-key operations are rejected. " +
+			"A `read-level` applies only to reads that miss. " +
+			"With `edge: true`, the cache is a content delivery network (CDN): each site caches values separately for its own clients.",
 		Differences: []experiments.Difference{
 			{
 				Product: "memcached", ID: "cache-aside", Direction: "pessimistic",
 				When: "hit(crash|kill|pause|amnesia) >= machines and longest(crash|kill|pause|amnesia) > 10s and failed-calls > 0", // after a mere restart, the empty cache is what matters
-				Text: "Applications ask the store themselves after a miss, and go to it when the cache is down. Here the cache asks the store, so nothing is served while all its machines are down, unless the call has a fallback.",
+				Text: "Real applications query the store themselves after a miss, or when the cache is down. " +
+					"Here the cache queries the store, so requests fail while all its machines are down, unless the call has a fallback.",
 			},
-			{Product: "memcached", Text: "Its memory is counted in bytes, and it evicts within classes of sizes. Here size counts keys, and the least recently used of all is evicted."},
-			{Product: "memcached", Text: "Plain get and set let a late answer overwrite a newer write. Here leases prevent that by default: say leases: false."},
-			{Product: "content delivery networks", Text: "They can have a shield between the edge and the origin, and revalidate with conditional requests. Here every fetch is a whole read. For a shield, let the edge call a second cache."},
+			{Product: "memcached", Text: "memcached limits memory in bytes, and evicts within each slab class. In nines, `size` is a number of keys, and a machine evicts the least recently used of all its keys."},
+			{Product: "memcached", Text: "With plain get and set, a slow read can put an old value into the cache after a newer write. In nines, leases prevent that by default: set `leases: false` to allow it."},
+			{Product: "content delivery networks", Text: "A real CDN can have an origin shield between the edge and the origin, and can revalidate with conditional requests. In nines, every fetch is a full read. " +
+				"To model a shield, have the edge call a second cache."},
 		},
 		Single:   true,
 		Usual:    []string{"hit-rate(%s)"},
@@ -66,26 +70,31 @@ type options struct {
 func (o *options) Params() []param.Param {
 	return []param.Param{
 		{Name: "machines", Value: param.Places(&o.Replicas), Default: "1",
-			Doc: "machines, each with a memory and keys of its own"},
+			Doc: "number of machines, across which the keys are sharded"},
 		{Name: "ring", Idle: param.Unless(func() bool { return o.Machines() > 2 }, "there are fewer than three machines"), Value: param.Bool(&o.ring),
-			Doc: "true: all clients move the keys of a failed machine to the next one, as on a hash ring. Default: each calling machine draws a substitute, so one can miss the writes of another"},
+			Doc: "true: all clients move the keys of a failed machine to the next machine, as on a hash ring. " +
+				"Default: each calling machine picks a substitute at random, so one caller may not see another's writes"},
 		{Name: "edge", Idle: param.Unless(func() bool { return len(o.Replicas) > 1 }, "all machines are at one site"), Value: param.Bool(&o.edge),
-			Doc: "true: clients ask the machines at their own site, so each site has its own copy of a key. If there are none, or these fail, clients ask the machines with the lowest mean latency. Default: a key has one machine for all sites"},
-		{Name: "calls", Value: param.Systems(&o.calls), Doc: "the system behind the cache, and the policies around each call"},
-		{Name: "size", Value: param.Int(&o.Size, 1, sizeMax), Default: "10000", Doc: "keys that a machine can hold; a further key evicts the least recently used one"},
-		{Name: "ttl", Value: param.Duration(&o.TTL, 1, param.Day), Doc: "time to live: how long a value is served, counted from the moment when the cache asked for it; default: until the key is written or evicted"},
+			Doc: "true: clients use the cache machines at their own site, as in a CDN. Each site caches a key separately. " +
+				"If a site has no cache machines, or they fail, its clients use those with the lowest mean latency. Default: each key is on one machine, which all sites use"},
+		{Name: "calls", Value: param.Systems(&o.calls), Doc: "the backing store, and the policies for calls to it"},
+		{Name: "size", Value: param.Int(&o.Size, 1, sizeMax), Default: "10000", Doc: "maximum number of keys per machine; adding another key evicts the least recently used one"},
+		{Name: "ttl", Value: param.Duration(&o.TTL, 1, param.Day), Doc: "time to live of a cached value, counted from when the cache requested it from the store; default: until the key is written or evicted"},
 		{Name: "jitter", Value: param.Duration(&o.Jitter, 0, param.Day), Default: "0s", Doc: "each time to live is shortened at random by up to this much, so that values do not expire together"},
 		{Name: "write", Value: param.Choice(&o.Update, "invalidate update", false, true), Default: "invalidate",
-			Doc: "what happens in memory after a write; invalidate: the key is removed (write-around); update: the new value is kept (write-through)"},
-		{Name: "single-flight", Value: param.Bool(&o.SingleFlight), Default: "false", Doc: "true: reads that miss the same key at the same time wait for one request to the store, which goes on when the first reader has given up; false: each sends its own"},
-		{Name: "stale-if-error", Value: param.Duration(&o.StaleIfError, 1, param.Day), Doc: "how long after its time to live a value may be served when the store does not answer. If the store is silent, this helps only with a timeout in calls that is shorter than the client's deadline. Default: not at all"},
+			Doc: "what a write does to the cached value; invalidate: the key is removed (write-around); update: the new value is cached (write-through)"},
+		{Name: "single-flight", Value: param.Bool(&o.SingleFlight), Default: "false", Doc: "true: concurrent misses on the same key share one request to the store (request coalescing). That request continues even if the first reader gives up; " +
+			"false: each miss sends its own request"},
+		{Name: "stale-if-error", Value: param.Duration(&o.StaleIfError, 1, param.Day), Doc: "how long an expired value may still be served if the store is unavailable. " +
+			"If the store hangs, this helps only if the call to it has a `timeout` shorter than the client's deadline. Default: disabled"},
 		{Name: "stale-while-revalidate", Value: param.Duration(&o.StaleWhileRevalidate, 1, param.Day),
-			Doc: "how long after its time to live a value is still served at once, while the cache fetches it again in the background, which no deadline of a client ends; this counts as a hit; default: not at all"},
+			Doc: "how long an expired value is still served while the cache refreshes it in the background. Such a read counts as a hit. " +
+				"Clients' deadlines do not cancel the refresh; default: disabled"},
 		{Name: "purge", Value: param.Times(&o.Purge),
-			Doc: "how long after a write through one machine it tells each other machine to forget the key; the network adds its latency. A purge is repeated every second until it is confirmed, but it is lost if its sender crashes. " +
-				"Writes that go straight to the store purge nothing. Default: no purges"},
+			Doc: "delay between a write through one cache machine and the purge messages that it sends to invalidate the key on the others. Network latency comes on top. " +
+				"A purge is resent every second until it is acknowledged, but is lost if its sender crashes. Writes that bypass the cache purge nothing. Default: no purges"},
 		{Name: "leases", Value: param.Choice(&o.Unleased, "true false", false, true), Default: "true",
-			Doc: "true: if a key is written while the cache fetches its value, this old value is not kept; false: it is kept, as in a simple cache, and served until it expires"},
+			Doc: "true: if a key is written while the cache is fetching it, the stale fetched value is not cached; false: the stale value is cached, as in a simple cache, and served until it expires"},
 		o.ConnectionsParam(),
 		o.reconnect.Param(),
 	}
@@ -94,7 +103,7 @@ func (o *options) Params() []param.Param {
 // Check returns what is wrong with the parameters together.
 func (o *options) Check(s *experiments.Scenario) (string, error) {
 	if len(o.calls) > 1 || len(o.calls) == 0 && !shared.IsProduct(s, o) {
-		return "calls", fmt.Errorf("a cache has one system behind it, and not %d: name it, as in calls: {db: {}}", len(o.calls))
+		return "calls", fmt.Errorf("a cache needs exactly one system behind it, not %d: name it, as in calls: {db: {}}", len(o.calls))
 	}
 	for i := range o.calls {
 		c := &o.calls[i]
@@ -102,14 +111,14 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 			return "calls." + c.Name + "." + param, err
 		}
 		if !slices.Contains(s.Verbs(c.Name), ask.Read) {
-			return "calls", fmt.Errorf("a cache keeps only the answers to read, and %s has no such operation", c.Name)
+			return "calls", fmt.Errorf("a cache stores only the results of `read`, but system %q has no such operation", c.Name)
 		}
 	}
 	switch {
 	case o.Size > sizeMax/o.Machines():
-		return "size", fmt.Errorf("%d keys on each of %d machines are too many: at most %d together", o.Size, o.Machines(), sizeMax)
+		return "size", fmt.Errorf("%d keys on each of %d machines are too many: at most %d in total", o.Size, o.Machines(), sizeMax)
 	case o.Jitter > 0 && o.Jitter >= o.TTL:
-		return "jitter", fmt.Errorf("a jitter of %v needs a longer ttl, because it shortens that", o.Jitter)
+		return "jitter", fmt.Errorf("a jitter of %v needs a longer ttl, because jitter is subtracted from the ttl", o.Jitter)
 	case o.StaleIfError > 0 && o.TTL == 0:
 		return "stale-if-error", errors.New("without a ttl no value expires")
 	case o.StaleWhileRevalidate > 0 && o.TTL == 0:
@@ -202,10 +211,10 @@ func (t *tier) Account() any { return t.reads }
 func measuresOfCaches() []*experiments.Measure {
 	return []*experiments.Measure{
 		{Name: "hit-rate", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.Share, Evaluate: hitRate, Gather: gatherHits,
-			Clause:  "VALUE of the reads of SYSTEM were answered from memory WHEN",
-			Label:   "reads that SYSTEM answered from memory WHEN",
+			Clause:  "VALUE of the reads of SYSTEM were cache hits WHEN",
+			Label:   "cache hit rate of SYSTEM WHEN",
 			Example: "hit-rate(cache)",
-			Doc:     "Share of reads that a cache answered from memory."},
+			Doc:     "Share of reads that a cache served from memory."},
 	}
 }
 

@@ -11,5 +11,5 @@ func ExampleKind() {
 		fmt.Println(m.Example, "–", m.Doc)
 	}
 	// Output:
-	// hit-rate(cache) – Share of reads that a cache answered from memory.
+	// hit-rate(cache) – Share of reads that a cache served from memory.
 }

@@ -16,9 +16,14 @@ func drains() *experiments.Measure {
 	return &experiments.Measure{
 		Name: "drains", Args: []experiments.Arg{measures.System}, Unit: experiments.Judgement, Whole: true, Progress: true, Evaluate: drained,
 		Example: "drains(events)",
-		Doc: "Whether a log works off its backlog after the last fault. It holds if all records that were appended by the middle of the time from then to the end of the run are committed, and every group is done with them. A record that is lost no longer waits, so ask for lost too. " +
-			"It is violated if a record stays uncommitted, or a group leaves a partition alone, for twice as long as all time-outs together. It is also violated if a partition goes round in rebalances, and none of its records is new. " +
-			"Otherwise it is undecided: the consumers are overloaded, their calls fail, or the run needs a longer measure.drain. A run is not judged if a fault never ends. Without a group, it can be violated but does not hold. The command hunt applies this rule to every log.",
+		Doc: "Whether a log's consumers clear their backlog after the last fault. " +
+			"Take the midpoint between the end of that fault and the end of the run: the check holds if all records appended by then are committed, and every consumer group has finished with them. " +
+			"Lost records are not part of the backlog, so check `lost` as well.\n\n" +
+			"The check is violated if a record stays uncommitted, or a group does not read a topic partition, for twice the sum of all timeouts. " +
+			"It is also violated by a rebalance loop, in which a group keeps receiving the same records. " +
+			"Otherwise the result is undecided: the consumers are overloaded, their calls fail, or the run needs a longer `measure.drain`.\n\n" +
+			"A run is not checked if a fault never ends. For a log without consumer groups, the check can be violated, but is never reported to hold. " +
+			"`nines hunt` applies this check to every log.",
 	}
 }
 
@@ -32,7 +37,7 @@ func drained(o *observation, args arguments) quantity {
 	for p := range a.Books {
 		b := &a.Books[p]
 		if reason := a.stuck(b, healed, o.End); reason != "" {
-			q.Verdict, q.Reason = experiments.Violated, fmt.Sprintf("no fault was left after %v, but at %v partition %d of %s %s", healed, o.End, p+1, args["system"], reason)
+			q.Verdict, q.Reason = experiments.Violated, fmt.Sprintf("all faults had ended by %v, but at %v partition %d of log %q %s", healed, o.End, p+1, args["system"], reason)
 			return q
 		}
 		if !b.Serving || slices.ContainsFunc(b.Log, func(e *entry) bool {
@@ -55,7 +60,7 @@ func (a account) stuck(b *protocol.Book, healed, end sim.Time) string {
 		return "had no leader"
 	}
 	if i := slices.IndexFunc(b.Log, func(e *entry) bool { return e.Committed == sim.Never }); i >= 0 && overdue(b.Log[i].Appended) {
-		return fmt.Sprintf("had not committed a record of %v", b.Log[i].Appended)
+		return fmt.Sprintf("had not committed a record appended at %v", b.Log[i].Appended)
 	}
 	for group, r := range b.Readers {
 		g := &a.groups[group]
@@ -71,9 +76,9 @@ func (a account) stuck(b *protocol.Book, healed, end sim.Time) string {
 		case waits && !overdue(b.Log[i].Appended): // it is too early to tell
 		case !waits && overdue(r.Active): // the group is done, and at rest
 		case circles:
-			return fmt.Sprintf("had given the group %s the same records again and again since %v", g.Name, r.Progressed)
+			return fmt.Sprintf("had given group %q the same records again and again since %v", g.Name, r.Progressed)
 		case neglected && (!elsewhere || overdue(max(since, b.Log[i].Appended).Add(g.Options.PollInterval*time.Duration(len(a.Books))))):
-			return fmt.Sprintf("was not read by the group %s, although a record had waited since %v", g.Name, b.Log[i].Appended)
+			return fmt.Sprintf("was not read by group %q, although a record had waited since %v", g.Name, b.Log[i].Appended)
 		}
 	}
 	return ""

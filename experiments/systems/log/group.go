@@ -24,26 +24,31 @@ type group struct {
 func (g *group) Params() []param.Param {
 	calls := param.Unless(func() bool { return len(g.calls) > 0 }, "the consumers call no system")
 	return []param.Param{
-		{Name: "consumers", Value: param.Places(&g.consumers), Doc: "further machines, which share the partitions. Each handles one record at a time; default: one, at the first site of the brokers"},
-		{Name: "calls", Value: param.Systems(&g.calls), Doc: "the system that each record is handed to, and the policies around the call; default: none"},
-		{Name: "service", Value: param.Times(&g.Service), Doc: "how long a consumer works on a record itself, before any call; default: no time"},
+		{Name: "consumers", Value: param.Places(&g.consumers), Doc: "the consumer machines, which divide the partitions among them. They are separate from the brokers, and each handles one record at a time; " +
+			"default: one, at the first site of the brokers"},
+		{Name: "calls", Value: param.Systems(&g.calls), Doc: "the system that a consumer calls for each record, and the policies for that call; default: none"},
+		{Name: "service", Value: param.Times(&g.Service), Doc: "how long a consumer takes to process a record, before it makes any call; default: no time"},
 		{Name: "commit", Value: param.Choice(&g.Commit, "auto after before", protocol.CommitAuto, protocol.CommitAfter, protocol.CommitBefore), Default: "auto",
-			Doc: "when offsets are committed; auto: what was handled, at the first poll after each commit-interval; after: when the records of a poll are handled. With both, a crash repeats records. before: ahead of the work, so a crash loses records"},
+			Doc: "when a consumer commits its offsets; auto: at the first poll after each `commit-interval`, for the records handled so far; " +
+				"after: after handling the records of each poll; before: before handling them. " +
+				"A consumer crash repeats records with `auto` and `after`, and loses records with `before`"},
 		{Name: "commit-interval", Value: span(&g.CommitInterval), Default: "5s", Idle: param.Unless(func() bool { return g.Commit == protocol.CommitAuto }, "commit is not auto"),
-			Doc: "auto.commit.interval.ms: how often a consumer commits what it has handled"},
+			Doc: "auto.commit.interval.ms: how often a consumer commits the offsets of the records that it has handled"},
 		{Name: "poll-records", Value: param.Int(&g.PollRecords, 1, 1_000_000), Default: "500", Doc: "max.poll.records: how many records one poll returns at most"},
 		{Name: "poll-interval", Value: span(&g.PollInterval), Default: "5m",
-			Doc: "max.poll.interval.ms: a consumer that needs longer for the records of a poll leaves the group. It still handles them, but cannot commit them"},
-		{Name: "session", Value: span(&g.Session), Default: "45s", Doc: "session.timeout.ms: the partitions of a silent consumer go to others after this time"},
-		{Name: "heartbeat", Value: span(&g.Heartbeat), Default: "3s", Doc: "heartbeat.interval.ms: how often a consumer renews its session, and can hear of a rebalance"},
+			Doc: "max.poll.interval.ms: a consumer that takes longer than this to handle the records of one poll leaves the group. It finishes these records, but cannot commit their offsets"},
+		{Name: "session", Value: span(&g.Session), Default: "45s", Doc: "session.timeout.ms: how long a consumer can go without a heartbeat before its partitions are reassigned"},
+		{Name: "heartbeat", Value: span(&g.Heartbeat), Default: "3s", Doc: "heartbeat.interval.ms: how often a consumer sends a heartbeat, which renews its session and tells it about any rebalance"},
 		{Name: "initial-delay", Value: param.Duration(&g.InitialDelay, 0, param.Day), Default: "3s",
-			Doc: "group.initial.rebalance.delay.ms: how long an empty group waits for further consumers when the first has joined"},
+			Doc: "group.initial.rebalance.delay.ms: after the first consumer joins an empty group, how long the group waits for more before it assigns partitions"},
 		{Name: "offset-reset", Value: param.Choice(&g.Latest, "earliest latest", false, true),
-			Doc: "auto.offset.reset: where a consumer goes on if its next record has expired, or the committed offsets are lost; earliest: at the oldest record that is kept; latest: at the end, which loses its whole backlog. A group always begins with the first record of the run; default: earliest"},
+			Doc: "auto.offset.reset: where a consumer resumes if its next record has expired, or the committed offsets are lost; earliest: at the oldest retained record; " +
+				"latest: at the end of the log, which loses its whole backlog. With either value, a new group starts at the first record of the run; default: earliest"},
 		{Name: "on-failure", Value: param.Choice(&g.Skip, "retry skip", false, true), Default: "retry", Idle: calls,
-			Doc: "what follows a call that has not succeeded; retry: the record is polled again, for ever, and its partition waits; skip: the record is lost to the group"},
+			Doc: "what a consumer does when its call for a record fails; retry: it polls the record again, without limit, which blocks the partition; " +
+				"skip: it moves on, and the group loses the record"},
 		{Name: "backoff", Value: span(&g.Backoff), Default: "1s", Idle: param.Unless(func() bool { return len(g.calls) > 0 && !g.Skip }, "no record is polled again after a failed call"),
-			Doc: "how long a consumer rests after a failed call, before it polls again"},
+			Doc: "how long a consumer waits after a failed call, before it polls again"},
 	}
 }
 
@@ -55,7 +60,7 @@ type call struct {
 
 func (c *call) Params() []param.Param {
 	return append([]param.Param{
-		{Name: "do", Value: param.Text(&c.verb), Doc: "the operation or endpoint that a consumer asks for with each record; default: write; if the system has no write, the first of its operations"},
+		{Name: "do", Value: param.Text(&c.verb), Doc: "the operation or endpoint that a consumer calls for each record; default: write; if the system has no `write`, its first operation"},
 	}, c.Policies.Params()...)
 }
 
@@ -64,13 +69,13 @@ func (g *group) check(s *experiments.Scenario, name string) (string, error) {
 	_, number := experiments.SplitNumber(name)
 	switch {
 	case number > 0 || strings.HasSuffix(name, "0") || slices.Contains([]string{broker, controller, partition, offsets, "leader", "balancer"}, name):
-		return "", fmt.Errorf("selectors could not tell the group %s from other machines: choose another name, without a number at its end", name)
+		return "", fmt.Errorf("the group name %q would be ambiguous in a fault's target: choose another name that does not end in a number", name)
 	case count(g.places) == 0:
-		return ".consumers", fmt.Errorf("the group %s has no consumer", name)
+		return ".consumers", fmt.Errorf("group %q has no consumer", name)
 	case g.Heartbeat >= g.Session:
-		return ".session", fmt.Errorf("a session of %v ends between two heartbeats, which are %v apart: set a shorter heartbeat", g.Session, g.Heartbeat)
+		return ".session", fmt.Errorf("a session timeout of %v expires between two heartbeats, which are %v apart: set a shorter heartbeat", g.Session, g.Heartbeat)
 	case len(g.calls) > 1:
-		return ".calls", fmt.Errorf("a group hands its records to one system, and here are %d: use a group for each", len(g.calls))
+		return ".calls", fmt.Errorf("a consumer group calls one system, not %d: use a group for each", len(g.calls))
 	case len(g.calls) == 0:
 		return "", nil
 	}
@@ -83,7 +88,7 @@ func (g *group) check(s *experiments.Scenario, name string) (string, error) {
 	case err != nil:
 		return path + "do", err
 	case c.Options.Settings().Fallback:
-		return path + "fallback", fmt.Errorf("a fallback would hide records that nobody has handled: say on-failure: skip")
+		return path + "fallback", fmt.Errorf("a fallback would hide records that nobody has handled: set on-failure: skip")
 	}
 	return "", nil
 }

@@ -16,10 +16,13 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "log",
-		Doc: "A replicated log with one topic, after Kafka. A key chooses a partition, whose leader appends the record, and followers fetch it. Controllers choose the leaders by Raft. " +
-			"Each group of consumers handles every record, and may hand it to another system. Committed offsets are kept in one more partition. Kafka's transactions are left out. " +
-			"Selectors know events.broker2, events.partition1, events.partition1.leader, events.offsets.leader and events.controller.leader. " +
-			"events.leader is all who lead a partition. For a group named billing, events.billing is its consumers and events.billing2 the second.",
+		Doc: "A replicated, partitioned log with one topic, modelled on Kafka. A record's key determines its partition. " +
+			"The partition's leader appends the record, and the followers fetch it. Each consumer group handles every record, and can call another system for it.\n\n" +
+			"The controllers form a Raft group, and choose the partition leaders. Committed offsets are stored in one extra partition. " +
+			"Kafka's transactions are not modelled.\n\n" +
+			"For a log named `events`, a fault can target `events.broker2`, `events.partition1`, `events.partition1.leader`, `events.offsets.leader` or `events.controller.leader`. " +
+			"`events.leader` selects every broker that leads a partition. " +
+			"For a consumer group named `billing`, `events.billing` selects all its consumers, and `events.billing2` the second one.",
 		Differences: differences(),
 		Verbs:       []*ask.Verb{queue.Publish},
 		Keeps:       350,
@@ -35,33 +38,43 @@ func Kind() *experiments.System {
 	}
 }
 
-const patient = "A producer waits 30 s for a silent leader, as Kafka's does, and may then ask other dead brokers for the new one. " +
-	"So with one partition, the loss of the leader's site is still felt after 30 s. Then all sites are alike."
+const patient = "As in Kafka, a producer waits 30 s for an unresponsive leader, and may then query other failed brokers to find the new leader. " +
+	"With one topic partition, losing the leader's site therefore still fails requests after 30 s. " +
+	"Once producers have found the new leader, it no longer matters which site was lost."
 
 func differences() []experiments.Difference {
 	all := []experiments.Difference{
 		{
 			Product: "Kafka", ID: "clean-shutdown", Direction: "pessimistic",
 			When: "hit(kill:broker) = 1 and events(fenced) > 1",
-			Text: "A broker that is shut down cleanly hands over its partitions first, and leadership returns to the preferred replica within 5 minutes. Here every stop is unclean, and a leader stays until it is fenced.",
+			Text: "A broker that is shut down cleanly hands off its partitions first, and leadership returns to the preferred replica within 5 minutes. " +
+				"Here every stop is unclean, and a leader stays until it is fenced.",
 		},
 		{
 			Product: "Kafka", ID: "segment-retention", Direction: "pessimistic",
 			When: "events(offset-expired) > 0 or skipped-expiry",
-			Text: "It deletes whole segments, and looks for them every 5 minutes. Here consumers lose a record exactly at the retention. It stays on the disks, so a new follower copies it too.",
+			Text: "Kafka deletes whole segments, and checks every 5 minutes. Here a record expires for consumers exactly at `retention`. It stays on disk, so a new follower still copies it.",
 		},
 		{
 			Product: "Kafka", ID: "dirty-pages", Direction: "optimistic",
 			When: "hit(slow-disk|stuck-disk:broker) > 0 and key(sync) != true",
-			Text: "Its batches and buffers are bounded in bytes, and Linux slows a writer that has too many dirty pages. Here a request has up to 10,000 records, and a slow disk delays nothing unless sync is true.",
+			Text: "Kafka's batches and buffers are bounded in bytes, and Linux slows a writer that has too many dirty pages. " +
+				"Here a request has up to 10,000 records, and a slow disk delays nothing unless `sync` is true.",
 		},
 	}
 	for _, text := range []string{
-		"It has transactions, and with them exactly-once processing and read_committed. They are left out here, and so are compaction, quotas and reassignment. A system has one topic.",
-		"Its default replication factor is 1, and a new group begins at the latest offset. Here a partition has up to 3 replicas by default, and a group begins with the first record of the run. kind: kafka takes its settings, and has its default of offset-reset: latest.",
-		"One connection carries all partitions between two machines, and a broker serves its requests one at a time. Here each partition has its own connections, and requests wait for their commits together.",
-		"It runs over TCP. Here lost messages are sent again too, except the answer to a producer: its loss breaks the connection, unless the link has session: true. Followers and consumers give up a silent broker after 1.5 s, not 30 s.",
-		"It has static members, cooperative rebalancing, and 50 partitions for offsets. Here every rebalance stops the whole group, and a consumer that restarts is a new member, which waits for its old session to end.",
+		"Kafka has transactions, which provide exactly-once processing and read_committed. nines does not model them, nor compaction, quotas or partition reassignment. " +
+			"Each system has one topic.",
+		"Kafka's default replication factor is 1, and a new consumer group starts at the latest offset. " +
+			"In nines, a partition has up to 3 replicas by default, and a group starts at the first record of the run. " +
+			"`kind: kafka` accepts Kafka's own settings, and defaults to `offset-reset: latest`.",
+		"In Kafka, one connection carries all partitions between two machines, and a broker serves that connection's requests one at a time. " +
+			"In nines, each partition has its own connections, and several requests can wait for their commits concurrently.",
+		"Kafka runs over TCP. " +
+			"nines also retransmits lost messages, except for the response to a producer: losing it breaks the connection, unless the link has `session: true`. " +
+			"In nines, followers and consumers give up on an unresponsive broker after 1.5 s instead of 30 s.",
+		"Kafka has static membership, cooperative rebalancing, and 50 partitions for offsets. In nines, every rebalance stops the whole consumer group. " +
+			"A restarted consumer joins as a new member, and must wait for its old session to expire.",
 	} {
 		all = append(all, experiments.Difference{Product: "Kafka", Text: text})
 	}

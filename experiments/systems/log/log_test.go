@@ -123,7 +123,7 @@ func TestWrongSettingsAreRefused(t *testing.T) {
 		"systems.events.groups.mail.calls.db.do=publish":     "publish",
 		"systems.events.groups.mail.calls.db.fallback=true":  "on-failure: skip",
 		"faults.f={crash: events.partition3.leader, at: 1s}": "partition3",
-		`measure.report=["backlog(events, post)"]`:           "no group post",
+		`measure.report=["backlog(events, post)"]`:           "no consumer group \"post\"",
 	} {
 		if _, err := decode.File("shop", []byte(shop), []string{setting}, systems.Builtin()); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", setting, err, want)

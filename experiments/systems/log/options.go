@@ -46,66 +46,74 @@ func (o *options) ofCluster() []param.Param {
 	l := &o.log
 	replicated := param.Unless(func() bool { return o.factor() > 1 }, "a partition has one replica")
 	return []param.Param{
-		{Name: "brokers", Value: param.Places(&o.brokers), Doc: "the machines that keep the partitions; default: all machines of all sites"},
+		{Name: "brokers", Value: param.Places(&o.brokers), Doc: "the machines that store the partitions; default: all machines of all sites"},
 		{Name: "partitions", Value: param.Int(&o.partitions, 1, partitionsMax), Default: "1",
-			Doc: "how many the topic has. A hash of the key chooses one, so give the load several keys. Records keep their order only within a partition"},
+			Doc: "number of partitions in the topic. A hash of a record's key selects the partition, so give the workload several keys. Records are ordered only within a partition"},
 		{Name: "replicas", Value: param.Int(&o.replicas, 1, replicasMax),
-			Doc: "the replication factor: brokers that have each partition, in as many zones and sites as possible; default: 3, or all brokers if they are fewer"},
+			Doc: "replication factor: how many brokers store each partition. Replicas are spread across as many zones and sites as possible; default: 3, or all brokers if there are fewer"},
 		{Name: "offset-replicas", Value: param.Int(&o.offsetReplicas, 1, replicasMax), Idle: o.unread,
-			Doc: "offsets.topic.replication.factor: brokers that have the committed offsets. Without a leader among them, no group can commit or rebalance; default: as replicas, but at least 3 if there are so many brokers"},
+			Doc: "offsets.topic.replication.factor: how many brokers store the committed offsets. " +
+				"While the offsets partition has no leader, no consumer group can commit or rebalance; " +
+				"default: the value of `replicas`, but at least 3 if there are enough brokers"},
 		{Name: "min-insync", Value: param.Int(&l.MinInSync, 1, replicasMax), Default: "1",
-			Doc: "min.insync.replicas: with fewer replicas in sync, nothing is committed, and a leader refuses records if acks is all"},
+			Doc: "min.insync.replicas: the minimum number of in-sync replicas for a commit. With fewer, nothing is committed, and the leader rejects records sent with `acks: all`"},
 		{Name: "lag-time", Value: span(&l.LagTime), Default: "30s", Idle: replicated,
-			Doc: "replica.lag.time.max.ms: a follower that has not caught up for so long leaves the in-sync set. The leader looks twice in this time"},
+			Doc: "replica.lag.time.max.ms: a follower that has not caught up for this long is removed from the in-sync replicas (ISR). The leader checks twice per `lag-time`"},
 		{Name: "unclean-election", Value: param.Bool(&l.Unclean), Default: "false", Idle: replicated,
-			Doc: "unclean.leader.election.enable: if no replica that has all committed records is up, any other leads, and these records are lost"},
+			Doc: "unclean.leader.election.enable: an out-of-sync replica may become leader. This happens only if no replica with all committed records is up. " +
+				"The records that the new leader lacks are lost"},
 		{Name: "eligible-leaders", Value: param.Bool(&l.Eligible), Default: "true", Idle: replicated,
-			Doc: "eligible leader replicas: one that leaves an in-sync set below min-insync may still lead, unless it restarts. If none is left, the last known leader leads. false: the last replica in sync leads, whatever it has lost"},
+			Doc: "true: use Kafka's eligible leader replicas (ELR). " +
+				"If a replica's removal leaves fewer than `min-insync` replicas in sync, it can still become leader, unless it restarts. " +
+				"If no eligible replica is left, the last known leader is elected; false: the last in-sync replica becomes leader, even if it has lost data"},
 		{Name: "retention", Value: param.Duration(&l.Retention, time.Millisecond, 3650*param.Day), Default: "7d", Idle: o.unread,
-			Doc: "retention.ms: consumers get no record that is older"},
+			Doc: "retention.ms: records older than this are no longer delivered to consumers"},
 		{Name: "sync", Value: param.Bool(&l.Sync), Default: "false",
-			Doc: "true is flush.messages=1: a replica counts a record only when its disk has synced it. false: when it is in the page cache, which survives kill and not crash"},
+			Doc: "true: a replica acknowledges a record only after syncing it to disk, like flush.messages=1; " +
+				"false: it acknowledges once the record is in the page cache, which survives a `kill` fault but not a `crash`"},
 		{Name: "write-back", Value: span(&l.WriteBack), Default: "30s", Idle: param.Unless(func() bool { return !l.Sync }, "every record is synced"),
-			Doc: "how often the operating system writes the page cache to the disk. A crash loses up to this much of a replica"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of a disk takes, at brokers and controllers; a write takes 20us more, unless this is 0s"},
+			Doc: "how often the operating system flushes the page cache to disk. A crash loses the records that a replica has written since the last flush"},
+		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes on brokers and controllers. Each write takes another 20us, unless this is 0s"},
 		{Name: "controllers", Value: param.Places(&o.controllers),
-			Doc: "further machines, which choose leaders and change in-sync sets. Without a majority of them, neither happens; default: 3 over the sites of the brokers, or 1 for fewer than 3 brokers"},
+			Doc: "the controller machines, which elect partition leaders and update the in-sync replica sets. " +
+				"They are separate from the brokers, and need a majority for both tasks; default: 3, spread across the brokers' sites, or 1 if there are fewer than 3 brokers"},
 		{Name: "election", Value: param.Duration(&o.election, 3*time.Millisecond, param.Day), Default: "2s",
 			Idle: param.Unless(func() bool { return count(o.controllerPlaces) > 1 }, "there is one controller"),
-			Doc:  "the shortest election time-out of the controllers. The longest is twice that. A new leader gives every broker a whole session"},
+			Doc:  "minimum election timeout of the controllers. The maximum is twice as long. A newly elected controller restarts every broker's session timeout"},
 		{Name: "broker-session", Value: span(&l.Session), Default: "9s",
-			Doc: "broker.session.timeout.ms: a broker that is silent for so long is fenced, and loses its partitions. One that restarts sooner must wait for that"},
+			Doc: "broker.session.timeout.ms: a broker that sends no heartbeat for this long is fenced, and loses its partitions. A broker that restarts sooner must wait for its old session to expire"},
 		{Name: "broker-heartbeat", Value: span(&l.Heartbeat), Default: "2s", Doc: "broker.heartbeat.interval.ms: how often a broker renews its session"},
 	}
 }
 
 func (o *options) ofProducers() []param.Param {
 	l := &o.log
-	answered := param.Unless(func() bool { return l.Acks != protocol.AcksNone }, "with acks: 0 a producer waits for no answer")
+	answered := param.Unless(func() bool { return l.Acks != protocol.AcksNone }, "with acks: 0 a producer does not wait for a response")
 	return []param.Param{
 		{Name: "acks", Value: param.Choice(&l.Acks, "all 1 0", protocol.AcksAll, protocol.AcksLeader, protocol.AcksNone), Default: "all",
-			Doc: "who has a record when it is confirmed; all: every replica in sync; 1: the leader; 0: nobody, it was only sent"},
+			Doc: "which replicas must have a record before it is acknowledged; all: every in-sync replica; 1: the leader; 0: none, so a record counts as acknowledged once it is sent"},
 		{Name: "idempotence", Value: param.Bool(&l.Idempotent), Default: "true", Idle: param.Unless(func() bool { return l.Acks == protocol.AcksAll }, "it needs acks: all"),
-			Doc: "enable.idempotence: a producer numbers its records, so its own retries neither double nor reorder them. A retry by the caller is a new record. Without acks: all it is off, as in Kafka"},
+			Doc: "enable.idempotence: the producer's own retries neither duplicate nor reorder records. It gives each record a sequence number. " +
+				"A retry by the calling application is still a new record. As in Kafka, idempotence is off without `acks: all`"},
 		{Name: "retries", Value: param.Int(&l.Retries, 0, math.MaxInt32), Default: "2147483647", Idle: answered,
-			Doc: "how often a producer sends a record again. The pause doubles from 100ms to 1s"},
+			Doc: "maximum number of times a producer resends a record. The backoff doubles from 100ms up to 1s"},
 		{Name: "in-flight", Value: param.Int(&l.InFlight, 1, 10_000), Default: "5", Idle: answered,
-			Doc: "max.in.flight.requests.per.connection: unanswered requests of a producer for one partition. Further records wait, and go together"},
-		{Name: "linger", Value: param.Duration(&l.Linger, 0, param.Day), Default: "5ms", Doc: "linger.ms: how long a record waits for others to join its request"},
+			Doc: "max.in.flight.requests.per.connection: maximum number of unacknowledged requests per producer and partition. Additional records wait, and are then sent as one batch"},
+		{Name: "linger", Value: param.Duration(&l.Linger, 0, param.Day), Default: "5ms", Doc: "linger.ms: how long a producer waits for more records to send in the same batch"},
 		{Name: "request-timeout", Value: span(&l.RequestTimeout), Default: "30s",
-			Doc: "request.timeout.ms: how long a producer waits for an answer before it looks for another leader. A machine that has crashed costs this long"},
+			Doc: "request.timeout.ms: how long a producer waits for a response before it looks for a new leader. A crash of the leader's machine blocks the producer for this long"},
 		{Name: "delivery-timeout", Value: span(&l.DeliveryTimeout), Default: "2m",
-			Doc: "delivery.timeout.ms: how long a producer tries to publish a record. It goes on after the deadline of its caller, so the record may still appear"},
+			Doc: "delivery.timeout.ms: how long a producer keeps trying to publish a record. It continues past its caller's deadline, so a record can appear in the log after the caller has timed out"},
 	}
 }
 
 func (o *options) ofConsumers() []param.Param {
-	return []param.Param{{Name: "groups", Value: param.Each(&o.groups, "group"), Doc: "the groups of consumers, by name. Each handles every record; default: nobody reads the log"}}
+	return []param.Param{{Name: "groups", Value: param.Each(&o.groups, "group"), Doc: "the consumer groups, by name. Each group handles every record; default: no consumers"}}
 }
 
 func (o *options) unread() string {
 	if len(o.groups) == 0 {
-		return "nobody reads the log: name consumers in groups"
+		return "the log has no consumers: add them under `groups`"
 	}
 	return ""
 }
@@ -136,7 +144,7 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 	case n < 1 || n > controllersMax:
 		return "controllers", fmt.Errorf("%d controllers: want 1 to %d", n, controllersMax)
 	case o.log.Heartbeat >= o.log.Session:
-		return "broker-session", fmt.Errorf("a session of %v ends between two heartbeats, which are %v apart: set a shorter broker-heartbeat", o.log.Session, o.log.Heartbeat)
+		return "broker-session", fmt.Errorf("a session timeout of %v expires between two heartbeats, which are %v apart: set a shorter broker-heartbeat", o.log.Session, o.log.Heartbeat)
 	}
 	for i := range o.groups {
 		g := &o.groups[i]
@@ -161,14 +169,14 @@ func (o *options) misfit(s *experiments.Scenario) string {
 		}
 	}
 	if trip += 2 * o.sync(); count(o.controllerPlaces) > 1 && trip >= o.election {
-		return fmt.Sprintf("a vote of the controllers takes up to %v, but election time-outs start at %v. Set election to about ten times that.", trip.Round(time.Millisecond), o.election)
+		return fmt.Sprintf("a vote of the controllers takes up to %v, but election timeouts start at %v. Set `election` to about ten times that.", trip.Round(time.Millisecond), o.election)
 	}
 	if trip >= o.log.Heartbeat {
-		return fmt.Sprintf("a controller needs up to %v to answer, and a broker waits %v. Set a longer broker-heartbeat.", trip.Round(time.Millisecond), o.log.Heartbeat)
+		return fmt.Sprintf("a controller needs up to %v to respond, but a broker waits only %v. Set a longer broker-heartbeat.", trip.Round(time.Millisecond), o.log.Heartbeat)
 	}
 	for _, g := range o.groups {
 		if n := count(g.Options.places); n > o.partitions {
-			return fmt.Sprintf("%s has %d consumers, but a partition has only one at a time, so the rest stand by. Set partitions: %d to give work to all.", g.Name, n, n)
+			return fmt.Sprintf("group %q has %d consumers, but each partition is read by only one, so the rest are idle. Set partitions: %d to use them all.", g.Name, n, n)
 		}
 	}
 	return ""

@@ -24,7 +24,7 @@ func (o *options) refusals() (all []string) {
 	}
 	for _, g := range o.groups {
 		if session := g.Options.Session; session < sessionMin || session > sessionMax {
-			all = append(all, fmt.Sprintf("Kafka refuses the session of %v of %s, unless group.min.session.timeout.ms (6s) and group.max.session.timeout.ms (30m) are set to allow it.", session, g.Name))
+			all = append(all, fmt.Sprintf("Kafka refuses a session timeout of %v for group %q, unless group.min.session.timeout.ms (6s) and group.max.session.timeout.ms (30m) are set to allow it.", session, g.Name))
 		}
 	}
 	return all

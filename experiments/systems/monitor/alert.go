@@ -42,22 +42,28 @@ const (
 func (a *alert) Params() []param.Param {
 	short := func(into *time.Duration) param.Value { return param.Duration(into, 0, windowMax) }
 	return a.withEvents([]param.Param{
-		{Name: "of", Value: param.Text(&a.of), Doc: "the system that is watched; default: the one that has the name of the alert"},
+		{Name: "of", Value: param.Text(&a.of), Doc: "the system to monitor; default: the system with the same name as the alert"},
 		{Name: "signal", Value: param.Choice(&a.signal, "errors slow down probe", protocol.Errors, protocol.Slow, protocol.Down, protocol.Probe),
-			Doc: "the share that is watched; errors: of the requests that a service has counted as failed; slow: of those that took longer than slower-than; down: of the targets whose scrape failed, which is 1 − up; " +
-				"probe: of the monitor's own reads that failed; a dead process counts nothing, so only down and probe notice that all of a system is gone", Default: "errors"},
-		{Name: "targets", Value: param.Word(&a.targets, machines, balancers), Idle: param.Unless(func() bool { return a.signal != protocol.Probe }, "a probe goes the way of any request"),
-			Doc: "whom the monitor scrapes; a balancer also counts the requests that no machine has answered; default: for errors and slow the balancers, if there are any, and otherwise the machines"},
+			Doc: "the ratio that the alert monitors; errors: the share of requests that a service counted as failed; " +
+				"slow: the share of requests that took longer than `slower-than`; down: the share of targets whose scrape failed (1 − up); " +
+				"probe: the share of the monitor's own test reads that failed. " +
+				"A process that is down reports no metrics, so only `down` and `probe` detect that a whole system is down", Default: "errors"},
+		{Name: "targets", Value: param.Word(&a.targets, machines, balancers), Idle: param.Unless(func() bool { return a.signal != protocol.Probe }, "a probe is routed like any other request"),
+			Doc: "whether the monitor scrapes the machines or their load balancers. A balancer also counts requests to which no machine responded; " +
+				"default: the balancers for the signals `errors` and `slow`, if there are any, and otherwise the machines"},
 		{Name: "side-effects", Value: param.Bool(&a.sideEffects), Idle: param.Unless(func() bool { return a.signal == protocol.Probe }, "signal is not probe"),
-			Doc: "true: a probe asks for the first endpoint, even if the calls behind it change data; default: it asks for the first one that changes nothing"},
+			Doc: "true: probes call the service's first endpoint, even if its downstream calls change data; default: probes call the first endpoint that changes nothing"},
 		{Name: "slower-than", Value: param.Duration(&a.slowerThan, metrics.Bounds[0], metrics.Bounds[len(metrics.Bounds)-1]), Default: "1s",
-			Idle: param.Unless(func() bool { return a.signal == protocol.Slow }, "signal is not slow"), Doc: "a request is slow beyond this bound of the histogram: " + words.List(bounds(), "or")},
-		{Name: "above", Value: param.Maybe(&a.above, param.Share), Doc: "the alert is active while the share is higher than this; default: 5%"},
-		{Name: "slo", Value: param.Maybe(&a.slo, param.Share), Doc: "an objective such as 99.9%; the alert is active while the share is higher than burn-rate × (1 − slo), in both windows; replaces above"},
+			Idle: param.Unless(func() bool { return a.signal == protocol.Slow }, "signal is not slow"), Doc: "requests that take longer than this count as slow. It must be a bucket boundary of the latency histogram: " + words.List(bounds(), "or")},
+		{Name: "above", Value: param.Maybe(&a.above, param.Share), Doc: "threshold: the alert is active while the ratio chosen by `signal` exceeds this; default: 5%"},
+		{Name: "slo", Value: param.Maybe(&a.slo, param.Share), Doc: "the SLO of a burn-rate alert, such as 99.9%. " +
+			"The alert is active while the monitored ratio exceeds `burn-rate` × (1 − `slo`) in both `window` and `short-window`. Use it instead of `above`"},
 		{Name: "burn-rate", Value: param.Number(&a.burnRate, 1e-3, 1e6), Default: "14.4", Idle: param.Unless(func() bool { return a.slo != nil }, "there is no slo"),
-			Doc: "how many times faster than the objective allows the error budget must be spent; 14.4 for 1h spends 2% of the budget of 30 days"},
-		{Name: "window", Value: param.Duration(&a.window, intervalMin, windowMax), Doc: "the time over which the share is taken, or events are counted; default: 1h with slo; otherwise 5m for errors, slow and events, and the latest scrape for down and probe"},
-		{Name: "short-window", Value: param.Maybe(&a.short, short), Doc: "the share must be too high in this window too, so that the alert clears soon after the fault; 0s: none; default: a twelfth of the window with slo, and otherwise none"},
+			Doc: "burn-rate threshold: how many times faster than the SLO allows the error budget must be spent. A burn rate of 14.4 for 1h spends 2% of a 30-day error budget"},
+		{Name: "window", Value: param.Duration(&a.window, intervalMin, windowMax), Doc: "the time window over which the ratio is computed, or events are counted; default: 1h with `slo`; " +
+			"otherwise 5m for `errors`, `slow` and events, and only the latest scrape for `down` and `probe`"},
+		{Name: "short-window", Value: param.Maybe(&a.short, short), Doc: "a second, shorter window in which the ratio must also exceed the threshold, so that the alert clears soon after the fault ends; 0s: none; " +
+			"default: a twelfth of `window` with `slo`, and otherwise none"},
 		{Name: "for", Value: param.Duration(&a.pending, 0, windowMax), Default: "0s", Doc: "the alert fires when it has been active at every evaluation for this long"},
 	})
 }
@@ -109,19 +115,19 @@ func (a *alert) check(s *experiments.Scenario, name string, scrape time.Duration
 	}
 	switch r := a.rule(); {
 	case a.above != nil && a.slo != nil:
-		return ".above", errors.New("above and slo both set the threshold: keep one of them")
+		return ".above", errors.New("`above` and `slo` both set the threshold: keep one of them")
 	case r.Above >= 1 && a.slo != nil:
 		return ".slo", fmt.Errorf("the alert can never fire: even if everything fails, the burn rate is only %.3g. Set a lower burn-rate", 1/(1-*a.slo))
 	case r.Above >= 1:
-		return ".above", errors.New("the alert can never fire, because no share is above 100%. For a system that is wholly down, write above: 99%")
+		return ".above", errors.New("the alert can never fire, because no share is above 100%. For a system that is completely down, write above: 99%")
 	case r.Short > 0 && r.Short >= r.Window:
 		return ".short-window", errors.New("short-window must be shorter than window")
 	case r.Signal.Counted() && r.Shortest() <= scrape:
-		return shortest, fmt.Errorf("the alert can never fire: a rate needs two samples, and a window of %s holds one with a scrape-interval of %s", sim.FormatDuration(r.Shortest()), sim.FormatDuration(scrape))
+		return shortest, fmt.Errorf("the alert can never fire: a rate needs two samples, and a window of %s holds only one with a scrape-interval of %s", sim.FormatDuration(r.Shortest()), sim.FormatDuration(scrape))
 	case r.Window > 0 && r.Shortest() < scrape:
 		return shortest, fmt.Errorf("a window of %s often holds no sample with a scrape-interval of %s", sim.FormatDuration(r.Shortest()), sim.FormatDuration(scrape))
 	case a.signal == protocol.Slow && !slices.Contains(metrics.Bounds[:], a.slowerThan):
-		return ".slower-than", fmt.Errorf("the histogram has no such bound: choose %s", words.List(bounds(), "or"))
+		return ".slower-than", fmt.Errorf("the latency histogram has no such bucket: choose %s", words.List(bounds(), "or"))
 	}
 	return "", nil
 }
@@ -129,26 +135,26 @@ func (a *alert) check(s *experiments.Scenario, name string, scrape time.Duration
 func (a *alert) checkSystem(s *experiments.Scenario, name string) (key string, err error) {
 	p := s.System(name)
 	if p == nil && a.of == "" {
-		return "", fmt.Errorf("the alert needs the key of, with the name of a system, because no system is called %s", name)
+		return "", fmt.Errorf("the alert needs `of` with the name of the system to monitor, because no system is called %q", name)
 	} else if p == nil {
 		var known []string
 		for _, other := range s.Systems {
 			known = append(known, other.Name)
 		}
-		return ".of", mistake.Unknownf(name, "there is no system %q: choose %s", name, words.List(known, "or"))
+		return ".of", mistake.Unknownf(name, "there is no system %q: choose %s", name, words.List(words.Quoted(known), "or"))
 	}
 	switch {
 	case a.event != "":
 	case a.signal.Counted() && !exports(p):
-		return ".of", fmt.Errorf("%s is a %s, and only a service counts its requests. Watch it with signal: probe or signal: down", name, p.Kind.Kind)
+		return ".of", fmt.Errorf("system %q is of kind %s, and only a service counts its requests. Monitor it with signal: probe or signal: down", name, p.Kind.Kind)
 	case a.signal == protocol.Probe:
 		if u, ok := p.Options.(experiments.Unserved); ok && u.Unserved() != nil {
-			return ".signal", fmt.Errorf("nobody can probe %s: %w", name, u.Unserved())
+			return ".signal", fmt.Errorf("system %q cannot be probed: %w", name, u.Unserved())
 		} else if probeVerb(s, name) == nil {
-			return ".signal", fmt.Errorf("%s has no simple operation that changes nothing, so it cannot be probed. Use signal: down", name)
+			return ".signal", fmt.Errorf("system %q has no simple read-only operation, so it cannot be probed. Use signal: down", name)
 		}
 	case a.targets == balancers && !balanced(p):
-		return ".targets", fmt.Errorf("%s has no balancers that can be scraped", name)
+		return ".targets", fmt.Errorf("system %q has no balancers that can be scraped", name)
 	}
 	return "", nil
 }

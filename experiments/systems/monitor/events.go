@@ -36,8 +36,10 @@ func (a *alert) withEvents(table []param.Param) []param.Param {
 	event.Says = "event: removed, restarted, …"
 	return append(table,
 		param.Param{Name: "event", Value: event,
-			Doc: "the alert counts this event of the system, on all its machines together; of one that comes in masses, such as timed-out, it counts the amount; replaces signal; default: it watches a share"},
-		param.Param{Name: "more-than", Value: param.Int(&a.moreThan, 0, 1e15), Idle: param.Unless(func() bool { return a.event != "" }, "there is no event"),
+			Doc: "alert on how often this event occurs, summed over all machines of the system. " +
+				"For an event that is reported in bursts, such as `timed-out`, every single case counts, as in the measure `amount`. Use it instead of `signal`; " +
+				"default: the alert monitors a ratio"},
+		param.Param{Name: "more-than", Value: param.Int(&a.moreThan, 0, 1e15), Idle: param.Unless(func() bool { return a.event != "" }, "`event` is not set"),
 			Doc: "the alert is active while its window has more events than this; default: 0"})
 }
 
@@ -50,17 +52,17 @@ func (a *alert) checkEvent(s *experiments.Scenario, system string, scrape time.D
 	share := errors.New("the threshold of an event is a number, not a share: write more-than: 3")
 	switch window := a.rule().Window; {
 	case known == nil:
-		return ".event", fmt.Errorf("%s reports no events. Watch it with signal: probe or signal: down", system)
+		return ".event", fmt.Errorf("system %q reports no events. Monitor it with signal: probe or signal: down", system)
 	case !slices.Contains(known, a.event):
-		return ".event", fmt.Errorf("%s reports no event %q: choose %s", system, a.event, words.List(known, "or"))
+		return ".event", fmt.Errorf("system %q reports no event %q: choose %s", system, a.event, words.List(known, "or"))
 	case a.signal != protocol.Errors:
-		return ".signal", errors.New("signal and event both say what is watched: keep one of them")
+		return ".signal", errors.New("`signal` and `event` both set what is monitored: keep one of them")
 	case a.above != nil:
 		return ".above", share
 	case a.slo != nil:
 		return ".slo", share
 	case window < scrape:
-		return ".window", fmt.Errorf("the alert can never fire: a count needs two samples, and a window of %s holds one with a scrape-interval of %s", sim.FormatDuration(window), sim.FormatDuration(scrape))
+		return ".window", fmt.Errorf("the alert can never fire: a count needs two samples, and a window of %s holds only one with a scrape-interval of %s", sim.FormatDuration(window), sim.FormatDuration(scrape))
 	}
 	return "", nil
 }

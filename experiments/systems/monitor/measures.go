@@ -18,32 +18,40 @@ func measuresOfMonitors() []*experiments.Measure {
 	fault := experiments.Arg{Name: "fault", Type: experiments.ArgFault}
 	load := experiments.Arg{Name: "load", Type: experiments.ArgLoads}
 	timed := []experiments.Arg{measures.System, fault, measures.Percentile, alert}
-	const median = " It is the median over all strikes and runs, or another percentile. "
+	const median = " It is the median across all occurrences of the fault in all runs, unless you name another percentile. "
 	all := []*experiments.Measure{
 		{Name: "time-to-fire", Args: timed, Unit: experiments.Recovery, Evaluate: timeTo(func(r *record) []spell { return r.firing }),
-			Clause: "the PERCENTILE time from FAULT until the alert ALERT of SYSTEM fired was VALUE", Label: "PERCENTILE time from FAULT until the alert ALERT fires", Example: "time-to-fire(prometheus, outage)",
-			Doc: "The time from the beginning of a fault until an alert fires, or 0 if one fires already." + median + "A strike without an alert counts as taking longer than it was watched."},
+			Clause: "the PERCENTILE time from fault FAULT until the alert ALERT of SYSTEM fired was VALUE", Label: "PERCENTILE time from FAULT until the alert ALERT fires", Example: "time-to-fire(prometheus, outage)",
+			Doc: "The time from the start of a fault until an alert fires, or 0 if an alert is already firing." + median + "An occurrence for which no alert fired is censored: it counts as longer than was observed."},
 		{Name: "time-to-page", Args: timed, Unit: experiments.Recovery, Evaluate: timeTo(func(r *record) []spell { return r.open }),
-			Clause: "the PERCENTILE time from FAULT until the alert ALERT of SYSTEM paged was VALUE", Label: "PERCENTILE time from FAULT until the alert ALERT pages", Example: "time-to-page(prometheus, outage)",
-			Doc: "The time from the beginning of a fault until an alert pages, or 0 if a page is open already." + median + "A strike without a page counts as taking longer than it was watched."},
+			Clause: "the PERCENTILE time from fault FAULT until the alert ALERT of SYSTEM paged was VALUE", Label: "PERCENTILE time from FAULT until the alert ALERT pages", Example: "time-to-page(prometheus, outage)",
+			Doc: "The time from the start of a fault until an alert pages the person on call, or 0 if an earlier page is still unresolved." + median + "An occurrence without a page is censored: it counts as longer than was observed."},
 		{Name: "time-to-clear", Args: timed, Unit: experiments.Recovery, Evaluate: timeToClear,
-			Clause: "the PERCENTILE time from the end of FAULT until the alert ALERT of SYSTEM cleared was VALUE", Label: "PERCENTILE time from the end of FAULT until the alert ALERT clears", Example: "time-to-clear(prometheus, outage)",
-			Doc: "The time from the end of a fault until its alerts no longer fire." + median + "Strikes that made no alert fire do not count."},
+			Clause: "the PERCENTILE time from the end of fault FAULT until the alert ALERT of SYSTEM cleared was VALUE", Label: "PERCENTILE time from the end of FAULT until the alert ALERT clears", Example: "time-to-clear(prometheus, outage)",
+			Doc: "The time from the end of a fault until its alerts no longer fire." + median + "Occurrences for which no alert fired do not count."},
 		{Name: "paged", Args: []experiments.Arg{measures.System, fault, alert}, Unit: experiments.Share, Evaluate: paged,
-			Clause: "the alert ALERT of SYSTEM paged for VALUE of the strikes of FAULT", Label: "strikes of FAULT for which the alert ALERT pages", Example: "paged(prometheus, outage)",
-			Doc: "The share of the strikes of a fault during which a page was open, or just after which one came. It is the recall of the alerts, also for faults that fail only some requests."},
+			Clause: "the alert ALERT of SYSTEM paged for VALUE of the occurrences of fault FAULT", Label: "occurrences of FAULT for which the alert ALERT pages", Example: "paged(prometheus, outage)",
+			Doc: "The share of a fault's occurrences for which the person on call was paged. An occurrence counts if a page was unresolved during it, or was sent just after it. " +
+				"This is the recall of the alerts. It also applies to faults that fail only some requests."},
 		{Name: "missed-outages", Args: []experiments.Arg{measures.System, load, {Name: "tau", Type: experiments.ArgSpan, Optional: true, Default: "1m", Doc: "how long an outage must last to count"}},
 			Unit: experiments.Count, Gather: keepLoads, Follow: judge.NewWorkIfHidden, Evaluate: missedOutages,
-			Clause: "no page of SYSTEM came for VALUE outages of LOAD", Label: "outages of LOAD without a page", Example: "missed-outages(prometheus, users)",
-			Doc: "How many outages ended without a page, during them or just after them. In an outage nine tenths of the requests of a load, of one endpoint or of one operation such as write fail or are not fulfilled, and at least 3. One that the end of the run cuts short counts only if its page is overdue by then."},
-		{Name: "false-alarms", Args: []experiments.Arg{measures.System, {Name: "k", Type: experiments.ArgCount, Optional: true, Default: "10", Doc: "how many operations must have suffered"}, alert},
+			Clause: "monitor SYSTEM did not page for VALUE outages of LOAD", Label: "outages of LOAD without a page", Example: "missed-outages(prometheus, users)",
+			Doc: "How many outages caused no page, either during the outage or just after it. " +
+				"An outage is a period in which at least 90% of the requests, and at least 3, fail or are not completed (`fulfilled`). " +
+				"This is checked for the whole workload, for each endpoint, and for each operation, such as `write`. " +
+				"An outage that is still going on when the run ends counts only if its page is already overdue."},
+		{Name: "false-alarms", Args: []experiments.Arg{measures.System, {Name: "k", Type: experiments.ArgCount, Optional: true, Default: "10", Doc: "minimum number of failed requests that justifies a page"}, alert},
 			Unit: experiments.Count, Gather: keepAllLoads, Follow: judge.NewWorkIfHidden, Evaluate: falseAlarms,
 			Clause: "the alert ALERT of SYSTEM gave VALUE false alarms", Label: "false alarms by the alert ALERT of SYSTEM", Example: "false-alarms(prometheus)",
-			Doc: "How many pages came although users hardly suffered. In the time that the alert looks back on, fewer than k operations of all loads failed, or less than 1% of them and less than half the threshold. For an alert on slow requests, slow operations count too."},
+			Doc: "How many pages were sent although users were hardly affected. It counts the failed requests of all workloads in the alert's look-back period. " +
+				"A page is a false alarm if fewer than `k` requests failed, or if the failed share was below both 1% and half the alert's threshold. " +
+				"For an alert on slow requests, slow requests count as failed."},
 		{Name: "pages-in-time", Args: []experiments.Arg{measures.System, load, {Name: "within", Type: experiments.ArgSpan, Optional: true, Default: "5m", Doc: "how soon the page must come"}},
 			Unit: experiments.Judgement, Gather: keepLoads, Follow: judge.NewWorkIfHidden, Evaluate: pagesInTime,
 			Label: "every outage of LOAD pages in time", Example: "pages-in-time(prometheus, users, 5m)",
-			Doc: "Whether every outage of a load or of one of its endpoints that lasts longer than some time has paged by then. If not, the command explain tells what the alerts and the operator did."},
+			Doc: "Whether the person on call was paged in time for every outage. " +
+				"Each outage of a workload, or of one of its endpoints, that lasts longer than `within` must cause a page within that time. " +
+				"After a violation, `nines explain` shows what the alerts and the operator did."},
 	}
 	for _, m := range all {
 		m.Whole, m.Check = true, checkAlert
@@ -63,7 +71,7 @@ func checkAlert(s *experiments.Scenario, args experiments.Arguments) error {
 		for _, a := range o.alerts {
 			known = append(known, a.Name)
 		}
-		return fmt.Errorf("%s has no alert %q: choose %s", args["system"], name, words.List(known, "or"))
+		return fmt.Errorf("monitor %q has no alert %q: choose %s", args["system"], name, words.List(words.Quoted(known), "or"))
 	}
 	return nil
 }

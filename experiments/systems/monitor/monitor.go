@@ -25,23 +25,30 @@ var (
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "monitor",
-		Doc: "Scrapes the counters of services, probes any system, and pages when an alert fires, with the rules and defaults of Prometheus and Alertmanager. " +
-			"It sees only what it scrapes, and it fails with its machine. An operator can answer the pages, and end faults. A load that calls the monitor stands for dashboards.",
+		Doc: "Monitoring and alerting, modelled on Prometheus and Alertmanager. " +
+			"The monitor scrapes the metrics of services, can probe any system, and pages the person on call when an alert fires. " +
+			"It follows the alerting logic and defaults of those products. Use it to see how soon an outage is noticed.\n\n" +
+			"The monitor knows only what it scrapes, and it stops working when its own machine fails. A simulated human `operator` can respond to pages and fix faults. " +
+			"A workload that calls the monitor represents dashboard queries.",
 		Differences: []experiments.Difference{
-			{Product: "Prometheus", Text: "Rules are written in PromQL, and can fire once for each target. Here each alert is about one share or one event, over all targets of a system. rate() is that of version 2.42."},
-			{Product: "Prometheus", Text: "increase() extrapolates, so it can make more than five of five restarts. Here events are counted exactly, as by x - x offset 5m. A system has one counter for each event, which no crash resets."},
+			{Product: "Prometheus", Text: "Prometheus rules are written in PromQL, and can fire separately for each target. " +
+				"In nines, each alert monitors one ratio or one event, aggregated over all targets of a system. Rates are computed like rate() in Prometheus 2.42."},
+			{Product: "Prometheus", Text: "Prometheus's increase() extrapolates, so it can report more than five for five restarts. nines counts events exactly, like `x - x offset 5m`. " +
+				"Each system has one counter per event, and crashes do not reset it."},
 			{
 				Product: "Prometheus", ID: "pending-alerts", Direction: "pessimistic",
 				When: "shortest(crash|kill) >= 0s and events(firing) > 0",
-				Text: "It spreads the scrapes of its targets over the interval, and restores pending alerts after a restart. Here all targets are scraped together, and for begins again. The samples survive in both.",
+				Text: "Prometheus staggers its scrapes, and restores pending alerts after a restart. " +
+					"Here all targets are scraped together, and a restart resets an alert's `for` timer. Samples survive in both.",
 			},
 			{
 				Product: "Alertmanager", ID: "page-from-cut-site", Direction: "optimistic",
 				When: "hit(partition|one-way) > 0 and events(page) > 0",
-				Text: "It is a process of its own, and can group, inhibit and silence alerts. Here it lives and dies with the monitor, each alert is a group, and a page arrives even from a site that is cut off.",
+				Text: "Alertmanager is a separate process, and can group, inhibit and silence alerts. " +
+					"Here it fails with the monitor, each alert is its own group, and pages arrive even from a partitioned site.",
 			},
 		},
-		Exceptions: []experiments.Exception{{Law: experiments.Effect, Case: "alerts.helper.side-effects", Reason: "The key side-effects acts only where a read of a service changes data behind it."}},
+		Exceptions: []experiments.Exception{{Law: experiments.Effect, Case: "alerts.helper.side-effects", Reason: "The key `side-effects` has an effect only if a read request to the service changes data downstream."}},
 		Events:     []*nodes.Event{firing, page, fix, wrongStop},
 		Measures:   measuresOfMonitors(),
 		Files:      files,

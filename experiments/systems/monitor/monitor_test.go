@@ -113,7 +113,7 @@ func TestStory(t *testing.T) {
 	for _, m := range q.Story {
 		told = append(told, m.Text)
 	}
-	if got := strings.Join(told, "; "); q.Verdict != experiments.Violated || got != "the outage of users begins; the alert one fires; the alert one pages; the operator ends the fault out" {
+	if got := strings.Join(told, "; "); q.Verdict != experiments.Violated || got != "the outage of \"users\" begins; alert \"one\" fires; alert \"one\" pages; the operator ends fault \"out\"" {
 		t.Error(q.Reason, got)
 	}
 }
@@ -122,29 +122,29 @@ func TestWrongSettings(t *testing.T) {
 	const alert = "{of: web, window: 1m}"
 	for _, c := range [][3]string{
 		{alert, "{of: wbe}", `11:24: there is no system "wbe"`},
-		{alert, "{of: web, event: restarted}", `11:36: web reports no event "restarted"`},
+		{alert, "{of: web, event: restarted}", `11:36: system "web" reports no event "restarted"`},
 		{alert, "{of: web, event: timed-out, above: 1%}", "write more-than"},
 		{alert, "{of: web, event: timed-out, signal: down}", "keep one of them"},
 		{alert, "{of: web, event: timed-out, window: 5s}", "a count needs two samples"},
-		{alert, "{of: web, event: timed-out, window: 25s}", "the events of only 20s"},
-		{alert, "{of: web, more-than: 3}", "there is no event"},
-		{alert, "{}", "needs the key of"},
+		{alert, "{of: web, event: timed-out, window: 25s}", "the events of only the last 20s"},
+		{alert, "{of: web, more-than: 3}", "`event` is not set"},
+		{alert, "{}", "needs `of`"},
 		{alert, "{of: prom}", "only a service counts"},
-		{alert, "{of: db, targets: balancers}", "11:37: db has no balancers"},
-		{alert, "{of: web, above: 1%, slo: 99%}", "11:36: above and slo"},
+		{alert, "{of: db, targets: balancers}", "11:37: system \"db\" has no balancers"},
+		{alert, "{of: web, above: 1%, slo: 99%}", "11:36: `above` and `slo`"},
 		{alert, "{of: web, slo: 90%}", "the burn rate is only 10"},
 		{alert, "{of: web, above: 100%}", "can never fire"},
 		{alert, "{of: web, window: 10s}", "11:37: the alert can never fire: a rate needs two samples"},
 		{alert, "{of: web, slo: 99%, window: 1m}", "a window of 5s"},
 		{alert, "{of: web, short-window: 5m}", "shorter than window"},
-		{alert, "{of: web, signal: slow, slower-than: 300ms}", "no such bound"},
+		{alert, "{of: web, signal: slow, slower-than: 300ms}", "no such bucket"},
 		{alert, "{of: web, window: 15s}", "often holds only one sample"},
 		{alert, "{of: web, burn-rate: 6}", "no effect, because there is no slo"},
 		{"{one: " + alert + "}", "{}", "needs an alert"},
 		{"machines: {B: 1}", "scrape-timeout: 11s", "8:21: a scrape must end"},
 		{"machines: {B: 1}", "repeat-interval: 1m", "shorter than group-interval"},
-		{"machines: {B: 1}", "operator: {ends: [otu]}", "Did you mean out?"},
-		{"machines: {B: 1}", "operator: {ends: []}", "can end nothing"},
+		{"machines: {B: 1}", "operator: {ends: [otu]}", "Did you mean \"out\"?"},
+		{"machines: {B: 1}", "operator: {ends: []}", "has no fault to fix"},
 		{"load:", "    operator: kill\n  more: {like: prom}\nload:", "one operator"},
 		{"{to: 9m}", "{to: 9m, report: ['paged(prom, out, two)']}", `no alert "two"`},
 	} {

@@ -111,7 +111,7 @@ func (o *operator) act() {
 		o.err(t)
 		return
 	default:
-		o.note("ends the fault %s", t.episode.Fault)
+		o.note("ends fault %q", t.episode.Fault)
 		w.Undo(t.episode)
 		w.Occur(o.name, fix, 0)
 	}

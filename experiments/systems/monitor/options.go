@@ -32,17 +32,18 @@ func (o *options) Params() []param.Param {
 		return slices.ContainsFunc(o.alerts, func(a param.Named[alert]) bool { return a.Options.rule().Window > 0 })
 	}
 	return []param.Param{
-		{Name: "machines", Value: param.Places(&o.Replicas), Default: "1", Doc: "number of machines, or machines by site; each scrapes everything, and their pages count as one"},
+		{Name: "machines", Value: param.Places(&o.Replicas), Default: "1", Doc: "number of monitor machines. Each scrapes all targets, and their pages are deduplicated"},
 		{Name: "alerts", Value: param.Each(&o.alerts, "alert"), Doc: "the alerting rules, by name; required"},
 		{Name: "scrape-interval", Value: interval(&o.Scrape), Default: "1m", Doc: "time between two scrapes or probes of a target"},
 		{Name: "scrape-timeout", Value: param.Duration(&o.Timeout, time.Millisecond, param.Day), Doc: "a scrape or probe fails after this time; default: 10s, or scrape-interval if that is shorter"},
 		{Name: "evaluation-interval", Value: interval(&o.Evaluation), Default: "1m", Doc: "time between two evaluations of the alerts"},
-		{Name: "group-wait", Value: param.Duration(&o.GroupWait, 0, param.Day), Default: "30s", Doc: "time from the firing of an alert to its page; one that clears meanwhile does not page"},
-		{Name: "group-interval", Value: interval(&o.GroupInterval), Default: "5m", Doc: "how often an alert that has paged is looked at again; its page stays open until it is found to have cleared"},
+		{Name: "group-wait", Value: param.Duration(&o.GroupWait, 0, param.Day), Default: "30s", Doc: "delay between an alert firing and its page. An alert that clears during this time does not page"},
+		{Name: "group-interval", Value: interval(&o.GroupInterval), Default: "5m", Doc: "how often an alert that has paged is rechecked. The page stays unresolved until a recheck finds that the alert has cleared"},
 		{Name: "repeat-interval", Value: interval(&o.Repeat), Default: "4h", Doc: "an alert that still fires pages again after this time"},
 		{Name: "history", Value: param.Choice(&o.Fresh, "clean none", false, true), Default: "clean", Idle: param.Unless(remembers, "no alert has a window"),
-			Doc: "what the windows hold of the time before the run; clean: no errors, and the rate of requests that the monitor sees before the first trouble; none: nothing, so long windows fire too early"},
-		{Name: "operator", Value: param.MaybeGroup(&o.operator, "ends"), Doc: "the person who is paged and ends faults; a scenario can have one; default: pages have no effect"},
+			Doc: "what the alert windows contain for the time before the run; clean: error-free traffic, at the request rate that the monitor sees before the first failure; " +
+				"none: no samples, so alerts with long windows fire too early"},
+		{Name: "operator", Value: param.MaybeGroup(&o.operator, "ends"), Doc: "the person on call, who responds to pages and fixes faults. A scenario can have only one operator; default: pages have no effect"},
 	}
 }
 
@@ -76,7 +77,7 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 		if other, ok := p.Options.(*options); other == o {
 			break
 		} else if ok && other.operator != nil && o.operator != nil {
-			return "operator", fmt.Errorf("a scenario can have one operator, and %s has one already: move these alerts there", p.Name)
+			return "operator", fmt.Errorf("a scenario can have only one operator, and monitor %q has one already: move these alerts there", p.Name)
 		}
 	}
 	return "", nil
@@ -91,7 +92,7 @@ func (o *options) Weigh(s *experiments.Scenario, _ *experiments.Placed) (string,
 		}
 		if a, name := &o.alerts[i].Options, o.alerts[i].Name; a.signal == protocol.Probe {
 			if r, ok := a.probe(s, a.system(name)); !ok {
-				return "alerts." + name + ".signal", fmt.Errorf("each probe of %s would change data, by the calls that it makes. Give it an endpoint that only reads, use signal: down, or allow that with side-effects: true", r.System)
+				return "alerts." + name + ".signal", fmt.Errorf("each probe of %q would change data through its downstream calls. Give it an endpoint that only reads, use signal: down, or allow that with side-effects: true", r.System)
 			}
 		}
 	}
@@ -106,10 +107,10 @@ func (o *options) Advice(s *experiments.Scenario) string {
 	for i := range o.alerts {
 		if r := o.alerts[i].Options.rule(); r.Signal == protocol.Events {
 			if r.Window%o.Scrape != 0 {
-				return fmt.Sprintf("%s counts the events of only %s, because its window is no multiple of scrape-interval.", o.alerts[i].Name, sim.FormatDuration(r.Window.Truncate(o.Scrape)))
+				return fmt.Sprintf("alert %q counts the events of only the last %s, because its window is not a multiple of scrape-interval.", o.alerts[i].Name, sim.FormatDuration(r.Window.Truncate(o.Scrape)))
 			}
 		} else if r.Signal.Counted() && r.Shortest() < 2*o.Scrape {
-			return fmt.Sprintf("the window of %s often holds only one sample, and then has no rate. Make it at least %s, or scrape more often.", o.alerts[i].Name, sim.FormatDuration(2*o.Scrape))
+			return fmt.Sprintf("the window of alert %q often holds only one sample, which is too few to compute a rate. Make it at least %s, or scrape more often.", o.alerts[i].Name, sim.FormatDuration(2*o.Scrape))
 		}
 	}
 	if o.Repeat < o.GroupInterval {

@@ -3,6 +3,7 @@ package monitor
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -41,7 +42,7 @@ func outages(o *experiments.Observation, args experiments.Arguments, tau time.Du
 			asked = words.Once(asked, askedFor(e))
 		}
 		for _, one := range append(asked, "") {
-			like.symptom = strings.TrimSpace("at least nine in ten "+one) + " requests of " + load + " " + how
+			like.symptom = strings.TrimSpace("at least 90% of the "+one) + " requests from " + strconv.Quote(load) + " " + how
 			chosen := slices.DeleteFunc(slices.Clone(ops), func(e ask.Entry) bool { return one != "" && askedFor(e) != one })
 			for _, like.Outage = range mostlyFailed(chosen, tau, window.To) {
 				partial = append(partial, like)
@@ -53,15 +54,15 @@ func outages(o *experiments.Observation, args experiments.Arguments, tau time.Du
 		ops := sent(o.Load(name).Operations, window.From, window.To)
 		look(ops, name, "failed", outage{})
 		if grace := o.Scenario.Load(name).FulfilWithin; judge.Differs(o.Scenario, name) {
-			look(judge.Entries(o, name, judge.Failed), name, "were not fulfilled", outage{})
-			look(judge.Entries(o, name, judge.Late), name, "were not fulfilled in time", outage{grace: grace})
-			look(judge.Entries(o, name, judge.Waiting), name, "are not fulfilled yet", outage{grace: grace, doubtful: true})
+			look(judge.Entries(o, name, judge.Failed), name, "were not completed", outage{})
+			look(judge.Entries(o, name, judge.Late), name, "were not completed in time", outage{grace: grace})
+			look(judge.Entries(o, name, judge.Waiting), name, "are not completed yet", outage{grace: grace, doubtful: true})
 		}
 		all = append(all, ops...)
 	}
 	slices.SortStableFunc(all, func(a, b ask.Entry) int { return cmp.Compare(a.Invoke, b.Invoke) })
 	for _, out := range measure.Outages(all, tau, failuresLeast, window.To) {
-		total = append(total, outage{Outage: out, symptom: "no request of " + args["load"] + " succeeded"})
+		total = append(total, outage{Outage: out, symptom: "no request from " + strconv.Quote(args["load"]) + " succeeded"})
 	}
 	found := append(total, partial...)
 	slices.SortStableFunc(found, func(a, b outage) int { return cmp.Compare(a.From, b.From) })

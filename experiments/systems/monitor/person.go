@@ -31,19 +31,19 @@ func (p *operatorOptions) Params() []param.Param {
 	ends.Choices = []string{"kill", "pause"}
 	return []param.Param{
 		{Name: "ends", Value: ends, Needed: true,
-			Doc: "the faults that the operator can end, by their names or their kinds; a person can restart a process or roll back a change, but cannot bring back the power of a site"},
-		{Name: "response", Value: param.Times(&p.response), Default: "5m", Doc: "time from the page until the operator is at work"},
-		{Name: "fix", Value: param.Times(&p.fix), Default: "10m", Doc: "time to find a fault and to end it; of several faults the latest comes first"},
-		{Name: "mistakes", Value: param.Share(&p.mistakes), Default: "0%", Doc: "how likely the first try at a fault stops a healthy machine instead, if possible one of the same system"},
+			Doc: "the faults that the operator can fix, by name or by kind. List only what a person could fix: for example a killed process or a bad release, but not a site's power outage"},
+		{Name: "response", Value: param.Times(&p.response), Default: "5m", Doc: "time from the page until the operator starts working on it"},
+		{Name: "fix", Value: param.Times(&p.fix), Default: "10m", Doc: "time to diagnose and fix a fault. If several faults are active, the operator fixes the most recent first"},
+		{Name: "mistakes", Value: param.Share(&p.mistakes), Default: "0%", Doc: "probability that the operator's first attempt at a fix stops a healthy machine instead, in the same system if possible"},
 		{Name: "undo", Value: param.Times(&p.undo), Default: "5m", Idle: param.Unless(func() bool { return p.mistakes > 0 }, "the operator makes no mistakes"),
-			Doc: "how long the wrong machine stays down; then the fix begins again"},
-		{Name: "approval", Value: param.MaybeGroup(&p.approval, "time"), Doc: "a second person checks each fix before it is made; default: nobody does"},
+			Doc: "how long a machine that was stopped by mistake stays down. The operator then starts the fix again"},
+		{Name: "approval", Value: param.MaybeGroup(&p.approval, "time"), Doc: "a second person checks each fix before it is made; default: no approval"},
 	}
 }
 
 func (a *approval) Params() []param.Param {
 	return []param.Param{
-		{Name: "time", Value: param.Times(&a.time), Default: "5m", Doc: "what the approval adds to each fix"},
+		{Name: "time", Value: param.Times(&a.time), Default: "5m", Doc: "time that the approval adds to each fix"},
 		{Name: "catches", Value: param.Share(&a.catches), Default: "90%", Doc: "the share of the mistakes that the second person prevents"},
 	}
 }
@@ -64,15 +64,15 @@ func (p *operatorOptions) can(name string, f *experiments.Fault) bool {
 
 func (p *operatorOptions) check(s *experiments.Scenario) error {
 	if len(p.ends) == 0 {
-		return errors.New("the operator can end nothing: name a fault, or a kind of fault such as kill")
+		return errors.New("the operator has no fault to fix: name a fault, or a kind of fault such as `kill`")
 	}
 	for _, f := range s.Faults {
 		switch {
 		case !slices.Contains(p.ends, f.Name) && !slices.Contains(p.ends, f.Kind.Name):
 		case f.Kind.Instant:
-			return fmt.Errorf("nobody can end %s: it strikes and is over, and its damage stays", f.Name)
+			return fmt.Errorf("an operator cannot end fault %q: it is instantaneous, and its damage is permanent", f.Name)
 		case f.Target.Components && f.Target.Each:
-			return fmt.Errorf("an operator cannot end %s: parts that wear out are replaced as its key repair says", f.Name)
+			return fmt.Errorf("an operator cannot end fault %q: failed components are replaced according to the fault's `repair` key", f.Name)
 		}
 	}
 	return nil
@@ -92,9 +92,9 @@ func (p *operatorOptions) advice(s *experiments.Scenario) string {
 		if slices.Contains(known, name) {
 			continue
 		}
-		text := fmt.Sprintf("the operator ends %s, but there is no such fault or kind of fault.", name)
+		text := fmt.Sprintf("operator.ends lists %q, but there is no such fault or kind of fault.", name)
 		if near := words.Nearest(name, known); near != "" {
-			text += " Did you mean " + near + "?"
+			text += fmt.Sprintf(" Did you mean %q?", near)
 		}
 		return text
 	}

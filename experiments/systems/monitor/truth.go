@@ -123,17 +123,17 @@ func story(o *experiments.Observation, args experiments.Arguments, outage spell)
 	say := func(at sim.Time, format, name string) {
 		all = append(all, experiments.Moment{At: at, Text: fmt.Sprintf(format, name)})
 	}
-	say(outage.from, "the outage of %s begins", args["load"])
+	say(outage.from, "the outage of %q begins", args["load"])
 	for _, a := range alertsOf(o, args) {
 		for _, s := range a.firing {
-			say(s.from, "the alert %s fires", a.name)
-			say(s.to, "the alert %s clears", a.name)
+			say(s.from, "alert %q fires", a.name)
+			say(s.to, "alert %q clears", a.name)
 		}
 		for _, at := range a.pages {
-			say(at, "the alert %s pages", a.name)
+			say(at, "alert %q pages", a.name)
 		}
 		if a.answers(a.firing, outage) == nil {
-			say(min(outage.to, outage.from.Add(args.Span("within"))), "the alert %s has not fired", a.name)
+			say(min(outage.to, outage.from.Add(args.Span("within"))), "alert %q has not fired", a.name)
 		}
 	}
 	all = slices.DeleteFunc(all, func(m experiments.Moment) bool { return m.At < outage.from || m.At > outage.to })

@@ -23,16 +23,19 @@ const (
 func (o *options) dispatchParam() param.Param {
 	return param.Param{
 		Name: "dispatch", Idle: o.noConsumers, Value: param.Choice(&o.dispatch, "auto direct balanced", whenNeeded, direct, balanced),
-		Doc: "how messages reach the machines of a service; direct: each machine is a consumer with its own prefetch. Competing consumers get messages in turn, past any balancer, and a full or dead one is skipped; " +
-			"balanced: through the service's balancer, as with a push subscription, so a dead machine can use up the whole prefetch; " +
-			"auto: as direct, but through the balancer until that would first make a difference; default: auto",
+		Doc: "how messages reach the machines of the called service; direct: each machine is a competing consumer with its own prefetch limit. " +
+			"Messages go to the consumers in turn, bypassing any load balancer, and skipping consumers that are full or down; " +
+			"balanced: messages go through the service's load balancer, as with a push subscription, so a failed machine can use up the whole prefetch limit; " +
+			"auto: behaves like `direct`, but messages travel through the balancer until the first moment at which the two modes would differ; default: auto",
 	}
 }
 
 func (o *options) heartbeatsParam() param.Param {
 	return param.Param{
 		Name: "heartbeats", Idle: o.noHeartbeats, Value: param.Bool(&o.heartbeats),
-		Doc: "true: a frozen, crashed or cut-off consumer gets messages up to its prefetch, and keeps them for two to three times worker-timeout, as in RabbitMQ; false: consumers poll, so a silent one takes no more; default: false",
+		Doc: "true: the queue detects failed consumers by heartbeats, as RabbitMQ does. " +
+			"A paused, crashed or partitioned consumer still gets messages up to its prefetch limit, and holds them for two to three times `worker-timeout`; " +
+			"false: consumers poll, so an unresponsive consumer gets no more messages; default: false",
 	}
 }
 
@@ -145,12 +148,12 @@ func (o *options) bypassedBalancer(s *experiments.Scenario) string {
 	}
 	name := o.calls[0].Name
 	if o.dispatch == whenNeeded && o.calls[0].Options.Settings().Pool != nil && o.workersAreBalanced(s) {
-		return fmt.Sprintf("its pool binds messages to some machines of %s until the first fault, which real consumers do not. Say dispatch: direct, or dispatch: balanced for a push subscription.", name)
+		return fmt.Sprintf("the connection pool pins messages to some machines of %q until the first fault, unlike real consumers. Set dispatch: direct, or dispatch: balanced for a push subscription.", name)
 	}
 	for _, key := range []string{"proxy", "eject", "forward", "prefer", "route", "balance"} {
 		n := s.Resolved.Get("systems").Get(name).Get(key)
 		if n != nil && n.Text != "off" && (key != "balance" || n.Text == "ip-hash") {
-			return fmt.Sprintf("the machines of %s are consumers, so messages can bypass its key %s. To send all through its balancer, say dispatch: balanced.", name, key)
+			return fmt.Sprintf("the machines of %q consume directly from the queue, so messages can bypass its `%s` setting. To send all messages through its balancer, set dispatch: balanced.", name, key)
 		}
 	}
 	return ""

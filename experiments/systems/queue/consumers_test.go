@@ -97,7 +97,7 @@ func TestAPoolAsksForAChoiceOfDispatch(t *testing.T) {
 		advice := s.System("jobs").Options.(interface {
 			Advice(*experiments.Scenario) string
 		}).Advice(s)
-		if strings.Contains(advice, "its pool") != warns {
+		if strings.Contains(advice, "connection pool pins") != warns {
 			t.Errorf("with dispatch: %s, the advice is %q", dispatch, advice)
 		}
 	}

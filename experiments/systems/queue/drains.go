@@ -18,10 +18,12 @@ func drains() *experiments.Measure {
 	return &experiments.Measure{
 		Name: "drains", Args: []experiments.Arg{measures.System}, Unit: experiments.Judgement, Whole: true, Progress: true, Evaluate: drained,
 		Example: "drains(jobs)",
-		Doc: "Whether a queue works off its backlog after the last fault. It holds if the queue is empty at some moment in the second half of the time from then to the end of the run. Dead letters do not count. " +
-			"It is violated if a message is stranded: no worker has it, it has been left alone for more than twice the visibility time-out, and the queue takes younger messages or is idle. " +
-			"Otherwise it is undecided: the queue is overloaded, or needs a longer measure.drain. " +
-			"A run is not judged if a fault never ends, or if nobody takes messages. The command hunt applies this rule to every queue.",
+		Doc: "Whether a queue clears its backlog after the last fault. " +
+			"Take the time from the end of that fault to the end of the run: the check holds if the queue is empty at any moment in the second half of it. " +
+			"Dead letters do not count.\n\n" +
+			"The check is violated if a message is stuck: no worker has it, it has not been delivered for more than twice the visibility timeout, and the queue is idle or delivering newer messages. " +
+			"Otherwise the result is undecided: the queue is overloaded, or the run needs a longer `measure.drain`. " +
+			"A run is not checked if a fault never ends, or if the queue has no consumer. `nines hunt` applies this check to every queue.",
 	}
 }
 
@@ -38,7 +40,7 @@ func drained(o *experiments.Observation, args experiments.Arguments) experiments
 	}
 	if count, oldest := a.stranded(healed, o.End); count > 0 {
 		q.Verdict = experiments.Violated
-		q.Reason = fmt.Sprintf("no fault was left after %v, but at %v %s was not delivering %s of its messages; the oldest was published at %v",
+		q.Reason = fmt.Sprintf("all faults had ended by %v, but at %v queue %q was not delivering %s of its messages; the oldest was published at %v",
 			healed, o.End, args["system"], words.Grouped(count), oldest.Published)
 	} else if a.emptyAfter(healed.Add(o.End.Sub(healed)/2)) != sim.Never {
 		q.Verdict = experiments.Holds
@@ -103,10 +105,12 @@ func drainTime() *experiments.Measure {
 		Clause:  "the PERCENTILE time until SYSTEM was empty WHEN was VALUE",
 		Label:   "PERCENTILE time until SYSTEM is empty WHEN",
 		Example: "drain-time(jobs)",
-		Doc: "The time from the end of the last fault or surge until the queue is empty for the first time: the mean of all runs, or a percentile of them. " +
-			"To count from the end of a certain one, name it: drain-time(jobs, after sale). Messages that are with a worker are still in the queue, and dead letters are not. " +
-			"If the queue is not empty by the end of a run, its time is unknown, and the mean meets no upper limit. In a percentile, it counts as taking longer (Kaplan and Meier, 1958). " +
-			"No messages arrive during measure.drain, so the measurement should last until the queue is empty.",
+		Doc: "The time from the end of the last fault or traffic surge until the queue is first empty. It is reported as the mean or a percentile across runs. " +
+			"To measure from a specific fault or surge, name it: `drain-time(jobs, after sale)`. " +
+			"Messages that a worker is processing count as still in the queue, but dead letters do not.\n\n" +
+			"If the queue is not empty when a run ends, that run's time is unknown, so the mean cannot meet an expectation that sets an upper limit. " +
+			"Percentiles treat such a run as censored, that is, as longer than was observed (Kaplan and Meier, 1958). " +
+			"No messages arrive during `measure.drain`, so make the measurement itself last until the queue is empty.",
 	}
 }
 

@@ -46,7 +46,7 @@ func (o *options) slowVotes(s *experiments.Scenario) string {
 	if o.silence() == o.poll {
 		key = "poll"
 	}
-	return fmt.Sprintf("a vote needs a round trip and two syncs of a disk, which take %v on average, but %s is %v. The group may fail to keep a leader. Set %[2]s to about twenty times that.",
+	return fmt.Sprintf("a vote needs a round trip and two disk syncs, which take %v on average, but %s is %v. The group may fail to keep a leader. Set %[2]s to about twenty times that.",
 		vote.Round(time.Millisecond), key, o.silence())
 }
 
@@ -57,12 +57,12 @@ func (o *options) idleWorkers(s *experiments.Scenario) string {
 	for _, c := range o.calls {
 		mayWait := len(s.Faults) > 0 && !o.Unlimited && !o.CountRefusals
 		if s.System(c.Name).Product != "" && shared.IsProduct(s, o) && mayWait {
-			return fmt.Sprintf("%s stands for the workers, so messages wait while it refuses them. Real workers fail, and use up the deliveries: put a service between the two.", c.Name)
+			return fmt.Sprintf("the queue calls %q directly, so messages wait while it refuses them. Real workers would fail, and use up the delivery limit: put a service between the two.", c.Name)
 		}
 		for _, key := range []string{"threads", "cores"} {
 			if n := s.Resolved.Get("systems").Get(c.Name).Get(key); n != nil && o.managed && o.perMachine && o.Prefetch == usual {
 				if room, _ := strconv.Atoi(n.Text); room > usual {
-					return fmt.Sprintf("each machine of %s has %d %s, but gets only %d messages at a time. Set prefetch to what it really takes.", c.Name, room, key, usual)
+					return fmt.Sprintf("each machine of %q has %d %s, but gets only %d messages at a time. Set prefetch to the number that a real worker takes.", c.Name, room, key, usual)
 				}
 			}
 		}

@@ -13,14 +13,14 @@ import (
 
 func (o *options) alone() string {
 	if !o.replicated() {
-		return "one machine elects nobody: say machines: 3"
+		return "a single machine holds no elections: set machines: 3"
 	}
 	return ""
 }
 
 func (o *options) noElection() string {
 	if o.poll > 0 && o.election > o.poll+time.Second {
-		return fmt.Sprintf("a poll finds a silent leader sooner, within %v", o.poll)
+		return fmt.Sprintf("`poll` detects an unresponsive leader sooner, within %v", o.poll)
 	}
 	return o.alone()
 }
@@ -31,7 +31,7 @@ func (o *options) unread() string {
 	}
 	for _, p := range o.scenario.Systems {
 		if p.Options.Places() == o.Places() && len(o.calls) == 0 && !slices.Contains(o.scenario.AskedFor(p.Name), protocol.Receive) {
-			return "nobody takes the messages: name the workers in calls"
+			return "the queue has no consumer: name the workers in `calls`"
 		}
 	}
 	return ""
@@ -68,12 +68,12 @@ func (o *options) noHeartbeats() string {
 	if o.hasConsumers(o.scenario) {
 		return ""
 	}
-	return cmp.Or(o.noConsumers(), "the workers are no consumers: say dispatch: direct")
+	return cmp.Or(o.noConsumers(), "the workers do not consume directly from the queue: set dispatch: direct")
 }
 
 func (o *options) pulled() string {
 	if len(o.calls) == 0 {
-		return "clients fetch the messages themselves: name the workers in calls"
+		return "clients fetch the messages themselves: name the workers in `calls`"
 	}
 	return ""
 }
@@ -94,7 +94,7 @@ func (o *options) pulledOnce() string {
 
 func (o *options) noRequeue() string {
 	if o.Requeue != nil && *o.Requeue >= o.Visibility {
-		return fmt.Sprintf("a message comes back at the visibility time-out anyway, after %v", o.Visibility)
+		return fmt.Sprintf("a message is redelivered at the visibility timeout anyway, after %v", o.Visibility)
 	}
 	return cmp.Or(o.pulled(), o.once())
 }

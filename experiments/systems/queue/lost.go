@@ -17,8 +17,9 @@ var (
 )
 
 func lost() *experiments.Measure {
-	m := judge.LostMeasure("messages", "A message is lost if no worker has handled or received it, and it is neither in the queue nor among the dead letters at the end of the run. Of a group, the leader's messages count.")
-	m.Clause, m.Label, m.Example = "the system SYSTEM lost VALUE messages that it had confirmed", "confirmed messages that SYSTEM lost", "lost(jobs)"
+	m := judge.LostMeasure("messages", "A message is lost if no worker has handled or received it, and it is neither in the queue nor among the dead letters at the end of the run. "+
+		"For a replicated queue, the leader's state is used.")
+	m.Clause, m.Label, m.Example = "queue SYSTEM lost VALUE acknowledged messages", "acknowledged messages that SYSTEM lost", "lost(jobs)"
 	return m
 }
 

@@ -22,31 +22,34 @@ func measuresOfQueues() []*experiments.Measure {
 			Clause:  "workers may have handled VALUE messages of SYSTEM more than once WHEN",
 			Label:   "messages of SYSTEM that may have been handled twice WHEN",
 			Example: "repeated(jobs)",
-			Doc: "How many messages workers may have handled more than once. Either more than one delivery reached a worker, as far as the queue knows, " +
-				"or a publisher got no answer and published the message again. A message belongs to the part of the run in which it was published."},
+			Doc: "How many messages workers may have handled more than once. " +
+				"Either more than one delivery reached a worker, as far as the queue knows, or a publisher got no response and published the message again. " +
+				"A message counts in the period in which it was published."},
 		{Name: "deliveries", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Evaluate: deliveries,
 			Clause:  "a message of SYSTEM was delivered VALUE times on average WHEN",
 			Label:   "deliveries per message of SYSTEM WHEN",
 			Example: "deliveries(jobs)",
-			Doc:     "How many times a message was delivered, on average. Messages that are still waiting do not count. Refused deliveries count only with count-refusals."},
+			Doc:     "How many times a message was delivered, on average. Messages that are still waiting do not count. Deliveries that the worker refused count only with `count-refusals: true`."},
 		{Name: "backlog", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "messages", Evaluate: backlog,
 			Clause:  "on average, SYSTEM held VALUE messages WHEN",
 			Label:   "messages in SYSTEM WHEN",
 			Example: "backlog(jobs)",
-			Doc:     "The mean number of messages that wait in the queue or are with a worker, over time. Dead letters do not count."},
+			Doc:     "The time-averaged number of messages that are queued or being processed by a worker. Dead letters do not count."},
 		{Name: "sojourn", Args: []experiments.Arg{measures.System, measures.Percentile, measures.When}, Unit: experiments.Span, Evaluate: judge.Waited(sojourns).Evaluate, Values: judge.Waited(sojourns).Values,
 			Clause:  "the PERCENTILE time of a message in SYSTEM WHEN was VALUE",
 			Label:   "PERCENTILE time of a message in SYSTEM WHEN",
 			Example: "sojourn(jobs, p99)",
-			Doc: "How long messages were in the queue: the mean, or a percentile. The time runs from the confirmation of a message until the queue knows that it was handled. " +
-				judge.WaitedDoc + " Lost messages and dead letters do not count. A message belongs to the part of the run in which it was published."},
+			Doc: "How long messages were in the queue: the mean, or a percentile. " +
+				"The time runs from when the queue acknowledges a message to its publisher until the queue learns that a worker has handled it. " +
+				judge.WaitedDoc + " Lost messages and dead letters do not count. A message counts in the period in which it was published."},
 		{Name: "reordered", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.Count, Counts: "messages", Evaluate: reordered,
-			Clause:  "in SYSTEM, VALUE messages were handled after a younger one with the same key WHEN",
+			Clause:  "in SYSTEM, VALUE messages were handled after a newer one with the same key WHEN",
 			Label:   "messages of SYSTEM handled out of order WHEN",
 			Example: "reordered(jobs)",
-			Doc: "How many messages were handled after a younger message with the same key. The age of a message is when the queue accepted it. " +
-				"It is handled when the queue hears its acknowledgement; of several, the one that deletes it counts. So jobs that run at the same time count in the order of their acknowledgements, " +
-				"which need not be that of their effects. A message belongs to the part of the run in which it was published."},
+			Doc: "How many messages were handled after a newer message with the same key. Messages are ordered by when the queue accepted them. " +
+				"A message counts as handled when the queue receives the worker's acknowledgement that deletes it. " +
+				"Concurrent jobs are therefore ordered by their acknowledgements, which may differ from the order of their effects. " +
+				"A message counts in the period in which it was published."},
 		drains(), drainTime(),
 	}
 }

@@ -27,10 +27,12 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "queue",
-		Doc: "A message queue. A message is confirmed when it is on the disk. Several machines are a Raft group: its leader serves, and confirms a message when a majority has it on disk. " +
-			"A new leader delivers again what was under way. If the parameter \"calls\" names a system, the queue delivers the messages to it, in order of arrival. " +
-			"Otherwise clients fetch them with the operation \"receive\". A message that is not acknowledged in time is delivered again. " +
-			"The visibility time-out does not end a worker's job, nor the calls that the worker makes for it.",
+		Doc: "A message queue, like RabbitMQ or Amazon SQS. The queue acknowledges a published message once it is on disk. " +
+			"If `calls` names a system, the queue pushes messages to that system in order of arrival. Otherwise clients fetch them with the `receive` operation. " +
+			"A message that its consumer does not acknowledge within the visibility timeout is redelivered.\n\n" +
+			"The visibility timeout does not cancel the worker's job, or the calls that the job makes. " +
+			"With several machines, the queue is replicated by Raft: the leader serves all clients, and acknowledges a message once a majority has it on disk. " +
+			"A new leader redelivers the messages that were in flight.",
 		Differences: differences(),
 		Verbs:       protocol.Verbs,
 		Model:       &model,
@@ -45,11 +47,15 @@ func Kind() *experiments.System {
 
 func differences() []experiments.Difference {
 	return []experiments.Difference{
-		{Product: "RabbitMQ", Text: "The defaults differ: it drops a message at the delivery limit, requeues at once, and takes longer to miss a leader. kind: rabbitmq has its defaults and settings."},
-		{Product: "RabbitMQ", Text: "Any of its nodes takes a publication, and holds it while there is no leader. Here clients look for the leader, and without poll a leader that has no majority steps down."},
-		{Product: "RabbitMQ", Text: "A quorum queue delivers returned messages in the order of their return, and some versions put them at the end of the queue. Here they keep their first place. But a message that a dead worker refuses is hidden for a second, and younger ones pass it."},
-		{Product: "Amazon SQS", Text: "The defaults differ: it is replicated, has no delivery limit, and deletes messages after four days. kind: sqs has its defaults and settings."},
-		{Product: "Amazon SQS", Text: "A standard queue may or may not delete a message for an old receipt handle. The values unless-taken and deletes of late-acknowledgement are the two extremes."},
+		{Product: "RabbitMQ", Text: "RabbitMQ's defaults differ: it drops a message at the delivery limit, requeues immediately, and takes longer to detect a failed leader. " +
+			"Use `kind: rabbitmq` to get its defaults and settings."},
+		{Product: "RabbitMQ", Text: "Any RabbitMQ node accepts a published message, and holds it while there is no leader. In nines, clients must find the leader. " +
+			"Unless `poll` is set, a leader that loses its majority steps down."},
+		{Product: "RabbitMQ", Text: "A quorum queue redelivers requeued messages in the order in which they were returned, and some versions put them at the back of the queue. " +
+			"In nines, they keep their original position. " +
+			"The exception is a message refused by a worker that is down: it is hidden for a second, so newer messages overtake it."},
+		{Product: "Amazon SQS", Text: "SQS's defaults differ: it is replicated, has no delivery limit, and deletes messages after four days. Use `kind: sqs` to get its defaults and settings."},
+		{Product: "Amazon SQS", Text: "A standard queue may or may not delete a message when given an old receipt handle. To model the two extremes, set `late-acknowledgement` to `unless-taken` or `deletes`."},
 	}
 }
 
@@ -74,43 +80,59 @@ type options struct {
 func (o *options) Params() []param.Param {
 	return []param.Param{
 		{Name: "machines", Value: param.Places(&o.Replicas), Default: "1",
-			Doc: "the machines that keep the messages. Several are a Raft group, which serves while a majority is up; the first leads at the start"},
+			Doc: "the machines that store the messages. Several machines form a Raft group, which is available while a majority is up. The first machine is the initial leader"},
 		{Name: "managed", Value: param.Bool(&o.managed),
-			Doc: "true: a provider runs the queue over several zones. Faults of sites and of random machines spare it, and spof takes it out only as a whole. A fault that names it is an outage of the service; default: false"},
+			Doc: "true: the queue is a managed service that spans several zones. " +
+				"Faults that target sites or random machines do not affect it, and `nines spof` fails it only as a whole. " +
+				"A fault that names the queue models an outage of the managed service; default: false"},
 		{Name: "calls", Value: param.Systems(&o.calls),
-			Doc: "the system that handles the messages, and the policies around each call. If the system answers ok, the message is acknowledged. Default: no system; clients fetch the messages themselves"},
+			Doc: "the system that consumes the messages, and the policies for calls to it. A successful response acknowledges the message. Default: none, so clients fetch the messages themselves"},
 		{Name: "prefetch", Idle: o.pulled, Value: param.Int(&o.Prefetch, 1, prefetchMax), Default: "10",
-			Doc: "how many messages the called system may have at the same time, on all its machines together unless prefetch-per-machine is true; a job keeps its place until it ends, even after the visibility time-out. The throughput is at most prefetch / (round trip + service time)"},
+			Doc: "maximum number of messages that the consumers process at once. " +
+				"The limit is a total across all machines of the called system, unless `prefetch-per-machine` is true. " +
+				"A job counts until it finishes, even after the visibility timeout. Throughput is at most prefetch / (round trip + service time)"},
 		{Name: "prefetch-per-machine", Idle: o.pulled, Value: param.Bool(&o.perMachine),
-			Doc: "true: prefetch is that of each consumer, or is multiplied by the machines behind a balancer; false: consumers have equal shares of it; default: false"},
+			Doc: "true: `prefetch` applies to each consumer machine. Behind a load balancer, it is multiplied by the number of machines; " +
+				"false: `prefetch` is divided equally among the consumers; default: false"},
 		o.dispatchParam(),
 		{Name: "visibility", Idle: o.pulledOnce, Value: param.Duration(&o.Visibility, time.Millisecond, param.Day), Default: "30s",
-			Doc: "visibility time-out: how long a delivered message is hidden; if it is not acknowledged by then, it is delivered again"},
-		{Name: "deliveries", Idle: o.once, Value: param.Or(param.Int(&o.Deliveries, 1, protocol.DeliveriesMax), "unlimited", &o.Unlimited), Default: "20", Doc: "delivery limit: the queue gives up on a message after this many deliveries without an acknowledgement. A worker that takes messages and fails them gets each one that often"},
+			Doc: "visibility timeout: how long a delivered message is hidden from other consumers. If it is not acknowledged by then, it is redelivered"},
+		{Name: "deliveries", Idle: o.once, Value: param.Or(param.Int(&o.Deliveries, 1, protocol.DeliveriesMax), "unlimited", &o.Unlimited), Default: "20", Doc: "delivery limit: the queue gives up on a message after this many unacknowledged deliveries. A worker that fails every message therefore receives each message this many times"},
 		{Name: "late-acknowledgement", Idle: o.once, Value: param.Choice(&o.Late, "unless-taken refused deletes", protocol.DeletesUnlessTaken, protocol.NeverDeletes, protocol.AlwaysDeletes), Default: "unless-taken",
-			Doc: "what an acknowledgement does after the visibility time-out; unless-taken: it deletes the message unless another delivery has taken it; refused: it never does, as in FIFO queues of SQS; deletes: it always does"},
+			Doc: "what happens when a consumer acknowledges a message after the visibility timeout; unless-taken: the message is deleted, unless it has been redelivered; " +
+				"refused: it is never deleted, as in SQS FIFO queues; deletes: it is always deleted"},
 		{Name: "requeue", Idle: o.noRequeue, Value: param.Maybe(&o.Requeue, func(d *time.Duration) param.Value { return param.Duration(d, 0, param.Day) }),
-			Doc: "how soon a message comes back, ahead of all younger ones, when the called system has failed at it or the connection broke; 0s is a basic.reject of RabbitMQ; default: at the visibility time-out"},
+			Doc: "delay before a message is redelivered after its consumer failed or the connection broke. The message goes ahead of all newer ones. " +
+				"Use `0s` for RabbitMQ's basic.reject; default: at the visibility timeout"},
 		{Name: "count-refusals", Idle: o.pulled, Value: param.Bool(&o.CountRefusals), Default: "false",
 			Doc: "true: a delivery that the called system refuses counts towards the delivery limit like a failed one, as when Lambda throttles a function behind SQS; false: it does not count, and the message is tried again after a second"},
 		{Name: "worker-timeout", Idle: o.noWorkerTimeout, Value: param.OrOff(param.Duration(&o.WorkerTimeout, time.Second, param.Day)),
-			Doc: "after how long a worker that has crashed, is paused or cut off counts as gone, at most visibility. Its deliveries then fail. Those of a consumer count towards the delivery limit, and others do not; default: after visibility, and they count"},
+			Doc: "how long the queue takes to detect that a worker has crashed, paused or become unreachable, capped at `visibility`. The worker's deliveries then fail. " +
+				"They count towards the delivery limit only if the worker is a direct consumer (see `dispatch`); default: they fail after `visibility`, and always count"},
 		o.heartbeatsParam(),
 		{Name: "ordered", Idle: o.once, Value: param.Bool(&o.Ordered),
-			Doc: "true: a message waits until all older ones with its key have left the queue, as in a message group of SQS. Give the load several keys; default: false"},
+			Doc: "true: a message is delivered only after all older messages with the same key have left the queue, as in an SQS message group. " +
+				"Give the workload several keys, or only one message is processed at a time; default: false"},
 		{Name: "retention", Idle: o.unread, Value: param.OrOff(param.Duration(&o.Options.Retention, time.Millisecond, 3650*param.Day)),
-			Doc: "a message that is older is deleted and lost, as soon as it is not hidden. Dead letters stay; default: no limit"},
+			Doc: "how long messages are kept. An older message is deleted, and counts as lost, as soon as no visibility timeout hides it. Dead letters are kept; default: no limit"},
 		{Name: "poison", Idle: o.pulledOnce, Value: param.Share(&o.Poison), Default: "0%",
-			Doc: "share of the messages that fail at every delivery. Each delivery costs the worker's whole work, and is then not acknowledged. The policies in calls do not see this failure"},
-		{Name: "dead-letters", Idle: o.neverGivesUp, Value: param.Bool(&o.deadLetters), Default: "true", Doc: "keep the messages that the queue has given up on, so that people can look at them; false: delete them"},
+			Doc: "share of poison messages, which fail on every delivery. The worker does the whole job each time, but does not acknowledge the message. " +
+				"The policies in `calls` do not see this as a failure"},
+		{Name: "dead-letters", Idle: o.neverGivesUp, Value: param.Bool(&o.deadLetters), Default: "true", Doc: "true: messages that reach the delivery limit are kept in a dead-letter queue; false: they are deleted"},
 		{Name: "guarantee", Value: param.Choice(&o.AtMostOnce, "at-least-once at-most-once", false, true), Default: "at-least-once",
-			Doc: "at-least-once: delete a message when it is acknowledged; it can then be handled twice. at-most-once: delete a message before it is delivered; it can then be lost"},
-		{Name: "sync", Value: param.Bool(&o.sync), Default: "true", Doc: "confirm a message when the disk has synced it; in a group, when those of a majority have; false: confirm it at once, and a crash can lose it"},
-		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one sync of the disk takes; the queue syncs before it confirms a message, and again before it delivers it; a write takes 20us more, unless this is 0s"},
+			Doc: "the delivery guarantee; at-least-once: a message is deleted when its consumer acknowledges it, so it can be handled twice; " +
+				"at-most-once: a message is deleted before it is delivered, so it can be lost"},
+		{Name: "sync", Value: param.Bool(&o.sync), Default: "true", Doc: "true: acknowledge a published message only after it is synced to disk, on a majority of the machines if there are several; " +
+			"false: acknowledge it without waiting for the disk, so a crash can lose it"},
+		{Name: "disk", Value: param.Times(&o.disk), Default: "100us", Doc: "how long one disk sync (fsync) takes. The queue syncs before it acknowledges a published message, and again before it delivers the message. " +
+			"Each write takes another 20us, unless this is 0s"},
 		{Name: "election", Idle: o.noElection, Value: param.Duration(&o.election, 10*time.Millisecond, param.Day),
-			Doc: "how long the followers of a group wait for a silent leader before they elect another, which takes 200ms more. They notice at once if its process is killed. Heartbeats are a tenth of it apart; default: 1s, or with poll no limit"},
+			Doc: "election timeout of a replicated queue: how long followers wait for an unresponsive leader. The election then takes another 200ms. " +
+				"Followers notice immediately if the leader's process is killed. The heartbeat interval is a tenth of this timeout; default: 1s, or no timeout if `poll` is set"},
 		{Name: "poll", Idle: o.alone, Value: param.OrOff(param.Duration(&o.poll, 10*time.Millisecond, param.Day)),
-			Doc: "how often each follower looks whether the leader is silent, as in RabbitMQ. It then waits as long again, and up to 1s more, before it campaigns. If the leader is killed, or election passes before that look, it waits 100 to 600ms; default: only election counts"},
+			Doc: "how often each follower checks whether the leader is unresponsive, like RabbitMQ's failure detector. " +
+				"If so, the follower waits one more such interval, plus up to 1s, and then starts an election. " +
+				"It waits only 100 to 600ms if the leader's process is killed, or if `election` expires before the check; default: only `election` applies"},
 		o.ConnectionsParam(),
 		o.reconnect.Param(),
 	}
@@ -127,7 +149,7 @@ type call struct {
 
 func (c *call) Params() []param.Param {
 	return append([]param.Param{
-		{Name: "do", Value: param.Text(&c.verb), Doc: "the operation or endpoint that the queue asks for with each message; default: write; if the system has no write, the first of its operations"},
+		{Name: "do", Value: param.Text(&c.verb), Doc: "the operation or endpoint that the queue calls for each message; default: write; if the system has no `write`, its first operation"},
 	}, c.Policies.Params()...)
 }
 
@@ -138,7 +160,7 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 	case o.Machines() > int64(raft.MaxID):
 		return "machines", fmt.Errorf("a queue has at most %d machines, not %d: each keeps all messages, so 3 or 5 are usual", raft.MaxID, o.Machines())
 	case len(o.calls) > 1:
-		return "calls", fmt.Errorf("a message is handled by one system, and here are %d: use a queue for each", len(o.calls))
+		return "calls", fmt.Errorf("a queue delivers to one system, not %d: use a queue for each", len(o.calls))
 	case len(o.calls) == 0:
 		return "", nil
 	}

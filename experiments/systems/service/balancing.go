@@ -48,21 +48,30 @@ func (o *options) reaches(from, to string) bool {
 func (o *options) balancingParams() []param.Param {
 	return []param.Param{
 		{Name: "proxy", Value: param.Presets(&o.proxy, proxies()),
-			Doc: "the product that balances. It gives its defaults to balance, redispatch, check, eject and forward. The scenario's own keys win, also within these maps, and off leaves a map out. To see the values, explain the product's name; default: none"},
+			Doc: "the load balancer product to model. It supplies the defaults of `balance`, `redispatch`, `check`, `eject` and `forward`. " +
+				"Any key that you set overrides them, even inside one of these maps, and `off` disables a whole map. " +
+				"To see a product's values, run for example `nines explain nginx`; default: none"},
 		{Name: "balancer", Value: param.WordOrSite(&o.balancer, &o.balancerSite, atEachSite, inCaller),
-			Doc: "where requests are balanced; each-site: each site that has machines has a balancer, on a machine of its own, and callers use the nearest one that answers; " +
-				"a site: there is one balancer, at that site; caller: each caller balances and checks by itself, as in a service mesh; default: each-site, if there are several machines"},
+			Doc: "where the load balancers run; " +
+				"each-site: every site with machines of the service has a balancer on a separate machine, and callers use the nearest one that responds; " +
+				"a site's name: only that site has a balancer; caller: each caller does its own load balancing and health checks, as in a service mesh; " +
+				"default: each-site, if there are several machines"},
 		{Name: "balancers", Value: param.Int(&o.balancersPerSite, 1, 9),
-			Doc: "how many balancers a site has, if it has any. Callers spread their users over them, and avoid one that does not answer; default: 1"},
+			Doc: "number of load balancers at each site that has any. Callers spread their users across these balancers, and avoid a balancer that does not respond; default: 1"},
 		{Name: "cross-site", Value: param.Choice(&o.reach, "true false", allSites, ownSite),
-			Doc: "true: a balancer uses the machines of all sites; false: only those of its own site, and callers turn to another site only while none of these is in rotation; default: true, but not across the sites between which prefer or route: dns fails over"},
+			Doc: "whether a load balancer sends requests to machines at other sites; true: it uses the machines of all sites; " +
+				"false: it uses only those at its own site, and callers switch to another site only while none of those is in rotation; " +
+				"default: true, except between sites for which `prefer` or `route: dns` handles failover"},
 		{Name: "balance", Value: param.Word(&o.balance, "round-robin", "random", "least-connections", "ip-hash", "two-choices", "two-choices-with-replacement"), Default: "round-robin",
-			Doc: "how the balancer chooses a machine; two-choices draws two machines and takes the one with fewer requests; with replacement, it may draw the same one twice"},
-		{Name: "choices", Value: param.Int(&o.choices, 2, 16), Default: "2", Doc: "two-choices only: how many machines are drawn"},
-		{Name: "check", Value: param.OrOff(param.MaybeGroup(&o.check, "interval")), Doc: "health checks of the balancer, which remove machines and readmit them; default: none"},
-		{Name: "eject", Value: param.OrOff(param.MaybeGroup(&o.eject, "errors")), Doc: "the balancer removes machines that answer with errors, refuse requests or do not answer; default: it does not"},
+			Doc: "the load balancing algorithm; two-choices: pick two machines at random, and use the one with fewer requests in progress; " +
+				"two-choices-with-replacement: the same, but one machine may be picked twice"},
+		{Name: "choices", Value: param.Int(&o.choices, 2, 16), Default: "2", Doc: "number of machines that the `two-choices` algorithms pick at random and compare"},
+		{Name: "check", Value: param.OrOff(param.MaybeGroup(&o.check, "interval")), Doc: "active health checks, with which the load balancer takes machines out of rotation and puts them back; default: none"},
+		{Name: "eject", Value: param.OrOff(param.MaybeGroup(&o.eject, "errors")), Doc: "passive health checks (outlier detection): the load balancer temporarily ejects machines that return errors, refuse requests or do not respond; default: no ejection"},
 		{Name: "forward", Value: param.OrOff(param.MaybeGroup(&o.forward, "timeout")),
-			Doc: "the balancer's own time-outs and retries. When they are used up it answers with an error, and the caller tries no other balancer. With forward, even one machine has a balancer; default: it waits as long as its caller, a minute at most, and only redispatch applies"},
+			Doc: "the load balancer's own timeouts and retries. When they are exhausted, the balancer returns an error, and the caller does not try another balancer. " +
+				"Setting `forward` gives even a single machine a balancer; " +
+				"default: the balancer waits as long as its caller does, up to a minute, and retries only as `redispatch` specifies"},
 	}
 }
 
@@ -76,7 +85,7 @@ func (o *options) checkBalancing() (string, error) {
 	}
 	if e := o.eject; e != nil {
 		if e.service = o; e.on != nil && len(*e.on) == 0 {
-			return "eject.on", errors.New("no failure would eject a machine: name one, or write eject: off")
+			return "eject.on", errors.New("the list is empty, so no failure would eject a machine: name a type of failure, or set eject: off")
 		}
 	}
 	return "", nil
@@ -96,9 +105,9 @@ func (c *check) errorsAreAlike() string {
 	turnsAway := c.service.queue != nil || c.service.ShedAfter > 0
 	switch {
 	case c.Fall == 1:
-		return "any failure removes a machine, with fall: 1"
+		return "with fall: 1, any failed probe already removes a machine"
 	case c.probe != "deep" && (c.probe != "request" || !turnsAway):
-		return "no probe is answered with an error: say probe: deep"
+		return "this type of probe never gets an error response: set probe: deep"
 	}
 	return ""
 }
@@ -128,22 +137,24 @@ func (c *check) lasts(checks int64) time.Duration {
 func (c *check) Params() []param.Param {
 	return []param.Param{
 		{Name: "interval", Value: param.Duration(&c.Interval, 1e6, param.Day), Default: "10s", Doc: "time between two probes of a machine"},
-		{Name: "from", Value: param.Choice(&c.FromEnd, "start end", false, true), Doc: "whether the interval counts from the start of the last probe or from its end. With end, a silent machine is removed later; default: start"},
-		{Name: "timeout", Value: param.Or(param.Duration(&c.Timeout, 1e6, param.Day), "interval", &c.follows), Default: "1s", Doc: "time after which a probe fails"},
+		{Name: "from", Value: param.Choice(&c.FromEnd, "start end", false, true), Doc: "whether `interval` is measured from the start or the end of the previous probe. With `end`, it takes longer to remove an unresponsive machine; default: start"},
+		{Name: "timeout", Value: param.Or(param.Duration(&c.Timeout, 1e6, param.Day), "interval", &c.follows), Default: "1s", Doc: "how long the balancer waits for a response before the probe fails"},
 		{Name: "late", Value: param.Bool(&c.Late), Idle: param.Unless(func() bool { return c.rules().Timeout < c.Interval }, "timeout is not shorter than interval"),
-			Doc: "true: a short timeout is noticed late, up to interval / machines before the interval or forward.connect-timeout is over; default: false"},
-		{Name: "fall", Value: param.Int(&c.Fall, 1, 1000), Default: "3", Doc: "failures in a row that remove a machine"},
+			Doc: "true: the balancer notices late that a probe has timed out, as HAProxy 2.6 does. " +
+				"The effective timeout is the shorter of `interval` and `forward.connect-timeout`, minus a random time of up to `interval` / `machines`, but never less than `timeout`; " +
+				"default: false"},
+		{Name: "fall", Value: param.Int(&c.Fall, 1, 1000), Default: "3", Doc: "number of consecutive failed probes after which a machine is taken out of rotation"},
 		{Name: "error-removes", Value: param.Bool(&c.ErrorRemoves), Idle: c.errorsAreAlike,
-			Doc: "true: a probe that is answered with an error, such as 503, removes its machine at once, and fall counts only time-outs and refused connections; default: false"},
-		{Name: "rise", Value: param.Int(&c.Rise, 1, 1000), Default: "1", Doc: "successes in a row that readmit it"},
+			Doc: "true: a single error response to a probe, such as a 503, takes the machine out of rotation. `fall` then counts only timeouts and refused connections; default: false"},
+		{Name: "rise", Value: param.Int(&c.Rise, 1, 1000), Default: "1", Doc: "number of consecutive successful probes after which a machine is put back into rotation"},
 		{Name: "probe", Value: param.Word(&c.probe, "request", "connect", "deep", "tcp"), Default: "request",
-			Doc: "request: a probe waits for a thread or core as all requests do, like an HTTP probe, so that an overloaded machine fails it, but it sees neither errors nor calls; " +
-				"connect: a probe only checks that the process runs, however busy it is, like a page that needs no worker; " +
-				"tcp: as connect, but a paused process passes, because its kernel takes the connection; " +
-				"deep: as request, but it also fails with the share of errors, and if a system that every request needs takes no connection"},
+			Doc: "what the health check tests; request: like an HTTP probe, it queues for a thread or core, so an overloaded machine fails it. " +
+				"It is not affected by `errors`, and calls no dependency; " +
+				"connect: it passes whenever the process is running, however busy, like a status page that needs no worker; " +
+				"tcp: like `connect`, but a paused process also passes, because the kernel accepts the connection; " +
+				"deep: like `request`, but it also fails at the service's error rate, and whenever a dependency that every request needs accepts no connections"},
 		{Name: "panic", Value: param.Share(&c.panic), Default: "0%",
-			Doc: "if less than this share of the machines is healthy, the balancer uses all machines, healthy or not; " +
-				"0%: this never happens"},
+			Doc: "panic threshold: if the share of healthy machines falls below this, the balancer ignores health and uses all machines; 0%: disabled"},
 	}
 }
 
@@ -164,23 +175,27 @@ func (e *eject) rules() balancer.Eject {
 
 func (e *eject) Params() []param.Param {
 	table := []param.Param{
-		{Name: "errors", Value: param.Int(&e.Errors, 1, 1000), Default: "5", Doc: "errors in a row that eject a machine"},
+		{Name: "errors", Value: param.Int(&e.Errors, 1, 1000), Default: "5", Doc: "number of consecutive errors after which a machine is ejected"},
 		{Name: "on", Value: failureList(&e.on, failureWords),
-			Doc: "the failures that count as errors: those of forward.retry-on; hang-up: the caller stopped waiting; retried: any failure that the balancer may retry; default: all"},
+			Doc: "the types of failure that count towards ejection. Besides the values of `forward.retry-on`, there are two more; hang-up: the caller stopped waiting; " +
+				"retried: any failure that the balancer may retry; default: all"},
 		{Name: "trial", Value: param.Bool(&e.Trial),
-			Doc: "true: errors need not come in a row. After the time \"for\" without one, a single request tries the machine, and clears its errors unless it adds one. Ejections do not grow, and a lone machine is never ejected; default: false"},
-		{Name: "panic", Value: param.Share(&e.panic), Idle: param.Unless(func() bool { return e.service.check == nil }, "check.panic applies"), Doc: "as check.panic, for a balancer without check; default: 0%"},
+			Doc: "true: count errors as nginx does, even if they are not consecutive. " +
+				"Once a machine has had no error for the duration `for`, it gets one trial request, which resets its error count unless it also fails. " +
+				"Repeated ejections do not get longer, and a service's only machine is never ejected; default: false"},
+		{Name: "panic", Value: param.Share(&e.panic), Idle: param.Unless(func() bool { return e.service.check == nil }, "check.panic applies instead"), Doc: "panic threshold for a balancer without `check`: if the share of healthy machines falls below this, it uses all machines; default: 0%"},
 		{Name: "for", Value: param.Duration(&e.For, 1e6, param.Day), Default: "30s",
-			Doc: "how long a machine stays out the first time, or up to a third longer. The second time is twice as long, the third time three times, and so on, up to ten times. If a health check passes, the machine returns at once"},
+			Doc: "how long the first ejection of a machine lasts. By default it can last up to a third longer (see `interval`). " +
+				"The second ejection lasts twice as long, the third three times, and so on, up to `longest`. A successful health check ends an ejection immediately"},
 		{Name: "most", Value: param.Percent(&e.Most), Default: "10%",
-			Doc: "when this share of the machines is ejected, the balancer ejects no further machine; it can always eject one"},
-		{Name: "strict", Value: param.Bool(&e.Strict), Doc: "true: no machine is ejected if more than that share would then be out; default: false"},
-		{Name: "interval", Value: param.Duration(&e.Interval, 1e6, param.Day), Doc: "time between two looks for ejections that are over; default: a third of \"for\""},
-		{Name: "longest", Value: param.Duration(&e.Longest, 1e6, param.Day), Idle: param.Unless(func() bool { return !e.Trial }, "ejections do not grow with trial"),
-			Doc: "no ejection lasts longer, unless the first one does; default: ten times \"for\""},
+			Doc: "the balancer stops ejecting machines once this share of them is ejected. Unless `strict` is set, it can always eject at least one"},
+		{Name: "strict", Value: param.Bool(&e.Strict), Doc: "true: never eject a machine if that would bring the ejected share above `most`; default: false"},
+		{Name: "interval", Value: param.Duration(&e.Interval, 1e6, param.Day), Doc: "how often the balancer checks for ejections that have expired; default: a third of `for`"},
+		{Name: "longest", Value: param.Duration(&e.Longest, 1e6, param.Day), Idle: param.Unless(func() bool { return !e.Trial }, "with trial: true, repeated ejections do not get longer"),
+			Doc: "maximum duration of a repeated ejection. It never makes an ejection shorter than `for`; default: ten times `for`"},
 	}
 	capped := param.Unless(func() bool { return !e.Strict || e.Most*e.service.Machines() >= 100 || e.service.deployed() },
-		"eject.strict lets none of so few machines be ejected: raise eject.most")
+		"with eject.strict, ejecting even one machine would exceed eject.most: raise eject.most")
 	for i, p := range table {
 		switch {
 		case p.Name == "most" || p.Name == "strict":

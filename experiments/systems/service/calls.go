@@ -40,26 +40,30 @@ type call struct {
 
 func (c *call) Params() []param.Param {
 	return append([]param.Param{
-		{Name: "to", Value: param.System(&c.to), Doc: "the system that is called, if the call has a name of its own; so one system can be called twice, for different things; default: the name of the call"},
-		{Name: "do", Value: param.Text(&c.verb), Doc: "what the service asks for, with the same key: an operation such as write, or an endpoint of the other service; default: what the service itself was asked for"},
-		{Name: "key", Value: param.Choice(&c.byClient, "same user", false, true), Default: "same", Doc: "with do only: the key to ask for; same: that of the request; user: one key for each user"},
-		{Name: "times", Value: param.Int(&c.times, 1, timesMax), Doc: "how often the call is made for one request, each time with the same key; default: 1"},
-		{Name: "parallel", Value: param.Bool(&c.atOnce), Doc: "true: all times of this call are made at once; false: one after another; default: false",
-			Idle: param.Unless(func() bool { return c.times > 1 && !c.detached && !c.together }, "the call is made once, nobody waits for it, or all calls are parallel")},
-		{Name: "with", Value: param.Text(&c.with), Idle: param.Unless(func() bool { return !c.together }, "all calls are parallel"),
-			Doc: "the call above this one: both begin at the same time, and the next call waits for both; default: it begins when the calls above have ended"},
+		{Name: "to", Value: param.System(&c.to), Doc: "the system to call, if it differs from the name of the call. Use it to make two different calls to the same system; default: the name of the call"},
+		{Name: "do", Value: param.Text(&c.verb), Doc: "the operation (such as `write`) or endpoint to call. The call uses the data key of the incoming request, unless `key` is set; default: the same as the incoming request"},
+		{Name: "key", Value: param.Choice(&c.byClient, "same user", false, true), Default: "same", Doc: "the data key that a call with `do` uses; same: the key of the incoming request; user: a separate key for each user"},
+		{Name: "times", Value: param.Int(&c.times, 1, timesMax), Doc: "how many times the call is made per request, always with the same data key; default: 1"},
+		{Name: "parallel", Value: param.Bool(&c.atOnce), Doc: "true: the repeated calls set by `times` are made concurrently; false: they are made one after another; default: false",
+			Idle: param.Unless(func() bool { return c.times > 1 && !c.detached && !c.together }, "the call is made only once, has wait: false, or all calls are already parallel")},
+		{Name: "with", Value: param.Text(&c.with), Idle: param.Unless(func() bool { return !c.together }, "all calls are already parallel"),
+			Doc: "the name of the call listed just above, to run concurrently with this one. The next call waits for both; default: this call starts when all calls above it have finished"},
 		{Name: "chance", Value: param.Maybe(&c.chance, param.Share), Doc: "share of the requests for which the call is made; default: 100%"},
 		{Name: "share", Value: param.Maybe(&c.share, param.Share),
-			Doc: "share of the requests that are routed here, as by a gateway. A request makes only one of the calls that have a share, and all calls without one; default: no routing"},
+			Doc: "share of the requests that are routed to this call, as in a gateway's weighted routing. " +
+				"Each request makes at most one of the calls that have `share`, plus all calls that do not; default: no routing"},
 		{Name: "when", Value: param.Names(&c.when),
-			Doc: "some of the service's branches: the call is made only for requests that take one of them. A chance is then a share of these requests; default: all requests"},
+			Doc: "branch names from the service's `branches`. The call is made only for requests that take one of these branches, and `chance` then applies to those requests; default: all requests"},
 		{Name: "pass-answer", Value: param.Choice(&c.keepsAnswer, "true false", false, true),
-			Idle: param.Unless(func() bool { return c.verb == "" && c.plain() }, "the call has do, is not made exactly once, or is not waited for"),
-			Doc:  "false: the service waits for the call, but does not pass back the value that it returns. So reads and writes can go on to a second store; default: true"},
+			Idle: param.Unless(func() bool { return c.verb == "" && c.plain() }, "the call sets `do`, is not made exactly once per request, or has wait: false"),
+			Doc:  "false: the service waits for the call, but does not return its result to the service's own caller. Use it to forward reads and writes to a second store; default: true"},
 		{Name: "wait", Value: param.Choice(&c.detached, "true false", false, true),
-			Doc: "false: the service goes on without the answer. The call is then not ended by the deadline of the request, and its failure does not change the answer. But the request is then not fulfilled, unless the call is optional; default: true"},
+			Doc: "false: the call is asynchronous (fire and forget). The request's deadline does not cancel it, and its failure does not change the response. " +
+				"If it fails, however, the request does not count as completed (`fulfilled`), unless the call is `optional`; default: true"},
 		{Name: "optional", Value: param.Bool(&c.optional),
-			Doc: "true: the answer can do without this call. If it fails, the request succeeds with a lower harvest, and counts as fulfilled whatever becomes of this call. A service with degrade leaves it out under overload; default: false"},
+			Doc: "true: the request succeeds even if this call fails. " +
+				"The response is then incomplete, which lowers `harvest`, but the request counts as completed (`fulfilled`) whatever happens to this call. " +
+				"A service with `degrade` skips optional calls under overload; default: false"},
 	}, c.Policies.Params()...)
 }
 
@@ -177,7 +181,7 @@ func (all calls) check(s *experiments.Scenario, machines int64, endpoints []stri
 		if with := c.Options.with; with == "" {
 			together = nil
 		} else if !slices.Contains(together, with) {
-			return c.Name + ".with", fmt.Errorf("%s is not the call above %s: write calls that begin together one below the other, and with in all but the first", with, c.Name)
+			return c.Name + ".with", fmt.Errorf("%q is not the call above %q: list concurrent calls next to each other, and set `with` on all but the first", with, c.Name)
 		}
 		together = append(together, c.Name)
 	}
@@ -195,15 +199,15 @@ func (c *call) check(s *experiments.Scenario, system string, machines int64, end
 	unknown := func(name string) bool { return !slices.Contains(offered, name) }
 	switch {
 	case c.chance != nil && c.share != nil:
-		return "chance", errors.New("a call has a chance or a share, and not both")
+		return "chance", errors.New("a call cannot have both `chance` and `share`")
 	case c.verb == "" && c.byClient:
-		return "key", fmt.Errorf("what is passed on keeps its key: say what %s is to do with this one, as in do: write", system)
+		return "key", fmt.Errorf("a forwarded request keeps its key: to use another key, name the operation to call on %q, as in do: write", system)
 	case c.verb != "" && offered != nil && unknown(c.verb):
-		return "do", fmt.Errorf("%s has no endpoint %s, only %s", system, c.verb, words.List(offered, "and"))
+		return "do", fmt.Errorf("system %q has no endpoint %q, only %s", system, c.verb, words.List(words.Quoted(offered), "and"))
 	case c.verb != "" && offered == nil && s.Verb(system, c.verb) == nil:
 		return "do", s.CannotDo(system, c.verb)
 	case c.verb == "" && len(offered) > 1 && (endpoints == nil || slices.ContainsFunc(endpoints, unknown)):
-		return "", fmt.Errorf("%s can be asked for %s: say which, as in do: %s", system, words.List(offered, "or"), offered[0])
+		return "", fmt.Errorf("system %q has several endpoints: choose %s, as in do: %s", system, words.List(words.Quoted(offered), "or"), offered[0])
 	}
 	return "", nil
 }

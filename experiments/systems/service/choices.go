@@ -14,9 +14,9 @@ import (
 type choices = []param.Named[[]param.Named[float64]]
 
 func (o *options) choicesParam() param.Param {
-	return param.Param{Name: "branches", Value: param.GroupsOfShares(&o.branches), Idle: param.Unless(o.hasBranchingCall, "no call has when"),
-		Doc: "the ways that a request can take, by choice, as in {user: {member: 60%, guest: 40%}}. A request takes one branch of each choice, " +
-			"independently of the other choices. A call names its branches with when; default: none"}
+	return param.Param{Name: "branches", Value: param.GroupsOfShares(&o.branches), Idle: param.Unless(o.hasBranchingCall, "no call sets `when`"),
+		Doc: "random choices that decide which calls a request makes. For example, `{user: {member: 60%, guest: 40%}}` is one choice with two branches. " +
+			"Each request takes one branch of every choice, independently of the other choices. Use `when` on a call to restrict it to some branches; default: none"}
 }
 
 func (o *options) hasBranchingCall() bool {
@@ -51,11 +51,11 @@ func addBranches(branches map[string]service.Branch, choice int, shares []param.
 		total += share.Options
 	}
 	if math.Abs(total-1) > shareRounding {
-		return fmt.Errorf("the shares add up to %.4g%%, but each request takes one branch: they must come to 100%%, and a branch needs no call", 100*total)
+		return fmt.Errorf("the shares add up to %.4g%%, but must add up to 100%%, because each request takes one branch (a branch does not need to have a call)", 100*total)
 	}
 	for _, share := range shares {
 		if _, taken := branches[share.Name]; taken {
-			return fmt.Errorf("another choice has a branch %s too: give each branch a name of its own", share.Name)
+			return fmt.Errorf("another choice also has a branch %q: branch names must be unique", share.Name)
 		}
 		branches[share.Name] = service.Branch{Choice: int64(choice), From: before / total, To: (before + share.Options) / total}
 		before += share.Options
@@ -74,13 +74,13 @@ func (all calls) findBranches(known map[string]service.Branch) (string, error) {
 
 func (c *call) findBranches(known map[string]service.Branch) error {
 	if c.when != nil && c.share != nil {
-		return errors.New("a call has when or a share, and not both")
+		return errors.New("a call cannot have both `when` and `share`")
 	}
 	c.branches = nil
 	for _, name := range c.when {
 		branch, ok := known[name]
 		if !ok {
-			return fmt.Errorf("the service has no branch %s: give it a share, as in branches: {way: {%[1]s: 60%%, rest: 40%%}}", name)
+			return fmt.Errorf("the service has no branch %q: give it a share, as in branches: {way: {%[1]s: 60%%, rest: 40%%}}", name)
 		}
 		c.branches = append(c.branches, branch)
 	}

@@ -31,10 +31,10 @@ func TestEachRequestTakesOneBranchOfEachChoice(t *testing.T) {
 func TestWrongChoices(t *testing.T) {
 	for setting, want := range map[string]string{
 		"branches.cache.hit=8%":                   "add up to 28%",
-		"branches.more={hit: 100%}":               "has a branch hit too",
-		"calls.x.when=membr":                      "no branch membr",
-		"calls.x.share=10%":                       "not both",
-		"endpoints.home.calls.x={when: [nobody]}": "no branch nobody",
+		"branches.more={hit: 100%}":               "also has a branch \"hit\"",
+		"calls.x.when=membr":                      "no branch \"membr\"",
+		"calls.x.share=10%":                       "cannot have both",
+		"endpoints.home.calls.x={when: [nobody]}": "no branch \"nobody\"",
 	} {
 		_, err := decode.File("routed", []byte(routed), append(branching, "systems.gateway."+setting), systems.Builtin())
 		if !strings.Contains(fmt.Sprint(err), want) {
@@ -48,7 +48,7 @@ func TestBranchesThatNoCallNames(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !strings.Contains(fmt.Sprint(file.Warnings), "no call has when") {
+	if !strings.Contains(fmt.Sprint(file.Warnings), "no call sets `when`") {
 		t.Errorf("the warnings are %q", file.Warnings)
 	}
 }

@@ -56,7 +56,7 @@ func TestEndlessCallsShowTheirCircle(t *testing.T) {
 		{"do: inner", "do: outer", ":5:60: b calls itself, b → a.outer → b: such calls have no end"},
 		{"do: inner", "", "b → a.outer → b"},
 		{"do: inner", "do: outer, chance: 1%, wait: false", "b → a.outer → b"},
-		{"do: inner", "do: iner", "a has no endpoint iner"},
+		{"do: inner", "do: iner", "\"a\" has no endpoint \"iner\""},
 		{"{a: {do: inner}}}", "{q: {do: publish}}}\n  q: {kind: queue, calls: {c: {}}}\n  c: {kind: service, endpoints: {outer: {calls: {a: {}}}}}", "c.outer → a.outer → b → q → c.outer: no call may lead back"},
 		{"{do: inner}", "{do: inner}, nobody: {}", "nobody"},
 		{"cores: 4", "calls: {b: {}}", "b → a.inner → b"},

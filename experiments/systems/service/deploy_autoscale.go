@@ -21,16 +21,18 @@ type autoscale struct {
 
 func (a *autoscale) Params() []param.Param {
 	return []param.Param{
-		{Name: "max", Value: param.Int(&a.Max, 1, podsMax), Needed: true, Doc: "the most pods"},
-		{Name: "min", Value: param.Int(&a.Min, 1, podsMax), Default: "1", Doc: "the fewest pods"},
-		{Name: "target", Value: param.PercentUpTo(&a.Target, 100*100), Default: "80%", Doc: "the mean use of the CPU that it aims at, as a share of the request; it may be above 100% if the request is below the limit"},
+		{Name: "max", Value: param.Int(&a.Max, 1, podsMax), Needed: true, Doc: "maximum number of pods"},
+		{Name: "min", Value: param.Int(&a.Min, 1, podsMax), Default: "1", Doc: "minimum number of pods"},
+		{Name: "target", Value: param.PercentUpTo(&a.Target, 100*100), Default: "80%", Doc: "target mean CPU utilisation, as a percentage of a pod's CPU request. It can exceed 100% if the CPU request is below the CPU limit"},
 		{Name: "request", Value: param.Percent(&a.Request), Default: "100%",
-			Doc: "the CPU request of a pod, as a share of its cores, which are its limit; with 100% the use never exceeds 100%, so an overloaded service grows only by 1/target in a step"},
-		{Name: "tolerance", Value: param.Share(&a.Tolerance), Default: "10%", Doc: "nothing changes while the use differs from the target by at most this share of the target"},
-		{Name: "sync", Value: param.Duration(&a.Sync, time.Second, param.Day), Default: "15s", Doc: "time between two decisions"},
-		{Name: "metrics", Value: param.Duration(&a.Resolution, time.Second, param.Day), Default: "15s", Doc: "time between two readings of the CPU; a decision sees the mean between the last two: --metric-resolution of the metrics server"},
+			Doc: "a pod's CPU request, as a percentage of its CPU limit (`cores`). " +
+				"At 100%, utilisation never exceeds 100%, so even an overloaded service grows by at most a factor of 1 / `target` per step"},
+		{Name: "tolerance", Value: param.Share(&a.Tolerance), Default: "10%", Doc: "the autoscaler does nothing while CPU utilisation is within this relative distance of `target`. For example, 10% with a target of 80% means 72% to 88%"},
+		{Name: "sync", Value: param.Duration(&a.Sync, time.Second, param.Day), Default: "15s", Doc: "time between two scaling decisions"},
+		{Name: "metrics", Value: param.Duration(&a.Resolution, time.Second, param.Day), Default: "15s", Doc: "time between two samples of CPU usage (the metrics server's --metric-resolution). A scaling decision uses the mean usage between the last two samples"},
 		{Name: "behavior", Value: param.MaybeGroup(&a.behavior, ""),
-			Doc: "rules for each direction; {} has their defaults; default: a step at most doubles the pods or goes to 4, and goes down only to the highest recommendation of the last 5 min"},
+			Doc: "separate policies for scaling up and down. Set `{}` to use their defaults; " +
+				"default: one step scales up to at most twice the pods or 4 pods, whichever is more, and scales down only to the highest recommendation of the last 5 minutes"},
 	}
 }
 
@@ -40,7 +42,7 @@ func (a *autoscale) advice() string {
 		return ""
 	}
 	if busy := 100 * 100 / a.Request; float64(busy)/float64(a.Target) <= 1+a.Tolerance {
-		return fmt.Sprintf("the autoscaler never adds a pod, because even busy cores use only %d%% of the request, which is not above the target and its tolerance: lower target or request", busy)
+		return fmt.Sprintf("the autoscaler never adds a pod, because even fully busy cores use only %d%% of the CPU request, which does not exceed the target plus its tolerance: lower `target` or `request`", busy)
 	}
 	return ""
 }
@@ -52,8 +54,8 @@ func (b *behavior) Params() []param.Param {
 		b.down.down = true
 	}
 	return []param.Param{
-		{Name: "scale-up", Value: param.Group(&b.up, "window"), Default: "0s", Doc: "without a policy, it may add 4 pods or 100% in a period"},
-		{Name: "scale-down", Value: param.Group(&b.down, "window"), Default: "5m", Doc: "without a policy, it may remove all pods in a period"},
+		{Name: "scale-up", Value: param.Group(&b.up, "window"), Default: "0s", Doc: "limits on scaling up. Unless `pods` or `percent` is set, the autoscaler may add 4 pods or 100% per period"},
+		{Name: "scale-down", Value: param.Group(&b.down, "window"), Default: "5m", Doc: "limits on scaling down. Unless `pods` or `percent` is set, the autoscaler may remove any number of pods per period"},
 	}
 }
 
@@ -71,12 +73,12 @@ func (r *rules) Params() []param.Param {
 	acts := param.Unless(func() bool { return r.policy != "disabled" }, "select is disabled")
 	return []param.Param{
 		{Name: "window", Value: param.Duration(&r.Window, 0, time.Hour), Default: window, Idle: acts,
-			Doc: "it goes only as far as all recommendations of this time agree: stabilizationWindowSeconds"},
-		{Name: "pods", Value: param.Int(&r.Pods, 1, podsMax), Idle: acts, Doc: "a policy: it may change by so many pods in a period; one policy replaces all default ones"},
-		{Name: "percent", Value: param.Int(&r.Percent, 1, 100*podsMax), Idle: acts, Doc: "a policy: it may change by so many per cent in a period"},
-		{Name: "period", Value: param.Duration(&r.Period, time.Second, 30*time.Minute), Default: "15s", Doc: "of both policies",
-			Idle: param.Unless(func() bool { return r.policy != "disabled" && (!r.down || r.Pods+r.Percent > 0) }, "select is disabled, or no policy limits the way down")},
-		{Name: "select", Value: param.Word(&r.policy, "max", "min", "disabled"), Default: "max", Doc: "max: the policy holds that allows more; min: the other one; disabled: it never changes in this direction"},
+			Doc: "stabilizationWindowSeconds: of all the pod counts that it recommended during this window, the autoscaler uses the most conservative"},
+		{Name: "pods", Value: param.Int(&r.Pods, 1, podsMax), Idle: acts, Doc: "maximum number of pods added or removed per `period`. Setting `pods` or `percent` replaces all default policies for this direction"},
+		{Name: "percent", Value: param.Int(&r.Percent, 1, 100*podsMax), Idle: acts, Doc: "maximum percentage of the pods added or removed per `period`"},
+		{Name: "period", Value: param.Duration(&r.Period, time.Second, 30*time.Minute), Default: "15s", Doc: "the time span to which `pods` and `percent` apply",
+			Idle: param.Unless(func() bool { return r.policy != "disabled" && (!r.down || r.Pods+r.Percent > 0) }, "select is disabled, or no policy limits scaling down")},
+		{Name: "select", Value: param.Word(&r.policy, "max", "min", "disabled"), Default: "max", Doc: "which of the policies `pods` and `percent` applies; max: the one that allows the larger change; min: the one that allows the smaller change; disabled: never scale in this direction"},
 	}
 }
 

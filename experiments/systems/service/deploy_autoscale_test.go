@@ -11,8 +11,8 @@ import (
 
 func TestTargetsAboveTheRequest(t *testing.T) {
 	for keys, want := range map[string]string{
-		"target: 150%":               "busy cores use only 100% of the request",
-		"target: 182%, request: 50%": "busy cores use only 200% of the request",
+		"target: 150%":               "busy cores use only 100% of the CPU request",
+		"target: 182%, request: 50%": "busy cores use only 200% of the CPU request",
 		"target: 181%, request: 50%": "<nil> []",
 		"target: 150":                "write 150%",
 		"target: 10001%":             "at most 10000%",

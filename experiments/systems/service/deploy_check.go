@@ -27,16 +27,16 @@ func (o *options) checkOperations(s *experiments.Scenario) (string, error) {
 	case o.Machines() > podsMax:
 		return "machines", fmt.Errorf("%d pods are too many: at most %d", o.Machines(), podsMax)
 	case o.check != nil && o.check.probe == "deep":
-		return "check.probe", errors.New("a deployed service has its deep probe in the kubelet: write deploy: {readiness: {probe: deep}}")
+		return "check.probe", errors.New("in a service with `deploy`, the kubelet runs the deep probe: write deploy: {readiness: {probe: deep}}")
 	case a == nil:
 	case a.Min > a.Max:
-		return "autoscale.min", fmt.Errorf("at least %d pods, but at most %d", a.Min, a.Max)
+		return "autoscale.min", fmt.Errorf("the minimum of %d pods exceeds the maximum of %d", a.Min, a.Max)
 	case o.Machines() < a.Min:
-		return "autoscale.min", fmt.Errorf("at least %d pods, but the service begins with %s: raise machines", a.Min, words.Count(o.Machines(), "machine"))
+		return "autoscale.min", fmt.Errorf("the minimum is %d pods, but the service begins with %s: raise `machines`", a.Min, words.Count(o.Machines(), "machine"))
 	case o.Machines() > a.Max:
-		return "autoscale.max", fmt.Errorf("at most %d pods, but the service begins with %d machines", a.Max, o.Machines())
+		return "autoscale.max", fmt.Errorf("the maximum is %d pods, but the service begins with %d machines", a.Max, o.Machines())
 	case !o.works():
-		return "autoscale", errors.New("the autoscaler goes by the use of the CPU, and the service has no service time")
+		return "autoscale", errors.New("the autoscaler scales on CPU utilisation, but the service has no service time, so it uses no CPU")
 	}
 	if key, err := o.checkScheduling(s); err != nil {
 		return key, err
@@ -48,7 +48,7 @@ func (o *options) checkOperations(s *experiments.Scenario) (string, error) {
 func (d *deploy) check(o *options, s *experiments.Scenario) (string, error) {
 	for _, p := range d.probes() {
 		if verb, _ := o.reading(s); p.Options.Depth == deployment.Deep && verb == nil {
-			return p.Name + ".probe", errors.New("a deep probe is a read, and every request of this service changes something: give it an endpoint that only reads")
+			return p.Name + ".probe", errors.New("a deep probe is a read, but every request to this service changes data: give it an endpoint that only reads")
 		}
 	}
 	if d.canary != nil {
@@ -58,15 +58,15 @@ func (d *deploy) check(o *options, s *experiments.Scenario) (string, error) {
 	case d.Surge.Value == 0 && d.Unavailable.Value == 0:
 		return "max-unavailable", errors.New("with max-surge and max-unavailable both 0, a rollout could neither add a pod nor remove one")
 	case d.PreStop > 0 && d.PreStop >= d.Grace:
-		return "pre-stop", fmt.Errorf("the process is killed after the grace of %s, before it gets SIGTERM: make grace longer than pre-stop", sim.FormatDuration(d.Grace))
+		return "pre-stop", fmt.Errorf("the process is killed after the grace period of %s, before it gets SIGTERM: make grace longer than pre-stop", sim.FormatDuration(d.Grace))
 	case d.MinReady >= d.ProgressDeadline:
 		return "min-ready", fmt.Errorf("no pod would be available within the progress-deadline of %s", sim.FormatDuration(d.ProgressDeadline))
 	case d.canary != nil && d.canary.Pods.Value == 0:
-		return "canary.pods", errors.New("a canary needs one pod at least")
+		return "canary.pods", errors.New("a canary needs at least one pod")
 	case d.canary != nil && !d.canary.Pods.Percent && d.canary.Pods.Value > o.most():
 		return "canary.pods", fmt.Errorf("%d pods are more than the service has", d.canary.Pods.Value)
 	case b != nil && (b.least == nil) == (b.most == nil):
-		return "budget", errors.New("a budget has either min-available or max-unavailable")
+		return "budget", errors.New("a disruption budget needs either min-available or max-unavailable, but not both")
 	case b != nil && b.least != nil && !b.least.Percent && b.least.Value > o.most():
 		return "budget.min-available", fmt.Errorf("%d pods are more than the service has", b.least.Value)
 	case r != nil && r.Latency > 0 && !slices.Contains(metrics.Bounds[:], r.Latency):
@@ -74,7 +74,7 @@ func (d *deploy) check(o *options, s *experiments.Scenario) (string, error) {
 		for _, bound := range metrics.Bounds {
 			bounds = append(bounds, sim.FormatDuration(bound))
 		}
-		return "rollback.latency", fmt.Errorf("the histogram of a process has no such bucket, only %s", words.List(bounds, "and"))
+		return "rollback.latency", fmt.Errorf("the latency histogram has no such bucket, only %s", words.List(bounds, "and"))
 	}
 	return "", nil
 }
@@ -120,7 +120,7 @@ func (o *options) deployAdvice() string {
 		}
 	}
 	if d.spares != nil && !o.sharesNodes() && !slices.ContainsFunc(d.spares, func(s param.Site) bool { return s.Machines > 0 }) && d.Surge.Value > 0 && d.Unavailable.Down(o.Machines()) == 0 {
-		return "no release can replace a pod, because there is no spare machine and none may be unavailable: raise spares or max-unavailable"
+		return "no release can replace a pod, because there is no spare machine and no pod may be unavailable: raise spares or max-unavailable"
 	}
 	return o.autoscale.advice()
 }

@@ -27,30 +27,33 @@ var states = map[string]func(deployment.Census) int64{
 }
 
 func measuresOfPods() []*experiments.Measure {
-	const ofStates = " The state is all (those that are not terminating), ready, new (of the latest release), old, desired, pending (it fits on no node), terminating, or placed (on a machine, terminating or not). The numbers are those that the controller knows."
+	const ofStates = " The argument `state` selects the pods: `all` (all except terminating pods), `ready`, `new` (running the latest release), `old`, `desired`, `pending` (no node can take them), `terminating`, or `placed` (assigned to a machine, even if terminating). " +
+		"Pods are counted as the deployment controller sees them."
 	args := []experiments.Arg{measures.System, {Name: "state", Type: experiments.ArgText, Doc: "all, ready, new, old, desired, pending, terminating or placed"}, measures.When}
 	return []*experiments.Measure{
 		{Name: "pods", Args: args, Unit: experiments.PerOperation, Counts: "pods", Check: checkPods, Evaluate: meanPods,
 			Clause: "the mean number of STATE pods of SYSTEM WHEN was VALUE", Label: "STATE pods of SYSTEM WHEN", Example: "pods(web, ready)",
-			Doc: "The mean number of pods of a deployed service. It is an average over time." + ofStates},
+			Doc: "The time-averaged number of pods of a service with `deploy` or `autoscale`." + ofStates},
 		{Name: "fewest-pods", Args: args, Unit: experiments.Count, Counts: "pods", Check: checkPods, Evaluate: extremePods(slices.Min),
 			Clause: "the lowest number of STATE pods of SYSTEM WHEN was VALUE", Label: "fewest STATE pods of SYSTEM WHEN", Example: "fewest-pods(web, ready)",
-			Doc: "The lowest number of pods that a deployed service had at any time." + ofStates},
+			Doc: "The lowest number of pods that a service with `deploy` or `autoscale` had at any time." + ofStates},
 		{Name: "most-pods", Args: args, Unit: experiments.Count, Counts: "pods", Check: checkPods, Evaluate: extremePods(slices.Max),
 			Clause: "the highest number of STATE pods of SYSTEM WHEN was VALUE", Label: "most STATE pods of SYSTEM WHEN", Example: "most-pods(web, all)",
-			Doc: "The highest number of pods that a deployed service had at any time." + ofStates},
+			Doc: "The highest number of pods that a service with `deploy` or `autoscale` had at any time." + ofStates},
 		{Name: "machine-hours", Args: []experiments.Arg{measures.System, measures.When}, Unit: experiments.PerOperation, Counts: "machine-hours", Whole: true, Evaluate: machineHours,
-			Clause: "the number of machine-hours of SYSTEM WHEN was VALUE", Label: "machine-hours of SYSTEM WHEN", Example: "machine-hours(web)",
-			Doc: "The machines of a service times the hours for which it had them. Of a deployed service, a machine counts while it holds a pod, even one that starts or terminates; on shared nodes each pod counts. Spares and balancers do not count. It can be the cost of nines find."},
+			Clause: "service SYSTEM used VALUE machine-hours WHEN", Label: "machine-hours of SYSTEM WHEN", Example: "machine-hours(web)",
+			Doc: "The total machine time that a service used, in hours. " +
+				"For a service with `deploy` or `autoscale`, a machine counts while it has a pod, even one that is starting or terminating. " +
+				"On shared nodes, each pod counts as one machine. Spare machines and load balancers do not count. You can use this measure as the cost in `nines find`."},
 	}
 }
 
 func checkPods(s *experiments.Scenario, args experiments.Arguments) error {
 	if o, ok := s.System(args["system"]).Options.(*options); ok && !o.deployed() {
-		return fmt.Errorf("%s has no pods, because it has neither deploy nor autoscale", args["system"])
+		return fmt.Errorf("service %q has no pods, because it has neither `deploy` nor `autoscale`", args["system"])
 	}
 	if states[args["state"]] == nil {
-		return fmt.Errorf("pods have no state %s, only %s", args["state"], words.List(slices.Sorted(maps.Keys(states)), "and"))
+		return fmt.Errorf("pods have no state %q, only %s", args["state"], words.List(slices.Sorted(maps.Keys(states)), "and"))
 	}
 	return nil
 }

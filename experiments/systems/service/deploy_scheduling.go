@@ -29,13 +29,15 @@ func (d *deploy) schedulingParams() []param.Param {
 	return []param.Param{
 		{Name: "pods-per-machine", Value: param.Int(&d.podsPerMachine, 1, podsMax),
 			Idle: param.Unless(func() bool { return d.spares != nil }, "spares is not set, so each pod finds an empty machine"),
-			Doc:  "pods that each of the service's own machines and spares can hold; Kubernetes allows 110. To share nodes with other services, run it on a node-pool instead; default: 1"},
+			Doc: "maximum number of pods on each of the service's own machines and spares. Kubernetes allows 110. " +
+				"To share nodes with other services, run the service on a `node-pool` instead; default: 1"},
 		{Name: "anti-affinity", Value: param.Maybe(&d.antiAffinity, rule),
 			Idle: param.Unless(ruleActs, "each pod has a machine of its own, without a node-pool or pods-per-machine"),
-			Doc: "preferred: pods are spread over nodes and zones where there is room, as Kubernetes does by default, and can gather on one node; node, zone: two pods never share one, " +
-				"as with required podAntiAffinity, and a pod that fits nowhere is pending; default: preferred on a node-pool or with pods-per-machine, and otherwise node"},
-		{Name: "requests", Value: param.MaybeGroup(&d.requests, "cpu"), Idle: param.Unless(func() bool { return d.onPool }, "the service runs on no node-pool"),
-			Doc: "what a pod takes of the capacity of its node in a node-pool; only the scheduler goes by it"},
+			Doc: "how pods are kept apart; preferred: they are spread across nodes and zones where there is room, as Kubernetes does by default, but can end up on one node; " +
+				"node, zone: two pods never share a node, or a zone, as with required podAntiAffinity. A pod that cannot be placed stays pending; " +
+				"default: `preferred` on a node pool or with `pods-per-machine`, otherwise `node`"},
+		{Name: "requests", Value: param.MaybeGroup(&d.requests, "cpu"), Idle: param.Unless(func() bool { return d.onPool }, "the service does not run on a node-pool"),
+			Doc: "resource requests: the CPU and memory that each pod reserves on its node in a `node-pool`. They affect only scheduling"},
 	}
 }
 
@@ -51,10 +53,10 @@ func (r *requests) Params() []param.Param {
 	return []param.Param{
 		{Name: "cpu", Value: param.Maybe(&r.cores, cores),
 			Idle: param.Unless(func() bool { return r.pool == nil || r.pool.cores > 0 }, "the node-pool sets no cores, so its nodes have no limit"),
-			Doc:  "in cores, so 500m is 0.5; 0: none; default: the cores of the service if they are set, times autoscale.request"},
+			Doc:  "CPU request in cores, so Kubernetes' 500m is 0.5; 0: no request; default: the service's `cores`, if set, multiplied by `autoscale.request`"},
 		{Name: "memory", Value: param.Size(&r.bytes),
 			Idle: param.Unless(func() bool { return r.pool == nil || r.pool.memory != nil }, "the node-pool sets no memory, so its nodes have no limit"),
-			Doc:  "in bytes; default: none"},
+			Doc:  "memory request in bytes; default: none"},
 	}
 }
 
@@ -108,11 +110,11 @@ func (o *options) checkScheduling(s *experiments.Scenario) (string, error) {
 		name, pool := poolOf(s, p.On)
 		switch {
 		case pool == nil:
-			return "on", fmt.Errorf("pods move, so a deployed service can run only on a system of kind node-pool, and %s is none", name)
+			return "on", fmt.Errorf("pods can be rescheduled, so a service with `deploy` can run only on a system of kind node-pool, which %q is not", name)
 		case d.spares != nil:
-			return "deploy.spares", fmt.Errorf("its pods run on the nodes of %s: give that more machines instead", name)
+			return "deploy.spares", fmt.Errorf("the pods run on node pool %q: add machines to the pool instead", name)
 		case d.podsPerMachine > 0:
-			return "deploy.pods-per-machine", fmt.Errorf("its pods run on the nodes of %s: set pods-per-machine there", name)
+			return "deploy.pods-per-machine", fmt.Errorf("the pods run on node pool %q: set pods-per-machine there", name)
 		}
 		pool.noteRequest(o.request())
 		if d.requests != nil {
@@ -122,13 +124,13 @@ func (o *options) checkScheduling(s *experiments.Scenario) (string, error) {
 	if !o.sharesNodes() {
 		hasSeveral := func(site experiments.Site) bool { return site.Machines > 1 }
 		if d.rule() == scheduler.OnePerZone && slices.ContainsFunc(o.Replicas, hasSeveral) {
-			return "deploy.anti-affinity", errors.New("a zone may have only one pod, but machines puts several into one")
+			return "deploy.anti-affinity", errors.New("anti-affinity allows only one pod per zone, but `machines` puts several in the same zone")
 		}
 		return "", nil
 	}
 	all := o.eligibleNodes(s, o.emptyPool(s))
 	if each := o.slotsPerNode(all); each*int64(len(all)) > podSlotsMax {
-		return "machines", fmt.Errorf("up to %d pods on each of %d nodes are too many: at most %d together; lower pods-per-machine", each, len(all), podSlotsMax)
+		return "machines", fmt.Errorf("up to %d pods on each of %d nodes are too many: at most %d in total; lower pods-per-machine", each, len(all), podSlotsMax)
 	}
 	return "", nil
 }
@@ -159,11 +161,11 @@ func (o *options) schedulingAdvice(s *experiments.Scenario) string {
 	}
 	pending := slices.DeleteFunc(own.pods, func(node int) bool { return node != scheduler.Pending })
 	if len(pending) > 0 {
-		return fmt.Sprintf("it begins with %s, because %s", words.Count(len(pending), "pending pod"), own.whyPending())
+		return fmt.Sprintf("the service begins with %s, because %s", words.Count(len(pending), "pending pod"), own.whyPending())
 	}
 	d, isFull := o.deployment(), own.Choose(nil, anyNode, nil) == scheduler.Pending
 	if isFull && d.Surge.Value > 0 && d.Unavailable.Down(o.Machines()) == 0 {
-		return "no release can replace a pod unless you raise max-unavailable. A further pod would be pending, because " + own.whyPending()
+		return "no release can replace a pod unless you raise max-unavailable. An additional pod would be pending, because " + own.whyPending()
 	}
 	return ""
 }

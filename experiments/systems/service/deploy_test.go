@@ -105,15 +105,15 @@ func TestContradictionsOfDeployments(t *testing.T) {
 		"systems.web.deploy.liveness={success-threshold: 2}":                         "unknown key",
 		"systems.web.deploy.rollback={latency: 300ms}":                               "no such bucket",
 		"systems.web={calls: {db: {do: write}}, deploy: {readiness: {probe: deep}}}": "only reads",
-		"systems.web.autoscale={min: 12, max: 11}":                                   "at least 12",
-		"systems.web.autoscale=5":                                                    "at most 5",
+		"systems.web.autoscale={min: 12, max: 11}":                                   "the minimum of 12",
+		"systems.web.autoscale=5":                                                    "the maximum is 5",
 		"systems.web.autoscale=50":                                                   "no service time",
-		"faults.f.release=db":                                                        "db is not deployed",
+		"faults.f.release=db":                                                        "\"db\" is not deployed",
 		"faults.f.release=rolling(web)":                                              "only the name",
 		"faults.f.release=random(1, web)":                                            "only the name",
-		"faults.f.release=web.a1":                                                    "for all of web",
+		"faults.f.release=web.a1":                                                    "to all of service \"web\"",
 		"faults.f={release: ~, maintenance: a}":                                      "name the service",
-		`expect=["pods(db, ready) = 1"]`:                                             "db has no pods",
+		`expect=["pods(db, ready) = 1"]`:                                             "\"db\" has no pods",
 	} {
 		if _, err := decode.File("test.yaml", []byte(fleetOfTen), []string{setting}, systems.Builtin()); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want an error with %q", setting, err, want)

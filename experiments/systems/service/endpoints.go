@@ -31,14 +31,16 @@ type endpoint struct {
 func (e *endpoint) Params() []param.Param {
 	return []param.Param{
 		{Name: "do", Value: param.Text(&e.verb),
-			Doc: "the operation that a request is, such as read or write. A call without do asks for the same, and only a read is sent again after it may have arrived; default: write if one of its calls changes something, else read"},
-		{Name: "service", Value: param.Times(&e.service), Doc: "its service time; default: that of the service"},
-		{Name: "service-after", Value: param.Times(&e.after), Doc: "its work after the calls; default: that of the service"},
-		{Name: "errors", Value: param.Maybe(&e.errors, param.Share), Doc: "share of its requests that fail; default: that of the service"},
-		{Name: "calls", Value: param.Systems(&e.calls), Doc: "its calls, each with a breaker and a bulkhead of its own; {} is none; default: those of the service"},
-		{Name: "parallel", Value: param.Maybe(&e.parallel, param.Bool), Doc: "true: make all its calls at once; default: as the service says"},
+			Doc: "the operation that a request to this endpoint performs, such as `read` or `write`. Calls without their own `do` forward this operation. " +
+				"Only reads are resent when they may already have reached a machine; default: `write` if any of the endpoint's calls changes data, otherwise `read`"},
+		{Name: "service", Value: param.Times(&e.service), Doc: "processing time of a request to this endpoint; default: the service's value"},
+		{Name: "service-after", Value: param.Times(&e.after), Doc: "processing time after this endpoint's calls have succeeded; default: the service's value"},
+		{Name: "errors", Value: param.Maybe(&e.errors, param.Share), Doc: "share of the requests to this endpoint that fail; default: the service's value"},
+		{Name: "calls", Value: param.Systems(&e.calls), Doc: "the calls that this endpoint makes. Each has its own circuit breaker and bulkhead. Set `{}` for no calls; default: the service's calls"},
+		{Name: "parallel", Value: param.Maybe(&e.parallel, param.Bool), Doc: "true: make all calls of this endpoint concurrently; default: as set for the service"},
 		{Name: "priority", Value: param.Choice(&e.priority, "low normal high", ask.Low, ask.Normal, ask.High), Idle: param.Unless(func() bool { return prioritised(e.scenario) }, "no service has shed-at"),
-			Doc: "the priority of its requests and of their calls, unless the load or an earlier endpoint has given them one; default: they get none here"},
+			Doc: "the priority of requests to this endpoint and of their downstream calls, for load shedding with `shed-at`. " +
+				"A priority set by the workload or an upstream endpoint takes precedence; default: the endpoint sets no priority"},
 	}
 }
 
@@ -248,7 +250,7 @@ func (o *options) checkCalls(s *experiments.Scenario) (string, error) {
 	for i, offered := range o.Endpoints(s) {
 		e, where := &o.endpoints[i].Options, "endpoints."+offered.Name
 		if _, err := experiments.ParsePercentile(offered.Name); err == nil || offered.Name == "reads" || offered.Name == "writes" {
-			return where, fmt.Errorf("in a measure, %s has another meaning: give the endpoint another name", offered.Name)
+			return where, fmt.Errorf("in a measure, %q has another meaning: rename the endpoint", offered.Name)
 		}
 		if e.verb != "" && s.Verb(self, e.verb) == nil {
 			return where + ".do", s.CannotDo(self, e.verb)
@@ -261,7 +263,7 @@ func (o *options) checkCalls(s *experiments.Scenario) (string, error) {
 	}
 	ways := slices.DeleteFunc(o.Passes(), func(name string) bool { return !answers(s, self, name) })
 	if len(ways) > 1 {
-		return "calls." + ways[1], fmt.Errorf("%s and %s both lead to a store, but only one answer can be passed back: say what %[2]s is to do, as in %[2]s: {do: %s}, or, in a variant, remove %[1]s with %[1]s: ~",
+		return "calls." + ways[1], fmt.Errorf("calls %q and %q both lead to a store, but only one result can be returned: name the operation to call on %[2]q, as in %[2]s: {do: %s}, or, in a variant, remove %[1]q with %[1]s: ~",
 			ways[0], ways[1], s.UsualVerb(ways[1]).Name)
 	}
 	return "", nil
@@ -271,7 +273,8 @@ func (o *options) checkCalls(s *experiments.Scenario) (string, error) {
 func (o *options) storesAdvice(s *experiments.Scenario) string {
 	for _, system := range o.Passes() {
 		if self := s.NameOf(o); s.Store(system) != "" && !answers(s, self, system) {
-			return fmt.Sprintf("each request goes to both %s and %s, and gets the answer of %[2]s. Say what %[1]s is to do, as in %[1]s: {do: %[3]s}; a cache that spares %[2]s its reads is {kind: cache, calls: %[2]s}",
+			return fmt.Sprintf("each request goes to both %q and %q, and returns the result from %[2]q. Name the operation to call on %[1]q, as in %[1]s: {do: %[3]s}; "+
+				"for a cache in front of %[2]q, use {kind: cache, calls: %[2]s}",
 				system, s.Store(self), s.UsualVerb(system).Name)
 		}
 	}
@@ -298,7 +301,7 @@ func (o *options) Advice(s *experiments.Scenario) string {
 	}
 	for c := range o.written() {
 		if len(o.endpoints) > 0 && c.Options.verb == "" && s.Store(callee(c)) != "" {
-			return "all endpoints only read " + s.Store(callee(c)) + ": say do: write for those that write, or do: read if none does"
+			return fmt.Sprintf("all endpoints only read %q: set do: write on the endpoints that write, or do: read if none does", s.Store(callee(c)))
 		}
 	}
 	return ""

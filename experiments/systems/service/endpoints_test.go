@@ -95,9 +95,9 @@ func TestEachRepeatedWriteHasAValueOfItsOwn(t *testing.T) {
 func TestWrongEndpointsAreRefused(t *testing.T) {
 	for _, c := range []struct{ old, wrong, want string }{
 		{"asks: {page:", "asks: {pag:", `did you mean "page"?`},
-		{"page: {}", "page: {calls: {z: {}}}", "z can be asked for quick or slow"},
-		{"page: {}", "page: {calls: {z: {do: read}}}", "z has no endpoint read"},
-		{"page: {}", "page: {calls: {x: {with: y}, y: {}}}", "y is not the call above x"},
+		{"page: {}", "page: {calls: {z: {}}}", "\"z\" has several endpoints: choose \"quick\" or \"slow\""},
+		{"page: {}", "page: {calls: {z: {do: read}}}", "\"z\" has no endpoint \"read\""},
+		{"page: {}", "page: {calls: {x: {with: y}, y: {}}}", "\"y\" is not the call above \"x\""},
 		{"page: {}", "page: {calls: {web: {do: page}}}", "web calls itself"},
 		{"page: {}", "page: {calls: {n: {to: nobody}}}", "nobody"},
 		{"  x: {kind: service,", "  db: {kind: primary}\n  u: {kind: service, calls: {db: {times: 99}}}\n  x: {kind: service, calls: {u: {times: 99}},", "too many ways"},

@@ -14,8 +14,8 @@ func errorsFault() *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: "errors", New: func() param.Grouped { return new(failing) }, Target: "machines of a service, such as web.1",
 		Example: "{errors: web, share: 30%, at: 10s, for: 30s}",
-		Doc: "Machines of a service answer with errors, such as status 500, as after a wrong configuration. They make no calls for these requests. " +
-			"Only deep probes notice it, and a restart does not help.",
+		Doc: "Makes machines of a service return errors such as HTTP 500, as after a bad configuration change. A request that fails this way makes no downstream calls. " +
+			"Health checks notice the fault only with `probe: deep`, and a restart does not fix it.",
 	}
 }
 
@@ -27,8 +27,8 @@ type failing struct {
 
 func (e *failing) Params() []param.Param {
 	return []param.Param{
-		{Name: "share", Value: param.Share(&e.share), Default: "100%", Doc: "share of the requests that fail, besides those that fail anyway"},
-		{Name: "fast", Value: param.Bool(&e.fast), Default: "false", Doc: "true: they fail before the service time, so that least-connections prefers the machine; false: after it"},
+		{Name: "share", Value: param.Share(&e.share), Default: "100%", Doc: "share of the requests that fail, in addition to those that fail without the fault"},
+		{Name: "fast", Value: param.Bool(&e.fast), Default: "false", Doc: "true: requests fail immediately, without their service time, so a `least-connections` balancer sends the faulty machine more traffic; false: they fail after their service time"},
 	}
 }
 
@@ -37,11 +37,11 @@ func (e *failing) CheckTarget(s *experiments.Scenario, name string) error {
 	isService := func(p experiments.Placed) bool { _, is := p.Options.(*options); return is }
 	switch p := s.System(system); {
 	case p != nil && !isService(*p):
-		return fmt.Errorf("%s is of kind %s, and only services can answer with errors: kill makes any machine refuse its requests", system, p.Kind.Kind)
+		return fmt.Errorf("system %q is of kind %s, and only services can return errors: use `kill` to make any machine refuse requests", system, p.Kind.Kind)
 	case p != nil && (part == "leader" || strings.HasPrefix(part, "balancer")):
-		return fmt.Errorf("%s is no machine of the service: write %s.1, or %[2]s for all", name, system)
+		return fmt.Errorf("%s is not a machine of the service: write %s.1, or %[2]s for all", name, system)
 	case !slices.ContainsFunc(s.Systems, isService):
-		return fmt.Errorf("only services can answer with errors, and there is none")
+		return fmt.Errorf("only services can return errors, and the scenario has no service")
 	}
 	return nil
 }

@@ -17,14 +17,16 @@ import (
 // Faults returns those that only services can have.
 func Faults() []*experiments.FaultKind {
 	return []*experiments.FaultKind{
-		{Name: "release", Moves: true, Whole: true, New: func() param.Grouped { return new(release) }, Target: "a service with deploy or autoscale",
+		{Name: "release", Moves: true, Whole: true, New: func() param.Grouped { return new(release) }, Target: "a service with `deploy` or `autoscale`",
 			Example: "{release: web, errors: 20%, at: 10s, for: 10m}",
-			Doc: "A new version of a deployed service is rolled out. It is sound unless a parameter gives it a flaw. " +
-				"When the fault ends, somebody takes a version with a flaw back, and that is another rollout. A sound one stays."},
-		{Name: "maintenance", Moves: true, New: func() param.Grouped { return new(maintenance) }, Target: "a deployed service, a node pool or some of their machines, such as web, web.A or rolling(web)",
+			Doc: "Rolls out a new version of a service. The version is healthy unless a parameter gives it a defect. " +
+				"When the fault ends, a defective version is rolled back, as if by an operator, in a second rollout. A healthy version stays."},
+		{Name: "maintenance", Moves: true, New: func() param.Grouped { return new(maintenance) }, Target: "a service with `deploy`, a node pool or some of their machines, such as web, web.A or rolling(web)",
 			Example: "{maintenance: web, at: 10s, for: 10m}",
-			Doc: "Machines are drained, all at once, as by kubectl drain. Their pods are evicted as fast as the disruption budget allows, and replaced on other machines. A shared node loses the pods of all deployments, each by its own budget. " +
-				"What has not been evicted when the fault ends stays where it is."},
+			Doc: "Drains all target machines at the same time, like kubectl drain. " +
+				"Their pods are evicted as fast as the pod disruption budget allows, and replaced on other machines. " +
+				"On a shared node, the pods of every deployment are evicted, each subject to its own disruption budget. " +
+				"Pods that have not been evicted when the fault ends stay where they are."},
 		errorsFault(),
 	}
 }
@@ -37,10 +39,10 @@ func deployedService(s *experiments.Scenario, name string) error {
 		return fmt.Errorf("name the service, as in web or web.A: this fault does nothing to other systems")
 	}
 	if o, ok := p.Options.(*options); !ok || !o.deployed() {
-		return fmt.Errorf("%s is not deployed: this fault needs a service with deploy or autoscale. To restart other systems, write kill: rolling(%[1]s)", system)
+		return fmt.Errorf("system %q is not deployed: this fault needs a service with `deploy` or `autoscale`. To restart other systems, write kill: rolling(%[1]s)", system)
 	}
 	if strings.HasPrefix(name, system+".balancer") || name == system+".leader" {
-		return fmt.Errorf("%s holds no pod", name)
+		return fmt.Errorf("%s runs no pod", name)
 	}
 	return nil
 }
@@ -70,18 +72,19 @@ func (r *release) Released() deployment.Version { return r.Version }
 
 func (r *release) Params() []param.Param {
 	return []param.Param{
-		{Name: "errors", Value: param.Share(&r.Errors), Default: "0%", Doc: "share of the requests that the version fails, besides those that the service does"},
-		{Name: "slowdown", Value: param.Number(&r.Slowdown, 1e-3, 1e6), Default: "1", Doc: "how many times longer its work takes"},
-		{Name: "start", Value: param.Times(&r.Start), Doc: "time until its processes listen; default: that of the deployment"},
-		{Name: "fills", Value: param.Times(&r.Fills), Doc: "it leaks: time from the start of a process until its memory is full and it is killed; default: it does not"},
+		{Name: "errors", Value: param.Share(&r.Errors), Default: "0%", Doc: "share of the requests that fail in the new version, in addition to the service's own `errors`"},
+		{Name: "slowdown", Value: param.Number(&r.Slowdown, 1e-3, 1e6), Default: "1", Doc: "factor by which the new version's processing time is multiplied"},
+		{Name: "start", Value: param.Times(&r.Start), Doc: "startup time of the new version's processes; default: the service's `deploy.start`"},
+		{Name: "fills", Value: param.Times(&r.Fills), Doc: "a memory leak: the time from the start of a process until it runs out of memory and is killed; default: no leak"},
 		{Name: "broken", Value: param.Choice(&r.Defect, "no image crashes hangs", deployment.NoDefect, deployment.NoImage, deployment.Crashes, deployment.Hangs), Default: "no",
-			Doc: "it never listens; image: no process starts, as when the image cannot be pulled; crashes: the process ends when it should listen; hangs: the process runs"},
+			Doc: "a defect that keeps the new version from ever accepting requests; image: no process starts, as when the image cannot be pulled; " +
+				"crashes: the process exits at the end of its startup time; hangs: the process keeps running, but never listens"},
 	}
 }
 
 func (r *release) CheckTarget(s *experiments.Scenario, name string) error {
 	if system, _, part := strings.Cut(name, "."); part && s.System(system) != nil {
-		return fmt.Errorf("a release is for all of %s; to try it on a few pods, give %[1]s deploy: {canary: {}}", system)
+		return fmt.Errorf("a release applies to all of service %q; to try it on a few pods first, give the service deploy: {canary: {}}", system)
 	}
 	return deployedService(s, name)
 }
@@ -100,7 +103,7 @@ const usualTakes = 2 * time.Minute
 type maintenance struct{ takes time.Duration }
 
 func (m *maintenance) Params() []param.Param {
-	return []param.Param{{Name: "takes", Value: param.Duration(&m.takes, time.Millisecond, 30*param.Day), Default: sim.FormatDuration(usualTakes), Doc: "time from when a machine is empty until it can have a pod again, unless the fault ends before"}}
+	return []param.Param{{Name: "takes", Value: param.Duration(&m.takes, time.Millisecond, 30*param.Day), Default: sim.FormatDuration(usualTakes), Doc: "how long a machine stays out of service after it has been drained. It returns earlier if the fault ends"}}
 }
 
 // Takes returns for how long a machine stays empty.
@@ -111,7 +114,7 @@ func (m *maintenance) Advice(s *experiments.Scenario) string {
 	for _, f := range s.Faults {
 		endsEarly := f.Lasts && f.Mend == nil && f.For < m.takes
 		if f.Harm == param.Grouped(m) && endsEarly && m.takes != usualTakes {
-			return fmt.Sprintf("its machines are back when it ends after %s, although it takes %s: raise for", sim.FormatDuration(f.For), sim.FormatDuration(m.takes))
+			return fmt.Sprintf("the machines return when the fault ends after %s, although the maintenance takes %s: raise `for`", sim.FormatDuration(f.For), sim.FormatDuration(m.takes))
 		}
 	}
 	return ""
@@ -146,7 +149,7 @@ func (m *maintenance) Strike(w *experiments.World, _ *experiments.Fault, targets
 		if left == 0 {
 			return "drained all its machines"
 		}
-		return "the budget kept " + words.Count(left, "pod") + " in place"
+		return "the disruption budget kept " + words.Count(left, "pod") + " in place"
 	}}
 }
 

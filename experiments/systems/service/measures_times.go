@@ -11,7 +11,7 @@ import (
 	"nines/sim"
 )
 
-const stillThere = " One that still waits at the end counts with its age; a value that depends on it is a lower bound."
+const stillThere = " A request that is still waiting when the run ends counts with the time it has waited so far. A result that depends on such a request is a lower bound."
 
 // timing returns what a visit contributes to a measure of time, if it counts, and whether that time
 // still grows at the end of the run.

@@ -17,16 +17,18 @@ import (
 func NodePool() *experiments.System {
 	return &experiments.System{
 		Kind: "node-pool",
-		Doc: "Kubernetes nodes that the pods of several deployments share, or the hosts of Docker containers. A deployed service runs on them with on: POOL, or with a node selector such as on: POOL.ZONE. " +
-			"The scheduler spreads pods as their anti-affinity says, leaves those pending that fit nowhere, and never rebalances. " +
-			"A crash, pause, partition or drain of a node hits all its pods. A load that calls the pool only pings its nodes.",
+		Doc: "Kubernetes nodes or Docker hosts that several services share. Use it to see what happens when pods fail together, or have no node to move to. " +
+			"A crash, pause, network partition or drain of a node affects all pods on it.\n\n" +
+			"To run a service with `deploy` on the pool, set `on: POOL`, or `on: POOL.ZONE` as a node selector. " +
+			"The scheduler spreads pods according to their anti-affinity, and never rebalances them. A pod that fits on no node stays pending. " +
+			"A workload that calls the pool itself only pings its nodes.",
 		Differences: []experiments.Difference{
-			{Product: "Kubernetes", Text: "Its scheduler weighs the spread against free resources, so it may put two pods on one node although another has room. Here the spread comes first."},
-			{Product: "Kubernetes", Text: "There is no cluster autoscaler, descheduler or preemption here, and no affinity between different deployments."},
+			{Product: "Kubernetes", Text: "The Kubernetes scheduler weighs spreading against free resources, so it may put two pods on one node although another node has room. In nines, spreading always takes priority."},
+			{Product: "Kubernetes", Text: "nines has no cluster autoscaler, descheduler or preemption, and no affinity between different deployments."},
 			{
 				Product: "Kubernetes", ID: "drained-guests", Direction: "pessimistic",
 				When: "fact(drained-guests) > 0",
-				Text: "A pod can hand over before it is evicted, and may have a disruption budget. Here a drain kills a system without deploy at once, and restarts it on the same node.",
+				Text: "A real pod can hand off its role before eviction, and may have a disruption budget. Here a drain kills a system without `deploy` at once, and restarts it on the same node.",
 			},
 		},
 		Facts: []string{drainedGuests},
@@ -56,13 +58,13 @@ func (r resources) forPods(pods int64) scheduler.Resources {
 
 func (o *poolOptions) Params() []param.Param {
 	return []param.Param{
-		{Name: "machines", Value: param.Places(&o.Replicas), Default: "3", Doc: "number of nodes, which are all alike"},
+		{Name: "machines", Value: param.Places(&o.Replicas), Default: "3", Doc: "number of identical nodes"},
 		{Name: "pods-per-machine", Synonyms: []param.Synonym{{Name: "max-pods"}}, Value: param.Int(&o.pods, 1, podsMax), Default: "110",
 			Idle: param.Unless(func() bool { return o.requested.Pods > 0 }, "no deployed service runs on the pool"),
-			Doc:  "pods that a node can hold, of all deployments together: maxPods"},
+			Doc:  "maximum number of pods on a node, across all deployments (the kubelet's maxPods)"},
 		{Name: "cores", Synonyms: []param.Synonym{{Name: "cpu"}}, Value: param.Number(&o.cores, 0.01, slotsMax),
 			Idle: param.Unless(func() bool { return o.requested.Millicores > 0 }, "no pod on the pool requests cpu"),
-			Doc:  "allocatable CPU of a node, from which pods take their requests; default: no limit"},
+			Doc:  "allocatable CPU cores of each node. The CPU requests of its pods must fit within this; default: no limit"},
 		{Name: "memory", Value: param.Maybe(&o.memory, param.Size),
 			Idle: param.Unless(func() bool { return o.requested.Bytes > 0 }, "no pod on the pool requests memory"),
 			Doc:  "allocatable memory of a node; default: no limit"},
@@ -127,10 +129,10 @@ func (o *poolOptions) Build(w *experiments.World, name string) experiments.Insta
 // Check refuses a pool on the machines of another system, and nodes without memory.
 func (o *poolOptions) Check(s *experiments.Scenario) (string, error) {
 	if p := s.System(s.NameOf(o)); p != nil && p.On != "" {
-		return "on", errors.New("a node pool has machines of its own: leave out on")
+		return "on", errors.New("a node pool has machines of its own: remove `on`")
 	}
 	if o.memory != nil && *o.memory == 0 {
-		return "memory", errors.New("a node needs some memory: for no limit, leave out memory")
+		return "memory", errors.New("a node needs some memory: for no limit, remove `memory`")
 	}
 	return "", nil
 }

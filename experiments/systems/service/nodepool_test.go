@@ -119,7 +119,7 @@ func TestMistakesWithPools(t *testing.T) {
 	for setting, want := range map[string]string{
 		"systems.pool.memory=0B":                                "needs some memory",
 		"systems.api.on=web":                                    "only on a system of kind node-pool",
-		"systems.web.deploy.spares=1":                           "more machines instead",
+		"systems.web.deploy.spares=1":                           "add machines to the pool instead",
 		"systems.web.deploy.pods-per-machine=3":                 "set pods-per-machine there",
 		"systems.inner={kind: node-pool, machines: 1, on: web}": "machines of its own",
 		"systems={pool: {machines: 500}, web: {machines: 100}}": "are too many",
@@ -154,7 +154,7 @@ func TestWarningsAboutPools(t *testing.T) {
 func TestMaintenanceThatEndsEarly(t *testing.T) {
 	for length, warns := range map[string]bool{"10m": true, "6h": false} {
 		file := scenariotest.Decode(t, systems.Builtin(), twoOnAPool, "faults.f={maintenance: pool.1, takes: 6h, at: 5s, for: "+length+"}")
-		if got := strings.Join(file.Warnings, "\n"); strings.Contains(got, "raise for") != warns {
+		if got := strings.Join(file.Warnings, "\n"); strings.Contains(got, "raise `for`") != warns {
 			t.Errorf("for %s: got %q", length, got)
 		}
 	}

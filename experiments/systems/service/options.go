@@ -53,29 +53,36 @@ func (o *options) Params() []param.Param {
 func (o *options) working() []param.Param {
 	return []param.Param{
 		{Name: "machines", Value: param.Places(&o.Replicas), Default: "1",
-			Doc: "number of machines, which are all alike; several machines have load balancers in front of them: see balancer"},
-		{Name: "threads", Value: param.Int(&o.Threads, 1, slotsMax), Doc: "requests that a machine handles at the same time, including those that wait for calls; default: limited by cores only"},
-		{Name: "cores", Value: param.Number(&o.cores, 0.01, slotsMax), Doc: "requests that a machine works on at the same time, without those that wait for calls. A fraction is the CPU limit of a container: 0.25 works for 25ms of each 100ms; default: as many as \"threads\"; if that is not set, 1 with a service time, and unlimited without one"},
+			Doc: "number of identical machines. With more than one, load balancers are placed in front of them (see `balancer`)"},
+		{Name: "threads", Value: param.Int(&o.Threads, 1, slotsMax), Doc: "maximum number of requests that a machine handles at once, including those waiting for downstream calls; default: limited by cores only"},
+		{Name: "cores", Value: param.Number(&o.cores, 0.01, slotsMax), Doc: "CPU cores per machine: how many requests it can process at once. A request that waits for a downstream call uses no core. " +
+			"A fraction is a container's CPU limit: 0.25 runs for 25ms of every 100ms; default: the value of `threads`; " +
+			"if that is not set, 1 with a service time, and unlimited without one"},
 		{Name: "queue", Value: param.Maybe(&o.queue, func(into *int64) param.Value { return param.Int(into, 0, slotsMax) }),
-			Doc: "requests that may wait on a machine; further ones are rejected; default: no limit"},
+			Doc: "maximum number of queued requests per machine, beyond which requests are rejected; default: no limit"},
 		{Name: "order", Value: param.Choice(&o.LastFirst, "fifo lifo", false, true), Default: "fifo",
-			Doc: "fifo: the oldest request is served first; lifo: the newest one. Under overload, lifo still serves some requests in time, and fifo none"},
-		{Name: "service", Value: param.Times(&o.Service), Doc: "service time: how long a machine works on a request; default: no time"},
-		{Name: "service-after", Value: param.Times(&o.After), Doc: "how long a machine works on a request after its calls have succeeded, as to render a page. Without threads it waits for a core again; default: no time"},
+			Doc: "the order in which queued requests are served; fifo: oldest first; lifo: newest first. " +
+				"Under sustained overload, `lifo` still serves some requests within their deadline, while `fifo` serves none"},
+		{Name: "service", Value: param.Times(&o.Service), Doc: "service time: how long a machine takes to process a request; default: no time"},
+		{Name: "service-after", Value: param.Times(&o.After), Doc: "processing time after a request's downstream calls have succeeded, for example to render a page. Unless `threads` is set, the request queues for a core again; default: no time"},
 		{Name: "errors", Value: param.Share(&o.Errors), Default: "0%", Doc: "share of requests that fail after the service time"},
-		{Name: "cancel", Value: param.Bool(&o.Cancel), Default: "false", Doc: "when it is a request's turn, drop it if its sender no longer waits"},
-		{Name: "shed", Value: param.Duration(&o.ShedAfter, 1, param.Day), Doc: "drop requests that have waited this long; default: never"},
+		{Name: "cancel", Value: param.Bool(&o.Cancel), Default: "false", Doc: "true: when a request reaches the head of the queue, drop it if its caller has stopped waiting"},
+		{Name: "shed", Value: param.Duration(&o.ShedAfter, 1, param.Day), Doc: "load shedding: drop requests that have been queued for this long; default: never"},
 		{Name: "calls", Value: param.Systems(&o.calls),
-			Doc: "the systems that are called for each request, after its service time and in the order in which they are written. Each call can have policies, from the outside to the inside: " +
-				"fallback, bulkhead, deadline, retry, breaker, time-out"},
+			Doc: "the downstream systems that each request calls. Calls are made after the service time, in the order listed. " +
+				"Each call can have these policies, from outermost to innermost: fallback, bulkhead, deadline, retry, breaker, timeout"},
 		o.choicesParam(),
-		{Name: "parallel", Value: param.Bool(&o.Parallel), Default: "false", Doc: "true: call all of these systems at once, and wait for all; false: call one after another"},
+		{Name: "parallel", Value: param.Bool(&o.Parallel), Default: "false", Doc: "true: make all downstream calls concurrently, and wait for all of them; false: make them one after another"},
 		{Name: "pass-deadline", Value: param.Choice(&o.KeepsDeadline, "true false", false, true),
-			Doc: "true: calls end when the deadline of the request has passed, as with gRPC; false: only their own time-outs end them, as in most HTTP servers, so one without a timeout can hold its thread for ever; default: true"},
+			Doc: "deadline propagation; true: downstream calls are cancelled at the deadline of the incoming request, as in gRPC; " +
+				"false: only their own timeouts end them, as in most HTTP servers, so a call without a timeout can hold its thread forever; default: true"},
 		{Name: "endpoints", Value: param.Each(&o.endpoints, "endpoint"),
-			Doc: "the things that the service can be asked for, such as pages or methods. They share its threads, cores and queue. A load chooses them with asks, and a call with do. A request that names none gets the first; default: all requests are alike"},
+			Doc: "the service's endpoints, such as URL paths or RPC methods. They share its threads, cores and queue. " +
+				"A workload selects endpoints with `asks`, and a call selects one with `do`. A request that names no endpoint goes to the first; " +
+				"default: all requests are handled alike"},
 		{Name: "missing-calls", Value: param.Names(&o.missingCalls),
-			Doc: "names for calls that the real service may make and the scenario lacks, such as [DB_HOST]. nines import writes them. They change no run, but spof, year, review and find give no all-clear; default: none"},
+			Doc: "dependencies that the real service may have but the scenario does not model, such as `[DB_HOST]`. `nines import` fills in this list. " +
+				"It does not affect the simulation, but while it has entries, `spof`, `year`, `review` and `find` never report that the design passes; default: none"},
 	}
 }
 
@@ -112,11 +119,11 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 		count int64
 	}{{"threads", o.Threads}, {"cores", o.Cores}} {
 		if slots.count > togetherMax/machines {
-			return slots.name, fmt.Errorf("%d %s on each of %d machines are too many: at most %d together", slots.count, slots.name, machines, togetherMax)
+			return slots.name, fmt.Errorf("%d %s on each of %d machines are too many: at most %d in total", slots.count, slots.name, machines, togetherMax)
 		}
 	}
 	if o.reach == ownSite && o.balancerSite != "" && o.At(o.balancerSite) == 0 {
-		return "cross-site", fmt.Errorf("the balancer may use only the machines at %s, and there are none", o.balancerSite)
+		return "cross-site", fmt.Errorf("the balancer may use only the machines at site %q, but there are none", o.balancerSite)
 	}
 	if key, err := o.checkPools(s); err != nil {
 		return key, err
@@ -128,7 +135,7 @@ func (o *options) Check(s *experiments.Scenario) (string, error) {
 		return key, err
 	}
 	if o.Threads > 0 && o.Cores > o.Threads {
-		return "cores", fmt.Errorf("%g cores for %d threads: a request needs both, so that some cores are never used", o.cores, o.Threads)
+		return "cores", fmt.Errorf("%g cores for %d threads: a request needs both, so some cores are never used", o.cores, o.Threads)
 	}
 	return "", nil
 }

@@ -25,18 +25,21 @@ func (o *options) protecting() []param.Param {
 	slowed := func() bool { return o.slowest(o.scenario) > 0 }
 	return []param.Param{
 		{Name: "rate-limit", Value: param.MaybeGroup(&o.rateLimit, "rate"),
-			Doc: "requests above a rate are turned away before they wait. They certainly have no effect; default: no limit"},
+			Doc: "rate limit: requests above this rate are rejected before they are queued. A rejected request is guaranteed to have had no effect; default: no limit"},
 		{Name: "adaptive-limit", Value: param.MaybeGroup(&o.adaptive, "algorithm"),
-			Doc:  "each machine limits the requests in progress, those in its queue included, and finds that limit from their latency. Further requests are turned away; default: no limit",
-			Idle: param.Unless(o.holds, "a request takes no time here")},
+			Doc: "adaptive concurrency limit: each machine limits its requests in progress, including queued ones, and adjusts the limit to the latency that it observes. " +
+				"Requests over the limit are rejected; default: no limit",
+			Idle: param.Unless(o.holds, "requests take no time in this service")},
 		{Name: "shed-at", Value: param.MaybeGroup(&o.shedAt, "low"),
-			Doc: "requests of a lower priority are turned away before the machine is full. It is full when its threads or cores and its queue are, or at its adaptive limit. " +
-				"A queue without a limit does not count; default: priorities do not matter",
+			Doc: "load shedding by priority: lower-priority requests are rejected before a machine reaches its capacity. " +
+				"The capacity is its threads or cores plus its `queue`, or its adaptive limit. An unbounded queue adds nothing to the capacity; default: priorities are ignored",
 			Idle: param.Unless(func() bool { return o.queues() || o.adaptive != nil }, "a machine is never full without a service time, threads, cores or an adaptive limit")},
 		{Name: "degrade", Value: param.MaybeGroup(&o.degrade, "wait"), Idle: o.neverDegrades,
-			Doc: "a machine leaves out its optional calls after a sign of overload: a request has waited long, has met too many others, or was dropped by queue, shed, cancel or adaptive-limit; default: it always makes them"},
-		{Name: "header-timeout", Value: param.Duration(&o.Overload.HeaderTimeout, 1, param.Day), Idle: param.Unless(slowed, "no load with slow clients calls the service"),
-			Doc: "how long a machine waits for the request of a slow client before it closes the connection; default: for ever"},
+			Doc: "graceful degradation: a machine skips its `optional` calls after a sign of overload. " +
+				"The signs are a long queueing time (`wait`), too many requests in progress (`requests`), and a request dropped by `queue`, `shed`, `cancel` or `adaptive-limit`; " +
+				"default: optional calls are always made"},
+		{Name: "header-timeout", Value: param.Duration(&o.Overload.HeaderTimeout, 1, param.Day), Idle: param.Unless(slowed, "no workload with slow clients calls the service"),
+			Doc: "how long a machine waits for a slow client to send its request before it closes the connection; default: no limit"},
 		{Name: "buffer", Value: param.Bool(&o.Overload.Buffer), Idle: param.Unless(func() bool { return slowed() && o.Threads > 0 }, "no slow client can hold a thread of the service"),
 			Doc: "true: a proxy such as nginx reads the whole request first, so a slow client holds no thread; default: false"},
 	}
@@ -49,18 +52,20 @@ type rateLimit struct {
 
 func (r *rateLimit) Params() []param.Param {
 	return []param.Param{
-		{Name: "rate", Value: param.Rate(&r.PerSecond), Needed: true, Doc: "how many requests are allowed in the long run"},
+		{Name: "rate", Value: param.Rate(&r.PerSecond), Needed: true, Doc: "the sustained request rate that is allowed"},
 		{Name: "algorithm", Value: param.Choice(&r.Algorithm, "token-bucket sliding-window fixed-window", limit.TokenBucket, limit.SlidingWindow, limit.FixedWindow), Default: "token-bucket",
-			Doc: "token-bucket: each request takes a token, and tokens come back evenly; sliding-window: no span as long as the window has more requests than the rate allows; fixed-window: the count begins anew with each window"},
-		{Name: "burst", Value: param.Int(&r.Burst, 1, 1e9), Doc: "token-bucket only: how many tokens the bucket holds; default: those of one second, rounded up",
-			Idle: param.Unless(func() bool { return r.Algorithm == limit.TokenBucket }, "a window allows all its requests at once")},
-		{Name: "window", Value: param.Duration(&r.Window, time.Millisecond, param.Day), Doc: "the length of the window; sliding-window and fixed-window need it",
+			Doc: "the rate limiting algorithm; token-bucket: each request takes a token, and tokens are refilled at a steady rate; " +
+				"sliding-window: the limit applies to every time span of length `window`; fixed-window: the count is reset at the start of each window"},
+		{Name: "burst", Value: param.Int(&r.Burst, 1, 1e9), Doc: "size of the token bucket, for `algorithm: token-bucket`; default: one second's worth of tokens, rounded up",
+			Idle: param.Unless(func() bool { return r.Algorithm == limit.TokenBucket }, "only a token bucket has a burst size")},
+		{Name: "window", Value: param.Duration(&r.Window, time.Millisecond, param.Day), Doc: "length of the window. Required for `sliding-window` and `fixed-window`",
 			Idle: param.Unless(func() bool { return r.Algorithm != limit.TokenBucket }, "a token bucket has no window")},
-		{Name: "per-user", Value: param.Bool(&r.PerUser), Default: "false", Doc: "true: each user of each load has the whole rate; false: all requests count together"},
+		{Name: "per-user", Value: param.Bool(&r.PerUser), Default: "false", Doc: "true: the limit applies separately to each user of each workload; false: it applies to all requests together"},
 		{Name: "shared", Value: param.Bool(&r.shared), Default: "false",
-			Doc: "true: all machines count together, in a store that takes no time and never fails; false: each machine has the whole rate, and forgets its counts when it restarts"},
+			Doc: "true: one limit applies across all machines, with counters in an ideal store that has no latency and never fails; " +
+				"false: the limit applies separately to each machine, whose counters are reset when it restarts"},
 		{Name: "status", Value: param.Choice(&r.Faulty, "429 503", false, true), Default: "429",
-			Doc: "429: balancers and monitoring do not count the refusal as an error of the machine; 503: they do, so it can eject the machine"},
+			Doc: "the HTTP status of a rejected request; 429: load balancers and monitors do not count it as a server error; 503: they do, so rate limiting can get the machine ejected"},
 	}
 }
 
@@ -69,14 +74,15 @@ type adaptiveLimit struct{ limit.Concurrency }
 func (a *adaptiveLimit) Params() []param.Param {
 	return []param.Param{
 		{Name: "algorithm", Value: param.Choice(&a.AIMD, "vegas aimd", false, true), Default: "vegas",
-			Doc: "vegas: the limit keeps a few requests waiting, judged by how far the latency is above its lowest value; aimd: it grows by one, and falls by a tenth if a request was dropped or late"},
-		{Name: "initial", Value: param.Int(&a.Initial, 1, slotsMax), Doc: "the limit of a machine that has just started; default: the nearest to 20 that least and most allow"},
-		{Name: "least", Value: param.Int(&a.Least, 1, slotsMax), Doc: "the lowest limit; default: one for vegas, and up to 20 for aimd"},
-		{Name: "most", Value: param.Int(&a.Most, 1, slotsMax), Doc: "the highest limit; default: a thousand for vegas, and 200 for aimd"},
-		{Name: "timeout", Value: param.Duration(&a.Timeout, 1, param.Day), Doc: "aimd only: a higher mean latency counts as late, as a missed deadline does; default: 5s",
-			Idle: param.Unless(func() bool { return a.AIMD }, "vegas needs no time-out")},
+			Doc: "how the limit is adjusted; vegas: keep a few requests queued, estimating the queue from how far latency is above its minimum; " +
+				"aimd: raise the limit by one, or lower it by 10% if a request was dropped or too slow"},
+		{Name: "initial", Value: param.Int(&a.Initial, 1, slotsMax), Doc: "the concurrency limit of a machine that has just started; default: 20, clamped between `least` and `most`"},
+		{Name: "least", Value: param.Int(&a.Least, 1, slotsMax), Doc: "minimum concurrency limit; default: 1 for `vegas`, and up to 20 for `aimd`"},
+		{Name: "most", Value: param.Int(&a.Most, 1, slotsMax), Doc: "maximum concurrency limit; default: 1000 for `vegas`, and 200 for `aimd`"},
+		{Name: "timeout", Value: param.Duration(&a.Timeout, 1, param.Day), Doc: "for `algorithm: aimd`, a mean latency above this lowers the limit, just as a missed deadline does; default: 5s",
+			Idle: param.Unless(func() bool { return a.AIMD }, "vegas uses no timeout")},
 		{Name: "window", Value: param.Duration(&a.Window, 0, time.Hour), Default: "1s",
-			Doc: "the limit changes once in this time, by the mean latency of at least ten requests; 0s: after each request"},
+			Doc: "how often the limit is adjusted, based on the mean latency of at least ten requests; 0s: after each request"},
 	}
 }
 
@@ -84,8 +90,8 @@ type shedAt struct{ service.ShedAt }
 
 func (s *shedAt) Params() []param.Param {
 	return []param.Param{
-		{Name: "low", Value: param.Percent(&s.Low), Default: "50%", Doc: "a machine that is this full turns away requests of low priority"},
-		{Name: "normal", Value: param.Maybe(&s.Normal, param.Percent), Doc: "a machine that is this full takes only requests of high priority; default: normal ones fare as these"},
+		{Name: "low", Value: param.Percent(&s.Low), Default: "50%", Doc: "reject low-priority requests once this share of a machine's capacity is in use"},
+		{Name: "normal", Value: param.Maybe(&s.Normal, param.Percent), Doc: "accept only high-priority requests once this share of a machine's capacity is in use; default: normal priority is treated like high priority"},
 	}
 }
 
@@ -93,9 +99,9 @@ type degrade struct{ service.Degrade }
 
 func (d *degrade) Params() []param.Param {
 	return []param.Param{
-		{Name: "wait", Value: param.Duration(&d.Wait, 1, param.Day), Default: "100ms", Doc: "a request that has waited this long for its turn is a sign of overload"},
-		{Name: "requests", Value: param.Int(&d.Requests, 1, slotsMax), Doc: "more requests than this on the machine are a sign, too, whether they wait for their turn or for calls; default: no number is"},
-		{Name: "for", Value: param.Duration(&d.For, time.Millisecond, param.Day), Default: "10s", Doc: "how long after the last sign the calls are left out"},
+		{Name: "wait", Value: param.Duration(&d.Wait, 1, param.Day), Default: "100ms", Doc: "a machine counts as overloaded when a request has been queued for this long"},
+		{Name: "requests", Value: param.Int(&d.Requests, 1, slotsMax), Doc: "a machine also counts as overloaded when it has more than this many requests, including those that are queued or waiting for downstream calls; default: no limit"},
+		{Name: "for", Value: param.Duration(&d.For, time.Millisecond, param.Day), Default: "10s", Doc: "how long optional calls are skipped after the last sign of overload"},
 	}
 }
 
@@ -104,7 +110,7 @@ func (o *options) holds() bool { return o.works() || o.Fanout() > 1 }
 
 func (o *options) neverDegrades() string {
 	if !o.queues() && o.adaptive == nil && o.degrade != nil && o.degrade.Requests == 0 {
-		return "no request waits without a service time, threads or cores: set degrade.requests"
+		return "requests never queue unless `service`, `threads` or `cores` is set: set degrade.requests"
 	}
 	for c := range o.written() {
 		if c.Options.optional {
@@ -141,7 +147,7 @@ func (o *options) checkOverload(s *experiments.Scenario) (string, error) {
 		case r.PerSecond < 1e-9 || r.PerSecond > 1e9:
 			return "rate-limit.rate", fmt.Errorf("the rate must be between 1/y and one request a nanosecond")
 		case r.Algorithm != limit.TokenBucket && r.Window == 0:
-			return "rate-limit.algorithm", fmt.Errorf("say how long the window is, as in window: 1min")
+			return "rate-limit.algorithm", fmt.Errorf("this algorithm needs a window, as in window: 1min")
 		case err != nil:
 			return "rate-limit.window", err
 		}
@@ -150,7 +156,7 @@ func (o *options) checkOverload(s *experiments.Scenario) (string, error) {
 		return "adaptive-limit", a.Validate()
 	}
 	if at := o.shedAt; at != nil && at.Normal != nil && *at.Normal < at.Low {
-		return "shed-at.normal", fmt.Errorf("normal requests would be turned away at %d%%, before those of low priority at %d%%", *at.Normal, at.Low)
+		return "shed-at.normal", fmt.Errorf("normal-priority requests would be rejected at %d%%, before low-priority requests at %d%%", *at.Normal, at.Low)
 	}
 	return "", nil
 }

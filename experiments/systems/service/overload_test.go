@@ -135,11 +135,11 @@ func TestContradictionsOfOverloadHaveAPosition(t *testing.T) {
 	for _, c := range []struct{ web, load, says string }{
 		{"rate-limit: 0/s", "", "the rate must be"},
 		{"rate-limit: {burst: 3}", "", "rate"},
-		{"rate-limit: {rate: 5/s, algorithm: fixed-window}", "", "how long the window is"},
+		{"rate-limit: {rate: 5/s, algorithm: fixed-window}", "", "needs a window"},
 		{"rate-limit: {rate: 100/min, algorithm: sliding-window, window: 1s}", "", "1.667 requests"},
 		{"adaptive-limit: {least: 30, most: 20}", "", "at least 30 and at most 20"},
 		{"adaptive-limit: {initial: 30, most: 20}", "", "begins at 30"},
-		{"shed-at: {low: 80%, normal: 60%}", "", "before those of low priority"},
+		{"shed-at: {low: 80%, normal: 60%}", "", "before low-priority requests"},
 		{"", "calls: web, slow: 30s", "hang up after 1s"},
 		{"", "calls: db, slow: 1ms", "only a service waits"},
 	} {

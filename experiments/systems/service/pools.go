@@ -26,13 +26,18 @@ type connecting struct {
 func (o *options) connectingParams() []param.Param {
 	return []param.Param{
 		{Name: "pools", Value: param.EachShort(&o.pools, "system", "size"),
-			Doc: "the pool of connections that each machine has for a system that it calls, as in {db: 10}. All its endpoints and calls share it; default: that which one of these calls names, or none"},
+			Doc: "the connection pools that each machine keeps to downstream systems, as in `{db: 10}`. All endpoints and calls to a system share its pool; " +
+				"default: the `pool` set on one of those calls, or none"},
 		o.ConnectionsParam(),
 		{Name: "balance-per", Value: param.Choice(&o.perRequest, "connection request", false, true),
 			Idle: param.Unless(o.mayBind, "no caller has a pool, there is one machine, or a proxy in the caller balances each request anyway"),
-			Doc:  "for callers with a pool; connection: a connection stays with the machine that it got when it opened, as with a Kubernetes Service; request: each request is balanced, as by an HTTP proxy; default: connection"},
+			Doc: "what is load-balanced for callers with a connection pool; " +
+				"connection: each connection stays with the machine chosen when it was opened, as with a Kubernetes Service; " +
+				"request: each request is balanced separately, as by an HTTP proxy; default: connection"},
 		{Name: "hang-up", Value: param.Choice(&o.HangUp, "ignore leave abort", service.Ignore, service.Leave, service.Abort),
-			Doc: "what happens when a caller stops waiting; leave: the request leaves the queue at once, and begins no further call, as with a Go context; abort: its work on a core ends, too; default: ignore"},
+			Doc: "what happens to a request when its caller stops waiting; ignore: nothing; " +
+				"leave: it leaves the queue immediately and starts no more calls, as with a cancelled Go context; abort: like `leave`, and any processing in progress stops too; " +
+				"default: ignore"},
 	}
 }
 
@@ -54,13 +59,13 @@ func (o *options) SeesHangUps() bool { return o.HangUp != service.Ignore }
 // checkPools finds the pool for each system, or what is wrong and where.
 func (o *options) checkPools(s *experiments.Scenario) (string, error) {
 	if l := o.Listener(); l != nil && l.Active > 0 {
-		return "connections.active", fmt.Errorf("a service runs no queries: threads and cores limit its work")
+		return "connections.active", fmt.Errorf("a service runs no queries: use `threads` and `cores` to limit its concurrency")
 	}
 	o.shared = make(policies.Pools)
 	for i := range o.pools {
 		p, used := &o.pools[i], s.System(s.NameOf(o)).Uses()
 		if !slices.Contains(used, p.Name) {
-			return "pools." + p.Name, fmt.Errorf("the service does not call %s: it calls %s", p.Name, cmp.Or(words.List(slices.Compact(slices.Sorted(slices.Values(used))), "and"), "nobody"))
+			return "pools." + p.Name, fmt.Errorf("the service does not call %q: it calls %s", p.Name, cmp.Or(words.List(words.Quoted(slices.Compact(slices.Sorted(slices.Values(used)))), "and"), "no system"))
 		}
 		if err := p.Options.Check(s, p.Name); err != nil {
 			return "pools." + p.Name, err

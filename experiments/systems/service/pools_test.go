@@ -152,7 +152,7 @@ func TestWorkOfAService(t *testing.T) {
 
 func TestWrongConnections(t *testing.T) {
 	for setting, want := range map[string]string{
-		"systems.web.pools.bd=3":                               "does not call bd",
+		"systems.web.pools.bd=3":                               "does not call \"bd\"",
 		"systems.web={pools: {db: 3}, calls: {db: {pool: 4}}}": "share one pool",
 		"load.users.query=1ms":                                 "no store",
 		"systems.web.connections.active=2":                     "runs no queries",

@@ -52,26 +52,31 @@ func (f *forward) Params() []param.Param {
 		}
 	}
 	return []param.Param{
-		{Name: "timeout", Value: param.Duration(&f.timeout, time.Millisecond, param.Day), Doc: "how long the balancer waits for the answer to one try; default: as long as deadline, or else a minute"},
+		{Name: "timeout", Value: param.Duration(&f.timeout, time.Millisecond, param.Day), Doc: "how long the balancer waits for the response to one attempt; default: the value of `deadline` if set, otherwise one minute"},
 		{Name: "connect-timeout", Value: span(&f.Connect),
-			Doc: "how long it waits for a new connection. A try needs one, which takes a round trip, unless an earlier answer has left one idle. A paused process takes connections, and a crashed machine does not; default: connections are always there"},
-		{Name: "deadline", Value: span(&f.Deadline), Doc: "how long it waits for all tries together; default: no limit"},
+			Doc: "how long the balancer waits for a new connection to a machine. Each attempt opens a connection, which takes one round trip, unless it can reuse an idle one. " +
+				"A paused process accepts connections, but a crashed machine does not; default: connections are always already open"},
+		{Name: "deadline", Value: span(&f.Deadline), Doc: "how long the balancer waits in total, across all attempts; default: no limit"},
 		{Name: "retries", Value: param.Maybe(&f.retries, func(into *int64) param.Value { return param.Int(into, 0, 100) }),
 			Idle: param.Unless(func() bool { return f.retried() != 0 }, "retry-on is empty"),
-			Doc:  "tries after the first. With redispatch they are balanced anew, and without it they go to the same machine; default: one for each other machine with redispatch, and none without"},
+			Doc: "maximum number of retries after the first attempt. With `redispatch`, each retry is load-balanced again, otherwise it goes to the same machine; " +
+				"default: one per other machine with `redispatch`, and none without"},
 		{Name: "concurrent-retries", Value: param.OrOff(param.Int(&f.Concurrent, 1, 1<<32)), Idle: retrying(func() bool { return true }, ""),
-			Doc: "how many requests of one balancer may be in a retry at a time, like max_retries of Envoy's circuit breaker. Others fail without a retry; default: no limit"},
+			Doc: "maximum number of requests that one balancer retries at the same time, like max_retries in Envoy's circuit breaker. Requests over this limit fail without a retry; default: no limit"},
 		{Name: "retry-on", Value: failureList(&f.on, failureWords[:4]), Idle: param.Unless(func() bool { return f.rules().Retries > 0 }, "there are no retries"),
-			Doc: "the failures that are retried; connect: the connection was refused or timed out; reset: it broke; timeout: no answer came within timeout; error: the answer is an error, like a status from 500 on; default: all but error"},
-		{Name: "retry-writes", Value: param.Bool(&f.Writes), Idle: retrying(func() bool { return f.retried() != balancer.Unconnected }, "only connections are retried"),
+			Doc: "the types of failure that are retried; connect: the connection was refused or timed out; reset: the connection broke; " +
+				"timeout: no response came within `timeout`; error: an error response, like an HTTP 5xx; default: all except `error`"},
+		{Name: "retry-writes", Value: param.Bool(&f.Writes), Idle: retrying(func() bool { return f.retried() != balancer.Unconnected }, "only connection failures are retried"),
 			Doc: "true: a write that has reached a machine is retried like a read, so it may take effect twice; default: false"},
 		{Name: "avoid", Value: param.Choice(&f.Avoid, "tried last none", balancer.AvoidTried, balancer.AvoidLast, balancer.AvoidNone), Default: "tried",
 			Idle: retrying(func() bool { return f.service.redispatches() }, "redispatch is false"),
-			Doc:  "the machines that a redispatch passes over; tried: all that have had the request; last: the last one, if there is another and balance is not ip-hash"},
-		{Name: "pause", Value: param.Duration(&f.Pause, 0, param.Day), Idle: retrying(f.returns, "no retry goes to a machine that has refused"),
-			Doc: "the wait before a retry on the machine that has just refused, at most connect-timeout; default: 0s"},
+			Doc: "the machines that a redispatched retry avoids; tried: all machines that this request has already tried; " +
+				"last: the machine tried last, provided that there is another and `balance` is not `ip-hash`"},
+		{Name: "pause", Value: param.Duration(&f.Pause, 0, param.Day), Idle: retrying(f.returns, "no retry goes to a machine that has refused the connection"),
+			Doc: "delay before a retry to a machine that has just refused the connection, capped at `connect-timeout`; default: 0s"},
 		{Name: "cancel", Value: param.Choice(&f.Persists, "true false", false, true),
-			Doc: "true: a try ends when its caller hangs up; false: it stays open until its answer or time-out, which least-connections and eject see; default: true"},
+			Doc: "true: the balancer cancels an attempt when its caller disconnects; " +
+				"false: the attempt stays open until it gets a response or times out, so it still counts for `least-connections` and `eject`; default: true"},
 	}
 }
 

@@ -31,10 +31,11 @@ type route struct {
 
 func (o *options) routingParams() []param.Param {
 	return []param.Param{
-		{Name: "route", Value: param.MaybeGroup(&o.siteRoute, "kind"), Idle: param.Unless(o.hasSeveralFronts, "callers have no balancers at several sites to choose from"),
-			Doc: "how callers find a site that serves, such as the DNS failover of Route 53 between regions; default: direct"},
-		{Name: "prefer", Value: param.Text(&o.prefer), Idle: param.Unless(o.HasPassiveSite, "callers can turn to no other site"),
-			Doc: "the active sites of an active-passive service, such as east, a+b or a group of sites. The others are a standby, and get requests only while no active site serves; default: all sites are active"},
+		{Name: "route", Value: param.MaybeGroup(&o.siteRoute, "kind"), Idle: param.Unless(o.hasSeveralFronts, "the service does not have balancers at several sites"),
+			Doc: "how callers find a healthy site, for example by DNS failover between regions, as with Route 53; default: direct"},
+		{Name: "prefer", Value: param.Text(&o.prefer), Idle: param.Unless(o.HasPassiveSite, "there is no standby site to fail over to"),
+			Doc: "the active sites of an active-passive service, such as `east`, `a+b` or a group of sites. " +
+				"The other sites are standbys, and get requests only while no active site is serving; default: all sites are active"},
 	}
 }
 
@@ -42,23 +43,25 @@ func (r *route) Params() []param.Param {
 	withoutDNS := param.Unless(func() bool { return r.byDNS }, "the route's kind is not dns")
 	return append([]param.Param{
 		{Name: "kind", Value: param.Choice(&r.byDNS, "dns direct", true, false), Default: "dns",
-			Doc: "direct: callers know the balancers of all sites, and leave one that fails at once; dns: a name leads each caller to the nearest healthy site or group of sites, and the caller stays there until it looks the name up again"},
+			Doc: "how callers choose a site; direct: callers know the load balancers of all sites, and switch immediately when one fails; " +
+				"dns: DNS sends each caller to the nearest healthy site or group of sites, and the caller stays there until it resolves the name again"},
 		r.TTLParam(withoutDNS),
 		{Name: "by", Value: param.Word(&r.by, "checks"), Default: "checks", Idle: withoutDNS,
-			Doc: "dns only: what changes the address. Health checks go through a site's balancers, and pass if any machine answers. A site returns after threshold successes in a row"},
+			Doc: "what triggers a DNS failover, for `kind: dns`. Health checks go through a site's load balancers, and pass if any machine responds. " +
+				"A site is used again after `threshold` consecutive successful checks"},
 	}, r.CheckParams(withoutDNS)...)
 }
 
 // checkRouting finds the active sites, and returns what is wrong with the route.
 func (o *options) checkRouting(s *experiments.Scenario) (string, error) {
 	if o.siteRoute != nil && o.siteRoute.byDNS && o.balancer == inCaller {
-		return "route", errors.New("DNS leads to the load balancers of a site, and with balancer: caller there are none")
+		return "route", errors.New("DNS points to the load balancers of a site, but with `balancer: caller` there are none")
 	}
 	o.active = nil
 	for name := range strings.FieldsFuncSeq(o.prefer, func(r rune) bool { return r == '+' || r == ' ' }) {
 		sites := sitesNamed(s, name)
 		if o.machinesAt(sites) == 0 {
-			return "prefer", mistake.Unknownf(name, "%q is no site at which the service has a machine", name)
+			return "prefer", mistake.Unknownf(name, "%q is not a site at which the service has a machine", name)
 		}
 		o.active = append(o.active, sites...)
 	}

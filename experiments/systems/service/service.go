@@ -24,9 +24,10 @@ var files embed.FS
 func Kind() *experiments.System {
 	return &experiments.System{
 		Kind: "service",
-		Doc: "A service that handles requests and can call other systems. A request waits for a thread or a core of one machine. The machine works on it for the service time, " +
-			"makes the calls that it needs, and then answers. Each call can have policies around it: fallback ( bulkhead ( deadline ( retry ( breaker ( time-out ( attempt )))))). " +
-			"The first one is the outermost. Deadlines are passed on with the requests.",
+		Doc: "A stateless service that handles requests and can call other systems. Use it for web servers, APIs and workers. " +
+			"A request queues for a thread or core on one machine. The machine processes it for the service time, makes its downstream calls, and then responds.\n\n" +
+			"Each call can be wrapped in resilience policies. From outermost to innermost, they are: fallback, bulkhead, deadline, retry, circuit breaker, timeout. " +
+			"By default, a request's deadline is propagated to its downstream calls.",
 		Differences: differences,
 		Facts:       []string{experiments.HalfOpenFact, unboundedCall, lazyPool, emptyProxy, emptyBalancer, siteFailover, unplacedPods, overcommitted, blockedDrain},
 		Exceptions:  exceptions(),
@@ -119,14 +120,14 @@ func (f *farm) Present() int64 { return f.ledger.Present() }
 func (f *farm) Members() []nodes.ID { return f.machines }
 
 func exceptions() (all []experiments.Exception) {
-	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "connections.active", Reason: "A service runs no queries, and refuses connections.active."})
-	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "missing-calls", Reason: "The key missing-calls changes no run. It adds a caveat to the answers."})
+	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "connections.active", Reason: "A service runs no database queries, so setting `connections.active` is an error."})
+	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "missing-calls", Reason: "The key `missing-calls` does not affect the simulation. It only adds a caveat to the results."})
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "calls.helper.optional beside calls.helper.wait: false",
-		Reason: "Beside wait: false, optional changes no run. It says whether a request is fulfilled without the call."})
+		Reason: "On a call with `wait: false`, `optional` does not affect the simulation. It only decides whether the request counts as completed (`fulfilled`) if that call fails."})
 	for _, key := range []string{"branches", "calls.helper.when", "endpoints.helper.calls.helper.when"} {
-		all = append(all, experiments.Exception{Law: experiments.Effect, Case: key, Reason: "The keys branches and when act only together."})
+		all = append(all, experiments.Exception{Law: experiments.Effect, Case: key, Reason: "The keys `branches` and `when` have an effect only when both are set."})
 	}
 	all = append(all, experiments.Exception{Law: experiments.Effect, Case: "eject.longest beside proxy: envoy",
-		Reason: "Envoy ends ejections only every 10 s, so a limit on their growth shows only in long runs."})
+		Reason: "Envoy checks for expired ejections only every 10 s, so with `proxy: envoy`, `eject.longest` makes a difference only in long runs."})
 	return all
 }

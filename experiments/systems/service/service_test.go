@@ -55,8 +55,8 @@ func ExampleKind() {
 		fmt.Println(event.Name, "–", event.Doc)
 	}
 	// Output:
-	// removed – a balancer did not use a machine, because of health checks or errors
-	// rejected – requests found the queue full
+	// removed – a load balancer took a machine out of rotation, because of failed health checks or errors
+	// rejected – requests were rejected because the queue was full
 }
 
 // What is wrong with a call is said where it stands.
@@ -76,7 +76,7 @@ func TestWrongServices(t *testing.T) {
 		{"systems.front.calls.pay.breaker={failure-rate: 0%}", "at least 1%"},
 		{"systems.front.calls.pay.breaker={growth: 2, wait: 10s, wait-max: 5s}", "the longest wait, 5s, is shorter than the first, 10s"},
 		{"systems.front.calls.pay.bulkhead={wait: 1s, queue: 1}", ""},
-		{"systems.front.calls.pay={key: user}", "what is passed on keeps its key: say what pay is to do with this one"},
+		{"systems.front.calls.pay={key: user}", "a forwarded request keeps its key: to use another key, name the operation to call on \"pay\""},
 		{"systems.front.calls.pay={do: write, key: user}", ""},
 		{"systems.front.calls={nobody: {}}", `there is no system "nobody"`},
 		{"systems.front.calls={front: {}}", "front calls itself, front → front: such calls have no end"},

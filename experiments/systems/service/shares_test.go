@@ -66,7 +66,7 @@ func TestASecondStoreGetsTheSameOperations(t *testing.T) {
 }
 
 func TestSharesThatDoNotAddUp(t *testing.T) {
-	for setting, want := range map[string]string{"share=80%": "add up to 110%", "share=7%": "add up to 37%", "chance=1%": "not both"} {
+	for setting, want := range map[string]string{"share=80%": "add up to 110%", "share=7%": "add up to 37%", "chance=1%": "cannot have both"} {
 		file, err := decode.File("routed", []byte(routed), []string{"systems.gateway.calls.x." + setting}, systems.Builtin())
 		said := fmt.Sprint(err)
 		if err == nil {

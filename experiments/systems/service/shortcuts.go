@@ -20,7 +20,7 @@ func (o *options) Shortcuts() (all []judge.Shortcut) {
 		}
 		all = append(all, judge.Shortcut{
 			Key: "rate-limit", Value: fmt.Sprintf(value, burst), Effect: judge.Harms,
-			Says: "the quota of %s is used up, so that only its rate is left",
+			Says: "the burst quota of %q is used up, so only its sustained rate is allowed",
 		})
 	}
 	if a := o.autoscale; a != nil && a.Max > o.Machines() {
@@ -36,7 +36,7 @@ func (o *options) Shortcuts() (all []judge.Shortcut) {
 		}
 		all = append(all, judge.Shortcut{
 			Key: "machines", Value: value, Effect: judge.Helps,
-			Says: "%s begins with all the pods that its autoscaler allows",
+			Says: "service %q begins with all the pods that its autoscaler allows",
 		})
 	}
 	return all

@@ -11,7 +11,7 @@ import (
 
 // removed is what services tell of, besides what their machines do. It counts once, however
 // many balancers agree.
-var removed = &nodes.Event{Name: "removed", Noun: "removal", Doc: "a balancer did not use a machine, because of health checks or errors"}
+var removed = &nodes.Event{Name: "removed", Noun: "removal", Doc: "a load balancer took a machine out of rotation, because of failed health checks or errors"}
 
 // opinion is something that lasts as long as any balancer holds it.
 type opinion struct {

@@ -12,14 +12,14 @@ import (
 
 // What a log tells its users.
 var (
-	elected   = &nodes.Event{Name: "new-leader", Noun: "change of leader", Frequent: true, Unit: "changes of leader", Doc: "partitions got a new leader"}
-	unclean   = &nodes.Event{Name: "unclean-election", Noun: "unclean election", Doc: "a partition got a leader that may lack committed records"}
+	elected   = &nodes.Event{Name: "new-leader", Noun: "change of leader", Frequent: true, Unit: "changes of leader", Doc: "topic partitions got a new leader"}
+	unclean   = &nodes.Event{Name: "unclean-election", Noun: "unclean election", Doc: "a topic partition got a leader that may lack committed records"}
 	shrunk    = &nodes.Event{Name: "out-of-sync", Unit: "removed replicas", Frequent: true, Doc: "replicas were removed from an in-sync set"}
-	fenced    = &nodes.Event{Name: "fenced", Noun: "fenced broker", Doc: "the controller gave up a broker whose session had ended"}
+	fenced    = &nodes.Event{Name: "fenced", Noun: "fenced broker", Doc: "the controller fenced a broker whose session had expired"}
 	truncated = &nodes.Event{Name: "truncated", Unit: "truncated records", Frequent: true, Doc: "followers deleted records that their leader does not have"}
-	assigned  = &nodes.Event{Name: "rebalance", Doc: "the partitions were dealt to the consumers of a group, for the first time or anew"}
-	evicted   = &nodes.Event{Name: "poll-timeout", Noun: "poll time-out", Doc: "a consumer left its group, because its records took longer than the poll interval"}
-	forgotten = &nodes.Event{Name: "metadata-lost", Noun: "loss of metadata", Fatal: true, Doc: "the controllers have lost what they had told the brokers"}
+	assigned  = &nodes.Event{Name: "rebalance", Doc: "topic partitions were assigned or reassigned to the consumers of a group"}
+	evicted   = &nodes.Event{Name: "poll-timeout", Noun: "poll timeout", Doc: "a consumer left its group, because handling the records of one poll took longer than `poll-interval`"}
+	forgotten = &nodes.Event{Name: "metadata-lost", Noun: "loss of metadata", Fatal: true, Doc: "the controllers lost metadata that they had already sent to the brokers"}
 	reset     = &nodes.Event{Name: "offset-expired", Unit: "expired offsets", Frequent: true, Doc: "consumers jumped ahead, because their next records had expired"}
 
 	// Events lists them.

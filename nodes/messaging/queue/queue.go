@@ -27,10 +27,10 @@ var (
 // What a queue tells its users.
 var (
 	Redelivered  = &nodes.Event{Name: "redelivered", Unit: "redeliveries", Frequent: true, Doc: "messages were delivered again because nobody had acknowledged them"}
-	DeadLettered = &nodes.Event{Name: "dead-lettered", Unit: "dead letters", Frequent: true, Doc: "messages were put aside after too many deliveries"}
+	DeadLettered = &nodes.Event{Name: "dead-lettered", Unit: "dead letters", Frequent: true, Doc: "messages were moved to the dead-letter queue after too many deliveries"}
 	Dropped      = &nodes.Event{Name: "dropped", Unit: "dropped messages", Frequent: true, Doc: "messages were deleted after too many deliveries"}
-	unanswered   = &nodes.Event{Name: "worker-gone", Unit: "unanswered deliveries", Frequent: true, Doc: "deliveries ended because their worker was gone"}
-	expired      = &nodes.Event{Name: "aged-out", Unit: "expired messages", Frequent: true, Doc: "messages were deleted because they were older than the retention"}
+	unanswered   = &nodes.Event{Name: "worker-gone", Unit: "unanswered deliveries", Frequent: true, Doc: "deliveries failed because their worker was down or unreachable"}
+	expired      = &nodes.Event{Name: "aged-out", Unit: "expired messages", Frequent: true, Doc: "messages were deleted because they were older than the retention period"}
 
 	// Events lists them. A group also tells of Elected, and of the snapshots of package host.
 	Events = []*nodes.Event{Redelivered, DeadLettered, Dropped, expired, unanswered}
@@ -124,7 +124,7 @@ const DeliveriesMax = 1000
 func (o Options) Validate() error {
 	switch {
 	case o.Visibility < 0:
-		return fmt.Errorf("a visibility time-out of %v: must not be negative", o.Visibility)
+		return fmt.Errorf("a visibility timeout of %v: must not be negative", o.Visibility)
 	case o.Deliveries < 0 || o.Deliveries > DeliveriesMax:
 		return fmt.Errorf("%d deliveries: want 1 to %d", o.Deliveries, DeliveriesMax)
 	case o.Prefetch < 0:
@@ -134,7 +134,7 @@ func (o Options) Validate() error {
 	case o.Requeue != nil && *o.Requeue < 0:
 		return fmt.Errorf("a requeue after %v: must not be negative", *o.Requeue)
 	case min(o.Retention, o.WorkerTimeout) < 0:
-		return fmt.Errorf("a retention of %v and a worker time-out of %v: neither may be negative", o.Retention, o.WorkerTimeout)
+		return fmt.Errorf("a retention of %v and a worker timeout of %v: neither may be negative", o.Retention, o.WorkerTimeout)
 	case o.Late > AlwaysDeletes:
 		return fmt.Errorf("there is no rule %d for late acknowledgements", o.Late)
 	case (o.Dial == nil) != (o.Verb == nil):

@@ -157,16 +157,16 @@ type Census struct {
 var (
 	rolling    = &nodes.Event{Name: "rollout", Doc: "pods were replaced by those of another version"}
 	stalled    = &nodes.Event{Name: "stalled", Noun: "stalled rollout", Doc: "a rollout made no progress within its deadline"}
-	rolledBack = &nodes.Event{Name: "rollback", Doc: "the controller took a version back by itself"}
-	restarted  = &nodes.Event{Name: "restarted", Noun: "restart", Doc: "a process ended, or failed its probes, and the kubelet started it again"}
-	backingOff = &nodes.Event{Name: "back-off", Doc: "the kubelet waited before it started a process again"}
-	replaced   = &nodes.Event{Name: "replaced", Noun: "replacement", Doc: "a pod was given up, because its machine was silent"}
+	rolledBack = &nodes.Event{Name: "rollback", Doc: "the controller automatically rolled back a new version"}
+	restarted  = &nodes.Event{Name: "restarted", Noun: "restart", Doc: "a process exited, or failed its probes, and the kubelet started it again"}
+	backingOff = &nodes.Event{Name: "back-off", Doc: "the kubelet delayed the restart of a process (CrashLoopBackOff)"}
+	replaced   = &nodes.Event{Name: "replaced", Noun: "replacement", Doc: "a pod was replaced, because its machine was unreachable"}
 	drained    = &nodes.Event{Name: "drained", Noun: "drained pod", Doc: "a pod was evicted for maintenance"}
-	scaledUp   = &nodes.Event{Name: "scaled-up", Noun: "step up", Unit: "added pods", Doc: "the autoscaler added pods"}
-	scaledDown = &nodes.Event{Name: "scaled-down", Noun: "step down", Unit: "removed pods", Doc: "the autoscaler removed pods"}
+	scaledUp   = &nodes.Event{Name: "scaled-up", Noun: "scale-up", Unit: "added pods", Doc: "the autoscaler added pods"}
+	scaledDown = &nodes.Event{Name: "scaled-down", Noun: "scale-down", Unit: "removed pods", Doc: "the autoscaler removed pods"}
 
 	// Unschedulable is an event only on shared nodes.
-	Unschedulable = &nodes.Event{Name: "unschedulable", Noun: "wait for a node", Doc: "a pod was pending, because it fitted on no node"}
+	Unschedulable = &nodes.Event{Name: "unschedulable", Noun: "wait for a node", Doc: "a pod was pending, because no node could take it"}
 
 	// Events lists those of any deployment.
 	Events = []*nodes.Event{rolling, stalled, rolledBack, restarted, backingOff, replaced, drained, scaledUp, scaledDown}

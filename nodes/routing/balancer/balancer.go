@@ -79,7 +79,7 @@ func (o Options) Validate() error {
 	case len(o.Targets) == 0:
 		return fmt.Errorf("a balancer without targets has nobody to ask")
 	case o.Timeout < 0:
-		return fmt.Errorf("a time-out of %v must not be negative", o.Timeout)
+		return fmt.Errorf("a timeout of %v must not be negative", o.Timeout)
 	case o.Panic < 0 || o.Panic > 100:
 		return fmt.Errorf("a panic threshold of %d %%: from 0 to 100", o.Panic)
 	}

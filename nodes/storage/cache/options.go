@@ -63,9 +63,9 @@ type Options struct {
 
 // The events that a cache reports.
 var (
-	Revalidating = &nodes.Event{Name: "stale-while-revalidate", Unit: "stale answers during a fetch", Frequent: true, Doc: "expired values were served while the cache fetched them again"}
-	Purged       = &nodes.Event{Name: "purged", Unit: "purged keys", Frequent: true, Doc: "machines were told to forget keys that had been written through other machines"}
-	Stale        = &nodes.Event{Name: "stale-if-error", Unit: "stale answers after an error", Frequent: true, Doc: "expired values were served because the store did not answer"}
+	Revalidating = &nodes.Event{Name: "stale-while-revalidate", Unit: "stale responses during a refresh", Frequent: true, Doc: "expired values were served while the cache fetched them again"}
+	Purged       = &nodes.Event{Name: "purged", Unit: "purged keys", Frequent: true, Doc: "cache machines were told to invalidate keys that had been written through other machines"}
+	Stale        = &nodes.Event{Name: "stale-if-error", Unit: "stale responses after an error", Frequent: true, Doc: "expired values were served because the store was unavailable"}
 )
 
 // Validate returns what is wrong with the options, or nil.

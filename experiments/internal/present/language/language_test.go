@@ -72,7 +72,7 @@ var sentences = [][2]string{
 	{"calls(users, failed), 0 to 2000, first run of each variant, 0s to 46m", "各方案首次运行中的 calls(users, failed)，范围 0 至 2000，时间 0s 至 46m"},
 	{"line 1: this is not UTF-8; save the file as UTF-8", "第 1 行：文件的编码不是 UTF-8；请以 UTF-8 编码重新保存"},
 	{`line 5: no key; "：" is a full-width character: type the ASCII ": " instead`, "第 5 行：no key；“：”是全角字符：请改用半角的“: ”"},
-	{"time of a request at reads", "reads 的请求耗时"}, // a name is no word
+	{"response time of reads", "reads 的请求耗时"}, // a name is no word
 	{"5.282 s: since 2.000 s 108 requests of left had no success because of cut: 100 were never answered, 1 was refused",
 		"5.282 s：自 2.000 s 起，left 有 108 个请求因故障 cut 而未成功：100 个始终没有响应，1 个被拒绝"},
 	{"11:06:41.010: store: suspicion at store.2 until the end", "11:06:41.010：store 的 store.2：怀疑主节点宕机，持续到运行结束"},
@@ -81,7 +81,7 @@ var sentences = [][2]string{
 	{"reads", ""},
 	{"Backup", ""},
 	{"0% of requests from \"left\" succeeded within the deadline, unless it rained.", ""},
-	{"The mean time of a request at the shop was 5 ms.", ""},
+	{"The mean response time of the shop was 5 ms.", ""},
 	{"What they are told. Mostly lies.", ""},
 	{"\xff{name}", ""},
 }

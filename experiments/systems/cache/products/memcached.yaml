@@ -1,12 +1,12 @@
 title: memcached
 version: "1.6"
-about: Machines that share the keys, with plain get, set and delete. The key calls names the store that is asked after a miss. Without it, a miss is an empty answer, and a hit spares no other call.
+about: A sharded cache with plain get, set and delete. `calls` names the store to read after a miss. Without `calls`, a miss returns nothing, and a hit saves no other call.
 measured: No. The values are from its source and documentation.
 example: "{kind: memcached, machines: 3, calls: {db: {}}, settings: {exptime: 60}}"
 settings:
-  memory-limit: {default: 64, min: 1, also: [m, -m, CACHESIZE], doc: "megabytes of each machine; an item is taken to need 1 KiB", source: settings_init in memcached.c}
-  conn-limit: {default: 1024, min: 1, also: [c, -c, maxconns, MAXCONN], doc: connections that a machine takes, source: settings_init in memcached.c}
-  exptime: {default: 0, unit: s, max: 2592000, doc: the time to live that clients give an item; 0 is none, source: protocol.txt}
+  memory-limit: {default: 64, min: 1, also: [m, -m, CACHESIZE], doc: "memory per machine in megabytes; each item is assumed to need 1 KiB", source: settings_init in memcached.c}
+  conn-limit: {default: 1024, min: 1, also: [c, -c, maxconns, MAXCONN], doc: maximum connections per machine, source: settings_init in memcached.c}
+  exptime: {default: 0, unit: s, max: 2592000, doc: the time to live that clients give an item; 0 means no expiry, source: protocol.txt}
 keys:
   size: "${memory-limit * 1024 min 10000000 / machines}"
   connections: {max: "${conn-limit}"}
@@ -23,8 +23,8 @@ differences:
   - id: cache-aside
     direction: pessimistic
     when: hit(crash|kill|pause|amnesia) >= machines and failed-calls > 0
-    text: "Applications go on without it while all of it is down. Here requests fail, unless the call has a fallback, such as the store."
+    text: "Real applications bypass the cache when all of it is down. Here requests fail, unless the call has a fallback, such as the store."
   - id: rehashing
     when: hit(crash|kill|pause|amnesia) > 0 and machines - hit(crash|kill|pause|amnesia) > 1
-    text: Clients spread the keys of a dead server over all others, or do not move them. Here one machine gets them all.
-  - {text: "It counts bytes, and evicts within classes of sizes. Here the key size counts items."}
+    text: Real clients spread a failed server's keys over all other servers, or do not move them. Here one machine gets them all.
+  - {text: "memcached limits memory in bytes, and evicts within each slab class. Here `size` is a number of items."}

@@ -1,32 +1,32 @@
 title: Kafka
 version: "4.1"
-about: One topic, with KRaft controllers, Java producers and the groups that read it.
+about: One topic, with KRaft controllers, Java producers and consumer groups.
 measured: No. Its defaults are from Kafka's source.
 example: "{kind: kafka, brokers: 3, settings: {min.insync.replicas: 2}}"
 sections: [broker, server, topic, config, producer, consumer, kafka, cfg, spring, properties]
 specific: [topic, partitions, producer, consumer] # Topic Configs: they override the defaults of the server
 general: [broker, server]
 settings:
-  replication.factor: {default: 3, min: 1, max: 9, also: [default.replication.factor], doc: copies of a partition, source: "the usual choice; Kafka's own default is 1"}
-  min.insync.replicas: {default: 1, min: 1, max: 9, doc: copies that a commit needs, source: ServerLogConfigs}
-  acks: {default: all, values: [all], min: -1, max: 1, doc: who must have a record, source: ProducerConfig}
-  unclean.leader.election.enable: {default: "false", values: ["true", "false"], doc: a stale replica may lead, source: LogConfig}
-  auto.offset.reset: {default: latest, values: [latest, earliest], doc: where to go without an offset, source: ConsumerConfig}
-  offsets.topic.replication.factor: {default: 3, min: 1, max: 9, doc: copies of the offsets, source: GroupCoordinatorConfig}
-  retention.ms: {default: 604800000, unit: ms, min: 1, values: ["-1"], also: [log.retention.ms], doc: how long records stay, source: LogConfig}
-  log.retention.hours: {default: 168, unit: h, min: 1, values: ["-1"], yields-to: [retention.ms, log.retention.minutes], doc: the same without retention.ms, source: server.properties}
-  log.retention.minutes: {unit: m, min: 1, values: ["-1"], yields-to: [retention.ms], doc: the same; it overrides the hours, source: ServerLogConfigs}
-  num.partitions: {default: 1, min: 1, max: 1000, also: [partitions], doc: of the topic, source: server.properties}
-  session.timeout.ms: {default: 45000, unit: ms, min: 3, doc: until a consumer is missed, source: ConsumerConfig}
-  max.poll.interval.ms: {default: 300000, unit: ms, min: 1, doc: time for one poll's records, source: ConsumerConfig}
-  max.poll.records: {default: 500, min: 1, max: 1000000, doc: records of one poll, source: ConsumerConfig}
+  replication.factor: {default: 3, min: 1, max: 9, also: [default.replication.factor], doc: replicas per partition, source: "the usual choice; Kafka's own default is 1"}
+  min.insync.replicas: {default: 1, min: 1, max: 9, doc: in-sync replicas needed to commit, source: ServerLogConfigs}
+  acks: {default: all, values: [all], min: -1, max: 1, doc: replicas that must acknowledge a record, source: ProducerConfig}
+  unclean.leader.election.enable: {default: "false", values: ["true", "false"], doc: an out-of-sync replica may become leader, source: LogConfig}
+  auto.offset.reset: {default: latest, values: [latest, earliest], doc: where a consumer resumes without a valid offset, source: ConsumerConfig}
+  offsets.topic.replication.factor: {default: 3, min: 1, max: 9, doc: replicas of the committed offsets, source: GroupCoordinatorConfig}
+  retention.ms: {default: 604800000, unit: ms, min: 1, values: ["-1"], also: [log.retention.ms], doc: how long records are kept, source: LogConfig}
+  log.retention.hours: {default: 168, unit: h, min: 1, values: ["-1"], yields-to: [retention.ms, log.retention.minutes], doc: retention in hours; used if retention.ms is not set, source: server.properties}
+  log.retention.minutes: {unit: m, min: 1, values: ["-1"], yields-to: [retention.ms], doc: retention in minutes; overrides log.retention.hours, source: ServerLogConfigs}
+  num.partitions: {default: 1, min: 1, max: 1000, also: [partitions], doc: number of partitions in the topic, source: server.properties}
+  session.timeout.ms: {default: 45000, unit: ms, min: 3, doc: time to detect a failed consumer, source: ConsumerConfig}
+  max.poll.interval.ms: {default: 300000, unit: ms, min: 1, doc: time limit for handling the records of one poll, source: ConsumerConfig}
+  max.poll.records: {default: 500, min: 1, max: 1000000, doc: maximum records per poll, source: ConsumerConfig}
   enable.auto.commit: {default: "true", values: ["true", "false"], doc: "false: commit after each poll", source: ConsumerConfig}
-  enable.idempotence: {default: "true", values: ["true", "false"], doc: retries make no duplicates, source: ProducerConfig}
-  max.in.flight.requests.per.connection: {default: 5, min: 1, max: 10000, doc: unanswered requests, source: ProducerConfig}
-  request.timeout.ms: {default: 30000, unit: ms, min: 1, outside: [consumer, broker, server], doc: a producer's wait for an answer, source: ProducerConfig}
-  delivery.timeout.ms: {default: 120000, unit: ms, min: 1, doc: how long a producer tries, source: ProducerConfig}
-  replica.lag.time.max.ms: {default: 30000, unit: ms, min: 1, doc: until a follower is out of sync, source: ReplicationConfigs}
-  broker.session.timeout.ms: {default: 9000, unit: ms, min: 3, doc: until a broker is fenced, source: KRaftConfigs}
+  enable.idempotence: {default: "true", values: ["true", "false"], doc: producer retries create no duplicates, source: ProducerConfig}
+  max.in.flight.requests.per.connection: {default: 5, min: 1, max: 10000, doc: maximum unacknowledged requests of a producer, source: ProducerConfig}
+  request.timeout.ms: {default: 30000, unit: ms, min: 1, outside: [consumer, broker, server], doc: how long a producer waits for a response, source: ProducerConfig}
+  delivery.timeout.ms: {default: 120000, unit: ms, min: 1, doc: how long a producer keeps retrying a record, source: ProducerConfig}
+  replica.lag.time.max.ms: {default: 30000, unit: ms, min: 1, doc: time until a lagging follower is out of sync, source: ReplicationConfigs}
+  broker.session.timeout.ms: {default: 9000, unit: ms, min: 3, doc: time until an unresponsive broker is fenced, source: KRaftConfigs}
 architectures:
   - {title: ZooKeeper mode, settings: [zookeeper.connect]}
 keys:
@@ -63,8 +63,8 @@ cases:
   - when: given(replication.factor) and replication.factor > machines
     warn: Kafka refuses a replication.factor of ${replication.factor} with fewer brokers. Here it is ${machines}.
   - when: given(offsets.topic.replication.factor) and offsets.topic.replication.factor > machines
-    warn: No group of Kafka can start with fewer brokers than offsets.topic.replication.factor. Here it is ${machines}.
-  - {when: delivery.timeout.ms max max.poll.interval.ms > 24h, warn: Time-outs of more than a day are modelled as one day.}
+    warn: In Kafka, no consumer group can start with fewer brokers than offsets.topic.replication.factor. Here it is ${machines}.
+  - {when: delivery.timeout.ms max max.poll.interval.ms > 24h, warn: Timeouts of more than a day are modelled as one day.}
   - {when: key(replicas) > 1 and given(replicas) and machines-of-sites <= 1, keys: {brokers: "${key(replicas)}"}} # each copy needs a broker
   - when: min.insync.replicas > key(replicas) # Partition.scala, effectiveMinIsr
     keys: {min-insync: "${key(replicas)}"}
@@ -73,14 +73,14 @@ differences:
   - id: default-replication
     direction: optimistic
     when: given(replication.factor) = false and given(replicas) = false and machines > 1 and events(fenced) > 0
-    text: A topic made without a replication.factor has one copy, and stops with its broker. Here it has up to 3.
+    text: A topic created without a replication.factor has one replica, and fails with its broker. Here it has up to 3.
   - id: segment-retention
     direction: pessimistic
     when: events(offset-expired) > 0 or skipped-expiry
-    text: It deletes only whole segments, every 5 minutes, so records last longer and fewer may be lost.
+    text: Kafka deletes only whole segments, every 5 minutes, so real records last longer and fewer may be lost.
   - id: clean-shutdown
     direction: pessimistic
     when: hit(kill:broker) = 1 and events(fenced) > 1
-    text: A broker that is shut down cleanly hands over at once. Here a kill is always SIGKILL.
-  - text: With latest, a new group skips what came before it joined. Here it does not.
-  - text: Transactions, static members and cooperative rebalancing are left out.
+    text: A broker that is shut down cleanly hands off leadership at once. Here `kill` is always SIGKILL.
+  - text: With auto.offset.reset=latest, a new consumer group skips existing records. Here it reads them.
+  - text: Transactions, static membership and cooperative rebalancing are not modelled.

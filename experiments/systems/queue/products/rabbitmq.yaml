@@ -1,21 +1,21 @@
 title: RabbitMQ
 version: "4.2"
-about: One quorum queue with a member on each machine. Publishers wait for confirms, and workers reject and requeue what fails.
+about: One quorum queue with a replica on each machine. Publishers wait for confirms, and workers reject and requeue messages that fail.
 measured: Failovers and the delivery limit, on three nodes of 4.2.5. A frozen consumer, on 3.10.8.
 example: "{kind: rabbitmq, machines: 3, settings: {aten.poll_interval: 2000}}"
 sections: [arguments, definition, policy, queue, rabbit]
 settings:
-  x-queue-type: {default: quorum, values: [quorum, classic, stream], also: [default_queue_type], doc: classic has one copy and no limit, source: "the replicated type; RabbitMQ's own default is classic"}
-  delivery-limit: {default: 20, min: -1, max: 999, also: [x-delivery-limit], lowest: true, doc: "redeliveries; -1: no limit", source: rabbit_quorum_queue.erl}
-  dead-letter-exchange: {also: [x-dead-letter-exchange], specific: [x-dead-letter-exchange], doc: "without one, the limit drops messages", source: the guide Quorum Queues}
-  message-ttl: {default: none, values: [none], unit: ms, min: 1, also: [x-message-ttl], lowest: true, doc: how long messages stay, source: rabbit_quorum_queue.erl}
-  prefetch_count: {default: 0, min: 0, max: 65535, also: [prefetch], doc: "for each worker; 0: 2,000", source: rabbit.app}
+  x-queue-type: {default: quorum, values: [quorum, classic, stream], also: [default_queue_type], doc: a classic queue has one replica and no delivery limit, source: "the replicated type; RabbitMQ's own default is classic"}
+  delivery-limit: {default: 20, min: -1, max: 999, also: [x-delivery-limit], lowest: true, doc: "maximum redeliveries; -1: no limit", source: rabbit_quorum_queue.erl}
+  dead-letter-exchange: {also: [x-dead-letter-exchange], specific: [x-dead-letter-exchange], doc: "if not set, messages are dropped at the delivery limit", source: the guide Quorum Queues}
+  message-ttl: {default: none, values: [none], unit: ms, min: 1, also: [x-message-ttl], lowest: true, doc: how long messages are kept, source: rabbit_quorum_queue.erl}
+  prefetch_count: {default: 0, min: 0, max: 65535, also: [prefetch], doc: "maximum unacknowledged messages per worker; 0 means 2,000", source: rabbit.app}
   consumer_timeout:
-    {default: 1800000, unit: ms, min: 1, max: 86400000, also: [x-consumer-timeout], doc: time for a job, source: rabbit.app,
+    {default: 1800000, unit: ms, min: 1, max: 86400000, also: [x-consumer-timeout], doc: time limit for acknowledging a message, source: rabbit.app,
     specific: [x-consumer-timeout, arguments, policy, definition, queue], lowest: true}
-  heartbeat: {default: 60, unit: s, min: 0, max: 65535, doc: a silent worker is dropped after two to three, source: rabbit.app}
-  aten.poll_interval: {default: 5000, unit: ms, min: 10, also: [raft.adaptive_failure_detector.poll_interval], doc: between looks for a silent leader, source: a running node}
-  net_ticktime: {default: 60, unit: s, min: 1, also: [kernel.net_ticktime], doc: until a silent node is disconnected, source: a running node}
+  heartbeat: {default: 60, unit: s, min: 0, max: 65535, doc: an unresponsive worker is disconnected after two to three times this long, source: rabbit.app}
+  aten.poll_interval: {default: 5000, unit: ms, min: 10, also: [raft.adaptive_failure_detector.poll_interval], doc: time between checks for an unresponsive leader, source: a running node}
+  net_ticktime: {default: 60, unit: s, min: 1, also: [kernel.net_ticktime], doc: time until an unresponsive node is disconnected, source: a running node}
 keys:
   deliveries: "${delivery-limit + 1}" # measured: 21 by default
   dead-letters: false                 # the guide Quorum Queues, on poison messages
@@ -35,7 +35,7 @@ cases:
   - {when: prefetch_count = 0, keys: {prefetch: 2000}} # rabbit_fifo_client.erl
   - {when: heartbeat = 0s, keys: {worker-timeout: "${consumer_timeout max 1s}"}} # heartbeats are off
   - when: x-queue-type = classic and machines > 1
-    refuse: "a classic queue lives on one node: say machines: 1, or x-queue-type: quorum"
+    refuse: "a classic queue lives on one node: set machines: 1, or x-queue-type: quorum"
   - when: given(machines) = false and machines-of-sites > 1
     warn: "it has one machine, although the sites have ${machines-of-sites}. Say how many it has, as in machines: ${machines-of-sites}"
 architectures:
@@ -46,31 +46,31 @@ differences:
   - id: default-queue-type
     direction: optimistic
     when: given(x-queue-type) = false and machines > 1 and hit(crash|kill|pause|amnesia|partition|one-way|dead-disk) + events(elected) > 1
-    text: A queue made without x-queue-type is classic, has one copy, and stops with its node. Here it is a quorum queue.
+    text: A queue declared without x-queue-type is classic, has one replica, and fails with its node. Here it is a quorum queue.
   - id: delivery-limit
     when: events(dropped|dead-lettered) > 0
-    text: From 4.3 on, basic.nack and consumer time-outs do not count towards the limit, so such messages circle for ever.
+    text: From 4.3 on, basic.nack and consumer timeouts do not count towards the delivery limit, so such messages are redelivered forever.
   - id: default-delivery-limit
     when: given(x-queue-type) = false and given(delivery-limit) = false and given(deliveries) = false and events(dropped|dead-lettered) > 0
-    text: A queue made without x-queue-type is classic, and has no delivery limit. Here it is a quorum queue.
+    text: A queue declared without x-queue-type is classic, and has no delivery limit. Here it is a quorum queue.
   - id: leader-change-redelivery
     direction: pessimistic
     when: events(elected) > 1 and events(redelivered) > 0
-    text: Consumers on other nodes keep their messages when the leader changes, so fewer are repeated.
+    text: Real consumers on other nodes keep their messages when the leader changes, so fewer are redelivered than here.
   - id: held-publications
     when: machines > 1 and events(elected) > 1 and hit(crash|kill|pause|partition) * 2 >= machines and hit(crash|kill|pause) < machines
-    text: Its nodes hold publications while there is no leader, and deliver them later. Here they fail, so fewer arrive or are doubled.
+    text: Real nodes hold published messages until there is a leader. Here publishing fails, so fewer messages arrive, and fewer are duplicated.
   - id: publisher-error
     direction: optimistic
     when: hit(kill) >= machines
-    text: "A publisher gets an error when no node is up. Here it tries again until its deadline: say reconnect: 0s."
+    text: "A publisher gets an error when no node is up. Here it retries until its deadline: set reconnect: 0s."
   - id: dead-consumer
     direction: pessimistic
     when: events(worker-gone) > 0 and key(dispatch) = balanced
-    text: A dead consumer gets one prefetch at most. Here it gets messages until its balancer notices, so more are late.
+    text: A failed consumer gets at most its prefetch count. Here it gets messages until its balancer notices, so more are late.
   - id: majority-wiped
     when: machines > 1 and hit(amnesia) * 2 >= machines
-    text: It stays down if a majority has lost its data. Here it goes on, and may lose messages.
+    text: A real queue stays down if a majority has lost its data. Here it keeps running, and may lose messages.
   - id: expired-dead-letters
     direction: pessimistic
     when: events(aged-out) > 0 and key(dead-letters) = true or skipped-expiry and key(dead-letters) = true
@@ -78,4 +78,4 @@ differences:
   - id: three-members
     direction: optimistic
     when: machines > 3 and hit(crash|kill|pause|amnesia) > 1
-    text: By default a queue has only 3 members, so it can stop with 2 nodes.
+    text: By default a real queue has only 3 replicas, so losing 2 nodes can stop it.

@@ -1,14 +1,14 @@
 title: Amazon SQS
 version: "2012-11-05"
-about: One queue. It is managed, so it fails only if a fault names it.
+about: One queue. It is a managed service, so it fails only if a fault targets it by name.
 measured: No. Its defaults are from the API reference.
 example: "{kind: sqs, settings: {VisibilityTimeout: 60, maxReceiveCount: 5}}"
 sections: [Attributes, Properties, RedrivePolicy, redrive_policy]
 settings:
   VisibilityTimeout: {default: 30, unit: s, min: 0, max: 43200, also: [visibility_timeout_seconds], doc: how long a received message is hidden, source: CreateQueue}
-  maxReceiveCount: {default: none, values: [none], min: 1, max: 1000, doc: deliveries until it is a dead letter; 10 in a RedrivePolicy without it, source: "CreateQueue, RedrivePolicy"}
-  MessageRetentionPeriod: {default: 345600, unit: s, min: 60, max: 1209600, also: [message_retention_seconds], doc: how long messages stay, source: CreateQueue}
-  FifoQueue: {default: "false", values: ["true", "false"], also: [fifo_queue], doc: each key is a message group, source: CreateQueue}
+  maxReceiveCount: {default: none, values: [none], min: 1, max: 1000, doc: deliveries before a message is dead-lettered; 10 if a RedrivePolicy omits it, source: "CreateQueue, RedrivePolicy"}
+  MessageRetentionPeriod: {default: 345600, unit: s, min: 60, max: 1209600, also: [message_retention_seconds], doc: how long messages are kept, source: CreateQueue}
+  FifoQueue: {default: "false", values: ["true", "false"], also: [fifo_queue], doc: deliver in order; each key is a message group, source: CreateQueue}
 keys:
   managed: true                                  # the developer guide: messages are stored in several zones
   visibility: "${VisibilityTimeout max 1ms}"
@@ -25,19 +25,19 @@ differences:
   - id: hidden-machines
     direction: pessimistic
     when: machines > 1 and hit(crash|kill|pause|amnesia) > 0
-    text: Its machines are hidden and do not fail one by one. Here they need a majority, so leave machines out.
-  - text: It has outages of its own. nines year counts none unless a fault names the queue.
+    text: SQS hides failures of single machines. Here the queue needs a majority of its machines, so do not set `machines`.
+  - text: SQS itself has outages. `nines year` counts none unless a fault targets the queue by name.
   - id: dead-worker
     direction: pessimistic
     when: events(worker-gone) > 0 and key(dispatch) = balanced
-    text: Workers poll, so a dead one takes nothing. Here it gets messages until its balancer notices, so more are late.
+    text: Real workers poll, so a failed worker receives nothing. Here it gets messages until its balancer notices, so more are late.
   - id: wiped-service
     direction: pessimistic
     when: hit(amnesia) > 0
-    text: No loss of a disk loses its messages. Here a fault has wiped the whole service.
-  - text: It can deliver twice or out of order without any fault, unless it is FIFO.
+    text: SQS loses no messages when a disk fails. Here a fault has wiped the whole service.
+  - text: A real standard (non-FIFO) queue can deliver twice or out of order even without a fault.
   - id: fifo-deduplication
     direction: pessimistic
     when: FifoQueue = true and hit(crash|kill|pause|partition) > 0
-    text: A FIFO queue drops a repeated publication for 5 minutes. Here it is handled twice.
-  - text: Workers poll as fast as they like, and can extend the time-out. Here the key prefetch (10) limits each machine.
+    text: A FIFO queue drops duplicates sent within 5 minutes. Here such a message is handled twice.
+  - text: Real workers poll at any rate, and can extend the visibility timeout. Here `prefetch` (10) limits each machine.

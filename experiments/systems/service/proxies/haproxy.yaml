@@ -1,5 +1,5 @@
 # HAProxy 2.6 in mode http, with "check" on each server. The comments name the
-# entries of its configuration.txt. HAProxy has no time-outs unless they are
+# entries of its configuration.txt. HAProxy has no timeouts unless they are
 # set, so these are from the haproxy.cfg of Debian 12.
 balance: round-robin    # balance
 balance-per: request    # mode http
