@@ -9,17 +9,19 @@ import (
 	"nines/nodes"
 )
 
-// What is kept of the hauls of a run.
+// Heuristic limits that keep the figure "routes" legible.
 const (
-	placesMax = 36 // more machines are folded by site
-	foldsMax  = 20 // more sites are folded with their neighbours
+	placesMax     = 36 // with more machines, each site is drawn as one place
+	siteGroupsMax = 20 // with more sites, neighbouring sites share a place
 )
 
-// HaulSeries returns the series that keeps the bytes of a measure.
+// HaulSeries returns the series that records a measure's bulk transfers in the first run.
 func HaulSeries(e experiments.Expression) experiments.Series {
 	return experiments.Series{Name: e.Text + " by route", Expression: e, Of: hauls, Most: placesMax * (placesMax + placeSamples), First: true}
 }
 
+// hauls sums the bytes of a run by sender, receiver and reach, and encodes the sums as samples. It
+// returns nil if no bytes were transferred.
 func hauls(e experiments.Expression, o *experiments.Observation) []experiments.Sample {
 	all := e.Measure.Hauls(o, e.Args)
 	involved := make(map[nodes.ID]bool)
@@ -39,13 +41,13 @@ func hauls(e experiments.Expression, o *experiments.Observation) []experiments.S
 		bytes[placeOf[from.Host]][placeOf[to.Host]][reach(from, to)] += max(h.Bytes, 0)
 	}
 	var t sampleWriter
-	t.put(isTotals, int64(len(involved)), int64(len(sites)))
+	t.put(tagTotals, int64(len(involved)), int64(len(sites)))
 	for from, place := range places {
 		t.place(place.Name, place.Site)
 		for to := range places {
 			for reach, n := range bytes[from][to] {
 				if n > 0 {
-					t.put(isHaul+int64(reach), int64(to), n)
+					t.put(tagHaul+int64(reach), int64(to), n)
 				}
 			}
 		}
@@ -53,7 +55,8 @@ func hauls(e experiments.Expression, o *experiments.Observation) []experiments.S
 	return t
 }
 
-// reach is found before machines are folded, so that folding changes no total.
+// reach classifies how far a transfer went. It uses machines and not places, so that merging machines
+// into one place does not change the total of any reach.
 func reach(from, to experiments.Home) int {
 	switch {
 	case from.Host == to.Host:
@@ -73,29 +76,33 @@ func bySite(o *experiments.Observation, hosts []nodes.ID) (sites [][]nodes.ID) {
 	// Clients may be at a site that the scenario does not list.
 	for _, site := range append(o.Scenario.SiteNames(), slices.Sorted(maps.Keys(at))...) {
 		if at[site] != nil {
-			sites, at[site] = append(sites, at[site]), nil
+			sites = append(sites, at[site])
+			at[site] = nil // a site may be in both lists
 		}
 	}
 	return sites
 }
 
-// fold returns the places that are drawn, and the number of the place of each machine.
+// fold assigns machines to the places that are drawn: one place per machine if they fit, otherwise one
+// per site or group of sites. placeOf maps each machine to its index in places.
 func fold(o *experiments.Observation, sites [][]nodes.ID, machines int) (places []Place, placeOf map[nodes.ID]int) {
 	placeOf = make(map[nodes.ID]int)
 	if machines <= placesMax {
 		for i, host := range slices.Concat(sites...) {
-			places, placeOf[host] = append(places, Place{Name: o.Machines[host], Site: o.Homes[host].Site}), i
+			places = append(places, Place{Name: o.Machines[host], Site: o.Homes[host].Site})
+			placeOf[host] = i
 		}
 		return places, placeOf
 	}
-	for some := range slices.Chunk(sites, (len(sites)+foldsMax-1)/foldsMax) {
-		hosts := slices.Concat(some...)
+	sitesPerPlace := (len(sites) + siteGroupsMax - 1) / siteGroupsMax
+	for group := range slices.Chunk(sites, sitesPerPlace) {
+		hosts := slices.Concat(group...)
 		for _, host := range hosts {
 			placeOf[host] = len(places)
 		}
 		site := o.Homes[hosts[0]].Site
 		name := cmp.Or(site, "all")
-		if len(some) > 1 {
+		if len(group) > 1 {
 			name += " to " + o.Homes[hosts[len(hosts)-1]].Site
 		}
 		places = append(places, Place{Name: name, Site: site})

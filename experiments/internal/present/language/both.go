@@ -2,7 +2,8 @@ package language
 
 import "encoding/json"
 
-// Both is an English text that JSON has in each language, so that a page can switch without asking again.
+// Both is an English text that is marshalled to JSON in both languages, so that the lab can switch
+// language without another request.
 type Both string
 
 // MarshalJSON gives {"en": …, "zh": …}.
@@ -10,7 +11,7 @@ func (b Both) MarshalJSON() ([]byte, error) {
 	return json.Marshal(map[Language]string{English: string(b), Chinese: Chinese.Text(string(b))})
 }
 
-// AllBoth converts some texts.
+// AllBoth converts each text to a Both.
 func AllBoth(english []string) (all []Both) {
 	for _, text := range english {
 		all = append(all, Both(text))

@@ -12,7 +12,8 @@ import (
 //go:embed zh
 var files embed.FS
 
-// chinese is read at its first use, so English costs nothing.
+// chinese returns the Chinese catalog. It is parsed on first use, so English output does not pay for
+// it.
 var chinese = sync.OnceValue(func() *catalog {
 	entries, err := readFolder(files, "zh")
 	if err != nil {
@@ -21,10 +22,12 @@ var chinese = sync.OnceValue(func() *catalog {
 	return newCatalog(entries)
 })
 
-// phrase is an English text in a section of the catalog.
+// phrase is the key of a catalog entry. The same English may have a different translation in each
+// section.
 type phrase struct{ section, english string }
 
-// wholeTexts is the section with which each file begins.
+// wholeTexts is the default section, in which each file begins. It holds complete sentences and
+// labels.
 const wholeTexts = "text"
 
 // entry is a text and its translation.
@@ -53,23 +56,28 @@ func readFolder(files fs.FS, folder string) (all []entry, err error) {
 	return all, nil
 }
 
-// read reads one file. An entry ends where the English of the next one begins.
+// read parses one catalog file; the package comment describes the format. An entry is one or more "< "
+// lines followed by one or more "> " lines.
 func read(name, text string) (all []entry, err error) {
 	var english, translation []string
 	section := wholeTexts
+	// The extra empty line ends the last entry.
 	lines := append(strings.Split(strings.ReplaceAll(text, "\r", ""), "\n"), "")
 	for i, line := range lines {
-		if english != nil && !strings.HasPrefix(line, "> ") && (translation != nil || !strings.HasPrefix(line, "< ")) {
+		isEnglish, isTranslation := strings.HasPrefix(line, "< "), strings.HasPrefix(line, "> ")
+		continuesEntry := isTranslation || isEnglish && translation == nil
+		if english != nil && !continuesEntry {
 			e := entry{phrase{section, singleSpaced(strings.Join(english, " "))}, name, strings.Join(translation, "\n")}
 			if translation == nil {
 				return nil, fmt.Errorf("%s:%d: want a translation of %q", name, i, e.english)
 			}
-			all, english, translation = append(all, e), nil, nil
+			all = append(all, e)
+			english, translation = nil, nil
 		}
 		switch {
-		case strings.HasPrefix(line, "< "):
+		case isEnglish:
 			english = append(english, line[2:])
-		case strings.HasPrefix(line, "> ") && english != nil:
+		case isTranslation && english != nil:
 			translation = append(translation, line[2:])
 		case strings.HasPrefix(line, "["):
 			section = strings.Trim(line, "[]")
@@ -82,28 +90,31 @@ func read(name, text string) (all []entry, err error) {
 
 // catalog holds the translations into one language.
 type catalog struct {
-	exact    map[phrase]string
-	patterns map[string][]*pattern // by section; those with more words of their own first
+	exact    map[phrase]string     // the entries without placeholders
+	patterns map[string][]*pattern // by section; in the order in which they are tried
 }
 
+// newCatalog indexes entries. Patterns with more literal text come first, so that a specific pattern
+// wins over a general one. Ties keep the order of the files.
 func newCatalog(entries []entry) *catalog {
 	c := &catalog{exact: make(map[phrase]string), patterns: make(map[string][]*pattern)}
 	var patterns []*pattern
 	for _, e := range entries {
-		if p := newPattern(e); p.places != nil {
+		if p := newPattern(e); p.placeholders != nil {
 			patterns = append(patterns, new(p))
 		} else {
 			c.exact[e.phrase] = e.translation
 		}
 	}
-	slices.SortStableFunc(patterns, func(a, b *pattern) int { return b.length - a.length })
+	slices.SortStableFunc(patterns, func(a, b *pattern) int { return b.literalBytes - a.literalBytes })
 	for _, p := range patterns {
 		c.patterns[p.section] = append(c.patterns[p.section], p)
 	}
 	return c
 }
 
-// translate translates a paragraph: as a whole, or else all of its sentences.
+// translate translates a paragraph as a whole, or else sentence by sentence. It fails if any sentence
+// has no translation, so a paragraph never mixes languages.
 func (c *catalog) translate(english string) (string, bool) {
 	s := search{catalog: c, known: make(map[phrase]string)}
 	return s.sentences(singleSpaced(english))

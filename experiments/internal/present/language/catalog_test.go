@@ -10,7 +10,7 @@ import (
 // An English text has one translation, each place can be filled, and each section is reached.
 // braces returns the quotations and places of a text, sorted.
 func braces(text string) []string {
-	all := slices.Concat(quotation.FindAllString(text, -1), placeholder.FindAllString(text, -1))
+	all := slices.Concat(numberedPlaceholder.FindAllString(text, -1), placeholder.FindAllString(text, -1))
 	slices.Sort(all)
 	return slices.Compact(all)
 }
@@ -48,7 +48,7 @@ func TestCatalog(t *testing.T) {
 			t.Errorf("%s: %q has a place twice", e.file, e.english)
 		}
 		for _, place := range places {
-			if reached[sortOf(place)] = true; sorts[sortOf(place)] == nil && !sections[sortOf(place)] {
+			if reached[placeholderType(place)] = true; sorts[placeholderType(place)] == nil && !sections[placeholderType(place)] {
 				t.Errorf("%s: nothing fills %s in %q", e.file, place, e.english)
 			}
 		}

@@ -1,4 +1,4 @@
-// Package language says what nines writes in another language than English.
+// Package language translates the output of nines from English.
 //
 // A catalog is keyed by the English text, as those of gettext are. So a scenario holds
 // no translations, a copy of a lesson is translated like the original, and a text that
@@ -12,7 +12,7 @@
 //	> 失败的调用
 //
 // In a conclusion, {1}, {2} and so on stand for the measures that it quotes. Other braces
-// make an entry a pattern. A digit tells two places of one sort apart, as in {name2}.
+// make an entry a pattern. A digit distinguishes two placeholders of one type, as in {name2}.
 //
 //	{number}   a number, with its unit if it has one: 12, 99.9%, 1.5 ms
 //	{name}     a word that stays as it is, quoted or not: "left", store.A1, db.replicas=3
@@ -21,13 +21,13 @@
 //	{any}      anything, such as a value from a file; it stays as it is
 //	{text}     a part that has a translation of its own
 //
-// A line such as [when] begins a section. Its entries translate only what stands in the
-// place {when} of a pattern. So a short word is never mistaken for a name, or for a text
-// of the user's. Part asks one section directly. Format asks the section [format], in which
+// A line such as [when] begins a section. Its entries translate only the text that matches the
+// placeholder {when} of a pattern. So a short word is never mistaken for a name, or for a text
+// of the user's. Part looks in one section directly. Format uses the section [format], in which
 // {1}, {2} and so on stand for its values.
 //
-// A pattern must fit a whole sentence, and the one with the most words of its own is tried
-// first. If none fits, the sentence stays English.
+// A pattern must match a whole sentence, and the one with the most literal text is tried
+// first. If none matches, the sentence stays English.
 //
 // The package draws nothing, so that a browser can load it early. Figures and the page of
 // a result are translated by their own packages:

@@ -5,14 +5,14 @@ import (
 	"strconv"
 )
 
-// formats is the section of the catalog that Format asks.
+// formats is the catalog section that Format uses.
 const formats = "format"
 
-// Format translates a text, and then puts values in its places {1}, {2} and so on. The values take
-// no part in the lookup, so they may be anything.
+// Format translates a text, and then substitutes values for its placeholders {1}, {2} and so on. The
+// values are not part of the lookup, so they may contain anything.
 func (l Language) Format(english string, values ...string) string {
 	fill := func(format string) string {
-		return quotation.ReplaceAllStringFunc(format, func(place string) string {
+		return numberedPlaceholder.ReplaceAllStringFunc(format, func(place string) string {
 			n, _ := strconv.Atoi(place[1 : len(place)-1]) // it has only digits
 			return values[n-1]
 		})
@@ -20,5 +20,5 @@ func (l Language) Format(english string, values ...string) string {
 	if l != Chinese {
 		return fill(english)
 	}
-	return tightened(fill(cmp.Or(chinese().exact[phrase{formats, english}], english)))
+	return dropChineseSpaces(fill(cmp.Or(chinese().exact[phrase{formats, english}], english)))
 }

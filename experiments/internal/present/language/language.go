@@ -28,10 +28,10 @@ func Parse(tag string) (Language, error) {
 	case "zh", "zh-cn", "zh-hans":
 		return Chinese, nil
 	}
-	return English, fmt.Errorf("%q is no language of nines; there are en (English) and zh (Chinese)", tag)
+	return English, fmt.Errorf("%q is not a supported language; use en (English) or zh (Chinese)", tag)
 }
 
-// Tag returns what the lang attribute of HTML calls the language.
+// Tag returns the value for HTML's lang attribute.
 func (l Language) Tag() string {
 	if l == Chinese {
 		return "zh-CN"
@@ -39,7 +39,7 @@ func (l Language) Tag() string {
 	return string(English)
 }
 
-// emptyLines part the paragraphs of a text.
+// emptyLines matches the separator between paragraphs.
 var emptyLines = regexp.MustCompile(`\n(?:[ \t]*\n)+`)
 
 // Text translates a text. A paragraph that has no translation stays as it is.
@@ -48,7 +48,7 @@ func (l Language) Text(english string) string {
 	return text
 }
 
-// Lookup is like Text, and also tells whether all of the text is in the language now.
+// Lookup is like Text, and also reports whether every paragraph was translated.
 func (l Language) Lookup(english string) (text string, whole bool) {
 	if l != Chinese || strings.TrimSpace(english) == "" {
 		return english, true
@@ -80,8 +80,8 @@ func (l Language) Conclusion(r *run.Result) string {
 	return report.ConclusionIn(l, &result)
 }
 
-// quotation is the place of a measure in a conclusion.
-var quotation = regexp.MustCompile(`\{(\d+)\}`)
+// numberedPlaceholder matches {1}, {2} and so on: a measure in a conclusion, or a value of Format.
+var numberedPlaceholder = regexp.MustCompile(`\{(\d+)\}`)
 
 // Passages translates an author's conclusion. The translation quotes the same measures,
 // perhaps in another order.
@@ -89,10 +89,11 @@ func (l Language) Passages(english []experiments.Passage) (passages []experiment
 	if l != Chinese {
 		return english, true
 	}
+	// The catalog key is the conclusion with a numbered placeholder for each measure.
 	var key strings.Builder
 	var quoted []experiments.Passage
 	for _, p := range english {
-		if quotation.MatchString(p.Words) {
+		if numberedPlaceholder.MatchString(p.Words) {
 			return english, false // it would be taken for a measure
 		}
 		key.WriteString(p.Words)
@@ -105,8 +106,8 @@ func (l Language) Passages(english []experiments.Passage) (passages []experiment
 	if !ok {
 		return english, false
 	}
-	words := quotation.Split(text, -1)
-	for i, place := range quotation.FindAllStringSubmatch(text, -1) {
+	words := numberedPlaceholder.Split(text, -1)
+	for i, place := range numberedPlaceholder.FindAllStringSubmatch(text, -1) {
 		n, _ := strconv.Atoi(place[1]) // the catalog has been checked
 		p := quoted[n-1]
 		p.Words = words[i]
@@ -115,5 +116,5 @@ func (l Language) Passages(english []experiments.Passage) (passages []experiment
 	return append(passages, experiments.Passage{Words: words[len(words)-1]}), true
 }
 
-// singleSpaced returns a text with single blanks between its words.
+// singleSpaced normalizes white space, so that line breaks do not affect a lookup.
 func singleSpaced(text string) string { return strings.Join(strings.Fields(text), " ") }

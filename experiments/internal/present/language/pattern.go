@@ -7,35 +7,38 @@ import (
 	"unicode/utf8"
 )
 
-// pattern is an entry with places for what varies.
+// pattern is a catalog entry whose English has placeholders, such as "reads key {number}".
 type pattern struct {
 	entry
-	words  []string // before, between and after the places
-	places []string // "{name2}"
-	length int      // of the words together
+	literals     []string // the text around the placeholders; always one more than placeholders
+	placeholders []string // such as "{name2}"
+	literalBytes int      // total length of literals: how specific the pattern is
 }
 
 var placeholder = regexp.MustCompile(`\{[a-z]+\d?\}`)
 
-// newPattern reads an entry in one pass, because a browser reads the catalog before it shows anything.
+// newPattern splits an entry into literals and placeholders. It makes a single pass, because the lab
+// parses the whole catalog before it can show anything.
 func newPattern(e entry) pattern {
-	p, rest := pattern{entry: e, length: len(e.english)}, e.english
+	p, rest := pattern{entry: e, literalBytes: len(e.english)}, e.english
 	for strings.Contains(rest, "{") {
 		at := placeholder.FindStringIndex(rest)
 		if at == nil {
 			break
 		}
-		p.words, p.places = append(p.words, rest[:at[0]]), append(p.places, rest[at[0]:at[1]])
-		p.length -= at[1] - at[0]
+		p.literals = append(p.literals, rest[:at[0]])
+		p.placeholders = append(p.placeholders, rest[at[0]:at[1]])
+		p.literalBytes -= at[1] - at[0]
 		rest = rest[at[1]:]
 	}
-	p.words = append(p.words, rest)
+	p.literals = append(p.literals, rest)
 	return p
 }
 
-// sortOf returns what a place takes: one of sorts, or the entries of a section.
-func sortOf(place string) string { return strings.Trim(place, "{}0123456789") }
+// placeholderType returns "name" for "{name2}". A type is a key of verbatimTypes or a catalog section.
+func placeholderType(place string) string { return strings.Trim(place, "{}0123456789") }
 
+// The building blocks of verbatimTypes.
 const (
 	number = `[-+−<>≤≥]?(?:\d+(?:[,.]\d+)*(?:e[-+]?\d+)?(?: ?(?:%|[nµum]?s|min|[mhdy]|[kMGT]?i?B(?:/s)?|/s))?)+`
 	bare   = `[\pL\pN_](?:[\pL\pN_.+=/%#-]*[\pL\pN_%])?`
@@ -43,8 +46,9 @@ const (
 	name   = `(?:` + bare + `|` + quoted + `)`
 )
 
-// sorts say what a place takes as it is.
-var sorts = map[string]*regexp.Regexp{
+// verbatimTypes are the placeholder types whose text is copied instead of translated, each with the
+// text that it accepts.
+var verbatimTypes = map[string]*regexp.Regexp{
 	"number": regexp.MustCompile(`^` + number + `$`),
 	"name":   regexp.MustCompile(`^` + name + `$`),
 	"names":  regexp.MustCompile(`^` + name + `(?:, ` + name + `)*(?: and ` + name + `)?$`),
@@ -56,7 +60,7 @@ var sorts = map[string]*regexp.Regexp{
 var listPart = regexp.MustCompile(quoted + `|, | and `)
 
 // chineseListPart translates a match of listPart. A name in Latin letters stands out in a Chinese
-// sentence without quotation marks, so only a Chinese name keeps them.
+// sentence without numberedPlaceholder marks, so only a Chinese name keeps them.
 func chineseListPart(part string) string {
 	switch part {
 	case ", ":
@@ -71,21 +75,22 @@ func chineseListPart(part string) string {
 	return name
 }
 
-// Anybody can write a text that fits patterns in very many ways. It stays English if it
-// takes more steps than this, or has more bytes.
+// Matching backtracks, and a user's text can match patterns in very many ways. A text that exceeds
+// either of these heuristic limits stays English, unless it has an exact entry.
 const (
-	stepsMax  = 20_000
-	lengthMax = 1000
+	stepsMax  = 20_000 // candidate values tried for placeholders, per paragraph
+	lengthMax = 1000   // bytes
 )
 
-// search translates one paragraph.
+// search is the state of the backtracking search that translates one paragraph.
 type search struct {
 	*catalog
-	known map[phrase]string // parts that have been tried; empty: in vain
-	steps int
+	known map[phrase]string // memoized results; "" means no translation, or still in progress
+	steps int               // counts up to stepsMax
 }
 
-// sentences translates a text, or its first sentences and then the rest.
+// sentences translates a text as a whole if it can. Otherwise it translates the shortest run of
+// leading sentences that has a translation, and continues with the rest.
 func (s *search) sentences(english string) (string, bool) {
 	if whole, ok := s.sentence(english); ok || len(english) > lengthMax {
 		return whole, ok
@@ -102,8 +107,9 @@ func (s *search) sentences(english string) (string, bool) {
 	return "", false
 }
 
-// sentence translates a text whose first letter may be a capital because it is the first.
-// A single word with a capital is the user's: the title Backup does not mean the role.
+// sentence translates a text as written, or else with its first letter in lower case. A single
+// capitalized word is not retried, because it is probably the user's: a scenario titled "Backup" does
+// not mean the role "backup".
 func (s *search) sentence(english string) (string, bool) {
 	if said, ok := s.phrase(phrase{wholeTexts, english}); ok || !strings.Contains(english, " ") {
 		return said, ok
@@ -119,35 +125,37 @@ func (s *search) phrase(p phrase) (string, bool) {
 	}
 	said, tried := s.known[p]
 	if !tried {
-		s.known[p] = "" // a pattern may lead back here
-		said = s.fitted(p)
+		s.known[p] = "" // stops the recursion if a pattern leads back to this phrase
+		said = s.firstMatch(p)
 		s.known[p] = said
 	}
 	return said, said != ""
 }
 
-// fitted translates by the first pattern that fits.
-func (s *search) fitted(text phrase) string {
+// firstMatch translates a phrase with the first pattern that matches it, or returns "".
+func (s *search) firstMatch(text phrase) string {
 	for _, p := range s.patterns[text.section] {
-		rest, ok := strings.CutPrefix(text.english, p.words[0])
-		if !ok || !strings.HasSuffix(rest, p.words[len(p.places)]) {
+		rest, ok := strings.CutPrefix(text.english, p.literals[0])
+		if !ok || !strings.HasSuffix(rest, p.literals[len(p.placeholders)]) {
 			continue
 		}
-		if values, ok := s.fill(p, 0, rest); ok {
-			return tightened(strings.NewReplacer(values...).Replace(p.translation))
+		if values, ok := s.match(p, 0, rest); ok {
+			return dropChineseSpaces(strings.NewReplacer(values...).Replace(p.translation))
 		}
 	}
 	return ""
 }
 
-// fill fits a text to a pattern from one of its places on. It returns each place with
-// what stands there.
-func (s *search) fill(p *pattern, place int, rest string) (values []string, ok bool) {
-	if place == len(p.places) {
+// match matches rest against a pattern, starting at the placeholder with index place. It tries the
+// shortest value for that placeholder first, and backtracks. It returns pairs of a placeholder and its
+// translated value, as strings.NewReplacer takes them.
+func (s *search) match(p *pattern, place int, rest string) (values []string, ok bool) {
+	if place == len(p.placeholders) {
 		return nil, rest == ""
 	}
-	after, end := p.words[place+1], 1
-	if place == len(p.places)-1 {
+	after := p.literals[place+1]
+	end := 1                            // of the value, which must not be empty
+	if place == len(p.placeholders)-1 { // the last value must reach the final literal
 		end = max(end, len(rest)-len(after))
 	}
 	for ; end <= len(rest) && s.steps < stepsMax; end++ {
@@ -157,50 +165,26 @@ func (s *search) fill(p *pattern, place int, rest string) (values []string, ok b
 		}
 		end += skipped
 		s.steps++
-		value, ok := s.value(p.places[place], rest[:end])
+		value, ok := s.value(p.placeholders[place], rest[:end])
 		if !ok {
 			continue
 		}
-		if values, ok = s.fill(p, place+1, rest[end+len(after):]); ok {
-			return append(values, p.places[place], value), true
+		if values, ok = s.match(p, place+1, rest[end+len(after):]); ok {
+			return append(values, p.placeholders[place], value), true
 		}
 	}
 	return nil, false
 }
 
-// value returns what a place makes of a part of the English.
+// value translates the text matched by a placeholder. It fails if the placeholder does not accept it.
 func (s *search) value(place, english string) (string, bool) {
-	switch sort := sortOf(place); {
-	case sorts[sort] == nil:
-		return s.phrase(phrase{sort, english})
-	case !sorts[sort].MatchString(english):
+	switch typ := placeholderType(place); {
+	case verbatimTypes[typ] == nil:
+		return s.phrase(phrase{typ, english})
+	case !verbatimTypes[typ].MatchString(english):
 		return "", false
-	case sort == "name" || sort == "names":
+	case typ == "name" || typ == "names":
 		return listPart.ReplaceAllStringFunc(english, chineseListPart), true
 	}
 	return english, true
 }
-
-// tightened drops blanks between Chinese characters. A pattern has blanks around a place,
-// because what stands there may begin or end with a Latin letter or a digit.
-func tightened(text string) string {
-	var b strings.Builder
-	for i, r := range text {
-		before, _ := utf8.DecodeLastRuneInString(text[:i])
-		after, _ := utf8.DecodeRuneInString(text[min(i+1, len(text)):])
-		if r != ' ' || !abut(before, after) {
-			b.WriteRune(r)
-		}
-	}
-	return b.String()
-}
-
-// abut tells whether two characters stand side by side without a blank.
-func abut(before, after rune) bool {
-	return isWide(before) && isWide(after) || isStop(before) || isStop(after)
-}
-
-func isWide(r rune) bool { return unicode.Is(unicode.Han, r) || isStop(r) }
-
-// isStop tells the punctuation that has space of its own.
-func isStop(r rune) bool { return strings.ContainsRune("，。、：；？！（）", r) }

@@ -8,17 +8,19 @@ import (
 	"nines/sim/words"
 )
 
-// Event says the name of an event in words. In English the name is the word.
+// Event translates the name of an event. In English it returns the name itself.
 func (l Language) Event(name string) string { return l.Part("event", name) }
 
-// aliases is the section of the catalog with the labels of lessons. They are too short to share one with other texts.
+// aliases is the catalog section for the labels of lessons. They are so short that they would collide
+// with other texts in a shared section.
 const aliases = "alias"
 
 // Label translates what a lesson calls one of its variants, loads or faults.
 func (l Language) Label(english string) string { return l.Part(aliases, english) }
 
-// Part translates by one section of the catalog what is too short to be understood by
-// itself: "failed" is another word for a request than for an expectation.
+// Part translates a fragment using one section of the catalog. The section supplies the context:
+// "failed" has different translations for a request and for an expectation. A fragment without a
+// translation is returned unchanged.
 func (l Language) Part(section, english string) string {
 	if l != Chinese {
 		return english
@@ -28,9 +30,9 @@ func (l Language) Part(section, english string) string {
 	return cmp.Or(said, english)
 }
 
-// Measure returns a title for the values of a measure: "Reads of left answered in time
-// during cut". Shares and times carry their own unit, so it names only that of a plain
-// number, such as "per second".
+// Measure returns a full title for the values of a measure: `Stale reads from "left" during "cut"`.
+// Shares and times are printed with their unit, so the title includes a unit only for a plain number,
+// such as "per second".
 func (l Language) Measure(e experiments.Expression) string {
 	label := e.Label()
 	if e.Unit() == experiments.Judgement {
@@ -45,7 +47,7 @@ func (l Language) Measure(e experiments.Expression) string {
 	switch {
 	case l == Chinese && whole:
 		return said
-	case label == e.Text:
+	case label == e.Text: // an expression such as lost(db) must not be capitalized
 		return label
 	}
 	return words.Capital(label)

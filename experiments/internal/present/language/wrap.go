@@ -10,8 +10,8 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 )
 
-// Wrap breaks a paragraph into lines of at most so many columns. Chinese has no blanks,
-// so a line may also end beside any of its characters.
+// Wrap breaks a paragraph into lines no wider than columns. Chinese has no spaces between words, so a
+// line may also break next to a Chinese character.
 func (l Language) Wrap(paragraph string, columns int) string {
 	if l != Chinese || !strings.ContainsFunc(paragraph, isWide) {
 		return report.English{}.Wrap(paragraph, columns)
@@ -19,35 +19,53 @@ func (l Language) Wrap(paragraph string, columns int) string {
 	var lines []string
 	line := ""
 	for _, piece := range pieces(paragraph) {
-		if line != "" && text.StringWidthWithoutEscSequences(strings.TrimRight(line+piece, " ")) > columns {
-			lines, line = append(lines, strings.TrimRight(line, " ")), ""
+		width := text.StringWidthWithoutEscSequences(strings.TrimRight(line+piece, " "))
+		if line != "" && width > columns {
+			lines = append(lines, strings.TrimRight(line, " "))
+			line = ""
 		}
 		line += piece
 	}
 	return strings.Join(append(lines, line), "\n")
 }
 
-// Rejoin joins two lines of a paragraph, with a blank unless Chinese has none there.
+// Rejoin undoes a line break. It inserts a space, except where Chinese text has none.
 func Rejoin(line, next string) string {
 	last, _ := utf8.DecodeLastRuneInString(line)
 	first, _ := utf8.DecodeRuneInString(next)
-	if abut(last, first) {
+	if joinsWithoutSpace(last, first) {
 		return line + next
 	}
 	return line + " " + next
 }
 
-// pieces cuts a text where a line may end: not after an opening bracket, nor before other
-// punctuation.
+// pieces splits a paragraph at every position where a line may break.
 func pieces(paragraph string) (all []string) {
-	opens := func(r rune) bool { return unicode.In(r, unicode.Ps, unicode.Pi) }
 	start, before := 0, rune(0)
 	for i, r := range paragraph {
-		isApart := before == ' ' || (isWide(before) || isWide(r)) && (opens(r) || !unicode.IsPunct(r))
-		if i > 0 && isApart && r != ' ' && !opens(before) {
-			all, start = append(all, paragraph[start:i]), i
+		if i > 0 && canBreakBetween(before, r) {
+			all = append(all, paragraph[start:i])
+			start = i
 		}
 		before = r
 	}
 	return append(all, paragraph[start:])
 }
+
+// canBreakBetween allows a line break after a space or next to a Chinese character. As usual in
+// Chinese typesetting, an opening bracket stays with what follows it, and other punctuation with
+// what precedes it.
+func canBreakBetween(before, after rune) bool {
+	if after == ' ' || isOpening(before) {
+		return false
+	}
+	if before == ' ' {
+		return true
+	}
+	nextToChinese := isWide(before) || isWide(after)
+	canStartLine := isOpening(after) || !unicode.IsPunct(after)
+	return nextToChinese && canStartLine
+}
+
+// isOpening reports whether r is an opening bracket or quotation mark.
+func isOpening(r rune) bool { return unicode.In(r, unicode.Ps, unicode.Pi) }

@@ -1,5 +1,5 @@
-// Package theme has the scale of type, spacing and colour that the lab and all HTML
-// reports share, as custom properties of CSS, light and dark.
+// Package theme defines the font sizes, spacing and colours that the lab and all HTML
+// reports share, as CSS custom properties for a light and a dark mode.
 //
 // A report is one file, so it puts [CSS] before its own rules. The lab serves [Files]
 // beside its page. No other style sheet of theirs has colours or font sizes of its own.
@@ -12,7 +12,7 @@ import "embed"
 //go:embed theme.css
 var CSS string
 
-// Files has the same as theme.css.
+// Files holds the same style sheet as the file theme.css.
 //
 //go:embed theme.css
 var Files embed.FS
