@@ -175,7 +175,7 @@ func TestNoFailure(t *testing.T) {
 		triangles int
 		says      string
 	}{
-		{one(Estimate{Value: 0.1}, Estimate{High: 0.01}), 1, "no failure in 300 replications"},
+		{one(Estimate{Value: 0.1}, Estimate{High: 0.01}), 1, "no failure in 300 runs"},
 		{one(Estimate{High: 0.1, N: 30}, Estimate{High: 0.01}), 2, "no failure in any run"},
 		{one(Estimate{Value: 0.1}, Estimate{}), 0, "Values that cannot be shown on these axes: 1."},
 	} {

@@ -142,7 +142,7 @@ func ExampleCurve_nines() {
 // All captions end in the same words.
 func ExampleProvenance() {
 	fmt.Println(origin)
-	// Output: 30 replications; 95 % intervals by Student's t; seed 1; scenario cap; hash 3f2a9c01.
+	// Output: 30 runs; 95 % intervals by Student's t; seed 1; scenario cap; hash 3f2a9c01.
 }
 
 // A figure for a paper is laid out for the column that it will stand in.

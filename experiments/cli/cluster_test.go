@@ -264,7 +264,7 @@ func TestOnRefuses(t *testing.T) {
 		{slurm + "--volume v", "are for --on kubernetes"},
 		{slurm + "--option debug", "in one word"},
 		{slurm + "--option --job=x", "--job-name cannot be passed"},
-		{slurm + "--set study.precision.half-width=1% --set study.precision.at-most=4", "precision cannot be made in shards"},
+		{slurm + "--set study.precision.half-width=1% --set study.precision.at-most=4", "precision cannot be split into shards"},
 		{kubernetes + "--mounted-at . -o ../out", "the pods cannot see it"},
 		{kubernetes + "--patch none.yaml", "none.yaml"},
 		{kubernetes + "--dry-run --patch " + os.DevNull, "--patch needs kubectl"},

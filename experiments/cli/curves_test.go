@@ -70,9 +70,9 @@ func TestCurvesInParts(t *testing.T) {
 	write(t, "dir-c.partial/plan.json", want["request.json"])
 	for _, dir := range []string{"dir-a", "dir-c"} {
 		for _, other := range []string{"--goal 99%", "--budget 1s", "--seed 2", "--rescue 1m", "--watch 1m", "--set load.users.open=6/s", "--shard 1/2"} {
-			nines(cli.Misused, curvesSweep+other+" --resume -o "+dir, "there and")
+			nines(cli.Misused, curvesSweep+other+" --resume -o "+dir, "in the folder and")
 		}
-		nines(cli.Misused, "sweep s.yaml --set measure.to=1m --resume -o "+dir, "without --year here")
+		nines(cli.Misused, "sweep s.yaml --set measure.to=1m --resume -o "+dir, "without --year in this command")
 	}
 	nines(cli.Failed, curvesSweep+"-o dir-c --resume", "kept 1 of")
 	if !maps.Equal(snapshot(t, "dir-c"), snapshot(t, "dir-a")) {

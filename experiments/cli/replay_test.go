@@ -41,8 +41,8 @@ func TestAnotherProtocolDiverges(t *testing.T) {
 		t.Errorf("the code is %d: %s", code, err)
 	}
 	for _, part := range []string{
-		"of 4 runs are not as they were kept", "abd, replication 0 differs first at event ", ", because of load ",
-		"  the digest after it ends in ", ", in the trail in ", "kept by  nines ", "this is  nines ",
+		"of 4 runs are not as they were kept", "run 0 of \"abd\" differs first at event ", ", because of load ",
+		"  the digest after this event ends in ", ", but the stored digest ends in ", "kept by  nines ", "this is  nines ",
 	} {
 		if !strings.Contains(out, part) {
 			t.Errorf("nothing is said of %q:\n%s", part, out)
@@ -93,7 +93,7 @@ func TestForgedResultsAreFound(t *testing.T) {
 	}
 	forge(t, dir, "runs.csv", ",violated\n", ",holds\n")
 	code, out, err = call(systems.Builtin(), "replay", dir)
-	if code != cli.Diverged || !strings.Contains(strings.Join(strings.Fields(out), " "), "but linearizable(store) is violated, but the stored value is holds") {
+	if code != cli.Diverged || !strings.Contains(strings.Join(strings.Fields(out), " "), "but linearizable(store) is violated; the stored value is holds") {
 		t.Errorf("a forged verdict: the code is %d: %s%s", code, out, err)
 	}
 	code, out, err = call(systems.Builtin(), "replay", dir, "--json")

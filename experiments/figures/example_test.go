@@ -46,11 +46,11 @@ func ExampleDraw() {
 	// Output:
 	// 2-timeline-yield.csv
 	// panel,series,time_ns,value,low,high
-	// "availability for requests from "users", %",users,0,100,,
-	// "availability for requests from "users", %",users,2000000000,59.09090909090909,,
-	// "availability for requests from "users", %",users,4000000000,100,,
-	// "availability for requests from "users", %",users,6000000000,100,,
-	// "availability for requests from "users", %",users,8000000000,100,,
+	// "availability for requests from ""users"", %",users,0,100,,
+	// "availability for requests from ""users"", %",users,2000000000,59.09090909090909,,
+	// "availability for requests from ""users"", %",users,4000000000,100,,
+	// "availability for requests from ""users"", %",users,6000000000,100,,
+	// "availability for requests from ""users"", %",users,8000000000,100,,
 	// figure 1 (curve): drawn by nines sweep only, which varies faults.cut.for
 }
 

@@ -136,7 +136,7 @@ func TestFewRuns(t *testing.T) {
 			if !strings.HasSuffix(name, ".pdf") && (strings.Contains(bytes, "NaN") || strings.Contains(bytes, "Inf")) {
 				t.Errorf("%d replications: %s has a number that is none", n, name)
 			}
-			if n > 0 && strings.HasSuffix(name, ".svg") && !strings.Contains(bytes, "replication") {
+			if n > 0 && strings.HasSuffix(name, ".svg") && !strings.Contains(bytes, "run;") && !strings.Contains(bytes, "runs;") {
 				t.Errorf("%d replications: %s does not say so", n, name)
 			}
 		}

@@ -52,10 +52,10 @@ func TestLabels(t *testing.T) {
 	}{
 		{[]experiments.Expression{right}, "availability for requests from \"right\" during \"cut\"", "abd"},
 		{[]experiments.Expression{left, right}, "availability for requests from each workload", "abd: left"},
-		{[]experiments.Expression{suspicion, promotion}, "time from crash to each step in db", "abd: suspicion"},
+		{[]experiments.Expression{suspicion, promotion}, "time from \"crash\" to each step in \"db\"", "abd: suspicion"},
 		{[]experiments.Expression{suspicion, promotion, rto}, "time", "abd: failover suspicion"},
 		{[]experiments.Expression{rto, suspicion}, "time", "abd: rto"},
-		{[]experiments.Expression{asked("throughput", experiments.Arguments{"system": "drive"})}, "data moved by the operations of drive, MB/s", "abd"},
+		{[]experiments.Expression{asked("throughput", experiments.Arguments{"system": "drive"})}, "data moved by the operations of \"drive\", MB/s", "abd"},
 		{[]experiments.Expression{asked("lost", nil), asked("ios", nil)}, "writes, ios", "abd: lost"},
 	} {
 		if got := label(c.measures); got != c.label {

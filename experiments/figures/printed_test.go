@@ -174,7 +174,7 @@ func TestLabels(t *testing.T) {
 		}
 	}
 	remarks := figures.Remarks(missing)
-	if len(drawn) != len(decode.FigureKinds()) || len(remarks) != 2 || !strings.Contains(remarks[0], "is called typo,") || !strings.Contains(remarks[1], "2 labels, for 1 axis") {
+	if len(drawn) != len(decode.FigureKinds()) || len(remarks) != 2 || !strings.Contains(remarks[0], "is called \"typo\",") || !strings.Contains(remarks[1], "2 labels, for 1 axis") {
 		t.Errorf("%d figures, with the remarks %q", len(drawn), remarks)
 	}
 }

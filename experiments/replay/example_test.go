@@ -63,7 +63,7 @@ func Example() {
 	// Output:
 	// 6 of 6 runs agree
 	// 0 of 6 runs agree
-	// abd, replication 0 differs first at event 151 of 4,137
+	// run 0 of "abd" differs first at event 151 of 4,137
 	// "store" reaching B1 at 0.103923774 s, because of load right #5
-	// the digest after it ends in a25c, in the trail in 9370
+	// the digest after this event ends in a25c, but the stored digest ends in 9370
 }

@@ -244,9 +244,9 @@ figures: [{y: yield, bucket: 100ms}]
 // share or sample is found, though all hashes are those of the files.
 func TestForgedMeasuresAreFound(t *testing.T) {
 	for name, forged := range map[string]struct{ file, old, new, want string }{
-		"verdict": {"runs.csv", ",violated,", ",holds,", "replication 0 has the same events as the stored run, but linearizable(store) is violated, but the stored value is holds"},
-		"reason":  {"witnesses.csv", " returned ", " guessed ", "replication 0 has the same events as the stored run, but why linearizable(store) is violated is "},
-		"sample":  {"series.csv", ",0.1,", ",0.15,", "replication 0 has the same events as the stored run, but the series "},
+		"verdict": {"runs.csv", ",violated,", ",holds,", "run 0 has the same events as the stored run, but linearizable(store) is violated; the stored value is holds"},
+		"reason":  {"witnesses.csv", " returned ", " guessed ", "run 0 has the same events as the stored run, but why linearizable(store) is violated is "},
+		"sample":  {"series.csv", ",0.1,", ",0.15,", "run 0 has the same events as the stored run, but the series "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := keepText(t, judged, systems.Builtin())
@@ -272,7 +272,7 @@ func TestAllThatIsForgedIsSaid(t *testing.T) {
 		t.Fatalf("%+v, %v", parted, err)
 	}
 	said := parted[0].String() + "\n" + parted[0].Evidence()
-	for _, part := range []string{"replication 1 has the same events as the stored run, but events is ", "\nyield(left) is 1 (39 of 39), but the stored value is 0.974358974 (38 of 39)"} {
+	for _, part := range []string{"run 1 has the same events as the stored run, but events is ", "\nyield(left) is 1 (39 of 39); the stored value is 0.974358974 (38 of 39)"} {
 		if !strings.Contains(said, part) {
 			t.Errorf("nothing is said of %q: %s", part, said)
 		}
@@ -335,7 +335,7 @@ func TestAFailureParts(t *testing.T) {
 		if err != nil || len(parted) != 2 {
 			t.Fatalf("%s: %v, %v", name, parted, err)
 		}
-		for i, who := range []string{"abd, replication 1 ends after ", "one, replication 2 ends after "} {
+		for i, who := range []string{"run 1 of \"abd\" ends after ", "run 2 of \"one\" ends after "} {
 			if text := parted[i].String(); !strings.HasPrefix(text, who) || !strings.Contains(text, "boo") {
 				t.Errorf("%s: %s", name, text)
 			}
@@ -359,17 +359,17 @@ func TestWords(t *testing.T) {
 	kept := run.Run{Replication: 2, Digest: 0xab, Events: 12345}
 	event := sim.Record{At: 1_500_000_001, Kind: "time-out"}
 	for want, d := range map[string]replay.Divergence{
-		"abd, replication 2 differs first at event 1,000 of 12,345": {
+		"run 2 of \"abd\" differs first at event 1,000 of 12,345": {
 			Parting: &sim.DivergenceError{First: 1000, Last: 1000, Recorded: 12345, Event: event}},
-		"abd, replication 2 continues after event 12,345, where the stored run ended": {
+		"run 2 of \"abd\" continues after event 12,345, where the stored run ended": {
 			Parting: &sim.DivergenceError{First: 12346, Last: 12346, Recorded: 12345, Event: event}},
-		"abd, replication 2 differs first at one of the events 8,193 to 12,288 of 12,345, from 1.200 s to 1.500 s": {
+		"run 2 of \"abd\" differs first at one of the events 8,193 to 12,288 of 12,345, from 1.200 s to 1.500 s": {
 			Parting: &sim.DivergenceError{First: 8193, Last: 12288, Recorded: 12345, Since: 1_200_000_000, Event: sim.Record{At: 1_500_000_000}}},
-		"abd, replication 2 ends after event 11; the stored run had 12,345": {
+		"run 2 of \"abd\" ends after event 11; the stored run had 12,345": {
 			Parting: &sim.DivergenceError{First: 12, Last: 12, Recorded: 12345, Missing: true}},
-		"abd, replication 2 ends after event 9,000 and differs at one of the events 8,193 to 9,001; the stored run had 12,345": {
+		"run 2 of \"abd\" ends after event 9,000 and differs at one of the events 8,193 to 9,001; the stored run had 12,345": {
 			Parting: &sim.DivergenceError{First: 8193, Last: 9001, Recorded: 12345, Missing: true}},
-		"abd, replication 2 has the digest 00000000000000cd, the kept one 00000000000000ab; no event digests are stored to show where they diverge": {Digest: 0xcd},
+		"run 2 of \"abd\" has the digest 00000000000000cd, but the stored run has 00000000000000ab; no event digests are stored to show where they diverge": {Digest: 0xcd},
 	} {
 		d.Point, d.Run = point, kept
 		if got := d.String(); got != want {
@@ -377,7 +377,7 @@ func TestWords(t *testing.T) {
 		}
 	}
 	d := replay.Divergence{Machine: "A1", Parting: &sim.DivergenceError{First: 3, Last: 3, Event: event, Cause: "load left #17"}}
-	if got, want := d.What(), "a time-out of A1 at 1.500000001 s, because of load left #17"; got != want {
+	if got, want := d.What(), "a timeout of A1 at 1.500000001 s, because of load left #17"; got != want {
 		t.Errorf("the event is %s, want %s", got, want)
 	}
 	for kind, want := range map[string]string{"leak": "a memory leak at A1", "arrival": "a request of a client", "disk sync": "a disk sync", "store": `"store" reaching A1`} {

@@ -82,7 +82,7 @@ func measured(d results.Difference) string {
 	if d.Kept == d.Is {
 		return d.What + " differs from the stored one"
 	}
-	return fmt.Sprintf("%s is %s, but the stored value is %s", d.What, d.Is, d.Kept)
+	return fmt.Sprintf("%s is %s; the stored value is %s", d.What, d.Is, d.Kept)
 }
 
 // Evidence tells what makes the event another: the bits of the digest that are

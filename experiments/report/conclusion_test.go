@@ -22,7 +22,7 @@ study:   {variants: {down: {}, up: {faults.down.for: 0s}}, replications: 2, prim
 // nothing is said, the primary measure is put into words.
 func TestConclusions(t *testing.T) {
 	const said = `conclusion: "Of {up: yield(users)} nothing was left but {down: yield(users, during down)}."` + "\n"
-	const primary = "0% of requests from \"users\" succeeded within the deadline during \"down\" with down."
+	const primary = "0% of requests from \"users\" succeeded within the deadline during \"down\" in variant \"down\"."
 	for name, c := range map[string]struct {
 		text  string
 		study bool
@@ -31,7 +31,7 @@ func TestConclusions(t *testing.T) {
 		"said":            {said, false, "Of 100% nothing was left but 0%."},
 		"said in vain":    {said + "expect: {down: [yield(users) = 100%]}\n", false, primary},
 		"nothing said":    {"", false, primary},
-		"goal missed":     {"expect: [\"yield(users, during down) >= 50%\"]\n", true, "No configuration is shown to meet yield(users, during down) >= 50%. The nearest is down (store.replicas=1), with 0%."},
+		"goal missed":     {"expect: [\"yield(users, during down) >= 50%\"]\n", true, "No configuration is shown to meet yield(users, during down) >= 50%. The nearest is \"down\" (store.replicas=1), with 0%."},
 		"goal met by all": {"expect: [\"yield(users, during down) <= 50%\"]\n", true, "All 2 configurations meet yield(users, during down) <= 50%."},
 	} {
 		text := concluded + c.text
@@ -61,7 +61,7 @@ func conclude(t *testing.T, text string, study bool) string {
 // Whoever asks for a judgement alone gets it, and not what the time line needs.
 func TestConclusionIsOfWhatWasAsked(t *testing.T) {
 	text := strings.NewReplacer("[yield(users)]", "[linearizable(store)]", `, primary: "yield(users, during down)"`, "").Replace(concluded)
-	const want = "linearizable(store) was violated in 0 of 2 runs with down and up."
+	const want = "linearizable(store) was violated in 0 of 2 runs in variants \"down\" and \"up\"."
 	if got := conclude(t, text, false); got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
@@ -70,7 +70,7 @@ func TestConclusionIsOfWhatWasAsked(t *testing.T) {
 // A comma tells where the variants of one value end.
 func TestConclusionOfVariantsThatAgree(t *testing.T) {
 	text := strings.Replace(concluded, "up: {faults.down.for: 0s}", "same: {}, one: {faults.down.crash: store.1}", 1)
-	if got := conclude(t, text, false); !strings.Contains(got, "with down and same, and ") {
+	if got := conclude(t, text, false); !strings.Contains(got, "in variants \"down\" and \"same\", and ") {
 		t.Error(got)
 	}
 }

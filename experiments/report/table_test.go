@@ -77,7 +77,7 @@ func TestTablesFit(t *testing.T) {
 func TestNothingToJudge(t *testing.T) {
 	judgement := experiments.Expression{Text: "linearizable(db)", Measure: &experiments.Measure{Unit: experiments.Judgement}}
 	told := unexpected([]run.Variant{{Metrics: []run.Metric{{Expression: judgement}}}}, true)
-	if want := "linearizable(db): nothing to judge"; len(told) != 1 || told[0] != want {
+	if want := "linearizable(db): nothing to check"; len(told) != 1 || told[0] != want {
 		t.Errorf("%q, want %q", told, want)
 	}
 }

@@ -91,11 +91,11 @@ func TestAllThatIsWrongWithShardsIsNamed(t *testing.T) {
 		"unfinished: 4.partial (shard 4/9)",
 		"repeated:   shard 1/9 is in 1 and copy",
 		"damaged:    2 (shard 2/9): digests.csv is gone and runs.csv was changed",
-		"damaged:    3 (shard 3/9): it holds a run of another shard: abd, replication 1",
+		"damaged:    3 (shard 3/9): it holds a run of another shard: abd, run 1",
 		"damaged:    5 (shard 5/9): it holds 0 of its 1 run",
 		"damaged:    6 (shard 6/9): digests.csv has a row that cannot be read",
 		"damaged:    the shard.json of index describes no shard",
-		"foreign:    " + root + " is no shard",
+		"foreign:    " + root + " is not a shard",
 		"foreign:    seed belongs to a different sweep than 1: the seed is 2, not 1",
 		"foreign:    more belongs to a different sweep than 1: the number of runs is 4, not 3",
 		"foreign:    count belongs to a different sweep than 1: the number of shards is 8, not 9",
@@ -142,7 +142,7 @@ func TestShardGoesOn(t *testing.T) {
 	rows := filepath.Join(o.Dir+".partial", "runs.csv")
 	must(t, os.Truncate(rows, int64(len(read(t, rows))-5)))
 	for _, other := range []run.Shard{{}, {Index: 2, Count: 2}, {Index: 1, Count: 3}} {
-		if _, err := results.Resume(results.Options{Dir: o.Dir, Plan: p, Shard: other}); !strings.Contains(fmt.Sprint(err), "the shard is 1/2 there") {
+		if _, err := results.Resume(results.Options{Dir: o.Dir, Plan: p, Shard: other}); !strings.Contains(fmt.Sprint(err), "the shard is 1/2 in the folder") {
 			t.Errorf("going on as %v: %v", other, err)
 		}
 	}

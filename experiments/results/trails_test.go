@@ -56,11 +56,11 @@ func TestRunsLeaveTrails(t *testing.T) {
 	}
 	// A stranger who changes them leaves them out of the manifest.
 	delete(stored.Manifest.Files, "digests.csv")
-	if _, err := stored.Trails(); err == nil || !strings.HasSuffix(err.Error(), "digests.csv has no event digests for abd, replication 2") {
+	if _, err := stored.Trails(); err == nil || !strings.HasSuffix(err.Error(), "digests.csv has no event digests for abd, run 2") {
 		t.Errorf("of a folder without some trails: %v", err)
 	}
 	rewriteTrails(t, folder.Path(), func(rows []string) []string { return []string{rows[0], rows[1], rows[2][:len(rows[2])-9]} })
-	if _, err := stored.Trails(); err == nil || !strings.HasSuffix(err.Error(), "digests.csv is damaged: it cannot be read from the event digests of abd, replication 1 on") {
+	if _, err := stored.Trails(); err == nil || !strings.HasSuffix(err.Error(), "digests.csv is damaged: it cannot be read from the event digests of abd, run 1 on") {
 		t.Errorf("of a folder with a damaged trail: %v", err)
 	}
 }

@@ -43,12 +43,12 @@ func TestCatalog(t *testing.T) {
 		seen[e.phrase], sections[e.section] = e.translation, true
 	}
 	for _, e := range all {
-		places := newPattern(e).places
+		places := newPattern(e).placeholders
 		if len(places) != len(placeholder.FindAllString(e.translation, -1)) {
 			t.Errorf("%s: %q has a place twice", e.file, e.english)
 		}
 		for _, place := range places {
-			if reached[placeholderType(place)] = true; sorts[placeholderType(place)] == nil && !sections[placeholderType(place)] {
+			if reached[placeholderType(place)] = true; verbatimTypes[placeholderType(place)] == nil && !sections[placeholderType(place)] {
 				t.Errorf("%s: nothing fills %s in %q", e.file, place, e.english)
 			}
 		}
@@ -73,7 +73,7 @@ func TestWrongCatalog(t *testing.T) {
 
 // A text from a link may be made to fit patterns in very many ways.
 func TestSearchIsBounded(t *testing.T) {
-	for _, text := range []string{strings.Repeat("a: ", 300) + "b", strings.Repeat("time during a, ", 60) + ".", strings.Repeat("n = 1; ", 100_000)} {
+	for _, text := range []string{strings.Repeat("a: ", 300) + "b", strings.Repeat("time during a, ", 60) + ".", strings.Repeat("from 1 run; ", 100_000)} {
 		s := search{catalog: chinese(), known: make(map[phrase]string)}
 		if said, ok := s.sentences(text); ok || s.steps > stepsMax {
 			t.Errorf("%.20q became %.20q in %d steps", text, said, s.steps)

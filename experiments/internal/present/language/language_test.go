@@ -57,7 +57,7 @@ var sentences = [][2]string{
 	{"There may be more: the pooled connections of web were still filling up.", "可能还有更多：web 的连接池仍在被逐渐占满。"},
 	{"0% of requests from \"left\" succeeded within the deadline during \"cut\" with abd and majority-lww, and 100% with one.",
 		"cut 期间，left 的操作按时响应率为 0%（abd 和 majority-lww）和 100%（one）。"},
-	{"30,000 calls of users had the result failed with none, 90 with resilience4j and 10 with gobreaker.",
+	{"30,000 calls from \"users\" had the result \"failed\" with none, 90 with resilience4j and 10 with gobreaker.",
 		"users 失败的调用次数平均为 30,000（none）、90（resilience4j）和 10（gobreaker）。"},
 	{"87% of requests from \"users\" succeeded within the deadline, and 0% during cut.", "users 的操作按时响应率为 87%；cut 期间为 0%。"},
 	{"linearizable(store) was violated in 2 of 6 runs.", "linearizable(store) 的结果为 6 次运行中违反 2 次。"},
