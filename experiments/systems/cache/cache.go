@@ -35,11 +35,11 @@ func Kind() *experiments.System {
 				Product: "memcached", ID: "cache-aside", Direction: "pessimistic",
 				When: "hit(crash|kill|pause|amnesia) >= machines and longest(crash|kill|pause|amnesia) > 10s and failed-calls > 0", // after a mere restart, the empty cache is what matters
 				Text: "Real applications query the store themselves after a miss, or when the cache is down. " +
-					"Here the cache queries the store, so requests fail while all its machines are down, unless the call has a fallback.",
+					"In the model the cache queries the store, so requests fail while all its machines are down, unless the call has a fallback.",
 			},
-			{Product: "memcached", Text: "memcached limits memory in bytes, and evicts within each slab class. In nines, `size` is a number of keys, and a machine evicts the least recently used of all its keys."},
-			{Product: "memcached", Text: "With plain get and set, a slow read can put an old value into the cache after a newer write. In nines, leases prevent that by default: set `leases: false` to allow it."},
-			{Product: "content delivery networks", Text: "A real CDN can have an origin shield between the edge and the origin, and can revalidate with conditional requests. In nines, every fetch is a full read. " +
+			{Product: "memcached", Text: "memcached limits memory in bytes, and evicts within each slab class. In the model, `size` is a number of keys, and a machine evicts the least recently used of all its keys."},
+			{Product: "memcached", Text: "With plain get and set, a slow read can put an old value into the cache after a newer write. In the model, leases prevent that by default: set `leases: false` to allow it."},
+			{Product: "content delivery networks", Text: "A real CDN can have an origin shield between the edge and the origin, and can revalidate with conditional requests. In the model, every fetch is a full read. " +
 				"To model a shield, have the edge call a second cache."},
 		},
 		Single:   true,

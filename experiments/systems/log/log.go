@@ -48,32 +48,32 @@ func differences() []experiments.Difference {
 			Product: "Kafka", ID: "clean-shutdown", Direction: "pessimistic",
 			When: "hit(kill:broker) = 1 and events(fenced) > 1",
 			Text: "A broker that is shut down cleanly hands off its partitions first, and leadership returns to the preferred replica within 5 minutes. " +
-				"Here every stop is unclean, and a leader stays until it is fenced.",
+				"In the model every stop is unclean, and a leader stays until it is fenced.",
 		},
 		{
 			Product: "Kafka", ID: "segment-retention", Direction: "pessimistic",
 			When: "events(offset-expired) > 0 or skipped-expiry",
-			Text: "Kafka deletes whole segments, and checks every 5 minutes. Here a record expires for consumers exactly at `retention`. It stays on disk, so a new follower still copies it.",
+			Text: "Kafka deletes whole segments, and checks every 5 minutes. In the model a record expires for consumers exactly at `retention`. It stays on disk, so a new follower still copies it.",
 		},
 		{
 			Product: "Kafka", ID: "dirty-pages", Direction: "optimistic",
 			When: "hit(slow-disk|stuck-disk:broker) > 0 and key(sync) != true",
 			Text: "Kafka's batches and buffers are bounded in bytes, and Linux slows a writer that has too many dirty pages. " +
-				"Here a request has up to 10,000 records, and a slow disk delays nothing unless `sync` is true.",
+				"In the model a request has up to 10,000 records, and a slow disk delays nothing unless `sync` is true.",
 		},
 	}
 	for _, text := range []string{
 		"Kafka has transactions, which provide exactly-once processing and read_committed. nines does not model them, nor compaction, quotas or partition reassignment. " +
 			"Each system has one topic.",
 		"Kafka's default replication factor is 1, and a new consumer group starts at the latest offset. " +
-			"In nines, a partition has up to 3 replicas by default, and a group starts at the first record of the run. " +
+			"In the model, a partition has up to 3 replicas by default, and a group starts at the first record of the run. " +
 			"`kind: kafka` accepts Kafka's own settings, and defaults to `offset-reset: latest`.",
 		"In Kafka, one connection carries all partitions between two machines, and a broker serves that connection's requests one at a time. " +
-			"In nines, each partition has its own connections, and several requests can wait for their commits concurrently.",
+			"In the model, each partition has its own connections, and several requests can wait for their commits concurrently.",
 		"Kafka runs over TCP. " +
 			"nines also retransmits lost messages, except for the response to a producer: losing it breaks the connection, unless the link has `session: true`. " +
-			"In nines, followers and consumers give up on an unresponsive broker after 1.5 s instead of 30 s.",
-		"Kafka has static membership, cooperative rebalancing, and 50 partitions for offsets. In nines, every rebalance stops the whole consumer group. " +
+			"In the model, followers and consumers give up on an unresponsive broker after 1.5 s instead of 30 s.",
+		"Kafka has static membership, cooperative rebalancing, and 50 partitions for offsets. In the model, every rebalance stops the whole consumer group. " +
 			"A restarted consumer joins as a new member, and must wait for its old session to expire.",
 	} {
 		all = append(all, experiments.Difference{Product: "Kafka", Text: text})

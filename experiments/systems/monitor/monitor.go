@@ -32,20 +32,20 @@ func Kind() *experiments.System {
 			"A workload that calls the monitor represents dashboard queries.",
 		Differences: []experiments.Difference{
 			{Product: "Prometheus", Text: "Prometheus rules are written in PromQL, and can fire separately for each target. " +
-				"In nines, each alert monitors one ratio or one event, aggregated over all targets of a system. Rates are computed like rate() in Prometheus 2.42."},
+				"In the model, each alert monitors one ratio or one event, aggregated over all targets of a system. Rates are computed like rate() in Prometheus 2.42."},
 			{Product: "Prometheus", Text: "Prometheus's increase() extrapolates, so it can report more than five for five restarts. nines counts events exactly, like `x - x offset 5m`. " +
 				"Each system has one counter per event, and crashes do not reset it."},
 			{
 				Product: "Prometheus", ID: "pending-alerts", Direction: "pessimistic",
 				When: "shortest(crash|kill) >= 0s and events(firing) > 0",
 				Text: "Prometheus staggers its scrapes, and restores pending alerts after a restart. " +
-					"Here all targets are scraped together, and a restart resets an alert's `for` timer. Samples survive in both.",
+					"In the model all targets are scraped together, and a restart resets an alert's `for` timer. Samples survive in both.",
 			},
 			{
 				Product: "Alertmanager", ID: "page-from-cut-site", Direction: "optimistic",
 				When: "hit(partition|one-way) > 0 and events(page) > 0",
 				Text: "Alertmanager is a separate process, and can group, inhibit and silence alerts. " +
-					"Here it fails with the monitor, each alert is its own group, and pages arrive even from a partitioned site.",
+					"In the model it fails with the monitor, each alert is its own group, and pages arrive even from a partitioned site.",
 			},
 		},
 		Exceptions: []experiments.Exception{{Law: experiments.Effect, Case: "alerts.helper.side-effects", Reason: "The key `side-effects` has an effect only if a read request to the service changes data downstream."}},

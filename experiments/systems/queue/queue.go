@@ -49,10 +49,10 @@ func differences() []experiments.Difference {
 	return []experiments.Difference{
 		{Product: "RabbitMQ", Text: "RabbitMQ's defaults differ: it drops a message at the delivery limit, requeues immediately, and takes longer to detect a failed leader. " +
 			"Use `kind: rabbitmq` to get its defaults and settings."},
-		{Product: "RabbitMQ", Text: "Any RabbitMQ node accepts a published message, and holds it while there is no leader. In nines, clients must find the leader. " +
+		{Product: "RabbitMQ", Text: "Any RabbitMQ node accepts a published message, and holds it while there is no leader. In the model, clients must find the leader. " +
 			"Unless `poll` is set, a leader that loses its majority steps down."},
 		{Product: "RabbitMQ", Text: "A quorum queue redelivers requeued messages in the order in which they were returned, and some versions put them at the back of the queue. " +
-			"In nines, they keep their original position. " +
+			"In the model, they keep their original position. " +
 			"The exception is a message refused by a worker that is down: it is hidden for a second, so newer messages overtake it."},
 		{Product: "Amazon SQS", Text: "SQS's defaults differ: it is replicated, has no delivery limit, and deletes messages after four days. Use `kind: sqs` to get its defaults and settings."},
 		{Product: "Amazon SQS", Text: "A standard queue may or may not delete a message when given an old receipt handle. To model the two extremes, set `late-acknowledgement` to `unless-taken` or `deletes`."},

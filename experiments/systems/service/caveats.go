@@ -84,12 +84,12 @@ var differences = []experiments.Difference{
 	{
 		Product: "services behind DNS", ID: "dns-failover", Direction: "optimistic",
 		When: "fact(site-failover) > 0",
-		Text: "Real users reach another site only after health checks fail and the TTL expires, which can take minutes. Here they all switch at once; set route: dns.",
+		Text: "Real users reach another site only after health checks fail and the TTL expires, which can take minutes. In the model they all switch at once; set route: dns.",
 	},
 	{
 		Product: "TCP clients", ID: "tcp-keepalive", Direction: "pessimistic",
 		When: "fact(half-open) > 0 and hung-call > 3m",
-		Text: "Many clients enable TCP keep-alive. Here a call hangs forever if the server crashes after receiving the request, unless it has tcp.keepalive or a timeout.",
+		Text: "Many clients enable TCP keep-alive. In the model a call hangs forever if the server crashes after receiving the request, unless it has tcp.keepalive or a timeout.",
 	},
 	{
 		Product: "TCP clients", ID: "unseen-half-open", Direction: "optimistic",
@@ -99,23 +99,23 @@ var differences = []experiments.Difference{
 	{
 		Product: "HTTP load balancers", ID: "tcp-balancer", Direction: "optimistic",
 		When: "fact(empty-balancer) > 0",
-		Text: "They keep connections open when all backends are down, so pooled clients miss a DNS failover. Here they close, as at a TCP balancer; set balance-per: request.",
+		Text: "They keep connections open when all backends are down, so pooled clients miss a DNS failover. In the model they close, as at a TCP balancer; set balance-per: request.",
 	},
 	{
 		Product: "HTTP load balancers", ID: "lasting-keep-alive", Direction: "pessimistic",
 		When: "fact(empty-proxy) > 0",
-		Text: "Some limit the requests per connection (nginx: 1,000). Here a pool ignores DNS, and stays at a site whose backends are down until its max-age.",
+		Text: "Some limit the requests per connection (nginx: 1,000). In the model a pool ignores DNS, and stays at a site whose backends are down until its max-age.",
 	},
 	{
 		Product: "TCP clients", ID: "lazy-pool", Direction: "optimistic",
 		When: "fact(lazy-pool) > 0 and hung-call > 2m",
-		Text: "A pool whose connections are all open can hang for 15 minutes. Here they open on demand, and connecting fails after 127s; to open all, set eager: true.",
+		Text: "A pool whose connections are all open can hang for 15 minutes. In the model they open on demand, and connecting fails after 127s; to open all, set eager: true.",
 	},
-	{Product: "Route 53", Text: "In nines, with `route: dns`, DNS never fails and every resolver honours the TTL. " +
+	{Product: "Route 53", Text: "In the model, with `route: dns`, DNS never fails and every resolver honours the TTL. " +
 		"A site is healthy if any of its machines responds, whereas Route 53 requires more than 18% of its health checkers to succeed."},
-	{Product: "Cloud load balancers", Text: "In nines, a load balancer has no processing time and is never overloaded."},
+	{Product: "Cloud load balancers", Text: "In the model, a load balancer has no processing time and is never overloaded."},
 	{Product: "Envoy", Text: "`proxy: envoy` follows Envoy's documentation, and was not measured against a real Envoy. " +
-		"In nines, only consecutive errors eject a machine, not a low success rate. Retries have no backoff and no retry budget."},
+		"In the model, only consecutive errors eject a machine, not a low success rate. Retries have no backoff and no retry budget."},
 	{Product: "nginx", Text: "`proxy: nginx` models one worker process with keep-alive connections to the backends. " +
 		"In real nginx without a shared memory zone, each worker counts failures separately. " +
 		"nines has no weights or `backup` servers, and treats all 5xx statuses as the same type of failure."},
@@ -128,53 +128,53 @@ var differences = []experiments.Difference{
 	{
 		Product: "HAProxy", ID: "listen-queue", Direction: "pessimistic",
 		When: "key(proxy) = haproxy and key(check.probe) = tcp and longest(pause) > 1m",
-		Text: "Here a paused process passes TCP health checks forever. A real one fails them once its listen queue is full.",
+		Text: "In the model a paused process passes TCP health checks forever. A real one fails them once its listen queue is full.",
 	},
 	{
 		Product: "Kubernetes", ID: "shared-nodes",
 		When: "fact(unplaced-pods) > 0",
-		Text: "By default, pods can share a node and fail together. Here each pod needs its own machine, as with required anti-affinity: set deploy.pods-per-machine, or use a node-pool.",
+		Text: "By default, pods can share a node and fail together. In the model each pod needs its own machine, as with required anti-affinity: set deploy.pods-per-machine, or use a node-pool.",
 	},
 	{
 		Product: "Kubernetes", ID: "pending-pods", Direction: "pessimistic",
 		When: "events(unschedulable) > 0",
-		Text: "Pods were pending, because no node had room or their anti-affinity forbade it. Here no cluster autoscaler adds nodes.",
+		Text: "Pods were pending, because no node had room or their anti-affinity forbade it. In the model no cluster autoscaler adds nodes.",
 	},
 	{
 		Product: "Kubernetes", ID: "blocked-drain", Direction: "optimistic",
 		When: "fact(blocked-drain) > 0",
-		Text: "A real drain waits as long as the disruption budget blocks it. Here the maintenance ended with pods still on the node, so the drain never finished.",
+		Text: "A real drain waits as long as the disruption budget blocks it. In the model the maintenance ended with pods still on the node, so the drain never finished.",
 	},
 	{
 		Product: "Kubernetes", ID: "overcommitted-node", Direction: "optimistic",
 		When: "fact(overcommitted) > 0",
-		Text: "Pods compete for CPU if their limits add up to more cores than the node has. Here each pod always gets its full limit.",
+		Text: "Pods compete for CPU if their limits add up to more cores than the node has. In the model each pod always gets its full limit.",
 	},
 	{
 		Product: "Kubernetes", ID: "control-plane-side", Direction: "optimistic",
 		When: "hit(partition) > 0 and events(replaced) > 0",
-		Text: "The control plane can be on either side of a partition. Here it is on the side with the most machines, and replaces the pods on the other side.",
+		Text: "The control plane can be on either side of a partition. In the model it is on the side with the most machines, and replaces the pods on the other side.",
 	},
-	{Product: "Kubernetes", Text: "In nines, the control plane of a service with `deploy` never fails. " +
+	{Product: "Kubernetes", Text: "In the model, the control plane of a service with `deploy` never fails. " +
 		"It replaces the pods of unreachable machines after `toleration`, however many machines are affected, whereas Kubernetes slows or stops evictions when most nodes are unreachable. " +
 		"nines never adds machines. Image pulls take no time, so include them in `deploy.start`."},
-	{Product: "Kubernetes", Text: "In nines, the autoscaler uses only CPU utilisation, never scales to zero, and has at most one Pods and one Percent policy per direction. A process uses no CPU while it starts."},
-	{Product: "Argo Rollouts and Flagger", Text: "In nines, a canary release has one step, and the canary's share of the traffic equals its share of the pods. " +
+	{Product: "Kubernetes", Text: "In the model, the autoscaler uses only CPU utilisation, never scales to zero, and has at most one Pods and one Percent policy per direction. A process uses no CPU while it starts."},
+	{Product: "Argo Rollouts and Flagger", Text: "In the model, a canary release has one step, and the canary's share of the traffic equals its share of the pods. " +
 		"A single failed analysis rolls the new version back. The analysis uses only the metrics of the new pods, and does not compare them with the old version."},
-	{Product: "gRPC and HTTP", Text: "In nines, each request is load-balanced separately unless the caller has a connection pool. To model a gRPC channel, set `pool: {size: 1, streams: 100000}`. " +
+	{Product: "gRPC and HTTP", Text: "In the model, each request is load-balanced separately unless the caller has a connection pool. To model a gRPC channel, set `pool: {size: 1, streams: 100000}`. " +
 		"The maximum connection age has no jitter. When a caller disconnects, downstream calls that have already started continue until their deadline."},
 	{Product: "gRPC", Text: "gRPC cancels the remaining hedged requests when one succeeds, and sends the next hedge immediately after a non-fatal error. " +
-		"In nines, the remaining requests run to completion, and only `retry` reacts to an error."},
-	{Product: "gRPC", Text: "A gRPC call has either retries or hedging, at most 5 attempts, and no per-attempt timeout. In nines, retries, hedging and per-attempt timeouts can be combined. " +
+		"In the model, the remaining requests run to completion, and only `retry` reacts to an error."},
+	{Product: "gRPC", Text: "A gRPC call has either retries or hedging, at most 5 attempts, and no per-attempt timeout. In the model, retries, hedging and per-attempt timeouts can be combined. " +
 		"Server pushback is not modelled."},
 	{Product: "gRPC", Text: "gRPC retries only the listed status codes, and only those use up a retry-throttling token. " +
-		"In nines, `retry.on` chooses among five types of failure, and a hedged attempt uses one token however many of its requests fail."},
-	{Product: "Envoy", Text: "Envoy sends a hedged request, as a retry, when the per-try timeout expires. In nines, `hedge` has its own delay, and `timeout` ends an attempt together with its hedged requests."},
+		"In the model, `retry.on` chooses among five types of failure, and a hedged attempt uses one token however many of its requests fail."},
+	{Product: "Envoy", Text: "Envoy sends a hedged request, as a retry, when the per-try timeout expires. In the model, `hedge` has its own delay, and `timeout` ends an attempt together with its hedged requests."},
 	{Product: "resilience4j", Text: "In resilience4j the bulkhead is the innermost policy, so each attempt takes a permit and the circuit breaker sees the bulkhead's rejections. " +
-		"In nines, a call holds one permit across all its attempts."},
+		"In the model, a call holds one permit across all its attempts."},
 	{Product: "resilience4j", Text: "resilience4j waits 500 ms before each retry: set `retry: {backoff: constant, base: 500ms}`. " +
 		"It also retries calls that the circuit breaker rejected: set `retry-refused: true`. " +
-		"In nines, rate limits are on the server: use `rate-limit` with `algorithm: fixed-window`. There is no list of errors to ignore."},
+		"In the model, rate limits are on the server: use `rate-limit` with `algorithm: fixed-window`. There is no list of errors to ignore."},
 	{Product: "AWS SDK", Text: "The SDK for Go waits up to 2 s before the first retry: set `retry: {base: 2s}`. Unlike nines, it adds one extra token to its retry quota when a retry succeeds. " +
 		"Its adaptive mode and its retry behaviour 2.1 are not modelled."},
 }

@@ -23,12 +23,12 @@ func NodePool() *experiments.System {
 			"The scheduler spreads pods according to their anti-affinity, and never rebalances them. A pod that fits on no node stays pending. " +
 			"A workload that calls the pool itself only pings its nodes.",
 		Differences: []experiments.Difference{
-			{Product: "Kubernetes", Text: "The Kubernetes scheduler weighs spreading against free resources, so it may put two pods on one node although another node has room. In nines, spreading always takes priority."},
+			{Product: "Kubernetes", Text: "The Kubernetes scheduler weighs spreading against free resources, so it may put two pods on one node although another node has room. In the model, spreading always takes priority."},
 			{Product: "Kubernetes", Text: "nines has no cluster autoscaler, descheduler or preemption, and no affinity between different deployments."},
 			{
 				Product: "Kubernetes", ID: "drained-guests", Direction: "pessimistic",
 				When: "fact(drained-guests) > 0",
-				Text: "A real pod can hand off its role before eviction, and may have a disruption budget. Here a drain kills a system without `deploy` at once, and restarts it on the same node.",
+				Text: "A real pod can hand off its role before eviction, and may have a disruption budget. In the model a drain kills a system without `deploy` at once, and restarts it on the same node.",
 			},
 		},
 		Facts: []string{drainedGuests},

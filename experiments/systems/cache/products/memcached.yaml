@@ -23,8 +23,8 @@ differences:
   - id: cache-aside
     direction: pessimistic
     when: hit(crash|kill|pause|amnesia) >= machines and failed-calls > 0
-    text: "Real applications bypass the cache when all of it is down. Here requests fail, unless the call has a fallback, such as the store."
+    text: "Real applications bypass the cache when all of it is down. In the model requests fail, unless the call has a fallback, such as the store."
   - id: rehashing
     when: hit(crash|kill|pause|amnesia) > 0 and machines - hit(crash|kill|pause|amnesia) > 1
-    text: Real clients spread a failed server's keys over all other servers, or do not move them. Here one machine gets them all.
-  - {text: "memcached limits memory in bytes, and evicts within each slab class. Here `size` is a number of items."}
+    text: Real clients spread a failed server's keys over all other servers, or do not move them. In the model one machine gets them all.
+  - {text: "memcached limits memory in bytes, and evicts within each slab class. In the model `size` is a number of items."}

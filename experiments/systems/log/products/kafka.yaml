@@ -59,11 +59,11 @@ cases:
   - {when: enable.auto.commit = false, keys: {groups: {"*": {commit: after}}}} # the usual use of commitSync
   - {when: given(delivery.timeout.ms) = false, keys: {delivery-timeout: "${delivery.timeout.ms max request.timeout.ms + 5ms}"}} # KafkaProducer
   - when: given(enable.idempotence) and enable.idempotence = true and key(acks) != all
-    warn: Kafka refuses enable.idempotence=true unless acks is all. Here idempotence is off.
+    warn: Kafka refuses enable.idempotence=true unless acks is all. In the model idempotence is off.
   - when: given(replication.factor) and replication.factor > machines
-    warn: Kafka refuses a replication.factor of ${replication.factor} with fewer brokers. Here it is ${machines}.
+    warn: Kafka refuses a replication.factor of ${replication.factor} with fewer brokers. In the model it is ${machines}.
   - when: given(offsets.topic.replication.factor) and offsets.topic.replication.factor > machines
-    warn: In Kafka, no consumer group can start with fewer brokers than offsets.topic.replication.factor. Here it is ${machines}.
+    warn: In Kafka, no consumer group can start with fewer brokers than offsets.topic.replication.factor. In the model it is ${machines}.
   - {when: delivery.timeout.ms max max.poll.interval.ms > 24h, warn: Timeouts of more than a day are modelled as one day.}
   - {when: key(replicas) > 1 and given(replicas) and machines-of-sites <= 1, keys: {brokers: "${key(replicas)}"}} # each copy needs a broker
   - when: min.insync.replicas > key(replicas) # Partition.scala, effectiveMinIsr
@@ -73,7 +73,7 @@ differences:
   - id: default-replication
     direction: optimistic
     when: given(replication.factor) = false and given(replicas) = false and machines > 1 and events(fenced) > 0
-    text: A topic created without a replication.factor has one replica, and fails with its broker. Here it has up to 3.
+    text: A topic created without a replication.factor has one replica, and fails with its broker. In the model it has up to 3.
   - id: segment-retention
     direction: pessimistic
     when: events(offset-expired) > 0 or skipped-expiry
@@ -81,6 +81,6 @@ differences:
   - id: clean-shutdown
     direction: pessimistic
     when: hit(kill:broker) = 1 and events(fenced) > 1
-    text: A broker that is shut down cleanly hands off leadership at once. Here `kill` is always SIGKILL.
-  - text: With auto.offset.reset=latest, a new consumer group skips existing records. Here it reads them.
+    text: A broker that is shut down cleanly hands off leadership at once. In the model `kill` is always SIGKILL.
+  - text: With auto.offset.reset=latest, a new consumer group skips existing records. In the model it reads them.
   - text: Transactions, static membership and cooperative rebalancing are not modelled.

@@ -46,35 +46,35 @@ differences:
   - id: default-queue-type
     direction: optimistic
     when: given(x-queue-type) = false and machines > 1 and hit(crash|kill|pause|amnesia|partition|one-way|dead-disk) + events(elected) > 1
-    text: A queue declared without x-queue-type is classic, has one replica, and fails with its node. Here it is a quorum queue.
+    text: A queue declared without x-queue-type is classic, has one replica, and fails with its node. In the model it is a quorum queue.
   - id: delivery-limit
     when: events(dropped|dead-lettered) > 0
     text: From 4.3 on, basic.nack and consumer timeouts do not count towards the delivery limit, so such messages are redelivered forever.
   - id: default-delivery-limit
     when: given(x-queue-type) = false and given(delivery-limit) = false and given(deliveries) = false and events(dropped|dead-lettered) > 0
-    text: A queue declared without x-queue-type is classic, and has no delivery limit. Here it is a quorum queue.
+    text: A queue declared without x-queue-type is classic, and has no delivery limit. In the model it is a quorum queue.
   - id: leader-change-redelivery
     direction: pessimistic
     when: events(elected) > 1 and events(redelivered) > 0
     text: Real consumers on other nodes keep their messages when the leader changes, so fewer are redelivered than here.
   - id: held-publications
     when: machines > 1 and events(elected) > 1 and hit(crash|kill|pause|partition) * 2 >= machines and hit(crash|kill|pause) < machines
-    text: Real nodes hold published messages until there is a leader. Here publishing fails, so fewer messages arrive, and fewer are duplicated.
+    text: Real nodes hold published messages until there is a leader. In the model publishing fails, so fewer messages arrive, and fewer are duplicated.
   - id: publisher-error
     direction: optimistic
     when: hit(kill) >= machines
-    text: "A publisher gets an error when no node is up. Here it retries until its deadline: set reconnect: 0s."
+    text: "A publisher gets an error when no node is up. In the model it retries until its deadline: set reconnect: 0s."
   - id: dead-consumer
     direction: pessimistic
     when: events(worker-gone) > 0 and key(dispatch) = balanced
-    text: A failed consumer gets at most its prefetch count. Here it gets messages until its balancer notices, so more are late.
+    text: A failed consumer gets at most its prefetch count. In the model it gets messages until its balancer notices, so more are late.
   - id: majority-wiped
     when: machines > 1 and hit(amnesia) * 2 >= machines
-    text: A real queue stays down if a majority has lost its data. Here it keeps running, and may lose messages.
+    text: A real queue stays down if a majority has lost its data. In the model it keeps running, and may lose messages.
   - id: expired-dead-letters
     direction: pessimistic
     when: events(aged-out) > 0 and key(dead-letters) = true or skipped-expiry and key(dead-letters) = true
-    text: Expired messages go to the dead-letter exchange. Here they are lost.
+    text: Expired messages go to the dead-letter exchange. In the model they are lost.
   - id: three-members
     direction: optimistic
     when: machines > 3 and hit(crash|kill|pause|amnesia) > 1

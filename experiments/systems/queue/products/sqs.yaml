@@ -25,19 +25,19 @@ differences:
   - id: hidden-machines
     direction: pessimistic
     when: machines > 1 and hit(crash|kill|pause|amnesia) > 0
-    text: SQS hides failures of single machines. Here the queue needs a majority of its machines, so do not set `machines`.
+    text: SQS hides failures of single machines. In the model the queue needs a majority of its machines, so do not set `machines`.
   - text: SQS itself has outages. `nines year` counts none unless a fault targets the queue by name.
   - id: dead-worker
     direction: pessimistic
     when: events(worker-gone) > 0 and key(dispatch) = balanced
-    text: Real workers poll, so a failed worker receives nothing. Here it gets messages until its balancer notices, so more are late.
+    text: Real workers poll, so a failed worker receives nothing. In the model it gets messages until its balancer notices, so more are late.
   - id: wiped-service
     direction: pessimistic
     when: hit(amnesia) > 0
-    text: SQS loses no messages when a disk fails. Here a fault has wiped the whole service.
+    text: SQS loses no messages when a disk fails. In the model a fault has wiped the whole service.
   - text: A real standard (non-FIFO) queue can deliver twice or out of order even without a fault.
   - id: fifo-deduplication
     direction: pessimistic
     when: FifoQueue = true and hit(crash|kill|pause|partition) > 0
-    text: A FIFO queue drops duplicates sent within 5 minutes. Here such a message is handled twice.
-  - text: Real workers poll at any rate, and can extend the visibility timeout. Here `prefetch` (10) limits each machine.
+    text: A FIFO queue drops duplicates sent within 5 minutes. In the model such a message is handled twice.
+  - text: Real workers poll at any rate, and can extend the visibility timeout. In the model `prefetch` (10) limits each machine.
