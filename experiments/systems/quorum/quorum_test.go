@@ -204,7 +204,7 @@ func TestWrongLevels(t *testing.T) {
 }
 
 func TestCausalIsRefusedWithDeletes(t *testing.T) {
-	if _, err := decode.File("x", []byte(tiers), []string{"expect=[causal(store)]"}, registry()); err == nil || !strings.Contains(err.Error(), "users deletes keys") {
+	if _, err := decode.File("x", []byte(tiers), []string{"expect=[causal(store)]"}, registry()); err == nil || !strings.Contains(err.Error(), `"users" deletes keys`) {
 		t.Error(err)
 	}
 }

@@ -124,7 +124,7 @@ func TestEventsInSentences(t *testing.T) {
 		"count(no-leader, store)": "the number of periods without a leader in \"store\" was X",
 		"count(snapshot)":         "the number of bursts of snapshots was X",
 		"amount(overwrite)":       "the number of overwritten entries was X",
-		"P(election)":             "the chance of an election in a run was X",
+		"P(election)":             "the probability of an election in a run was X",
 		"recovery(no-leader)":     "the median period without a leader lasted X",
 	} {
 		f := scenariotest.Decode(t, vocabulary(), threeSites, fmt.Sprintf("measure.report=[%q]", measure))
