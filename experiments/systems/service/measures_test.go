@@ -68,11 +68,11 @@ func TestTimeToYield(t *testing.T) {
 
 func TestWrongArgumentsOfCallsAndYields(t *testing.T) {
 	for text, want := range map[string]string{
-		"amplification(users, api)":             "users does not call api",
+		"amplification(users, api)":             `"users" does not call "api"`,
 		"amplification(web, bad)":               "write api or full before it",
-		"amplification(web, full, bad)":         "full has no endpoint bad",
+		"amplification(web, full, bad)":         `"full" has no endpoint "bad"`,
 		"amplification(web, during hat)":        `"hit"`,
-		"time-to-yield(users, during hit)":      "say after hit",
+		"time-to-yield(users, during hit)":      "write after hit",
 		"time-to-yield(users, 101%, after hit)": "to 100%",
 	} {
 		_, err := decode.File("test.yaml", []byte(retrying), []string{"measure.report=['" + text + "']"}, systems.Builtin())
