@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"nines/experiments/internal/present"
+	"nines/experiments/internal/present/language"
 	"nines/experiments/results"
 	"nines/sim/words"
 
@@ -15,16 +16,37 @@ import (
 
 func (a *app) listCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:               "list",
-		Short:             "List the scenarios, and what scenarios are made of",
-		Args:              noArgument,
-		ValidArgsFunction: nothing,
-		RunE: func(*cobra.Command, []string) error {
+		Use:   "list [CATEGORY]",
+		Short: "List the built-in scenarios, systems, products and faults",
+		Long: "List the built-in scenarios and the parts from which you can write your own. CATEGORY is " +
+			words.List(present.Categories(), "or") + `.
+
+Without a CATEGORY, list prints a one-screen overview. If the output goes to a
+pipe or a file, the full list follows the overview.`,
+		Example: `  nines list
+  nines list products
+  nines list all`,
+		Args:      atMost("one category"),
+		ValidArgs: present.Categories(),
+		RunE: func(_ *cobra.Command, args []string) error {
 			p := a.page()
-			p.List(a.catalog())
+			p.OneScreen = a.wantsOneScreen()
+			if len(args) == 0 {
+				p.List(a.catalog())
+			} else if !p.ListCategory(a.catalog(), args[0]) {
+				return unknown("category", args[0], present.Categories())
+			}
 			return p.Print()
 		},
 	}
+}
+
+// wantsOneScreen reports whether long output should stop after its introduction, which would
+// otherwise scroll out of the terminal. Pipes get everything, for grep and less. So does
+// --lang zh, because the translated lessons come after the introduction.
+func (a *app) wantsOneScreen() bool {
+	_, isTerminal := terminal(a.out)
+	return isTerminal && a.language != language.Chinese
 }
 
 func (a *app) explainCommand() *cobra.Command {
@@ -70,23 +92,23 @@ func (a *app) catalog() present.Catalog { return present.Catalog{Registry: a.reg
 // explain prints what there is to say about everything of a name.
 func (a *app) explain(name string, c *choice) error {
 	found := a.catalog().Called(name)
-	if len(found) == 0 || len(found) == 1 && yieldsToFiles(found[0]) && isThere(name) {
+	if len(found) == 0 || len(found) == 1 && yieldsToFiles(found[0], name) && isThere(name) {
 		return a.explainElse(name, c)
 	}
 	if c.isMade() {
 		return misused("--variant, --point and --replication choose runs of a results folder, and %s is %s", name, words.A(found[0].What()))
 	}
 	p := a.page()
-	p.Verbose = c.verbose
+	p.Verbose, p.OneScreen = c.verbose, a.wantsOneScreen() && !c.verbose
 	p.Explain(a.catalog(), found)
 	return p.Print()
 }
 
 // yieldsToFiles tells whether a subject is younger than some files and folders of its name.
 // A project may well have a folder postgres that holds no results.
-func yieldsToFiles(s present.Subject) bool {
-	if s.Kind == "product" || s.Kind == "synonym" {
-		return !isFolder(s.Name) || isThere(filepath.Join(s.Name, "manifest.json"))
+func yieldsToFiles(s present.Subject, typed string) bool {
+	if s.Kind == "product" || s.Kind == "synonym" || s.Name == "modelling" {
+		return !isFolder(typed) || isThere(filepath.Join(typed, "manifest.json"))
 	}
 	return s.Kind == "part" && (s.Name == "labels" || s.Name == "question" || s.Name == "tour" || s.Name == "challenge")
 }

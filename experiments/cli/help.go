@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 
 	"github.com/jedib0t/go-pretty/v6/table"
@@ -43,16 +44,32 @@ func tellPart(p *present.Page, heading, lines string) {
 	p.Verbatim(lines)
 }
 
+// tasks groups the commands for help, in the order in which a new user needs them.
+var tasks = []struct{ heading, commands string }{
+	{"learn", "list explain lab grade"},
+	{"describe your system", "init import"},
+	{"evaluate a design", "review spof year find"},
+	{"run experiments", "run sweep merge"},
+	{"find bugs", "hunt check"},
+	{"inspect results", "compare plot trace replay"},
+	{"set up and verify nines", "doctor validate completion schema help"},
+}
+
 func tellCommands(p *present.Page, command *cobra.Command) {
-	var rows []table.Row
-	for _, sub := range command.Commands() {
-		if sub.IsAvailableCommand() || sub.Name() == "help" {
-			rows = append(rows, table.Row{"  " + sub.Name(), sub.Short})
-		}
+	if !command.HasAvailableSubCommands() {
+		return
 	}
-	if len(rows) > 0 {
+	summaries, width := map[string]string{}, 0
+	for _, sub := range command.Commands() {
+		summaries[sub.Name()], width = sub.Short, max(width, len(sub.Name()))
+	}
+	for _, task := range tasks {
+		var rows []table.Row
+		for name := range strings.FieldsSeq(task.commands) {
+			rows = append(rows, table.Row{fmt.Sprintf("  %-*s", width, name), summaries[name]})
+		}
 		p.Line("")
-		p.Heading("commands")
+		p.Heading(task.heading)
 		p.Table(nil, rows)
 	}
 }

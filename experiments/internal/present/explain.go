@@ -12,7 +12,6 @@ import (
 	"nines/experiments/formula"
 	"nines/experiments/param"
 	"nines/nodes"
-	"nines/nodes/ask"
 	"nines/sim/dist"
 	"nines/sim/words"
 
@@ -31,26 +30,31 @@ func (p *Page) Index(c Catalog) {
 	p.Line("nines explain NAME tells about each; any other words are searched for")
 }
 
-// Explain tells about the subjects that Catalog.Called has found, and at last about the keys
-// that are called so. A part of a scenario is a key, and has told what it means.
+// Explain prints the subjects that Catalog.Called has found, and then the scenario keys with
+// the same name. found must not be empty.
 func (p *Page) Explain(c Catalog, found []Subject) {
-	name := found[0].Name
+	name, kind := found[0].Name, found[0].Kind
 	for i, s := range found {
 		if i > 0 {
 			p.Line("")
 		}
 		p.Heading(name + ", " + words.A(s.What()))
 		p.Line("")
+		if s.Kind == "system" && p.OneScreen {
+			p.introduce(c, c.Registry.System(name))
+			return
+		}
 		s.tell(p)
 	}
-	if found[0].Kind == "product" && !p.Verbose {
+	if kind == "product" && !p.Verbose {
 		return // the screen is full
 	}
-	if keys := c.keys(name); len(keys) > 0 && !slices.ContainsFunc(found, func(s Subject) bool { return s.Kind == "part" }) {
+	explainedAsPart := len(ofKind("part", found)) > 0 // a part of a scenario, such as links, is a key too
+	if keys := c.keys(name); len(keys) > 0 && !explainedAsPart {
 		p.Line("")
 		p.key(name, keys)
 	}
-	if kind := found[0].Kind; kind == "word" || kind == "synonym" || kind == "event" { // these do not say what to run
+	if onlyDefinition := slices.Contains([]string{"word", "synonym", "event"}, kind); onlyDefinition {
 		p.Related(c.Search(name))
 	}
 }
@@ -177,47 +181,6 @@ func (p *Page) partOf(part decode.Part) {
 	p.Paragraphs(part.Doc + "\n\nThis part belongs in " + part.In + ".")
 	p.params("key", part.Keys)
 	p.example("%s", part.Example)
-}
-
-func (p *Page) system(c Catalog, s *experiments.System) {
-	p.introduce(c, s)
-	p.productsOf(c, s)
-	p.Line("")
-	p.Paragraphs(s.Doc)
-	p.params("parameter", s.New().Params())
-	p.verbs(s.Verbs)
-	if len(s.Events) > 0 {
-		p.Line("")
-		p.Paragraphs("Events that it reports, for measures such as count(" + s.Events[0].Name + "):")
-		var rows []table.Row
-		for _, event := range s.Events {
-			rows = append(rows, table.Row{"  " + event.Name, event.Doc + masses(event)})
-		}
-		p.Table(nil, rows)
-	}
-	if len(s.Measures) > 0 {
-		p.Line("")
-		p.Paragraphs("Measures for this kind of system only:")
-		var rows []table.Row
-		for _, m := range s.Measures {
-			rows = append(rows, table.Row{"  " + m.Name, firstSentence(m.Doc)})
-		}
-		p.Table(nil, rows)
-	}
-	p.caveats(s)
-}
-
-// verbs tells what a system can be asked for.
-func (p *Page) verbs(verbs []*ask.Verb) {
-	if len(verbs) == 0 {
-		return
-	}
-	names := make([]string, len(verbs))
-	for i, v := range verbs {
-		names[i] = v.Name
-	}
-	p.Line("")
-	p.Paragraphs("Operations that a load can ask for: " + words.List(names, "and") + ".")
 }
 
 // masses says how events count that come in masses.

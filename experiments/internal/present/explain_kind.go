@@ -1,38 +1,90 @@
 package present
 
 import (
-	"strings"
+	"slices"
 
 	"nines/experiments"
 	"nines/experiments/decode"
 	"nines/experiments/internal/scenarios/intro"
+	"nines/nodes/ask"
+	"nines/sim/words"
 
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
-// introduce prints an example of a kind, and the keys that matter most.
+// introduce prints the first screen about a kind: what it is, a scenario, its main keys, and
+// where to read on.
 func (p *Page) introduce(c Catalog, s *experiments.System) {
 	in, err := intro.Written(s)
-	if err == nil {
+	if err == nil { // a program's own kind may have the name of a built-in one, but not fit its example
 		_, err = decode.File(s.Kind, []byte(in.Example), nil, c.Registry)
 	}
 	if err != nil {
 		in = intro.Plain(s)
 	}
-	p.Paragraphs(firstSentence(s.Doc) + ". For example:")
-	p.Line("")
-	p.indented(in.Example)
-	var rows []table.Row
-	for _, k := range in.Keys {
-		rows = append(rows, table.Row{k.Name, k.Default, intro.Gist(k)})
-	}
-	if len(rows) < len(paramRows("", s.New().Params())) { // or the table of all keys would repeat it
-		p.Line("")
-		p.Table(table.Row{"main key", "default", "meaning"}, rows)
-	}
+	p.screen(
+		func(p *Page) { p.Paragraphs(intro.CutAt(s.Doc, ". ", ".\n") + ".") },
+		func(p *Page) { p.runnable(s.Kind, in.Example) },
+		func(p *Page) { p.mainKeys("main key", in.Main) },
+		func(p *Page) {
+			p.productsOf(c, s)
+			p.readOn(c, s)
+		},
+	)
 }
 
-// indented prints a piece of a scenario.
-func (p *Page) indented(yaml string) {
-	p.code(strings.Split("  "+strings.ReplaceAll(strings.TrimSpace(yaml), "\n", "\n  "), "\n")...)
+// readOn names the commands to try after the introduction. The manual has links instead.
+func (p *Page) readOn(c Catalog, s *experiments.System) {
+	if p.markdown > 0 {
+		return
+	}
+	rest := "all keys, events and measures"
+	if slices.Contains(c.Registry.Shipped(experiments.Lessons), s.Kind) {
+		rest = "all keys and measures, and the lesson of this name"
+	}
+	p.Table(nil, []table.Row{
+		{p.program.Command("explain", s.Kind, "-v"), rest},
+		{p.program.Command("explain", "modelling"), "how to model your own system"},
+	})
+}
+
+// system prints the introduction to a kind, followed by its full reference.
+func (p *Page) system(c Catalog, s *experiments.System) {
+	p.introduce(c, s)
+	p.Line("")
+	p.Paragraphs(s.Doc)
+	p.params("parameter", s.New().Params())
+	p.verbs(s.Verbs)
+	if len(s.Events) > 0 {
+		p.Line("")
+		p.Paragraphs("Events that it reports, for measures such as count(" + s.Events[0].Name + "):")
+		var rows []table.Row
+		for _, event := range s.Events {
+			rows = append(rows, table.Row{"  " + event.Name, event.Doc + masses(event)})
+		}
+		p.Table(nil, rows)
+	}
+	if len(s.Measures) > 0 {
+		p.Line("")
+		p.Paragraphs("Measures for this kind of system only:")
+		var rows []table.Row
+		for _, m := range s.Measures {
+			rows = append(rows, table.Row{"  " + m.Name, firstSentence(m.Doc)})
+		}
+		p.Table(nil, rows)
+	}
+	p.caveats(s)
+}
+
+// verbs tells what a system can be asked for.
+func (p *Page) verbs(verbs []*ask.Verb) {
+	if len(verbs) == 0 {
+		return
+	}
+	names := make([]string, len(verbs))
+	for i, v := range verbs {
+		names[i] = v.Name
+	}
+	p.Line("")
+	p.Paragraphs("Operations that a load can ask for: " + words.List(names, "and") + ".")
 }

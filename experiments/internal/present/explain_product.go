@@ -4,19 +4,17 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"nines/experiments"
+	"nines/experiments/internal/scenarios/intro"
 	"nines/experiments/internal/scenarios/product"
 	"nines/sim/words"
 
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
-// A screen has 80 columns and 24 lines. The heading takes two, and the prompt one.
-const screenColumns, screenLines = 80, 21
-
+// products returns a subject for each product.
 func (c Catalog) products() (all []Subject) {
 	for _, one := range product.All(c.Registry) {
 		all = append(all, Subject{"product", "", one.Name, standsFor(one), func(p *Page) {
@@ -43,70 +41,53 @@ func (p *Page) productsOf(c Catalog, s *experiments.System) {
 		}
 	}
 	if len(names) > 0 {
-		p.Line("")
-		p.Paragraphs("For the defaults and settings of a real product, write kind: " + words.List(names, "or") + ".")
+		p.Paragraphs("For a real product's defaults, write kind: " + words.List(names, "or") + ".")
 	}
 }
 
-// productScreen tells as much of a product as fits on a screen. It first leaves out the empty
-// lines, then the last differences, which are the least harmful, and then the ends of long texts.
+// productScreen prints the introduction to a product.
 func (p *Page) productScreen(one *product.Product) {
-	wide := &Page{Style: p.Style, program: p.program, Language: p.Language}
-	wide.Style.Width = max(p.Style.Width, screenColumns)
-	gap, differences, columns := "\n\n", len(one.Differences), 8*screenColumns
-	for columns > screenColumns && strings.Count(strings.Join(wide.productParts(one, differences, columns), gap), "\n") >= screenLines {
-		switch {
-		case gap != "\n":
-			gap = "\n"
-		case differences > 2:
-			differences--
-		default:
-			columns -= screenColumns / 2
-		}
-	}
-	p.Verbatim(strings.Join(p.productParts(one, differences, columns), gap))
+	const aboutColumns, measuredColumns = 4 * screenColumns, 2 * screenColumns // the lines that a screen can spare
+	in := intro.OfProduct(one)
+	p.screen(
+		func(p *Page) { p.Paragraphs(shortened(standsFor(one)+". "+one.About, aboutColumns)) },
+		func(p *Page) { p.failoverTime(in.Failover) },
+		func(p *Page) { p.runnable(one.Name, in.Example) },
+		func(p *Page) { p.mainKeys("under `settings`", in.Main) },
+		func(p *Page) {
+			p.Paragraphs(shortened(measuredText(one), measuredColumns))
+			p.Paragraphs(fmt.Sprintf("`%s` lists %s and %s from reality.", p.program.Command("explain", one.Name, "-v"),
+				words.Count(len(one.Settings), "setting"), words.Count(len(one.Differences), "known difference")))
+		},
+	)
 }
 
-// productParts returns the parts of that screen, with so many differences, and no text longer than columns.
-func (p *Page) productParts(one *product.Product, differences, columns int) []string {
-	hanging := func(text string) string {
-		return strings.ReplaceAll(p.Wrap(shortened(text, columns), p.Style.Width-2), "\n", "\n  ")
+// measuredText says whether the model was compared with the real product.
+func measuredText(one *product.Product) string {
+	return "Measured on the real product: " + cmp.Or(one.Measured, "No.")
+}
+
+// failoverTime prints nothing if f is nil.
+func (p *Page) failoverTime(f *intro.Failover) {
+	if f == nil {
+		return
 	}
-	parts := []string{hanging(standsFor(one) + ". " + one.About), hanging("Example: " + productExample(one))}
-	var settings []string
-	for _, s := range one.Settings {
-		settings = append(settings, strings.TrimSuffix(s.Name+"="+defaultOf(s), "="))
+	text := func(s intro.Seconds) string {
+		if s.Min == 0 {
+			return fmt.Sprintf("under %ds", s.Max)
+		}
+		return fmt.Sprintf("about %d-%ds", s.Min, s.Max)
 	}
-	if len(settings) > 0 {
-		parts = append(parts, hanging("Settings: "+strings.Join(settings, ", ")))
-	}
-	parts = append(parts, hanging("Measured: "+cmp.Or(one.Measured, "No.")))
-	list := "Differences:"
-	if differences < len(one.Differences) {
-		list = fmt.Sprintf("Differences (the first %d of %d):", differences, len(one.Differences))
-	}
-	for _, d := range one.Differences[:differences] {
-		list += "\n" + hanging("- "+d.Text)
-	}
-	if differences > 0 {
-		parts = append(parts, list)
-	}
-	return append(parts, hanging(p.program.Command("explain", one.Name, "-v")+" tells all, with the meanings and sources"))
+	p.Paragraphs("Failover time (simulated, default settings): writes fail for " + text(f.Crash) +
+		" if the leader's machine crashes, and for " + text(f.Kill) + " if its process is killed.")
 }
 
 func productExample(one *product.Product) string { return cmp.Or(one.Example, "{kind: "+one.Name+"}") }
 
-// defaultOf returns the default of a setting with its unit.
-func defaultOf(s product.Setting) string {
-	if n, err := strconv.ParseFloat(s.Default, 64); err == nil && n > 0 {
-		return s.Default + s.Unit
-	}
-	return s.Default
-}
-
 // wholeProduct tells all that the file of a product has.
 func (p *Page) wholeProduct(one *product.Product) {
-	p.Paragraphs(standsFor(one) + ". " + one.About + "\n\nMeasured: " + cmp.Or(one.Measured, "No."))
+	p.Paragraphs(standsFor(one) + ". " + one.About + "\n\n" + measuredText(one))
+	p.failoverTime(intro.OfProduct(one).Failover)
 	p.example("systems: {NAME: %s}", productExample(one))
 	var settings, differences []table.Row
 	for _, s := range one.Settings {

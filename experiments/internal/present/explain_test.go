@@ -50,14 +50,42 @@ func TestOwnKindIsIntroduced(t *testing.T) {
 	}
 }
 
+// firstScreen returns what a terminal gets. That must fit 80x24, and begin what a pipe gets.
+func firstScreen(t *testing.T, write func(*Page)) string {
+	t.Helper()
+	terminal, pipe := NewPage(nil, report.Style{Width: 80}, "nines"), NewPage(nil, report.Style{Width: 80}, "nines")
+	terminal.OneScreen = true
+	write(terminal)
+	write(pipe)
+	screen := terminal.String()
+	if strings.Count(screen, "\n") > 23 || text.LongestLineLen(screen) > 80 || !strings.HasPrefix(pipe.String(), screen) {
+		t.Errorf("this is too large, or is not how the full text begins:\n%s", screen)
+	}
+	return screen
+}
+
+func TestKindsBeginWithAScreen(t *testing.T) {
+	c := Catalog{systems.Builtin()}
+	for _, s := range c.Registry.Systems {
+		found := ofKind("system", c.Called(s.Kind))
+		screen := firstScreen(t, func(p *Page) { p.Explain(c, found) })
+		for _, want := range []string{"kind: " + s.Kind, "nines run " + s.Kind + ".yaml", "\nmain key ", "nines explain " + s.Kind + " -v"} {
+			if !strings.Contains(screen, want) {
+				t.Errorf("%q is missing:\n%s", want, screen)
+			}
+		}
+	}
+}
+
 func TestProductsFitOnAScreen(t *testing.T) {
 	c := Catalog{systems.Builtin()}
 	for _, one := range product.All(c.Registry) {
+		found := c.Called(one.Name)
+		firstScreen(t, func(p *Page) { p.Explain(c, found) })
 		p := NewPage(nil, report.Style{Width: 80}, "nines")
-		p.Explain(c, c.Called(one.Name))
-		if screen := p.String(); strings.Count(screen, "\n") > 23 || text.LongestLineLen(screen) > 80 ||
-			slices.ContainsFunc(one.Settings, func(s product.Setting) bool { return !strings.Contains(screen, s.Name) }) {
-			t.Errorf("this is too large, or lacks a setting:\n%s", screen)
+		p.Verbose = true
+		if p.Explain(c, found); slices.ContainsFunc(one.Settings, func(s product.Setting) bool { return !strings.Contains(p.String(), s.Name) }) {
+			t.Errorf("a setting is missing:\n%s", p)
 		}
 	}
 	one := product.Find(c.Registry, "cassandra")
@@ -65,7 +93,7 @@ func TestProductsFitOnAScreen(t *testing.T) {
 	one.About, one.Measured, one.Settings = long, long, slices.Repeat(one.Settings, 9)
 	one.Differences = slices.Repeat([]experiments.Difference{{Text: long}}, 9)
 	p := NewPage(nil, report.Style{Width: 80}, "nines")
-	if p.productScreen(one); strings.Count(p.String(), "\n") > screenLines || !strings.Contains(p.String(), "the first 2 of 9") {
+	if p.productScreen(one); strings.Count(p.String(), "\n") > screenLines || !strings.Contains(p.String(), "9 known differences") {
 		t.Errorf("long texts are not cut:\n%s", p)
 	}
 }
@@ -77,6 +105,9 @@ func TestSearch(t *testing.T) {
 		"SLA": "nines", "zero downtime": "downtime", "fail-over": "failover", "hinted handoff": "cassandra", "memory leak": "leak", "write skew": "write skew",
 		"服务熔断": "breaker", "校验盘": "parity-disk", "single point of failure": "spof",
 		"一致性哈希": "num_tokens", "json schema": "schema", "synonyms": "synonyms",
+		"bad minutes": "risks", "error budget": "nines", "confidence interval": "statistics", "workload": "load", "standby": "primary",
+		"asynchronous work": "fulfilled", "weather": "determinism", "common random numbers": "determinism", "counterexample": "hunting",
+		"metastable failure": "metastable", "closed form": "formulas", "failure mode": "risks", "getting started": "modelling",
 	} {
 		found := index.Find(query).Entries
 		if !slices.ContainsFunc(found[:min(len(found), 3)], func(e search.Entry) bool {

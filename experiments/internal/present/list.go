@@ -1,6 +1,7 @@
 package present
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -10,21 +11,92 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
-// List prints the scenarios, and what scenarios are made of.
+// categorySummaries describes each of kinds in the overview of List.
+var categorySummaries = map[string]string{
+	"scenario":     "lessons that are ready to run: cap, failover, breaker, ...",
+	"system":       "kinds of systems to build with: service, cache, raft, ...",
+	"product":      "models of real products: postgres, redis, kafka, ...",
+	"fault":        "what can go wrong: crash, partition, slow, ...",
+	"measure":      "what to report or check: latency, linearizable, ...",
+	"distribution": "random times and keys: exponential, lognormal, zipf, ...",
+	"formula":      "analytical results to compare with: erlang-c, mttdl, ...",
+	"figure":       "plots that a scenario can draw: timeline, curve, ...",
+	"topic":        "short guides: modelling, statistics, exit-codes, ...",
+}
+
+// Categories returns the names that ListCategory accepts, apart from their synonyms.
+func Categories() (names []string) {
+	for _, kind := range kinds {
+		names = append(names, kind+"s")
+	}
+	return append(names, "all")
+}
+
+// List prints a one-screen overview of the categories and then, unless OneScreen is set, their contents.
 func (p *Page) List(c Catalog) {
 	all := c.Subjects()
-	p.list("scenarios", ofKind("scenario", all))
-	p.list("systems", ofKind("system", all))
-	p.list("products", ofKind("product", all))
-	for _, g := range grouped(ofKind("fault", all), func(s Subject) string { return faultHeading(c.Registry.Fault(s.Name)) }) {
-		p.list(g.name, g.subjects)
+	p.overview(all)
+	if !p.OneScreen {
+		p.Line("")
+		p.listKinds(c, all, kinds...)
 	}
-	p.listMeasures(c, ofKind("measure", all))
-	p.list("distributions", ofKind("distribution", all))
-	p.names("formulas", ofKind("formula", all))
-	p.names("figures", ofKind("figure", all))
-	p.list("topics", ofKind("topic", all))
-	p.Paragraphs("nines explain NAME tells more; nines run SCENARIO runs one")
+}
+
+func (p *Page) overview(all []Subject) {
+	p.Paragraphs("A scenario is a YAML file that describes systems, their workload, the faults to inject, and what to measure. " +
+		"Run a built-in scenario, or write your own.")
+	p.Line("")
+	var rows []table.Row
+	for _, kind := range kinds {
+		rows = append(rows, table.Row{"  " + kind + "s", len(byName(ofKind(kind, all))), categorySummaries[kind]})
+	}
+	p.section("categories", rows)
+	command := func(args ...string) string { return "  " + p.program.Command(args...) }
+	p.Heading("next steps")
+	p.Table(nil, []table.Row{
+		{command("run", "cap"), "run a first lesson, on the CAP theorem"},
+		{command("list", "products"), "list one category"},
+		{command("list", "all"), "list all categories"},
+		{command("explain", "postgres"), "describe any listed name"},
+		{command("explain", "modelling"), "learn to model your own system"},
+	})
+}
+
+// ListCategory prints one of Categories, and reports whether the name is known. It also accepts
+// the singular, and the manual's terms "lessons" and "kinds".
+func (p *Page) ListCategory(c Catalog, name string) bool {
+	kind := strings.TrimSuffix(name, "s")
+	kind = cmp.Or(map[string]string{"lesson": "scenario", "kind": "system"}[kind], kind)
+	switch {
+	case name == "all":
+		p.listKinds(c, c.Subjects(), kinds...)
+	case slices.Contains(kinds, kind):
+		p.listKinds(c, c.Subjects(), kind)
+	default:
+		return false
+	}
+	return true
+}
+
+// listKinds prints the subjects of the chosen kinds, each kind under its own headings.
+func (p *Page) listKinds(c Catalog, all []Subject, chosen ...string) {
+	for _, kind := range chosen {
+		subjects := ofKind(kind, all)
+		rarelyNeeded := kind == "formula" || kind == "figure"
+		switch {
+		case kind == "fault":
+			for _, g := range grouped(subjects, func(s Subject) string { return faultHeading(c.Registry.Fault(s.Name)) }) {
+				p.list(g.name, g.subjects)
+			}
+		case kind == "measure":
+			p.listMeasures(c, subjects)
+		case rarelyNeeded && len(chosen) > 1:
+			p.names(kind+"s", subjects)
+		default:
+			p.list(kind+"s", subjects)
+		}
+	}
+	p.Paragraphs("`nines explain NAME` describes an entry. `nines run SCENARIO` runs a scenario.")
 }
 
 func faultHeading(f *experiments.FaultKind) string {
@@ -56,7 +128,7 @@ func (p *Page) listMeasures(c Catalog, measures []Subject) {
 // list prints each name once, with what it means.
 func (p *Page) list(heading string, all []Subject) {
 	var rows []table.Row
-	for _, g := range grouped(all, func(s Subject) string { return s.Name }) {
+	for _, g := range byName(all) {
 		var sentences []string
 		for _, s := range g.subjects {
 			if s.Kind == "scenario" {
@@ -113,3 +185,6 @@ func grouped(all []Subject, nameOf func(Subject) string) (groups []group) {
 	}
 	return groups
 }
+
+// byName groups subjects that share a name, such as the measure lost of different kinds of systems.
+func byName(all []Subject) []group { return grouped(all, func(s Subject) string { return s.Name }) }

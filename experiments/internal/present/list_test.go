@@ -12,7 +12,7 @@ import (
 func TestListNamesEverythingOnce(t *testing.T) {
 	c := Catalog{Registry: systems.Builtin()}
 	p := &Page{Style: report.Style{Width: 1000}} // so that no row is wrapped
-	p.List(c)
+	p.ListCategory(c, "all")
 	listed := map[string][]string{}
 	for section := range strings.SplitSeq(p.String(), "\n\n") {
 		heading, rows, _ := strings.Cut(section, "\n")
@@ -37,6 +37,20 @@ func TestListNamesEverythingOnce(t *testing.T) {
 		slices.Sort(listed[kind])
 		if once := slices.Compact(want[kind]); !slices.Equal(listed[kind], once) {
 			t.Errorf("%ss: got %q, want %q", kind, listed[kind], once)
+		}
+	}
+}
+
+func TestListBeginsWithAScreen(t *testing.T) {
+	c := Catalog{Registry: systems.Builtin()}
+	screen := firstScreen(t, func(p *Page) { p.List(c) })
+	all := c.Subjects()
+	for _, kind := range kinds {
+		_, examples, _ := strings.Cut(strings.TrimSuffix(categorySummaries[kind], ", ..."), ": ")
+		for name := range strings.SplitSeq(examples, ", ") {
+			if !strings.Contains(screen, name) || !slices.ContainsFunc(ofKind(kind, all), func(s Subject) bool { return s.Name == name }) {
+				t.Errorf("%q is not shown, or is no %s", name, kind)
+			}
 		}
 	}
 }

@@ -20,8 +20,9 @@ type Page struct {
 	Style   report.Style
 	program Program
 
-	Language language.Language // of titles, lessons and conclusions
-	Verbose  bool              // tell all of a product, and not only what fits on a screen
+	Language  language.Language // of titles, lessons and conclusions
+	Verbose   bool              // tell all of a product, and not only what fits on a screen
+	OneScreen bool              // stop after the first screen of list and of a kind, so that it does not scroll away
 
 	markdown int // the level of headings, if the text is for the manual; 0: for a terminal
 }

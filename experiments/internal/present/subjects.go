@@ -49,6 +49,9 @@ func (c Catalog) Names() (names []string) {
 
 // Called returns the subjects of a name: the idea before what shows it.
 func (c Catalog) Called(name string) (found []Subject) {
+	if name == "modeling" { // the American spelling
+		name = "modelling"
+	}
 	for _, s := range c.subjects(func(lesson string) bool { return lesson == name }) {
 		switch {
 		case s.Name == name && (s.Kind == "topic" || s.Kind == "system"):

@@ -21,16 +21,19 @@ const KeysMax = 10
 type Introduction struct {
 	Example string // a whole scenario
 	Keys    []param.Param
+	Main    []MainKey // the most important of Keys
 }
+
+// MainMax is how many main keys fit on a terminal screen below the example.
+const MainMax = 5
+
+// MainKey is a key or a product's setting, with a meaning that is short enough for a table row.
+type MainKey struct{ Name, Default, Meaning string }
 
 // Written returns an error if no introduction fits the kind. A program's own kind
 // may have the name of one of ours.
 func Written(s *experiments.System) (Introduction, error) {
-	all, err := document.Parse("introductions.yaml", introductions)
-	if err != nil {
-		panic(err) // it is embedded
-	}
-	entry := all.Root.Get(s.Kind)
+	entry := embedded("introductions.yaml", introductions).Get(s.Kind)
 	if entry == nil {
 		return Introduction{}, fmt.Errorf("experiments/internal/scenarios/intro/introductions.yaml lacks %s: add its main keys and an example", s.Kind)
 	}
@@ -41,7 +44,22 @@ func Written(s *experiments.System) (Introduction, error) {
 		}
 		in.Keys = append(in.Keys, param.Find(params, name))
 	}
+	if entry.Get("main") == nil {
+		in.Main = firstKeys(in.Keys)
+		return in, nil
+	}
+	for _, e := range entry.Get("main").Entries {
+		in.Main = append(in.Main, MainKey{e.Key.Text, param.Find(in.Keys, e.Key.Text).Default, e.Value.Text})
+	}
 	return in, nil
+}
+
+// firstKeys chooses the main keys of a kind whose author has not.
+func firstKeys(keys []param.Param) (main []MainKey) {
+	for _, k := range keys[:min(len(keys), MainMax)] {
+		main = append(main, MainKey{k.Name, k.Default, Gist(k)})
+	}
+	return main
 }
 
 // Plain takes the keys that a kind needs, and then its first ones.
@@ -57,8 +75,9 @@ func Plain(s *experiments.System) Introduction {
 	}
 	keys := slices.Concat(needed, others)
 	return Introduction{
-		"systems: {mine: {" + system + "}}\nload: {users: {calls: mine, open: 10/s}}\nmeasure: {to: 30s}",
+		plainScenario("{" + system + "}"),
 		keys[:min(len(keys), KeysMax)],
+		firstKeys(keys),
 	}
 }
 
@@ -76,4 +95,18 @@ func Gist(k param.Param) string {
 		return k.Value.Says // the description only goes through the choices
 	}
 	return first + ": " + k.Value.Says
+}
+
+// plainScenario returns the smallest scenario that sends requests to a system, given as a YAML map.
+func plainScenario(system string) string {
+	return "systems: {mine: " + system + "}\nload: {users: {calls: mine, open: 10/s}}\nmeasure: {to: 30s}"
+}
+
+// embedded parses a file that is part of the program, and so must be valid.
+func embedded(name string, raw []byte) *document.Node {
+	parsed, err := document.Parse(name, raw)
+	if err != nil {
+		panic(err)
+	}
+	return parsed.Root
 }
