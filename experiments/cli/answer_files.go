@@ -82,7 +82,7 @@ func canKeep(dir string) error {
 		err = cmp.Or(fill(probe, make([]byte, 16<<10)), os.Remove(probe.Name()))
 	}
 	if err != nil {
-		return misused("nowhere to keep the results: %s: %w\n-o DIR keeps them in another place", dir, cmp.Or(errors.Unwrap(err), err))
+		return misused("cannot save the results: %s: %w\nuse -o DIR to save them elsewhere", dir, cmp.Or(errors.Unwrap(err), err))
 	}
 	return nil
 }

@@ -53,7 +53,7 @@ var answerKinds = []answerKind{
 		}},
 	{present.SpofFile, "spof", func(_ *app, dir string) (present.Answer, error) { return present.ReadSpof(filesOf(dir)) },
 		func(dir string) string {
-			return "to get a folder with the runs of a loss, use its command in " + filepath.Join(dir, present.PageFile)
+			return "to get a folder with the runs of one failure, use the command shown for it in " + filepath.Join(dir, present.PageFile)
 		}},
 	{present.FoundFile, "hunt", (*app).readHunt, huntAdvice},
 	{present.HuntFile, "hunt", (*app).readHunt, huntAdvice},
@@ -78,7 +78,7 @@ func answered(dir string) string { return answerKindOf(dir).command }
 
 // noRuns tells a command that needs runs what such a folder is good for.
 func (k answerKind) noRuns(dir string) error {
-	return misused("%s holds the answer of nines %s, and no runs to compare, replay or trace\nto read it:  %s\nto draw it:  %s\n%s",
+	return misused("%s holds the results of nines %s, which have no individual runs to compare, replay or trace\nto read it:  %s\nto draw it:  %s\n%s",
 		dir, k.command, commandLine("explain", dir+string(filepath.Separator)), commandLine("plot", dir), k.advice(dir))
 }
 
@@ -139,7 +139,7 @@ func (a *app) recordFound(file *experiments.File) (*trace.Trace, *experiments.Ob
 // explainAnswer prints the answer in a folder again.
 func (a *app) explainAnswer(dir string, c *choice) error {
 	if by := answered(dir); c.replication >= 0 || by != sweepYear && (c.point != 0 || c.variant != "" && !slices.Contains([]string{"year", "spof", "review"}, by)) {
-		return misused("%s holds the answer of nines %s, and no runs to choose from", dir, answered(dir))
+		return misused("%s holds the results of nines %s, which have no individual runs to choose from", dir, answered(dir))
 	}
 	answer, err := a.readAnswer(dir)
 	if err != nil {
@@ -178,7 +178,7 @@ func (a *app) explainAnswer(dir string, c *choice) error {
 	}); err != nil {
 		return err
 	}
-	p.Line("\nkept by  %s\nthis is  nines %s\nfigure   %s", answer.Maker(), version(), commandLine("plot", dir))
+	p.Line("\nmade by  %s\nthis is  nines %s\nfigure   %s", answer.Maker(), version(), commandLine("plot", dir))
 	return p.Print()
 }
 
@@ -201,7 +201,7 @@ func (a *app) plotAnswer(dir string, f *plotFlags) error {
 	}
 	curves, several := answer.(*present.Curves)
 	if l := f.labels; !several && (l.number > 1 || l.title != "" || l.X != "" || l.Y != nil || l.Names != nil) {
-		return misused("%s has one figure, of which only --caption changes the words", dir)
+		return misused("%s has one figure, and only its caption can be changed (--caption)", dir)
 	}
 	var files []keptFile
 	if err := showing(dir, func() (err error) {

@@ -30,23 +30,27 @@ func (a *app) checkCommand() *cobra.Command {
 	rule, steps := rules[0], int64(check.DefaultBudget)
 	command := &cobra.Command{
 		Use:   "check FILE...",
-		Short: "Judge a recorded history: is it linearizable, or serializable?",
-		Long: `Judge what clients of a store asked and were told, and show the fewest operations
-that break the rule. The store may be any: the history is all that counts.
+		Short: "Check a recorded history for linearizability or serializability",
+		Long: `Check a history (a log of client requests and responses) against a consistency
+model. If the model is violated, print a minimal set of operations that shows it.
+The history can come from any store, real or simulated.
 
-A file is a history as nines prints it, an operation a line; what Jepsen keeps of
-a test (jepsen.log, history.txt, history.edn); what nines trace --json prints; or
-witnesses.csv of a results folder. nines finds out which. Reads, writes, appends
-and compare-and-set are judged, each key by itself, unless operations on several
-keys connect them. The rules causal, monotonic-writes and writes-follow-reads also
-follow clients from key to key. The file - is standard input.
+The format is detected automatically: nines' own text format with one operation
+per line, Jepsen's output (jepsen.log, history.txt, history.edn), the output of
+nines trace --json, or witnesses.csv from a results folder. Use - for standard
+input.
 
-Transactions, such as those of Jepsen's list-append test in EDN or JSON, are judged
-at four levels of isolation. The exit code is that of strict-serializable, or of the
-level that --rule names. nines explain anomalies tells what the check looks for.
+Reads, writes, appends and compare-and-set operations are checked separately for
+each key, unless multi-key operations connect the keys. The models causal,
+monotonic-writes and writes-follow-reads also track each client across keys.
 
-The exit code is 0 if the rule holds, 1 if it is violated, 2 if a file cannot be
-read, and 3 if it is undecided, because the search took too many steps.`,
+Transactions, such as those of Jepsen's list-append test in EDN or JSON, are
+checked at four isolation levels. The exit code refers to strict-serializable, or
+to the level given by --rule. nines explain anomalies lists the anomalies that are
+detected.
+
+The exit code is 0 if the history satisfies the model, 1 if it violates it, 2 if a
+file cannot be read, and 3 (undecided) if the search reached the limit of --steps.`,
 		Example: `  nines check store/latest/history.edn
   nines check --rule read-your-writes run.jsonl
   nines check --rule snapshot-isolation list-append.json`,
@@ -54,7 +58,7 @@ read, and 3 if it is undecided, because the search took too many steps.`,
 			i := slices.Index(rules, rule)
 			switch {
 			case len(files) == 0:
-				return misused("check needs a file with a history\nnines check --help tells which ones it reads")
+				return misused("check needs a file with a history\nnines check --help lists the supported formats")
 			case i < 0:
 				return unknown("rule", rule, rules)
 			}
@@ -65,8 +69,8 @@ read, and 3 if it is undecided, because the search took too many steps.`,
 		},
 	}
 	flags := command.Flags()
-	flags.Var(nameFlag(&rule), "rule", "what must hold: "+strings.Join(rules, ", "))
-	flags.Int64Var(&steps, "steps", steps, "search for `N` steps at most for each key")
+	flags.Var(nameFlag(&rule), "rule", "the consistency model to check: "+strings.Join(rules, ", "))
+	flags.Int64Var(&steps, "steps", steps, "limit the search to `N` steps per key")
 	flags.BoolVar(&a.json, "json", false, "print one JSON document and nothing else")
 	return command
 }
@@ -110,7 +114,7 @@ func (a *app) judgeEach(files []string, ruleName string, steps int64) ([]recordi
 			if err != nil && i == len(histories)-1 && len(all) == before {
 				return all, misused("%s: %w", name, err)
 			} else if err != nil { // a run may have systems of both sorts
-				a.say("%s: %s is not judged: %v", name, histories[i].System, err)
+				a.say("%s: system %q is not checked: %v", name, histories[i].System, err)
 				continue
 			}
 			for _, remark := range histories[i].Remarks {

@@ -54,7 +54,7 @@ func (a *app) invoke(registry *experiments.Registry) (code int) {
 		}
 	}()
 	if err := registry.Check(); err != nil {
-		return a.fail(failure{fmt.Errorf("the vocabulary of this program is wrong: %w", err), Internal})
+		return a.fail(failure{fmt.Errorf("this program registers an invalid kind, fault or measure: %w", err), Internal})
 	}
 	root := a.rootCommand()
 	root.SetArgs(a.args)
@@ -104,7 +104,7 @@ func misused(format string, args ...any) error { return failure{fmt.Errorf(forma
 
 // notKept says that results could not be kept.
 func notKept(err error) error {
-	return failure{fmt.Errorf("the results could not be kept: %w", err), Internal}
+	return failure{fmt.Errorf("the results could not be saved: %w", err), Internal}
 }
 
 // codeOf returns the exit code of an error.
@@ -178,10 +178,10 @@ func (a *app) rootCommand() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "nines",
 		Short: "A laboratory for distributed systems",
-		Long: `nines is a laboratory for distributed systems: it runs real protocol logic on
-virtual machines, lets faults hit them, and measures what the clients got.
-The same scenario and seed give the same bytes, on every machine.`,
-		Example: `  nines list              what there is
+		Long: `nines is a laboratory for distributed systems. It runs real protocol logic on
+simulated machines, injects faults, and measures what clients observe. The same
+scenario and seed give identical results on every computer.`,
+		Example: `  nines list              the built-in lessons and building blocks
   nines explain cap       what a scenario teaches
   nines run cap           run it
   nines lab               watch lessons and draw designs in a browser
@@ -221,7 +221,7 @@ The same scenario and seed give the same bytes, on every machine.`,
 func (a *app) helpCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "help [COMMAND]",
-		Short: "Tell how a command is used",
+		Short: "Show the flags and examples of a command",
 		RunE: func(help *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return a.help(help.Root())

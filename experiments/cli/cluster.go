@@ -71,7 +71,7 @@ func (d *clusterSweep) makeOrder() error {
 	case err != nil:
 		return err
 	case d.isShard():
-		return misused("--shard makes one shard on this machine, and --on makes all on a cluster: choose one")
+		return misused("--shard runs one shard on this machine, and --on runs all shards on a cluster: choose one")
 	case d.into == "":
 		return misused("--on needs a folder for the results: -o DIR")
 	case strings.Trim(filepath.Base(string(d.typed())), `./\`) == "":
@@ -86,7 +86,7 @@ func (d *clusterSweep) makeOrder() error {
 		return misused("--shards %d: the sweep has only %s", h.shards, words.Count(runs, "run"))
 	}
 	if d.year != "" && h.shards > int64(len(d.groups)) {
-		d.say("--shards %d: the sweep has only %s of points, so some tasks have nothing to do", h.shards, words.Count(len(d.groups), "group"))
+		d.say("--shards %d: the sweep has only %s of configurations, so some tasks have nothing to do", h.shards, words.Count(len(d.groups), "group"))
 	}
 	dir, err := filepath.Abs(d.into)
 	if err != nil {
@@ -122,13 +122,13 @@ func (d *clusterSweep) recall(dry bool) error {
 	case err != nil:
 		return misused("%w", err)
 	case !d.resume:
-		return misused("%s is there already: a sweep was submitted for %s; go on with it (--resume), or choose another folder", work, d.into)
+		return misused("%s already exists: a sweep was submitted for %s; resume it (--resume), or choose another folder", work, d.into)
 	}
 	if differences := d.order.Sweep.Differences(there); differences != nil {
 		if there.Hash != d.order.Sweep.Hash {
 			differences = append(differences, "the scenario as it was submitted, with its settings, is "+d.typed().Scenario(there))
 		}
-		return misused("nothing to go on with: %s holds another sweep:\n  %s", d.typed().Work(), strings.Join(differences, "\n  "))
+		return misused("cannot resume: %s holds another sweep:\n  %s", d.typed().Work(), strings.Join(differences, "\n  "))
 	}
 	d.order.Sweep = there // its name stays, by whichever path the folder is reached
 	return nil
@@ -171,7 +171,7 @@ func (d *clusterSweep) begin() error {
 	}
 	dir := string(d.typed())
 	if _, err := os.Lstat(dir); err == nil && !isThere(dir) {
-		return misused("%s is a link to nothing: make the folder that it leads to, or name another", dir)
+		return misused("%s is a broken symbolic link: create its target folder, or name another", dir)
 	}
 	if there, err := os.ReadDir(dir); len(there) > 0 || err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return misused("%s is not an empty folder, and results are never overwritten: name another", dir)
@@ -180,7 +180,7 @@ func (d *clusterSweep) begin() error {
 		return nil
 	}
 	if isThere(dir + ".partial") {
-		return misused("%s.partial is there already: go on with it without --on, remove it or choose another folder", dir)
+		return misused("%s.partial already exists: resume it without --on, remove it or choose another folder", dir)
 	}
 	return d.freeze()
 }
@@ -189,11 +189,11 @@ func (d *clusterSweep) begin() error {
 func (d *clusterSweep) freeze() error {
 	folder, sweep := d.order.Folder, d.order.Sweep
 	if err := folder.Create(sweep, document.Print(d.plan.File.Tree)); err != nil {
-		return misused("nowhere to keep the results: %w", err)
+		return misused("cannot save the results: %w", err)
 	}
 	file, err := d.load(folder.Scenario(sweep), nil) // it may have become too large
 	if err == nil && document.Hash(file.Tree) != document.Hash(d.plan.File.Tree) {
-		err = errors.New("it has another hash")
+		err = errors.New("its hash differs")
 	}
 	if err != nil {
 		return misused("the tasks cannot use their copy of the scenario: %v", errors.Join(err, os.RemoveAll(folder.Work())))
@@ -211,11 +211,11 @@ func (d *clusterSweep) follow() error {
 	case err == nil:
 		return nil
 	case ctx.Err() != nil:
-		rest := "what was submitted goes on"
+		rest := "the submitted jobs keep running"
 		if !d.scheduler.Chains() || errors.Is(err, cluster.ErrNoMerge) {
-			rest += ", and the merge starts when you come back"
+			rest += ", and the merge starts when you reattach"
 		}
-		return fmt.Errorf("%w: %s\nto come back:  %s\nto cancel:     %s", sim.ErrInterrupted, rest, d.comeBack(), d.scheduler.Cancel())
+		return fmt.Errorf("%w: %s\nto reattach:   %s\nto cancel:     %s", sim.ErrInterrupted, rest, d.comeBack(), d.scheduler.Cancel())
 	case errors.As(err, &refusal) && refusal.Nothing && d.isNew && d.isBarren():
 		return misused("%w\nnothing was submitted", errors.Join(err, os.RemoveAll(d.order.Folder.Work())))
 	}
@@ -223,7 +223,7 @@ func (d *clusterSweep) follow() error {
 	if refusal != nil {
 		code = Misused
 	}
-	return failure{fmt.Errorf("%w\nto go on with what is missing:  %s\nto cancel what may be queued:   %s", err, d.comeBack(), d.scheduler.Cancel()), code}
+	return failure{fmt.Errorf("%w\nto resubmit the missing shards:  %s\nto cancel any queued jobs:       %s", err, d.comeBack(), d.scheduler.Cancel()), code}
 }
 
 // isBarren tells whether no task has completed anything in the shared folder.

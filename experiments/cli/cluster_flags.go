@@ -33,19 +33,19 @@ func (h *clusterFlags) flags(command *cobra.Command) {
 			return unknown("scheduler", text, schedulers)
 		}
 		return nil
-	}}, "on", "make the runs on a cluster: slurm or kubernetes")
-	flags.Var(numberFlag(&h.shards, 1, cluster.ShardsMax), "shards", "with --on: so many tasks share the runs")
-	flags.Var(countFlag(&h.atOnce), "at-once", "with --on: tasks at a time (default: all)")
+	}}, "on", "run the sweep on a cluster: slurm or kubernetes")
+	flags.Var(numberFlag(&h.shards, 1, cluster.ShardsMax), "shards", "with --on: number of tasks among which the runs are divided")
+	flags.Var(countFlag(&h.atOnce), "at-once", "with --on: maximum number of parallel tasks (default: all)")
 	flags.Var(flagValue{"OPTION", "", func(text string) error {
 		if h.options = append(h.options, text); !strings.HasPrefix(text, "-") || strings.Trim(text, "-") == "" {
 			return errors.New("want an option with its value in one word, such as --time=30 or --namespace=lab")
 		}
 		return nil
 	}}, "option", "with --on: pass this to sbatch or kubectl; may be repeated")
-	flags.Var(textFlag(&h.program, "PATH", "", "the path of nines"), "program", "with --on: nines, as the tasks call it")
+	flags.Var(textFlag(&h.program, "PATH", "", "the path of nines"), "program", "with --on: the path of the nines binary on the cluster")
 	flags.Var(nameFlag(&h.image), "image", "on Kubernetes: an image with this version of nines")
-	flags.Var(textFlag(&h.volume, "CLAIM", "", "the name of a claim"), "volume", "on Kubernetes: the claim of a volume that all pods can write to")
-	flags.Var(folderFlag(&h.mountedAt), "mounted-at", "on Kubernetes: where this machine has that volume, if it has")
+	flags.Var(textFlag(&h.volume, "CLAIM", "", "the name of a PersistentVolumeClaim"), "volume", "on Kubernetes: a PersistentVolumeClaim that all pods can write to")
+	flags.Var(folderFlag(&h.mountedAt), "mounted-at", "on Kubernetes: the local mount point of that volume, if there is one")
 	flags.Var(textFlag(&h.patch, "FILE", "", "the name of a file"), "patch", "on Kubernetes: change the Jobs, as kubectl patch does")
 	_ = command.RegisterFlagCompletionFunc("on", cobra.FixedCompletions(schedulers, cobra.ShellCompDirectiveNoFileComp)) // the flag is there
 	for _, name := range []string{"shards", "at-once", "option", "image", "volume"} {
@@ -86,7 +86,7 @@ func (h *clusterFlags) args() (args []string) {
 func (h *clusterFlags) check() error {
 	switch {
 	case h.on == "" && h.shards > 0:
-		return misused("--shards needs a cluster: --on slurm or --on kubernetes\nto make one shard on this machine:  --shard I/N")
+		return misused("--shards needs a cluster: --on slurm or --on kubernetes\nto run one shard on this machine:  --shard I/N")
 	case h.on == "":
 		return misused("%s needs a cluster: --on slurm or --on kubernetes", h.args()[0])
 	case h.shards == 0:
@@ -94,7 +94,7 @@ func (h *clusterFlags) check() error {
 	case h.on == slurm && h.image+h.volume+h.mountedAt+h.patch != "":
 		return misused("--image, --volume, --mounted-at and --patch are for --on kubernetes")
 	case h.on == kubernetes && (h.image == "" || h.volume == ""):
-		return misused("--on kubernetes needs an image with nines, and the claim of a volume that all pods can write to: --image NAME --volume CLAIM")
+		return misused("--on kubernetes needs an image with nines, and a PersistentVolumeClaim that all pods can write to: --image NAME --volume CLAIM")
 	case h.mountedAt != "" && !isFolder(h.mountedAt):
 		return misused("--mounted-at: there is no folder %s", h.mountedAt)
 	}

@@ -97,8 +97,8 @@ func TestRealSlurmResumes(t *testing.T) {
 	l.untilMidRun(out, 1)
 	until(func() bool { return l.slurmJobs("resumed") == 5 })
 	l.must(sweep.command.Process.Signal(os.Interrupt))
-	sweep.ends(cli.Interrupted, "what was submitted goes on", "--resume", "scancel --name=")
-	l.start(on...).ends(cli.Misused, "go on with it (--resume)")
+	sweep.ends(cli.Interrupted, "the submitted jobs keep running", "--resume", "scancel --name=")
+	l.start(on...).ends(cli.Misused, "resume it (--resume)")
 
 	on = append(on, "--resume")
 	sweep = l.start(on...)
@@ -272,7 +272,7 @@ func TestRealKubernetesReplacesAPod(t *testing.T) {
 	sweep := k.start(on...)
 	until(func() bool { return len(k.pods()) == 3 })
 	k.must(sweep.command.Process.Signal(os.Interrupt))
-	sweep.ends(cli.Interrupted, "the merge starts when you come back", "kubectl --namespace=replaces delete jobs")
+	sweep.ends(cli.Interrupted, "the merge starts when you reattach", "kubectl --namespace=replaces delete jobs")
 	if got := k.output("kubectl", k.namespace, "get", "pods", "--output=jsonpath={..limits.cpu}"); got != "2 2 2" {
 		t.Errorf("the patch gives the limits %q", got)
 	}
@@ -328,7 +328,7 @@ func TestRealKubernetesWithSidecars(t *testing.T) {
 	until(func() bool { return len(k.pods()) == 2 })
 	k.write(out+".shards/3/in the way", "")
 	k.serve()
-	sweep.ends(cli.Internal, "a new Job makes the rest: 3", "shard 3 failed (Error, exit code 2)")
+	sweep.ends(cli.Internal, "a new Job runs the remaining shards: 3", "shard 3 failed (Error, exit code 2)")
 	t.Log(&sweep.said)
 	k.must(os.RemoveAll(k.path(out + ".shards/3")))
 	demand(k.start(on...).ends(cli.Failed, "submitted shard 3"))

@@ -38,7 +38,7 @@ func (a *app) taskCommand() *cobra.Command {
 	}
 	flags := command.Flags()
 	flags.Var(nameFlag(&t.name), "sweep", "the name of its jobs")
-	flags.Var(textFlag(&t.shards, "LIST", "", "numbers of shards"), "shard", "make one of these shards")
+	flags.Var(textFlag(&t.shards, "LIST", "", "numbers of shards"), "shard", "run one of these shards")
 	flags.Var(numberFlag(&t.index, 0, cluster.ShardsMax), "index", "which one of the list, counted from 0")
 	flags.Var(countFlag(&a.workers), "workers", "runs at a time")
 	flags.BoolVar(&t.merge, "merge", false, "merge the shards")

@@ -178,7 +178,7 @@ func TestOnSaysWhatTheMergeSaid(t *testing.T) {
 	l.sweep = []string{"sweep", "--on", "slurm", "--shards", "2", "-o", "out", "--program", "nines", "--junit", "j.xml", "--resume", "--", "-s.yaml"}
 
 	l.must(os.Symlink("nothing", l.path("out")))
-	l.start().ends(cli.Misused, "out is a link to nothing")
+	l.start().ends(cli.Misused, "out is a broken symbolic link")
 	l.must(os.Remove(l.path("out")))
 
 	l.write("skip", "2\n")

@@ -18,17 +18,19 @@ func (a *app) compareCommand() *cobra.Command {
 	var verbose bool
 	command := &cobra.Command{
 		Use:   "compare A B",
-		Short: "Say in what two results differ",
-		Long: `Compare two results: what A has, what B has, and the difference with an interval,
-or ~ where the difference may be chance. "in each run" is a difference on which
-all runs agree, while they are too few for the test to confirm it.
+		Short: "Compare two results",
+		Long: `Compare two results. For each measure, print its value in A, its value in B, and
+the difference with a confidence interval. A ~ means that the difference is not
+statistically significant. "in each run" means that all runs agree on a
+difference, but there are too few runs for the statistical test to confirm it.
 
-A and B are folders, or one variant or point of a folder: DIR:VARIANT. Runs with
-the same seed met the same delays and faults. They are compared in pairs, so that
-fewer runs show a difference. The primary measure of the scenario is judged by
-itself, and all others together.
+A and B are results folders. Write DIR:VARIANT to select one variant or
+configuration of a folder. Runs with the same seed have the same random delays and
+faults, so they are compared in pairs, which detects a difference with fewer runs.
+The scenario's primary measure is tested on its own. All other measures are
+corrected for multiple comparisons.
 
-Of two folders of sweep --year it compares the bad minutes a year.`,
+For two folders written by sweep --year, compare the minutes of downtime per year.`,
 		Example: `  nines compare out before
   nines compare out:abd out:one
   nines compare 'out:abd, faults.cut.for=20s' 'out:abd, faults.cut.for=0s'`,
@@ -102,7 +104,7 @@ func (a *app) compareCurves(names []string) error {
 			if answered(dir) == "" && !isThere(filepath.Join(dir, "manifest.json")) {
 				return noResults(dir)
 			}
-			return misused("%s holds the years of sweep --year, and %s does not: make both with sweep --year to compare them", names[1-i], name)
+			return misused("%s holds results of sweep --year, and %s does not: make both with sweep --year to compare them", names[1-i], name)
 		}
 		c, err := present.ReadCurves(filesOf(dir))
 		if err != nil {

@@ -171,13 +171,13 @@ var shells = []string{"bash", "zsh", "fish", "powershell"}
 func (a *app) completionCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "completion SHELL",
-		Short: "Print what lets bash, zsh, fish or powershell complete words",
+		Short: "Print a completion script for bash, zsh, fish or powershell",
 		Long: `Print a script that lets a shell complete commands, scenarios, names to explain,
 flags, and for --set the keys of the scenario and their values:
 
   nines run cap --set sys<TAB>
 
-What to put where:
+To enable it, add the line for your shell to its startup file:
 
   ~/.bashrc                   source <(nines completion bash)
   ~/.zshrc                    source <(nines completion zsh), below compinit

@@ -40,7 +40,7 @@ func (t *tracing) draw(s *results.Stored, i int, recorded *trace.Trace, seen *ex
 	}
 	slice.Heading, slice.Nodes = "", t.filter.Nodes
 	diagram := trace.SpaceTime(trace.Part{Trace: recorded, Slice: slice})
-	diagram.Title = "Who said what to whom: " + s.RunName(i)
+	diagram.Title = "Messages between machines: " + s.RunName(i)
 	diagram.Provenance = plots.Provenance{Seed: s.Plan.Seed, Scenario: s.Manifest.Scenario.Name}
 	var b bytes.Buffer
 	if err := (figures.Drawn{Figure: diagram}).Write(&b, format[0], plots.Style{}); err != nil {

@@ -50,13 +50,13 @@ func (a *app) doctorCommand() *cobra.Command {
 	dir := "results"
 	command := &cobra.Command{
 		Use:   "doctor",
-		Short: "Examine this machine: are runs repeated to the bit, can results be kept?",
-		Long: `Examine this machine: whether runs are repeated to the bit, whether results can
-be kept, what the terminal shows, whether figures can be drawn. Each complaint
-ends with its cure. It takes about a second.
+		Short: "Check that nines works correctly on this machine",
+		Long: `Check that this machine reproduces a known run bit for bit, that results can be
+saved, what the terminal can display, and that figures can be drawn. Each problem
+is printed with a suggested fix. The checks take about a second.
 
-The exit code is 0 if nothing is in the way, 2 if results cannot be kept here,
-and 70 if this machine does not compute what every other does.`,
+The exit code is 0 if nines can be used, 2 if results cannot be saved here, and 70
+if this machine computes different results from other machines.`,
 		Args:              noArgument,
 		ValidArgsFunction: nothing,
 		RunE: func(*cobra.Command, []string) error {
@@ -73,7 +73,7 @@ and 70 if this machine does not compute what every other does.`,
 			return a.prescribe(findings)
 		},
 	}
-	command.Flags().VarP(folderFlag(&dir), "out", "o", "folder that is to hold results")
+	command.Flags().VarP(folderFlag(&dir), "out", "o", "the results folder to check")
 	command.Flags().BoolVar(&a.json, "json", false, "print one JSON document and nothing else")
 	a.completeFlags(command, nil)
 	return command
@@ -103,7 +103,7 @@ func (a *app) prescribe(findings []finding) error {
 	for _, f := range findings {
 		rows = append(rows, table.Row{p.Style.Mark(marks[f.Status]) + " " + f.Name, f.Text})
 		if f.Cure != "" {
-			rows = append(rows, table.Row{"", "cure: " + f.Cure})
+			rows = append(rows, table.Row{"", "fix: " + f.Cure})
 			complaints++
 		}
 	}
@@ -113,9 +113,9 @@ func (a *app) prescribe(findings []finding) error {
 	case 0:
 		p.Line("all is well")
 	case 1:
-		p.Line("one complaint, with its cure")
+		p.Line("1 problem found; see the fix above")
 	default:
-		p.Line("%d complaints, each with its cure", complaints)
+		p.Line("%d problems found; see the fixes above", complaints)
 	}
 	return p.Print()
 }
@@ -133,11 +133,11 @@ func (a *app) shows() finding {
 	case wanted:
 		shown = append(shown, "colours")
 	case live:
-		shown = append(shown, "no colours, for "+because)
+		shown = append(shown, "no colours, because "+because)
 	}
 	switch {
 	case !style.Unicode:
-		shown = append(shown, "no UTF-8, so that + x _.:-=+*# stand for marks and bars")
+		shown = append(shown, "no UTF-8, so marks and bars are drawn with + x _.:-=+*#")
 		return f.warning(strings.Join(shown, ", "), "set a locale with UTF-8, for example LANG=C.UTF-8")
 	case live && style.Width < present.ColumnsLeast:
 		return f.warning(strings.Join(shown, ", ")+", in which tables do not fit", "make the window wider; 80 columns show everything")
@@ -161,7 +161,7 @@ func draws() finding {
 		err = plots.WritePNG(&png, figure)
 	}
 	if err != nil {
-		return f.failed(err.Error(), "report it, please: fonts are built in, so that nothing should be missing")
+		return f.failed(err.Error(), "please report this bug: fonts are built in, so nothing should be missing")
 	}
 	return f.ok("drawn as SVG and PNG with built-in fonts")
 }
@@ -172,9 +172,9 @@ func processors() finding {
 	cores, used := runtime.NumCPU(), runtime.GOMAXPROCS(0)
 	if used < cores {
 		return f.warning(fmt.Sprintf("%d of %d cores %s used", used, cores, words.Agree(used, "is", "are")),
-			"unset GOMAXPROCS, or raise the limit of the container; results do not depend on it, only their time does")
+			"unset GOMAXPROCS, or raise the limit of the container; this affects only speed, not results")
 	}
-	return f.ok("%s, one run each at a time", words.Count(cores, "core"))
+	return f.ok("%s, with one parallel run per core", words.Count(cores, "core"))
 }
 
 // remembers tells how much memory there is for runs.
@@ -183,11 +183,11 @@ func remembers() finding {
 	const little = 1e9
 	switch limit := memory(); {
 	case limit >= endless:
-		return f.ok("the system does not say how much there is")
+		return f.ok("the operating system does not report the available memory")
 	case limit < little:
 		return f.warning(inGigabytes(limit)+" for runs; larger ones are stopped", "end other programs, or raise the limit of the container")
 	default:
-		return f.ok("%s for runs; a run with 1,000,000 operations needs 0.15 GB, or 1 GB where histories are judged", inGigabytes(limit))
+		return f.ok("%s for runs; a run with 1,000,000 operations needs 0.15 GB, or 1 GB with consistency checks", inGigabytes(limit))
 	}
 }
 
@@ -195,7 +195,7 @@ func remembers() finding {
 func builder() finding {
 	f := finding{Name: "go"}
 	if _, err := exec.LookPath("go"); err != nil {
-		return f.warning("no go command, so that systems of your own (nines init) cannot be built",
+		return f.warning("no go command, so systems of your own (nines init) cannot be built",
 			"install Go from https://go.dev/dl, or add its bin folder to PATH")
 	}
 	return f.ok("systems of your own can be built (nines init)")

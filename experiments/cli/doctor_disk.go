@@ -19,7 +19,7 @@ func keeps(dir string) finding {
 	for {
 		info, err := os.Stat(parent)
 		if err == nil && !info.IsDir() {
-			return f.failed(parent+" is a file", "remove it, or keep results elsewhere with -o DIR")
+			return f.failed(parent+" is a file", "remove it, or save results elsewhere with -o DIR")
 		}
 		if err == nil || parent == filepath.Dir(parent) {
 			break
@@ -29,12 +29,12 @@ func keeps(dir string) finding {
 	pause, err := writeThere(parent)
 	switch {
 	case err != nil:
-		return f.failed(fmt.Sprintf("%s cannot hold results: %v", dir, err), "free or unlock it, go to a folder of yours, or keep results elsewhere with -o DIR")
+		return f.failed(fmt.Sprintf("%s cannot hold results: %v", dir, err), "free some space, fix the permissions, change to a writable folder, or save results elsewhere with -o DIR")
 	case pause > slowSync:
 		return f.warning(fmt.Sprintf("%s can hold results, but takes %v to sync a file", dir, pause.Round(time.Millisecond)),
 			"keep results on a local disk with -o DIR, and copy them when they are complete")
 	}
-	return f.ok("can be kept in %s; a sync takes %v", dir, pause.Round(10*time.Microsecond))
+	return f.ok("can be saved in %s; a sync takes %v", dir, pause.Round(10*time.Microsecond))
 }
 
 // A folder of results syncs a few files when it is complete; slower than this,

@@ -53,12 +53,16 @@ func (a *app) explainCommand() *cobra.Command {
 	c := new(choice)
 	command := &cobra.Command{
 		Use:   "explain [NAME]",
-		Short: "Explain a scenario, what it is made of, a topic, or what happened",
-		Long: `Explain a scenario, what it is made of, or a topic. The NAME of a results folder
-prints its stored answer, and the story of what happened: of each variant in the
-first run in which a rule was broken, or else in the first one. A run that this
-version makes differently has no story. Where a topic has the same name, ./NAME
-is the folder. Other words, in English or Chinese, are searched for.`,
+		Short: "Describe a scenario, kind, key, topic or results folder",
+		Long: `Describe a scenario, kind of system, product, fault, measure, key or topic. Any
+other words, in English or Chinese, start a search. For a product, and for a kind
+when the output is a terminal, explain prints one screen; -v prints the rest.
+
+If NAME is a results folder, explain prints its stored results and a timeline of
+one run per variant. It picks the first run that failed an expectation, or else
+the first that violated a consistency check, or else the first run. A run that
+this version of nines cannot reproduce has no timeline. If a folder has the same
+name as a topic, write ./NAME.`,
 		Example: `  nines explain cap
   nines explain postgres
   nines explain partition
@@ -82,7 +86,7 @@ is the folder. Other words, in English or Chinese, are searched for.`,
 		},
 	}
 	c.add(command)
-	command.Flags().BoolVarP(&c.verbose, "verbose", "v", false, "print all numbers and verdicts of a results folder, or all about a product")
+	command.Flags().BoolVarP(&c.verbose, "verbose", "v", false, "print the full reference of a kind or product, or all results of a folder")
 	a.completeFlags(command, nil)
 	return command
 }
@@ -157,7 +161,7 @@ func (a *app) explainWords(query string, c *choice) error {
 		return misused("there is nothing called %q; did you mean %s?", query, near)
 	}
 	if found.Empty() {
-		return misused("there is nothing called %q; nines list shows what there is", query)
+		return misused("there is nothing called %q; nines list shows the available names", query)
 	}
 	p.Matches(found)
 	return p.Print()

@@ -30,7 +30,7 @@ func (a *app) explainFolder(dir string, c *choice) error {
 			return err
 		}
 		p.WriteString(stories.String())
-		p.Paragraphs("A story is left out, because it needs every operation of its run: " + large.why + ".")
+		p.Paragraphs("A timeline is omitted, because it requires recording every operation of its run: " + large.why + ".")
 		return p.Print()
 	}
 	if err != nil {
@@ -46,7 +46,7 @@ func (a *app) explainFolder(dir string, c *choice) error {
 	if untold != nil {
 		p.Untold(stored, untold)
 	} else {
-		p.Paragraphs("Each event of such a run:  " + commandLine("trace", stored.Dir))
+		p.Paragraphs("To print every event of a run:  " + commandLine("trace", stored.Dir))
 	}
 	return p.Print()
 }

@@ -37,7 +37,7 @@ func (f *answerFolder) keep(figure figures.Drawn, files ...keptFile) (path strin
 		err = keepAll(f.dir, append(drawn, files...))
 	}
 	if err != nil {
-		return "", misused("the results were not kept: %w", err)
+		return "", misused("the results were not saved: %w", err)
 	}
 	return filepath.Join(f.dir, drawn[0].name), nil
 }
@@ -50,12 +50,12 @@ func stamp(file *experiments.File) present.Stamp {
 // answerFlags adds the flags of a command that leaves an answerFolder.
 func (a *app) answerFlags(command *cobra.Command, seed *uint64, settings *[]string, folder *answerFolder) {
 	flags := command.Flags()
-	flags.Var(seedFlag(seed), "seed", "seed of all random draws")
-	flags.Var(settingsFlag(settings), "set", "change the scenario: a dotted path and a value; may be repeated")
+	flags.Var(seedFlag(seed), "seed", "random seed; the same seed gives the same results")
+	flags.Var(settingsFlag(settings), "set", "override a scenario value, as in systems.db.replicas=5; may be repeated")
 	flags.VarP(folderFlag(&folder.dir), "out", "o", "write the results to this folder (default: a new one in results/)")
 	flags.Var(formatsFlag(&folder.formats), "format", "formats of the figure: svg, pdf, png, csv")
 	flags.BoolVar(&a.json, "json", false, "print one JSON document and nothing else")
 	flags.BoolVarP(&a.quiet, "quiet", "q", false, "no progress on standard error, only warnings")
-	flags.VarP(countFlag(&a.workers), "workers", "j", "runs at a time (default: one a core); changes no result")
+	flags.VarP(countFlag(&a.workers), "workers", "j", "number of parallel runs (default: one per core); does not affect results")
 	a.completeFlags(command, settings)
 }

@@ -44,29 +44,29 @@ func (a *app) gradeCommand() *cobra.Command {
 	g := &grading{app: a, patience: sim.Time(2 * time.Minute)}
 	command := &cobra.Command{
 		Use:   "grade CHALLENGE FILE...",
-		Short: "Judge the scenarios that students hand in for a challenge",
-		Long: `Judge the scenarios that students hand in. CHALLENGE is a scenario with a
-challenge: the name of a shipped one, or a path. A FILE may be a folder or a zip
-file; then all in it is judged, whatever it is called. A zip file may unpack to
-4 GiB, and one within another to 64 MiB.
+		Short: "Grade students' solutions to a challenge",
+		Long: `Grade the scenarios that students submit. CHALLENGE is the name or path of a
+scenario that defines a challenge. If a FILE is a folder or a zip archive, every
+file in it is graded, whatever its name. An archive may unpack to at most 4 GiB,
+and a nested archive to at most 64 MiB.
 
 Only the values that the challenge lets students change are taken from a file.
-Everything else that is run is the teacher's. Each file gets a status:
+Everything else comes from the teacher's scenario. Each file gets a status:
 
   passed     every goal is met
   failed     a goal is not met
-  undecided  the runs do not tell, or took too much time or memory
-  refused    something was changed that may not be; the reasons say what
+  undecided  the runs are inconclusive, or took too much time or memory
+  refused    a value was changed in a way that the challenge forbids
   invalid    the file cannot be read or run
 
-The exit code is 0 if all files passed, 1 if one failed or is refused or invalid,
-and otherwise 3. It is 2 if the command or the challenge is wrong.
-nines explain challenge tells how to write one.`,
+The exit code is 0 if all files passed, 1 if any is failed, refused or invalid,
+and otherwise 3. It is 2 if the command line or the challenge is invalid. nines
+explain challenge describes how to write a challenge.`,
 		Example: `  nines grade three-tier mine.yaml
   nines grade exam.yaml hand-ins --seed 7 -o grades.csv`,
 		RunE: func(command *cobra.Command, args []string) error {
 			if len(args) < 2 {
-				return misused("grade needs a challenge, and the files that were handed in\nnines grade --help tells more")
+				return misused("grade needs a challenge, and the files that were handed in\nnines grade --help shows the usage")
 			}
 			if err := g.open(args[0]); err != nil {
 				return err
@@ -80,10 +80,10 @@ nines explain challenge tells how to write one.`,
 	flags := command.Flags()
 	seed := seedFlag(&g.seed)
 	seed.initial = ""
-	flags.Var(seed, "seed", "world in which all files are judged (default: that of the challenge)")
+	flags.Var(seed, "seed", "random seed with which all files are graded (default: that of the challenge)")
 	flags.VarP(fileFlag(&g.output), "output", "o", "write the grades to this CSV file")
-	flags.Var(instantFlag(&g.patience), "patience", "stop the runs of a file after this time (default: 2m)")
-	flags.VarP(countFlag(&a.workers), "workers", "j", "runs at a time (default: one a core); changes no result")
+	flags.Var(instantFlag(&g.patience), "patience", "time limit for the runs of each file (default: 2m)")
+	flags.VarP(countFlag(&a.workers), "workers", "j", "number of parallel runs (default: one per core); does not affect results")
 	flags.BoolVar(&a.json, "json", false, "print one JSON document and nothing else")
 	return command
 }
@@ -94,7 +94,7 @@ func (g *grading) open(name string) (err error) {
 	}
 	g.printWarnings(g.file.DataWarnings...)
 	if course.ChallengeOf(g.file) == nil {
-		return misused("%s has no challenge\nnines explain challenge tells how to write one", name)
+		return misused("%s has no challenge\nnines explain challenge describes how to write one", name)
 	}
 	if err := grade.Check(g.file, g.registry); err != nil {
 		return err
@@ -117,7 +117,7 @@ func (g *grading) all(files iter.Seq[handin.File]) error {
 	for f := range files {
 		one := graded{f.Name, g.one(stop, f)}
 		for _, name := range f.Beside {
-			one.Remarks = append(one.Remarks, name+" lies beside it and is no scenario")
+			one.Remarks = append(one.Remarks, name+" is in the same folder, but is not a scenario")
 		}
 		g.translate(one.Reasons)
 		g.translate(one.Remarks)
@@ -138,7 +138,7 @@ func (g *grading) translate(lines []string) {
 }
 
 func (g *grading) one(stop context.Context, f handin.File) grade.Grade {
-	stopped := grade.Without(grade.Undecided, "it was not judged, because grading was stopped")
+	stopped := grade.Without(grade.Undecided, "it was not graded, because grading was stopped")
 	switch {
 	case f.Err != nil:
 		return grade.Without(grade.Invalid, f.Err.Error())
@@ -243,7 +243,7 @@ func (g *grading) close(all []graded, stopped bool) error {
 	sum := fmt.Sprintf("%s with seed %d: %s", words.Count(len(all), "file"), g.seed, strings.Join(sums, ", "))
 	_, err := fmt.Fprintf(g.out, "\n%s\n", g.language.Text(sum))
 	if len(all) == 1 && count[grade.Passed] == 1 { // as a student tries a solution
-		g.say("a teacher's seed may still fail it: try a few others with --seed")
+		g.say("your file may still fail with the teacher's seed: try a few other seeds with --seed")
 	}
 	return err
 }

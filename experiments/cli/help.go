@@ -24,7 +24,7 @@ func (a *app) help(command *cobra.Command) error {
 	tellFlags(p, command)
 	if command.HasAvailableSubCommands() {
 		p.Line("")
-		p.Paragraphs(command.CommandPath() + " COMMAND --help tells more about a command.")
+		p.Paragraphs(command.CommandPath() + " COMMAND --help shows the flags and examples of a command.")
 	}
 	return p.Print()
 }

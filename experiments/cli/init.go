@@ -21,17 +21,19 @@ func (a *app) initCommand() *cobra.Command {
 	var source, system, template string
 	command := &cobra.Command{
 		Use:   "init [DIR | FILE]",
-		Short: "Begin a design from a template, or a module with your own protocol",
-		Long: `With --template, write a design to begin with into a new file, with comments
-that say what to change. The templates are web-shop, pipeline, two-regions and
+		Short: "Create a scenario from a template, or a Go module for a protocol",
+		Long: `With --template, write a starter scenario to a new file, with comments that say
+what to change. The templates are web-shop, pipeline, two-regions and
 replicated-store.
 
-Otherwise write a small module into DIR, which must be empty or new: a protocol
-of 40 lines with a weakness, a scenario that brings it out, and a test. Its first
-build downloads the modules that nines uses, unless Go has them already.
+Without flags, create a small Go module in DIR, which must be empty or new. It has
+a 40-line protocol with a deliberate bug, a scenario that exposes the bug, and a
+test. Its first build downloads the dependencies of nines, unless Go has cached
+them.
 
-With --system, add a kind of system to the clone of nines in which you stand: a
-folder with a protocol, and one with all that lets scenarios name it.`,
+With --system, add a new kind of system to the clone of nines that contains the
+current folder. This creates two packages: one for the protocol, and one that
+makes it available to scenarios.`,
 		Example: `  nines init --template web-shop shop.yaml
   nines init mystore
   nines init --system coordination/lock
@@ -48,7 +50,7 @@ folder with a protocol, and one with all that lets scenarios name it.`,
 			if system != "" && len(args) == 0 {
 				return a.initializeSystem(system, source)
 			} else if system != "" {
-				return misused("--system writes into the source of nines, not into %s: where that is says --nines", args[0])
+				return misused("--system writes into the source of nines, not into %s: use --nines to name the source folder", args[0])
 			}
 			dir := "."
 			if len(args) > 0 {
@@ -59,7 +61,7 @@ folder with a protocol, and one with all that lets scenarios name it.`,
 	}
 	command.Flags().Var(nameFlag(&template), "template", "write the design of this name into FILE (default file: NAME.yaml)")
 	command.Flags().Var(nameFlag(&system), "system", "add a kind of system of this name to the source of nines")
-	command.Flags().Var(folderFlag(&source), "nines", "folder with the source of nines (default: found by itself)")
+	command.Flags().Var(folderFlag(&source), "nines", "folder with the source of nines (default: detected automatically)")
 	_ = command.RegisterFlagCompletionFunc("template", a.completeTemplate) // the flag is there
 	a.completeFlags(command, nil)
 	return command
@@ -145,8 +147,8 @@ func (a *app) tellModule(dir string) error {
 	p := newPage(a.out)
 	p.Heading("a module with a protocol of your own in " + dir)
 	p.Paragraphs(`
-  main.go        a store with one primary, and nines with it
-  scenario.yaml  a crash that brings out its weakness
+  main.go        a store with one primary, added to the nines commands
+  scenario.yaml  a crash that exposes the store's bug
   main_test.go   runs the scenario
   README.md      what to do next
   go.mod         the module
@@ -162,8 +164,8 @@ func (a *app) tellModule(dir string) error {
 	}
 	p.Paragraphs(`
   go build .                  a program like nines, with this store
-  go test .                   the scenario, and what it expects
-  go run . run scenario.yaml  what the clients got`)
+  go test .                   run the scenario and check its expectations
+  go run . run scenario.yaml  show what the clients observed`)
 	p.Line("")
 	p.Paragraphs("For a design in one file, without Go:\n\n  nines init --template web-shop design.yaml")
 	return p.Print()

@@ -31,14 +31,14 @@ func (a *app) initializeSystem(name, source string) error {
 		concern, name = before, after
 	}
 	if !systemName.MatchString(name) || !systemName.MatchString(concern) {
-		return misused("--system %s: want a name of small letters, or with the sort of protocol before it, such as coordination/lock", name)
+		return misused("--system %s: want a lower-case name, optionally after a protocol category, such as coordination/lock", name)
 	}
 	source, err := findSource(source, ".") // it must not change a clone that the user has not chosen
 	if err != nil {
 		return err
 	}
 	if a.registry.System(name) != nil {
-		return misused("there is a kind of system %s already: choose another name", name)
+		return misused("there is already a kind of system called %q: choose another name", name)
 	}
 	lesson := name
 	for slices.Contains(a.registry.Shipped(experiments.Lessons), lesson) {
@@ -97,14 +97,14 @@ func (a *app) tellSystem(name, lesson, protocol, kind string) error {
 	p := newPage(a.out)
 	p.Paragraphs(strings.NewReplacer("NAME", name, "LESSON", lesson, "PROTOCOL", protocol, "KIND", kind, "LIST", systemsList).Replace(`
 # a kind of system called NAME
-  PROTOCOL  the protocol: messages in, messages out, an event; and a test that reads as a story
-  KIND      what scenarios see of it: parameters, measures and a lesson; and a test that runs the lesson
-  LIST      has one more line
+  PROTOCOL  the protocol (a state machine that exchanges messages) and its test
+  KIND      the kind's scenario keys, measures and lesson, and a test that runs the lesson
+  LIST      has a new line that registers the kind
 
 # next
   go test ./PROTOCOL ./KIND  both folders
   go run . run LESSON        the lesson
-  go run . explain NAME      what others will read of it
+  go run . explain NAME      the generated documentation
   docs/extending/kinds.md    what else the tests of the project need`))
 	if lesson != name {
 		p.Line("")

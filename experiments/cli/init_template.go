@@ -19,21 +19,21 @@ import (
 
 // templateComments stand above the parts of a template. The designer has forms in their place.
 var templateComments = map[string]string{
-	"sites": `# Where machines stand: zones, or regions. The 0 lets each system say how many
-# it has. A number is spread over all sites; a map gives the number at each.`,
+	"sites": `# Your zones or regions. With 0, each system sets its own number of machines:
+# either a total, which is spread over all sites, or a number for each site.`,
 	"links": `# The latency between sites. More: nines explain links`,
 	"systems": `# The parts of your design. A kind is a product, such as postgres, redis or
-# kafka, or service for your own code. Of a service, "service" is the CPU time of
-# a request, "check" the interval of health checks, and "calls" what it needs.
-# All keys of a kind: nines explain service, nines explain postgres`,
-	"load": `# Your traffic. "open" is the rate of requests. An answer after the deadline
+# kafka, or service for your own code. In a service, "service" is the CPU time of
+# a request, "check" the health check interval, and "calls" its dependencies.
+# All keys of a kind: nines explain service -v, nines explain postgres -v`,
+	"load": `# Your traffic. "open" is the rate of requests. A response after the deadline
 # counts as a failure.`,
-	"faults": `# What fails. "life" is the time between failures, and "repair" how long one
-# lasts. With each(), every machine fails by itself. --assume-rates gives typical
-# rates to the balancers, machines and zones that have none here.
+	"faults": `# What fails. "life" is the time to failure, and "repair" the time to repair.
+# With each(), every machine fails independently. --assume-rates gives typical
+# failure rates to the balancers, machines and zones that have none here.
 # For a provider with an SLA: {crash: NAME, availability: 99.9%, mttr: 30m}`,
 	"measure": `# How long nines run simulates. A review is always about a year.`,
-	"expect":  `# Your goal: the share of the requests that are answered in time and carried out.`,
+	"expect":  `# Your SLO: the share of requests that complete, including asynchronous work.`,
 }
 
 // templates returns the designer's templates without the first, which is empty and cannot be run.

@@ -89,7 +89,7 @@ func (a *app) watchSignals() (release func()) {
 			if first.IsZero() {
 				first = time.Now()
 				a.interrupt.raise()
-				a.say("stopping; once more ends at once")
+				a.say("stopping; press Ctrl-C again to quit immediately")
 			} else if time.Since(first) > echo {
 				a.interrupt.exit(Interrupted)
 			}

@@ -46,7 +46,7 @@ func (v *validating) rowsSoFar(tables []*validate.Table, rows []validate.Row, st
 	if len(rows) == 0 || !errors.Is(stopped, sim.ErrInterrupted) || !v.interrupt.raised() {
 		return stopped
 	}
-	stopped = fmt.Errorf("%w after %s; the others are not judged", stopped, words.Count(len(rows), "row"))
+	stopped = fmt.Errorf("%w after %s; the others were not checked", stopped, words.Count(len(rows), "row"))
 	if v.json {
 		return v.document(struct {
 			Error *report.Failure        `json:"error"`

@@ -12,7 +12,7 @@ type junitFile struct{ path string }
 
 // declare adds the flag. cases says what the command judges.
 func (j *junitFile) declare(flags *pflag.FlagSet, cases string) {
-	flags.Var(fileFlag(&j.path), "junit", "write "+cases+" to this file, for CI")
+	flags.Var(fileFlag(&j.path), "junit", "write "+cases+" to this file as JUnit XML, for CI")
 }
 
 // write keeps the expectations of a document as test cases, if the flag was given.

@@ -28,13 +28,15 @@ func (a *app) labCommand() *cobra.Command {
 	command := &cobra.Command{
 		Use:   "lab [SCENARIO]",
 		Short: "Watch and break a system in the browser",
-		Long: `Serve the lab to this machine and print its address; Ctrl-C ends it. The page shows a
-scenario as it runs, and lets you crash machines and cut links. You can also sketch a system
-there, and ask for its single points, nines and capacity. The runs are made in the browser,
-so -o can write the lab as static files for any web server.
+		Long: `Serve the lab, a web application, on localhost and print its address. Press Ctrl-C
+to stop. The lab animates a running scenario, and lets you crash machines and
+partition the network. You can also draw a system, and get its single points of
+failure, availability and capacity. The simulations run in the browser, so -o can
+export the lab as static files for any web server.
 
-A release has the lab's WebAssembly inside. A program that was built from source builds it
-on first use, which needs Go. The page is served meanwhile, and shows the progress.`,
+Release binaries include the lab's WebAssembly. A binary built from source
+compiles it on first use, which requires Go. The page shows the progress of that
+build.`,
 		Example: `  nines lab
   nines lab cap --lang zh --port 8080
   nines lab ./mine.yaml -o site`,
@@ -110,7 +112,7 @@ func (l *labExecution) serve(ctx context.Context) error {
 
 func (l *labExecution) write(ctx context.Context) error {
 	refused := func(err error) error {
-		return misused("the lab was not written: %w\nname another folder with -o, or clear the way in this one", err)
+		return misused("the lab was not written: %w\nname another folder with -o, or remove the conflicting files from this one", err)
 	}
 	files, err := bundle.Assemble(site.Files, bundle.Programs{}, l.start)
 	if err != nil {

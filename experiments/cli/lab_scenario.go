@@ -86,7 +86,7 @@ func (l *labExecution) warnOfOwnWords() {
 		}
 	}
 	if len(own) > 0 {
-		l.warn("the lab knows only what nines ships, not this program's own %s", words.List(own, "and"))
+		l.warn("the lab supports only what is built into nines, not this program's own %s", words.List(own, "and"))
 	}
 }
 

@@ -24,7 +24,7 @@ func (a *app) declareLanguage(root *cobra.Command) {
 		if slices.Contains(translated, command.Name()) {
 			usage := "the language of lessons, conclusions and figures"
 			if command.Name() == "year" || command.Name() == "review" {
-				usage = "the language of the page"
+				usage = "the language of the HTML report"
 			}
 			command.Flags().Var(flagValue{"en|zh", string(language.English), set}, "lang", usage)
 			_ = command.RegisterFlagCompletionFunc("lang", tags) // fails only for a flag that is not there

@@ -76,7 +76,7 @@ func (s *stopper) watchMemory(limit int64) {
 
 // outOfMemory is why runs ended that needed more than the limit.
 func outOfMemory(limit int64) string {
-	return fmt.Sprintf("the runs need more memory than the %s that there are for them\nfewer at a time (-j 1), shorter ones and a lower load need less, and so do measures that judge no histories", inGigabytes(limit))
+	return fmt.Sprintf("the runs need more memory than the %s available\nto use less, run fewer in parallel (-j 1), shorten the runs, lower the load, or remove consistency checks", inGigabytes(limit))
 }
 
 const heapSmall, heapLarge = 10 << 20, 400 << 20

@@ -23,13 +23,13 @@ func (a *app) mergeCommand() *cobra.Command {
 	r := &running{app: a, study: true}
 	command := &cobra.Command{
 		Use:   "merge DIR...",
-		Short: "Put the shards of a sweep together",
-		Long: `Put together what sweep --shard I/N has left in N folders, given in any order.
-The results folder, the answer and the exit code are those of the whole sweep.
+		Short: "Merge the shards of a sweep into one results folder",
+		Long: `Merge the N folders written by sweep --shard I/N, given in any order. The results
+folder, the output and the exit code are the same as for an unsharded sweep.
 
-Only the folders are needed, and none of them is changed. Shards that are
-missing, unfinished, repeated, damaged or of another sweep are all named, and
-then nothing is written.`,
+merge needs only these folders, and does not change them. If any shards are
+missing, unfinished, duplicated, damaged or from another sweep, it lists them all
+and writes nothing.`,
 		Example: `  nines sweep cap --shard 1/2 -o parts/1
   nines sweep cap --shard 2/2 -o parts/2
   nines merge parts/1 parts/2 -o out`,
@@ -43,7 +43,7 @@ then nothing is written.`,
 	}
 	command.Flags().SortFlags = false
 	r.resultFlags(command, "merge")
-	command.Flags().VarP(countFlag(&r.workers), "workers", "j", "rare events sampled at a time (default: one a core); changes no result")
+	command.Flags().VarP(countFlag(&r.workers), "workers", "j", "number of parallel rare-event estimates (default: one per core); does not affect results")
 	r.completeFlags(command, &r.settings)
 	return command
 }
@@ -106,7 +106,7 @@ func (r *running) spare(dirs []string) error {
 	for _, target := range []string{out, out + ".partial", r.junit.path} {
 		for _, place := range enclosing(target) {
 			if i := slices.IndexFunc(given, func(dir os.FileInfo) bool { return os.SameFile(dir, place) }); i >= 0 {
-				return misused("%s is or lies in %s, one of the folders to merge, and these are never changed: name a place outside of them", target, names[i])
+				return misused("%s is at or inside %s, one of the folders to merge, and these are never changed: name a place outside of them", target, names[i])
 			}
 		}
 	}
@@ -148,10 +148,10 @@ func (r *running) adopt(s *results.Shards) {
 		return
 	}
 	if made := s.First.Sweep.Tool; made != tool.Name {
-		r.say("the runs were made by %s; intervals, verdicts and figures are those of %s", tool.Describe(made), tool.Name)
+		r.say("the runs were made by %s; confidence intervals, verdicts and figures are computed by %s", tool.Describe(made), tool.Name)
 	}
 	if !s.KnowsGaps() && slices.ContainsFunc(file.Variants, judge.Defers) {
-		r.say("these runs do not know what work still waited or was lost behind the answers, so a verdict may be too good; run the sweep again")
+		r.say("these runs did not record pending or lost asynchronous work, so a verdict may be too optimistic; run the sweep again")
 	}
 	r.warnOfBuilds(s.Builds, s.First.Sweep.Tool)
 	r.remark(file)
@@ -164,7 +164,7 @@ func (r *running) adopt(s *results.Shards) {
 func (r *running) warnOfBuilds(builds int64, version string) {
 	advice := "check the result with nines replay"
 	if r.year != "" {
-		advice = "make them again with one"
+		advice = "run them again with a single build"
 	}
 	if builds > 1 {
 		_, _ = fmt.Fprintf(r.err, "nines: the shards were made by %d different builds of %s; unless these differ only in their platform, %s\n",
@@ -179,7 +179,7 @@ func (r *running) sumUp() (result *run.Result, err error) {
 	switch err = r.folder.Fill(r.merged, stop.wanted); {
 	case errors.Is(err, results.ErrOtherRuns):
 		r.folder.Close() // nothing was added
-		return nil, misused("nothing to go on with: %w", err)
+		return nil, misused("cannot resume: %w", err)
 	case err == nil:
 		r.options.Kept, r.options.Interrupted = r.folder.Kept, stop.wanted
 		result, err = run.Execute(r.plan.File, r.options)

@@ -31,18 +31,18 @@ func (a *app) plotCommand() *cobra.Command {
 	f := &plotFlags{formats: figures.Kept}
 	command := &cobra.Command{
 		Use:   "plot DIR",
-		Short: "Draw the figures and the page of a results folder again",
-		Long: `Draw the figures of a results folder and its page, report.html, again from the
-numbers and verdicts that it keeps. They lie in DIR, or in the folder that -o
-names. Stored files are never replaced: where one would change, the new ones lie
-in a folder redrawn beside it. With --format, a style or other words, only
+		Short: "Redraw the figures and the HTML report of a results folder",
+		Long: `Redraw the figures and report.html of a results folder from its stored data. They
+are written to DIR, or to the folder given by -o. Stored files are never
+overwritten: if one would change, the new files go to a subfolder called
+"redrawn". With --format, or a flag that changes the style or the labels, only
 figures are drawn.
 
-An SVG is light or dark as its viewer has it. --width column and page make
-figures for a journal: words are as large there as those around them. --width
-slide makes them as wide as a slide. The flags from --title to --caption replace
-words, as the keys of a figure in the scenario do. The one figure of year, find
-or spof takes only --caption.`,
+SVG figures follow the viewer's light or dark theme. --width column and --width
+page size figures for a journal, so that their text is as large as the surrounding
+text. --width slide sizes them for a slide. --title, --x-label, --y-label, --name
+and --caption replace labels, as the keys of a figure in the scenario do. For the
+figure of year, find or spof, only the caption can be replaced.`,
 		Example: `  nines plot results/latest --format pdf,png
   nines plot out --format pdf --width column -o paper/figures
   nines plot out --format png --width slide --caption none -o slides`,
@@ -52,9 +52,9 @@ or spof takes only --caption.`,
 	}
 	flags := command.Flags()
 	flags.SortFlags = false
-	flags.Var(formatsFlag(&f.formats), "format", "what is drawn: svg, csv, pdf, png, or several of them")
+	flags.Var(formatsFlag(&f.formats), "format", "output formats: svg, csv, pdf, png, or several of them")
 	flags.Var(widthFlag(&f.style.Width), "width", "screen, slide, or a journal's column (89 mm) or page (183 mm)")
-	flags.BoolVar(&f.style.Dark, "dark", false, "draw light lines on a dark ground")
+	flags.BoolVar(&f.style.Dark, "dark", false, "use a dark background")
 	f.labels.declare(flags)
 	flags.VarP(folderFlag(&f.folder), "out", "o", "write the figures to this folder (default: DIR/plots)")
 	flags.BoolVarP(&a.quiet, "quiet", "q", false, "no remarks on standard error, only warnings")
@@ -64,13 +64,13 @@ or spof takes only --caption.`,
 // plot draws the figures of a folder and prints the names of their files.
 func (a *app) plot(dir string, f *plotFlags) error {
 	if f.style != (plots.Style{}) && f.folder == "" {
-		return misused("%s has its figures for a screen: -o keeps other ones in another folder", dir)
+		return misused("%s keeps its figures in the default style: use -o to write restyled ones to another folder", dir)
 	}
 	if f.labels.title == experiments.NoCaption {
 		f.labels.title = " " // an empty one would let the figure keep its own
 	}
 	if f.labels.given() && f.folder == "" {
-		return misused("%s has its figures as its scenario asks for them: -o keeps other ones in another folder", dir)
+		return misused("%s keeps the figures that its scenario defines: use -o to write changed ones to another folder", dir)
 	}
 	if dir = results.Followed(dir); answered(dir) != "" {
 		if a.language == language.Chinese {
@@ -117,7 +117,7 @@ func (a *app) keepDrawn(into string, files []keptFile) error {
 	for _, file := range files {
 		name := path.Join(beside, file.name)
 		if err := results.Write(into, name, file.text); err != nil {
-			return misused("nowhere to keep the figures: %w\n-o DIR keeps them in another place", err)
+			return misused("cannot save the figures: %w\nuse -o DIR to save them elsewhere", err)
 		}
 		p.Line("%s", filepath.Join(into, name))
 	}

@@ -24,13 +24,13 @@ type labelFlags struct {
 }
 
 func (l *labelFlags) declare(flags *pflag.FlagSet) {
-	flags.Var(countFlag(&l.number), "figure", "draw only the figure of this number, with which its files begin")
+	flags.Var(countFlag(&l.number), "figure", "draw only this figure (the number at the start of its file name)")
 	flags.Var(textFlag(&l.title, "TEXT", "", "a title"), "title", "the title above the figure, or none")
-	flags.Var(textFlag(&l.X, "TEXT", "", "a label"), "x-label", "the name of the lower axis")
+	flags.Var(textFlag(&l.X, "TEXT", "", "a label"), "x-label", "the label of the x axis")
 	y := namesFlag(&l.Y)
 	y.kind = "TEXT"
-	flags.Var(y, "y-label", "the name of the axis of y; repeat it for more panels")
-	flags.Var(flagValue{"OLD=NEW", "", l.name}, "name", "write NEW, which has no =, for a variant, load, fault or value; may be repeated")
+	flags.Var(y, "y-label", "the label of the y axis; repeat it for more panels")
+	flags.Var(flagValue{"OLD=NEW", "", l.name}, "name", "display the variant, workload, fault or value OLD as NEW, which must not contain =; may be repeated")
 	flags.Var(textFlag(&l.Caption, "TEXT", "", "a text, or "+experiments.NoCaption), "caption", "the whole text below the figure, or "+experiments.NoCaption)
 }
 
@@ -38,7 +38,7 @@ func (l *labelFlags) declare(flags *pflag.FlagSet) {
 func (l *labelFlags) name(text string) error {
 	at := strings.LastIndexByte(text, '=')
 	if at <= 0 || at == len(text)-1 {
-		return errors.New("want a name and what is written for it, such as abd=majority")
+		return errors.New("want a name and its replacement, such as abd=majority")
 	}
 	if l.Names == nil {
 		l.Names = make(map[string]string)
@@ -77,7 +77,7 @@ func (a *app) remarkOnNames(curves *present.Curves, names map[string]string) {
 	}
 	for _, old := range slices.Sorted(maps.Keys(names)) {
 		if reflect.DeepEqual(renamed(old, "a"), renamed(old, "b")) {
-			a.say("nothing that is drawn is called %s, so it is not renamed", old)
+			a.say("nothing in the figures is called %q, so it is not renamed", old)
 		}
 	}
 }

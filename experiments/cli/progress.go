@@ -138,7 +138,7 @@ func (p *progress) line() {
 func (p *progress) tell(elapsed time.Duration) string {
 	done, total, what := p.done, p.total, p.what
 	if p.step != "" {
-		return fmt.Sprintf("%s: %d%% of the budget", p.step, done)
+		return fmt.Sprintf("%s: %d%% of the simulation limit", p.step, done)
 	}
 	if done == 0 {
 		return "the first " + what + " are under way"
@@ -148,7 +148,7 @@ func (p *progress) tell(elapsed time.Duration) string {
 	}
 	left := time.Duration(float64(elapsed) / float64(done) * float64(total-done))
 	if p.ofBudget {
-		return fmt.Sprintf("%d%% of the budget, up to %v to go", 100*done/total, left.Round(time.Second))
+		return fmt.Sprintf("%d%% of the simulation limit, up to %v to go", 100*done/total, left.Round(time.Second))
 	}
 	return fmt.Sprintf("%d of %d %s, about %v to go", done, total, what, left.Round(time.Second))
 }

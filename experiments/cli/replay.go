@@ -31,17 +31,18 @@ func (a *app) replayCommand() *cobra.Command {
 	r := &replaying{app: a}
 	command := &cobra.Command{
 		Use:   "replay DIR",
-		Short: "Make the runs of a results folder again, and verify each event",
-		Long: `Make every run of a results folder again and hold each of its events, and all
-that was measured of it, against what was kept. If all agree, the runs in the
-folder are those that this program gives on this machine, to the bit, and its
-summary is what they come to. Where a run differs, the first event that does is
-named, with its cause, or else the measure; the exit code is 4.
+		Short: "Repeat the runs of a results folder, and verify each event",
+		Long: `Repeat every run of a results folder, and compare each event and each measured
+value with the stored ones. If all match, this binary reproduces the folder's runs
+bit for bit on this machine, and the stored summary is consistent with them. If a
+run differs, replay prints the first differing event and its cause (or the
+differing measure, if all events match), and exits with code 4.
 
-Before anything is run, every file is held against its SHA-256 in manifest.json;
-one that was changed is named, and the exit code is 2. After all runs agree, the
-figures and the page are drawn again; those that this version draws otherwise
-are named, which changes no number and not the exit code.`,
+Before running anything, replay checks every file against its SHA-256 in
+manifest.json. If a file was changed, it names the file and exits with code 2. If
+all runs match, it also redraws the figures and the report, and lists those that
+this version draws differently. That affects neither the numbers nor the exit
+code.`,
 		Example: `  nines replay results/latest
   nines replay out --variant abd --replication 3`,
 		Args:              exactly("a results folder"),
@@ -52,7 +53,7 @@ are named, which changes no number and not the exit code.`,
 	flags := command.Flags()
 	flags.BoolVar(&r.json, "json", false, "print one JSON document and nothing else")
 	flags.BoolVarP(&r.quiet, "quiet", "q", false, "no progress on standard error, only warnings")
-	flags.VarP(countFlag(&r.workers), "workers", "j", "runs at a time (default: one a core)")
+	flags.VarP(countFlag(&r.workers), "workers", "j", "number of parallel runs (default: one per core)")
 	a.completeFlags(command, nil)
 	return command
 }
@@ -135,14 +136,14 @@ func (r *replaying) tell(parted []replay.Divergence) error {
 		p.Line("%s %s %s, digest %v", p.Style.Mark(report.Good), words.Count(len(r.chosen), "run"), words.Agree(len(r.chosen), "agrees", "agree"), r.digest())
 		r.tellSummary(p)
 		if len(r.redrawn) > 0 {
-			p.Line("%s drawn otherwise by this version, from the same runs: %s", p.Style.Mark(report.Doubtful), strings.Join(r.redrawn, ", "))
+			p.Line("%s drawn differently by this version, from the same runs: %s", p.Style.Mark(report.Doubtful), strings.Join(r.redrawn, ", "))
 		}
 		if r.summary != nil {
 			r.tellVersions(p)
 		}
 		return p.Print()
 	}
-	p.Line("%s %d of %s are not as they were kept", p.Style.Mark(report.Bad), len(parted), words.Count(len(r.chosen), "run"))
+	p.Line("%s %d of %s did not match the stored results", p.Style.Mark(report.Bad), len(parted), words.Count(len(r.chosen), "run"))
 	p.Line("")
 	tellDivergence(p, &parted[0])
 	tellOthers(p, parted[1:])
@@ -153,7 +154,7 @@ func (r *replaying) tell(parted []replay.Divergence) error {
 
 func (r *replaying) tellVersions(p *present.Page) {
 	p.Line("")
-	p.Paragraphs("kept by  " + maker(&r.stored.Manifest) + "\nthis is  " + here())
+	p.Paragraphs("made by  " + maker(&r.stored.Manifest) + "\nthis is  " + here())
 }
 
 // tellSummary tells if the summary is not that of the runs.
@@ -174,7 +175,7 @@ func tellDivergence(p *present.Page, d *replay.Divergence) {
 		}
 	}
 	if e := d.Parting; e != nil && e.First != e.Last {
-		p.Paragraphs("So far into a run the folder keeps the digest after every 4,096th event only: which of these differs first is not known.")
+		p.Paragraphs("This late in a run, a digest is stored only every 4,096 events, so the first differing event cannot be located more precisely.")
 	}
 }
 

@@ -41,19 +41,19 @@ func TestAnotherProtocolDiverges(t *testing.T) {
 		t.Errorf("the code is %d: %s", code, err)
 	}
 	for _, part := range []string{
-		"of 4 runs are not as they were kept", "run 0 of \"abd\" differs first at event ", ", because of load ",
-		"  the digest after this event ends in ", ", but the stored digest ends in ", "kept by  nines ", "this is  nines ",
+		"of 4 runs did not match the stored results", "run 0 of \"abd\" differs first at event ", ", because of load ",
+		"  the digest after this event ends in ", ", but the stored digest ends in ", "made by  nines ", "this is  nines ",
 	} {
 		if !strings.Contains(out, part) {
 			t.Errorf("nothing is said of %q:\n%s", part, out)
 		}
 	}
 	if code, out, err := call(impatient(), "trace", dir, "--variant", "abd"); code != cli.Diverged || out != "" ||
-		!strings.Contains(err, "it is another run") || !strings.Contains(err, "nines replay "+dir) {
+		!strings.Contains(err, "it is not the same run") || !strings.Contains(err, "nines replay "+dir) {
 		t.Errorf("trace: the code is %d: %s%s", code, out, err)
 	}
 	if code, out, err := call(impatient(), "explain", dir, "--variant", "abd"); code != cli.Met ||
-		!strings.Contains(out, "4 of 4 expectations met") || !strings.Contains(out, "There is no story") || strings.Contains(out, "the run begins") {
+		!strings.Contains(out, "4 of 4 expectations met") || !strings.Contains(out, "There is no timeline") || strings.Contains(out, "the run begins") {
 		t.Errorf("explain: the code is %d: %s%s", code, out, err)
 	}
 }

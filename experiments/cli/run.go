@@ -60,38 +60,40 @@ type running struct {
 func (r *running) flags(command *cobra.Command, each string) {
 	flags := command.Flags()
 	flags.SortFlags = false
-	flags.Var(seedFlag(&r.seed), "seed", "world to run in; another seed, another weather")
+	flags.Var(seedFlag(&r.seed), "seed", "random seed; another seed gives other random delays and faults")
 	r.seeded = &flags.Lookup("seed").Changed
-	flags.Var(countFlag(&r.replications), "replications", "runs of each "+each+" (default: as the scenario says)")
-	flags.Var(settingsFlag(&r.settings), "set", "change the scenario: a dotted path and a value; may be repeated")
+	flags.Var(countFlag(&r.replications), "replications", "number of runs of each "+each+" (default: as the scenario says)")
+	flags.Var(settingsFlag(&r.settings), "set", "override a scenario value, as in systems.db.replicas=5; may be repeated")
 	r.resultFlags(command, "run")
-	flags.VarP(countFlag(&r.workers), "workers", "j", "runs at a time (default: one a core); changes no result")
+	flags.VarP(countFlag(&r.workers), "workers", "j", "number of parallel runs (default: one per core); does not affect results")
 	r.completeFlags(command, &r.settings)
 }
 
 // resultFlags declares where the results go and how they are told.
 func (r *running) resultFlags(command *cobra.Command, work string) {
 	flags := command.Flags()
-	flags.VarP(folderFlag(&r.into), "out", "o", "keep the results in this folder, which must be empty or new")
-	flags.BoolVar(&r.resume, "resume", false, "go on with what an interrupted "+work+" has left in the folder of -o")
+	flags.VarP(folderFlag(&r.into), "out", "o", "save the results in this folder, which must be empty or new")
+	flags.BoolVar(&r.resume, "resume", false, "resume an interrupted "+work+" in the folder given by -o")
 	r.junit.declare(flags, "the expectations")
-	flags.BoolVar(&r.strict, "strict", false, "undecided if requests are too few or a fault never struck")
+	flags.BoolVar(&r.strict, "strict", false, "mark an expectation undecided if there were too few requests to show it, or a fault never occurred")
 	flags.BoolVar(&r.json, "json", false, "print one JSON document and nothing else")
 	flags.BoolVarP(&r.quiet, "quiet", "q", false, "no progress and no remarks on standard error, only warnings")
-	flags.BoolVarP(&r.verbose, "verbose", "v", false, "print everything")
+	flags.BoolVarP(&r.verbose, "verbose", "v", false, "print all measures, verdicts and details")
 }
 
 func (a *app) runCommand() *cobra.Command {
 	r := &running{app: a, seed: 1}
 	command := &cobra.Command{
 		Use:   "run SCENARIO",
-		Short: "Run a scenario and say what came out",
-		Long: `Run every variant of a scenario a few times and say what came out: expectations
-and verdicts, the numbers with intervals, theory beside them where there is
-any, the first run over time, and a counterexample where a rule was broken.
+		Short: "Run a scenario and report the results",
+		Long: `Run every variant of a scenario a few times, and report whether its expectations
+were met. The output has the measures with their 95% confidence intervals, any
+analytical results to compare with, a timeline of the first run, and a
+counterexample if a consistency check failed.
 
-SCENARIO is the name of a shipped scenario, the path of a file, or - for
-standard input. The results are kept in a folder below results/, or in DIR.`,
+SCENARIO is the name of a built-in scenario, the path of a file, or - for standard
+input. The results are saved in a new folder under results/, or in the folder
+given by -o.`,
 		Example: `  nines run cap
   nines run cap --seed 7 --replications 30
   nines run cap --set faults.cut.for=5s
@@ -186,11 +188,11 @@ func (r *running) openFolder() (err error) {
 	case err == nil || errors.Is(err, results.ErrComplete):
 		return err
 	case r.resume:
-		return misused("nothing to go on with: %w", err)
+		return misused("cannot resume: %w", err)
 	case r.into == "":
-		return misused("nowhere to keep the results: %w\n-o DIR keeps them in another place", err)
+		return misused("cannot save the results: %w\nuse -o DIR to save them elsewhere", err)
 	}
-	return misused("nowhere to keep the results: %w", err)
+	return misused("cannot save the results: %w", err)
 }
 
 // ifAbandoned adds to the error of a command that does not stop in time where its results are.
@@ -207,9 +209,9 @@ func (r *running) ifAbandoned(soFar func() error) {
 // resumeWhat is the error of going on with no folder in particular.
 func resumeWhat(unfinished string) error {
 	if unfinished == "" {
-		return misused("--resume needs the folder to go on with: -o DIR")
+		return misused("--resume needs the folder of the interrupted run: -o DIR")
 	}
-	return misused("--resume needs the folder to go on with: -o DIR\nthe newest that was left unfinished:  -o %s", present.Argument(unfinished))
+	return misused("--resume needs the folder of the interrupted run: -o DIR\nthe most recent unfinished folder:  -o %s", present.Argument(unfinished))
 }
 
 // again answers from a folder in which everything is done.
@@ -248,7 +250,7 @@ func (r *running) execute() (result *run.Result, err error) {
 		r.say("kept %d of %s", kept, words.Count(max(kept, total), "run"))
 	}
 	if program, runs := r.folder.BegunBy(); runs > 0 {
-		r.say("another build began this, %s: making its %s again, to see that nothing differs", program, words.Count(runs, "run"))
+		r.say("another build of nines started this folder, %s: repeating its %s to verify that the results match", program, words.Count(runs, "run"))
 	}
 	p := r.newProgress("runs", max(0, total-kept))
 	defer p.end()
@@ -273,7 +275,7 @@ func (r *running) execute() (result *run.Result, err error) {
 	switch {
 	case errors.Is(r.lost, results.ErrOtherRuns):
 		r.folder.Close() // nothing was written
-		return nil, misused("nothing to go on with: %w", r.lost)
+		return nil, misused("cannot resume: %w", r.lost)
 	case r.lost != nil:
 		return nil, r.unfinished(notKept(r.lost))
 	case errors.Is(err, sim.ErrInterrupted), err == nil && r.interrupt.raised():

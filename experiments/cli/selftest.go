@@ -25,7 +25,7 @@ func repeats(want uint64) finding {
 	f := finding{Name: "determinism"}
 	file, err := decode.File("selftest.yaml", selftest, nil, systems.Builtin())
 	if err != nil {
-		return f.failed(err.Error(), "report it, please: this program was not built from one version of nines")
+		return f.failed(err.Error(), "please report this bug: this program was not built from one version of nines")
 	}
 	var observations [2]*experiments.Observation
 	var errs [2]error
@@ -35,16 +35,16 @@ func repeats(want uint64) finding {
 	}
 	runs.Wait()
 	if err := cmp.Or(errs[0], errs[1]); err != nil {
-		return f.failed(err.Error(), "report it, please: the world of the self-test always runs to its end")
+		return f.failed(err.Error(), "please report this bug: the self-test should always run to completion")
 	}
 	one, other := observations[0].Digest, observations[1].Digest
 	switch {
 	case one != other:
-		return f.failed(fmt.Sprintf("two runs of one world differ: digests %016x and %016x", one, other),
-			"trust no result from here; test the memory, and report it with the kind of processor, please")
+		return f.failed(fmt.Sprintf("two runs with the same seed differ: digests %016x and %016x", one, other),
+			"do not trust results from this machine; test its memory, and please report this with the CPU model")
 	case one != want:
 		return f.failed(fmt.Sprintf("a run has digest %016x here and %016x on other machines", one, want),
-			"trust no result from here, and report it with the kind of processor, please; whoever changed nines records the new digest in selftest.go")
+			"do not trust results from this machine, and please report this with the CPU model; if you have changed nines, record the new digest in selftest.go")
 	}
-	return f.ok("two runs of %d events give digest %016x, as everywhere", observations[0].Events, one)
+	return f.ok("two runs of %d events give digest %016x, as expected", observations[0].Events, one)
 }

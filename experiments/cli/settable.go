@@ -97,7 +97,7 @@ func (a *app) ofFault(path string, entry document.Entry) []settable {
 		}
 	}
 	for _, key := range scheduleKeys {
-		all = withChoices(all, path+"."+key, nil, "when it strikes; explain schedules tells more")
+		all = withChoices(all, path+"."+key, nil, "when the fault occurs; see nines explain schedules")
 	}
 	return all
 }
@@ -118,7 +118,7 @@ func ofLoads(tree *document.Node, path string, loads *document.Node) (all []sett
 		own := path + "." + entry.Key.Text
 		below := leaves(own, entry.Value)
 		for _, key := range keys {
-			below = withChoices(below, own+"."+key, known[key], "as another load has it")
+			below = withChoices(below, own+"."+key, known[key], "as in another workload")
 		}
 		all = append(all, below...)
 	}

@@ -36,7 +36,7 @@ func (r *running) checkShard() error {
 		return nil
 	}
 	if err := r.shard.Check(r.plan); err != nil {
-		return misused("%w\nfix their number with --replications N, from %d to %d for this study", err, r.plan.Replications, r.plan.Most())
+		return misused("%w\nset a fixed number of runs with --replications N, from %d to %d for this study", err, r.plan.Replications, r.plan.Most())
 	}
 	// The merge has nothing but this copy, and would fail only after all runs.
 	copied, err := document.Parse("scenario.yaml", document.Print(r.plan.File.Tree))
@@ -55,9 +55,9 @@ func (r *running) doShard() error {
 	case r.into == "":
 		return misused("--shard needs a folder of its own: -o DIR")
 	case r.strict:
-		return misused("a shard judges no expectation: give --strict to nines merge")
+		return misused("a shard does not evaluate expectations: give --strict to nines merge")
 	case r.junit.path != "":
-		return misused("a shard judges no expectation: give --junit to nines merge")
+		return misused("a shard does not evaluate expectations: give --junit to nines merge")
 	}
 	return r.do()
 }
@@ -101,7 +101,7 @@ func (r *running) shardRuns() *int64 {
 // shardSize says how much of the sweep the shard is.
 func (r *running) shardSize() string {
 	if r.year != "" {
-		return fmt.Sprintf("Shard %v has %d of %s of points", r.shard, len(r.ownGroups()), words.Count(len(r.groups), "group"))
+		return fmt.Sprintf("Shard %v has %d of %s of configurations", r.shard, len(r.ownGroups()), words.Count(len(r.groups), "group"))
 	}
 	return "Shard " + r.shard.String() + " has " + strconv.FormatInt(r.shard.Runs(r.plan), 10) + " of " + words.Count(run.Shard{}.Runs(r.plan), "run")
 }

@@ -42,7 +42,7 @@ func (a *app) stored(dir string) (*results.Stored, error) {
 func (a *app) warn(s *results.Stored) {
 	const namedMax = 3
 	if changed := s.Changed(); len(changed) > 0 {
-		a.say("%s: %s %s changed after the run; do not trust what %s\nto draw the figures and the page again from the data:  %s",
+		a.say("%s: %s %s changed after the run; do not trust what %s\nto draw the figures and the report again from the data:  %s",
 			s.Dir, words.Some(changed, namedMax), words.Agree(len(changed), "was", "were"), words.Agree(len(changed), "it says", "they say"),
 			commandLine("plot", s.Dir))
 	}
@@ -60,12 +60,12 @@ func repeatable(s *results.Stored) error {
 	if s.Plan.File.Unrepeatable == nil {
 		return nil
 	}
-	return otherRun(s, "this version refuses the scenario of "+s.Dir+"; if that is mended,", s.Plan.File.Unrepeatable.Error())
+	return otherRun(s, "this version rejects the scenario of "+s.Dir+"; once the scenario is corrected,", s.Plan.File.Unrepeatable.Error())
 }
 
 // otherRun is the error of a stored run that cannot be made again. It names both versions.
 func otherRun(s *results.Stored, why, more string) error {
-	return failure{fmt.Errorf("%s %w\nit was kept by %s\nthis is %s\n%s", why, present.ErrOtherRun, maker(&s.Manifest), here(), more), Diverged}
+	return failure{fmt.Errorf("%s %w\nit was made by %s\nthis is %s\n%s", why, present.ErrOtherRun, maker(&s.Manifest), here(), more), Diverged}
 }
 
 // noResults says what a folder without a manifest is.
@@ -73,7 +73,7 @@ func noResults(dir string) error {
 	info, err := os.Stat(dir)
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && isThere(dir+".partial"):
-		return misused("%s is not complete: an interrupted run left %s.partial, or one is at work; go on with it first (-o %s --resume)", dir, dir, dir)
+		return misused("%s is not complete: an interrupted run left %s.partial, or a run is still in progress; resume it first (-o %s --resume)", dir, dir, dir)
 	case errors.Is(err, fs.ErrNotExist):
 		return misused("there is no folder %s", dir)
 	case err != nil:
@@ -85,9 +85,9 @@ func noResults(dir string) error {
 	case answered(dir) != "":
 		return answerKindOf(dir).noRuns(dir)
 	case isThere(filepath.Join(dir, "plan.json")):
-		return misused("%s is not complete: an interrupted run left it, or one is at work; go on with it first (--resume)", dir)
+		return misused("%s is not complete: an interrupted run left it, or a run is still in progress; resume it first (--resume)", dir)
 	}
-	return misused("%s is no results folder: it has no manifest.json", dir)
+	return misused("%s is not a results folder: it has no manifest.json", dir)
 }
 
 func isThere(name string) bool {
@@ -114,8 +114,8 @@ func (c *choice) add(command *cobra.Command) {
 	flags.SortFlags = false
 	c.replication = -1
 	flags.Var(nameFlag(&c.variant), "variant", "only runs of this variant")
-	flags.Var(countFlag(&c.point), "point", "only runs of this point, as sweep --dry-run numbers them")
-	flags.Var(numberFlag(&c.replication, 0, math.MaxInt64), "replication", "only this replication, counted from 0")
+	flags.Var(countFlag(&c.point), "point", "only runs of this configuration, as numbered by sweep --dry-run")
+	flags.Var(numberFlag(&c.replication, 0, math.MaxInt64), "replication", "only the run with this number, counted from 0")
 }
 
 // isMade tells whether anything was chosen.
@@ -136,9 +136,9 @@ func (c *choice) runs(s *results.Stored) (chosen []int, err error) {
 	case c.variant != "" && !slices.Contains(variants, c.variant):
 		return nil, unknown("variant", c.variant, variants)
 	case c.point > int64(len(s.Plan.Points)):
-		return nil, misused("--point %d: %s has %s", c.point, s.Dir, words.Count(len(s.Plan.Points), "point"))
+		return nil, misused("--point %d: %s has %s", c.point, s.Dir, words.Count(len(s.Plan.Points), "configuration"))
 	case c.replication >= replications:
-		return nil, misused("--replication %d: %s has %s of each, counted from 0", c.replication, s.Dir, words.Count(replications, "replication"))
+		return nil, misused("--replication %d: %s has %s per configuration, counted from 0", c.replication, s.Dir, words.Count(replications, "run"))
 	}
 	for i, r := range s.Runs {
 		isVariant := c.variant == "" || r.Variant == c.variant
@@ -148,7 +148,7 @@ func (c *choice) runs(s *results.Stored) (chosen []int, err error) {
 		}
 	}
 	if chosen == nil {
-		return nil, misused("--point %d is not of variant %s but of %s", c.point, c.variant, s.Plan.Points[c.point-1])
+		return nil, misused("--point %d does not belong to variant %q: it is %s", c.point, c.variant, s.Plan.Points[c.point-1])
 	}
 	return chosen, nil
 }

@@ -70,7 +70,7 @@ func TestFrozenNumbersNeedNoSimulation(t *testing.T) {
 		without := scenariotest.Registry(registry.System("service"))
 		showsWhatIsStored(t, without, dir)
 		for _, command := range []string{"replay", "trace"} {
-			if _, remarks := endsWith(t, cli.Diverged, without, command, dir); !strings.Contains(remarks, "refuses the scenario") {
+			if _, remarks := endsWith(t, cli.Diverged, without, command, dir); !strings.Contains(remarks, "rejects the scenario") {
 				t.Errorf("%s: %s", command, remarks)
 			}
 		}

@@ -20,21 +20,25 @@ func (a *app) sweepCommand() *cobra.Command {
 	dry, h := false, new(clusterFlags)
 	command := &cobra.Command{
 		Use:   "sweep SCENARIO",
-		Short: "Run the whole study of a scenario",
-		Long: `Run every point of a scenario's study, each variant at each value of its axes,
-until there are replications enough, and say what came out: expectations and
-verdicts, and the primary measure at each point with its interval.
+		Short: "Run a scenario for every combination of its parameter values",
+		Long: `Run every configuration of a scenario: each variant, with each combination of the
+values under study.axes. A configuration is repeated until it has the requested
+number of runs or precision. The output has the verdicts, and the primary measure
+of each configuration with its 95% confidence interval.
 
-Each run is kept as soon as it is over. A sweep that was interrupted, however
-it was, goes on with --resume from where it stood, and gives the same bytes.
+Each run is saved as soon as it ends. After any kind of interruption, --resume
+continues the sweep, and the results are identical to those of an uninterrupted
+sweep.
 
-Short runs do not meet faults that come once a month. With --year it estimates
-the year of each point, as nines year does, and draws availability curves. The
-exit code is then 1 if a point misses the goal, and else 3 if one is undecided.
+Short runs rarely contain a fault that occurs once a month. With --year, sweep
+estimates the yearly availability of each configuration, as nines year does, and
+draws availability curves. The exit code is then 1 if any configuration misses the
+goal, and otherwise 3 if any is undecided.
 
-With --shard I/N it makes one of N parts of the runs, and judges nothing. The
-parts can run on different machines, and nines merge puts them together.
-With --on, Slurm or Kubernetes makes all parts and the merge: docs/studies/clusters.md.`,
+With --shard I/N, sweep executes one of N parts of the runs, and evaluates no
+expectations. The parts can run on different machines, and nines merge combines
+them. With --on, Slurm or Kubernetes runs all parts and the merge: see
+docs/studies/clusters.md.`,
 		Example: `  nines sweep cap --dry-run
   nines sweep cap --set 'study.axes={faults.cut.for: [0s, 10s, 20s]}'
   nines sweep ./mine.yaml -o out
@@ -60,9 +64,9 @@ With --on, Slurm or Kubernetes makes all parts and the merge: docs/studies/clust
 			return r.do()
 		},
 	}
-	r.flags(command, "point")
-	command.Flags().Var(shardFlag(&r.shard), "shard", "make only the I-th of N parts of the runs, for nines merge")
-	command.Flags().BoolVar(&dry, "dry-run", false, "list the points, and run nothing; with --on, print the scripts or manifests")
+	r.flags(command, "configuration")
+	command.Flags().Var(shardFlag(&r.shard), "shard", "execute only the I-th of N parts of the runs, for nines merge")
+	command.Flags().BoolVar(&dry, "dry-run", false, "list the configurations, and run nothing; with --on, print the scripts or manifests")
 	r.years.declare(command)
 	h.flags(command)
 	return command
@@ -78,7 +82,7 @@ func (r *running) list() error {
 	}
 	page := newPage(r.out)
 	axes := r.plan.Axes()
-	head := table.Row{"point", "variant"}
+	head := table.Row{"configuration", "variant"}
 	for _, path := range axes {
 		head = append(head, path)
 	}
@@ -103,13 +107,13 @@ func (r *running) list() error {
 func (r *running) size() string {
 	p, points := r.plan, int64(len(r.plan.Points))
 	if r.year != "" {
-		return words.Count(points, "point") + " in " + words.Count(len(r.groups), "group") + ", with a budget of " + sim.FormatDuration(r.years.budget) + " for all. The points of a group share episodes."
+		return words.Count(points, "configuration") + " in " + words.Count(len(r.groups), "group") + ", with a simulation limit of " + sim.FormatDuration(r.years.budget) + " in total. The configurations of a group share their simulations of failure modes."
 	}
-	text := words.Count(points, "point") + ", " + words.Count(p.Replications, "run") + " each: " + words.Count(points*p.Replications, "run")
+	text := words.Count(points, "configuration") + ", " + words.Count(p.Replications, "run") + " each: " + words.Count(points*p.Replications, "run")
 	if p.Precision.Wanted() {
 		text += ", or up to " + words.Count(points*p.Precision.AtMost, "run") + " until " + p.File.Study.Primary + " is precise enough"
 	}
-	return text + "; at least " + r.virtualTime() + " of virtual time." + r.room()
+	return text + "; at least " + r.virtualTime() + " of simulated time." + r.room()
 }
 
 // room says how much memory that takes.
@@ -117,7 +121,7 @@ func (r *running) room() string {
 	need := needOf(r.plan)
 	together := need.fitting(r.together())
 	if together == 0 {
-		return "\n\nIt will be refused: " + strings.Join(need.shortage(), "; ") + "."
+		return "\n\nThe sweep cannot run: " + strings.Join(need.shortage(), "; ") + "."
 	}
 	return "\n\nWith " + words.Count(together, "run") + " at a time it needs about " + inBytes(need.peak(together)) + " of memory."
 }

@@ -45,7 +45,7 @@ func colors(live bool) (wanted bool, because string) {
 	case os.Getenv("TERM") == "dumb":
 		return false, "TERM is dumb"
 	}
-	return live, "no terminal shows them"
+	return live, "the output is not a terminal"
 }
 
 // terminal tells whether a stream is a terminal.

@@ -33,23 +33,24 @@ func (a *app) traceCommand() *cobra.Command {
 	t := &tracing{app: a}
 	command := &cobra.Command{
 		Use:   "trace DIR",
-		Short: "Print the event log of a run of a results folder",
-		Long: `Make a run of a results folder again, the first one unless another is chosen,
-and print what happened in it: each message with its fate, timers, disks,
-crashes, faults, what systems tell of themselves (occurrences) and what clients
-asked, a line an event, in order of time. What is told descends from the cause
-behind the arrow. Filters may be combined.
+		Short: "Print the event log of a stored run",
+		Long: `Repeat one run of a results folder (by default the first), and print its events in
+time order, one per line. The log has each message and whether it was delivered,
+timers, disk operations, crashes, faults, client requests, and the events that
+systems report (occurrences). The text after the arrow is the original cause of
+the event. Filters may be combined.
 
---diagram draws the messages instead, as arrows from machine to machine: of one
-operation, of a stretch of time, or else of the operations that break a rule.
+--diagram draws a space-time diagram instead, with messages as arrows between
+machines. It shows one operation, a time range, or by default the operations that
+violate a consistency check.
 
 --output prints what a system has computed instead, such as the word count of a
 mapreduce.
 
---format otlp writes a few failed and slow requests instead, hop by hop, as
-OpenTelemetry JSON. The page shows the same ones. --from, --to and --operation
-choose others. Their date is 2000-01-01, so add --start now for a server that
-searches only recent traces.`,
+--format otlp exports a few failed and slow requests as OpenTelemetry traces in
+JSON. These are the requests that the HTML report shows; --from, --to and
+--operation select others. They are dated 2000-01-01, so add --start now for a
+server that searches only recent traces.`,
 		Example: `  nines trace results/latest | head
   nines trace out --variant one --from 10s --to 10.5s
   nines trace out --node A1 --kind timer
@@ -70,16 +71,16 @@ searches only recent traces.`,
 
 func (t *tracing) flags(command *cobra.Command) {
 	flags := command.Flags()
-	flags.Var(namesFlag(&t.filter.Nodes), "node", "only what is at, from or to this machine; may be repeated")
+	flags.Var(namesFlag(&t.filter.Nodes), "node", "only events on this machine, and messages from or to it; may be repeated")
 	flags.Var(namesFlag(&t.filter.Kinds), "kind", "only this kind of message, event, occurrence or request, or this fault; may be repeated")
-	flags.Var(instantFlag(&t.filter.From), "from", "only what begins at this time or later")
-	flags.Var(instantFlag(&t.filter.To), "to", "only what begins before this time")
-	flags.Var(countFlag(&t.operation), "operation", "only what descends from the client's operation of this number")
-	flags.Var(nameFlag(&t.filter.Cause), "cause", "only what descends from this, as the log calls it")
+	flags.Var(instantFlag(&t.filter.From), "from", "only events that begin at this time or later")
+	flags.Var(instantFlag(&t.filter.To), "to", "only events that begin before this time")
+	flags.Var(countFlag(&t.operation), "operation", "only events caused by the client operation with this number")
+	flags.Var(nameFlag(&t.filter.Cause), "cause", "only events with this cause, as printed after the arrow in the log")
 	flags.Var(fileFlag(&t.diagram), "diagram", "draw a space-time diagram to this file: .svg, .pdf, .png, or .csv for its numbers")
 	flags.Var(nameFlag(&t.output), "output", "print what this system has computed, and no events")
 	flags.Var(traceFormatFlag(&t.format), "format", "log, or otlp for failed and slow requests as OpenTelemetry JSON")
-	flags.Var(t.start.flag(), "start", "the date at which an otlp run begins, or now for requests that have just ended")
+	flags.Var(t.start.flag(), "start", "with --format otlp: the start date of the run, or now to make the requests end at the current time")
 	flags.BoolVar(&t.json, "json", false, "print the whole trace as a file of JSON lines, from --from to --to")
 	flags.BoolVarP(&t.quiet, "quiet", "q", false, "no remarks on standard error, only warnings")
 }
@@ -95,10 +96,10 @@ func (t *tracing) do(dir string) error {
 		return misused("--to %s is not after --from %s: there is nothing between them", sim.FormatDuration(f.To.Sub(sim.Start)), sim.FormatDuration(f.From.Sub(sim.Start)))
 	}
 	if t.json && (f.Nodes != nil || f.Kinds != nil || f.Operation != 0 || f.Cause != "") {
-		return misused("--json prints the whole trace, or that from --from to --to: other filters do not go with it")
+		return misused("--json prints the whole trace, or that from --from to --to: other filters cannot be combined with it")
 	}
 	if t.diagram != "" && (t.json || t.filter.Kinds != nil || t.filter.Cause != "") {
-		return misused("--diagram draws an operation or a stretch of time: --json, --kind and --cause do not go with it")
+		return misused("--diagram draws an operation or a time range: --json, --kind and --cause cannot be combined with it")
 	}
 	chosen, err := t.choice.runs(stored)
 	if err != nil {
@@ -159,7 +160,7 @@ func (a *app) repeat(s *results.Stored, i int, watch func(*experiments.Scenario,
 	stop := a.catchInterrupts()
 	defer stop.release()
 	recorded, seen, err := watch(s.Plan.Points[r.Point].Scenario, sim.Options{Seed: s.Plan.Seed, Replication: uint64(r.Replication), Interrupted: stop.wanted})
-	where := "nines replay tells where they part:  " + commandLine("replay", s.Dir)
+	where := "to find the first event that differs:  " + commandLine("replay", s.Dir)
 	switch {
 	case errors.Is(err, sim.ErrInterrupted):
 		return nil, nil, err
@@ -184,7 +185,7 @@ func (t *tracing) print(s *results.Stored, i int, recorded *trace.Trace) error {
 	if err := out.Flush(); err != nil {
 		return err
 	}
-	t.say("%s of seed %d, as it was kept: %d of %s", s.RunName(i), s.Plan.Seed, len(shown), words.Count(all, "line"))
+	t.say("%s of seed %d, identical to the stored run: %d of %s", s.RunName(i), s.Plan.Seed, len(shown), words.Count(all, "line"))
 	if missing := recorded.Left.String(); missing != "" {
 		t.say("a trace keeps %d messages and as many other events %s", trace.Limit, missing)
 	}
@@ -195,7 +196,7 @@ func (t *tracing) print(s *results.Stored, i int, recorded *trace.Trace) error {
 func known(t *trace.Trace, f trace.Filter) error {
 	isOperation := func(op trace.Operation) bool { return op.ID.Operation() == ask.ID(f.Operation) }
 	if f.Operation != 0 && !slices.ContainsFunc(t.Operations, isOperation) {
-		return misused("no client had an operation %d: they are numbered as the log numbers them; the first is %s", f.Operation, firstOperation(t.Index()))
+		return misused("there is no client operation %d: use a number from the event log; the first is %s", f.Operation, firstOperation(t.Index()))
 	}
 	var machines []string
 	for i := range t.Nodes {

@@ -71,11 +71,11 @@ func (t *tracing) export(s *results.Stored, i int) error {
 	f := &t.filter
 	switch {
 	case t.json || t.diagram != "" || t.output != "" || f.Nodes != nil || f.Kinds != nil || f.Cause != "":
-		return misused("--format otlp writes whole requests: --json, --diagram, --output, --node, --kind and --cause do not go with it")
+		return misused("--format otlp writes whole requests: --json, --diagram, --output, --node, --kind and --cause cannot be combined with it")
 	case f.Operation != 0 && (f.From != 0 || f.To != 0):
-		return misused("--operation names one request: --from and --to do not go with it in --format otlp")
+		return misused("--operation names one request: --from and --to cannot be combined with it in --format otlp")
 	case len(s.Plan.Points[s.Runs[i].Point].Scenario.Loads) == 0:
-		return misused("the scenario of %s has no load, so there are no requests to write", s.Dir)
+		return misused("the scenario of %s has no workload, so there are no requests to write", s.Dir)
 	}
 	among := trace.Selection{From: f.From, To: f.To, Operation: ask.ID(f.Operation)}
 	followed, _, err := t.repeat(s, i, func(scenario *experiments.Scenario, o sim.Options) (*trace.Trace, *experiments.Observation, error) {
@@ -90,6 +90,6 @@ func (t *tracing) export(s *results.Stored, i int) error {
 	if err := t.start.write(t.out, followed); err != nil {
 		return err
 	}
-	t.say("%s of seed %d, as it was kept: %s", s.RunName(i), s.Plan.Seed, words.Count(len(followed.Requests), "request"))
+	t.say("%s of seed %d, identical to the stored run: %s", s.RunName(i), s.Plan.Seed, words.Count(len(followed.Requests), "request"))
 	return nil
 }

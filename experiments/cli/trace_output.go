@@ -14,7 +14,7 @@ import (
 func (t *tracing) printOutput(s *results.Stored, i int) error {
 	f, scenario := &t.filter, s.Plan.Points[s.Runs[i].Point].Scenario
 	if t.json || t.diagram != "" || f.Nodes != nil || f.Kinds != nil || f.Operation != 0 || f.Cause != "" || f.From != 0 || f.To != 0 {
-		return misused("--output prints a result and no events: filters, --json and --diagram do not go with it")
+		return misused("--output prints a result and no events: filters, --json and --diagram cannot be combined with it")
 	}
 	if scenario.System(t.output) == nil {
 		return misused("--output names a system, and there is no %q; there %s %s", t.output,
@@ -26,11 +26,11 @@ func (t *tracing) printOutput(s *results.Stored, i int) error {
 	}
 	producer, ok := seen.Account(t.output).(experiments.Producing)
 	if !ok {
-		return misused("%s is of kind %s, which computes no output", t.output, scenario.System(t.output).Kind.Kind)
+		return misused("system %q is of kind %s, which computes no output", t.output, scenario.System(t.output).Kind.Kind)
 	}
 	text, err := producer.Output()
 	if err != nil {
-		return misused("%s has no output in %s: %v", t.output, s.RunName(i), err)
+		return misused("system %q has no output in %s: %v", t.output, s.RunName(i), err)
 	}
 	_, err = io.WriteString(t.out, text)
 	return err

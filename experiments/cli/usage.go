@@ -15,7 +15,7 @@ import (
 
 // flagError says what is wrong with a flag.
 func flagError(command *cobra.Command, err error) error {
-	hint := fmt.Sprintf("\n%s --help tells what there is", command.CommandPath())
+	hint := fmt.Sprintf("\n%s --help lists the flags", command.CommandPath())
 	var invalid *pflag.InvalidValueError
 	var missing *pflag.ValueRequiredError
 	var stranger *pflag.NotExistError
@@ -53,7 +53,7 @@ func unknown(what, name string, names []string) error {
 func exactly(what string) cobra.PositionalArgs {
 	return func(command *cobra.Command, args []string) error {
 		if len(args) == 0 {
-			return misused("%s needs %s\n%s --help tells more", command.Name(), what, command.CommandPath())
+			return misused("%s needs %s\n%s --help shows the usage", command.Name(), what, command.CommandPath())
 		}
 		return atMost(what)(command, args)
 	}
@@ -72,7 +72,7 @@ func atMost(what string) cobra.PositionalArgs {
 // noArgument allows none.
 func noArgument(command *cobra.Command, args []string) error {
 	if len(args) > 0 {
-		return misused("%s takes no argument; what is %q?", command.Name(), args[0])
+		return misused("%s takes no argument, but got %q", command.Name(), args[0])
 	}
 	return nil
 }
@@ -80,7 +80,7 @@ func noArgument(command *cobra.Command, args []string) error {
 // twoSides demands two arguments.
 func twoSides(command *cobra.Command, args []string) error {
 	if len(args) != 2 {
-		return misused("compare needs two results, A and B: folders, or variants of folders, as in out:abd\n%s --help tells more", command.CommandPath())
+		return misused("compare needs two results, A and B: folders, or variants of folders, as in out:abd\n%s --help shows the usage", command.CommandPath())
 	}
 	return nil
 }

@@ -29,18 +29,21 @@ func (a *app) validateCommand() *cobra.Command {
 	v := &validating{app: a, seed: 1}
 	command := &cobra.Command{
 		Use:   "validate [NAME]...",
-		Short: "Hold the simulator against closed forms and published tables",
-		Long: `Run scenarios that have expected values, and say which agree: the whole 95%
-interval of what was simulated must lie within the tolerance. A row that is
-undecided goes on, up to eight times as long.
+		Short: "Check the simulator against formulas and published results",
+		Long: `Run scenarios whose results are known, and report which simulations agree. Each
+test case is a row of a table. A row agrees if the whole 95% confidence interval
+of the simulated value is within the tolerance. An undecided row is simulated
+further, up to eight times as long.
 
-Each value has an origin: closed form, published, measured on the real thing,
-our own separate model, or fitted. Fitted rows are counted apart.
+Each expected value has an origin: a formula, a publication, a measurement of the
+real system, a separate model written for nines, or fitted. Fitted means that the
+simulator's parameters were tuned to that value, so such rows are counted
+separately.
 
-NAME is a table, a row of one as in majority/of3-p90, or the path of a scenario
-with references of your own; without one, all tables are run, which takes about
-43 CPU minutes. --quick runs a sample of every kind in about two minutes.
---mutants breaks each row on purpose: a row that does not notice is no evidence.`,
+NAME is a table, one row (such as majority/of3-p90), or the path of your own
+scenario with reference values. Without NAME, all tables are run, which takes
+about 43 CPU minutes. --quick runs a sample of every kind in about two minutes.
+--mutants injects deliberate errors, to show that each row can fail.`,
 		Example: `  nines validate --quick
   nines validate --kind primary
   nines validate majority skew --seed 7
@@ -53,12 +56,12 @@ with references of your own; without one, all tables are run, which takes about
 	flags.SortFlags = false
 	flags.BoolVar(&v.quick, "quick", false, "run only a few rows of each kind")
 	flags.StringSliceVar(&v.kinds, "kind", nil, "run only the rows with a system of these kinds; a product counts as its kind")
-	flags.Var(seedFlag(&v.seed), "seed", "world to run in; fresh seeds must agree as well")
-	flags.BoolVar(&v.mutants, "mutants", false, "run each row with its mutants, too, and print the kill table")
-	flags.VarP(folderFlag(&v.folder), "out", "o", "keep a page and the numbers in this folder, which must be empty or new")
+	flags.Var(seedFlag(&v.seed), "seed", "random seed; the checks should pass with any seed")
+	flags.BoolVar(&v.mutants, "mutants", false, "also run each row with deliberate errors (mutants), and print which ones it detects")
+	flags.VarP(folderFlag(&v.folder), "out", "o", "save an HTML report and the numbers in this folder, which must be empty or new")
 	flags.BoolVar(&v.json, "json", false, "print one JSON document and nothing else")
 	flags.BoolVarP(&v.quiet, "quiet", "q", false, "no progress on standard error, only warnings")
-	flags.VarP(countFlag(&v.workers), "workers", "j", "runs at a time (default: one a core); changes no result")
+	flags.VarP(countFlag(&v.workers), "workers", "j", "number of parallel runs (default: one per core); does not affect results")
 	a.completeFlags(command, nil)
 	return command
 }
@@ -208,14 +211,14 @@ func (v *validating) vacant() error {
 		return nil
 	}
 	if err := os.MkdirAll(v.folder, 0o777); err != nil {
-		return misused("nowhere to keep the results: %w", err)
+		return misused("cannot save the results: %w", err)
 	}
 	entries, err := os.ReadDir(v.folder)
 	switch {
 	case err != nil:
-		return misused("nowhere to keep the results: %w", err)
+		return misused("cannot save the results: %w", err)
 	case len(entries) > 0:
-		return misused("nowhere to keep the results: %s is not empty", v.folder)
+		return misused("cannot save the results: %s is not empty", v.folder)
 	}
 	return nil
 }

@@ -282,7 +282,7 @@ func TestOneAtATime(t *testing.T) {
 	}
 	if _, err := results.Resume(o); err == nil {
 		t.Skip("this system cannot lock")
-	} else if !strings.Contains(err.Error(), "another process is at work in "+folder.Partial()) {
+	} else if !strings.Contains(err.Error(), "another process is working in "+folder.Partial()) {
 		t.Error(err)
 	}
 	if waited < 500*time.Millisecond || waited > 2*time.Second {

@@ -1,12 +1,13 @@
 title: A primary that forgets
 lesson: |
-  One machine, the primary, keeps all values. The others pass requests on. This is
+  One machine, the primary, keeps all values. The others forward requests. This is
   simple and fast, and the store is linearizable until the primary crashes. But the
   values are in memory only. After a crash, the primary starts again without them,
   and clients read nothing where there was a value.
 
-  This mistake is there for you to correct. Let the primary save its values with
-  env.Keep, and answer a write when it is saved. Then expect linearizable(store).
+  This bug is there for you to fix. Let the primary save its values with
+  env.Keep, and acknowledge a write only once it is saved. Then expect
+  linearizable(store).
 
 sites:   {A: 3}
 links:   {default: "lognormal(5ms, 0.4)", local: "lognormal(1ms, 0.3)"}

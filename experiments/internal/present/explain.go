@@ -27,7 +27,7 @@ func (p *Page) Index(c Catalog) {
 			p.names(kind+"s", ofKind(kind, all))
 		}
 	}
-	p.Line("nines explain NAME tells about each; any other words are searched for")
+	p.Line("`nines explain NAME` describes an entry. Any other words start a search.")
 }
 
 // Explain prints the subjects that Catalog.Called has found, and then the scenario keys with
@@ -105,7 +105,7 @@ func (p *Page) axes(f *experiments.File) {
 	for _, axis := range f.Study.Axes {
 		p.say("Its study varies " + axis.Path + ": " + strings.Join(axis.Values, ", ") + ".")
 	}
-	p.say("There are " + words.Count(len(f.Points), "point") + ": combinations of a variant with one value for each axis. This command runs them all:")
+	p.say("There are " + words.Count(len(f.Points), "configuration") + ": combinations of a variant with one value for each axis. This command runs them all:")
 	p.Line("")
 	command := p.program.Command("sweep", f.Name)
 	if strings.Contains(f.Lesson, "--year") { // its faults are too rare for plain runs
@@ -188,12 +188,12 @@ func masses(e *nodes.Event) string {
 	if !e.Frequent {
 		return ""
 	}
-	return "; cases less than a second apart count as one event, and its amount says how many there were"
+	return "; occurrences less than a second apart count as one event, and the measure `amount` gives their number"
 }
 
 // event tells what it means that a system tells of it.
 func (p *Page) event(whom string, e *nodes.Event) {
-	p.Paragraphs(whom + " report it: " + e.Doc + masses(e) + ".")
+	p.Paragraphs(whom + " report this event: " + e.Doc + masses(e) + ".")
 	if e.Frequent {
 		p.example("measure: {report: [amount(%s)]}", e.Name)
 		return
@@ -206,7 +206,7 @@ func (p *Page) fault(f *experiments.FaultKind) {
 	p.params("parameter", f.New().Params())
 	p.example("faults: {NAME: %s}", f.Example)
 	p.Line("")
-	p.Paragraphs("Its target is " + f.Target + ". To write a target, see nines explain selectors. To say when the fault strikes, see nines explain schedules.")
+	p.Paragraphs("Its target is " + f.Target + ". See `nines explain selectors` for how to write a target, and `nines explain schedules` for how to set when the fault occurs.")
 }
 
 func (p *Page) measure(m *experiments.Measure, owners []string) {

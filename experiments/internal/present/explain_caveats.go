@@ -24,7 +24,7 @@ func differenceText(d experiments.Difference) string {
 	if d.When == "" {
 		return d.Text
 	}
-	return d.Text + " A run that meets this says so."
+	return d.Text + " nines warns if this affects a run."
 }
 
 func (p *Page) titled(title string, rows []table.Row) {

@@ -37,7 +37,7 @@ func (p *Page) challenge(f *experiments.File) {
 	p.say(c.Task)
 	p.Line("")
 	if c.Variant != "" {
-		p.say("The variant " + c.Variant + " is judged.")
+		p.say(fmt.Sprintf("Only variant %q is graded.", c.Variant))
 	}
 	p.say("All these goals must be met:")
 	if c.Machines > 0 {
@@ -61,7 +61,7 @@ func (p *Page) challenge(f *experiments.File) {
 	}
 	p.Table(nil, rows)
 	p.Line("")
-	p.say("After a run, copy results/latest/scenario.yaml to mine.yaml, and change it. This command judges your copy:")
+	p.say("After a run, copy results/latest/scenario.yaml to mine.yaml, and change it. This command grades your copy:")
 	p.Line("")
 	p.Line("  %s", p.program.Command("grade", f.Name, "mine.yaml"))
 }

@@ -86,5 +86,5 @@ func (p *Page) verbs(verbs []*ask.Verb) {
 		names[i] = v.Name
 	}
 	p.Line("")
-	p.Paragraphs("Operations that a load can ask for: " + words.List(names, "and") + ".")
+	p.Paragraphs("Operations that a workload can send: " + words.List(names, "and") + ".")
 }

@@ -29,7 +29,7 @@ func (c Catalog) products() (all []Subject) {
 }
 
 func standsFor(one *product.Product) string {
-	return strings.TrimSpace(one.Title+" "+one.Version) + ", on the kind " + one.Kind.Kind
+	return strings.TrimSpace(one.Title+" "+one.Version) + ", modelled with the kind " + one.Kind.Kind
 }
 
 // productsOf names the products of a kind.
@@ -97,15 +97,15 @@ func (p *Page) wholeProduct(one *product.Product) {
 	for _, d := range one.Differences {
 		differences = append(differences, table.Row{fmt.Sprint("  ", len(differences)+1), differenceText(d)})
 	}
-	p.titled("Differences:", differences)
+	p.titled("Differences from the real product:", differences)
 	var others []table.Row
 	for _, a := range one.Architectures {
 		others = append(others, table.Row{"  " + a.Title, a.Condition()})
 	}
-	p.titled("Nothing is judged if settings select one of these:", others)
+	p.titled("These architectures are not modelled. If your settings select one, all verdicts are undecided:", others)
 	if keys := sections(one.Text, "keys", "cases"); keys != "" {
 		p.Line("")
-		p.Paragraphs("It gives these keys to the kind " + one.Kind.Kind + ". Later cases win, and your own keys win over all:")
+		p.Paragraphs("The product sets these keys of the kind " + one.Kind.Kind + ". Later cases override earlier ones, and the keys in your scenario override them all:")
 		p.indented(keys)
 	}
 }
@@ -131,7 +131,7 @@ func (c Catalog) settings(name string) (all []key) {
 			all = append(all, key{as: "The setting ", meaning: s.Meaning(), places: []string{"settings." + s.Name + " of " + one.Name}})
 		} else if i := slices.IndexFunc(one.Architectures, func(a product.Architecture) bool { return a.Has(name) }); i >= 0 {
 			a := one.Architectures[i]
-			meaning := "it can select " + a.Title + ", which is not modelled; nothing is judged if " + a.Condition()
+			meaning := "it can select " + a.Title + ", which is not modelled; all verdicts are undecided if " + a.Condition()
 			all = append(all, key{as: "The setting ", meaning: meaning, places: []string{"settings." + name + " of " + one.Name}})
 		}
 	}

@@ -74,7 +74,7 @@ func (p *Page) Matches(r search.Result) {
 	p.Line("")
 	p.entries(r.Entries, 8)
 	p.Line("")
-	p.Line("%s tells more", p.program.Command("explain", r.Entries[0].Name))
+	p.Line("for details: %s", p.program.Command("explain", r.Entries[0].Name))
 }
 
 // Related prints what else a search has found for a name that has been explained.

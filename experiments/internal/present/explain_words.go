@@ -54,9 +54,9 @@ func (p *Page) operation(c Catalog, v *ask.Verb) {
 	}
 	keys := "a key"
 	if v.Each != nil {
-		keys = "several keys at one instant"
+		keys = "several keys atomically"
 	}
-	does := strings.NewReplacer("KEY", keys, "NEW", "a new value", "OLD", "the value that it knows").Replace(v.Does)
+	does := strings.NewReplacer("KEY", keys, "NEW", "a new value", "OLD", "the value that it last saw").Replace(v.Does)
 	p.Paragraphs("A client " + does + ". Systems of kind " + words.List(kinds, "and") + " can do this, and so can systems that pass such operations on to them.")
 	p.example("load: {users: {calls: NAME, open: 80/s, keys: uniform(100), asks: {%s: 100%%}}}", v.Name)
 }
@@ -102,7 +102,7 @@ func (c Catalog) keys(name string) (all []key) {
 	all = append(all, c.settings(name)...)
 	for _, lesson := range c.Registry.Shipped(experiments.Lessons) {
 		if changes := c.written(lesson).Get("study").Get("variants").Get(name); changes != nil {
-			meaning := "the scenario as it stands"
+			meaning := "the scenario without changes"
 			if len(changes.Entries) > 0 {
 				meaning = changes.String()
 			}

@@ -30,7 +30,7 @@ func (c *Curves) Expectations() *report.Document {
 	for _, y := range c.Points {
 		name := strings.ReplaceAll(y.fullName(), ".", "-") // in JUnit, dots part packages
 		if y.Result == nil {
-			addSuite(d, name, report.Expectation{Text: "the point has a year", Status: run.Undecided.String(), Found: "refused", Why: y.Refused})
+			addSuite(d, name, report.Expectation{Text: "the configuration can be estimated", Status: run.Undecided.String(), Found: "refused", Why: y.Refused})
 		} else {
 			addSuite(d, name, y.testCases()...)
 		}
@@ -94,9 +94,9 @@ func ruleEvidence(r year.Rule) string {
 	case r.Share != nil:
 		return availability(*r.Share, limitOrNone(r.Limit)...)
 	case r.Mean != nil:
-		return goalWord(1, r.Met, r.Missed) + " by the mean of the year"
+		return goalWord(1, r.Met, r.Missed) + " by the yearly mean"
 	}
-	return fmt.Sprintf("broken in %d of %d episodes", r.Broken, r.Episodes)
+	return fmt.Sprintf("violated in %d of %d trials", r.Broken, r.Episodes)
 }
 
 // completionCase keeps a partial answer from passing: the variants that were not reached have no suite.

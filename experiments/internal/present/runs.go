@@ -13,10 +13,11 @@ import (
 	"nines/experiments/results"
 	"nines/experiments/trace"
 	"nines/sim"
+	"nines/sim/words"
 )
 
 // ErrOtherRun says that this version cannot make a stored run again.
-var ErrOtherRun = errors.New("it is another run")
+var ErrOtherRun = errors.New("it is not the same run")
 
 // Recorder makes the i-th run of a folder again. It returns the stored run, or an error.
 type Recorder func(i int) (*trace.Trace, *experiments.Observation, error)
@@ -68,8 +69,8 @@ func (p *Page) Untold(s *results.Stored, runs []string) {
 	if len(runs) > 1 {
 		which += fmt.Sprintf(" and %d more", len(runs)-1)
 	}
-	p.Paragraphs("These are the numbers of the stored runs. There is no story of " + which + ", because this version cannot make the same run again.")
-	p.Line("kept by  %s\nthis is  %s", tool.Describe(s.Manifest.Tool), tool.Name)
+	p.Paragraphs("These are the numbers of the stored runs. There is no timeline of " + which + ", because this version cannot reproduce the stored run.")
+	p.Line("made by  %s\nthis is  %s", tool.Describe(s.Manifest.Tool), tool.Name)
 }
 
 // attributedMax is how many events the runs without a fault may have together,
@@ -87,7 +88,7 @@ func attribute(s *results.Stored, i int, seen *experiments.Observation) (told []
 	}
 	for n, fault := range came {
 		if uint64(n+1)*seen.Events > attributedMax {
-			left := fmt.Sprintf("what would have become of the requests without %s is not told: that takes too long", strings.Join(came[n:], ", "))
+			left := fmt.Sprintf("the impact of %s is not shown, because repeating the run without each fault would take too long", words.List(words.Quoted(came[n:]), "and"))
 			return append(told, trace.Sentence{At: seen.End, Text: left}), nil
 		}
 		a, err := trace.Attribute(seen, fault, sim.Options{Seed: s.Plan.Seed, Replication: uint64(s.Runs[i].Replication)})
@@ -130,13 +131,13 @@ func remarkable(s *results.Stored, i int) (text string, rank int) {
 			switch {
 			case x.Expression.Text != scenario.Measures[m].Text || x.MetBy(q):
 			case q.Unit != experiments.Chance && q.Unit != experiments.Between: // one run has no chance or rate
-				return "which is not as expected: " + x.Text, 2
+				return "which fails the expectation " + x.Text, 2
 			case q.Unit == experiments.Chance && q.Num > 0:
 				return "which counts towards " + x.Expression.Text, 2
 			}
 		}
 		if q.Unit == experiments.Judgement && q.Verdict == experiments.Violated && rank == 0 {
-			text, rank = "which is not "+scenario.Measures[m].Text, 1
+			text, rank = "which violates "+scenario.Measures[m].Text, 1
 		}
 	}
 	return text, rank

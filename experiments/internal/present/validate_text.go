@@ -101,19 +101,19 @@ func (p *Page) fitting(wide string, narrow []string) {
 func (p *Page) kills(t *validate.Table, rows []validate.Row) {
 	p.Line("")
 	if len(t.File.Mutants) == 0 {
-		p.Paragraphs("no mutant is named: these rows are no evidence")
+		p.Paragraphs("no mutant (deliberate error) is defined, so nothing shows that these rows can fail")
 		return
 	}
-	kills, header := report.NewTable(), table.Row{"mutant turns red"}
+	kills, header := report.NewTable(), table.Row{"row, by mutant"}
 	for _, m := range t.File.Mutants {
 		header = append(header, m.Name)
 	}
 	kills.AppendHeader(header)
-	narrow := []string{"mutants that turn it red"}
+	narrow := []string{"mutants that each row detects"}
 	for i := range rows {
 		cells := table.Row{rows[i].Name}
 		for _, m := range rows[i].Mutants {
-			cells = append(cells, map[bool]string{true: "red", false: "survives"}[m.Red])
+			cells = append(cells, map[bool]string{true: "detected", false: "survives"}[m.Red])
 		}
 		kills.AppendRow(cells)
 		narrow = append(narrow, p.Wrap(rows[i].Name+": "+rows[i].Noticed(), p.Style.Width))

@@ -64,7 +64,7 @@ func shellLine(words ...string) string {
 const tailLines = 10
 
 // ResumeLabel begins the line on which an interrupted run prints the command that resumes it.
-const ResumeLabel = "to go on:"
+const ResumeLabel = "to resume:"
 
 // tail returns the last lines of a log, without the task's advice to go on by hand.
 func tail(log string) string {

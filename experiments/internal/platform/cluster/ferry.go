@@ -112,7 +112,7 @@ func (k *Kubernetes) Fetch(ctx context.Context) error {
 	defer os.RemoveAll(aside)
 	arrived := filepath.Join(aside, "results") // unlike aside, it gets the usual permissions
 	if err := unpack(archive, arrived); err != nil {
-		return fmt.Errorf("the results did not arrive whole: %w", err)
+		return fmt.Errorf("the results were not transferred completely: %w", err)
 	}
 	k.Say("the volume keeps the shards and a copy of the results in %s, which can be removed", k.Sweep.Name)
 	_ = os.Remove(place) // it may be there, empty
@@ -181,7 +181,7 @@ func (k *Kubernetes) withFerry(ctx context.Context, task string, use func(Call) 
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), pauseMax)
 		defer cancel()
 		if err := k.delete(ctx, name); err != nil {
-			k.Say("the Job %s is left behind: %v", name, err)
+			k.Say("the Job %s could not be deleted: %v", name, err)
 		}
 	}()
 	pod, err := k.awaitFerry(ctx, name)

@@ -44,14 +44,14 @@ func (s Sweep) Named(f Folder) Sweep {
 func (s Sweep) Differences(there Sweep) (all []string) {
 	differ := func(what, there, here string) {
 		if there != here {
-			all = append(all, fmt.Sprintf("%s is %s there and %s here", what, there, here))
+			all = append(all, fmt.Sprintf("%s was %s at submission and is %s now", what, there, here))
 		}
 	}
 	differ("the version", there.Tool, s.Tool)
 	differ("the name of the scenario", there.Scenario, s.Scenario)
 	differ("the hash of the scenario", there.Hash, s.Hash)
 	differ("the seed", fmt.Sprint(there.Seed), fmt.Sprint(s.Seed))
-	differ("the number of replications", fmt.Sprint(there.Replications), fmt.Sprint(s.Replications))
+	differ("the number of runs", fmt.Sprint(there.Replications), fmt.Sprint(s.Replications))
 	differ("the number of shards", fmt.Sprint(there.Shards), fmt.Sprint(s.Shards))
 	differ("the command", strings.TrimSpace("sweep "+there.Year), strings.TrimSpace("sweep "+s.Year))
 	differ("the cluster", there.Cluster, s.Cluster)

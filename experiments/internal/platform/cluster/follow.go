@@ -147,7 +147,7 @@ func (f *follower) retry(ctx context.Context, call func(context.Context) error, 
 			return err
 		}
 		if waited == 0 {
-			f.Say("asking again: %v", err)
+			f.Say("retrying the status query: %v", err)
 		}
 		if err := f.Sleep(ctx, pauseMax); err != nil {
 			return err
@@ -259,7 +259,7 @@ func (f *follower) report(t Task) string {
 	case Stuck:
 		return fmt.Sprintf("%v cannot start, and is still queued (%s)", t, t.Reason)
 	case Succeeded:
-		text = fmt.Sprintf("%v has ended well, but its folder is not there: do all machines share the same folder?", t)
+		text = fmt.Sprintf("%v succeeded, but its folder is missing: do all machines share the same folder?", t)
 	case Gone:
 		text = fmt.Sprintf("%v is not in the queue any more: it was cancelled, or it failed a while ago", t)
 	}

@@ -123,7 +123,7 @@ func (o object) jobTasks(pods map[slot]Task) (tasks []Task) {
 		case isOver:
 			t.State, t.Reason = Failed, why.String()
 		case t.State == Failed && !t.sidecarRuns:
-			t.State, t.Reason = Waiting, "for another try after "+t.Reason
+			t.State, t.Reason = Waiting, "for a retry after "+t.Reason
 		case t.State == Gone:
 			t.State, t.Reason = podless.State, podless.Reason
 		}

@@ -35,7 +35,7 @@ func TestTasksOfAJob(t *testing.T) {
 		{"", unscheduled("Insufficient cpu"), Waiting, Waiting, "Insufficient cpu"},
 		{"", unscheduled(`persistentvolumeclaim \"v\" not found`), Stuck, Stuck, "not found"},
 		{"", `"containerStatuses": [{"state": {"waiting": {"reason": "ImagePullBackOff"}}}]`, Stuck, Stuck, "ImagePullBackOff"},
-		{"", killed, Waiting, Stuck, "another try after OOMKilled"},
+		{"", killed, Waiting, Stuck, "a retry after OOMKilled"},
 		{`"failedIndexes": "0"`, killed, Failed, Stuck, "OOMKilled, exit code 137"},
 		{`"failedIndexes": "0", "completedIndexes": "1"`, none, Failed, Succeeded, "pods are gone"},
 		{`"conditions": [{"type": "Failed", "status": "True", "reason": "DeadlineExceeded"}]`, none, Failed, Failed, "DeadlineExceeded"},

@@ -31,7 +31,7 @@ func (k *Kubernetes) unblock(ctx context.Context, tasks []Task) ([]Task, error) 
 				k.Say("%v failed (%s)\n%s", t, t.Reason, tail(t.said))
 			}
 		}
-		k.Say("sidecars keep the pods of %s running, so a new Job makes the rest: %s", job, Ranges(shards))
+		k.Say("sidecars keep the pods of %s running, so a new Job runs the remaining shards: %s", job, Ranges(shards))
 		if err := k.delete(ctx, job); err != nil {
 			return nil, err
 		}

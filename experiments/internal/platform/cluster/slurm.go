@@ -23,7 +23,7 @@ var ownOptions = []struct{ long, short, advice string }{
 	{"--job-name", "-J", "nines finds its jobs by their name"},
 	{"--output", "-o", "the logs are beside the shards"},
 	{"--error", "-e", "the logs are beside the shards"},
-	{"--clusters", "-M", "set SLURM_CLUSTERS, which squeue heeds too"},
+	{"--clusters", "-M", "set SLURM_CLUSTERS, which squeue also reads"},
 	{"--wrap", "", "nines writes the script"},
 	{"--wait", "-W", "nines does the waiting"},
 	{"--test-only", "", "--dry-run prints the scripts"},

@@ -14,7 +14,7 @@ type Order struct {
 	Sweep   Sweep
 	Folder  Folder   // an absolute path on this machine
 	Options []string // for sbatch or kubectl, an argument each
-	Program string   // nines, as the tasks call it; "" lets the scheduler choose
+	Program string   // the path of the nines binary on the cluster; "" lets the scheduler choose
 	Workers int64    // runs at a time in a task; 0 is one for each core that it has
 	AtOnce  int64    // tasks at a time; 0 is no limit
 	Strict  bool     // the merge judges with --strict

@@ -14,7 +14,7 @@ const Unlimited = math.MaxInt64 >> 10
 func FreeMemory() int64 { return freeMemory() }
 
 // ErrBusy says that another process has locked a folder.
-var ErrBusy = errors.New("another process is at work")
+var ErrBusy = errors.New("another process is working")
 
 // Lock opens a folder, and keeps other processes from locking it until release is called or this
 // process ends in any way. The lock stays while the folder is closed and renamed. On a file

@@ -25,7 +25,7 @@ func Readable(folder *os.Root, name string, usualBytes int64) error {
 	case !info.Mode().IsRegular():
 		return fmt.Errorf("%s is a link, a folder, a pipe or a device: only regular files are read", full)
 	case info.Size() > usualBytes && hasHoles(folder, name, info.Size()):
-		return fmt.Errorf("%s has %d bytes and is no text: it is damaged, or no file of results", full, info.Size())
+		return fmt.Errorf("%s has %d bytes and is not text: it is damaged, or is not a results file", full, info.Size())
 	}
 	return nil
 }
