@@ -11,7 +11,7 @@ import (
 // Program is what the reader types to start nines.
 type Program string
 
-// Command prints a command for the shell of this system.
+// Command returns a command line, quoted for the shell of this operating system.
 func (p Program) Command(args ...string) string {
 	command := string(p)
 	for _, arg := range args {
@@ -31,8 +31,11 @@ func Examples(lines string) string {
 	return lines
 }
 
+// singleQuoted matches a quoted word of sh. \B keeps an apostrophe within a word from opening a
+// quote.
 var singleQuoted = regexp.MustCompile(`\B'[^'\n]*'`)
 
+// cmdExamples converts the quotes and line continuations of sh to those of cmd.exe.
 func cmdExamples(lines string) string {
 	lines = singleQuoted.ReplaceAllStringFunc(lines, func(word string) string { return shell.QuoteCmd(strings.Trim(word, "'")) })
 	return strings.ReplaceAll(lines, " \\\n", " ^\n")

@@ -1,4 +1,4 @@
-// Package present says results in words, tables and figures.
+// Package present renders results as text, tables and figures.
 //
 //	results, registry ──▶ Page ──▶ text
 //	                 └──▶ documents and figures, by file name
@@ -9,30 +9,39 @@
 //
 // # Availability curves
 //
-// The answer of sweep --year is about the first axis of quantities, or else of counts. Lines that
-// cross the goal come first. Without a goal it names the worst and the best point, and a map shows
-// nines instead of verdicts. A third axis gives a map for each of its values. Where fulfilled work
-// decides the goal, all numbers are those of that work. The reference is the first one of yield or
-// fulfilled over the whole run. Its tolerance is only for plain runs, and with several loads it must
-// be written for those that the year counts.
+// The summary of sweep --year describes the first axis whose values are quantities, or else the
+// first whose values are counts. Curves that cross the goal come first. Without a goal, the summary
+// names the worst and the best configuration, and a heat map shows nines instead of verdicts. A
+// third axis gives one heat map per value. Where completed work (the measure fulfilled) decides the
+// goal, all numbers refer to that measure.
 //
-// A crossing is interpolated between two neighbouring values. That is done in logarithms if a third
-// value confirms the power within a fifth. Otherwise the curve is taken to lie between its chord and
-// the secants beside it, and the sentence names the safe end of that range. The interval spans what
-// this allows for both edges of the band. The sentence says "may reach" if that allows a miss more
-// than a quarter away from the crossing. With only two values it names the one that reaches the goal,
-// and the interval spans both. If a line crosses several times, or has a gap on its good side, it
-// lists the values instead. A point has only an interval if that holds the budget and reaches ten
-// times the estimate.
+// The analytical curve is the scenario's first reference for yield or fulfilled over the whole run.
+// Its tolerance applies only to plain runs. With several workloads, the reference must be written
+// for those that the yearly estimate counts.
 //
-// # Pages of a year
+// The value at which a curve crosses the goal is interpolated between two neighbouring values:
 //
-// The files view*.go word the year of a design and its review, for a reader who has no manual.
-// The page, the Markdown and the terminal of review choose from these sentences.
+//   - If a third value confirms a power law, with an exponent within 20%, the interpolation is
+//     logarithmic.
+//   - Otherwise the curve is assumed to lie between its chord and the neighbouring secants, and the
+//     summary names the conservative end of that range.
+//   - The interval of the crossing covers these ranges for both edges of the confidence band. The
+//     summary says "may reach" if the goal could be missed more than 25% away from the crossing.
+//   - With only two values, the summary names the one that meets the goal, and the interval spans both.
+//   - If a curve crosses several times, or has a gap on the side that meets the goal, the summary
+//     lists the values instead.
+//
+// A configuration is shown without its estimate if its confidence interval contains the error
+// budget and extends to ten times the estimate.
+//
+// # Reports of year and review
+//
+// The files view*.go produce the sentences about a design's yearly availability and its review, for
+// a reader who has no manual. The HTML, Markdown and terminal outputs choose from these sentences.
 //
 // # Glossary
 //
-//   - page: a text for people under construction
+//   - page: a buffer of human-readable output
 //   - subject: anything with a name that can be listed and explained
-//   - topic: a subject that is a text, in the folder texts
+//   - topic: a subject that is a text in the folder texts
 package present

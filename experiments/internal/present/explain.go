@@ -18,7 +18,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
-// Index tells what can be explained.
+// Index prints the names that explain accepts, by category.
 func (p *Page) Index(c Catalog) {
 	all := c.Subjects()
 	p.list("topics", ofKind("topic", all))
@@ -59,7 +59,8 @@ func (p *Page) Explain(c Catalog, found []Subject) {
 	}
 }
 
-// Key tells what a word means as a key or a value in scenarios. It reports whether it is one.
+// Key prints what a word means as a key or a value in scenarios. It reports false, and prints
+// nothing, if the word is neither.
 func (p *Page) Key(c Catalog, name string) bool {
 	keys := c.keys(name)
 	if len(keys) > 0 {
@@ -68,8 +69,8 @@ func (p *Page) Key(c Catalog, name string) bool {
 	return len(keys) > 0
 }
 
-// Scenario tells the question, the lesson, what is run, what varies, what must come out, and
-// the challenge.
+// Scenario describes a scenario without running it: its question and lesson, its setup, its
+// variants with their expectations, and its challenge.
 func (p *Page) Scenario(f *experiments.File) {
 	p.Heading(p.Language.Text(f.Title))
 	p.question(f)
@@ -133,7 +134,7 @@ func (p *Page) variants(f *experiments.File) {
 	}
 }
 
-// example shows how something is written.
+// example prints a line of YAML that shows how to use a subject.
 func (p *Page) example(format string, args ...any) {
 	p.Line("")
 	p.Line("in a scenario")
@@ -147,7 +148,7 @@ func times(n int64) string {
 	return words.Count(n, "time")
 }
 
-// params prints a table of parameters. key is what they are called.
+// params prints a table of parameters. key is the heading of its first column.
 func (p *Page) params(key string, params []param.Param) {
 	if len(params) == 0 {
 		return
@@ -156,7 +157,8 @@ func (p *Page) params(key string, params []param.Param) {
 	p.Table(table.Row{key, "default", "meaning"}, paramRows("", params))
 }
 
-// paramRows tells of parameters, each followed by those within it.
+// paramRows returns a row for each parameter, followed by rows for its nested parameters. path is
+// the dotted prefix of their names.
 func paramRows(path string, params []param.Param) (rows []table.Row) {
 	for _, param := range params {
 		name := path + param.Name
@@ -176,24 +178,26 @@ func (p *Page) figure(f decode.FigureKind) {
 	p.Paragraphs("figures: [" + f.Example + "]")
 }
 
-// partOf tells where a part of a scenario stands, and which keys it has.
+// partOf describes a section of a scenario file, such as links, with its keys.
 func (p *Page) partOf(part decode.Part) {
 	p.Paragraphs(part.Doc + "\n\nThis part belongs in " + part.In + ".")
 	p.params("key", part.Keys)
 	p.example("%s", part.Example)
 }
 
-// masses says how events count that come in masses.
-func masses(e *nodes.Event) string {
+// coalescingNote warns that a frequent event is recorded in batches, so that count() is lower than
+// the number of occurrences. It is empty for other events.
+func coalescingNote(e *nodes.Event) string {
 	if !e.Frequent {
 		return ""
 	}
 	return "; occurrences less than a second apart count as one event, and the measure `amount` gives their number"
 }
 
-// event tells what it means that a system tells of it.
-func (p *Page) event(whom string, e *nodes.Event) {
-	p.Paragraphs(whom + " report this event: " + e.Doc + masses(e) + ".")
+// event describes an event, and how to measure it. reporters is the subject of the sentence, such
+// as "Systems of kind raft".
+func (p *Page) event(reporters string, e *nodes.Event) {
+	p.Paragraphs(reporters + " report this event: " + e.Doc + coalescingNote(e) + ".")
 	if e.Frequent {
 		p.example("measure: {report: [amount(%s)]}", e.Name)
 		return
@@ -209,6 +213,8 @@ func (p *Page) fault(f *experiments.FaultKind) {
 	p.Paragraphs("Its target is " + f.Target + ". See `nines explain selectors` for how to write a target, and `nines explain schedules` for how to set when the fault occurs.")
 }
 
+// measure describes a measure, its unit and its arguments. owners are the kinds of systems that
+// define it, and are empty for a measure that applies to all.
 func (p *Page) measure(m *experiments.Measure, owners []string) {
 	if len(owners) > 0 {
 		p.Paragraphs("For systems of kind " + words.List(owners, "and") + ":")
@@ -240,7 +246,7 @@ func (p *Page) measure(m *experiments.Measure, owners []string) {
 	p.Table(nil, rows)
 }
 
-// meaning says what an argument is, and what it is when left out.
+// meaning describes an argument of a measure, with its default.
 func meaning(arg experiments.Arg) string {
 	says := cmp.Or(arg.Doc, arg.Type.String())
 	if arg.Default == "" {
@@ -264,7 +270,8 @@ func (p *Page) formula(f formula.Function) {
 	}
 }
 
-// topic tells about a topic; that of formulas ends with all of them.
+// topic prints the text of a topic. The topic "formulas" ends with a generated list of all
+// formulas.
 func (p *Page) topic(t topic) {
 	p.Paragraphs(t.text)
 	if t.name != "formulas" {
@@ -278,6 +285,8 @@ func (p *Page) topic(t topic) {
 	p.Table(nil, rows)
 }
 
+// distribution describes a distribution, its parameters and, if it has any, its named choices, such
+// as disk models.
 func (p *Page) distribution(d dist.Description) {
 	p.Paragraphs(d.Sentence)
 	p.Line("")
@@ -288,7 +297,7 @@ func (p *Page) distribution(d dist.Description) {
 	var rows []table.Row
 	for _, parameter := range d.Parameters {
 		meaning := parameter.Meaning
-		if parameter.Kind <= dist.Count {
+		if isNumeric := parameter.Kind <= dist.Count; isNumeric {
 			meaning += "; " + parameter.Range.String()
 		}
 		rows = append(rows, table.Row{"  " + parameter.Name, parameter.Kind.String(), meaning})

@@ -6,7 +6,8 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
-// caveats tells where a kind of system does not behave as a user may expect.
+// caveats prints how a kind differs from real products, and its exceptions to the laws that are
+// tested for every kind.
 func (p *Page) caveats(s *experiments.System) {
 	var differences, exceptions []table.Row
 	for _, d := range s.Differences {
@@ -19,7 +20,8 @@ func (p *Page) caveats(s *experiments.System) {
 	p.titled("Exceptions to the laws that hold for every kind (see nines explain laws):", exceptions)
 }
 
-// differenceText describes a difference of a kind or a product.
+// differenceText describes a difference from a real product. A difference with a condition (When)
+// is also detected during runs.
 func differenceText(d experiments.Difference) string {
 	if d.When == "" {
 		return d.Text
@@ -27,6 +29,7 @@ func differenceText(d experiments.Difference) string {
 	return d.Text + " nines warns if this affects a run."
 }
 
+// titled prints rows below a title, or nothing if there are no rows.
 func (p *Page) titled(title string, rows []table.Row) {
 	if len(rows) > 0 {
 		p.Line("")

@@ -26,7 +26,8 @@ func (p *Page) question(f *experiments.File) {
 	p.Table(nil, rows)
 }
 
-// challenge prints all that a student needs to solve it without the lab.
+// challenge prints the task, goals and permitted changes of a scenario's challenge, so that a
+// student can solve it without the lab.
 func (p *Page) challenge(f *experiments.File) {
 	c := course.ChallengeOf(f)
 	if c == nil {

@@ -60,7 +60,7 @@ func (p *Page) system(c Catalog, s *experiments.System) {
 		p.Paragraphs("Events that it reports, for measures such as count(" + s.Events[0].Name + "):")
 		var rows []table.Row
 		for _, event := range s.Events {
-			rows = append(rows, table.Row{"  " + event.Name, event.Doc + masses(event)})
+			rows = append(rows, table.Row{"  " + event.Name, event.Doc + coalescingNote(event)})
 		}
 		p.Table(nil, rows)
 	}
@@ -76,7 +76,7 @@ func (p *Page) system(c Catalog, s *experiments.System) {
 	p.caveats(s)
 }
 
-// verbs tells what a system can be asked for.
+// verbs lists the operations that a kind of system supports.
 func (p *Page) verbs(verbs []*ask.Verb) {
 	if len(verbs) == 0 {
 		return

@@ -28,6 +28,7 @@ func (c Catalog) products() (all []Subject) {
 	return all
 }
 
+// standsFor names the real product and version, and the kind that models it.
 func standsFor(one *product.Product) string {
 	return strings.TrimSpace(one.Title+" "+one.Version) + ", modelled with the kind " + one.Kind.Kind
 }
@@ -84,7 +85,7 @@ func (p *Page) failoverTime(f *intro.Failover) {
 
 func productExample(one *product.Product) string { return cmp.Or(one.Example, "{kind: "+one.Name+"}") }
 
-// wholeProduct tells all that the file of a product has.
+// wholeProduct prints the full reference of a product, for -v and for the manual.
 func (p *Page) wholeProduct(one *product.Product) {
 	p.Paragraphs(standsFor(one) + ". " + one.About + "\n\n" + measuredText(one))
 	p.failoverTime(intro.OfProduct(one).Failover)
@@ -110,11 +111,13 @@ func (p *Page) wholeProduct(one *product.Product) {
 	}
 }
 
-// sections returns some parts of a YAML file with their comments.
+// sections extracts the given top-level keys from a YAML text. It works on lines instead of
+// parsing, to keep the comments, which cite the source of each value.
 func sections(yaml string, keys ...string) (text string) {
 	wanted := false
 	for line := range strings.Lines(yaml) {
-		if key, _, ok := strings.Cut(line, ":"); ok && !strings.ContainsAny(line[:1], " #-") {
+		key, _, hasColon := strings.Cut(line, ":")
+		if isTopLevelKey := hasColon && !strings.ContainsAny(line[:1], " #-"); isTopLevelKey {
 			wanted = slices.Contains(keys, key)
 		}
 		if wanted {
@@ -124,7 +127,8 @@ func sections(yaml string, keys ...string) (text string) {
 	return text
 }
 
-// settings returns what a word means as a setting of products.
+// settings returns the meanings of name as a setting, one for each product that has it. This
+// includes settings that only select an architecture that nines does not model.
 func (c Catalog) settings(name string) (all []key) {
 	for _, one := range product.All(c.Registry) {
 		if s := one.Named(name); s != nil {

@@ -14,10 +14,17 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 )
 
-// Search looks for words in all that can be explained.
+// These limits keep search results on one screen, at two lines per entry.
+const (
+	matchesMax     = 8
+	relatedMax     = 4 // fewer, because they follow an explanation
+	summaryColumns = 90
+)
+
+// Search runs a full-text search over all subjects, scenario keys and product settings.
 func (c Catalog) Search(query string) search.Result { return search.New(c.searchable()).Find(query) }
 
-// searchable returns the subjects and the keys, each with its text.
+// searchable returns the entries of the search index.
 func (c Catalog) searchable() (all []search.Entry) {
 	for _, s := range c.Subjects() {
 		if s.Kind == "product" {
@@ -25,7 +32,7 @@ func (c Catalog) searchable() (all []search.Entry) {
 		}
 		all = append(all, search.Entry{Name: s.Name, Kind: s.Kind, Summary: s.Sentence, Text: c.prose(s)})
 	}
-	seen := make(map[[2]string]bool) // the policies of a call are in many places
+	seen := make(map[[2]string]bool) // by name and text: keys such as retry occur in many places
 	c.eachKey(func(place keyPlace, p param.Param, among []param.Param) {
 		if id := [2]string{p.Name, p.Doc}; !seen[id] {
 			seen[id] = true
@@ -40,7 +47,8 @@ func (c Catalog) searchable() (all []search.Entry) {
 	return all
 }
 
-// prose returns the text of a subject, without the keys and words that are found by themselves.
+// prose returns the text under which a subject is indexed. It omits the keys of a kind and the
+// glossary (the topic "words"), because each key and word has an entry of its own.
 func (c Catalog) prose(s Subject) (prose string) {
 	switch {
 	case s.Kind == "scenario":
@@ -64,7 +72,7 @@ func (c Catalog) prose(s Subject) (prose string) {
 	return prose
 }
 
-// Matches prints the best results of a search.
+// Matches prints the best results of a search. r must not be empty.
 func (p *Page) Matches(r search.Result) {
 	if r.Partial {
 		p.Heading(r.Query + ": no text has all these words; for some of them, see")
@@ -72,29 +80,29 @@ func (p *Page) Matches(r search.Result) {
 		p.Heading(r.Query + ": see")
 	}
 	p.Line("")
-	p.entries(r.Entries, 8)
+	p.entries(r.Entries, matchesMax)
 	p.Line("")
 	p.Line("for details: %s", p.program.Command("explain", r.Entries[0].Name))
 }
 
-// Related prints what else a search has found for a name that has been explained.
+// Related prints a "see also" list: the search results other than the name that was just explained.
 func (p *Page) Related(r search.Result) {
 	if others := slices.DeleteFunc(slices.Clone(r.Entries), func(e search.Entry) bool { return e.Name == r.Query }); len(others) > 0 {
 		p.Line("")
 		p.Heading("see also")
-		p.entries(others, 4)
+		p.entries(others, relatedMax)
 	}
 }
 
 func (p *Page) entries(all []search.Entry, most int) {
 	var rows []table.Row
 	for _, e := range all[:min(len(all), most)] {
-		rows = append(rows, table.Row{"  " + e.Name, e.Kind, shortened(p.Language.Text(e.Summary), 90)})
+		rows = append(rows, table.Row{"  " + e.Name, e.Kind, shortened(p.Language.Text(e.Summary), summaryColumns)})
 	}
 	p.Table(nil, rows)
 }
 
-// shortened leaves out the last words of a text until it has at most so many columns.
+// shortened truncates a text at a word boundary, so that it fits in columns with a trailing "...".
 func shortened(words string, columns int) string {
 	const more = "..."
 	if text.StringWidth(words) <= columns {

@@ -14,8 +14,8 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
-// glossary returns the words that texts use and that name nothing else: the
-// definitions in the topics words and anomalies.
+// glossary returns a subject for each term defined in the topics "words" and "anomalies", unless
+// one of others already has that name.
 func glossary(others []Subject) (all []Subject) {
 	var rows []table.Row
 	for paragraph := range strings.SplitSeq(topicOf("words").text+"\n\n"+topicOf("anomalies").text, "\n\n") {
@@ -30,7 +30,7 @@ func glossary(others []Subject) (all []Subject) {
 	return all
 }
 
-// operations returns what systems can be asked for, each once.
+// operations returns a subject for each operation, such as read, that some kind of system supports.
 func (c Catalog) operations() (all []Subject) {
 	var known []*ask.Verb
 	for _, s := range c.Registry.Systems {
@@ -44,7 +44,7 @@ func (c Catalog) operations() (all []Subject) {
 	return all
 }
 
-// operation tells what a system does that is asked for it, and which kinds can be.
+// operation describes an operation, and lists the kinds that support it.
 func (p *Page) operation(c Catalog, v *ask.Verb) {
 	var kinds []string
 	for _, s := range c.Registry.Systems {
@@ -61,16 +61,17 @@ func (p *Page) operation(c Catalog, v *ask.Verb) {
 	p.example("load: {users: {calls: NAME, open: 80/s, keys: uniform(100), asks: {%s: 100%%}}}", v.Name)
 }
 
-// key is what a key means in some places.
+// key is one meaning of a word in scenario files. Places where the word has the same description
+// share one key, so that it is printed once.
 type key struct {
-	as      string // "The key ", before its places
+	as      string // the phrase that introduces places, such as "The key "
 	meaning string
 	places  []string
-	presets []param.Preset
+	presets []param.Preset // named values of the key that expand to several keys
 }
 
-// keys returns what a word means as a key of scenarios, such as retry, or as one of the
-// values that a key may have, such as abd.
+// keys returns the meanings of a word in scenario files: as a key (retry), a synonym of a key
+// (mttr), a value (abd), a product's setting, or a variant of a lesson.
 func (c Catalog) keys(name string) (all []key) {
 	challengeFirst := false
 	c.eachKey(func(place keyPlace, p param.Param, among []param.Param) {
@@ -96,7 +97,7 @@ func (c Catalog) keys(name string) (all []key) {
 		}
 		all[i].places = append(all[i].places, place.String())
 	})
-	if len(all) > 1 && challengeFirst { // few scenarios have one
+	if len(all) > 1 && challengeFirst { // few scenarios have a challenge, so list that meaning last
 		all = append(all[1:], all[0])
 	}
 	all = append(all, c.settings(name)...)
@@ -112,7 +113,7 @@ func (c Catalog) keys(name string) (all []key) {
 	return all
 }
 
-// key tells what a word of scenarios means, wherever it may stand.
+// key prints the meanings that Catalog.keys has found.
 func (p *Page) key(name string, all []key) {
 	p.Heading(name + ", in scenarios")
 	for _, k := range all {
@@ -128,18 +129,20 @@ func (p *Page) key(name string, all []key) {
 	}
 }
 
-// keyPlace is where a key stands: its path within a part, a kind of system or a fault.
+// keyPlace locates a key: path is its dotted path within owner, which is a section of the scenario,
+// a kind of system or a fault.
 type keyPlace struct{ path, owner string }
 
-// String returns such as "retry.times of a load".
+// String returns a phrase such as "retry.times of a load".
 func (k keyPlace) String() string {
-	if strings.HasSuffix(k.owner, "s") { // there are many: links, clocks
+	if strings.HasSuffix(k.owner, "s") { // a plural takes no article: links, clocks
 		return k.path + " of " + k.owner
 	}
 	return k.path + " of " + words.A(k.owner)
 }
 
-// eachKey visits the keys of scenarios at any depth.
+// eachKey calls visit for every scenario key, at any depth. among holds the key and its siblings,
+// which determine the synonyms that are available.
 func (c Catalog) eachKey(visit func(place keyPlace, p param.Param, among []param.Param)) {
 	var look func(path, owner string, params []param.Param)
 	look = func(path, owner string, params []param.Param) {

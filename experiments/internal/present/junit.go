@@ -11,11 +11,12 @@ import (
 	"nines/experiments/year"
 )
 
-// The answers of year, sweep --year and spof become expectations here, which report prints as JUnit.
+// This file converts the results of year, sweep --year and spof to expectations, which package
+// report prints as JUnit test cases.
 // Unless the command was interrupted, some case fails exactly if the exit code is 1. Otherwise some
 // case is undecided exactly if the code is 3.
 
-// Expectations returns the verdicts on the goal and the rules of each variant.
+// Expectations returns the verdicts on the goal and the invariants of each variant.
 func (y *AllYears) Expectations() *report.Document {
 	d := &report.Document{Scenario: y.Scenario, Seed: y.Seed, RankedCaveats: y.RankedCaveats}
 	for _, one := range y.All() {
@@ -24,11 +25,12 @@ func (y *AllYears) Expectations() *report.Document {
 	return d
 }
 
-// Expectations returns the verdicts on the goal and the rules at each point. A refused point is undecided.
+// Expectations returns the verdicts on the goal and the invariants of each configuration.
+// A configuration that could not be estimated is undecided.
 func (c *Curves) Expectations() *report.Document {
 	d := &report.Document{Scenario: c.Scenario, Seed: c.Seed, RankedCaveats: c.RankedCaveats}
 	for _, y := range c.Points {
-		name := strings.ReplaceAll(y.fullName(), ".", "-") // in JUnit, dots part packages
+		name := strings.ReplaceAll(y.fullName(), ".", "-") // in JUnit, dots separate package names
 		if y.Result == nil {
 			addSuite(d, name, report.Expectation{Text: "the configuration can be estimated", Status: run.Undecided.String(), Found: "refused", Why: y.Refused})
 		} else {
@@ -55,6 +57,7 @@ func (w *Weaknesses) Expectations() *report.Document {
 	return d
 }
 
+// addSuite adds a JUnit test suite, which the document represents as a variant.
 func addSuite(d *report.Document, name string, cases ...report.Expectation) {
 	d.Variants = append(d.Variants, report.Variant{Name: name})
 	for _, x := range cases {
@@ -63,7 +66,8 @@ func addSuite(d *report.Document, name string, cases ...report.Expectation) {
 	}
 }
 
-// testCases returns at least one case, so that a year without a goal does not look like a report that got lost.
+// testCases returns a case for the goal and for each invariant. There is always at least one,
+// because an empty suite would look like a lost report.
 func (y OneYear) testCases() (cases []report.Expectation) {
 	if y.Goal > 0 {
 		found := append([]string{y.shares() + "."}, culpritSentences([]OneYear{y})...)
@@ -89,6 +93,8 @@ func (y OneYear) testCases() (cases []report.Expectation) {
 	return cases
 }
 
+// ruleEvidence returns the finding behind a verdict: an availability, a yearly mean, or the number
+// of trials with a violation.
 func ruleEvidence(r year.Rule) string {
 	switch {
 	case r.Share != nil:
@@ -99,7 +105,8 @@ func ruleEvidence(r year.Rule) string {
 	return fmt.Sprintf("violated in %d of %d trials", r.Broken, r.Episodes)
 }
 
-// completionCase keeps a partial answer from passing: the variants that were not reached have no suite.
+// completionCase keeps an interrupted command from passing. The variants that it did not reach have
+// no suite, so nothing else would show that they are missing.
 func completionCase(interrupted bool) report.Expectation {
 	x := report.Expectation{Text: "the answer is complete", Status: run.Met.String()}
 	if interrupted {

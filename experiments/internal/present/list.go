@@ -99,6 +99,7 @@ func (p *Page) listKinds(c Catalog, all []Subject, chosen ...string) {
 	p.Paragraphs("`nines explain NAME` describes an entry. `nines run SCENARIO` runs a scenario.")
 }
 
+// faultHeading returns the heading under which a fault is listed, by the type of its target.
 func faultHeading(f *experiments.FaultKind) string {
 	if f.Groups || f.Path {
 		return "faults of the network"
@@ -125,7 +126,7 @@ func (p *Page) listMeasures(c Catalog, measures []Subject) {
 	p.section("measures of some systems only", rows)
 }
 
-// list prints each name once, with what it means.
+// list prints each name once, with its summary. Subjects that share a name share a row.
 func (p *Page) list(heading string, all []Subject) {
 	var rows []table.Row
 	for _, g := range byName(all) {
@@ -148,6 +149,7 @@ func (p *Page) names(heading string, all []Subject) {
 	}
 }
 
+// section prints rows below a heading, or nothing if there are no rows.
 func (p *Page) section(heading string, rows []table.Row) {
 	if len(rows) > 0 {
 		p.Heading(heading)
@@ -168,6 +170,7 @@ func ofKind(kind string, all []Subject) []Subject {
 	return slices.DeleteFunc(slices.Clone(all), func(s Subject) bool { return s.Kind != kind })
 }
 
+// group is the subjects for which the function given to grouped returns the same name.
 type group struct {
 	name     string
 	subjects []Subject

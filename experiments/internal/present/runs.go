@@ -16,17 +16,17 @@ import (
 	"nines/sim/words"
 )
 
-// ErrOtherRun says that this version cannot make a stored run again.
+// ErrOtherRun means that this version of nines cannot reproduce a stored run.
 var ErrOtherRun = errors.New("it is not the same run")
 
-// Recorder makes the i-th run of a folder again. It returns the stored run, or an error.
+// Recorder repeats the i-th run of a results folder with tracing. It returns ErrOtherRun if the
+// result differs from the stored run.
 type Recorder func(i int) (*trace.Trace, *experiments.Observation, error)
 
-// Stories tells what happened in the chosen runs of a folder: of each variant, the run that
-// shows most. It returns the runs that it left out because this version makes them
-// differently.
+// Stories prints one timeline per variant, for the most notable of the chosen runs. It returns the
+// names of the runs that it skipped because this version cannot reproduce them.
 func (p *Page) Stories(s *results.Stored, chosen []int, record Recorder) (untold []string, err error) {
-	for _, i := range telling(s, chosen) {
+	for _, i := range mostNotableRuns(s, chosen) {
 		recorded, seen, err := record(i)
 		if errors.Is(err, ErrOtherRun) {
 			untold = append(untold, s.RunName(i))
@@ -36,7 +36,7 @@ func (p *Page) Stories(s *results.Stored, chosen []int, record Recorder) (untold
 			return nil, err
 		}
 		heading := fmt.Sprintf("%s of seed %d", s.RunName(i), s.Plan.Seed)
-		if what, _ := remarkable(s, i); what != "" {
+		if what, _ := notability(s, i); what != "" {
 			heading += ", " + what
 		}
 		for line := range strings.SplitSeq(p.Wrap(heading, p.Style.Width), "\n") {
@@ -56,14 +56,17 @@ func (p *Page) Stories(s *results.Stored, chosen []int, record Recorder) (untold
 // Stored prints the numbers and verdicts of a folder, and runs nothing.
 func (p *Page) Stored(s *results.Stored, verbose bool) error {
 	r, file, style := s.Result(), *s.Plan.File, p.Style
-	// A file that is marked unrepeatable is not searched for these.
+	// Marking the file unrepeatable keeps the report from running anything, but also from looking
+	// for unreached and bypassed systems. So collect those caveats first.
 	file.Caveats = file.Caveats.With(report.Caveats(r).Only(caveat.Unreached, caveat.Bypassed)...)
-	r.File, file.Unrepeatable, style.Verbose = &file, ErrOtherRun, verbose
+	file.Unrepeatable = ErrOtherRun
+	r.File = &file
+	style.Verbose = verbose
 	defer p.Line("")
 	return report.WriteIn(p.Language, p, r, style, report.Closing{})
 }
 
-// Untold says why runs of a folder have no story.
+// Untold explains why the runs that Stories skipped have no timeline. runs must not be empty.
 func (p *Page) Untold(s *results.Stored, runs []string) {
 	which := runs[0]
 	if len(runs) > 1 {
@@ -73,22 +76,22 @@ func (p *Page) Untold(s *results.Stored, runs []string) {
 	p.Line("made by  %s\nthis is  %s", tool.Describe(s.Manifest.Tool), tool.Name)
 }
 
-// attributedMax is how many events the runs without a fault may have together,
-// of one variant: a few seconds' worth.
-const attributedMax = 3_000_000
+// attributionEventsMax limits the events that attribute simulates for one variant, so that it takes
+// a few seconds at most.
+const attributionEventsMax = 3_000_000
 
-// attribute makes a run again without each fault that came, and tells what became
-// of the requests that had no success.
+// attribute finds out which failed requests each fault caused. For each fault that occurred in run
+// i, it repeats the run without that fault and compares the outcomes.
 func attribute(s *results.Stored, i int, seen *experiments.Observation) (told []trace.Sentence, err error) {
-	var came []string
+	var occurred []string
 	for _, p := range seen.Episodes {
-		if !p.Missed && !slices.Contains(came, p.Fault) {
-			came = append(came, p.Fault)
+		if !p.Missed && !slices.Contains(occurred, p.Fault) {
+			occurred = append(occurred, p.Fault)
 		}
 	}
-	for n, fault := range came {
-		if uint64(n+1)*seen.Events > attributedMax {
-			left := fmt.Sprintf("the impact of %s is not shown, because repeating the run without each fault would take too long", words.List(words.Quoted(came[n:]), "and"))
+	for n, fault := range occurred {
+		if uint64(n+1)*seen.Events > attributionEventsMax {
+			left := fmt.Sprintf("the impact of %s is not shown, because repeating the run without each fault would take too long", words.List(words.Quoted(occurred[n:]), "and"))
 			return append(told, trace.Sentence{At: seen.End, Text: left}), nil
 		}
 		a, err := trace.Attribute(seen, fault, sim.Options{Seed: s.Plan.Seed, Replication: uint64(s.Runs[i].Replication)})
@@ -102,11 +105,10 @@ func attribute(s *results.Stored, i int, seen *experiments.Observation) (told []
 	return told, nil
 }
 
-// telling returns of each variant the first of the chosen runs that was not as expected;
-// where all were, the first in which a rule was broken, or else the first one.
-func telling(s *results.Stored, chosen []int) (runs []int) {
+// mostNotableRuns returns one of the chosen runs per variant: the first with the highest rank.
+func mostNotableRuns(s *results.Stored, chosen []int) (runs []int) {
 	rank := func(i int) int {
-		_, rank := remarkable(s, i)
+		_, rank := notability(s, i)
 		return rank
 	}
 	for _, i := range chosen {
@@ -121,23 +123,31 @@ func telling(s *results.Stored, chosen []int) (runs []int) {
 	return runs
 }
 
-// remarkable says what is to be seen in a run: an expectation that it did not meet, or else
-// the first rule that it broke. rank is higher for what matters more; 0 is nothing.
-func remarkable(s *results.Stored, i int) (text string, rank int) {
+// The ranks of runs, from least to most worth showing.
+const (
+	rankOrdinary   = iota
+	rankViolation  // violated a consistency check, perhaps as the scenario expects
+	rankUnexpected // failed an expectation
+)
+
+// notability ranks run i by how much it is worth showing. text gives the reason as a relative
+// clause, and is empty for an ordinary run.
+func notability(s *results.Stored, i int) (text string, rank int) {
 	r := s.Runs[i]
 	scenario := s.Plan.Points[r.Point].Scenario
 	for m, q := range r.Quantities {
 		for _, x := range scenario.Expectations {
 			switch {
-			case x.Expression.Text != scenario.Measures[m].Text || x.MetBy(q):
-			case q.Unit != experiments.Chance && q.Unit != experiments.Between: // one run has no chance or rate
-				return "which fails the expectation " + x.Text, 2
+			case x.Expression.Text != scenario.Measures[m].Text || x.MetBy(q): // about another measure, or met
+			case q.Unit != experiments.Chance && q.Unit != experiments.Between: // a probability or a rate needs many runs
+				return "which fails the expectation " + x.Text, rankUnexpected
 			case q.Unit == experiments.Chance && q.Num > 0:
-				return "which counts towards " + x.Expression.Text, 2
+				return "which counts towards " + x.Expression.Text, rankUnexpected
 			}
 		}
-		if q.Unit == experiments.Judgement && q.Verdict == experiments.Violated && rank == 0 {
-			text, rank = "which violates "+scenario.Measures[m].Text, 1
+		violated := q.Unit == experiments.Judgement && q.Verdict == experiments.Violated
+		if violated && rank == rankOrdinary {
+			text, rank = "which violates "+scenario.Measures[m].Text, rankViolation
 		}
 	}
 	return text, rank

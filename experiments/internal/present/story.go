@@ -6,7 +6,7 @@ import (
 	"nines/experiments/trace"
 )
 
-// Story prints sentences beside their times, as wide as the page.
+// Story prints the timeline of a run: each sentence beside its simulated time.
 func (p *Page) Story(story []trace.Sentence) {
 	var rows []table.Row
 	for _, sentence := range story {

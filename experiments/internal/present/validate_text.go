@@ -13,8 +13,9 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 )
 
-// Validation prints the rows table by table, the kill table if there is one, and
-// what they come to. pagePath is empty if no page was kept.
+// Validation prints the results of validate table by table, followed by a summary. With mutants, it
+// adds which deliberate errors each row detected. pagePath is empty if no HTML report was saved,
+// and again is the command that repeats the validation.
 func (p *Page) Validation(tables []*validate.Table, rows []validate.Row, mutants bool, pagePath, again string) {
 	p.validatedTables(tables, rows, mutants)
 	for _, sentence := range validate.Summary(rows) {
@@ -26,7 +27,8 @@ func (p *Page) Validation(tables []*validate.Table, rows []validate.Row, mutants
 	p.Line("again    %s", again)
 }
 
-// RowsSoFar prints the rows of an interrupted validation, and sums up nothing.
+// RowsSoFar prints the rows of an interrupted validation, without a summary. rows must not be
+// empty.
 func (p *Page) RowsSoFar(tables []*validate.Table, rows []validate.Row, mutants bool) {
 	p.Paragraphs(interruptedNote)
 	last := slices.IndexFunc(tables, func(t *validate.Table) bool { return t.Name == rows[len(rows)-1].Table })
@@ -46,12 +48,11 @@ func (p *Page) validatedTables(tables []*validate.Table, rows []validate.Row, mu
 	}
 }
 
-// verdictMarks are the signs of the verdicts, which stand beside the words.
+// verdictMarks are the symbols that are printed before the verdicts.
 var verdictMarks = map[stats.Agreement]report.Mark{stats.Agrees: report.Good, stats.Differs: report.Bad, stats.Undecided: report.Doubtful}
 
-// claims prints what was simulated beside what is known, measure by measure, so
-// that a row fits into a line of a terminal; and where the numbers are from, each
-// once.
+// claims prints simulated and expected values side by side, followed by their sources. Each measure
+// gets its own table, so that a row fits on one line.
 func (p *Page) claims(rows []validate.Row) {
 	var measures, sources []string
 	for i := range rows {
@@ -69,8 +70,7 @@ func (p *Page) claims(rows []validate.Row) {
 	}
 }
 
-// claimsOf prints the rows of one measure. A terminal with no room for a row in
-// a line gets it in several.
+// claimsOf prints the table of one measure. On a narrow terminal, each row takes three lines.
 func (p *Page) claimsOf(measure string, rows []validate.Row) {
 	t := report.NewTable()
 	t.AppendHeader(table.Row{"", "row", "expected", "simulated", "origin"})
@@ -89,7 +89,7 @@ func (p *Page) claimsOf(measure string, rows []validate.Row) {
 	p.fitting(t.Render(), narrow)
 }
 
-// fitting prints a table or, where it is too wide, what is narrower.
+// fitting prints wide if it fits the page, and otherwise the lines of narrow.
 func (p *Page) fitting(wide string, narrow []string) {
 	if text.LongestLineLen(wide) > p.Style.Width {
 		wide = strings.Join(narrow, "\n")
@@ -97,7 +97,8 @@ func (p *Page) fitting(wide string, narrow []string) {
 	p.Verbatim(wide)
 }
 
-// kills prints which mutants turn which rows red.
+// kills prints the matrix of mutation testing: for each row and each mutant (a deliberate error in
+// the scenario), whether the row detected it.
 func (p *Page) kills(t *validate.Table, rows []validate.Row) {
 	p.Line("")
 	if len(t.File.Mutants) == 0 {

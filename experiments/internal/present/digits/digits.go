@@ -8,15 +8,16 @@ import (
 	"strings"
 )
 
-// Format prints a number without a unit, and more exactly with more digits. Commas may group them.
+// Format prints a number without a unit, with the given number of digits. It may use commas as
+// thousands separators.
 type Format func(x float64, digits int) string
 
-// Percent prints a share in percent, with so many decimals.
+// Percent prints a fraction of 1 as a percentage, without the percent sign.
 func Percent(share float64, decimals int) string {
 	return strconv.FormatFloat(100*share, 'f', decimals, 64)
 }
 
-// ForPercent returns the decimals that Percent needs for some shares beside limits, which are shares too.
+// ForPercent is Enough for Percent. Both limits and shares are fractions of 1.
 func ForPercent(least int, limits []float64, shares ...float64) int {
 	asShare := Format(func(share float64, decimals int) string { return Percent(share, decimals) + "e-2" })
 	return asShare.Enough(least, limits, shares...)
@@ -31,7 +32,7 @@ func (f Format) Rounded(x float64, digits int) float64 {
 	return rounded
 }
 
-// addedMax digits tell any two float64 apart.
+// addedMax bounds the search for digits: 17 significant digits distinguish any two float64 values.
 const addedMax = 17
 
 // Enough returns the fewest digits, from least on, with which each value stays on its side of
@@ -66,6 +67,7 @@ func SameSide(a, b float64, limits []float64) bool {
 // noise bounds the relative error of a change of units: 100 × 0.9995 is not quite 99.95.
 const noise = 1e-14
 
+// side is like cmp.Compare, but treats numbers that differ only by floating-point noise as equal.
 func side(x, limit float64) int {
 	if math.Abs(x-limit) <= noise*min(math.Abs(x), math.Abs(limit)) {
 		return 0

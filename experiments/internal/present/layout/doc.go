@@ -1,10 +1,10 @@
-// Package layout sets a document as one self-contained HTML page, or as Markdown.
+// Package layout renders a document as one self-contained HTML page, or as Markdown.
 //
 //	Document ──▶ Sections ──▶ Blocks: a verdict, paragraphs, tables, pictures, cards
 //
 // Every string is plain text in the reader's language, and is escaped here. The only exception is
-// the SVG of a Picture. A page has no script, loads nothing, and adapts to telephones, dark
-// screens and paper. A block without content leaves no trace, so callers need not test for that.
+// the SVG of a Picture. A page has no script, loads nothing, and adapts to phones, dark
+// screens and paper. A block without content renders nothing, so callers need not test for that.
 //
 // # The smallest program
 //
@@ -13,5 +13,5 @@
 // # Glossary
 //
 //   - block: a part of a section that takes its whole width
-//   - tone: whether something is good, bad or open; the words must say so too
+//   - tone: whether something is good, bad or undecided; the words must say so too
 package layout

@@ -1,11 +1,11 @@
 package layout
 
-// Folded is blocks that a reader opens by their title. A link to its ID opens it too. In print and
-// in Markdown it is open.
+// Folded is a collapsible group of blocks. Clicking its title or following a link to its ID expands
+// it. In print and in Markdown it is always expanded.
 type Folded struct {
 	ID     string // may be empty
 	Title  string
-	Open   bool // from the start
+	Open   bool // expanded initially
 	Blocks []Block
 }
 
@@ -15,7 +15,7 @@ func (f Folded) html(w *writer) {
 		w.add(" open")
 	}
 	w.add("><summary>%s</summary>\n<div", f.Title)
-	w.optional(` id="%s"`, f.ID) // a browser opens only what hides the target of a link
+	w.optional(` id="%s"`, f.ID) // a link expands <details> only if its target is inside the hidden part
 	w.add(">\n")
 	for _, b := range f.Blocks {
 		b.html(w)

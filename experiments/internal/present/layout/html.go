@@ -12,6 +12,8 @@ import (
 //go:embed style.css
 var style string
 
+// head begins every page. Its Content-Security-Policy forbids scripts and network requests, as a
+// second defence after escaping.
 const head = `<!DOCTYPE html>
 <html lang="%s">
 <head>
@@ -99,7 +101,7 @@ func (t Table) html(w *writer) {
 	for _, row := range t.Rows {
 		w.add("<tr>")
 		for _, i := range columns {
-			w.add(`<td data-is="%s">`, t.Columns[i]) // a telephone has no room for the header
+			w.add(`<td data-is="%s">`, t.Columns[i]) // on narrow screens, CSS shows this label instead of the header
 			row[i].html(w)
 			w.add("</td>")
 		}
@@ -133,6 +135,7 @@ func (c Cell) html(w *writer) {
 	w.add("</div>")
 }
 
+// length converts a fraction to a CSS percentage, clamped to between 0% and 100%.
 func length(share float64) string {
 	return strconv.FormatFloat(100*max(0, min(share, 1)), 'f', 1, 64) + "%"
 }

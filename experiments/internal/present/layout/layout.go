@@ -19,7 +19,8 @@ type Section struct {
 // Add appends blocks.
 func (s *Section) Add(blocks ...Block) { s.Blocks = append(s.Blocks, blocks...) }
 
-// Block is one of the types below.
+// Block is a full-width part of a section, such as a Paragraph or a Table, that can render itself
+// in both formats.
 type Block interface {
 	html(*writer)
 	markdown(*writer)
@@ -32,10 +33,10 @@ type Tone string
 const (
 	Good Tone = "good"
 	Bad  Tone = "bad"
-	Open Tone = "open"
+	Open Tone = "open" // undecided
 )
 
-// Verdict is the answer, with the few numbers that carry it.
+// Verdict is the banner that states the main result, with its key numbers.
 type Verdict struct {
 	Tone     Tone
 	Subject  string // stands above the headline; may be empty
@@ -59,10 +60,10 @@ type Heading string
 // List has a bullet for each text.
 type List []string
 
-// Terms are texts with a label each.
+// Terms is a definition list.
 type Terms []Term
 
-// Term is left out if it has no text. A page keeps the lines of the text.
+// Term is an entry of Terms. It is omitted if Text is empty. HTML preserves its line breaks.
 type Term struct{ Label, Text string }
 
 // Table has a cell for each column in each row. The first cell names its row. A column whose cells
@@ -81,31 +82,31 @@ type Cell struct {
 	Bar          *Bar
 }
 
-// Bar is a value with its interval. All three are shares of the full length.
+// Bar draws a value with its confidence interval. All three are fractions of the bar's full length.
 type Bar struct{ Value, Low, High float64 }
 
-// Picture is trusted SVG. Markdown leaves it out.
+// Picture is SVG that is embedded without escaping, so it must be trusted. Markdown omits it.
 type Picture struct {
 	Wide, Narrow string // Narrow is for telephones, and may be empty
 	Alt, Caption string
 }
 
-// Card is blocks in a frame.
+// Card groups blocks in a titled frame.
 type Card struct {
 	Title  string
 	Blocks []Block
 }
 
-// Diff is changed lines.
+// Diff shows removed and added lines.
 type Diff []Change
 
 // Change replaces a line. One of the two may be empty.
 type Change struct{ Old, New string }
 
-// Code is lines that stay as they are.
+// Code is preformatted text.
 type Code string
 
-// Filled returns the places of the columns that have something to show.
+// Filled returns the indexes of the columns that have at least one non-empty cell.
 func (t Table) Filled() (columns []int) {
 	for i := range t.Columns {
 		for _, row := range t.Rows {

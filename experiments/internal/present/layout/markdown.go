@@ -25,12 +25,13 @@ var (
 	inlineMarkup = regexp.MustCompile("[\\\\`*_\\[\\]<>|~$&#]")
 	listMarker   = regexp.MustCompile(`^(\d*)([-+=]|[.)](?: |$))`)
 
-	// GitHub finds addresses, mentions and numbers of issues after it has undone the escapes. A word joiner
-	// is invisible, and parts them.
+	// GitHub turns URLs, @mentions and #numbers into links even if they are escaped. An invisible
+	// word joiner (U+2060) prevents that.
 	unlinked = strings.NewReplacer("@", "@&#8288;", "#", "#&#8288;", "://", ":&#8288;//", "www.", "www&#8288;.")
 )
 
-// markdownText returns one line that has no markup, wherever it stands.
+// markdownText escapes text as one line, so that it renders literally in a paragraph, list or
+// table.
 func markdownText(text string) string {
 	text = inlineMarkup.ReplaceAllString(strings.Join(strings.Fields(text), " "), `\$0`)
 	return unlinked.Replace(listMarker.ReplaceAllString(text, `$1\$2`))
@@ -114,7 +115,8 @@ func (d Diff) markdown(w *writer) {
 	w.fenced("diff", lines.String())
 }
 
-// fenced adds code between fences that it cannot close.
+// fenced adds a code block. Its fence is longer than any run of backticks in the code, which
+// therefore cannot end the block.
 func (w *writer) fenced(syntax, code string) {
 	if code == "" {
 		return

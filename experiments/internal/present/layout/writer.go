@@ -5,12 +5,13 @@ import (
 	"fmt"
 )
 
-// writer keeps markup and text apart: a format is markup, and all that is put into it is text.
+// writer builds a document from trusted format strings and untrusted arguments, which it escapes.
 type writer struct {
 	bytes.Buffer
 	escape func(string) string
 }
 
+// add is like Fprintf with escaped arguments. markup must not contain user input.
 func (w *writer) add(markup string, texts ...string) {
 	escaped := make([]any, len(texts))
 	for i, text := range texts {

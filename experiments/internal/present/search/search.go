@@ -8,14 +8,14 @@ import (
 	"strings"
 )
 
-// Entry is something that can be found.
+// Entry is one document of the index. Kind is its category, such as "topic" or "key".
 type Entry struct{ Name, Kind, Summary, Text string }
 
 // Result is what a query has found.
 type Result struct {
 	Query   string
 	Entries []Entry // the best first, and each name once
-	Literal bool    // a text or a term has the query as it is spelt, so it is no slip
+	Literal bool    // the query occurs as spelt in a text or in terms.txt, so it is not a typo
 	Partial bool    // the entries fit only single words of the query
 }
 
@@ -27,7 +27,7 @@ type Index []indexed
 
 type indexed struct {
 	Entry
-	name, summary, text string // phrases of stems
+	name, summary, text string // the fields of Entry, stemmed and joined by phrase
 }
 
 // New makes an index. Of entries that fit equally well, the earlier one is found first.
@@ -38,8 +38,12 @@ func New(entries []Entry) (x Index) {
 	return x
 }
 
-// Find searches for a query. What a term leads to comes first if the query is that term, and
-// last if the term is only a part of it.
+// A query of several words with fewer than resultsMin results is padded with up to resultsPerWord
+// results for its single words. Both are heuristics for filling a short list.
+const resultsMin, resultsPerWord = 3, 4
+
+// Find returns the entries that match a query. If the query is a term of terms.txt, the entries
+// listed there come before the full-text matches. If it only contains such a term, they come after.
 func (x Index) Find(query string) Result {
 	whole, parts := leads(query)
 	found := x.rank(query)
@@ -47,8 +51,9 @@ func (x Index) Find(query string) Result {
 		return strings.Contains(phrase(split(e.Name+" "+e.Summary+" "+e.Text)...), phrase(split(query)...))
 	})}
 	found = slices.Concat(x.follow(whole), found, x.follow(parts))
-	if len(found) < 3 && strings.Contains(query, " ") {
-		r.Partial, found = len(found) == 0, append(found, x.namedIn(query)...)
+	if len(found) < resultsMin && strings.Contains(query, " ") {
+		r.Partial = len(found) == 0
+		found = append(found, x.namedIn(query)...)
 	}
 	for _, e := range found {
 		if !slices.ContainsFunc(r.Entries, func(o Entry) bool { return o.Name == e.Name }) {
@@ -58,18 +63,19 @@ func (x Index) Find(query string) Result {
 	return r
 }
 
-// namedIn returns the best entries for each word of a query that is the name of one.
+// namedIn searches separately for each word of the query that is the name of an entry.
 func (x Index) namedIn(query string) (found []Entry) {
 	for _, word := range slices.Backward(strings.Fields(query)) { // the last noun is the subject
 		if name := phrase(stems(word)...); slices.ContainsFunc(x, func(e indexed) bool { return e.name == name }) {
 			best := x.rank(word)
-			found = append(found, best[:min(len(best), 4)]...)
+			found = append(found, best[:min(len(best), resultsPerWord)]...)
 		}
 	}
 	return found
 }
 
-// follow returns the entry of each name. A program may lack some.
+// follow resolves the targets of terms.txt, written "NAME" or "KIND NAME", to entries. It skips
+// unknown targets, because a program may register fewer kinds than nines does.
 func (x Index) follow(leads []string) (found []Entry) {
 	for _, lead := range leads {
 		if i := slices.IndexFunc(x, func(e indexed) bool { return e.Name == lead || e.Kind+" "+e.Name == lead }); i >= 0 {
@@ -85,21 +91,24 @@ func (x Index) rank(query string) (found []Entry) {
 	if len(words) == 0 {
 		return nil
 	}
-	scores, has := x.scores(phrase(words...)), make([]int, len(x))
+	scores := x.scores(phrase(words...)) // a bonus for entries that have the words side by side
+	wordsMatched := make([]int, len(x))
 	if !strings.ContainsFunc(query, func(r rune) bool { return r == ' ' || isHan(r) }) {
 		words = []string{strings.TrimSpace(phrase(words...))} // hyphens and dots hold words together
 	}
 	for _, word := range words {
 		for i, score := range x.scores(phrase(word)) {
-			if scores[i] += score / float64(len(words)); score > 0 {
-				has[i]++
+			scores[i] += score / float64(len(words))
+			if score > 0 {
+				wordsMatched[i]++
 			}
 		}
 	}
 	var order []int
 	joined := x.scores(phrase(stem(strings.Join(split(query), "")))) // fail-over is failover
 	for i := range x {
-		if scores[i] += joined[i]; has[i] == len(words) || joined[i] > 0 {
+		scores[i] += joined[i]
+		if wordsMatched[i] == len(words) || joined[i] > 0 {
 			order = append(order, i)
 		}
 	}
@@ -110,22 +119,37 @@ func (x Index) rank(query string) (found []Entry) {
 	return found
 }
 
-// scores returns how well each entry fits one phrase.
+// The parameters of the BM25 ranking. The values are heuristic.
+const (
+	saturation       = 2    // BM25's k1: the frequency at which an entry gets half of the highest score
+	lengthWeight     = 0.4  // BM25's b: how much a long text discounts its matches
+	typicalTextBytes = 1000 // stands in for the mean length of a text
+	nameWeight       = 8    // a match of the whole name counts as this many matches in the summary
+	detailWeight     = 0.7  // demotes detailKinds
+)
+
+// detailKinds have hundreds of entries, each about one detail. They would crowd out lessons and topics.
+var detailKinds = []string{"key", "setting", "event"}
+
+// scores returns the BM25 score of each entry for one phrase. It is 0 if the entry lacks the phrase.
 func (x Index) scores(sought string) []float64 {
-	const usualBytes, saturation = 1000, 2
-	scores, holders := make([]float64, len(x)), 0.0
+	scores, matching := make([]float64, len(x)), 0.0
 	for i, e := range x {
-		often := float64(strings.Count(e.text, sought)) / (0.6 + 0.4*float64(len(e.text))/usualBytes)
-		often += float64(strings.Count(e.summary, sought)) + 8*float64(strings.Count(e.name, sought)*len(sought))/float64(len(e.name))
-		if scores[i] = often / (often + saturation); often > 0 {
-			holders++
+		inText := float64(strings.Count(e.text, sought)) / (1 - lengthWeight + lengthWeight*float64(len(e.text))/typicalTextBytes)
+		inSummary := float64(strings.Count(e.summary, sought))
+		inName := nameWeight * float64(strings.Count(e.name, sought)*len(sought)) / float64(len(e.name))
+		frequency := inText + (inSummary + inName)
+		if frequency > 0 {
+			matching++
 		}
-		if e.Kind == "key" || e.Kind == "setting" || e.Kind == "event" { // there are hundreds, and each tells only a detail
-			scores[i] *= 0.7
+		scores[i] = frequency / (frequency + saturation)
+		if slices.Contains(detailKinds, e.Kind) {
+			scores[i] *= detailWeight
 		}
 	}
+	rarity := math.Log(1 + float64(len(x))/(matching+1)) // the inverse document frequency
 	for i := range scores {
-		scores[i] *= math.Log(1 + float64(len(x))/(holders+1))
+		scores[i] *= rarity
 	}
 	return scores
 }
@@ -133,7 +157,8 @@ func (x Index) scores(sought string) []float64 {
 //go:embed terms.txt
 var terms string
 
-// leads returns where the table of terms leads from a query, and from its parts.
+// leads looks up a query in terms.txt. whole has the targets of the terms that equal the query, and
+// parts those of the terms that it contains.
 func leads(query string) (whole, parts []string) {
 	asked := stems(query)
 	for line := range strings.Lines(terms) {
@@ -142,7 +167,9 @@ func leads(query string) (whole, parts []string) {
 			continue
 		}
 		for term := range strings.SplitSeq(from, ", ") {
-			if words := stems(term); slices.Equal(words, asked) || strings.Join(split(term), "") == strings.Join(split(query), "") {
+			words := stems(term)
+			sameLetters := strings.Join(split(term), "") == strings.Join(split(query), "")
+			if slices.Equal(words, asked) || sameLetters {
 				whole = append(whole, strings.Split(to, ", ")...)
 			} else if strings.Contains(phrase(asked...), phrase(words...)) {
 				parts = append(parts, strings.Split(to, ", ")...)
