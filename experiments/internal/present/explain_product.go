@@ -57,8 +57,8 @@ func (p *Page) productScreen(one *product.Product) {
 		func(p *Page) { p.mainKeys("under `settings`", in.Main) },
 		func(p *Page) {
 			p.Paragraphs(shortened(measuredText(one), measuredColumns))
-			p.Paragraphs(fmt.Sprintf("`%s` lists %s and %s from reality.", p.program.Command("explain", one.Name, "-v"),
-				words.Count(len(one.Settings), "setting"), words.Count(len(one.Differences), "known difference")))
+			p.Paragraphs(fmt.Sprintf("`%s` lists %s and %s.", p.program.Command("explain", one.Name, "-v"),
+				words.Count(len(one.Settings), "setting"), words.Count(len(one.Differences), "known limitation")))
 		},
 	)
 }

@@ -93,7 +93,7 @@ func TestProductsFitOnAScreen(t *testing.T) {
 	one.About, one.Measured, one.Settings = long, long, slices.Repeat(one.Settings, 9)
 	one.Differences = slices.Repeat([]experiments.Difference{{Text: long}}, 9)
 	p := NewPage(nil, report.Style{Width: 80}, "nines")
-	if p.productScreen(one); strings.Count(p.String(), "\n") > screenLines || !strings.Contains(p.String(), "9 known differences") {
+	if p.productScreen(one); strings.Count(p.String(), "\n") > screenLines || !strings.Contains(p.String(), "9 known limitations") {
 		t.Errorf("long texts are not cut:\n%s", p)
 	}
 }

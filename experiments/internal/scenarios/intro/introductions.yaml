@@ -209,7 +209,9 @@ saga:
     systems:
       orders:
         kind: saga
-        steps: {stock: {do: reserve, undo: release}, pay: {do: charge}}
+        steps:
+          stock: {do: reserve, undo: release}
+          pay: {do: charge, undo: refund}
       stock: {kind: ledger, idempotency: 24h}
       pay: {kind: ledger, idempotency: 24h, declines: 2%}
     load: {users: {calls: orders, open: 20/s, keys: uniform(10)}}
