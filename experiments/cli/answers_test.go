@@ -60,7 +60,7 @@ var numbersAndVerdicts = regexp.MustCompile(`\d+([.,]\d+)*(e-\d+)?%?|\b(ms|met|m
 
 // shownIn returns the numbers and verdicts of an answer, in order, without the names of files below it.
 func shownIn(text string) []string {
-	return numbersAndVerdicts.FindAllString(regexp.MustCompile(`\n(figure|kept by) `).Split(text, 2)[0], -1)
+	return numbersAndVerdicts.FindAllString(regexp.MustCompile(`\n(figure|kept by|made by) `).Split(text, 2)[0], -1)
 }
 
 // holdsColumns tells whether a table has all cells of a stored one. Early releases wrote the

@@ -41,11 +41,19 @@ func ExampleRun() {
 	// Output:
 	// oracle, a system
 	//
-	// A machine that always tells the truth. For example:
+	// A machine that always tells the truth.
 	//
+	// Save this as oracle.yaml, then run `nines run oracle.yaml`:
 	//   systems: {mine: {kind: oracle}}
 	//   load: {users: {calls: mine, open: 10/s}}
 	//   measure: {to: 30s}
+	//
+	// main key  default  meaning
+	// wisdom    3        how much it knows
+	// replicas           machines, by site
+	//
+	// nines explain oracle -v  all keys, events and measures
+	// nines explain modelling  how to model your own system
 	//
 	// A machine that always tells the truth. It is never asked twice.
 	//
@@ -55,7 +63,7 @@ func ExampleRun() {
 	//                     (machines: 3, or by site, such as {A: 2, B: 1}); also called
 	//                     machines
 	//
-	// Operations that a load can ask for: read and write.
+	// Operations that a workload can send: read and write.
 }
 
 // oracle is a protocol with a parameter.

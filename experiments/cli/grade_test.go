@@ -117,7 +117,7 @@ func TestGradesOutliveTheirTable(t *testing.T) {
 	var out, said bytes.Buffer
 	var doc struct{ Grades []graded }
 	code := Main([]string{"grade", "exam.yaml", "exam.yaml", "--json", "-o", strings.Repeat("g", 300)}, nil, &out, &said)
-	if err := json.Unmarshal(out.Bytes(), &doc); err != nil || code != Internal || len(doc.Grades) != 1 || !strings.Contains(said.String(), "could not be kept") {
+	if err := json.Unmarshal(out.Bytes(), &doc); err != nil || code != Internal || len(doc.Grades) != 1 || !strings.Contains(said.String(), "could not be saved") {
 		t.Errorf("exit code %d, %v: %s%s", code, err, &out, &said)
 	}
 }
