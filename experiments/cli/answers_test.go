@@ -106,6 +106,17 @@ func TestFrozenAnswers(t *testing.T) {
 	}
 }
 
+// rewordedHunt maps the phrases that hunt printed up to 1.0.0 to today's.
+var rewordedHunt = strings.NewReplacer(
+	"World ", "Fault schedule ",
+	"broke the rule", "violated the invariant",
+	"It takes", "The smallest counterexample found has",
+	"nines chose this rule. To hunt for others instead, list them under expect: checks",
+	"nines checks this invariant by default. To check others instead, list them under `expect`: consistency checks",
+)
+
+func unwrapped(text string) string { return strings.Join(strings.Fields(text), " ") }
+
 func TestFrozenHunts(t *testing.T) {
 	eachAnswer(t, "hunt", func(t *testing.T, dir string, stored map[string][]byte) {
 		registry := new(experiments.Registry)
@@ -114,7 +125,8 @@ func TestFrozenHunts(t *testing.T) {
 			_, rest, _ := strings.Cut(want, "\n")
 			registry, want = systems.Builtin(), "This scenario was run again, and broke the rule linearizable(store):\n"+rest
 		}
-		if got := opened(t, registry, "explain", dir); !strings.HasPrefix(got, want) || !strings.Contains(got, "here linearizable(store) is violated") {
+		want = rewordedHunt.Replace(unwrapped(want))
+		if got := opened(t, registry, "explain", dir); !strings.HasPrefix(unwrapped(got), want) || !strings.Contains(got, "here linearizable(store) is violated") {
 			t.Errorf("explain says\n%s\nand the release said\n%s", got, want)
 		}
 		out := t.TempDir()
@@ -139,7 +151,7 @@ func TestInterruptedAnswers(t *testing.T) {
 			if !strings.HasPrefix(got, "Interrupted: ") || slices.Contains(shownIn(got), "met") || regexp.MustCompile(`"met": true|: "met"`).Match(text) {
 				t.Errorf("%s\n%s", got, text)
 			}
-			if command == "find" && strings.Contains(got, "confidence") {
+			if command == "find" && strings.Contains(unwrapped(got), "confidence level") {
 				t.Errorf("the interruption is not given as the reason:\n%s", got)
 			}
 		})

@@ -38,12 +38,12 @@ func (a *app) findCommand() *cobra.Command {
 	command := &cobra.Command{
 		Use:   "find SCENARIO",
 		Short: "Find the cheapest design, or the highest load, that meets a goal",
-		Long: `Try designs from the cheapest upwards, until one meets every goal. If faults have rates, the
-goals are about a whole year. You get the best design as a scenario file, the
-runner-up, what one nine more would cost, and a figure.
+		Long: `Try designs from the cheapest upwards, until one meets every goal. If faults
+have failure rates, the goals apply to a whole year. You get the best design as
+a scenario file, the runner-up, the cost of one more nine, and a figure.
 
 The exit code is 0 if a design was found, 1 if none meets the goal, and 3 if that is
-undecided. nines explain finding has a whole example.
+undecided. nines explain finding has a complete example.
 
 With --most, find the highest load that meets every goal, and its bottleneck. See nines
 explain most.`,
@@ -64,16 +64,16 @@ explain most.`,
 	}
 	flags, o := command.Flags(), &f.options
 	flags.SortFlags = false
-	flags.Var(flagValue{"GOAL", "", settingsFlag(&o.Goals).take}, "goal", "an expectation, or a share of the work such as 99.95%; may be repeated (default: what the scenario expects)")
+	flags.Var(flagValue{"GOAL", "", settingsFlag(&o.Goals).take}, "goal", "an expectation, or an availability target such as 99.95%; may be repeated (default: what the scenario expects)")
 	flags.Var(flagValue{"PATH=a,b", "", settingsFlag(&o.Vary).take}, "vary", "a dotted path and its values; may be repeated (default: the axes of the study)")
 	flags.Var(textFlag(&f.most, "PATH", "", "a dotted path"), "most", "find the highest value of this path, such as load.users.open; replaces --vary")
 	assumeRatesFlag(command, &o.AssumeRates)
-	flags.BoolVar(&o.WithoutRisks, "without-risks", false, "with --most: leave out the faults that are rarer than once in a run")
+	flags.BoolVar(&o.WithoutRisks, "without-risks", false, "with --most: exclude faults that occur less than once per run on average")
 	flags.Var(textFlag(&o.Cost, "FORMULA", "", "a formula"), "cost", "what a design costs, from dotted paths and measures (default: the number of machines)")
-	flags.Var(flagValue{"TIME", "", budgetFlag(&f.budget).take}, "budget", "about how long two cores may work (default: 8s a design, at least 48s)")
-	flags.Var(zoneFlag(&o.Zone), "zone", "zone of indifference, as a share of what a goal allows")
+	flags.Var(flagValue{"TIME", "", budgetFlag(&f.budget).take}, "budget", "simulation limit, as approximate time on two cores (default: 8s per design, at least 48s)")
+	flags.Var(zoneFlag(&o.Zone), "zone", "tolerance for designs too close to a goal to decide, as a share of its error budget or limit")
 	flags.Var(nameFlag(&o.Variant), "variant", "only this variant")
-	flags.Var(budgetFlag(&o.Rescue), "rescue", "how long a collapse that was never seen would last")
+	flags.Var(budgetFlag(&o.Rescue), "rescue", "assumed duration of an overload collapse that no trial has shown")
 	a.answerFlags(command, &o.Seed, &f.settings, &f.folder)
 	return command
 }
@@ -82,7 +82,7 @@ func zoneFlag(to *float64) flagValue {
 	return flagValue{"PERCENT", stats.Nine(100**to) + "%", func(text string) error {
 		share, ok := formula.Quantity(text)
 		if *to = share; !ok || !strings.HasSuffix(text, "%") || share < 0 || share > 0.5 {
-			return errors.New("want a share from 0% to 50%")
+			return errors.New("want a percentage from 0% to 50%")
 		}
 		return nil
 	}}
@@ -183,7 +183,7 @@ func (f *searching) search(file *experiments.File) (*find.Result, error) {
 	case err != nil:
 		return nil, err
 	case !known:
-		return nil, misused("no design can be judged. With %s, %w", r.Candidates[0], r.Candidates[0].Err)
+		return nil, misused("no design can be evaluated. With %s, %w", r.Candidates[0], r.Candidates[0].Err)
 	case r.Status == find.Missed:
 		f.code = Failed
 	case r.Status == find.Undecided:

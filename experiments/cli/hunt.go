@@ -36,14 +36,15 @@ func (a *app) huntCommand() *cobra.Command {
 	command := &cobra.Command{
 		Use:   "hunt SCENARIO",
 		Short: "Look for faults that break a rule",
-		Long: `Run a scenario again and again, each time with other faults at other times, until a
-rule is broken. Then find the smallest scenario that still breaks it, and write it to a
-file. You can run, explain and change that file, and keep it as a test.
+		Long: `Run a scenario repeatedly, each time with a new random fault schedule, until an
+invariant is violated. Then shrink that run to a small counterexample, and write
+it to a scenario file that you can run, edit and keep as a regression test.
 
-Rules are expectations that must hold under all faults, such as linearizable(store) or
-lost(store) = 0. Without any, each system must keep the promises of its kind. Clients must
-also be served again after the last fault. The exit code is 1 if a rule was broken, 0 if
-none was, and 3 if too little could be judged. nines explain hunting tells you more.`,
+Invariants are expectations that must hold under all faults, such as
+linearizable(store) or lost(store) = 0. If the scenario has none, each system is
+checked against the guarantees of its kind. Clients must also be served again
+after the last fault. The exit code is 1 if an invariant was violated, 0 if none
+was, and 3 if too little could be checked. See nines explain hunting.`,
 		Example: `  nines hunt ./mine.yaml
   nines hunt ./mine.yaml --budget 10m -o found
   nines run found/found.yaml`,
@@ -59,15 +60,15 @@ none was, and 3 if too little could be judged. nines explain hunting tells you m
 	}
 	flags := command.Flags()
 	flags.SortFlags = false
-	flags.Var(budgetFlag(&h.budget), "budget", "how long to look; making a scenario small takes extra time")
-	flags.Var(countFlag(&h.worlds), "worlds", "how many worlds to run; without --budget, however long that takes")
+	flags.Var(budgetFlag(&h.budget), "budget", "time limit of the search; shrinking a counterexample takes extra time")
+	flags.Var(countFlag(&h.worlds), "worlds", "number of random fault schedules to run; no time limit unless --budget is given")
 	flags.Var(nameFlag(&h.variant), "variant", "only this variant")
-	flags.Var(seedFlag(&h.seed), "seed", "seed of the first world; each world has the next one")
+	flags.Var(seedFlag(&h.seed), "seed", "seed of the first fault schedule; later schedules count up from it")
 	flags.Var(settingsFlag(&h.settings), "set", "change the scenario: a dotted path and a value; may be repeated")
 	flags.VarP(folderFlag(&h.into), "out", "o", "write found.yaml to this folder (default: a new one in results/)")
 	flags.BoolVar(&h.json, "json", false, "print one JSON document and nothing else")
 	flags.BoolVarP(&h.quiet, "quiet", "q", false, "no progress on standard error, only warnings")
-	flags.VarP(countFlag(&h.workers), "workers", "j", "runs at a time (default: one a core); changes no result")
+	flags.VarP(countFlag(&h.workers), "workers", "j", "parallel runs (default: one per core); does not affect results")
 	a.completeFlags(command, &h.settings)
 	return command
 }
@@ -113,7 +114,7 @@ func (h *hunting) do() error {
 	if result.Found != nil {
 		witness = h.witness(file, result)
 		if lost = h.keep(filepath.Dir(path), witness); lost != nil {
-			path, lost = "", misused("the scenario was not kept: %w", lost)
+			path, lost = "", misused("the scenario was not saved: %w", lost)
 		}
 		out.Found = new(*witness.Found)
 		out.Found.File = path
@@ -147,7 +148,7 @@ func (h *hunting) witness(file *experiments.File, result *hunt.Result) (w *prese
 	w.Qualify(file)
 	defer func() {
 		if thrown := recover(); thrown != nil {
-			h.say("the finding is kept without its story: panic: %v", thrown)
+			h.say("the counterexample is saved without its timeline: panic: %v", thrown)
 		}
 	}()
 	if small, err := decode.Tree(present.FoundFile, f.Tree, h.registry); err == nil && h.code != Interrupted {
@@ -175,7 +176,7 @@ func (h *hunting) keep(dir string, w *present.Witness) error {
 		}
 		return err
 	} else if _, err := os.Lstat(record); err == nil {
-		h.say("%s exists, so only the scenario is kept", record)
+		h.say("%s exists, so only the scenario is saved", record)
 		files = files[:1]
 	}
 	return keepAll(dir, files)
@@ -198,7 +199,7 @@ func (h *hunting) search(file *experiments.File) (*hunt.Result, error) {
 		},
 		Shrinking: func(seed uint64) {
 			p.end()
-			h.say("world %d breaks a rule; looking for the smallest scenario that still does", seed)
+			h.say("fault schedule %d violates an invariant; shrinking it to a small counterexample", seed)
 		},
 	})
 	switch {

@@ -63,7 +63,7 @@ func interruptedAt(n int64, command string) ending {
 	return ending{code, out.String(), err.String(), polls.Load()}
 }
 
-var allClear = regexp.MustCompile(`(?m)is met|  met\b|expectations? met|: "met"|"met": true|that meets|✓|"status": "none"|No single point|No rule was broken|runs agree|: "?passed`)
+var allClear = regexp.MustCompile(`(?m)is met|  met\b|expectations? met|: "met"|"met": true|that meets|✓|"status": "none"|No single point|No invariant was violated|runs agree|: "?passed`)
 
 func TestLongCommandsStopAtAnyPoint(t *testing.T) {
 	tier.Middle(t)

@@ -20,13 +20,13 @@ import (
 // checkMost refuses the flags that mean nothing beside --most.
 func (f *searching) checkMost(command *cobra.Command) error {
 	if f.most == "" && f.options.WithoutRisks {
-		return misused("--without-risks goes only with --most")
+		return misused("--without-risks requires --most")
 	} else if f.most == "" {
 		return nil
 	}
 	for _, name := range []string{"vary", "cost", "rescue"} {
 		if command.Flags().Changed(name) {
-			return misused("--%s does not go with --most, which changes one number of one design: choose the design with --set or --variant", name)
+			return misused("--%s cannot be combined with --most, which changes one number of one design: choose the design with --set or --variant", name)
 		}
 	}
 	if !command.Flags().Changed("zone") {
@@ -119,7 +119,7 @@ func (f *searching) searchMost(file *experiments.File) (all []*find.Limit, err e
 		case err != nil:
 			return nil, err
 		case !known:
-			return nil, misused("no value can be judged. With %s, %w", l.Probes[0], l.Probes[0].Err)
+			return nil, misused("no value can be evaluated. With %s, %w", l.Probes[0], l.Probes[0].Err)
 		}
 	}
 	return all, nil

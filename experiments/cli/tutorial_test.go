@@ -216,7 +216,7 @@ func TestTutorialSurvives(t *testing.T) {
 		"--worlds 500 --seed 200000 --set sites.A=5",
 		"--worlds 500 --seed 300000 --set 'load.users.keys=uniform(1)'",
 	} {
-		want := "No rule was broken in " + strings.Fields(flags)[1] + " worlds."
+		want := "No invariant was violated in " + strings.Fields(flags)[1] + " fault schedules."
 		if printed := s.command("go run . hunt scenario.yaml -q " + flags); !strings.Contains(strings.ReplaceAll(printed, ",", ""), want) {
 			t.Errorf("%s:\n%s", flags, printed)
 		}

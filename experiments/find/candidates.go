@@ -84,9 +84,9 @@ func New(file *experiments.File, o Options) (*Search, error) {
 	for _, g := range goals.of(s.valid[0].File, o.Zone) {
 		switch g.Yearly = risks && g.available(); {
 		case g.Not:
-			return nil, fmt.Errorf("%q is no goal for a design: nines hunt looks for broken rules", g.Text)
+			return nil, fmt.Errorf("%q cannot be a goal, because it expects a violation: use nines hunt to search for violations", g.Text)
 		case g.Yearly && (g.Value <= 0 || g.Value >= 1):
-			return nil, fmt.Errorf("%q cannot be shown for a year: want a share above 0%% and below 100%%", g.Text)
+			return nil, fmt.Errorf("%q cannot be verified over a year: want a percentage above 0%% and below 100%%", g.Text)
 		}
 		s.goals = append(s.goals, g)
 	}

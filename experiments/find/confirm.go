@@ -62,7 +62,7 @@ func (p *Probe) limitedBeside(system string) bool {
 func (p *Probe) assumed() caveat.List {
 	var parts []string
 	for _, s := range p.shortcuts {
-		parts = append(parts, fmt.Sprintf(s.Says, s.system))
+		parts = append(parts, fmt.Sprintf(s.Says, judge.QuotedSystem(s.system)))
 	}
 	if parts == nil {
 		return nil
@@ -154,9 +154,9 @@ func (c *Climb) await(p *Probe) error {
 	case pending.Cause != judge.Settled:
 		remedy := "A larger --budget may decide it."
 		if waited >= longest {
-			remedy = "A longer run of nines run would show it."
+			remedy = "To see the effect, use nines run with a larger measure.to."
 		}
-		p.doubt = fmt.Sprintf("A run of %s was too short for %s. %s", sim.FormatDuration(seconds(waited.Seconds())), pending, remedy)
+		p.doubt = fmt.Sprintf("A run of %s was too short to observe %s. %s", sim.FormatDuration(seconds(waited.Seconds())), pending, remedy)
 	case w.Engine.Now() > measured:
 		p.warmUp, p.wanted = seconds(waited.Seconds()), max(p.wanted, c.steady.thorough(p), min(ahead.Cycle, longest))
 		p.again()
@@ -220,5 +220,5 @@ func (p *Probe) overload() string {
 	if len(p.Busy) > 0 {
 		where = cmp.Or(where, p.Busy[0].System)
 	}
-	return "Work piles up without end in " + cmp.Or(where, "the systems") + "."
+	return "The backlog grows without bound in " + judge.QuotedSystem(where) + "."
 }

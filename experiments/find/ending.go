@@ -1,7 +1,6 @@
 package find
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -36,19 +35,19 @@ func unfinished(s experiments.Scenario, goals []Goal, o Options) caveat.List {
 	}
 	left := judge.BacklogOf(w, 0)
 	if left.Undone() > 0.01 {
-		return only(fmt.Sprintf("%.0f%% of the work still waits in %s", 100*left.Undone(), cmp.Or(left.System, "the systems")), "drain")
+		return only(fmt.Sprintf("%.0f%% of the work is still queued in %s", 100*left.Undone(), judge.QuotedSystem(left.System)), "drain")
 	} else if (passes || strikes) && endsFailing(w.Observe()) {
 		return only("most requests still fail", "to")
 	}
 	for i, system := range s.Systems {
 		if o := ahead.Outlooks[i]; o.Counting && o.Metered {
-			return only(system.Name+" has not settled", "to")
+			return only(judge.QuotedSystem(system.Name)+" has not reached a steady state", "to")
 		}
 		atItsEnd := func(g Goal) bool {
 			return g.Expression.Args["system"] == system.Name && g.Expression.Measure.Name == "oversold"
 		}
 		if stocked, ok := w.Systems[i].Instance.(judge.Stocked); ok && slices.ContainsFunc(goals, atItsEnd) && !soldOut(stocked) {
-			return only(system.Name+" has not sold out", "to")
+			return only(judge.QuotedSystem(system.Name)+" has not sold out", "to")
 		}
 	}
 	return nil

@@ -22,9 +22,9 @@ func (r *Result) Figure(title string, o Options) plots.Frontier {
 	f := plots.Frontier{
 		Title: title, Along: strings.Join(c.Labels(), ", "), Y: g.axis(),
 		X:          plots.Axis{Label: "cost: " + cmp.Or(o.Cost, "machines"), Names: make(map[float64]string)},
-		Provenance: plots.Provenance{Method: "95% intervals", Seed: o.Seed, Scenario: c.File.BaseName()},
+		Provenance: plots.Provenance{Method: "95% confidence intervals", Seed: o.Seed, Scenario: c.File.BaseName()},
 	}
-	f.Caption = "Each point is a design that was simulated: " + f.Along + ". No design that costs the same or less did better than one on the frontier. The dashed line is the goal."
+	f.Caption = "Each point is a design that was simulated: " + f.Along + ". A design is on the frontier if no design of equal or lower cost did better. The dashed line is the goal."
 	trails := []plots.Trail{{Name: "frontier"}, {Name: "others", Loose: true}}
 	record := math.Inf(1)
 	for _, c := range r.Candidates {
@@ -111,7 +111,7 @@ func (l *Limit) Figure(title string, from plots.Provenance) plots.Curve {
 	g, near := l.Goals[shown], cmp.Or(l.Best, l.Next, l.Probes[0]).Value
 	f := plots.Curve{
 		Title: title, X: plots.Axis{Label: l.Path}, Y: g.axis(), Provenance: from, Lines: []plots.Line{{Name: cmp.Or(l.Variant, g.Expression.Text)}},
-		Caption: "Each point is a value that was simulated. The dashed line is the goal. Beyond what the system can carry, a number depends on the length of the runs.",
+		Caption: "Each point is a value that was simulated. The dashed line is the goal. Above the system's capacity, the results depend on the length of the runs.",
 	}
 	if l.Unit != "" {
 		f.X.Label += ", " + l.Unit

@@ -67,7 +67,7 @@ func (o Options) spelledOut(file *experiments.File, designs []*experiments.Scena
 		case !bare:
 			texts = append(texts, text)
 		case open == nil:
-			return nil, fmt.Errorf("the scenario has no open load whose yield could be %s: name a measure in --goal", text)
+			return nil, fmt.Errorf("the scenario has no open-loop workload to which an availability goal of %s could apply: name a measure in --goal", text)
 		case differs:
 			texts = append(texts, "yield"+bound, "fulfilled"+bound)
 		default:
@@ -140,7 +140,7 @@ func unfulfilled(goals []Goal, s *experiments.Scenario, runs []run.Run, yield fl
 			yield, _ = pooled(runs, own)
 		}
 		if slices.ContainsFunc(runs, func(r run.Run) bool { return r.Quantities[i].Unknown }) {
-			return caveat.List{caveat.About(caveat.Unfulfilled, m.Text, "But "+m.Text+" is unknown, as it is if nearly all work is declined.")}
+			return caveat.List{caveat.About(caveat.Unfulfilled, m.Text, "But "+m.Text+" is unknown. This happens, for example, if nearly all requests are declined.")}
 		} else if worse(share+min(open, 0.01), yield) {
 			return onlyFulfilled(m.Text, share)
 		}
@@ -161,7 +161,7 @@ func pooled(runs []run.Run, column int) (share, open float64) {
 func worse(fulfilled, yield float64) bool { return 1-fulfilled > 1.1*(1-yield) }
 
 func onlyFulfilled(measure string, share float64) caveat.List {
-	finding := fmt.Sprintf("But %s is only %s: not all work that is answered gets done.", measure, percent(share))
+	finding := fmt.Sprintf("But %s is only %s: some requests get a successful response, but their work is not completed.", measure, percent(share))
 	return caveat.List{caveat.About(caveat.Unfulfilled, measure, finding)}
 }
 

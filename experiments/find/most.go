@@ -106,7 +106,7 @@ func Most(file *experiments.File, variant *experiments.Scenario, path string, o 
 	}
 	for _, x := range wanted.of(first.File, o.Zone) {
 		if x.Not || x.Relation == "=" && x.Value != 0 && x.Value != 1 {
-			return nil, fmt.Errorf("%q is no goal for --most: want a bound, such as 'latency(users, p99) < 200ms'", x.Text)
+			return nil, fmt.Errorf("%q cannot be a goal for --most: want an upper or lower bound, such as 'latency(users, p99) < 200ms'", x.Text)
 		}
 		c.limit.Goals = append(c.limit.Goals, x)
 		if x.lasts() {
@@ -134,7 +134,7 @@ func (c *Climb) readStart() error {
 	meant, isMean := c.options.meant(n, path)
 	steps := strings.Split(meant, ".")
 	if isMean && slices.Contains(rareRisks(c.variant), steps[1]) {
-		return fmt.Errorf("--most %s: the fault is too rare for the runs of this search\nmake it an axis of nines sweep --year, which tells where the goal is crossed", path)
+		return fmt.Errorf("--most %s: the fault is too rare to occur in the short runs of this search\nmake this path an axis of nines sweep --year, which reports where the goal is crossed", path)
 	}
 	for i, step := range steps {
 		if setting := n.Get(strings.Join(steps[i:], ".")); setting != nil { // its name may have dots
@@ -148,7 +148,7 @@ func (c *Climb) readStart() error {
 		if n = n.Get(step); n == nil && i > 1 && steps[0] == "systems" && steps[2] == "settings" {
 			return c.startAtSetting()
 		} else if n == nil {
-			return fmt.Errorf("--most %s: %s\nthe search begins at the value in the scenario; --set gives it one", path, document.MissingText("key", step, known))
+			return fmt.Errorf("--most %s: %s\nthe search begins at the value in the scenario; provide one with --set", path, document.MissingText("key", step, known))
 		}
 	}
 	if mean, ok := strings.CutPrefix(n.Text, "exponential("); ok && isMean {
@@ -172,7 +172,7 @@ func (c *Climb) startAtSetting() error {
 		c.start, err = decode.Number(design, document.NewText(c.limit.Path), c.options.Registry)
 	}
 	if c.start = cmp.Or(c.start, 1); err != nil || c.start < 0 {
-		return fmt.Errorf("--most %s: the product has no such setting, or no number to begin at; --set gives it one", c.limit.Path)
+		return fmt.Errorf("--most %s: the product has no such setting, or it has no numeric value to start from; provide one with --set", c.limit.Path)
 	}
 	return nil
 }
@@ -372,7 +372,7 @@ func (c *Climb) explain(l *Limit, between []*Probe) {
 			continue
 		}
 		if l.Doubt = cmp.Or(l.Doubt, p.doubt); !c.confirmed(p) {
-			l.Doubt = cmp.Or(l.Doubt, "The search ended before the longer runs. A larger --budget may decide it.")
+			l.Doubt = cmp.Or(l.Doubt, "The search ended before longer runs could confirm the result. A larger --budget may decide it.")
 		}
 	}
 	if l.Doubt != "" {

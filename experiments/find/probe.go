@@ -126,9 +126,9 @@ func (c *Climb) plan() {
 		c.planSteady()
 		return
 	}
-	beyond := "A queue may grow for longer."
+	beyond := "In a longer run, a queue may keep growing."
 	if newSteadyLoad(c.options, c.file, v, c.limit.Goals, c.goals) != nil {
-		beyond = "A value must also keep up with a steady load at the mean rate."
+		beyond = "At each value, the design must also sustain a constant load at the mean rate."
 	}
 	c.limit.remark(caveat.New(caveat.ShortRuns, nil, sim.FormatDuration(v.Window.Length()), beyond))
 }

@@ -161,8 +161,8 @@ func (t *bySteadyLoad) advance(work int64) (finding, error) {
 		f, err = t.atOneRate(work)
 	}
 	if c.steady.atPeak && f.status == Missed {
-		f.status, f.why = Undecided, "It does not keep up with a lasting peak, and the runs show only a part of the curve. With --set measure.to="+
-			sim.FormatDuration(time.Duration(c.variant.Window.From)+period)+" they show all of it."
+		f.status, f.why = Undecided, "The design cannot sustain its peak load indefinitely, and the runs cover only part of the load curve. Add --set measure.to="+
+			sim.FormatDuration(time.Duration(c.variant.Window.From)+period)+" to cover all of it."
 		f.remedy = LongerRuns
 	}
 	f.spent = c.done - before
@@ -201,7 +201,7 @@ func (t *bySteadyLoad) atOneRate(work int64) (f finding, err error) {
 		if all, ok := errors.AsType[*document.Errors](r.error); ok {
 			err = errors.New(all.List[0].Message)
 		}
-		f.status, f.why = Undecided, "It cannot be run under a steady load: "+err.Error()+". A longer run of nines run would show whether it keeps up."
+		f.status, f.why = Undecided, "The design cannot be run under a constant load: "+err.Error()+". To see whether it keeps up, use nines run with a larger measure.to."
 	case err != nil:
 		return f, err
 	case p.doubt != "":
@@ -211,7 +211,7 @@ func (t *bySteadyLoad) atOneRate(work int64) (f finding, err error) {
 	case p.Status == Missed && (t.suspect() || p.Estimates == nil):
 		f.status, f.why = Missed, t.whyMissed()
 	case p.Status == Undecided && t.suspect():
-		f.status, f.why, f.final = Undecided, "The runs do not show whether it keeps up with the load.", p.stuck
+		f.status, f.why, f.final = Undecided, "The runs do not show whether the design can sustain the load.", p.stuck
 		f.remedy = LargerBudget
 	case t.differs():
 		f.status = Met
@@ -232,9 +232,9 @@ func (t *bySteadyLoad) missed() string {
 func (t *bySteadyLoad) whyMissed() string {
 	goal := cmp.Or(t.missed(), "The goal")
 	if !t.differs() {
-		return goal + " is missed if the load goes on at its mean rate."
+		return goal + " is missed if the load continues at its mean rate."
 	}
-	return t.probe.assumed().After(goal + " is missed once the systems have settled.")
+	return t.probe.assumed().After(goal + " is missed once the systems reach a steady state.")
 }
 
 // steadyLoad returns the check of a probe whose runs are the scenario's own, or nil.

@@ -155,7 +155,7 @@ func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 // uncounted returns a Caveat on the harm of a year that the goals do not count.
 func (t *byYear) uncounted(r *year.Result) (harm caveat.List) {
 	if f := r.Fulfilled; t.caveat && f != nil && worse(f.Availability.Value, r.Availability.Value) {
-		harm = onlyFulfilled("the fulfilled share of a year", f.Availability.Value)
+		harm = onlyFulfilled("the share of requests completed over a year (fulfilled)", f.Availability.Value)
 	}
 	if r.Losses > 0 {
 		harm = harm.With(caveat.New(caveat.DataLoss, nil, "The design", fmt.Sprintf("about %.3g", r.Losses)))
@@ -178,7 +178,7 @@ func (t *byYear) check(g Goal, confidence float64, more bool) (f finding, err er
 	}
 	_, short := errors.AsType[*year.Shortfall](err)
 	if _, refused := errors.AsType[refusal](err); refused || short {
-		f.why, f.final = fmt.Sprintf("%s cannot be judged over a year: %s.", g.Text, err), true
+		f.why, f.final = fmt.Sprintf("%s cannot be evaluated over a year: %s.", g.Text, err), true
 		return f, nil
 	} else if err != nil {
 		return f, err
@@ -212,7 +212,7 @@ func ruleText(g Goal, r year.Rule, status Status) string {
 	case r.Share != nil:
 		text += fmt.Sprintf(": the share is %s [%s, %s]", percent(r.Share.Value, r.Limit), percent(r.Share.Low, r.Limit), percent(r.Share.High, r.Limit))
 	case r.Why == "":
-		text += fmt.Sprintf(": %d of %d episodes broke it", r.Broken, r.Episodes)
+		text += fmt.Sprintf(": it was violated in %d of %d trials", r.Broken, r.Episodes)
 	}
 	return strings.TrimSpace(text + ". " + r.Why)
 }
@@ -245,7 +245,7 @@ func (c *Climb) overYear(p *Probe) error {
 			p.Status, p.doubt = Missed, ""
 			break
 		} else if e.LongRun == Undecided {
-			p.doubt = cmp.Or(p.doubt, e.Why+" To leave a risk out, add --set faults."+c.risks[0]+"=~; --without-risks leaves out all.")
+			p.doubt = cmp.Or(p.doubt, e.Why+" To exclude one rare fault, add --set faults."+c.risks[0]+"=~. To exclude all rare faults, add --without-risks.")
 		}
 	}
 	p.yearly = true

@@ -59,21 +59,21 @@ func (r Rule) Tested() bool {
 // Undecided says why a hunt that found nothing is no evidence; empty if it is.
 func (c *Coverage) Undecided() string {
 	if c.Interrupted {
-		return "the hunt was interrupted after " + words.Count(words.Grouped(c.Worlds), "world")
+		return "the hunt was interrupted after " + words.Count(words.Grouped(c.Worlds), "fault schedule")
 	}
 	if c.NotJudged != "" {
 		return c.NotJudged
 	}
 	for _, r := range c.Rules {
 		if r.Expected && !r.Tested() {
-			return fmt.Sprintf("%s could be judged in %s of %s, and needs at least half", r.Text, words.Grouped(r.Judged), words.Count(words.Grouped(cmp.Or(r.Worlds, c.Worlds)), "world")) + c.doubts[r.Text]
+			return fmt.Sprintf("%s could be checked in %s of %s, but a verdict needs at least half", r.Text, words.Grouped(r.Judged), words.Count(words.Grouped(cmp.Or(r.Worlds, c.Worlds)), "fault schedule")) + c.doubts[r.Text]
 		}
 	}
 	switch {
 	case len(c.Struck) == 0:
-		return "no fault struck"
+		return "no fault occurred"
 	case !slices.ContainsFunc(c.Rules, Rule.Tested):
-		return "no rule could be judged in at least half of the worlds"
+		return "no invariant could be checked in at least half of the fault schedules"
 	}
 	return ""
 }
@@ -126,7 +126,7 @@ func (c *Coverage) addVerdicts(w *world) {
 			if c.doubts == nil {
 				c.doubts = make(map[string]string)
 			}
-			c.doubts[r.Text] = ". In one, " + w.reasons[i]
+			c.doubts[r.Text] = ". In one of them, " + w.reasons[i]
 		}
 	}
 }

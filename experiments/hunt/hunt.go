@@ -57,7 +57,7 @@ type Found struct {
 func (f *Found) YAML() []byte { return document.Print(f.Tree) }
 
 // ErrNoRule says that nothing could be found in a scenario, however long the hunt.
-var ErrNoRule = errors.New("the scenario has no rule that a fault could break: add a load, or an expectation such as lost(store) = 0")
+var ErrNoRule = errors.New("the scenario has no invariant that a fault could violate: add a workload, or an expectation such as lost(store) = 0")
 
 // Hunt runs the variants of a scenario in turn until a world breaks a rule, and makes that world
 // small. The result is the same with any number of workers.
@@ -141,7 +141,7 @@ func (h *hunter) world(number int64) (w *world) {
 	seed, variants := h.Seed+uint64(number), uint64(len(h.variants))
 	defer func() {
 		if thrown := recover(); thrown != nil {
-			w = &world{unfinished: true, panicked: fmt.Errorf("world %d: panic: %v\n%s", seed, thrown, debug.Stack())}
+			w = &world{unfinished: true, panicked: fmt.Errorf("fault schedule %d: panic: %v\n%s", seed, thrown, debug.Stack())}
 		}
 	}()
 	q, turn := &h.variants[(seed-1)%variants], (seed-1)/variants

@@ -212,7 +212,7 @@ func TestAPanicOfAMeasureIsAnError(t *testing.T) {
 	})
 	file := scenariotest.Decode(t, registry, store, "expect=[fragile()]")
 	_, err := hunt.Hunt(file, hunt.Options{Registry: registry, Seed: 1, Worlds: 8, Workers: 4})
-	if err == nil || !strings.HasPrefix(err.Error(), "world 1: panic: no verdict") {
+	if err == nil || !strings.HasPrefix(err.Error(), "fault schedule 1: panic: no verdict") {
 		t.Errorf("the error is %v", err)
 	}
 }

@@ -97,7 +97,7 @@ func TestARuleThatIsRarelyJudgedIsUndecided(t *testing.T) {
 	for _, rule := range []string{"drains(store)", "fulfilled(users) >= 90%"} {
 		r := unshrunk(t, 2, "systems.store={kind: log, replicas: 1, brokers: 1, groups: {billing: {calls: {worker: {}}}}}", "load.users.open=3/s",
 			"systems.worker={kind: service, errors: 100%}", "faults.m={monkey: worker, kinds: [pause]}", "expect=["+rule+"]")
-		if r.Found != nil || !strings.HasPrefix(r.Undecided(), rule+" could be judged in 0 of 2 worlds") {
+		if r.Found != nil || !strings.HasPrefix(r.Undecided(), rule+" could be checked in 0 of 2 fault schedules") {
 			t.Errorf("%s: found %+v, undecided: %q", rule, r.Found, r.Undecided())
 		}
 	}

@@ -46,7 +46,7 @@ func Hunt(t *testing.T, registry *experiments.Registry, text string, worlds uint
 		t.Log(caveat.New(caveat.RulesNotHunted, ran[0].Skipped).Statement())
 	}
 	for _, r := range untested(ran) {
-		t.Errorf("%s could be judged in only %d of %d worlds: try a longer run, or more operations", r.Text, r.Judged, r.Worlds)
+		t.Errorf("%s could be checked in only %d of %d fault schedules: try a longer run, or more operations", r.Text, r.Judged, r.Worlds)
 	}
 }
 

@@ -168,7 +168,7 @@ func TestWhatCannotBeAwaitedIsUnknown(t *testing.T) {
 		t.Fatal(err)
 	}
 	const want = 100 * 1440 / 10.55
-	if r := study.Result(0.95); r.Met || r.Missed || r.BadMinutes.High < 0.98*want || r.Unknown.What != "what expires in db" || r.Advice == "" {
+	if r := study.Result(0.95); r.Met || r.Missed || r.BadMinutes.High < 0.98*want || r.Unknown.What != `pending expirations in "db"` || r.Advice == "" {
 		t.Errorf("%+v", r)
 	}
 }

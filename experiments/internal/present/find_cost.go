@@ -76,7 +76,7 @@ func closeCosts(r *find.Result, goal string) string {
 	if more := len(r.Rivals) - 1; more > 0 {
 		others += " and " + words.Count(more, "other design")
 	}
-	return fmt.Sprintf("%s meets %s at the lowest measured cost, but that cannot be told apart from the cost of %s.", priced(r.Best), goal, others)
+	return fmt.Sprintf("%s meets %s at the lowest measured cost, but that cost is statistically indistinguishable from the cost of %s.", priced(r.Best), goal, others)
 }
 
 // costNotes says what a measured cost leaves open.
@@ -85,10 +85,10 @@ func costNotes(r *find.Result, chosen *find.Candidate) (notes []string) {
 		return nil
 	}
 	if r.Rivals != nil {
-		notes = append(notes, "A larger --budget may tell the costs apart, unless they differ by less than 1%.")
+		notes = append(notes, "A larger --budget may show which is cheaper, unless the costs differ by less than 1%.")
 	}
 	if r.Open != nil && r.Open.Unpriced() {
-		notes = append(notes, "The budget did not suffice to measure the cost of every design. Any that is unknown may be the lowest.")
+		notes = append(notes, "The simulation limit (--budget) was reached before every design's cost was measured. A design of unknown cost may be the cheapest.")
 	}
 	return notes
 }

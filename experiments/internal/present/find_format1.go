@@ -52,7 +52,7 @@ var (
 func readDemand(text string, registry *experiments.Registry) (demand, error) {
 	parts := goalParts.FindStringSubmatch(text)
 	if parts == nil {
-		return demand{}, fmt.Errorf("%q is no goal", text)
+		return demand{}, fmt.Errorf("%q is not a valid goal", text)
 	}
 	args := strings.Split(parts[2], ",")
 	for i := range args {
@@ -63,7 +63,7 @@ func readDemand(text string, registry *experiments.Registry) (demand, error) {
 	if x.Relation != "" {
 		var ok bool
 		if x.Value, unit, ok = readBound(parts[4]); !ok {
-			return x, fmt.Errorf("%q is no goal", text)
+			return x, fmt.Errorf("%q is not a valid goal", text)
 		}
 		x.Tolerance, _, _ = readBound(parts[5])
 	}

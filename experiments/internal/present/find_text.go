@@ -30,7 +30,7 @@ func (p *Page) designs(s *Search) {
 	p.Line("")
 	notes := []string{mostInstead(r), runnerUp(r), oneNineMore(r)}
 	if r.Open != nil && s.Interrupted {
-		notes = append(notes, "An interrupted search accepts no design, whatever its numbers are. Run it to its end for a verdict.")
+		notes = append(notes, "An interrupted search accepts no design, whatever its estimates are. Let the search finish to get a verdict.")
 	} else if r.Open != nil && !r.Open.Unpriced() {
 		notes = append(notes, whyOpen(r.Answer))
 	}
@@ -43,18 +43,18 @@ func (p *Page) designs(s *Search) {
 		if e.Mode != nil {
 			notes = append(notes, fmt.Sprintf("The top cause of downtime with %s is %s.", c, culpritAndHarm(*e.Mode)))
 		} else if e.Risk != "" {
-			notes = append(notes, fmt.Sprintf("The largest risk of %s is %q.", c, e.Risk))
+			notes = append(notes, fmt.Sprintf("The fault that causes most downtime with %s is %q.", c, e.Risk))
 		}
 		if e.LongRun == find.Met && slices.Contains(places, i) {
 			notes = append(notes, e.Why)
 		}
 	}
 	notes = slices.Concat(notes, assumedNotes(s.Assumed), laterCaveats(s.RankedCaveats), noteOnHidden(r.Goals, places))
-	last := "95% intervals. More: nines explain finding"
+	notes = slices.Concat(notes, costNotes(r, c), leftOut(r), []string{zones(shown)})
 	if s.Cost == "" {
-		last = "The cost is the number of machines. " + last
+		notes = append(notes, "The cost is the number of machines.")
 	}
-	notes = slices.Concat(notes, costNotes(r, c), leftOut(r), []string{zones(shown), last})
+	notes = append(notes, "Ranges are 95% confidence intervals. More: nines explain finding")
 	for i, note := range notes {
 		if note != "" && !slices.Contains(notes[:i], note) {
 			p.Verbatim(p.Wrap(note, p.Style.Width))
@@ -101,7 +101,7 @@ func noteOnHidden(goals []find.Goal, shown []int) []string {
 	if len(shown) == len(goals) {
 		return nil
 	}
-	return []string{"The fulfilled share was judged too, and equals the yield."}
+	return []string{"The share of requests completed, including asynchronous work (fulfilled), was also checked. It equals the availability (yield)."}
 }
 
 func priced(c *find.Candidate) string { return fmt.Sprintf("%s (cost %s)", c, costOf(c)) }
@@ -110,7 +110,7 @@ func findAnswer(r *find.Result) string {
 	shown, _ := distinct(r.Goals, r.Candidates)
 	goal := goalsText(shown)
 	if r.Narrow {
-		goal += ", within the zone of indifference,"
+		goal += ", within the tolerance of --zone,"
 	}
 	switch {
 	case r.Status == find.Met && r.Rivals != nil:
@@ -124,7 +124,7 @@ func findAnswer(r *find.Result) string {
 	case withheldSearch(r) != "":
 		return fmt.Sprintf("%s The cheapest design that may meet %s is %s.", withheldSearch(r), goal, priced(r.Open))
 	case r.Best == nil:
-		return fmt.Sprintf("Undecided: no design is known to meet %s. The cheapest that may is %s.", goal, priced(r.Open))
+		return fmt.Sprintf("Undecided: no design is known to meet %s. The cheapest that may meet it is %s.", goal, priced(r.Open))
 	}
 	return fmt.Sprintf("Undecided: %s meets %s but the cheaper %s may meet it too.", priced(r.Best), goal, priced(r.Open))
 }
@@ -172,7 +172,7 @@ func columnOf(g find.Goal, all []find.Goal) string {
 		text = name
 	}
 	if g.Yearly {
-		return text + " of a year"
+		return text + " over a year"
 	}
 	return text
 }
@@ -201,7 +201,7 @@ func reached(g find.Goal, e find.Estimate) string {
 	i := e.Interval
 	switch rule := g.Expression.Unit() == experiments.Judgement; {
 	case e.LongRun == find.Missed: // the number of the short runs would reassure
-		return "not in the long run"
+		return "missed in the long run"
 	case e.Method == judge.NoValue:
 		return judge.NoValue
 	case g.Yearly:
@@ -237,13 +237,13 @@ func runnerUp(r *find.Result) string {
 	case !hasDifference(r):
 		return text
 	case d.Low == 0 && d.High == 0:
-		return text + " Paired runs showed no difference."
+		return text + " Runs with the same requests and faults showed no difference."
 	case g.Yearly:
 		bad := year.Estimate{Value: d.Value * year.Minutes, Low: d.Low * year.Minutes, High: d.High * year.Minutes}
-		text += fmt.Sprintf(" In paired episodes it has %s %s bad minutes a year", minutes(bad), [...]string{"fewer", "more"}[way])
+		text += fmt.Sprintf(" Under the same faults it has %s %s minutes of downtime a year", minutes(bad), [...]string{"fewer", "more"}[way])
 	default:
 		c, half := report.ScaleOf(g.Expression, d.High).Differences(), report.Half(d)
-		its := "In paired runs its"
+		its := "With the same requests and faults, its"
 		if r.Best.Estimates[0].Computed || r.Next.Estimates[0].Computed {
 			its = "Its"
 		}
@@ -251,7 +251,7 @@ func runnerUp(r *find.Result) string {
 			c.Number(d.Value, half), c.Number(d.Low, half), c.Number(d.High, half), c.Unit, [...]string{"higher", "lower"}[way])
 	}
 	if d.Low <= 0 {
-		return text + ", which may be chance."
+		return text + ", which is not statistically significant."
 	}
 	return text + "."
 }
@@ -261,10 +261,10 @@ func oneNineMore(r *find.Result) string {
 	if a == nil {
 		return ""
 	}
-	text := "One nine more (" + stats.Nine(100*a.Goals[0].Value) + "%) "
+	text := "One more nine (" + stats.Nine(100*a.Goals[0].Value) + "%) "
 	switch {
 	case a.Status == find.Missed:
-		return text + "is beyond all of these designs."
+		return text + "is not reached by any of these designs."
 	case a.Best == r.Best:
 		return text + "costs nothing: the best design meets that too."
 	case a.Best == nil:
@@ -289,10 +289,10 @@ func whyOpen(a find.Answer) string {
 	}
 	for i, e := range a.Open.Estimates {
 		if g := a.Goals[i]; g.Yearly && e.Low > g.Value && e.Low-e.Unseen < g.Value {
-			return fmt.Sprintf("A collapse that was never seen could cost %s up to %s bad minutes a year. A larger --budget lowers that.", a.Open, rough(e.Unseen*year.Minutes))
+			return fmt.Sprintf("With %s, outages too rare to have been sampled could add up to %s minutes of downtime a year. A larger --budget lowers this bound.", a.Open, rough(e.Unseen*year.Minutes))
 		}
 	}
-	return "A larger --budget may decide it. A verdict needs more confidence than the 95% of the table."
+	return "A larger --budget may decide it. A verdict needs a higher confidence level than the table's 95%, because the search makes many comparisons."
 }
 
 func zones(goals []find.Goal) string {
@@ -309,7 +309,7 @@ func zones(goals []find.Goal) string {
 	if ends == nil {
 		return ""
 	}
-	return "Zone of indifference: " + words.List(ends, "and") + " may pass."
+	return "Tolerance (--zone): " + words.List(ends, "and") + " may pass, unless the design is shown to miss the goal."
 }
 
 // reason says in one line why a candidate is invalid or refused.

@@ -106,11 +106,11 @@ func (w *Witness) violation(seen *experiments.Observation, broken []trace.Violat
 func (w *Witness) outcome() string {
 	switch {
 	case w.Found.Rule != "":
-		return "broke the rule " + w.Found.Rule
+		return "violated the invariant " + w.Found.Rule
 	case w.Found.Why != "":
 		return "ended with an error"
 	}
-	return "broke no rule"
+	return "violated no invariant"
 }
 
 // Tell prints the finding and its story.

@@ -19,9 +19,9 @@ import (
 // Found shows the smallest scenario that breaks a rule, and the file that has it, if one does.
 func (p *Page) Found(w *Witness, path string) {
 	r := w.Found
-	world := fmt.Sprint("World ", r.World)
+	world := fmt.Sprint("Fault schedule ", r.World)
 	if r.Variant != "" {
-		world += " of the variant " + r.Variant
+		world += fmt.Sprintf(" of variant %q", r.Variant)
 	}
 	why := p.Wrap("What went wrong: "+r.Why+".", p.Style.Width)
 	if r.Rule == "" {
@@ -31,7 +31,7 @@ func (p *Page) Found(w *Witness, path string) {
 	if r.Faults == 0 {
 		faults = "no fault"
 	}
-	heading := fmt.Sprintf("%s %s. It takes %s and %s:", world, w.outcome(), faults, words.Count(words.Grouped(r.Operations), "operation"))
+	heading := fmt.Sprintf("%s %s. The smallest counterexample found has %s and %s:", world, w.outcome(), faults, words.Count(words.Grouped(r.Operations), "operation"))
 	if w.again {
 		heading = "This scenario was run again, and " + w.outcome() + ":"
 	}
@@ -45,7 +45,7 @@ func (p *Page) Found(w *Witness, path string) {
 		p.Line("In a script, the number after write or read is the key.")
 	}
 	if r.Promised {
-		p.Paragraphs("nines chose this rule. To hunt for others instead, list them under expect: checks such as linearizable(db), or counts that must be 0.")
+		p.Paragraphs("nines checks this invariant by default. To check others instead, list them under `expect`: consistency checks such as linearizable(db), or counts that must be 0.")
 	}
 	for _, text := range w.RankedCaveats.Strings() {
 		p.Paragraphs(text)
@@ -72,7 +72,7 @@ func (p *Page) Covered(c *hunt.Coverage, caveats ...caveat.Caveat) {
 		return
 	}
 	if c.Worlds == 0 {
-		p.Paragraphs("No world was run to its end. Give the hunt a larger --budget, or make the scenario shorter.")
+		p.Paragraphs("No fault schedule ran to completion. Give the hunt a larger --budget, or make the scenario shorter.")
 		return
 	}
 	p.Heading(p.Wrap(firstParagraph(coveredHeadline(c), caveats), p.Style.Width))
@@ -81,16 +81,16 @@ func (p *Page) Covered(c *hunt.Coverage, caveats ...caveat.Caveat) {
 		least = min(least, cmp.Or(r.Judged, least))
 	}
 	if c.Undecided() == "" { // the upper end of a one-sided 95% interval
-		p.Paragraphs(fmt.Sprintf("That is no proof: up to %.2g%% of such worlds may break one.", 100*(1-math.Pow(0.05, 1/float64(least)))))
+		p.Paragraphs(fmt.Sprintf("This is not a proof: up to %.2g%% of such random schedules may still cause a violation (95%% confidence).", 100*(1-math.Pow(0.05, 1/float64(least)))))
 	}
 	if c.Tactical > 0 {
-		p.Paragraphs(words.Count(words.Grouped(c.Tactical), "world") + " had a second run, with faults that follow the protocol.")
+		p.Paragraphs(words.Count(words.Grouped(c.Tactical), "schedule") + " had a second run, with faults timed to protocol events.")
 	}
 	var rules []table.Row
 	for _, r := range c.Rules {
-		held := "held in " + words.Count(words.Grouped(r.Judged), "world")
+		held := "held in " + words.Count(words.Grouped(r.Judged), "schedule")
 		if r.Judged < r.Worlds {
-			held += "; could not be judged in " + words.Grouped(r.Worlds-r.Judged)
+			held += "; could not be checked in " + words.Grouped(r.Worlds-r.Judged)
 		}
 		if r.Worlds < c.Worlds {
 			held += "; did not apply in " + words.Grouped(c.Worlds-r.Worlds)
@@ -106,13 +106,13 @@ func (p *Page) Covered(c *hunt.Coverage, caveats ...caveat.Caveat) {
 		p.notes(later)
 	}
 	if slices.ContainsFunc(c.Rules, func(r hunt.Rule) bool { return !r.Tested() }) {
-		p.Paragraphs("This hunt says little about a rule that could not be judged in most worlds. Try a longer run or measure.drain, more operations, or more worlds. nines explain with the name of the measure says when it is judged.")
+		p.Paragraphs("This hunt says little about an invariant that could not be checked in most schedules. Try a larger measure.to or measure.drain, more operations, or more schedules (--worlds). nines explain MEASURE says what the check needs.")
 	}
 	if len(c.Struck) == 0 {
-		p.Paragraphs("No fault struck. Check the monkey's times, and whether the scenario has enough machines or disks for its kinds of faults.")
+		p.Paragraphs("No fault occurred. Check the timing of the random fault injector (`monkey`), and whether the scenario has enough machines or disks for its kinds of faults.")
 		return
 	}
-	p.Line("\nHow often each fault struck, and in which state it found the system:")
+	p.Line("\nHow often each kind of fault occurred, and the state of the system at the time:")
 	p.Verbatim(meetings(c, p.Style.Width))
 	var idle []string
 	for _, s := range c.Struck {
@@ -122,10 +122,10 @@ func (p *Page) Covered(c *hunt.Coverage, caveats ...caveat.Caveat) {
 	}
 	p.Line("")
 	if idle != nil {
-		p.Paragraphs("Leaving out these faults never changed anything: " + words.List(idle, "and") + ".")
+		p.Paragraphs("These kinds of fault had no effect in the schedules that were rerun without them: " + words.List(idle, "and") + ".")
 	}
 	if 2*c.LastNew > c.Worlds {
-		p.Paragraphs("Faults were still meeting new states near the end, so a longer hunt may find more.")
+		p.Paragraphs("New combinations of fault and system state still appeared in the second half of the hunt, so a longer one may find more.")
 	}
 	p.Paragraphs("nines explain hunting says what the columns mean.")
 }
@@ -141,9 +141,9 @@ func coveredHeadline(c *hunt.Coverage) string {
 			untested = append(untested, r.Text)
 		}
 	}
-	headline := "No rule was broken in " + words.Count(words.Grouped(c.Worlds), "world")
+	headline := "No invariant was violated in " + words.Count(words.Grouped(c.Worlds), "fault schedule")
 	if untested != nil {
-		headline += ", but most of them could not judge " + words.List(untested, "or")
+		headline += ", but in most of them nines could not check " + words.List(untested, "or")
 	}
 	return headline + "."
 }

@@ -10,6 +10,7 @@ import (
 	"nines/experiments"
 	"nines/experiments/figures"
 	"nines/experiments/find"
+	"nines/experiments/internal/present/digits"
 	"nines/experiments/internal/scenarios/rates"
 	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
@@ -177,16 +178,16 @@ func (c *Capacity) Headline() string {
 		if p != nil && p.Collapse != "" {
 			text += " " + p.NamedCollapse
 			if p == c.Next && c.Best != nil {
-				text += " Longer runs may show that at " + c.value(c.Best) + " too."
+				text += " In longer runs, this may happen at " + c.value(c.Best) + " too."
 			}
 			break
 		}
 	}
 	if c.LeftOut != nil {
-		text += " That is without the " + words.Agree(len(c.LeftOut), "fault ", "faults ") + some(c.LeftOut, 3) + "."
+		text += " This result excludes the " + words.Agree(len(c.LeftOut), "fault ", "faults ") + some(words.Quoted(c.LeftOut), 3) + "."
 	}
 	if c.Variant != "" {
-		text = "Variant " + c.Variant + ". " + text
+		text = fmt.Sprintf("Variant %q. %s", c.Variant, text)
 	}
 	if c.Interrupted {
 		text = interruptedNote + " " + text
@@ -211,11 +212,11 @@ func (l *limit) answer() string {
 		}
 		return text + "."
 	case l.Doubt != "" && l.Best != nil && l.Next != nil && l.Next.Status == find.Missed:
-		return fmt.Sprintf("Undecided: in short runs the highest %s that meets %s lies between %s and %s, but the long run is not known. %s", l.Path, goal, l.value(l.Best), l.value(l.Next), l.Doubt)
+		return fmt.Sprintf("Undecided: in short runs the highest %s that meets %s lies between %s and %s, but long-term behaviour is unknown. %s", l.Path, goal, l.value(l.Best), l.value(l.Next), l.Doubt)
 	case l.Doubt != "" && l.Best != nil:
-		return fmt.Sprintf("Undecided: %s of %s meets %s in short runs, but the long run is not known. %s", l.Path, l.value(l.Best), goal, l.Doubt)
+		return fmt.Sprintf("Undecided: %s of %s meets %s in short runs, but long-term behaviour is unknown. %s", l.Path, l.value(l.Best), goal, l.Doubt)
 	case l.Doubt != "":
-		return fmt.Sprintf("Undecided: no %s meets %s in short runs, but the long run is not known. %s", l.Path, goal, l.Doubt)
+		return fmt.Sprintf("Undecided: no %s meets %s in short runs, but long-term behaviour is unknown. %s", l.Path, goal, l.Doubt)
 	case l.Best == nil:
 		return fmt.Sprintf("Undecided: no %s is known to meet %s.", l.Path, goal)
 	case l.Next == nil || l.Next.Status != find.Missed:
@@ -235,6 +236,12 @@ func (l *limit) withheld() string {
 func resource(r find.Resource) string { return r.Kind + " of " + cmp.Or(r.Machine, r.System) }
 func busy(r find.Resource) string     { return fmt.Sprintf("%s, %.0f%%", resource(r), 100*r.Utilisation) }
 
+// quotedResource is resource for use in a sentence, where the name of a system is quoted.
+func quotedResource(r find.Resource) string {
+	r.System = judge.QuotedSystem(r.System)
+	return resource(r)
+}
+
 func (l *limit) bottleneck() string {
 	switch b := l.Bottleneck; {
 	case l.Best == nil:
@@ -242,9 +249,9 @@ func (l *limit) bottleneck() string {
 	case b == nil:
 		return "No core, thread or disk is busy at " + l.value(l.Best) + "."
 	case b.Utilisation < busyHigh:
-		return fmt.Sprintf("Nothing is near its limit there; busiest: the %s, %.0f%% of the time.", resource(*b), 100*b.Utilisation)
+		return fmt.Sprintf("No resource is near saturation at that value; busiest: the %s, %.0f%% utilised.", quotedResource(*b), 100*b.Utilisation)
 	default:
-		return fmt.Sprintf("Bottleneck: the %s, busy %.0f%% of the time.", resource(*b), 100*b.Utilisation)
+		return fmt.Sprintf("Bottleneck: the %s, busy %.0f%% of the time.", quotedResource(*b), 100*b.Utilisation)
 	}
 }
 
@@ -275,9 +282,9 @@ func (c *Capacity) Tell(p *Page) {
 	p.Line("")
 	notes := slices.Concat(c.notes(c.isUnexplained()), assumedNotes(c.Assumed), laterCaveats(c.RankedCaveats))
 	if c.Best != nil && slices.ContainsFunc(c.Candidates, func(other *probe) bool { return other.Runs > 0 && other.Seconds < c.Best.Seconds }) {
-		notes = append(notes, "Some other values had shorter runs, and can look too good.")
+		notes = append(notes, "Some other values were measured in shorter runs, so their results may be optimistic.")
 	}
-	p.Verbatim(p.Wrap(strings.Join(append(notes, "95% intervals. More: nines explain most"), " "), p.Style.Width))
+	p.Verbatim(p.Wrap(strings.Join(append(notes, "Ranges are 95% confidence intervals. More: nines explain most"), " "), p.Style.Width))
 }
 
 // probes prints the values around the limit.
@@ -313,7 +320,7 @@ func (p *Page) probes(l *limit) {
 	}
 }
 
-const uncounted = "The limit may also come from what is not counted, such as the consumers of a log or the prefetch of a queue."
+const uncounted = "The limit may also come from a resource whose utilisation is not measured, such as the consumers of a log or the prefetch limit of a queue."
 
 // isUnexplained tells whether work piles up just above a value at which nothing is nearly full.
 func (l *limit) isUnexplained() bool {
@@ -328,17 +335,17 @@ func (l *limit) notes(withUncounted bool) (notes []string) {
 	}
 	if b := l.Best; b != nil {
 		if len(b.Busy) > 1 && b.Busy[1].Utilisation >= busyLeast {
-			notes = append(notes, "Next busiest: "+busy(b.Busy[1])+".")
+			notes = append(notes, fmt.Sprintf("Next busiest: %s, %.0f%%.", quotedResource(b.Busy[1]), 100*b.Busy[1].Utilisation))
 		}
 		if withUncounted {
 			notes = append(notes, uncounted)
 		}
 		onYield := func(x demand) bool { return strings.Contains(x.Measure, "yield(") }
 		if b.Yield < 0.99 && !slices.ContainsFunc(l.Demands, onYield) {
-			notes = append(notes, fmt.Sprintf("At %s only %s%% of the requests succeed, and a latency counts only these: add --goal 99%%.", l.value(b), percent(b.Yield)))
+			notes = append(notes, fmt.Sprintf("At %s only %s%% of the requests succeed, and latency is measured only for those: add --goal 99%%.", l.value(b), percentBeside(float64(b.Yield), 0.99)))
 		}
 		length := time.Duration(float64(b.Seconds) * 1e9)
-		notes = append(notes, fmt.Sprintf("%s had %s of %s.", l.value(b), words.Count(b.Runs, "run"), sim.FormatDuration(length.Round(time.Microsecond))))
+		notes = append(notes, fmt.Sprintf("%s was measured in %s of %s.", l.value(b), words.Count(b.Runs, "run"), sim.FormatDuration(length.Round(time.Microsecond))))
 	}
 	switch {
 	case l.Next != nil && l.Next.Why != "":
@@ -346,15 +353,20 @@ func (l *limit) notes(withUncounted bool) (notes []string) {
 	case l.Status == find.Undecided && l.Doubt == "" && l.Remedy != find.LongerRuns && l.withheld() == "":
 		notes = append(notes, "A larger --budget may decide it.")
 	case l.Status == find.Missed:
-		notes = append(notes, "The search takes a higher value to be no better than a lower one.")
+		notes = append(notes, "The search assumes that a higher value never performs better than a lower one.")
 	}
 	return append(notes, noteOnHidden(l.restored().Goals, shown)...)
+}
+
+// percentBeside formats a share in percent, with enough decimals to keep it on its side of limit.
+func percentBeside(share, limit float64) string {
+	return digits.Percent(share, digits.ForPercent(1, []float64{limit}, share))
 }
 
 // Figure draws the goal that decides against the values that were tried.
 func (c *Capacity) Figure() figures.Drawn {
 	file := experiments.File{Name: c.Scenario}
-	f := c.restored().Figure(c.Headline(), plots.Provenance{Method: "95% intervals", Seed: uint64(c.Seed), Scenario: file.BaseName()})
+	f := c.restored().Figure(c.Headline(), plots.Provenance{Method: "95% confidence intervals", Seed: uint64(c.Seed), Scenario: file.BaseName()})
 	f.Title, f.Caption = carryingFirst(c.RankedCaveats, f.Title, f.Caption)
 	return figures.Drawn{Name: "capacity", Figure: f}
 }
@@ -366,7 +378,7 @@ func mostInstead(r *find.Result) string {
 	}
 	for _, s := range r.Candidates[0].Settings {
 		if strings.HasPrefix(s.Path, "load.") && (strings.HasSuffix(s.Path, ".open") || strings.HasSuffix(s.Path, ".clients")) {
-			return "More load costs nothing here, so the best design is not the one that carries most. For that, use --most " + s.Path + " in the place of --vary."
+			return "This search minimises cost; it does not maximise load. To find the highest load, use --most " + s.Path + " instead of --vary."
 		}
 	}
 	return ""

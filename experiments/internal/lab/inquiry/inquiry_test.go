@@ -202,7 +202,7 @@ func TestHowMuchItCarries(t *testing.T) {
 		_, whole := ask(t, "most", "systems: {web: {kind: service, service: 100ms}}\nload: {users: {calls: web, "+load+"}}\n"+
 			"faults: {wear: {crash: web, mtbf: 10d, mttr: 1d}}\nmeasure: {to: 20s}")
 		most, err := strconv.ParseFloat(strings.TrimSuffix(strings.TrimPrefix(string(whole.Gist), "Up to "), "/s"), 64)
-		if err != nil || most < want[0] || most > want[1] || !slices.Equal(whole.Marks, []inquiry.Mark{{"web", "bottleneck"}}) || !strings.Contains(string(whole.Headline), "without the fault wear") {
+		if err != nil || most < want[0] || most > want[1] || !slices.Equal(whole.Marks, []inquiry.Mark{{"web", "bottleneck"}}) || !strings.Contains(string(whole.Headline), `excludes the fault "wear"`) {
 			t.Fatalf("got %+v", whole)
 		}
 		if share := served(t, whole.Findings[0], 0, 1e6); share >= 0.99 {

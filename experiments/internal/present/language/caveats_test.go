@@ -28,7 +28,7 @@ var sampleValues = map[caveat.Code][]string{
 	caveat.ValueInRuns:    {"2", "5 runs"},
 	caveat.Unrecovered:    {"2", "5 runs"},
 	caveat.WriteOutage:    {""},
-	caveat.ShortRuns:      {"10s", "A queue may grow for longer."},
+	caveat.ShortRuns:      {"10s", "In a longer run, a queue may keep growing."},
 	caveat.RulesNotJudged: {"year"},
 
 	caveat.OtherArchitecture: {"cluster-enabled", "Redis Cluster"},

@@ -102,8 +102,8 @@ func LostMeasure(things, doc string) *experiments.Measure {
 		Clause:  "the system SYSTEM lost VALUE " + things + " that it had acknowledged",
 		Label:   "acknowledged " + things + " that SYSTEM lost",
 		Example: "lost(store)",
-		Doc: "How many acknowledged " + things + " were lost. " + doc + " A machine that is down counts with what is on its disk. " +
-			"Only certain losses count. If there are none, but the outcome depends on a damaged disk or on the next election, the number is unknown.",
+		Doc: "How many acknowledged " + things + " were lost. " + doc + " Data on the disk of a machine that is down is not lost. " +
+			"Only definite losses are counted. If there are none, but the outcome depends on a damaged disk or on the next election, the number is unknown.",
 		Evaluate: func(o *experiments.Observation, args experiments.Arguments) experiments.Quantity {
 			l := LossOf(o, args["system"])
 			return CountLost(int64(len(l.Writes)), l.InDoubt)

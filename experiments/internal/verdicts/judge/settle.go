@@ -2,6 +2,7 @@ package judge
 
 import (
 	"cmp"
+	"strconv"
 	"time"
 
 	"nines/experiments"
@@ -30,15 +31,23 @@ type Pending struct {
 
 // String returns what has to be awaited, as in "the timers of db".
 func (p Pending) String() string {
-	system := cmp.Or(p.System, "the systems")
+	system := QuotedSystem(p.System)
 	return [...]string{
 		Settled:  "",
-		Warming:  "the warming up of " + system,
-		Expiring: "what expires in " + system,
+		Warming:  "the warm-up of " + system,
+		Expiring: "pending expirations in " + system,
 		Reacting: "the timers of " + system,
-		Counting: "what further requests do to " + system,
-		Silent:   system + ", which does not say when it has settled",
+		Counting: "the effect of further requests on " + system,
+		Silent:   system + ", which does not report when it reaches a steady state",
 	}[p.Cause]
+}
+
+// QuotedSystem returns the name of a system for use in a sentence, or "the systems" if it is empty.
+func QuotedSystem(name string) string {
+	if name == "" {
+		return "the systems"
+	}
+	return strconv.Quote(name)
 }
 
 // Prospect is what can still happen to a world while no fault begins or ends.

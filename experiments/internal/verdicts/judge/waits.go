@@ -59,4 +59,4 @@ func rank(n int64, args experiments.Arguments) int64 {
 }
 
 // WaitedDoc explains a measure of Waited times.
-const WaitedDoc = "What still waits at the end counts as the longest. If the value depends on it, it counts with its age so far: the value is then a lower bound, which meets no upper limit."
+const WaitedDoc = "Work that is unfinished when the run ends ranks as slower than all finished work. If that affects the result, its age at the end of the run is used. The result is then only a lower bound, so it cannot satisfy an expectation that sets an upper limit."

@@ -59,7 +59,7 @@ func ofPartition(s subject) form {
 			}
 		}
 	}
-	const assumes = "operations fail only without a quorum, during one cut between sites"
+	const assumes = "operations fail only without a quorum, during one partition between sites"
 	whole := "1 - " + s.measuredCut() + " / (measure.to - measure.from)"
 	switch len(lost) {
 	case 0:
@@ -121,9 +121,9 @@ func ofPrimary(s subject) form {
 	case name == "lost" && behind != "" && s.suffers("crash"):
 		return form{behind, "one crash loses the writes that were not yet shipped"}
 	case name == "stale" && behind != "" && len(s.Faults) == 0:
-		return form{"1 - exp(-" + behind + ")", "reads of a single key at a backup"}
+		return form{"1 - exp(-" + behind + ")", "reads of a single key at a standby"}
 	case name == "failover" && s.Args["step"] == "reroute" && byChecks:
-		return form{checks + "0s)", "a backup is promoted before the health checks fail"}
+		return form{checks + "0s)", "a standby is promoted before the health checks fail"}
 	case name == "rto" && byChecks && s.load.Open != nil:
 		return form{checks + "SYSTEM.route.ttl) + LOAD.users / LOAD.open", "health checks, half a TTL and the gap between two requests"}
 	case s.wears() && s.System(s.system).Options.Places().Machines() == 1:
@@ -148,7 +148,7 @@ func ofDetector(s subject) form {
 	formulas := map[string]string{
 		"mtbf mistake": "nfd-s-recurrence" + of, "mistaken ": "nfd-s-duration" + of, "accuracy ": "1 - nfd-s-duration" + of + " / nfd-s-recurrence" + of,
 	}
-	return form{formulas[s.Measure.Name+" "+s.Args["event"]], "one backup watches over the default link"}
+	return form{formulas[s.Measure.Name+" "+s.Args["event"]], "one standby monitors the primary over the default link"}
 }
 
 func ofService(s subject) form {
@@ -169,7 +169,7 @@ func ofCall(s subject, callee string) form {
 	attempts := "(1 - power(" + fails + ", 1 + SYSTEM." + call + ".retry.times)) / (1 - " + fails + ")"
 	assumes := "attempts fail independently"
 	if s.has(call + ".budget") {
-		attempts, assumes = "(1 + SYSTEM."+call+".budget.ratio)", assumes+", and the budget is used up"
+		attempts, assumes = "(1 + SYSTEM."+call+".budget.ratio)", assumes+", and the retry budget is used up"
 	}
 	switch name := s.Measure.Name; {
 	case s.has(call+".retry.on") || s.has(call+".retry.writes") || s.has(call+".deadline"):
@@ -201,7 +201,7 @@ func ofQueue(s subject) form {
 	default:
 		return form{}
 	}
-	rejected, served, assumes := "0", "LOAD.open", "Poisson arrivals of one load, and none is rejected"
+	rejected, served, assumes := "0", "LOAD.open", "Poisson arrivals from one workload, and none is rejected"
 	if s.has("queue") {
 		if !strings.HasPrefix(sojourn, "erlang-c") {
 			return form{}
@@ -210,7 +210,7 @@ func ofQueue(s subject) form {
 		if s.key("queue").Text == "0" { // with service times of any law
 			rejected, sojourn = "erlang-b("+station+")", "SYSTEM.service"
 		}
-		served, assumes = "LOAD.open * (1 - "+rejected+")", "Poisson arrivals of one load"
+		served, assumes = "LOAD.open * (1 - "+rejected+")", "Poisson arrivals from one workload"
 	}
 	wait := "(" + sojourn + " - SYSTEM.service)"
 	formulas := map[string]string{
@@ -229,7 +229,7 @@ func ofQueue(s subject) form {
 	}
 	switch percentile := strings.TrimPrefix(s.Args["percentile"], "p"); {
 	case s.Measure.Name == "rejected":
-		return form{rejected, "Poisson arrivals of one load"}
+		return form{rejected, "Poisson arrivals from one workload"}
 	case percentile == "":
 		return form{formulas[s.Measure.Name], assumes}
 	case s.Measure.Name == "sojourn" && strings.HasPrefix(sojourn, "erlang-c") && alone && strings.HasPrefix(s.key("service").Text, "exponential("):

@@ -23,7 +23,7 @@ func ExampleEntries() {
 	file, _ := decode.File("station.yaml", []byte(station), nil, systems.Builtin())
 	fmt.Println(theory.Entries(file)[0])
 	// Output:
-	// {measure: "sojourn(s)", formula: "erlang-c(load.users.open / systems.s.machines, systems.s.service, systems.s.cores)", relative: 5%, source: "Poisson arrivals of one load, and none is rejected"}
+	// {measure: "sojourn(s)", formula: "erlang-c(load.users.open / systems.s.machines, systems.s.service, systems.s.cores)", relative: 5%, source: "Poisson arrivals from one workload, and none is rejected"}
 }
 
 // Each suggested line can be pasted, gives the value of the textbooks, and ends the remark.
