@@ -8,11 +8,13 @@ import (
 	"nines/experiments/internal/verdicts/judge"
 )
 
-// onWork are the codes that tell of work which was answered and not done. One of them is enough.
+// onWork are the caveats about requests that got a response although their work was not completed.
+// They describe the same problem, so a candidate reports only one of them.
 var onWork = []caveat.Code{caveat.Unfulfilled, caveat.Unfinished}
 
-// joinCaveats joins what two looks at a candidate have seen besides its goals. Their numbers differ a
-// little, so only the first caveat on unfulfilled work and the first on lost data stay.
+// joinCaveats merges the caveats from two looks at a candidate. Each look estimates slightly
+// different numbers, which would read as duplicates. So only the first caveat about incomplete work
+// and the first about lost data are kept.
 func joinCaveats(first, later caveat.List) caveat.List {
 	if first.Only(onWork...) != nil {
 		later = later.Without(onWork...)
@@ -23,7 +25,7 @@ func joinCaveats(first, later caveat.List) caveat.List {
 	return first.With(later...)
 }
 
-// remark adds to what the number of an estimate leaves out.
+// remark adds caveats to an estimate, and keeps the exported Remarks in sync with them.
 func (e *Estimate) remark(some ...caveat.Caveat) {
 	e.remarks = e.remarks.With(some...)
 	e.Remarks = e.remarks.Strings()
@@ -31,13 +33,13 @@ func (e *Estimate) remark(some ...caveat.Caveat) {
 
 func (e *Estimate) forgetRemarks() { e.remarks, e.Remarks = nil, nil }
 
-// remark adds to what qualifies the whole search.
+// remark adds caveats that apply to the whole search, and keeps Remarks in sync with them.
 func (l *Limit) remark(some ...caveat.Caveat) {
 	l.Caveats = l.Caveats.With(some...)
 	l.Remarks = l.Caveats.Strings()
 }
 
-// gatherCaveats sets Caveat and Caveats from all that is known of the candidate.
+// gatherCaveats sets Caveat and Caveats from the candidate's estimates, cost and scenario.
 func (c *Candidate) gatherCaveats() {
 	all := slices.Clone(c.uncounted)
 	for _, e := range c.Estimates {
@@ -51,13 +53,15 @@ func (c *Candidate) gatherCaveats() {
 		all = append(all, judge.MissingCalls(c.File.Variants[0])...)
 		all = append(all, judge.Unmodelled(c.File.Variants[0])...)
 	}
-	if c.File != nil && all.Only(caveat.Unreached) == nil { // a year has looked for itself
+	if c.File != nil && all.Only(caveat.Unreached) == nil { // a yearly study reports this itself, for the workloads that it counts
 		all = append(all, judge.Unreached(c.File.Variants[0])...)
 	}
 	c.Caveat, c.Caveats = c.uncounted.Ranked().After(""), all.Ranked()
 }
 
-// whyWithheld is empty if the candidate may get a verdict.
+// whyWithheld returns why the candidate must stay undecided whatever its estimates say, or "". An
+// unmodelled architecture blocks any verdict. Calls that an import may have missed block only Met,
+// because more dependencies can only add failures.
 func (c *Candidate) whyWithheld(verdict Status) string {
 	if c.File == nil {
 		return ""

@@ -14,27 +14,32 @@ import (
 	"nines/sim"
 )
 
-// shortcut is the judge.Shortcut of a system.
+// shortcut is a judge.Shortcut applied to one system: a change to the scenario that starts a run in
+// a state which would otherwise take very long to reach, such as an exhausted quota.
 type shortcut struct {
 	judge.Shortcut
 	system string
 	change document.Entry
 }
 
-// take gives a probe the shortcuts with an effect, and tells whether one is new. The path of the
-// search is left alone.
-func (c *Climb) take(p *Probe, effect judge.Effect) (taken bool) {
-	if slices.ContainsFunc(p.shortcuts, func(s shortcut) bool { return s.Effect == effect }) {
+// addShortcuts applies to p all shortcuts that have the given effect, and reports whether it added
+// any. It never overrides the setting that is being searched.
+func (c *Climb) addShortcuts(p *Probe, effect judge.Effect) (taken bool) {
+	if p.hasShortcut(effect) {
 		return false
 	}
 	for _, system := range p.File.Variants[0].Systems {
 		slow, ok := system.Options.(judge.Slow)
-		if !ok || effect == judge.Helps && p.limitedBeside(system.Name) {
+		cannotHelp := effect == judge.Helps && p.bottleneckElsewhere(system.Name)
+		if !ok || cannotHelp {
 			continue
 		}
 		for _, s := range slow.Shortcuts() {
 			path := "systems." + system.Name + "." + s.Key
-			if change, err := document.ParseFlag("--most", path+"="+s.Value); err == nil && s.Effect == effect && path != c.limit.Path {
+			if s.Effect != effect || path == c.limit.Path {
+				continue
+			}
+			if change, err := document.ParseFlag("--most", path+"="+s.Value); err == nil {
 				p.shortcuts, taken = append(p.shortcuts, shortcut{s, system.Name, change}), true
 			}
 		}
@@ -42,7 +47,12 @@ func (c *Climb) take(p *Probe, effect judge.Effect) (taken bool) {
 	return taken
 }
 
-// hasQuota tells whether a system does worse after a time that may be out of reach.
+func (p *Probe) hasShortcut(effect judge.Effect) bool {
+	return slices.ContainsFunc(p.shortcuts, func(s shortcut) bool { return s.Effect == effect })
+}
+
+// hasQuota reports whether some system performs worse after a time that runs may never reach, as
+// when a daily quota runs out.
 func hasQuota(s *experiments.Scenario) bool {
 	for _, system := range s.Systems {
 		if slow, ok := system.Options.(judge.Slow); ok && slices.ContainsFunc(slow.Shortcuts(), func(s judge.Shortcut) bool { return s.Effect == judge.Harms }) {
@@ -52,13 +62,17 @@ func hasQuota(s *experiments.Scenario) bool {
 	return false
 }
 
-// limitedBeside tells whether a system has room while the cores or disks of another are full.
-func (p *Probe) limitedBeside(system string) bool {
-	return p.busiest() > 0.9 && p.Busy[0].Kind != "threads" &&
-		!slices.ContainsFunc(p.Busy, func(r Resource) bool { return r.System == system && r.Utilisation > 0.5 })
+// bottleneckElsewhere reports whether system has spare capacity while another one is nearly
+// saturated, so that scaling system up cannot help. Busy threads prove nothing, because they may be
+// waiting for a call to this very system.
+func (p *Probe) bottleneckElsewhere(system string) bool {
+	const nearlySaturated, lightlyUsed = 0.9, 0.5 // utilisations; heuristic
+	hasBottleneck := p.busiest() > nearlySaturated && p.Busy[0].Kind != "threads"
+	isBusy := slices.ContainsFunc(p.Busy, func(r Resource) bool { return r.System == system && r.Utilisation > lightlyUsed })
+	return hasBottleneck && !isBusy
 }
 
-// assumed says what the shortcuts of a probe take for granted.
+// assumed returns a caveat that lists the shortcuts of p, or nil if it has none.
 func (p *Probe) assumed() caveat.List {
 	var parts []string
 	for _, s := range p.shortcuts {
@@ -70,63 +84,93 @@ func (p *Probe) assumed() caveat.List {
 	return caveat.List{caveat.New(caveat.Shortcut, nil, strings.Join(parts, ", and "))}
 }
 
-// again withdraws the verdict of a probe whose scenario has changed.
-func (p *Probe) again() { p.Status, p.Overloaded, p.stuck, p.outdated = Undecided, false, false, true }
-
-// tooShort tells whether a probe has been awaited, and still lacks the longer runs.
-func (c *Climb) tooShort(p *Probe) bool {
-	return p.awaited && (p.outdated || p.Length < c.steady.thorough(p))
+// invalidate withdraws the verdict of p after its run settings have changed. The next look discards
+// its samples.
+func (p *Probe) invalidate() {
+	p.Status = Undecided
+	p.Overloaded, p.stuck = false, false
+	p.outdated = true
 }
 
-// tippingRuns without a collapse show that at most about 3% of all runs have one.
+// needsLongerRuns reports whether the warm-up of p is known, but p has not yet had full-length runs
+// with that warm-up.
+func (c *Climb) needsLongerRuns(p *Probe) bool {
+	if !p.warmUpKnown {
+		return false
+	}
+	return p.outdated || p.Length < c.steady.fullLength(p)
+}
+
+// tippingRuns is how many runs must pass once an overload collapse has been seen at any value. By
+// the rule of three, 96 runs without a collapse bound its probability at about 3%.
 const tippingRuns = 96
 
-// tooFew tells whether a probe may meet the goals only because none of its runs happened to
-// collapse. Runs that hold are so alike that their interval leaves no room for that.
-func (c *Climb) tooFew(p *Probe) bool {
-	return c.metastable && p.Status == Met && p.Runs < tippingRuns && float64(p.Runs)*p.requests < requestsMax/2
+// needsMoreRuns reports whether p may have met the goals only because none of its few runs happened
+// to collapse. Healthy runs are so alike that their confidence interval does not reflect this risk.
+func (c *Climb) needsMoreRuns(p *Probe) bool {
+	mayBeLucky := c.metastable && p.Status == Met
+	smallSample := p.Runs < tippingRuns && float64(p.Runs)*p.requests < requestsMax/2
+	return mayBeLucky && smallSample
 }
 
-// confirmed tells whether confirm has nothing left to do.
+// confirmed reports whether confirm has nothing left to do for p.
 func (c *Climb) confirmed(p *Probe) bool {
-	steady := c.steady == nil || p.awaited && !c.tooShort(p)
-	yearDone := p.yearly || steady && (p.Status != Met || !c.overYears)
-	return p.Err != nil || !c.tooFew(p) && yearDone
+	switch {
+	case p.Err != nil:
+		return true
+	case c.needsMoreRuns(p):
+		return false
+	case p.yearChecked: // the last step
+		return true
+	}
+	hadFullRuns := c.steady == nil || p.warmUpKnown && !c.needsLongerRuns(p)
+	needsYear := p.Status == Met && c.overYears
+	return hadFullRuns && !needsYear
 }
 
-// confirm takes the next step from the verdict of short runs to that of the long run. These steps
-// are costly, so only the ends of the bracket get them.
+// confirm takes one step toward confirming a verdict that came from short runs. In order, the steps
+// are: measure the warm-up, make full-length runs, make more runs if a collapse is possible, and
+// simulate a year with the rare faults. They are expensive, so only the two ends of the bracket get
+// them.
 func (c *Climb) confirm(p *Probe) (err error) {
 	before, overloaded := p.Status, p.Overloaded
 	switch {
-	case c.steady != nil && !p.awaited:
-		err = c.await(p)
-		p.wanted = max(p.wanted, c.steady.thorough(p))
-		p.Status, p.Overloaded = before, overloaded // they stand until the budget buys longer runs
+	case c.steady != nil && !p.warmUpKnown:
+		err = c.measureWarmUp(p)
+		p.wantedLength = max(p.wantedLength, c.steady.fullLength(p))
+		p.Status, p.Overloaded = before, overloaded // keep the verdict, in case longer runs are unaffordable
 	case p.outdated:
 		err = c.look(p)
-	case c.tooShort(p):
-		p.wanted = c.steady.thorough(p)
+	case c.needsLongerRuns(p):
+		p.wantedLength = c.steady.fullLength(p)
 		return c.look(p)
-	case c.tooFew(p):
-		p.yearly = false // a look replaces its verdict
+	case c.needsMoreRuns(p):
+		p.yearChecked = false // the look overwrites the year's verdict
 		return c.look(p)
 	default:
 		err = c.overYear(p)
 	}
-	c.misled = c.misled || p.Status != before && p.Status != Undecided
+	if p.Status != before && p.Status != Undecided {
+		c.overturned = true
+	}
 	return err
 }
 
-// await learns in one run how long the systems need to settle under the load. If the runs of the
-// probe were measured before that, they are outdated.
-func (c *Climb) await(p *Probe) error {
-	p.awaited = true
+// measureWarmUp makes one pilot run to learn how long the systems need to reach a steady state at
+// the load of p. If the earlier runs began measuring before that time, it invalidates p. If the
+// pilot run never gets there, it sets p.whyUnconfirmed.
+func (c *Climb) measureWarmUp(p *Probe) error {
+	const (
+		shrink      = 4 // factor by which a pilot run that is too long is shortened; heuristic
+		pollsPerRun = 8 // most checks for a steady state per run length; heuristic
+	)
+	p.warmUpKnown = true
 	longest, measured := p.lengthFor(requestsMax), p.File.Variants[0].Window.From
-	pilot := c.timed(p, c.steady.lead, longest)
-	for pilot.Err != nil && longest > 4*p.Length { // a run has only so many steps of a curve, or episodes of a fault
-		longest = seconds(longest.Seconds() / 4)
-		pilot = c.timed(p, c.steady.lead, longest)
+	pilot := c.steadyCandidate(p, c.steady.lead, longest)
+	// The decoder rejects a run with too many steps of a load curve or occurrences of a fault.
+	for pilot.Err != nil && longest > shrink*p.Length {
+		longest = seconds(longest.Seconds() / shrink)
+		pilot = c.steadyCandidate(p, c.steady.lead, longest)
 	}
 	if pilot.Err != nil {
 		return refusal{pilot.Err}
@@ -135,8 +179,11 @@ func (c *Climb) await(p *Probe) error {
 	w := s.Build(sim.Options{Seed: c.options.Seed, Interrupted: c.options.Interrupted})
 	defer w.Engine.Close()
 	wait := judge.Wait{
-		Changed: sim.Time(c.steady.lead), Step: p.Length / 8, Latest: s.Window.To, Events: uint64(max(1, c.options.Work/steadyFirst)),
-		For: func(ahead judge.Prospect) judge.Pending { return p.awaits(s, ahead, w.Engine.Now()) },
+		Changed: sim.Time(c.steady.lead),
+		Step:    p.Length / pollsPerRun,
+		Latest:  s.Window.To,
+		Events:  uint64(max(1, c.options.Work/steadyFirst)),
+		For:     func(ahead judge.Prospect) judge.Pending { return p.pendingChange(s, ahead, w.Engine.Now()) },
 	}
 	for i := range s.Faults {
 		if f := &s.Faults[i]; f.IsAlways(s.Window) {
@@ -156,67 +203,89 @@ func (c *Climb) await(p *Probe) error {
 		if waited >= longest {
 			remedy = "To see the effect, use nines run with a larger measure.to."
 		}
-		p.doubt = fmt.Sprintf("A run of %s was too short to observe %s. %s", sim.FormatDuration(seconds(waited.Seconds())), pending, remedy)
+		p.whyUnconfirmed = fmt.Sprintf("A run of %s was too short to observe %s. %s", sim.FormatDuration(seconds(waited.Seconds())), pending, remedy)
 	case w.Engine.Now() > measured:
-		p.warmUp, p.wanted = seconds(waited.Seconds()), max(p.wanted, c.steady.thorough(p), min(ahead.Cycle, longest))
-		p.again()
+		p.warmUp = seconds(waited.Seconds())
+		p.wantedLength = max(p.wantedLength, c.steady.fullLength(p), min(ahead.Cycle, longest))
+		p.invalidate()
 	}
 	c.outlastBurst(p)
 	return nil
 }
 
-// outlastBurst lengthens the warm-up as far as the budget allows. A quota that is used up keeps a
-// burst of 100, which hides an excess of 1% for 10,000 requests.
+// outlastBurst lengthens the warm-up of a probe whose quota starts exhausted, using at most about a
+// quarter of the simulation limit. The shortcut leaves the rate limiter a small burst allowance,
+// which must drain before a slight excess of load shows.
 func (c *Climb) outlastBurst(p *Probe) {
-	if p.Status == Missed || !slices.ContainsFunc(p.shortcuts, func(s shortcut) bool { return s.Effect == judge.Harms }) {
+	const requestsToDrain = 10_000 // a burst of 100 hides an excess of 1% for this many requests
+	if p.Status == Missed || !p.hasShortcut(judge.Harms) {
 		return
 	}
 	affordable := p.requests * float64(c.options.Work/4) / float64(max(1, p.work))
-	if warmUp := p.lengthFor(min(10_000, affordable)); warmUp > max(p.warmUp, p.Length) {
-		p.warmUp, p.wanted = warmUp, max(p.wanted, warmUp/2)
-		p.again()
+	if warmUp := p.lengthFor(min(requestsToDrain, affordable)); warmUp > max(p.warmUp, p.Length) {
+		p.warmUp = warmUp
+		p.wantedLength = max(p.wantedLength, warmUp/2)
+		p.invalidate()
 	}
 }
 
-// awaits returns a change that can still overturn the verdict of a probe. Timers matter only where
-// they have something to react to. Caches, and kinds without an outlook, are left to the drift of the runs.
-func (p *Probe) awaits(s *experiments.Scenario, ahead judge.Prospect, now sim.Time) judge.Pending {
+// pendingChange returns a future change in the pilot run that could still overturn the verdict of
+// p, or the zero value if there is none. Timers count only if they have something to react to. Cold
+// caches and kinds without an Outlook are ignored here; checkRunLength detects them as drift.
+func (p *Probe) pendingChange(s *experiments.Scenario, ahead judge.Prospect, now sim.Time) judge.Pending {
+	const explainsBacklog = 0.95 // at this utilisation a backlog is plain overload; heuristic
 	faulty := slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return f.IsAlways(s.Window) })
+	missedWithoutFault := p.Status == Missed && !faulty
+	metDespiteFault := p.Status == Met && faulty
 	for i, system := range s.Systems {
-		o, piles := ahead.Outlooks[i], p.piles == system.Name && p.busiest() < 0.95
-		// With all its shortcuts, or without any, a system can only do worse later.
-		if slow, ok := system.Options.(judge.Slow); ok && p.Status == Missed && !faulty &&
-			(slow.Shortcuts() != nil || slices.ContainsFunc(p.shortcuts, func(s shortcut) bool { return s.system == system.Name })) {
+		if missedWithoutFault && p.coveredByShortcuts(system) {
 			continue
 		}
-		provoked := faulty || piles || o.Metered || o.Short
-		expiryMatters := piles && o.ExpiresTo < s.Window.To || faulty && p.Status == Met && o.InStep > 0
+		o := ahead.Outlooks[i]
+		unexplainedBacklog := p.backlogIn == system.Name && p.busiest() < explainsBacklog
+		underPressure := faulty || unexplainedBacklog || o.Metered || o.Short
+		timersRun := o.Until > now && o.Until != sim.Never
+		backlogMayExpire := unexplainedBacklog && o.ExpiresTo < s.Window.To
+		faultMayBeMasked := metDespiteFault && o.InStep > 0
+		expiryMatters := backlogMayExpire || faultMayBeMasked
 		switch {
 		case o.Counting && o.InStep == 0:
 			return judge.Pending{Cause: judge.Counting, System: system.Name}
-		case o.Until > now && o.Until != sim.Never && provoked:
+		case timersRun && underPressure:
 			return judge.Pending{Cause: judge.Reacting, System: system.Name, Until: o.Until}
 		case o.ExpiresTo > now && expiryMatters:
 			return judge.Pending{Cause: judge.Expiring, System: system.Name, Until: o.ExpiresTo}
 		}
 	}
-	if pending := ahead.Pending(judge.Counting); s.System(pending.System) == nil { // a fault, or a policy of a caller
+	if pending := ahead.Pending(judge.Counting); s.System(pending.System) == nil { // a fault, or a caller's policy
 		return pending
 	}
 	return judge.Pending{}
 }
 
-// drainMax is how long a run may go on for the sake of work that waits.
+// coveredByShortcuts reports whether the slow changes of a system are handled by shortcuts. A probe
+// that missed has already had those that could help, so waiting longer cannot save it.
+func (p *Probe) coveredByShortcuts(system experiments.Placed) bool {
+	slow, ok := system.Options.(judge.Slow)
+	if !ok {
+		return false
+	}
+	return slow.Shortcuts() != nil || slices.ContainsFunc(p.shortcuts, func(s shortcut) bool { return s.system == system.Name })
+}
+
+// drainMax is the longest that a run may continue after its measured window to let asynchronous
+// work finish. The value is a heuristic.
 const drainMax = time.Hour
 
-// longerDrain returns the next time to try.
+// longerDrain returns the next drain time to try. It grows geometrically, so drainMax is reached
+// within four attempts.
 func longerDrain(s *experiments.Scenario) time.Duration {
 	return min(drainMax, max(time.Minute, 4*s.Window.Drain))
 }
 
-// overload says why a probe is Overloaded.
+// overload returns the sentence that explains why p is Overloaded.
 func (p *Probe) overload() string {
-	where := p.piles
+	where := p.backlogIn
 	if len(p.Busy) > 0 {
 		where = cmp.Or(where, p.Busy[0].System)
 	}

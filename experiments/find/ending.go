@@ -11,19 +11,23 @@ import (
 	"nines/sim"
 )
 
-// unfinished returns a Caveat if a run of the scenario ends before its story does. No steady load
-// has the single surges and faults, the scripts or the loads that end, so nothing else would tell.
+// unfinished repeats the first run of s, and returns a caveat if it ends too early to show the
+// outcome: work is still queued, most requests still fail, or a quota, autoscaler or stock is still
+// changing. The steady-state check cannot catch this, because it excludes one-off surges and
+// faults, scripts, and workloads that end.
 func unfinished(s experiments.Scenario, goals []Goal, o Options) caveat.List {
-	passes := slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return ends(l, &s) || l.Open != nil && l.Open.Surges != nil })
-	strikes := slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return isOnce(f, &s) })
-	episodic := passes || strikes || slices.ContainsFunc(goals, func(g Goal) bool { return g.episodic(&s) })
-	if len(s.Loads) == 0 || !episodic || o.stopped() != nil {
+	transientLoad := slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return ends(l, &s) || l.Open != nil && l.Open.Surges != nil })
+	oneOffFault := slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return isOnce(f, &s) })
+	transient := transientLoad || oneOffFault
+	lengthMatters := transient || slices.ContainsFunc(goals, func(g Goal) bool { return g.dependsOnRun(&s) })
+	needsCheck := len(s.Loads) > 0 && lengthMatters
+	if !needsCheck || o.stopped() != nil {
 		return nil
 	}
 	judge.Follow(&s)
 	w := s.Build(sim.Options{Seed: o.Seed, Interrupted: o.Interrupted})
 	defer w.Engine.Close()
-	if w.Engine.Run(s.Window.To) != nil { // the verdict rests on this very run, so this is an interruption
+	if w.Engine.Run(s.Window.To) != nil { // the same run succeeded before, so this is an interruption
 		return nil
 	}
 	ahead := judge.Look(w, 0)
@@ -34,19 +38,23 @@ func unfinished(s experiments.Scenario, goals []Goal, o Options) caveat.List {
 		return caveat.List{caveat.About(caveat.Unfinished, "measure."+key, sim.FormatDuration(s.Window.Length()), state)}
 	}
 	left := judge.BacklogOf(w, 0)
-	if left.Undone() > 0.01 {
+	if left.Undone() > inFlightMax {
 		return only(fmt.Sprintf("%.0f%% of the work is still queued in %s", 100*left.Undone(), judge.QuotedSystem(left.System)), "drain")
-	} else if (passes || strikes) && endsFailing(w.Observe()) {
+	}
+	if transient && endsFailing(w.Observe()) {
 		return only("most requests still fail", "to")
 	}
 	for i, system := range s.Systems {
 		if o := ahead.Outlooks[i]; o.Counting && o.Metered {
 			return only(judge.QuotedSystem(system.Name)+" has not reached a steady state", "to")
 		}
-		atItsEnd := func(g Goal) bool {
+		isOversold := func(g Goal) bool {
 			return g.Expression.Args["system"] == system.Name && g.Expression.Measure.Name == "oversold"
 		}
-		if stocked, ok := w.Systems[i].Instance.(judge.Stocked); ok && slices.ContainsFunc(goals, atItsEnd) && !soldOut(stocked) {
+		// Overselling can happen only when the stock runs out.
+		stocked, hasStock := w.Systems[i].Instance.(judge.Stocked)
+		mustSellOut := hasStock && slices.ContainsFunc(goals, isOversold)
+		if mustSellOut && !soldOut(stocked) {
 			return only(judge.QuotedSystem(system.Name)+" has not sold out", "to")
 		}
 	}
@@ -59,9 +67,9 @@ func soldOut(system judge.Stocked) bool {
 	return len(taken) == 0 || slices.Max(slices.Collect(maps.Values(taken))) >= stock
 }
 
-// endsFailing tells whether most of the last requests of some load have failed.
+// endsFailing reports whether more than half of the last requests of some workload failed.
 func endsFailing(seen *experiments.Observation) bool {
-	const last = 20
+	const last = 20 // heuristic: enough that a few random errors are no majority
 	for _, l := range seen.Loads {
 		failed := 0
 		for _, e := range l.Operations[max(0, len(l.Operations)-last):] {

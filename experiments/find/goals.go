@@ -16,14 +16,17 @@ import (
 	"nines/sim/words"
 )
 
-// wanted are the goals before a design has decoded them.
+// wanted holds the goals of a search as text. They can be decoded only together with a design,
+// because they name its systems and workloads.
 type wanted struct {
-	written []*document.Node
-	given   int      // so many first ones are the user's; the others are the scenario's rules on losses
-	skipped []string // its other rules
+	written []*document.Node // the user's goals, then the scenario's invariants against data loss
+	given   int              // how many of written are the user's
+	skipped []string         // the scenario's other expectations, which are not checked
 }
 
-// goals returns what is wanted of some designs. yearly tells whether the faults of one count only over a year.
+// goals collects the goals from the options or, if these have none, from the file's expectations.
+// The function yearly reports whether a design's faults are evaluated only over a year, not in
+// ordinary runs.
 func (o Options) goals(file *experiments.File, designs []*experiments.Scenario, yearly func(*experiments.Scenario) bool) (w wanted, err error) {
 	texts, err := o.spelledOut(file, designs, yearly)
 	if err != nil {
@@ -46,8 +49,8 @@ func (o Options) goals(file *experiments.File, designs []*experiments.Scenario, 
 	return w, nil
 }
 
-// spelledOut turns each bare percentage into a goal for the yield, and one for the fulfilled share
-// if that can differ in some design.
+// spelledOut returns o.Goals with each bare percentage expanded into a goal on yield. It adds the
+// same goal on fulfilled if the two measures can differ in some design.
 func (o Options) spelledOut(file *experiments.File, designs []*experiments.Scenario, yearly func(*experiments.Scenario) bool) (texts []string, err error) {
 	var open []string
 	for _, l := range file.Variants[0].Loads {
@@ -57,9 +60,11 @@ func (o Options) spelledOut(file *experiments.File, designs []*experiments.Scena
 	}
 	builtIn := judge.IsFulfilled(experiments.Expression{Measure: o.Registry.Measure("fulfilled", nil)})
 	differs := builtIn && slices.ContainsFunc(designs, func(s *experiments.Scenario) bool {
-		// A year counts the writes that a store loses as events, and not in the share.
-		loses := len(s.Faults) > 0 && !yearly(s) && !s.Long() && slices.ContainsFunc(judge.Stores(s), func(lost experiments.Expression) bool { return lost.Measure.Histories })
-		return loses || slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return l.Open != nil && !l.Flood && judge.Differs(s, l.Name) })
+		// Lost writes lower fulfilled only in runs that record histories. A year reports them separately.
+		faultsInRecordedRuns := len(s.Faults) > 0 && !yearly(s) && !s.Long()
+		loses := faultsInRecordedRuns && slices.ContainsFunc(judge.Stores(s), func(lost experiments.Expression) bool { return lost.Measure.Histories })
+		mayStayIncomplete := func(l experiments.Load) bool { return l.Open != nil && !l.Flood && judge.Differs(s, l.Name) }
+		return loses || slices.ContainsFunc(s.Loads, mayStayIncomplete)
 	})
 	for _, text := range o.Goals {
 		_, bare := formula.Quantity(text)
@@ -77,16 +82,19 @@ func (o Options) spelledOut(file *experiments.File, designs []*experiments.Scena
 	return texts, nil
 }
 
-// addRules adds the rules on losses that all variants have. A goal on the same measure replaces a rule.
+// addRules adds the invariants against data loss that all variants share, and records the other
+// expectations as skipped. A user's goal on the same measure takes precedence.
 func (w *wanted) addRules(variants []*experiments.Scenario) {
 	for _, s := range variants {
 		for _, x := range s.Expectations {
 			lacks := func(other *experiments.Scenario) bool {
 				return !slices.ContainsFunc(other.Expectations, func(y experiments.Expectation) bool { return y.Text == x.Text })
 			}
+			sameMeasure := func(n *document.Node) bool { return n.Text == x.Text || strings.HasPrefix(n.Text, x.Expression.Text) }
+			forbidsLoss := judge.IsNever(x) && judge.IsLoss(x.Expression)
 			switch {
-			case slices.ContainsFunc(w.written, func(n *document.Node) bool { return n.Text == x.Text || strings.HasPrefix(n.Text, x.Expression.Text) }):
-			case judge.IsNever(x) && judge.IsLoss(x.Expression) && !slices.ContainsFunc(variants, lacks):
+			case slices.ContainsFunc(w.written, sameMeasure): // already a goal
+			case forbidsLoss && !slices.ContainsFunc(variants, lacks):
 				w.written = append(w.written, document.NewText(x.Text))
 			default:
 				w.skipped = words.Once(w.skipped, x.Text)
@@ -95,7 +103,7 @@ func (w *wanted) addRules(variants []*experiments.Scenario) {
 	}
 }
 
-// of returns the goals as a design has decoded them.
+// of returns the goals of a design that was decoded with w.written as its expectations.
 func (w wanted) of(design *experiments.File, zone float64) (goals []Goal) {
 	for i, x := range design.Variants[0].Expectations {
 		goals = append(goals, Goal{Expectation: x, zone: zone, own: i >= w.given})
@@ -103,36 +111,47 @@ func (w wanted) of(design *experiments.File, zone float64) (goals []Goal) {
 	return goals
 }
 
-func (g Goal) follows() bool { return judge.IsFulfilled(g.Expression) }
+func (g Goal) isFulfilled() bool { return judge.IsFulfilled(g.Expression) }
 
-// ofFault tells whether a goal is about a part of the scenario's own runs.
-func (g Goal) ofFault() bool {
+// namesFault reports whether g is tied to one fault, as yield(users, during cut) is.
+func (g Goal) namesFault() bool {
 	return g.Expression.Args["when"] != "" || g.Expression.Args["fault"] != ""
 }
 
-// lasts tells whether a goal is about all times, so that rare faults count. A chance and a mean
-// time to failure say themselves which time they are about.
-func (g Goal) lasts() bool {
+// isLongTerm reports whether g must hold indefinitely, so that rare faults count. A probability and
+// a mean time between failures do not: they define their own time horizon.
+func (g Goal) isLongTerm() bool {
 	unit := g.Expression.Unit()
-	return !g.ofFault() && unit != experiments.Chance && unit != experiments.Between
+	return !g.namesFault() && unit != experiments.Chance && unit != experiments.Between
 }
 
-// available tells whether a goal is one for the availability of whole loads.
+// available reports whether g is an availability goal: a lower bound on yield or fulfilled of whole
+// workloads, with no further arguments. Package year estimates these directly.
 func (g Goal) available() bool {
 	e := g.Expression
-	return g.AtLeast() && (e.Measure.Name == "yield" || g.follows()) && e.Text == e.Measure.Name+"("+e.Args["load"]+")"
+	isAvailability := e.Measure.Name == "yield" || g.isFulfilled()
+	unfiltered := e.Text == e.Measure.Name+"("+e.Args["load"]+")"
+	return g.AtLeast() && isAvailability && unfiltered
 }
 
-// sameTarget tells whether two goals are what a bare percentage stands for.
+// sameTarget reports whether a and b set the same availability for the same workloads, as the two
+// goals from a bare percentage do.
 func sameTarget(a, b Goal) bool {
-	return a.available() && b.available() && a.Value == b.Value && a.Expression.Args["load"] == b.Expression.Args["load"]
+	if !a.available() || !b.available() {
+		return false
+	}
+	return a.Value == b.Value && a.Expression.Args["load"] == b.Expression.Args["load"]
 }
 
-// unfulfilled returns a Caveat if no goal is about the fulfilled share, and that of a load is
-// worse than the yield. The last few operations of any run may still wait.
+// inFlightMax is the share of the work that may be unfinished at the end of a run without causing a
+// caveat. Even a healthy run ends with a few operations in flight. The value is a heuristic.
+const inFlightMax = 0.01
+
+// unfulfilled returns a caveat if no goal is on fulfilled, and a workload's fulfilled is unknown or
+// clearly worse than its yield. The argument yield is used if the runs did not measure it.
 func unfulfilled(goals []Goal, s *experiments.Scenario, runs []run.Run, yield float64) caveat.List {
 	for i, m := range s.Measures {
-		if !judge.IsFulfilled(m) || slices.ContainsFunc(goals, Goal.follows) {
+		if !judge.IsFulfilled(m) || slices.ContainsFunc(goals, Goal.isFulfilled) {
 			continue
 		}
 		share, open := pooled(runs, i)
@@ -141,31 +160,39 @@ func unfulfilled(goals []Goal, s *experiments.Scenario, runs []run.Run, yield fl
 		}
 		if slices.ContainsFunc(runs, func(r run.Run) bool { return r.Quantities[i].Unknown }) {
 			return caveat.List{caveat.About(caveat.Unfulfilled, m.Text, "But "+m.Text+" is unknown. This happens, for example, if nearly all requests are declined.")}
-		} else if worse(share+min(open, 0.01), yield) {
+		} else if worse(share+min(open, inFlightMax), yield) {
 			return onlyFulfilled(m.Text, share)
 		}
 	}
 	return nil
 }
 
-// pooled returns a share over all runs, and the share that still waits. Both are NaN without any operation.
+// pooled returns the share that the measure in the given column has over all runs, and the share of
+// operations that are unfinished. Both are NaN if there were no operations.
 func pooled(runs []run.Run, column int) (share, open float64) {
 	var all float64
 	for _, r := range runs {
 		q := r.Quantities[column]
-		share, open, all = share+float64(q.Num), open+float64(q.Open), all+float64(q.Den)
+		share += float64(q.Num)
+		open += float64(q.Open)
+		all += float64(q.Den)
 	}
 	return share / all, open / all
 }
 
-func worse(fulfilled, yield float64) bool { return 1-fulfilled > 1.1*(1-yield) }
+// worse reports whether clearly more requests were left incomplete than failed outright.
+func worse(fulfilled, yield float64) bool {
+	const margin = 1.1 // heuristic: a smaller difference is not worth a caveat
+	return 1-fulfilled > margin*(1-yield)
+}
 
 func onlyFulfilled(measure string, share float64) caveat.List {
 	finding := fmt.Sprintf("But %s is only %s: some requests get a successful response, but their work is not completed.", measure, percent(share))
 	return caveat.List{caveat.About(caveat.Unfulfilled, measure, finding)}
 }
 
-// percent shows two digits of what is missing from a share, and more if it is near a limit.
+// percent formats a share with two significant digits of its distance from 100%. It adds digits if
+// rounding would move the value onto or across one of the limits.
 func percent(share float64, limits ...float64) string {
 	decimals := 0
 	for missing := 1 - share; missing > 0 && missing < 0.1; missing *= 10 {

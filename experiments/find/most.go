@@ -31,23 +31,26 @@ type Limit struct {
 	Next   *Probe   // the lowest that misses them or cannot be run; may be nil
 	Probes []*Probe // by value
 
-	LeftOut []string // faults that no goal is about: those that strike once, and rare risks if all goals are mean times or WithoutRisks is set
-	Remarks []string
+	// LeftOut names the faults that the search excluded: one-off faults, and also rare faults if
+	// WithoutRisks is set or all goals are on mean times.
+	LeftOut []string
+	Remarks []string    // the caveats of the whole search, as sentences
 	Caveats caveat.List // Remarks as values; each probe has its own
-	Guesses []string    // the paths of the guessed values of systems, on which the limit rests
+	Guesses []string    // paths of the systems' settings that are marked as guesses
 
-	// Doubt says why Best or Next has only the verdict of short runs. The Status is then Undecided.
+	// Doubt says why the verdict of Best or Next could not be confirmed for the long term. If it is
+	// set, Status is Undecided.
 	Doubt   string
-	Why     string   // Next is missed, or a value is undecided, if the numbers do not show it
-	Skipped []string // the scenario's own rules that were not judged
+	Why     string   // why Next is missed or a value is undecided, if the estimates do not show it
+	Skipped []string // the scenario's expectations that were not checked
 
-	Remedy Remedy // empty unless the Status is Undecided without a Doubt, which names its own
+	Remedy Remedy // set if Status is Undecided and Doubt is empty; a Doubt includes its own advice
 }
 
 // Unmodelled tells that no value was tried, because a setting selects an architecture that the model lacks.
 func (l *Limit) Unmodelled() bool { return l.Caveats.Only(caveat.OtherArchitecture) != nil }
 
-// Remedy is what may decide a search.
+// Remedy is what the user can change to get a verdict from an undecided search.
 type Remedy string
 
 // For LongerRuns, the Why of a Limit names the setting.
@@ -56,32 +59,29 @@ const (
 	LongerRuns   Remedy = "longerRuns"
 )
 
-// Climb is the search for a Limit. It takes a higher value to be no better than a lower one.
+// Climb is the search for a Limit: a bisection in which each comparison is a statistical test. It
+// assumes that a higher value never performs better than a lower one.
+//
+// The search keeps a bracket: the lowest value that misses the goals, and the highest value below
+// it that meets them. It narrows the bracket with short, cheap runs (see choose), and then confirms
+// both ends with expensive ones (see confirm). If that overturns a verdict, the bisection resumes.
 type Climb struct {
 	options Options
 	file    *experiments.File
 	variant *experiments.Scenario
-	goals   []*document.Node
-	limit   Limit
-	start   float64
-	whole   bool    // the path takes no fractions
-	steady  *steady // nil: the runs are as the scenario says
-	done    int64   // work
+	goals   []*document.Node // limit.Goals as text, in the same order
+	limit   Limit            // the result so far
+	start   float64          // the first value to try
+	integer bool             // the path accepts only whole numbers
+	steady  *steady          // nil if the scenario is run as written
+	done    int64            // simulated events so far, counted against options.Work
 
-	risks       []string // the faults that are too rare for runs
-	overYears   bool     // a value must also pass a year with them
-	misled      bool     // the long run has overturned a verdict, so each end is confirmed at once
-	metastable  bool     // runs of some value have collapsed at random
-	answersOnly bool     // work that piles up behind the answers is no overload
+	risks       []string // the faults that are too rare to occur in ordinary runs
+	overYears   bool     // a value must also meet the goals over a year with those faults
+	overturned  bool     // confirm has reversed a verdict, so each new end is confirmed at once
+	metastable  bool     // at some value, some runs collapsed and others did not
+	ignoreAsync bool     // a growing backlog of asynchronous work does not count as overload
 }
-
-const (
-	apartWanted = 1.04 // Next over Best
-	apartMax    = 1.05
-	apartRough  = 1.15
-	apartLeast  = 1.01 // of two probes
-	stepsDown   = 10
-)
 
 var numberWithUnit = regexp.MustCompile(`^(\d+\.?\d*(?:e\d+)?)(\D*)$`)
 
@@ -89,10 +89,13 @@ var numberWithUnit = regexp.MustCompile(`^(\d+\.?\d*(?:e\d+)?)(\D*)$`)
 // value that the variant has. Of the options, Vary, Variant, Cost and Rescue are not used,
 // and a Work of 0 means 48 seconds of two cores. All its errors are the user's.
 func Most(file *experiments.File, variant *experiments.Scenario, path string, o Options) (*Climb, error) {
-	o.Cost, o.Variant, o.Work = "", variant.Name, cmp.Or(o.Work, 48*year.WorkPerSecond)
+	const defaultWork = 48 * year.WorkPerSecond // the least that New allows a search by default
+	o.Cost, o.Variant = "", variant.Name
+	o.Work = cmp.Or(o.Work, defaultWork)
 	o.AssumeRates = false
 	c := &Climb{options: o, file: file, variant: variant, limit: Limit{Variant: variant.Name, Path: path}}
-	wanted, wrongGoal := o.goals(file, []*experiments.Scenario{variant}, func(s *experiments.Scenario) bool { return len(rareRisks(s)) == len(s.Faults) })
+	allFaultsRare := func(s *experiments.Scenario) bool { return len(rareRisks(s)) == len(s.Faults) }
+	wanted, wrongGoal := o.goals(file, []*experiments.Scenario{variant}, allFaultsRare)
 	if err := cmp.Or(c.readStart(), wrongGoal); err != nil {
 		return nil, err
 	}
@@ -105,20 +108,23 @@ func Most(file *experiments.File, variant *experiments.Scenario, path string, o 
 		return nil, first.Err
 	}
 	for _, x := range wanted.of(first.File, o.Zone) {
-		if x.Not || x.Relation == "=" && x.Value != 0 && x.Value != 1 {
+		twoSided := x.Relation == "=" && x.Value != 0 && x.Value != 1 // "= 0" and "= 100%" act as bounds
+		if x.Not || twoSided {
 			return nil, fmt.Errorf("%q cannot be a goal for --most: want an upper or lower bound, such as 'latency(users, p99) < 200ms'", x.Text)
 		}
 		c.limit.Goals = append(c.limit.Goals, x)
-		if x.lasts() {
+		if x.isLongTerm() {
 			c.risks = rareRisks(variant)
 		}
 	}
-	c.whole = c.limit.Unit == "" && c.start == math.Trunc(c.start) && c.candidate(c.start+0.5, nil).Err != nil && c.candidate(c.start-0.5, nil).Err != nil
+	c.integer = c.rejectsFractions()
 	c.plan()
-	// A mean time does not add up over a year. If nothing else is asked, the answer names the risks as left out.
-	c.overYears = c.risks != nil && !o.WithoutRisks && (c.steady == nil || slices.ContainsFunc(c.limit.Goals, func(g Goal) bool {
+	// A steady-state search whose goals are all on mean times skips the year, and reports the rare
+	// faults as excluded.
+	onlyMeanTimes := c.steady != nil && !slices.ContainsFunc(c.limit.Goals, func(g Goal) bool {
 		return !g.Expression.Unit().Time() || g.Expression.Args["percentile"] != ""
-	}))
+	})
+	c.overYears = c.risks != nil && !o.WithoutRisks && !onlyMeanTimes
 	if !c.overYears {
 		c.limit.LeftOut = append(c.limit.LeftOut, c.risks...)
 	}
@@ -128,7 +134,17 @@ func Most(file *experiments.File, variant *experiments.Scenario, path string, o 
 // Start returns the value that the variant has, in the Unit of the limit.
 func (c *Climb) Start() float64 { return c.start }
 
-// readStart finds the value and the unit of the path.
+// rejectsFractions reports whether the path takes only whole numbers. It asks the decoder, on both
+// sides of the starting value, because one side may be out of range.
+func (c *Climb) rejectsFractions() bool {
+	if c.limit.Unit != "" || c.start != math.Trunc(c.start) {
+		return false
+	}
+	return c.candidate(c.start+0.5, nil).Err != nil && c.candidate(c.start-0.5, nil).Err != nil
+}
+
+// readStart sets the starting value and its unit from the scenario, and resolves synonyms in the
+// path. A value of 0 becomes 1, because the search moves by multiplying.
 func (c *Climb) readStart() error {
 	n, path := c.variant.Resolved, c.limit.Path
 	meant, isMean := c.options.meant(n, path)
@@ -145,7 +161,8 @@ func (c *Climb) readStart() error {
 		for _, e := range n.Entries {
 			known = append(known, e.Key.Text)
 		}
-		if n = n.Get(step); n == nil && i > 1 && steps[0] == "systems" && steps[2] == "settings" {
+		inProductSettings := i > 1 && steps[0] == "systems" && steps[2] == "settings"
+		if n = n.Get(step); n == nil && inProductSettings {
 			return c.startAtSetting()
 		} else if n == nil {
 			return fmt.Errorf("--most %s: %s\nthe search begins at the value in the scenario; provide one with --set", path, document.MissingText("key", step, known))
@@ -165,7 +182,8 @@ func (c *Climb) readStart() error {
 	return nil
 }
 
-// startAtSetting is readStart for a setting that the scenario spells in another way, or leaves at its default.
+// startAtSetting is readStart for a product's setting that the scenario spells differently or
+// leaves at its default.
 func (c *Climb) startAtSetting() error {
 	design, err := decode.Design(c.file, c.variant.Name, nil, nil, c.options.Registry)
 	if err == nil {
@@ -177,11 +195,12 @@ func (c *Climb) startAtSetting() error {
 	return nil
 }
 
-// candidate decodes the variant with a value, and further changes. Only the goals are measured.
+// candidate decodes the variant with the path set to value, and with more changes applied. To save
+// time, it measures only what the goals need.
 func (c *Climb) candidate(value float64, more []document.Entry) *Candidate {
 	change := document.NewEntry(c.limit.Path, document.NewText(strconv.FormatFloat(value, 'f', -1, 64)+c.limit.Unit))
 	changes := slices.Clip(more)
-	if c.limit.Path != "" { // see bySteadyLoad
+	if c.limit.Path != "" { // the climb inside a bySteadyLoad may have no path
 		changes = append(changes, change)
 	}
 	changes = append(changes, document.NewEntry("measure.report", document.NewList()))
@@ -196,7 +215,8 @@ func (c *Climb) candidate(value float64, more []document.Entry) *Candidate {
 // sim.ErrInterrupted, the result has what was known before.
 func (c *Climb) Run() (*Limit, error) { return c.Watch(func(*Limit) {}) }
 
-// Watch is Run that tells the ends of what is known before each step. They are not confirmed yet, so their Status is Undecided.
+// Watch is like Run, but calls tell with the current bracket before each step. The ends are not
+// confirmed yet, so the Limit passed to tell is always Undecided.
 func (c *Climb) Watch(tell func(*Limit)) (*Limit, error) {
 	if unmodelled := judge.Unmodelled(c.variant); unmodelled != nil {
 		c.add(c.start)
@@ -205,17 +225,8 @@ func (c *Climb) Watch(tell func(*Limit)) (*Limit, error) {
 		return &c.limit, nil
 	}
 	for {
-		p, step := c.unconfirmed(), c.confirm
-		// A costly search must not use up its work near a limit that holds only until the systems have settled.
 		best, next, _ := c.bracket()
-		early := c.narrow(best, next, apartRough) && p == best && c.steady != nil && (!p.awaited || p.outdated) && c.done > c.options.Work/4
-		if p == nil || !c.misled && !early {
-			if open := c.choose(); open != nil && c.steady == nil {
-				p, step = open, c.lookAtEpisode
-			} else if open != nil {
-				p, step = open, c.look
-			}
-		}
+		p, step := c.nextStep()
 		if p == nil {
 			return c.result(), c.options.stopped()
 		}
@@ -231,147 +242,14 @@ func (c *Climb) Watch(tell func(*Limit)) (*Limit, error) {
 	}
 }
 
-// bracket returns the two ends of what is known, and the probes between them.
-func (c *Climb) bracket() (best, next *Probe, between []*Probe) {
-	for _, p := range c.limit.Probes {
-		switch {
-		case p.Status == Missed, p.Err != nil && p.Value > c.start:
-			return best, p, between
-		case p.Status == Met:
-			best, between = p, nil
-		default:
-			between = append(between, p)
-		}
-	}
-	return best, nil, between
-}
-
-// narrow tells whether two ends are near enough. It is not worth much to know where exactly
-// values can no longer be run.
-func (c *Climb) narrow(best, next *Probe, apart float64) bool {
-	if best == nil || next == nil {
-		return false
-	} else if next.Err != nil && strings.HasSuffix(c.limit.Path, ".open") {
-		apart = 4
-	}
-	return next.Value <= apart*best.Value || c.whole && next.Value == best.Value+1
-}
-
-// choose returns the probe for the next look. A value at the very limit is never decided, so
-// two are open at a time: one of them is always well off the limit.
-func (c *Climb) choose() *Probe {
-	best, next, between := c.bracket()
-	switch {
-	case c.limit.Probes == nil:
-		return c.add(c.start)
-	case c.narrow(best, next, apartWanted), c.done >= c.options.Work:
-		return nil
-	}
-	open := slices.DeleteFunc(slices.Clone(between), func(p *Probe) bool {
-		return p.Err != nil || p.stuck || c.done+c.cost(p) > c.options.Work
-	})
-	if best == nil && len(between) >= 4 && !slices.ContainsFunc(between, func(p *Probe) bool { return !p.stuck }) && between[0].Value < c.start/4 {
-		return nil // no run can judge the goal, whatever the value
-	}
-	if len(open) < 2 {
-		if p := c.add(c.another(best, next, between)); p != nil {
-			return p
-		}
-	}
-	if len(open) == 0 {
-		return nil
-	}
-	return slices.MinFunc(open, func(a, b *Probe) int { return cmp.Compare(c.toDecide(a), c.toDecide(b)) })
-}
-
-// toDecide guesses the work until a verdict. A goal in the middle half of an interval is several
-// doublings away from one.
-func (c *Climb) toDecide(p *Probe) int64 {
-	for i, e := range p.Estimates {
-		if math.Abs(c.limit.Goals[i].excess(e.Value)) < (e.High-e.Low)/4 && p.Runs > steadyFirst {
-			return 8 * c.cost(p)
-		}
-	}
-	return c.cost(p)
-}
-
-// another returns a value that may move an end of the bracket, or 0.
-func (c *Climb) another(best, next *Probe, between []*Probe) float64 {
-	all := c.limit.Probes
-	lowest, highest := all[0], all[len(all)-1]
-	idle := len(all) >= 3 && lowest.busiest() < 0.02 // less load cannot help
-	atBottom := idle || len(all) >= stepsDown || c.whole && lowest.Value == 1
-	switch {
-	case best == nil && lowest.stuck && lowest.Status == Undecided && len(all) < 4: // more load would tell no more
-		return lowest.Value / 4
-	case next == nil && highest.Err == nil && !strings.HasPrefix(c.limit.Path, "load."):
-		return 2 * highest.Value
-	case next == nil && highest.Err == nil:
-		return highest.Value * max(1.3, min(1.05/highest.busiest(), 8))
-	case best == nil && lowest.Err == nil && !atBottom:
-		return lowest.Value / 4
-	}
-	from, to := best, next
-	if between != nil {
-		first, last := between[0], between[len(between)-1]
-		if to = first; best == nil || next != nil && next.Value/last.Value > first.Value/best.Value {
-			from, to = last, next
-		}
-	}
-	if from == nil || to == nil || to.Value < apartLeast*from.Value {
-		return 0
-	}
-	return math.Sqrt(from.Value * to.Value)
-}
-
-// add makes a probe at about a value. It returns nil if that is 0 or has been tried.
-func (c *Climb) add(value float64) *Probe {
-	if value == 0 {
-		return nil
-	}
-	if c.limit.Probes != nil {
-		value, _ = strconv.ParseFloat(strconv.FormatFloat(value, 'g', 3, 64), 64)
-	}
-	find := func(p *Probe, value float64) int { return cmp.Compare(p.Value, value) }
-	if c.whole {
-		value = max(1, math.Round(value))
-		if _, tried := slices.BinarySearchFunc(c.limit.Probes, value, find); tried {
-			value++
-		}
-	}
-	i, tried := slices.BinarySearchFunc(c.limit.Probes, value, find)
-	if tried {
-		return nil
-	}
-	p := &Probe{Candidate: c.candidate(value, nil), Value: value}
-	p.Status = Untried
-	c.limit.Probes = slices.Insert(c.limit.Probes, i, p)
-	return p
-}
-
-// unconfirmed returns an end of the bracket that has only the verdict of short runs, if its next
-// step fits the budget. Where nothing else is missing for an answer, half as much again is allowed.
-func (c *Climb) unconfirmed() *Probe {
-	best, next, between := c.bracket()
-	room := c.options.Work + year.WorkMin - c.done
-	if c.narrow(best, next, apartMax) || best == nil && between == nil {
-		room += c.options.Work / 2
-	}
-	for _, p := range []*Probe{best, next} {
-		if p != nil && !c.confirmed(p) && room > 0 && (!c.tooShort(p) || c.cost(p) <= room) {
-			return p
-		}
-	}
-	return nil
-}
-
-// explain gives a limit its reasons, and withdraws a verdict that the long run has not confirmed.
+// explain fills in the Doubt, Remedy, Why and caveats of l. It makes l Undecided if an end of the
+// bracket is unconfirmed.
 func (c *Climb) explain(l *Limit, between []*Probe) {
 	for _, p := range []*Probe{l.Best, l.Next} {
 		if p == nil || p.Err != nil {
 			continue
 		}
-		if l.Doubt = cmp.Or(l.Doubt, p.doubt); !c.confirmed(p) {
+		if l.Doubt = cmp.Or(l.Doubt, p.whyUnconfirmed); !c.confirmed(p) {
 			l.Doubt = cmp.Or(l.Doubt, "The search ended before longer runs could confirm the result. A larger --budget may decide it.")
 		}
 	}
@@ -385,31 +263,34 @@ func (c *Climb) explain(l *Limit, between []*Probe) {
 	if l.Status == Undecided && l.Doubt == "" {
 		l.Remedy = LargerBudget
 		if p != nil {
-			l.Remedy = cmp.Or(p.found.remedy, l.Remedy)
+			l.Remedy = cmp.Or(p.steadyFinding.remedy, l.Remedy)
 		}
 	}
 	if p != nil {
-		if l.Why = p.Why(); p.Overloaded && p.piles != "" {
+		if l.Why = p.Why(); p.Overloaded && p.backlogIn != "" {
 			l.Why = p.overload()
 		}
 		if l.Why != "" {
 			l.Why = "At " + p.Settings[0].Text + ": " + l.Why
 		}
 	}
-	if p = l.Best; p != nil && c.steady == nil && !p.Estimates[0].Computed {
-		p.uncounted = joinCaveats(p.uncounted, unfinished(*p.File.Variants[0], l.Goals, c.options))
+	bestRanAsWritten := l.Best != nil && c.steady == nil && !l.Best.Estimates[0].Computed
+	if bestRanAsWritten {
+		l.Best.uncounted = joinCaveats(l.Best.uncounted, unfinished(*l.Best.File.Variants[0], l.Goals, c.options))
 	}
 	if p = cmp.Or(l.Best, l.Next); p != nil {
 		l.remark(p.assumed()...)
 	}
 }
 
+// result turns the current bracket into a Limit with its verdict and caveats.
 func (c *Climb) result() *Limit {
 	l := c.limit
 	best, next, between := c.bracket()
-	switch l.Best, l.Next, l.Status = best, next, Undecided; {
-	case next == nil || next.Err != nil:
-	case c.narrow(best, next, apartMax):
+	l.Best, l.Next, l.Status = best, next, Undecided
+	switch {
+	case next == nil || next.Err != nil: // no value is known to miss the goals
+	case c.narrow(best, next, ratioMax):
 		l.Status = Met
 	case best == nil && !slices.ContainsFunc(between, func(p *Probe) bool { return p.Err == nil }):
 		l.Status = Missed
@@ -422,7 +303,8 @@ func (c *Climb) result() *Limit {
 		p.gatherCaveats()
 	}
 	for _, p := range l.Probes {
-		if next != nil && p.Status == Met && p.Value > next.Value {
+		aboveLimit := next != nil && p.Value > next.Value
+		if aboveLimit && p.Status == Met {
 			l.remark(caveat.About(caveat.NotMonotonic, l.Path, p.Settings[0].Text))
 			break
 		}

@@ -15,15 +15,15 @@ import (
 	"nines/sim"
 )
 
-// Price is what is known of a cost that has measures in it.
+// Price is the estimate of a cost whose formula contains measures, such as utilisation(web).
 type Price struct {
 	stats.Interval          // at 95%; N counts runs, and is 0 while the cost is unknown
-	Remarks        []string // what the number leaves out
+	Remarks        []string // caveats of the estimate, as sentences
 
 	remarks     caveat.List    // Remarks as values
-	bounds      stats.Interval // by which it is compared
-	byRun       []float64      // each run's part in it, for paired comparisons; nil if runs have none
-	work, looks int64
+	bounds      stats.Interval // the wider confidence interval that comparisons use
+	byRun       []float64      // one value per run, for paired comparisons; may be nil (see byMeasures.parts)
+	work, looks int64          // simulated events and calls of meter.read so far
 }
 
 // Unpriced tells whether the cost is measured, and the candidate has not been run for it.
@@ -31,20 +31,21 @@ func (c *Candidate) Unpriced() bool { return c.Price != nil && c.Price.N == 0 }
 
 // meter measures the cost of one candidate.
 type meter interface {
-	// read doubles the runs. The bounds have the given confidence. fresh is the part of the
-	// work that no goal had done before.
+	// read doubles the number of runs and returns the new estimate, with bounds at the given
+	// confidence. fresh is the work of the runs that had not already been made for a goal.
 	read(confidence float64) (p Price, fresh int64, err error)
 }
 
-// byMeasures computes a cost from ordinary replications.
+// byMeasures is the meter that computes a cost from ordinary runs, which it shares with the goals.
 type byMeasures struct {
 	byRuns
-	measures []experiments.Expression
-	compute  func(values []float64) float64
-	runs     int64
+	measures []experiments.Expression       // those in the cost formula
+	compute  func(values []float64) float64 // evaluates the formula, given one value per measure
+	runs     int64                          // used by the last read
 }
 
-// metered returns the meter of a design; nil if the cost has no measures. Its file measures them too.
+// metered returns the meter of a design, or nil if the cost formula has no measures. plain is the
+// decoded design. The meter gets its own copy, which also reports the formula's measures.
 func (o Options) metered(file, plain *experiments.File, d design, goals []*document.Node) (*byMeasures, error) {
 	if o.Cost == "" {
 		return nil, nil
@@ -90,8 +91,8 @@ func (m *byMeasures) read(confidence float64) (p Price, fresh int64, err error) 
 	return p, fresh, nil
 }
 
-// column returns the place of a measure of the cost among those of the runs, and what turns its
-// values into those of a formula.
+// column returns the index of the formula's j-th measure among the measures of a run, and the
+// factor that converts its unit: runs use nanoseconds, formulas seconds.
 func (m *byMeasures) column(j int) (i int, factor float64) {
 	e := m.measures[j]
 	i = slices.IndexFunc(m.file.Variants[0].Measures, func(x experiments.Expression) bool { return x.Text == e.Text })
@@ -101,7 +102,8 @@ func (m *byMeasures) column(j int) (i int, factor float64) {
 	return i, 1
 }
 
-// intervals returns those of the measures, in the units of a formula, and their values.
+// intervals returns the confidence interval and the point estimate of each measure, in the
+// formula's units.
 func (m *byMeasures) intervals(r *run.Result) (all []stats.Interval, values []float64) {
 	for j := range m.measures {
 		i, factor := m.column(j)
@@ -112,7 +114,8 @@ func (m *byMeasures) intervals(r *run.Result) (all []stats.Interval, values []fl
 	return all, values
 }
 
-// over returns the cost, and its range over all combinations of the ends of the measures' intervals.
+// over returns the cost, and its range over all combinations of the measures' confidence bounds.
+// This assumes that the formula is monotonic in each measure.
 func (m *byMeasures) over(r *run.Result) stats.Interval {
 	all, values := m.intervals(r)
 	cost := m.compute(values)
@@ -130,8 +133,9 @@ func (m *byMeasures) over(r *run.Result) stats.Interval {
 	return stats.Interval{Value: stats.Round(cost), Low: stats.Round(low), High: stats.Round(high), N: m.runs}
 }
 
-// parts returns a number for each run, whose mean is the cost and whose spread is that of the cost
-// to the first order (the delta method). It is nil if a measure is no mean or ratio over all runs.
+// parts linearises the cost formula (the delta method). It returns one value per run, such that
+// their mean is the cost and their variance approximates that of the cost. It returns nil if some
+// measure is not a mean or ratio over all runs.
 func (m *byMeasures) parts(r *run.Result) []float64 {
 	all, values := m.intervals(r)
 	cost := m.compute(values)
@@ -139,13 +143,15 @@ func (m *byMeasures) parts(r *run.Result) []float64 {
 	for j, x := range all {
 		i, factor := m.column(j)
 		metric, unit := r.Variants[0].Metrics[i], m.measures[j].Unit()
-		if metric.Computed || !unit.Repeats() || metric.Runs < m.runs || m.file.Variants[0].Window.FindWarmup {
+		fromEveryRun := !metric.Computed && unit.Repeats() && metric.Runs >= m.runs
+		if !fromEveryRun || m.file.Variants[0].Window.FindWarmup {
 			return nil
 		}
 		if x.High == x.Low {
 			continue
 		}
-		step := (x.High - x.Low) / 100
+		const stepsPerInterval = 100 // makes the finite difference small relative to the uncertainty
+		step := (x.High - x.Low) / stepsPerInterval
 		values[j] += step
 		slope := (m.compute(values) - cost) / step
 		values[j] = x.Value
@@ -174,17 +180,20 @@ func deviations(runs []run.Run, i int, unit experiments.Unit) []float64 {
 	return nums
 }
 
+// Limits on the effort to rank measured costs. Both are heuristics.
 const (
-	priceLooksMax = 7
-	priceZone     = 0.01 // of a cost: no more work is spent on a difference that is known to be smaller
+	priceLooksMax = 7    // the first look and six doublings
+	priceZone     = 0.01 // costs that are known to differ by less than this share get no more runs
 )
 
-// priceConfidence divides the chance of a wrong order among all candidates and looks.
+// priceConfidence returns the confidence level of one cost comparison. The allowed probability of a
+// wrong ranking is divided among all candidates and looks (Bonferroni).
 func (s *Search) priceConfidence() float64 {
 	return 1 - 2*wrongMax/float64(len(s.valid)*priceLooksMax)
 }
 
-// price takes a look at the cost of a candidate. Its first runs serve the goals too.
+// price refines the cost estimate of c. Unless a goal needs a year, the first runs are also used
+// for a first look at the goals.
 func (s *Search) price(c *Candidate) error {
 	p, fresh, err := c.meter.read(s.priceConfidence())
 	if err != nil {
@@ -199,7 +208,8 @@ func (s *Search) price(c *Candidate) error {
 	return nil
 }
 
-// onlyPriced returns an error if costs have taken all the work, so that no goal got a look.
+// onlyPriced returns a *year.Shortfall if measuring costs used up the simulation limit before any
+// goal was evaluated, and otherwise nil.
 func (s *Search) onlyPriced() error {
 	untried := func(c *Candidate) bool { return c.Price != nil && c.judge(s.goals) == Untried }
 	if !slices.ContainsFunc(s.valid, untried) || slices.ContainsFunc(s.valid, func(c *Candidate) bool { return c.Estimates != nil }) {
@@ -209,8 +219,9 @@ func (s *Search) onlyPriced() error {
 	return &year.Shortfall{Needs: 2*s.done/int64(max(len(priced), 1))*int64(len(s.valid)) + s.options.Work}
 }
 
-// toPrice returns the candidate whose cost needs the next look; nil if there is none. All need a first
-// one, because any may be the cheapest. Further ones are for the best and its rivals.
+// toPrice returns the candidate whose cost should be refined next, or nil. Every candidate needs a
+// first estimate, because any may be the cheapest. After that only the best design and its rivals
+// are refined, starting with the one that has had the fewest looks.
 func (s *Search) toPrice() (least *Candidate) {
 	if s.valid[0].meter == nil {
 		return nil
@@ -228,30 +239,37 @@ func (s *Search) toPrice() (least *Candidate) {
 		if best.Price.looks < rival.Price.looks {
 			behind = best
 		}
-		if p := behind.Price; p.looks < priceLooksMax && p.work <= s.left()/4 && (least == nil || p.looks < least.Price.looks) {
+		p := behind.Price
+		affordable := p.looks < priceLooksMax && p.work <= s.left()/4 // leave most of the work to the goals
+		fewestLooks := least == nil || p.looks < least.Price.looks
+		if affordable && fewestLooks {
 			least = behind
 		}
 	}
 	return least
 }
 
-// rivals returns the candidates that come after the best, may meet the goals, and may cost less
-// for all that is known.
+// rivals returns the candidates ranked after best that may meet the goals and, within the
+// uncertainty of the estimates, may be cheaper.
 func (s *Search) rivals(best *Candidate) (all []*Candidate) {
 	if best == nil || best.Price == nil {
 		return nil
 	}
 	ranked := s.ranked()
 	for _, c := range ranked[slices.Index(ranked, best)+1:] {
-		if status := c.judge(s.goals); status != Missed && status != Refused && !(s.costDifference(c, best).Low >= 0) {
+		if status := c.judge(s.goals); status == Missed || status == Refused {
+			continue
+		}
+		if surelyNoCheaper := s.costDifference(c, best).Low >= 0; !surelyNoCheaper {
 			all = append(all, c)
 		}
 	}
 	return all
 }
 
-// costDifference returns bounds on how much more a costs than b. Equally many runs are compared in pairs,
-// which have met the same faults and requests.
+// costDifference returns a confidence interval for the cost of a minus the cost of b. If both have
+// the same number of runs, it pairs them: runs with the same index see the same faults and requests
+// (common random numbers), which narrows the interval.
 func (s *Search) costDifference(a, b *Candidate) stats.Interval {
 	p, q := a.Price, b.Price
 	if p.byRun == nil || len(p.byRun) != len(q.byRun) {

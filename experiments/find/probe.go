@@ -2,19 +2,13 @@ package find
 
 import (
 	"cmp"
-	"errors"
-	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"nines/experiments"
-	"nines/experiments/document"
 	"nines/experiments/internal/platform/parallel"
-	"nines/experiments/internal/verdicts/caveat"
 	"nines/experiments/internal/verdicts/judge"
 	"nines/experiments/run"
-	"nines/experiments/stats"
 	"nines/sim"
 	"nines/sim/dist"
 )
@@ -23,35 +17,46 @@ import (
 type Probe struct {
 	*Candidate
 	Value      float64
-	Busy       []Resource // the busiest first, one of a system at most
-	Yield      float64    // of all loads
-	Overloaded bool       // a queue grows without end, so it is missed whatever a short run shows
+	Busy       []Resource // the busiest resource of each system, by falling utilisation
+	Yield      float64    // availability over all workloads
+	Overloaded bool       // a queue grows without bound, so the value is missed whatever the estimates say
 	Runs       int64
-	Length     time.Duration // that is measured of each
+	Length     time.Duration // of the measured window of each run
 
-	samples  []sample
-	requests float64       // in each run
-	wanted   time.Duration // the length of the next runs, if they must be longer
-	stuck    bool          // no further look can help
-	work     int64         // of the samples
-	growing  bool          // the work that waits, as far as the runs tell
-	piles    string        // the system in which it does; empty: requests wait for their answers
+	// The runs so far, which all have the same settings.
+	samples   []sample
+	requests  float64 // mean number per run
+	work      int64   // simulated events
+	stuck     bool    // more runs cannot produce a verdict
+	growing   bool    // the backlog may be growing
+	backlogIn string  // the system that holds that backlog; empty if it is requests awaiting a response
 
+	// The settings of the next runs.
+	wantedLength  time.Duration // their minimum length
 	shortcuts     []shortcut
-	warmUp, drain time.Duration // beyond the usual ones
-	outdated      bool          // the samples lack some of these
+	warmUp, drain time.Duration // minimum times before and after the measured window
+	outdated      bool          // the samples predate these settings, and must be replaced
 
-	besides *bySteadyLoad // nil unless the runs are the scenario's own
-	inRuns  Status        // the verdict without it
-	found   finding       // by it
+	// If the scenario is run as written, a constant load is checked separately; see lookAsWritten.
+	steadyCheck   *bySteadyLoad // nil if there is no such check
+	steadyFinding finding       // its latest result
+	ownStatus     Status        // the verdict of the scenario's own runs alone
 
-	awaited, yearly bool   // the steps of confirm that it has had
-	doubt           string // why they have not confirmed its Status
+	// The progress of Climb.confirm.
+	warmUpKnown, yearChecked bool
+	whyUnconfirmed           string // set if a step was inconclusive
 }
 
-// BacklogIn returns the system in which work piles up behind the answers. It is empty if there is none.
-func (p *Probe) BacklogIn() string { return p.piles }
+// BacklogIn returns the system in which a backlog of asynchronous work grows, or "" if there is
+// none.
+func (p *Probe) BacklogIn() string { return p.backlogIn }
 
+// hasUnfinishedWork reports whether some verdict depends on work that outlasted the runs.
+func (p *Probe) hasUnfinishedWork() bool {
+	return slices.ContainsFunc(p.Estimates, func(e Estimate) bool { return e.waits })
+}
+
+// busiest returns the highest utilisation of any resource.
 func (p *Probe) busiest() float64 {
 	if len(p.Busy) == 0 {
 		return 0
@@ -59,176 +64,72 @@ func (p *Probe) busiest() float64 {
 	return p.Busy[0].Utilisation
 }
 
-// lengthFor returns how long a run with so many requests is.
+// lengthFor returns the run length that gives the number of requests, at the rate observed so far.
 func (p *Probe) lengthFor(requests float64) time.Duration {
 	return seconds(p.Length.Seconds() * requests / max(1, p.requests))
 }
 
-// seconds rounds a length up to three digits, so that a kept scenario is easy to read.
+// secondsMax caps a run at about three years, so that small multiples of a length cannot overflow.
+const secondsMax = 1e8
+
+// seconds converts s to a duration, rounded up to three significant digits so that a saved scenario
+// is easy to read.
 func seconds(s float64) time.Duration {
-	d, unit := time.Duration(dist.Saturate(min(s, 1e8)*1e9)), time.Microsecond
+	d, unit := time.Duration(dist.Saturate(min(s, secondsMax)*1e9)), time.Microsecond
 	for d > 1000*unit {
 		unit *= 10
 	}
 	return max(unit, (d + unit - 1).Truncate(unit))
 }
 
-// The requests of one steady run.
+// Sizes of one steady-state run, in requests. They are heuristics that trade accuracy for time.
 const (
-	requestsFirst    = 1_000
-	requestsThorough = 30_000
-	requestsMax      = 400_000
+	requestsFirst = 1_000   // at the first look
+	requestsFull  = 30_000  // to confirm an end of the bracket
+	requestsMax   = 400_000 // the most that any run measures
 )
 
-// probeConfidence is that of a verdict. A wrong one is likely only near the limit, where it
-// does little harm.
+// warmUpDivisor makes the warm-up at least a quarter as long as the measured window (heuristic).
+const warmUpDivisor = 4
+
+// probeConfidence is the confidence level of each verdict on a probe. It is not corrected for the
+// number of probes: a wrong verdict is likely only near the limit, where it barely moves the
+// answer.
 const probeConfidence = 0.995
 
-// steady says how to make runs of any length of a scenario in which any time is like any other.
-type steady struct {
-	changes   []document.Entry
-	lead      time.Duration // before the loads begin, in which leaders are elected at little cost
-	own       time.Duration // the length that the scenario asks for
-	recurring bool          // faults strike again and again, and a short run would miss them
-	putOff    []string      // faults that stay in the scenario, because an operator may name them, but never strike
-	atPeak    bool          // curves stay at their highest rate, not at their mean
-}
-
-func (s *steady) thorough(p *Probe) time.Duration {
-	most := p.lengthFor(requestsThorough)
-	if s.recurring {
-		most = p.lengthFor(requestsMax)
-	}
-	if length := min(s.own, most); length > p.Length+p.Length/4 {
-		return length
-	}
-	return p.Length
-}
-
-// episodic tells whether a goal means something else in runs of another length.
-func (g Goal) episodic(v *experiments.Scenario) bool {
-	e := g.Expression
-	lasts := e.Measure.Values != nil || e.Unit().Ratio() && !e.Measure.Whole || e.Unit() == experiments.Judgement && len(v.Faults) == 0
-	return !g.own && (!lasts || g.ofFault())
-}
-
-// plan decides whether the goals are about a steady state, or about the scenario's episode.
-func (c *Climb) plan() {
-	v := c.variant
-	ofEpisode := slices.ContainsFunc(v.Faults, func(f experiments.Fault) bool { // a steady state would leave out what is searched
-		// The settings of a product are about failures, too.
-		searched := strings.HasPrefix(c.limit.Path, "faults."+f.Name+".") || slices.ContainsFunc(v.Systems, func(p experiments.Placed) bool {
-			return p.Product != "" && strings.HasPrefix(c.limit.Path, "systems."+p.Name+".settings.")
-		})
-		return searched && isOnce(f, v) && f.Follows == ""
-	})
-	if len(v.Loads) > 0 && !uneven(v) && !ofEpisode && !slices.ContainsFunc(c.limit.Goals, func(g Goal) bool { return g.episodic(v) }) {
-		c.planSteady()
-		return
-	}
-	beyond := "In a longer run, a queue may keep growing."
-	if newSteadyLoad(c.options, c.file, v, c.limit.Goals, c.goals) != nil {
-		beyond = "At each value, the design must also sustain a constant load at the mean rate."
-	}
-	c.limit.remark(caveat.New(caveat.ShortRuns, nil, sim.FormatDuration(v.Window.Length()), beyond))
-}
-
-// isOnce tells whether a fault strikes once, and not for the whole run.
-func isOnce(f experiments.Fault, s *experiments.Scenario) bool {
-	return f.Every == nil && f.Life == nil && !f.IsAlways(s.Window)
-}
-
-// planSteady leaves out what happens only once.
-func (c *Climb) planSteady() {
-	v, remove := c.variant, func(path string) document.Entry { return document.NewEntry(path, &document.Node{Kind: document.Null}) }
-	s := &steady{changes: []document.Entry{remove("measure")}, lead: 3 * time.Second, own: max(v.Window.Length(), 4*time.Duration(v.Window.From))}
-	var once []document.Entry
-	for _, f := range v.Faults {
-		first := &f
-		if f.Follows != "" {
-			first = v.Fault(f.Follows)
-		}
-		switch recurs := (first.Every != nil || first.Life != nil) && first.Until == 0; {
-		case slices.Contains(c.risks, first.Name): // they count over a year
-		case recurs || first.IsAlways(v.Window):
-			s.lead, s.recurring = max(s.lead, time.Duration(first.At)), s.recurring || recurs
-		default:
-			once, c.limit.LeftOut = append(once, remove("faults."+f.Name)), append(c.limit.LeftOut, f.Name)
-		}
-	}
-	if s.putOff = c.risks; once == nil || c.options.candidate(c.file, design{v.Name, slices.Concat(once, []document.Entry{remove("measure.report")})}, c.goals).Err == nil {
-		s.changes = append(s.changes, once...)
-	} else {
-		s.putOff = slices.Concat(c.risks, c.limit.LeftOut)
-	}
-	for _, name := range s.putOff { // see timed
-		if f := v.Fault(name); f.Follows == "" && f.At > 0 {
-			s.changes = append(s.changes, document.NewEntry("faults."+name+".at", document.NewText("0s")))
-		}
-	}
-	for _, l := range v.Loads {
-		if l.Script != nil {
-			s.changes = append(s.changes, remove("load."+l.Name))
-			continue
-		}
-		if v.Resolved.Get("load").Get(l.Name).Get("to") != nil {
-			s.changes = append(s.changes, remove("load."+l.Name+".to"))
-		}
-		s.changes = append(s.changes, document.NewEntry("load."+l.Name+".from", document.NewText(sim.FormatDuration(s.lead))))
-	}
-	c.steady = s
-}
-
-// timed returns the scenario of a probe that is measured from an instant on, for some time.
-func (c *Climb) timed(p *Probe, from, length time.Duration) *Candidate {
-	text := func(path string, d time.Duration) document.Entry {
-		return document.NewEntry(path, document.NewText(sim.FormatDuration(d)))
-	}
-	changes := append(slices.Clip(c.steady.changes), text("measure.from", from), text("measure.to", from+length))
-	drain := p.drain
-	if judge.Defers(c.variant) && slices.ContainsFunc(c.limit.Goals, func(g Goal) bool { return g.Expression.Args["load"] == "" }) {
-		drain = max(drain, c.variant.Window.Drain) // a measure such as stuck counts on the time that the scenario gives
-	}
-	if drain > 0 {
-		changes = append(changes, text("measure.drain", drain))
-	}
-	for _, s := range p.shortcuts {
-		changes = append(changes, s.change)
-	}
-	one := c.candidate(p.Value, changes)
-	if one.Err == nil {
-		s := one.File.Variants[0]
-		level(s, c.variant, c.steady.atPeak)
-		for _, name := range c.steady.putOff {
-			s.Fault(name).At = s.Window.End().Add(time.Hour)
-		}
-	}
-	return one
-}
-
-// lengthen gives a probe runs of a length, after a warm-up of at least a quarter of it.
+// lengthen switches p to runs of the given length, and discards its samples.
 func (c *Climb) lengthen(p *Probe, length time.Duration) error {
-	longer := c.timed(p, c.steady.lead+max(p.warmUp, length/4), length)
+	longer := c.steadyCandidate(p, c.steady.lead+max(p.warmUp, length/warmUpDivisor), length)
 	if longer.Err != nil {
 		return refusal{longer.Err}
 	}
-	p.File, p.Err, p.samples, p.work, p.outdated = longer.File, nil, nil, 0, false
+	p.File, p.Err = longer.File, nil
+	p.samples, p.work, p.outdated = nil, 0, false
 	return nil
 }
 
-// nextLength returns how long the runs of the next look are.
+// nextLength returns the run length for the next look at p. Before the first look it also prepares
+// p; see firstLength.
 func (c *Climb) nextLength(p *Probe) time.Duration {
+	const growth = 4 // per look, up to the full length; heuristic
 	if p.outdated {
-		return max(p.wanted, p.Length)
+		return max(p.wantedLength, p.Length)
 	} else if p.samples != nil {
-		return max(p.wanted, min(4*p.Length, c.steady.thorough(p)))
+		return max(p.wantedLength, min(growth*p.Length, c.steady.fullLength(p)))
 	}
-	// The value may be too high for a run as long as the scenario's, so a short one tells the rate.
+	return c.firstLength(p)
+}
+
+// firstLength gives a new probe its steady-state scenario, and returns a run length for about
+// requestsFirst requests, or for more if faults recur.
+func (c *Climb) firstLength(p *Probe) time.Duration {
+	const closedLoopLength = 100 * time.Millisecond // a first guess, since only a run shows the rate
+	// Decode a very short run to read the rate. At the scenario's own length, a high rate may be rejected.
 	if c.lengthen(p, time.Microsecond) != nil {
 		return time.Microsecond
 	}
 	if c.limit.Path != "" {
-		c.take(p, judge.Reveals)
+		c.addShortcuts(p, judge.Reveals)
 	}
 	rate := 0.0
 	for _, l := range p.File.Variants[0].Loads {
@@ -237,14 +138,14 @@ func (c *Climb) nextLength(p *Probe) time.Duration {
 		}
 	}
 	if rate == 0 {
-		return 100 * time.Millisecond
+		return closedLoopLength
 	} else if c.steady.recurring {
-		return seconds(max(requestsFirst/rate, min(c.steady.own.Seconds(), requestsThorough/rate)))
+		return seconds(max(requestsFirst/rate, min(c.steady.own.Seconds(), requestsFull/rate)))
 	}
 	return seconds(requestsFirst / rate)
 }
 
-// cost returns about how much work the next look at a probe takes.
+// cost estimates how many events the next look at p will simulate.
 func (c *Climb) cost(p *Probe) int64 {
 	if c.steady == nil || p.samples == nil {
 		return p.work
@@ -254,10 +155,11 @@ func (c *Climb) cost(p *Probe) int64 {
 		return p.work
 	}
 	before := time.Duration(p.File.Variants[0].Window.To) - c.steady.lead
-	return dist.Saturate(float64(p.work/p.Runs*steadyFirst) * float64(max(p.warmUp, length/4)+length) / float64(before))
+	return dist.Saturate(float64(p.work/p.Runs*steadyFirst) * float64(max(p.warmUp, length/warmUpDivisor)+length) / float64(before))
 }
 
-// look makes the runs of a probe longer, or twice as many.
+// look gathers more evidence on p and updates its verdict. It either replaces the runs with longer
+// ones or doubles their number. It repeats if the result invalidates p.
 func (c *Climb) look(p *Probe) error {
 	if c.steady != nil {
 		if length := c.nextLength(p); length > p.Length || p.outdated {
@@ -273,7 +175,7 @@ func (c *Climb) look(p *Probe) error {
 	judge.Follow(s)
 	more := make([]sample, max(steadyFirst, had))
 	err := parallel.Each(len(more), c.options.Workers, func(i int) (err error) {
-		if c.options.Interrupted != nil && c.options.Interrupted() { // a short run ends before its engine asks
+		if c.options.Interrupted != nil && c.options.Interrupted() { // a short run ends before its engine polls this
 			return sim.ErrInterrupted
 		}
 		o := sim.Options{Seed: c.options.Seed, Replication: uint64(had + i), Interrupted: c.options.Interrupted}
@@ -284,9 +186,12 @@ func (c *Climb) look(p *Probe) error {
 		return refusing(err)
 	}
 	for _, one := range more {
-		p.work, c.done = p.work+int64(one.Events)+runWork, c.done+int64(one.Events)+runWork
+		work := int64(one.Events) + runWork
+		p.work += work
+		c.done += work
 	}
-	if p.samples = append(p.samples, more...); c.options.Progress != nil {
+	p.samples = append(p.samples, more...)
+	if c.options.Progress != nil {
 		c.options.Progress(c.done, c.options.Work)
 	}
 	p.Runs, p.Length, p.Busy = int64(len(p.samples)), s.Window.Length(), busiestOf(p.samples)
@@ -296,14 +201,17 @@ func (c *Climb) look(p *Probe) error {
 	return c.look(p)
 }
 
-// judge gives a probe its estimates and its status.
+// judge computes the estimates and the status of p from its samples. It returns a refusal if a
+// goal's measure has no value, or if the runs would have to be too long.
 func (c *Climb) judge(p *Probe) error {
 	var runs []run.Run
 	var all requests
 	for _, one := range p.samples {
-		runs, all = append(runs, one.Run), all.plus(one.all)
+		runs = append(runs, one.Run)
+		all = all.plus(one.all)
 	}
-	p.requests, p.Yield, p.Estimates = all.offered/float64(p.Runs), 1-all.failing(), nil
+	p.requests = all.offered / float64(p.Runs)
+	p.Yield = 1 - all.failing()
 	o := run.Options{Seed: c.options.Seed, Replications: p.Runs}
 	r := run.NewPlan(p.File, o).SumUp(runs)
 	p.uncounted = unfulfilled(c.limit.Goals, p.File.Variants[0], runs, p.Yield).With(run.Caveats(runs...)...)
@@ -311,29 +219,15 @@ func (c *Climb) judge(p *Probe) error {
 	metastable := collapse != nil && collapse.Tipping
 	p.setCollapse(collapse, p.Settings[0].Text)
 	c.metastable = c.metastable || metastable
-	p.stuck = p.Runs >= steadyFirst<<looksMax
-	var lacking error
-	for _, g := range c.limit.Goals {
-		t := &byRuns{file: p.File, drains: c.steady != nil || p.besides != nil}
-		early := !g.own && p.Runs < 2*steadyFirst && (c.steady == nil || g.Expression.Unit() != experiments.Share)
-		e, err := t.estimate(g, r, o, early, probeConfidence)
-		if c.steady != nil && e.Unseen > 0 { // the bound is by requests, so a remark on runs would mislead
-			e.forgetRemarks()
-		}
-		if err == nil && refutes(g, t.values) {
-			e.bounds.High = min(e.bounds.High, e.Value)
-		}
-		p.Estimates, lacking = append(p.Estimates, e), cmp.Or(lacking, err)
-		p.stuck = p.stuck || e.status(g) == Undecided && (e.Computed || e.final)
-	}
-	switch {
-	case len(c.limit.Goals) == 0: // only the backlog is in question
+
+	switch lacking := c.estimateGoals(p, r, o); {
+	case len(c.limit.Goals) == 0: // a bySteadyLoad that checks only the backlog
 		p.Status = Met
 	case lacking == nil:
 		p.Status = p.Candidate.judge(c.limit.Goals)
-	case all.offered > 0 && p.Yield == 0: // no latency is short enough if nobody is answered
+	case all.offered > 0 && p.Yield == 0: // there is no latency, because every request failed
 		p.Status, p.Estimates = Missed, nil
-	case c.steady != nil && p.requests < requestsFirst/2:
+	case c.steady != nil && p.requests < requestsFirst/2: // longer runs may produce a value
 		p.Status, p.Estimates = Undecided, nil
 	default:
 		p.Estimates = nil
@@ -342,26 +236,75 @@ func (c *Climb) judge(p *Probe) error {
 	if c.steady == nil {
 		return nil
 	}
-	err := c.settle(p, all)
-	if metastable && p.Status == Undecided && !c.steady.recurring { // under a steady load, each run collapses sooner or later
-		p.Status, p.wanted = Missed, 0
+	err := c.checkRunLength(p, all)
+	// If some runs collapse with no fault to trigger it, every run would sooner or later.
+	collapsesUnprovoked := metastable && !c.steady.recurring
+	if collapsesUnprovoked && p.Status == Undecided {
+		p.Status, p.wantedLength = Missed, 0
 	}
-	waits := !p.growing && slices.ContainsFunc(p.Estimates, func(e Estimate) bool { return e.waits })
-	switch s := p.File.Variants[0]; {
-	case p.Status == Met && c.take(p, judge.Harms), p.Status == Missed && c.take(p, judge.Helps):
-		p.again()
-	case p.Status == Undecided && waits && p.wanted <= p.Length && s.Window.Drain < drainMax && c.done+p.work < c.options.Work:
-		p.drain = longerDrain(s)
-		p.again()
-	}
+	c.reviseSettings(p)
 	return err
 }
 
-// refutes tells whether some runs have lost far more of a share than a goal allows. Runs that
-// collapse at random times differ too much for an interval to show that. If the goal holds, each
-// factor has a mean of at most 1, so by Markov's inequality their product is seldom large.
+// estimateGoals sets p.Estimates, one per goal, and p.stuck. It returns the error of the first goal
+// whose measure has no value in r.
+func (c *Climb) estimateGoals(p *Probe, r *run.Result, o run.Options) (lacking error) {
+	p.Estimates = nil
+	p.stuck = p.Runs >= steadyFirst<<looksMax
+	for _, g := range c.limit.Goals {
+		t := &byRuns{file: p.File, drains: c.steady != nil || p.steadyCheck != nil}
+		// A few identical runs prove little, unless the bound comes from the number of requests.
+		boundByRequests := c.steady != nil && g.Expression.Unit() == experiments.Share
+		early := !g.own && p.Runs < 2*steadyFirst && !boundByRequests
+		e, err := t.estimate(g, r, o, early, probeConfidence)
+		if c.steady != nil && e.Unseen > 0 { // a caveat on the number of runs would mislead
+			e.forgetRemarks()
+		}
+		if err == nil && refutes(g, t.values) {
+			e.bounds.High = min(e.bounds.High, e.Value)
+		}
+		p.Estimates = append(p.Estimates, e)
+		lacking = cmp.Or(lacking, err)
+		if cannotImprove := e.Computed || e.final; cannotImprove && e.status(g) == Undecided {
+			p.stuck = true
+		}
+	}
+	return lacking
+}
+
+// reviseSettings invalidates p if other run settings could change its verdict: a shortcut that works
+// against the verdict, or more time for asynchronous work to finish.
+func (c *Climb) reviseSettings(p *Probe) {
+	switch p.Status {
+	case Met:
+		if c.addShortcuts(p, judge.Harms) {
+			p.invalidate()
+		}
+	case Missed:
+		if c.addShortcuts(p, judge.Helps) {
+			p.invalidate()
+		}
+	case Undecided:
+		s := p.File.Variants[0]
+		lacksOnlyDrain := !p.growing && p.hasUnfinishedWork() && p.wantedLength <= p.Length
+		canDrainLonger := s.Window.Drain < drainMax && c.done+p.work < c.options.Work
+		if lacksOnlyDrain && canDrainLonger {
+			p.drain = longerDrain(s)
+			p.invalidate()
+		}
+	}
+}
+
+// refutes reports whether the runs exceed the error budget of g by so much that g must be missed.
+// It is needed when runs collapse at random times: they then vary too much for a confidence
+// interval to exclude the goal.
+//
+// Each run contributes the factor (1 + failed share / error budget) / 2. If the goal holds, each
+// factor has a mean of at most 1. By Markov's inequality, the product then exceeds 1/α with a
+// probability of at most α.
 func refutes(g Goal, runs []experiments.Quantity) bool {
-	if g.Expression.Unit() != experiments.Share || !g.AtLeast() || g.Value >= 1 {
+	hasErrorBudget := g.Expression.Unit() == experiments.Share && g.AtLeast() && g.Value < 1
+	if !hasErrorBudget {
 		return false
 	}
 	product := 1.0
@@ -369,83 +312,4 @@ func refutes(g Goal, runs []experiments.Quantity) bool {
 		product *= (1 + float64(q.Den-q.Num-q.Open)/float64(max(1, q.Den))/(1-g.Value)) / 2
 	}
 	return product > 2/(1-probeConfidence)
-}
-
-// settle withdraws a verdict if the runs were too short for it. They begin with empty queues,
-// which flatters, and with cold caches, which does the opposite.
-func (c *Climb) settle(p *Probe, all requests) error {
-	open := slices.ContainsFunc(p.File.Variants[0].Loads, func(l experiments.Load) bool { return l.Open != nil })
-	slower, failing := drift(p.samples, requests.latency), drift(p.samples, requests.failing)
-	backlog := c.backlog(p)
-	slowsDown := slower > 3 && p.Length > 2*seconds(all.latency())
-	if p.Overloaded = open && p.busiest() > 0.99 && slowsDown; p.Overloaded {
-		p.Status = Missed
-		return nil
-	}
-	least := 0.8 * requestsFirst
-	for _, g := range c.limit.Goals {
-		least = max(least, min(10/(1-g.Expression.Quantile()), requestsMax/2))
-	}
-	needed := p.lengthFor(least)
-	recovers := failing < -2 || slower < -2 && all.failing() < 0.1 // in a collapse, requests fail ever faster
-	mayPass := p.Status == Missed && recovers && p.requests < requestsThorough
-	mayFail := p.Status != Missed && max(slower, failing) > 2
-	if mayPass || mayFail {
-		needed = max(needed, 2*p.Length)
-	}
-	if idle := 1 - p.busiest(); p.Status != Missed && open { // a queue relaxes in about 2/idle² arrivals
-		needed = max(needed, p.lengthFor(min(25/(idle*idle), requestsThorough)*0.8))
-	}
-	if p.Status != Missed {
-		needed = max(needed, seconds(20*all.latency()))
-	}
-	// Clients that wait for their answers do not wait for the work behind these.
-	unbounded := open || p.piles != "" && p.requests >= requestsFirst/2
-	if p.Status != Missed && unbounded && p.growing { // in a short run, a queue may only be finding its level
-		plain := p.piles != "" && (p.busiest() > 0.99 || backlog.Undone() > 0.1 && backlog.Undone() < 0.9)
-		if p.Overloaded = backlog.Trend() >= judge.PilesUp && (p.requests >= 0.8*requestsThorough || plain); p.Overloaded {
-			p.Status = Missed
-			return nil
-		}
-		needed = max(needed, 3*p.Length)
-	}
-	most := p.lengthFor(requestsMax)
-	switch {
-	case needed <= p.Length:
-	case p.requests >= 10 && seconds(20*all.latency()) > most && p.Status != Missed:
-		return refusal{errors.New("a run would need more than 400,000 requests")}
-	case most >= 2*p.Length && p.Length < seconds(math.Inf(1))/8:
-		p.Status, p.wanted = Undecided, min(max(2*p.Length, needed+needed/4), 8*p.Length, most)
-	case p.Status != Missed:
-		p.Status, p.stuck = Undecided, true
-	}
-	return nil
-}
-
-// backlog notes where the work that waits is heading in all runs of a probe together.
-func (c *Climb) backlog(p *Probe) *judge.Backlog {
-	window := p.File.Variants[0].Window
-	all := judge.NewBacklog(window.From, window.To)
-	for _, s := range p.samples {
-		all.Merge(s.backlog)
-	}
-	if p.growing, p.piles = all.Trend() >= judge.Unclear && (all.System == "" || !c.answersOnly), ""; p.growing {
-		p.piles = all.System
-	}
-	return all
-}
-
-// drift returns by how many standard errors the last thirds of the runs are above their first
-// thirds; 0 if they differ by less than 15%.
-func drift(samples []sample, of func(requests) float64) float64 {
-	var changes []float64
-	level := 0.0
-	for _, s := range samples {
-		changes, level = append(changes, of(s.late)-of(s.early)), level+min(of(s.early), of(s.late))/float64(len(samples))
-	}
-	i := stats.Mean(changes, 0.68)
-	if math.Abs(i.Value) <= 0.15*level {
-		return 0
-	}
-	return i.Value / max(i.High-i.Value, 1e-12)
 }

@@ -16,7 +16,7 @@ import (
 	"nines/sim"
 )
 
-// Resource is something of a system that requests may have to wait for.
+// Resource is a limited resource of a system, for which requests may have to queue.
 type Resource struct {
 	System      string  `json:"system"`
 	Kind        string  `json:"kind"`              // cores, threads, disk, connections, query slots, or a pool such as "db pool"
@@ -24,7 +24,8 @@ type Resource struct {
 	Utilisation float64 `json:"utilisation"`
 }
 
-// requests is how some requests went. One that failed took until then.
+// requests holds the totals of a set of requests. seconds sums their latencies, in which a failed
+// request counts with the time until it failed.
 type requests struct{ offered, failed, seconds float64 }
 
 func (r requests) plus(o requests) requests {
@@ -33,7 +34,7 @@ func (r requests) plus(o requests) requests {
 func (r requests) latency() float64 { return r.seconds / max(1, r.offered) }
 func (r requests) failing() float64 { return r.failed / max(1, r.offered) }
 
-// sample is a run, with what tells whether it was long enough, and what was busy.
+// sample is one run of a probe, with the data needed to detect drift and to find the bottleneck.
 type sample struct {
 	run.Run
 	all, early, late requests // of the measured window, its first third and its last
@@ -41,18 +42,20 @@ type sample struct {
 	backlog          *judge.Backlog // in that window
 }
 
+// takeSample simulates one run of s. It pauses at both ends of the measured window to read the busy
+// times, so that utilisation excludes the warm-up and the drain.
 func takeSample(s *experiments.Scenario, o sim.Options) (one sample, err error) {
 	w := s.Build(o)
 	defer w.Engine.Close()
 	if err := w.Engine.Run(s.Window.From); err != nil {
 		return one, err
 	}
-	before := worked(w)
+	before := busySeconds(w)
 	if err := w.Engine.Run(s.Window.To); err != nil {
 		return one, err
 	}
 	one.backlog = judge.BacklogOf(w, s.Window.From)
-	for i, r := range worked(w) {
+	for i, r := range busySeconds(w) {
 		r.Utilisation = min(1, (r.Utilisation-before[i].Utilisation)/s.Window.Length().Seconds())
 		one.busy = append(one.busy, r)
 	}
@@ -69,6 +72,7 @@ func takeSample(s *experiments.Scenario, o sim.Options) (one sample, err error) 
 	return one, nil
 }
 
+// count totals the requests by the part of the measured window in which they were sent.
 func (one *sample) count(seen *experiments.Observation) {
 	window := seen.Scenario.Window
 	for _, l := range seen.Loads {
@@ -90,9 +94,10 @@ func (one *sample) count(seen *experiments.Observation) {
 	}
 }
 
-// worked returns the cores and disks of all machines, with the seconds for which they have
-// been busy in the place of the utilisation.
-func worked(w *experiments.World) (all []Resource) {
+// busySeconds returns the cores and the disk of every machine, always in the same order. The field
+// Utilisation holds the cumulative busy time in seconds; the caller turns two readings into a
+// share. A disk array is as busy as its busiest disk.
+func busySeconds(w *experiments.World) (all []Resource) {
 	busy := func(d *disk.Disk) time.Duration {
 		if d == nil {
 			return 0
@@ -110,14 +115,16 @@ func worked(w *experiments.World) (all []Resource) {
 		for _, id := range system.Instance.Members() {
 			n := w.Cluster.Node(id)
 			cores := cmp.Or(n.Worked(), n.TenantsWorked()) // a bare host is as busy as its guests together
-			all = append(all, Resource{system.Name, "cores", n.Name(), cores.Seconds()}, Resource{system.Name, "disk", n.Name(), max(array, busy(n.Disk())).Seconds()})
+			all = append(all,
+				Resource{system.Name, "cores", n.Name(), cores.Seconds()},
+				Resource{system.Name, "disk", n.Name(), max(array, busy(n.Disk())).Seconds()})
 		}
 	}
 	return all
 }
 
-// threads returns the pools of the systems that have one. A thread is also held while it
-// waits for a call.
+// threads returns the utilisation of each configured thread pool. A thread also counts as busy
+// while it waits for a downstream call.
 func threads(seen *experiments.Observation) (all []Resource) {
 	for _, p := range seen.Scenario.Systems {
 		i := slices.IndexFunc(p.Kind.Measures, func(m *experiments.Measure) bool { return m.Name == "utilisation" })
@@ -130,8 +137,9 @@ func threads(seen *experiments.Observation) (all []Resource) {
 	return all
 }
 
-// connections returns the pools of callers, and the limits of servers. Idle connections count
-// only where they have kept others out.
+// connections returns the utilisation of callers' connection pools, and of servers' connection
+// limits and query slots. Idle connections count as used only if the system has refused a
+// connection.
 func connections(seen *experiments.Observation) (all []Resource) {
 	windows, length := seen.Measured(nil), float64(seen.Scenario.Window.Length().Microseconds())
 	for _, u := range seen.Pools {
@@ -155,9 +163,15 @@ func connections(seen *experiments.Observation) (all []Resource) {
 	return all
 }
 
-// busiestOf returns the busiest resource of each system that does any work, the busiest first.
-// Machines are compared by rank, because a leader is another machine in another run.
+// busiestOf returns the busiest resource of each system that does any work, by falling utilisation.
+// It averages the busiest machine of each run instead of each named machine, because the leader
+// differs from run to run.
 func busiestOf(samples []sample) (all []Resource) {
+	const (
+		hotSpot = 1.2   // a machine is named only if it is this much busier than the mean; heuristic
+		tie     = 0.005 // utilisations this close count as equal, and the later resource wins
+	)
+	// pool is one kind of resource on all machines of a system.
 	type pool struct {
 		Resource // with the utilisation of its busiest machine
 		mean     float64
@@ -176,14 +190,15 @@ func busiestOf(samples []sample) (all []Resource) {
 		}
 		for p, group := range groups {
 			top := slices.MaxFunc(group, byUtilisation)
-			p.Machine, p.Utilisation = cmp.Or(p.Machine, top.Machine), p.Utilisation+top.Utilisation/float64(len(samples))
+			p.Machine = cmp.Or(p.Machine, top.Machine)
+			p.Utilisation += top.Utilisation / float64(len(samples))
 			for _, r := range group {
 				p.mean += r.Utilisation / float64(len(group)*len(samples))
 			}
 		}
 	}
 	for _, p := range pools {
-		if p.Utilisation < 1.2*p.mean { // the machines share the work
+		if p.Utilisation < hotSpot*p.mean { // the machines share the work
 			p.Machine, p.Utilisation = "", p.mean
 		}
 		p.Utilisation = stats.Round(p.Utilisation)
@@ -191,7 +206,7 @@ func busiestOf(samples []sample) (all []Resource) {
 		case p.Utilisation <= 0:
 		case i < 0:
 			all = append(all, p.Resource)
-		case p.Utilisation > all[i].Utilisation-0.005: // without a limit of their own, the cores are the threads
+		case p.Utilisation > all[i].Utilisation-tie: // without a limit of their own, the cores are the threads
 			all[i] = p.Resource
 		}
 	}

@@ -14,26 +14,30 @@ import (
 	"nines/workloads"
 )
 
-// ends tells whether a load has only so much work, and so no long run.
+// ends reports whether a workload is a script or stops before the run does. It then has no steady
+// state.
 func ends(l experiments.Load, v *experiments.Scenario) bool {
 	return l.Script != nil || l.To < v.Window.To
 }
 
-// finite tells whether all loads end.
+// finite reports whether all workloads end.
 func finite(v *experiments.Scenario) bool {
 	return !slices.ContainsFunc(v.Loads, func(l experiments.Load) bool { return !ends(l, v) })
 }
 
-// uneven tells whether some load changes with time.
-func uneven(v *experiments.Scenario) bool {
+// variesOverTime reports whether the load of some workload is not constant during a run.
+func variesOverTime(v *experiments.Scenario) bool {
 	return slices.ContainsFunc(v.Loads, func(l experiments.Load) bool {
-		return ends(l, v) || l.From > 0 || l.Open != nil && (l.Open.Surges != nil || l.Open.Curve != nil)
+		partOfRun := ends(l, v) || l.From > 0
+		rateVaries := l.Open != nil && (l.Open.Surges != nil || l.Open.Curve != nil)
+		return partOfRun || rateVaries
 	})
 }
 
-// level gives the loads of s their rates of the long run. Those that end in the original are
-// silenced and not removed, because a goal may name them among others.
-func level(s, original *experiments.Scenario, atPeak bool) {
+// flattenLoads gives each workload of s a constant rate: its long-term mean, or with atPeak the
+// peak of its curve. Workloads that end in the original are silenced instead of removed, because a
+// goal may name them.
+func flattenLoads(s, original *experiments.Scenario, atPeak bool) {
 	for i := range s.Loads {
 		l := &s.Loads[i]
 		if ends(*original.Load(l.Name), original) {
@@ -52,17 +56,20 @@ func peak(c *workloads.Curve) float64 {
 	return slices.MaxFunc(c.Levels, func(a, b workloads.Level) int { return cmp.Compare(a.Share, b.Share) }).Share
 }
 
-// unseenPeriod returns the longest period of a curve that the scenario's runs do not cover, or 0.
+// unseenPeriod returns the longest period of a load curve that is longer than the scenario's runs,
+// or 0.
 func unseenPeriod(v *experiments.Scenario) (period time.Duration) {
 	for _, l := range v.Loads {
-		if l.Open != nil && l.Open.Curve != nil && !ends(l, v) && l.Open.Curve.Period > v.Window.Length() {
+		followsCurve := l.Open != nil && l.Open.Curve != nil && !ends(l, v)
+		if followsCurve && l.Open.Curve.Period > v.Window.Length() {
 			period = max(period, l.Open.Curve.Period)
 		}
 	}
 	return period
 }
 
-// meanRate takes the curve and the surges that repeat to be independent of each other.
+// meanRate returns the long-term mean request rate. It ignores one-off surges, and assumes that
+// recurring surges are independent of the load curve.
 func meanRate(o *workloads.Open) float64 {
 	rate := o.PerSecond
 	if c := o.Curve; c != nil {
@@ -80,83 +87,102 @@ func meanRate(o *workloads.Open) float64 {
 	return rate
 }
 
-// bySteadyLoad asks whether a design that meets goals in the scenario's runs keeps that up.
+// bySteadyLoad checks that a design which meets its goals in the scenario's own runs also meets
+// them indefinitely under a constant load. It reuses the steady-state runs of a Climb, with a
+// single probe and no bisection.
 type bySteadyLoad struct {
 	climb *Climb
 	value float64 // of the path, if the climb has one
 	probe *Probe  // nil before the first check
 }
 
-// newSteadyLoad takes those of the goals that a steady load can judge. Without any, the question
-// is only whether work piles up behind the answers. It returns nil if there is no question.
+// newSteadyLoad returns a check of those goals that have a meaning under a constant load. written
+// holds the same goals as text. If no goal qualifies, the check only looks for a growing backlog of
+// asynchronous work. It returns nil if there is nothing to check.
 func newSteadyLoad(o Options, file *experiments.File, v *experiments.Scenario, goals []Goal, written []*document.Node) *bySteadyLoad {
 	o.Cost, o.Progress = "", nil
-	c, defers := &Climb{options: o, file: file, variant: v, goals: []*document.Node{}}, judge.Defers(v)
+	c := &Climb{options: o, file: file, variant: v, goals: []*document.Node{}}
+	hasAsyncWork := judge.Defers(v)
 	for i, g := range goals {
 		goesOn := g.Expression.Args["load"] == "" || slices.ContainsFunc(v.Loads, func(l experiments.Load) bool {
 			return !ends(l, v) && slices.Contains(g.Expression.Args.Loads(), l.Name)
 		})
-		// A count of 0 means the same in runs of any length. Load alone loses only work that waits.
-		none := g.lasts() && g.never() && g.Expression.Unit() == experiments.Count && (defers || !judge.IsLoss(g.Expression))
-		steady := !g.own && !g.episodic(v) && g.Expression.Unit() != experiments.Judgement
-		if goesOn && (none || steady) {
-			c.goals, c.limit.Goals = append(c.goals, written[i]), append(c.limit.Goals, g)
+		// A count of 0 means the same in runs of any length. Load alone can lose only queued work.
+		zeroCount := g.isLongTerm() && g.never() && g.Expression.Unit() == experiments.Count
+		loadCanViolate := zeroCount && (hasAsyncWork || !judge.IsLoss(g.Expression))
+		steady := !g.own && !g.dependsOnRun(v) && g.Expression.Unit() != experiments.Judgement
+		if applies := loadCanViolate || steady; goesOn && applies {
+			c.goals = append(c.goals, written[i])
+			c.limit.Goals = append(c.limit.Goals, g)
 		}
 	}
-	presses := func(l experiments.Load) bool { return !ends(l, v) && (l.Open != nil || defers) }
-	if !slices.ContainsFunc(v.Loads, presses) || c.limit.Goals == nil && !defers {
+	canOverload := func(l experiments.Load) bool { return !ends(l, v) && (l.Open != nil || hasAsyncWork) }
+	nothingToCheck := c.limit.Goals == nil && !hasAsyncWork
+	if !slices.ContainsFunc(v.Loads, canOverload) || nothingToCheck {
 		return nil
 	}
 	return &bySteadyLoad{climb: c}
 }
 
-// steadyLoad returns nil if the goal or the loads are about the scenario's own episode.
+// steadyLoad returns the constant-load check of one goal for a design, or nil if the goal or the
+// workloads apply only to the scenario's own runs.
 func (s *Search) steadyLoad(design *experiments.File, g Goal, written *document.Node) *bySteadyLoad {
 	v := design.Variants[0]
 	t := newSteadyLoad(s.options, design, v, []Goal{g}, []*document.Node{written})
-	if t == nil || g.own || !g.lasts() || g.Expression.Unit() == experiments.Judgement {
+	ownRunsSuffice := g.own || !g.isLongTerm() || g.Expression.Unit() == experiments.Judgement
+	if t == nil || ownRunsSuffice {
 		return nil
 	}
 	c := t.climb
-	c.options.AssumeRates = false // the design has them, and a steady run puts them off
+	c.options.AssumeRates = false // the design already has them, and steady-state runs disable them
 	c.options.Work /= int64(min(len(s.valid), few))
-	c.answersOnly = g.Expression.Args["load"] != "" && !g.follows()
+	c.ignoreAsync = g.Expression.Args["load"] != "" && !g.isFulfilled()
 	c.risks = rareRisks(v)
 	c.planSteady()
 	return t
 }
 
+// check implements longRun. The first call may use the design's whole share of the work, so its
+// finding is final.
 func (t *bySteadyLoad) check(Goal, float64, bool) (finding, error) {
 	f, err := t.advance(t.climb.options.Work)
 	f.final = true
 	return f, err
 }
 
-// differs tells whether the systems change after the beginning of a run.
-func (t *bySteadyLoad) differs() bool { return t.probe.warmUp > 0 || t.probe.shortcuts != nil }
+// changesOverTime reports whether the steady state differs from the start of a run: reaching it
+// took a warm-up or a shortcut.
+func (t *bySteadyLoad) changesOverTime() bool { return t.probe.warmUp > 0 || t.probe.shortcuts != nil }
 
-// suspect tells whether the steady runs show something that those of the scenario may not.
-func (t *bySteadyLoad) suspect() bool {
+// showsNewProblem reports whether the steady-state runs hint at a problem that the scenario's own
+// runs could have missed. Only then are they worth refining, or allowed to change a verdict.
+func (t *bySteadyLoad) showsNewProblem() bool {
 	p, v := t.probe, t.climb.variant
 	for i, e := range p.Estimates {
 		g := t.climb.limit.Goals[i]
-		tells := p.File.Variants[0].Window.To > v.Window.To
-		if unit := g.Expression.Unit(); uneven(v) { // a goal for a rate may count on the peak
-			tells = unit == experiments.Share || unit.Time() || !g.AtLeast()
+		informative := p.File.Variants[0].Window.To > v.Window.To
+		if unit := g.Expression.Unit(); variesOverTime(v) { // a minimum throughput may be reachable only at peak load
+			informative = unit == experiments.Share || unit.Time() || !g.AtLeast()
 		}
-		if tells && e.Method != judge.NoValue && g.excess(e.Value) > 0 {
+		looksMissed := e.Method != judge.NoValue && g.excess(e.Value) > 0
+		if informative && looksMissed {
 			return true
 		}
 	}
-	return p.growing || t.differs()
+	return p.growing || t.changesOverTime()
 }
 
-// advance looks until there is a verdict, or so much work is done in all. The mean rate of a curve
-// must be carried. If the scenario's runs show only a part of it, to carry its peak is enough.
+// advance continues the check until it has a verdict or its total work reaches the given amount.
+//
+// The design must sustain the mean rate. If the scenario's runs cover only part of a load curve,
+// the peak rate is tried too. Failing there leaves the design undecided, not missed, because a real
+// peak ends and a queue may absorb it.
 func (t *bySteadyLoad) advance(work int64) (finding, error) {
 	c, before, period := t.climb, t.climb.done, unseenPeriod(t.climb.variant)
 	f, err := t.atOneRate(work)
-	if err == nil && period > 0 && !c.steady.atPeak && f.status != Missed && f.status != Undecided {
+	passed := err == nil && f.status != Missed && f.status != Undecided
+	peakUntested := period > 0 && !c.steady.atPeak
+	if passed && peakUntested {
 		c.steady.atPeak, t.probe = true, nil
 		f, err = t.atOneRate(work)
 	}
@@ -169,33 +195,55 @@ func (t *bySteadyLoad) advance(work int64) (finding, error) {
 	return f, err
 }
 
-// atOneRate has a verdict only where the long run differs from the beginning.
+// refine takes one look at the probe, and continues while another step could change the finding.
+func (t *bySteadyLoad) refine(work int64) error {
+	c, p := t.climb, t.probe
+	err := c.look(p)
+	for err == nil {
+		worthDeciding := p.Status == Undecided && !p.stuck && t.showsNewProblem()
+		mayContinue := c.done < work || p.outdated
+		switch {
+		case worthDeciding && mayContinue:
+			err = c.look(p)
+		case p.Status != Missed && c.addShortcuts(p, judge.Harms):
+			p.invalidate()
+		case !p.warmUpKnown:
+			err = c.measureWarmUp(p)
+		case t.mayBeColdStart():
+			p.wantedLength = c.steady.fullLength(p)
+			err = c.look(p)
+		default:
+			return nil
+		}
+	}
+	return err
+}
+
+// mayBeColdStart reports whether the probe may have missed a goal only because its runs were too
+// short to warm up a cache.
+func (t *bySteadyLoad) mayBeColdStart() bool {
+	p := t.probe
+	unexplainedMiss := p.Status == Missed && !p.Overloaded && !t.changesOverTime()
+	return unexplainedMiss && t.showsNewProblem() && p.Length < t.climb.steady.fullLength(p)
+}
+
+// atOneRate runs the check at the current rate, mean or peak. The status of the finding is empty if
+// the steady state adds nothing to the scenario's own runs.
 func (t *bySteadyLoad) atOneRate(work int64) (f finding, err error) {
 	c := t.climb
 	if t.probe == nil {
 		t.probe = &Probe{Candidate: c.candidate(t.value, nil), Value: t.value}
 	}
 	p := t.probe
-	for err = c.look(p); err == nil; {
-		if p.Status == Undecided && !p.stuck && t.suspect() && (c.done < work || p.outdated) {
-			err = c.look(p)
-		} else if p.Status != Missed && c.take(p, judge.Harms) {
-			p.again()
-		} else if !p.awaited {
-			err = c.await(p)
-		} else if p.Status == Missed && !p.Overloaded && !t.differs() && t.suspect() && p.Length < c.steady.thorough(p) {
-			p.wanted = c.steady.thorough(p) // a cache may have been cold
-			err = c.look(p)
-		} else {
-			break
-		}
-	}
+	err = t.refine(work)
 	f.final = true
 	r, refused := err.(refusal)
 	switch lacking, lacks := r.error.(noValue); {
-	case lacks: // that goal measures what a single fault does
+	case lacks: // the goal has no value without the one-off faults, so retry without that goal
 		i := slices.IndexFunc(c.limit.Goals, func(g Goal) bool { return g.Expression.Text == lacking.measure })
-		c.goals, c.limit.Goals, t.probe = slices.Delete(c.goals, i, i+1), slices.Delete(c.limit.Goals, i, i+1), nil
+		c.goals = slices.Delete(c.goals, i, i+1)
+		c.limit.Goals = slices.Delete(c.limit.Goals, i, i+1)
+		t.probe = nil
 		return t.atOneRate(work)
 	case refused:
 		if all, ok := errors.AsType[*document.Errors](r.error); ok {
@@ -204,16 +252,16 @@ func (t *bySteadyLoad) atOneRate(work int64) (f finding, err error) {
 		f.status, f.why = Undecided, "The design cannot be run under a constant load: "+err.Error()+". To see whether it keeps up, use nines run with a larger measure.to."
 	case err != nil:
 		return f, err
-	case p.doubt != "":
-		f.status, f.why = Undecided, p.doubt
+	case p.whyUnconfirmed != "":
+		f.status, f.why = Undecided, p.whyUnconfirmed
 	case p.Overloaded:
 		f.status, f.why = Missed, p.overload()
-	case p.Status == Missed && (t.suspect() || p.Estimates == nil):
+	case p.Status == Missed && (t.showsNewProblem() || p.Estimates == nil):
 		f.status, f.why = Missed, t.whyMissed()
-	case p.Status == Undecided && t.suspect():
+	case p.Status == Undecided && t.showsNewProblem():
 		f.status, f.why, f.final = Undecided, "The runs do not show whether the design can sustain the load.", p.stuck
 		f.remedy = LargerBudget
-	case t.differs():
+	case t.changesOverTime():
 		f.status = Met
 	}
 	return f, nil
@@ -229,21 +277,24 @@ func (t *bySteadyLoad) missed() string {
 	return ""
 }
 
+// whyMissed returns the sentence that explains a miss, followed by the shortcuts that were used.
 func (t *bySteadyLoad) whyMissed() string {
 	goal := cmp.Or(t.missed(), "The goal")
-	if !t.differs() {
+	if !t.changesOverTime() {
 		return goal + " is missed if the load continues at its mean rate."
 	}
 	return t.probe.assumed().After(goal + " is missed once the systems reach a steady state.")
 }
 
-// steadyLoad returns the check of a probe whose runs are the scenario's own, or nil.
+// steadyLoad returns the constant-load check for a probe whose scenario is run as written, or nil
+// if there is nothing to check.
 func (c *Climb) steadyLoad(p *Probe) *bySteadyLoad {
 	t := newSteadyLoad(c.options, p.File, p.File.Variants[0], c.limit.Goals, c.goals)
 	if t == nil {
 		return nil
 	}
-	// The file has the value already. Other paths may lead into what a steady load leaves out.
+	// p.File already has the value. Other paths are not set again, because they may point into a
+	// fault or script that steady-state runs remove.
 	if path := c.limit.Path; strings.HasPrefix(path, "systems.") || strings.Contains(path, ".open") {
 		t.climb.limit.Path, t.climb.limit.Unit, t.value = path, c.limit.Unit, p.Value
 	}
@@ -252,38 +303,44 @@ func (c *Climb) steadyLoad(p *Probe) *bySteadyLoad {
 	return t
 }
 
-// lookAtEpisode looks at the scenario's own runs, or at the steady load besides them. A probe must
-// pass both, and the steady load is decided first, because no run of an overload sees its work end.
-func (c *Climb) lookAtEpisode(p *Probe) (err error) {
+// lookAsWritten is look for a search that runs the scenario as written. A probe must pass both
+// these runs and its constant-load check. While that check is undecided, it gets all the work:
+// under overload, no number of runs would see the queued work finish.
+func (c *Climb) lookAsWritten(p *Probe) (err error) {
 	if p.Status == Untried && p.Err == nil {
-		p.besides = c.steadyLoad(p)
+		p.steadyCheck = c.steadyLoad(p)
 	}
-	if p.besides == nil {
+	if p.steadyCheck == nil {
 		return c.look(p)
 	}
-	if p.found.status != Undecided {
-		waits := slices.ContainsFunc(p.Estimates, func(e Estimate) bool { return e.waits })
-		if s := p.File.Variants[0]; waits && s.Window.Drain < drainMax {
+	if p.steadyFinding.status != Undecided {
+		if s := p.File.Variants[0]; p.hasUnfinishedWork() && s.Window.Drain < drainMax {
 			s.Window.Drain, p.samples, p.work = longerDrain(s), nil, 0
 		}
-		if err := c.look(p); err != nil || p.Status == Missed || p.found.final {
+		if err := c.look(p); err != nil {
 			return err
 		}
-		p.inRuns = p.Status
+		if p.Status == Missed || p.steadyFinding.final {
+			return nil
+		}
+		p.ownStatus = p.Status
 	}
 	p.Status = Undecided
-	if p.found, err = p.besides.advance(0); err != nil {
+	if p.steadyFinding, err = p.steadyCheck.advance(0); err != nil {
 		return err
 	}
-	f, steady := p.found, p.besides.probe
+	f, steady := p.steadyFinding, p.steadyCheck.probe
 	c.done, p.work = c.done+f.spent, p.work+f.spent
-	p.Status, p.Overloaded, p.piles = p.inRuns, f.status == Missed && steady.Overloaded, steady.piles
+	p.Status = p.ownStatus
+	p.Overloaded = f.status == Missed && steady.Overloaded
+	p.backlogIn = steady.backlogIn
 	if f.status == Missed || f.status == Undecided {
 		p.Status, p.stuck = f.status, f.final
 	}
-	about := slices.IndexFunc(c.limit.Goals, func(g Goal) bool { return g.Text == p.besides.missed() })
+	// Attach the finding to one goal: the one missed, or else the one on fulfilled, or else the first.
+	about := slices.IndexFunc(c.limit.Goals, func(g Goal) bool { return g.Text == p.steadyCheck.missed() })
 	if about < 0 {
-		about = max(0, slices.IndexFunc(c.limit.Goals, Goal.follows))
+		about = max(0, slices.IndexFunc(c.limit.Goals, Goal.isFulfilled))
 	}
 	for i := range p.Estimates {
 		if e := &p.Estimates[i]; e.LongRun != "" {

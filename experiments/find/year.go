@@ -16,66 +16,80 @@ import (
 	"nines/sim"
 )
 
-// rareRisks names the faults with a rate that a run of the scenario may well miss.
+// rareRisks names the faults with a failure rate that an ordinary run is likely to miss: they start
+// after it ends, or their mean time between occurrences is longer than the run.
 func rareRisks(s *experiments.Scenario) (names []string) {
 	for i, f := range s.Faults {
 		isRisk := len(s.Loads) > 0 && year.HasRisks(&experiments.Scenario{Faults: s.Faults[i : i+1]})
-		if isRisk && (f.At >= s.Window.To || cmp.Or(f.Life, f.Every).Mean() > float64(s.Window.Length())) {
+		if !isRisk {
+			continue
+		}
+		if f.At >= s.Window.To || cmp.Or(f.Life, f.Every).Mean() > float64(s.Window.Length()) {
 			names = append(names, f.Name)
 		}
 	}
 	return names
 }
 
-// sharedYear is a study of a candidate that serves several goals.
+// sharedYear is one year.Study of a candidate. Several goals share it, so that its trials are
+// simulated only once.
 type sharedYear struct {
 	search   *Search
 	scenario *experiments.Scenario
 	options  year.Options
-	study    *year.Study
-	work     int64 // of the looks that are over
+	study    *year.Study // nil before the first look
+	work     int64       // simulated events of the completed looks
 }
 
-// byYear judges one goal over a year.
+// byYear evaluates one goal over a year. For an availability goal it supplies the estimate (see
+// look). For any other goal it is the long-term check of an estimate from ordinary runs (see
+// check).
 type byYear struct {
 	*sharedYear
-	rule     int   // its place among the rules of the study, unless the goal is available
-	seen     int64 // the work of the study at its last look
-	borrowed int64 // the part of it that was done for other goals
-	caveat   bool  // no goal is about the fulfilled share
+	rule     int   // index of the goal among the study's Rules; unused for an availability goal
+	seen     int64 // the study's work when this goal last looked at it
+	borrowed int64 // the part of seen that other goals paid for
+	caveat   bool  // no goal is on fulfilled, so a low value of it needs a caveat
 
-	quota *bySteadyLoad // nil unless one may run out
-	dry   finding       // by it
+	quota        *bySteadyLoad // nil unless the design has a quota that may run out
+	quotaFinding finding       // the result of that check
 }
 
-// runsDry tells whether a quota fails the goal even without the rare risks. No episode may be long
-// enough to see that.
-func (t *byYear) runsDry() (_ bool, err error) {
+// quotaRunsOut reports whether an exhausted quota makes the design miss the goal even without rare
+// faults. The study's trials may all be too short to show that. The check runs once, with a quarter
+// of the design's share of the work.
+func (t *byYear) quotaRunsOut() (_ bool, err error) {
 	if t.quota != nil && t.quota.probe == nil {
-		t.dry, err = t.quota.advance(t.quota.climb.options.Work / 4)
-		t.search.done, t.dry.spent = t.search.done+t.dry.spent, 0
+		t.quotaFinding, err = t.quota.advance(t.quota.climb.options.Work / 4)
+		t.search.done, t.quotaFinding.spent = t.search.done+t.quotaFinding.spent, 0
 	}
-	return t.dry.status == Missed, err
+	return t.quotaFinding.status == Missed, err
 }
 
-// years returns a trial for each goal that lasts. A study has one availability, and any number of rules.
+// years returns a byYear for each goal, or nil for a goal that needs no year. A study has one
+// availability target and any number of rules. So all goals share the first study, except that each
+// further availability target gets its own.
 func (s *Search) years(scenario *experiments.Scenario) []*byYear {
-	all, caveat := make([]*byYear, len(s.goals)), !slices.ContainsFunc(s.goals, Goal.follows)
+	all, caveat := make([]*byYear, len(s.goals)), !slices.ContainsFunc(s.goals, Goal.isFulfilled)
 	first := &sharedYear{search: s, scenario: scenario}
 	for i, g := range s.goals {
 		all[i] = &byYear{sharedYear: first, rule: len(first.options.Rules), caveat: caveat}
+		repeatsTarget := i > 0 && sameTarget(s.goals[i-1], g)
 		switch t := all[i]; {
-		case g.Yearly && i > 0 && sameTarget(s.goals[i-1], g):
+		case g.Yearly && repeatsTarget:
 			t.sharedYear = all[i-1].sharedYear
 			t.options.Of = year.Both
 		case g.Yearly:
 			if first.options.Goal > 0 {
 				t.sharedYear = &sharedYear{search: s, scenario: scenario}
 			}
-			if t.options.Goal, t.options.Loads, t.options.Of = g.Value, g.Expression.Args.Loads(), year.Yield; g.follows() {
+			t.options.Goal = g.Value
+			t.options.Loads = g.Expression.Args.Loads()
+			t.options.Of = year.Yield
+			if g.isFulfilled() {
 				t.options.Of = year.Fulfilled
 			}
-		case g.lasts() && rareRisks(scenario) != nil:
+		case g.isLongTerm() && rareRisks(scenario) != nil:
 			first.options.Rules = append(first.options.Rules, scenario.Expectations[i])
 		default:
 			all[i] = nil
@@ -84,10 +98,11 @@ func (s *Search) years(scenario *experiments.Scenario) []*byYear {
 	return all
 }
 
-// stale tells whether a look for another goal has added episodes.
+// stale reports whether another goal has added trials to the study since this goal last looked.
 func (t *byYear) stale() bool { return t.seen < t.work }
 
-// advance begins the study or doubles its work, unless it has episodes that this goal has not seen.
+// advance starts the study or doubles its work, and returns the work spent. It simulates nothing if
+// the study has trials that this goal has not seen yet.
 func (t *byYear) advance() (spent int64, err error) {
 	switch o, with := t.search.options, t.options; {
 	case t.study == nil:
@@ -103,30 +118,38 @@ func (t *byYear) advance() (spent int64, err error) {
 		err = t.study.Refine(2 * t.work)
 	}
 	if t.study != nil {
-		spent, t.work, t.seen = t.study.Work()-t.work, t.study.Work(), t.study.Work()
+		spent = t.study.Work() - t.work
+		t.work += spent
+		t.seen = t.work
 	}
 	return spent, refusing(err)
 }
 
-// result returns the part of the study's result that a goal is about.
+// result returns the study's result for the measure of g: fulfilled or yield.
 func (t *byYear) result(g Goal, confidence float64) *year.Result {
 	r := t.study.Result(confidence)
-	if g.follows() {
+	if g.isFulfilled() {
 		return cmp.Or(r.Fulfilled, r)
 	}
 	return r
 }
 
+// look implements trial for an availability goal. The lower bound used for the verdict includes the
+// downtime that failures too rare to be sampled could add. After an interruption it returns the
+// estimate so far together with the error.
 func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 	if t.study != nil && !t.stale() {
-		t.study.Goal = g.Value // it decides where episodes are needed
+		t.study.Goal = g.Value // the study allocates its trials to decide this goal
 	}
 	t.borrowed += t.work - t.seen
 	_, err := t.advance()
-	if t.study == nil || err != nil && !errors.Is(err, sim.ErrInterrupted) {
+	failed := err != nil && !errors.Is(err, sim.ErrInterrupted)
+	if t.study == nil || failed {
 		return Estimate{}, err
 	}
-	whole, r, strict := t.study.Result(stats.Confidence), t.result(g, stats.Confidence), t.result(g, confidence).Availability
+	whole := t.study.Result(stats.Confidence)
+	r := t.result(g, stats.Confidence)             // for display
+	strict := t.result(g, confidence).Availability // for the verdict
 	e := Estimate{Unseen: r.Omitted.BadMinutes / year.Minutes, work: t.work, borrowed: t.borrowed}
 	e.Interval = stats.Interval{Value: r.Availability.Value, Low: r.Availability.Low, High: r.Availability.High, N: whole.Episodes, Method: whole.Method}
 	e.bounds = stats.Interval{Low: strict.Low - e.Unseen, High: strict.High}
@@ -143,18 +166,21 @@ func (t *byYear) look(g Goal, confidence float64) (Estimate, error) {
 	if e.final = r.Hopeless() && e.status(g) == Undecided; e.final {
 		e.Why = r.Advice
 	}
-	dry, stopped := t.runsDry()
+	dry, stopped := t.quotaRunsOut()
 	if err = cmp.Or(err, stopped); dry {
-		e.LongRun, e.Why = Missed, t.dry.why
+		e.LongRun, e.Why = Missed, t.quotaFinding.why
 		e.forgetRemarks()
 	}
 	e.caveat = t.uncounted(whole)
 	return e, err
 }
 
-// uncounted returns a Caveat on the harm of a year that the goals do not count.
+// uncounted returns caveats on what the year showed beyond the goals: incomplete work, data loss,
+// overload collapse, and differences from real products.
 func (t *byYear) uncounted(r *year.Result) (harm caveat.List) {
-	if f := r.Fulfilled; t.caveat && f != nil && worse(f.Availability.Value, r.Availability.Value) {
+	f := r.Fulfilled
+	incomplete := f != nil && worse(f.Availability.Value, r.Availability.Value)
+	if t.caveat && incomplete {
 		harm = onlyFulfilled("the share of requests completed over a year (fulfilled)", f.Availability.Value)
 	}
 	if r.Losses > 0 {
@@ -163,17 +189,21 @@ func (t *byYear) uncounted(r *year.Result) (harm caveat.List) {
 	return harm.With(r.Caveats.Only(caveat.CanCollapse, caveat.Difference)...)
 }
 
+// minus implements trial. It converts the paired difference from minutes to a share of the year.
 func (t *byYear) minus(other trial) stats.Interval {
 	d := year.Difference(t.study, other.(*byYear).study, stats.Confidence)
 	return stats.Interval{Value: d.Value / year.Minutes, Low: d.Low / year.Minutes, High: d.High / year.Minutes}
 }
 
-// check judges a goal whose number comes from runs. Without a year, it stays undecided.
+// check implements longRun: it evaluates over a year a goal whose estimate comes from ordinary
+// runs. If the year cannot be simulated, the finding is undecided and final.
 func (t *byYear) check(g Goal, confidence float64, more bool) (f finding, err error) {
-	if dry, err := t.runsDry(); dry || err != nil {
-		return t.dry, err
+	if dry, err := t.quotaRunsOut(); dry || err != nil {
+		return t.quotaFinding, err
 	}
-	if f.status = Undecided; more || t.study == nil || t.stale() {
+	f.status = Undecided
+	upToDate := t.study != nil && !t.stale()
+	if more || !upToDate {
 		f.spent, err = t.advance()
 	}
 	_, short := errors.AsType[*year.Shortfall](err)
@@ -184,7 +214,8 @@ func (t *byYear) check(g Goal, confidence float64, more bool) (f finding, err er
 		return f, err
 	}
 	r := t.result(g, confidence)
-	if f.work, f.caveat = t.work, t.uncounted(t.study.Result(confidence)); g.Yearly {
+	f.work, f.caveat = t.work, t.uncounted(t.study.Result(confidence))
+	if g.Yearly {
 		a := r.Availability
 		f.final = r.Hopeless()
 		f.status = g.judge(stats.Interval{Low: a.Low - r.Omitted.BadMinutes/year.Minutes, High: a.High})
@@ -201,7 +232,7 @@ func (t *byYear) check(g Goal, confidence float64, more bool) (f finding, err er
 	return f, nil
 }
 
-// ruleText gives the evidence for the verdict on a rule.
+// ruleText returns the sentence that states the yearly verdict on g and its evidence.
 func ruleText(g Goal, r year.Rule, status Status) string {
 	text := fmt.Sprintf("Over a year, %s is %s", r.Text, status)
 	switch {
@@ -217,7 +248,8 @@ func ruleText(g Goal, r year.Rule, status Status) string {
 	return strings.TrimSpace(text + ". " + r.Why)
 }
 
-// overYear judges a probe that meets the goals without the rare risks once more, with them.
+// overYear re-evaluates p, which meets the goals without the rare faults, over a year with them. A
+// miss changes its Status; an undecided goal sets p.whyUnconfirmed.
 func (c *Climb) overYear(p *Probe) error {
 	design := c.candidate(p.Value, nil)
 	if design.Err != nil {
@@ -235,19 +267,24 @@ func (c *Climb) overYear(p *Probe) error {
 			if err != nil {
 				return err
 			}
-			c.done, e.LongRun, e.Why, p.uncounted = c.done+f.spent, f.status, f.why, joinCaveats(p.uncounted, f.caveat)
+			c.done += f.spent
+			e.LongRun, e.Why = f.status, f.why
+			p.uncounted = joinCaveats(p.uncounted, f.caveat)
+			// The next look would cost f.work again. Stop once this year has had a third of the simulation
+			// limit (heuristic), or would pass the overrun that unconfirmed allows.
 			spent := f.work > c.options.Work/3 || c.done+f.work > c.options.Work*3/2+year.WorkMin
-			if f.status != Undecided || f.final || spent {
+			concluded := f.status != Undecided || f.final
+			if concluded || spent {
 				break
 			}
 		}
 		if e.LongRun == Missed {
-			p.Status, p.doubt = Missed, ""
+			p.Status, p.whyUnconfirmed = Missed, ""
 			break
 		} else if e.LongRun == Undecided {
-			p.doubt = cmp.Or(p.doubt, e.Why+" To exclude one rare fault, add --set faults."+c.risks[0]+"=~. To exclude all rare faults, add --without-risks.")
+			p.whyUnconfirmed = cmp.Or(p.whyUnconfirmed, e.Why+" To exclude one rare fault, add --set faults."+c.risks[0]+"=~. To exclude all rare faults, add --without-risks.")
 		}
 	}
-	p.yearly = true
+	p.yearChecked = true
 	return nil
 }
