@@ -6,19 +6,21 @@ import (
 	"nines/experiments"
 )
 
-// Parts is into how many the measured window is divided to find a collapse.
+// Parts is the number of equal slices into which the measured window is divided to detect an
+// overload collapse. It must be at most 64, because a set of slices is a uint64.
 const Parts = 60
 
-// PartLength returns how long each is.
+// PartLength returns the length of one slice, rounded up.
 func PartLength(w experiments.Window) time.Duration { return (w.Length() + Parts - 1) / Parts }
 
-// Crowder is the account of a system that can tell when it was overloaded.
+// Crowder is implemented by the account of a system that records when it was overloaded.
 type Crowder interface {
-	// Crowded has a bit for each part of the measured window in which most requests found no room.
+	// Crowded returns a bit for each slice of the window in which most requests found no free capacity.
 	Crowded(o *experiments.Observation, system string) uint64
 }
 
-// Crowded has a bit for each part of a run in which some system was overloaded.
+// Crowded returns a bit for each slice of the window in which some system, connection pool or
+// server was overloaded.
 func Crowded(o *experiments.Observation) (parts uint64) {
 	for i := range o.Scenario.Systems {
 		name := o.Scenario.Systems[i].Name
@@ -35,7 +37,7 @@ func Crowded(o *experiments.Observation) (parts uint64) {
 	return parts
 }
 
-// covered has a bit for each part that lies wholly within a spell.
+// covered returns a bit for each slice that lies entirely within one of the time spans.
 func covered(w experiments.Window, spells experiments.Spells) (parts uint64) {
 	for _, s := range spells {
 		for i, from := 0, w.From; from < w.To; i, from = i+1, from.Add(PartLength(w)) {

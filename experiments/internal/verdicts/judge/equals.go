@@ -15,9 +15,10 @@ type Interchangeable interface {
 	Interchangeable() []nodes.ID
 }
 
-// Equals divides some machines of a system into groups, so that the loss of any machine of a
-// group has the same outcome. A machine is alone unless its kind says otherwise. It is also alone
-// for reasons that a kind cannot see: its site, another system on it, or clients pinned to it.
+// Equals groups machines of a system so that losing any machine of a group has the same effect. A
+// caller then needs to simulate only one loss per group. Machines share a group only if their kind
+// declares them Interchangeable, they are at the same site, they host no other system, and no
+// workload is pinned to the system.
 func Equals(w *experiments.World, system string, machines []*nodes.Node) (groups [][]*nodes.Node) {
 	var alike []nodes.ID
 	pinned := slices.ContainsFunc(w.Scenario.Loads, func(l experiments.Load) bool { return l.Pinned && l.Calls == system })

@@ -18,17 +18,20 @@ const (
 	Missed
 )
 
-// Within judges a number that may be anything from low to high. The caller widens that range by
-// all that it has left out.
+// Within evaluates x for a value that may lie anywhere from low to high. The caller must widen that
+// range to cover everything that it could not observe.
 func Within(x experiments.Expectation, low, high float64) Status {
 	from, to := x.Range()
 	below, above := x.Relation == "<", x.Relation == ">"
 	touchesOpenEnd := below && high == to || above && low == from
+	allTooLow := high < from || above && high == from
+	allTooHigh := low > to || below && low == to
+	contained := low >= from && high <= to
 	// Invariant: a verdict holds for every number of the range.
 	switch {
-	case high < from, low > to, below && low == to, above && high == from:
+	case allTooLow, allTooHigh:
 		return Missed
-	case low >= from && high <= to && !touchesOpenEnd:
+	case contained && !touchesOpenEnd:
 		return Met
 	}
 	return Undecided
@@ -42,8 +45,9 @@ func Limits(x experiments.Expectation) []float64 {
 	return []float64{x.Value - x.Tolerance, x.Value + x.Tolerance}
 }
 
-// Unseen returns the share of cases that may differ although n of them were alike. At a
-// confidence of 95% that is about 3/n: a thousand requests cannot show five nines.
+// Unseen returns an upper confidence bound on the probability of an outcome that did not occur in n
+// trials. At 95% it is about 3/n (the rule of three), so a thousand requests cannot show five
+// nines.
 func Unseen(n int64, confidence float64) float64 {
 	if n <= 0 {
 		return 1
@@ -51,8 +55,9 @@ func Unseen(n int64, confidence float64) float64 {
 	return stats.AtMost(0, n, confidence)
 }
 
-// IsUnknown tells whether a run has a value of a measure that it could not see. Such a run may be
-// worse than all others, unlike one to which the measure does not apply.
+// IsUnknown reports whether a measure applies to a run, but its value could not be determined. Such
+// a run may be the worst of all, so it cannot be ignored like one to which the measure does not
+// apply.
 func IsUnknown(e experiments.Expression, q experiments.Quantity) bool {
 	if q.Defined() {
 		return q.Unit == experiments.Judgement && q.Verdict == experiments.Undecided
@@ -60,8 +65,8 @@ func IsUnknown(e experiments.Expression, q experiments.Quantity) bool {
 	return q.Unknown || e.Measure != nil && e.Measure.Complete
 }
 
-// Highest returns what a quantity can still become when the work that waits has ended. A share
-// gains its open cases. Any other number with open cases is only a lower bound.
+// Highest returns the largest value that q can reach once its unfinished (Open) work ends. For a
+// share, all that work may succeed. Any other quantity with unfinished work is unbounded.
 func Highest(q experiments.Quantity) experiments.Quantity {
 	switch {
 	case q.Open == 0:
@@ -74,11 +79,11 @@ func Highest(q experiments.Quantity) experiments.Quantity {
 	return q
 }
 
-// Evidence counts runs, worlds or episodes by what each has shown of a rule.
+// Evidence counts runs or trials by what each showed about one invariant.
 type Evidence struct {
 	Kept, Broken int64
-	Unknown      int64 // it may have been broken
-	Inapplicable int64 // there was nothing to judge
+	Unknown      int64 // it may have been violated
+	Inapplicable int64 // there was nothing to check
 }
 
 // Examine returns the evidence of one run.
@@ -112,14 +117,15 @@ func (e *Evidence) Add(more Evidence) {
 // All returns how many runs were counted.
 func (e Evidence) All() int64 { return e.Kept + e.Broken + e.Unknown + e.Inapplicable }
 
-// Never judges a rule that one run refutes. It is met if some run kept it, and none broke it or
-// left it unknown.
+// Never returns the verdict on an invariant. It is Met if it held in some run, and no run violated
+// it or left it unknown.
 func (e Evidence) Never() Status { return e.unless(e.Unknown > 0) }
 
-// Searched is Never for a search through random faults, of which some always hide the answer. The
-// rule must have been judged in at least half of the worlds.
+// Searched is Never for random fault schedules. Some of those always leave the result unknown, so
+// it is enough that the invariant could be checked in half of them.
 func (e Evidence) Searched() Status { return e.unless(2*e.Kept < e.All()) }
 
+// unless returns Met unless a run violated the invariant, none checked it, or doubtful is set.
 func (e Evidence) unless(doubtful bool) Status {
 	switch {
 	case e.Broken > 0:

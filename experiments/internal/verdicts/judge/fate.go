@@ -2,20 +2,20 @@ package judge
 
 import "nines/sim"
 
-// Fate is what has become of an operation, and of all the work that it has caused. The order is
-// from best to worst: work of several parts has the worst of their fates, and several attempts at
-// one part have the best.
+// Fate is the outcome of an operation, including all the asynchronous work that it caused. Fates
+// are ordered from best to worst. Work with several parts gets the worst of their fates; several
+// attempts at one part get the best.
 type Fate uint8
 
 // The fates. Waiting can still become any other.
 const (
 	Done     Fate = iota // stored, handled, shipped
-	Degraded             // a fallback stood in for something that keeps nothing, or an optional part is missing
-	Declined             // it got a no, such as "sold out"
+	Degraded             // a fallback replaced a call that stores nothing, or an optional part is missing
+	Declined             // refused for a business reason, such as "sold out"
 	Waiting              // under way, or in a backlog
 	Late                 // not finished within the load's fulfil-within
 	Failed               // an error, a missed deadline, or an order that was undone
-	Lost                 // confirmed, and then dropped, dead-lettered, wiped or thrown away by a fallback
+	Lost                 // acknowledged, and then dropped, dead-lettered, wiped or thrown away by a fallback
 )
 
 // String returns the fate in a word.
@@ -23,11 +23,11 @@ func (f Fate) String() string {
 	return [...]string{"done", "degraded", "declined", "waiting", "late", "failed", "lost"}[f]
 }
 
-// Fulfilled tells whether the work has ended well.
+// Fulfilled reports whether the work was completed, possibly degraded.
 func (f Fate) Fulfilled() bool { return f <= Degraded }
 
-// Harm tells whether the work has ended badly. Waiting is harm only if it lasts for ever, which
-// no single operation shows.
+// Harm reports whether the work is late, failed or lost. Waiting is a failure only if it lasts
+// forever, which a single operation cannot show; see Backlog.
 func (f Fate) Harm() bool { return f >= Late }
 
 // Result is the fate of one operation.
@@ -35,7 +35,7 @@ type Result struct {
 	Fate   Fate
 	Stored bool     // it is done only for as long as a Holder keeps its job, so it can still be lost
 	At     sim.Time // when it ended; sim.Never while it waits, even if it is Late already
-	System string   // where it waits or came to harm; empty: its answer says so
+	System string   // where it is queued or failed; empty if the response itself shows the fate
 }
 
 // And returns the result of work that needs two parts.
@@ -49,9 +49,10 @@ func (r Result) And(other Result) Result {
 	return r
 }
 
-// or returns the result of two attempts at the same part.
+// or returns the better result of two attempts at the same part, or the earlier if they are equal.
 func (r Result) or(other Result) Result {
-	if other.Fate < r.Fate || other.Fate == r.Fate && other.At < r.At {
+	sameButEarlier := other.Fate == r.Fate && other.At < r.At
+	if other.Fate < r.Fate || sameButEarlier {
 		return other
 	}
 	return r
@@ -66,17 +67,17 @@ type Counts [Lost + 1]int64
 // Add counts an operation.
 func (c *Counts) Add(f Fate) { c[f]++ }
 
-// Fulfilled returns how many have ended well.
+// Fulfilled returns the number of completed operations, including degraded ones.
 func (c Counts) Fulfilled() int64 { return c[Done] + c[Degraded] }
 
-// Harmed returns how many have ended badly.
+// Harmed returns the number of late, failed and lost operations.
 func (c Counts) Harmed() int64 { return c[Late] + c[Failed] + c[Lost] }
 
-// Judged returns how many count in a share: all that were not declined.
+// Judged returns the denominator of the measure fulfilled: all operations that were not declined.
 func (c Counts) Judged() int64 { return c.Fulfilled() + c[Waiting] + c.Harmed() }
 
-// TestedMin is the share of the operations that must not be declined. Fewer show little of the
-// systems behind the one that says no.
+// TestedMin is the minimum share of operations that are not declined. With fewer, the systems
+// behind the declining one have hardly been exercised. The value is a heuristic.
 const TestedMin = 0.1
 
 // Untested tells whether less than TestedMin was judged.

@@ -8,7 +8,7 @@ import (
 )
 
 // LastHealing returns when the last fault of a run ended: sim.Start if there was none, and
-// sim.Never if one is still in force. Rules of progress count from then.
+// sim.Never if one is still active. Liveness checks count from that time.
 func LastHealing(o *experiments.Observation) sim.Time {
 	healed := sim.Start
 	for _, p := range o.Episodes {
@@ -17,8 +17,8 @@ func LastHealing(o *experiments.Observation) sim.Time {
 	return healed
 }
 
-// IsForGood tells whether faults are in force and none of them would end in a longer run, by its
-// schedule or by an operator.
+// IsForGood reports whether some faults are active and all of them are permanent: neither their
+// schedule nor an operator would end them in a longer run.
 func IsForGood(w *experiments.World) bool {
 	mayEnd := func(p *experiments.Episode) bool {
 		if !w.InForce(p) {

@@ -9,10 +9,11 @@ import (
 	"nines/workloads/history"
 )
 
-// Keeper is the account of a system that keeps data. It is asked only in a run with histories.
+// Keeper is implemented by the account of a system that stores data. It is consulted only in runs
+// that record operation histories.
 type Keeper interface {
-	// Surviving tells what is left at the end of the run of a write among Observation.Asked,
-	// whether or not that was confirmed. A write survives being replaced by a later one.
+	// Surviving reports whether a write from Observation.Asked, acknowledged or not, is still in effect
+	// at the end of the run. A write that a later one overwrote counts as surviving.
 	Surviving(write *history.Op) Effects
 }
 
@@ -22,8 +23,9 @@ type Delivering interface {
 	Delivered(op *history.Op) ask.Value
 }
 
-// Effects are how often a write is in effect. The bounds differ if that depends on what the run has
-// not seen, such as who wins the next election. The zero value is a write that is gone.
+// Effects bounds the number of times that a write has taken effect. The bounds differ if that
+// depends on events after the run, such as who wins the next election. The zero value is a lost
+// write.
 type Effects struct {
 	Least, Most int64
 	Place       int64 // of the last one in the store's order of the key's writes; 0: not known
@@ -40,14 +42,15 @@ func Once(surely, possibly bool) (e Effects) {
 	return e
 }
 
-// Loss is what a system has lost of the writes that it has confirmed.
+// Loss lists the acknowledged writes that a system has lost.
 type Loss struct {
-	Writes   history.History // that are certainly gone
-	InDoubt  bool            // others may be
-	Doubtful []ask.ID        // those of them that can be named
+	Writes   history.History // definitely lost
+	InDoubt  bool            // further writes may be lost
+	Doubtful []ask.ID        // those further writes, where they can be identified
 }
 
-// LossOf holds the writes that a Keeper has confirmed against what it has left.
+// LossOf compares the writes that a system acknowledged with what it still stores. The result is
+// cached per run. It is InDoubt if the system is no Keeper or its history was not recorded.
 func LossOf(o *experiments.Observation, system string) Loss {
 	return experiments.Once(o, "loss of "+system, func(whole *experiments.Observation) Loss {
 		s := whole.Scenario
@@ -60,6 +63,8 @@ func LossOf(o *experiments.Observation, system string) Loss {
 	})
 }
 
+// lossIn finds the lost writes in a history that is split by key. A value that was delivered to a
+// client, such as a consumed message, is not lost.
 func lossIn(parts iter.Seq[history.History], keeper Keeper) (l Loss) {
 	delivering, _ := keeper.(Delivering)
 	delivered, doubtful := make(map[ask.Value]bool), []ask.Value(nil)

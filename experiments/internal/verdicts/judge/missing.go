@@ -6,11 +6,12 @@ import (
 	"nines/sim/words"
 )
 
-// incomplete are the options of a system that may make calls which the scenario lacks.
+// incomplete is implemented by the options of an imported system that may make calls which the
+// importer could not resolve.
 type incomplete interface{ MissingCalls() []string }
 
-// MissingCalls names these calls. Those of a system that no load reaches count too, because the
-// call to that system may be missing as well.
+// MissingCalls returns a caveat that names the unresolved calls. It includes those of systems that
+// no workload reaches, because the call to such a system may be missing too.
 func MissingCalls(variants ...*experiments.Scenario) caveat.List {
 	var names []string
 	for _, s := range variants {

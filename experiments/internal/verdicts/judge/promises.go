@@ -9,27 +9,29 @@ import (
 	"nines/sim/words"
 )
 
-// Promising is implemented by the options of a kind that has rules besides the judgements among
-// its usual measures. A kind that keeps data promises NoLoss. A measure is never taken for a promise
-// because of its name, since a user's "lost" may count anything.
+// Promising is implemented by the options of a kind that gives guarantees beyond the consistency
+// checks among its default measures. A kind that stores data guarantees NoLoss. Guarantees are
+// never inferred from a measure's name, because a user's own "lost" may count anything.
 type Promising interface {
 	// Promises returns expectations, with %s in the place of the system's name.
 	Promises() []string
 }
 
-// NoLoss is the promise that nothing confirmed is lost.
+// NoLoss is the guarantee that no acknowledged write is lost.
 const NoLoss = "lost(%s) = 0"
 
-// Promises returns the rules that the kinds of a scenario declare, as they would be written under
-// expect. They do not depend on what the scenario reports. The decoder refuses those that do not
-// apply to the way in which a system is used.
+// Promises returns the guarantees of all systems of s, written as expectations. They do not depend
+// on what the scenario reports. Some may not apply to the way a system is used; the decoder rejects
+// those.
 func Promises(s *experiments.Scenario, registry *experiments.Registry) []string {
-	var judgements, counts []string // judgements come first, because they show a witness
+	var judgements, counts []string // consistency checks come first, because they give a counterexample
 	for i := range s.Systems {
 		p := &s.Systems[i]
 		for _, text := range Usual(s, p) {
 			name, _, _ := strings.Cut(text, "(")
-			if m := registry.Measure(name, p.Kind); m != nil && m.Unit == experiments.Judgement && !Completes(p, m) {
+			m := registry.Measure(name, p.Kind)
+			isCheck := m != nil && m.Unit == experiments.Judgement
+			if isCheck && !Completes(p, m) {
 				judgements = words.Once(judgements, text)
 			}
 		}
@@ -49,9 +51,11 @@ func isReplaced(rule string, kind *experiments.System, registry *experiments.Reg
 	})
 }
 
-// Usual returns the measures that a kind offers for one of its systems.
+// Usual returns the measures that are reported for a system by default.
 func Usual(s *experiments.Scenario, p *experiments.Placed) (texts []string) {
-	if p.Kind.Judgeable() && !p.Kind.Weak && s.Called(p.Name) && !s.Transacts(p.Name) {
+	stronglyConsistent := p.Kind.Judgeable() && !p.Kind.Weak
+	servesSingleOperations := s.Called(p.Name) && !s.Transacts(p.Name)
+	if stronglyConsistent && servesSingleOperations {
 		texts = []string{"linearizable(%s)"}
 	}
 	if r, ok := p.Options.(experiments.Reporting); ok {
@@ -68,8 +72,8 @@ func about(p *experiments.Placed, patterns []string) (texts []string) {
 	return texts
 }
 
-// Completes tells whether a measure says that a system has done its own work; p may be nil. Any
-// fault that outlasts a deadline prevents that, so it is no promise.
+// Completes reports whether m checks that a self-driven system, such as a batch job, has finished.
+// That is no guarantee, because any long enough fault prevents it. p may be nil.
 func Completes(p *experiments.Placed, m *experiments.Measure) bool {
 	if p == nil {
 		return false
@@ -89,7 +93,9 @@ func IsNever(x experiments.Expectation) bool {
 		return !x.Not
 	}
 	_, most := x.Range()
-	return x.Relation != "" && most == 0 && !e.Measure.Offered && e.Unit() != experiments.PerOperation
+	mustBeZero := x.Relation != "" && most == 0
+	perRequest := e.Measure.Offered || e.Unit() == experiments.PerOperation
+	return mustBeZero && !perRequest
 }
 
 // FaultIn returns the fault that a measure is about; empty if there is none.
@@ -101,10 +107,13 @@ func FaultIn(e experiments.Expression) string {
 // IsLoss tells whether a measure counts the data that a whole run has lost: lost(db),
 // lost-writes(fs), or a fatal event as in count(loss, array) and P(loss).
 func IsLoss(e experiments.Expression) bool {
-	if FaultIn(e) != "" || e.Unit() != experiments.Count && e.Unit() != experiments.Chance {
+	countOrProbability := e.Unit() == experiments.Count || e.Unit() == experiments.Chance
+	if FaultIn(e) != "" || !countOrProbability {
 		return false
 	}
-	return e.Measure.Name == "lost" || e.Measure.Name == "lost-writes" || e.Event != nil && e.Event.Fatal
+	lostWrites := e.Measure.Name == "lost" || e.Measure.Name == "lost-writes"
+	fatalEvent := e.Event != nil && e.Event.Fatal
+	return lostWrites || fatalEvent
 }
 
 // LossRules returns the expectations of a scenario that forbid a loss of data. A limit such as
@@ -125,8 +134,8 @@ func Skipped(s *experiments.Scenario, judged ...experiments.Expectation) (texts 
 	return texts
 }
 
-// Losses returns the measures of the data that a system promises not to lose. Of a kind that
-// declares no promises it returns the measure lost, as a count to be shown and not as a rule.
+// Losses returns the measures of data loss that a system guarantees to be 0. For a kind that
+// declares no guarantees it returns the measure lost, if the kind has one, for display only.
 func Losses(p *experiments.Placed) (losses []experiments.Expression) {
 	promises := []string{NoLoss}
 	if promising, ok := p.Options.(Promising); ok {

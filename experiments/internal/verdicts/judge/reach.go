@@ -17,8 +17,9 @@ type Relying interface {
 	ReliesOn() []string
 }
 
-// Unreached returns a caveat on the systems that no load leads to in any of the variants. Their failures
-// harm nobody, so a forgotten call makes a design look safe. A scenario without loads is about its systems alone.
+// Unreached returns a caveat that names the systems which no workload reaches in any variant. Their
+// failures affect no request, so a forgotten call makes a design look safe. Variants without
+// workloads are ignored.
 func Unreached(variants ...*experiments.Scenario) caveat.List {
 	var names []string
 	reached := make(map[string]bool)
@@ -48,9 +49,12 @@ func UnreachedBy(counted []experiments.Load, s *experiments.Scenario) caveat.Lis
 
 func reachedIn(s *experiments.Scenario) map[string]bool { return reach{}.search(s) }
 
-// Needed returns the systems that a load reaches by calls which it cannot do without.
+// Needed returns the hard dependencies of the workloads: the systems reached through calls that are
+// not optional and have no adequate fallback.
 func Needed(s *experiments.Scenario) map[string]bool { return reach{onlyNeeded: true}.search(s) }
 
+// search returns the systems reachable from the workloads and from self-driven systems, and their
+// hosts.
 func (r reach) search(s *experiments.Scenario) map[string]bool {
 	r.scenario, r.seen, r.systems = s, map[entrance]bool{}, map[string]bool{}
 	for i := range s.Loads {
@@ -62,7 +66,7 @@ func (r reach) search(s *experiments.Scenario) map[string]bool {
 		switch p.Options.(type) {
 		case experiments.Autonomous:
 			r.visit(entrance{system: p.Name})
-		case experiments.Watching: // it needs no load, and its probes are none
+		case experiments.Watching: // a monitor needs no workload, and its probes do not count as one
 			r.systems[p.Name] = true
 		}
 	}
@@ -85,11 +89,11 @@ type reach struct {
 	seen     map[entrance]bool
 	systems  map[string]bool // that are reached
 
-	onlyNeeded bool
+	onlyNeeded bool // skip dispensable calls
 }
 
-// entrance is a system with the endpoint that it is asked for. A store behind an endpoint that nobody asks
-// for is not reached.
+// entrance is a node of the search: a system and one of its endpoints. Endpoints are separate
+// nodes, because a store behind an endpoint that nobody calls is not reached.
 type entrance struct{ system, endpoint string }
 
 func (r *reach) follow(calls []Call) {
@@ -106,10 +110,16 @@ func (r *reach) follow(calls []Call) {
 	}
 }
 
+// isDispensable reports whether a request can complete without call c.
 func isDispensable(s *experiments.Scenario, c Call) bool {
-	return c.Optional || c.Verb != nil && hasFallback(&c.Policies) && standIn(s, c) != Lost
+	if c.Optional {
+		return true
+	}
+	fallsBack := c.Verb != nil && hasFallback(&c.Policies)
+	return fallsBack && standIn(s, c) != Lost
 }
 
+// visit marks e as reached, and follows its calls as precisely as the system's kind describes them.
 func (r *reach) visit(e entrance) {
 	p := r.scenario.System(e.system)
 	if p == nil || r.seen[e] {
@@ -133,7 +143,7 @@ func (r *reach) visit(e entrance) {
 	}
 }
 
-// visitWhole takes all endpoints of some systems to be asked for, because their caller does not say which.
+// visitWhole visits every endpoint of the systems, for a caller that does not say which it uses.
 func (r *reach) visitWhole(systems []string) {
 	for _, system := range systems {
 		for _, endpoint := range append(r.scenario.EndpointNames(system), "") {

@@ -9,17 +9,18 @@ import (
 	"nines/sim"
 )
 
-// Cause is why a world can still change by itself. A later one leaves more open.
+// Cause is a reason why a simulation has not reached a steady state. Higher values leave more
+// uncertain.
 type Cause uint8
 
 // The causes.
 const (
-	Settled  Cause = iota // nothing can
+	Settled  Cause = iota // steady state: nothing can change
 	Warming               // a cache fills, which can only help
-	Expiring              // something runs out that hides a fault, which can only do harm
+	Expiring              // something that masks a fault will expire, which can only hurt
 	Reacting              // timers run, whatever the load is
-	Counting              // further requests can change it, so only time at the full load tells
-	Silent                // its kind has no Outlook
+	Counting              // the state depends on request counts, so it must be simulated at full load
+	Silent                // unknown, because the kind has no Outlook
 )
 
 // Pending is a change that may still come. The zero value says that none can.
@@ -29,7 +30,7 @@ type Pending struct {
 	Until  sim.Time // of Reacting and Expiring; a later look may name a later instant
 }
 
-// String returns what has to be awaited, as in "the timers of db".
+// String describes the change as a noun phrase, such as: the timers of "db".
 func (p Pending) String() string {
 	system := QuotedSystem(p.System)
 	return [...]string{
@@ -50,17 +51,17 @@ func QuotedSystem(name string) string {
 	return strconv.Quote(name)
 }
 
-// Prospect is what can still happen to a world while no fault begins or ends.
+// Prospect is what can still change in a simulation, provided that no fault begins or ends.
 type Prospect struct {
 	experiments.Outlook                       // of everything together; Until leaves the Silent out
 	Outlooks            []experiments.Outlook // as of World.Outlooks
 	Silent              []string              // the systems that cannot tell
 
-	pending [Silent + 1]Pending // the slowest of each cause
+	pending [Silent + 1]Pending // for each cause, the change that ends last
 }
 
-// Look asks the systems, and the faults in force, what can still change. changed is when a fault
-// last began or ended, or when the loads began.
+// Look asks the systems and the active faults what can still change. changed is when a fault last
+// began or ended, or when the workloads started.
 func Look(w *experiments.World, changed sim.Time, inForce ...*experiments.Fault) Prospect {
 	p, now := Prospect{Outlooks: w.Outlooks(changed)}, w.Engine.Now()
 	name := func(i int) string {
@@ -77,7 +78,7 @@ func Look(w *experiments.World, changed sim.Time, inForce ...*experiments.Fault)
 	for _, f := range inForce {
 		p.add(f.Name, HarmOutlook(f, changed), now)
 	}
-	if expired := p.ExpiresTo; expired > 0 && expired <= now { // others react to that
+	if expired := p.ExpiresTo; expired > 0 && expired <= now { // an expiry is itself a change that starts timers
 		for i, o := range w.Outlooks(expired) {
 			p.add(name(i), experiments.Outlook{Until: o.Until, Counting: o.Counting, Cycle: o.Cycle}, now)
 		}
@@ -85,13 +86,17 @@ func Look(w *experiments.World, changed sim.Time, inForce ...*experiments.Fault)
 	return p
 }
 
+// add merges the outlook of one system or fault into p.
 func (p *Prospect) add(system string, o experiments.Outlook, now sim.Time) {
 	note := func(c Cause, holds bool, until sim.Time) {
-		if known := &p.pending[c]; holds && (known.Cause == Settled || until > known.Until) {
+		known := &p.pending[c]
+		endsLast := known.Cause == Settled || until > known.Until
+		if holds && endsLast {
 			*known = Pending{c, system, until}
 		}
 	}
-	if note(Silent, o.Until == sim.Never, 0); o.Until == sim.Never {
+	note(Silent, o.Until == sim.Never, 0)
+	if o.Until == sim.Never {
 		o.Until = 0
 	}
 	note(Counting, o.Counting, 0)
@@ -101,8 +106,8 @@ func (p *Prospect) add(system string, o experiments.Outlook, now sim.Time) {
 	p.Outlook = p.Join(o)
 }
 
-// Pending returns the change of the first of some causes that holds. Without causes it returns
-// the one that leaves most open.
+// Pending returns the change for the first of the given causes that applies. Without arguments it
+// tries all causes, from the most uncertain down.
 func (p Prospect) Pending(causes ...Cause) Pending {
 	if causes == nil {
 		causes = []Cause{Silent, Counting, Reacting, Expiring, Warming}
@@ -129,7 +134,7 @@ type Wait struct {
 	InForce []*experiments.Fault
 	Step    time.Duration // the least time between two looks; 0: a second
 
-	// The allowance is an instant, and a count of the engine's events. 0 sets no limit.
+	// Settle gives up at this simulated time, or at this total of events. 0 means no limit.
 	Latest sim.Time
 	Events uint64
 
@@ -139,8 +144,9 @@ type Wait struct {
 	Advance func(to sim.Time) error
 }
 
-// Settle runs a world until nothing can change by itself. If the allowance ends before, it returns
-// what is still pending. Only requests from then on show the steady state, over a whole Cycle.
+// Settle runs w until it reaches a steady state. If a limit of wait is reached first, it returns
+// the change that is still pending. To measure the steady state, use only later requests, over a
+// whole Cycle.
 func Settle(w *experiments.World, wait Wait) (Prospect, Pending, error) {
 	if wait.For == nil {
 		wait.For = func(p Prospect) Pending { return p.Pending() }
@@ -156,7 +162,8 @@ func Settle(w *experiments.World, wait Wait) (Prospect, Pending, error) {
 		if pending.Cause == Settled || spent {
 			return p, pending, nil
 		}
-		// A system may be done long before its latest instant. Steps that grow keep the looks few.
+		// Until is only an upper bound, so poll before it. Steps of a quarter of the time waited keep
+		// the number of polls logarithmic.
 		length := now.Sub(wait.Changed) / 4
 		if pending.Until > now {
 			length = min(length, pending.Until.Sub(now))

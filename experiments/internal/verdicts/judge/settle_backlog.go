@@ -8,7 +8,7 @@ import (
 	"nines/sim"
 )
 
-// Trend is where the work that waits is heading.
+// Trend is the direction in which a backlog is moving.
 type Trend uint8
 
 // The trends, from best to worst.
@@ -20,29 +20,30 @@ const (
 	Stalled                // work waits, and none ends
 )
 
-// backlogParts is into how many equal parts a span is cut. Chance seldom lets a backlog grow in all.
+// backlogParts is the number of equal steps at which a backlog is sampled. Random fluctuation
+// rarely makes it grow in all eight.
 const backlogParts = 8
 
-// Backlog is the course of the unfinished work in a span of time. It tells of the long run only if
-// the world had settled when the span began, and if a single job takes far less than the span.
+// Backlog tracks the number of unfinished operations over a time span. It predicts long-term
+// behaviour only if the span starts in a steady state and is much longer than a single job.
 type Backlog struct {
 	Arrived  int64  // operations that began in the span
-	Stranded int64  // that waited during all of it; if the Trend is KeepsUp, they wait for ever
-	System   string // where most wait; empty: for their answers
+	Stranded int64  // operations unfinished during the whole span; with the trend KeepsUp, they never finish
+	System   string // where most unfinished work is queued; empty if it is requests awaiting a response
 
 	from, to  sim.Time
-	sizes     [backlogParts + 1]int64
-	endedLate int64 // in the second half
-	at        map[string]int64
+	sizes     [backlogParts + 1]int64 // the backlog at evenly spaced times, including both ends
+	endedLate int64                   // operations that ended in the second half
+	at        map[string]int64        // operations unfinished at the end, by system
 }
 
-// NewBacklog returns that of a span, without any operation.
+// NewBacklog returns an empty backlog for a time span.
 func NewBacklog(from, to sim.Time) *Backlog {
 	return &Backlog{from: from, to: to, at: make(map[string]int64)}
 }
 
-// BacklogOf returns the backlog of some loads from an instant until now; without loads, of all.
-// The world must follow its work.
+// BacklogOf returns the backlog of the given workloads, or of all if none is given, from a time
+// until now. The scenario must have been passed to Follow.
 func BacklogOf(w *experiments.World, from sim.Time, loads ...int) *Backlog {
 	b, work := NewBacklog(from, w.Engine.Now()), WorkOf(w)
 	for load := range work.loads {
@@ -101,32 +102,45 @@ func (b *Backlog) Growth() int64 { return b.Waiting() - b.sizes[0] }
 // Undone returns the share of the arriving work that is never done, if the growth goes on.
 func (b *Backlog) Undone() float64 { return float64(max(0, b.Growth())) / float64(max(1, b.Arrived)) }
 
-// Saturated tells whether the backlog exceeds a usual one by as much as that of a queue at its very
-// limit would. A slight overload looks like that for long before its Trend shows. A queue with room
-// keeps its level, so a longer span clears it.
+// Saturated reports whether the peak of b exceeds that of a baseline by as much as a queue at 100%
+// utilisation would: on the order of the square root of the arrivals. A slight overload looks like
+// this long before its Trend shows. A queue with spare capacity stays level, so over a longer span
+// it falls below the threshold. The factor of a third is a heuristic.
 func (b *Backlog) Saturated(usual *Backlog) bool {
 	return float64(slices.Max(b.sizes[:])-slices.Max(usual.sizes[:])) > math.Sqrt(float64(b.Arrived))/3
 }
 
-// Trend tells growth from chance. The work under way in a system with room varies by the root of
-// its amount, and a queue at its very limit wanders by the root of twice the arrivals.
+// Trend separates real growth from random fluctuation, using two noise levels. With spare capacity,
+// the work in flight is roughly Poisson, so it varies by the square root of its size. At 100%
+// utilisation, a queue is a random walk, which strays by the square root of twice the arrivals.
 func (b *Backlog) Trend() Trend {
-	const least = 10 // operations that show anything
-	growth, late := float64(b.Growth()), float64(b.Waiting()-b.sizes[backlogParts/2])
-	varies, wanders := math.Sqrt(float64(b.Waiting()+b.sizes[0])), math.Sqrt(float64(2*b.Arrived))
+	const ( // all are heuristics
+		least           = 10   // fewer operations show nothing
+		likely, certain = 2, 3 // standard deviations
+		rampDivisor     = 20   // completions must speed up by over a twentieth of their total
+		edge            = 3    // samples that are compared at each end of the span
+	)
+	growth := float64(b.Growth())
+	lateGrowth := float64(b.Waiting() - b.sizes[backlogParts/2])
+	poissonNoise := math.Sqrt(float64(b.Waiting() + b.sizes[0]))
+	walkNoise := math.Sqrt(float64(2 * b.Arrived))
 	ended := b.Arrived - b.Growth()
-	// While long jobs fill a system that has room, ever more of them end.
-	fills := float64(2*b.endedLate-ended) > max(float64(ended)/20, 3*math.Sqrt(float64(ended)))
-	goesOn, beyondChance := !fills && 3*late >= growth, growth > 3*wanders || slices.IsSorted(b.sizes[:])
+
+	// Long jobs also raise the backlog of a system with spare capacity, but then completions speed up.
+	rampsUp := float64(2*b.endedLate-ended) > max(float64(ended)/rampDivisor, certain*math.Sqrt(float64(ended)))
+	keepsGrowing := !rampsUp && 3*lateGrowth >= growth // linear growth would put half in the second half
+	significant := growth >= least && (growth > certain*walkNoise || slices.IsSorted(b.sizes[:]))
+	hasWork := b.Stranded > 0 || b.Waiting() >= least
+	tooFewEnded := ended < least && b.Waiting() > 0
+	endsHigher := growth > likely*poissonNoise && slices.Min(b.sizes[len(b.sizes)-edge:]) > slices.Max(b.sizes[:edge])
 	switch {
-	case ended == 0 && (b.Stranded > 0 || b.Waiting() >= least):
+	case ended == 0 && hasWork:
 		return Stalled
-	case growth >= least && goesOn && beyondChance:
+	case significant && keepsGrowing:
 		return PilesUp
-	case -growth > 3*varies:
+	case -growth > certain*poissonNoise:
 		return WorkedOff
-	case ended < least && b.Waiting() > 0,
-		growth > 2*varies && slices.Min(b.sizes[backlogParts-2:]) > slices.Max(b.sizes[:3]):
+	case tooFewEnded, endsHigher:
 		return Unclear
 	}
 	return KeepsUp

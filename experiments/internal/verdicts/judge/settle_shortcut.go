@@ -2,12 +2,12 @@ package judge
 
 import "nines/sim"
 
-// Shortcut is a setting that begins a run in the state which a steady load would bring about only
-// after a long time.
+// Shortcut is a setting that starts a run in the state that a constant load would reach only after
+// a long time, such as an exhausted quota or a fully scaled-up service.
 type Shortcut struct {
 	Key, Value string // of the system, as in a scenario
 	Effect     Effect
-	Says       string // what the runs then assume, with %s for the system
+	Says       string // the assumption as a clause, with %s for the system's quoted name
 }
 
 // Effect is what a Shortcut can do to a verdict.
@@ -23,7 +23,7 @@ const (
 // EndlessStock is the shortcut of a system that can sell out.
 var EndlessStock = Shortcut{Key: "stock", Value: "1000000000", Effect: Reveals, Says: "%s never sells out"}
 
-// Slow are the options of a system whose long run may be out of reach.
+// Slow is implemented by the options of a system whose steady state may take too long to simulate.
 type Slow interface {
 	Shortcuts() []Shortcut
 }

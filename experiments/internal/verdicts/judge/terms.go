@@ -1,7 +1,8 @@
 package judge
 
-// StoppingShare of a load's work stays unfulfilled while a single point of failure is down.
+// StoppingShare defines a single point of failure: while it is down, at least this share of a
+// workload's operations is not completed.
 const StoppingShare = 0.9
 
-// BalancerRole is that of the machines which nines puts in front of a service.
+// BalancerRole is the role of the load balancer machines that nines puts in front of a service.
 const BalancerRole = "balancer"

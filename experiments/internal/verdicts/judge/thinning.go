@@ -7,15 +7,16 @@ import (
 	"nines/sim"
 )
 
-// Autoscaled is an Instance that may have an autoscaler. Whoever thins the load tells it so, and it
-// then decides as it would at the real load. From the first such call on, its Outlook has only timers.
+// Autoscaled is an Instance that may have an autoscaler. A command that simulates a reduced load to
+// save time reports the omitted work here, so that the autoscaler decides as it would at full load.
+// After the first such call, its Outlook reports only timers.
 type Autoscaled interface {
 	Autoscales() bool
 
 	// SuspendScaling stops all decisions until the next call of AssumeWork.
 	SuspendScaling()
 
-	// AssumeWork adds the work of so many busy machines to what it measures from now on.
+	// AssumeWork adds the given number of fully busy machines to the utilisation measured from now on.
 	AssumeWork(machines float64)
 }
 
@@ -32,16 +33,17 @@ type Ejecting interface {
 	Ejectors(since sim.Time, seconds float64) (all []trigger.Trigger, left float64)
 }
 
-// Prefetching is an Instance whose consumers take many jobs at once, and must finish them in time.
-// A large backlog may then be delivered again and again, although a small one is worked off.
+// Prefetching is an Instance whose consumers fetch jobs in batches and must finish them before a
+// timeout. A large backlog may then be redelivered forever, although a small one drains.
 type Prefetching interface {
-	// CriticalBacklog returns the one that gives each consumer a full batch, if a job takes so long
-	// that such a batch may be late. Otherwise it returns 0.
+	// CriticalBacklog returns the backlog that gives each consumer a full batch, if such a batch may
+	// time out when each job takes the given time. Otherwise it returns 0.
 	CriticalBacklog(takes time.Duration) int64
 }
 
-// Replicating is an Instance whose failover depends on how many writes a replica has missed.
-// Whoever thins the load or skips time tells it so, and it then counts as it would at the real load.
+// Replicating is an Instance whose failover depends on how many writes a replica has missed. A
+// command that reduces the load or skips time reports the omitted traffic here, so that replication
+// lag is counted as at full load.
 type Replicating interface {
 	// AssumeTraffic is called after each span of time. It schedules and draws nothing.
 	AssumeTraffic(Traffic)

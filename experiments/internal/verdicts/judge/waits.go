@@ -8,8 +8,9 @@ import (
 	"nines/workloads/measure"
 )
 
-// Waited lists how long pieces of work took, and the ages of those that still wait when the run
-// ends, in any order. A measure of the former alone would look best when all work has stopped.
+// Waited returns the durations of finished work and the ages of work that is unfinished at the end
+// of the run, in any order. Measuring only finished work would look best just when all work has
+// stopped.
 type Waited func(*experiments.Observation, experiments.Arguments) (took, ages []time.Duration)
 
 // Values is the Measure.Values of such times. Waiting work counts with its age.
@@ -44,8 +45,8 @@ func (w Waited) Evaluate(o *experiments.Observation, args experiments.Arguments)
 	return experiments.Quantity{Unit: experiments.Span, Num: int64(all[rank(n, args)-1]), Open: open}
 }
 
-// OpenAmong returns the Quantity.Open of a mean or a percentile of n times, of which some still
-// wait. It is 0 if they are too few to reach the percentile.
+// OpenAmong returns the Quantity.Open of a mean or percentile of n durations, of which waiting are
+// unfinished. It is 0 if they are too few to affect the percentile.
 func OpenAmong(waiting, n int64, args experiments.Arguments) int64 {
 	if args["percentile"] != "" && rank(n, args) <= n-waiting {
 		return 0

@@ -9,9 +9,10 @@ import (
 	"nines/sim"
 )
 
-// Work follows the operations of the loads of one run to their ends. The work of an operation is
-// a tree: its calls may leave jobs at Holders, whose calls may leave further jobs. All identities in
-// that tree lie between the operation's own and the next one, which is World.Spacing away.
+// Work tracks each operation of a run to its final outcome. An operation's work is a tree: its
+// calls may leave jobs at Holders, whose own calls may leave further jobs. All IDs in that tree lie
+// between the operation's ID and the next operation's, which is World.Spacing higher. So any ID
+// maps to its operation by arithmetic; see place.
 type Work struct {
 	world    *experiments.World // nil once the run is over
 	scenario *experiments.Scenario
@@ -20,41 +21,42 @@ type Work struct {
 	holders  []*holder
 	harmed   map[job][]Shortfall // see Shortfalls
 
-	// What has been released is used again.
+	// Free lists, to avoid allocations.
 	sparePage  *page
 	spareParts *part
 }
 
-// loadWork has the operations of a load in pages, so that a long run can drop those it has counted.
+// loadWork stores the operations of one workload in pages, so that a gathering run can free those
+// that it has counted.
 type loadWork struct {
-	pages  []*page
-	count  int
-	live   []int  // the numbers of the pages that a long run has not dropped
-	stored []int  // and of those that it looks at only when it is over, because a result in them is Stored
-	kept   []Fate // of all that a long run has counted, if KeepFates was called
+	pages  []*page // nil where a page has been freed
+	count  int     // operations begun
+	live   []int   // indexes of the pages that gather has yet to count
+	stored []int   // pages postponed to the end of the run, because a Stored result may still be lost
+	kept   []Fate  // the fate of each counted operation, if KeepFates was called
 }
 
 const pageSize = 256
 
 type page struct {
 	operations [pageSize]operation
-	counted    int
+	counted    int // how many leading operations gather has counted
 }
 
-// operation is what a load has asked for.
+// operation is one request of a workload, with linked lists of the parts and jobs that it caused.
 type operation struct {
 	Invocation
 	ended sim.Time
 	parts *part
 	jobs  *heldJob
-	fate  Fate // by its answer
+	fate  Fate // according to the response alone, until Close writes the final fate
 	final bool // its parts have been released, and it takes no more
-	// needsParts is set by a job, which can still be lost, and by an optional part, which tells
-	// whether a lost write matters.
+	// needsParts prevents the early release of parts. It is set for a job, which can still be lost, and
+	// for an optional call, which determines whether a lost write matters.
 	needsParts bool
 }
 
-// Invocation is what measures choose operations by.
+// Invocation holds the attributes by which measures filter operations.
 type Invocation struct {
 	At       sim.Time
 	Verb     *ask.Verb
@@ -65,18 +67,19 @@ type Invocation struct {
 type holder struct {
 	Deferring
 	system   string
-	number   uint32
-	instance Holder // nil before the first question, and once the run is over
-	indexed  int    // so many of its jobs are known to their operations
+	number   uint32 // its ask.Origin.Holder; always above ofLoads
+	instance Holder // nil before the first use, and once the run is over
+	indexed  int    // how many of its jobs have been linked to their operations
 }
 
+// heldJob is an element of an operation's list of jobs. number is the job's index at its Holder.
 type heldJob struct {
 	job
 	next   *heldJob
 	number int
 }
 
-// Follow has the worlds of a scenario follow their work, whatever is measured.
+// Follow makes every run of s track its operations with a Work, even if no measure needs that.
 func Follow(s *experiments.Scenario) { s.NewFollower = NewWork }
 
 // WorkOf returns the work of a world whose scenario was given to Follow.
@@ -94,7 +97,8 @@ func NewWork(world *experiments.World) experiments.Follower {
 	return w
 }
 
-// NewWorkIfHidden is NewWork if an answer can hide unfinished work, and otherwise nil.
+// NewWorkIfHidden is NewWork if a successful response can hide incomplete work. Otherwise it
+// returns nil, which saves the cost of tracking.
 func NewWorkIfHidden(world *experiments.World) experiments.Follower {
 	if s := world.Scenario; slices.ContainsFunc(s.Loads, func(l experiments.Load) bool { return Differs(s, l.Name) }) {
 		return NewWork(world)
@@ -113,10 +117,11 @@ func (w *Work) holderOf(system string) *holder {
 	return nil
 }
 
-// place returns the load of an identity, and the number of its operation there.
+// place maps an ID to the index of its workload and of its operation in that workload. Workloads
+// take blocks of IDs in turn.
 func (w *Work) place(id ask.ID) (load int, n uint64) {
 	serial, loads := uint64(id.Operation()-1), uint64(len(w.loads))
-	if w.spacing > 1 { // each call comes here, and a division costs more than all the rest
+	if w.spacing > 1 { // hot path: avoid the division if possible
 		serial /= w.spacing
 	}
 	if loads == 1 {
@@ -125,7 +130,7 @@ func (w *Work) place(id ask.ID) (load int, n uint64) {
 	return int(serial % loads), serial / loads
 }
 
-// find returns the operation for which something with an identity is done, or nil.
+// find returns the operation whose tree contains id, or nil if there is none or it has been freed.
 func (w *Work) find(id ask.ID) *operation {
 	if len(w.loads) == 0 {
 		return nil
@@ -139,6 +144,8 @@ func (w *Work) find(id ask.ID) *operation {
 
 func (l *loadWork) at(n int) *operation { return &l.pages[n/pageSize].operations[n%pageSize] }
 
+// begin records a new operation. Whenever it starts a page, it first frees what it can of older
+// ones.
 func (w *Work) begin(o *ask.Operation) {
 	load, _ := w.place(o.ID)
 	l := &w.loads[load]
@@ -151,13 +158,16 @@ func (w *Work) begin(o *ask.Operation) {
 		if w.sparePage == nil {
 			w.sparePage = new(page)
 		}
-		l.live, l.pages, w.sparePage = append(l.live, len(l.pages)), append(l.pages, w.sparePage), nil
+		l.live = append(l.live, len(l.pages))
+		l.pages = append(l.pages, w.sparePage)
+		w.sparePage = nil
 	}
 	*l.at(l.count) = operation{Invocation: Invocation{w.now(), o.Verb, o.Endpoint}, fate: Waiting, ended: sim.Never}
 	l.count++
 }
 
-// finish releases the parts of an operation that is done for good, which only saves memory.
+// finish releases the parts of an operation whose fate is Done and can no longer change. This only
+// saves memory.
 func (w *Work) finish(load, n int) {
 	op := w.loads[load].at(n)
 	if op.parts == nil || op.needsParts {
@@ -174,7 +184,7 @@ func (w *Work) finish(load, n int) {
 	}
 }
 
-// index gives the new jobs of a holder to their operations.
+// index links the jobs that h has accepted since the last call to their operations.
 func (w *Work) index(h *holder) {
 	if h.instance == nil {
 		h.instance = w.world.System(h.system).(Holder)
@@ -187,27 +197,29 @@ func (w *Work) index(h *holder) {
 	}
 }
 
-// Of returns the present fate of an operation, by the number of its load and its place in that
-// load's journal. A Lost job comes back if a new leader has it. Once the run is over, results
-// name no system. A run that gathers its measures cannot be asked.
+// Of returns the current fate of the n-th operation of a workload. Even Lost can change, if a new
+// leader turns out to have the job. Once the run is over, results name no system. Callers outside
+// this package must not use it in a gathering run, which frees operations.
 func (w *Work) Of(load, n int) Result {
 	op := w.loads[load].at(n)
 	r := Result{Fate: op.fate, At: op.ended}
 	limit := w.scenario.Loads[load].FulfilWithin
-	if w.world == nil || op.parts == nil && limit == 0 {
+	responseDecides := op.parts == nil && limit == 0
+	if w.world == nil || responseDecides {
 		return r
 	}
 	id := ask.ID((uint64(n)*uint64(len(w.loads))+uint64(load))*w.spacing + 1)
 	r = w.withParts(op, job{ofLoads, id}, r)
-	counts := r.Fate.Fulfilled() || r.Fate == Waiting
-	if limit > 0 && counts && min(r.At, w.now()).Sub(op.At) > limit {
+	canBeLate := limit > 0 && (r.Fate.Fulfilled() || r.Fate == Waiting)
+	if canBeLate && min(r.At, w.now()).Sub(op.At) > limit {
 		r.Fate = Late
 	}
 	return r
 }
 
-// withParts adds what became of the calls for a job. They count only once the job itself has
-// succeeded, because until then another attempt may make them again.
+// withParts combines r, the result of a job itself, with the results of the calls made for it.
+// These count only once the job has succeeded, because until then a retry may repeat them. An
+// optional call can at worst degrade the job.
 func (w *Work) withParts(op *operation, of job, r Result) Result {
 	if !r.Fate.Fulfilled() {
 		return r
@@ -225,6 +237,8 @@ func (w *Work) withParts(op *operation, of job, r Result) Result {
 	return r
 }
 
+// ofPart returns the result of a call's best attempt, including the job that it left at the callee.
+// A detached call in flight is Waiting, or Lost if its caller has crashed.
 func (w *Work) ofPart(op *operation, p *part) Result {
 	c, end := p.caller, p.latest
 	switch {
@@ -237,7 +251,7 @@ func (w *Work) ofPart(op *operation, p *part) Result {
 	r := Result{Fate: end.fate, At: end.at}
 	if c.callee != nil && p.handed {
 		r = r.And(w.ofJob(op, c.callee, p.id, end.at))
-	} else if c.callee != nil && r.Fate == Lost { // only the confirmation may have been lost
+	} else if c.callee != nil && r.Fate == Lost { // only the acknowledgement may have been lost
 		if held := w.ofJob(op, c.callee, p.id, end.at); held.Fate.Fulfilled() {
 			r = held
 		}
@@ -248,7 +262,8 @@ func (w *Work) ofPart(op *operation, p *part) Result {
 	return r
 }
 
-// ofJob returns the fate of the jobs that the attempts of a call have left.
+// ofJob returns the best fate among the jobs that the attempts of a call left at h. If there is
+// none, the work counts as lost at the time it was acknowledged.
 func (w *Work) ofJob(op *operation, h *holder, id ask.ID, confirmed sim.Time) Result {
 	w.index(h)
 	wanted, r := job{h.number, id}, Result{Fate: Lost, At: sim.Never}
@@ -263,7 +278,8 @@ func (w *Work) ofJob(op *operation, h *holder, id ask.ID, confirmed sim.Time) Re
 	return w.withParts(op, wanted, r)
 }
 
-// Close writes the last fates into the operations.
+// Close stores each operation's final fate and drops the references to the simulation. It is
+// idempotent.
 func (w *Work) Close() {
 	if w.world == nil {
 		return

@@ -5,8 +5,8 @@ import (
 	"nines/nodes/ask"
 )
 
-// Shortfall is a needed call for a job that came to harm, got a no or still waits, without its
-// Holder hearing of it.
+// Shortfall is a required call, made for a job, that failed, was declined or is unfinished without
+// the job's Holder knowing.
 type Shortfall struct {
 	Result
 	ID      ask.ID
@@ -14,7 +14,7 @@ type Shortfall struct {
 	Request Request
 }
 
-// Shortfalls returns those of one job of a system. The run must be over.
+// Shortfalls returns the shortfalls of one job of a system. The run must be over.
 func Shortfalls(o *experiments.Observation, system string, id ask.ID) []Shortfall {
 	if w, follows := o.Follower().(*Work); follows {
 		return w.harmed[job{w.holderOf(system).number, id.Operation()}]
@@ -22,13 +22,16 @@ func Shortfalls(o *experiments.Observation, system string, id ask.ID) []Shortfal
 	return nil
 }
 
-// noteHarm keeps the Shortfalls of an operation, while the holders can still be asked.
+// noteHarm records the Shortfalls of an operation. It must be called before Close drops the
+// holders.
 func (w *Work) noteHarm(op *operation, last Result) {
 	for p := op.parts; p != nil && last.Fate != Done; p = p.next { // harm behind an optional call only degrades it
 		if p.parent.holder == ofLoads || p.optional {
 			continue
 		}
-		if r := w.ofPart(op, p); r.Fate >= Waiting || r.Fate == Declined && p.caller.declining != nil {
+		r := w.ofPart(op, p)
+		silentlyDeclined := r.Fate == Declined && p.caller.declining != nil
+		if r.Fate >= Waiting || silentlyDeclined {
 			w.harmed[p.parent] = append(w.harmed[p.parent], Shortfall{r, p.id, p.caller.ways(p.endpoint) > 0, Request{p.caller.to, p.verb, p.endpoint}})
 		}
 	}

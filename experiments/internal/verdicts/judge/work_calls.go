@@ -8,16 +8,17 @@ import (
 // ofLoads is the ask.Origin.Holder of operations that no system has taken over.
 const ofLoads = 1
 
-// job names work at its holder.
+// job identifies a piece of work by the number of its holder and its ID.
 type job struct {
 	holder uint32
 	id     ask.ID
 }
 
-// link is two parts of a scenario of which one calls the other.
+// link is an edge of the call graph, from a workload or system to a system.
 type link struct{ from, to string }
 
-// part is a call, with all its attempts, of which the answer to the user does not tell everything.
+// part is a call, with all its attempts, whose outcome is not fully visible in the response to the
+// user.
 type part struct {
 	next   *part
 	caller *caller // of the latest attempt
@@ -27,31 +28,35 @@ type part struct {
 	verb     *ask.Verb
 	endpoint *ask.Endpoint
 
-	// One attempt of the parent may make the call several times, and needs them all. Of its
-	// attempts, one is enough.
+	// One attempt of the parent may make the call several times and needs all to succeed, so latest
+	// is the worst outcome in the current attempt. One good attempt is enough, so earlier is the best
+	// outcome of the previous attempts.
 	attempt         ask.ID
 	latest, earlier ending
 
 	open     int32  // detached calls under way
-	ways     uint16 // of an optional one: how many identities lie behind it
+	ways     uint16 // for an optional call: how many IDs, from id on, belong to its subtree
 	optional bool
-	handed   bool // the callee has confirmed that it holds a job
+	handed   bool // the callee has acknowledged the job
 }
 
-// ending is a Result without its system. The zero value is none.
+// ending is a compact Result. The zero value means that there is no outcome yet.
 type ending struct {
 	at    sim.Time
 	fate  Fate
 	known bool
 }
 
+// or returns the better of two outcomes.
 func (e ending) or(other ending) ending {
-	if !e.known || other.known && other.fate < e.fate {
+	otherIsBetter := other.known && other.fate < e.fate
+	if !e.known || otherIsBetter {
 		return other
 	}
 	return e
 }
 
+// end records the outcome of one call in the given attempt of the parent.
 func (p *part) end(attempt ask.ID, fate Fate, at sim.Time) {
 	if attempt != p.attempt {
 		p.attempt, p.earlier, p.latest = attempt, p.earlier.or(p.latest), ending{}
@@ -59,20 +64,20 @@ func (p *part) end(attempt ask.ID, fate Fate, at sim.Time) {
 	p.latest = ending{at, max(p.latest.fate, fate), true}
 }
 
-// caller hears the calls of one incarnation of a machine to one system.
+// caller observes the calls from one machine to one system. A restarted machine gets a new caller.
 type caller struct {
 	link
 	work      *Work
 	policies  ask.Policies
-	ofLoad    bool
+	ofLoad    bool              // the machine is a workload's client, so each call is a new operation
 	own       uint32            // the number of its system, if that is a Holder; otherwise 0
-	callee    *holder           // nil: the called system is done when it answers
+	callee    *holder           // nil if the called system has no asynchronous work
 	declining DecliningByResult // may be nil
-	crashed   sim.Time
-	standIns  map[Request]Fate
+	crashed   sim.Time          // sim.Never while the machine is up
+	standIns  map[Request]Fate  // cache for standIn
 }
 
-// Calls returns what hears the calls of one machine.
+// Calls returns the observer for the calls from one machine to one system.
 func (w *Work) Calls(from, to string, ofLoad bool, p ask.Policies) ask.Follower {
 	c := &caller{link: link{from, to}, work: w, policies: p, ofLoad: ofLoad, callee: w.holderOf(to), crashed: sim.Never}
 	c.declining, _ = w.scenario.System(to).Options.(DecliningByResult)
@@ -82,7 +87,7 @@ func (w *Work) Calls(from, to string, ofLoad bool, p ask.Policies) ask.Follower 
 	return c
 }
 
-// Began notes whose work a call is.
+// Began tags a call with the holder for which it is made, and counts a detached call as in flight.
 func (c *caller) Began(o *ask.Operation, detached bool) {
 	switch {
 	case c.ofLoad:
@@ -102,12 +107,13 @@ func (c *caller) Began(o *ask.Operation, detached bool) {
 	}
 }
 
-// Ended notes what the answer of a call hides from those who wait for it. A failure that
-// somebody waits for hides nothing: it shows in that one's answer, or in the fate of a job.
+// Ended records a call as a part if its outcome is not visible upstream. A failure that the caller
+// waits for needs no record: it shows in the caller's own response, or in the fate of its job.
 func (c *caller) Ended(o *ask.Operation, a *ask.Answer, detached, fellBack bool) {
 	fate := fateOf(a)
-	saidNo := fate == Done && !fellBack && c.declining != nil && c.declining.Declines(o.Verb, a.Result)
-	if saidNo {
+	succeeded := fate == Done && !fellBack
+	declined := succeeded && c.declining != nil && c.declining.Declines(o.Verb, a.Result)
+	if declined {
 		fate = Declined
 	}
 	if c.ofLoad {
@@ -115,7 +121,8 @@ func (c *caller) Ended(o *ask.Operation, a *ask.Answer, detached, fellBack bool)
 			op.fate, op.ended = fate, c.work.now()
 		}
 	}
-	handed := fate != Failed && !fellBack && c.callee != nil && c.callee.Defers(o.Verb)
+	accepted := fate != Failed && !fellBack
+	handed := accepted && c.callee != nil && c.callee.Defers(o.Verb)
 	switch {
 	case fellBack:
 		fate = max(fate, c.standIn(o))
@@ -123,8 +130,8 @@ func (c *caller) Ended(o *ask.Operation, a *ask.Answer, detached, fellBack bool)
 		fate = Lost
 	case fate == Failed:
 		return
-	case detached, handed, saidNo:
-	case c.own != 0 && fate != Done: // a holder takes any answer for a success
+	case detached, handed, declined: // this and the empty cases below are recorded unchanged
+	case c.own != 0 && fate != Done: // a holder treats any response as a success
 	case hasFallback(&c.policies) && c.standIn(o) == Lost: // another attempt may be thrown away
 	case o.Origin.Optional && o.Verb.Mutates: // a store may lose it without harm
 	default:
@@ -145,6 +152,7 @@ func (c *caller) Crashed() {
 	}
 }
 
+// fateOf returns the fate that a response alone shows.
 func fateOf(a *ask.Answer) Fate {
 	switch {
 	case a.Outcome != ask.OK:
@@ -157,6 +165,7 @@ func fateOf(a *ask.Answer) Fate {
 	return Done
 }
 
+// standIn caches the function standIn, which searches the call graph.
 func (c *caller) standIn(o *ask.Operation) Fate {
 	r := Request{c.to, o.Verb, o.Endpoint}
 	fate, known := c.standIns[r]
@@ -170,24 +179,30 @@ func (c *caller) standIn(o *ask.Operation) Fate {
 	return fate
 }
 
-// partOf returns the part that a call is an attempt of. It is nil for the work of no load, such
-// as a monitor's probe, and for work that is final.
+// partOf returns the part of which a call is an attempt, creating it if needed. It returns nil for
+// a call that belongs to no workload, such as a monitor's probe, and for an operation that is
+// final.
 func (c *caller) partOf(o *ask.Operation) *part {
 	id := o.ID.Operation()
 	parent := job{o.Origin.Holder, id - ask.ID(o.Origin.Beside)}
 	op := c.work.find(parent.id)
-	if op == nil || op.final || parent.holder == 0 {
+	tracked := op != nil && !op.final && parent.holder != 0
+	if !tracked {
 		return nil
 	}
 	for p := op.parts; p != nil; p = p.next {
-		same := p.id == id && p.parent == parent && p.optional == o.Origin.Optional && p.verb == o.Verb && p.endpoint == o.Endpoint
-		if same && (p.caller == c || p.caller.link == c.link) {
+		sameOrigin := p.id == id && p.parent == parent && p.optional == o.Origin.Optional
+		sameRequest := sameOrigin && p.verb == o.Verb && p.endpoint == o.Endpoint
+		sameCall := sameRequest && (p.caller == c || p.caller.link == c.link)
+		if sameCall {
 			return p
 		}
 	}
 	p := c.work.newPart()
-	p.next, p.caller, p.parent, p.id, p.optional = op.parts, c, parent, id, o.Origin.Optional
-	p.verb, p.endpoint, op.parts = o.Verb, o.Endpoint, p
+	p.caller, p.parent, p.id = c, parent, id
+	p.verb, p.endpoint = o.Verb, o.Endpoint
+	p.optional = o.Origin.Optional
+	p.next, op.parts = op.parts, p
 	if p.optional {
 		p.ways = uint16(c.ways(o.Endpoint))
 	}
@@ -195,7 +210,8 @@ func (c *caller) partOf(o *ask.Operation) *part {
 	return p
 }
 
-// ways returns on how many ways a call leads to stores.
+// ways returns the number of call paths from the callee's endpoint to stores. Each path has its own
+// ID.
 func (c *caller) ways(e *ask.Endpoint) uint64 {
 	if e == nil {
 		return c.work.world.EndpointWays(c.to, "")
@@ -216,7 +232,7 @@ func (w *Work) newPart() *part {
 	return p
 }
 
-// release makes the parts of an operation spare.
+// release makes op final, and moves its parts to the free list.
 func (w *Work) release(op *operation) {
 	for op.final = true; op.parts != nil; {
 		p := op.parts

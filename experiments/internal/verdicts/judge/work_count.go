@@ -10,9 +10,9 @@ import (
 	"nines/workloads/measure"
 )
 
-// Fates returns the operations that a load began in a window, in a run that has followed its work
-// and has not gathered its measures. Unlike Work.Of it knows the writes that stores have lost, if
-// the run is over and has kept its histories.
+// Fates yields the operations that a workload began in a window, with their fates. The run must
+// have a Work and must not be a gathering run. Unlike Work.Of, it accounts for writes that stores
+// have lost, provided that the run is over and has recorded its histories.
 func Fates(o *experiments.Observation, load string, window measure.Window) iter.Seq2[Invocation, Fate] {
 	w := o.Follower().(*Work)
 	number := w.numberOf(load)
@@ -31,21 +31,22 @@ func Fates(o *experiments.Observation, load string, window measure.Window) iter.
 	}
 }
 
-// HearFates stands for Fates in a run that gathers its measures. It has a function called with
-// each operation of a load, once its fate is final or the run is over.
+// HearFates replaces Fates in a gathering run. It calls hear once for each operation of a workload,
+// when the fate is final or the run is over.
 func HearFates(g *experiments.Gathering, load string, hear func(Invocation, Fate)) {
 	want := wanted(g, load)
 	want.listeners = append(want.listeners, hear)
 }
 
-// KeepFates has a run that gathers its measures keep the operations of a load, and what Entries needs.
+// KeepFates makes a gathering run keep a workload's operations and their fates, for Entries.
 func KeepFates(g *experiments.Gathering, load string) {
 	g.Keep(load)
 	wanted(g, load).kept = true
 }
 
-// Entries returns the operations of a load, in which those with some fate or a worse one have
-// failed. Declined ones are left out. A run that has not followed its work knows only the answers.
+// Entries returns the operations of a workload without the declined ones. Those whose fate is at
+// least as bad as the argument failed are marked as failures. In a run without a Work, it returns
+// all operations unchanged.
 func Entries(o *experiments.Observation, load string, failed Fate) []ask.Entry {
 	all := o.Load(load).Operations
 	w, follows := o.Follower().(*Work)
@@ -74,7 +75,7 @@ func (w *Work) numberOf(load string) int {
 	return slices.IndexFunc(w.scenario.Loads, func(l experiments.Load) bool { return l.Name == load })
 }
 
-// demand is what the measures of a run that gathers them want of the fates of a load.
+// demand holds the subscriptions of a gathering run to the fates of one workload.
 type demand struct {
 	listeners []func(Invocation, Fate)
 	kept      bool
@@ -84,7 +85,9 @@ func wanted(g *experiments.Gathering, load string) *demand {
 	return experiments.Once(g.SoFar, "demand for the fates of "+load, func(*experiments.Observation) *demand { return new(demand) })
 }
 
-// gather counts and drops the operations whose fate is final, if the run gathers its measures.
+// gather reports operations with a final fate to the listeners, and frees each page that is fully
+// counted. If over is set, the run has ended and every fate is final. It does nothing outside a
+// gathering run.
 func (w *Work) gather(load int, over bool) {
 	g, l := w.world.Gathering(), &w.loads[load]
 	if g == nil {
@@ -105,8 +108,9 @@ func (w *Work) gather(load int, over bool) {
 				l.stored = append(l.stored, number)
 				return true
 			}
-			mayReturn := r.Fate == Lost && op.jobs != nil
-			if !over && (r.At > w.now() || mayReturn) {
+			mayReturn := r.Fate == Lost && op.jobs != nil // a new leader may still have the job
+			mayChange := r.At > w.now() || mayReturn
+			if !over && mayChange {
 				return false
 			}
 			for _, hear := range want.listeners {

@@ -7,8 +7,8 @@ import (
 	"nines/nodes/ask"
 )
 
-// Deferring are the options of a system that goes on with work after it has answered. Its instance
-// is a Holder. Any other system is done when it answers.
+// Deferring is implemented by the options of a system that does asynchronous work after it
+// responds. Its instance must be a Holder.
 type Deferring interface {
 	// Defers tells whether an operation with this verb leaves it a job.
 	Defers(v *ask.Verb) bool
@@ -25,23 +25,25 @@ type Holder interface {
 	Fate(number int) Result
 }
 
-// Declining are the options of a system that may say no, as to an item that is sold out.
+// Declining is implemented by the options of a system that may decline a request, for example
+// because an item is sold out.
 type Declining interface {
 	MayDecline() bool
 }
 
-// DecliningByResult are those of one whose no is only a result, which its callers do not act on.
+// DecliningByResult is a Declining system that declines through the result of a successful
+// response, which its callers do not act on.
 type DecliningByResult interface {
 	Declining
 	Declines(v *ask.Verb, result ask.Value) bool
 }
 
-// Calling are the options of a system that keeps nothing itself, and calls others for a request.
+// Calling is implemented by the options of a stateless system that calls others to serve a request.
 type Calling interface {
 	CallsFor(s *experiments.Scenario, r Request) []Call
 }
 
-// Request is something that a system is asked for.
+// Request identifies a type of request to a system.
 type Request struct {
 	System   string
 	Verb     *ask.Verb
@@ -55,7 +57,8 @@ type Call struct {
 	Optional, Detached bool
 }
 
-// toBackup returns what the fallback of a call is asked for, if that is a system and can stand in.
+// toBackup returns the call that goes to the fallback system of c, if there is one that supports
+// the verb.
 func (c Call) toBackup(s *experiments.Scenario) (backup Call, exists bool) {
 	if c.Policies.Backup == "" {
 		return c, false
@@ -77,13 +80,15 @@ func callsFor(s *experiments.Scenario, r Request) (calls []Call) {
 	return calls
 }
 
-// leadsTo tells whether some of the calls, or one that they lead to, is such. Optional ones count
-// only if that is asked for.
+// leadsTo searches the call graph breadth first, including fallbacks, and reports whether it finds
+// a call for which such is true. It follows optional calls only if optional is set.
 func leadsTo(s *experiments.Scenario, calls []Call, optional bool, such func(Call) bool) bool {
 	seen := make(map[Request]bool)
 	for i := 0; i < len(calls); i++ {
 		c := calls[i]
-		if c.Optional && !optional || c.Verb == nil || s.System(c.System) == nil { // the decoder asks before it has refused a wrong name
+		excluded := c.Optional && !optional
+		invalid := c.Verb == nil || s.System(c.System) == nil // the decoder calls this before it rejects wrong names
+		if excluded || invalid {
 			continue
 		}
 		if such(c) {
@@ -106,7 +111,8 @@ func changes(s *experiments.Scenario, r Request, optional bool) bool {
 	return leadsTo(s, []Call{{Request: r}}, optional, func(c Call) bool { return c.Verb.Mutates && s.System(c.System).Kind.Verbs != nil })
 }
 
-// standIn returns the fate of a call for which its fallback has answered.
+// standIn returns the fate of a call that its fallback handled: Degraded if the call changes no
+// data, Done if the fallback stores the write, and otherwise Lost.
 func standIn(s *experiments.Scenario, c Call) Fate {
 	if !changes(s, c.Request, false) {
 		return Degraded
@@ -119,7 +125,7 @@ func standIn(s *experiments.Scenario, c Call) Fate {
 
 func hasFallback(p *ask.Policies) bool { return p.Fallback || p.Backup != "" }
 
-// callsOf returns what a load may ask for.
+// callsOf returns the types of call that a workload can make.
 func callsOf(l *experiments.Load) (calls []Call) {
 	add := func(v *ask.Verb, e *ask.Endpoint, share float64) {
 		if share > 0 {
@@ -144,15 +150,15 @@ func defers(s *experiments.Scenario, c Call) bool {
 	return c.Detached || ok && d.Defers(c.Verb)
 }
 
-// Defers tells whether some work that is needed can go on after its answer.
+// Defers reports whether some workload causes asynchronous work that is not optional.
 func Defers(s *experiments.Scenario) bool {
 	return slices.ContainsFunc(s.Loads, func(l experiments.Load) bool {
 		return leadsTo(s, callsOf(&l), false, func(c Call) bool { return defers(s, c) })
 	})
 }
 
-// Differs tells whether an operation of a load can be answered in time and not be fulfilled,
-// even if no store loses a write.
+// Differs reports whether fulfilled can differ from yield for a workload, even if no store loses a
+// write.
 func Differs(s *experiments.Scenario, load string) bool {
 	l := s.Load(load)
 	declines := func(c Call) bool {

@@ -25,11 +25,13 @@ type wiped struct {
 	untraced bool                // some store has lost data, or may have, and cannot say whose
 }
 
-// Untraced tells whether a store has lost data, or may have, that no operation can be charged
-// with. Then Fates are too good by an unknown number.
+// Untraced reports whether a store has lost data, or may have, that cannot be attributed to an
+// operation. Fates is then optimistic by an unknown amount.
 func Untraced(o *experiments.Observation) bool { return wipedIn(o).untraced }
 
-// wipedIn finds nothing before the end of a run, or without its histories.
+// wipedIn attributes the stores' lost writes to the operations that made them, ignoring optional
+// calls. The result is cached. It is empty before the end of the run, and in a run without
+// histories.
 func wipedIn(o *experiments.Observation) wiped {
 	w := o.Follower().(*Work)
 	if w.world != nil || !o.Scenario.KeepsHistories() {
@@ -60,18 +62,20 @@ func wipedIn(o *experiments.Observation) wiped {
 	})
 }
 
-// IsOptional tells whether a write is known to come of an optional call by one of some systems. The run must be over.
+// IsOptional reports whether a write is known to come from an optional call by one of the callers.
+// The run must be over.
 func IsOptional(o *experiments.Observation, write ask.ID, callers []string) bool {
 	w, follows := o.Follower().(*Work)
 	return follows && w.find(write) != nil && w.isOptional(w.find(write), write.Operation(), callers)
 }
 
-// isOptional tells whether an identity belongs to an optional call of an operation, or to what is
-// behind that. Without callers, any counts.
+// isOptional reports whether id lies in the subtree of an optional call of op. If callers is not
+// nil, only their calls count.
 func (w *Work) isOptional(op *operation, id ask.ID, callers []string) bool {
 	for p := op.parts; p != nil; p = p.next {
-		covers := id >= p.id && uint64(id-p.id) < uint64(p.ways)
-		if p.optional && covers && (callers == nil || slices.Contains(callers, p.caller.from)) {
+		inOptionalSubtree := p.optional && id >= p.id && uint64(id-p.id) < uint64(p.ways)
+		callerCounts := callers == nil || slices.Contains(callers, p.caller.from)
+		if inOptionalSubtree && callerCounts {
 			return true
 		}
 	}

@@ -17,7 +17,8 @@ const (
 	Variation Lack = "variation" // all are equal
 )
 
-// Method is how an interval was found. It is comparable, because stats.Interval must be.
+// Method describes how a confidence interval was computed. It must stay comparable with ==, because
+// stats.Interval contains one.
 type Method struct {
 	Name       string `json:"name"`                 // "Student t"; with Lacks, the reason
 	Qualifiers string `json:"qualifiers,omitempty"` // "log scale"; captions have them too
@@ -36,13 +37,14 @@ func Named(name string) Method { return Method{Name: name} }
 // None says why no method could be applied.
 func None(lacks Lack, reason string) Method { return Method{Name: reason, Lacks: lacks} }
 
-// After names a step that came before the method.
+// After prefixes the name with a step that preceded the method.
 func (m Method) After(step string) Method {
 	m.Name = joined(", ", step, m.Name)
 	return m
 }
 
-// Qualified adds a phrase at the end. After details or notes, it belongs to those.
+// Qualified appends a phrase to the description. The phrase joins the notes if there are any, or
+// else the details if there are any, or else the qualifiers.
 func (m Method) Qualified(phrase string) Method {
 	switch {
 	case m.Notes != "":
@@ -73,7 +75,8 @@ func (m Method) Doubted() Method {
 	return m.Qualified("may cover less")
 }
 
-// Doubtful reports whether the interval promises too much, or nothing.
+// Doubtful reports whether the confidence interval may be too narrow, or could not be estimated
+// from the samples.
 func (m Method) Doubtful() bool { return m.MayCoverLess || m.Lacks == Samples || m.Lacks == Variation }
 
 // String returns the whole description.

@@ -1,8 +1,8 @@
-// Package theory suggests closed forms for a scenario that names none.
+// Package theory suggests analytical formulas for a scenario that lists none under "reference".
 //
-// Release 6678434 guessed which closed forms apply, and showed them unasked. It guessed
-// wrong at times, so a scenario now names its own. An old scenario file has no mark of its
-// age, and must not lose its theory in silence. So every file that might be one gets a
-// remark with the lines to write. The conditions here are wider than the old guesses, and
-// the author decides whether the stated assumption holds.
+// Release 6678434 guessed which formulas apply, and always showed them. It sometimes guessed wrong,
+// so a scenario now lists its own. Nothing marks a file as written for that release, and such a file
+// must not silently lose its analytical results. So every file that might be one gets a note with
+// the lines to add. The conditions here are looser than the old guesses: each suggestion states its
+// assumption, and the scenario's author decides whether it holds.
 package theory

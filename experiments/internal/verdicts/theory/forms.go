@@ -10,42 +10,52 @@ import (
 	"nines/experiments/document"
 )
 
-// up is the share of time in which a machine that is repaired works.
+// up is the availability of one repairable machine: MTTF / (MTTF + MTTR).
 const up = "FAULT.life / (FAULT.life + FAULT.repair)"
 
-// wears tells whether the measure is the availability of machines that fail and are repaired.
-func (s subject) wears() bool {
-	return (s.Measure.Name == "yield" || s.Measure.Name == "uptime") && s.renews("crash")
+// isCrashAvailability tells whether the measure is the availability of machines that fail and are repaired.
+func (s subject) isCrashAvailability() bool {
+	return (s.Measure.Name == "yield" || s.Measure.Name == "uptime") && s.failsAndRepairs("crash")
 }
 
-// renews tells whether the measure is of a whole run in which a kind of fault alternates with its repair.
-func (s subject) renews(kind string) bool {
-	return s.Args["when"] == "" && s.suffers(kind) && s.fault.Life != nil && s.fault.Mend != nil
+// failsAndRepairs tells whether the measure is of a whole run in which a kind of fault alternates with its repair.
+func (s subject) failsAndRepairs(kind string) bool {
+	alternates := s.suffers(kind) && s.fault.Life != nil && s.fault.Mend != nil
+	return s.Args["when"] == "" && alternates
 }
 
+// ofRegister covers a replicated register: quorum availability, messages per operation, and stale
+// reads caused by clock skew.
 func ofRegister(s subject) form {
 	places := s.System(s.system).Options.Places()
 	n := places.Machines()
+	onePartition := s.suffers("partition") && s.fault.Lasts && s.fault.Every == nil
+	fixedRatePerSite := s.load.Pinned && s.load.Open != nil
+	spansPartition := s.Args["when"] == "" && onePartition && fixedRatePerSite
+	onlyQuorumMatters := n == 1 || places.Coordinators != nil
+	faultFreePhases := s.Args["kinds"] == "query+report+store+stored" && len(s.Faults) == 0
+	skewedScript := len(s.load.Script) == 3 && s.Clocks.Offset != nil // two writes and a read
 	switch name := s.Measure.Name; {
-	case name == "yield" && s.Args["when"] == "" && s.suffers("partition") && s.fault.Lasts && s.fault.Every == nil && s.load.Pinned && s.load.Open != nil:
+	case name == "yield" && spansPartition:
 		return ofPartition(s)
-	case s.wears() && (n == 1 || places.Coordinators != nil):
+	case s.isCrashAvailability() && onlyQuorumMatters:
 		if quorum := strings.TrimSuffix(s.Args["kind"], "s"); s.has(quorum) {
 			return form{fmt.Sprintf("at-least(SYSTEM.%s, %d, %s)", quorum, n, up), "a quorum of machines that fail independently"}
 		}
 		return form{fmt.Sprintf("majority(%d, %s)", n, up), "a majority of machines that fail independently"}
-	case name == "messages" && s.Args["kinds"] == "query+report+store+stored" && len(s.Faults) == 0:
+	case name == "messages" && faultFreePhases:
 		if places.Coordinators == nil {
 			n--
 		}
 		return form{fmt.Sprintf("2 * 2 * %d", n), "each operation has two phases"}
-	case name == "stale" && len(s.load.Script) == 3 && s.Clocks.Offset != nil:
+	case name == "stale" && skewedScript:
 		return form{"normal-cdf((LOAD.script.1.at - LOAD.script.2.at) / (deviation(clocks.offset) * power(2, 0.5)))", "the later write loses when its clock is behind"}
 	}
 	return form{}
 }
 
-// ofPartition takes from the yield the operations that find no quorum during the cut.
+// ofPartition returns the availability as 1 minus the share of operations that cannot reach a
+// quorum during the partition.
 func ofPartition(s subject) form {
 	var lost, all []string
 	for _, name := range s.Args.Loads() {
@@ -60,7 +70,7 @@ func ofPartition(s subject) form {
 		}
 	}
 	const assumes = "operations fail only without a quorum, during one partition between sites"
-	whole := "1 - " + s.measuredCut() + " / (measure.to - measure.from)"
+	whole := "1 - " + s.partitionTime() + " / (measure.to - measure.from)"
 	switch len(lost) {
 	case 0:
 		return form{"1", assumes}
@@ -70,8 +80,8 @@ func ofPartition(s subject) form {
 	return form{whole + " * (" + strings.Join(lost, " + ") + ") / (" + strings.Join(all, " + ") + ")", assumes}
 }
 
-// measuredCut is how much of the fault lies within the window.
-func (s subject) measuredCut() string {
+// partitionTime returns a formula for how long the partition overlaps the measured window.
+func (s subject) partitionTime() string {
 	from, to := "FAULT.at", "FAULT.at + FAULT.for"
 	begins, ends := s.fault.At, s.fault.At.Add(s.fault.For)
 	switch {
@@ -96,24 +106,29 @@ func (s subject) quorum(key string) int64 {
 	return s.System(s.system).Options.Places().Machines()/2 + 1
 }
 
-// reachable returns how many replicas a site reaches during the cut.
+// reachable returns how many replicas a site can reach during the partition.
 func (s subject) reachable(site string) (replicas int64) {
 	side := func(site string) int {
 		return slices.IndexFunc(s.fault.Target.Groups, func(g experiments.Selector) bool { return slices.Contains(strings.Split(g.String(), "+"), site) })
 	}
 	for _, place := range s.System(s.system).Options.Places().Replicas {
-		if here, there := side(site), side(place.Name); here == there || here < 0 || there < 0 {
+		here, there := side(site), side(place.Name)
+		unaffected := here < 0 || there < 0
+		if here == there || unaffected {
 			replicas += place.Machines
 		}
 	}
 	return replicas
 }
 
+// ofPrimary covers primary-standby replication: writes lost and reads made stale by replication
+// lag, DNS failover time, the availability of one machine, and the failure detector.
 func ofPrimary(s subject) form {
 	const checks = "dns-failover(SYSTEM.route.interval, SYSTEM.route.threshold, SYSTEM.route.timeout, "
 	writer := slices.IndexFunc(s.Loads, func(l experiments.Load) bool { return l.Calls == s.system && l.Open != nil && l.Reads < 1 })
-	behind := ""
-	if writer >= 0 && s.key("ack").Text == "none" && s.key("lag").Text != "0s" {
+	behind := "" // a formula for the mean number of writes not yet replicated
+	lags := s.key("ack").Text == "none" && s.key("lag").Text != "0s"
+	if writer >= 0 && lags {
 		behind = fmt.Sprintf("load.%[1]s.open * (1 - load.%[1]s.reads) * SYSTEM.lag", s.Loads[writer].Name)
 	}
 	byChecks := s.key("route.by").Text == "checks" && s.suffers("crash")
@@ -126,7 +141,7 @@ func ofPrimary(s subject) form {
 		return form{checks + "0s)", "a standby is promoted before the health checks fail"}
 	case name == "rto" && byChecks && s.load.Open != nil:
 		return form{checks + "SYSTEM.route.ttl) + LOAD.users / LOAD.open", "health checks, half a TTL and the gap between two requests"}
-	case s.wears() && s.System(s.system).Options.Places().Machines() == 1:
+	case s.isCrashAvailability() && s.System(s.system).Options.Places().Machines() == 1:
 		return form{up, "one machine that fails and is repaired"}
 	case s.key("detector.kind").Text == "nfd-s" || s.key("detector").Text == "nfd-s":
 		return ofDetector(s)
@@ -134,6 +149,8 @@ func ofPrimary(s subject) form {
 	return form{}
 }
 
+// ofDetector covers how often and for how long the NFD-S failure detector suspects a healthy
+// machine.
 func ofDetector(s subject) form {
 	margin, link := "3 * SYSTEM.heartbeat", "0, links.default"
 	if s.has("detector.margin") {
@@ -151,19 +168,25 @@ func ofDetector(s subject) form {
 	return form{formulas[s.Measure.Name+" "+s.Args["event"]], "one standby monitors the primary over the default link"}
 }
 
+// ofService covers a fault-free service under an open-loop workload, which either makes one call or
+// is a plain queue.
 func ofService(s subject) form {
 	calls := s.key("calls").Entries
+	fractionalCores := s.has("cores") && strings.Contains(s.key("cores").Text, ".")
+	beyondFormulas := s.has("service-after") || s.has("connections") || fractionalCores
+	plainQueue := len(calls) == 0 && s.Window.Steady && s.has("service")
 	switch {
 	case len(s.Faults) > 0 || s.load.Open == nil:
-	case s.has("service-after") || s.has("connections") || s.has("cores") && strings.Contains(s.key("cores").Text, "."):
+	case beyondFormulas:
 	case len(calls) == 1:
 		return ofCall(s, calls[0].Key.Text)
-	case len(calls) == 0 && s.Window.Steady && s.has("service"):
+	case plainQueue:
 		return ofQueue(s)
 	}
 	return form{}
 }
 
+// ofCall covers retry amplification, and the success rate of a call with retries or a bulkhead.
 func ofCall(s subject, callee string) form {
 	call, fails := "calls."+callee, "systems."+callee+".errors"
 	attempts := "(1 - power(" + fails + ", 1 + SYSTEM." + call + ".retry.times)) / (1 - " + fails + ")"
@@ -171,8 +194,9 @@ func ofCall(s subject, callee string) form {
 	if s.has(call + ".budget") {
 		attempts, assumes = "(1 + SYSTEM."+call+".budget.ratio)", assumes+", and the retry budget is used up"
 	}
+	retriesConditionally := s.has(call+".retry.on") || s.has(call+".retry.writes") || s.has(call+".deadline")
 	switch name := s.Measure.Name; {
-	case s.has(call+".retry.on") || s.has(call+".retry.writes") || s.has(call+".deadline"):
+	case retriesConditionally:
 	case name == "amplification" && s.has(call+".retry"):
 		return form{attempts, assumes}
 	case name == "succeeded" && s.has(call+".retry"):
@@ -183,11 +207,13 @@ func ofCall(s subject, callee string) form {
 	return form{}
 }
 
+// ofQueue picks the queueing model for the service's balancing policy and queue limit. It derives
+// the other measures from that model's mean response time, mostly by Little's law.
 func ofQueue(s subject) form {
-	servers, alone := "1", true
+	servers, singleServer := "1", true
 	for _, key := range []string{"threads", "cores"} {
 		if s.has(key) {
-			servers, alone = "SYSTEM."+key, s.key(key).Text == "1"
+			servers, singleServer = "SYSTEM."+key, s.key(key).Text == "1"
 		}
 	}
 	station := "LOAD.open / SYSTEM.machines, SYSTEM.service, " + servers
@@ -218,7 +244,7 @@ func ofQueue(s subject) form {
 		"utilisation": served + " * SYSTEM.service / SYSTEM.machines / " + servers,
 	}
 	switch function, _, _ := strings.Cut(sojourn, "("); {
-	case function == "erlang-c" && alone:
+	case function == "erlang-c" && singleServer:
 		formulas["waited"] = formulas["utilisation"]
 	case function == "erlang-c":
 		formulas["waited"] = wait + " * (" + servers + " / SYSTEM.service - LOAD.open / SYSTEM.machines)"
@@ -227,32 +253,37 @@ func ofQueue(s subject) form {
 	case function == "supermarket":
 		formulas["waited"] = "power(" + formulas["utilisation"] + ", SYSTEM.choices)"
 	}
+	isMM1 := strings.HasPrefix(sojourn, "erlang-c") && singleServer && strings.HasPrefix(s.key("service").Text, "exponential(")
 	switch percentile := strings.TrimPrefix(s.Args["percentile"], "p"); {
 	case s.Measure.Name == "rejected":
 		return form{rejected, "Poisson arrivals from one workload"}
 	case percentile == "":
 		return form{formulas[s.Measure.Name], assumes}
-	case s.Measure.Name == "sojourn" && strings.HasPrefix(sojourn, "erlang-c") && alone && strings.HasPrefix(s.key("service").Text, "exponential("):
+	case s.Measure.Name == "sojourn" && isMM1:
 		return form{"-ln(1 - " + percentile + "%) * " + sojourn, "M/M/1"}
 	}
 	return form{}
 }
 
+// ofArray covers RAID: disk operations per request, the speed of one hard disk, and the mean time
+// to data loss.
 func ofArray(s subject) form {
 	const (
-		read  = "(5.5ms + 0.5 / 120/s + SYSTEM.block / 150MB/s)"
+		read  = "(5.5ms + 0.5 / 120/s + SYSTEM.block / 150MB/s)" // seek, half a rotation at 7,200 rpm, transfer
 		mttdl = "mttdl(SYSTEM.level, SYSTEM.disks, FAULT.life, FAULT.repair.time) / SYSTEM.arrays"
 	)
-	wears := s.renews("fail")
-	seeks := s.key("disk").Text == "hdd" && s.key("disks").Text == "1" && s.key("order").Text == "keys" && len(s.Faults) == 0
+	disksFail := s.failsAndRepairs("fail")
+	oneHardDisk := s.key("disk").Text == "hdd" && s.key("disks").Text == "1"
+	seeks := oneHardDisk && s.key("order").Text == "keys" && len(s.Faults) == 0
+	healthy := len(s.Faults) == 0 || strings.HasPrefix(s.Args["when"], "before ")
 	switch name := s.Measure.Name; {
-	case name == "ios" && s.Args["kind"] != "" && (len(s.Faults) == 0 || strings.HasPrefix(s.Args["when"], "before ")):
+	case name == "ios" && s.Args["kind"] != "" && healthy:
 		return form{"raid-" + strings.TrimSuffix(s.Args["kind"], "s") + "(SYSTEM.level, SYSTEM.disks)", "small requests, and all disks work"}
 	case name == "iops" && seeks:
 		return form{"1 / " + read, "one random read at a time"}
 	case name == "throughput" && seeks:
 		return form{"SYSTEM.block / 1MB / " + read, "one random read at a time"}
-	case !wears || !strings.HasPrefix(s.fault.Life.String(), "exponential("):
+	case !disksFail || !strings.HasPrefix(s.fault.Life.String(), "exponential("):
 	case name == "count" && s.Args["event"] == "failure":
 		return form{"SYSTEM.disks * SYSTEM.arrays * measure.to / (FAULT.life + FAULT.repair.time)", "no disk waits for its repair"}
 	case s.Args["event"] != "loss" || slices.ContainsFunc(s.Closed(), func(c experiments.Closed) bool { return c.Measure == s.Text }):

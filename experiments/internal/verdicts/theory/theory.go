@@ -11,19 +11,20 @@ import (
 	"nines/sim/words"
 )
 
-// form is a formula and what it assumes. SYSTEM, LOAD and FAULT stand for their paths.
+// form is a formula and the assumption under which it holds. SYSTEM, LOAD and FAULT are
+// placeholders for paths such as systems.db. The zero value means that no formula applies.
 type form struct{ formula, assumes string }
 
-// forms finds the closed form of a measure, by kind of system. An empty formula is none.
+// forms maps a kind of system to the function that finds formulas for its measures.
 var forms = map[string]func(subject) form{"register": ofRegister, "primary": ofPrimary, "service": ofService, "raid": ofArray}
 
-// subject is a measure of one system.
+// subject is what a formula is sought for: one measure of one system, with its workload and fault.
 type subject struct {
 	*experiments.Scenario
 	experiments.Expression
 	system string
 	load   experiments.Load  // that the measure names, or else the first that calls the system
-	fault  experiments.Fault // the first that stops something
+	fault  experiments.Fault // the first partition, crash or disk failure
 }
 
 // key returns the node at a dotted path below the system, or an empty one.
@@ -45,12 +46,14 @@ func (s subject) isBeyondTheory() bool {
 	isHedged := func(call document.Entry) bool { return call.Value.Get("hedge") != nil }
 	return len(s.Fallbacks(s.system)) > 0 || slices.ContainsFunc(s.key("calls").Entries, isHedged) ||
 		slices.ContainsFunc(s.Loads, func(l experiments.Load) bool {
-			return l.Open != nil && l.Open.Curve != nil || l.Policies.Hedge != nil || l.Policies.Backup != ""
+			followsCurve := l.Open != nil && l.Open.Curve != nil
+			sendsExtraCalls := l.Policies.Hedge != nil || l.Policies.Backup != ""
+			return followsCurve || sendsExtraCalls
 		})
 }
 
-// Remark says what to write for the theory of a scenario, or is empty. Unless all are
-// wanted, it has the first few entries.
+// Remark returns the note that suggests entries for "reference", or "" if there are none. Unless
+// all is set, it lists only the first few.
 func Remark(f *experiments.File, all bool) string {
 	const few = 3
 	entries := Entries(f)
@@ -65,7 +68,8 @@ func Remark(f *experiments.File, all bool) string {
 		strings.Join(entries, "\n  - ") + more
 }
 
-// Entries returns entries for the list "reference", of measures that have none.
+// Entries returns suggested entries for "reference", as YAML, for the measures that have none. An
+// entry that applies to only some variants names them.
 func Entries(f *experiments.File) (entries []string) {
 	if hasChosen(f.Tree) {
 		return nil
@@ -85,13 +89,22 @@ func Entries(f *experiments.File) (entries []string) {
 	return entries
 }
 
-// hasChosen tells whether a scenario was written after theory had to be named.
+// hasChosen reports whether the file uses syntax from after formulas became explicit. Its author
+// then needs no suggestions.
 func hasChosen(tree *document.Node) bool {
+	if tree.Get("conclusion") != nil {
+		return true
+	}
 	reference := tree.Get("reference")
-	return tree.Get("conclusion") != nil ||
-		reference != nil && (len(reference.Items)+len(reference.Entries) == 0 || strings.Contains(reference.String(), "formula:"))
+	if reference == nil {
+		return false
+	}
+	optedOut := len(reference.Items)+len(reference.Entries) == 0
+	return optedOut || strings.Contains(reference.String(), "formula:")
 }
 
+// entriesOf returns the suggestions for one variant. There are none if any of its systems is of a
+// kind without formulas.
 func entriesOf(s *experiments.Scenario) (entries []string) {
 	if slices.ContainsFunc(s.Systems, func(p experiments.Placed) bool { return forms[p.Kind.Kind] == nil }) {
 		return nil
@@ -118,8 +131,8 @@ func entriesOf(s *experiments.Scenario) (entries []string) {
 	return entries
 }
 
-// tolerance is relative to what is missing of an availability: 5% of 99.9% would hide
-// every nine.
+// tolerance returns the tolerance of a suggested entry. For an availability it is relative to the
+// unavailability, because 5% of 99.9% would accept any number of nines.
 func tolerance(m experiments.Expression) string {
 	if slices.Contains([]string{"yield", "uptime", "accuracy", "succeeded"}, m.Measure.Name) {
 		return `tolerance: "10% * (1 - expected)"`
@@ -127,7 +140,8 @@ func tolerance(m experiments.Expression) string {
 	return "relative: 5%"
 }
 
-// newSubject returns a measure with a system; ok is false if it is about another one.
+// newSubject pairs a measure with a system. ok is false if the measure concerns neither that system
+// nor a workload that calls it.
 func newSubject(s *experiments.Scenario, m experiments.Expression, system string) (about subject, ok bool) {
 	about = subject{Scenario: s, Expression: m, system: system}
 	stops := func(f experiments.Fault) bool {
