@@ -11,7 +11,7 @@ import (
 	"nines/experiments/internal/verdicts/caveat"
 )
 
-// Qualify ranks the caveats of the design that the answer names.
+// Qualify sets RankedCaveats and Assumed from the file and from the chosen design.
 func (s *Search) Qualify(file *experiments.File) {
 	r := s.Result
 	chosen, _ := Chosen(r)
@@ -26,7 +26,8 @@ func (s *Search) Qualify(file *experiments.File) {
 	s.RankedCaveats = ranked(ofFile, rates.Caveats(s.Assumed), aboutShown(chosen.Caveats, r.Goals, shown), caveat.Of(caveat.RulesNotJudged, r.Skipped, "find"))
 }
 
-// Qualify ranks the caveats of the file, and of the variant that carries most.
+// Qualify sets RankedCaveats and Assumed from the file and from the variant with the highest
+// capacity.
 func (c *Capacity) Qualify(file *experiments.File) {
 	var ofValue caveat.List
 	if p := cmp.Or(c.Best, c.Next); p != nil {
@@ -51,7 +52,8 @@ func (c *Capacity) Qualify(file *experiments.File) {
 		caveat.Of(caveat.FaultsNotInGoal, c.LeftOut, cmp.Or(c.LeftOut...)), caveat.Of(caveat.RulesNotJudged, c.Skipped, "find"))
 }
 
-// unmodelledVariants says which have no limit, because any of them may carry most.
+// unmodelledVariants returns caveats for the variants that were not searched because their
+// architecture has no model. They matter because any of them could have the highest capacity.
 func (c *Capacity) unmodelledVariants() caveat.List {
 	var names []string
 	var lists []caveat.List
@@ -61,7 +63,8 @@ func (c *Capacity) unmodelledVariants() caveat.List {
 	return caveat.Across(names, lists)
 }
 
-// guessed returns the caveat of a limit that rests on guesses. Those of the bottleneck matter most.
+// guessed returns the caveat for a capacity that depends on guessed settings. Those of the
+// bottleneck come first.
 func (l *limit) guessed() caveat.List {
 	var ofBottleneck, others []string
 	for _, path := range l.Guesses {
@@ -74,7 +77,8 @@ func (l *limit) guessed() caveat.List {
 	return caveat.Of(caveat.GuessedCapacity, append(ofBottleneck, others...))
 }
 
-// aboutShown leaves out the caveats on the goals that are not shown, because they repeat those on the yield.
+// aboutShown drops the caveats about hidden goals (see distinct), which would repeat those about
+// yield.
 func aboutShown(all caveat.List, goals []find.Goal, shown []int) caveat.List {
 	for i, g := range goals {
 		if !slices.Contains(shown, i) {

@@ -11,7 +11,7 @@ import (
 	"nines/sim/words"
 )
 
-// measuredCost is the interval of a cost that has measures in it. Without runs the cost is unknown.
+// measuredCost is the JSON form of a find.Price. If Runs is 0, the cost is unknown.
 type measuredCost struct {
 	Low     *float64 `json:"low"` // null: no bound
 	High    *float64 `json:"high"`
@@ -54,7 +54,8 @@ func costOf(c *find.Candidate) string {
 	return fmt.Sprintf("%s [%s, %s]", within(p.Value, half), within(p.Low, half), within(p.High, half))
 }
 
-// within prints a number to the second digit of its uncertainty.
+// within formats x down to the second significant digit of half, the half-width of its confidence
+// interval.
 func within(x, half float64) string {
 	if half <= 0 {
 		return stats.Nine(x)
@@ -64,13 +65,16 @@ func within(x, half float64) string {
 
 // extraCost prints how much more one candidate costs than another.
 func extraCost(c, than *find.Candidate) string {
-	if c.Price == nil || than.Price == nil || c.Price.Low == c.Price.High && than.Price.Low == than.Price.High {
+	measured := c.Price != nil && than.Price != nil
+	uncertain := measured && (c.Price.Low != c.Price.High || than.Price.Low != than.Price.High)
+	if !uncertain {
 		return stats.Nine(c.Cost - than.Cost)
 	}
 	return "about " + within(c.Cost-than.Cost, max(report.Half(c.Price.Interval), report.Half(than.Price.Interval)))
 }
 
-// closeCosts is the answer if it is not known whether the best design is the cheapest.
+// closeCosts returns the headline for a search whose best design has rivals. r.Rivals must not be
+// empty.
 func closeCosts(r *find.Result, goal string) string {
 	others := priced(r.Rivals[0])
 	if more := len(r.Rivals) - 1; more > 0 {
@@ -79,7 +83,7 @@ func closeCosts(r *find.Result, goal string) string {
 	return fmt.Sprintf("%s meets %s at the lowest measured cost, but that cost is statistically indistinguishable from the cost of %s.", priced(r.Best), goal, others)
 }
 
-// costNotes says what a measured cost leaves open.
+// costNotes returns the notes on measured costs that are too close to rank, or were never measured.
 func costNotes(r *find.Result, chosen *find.Candidate) (notes []string) {
 	if chosen.Price == nil {
 		return nil

@@ -15,8 +15,10 @@ import (
 	"nines/sim"
 )
 
-// fromFormat1 adds what format 1 kept only as words: in the goal, in the two comments above
-// the chosen scenario, and in the figure's table. Numbers and verdicts need none of these files.
+// fromFormat1 fills in the fields that format 1 of find.json lacks. It recovers them from the
+// goal's text, the two comment lines of the saved scenario, and the figure's CSV file. Those files
+// may be missing: estimates and verdicts do not depend on them. The phrases matched here are those
+// of that release, and must not follow today's wording.
 func (d *Searched) fromFormat1(folder Folder, registry *experiments.Registry) error {
 	for _, c := range []*cheapest{&d.cheapest, d.Nine} {
 		if c == nil {
@@ -48,7 +50,7 @@ var (
 	costFlag   = regexp.MustCompile(`.* (?:--cost '([^']*)'|'--cost=([^']*)'|--cost[ =](\S+))`)
 )
 
-// readDemand reads a goal without its scenario.
+// readDemand parses the text of a goal without decoding its scenario.
 func readDemand(text string, registry *experiments.Registry) (demand, error) {
 	parts := goalParts.FindStringSubmatch(text)
 	if parts == nil {
@@ -67,10 +69,13 @@ func readDemand(text string, registry *experiments.Registry) (demand, error) {
 		}
 		x.Tolerance, _, _ = readBound(parts[5])
 	}
-	// The bound tells enough of a measure that only somebody's own program has.
+	// Prefer the unit of a registered measure. A user's own measure keeps the unit guessed from the bound.
 	for _, m := range registry.AllMeasures() {
 		known := experiments.Expression{Measure: m, Args: experiments.Arguments{"percentile": percentile.FindString(parts[2])}}.Unit()
-		if m.Name == parts[1] && x.Relation != "" && (known.Time() == unit.Time() || x.Value == 0) && (known.Percent() || !unit.Percent()) {
+		timeFits := known.Time() == unit.Time() || x.Value == 0
+		percentFits := known.Percent() || !unit.Percent()
+		boundFits := x.Relation != "" && timeFits && percentFits
+		if m.Name == parts[1] && boundFits {
 			unit, x.Counts = known, m.Counts
 			break
 		}
@@ -95,7 +100,8 @@ func readBound(text string) (value float64, unit experiments.Unit, ok bool) {
 	return years * 365 * 24 * 3600, experiments.Between, err == nil
 }
 
-// readComments takes the cost from the command, and the order of the paths from the answer.
+// readComments reads the two comments at the top of the saved scenario. The first is the headline,
+// which gives the order of the paths. The second is the command line, which gives the cost formula.
 func (d *Searched) readComments(folder Folder) {
 	name := bestFile
 	if d.Best == nil {
@@ -105,7 +111,7 @@ func (d *Searched) readComments(folder Folder) {
 	d.Paths = slices.Sorted(maps.Keys(d.Candidates[0].Settings))
 	lines := comments.FindStringSubmatch(printable(raw))
 	if lines == nil {
-		// A best design may then have needed the zone, so the answer claims no more than that.
+		// Whether the best design needed the tolerance is unknown, so make the weaker claim.
 		d.Formula, d.Narrow = "formula not recorded", d.Best != nil && d.Zone > 0
 		return
 	}
@@ -120,9 +126,10 @@ func (d *Searched) readComments(folder Folder) {
 	slices.SortStableFunc(d.Paths, func(a, b string) int { return place[a] - place[b] })
 }
 
-// readFrontier takes from the figure's table the share that fails, and its bound where none did.
+// readFrontier recovers from the figure's CSV file each design's share of failed requests, and its
+// upper bound if no request failed.
 func (d *Searched) readFrontier(folder Folder) {
-	const columns, at, y = 10, 1, 6
+	const columns, at, y = 10, 1, 6 // the number of columns; the indexes of the label and of the estimate
 	raw, _ := folder("frontier.csv")
 	rows, _ := csv.NewReader(bytes.NewReader(raw)).ReadAll()
 	drawn := make(map[string]*Bounded)
@@ -140,7 +147,8 @@ func (d *Searched) readFrontier(folder Folder) {
 			values = append(values, c.Settings[path])
 		}
 		b := drawn[strings.Join(values, ", ")]
-		if b == nil || len(c.Goals) == 0 || !g.Expression.Unit().Percent() {
+		hasShare := len(c.Goals) > 0 && g.Expression.Unit().Percent()
+		if b == nil || !hasShare {
 			continue
 		}
 		e := c.Goals[0].Interval

@@ -39,6 +39,7 @@ type Searched struct {
 	RankedCaveats caveat.List        `json:"rankedCaveats,omitempty"`
 }
 
+// cheapest is the JSON form of a find.Answer.
 type cheapest struct {
 	Goal   string      `json:"goal"`
 	Status find.Status `json:"status"`
@@ -48,7 +49,8 @@ type cheapest struct {
 	Demands []demand `json:"demands"` // the parts of Goal
 }
 
-// demand is a goal that needs no registry to be understood. Times are in seconds.
+// demand is the JSON form of a goal. It includes the unit, so that it can be displayed without a
+// registry of measures. Times are in seconds.
 type demand struct {
 	Text      string   `json:"text"`
 	Measure   string   `json:"measure"`
@@ -60,6 +62,7 @@ type demand struct {
 	Yearly    bool     `json:"yearly"`
 }
 
+// unitName is the name under which an experiments.Unit is stored.
 type unitName string
 
 var unitNames = []unitName{
@@ -70,7 +73,7 @@ var unitNames = []unitName{
 
 func (n unitName) unit() experiments.Unit { return experiments.Unit(slices.Index(unitNames, n)) }
 
-// factor turns a value of a document into one of the program.
+// factor converts a stored value to its internal unit: seconds to nanoseconds.
 func (n unitName) factor() float64 {
 	if n.unit().Time() {
 		return 1e9
@@ -86,6 +89,7 @@ func demandsOf(goals []find.Goal) (all []demand) {
 	return all
 }
 
+// goal rebuilds enough of a goal to display it. The result cannot be evaluated.
 func (x demand) goal() find.Goal {
 	return find.Goal{Yearly: x.Yearly, Expectation: experiments.Expectation{
 		Text: x.Text, Relation: x.Relation, Value: x.Value * x.Unit.factor(), Tolerance: x.Tolerance * x.Unit.factor(),
@@ -93,11 +97,14 @@ func (x demand) goal() find.Goal {
 	}}
 }
 
-// hasNines tells whether a figure shows the share that fails a goal.
+// hasNines reports whether g is a lower bound on a share, which figures draw on an axis of nines.
 func hasNines(g find.Goal) bool {
-	return g.Expression.Unit().Percent() && g.AtLeast() && g.Value > 0 && g.Value < 1
+	minimumShare := g.Expression.Unit().Percent() && g.AtLeast()
+	finiteNines := g.Value > 0 && g.Value < 1
+	return minimumShare && finiteNines
 }
 
+// candidate is the JSON form of a find.Candidate.
 type candidate struct {
 	Settings report.Coordinates `json:"settings"`
 	Cost     *float64           `json:"cost"`
@@ -117,7 +124,7 @@ type candidate struct {
 
 // detail is what an estimate has besides its interval.
 type detail struct {
-	Failing  *Bounded     `json:"failing,omitempty"` // 1 minus a share, of which nine digits of the share tell little
+	Failing  *Bounded     `json:"failing,omitempty"` // 1 minus the share, which keeps its precision near 100%
 	Unseen   stats.Number `json:"unseen,omitempty"`
 	Risk     string       `json:"largestRisk,omitempty"`
 	Mode     *year.Mode   `json:"largestMode,omitempty"`
@@ -126,10 +133,11 @@ type detail struct {
 	Why      string       `json:"why,omitempty"`
 }
 
-// interval can be read back.
+// interval is a stats.Interval that can also be decoded from JSON.
 type interval struct{ stats.Interval }
 
-// UnmarshalJSON takes null for infinite. A candidate whose value is no number is refused, and has no interval.
+// UnmarshalJSON reads null as infinity. It cannot mean NaN, because a candidate without a value is
+// refused and has no interval.
 func (i *interval) UnmarshalJSON(text []byte) error {
 	type plain stats.Interval
 	i.Value, i.Low, i.High = math.Inf(1), math.Inf(-1), math.Inf(1)
@@ -166,7 +174,7 @@ func candidateOf(c *find.Candidate, goals []find.Goal) *candidate {
 	return one
 }
 
-// Document returns the search for programs, and for its folder.
+// Document returns the JSON form of the search, for --json and for the results folder.
 func (s *Search) Document() Searched {
 	r := s.Result
 	out := Searched{Stamp: s.Stamp, Scenario: s.Scenario, Seed: report.Seed(s.Seed), Zone: s.Zone, Formula: s.Cost, Narrow: r.Narrow, Interrupted: s.Interrupted, Work: r.Work, Skipped: r.Skipped}

@@ -31,7 +31,8 @@ type Search struct {
 	RankedCaveats caveat.List
 }
 
-// Interrupt marks a search that was stopped, and withdraws each "met".
+// Interrupt marks the search as interrupted. Every "met" becomes "undecided", so that a partial
+// result can never pass for a success.
 func (s *Search) Interrupt() {
 	r := s.Result
 	s.Interrupted = true
@@ -112,11 +113,12 @@ func ReadFind(folder Folder, registry *experiments.Registry) (*Search, error) {
 	return s, nil
 }
 
-// result is the inverse of Search.Document.
+// result is the inverse of Search.Document. It validates all that the text and the figure rely on,
+// because the file may be damaged.
 func (d *Searched) result() (r *find.Result, err error) {
 	r = &find.Result{Narrow: d.Narrow, Work: d.Work, Skipped: d.Skipped}
 	for _, c := range d.Candidates {
-		if len(c.Goals) > 0 && len(c.Goals) != len(d.Demands) || len(c.Details) != len(c.Goals) || len(c.Settings) != len(d.Paths) {
+		if !c.fitsGoals(len(d.Demands)) || len(c.Settings) != len(d.Paths) {
 			return nil, errors.New("a candidate does not have one value for each goal and each path")
 		}
 		c.fromSentences(d.restore(c).String())
@@ -129,7 +131,9 @@ func (d *Searched) result() (r *find.Result, err error) {
 		return nil, err
 	}
 	r.Next = d.among(r, d.Next)
-	if c, _ := Chosen(r); c == nil || c.Estimates == nil || d.Next != nil && (r.Next == nil || r.Next.Estimates == nil) {
+	estimated := func(c *find.Candidate) bool { return c != nil && c.Estimates != nil }
+	nextIsValid := d.Next == nil || estimated(r.Next)
+	if c, _ := Chosen(r); !estimated(c) || !nextIsValid {
 		return nil, errors.New("the best design or the next has no numbers")
 	}
 	r.Difference.High = math.Inf(1)
@@ -143,6 +147,13 @@ func (d *Searched) result() (r *find.Result, err error) {
 	return r, err
 }
 
+// fitsGoals reports whether c has an estimate and its details for each of n goals, or for none.
+func (c *candidate) fitsGoals(n int) bool {
+	allOrNone := len(c.Goals) == 0 || len(c.Goals) == n
+	return allOrNone && len(c.Details) == len(c.Goals)
+}
+
+// answer restores a find.Answer, and checks that its status follows from its candidates.
 func (d *Searched) answer(c cheapest, r *find.Result) (find.Answer, error) {
 	a := find.Answer{Status: c.Status, Best: d.among(r, c.Best), Open: d.among(r, c.Open)}
 	for _, x := range c.Demands {
@@ -157,23 +168,27 @@ func (d *Searched) answer(c cheapest, r *find.Result) (find.Answer, error) {
 	} else if a.Best != nil {
 		status = find.Met
 	}
-	if a.Goals == nil || a.Status != status || a.Best != nil && a.Best.Status != find.Met {
+	consistent := a.Status == status && (a.Best == nil || a.Best.Status == find.Met)
+	if a.Goals == nil || !consistent {
 		return a, errors.New("its verdict does not agree with its candidates")
 	}
 	return a, nil
 }
 
-// among finds a candidate that the document repeats outside its list.
+// among returns the element of r.Candidates that c is a copy of, or nil. JSON repeats candidates
+// such as "best" by value, but a find.Result compares them by pointer.
 func (d *Searched) among(r *find.Result, c *candidate) *find.Candidate {
 	for i, listed := range d.Candidates {
 		twin := c == d.Next && r.Candidates[i] == r.Best // --vary may name a value twice
-		if c != nil && !twin && maps.Equal(listed.Settings, c.Settings) && listed.Status == c.Status {
+		same := c != nil && maps.Equal(listed.Settings, c.Settings) && listed.Status == c.Status
+		if same && !twin {
 			return r.Candidates[i]
 		}
 	}
 	return nil
 }
 
+// restore is the inverse of candidateOf. The result has no scenario, so it can only be displayed.
 func (d *Searched) restore(c *candidate) *find.Candidate {
 	one := &find.Candidate{File: &experiments.File{Name: d.Scenario}, Status: c.Status, Caveat: c.Caveat, Collapse: c.Collapse, NamedCollapse: c.NamedCollapse, Caveats: c.caveats()}
 	for _, path := range d.Paths {
@@ -201,7 +216,8 @@ func (d *Searched) restore(c *candidate) *find.Candidate {
 	return one
 }
 
-// withComplementDigits gives a share near 1 the further digits that its complement has.
+// withComplementDigits recovers the precision that a share near 1 lost when it was stored with nine
+// digits. It returns 1 - failing, if that agrees with share to those digits.
 func withComplementDigits(share float64, failing stats.Number) float64 {
 	if exact := 1 - float64(failing); math.Abs(exact-share) <= 1e-9 {
 		return exact

@@ -22,7 +22,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
-// designs prints the candidates of a search, and what else there is to know.
+// designs prints the table of candidates and the notes below it.
 func (p *Page) designs(s *Search) {
 	r := s.Result
 	p.Line("")
@@ -35,8 +35,10 @@ func (p *Page) designs(s *Search) {
 		notes = append(notes, whyOpen(r.Answer))
 	}
 	c, _ := Chosen(r)
-	if i := slices.Index(r.Candidates, r.Best) - 1; i >= 0 && r.Candidates[i].Status == find.Missed && r.Candidates[i].Why() != "" {
-		notes = append(notes, fmt.Sprintf("%s misses the goal. %s", r.Candidates[i], r.Candidates[i].Why()))
+	if i := slices.Index(r.Candidates, r.Best); i > 0 {
+		if cheaper := r.Candidates[i-1]; cheaper.Status == find.Missed && cheaper.Why() != "" {
+			notes = append(notes, fmt.Sprintf("%s misses the goal. %s", cheaper, cheaper.Why()))
+		}
 	}
 	shown, places := distinct(r.Goals, r.Candidates)
 	for i, e := range c.Estimates {
@@ -80,16 +82,17 @@ func goalsText(goals []find.Goal) string {
 	return strings.Join(texts, " and ")
 }
 
-// distinct returns the goals that are worth showing. One on the fulfilled share is not, if it only
-// repeats the goal on the yield before it in every candidate.
+// distinct returns the goals to display, and their indexes. It hides a goal on fulfilled that
+// follows the same goal on yield, if both would print the same for every candidate.
 func distinct(goals []find.Goal, candidates []*find.Candidate) (shown []find.Goal, places []int) {
 	for i, g := range goals {
 		differs := func(c *find.Candidate) bool {
 			e := c.Estimates
 			return e != nil && (reached(g, e[i]) != reached(g, e[i-1]) || e[i].LongRun != e[i-1].LongRun)
 		}
-		bound, follows := strings.CutPrefix(g.Text, "fulfilled(")
-		if i == 0 || !follows || goals[i-1].Text != "yield("+bound || slices.ContainsFunc(candidates, differs) {
+		bound, onFulfilled := strings.CutPrefix(g.Text, "fulfilled(")
+		repeatsYield := i > 0 && onFulfilled && goals[i-1].Text == "yield("+bound
+		if !repeatsYield || slices.ContainsFunc(candidates, differs) {
 			shown, places = append(shown, g), append(places, i)
 		}
 	}
@@ -106,6 +109,7 @@ func noteOnHidden(goals []find.Goal, shown []int) []string {
 
 func priced(c *find.Candidate) string { return fmt.Sprintf("%s (cost %s)", c, costOf(c)) }
 
+// findAnswer returns the first sentence of the output: the verdict and the design that it names.
 func findAnswer(r *find.Result) string {
 	shown, _ := distinct(r.Goals, r.Candidates)
 	goal := goalsText(shown)
@@ -129,7 +133,8 @@ func findAnswer(r *find.Result) string {
 	return fmt.Sprintf("Undecided: %s meets %s but the cheaper %s may meet it too.", priced(r.Best), goal, priced(r.Open))
 }
 
-// withheldSearch is empty unless no design has passed, and the cheapest open one may lack calls.
+// withheldSearch explains an undecided search whose imported scenario may lack calls. It returns ""
+// in every other case.
 func withheldSearch(r *find.Result) string {
 	if r.Best != nil || r.Open == nil {
 		return ""
@@ -137,9 +142,11 @@ func withheldSearch(r *find.Result) string {
 	return undecidedBecause(judge.NoAllClearWith(r.Open.Caveats))
 }
 
-// candidatesShown is how many rows stand around the answer.
+// candidatesShown is the number of table rows around the chosen design, so that the output fits a
+// screen.
 const candidatesShown = 12
 
+// candidates prints the table. The runner-up and the cheapest undecided design are always included.
 func (p *Page) candidates(r *find.Result) {
 	t, header := report.NewTable(), table.Row{"cost"}
 	for _, label := range r.Candidates[0].Labels() {
@@ -153,7 +160,9 @@ func (p *Page) candidates(r *find.Result) {
 	middle := slices.Index(r.Candidates, cmp.Or(r.Best, r.Next))
 	from := max(0, min(middle-candidatesShown/2, len(r.Candidates)-candidatesShown))
 	for i, c := range r.Candidates {
-		if i >= from && i < from+candidatesShown || c == r.Next || c == r.Open {
+		nearChosen := i >= from && i < from+candidatesShown
+		namedInText := c == r.Next || c == r.Open
+		if nearChosen || namedInText {
 			t.AppendRow(candidateRow(r, c, places))
 		}
 	}
@@ -163,7 +172,8 @@ func (p *Page) candidates(r *find.Result) {
 	}
 }
 
-// columnOf heads the values of a goal. The two goals of a bare percentage leave their loads to the headline.
+// columnOf returns the column heading of a goal. To save width, a pair of yield and fulfilled over
+// several workloads omits their names, which the headline has.
 func columnOf(g find.Goal, all []find.Goal) string {
 	text := g.Expression.Text
 	name, loads, _ := strings.Cut(text, "(")
@@ -196,11 +206,12 @@ func candidateRow(r *find.Result, c *find.Candidate, goals []int) table.Row {
 	return append(row, c.Status)
 }
 
-// reached prints the value of a goal's measure.
+// reached formats an estimate for the table, with enough digits that rounding never moves it onto
+// or across a limit of the goal.
 func reached(g find.Goal, e find.Estimate) string {
 	i := e.Interval
 	switch rule := g.Expression.Unit() == experiments.Judgement; {
-	case e.LongRun == find.Missed: // the number of the short runs would reassure
+	case e.LongRun == find.Missed: // the estimate from short runs would contradict the verdict
 		return "missed in the long run"
 	case e.Method == judge.NoValue:
 		return judge.NoValue
@@ -215,12 +226,16 @@ func reached(g find.Goal, e find.Estimate) string {
 	return report.ScaleFor(m).Metric(m)
 }
 
-// hasDifference is false for mean times between failures, which are compared by a quotient.
+// hasDifference reports whether the difference between the runner-up and the best design can be
+// shown. Mean times between failures have none, because they are compared by a ratio.
 func hasDifference(r *find.Result) bool {
 	d := r.Difference
-	return r.Best != nil && r.Next != nil && d.High-d.Low < math.Inf(1) && r.Goals[0].Expression.Unit() != experiments.Between
+	estimated := r.Best != nil && r.Next != nil && d.High-d.Low < math.Inf(1)
+	return estimated && r.Goals[0].Expression.Unit() != experiments.Between
 }
 
+// runnerUp returns the note that compares the next design with the best, in the first goal's
+// measure.
 func runnerUp(r *find.Result) string {
 	if r.Best == nil || r.Next == nil {
 		return ""
@@ -231,7 +246,7 @@ func runnerUp(r *find.Result) string {
 	}
 	g, d, way := r.Goals[0], r.Difference, 0
 	if d.Value < 0 {
-		d.Value, d.Low, d.High, way = -d.Value, 0-d.High, 0-d.Low, 1
+		d.Value, d.Low, d.High, way = -d.Value, 0-d.High, 0-d.Low, 1 // 0-x avoids printing -0
 	}
 	switch {
 	case !hasDifference(r):
@@ -256,6 +271,7 @@ func runnerUp(r *find.Result) string {
 	return text + "."
 }
 
+// oneNineMore returns the note on the cost of a goal with a tenth of the error budget.
 func oneNineMore(r *find.Result) string {
 	a := r.Nine
 	if a == nil {
@@ -277,24 +293,32 @@ func oneNineMore(r *find.Result) string {
 	return text
 }
 
-// whyOpen explains a verdict that the table alone may not bear out.
+// whyOpen explains why the cheapest undecided design has no verdict, since its row in the table may
+// look conclusive. It returns "" if the headline already gives the reason.
 func whyOpen(a find.Answer) string {
-	if why := a.Open.Why(); a.Best == nil && (why != "" || a.Open.Caveats.Only(caveat.MissingCall) != nil) { // the headline has it
+	why := a.Open.Why()
+	inHeadline := a.Best == nil && (why != "" || a.Open.Caveats.Only(caveat.MissingCall) != nil)
+	if inHeadline {
 		return ""
-	} else if why != "" {
+	}
+	if why != "" {
 		return fmt.Sprintf("%s is undecided. %s", a.Open, why)
 	}
 	if unknown := a.Open.Caveats.Only(caveat.NotSimulated); unknown != nil && a.Best != nil {
 		return fmt.Sprintf("%s is undecided. %s", a.Open, unknown[0])
 	}
 	for i, e := range a.Open.Estimates {
-		if g := a.Goals[i]; g.Yearly && e.Low > g.Value && e.Low-e.Unseen < g.Value {
+		g := a.Goals[i]
+		onlyUnsampledRisk := e.Low > g.Value && e.Low-e.Unseen < g.Value
+		if g.Yearly && onlyUnsampledRisk {
 			return fmt.Sprintf("With %s, outages too rare to have been sampled could add up to %s minutes of downtime a year. A larger --budget lowers this bound.", a.Open, rough(e.Unseen*year.Minutes))
 		}
 	}
 	return "A larger --budget may decide it. A verdict needs a higher confidence level than the table's 95%, because the search makes many comparisons."
 }
 
+// zones returns the note that gives the worst value which may pass for each goal, or "" if there is
+// no tolerance.
 func zones(goals []find.Goal) string {
 	var ends []string
 	for _, g := range goals {
@@ -322,7 +346,7 @@ func reason(c *find.Candidate) string {
 	return ""
 }
 
-// leftOut gives each reason once.
+// leftOut returns one note for each distinct reason why candidates are invalid or refused.
 func leftOut(r *find.Result) (notes []string) {
 	count := make(map[string]int64)
 	for _, c := range r.Candidates {

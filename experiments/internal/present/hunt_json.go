@@ -12,14 +12,15 @@ import (
 type Hunted struct {
 	Scenario  string      `json:"scenario"`
 	Seed      report.Seed `json:"seed"`
-	Found     *FoundWorld `json:"found"`               // null: no rule was broken
-	Undecided string      `json:"undecided,omitempty"` // why it is no evidence that none was
+	Found     *FoundWorld `json:"found"`               // null if no invariant was violated
+	Undecided string      `json:"undecided,omitempty"` // why finding no violation is inconclusive
 	hunt.Coverage
 
 	RankedCaveats caveat.List `json:"rankedCaveats,omitempty"`
 }
 
-// Qualify ranks the caveats of the file and of the worlds. A finding stands whether or not other systems are reached.
+// Qualify sets RankedCaveats from the file and from the runs. Unreached systems are mentioned only
+// if nothing was found, because they cannot invalidate a counterexample.
 func (h *Hunted) Qualify(file *experiments.File) {
 	var names []string
 	var ofVariants []caveat.List
@@ -37,9 +38,9 @@ func (h *Hunted) Qualify(file *experiments.File) {
 	h.RankedCaveats = ranked(file.Caveats, caveat.Across(names, ofVariants), differences, caveat.Of(caveat.RulesNotHunted, h.Skipped))
 }
 
-// FoundWorld is the world that broke a rule.
+// FoundWorld describes a violation. Faults and Operations count those of the shrunk counterexample.
 type FoundWorld struct {
-	World      report.Seed `json:"world"` // the seed of the world that broke the rule
+	World      report.Seed `json:"world"` // the seed of the fault schedule that found it
 	Variant    string      `json:"variant"`
 	Rule       string      `json:"rule"`
 	Why        string      `json:"why"`

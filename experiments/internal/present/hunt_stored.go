@@ -15,26 +15,29 @@ import (
 	"nines/sim"
 )
 
-// Witness is what the folder of a hunt keeps of the run that breaks a rule.
+// Witness is the counterexample of a hunt, as its results folder stores it.
 type Witness struct {
 	Stamp
 	Hunted
-	Text    string           `json:"text"` // of found.yaml, which people go on to change
+	Text    string           `json:"text"` // a copy of found.yaml, because users edit that file
 	Story   []moment         `json:"story"`
 	Diagram *plots.SpaceTime `json:"diagram"`
 
-	again bool // the run was made from found.yaml alone, so the world is unknown
+	again bool // rebuilt by rerunning found.yaml, so the original fault schedule is unknown
 }
 
+// moment is one line of the counterexample's timeline.
 type moment struct {
 	At   int64  `json:"atNanoseconds,string"`
 	Text string `json:"text"`
 }
 
-// ReadHunt reads the folder of a hunt. It returns nil if there is only a scenario. A hunt.json
-// without a stamp is then somebody's own, such as the output of --json.
+// ReadHunt reads the results folder of a hunt. It returns nil, nil if there is no hunt.json, or if
+// that file has no stamp, as when a user has saved the output of --json there.
 func ReadHunt(folder Folder) (*Witness, error) {
-	if stamp, err := parse[Stamp](folder, HuntFile); errors.Is(err, fs.ErrNotExist) || err == nil && stamp.Format == 0 && stamp.Tool == "" {
+	stamp, err := parse[Stamp](folder, HuntFile)
+	unstamped := err == nil && stamp.Format == 0 && stamp.Tool == ""
+	if errors.Is(err, fs.ErrNotExist) || unstamped {
 		return nil, nil
 	}
 	w, err := parse[Witness](folder, HuntFile, "found", "text")
@@ -44,12 +47,13 @@ func ReadHunt(folder Folder) (*Witness, error) {
 	return w, err
 }
 
-// WitnessOf judges a run of a scenario that a hunt has left. failed is the error that ended it.
+// WitnessOf builds a Witness from a new run of found.yaml, for a folder without a hunt.json. failed
+// is the error that ended the run, if any.
 func WitnessOf(text []byte, seed uint64, seen *experiments.Observation, failed error) *Witness {
 	f := &FoundWorld{Seed: report.Seed(seed)}
 	w := &Witness{Hunted: Hunted{Found: f}, Text: printable(text), again: true}
 	if failed != nil {
-		f.Why, _, _ = strings.Cut(failed.Error(), "\nnines/sim.(*Engine)") // of a stack
+		f.Why, _, _ = strings.Cut(failed.Error(), "\nnines/sim.(*Engine)") // drop the engine's frames from a stack trace
 		return w
 	}
 	for _, x := range seen.Scenario.Expectations {
@@ -65,7 +69,7 @@ func WitnessOf(text []byte, seed uint64, seen *experiments.Observation, failed e
 	return w
 }
 
-// Record adds the story and the diagram of the run. seen is nil if it ended with an error.
+// Record adds the timeline and the diagram of the run. seen is nil if the run ended with an error.
 func (w *Witness) Record(recorded *trace.Trace, seen *experiments.Observation) {
 	var broken []trace.Violation
 	if seen != nil {
@@ -82,8 +86,8 @@ func (w *Witness) Record(recorded *trace.Trace, seen *experiments.Observation) {
 	}
 }
 
-// violation returns what the diagram leads up to. A rule on a count may have no evidence of its own,
-// and then that of another broken rule is better than none.
+// violation returns the violation that the diagram should show. An invariant on a count may name no
+// operations to draw. Another violation in the same run is then used, if there is one.
 func (w *Witness) violation(seen *experiments.Observation, broken []trace.Violation) trace.Violation {
 	own := trace.Violation{Rule: w.Found.Rule, Reason: w.Found.Why}
 	if seen == nil {
@@ -113,7 +117,7 @@ func (w *Witness) outcome() string {
 	return "violated no invariant"
 }
 
-// Tell prints the finding and its story.
+// Tell prints the counterexample and its timeline.
 func (w *Witness) Tell(p *Page) {
 	p.Found(w, "")
 	var story []trace.Sentence
@@ -126,5 +130,5 @@ func (w *Witness) Tell(p *Page) {
 	}
 }
 
-// Figure shows who said what to whom.
+// Figure returns the space-time diagram of the counterexample.
 func (w *Witness) Figure() figures.Drawn { return figures.Drawn{Name: "witness", Figure: *w.Diagram} }

@@ -16,7 +16,8 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
-// Found shows the smallest scenario that breaks a rule, and the file that has it, if one does.
+// Found prints a counterexample. If path is not empty, it adds the commands to run, explain and
+// draw that file.
 func (p *Page) Found(w *Witness, path string) {
 	r := w.Found
 	world := fmt.Sprint("Fault schedule ", r.World)
@@ -61,7 +62,8 @@ func (p *Page) Found(w *Witness, path string) {
 	}
 }
 
-// Covered says what a hunt has tried in which no rule was broken.
+// Covered prints the result of a hunt that found no violation: which invariants it checked and
+// which faults it injected.
 func (p *Page) Covered(c *hunt.Coverage, caveats ...caveat.Caveat) {
 	if c.Worlds == 0 && c.Interrupted {
 		p.Paragraphs(coveredHeadline(c))
@@ -80,7 +82,7 @@ func (p *Page) Covered(c *hunt.Coverage, caveats ...caveat.Caveat) {
 	for _, r := range c.Rules {
 		least = min(least, cmp.Or(r.Judged, least))
 	}
-	if c.Undecided() == "" { // the upper end of a one-sided 95% interval
+	if c.Undecided() == "" { // the exact one-sided 95% bound for the invariant that was checked least often
 		p.Paragraphs(fmt.Sprintf("This is not a proof: up to %.2g%% of such random schedules may still cause a violation (95%% confidence).", 100*(1-math.Pow(0.05, 1/float64(least)))))
 	}
 	if c.Tactical > 0 {
@@ -108,12 +110,17 @@ func (p *Page) Covered(c *hunt.Coverage, caveats ...caveat.Caveat) {
 	if slices.ContainsFunc(c.Rules, func(r hunt.Rule) bool { return !r.Tested() }) {
 		p.Paragraphs("This hunt says little about an invariant that could not be checked in most schedules. Try a larger measure.to or measure.drain, more operations, or more schedules (--worlds). nines explain MEASURE says what the check needs.")
 	}
+	p.faultCoverage(c)
+}
+
+// faultCoverage prints the table of injected faults, and hints on where a hunt was weak.
+func (p *Page) faultCoverage(c *hunt.Coverage) {
 	if len(c.Struck) == 0 {
 		p.Paragraphs("No fault occurred. Check the timing of the random fault injector (`monkey`), and whether the scenario has enough machines or disks for its kinds of faults.")
 		return
 	}
 	p.Line("\nHow often each kind of fault occurred, and the state of the system at the time:")
-	p.Verbatim(meetings(c, p.Style.Width))
+	p.Verbatim(coverageTable(c, p.Style.Width))
 	var idle []string
 	for _, s := range c.Struck {
 		if s.Probed > 0 && s.Mattered == 0 {
@@ -148,8 +155,9 @@ func coveredHeadline(c *hunt.Coverage) string {
 	return headline + "."
 }
 
-// meetings is a table of faults and states, with as many states as fit.
-func meetings(c *hunt.Coverage, width int) string {
+// coverageTable counts each kind of fault by the state of the system in which it occurred. It omits the
+// states that do not fit the width.
+func coverageTable(c *hunt.Coverage, width int) string {
 	struck := slices.SortedStableFunc(slices.Values(c.Struck), func(a, b hunt.Struck) int { return cmp.Compare(b.Times, a.Times) })
 	header, rows := table.Row{}, make([]table.Row, len(struck))
 	column := func(name string, cell func(hunt.Struck) string) {

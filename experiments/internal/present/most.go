@@ -32,7 +32,7 @@ type Capacity struct {
 	Scenario    string      `json:"scenario"`
 	Seed        report.Seed `json:"seed"`
 	Zone        float64     `json:"zone"`
-	limit                   // of the variant that carries most
+	limit                   // of the variant with the highest capacity
 	Variants    []limit     `json:"variants,omitempty"` // if there are several
 	Interrupted bool        `json:"interrupted,omitempty"`
 	Results     string      `json:"results,omitempty"`
@@ -41,6 +41,8 @@ type Capacity struct {
 	RankedCaveats caveat.List        `json:"rankedCaveats,omitempty"`
 }
 
+// limit is the JSON form of a find.Limit. Text is always made from this form, so that a stored
+// result prints like a fresh one.
 type limit struct {
 	Variant    string         `json:"variant,omitempty"`
 	Goal       string         `json:"goal"`
@@ -65,6 +67,7 @@ type limit struct {
 	remarks caveat.List // Remarks as values
 }
 
+// probe is the JSON form of a find.Probe.
 type probe struct {
 	candidate
 	At         float64         `json:"at"`
@@ -76,12 +79,14 @@ type probe struct {
 	Seconds    stats.Number    `json:"seconds"`
 }
 
+// Utilisations that decide how a resource is described. Both are heuristics.
 const (
-	busyLeast = 0.05 // the utilisation of a resource that is worth naming
-	busyHigh  = 0.5  // and of one that is a bottleneck
+	busyLeast = 0.05 // below this, it is not mentioned
+	busyHigh  = 0.5  // from this on, it is called a bottleneck
 )
 
-// Take sets the limits of the variants, and returns the highest.
+// Take stores the limits of all variants, and returns the highest. If c is Interrupted, it first
+// withdraws their verdicts.
 func (c *Capacity) Take(all []*find.Limit) *find.Limit {
 	height := func(l *find.Limit) float64 { return cmp.Or(l.Best, new(find.Probe)).Value }
 	highest := slices.MaxFunc(all, func(a, b *find.Limit) int { return cmp.Compare(height(a), height(b)) })
@@ -114,7 +119,9 @@ func limitOf(l *find.Limit) limit {
 			out.Best, out.Most = one, &one.At
 		}
 	}
-	if b := out.Best; b != nil && len(b.Busy) > 0 && b.Busy[0].Utilisation >= busyLeast {
+	b := out.Best
+	hasResources := b != nil && len(b.Busy) > 0
+	if hasResources && b.Busy[0].Utilisation >= busyLeast {
 		out.Bottleneck = &b.Busy[0]
 	}
 	return out
@@ -127,15 +134,16 @@ func ReadMost(folder Folder) (*Capacity, error) {
 		return nil, err
 	}
 	for _, l := range append(c.Variants, c.limit) {
-		wrong := func(p *probe) bool {
-			return p == nil || len(p.Goals) > 0 && len(p.Goals) != len(l.Demands) || len(p.Details) != len(p.Goals)
-		}
+		wrong := func(p *probe) bool { return p == nil || !p.fitsGoals(len(l.Demands)) }
+		bestNotMet := l.Best != nil && l.Best.Status != find.Met && !c.Interrupted
+		lacksBest := l.Status == find.Met && l.Best == nil
+		lacksNext := l.Status != find.Undecided && l.Next == nil
 		switch {
 		case len(l.Demands) == 0 || slices.ContainsFunc(l.Demands, func(x demand) bool { return !slices.Contains(unitNames, x.Unit) }):
 			return nil, damaged(MostFile, "a goal has no unit")
 		case len(l.Candidates) == 0 || slices.ContainsFunc(l.Candidates, wrong):
 			return nil, damaged(MostFile, "a candidate does not have one value for each goal")
-		case l.Best != nil && l.Best.Status != find.Met && !c.Interrupted, l.Status == find.Met && l.Best == nil, l.Status != find.Undecided && l.Next == nil:
+		case bestNotMet, lacksBest, lacksNext:
 			return nil, damaged(MostFile, "its verdict does not agree with its candidates")
 		}
 	}
@@ -195,9 +203,11 @@ func (c *Capacity) Headline() string {
 	return strings.TrimSpace(text + " " + c.bottleneck())
 }
 
+// answer returns the first sentence of the output: the verdict, and what is known of the limit.
 func (l *limit) answer() string {
 	shown, _ := l.distinct()
 	goal := goalsText(shown)
+	bracketed := l.Best != nil && l.Next != nil && l.Next.Status == find.Missed
 	switch {
 	case l.Status == find.Met:
 		return fmt.Sprintf("The highest %s that meets %s is %s; %s misses it.", l.Path, goal, l.value(l.Best), l.value(l.Next))
@@ -205,13 +215,13 @@ func (l *limit) answer() string {
 		return fmt.Sprintf("No %s that was tried meets %s, not even %s.", l.Path, goal, l.value(l.Next))
 	case l.withheld() != "":
 		return fmt.Sprintf("%s Without these calls, %s can reach %s.", l.withheld(), l.Path, l.value(l.Best))
-	case l.Best != nil && l.Best.Status != find.Met: // withdrawn
+	case l.Best != nil && l.Best.Status != find.Met: // the search was interrupted
 		text := fmt.Sprintf("Undecided: %s of %s may meet %s", l.Path, l.value(l.Best), goal)
-		if l.Next != nil && l.Next.Status == find.Missed {
+		if bracketed {
 			text += "; " + l.value(l.Next) + " misses it"
 		}
 		return text + "."
-	case l.Doubt != "" && l.Best != nil && l.Next != nil && l.Next.Status == find.Missed:
+	case l.Doubt != "" && bracketed:
 		return fmt.Sprintf("Undecided: in short runs the highest %s that meets %s lies between %s and %s, but long-term behaviour is unknown. %s", l.Path, goal, l.value(l.Best), l.value(l.Next), l.Doubt)
 	case l.Doubt != "" && l.Best != nil:
 		return fmt.Sprintf("Undecided: %s of %s meets %s in short runs, but long-term behaviour is unknown. %s", l.Path, l.value(l.Best), goal, l.Doubt)
@@ -219,13 +229,14 @@ func (l *limit) answer() string {
 		return fmt.Sprintf("Undecided: no %s meets %s in short runs, but long-term behaviour is unknown. %s", l.Path, goal, l.Doubt)
 	case l.Best == nil:
 		return fmt.Sprintf("Undecided: no %s is known to meet %s.", l.Path, goal)
-	case l.Next == nil || l.Next.Status != find.Missed:
+	case !bracketed:
 		return fmt.Sprintf("No limit found: %s of %s still meets %s, and no higher value is known to miss it.", l.Path, l.value(l.Best), goal)
 	}
 	return fmt.Sprintf("Undecided: the highest %s that meets %s lies between %s, which meets it, and %s.", l.Path, goal, l.value(l.Best), l.value(l.Next))
 }
 
-// withheld is empty unless the best value has passed without calls that may be missing.
+// withheld explains why a value that met the goals gets no verdict: its imported scenario may lack
+// calls. It returns "" in every other case.
 func (l *limit) withheld() string {
 	if l.Best == nil {
 		return ""
@@ -242,6 +253,8 @@ func quotedResource(r find.Resource) string {
 	return resource(r)
 }
 
+// bottleneck returns the sentence about the busiest resource at the highest value that meets the
+// goals.
 func (l *limit) bottleneck() string {
 	switch b := l.Bottleneck; {
 	case l.Best == nil:
@@ -322,12 +335,21 @@ func (p *Page) probes(l *limit) {
 
 const uncounted = "The limit may also come from a resource whose utilisation is not measured, such as the consumers of a log or the prefetch limit of a queue."
 
-// isUnexplained tells whether work piles up just above a value at which nothing is nearly full.
+// isUnexplained reports whether the design is overloaded just above a value at which no measured
+// resource is near saturation. The real bottleneck is then probably one that is not measured.
 func (l *limit) isUnexplained() bool {
-	return l.Best != nil && l.Next != nil && l.Next.Overloaded && l.Next.At < 1.2*l.Best.At && (l.Bottleneck == nil || l.Bottleneck.Utilisation < 0.7)
+	// Heuristic: 20% more load takes a utilisation of 70% only to 84%, which is no overload.
+	const justAbove, spareCapacity = 1.2, 0.7
+	if l.Best == nil || l.Next == nil {
+		return false
+	}
+	overloadIsNear := l.Next.Overloaded && l.Next.At < justAbove*l.Best.At
+	nothingSaturated := l.Bottleneck == nil || l.Bottleneck.Utilisation < spareCapacity
+	return overloadIsNear && nothingSaturated
 }
 
-// notes returns what the table does not say, with or without the note on what is uncounted.
+// notes returns the sentences below the table. withUncounted adds the one about unmeasured
+// resources.
 func (l *limit) notes(withUncounted bool) (notes []string) {
 	_, shown := l.distinct()
 	if l.Why != "" {
@@ -341,16 +363,18 @@ func (l *limit) notes(withUncounted bool) (notes []string) {
 			notes = append(notes, uncounted)
 		}
 		onYield := func(x demand) bool { return strings.Contains(x.Measure, "yield(") }
-		if b.Yield < 0.99 && !slices.ContainsFunc(l.Demands, onYield) {
-			notes = append(notes, fmt.Sprintf("At %s only %s%% of the requests succeed, and latency is measured only for those: add --goal 99%%.", l.value(b), percentBeside(float64(b.Yield), 0.99)))
+		const suggestedYield = 0.99 // the goal that the note recommends
+		if b.Yield < suggestedYield && !slices.ContainsFunc(l.Demands, onYield) {
+			notes = append(notes, fmt.Sprintf("At %s only %s%% of the requests succeed, and latency is measured only for those: add --goal 99%%.", l.value(b), percentBeside(float64(b.Yield), suggestedYield)))
 		}
 		length := time.Duration(float64(b.Seconds) * 1e9)
 		notes = append(notes, fmt.Sprintf("%s was measured in %s of %s.", l.value(b), words.Count(b.Runs, "run"), sim.FormatDuration(length.Round(time.Microsecond))))
 	}
+	hasOtherAdvice := l.Doubt != "" || l.Remedy == find.LongerRuns || l.withheld() != ""
 	switch {
 	case l.Next != nil && l.Next.Why != "":
 		notes = append(notes, l.value(l.Next)+" cannot be run: "+l.Next.Why+".")
-	case l.Status == find.Undecided && l.Doubt == "" && l.Remedy != find.LongerRuns && l.withheld() == "":
+	case l.Status == find.Undecided && !hasOtherAdvice:
 		notes = append(notes, "A larger --budget may decide it.")
 	case l.Status == find.Missed:
 		notes = append(notes, "The search assumes that a higher value never performs better than a lower one.")
@@ -371,13 +395,15 @@ func (c *Capacity) Figure() figures.Drawn {
 	return figures.Drawn{Name: "capacity", Figure: f}
 }
 
-// mostInstead tells whoever varies a load that the cheapest design is not the question.
+// mostInstead returns a hint to use --most if the search varies the amount of load, and otherwise
+// "".
 func mostInstead(r *find.Result) string {
-	if r.Candidates[0].Price != nil { // which may grow with the load
+	if r.Candidates[0].Price != nil { // a measured cost may grow with the load
 		return ""
 	}
 	for _, s := range r.Candidates[0].Settings {
-		if strings.HasPrefix(s.Path, "load.") && (strings.HasSuffix(s.Path, ".open") || strings.HasSuffix(s.Path, ".clients")) {
+		isAmount := strings.HasSuffix(s.Path, ".open") || strings.HasSuffix(s.Path, ".clients")
+		if strings.HasPrefix(s.Path, "load.") && isAmount {
 			return "This search minimises cost; it does not maximise load. To find the highest load, use --most " + s.Path + " instead of --vary."
 		}
 	}
