@@ -76,7 +76,7 @@ func (p *Probe) bottleneckElsewhere(system string) bool {
 func (p *Probe) assumed() caveat.List {
 	var parts []string
 	for _, s := range p.shortcuts {
-		parts = append(parts, fmt.Sprintf(s.Says, judge.QuotedSystem(s.system)))
+		parts = append(parts, fmt.Sprintf(s.Says, s.system))
 	}
 	if parts == nil {
 		return nil

@@ -7,7 +7,7 @@ import "nines/sim"
 type Shortcut struct {
 	Key, Value string // of the system, as in a scenario
 	Effect     Effect
-	Says       string // the assumption as a clause, with %s for the system's quoted name
+	Says       string // the assumption as a clause, with %q for the system's name
 }
 
 // Effect is what a Shortcut can do to a verdict.
@@ -21,7 +21,7 @@ const (
 )
 
 // EndlessStock is the shortcut of a system that can sell out.
-var EndlessStock = Shortcut{Key: "stock", Value: "1000000000", Effect: Reveals, Says: "%s never sells out"}
+var EndlessStock = Shortcut{Key: "stock", Value: "1000000000", Effect: Reveals, Says: "%q never sells out"}
 
 // Slow is implemented by the options of a system whose steady state may take too long to simulate.
 type Slow interface {
