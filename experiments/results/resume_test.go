@@ -212,7 +212,7 @@ func TestResumeKnowsWhatItGoesOnWith(t *testing.T) {
 	}
 	for _, o := range []run.Options{{Replications: 3}, {Replications: 4}} {
 		_, _, err := carry(t, dir, o, all)
-		if err == nil || !strings.Contains(err.Error(), "out.partial holds other runs:\n  the ") || !strings.Contains(err.Error(), "replications is") {
+		if err == nil || !strings.Contains(err.Error(), "out.partial holds other runs:\n  the ") || !strings.Contains(err.Error(), "number of runs is") {
 			t.Errorf("with %+v: %v", o, err)
 		}
 	}
