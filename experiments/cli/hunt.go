@@ -35,7 +35,7 @@ func (a *app) huntCommand() *cobra.Command {
 	h := &hunting{app: a, seed: 1, budget: time.Minute}
 	command := &cobra.Command{
 		Use:   "hunt SCENARIO",
-		Short: "Look for faults that break a rule",
+		Short: "Inject random faults to find violations of invariants",
 		Long: `Run a scenario repeatedly, each time with a new random fault schedule, until an
 invariant is violated. Then shrink that run to a small counterexample, and write
 it to a scenario file that you can run, edit and keep as a regression test.

@@ -32,7 +32,7 @@ func (a *app) importCommand() *cobra.Command {
 	m := &importing{app: a}
 	command := &cobra.Command{
 		Use:   "import FILE|DIR|-...",
-		Short: "Make a scenario of traces, Kubernetes manifests or Compose files",
+		Short: "Create a scenario from traces, Kubernetes or Compose files",
 		Long: `Make a scenario of traces (OTLP JSON, Tempo, Jaeger, Zipkin), and of Kubernetes
 and Istio manifests or Compose files. Each format is known by its content,
 gzipped or not. The scenario is run and held against the traces, and what the

@@ -48,7 +48,7 @@ func (a *app) yearCommand() *cobra.Command {
 	y := a.newYearly()
 	command := &cobra.Command{
 		Use:   "year SCENARIO",
-		Short: "Estimate the availability of a year, risk by risk",
+		Short: "Estimate yearly availability, and the downtime from each fault",
 		Long: `Estimate which share of a year's requests succeeds, and what each risk costs, by the
 machines that it hits. A risk is a fault with a rate: life and repair, or every and for.
 Write the real rates and the real load. If you do not know the rates, add --assume-rates.

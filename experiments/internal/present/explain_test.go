@@ -53,12 +53,18 @@ func TestOwnKindIsIntroduced(t *testing.T) {
 // firstScreen returns what a terminal gets. That must fit 80x24, and begin what a pipe gets.
 func firstScreen(t *testing.T, write func(*Page)) string {
 	t.Helper()
-	terminal, pipe := NewPage(nil, report.Style{Width: 80}, "nines"), NewPage(nil, report.Style{Width: 80}, "nines")
-	terminal.OneScreen = true
-	write(terminal)
-	write(pipe)
-	screen := terminal.String()
-	if strings.Count(screen, "\n") > 23 || text.LongestLineLen(screen) > 80 || !strings.HasPrefix(pipe.String(), screen) {
+	printed := func(oneScreen bool) string {
+		var out strings.Builder
+		p := NewPage(&out, report.Style{Width: 80, Unicode: true}, "nines")
+		p.OneScreen = oneScreen
+		write(p)
+		if err := p.Print(); err != nil {
+			t.Fatal(err)
+		}
+		return out.String()
+	}
+	screen := printed(true)
+	if strings.Count(screen, "\n") > 23 || text.LongestLineLen(screen) > 80 || !strings.HasPrefix(printed(false), screen) {
 		t.Errorf("this is too large, or is not how the full text begins:\n%s", screen)
 	}
 	return screen

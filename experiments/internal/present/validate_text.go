@@ -22,7 +22,7 @@ func (p *Page) Validation(tables []*validate.Table, rows []validate.Row, mutants
 		p.Paragraphs(sentence)
 	}
 	if pagePath != "" {
-		p.Line("page     %s", pagePath)
+		p.Line("report   %s", pagePath)
 	}
 	p.Line("again    %s", again)
 }
