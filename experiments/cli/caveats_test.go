@@ -108,7 +108,7 @@ study: {variants: {wired: {systems.web.calls.db: {}}, bare: {}}}
 `)
 	for _, command := range []string{"run --replications 1", "hunt --worlds 4"} {
 		_, out, said := call(systems.Builtin(), append(strings.Fields(command), scenario, "-o", filepath.Join(t.TempDir(), "out"))...)
-		if !strings.Contains(oneLine(out), "For bare: No load reaches db") {
+		if !strings.Contains(oneLine(out), `For "bare": No workload reaches "db"`) {
 			t.Errorf("%s says:\n%s%s", command, out, said)
 		}
 	}

@@ -30,7 +30,7 @@ type estimates map[int]present.YearPoint
 func (e estimates) add(groups ...[]byte) error {
 	for _, text := range groups {
 		if err := json.Unmarshal(text, &e); err != nil {
-			return misused("a group of points is damaged: %w", err)
+			return misused("a stored group of configurations is damaged: %w", err)
 		}
 	}
 	return nil
@@ -48,8 +48,8 @@ func (r *running) prepareYears() error {
 		}
 	}
 	if !slices.ContainsFunc(file.Points, func(p experiments.Point) bool { return year.HasRisks(p.Scenario) }) {
-		return misused("the study has no risks: no fault has a rate, so there is nothing to add up over a year\n" +
-			"give a fault life and repair, or every and for: {crash: each(db), life: exponential(90d), repair: exponential(1h)}\nor add --assume-rates, or sweep without --year")
+		return misused("no fault has a rate in this study, so yearly downtime cannot be estimated\n" +
+			"give a fault the keys life (MTTF) and repair (MTTR), or every (period) and for (duration): {crash: each(db), life: exponential(90d), repair: exponential(1h)}\nor add --assume-rates, or sweep without --year")
 	}
 	r.printRemarks(file, present.RemarksWithoutWindow(file))
 	if !*r.seeded {
@@ -123,7 +123,7 @@ func (r *running) mergeYears() error {
 	}
 	for i, p := range r.plan.Points {
 		if one := all[i]; one.Result == nil && one.Refused == "" {
-			return misused("the shards are damaged: none has point %d (%s)", i+1, p)
+			return misused("the shards are damaged: none has configuration %d (%s)", i+1, p)
 		}
 	}
 	return r.doYears(all)
@@ -135,7 +135,7 @@ func (r *running) estimateGroups(all estimates) error {
 		return err
 	}
 	own := r.ownGroups()
-	total := words.Count(len(own), "group") + " of points"
+	total := words.Count(len(own), "group") + " of configurations"
 	left := slices.DeleteFunc(slices.Clone(own), func(g year.Group) bool { _, kept := all[g.Points[0]]; return kept })
 	if len(left) < len(own) {
 		r.say("kept %d of %s", len(own)-len(left), total)

@@ -68,7 +68,7 @@ func (r *running) refuseAll(points []present.YearPoint) error {
 			lines = append(lines, strings.TrimPrefix(r.plan.Points[i].String()+": "+p.Refused, ": "))
 		}
 	}
-	return fmt.Errorf("no point of the study has a year:\n%s", document.Printable(strings.Join(lines, "\n")))
+	return fmt.Errorf("no configuration of the study could be estimated:\n%s", document.Printable(strings.Join(lines, "\n")))
 }
 
 // answerStoredYears answers from the complete folder of -o.
@@ -106,7 +106,7 @@ func (r *running) answerYears(c *present.Curves, dir string) error {
 	}
 	html := filepath.Join(dir, present.PageFile)
 	if _, err := os.Stat(html); err == nil { // the folders of earlier releases have none
-		page.Line("page    %s", html)
+		page.Line("report  %s", html)
 	}
 	return cmp.Or(page.Print(), lost)
 }
@@ -131,9 +131,9 @@ func explainCurves(page *present.Page, dir string, all *present.Curves, c *choic
 	case c.variant != "" && !slices.Contains(variants, c.variant):
 		return unknown("variant", c.variant, variants)
 	case c.point > int64(len(all.Points)):
-		return misused("--point %d: %s has %s", c.point, dir, words.Count(len(all.Points), "point"))
+		return misused("--point %d: %s has %s", c.point, dir, words.Count(len(all.Points), "configuration"))
 	case c.point > 0 && c.variant != "" && all.Points[c.point-1].Variant != c.variant:
-		return misused("--point %d is not of variant %s but of %s", c.point, c.variant, all.Points[c.point-1].Variant)
+		return misused("--point %d does not belong to variant %q but to %q", c.point, c.variant, all.Points[c.point-1].Variant)
 	case c.point > 0:
 		all.TellPoint(page, int(c.point-1))
 		return nil

@@ -25,11 +25,11 @@ type yearFlags struct {
 func (f *yearFlags) declare(command *cobra.Command) {
 	f.budget, f.options.Rescue = yearBudget, yearRescue
 	flags := command.Flags()
-	flags.BoolVar(&f.wanted, "year", false, "estimate the year of each point, as nines year does")
+	flags.BoolVar(&f.wanted, "year", false, "estimate the yearly availability of each configuration, as nines year does")
 	flags.Var(goalFlag(&f.options.Goal), "goal", "with --year: the availability to reach (default: what the scenario expects)")
-	flags.Var(budgetFlag(&f.budget), "budget", "with --year: about how long two cores may work on the whole study")
-	flags.Var(budgetFlag(&f.options.Rescue), "rescue", "with --year: how long a collapse that was never seen would last")
-	flags.Var(budgetFlag(&f.options.Watch), "watch", "with --year: how long at least each change is followed")
+	flags.Var(budgetFlag(&f.budget), "budget", "with --year: simulation limit for the whole study, as approximate time on two cores")
+	flags.Var(budgetFlag(&f.options.Rescue), "rescue", "with --year: assumed time until an operator ends an overload collapse")
+	flags.Var(budgetFlag(&f.options.Watch), "watch", "with --year: minimum simulated time to observe each failure and repair")
 	flags.BoolVar(&f.assumeRates, "assume-rates", false, "with --year: "+assumeRatesUsage)
 	for _, name := range []string{"goal", "budget", "rescue", "watch"} {
 		_ = command.RegisterFlagCompletionFunc(name, nothing) // the flag is there
@@ -40,14 +40,14 @@ func (f *yearFlags) declare(command *cobra.Command) {
 func (f *yearFlags) take(flags *pflag.FlagSet) (string, error) {
 	for _, name := range []string{"goal", "budget", "rescue", "watch", "assume-rates"} {
 		if !f.wanted && flags.Changed(name) {
-			return "", misused("--%s needs --year: without it, a sweep makes the runs of the scenario and judges its expectations", name)
+			return "", misused("--%s needs --year: without it, a sweep runs the scenario and checks its expectations", name)
 		}
 	}
 	switch f.spend = flags.Changed("budget"); {
 	case !f.wanted:
 		return "", nil
 	case flags.Changed("replications"):
-		return "", misused("--year makes no --replications: a larger --budget gives narrower intervals")
+		return "", misused("--replications does not apply with --year: a larger --budget narrows the confidence intervals")
 	case flags.Changed("strict"):
 		return "", strictYears()
 	}
@@ -55,7 +55,7 @@ func (f *yearFlags) take(flags *pflag.FlagSet) (string, error) {
 }
 
 func strictYears() error {
-	return misused("--strict means nothing with --year, whose verdicts always allow for what was never seen")
+	return misused("--strict does not apply with --year, whose verdicts always allow for unobserved failures")
 }
 
 // String returns the flags as they can be typed again. Equal values give the same text, and

@@ -95,7 +95,7 @@ func TestCurvesOpen(t *testing.T) {
 	var made, planned struct{ Points []keys }
 	var year keys
 	for _, err := range []error{
-		json.Unmarshal([]byte(nines(cli.Failed, curvesSweep+"--json --junit j.xml -o out", "Each range keeps its middle")), &made),
+		json.Unmarshal([]byte(nines(cli.Failed, curvesSweep+"--json --junit j.xml -o out", "is fixed at its middle")), &made),
 		json.Unmarshal([]byte(nines(cli.Met, curvesSweep+"--json --dry-run")), &planned),
 		json.Unmarshal([]byte(nines(cli.Failed, "year s.yaml --variant one --goal 99.9% --budget 100ms --json -o y", "axesLeftOut")), &year),
 	} {
@@ -117,14 +117,14 @@ func TestCurvesOpen(t *testing.T) {
 	}
 	page := textOf(t, "out/report.html")
 	for part, want := range map[string]int{
-		"The goal is 99.9%": 1, "worst of 2 points with this architecture": 2, `href="#variant-`: 4, `id="variant-`: 4,
+		"The goal is 99.9%": 1, "worst of 2 configurations with this architecture": 2, `href="#variant-`: 4, `id="variant-`: 4,
 		"No estimate for dead": 2, "failure rates and load": 2, `class="verdict bad"`: 1, "<?xml": 0,
 	} {
 		if got := strings.Count(page, part); got != want {
 			t.Errorf("the page has %q %d times, want %d", part, got, want)
 		}
 	}
-	nines(cli.Met, "explain ./y", "axes of the study are left out", "sweep --year")
+	nines(cli.Met, "explain ./y", "axes of the study are ignored", "sweep --year")
 	nines(cli.Met, "explain ./out --point 1", "99.9% is missed", "times a year")
 	nines(cli.Met, "explain ./out --point 5", "more than 10 years")
 	nines(cli.Misused, "explain ./out --point 7", "6 points")
@@ -146,7 +146,7 @@ func TestCurvesOpen(t *testing.T) {
 	}
 	nines(cli.Misused, "replay out", "scenario.yaml --year")
 	nines(cli.Met, "compare out out", "No difference", "refused")
-	nines(cli.Met, "compare out:faults.wear.life=exponential(10d) out:faults.wear.life=exponential(100d)", "(B) has fewer bad minutes")
+	nines(cli.Met, "compare out:faults.wear.life=exponential(10d) out:faults.wear.life=exponential(100d)", "(B) has fewer minutes of downtime")
 	nines(cli.Met, "sweep s.yaml --set measure.to=1s -o runs", "use nines sweep --year")
 	nines(cli.Misused, "compare runs out:one", "make both with sweep --year")
 }
@@ -155,8 +155,8 @@ func TestCurvesRefuse(t *testing.T) {
 	nines := inCurvesFolder(t)
 	const calm = "--year --set faults.wear.until=30s "
 	for flags, said := range map[string]string{
-		"--goal 99%": "--goal needs --year", "--budget 1s": "--budget needs --year", "--year --strict": "means nothing", "--year --replications 3": "--budget",
-		calm: "no risks", calm + "--dry-run": "no risks", calm + "--shard 1/2": "no risks", calm + "--on slurm --shards 2 --dry-run": "no risks",
+		"--goal 99%": "--goal needs --year", "--budget 1s": "--budget needs --year", "--year --strict": "does not apply", "--year --replications 3": "--budget",
+		calm: "no fault has a rate", calm + "--dry-run": "no fault has a rate", calm + "--shard 1/2": "no fault has a rate", calm + "--on slurm --shards 2 --dry-run": "no fault has a rate",
 		"--year --set study.variants.one=~ --set study.variants.two=~": "more than 10 years",
 	} {
 		nines(cli.Misused, "sweep s.yaml -o out "+flags, said)
@@ -178,7 +178,7 @@ func TestCurvesNameTheWholeBudget(t *testing.T) {
 	}
 	nines(cli.Met, heavy+needs[1]+" --shard 1/9 -o p")
 	groups, _ := filepath.Glob("p/groups/*")
-	if text := textOf(t, groups[0]); strings.Contains(text, "budget is too small") || !strings.Contains(text, `"one"`) {
+	if text := textOf(t, groups[0]); strings.Contains(text, "simulation limit is too low") || !strings.Contains(text, `"one"`) {
 		t.Errorf("with --budget %s:\n%.1000s", needs[1], text)
 	}
 }

@@ -49,16 +49,17 @@ func (a *app) yearCommand() *cobra.Command {
 	command := &cobra.Command{
 		Use:   "year SCENARIO",
 		Short: "Estimate yearly availability, and the downtime from each fault",
-		Long: `Estimate which share of a year's requests succeeds, and what each risk costs, by the
-machines that it hits. A risk is a fault with a rate: life and repair, or every and for.
-Write the real rates and the real load. If you do not know the rates, add --assume-rates.
-Write a guess as a range, such as repair: 1h..4h, to learn whether it matters.
-The axes of a study are left out: nines sweep --year estimates each of its points.
-The folder has a page; nines review adds what to change first, and the capacity.
+		Long: `Estimate availability over a year, and the downtime that each failure mode causes.
+Only faults with a failure rate count: those with the keys life (MTTF) and repair (MTTR),
+or every (period) and for (duration). Use the real rates and the real load.
+If you do not know the rates, add --assume-rates.
+Write an uncertain value as a range, such as repair: 1h..4h, to learn whether it matters.
+The axes of a study are ignored: nines sweep --year estimates each configuration.
+The results folder has an HTML report; nines review adds remedies and the capacity.
 
-The exit code is 0 if the goal and the scenario's rules on losses are met, 1 if one of
-them is missed, and 3 if that is undecided.
-nines explain risks has an example, and tells how to read the answer.`,
+The exit code is 0 if the goal and the scenario's expectations on data loss are met,
+1 if one of them is missed, and 3 if that is undecided.
+nines explain risks has an example, and explains the output.`,
 		Example: `  nines year ./mine.yaml --goal 99.95%
   nines year ./mine.yaml --goal 99.99% --budget 5m`,
 		Args:              exactly("a scenario"),
@@ -75,13 +76,13 @@ nines explain risks has an example, and tells how to read the answer.`,
 func (y *yearly) declareFlags(command *cobra.Command) {
 	flags := command.Flags()
 	flags.SortFlags = false
-	flags.Var(goalFlag(&y.options.Goal), "goal", "share of the requests that must be answered in time and fulfilled (default: what the scenario expects)")
+	flags.Var(goalFlag(&y.options.Goal), "goal", "availability to reach, including asynchronous work (default: what the scenario expects)")
 	assumeRatesFlag(command, &y.assumeRates)
-	flags.Var(budgetFlag(&y.budget), "budget", "about how long two cores may work; more gives narrower intervals")
+	flags.Var(budgetFlag(&y.budget), "budget", "simulation limit, as approximate time on two cores; more narrows the confidence intervals")
 	flags.Var(nameFlag(&y.variant), "variant", "only this variant")
-	flags.Var(budgetFlag(&y.options.Rescue), "rescue", "how long a collapse that was never seen would last")
-	flags.Var(budgetFlag(&y.options.Watch), "watch", "how long at least each change is followed before time is skipped")
-	y.junit.declare(flags, "the verdicts on the goal and the rules")
+	flags.Var(budgetFlag(&y.options.Rescue), "rescue", "assumed time until an operator ends an overload collapse")
+	flags.Var(budgetFlag(&y.options.Watch), "watch", "minimum simulated time to observe each failure and repair before skipping ahead")
+	y.junit.declare(flags, "the verdicts on the goal and the expectations")
 	y.answerFlags(command, &y.options.Seed, &y.settings, &y.folder)
 }
 
@@ -90,10 +91,10 @@ func goalFlag(to *float64) flagValue {
 	return flagValue{"PERCENT", "", func(text string) (err error) {
 		number, ok := strings.CutSuffix(text, "%")
 		if i := strings.LastIndexAny(text, ">="); i >= 0 && ok {
-			return fmt.Errorf("want only the share here: --goal %s; the whole goal can stand under expect", strings.TrimSpace(text[i+1:]))
+			return fmt.Errorf("want only the percentage here: --goal %s; put a full expression under expect in the scenario", strings.TrimSpace(text[i+1:]))
 		}
 		if *to, err = strconv.ParseFloat(strings.TrimSpace(number)+"e-2", 64); err != nil || !ok || !(*to > 0 && *to < 1) {
-			return errors.New("want a share above 0% and below 100%, such as 99.95%")
+			return errors.New("want a percentage above 0% and below 100%, such as 99.95%")
 		}
 		return nil
 	}}
@@ -168,7 +169,7 @@ func (y *yearly) do(name string) error {
 	page := newPage(y.out)
 	out.Tell(page)
 	if out.Results != "" {
-		page.Line("\nfigure  %s\npage    %s", figure, filepath.Join(out.Results, present.PageFile))
+		page.Line("\nfigure  %s\nreport  %s", figure, filepath.Join(out.Results, present.PageFile))
 	}
 	return cmp.Or(page.Print(), lost)
 }
@@ -228,7 +229,7 @@ func (y *yearly) judge(one present.OneYear) {
 // yearError names the variant if there are several. A refusal is the user's fault.
 func yearError(err error, s *experiments.Scenario, variants int) error {
 	if variants > 1 {
-		err = fmt.Errorf("variant %s: %w", s.Name, err)
+		err = fmt.Errorf("variant %q: %w", s.Name, err)
 	}
 	if _, refused := errors.AsType[year.Refusal](err); refused {
 		return misused("%w", err)

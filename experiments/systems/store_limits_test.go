@@ -49,7 +49,7 @@ func TestAStoreThatHidesItsLossesIsNamed(t *testing.T) {
 			t.Fatal(err)
 		}
 		said := strings.Join(study.Result(0.95).Remarks, " ")
-		if strings.Contains(said, "never losing data") != hides || strings.Contains(said, "Settling") {
+		if strings.Contains(said, "never to lose data") != hides || strings.Contains(said, "Settling") {
 			t.Errorf("a year of %s remarks: %s", kind, said)
 		}
 	}

@@ -23,7 +23,7 @@ func (e *Shortfall) Error() string { return e.Unwrap().Error() }
 
 // Unwrap returns a Refusal.
 func (e *Shortfall) Unwrap() error {
-	return Refusal(fmt.Sprintf("the budget is too small for this load: a first estimate needs --budget %s. Or lower the load and the capacity alike", sim.FormatDuration(Budget(e.Needs))))
+	return Refusal(fmt.Sprintf("the simulation limit is too low for this load: a first estimate needs --budget %s. Or scale down load and capacity by the same factor", sim.FormatDuration(Budget(e.Needs))))
 }
 
 // Budget returns a round time that buys at least so much work.
@@ -91,11 +91,11 @@ func advice(work int64, why trial.Cause) string {
 	case trial.Remedy(why) != "":
 		return trial.Remedy(why)
 	case why == nil && work > longest:
-		return "The year is too close to the goal for any budget to decide it."
+		return "The estimate is too close to the goal for any --budget to decide it."
 	case work == 0 || work > longest:
-		return "No budget can simulate all of that. Lower the load and the capacity alike, or shorten the timers and the repairs alike."
+		return "No --budget is large enough to simulate that. Scale down load and capacity by the same factor, or do so with timers and repair times."
 	}
-	return fmt.Sprintf("A --budget of about %s may decide the goal.", sim.FormatDuration(Budget(work)))
+	return fmt.Sprintf("A simulation limit (--budget) of about %s may decide the goal.", sim.FormatDuration(Budget(work)))
 }
 
 // Hopeless tells whether the goal is undecided because of something that no budget can simulate.

@@ -89,7 +89,7 @@ func (s *Study) run(j *job) (trial.Trial, error) {
 	switch {
 	case errors.Is(err, sim.ErrInterrupted):
 	case err != nil:
-		err = fmt.Errorf("an episode of %q, %w", j.Row, err)
+		err = fmt.Errorf("a trial of %q, %w", j.Row, err)
 	case t.Collapsed > 0 && j.Row.Remote():
 		t.Yield.Add(trial.Doubt{More: modes.Year, Why: trial.WhyRemoteCollapse, Wants: trial.Never})
 	case t.Collapsed > 0:

@@ -105,7 +105,7 @@ systems:
 load: {users: {calls: ev, rate: 1/s, fulfil-within: 6h, keys: uniform(1000)}}
 faults: {f: {kill: sink, mtbf: 30d, repair: 2h}}
 measure: {to: 1m}`, "")
-	if bad := r.Fulfilled.BadMinutes; r.Met || bad.High < 0.95*year.Minutes || !strings.Contains(r.Advice, "never be worked off") {
+	if bad := r.Fulfilled.BadMinutes; r.Met || bad.High < 0.95*year.Minutes || !strings.Contains(r.Advice, "never drain") {
 		t.Errorf("met is %t, with %v minutes. %s", r.Met, bad, r.Advice)
 	}
 }

@@ -40,7 +40,7 @@ func TestMeasuresThatAreNoSharesOfRequests(t *testing.T) {
 		{"sojourn(web) < 120ms", slow, "percentile", 0},
 		{"worst-uptime(users, 2s) > 50%", "", "yield", 0},
 		{"worst-uptime(users, 20s) > 50%", "", "yield", 0},
-		{"downtime(users) < 1h", "", "whatever the budget", 0},
+		{"downtime(users) < 1h", "", "whatever the --budget", 0},
 	} {
 		rule := judged(t, year.Options{Work: year.WorkPerSecond / 4}, tenth, c.settings+`;expect=["`+c.rule+`"]`).Rules[0]
 		if rule.Met != (c.want == "met") || rule.Missed != (c.want == "missed") || !rule.Met && !rule.Missed && !strings.Contains(rule.Why, c.want) {

@@ -87,7 +87,7 @@ func (g *ranging) try(in experiments.Range, place float64) Trial {
 	case g.err != nil:
 		return none(g.err.Error())
 	case g.done >= g.limit:
-		return none("the time ran out; give it a larger --budget")
+		return none("the simulation limit was reached; use a larger --budget")
 	}
 	scenario, err := in.At(place)
 	if wrong, ok := errors.AsType[*document.Errors](err); ok {

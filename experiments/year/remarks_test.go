@@ -10,7 +10,7 @@ import (
 
 // Both scenarios are valid, and easily mean something else than their author thinks.
 func TestRemarksOnWhatIsEasilyMisread(t *testing.T) {
-	const ofSites, ofClients = "each machine fails by itself", "100 clients of users asks only every 10 s"
+	const ofSites, ofClients = "each machine fails independently", "100 clients of workload \"users\" sends a request only every 10 s"
 	for _, c := range []struct{ system, load, target, want string }{
 		{"raft", "users: 1", "each(a+b+c)", ofSites},
 		{"raft", "users: 1", "each(db)", ""},
@@ -78,7 +78,7 @@ measure: {to: 10s}`
 			t.Fatal(c, err)
 		}
 		_, rest, _ := strings.Cut(strings.Join(s.Result(0.95).Remarks, " "), "Failures that begin in ")
-		if named, _, _ := strings.Cut(rest, " are left out"); named != c.want {
+		if named, _, _ := strings.Cut(rest, " are not counted"); strings.ReplaceAll(named, `"`, "") != c.want {
 			t.Errorf("%v spares %q", c, named)
 		}
 	}

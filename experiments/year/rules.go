@@ -96,15 +96,15 @@ func (s *Study) verdictOfTrials(i int, e *estimate.Estimate) Rule {
 	case rule.Broken > 0 && (onceRefutes || always && x.Expression.Unit() != experiments.Count):
 		rule.Missed = true
 	case rule.Broken > 0:
-		rule.Why = fmt.Sprintf("It fails in %s of the episodes, and such values do not add up over a year. Use a goal on the yield or on a percentile.", words.Grouped(rule.Broken))
+		rule.Why = fmt.Sprintf("It fails in %s of the trials, and this measure cannot be aggregated over a year. Use a goal on availability (yield) or on a percentile.", words.Grouped(rule.Broken))
 	case rule.Unknown > 0:
-		rule.Why = fmt.Sprintf("It is unknown in %s of the episodes, %s", words.Grouped(rule.Unknown), hidden)
+		rule.Why = fmt.Sprintf("It is unknown in %s of the trials, %s", words.Grouped(rule.Unknown), hidden)
 	case untried != "":
-		rule.Why = fmt.Sprintf("%q has too few episodes. A larger --budget gives it more.", untried)
+		rule.Why = fmt.Sprintf("%q has too few trials. A larger --budget gives it more.", untried)
 	case seen.Never() == judge.Met:
 		rule.Met = true
 	default:
-		rule.Why = "It has no value in any episode."
+		rule.Why = "It has no value in any trial."
 	}
 	return rule
 }

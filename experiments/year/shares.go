@@ -80,7 +80,7 @@ func listedShares(scenario *experiments.Scenario, o Options) (listed []Share, ru
 		if x, pooled := s.stage.RuleOf(e); pooled {
 			rules = append(rules, x)
 		} else {
-			share.LeftOut = "it cannot be added up over a year"
+			share.LeftOut = "it cannot be aggregated over a year"
 		}
 		listed = append(listed, share)
 	}
@@ -142,7 +142,7 @@ func (p Point) whyLeftOut(rule int) string {
 	case p.Refused != nil:
 		return p.Refused.Error()
 	case p.Study == nil || len(p.Study.evidence.Rows[0].Samples) == 0:
-		return "the work ended before its first trial"
+		return "the simulation stopped before its first trial"
 	case p.Study.pooled(rule) == nil:
 		return "it has no value without a fault"
 	}

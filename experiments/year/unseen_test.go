@@ -192,7 +192,7 @@ func TestAKindWithoutAnOutlook(t *testing.T) {
 		if r.Met != met || r.Missed || !slices.ContainsFunc(r.Remarks, func(remark string) bool { return strings.Contains(remark, "web (kind service)") }) {
 			t.Errorf("with a watch of %v: %+v", watch, r)
 		}
-		if said := strings.Join(r.Remarks, " "); strings.Contains(said, "say with --watch") != (watch == 0) {
+		if said := strings.Join(r.Remarks, " "); strings.Contains(said, "set --watch") != (watch == 0) {
 			t.Errorf("with a watch of %v it advises: %s", watch, said)
 		}
 	}

@@ -342,16 +342,16 @@ func TestWhatWasNeverSeenKeepsTheGoalOpen(t *testing.T) {
 
 func TestRefusals(t *testing.T) {
 	for want, s := range map[string]*experiments.Scenario{
-		"never heals":          scenario(t, metastable, "faults.restart=~", "faults.trigger.repair=1m", "systems.server.service=100ms", "load.users={open: 4/s, users: 5}"),
-		"no fault has a rate":  scenario(t, single, "faults.wear={life: ~, at: 1s}"),
-		"never ends":           scenario(t, single, "faults.wear.repair=~"),
-		"sleep at night":       scenario(t, single, "systems.pool={kind: lent, machines: 3, night: 2h}"),
-		"uses up the restarts": scenario(t, single, "systems.web.supervisor={attempts: 3}", "faults.dies={kill: web, mtbf: 30d, repair: 1h}"),
-		"open loads":           scenario(t, single, "load.users={open: ~, users: ~, closed: {clients: 1}}"),
-		"comes too late":       scenario(t, single, "faults.leak={leak: web, at: 0s}"),
-		"10 years":             scenario(t, single, "faults.wear.repair=100y"),
-		"100 times":            scenario(t, single, "faults.pile={crash: web, every: 1m, for: 30d}"),
-		"stagger":              scenario(t, single, "faults.release={kill: rolling(web), every: 7d, for: 1s}"),
+		"never recovers":               scenario(t, metastable, "faults.restart=~", "faults.trigger.repair=1m", "systems.server.service=100ms", "load.users={open: 4/s, users: 5}"),
+		"no fault has a rate":          scenario(t, single, "faults.wear={life: ~, at: 1s}"),
+		"never ends":                   scenario(t, single, "faults.wear.repair=~"),
+		"sleep at night":               scenario(t, single, "systems.pool={kind: lent, machines: 3, night: 2h}"),
+		"uses up the restart attempts": scenario(t, single, "systems.web.supervisor={attempts: 3}", "faults.dies={kill: web, mtbf: 30d, repair: 1h}"),
+		"open-loop workload":           scenario(t, single, "load.users={open: ~, users: ~, closed: {clients: 1}}"),
+		"comes too late":               scenario(t, single, "faults.leak={leak: web, at: 0s}"),
+		"10 years":                     scenario(t, single, "faults.wear.repair=100y"),
+		"100 times":                    scenario(t, single, "faults.pile={crash: web, every: 1m, for: 30d}"),
+		"stagger":                      scenario(t, single, "faults.release={kill: rolling(web), every: 7d, for: 1s}"),
 	} {
 		_, err := year.New(s, year.Options{})
 		if _, ok := errors.AsType[year.Refusal](err); !ok || !strings.Contains(err.Error(), want) {

@@ -27,7 +27,7 @@ func assumedNotes(all []rates.Assumption) (notes []string) {
 // assumedFlip says how far all assumed rates may be off until the verdict changes. The year must be
 // the judged one.
 func assumedFlip(y OneYear) []string {
-	const flipsAt = "The goal would be %s if all assumed failures came %s times as often."
+	const flipsAt = "The goal would be %s if all assumed failures occurred %s times as often."
 	switch factor := y.AssumedFactor; {
 	case len(y.Assumed) == 0 || y.Goal == 0 || y.Unknown.What != "" || y.Interrupted:
 	case factor > 1:

@@ -227,7 +227,7 @@ func (p YearPoint) estimated() bool { return p.Result != nil && !p.onlyBounded()
 // unit names the minutes that decide.
 func (c *Curves) unit() string {
 	if slices.ContainsFunc(c.Points, func(p YearPoint) bool { return p.Result != nil && p.differs() && !p.YieldOnly }) {
-		return "unfulfilled minutes"
+		return unfulfilledMinutes
 	}
 	return badMinutes
 }

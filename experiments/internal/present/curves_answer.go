@@ -68,6 +68,14 @@ func (v curve) where(is func(YearPoint) bool) string {
 	return few(parts, 6)
 }
 
+// quotedOr returns the name of a line in quotes. A study with a single line gives it no name.
+func quotedOr(name, unnamed string) string {
+	if name == "" {
+		return unnamed
+	}
+	return strconv.Quote(name)
+}
+
 func few(names []string, most int) string {
 	if len(names) > most {
 		return words.Some(names, most)
@@ -83,7 +91,7 @@ func (v curve) answer(unit string) string {
 
 // sentences returns the first sentence of the answer without its full stop, and the others with a space before each.
 func (v curve) sentences(unit string) (first, others string) {
-	who, goal, path := cmp.Or(v.Name, "The design"), fmt.Sprintf("%.10g%%", 100*v.goal), report.ShortPath(v.axis.Path)
+	who, goal, path := quotedOr(v.Name, "The design"), fmt.Sprintf("%.10g%%", 100*v.goal), report.ShortPath(v.axis.Path)
 	switch {
 	case len(v.known) == 0:
 		return who + " has no estimate", ""
@@ -92,7 +100,7 @@ func (v curve) sentences(unit string) (first, others string) {
 	case v.all(func(p YearPoint) bool { return p.Missed }):
 		return fmt.Sprintf("%s misses %s at %s %s%s", who, goal, path, v.where(func(YearPoint) bool { return true }), v.but()), ""
 	case !v.some(YearPoint.reaches) && v.some(YearPoint.onlyBounded), !v.some(YearPoint.reaches) && v.some(YearPoint.cannotPass):
-		return fmt.Sprintf("Whether %s reaches %s is undecided at %s %s%s", cmp.Or(v.Name, "the design"), goal, path, v.where(func(p YearPoint) bool { return !p.Missed }), v.but()), ""
+		return fmt.Sprintf("Whether %s reaches %s is undecided at %s %s%s", quotedOr(v.Name, "the design"), goal, path, v.where(func(p YearPoint) bool { return !p.Missed }), v.but()), ""
 	case !v.some(YearPoint.reaches):
 		return fmt.Sprintf("%s is estimated to miss %s%s", who, goal, v.but()),
 			fmt.Sprintf(" That is undecided at %s %s.", path, v.where(func(p YearPoint) bool { return !p.Missed }))
@@ -107,7 +115,7 @@ func (v curve) sentences(unit string) (first, others string) {
 			verb = "may reach"
 		}
 	} else if v.some(isWide) {
-		verb, doubt = "may reach", " The interval allows a miss at "+v.where(isWide)+"."
+		verb, doubt = "may reach", " The confidence interval includes a miss at "+v.where(isWide)+"."
 	}
 	if v.axis.With != nil {
 		condition += ", with " + words.List(v.axis.With, "and") + " in lockstep"
@@ -115,15 +123,15 @@ func (v curve) sentences(unit string) (first, others string) {
 	isMet := func(p YearPoint) bool { return p.Met }
 	switch {
 	case v.some(func(p YearPoint) bool { return p.Met && p.standing() != 0 }):
-		doubt += " The minutes alone are within the goal at " + v.where(isMet) + "."
+		doubt += " Downtime alone is within the error budget at " + v.where(isMet) + "."
 	case v.all(func(p YearPoint) bool { return p.Met || !p.reaches() }):
 		if v.hasThreshold() && !v.axis.counts() { // the crossing itself has no verdict
 			doubt += " The goal is met at " + v.where(isMet) + "."
 		}
 	case v.some(isMet):
-		doubt += " With what was never seen, the goal is met only at " + v.where(isMet) + "."
+		doubt += " Allowing for unobserved failures, the goal is met only at " + v.where(isMet) + "."
 	case v.some(func(p YearPoint) bool { missed, _ := p.Verdict(); return !missed }):
-		doubt += " With what was never seen, that is undecided."
+		doubt += " Allowing for unobserved failures, that is undecided."
 	}
 	if v.some(YearPoint.onlyBounded) {
 		doubt += " Too little was simulated for an estimate at " + v.where(YearPoint.onlyBounded) + "."
@@ -163,7 +171,7 @@ func (v curve) faults() (faults []string) {
 	for _, p := range v.known {
 		for _, r := range p.Rules {
 			if r.Missed {
-				faults = words.Once(faults, "breaks the rule "+r.Text)
+				faults = words.Once(faults, "violates "+r.Text)
 			}
 		}
 	}
@@ -171,7 +179,7 @@ func (v curve) faults() (faults []string) {
 		faults = append(faults, "loses acknowledged data")
 	}
 	if v.some(func(p YearPoint) bool { return p.YieldOnly && p.differs() }) {
-		faults = append(faults, "fulfils less than it answers")
+		faults = append(faults, "leaves some accepted work incomplete")
 	}
 	if slices.ContainsFunc(v.points, func(p YearPoint) bool { return p.Refused != "" }) {
 		faults = append(faults, "has no estimate at some values")
@@ -185,14 +193,14 @@ func (v curve) extremes(unit string) string {
 	at := func(p YearPoint) string {
 		return v.where(func(q YearPoint) bool { return order(p, q) == 0 })
 	}
-	worst, best, verb := slices.MaxFunc(v.known, order), slices.MinFunc(v.known, order), "answers"
+	worst, best, verb := slices.MaxFunc(v.known, order), slices.MinFunc(v.known, order), "serves"
 	for _, p := range v.known { // equal estimates share a sentence, which needs the widest interval
 		if order(p, worst) == 0 && p.bad().High > worst.bad().High && len(p.Modes) > 0 {
 			worst = p
 		}
 	}
 	if unit != badMinutes {
-		verb = "fulfils"
+		verb = "completes"
 	}
 	text := fmt.Sprintf(" %s %s of a year's requests at %s %s", verb, worst.printedShare(), report.ShortPath(v.axis.Path), at(worst))
 	if order(worst, best) != 0 {
@@ -225,11 +233,11 @@ func (a CurveAxis) threshold(x Crossing) (condition, interval string) {
 	}
 	switch {
 	case x.Low == nil && x.High == nil:
-		return condition, " The 95% interval allows any of the values."
+		return condition, " The 95% confidence interval of this threshold spans all values tried."
 	case x.Low == nil:
-		interval = "from below the values to " + a.say(*x.High, gap, math.Ceil)
+		interval = "from below the values tried to " + a.say(*x.High, gap, math.Ceil)
 	case x.High == nil:
-		interval = "from " + a.say(*x.Low, gap, math.Floor) + " to beyond the values"
+		interval = "from " + a.say(*x.Low, gap, math.Floor) + " to beyond the values tried"
 	case *x.Low == *x.High:
 		return condition, ""
 	default:
@@ -237,7 +245,7 @@ func (a CurveAxis) threshold(x Crossing) (condition, interval string) {
 		_, unit, _ := strings.Cut(high, " ")
 		interval = strings.TrimSuffix(low, " "+unit) + " to " + high
 	}
-	return condition, " The 95% interval is " + interval + "."
+	return condition, " The 95% confidence interval of this threshold is " + interval + "."
 }
 
 // value names a value of the axis: as a time if it is one, and else as it was written.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 
 	"nines/experiments"
@@ -20,7 +21,7 @@ type CurveAxis struct {
 	Places      []float64    `json:"places,omitempty"` // rising, distributions by their means; nil: the values have no order
 	Unit        string       `json:"unit,omitempty"`
 	Logarithmic bool         `json:"logarithmic,omitempty"`
-	Subject     string       `json:"subject,omitempty"` // begins a condition: "a machine lives"
+	Subject     string       `json:"subject,omitempty"` // begins a condition: "the MTTF of a machine is"
 	With        []string     `json:"with,omitempty"`    // the axes that move in lockstep with it
 	Labels      *CurveLabels `json:"labels,omitempty"`
 	Lines       []CurveLine  `json:"lines"`
@@ -137,16 +138,18 @@ func subjectOf(file *experiments.File, path string) string {
 	if len(steps) != 3 || steps[0] != "faults" {
 		return general
 	}
-	name := steps[1]
+	name, fault := steps[1], "fault "+strconv.Quote(steps[1])
 	subjects := map[string]string{
-		"life": "the time until " + name + " strikes is", "repair": "a repair of " + name + " takes",
-		"every": "the time from one " + name + " to the next is", "for": name + " lasts",
+		"life":   "the time until " + fault + " occurs is",
+		"repair": "a repair of " + fault + " takes",
+		"every":  "the time between occurrences of " + fault + " is",
+		"for":    fault + " lasts",
 	}
 	if !slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return f.Name != name && (f.Life != nil || f.Mend != nil) }) {
 		subjects["repair"] = "a repair takes"
 		crash := s.Resolved.Get("faults").Get(name).Get("crash")
 		if crash != nil && slices.ContainsFunc(s.Systems, func(p experiments.Placed) bool { return crash.Text == "each("+p.Name+")" }) {
-			subjects["life"] = "a machine lives"
+			subjects["life"] = "the MTTF of a machine is"
 		}
 	}
 	return cmp.Or(subjects[steps[2]], general)

@@ -115,7 +115,7 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	labels := cmp.Or(lead.axis.Labels, new(CurveLabels))
 	title := labels.Title
 	if lead.goal == 0 || lead.axis.Path == "" {
-		title = cmp.Or(title, "The nines of a year by "+cmp.Or(labels.X, lead.axis.Label, "variant"))
+		title = cmp.Or(title, "Yearly availability by "+cmp.Or(labels.X, lead.axis.Label, "variant"))
 	}
 	if title != "" {
 		f.Title, f.Caption = title, c.answer(lead)+" "
@@ -131,7 +131,7 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 		}
 		f.Lines, f.Annotations, points = append(f.Lines, line), append(f.Annotations, more), append(points, v.points...)
 		if faults := v.faults(); faults != nil && v.Name != lead.Name {
-			f.Caption += v.Name + " " + words.List(faults, "and") + ". "
+			f.Caption += quotedOr(v.Name, "The design") + " " + words.List(faults, "and") + ". "
 		}
 	}
 	if len(c.RankedCaveats) > 0 {
@@ -139,12 +139,12 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	}
 	if f.UnseenInTable = !slices.ContainsFunc(points, YearPoint.needsUnseen); f.UnseenInTable {
 		unseen, _ := mostUnseen(points)
-		f.Caption += fmt.Sprintf("What was never seen could add up to %s %s a year.", rough(unseen), c.unit())
+		f.Caption += fmt.Sprintf("Unobserved failures could add up to %s %s a year.", rough(unseen), c.unit())
 	} else {
-		f.Caption += "Open markers add to the interval what failures could cost that no episode has shown."
+		f.Caption += "Open markers add an allowance for failures never seen in the trials to the confidence interval."
 	}
 	if slices.ContainsFunc(points, YearPoint.onlyBounded) {
-		f.Caption += " Where one stands alone, too little was simulated for an estimate."
+		f.Caption += " Where there is only an open marker, too little was simulated for an estimate."
 	}
 	if sources := references(points); sources != "" {
 		f.Caption += " The reference is " + sources + "."
@@ -171,7 +171,7 @@ func mostUnseen(points []YearPoint) (minutes float64, at YearPoint) {
 
 func (c *Curves) provenance() plots.Provenance {
 	file := experiments.File{Name: c.Scenario}
-	return plots.Provenance{Method: "95 % intervals", Seed: uint64(c.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", c.Hash)}
+	return plots.Provenance{Method: "95 % confidence intervals", Seed: uint64(c.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", c.Hash)}
 }
 
 // plotted returns a line in parts of a year.
@@ -235,12 +235,16 @@ func (a CurveAxis) categories() plots.Axis {
 
 // heatmap draws points that differ in the first two axes: by their verdicts, or without a goal by their nines.
 func (c *Curves) heatmap(points []YearPoint) plots.Heatmap {
-	x, y, who := c.Axes[0], c.Axes[1], cmp.Or(points[0].name(paths(c.Axes[2:])), "the design")
+	x, y, who := c.Axes[0], c.Axes[1], quotedOr(points[0].name(paths(c.Axes[2:])), "the design")
+	measure := "bad minutes a year" // a value in map.csv, which scripts may match
+	if c.unit() != badMinutes {
+		measure = "unfulfilled minutes a year"
+	}
 	f := plots.Heatmap{
-		Title: "The estimated nines of " + who, X: x.categories(), Y: y.categories(), Ordered: x.Places != nil, Measure: c.unit() + " a year",
+		Title: "Estimated availability of " + who, X: x.categories(), Y: y.categories(), Ordered: x.Places != nil, Measure: measure,
 		Classes: [...]string{"99.999 % or more", "99.99 %", "99.9 %", "less"}, Provenance: c.provenance(),
 	}
-	caption := []string{"Numbers in cells are estimates of the " + f.Measure + ", without what was never seen."}
+	caption := []string{"Numbers in cells are estimates of the " + c.unit() + " a year, without the allowance for failures never seen in the trials."}
 	for _, p := range points {
 		if p.Result == nil {
 			continue
@@ -261,11 +265,11 @@ func (c *Curves) heatmap(points []YearPoint) plots.Heatmap {
 		if p.Goal > 0 {
 			f.Title, f.Classes, cell.Class = fmt.Sprintf("Where %s meets %.10g%%", who, 100*p.Goal), standings, int(p.standing())
 			for _, r := range p.Rules {
-				caption = words.Once(caption, "The verdicts include the rule "+r.Text+".")
+				caption = words.Once(caption, "The verdicts include the expectation "+r.Text+".")
 			}
 		}
 		if p.Losses > 0 {
-			caption = words.Once(caption, "Some points lose acknowledged data.")
+			caption = words.Once(caption, "Some configurations lose acknowledged data.")
 		}
 		f.Cells = append(f.Cells, cell)
 	}

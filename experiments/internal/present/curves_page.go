@@ -67,7 +67,7 @@ func (v curvesView) verdictSection() (s layout.Section) {
 	verdict := layout.Verdict{Headline: v.downtimeRange(), Text: leading.In(v.Text)}
 	if hasVerdicts := count[""] < len(v.points); hasVerdicts {
 		verdict.Tone = toneOf(count[layout.Open] == 0, count[layout.Bad] > 0)
-		verdict.Headline = v.say("Points of the study: {1} met, {2} missed, {3} undecided.",
+		verdict.Headline = v.say("Configurations: {1} met, {2} missed, {3} undecided.",
 			words.Grouped(count[layout.Good]), words.Grouped(count[layout.Bad]), words.Grouped(count[layout.Open]))
 		if goal := v.commonGoal(); goal > 0 {
 			verdict.Subject = v.say("The goal is {1}", exactPercent(goal))
@@ -134,7 +134,7 @@ func (v curvesView) pointsSection() layout.Section {
 		views = append(views, p.yearView)
 	}
 	t := v.comparison(views)
-	t.Columns[0] = v.say("Point")
+	t.Columns[0] = v.say("Configuration")
 	for i := pointsOnPage; i < len(t.Rows); i++ {
 		t.Rows[i][0].Link = ""
 	}
@@ -144,7 +144,7 @@ func (v curvesView) pointsSection() layout.Section {
 			refused = append(refused, v.say("No estimate for {1}: {2}.", p.fullName(), v.Text(p.Refused)))
 		}
 	}
-	return layout.Section{Title: v.say("All points"), Blocks: []layout.Block{t, refused}}
+	return layout.Section{Title: v.say("All configurations"), Blocks: []layout.Block{t, refused}}
 }
 
 // detailed returns the points that get more than a row.
@@ -158,7 +158,7 @@ func (v curvesView) architectureSection() layout.Section {
 		worst := slices.MaxFunc(alike, func(a, b pointView) int { return cmp.Compare(a.year.BadMinutes.Value, b.year.BadMinutes.Value) })
 		title := worst.year.Variant
 		if len(alike) > 1 {
-			title = v.say("{1}: the worst of {2} points with this architecture", title, words.Grouped(len(alike)))
+			title = v.say("{1}: the worst of {2} configurations with this architecture", title, words.Grouped(len(alike)))
 		}
 		s.Add(layout.Folded{Title: title, Open: i < openMax, Blocks: worst.architectureSection(worst.scenario).Blocks})
 	}
@@ -175,7 +175,7 @@ func (v curvesView) modesSection() layout.Section {
 		s.Add(layout.Folded{ID: variantID(i), Title: p.year.Variant, Open: i == 0, Blocks: blocks})
 	}
 	if len(v.points) > pointsOnPage {
-		s.Add(layout.Note(v.say("These are the first {1} points. For any other, use nines explain with --point.", words.Grouped(pointsOnPage))))
+		s.Add(layout.Note(v.say("These are the first {1} configurations. For any other, use nines explain with --point.", words.Grouped(pointsOnPage))))
 	}
 	return s
 }
@@ -199,7 +199,7 @@ func (v curvesView) assumptionsSection(axes []experiments.Axis) layout.Section {
 	unseen, _ := mostUnseen(v.curves.Points)
 	s.Add(layout.Note(v.say("The times are averages (MTBF and MTTR).")), layout.Heading(v.say("Limits of the simulation")))
 	s.Add(layout.List(append(later.EachIn(v.Text),
-		v.say("The numbers come from simulations of a model, not from the real system. Values between the points are interpolated."),
+		v.say("The numbers come from simulations of a model, not from the real system. Values between the configurations are interpolated."),
 		v.unseenAllowance(rough(unseen)),
 	)))
 	return s

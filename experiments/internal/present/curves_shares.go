@@ -3,6 +3,7 @@ package present
 import (
 	"cmp"
 	"slices"
+	"strconv"
 
 	"nines/experiments/report"
 	"nines/experiments/year"
@@ -28,7 +29,9 @@ func (c *Curves) shareAnswers(lines []curve) (all []string) {
 	for _, s := range estimatedShares(yearsOn(lines...)) {
 		points := slices.DeleteFunc(slices.Clone(c.Points), func(p YearPoint) bool { return p.reported(s.Measure) == nil })
 		byShare := func(a, b YearPoint) int { return cmp.Compare(a.reported(s.Measure).Value, b.reported(s.Measure).Value) }
-		at := func(p YearPoint) string { return shareCell(p.reported(s.Measure)) + " for " + c.called(p) }
+		at := func(p YearPoint) string {
+			return shareCell(p.reported(s.Measure)) + " for " + strconv.Quote(c.called(p))
+		}
 		if low, high := slices.MinFunc(points, byShare), slices.MaxFunc(points, byShare); byShare(low, high) < 0 {
 			all = append(all, s.Measure+" goes from "+at(low)+" to "+at(high)+".")
 		}
@@ -65,7 +68,7 @@ func (c *Curves) shareCurves(lines []curve) (all []plots.Curve) {
 		f := plots.Curve{
 			Title: s.Measure + " over a year, by " + cmp.Or(cmp.Or(axis.Labels, new(CurveLabels)).X, axis.Label, "variant"),
 			X:     axis.plotted(), Y: plots.Axis{Label: s.Label + ", %"}, Provenance: c.provenance(),
-			Caption: "The share is that of the whole year, with and without faults. Its interval includes time that was not simulated.",
+			Caption: "Values cover the whole year, with and without faults. The confidence interval allows for time that was not simulated.",
 		}
 		for _, v := range lines {
 			f.Lines = append(f.Lines, plots.Line{Name: v.Name, Points: v.shareSamples(s)})

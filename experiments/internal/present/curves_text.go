@@ -35,7 +35,7 @@ func (c *Curves) Tell(p *Page) {
 	p.Line("")
 	values, notes := shownValues(first), c.notes()
 	if len(first) < len(all) || len(values) < len(c.Axes[0].Values) {
-		notes = append(notes, fmt.Sprintf("Not all %d points are shown here. The figures and --json have them all.", len(c.Points)))
+		notes = append(notes, fmt.Sprintf("Not all %d configurations are shown here. The figures and --json have them all.", len(c.Points)))
 	}
 	if len(first) < len(all) {
 		all = first
@@ -60,7 +60,7 @@ func (c *Curves) answer(v curve) string {
 		}
 	}
 	if len(years) == 1 && len(v.points) > 1 {
-		return "Only " + years[0].Variant + " has an estimate. " + yearAnswer(years)
+		return fmt.Sprintf("Only variant %q has an estimate. %s", years[0].Variant, yearAnswer(years))
 	}
 	return yearAnswer(years)
 }
@@ -129,7 +129,11 @@ func (p *Page) curveTable(all []curve, values []int) {
 	p.fitted(rows)
 }
 
-var standingMarks = [...]string{"✓", "~", "?", "✗"}
+// The mark of each standing in the terminal's table, and its explanation below the table.
+var (
+	standingMarks  = [...]string{"✓", "~", "?", "✗"}
+	standingLegend = [...]string{"met", "met only if unobserved failures are ignored", "undecided", "missed"}
+)
 
 // cell prints the minutes of a point. A narrow interval is given by its longer side,
 // unless that would put one of its ends on the wrong side of the budget.
@@ -162,28 +166,28 @@ func (c *Curves) notes() []string {
 	var where string
 	unseen, at := mostUnseen(c.Points)
 	if unseen > 0 {
-		where = " (" + c.called(at) + ")"
+		where = fmt.Sprintf(" for %q", c.called(at))
 	}
 	for _, p := range c.Points {
 		if p.Result == nil {
 			continue
 		}
 		if s := p.standing(); p.Goal > 0 {
-			marks[s] = "; " + standingMarks[s] + " " + standings[s]
+			marks[s] = "; " + standingMarks[s] + " " + standingLegend[s]
 		}
 		if missed, _ := p.Verdict(); !missed && p.Advice != "" && !p.adviceIsSaid() && (cheapest.Result == nil || cmp.Or(p.WorkToDecide, math.MaxInt64) < cmp.Or(cheapest.WorkToDecide, math.MaxInt64)) {
 			cheapest = p
 		}
 	}
-	notes := []string{fmt.Sprintf("%s a year, with 95%% intervals%s. What was never seen could add up to %s%s.", words.Capital(c.unit()), strings.Join(marks[:], ""), rough(unseen), where)}
+	notes := []string{fmt.Sprintf("%s a year, with 95%% confidence intervals%s. Unobserved failures could add up to %s minutes%s.", words.Capital(c.unit()), strings.Join(marks[:], ""), rough(unseen), where)}
 	if slices.ContainsFunc(c.Axes[0].Lines, func(l CurveLine) bool { return l.Crossings != nil }) && c.Axes[0].interpolates() {
-		notes[0] += " Crossings are interpolated."
+		notes[0] += " Thresholds are interpolated."
 	}
 	if sources := references(c.Points); sources != "" {
 		notes = append(notes, "ref.: "+sources+".")
 	}
 	if notes = slices.Concat(notes, c.remarks(), laterCaveats(c.RankedCaveats)); cheapest.Result != nil {
-		notes = append(notes, c.called(cheapest)+": "+cheapest.Advice)
+		notes = append(notes, fmt.Sprintf("For %q: %s", c.called(cheapest), cheapest.Advice))
 	}
 	return notes
 }
@@ -198,7 +202,7 @@ func (c *Curves) remarks() (all []string) {
 	}
 	for i, remark := range all {
 		if names := concerned[remark]; len(names) < len(c.Points) {
-			all[i] = few(names, 2) + ": " + remark
+			all[i] = "For " + few(words.Quoted(names), 2) + ": " + remark
 		}
 	}
 	return all
@@ -210,7 +214,7 @@ func (p YearPoint) remarks() (all []string) {
 	}
 	for _, r := range p.Rules {
 		if !r.Met {
-			all = append(all, strings.TrimSpace(fmt.Sprintf("The rule %s is %s. %s", r.Text, goalWord(1, r.Met, r.Missed), r.Why)))
+			all = append(all, strings.TrimSpace(fmt.Sprintf("The expectation %s is %s. %s", r.Text, goalWord(1, r.Met, r.Missed), r.Why)))
 		}
 	}
 	return slices.Concat(all, rangeNotes(p.OneYear), shareNotes(p.OneYear))

@@ -113,13 +113,13 @@ func TestThePageOfAReviewAnswersInOrder(t *testing.T) {
 		"Failure modes", "all requests fail for 2 h", "none seen", "not simulated at most 3.0 not simulated",
 		"Capacity", "between 150/s and 200/s; today's load is 50/s", "cores of web, 80%",
 		"Assumptions", "every 180 days", "given in the scenario", "every 360 days", "every 2 years", "a guess", `web.balancer and site "b"`,
-		"within 1s", "Failures that begin in pay", "kind: postgres",
+		"within 1s", `Failures that begin in "pay"`, "kind: postgres",
 	)
 	if jargon := regexp.MustCompile(`bad minute|episode`).FindString(page); jargon != "" {
 		t.Errorf("the page says %q", jargon)
 	}
 	ofYear := visible(r.years().Page(src))
-	demandInOrder(t, ofYear, "misses its goal", "Architecture", "Failure modes", "Assumptions", "Failures that begin in pay")
+	demandInOrder(t, ofYear, "misses its goal", "Architecture", "Failure modes", "Assumptions", `Failures that begin in "pay"`)
 	if strings.Contains(ofYear, "What to change") || strings.Contains(ofYear, "Capacity") {
 		t.Error(ofYear)
 	}

@@ -2,6 +2,7 @@ package present
 
 import (
 	"slices"
+	"strconv"
 
 	"nines/experiments"
 	"nines/experiments/internal/verdicts/caveat"
@@ -68,7 +69,7 @@ func yearCaveats(all []OneYear) caveat.List {
 		if isRecommended && y.Losses > 0 && y.LossInterval != nil { // a folder without the interval keeps its answer
 			who := "The design"
 			if len(all) > 1 {
-				who = y.Variant
+				who = "Variant " + strconv.Quote(y.Variant)
 			}
 			losses = append(losses, caveat.New(caveat.DataLoss, nil, who, "about "+rough(y.Losses)))
 		}

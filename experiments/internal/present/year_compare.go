@@ -42,7 +42,7 @@ func (c *Curves) Side(name, choice string) (YearSide, error) {
 		}
 	}
 	if s.points == nil {
-		return s, fmt.Errorf("%s has no variant or point %q; there are: %s", name, choice, cmp.Or(strings.Join(known, "; "), "none with a name"))
+		return s, fmt.Errorf("%s has no variant or configuration %q; there are: %s", name, choice, cmp.Or(strings.Join(known, "; "), "none with a name"))
 	}
 	chosen := *c
 	chosen.Points = s.points
@@ -120,10 +120,10 @@ func CompareYears(a, b YearSide) (*YearComparison, error) {
 		c.OnlyB = append(c.OnlyB, y.fullName())
 	}
 	if c.Points == nil {
-		return nil, fmt.Errorf("%s and %s have no point in common; to compare two variants, or two points, name one of each, as in DIR:VARIANT", a.Name, b.Name)
+		return nil, fmt.Errorf("%s and %s have no configuration in common; to compare two variants, or two configurations, name one of each, as in DIR:VARIANT", a.Name, b.Name)
 	}
 	if alone := len(c.OnlyA) + len(c.OnlyB); alone > 0 {
-		c.Notes = append(c.Notes, "Only one side has "+words.Some(slices.Concat(c.OnlyA, c.OnlyB), 2)+".")
+		c.Notes = append(c.Notes, "Only one side has "+words.Some(words.Quoted(slices.Concat(c.OnlyA, c.OnlyB)), 2)+".")
 	}
 	return c, nil
 }
@@ -131,7 +131,7 @@ func CompareYears(a, b YearSide) (*YearComparison, error) {
 func (c *YearComparison) pair(key string, a, b YearPoint) {
 	p := yearPair{a.fullName(), b.fullName(), []yearDifference{}, key}
 	if a.Result == nil || b.Result == nil {
-		c.Notes = words.Once(c.Notes, "Refused: "+cmp.Or(a.Refused, b.Refused)+".")
+		c.Notes = words.Once(c.Notes, "No estimate: "+cmp.Or(a.Refused, b.Refused)+".")
 	} else {
 		p.Measures = append(p.Measures, differenceOf("badMinutes", a.Result, b.Result))
 		if a.differs() || b.differs() {
@@ -140,7 +140,7 @@ func (c *YearComparison) pair(key string, a, b YearPoint) {
 	}
 	for i, y := range []YearPoint{a, b} {
 		if y.Result != nil && y.Losses > 0 {
-			c.Notes = words.Once(c.Notes, "AB"[i:i+1]+" loses acknowledged data. The minutes do not count that.")
+			c.Notes = words.Once(c.Notes, "AB"[i:i+1]+" loses acknowledged data. That is not counted as downtime.")
 		}
 	}
 	c.Points = append(c.Points, p)
@@ -158,10 +158,10 @@ func (c *YearComparison) Tell(p *Page) {
 		var last yearDifference
 		for i, d := range pair.Measures {
 			if last = d; i > 0 {
-				name, unit = "unfulfilled", "unfulfilled minutes"
+				name, unit = "unfulfilled", unfulfilledMinutes
 			}
 			if rows = append(rows, table.Row{name, rough(d.A.Value), rough(d.B.Value), d.String()}); d.Reversible {
-				notes = words.Once(notes, "* What was never seen could undo this difference.")
+				notes = words.Once(notes, "* Unobserved failures could reverse this difference.")
 			}
 		}
 		if last.Difference.High < 0 {
@@ -173,7 +173,7 @@ func (c *YearComparison) Tell(p *Page) {
 	p.Heading(p.Wrap(firstParagraph(c.answer(fewer, more, unit), c.RankedCaveats), p.Style.Width))
 	p.Line("")
 	p.fitted(rows, 2, 1)
-	p.notes(append(notes, "~ may be chance. Each interval spans the far ends of two 95% intervals."))
+	p.notes(append(notes, "~: not significant. The range of B - A combines the opposite ends of both 95% confidence intervals."))
 	p.notes(laterCaveats(c.RankedCaveats))
 }
 
@@ -181,14 +181,14 @@ func (c *YearComparison) answer(fewer, more int, unit string) string {
 	word, count, rest := "fewer", fewer, ""
 	switch {
 	case fewer+more == 0:
-		return fmt.Sprintf("No difference in %s shows between %s (A) and %s (B).", unit, c.A.Name, c.B.Name)
+		return fmt.Sprintf("No significant difference in %s between %s (A) and %s (B).", unit, c.A.Name, c.B.Name)
 	case fewer == 0:
 		word, count = "more", more
 	case more > 0:
-		rest = fmt.Sprintf(", and more at %d", more)
+		rest = fmt.Sprintf(", and more in %d", more)
 	}
 	if len(c.Points) > 1 {
-		rest = fmt.Sprintf(" at %d of %d points%s", count, len(c.Points), rest)
+		rest = fmt.Sprintf(" in %d of %d configurations%s", count, len(c.Points), rest)
 	}
 	return fmt.Sprintf("%s (B) has %s %s than %s (A)%s.", c.B.Name, word, unit, c.A.Name, rest)
 }

@@ -17,13 +17,13 @@ import (
 func (y *AllYears) Figure() figures.Drawn {
 	all, unit := judgedYears(y.All())
 	best, file := bestYear(all), experiments.File{Name: y.Scenario}
-	meaning := "In a bad minute all requests fail."
+	meaning := "Downtime is weighted by the share of requests that fail."
 	if unit != badMinutes {
-		meaning = "In an unfulfilled minute all work fails, is lost or comes too late."
+		meaning = "Minutes are weighted by the share of work that fails, is lost or completes too late."
 	}
 	parts, unseen := "failure mode", neverSeen
 	if len(best.Modes) == 0 { // the figure of an earlier release keeps its names
-		parts = "risk"
+		parts, unseen = "risk", "a collapse never seen"
 	} else if best.OmittedIsCalm {
 		unseen = neverSeenCalm
 	}
@@ -35,10 +35,10 @@ func (y *AllYears) Figure() figures.Drawn {
 	caption := strings.Join(append(further, meaning), " ")
 	f := plots.Budget{
 		Title: title, Limit: best.Budget, TotalsLabel: unit + " a year", PartsLabel: unit + " a year, by " + parts,
-		Caption: caption + " Each panel has its own scale. A dotted bar is an upper bound. That of the total adds what failures " +
-			"could cost that no episode has shown. Faults at once count only what their meeting adds.",
+		Caption: caption + " Each panel has its own scale. A dotted bar is an upper bound. The bound of the total includes failures " +
+			"too rare to appear in the trials. Overlapping faults count only the extra downtime of the overlap.",
 		Provenance: plots.Provenance{
-			Method: fmt.Sprintf("%s episodes; 95 %% intervals: %s", words.Grouped(best.Episodes), best.Method),
+			Method: fmt.Sprintf("%s trials; 95 %% confidence intervals: %s", words.Grouped(best.Episodes), best.Method),
 			Seed:   uint64(y.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", y.Hash),
 		},
 	}
@@ -70,7 +70,7 @@ func (y *AllYears) Figure() figures.Drawn {
 		if part.Tried {
 			f.Parts = append(f.Parts, row(part.Name, part.BadMinutes))
 		} else {
-			f.PartBounds = append(f.PartBounds, row("not tried: "+part.Name, part.BadMinutes))
+			f.PartBounds = append(f.PartBounds, row("no trial: "+part.Name, part.BadMinutes))
 		}
 	}
 	f.Shares = sharePanels(all)

@@ -13,22 +13,22 @@ import (
 
 // culprit names the risk of a mode, and the machines that it hits if they are known.
 func culprit(m year.Mode) string {
-	which, pods := "one of its machines", modes.Extent(m.Pods).Clause(m.Deployment)
+	which, pods := "one machine", modes.Extent(m.Pods).Clause(m.Deployment)
 	switch {
 	case isCalm(m):
 		return "the time without any fault"
 	case m.System == "":
 		return strconv.Quote(m.RiskName) + pods
 	case m.Sole:
-		which = "its only machine"
+		which = "the only machine"
 	case m.AtOnce > 1:
-		which = fmt.Sprintf("%d of its machines", m.AtOnce)
+		which = fmt.Sprintf("%d machines", m.AtOnce)
 	case m.Rank == string(modes.Leader):
-		which = "its leader"
+		which = "the leader"
 	case m.Rank == string(modes.Follower):
 		which = "a follower"
 	}
-	return fmt.Sprintf("%q on %s, %s", m.RiskName, m.Part(), which) + pods
+	return fmt.Sprintf("%q on %s of %q", m.RiskName, which, m.Part()) + pods
 }
 
 // culpritAndHarm adds how often, how long and how badly. The factors that it prints give about the
@@ -45,9 +45,9 @@ func culpritAndHarm(m year.Mode) string {
 	case !harmsThroughout(m):
 		return fmt.Sprintf("%s, with %s of downtime each time", often, roughTime(secondsEach(m)))
 	case m.Failing >= nearlyAll:
-		return fmt.Sprintf("%s, for %s, all requests", often, roughTime(m.Seconds))
+		return fmt.Sprintf("%s, all requests fail for %s", often, roughTime(m.Seconds))
 	}
-	return fmt.Sprintf("%s, for %s, %s%% of the requests", often, roughTime(m.Seconds), roughPlain(100*m.Failing))
+	return fmt.Sprintf("%s, %s%% of requests fail for %s", often, roughPlain(100*m.Failing), roughTime(m.Seconds))
 }
 
 // nearlyAll would be printed as 100%.
@@ -92,7 +92,7 @@ func withVariant(y OneYear, all []OneYear) string {
 	if len(all) == 1 {
 		return ""
 	}
-	return " with " + y.Variant
+	return " in variant " + strconv.Quote(y.Variant)
 }
 
 // culpritSentences returns one on the costliest mode of the best variant, or none if that is not known.
@@ -104,7 +104,7 @@ func culpritSentences(all []OneYear) []string {
 	case len(r.Modes) > 0 && r.Modes[0].BadMinutes.Value > 0:
 		return []string{fmt.Sprintf("The top cause of downtime%s is %s.", withVariant(y, all), culpritAndHarm(r.Modes[0]))}
 	case len(all) == 1 && r.Risks[0].BadMinutes.Value > 0 && decidingGuesses(y) == nil: // of a folder without modes
-		return []string{fmt.Sprintf("The largest risk is %q.", r.Risks[0].Name)}
+		return []string{fmt.Sprintf("The top cause of downtime is %q.", r.Risks[0].Name)}
 	}
 	return nil
 }
@@ -129,10 +129,10 @@ func doubtSentences(all []OneYear) []string {
 	y := bestYear(open)
 	r, moves := y.doubted(), "add"
 	if r.BadMinutes.Value > r.Budget {
-		moves = "take away"
+		moves = "remove"
 	}
 	m := r.Modes[r.Doubt.Mode]
-	doubt := fmt.Sprintf("The largest doubt%s is %s: %s, which could %s %s minutes a year.",
+	doubt := fmt.Sprintf("The largest uncertainty%s is %s: %s, which could %s %s minutes of downtime a year.",
 		withVariant(y, all), culprit(m), whyDoubted(r.Doubt, m), moves, rough(r.Doubt.Minutes))
 	if y.Interrupted || y.Advice == "" {
 		return []string{doubt}
@@ -143,17 +143,17 @@ func doubtSentences(all []OneYear) []string {
 func whyDoubted(d *year.Doubt, m year.Mode) string {
 	switch {
 	case !m.Tried:
-		return "it was not tried"
+		return "it has had no trial"
 	case d.Kind == year.NotTried:
-		return "some of its targets or longer repairs were not tried"
+		return "some of its targets or longer repairs have had no trial"
 	case d.Kind == year.NotSimulated:
-		return "the simulation leaves out " + d.What
+		return "the simulation does not cover " + d.What
 	case d.Kind == year.NotProvoked:
-		return "it was not tested for a collapse"
+		return "it was not stress-tested for overload collapse"
 	case d.Kind == year.NeverSeen:
-		return "its episodes may have missed a rare failure or collapse"
+		return "its trials may have missed a rare failure or overload collapse"
 	}
-	return "it has had only " + words.Grouped(m.Episodes) + words.Agree(m.Episodes, " episode", " episodes")
+	return "it has had only " + words.Grouped(m.Episodes) + words.Agree(m.Episodes, " trial", " trials")
 }
 
 // provocationNotes say what was done to provoke a collapse, and so what "met" assumes.
@@ -176,15 +176,15 @@ func provocationNotes(r *year.Result) []string {
 	case len(r.Modes) == 0:
 		return nil
 	case provoked == 0:
-		return []string{"No system was stalled to test for a collapse."}
+		return []string{"No stress test for overload collapse was run."}
 	}
-	outcome := "no collapse in"
+	outcome := "no overload collapse in"
 	if collapsed > 0 {
-		outcome = fmt.Sprintf("a collapse in %d of", collapsed)
+		outcome = fmt.Sprintf("an overload collapse in %d of", collapsed)
 	}
-	note := fmt.Sprintf("Stalling %s caused %s %s tested.", some(systems, namesMax), outcome, words.Count(provoked, "mode"))
+	note := fmt.Sprintf("Pausing %s caused %s %s tested.", some(words.Quoted(systems), namesMax), outcome, words.Count(provoked, "failure mode"))
 	if r.Met && collapsed < provoked {
-		note += ` "Met" assumes that what recovers from a stall does not collapse by itself.`
+		note += ` "Met" assumes that a design which passes this stress test never collapses spontaneously.`
 	}
 	return []string{note}
 }

@@ -23,7 +23,7 @@ func untriedMode(name string, meeting bool, most float64) year.Mode {
 
 // undecidedYear has a goal of 99.9%.
 func undecidedYear(modes ...year.Mode) OneYear {
-	r := &year.Result{Goal: 0.999, Budget: 525.96, Modes: modes, Risks: []year.Risk{modes[0].Risk}, Advice: "A --budget of about 40s may decide the goal."}
+	r := &year.Result{Goal: 0.999, Budget: 525.96, Modes: modes, Risks: []year.Risk{modes[0].Risk}, Advice: "A simulation limit (--budget) of about 40s may decide the goal."}
 	for _, m := range modes {
 		r.BadMinutes.Value += m.BadMinutes.Value
 		r.BadMinutes.High += m.BadMinutes.High
@@ -42,11 +42,11 @@ func saysInBoth(t *testing.T, text, part string) {
 
 func TestTheAnswerNamesTheCulprit(t *testing.T) {
 	for want, change := range map[string]func(*year.Mode){
-		`"wear" on db, its only machine: 2 times a year, for 2 h, all requests.`:    func(m *year.Mode) { m.Sole = true },
-		`on db, one of its machines: 8 times a year, for 2 h, 25% of the requests.`: func(m *year.Mode) { m.PerYear, m.Failing = 8, 0.25 },
-		`on db, its leader: 480 times a year, with 30 s of downtime each time.`:     func(m *year.Mode) { m.Rank, m.PerYear, m.Failing = "leader", 480, 0 },
-		`on db, a follower: once a year, with 4 h of downtime each time.`:           func(m *year.Mode) { m.Rank, m.PerYear = "follower", 1 },
-		`on db.router, 2 of its machines: 0.1 times a year, with 1.7 d of downtime`: func(m *year.Mode) { m.Role, m.AtOnce, m.PerYear = "router", 2, 0.1 },
+		`"wear" on the only machine of "db": 2 times a year, all requests fail for 2 h.`: func(m *year.Mode) { m.Sole = true },
+		`on one machine of "db": 8 times a year, 25% of requests fail for 2 h.`:          func(m *year.Mode) { m.PerYear, m.Failing = 8, 0.25 },
+		`on the leader of "db": 480 times a year, with 30 s of downtime each time.`:      func(m *year.Mode) { m.Rank, m.PerYear, m.Failing = "leader", 480, 0 },
+		`on a follower of "db": once a year, with 4 h of downtime each time.`:            func(m *year.Mode) { m.Rank, m.PerYear = "follower", 1 },
+		`on 2 machines of "db.router": 0.1 times a year, with 1.7 d of downtime`:         func(m *year.Mode) { m.Role, m.AtOnce, m.PerYear = "router", 2, 0.1 },
 		`is "wear": 2 times a year`:      func(m *year.Mode) { m.System = "" },
 		`is the time without any fault.`: func(m *year.Mode) { m.PerYear = 0 },
 	} {
@@ -73,7 +73,7 @@ func TestRowsHideNothingThatWasNotTried(t *testing.T) {
 		untriedMode("e", false, 300), untriedMode("a, two at once", true, 2), untriedMode("b, two at once", true, 3))
 	want := [][2]string{
 		{"a: db leader", "200 [199, 201]"}, {"b", "100 [99, 101]"}, {"c", "10 [9, 11]"}, {"2 other modes", "0.00 [0.00, 2.00]"},
-		{"e", "not tried, up to 300 "}, {"2 modes of faults at once", "not tried, up to 5.0 "},
+		{"e", "no trial, up to 300 "}, {"2 kinds of fault overlap", "no trial, up to 5.0 "},
 	}
 	rows := YearBrief(y).Rows
 	if !slices.EqualFunc(rows, want, func(r BriefRow, w [2]string) bool { return r.Name == w[0] }) {
@@ -83,7 +83,7 @@ func TestRowsHideNothingThatWasNotTried(t *testing.T) {
 		saysInBoth(t, row.Says, want[i][1])
 	}
 	f := (&AllYears{OneYear: y}).Figure().Figure.(plots.Budget)
-	if len(f.Parts) != 4 || len(f.PartBounds) != 2 || f.PartBounds[0].Name != "not tried: e" || f.PartBounds[1].Value.High != 5 {
+	if len(f.Parts) != 4 || len(f.PartBounds) != 2 || f.PartBounds[0].Name != "no trial: e" || f.PartBounds[1].Value.High != 5 {
 		t.Errorf("the figure has %+v and %+v", f.Parts, f.PartBounds)
 	}
 	overlap.BadMinutes = year.Estimate{Value: -50, Low: -60, High: -40}
@@ -93,17 +93,17 @@ func TestRowsHideNothingThatWasNotTried(t *testing.T) {
 func TestAnUndecidedAnswerBeginsWithItsDoubt(t *testing.T) {
 	y := undecidedYear(triedMode("wear", 12), untriedMode("zone", false, 900))
 	for want, doubt := range map[string]year.Doubt{
-		`"zone": it was not tried`:                                        {Mode: 1, Kind: year.NotProvoked},
-		`"wear": some of its targets or longer repairs were not tried`:    {Kind: year.NotTried},
-		`"wear": it has had only 3 episodes`:                              {Kind: year.FewTrials},
-		`"wear": the simulation leaves out the timers of db`:              {Kind: year.NotSimulated, What: "the timers of db"},
-		`"wear": it was not tested for a collapse`:                        {Kind: year.NotProvoked},
-		`"wear": its episodes may have missed a rare failure or collapse`: {Kind: year.NeverSeen},
+		`"zone": it has had no trial`:                                            {Mode: 1, Kind: year.NotProvoked},
+		`"wear": some of its targets or longer repairs have had no trial`:        {Kind: year.NotTried},
+		`"wear": it has had only 3 trials`:                                       {Kind: year.FewTrials},
+		`"wear": the simulation does not cover the timers of db`:                 {Kind: year.NotSimulated, What: "the timers of db"},
+		`"wear": it was not stress-tested for overload collapse`:                 {Kind: year.NotProvoked},
+		`"wear": its trials may have missed a rare failure or overload collapse`: {Kind: year.NeverSeen},
 	} {
 		doubt.Minutes, y.Doubt = 900, &doubt
 		b := YearBrief(y)
-		saysInBoth(t, b.Headline, "is undecided. The largest doubt is "+want+", which could add 900 minutes a year. "+y.Advice)
-		if !strings.HasPrefix(b.Headline, "What was tried costs about 12 minutes") || slices.Contains(b.Notes, y.Advice) {
+		saysInBoth(t, b.Headline, "is undecided. The largest uncertainty is "+want+", which could add 900 minutes of downtime a year. "+y.Advice)
+		if !strings.HasPrefix(b.Headline, "The failure modes simulated so far cause about 12 minutes") || slices.Contains(b.Notes, y.Advice) {
 			t.Errorf("got %+v", b)
 		}
 	}
@@ -119,9 +119,9 @@ func TestAnUndecidedAnswerBeginsWithItsDoubt(t *testing.T) {
 
 func TestTheAnswerSaysWhatWasProvoked(t *testing.T) {
 	r := undecidedYear(triedMode("a", 2), triedMode("b", 1)).Result
-	saysInBoth(t, provocationNotes(r)[0], "No system was stalled")
+	saysInBoth(t, provocationNotes(r)[0], "No stress test")
 	r.Met, r.Modes[0].Stalled = true, []string{"db", "web"}
-	saysInBoth(t, provocationNotes(r)[0], `Stalling db and web caused no collapse in 1 mode tested. "Met" assumes`)
+	saysInBoth(t, provocationNotes(r)[0], `Pausing "db" and "web" caused no overload collapse in 1 failure mode tested. "Met" assumes`)
 	r.Modes[1].Stalled, r.Modes[1].Collapses = []string{"db"}, "db"
-	saysInBoth(t, provocationNotes(r)[0], "a collapse in 1 of 2 modes")
+	saysInBoth(t, provocationNotes(r)[0], "an overload collapse in 1 of 2 failure modes")
 }

@@ -60,7 +60,7 @@ func (c *Curves) TellPoint(p *Page, i int) {
 		p.Verbatim(p.Wrap(name+":", p.Style.Width))
 	}
 	if y.Result == nil {
-		p.Heading(p.Wrap("Refused: "+y.Refused+".", p.Style.Width))
+		p.Heading(p.Wrap("No estimate: "+y.Refused+".", p.Style.Width))
 	} else {
 		one := []OneYear{y.OneYear}
 		p.years(one, ranked(c.RankedCaveats.OfScenario(), yearCaveats(one)))

@@ -104,7 +104,7 @@ func folded(some []year.Mode, of *year.Result) year.Mode {
 	case sum.Tried:
 		sum.Name = fmt.Sprintf("%d other modes", len(some))
 	case onlyMeetings:
-		sum.Name = fmt.Sprintf("%d modes of faults at once", len(some))
+		sum.Name = fmt.Sprintf("%d kinds of fault overlap", len(some))
 	default:
 		sum.Name = fmt.Sprintf("%d more modes", len(some))
 	}
@@ -142,7 +142,7 @@ func storedRows(r *year.Result) (rows []yearRow) {
 // downtime prints the minutes of a row.
 func (row yearRow) downtime(of *year.Result) string {
 	if !row.Tried {
-		return "not tried, up to " + rough(row.BadMinutes.High, budgetLeft(of, 0)...)
+		return "no trial, up to " + rough(row.BadMinutes.High, budgetLeft(of, 0)...)
 	}
 	return minutes(row.BadMinutes, budgetLeft(of, 0)...)
 }

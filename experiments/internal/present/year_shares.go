@@ -64,11 +64,11 @@ func inPercent(e *year.Estimate) plots.Estimate {
 
 // BeforeShares is the answer for somebody who waits while the shares are estimated.
 func (y OneYear) BeforeShares() string {
-	text := yearAnswer([]OneYear{y}) + " The shares of measure.report come next."
+	text := yearAnswer([]OneYear{y}) + " The measures under measure.report are estimated next."
 	if y.Variant == "" {
 		return text
 	}
-	return y.Variant + ": " + text
+	return fmt.Sprintf("Variant %q: %s", y.Variant, text)
 }
 
 // reportedShares prints the shares of all variants, and names those that are left out.
@@ -76,10 +76,7 @@ func (p *Page) reportedShares(all []OneYear) {
 	rows := []table.Row{{"", "over the year"}}
 	for _, s := range estimatedShares(all) {
 		for _, y := range all {
-			name := s.Measure
-			if len(all) > 1 {
-				name += " with " + y.Variant
-			}
+			name := s.Measure + withVariant(y, all)
 			if e := y.reported(s.Measure); e != nil {
 				rows = append(rows, table.Row{name, shareCell(e)})
 			}
@@ -96,9 +93,9 @@ func shareNotes(all ...OneYear) (notes []string) {
 	for _, y := range all {
 		for _, s := range y.Shares {
 			if s.LeftOut != "" {
-				notes = words.Once(notes, fmt.Sprintf("%s is left out: %s.", s.Measure, s.LeftOut))
+				notes = words.Once(notes, fmt.Sprintf("%s is not estimated: %s.", s.Measure, s.LeftOut))
 			} else if s.Unknown != "" {
-				notes = words.Once(notes, fmt.Sprintf("Of %s, trust only the interval. It allows for what was not simulated: %s.", s.Measure, s.Unknown))
+				notes = words.Once(notes, fmt.Sprintf("For %s, rely only on the confidence interval. It allows for what was not simulated: %s.", s.Measure, s.Unknown))
 			}
 		}
 	}

@@ -40,11 +40,11 @@ func (y OneYear) flaw() string {
 	case y.Result == nil || len(y.Risks) == 0 || len(y.Judged().Risks) == 0:
 		return "a year has no risks"
 	case lacksDoubtedMode(y.Result) || lacksDoubtedMode(y.Judged()):
-		return "its doubt is about a mode that it lacks"
+		return "its largest uncertainty refers to a failure mode that is not listed"
 	case y.Availability == year.Estimate{} && y.BadMinutes.Value < year.Minutes/2:
 		return "a year has no availability"
 	case y.Met && (y.Missed || y.NoAllClear != "" || exceeds(y.Result) || exceeds(y.Judged())):
-		return "it calls a goal met, and its numbers do not"
+		return "it calls a goal met, but its numbers contradict that"
 	}
 	return ""
 }

@@ -18,8 +18,8 @@ import (
 
 // Names of the row of what no episode has shown.
 const (
-	neverSeen     = "a collapse never seen"
-	neverSeenCalm = "rare failures never seen"
+	neverSeen     = "unobserved collapses"
+	neverSeenCalm = "unobserved rare failures"
 )
 
 // years prints the answer, a line for each variant if there are several, and the year of the best.
@@ -29,7 +29,7 @@ func (p *Page) years(all []OneYear, caveats caveat.List) {
 	best := bestYear(all)
 	p.Line("")
 	if len(all) > 1 {
-		rows := []table.Row{{"", "availability", unit + " a year", "goal"}}
+		rows := []table.Row{{"", "availability", columnTitle(unit), "goal"}}
 		if unit != badMinutes {
 			rows[0][1] = "fulfilled"
 		}
@@ -40,10 +40,10 @@ func (p *Page) years(all []OneYear, caveats caveat.List) {
 		p.fitted(rows, 2)
 		for _, one := range all {
 			if one.Losses > 0 && one.Variant != best.Variant {
-				p.Verbatim(p.Wrap(fmt.Sprintf("%s loses acknowledged data about %s times a year.", one.Variant, rough(one.Losses)), p.Style.Width))
+				p.Verbatim(p.Wrap(fmt.Sprintf("Variant %q loses acknowledged data about %s times a year.", one.Variant, rough(one.Losses)), p.Style.Width))
 			}
 		}
-		p.Paragraphs(fmt.Sprintf("The risks of %s (--variant shows those of another):", best.Variant))
+		p.Paragraphs(fmt.Sprintf("Failure modes of variant %q (choose another with --variant):", best.Variant))
 	}
 	p.risks(best, unit)
 	p.ranges(best, unit)
@@ -154,7 +154,7 @@ func yearFindings(all []OneYear, withVerdict bool) []string {
 	if best.Goal > 0 && withVerdict {
 		of := ""
 		if best.YieldOnly && best.differs() {
-			of = " for the answers"
+			of = " for responses alone"
 		}
 		sentences = append(sentences, fmt.Sprintf("The goal of %.10g%%%s is %s.", 100*best.Goal, of, goalVerdicts(all, best.Goal)))
 	}
@@ -188,7 +188,7 @@ func goalVerdicts(all []OneYear, goal float64) string {
 			}
 		}
 		if names != nil {
-			parts = append(parts, word+" with "+words.List(names, "and"))
+			parts = append(parts, word+words.Agree(len(names), " in variant ", " in variants ")+words.List(words.Quoted(names), "and"))
 		}
 	}
 	return strings.Join(parts, ", and ")
@@ -196,12 +196,12 @@ func goalVerdicts(all []OneYear, goal float64) string {
 
 func (p *Page) risks(y OneYear, unit string) {
 	r := y.Result
-	of := "of budget"
+	of := "of error budget"
 	if r.Goal == 0 {
 		of = "share"
 	}
 	share := func(bad float64) string { return shareOfBudget(r, bad) }
-	rows := []table.Row{{"", "times a year", unit + " a year", of}}
+	rows := []table.Row{{"failure mode", "times a year", columnTitle(unit), of}}
 	for _, row := range yearRows(r) {
 		var times, part string
 		if row.PerYear > 0 {
@@ -215,7 +215,7 @@ func (p *Page) risks(y OneYear, unit string) {
 	bad, omitted := totalMinutes(r)
 	rows = append(rows, table.Row{"all", "", bad, share(r.BadMinutes.Value)})
 	if y.answers != nil {
-		rows = append(rows, table.Row{"of it, not answered", "", minutes(y.answers.BadMinutes, budgetLeft(r, 0)...), share(y.answers.BadMinutes.Value)})
+		rows = append(rows, table.Row{"of which failed requests", "", minutes(y.answers.BadMinutes, budgetLeft(r, 0)...), share(y.answers.BadMinutes.Value)})
 	}
 	unseen := table.Row{neverSeen, "", "up to " + omitted, ""}
 	if r.OmittedIsCalm {
@@ -231,7 +231,7 @@ func rangeName(r year.Range) string { return strings.TrimPrefix(r.Path, "faults.
 
 // ranges prints what the ends of the ranges give.
 func (p *Page) ranges(y OneYear, unit string) {
-	rows := []table.Row{{"one guess at a time", unit + " a year", "goal"}}
+	rows := []table.Row{{"varying one range at a time", columnTitle(unit), "goal"}}
 	for _, r := range y.Ranges {
 		for _, end := range []year.Trial{r.Low, r.High} {
 			if end.BadMinutes != nil {
@@ -277,9 +277,9 @@ func yearNotes(y OneYear, all []OneYear, unit string) (notes []string) {
 		y.Years.Bad, y.Flips = 0, nil
 	}
 	if y.Goal > 0 && (y.Unknown.What != "" || y.NoAllClear != "") {
-		note("The budget is %s %s.", printedBudget(y.Budget, all), unit)
+		note("The error budget is %s %s a year.", printedBudget(y.Budget, all), unit)
 	} else if y.Goal > 0 {
-		note("The budget is %s %s. %g%% of the years stay within it.", printedBudget(y.Budget, all), unit, math.Floor(1000*y.Years.Meeting)/10)
+		note("The error budget is %s %s a year. %g%% of years stay within it.", printedBudget(y.Budget, all), unit, math.Floor(1000*y.Years.Meeting)/10)
 	}
 	if limits := budgetLeft(y.Result, 0); y.Years.Bad > 0 {
 		note("A typical year has %s %s. One year in 20 has more than %s.", rough(y.Years.Median, limits...), unit, rough(y.Years.Bad, limits...))
@@ -295,16 +295,16 @@ func yearNotes(y OneYear, all []OneYear, unit string) (notes []string) {
 	}
 	for _, f := range flips {
 		if at, now := rough(100*f.At), rough(100*f.Now); f.Input == "together" && at != now {
-			note("The goal would be %s if %s had together: %s%% instead of %s%%.", other, f.Fault, at, now)
+			note("The goal would be %s if fault %q had together: %s%% instead of %s%%.", other, f.Fault, at, now)
 		} else if at, now := rough(f.At), rough(f.Now); f.Input != "together" && at != now {
-			note("The goal would be %s if %s came about %s times a year instead of %s.", other, f.Fault, at, now)
+			note("The goal would be %s if %q occurred about %s times a year instead of %s.", other, f.Fault, at, now)
 		}
 	}
 	notes = slices.Concat(notes, ruleNotes(y), provocationNotes(y.Result))
 	undecided := y.Goal > 0 && !y.Met && !y.Missed && !y.Interrupted
 	if undecided && y.doubted() == nil && !y.adviceIsSaid() { // otherwise the first paragraph has the advice
-		note("%s", cmp.Or(y.Advice, "A larger --budget narrows the interval, and lowers what was never seen."))
+		note("%s", cmp.Or(y.Advice, "A larger --budget narrows the confidence interval, and lowers the allowance for unobserved failures."))
 	}
-	note("95%% intervals, from %s episodes. More: nines explain risks", words.Grouped(y.Episodes))
+	note("95%% confidence intervals, from %s trials. More: nines explain risks", words.Grouped(y.Episodes))
 	return notes
 }

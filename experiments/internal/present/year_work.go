@@ -9,7 +9,19 @@ import (
 	"nines/sim/words"
 )
 
-const badMinutes = "bad minutes"
+// The units in which a year is reported. Both are weighted by the share of requests affected.
+const (
+	badMinutes         = "minutes of downtime"
+	unfulfilledMinutes = "minutes of unfulfilled work" // also counts asynchronous work that does not complete
+)
+
+// columnTitle abbreviates a unit, so that a table fits into 80 columns.
+func columnTitle(unit string) string {
+	if unit == badMinutes {
+		return "downtime, min/year"
+	}
+	return "unfulfilled, min/year"
+}
 
 // differs tells whether the fulfilled work shows other numbers than the answers.
 func (y OneYear) differs() bool {
@@ -24,7 +36,7 @@ func judgedYears(all []OneYear) ([]OneYear, string) {
 		if y.differs() && !y.YieldOnly {
 			work := *y.Fulfilled
 			work.Met, work.Missed, work.Advice, work.Rules = y.Met, y.Missed, y.Advice, y.Rules
-			all[i].Result, all[i].Years, all[i].answers, unit = &work, y.FulfilledYears, y.Result, "unfulfilled minutes"
+			all[i].Result, all[i].Years, all[i].answers, unit = &work, y.FulfilledYears, y.Result, unfulfilledMinutes
 		}
 	}
 	return all, unit
@@ -34,9 +46,9 @@ func judgedYears(all []OneYear) ([]OneYear, string) {
 func (y OneYear) shares() string {
 	switch {
 	case y.differs():
-		return fmt.Sprintf("%s of a year's requests are answered in time, and %s are fulfilled", yearShare(y.Result, "Between"), yearShare(y.Fulfilled, "between"))
+		return fmt.Sprintf("%s of a year's requests succeed within the deadline, and %s are fulfilled (completed, including asynchronous work)", yearShare(y.Result, "Between"), yearShare(y.Fulfilled, "between"))
 	case y.BadMinutes.High == 0 && (y.Met || y.Goal == 0):
-		return fmt.Sprintf("No request failed in %s episodes", words.Grouped(y.Episodes))
+		return fmt.Sprintf("No request failed in %s trials", words.Grouped(y.Episodes))
 	}
 	return yearShare(y.Result, "Between") + " of a year's requests succeed"
 }
@@ -53,7 +65,7 @@ func (y OneYear) downtimeSoFar() string {
 	if len(r.Modes) == 0 || !mostlyUnobserved(r) || r.BadMinutes.Value <= 0 {
 		return ""
 	}
-	return fmt.Sprintf("What was tried costs about %s minutes of downtime a year. ", rough(r.BadMinutes.Value, budgetLeft(r, 0)...))
+	return fmt.Sprintf("The failure modes simulated so far cause about %s minutes of downtime a year. ", rough(r.BadMinutes.Value, budgetLeft(r, 0)...))
 }
 
 // yearShare prints an availability. Of a vague one it prints only the bounds, with what was never seen.
@@ -99,15 +111,12 @@ func (y OneYear) adviceIsSaid() bool { return y.NoAllClear != "" && y.doubted() 
 // ruleVerdicts returns a sentence for each rule that is not met, with a space after it.
 func ruleVerdicts(all []OneYear) (text string) {
 	for _, y := range all {
-		with := ""
-		if len(all) > 1 {
-			with = " with " + y.Variant
-		}
+		with := withVariant(y, all)
 		for _, r := range y.Rules {
 			if r.Missed && r.Share == nil && r.Mean == nil {
-				text += fmt.Sprintf("The rule %s is broken%s, in %s of %s episodes. ", r.Text, with, words.Grouped(r.Broken), words.Grouped(r.Episodes))
+				text += fmt.Sprintf("The invariant %s is broken in %s of %s trials%s. ", r.Text, words.Grouped(r.Broken), words.Grouped(r.Episodes), with)
 			} else if !r.Met {
-				text += fmt.Sprintf("The rule %s is %s%s. ", r.Text, goalWord(1, r.Met, r.Missed), with)
+				text += fmt.Sprintf("The expectation %s is %s%s. ", r.Text, goalWord(1, r.Met, r.Missed), with)
 			}
 		}
 	}
@@ -122,7 +131,7 @@ func ruleNotes(y OneYear) (notes []string) {
 		}
 		note := fmt.Sprintf("Acknowledged data is lost about %s times a year.", times)
 		if countsLostWork := y.answers != nil && len(y.Modes) > 0; !countsLostWork {
-			note += " The minutes do not count that."
+			note += " That is not counted as downtime."
 		}
 		notes = append(notes, note)
 	}
@@ -134,13 +143,13 @@ func ruleNotes(y OneYear) (notes []string) {
 		case r.Share != nil:
 			notes = append(notes, fmt.Sprintf("%s is %s, with %s.", r.Text, goalWord(1, r.Met, r.Missed), availability(*r.Share, limitOrNone(r.Limit)...)))
 		case r.Mean != nil:
-			notes = append(notes, fmt.Sprintf("%s is %s by the mean of the year.", r.Text, goalWord(1, r.Met, r.Missed)))
+			notes = append(notes, fmt.Sprintf("%s is %s by its yearly mean.", r.Text, goalWord(1, r.Met, r.Missed)))
 		case r.Met:
-			notes, held = append(notes, fmt.Sprintf("%s held in all %s episodes.", r.Text, words.Grouped(r.Episodes))), true
+			notes, held = append(notes, fmt.Sprintf("%s held in all %s trials.", r.Text, words.Grouped(r.Episodes))), true
 		}
 	}
 	if held && y.Losses == 0 && y.LossInterval != nil {
-		notes = append(notes, fmt.Sprintf("Up to %s losses a year could have gone unseen.", rough(y.LossInterval.High)))
+		notes = append(notes, fmt.Sprintf("The trials cannot rule out up to %s data losses a year.", rough(y.LossInterval.High)))
 	}
 	return notes
 }

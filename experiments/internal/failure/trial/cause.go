@@ -3,6 +3,7 @@ package trial
 import (
 	"fmt"
 	"slices"
+	"strconv"
 )
 
 // Cause is why some time was not simulated, or must still be; nil if there is none. It is one of the
@@ -49,38 +50,38 @@ const (
 )
 
 var causeTexts = [...]string{
-	WhyBacklog:        "the catching up after a backlog",
+	WhyBacklog:        "the time to drain a backlog",
 	youngWhy:          "the age of the values in a cache",
-	WhyBurst:          "the collapse that a chance burst of requests sets off",
-	skewWhy:           "the overload of machines on which lasting connections gather",
-	placedWhy:         "where earlier faults have left the lasting connections",
-	filledWhy:         "pools that grow until a server takes no more connections",
+	WhyBurst:          "an overload collapse triggered by a random burst of requests",
+	skewWhy:           "the overload of machines that accumulate long-lived connections",
+	placedWhy:         "the imbalance of long-lived connections after earlier faults",
+	filledWhy:         "pools that grow until a server reaches its connection limit",
 	orphanedWhy:       "connections of crashed machines that pile up at a server",
 	halfOpenWhy:       "calls that hang on half-open connections until somebody restarts their caller",
-	stalePoolWhy:      "the time until somebody restarts a pool that stays with a former primary",
-	WhyTooLong:        "episodes that are too long for the budget",
-	waitingWhy:        "what becomes of the work that waits",
-	WhyDeclined:       "work that gets a yes, because nearly all requests are declined",
-	WhyRemoteCollapse: "a collapse after a very rare meeting of faults",
-	coldWhy:           "the filling of a cache before the first fault",
-	unsettledWhy:      "what a limit, an autoscaler or a slow client does in the long run without any fault",
+	stalePoolWhy:      "the time until somebody restarts a pool that is still connected to a former primary",
+	WhyTooLong:        "trials that exceed the simulation limit",
+	waitingWhy:        "the outcome of work that is still queued",
+	WhyDeclined:       "accepted work, because nearly all requests are declined",
+	WhyRemoteCollapse: "an overload collapse after a very rare overlap of faults",
+	coldWhy:           "cache warm-up before the first fault",
+	unsettledWhy:      "the long-term, fault-free behaviour of a limiter, an autoscaler or a slow client",
 	calmPileUpWhy:     "requests that may pile up without any fault",
 	alertsWhy:         "the time until an alert pages",
 	falseAlertsWhy:    "alerts that can fire without any fault",
-	buildsUpWhy:       "what builds up for as long as a fault lasts",
-	refillWhy:         "a cache that fills again",
-	unsteadyWhy:       "a state that did not become steady",
-	afterChangeWhy:    "the requests after a change",
+	buildsUpWhy:       "effects that build up for as long as a fault lasts",
+	refillWhy:         "the refilling of a cache",
+	unsteadyWhy:       "a period that never reached a steady state",
+	afterChangeWhy:    "the requests just after a failure or repair",
 	stillFailingWhy:   "requests that still fail after a fault",
-	WhyUntried:        "rare faults and long repairs that got no episode",
+	WhyUntried:        "rare faults and long repairs that got no trial",
 	WhySoldOut:        "the time after the stock has run out",
-	stillUndoneWhy:    "work that is still not done after a fault",
+	stillUndoneWhy:    "asynchronous work that is still incomplete after a fault",
 	calmGrowthWhy:     "the growth of the backlog without any fault",
-	WhyNeverDrained:   "backlogs that may never be worked off between the faults",
-	WhyThin:           "the real load during failovers",
-	WhyUnprovoked:     "the recovery from a stall, which is too costly to try",
-	movingShareWhy:    "the time in which the share still grows or decays",
-	WhyErratic:        "the outages that chance sets off",
+	WhyNeverDrained:   "backlogs that may never drain between faults",
+	WhyThin:           "the full load during failovers",
+	WhyUnprovoked:     "the stress test for overload collapse, which exceeds the simulation limit",
+	movingShareWhy:    "the time in which the measure is still rising or falling",
+	WhyErratic:        "outages from randomly tripped probes, health checks or circuit breakers",
 }
 
 func (c plainCause) String() string { return causeTexts[c] }
@@ -95,20 +96,24 @@ type (
 )
 
 func (systems silenceOf) String() string {
-	return "the time of faults, because " + string(systems) + " does not say when it has settled"
+	return "the duration of faults, because " + string(systems) + " does not report when it reaches a steady state"
 }
 
-func (system pileUpIn) String() string { return "the requests that pile up in " + string(system) }
+func (system pileUpIn) String() string {
+	return "the requests that pile up in " + strconv.Quote(string(system))
+}
 
 func (fault harmOf) String() string {
-	return "the harm that " + string(fault) + " builds up over a year"
+	return "the impact that fault " + strconv.Quote(string(fault)) + " builds up over a year"
 }
 
 func (system collapseOf) String() string {
-	return "the whole length of faults during which " + string(system) + " can collapse"
+	return "the full duration of faults during which " + strconv.Quote(string(system)) + " can collapse"
 }
 
-func (system leakIn) String() string { return "the requests that hang in " + string(system) }
+func (system leakIn) String() string {
+	return "the requests that hang in " + strconv.Quote(string(system))
+}
 
 // CauseOf returns the cause that has a text, or else one without a remedy of its own.
 func CauseOf(text string) Cause {
@@ -124,21 +129,21 @@ func Remedy(why Cause) string {
 	case collapseOf:
 		why = WhyBurst
 	case leakIn:
-		return "Give each call a timeout, or pass the deadline on."
+		return "Give each call a timeout, or propagate the deadline."
 	}
 	switch why {
 	case WhyDeclined:
-		return "Give the system enough stock, so that those behind it get work."
+		return "Give the system enough stock, so that downstream systems get work."
 	case WhySoldOut:
-		return "Give the system the stock of a whole year, with all that is refilled in it."
+		return "Give the system a whole year's stock, including all restocking."
 	case WhyBurst:
-		return "Add capacity, or let the overload end by itself: a short queue, cancel, or a budget of retries."
+		return "Add capacity, or shed load with a short queue, cancellation (cancel) or a retry budget."
 	case WhyErratic:
 		return "Try a larger --budget, or let probes, health checks and circuit breakers count more failures before they act."
 	case stillUndoneWhy:
-		return "The backlog may never be worked off: see it with nines run, and try smaller batches or longer timeouts for the consumers."
+		return "The backlog may never drain: inspect it with nines run, and try smaller batches or longer timeouts for the consumers."
 	case filledWhy:
-		return "Make the pools fit connections.max together, or give them an idle time of at most 1m."
+		return "Keep the total size of the pools within connections.max, or give them an idle timeout of at most 1m."
 	case stalePoolWhy:
 		return "Give the pool a max-age, or reject-read-only: true."
 	case halfOpenWhy:
@@ -146,9 +151,9 @@ func Remedy(why Cause) string {
 	case orphanedWhy:
 		return "Shorten connections.keepalive, or leave more room below connections.max."
 	case skewWhy, placedWhy:
-		return "Give the pool a max-age of at most 30m. Without DNS, balance-per: request at the service does as well."
+		return "Give the pool a max-age of at most 30m. Without DNS, balance-per: request on the service also works."
 	case unsettledWhy:
-		return "A larger --budget waits longer for that. Or say with --watch how long it needs."
+		return "A larger --budget simulates for longer. Or set --watch to the time needed to reach a steady state."
 	}
 	return ""
 }

@@ -122,7 +122,7 @@ func (s *Stage) growthWorkMax() int64 {
 // tooLarge explains the error of a run that has reached a limit.
 func tooLarge(what string, err error) error {
 	if limit, ok := errors.AsType[*sim.LimitError](err); ok {
-		return refuse("an episode of %q is too large to simulate: it has more than %d %s. Lower the load and the capacity alike", what, limit.Max, limit.Limit)
+		return refuse("a trial of %q is too large to simulate: it has more than %d %s. Scale down load and capacity by the same factor", what, limit.Max, limit.Limit)
 	}
 	return err
 }

@@ -73,7 +73,7 @@ func (s *Stage) setStage() error {
 		s.remark(caveat.New(caveat.HarvestNotJudged, nil))
 	}
 	if s.rate == 0 {
-		return refuse("a year counts the requests of open loads that last for the whole run, and there is none; write one with open: 50/s")
+		return refuse("a yearly estimate needs an open-loop workload that lasts for the whole run, and there is none; add one with open: 50/s")
 	}
 	s.remarkOnUnreached()
 	s.remarkOnMix()

@@ -33,7 +33,7 @@ func (s *Stage) weigh() error {
 		room = float64(live * float64(s.Memory))
 	}
 	if most := min(experiments.OperationsMax, (room-fixed)/max(1, each)); least > most {
-		return refuse("an episode has about %.2g operations, and there is room for %.2g. Lower the load and the capacity alike, to %.0f requests a second or fewer",
+		return refuse("a trial has about %.2g operations, but memory has room for only %.2g. Scale down load and capacity by the same factor, to %.0f requests a second or fewer",
 			least, max(0, most), max(0, math.Floor(advised*s.rate*most/least)))
 	}
 	largest := fixed + float64(each*min(experiments.OperationsMax, max(least, operations(max(s.Work, WorkMin)/trialPart))))

@@ -28,15 +28,15 @@ func (s *Stage) findRisks() error {
 	const yearsMax = 10 // of a mean repair, so that long draws still fit into the 292 years of a run
 	for _, p := range s.Scenario.Systems {
 		if r, ok := p.Options.(experiments.Restless); ok && r.Restless() != "" {
-			return refuse("no time can be skipped in %s, because %s. Simulate all of it: use nines run, with measure: {to: 1y} and a thin load or none", p.Name, r.Restless())
+			return refuse("no time can be skipped in system %q, because %s. Simulate the whole year: use nines run, with measure: {to: 1y} and a reduced load or none", p.Name, r.Restless())
 		}
 	}
 	if !slices.ContainsFunc(s.Scenario.Faults, modes.IsRisk) {
 		if i := slices.IndexFunc(s.Scenario.Faults, func(f experiments.Fault) bool { return f.Off() && (f.Life != nil || f.Every != nil) }); i >= 0 {
-			return refuse("the fault %s is switched off, and no other has a rate, so there is nothing to add up over a year", s.Scenario.Faults[i].Name)
+			return refuse("the fault %q is switched off, and no other has a rate, so yearly downtime cannot be estimated", s.Scenario.Faults[i].Name)
 		}
-		return refuse("no fault has a rate, so there is nothing to add up over a year. Add --assume-rates for typical ones. " +
-			"Or give a fault life and repair, or every and for: {crash: each(db), life: exponential(90d), repair: exponential(1h)}")
+		return refuse("no fault has a rate, so yearly downtime cannot be estimated. Add --assume-rates for typical failure rates. " +
+			"Or give a fault the keys life (MTTF) and repair (MTTR), or every (period) and for (duration): {crash: each(db), life: exponential(90d), repair: exponential(1h)}")
 	}
 	w := s.staged.Build(sim.Options{})
 	defer w.Engine.Close()
@@ -49,7 +49,7 @@ func (s *Stage) findRisks() error {
 		switch {
 		case f.Off():
 		case !counts && f.IsAlways(s.Scenario.Window) && f.Kind.Gradual && f.Kind.Downs:
-			return refuse("the fault %s never ends, and its harm comes too late for an episode. Write what it does as a risk, "+
+			return refuse("the fault %q never ends, and its impact comes too late for a trial to observe. Model its effect as a fault with a failure rate, "+
 				"such as {kill: each(web), life: exponential(1d), repair: 5s}", f.Name)
 		case !counts && f.IsAlways(s.Scenario.Window):
 			if judge.HarmOutlook(f, 0).Counting {
@@ -61,13 +61,13 @@ func (s *Stage) findRisks() error {
 		case !counts:
 			s.remark(caveat.About(caveat.FaultWithoutRate, f.Name))
 		case !ends && !f.Kind.Instant || math.IsInf(length, 1):
-			return refuse("the fault %s never ends, or its mean length is infinite; a year has no number without repair, such as repair: exponential(1h)", f.Name)
+			return refuse("the fault %q never ends, or its mean duration is infinite; a yearly estimate needs a repair time, such as repair: exponential(1h)", f.Name)
 		case length/1e9 > yearsMax*seconds:
-			return refuse("the fault %s lasts for more than 10 years, which is too long for an episode", f.Name)
+			return refuse("the fault %q lasts for more than 10 years, which is too long for a trial", f.Name)
 		case detailed && (repaired.Repair().Serial || repaired.Repair().Delivery != nil):
-			return refuse("the repairs of %s wait for each other or for spares, and year cannot lay that out; nines run computes P(loss) for it", f.Name)
+			return refuse("the repairs of fault %q wait for each other or for spares, which nines year cannot model; nines run computes P(loss) for it", f.Name)
 		case f.Target.Rolling && f.Stagger == 0:
-			return refuse("the fault %s rolls over its machines only once; for a weekly release write every: 7d, stagger: 1m", f.Name)
+			return refuse("the fault %q rolls over its machines only once; for a weekly release write every: 7d, stagger: 1m", f.Name)
 		case f.Follows == "":
 			s.Risks = append(s.Risks, newRisk(f, w))
 		}
@@ -109,7 +109,7 @@ func (s *Stage) checkRisks() error {
 	const overlapMax = 100 // strikes of one schedule
 	for _, r := range s.Risks {
 		if length, _ := r.Length(); r.Every != nil && length > overlapMax*r.Every.Mean() {
-			return refuse("the fault %s strikes more than %d times before its first strike is over; make it shorter or rarer", r.Name, overlapMax)
+			return refuse("the fault %q occurs more than %d times before its first occurrence is over; make it shorter or rarer", r.Name, overlapMax)
 		}
 		if r.Target.Each && s.isOfPlaces(r.Target.Groups[0]) {
 			s.remark(caveat.About(caveat.IndependentFailures, r.Name))
@@ -124,7 +124,7 @@ func (s *Stage) checkRisks() error {
 			s.remark(caveat.About(caveat.LatentDamage, r.Name))
 		}
 		if !(r.PerYear > 0 && r.PerYear < math.Inf(1)) {
-			return refuse("the fault %s has no rate: it hits nobody, or the mean time between its strikes is zero or infinite", r.Name)
+			return refuse("the fault %q has no rate: it targets no machine, or the mean time between its occurrences is zero or infinite", r.Name)
 		}
 	}
 	return nil

@@ -36,9 +36,9 @@ const (
 
 // obstacleTexts go on from "It is unknown in 3 of the trials", and say what would decide the rule.
 var obstacleTexts = [...]string{
-	CutShort:     "which were too long for the budget. Try a larger --budget.",
-	TimerPending: "where a timer, such as a delivery limit or a retention, had not run out yet. Try a larger --budget, or nines run with the fault at its full length.",
-	SkippedTime:  "because it cannot be added up over time that they skip, whatever the budget. Use a goal on the yield or on a percentile, or nines run with the fault at its full length.",
+	CutShort:     "which exceeded the simulation limit. Try a larger --budget.",
+	TimerPending: "where a timer, such as a delivery limit or a retention, had not expired yet. Try a larger --budget, or nines run with the fault at its full length.",
+	SkippedTime:  "because it cannot be extrapolated over the time that trials skip, whatever the --budget. Use a goal on availability (yield) or on a percentile, or nines run with the fault at its full length.",
 	EndedEarly:   "which ended before its value could be seen. Try nines run with the fault at its full length.",
 }
 

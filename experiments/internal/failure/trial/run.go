@@ -143,10 +143,10 @@ func (r *Response) include(other Response, sign float64) {
 // NeverHeals returns the Refusal of a trial that has Collapsed.
 func (s *Stage) NeverHeals(mode string, e *Trial) error {
 	if s.unsettled {
-		return refuse("requests began to fail long after the warm-up, which was too short to show %s. Say with --watch how long that needs, or see it with nines run", unsettledWhy)
+		return refuse("requests began to fail long after the warm-up, which was too short to show %s. Set --watch to the time needed to reach a steady state, or inspect it with nines run", unsettledWhy)
 	}
 	counted := slices.IndexFunc(s.demands, func(d demand) bool { return d.counted })
-	return refuse("an episode of %q never heals: requests still failed %s after the fault was over. A year has no number without a repair. "+
-		"Say who steps in, with a fault such as {crash: %s, follows: %s, wait: 30m, for: 5s, if: failing}",
+	return refuse("a trial of %q never recovers: requests still failed %s after the fault was over. A yearly estimate needs every outage to end. "+
+		"Model a manual restart with a fault such as {crash: %s, follows: %s, wait: 30m, for: 5s, if: failing}",
 		mode, sim.FormatDuration(e.Collapsed.Round(time.Second)), s.staged.Loads[counted].Calls, e.Incidents[len(e.Incidents)-1].Risk.Name)
 }

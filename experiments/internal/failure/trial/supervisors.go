@@ -15,7 +15,7 @@ func (s *Stage) checkSupervisors(w *experiments.World) error {
 		for _, f := range s.Scenario.Faults {
 			restarts := f.Kind.Name == "kill" || f.Kind.Name == "pause" && p.Supervisor.HungAfter > 0
 			if restarts && !f.Off() && s.counts(&f) && rates.MayAim(w, f, p.Name) {
-				return refuse("the fault %s uses up the restarts of %s, and year cannot count them from one episode to the next. "+
+				return refuse("the fault %q uses up the restart attempts of system %q, and nines year cannot carry that count from one trial to the next. "+
 					"Remove supervisor.attempts for the best case, or supervisor for the worst", f.Name, p.Name)
 			}
 		}

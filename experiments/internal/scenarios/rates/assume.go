@@ -47,7 +47,7 @@ func AssumeInStudy(f *experiments.File, reg *experiments.Registry) (*experiments
 		for _, g := range points {
 			countsTwice := slices.ContainsFunc(gaps[i].Sites, func(site string) bool { return g.ratedSites[site] })
 			if countsTwice || !slices.Equal(g.Machines, gaps[i].Machines) {
-				return nil, errors.New("the points of the study differ in which parts lack a failure rate; write the rates as faults, or use nines find --assume-rates")
+				return nil, errors.New("the configurations of the study differ in which parts lack a failure rate; write the rates as faults, or use nines find --assume-rates")
 			}
 		}
 	}

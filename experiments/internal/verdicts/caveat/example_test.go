@@ -19,8 +19,8 @@ func Example() {
 	}
 	fmt.Println(rest[0].Code, rest[0].Parts, rest[0].Direction)
 	// Output:
-	// No load reaches redis, so no request depends on it here.
-	// Add the missing calls, or a load.
-	// orders and users differ from real PostgreSQL: Any standby is promoted.
+	// No load reaches "redis", so no request depends on it here.
+	// Add the missing calls, or a workload.
+	// "orders" and "users" differ from real PostgreSQL: Any standby is promoted.
 	// fault-without-rate [oops] optimistic
 }

@@ -19,11 +19,13 @@ var placeholder = regexp.MustCompile(`\{[^{}]+\}`)
 
 // fill replaces the placeholders of a template:
 //
-//	{parts}    a, b and c
-//	{few}      the same, but fewer of them
-//	{rules}    the parts with semicolons, because a rule may have commas
-//	{is|are}   the form that agrees with the number of parts
-//	{1}        the first value
+//	{parts}      a, b and c; for key paths and measures
+//	{names}      "a", "b" and "c"; for names that the user chose
+//	{few}        like {parts}, but at most fewNames of them
+//	{few names}  like {names}, but at most fewNames of them
+//	{rules}      the parts with semicolons, because an expectation may contain commas
+//	{is|are}     the form that agrees with the number of parts
+//	{1}          the first value
 func (c Caveat) fill(template string) string {
 	return placeholder.ReplaceAllStringFunc(template, func(braced string) string {
 		name := braced[1 : len(braced)-1]
@@ -31,10 +33,12 @@ func (c Caveat) fill(template string) string {
 			return words.Agree(len(c.Parts), one, several)
 		}
 		switch n, _ := strconv.Atoi(name); {
-		case name == "parts" && len(c.Parts) <= manyNames:
-			return words.List(c.Parts, "and")
 		case name == "parts":
-			return words.Some(c.Parts, manyNames)
+			return longList(c.Parts)
+		case name == "names":
+			return longList(words.Quoted(c.Parts))
+		case name == "few names":
+			return words.Some(words.Quoted(c.Parts), fewNames)
 		case name == "few":
 			return words.Some(c.Parts, fewNames)
 		case name == "rules":
@@ -44,6 +48,14 @@ func (c Caveat) fill(template string) string {
 		}
 		return braced // a stored caveat may lack a value
 	})
+}
+
+// longList joins up to manyNames names, and counts the rest.
+func longList(names []string) string {
+	if len(names) > manyNames {
+		return words.Some(names, manyNames)
+	}
+	return words.List(names, "and")
 }
 
 func (c Caveat) wording() wording {
@@ -67,7 +79,7 @@ func (c Caveat) statement() []string {
 	if c.Where == nil {
 		return []string{c.wording().Text}
 	}
-	return []string{"For " + words.Some(c.Where, fewNames) + ":", c.wording().Text}
+	return []string{"For " + words.Some(words.Quoted(c.Where), fewNames) + ":", c.wording().Text}
 }
 
 // String returns the statement and the remedy.
