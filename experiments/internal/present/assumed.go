@@ -9,7 +9,7 @@ import (
 
 // assumedNotes says which rates were assumed, in one sentence for all targets that share a rate.
 func assumedNotes(all []rates.Assumption) (notes []string) {
-	const targetsMax = 6
+	const targetsMax = 6 // keeps the note short; the JSON has all
 	for _, alike := range groupedBy(all, func(a rates.Assumption) string { return a.MTBF + " " + a.MTTR }) {
 		var targets []string
 		for _, a := range alike {
@@ -24,12 +24,14 @@ func assumedNotes(all []rates.Assumption) (notes []string) {
 	return notes
 }
 
-// assumedFlip says how far all assumed rates may be off until the verdict changes. The year must be
-// the judged one.
+// assumedFlip says by which factor all assumed failure rates must change to reverse the verdict. y must
+// come from judgedYears.
 func assumedFlip(y OneYear) []string {
 	const flipsAt = "The goal would be %s if all assumed failures occurred %s times as often."
+	applies := len(y.Assumed) > 0 && y.Goal != 0
+	isIncomplete := y.Unknown.What != "" || y.Interrupted
 	switch factor := y.AssumedFactor; {
-	case len(y.Assumed) == 0 || y.Goal == 0 || y.Unknown.What != "" || y.Interrupted:
+	case !applies || isIncomplete:
 	case factor > 1:
 		return []string{fmt.Sprintf(flipsAt, "missed", rough(factor, 1))}
 	case factor > 0:

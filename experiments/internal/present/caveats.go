@@ -14,14 +14,15 @@ import (
 // ranked joins the caveats of a scenario's file with those of its results.
 func ranked(lists ...caveat.List) caveat.List { return slices.Concat(lists...).Ranked() }
 
-// onlyOfRuns are the caveats of a file that are about its measured time, which year and spof do not use.
+// onlyOfRuns are the caveats about a scenario's measurement window, which year and spof do not use.
 var onlyOfRuns = []caveat.Code{caveat.MissedPeak, caveat.TooManyOperations}
 
-// WithoutWindow returns the caveats of a file, but for those about its measured time.
+// WithoutWindow returns the caveats of a file, except those about its measurement window.
 func WithoutWindow(file *experiments.File) caveat.List { return file.Caveats.Without(onlyOfRuns...) }
 
-// RemarksWithoutWindow does the same for the remarks of a file that has just been decoded. These begin
-// with what there is to say of recorded values and ranges, and end with the warnings of all other caveats.
+// RemarksWithoutWindow returns the warnings of a freshly decoded file, except those about its measurement
+// window. It relies on the order of file.Remarks: first the remarks on data files and ranges, then one
+// warning for each other caveat.
 func RemarksWithoutWindow(file *experiments.File) []string {
 	others := file.Caveats.Without(caveat.DoubtfulData)
 	ofInputs := file.Remarks[:len(file.Remarks)-len(others.Warnings())]
@@ -34,14 +35,15 @@ func firstParagraph(answer string, all caveat.List) string {
 	return leading.After(answer)
 }
 
-// laterCaveats are those that follow the table.
+// laterCaveats returns the texts of the caveats that are printed below the table.
 func laterCaveats(all caveat.List) []string {
 	_, rest := all.Split()
 	return rest.Strings()
 }
 
-// carryingFirst gives the first caveat to a figure whose title is an answer: to the title if the caveat
-// could overturn that, or else to the caption.
+// carryingFirst adds the most important caveat to a figure whose title states a verdict, and returns the
+// new title and caption. The caveat goes into the title if it could reverse the verdict, and otherwise
+// into the caption.
 func carryingFirst(all caveat.List, title, caption string) (string, string) {
 	if leading, _ := all.Split(); len(leading) > 0 {
 		return withFirstCaveat(title, all), caption
@@ -49,6 +51,7 @@ func carryingFirst(all caveat.List, title, caption string) (string, string) {
 	return title, withFirstCaveat(caption, all)
 }
 
+// withFirstCaveat appends the most important caveat, if any, without its remedy.
 func withFirstCaveat(text string, all caveat.List) string {
 	if len(all) == 0 {
 		return text

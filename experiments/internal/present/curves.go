@@ -13,7 +13,8 @@ import (
 	"nines/experiments/year"
 )
 
-// YearPoint is the year of one point of a study.
+// YearPoint is the yearly estimate of one configuration (point) of a study. Its Result is nil if there is
+// no estimate.
 type YearPoint struct {
 	OneYear
 	Coordinates report.Coordinates `json:"coordinates"`
@@ -21,7 +22,8 @@ type YearPoint struct {
 	Reference   *YearReference     `json:"reference,omitempty"`
 }
 
-// YearReference is what a reference of the scenario expects at a point. It decides nothing.
+// YearReference is the downtime that the scenario's reference formula predicts for a configuration. It is
+// shown for comparison, and affects no verdict.
 type YearReference struct {
 	Measure    string  `json:"measure"`
 	Source     string  `json:"source"`
@@ -34,7 +36,7 @@ type Curves struct {
 	Scenario string      `json:"scenario"`
 	Hash     string      `json:"scenarioHash"`
 	Seed     report.Seed `json:"seed"`
-	Axes     []CurveAxis `json:"axes"` // that tell points apart; the answer is about the first
+	Axes     []CurveAxis `json:"axes"` // the independent axes; the first is the x axis of the answer
 	Points   []YearPoint `json:"points"`
 	Results  string      `json:"results,omitempty"` // the folder; not in its own file
 
@@ -44,12 +46,14 @@ type Curves struct {
 // CurvesFile holds the Curves in their folder.
 const CurvesFile = "curves.json"
 
-// NewCurves puts the years of all points of a file together, with all that text and figures need of it.
+// NewCurves arranges the estimates of a study along its axes. It copies everything that text and figures
+// need from the file, so that a stored result can be shown without its scenario.
 func NewCurves(file *experiments.File, points []YearPoint) *Curves {
 	c := &Curves{Points: slices.Clone(points)}
 	scenarios := make(map[string]*experiments.Scenario)
 	for _, p := range file.Points {
-		scenarios[YearPoint{OneYear: OneYear{Variant: p.Variant}, Coordinates: report.NewCoordinates(p.Coordinates)}.key(file.Study.Axes)] = p.Scenario
+		point := YearPoint{OneYear: OneYear{Variant: p.Variant}, Coordinates: report.NewCoordinates(p.Coordinates)}
+		scenarios[point.key(file.Study.Axes)] = p.Scenario
 	}
 	for i, p := range points {
 		if s := scenarios[p.key(file.Study.Axes)]; s != nil {
@@ -68,7 +72,8 @@ func NewCurves(file *experiments.File, points []YearPoint) *Curves {
 	return c
 }
 
-// key is equal for the points of a variant that agree on some axes.
+// key returns a grouping key that is equal for configurations with the same variant and the same values on
+// the given axes.
 func (p YearPoint) key(axes []experiments.Axis) string {
 	key := p.Variant
 	for _, a := range axes {
@@ -77,12 +82,13 @@ func (p YearPoint) key(axes []experiments.Axis) string {
 	return key
 }
 
-// distinct counts the points that the variants and some axes tell apart.
+// distinct counts the different combinations of a variant and values on the given axes.
 func (c *Curves) distinct(axes ...experiments.Axis) int {
 	return len(groupedBy(c.Points, func(p YearPoint) string { return p.key(axes) }))
 }
 
-// freeAxes leaves out the axes that have one value, or move in lockstep with an earlier one.
+// freeAxes returns the axes that vary independently. It omits those that have one value or move in
+// lockstep with earlier axes.
 func (c *Curves) freeAxes(all []experiments.Axis) (free []experiments.Axis) {
 	for i, a := range all {
 		if c.distinct(all[:i+1]...) > c.distinct(all[:i]...) {
@@ -92,7 +98,7 @@ func (c *Curves) freeAxes(all []experiments.Axis) (free []experiments.Axis) {
 	return free
 }
 
-// groupedBy keeps the order in which the keys first occur.
+// groupedBy groups elements with equal keys, in the order in which the keys first occur.
 func groupedBy[T any](all []T, key func(T) string) (groups [][]T) {
 	index := make(map[string]int)
 	for _, one := range all {
@@ -105,12 +111,14 @@ func groupedBy[T any](all []T, key func(T) string) (groups [][]T) {
 	return groups
 }
 
-// isWhole tells whether a measure has a name, and is about all the time of a run.
+// isWhole reports whether measure is name(...) over the whole run, with no second argument such as "during
+// cut".
 func isWhole(measure, name string) bool {
 	return strings.HasPrefix(measure, name+"(") && !strings.Contains(measure, ",")
 }
 
-// referenceOf returns the first reference of the yield, or rather of the fulfilled share if that decides.
+// referenceOf returns the scenario's first reference formula for yield or fulfilled, or nil. It prefers
+// fulfilled if ofWork is set, and yield otherwise.
 func referenceOf(s *experiments.Scenario, ofWork bool) *YearReference {
 	names := []string{"yield", "fulfilled"}
 	if ofWork {
@@ -119,8 +127,9 @@ func referenceOf(s *experiments.Scenario, ofWork bool) *YearReference {
 	for _, name := range names {
 		for _, r := range s.References {
 			if isWhole(r.Measure, name) && r.Expected >= 0 {
-				// The last bits of a formula differ between processors.
-				return &YearReference{r.Measure, r.Source, stats.Round(math.Round((1-r.Expected)*1e13) / 1e13 * year.Minutes)}
+				// The last bits of a formula differ between processors, so keep 13 decimal places.
+				const scale = 1e13
+				return &YearReference{r.Measure, r.Source, stats.Round(math.Round((1-r.Expected)*scale) / scale * year.Minutes)}
 			}
 		}
 	}
@@ -134,11 +143,16 @@ func ReadCurves(folder Folder) (*Curves, error) {
 		return nil, err
 	}
 	for _, p := range c.Points {
-		if why := p.flaw(); why != "" && (p.Result != nil || p.Refused == "") {
+		isRefused := p.Result == nil && p.Refused != ""
+		if why := p.flaw(); why != "" && !isRefused {
 			return nil, damaged(CurvesFile, why)
 		}
 	}
-	if len(c.Axes) == 0 || slices.ContainsFunc(c.Axes, func(a CurveAxis) bool { return !a.fits(c.Points) || a.Path == "" && len(c.Axes) > 1 }) {
+	isInvalid := func(a CurveAxis) bool {
+		strayVariantAxis := a.Path == "" && len(c.Axes) > 1
+		return !a.fits(c.Points) || strayVariantAxis
+	}
+	if len(c.Axes) == 0 || slices.ContainsFunc(c.Axes, isInvalid) {
 		return nil, damaged(CurvesFile, "its axes do not fit its points")
 	}
 	if c.RankedCaveats == nil {
@@ -149,10 +163,12 @@ func ReadCurves(folder Folder) (*Curves, error) {
 
 // Only returns the curves of one variant. They have no points if there is none of that name.
 func (c *Curves) Only(variant string) *Curves {
-	only, index := *c, map[int]int{-1: -1}
+	only := *c
+	index := map[int]int{-1: -1} // from c.Points to only.Points; -1 means absent
 	only.Points, only.Axes = nil, slices.Clone(c.Axes)
 	for i, p := range c.Points {
-		if index[i] = -1; p.Variant == variant {
+		index[i] = -1
+		if p.Variant == variant {
 			index[i], only.Points = len(only.Points), append(only.Points, p)
 		}
 	}
@@ -175,31 +191,34 @@ func (c *Curves) Only(variant string) *Curves {
 	return &only
 }
 
-// standing is how a point does against its goal and its rules together, the best first.
+// standing is a configuration's combined verdict on its goal and its expectations, from best to worst.
 type standing int
 
 const (
-	standsMet standing = iota
-	standsMetIfSeen
+	standsMet       standing = iota
+	standsMetIfSeen          // undecided only because of the allowance for unobserved failures
 	standsUndecided
 	standsMissed
 )
 
+// standings are values in nines.csv and map.csv. Scripts may match them, so they must not change.
 var standings = [...]string{"met", "met apart from what was never seen", "undecided", "missed"}
 
 func (p YearPoint) standing() standing {
+	intervalExceeds := max(p.BadMinutes.High, p.bad().High) > p.Budget
+	hasOpenExpectation := slices.ContainsFunc(p.Rules, func(r year.Rule) bool { return !r.Met })
 	switch missed, undecided := p.Verdict(); {
 	case missed:
 		return standsMissed
 	case !undecided:
 		return standsMet
-	case p.Interrupted, p.NoAllClear != "", max(p.BadMinutes.High, p.bad().High) > p.Budget, slices.ContainsFunc(p.Rules, func(r year.Rule) bool { return !r.Met }):
+	case p.Interrupted, p.NoAllClear != "", intervalExceeds, hasOpenExpectation:
 		return standsUndecided
 	}
 	return standsMetIfSeen
 }
 
-// bad returns the minutes that decide the goal. They are NaN where there is no estimate.
+// bad returns the yearly minutes that are compared with the error budget, or NaN if there is no estimate.
 func (p YearPoint) bad() year.Estimate {
 	if p.Result == nil {
 		return year.Estimate{Value: math.NaN(), Low: math.NaN(), High: math.NaN()}
@@ -207,24 +226,29 @@ func (p YearPoint) bad() year.Estimate {
 	return p.Judged().BadMinutes
 }
 
-// reaches tells whether the estimate is within the budget. That is less than a goal that is met.
+// reaches reports whether the point estimate is within the error budget. That is weaker than "met", which
+// also needs the upper bound to be.
 func (p YearPoint) reaches() bool {
-	return p.estimated() && !p.cannotPass() && p.Goal > 0 && !p.Missed && p.bad().Value <= p.Budget
+	couldMeet := p.estimated() && !p.cannotPass() && p.Goal > 0 && !p.Missed
+	return couldMeet && p.bad().Value <= p.Budget
 }
 
-// cannotPass tells whether no numbers could show the goal to be met.
+// cannotPass reports whether "met" is ruled out whatever the numbers are, because the architecture is not
+// modelled or calls may be missing.
 func (p YearPoint) cannotPass() bool { return p.Unmodelled() || p.NoAllClear != "" }
 
-// onlyBounded tells whether the episodes may have missed the largest risk. That counts as 0 in the
-// estimate, so only the interval is shown.
+// onlyBounded reports whether the trials may have missed the largest cause of downtime. The estimate
+// counts such a cause as 0, so only the confidence interval is shown.
 func (p YearPoint) onlyBounded() bool {
 	const fiveNines = 1e-5 * year.Minutes // less downtime hardly matters, even without a goal
 	return p.Result != nil && mostlyUnobserved(p.Judged()) && p.bad().High > cmp.Or(p.Budget, fiveNines)
 }
 
+// estimated reports whether the configuration has a point estimate that is fit to show.
 func (p YearPoint) estimated() bool { return p.Result != nil && !p.onlyBounded() }
 
-// unit names the minutes that decide.
+// unit returns the unit of the whole sweep: unfulfilled work if that decides the goal of any
+// configuration, and otherwise downtime.
 func (c *Curves) unit() string {
 	if slices.ContainsFunc(c.Points, func(p YearPoint) bool { return p.Result != nil && p.differs() && !p.YieldOnly }) {
 		return unfulfilledMinutes

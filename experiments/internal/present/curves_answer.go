@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"nines/experiments/report"
 	"nines/experiments/stats"
@@ -18,10 +19,11 @@ type curve struct {
 	CurveLine
 	axis   CurveAxis
 	points []YearPoint // one for each value
-	known  []YearPoint // those with an estimate
+	known  []YearPoint // those with a Result
 	goal   float64     // 0: the points have none, or different ones
 }
 
+// curves resolves the stored lines of an axis into their configurations.
 func (c *Curves) curves(a CurveAxis) (all []curve) {
 	for _, l := range a.Lines {
 		v := curve{CurveLine: l, axis: a, points: c.on(l)}
@@ -34,13 +36,16 @@ func (c *Curves) curves(a CurveAxis) (all []curve) {
 	return all
 }
 
+// some reports whether any configuration with a result satisfies is.
 func (v curve) some(is func(YearPoint) bool) bool { return slices.ContainsFunc(v.known, is) }
 
+// all reports whether every configuration with a result satisfies is.
 func (v curve) all(is func(YearPoint) bool) bool {
 	return !v.some(func(p YearPoint) bool { return !is(p) })
 }
 
-// byInterest puts the lines first that cross the goal, and then those that reach it.
+// byInterest orders lines for display: those that cross the goal, then those that reach it, then others
+// with a result, then the rest.
 func byInterest(a, b curve) int {
 	rank := func(v curve) int {
 		return slices.Index([]bool{v.Crossings != nil, v.some(YearPoint.reaches), len(v.known) > 0, true}, true)
@@ -48,8 +53,11 @@ func byInterest(a, b curve) int {
 	return rank(a) - rank(b)
 }
 
-// where names the values at which the points have some property.
+// where lists the axis values whose configurations satisfy is. Three or more consecutive values become a
+// range, such as "3 days to 30 days".
 func (v curve) where(is func(YearPoint) bool) string {
+	const partsMax = 6 // keeps the sentence readable
+	canAbbreviate := v.axis.Places != nil && (!v.axis.counts() || v.axis.isConsecutive())
 	has := func(k int) bool { return k < len(v.points) && v.points[k].Result != nil && is(v.points[k]) }
 	var parts []string
 	for k := 0; k < len(v.points); k++ {
@@ -57,7 +65,7 @@ func (v curve) where(is func(YearPoint) bool) string {
 			continue
 		}
 		part := v.axis.value(k)
-		if v.axis.Places != nil && has(k+1) && has(k+2) && (!v.axis.counts() || v.axis.Places[len(v.points)-1]-v.axis.Places[0] < float64(len(v.points))) {
+		if startsRange := has(k+1) && has(k+2); canAbbreviate && startsRange {
 			for has(k + 1) {
 				k++
 			}
@@ -65,7 +73,7 @@ func (v curve) where(is func(YearPoint) bool) string {
 		}
 		parts = append(parts, part)
 	}
-	return few(parts, 6)
+	return few(parts, partsMax)
 }
 
 // quotedOr returns the name of a line in quotes. A study with a single line gives it no name.
@@ -76,6 +84,7 @@ func quotedOr(name, unnamed string) string {
 	return strconv.Quote(name)
 }
 
+// few joins up to most names, and counts the rest.
 func few(names []string, most int) string {
 	if len(names) > most {
 		return words.Some(names, most)
@@ -85,109 +94,127 @@ func few(names []string, most int) string {
 
 // answer says where a line reaches its goal, and how sure that is.
 func (v curve) answer(unit string) string {
-	first, doubt := v.sentences(unit)
-	return first + "." + doubt
+	first, uncertainty := v.sentences(unit)
+	return first + "." + uncertainty
 }
 
-// sentences returns the first sentence of the answer without its full stop, and the others with a space before each.
+// sentences returns the answer for a line in two pieces. first has no full stop, so that it can be a
+// figure's title. others has the qualifications, each with a leading space.
 func (v curve) sentences(unit string) (first, others string) {
 	who, goal, path := quotedOr(v.Name, "The design"), fmt.Sprintf("%.10g%%", 100*v.goal), report.ShortPath(v.axis.Path)
+	hasUnknowns := v.some(YearPoint.onlyBounded) || v.some(YearPoint.cannotPass)
 	switch {
 	case len(v.known) == 0:
 		return who + " has no estimate", ""
 	case v.goal == 0:
-		return who + v.extremes(unit) + v.but(), ""
+		return who + v.extremes(unit) + v.shortcomingsClause(), ""
 	case v.all(func(p YearPoint) bool { return p.Missed }):
-		return fmt.Sprintf("%s misses %s at %s %s%s", who, goal, path, v.where(func(YearPoint) bool { return true }), v.but()), ""
-	case !v.some(YearPoint.reaches) && v.some(YearPoint.onlyBounded), !v.some(YearPoint.reaches) && v.some(YearPoint.cannotPass):
-		return fmt.Sprintf("Whether %s reaches %s is undecided at %s %s%s", quotedOr(v.Name, "the design"), goal, path, v.where(func(p YearPoint) bool { return !p.Missed }), v.but()), ""
+		return fmt.Sprintf("%s misses %s at %s %s%s", who, goal, path, v.where(func(YearPoint) bool { return true }), v.shortcomingsClause()), ""
+	case !v.some(YearPoint.reaches) && hasUnknowns:
+		return fmt.Sprintf("Whether %s reaches %s is undecided at %s %s%s", quotedOr(v.Name, "the design"), goal, path, v.where(func(p YearPoint) bool { return !p.Missed }), v.shortcomingsClause()), ""
 	case !v.some(YearPoint.reaches):
-		return fmt.Sprintf("%s is estimated to miss %s%s", who, goal, v.but()),
+		return fmt.Sprintf("%s is estimated to miss %s%s", who, goal, v.shortcomingsClause()),
 			fmt.Sprintf(" That is undecided at %s %s.", path, v.where(func(p YearPoint) bool { return !p.Missed }))
 	}
 	isWide := func(p YearPoint) bool { return p.reaches() && p.bad().High > p.Budget }
-	verb, condition, doubt := "reaches", "at "+path+" "+v.where(YearPoint.reaches), ""
-	if !v.all(YearPoint.reaches) && !v.some(YearPoint.onlyBounded) && !v.some(YearPoint.cannotPass) {
+	verb, condition, uncertainty := "reaches", "at "+path+" "+v.where(YearPoint.reaches), ""
+	if !v.all(YearPoint.reaches) && !hasUnknowns {
 		condition = "only " + condition
 	}
 	if v.hasThreshold() {
-		if condition, doubt = v.axis.threshold(v.Crossings[0]); v.Crossings[0].loose() {
+		if condition, uncertainty = v.axis.threshold(v.Crossings[0]); v.Crossings[0].loose() {
 			verb = "may reach"
 		}
 	} else if v.some(isWide) {
-		verb, doubt = "may reach", " The confidence interval includes a miss at "+v.where(isWide)+"."
+		verb, uncertainty = "may reach", " The confidence interval includes a miss at "+v.where(isWide)+"."
 	}
 	if v.axis.With != nil {
 		condition += ", with " + words.List(v.axis.With, "and") + " in lockstep"
 	}
-	isMet := func(p YearPoint) bool { return p.Met }
-	switch {
-	case v.some(func(p YearPoint) bool { return p.Met && p.standing() != 0 }):
-		doubt += " Downtime alone is within the error budget at " + v.where(isMet) + "."
-	case v.all(func(p YearPoint) bool { return p.Met || !p.reaches() }):
-		if v.hasThreshold() && !v.axis.counts() { // the crossing itself has no verdict
-			doubt += " The goal is met at " + v.where(isMet) + "."
-		}
-	case v.some(isMet):
-		doubt += " Allowing for unobserved failures, the goal is met only at " + v.where(isMet) + "."
-	case v.some(func(p YearPoint) bool { missed, _ := p.Verdict(); return !missed }):
-		doubt += " Allowing for unobserved failures, that is undecided."
-	}
+	uncertainty += v.whereMet()
 	if v.some(YearPoint.onlyBounded) {
-		doubt += " Too little was simulated for an estimate at " + v.where(YearPoint.onlyBounded) + "."
+		uncertainty += " Too little was simulated for an estimate at " + v.where(YearPoint.onlyBounded) + "."
 	}
-	return fmt.Sprintf("%s %s %s %s%s", who, verb, goal, condition, v.but()), doubt
+	return fmt.Sprintf("%s %s %s %s%s", who, verb, goal, condition, v.shortcomingsClause()), uncertainty
 }
 
-// loose tells whether the interval is sure of the goal only far from a crossing, or nowhere.
+// whereMet returns a sentence, with a leading space, on where the goal is met rather than only reached
+// by the estimate. It is empty if the first sentence of the answer already implies that.
+func (v curve) whereMet() string {
+	isMet := func(p YearPoint) bool { return p.Met }
+	switch {
+	case v.some(func(p YearPoint) bool { return p.Met && p.standing() != standsMet }):
+		return " Downtime alone is within the error budget at " + v.where(isMet) + "."
+	case v.all(func(p YearPoint) bool { return p.Met || !p.reaches() }):
+		if v.hasThreshold() && !v.axis.counts() { // the crossing itself has no verdict
+			return " The goal is met at " + v.where(isMet) + "."
+		}
+	case v.some(isMet):
+		return " Allowing for unobserved failures, the goal is met only at " + v.where(isMet) + "."
+	case v.some(func(p YearPoint) bool { missed, _ := p.Verdict(); return !missed }):
+		return " Allowing for unobserved failures, that is undecided."
+	}
+	return ""
+}
+
+// loose reports whether a threshold is too uncertain to say "reaches": the whole confidence interval is
+// within the error budget only far from it, or nowhere.
 func (x Crossing) loose() bool {
+	const distanceMax = 0.25 // heuristic, relative to the threshold
 	sure := x.Low
 	if x.ReachedAbove {
 		sure = x.High
 	}
-	return sure == nil || math.Abs(*sure-x.Value) > math.Abs(x.Value)/4
+	return sure == nil || math.Abs(*sure-x.Value) > distanceMax*math.Abs(x.Value)
 }
 
 // hasThreshold tells whether the goal is reached at all values on one side of a crossing, and at no other.
 func (v curve) hasThreshold() bool {
+	if len(v.Crossings) != 1 {
+		return false
+	}
+	x := v.Crossings[0]
 	for k, p := range v.points {
-		if len(v.Crossings) != 1 || p.reaches() != (k > v.Crossings[0].After == v.Crossings[0].ReachedAbove) {
+		onReachingSide := (k > x.After) == x.ReachedAbove
+		if p.reaches() != onReachingSide {
 			return false
 		}
 	}
 	return true
 }
 
-// but adds to a sentence what the minutes do not show.
-func (v curve) but() string {
-	if faults := v.faults(); faults != nil {
-		return "; it " + words.List(faults, "and")
+// shortcomingsClause returns the line's shortcomings as a clause to append to a sentence, or "".
+func (v curve) shortcomingsClause() string {
+	if shortcomings := v.shortcomings(); shortcomings != nil {
+		return "; it " + words.List(shortcomings, "and")
 	}
 	return ""
 }
 
-// faults returns that as predicates, such as "loses acknowledged data".
-func (v curve) faults() (faults []string) {
+// shortcomings lists the problems of a line that its downtime does not show, as verb phrases such as "loses
+// acknowledged data".
+func (v curve) shortcomings() (shortcomings []string) {
 	for _, p := range v.known {
 		for _, r := range p.Rules {
 			if r.Missed {
-				faults = words.Once(faults, "violates "+r.Text)
+				shortcomings = words.Once(shortcomings, "violates "+r.Text)
 			}
 		}
 	}
-	if faults == nil && v.some(func(p YearPoint) bool { return p.Losses > 0 }) {
-		faults = append(faults, "loses acknowledged data")
+	if shortcomings == nil && v.some(func(p YearPoint) bool { return p.Losses > 0 }) {
+		shortcomings = append(shortcomings, "loses acknowledged data")
 	}
 	if v.some(func(p YearPoint) bool { return p.YieldOnly && p.differs() }) {
-		faults = append(faults, "leaves some accepted work incomplete")
+		shortcomings = append(shortcomings, "leaves some accepted work incomplete")
 	}
 	if slices.ContainsFunc(v.points, func(p YearPoint) bool { return p.Refused != "" }) {
-		faults = append(faults, "has no estimate at some values")
+		shortcomings = append(shortcomings, "has no estimate at some values")
 	}
-	return faults
+	return shortcomings
 }
 
-// extremes tells of the worst and the best point of a line without a goal.
+// extremes returns a verb phrase, with a leading space, on the worst and the best configuration of a line
+// that has no goal.
 func (v curve) extremes(unit string) string {
 	order := func(a, b YearPoint) int { return cmp.Compare(a.bad().Value, b.bad().Value) }
 	at := func(p YearPoint) string {
@@ -195,7 +222,8 @@ func (v curve) extremes(unit string) string {
 	}
 	worst, best, verb := slices.MaxFunc(v.known, order), slices.MinFunc(v.known, order), "serves"
 	for _, p := range v.known { // equal estimates share a sentence, which needs the widest interval
-		if order(p, worst) == 0 && p.bad().High > worst.bad().High && len(p.Modes) > 0 {
+		isWiderTie := order(p, worst) == 0 && p.bad().High > worst.bad().High
+		if isWiderTie && len(p.Modes) > 0 { // old folders keep the numbers that they printed
 			worst = p
 		}
 	}
@@ -209,7 +237,8 @@ func (v curve) extremes(unit string) string {
 	return text
 }
 
-// printedShare includes what was never seen only if the figure does, so that the lines can be compared.
+// printedShare formats the availability of a configuration. It allows for unobserved failures only if the
+// figure does, so that text and figure agree.
 func (p YearPoint) printedShare() string {
 	if p.needsUnseen() {
 		return yearShare(p.Judged(), "between")
@@ -217,7 +246,9 @@ func (p YearPoint) printedShare() string {
 	return availability(p.Judged().Availability)
 }
 
-// threshold returns a crossing as a condition, rounded to the safe side, and a sentence on its interval.
+// threshold words a crossing as a condition, such as "if a repair takes at most 2 hours", rounded towards
+// the side that reaches the goal. It also returns a sentence on the confidence interval, with a leading
+// space.
 func (a CurveAxis) threshold(x Crossing) (condition, interval string) {
 	gap := a.Places[x.After+1] - a.Places[x.After]
 	condition = "if " + a.Subject + " at most " + a.say(x.Value, gap, math.Floor)
@@ -228,7 +259,7 @@ func (a CurveAxis) threshold(x Crossing) (condition, interval string) {
 	if slices.ContainsFunc(a.Values, isDistribution) {
 		condition += " on average"
 	}
-	if n := len(a.Places); !a.interpolates() && (!a.counts() || a.Places[n-1]-a.Places[0] >= float64(n)) {
+	if !a.interpolates() && !a.isConsecutive() {
 		condition += ", among the values tried"
 	}
 	switch {
@@ -248,7 +279,8 @@ func (a CurveAxis) threshold(x Crossing) (condition, interval string) {
 	return condition, " The 95% confidence interval of this threshold is " + interval + "."
 }
 
-// value names a value of the axis: as a time if it is one, and else as it was written.
+// value formats the k-th value of the axis: durations in a readable unit, and anything else as the
+// scenario wrote it.
 func (a CurveAxis) value(k int) string {
 	if a.Places == nil || a.Unit != "ns" {
 		return a.Values[k]
@@ -260,16 +292,21 @@ func (a CurveAxis) value(k int) string {
 	return a.say(a.Places[k], gap, math.Round)
 }
 
+// spokenTimes are the units for durations in sentences, in ascending order, with their sizes in
+// nanoseconds.
 var spokenTimes = []struct {
 	name string
 	size float64
 }{{"µs", 1e3}, {"ms", 1e6}, {"s", 1e9}, {"min", 60e9}, {"hour", 3600e9}, {"day", 86400e9}, {"year", 365 * 86400e9}}
 
-// say prints a place with two digits, or with two of a gap that must stay visible.
+// say formats position x on the axis with two significant digits, or more if needed to resolve gap, the
+// distance to a neighbouring value. round chooses the direction of rounding.
 func (a CurveAxis) say(x, gap float64, round func(float64) float64) string {
 	unit, size := a.Unit, 1.0
 	for _, u := range spokenTimes {
-		if a.Unit == "ns" && (math.Abs(x) >= 2*u.size || stats.Round(x/u.size) == 1 || x == 0 && u.name == "s") {
+		// This gives "1 hour", "90 min", "2 hours" and "0 s".
+		readsWell := math.Abs(x) >= 2*u.size || stats.Round(x/u.size) == 1 || x == 0 && u.name == "s"
+		if a.Unit == "ns" && readsWell {
 			unit, size = u.name, u.size
 		}
 	}
@@ -278,7 +315,7 @@ func (a CurveAxis) say(x, gap float64, round func(float64) float64) string {
 	switch {
 	case unit == "" || unit == "%":
 		return number + unit
-	case size > 60e9 && number != "1":
+	case size > float64(time.Minute) && number != "1": // the larger units are words, with a plural
 		unit += "s"
 	}
 	return number + " " + unit

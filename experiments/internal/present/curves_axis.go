@@ -18,7 +18,7 @@ type CurveAxis struct {
 	Path        string       `json:"path"` // empty: the study has no axis, and the values are its variants
 	Label       string       `json:"label"`
 	Values      []string     `json:"values"`           // as they were written, in the order of their places
-	Places      []float64    `json:"places,omitempty"` // rising, distributions by their means; nil: the values have no order
+	Places      []float64    `json:"places,omitempty"` // ascending numeric positions (the mean of a distribution); nil for categories
 	Unit        string       `json:"unit,omitempty"`
 	Logarithmic bool         `json:"logarithmic,omitempty"`
 	Subject     string       `json:"subject,omitempty"` // begins a condition: "the MTTF of a machine is"
@@ -27,7 +27,7 @@ type CurveAxis struct {
 	Lines       []CurveLine  `json:"lines"`
 }
 
-// CurveLabels are the words of the scenario's own figure against an axis.
+// CurveLabels are the title and labels from the scenario's own figure for an axis.
 type CurveLabels struct {
 	Title   string            `json:"title,omitempty"`
 	X       string            `json:"x,omitempty"`
@@ -43,17 +43,19 @@ type CurveLine struct {
 	Crossings []Crossing `json:"crossings,omitempty"`
 }
 
-// Crossing is where the estimate passes the goal. Low and High are where the ends of its interval
-// do. They are nil if that is not among the values that were tried.
+// Crossing is the axis value at which the estimated downtime equals the error budget. Low and High bound
+// it: they are where the ends of the confidence interval cross. Each is nil if it lies outside the values
+// tried.
 type Crossing struct {
 	Value        float64  `json:"value"`
 	Low          *float64 `json:"low"`
 	High         *float64 `json:"high"`
-	After        int      `json:"after"` // the index of the value below it
-	ReachedAbove bool     `json:"reachedAbove"`
+	After        int      `json:"after"`        // the index of the value below it
+	ReachedAbove bool     `json:"reachedAbove"` // higher values reach the goal, and lower ones do not
 }
 
-// along lays the points along an axis, with a line for each variant and value of the others.
+// along arranges the configurations along the axis of, with one line for each combination of a variant and
+// values of the other axes.
 func (c *Curves) along(file *experiments.File, of experiments.Axis, others []experiments.Axis) CurveAxis {
 	axis, place := figures.Along(of)
 	label, unit, _ := strings.Cut(axis.Label, ", ")
@@ -66,7 +68,8 @@ func (c *Curves) along(file *experiments.File, of experiments.Axis, others []exp
 		}
 	}
 	for _, other := range file.Study.Axes {
-		if other.Path != a.Path && c.distinct(other) > c.distinct() && c.distinct(of, other) == c.distinct(of) {
+		inLockstep := other.Path != a.Path && c.distinct(other) > c.distinct() && c.distinct(of, other) == c.distinct(of)
+		if inLockstep {
 			a.With = append(a.With, other.Path)
 		}
 	}
@@ -90,6 +93,7 @@ func (c *Curves) variantAxis(file *experiments.File) CurveAxis {
 	return a
 }
 
+// indices returns 0, 1, ..., n-1.
 func indices(n int) (all []int) {
 	for i := range n {
 		all = append(all, i)
@@ -109,7 +113,8 @@ func (p YearPoint) name(axes []experiments.Axis) string {
 	return p.Variant + " (" + strings.Join(parts, ", ") + ")"
 }
 
-// on returns a point for each value of a line's axis. It is empty where the study has none.
+// on returns the configuration at each axis value of a line, or a zero YearPoint where the study skips
+// that value.
 func (c *Curves) on(l CurveLine) []YearPoint {
 	points := make([]YearPoint, len(l.Points))
 	for k, i := range l.Points {
@@ -120,18 +125,24 @@ func (c *Curves) on(l CurveLine) []YearPoint {
 	return points
 }
 
+// labelsOf returns the labels of the first figure that the scenario itself defines for availability
+// against the axis path, or nil.
 func labelsOf(file *experiments.File, path string) *CurveLabels {
+	if len(file.Figures) == 0 || file.Tree.Get("figures") == nil { // default figures do not count
+		return nil
+	}
 	for _, f := range file.Figures {
 		isCurve := f.Kind == experiments.FigureCurve || f.Kind == experiments.FigureNines
 		isShare := slices.ContainsFunc(f.Y, func(y string) bool { return isWhole(y, "yield") || isWhole(y, "fulfilled") })
-		if isCurve && isShare && f.X == path && file.Tree.Get("figures") != nil {
+		if plotsAvailability := isCurve && isShare; plotsAvailability && f.X == path {
 			return &CurveLabels{f.Title, f.Labels.X, f.Labels.Y, f.Labels.Names, f.Labels.Caption}
 		}
 	}
 	return nil
 }
 
-// subjectOf names the fault only if the sentence could be about another one.
+// subjectOf returns the words that begin a condition on the axis path, such as "a repair takes". It names
+// the fault only if another fault could be meant.
 func subjectOf(file *experiments.File, path string) string {
 	steps, s := strings.Split(path, "."), file.Points[0].Scenario
 	general := report.ShortPath(path) + " is"
@@ -145,7 +156,8 @@ func subjectOf(file *experiments.File, path string) string {
 		"every":  "the time between occurrences of " + fault + " is",
 		"for":    fault + " lasts",
 	}
-	if !slices.ContainsFunc(s.Faults, func(f experiments.Fault) bool { return f.Name != name && (f.Life != nil || f.Mend != nil) }) {
+	couldBeMeant := func(f experiments.Fault) bool { return f.Name != name && (f.Life != nil || f.Mend != nil) }
+	if !slices.ContainsFunc(s.Faults, couldBeMeant) {
 		subjects["repair"] = "a repair takes"
 		crash := s.Resolved.Get("faults").Get(name).Get("crash")
 		if crash != nil && slices.ContainsFunc(s.Systems, func(p experiments.Placed) bool { return crash.Text == "each("+p.Name+")" }) {
@@ -155,31 +167,73 @@ func subjectOf(file *experiments.File, path string) string {
 	return cmp.Or(subjects[steps[2]], general)
 }
 
-// counts tells whether the values are whole things. Nothing is interpolated between those, because
-// four replicas do not lie between three and five.
+// counts reports whether the values are unitless integers, such as numbers of replicas. These are not
+// interpolated, because the availability of four replicas does not lie between that of three and five.
 func (a CurveAxis) counts() bool {
 	return a.Unit == "" && !slices.ContainsFunc(a.Places, func(x float64) bool { return x != math.Trunc(x) })
 }
 
-// rank is lowest for the axis that suits an answer best.
+// rank orders the axes by how well they suit the x axis: one that the scenario plots, then continuous
+// ones, then counts, then categories.
 func (a CurveAxis) rank() int {
 	return slices.Index([]bool{a.Labels != nil, !a.counts(), a.Places != nil, true}, true)
 }
 
-// fits tells whether a stored axis can be one of some points.
+// isConsecutive reports whether the values are counts with none skipped, such as 3, 4, 5.
+// The axis must have Places.
+func (a CurveAxis) isConsecutive() bool {
+	n := len(a.Places)
+	return a.counts() && a.Places[n-1]-a.Places[0] < float64(n)
+}
+
+// fits reports whether a stored axis is consistent with the stored configurations. Text and figures
+// index both without further checks.
 func (a CurveAxis) fits(points []YearPoint) bool {
-	ok := len(a.Lines) > 0 && len(a.Values) > 0 && (a.Places == nil || len(a.Places) == len(a.Values))
-	for k, x := range a.Places {
-		ok = ok && (k == 0 || a.Places[k-1] < x) && (x > 0 || !a.Logarithmic)
+	isEmpty := len(a.Lines) == 0 || len(a.Values) == 0
+	if isEmpty || !a.hasValidPlaces() {
+		return false
 	}
 	for _, l := range a.Lines {
-		ok = ok && len(l.Points) == len(a.Values) && slices.Max(l.Points) >= 0 && slices.Max(l.Points) < len(points)
-		has := func(k int) bool {
-			return k >= 0 && k < len(a.Places) && l.Points[k] >= 0 && points[l.Points[k]].Result != nil
-		}
-		for _, x := range l.Crossings {
-			ok = ok && has(x.After) && has(x.After+1) && points[l.Points[x.After+1]].reaches() == x.ReachedAbove && points[l.Points[x.After]].reaches() != x.ReachedAbove
+		if !a.lineFits(l, points) {
+			return false
 		}
 	}
-	return ok && (a.Path == "" || !slices.ContainsFunc(points, func(p YearPoint) bool { return !slices.Contains(a.Values, p.Coordinates[a.Path]) }))
+	isOffAxis := func(p YearPoint) bool { return !slices.Contains(a.Values, p.Coordinates[a.Path]) }
+	return a.Path == "" || !slices.ContainsFunc(points, isOffAxis)
+}
+
+// hasValidPlaces reports whether the positions, if any, match the values, ascend and suit the scale.
+func (a CurveAxis) hasValidPlaces() bool {
+	for k, x := range a.Places {
+		ascends := k == 0 || a.Places[k-1] < x
+		suitsScale := x > 0 || !a.Logarithmic
+		if !ascends || !suitsScale {
+			return false
+		}
+	}
+	return a.Places == nil || len(a.Places) == len(a.Values)
+}
+
+// lineFits reports whether a stored line refers to existing configurations, and each of its crossings
+// lies between one that reaches the goal and one that does not.
+func (a CurveAxis) lineFits(l CurveLine, points []YearPoint) bool {
+	if len(l.Points) != len(a.Values) {
+		return false
+	}
+	if last := slices.Max(l.Points); last < 0 || last >= len(points) {
+		return false
+	}
+	hasResult := func(k int) bool {
+		return k >= 0 && k < len(a.Places) && l.Points[k] >= 0 && points[l.Points[k]].Result != nil
+	}
+	for _, x := range l.Crossings {
+		if !hasResult(x.After) || !hasResult(x.After+1) {
+			return false
+		}
+		below, above := points[l.Points[x.After]], points[l.Points[x.After+1]]
+		if above.reaches() != x.ReachedAbove || below.reaches() == x.ReachedAbove {
+			return false
+		}
+	}
+	return true
 }

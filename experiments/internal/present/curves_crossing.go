@@ -10,10 +10,12 @@ import (
 	"nines/sim/dist"
 )
 
-// crossings finds where neighbours lie on different sides of the goal. None leads across a gap.
+// crossings returns a Crossing for each pair of adjacent configurations on different sides of the goal.
+// Both must have an estimate, so no crossing spans a gap.
 func (a CurveAxis) crossings(points []YearPoint) (all []Crossing) {
 	for k := 1; k < len(a.Places); k++ {
-		if !points[k-1].estimated() || !points[k].estimated() || points[k-1].reaches() == points[k].reaches() {
+		bothEstimated := points[k-1].estimated() && points[k].estimated()
+		if !bothEstimated || points[k-1].reaches() == points[k].reaches() {
 			continue
 		}
 		good, bad := k, k-1
@@ -24,7 +26,8 @@ func (a CurveAxis) crossings(points []YearPoint) (all []Crossing) {
 		x.Value, _ = a.between(points, bad, good, func(e year.Estimate) float64 { return e.Value })
 		x.Low = a.edge(points, bad, bad-good, func(e year.Estimate) float64 { return e.Low })
 		x.High = a.edge(points, good, good-bad, func(e year.Estimate) float64 { return e.High })
-		if x.High != nil && (*x.High < x.Value) == x.ReachedAbove { // the edges may bend otherwise than the estimates
+		// The bounds may curve differently from the estimates. Keep Value inside its interval.
+		if x.High != nil && (*x.High < x.Value) == x.ReachedAbove {
 			x.High = new(x.Value)
 		}
 		if x.Low != nil && (*x.Low > x.Value) == x.ReachedAbove {
@@ -41,11 +44,15 @@ func (a CurveAxis) crossings(points []YearPoint) (all []Crossing) {
 // interpolates tells whether a crossing can lie between two values of the axis.
 func (a CurveAxis) interpolates() bool { return !a.counts() && len(a.Places) > 2 }
 
-// edge walks away from a crossing for as long as the estimates stay on their side of the goal. It
-// returns from where on one end of their intervals does so, too.
+// edge finds one end of a crossing's confidence interval. It walks from index from in direction step, away
+// from the crossing, while the estimates stay on the same side of the goal. It returns the position beyond
+// which the bound that end selects stays on that side too, or nil if there is none.
 func (a CurveAxis) edge(points []YearPoint, from, step int, end func(year.Estimate) float64) (at *float64) {
 	side := points[from].reaches()
-	for k := from; k >= 0 && k < len(points) && points[k].Result != nil && points[k].reaches() == side; k += step {
+	onSameSide := func(k int) bool {
+		return k >= 0 && k < len(points) && points[k].Result != nil && points[k].reaches() == side
+	}
+	for k := from; onSameSide(k); k += step {
 		switch {
 		case (end(points[k].bad()) <= points[k].Budget) != side:
 			at = nil
@@ -57,17 +64,20 @@ func (a CurveAxis) edge(points []YearPoint, from, step int, end func(year.Estima
 	return at
 }
 
-// between interpolates where some minutes equal the budget, between two neighbours. The shape of the
-// curve is not known there, so the crossing may be as far towards the second as bound.
+// between interpolates the position at which the minutes selected by of equal the error budget, between
+// the adjacent indexes from and to. The curve's shape is unknown there, so it also returns bound: the
+// farthest towards to that the crossing could be.
 func (a CurveAxis) between(points []YearPoint, from, to int, of func(year.Estimate) float64) (at, bound float64) {
-	x, y, budget := a.Places, func(k int) float64 { return of(points[k].bad()) }, points[to].Budget
+	x, budget := a.Places, points[to].Budget
+	y := func(k int) float64 { return of(points[k].bad()) }
 	switch {
 	case a.counts() && y(to) > budget:
 		return x[from], x[from] // of two counts, the crossing is the one within the budget
 	case a.counts(), (y(from) <= budget) == (y(to) <= budget):
 		return x[to], x[to]
 	}
-	within := func(v float64) float64 { return stats.Round(max(x[min(from, to)], min(v, x[max(from, to)]))) }
+	clamp := func(v float64) float64 { return stats.Round(max(x[min(from, to)], min(v, x[max(from, to)]))) }
+	// outer has the segments on either side of this one, each as {shared index, outer index}.
 	outer := slices.DeleteFunc([][2]int{{from, 2*from - to}, {to, 2*to - from}}, func(pair [2]int) bool {
 		return pair[1] < 0 || pair[1] >= len(points) || !points[pair[1]].estimated()
 	})
@@ -75,13 +85,16 @@ func (a CurveAxis) between(points []YearPoint, from, to int, of func(year.Estima
 		return x[to], x[to]
 	}
 
-	// One risk costs a power of its rate or its repair time. A third point must confirm that power.
+	// The downtime of a single fault follows a power law in its rate or repair time. Interpolate that
+	// way if an outer segment has about the same exponent.
+	const exponentTolerance = 0.2 // heuristic
 	power := func(i, j int) float64 { return dist.Log(y(j)/y(i)) / dist.Log(x[j]/x[i]) }
-	byPower := func(i, j int) float64 { return within(x[i] * dist.Exp(dist.Log(budget/y(i))/power(i, j))) }
+	byPower := func(i, j int) float64 { return clamp(x[i] * dist.Exp(dist.Log(budget/y(i))/power(i, j))) }
 	var confirmed []float64
 	for _, pair := range outer {
 		i, j := pair[0], pair[1]
-		if min(x[from], x[to], x[j], y(from), y(to), y(j)) > 0 && math.Abs(power(i, j)/power(from, to)-1) < 0.2 {
+		hasLogarithms := min(x[from], x[to], x[j], y(from), y(to), y(j)) > 0
+		if hasLogarithms && math.Abs(power(i, j)/power(from, to)-1) < exponentTolerance {
 			confirmed = append(confirmed, byPower(i, j))
 		}
 	}
@@ -90,8 +103,9 @@ func (a CurveAxis) between(points []YearPoint, from, to int, of func(year.Estima
 		return at, nearest(x[to], at, nearest(at, confirmed...))
 	}
 
-	// A curve that bends one way lies between its chord and the secants beside it. One that falls
-	// is taken over 1/x, in which the cost of a lifetime is straight.
+	// Otherwise assume that the curve is convex or concave, so that it lies between its chord and the
+	// extensions of the outer segments. A falling curve is transformed to 1/x, because downtime is
+	// about linear in 1/MTTF.
 	t := func(v float64) float64 { return v }
 	if (y(to) < y(from)) == (to > from) && x[0] > 0 {
 		t = func(v float64) float64 { return 1 / v }
@@ -102,7 +116,7 @@ func (a CurveAxis) between(points []YearPoint, from, to int, of func(year.Estima
 		if slope(i, j)/slope(from, to) > 0 {
 			part = min(1, (budget-y(i))/slope(i, j)/(t(x[other])-t(x[i])))
 		}
-		return within(t(t(x[i]) + float64(part*(t(x[other])-t(x[i])))))
+		return clamp(t(t(x[i]) + float64(part*(t(x[other])-t(x[i])))))
 	}
 	chord := bySecant(from, to)
 	one, last := bySecant(outer[0][0], outer[0][1]), bySecant(outer[len(outer)-1][0], outer[len(outer)-1][1])
@@ -112,6 +126,7 @@ func (a CurveAxis) between(points []YearPoint, from, to int, of func(year.Estima
 	return bound, bound
 }
 
+// nearest returns the value closest to to. There must be at least one.
 func nearest(to float64, values ...float64) float64 {
 	return slices.MinFunc(values, func(a, b float64) int { return cmp.Compare(math.Abs(a-to), math.Abs(b-to)) })
 }

@@ -16,12 +16,21 @@ import (
 	"nines/sim/words"
 )
 
+// Heuristics that keep the figures few and readable.
+const (
+	extraSheetsMax = 4  // figures for an axis other than the first; if it needs more, it is not drawn
+	mixedLinesMax  = 4  // with more lines than this, each variant gets its own figures
+	namedTicksMax  = 10 // with more values than this, an axis gets round ticks
+)
+
 // Figure returns the first of Figures.
 func (c *Curves) Figure() figures.Drawn { return c.Figures()[0] }
 
 // Figures returns all figures, the one with the answer first.
 func (c *Curves) Figures() []figures.Drawn { return c.drawn("") }
 
+// drawn returns the availability curves, then heat maps if there are several axes, then the curves of
+// other measures. otherTitle, if set, replaces the titles of the last two.
 func (c *Curves) drawn(otherTitle string) (all []figures.Drawn) {
 	count := make(map[string]int)
 	add := func(name, title string, f plots.Figure, a CurveAxis) {
@@ -35,7 +44,7 @@ func (c *Curves) drawn(otherTitle string) (all []figures.Drawn) {
 	}
 	for i, a := range c.Axes {
 		// The first axis shows every point. Another one is drawn if that takes few sheets.
-		if sheets := c.sheets(a); i == 0 || len(sheets) <= 4 {
+		if sheets := c.sheets(a); i == 0 || len(sheets) <= extraSheetsMax {
 			for _, lines := range sheets {
 				f := c.nines(lines)
 				add("nines", f.Title, f, a)
@@ -62,7 +71,8 @@ func (c *Curves) drawn(otherTitle string) (all []figures.Drawn) {
 	return all
 }
 
-// Labelled is Figures with some words in the place of the author's. The label of x is for the first axis.
+// Labelled is like Figures, but a non-empty title or label overrides the scenario's. l.X applies only to
+// the first axis.
 func (c *Curves) Labelled(title string, l experiments.Labels) []figures.Drawn {
 	worded := *c
 	worded.Axes = slices.Clone(c.Axes)
@@ -79,16 +89,18 @@ func (c *Curves) Labelled(title string, l experiments.Labels) []figures.Drawn {
 	return worded.drawn(title)
 }
 
-// sheets divides the lines of an axis by their goals. Of many lines, only those share a sheet that
-// differ in one more axis.
+// sheets divides the lines of an axis among figures, the most interesting first. Lines in one figure have
+// the same goal. If there are many lines, they also have the same variant, and differ in only one further
+// axis.
 func (c *Curves) sheets(a CurveAxis) (sheets [][]curve) {
 	all := c.curves(a)
-	lead, others := slices.MinFunc(all, byInterest), slices.DeleteFunc(paths(c.Axes), func(o experiments.Axis) bool { return o.Path == a.Path })
+	lead := slices.MinFunc(all, byInterest)
+	others := slices.DeleteFunc(paths(c.Axes), func(o experiments.Axis) bool { return o.Path == a.Path })
 	for _, lines := range groupedBy(all, func(v curve) string {
 		if len(v.known) == 0 {
 			v.goal = lead.goal
 		}
-		if len(all) > 4 && len(others) > 0 {
+		if len(all) > mixedLinesMax && len(others) > 0 {
 			return fmt.Sprint(v.goal, " ", c.Points[slices.Max(v.Points)].key(others[1:]))
 		}
 		return fmt.Sprint(v.goal)
@@ -101,7 +113,8 @@ func (c *Curves) sheets(a CurveAxis) (sheets [][]curve) {
 	return sheets
 }
 
-// nines draws some lines of one axis.
+// nines draws availability, on a scale of nines, for some lines of one axis. The most interesting line
+// provides the title.
 func (c *Curves) nines(lines []curve) plots.Availability {
 	lead := slices.MinFunc(lines, byInterest)
 	f := plots.Availability{Downtime: "downtime a year"}
@@ -129,9 +142,11 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 		for _, s := range estimatedShares(yearsOn(lines...)) {
 			more.Shares = append(more.Shares, plots.Line{Name: s.Measure, Points: v.shareSamples(s)})
 		}
-		f.Lines, f.Annotations, points = append(f.Lines, line), append(f.Annotations, more), append(points, v.points...)
-		if faults := v.faults(); faults != nil && v.Name != lead.Name {
-			f.Caption += quotedOr(v.Name, "The design") + " " + words.List(faults, "and") + ". "
+		f.Lines = append(f.Lines, line)
+		f.Annotations = append(f.Annotations, more)
+		points = append(points, v.points...)
+		if shortcomings := v.shortcomings(); shortcomings != nil && v.Name != lead.Name {
+			f.Caption += quotedOr(v.Name, "The design") + " " + words.List(shortcomings, "and") + ". "
 		}
 	}
 	if len(c.RankedCaveats) > 0 {
@@ -152,14 +167,15 @@ func (c *Curves) nines(lines []curve) plots.Availability {
 	return f
 }
 
-// needsUnseen tells whether the bound with what was never seen must be drawn. Without a goal no work
-// goes into lowering it, so it says more about the budget than about the design. Releases without
-// modes did not provoke collapses.
+// needsUnseen reports whether the figure must draw the bound that includes unobserved failures. Without a
+// goal, no simulation is spent on lowering that bound, so it says little about the design. It is then
+// drawn only if nothing else can be, or if the result is from a release without stress tests.
 func (p YearPoint) needsUnseen() bool {
 	return p.Result != nil && (p.Goal > 0 || p.onlyBounded() || p.bad().High == 0 || len(p.Modes) == 0)
 }
 
-// mostUnseen returns the largest allowance for what was never seen, and the first point that has it.
+// mostUnseen returns the largest allowance for unobserved failures, and the first configuration that has
+// it.
 func mostUnseen(points []YearPoint) (minutes float64, at YearPoint) {
 	for _, p := range points {
 		if p.Result != nil && p.Judged().Omitted.BadMinutes > minutes {
@@ -174,17 +190,20 @@ func (c *Curves) provenance() plots.Provenance {
 	return plots.Provenance{Method: "95 % confidence intervals", Seed: uint64(c.Seed), Scenario: file.BaseName(), Hash: fmt.Sprintf("%.8s", c.Hash)}
 }
 
-// plotted returns a line in parts of a year.
+// plotted returns a line with its downtime as a fraction of the year, and its annotations.
 func (v curve) plotted() (line plots.Line, more plots.Annotation) {
 	share := func(minutes float64) float64 { return stats.Round(minutes / year.Minutes) }
 	line.Name = v.Name
 	for k, p := range v.points {
-		x, e, unseen, reference, verdict := float64(k), p.bad(), math.NaN(), math.NaN(), p.cell()
+		x, e := float64(k), p.bad()
+		unseen, reference := math.NaN(), math.NaN()
+		verdict := p.cell() // kept only if there is no result: "refused", or empty
 		if v.axis.Places != nil {
 			x = v.axis.Places[k]
 		}
 		if p.Result != nil {
-			if unseen, verdict = share(e.High+p.Judged().Omitted.BadMinutes), ""; p.Goal > 0 {
+			unseen, verdict = share(e.High+p.Judged().Omitted.BadMinutes), ""
+			if p.Goal > 0 {
 				verdict = standings[p.standing()]
 			}
 		}
@@ -195,7 +214,9 @@ func (v curve) plotted() (line plots.Line, more plots.Annotation) {
 			reference = share(p.Reference.BadMinutes)
 		}
 		line.Points = append(line.Points, plots.Sample{X: x, Y: plots.Estimate{Value: share(e.Value), Low: share(e.Low), High: share(e.High)}})
-		more.Unseen, more.Reference, more.Verdicts = append(more.Unseen, unseen), append(more.Reference, reference), append(more.Verdicts, verdict)
+		more.Unseen = append(more.Unseen, unseen)
+		more.Reference = append(more.Reference, reference)
+		more.Verdicts = append(more.Verdicts, verdict)
 	}
 	for _, x := range v.Crossings {
 		more.Crossings = append(more.Crossings, x.Value)
@@ -203,7 +224,7 @@ func (v curve) plotted() (line plots.Line, more plots.Annotation) {
 	return line, more
 }
 
-// plotted returns the axis of a curve. It names few values themselves, and else round ones.
+// plotted returns the x axis of a figure, with a tick at each value if there are few.
 func (a CurveAxis) plotted() plots.Axis {
 	if a.Places == nil {
 		return a.categories()
@@ -216,7 +237,7 @@ func (a CurveAxis) plotted() plots.Axis {
 		axis.Names[x], axis.Settings[x] = a.value(k), a.Values[k]
 	}
 	switch n := len(a.Places); {
-	case n <= 10:
+	case n <= namedTicksMax:
 	case a.Unit != "ns":
 		axis.Names, axis.Label, axis.Unit = nil, strings.TrimSuffix(a.Label+", "+a.Unit, ", "), ""
 	case a.Places[0] >= 0 && a.Places[n-1] < 9e18: // what a time.Duration holds
@@ -225,6 +246,7 @@ func (a CurveAxis) plotted() plots.Axis {
 	return axis
 }
 
+// categories returns the axis with evenly spaced, labelled values.
 func (a CurveAxis) categories() plots.Axis {
 	axis := plots.Axis{Label: a.Label}
 	for k := range a.Values {
@@ -249,7 +271,8 @@ func (c *Curves) heatmap(points []YearPoint) plots.Heatmap {
 		if p.Result == nil {
 			continue
 		}
-		e, classes := p.bad(), []float64{1e-5 * year.Minutes, 1e-4 * year.Minutes, 1e-3 * year.Minutes}
+		e := p.bad()
+		classes := []float64{1e-5 * year.Minutes, 1e-4 * year.Minutes, 1e-3 * year.Minutes} // five, four and three nines
 		limits := classes
 		if p.Goal > 0 {
 			limits = []float64{p.Budget}

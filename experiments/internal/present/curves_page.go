@@ -13,20 +13,20 @@ import (
 	"nines/sim/words"
 )
 
-// The page of a large study shows so much in detail. Its table of points is always whole.
+// These limits keep the report of a large study small. Its table still lists every configuration.
 const (
 	figuresOnPage = 8
 	pointsOnPage  = 100
 )
 
-// curvesView words the years of a study.
+// curvesView builds the sections of the HTML report of sweep --year.
 type curvesView struct {
 	wording
 	curves *Curves
 	points []pointView // that have an estimate; at least one
 }
 
-// pointView words the year of one point. Its variant is the name of the point.
+// pointView presents one configuration as if it were a variant with the configuration's name.
 type pointView struct {
 	yearView
 	scenario *experiments.Scenario
@@ -57,6 +57,8 @@ func (c *Curves) Page(src Source) ([]byte, error) {
 	return d.HTML(), nil
 }
 
+// verdictSection counts the verdicts, or gives the range of downtime if there are none, and describes the
+// most interesting lines.
 func (v curvesView) verdictSection() (s layout.Section) {
 	c := v.curves
 	count := map[layout.Tone]int{layout.Open: len(c.Points) - len(v.points)} // a refused point is undecided
@@ -100,6 +102,7 @@ func (v curvesView) commonGoal() float64 {
 	return goal
 }
 
+// figuresSection embeds the first figures, each in a wide and a narrow version.
 func (v curvesView) figuresSection() (s layout.Section, err error) {
 	all := v.curves.Figures()
 	for _, d := range all[:min(len(all), figuresOnPage)] {
@@ -147,12 +150,12 @@ func (v curvesView) pointsSection() layout.Section {
 	return layout.Section{Title: v.say("All configurations"), Blocks: []layout.Block{t, refused}}
 }
 
-// detailed returns the points that get more than a row.
+// detailed returns the configurations whose architecture and failure modes the report shows.
 func (v curvesView) detailed() []pointView { return v.points[:min(len(v.points), pointsOnPage)] }
 
 // architectureSection draws each architecture once, with the weak parts of its worst point.
 func (v curvesView) architectureSection() layout.Section {
-	const openMax = 3
+	const openMax = 3 // further diagrams start folded
 	s := layout.Section{Title: v.say("Architecture")}
 	for i, alike := range groupedBy(v.detailed(), func(p pointView) string { return architecture.Of(p.scenario, nil).String() }) {
 		worst := slices.MaxFunc(alike, func(a, b pointView) int { return cmp.Compare(a.year.BadMinutes.Value, b.year.BadMinutes.Value) })

@@ -15,6 +15,7 @@ import (
 // ShareFigure is the name of the first figure of a reported share. Further ones are numbered.
 const ShareFigure = "share"
 
+// yearsOn returns the results of all configurations on the lines.
 func yearsOn(lines ...curve) (all []OneYear) {
 	for _, v := range lines {
 		for _, p := range v.points {
@@ -39,7 +40,8 @@ func (c *Curves) shareAnswers(lines []curve) (all []string) {
 	return all
 }
 
-// shareTables prints each reported share at the values of the table of the downtime.
+// shareTables prints a table for each ratio measure of measure.report. values are the axis indexes that
+// the downtime table shows.
 func (p *Page) shareTables(all []curve, values []int) {
 	const linesPerTable = 2 // fit into 80 columns with their intervals
 	for _, s := range estimatedShares(yearsOn(all...)) {
@@ -78,7 +80,7 @@ func (c *Curves) shareCurves(lines []curve) (all []plots.Curve) {
 	return all
 }
 
-// shareSamples returns a share at the places of a line, in per cent.
+// shareSamples returns a ratio measure at each axis value of a line, in per cent.
 func (v curve) shareSamples(s year.Share) []plots.Sample {
 	line, _ := v.plotted()
 	for k, p := range v.points {

@@ -15,7 +15,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
-// A terminal shows so many lines, and so many values of each.
+// The most lines, and axis values of each, that the terminal shows. More would bury the answer.
 const (
 	curvesShown = 6
 	valuesShown = 7
@@ -48,7 +48,8 @@ func (c *Curves) Tell(p *Page) {
 	p.notes(notes)
 }
 
-// answer is that of a line, or that of the year command if only the variants differ.
+// answer returns the opening paragraph for a line. A study without axes gets the paragraph of nines year,
+// which compares its variants.
 func (c *Curves) answer(v curve) string {
 	if v.axis.Path != "" || len(v.known) == 0 {
 		return paragraph(v.withheld(), v.answer(c.unit()))
@@ -65,7 +66,7 @@ func (c *Curves) answer(v curve) string {
 	return yearAnswer(years)
 }
 
-// withheld is that of the first point of a line that has one.
+// withheld returns the first non-empty OneYear.withheld on the line.
 func (v curve) withheld() (sentence string) {
 	for _, p := range v.known {
 		sentence = cmp.Or(sentence, p.withheld())
@@ -73,7 +74,8 @@ func (v curve) withheld() (sentence string) {
 	return sentence
 }
 
-// shownValues chooses the ends of the axis, the neighbours of crossings, and others at equal steps.
+// shownValues returns the sorted axis indexes that the terminal shows. In order of priority they are the
+// ends, the neighbours of crossings, and evenly spaced others. An axis of categories is shown in full.
 func shownValues(all []curve) []int {
 	last := len(all[0].points) - 1
 	if all[0].axis.Places == nil {
@@ -91,13 +93,14 @@ func shownValues(all []curve) []int {
 	return slices.Sorted(slices.Values(shown[:min(len(shown), valuesShown)]))
 }
 
-// curveTable prints a column for each line, and one for its reference. What is too wide goes on below.
+// curveTable prints a column for each line, and one for its reference formula. Columns that do not fit
+// continue in another table.
 func (p *Page) curveTable(all []curve, values []int) {
 	rows := []table.Row{{report.ShortPath(all[0].axis.Path)}}
 	for _, k := range values {
 		rows = append(rows, table.Row{all[0].axis.value(k)})
 	}
-	width := min(widest(rows, 0), 16)
+	width := min(widest(rows, 0), nameColumnMin)
 	column := func(v curve, name string, cell func(YearPoint) string) {
 		rows[0] = append(rows[0], name)
 		for i, k := range values {
@@ -135,22 +138,27 @@ var (
 	standingLegend = [...]string{"met", "met only if unobserved failures are ignored", "undecided", "missed"}
 )
 
-// cell prints the minutes of a point. A narrow interval is given by its longer side,
-// unless that would put one of its ends on the wrong side of the budget.
+// cell formats the downtime and the verdict of a configuration. A narrow confidence interval is shortened
+// to ± its longer side, unless that would put one of its ends on the wrong side of the error budget.
 func (p YearPoint) cell() string {
 	if p.Refused != "" {
 		return "refused"
 	} else if p.Result == nil {
 		return ""
 	}
+	const (
+		narrowMax = 30   // per cent; heuristic: wider intervals are too skewed for ±
+		slack     = 1e-6 // keeps a floating-point error from rounding 5% up to 6%
+	)
 	e, limits := p.bad(), limitOrNone(p.Budget)
 	text := minutes(e, limits...)
-	side := math.Ceil(100*max(e.High-e.Value, e.Value-e.Low)/e.Value - 1e-6)
+	side := math.Ceil(100*max(e.High-e.Value, e.Value-e.Low)/e.Value - slack)
+	isNarrow := side > 0 && side <= narrowMax
 	shown := roughValue(e.Value, limits...)
 	misleads := !digits.SameSide(e.Low, shown*(1-side/100), limits) || !digits.SameSide(e.High, shown*(1+side/100), limits)
 	if p.onlyBounded() {
 		text = rough(e.Low, limits...) + " to " + rough(e.High, limits...)
-	} else if side > 0 && side <= 30 && !misleads {
+	} else if isNarrow && !misleads {
 		text = fmt.Sprintf("%s ±%.0f%%", rough(e.Value, limits...), side)
 	}
 	if p.Goal > 0 {
@@ -159,7 +167,8 @@ func (p YearPoint) cell() string {
 	return text
 }
 
-// notes explain the table, and say each thing once that its numbers leave out.
+// notes returns the text below the table: its legend, remarks, caveats, and advice for the configuration
+// that is cheapest to decide.
 func (c *Curves) notes() []string {
 	var marks [len(standings)]string
 	var cheapest YearPoint
@@ -175,7 +184,11 @@ func (c *Curves) notes() []string {
 		if s := p.standing(); p.Goal > 0 {
 			marks[s] = "; " + standingMarks[s] + " " + standingLegend[s]
 		}
-		if missed, _ := p.Verdict(); !missed && p.Advice != "" && !p.adviceIsSaid() && (cheapest.Result == nil || cmp.Or(p.WorkToDecide, math.MaxInt64) < cmp.Or(cheapest.WorkToDecide, math.MaxInt64)) {
+		missed, _ := p.Verdict()
+		hasAdvice := !missed && p.Advice != "" && !p.adviceIsSaid()
+		// A WorkToDecide of 0 means that no amount of simulation helps.
+		isCheaper := cheapest.Result == nil || cmp.Or(p.WorkToDecide, math.MaxInt64) < cmp.Or(cheapest.WorkToDecide, math.MaxInt64)
+		if hasAdvice && isCheaper {
 			cheapest = p
 		}
 	}
@@ -186,13 +199,14 @@ func (c *Curves) notes() []string {
 	if sources := references(c.Points); sources != "" {
 		notes = append(notes, "ref.: "+sources+".")
 	}
-	if notes = slices.Concat(notes, c.remarks(), laterCaveats(c.RankedCaveats)); cheapest.Result != nil {
+	notes = slices.Concat(notes, c.remarks(), laterCaveats(c.RankedCaveats))
+	if cheapest.Result != nil {
 		notes = append(notes, fmt.Sprintf("For %q: %s", c.called(cheapest), cheapest.Advice))
 	}
 	return notes
 }
 
-// remarks says what there is to say of single points, and of which ones unless it is of all.
+// remarks returns each distinct remark once, with the configurations concerned unless all are.
 func (c *Curves) remarks() (all []string) {
 	concerned := make(map[string][]string)
 	for _, p := range c.Points {
@@ -208,6 +222,7 @@ func (c *Curves) remarks() (all []string) {
 	return all
 }
 
+// remarks says why a configuration has no estimate, or else what its table cell does not show.
 func (p YearPoint) remarks() (all []string) {
 	if p.Result == nil {
 		return []string{"No estimate: " + p.Refused + "."}
@@ -232,6 +247,7 @@ func (c *Curves) called(p YearPoint) string {
 	return cmp.Or(p.name(paths(c.Axes[1:])), report.ShortPath(a.Path)) + " at " + a.value(slices.Index(a.Values, p.Coordinates[a.Path]))
 }
 
+// paths converts axes to the form that YearPoint.key and YearPoint.name take.
 func paths(axes []CurveAxis) (all []experiments.Axis) {
 	for _, a := range axes {
 		all = append(all, experiments.Axis{Path: a.Path})

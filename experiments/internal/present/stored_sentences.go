@@ -11,7 +11,8 @@ import (
 // Up to 1.0.0, results folders held some facts only within sentences. This file recovers them. The
 // phrases are those of these releases, and must not follow a change of today's wording.
 
-// storedCode recognizes the remarks of old folders that have a place of their own in an answer.
+// storedCode recovers the caveat code of a remark in an old results folder, where the code affects its
+// rank.
 func storedCode(remark string) caveat.Code {
 	switch {
 	case strings.HasPrefix(remark, "Each episode begins with a full "):
@@ -31,7 +32,7 @@ func storedCaveats(remarks, differences []string) caveat.List {
 	return all
 }
 
-// caveats returns those of a candidate, from its sentences if its folder is old.
+// caveats returns a candidate's caveats. For an old folder it rebuilds them from the stored sentences.
 func (c *candidate) caveats() caveat.List {
 	if c.RankedCaveats != nil {
 		return c.RankedCaveats
@@ -51,14 +52,16 @@ func isAbout(c caveat.Caveat, measure string) bool {
 	return slices.Contains(c.Parts, measure) || c.Code == caveat.StoredRemark && strings.HasPrefix(c.Statement(), measure)
 }
 
-// fromSentences names the candidate in its collapse.
+// fromSentences fills in NamedCollapse, which old folders lack, by inserting the candidate's name
+// into the stored sentence on its overload collapse.
 func (c *candidate) fromSentences(name string) {
 	if c.NamedCollapse == "" {
 		c.NamedCollapse = strings.Replace(c.Collapse, ":", " with "+name+":", 1)
 	}
 }
 
-// fromSentences does the same for the probes of a limit, and finds its remedy.
+// fromSentences fills in what old folders of find --most lack: the NamedCollapse of each value
+// tried, and the Remedy.
 func (l *limit) fromSentences() {
 	for _, p := range append([]*probe{l.Best, l.Next}, l.Candidates...) {
 		if p != nil {

@@ -42,7 +42,8 @@ func (c *Curves) Qualify(file *experiments.File) {
 	c.RankedCaveats = ranked(WithoutWindow(file), all)
 }
 
-// byVariant shortens a list of points: a variant stands for all of its points.
+// byVariant shortens a list of configuration names: if all configurations of a variant are listed, the
+// variant's name replaces them.
 func (c *Curves) byVariant(points []string) (names []string) {
 	isListed := func(p YearPoint) bool { return slices.Contains(points, c.called(p)) }
 	for _, ofVariant := range groupedBy(c.Points, func(p YearPoint) string { return p.Variant }) {
@@ -58,7 +59,9 @@ func (c *Curves) byVariant(points []string) (names []string) {
 	return names
 }
 
-// yearCaveats returns the caveats of some variants. Lost data qualifies the best one and each "met".
+// yearCaveats merges and ranks the caveats of some variants. Downtime does not count data loss, so each
+// variant that the output recommends (the best, and any that meets the goal) gets a caveat if it loses
+// data.
 func yearCaveats(all []OneYear) caveat.List {
 	var names []string
 	var lists []caveat.List
@@ -66,7 +69,8 @@ func yearCaveats(all []OneYear) caveat.List {
 	for _, y := range all {
 		names, lists = append(names, y.Variant), append(lists, y.caveats())
 		isRecommended := y.Met || y.Variant == bestYear(all).Variant
-		if isRecommended && y.Losses > 0 && y.LossInterval != nil { // a folder without the interval keeps its answer
+		losesData := y.Losses > 0 && y.LossInterval != nil // old folders lack the interval, and never had this caveat
+		if isRecommended && losesData {
 			who := "The design"
 			if len(all) > 1 {
 				who = "Variant " + strconv.Quote(y.Variant)
@@ -81,17 +85,22 @@ func yearCaveats(all []OneYear) caveat.List {
 	return ranked(losses, caveats)
 }
 
+// yearVerdict reduces a result to the verdict by which its caveats are ranked. Passed needs both the goal
+// and all expectations to be met.
 func yearVerdict(y OneYear) caveat.Verdict {
-	switch missed, undecided := y.Verdict(); {
+	missed, undecided := y.Verdict()
+	allMet := y.Met && !missed && !undecided
+	switch {
 	case y.Missed:
 		return caveat.Failed
-	case y.Met && !missed && !undecided:
+	case allMet:
 		return caveat.Passed
 	}
 	return caveat.Open
 }
 
-// caveats returns all but that on lost data.
+// caveats returns the caveats of one variant. It omits data loss, which callers word differently for
+// variants and for sweeps.
 func (y OneYear) caveats() caveat.List {
 	all := y.Caveats
 	if all == nil {
@@ -103,8 +112,9 @@ func (y OneYear) caveats() caveat.List {
 	return all.With(caveat.Of(caveat.RulesNotJudged, y.SkippedRules, "year")...)
 }
 
-// demoted takes the differences of a product from the first paragraph if the failures of other
-// systems miss the goal by themselves. There they would read as the reason.
+// demoted moves differences from a real product out of the first paragraph if single points of failure in
+// other systems exceed the error budget on their own. Otherwise a reader would take the difference for the
+// reason why the goal is missed.
 func demoted(caveats caveat.List, r *year.Result) caveat.List {
 	caveats = slices.Clone(caveats)
 	for i, c := range caveats {
@@ -114,7 +124,8 @@ func demoted(caveats caveat.List, r *year.Result) caveat.List {
 				ofOthers += m.BadMinutes.Low
 			}
 		}
-		if c.Code == caveat.Difference && r.Missed && ofOthers > r.Budget {
+		missedAnyway := r.Missed && ofOthers > r.Budget
+		if c.Code == caveat.Difference && missedAnyway {
 			caveats[i].Confirms = true
 		}
 	}

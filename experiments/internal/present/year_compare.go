@@ -25,10 +25,11 @@ type YearSide struct {
 	Seed     report.Seed `json:"seed"`
 	points   []YearPoint
 	caveats  caveat.List
-	chosen   string // terms that all of them have, with ", " around each
+	chosen   string // the terms that selected the points, with ", " around each
 }
 
-// Side returns the points that have all terms of a choice, such as "three, faults.wear.life=30d".
+// Side selects the configurations that match every term of choice, such as "three, faults.wear.life=30d".
+// An empty choice selects all. The side is called name in the output.
 func (c *Curves) Side(name, choice string) (YearSide, error) {
 	s := YearSide{Name: name, Scenario: c.Scenario, Hash: c.Hash, Seed: c.Seed, chosen: ", " + choice + ", "}
 	var known []string
@@ -51,7 +52,8 @@ func (c *Curves) Side(name, choice string) (YearSide, error) {
 	return s, nil
 }
 
-// key names a point without what both sides have fixed: a variant, or the value of an axis.
+// key returns the text by which a configuration is paired with one of the other side. It omits what is
+// being compared: the variant if each side has only one, and any axis that both sides fix.
 func (s YearSide) key(y YearPoint, other YearSide) string {
 	fixes := func(s YearSide, path string) bool { return strings.Contains(s.chosen, ", "+path+"=") }
 	single := func(s YearSide) bool { return s.points[0].Variant == s.points[len(s.points)-1].Variant }
@@ -60,7 +62,9 @@ func (s YearSide) key(y YearPoint, other YearSide) string {
 	}
 	return strings.Join(slices.DeleteFunc(y.terms(), func(term string) bool {
 		path, _, _ := strings.Cut(term, "=")
-		return fixes(s, path) && fixes(other, path) || len(s.points)+len(other.points) == 2
+		fixedByBoth := fixes(s, path) && fixes(other, path)
+		isOnlyPair := len(s.points)+len(other.points) == 2
+		return fixedByBoth || isOnlyPair
 	}), ", ")
 }
 
@@ -68,7 +72,7 @@ func (s YearSide) key(y YearPoint, other YearSide) string {
 type YearComparison struct {
 	A      YearSide   `json:"a"`
 	B      YearSide   `json:"b"`
-	Paired bool       `json:"paired"` // never, because the episodes are not kept
+	Paired bool       `json:"paired"` // always false, because single trials are not stored
 	Points []yearPair `json:"points"`
 	OnlyA  []string   `json:"onlyA"`
 	OnlyB  []string   `json:"onlyB"`
@@ -77,32 +81,38 @@ type YearComparison struct {
 	RankedCaveats caveat.List `json:"rankedCaveats,omitempty"`
 }
 
+// yearPair compares a configuration of side A with its counterpart of side B.
 type yearPair struct {
 	A        string           `json:"a"`
 	B        string           `json:"b"`
-	Measures []yearDifference `json:"measures"` // none if a side is refused; the last one decides
+	Measures []yearDifference `json:"measures"` // empty if a side has no estimate; the last one decides
 	key      string
 }
 
+// yearDifference compares the yearly minutes of one measure. It is significant if the range of the
+// difference excludes 0.
 type yearDifference struct {
 	Measure     string        `json:"measure"`
 	A           year.Estimate `json:"a"`
 	B           year.Estimate `json:"b"`
 	Difference  year.Estimate `json:"difference"` // B minus A
 	Significant bool          `json:"significant"`
-	Reversible  bool          `json:"reversible"` // it is significant, but what was never seen could undo it
+	Reversible  bool          `json:"reversible"` // significant, but unobserved failures could reverse it
 }
 
-// differenceOf takes the far ends of both intervals. Their widths must not be added as squares:
-// the two may share episodes, and a part of each is a bound on time that was not simulated.
+// differenceOf bounds b minus a by the opposite ends of their confidence intervals. Adding the errors in
+// quadrature would be wrong: the two results may share trials, and part of each interval is a worst-case
+// bound, not sampling error.
 func differenceOf(measure string, a, b *year.Result) yearDifference {
 	x, y := a.BadMinutes, b.BadMinutes
 	d := year.Estimate{Value: stats.Round(y.Value - x.Value), Low: stats.Round(y.Low - x.High), High: stats.Round(y.High - x.Low)}
 	significant := d.Low > 0 || d.High < 0
-	return yearDifference{measure, x, y, d, significant, significant && d.Low <= a.Omitted.BadMinutes && -d.High <= b.Omitted.BadMinutes}
+	withinAllowance := d.Low <= a.Omitted.BadMinutes && -d.High <= b.Omitted.BadMinutes
+	return yearDifference{Measure: measure, A: x, B: y, Difference: d, Significant: significant, Reversible: significant && withinAllowance}
 }
 
-// CompareYears pairs the points of two sides.
+// CompareYears pairs the configurations of two sides, and compares each pair. It fails if there is no
+// pair.
 func CompareYears(a, b YearSide) (*YearComparison, error) {
 	c := &YearComparison{A: a, B: b, OnlyA: []string{}, OnlyB: []string{}, Notes: []string{}}
 	c.RankedCaveats = caveat.Across([]string{"A", "B"}, []caveat.List{a.caveats, b.caveats}).Ranked()
@@ -128,6 +138,7 @@ func CompareYears(a, b YearSide) (*YearComparison, error) {
 	return c, nil
 }
 
+// pair appends the comparison of two configurations, and notes on what their minutes do not show.
 func (c *YearComparison) pair(key string, a, b YearPoint) {
 	p := yearPair{a.fullName(), b.fullName(), []yearDifference{}, key}
 	if a.Result == nil || b.Result == nil {
@@ -157,10 +168,12 @@ func (c *YearComparison) Tell(p *Page) {
 		}
 		var last yearDifference
 		for i, d := range pair.Measures {
-			if last = d; i > 0 {
+			last = d
+			if i > 0 {
 				name, unit = "unfulfilled", unfulfilledMinutes
 			}
-			if rows = append(rows, table.Row{name, rough(d.A.Value), rough(d.B.Value), d.String()}); d.Reversible {
+			rows = append(rows, table.Row{name, rough(d.A.Value), rough(d.B.Value), d.String()})
+			if d.Reversible {
 				notes = words.Once(notes, "* Unobserved failures could reverse this difference.")
 			}
 		}
@@ -177,6 +190,8 @@ func (c *YearComparison) Tell(p *Page) {
 	p.notes(laterCaveats(c.RankedCaveats))
 }
 
+// answer returns the opening sentence. fewer and more count the pairs in which B has significantly fewer
+// or more minutes than A.
 func (c *YearComparison) answer(fewer, more int, unit string) string {
 	word, count, rest := "fewer", fewer, ""
 	switch {
@@ -193,6 +208,8 @@ func (c *YearComparison) answer(fewer, more int, unit string) string {
 	return fmt.Sprintf("%s (B) has %s %s than %s (A)%s.", c.B.Name, word, unit, c.A.Name, rest)
 }
 
+// String formats the difference and its range. "~" replaces an insignificant value, and "*" marks a
+// reversible one.
 func (d yearDifference) String() string {
 	signed := func(x float64) string { return []string{"-", "", "+"}[1+cmp.Compare(x, 0)] + rough(math.Abs(x)) }
 	value := signed(d.Difference.Value)

@@ -13,7 +13,8 @@ import (
 	"nines/sim/words"
 )
 
-// Figure shows each variant against the budget, and the ranges and failure modes of the best one.
+// Figure draws the downtime of each variant against the error budget. For the best variant it adds the
+// failure modes, and the downtime at both ends of each input given as a range.
 func (y *AllYears) Figure() figures.Drawn {
 	all, unit := judgedYears(y.All())
 	best, file := bestYear(all), experiments.File{Name: y.Scenario}
@@ -22,13 +23,13 @@ func (y *AllYears) Figure() figures.Drawn {
 		meaning = "Minutes are weighted by the share of work that fails, is lost or completes too late."
 	}
 	parts, unseen := "failure mode", neverSeen
-	if len(best.Modes) == 0 { // the figure of an earlier release keeps its names
+	if len(best.Modes) == 0 { // a folder of 1.0.0 or earlier keeps the names in its risks.csv
 		parts, unseen = "risk", "a collapse never seen"
 	} else if best.OmittedIsCalm {
 		unseen = neverSeenCalm
 	}
 	leading, further := culpritSentences(y.All()), doubtSentences(y.All())
-	if best.doubted() != nil && len(further) > 0 { // an undecided answer begins with its doubt
+	if best.doubted() != nil && len(further) > 0 { // an undecided answer begins with its largest uncertainty
 		leading, further = further[:1], slices.Concat(further[1:], leading)
 	}
 	title := strings.Join(append(yearOpening(y.All()), leading...), " ")

@@ -7,27 +7,27 @@ import (
 	"nines/experiments/year"
 )
 
-// OneYear is the year of one variant.
+// OneYear is the yearly estimate of one variant, with its sensitivity to the inputs.
 type OneYear struct {
 	Variant string `json:"variant"`
 	*year.Result
-	Years  year.Years   `json:"years"`
-	Flips  []year.Flip  `json:"flips"`
-	Ranges []year.Range `json:"ranges"`
+	Years  year.Years   `json:"years"`  // how downtime varies from year to year
+	Flips  []year.Flip  `json:"flips"`  // the failure rates at which the verdict would change
+	Ranges []year.Range `json:"ranges"` // the results at both ends of each input given as a range
 
 	FulfilledYears year.Years `json:"fulfilledYears,omitzero"`
-	SkippedRules   []string   `json:"skippedRules,omitempty"` // expectations of the scenario that were not judged
+	SkippedRules   []string   `json:"skippedRules,omitempty"` // expectations of the scenario that were not checked
 
-	Loads []string `json:"countedLoads,omitempty"` // if the scenario's goal leaves out others
+	Loads []string `json:"countedLoads,omitempty"` // the workloads counted, if the goal excludes others
 
-	Shares []year.Share `json:"shares,omitempty"` // of measure.report
+	Shares []year.Share `json:"shares,omitempty"` // the ratio measures under measure.report
 
 	Assumed       []rates.Assumption `json:"assumedRates,omitempty"`
 	AssumedFactor float64            `json:"assumedRatesFlipAt,omitempty"` // see year.Study.AssumedFactor
 
 	Interrupted bool `json:"interrupted,omitempty"`
 
-	answers *year.Result // the yield, where judgedYears has put the fulfilled work in its place
+	answers *year.Result // the availability, if judgedYears has replaced Result with completed work
 }
 
 // AllYears is what year --json prints: the first variant, and a list of all if there are several.

@@ -11,7 +11,8 @@ import (
 	"nines/sim/words"
 )
 
-// culprit names the risk of a mode, and the machines that it hits if they are known.
+// culprit describes a failure mode by its fault and, if they are known, the machines that fail: "wear" on
+// the leader of "db".
 func culprit(m year.Mode) string {
 	which, pods := "one machine", modes.Extent(m.Pods).Clause(m.Deployment)
 	switch {
@@ -31,8 +32,9 @@ func culprit(m year.Mode) string {
 	return fmt.Sprintf("%q on %s of %q", m.RiskName, which, m.Part()) + pods
 }
 
-// culpritAndHarm adds how often, how long and how badly. The factors that it prints give about the
-// mode's downtime. So a failover, whose harm ends long before the repair, has its cost instead.
+// culpritAndHarm describes a failure mode with its frequency, its duration and the share of requests that
+// fail. A reader should get about the mode's downtime by multiplying these. Where that does not work, as
+// for a failover that ends long before the repair, it gives the downtime per occurrence instead.
 func culpritAndHarm(m year.Mode) string {
 	if m.PerYear == 0 {
 		return culprit(m)
@@ -50,31 +52,34 @@ func culpritAndHarm(m year.Mode) string {
 	return fmt.Sprintf("%s, %s%% of requests fail for %s", often, roughPlain(100*m.Failing), roughTime(m.Seconds))
 }
 
-// nearlyAll would be printed as 100%.
+// nearlyAll is the smallest share that rounds to 100%.
 const nearlyAll = 0.995
 
 // secondsEach returns the downtime of one incident of a mode that has a rate.
 func secondsEach(m year.Mode) float64 { return 60 * m.BadMinutes.Value / m.PerYear }
 
-// harmsThroughout tells whether the length of a mode and the share that fails in it give about its downtime.
+// harmsThroughout reports whether requests fail for the whole duration of a failure mode, so that duration
+// times failing share is about the downtime of one occurrence.
 func harmsThroughout(m year.Mode) bool {
-	const mismatchMax = 0.25
+	const mismatchMax = 0.25 // heuristic: close enough for a mental check
 	return math.Abs(float64(m.Seconds*m.Failing)-secondsEach(m)) <= mismatchMax*secondsEach(m)
 }
 
-// roughPlain is rough for a sentence: 2 instead of 2.0.
+// roughPlain is like rough, but drops trailing zeros for use in a sentence: 2 instead of 2.0.
 func roughPlain(x float64) string {
-	const decimalsMax = 5 // beyond these, rough has an exponent and no such zero
 	d := decimals(x)
-	for d > 0 && d <= decimalsMax && math.Mod(math.Round(x*math.Pow10(d)), 10) == 0 {
+	if d > plainPlacesMax { // the exponent form has no trailing zeros
+		return fixed(x, d)
+	}
+	for d > 0 && math.Mod(math.Round(x*math.Pow10(d)), 10) == 0 {
 		d--
 	}
 	return fixed(x, d)
 }
 
-// roughTime prints seconds in the largest unit of which they are about one or more.
+// roughTime formats a duration in the largest unit that fits, such as "1.5 h".
 func roughTime(seconds float64) string {
-	const nearlyOne = 0.99
+	const nearlyOne = 0.99 // so that 59.7 minutes read as about an hour
 	units := []struct {
 		name    string
 		seconds float64
@@ -87,7 +92,8 @@ func roughTime(seconds float64) string {
 	return roughPlain(1000*seconds) + " ms"
 }
 
-// withVariant is " with NAME" if there are several.
+// withVariant returns the clause that names y's variant, with a leading space. It is empty if there is
+// only one variant.
 func withVariant(y OneYear, all []OneYear) string {
 	if len(all) == 1 {
 		return ""
@@ -95,32 +101,38 @@ func withVariant(y OneYear, all []OneYear) string {
 	return " in variant " + strconv.Quote(y.Variant)
 }
 
-// culpritSentences returns one on the costliest mode of the best variant, or none if that is not known.
+// culpritSentences returns a sentence on the best variant's top cause of downtime, or nil if too little
+// was simulated to name one.
 func culpritSentences(all []OneYear) []string {
 	y := bestYear(all)
 	r := y.Judged()
+	hasRoom := len(all) == 1 && decidingGuesses(y) == nil // the paragraph names no variants or ranges
 	switch {
 	case mostlyUnobserved(r):
 	case len(r.Modes) > 0 && r.Modes[0].BadMinutes.Value > 0:
 		return []string{fmt.Sprintf("The top cause of downtime%s is %s.", withVariant(y, all), culpritAndHarm(r.Modes[0]))}
-	case len(all) == 1 && r.Risks[0].BadMinutes.Value > 0 && decidingGuesses(y) == nil: // of a folder without modes
+	case hasRoom && r.Risks[0].BadMinutes.Value > 0: // an old folder, without failure modes
 		return []string{fmt.Sprintf("The top cause of downtime is %q.", r.Risks[0].Name)}
 	}
 	return nil
 }
 
-// doubted returns the result whose Doubt keeps the goal undecided, or nil. That may be the yield
-// although the fulfilled work is judged, because the goal needs both.
+// doubted returns the result whose uncertainty keeps the goal undecided, or nil. A goal on completed work
+// also needs the availability to be met, so either result can be the one.
 func (y OneYear) doubted() *year.Result {
+	if y.Met || y.Missed {
+		return nil
+	}
 	for _, r := range []*year.Result{y.Judged(), y.Result, y.answers} {
-		if r != nil && r.Doubt != nil && !y.Met && !y.Missed {
+		if r != nil && r.Doubt != nil {
 			return r
 		}
 	}
 	return nil
 }
 
-// doubtSentences say why the best undecided variant is so, and what would decide it.
+// doubtSentences names the largest uncertainty of the best undecided variant, and how to reduce it. It
+// returns nil if no variant is undecided for that reason.
 func doubtSentences(all []OneYear) []string {
 	open := slices.DeleteFunc(slices.Clone(all), func(y OneYear) bool { return y.doubted() == nil })
 	if len(open) == 0 {
@@ -140,6 +152,7 @@ func doubtSentences(all []OneYear) []string {
 	return []string{doubt, y.Advice}
 }
 
+// whyDoubted returns a clause that explains why the downtime of failure mode m is uncertain.
 func whyDoubted(d *year.Doubt, m year.Mode) string {
 	switch {
 	case !m.Tried:
@@ -156,17 +169,18 @@ func whyDoubted(d *year.Doubt, m year.Mode) string {
 	return "it has had only " + words.Grouped(m.Episodes) + words.Agree(m.Episodes, " trial", " trials")
 }
 
-// provocationNotes say what was done to provoke a collapse, and so what "met" assumes.
+// provocationNotes reports the stress tests for overload collapse: which systems were paused, the outcome,
+// and what "met" therefore assumes. Results of 1.0.0 and earlier have no failure modes and get no note.
 func provocationNotes(r *year.Result) []string {
-	const namesMax = 3
+	const namesMax = 3 // keeps the note short; the JSON has all
 	var systems []string
-	var provoked, collapsed int
+	var tested, collapsed int
 	for _, m := range r.Modes {
 		for _, system := range m.Stalled {
 			systems = words.Once(systems, system)
 		}
 		if len(m.Stalled) > 0 {
-			provoked++
+			tested++
 		}
 		if m.Collapses != "" {
 			collapsed++
@@ -175,15 +189,15 @@ func provocationNotes(r *year.Result) []string {
 	switch {
 	case len(r.Modes) == 0:
 		return nil
-	case provoked == 0:
+	case tested == 0:
 		return []string{"No stress test for overload collapse was run."}
 	}
 	outcome := "no overload collapse in"
 	if collapsed > 0 {
 		outcome = fmt.Sprintf("an overload collapse in %d of", collapsed)
 	}
-	note := fmt.Sprintf("Pausing %s caused %s %s tested.", some(words.Quoted(systems), namesMax), outcome, words.Count(provoked, "failure mode"))
-	if r.Met && collapsed < provoked {
+	note := fmt.Sprintf("Pausing %s caused %s %s tested.", some(words.Quoted(systems), namesMax), outcome, words.Count(tested, "failure mode"))
+	if r.Met && collapsed < tested {
 		note += ` "Met" assumes that a design which passes this stress test never collapses spontaneously.`
 	}
 	return []string{note}

@@ -12,17 +12,27 @@ import (
 	"nines/sim/words"
 )
 
-// decimals returns how many a number needs for two significant digits.
+const (
+	decimalPlacesMax = 9 // results are stored with nine digits
+
+	// A number below tinyNumber that needs more than plainPlacesMax decimal places gets an exponent,
+	// because its zeros would be hard to count.
+	tinyNumber     = 1e-4
+	plainPlacesMax = 5
+)
+
+// decimals returns the number of decimal places that show two significant digits of x, up to
+// decimalPlacesMax.
 func decimals(x float64) int {
 	if x == 0 {
 		return 0
 	}
-	return max(0, min(1-int(math.Floor(math.Log10(math.Abs(x)))), 9))
+	return max(0, min(1-int(math.Floor(math.Log10(math.Abs(x)))), decimalPlacesMax))
 }
 
-// fixed prints a number with so many decimals, or with an exponent if it is tiny.
+// fixed formats x with the given number of decimal places, or with an exponent if x is tiny.
 func fixed(x float64, decimals int) string {
-	if math.Abs(x) < 1e-4 && decimals > 5 {
+	if math.Abs(x) < tinyNumber && decimals > plainPlacesMax {
 		significant := int(max(2, float64(decimals)+1+math.Floor(math.Log10(math.Abs(x)))))
 		return strings.Replace(strconv.FormatFloat(x, 'g', significant, 64), "e-0", "e-", 1)
 	}
@@ -32,9 +42,11 @@ func fixed(x float64, decimals int) string {
 	return strconv.FormatFloat(x, 'f', decimals, 64)
 }
 
-// rough prints two significant digits, or all that stand before the point. Near a limit it prints more.
+// rough formats x with two significant digits, or with its whole integer part. It adds digits where
+// rounding would move x onto or across one of the limits, so that the text never contradicts a verdict.
 func rough(x float64, limits ...float64) string { return fixed(x, roughDecimals(x, limits)) }
 
+// roughDecimals returns the number of decimal places that rough uses.
 func roughDecimals(x float64, limits []float64) int {
 	return digits.Format(fixed).Enough(decimals(x), limits, x)
 }
@@ -44,7 +56,8 @@ func roughValue(x float64, limits ...float64) float64 {
 	return digits.Format(fixed).Rounded(x, roughDecimals(x, limits))
 }
 
-// minutes prints an estimate of bad minutes.
+// minutes formats an estimate as "value [low, high]", or as a single number if it is exact. See rough for
+// limits.
 func minutes(e year.Estimate, limits ...float64) string {
 	d := minutesDecimals(e, limits)
 	if e.Low == e.High {
@@ -53,6 +66,8 @@ func minutes(e year.Estimate, limits ...float64) string {
 	return fmt.Sprintf("%s [%s, %s]", fixed(e.Value, d), fixed(e.Low, d), fixed(e.High, d))
 }
 
+// minutesDecimals returns the decimal places shared by an estimate and its confidence interval. It adds
+// one if both ends would look equal, and more near a limit.
 func minutesDecimals(e year.Estimate, limits []float64) int {
 	if e.Low == e.High {
 		return roughDecimals(e.Value, limits)
@@ -64,13 +79,15 @@ func minutesDecimals(e year.Estimate, limits []float64) int {
 	return digits.Format(fixed).Enough(d, limits, e.Value, e.Low, e.High)
 }
 
-// availability prints a share with two digits of what it lacks. Near a limit it prints more.
+// availability formats a percentage and its confidence interval with two significant digits of the
+// unavailability, as in "99.942% [99.936, 99.954]". See rough for limits.
 func availability(e year.Estimate, limits ...float64) string {
 	d := digits.ForPercent(decimals(100*(1-e.Low)), limits, e.Value, e.Low, e.High)
 	return fmt.Sprintf("%s%% [%s, %s]", digits.Percent(e.Value, d), digits.Percent(e.Low, d), digits.Percent(e.High, d))
 }
 
-// limitOrNone returns a limit for which 0 means that there is none.
+// limitOrNone turns an optional goal or error budget, where 0 means none, into the limits that rough
+// takes.
 func limitOrNone(limit float64) []float64 {
 	if limit == 0 {
 		return nil
@@ -78,8 +95,8 @@ func limitOrNone(limit float64) []float64 {
 	return []float64{limit}
 }
 
-// budgetLeft returns the minutes that a goal allows besides some that are spent. There are two
-// such limits, because printedBudget may be exact or rough.
+// budgetLeft returns the error budget minus spent minutes, as limits for rough, or nil without a goal. It
+// returns both the exact and the rounded value, because printedBudget may show either.
 func budgetLeft(r *year.Result, spent float64) []float64 {
 	if r.Goal == 0 {
 		return nil
@@ -88,7 +105,8 @@ func budgetLeft(r *year.Result, spent float64) []float64 {
 	return []float64{stats.Round(r.Budget - spent), stats.Round(roughValue(r.Budget) - spent)}
 }
 
-// printedBudget is rough, unless that would move it across a total of one of the years.
+// printedBudget formats the error budget. It rounds, unless that would move the error budget across a
+// total that is printed with it.
 func printedBudget(budget float64, all []OneYear) string {
 	var totals []float64
 	add := func(e *year.Estimate) {
@@ -110,8 +128,9 @@ func printedBudget(budget float64, all []OneYear) string {
 	return rough(budget, budget)
 }
 
-// totalMinutes prints the bad minutes of a year, and those that were never seen. A goal is met if
-// the upper bound and the latter together are within the budget, so their sum keeps its side too.
+// totalMinutes formats the yearly downtime, and the allowance for unobserved failures. A goal is met if
+// the upper bound plus the allowance is within the error budget, so the sum of the two printed numbers
+// must also stay on the correct side of it.
 func totalMinutes(r *year.Result) (bad, unseen string) {
 	limits := budgetLeft(r, 0)
 	high := func() float64 {
@@ -123,11 +142,13 @@ func totalMinutes(r *year.Result) (bad, unseen string) {
 	return minutes(r.BadMinutes, limits...), rough(r.Omitted.BadMinutes, budgetLeft(r, high())...)
 }
 
-// shareOfBudget prints bad minutes as a share of those that the goal allows, or of all if there is none.
+// shareOfBudget formats minutes of downtime as a percentage of the error budget, or of the total downtime
+// if there is no goal.
 func shareOfBudget(r *year.Result, bad float64) string {
 	whole, limits := r.Budget, []float64{100}
 	if r.Goal == 0 {
-		whole, limits = max(r.BadMinutes.Value, 1e-9), nil
+		const totalMin = 1e-9 // avoids a division by zero
+		whole, limits = max(r.BadMinutes.Value, totalMin), nil
 	}
 	format := digits.Format(func(x float64, d int) string {
 		return strconv.FormatFloat(math.Round(x*math.Pow10(d))/math.Pow10(d)+0, 'f', d, 64) // +0 turns -0 into 0
@@ -136,11 +157,16 @@ func shareOfBudget(r *year.Result, bad float64) string {
 	return format(share, format.Enough(1, limits, share)) + "%"
 }
 
-// nines prints those of some bad minutes, rounded down, but not below those of a goal that they reach.
+// nines formats yearly minutes of downtime as a number of nines. It rounds down, with enough digits that a
+// result which reaches the goal does not appear to miss it.
 func nines(r *year.Result, bad float64) string {
-	count := func(bad float64) float64 { return -math.Log10(min(1, max(bad/year.Minutes, 1e-15))) }
+	const (
+		unavailabilityMin = 1e-15 // keeps the nines of zero downtime finite
+		slack             = 1e-9  // keeps a floating-point error from turning 3 into 2.9
+	)
+	count := func(bad float64) float64 { return -math.Log10(min(1, max(bad/year.Minutes, unavailabilityMin))) }
 	down := digits.Format(func(x float64, d int) string {
-		return strconv.FormatFloat(math.Floor(x*math.Pow10(d)+1e-9)/math.Pow10(d)+0, 'f', d, 64)
+		return strconv.FormatFloat(math.Floor(x*math.Pow10(d)+slack)/math.Pow10(d)+0, 'f', d, 64)
 	})
 	var limits []float64
 	if r.Goal > 0 {

@@ -14,19 +14,19 @@ import (
 	"nines/experiments/report"
 )
 
-// Source is what a page needs besides the results.
+// Source is what an HTML report needs besides the results.
 type Source struct {
-	File     *experiments.File // that the results are of
+	File     *experiments.File // the scenario that was simulated
 	Language language.Language
 }
 
-// variant returns one of the File.
+// variant returns the scenario of the named variant, which must exist.
 func (src Source) variant(name string) *experiments.Scenario {
 	all := src.File.Variants
 	return all[slices.IndexFunc(all, func(s *experiments.Scenario) bool { return s.Name == name })]
 }
 
-// document returns one without sections.
+// document returns an empty report with its title, and a footer that says how to reproduce it.
 func (src Source) document(kind string, by Stamp, seed report.Seed) layout.Document {
 	w := wording{src.Language}
 	hash := fmt.Sprintf("%.8s", document.Hash(src.File.Tree))
@@ -50,7 +50,8 @@ func scenarioCode(tree *document.Node) layout.Code {
 	return layout.Code(document.Print(document.NewMap(slices.DeleteFunc(slices.Clone(tree.Entries), isFiles)...)))
 }
 
-// comparisonSection stands above several variants. It also names those of the File that have no results.
+// comparisonSection opens a report with a table that compares the variants, if there are several. It also
+// names the variants that were not simulated.
 func (src Source) comparisonSection(views []yearView) (s layout.Section) {
 	w := wording{src.Language}
 	if len(views) > 1 {
@@ -73,7 +74,7 @@ func (src Source) comparisonSection(views []yearView) (s layout.Section) {
 	return s
 }
 
-// variantID is that of the first section of a variant.
+// variantID returns the HTML anchor of the variant with the given index.
 func variantID(place int) string { return "variant-" + strconv.Itoa(place+1) }
 
 // Page returns the year of each variant as HTML.

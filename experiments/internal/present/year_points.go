@@ -18,6 +18,7 @@ type CurvesDocument struct {
 	Points []stampedPoint `json:"points"`
 }
 
+// stampedPoint is one configuration in the JSON, with the version, scenario and seed that produced it.
 type stampedPoint struct {
 	YearPoint
 	Years *year.Years `json:"years,omitempty"` // hides the zeros of a refused point
@@ -67,7 +68,8 @@ func (c *Curves) TellPoint(p *Page, i int) {
 	}
 }
 
-// PointsSoFar prints the points of an interrupted sweep. They make no curve, so no crossing is told.
+// PointsSoFar prints the finished configurations of an interrupted sweep. The curves are incomplete, so it
+// reports no thresholds.
 func (p *Page) PointsSoFar(c *Curves) {
 	p.Heading(p.Wrap(firstParagraph(interruptedNote, c.RankedCaveats), p.Style.Width))
 	p.Line("")

@@ -9,21 +9,21 @@ import (
 	"nines/experiments/year"
 )
 
-// A table names each mode with a major share of the downtime. It names lesser ones only up to
-// namedUsually, with which an answer fits a screen of 24 lines.
+// These heuristics decide which failure modes get their own row.
 const (
-	namedUsually = 4
-	majorShare   = 0.1
-	minorShare   = 0.01
+	namedUsually = 4    // rows with which the output usually fits 24 lines
+	majorShare   = 0.1  // of the total downtime; a mode above it always gets a row
+	minorShare   = 0.01 // of the total downtime; an overlap of faults below it is negligible
 )
 
 // yearRow is a row of the table, the figure and the designer: a mode, or the sum of several.
 type yearRow struct {
 	year.Mode
-	noInterval bool
+	noInterval bool // a sum from an old folder, which has no confidence interval
 }
 
-// yearRows returns first what was tried, the most costly first, and then what was not.
+// yearRows returns the rows of the table of failure modes: first the simulated modes by descending
+// downtime, then those without a trial. In each group, minor modes are summed in a last row.
 func yearRows(r *year.Result) (rows []yearRow) {
 	if len(r.Modes) == 0 {
 		return storedRows(r)
@@ -32,9 +32,9 @@ func yearRows(r *year.Result) (rows []yearRow) {
 	for _, tried := range []bool{true, false} {
 		var others []year.Mode
 		for i, m := range r.Modes {
-			isFlawlessCalm := isCalm(m) && m.BadMinutes.High == 0
+			isFaultFreeAndUp := isCalm(m) && m.BadMinutes.High == 0
 			switch {
-			case m.Tried != tried || isFlawlessCalm:
+			case m.Tried != tried || isFaultFreeAndUp:
 			case slices.Contains(named, i):
 				rows = append(rows, yearRow{Mode: m})
 			default:
@@ -54,20 +54,23 @@ func yearRows(r *year.Result) (rows []yearRow) {
 // isCalm tells whether a mode is the time without any fault.
 func isCalm(m year.Mode) bool { return m.PerYear == 0 && !m.Meeting && m.Cause == year.Cause{} }
 
-// namedModes returns the places of the modes that get a row of their own.
+// namedModes returns the indexes of the failure modes that get their own row. The top cause, all major
+// causes and the largest uncertainty always do. Others fill the table up to namedUsually rows.
 func namedModes(r *year.Result) (named []int) {
 	var lesser []int
 	for i, m := range r.Modes {
 		isDoubt := r.Doubt != nil && r.Doubt.Mode == i
 		isMajor := math.Abs(m.BadMinutes.Value) > majorShare*r.BadMinutes.Value
+		isTopCause := i == 0 && m.BadMinutes.Value > 0
+		mayCauseDowntime := !isCalm(m) || m.BadMinutes.High > 0
 		switch {
-		case isDoubt || isMajor || i == 0 && m.BadMinutes.Value > 0:
+		case isDoubt, isMajor, isTopCause:
 			named = append(named, i)
-		case !isMinorMeeting(m.Risk, r) && (!isCalm(m) || m.BadMinutes.High > 0):
+		case !isMinorMeeting(m.Risk, r) && mayCauseDowntime:
 			lesser = append(lesser, i)
 		}
 	}
-	// A wide interval matters as far as it could use up the budget.
+	// A wide interval matters as far as it could use up the error budget.
 	weight := func(i int) float64 {
 		bad := r.Modes[i].BadMinutes
 		return math.Abs(bad.Value)/cmp.Or(r.BadMinutes.Value, 1) + bad.High/cmp.Or(max(r.BadMinutes.High, r.Budget), 1)
@@ -80,30 +83,33 @@ func namedModes(r *year.Result) (named []int) {
 	return append(named, lesser[:min(room, len(lesser))]...)
 }
 
+// isMinorMeeting reports whether a row is about overlapping faults, and both its estimate and its upper
+// bound are a small part of the total.
 func isMinorMeeting(risk year.Risk, of *year.Result) bool {
 	bad, all := risk.BadMinutes, of.BadMinutes
 	return risk.Meeting && math.Abs(bad.Value) <= minorShare*all.Value && bad.High <= majorShare*all.High
 }
 
-// folded adds up modes of which all or none were tried. Adding their bounds errs on the wide side.
+// folded sums several failure modes into one row. Either all or none of them must have had trials. Adding
+// their bounds gives a conservative confidence interval.
 func folded(some []year.Mode, of *year.Result) year.Mode {
 	if len(some) == 1 {
 		return some[0]
 	}
 	sum := year.Mode{Tried: some[0].Tried}
-	bad, onlyMeetings := &sum.BadMinutes, true
+	bad, onlyOverlaps := &sum.BadMinutes, true
 	for _, m := range some {
 		sum.PerYear += m.PerYear
 		bad.Value += m.BadMinutes.Value
 		bad.Low += m.BadMinutes.Low
 		bad.High += m.BadMinutes.High
-		onlyMeetings = onlyMeetings && m.Meeting
+		onlyOverlaps = onlyOverlaps && m.Meeting
 	}
 	bad.High = max(bad.Value, min(bad.High, of.BadMinutes.High))
 	switch { // the two sums of a table never have the same name
 	case sum.Tried:
 		sum.Name = fmt.Sprintf("%d other modes", len(some))
-	case onlyMeetings:
+	case onlyOverlaps:
 		sum.Name = fmt.Sprintf("%d kinds of fault overlap", len(some))
 	default:
 		sum.Name = fmt.Sprintf("%d more modes", len(some))
@@ -111,10 +117,10 @@ func folded(some []year.Mode, of *year.Result) year.Mode {
 	return sum
 }
 
-// withoutTinySavings shows negative minutes as 0, unless outages overlap so often that the rows
-// would visibly not add up without them.
+// withoutTinySavings clamps negative downtime to 0. Overlapping outages have negative downtime, because
+// their common time was counted twice. A large negative value stays, or the rows would visibly not add up.
 func withoutTinySavings(e year.Estimate, of *year.Result) year.Estimate {
-	const visibleMin = 0.5 // minutes
+	const visibleMin = 0.5 // minutes; less disappears when totals are rounded
 	if e.Value < -max(minorShare*of.BadMinutes.Value, visibleMin) {
 		return e
 	}

@@ -13,7 +13,8 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 )
 
-// estimatedShares returns each reported share that one of the years has an estimate of, once.
+// estimatedShares returns the ratio measures of measure.report, such as stale(users), that at least one
+// variant has an estimate of. Each appears once.
 func estimatedShares(all []OneYear) (shares []year.Share) {
 	for _, y := range all {
 		for _, s := range y.Shares {
@@ -33,16 +34,14 @@ func (y OneYear) reported(measure string) *year.Estimate {
 	return nil
 }
 
-// shareCell prints a share with two digits of its distance from 0% or 100%. The interval is rounded outwards.
+// shareCell formats a ratio as a percentage, with two significant digits of its distance from 0% or 100%.
+// The confidence interval is rounded outwards. A nil estimate gives an empty cell.
 func shareCell(e *year.Estimate) string {
-	const (
-		placesMax = 9
-		slack     = 1e-6 // of the last digit, so that an exact end stays
-	)
+	const slack = 1e-6 // of the last digit, so that a floating-point error does not widen an exact bound
 	if e == nil {
 		return ""
 	}
-	places := min(decimals(100*cmp.Or(min(e.Value, 1-e.Value), e.High-e.Low, 1)), placesMax)
+	places := decimals(100 * cmp.Or(min(e.Value, 1-e.Value), e.High-e.Low, 1))
 	scale := math.Pow10(places)
 	text := func(digits float64) string {
 		if digits == 0 || digits == 100*scale {
@@ -54,7 +53,7 @@ func shareCell(e *year.Estimate) string {
 	return fmt.Sprintf("%s%% [%s, %s]", text(math.Round(100*scale*e.Value)), text(low), text(high))
 }
 
-// inPercent returns a share for a figure, in which a missing one is a gap.
+// inPercent converts a ratio for a figure. A nil estimate becomes NaN, which is drawn as a gap.
 func inPercent(e *year.Estimate) plots.Estimate {
 	if e == nil {
 		return plots.Estimate{Value: math.NaN(), Low: math.NaN(), High: math.NaN()}
@@ -62,7 +61,8 @@ func inPercent(e *year.Estimate) plots.Estimate {
 	return plots.Estimate{Value: 100 * e.Value, Low: 100 * e.Low, High: 100 * e.High}
 }
 
-// BeforeShares is the answer for somebody who waits while the shares are estimated.
+// BeforeShares returns the verdict as a progress message, so that the user need not wait until the
+// measures of measure.report are estimated too.
 func (y OneYear) BeforeShares() string {
 	text := yearAnswer([]OneYear{y}) + " The measures under measure.report are estimated next."
 	if y.Variant == "" {
@@ -88,7 +88,7 @@ func (p *Page) reportedShares(all []OneYear) {
 	p.notes(shareNotes(all...))
 }
 
-// shareNotes say which shares are left out, and why an interval is wide.
+// shareNotes explains which measures have no estimate, and which have only a reliable confidence interval.
 func shareNotes(all ...OneYear) (notes []string) {
 	for _, y := range all {
 		for _, s := range y.Shares {

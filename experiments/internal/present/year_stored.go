@@ -6,7 +6,7 @@ import (
 	"nines/experiments/year"
 )
 
-// ReadYear reads the folder of a year.
+// ReadYear reads and validates a results folder of nines year, and fills in what older formats lack.
 func ReadYear(folder Folder) (*AllYears, error) {
 	y, err := parse[AllYears](folder, YearFile, yearKeys()...)
 	if err != nil {
@@ -29,35 +29,45 @@ func ReadYear(folder Folder) (*AllYears, error) {
 	return y, nil
 }
 
-// yearKeys are those that each stored year has.
+// yearKeys returns the JSON keys that every release has written. A file without one of them is damaged.
 func yearKeys() []string {
 	return []string{"seed", "goal", "availability", "badMinutes", "omitted", "risks", "met", "missed", "years"}
 }
 
-// flaw says why a stored year cannot be right. It is empty if it can.
+// flaw describes an inconsistency in a stored result, or returns "". It keeps a damaged file from causing
+// a panic or a false "met".
 func (y OneYear) flaw() string {
+	lacksRisks := y.Result == nil || len(y.Risks) == 0 || len(y.Judged().Risks) == 0
 	switch {
-	case y.Result == nil || len(y.Risks) == 0 || len(y.Judged().Risks) == 0:
+	case lacksRisks:
 		return "a year has no risks"
 	case lacksDoubtedMode(y.Result) || lacksDoubtedMode(y.Judged()):
 		return "its largest uncertainty refers to a failure mode that is not listed"
-	case y.Availability == year.Estimate{} && y.BadMinutes.Value < year.Minutes/2:
+	case y.Availability == year.Estimate{} && y.BadMinutes.Value < year.Minutes/2: // a real 0% would come with a year of downtime
 		return "a year has no availability"
-	case y.Met && (y.Missed || y.NoAllClear != "" || exceeds(y.Result) || exceeds(y.Judged())):
+	case y.Met && y.contradictsMet():
 		return "it calls a goal met, but its numbers contradict that"
 	}
 	return ""
 }
 
+// contradictsMet reports whether anything in the result rules out the verdict "met".
+func (y OneYear) contradictsMet() bool {
+	return y.Missed || y.NoAllClear != "" || exceeds(y.Result) || exceeds(y.Judged())
+}
+
+// lacksDoubtedMode reports whether the largest uncertainty refers to a failure mode that r does not have.
 func lacksDoubtedMode(r *year.Result) bool {
 	return r.Doubt != nil && (r.Doubt.Mode < 0 || r.Doubt.Mode >= len(r.Modes))
 }
 
+// exceeds reports whether the upper bound plus the allowance for unobserved failures is over the error
+// budget, which rules out "met".
 func exceeds(r *year.Result) bool {
 	return r.BadMinutes.High+r.Omitted.BadMinutes > r.Budget*(1+rounding)
 }
 
-// rounding bounds the relative error of a few numbers with nine digits.
+// rounding is the tolerance for sums of stored numbers, which have nine significant digits.
 const rounding = 2e-8
 
 // All returns the year of each variant.

@@ -16,13 +16,15 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 )
 
-// Names of the row of what no episode has shown.
+// Names of the row with the allowance for failures that no trial has shown. The second is used if most
+// of the allowance is for fault-free operation.
 const (
 	neverSeen     = "unobserved collapses"
 	neverSeenCalm = "unobserved rare failures"
 )
 
-// years prints the answer, a line for each variant if there are several, and the year of the best.
+// years prints the output of nines year: the verdict, a row for each variant if there are several, and the
+// details of the best variant.
 func (p *Page) years(all []OneYear, caveats caveat.List) {
 	p.Heading(p.Wrap(yearAnswer(all, caveats...), p.Style.Width))
 	all, unit := judgedYears(all)
@@ -51,9 +53,12 @@ func (p *Page) years(all []OneYear, caveats caveat.List) {
 	p.notes(slices.Concat(rangeNotes(best), yearNotes(best, all, unit), laterCaveats(caveats)))
 }
 
-// fitted prints a header and rows, each a name and numbers. To fit the page it wraps the names,
-// then leaves out the spare columns (counted from 0, the highest first), and at last puts the
-// numbers below the names.
+// nameColumnMin is the narrowest column in which wrapped names are still readable (a heuristic).
+const nameColumnMin = 16
+
+// fitted prints a table whose first row is the header and whose first column has names. To fit the
+// terminal it first wraps the names, then drops the spare columns, and finally puts the numbers below the
+// names. spare lists column indexes in descending order. fitted may modify rows.
 func (p *Page) fitted(rows []table.Row, spare ...int) {
 	room, numbers := p.Style.Width, []table.ColumnConfig{}
 	for column := 1; column < len(rows[0]); column++ {
@@ -61,7 +66,7 @@ func (p *Page) fitted(rows []table.Row, spare ...int) {
 		numbers = append(numbers, table.ColumnConfig{Number: column + 1, Align: text.AlignRight})
 	}
 	switch {
-	case room >= min(widest(rows, 0), 16):
+	case room >= min(widest(rows, 0), nameColumnMin):
 		t := report.NewTable()
 		for _, row := range rows {
 			first, rest, _ := strings.Cut(p.Wrap(fmt.Sprint(row[0]), room), "\n")
@@ -87,8 +92,9 @@ func (p *Page) fitted(rows []table.Row, spare ...int) {
 	p.Line("")
 }
 
-// bestYear returns the variant with the fewest bad minutes. Those that meet the goal come first,
-// and among them those that lose no data.
+// bestYear returns the variant to show in detail. It prefers variants that meet the goal, among those the
+// ones that lose no data, and then the least downtime. Variants whose architecture is not modelled come
+// last.
 func bestYear(all []OneYear) OneYear {
 	rank := func(y OneYear) int {
 		switch {
@@ -106,14 +112,18 @@ func bestYear(all []OneYear) OneYear {
 	})
 }
 
-// verdict is goalWord for a table. It tells if only what was never seen keeps the goal undecided.
+// verdict is goalWord for a table cell. It singles out a goal that is undecided only because of the
+// allowance for unobserved failures.
 func (y OneYear) verdict(bad year.Estimate, met, missed bool) string {
-	if !met && !y.Interrupted && !y.Unmodelled() && y.NoAllClear == "" && bad.High < y.Budget {
+	canBeMet := !y.Interrupted && !y.Unmodelled() && y.NoAllClear == ""
+	onlyAllowanceExceeds := !met && bad.High < y.Budget
+	if canBeMet && onlyAllowanceExceeds {
 		return "met if no collapse"
 	}
 	return goalWord(y.Goal, met, missed)
 }
 
+// goalWord names the verdict on a goal. A goal of 0 means that there is none.
 func goalWord(goal float64, met, missed bool) string {
 	switch {
 	case goal == 0:
@@ -126,7 +136,8 @@ func goalWord(goal float64, met, missed bool) string {
 	return "undecided"
 }
 
-// yearAnswer is the first paragraph. The advice may also be the remedy of a caveat, and stands there once.
+// yearAnswer returns the first paragraph: the estimate, the verdict, the largest uncertainty, the top
+// cause and the leading caveats. Advice that is also a caveat's remedy appears only once.
 func yearAnswer(all []OneYear, caveats ...caveat.Caveat) string {
 	sentences := slices.Concat(yearOpening(all), doubtSentences(all), culpritSentences(all))
 	if best := bestYear(all); best.Unmodelled() { // the reason must come before any number
@@ -137,6 +148,7 @@ func yearAnswer(all []OneYear, caveats ...caveat.Caveat) string {
 	return strings.Join(append(sentences, further...), " ")
 }
 
+// yearOpening returns the estimate and the verdict, after a warning if the command was interrupted.
 func yearOpening(all []OneYear) []string {
 	if bestYear(all).Interrupted {
 		return slices.Insert(yearFindings(all, true), 0, interruptedNote)
@@ -164,7 +176,8 @@ func yearFindings(all []OneYear, withVerdict bool) []string {
 	return sentences
 }
 
-// decidingGuesses names the ranges within which the verdict flips.
+// decidingGuesses names the inputs given as ranges, such as repair: 1h..4h, within which the verdict
+// changes.
 func decidingGuesses(y OneYear) (names []string) {
 	for _, r := range y.Ranges {
 		if r.Flip != nil {
@@ -174,7 +187,7 @@ func decidingGuesses(y OneYear) (names []string) {
 	return names
 }
 
-// goalVerdicts says which variants meet a goal: "met with a and b, and missed with c".
+// goalVerdicts groups the variants by verdict: met in variants "a" and "b", and missed in variant "c".
 func goalVerdicts(all []OneYear, goal float64) string {
 	if len(all) == 1 {
 		return goalWord(goal, all[0].Met, all[0].Missed)
@@ -194,6 +207,7 @@ func goalVerdicts(all []OneYear, goal float64) string {
 	return strings.Join(parts, ", and ")
 }
 
+// risks prints the table of failure modes, their total, and the allowance for unobserved failures.
 func (p *Page) risks(y OneYear, unit string) {
 	r := y.Result
 	of := "of error budget"
@@ -229,7 +243,7 @@ func (p *Page) risks(y OneYear, unit string) {
 
 func rangeName(r year.Range) string { return strings.TrimPrefix(r.Path, "faults.") }
 
-// ranges prints what the ends of the ranges give.
+// ranges prints the downtime and the verdict at both ends of each input given as a range.
 func (p *Page) ranges(y OneYear, unit string) {
 	rows := []table.Row{{"varying one range at a time", columnTitle(unit), "goal"}}
 	for _, r := range y.Ranges {
@@ -245,6 +259,8 @@ func (p *Page) ranges(y OneYear, unit string) {
 	}
 }
 
+// rangeNotes says at which value of each range the verdict changes, and why any end of a range has no
+// estimate.
 func rangeNotes(y OneYear) (notes []string) {
 	var reasons []string
 	lacking := make(map[string][]string)
@@ -271,12 +287,15 @@ func rangeNotes(y OneYear) (notes []string) {
 	return notes
 }
 
+// yearNotes returns the notes below the table of variant y: the error budget, the variation between years,
+// the sensitivity to failure rates, and the evidence. y and all must come from judgedYears.
 func yearNotes(y OneYear, all []OneYear, unit string) (notes []string) {
 	note := func(format string, args ...any) { notes = append(notes, fmt.Sprintf(format, args...)) }
 	if y.Unknown.What != "" { // the estimate may be far off, and so may all that follows from it
 		y.Years.Bad, y.Flips = 0, nil
 	}
-	if y.Goal > 0 && (y.Unknown.What != "" || y.NoAllClear != "") {
+	isIncomplete := y.Unknown.What != "" || y.NoAllClear != ""
+	if y.Goal > 0 && isIncomplete {
 		note("The error budget is %s %s a year.", printedBudget(y.Budget, all), unit)
 	} else if y.Goal > 0 {
 		note("The error budget is %s %s a year. %g%% of years stay within it.", printedBudget(y.Budget, all), unit, math.Floor(1000*y.Years.Meeting)/10)
@@ -284,27 +303,37 @@ func yearNotes(y OneYear, all []OneYear, unit string) (notes []string) {
 	if limits := budgetLeft(y.Result, 0); y.Years.Bad > 0 {
 		note("A typical year has %s %s. One year in 20 has more than %s.", rough(y.Years.Median, limits...), unit, rough(y.Years.Bad, limits...))
 	}
-	notes = slices.Concat(notes, assumedNotes(y.Assumed), assumedFlip(y))
-	other := "missed"
-	if y.BadMinutes.Value > y.Budget {
-		other = "met"
-	}
-	flips := y.Flips[:min(2, len(y.Flips))]
-	if y.Goal == 0 || slices.ContainsFunc(y.Ranges, func(r year.Range) bool { return r.Flip != nil }) {
-		flips = nil // there is no goal, or the author has said which inputs are in doubt
-	}
-	for _, f := range flips {
-		if at, now := rough(100*f.At), rough(100*f.Now); f.Input == "together" && at != now {
-			note("The goal would be %s if fault %q had together: %s%% instead of %s%%.", other, f.Fault, at, now)
-		} else if at, now := rough(f.At), rough(f.Now); f.Input != "together" && at != now {
-			note("The goal would be %s if %q occurred about %s times a year instead of %s.", other, f.Fault, at, now)
-		}
-	}
-	notes = slices.Concat(notes, ruleNotes(y), provocationNotes(y.Result))
+	notes = slices.Concat(notes, assumedNotes(y.Assumed), assumedFlip(y), sensitivityNotes(y), ruleNotes(y), provocationNotes(y.Result))
 	undecided := y.Goal > 0 && !y.Met && !y.Missed && !y.Interrupted
-	if undecided && y.doubted() == nil && !y.adviceIsSaid() { // otherwise the first paragraph has the advice
+	adviceInOpening := y.doubted() != nil || y.adviceIsSaid()
+	if undecided && !adviceInOpening {
 		note("%s", cmp.Or(y.Advice, "A larger --budget narrows the confidence interval, and lowers the allowance for unobserved failures."))
 	}
 	note("95%% confidence intervals, from %s trials. More: nines explain risks", words.Grouped(y.Episodes))
+	return notes
+}
+
+// sensitivityNotes says at which failure rate, or share of common-cause failures, the verdict would
+// change. It is silent if one of the user's own ranges changes the verdict, which rangeNotes reports.
+func sensitivityNotes(y OneYear) (notes []string) {
+	const notesMax = 2 // keeps the output short; the JSON has all
+	if y.Goal == 0 || decidingGuesses(y) != nil {
+		return nil
+	}
+	opposite := "missed"
+	if y.BadMinutes.Value > y.Budget {
+		opposite = "met"
+	}
+	for _, f := range y.Flips[:min(notesMax, len(y.Flips))] {
+		format := "The goal would be %s if %q occurred about %s times a year instead of %s."
+		at, now := rough(f.At), rough(f.Now)
+		if f.Input == "together" {
+			format = "The goal would be %s if fault %q had together: %s%% instead of %s%%."
+			at, now = rough(100*f.At), rough(100*f.Now)
+		}
+		if at != now {
+			notes = append(notes, fmt.Sprintf(format, opposite, f.Fault, at, now))
+		}
+	}
 	return notes
 }

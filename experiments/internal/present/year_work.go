@@ -23,20 +23,24 @@ func columnTitle(unit string) string {
 	return "unfulfilled, min/year"
 }
 
-// differs tells whether the fulfilled work shows other numbers than the answers.
+// differs reports whether counting asynchronous work changes the printed minutes. If not, the output
+// mentions only availability.
 func (y OneYear) differs() bool {
 	limits := budgetLeft(y.Result, 0)
 	return y.Fulfilled != nil && minutes(y.Fulfilled.BadMinutes, limits...) != minutes(y.BadMinutes, limits...)
 }
 
-// judgedYears returns the years with the numbers that decide their goals, and the name of those.
+// judgedYears returns copies of the variants whose Result holds the numbers that decide the goal, and the
+// unit of those numbers. Where that is completed work, the availability moves to the field answers.
 func judgedYears(all []OneYear) ([]OneYear, string) {
 	all, unit := slices.Clone(all), badMinutes
 	for i, y := range all {
 		if y.differs() && !y.YieldOnly {
 			work := *y.Fulfilled
 			work.Met, work.Missed, work.Advice, work.Rules = y.Met, y.Missed, y.Advice, y.Rules
-			all[i].Result, all[i].Years, all[i].answers, unit = &work, y.FulfilledYears, y.Result, unfulfilledMinutes
+			all[i].Result, all[i].Years = &work, y.FulfilledYears
+			all[i].answers = y.Result
+			unit = unfulfilledMinutes
 		}
 	}
 	return all, unit
@@ -53,22 +57,27 @@ func (y OneYear) shares() string {
 	return yearShare(y.Result, "Between") + " of a year's requests succeed"
 }
 
-// mostlyUnobserved tells whether an answer is open, and its episodes have shown little of what it allows for.
+// mostlyUnobserved reports whether there is no verdict, and the estimate is so far below its upper bound
+// that printing it as the result would mislead.
 func mostlyUnobserved(r *year.Result) bool {
+	const boundRatio = 10 // heuristic: an order of magnitude
 	open := !r.Met && !r.Missed && (r.Goal > 0 || r.Unknown.What != "")
-	return open && 10*r.BadMinutes.Value <= r.BadMinutes.High
+	return open && boundRatio*r.BadMinutes.Value <= r.BadMinutes.High
 }
 
-// downtimeSoFar gives the estimate where yearShare has only bounds, with a space after it.
+// downtimeSoFar returns a sentence with the estimate, and a trailing space, if yearShare prints only
+// bounds. Otherwise it returns "".
 func (y OneYear) downtimeSoFar() string {
 	r := y.Judged()
-	if len(r.Modes) == 0 || !mostlyUnobserved(r) || r.BadMinutes.Value <= 0 {
+	hasEstimate := len(r.Modes) > 0 && r.BadMinutes.Value > 0
+	if !hasEstimate || !mostlyUnobserved(r) {
 		return ""
 	}
 	return fmt.Sprintf("The failure modes simulated so far cause about %s minutes of downtime a year. ", rough(r.BadMinutes.Value, budgetLeft(r, 0)...))
 }
 
-// yearShare prints an availability. Of a vague one it prints only the bounds, with what was never seen.
+// yearShare formats the availability of r. If r is mostlyUnobserved it gives only bounds, which include
+// the allowance for unobserved failures and follow the word between (capitalized or not).
 func yearShare(r *year.Result, between string) string {
 	a := r.Availability
 	if !mostlyUnobserved(r) {
@@ -79,17 +88,21 @@ func yearShare(r *year.Result, between string) string {
 	return fmt.Sprintf("%s %.*f%% and %.*f%%", between, d, 100*low, d, 100*a.High)
 }
 
-// Verdict tells whether the goal or a rule is missed, and whether one of them is undecided.
+// Verdict reports whether the goal or any expectation is missed, and whether any is undecided. Both can be
+// true.
 func (y OneYear) Verdict() (missed, undecided bool) {
 	missed, undecided = y.Missed, y.Goal > 0 && !y.Met && !y.Missed
 	for _, r := range y.Rules {
-		missed, undecided = missed || r.Missed, undecided || !r.Met && !r.Missed
+		isOpen := !r.Met && !r.Missed
+		missed = missed || r.Missed
+		undecided = undecided || isOpen
 	}
-	return missed, undecided || y.NoAllClear != "" && !missed
+	isWithheld := y.NoAllClear != "" && !missed
+	return missed, undecided || isWithheld
 }
 
-// withheld returns the sentence that an answer begins with if it has found nothing missed, and calls
-// may be missing. Otherwise it is empty.
+// withheld returns the opening sentence of a result that cannot be "met" because the scenario may lack
+// calls. It is empty if something is missed, since further dependencies would not change that.
 func (y OneYear) withheld() string {
 	if missed, _ := y.Verdict(); missed {
 		return ""
@@ -97,7 +110,7 @@ func (y OneYear) withheld() string {
 	return undecidedBecause(y.NoAllClear)
 }
 
-// undecidedBecause is empty without a reason.
+// undecidedBecause turns a reason into a sentence. It returns "" if there is no reason.
 func undecidedBecause(reason string) string {
 	if reason == "" {
 		return ""
@@ -108,12 +121,14 @@ func undecidedBecause(reason string) string {
 // adviceIsSaid tells whether the advice only repeats that calls may be missing.
 func (y OneYear) adviceIsSaid() bool { return y.NoAllClear != "" && y.doubted() == nil }
 
-// ruleVerdicts returns a sentence for each rule that is not met, with a space after it.
+// ruleVerdicts returns a sentence, with a trailing space, for each expectation that is missed or
+// undecided.
 func ruleVerdicts(all []OneYear) (text string) {
 	for _, y := range all {
 		with := withVariant(y, all)
 		for _, r := range y.Rules {
-			if r.Missed && r.Share == nil && r.Mean == nil {
+			checkedPerTrial := r.Share == nil && r.Mean == nil
+			if r.Missed && checkedPerTrial {
 				text += fmt.Sprintf("The invariant %s is broken in %s of %s trials%s. ", r.Text, words.Grouped(r.Broken), words.Grouped(r.Episodes), with)
 			} else if !r.Met {
 				text += fmt.Sprintf("The expectation %s is %s%s. ", r.Text, goalWord(1, r.Met, r.Missed), with)
@@ -123,7 +138,7 @@ func ruleVerdicts(all []OneYear) (text string) {
 	return text
 }
 
-// ruleNotes tells of lost data, and of the evidence for the rules.
+// ruleNotes reports how often data is lost, and the evidence for the verdict on each expectation.
 func ruleNotes(y OneYear) (notes []string) {
 	if times := rough(y.Losses); y.Losses > 0 {
 		if y.LossInterval != nil {
@@ -148,7 +163,8 @@ func ruleNotes(y OneYear) (notes []string) {
 			notes, held = append(notes, fmt.Sprintf("%s held in all %s trials.", r.Text, words.Grouped(r.Episodes))), true
 		}
 	}
-	if held && y.Losses == 0 && y.LossInterval != nil {
+	noLossObserved := y.Losses == 0 && y.LossInterval != nil
+	if held && noLossObserved {
 		notes = append(notes, fmt.Sprintf("The trials cannot rule out up to %s data losses a year.", rough(y.LossInterval.High)))
 	}
 	return notes

@@ -13,10 +13,10 @@ type entry struct {
 	remedy    string
 }
 
-// major are the caveats that could overturn an answer, by rank. A flaw of the model comes first, then harm
-// that was seen and is not in the number, then gaps in the evidence, then doubts about the inputs.
+// major are the caveats that could reverse a verdict, the most important first: flaws of the model, then
+// observed impact that the result does not count, then gaps in the evidence, then uncertain inputs.
 var major = []entry{
-	// These two come before all of those, so that no answer is ever read without them.
+	// These two come first regardless, so that no answer is ever read without them.
 	{code: OtherArchitecture, text: "The setting {1} of {names} selects {2}, which is not modelled, so there is no verdict and the numbers do not apply to it."},
 	{code: AssumedRates, text: "This result uses assumed failure rates, which are guesses."},
 	{
@@ -97,7 +97,7 @@ var major = []entry{
 	{code: StoredWithAnswer, text: "{1}"},
 }
 
-// minor are the caveats that only delimit an answer, by rank.
+// minor are the caveats that only limit the scope of a result, the most important first.
 var minor = []entry{
 	{code: NotSimulated, text: "Not simulated: {1}. The confidence interval includes the worst case for that time."},
 	{code: RareRequests, direction: Optimistic, text: "A failure that affects only the rare requests of workload {names} looks harmless in the table.", remedy: "Give those requests a higher rate."},
@@ -224,7 +224,8 @@ var minor = []entry{
 
 var catalog = slices.Concat(major, minor)
 
-// rank is lower for what matters more. The code of a later version comes last.
+// rank returns the code's position in the catalog; lower is more important. An unknown code, read from a
+// later version's results, comes last.
 func (c Code) rank() int {
 	if i := slices.IndexFunc(catalog, func(e entry) bool { return e.code == c }); i >= 0 {
 		return i

@@ -19,15 +19,15 @@ const (
 type Caveat struct {
 	Code      Code      `json:"code"`
 	ID        string    `json:"id,omitempty"`     // tells cases of a code apart, such as the differences of a product
-	Parts     []string  `json:"parts,omitempty"`  // the systems, loads, faults, keys or rules concerned
-	Values    []string  `json:"values,omitempty"` // what else the sentence needs; see the catalog
+	Parts     []string  `json:"parts,omitempty"`  // the systems, workloads, faults, keys or expectations concerned
+	Values    []string  `json:"values,omitempty"` // fill {1}, {2} and so on in the catalog's template
 	Direction Direction `json:"direction,omitempty"`
-	Where     []string  `json:"where,omitempty"` // the variants or points concerned; nil: all
+	Where     []string  `json:"where,omitempty"` // the variants or configurations concerned; nil: all
 
-	// Confirms tells that its error can only strengthen the verdict; see List.Given.
+	// Confirms is set if the model's error can only strengthen the verdict; see List.Given.
 	Confirms bool `json:"confirmsVerdict,omitempty"`
 
-	stored wording // that of a results folder, if the catalog would say something else
+	stored wording // the sentences read from a results folder, if they differ from today's catalog
 }
 
 // wording is a caveat in English.
@@ -54,7 +54,8 @@ func Of(code Code, parts []string, values ...string) List {
 	return List{New(code, parts, values...)}
 }
 
-// Stored returns the caveats of which an old results folder has only the sentences.
+// Stored wraps sentences from an old results folder, which has no structured caveats. It skips empty
+// sentences.
 func Stored(code Code, sentences ...string) (l List) {
 	for _, sentence := range sentences {
 		if sentence != "" {
@@ -77,7 +78,7 @@ func (c Caveat) equalButForParts(other Caveat) bool {
 	return sameCase && slices.Equal(c.Values, other.Values) && slices.Equal(c.Where, other.Where)
 }
 
-// fields is a Caveat without its methods.
+// fields is a Caveat without its methods, so that encoding it does not call MarshalJSON again.
 type fields Caveat
 
 // document is the JSON of a caveat.

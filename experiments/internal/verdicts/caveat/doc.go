@@ -1,7 +1,7 @@
-// Package caveat holds whatever qualifies an answer, as values: a system that no load reaches, a
-// guessed input, a difference from a real product.
+// Package caveat represents the reasons why a result may be wrong or incomplete: a system that no
+// workload reaches, a guessed input, a difference from a real product.
 //
-// Whoever knows of a doubt makes a [Caveat] with a stable [Code] and the parts concerned. A command
+// Code that detects one creates a [Caveat] with a stable [Code] and the parts concerned. A command
 // collects them in one [List], on which its text, JSON, page and figures all draw:
 //
 //	decode, run, year, find, spof ──▶ List.Ranked ──▶ Split ─┬─▶ the first paragraph: at most two

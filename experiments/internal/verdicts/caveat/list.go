@@ -32,7 +32,7 @@ func (l List) Without(codes ...Code) List {
 	return l.filter(func(c Caveat) bool { return !slices.Contains(codes, c.Code) })
 }
 
-// Parts returns those of all caveats.
+// Parts returns the parts of all caveats, in order and with duplicates.
 func (l List) Parts() (all []string) {
 	for _, c := range l {
 		all = append(all, c.Parts...)
@@ -45,7 +45,8 @@ func (l List) OfScenario() List {
 	return l.filter(func(c Caveat) bool { return c.Code.entry().warning != "" && c.Code != UnsentMessage })
 }
 
-// OnPage leaves out the caveats about files, because a page has a box for each of those.
+// OnPage returns the caveats to list in an HTML report. It omits those about data files, which the report
+// shows beside each file.
 func (l List) OnPage() List { return l.Without(DoubtfulData, GuessedEncoding) }
 
 // filter returns nil if it keeps nothing.
@@ -58,7 +59,8 @@ func (l List) filter(keep func(Caveat) bool) (kept List) {
 	return kept
 }
 
-// Across joins the lists of several variants or points. A caveat that only some have names them.
+// Across merges the lists of several variants or configurations; names[i] belongs to lists[i]. A caveat
+// that only some of them have gets their names in Where.
 func Across(names []string, lists []List) (all List) {
 	for _, l := range lists {
 		all = all.With(l...)
@@ -77,7 +79,7 @@ func Across(names []string, lists []List) (all List) {
 	return all
 }
 
-// Verdict is that of an answer, as far as the rank of its caveats depends on it.
+// Verdict is the outcome of a command, reduced to what List.Given needs.
 type Verdict int
 
 // The verdicts.
@@ -88,8 +90,8 @@ const (
 )
 
 // Given returns the list ranked for a verdict. A design that fails in an optimistic model fails in reality
-// too, and the reverse, so such caveats follow the table. A system that no load reaches leads in any case,
-// because the scenario is then not what its author meant.
+// too, and one that passes in a pessimistic model passes. Such caveats only confirm the verdict, so they
+// move below the table. Unreached never moves, because it suggests a mistake in the scenario.
 func (l List) Given(v Verdict) List {
 	confirming := map[Verdict]Direction{Passed: Pessimistic, Failed: Optimistic}
 	l = slices.Clone(l)
@@ -103,8 +105,8 @@ func (l List) Given(v Verdict) List {
 // directions are ranked by the harm of the error: a wrong "met" is the worst.
 var directions = []Direction{Optimistic, "", Pessimistic}
 
-// Ranked returns each caveat once, the most important first. A difference from a real product that
-// several systems have met becomes one caveat, and that of a system which no load reaches is left out.
+// Ranked returns each caveat once, the most important first. The same difference from a real product in
+// several systems becomes one caveat. It is dropped for a system that no workload reaches.
 func (l List) Ranked() (ranked List) {
 	for _, c := range List(nil).With(l...) {
 		if c.Code == Difference && l.isUnreached(c) {
@@ -122,7 +124,7 @@ func (l List) Ranked() (ranked List) {
 	return append(ranked.filter(Caveat.mayOverturn), ranked.filter(func(c Caveat) bool { return !c.mayOverturn() })...)
 }
 
-// isUnreached tells whether a caveat is about a single system that no load reaches, wherever it applies.
+// isUnreached tells whether a caveat is about a single system that no workload reaches, wherever it applies.
 func (l List) isUnreached(c Caveat) bool {
 	return len(c.Parts) == 1 && slices.ContainsFunc(l.Only(Unreached), func(u Caveat) bool {
 		return slices.Contains(u.Parts, c.Parts[0]) && (u.Where == nil || slices.Equal(u.Where, c.Where))

@@ -9,7 +9,7 @@ import (
 	"nines/sim/words"
 )
 
-// So many names stand in a sentence. The JSON has all.
+// The most names that a sentence lists before it says "and N more". The JSON has all.
 const (
 	fewNames  = 3
 	manyNames = 12
@@ -58,6 +58,7 @@ func longList(names []string) string {
 	return words.List(names, "and")
 }
 
+// wording returns the stored sentences if there are any, and otherwise fills in the catalog's templates.
 func (c Caveat) wording() wording {
 	if c.stored.Text != "" {
 		return c.stored
@@ -72,9 +73,10 @@ func (c Caveat) wording() wording {
 	return wording{text, c.fill(e.remedy)}
 }
 
-// Statement says where the doubt applies, and what it is. It has no remedy.
+// Statement returns the text without the remedy, preceded by the variants concerned unless all are.
 func (c Caveat) Statement() string { return strings.Join(c.statement(), " ") }
 
+// statement returns the pieces of Statement, which are translated separately.
 func (c Caveat) statement() []string {
 	if c.Where == nil {
 		return []string{c.wording().Text}
@@ -106,7 +108,8 @@ func (l List) Sentences() (sentences []string) {
 	return sentences
 }
 
-// In returns a paragraph in another language. A sentence without a translation keeps no other in English.
+// In returns the caveats as a translated paragraph. Each sentence is translated separately, so a missing
+// translation affects only that sentence.
 func (l List) In(translate func(english string) string) string {
 	return Paragraph(translate, l.Sentences()...)
 }
