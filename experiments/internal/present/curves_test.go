@@ -207,7 +207,7 @@ func TestCurvesHaveMapsAndLabels(t *testing.T) {
 	figure := "figures: [{x: faults.wear.repair, y: yield(users), title: Mine, x-label: MTTR, names: {three: trio}}]"
 	c, _ := madeUp(t, curveScenario+threeVariants+lives+repairs+figure, nil)
 	all := drawnCurves(t, c, figures.SVG) + drawnCurves(t, c, figures.CSV)
-	for _, want := range []string{">Mine<", ">MTTR<", "Where trio meets 99.99%", "4 hours,30 days,met apart from what was never seen,48.4", "8 hours,3 days,missed", "1 hour,1 year,met,", ",27682.6"} {
+	for _, want := range []string{">Mine<", ">MTTR<", "Where &#34;trio&#34; meets 99.99%", "4 hours,30 days,met apart from what was never seen,48.4", "8 hours,3 days,missed", "1 hour,1 year,met,", ",27682.6"} {
 		if !strings.Contains(all, want) {
 			t.Errorf("no figure has %q", want)
 		}

@@ -73,7 +73,7 @@ func TestRowsHideNothingThatWasNotTried(t *testing.T) {
 		untriedMode("e", false, 300), untriedMode("a, two at once", true, 2), untriedMode("b, two at once", true, 3))
 	want := [][2]string{
 		{"a: db leader", "200 [199, 201]"}, {"b", "100 [99, 101]"}, {"c", "10 [9, 11]"}, {"2 other modes", "0.00 [0.00, 2.00]"},
-		{"e", "no trial, up to 300 "}, {"2 kinds of fault overlap", "no trial, up to 5.0 "},
+		{"e", "no trial, up to 300 "}, {"2 fault combinations", "no trial, up to 5.0 "},
 	}
 	rows := YearBrief(y).Rows
 	if !slices.EqualFunc(rows, want, func(r BriefRow, w [2]string) bool { return r.Name == w[0] }) {

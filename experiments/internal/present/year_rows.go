@@ -110,7 +110,7 @@ func folded(some []year.Mode, of *year.Result) year.Mode {
 	case sum.Tried:
 		sum.Name = fmt.Sprintf("%d other modes", len(some))
 	case onlyOverlaps:
-		sum.Name = fmt.Sprintf("%d kinds of fault overlap", len(some))
+		sum.Name = fmt.Sprintf("%d fault combinations", len(some))
 	default:
 		sum.Name = fmt.Sprintf("%d more modes", len(some))
 	}

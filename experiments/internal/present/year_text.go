@@ -296,9 +296,9 @@ func yearNotes(y OneYear, all []OneYear, unit string) (notes []string) {
 	}
 	isIncomplete := y.Unknown.What != "" || y.NoAllClear != ""
 	if y.Goal > 0 && isIncomplete {
-		note("The error budget is %s %s a year.", printedBudget(y.Budget, all), unit)
+		note("The error budget is %s %s.", printedBudget(y.Budget, all), unit)
 	} else if y.Goal > 0 {
-		note("The error budget is %s %s a year. %g%% of years stay within it.", printedBudget(y.Budget, all), unit, math.Floor(1000*y.Years.Meeting)/10)
+		note("The error budget is %s %s. %g%% of years stay within it.", printedBudget(y.Budget, all), unit, math.Floor(1000*y.Years.Meeting)/10)
 	}
 	if limits := budgetLeft(y.Result, 0); y.Years.Bad > 0 {
 		note("A typical year has %s %s. One year in 20 has more than %s.", rough(y.Years.Median, limits...), unit, rough(y.Years.Bad, limits...))

@@ -18,7 +18,7 @@ var quoting = []caveat.Code{
 
 // sampleValues has the codes whose values are not two numbers.
 var sampleValues = map[caveat.Code][]string{
-	caveat.Unreached:      {"load"},
+	caveat.Unreached:      {"workload"},
 	caveat.DataLoss:       {"The design", "about 3"},
 	caveat.CanCollapse:    {`during "wear"`},
 	caveat.Unfinished:     {"10s", "most requests still fail"},
@@ -37,7 +37,7 @@ var sampleValues = map[caveat.Code][]string{
 var aboutMeasures = []caveat.Code{caveat.TooFewRequests, caveat.UnknownInRuns, caveat.ValueInRuns, caveat.DemandBiased, caveat.NoVariation}
 
 func TestCaveatsAreTranslated(t *testing.T) {
-	several := caveat.New(caveat.Unreached, []string{"db", "cache", "jobs"}, "load that is counted")
+	several := caveat.New(caveat.Unreached, []string{"db", "cache", "jobs"}, "measured workload")
 	several.Where = []string{"small", "large"}
 	all := caveat.List{several, caveat.New(caveat.Difference, []string{"orders", "users"}, "PostgreSQL",
 		"A restarted server first replays its WAL. In the model that takes no time, so add it to the fault's duration.")}

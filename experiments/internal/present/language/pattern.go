@@ -78,7 +78,7 @@ func chineseListPart(part string) string {
 // Matching backtracks, and a user's text can match patterns in very many ways. A text that exceeds
 // either of these heuristic limits stays English, unless it has an exact entry.
 const (
-	stepsMax  = 20_000 // candidate values tried for placeholders, per paragraph
+	stepsMax  = 60_000 // candidate values tried for placeholders, per paragraph
 	lengthMax = 1000   // bytes
 )
 

@@ -11,7 +11,7 @@ func Example() {
 		caveat.About(caveat.FaultWithoutRate, "oops"),
 		caveat.About(caveat.Difference, "orders", "PostgreSQL", "Any standby is promoted."),
 		caveat.About(caveat.Difference, "users", "PostgreSQL", "Any standby is promoted."),
-		caveat.About(caveat.Unreached, "redis", "load"),
+		caveat.About(caveat.Unreached, "redis", "workload"),
 	}
 	leading, rest := all.Ranked().Split()
 	for _, sentence := range leading.Sentences() {
@@ -19,7 +19,7 @@ func Example() {
 	}
 	fmt.Println(rest[0].Code, rest[0].Parts, rest[0].Direction)
 	// Output:
-	// No load reaches "redis", so no request depends on it here.
+	// No workload reaches "redis", so no request depends on it here.
 	// Add the missing calls, or a workload.
 	// "orders" and "users" differ from real PostgreSQL: Any standby is promoted.
 	// fault-without-rate [oops] optimistic

@@ -32,7 +32,7 @@ func Unreached(variants ...*experiments.Scenario) caveat.List {
 			names = words.Once(names, p.Name)
 		}
 	}
-	return caveat.Of(caveat.Unreached, slices.DeleteFunc(names, func(name string) bool { return reached[name] }), "load")
+	return caveat.Of(caveat.Unreached, slices.DeleteFunc(names, func(name string) bool { return reached[name] }), "workload")
 }
 
 // UnreachedBy is Unreached for a command that counts only some of the loads. A script that fills a store
@@ -44,7 +44,7 @@ func UnreachedBy(counted []experiments.Load, s *experiments.Scenario) caveat.Lis
 	if slices.Equal(unreached.Parts(), Unreached(s).Parts()) {
 		return unreached
 	}
-	return caveat.Of(caveat.Unreached, unreached.Parts(), "load that is counted")
+	return caveat.Of(caveat.Unreached, unreached.Parts(), "measured workload")
 }
 
 func reachedIn(s *experiments.Scenario) map[string]bool { return reach{}.search(s) }

@@ -65,7 +65,7 @@ func TestALoadThatIsNotCountedMakesNoSystemNeeded(t *testing.T) {
 systems: {web: {kind: service}, db: {kind: primary}}
 load: {users: {calls: web, open: 5/s}, batch: {calls: db, open: 5/s, to: 1s}}
 measure: {to: 5s}`).Variants[0]
-	if got := judge.UnreachedBy(s.Loads[:1], s).After(""); !strings.HasPrefix(got, "No load that is counted reaches db,") {
+	if got := judge.UnreachedBy(s.Loads[:1], s).After(""); !strings.HasPrefix(got, `No measured workload reaches "db",`) {
 		t.Errorf("got %q", got)
 	}
 }
