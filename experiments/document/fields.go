@@ -20,7 +20,8 @@ type Fields struct {
 	node   *Node // nil if there is no map to read
 	known  []string
 
-	lacking []lack
+	lacking    []lack
+	describers []func() []Key // see Describe
 }
 
 // Map begins to read a map. A missing node has no keys and lacks none, for
@@ -93,7 +94,7 @@ func (f *Fields) Done() {
 	}
 	for _, entry := range f.node.Entries {
 		if !slices.Contains(f.known, entry.Key.Text) {
-			f.unknown(entry.Key)
+			f.unknown(entry)
 			for _, name := range entry.Value.keys() {
 				f.reader.unread[name] = true
 			}
@@ -123,14 +124,25 @@ func (f *Fields) lacks(e mistake.Error, keys ...string) {
 }
 
 // unknown reports a key that nobody asked for, instead of the missing key that it stands for.
-func (f *Fields) unknown(key *Node) {
-	r, known := f.reader, f.known
+func (f *Fields) unknown(entry Entry) {
+	r, key := f.reader, entry.Key
+	known, nested := f.known, [][]string(nil)
+	if len(r.found) <= 5*errorsMax { // later errors are not shown; see suggestible
+		known, nested = f.candidates(entry)
+	}
+	if nested != nil {
+		r.ReportError(key, misplaced(entry, nested))
+		return
+	}
 	meant, advice := mistake.Likely(key.Text, known)
 	if near := words.Nearest(key.Text, known); near != "" && f.node.Get(meant) != nil { // a slip is more likely than a second word for a key
 		known, meant = []string{near}, near
 	}
 	wrong := unknown("key", key.Text, known)
 	wrong.Kind = mistake.UnknownKey
+	if wrong.Lists { // list all keys, including those that reject the value
+		wrong = wrong.Listing(f.known)
+	}
 	i := slices.IndexFunc(f.lacking, func(l lack) bool { return l.explainedBy(key.Text) || slices.Contains(l.keys, meant) })
 	if i < 0 && meant == "" && advice == "" && len(f.lacking) == 1 && len(f.lacking[0].keys) <= 4 { // more would not fit into a sentence
 		i, meant = 0, f.lacking[0].keys[0]
@@ -154,7 +166,7 @@ func (f *Fields) Abandon() {
 	for i := 0; len(f.lacking) > 0 && i < len(f.node.Entries); i++ {
 		if key := f.node.Entries[i].Key; !slices.Contains(f.known, key.Text) && f.lacking[0].explainedBy(key.Text) {
 			f.known = f.lacking[0].keys
-			f.unknown(key)
+			f.unknown(f.node.Entries[i])
 		}
 	}
 }

@@ -14,7 +14,7 @@ type Fallback struct{ From, To string }
 // Fallback of the one that is called.
 func BoolOrFallback(into *bool, system *string) Value {
 	v := Bool(into)
-	v.Says = "true, false or a system"
+	v.Says, v.dry = "true, false or a system", nil
 	v.read = func(r *Reader, n *document.Node, _ string) {
 		word := n.Text
 		if !slices.Contains(v.Choices, word) && !slices.Contains(r.Systems, word) {

@@ -123,6 +123,7 @@ func Systems[T any, P pointer[T]](into *[]Named[T]) Value {
 // {A: 1, B: 2}. A plain number has the empty name. The owner checks the names.
 func OrCounts(words Value, into *[]Named[int64]) Value {
 	v := words
+	v.dry = nil
 	v.Says += ", a number, or a map such as {B: 1}"
 	v.read = func(r *Reader, n *document.Node, path string) {
 		*into = nil
@@ -164,6 +165,7 @@ const MachinesMax = 10_000
 func Places(into *[]Site) Value {
 	return Value{
 		Says: "machines: 3, or by site, such as {A: 2, B: 1}", places: true,
+		dry:  parser[[]Site]((*Reader).places),
 		read: func(r *Reader, n *document.Node, _ string) { *into = r.places(n) },
 		node: func() *document.Node {
 			var entries []document.Entry

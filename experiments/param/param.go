@@ -54,6 +54,7 @@ type Value struct {
 	uses func() []string // systems that it names; nil: none
 
 	fallbacks func() []Fallback // nil: none
+	dry       dryRunner         // must accept all that read accepts, apart from Instead; nil: unknown
 
 	places bool // it counts machines
 	shared bool // Inner is that of described

@@ -36,6 +36,7 @@ type Reader struct {
 // map stands. right tells whether all of them can be relied upon.
 func (r *Reader) Read(f *document.Fields, table []Param, path string) (right bool) {
 	before := r.Reports()
+	f.Describe(func() []document.Key { return r.describe(table) })
 	for _, p := range table {
 		n := f.Get(p.Name)
 		switch {

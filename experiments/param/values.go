@@ -36,6 +36,7 @@ var usualBounds = func() map[time.Duration]string {
 func scalar[T comparable](into *T, says string, read func(*Reader, *document.Node) T, text func(T) string) Value {
 	return Value{
 		Says: says,
+		dry:  parser[T](read),
 		read: func(r *Reader, n *document.Node, _ string) { *into = read(r, n) },
 		node: func() *document.Node { return document.NewText(text(*into)) },
 		zero: func() bool { var zero T; return *into == zero },
@@ -98,7 +99,7 @@ func Bandwidth(into *int64) Value {
 // ShareOrBandwidth is a Share, or a Bandwidth above 0 with a share of 1.
 func ShareOrBandwidth(share *float64, bytesPerSecond *int64) Value {
 	v, part, speed := Share(share), Share(share), Bandwidth(bytesPerSecond)
-	v.Says = "share, or speed such as 150MB/s"
+	v.Says, v.dry = "share, or speed such as 150MB/s", nil
 	v.read = func(r *Reader, n *document.Node, path string) {
 		*share, *bytesPerSecond = 1, 0
 		if !strings.ContainsAny(n.Text, "Bb/") {

@@ -70,8 +70,14 @@ func (e Error) Among(known []string) Error {
 	case e.Meant != "":
 		e.Message = fmt.Sprintf("%s; did you mean %q?", e.Message, e.Meant)
 	case len(known) > 0 && e.Hint == "":
-		e.Hint, e.Lists = "known here: "+Enumerate(known), true
+		return e.Listing(known)
 	}
+	return e
+}
+
+// Listing sets the hint to a list of the known names.
+func (e Error) Listing(known []string) Error {
+	e.Hint, e.Lists = "known here: "+Enumerate(known), true
 	return e
 }
 
