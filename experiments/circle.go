@@ -130,7 +130,7 @@ func (s *Scenario) CheckCircles(report func(system, key string, err error)) (wro
 			continue
 		}
 		path := circles.Through(p.Name, s.uses)
-		report(p.Name, "calls."+path[1], fmt.Errorf("%s calls itself, %s: a system of kind %s cannot be on a circle of calls", p.Name, strings.Join(path, " → "), p.Kind.Kind))
+		report(p.Name, "calls."+path[1], fmt.Errorf("system %q calls itself (%s): a system of kind %s cannot be part of a call cycle", p.Name, strings.Join(path, " → "), p.Kind.Kind))
 		for _, system := range on[p.Name] {
 			wrong[system] = true
 		}
@@ -150,8 +150,8 @@ func (s *Scenario) CheckCircles(report func(system, key string, err error)) (wro
 			}
 		}
 	}
-	if refuse(s.onward, "such calls have no end"); len(wrong) == 0 {
-		refuse(s.onwardByHandler(), "no call may lead back to its own endpoint, so say with do what each asks for")
+	if refuse(s.onward, "these calls would never end"); len(wrong) == 0 {
+		refuse(s.onwardByHandler(), "a call must not lead back to its own endpoint, so name the endpoint of each call with `do`")
 	}
 	return wrong
 }
@@ -178,7 +178,7 @@ func (s *Scenario) circleError(path []request, why string) (key string, err erro
 	for _, r := range path {
 		handler := s.handler(r)
 		if handler != "" && handler != r.endpoint {
-			hint = fmt.Sprintf("; a request that names no endpoint of %s gets the first", r.system)
+			hint = fmt.Sprintf("; a request that names no endpoint of %q goes to its first endpoint", r.system)
 		}
 		names = append(names, strings.TrimSuffix(r.system+"."+handler, "."))
 	}
@@ -188,5 +188,5 @@ func (s *Scenario) circleError(path []request, why string) (key string, err erro
 	if key = first.Key; first.System != path[1].system {
 		key += ".fallback"
 	}
-	return key, fmt.Errorf("%s calls itself, %s: %s%s", path[0].system, strings.Join(names, " → "), why, hint)
+	return key, fmt.Errorf("system %q calls itself (%s): %s%s", path[0].system, strings.Join(names, " → "), why, hint)
 }

@@ -20,11 +20,14 @@ type connections struct {
 func (c *connections) Params() []param.Param {
 	return []param.Param{
 		{Name: "max", Value: param.Int(&c.Max, 1, 1_000_000),
-			Doc: "connections that a machine takes, idle ones included, as PostgreSQL's max_connections; it refuses further ones. A request without a pool has one of its own until it is answered; default: no limit"},
-		{Name: "active", Value: param.Int(&c.Active, 1, 1_000_000), Idle: param.Unless(func() bool { return c.queried }, "no call to the system has a query"),
-			Doc: "stores only: queries that a machine runs at the same time, such as one on each core; further ones wait. See query among the policies of a call; default: no limit"},
+			Doc: "the most connections that a machine accepts, including idle ones, like PostgreSQL's max_connections; further connections " +
+				"are refused. A request without a pool holds its own connection until the response; default: no limit"},
+		{Name: "active", Value: param.Int(&c.Active, 1, 1_000_000), Idle: param.Unless(func() bool { return c.queried }, "no call to the system sets `query`"),
+			Doc: "stores only: the most queries that a machine runs at the same time, such as one per core; further " +
+				"queries wait. The call policy `query` sets how long a query takes; default: no limit"},
 		{Name: "keepalive", Value: param.Duration(&c.Keepalive, 0, param.Day),
-			Doc: "how long the connections of a crashed machine still count. Linux waits more than 2h unless told otherwise. Those of a killed process close at once; default: 0s"},
+			Doc: "how long the connections of a crashed client machine still count towards the limit. Linux keeps them for more than " +
+				"2h unless configured otherwise. The connections of a killed process close at once; default: 0s"},
 	}
 }
 

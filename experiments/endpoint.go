@@ -57,7 +57,7 @@ func (s *Scenario) countWays(onlyCircles bool) error {
 	w := World{Scenario: s, ways: make(map[string]uint64), unrolled: unrolled{onlyCircles: onlyCircles}}
 	for i := range s.Systems {
 		if name := s.Systems[i].Name; w.Ways(name) == waysMax {
-			return fmt.Errorf("the calls of %s, with their endpoints and repetitions, reach stores on too many ways: at most %d", name, waysMax-1)
+			return fmt.Errorf("system %q has too many call paths to stores, counting each endpoint and repeated call: at most %d", name, waysMax-1)
 		}
 	}
 	return nil

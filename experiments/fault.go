@@ -75,16 +75,18 @@ func (s *Schedule) Periodic() bool {
 // related returns the parameters that tie an episode to others, and those that qualify a rate.
 func (s *Schedule) related() []param.Param {
 	return []param.Param{
-		{Name: "together", Value: param.Share(&s.Together), Doc: "with each(): the share of failures that take a second machine along, because they have a common cause; each of the two has its own repair"},
-		{Name: "stagger", Value: param.Duration(&s.Stagger, 1, 7*param.Day), Doc: "with rolling(): the time from one machine to the next; every is then the time from one round to the next, as in a weekly release"},
-		{Name: "follows", Value: param.Text(&s.Follows), Doc: "the name of another fault; this one strikes each time that one has struck; replaces at"},
-		{Name: "wait", Value: param.Times(&s.Wait), Doc: "with follows: the time since the other fault began; default: 0s"},
-		{Name: "chance", Value: param.Maybe(&s.Chance, param.Share), Doc: "with follows: how likely it is that this fault follows, such as a mistake during a repair; default: 100%"},
+		{Name: "together", Value: param.Share(&s.Together), Doc: "with each(): the share of failures in which a second machine fails too (common-cause failures); the two machines are repaired separately"},
+		{Name: "stagger", Value: param.Duration(&s.Stagger, 1, 7*param.Day), Doc: "with rolling(): the time from one machine to the next; `every` is then the time from one round to the next, as in a weekly release"},
+		{Name: "follows", Value: param.Text(&s.Follows), Doc: "the name of another fault, each occurrence of which triggers this fault; replaces `at`"},
+		{Name: "wait", Value: param.Times(&s.Wait), Doc: "with `follows`: the delay from the start of the other fault to the start of this one; default: 0s"},
+		{Name: "chance", Value: param.Maybe(&s.Chance, param.Share), Doc: "with `follows`: the probability that the other fault triggers this one, such as the chance of a mistake during a repair; default: 100%"},
 		{Name: "if", Value: param.Choice(&s.If, "always calm failing", Always, Calm, Failing),
-			Doc: "the fault is skipped unless this holds; calm (without follows): no other fault is waiting for its repair, as for planned work; failing (with follows): at least 10 of the latest 100 requests of a load have failed, as for a restart by the person on call"},
+			Doc: "a condition without which an occurrence is skipped; `calm` (only without `follows`): no other fault is " +
+				"waiting for repair, as for planned maintenance; `failing` (only with `follows`): at least 10 of a " +
+				"workload's last 100 requests failed, as for a restart by the on-call engineer"},
 		{Name: "availability", Yields: true, Value: param.Share(&s.Availability),
-			Doc: "with repair: the share of the time that the target is up in the long run, such as the 99.9% of a provider's SLA; replaces life"},
-		{Name: "assumed", Yields: true, Value: param.Bool(&s.Assumed), Doc: "the rate is a guess, and each answer about a year says so; --assume-rates writes such faults; default: false"},
+			Doc: "with `repair`: the long-run share of the time that the target is up, such as the 99.9% of a provider's SLA; replaces `life`"},
+		{Name: "assumed", Yields: true, Value: param.Bool(&s.Assumed), Doc: "marks the failure rate as a guess, which every estimate of yearly availability then mentions; --assume-rates adds faults with this mark; default: false"},
 	}
 }
 
@@ -107,12 +109,12 @@ func (f *Fault) Node() *document.Node {
 // often.
 func (s *Schedule) Keys() []param.Param {
 	return append([]param.Param{
-		{Name: "at", Value: param.Duration((*time.Duration)(&s.At)), Doc: "when the fault strikes; with life: when the first lifetime begins; default with every: a random time"},
-		{Name: "for", Synonyms: []param.Synonym{{Name: "duration"}}, Value: param.Duration(&s.For), Doc: "how long it lasts; default: to the end of the run; 0s: it never strikes"},
-		{Name: "every", Value: param.Times(&s.Every), Doc: "the fault strikes again and again; this is the time from one beginning to the next; default: it strikes once"},
-		{Name: "life", Synonyms: []param.Synonym{{Name: "mtbf", Mean: true}, {Name: "mttf", Mean: true}}, Value: param.Times(&s.Life), Doc: "lifetime: the target fails after this time, and again after each repair"},
-		{Name: "repair", Synonyms: []param.Synonym{{Name: "mttr", Mean: true}}, Value: param.Times(&s.Mend), Doc: "how long the repair takes; the fault lasts until then; replaces for"},
-		{Name: "until", Value: param.Duration((*time.Duration)(&s.Until)), Doc: "the fault does not strike after this time"},
+		{Name: "at", Value: param.Duration((*time.Duration)(&s.At)), Doc: "when the fault occurs; with `life`: when the first time to failure starts counting; default with `every`: a random time"},
+		{Name: "for", Synonyms: []param.Synonym{{Name: "duration"}}, Value: param.Duration(&s.For), Doc: "how long the fault lasts; default: to the end of the run; 0s: the fault is disabled"},
+		{Name: "every", Value: param.Times(&s.Every), Doc: "the time from the start of one occurrence to the start of the next, for a fault that repeats; default: the fault occurs once"},
+		{Name: "life", Synonyms: []param.Synonym{{Name: "mtbf", Mean: true}, {Name: "mttf", Mean: true}}, Value: param.Times(&s.Life), Doc: "time to failure (MTTF): how long the target works before it fails, counted again after each repair"},
+		{Name: "repair", Synonyms: []param.Synonym{{Name: "mttr", Mean: true}}, Value: param.Times(&s.Mend), Doc: "time to repair (MTTR): the fault lasts until the repair is done; replaces `for`"},
+		{Name: "until", Value: param.Duration((*time.Duration)(&s.Until)), Doc: "no new occurrence starts after this time"},
 	}, s.related()...)
 }
 

@@ -82,7 +82,8 @@ func (r *Repair) Params() []param.Param {
 	return []param.Param{
 		{Name: "time", Value: param.Times(&r.Time), Doc: "time from the start of a repair until the replacement works, drawn for each repair; default: an array rebuilds on its spares and on delivered disks, at its own speed"},
 		{Name: "discipline", Value: param.Choice(&r.Serial, "parallel serial", false, true), Default: "parallel",
-			Doc: "parallel: every repair starts at once; serial: each array repairs one disk at a time, in the order of failure. If an array survives the loss of m disks, its durability has log10(m!) fewer nines with serial repair"},
+			Doc: "`parallel`: every repair starts at once; `serial`: each array repairs one disk at a time, in the order of failure. For an array that " +
+				"tolerates m failed disks, serial repair makes data loss about m! times as likely, which costs log10(m!) nines of durability"},
 		{Name: "delivery", Value: param.Times(&r.Delivery),
 			Doc: "how long a new spare takes to arrive after a failure; default: a spare is always there"},
 	}

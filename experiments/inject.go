@@ -184,7 +184,9 @@ func (j *injector) meet(p *Episode) {
 }
 
 // Missed is a fault that found nobody to hit: nobody leads, or a site is empty.
-func Missed() Strike { return Strike{Effect: func() string { return "hit nobody" }, Missed: true} }
+func Missed() Strike {
+	return Strike{Effect: func() string { return "affected no target" }, Missed: true}
+}
 
 // Episode names the episode that begins, "fault cut #0": what its draws are
 // addressed by, whoever is hit.

@@ -125,7 +125,8 @@ func (s *Scenario) remedy(err error) string {
 	if limit, ok := errors.AsType[*sim.LimitError](err); !ok || limit.Limit != operationsLimit || !s.hasClosed() {
 		return ""
 	}
-	return "\nnobody knew before the run that its closed clients would ask so often: let them think longer, shorten the run, or write an open load, which may have far more"
+	return "\nthe closed-loop clients sent more requests than could be predicted before the run: increase `think`, " +
+		"shorten the run, or use an open-loop workload (`open`), which has a much higher limit"
 }
 
 func (s *Scenario) hasClosed() bool {

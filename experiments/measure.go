@@ -136,7 +136,7 @@ const (
 // String says what the argument is, as an error text would.
 func (t ArgType) String() string {
 	return [...]string{
-		"a load, or several as in left+right", "a system", "a load or a system", "a part of the run: before, during or after a fault such as cut", "a percentile such as p99",
+		"a workload, or several as in left+right", "a system", "a workload or a system", "a part of the run: before, during or after, followed by the name of a fault", "a percentile such as p99",
 		"reads or writes", "a fault", "a length of time such as 1s", "a whole number such as 3", "an event of a system", "a text", "an endpoint", "a share such as 90%",
 	}[t]
 }
@@ -173,7 +173,7 @@ const (
 // String names the unit as an error text would.
 func (u Unit) String() string {
 	return [...]string{
-		"a share such as 99%", "a number", "a duration such as 20ms", "a number", "a judgement",
+		"a share such as 99%", "a number", "a duration such as 20ms", "a number", "a pass/fail check",
 		"a share such as 99%", "a duration such as 20h", "a duration such as 20ms", "a duration such as 20ms",
 	}[u]
 }

@@ -154,7 +154,7 @@ func (s *Scenario) CannotDo(system, name string) error {
 	for _, v := range s.Verbs(system) {
 		known = append(known, v.Name)
 	}
-	return fmt.Errorf("%s cannot be asked to %s, only to %s", system, name, words.List(known, "or"))
+	return fmt.Errorf("system %q does not support the operation %s, only %s", system, name, words.List(known, "or"))
 }
 
 // Level returns a consistency level of the store that does what a system is asked for.
@@ -165,11 +165,11 @@ func (s *Scenario) Level(system, name string, write bool) (*ask.Level, error) {
 	}
 	store := s.System(s.Store(system))
 	if store == nil {
-		return nil, fmt.Errorf("%s passes operations on to no store, so they have no consistency level", system)
+		return nil, fmt.Errorf("system %q forwards operations to no store, so they cannot have a consistency level", system)
 	}
 	tunable, ok := store.Options.(Tunable)
 	if !ok {
-		return nil, fmt.Errorf("%s is a %s, which has no consistency levels for single operations", store.Name, store.Kind.Kind)
+		return nil, fmt.Errorf("system %q is of kind %s, which has no per-operation consistency levels", store.Name, store.Kind.Kind)
 	}
 	code, err := tunable.Level(name, write)
 	return &ask.Level{Name: name, Code: code}, err

@@ -90,13 +90,13 @@ func parseSelector(text string) (Selector, error) {
 		count, of, _ := strings.Cut(inside, ",")
 		n, err := strconv.ParseInt(strings.TrimSpace(count), 10, 64)
 		if err != nil || n < 1 {
-			return Selector{}, fmt.Errorf("%s: want a number of machines, as in random(2) or random(2, A)", text)
+			return Selector{}, fmt.Errorf("%s: expected a number of machines, as in random(2) or random(2, A)", text)
 		}
 		return Selector{Name: among(of), Random: n}, nil
 	case "each", "rolling":
-		return Selector{}, fmt.Errorf("%s() can only be the whole target of a fault that hits single machines; here, write random(1, %.64s)", name, strings.TrimSpace(inside))
+		return Selector{}, fmt.Errorf("%s() can only be the whole target of a fault that affects individual machines; here, write random(1, %.64s)", name, strings.TrimSpace(inside))
 	case roleLeader, "primary", "master":
-		return Selector{}, mistake.Unknownf(name, "there is no choice %q; did you mean %.64q?", name, strings.TrimSpace(inside)+"."+roleLeader)
+		return Selector{}, mistake.Unknownf(name, "there is no selector function %q; did you mean %.64q?", name, strings.TrimSpace(inside)+"."+roleLeader)
 	}
 	return Selector{}, mistake.Unknown("choice", name, []string{"random", "minority", "majority", "each", "rolling"})
 }
@@ -104,7 +104,7 @@ func parseSelector(text string) (Selector, error) {
 func plainSelector(name string) (Selector, error) {
 	switch name {
 	case "":
-		return Selector{}, fmt.Errorf("nobody is chosen: write a site, a system or a machine, or all")
+		return Selector{}, fmt.Errorf("the selector is empty: name a site, a system or a machine, or write `all`")
 	case "minority", "majority":
 		return Selector{Part: name}, nil
 	}

@@ -21,13 +21,13 @@ type Supervisor struct {
 // Params returns its keys, with Docker's defaults.
 func (s *Supervisor) Params() []param.Param {
 	return []param.Param{
-		{Name: "start", Value: param.Duration(&s.Start, 0, param.Day), Default: "0s", Doc: "time from a restart until the process serves"},
-		{Name: "delay", Value: param.Duration(&s.Delay, 0, param.Day), Default: "100ms", Doc: "time from the death of a process until its restart"},
+		{Name: "start", Value: param.Duration(&s.Start, 0, param.Day), Default: "0s", Doc: "time from a restart until the process serves requests"},
+		{Name: "delay", Value: param.Duration(&s.Delay, 0, param.Day), Default: "100ms", Doc: "time from the exit of a process until its restart"},
 		{Name: "max-delay", Value: param.Duration(&s.DelayMax, 0, param.Day), Default: "1m",
 			Idle: param.Unless(func() bool { return s.Delay > 0 }, "delay is 0s"),
-			Doc:  "the delay doubles up to this while processes die within 10s of their restart"},
+			Doc:  "the longest restart delay; the delay doubles each time a process exits within 10s of its restart (crash-loop backoff)"},
 		{Name: "attempts", Value: param.Int(&s.Attempts, 1, 1_000_000),
-			Doc: "after so many restarts, the next death lasts until its fault ends, and the count begins again; default: no limit"},
+			Doc: "the restart limit; after this many restarts, a process that is killed again stays down until the fault ends, and the count is reset; default: no limit"},
 		{Name: "hung-after", Value: param.Duration(&s.HungAfter, time.Millisecond, param.Day),
 			Doc: "a process that is paused for this long is killed and restarted; default: it stays paused"},
 	}
@@ -38,7 +38,7 @@ func (p *Placed) CommonParams() []param.Param {
 	return []param.Param{{
 		Name: "supervisor", Yields: true, Value: param.MaybeGroup(&p.Supervisor, "start"),
 		Idle: param.Unless(func() bool { return !p.hasKubelets() }, "kubelets restart the pods of a deployed service"),
-		Doc:  "restarts a killed process on its machine, as Docker's restart: always does; default: it is down until the fault ends",
+		Doc:  "restarts a killed process on the same machine, like Docker's `restart: always`; default: the process stays down until the fault ends",
 	}}
 }
 

@@ -241,9 +241,9 @@ func (s *Scenario) Run(o sim.Options) (*Observation, error) {
 	if err := w.Engine.Run(s.Window.End()); err != nil {
 		variant := ""
 		if s.Name != "" {
-			variant = "variant " + s.Name + ", "
+			variant = fmt.Sprintf("variant %q, ", s.Name)
 		}
-		return nil, fmt.Errorf("%sseed %d, replication %d: %w%s", variant, o.Seed, o.Replication, err, s.remedy(err))
+		return nil, fmt.Errorf("%sseed %d, run %d: %w%s", variant, o.Seed, o.Replication, err, s.remedy(err))
 	}
 	return w.Observe(), nil
 }

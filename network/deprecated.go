@@ -29,7 +29,7 @@ func (c *Cut) Partition() Partition { return c.partition }
 func (m *Matrix) RoundTrip(a, b string) (time.Duration, error) {
 	for _, name := range []string{a, b} {
 		if !slices.Contains(m.Regions(), name) {
-			return 0, fmt.Errorf("%q is no region: there are %q", name, m.Regions())
+			return 0, fmt.Errorf("%q is not a region: there are %q", name, m.Regions())
 		}
 	}
 	return m.between(a, b), nil

@@ -76,16 +76,16 @@ func (l Link) Check() error {
 		of   dist.Distribution
 	}{{"latency", l.Latency}, {"jitter", l.Jitter}, {"reorder delay", l.ReorderDelay}} {
 		if d.of != nil && dist.DimensionOf(d.of) == dist.Number {
-			return fmt.Errorf("%s is a span of time, but %v has no unit", d.name, d.of)
+			return fmt.Errorf("%s must be a duration, but %v has no unit", d.name, d.of)
 		}
 	}
 	for _, k := range l.ByKind {
 		if k.Latency == nil || dist.DimensionOf(k.Latency) == dist.Number {
-			return fmt.Errorf("the latency of %s is a span of time, not %v", k.Kind, k.Latency)
+			return fmt.Errorf("the latency of %s must be a duration, not %v", k.Kind, k.Latency)
 		}
 	}
 	if l.BytesPerSecond < 0 || l.QueueBytes < 0 || l.Retransmit < 0 {
-		return fmt.Errorf("bandwidth, queue and time-out cannot be negative: %d, %d, %v", l.BytesPerSecond, l.QueueBytes, l.Retransmit)
+		return fmt.Errorf("bandwidth, queue and timeout cannot be negative: %d, %d, %v", l.BytesPerSecond, l.QueueBytes, l.Retransmit)
 	}
 	return nil
 }

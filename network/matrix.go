@@ -65,7 +65,7 @@ func (m *Matrix) between(a, b string) time.Duration {
 func (m *Matrix) find(name string) int {
 	i := slices.IndexFunc(m.regions, func(r region) bool { return name == r.name || name == r.alias })
 	if i < 0 {
-		panic(fmt.Sprintf("network: %q is no region: there are %q", name, m.Regions()))
+		panic(fmt.Sprintf("network: %q is not a region: there are %q", name, m.Regions()))
 	}
 	return i
 }

@@ -90,7 +90,7 @@ func (n *Network) Check(p Partition) error {
 	case !(p.Loss >= 0 && p.Loss <= 1):
 		return fmt.Errorf("loss must be from 0 to 1, not %v", p.Loss)
 	case p.Mode == Hold && p.loss() != 1:
-		return fmt.Errorf("what holds packets holds them all: it cannot have a loss of %v", p.Loss)
+		return fmt.Errorf("a partition that holds packets holds all of them: it cannot have a loss of %v", p.Loss)
 	}
 	return n.checkGroups(p.Groups)
 }

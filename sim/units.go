@@ -36,8 +36,8 @@ const (
 )
 
 var (
-	errDurationOverflow = errors.New("no duration reaches beyond 292 years")
-	errDurationTooFine  = errors.New("the finest duration is a whole nanosecond")
+	errDurationOverflow = errors.New("the longest possible duration is 292 years")
+	errDurationTooFine  = errors.New("a duration must be a whole number of nanoseconds")
 )
 
 // ParseDuration reads a span of time: a decimal number with a unit (500ms,
@@ -99,7 +99,7 @@ func parseMagnitude(text string) (uint64, error) {
 		}
 		// 30m1h is more likely a slip than a wish.
 		if unit.nanoseconds >= longest {
-			return 0, fmt.Errorf("%s may not follow a unit as short: go from long to short, as in 1h30m", unit.name)
+			return 0, fmt.Errorf("the unit %s is repeated or out of order: go from long to short, as in 1h30m", unit.name)
 		}
 		sum, carry := bits.Add64(total, nanoseconds, 0)
 		if carry != 0 {

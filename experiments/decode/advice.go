@@ -2,6 +2,7 @@ package decode
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"nines/experiments"
@@ -65,7 +66,7 @@ func inVariant(path, variant string) string {
 	if variant == "" {
 		return path
 	}
-	return path + " of variant " + variant
+	return path + " of variant " + strconv.Quote(variant)
 }
 
 func (a *adviser) ask(where string, options param.Grouped) {
@@ -79,7 +80,7 @@ func countsBursts(x experiments.Expectation) string {
 	if e := x.Expression; e.Measure.Name != "count" || e.Event == nil || !e.Event.Frequent || x.Value <= 1 {
 		return ""
 	}
-	return "it counts bursts, in which cases are less than a second apart. To count each case, write amount" + strings.TrimPrefix(x.Expression.Text, "count")
+	return "this counts bursts: events less than a second apart count as one. To count each event, write amount" + strings.TrimPrefix(x.Expression.Text, "count")
 }
 
 // hidesLosses warns that fulfilled looks too good in front of a user's store that does not tell what it loses.
@@ -88,7 +89,7 @@ func hidesLosses(s *experiments.Scenario, p *experiments.Placed) string {
 	if tells || !p.Kind.Judgeable() || !slices.ContainsFunc(s.Measures, func(e experiments.Expression) bool { return e.Measure.Name == "fulfilled" }) {
 		return ""
 	}
-	return "the kind " + p.Kind.Kind + " does not promise lost = 0, so fulfilled counts the writes that it loses as done"
+	return "the kind " + p.Kind.Kind + " does not declare the guarantee `lost = 0`, so `fulfilled` counts the writes that it loses as completed"
 }
 
 // event warns of a measure of what cannot happen.
@@ -97,6 +98,6 @@ func (a *adviser) event(e experiments.Expression) {
 		return
 	}
 	if who := a.scenario.Tellers(e.Event.Name, e.Args["system"])[0]; !slices.Contains(a.scenario.Events(who), e.Event) {
-		a.say(e.Text, "it cannot happen, because it is an event of the caller, and "+who+" calls nobody")
+		a.say(e.Text, "this event cannot occur, because it is recorded at the caller, and "+strconv.Quote(who)+" makes no calls")
 	}
 }

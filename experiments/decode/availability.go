@@ -16,8 +16,8 @@ import (
 func (d *decoder) availability(fault *experiments.Fault, f *document.Fields, n *document.Node) {
 	for _, key := range []string{"life", "every", "follows", "together", "if"} {
 		if f.Get(key) != nil {
-			message := fmt.Sprintf("%q and %q exclude each other: both decide how often the fault strikes", "availability", d.word(fault, key))
-			d.Report(n, message, "leave one of them out; --set and variants remove a key with the value ~")
+			message := fmt.Sprintf("%q and %q exclude each other: both decide how often the fault occurs", "availability", d.word(fault, key))
+			d.Report(n, message, "remove one of them; in --set or a variant, the value ~ removes a key")
 			return
 		}
 	}
@@ -27,9 +27,9 @@ func (d *decoder) availability(fault *experiments.Fault, f *document.Fields, n *
 	up := fault.Availability
 	switch life := math.Round(repair * up / (1 - up)); {
 	case isMonkey || fault.Kind.Instant || fault.Target.Rolling || fault.Target.Components:
-		d.Errorf(n, "%q does not apply to a monkey, to rolling(), to disks, or to a fault that is over in an instant", "availability")
+		d.Errorf(n, "%q does not apply to `monkey`, to rolling(), to disks, or to an instantaneous fault", "availability")
 	case up <= 0 || up >= 1:
-		d.Report(n, "an availability must be above 0% and below 100%", "write a share such as 99.9%; what never fails needs no fault")
+		d.Report(n, "an availability must be above 0% and below 100%", "write a share such as 99.9%; a target that never fails needs no fault")
 	case length == nil:
 		d.Report(n, "an availability does not say how long an outage lasts", "add the mean time to repair, as in mttr: 30m")
 	case !ends || fault.Off(): // a wrong length has its own error

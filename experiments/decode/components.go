@@ -18,16 +18,16 @@ func (d *decoder) wearing(s *experiments.Scenario, fault *experiments.Fault, f *
 	case !t.Components:
 	case !t.Each:
 		if repaired != nil && (repaired.Repair().Delivery != nil || repaired.Repair().Serial) {
-			d.Errorf(f.Get("repair"), "discipline and delivery apply only to faults of each(), where repairs can queue")
+			d.Errorf(f.Get("repair"), "`discipline` and `delivery` apply only to a target with each(), where repairs can queue")
 		}
 	case strikes:
-		d.Errorf(target, "each() is a life for each: with components only fail has that")
+		d.Errorf(target, "each() of components, such as disks, works only with the fault `fail`")
 	case f.Get("life") == nil:
-		d.Errorf(target, "each() is a life for each: say how long it is, as in life: exponential(50y)")
+		d.Errorf(target, "each() gives every component its own time to failure: set it, as in life: exponential(50y)")
 	case fault.At != 0 || fault.Until != 0 || fault.Lasts:
-		d.Errorf(cmp.Or(f.Get("at"), f.Get("until"), f.Get("for")), "a life begins with the run and ends when it ends: only life and repair belong to each()")
+		d.Errorf(cmp.Or(f.Get("at"), f.Get("until"), f.Get("for")), "each() of components applies for the whole run: schedule it only with `life` and `repair`")
 	case !s.WholeSystems(t.Groups[0]):
-		d.Errorf(target, "each() of components is of all that a system has, as in each(disk)")
+		d.Errorf(target, "each() must cover all such components of a system, as in each(disk)")
 	default:
 		d.wornOnce(s, fault, target)
 	}
@@ -43,7 +43,7 @@ func (d *decoder) wornOnce(s *experiments.Scenario, fault *experiments.Fault, ta
 		before, _ := s.Worn(earlier.Target.Groups[0].Name)
 		for _, system := range before {
 			if slices.Contains(systems, system) {
-				d.Errorf(target, "the components of %s have a life already, by %s", system, earlier.Name)
+				d.Errorf(target, "the components of system %q already have a time to failure, from fault %q", system, earlier.Name)
 				return
 			}
 		}

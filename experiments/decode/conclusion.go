@@ -40,7 +40,7 @@ func (d *decoder) conclusion(n *document.Node) {
 		case !closed:
 			wrong = errors.New("the brace is not closed")
 		case variant == "" && len(d.variants) > 0:
-			wrong = errors.New("say of which variant, as in {" + d.variants[0] + ": " + strings.TrimSpace(measure) + "}")
+			wrong = errors.New("name the variant, as in {" + d.variants[0] + ": " + strings.TrimSpace(measure) + "}")
 		case variant != "" && !slices.Contains(d.variants, variant):
 			wrong = mistake.Unknown("variant", variant, d.variants)
 		}

@@ -117,7 +117,7 @@ func (m *measuredFormula) add(d *decoder, s *experiments.Scenario, text string) 
 	i := slices.IndexFunc(m.measures, func(other experiments.Expression) bool { return other.Text == e.Text })
 	switch {
 	case e.Unit() == experiments.Judgement:
-		return 0, placed(text, 0, "%s is a verdict and no number: make it a goal", e.Text)
+		return 0, placed(text, 0, "%s is a pass/fail check, not a number: use it as a goal", e.Text)
 	case i >= 0:
 		return i, nil
 	case len(m.measures) == measuredMax:

@@ -14,12 +14,15 @@ import (
 func (g *loading) crowdTable() []param.Param {
 	l := g.load
 	return []param.Param{
-		{Name: "priority", Value: param.Choice(&l.Priority, "low normal high", ask.Low, ask.Normal, ask.High), Idle: param.Unless(g.prioritised, "no service has shed-at"),
-			Doc: "a service with shed-at turns away lower priorities first. Calls that are made for a request have its priority; default: that of the endpoint, or else normal"},
+		{Name: "priority", Value: param.Choice(&l.Priority, "low normal high", ask.Low, ask.Normal, ask.High), Idle: param.Unless(g.prioritised, "no service sets `shed-at`"),
+			Doc: "the priority for load shedding: a service with `shed-at` rejects lower priorities first. Downstream calls " +
+				"inherit the priority of their request; default: the endpoint's priority, or else normal"},
 		{Name: "slow", Value: param.Times(&l.Slow),
-			Doc: "how long a client needs to send its request to a service. The request holds a thread meanwhile, unless the service has buffer: true. The deadline includes this time; default: no time"},
+			Doc: "how long a client needs to send its request to a service. The request holds a thread meanwhile, unless " +
+				"the service has `buffer: true`. The deadline includes this time; default: no time"},
 		{Name: "flood", Value: param.Bool(&l.Flood),
-			Doc: "true: these clients are no users. Their requests load the systems, but the usual measures, year, spof and hunt do not ask whether they are served; default: false"},
+			Doc: "true: this workload is unwanted traffic, such as an attack. Its requests put load on the systems, but the default " +
+				"measures and the commands year, spof and hunt ignore whether they succeed; default: false"},
 	}
 }
 
@@ -37,8 +40,8 @@ func (g *loading) checkSlow(f *document.Fields) {
 		return
 	}
 	if _, ok := p.Options.(interface{ ReadsRequests() }); !ok {
-		g.Errorf(f.Get("slow"), "only a service waits for slow clients, and %s is of kind %s", p.Name, p.Kind.Kind)
+		g.Errorf(f.Get("slow"), "only a service waits for slow clients, and system %q is of kind %s", p.Name, p.Kind.Kind)
 	} else if l.Sending() >= l.Deadline {
-		g.Report(f.Get("slow"), "the clients hang up after "+sim.FormatDuration(l.Deadline)+", before they have sent their request", "give the load a longer deadline")
+		g.Report(f.Get("slow"), "the clients time out after "+sim.FormatDuration(l.Deadline)+", before they have sent their request", "give the workload a longer deadline")
 	}
 }

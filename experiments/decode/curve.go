@@ -26,19 +26,21 @@ type varying struct {
 func (v *varying) Params() []param.Param {
 	const century = 36500 * param.Day
 	return []param.Param{
-		{Name: "peak", Value: param.Node(&v.peak, "rate"), Doc: "the highest rate; rates and file are scaled to reach it; default for these: they are taken as they are"},
-		{Name: "trough", Value: param.Node(&v.trough, "rate, or share of the peak"), Doc: "the lowest rate of a day that rises and falls as a wave; it comes twelve hours after the peak"},
-		{Name: "peak-at", Value: param.Node(&v.peakAt, "time of day"), Doc: "with trough: when the peak is; default: 12:00"},
-		{Name: "rates", Value: param.Node(&v.rates, "list of rates"), Doc: "rates from midnight on that last equally long, such as 24 for the hours of a day"},
-		{Name: "file", Value: param.Text(&v.file.File), Doc: "a table with one rate in each row, in the folder of the scenario; it is read as those of empirical are, and stored with the results; of more than 1 MiB, at most 100,000 steps are kept"},
-		{Name: "column", Value: param.Text(&v.file.Column), Doc: `with file: the column of the rates, by its heading or as "column 2"; not needed if there is only one`},
-		{Name: "per", Value: param.Duration(&v.per, 1), Doc: "with file: the time that its numbers count requests in: 1s for requests a second, 1h for requests an hour; not needed with peak, or if the file says it, as in 80 req/s"},
-		{Name: "counter", Value: param.Node(&v.counter, "true or false"), Doc: "with file: its numbers are a running total, whose increase is the rate; default: if they rise and have a name such as requests_total, with a warning"},
-		{Name: "time", Value: param.Text(&v.file.Time), Doc: "with file: the column that says when each rate begins, as 2025-03-31 14:00, 14:00, 90s or a Unix time; default: the rows last equally long"},
-		{Name: "where", Value: param.Node(&v.where, "map"), Doc: "with file: only the rows that have these values in these columns: {service: web}"},
-		{Name: "decimal", Value: param.Text(&v.file.Decimal), Doc: `with file: the decimal mark, "." or ",", if no value shows it`},
-		{Name: "step", Value: param.Duration(&v.file.Step, 1, param.Day*366), Doc: "how long each rate lasts, or what 1 means in a column of times; default: the rates share a day"},
-		{Name: "period", Value: param.Duration(&v.period, time.Millisecond, century), Doc: "how long the whole curve takes in the run, before it repeats; 10min compresses a day, and leaves the rates as they are; default: its real length"},
+		{Name: "peak", Value: param.Node(&v.peak, "rate"), Doc: "the highest rate; the values of `rates` or `file` are scaled to reach it; default: they are not scaled"},
+		{Name: "trough", Value: param.Node(&v.trough, "rate, or share of the peak"), Doc: "the lowest rate of a daily wave; it is reached twelve hours after the peak"},
+		{Name: "peak-at", Value: param.Node(&v.peakAt, "time of day"), Doc: "with `trough`: the time of day of the peak; default: 12:00"},
+		{Name: "rates", Value: param.Node(&v.rates, "list of rates"), Doc: "a list of rates for periods of equal length, starting at midnight, such as 24 hourly rates"},
+		{Name: "file", Value: param.Text(&v.file.File), Doc: "a table with one rate per row, in the folder of the scenario; it may have the same formats as a file for " +
+			"empirical(), and is stored with the results. A file over 1 MiB is reduced to at most 100,000 steps"},
+		{Name: "column", Value: param.Text(&v.file.Column), Doc: "with `file`: the column of the rates, by its heading or as \"column 2\"; not needed if there is only one"},
+		{Name: "per", Value: param.Duration(&v.per, 1), Doc: "with `file`: the time unit of its rates: 1s for requests per second, 1h for requests per hour; not needed with `peak`, or if the file has units, as in 80 req/s"},
+		{Name: "counter", Value: param.Node(&v.counter, "true or false"), Doc: "with `file`: the numbers are a running total (a counter), whose increase is the rate; default: " +
+			"assumed, with a warning, if they rise and the column has a name such as requests_total"},
+		{Name: "time", Value: param.Text(&v.file.Time), Doc: "with `file`: the column with the start time of each rate, written as 2025-03-31 14:00, 14:00, 90s or a Unix time; default: all rows last equally long"},
+		{Name: "where", Value: param.Node(&v.where, "map"), Doc: "with `file`: use only the rows that have these values in these columns, as in {service: web}"},
+		{Name: "decimal", Value: param.Text(&v.file.Decimal), Doc: "with `file`: the decimal mark, \".\" or \",\", if the values are ambiguous"},
+		{Name: "step", Value: param.Duration(&v.file.Step, 1, param.Day*366), Doc: "how long each rate lasts, or the unit of plain numbers in the `time` column; default: the rates together cover one day"},
+		{Name: "period", Value: param.Duration(&v.period, time.Millisecond, century), Doc: "how long the whole curve takes in the run, before it repeats; 10min plays a whole day in ten minutes, at unchanged rates; default: its real length"},
 		{Name: "start", Value: param.Node(&v.start, "time of day"), Doc: "where in the curve the run begins, as 18:00 or 18h; default: at midnight, or at the first row of a file"},
 	}
 }
@@ -157,6 +159,6 @@ func missedPeak(s *experiments.Scenario, l *experiments.Load) string {
 	if highest > 0.9 || at(written, "open.start") != nil {
 		return ""
 	}
-	return fmt.Sprintf("the curve takes %s, and reaches only %.0f%% of its peak in the measured time: compress it with period: %s, or choose a time of day with start",
+	return fmt.Sprintf("the curve takes %s, and reaches only %.0f%% of its peak in the measured time: compress it with period: %s, or choose a time of day with `start`",
 		sim.FormatDuration(l.Open.Curve.Period), 100*highest, seconds(l.To))
 }

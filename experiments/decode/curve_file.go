@@ -31,7 +31,7 @@ func (g *loading) fromFile(v *varying, n *document.Node) curve.Table {
 		g.Errorf(n, "%w", err)
 	case v.peak != nil: // only the shape counts
 	case v.per == 0 && r.Per == 0:
-		g.Report(n, "the numbers of the file have no unit", "add per: 1s if they are requests a second, or per: 1min, or counter: true for a running total, or scale them with peak: 300/s")
+		g.Report(n, "the numbers of the file have no unit", "add per: 1s if they are requests per second, or per: 1min, or counter: true for a running total, or scale them with peak: 300/s")
 	case r.Per != 0:
 		if v.per != 0 && v.per != r.Per {
 			g.recorded.warn(fmt.Sprintf("%s: it gives requests per %s, so per: %s is not used; remove that, or scale the rates with peak", v.file.File, sim.FormatDuration(r.Per), sim.FormatDuration(v.per)))

@@ -263,7 +263,7 @@ func (s *speller) lay(tree *document.Node, changes []document.Entry) *document.N
 	for _, change := range changes {
 		change = s.change(change)
 		steps := strings.Split(change.Key.Text, ".")
-		what, named := map[string]string{"systems": "system", "load": "load", "faults": "fault"}[steps[0]]
+		what, named := map[string]string{"systems": "system", "load": "workload", "faults": "fault"}[steps[0]]
 		if known := keys(tree.Get(steps[0])); named && len(steps) > 2 && !slices.Contains(known, steps[1]) {
 			column := utf8.RuneCountInString(steps[0]) + 2
 			d.Check(change.Key, "", func(string) error { return atColumn(column, mistake.Unknown(what, steps[1], known)) })
@@ -325,7 +325,7 @@ func (d *decoder) shorten(err error) error {
 		case n == d.scopes:
 			one.In = nil
 		case n > 1 && slices.Contains(d.pointScopes, one.In[0]):
-			one.In = append(one.In[:1:1], fmt.Sprintf("one of %d points", n))
+			one.In = append(one.In[:1:1], fmt.Sprintf("one of %d configurations", n))
 		case n > 3:
 			one.In = append(one.In[:2:2], fmt.Sprintf("and %d more variants", n-2))
 		}

@@ -28,7 +28,7 @@ func (d *decoder) draw(s *experiments.Scenario) {
 			d.drawAll(s, k, k.x, &k.Against)
 		}
 		if len(s.Series) > seriesMax {
-			d.Errorf(k.node, "%d series are too many: at most %d of all figures", len(s.Series), seriesMax)
+			d.Errorf(k.node, "%d series are too many: at most %d across all figures", len(s.Series), seriesMax)
 			return
 		}
 	}
@@ -53,7 +53,7 @@ func (k *sketch) add(s *experiments.Scenario, e experiments.Expression, names *[
 			bucket = s.Window.Bucket()
 		}
 		if parts := (experiments.Series{Bucket: bucket}).Size(s.Window); parts > partsMax {
-			return fmt.Errorf("%d parts are too many for a time line: at most %d", parts, int64(partsMax))
+			return fmt.Errorf("%d time buckets are too many for a timeline: at most %d", parts, int64(partsMax))
 		}
 		name = s.AddSeries(experiments.Series{Name: e.Text + " by " + sim.FormatDuration(bucket), Expression: e, Bucket: bucket})
 	case k.kind.needs == needValues && e.Unit() != experiments.Recovery: // which has all its values in the runs
@@ -179,13 +179,13 @@ func (kind FigureKind) suits(e experiments.Expression) error {
 	case kind.shares && m.Unit != experiments.Share && !(kind.Name == experiments.FigureNines && m.Unit == experiments.Chance):
 		return fmt.Errorf("%s draws shares, and %s is %v", kind.Name, m.Name, m.Unit)
 	case kind.needs == needTime && (m.Unit == experiments.Judgement || m.Whole):
-		return fmt.Errorf("%s is of a whole run: it has no time line", m.Name)
+		return fmt.Errorf("%s has one value for the whole run, so it has no timeline", m.Name)
 	case kind.needs == needValues && m.Values == nil && m.Unit != experiments.Recovery:
-		return fmt.Errorf("%s sums up no values of which there is a distribution", m.Name)
+		return fmt.Errorf("%s is not computed from individual values, so it has no distribution", m.Name)
 	case kind.needs == needTasks && m.Tasks == nil:
 		return fmt.Errorf("%s has no tasks to draw: the figure needs a measure of jobs, such as makespan", m.Name)
 	case kind.needs == needHauls && m.Hauls == nil:
-		return fmt.Errorf("%s does not tell from where to where bytes went: the figure needs a measure such as moved", m.Name)
+		return fmt.Errorf("%s does not record the source and destination of bytes: the figure needs a measure such as moved", m.Name)
 	}
 	return nil
 }

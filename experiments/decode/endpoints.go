@@ -39,8 +39,8 @@ func (g *loading) evenly() {
 		l.Asks = append(l.Asks, workloads.Share{Verb: e.Verb, Endpoint: e, Of: 1 / float64(len(endpoints))})
 	}
 	if len(endpoints) > 1 {
-		g.recorded.remark(fmt.Sprintf("load.%s asks for %s equally often, whatever reads says: give their shares, as in asks: {%s: 70%%, %s: 30%%}",
-			l.Name, words.List(g.scenario.EndpointNames(l.Calls), "and"), endpoints[0].Name, endpoints[1].Name))
+		g.recorded.remark(fmt.Sprintf("load.%s calls the endpoints %s equally often, regardless of `reads`: set their shares, as in asks: {%s: 70%%, %s: 30%%}",
+			l.Name, words.List(words.Quoted(g.scenario.EndpointNames(l.Calls)), "and"), endpoints[0].Name, endpoints[1].Name))
 	}
 }
 
@@ -78,12 +78,12 @@ func checkEndpoint(s *experiments.Scenario, args experiments.Arguments) error {
 	}
 	if p := s.System(args["system"]); p != nil {
 		if b, ok := p.Options.(experiments.Branching); !ok || b.Endpoints(s) == nil || s.Endpoint(p.Name, name) == nil {
-			return fmt.Errorf("%s has no endpoint %s", p.Name, name)
+			return fmt.Errorf("system %q has no endpoint %q", p.Name, name)
 		}
 		return nil
 	}
 	if !slices.ContainsFunc(args.Loads(), func(load string) bool { return s.Endpoint(s.Load(load).Calls, name) != nil }) {
-		return fmt.Errorf("the system that %s calls has no endpoint %s", args["load"], name)
+		return fmt.Errorf("the system that workload %q calls has no endpoint %q", args["load"], name)
 	}
 	return nil
 }

@@ -55,11 +55,11 @@ func demand(x *experiments.Expectation, text string) error {
 	unit := x.Expression.Unit()
 	switch {
 	case unit == experiments.Judgement && text != "":
-		return fmt.Errorf("is true or not: %.64q has no meaning here", text)
+		return fmt.Errorf("is a pass/fail check: %.64q has no meaning here", text)
 	case unit == experiments.Judgement:
 		return nil
 	case x.Not:
-		return fmt.Errorf("is a number: write what it must be, not that it is not")
+		return fmt.Errorf("is a number, so `not` does not apply: write a comparison")
 	}
 	rest := strings.TrimLeft(text, "<=>")
 	switch x.Relation = text[:len(text)-len(rest)]; x.Relation {
@@ -73,7 +73,7 @@ func demand(x *experiments.Expectation, text string) error {
 		return err
 	}
 	if x.Relation != "=" {
-		return fmt.Errorf("can have a ± with =, not with %s", x.Relation)
+		return fmt.Errorf("can have a tolerance (±) only with =, not with %s", x.Relation)
 	}
 	x.Tolerance, err = demanded(x, tolerance)
 	return err
@@ -118,7 +118,7 @@ func parseQuantity(u experiments.Unit, text string) (float64, error) {
 	case err != nil || strings.Trim(number, "+-0123456789.eE") != "" || percent && !u.Percent():
 		return 0, fmt.Errorf("cannot be %.64q: write %v", text, u)
 	case u.Percent() && !percent && value > 1 && value <= 100:
-		return 0, fmt.Errorf("cannot be more than the whole: write %s%%", text)
+		return 0, fmt.Errorf("cannot be more than 100%%: for a percentage, write %s%%", text)
 	case value < 0 || u.Percent() && value > 1:
 		return 0, fmt.Errorf("cannot be %s", text)
 	}

@@ -114,7 +114,7 @@ func (d *decoder) check(s *experiments.Scenario, e *experiments.Expression) erro
 				having = append(having, words.A(kind.Kind))
 			}
 		}
-		message := fmt.Sprintf("%s is %s: only %s has it", p.Name, words.A(p.Kind.Kind), words.List(having, "or"))
+		message := fmt.Sprintf("system %q is %s: only %s has this measure", p.Name, words.A(p.Kind.Kind), words.List(having, "or"))
 		return mistake.Error{Kind: mistake.NotMeasured, Name: p.Name, Message: message}
 	}
 	if e.Unit() == experiments.Recovery && e.Quantile() == 1 {
@@ -229,7 +229,7 @@ func (d *decoder) checkArg(t experiments.ArgType, text string) (meant bool, err 
 	switch t {
 	case experiments.ArgLoads:
 		for _, name := range strings.Split(text, "+") {
-			if err := named("load", name, d.named.loads); err != nil {
+			if err := named("workload", name, d.named.loads); err != nil {
 				return len(d.named.loads) > 0, err
 			}
 		}
@@ -237,7 +237,7 @@ func (d *decoder) checkArg(t experiments.ArgType, text string) (meant bool, err 
 	case experiments.ArgSystem:
 		return !strings.Contains(text, " "), named("system", text, d.named.systems)
 	case experiments.ArgPart:
-		return true, named("load or system", text, slices.Concat(d.named.loads, d.named.systems))
+		return true, named("workload or system", text, slices.Concat(d.named.loads, d.named.systems))
 	case experiments.ArgFault:
 		return true, named("fault", text, d.named.faults)
 	case experiments.ArgWhen:
@@ -260,7 +260,7 @@ func (d *decoder) checkArg(t experiments.ArgType, text string) (meant bool, err 
 	case experiments.ArgSpan:
 		span, err := sim.ParseDuration(text)
 		if err == nil && span <= 0 {
-			err = fmt.Errorf("%s is no length of time", text)
+			err = fmt.Errorf("%s is not a positive duration", text)
 		}
 		return false, err
 	case experiments.ArgCount:

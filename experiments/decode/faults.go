@@ -38,7 +38,7 @@ func (d *decoder) faults(s *experiments.Scenario, n *document.Node) {
 			d.applies(s, target, harm, fault.Target.Groups)
 		}
 		if t := &fault.Target; kind.Whole && (t.Each || t.Rolling || slices.ContainsFunc(t.Groups, chooses)) {
-			d.Errorf(target, "a %s is for a whole system, and goes over its machines by itself: write only the name", kind.Name)
+			d.Errorf(target, "a %s targets a whole system, and goes through its machines by itself: write only the name of the system", kind.Name)
 		}
 		right := d.Read(f, fault.Harm.Params(), "faults."+fault.Name)
 		d.schedule(s, &fault, f)
@@ -50,7 +50,7 @@ func (d *decoder) faults(s *experiments.Scenario, n *document.Node) {
 		}
 		if before := expected; before <= experiments.EpisodesMax {
 			expected += fault.Expected(s.Window.End()) * float64(schedules(s, &fault))
-			d.atMost(entry.Key, expected, experiments.EpisodesMax, "strikes of faults")
+			d.atMost(entry.Key, expected, experiments.EpisodesMax, "fault occurrences")
 		}
 		s.Faults = append(s.Faults, fault)
 	}
@@ -104,7 +104,7 @@ func (d *decoder) follows(s *experiments.Scenario, name string, n *document.Node
 		return
 	}
 	if _, wild := first.Harm.(experiments.Monkey); wild || first.Follows != "" || first.Target.Components && first.Target.Each {
-		d.Errorf(n, "a fault cannot follow a monkey, the wear of disks, or a fault that follows another")
+		d.Errorf(n, "`follows` cannot name a `monkey`, a fault on each(disk), or a fault that itself follows another")
 	}
 }
 
@@ -119,16 +119,16 @@ func (d *decoder) related(fault *experiments.Fault, f *document.Fields, wild boo
 		{"together", t.Each, "a target such as each(db)"},
 		{"stagger", t.Rolling, "a target such as rolling(web)"},
 		{"follows", !t.Each && !t.Rolling, "a target without each() or rolling()"},
-		{"follows", cmp.Or(f.Get("at"), f.Get("every"), f.Get("life")) == nil, `a fault without "at", "every" and "life": say when it follows with "wait"`},
+		{"follows", cmp.Or(f.Get("at"), f.Get("every"), f.Get("life")) == nil, `a fault without "at", "every" and "life": set the delay with "wait"`},
 		{"wait", follows, `"follows"`},
 		{"chance", follows, `"follows"`},
-		{"if", follows || fault.If != experiments.Failing, `"follows" to wait for failing requests`},
-		{"if", !follows || fault.If != experiments.Calm, `a fault without "follows" to wait for calm`},
+		{"if", follows || fault.If != experiments.Failing, `"follows" when its value is "failing"`},
+		{"if", !follows || fault.If != experiments.Calm, `a fault without "follows" when its value is "calm"`},
 	} {
 		switch n := f.Get(rule.key); {
 		case n == nil:
 		case wild || t.Components && t.Each:
-			d.Errorf(n, "%q does not apply to a monkey or to the wear of disks", rule.key)
+			d.Errorf(n, "%q does not apply to `monkey` or to a fault on each(disk)", rule.key)
 			return
 		case !rule.holds:
 			d.Errorf(n, "%q needs %s", rule.key, rule.needs)
@@ -141,7 +141,7 @@ func (d *decoder) atMost(n *document.Node, expected, most float64, what string) 
 	if expected > most {
 		about := fmt.Sprintf("about %.3g", expected)
 		if math.IsInf(expected, 1) {
-			about = "endless"
+			about = "infinitely many"
 		}
 		d.Errorf(n, "%s %s in a run are too many: at most %.0f", about, what, most)
 	}
@@ -185,24 +185,24 @@ func (d *decoder) schedule(s *experiments.Scenario, fault *experiments.Fault, f 
 	}
 	fault.Unphased = fault.Every != nil && when == nil && !wild
 	if never := cmp.Or(when, life, share, every, f.Get("follows")) == nil && !wild; never && repair != nil {
-		d.Report(repair, fmt.Sprintf("%q says how long the fault lasts, but nothing says when it strikes", d.word(fault, "repair")), "add mtbf: 30d, or at: 10s")
+		d.Report(repair, fmt.Sprintf("%q says how long the fault lasts, but nothing says when it occurs", d.word(fault, "repair")), "add mtbf: 30d, or at: 10s")
 	} else if never {
 		f.Need("at")
 	}
 	if end := s.Window.End(); when != nil && (every == nil || wild) && fault.At >= end && s.Window.To > 0 {
-		d.Errorf(when, "the fault strikes when the run, of %s, is over", seconds(end))
+		d.Errorf(when, "the fault would occur after the run, which ends at %s", seconds(end))
 	}
 	if last != nil && repair != nil {
 		d.Errorf(repair, "%q and %q exclude each other: both say how long the fault lasts", d.word(fault, "for"), d.word(fault, "repair"))
 	}
 	if life != nil && every != nil {
-		d.Errorf(every, "%q and %q exclude each other: both say when the fault comes back", d.word(fault, "life"), "every")
+		d.Errorf(every, "%q and %q exclude each other: both say when the fault repeats", d.word(fault, "life"), "every")
 	}
 	if until != nil && cmp.Or(every, life, share) == nil && !wild {
-		d.Errorf(until, "the fault comes only once: %q ends a series that %q or %q makes", "until", "every", "life")
+		d.Errorf(until, "the fault occurs only once: %q applies to a fault that repeats with %q or %q", "until", "every", "life")
 	}
 	if until != nil && fault.Until <= fault.At {
-		d.Errorf(until, "the series ends before it begins")
+		d.Errorf(until, "`until` must be later than the first occurrence")
 	}
 	d.related(fault, f, wild)
 	if wild {
@@ -221,13 +221,13 @@ func (d *decoder) word(fault *experiments.Fault, key string) string {
 // monkey reports what a monkey cannot do.
 func (d *decoder) monkey(fault *experiments.Fault, f *document.Fields) {
 	if t := fault.Target; t.Each || t.Rolling || len(t.Groups) > 0 && !t.Groups[0].Fixed() {
-		d.Report(f.Get(fault.Kind.Name), "a monkey chooses its victims itself", "name those among whom it chooses: all, or sites, systems and machines joined by +")
+		d.Report(f.Get(fault.Kind.Name), "`monkey` chooses its own targets", "name the machines that it may choose from: all, or sites, systems and machines joined by +")
 	}
 	if life := f.Get("life"); life != nil {
-		d.Errorf(life, "%q does not apply to a monkey: say how often it strikes with %q", d.word(fault, "life"), "every")
+		d.Errorf(life, "%q does not apply to `monkey`: set how often it injects faults with %q", d.word(fault, "life"), "every")
 	}
 	if at := f.Get("at"); at != nil && f.Get("until") == nil && fault.At >= fault.Until {
-		d.Report(at, "by default the monkey stops at "+seconds(fault.Until)+", before it begins", "say when it stops with until")
+		d.Report(at, "by default `monkey` stops at "+seconds(fault.Until)+", before it begins", "set when it stops with `until`")
 	}
 }
 
@@ -244,9 +244,9 @@ func (d *decoder) recurring(fault *experiments.Fault, f *document.Fields) {
 	every, last := f.Get("every"), cmp.Or(f.Get("for"), f.Get("repair"))
 	switch {
 	case fault.Kind.Instant && last != nil:
-		d.Errorf(last, "%s is done in an instant and stays: it has no end", fault.Kind.Name)
+		d.Errorf(last, "%s is instantaneous and its effect is permanent, so it has no duration", fault.Kind.Name)
 	case !fault.Kind.Instant && every != nil && last == nil && fault.Mend == nil:
-		d.Report(every, "the fault comes back although it never ends", "say how long it lasts: for: 1s, or repair: exponential(1s)")
+		d.Report(every, "the fault repeats, but its first occurrence never ends", "say how long it lasts: for: 1s, or repair: exponential(1s)")
 	}
 	if fault.Target.Rolling && every == nil && f.Get("stagger") == nil {
 		d.Errorf(f.Get(fault.Kind.Name), "rolling() goes from machine to machine: say how often with %q", "every")
@@ -299,12 +299,12 @@ func (d *decoder) selector(s *experiments.Scenario, n *document.Node, loads ...s
 		one := d.selector(s, item, loads...)
 		together.Any = append(together.Any, one)
 		if item.Kind == document.List {
-			d.Errorf(item, "a list within a group: write the machines side by side")
+			d.Errorf(item, "a group cannot contain a nested list: write its machines in one list")
 		}
 	}
 	switch len(together.Any) {
 	case 0:
-		d.Errorf(n, "nobody is chosen: write a site, a system or a machine")
+		d.Errorf(n, "the group is empty: name a site, a system or a machine")
 	case 1:
 		return together.Any[0]
 	}
@@ -325,7 +325,7 @@ func (d *decoder) groups(s *experiments.Scenario, n *document.Node, kind *experi
 	}
 	switch groups := int64(len(items)); {
 	case groups == 0:
-		d.Errorf(n, "nobody is chosen: write a group, or several")
+		d.Errorf(n, "the target is empty: name one or more groups")
 	case groups < least:
 		d.Errorf(n, "%s needs at least %d groups, not %d", kind.Name, least, groups)
 	case kind.Most > 0 && groups > kind.Most:
@@ -341,7 +341,7 @@ func (d *decoder) disjoint(s *experiments.Scenario, items []*document.Node, grou
 	for i, group := range groups {
 		for j, earlier := range groups[:i] {
 			if s.Contains(earlier, group) {
-				d.Errorf(items[i], "nobody is left for the group %v: all are in the group %v", group, groups[j])
+				d.Errorf(items[i], "no machine is left for group %q: all are in group %q", group, groups[j])
 				break
 			}
 		}

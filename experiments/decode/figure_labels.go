@@ -11,20 +11,21 @@ func (g *figuring) labelParams() []param.Param {
 	l := &g.sketch.Labels
 	return []param.Param{
 		{Name: "x-label", Value: param.Custom("text", func(n *document.Node) { l.X = g.label(n) }),
-			Doc: "the name of the lower axis; its unit is added; not for bars, differences and routes"},
+			Doc: "the label of the x axis; the unit is appended; not for `bars`, `differences` and `routes`"},
 		{Name: "y-label", Value: param.Custom("text, or list of them", func(n *document.Node) {
 			for _, item := range g.oneOrMore(n) {
 				l.Y = append(l.Y, g.label(item))
 			}
-		}), Doc: "the name of the axis of y; its unit is added; a list names several panels or sheets in their order; not for tasks and routes"},
+		}), Doc: "the label of the y axis; the unit is appended; a list labels several panels or sheets in order; not for `tasks` and `routes`"},
 		{Name: "names", Value: param.Custom("map", func(n *document.Node) {
 			l.Names = make(map[string]string)
 			for _, entry := range g.Entries(n) {
 				l.Names[g.label(entry.Key)] = g.label(entry.Value)
 			}
-		}), Doc: "what is written in the place of the names of variants, loads, faults and values, and of the words day, days, year, years, nines and no data: {abd: majority}"},
+		}), Doc: "display names for variants, workloads, faults and values, as in {abd: majority}; it can also replace " +
+			"the words \"day\", \"days\", \"year\", \"years\", \"nines\" and \"no data\""},
 		{Name: "caption", Value: param.Custom("text, or "+experiments.NoCaption, func(n *document.Node) { l.Caption = g.label(n) }),
-			Doc: "the whole text below the figure; " + experiments.NoCaption + ": there is no text; default: what is shown, the intervals, the seed and the scenario"},
+			Doc: "the whole text below the figure; " + experiments.NoCaption + ": no caption; default: what is shown, the confidence intervals, the seed and the scenario"},
 	}
 }
 
@@ -33,7 +34,7 @@ func (g *figuring) label(n *document.Node) string {
 	before := g.Reports()
 	text := g.String(n)
 	if text == "" && g.Reports() == before {
-		g.Report(n, "a label has at least one letter", "leave the key out for the usual words; caption: "+experiments.NoCaption+" removes a caption")
+		g.Report(n, "a label must contain at least one letter", "omit the key for the default text; caption: "+experiments.NoCaption+" removes a caption")
 	}
 	return text
 }

@@ -61,17 +61,17 @@ type figuring struct {
 func (g *figuring) Params() []param.Param {
 	k := g.sketch
 	return append([]param.Param{
-		{Name: "kind", Value: param.Word(&k.Kind, figureNames()...), Doc: "the kind of figure; default: the one that fits"},
+		{Name: "kind", Value: param.Word(&k.Kind, figureNames()...), Doc: "the kind of figure; default: chosen to suit the study"},
 		{Name: "title", Value: param.Text(&k.Title), Doc: "the title above the figure"},
-		{Name: "y", Value: param.Custom("measure, or list of them", g.measures), Doc: "what is drawn; default: the primary measure"},
-		{Name: "x", Value: param.Custom("axis", g.against), Doc: "the axis of the study on the x axis; plane: the measure of wrong answers; frontier: the measure of the cost of y"},
+		{Name: "y", Value: param.Custom("measure, or list of them", g.measures), Doc: "the measures to draw; default: the primary measure"},
+		{Name: "x", Value: param.Custom("axis", g.against), Doc: "the axis of the study to put on the x axis; for `plane`: the measure of incorrect responses; for `frontier`: the measure that is traded against `y`"},
 		{Name: "along", Value: param.Custom("axis", func(n *document.Node) { k.Along = g.axisName(n) }), Doc: "frontier only: the axis of the study whose values are the points; default: the only axis"},
 		{Name: "by", Value: param.Custom("variant, load or axis", func(n *document.Node) { k.By = g.OneOf(n, append(slices.Clone(k.kind.by), g.draft.grid.names()...)...) }),
-			Doc: "what gets a line of its own"},
+			Doc: "draws a separate line for each variant, each workload (`load`), or each value of an axis"},
 		{Name: "variants", Value: param.Custom("variant, or list of them", func(n *document.Node) { k.Variants = g.drawnVariants(n) }), Doc: "the variants that are drawn; default: all"},
-		{Name: "bucket", Value: param.Duration(&k.bucket, 1), Doc: "timeline only: the length of the parts into which time is divided"},
+		{Name: "bucket", Value: param.Duration(&k.bucket, 1), Doc: "timeline only: the length of each time bucket"},
 		{Name: "baseline", Value: param.Custom("variant", g.comparedWith), Doc: "differences only: the variant with which the others are compared; default: the first that is drawn"},
-		{Name: "fault", Value: param.Node(&k.fault, "fault"), Doc: "plane only: the fault; each arrow goes from before it to during it"},
+		{Name: "fault", Value: param.Node(&k.fault, "fault"), Doc: "plane only: the fault whose effect the arrows show, from before the fault to during it"},
 	}, g.labelParams()...)
 }
 
@@ -115,7 +115,7 @@ func (g *figuring) complete(fields *document.Fields) {
 	if has("baseline") && len(g.variants) > 0 {
 		k.Baseline = g.variants[max(slices.IndexFunc(g.variants, k.Shows), 0)]
 	} else if k.Kind == experiments.FigureDifferences && len(g.variants) == 0 {
-		g.Errorf(k.node, "differences are between variants, and the study has none")
+		g.Errorf(k.node, "the figure `differences` compares variants, but the study has none")
 	}
 	if len(k.y) == 0 && g.draft.primary != nil {
 		k.y = []*document.Node{g.draft.primary}
@@ -143,7 +143,7 @@ func (g *figuring) comparedWith(n *document.Node) {
 		return
 	}
 	if g.Baseline = g.OneOf(n, g.variants...); g.Baseline != "" && !g.Shows(g.Baseline) {
-		g.Errorf(n, "%s is not among the variants that are drawn", g.Baseline)
+		g.Errorf(n, "variant %q is not among the variants that are drawn", g.Baseline)
 	}
 }
 

@@ -75,7 +75,7 @@ func (d *decoder) operand(s *experiments.Scenario, path string) (formula.Value, 
 // absent says that a step of a path leads nowhere.
 func absent(step string, known []string) error {
 	if i := strings.LastIndexByte(step, '-'); i > 0 && slices.Contains(known, step[:i]) {
-		return fmt.Errorf("a minus needs blanks around it: %s - %s", step[:i], step[i+1:])
+		return fmt.Errorf("a minus needs spaces around it: %s - %s", step[:i], step[i+1:])
 	}
 	return mistake.Unknown("key", step, known)
 }

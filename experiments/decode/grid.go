@@ -54,16 +54,16 @@ func (d *decoder) grid(s *draft) (g grid) {
 		}
 		values := d.List(entry.Value)
 		if entry.Value.Kind == document.List && len(values) == 0 {
-			d.Errorf(entry.Value, "an axis without values has no point")
+			d.Errorf(entry.Value, "an axis needs at least one value")
 		}
 		seen := make(likenesses)
 		for _, value := range values {
 			for _, other := range seen.add(shown(value)) {
 				switch text := shown(value); {
 				case text == other:
-					d.Errorf(value, "the value %.64s is there twice", text)
+					d.Errorf(value, "the value %.64s is listed twice", text)
 				case sameSize(text, other):
-					d.Errorf(value, "the value %.64s is there twice: it is %.64s", text, other)
+					d.Errorf(value, "the value %.64s is listed twice: it equals %.64s", text, other)
 				}
 			}
 			axis.Values = append(axis.Values, shown(value))
@@ -73,7 +73,7 @@ func (d *decoder) grid(s *draft) (g grid) {
 	}
 	d.lockstep(&g, s.lockstep)
 	if points := g.size(len(s.variants)); points > pointsMax {
-		d.Errorf(g.node, "more than %d points are too many", pointsMax)
+		d.Errorf(g.node, "the study has too many configurations: at most %d", pointsMax)
 		g.dimensions = nil
 	}
 	g.skip, g.only = d.rules(&g, s.skip), d.rules(&g, s.only)
@@ -142,7 +142,7 @@ func (d *decoder) lockstep(g *grid, n *document.Node) {
 			case slices.Contains(together, axis):
 				d.Errorf(name, "%s is in lockstep already", name.Text)
 			case len(dimension) > 0 && len(g.changes[axis]) != len(g.changes[dimension[0]]):
-				d.Errorf(name, "%s has %d values and %s has %d: in lockstep they have equally many",
+				d.Errorf(name, "%s has %d values and %s has %d: axes in lockstep need the same number of values",
 					name.Text, len(g.changes[axis]), g.axes[dimension[0]].Path, len(g.changes[dimension[0]]))
 			default:
 				dimension, together = append(dimension, axis), append(together, axis)

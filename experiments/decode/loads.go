@@ -38,7 +38,7 @@ func (d *decoder) loads(s *experiments.Scenario, n *document.Node) {
 	d.wrongLoad = d.Reports() > before
 	busy := func(p experiments.Placed) bool { return len(p.Kind.Usual) > 0 } // also when nobody calls it
 	if len(d.named.loads) == 0 && len(s.Systems) > 0 && !slices.ContainsFunc(s.Systems, busy) {
-		d.Errorf(cmp.Or(n, s.Resolved), "a scenario needs at least one load: nothing happens in a %s that nobody calls", s.Systems[0].Kind.Kind)
+		d.Errorf(cmp.Or(n, s.Resolved), "a scenario needs at least one workload under `load`: a %s does nothing unless it is called", s.Systems[0].Kind.Kind)
 	}
 }
 
@@ -62,28 +62,28 @@ var (
 func (g *loading) Params() []param.Param {
 	l := g.load
 	return append([]param.Param{
-		{Name: "calls", Value: param.Custom("system", g.callee), Needed: true, Doc: "the system that the clients ask"},
-		{Name: "at", Value: param.Custom("site", func(n *document.Node) { l.Site = g.Site(n) }), Doc: "the site of the clients; default: no site, so that a partition cuts them off only if it names the load, or if they call a service behind DNS or on shared nodes"},
-		{Name: "pinned", Value: param.Bool(&l.Pinned), Doc: "true: the clients ask only machines at their own site; false: they turn to any other machine when one fails"},
-		{Name: "open", Synonyms: []param.Synonym{{Name: "rate"}}, Value: param.Custom("rate, or a curve", g.open), Doc: "operations arrive at this rate, whether or not they are served: 80/s; see open. A map lets the rate follow a day or a file; see daily"},
-		{Name: "closed", Value: param.Custom("map", g.closed), Doc: "clients wait for an answer before they ask again; see closed"},
-		{Name: "script", Value: param.Custom("list", g.script), Doc: "a list of operations, sent one after another; see script"},
-		{Name: "schedule", Value: param.Custom("text", func(*document.Node) {}), Doc: "transactions whose steps take turns, such as r1(x) w2(x=11) c2 r1(x) c1; see schedule"},
-		{Name: "patience", Value: param.Duration(&l.Patience, time.Microsecond, param.Day), Doc: "how long a client waits for one machine before it also asks another one; the first answer counts; default: a third of the time that is left",
-			Idle: param.Unless(func() bool { return !l.Pinned || l.Policies.Backup != "" }, "pinned clients ask no second machine")},
-		{Name: "deadline", Value: param.Duration(&l.Deadline, time.Microsecond), Default: "1s", Doc: "how long a client waits for its answer; a later one does not count as a success"},
-		{Name: "fulfil-within", Value: param.Duration(&l.FulfilWithin, time.Microsecond), Doc: "how soon after it was sent all work of an operation must be done, also behind queues, logs and sagas; later work does not count as fulfilled; default: no limit"},
-		{Name: "reads", Value: param.Share(&l.Reads), Default: "50%", Doc: "share of reads; the other operations are writes. A system without reads ignores it, with a warning, and is asked for its first operation, such as publish",
+		{Name: "calls", Value: param.Custom("system", g.callee), Needed: true, Doc: "the system that the clients call"},
+		{Name: "at", Value: param.Custom("site", func(n *document.Node) { l.Site = g.Site(n) }), Doc: "the site of the clients; default: no site. A network partition then affects the clients only if it names the workload, or if they call a service behind DNS or on shared nodes"},
+		{Name: "pinned", Value: param.Bool(&l.Pinned), Doc: "true: the clients call only machines at their own site; false: they fail over to any other machine"},
+		{Name: "open", Synonyms: []param.Synonym{{Name: "rate"}}, Value: param.Custom("rate, or a curve", g.open), Doc: "the arrival rate of an open-loop workload, such as 80/s, which does not depend on the responses; see `open`. With a map, the rate follows a daily pattern or a file; see `daily`"},
+		{Name: "closed", Value: param.Custom("map", g.closed), Doc: "a closed-loop workload: each client waits for a response before it sends its next request; see `closed`"},
+		{Name: "script", Value: param.Custom("list", g.script), Doc: "a list of operations, sent one after another; see `script`"},
+		{Name: "schedule", Value: param.Custom("text", func(*document.Node) {}), Doc: "transactions with interleaved steps, such as r1(x) w2(x=11) c2 r1(x) c1; see `schedule`"},
+		{Name: "patience", Value: param.Duration(&l.Patience, time.Microsecond, param.Day), Doc: "how long a client waits for one machine before it also sends the request to another; the first response is used; default: a third of the time left until the deadline",
+			Idle: param.Unless(func() bool { return !l.Pinned || l.Policies.Backup != "" }, "pinned clients never try a second machine")},
+		{Name: "deadline", Value: param.Duration(&l.Deadline, time.Microsecond), Default: "1s", Doc: "how long a client waits for a response; a later response does not count as a success"},
+		{Name: "fulfil-within", Value: param.Duration(&l.FulfilWithin, time.Microsecond), Doc: "the time limit for completing all work of an operation, including asynchronous work in queues, logs and sagas; it counts from when the operation is sent. An operation that takes longer does not count as `fulfilled`; default: no limit"},
+		{Name: "reads", Value: param.Share(&l.Reads), Default: "50%", Doc: "share of reads; the other operations are writes. If the system has no read operation, this key is ignored with a warning, and the clients send the system's first operation, such as `publish`",
 			Idle: func() string { return "" }}, // so that it is known to act here, if it is idle in another variant or load
-		{Name: "asks", Value: param.Custom("map of shares, by what is asked for", g.asks), Doc: "which operations the clients ask for, instead of reads: {read: 80%, compare-and-set: 20%}; nines explain shows the operations of each kind of system. Of a service with endpoints they ask for these: {home: 70%, order: 30%}"},
-		{Name: "keys", Value: param.Numbers(&l.Keys), Doc: "which keys: uniform(100), zipf(1000, 0.99); default: only key 0"},
+		{Name: "asks", Value: param.Custom("map of shares, by operation or endpoint", g.asks), Doc: "the mix of operations, as in {read: 80%, compare-and-set: 20%}; replaces `reads`. nines explain KIND lists the operations of a kind of system. For a service with endpoints, give the mix of endpoints: {home: 70%, order: 30%}"},
+		{Name: "keys", Value: param.Numbers(&l.Keys), Doc: "the distribution of the data keys that operations access, such as uniform(100) or zipf(1000, 0.99); default: only key 0"},
 		{Name: "touches", Value: param.Int(&l.Touches, 2, 1000), Doc: "how many keys an operation such as read-many uses; default: 2",
 			Idle: param.Unless(func() bool {
 				return l.Touches == 2 || slices.ContainsFunc(l.Asks, func(s workloads.Share) bool { return s.Verb != nil && s.Verb.Each != nil })
-			}, "the load asks for no operation on several keys")},
-		{Name: "from", Value: instant(&l.From), Doc: "when the load begins; default: 0s"},
-		{Name: "to", Value: instant(&l.To), Doc: "when the load ends; default: the end of the measurement"},
-		{Name: "like", Value: param.Custom("load", func(*document.Node) {}), Doc: "another load; all values that are not set here are taken from it"},
+			}, "the workload sends no multi-key operation")},
+		{Name: "from", Value: instant(&l.From), Doc: "when the workload begins; default: 0s"},
+		{Name: "to", Value: instant(&l.To), Doc: "when the workload ends; default: the end of the measurement"},
+		{Name: "like", Value: param.Custom("workload", func(*document.Node) {}), Doc: "another workload, from which this one inherits all values that it does not set"},
 	}, append(g.crowdTable(), param.Without(g.policies.Params(), "deadline")...)...)
 }
 
@@ -94,16 +94,16 @@ func (g *loading) openTable() []param.Param {
 		{Name: "arrivals", Value: param.Custom("poisson, constant or distribution of time", func(n *document.Node) { l.Open.Gap = g.gaps(n) }), Default: arrivalsPoisson,
 			Doc: "how the times between arrivals are distributed; they are scaled to match the rate"},
 		{Name: "users", Value: param.Int(&l.Users, 1, workloads.UsersMax), Default: strconv.Itoa(workloads.UsersDefault), Doc: "how many users send the operations"},
-		{Name: "surge", Value: param.Custom("map or list of maps", func(n *document.Node) { l.Open.Surges = g.surges(n) }), Doc: "the rate changes for a while; see surge"},
+		{Name: "surge", Value: param.Custom("map or list of maps", func(n *document.Node) { l.Open.Surges = g.surges(n) }), Doc: "a temporary change of the rate, such as a traffic spike; see `surge`"},
 		{Name: "read-back", Value: param.Custom("distribution of time", g.readBack),
-			Doc: "this long after a write is acknowledged, its user reads the same key, like a page that reloads. These reads come on top of the rate; default: no such reads"},
+			Doc: "the delay after which a user reads back the key of an acknowledged write, like a page that reloads. These reads are in addition to the rate; default: no such reads"},
 	}
 }
 
 func (g *loading) readBack(n *document.Node) {
 	g.load.Open.ReadBack = g.Delays(n)
 	if system := g.load.Calls; g.scenario.System(system) != nil && g.scenario.Verb(system, ask.Read.Name) == nil {
-		g.Errorf(n, "read-back needs a system with reads, and %s has none", system)
+		g.Errorf(n, "`read-back` needs a system with a read operation, and %q has none", system)
 	}
 }
 
@@ -177,7 +177,7 @@ func (g *loading) idleReads(f *document.Fields) []param.Param {
 	}
 	reads, share, system := param.Find(g.Params(), "reads"), 0.0, f.Get("calls").Text
 	reads.Value = param.Share(&share)
-	reads.Idle = param.Unless(func() bool { return share == 0 }, system+" has no operation that only reads, so the load asks for "+g.scenario.UsualVerb(system).Name)
+	reads.Idle = param.Unless(func() bool { return share == 0 }, strconv.Quote(system)+" has no read-only operation, so the workload sends "+g.scenario.UsualVerb(system).Name)
 	return []param.Param{reads}
 }
 
@@ -217,7 +217,7 @@ func (g *loading) asks(n *document.Node) {
 		g.load.Asks = append(g.load.Asks, share)
 	}
 	if math.Abs(sum-1) > 1e-9 && g.Reports() == before {
-		g.Errorf(n, "the shares come to %.4g%%: they must come to 100%%", 100*sum)
+		g.Errorf(n, "the shares add up to %.4g%%: they must add up to 100%%", 100*sum)
 	}
 }
 
@@ -227,7 +227,7 @@ func (g *loading) senseless(f *document.Fields, kind string, keys ...string) {
 	own, table := g.scenario.Resolved.Get("load").Get(g.load.Name), append(g.Params(), g.openTable()...)
 	for _, key := range keys {
 		if n := f.Get(key); n != nil && (own.Get(key) != nil || param.Find(table, key).Default == "") {
-			g.Errorf(n, "%q does not apply to a load with %q", key, kind)
+			g.Errorf(n, "%q does not apply to a workload with %q", key, kind)
 		}
 	}
 }
@@ -241,7 +241,7 @@ func (g *loading) callee(n *document.Node) {
 // checkPinned reports pinned clients without a site.
 func (g *loading) checkPinned(f *document.Fields) {
 	if l := g.load; l.Pinned && f.Get("at") == nil && (len(l.Script) == 0 || l.ByUsers()) {
-		g.Report(f.Get("pinned"), "pinned clients are pinned to a site, and there is none", "say where they are, such as at: A")
+		g.Report(f.Get("pinned"), "pinned clients need a site, but this workload has none", "say where they are, such as at: A")
 	}
 }
 
@@ -250,10 +250,10 @@ func (g *loading) check(f *document.Fields) {
 	l, window := g.load, g.scenario.Window
 	to := f.Get("to")
 	if to != nil && l.To > window.To && window.To > 0 {
-		g.Errorf(to, "the run is measured until %v: nothing is offered after it", seconds(window.To))
+		g.Errorf(to, "the measurement ends at %v: a workload cannot continue after that", seconds(window.To))
 	}
 	if l.From >= l.To && l.To > 0 {
-		g.Errorf(cmp.Or(f.Get("from"), to), "the load ends before it begins")
+		g.Errorf(cmp.Or(f.Get("from"), to), "the workload ends before it begins")
 	}
 }
 
@@ -275,9 +275,9 @@ func (g *loading) rate(n *document.Node) {
 	perSecond := g.Rate(n)
 	switch {
 	case perSecond > workloads.RateMax:
-		g.Errorf(n, "%s is too often: at most one a nanosecond", n.Text)
+		g.Errorf(n, "the rate %s is too high: at most one operation per nanosecond", n.Text)
 	case perSecond < rateLeast && g.Reports() == before:
-		g.Errorf(n, "%s is next to nothing: at least 0.001/y", n.Text)
+		g.Errorf(n, "the rate %s is too low: at least 0.001/y", n.Text)
 	}
 	g.load.Open.PerSecond = perSecond
 }
@@ -302,7 +302,7 @@ func (d *decoder) gaps(n *document.Node) dist.Distribution {
 	}
 	gap := d.Delays(n)
 	if gap != nil && !(gap.Mean() > 0 && gap.Mean() < math.Inf(1)) {
-		d.Errorf(n, "gaps between arrivals need a mean above 0 that is not infinite; %s has none", n.Text)
+		d.Errorf(n, "the times between arrivals need a finite mean above 0, which %s does not have", n.Text)
 	}
 	return gap
 }
@@ -310,7 +310,7 @@ func (d *decoder) gaps(n *document.Node) dist.Distribution {
 func closedTable(c *workloads.Closed) []param.Param {
 	return []param.Param{
 		{Name: "clients", Value: param.Int(&c.Clients, 1, workloads.ClientsMax), Needed: true, Doc: "number of clients; each has one operation in progress"},
-		{Name: "think", Value: param.Times(&c.Think), Doc: "pause between an answer and the next operation; default: none"},
+		{Name: "think", Value: param.Times(&c.Think), Doc: "think time: the pause between a response and the client's next operation; default: none"},
 	}
 }
 
@@ -322,10 +322,10 @@ func (g *loading) closed(n *document.Node) {
 func surgeTable(s *workloads.Surge) []param.Param {
 	return []param.Param{
 		{Name: "at", Value: instant(&s.At), Needed: true, Doc: "when the surge begins"},
-		{Name: "for", Synonyms: []param.Synonym{{Name: "duration"}}, Value: param.Duration(&s.For), Needed: true, Doc: "how long it lasts"},
+		{Name: "for", Synonyms: []param.Synonym{{Name: "duration"}}, Value: param.Duration(&s.For), Needed: true, Doc: "how long the surge lasts"},
 		{Name: "times", Value: param.Number(&s.Times, 0, 1e6), Needed: true, Doc: "the rate is multiplied by this"},
-		{Name: "every", Value: param.Duration(&s.Every, 1), Doc: "it comes again and again; this is the time from one beginning to the next; default: it comes once"},
-		{Name: "name", Value: param.Text(&s.Name), Doc: "a word for measures, as in yield(users, during sale); default: only the word surge, which means all surges of all loads"},
+		{Name: "every", Value: param.Duration(&s.Every, 1), Doc: "the time from the start of one surge to the start of the next, for a surge that repeats; default: it occurs once"},
+		{Name: "name", Value: param.Text(&s.Name), Doc: "a name by which measures refer to the surge, such as `sale` in yield(users, during sale); default: no name. `during surge` means all surges of all workloads"},
 	}
 }
 
@@ -343,7 +343,7 @@ func (d *decoder) surges(n *document.Node) (surges []workloads.Surge) {
 			d.Errorf(item.Get("every"), "a surge must end before it begins again, and this one lasts %s", sim.FormatDuration(surge.For))
 		}
 		if name := item.Get("name"); name != nil && slices.Contains(d.named.faults, surge.Name) {
-			d.Errorf(name, "a fault is called %s too", surge.Name)
+			d.Errorf(name, "the name %q is already used by a fault", surge.Name)
 		} else if name != nil {
 			d.Named(document.NewMap(document.Entry{Key: name, Value: name})) // it must be a name
 		}
@@ -357,7 +357,7 @@ func (g *loading) script(n *document.Node) {
 	items, steps := g.List(n), &g.load.Script
 	switch {
 	case n.Kind == document.List && len(items) == 0:
-		g.Errorf(n, "a script without a step does nothing")
+		g.Errorf(n, "a script needs at least one step")
 	case len(items) > workloads.StepsMax:
 		g.Errorf(n, "%d steps are too many: at most %d", len(items), workloads.StepsMax)
 		return
@@ -368,7 +368,7 @@ func (g *loading) script(n *document.Node) {
 	for _, item := range items {
 		step := g.step(item)
 		if when := item.Get("at"); when != nil && len(*steps) > 0 && step.At < (*steps)[len(*steps)-1].At {
-			g.Errorf(when, "this step is to begin before the one above it")
+			g.Errorf(when, "this step begins earlier than the previous step")
 		}
 		switch user := item.Get("user"); {
 		case (user == nil) != (items[0].Get("user") == nil):
@@ -376,7 +376,7 @@ func (g *loading) script(n *document.Node) {
 		case user == nil && step.Number > 0:
 			g.Errorf(item.Get("number"), "%q applies only to a step with %q", "number", "user")
 		case user != nil && (step.Site != "" || step.Repeat > 1):
-			g.Errorf(user, "a step with a user has no site and is not repeated: use the keys at and retry of the load")
+			g.Errorf(user, "a step with `user` cannot have `site` or `repeat`: use the workload's keys `at` and `retry`")
 		}
 		*steps = append(*steps, step)
 	}
@@ -386,19 +386,19 @@ func (g *loading) script(n *document.Node) {
 // asked for.
 func (d *decoder) stepTable(step *workloads.Step, verbs ...*ask.Verb) []param.Param {
 	table := []param.Param{
-		{Name: "at", Value: instant(&step.At), Needed: true, Doc: "the earliest time at which it is sent"},
-		{Name: "site", Value: param.Custom("site", func(n *document.Node) { step.Site = d.Site(n) }), Doc: "the site of its client, who asks a machine there; default: any machine"},
-		{Name: "machine", Value: param.Text(&step.Asks), Doc: "the machine that it asks, such as store.A1; default: any at its site"},
-		{Name: "user", Value: param.Int(&step.User, 1, workloads.UsersMax), Doc: "who sends it: 1, 2 and so on. Steps with users do not wait for each other, and choose machines as the users of an open load do"},
-		{Name: "number", Value: param.Int(&step.Number, 1, workloads.OperationsMax), Doc: "with user: its messages get the delays and losses of this operation of an open load; nines hunt writes it where they matter; default: its place in the script"},
-		{Name: "level", Value: param.Custom("text", func(n *document.Node) { step.Level = &ask.Level{Name: d.String(n)} }), Doc: "its consistency level, if the store has levels; default: read-level or write-level of the load"},
-		{Name: "endpoint", Value: param.Custom("text", func(*document.Node) {}), Doc: "the endpoint that it asks for, if the service has any; default: the first"},
-		{Name: "repeat", Value: param.Int(&step.Repeat, 1, 1_000_000), Doc: "how many attempts are made until one is answered; default: 1"},
+		{Name: "at", Value: instant(&step.At), Needed: true, Doc: "the earliest time at which the operation is sent"},
+		{Name: "site", Value: param.Custom("site", func(n *document.Node) { step.Site = d.Site(n) }), Doc: "the site of the client, which calls a machine at that site; default: any machine"},
+		{Name: "machine", Value: param.Text(&step.Asks), Doc: "the machine to call, such as store.A1; default: any machine at the step's site"},
+		{Name: "user", Value: param.Int(&step.User, 1, workloads.UsersMax), Doc: "the user who sends the operation: 1, 2 and so on. Steps with users do not wait for each other, and choose machines as the users of an open-loop workload do"},
+		{Name: "number", Value: param.Int(&step.Number, 1, workloads.OperationsMax), Doc: "with `user`: the step gets the same random message delays and losses as the operation with this number in an open-loop workload; nines hunt sets it where a counterexample depends on them; default: the step's position in the script"},
+		{Name: "level", Value: param.Custom("text", func(n *document.Node) { step.Level = &ask.Level{Name: d.String(n)} }), Doc: "the consistency level of the operation, if the store has levels; default: the workload's `read-level` or `write-level`"},
+		{Name: "endpoint", Value: param.Custom("text", func(*document.Node) {}), Doc: "the endpoint to call, if the service has endpoints; default: the first"},
+		{Name: "repeat", Value: param.Int(&step.Repeat, 1, 1_000_000), Doc: "the most attempts that are made to get a response; default: 1"},
 	}
 	for _, verb := range verbs {
 		key := param.Custom("key", func(n *document.Node) { step.Key, step.Verb = uint64(d.Int(n, 0, math.MaxInt64)), verb })
 		if verb == ask.Transact {
-			table = append(table, param.Param{Name: verb.Name, Value: d.transaction(step), Doc: "the operation: a transaction, written as in a schedule but without numbers: r(x) w(y=5). w(y=5)@2s is due 2 s after its beginning"})
+			table = append(table, param.Param{Name: verb.Name, Value: d.transaction(step), Doc: "the operation: a transaction, written as in `schedule` but without transaction numbers: r(x) w(y=5). The step w(y=5)@2s is due 2 s after the transaction begins"})
 			continue
 		}
 		if verb.Each != nil {
@@ -444,7 +444,7 @@ func (g *loading) step(n *document.Node) workloads.Step {
 		g.Missing(machine, "machine for these clients called", step.Asks, g.scenario.Askable(g.load))
 	}
 	if when := f.Get("at"); when != nil && step.At >= window.To && window.To > 0 {
-		g.Errorf(when, "the run is measured until %v: the step comes too late", seconds(window.To))
+		g.Errorf(when, "the measurement ends at %v: this step is too late", seconds(window.To))
 	}
 	return step
 }
@@ -457,7 +457,7 @@ func (g *loading) reachable(entry document.Entry) {
 	}
 	if unserved, ok := p.Options.(experiments.Unserved); ok {
 		if err := unserved.Unserved(); err != nil {
-			g.Errorf(g.calls, "nobody can call %s: %w", l.Calls, err)
+			g.Errorf(g.calls, "system %q cannot be called: %w", l.Calls, err)
 			return
 		}
 	}
@@ -473,22 +473,22 @@ func (g *loading) reachable(entry document.Entry) {
 		return // a system that is wrong already may not have placed its roles
 	}
 	if asked("") == 0 {
-		g.Errorf(g.calls, "%s has no machine that clients may ask", l.Calls)
+		g.Errorf(g.calls, "system %q has no machine that clients can call", l.Calls)
 		return
 	}
 	why := ""
 	if b, ok := p.Options.(experiments.Balanced); ok && b.Balanced() {
 		why = ": it has no load balancer there"
 		if at := p.Asked(); len(at) == 1 {
-			why = ": its load balancer is at " + at[0].Name
+			why = ": its load balancer is at site " + strconv.Quote(at[0].Name)
 		}
 	}
 	if l.Pinned && slices.Contains(g.named.sites, l.Site) && asked(l.Site) == 0 {
-		g.Errorf(cmp.Or(entry.Value.Get("at"), entry.Key), "%s has no machine at %s that the clients there may ask%s", l.Calls, l.Site, why)
+		g.Errorf(cmp.Or(entry.Value.Get("at"), entry.Key), "system %q has no machine at site %q that the clients there can call%s", l.Calls, l.Site, why)
 	}
 	for i, step := range l.Script {
 		if slices.Contains(g.named.sites, step.Site) && asked(step.Site) == 0 {
-			g.Errorf(entry.Value.Get("script").Items[i].Get("site"), "%s has no machine at %s that clients may ask%s", l.Calls, step.Site, why)
+			g.Errorf(entry.Value.Get("script").Items[i].Get("site"), "system %q has no machine at site %q that clients can call%s", l.Calls, step.Site, why)
 		}
 	}
 }

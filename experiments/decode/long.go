@@ -17,8 +17,8 @@ func (d *decoder) weighKept(s *experiments.Scenario, n *document.Node) {
 		d.atMost(n, operations, experiments.GatheredMax, "operations") // closed clients count here, too
 		return
 	}
-	d.Report(n, fmt.Sprintf("about %.3g operations in a run are too many for %s, which needs each of them: at most %d", operations, needs[0].Text, int64(experiments.KeptMax)),
-		fmt.Sprintf("leave that out, or lower the rate or the duration to %.2g%% of what it is", 95*experiments.KeptMax/operations))
+	d.Report(n, fmt.Sprintf("about %.3g operations in a run are too many for %s, which needs a record of every operation: at most %d", operations, needs[0].Text, int64(experiments.KeptMax)),
+		fmt.Sprintf("remove that measure, or lower the rate or the duration to %.2g%% of its current value", 95*experiments.KeptMax/operations))
 }
 
 // leftOut says which of the usual measures long runs do not report.

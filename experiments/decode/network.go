@@ -32,7 +32,7 @@ func (d *decoder) sites(s *experiments.Scenario, n *document.Node) {
 	}
 	plain := slices.DeleteFunc(slices.Clone(entries), func(e document.Entry) bool { return isZone(e.Value) })
 	if entries = d.flatten(s, entries); len(entries) > racksMax {
-		d.Errorf(n, "the zones have too many sites: at most %d together", racksMax)
+		d.Errorf(n, "the zones have too many sites: at most %d in total", racksMax)
 		entries = nil
 	}
 	for _, entry := range entries {
@@ -60,7 +60,7 @@ func (d *decoder) siteKey(key *document.Node, plain []document.Entry) {
 	name := key.Text
 	switch site, number := experiments.SplitNumber(name); {
 	case slices.Contains(experiments.Reserved, name):
-		d.Errorf(key, "%q has a meaning of its own: choose another site name", name)
+		d.Errorf(key, "%q is a reserved word: choose another site name", name)
 	case slices.Contains(d.named.systems, name):
 		d.Errorf(key, "%q is a site and a system: one of them needs another name", name)
 	case number > 0 && slices.ContainsFunc(plain, func(e document.Entry) bool { return e.Key.Text == site }):
@@ -70,7 +70,7 @@ func (d *decoder) siteKey(key *document.Node, plain []document.Entry) {
 
 func (d *decoder) clocksTable(s *experiments.Scenario) []param.Param {
 	return []param.Param{
-		{Name: "offset", Value: param.Custom("distribution of time", func(n *document.Node) { s.Clocks.Offset = d.Times(n) }), Doc: "how far ahead a clock is"},
+		{Name: "offset", Value: param.Custom("distribution of time", func(n *document.Node) { s.Clocks.Offset = d.Times(n) }), Doc: "how far a clock is ahead of the true time"},
 		{Name: "drift", Value: param.Custom("distribution of numbers", func(n *document.Node) { s.Clocks.Drift = d.drift(n) }), Doc: "how much too fast a clock runs, in parts per million"},
 	}
 }
@@ -86,7 +86,7 @@ func (d *decoder) drift(n *document.Node) dist.Distribution {
 		stream := sim.Key(0).At(0, i)
 		ppm := dist.Draw(drift, &stream)
 		if ppm*1000 < nodes.DriftMin || ppm*1000 > nodes.DriftMax {
-			d.Errorf(n, "a drift of %.4g parts per million, as %s may give, is too much: from %g to %g", ppm, n.Text, nodes.DriftMin/1000.0, nodes.DriftMax/1000.0)
+			d.Errorf(n, "a drift of %.4g parts per million, as %s may give, is out of range: it must be from %g to %g", ppm, n.Text, nodes.DriftMin/1000.0, nodes.DriftMax/1000.0)
 			break
 		}
 	}
@@ -109,31 +109,31 @@ func (d *decoder) linksTable(s *experiments.Scenario, r *regions) []param.Param 
 	t := s.Topology
 	return append([]param.Param{
 		{Name: "default", Value: param.Custom("link", func(n *document.Node) { t.Default = d.link("links.default", n) }), Default: usualLatency, Doc: "all links that are not set otherwise"},
-		{Name: "local", Value: param.Custom("link", func(n *document.Node) { t.Local = d.link("links.local", n) }), Doc: "links within a site; default: the same as default"},
+		{Name: "local", Value: param.Custom("link", func(n *document.Node) { t.Local = d.link("links.local", n) }), Doc: "links within a site; default: the same as `links.default`"},
 		{Name: "internet", Value: param.Custom("link", func(n *document.Node) { r.internet = new(d.link("links.internet", n)) }),
-			Doc: "links between the sites and what is at no site: loads without at, and controllers outside the cluster; default: the same as default"},
-		{Name: "matrix", Value: param.Node(&r.matrix, "cloud-regions", "cloud-regions").As(param.FormChoice), Doc: "round trips between the sites from a table of regions"},
+			Doc: "links between the sites and anything that has no site: workloads without `at`, and controllers outside the cluster; default: the same as `links.default`"},
+		{Name: "matrix", Value: param.Node(&r.matrix, "cloud-regions", "cloud-regions").As(param.FormChoice), Doc: "takes the round-trip times between sites from a built-in table of cloud regions"},
 		{Name: "regions", Value: param.Node(&r.regions, "map"), Doc: "the region of each site in the matrix; default: the region with the same name"},
-		{Name: "reroute", Value: param.Duration(&t.Reroute), Doc: "time until messages take the next path after one has died; default: 0s"},
+		{Name: "reroute", Value: param.Duration(&t.Reroute), Doc: "time until messages take the next path after one has failed; default: 0s"},
 	}, d.capacityTable(s)...)
 }
 
 // linkTable are the keys of one link.
 func (d *decoder) linkTable(l *network.Link) []param.Param {
 	return []param.Param{
-		{Name: "latency", Value: param.Times(&l.Latency), Default: usualLatency, Doc: "of a link: time that a message takes, one way"},
+		{Name: "latency", Value: param.Times(&l.Latency), Default: usualLatency, Doc: "per link: the one-way delay of a message"},
 		{Name: "latency-of", Value: param.Custom("map", func(n *document.Node) { l.ByKind = d.latencies(n) }),
-			Doc: "of a link: replaces the latency for some kinds of message, as in {store: 5ms}. nines trace shows the kinds; a run warns of a kind that nobody sent"},
-		{Name: "jitter", Value: param.Times(&l.Jitter), Doc: "of a link: extra time, added to its latency"},
-		{Name: "loss", Value: param.Share(&l.Loss), Doc: "of a link: share of messages that never arrive"},
-		{Name: "duplicate", Value: param.Share(&l.Duplicate), Doc: "of a link: share of messages that arrive twice"},
-		{Name: "reorder", Value: param.Share(&l.Reorder), Doc: "of a link: share of messages that are late by reorder-delay, so that others overtake them"},
-		{Name: "reorder-delay", Value: param.Times(&l.ReorderDelay), Doc: "of a link: how late reordered messages are"},
-		{Name: "corrupt", Value: param.Share(&l.Corrupt), Doc: "of a link: share of messages that arrive damaged, with flipped bits"},
-		{Name: "bandwidth", Value: param.Bandwidth(&l.BytesPerSecond), Doc: "of a link: how much it can carry; default: no limit"},
-		{Name: "queue", Value: param.Size(&l.QueueBytes), Doc: "of a link: how many bytes may wait while the link is busy; default: no limit"},
-		{Name: "session", Value: param.Bool(&l.Session), Doc: "of a link: messages are never lost and stay in order, as with TCP"},
-		{Name: "retransmit", Value: param.Duration(&l.Retransmit), Doc: "of a session: time until a lost message is sent again for the first time"},
+			Doc: "per link: overrides the latency for some kinds of message, as in {store: 5ms}. nines trace shows the kinds; a run warns if a listed kind was never sent"},
+		{Name: "jitter", Value: param.Times(&l.Jitter), Doc: "per link: extra delay, added to the latency"},
+		{Name: "loss", Value: param.Share(&l.Loss), Doc: "per link: share of messages that never arrive"},
+		{Name: "duplicate", Value: param.Share(&l.Duplicate), Doc: "per link: share of messages that arrive twice"},
+		{Name: "reorder", Value: param.Share(&l.Reorder), Doc: "per link: share of messages that are delayed by `reorder-delay`, so that others overtake them"},
+		{Name: "reorder-delay", Value: param.Times(&l.ReorderDelay), Doc: "per link: the extra delay of reordered messages"},
+		{Name: "corrupt", Value: param.Share(&l.Corrupt), Doc: "per link: share of messages that arrive damaged, with flipped bits"},
+		{Name: "bandwidth", Value: param.Bandwidth(&l.BytesPerSecond), Doc: "per link: the highest data rate; default: no limit"},
+		{Name: "queue", Value: param.Size(&l.QueueBytes), Doc: "per link: how many bytes may wait while the link is busy; default: no limit"},
+		{Name: "session", Value: param.Bool(&l.Session), Doc: "per link: messages are never lost and stay in order, as with TCP"},
+		{Name: "retransmit", Value: param.Duration(&l.Retransmit), Doc: "per link, with `session: true`: the time until the first retransmission of a lost message"},
 	}
 }
 
@@ -182,7 +182,7 @@ func (d *decoder) matrix(t *network.Topology, r *regions) {
 	}
 	if d.OneOf(r.matrix, "cloud-regions") == "" {
 		if r.matrix == nil && r.regions != nil {
-			d.Errorf(r.regions, "regions are those of a matrix: say matrix: cloud-regions")
+			d.Errorf(r.regions, "`regions` needs a latency matrix: add `matrix: cloud-regions`")
 		}
 		return
 	}
@@ -235,7 +235,7 @@ func (d *decoder) pairs(s *experiments.Scenario, entries []document.Entry) {
 		d.siteName(entry.Key, b)
 		both := [2]string{min(a, b), max(a, b)}
 		if seen[both] != "" {
-			d.Errorf(entry.Key, "%s is %s once more: a link is the same both ways", entry.Key.Text, seen[both])
+			d.Errorf(entry.Key, "%s duplicates %s: a link is the same in both directions", entry.Key.Text, seen[both])
 			continue
 		}
 		seen[both] = entry.Key.Text

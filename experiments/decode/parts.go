@@ -31,66 +31,66 @@ func Parts() []Part {
 	steady, figure := new(window), figuring{decoder: d, sketch: new(sketch), draft: new(draft)}
 	steady.steady = true
 	return []Part{
-		{"scenario", "a file of its own", "A scenario is one YAML file. It says which sites there are, what runs there, who asks, what goes wrong, what is measured, and what must come out.",
+		{"scenario", "a file of its own", "A scenario is one YAML file. It describes the sites, the systems that run there, the workloads that call them, the faults, what is measured, and the expected results.",
 			"title: Three machines", new(parts).Params()},
-		{"conclusion", "the scenario", "What came out, in a sentence or two. It is printed first. A measure in braces is replaced by its value. If there are " +
-			"variants, write the name of one before the measure, as in {abd: yield(users)}. The conclusion is printed only if all expectations are met. Otherwise, or if there is no conclusion, a sentence about the primary measure is printed.",
-			`conclusion: "{yield(users)} of the requests were answered in time."`, nil},
-		{"links", "the scenario", "How messages travel between machines. A distribution alone is the latency of a link, one way. A/B is the link between two sites or zones, in both directions. " +
-			"It may have several paths, in the order of preference, as in A/B: {paths: {north: 1ms, south: 3ms}}. By default, latencies vary. If all were the same, no message would overtake another, and many broken stores would look right.",
+		{"conclusion", "the scenario", "A summary of the result, in a sentence or two, which is printed first. A measure in braces is replaced by its value. If there are variants, write the name of a variant before the measure, as in {abd: " +
+			"yield(users)}. The conclusion is printed only if all expectations are met. Otherwise, or if there is no conclusion, a sentence about the primary measure is printed.",
+			`conclusion: "{yield(users)} of the requests succeeded in time."`, nil},
+		{"links", "the scenario", "The network between machines. A link that is written as just a distribution has that one-way latency. The key `A/B` is the link between the sites or zones A and B, in both directions. It may have several paths, in order of " +
+			"preference, as in `A/B: {paths: {north: 1ms, south: 3ms}}`. By default, latencies vary at random. With a constant latency no message would overtake another, which would hide many consistency bugs.",
 			`links: {default: "lognormal(5ms, 0.4)", local: 1ms, A/B: {latency: 40ms, loss: 1%}}`,
 			append(d.linksTable(s, new(regions)), d.linkTable(new(network.Link))...)},
-		{"clocks", "the scenario", "How wrong the clocks of the machines are, drawn once for each machine. By default, they are right.",
+		{"clocks", "the scenario", "The clock skew and drift of the machines, drawn once for each machine. By default, all clocks are exact.",
 			`clocks: {offset: "normal(0, 10ms)", drift: "normal(0, 50)"}`, d.clocksTable(s)},
-		{"load", "the scenario", "A group of clients. It says where they are, which system they ask, for what, and how often. Every load needs exactly one of open, closed and script.",
+		{"load", "the scenario", "A workload is a group of clients. It sets where they are, which system they call, which operations they send, and how often. Every workload needs exactly one of `open`, `closed`, `script` and `schedule`.",
 			"load: {users: {at: A, calls: store, open: 80/s, deadline: 1s, reads: 70%, keys: uniform(100)}}", load.Params()},
-		{"open", "a load", "An open load. Operations arrive whether or not earlier ones were answered, as from many independent users. " +
-			"Only for such a load does the yield say how much of the demand was served.",
+		{"open", "a workload", "An open-loop workload. Operations arrive whether or not earlier ones have completed, as from many independent users. Only " +
+			"for such a workload does availability (`yield`) show how much of the demand was served.",
 			"load: {users: {calls: store, open: 60/s, arrivals: poisson, users: 100}}", load.openTable()},
-		{"daily", "the key open of a load", "A rate that rises and falls. It needs exactly one of trough (the wave of a day), rates (a list) and file (a recording). Each rate holds until the next, and the curve repeats. " +
-			"A whole day has too many operations for most runs: compress it with period, or look at a part of it with start. Surges multiply the curve. nines year begins each episode at a drawn hour.",
+		{"daily", "the key `open` of a workload", "An arrival rate that varies over time. It needs exactly one of `trough` (a daily wave), `rates` (a list) and `file` (recorded traffic). Each rate holds until the next, and the curve repeats. A whole day has too " +
+			"many operations for most runs: compress it with `period`, or simulate a part of it with `start`. Surges multiply the curve. nines year begins each trial at a random time of day.",
 			"load: {users: {calls: store, open: {peak: 60/s, trough: 10/s, period: 10s}}}", new(varying).Params()},
-		{"surge", "an open load", "The rate is multiplied for a while. If surges overlap, their factors are multiplied. With times: 0, no operations arrive. " +
-			"Measures can be about the time before, during or after surges, as with faults: yield(users, during surge).",
+		{"surge", "an open-loop workload", "A surge multiplies the arrival rate for a while. If surges overlap, their factors are multiplied. With `times: 0`, no operations arrive. A measure " +
+			"can be restricted to the time before, during or after surges, as with faults: yield(users, during surge).",
 			"load: {users: {calls: store, open: 60/s, surge: {at: 10s, for: 5s, times: 5}}}", surgeTable(new(workloads.Surge))},
-		{"closed", "a load", "A closed load. Each client waits for its answer, thinks, and asks again. So clients ask less during an outage, and the yield looks better than it is (it is demand-biased).",
+		{"closed", "a workload", "A closed-loop workload. Each client waits for its response, pauses for a think time, and sends the next request. The clients therefore send fewer requests during an outage, and availability (`yield`) looks better than it is. This is known as coordinated omission; results call such a value demand-biased.",
 			"load: {users: {calls: store, closed: {clients: 10, think: exponential(100ms)}}}", closedTable(new(workloads.Closed))},
-		{"script", "a load", "A list of operations, which are sent one after another. Each one is sent at its time, or when the one before has ended if that is later.",
+		{"script", "a workload", "A list of operations, which are sent one after another. Each one is sent at its time, or when the one before has ended if that is later.",
 			"load: {proof: {calls: store, script: [{at: 1s, site: A, write: 7}, {at: 2s, site: A, read: 7, repeat: 3}]}}", d.stepTable(new(workloads.Step), ask.Read, ask.Write, ask.Transfer, ask.Transact)},
-		{"schedule", "a load", "Transactions whose steps take turns, as in a textbook, for a store of the kind sharded. r1(x) reads x in transaction 1, l1(x) also locks it, w1(x=11) writes, c1 commits and a1 rolls back. " +
-			"w1(x=x+1) adds in the store, and w1(x=read+1) adds to what the transaction has read. The letters x, y, z, a, b and so on are the keys 0, 1, 2, 3, 4. " +
-			"The deadline of a transaction counts from its last step. At the end, one more transaction reads all keys. nines trace shows what each step gave.",
+		{"schedule", "a workload", "Transactions with interleaved steps, in textbook notation, for a store of kind `sharded`. r1(x) reads x in transaction 1, l1(x) reads and locks it, w1(x=11) writes it, c1 commits and a1 aborts. " +
+			"w1(x=x+1) increments the value that is in the store, whereas w1(x=read+1) writes the value that the transaction read earlier, plus 1. The letters x, y, z, a, b and so on are the keys 0, 1, 2, 3, 4. " +
+			"The deadline of a transaction counts from its last step. At the end, one more transaction reads all keys. nines trace shows the result of each step.",
 			"load: {users: {calls: store, schedule: r1(x) r2(x) w1(x=11) w2(x=12) c1 c2}}", load.scheduleTable()},
-		{"faults", "the scenario", "What goes wrong. You choose the name of each fault. One key, such as partition or crash, says what happens and what it hits: see nines explain selectors. The keys below say when: see nines explain schedules. " +
-			"nines list shows all faults.",
+		{"faults", "the scenario", "The faults to inject. You choose the name of each fault. One key, such as `partition` or `crash`, is the kind of fault, and its value is the target: see nines explain " +
+			"selectors. The keys below set when the fault occurs: see nines explain schedules. nines list faults shows all kinds of fault.",
 			"faults: {cut: {partition: [A, B], at: 10s, for: 20s}}", new(experiments.Schedule).Keys()},
 		{"measure", "the scenario", "How long a run is, which part of it is measured, and what is reported.",
 			"measure: {to: 60s, drain: 2s, report: [yield(users), \"latency(users, p99)\"]}", steady.Params()},
-		{"study", "the scenario", "What is varied, and how many runs there are. The topic studies explains how the points are made.",
+		{"study", "the scenario", "What is varied, and how many runs are made. nines explain studies describes how variants and axes combine into configurations.",
 			"study: {variants: {a: {}, b: {load.users.open: 90/s}}, axes: {load.users.reads: [0%, 50%]}, replications: 30, primary: yield(users)}", new(draft).Params()},
-		{"expect", "the scenario", "What must come out. It is a list, or one list for each variant. A judgement is written as it is, or with not before it. " +
-			"A number is compared by =, <, <=, > or >=; after =, ± gives a tolerance. An expectation is met or failed. It is undecided if the interval lies on both sides of the limit.",
+		{"expect", "the scenario", "The results that you expect, as assertions. Write one list, or one list for each variant. A pass/fail check, such as linearizable(store), is written alone, or after `not`. A numeric measure is compared " +
+			"with =, <, <=, > or >=; after =, ± gives a tolerance. An expectation is met or failed. It is undecided if the confidence interval extends to both sides of the threshold.",
 			`expect: [linearizable(store), "yield(users) = 95% ± 5%", "latency(users, p99) < 200ms"]`, nil},
-		{"reference", "the scenario", "What a book, a paper, another program or a formula says about a measure. It is a list, or one list for each variant. " +
-			"It is printed beside the simulated value. The two agree if the whole interval lies within the tolerance. The topic formulas explains how to write a formula.",
+		{"reference", "the scenario", "The value that a book, a paper, another program or a formula gives for a measure. Write one list, or one list for each variant. The reference value is printed beside the " +
+			"simulated value. The two agree if the whole confidence interval lies within the tolerance. nines explain formulas describes how to write a formula.",
 			`reference: [{measure: yield(users), expected: 97.2%, tolerance: 0.5%, source: a book}, {measure: yield(users), formula: "majority(3, 90%)", relative: 1%}]`, new(reference).Params()},
-		{"mutant", "the scenario", "Changes that the references must notice. They are written as variants are, with names that you choose. Each one breaks the simulation, and leaves the expected values alone. " +
-			"If no mutant makes a reference fail, the reference proves nothing. Only nines validate --mutants runs them.",
+		{"mutant", "the scenario", "Deliberate errors that the references must detect, as in mutation testing. Write them like variants, with names that you choose. Each mutant changes the simulation, but " +
+			"not the expected values. A reference that still agrees under every mutant proves nothing. Only nines validate --mutants runs them.",
 			`mutant: {half-the-rate: {load.users.open: 10/s}}`, nil},
-		{"figures", "the scenario", "A list of what is drawn. By default, the usual figures are drawn. Not every kind of figure has every key.",
+		{"figures", "the scenario", "A list of the figures to draw. Without it, nines draws its default figures. Some keys apply only to some kinds of figure.",
 			"figures: [{kind: timeline, y: yield, by: load}]", figure.Params()},
-		{"labels", "the scenario", "Words that the lab shows in the place of the names of variants, loads and faults. About 24 characters fit. " +
-			"A label of a name that the scenario lacks is ignored. nines run shows the names.",
+		{"labels", "the scenario", "Display names that the lab shows for variants, workloads and faults. About 24 characters fit. A label for a name that " +
+			"is not in the scenario is ignored. nines run always shows the original names.",
 			`labels: {load: {users: shoppers in Europe}}`, course.LabelKeys()},
-		{"question", "the scenario", "What the lab asks students before the run, so that they predict the result. The lab gives the answer at once, and takes it back if the runs do not meet all expectations. So let an expectation check it.",
-			`question: {ask: "How many requests are answered?", choices: [None, About half, Nearly all], answer: 3, because: Nothing fails.}`, course.QuestionKeys()},
-		{"tour", "the scenario", "A list of moments at which the lab pauses, points at something and explains it. Each is tied to something that happens in the first replication. " +
-			"The lab offers the tour for the variants that it shows first. nines run ignores it.",
-			`tour: [{at: start, after: 1s, point: store, say: All copies agree.}]`, course.MomentKeys()},
-		{"follow", "a moment of a tour", "The lab shows the messages of one request alone and slowly, with its steps and its answer. It takes the first request that matches, from the time of the moment on. " +
-			"Unless the moment names a variant, the same request is shown in both variants. If none matches, or the run has more than 2,000,000 operations, the moment is left out.",
+		{"question", "the scenario", "A question that the lab asks students before the run, so that they predict the result. The lab shows the correct answer at once, and withdraws it if the runs do not meet all expectations. So add an expectation that checks the answer.",
+			`question: {ask: "How many requests succeed?", choices: [None, About half, Nearly all], answer: 3, because: Nothing fails.}`, course.QuestionKeys()},
+		{"tour", "the scenario", "A guided tour: a list of moments at which the lab pauses, highlights something and explains it. Each moment is tied to an event in the " +
+			"first run. The lab offers the tour for the variants that it shows first. nines run ignores the tour.",
+			`tour: [{at: start, after: 1s, point: store, say: All replicas agree.}]`, course.MomentKeys()},
+		{"follow", "a moment of a tour", "The lab follows one request in slow motion, and shows only its messages, its steps and its response. It picks the first matching request from this moment of the tour on. Unless the moment names a " +
+			"variant, the same request is shown in both displayed variants. The moment is skipped if no request matches, or if the run has more than 2,000,000 operations.",
 			`tour: [{at: start, after: 1s, follow: {load: users, verb: write}, say: A write reaches a majority.}]`, course.FollowKeys()},
-		{"challenge", "the scenario", "A goal that students reach by changing the scenario. It says what they may change. The lab and nines grade judge their files, and refuse other changes. nines run ignores the challenge.",
+		{"challenge", "the scenario", "A goal that students reach by changing the scenario. It says what they may change. The lab and nines grade check the students' files, and reject any other change. nines run ignores the challenge.",
 			`challenge: {task: Answer sooner., goal: ["latency(users, p99) < 20ms"], may: {systems.store.replicas: {from: 1, to: 5}}}`, course.ChallengeKeys()},
 	}
 }
@@ -107,27 +107,27 @@ type parts struct {
 // Params returns the keys at the top of a scenario.
 func (p *parts) Params() []param.Param {
 	return []param.Param{
-		{Name: "title", Value: param.Node(&p.title, "text"), Doc: "one line, for lists"},
-		{Name: "lesson", Value: param.Node(&p.lesson, "text"), Doc: "what people can learn from it"},
-		{Name: "conclusion", Value: param.Node(&p.conclusion, "text"), Doc: "what came out, in a sentence or two, with the run's own numbers; see conclusion"},
-		{Name: "sites", Value: param.Node(&p.sites, "map"), Doc: "sites, each with the number of machines that every system has there. A map in the place of the number is a zone: {east: {a: 3, b: 3}} has two sites, and {east: {racks: 10, machines: 40}} has the sites east1 to east10"},
-		{Name: "links", Value: param.Node(&p.links, "map"), Doc: "the network; see links"},
-		{Name: "clocks", Value: param.Node(&p.clocks, "map"), Doc: "how wrong the machines' clocks are; see clocks"},
-		{Name: "systems", Value: param.Node(&p.systems, "map"), Needed: true, Doc: "systems, with names that you choose: {store: {kind: register}}; nines list shows the kinds. With like, a system takes all that it does not say from another: {cart: {like: catalog, threads: 5}}. Maps such as calls are merged, and ~ removes a key. With on, a system runs on the machines of one above it, one process on each: {cache: {kind: cache, on: web}}. They share cores, clock and card, and crash together. With supervisor, its killed processes are restarted: see nines explain supervisor"},
-		{Name: "load", Value: param.Node(&p.load, "map"), Doc: "groups of clients, with names that you choose; see load"},
-		{Name: "faults", Value: param.Node(&p.faults, "map"), Doc: "what goes wrong, with names that you choose; see faults"},
-		{Name: "measure", Value: param.Node(&p.measure, "map"), Needed: true, Doc: "how long the run is and what is reported; see measure"},
-		{Name: "study", Value: param.Node(&p.study, "map"), Doc: "variants, axes and replications; see study"},
-		{Name: "expect", Value: param.Node(&p.expect, "list or map"), Doc: "what must come out; see expect"},
-		{Name: "reference", Value: param.Node(&p.reference, "list or map"), Doc: "what theory or other sources expect; see reference"},
-		{Name: "mutant", Value: param.Node(&p.mutant, "map"), Doc: "changes that the references must notice; see mutant"},
-		{Name: "figures", Value: param.Node(&p.figures, "list"), Doc: "what is drawn; see figures"},
-		{Name: "products", Value: param.Node(&p.products, "map"), Doc: "definitions of products, by name, which win over the shipped ones. A stored scenario has those that it uses here, so that a later correction does not change its result"},
+		{Name: "title", Value: param.Node(&p.title, "text"), Doc: "a one-line title, shown in lists of scenarios"},
+		{Name: "lesson", Value: param.Node(&p.lesson, "text"), Doc: "what the scenario teaches"},
+		{Name: "conclusion", Value: param.Node(&p.conclusion, "text"), Doc: "a summary of the result in a sentence or two, with values from the run; see `conclusion`"},
+		{Name: "sites", Value: param.Node(&p.sites, "map"), Doc: "sites, each with the number of machines that every system has there. A map instead of the number defines a zone, which is a group of sites: {east: {a: 3, b: 3}} has two sites, and {east: {racks: 10, machines: 40}} has the sites east1 to east10"},
+		{Name: "links", Value: param.Node(&p.links, "map"), Doc: "the network; see `links`"},
+		{Name: "clocks", Value: param.Node(&p.clocks, "map"), Doc: "the clock skew and drift of the machines; see `clocks`"},
+		{Name: "systems", Value: param.Node(&p.systems, "map"), Needed: true, Doc: "systems, with names that you choose: {store: {kind: register}}; nines list shows the kinds. With `like`, a system inherits all values that it does not set from another: {cart: {like: catalog, threads: 5}}. Maps such as `calls` are merged, and the value ~ removes a key. With `on`, a system runs on the machines of a system defined earlier, one process on each: {cache: {kind: cache, on: web}}. Processes on one machine share its cores, clock and network card, and crash together. With `supervisor`, killed processes are restarted: see nines explain supervisor"},
+		{Name: "load", Value: param.Node(&p.load, "map"), Doc: "workloads (groups of clients), with names that you choose; see `load`"},
+		{Name: "faults", Value: param.Node(&p.faults, "map"), Doc: "the faults to inject, with names that you choose; see `faults`"},
+		{Name: "measure", Value: param.Node(&p.measure, "map"), Needed: true, Doc: "how long the run is and what is reported; see `measure`"},
+		{Name: "study", Value: param.Node(&p.study, "map"), Doc: "variants, axes and the number of runs; see `study`"},
+		{Name: "expect", Value: param.Node(&p.expect, "list or map"), Doc: "assertions about the results; see `expect`"},
+		{Name: "reference", Value: param.Node(&p.reference, "list or map"), Doc: "what theory or other sources expect; see `reference`"},
+		{Name: "mutant", Value: param.Node(&p.mutant, "map"), Doc: "deliberate errors that the references must detect; see `mutant`"},
+		{Name: "figures", Value: param.Node(&p.figures, "list"), Doc: "the figures to draw; see `figures`"},
+		{Name: "products", Value: param.Node(&p.products, "map"), Doc: "product definitions, by name, which override the built-in ones. A scenario that is stored with results lists the products that it uses here, so that a later correction to a product does not change its result"},
 		{Name: "files", Value: param.Node(&p.files, "map"), Doc: "recorded values for empirical() and lifetimes(), by file name; values from files next to the scenario are copied here"},
-		{Name: "labels", Value: param.Node(&p.labels, "map"), Doc: "words that the lab shows in the place of names; see labels"},
-		{Name: "question", Value: param.Node(&p.question, "map"), Doc: "what students are asked before the run; see question"},
-		{Name: "tour", Value: param.Node(&p.tour, "list"), Doc: "moments at which the lab pauses and explains; see tour"},
-		{Name: "challenge", Value: param.Node(&p.challenge, "map"), Doc: "a goal that students reach by changing the scenario; see challenge"},
+		{Name: "labels", Value: param.Node(&p.labels, "map"), Doc: "display names for the lab; see `labels`"},
+		{Name: "question", Value: param.Node(&p.question, "map"), Doc: "what students are asked before the run; see `question`"},
+		{Name: "tour", Value: param.Node(&p.tour, "list"), Doc: "moments at which the lab pauses and explains; see `tour`"},
+		{Name: "challenge", Value: param.Node(&p.challenge, "map"), Doc: "a goal that students reach by changing the scenario; see `challenge`"},
 	}
 }
 
@@ -151,7 +151,7 @@ func (d *decoder) withCallee(load *document.Node) *document.Node {
 	if to == nil || load.Get("calls") != nil || !slices.Contains(d.named.systems, to.Text) {
 		return load
 	}
-	d.Errorf(to, `"to" says when the load ends; did you mean calls: %s?`, to.Text)
+	d.Errorf(to, `"to" says when the workload ends; did you mean calls: %s?`, to.Text)
 	return course.With(course.With(load, "to", nil), "calls", to)
 }
 

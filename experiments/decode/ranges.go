@@ -127,7 +127,7 @@ func (s *settling) text(text, path string) (settled string, err error) {
 	for _, at := range rangeSyntax.FindAllStringSubmatchIndex(text, rangesMax+1) {
 		span, err := parseSpan(text[at[4]:at[5]], text[at[6]:at[7]])
 		if spacedCompound.MatchString(text) {
-			err = errors.New("write each end of a range without blanks between its units: 1h30m..4h")
+			err = errors.New("write each end of a range without spaces between its units: 1h30m..4h")
 		}
 		if len(s.found) == rangesMax {
 			err = fmt.Errorf("too many ranges: at most %d", rangesMax)

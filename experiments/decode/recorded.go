@@ -112,7 +112,7 @@ func (s *recorded) summary(t dist.Table) (string, error) {
 func (s *recorded) size(name string) (int64, error) {
 	switch {
 	case s.outside == nil:
-		return 0, errors.New("is not at hand: this scenario has no folder of its own; put the values into it, under files")
+		return 0, errors.New("cannot be read, because this scenario has no folder: put the values into the scenario, under `files`")
 	case !fs.ValidPath(name) || strings.ContainsAny(name, `\:`):
 		return 0, errors.New("is not the path of a file in the scenario's folder, or below it, such as data/latency.csv")
 	}
@@ -123,7 +123,7 @@ func (s *recorded) size(name string) (int64, error) {
 	case err != nil:
 		return 0, unreadable(err)
 	case !info.Mode().IsRegular():
-		return 0, errors.New("is no plain file")
+		return 0, errors.New("is not a regular file")
 	}
 	return info.Size(), nil
 }

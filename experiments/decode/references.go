@@ -24,13 +24,15 @@ type reference struct {
 func (r *reference) Params() []param.Param {
 	return []param.Param{
 		{Name: "measure", Value: param.Node(&r.measure, "measure"), Needed: true, Doc: "the measure that is compared"},
-		{Name: "expected", Value: param.Node(&r.expected, "number of the measure's unit"), Doc: "the expected value, such as 97.2%, 8 or 1.2s"},
-		{Name: "formula", Value: param.Node(&r.formula, "formula"), Doc: "replaces expected: the value is computed from the parameters of the scenario, and changes with them"},
-		{Name: "tolerance", Value: param.Node(&r.tolerance, "number of the measure's unit"), Doc: "how far off the simulated value may be; for a share, 0.5% is half a percentage point. It can be a formula with the word expected, such as 10% * (1 - expected)"},
-		{Name: "relative", Value: param.Node(&r.relative, "share"), Doc: "replaces tolerance: how far off the value may be, as a share of the expected one"},
+		{Name: "expected", Value: param.Node(&r.expected, "number in the measure's unit"), Doc: "the expected value, such as 97.2%, 8 or 1.2s"},
+		{Name: "formula", Value: param.Node(&r.formula, "formula"), Doc: "replaces `expected`: a formula that computes the expected value from the parameters of the scenario, so that it changes with them"},
+		{Name: "tolerance", Value: param.Node(&r.tolerance, "number in the measure's unit"), Doc: "how far the simulated value may be from the expected value; for a share, 0.5% is half a percentage " +
+			"point. It can be a formula with the variable `expected`, such as 10% * (1 - expected)"},
+		{Name: "relative", Value: param.Node(&r.relative, "share"), Doc: "replaces `tolerance`: the allowed difference, as a share of the expected value"},
 		{Name: "source", Value: param.Node(&r.source, "text"), Doc: "where the expected value comes from; default: the source of the function that the formula calls"},
-		{Name: "origin", Value: param.Node(&r.origin, "word"), Doc: "what sort of source it is, which nines validate shows: closed-form, published, measured (on the real thing) or own-model (a separate program of your own)"},
-		{Name: "fitted", Value: param.Node(&r.fitted, "text"), Doc: "replaces origin: the parameters that were chosen so that the measure agrees. nines validate counts such rows apart"},
+		{Name: "origin", Value: param.Node(&r.origin, "word"), Doc: "the type of source, which nines validate shows: `closed-form` (an analytical result), `published`, " +
+			"`measured` (on the real system) or `own-model` (a separate program of your own)"},
+		{Name: "fitted", Value: param.Node(&r.fitted, "text"), Doc: "replaces `origin`: the parameters that were tuned to make the measure agree. nines validate counts such references separately"},
 		{Name: "variants", Value: param.Node(&r.variants, "variant, or list of them"), Doc: "the variants that are compared; default: all"},
 	}
 }
@@ -53,7 +55,7 @@ func (d *decoder) references(s *experiments.Scenario, list *document.Node) {
 		case e.Measure == nil: // which is reported already
 			continue
 		case e.Unit() == experiments.Judgement:
-			d.Report(r.measure, e.Text+" is a judgement: no number can be near it", "expect it instead")
+			d.Report(r.measure, e.Text+" is a pass/fail check, so it cannot be compared with a number", "put it under `expect` instead")
 			continue
 		}
 		if closed := d.closed(s, n, r, e); possible(closed.Expected, e.Unit()) {
@@ -75,7 +77,7 @@ func (d *decoder) closed(s *experiments.Scenario, n *document.Node, r *reference
 		closed.Expected = d.quantity(r.expected, unit, "the expected value")
 	}
 	if closed.Source == "" && r.source == nil && !math.IsNaN(closed.Expected) {
-		d.ReportError(n, mistake.Lacks("source", "only a formula that calls a named function such as erlang-c can do without"))
+		d.ReportError(n, mistake.Lacks("source", "`source` is optional only for a formula that calls a named function, such as erlang-c"))
 	}
 	closed.Tolerance = d.tolerance(s, r, unit, closed.Expected)
 	closed.Origin, closed.Fitted = d.origin(r)
@@ -84,7 +86,7 @@ func (d *decoder) closed(s *experiments.Scenario, n *document.Node, r *reference
 
 // origin reads what sort of source a reference has, and what was fitted to it.
 func (d *decoder) origin(r *reference) (origin, fitted string) {
-	const advice = "name the parameters in the place of origin, as in fitted: the latency of a link"
+	const advice = "replace `origin` with the parameters that were tuned, as in fitted: the latency of a link"
 	switch {
 	case r.fitted != nil:
 		fitted = strings.TrimSpace(d.String(r.fitted))
@@ -162,7 +164,7 @@ func (d *decoder) mutants(f *experiments.File, tree *document.Node, n *document.
 		}
 		mutant := experiments.Mutant{Name: entry.Key.Text}
 		for _, v := range variants {
-			d.Scope = fmt.Sprintf("mutant %s of %s", mutant.Name, v.Key.Text)
+			d.Scope = fmt.Sprintf("mutant %q of variant %q", mutant.Name, v.Key.Text)
 			changed := d.overlay(d.overlay(tree, v.Value.Entries...), entry.Value.Entries...)
 			mutant.Scenarios = append(mutant.Scenarios, d.variant(v.Key.Text, changed, asked{reference: s.of(v.Key.Text).reference}))
 		}

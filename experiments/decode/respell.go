@@ -181,7 +181,7 @@ func (d *decoder) leftBehind(s *experiments.Scenario, system document.Entry, tab
 	}
 	for _, e := range former.Entries {
 		if p, _ := meantBy(e.Key.Text, table); p != nil && (p.Name != e.Key.Text || !takes(d.kindNamed(kind.Text), p.Name)) && system.Value.Get(p.Name) == nil && e.Value.Pos.Line > 0 {
-			d.warn(s, "systems."+system.Key.Text, fmt.Sprintf("%s: %s is not taken over from another kind; to keep it, write %s: %[2]s beside the new kind", e.Key.Text, e.Value, p.Name))
+			d.warn(s, "systems."+system.Key.Text, fmt.Sprintf("%s: %s is not carried over from another kind; to keep it, write %s: %[2]s beside the new kind", e.Key.Text, e.Value, p.Name))
 		}
 	}
 }

@@ -19,7 +19,7 @@ const paceDefault = "500ms"
 func (g *loading) scheduleTable() []param.Param {
 	return []param.Param{
 		{Name: "pace", Value: param.Duration(&g.load.Pace, time.Microsecond, time.Hour), Default: paceDefault,
-			Doc: "time from one step to the next, and from the key from to the first. A step that waits for a lock holds up only its own transaction"},
+			Doc: "time between steps, and from the start of the workload (`from`) to the first step. A step that waits for a lock blocks only its own transaction"},
 	}
 }
 
@@ -48,7 +48,7 @@ func (g *loading) schedule(n *document.Node) {
 	}
 	l.Script = append(l.Script, last)
 	if to := g.scenario.Window.To; last.At >= to && to > 0 {
-		g.Errorf(n, "the run is measured until %v, but the schedule and its deadline last until %v, and then its keys are read", seconds(to), seconds(last.At))
+		g.Errorf(n, "the measurement ends at %v, but the schedule and its deadline last until %v, and then its keys are read", seconds(to), seconds(last.At))
 	}
 }
 

@@ -31,7 +31,7 @@ func unmodelled(p *product.Product, settings []product.Written) (warnings []stri
 		}
 	}
 	if n := len(others); n > 0 {
-		warnings = append(warnings, fmt.Sprintf("the %s %s %s no effect; nines explain %s lists those that are",
+		warnings = append(warnings, fmt.Sprintf("the %s %s %s no effect; nines explain %s lists the modelled settings",
 			words.Agree(n, "setting", "settings"), words.List(others, "and"), words.Agree(n, "is not modelled, and has", "are not modelled, and have"), p.Name))
 	}
 	return warnings

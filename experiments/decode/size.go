@@ -25,7 +25,7 @@ func (d *decoder) checkCopy(tree *document.Node) {
 		if all, ok := errors.AsType[*document.Errors](err); ok {
 			reason = all.List[0].Message // without the excerpt of a text that nobody has seen
 		}
-		d.Errorf(tree, "the scenario cannot be kept with %s: %s", with, reason)
+		d.Errorf(tree, "the scenario cannot be stored with %s: %s", with, reason)
 	}
 }
 

@@ -27,16 +27,17 @@ type draft struct {
 // Params returns the keys under study.
 func (s *draft) Params() []param.Param {
 	return []param.Param{
-		{Name: "variants", Value: param.Node(&s.chosen, "map"), Doc: "changes to the scenario, with names that you choose: {b: {faults.cut.for: 0s}}"},
-		{Name: "axes", Value: param.Node(&s.axes, "map"), Doc: "paths, each with the values that it takes: {faults.cut.for: [0s, 20s]}"},
-		{Name: "replications", Value: param.Node(&s.replications, "whole number").As(param.FormNumber), Doc: "how many runs each point has, each with other random draws; default: " + fmt.Sprint(replicationsDefault)},
-		{Name: "seed", Value: param.Node(&s.seed, "whole number").As(param.FormNumber), Doc: "the seed of run and sweep, if --seed names no other; default: 1"},
-		{Name: "primary", Value: param.Node(&s.primary, "measure"), Doc: "the measure that you compare first; choose it before you look at the results"},
-		{Name: "precision", Value: param.Node(&s.precision, "map"), Doc: "add runs until the interval is narrow enough: {half-width: 1%, at-most: 200}"},
-		{Name: "intervals", Value: param.Node(&s.intervals, "usual or bootstrap", "usual", "bootstrap").As(param.FormChoice), Doc: "how intervals are made; usual: by a formula for each unit; bootstrap: by resampling up to 1,000 runs; default: usual. Chances and judgements always use a formula"},
-		{Name: "lockstep", Value: param.Node(&s.lockstep, "list of lists"), Doc: "axes that advance together"},
-		{Name: "skip", Value: param.Node(&s.skip, "list of maps"), Doc: "points to leave out"},
-		{Name: "only", Value: param.Node(&s.only, "list of maps"), Doc: "points to keep"},
+		{Name: "variants", Value: param.Node(&s.chosen, "map"), Doc: "alternatives to compare, each a named set of changes to the scenario: {b: {faults.cut.for: 0s}}"},
+		{Name: "axes", Value: param.Node(&s.axes, "map"), Doc: "the parameters to sweep, each a key path with a list of values: {faults.cut.for: [0s, 20s]}"},
+		{Name: "replications", Value: param.Node(&s.replications, "whole number").As(param.FormNumber), Doc: "the number of runs for each configuration, each with different random draws; default: " + fmt.Sprint(replicationsDefault)},
+		{Name: "seed", Value: param.Node(&s.seed, "whole number").As(param.FormNumber), Doc: "the random seed for nines run and nines sweep, unless --seed is given; default: 1"},
+		{Name: "primary", Value: param.Node(&s.primary, "measure"), Doc: "the main measure by which variants are compared; choose it before you look at the results"},
+		{Name: "precision", Value: param.Node(&s.precision, "map"), Doc: "add runs until the confidence interval of the primary measure is narrow enough: {half-width: 1%, at-most: 200}"},
+		{Name: "intervals", Value: param.Node(&s.intervals, "usual or bootstrap", "usual", "bootstrap").As(param.FormChoice), Doc: "how confidence intervals are computed; `usual`: by a formula that suits the measure's unit; `bootstrap`: by resampling up " +
+			"to 1,000 runs; default: usual. Probabilities of events and pass/fail checks always use a formula"},
+		{Name: "lockstep", Value: param.Node(&s.lockstep, "list of lists"), Doc: "axes whose values are paired by position, instead of being combined in every way"},
+		{Name: "skip", Value: param.Node(&s.skip, "list of maps"), Doc: "configurations to exclude"},
+		{Name: "only", Value: param.Node(&s.only, "list of maps"), Doc: "the only configurations to run"},
 	}
 }
 
@@ -123,14 +124,14 @@ func (d *decoder) study(f *experiments.File, n *document.Node, steady bool) *dra
 func parseSeed(text string) (uint64, error) {
 	seed, err := strconv.ParseUint(text, 10, 64)
 	if err != nil {
-		return 0, fmt.Errorf("%.64q is no seed: want a whole number from 0", text)
+		return 0, fmt.Errorf("%.64q is not a seed: use a whole number, 0 or above", text)
 	}
 	return seed, nil
 }
 
 // changed reads a variant with its changes laid over the tree.
 func (d *decoder) changed(tree *document.Node, v document.Entry, s *draft) *experiments.Scenario {
-	d.Scope = "variant " + v.Key.Text
+	d.Scope = "variant " + strconv.Quote(v.Key.Text)
 	defer func() { d.Scope = "" }()
 	d.Map(v.Value)
 	for _, entry := range v.Value.Entries {
@@ -142,8 +143,8 @@ func (d *decoder) changed(tree *document.Node, v document.Entry, s *draft) *expe
 // changeable reports a path to what variants and axes cannot change.
 func (d *decoder) changeable(path *document.Node, who string) {
 	if part, _, _ := strings.Cut(path.Text, "."); slices.Contains(fileKeys, part) {
-		d.Report(path, part+" is of the whole scenario: "+who+" cannot change it",
-			who+" changes "+strings.Join(variantKeys, ", "))
+		d.Report(path, part+" applies to the whole scenario: "+who+" cannot change it",
+			who+" may change "+strings.Join(variantKeys, ", "))
 	}
 }
 
@@ -177,17 +178,17 @@ func (d *decoder) points(tree *document.Node, s *draft) (points []experiments.Po
 	}
 	chosen := s.grid.points(variants)
 	if d.scopes = len(chosen); d.scopes == 0 {
-		d.Errorf(s.grid.node, "no point is left: everything is skipped")
+		d.Errorf(s.grid.node, "no configuration is left: all are excluded")
 	}
 	if size := pointSize(tree); size*int64(len(chosen)) > decodedMax {
-		d.Errorf(s.grid.node, "%d points of a scenario of %d kB each are too much: at most %d MB in all", len(chosen), size/1000+1, int64(decodedMax/1e6))
+		d.Errorf(s.grid.node, "%d configurations of %d kB each are too large: at most %d MB in total", len(chosen), size/1000+1, int64(decodedMax/1e6))
 		return nil
 	}
 	defer func() { d.Scope = "" }()
 	wrong := 0
 	for _, at := range chosen {
 		p := experiments.Point{Variant: at.variant.Key.Text, Coordinates: s.grid.coordinates(at.cell)}
-		d.Scope = "point " + p.String()
+		d.Scope = "configuration " + p.String()
 		d.pointScopes = append(d.pointScopes, d.Scope)
 		changed := d.overlay(tree, slices.Concat(at.variant.Value.Entries, s.grid.entries(at.cell))...)
 		p.Scenario = d.variant(p.Variant, changed, s.of(p.Variant))
@@ -218,7 +219,7 @@ func (d *decoder) precision(f *experiments.File, n *document.Node) {
 	}
 	i := slices.IndexFunc(f.Variants[0].Measures, func(e experiments.Expression) bool { return e.Text == d.primary })
 	if i < 0 {
-		d.Report(n, "a precision is one of the primary measure, and none is declared", "say which one decides, such as primary: yield(left)")
+		d.Report(n, "`precision` applies to the primary measure, but the study has none", "name the primary measure, as in primary: yield(left)")
 		return
 	}
 	unit := f.Variants[0].Measures[i].Unit()
@@ -247,9 +248,9 @@ func (d *decoder) size(f *experiments.File, s *draft) {
 	}
 	points, what := len(f.Variants), "variants"
 	if len(f.Study.Axes) > 0 {
-		points, what = len(f.Points), "points"
+		points, what = len(f.Points), "configurations"
 	}
 	if runs := replications * int64(points); runs > experiments.RunsMax {
-		d.Errorf(at, "%d %s with %d replications each are %d runs: at most %d", points, what, replications, runs, int64(experiments.RunsMax))
+		d.Errorf(at, "%d %s with %d runs each make %d runs: at most %d", points, what, replications, runs, int64(experiments.RunsMax))
 	}
 }

@@ -65,7 +65,7 @@ func (d *decoder) systems(s *experiments.Scenario, n *document.Node) {
 		}
 		total += places.At("")
 		if sound && d.sited && places.Machines() == 0 {
-			d.Errorf(cmp.Or(entry.Value.Get("replicas"), entry.Value.Get("machines"), entry.Key), "%s has no machine", p.Name)
+			d.Errorf(cmp.Or(entry.Value.Get("replicas"), entry.Value.Get("machines"), entry.Key), "system %q has no machine", p.Name)
 		} else if sound && d.sited {
 			right = append(right, entry.Key)
 		}

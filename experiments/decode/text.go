@@ -18,7 +18,7 @@ func (s *recorded) text(name string) (string, error) {
 		size, _ = s.size(name) // Open reports the error
 	}
 	if size > textMax {
-		return "", fmt.Errorf("%.64q has %.1f MiB, and a text may have %d MiB: cut it, or simulate a large file with the key size", name, float64(size+1<<20/20)/(1<<20), textMax>>20)
+		return "", fmt.Errorf("%.64q has %.1f MiB, and a text may have at most %d MiB: shorten it, or simulate a large file with the key `size`", name, float64(size+1<<20/20)/(1<<20), textMax>>20)
 	}
 	file, err := s.Open(name)
 	if err != nil {
@@ -29,7 +29,7 @@ func (s *recorded) text(name string) (string, error) {
 	case text == "":
 		return "", fmt.Errorf("%.64q is empty", name)
 	case strings.Contains(text, "\x00") || strings.HasPrefix(text, "%PDF-"):
-		return "", fmt.Errorf("%.64q is no plain text: unpack it, or save it as .txt", name)
+		return "", fmt.Errorf("%.64q is not plain text: unpack it, or save it as .txt", name)
 	default:
 		if guess != "" {
 			s.warn(name + ": " + guess)

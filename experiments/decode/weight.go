@@ -46,12 +46,12 @@ func (d *decoder) weighSystems(s *experiments.Scenario, n *document.Node) {
 		}
 		t := trafficOf(s, p)
 		if links += t.links; links > linksMax {
-			d.Errorf(key(n, p.Name), "about %.3g links are too many, between %d machines that clients ask and %d replicas of %s: at most %d",
+			d.Errorf(key(n, p.Name), "about %.3g links are too many, between %d machines that clients call and %d replicas of %q: at most %d",
 				links, t.coordinators, t.replicas, p.Name, linksMax)
 			return
 		}
 		if requests += t.requests; requests > most {
-			d.Errorf(key(n, p.Name), "about %.3g requests to machines in a run are too many, with %.3g operations on %s that ask %d machines each: at most %.0f",
+			d.Errorf(key(n, p.Name), "about %.3g requests to machines in a run are too many, with %.3g operations on %q that contact %d machines each: at most %.0f",
 				requests, t.operations, p.Name, t.fanout, most)
 			return
 		}
@@ -107,7 +107,7 @@ func (d *decoder) weighLoads(s *experiments.Scenario, n *document.Node) {
 			clients += l.Closed.Clients
 		}
 		if users > usersMax || clients > clientsMax {
-			d.Errorf(key(n, l.Name), "%d users and %d closed clients of all loads together are too many: at most %d and %d", users, clients, usersMax, clientsMax)
+			d.Errorf(key(n, l.Name), "%d users and %d closed-loop clients across all workloads are too many: at most %d and %d", users, clients, usersMax, clientsMax)
 			return
 		}
 	}
@@ -119,7 +119,7 @@ func (d *decoder) weighFaults(s *experiments.Scenario, n *document.Node) {
 	for i := range s.Faults {
 		f := &s.Faults[i]
 		if each += schedules(s, f); each > schedulesMax {
-			d.Errorf(key(n, f.Name), "%d schedules of faults, one for each of %d machines with each(), are too many: at most %d", each, all, schedulesMax)
+			d.Errorf(key(n, f.Name), "%d fault schedules, one for each of %d machines with each(), are too many: at most %d", each, all, schedulesMax)
 			return
 		}
 		if f.Target.Each || f.Kind.Path {
@@ -127,7 +127,7 @@ func (d *decoder) weighFaults(s *experiments.Scenario, n *document.Node) {
 		}
 		episodes := f.Expected(s.Window.End())
 		if hits += episodes * float64(all); hits > hitsMax {
-			d.Errorf(key(n, f.Name), "about %.3g strikes, each chosen among %d machines, are too many: at most %.3g", episodes, all, float64(hitsMax)/float64(all))
+			d.Errorf(key(n, f.Name), "about %.3g fault occurrences, each with a target chosen among %d machines, are too many: at most %.3g", episodes, all, float64(hitsMax)/float64(all))
 			return
 		}
 	}

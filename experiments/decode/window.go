@@ -35,19 +35,19 @@ const (
 // Params returns the keys under measure; warmup and batches belong to steady
 // runs.
 func (w *window) Params() []param.Param {
-	to := param.Param{Name: "to", Synonyms: []param.Synonym{{Name: "duration"}}, Value: param.Duration((*time.Duration)(&w.To), 1), Needed: true, Doc: "end of the measurement; later operations are not measured; default of a steady run: " + steadyDefault}
+	to := param.Param{Name: "to", Synonyms: []param.Synonym{{Name: "duration"}}, Value: param.Duration((*time.Duration)(&w.To), 1), Needed: true, Doc: "end of the measurement; later operations are not measured; default with `run: steady`: " + steadyDefault}
 	if w.steady {
 		to.Needed, to.Default = false, steadyDefault
 	}
 	return []param.Param{
-		{Name: "run", Value: param.Choice(&w.Steady, "terminating steady", false, true), Default: "terminating", Doc: "terminating: a period with an end; steady: a part of something that goes on for ever"},
+		{Name: "run", Value: param.Choice(&w.Steady, "terminating steady", false, true), Default: "terminating", Doc: "the type of simulation; `terminating`: measures a period with a defined start and end; `steady`: estimates the long-run (steady-state) behaviour, after a warm-up"},
 		{Name: "from", Value: param.Node(&w.from, "time"), Doc: "start of the measurement; earlier operations are not measured; default: 0s"},
-		{Name: "warmup", Value: param.Node(&w.warmup, "time, or "+mser5, mser5), Default: mser5, Doc: "steady runs only: the time until the steady state; MSER-5 finds it for each measure separately, or you give it"},
+		{Name: "warmup", Value: param.Node(&w.warmup, "time, or "+mser5, mser5), Default: mser5, Doc: "steady runs only: the warm-up time, which is excluded from the measurement; give a time, or let the MSER-5 rule detect it for each measure separately"},
 		to,
-		{Name: "batches", Value: param.Int(&w.Batches, 2, batchesMax), Default: "30", Doc: "steady runs only: how many parts a run is cut into; if there is only one run, they replace replications"},
-		{Name: "drain", Value: param.Node(&w.drain, "time"), Doc: "how much longer the run goes on, for the last answers; default: the longest deadline, and at least " + sim.FormatDuration(drainDefault)},
-		{Name: "report", Value: param.Node(&w.report, "list of measures"), Doc: "the measures to report; default: the usual measures of the loads and systems"},
-		{Name: "budget", Value: param.Int(&w.Budget, 1, math.MaxInt64), Default: "10000000", Doc: "how many steps a check of a history may take; after that, it is undecided"},
+		{Name: "batches", Value: param.Int(&w.Batches, 2, batchesMax), Default: "30", Doc: "steady runs only: how many batches a run is divided into; if there is only one run, the confidence interval is computed from the batch means"},
+		{Name: "drain", Value: param.Node(&w.drain, "time"), Doc: "how long the run continues after the measurement, so that requests in flight can finish; default: the longest deadline, and at least " + sim.FormatDuration(drainDefault)},
+		{Name: "report", Value: param.Node(&w.report, "list of measures"), Doc: "the measures to report; default: the standard measures of the workloads and systems"},
+		{Name: "budget", Value: param.Int(&w.Budget, 1, math.MaxInt64), Default: "10000000", Doc: "the most search steps that a consistency check of a history may take; a check that reaches this limit is undecided"},
 	}
 }
 
@@ -66,7 +66,7 @@ func (d *decoder) window(s *experiments.Scenario, n *document.Node) *window {
 	case n.Get("from") != nil:
 		table = param.Without(table, "warmup")
 		if warmup := f.Get("warmup"); warmup != nil {
-			d.Report(n.Get("from"), "the warm-up is given twice", "from and warmup are one and the same")
+			d.Report(n.Get("from"), "the warm-up is given twice", "`from` and `warmup` set the same time: remove one of them")
 		}
 	}
 	d.Read(f, table, "measure")
@@ -76,7 +76,7 @@ func (d *decoder) window(s *experiments.Scenario, n *document.Node) *window {
 	}
 	w.From = sim.Time(d.Duration(w.from))
 	if w.from != nil && w.To <= w.From && w.To > 0 {
-		d.Errorf(w.from, "the measurement begins when the run is over: it ends at %s", seconds(w.To))
+		d.Errorf(w.from, "the measurement would begin after the run, which ends at %s", seconds(w.To))
 	}
 	s.Window = w.Window
 	return w
@@ -98,8 +98,8 @@ func (d *decoder) drain(s *experiments.Scenario, w *window) {
 		w.drain = d.note(s, "measure", "drain", sim.FormatDuration(max(longest, drainDefault)))
 	}
 	if s.Window.Drain = d.Duration(w.drain); s.Window.Drain < longest {
-		d.Report(w.drain, fmt.Sprintf("the run ends while clients of the load %s still wait: their deadline is %s", patient, sim.FormatDuration(longest)),
-			"drain for that long at least, or leave it out")
+		d.Report(w.drain, fmt.Sprintf("the run ends while clients of workload %q are still waiting: their deadline is %s", patient, sim.FormatDuration(longest)),
+			"set `drain` to at least that long, or remove it")
 	}
 }
 

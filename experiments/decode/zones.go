@@ -81,13 +81,13 @@ func (d *decoder) capacityTable(s *experiments.Scenario) []param.Param {
 		return cmp.Or(idle(), param.Unless(func() bool { return s.Sites[0].Name != "" }, "there are no sites")())
 	}
 	speed := func(into *int64) param.Value {
-		return param.Custom("size a second, such as 125MB/s", func(n *document.Node) { *into = d.speed(n) })
+		return param.Custom("bytes per second, such as 125MB/s", func(n *document.Node) { *into = d.speed(n) })
 	}
 	return []param.Param{
-		{Name: "card", Value: speed(&c.Card), Idle: idle, Doc: "what the network card of each machine carries for bulk transfers, in each direction. The clients of a load have no such limit. Default: 1250MB/s, which is 10 Gbit/s"},
-		{Name: "uplink", Value: speed(&c.Uplink), Idle: apart, Doc: "what the uplink of each site carries for bulk transfers, in each direction; default: no limit"},
-		{Name: "uplinks", Value: param.Custom("map", func(n *document.Node) { d.uplinks(s, n) }), Idle: apart, Doc: "the uplinks of single sites and of zones, as in {rack3: 125MB/s, east: 5GB/s}; default of a zone: no limit"},
-		{Name: "core", Value: speed(&c.Core), Idle: apart, Doc: "what all bulk transfers between sites can carry together; default: no limit"},
+		{Name: "card", Value: speed(&c.Card), Idle: idle, Doc: "the bandwidth of each machine's network card for bulk transfers, in each direction. The clients of a workload have no such limit. Default: 1250MB/s, which is 10 Gbit/s"},
+		{Name: "uplink", Value: speed(&c.Uplink), Idle: apart, Doc: "the bandwidth of each site's uplink for bulk transfers, in each direction; default: no limit"},
+		{Name: "uplinks", Value: param.Custom("map", func(n *document.Node) { d.uplinks(s, n) }), Idle: apart, Doc: "the uplink bandwidth of individual sites and zones, as in {rack3: 125MB/s, east: 5GB/s}; default for a zone: no limit"},
+		{Name: "core", Value: speed(&c.Core), Idle: apart, Doc: "the total bandwidth of the core network, shared by all bulk transfers between sites; default: no limit"},
 	}
 }
 
@@ -96,7 +96,7 @@ func (d *decoder) speed(n *document.Node) int64 {
 	before := d.Reports()
 	speed := d.Bandwidth(n)
 	if (speed < 1 || speed > most) && d.Reports() == before {
-		d.Errorf(n, "%s is no speed of a network: it must be above 0, and at most 1000TB/s", n.Text)
+		d.Errorf(n, "%s is not a valid bandwidth: it must be above 0, and at most 1000TB/s", n.Text)
 	}
 	return speed
 }
@@ -141,11 +141,11 @@ func (d *decoder) hosts(s *experiments.Scenario, p *experiments.Placed, f *docum
 	case hosts != nil:
 		p.On = name
 	case d.Reports() == before && len(s.Systems) == slices.Index(d.named.systems, p.Name):
-		hint := "write the hosts first"
+		hint := "define the host system first"
 		if known := places(s); len(s.Systems) > 0 {
 			hint = fmt.Sprintf("%s; there are %s", hint, words.Some(known, 8))
 		}
-		d.ReportError(n, mistake.Error{Name: name, Message: fmt.Sprintf("%q names no fixed machines of a system above %s", name, p.Name), Hint: hint})
+		d.ReportError(n, mistake.Error{Name: name, Message: fmt.Sprintf("%q does not name fixed machines of a system defined before %q", name, p.Name), Hint: hint})
 	}
 	return hosts
 }
@@ -160,13 +160,13 @@ func (d *decoder) fits(s *experiments.Scenario, p *experiments.Placed, hosts []e
 		if need := p.Options.Places().At(site.Name); need > room.At(site.Name) {
 			where := ""
 			if site.Name != "" {
-				where = " at " + site.Name
+				where = fmt.Sprintf(" at site %q", site.Name)
 			}
 			hint := ""
 			if !s.OnPool(p) {
-				hint = "only on a node-pool can several share a host"
+				hint = "several machines of one system can share a host only on a `node-pool`"
 			}
-			d.Report(n, fmt.Sprintf("%s has %s%s, but %s has only %d", p.Name, words.Count(need, "machine"), where, p.On, room.At(site.Name)), hint)
+			d.Report(n, fmt.Sprintf("system %q has %s%s, but its host %q has only %d", p.Name, words.Count(need, "machine"), where, p.On, room.At(site.Name)), hint)
 			return
 		}
 	}

@@ -11,7 +11,7 @@ import (
 func (b *treeBuilder) alias(n *yaml.Node, depth int) *Node {
 	at := b.source.at(n.Line, n.Column)
 	if b.open[n.Alias] {
-		b.failf(n, "a cycle: the alias *%s stands within its own anchor, in line %d", n.Value, n.Alias.Line)
+		b.failf(n, "a cycle: the alias *%s is inside its own anchor, in line %d", n.Value, n.Alias.Line)
 	}
 	if len(b.found) > 0 { // it would repeat the errors of its anchor
 		return &Node{Kind: Map, Pos: at}

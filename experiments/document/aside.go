@@ -109,13 +109,13 @@ func putBack(root *Node, texts map[int]string) *Error {
 			continue
 		}
 		if _, quote := entry.Value.Pos.around(); quote != '"' && !isBlockText(text) {
-			return newError(entry.Key.Pos, "a recorded file with characters that have no place in a document", "")
+			return newError(entry.Key.Pos, "a recorded file contains characters that are not allowed in a document", "")
 		}
 		entry.Value.Text = text
 		sum += len(text)
 	}
 	if sum > FilesMax {
-		return newError(files.Pos, fmt.Sprintf("recorded files of %d bytes are too many: the limit is %d", sum, FilesMax), "")
+		return newError(files.Pos, fmt.Sprintf("the recorded files have %d bytes in total: the limit is %d", sum, FilesMax), "")
 	}
 	return nil
 }

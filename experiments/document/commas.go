@@ -35,12 +35,12 @@ func (b *treeBuilder) checkCommas(items []*yaml.Node) {
 	for i := 1; i < len(items); i++ {
 		text := items[i-1].Value + "," + items[i].Value
 		if touches(items[i-1], items[i]) && (surelySplit.MatchString(text) || spaced && likelySplit.MatchString(text)) {
-			b.split(items[i-1], items[i], commaHint+"; if two values are meant, put a blank after the comma")
+			b.split(items[i-1], items[i], commaHint+"; if two values are meant, put a space after the comma")
 		}
 	}
 }
 
 func (b *treeBuilder) split(left, right *yaml.Node, hint string) {
-	message := fmt.Sprintf("the comma in %s makes two values of it", quoted(reveal(left.Value+","+right.Value)))
+	message := fmt.Sprintf("the comma splits %s into two values", quoted(reveal(left.Value+","+right.Value)))
 	b.found = append(b.found, newError(b.source.at(right.Line, right.Column-1), message, hint))
 }

@@ -81,7 +81,7 @@ func (f *Fields) Choose(keys ...string) (string, *Node) {
 	f.declare(keys...)
 	if f.node != nil {
 		hint := "one of: " + strings.Join(keys, ", ")
-		f.lacks(mistake.Error{Kind: mistake.MissingKey, Message: "missing key that says what this is", Hint: hint}, keys...)
+		f.lacks(mistake.Error{Kind: mistake.MissingKey, Message: "missing a key that selects the type of this entry", Hint: hint}, keys...)
 	}
 	return "", nil
 }

@@ -45,7 +45,7 @@ func decode(name string, raw []byte, rawMax int) (src *source, files map[int]str
 			case r == utf8.RuneError:
 				return nil, nil, notUTF8(at)
 			case isForbidden(r):
-				return nil, nil, newError(at, fmt.Sprintf("character %U has no place in a document", r), "")
+				return nil, nil, newError(at, fmt.Sprintf("character %U is not allowed in a document", r), "")
 			}
 		}
 	}
@@ -53,7 +53,7 @@ func decode(name string, raw []byte, rawMax int) (src *source, files map[int]str
 }
 
 func tooLarge(name string) *Error {
-	message := fmt.Sprintf("more than %d MiB are too many for a scenario, and more than %g MiB with its files", bytesMax>>20, float64(BytesMax)/(1<<20))
+	message := fmt.Sprintf("the scenario is too large: the limit is %d MiB, or %g MiB including its files", bytesMax>>20, float64(BytesMax)/(1<<20))
 	return &Error{File: name, Message: message}
 }
 

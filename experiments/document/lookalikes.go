@@ -16,7 +16,7 @@ func lookalike(r rune) string {
 	switch {
 	case r <= unicode.MaxASCII:
 	case unicode.IsSpace(r):
-		return fmt.Sprintf("%U is a no-break or full-width space: type an ASCII blank instead", r)
+		return fmt.Sprintf("%U is a no-break or full-width space: type an ASCII space instead", r)
 	case r == '\u200b':
 		return fmt.Sprintf("%U is an invisible, zero-width space: delete it", r)
 	case r == '：':
@@ -93,10 +93,10 @@ func mistyped(at, begin Position, message string) *Error {
 		lines = []int{at.Line, max(begin.Line, at.Line-1), begin.Line}
 	}
 	if _, here := at.around(); here == '\t' || strings.Contains(message, "tab character") {
-		return newError(at, "a tab: YAML is indented with blanks only", "write blanks")
+		return newError(at, "found a tab: YAML must be indented with spaces", "replace the tab with spaces")
 	}
 	if strings.HasPrefix(src.line(at.Line), "```") {
-		return newError(at, "a code fence of Markdown: remove the lines that begin with ```", "")
+		return newError(at, "found a Markdown code fence: remove the lines that begin with ```", "")
 	}
 	for line := 1; line <= at.Line; line++ { // a wrong indentation may show much later
 		if strings.HasPrefix(strings.TrimLeft(src.line(line), " "), "\u3000") && strings.Contains(src.line(line)+" ", ": ") {

@@ -71,7 +71,7 @@ func (p *overlayPath) apply(node *Node, offset int) *Node {
 	step.Pos = p.key.within(utf8.RuneCountInString(p.key.Text[:offset]))
 	switch {
 	case name == "":
-		p.reader.Errorf(step, "an empty step in the path %s", quoted(p.key.Text))
+		p.reader.Errorf(step, "an empty segment in the path %s", quoted(p.key.Text))
 		return node
 	case node == nil || node.Kind == Null:
 		node = &Node{Kind: Map, Pos: step.Pos}

@@ -96,11 +96,11 @@ func load(src *source, text string, columns map[int][]int) (*Node, []*Error) {
 	b := treeBuilder{source: src, open: make(map[*yaml.Node]bool)}
 	switch {
 	case err == nil:
-		b.failf(&second, "a second document begins here: one file holds one")
+		b.failf(&second, "a second YAML document begins here: a file may contain only one")
 	case err != io.EOF:
 		b.found = append(b.found, syntaxError(src, err))
 	case first.Kind == 0 || isOmitted(first.Content[0]):
-		b.found = append(b.found, &Error{File: src.name, Message: "nothing but blanks and comments: write key: value"})
+		b.found = append(b.found, &Error{File: src.name, Message: "the file is empty apart from comments: write key: value"})
 	default:
 		if columns != nil {
 			unspace(&first, columns)
@@ -147,10 +147,10 @@ func (b *treeBuilder) node(n *yaml.Node, depth int, flow bool) *Node {
 	case b.full:
 	case b.count > nodesMax:
 		b.full = true
-		b.exceed(n, "too much for one document: more than %d keys and values", nodesMax)
+		b.exceed(n, "the document is too large: more than %d keys and values", nodesMax)
 	case b.bytes > bytesMax:
 		b.full = true
-		b.exceed(n, "too much for one document: more than %d characters", bytesMax)
+		b.exceed(n, "the document is too large: more than %d characters", bytesMax)
 	case depth > depthMax:
 		b.exceed(n, "nested more than %d levels deep", depthMax)
 	case b.isForeignCall(n):
@@ -250,7 +250,7 @@ func (b *treeBuilder) text(n *yaml.Node, flow, isFile bool) string {
 		b.found = append(b.found, notUTF8(b.source.at(n.Line, n.Column)))
 	} else if i := strings.IndexFunc(text, isForbidden); i >= 0 && !isFile {
 		r, _ := utf8.DecodeRuneInString(text[i:])
-		b.failf(n, "character %U has no place in a document", r)
+		b.failf(n, "character %U is not allowed in a document", r)
 	}
 	if flow && n.Style == 0 && strings.Count(text, "(") > strings.Count(text, ")") {
 		b.found = append(b.found, newError(b.source.at(n.Line, n.Column), `this "(" is not closed on its line: close it, or quote the text`, typoHint(text)))

@@ -68,7 +68,7 @@ func parseBandwidth(text string) (int64, error) {
 	}
 	bits, err := scaleExactly(text, number, suffix, bitUnits)
 	if err == nil && bits%8 != 0 {
-		err = fmt.Errorf("%s is no whole number of bytes per second", text)
+		err = fmt.Errorf("%s is not a whole number of bytes per second", text)
 	}
 	return bits / 8, err
 }
@@ -150,7 +150,7 @@ func findUnit(name string, units []unit) (int64, error) {
 // scaleExactly returns number × unit if that is a whole number that fits.
 func scaleExactly(text, number, suffix string, units []unit) (int64, error) {
 	if _, err := parseDecimal(number); err != nil {
-		return 0, fmt.Errorf("%s begins with no number", quoted(text))
+		return 0, fmt.Errorf("%s does not begin with a number", quoted(text))
 	}
 	count, err := findUnit(suffix, units)
 	if err != nil {
@@ -163,7 +163,7 @@ func scaleExactly(text, number, suffix string, units []unit) (int64, error) {
 	case product.Sign() < 0:
 		return 0, fmt.Errorf("%s is negative", text)
 	case !product.IsInt():
-		return 0, fmt.Errorf("%s does not come out whole in %s", text, units[0].name)
+		return 0, fmt.Errorf("%s is not a whole number of %s", text, units[0].name)
 	case !product.Num().IsInt64():
 		return 0, fmt.Errorf("%s is too large", text)
 	}
@@ -174,12 +174,12 @@ func scaleExactly(text, number, suffix string, units []unit) (int64, error) {
 // takes for a number (hexadecimal, infinite, underscored) is none to a reader.
 func parseDecimal(text string) (float64, error) {
 	if len(text) > numberBytesMax || strings.Trim(text, "+-0123456789.eE") != "" {
-		return 0, fmt.Errorf("%s is no number", quoted(text))
+		return 0, fmt.Errorf("%s is not a number", quoted(text))
 	}
 	value, err := strconv.ParseFloat(text, 64)
 	switch {
 	case errors.Is(err, strconv.ErrSyntax):
-		return 0, fmt.Errorf("%s is no number", quoted(text))
+		return 0, fmt.Errorf("%s is not a number", quoted(text))
 	case err != nil:
 		return 0, fmt.Errorf("%s is too large", text)
 	}

@@ -29,5 +29,5 @@ func (b *treeBuilder) duplicateHint() string {
 	if !b.inSettings {
 		return ""
 	}
-	return "if all values count, write a list, as in save: [900 1, 300 10]; or paste the lines of the real file below settings: |"
+	return "to keep all the values, write a list, as in save: [900 1, 300 10]; or paste the lines of the real file below settings: |"
 }

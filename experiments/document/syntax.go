@@ -79,7 +79,7 @@ func syntaxError(src *source, failure error) *Error {
 // misplacedColon explains a colon in the middle of a text.
 func misplacedColon(at Position) *Error {
 	if before, _ := at.split(); strings.Contains(string(before), ": ") {
-		return newError(at, "no key: value may stand here", `a text that holds ": " needs quotes`)
+		return newError(at, "a key: value pair is not allowed here", `a text that holds ": " needs quotes`)
 	}
 	// The text began on the line above. If both are indented alike, that line is
 	// no entry.
@@ -87,7 +87,7 @@ func misplacedColon(at Position) *Error {
 	if indent == indentation(at.source.line(at.Line-1)) {
 		return notAnEntry(at.source.at(at.Line-1, indent+1))
 	}
-	return newError(at, "no key: value may stand here", "is this line indented too far?")
+	return newError(at, "a key: value pair is not allowed here", "is this line indented too far?")
 }
 
 // indentation returns how many blanks a line begins with, or -1 if it holds
@@ -97,5 +97,5 @@ func indentation(line string) int {
 }
 
 func notAnEntry(at Position) *Error {
-	return newError(at, "expected key: value here", `a blank must follow the ":"`)
+	return newError(at, "expected key: value here", `a space must follow the ":"`)
 }

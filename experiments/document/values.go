@@ -39,7 +39,7 @@ func checkName(text string) error {
 	for i, c := range text {
 		inside := c == '-' || c == '_' || unicode.IsDigit(c) || unicode.IsMark(c) // marks are vowels in many scripts
 		if !unicode.IsLetter(c) && (i == 0 || !inside) {
-			return fmt.Errorf("%s is no name: a letter, then letters, digits, - and _", quoted(text))
+			return fmt.Errorf("%s is not a valid name: use a letter, then letters, digits, - and _", quoted(text))
 		}
 	}
 	return nil
@@ -85,7 +85,7 @@ func (r *Reader) Int(n *Node, least, most int64) int64 {
 	return Read(r, n, "a whole number", func(text string) (int64, error) {
 		value, err := strconv.ParseInt(text, 10, 64)
 		if errors.Is(err, strconv.ErrSyntax) {
-			return 0, fmt.Errorf("%s is no whole number", quoted(text))
+			return 0, fmt.Errorf("%s is not a whole number", quoted(text))
 		}
 		if err != nil { // the value is the int64 nearest to the number
 			return 0, fmt.Errorf("%s has too many digits", quoted(text))
@@ -124,9 +124,9 @@ func parsePercent(text string) (float64, error) {
 	share, err := parseDecimal(number)
 	switch {
 	case err != nil:
-		return 0, fmt.Errorf("%s is no share: write 70%% or 0.7", quoted(text))
+		return 0, fmt.Errorf("%s is not a share: write 70%% or 0.7", quoted(text))
 	case !percent && 1 < share && share <= 100:
-		return 0, fmt.Errorf("%s is more than the whole: write %s%%", text, text)
+		return 0, fmt.Errorf("%s is more than 100%%: for a percentage, write %s%%", text, text)
 	case share < 0 || share > 1:
 		return 0, outside(text, "0%", "100%")
 	}

@@ -14,27 +14,28 @@ import (
 // without a disk are spared.
 func diskFaults() []*experiments.FaultKind {
 	kinds := []*experiments.FaultKind{
-		damages("rot", "Bits flip on the disk, and nobody is told. Some of the sectors in use are hit, and in each of them one bit flips. This is silent corruption.",
+		damages("rot", "Silent data corruption (bit rot). One bit flips in each of several sectors that are in use, and the disk reports no error.",
 			func(sectors int64) disk.Fault { return disk.Rot{Sectors: sectors} }),
 		damages("latent-error", "Some sectors in use cannot be read until they are overwritten.",
 			func(sectors int64) disk.Fault { return disk.Latent{Sectors: sectors} }),
 		ails("slow-disk", "Every access to the disk takes longer.", func(a *ailment) disk.Condition { return disk.Slow{Factor: a.factor} }, "factor"),
-		ails("stuck-disk", "The disk does not answer until the fault ends.", func(*ailment) disk.Condition { return disk.Stuck{} }),
+		ails("stuck-disk", "The disk does not respond until the fault ends.", func(*ailment) disk.Condition { return disk.Stuck{} }),
 		ails("dead-disk", "Every access to the disk ends with an error. When the fault ends, the data is still there. A process that stopped because of the errors starts again.",
 			func(*ailment) disk.Condition { return disk.Dead{} }),
-		ails("full-disk", "The disk is full. Writes to new places fail. Existing data can be overwritten.",
+		ails("full-disk", "The disk is full. Writes that need new space fail. Existing data can be overwritten.",
 			func(a *ailment) disk.Condition { return disk.Full{Bytes: a.after} }, "after"),
 		ails("worn-disk", "Writes fail because the disk is worn out. A disk wears out after a certain number of bytes has been written to it. Reads still work.",
 			func(a *ailment) disk.Condition { return disk.Wear{Bytes: a.after} }, "after"),
-		ails("lying-sync", "The disk says that it has synced, but it has not. A crash then loses data that was thought to be safe.",
+		ails("lying-sync", "The disk acknowledges a sync (fsync) without making the data durable. A crash then loses data that the system believed was safe.",
 			func(*ailment) disk.Condition { return disk.LyingSync{} }),
-		ails("lost-writes", "The disk says that some writes succeeded, but does not store them.",
+		ails("lost-writes", "The disk acknowledges some writes without storing them.",
 			func(a *ailment) disk.Condition { return disk.LostWrites{Probability: a.share} }, "share"),
 		ails("misdirected-writes", "Some writes go to the wrong place and overwrite other data.",
 			func(a *ailment) disk.Condition { return disk.MisdirectedWrites{Probability: a.share} }, "share"),
 	}
 	for _, kind := range kinds {
-		kind.Target = "a selector. It can name machines, such as A, A1, random(2) or each(store): then their disks are hit. It can also name disks of an array, such as array.disk3 or random(1, disk)"
+		kind.Target = "a selector. It can name machines, such as A, A1, random(2) or each(store), to target their disks. It " +
+			"can also name disks of an array, such as array.disk3 or random(1, disk)"
 	}
 	return kinds
 }
@@ -53,7 +54,7 @@ func damages(name, doc string, fault func(sectors int64) disk.Fault) *experiment
 }
 
 func (d *damage) Params() []param.Param {
-	return []param.Param{{Name: "sectors", Value: param.Int(&d.sectors, 1, 1e9), Default: "1", Doc: "how many sectors are hit, chosen at random from those in use"}}
+	return []param.Param{{Name: "sectors", Value: param.Int(&d.sectors, 1, 1e9), Default: "1", Doc: "how many sectors are damaged, chosen at random from those in use"}}
 }
 
 func (d *damage) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nodes.ID) experiments.Strike {
@@ -102,7 +103,7 @@ func (a *ailment) Params() (own []param.Param) {
 	all := []param.Param{
 		{Name: "factor", Value: param.Number(&a.factor, 1e-3, 1e6), Default: "10", Doc: "how many times longer an access takes"},
 		{Name: "after", Value: param.Size(&a.after), Default: "0B", Doc: written},
-		{Name: "share", Value: param.Share(&a.share), Default: "1%", Doc: "share of writes that are hit, at random"},
+		{Name: "share", Value: param.Share(&a.share), Default: "1%", Doc: "share of writes that are affected, chosen at random"},
 	}
 	for _, name := range a.params {
 		own = append(own, param.Find(all, name))

@@ -11,10 +11,10 @@ const lateMessageName = "late-message"
 func lateMessageFault() *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: lateMessageName, Groups: true, Passable: true, OneMessage: true, Least: 2, Most: 2, Rest: true,
-		Target:  "a list of two groups, each a selector or a load: the senders and the receivers; if you name only one group, the receivers are everybody else",
+		Target:  "a list of two groups, the senders and the receivers, each a selector or a workload; if you name only one group, all other machines are the receivers",
 		Example: "{late-message: [A, B], at: 10s, for: 2s}",
-		Doc: "The next message from the first group to the second is held back, and arrives when the fault ends. " +
-			"Later messages overtake it, except on a link with session: true, where they wait behind it.",
+		Doc: "The next message from the first group to the second is held back, and arrives when the fault ends. Later " +
+			"messages overtake it, except on a link with `session: true`, where they wait behind it.",
 		New: func() param.Grouped { return new(lateMessage) },
 	}
 }

@@ -22,9 +22,9 @@ func (l *leak) Params() []param.Param {
 	return []param.Param{
 		{Name: "fills", Value: param.Times(&l.fills), Default: "1h",
 			Doc: "time from the start of a process until its memory is full, drawn for each process; for example, a leak of 10 MB/s fills 1 GB in 100s"},
-		{Name: "restart", Value: param.Times(&l.restart), Default: "5s", Doc: "time from the death of a process until it restarts"},
+		{Name: "restart", Value: param.Times(&l.restart), Default: "5s", Doc: "time from the out-of-memory kill of a process until it restarts"},
 		{Name: "slowdown", Value: param.Number(&l.slowdown, 1, 1e6), Default: "1",
-			Doc: "how many times longer work takes when the memory is nearly full, in the last tenth of the time \"fills\""},
+			Doc: "how many times longer work takes when the memory is nearly full, that is, during the last tenth of the time set by `fills`"},
 	}
 }
 

@@ -17,11 +17,12 @@ import (
 func monkeyFault() *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: "monkey", New: func() param.Grouped { return new(monkey) },
-		Target:  "the machines among which it chooses, such as all, A, store or web+db",
+		Target:  "the machines that the random faults may target, such as all, A, store or web+db",
 		Example: "{monkey: store, kinds: [crash, pause, partition], at-once: 2, until: 40s}",
-		Doc: "A monkey causes other faults at random times. Each run gets different ones. The trace shows each fault as you would write it in a scenario. " +
-			"The keys \"every\" and \"for\" say how often they strike and how long they last. Without these keys, these times are chosen at random for each run. " +
-			"At the time \"until\", everything is healed. By default, that is after two thirds of the run.",
+		Doc: "A random fault injector, as in chaos testing. It causes other faults at random times, and each run gets different " +
+			"ones. The trace shows each fault as you would write it in a scenario. The keys `every` and `for` set how often the " +
+			"faults occur and how long they last. Without these keys, both times are chosen at random for each run. All injected " +
+			"faults end at the time `until`, which by default is two thirds into the run.",
 	}
 }
 
@@ -35,17 +36,19 @@ type monkey struct {
 func (m *monkey) Params() []param.Param {
 	return []param.Param{
 		{Name: "kinds", Value: param.Words(&m.kinds, prankNames()...),
-			Doc: "the faults that may strike; default: all except those that destroy stored data"},
-		{Name: "at-once", Value: param.Int(&m.atOnce, 1, 1000), Default: "3", Doc: "how many faults may last at the same time, at most"},
+			Doc: "the kinds of fault that may be injected; default: all except those that destroy stored data"},
+		{Name: "at-once", Value: param.Int(&m.atOnce, 1, 1000), Default: "3", Doc: "the most faults that may be active at the same time"},
 		{Name: "ambush", Value: param.Bool(&m.ambush),
-			Idle: param.Unless(func() bool { return !m.hasTactics() }, "tactics take the place of ambushes"),
-			Doc: "true: the monkey also strikes the sender and the receiver of a message just when it arrives. That finds more bugs, but two designs no longer meet the same faults. " +
-				"Default: false; in a hunt it is true, unless you set \"every\""},
+			Idle: param.Unless(func() bool { return !m.hasTactics() }, "`tactics` replaces `ambush`"),
+			Doc: "true: also inject faults into the sender and the receiver of a message at the moment it arrives. This " +
+				"finds more bugs, but the faults then depend on the messages, so two designs no longer get the same " +
+				"faults. Default: false; in nines hunt it is true, unless you set `every`"},
 		{Name: "tactics", Value: param.Words(&m.tactics, chaseName, holdName, bounceName), Idle: m.unplayableTactics,
-			Doc: "faults that follow the protocol take the place of most random ones; each run uses some of those listed. chase: cut off or stop each new leader before it has settled; " +
-				"hold: keep a message until a later round; bounce: restart a machine just after it has sent a message. " +
-				"They keep to kinds and at-once, come no more often than \"every\", and may end sooner than \"for\" or \"repair\" says, but not later. " +
-				"Default: none; a hunt with ambushes runs every second world once more with all three, unless you set this key"},
+			Doc: "replaces most random faults with faults that are timed by protocol events; each run uses some of the listed tactics. `chase`: " +
+				"partition or stop each new leader just after it takes over; `hold`: delay a message until a later round of the protocol; " +
+				"`bounce`: restart a machine just after it has sent a message. These faults respect `kinds` and `at-once`, and occur no more often " +
+				"than `every`. They may end sooner than `for` or `repair` says, but not later. Default: none; unless you set this key, nines hunt " +
+				"with `ambush` on repeats every second random fault schedule with all three tactics"},
 	}
 }
 

@@ -25,15 +25,17 @@ func partitions() []*experiments.FaultKind {
 		return &experiments.FaultKind{
 			Name: name, Doc: doc, Example: example,
 			Cuts: s == network.Split || s == network.OneWay, Groups: true, Least: least, Most: most, Rest: least == 2,
-			Target: "a list of groups, each a selector or a load; if a group is a site, the clients there belong to it",
+			Target: "a list of groups, each a selector or a workload; if a group is a site, the clients there belong to it",
 			New:    func() param.Grouped { return &cut{shape: s} },
 		}
 	}
 	return []*experiments.FaultKind{
 		shape("partition", network.Split, 2, 0, "{partition: [A, B], at: 10s, for: 20s}",
-			"The groups cannot reach each other. Machines in the same group still can. If you name only one group, it is cut off from everybody else. A load at no site still gets through, unless it calls a service behind DNS or on shared nodes."),
+			"A network partition: the groups cannot reach each other. Machines in the same group still can. If you "+
+				"name only one group, it is isolated from all other machines. A workload that has no site still reaches "+
+				"both sides, unless it calls a service behind DNS or on shared nodes."),
 		shape("one-way", network.OneWay, 2, 2, "{one-way: [A, B], at: 10s, for: 20s}",
-			"Messages from the first group do not reach the second. The other direction works. If you name only one group, its messages reach nobody else."),
+			"Messages from the first group do not reach the second. The other direction works. If you name only one group, its messages reach no machine outside it."),
 		shape("bridge", network.Bridge, 3, 0, "{bridge: [B1, A, B2+B3], at: 10s, for: 20s}",
 			"The first group can reach all others, but the others cannot reach each other."),
 		shape("ring", network.Ring, 4, 0, "{ring: [A1, A2, B1, B2], at: 10s, for: 20s}",
@@ -51,9 +53,9 @@ type cut struct {
 func (c *cut) Params() []param.Param {
 	return []param.Param{
 		{Name: "hold", Value: param.Bool(&c.hold), Default: "false",
-			Doc: "true: keep the messages, and deliver them in order when the fault ends; false: lose them"},
+			Doc: "true: hold the messages, and deliver them in order when the fault ends; false: drop them"},
 		{Name: "loss", Value: param.Share(&c.loss), Default: "100%",
-			Doc: "share of messages that do not get through, chosen at random; with hold: true it must be 100%"},
+			Doc: "share of messages that do not get through, chosen at random; with `hold: true` it must be 100%"},
 	}
 }
 
@@ -63,7 +65,7 @@ func (c *cut) Check(*experiments.Scenario) (string, error) {
 	case c.loss == 0:
 		return "loss", fmt.Errorf("loss: 0%% would have no effect")
 	case c.hold && c.loss != 1:
-		return "loss", fmt.Errorf("a cut that holds messages holds them all")
+		return "loss", fmt.Errorf("with `hold: true`, a partition holds all messages, so `loss` must be 100%%")
 	}
 	return "", nil
 }
@@ -79,7 +81,7 @@ func (c *cut) Strike(w *experiments.World, _ *experiments.Fault, targets [][]nod
 		p.Groups = populated(p.Groups)
 	}
 	if w.Network.Check(p) != nil {
-		return experiments.Strike{Effect: func() string { return "found nobody to part" }, Missed: true}
+		return experiments.Strike{Effect: func() string { return "found no machines to separate" }, Missed: true}
 	}
 	made := w.Network.Cut(p)
 	return experiments.Strike{End: made.Heal, Effect: func() string { return describe(made.Effect()) }}
@@ -109,7 +111,7 @@ func describe(e network.Effect) string {
 		}
 	}
 	if parts == nil {
-		return "harmed no message"
+		return "affected no message"
 	}
 	return strings.Join(parts, ", ")
 }
@@ -118,9 +120,9 @@ func describe(e network.Effect) string {
 func degrade() *experiments.FaultKind {
 	return &experiments.FaultKind{
 		Name: "degrade", Groups: true, Passable: true, Least: 2, Most: 2, Rest: true,
-		Target:  "a list of two groups, each a selector or a load: the links between them get worse; if you name only one group, its links to everybody else do",
+		Target:  "a list of two groups, each a selector or a workload: the links between them are degraded; if you name only one group, all its links to the outside are degraded",
 		Example: "{degrade: [A, B], latency: 10, loss: 1%, at: 10s, for: 20s}",
-		Doc:     "The links between the groups get worse, in both directions. The parameters say how. A network that works, but badly, is called a grey failure.",
+		Doc:     "The links between the groups become slow or unreliable, in both directions. The parameters say how. This is a grey failure: the network is degraded without being down.",
 		New:     func() param.Grouped { return new(degradation) },
 	}
 }
@@ -143,7 +145,7 @@ func (d *degradation) Params() []param.Param {
 		{Name: "bandwidth", Value: param.Number(&d.Bandwidth, 1e-6, 1e6), Doc: "the bandwidth is multiplied by this, on links that have a bandwidth"},
 		{Name: "loss", Value: d.share(0, &d.Loss), Doc: "share of messages that are lost, in addition to what the link loses anyway"},
 		{Name: "duplicate", Value: d.share(1, &d.Duplicate), Doc: "share of messages that arrive twice"},
-		{Name: "reorder", Value: d.share(2, &d.Reorder), Doc: "share of messages that are delayed, so that others overtake them; reorder-delay of the link says by how much"},
+		{Name: "reorder", Value: d.share(2, &d.Reorder), Doc: "share of messages that are delayed, so that others overtake them; the link's `reorder-delay` sets the delay"},
 		{Name: "corrupt", Value: d.share(3, &d.Corrupt), Doc: "share of messages that arrive damaged, with flipped bits"},
 	}
 }
@@ -151,7 +153,7 @@ func (d *degradation) Params() []param.Param {
 // Check refuses a change that changes nothing.
 func (d *degradation) Check(*experiments.Scenario) (string, error) {
 	if len(param.Print(d.Params())) == 0 {
-		return "", fmt.Errorf("it changes nothing: say latency, delay, bandwidth, loss, duplicate, reorder or corrupt")
+		return "", fmt.Errorf("the fault changes nothing: set latency, delay, bandwidth, loss, duplicate, reorder or corrupt")
 	}
 	return "", nil
 }
@@ -180,8 +182,8 @@ func deadPath() *experiments.FaultKind {
 		Name: "dead-path", Path: true,
 		Target:  "the name of a path between sites: see links",
 		Example: "{dead-path: north, at: 10s, for: 20s}",
-		Doc: "A path between sites, such as a cable or a switch, stops working. Messages on it are lost. " +
-			"After some time, messages take the next path that works. The key reroute of links sets this time.",
+		Doc: "A path between sites, such as a cable or a switch, stops working. Messages on it are lost. After some " +
+			"time, messages take the next path that works. The key `links.reroute` sets this time.",
 		New: func() param.Grouped { return dead{} },
 	}
 }

@@ -48,7 +48,7 @@ func (m *monkey) unplayableTactics() string {
 	if needed == nil {
 		return ""
 	}
-	return "kinds would have to include " + words.List(needed, "or")
+	return "`kinds` would have to include " + words.List(needed, "or")
 }
 
 // tacticalFaultsMax keeps a run cheap in which every message invites a fault.

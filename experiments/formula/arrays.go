@@ -16,15 +16,17 @@ var (
 // arrays are the functions of arrays of disks.
 var arrays = []Function{
 	{Name: "raid-read", Parameters: []Parameter{level, disks}, Source: raidSource,
-		Doc:   "How many disk requests a small read takes. All disks work.",
+		Doc:   "How many disk requests a small read takes when no disk has failed.",
 		words: true, compute: func(x []Value) float64 { return requestsOf(x).read }},
 	{Name: "raid-write", Parameters: []Parameter{level, disks}, Source: raidSource,
-		Doc:   "How many disk requests a small write takes. All disks work. The write first reads the old data and the old parity, or the rest of the stripe, whichever is less.",
+		Doc: "How many disk requests a small write takes when no disk has failed. The write first reads the old data " +
+			"and the old parity, or the rest of the stripe, whichever takes fewer requests.",
 		words: true, compute: func(x []Value) float64 { return requestsOf(x).write }},
 	{Name: "mttdl", Source: "exact birth–death chain (Patterson, Gibson and Katz 1988)",
-		Parameters: []Parameter{level, disks, {"life", "the mean lifetime of a disk, such as 1000000h"}, {"repair", "the mean time of a repair, such as 24h"}},
-		Doc:        "The mean time to data loss of an array. For level 10, the result is for a single mirror, not for the whole array. Lifetimes and repair times are exponential. Every repair starts at once.",
-		words:      true, compute: func(x []Value) float64 {
+		Parameters: []Parameter{level, disks, {"life", "the mean time to failure (MTTF) of a disk, such as 1000000h"}, {"repair", "the mean time to repair (MTTR), such as 24h"}},
+		Doc: "The mean time to data loss of an array. For level 10, the result is for a single mirror, not for the whole " +
+			"array. Times to failure and repair times are exponential. Every repair starts at once.",
+		words: true, compute: func(x []Value) float64 {
 			l, known := layout(x)
 			if !known {
 				return math.NaN()

@@ -75,7 +75,7 @@ func (e *evaluation) number(n ast.Expr) float64 { return e.plain(n, e.value(n)).
 
 func (e *evaluation) plain(n ast.Expr, x Value) Value {
 	if x.Word != "" {
-		e.fail(n.Pos(), "%.64q is no number", x.Word)
+		e.fail(n.Pos(), "%.64q is not a number", x.Word)
 	}
 	return x
 }
@@ -105,7 +105,7 @@ func (e *evaluation) value(n ast.Expr) Value {
 			return Value{Number: x / y}
 		}
 	}
-	e.fail(n.Pos(), "this is no arithmetic: use + - * / and parentheses")
+	e.fail(n.Pos(), "this is not an arithmetic expression: use + - * / and parentheses")
 	return Value{}
 }
 
@@ -118,7 +118,7 @@ func (e *evaluation) operand(n *ast.Ident) Value {
 	if strings.Contains("0123456789.", text[:1]) {
 		x, ok := Quantity(text)
 		if !ok {
-			e.fail(n.Pos(), "%.64q is no number: write it like 4, 70%%, 20ms, 80/s or 64KiB", text)
+			e.fail(n.Pos(), "%.64q is not a number: write it like 4, 70%%, 20ms, 80/s or 64KiB", text)
 		}
 		return Value{Number: x}
 	}

@@ -14,7 +14,7 @@ var (
 
 	heartbeats = []Parameter{
 		{"heartbeat", "the time from one heartbeat to the next, such as 1s"}, {"margin", "how long a heartbeat may take to arrive, such as 500ms"},
-		{"loss", "the share of heartbeats that are lost, such as 1%"}, {"delay", "the mean delay of the others, such as 20ms"},
+		{"loss", "the share of heartbeats that are lost, such as 1%"}, {"delay", "the mean delay of the heartbeats that arrive, such as 20ms"},
 	}
 )
 
@@ -26,25 +26,26 @@ var machines = []Function{
 	{Name: "majority", Parameters: []Parameter{count, up}, Source: "binomial: more than half of n independent machines",
 		Doc:     "The chance that more than half of n machines are up. Each is up with the same probability, independently of the others.",
 		compute: func(x []Value) float64 { return atLeast(math.Floor(x[0].Number/2)+1, x[0].Number, x[1].Number) }},
-	{Name: "dns-failover", Source: "DNS fail-over: the sum of the means of its steps",
+	{Name: "dns-failover", Source: "DNS failover: the sum of the means of its steps",
 		Parameters: []Parameter{
-			{"interval", "the time from one check of the machine to the next, such as 10s"}, {"threshold", "how many checks in a row must fail"},
+			{"interval", "the time between health checks of the machine, such as 10s"}, {"threshold", "how many checks in a row must fail"},
 			{"timeout", "the time after which a check fails, such as 1s"}, {"ttl", "time to live: how long clients may use the old address, such as 60s"},
 		},
-		Doc: "The mean time until clients leave a dead machine. After some failed checks in a row, the name gets another address. Clients look it up when its time to live is over. " +
-			"With a TTL of 0, this is the time until the address changes.",
+		Doc: "The mean time until clients stop using a failed machine. After `threshold` failed health checks in a row, " +
+			"the DNS record changes to another address. Each client sees the change when its cached record expires " +
+			"(TTL). With a TTL of 0, the result is the time until the record changes.",
 		compute: func(x []Value) float64 { return (x[1].Number-0.5)*x[0].Number + x[2].Number + x[3].Number/2 }},
 	{Name: "nfd-s-recurrence", Parameters: heartbeats, Source: nfdSource,
-		Doc:     "The mean time from one mistake of the failure detector NFD-S to the next. " + nfdDoc,
+		Doc:     "The mean time between false suspicions by the failure detector NFD-S. " + nfdDoc,
 		compute: func(x []Value) float64 { return mistakesOf(x).recurrence }},
 	{Name: "nfd-s-duration", Parameters: heartbeats, Source: nfdSource,
-		Doc:     "The mean length of a mistake of the failure detector NFD-S. " + nfdDoc,
+		Doc:     "The mean duration of a false suspicion by the failure detector NFD-S. " + nfdDoc,
 		compute: func(x []Value) float64 { return mistakesOf(x).duration }},
 }
 
 const (
 	nfdSource = "Chen, Toueg and Aguilera 2002, NFD-S"
-	nfdDoc    = "A mistake is a time in which it suspects a machine that is up. The delays of heartbeats are exponential."
+	nfdDoc    = "A false suspicion (a mistake, in the paper) is a period in which the detector suspects a machine that is up. Heartbeat delays are exponential."
 )
 
 // atLeast is the upper tail of a binomial distribution.

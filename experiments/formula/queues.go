@@ -8,10 +8,10 @@ import (
 
 // The parameters of queues.
 var (
-	rate    = Parameter{"rate", "how many requests arrive, such as 80/s"}
+	rate    = Parameter{"rate", "the arrival rate of requests, such as 80/s"}
 	service = Parameter{"service", "the service time of a request: a time such as 10ms, or the path of a distribution"}
 	cores   = Parameter{"cores", "how many requests are served at the same time"}
-	places  = Parameter{"queue", "how many requests can wait, without those that are being served"}
+	places  = Parameter{"queue", "how many requests can wait, not counting those being served"}
 	pool    = Parameter{"machines", "how many machines there are"}
 )
 
@@ -22,27 +22,27 @@ var queues = []Function{
 		Doc:     "Share of requests that are rejected because all servers are busy and there is no queue. Only the mean of the service time matters.",
 		compute: func(x []Value) float64 { return erlangB(x[0].Number*x[1].Number, x[2].Number) }},
 	{Name: "erlang-c", Parameters: []Parameter{rate, service, cores}, Source: "M/M/c, Erlang C (1917); M/G/1, Pollaczek and Khinchine",
-		Doc: "The mean time from arrival to answer, where all cores share one queue. It is a time, and not the probability of waiting that textbooks call Erlang C. " +
-			"Service times are exponential. With one core, they may have any distribution.",
+		Doc: "The mean response time (waiting plus service) when all cores share one queue. The result is a time, not the probability of waiting " +
+			"that textbooks call Erlang C. Service times are exponential. With one core, they may have any distribution.",
 		compute:  func(x []Value) float64 { return x[1].Number + wait(x[0].Number, x[1], x[2].Number) },
 		settling: func(x []Value) float64 { return relaxation(x[0].Number, x[1], x[2].Number, 1) }},
 	{Name: "m-m-c-k", Parameters: []Parameter{rate, service, cores, places}, Source: "M/M/c/K",
 		Doc:     "Share of requests that find the queue full. Service times are exponential.",
 		compute: func(x []Value) float64 { return rejected(x[0].Number*x[1].exponential(), x[2].Number, x[3].Number) }},
 	{Name: "m-m-c-k-sojourn", Parameters: []Parameter{rate, service, cores, places}, Source: "M/M/c/K",
-		Doc: "The mean time from arrival to answer, of the requests that a bounded queue accepts. Service times are exponential.",
+		Doc: "The mean response time (waiting plus service) of the requests that a bounded queue accepts. Service times are exponential.",
 		compute: func(x []Value) float64 {
 			return x[1].Number + boundedWait(x[0].Number, x[1].exponential(), x[2].Number, x[3].Number)
 		}},
 	{Name: "round-robin", Parameters: []Parameter{rate, service, pool}, Source: "E_n/M/1: each machine sees every n-th Poisson arrival",
-		Doc:      "The mean time from arrival to answer, where machines get requests in turn. Each machine has one core and a queue. Service times are exponential.",
+		Doc:      "The mean response time (waiting plus service) with round-robin load balancing. Each machine has one core and a queue. Service times are exponential.",
 		compute:  func(x []Value) float64 { return x[1].exponential() * (1 + inTurn(x[2].Number, load(x))) },
 		settling: func(x []Value) float64 { return relaxation(x[0].Number/x[2].Number, x[1], 1, 1/x[2].Number) }},
-	{Name: "supermarket", Parameters: []Parameter{rate, service, pool, {"choices", "from how many queues a request chooses"}},
+	{Name: "supermarket", Parameters: []Parameter{rate, service, pool, {"choices", "how many queues each request compares"}},
 		Source: "supermarket model (Mitzenmacher, 2001)",
-		Doc: "The mean time from arrival to answer, where each request joins the shortest of a few queues drawn at random. " +
-			"Each machine has one core. Service times are exponential. The formula is for infinitely many machines. " +
-			"With n machines that are busy for a share u of the time, requests take longer, by a share of about 0.12/(n(1 - u)).",
+		Doc: "The mean response time (waiting plus service) when each request joins the shortest of a few queues drawn at random. " +
+			"Each machine has one core. Service times are exponential. The formula is for infinitely many machines. With n " +
+			"machines at utilisation u, the true time is longer by a fraction of about 0.12/(n(1 - u)).",
 		compute:  func(x []Value) float64 { return x[1].exponential() * (1 + shortest(load(x), x[3].Number)) },
 		settling: func(x []Value) float64 { return relaxation(x[0].Number, x[1], x[2].Number, 1) }},
 }

@@ -22,7 +22,7 @@ func (r *Reader) Delays(n *document.Node) dist.Distribution {
 	}
 	return delays.distribution(n, "a distribution of time such as exponential(20ms)", dist.Time, func(text string, value dist.Distribution) error {
 		if value.Mean() < 0 {
-			return fmt.Errorf("%s is negative: time does not run backwards", text)
+			return fmt.Errorf("%s is negative: a delay must be 0s or more", text)
 		}
 		return nil
 	})

@@ -12,7 +12,7 @@ func File(name, text *string) Value {
 	return scalar(name, "file", func(r *Reader, n *document.Node) string {
 		return document.Read(r.Reader, n, "the name of a text file", func(name string) (_ string, err error) {
 			if r.File == nil {
-				return "", errors.New("no files are at hand")
+				return "", errors.New("files cannot be read here")
 			}
 			*text, err = r.File(name)
 			return name, err

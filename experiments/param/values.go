@@ -92,7 +92,7 @@ func Size(into *int64) Value {
 
 // Bandwidth is a number of bytes a second, written 10MB/s.
 func Bandwidth(into *int64) Value {
-	return scalar(into, "size a second, such as 10MB/s", func(r *Reader, n *document.Node) int64 { return r.Bandwidth(n) },
+	return scalar(into, "bytes per second, such as 10MB/s", func(r *Reader, n *document.Node) int64 { return r.Bandwidth(n) },
 		func(value int64) string { return strconv.FormatInt(value, 10) + "B/s" })
 }
 
@@ -196,7 +196,7 @@ func SomeWords(into *[]string, words ...string) Value {
 			n = document.NewList(n)
 		}
 		if list(r, n, path); *into == nil && n.Kind == document.List {
-			r.Errorf(n, "the list is empty: choose of %s", strings.Join(words, ", "))
+			r.Errorf(n, "the list is empty: choose from %s", strings.Join(words, ", "))
 		}
 	}
 	return v

@@ -27,25 +27,30 @@ func (p *Pool) Params() []param.Param {
 	o := &p.options
 	lasts := param.Unless(func() bool { return p.maxIdle == nil || *p.maxIdle > 0 }, "max-idle is 0")
 	return []param.Param{
-		{Name: "size", Value: param.Int(&o.Size, 1, 10_000), Default: "10", Doc: "connections at most. They open when they are needed"},
+		{Name: "size", Value: param.Int(&o.Size, 1, 10_000), Default: "10", Doc: "the most connections in the pool. They are opened on demand"},
 		{Name: "streams", Value: param.Int(&o.Streams, 1, slotsMax), Default: "1",
-			Doc: "requests that a connection carries at the same time; 1: as with SQL or HTTP/1.1, and the one that was used last is used next; more: as with gRPC, and all connections take turns"},
-		{Name: "eager", Value: param.Bool(&o.Eager), Idle: param.Unless(func() bool { return o.Size > 1 && o.Streams <= 1 }, "size is 1, or connections with streams take turns anyway"),
-			Doc: "true: each request opens a further connection until all are open, so that the pool is full, as that of HikariCP is by default; default: false"},
+			Doc: "the most concurrent requests on one connection; with 1, as in SQL or HTTP/1.1, the most recently used " +
+				"connection is reused first; with more, as in gRPC, the connections are used round-robin"},
+		{Name: "eager", Value: param.Bool(&o.Eager), Idle: param.Unless(func() bool { return o.Size > 1 && o.Streams <= 1 }, "`size` is 1, or `streams` is above 1, so all connections are used anyway"),
+			Doc: "true: each request opens another connection until the pool is full, like HikariCP's default fixed-size pool; default: false"},
 		{Name: "order", Value: param.Choice(&o.Order, "fifo lifo random", ask.OldestFirst, ask.NewestFirst, ask.Random), Default: "fifo",
-			Doc: "who gets a free connection: the one who has waited longest, the newest, or anyone, as in Go's database/sql"},
-		{Name: "wait", Value: param.Duration(&o.Wait, 1, param.Day), Doc: "how long an attempt may wait for a connection; default: until its time-out"},
+			Doc: "which waiting request gets a free connection: the oldest (`fifo`), the newest (`lifo`), or a random one, as in Go's database/sql"},
+		{Name: "wait", Value: param.Duration(&o.Wait, 1, param.Day), Doc: "how long an attempt may wait for a connection; default: until its timeout"},
 		{Name: "connect", Value: param.Duration(&o.Connect, 0, param.Day), Doc: "time that a new connection takes for its handshakes; default: 0s"},
 		{Name: "idle", Value: param.Duration(&o.Idle, time.Millisecond, param.Day), Idle: lasts, Doc: "a connection closes when it has not been used for this long; default: never"},
 		{Name: "max-idle", Value: param.Maybe(&p.maxIdle, func(into *int64) param.Value { return param.Int(into, 0, 10_000) }),
-			Doc: "unused connections that stay open; database/sql keeps 2; default: all"},
+			Doc: "the most idle connections that stay open; Go's database/sql keeps 2; default: all"},
 		{Name: "max-age", Value: param.Duration(&o.MaxAge, time.Millisecond, param.Day),
-			Doc: "the connection lifetime, as SetConnMaxLifetime or HikariCP's maxLifetime: an older connection finishes its requests and closes, so that its successor is balanced anew, and looks its name up again. The first connections of a run have random ages; default: no limit"},
+			Doc: "the maximum age of a connection, like SetConnMaxLifetime or HikariCP's maxLifetime. An older " +
+				"connection finishes its requests and closes. Its replacement resolves the DNS name and is " +
+				"load-balanced again. The first connections of a run have random ages; default: no limit"},
 		{Name: "max-silence", Value: param.Duration(&o.MaxSilence, time.Millisecond, param.Day), Default: "15m",
-			Idle: param.Unless(func() bool { return o.Streams > 1 }, "streams is 1, so the first time-out closes a connection"),
-			Doc:  "a connection with several streams closes when its requests have had no answer for this long, as with gRPC's keepalive. 15m stands for the limit of TCP, which tcp.user-timeout changes, and which a paused process never meets"},
+			Idle: param.Unless(func() bool { return o.Streams > 1 }, "streams is 1, so the first timeout closes a connection"),
+			Doc: "a connection with several streams closes when its requests have had no response for this long, as with " +
+				"gRPC's keepalive. The value 15m stands for TCP's own retransmission limit, which `tcp.user-timeout` " +
+				"changes. That limit is never reached if the called process is only paused"},
 		{Name: "reject-read-only", Value: param.Bool(&o.RejectReadOnly),
-			Idle: param.Unless(func() bool { return !p.followsLeader }, "no connection stays with a former primary"),
+			Idle: param.Unless(func() bool { return !p.followsLeader }, "no connection stays open to a former primary"),
 			Doc:  "true: a connection closes when a former primary refuses a request on it, as with rejectReadOnly of Go's MySQL driver. That request fails unless it is retried; default: false"},
 	}
 }
@@ -95,7 +100,7 @@ func connectable(s *experiments.Scenario, callee string) error {
 	if p == nil || slices.ContainsFunc(p.Options.Params(), func(key param.Param) bool { return key.Name == "connections" && key.Yields }) {
 		return nil
 	}
-	return fmt.Errorf("%s is of kind %s, whose connections are not simulated: a bulkhead limits the calls to it", callee, p.Kind.Kind)
+	return fmt.Errorf("system %q is of kind %s, whose connections are not simulated: use `bulkhead` to limit the calls to it", callee, p.Kind.Kind)
 }
 
 // Pools are those of one machine, by the system that they are for.
@@ -104,7 +109,7 @@ type Pools map[string]*ask.PoolOptions
 // Add notes the pool that a call names, if any. It refuses a second one that differs.
 func (all Pools) Add(system string, o *ask.PoolOptions) error {
 	if known := all[system]; o != nil && known != nil && *known != *o {
-		return fmt.Errorf("all calls of a machine to %s share one pool, and it has other settings already: write it only once", system)
+		return fmt.Errorf("all calls from a machine to %q share one pool, which already has different settings: set `pool` only once", system)
 	}
 	all[system] = cmp.Or(all[system], o)
 	return nil
@@ -115,9 +120,9 @@ type query struct{ ask.Query }
 
 func (q *query) Params() []param.Param {
 	return []param.Param{
-		{Name: "time", Value: param.Times(&q.Time), Needed: true, Doc: "how long it takes. The fault slow makes it longer"},
+		{Name: "time", Value: param.Times(&q.Time), Needed: true, Doc: "how long the query takes. The fault `slow` makes it longer"},
 		{Name: "cancel", Value: param.Bool(&q.Cancel), Default: "false",
-			Doc: "true: it ends without any effect when its caller stops waiting; false: the store finishes it, and counts its connection until then"},
+			Doc: "true: the query is cancelled, with no effect, when its caller stops waiting; false: the store finishes the query, and its connection stays in use until then"},
 	}
 }
 
@@ -132,7 +137,7 @@ func (c *Policies) checkConnections(s *experiments.Scenario, callee string) (key
 	}
 	if p := s.System(callee); c.query != nil && p != nil {
 		if _, serves := p.Options.(experiments.Serving); serves {
-			return "query", fmt.Errorf("%s is a %s and no store: give it, or its endpoint, a service time", callee, p.Kind.Kind)
+			return "query", fmt.Errorf("system %q is of kind %s, which is not a store: set a service time on it or on its endpoint instead", callee, p.Kind.Kind)
 		}
 		p.Options.Places().NoteQuery()
 		if backup := s.System(c.backup); backup != nil {

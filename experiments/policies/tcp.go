@@ -20,13 +20,15 @@ func (t *tcp) Params() []param.Param {
 	o := &t.options
 	return []param.Param{
 		{Name: "retransmit", Value: param.Choice(&o.Off, "true false", false, true), Default: "true", Idle: t.idleOff,
-			Doc: "false: nothing is sent again or given up, so a call without a time-out waits for ever for a lost message"},
+			Doc: "false: TCP neither retransmits nor gives up, so a call without a timeout waits forever if a message is lost"},
 		{Name: "connect-timeout", Value: param.Duration(&o.ConnectTimeout, time.Millisecond, nodes.HandshakeLimit), Idle: func() string { return t.idle(o.ConnectTimeout, false) },
-			Doc: "how long a new connection waits for a silent machine; default: 127s, as with tcp_syn_retries of Linux"},
+			Doc: "how long an attempt to connect waits for an unresponsive machine; default: 127s, as with Linux's tcp_syn_retries"},
 		{Name: "user-timeout", Value: param.Duration(&o.UserTimeout, time.Millisecond, param.Day), Idle: func() string { return t.idle(o.UserTimeout, true) },
-			Doc: "how long a request, a handshake or keep-alive probes may stay unacknowledged, as TCP_USER_TIMEOUT; default: a request is given up after 924.6s, as with tcp_retries2 of Linux"},
+			Doc: "how long a request, a handshake or keep-alive probes may stay unacknowledged, like TCP_USER_TIMEOUT; " +
+				"default: TCP gives up on a request after 924.6s, as with Linux's tcp_retries2"},
 		{Name: "keepalive", Value: param.MaybeGroup(&t.keepalive, "idle"), Idle: func() string { return t.idle(t.settings().Keepalive.Idle, true) },
-			Doc: "TCP keep-alive, as SO_KEEPALIVE. It finds a half-open connection, whose machine has vanished after it acknowledged the request; default: none, so such a call hangs until its time-out"},
+			Doc: "TCP keep-alive, like SO_KEEPALIVE. It detects a half-open connection, where the peer acknowledged the " +
+				"request and then disappeared; default: none, so such a call hangs until its timeout"},
 	}
 }
 
@@ -46,7 +48,7 @@ func (c *Policies) NoteBackground() {
 
 func (c *Policies) idleTCP() string {
 	if t := c.tcp; t != nil && t.background && t.longest == 0 && t.pooled != nil && !t.pooled() {
-		return "a background call without a timeout notices a lost machine by itself"
+		return "a background call without a timeout detects a failed machine anyway"
 	}
 	return ""
 }
@@ -71,7 +73,7 @@ func (t *tcp) preceded(limit time.Duration, lasts bool) string {
 	if t.longest == 0 || limit < t.longest || lasts && t.pooled() {
 		return ""
 	}
-	return "the time-out or deadline of the call comes first"
+	return "the timeout or deadline of the call expires first"
 }
 
 // settings returns the defaults for nil.
@@ -94,9 +96,9 @@ type keepalive struct {
 func (k *keepalive) Params() []param.Param {
 	const probesMax = 127 // as in Linux
 	return []param.Param{
-		{Name: "idle", Value: param.Duration(&k.Idle, time.Second, param.Day), Default: "2h", Doc: "silence before the first probe, as tcp_keepalive_time"},
-		{Name: "interval", Value: param.Duration(&k.Interval, time.Second, param.Day), Default: "75s", Doc: "time after an unanswered probe, as tcp_keepalive_intvl"},
-		{Name: "probes", Value: param.Int(&k.Probes, 1, probesMax), Default: "9", Idle: param.Unless(func() bool { return !k.hasUserTimeout }, "user-timeout takes its place"),
-			Doc: "unanswered probes that end the connection, as tcp_keepalive_probes. A user-timeout takes their place"},
+		{Name: "idle", Value: param.Duration(&k.Idle, time.Second, param.Day), Default: "2h", Doc: "idle time before the first probe, like tcp_keepalive_time"},
+		{Name: "interval", Value: param.Duration(&k.Interval, time.Second, param.Day), Default: "75s", Doc: "time from an unanswered probe to the next, like tcp_keepalive_intvl"},
+		{Name: "probes", Value: param.Int(&k.Probes, 1, probesMax), Default: "9", Idle: param.Unless(func() bool { return !k.hasUserTimeout }, "`user-timeout` overrides it"),
+			Doc: "how many unanswered probes close the connection, like tcp_keepalive_probes. `user-timeout` overrides this limit"},
 	}
 }

@@ -74,7 +74,7 @@ func (s *Stream) Line(line string) string {
 // follow decodes a line in the encoding of a clue that it holds.
 func (s *Stream) follow(c clue, line string) string {
 	if before, found := s.spellings[c.word]; found && before != c.bytes && s.Warning == "" {
-		s.Warning = fmt.Sprintf("%.40q seems to be written in two encodings, and both count; if that is wrong, save the file as UTF-8", c.word)
+		s.Warning = fmt.Sprintf("%.40q seems to be written in two encodings, and both spellings are matched; if that is wrong, save the file as UTF-8", c.word)
 	}
 	if s.spellings[c.word] = c.bytes; c.encoding == unicode.UTF8 {
 		return line

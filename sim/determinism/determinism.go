@@ -50,7 +50,7 @@ const (
 // Rules lists every rule with the reason for it, in the order of this page.
 func Rules() []Rule {
 	return []Rule{
-		{clock, "the wall clock differs from run to run; virtual time does not"},
+		{clock, "the wall clock differs from run to run; simulated time does not"},
 		{random, "draws that are not addressed by seed and purpose cannot be repeated"},
 		{concurrency, "the Go scheduler decides who goes first, and decides anew each time"},
 		{environment, "files, sockets, process and runtime state belong to one machine"},

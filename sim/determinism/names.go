@@ -32,7 +32,7 @@ var forbiddenImports = map[string]verdict{
 	"sync":             {concurrency, "one run has one thread of control: no lock is needed"},
 	"sync/atomic":      {concurrency, "one run has one thread of control: assign"},
 	"syscall":          {environment, "use env's disk, or hand the value in"},
-	"testing/synctest": {concurrency, "use the engine's virtual time"},
+	"testing/synctest": {concurrency, "use the engine's simulated time"},
 	"unsafe":           {address, "convert with encoding/binary or math.Float64bits"},
 }
 

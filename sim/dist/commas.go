@@ -33,7 +33,7 @@ func (p Parser) checkCommas(n *node) error {
 			}
 			continue
 		}
-		told := fmt.Sprintf("the comma in %s,%s parts two parameters of %s: write thousands without a comma and decimals with a point, or put a blank after it", left.text, right.text, n.text)
+		told := fmt.Sprintf("the comma in %s,%s separates two parameters of %s: write thousands without a comma and decimals with a point, or put a space after it", left.text, right.text, n.text)
 		// Nobody writes a parameter as 000. But uniform(1,500) makes sense in both ways.
 		isSplit := right.text[0] == '0' && leadingDigits(right.text) > 1
 		mayBe := n.text == "uniform" && left.text != "0" && len(left.text) < 3 && len(right.text) == 3 && leadingDigits(right.text) == 3

@@ -58,12 +58,12 @@ func driveDescription() Description {
 		Name:       "drive",
 		Parameters: []Parameter{{Name: "model", Kind: Text, Meaning: "one of the models below"}},
 		Yields:     Time,
-		Sentence: "How long a model of hard disk lives, from published failure statistics. " +
-			"The lifetime is exponential: its mean is the drive days divided by the failures. Real disks fail more often when they are old, so a young model looks better than it will be. " +
-			"A rate from 100 failures is uncertain by about 20%, one from 10 by a factor of 2. For records of your own, see lifetimes. " +
-			"Source: " + driveSource + ", published on 2026-07-09 at https://www.backblaze.com/blog/backblaze-drive-stats-for-q1-2026/",
+		Sentence: "The time to failure of a hard disk model, from published failure statistics. It is exponential, with a mean of the drive " +
+			"days divided by the failures. Real disks fail more often as they age, so a recent model looks more reliable than it " +
+			"will turn out to be. A failure rate that is based on 100 failures is uncertain by about 20%; with 10 failures, it is " +
+			"uncertain by a factor of 2. To use your own records, see `lifetimes`. Source: " + driveSource + ", published on 2026-07-09 at https://www.backblaze.com/blog/backblaze-drive-stats-for-q1-2026/",
 		Example: "drive(MG10ACA20TE)",
-		Choices: [][]string{{"model", "", "mean age", "drive days", "failures", "a year"}},
+		Choices: [][]string{{"model", "", "mean age", "drive days", "failures", "per year"}},
 	}
 	for _, m := range driveModels {
 		age := ""
@@ -104,7 +104,7 @@ func (p Parser) loadDrive(n *node) (Distribution, error) {
 			continue
 		}
 		if p.Remark != nil {
-			p.Remark(fmt.Sprintf("drive(%s): %s fail a year, from %d failures in %d drive days (%s)", m.name, m.rate(), m.failures, m.days, driveSource))
+			p.Remark(fmt.Sprintf("drive(%s): %s fail per year, from %d failures in %d drive days (%s)", m.name, m.rate(), m.failures, m.days, driveSource))
 		}
 		return &drive{Exponential(m.life()).(*exponential), m.name}, nil
 	}

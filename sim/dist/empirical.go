@@ -15,23 +15,26 @@ import (
 
 const valuesMax = 1 << 20 // of a file that is not summarized
 
-const aboutFiles = `To use only some rows, add where("column", "value") as a last parameter. A row must have one of the values of each where, as in where("status", 200, 204). ` +
-	`A column such as count says how often each row counts; weights("column") names it, and with weights(none) each counts once. ` +
-	"Cells may be separated by commas, semicolons, tabs or |, in UTF-8, UTF-16, GBK or Windows-1252. Titles, comments (#), and totals below the table are left out, with a remark. " +
-	`Numbers may have a unit, a decimal comma and thousands marks. If no value shows what 1,234 means, add decimal(".") or decimal(","). ` +
-	"Files may have any size. The stored scenario keeps a file of up to 1 MiB. Of a larger one it keeps a histogram of at most 4,096 values, with the same mean and the rare values."
+const aboutFiles = `To use only some rows, add where("column", "value") as a last parameter. A row must match every where(), and each may list several values, as in where("status", 200, 204). ` +
+	`A column with a name such as "count" gives each row a weight; choose that column with weights("column"), or give all rows equal weight with weights(none). ` +
+	"Cells may be separated by commas, semicolons, tabs or |, in UTF-8, UTF-16, GBK or Windows-1252. " +
+	"Titles, comments (#), and totals below the table are ignored, and nines says so. " +
+	`Numbers may have a unit, a decimal comma and thousands separators. If a number such as 1,234 is ambiguous, add decimal(".") or decimal(","). ` +
+	"Files may have any size. A file of up to 1 MiB is stored with the scenario in the results. A larger file is " +
+	"stored as a histogram of at most 4,096 values, which preserves the mean and the rare values."
 
 var empiricalDescription = Description{
 	Name: "empirical",
 	Parameters: []Parameter{
-		{Name: `"file.csv"`, Kind: Text, Meaning: "a table with one value in each row, a histogram, or the log of Gatling"},
+		{Name: `"file.csv"`, Kind: Text, Meaning: "a table with one value in each row, a histogram, or a Gatling log"},
 		{Name: `"column"`, Kind: Text, Meaning: `which column, by its heading or as "column 3"; not needed where there is only one`},
-		{Name: "unit", Kind: Unit, Meaning: "of numbers that have none, such as ms; not needed if the heading names it, as in rtt (ms)"},
+		{Name: "unit", Kind: Unit, Meaning: "the unit of numbers that have none, such as ms; not needed if the heading names it, as in rtt (ms)"},
 	},
-	Sentence: "Recorded values from a file. Samples are equally likely, and there are no values in between. " +
-		"Histograms and tables of percentiles are read by their weights, and spread between their bounds: those of HdrHistogram, wrk2, vegeta and Prometheus need no column. " +
+	Sentence: "Recorded values from a file. Each recorded sample is equally likely, and values between samples are never drawn. For " +
+		"a histogram or a table of percentiles, a bucket is chosen by its weight, and the values are spread between its " +
+		"bounds. The output of HdrHistogram, wrk2, vegeta and Prometheus needs no column name. " +
 		`cumulative("column") names a column of percentiles or cumulative counts. ` +
-		"Rows without a value are left out, such as those of lost pings. So are negative times, except as offsets of clocks. " + aboutFiles,
+		"Rows without a value, such as lost pings, are ignored. Negative times are ignored too, except for clock offsets. " + aboutFiles,
 	Example: `empirical("latency.csv", "rtt", ms)`,
 }
 
@@ -138,7 +141,7 @@ func (r rows) remarks() (told []string) {
 		told = append(told, fmt.Sprintf("the filter selects %d of %s", r.all, words.Count(r.all+r.filtered, "row")))
 	}
 	if r.left > 0 {
-		told = append(told, fmt.Sprintf("%d of %s %s no value and %s left out", r.left, words.Count(r.all, "row"), words.Agree(r.left, "has", "have"), words.Agree(r.left, "is", "are"))+firstOf(r.firstLeft))
+		told = append(told, fmt.Sprintf("%d of %s %s no value and %s ignored", r.left, words.Count(r.all, "row"), words.Agree(r.left, "has", "have"), words.Agree(r.left, "is", "are"))+firstOf(r.firstLeft))
 	}
 	if r.dropped > 0 {
 		told = append(told, fmt.Sprintf("%d values are kept as a histogram, each to within %.2g%%", r.all-r.left, math.Ldexp(100, int(r.dropped)-52)))

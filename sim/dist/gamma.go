@@ -10,7 +10,7 @@ var gammaForm = &form{
 	Description: Description{
 		Name: "gamma",
 		Parameters: []Parameter{
-			{"shape", Plain, Range{Low: 0.001, High: 1e6}, "how many exponential stages in a row; it need not be whole"},
+			{"shape", Plain, Range{Low: 0.001, High: 1e6}, "the number of exponential stages in sequence; it need not be a whole number"},
 			{"scale", Quantity, positive, "the mean of one stage"},
 		},
 		Sentence: "The time that several exponential stages take one after the other.",

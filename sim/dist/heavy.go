@@ -13,8 +13,8 @@ var paretoForm = &form{
 	Description: Description{
 		Name: "pareto",
 		Parameters: []Parameter{
-			{"scale", Quantity, positive, "the least value"},
-			{"alpha", Plain, shapes, "how fast the tail falls; at 1 or less, the mean is infinite; at 2 or less, the variance is"},
+			{"scale", Quantity, positive, "the smallest value"},
+			{"alpha", Plain, shapes, "how fast the tail falls; at 1 or less, the mean is infinite; at 2 or less, the variance is infinite"},
 		},
 		Sentence: "Many small values and a few very large ones. The tail is heavy: P(X > x) = (scale/x)^alpha for x above the scale.",
 		Example:  "pareto(1.05ms, 1.51)",
@@ -48,9 +48,9 @@ var weibullForm = &form{
 		Name: "weibull",
 		Parameters: []Parameter{
 			{"shape", Plain, shapes, "below 1, failures get rarer with age; above 1, more frequent; 1 is exponential"},
-			{"scale", Quantity, positive, "the age that 63 % do not reach"},
+			{"scale", Quantity, positive, "the age by which 63 % have failed"},
 		},
-		Sentence: "Lifetimes, such as those of disks: P(X > x) = exp(-(x/scale)^shape).",
+		Sentence: "Times to failure, such as those of disks: P(X > x) = exp(-(x/scale)^shape).",
 		Example:  "weibull(1.12, 461386h)",
 	},
 	build: func(w written, v []float64) (Distribution, error) { return &weibull{w, v[0], v[1]}, nil },

@@ -13,15 +13,19 @@ import (
 var lifetimesDescription = Description{
 	Name: "lifetimes",
 	Parameters: []Parameter{
-		{Name: `"file.csv"`, Kind: Text, Meaning: "a file with one disk, or whatever else fails, in each row"},
-		{Name: `"column"`, Kind: Text, Meaning: "how long each has been in use, by the heading of the column"},
-		{Name: "unit", Kind: Unit, Meaning: "of numbers that have none, such as h or d"},
-		{Name: `"failed"`, Kind: Text, Meaning: "the column that tells whether it has failed: 1 or 0, yes or no, true or false"},
+		{Name: `"file.csv"`, Kind: Text, Meaning: "a file with one row for each disk or other component"},
+		{Name: `"column"`, Kind: Text, Meaning: "the heading of the column that says how long each disk has been in use"},
+		{Name: "unit", Kind: Unit, Meaning: "the unit of numbers that have none, such as h or d"},
+		{Name: `"failed"`, Kind: Text, Meaning: "the column that says whether the disk has failed: 1 or 0, yes or no, true or false"},
 	},
 	Yields: Time,
-	Sentence: "How long things live, from records of which most are still alive. What has not failed yet counts for as long as it was in use (Kaplan and Meier, 1958). " +
-		"Failures are spread evenly between recorded ages, a few at a time, so that disks do not fail at the same instant. This goes on until the records end or too few are left to stand for the survivors. What is older is assumed to fail at the average rate of the whole file: its failures, divided by all times in use together. " +
-		"All disks are new when a run begins. Rows with the same serial_number are one disk, as in Backblaze's files: it counts at its failure, or else at its highest age. Each disk counts as watched since it was new, so records that lack the disks that died earlier give too few failures. " + aboutFiles,
+	Sentence: "Times to failure, estimated from records in which most disks have not failed yet. A disk that still works counts as a survivor up to " +
+		"its current age (censored data; Kaplan and Meier, 1958). Failures are spread evenly between the recorded ages, in small groups, so that " +
+		"simulated disks do not fail at the same instant. This estimate is used up to the age at which the records end, or at which too few " +
+		"remain to represent the survivors. Older disks are assumed to fail at the average rate of the whole file: the number of failures " +
+		"divided by the total time in use. All disks are new when a run begins. Rows with the same `serial_number` are one disk, as in " +
+		"Backblaze's files; its age at failure is used, or else its highest age. Each disk is assumed to have been observed since it was new, so " +
+		"records that omit disks that failed earlier underestimate the failure rate. " + aboutFiles,
 	Example: `lifetimes("drives.csv", "hours", h, "failed")`,
 }
 
@@ -58,7 +62,7 @@ func newLifetimes(t *sample) (Distribution, error) {
 		failures += b.failed
 	}
 	if failures == 0 || sum == 0 {
-		return nil, fmt.Errorf("%s: none of %s has failed, so that nothing is known of how long they live", t.File, words.Count(records, "record"))
+		return nil, fmt.Errorf("%s: none of %s has failed, so the time to failure cannot be estimated", t.File, words.Count(records, "record"))
 	}
 	slices.SortFunc(lives, byValue)
 	d := &lifetimes{Table: t.Table, rows: t.rows, alive: 1, rest: sum / float64(failures), over: failures}
@@ -114,11 +118,11 @@ func (d *lifetimes) remarks() []string {
 	rate := fmt.Sprintf("%d of %s failed, %s for each year in use", d.over, words.Count(d.all-d.left, "record"), percent(year/d.rest))
 	if d.longest > year {
 		first := interpolate(d.ages, d.failed, year)
-		rate += fmt.Sprintf("; a run begins with new ones, of which %s fail in the first year", percent(first))
+		rate += fmt.Sprintf("; a run begins with new disks, of which %s fail in the first year", percent(first))
 	}
 	told := append(d.rows.remarks(), rate)
 	if d.alive > 0 {
-		told = append(told, fmt.Sprintf("the records reach an age of %.4g days, with %s alive; after that, the average rate is assumed", d.longest/day, percent(d.alive)))
+		told = append(told, fmt.Sprintf("the records reach an age of %.4g days, with %s surviving; after that, the average rate is assumed", d.longest/day, percent(d.alive)))
 	}
 	return told
 }

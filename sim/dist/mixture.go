@@ -15,7 +15,7 @@ const (
 var mixtureDescription = Description{
 	Name: "mixture",
 	Parameters: []Parameter{
-		{"weight: distribution, ...", Weighted, positive, "how many of the samples come from this distribution, relative to the sum of all weights"},
+		{"weight: distribution, ...", Weighted, positive, "the weight of a distribution, divided by the sum of all weights, is the share of samples that come from it"},
 	},
 	Sentence: "Each sample comes from one of several distributions, chosen by weight. Use it for values with two peaks, or for usual values with a few extreme ones among them.",
 	Example:  "mixture(0.38: pareto(1.05ms, 1.51), 0.62: exponential(5.46ms))",
@@ -81,7 +81,7 @@ func (m *mixture) admit(part Part) error {
 		m.depth = max(m.depth, inner.depth+1)
 	}
 	if m.depth > depthMax {
-		return fmt.Errorf("mixtures go at most %d deep", depthMax)
+		return fmt.Errorf("mixtures can be nested at most %d deep", depthMax)
 	}
 	return nil
 }

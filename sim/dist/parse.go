@@ -187,7 +187,7 @@ func (p Parser) loadFile(n *node, want Dimension) (Distribution, error) {
 	}
 	at := n.arguments[0].offset
 	if p.Files == nil {
-		return nil, faultf(at, "%q cannot be read: no files are at hand here", table.File)
+		return nil, faultf(at, "%q cannot be read: files are not available here", table.File)
 	}
 	table.reading = reading{timed: want == Time, lenient: p.Lenient, delays: p.Delays}
 	d, err := p.readTable(table)
@@ -232,17 +232,17 @@ func isFromFile(name string) bool {
 // resolve builds what a node describes, in the dimension that is wanted.
 func resolve(n *node, want Dimension) (Distribution, error) {
 	if n.weight != nil {
-		return nil, faultf(n.weight.offset, "a weight belongs into a mixture: %s", mixtureDescription.Example)
+		return nil, faultf(n.weight.offset, "a weight is allowed only in a mixture: %s", mixtureDescription.Example)
 	}
 	switch {
 	case n.kind == textNode:
-		return nil, faultf(n.offset, "%q is text where a distribution is meant", n.text)
+		return nil, faultf(n.offset, "%q is text where a distribution is expected", n.text)
 	case n.kind == valueNode:
 		return build(constantForm, n.offset, []node{*n}, want)
 	case n.text == mixtureDescription.Name:
 		return resolveMixture(n, want)
 	case n.text == "drive" && want == Number:
-		return nil, faultf(n.offset, "drive(model) yields a duration where a plain number is meant")
+		return nil, faultf(n.offset, "drive(model) yields a duration where a plain number is expected")
 	case n.loaded != nil:
 		if d := DimensionOf(n.loaded); want != Either && d != want {
 			return nil, faultf(n.offset, `%s holds %ss where %s is meant: name the unit of its numbers, as in %s`,
@@ -288,7 +288,7 @@ func findForm(n *node) (*form, error) {
 // build reads the arguments of a form and makes the distribution.
 func build(f *form, offset int, arguments []node, want Dimension) (Distribution, error) {
 	if want == Time && f.Yields == Number {
-		return nil, faultf(offset, "%s yields a plain number where a duration is meant", f.Signature())
+		return nil, faultf(offset, "%s yields a plain number where a duration is expected", f.Signature())
 	}
 	if want == Either { // nothing but zeros makes a number
 		want = max(Number, dimensionOfForm(f, arguments))

@@ -66,9 +66,9 @@ func (t Table) Series(r io.Reader, label string) (s Series, err error) {
 	case result.FirstLost != "" && label == "":
 		return Series{}, fmt.Errorf("%s: a row has no value (%s): fill it in, or name the column of times", t.File, result.FirstLost)
 	case result.FirstLost != "":
-		warn("rows without a value are left out" + firstOf(result.FirstLost) + "; write 0 where nothing happened")
+		warn("rows without a value are ignored" + firstOf(result.FirstLost) + "; write 0 where nothing happened")
 	case result.Lost > 0 && label == "":
-		warn("empty lines are left out; write 0 where nothing happened")
+		warn("empty lines are ignored; write 0 where nothing happened")
 	}
 	for _, remark := range result.Remarks {
 		s.Remarks = append(s.Remarks, t.File+": "+remark)

@@ -9,7 +9,7 @@ import (
 var constantForm = &form{
 	Description: Description{
 		Name:       "constant",
-		Parameters: []Parameter{{"value", Quantity, anywhere, "what every sample is"}},
+		Parameters: []Parameter{{"value", Quantity, anywhere, "the value of every sample"}},
 		Sentence:   "Always the same value. It can be written alone, as 10ms.",
 		Example:    "10ms",
 	},
@@ -37,10 +37,10 @@ var uniformForm = &form{
 	Description: Description{
 		Name: "uniform",
 		Parameters: []Parameter{
-			{"low", Quantity, anywhere, "the least value"},
-			{"high", Quantity, anywhere, "the upper end of the range, not below low"},
+			{"low", Quantity, anywhere, "the smallest value"},
+			{"high", Quantity, anywhere, "the upper end of the range, at least `low`"},
 		},
-		Sentence: "All values from low to high are equally likely.",
+		Sentence: "All values from `low` to `high` are equally likely.",
 		Example:  "uniform(150ms, 300ms)",
 	},
 	build: func(w written, v []float64) (Distribution, error) {
@@ -95,7 +95,7 @@ var exponentialForm = &form{
 	Description: Description{
 		Name:       "exponential",
 		Parameters: []Parameter{{"mean", Quantity, positive, "the mean, which is also the standard deviation"}},
-		Sentence:   "The time between random events that come at a steady rate. However long you have waited, the rest takes as long as it would from the start.",
+		Sentence:   "The time between independent random events that occur at a constant rate. It is memoryless: the remaining wait does not depend on how long you have already waited.",
 		Example:    "exponential(20ms)",
 	},
 	build: func(w written, v []float64) (Distribution, error) { return &exponential{w, v[0]}, nil },

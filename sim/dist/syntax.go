@@ -124,7 +124,7 @@ func (s *scanner) call() (node, error) {
 		return n, nil
 	}
 	if s.depth++; s.depth > depthMax+1 {
-		return n, faultf(n.offset, "mixtures go at most %d deep", depthMax)
+		return n, faultf(n.offset, "mixtures can be nested at most %d deep", depthMax)
 	}
 	s.offset++
 	for more := s.peek() != ')'; more; {

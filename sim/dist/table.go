@@ -67,10 +67,10 @@ func (t *sample) dropNegative() error {
 		return b.value < 0
 	})
 	if negative == values {
-		return fmt.Errorf("%s: all times are negative%s: time does not run backwards", t.File, firstOf(t.firstNegative))
+		return fmt.Errorf("%s: all times are negative%s: a delay must be 0s or more", t.File, firstOf(t.firstNegative))
 	}
 	if t.negative = negative; negative > 0 {
-		t.notes = append(t.notes, fmt.Sprintf("left out as negative: %d of %d times%s", negative, values, firstOf(t.firstNegative)))
+		t.notes = append(t.notes, fmt.Sprintf("ignored as negative: %d of %d times%s", negative, values, firstOf(t.firstNegative)))
 	}
 	return nil
 }

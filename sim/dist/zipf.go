@@ -11,11 +11,12 @@ var zipfForm = &form{
 		Name: "zipf",
 		Parameters: []Parameter{
 			{"n", Count, Range{Low: 1, High: 1 << 40}, "how many values"},
-			{"s", Plain, Range{Low: 0, High: 20}, "how unequal they are; 0 is uniform, 0.99 a usual web load"},
+			{"s", Plain, Range{Low: 0, High: 20}, "the skew; 0 is uniform, and 0.99 is typical of web traffic"},
 		},
-		Yields:   Number,
-		Sentence: "Whole numbers from 0 to n-1. The smaller a number is, the more often it comes. Use it when a few keys get most of the requests. The probability of k is proportional to 1/(k+1)^s.",
-		Example:  "zipf(10000, 0.99)",
+		Yields: Number,
+		Sentence: "Whole numbers from 0 to n-1. The smaller a number is, the more often it is drawn. Use it when a few " +
+			"keys get most of the requests. The probability of k is proportional to 1/(k+1)^s.",
+		Example: "zipf(10000, 0.99)",
 	},
 	build: buildZipf,
 }

@@ -234,7 +234,7 @@ func (t *reader) noColumn(at place, name string) error {
 	case name == "":
 		return t.errorf(at, "there are %d columns: name one of %.600s", len(names), words.List(names, "or"))
 	case len(names) == 1 && slices.Contains(strings.Fields(names[0]), name):
-		return t.errorf(at, "there is no column %q in %.60q: blanks part columns only if each row has as many cells as the heading; use commas or tabs", name, names[0])
+		return t.errorf(at, "there is no column %q in %.60q: spaces separate columns only if each row has as many cells as the heading; use commas or tabs", name, names[0])
 	case len(names) == 1 && strings.Contains(names[0], name) && strings.ContainsAny(names[0], separators):
 		return t.errorf(at, "there is no column %q, because %.60q is one cell: a spreadsheet has opened the file with the wrong separator, so use the original", name, names[0])
 	case near != "":

@@ -26,7 +26,7 @@ func (t *reader) bindDisks() {
 		t.device = first(hostHeading)
 	}
 	if day := t.named("date day datum tag jour 日期"); day >= 0 && day != t.value && max(t.serial, t.device) < 0 {
-		t.warn("each row counts as a life of its own; if there is a row for each disk and %s, call the column that names the disk serial_number", t.heading[day])
+		t.warn("each row counts as a separate disk; if there is a row for each disk and %s, call the column that names the disk serial_number", t.heading[day])
 	}
 	if isOneOf(t.Failed, "censored iscensored alive isalive survived healthy working running ok up active isactive online inservice") {
 		t.warn("1, true and yes in the column %q are read as failed; if they mean alive, add a column that says the opposite", t.Failed)
@@ -112,7 +112,7 @@ func (s *disks) add(r row, age float64) {
 // keepFailure looks at a row without an age: a dead disk may no longer report its hours.
 func (t *reader) keepFailure(cells []string) {
 	if t.Failed != "" && cellAt(cells, t.failed) == "" && isQuantity(cellAt(cells, t.value)) {
-		t.warn("rows with an empty cell in the column %q are left out; if they are alive, write 0, or failures will be far too frequent", t.Failed)
+		t.warn("rows with an empty cell in the column %q are ignored; if they are alive, write 0, or failures will be far too frequent", t.Failed)
 	}
 	if name := t.diskOf(cells); name != "" {
 		if failed, known := hasFailed(cellAt(cells, t.failed)); failed && known {
@@ -128,7 +128,7 @@ func (t *reader) noticeDevice(cells []string) {
 	case s.devices == nil:
 		s.devices = map[string]bool{name: true}
 	case s.devices[name]:
-		t.warn("%s is repeated in the column %q, and each row counts as a life of its own; to count only the last row of each, call the column serial_number",
+		t.warn("%s is repeated in the column %q, and each row counts as a separate disk; to count only the last row of each, call the column serial_number",
 			quoteLine(t.here(0).line, name), t.heading[t.device])
 		t.device = -1
 	case len(s.devices) < devicesMax:
@@ -153,7 +153,7 @@ func (t *reader) endDisks() error {
 		}
 	}
 	if count < s.rows {
-		t.remark("%d rows are about %s, by serial number; each counts once, at its failure or its highest age, as if watched since it was new", s.rows, words.Count(count, "disk"))
+		t.remark("%d rows describe %s, by serial number; each counts once, at its failure or its highest age, as if observed since it was new", s.rows, words.Count(count, "disk"))
 	}
 	if ageless > 0 {
 		t.remark("%s failed in a row without an age; the highest known age is used", words.Count(ageless, "disk"))
@@ -162,7 +162,7 @@ func (t *reader) endDisks() error {
 		t.warn("a serial number with another model counts as another disk, in %v; if it is the same, remove the column of models", s.duplicates)
 	}
 	if s.again.n > 0 {
-		t.warn("a disk fails only once, but further failures are in %v; if each row is a life of its own, rename the column of serial numbers", s.again)
+		t.warn("a disk fails only once, but further failures are in %v; if each row is a separate disk, rename the column of serial numbers", s.again)
 	}
 	return nil
 }

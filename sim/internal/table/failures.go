@@ -79,6 +79,6 @@ func (t *reader) noticeFailures() {
 		t.warn("the latencies leave out %s, which failed or timed out, so the mean and the tail may be too low", words.Count(f.unanswered, "request"))
 	}
 	if f.measured > 0 {
-		t.warn("the latencies include %s; an error or a time-out does not show how long an answer takes", words.Count(f.measured, "failed request"))
+		t.warn("the latencies include %s; an error or a timeout does not show how long a successful request takes", words.Count(f.measured, "failed request"))
 	}
 }

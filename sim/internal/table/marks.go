@@ -67,7 +67,7 @@ func (t *reader) assumeMark() error {
 			r.cell, t.addDecimal("."), r.number.point, t.decimalOption(","), r.number.comma)
 	}
 	m.told = true
-	t.warn("%s is read as %s, but no value shows which mark parts thousands and which decimals; say so with %s or %s",
+	t.warn("%s is read as %s, but no value shows which mark separates thousands and which decimals; say so with %s or %s",
 		quoteLine(r.at.line, r.cell), r.number.with(mark), t.decimalOption("."), t.decimalOption(","))
 	return t.settleMark(mark, r)
 }

@@ -143,7 +143,7 @@ func (n numeral) value(mark string, unit float64) (x float64, isDuration bool, e
 		x = math.RoundToEven(float64(x * unit))
 	}
 	if err != nil || math.Abs(x) > 0x1p63 {
-		return 0, false, fmt.Errorf("%.40s is out of range: a duration ends at 292 years", number+n.unit)
+		return 0, false, fmt.Errorf("%.40s is out of range: the longest duration is 292 years", number+n.unit)
 	}
 	return x, unit > 0, nil
 }

@@ -95,7 +95,7 @@ func periodIn(text string) float64 {
 func (t *reader) declareRate(cell string) bool {
 	cell = strings.Map(plain, cell)
 	if multiple.MatchString(cell) {
-		t.warn("the heading %.60q may mean thousands or more, but the numbers are taken as they are; scale them with peak", cell)
+		t.warn("the heading %.60q may mean thousands or more, but the numbers are taken as they are; scale them with `peak`", cell)
 	}
 	per := periodIn(cell)
 	t.per = cmp.Or(per, t.per)

@@ -96,7 +96,7 @@ func (t *reader) readReport(r *report, s *start, rest *lines) error {
 	case names == nil:
 		return errors.New(t.File + ": these metrics have no histogram with buckets; write the quantiles of a summary as a table with a column quantile")
 	case t.wantedMetric() == "" && len(names) > 1, t.wantedMetric() != "" && !t.report.metrics[t.wantedMetric()]:
-		return t.errorf(place{1, 1}, "name a histogram in the place of the column: %.600s", words.List(names, "or"))
+		return t.errorf(place{1, 1}, "name a histogram instead of the column: %.600s", words.List(names, "or"))
 	case t.report.count > 0:
 		t.weights.mean = float64(t.report.sum / t.report.count * cmp.Or(t.unit, 1))
 	}
@@ -112,7 +112,7 @@ func (t *reader) selects(labels map[string]string) bool {
 func (t *reader) addReported(r row, labels map[string]string) (err error) {
 	if !t.selects(labels) {
 		if t.Filtered++; labels == nil {
-			return t.errorf(t.here(0), "this report has no columns to choose rows by: remove where")
+			return t.errorf(t.here(0), "this report has no columns to choose rows by: remove `where`")
 		}
 		t.selection.refused = labels[t.Where[0].Column]
 		return nil
@@ -141,7 +141,7 @@ func (t *reader) readSpectrum(line string) error {
 	case strings.Contains(line, "(HdrHistogram - "):
 		s.isWrk2 = true
 		if s.skipping = strings.Contains(line, "Uncorrected") && t.weights.entries != nil; s.skipping {
-			t.remark("the uncorrected latencies from line %d on are left out", s.line)
+			t.remark("the uncorrected latencies from line %d on are ignored", s.line)
 		}
 		return t.declareUnit("ms")
 	case s.skipping, len(cells) == 0:
@@ -155,7 +155,7 @@ func (t *reader) readSpectrum(line string) error {
 		s.inside = false
 	case !s.inside, isComment(cells[0]):
 	case len(cells) < 3 || !beginsAsNumber(cells[0]):
-		t.warn("%s is left out, because it is not a value, a percentile and a count", quoteLine(s.line, line))
+		t.warn("%s is ignored, because it is not a value, a percentile and a count", quoteLine(s.line, line))
 	default:
 		if t.marks.decimal == "" { // a percentile has no thousands
 			t.marks.decimal, t.marks.why = decimalMark.FindString(cells[1]), "the percentiles"

@@ -51,7 +51,7 @@ func (t *reader) add(cells []string) error {
 	case err != nil:
 		return err
 	case t.records.cells.Comma == ' ' && len(cells) < t.width:
-		return t.errorf(t.here(0), "%.40q lacks a cell, and blanks do not show which: write - in its place", t.text(cells))
+		return t.errorf(t.here(0), "%.40q lacks a cell, and spaces do not show which: write - in its place", t.text(cells))
 	case !isWide && !t.passes(cells):
 		t.Filtered++
 		return nil
@@ -180,7 +180,7 @@ func (t *reader) row(cells []string) row {
 	} else if t.Failed != "" {
 		var known bool
 		if r.failed, known = hasFailed(cells[t.failed]); !known {
-			r.wrong = t.errorf(t.here(t.failed), "%.40q does not tell whether it has failed: write 1 or 0, yes or no, true or false", cells[t.failed])
+			r.wrong = t.errorf(t.here(t.failed), "%.40q does not say whether the disk has failed: write 1 or 0, yes or no, true or false", cells[t.failed])
 		}
 	}
 	return r

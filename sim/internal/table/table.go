@@ -164,7 +164,7 @@ func (t *reader) open(s *start, l layout, lines *lines) {
 		t.records.hashed = math.MaxInt // all rows are #1, #2 and so on
 	}
 	if l.separator == ' ' {
-		t.remark("blanks are taken to part the columns")
+		t.remark("spaces are assumed to separate the columns")
 	}
 	isPair := func(cells []string) bool { return len(cells) == 2 && isDigits(cells[0]+cells[1]) }
 	if l.heading == nil && l.separator == ',' && position(t.Column) == 0 && t.Decimal == "" && l.all(isPair) {
@@ -184,7 +184,7 @@ func (t *reader) open(s *start, l layout, lines *lines) {
 	}
 	if titles.n > 0 {
 		lines.empty = max(0, lines.empty-gaps)
-		t.remark("left out above the heading: %v", titles)
+		t.remark("ignored above the heading: %v", titles)
 	}
 }
 
@@ -216,7 +216,7 @@ func (t *reader) end() error {
 	t.noticeSum()
 	t.noticeShapes()
 	if t.records.comments.n > 0 {
-		t.remark("left out as comments: %v; if a row begins with #, put its first cell in quotes", t.records.comments)
+		t.remark("ignored as comments: %v; if a row begins with #, put its first cell in quotes", t.records.comments)
 	}
 	told := strings.Join(append([]string{""}, t.Remarks...), "; ")
 	switch top := (place{1, 1}); {

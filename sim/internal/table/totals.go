@@ -173,7 +173,7 @@ func (t *reader) endTotals() error {
 				tell = t.warn // >1000 may stand for the slowest requests
 			}
 		}
-		tell("left out as a total or footer: %v", left)
+		tell("ignored as a total or footer: %v", left)
 		s.held = s.held[:first]
 	}
 	const counted = "%s counts as a measurement; remove it if it is a total, a summary or a footer"

@@ -187,7 +187,7 @@ func (t *reader) hold(r row, x float64) error {
 	if r.low.with("") != "" {
 		var err error
 		if e.low, _, err = r.low.value(t.marks.decimal, r.unit); err != nil || e.low > x {
-			return t.errorf(r.at, "%.40q is no range from a lower to a higher value", r.cell)
+			return t.errorf(r.at, "%.40q is not a range from a lower to a higher value", r.cell)
 		}
 		w.weighting, w.sure = cmp.Or(w.weighting, Counts), true
 	}
@@ -346,7 +346,7 @@ func (t *reader) endWeights() error {
 	}
 	for _, rows := range []tally{w.valueless, t.records.errors} {
 		if rows.n > 0 {
-			t.warn("left out of the histogram, for lack of a value: %v", rows)
+			t.warn("ignored of the histogram, for lack of a value: %v", rows)
 		}
 	}
 	t.Values, t.Weighted = int64(len(w.entries)), true

@@ -55,7 +55,7 @@ func (s Source) Read(series dist.Series) (r Recording, err error) {
 	isCounter, doubt := s.isCounter(r)
 	if warnings = append(warnings, doubt); isCounter {
 		if len(rows) < 2 {
-			return r, fmt.Errorf("%s: a counter needs two rows at least", s.File)
+			return r, fmt.Errorf("%s: a counter needs at least two rows", s.File)
 		}
 		warnings = append(warnings, r.differentiate())
 	}
@@ -76,10 +76,10 @@ func (s Source) untimed(rows []dist.Row) (t Table, warnings []string, err error)
 		t.Rates = append(t.Rates, r.Value)
 	}
 	if s.Step == 0 && len(rows) != 24 {
-		warnings = append(warnings, fmt.Sprintf("its %d rates are taken to share one day; set step or time if they do not", len(rows)))
+		warnings = append(warnings, fmt.Sprintf("its %d rates are assumed to cover one day; if they do not, set `step` or `time`", len(rows)))
 	}
 	if timed, _, err := Timed(rows, "", 0); err == nil && (!slices.Equal(timed.Rates, t.Rates) || timed.gap(20) != "") {
-		warnings = append(warnings, "the rows are taken as they stand, but the times in the first column have gaps or another order; name that column with time")
+		warnings = append(warnings, "the rows are used in file order, but the times in the first column have gaps or are out of order; to use these times, name the column with `time`")
 	}
 	return Even(t.Rates, cmp.Or(s.Step, day/time.Duration(len(rows)))), warnings, nil
 }
@@ -110,9 +110,9 @@ func (s Source) isCounter(r Recording) (is bool, doubt string) {
 	}
 	switch named, rising := counterName.MatchString(s.Column), rises > 2*(resets+halvings)+20*falls; {
 	case named && rising && rises >= 3+20*halvings:
-		return true, "the numbers look like a running total, so their increase is the rate; say counter: true, or counter: false if they are rates"
+		return true, "the numbers look like a running total, so their increase is used as the rate; set `counter: true` to confirm, or `counter: false` if they are rates"
 	case named, rising && rises >= 3, rises == 2 && len(r.Rates) == 3:
-		return false, "the numbers are read as rates, but may be a running total; say counter: true if they are one, or else counter: false"
+		return false, "the numbers are read as rates, but may be a running total; set `counter: true` if they are a total, or else `counter: false`"
 	}
 	return false, ""
 }
@@ -131,7 +131,7 @@ func (r *Recording) differentiate() (warning string) {
 		if rates[i] < 0 {
 			if rates[i] = totals[i+1] / seconds(i); rates[i] > 2*highest {
 				rates[i] = before
-				warning = cmp.Or(warning, fmt.Sprintf("the total falls from %.15g to %.15g, which is too high for a new start; the rate before such a fall is kept", totals[i], totals[i+1]))
+				warning = cmp.Or(warning, fmt.Sprintf("the total falls from %.15g to %.15g, which is too high for a counter reset; the previous rate is used for that step", totals[i], totals[i+1]))
 			}
 		}
 		before = rates[i]

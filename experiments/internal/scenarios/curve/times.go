@@ -39,7 +39,7 @@ type form struct {
 // A warning may be empty.
 func Timed(rows []dist.Row, heading string, unit time.Duration) (t Table, warnings []string, err error) {
 	if len(rows) < 2 {
-		return t, nil, fmt.Errorf("%d: a curve needs two rows at least", rows[0].Line)
+		return t, nil, fmt.Errorf("%d: a curve needs at least two rows", rows[0].Line)
 	}
 	rows = slices.Clone(rows)
 	for i := range rows {
@@ -77,9 +77,9 @@ func Timed(rows []dist.Row, heading string, unit time.Duration) (t Table, warnin
 	}
 	switch r := rows[min(furthest, len(rows)-1)]; {
 	case found == nil && furthest == 0 && number.MatchString(r.Label):
-		return t, nil, fmt.Errorf("%d: the time %.40q has no unit: say what 1 means, as in step: 1h, or step: 1d for the dates of a spreadsheet", r.Line, r.Label)
+		return t, nil, fmt.Errorf("%d: the time %.40q has no unit: set the unit with `step`, as in step: 1h, or step: 1d for the dates of a spreadsheet", r.Line, r.Label)
 	case found == nil:
-		return t, nil, fmt.Errorf("%d: %.40q is not a time, or not written as those above it: write 2025-03-31 14:00, 14:00 or 90s", r.Line, r.Label)
+		return t, nil, fmt.Errorf("%d: %.40q is not a time, or not in the format of the times above it: write 2025-03-31 14:00, 14:00 or 90s", r.Line, r.Label)
 	case len(found) > 1 && !(slices.Equal(found[0].Times, found[1].Times) && slices.Equal(found[0].Rates, found[1].Rates)):
 		return t, nil, fmt.Errorf("%d: in %.40q the day or the month may come first: write dates as 2025-03-31", r.Line, r.Label)
 	}
@@ -109,7 +109,7 @@ func (f form) table(stamps []stamp) (t Table, err error) {
 		if i > 0 {
 			step := s.at - stamps[i-1].at
 			if step == 0 {
-				return t, fmt.Errorf("%d: line %d has the time %.40q too: keep one rate for each time, or choose rows with where; if the clocks were put back, export in UTC", s.Line, stamps[i-1].Line, s.Label)
+				return t, fmt.Errorf("%d: line %d has the time %.40q too: keep one rate for each time, or choose rows with `where`; if the clocks were put back, export in UTC", s.Line, stamps[i-1].Line, s.Label)
 			}
 			last, even = step, even && (i == 1 || step == last)
 		}

@@ -26,7 +26,7 @@ func Key(text string) (key uint64, err error) {
 		return uint64(i), nil
 	}
 	if key, err = strconv.ParseUint(strings.TrimPrefix(text, "k"), 10, 63); err != nil {
-		return 0, fmt.Errorf("%.32q is no key: write one letter or a number, such as x or 17", text)
+		return 0, fmt.Errorf("%.32q is not a key: write one letter or a number, such as x or 17", text)
 	}
 	return key, nil
 }
@@ -43,9 +43,9 @@ func Parse(text string, pace time.Duration) (all []*Session, err error) {
 	err = eachStep(text, func(i int, number int64, s ask.Statement) error {
 		at := time.Duration(i) * pace
 		if number == 0 {
-			return fmt.Errorf("it needs the number of its transaction, from 1, as in r1(x) and c1")
+			return fmt.Errorf("the step needs a transaction number, starting from 1, as in r1(x) and c1")
 		} else if s.At != 0 {
-			return fmt.Errorf("its time is given by its place and by pace")
+			return fmt.Errorf("a step of a schedule cannot set its own time: its position and `pace` determine it")
 		}
 		if !slices.ContainsFunc(all, func(one *Session) bool { return one.Number == number }) {
 			all = append(all, &Session{Number: number, Begins: at})
@@ -66,7 +66,7 @@ func Parse(text string, pace time.Duration) (all []*Session, err error) {
 func ParseTransaction(text string) (all []ask.Statement, err error) {
 	err = eachStep(text, func(_ int, number int64, s ask.Statement) error {
 		if number != 0 {
-			return fmt.Errorf("only the steps of a schedule have numbers")
+			return fmt.Errorf("only the steps of a schedule have transaction numbers")
 		}
 		return add(&all, s)
 	})
@@ -89,7 +89,7 @@ func ended(all []ask.Statement) bool { return len(all) > 0 && all[len(all)-1].Ac
 func add(all *[]ask.Statement, s ask.Statement) error {
 	switch {
 	case ended(*all):
-		return fmt.Errorf("its transaction has ended before")
+		return fmt.Errorf("its transaction has already ended")
 	case s.Action == ask.Adjust && !slices.ContainsFunc(*all, func(before ask.Statement) bool { return before.Key == s.Key }):
 		return fmt.Errorf("its transaction has not read that key")
 	}
@@ -106,7 +106,7 @@ var (
 func eachStep(text string, f func(i int, number int64, s ask.Statement) error) error {
 	words := word.FindAllStringIndex(text, StepsMax+1)
 	if len(words) == 0 || len(words) > StepsMax {
-		return fmt.Errorf("want 1 to %d steps, such as r1(x) w1(x=11) c1", StepsMax)
+		return fmt.Errorf("expected 1 to %d steps, such as r1(x) w1(x=11) c1", StepsMax)
 	}
 	for i, at := range words {
 		written := strings.Join(strings.Fields(text[at[0]:at[1]]), "")
@@ -137,7 +137,7 @@ func parseStep(text string) (number int64, s ask.Statement, err error) {
 	case !known:
 		return 0, s, fmt.Errorf("a step is r (read), l (read and lock), w (write), c (commit) or a (abort)")
 	case action >= ask.Commit && key != "":
-		return 0, s, fmt.Errorf("the end of a transaction has no key")
+		return 0, s, fmt.Errorf("a commit or abort takes no key")
 	case action < ask.Commit && key == "":
 		return 0, s, fmt.Errorf("it needs a key, as in %s%s(x)", letter, parts[2])
 	case action != ask.Push && value != "":

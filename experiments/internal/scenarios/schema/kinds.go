@@ -45,8 +45,8 @@ func (b *builder) system() (system, union node) {
 func (b *builder) ofKind(kind *experiments.System, doc string, decided func(path string) bool) node {
 	own := withoutDefaults(kind.New().Params(), "", decided)
 	n := b.table(append(slices.Concat(own, new(experiments.Placed).CommonParams()),
-		param.Param{Name: "like", Yields: true, Value: param.Value{Says: "system"}, Doc: "another system; all values that are not set here are taken from it"},
-		param.Param{Name: "on", Yields: true, Value: param.Value{Says: "system"}, Doc: "a system above this one, on whose machines it runs"},
+		param.Param{Name: "like", Yields: true, Value: param.Value{Says: "system"}, Doc: "another system, from which this one inherits all values that it does not set"},
+		param.Param{Name: "on", Yields: true, Value: param.Value{Says: "system"}, Doc: "a system defined earlier in the file, on whose machines this one runs"},
 	), nil)
 	n.Properties["kind"] = node{}.described(doc, "")
 	return n
